@@ -115,9 +115,7 @@ func (b *builder) quantity(a attribute, q quantity, unit int64) (n int64, bare, 
 		return 0, false, false
 	}
 	text = width.Narrow.String(text) // people type ４ beside 本
-	if b.comma {
-		text = DecimalPoint(text)
-	}
+	text = b.decimal.plain(text)
 	n, bare, problem := q.scaled(text, max(unit, 1))
 	if problem != "" {
 		b.leaveOut(a, problem+"; allowed: "+q.want)
@@ -440,7 +438,7 @@ func inDegrees(v float64) int64 { return int64(math.Floor(float64(v*1e7) + 0.5))
 // coordinate reads a number.
 func (b *builder) coordinate(a attribute) (v float64, ok bool) {
 	text, _ := a.text()
-	if b.comma {
+	if b.decimal > decimalPoint { // coordinates have no thousands
 		text = DecimalPoint(text)
 	}
 	text = strings.TrimSuffix(strings.TrimSpace(text), "°")

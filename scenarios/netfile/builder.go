@@ -28,7 +28,7 @@ type builder struct {
 	implied  bool      // an edge makes the nodes that it names
 	listed   bool      // those that it makes are worth a note: the file has a list of nodes
 	counted  bool      // edges may name nodes by their position in the list
-	comma    bool      // numbers have a decimal comma
+	decimal  Decimal   // how numbers are written
 	at       place     // what is read, for the keys of problems
 
 	meanings meanings

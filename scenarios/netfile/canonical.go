@@ -10,7 +10,7 @@ import (
 // Canonical is the value of a cell below a header as scenarios write it, such as 4ms for
 // 0,004 below latency_s. ok is false for what is no quantity, or no number of it. note
 // says which unit a bare number was taken to have, or is "".
-func Canonical(header, text string, comma bool, assume *Assumptions) (value, note string, ok bool) {
+func Canonical(header, text string, decimal Decimal, assume *Assumptions) (value, note string, ok bool) {
 	m := assume.of(ofLink, header)
 	q, measured := quantities[m.key]
 	unit, name := m.unit, ""
@@ -23,9 +23,7 @@ func Canonical(header, text string, comma bool, assume *Assumptions) (value, not
 	if !measured {
 		return "", "", false
 	}
-	if comma {
-		text = DecimalPoint(text)
-	}
+	text = decimal.plain(text)
 	switch {
 	case unit != 0:
 	case m.key == latency || m.key == roundTrip:

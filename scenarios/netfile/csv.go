@@ -9,11 +9,12 @@ import (
 // parseCSV reads a table of links, or a matrix of latencies.
 func parseCSV(b *builder, text string) {
 	b.implied = true
-	if parseMatrix(b, text) {
+	if parseEdgeList(b, text) || parseMatrix(b, text) {
 		return
 	}
 	t := linkTable(text, &b.rules)
-	b.comma = t.Comma
+	t.survey(&b.rules.Assume)
+	b.decimal = t.Decimal
 	for _, n := range t.Notes {
 		b.notes.Add(n.Message, 1, n)
 	}
@@ -67,7 +68,10 @@ func linkTable(text string, rules *Rules) *Table {
 	var best *Table
 	for _, pair := range endWords {
 		columns := []Column{{Name: pair[0], Required: true}, {Name: pair[1], Required: true}}
-		t := ReadTable(text, columns, &rules.Assume, rules.Suggest)
+		t := readHeader(text, columns, &rules.Assume, rules.Suggest)
+		if best != nil && slices.ContainsFunc(t.Header, isNumber) {
+			continue // a,b,3 is a link
+		}
 		if t.Problem == nil && t.Header != nil {
 			t.others()
 			return t
@@ -84,7 +88,7 @@ func linkTable(text string, rules *Rules) *Table {
 		return best
 	}
 	if best.Header == nil { // more cells than two ends: the others have no name
-		t := ReadTable(text, []Column{{Name: "source", Required: true}, {Name: "target", Required: true}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}}, &rules.Assume, rules.Suggest)
+		t := readHeader(text, []Column{{Name: "source", Required: true}, {Name: "target", Required: true}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}}, &rules.Assume, rules.Suggest)
 		if t.Problem == nil && len(t.Notes) > 0 {
 			t.Notes[0].Message = fmt.Sprintf("has no header; the first two of %d columns are taken as the ends of links, and the others passed over (--assume columns=source,target,latency names them)", t.width)
 			return t

@@ -170,6 +170,11 @@ func (r *jsonReader) containerlab(top jsonValue) {
 				ends[i] = attribute{"endpoints", node, end.line}
 			}
 		}
+		for name, value := range v.members() {
+			if name != "endpoints" && name != "vars" && name != "type" {
+				r.b.strange(ofLink, attribute{name: name, line: value.line()})
+			}
+		}
 		r.b.edge(ends[0], ends[1], v.line(), bothWays, r.attributes(v.get("vars"), nil, false))
 	})
 }
@@ -241,6 +246,11 @@ func (r *jsonReader) matrix(top jsonValue) {
 	}
 	for i := len(m.names); i < m.size; i++ {
 		m.names = append(m.names, fmt.Sprint(i))
+	}
+	for key, v := range top.members() {
+		if key != name && squareSize(v) > 0 {
+			r.b.note(Problem{Line: v.line(), Key: key, Message: "is a further matrix; it is passed over"})
+		}
 	}
 	r.b.matrix(m, name, func(yield func(line int, cells []string) bool) {
 		for _, row := range list.items() {

@@ -105,6 +105,7 @@ func parsePing(b *builder, text string) {
 		}
 		var attributes []attribute
 		if len(times) > 0 {
+			b.note(Problem{Line: line, Message: "the mean of the replies is taken; their spread is passed over"})
 			attributes = append(attributes, attribute{"rtt", fmt.Sprintf("%dns", sum/int64(len(times))), line})
 		}
 		if lost := pingLoss.FindStringSubmatch(part); lost != nil {
@@ -192,6 +193,9 @@ func (b *builder) path(source string, hops []hop) {
 		}
 	}
 	for i := len(hops) - 2; i >= 0; i-- {
+		if hops[i].loss > hops[i+1].loss || hops[i].time > hops[i+1].time {
+			b.note(Problem{Line: hops[i].line, Message: "a hop answers later or less often than one behind it, whose values are taken"})
+		}
 		hops[i].loss, hops[i].time = min(hops[i].loss, hops[i+1].loss), min(hops[i].time, hops[i+1].time)
 	}
 	before := hop{host: source}

@@ -20,14 +20,18 @@ type matrix struct {
 // rows, both, or neither.
 func parseMatrix(b *builder, text string) bool {
 	t := &Table{text: text, separator: separatorOf(text, []Column{{}, {Required: true}})}
-	b.comma = t.separator != ','
-	m, ok := namedMatrix(t, b.comma)
+	comma := t.separator != ','
+	m, ok := namedMatrix(t, comma)
 	if !ok {
-		m, ok = matrixOf(t, b.comma)
+		m, ok = matrixOf(t, comma)
 	}
 	if !ok {
-		b.comma = false
 		return false
+	}
+	t.findDecimal(&b.rules.Assume)
+	b.decimal = t.Decimal
+	for _, n := range t.Notes {
+		b.note(n)
 	}
 	name := "latency"
 	if above, _, _ := strings.Cut(text, "\n"); strings.Contains(strings.ToLower(above), "rtt") || strings.Contains(strings.ToLower(above), "round") {
@@ -65,13 +69,18 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 		}
 	}
 	b.notes.Add("matrix", 1, Problem{Line: m.first, Message: fmt.Sprintf("is taken as a matrix of the latencies between %d places, from the row to the column", m.size)})
-	i := 0
+	i, above, below := 0, false, false // of the diagonal, there are values
 	rows(func(line int, cells []string) bool {
 		for k, text := range cells[:min(len(cells), len(columns))] {
 			if columns[k] < 0 || ids[i] == columns[k] || IsNothing(text) || strings.HasPrefix(text, "-") {
 				continue // nothing was measured
 			}
 			there, _ := b.weigh([]attribute{{name, Bare(text), line}})
+			if there.known&HasLatency != 0 && there.latency == 0 {
+				b.note(Problem{Line: line, Message: "0 between two places is taken as no link, as in an adjacency matrix"})
+				continue
+			}
+			above, below = above || ids[i] < columns[k], below || ids[i] > columns[k]
 			if b.link([2]int{ids[i], columns[k]}, line, oneWay, there, values{}); b.full {
 				return false
 			}
@@ -79,6 +88,12 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 		i++
 		return i < m.size
 	})
+	if above != below {
+		b.note(Problem{Line: m.first, Message: "only one half of the matrix has values; they are taken for both directions"})
+		for e := range b.edges.all() {
+			e.way = bothWays
+		}
+	}
 }
 
 // namedMatrix finds a matrix whose places stand above the columns and before the rows, as

@@ -3,7 +3,6 @@ package netfile
 import (
 	"errors"
 	"math/big"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -176,38 +175,4 @@ func IsNothing(text string) bool {
 		return true
 	}
 	return false
-}
-
-var groups = regexp.MustCompile(`^[+-]?[0-9]{1,3}([,.'’ \x{00A0}\x{202F}][0-9]{3})+$`)
-
-// Ungrouped is a whole number without the marks between its thousands, as in 1,000 and
-// 1 000. A mark that is also the decimal one is left: 1,000 may be one.
-func Ungrouped(text string, comma bool) string {
-	decimal := "."
-	if comma {
-		decimal = ","
-	}
-	if len(text) < len("1,000") || strings.Contains(text, decimal) || !groups.MatchString(text) {
-		return text
-	}
-	return strings.Map(func(r rune) rune {
-		if r >= '0' && r <= '9' || r == '-' {
-			return r
-		}
-		return -1
-	}, text)
-}
-
-// DecimalPoint is a number with the decimal comma of half of the world as everybody
-// else writes it: 4,5 and 1.234,5. Texts that are no such number stay as they are.
-func DecimalPoint(text string) string {
-	comma := strings.LastIndexByte(text, ',')
-	if comma < 1 || strings.Count(text, ",") != 1 {
-		return text
-	}
-	whole, rest := strings.TrimLeft(text[:comma], "+-"), text[comma+1:]
-	if strings.Trim(whole, "0123456789.") != "" || rest == "" || rest[0] < '0' || rest[0] > '9' {
-		return text
-	}
-	return strings.ReplaceAll(text[:comma], ".", "") + "." + rest
 }

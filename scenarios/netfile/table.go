@@ -23,7 +23,8 @@ type Column struct {
 type Table struct {
 	Columns []Column
 	Header  []string // as the file has it, "" for a column without; nil for none
-	Comma   bool     // numbers have a decimal comma
+	Comma   bool     // numbers may have a decimal comma
+	Decimal Decimal  // how numbers are written
 	Places  []int    // of each of Columns in a row; −1 when it is missing
 	Notes   []Problem
 	Problem *Problem // why there is no table
@@ -46,12 +47,33 @@ type Row struct {
 // the decimal mark that the user gives it; suggest is words that follow on a header that
 // is like one of the columns, or "".
 func ReadTable(text string, columns []Column, assume *Assumptions, suggest func(word string, words []string) string) *Table {
+	t := readHeader(text, columns, assume, suggest)
+	t.survey(assume)
+	return t
+}
+
+// survey looks at all rows for what the header does not tell.
+func (t *Table) survey(assume *Assumptions) {
+	t.findDecimal(assume)
+	t.noteCommentedRows()
+}
+
+// noteCommentedRows notes comments that have the form of rows, since a name may begin with #.
+func (t *Table) noteCommentedRows() {
+	var notes Notes
+	line := 0
+	for text := range strings.Lines(t.text) {
+		if line++; line >= t.from && text[0] == '#' && t.width > 1 && !strings.HasPrefix(text, "# ") && marksIn(text, t.separator) == t.width-1 {
+			notes.Add("comment", 1, Problem{Line: line, Message: "begins with # and is passed over as a comment (a name that begins so needs quotes)"})
+		}
+	}
+	t.Notes = append(t.Notes, notes.All()...)
+}
+
+// readHeader is ReadTable for the first rows only.
+func readHeader(text string, columns []Column, assume *Assumptions, suggest func(string, []string) string) *Table {
 	t := &Table{Columns: columns, text: text, from: 1, suggest: suggest}
 	t.separator = separatorOf(text, columns)
-	t.Comma = t.separator != ','
-	if assume.Decimal != "" {
-		t.Comma = assume.Decimal == "comma"
-	}
 	names := assume.Columns
 	const furthest = 20 // rows that may be a title
 	var first []Row
@@ -171,7 +193,7 @@ func places(columns []Column, header []string) (found []int, complete bool) {
 		place := -1
 		for _, headers := range [][]string{spelled, unitless} {
 			for _, name := range append([]string{c.Name}, c.Also...) {
-				if place < 0 {
+				if place < 0 && name != "" {
 					place = slices.Index(headers, strings.Join(spell(name), ""))
 				}
 			}

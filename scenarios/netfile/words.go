@@ -73,6 +73,7 @@ var linkWords = []word{
 var endWords = [][2]string{
 	{"source", "target"}, {"from", "to"}, {"src", "dst"}, {"source", "destination"}, {"a", "b"}, {"node1", "node2"}, {"nodea", "nodeb"},
 	{"sourcenode", "targetnode"}, {"fromnode", "tonode"}, {"src", "dest"}, {"u", "v"}, {"start", "end"},
+	{"sitea", "siteb"}, {"site1", "site2"}, {"hosta", "hostb"}, {"host1", "host2"}, {"routera", "routerb"}, {"aend", "zend"}, {"origin", "destination"},
 }
 
 // owner is what has an attribute.

@@ -29,7 +29,8 @@ type csvRow struct {
 	columns []string
 	headers []string // as the file names the columns; nil: as columns do
 	places  []int    // of the columns in cells; nil: in order
-	comma   bool     // numbers have a decimal comma
+	comma   bool     // numbers may have a decimal comma
+	decimal netfile.Decimal
 	cells   []string
 	bad     bool // a problem was reported
 	lenient bool // a value that can't be read is left out, with a warning
@@ -110,7 +111,7 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 	bare := strings.Trim(number, "0123456789.-+eE") == ""
 	value, err := c.Parse(cellValue(text))
 	if err != nil || bare {
-		if canonical, note, ok := netfile.Canonical(header, text, row.comma, row.assume); ok {
+		if canonical, note, ok := netfile.Canonical(header, text, row.decimal, row.assume); ok {
 			if value, err = c.Parse(canonical); err == nil && note != "" {
 				row.warning(column, "%s", note)
 			}
@@ -269,7 +270,7 @@ func eachRowOf(r *schema.Report, text, file string, columns []column, assume *ne
 		r.Put(schema.Problem{File: file, Line: t.Problem.Line, Key: t.Problem.Key, Message: t.Problem.Message})
 		return
 	}
-	row := &csvRow{Report: r, notes: notes, assume: assume, file: file, places: t.Places, comma: t.Comma, headers: make([]string, len(columns))}
+	row := &csvRow{Report: r, notes: notes, assume: assume, file: file, places: t.Places, comma: t.Comma, decimal: t.Decimal, headers: make([]string, len(columns))}
 	for i, c := range columns {
 		row.columns = append(row.columns, c.Name)
 		if p := t.Places[i]; t.Header != nil && p >= 0 && p < len(t.Header) {

@@ -1,0 +1,127 @@
+package netfile
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// Decimal says how a table writes numbers. The zero value is the notation of programs: a
+// decimal point, and no mark between thousands.
+type Decimal uint8
+
+const (
+	decimalPoint  Decimal = iota + 1 // 1,234.5
+	decimalComma                     // 1.234,5
+	decimalEither                    // 4.5 and 4,5
+)
+
+// Numbers that may be followed by a unit. Like 1,000, a number may have both forms.
+var (
+	withPoint = regexp.MustCompile(`^[+-]?([0-9]+|[1-9][0-9]{0,2}(,[0-9]{3})+)(\.[0-9]+)?[^0-9.,]*$`)
+	withComma = regexp.MustCompile(`^[+-]?([0-9]+|[1-9][0-9]{0,2}(\.[0-9]{3})+)(,[0-9]+)?[^0-9.,]*$`)
+)
+
+// plain returns a number in the notation of programs. Other texts stay as they are.
+func (d Decimal) plain(text string) string {
+	switch {
+	case d == 0:
+		return text
+	case d == decimalPoint:
+		if strings.Contains(text, ",") && withPoint.MatchString(text) {
+			return strings.ReplaceAll(text, ",", "")
+		}
+		return text
+	case d == decimalComma && strings.Contains(text, ".") && withComma.MatchString(text):
+		text = strings.ReplaceAll(text, ".", "")
+	}
+	return DecimalPoint(text)
+}
+
+// findDecimal decides how the table writes numbers: as the user says, or as the numbers show
+// that have only one reading. If that matters for a number such as 1,000, it adds a note.
+func (t *Table) findDecimal(assume *Assumptions) {
+	t.Decimal = decimalEither
+	if t.separator == ',' {
+		t.Decimal = decimalPoint
+	}
+	switch {
+	case assume.Decimal == "comma":
+		t.Decimal = decimalComma
+	case assume.Decimal == "point":
+		t.Decimal = decimalPoint
+	case strings.Contains(t.text, ",") && (t.separator != ',' || strings.Contains(t.text, `"`)):
+		t.decimalByCells()
+	}
+	t.Comma = t.Decimal != decimalPoint
+}
+
+func (t *Table) decimalByCells() {
+	var points, commas bool
+	doubtful := map[byte]Row{} // by mark, the first number with two readings
+	for row := range t.all() {
+		for _, cell := range row.Cells {
+			mark := strings.IndexAny(cell, ".,")
+			if mark < 0 {
+				continue
+			}
+			if point, comma := withPoint.MatchString(cell), withComma.MatchString(cell); !point || !comma {
+				points, commas = points || point, commas || comma
+			} else if doubtful[cell[mark]].Line == 0 {
+				doubtful[cell[mark]] = Row{Line: row.Line, Cells: []string{cell}}
+			}
+		}
+	}
+	told := doubtful[',']
+	switch {
+	case points && commas:
+		t.Decimal = decimalEither
+	case points:
+		t.Decimal = decimalPoint
+	case commas:
+		t.Decimal, told = decimalComma, doubtful['.']
+	}
+	if told.Line == 0 {
+		return
+	}
+	other := "point"
+	if t.Decimal == decimalPoint {
+		other = "comma"
+	}
+	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s changes that", told.Cells[0], t.Decimal.plain(told.Cells[0]), other)
+	t.Notes = append(t.Notes, Problem{Line: told.Line, Message: message, Warning: true})
+}
+
+var groups = regexp.MustCompile(`^[+-]?[0-9]{1,3}([,.'’ \x{00A0}\x{202F}][0-9]{3})+$`)
+
+// Ungrouped is a whole number without the marks between its thousands, as in 1,000 and
+// 1 000. A mark that is also the decimal one is left: 1,000 may be one.
+func Ungrouped(text string, comma bool) string {
+	decimal := "."
+	if comma {
+		decimal = ","
+	}
+	if len(text) < len("1,000") || strings.Contains(text, decimal) || !groups.MatchString(text) {
+		return text
+	}
+	return strings.Map(func(r rune) rune {
+		if r >= '0' && r <= '9' || r == '-' {
+			return r
+		}
+		return -1
+	}, text)
+}
+
+// DecimalPoint is a number with the decimal comma of half of the world as everybody
+// else writes it: 4,5 and 1.234,5. Texts that are no such number stay as they are.
+func DecimalPoint(text string) string {
+	comma := strings.LastIndexByte(text, ',')
+	if comma < 1 || strings.Count(text, ",") != 1 {
+		return text
+	}
+	whole, rest := strings.TrimLeft(text[:comma], "+-"), text[comma+1:]
+	if strings.Trim(whole, "0123456789.") != "" || rest == "" || rest[0] < '0' || rest[0] > '9' {
+		return text
+	}
+	return strings.ReplaceAll(text[:comma], ".", "") + "." + rest
+}
