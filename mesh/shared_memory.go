@@ -43,7 +43,10 @@ type SharedMemory struct {
 }
 
 // cursor is how far a node has read the log of a peer.
-type cursor struct{ log, next uint64 }
+type cursor struct {
+	log, next uint64
+	whole     bool // the peer knows no positions, so it is asked for as much as it will send
+}
 
 // NewSharedMemory returns the protocol of one node.
 func NewSharedMemory(c SharedMemoryConfig) *SharedMemory {
@@ -172,6 +175,9 @@ func (m *SharedMemory) ask(c *Context, peer sim.NodeID) {
 	at := m.cursors[peer]
 	q := m.requests.take()
 	*q = syncRequest{log: at.log, since: at.next, limit: uint64(m.ChunkSize), end: m.end()}
+	if at.whole {
+		q.limit = maxOutsideChunk
+	}
 	q.render(&m.sealer)
 	q.seal = m.sealer.seal()
 	c.Send(typeSyncRequest, q, peer)
@@ -226,7 +232,12 @@ func (m *SharedMemory) takeChunk(c *Context, peer sim.NodeID, p *syncChunk) {
 		}
 		m.add(c, r, peer)
 	}
-	if p.log == 0 {
+	if p.log == 0 { // a program that keeps no positions, and always begins with its first record
+		if !m.cursors[peer].whole && len(p.records) >= m.ChunkSize && m.ChunkSize < maxOutsideChunk {
+			m.cursors[peer] = cursor{whole: true}
+			m.ask(c, peer)
+			return
+		}
 		m.endTurn(peer)
 		return
 	}

@@ -11,7 +11,7 @@ import (
 // sharingProtocols returns the protocols by which a node announces itself and shares its
 // memory.
 func (b *Builder) sharingProtocols(env world.NodeEnv, registry *mesh.PeerRegistry) (all []mesh.Protocol) {
-	if g := &b.Scenario.Registry; g.Announce > 0 || g.Expire > 0 {
+	if g := &b.Scenario.Registry; g.Announce > 0 || g.Expire > 0 || b.Programs != nil { // programs announce themselves unasked
 		all = append(all, mesh.NewAnnouncer(mesh.AnnounceConfig{
 			Peer: b.peers[env.Self], Registry: registry, Interval: time.Duration(g.Announce), Expire: time.Duration(g.Expire), Chance: env.Announce,
 		}))

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -126,10 +127,27 @@ func (b *Builder) recordedAnswers() (func() program.Playback, error) {
 	return nil, CheckExec(s)
 }
 
-// CheckExec returns an error if the scenario needs programs that it may not start.
+// checkProgramFiles returns an error if a file of a recorded program is missing. Otherwise the
+// complaint of its interpreter would count as the failure of the run.
+func checkProgramFiles(s *schema.Scenario) error {
+	if s.Record == nil {
+		return nil
+	}
+	dir := s.Origin().ExecDir()
+	for _, name := range slices.Sorted(maps.Keys(s.Record.Programs)) {
+		used := slices.Contains(s.NodeDefaults.Exec, name) || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return slices.Contains(n.Exec, name) })
+		if used && len(program.Files(dir, []string{name})) == 0 {
+			return fmt.Errorf("the recorded run used %s, which is not in the folder %q; --exec-dir names another one", name, dir)
+		}
+	}
+	return nil
+}
+
+// CheckExec returns an error if the scenario needs programs that it may not start, or whose
+// files are missing.
 func CheckExec(s *schema.Scenario) error {
 	if s.Origin().MayExec() {
-		return nil
+		return checkProgramFiles(s)
 	}
 	programs, err := Programs(s)
 	if err != nil || len(programs) == 0 {

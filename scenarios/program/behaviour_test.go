@@ -138,6 +138,29 @@ var behaviours = map[string]behaviour{
 	"far": always(`{"send":[{"to":"n3","envelope":{"type":"X","destination":"n3"}}]}`),
 	// forges sends on what it does not hold.
 	"forges": always(`{"send":[{"to":"n1","id":"00000000-0000-4000-8000-000000000000"}]}`),
+	// orphans dies, and leaves a process that holds its stdout open.
+	"orphans": onDeliver(func(*question) string {
+		child := exec.Command("sleep", "1234.5")
+		child.Stdout, child.Stderr = os.Stdout, os.Stderr
+		child.Start()
+		os.Exit(3)
+		return ""
+	}),
+	// archive announces itself, and answers each request with the first of its 100 records.
+	"archive": func(q *question) string {
+		if q.Type == "start" {
+			return `{"types":["SYNC_GRAPH_REQUEST"],"send":[{"envelope":{"type":"ANNOUNCE","destination":"*","payload":{"peer_id":"n3","address":"ws://n3:8765"}}}]}`
+		}
+		var request struct{ Limit int }
+		if json.Unmarshal(q.Envelope.Payload, &request) != nil {
+			return "{}"
+		}
+		var records []string
+		for i := range min(request.Limit, 100) {
+			records = append(records, fmt.Sprintf(`{"id":"r%d","author":"n3","text":"x"}`, i))
+		}
+		return fmt.Sprintf(`{"send":[{"envelope":{"type":"SYNC_GRAPH_CHUNK","destination":%q,"payload":{"chunk":[%s],"chunk_size":%d}}}]}`, q.Envelope.Origin, strings.Join(records, ","), len(records))
+	},
 	// children leaves a process behind, which holds its stderr open.
 	"children": func(q *question) string {
 		if q.Type == "start" {

@@ -112,6 +112,9 @@ func (h *Host) ask(out *mesh.Outbox, holds func(id string) bool) *answer {
 		if a, err = parseAnswer(text); err == nil {
 			err = h.resolve(a, holds)
 		}
+		if err == nil && h.process != nil && h.process.lines.Buffered() > 0 {
+			err = h.process.unasked() // now, since this may be the last question
+		}
 		if err != nil && h.process != nil {
 			err = h.withLastWords(err)
 		}
@@ -161,7 +164,7 @@ func (h *Host) reply(hash string) ([]byte, error) {
 }
 
 func (h *Host) withLastWords(err error) error {
-	if last := h.process.stderr.last(); last != "" {
+	if last := h.process.lastWords(); last != "" {
 		return fmt.Errorf("%w; its last words:\n%s", err, last)
 	}
 	return err

@@ -35,6 +35,7 @@ type process struct {
 	long   []byte // collects a line that does not come at once
 	stderr *tail
 	silent chan struct{} // closed when its stderr has ended
+	exited chan struct{} // closed when the process has ended; its children may go on
 	polled time.Time     // the deadlines of in and out are pollEvery later
 }
 
@@ -56,7 +57,7 @@ func launch(command []string, dir, node string, print func(line string)) (*proce
 		}
 		pipes[i] = [2]*os.File{r, w}
 	}
-	p := &process{in: pipes[0][1], out: pipes[1][0], stderr: &tail{print: print}, silent: make(chan struct{})}
+	p := &process{in: pipes[0][1], out: pipes[1][0], stderr: &tail{print: print}, silent: make(chan struct{}), exited: make(chan struct{})}
 	p.lines = bufio.NewReaderSize(p.out, 64<<10)
 	p.cmd = exec.Command(command[0], command[1:]...)
 	p.cmd.Dir = dir
@@ -75,6 +76,10 @@ func launch(command []string, dir, node string, print func(line string)) (*proce
 		pipes[2][0].Close()
 		close(p.silent)
 	}()
+	go func() {
+		p.cmd.Wait()
+		close(p.exited)
+	}()
 	return p, nil
 }
 
@@ -89,13 +94,8 @@ func surroundings(env []string) []string {
 // ask writes a question, which ends with a line feed, and returns the answer without one.
 // It is valid until the next question. stop is polled while the program thinks.
 func (p *process) ask(question []byte, limit time.Duration, stop func() bool) ([]byte, error) {
-	unasked, _ := p.lines.Peek(p.lines.Buffered())
-	if len(unasked) == 0 {
-		unasked = waitingIn(p.out)
-	}
-	if len(unasked) > 0 {
-		line, _, _ := bytes.Cut(bytes.TrimSpace(unasked), []byte("\n"))
-		return nil, fmt.Errorf("printed %s without being asked", quoted(line))
+	if err := p.unasked(); err != nil {
+		return nil, err
 	}
 	asked := time.Now()
 	p.long = p.long[:0]
@@ -104,6 +104,9 @@ func (p *process) ask(question []byte, limit time.Duration, stop func() bool) ([
 		case stop != nil && stop():
 			return ErrInterrupted
 		case now.Sub(asked) >= limit:
+			if closedWithin(p.exited, pollEvery) { // a child holds its stdout open
+				return errors.New(p.ending())
+			}
 			return fmt.Errorf("gave no answer within %v", limit)
 		default:
 			p.setDeadline(now)
@@ -158,32 +161,53 @@ func (p *process) setDeadline(now time.Time) {
 
 // ending describes how a program ended that closed its stdout.
 func (p *process) ending() string {
-	select {
-	case <-p.silent:
-		p.cmd.Wait()
-		return fmt.Sprintf("ended without an answer (%v)", p.cmd.ProcessState)
-	case <-time.After(stopLimit):
+	if !closedWithin(p.exited, stopLimit) {
 		return "closed its stdout, and goes on running"
 	}
+	return fmt.Sprintf("ended without an answer (%v)", p.cmd.ProcessState)
+}
+
+// lastWords ends a program that has failed, and returns the last lines of its stderr. Only
+// then is it certain that they have all been read.
+func (p *process) lastWords() string {
+	killGroup(p.cmd.Process)
+	closedWithin(p.silent, stopLimit)
+	return p.stderr.last()
+}
+
+func closedWithin(c <-chan struct{}, limit time.Duration) bool {
+	select {
+	case <-c:
+		return true
+	case <-time.After(limit):
+		return false
+	}
+}
+
+// unasked returns an error if the program has printed something since its last answer.
+func (p *process) unasked() error {
+	text, _ := p.lines.Peek(p.lines.Buffered())
+	if len(text) == 0 {
+		text = waitingIn(p.out)
+	}
+	if len(text) == 0 {
+		return nil
+	}
+	line, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
+	return fmt.Errorf("printed %s without being asked", quoted(line))
 }
 
 // stop ends the process and everything that it started in its group. With a last question
 // it gets the chance to end by itself within limit, and stop reports whether it did.
 func (p *process) stop(last []byte, limit time.Duration) (byItself bool) {
-	if last != nil && p.cmd.ProcessState == nil {
+	if last != nil {
 		p.in.SetWriteDeadline(time.Now().Add(limit))
 		p.in.Write(last)
 		p.in.Close()
-		select {
-		case <-p.silent:
-			byItself = true
-		case <-time.After(limit):
-		}
+		byItself = closedWithin(p.silent, limit)
 	}
 	killGroup(p.cmd.Process)
-	if p.cmd.ProcessState == nil {
-		p.cmd.Wait()
-	}
+	<-p.exited
 	p.in.Close()
 	p.out.Close()
 	return byItself

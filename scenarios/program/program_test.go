@@ -16,6 +16,7 @@ import (
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
+	"meshsim/trace/analysis"
 )
 
 // withProgram returns a line n0 … n3 that sends 3 messages from n0 to n3, with a program
@@ -115,6 +116,7 @@ lose = "`+lose+`"`)
 func TestBadPrograms(t *testing.T) {
 	for _, c := range []struct{ mode, behaviour, want string }{
 		{"app", "dies", "ended without an answer (exit status 3); its last words:\nfirst\nKeyError: 'n0'"},
+		{"app", "orphans", "ended without an answer (exit status 3)"},
 		{"app", "talks", "printed {} without being asked"},
 		{"app", "prints", "answered here I am; allowed: one JSON object in a line"},
 		{"app", "empty", "answered an empty line"},
@@ -137,6 +139,23 @@ func TestBadPrograms(t *testing.T) {
 			checkBadProgram(t, c.mode, c.behaviour, c.want)
 		})
 	}
+}
+
+func TestBuiltInNodesCatchUpFromAProgram(t *testing.T) {
+	t.Parallel()
+	var all analysis.Recording
+	run(t, withProgram(t, "n3", "app", "archive", "[memory]\nsync_interval = \"1s\"\nchunk_size = 32\n"), scenarios.Options{Sinks: []trace.Sink{&all}})
+	records, announced := 0, 0
+	for _, e := range all.Events {
+		if e.Kind == trace.MemoryUpdated && e.Node == 0 {
+			records++
+		}
+		if e.Kind == trace.EnvelopeDelivered && e.Type == "ANNOUNCE" {
+			announced++
+		}
+	}
+	assert.Equal(t, 100, records, "more than one chunk")
+	assert.Equal(t, 3, announced, "the other nodes understand it")
 }
 
 func TestSilentProgram(t *testing.T) {
