@@ -18,7 +18,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -26,8 +30,9 @@ import (
 var packagesByDefault = []string{"mesh", "trust", "rtt", "netmodel"}
 
 const (
-	drawnRuns  = 100 // of a mutation, which are compared with those of the code as it is
-	candidates = 3   // times as many mutations are built as are looked for, since not all make a difference
+	drawnRuns    = 100 // of a mutation, which are compared with those of the code as it is
+	judgePackage = "./.ci/mutations/judge"
+	candidates   = 4 // times as many mutations are built as are looked for, since not all make a difference
 )
 
 func main() {
@@ -53,6 +58,7 @@ type benchmark struct {
 	cpu   time.Duration
 
 	root, dir string // of the module; for the program and mutated files
+	executed  map[sourceLine]bool
 }
 
 func (b *benchmark) run(names []string) (err error) {
@@ -63,6 +69,9 @@ func (b *benchmark) run(names []string) (err error) {
 		return err
 	}
 	defer os.RemoveAll(b.dir)
+	if err := b.baseline(names); err != nil {
+		return err
+	}
 	for _, name := range names {
 		if err := b.measure(name); err != nil {
 			return err
@@ -83,32 +92,81 @@ func (b *benchmark) measure(name string) error {
 	}
 	h := fnv.New64()
 	h.Write([]byte(name))
-	drawn := draw(pkg, all, rand.New(rand.NewPCG(b.seed, h.Sum64())), candidates*b.count)
-	if err := b.build(pkg.Name, name, drawn); err != nil {
-		return err
+	random := rand.New(rand.NewPCG(b.seed, h.Sum64()))
+	for kind, list := range all {
+		all[kind] = slices.DeleteFunc(list, func(m mutation) bool { return !b.executed[sourceLine{m.file, m.line}] })
 	}
-	digests, err := b.judge(0, 5*time.Minute, "digests", fmt.Sprint(drawnRuns))
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(b.digests(), digests, 0o666); err != nil {
-		return err
-	}
-	looked, found := 0, 0
-	for i := range drawn {
-		if answer, err := b.judge(i+1, time.Minute, "differs", b.digests()); looked == b.count || err != nil || string(answer) != "true\n" {
-			continue
+	var s score
+	for s.looked < b.count {
+		drawn := draw(pkg, all, random, candidates*b.count)
+		if len(drawn) == 0 {
+			break
 		}
-		looked++
-		v, word := b.fuzz(i+1), "missed"
-		if v.Signature != "" {
-			found++
+		if err := b.build(pkg.Name, name, drawn); err != nil {
+			return err
+		}
+		b.lookFor(drawn, b.effective(len(drawn), b.count-s.looked), &s)
+	}
+	fmt.Printf("%s: found %d of %d mutations, %d of them by a crash\n", name, s.found, s.looked, s.crashes)
+	return nil
+}
+
+type score struct{ looked, found, crashes int }
+
+// effective returns the numbers of the first mutations that change a digest. One that makes
+// a run endless has no digest.
+func (b *benchmark) effective(built, wanted int) (numbers []int) {
+	differs := make([]bool, built)
+	var have atomic.Int64
+	inParallel(built, func(i int) bool {
+		answer, err := b.judge(i+1, 20*time.Second, "differs", b.digests())
+		if differs[i] = err == nil && string(answer) == "true\n"; differs[i] {
+			have.Add(1)
+		}
+		return have.Load() < int64(wanted)
+	})
+	for i := range differs {
+		if differs[i] && len(numbers) < wanted {
+			numbers = append(numbers, i+1)
+		}
+	}
+	return numbers
+}
+
+// lookFor runs a campaign for each of some mutations, and prints what it says.
+func (b *benchmark) lookFor(drawn []mutation, numbers []int, s *score) {
+	verdicts := make([]verdict, len(numbers))
+	inParallel(len(numbers), func(i int) bool {
+		verdicts[i] = b.fuzz(numbers[i])
+		return true
+	})
+	for i, v := range verdicts {
+		word := "missed"
+		if s.looked++; v.Signature != "" {
+			s.found++
 			word = "found "
 		}
-		fmt.Printf("%s %2d  %s\n            %s after %d runs, %.0f s: %s\n", word, i+1, drawn[i].describe(b.root), v.Signature, v.Runs, v.CPU.Seconds(), v.Detail)
+		if strings.HasPrefix(v.Signature, "crash") {
+			s.crashes++
+		}
+		fmt.Printf("%s %2d  %s\n           %s after %d runs, %.0f s: %s\n", word, s.looked, drawn[numbers[i]-1].describe(b.root), v.Signature, v.Runs, v.CPU.Seconds(), v.Detail)
 	}
-	fmt.Printf("%s: found %d of %d mutations\n", name, found, looked)
-	return nil
+}
+
+// inParallel calls do for 0 … n − 1 in order, on all cores, as long as it returns true.
+func inParallel(n int, do func(i int) bool) {
+	var next atomic.Int64
+	var all sync.WaitGroup
+	for range runtime.NumCPU() {
+		all.Go(func() {
+			for {
+				if i := int(next.Add(1) - 1); i >= n || !do(i) {
+					return
+				}
+			}
+		})
+	}
+	all.Wait()
 }
 
 func (b *benchmark) program() string { return filepath.Join(b.dir, "judge") }
@@ -150,10 +208,7 @@ func (b *benchmark) build(pkg, name string, with []mutation) error {
 	if err := os.WriteFile(overlay, list, 0o666); err != nil {
 		return err
 	}
-	if text, err := exec.Command("go", "build", "-overlay", overlay, "-o", b.program(), "./.ci/mutations/judge").CombinedOutput(); err != nil {
-		return fmt.Errorf("%s%w", text, err)
-	}
-	return nil
+	return goTool("build", "-overlay", overlay, "-o", b.program(), judgePackage)
 }
 
 // verdict is what a campaign found.
@@ -177,6 +232,6 @@ func (b *benchmark) fuzz(mutation int) (v verdict) {
 func (b *benchmark) judge(mutation int, limit time.Duration, args ...string) ([]byte, error) {
 	shell := fmt.Sprintf(`ulimit -t %d && ulimit -v %d && exec "$0" "$@"`, int(limit.Seconds()), 8<<20)
 	c := exec.Command("sh", slices.Concat([]string{"-c", shell, b.program()}, args)...)
-	c.Env = append(os.Environ(), "GOMAXPROCS=1", fmt.Sprint("MUTATION=", mutation))
+	c.Env = append(os.Environ(), "GOMAXPROCS=1", "GOCOVERDIR="+b.dir, fmt.Sprint("MUTATION=", mutation))
 	return c.Output()
 }

@@ -250,6 +250,7 @@ func draw(pkg *packages.Package, all map[string][]mutation, random *rand.Rand, c
 		random.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
 	}
 	left := slices.Clone(kinds)
+	var later []mutation // left for the next draw
 	for len(left) > 0 && len(chosen) < count {
 		i := random.IntN(len(left))
 		list := all[left[i]]
@@ -260,9 +261,14 @@ func draw(pkg *packages.Package, all map[string][]mutation, random *rand.Rand, c
 		m := list[0]
 		all[left[i]] = list[1:]
 		overlaps := slices.ContainsFunc(chosen, func(o mutation) bool { return o.file == m.file && o.from < m.to && m.from < o.to })
-		if !overlaps && builds(pkg, []mutation{m}) {
+		if overlaps {
+			later = append(later, m)
+		} else if builds(pkg, []mutation{m}) {
 			chosen = append(chosen, m)
 		}
+	}
+	for _, m := range later {
+		all[m.kind] = append(all[m.kind], m)
 	}
 	return chosen
 }
