@@ -23,8 +23,10 @@ type Cause struct {
 	Name string `json:"name"`
 
 	// Alone is true if the run passes as soon as this part alone is taken out. If not, other
-	// parts would have caused the failure as well.
+	// parts would have caused the failure as well, or the run fails in another way.
 	Alone bool `json:"alone"`
+	// Otherwise is that other way; "" if there is none.
+	Otherwise Signature `json:"otherwise,omitempty"`
 }
 
 // Blame says what a failure needs.
@@ -65,7 +67,7 @@ func (b Blamer) Blame(s *scenarios.Scenario) (*Blame, error) {
 		fails = Shrinker{Stop: b.Stop}.fails
 	}
 	whole.Record = nil
-	w.fails = func(s *scenarios.Scenario) bool { return fails(s, false) == w.Signature }
+	w.fails = func(s *scenarios.Scenario) Signature { return fails(s, false) }
 	w.Runs++
 	if w.Signature = fails(whole, false); w.Signature == "" {
 		return nil, ErrPasses
@@ -150,16 +152,18 @@ type blaming struct {
 	Blame
 	whole *scenarios.Scenario
 	parts []part
-	fails func(*scenarios.Scenario) bool
+	fails func(*scenarios.Scenario) Signature
 }
 
 func (w *blaming) exhausted() bool { return w.Runs >= w.Attempts || w.Stop != nil && w.Stop() }
 
 // failsAs reports whether a scenario fails like the original. One that is not valid, such
 // as one whose expectation names a fault that is missing, does not.
-func (w *blaming) failsAs(s *scenarios.Scenario) bool {
+func (w *blaming) failsAs(s *scenarios.Scenario) bool { return w.failure(s) == w.Signature }
+
+func (w *blaming) failure(s *scenarios.Scenario) Signature {
 	if _, err := s.Validate(); err != nil {
-		return false
+		return ""
 	}
 	w.Runs++
 	if w.Progress != nil {
@@ -202,7 +206,12 @@ func (w *blaming) search() {
 	w.Needed = []Cause{}
 	for _, i := range needed {
 		c := w.parts[i].Cause
-		c.Alone = !w.exhausted() && !w.failsAs(w.without(i))
+		if !w.exhausted() {
+			failure := w.failure(w.without(i))
+			if c.Alone = failure == ""; failure != w.Signature {
+				c.Otherwise = failure
+			}
+		}
 		w.Needed = append(w.Needed, c)
 	}
 }

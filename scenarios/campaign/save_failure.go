@@ -44,14 +44,14 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 	if err != nil {
 		return "", "", err
 	}
-	path = run.FailurePath(folder, f.first.Name, f.first.Seed, string(f.Signature))
+	whole.Record = &schema.Record{Engine: scenarios.Engine, Failure: string(f.Signature)}
+	path = run.FailurePath(folder, &schema.Scenario{Name: f.first.Name, Seed: f.first.Seed}, ".fail.toml", whole.Record)
 	detail, _, _ := strings.Cut(f.Detail, "\n")
 	whole.Comment = []string{
 		fmt.Sprintf("A run of %q that failed, %s; first seed %d of %d.", f.first.Name, how, f.first.Seed, f.Count),
 		fmt.Sprintf("%s: %s", f.Signature, detail),
 		fmt.Sprintf("meshsim fuzz %s --seed %d --runs 1", filepath.Base(path), whole.Seed),
 	}
-	whole.Record = &schema.Record{Engine: scenarios.Engine, Failure: string(f.Signature)}
 	if r, err := small.Run(scenarios.Options{}); err == nil {
 		if whole.Record.Digest, whole.Record.Code = r.Digest, r.Code; r.Code != "" {
 			whole.Comment[2] = "Only the program that has its nodes in Go can repeat it: " + r.Code

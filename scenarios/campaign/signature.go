@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
-	"meshsim/trace"
+	"meshsim/scenarios/run"
 )
 
 // Signature says how a run failed. Failures with the same signature probably have the
@@ -39,7 +39,10 @@ func SignatureOf(r *scenarios.Result, err error) Signature {
 	}
 	for _, e := range r.Expectations {
 		if e.Verdict == scenarios.Failed {
-			return Signature("expectation " + e.Name + mainLossReason(r, e.Expr))
+			if cause := run.MainLoss(r, e.Expr); cause != "" {
+				return Signature("expectation " + e.Name + ": " + cause)
+			}
+			return Signature("expectation " + e.Name)
 		}
 	}
 	return ""
@@ -60,34 +63,4 @@ func programSignature(why string) Signature {
 	_, why, _ = strings.Cut(why, "), ") // after the node, the command and the number of the question
 	lines := strings.Split(strings.TrimSpace(why), "\n")
 	return Signature("program: " + variableParts.ReplaceAllString(lines[len(lines)-1], "#"))
-}
-
-// partOfTraffic matches the class or flow whose messages an expression is about.
-var partOfTraffic = regexp.MustCompile(`traffic\.(classes|flows)\.([\w-]+)`)
-
-// mainLossReason distinguishes why the messages of an expectation did not arrive: those
-// lost to a fault are a different failure than those still in flight at the end. Control
-// traffic does not count.
-func mainLossReason(r *scenarios.Result, expression string) string {
-	if !strings.Contains(expression, "deliver") && !strings.Contains(expression, "lost") && !strings.Contains(expression, "loss") {
-		return ""
-	}
-	t := &r.Metrics.Traffic
-	lost, open := &t.LostBy, t.InFlight
-	if part := partOfTraffic.FindStringSubmatch(expression); part != nil {
-		of := t.Classes
-		if part[1] == "flows" {
-			of = t.Flows
-		}
-		if c, ok := of[part[2]]; ok {
-			lost, open = &c.LostBy, c.InFlight
-		}
-	}
-	what, most := "messages under way at the end", open
-	for _, cause := range trace.LossCauses() {
-		if n := lost.Of(cause); n > most {
-			what, most = cause.String(), n
-		}
-	}
-	return ": " + what
 }

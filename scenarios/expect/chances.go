@@ -89,7 +89,11 @@ func (s *Set) messagesOf(n *name) *trace.ClassSummary {
 	s.summary()
 	switch {
 	case n.partial:
-		p := s.part(n.of)
+		of := n.of
+		if n.nodeOf != nil {
+			of.Node = n.nodeOf(n.args[0])
+		}
+		p := s.part(of)
 		p.update(s)
 		return &p.sum
 	case n.metric.class != nil:

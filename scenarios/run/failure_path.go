@@ -10,15 +10,15 @@ import (
 	"meshsim/sim"
 )
 
-// FailurePath returns where to write a failure: NAME-SEED.fail.toml, or with a short hash
-// of the failure before .fail if that name has another one already, which stays.
-func FailurePath(folder, name string, seed sim.Seed, failure string) string {
-	base := filepath.Join(folder, fmt.Sprintf("%s-%d", FileName(name), seed))
-	path := base + ".fail.toml"
-	if text, err := os.ReadFile(path); err != nil || sameFailure(schema.RecordedFailure(text), failure) {
-		return path
+// FailurePath returns where to write a failure: NAME-SEED and the ending. If that file has
+// another failure, it stays, and a short hash of the new failure precedes the ending.
+func FailurePath(folder string, s *schema.Scenario, ending string, r *schema.Record) string {
+	base := filepath.Join(folder, fmt.Sprintf("%s-%d", FileName(s.Name), s.Seed))
+	text, err := os.ReadFile(base + ending)
+	if failure, cause := schema.RecordedFailure(text); err != nil || sameFailure(failure, r.Failure) && cause == r.Cause {
+		return base + ending
 	}
-	return fmt.Sprintf("%s-%06x.fail.toml", base, sim.Hash(whatFailed(failure))>>40)
+	return fmt.Sprintf("%s-%06x%s", base, sim.Hash(whatFailed(r.Failure)+r.Cause)>>40, ending)
 }
 
 // found matches what differs between runs that fail alike: when, and what was found.

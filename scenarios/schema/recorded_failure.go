@@ -2,12 +2,14 @@ package schema
 
 import "github.com/BurntSushi/toml"
 
-// RecordedFailure returns what the record of a .fail.toml says that failed, or "" if the
-// text has none.
-func RecordedFailure(text []byte) string {
-	var s struct{ Record struct{ Failure string } }
-	if err := toml.Unmarshal(text, &s); err != nil {
-		return ""
+// RecordedFailure returns what the record of a .fail.toml says that failed, and why; "" if the
+// text does not say.
+func RecordedFailure(text []byte) (failure, cause string) {
+	var s struct {
+		Record struct{ Failure, Cause string }
 	}
-	return s.Record.Failure
+	if err := toml.Unmarshal(text, &s); err != nil {
+		return "", ""
+	}
+	return s.Record.Failure, s.Record.Cause
 }

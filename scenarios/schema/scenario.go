@@ -281,6 +281,7 @@ type Record struct {
 	Engine   int64             `toml:"engine" doc:"engine version"`
 	Digest   string            `toml:"digest" doc:"digest of the run"`
 	Failure  string            `toml:"failure" doc:"what failed"`
+	Cause    string            `toml:"cause" doc:"why most messages of the failed expectation did not arrive"`
 	Answers  string            `toml:"answers" doc:"what programs answered, as base64 of zstd of JSON lines"`
 	Programs map[string]string `toml:"programs" doc:"SHA-256 of the files in which the programs are"`
 	FailFast bool              `toml:"fail_fast" default:"false" doc:"whether the run ended at its first failure"`

@@ -299,12 +299,12 @@ func (s *Scenario) WithDefaults() *Scenario {
 
 // Worsens reports whether a new value would do more harm than the old one, by the tag
 // worse. Zero is endless for an optional key without default, such as until, and for
-// "unlimited".
+// "unlimited"; but a beginning at zero is the earliest.
 func (f *Field) Worsens(old, now reflect.Value) bool {
 	if f.worse == "" {
 		return false
 	}
-	endless := f.DefaultText == "" && !f.Required || f.DefaultText == "unlimited"
+	endless := f.DefaultText == "" && !f.Required && f.Key != "at" || f.DefaultText == "unlimited"
 	size := func(v reflect.Value) float64 {
 		n := 0.0
 		switch {

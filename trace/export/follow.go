@@ -115,7 +115,7 @@ func (m *message) follow(e *trace.Event) {
 		m.ended = 1
 		m.arrive(e.T, e.SegmentHops)
 	case trace.SessionDrop:
-		m.ended, m.reason = 1, e.Why
+		m.ended, m.reason = 1, trace.LostIn(e.Why).String()
 	case trace.EnvelopeSent:
 		m.created = max(int64(e.Copies), 1)
 	case trace.EnvelopeTransmitted:

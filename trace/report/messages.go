@@ -25,7 +25,7 @@ type messages struct {
 	order []*flow // as they first sent
 	pairs []reach // by sender, then receiver; nil: too many
 
-	due, got  int64
+	tally
 	lost      map[string]int64 // by cause
 	latency   trace.Histogram
 	latencies []trace.Histogram // by the step of sending
@@ -34,6 +34,7 @@ type messages struct {
 // message is one that is not everywhere yet.
 type message struct {
 	flow     *flow
+	sent     time.Duration
 	origin   sim.NodeID
 	copies   int32 // under way; 1 while a session holds it, whatever becomes of its segments
 	due, got int32
@@ -58,8 +59,18 @@ func (s nodeSet) add(n sim.NodeID) bool {
 type flow struct {
 	name     string
 	due, got series
+	measured tally
+	slowest  time.Duration
 	latency  trace.Histogram
 }
+
+// tally counts the deliveries of measured messages.
+type tally struct {
+	due, got  int64
+	undecided int64 // under way at the end, for no longer than the slowest of their flow took
+}
+
+func (t tally) decided() int64 { return t.due - t.undecided }
 
 // reach is how many messages one node sent to another, and how many arrived.
 type reach struct{ due, got int32 }
@@ -113,7 +124,7 @@ func (m *messages) emit(e *trace.Event) {
 
 // submitted begins a message with its copies; to is whom it is for.
 func (m *messages) submitted(e *trace.Event, to sim.NodeID, copies int32) {
-	one := &message{flow: m.flowOf(e.Flow), origin: e.Node, copies: copies, due: 1, session: e.Kind == trace.SessionOffer, measured: time.Duration(e.T) >= m.from && time.Duration(e.T) <= m.to}
+	one := &message{flow: m.flowOf(e.Flow), sent: time.Duration(e.T), origin: e.Node, copies: copies, due: 1, session: e.Kind == trace.SessionOffer, measured: time.Duration(e.T) >= m.from && time.Duration(e.T) <= m.to}
 	if to == sim.Everyone {
 		one.due, one.there = 0, make(nodeSet, len(m.up)/64+1)
 		for i, up := range m.up {
@@ -129,6 +140,7 @@ func (m *messages) submitted(e *trace.Event, to sim.NodeID, copies int32) {
 	m.nodes.all[e.Node].sent++
 	if one.measured {
 		m.due += int64(one.due)
+		one.flow.measured.due += int64(one.due)
 	}
 }
 
@@ -218,6 +230,8 @@ func (m *messages) arrived(e *trace.Event, one *message) {
 	}
 	if one.measured {
 		m.got++
+		one.flow.measured.got++
+		one.flow.slowest = max(one.flow.slowest, e.Latency)
 		m.latency.Add(int64(e.Latency))
 		one.flow.latency.Add(int64(e.Latency))
 	}
@@ -248,6 +262,20 @@ func (m *message) cause() string {
 		return "missed"
 	}
 	return cmp.Or(m.why, trace.Duplicate.String())
+}
+
+// finish counts the undecided messages at the end of the run.
+func (m *messages) finish(end time.Duration) {
+	m.undecided = 0
+	for _, f := range m.order {
+		f.measured.undecided = 0
+	}
+	for _, one := range m.open {
+		if f := one.flow; one.measured && one.copies > 0 && one.due > one.got && f.measured.got > 0 && end-one.sent <= f.slowest {
+			m.undecided += int64(one.due - one.got)
+			f.measured.undecided += int64(one.due - one.got)
+		}
+	}
 }
 
 // fate is what became of the measured messages that did not arrive: lost by cause, and

@@ -92,6 +92,7 @@ func newPage(runs []*Run) *page {
 	var within latencyRange
 	for _, r := range runs {
 		r.outages.finish(len(r.mesh.Names), r.mesh.Links)
+		r.messages.finish(r.reached())
 		top.include(r.Collector)
 		within.include(r.messages.latency.Summary())
 		titles = append(titles, strings.TrimSpace(r.Name+" "+r.Verdict))

@@ -76,7 +76,7 @@ func (l *link) share() float64 { return float64(l.lost) / max(float64(l.offered)
 
 func median(values []float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
-	return sorted[len(sorted)/2]
+	return sorted[(len(sorted)-1)/2] // the lower one, so that one of two links can stand out
 }
 
 // picture draws the mesh; nil if it is too large to be read.

@@ -110,12 +110,12 @@ func (r *Run) flowTable() *table {
 	if len(all) < 2 {
 		return nil
 	}
-	of := func(f *flow) float64 { return float64(f.got.sum()) / max(float64(f.due.sum()), 1) }
+	of := func(f *flow) float64 { return float64(f.measured.got) / max(float64(f.measured.decided()), 1) }
 	slices.SortStableFunc(all, func(a, b *flow) int { return cmp.Compare(of(a), of(b)) })
 	var rows []row
 	for _, f := range all {
 		rows = append(rows, row{Name: f.name, Cells: []cell{
-			number(f.due.sum()), share(f.got.sum(), f.due.sum()), span(f.latency.Percentile(50)), span(f.latency.Percentile(95)),
+			number(f.measured.decided()), share(f.measured.got, f.measured.decided()), span(f.latency.Percentile(50)), span(f.latency.Percentile(95)),
 			{Spark: sparkline(f.got, f.due.minus(f.got))},
 		}})
 	}

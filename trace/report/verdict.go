@@ -121,14 +121,17 @@ func (r *Run) fate() *fate {
 		return nil
 	}
 	lost, underWay := m.fate()
-	f := &fate{Share: percent(m.got, m.due), Total: plural(m.due, "message", "messages")}
+	f := &fate{Share: percent(m.got, m.decided()), Total: plural(m.decided(), "message", "messages")}
 	f.Parts = append(f.Parts, fatePart{m.got, count(m.got), "arrived", "good"})
 	reasons := slices.SortedFunc(maps.Keys(lost), func(a, b string) int { return cmp.Or(cmp.Compare(lost[b], lost[a]), cmp.Compare(a, b)) })
 	for i, why := range reasons {
 		f.Parts = append(f.Parts, fatePart{lost[why], count(lost[why]), inWords(why), "bad b" + strconv.Itoa(min(i, 2))})
 	}
-	if underWay > 0 {
+	if underWay -= m.undecided; underWay > 0 {
 		f.Parts = append(f.Parts, fatePart{underWay, count(underWay), "still under way", "way"})
+	}
+	if m.undecided > 0 {
+		f.Parts = append(f.Parts, fatePart{0, count(m.undecided), "more sent too close to the end to count", "way"})
 	}
 	for _, e := range r.Expectations {
 		found := wantedShare.FindStringSubmatch(e.Expr)
@@ -137,7 +140,7 @@ func (r *Run) fate() *fate {
 		}
 		share, _ := strconv.ParseFloat(found[1], 64)
 		f.Wanted = &tick{100 * share, strconv.FormatFloat(math.Round(share*1e4)/100, 'f', -1, 64) + nbsp + "% expected"}
-		if few := int64(math.Ceil(share*float64(m.due))) - m.got; few > 0 && e.Verdict != passed {
+		if few := int64(math.Ceil(share*float64(m.decided()))) - m.got; few > 0 && e.Verdict != passed {
 			f.Short = ", " + count(few) + " too few"
 		}
 		break
@@ -166,13 +169,26 @@ func (r *Run) hints() []string {
 	}
 	for _, f := range r.Faults {
 		if f.Effect.Envelopes > lost/10 {
-			said = append(said, "“"+f.Name+"” ("+moment(f.At)+" – "+moment(f.Until)+") hit "+plural(f.Effect.Envelopes, "copy", "copies")+".")
+			said = append(said, "“"+f.Name+"” ("+f.when()+") hit "+plural(f.Effect.Envelopes, "copy", "copies")+".")
+		}
+	}
+	for _, a := range r.Adversaries {
+		if n := a.Harm.Dropped + a.Harm.Altered; n > 0 {
+			said = append(said, some(r.names(a.Nodes), 6)+" ("+strings.ReplaceAll(a.Behaviour, "_", " ")+") dropped or altered "+plural(n, "copy", "copies")+".")
 		}
 	}
 	if most > lost/4 && len(r.links.all) > 1 {
 		said = append(said, percent(most, lost)+" of all that links lost was lost between "+r.linkEnds(worst)+".")
 	}
 	return said
+}
+
+// when says at which times a fault is active.
+func (f *Fault) when() string {
+	if f.Every > 0 {
+		return moment(f.At) + " – " + moment(f.At+f.Lasts) + ", and again every " + moment(f.Every)
+	}
+	return moment(f.At) + " – " + moment(f.Until)
 }
 
 // happening is something at an instant that a reader can go to.
@@ -193,6 +209,10 @@ func (r *Run) happens(t time.Duration, text string) happening {
 func (r *Run) moments() []happening {
 	var all []happening
 	for _, f := range r.Faults {
+		if f.Every > 0 {
+			all = append(all, r.happens(f.At, "“"+f.Name+"” begins: "+f.when()))
+			continue
+		}
 		all = append(all, r.happens(f.At, "“"+f.Name+"” begins"))
 		if f.Until < r.mesh.Duration {
 			all = append(all, r.happens(f.Until, "“"+f.Name+"” ends"))

@@ -72,7 +72,9 @@ func (p *printer) blame(b *campaign.Blame) {
 		p.line("It needs:")
 		for _, c := range b.Needed {
 			why := "without it, the run passes"
-			if !c.Alone {
+			if c.Otherwise != "" {
+				why = "without it, the run fails in another way (" + string(c.Otherwise) + ")"
+			} else if !c.Alone {
 				why = "without it alone, others have the same effect"
 			}
 			p.row(c.Kind, "%s: %s", c.Name, why)

@@ -23,6 +23,7 @@ type printer struct {
 
 	scenario *scenarios.Scenario // of the result to print; nil: unknown
 	arrived  *deliveries         // nil: not shown
+	nodes    *nodeCounts         // likewise
 
 	called func(id string) string // a node with its name in a file; nil: by its id alone
 }
@@ -88,6 +89,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 			p.deliveries(p.arrived)
 		}
 		p.trafficParts(&r.Metrics.Traffic)
+		p.nodeCounts(p.nodes)
 		p.links(r.Metrics.Links.By)
 		p.checkpoints(r.Checkpoints)
 	}
@@ -121,6 +123,7 @@ func (p *printer) summary(r *scenarios.Result) {
 		p.row("latency", "%v mean, %v median, %v p95, %v p99, %v max", short(l.Mean), short(l.P50), short(l.P95), short(l.P99), short(l.Max))
 		p.row("hops", "%.2f mean, %d max", t.Hops.Mean, t.Hops.Max)
 	}
+	p.requests(&t.ClassSummary)
 	p.row("links", "%s transmissions, %s bytes", count(m.Links.Transmissions), count(m.Links.Bytes))
 	if c := &m.Control; c.Envelopes > 0 {
 		p.row("control", "%s envelopes, %s transmissions, %s bytes, %s drops", count(c.Envelopes), count(c.Transmissions), count(c.Bytes), count(c.Drops))
@@ -169,6 +172,22 @@ func (p *printer) messages(t *trace.ClassSummary) {
 			}
 		}
 		p.row("", "%s in flight: %s", count(t.InFlight), strings.Join(places, ", "))
+	}
+}
+
+// requests prints what became of requests, and how many messages missed their deadline.
+func (p *printer) requests(t *trace.ClassSummary) {
+	if t.Late > 0 {
+		p.row("deadlines", "%s not delivered in time", count(t.Late))
+	}
+	q := &t.Requests
+	if q.Sent == 0 {
+		return
+	}
+	p.row("requests", "%s = %s answered + %s unanswered + %s under way; %s timed out",
+		count(q.Sent), count(q.Answered), count(q.Unanswered), count(q.Undecided), count(q.TimedOut))
+	if l := &q.RoundTripNS; l.Count > 0 {
+		p.row("round trip", "%v median, %v p95, %v max", short(l.P50), short(l.P95), short(l.Max))
 	}
 }
 
@@ -329,6 +348,9 @@ func (p *printer) expectations(r *scenarios.Result) {
 		} else {
 			p.row("", "found %s at %v, %s%s", e.Value, time.Duration(e.AtNS), plural(e.Evaluations, "evaluation"), note)
 		}
+	}
+	if len(r.Expectations) == 0 {
+		p.row("expected", "nothing: the scenario has no [[expect]]")
 	}
 	passed := 0
 	for _, i := range r.Invariants {

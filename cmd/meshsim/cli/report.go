@@ -256,8 +256,8 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			Every: time.Duration(f.EveryNS), Lasts: given.Until - given.At,
 		})
 	}
-	for _, m := range s.past.Scenario.Misconducts(s.mesh) {
-		r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From)})
+	for i, m := range s.past.Scenario.Misconducts(s.mesh) {
+		r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From), Harm: result.Adversaries[i].Harm})
 	}
 	return nil
 }

@@ -129,7 +129,7 @@ func (a *app) refuseOverrides(verb string) error {
 // watch returns options for a run that shows its progress on a terminal and that Ctrl-C
 // ends in an orderly way. A second Ctrl-C kills the process. done undoes both.
 func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done func()) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interruptible()
 	context.AfterFunc(ctx, stop)
 	o.Stop = func() bool { return ctx.Err() != nil }
 	o.OnStderr = a.printProgram()
@@ -151,4 +151,14 @@ func (a *app) printer() *printer {
 func isTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
+}
+
+// interruptible returns a context that ends with Ctrl-C, a kill, or the loss of the terminal,
+// so that programs are stopped and files completed.
+func interruptible() (context.Context, context.CancelFunc) {
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // as under nohup
+		signals = append(signals, syscall.SIGHUP)
+	}
+	return signal.NotifyContext(context.Background(), signals...)
 }

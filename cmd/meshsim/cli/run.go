@@ -72,6 +72,7 @@ type runRequest struct {
 	scenario *scenarios.Scenario
 	options  scenarios.Options
 	arrived  *deliveries // nil: not asked for
+	nodes    *nodeCounts // likewise
 }
 
 func (a *app) runScenarios(args []string, f runFlags) error {
@@ -103,9 +104,14 @@ func (a *app) runScenario(name string, f runFlags) error {
 	defer done()
 	o.FailFast = f.failFast
 	var arrived *deliveries
+	var nodes *nodeCounts
 	if a.verbose && !a.json && !a.quiet {
 		arrived = &deliveries{duration: s.Duration}
 		o.Sinks = append(o.Sinks, arrived)
+		if m, err := s.Mesh(); err == nil { // otherwise the run reports it
+			nodes = newNodeCounts(m.IDs())
+			o.Sinks = append(o.Sinks, nodes)
+		}
 	}
 	file, err := f.trace.open(s, name, &o)
 	if err != nil {
@@ -131,7 +137,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 	if isClosedPipe(err) {
 		return err
 	}
-	return errors.Join(err, a.report(&runRequest{f, name, s, o, arrived}, r))
+	return errors.Join(err, a.report(&runRequest{f, name, s, o, arrived, nodes}, r))
 }
 
 // report prints the result of a run, and writes the file of a failed one. If something
@@ -155,7 +161,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	}
 	a.line.clear()
 	p := a.printer()
-	p.scenario, p.arrived = run.scenario, run.arrived
+	p.scenario, p.arrived, p.nodes = run.scenario, run.arrived, run.nodes
 	if run.trace.toStdout() {
 		p.w, p.colour = a.err, false
 	}

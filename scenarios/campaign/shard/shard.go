@@ -1,4 +1,3 @@
-// Package shard splits a campaign between machines that know nothing of each other.
 package shard
 
 import (

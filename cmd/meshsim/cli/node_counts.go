@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"text/tabwriter"
+
+	"meshsim/trace"
+)
+
+// nodeCounts is a sink that counts what each node does with the messages of applications.
+type nodeCounts struct {
+	names []string
+	of    []nodeCount
+}
+
+type nodeCount struct{ sent, received, forwarded, dropped int64 }
+
+func newNodeCounts(names []string) *nodeCounts {
+	return &nodeCounts{names: names, of: make([]nodeCount, len(names))}
+}
+
+// Emit implements trace.Sink.
+func (c *nodeCounts) Emit(e *trace.Event) {
+	if e.Flow.Name == "" {
+		return
+	}
+	switch n := &c.of[e.Node]; {
+	case e.Kind == trace.EnvelopeForwarded:
+		n.forwarded++
+	case e.Kind == trace.EnvelopeDropped, e.Kind == trace.SessionDrop:
+		n.dropped++
+	case e.Segment(): // its message counts where it enters and leaves the session
+	case e.Kind == trace.EnvelopeSent, e.Kind == trace.SessionOffer:
+		n.sent++
+	case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.SessionDeliver:
+		n.received++
+	}
+}
+
+// nodeCounts prints a table of the nodes that handled any message.
+func (p *printer) nodeCounts(c *nodeCounts) {
+	if c == nil || p.err != nil || !slices.ContainsFunc(c.of, func(n nodeCount) bool { return n.sent > 0 }) {
+		return
+	}
+	w := tabwriter.NewWriter(p.w, 0, 0, 3, ' ', 0)
+	fmt.Fprint(w, "\n  node\tsent\treceived\tforwarded\tcopies dropped\n")
+	for i, n := range c.of {
+		if n != (nodeCount{}) {
+			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", p.name(c.names[i]), count(n.sent), count(n.received), count(n.forwarded), count(n.dropped))
+		}
+	}
+	p.err = w.Flush()
+}
