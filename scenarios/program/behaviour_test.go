@@ -149,7 +149,7 @@ var behaviours = map[string]behaviour{
 	// archive announces itself, and answers each request with the first of its 100 records.
 	"archive": func(q *question) string {
 		if q.Type == "start" {
-			return `{"types":["SYNC_GRAPH_REQUEST"],"send":[{"envelope":{"type":"ANNOUNCE","destination":"*","payload":{"peer_id":"n3","address":"ws://n3:8765"}}}]}`
+			return `{"types":["SYNC_GRAPH_REQUEST"],"send":[{"to":"n2","envelope":{"type":"ANNOUNCE","destination":"*","payload":{"peer_id":"n3","address":"ws://n3:8765"}}}]}`
 		}
 		var request struct{ Limit int }
 		if json.Unmarshal(q.Envelope.Payload, &request) != nil {
@@ -159,7 +159,7 @@ var behaviours = map[string]behaviour{
 		for i := range min(request.Limit, 100) {
 			records = append(records, fmt.Sprintf(`{"id":"r%d","author":"n3","text":"x"}`, i))
 		}
-		return fmt.Sprintf(`{"send":[{"envelope":{"type":"SYNC_GRAPH_CHUNK","destination":%q,"payload":{"chunk":[%s],"chunk_size":%d}}}]}`, q.Envelope.Origin, strings.Join(records, ","), len(records))
+		return fmt.Sprintf(`{"send":[{"to":"n2","envelope":{"type":"SYNC_GRAPH_CHUNK","destination":%q,"payload":{"chunk":[%s],"chunk_size":%d}}}]}`, q.Envelope.Origin, strings.Join(records, ","), len(records))
 	},
 	// children leaves a process behind, which holds its stderr open.
 	"children": func(q *question) string {

@@ -144,7 +144,7 @@ func TestBadPrograms(t *testing.T) {
 func TestBuiltInNodesCatchUpFromAProgram(t *testing.T) {
 	t.Parallel()
 	var all analysis.Recording
-	run(t, withProgram(t, "n3", "app", "archive", "[memory]\nsync_interval = \"1s\"\nchunk_size = 32\n"), scenarios.Options{Sinks: []trace.Sink{&all}})
+	run(t, withProgram(t, "n3", "node", "archive", "[memory]\nsync_interval = \"1s\"\nchunk_size = 32\n"), scenarios.Options{Sinks: []trace.Sink{&all}})
 	records, announced := 0, 0
 	for _, e := range all.Events {
 		if e.Kind == trace.MemoryUpdated && e.Node == 0 {
