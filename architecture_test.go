@@ -84,6 +84,7 @@ var confined = map[string][]string{
 	"github.com/santhosh-tekuri/": {},
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},
 	"github.com/stretchr/testify": {},
+	"github.com/tidwall/gjson":    {"scenarios/campaign/*.go"},
 	"golang.org/x/tools":          {},
 	"pgregory.net/rapid":          {"scenarios/gen/*.go", "meshtest/*.go"},
 }

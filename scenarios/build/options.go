@@ -12,15 +12,16 @@ import (
 // Options are what may differ between runs of one scenario. Only NewNode, NewPolicy,
 // NewProtocols, Omit and WithoutFaults change what happens; the others observe the run.
 type Options struct {
-	Trace    func(names []string) (*trace.Writer, error) // opens the trace; names has the node ids by number
-	Sinks    []trace.Sink                                // receive the stream of events, too
-	FailFast bool                                        // end the run at the first failed expectation
-	Stop     func() bool                                 // polled regularly; true interrupts the run
-	Progress func(now time.Duration)                     // called every virtual second
-	Advance  func(now, end time.Duration)                // like Progress, with the time at which the run will end
-	OnSent   func(*mesh.Envelope)                        // called with the envelope before each envelope_sent; must not change it
-	OnStderr func(node, line string)                     // gets what programs of nodes print to stderr, from any goroutine
-	OnFailed func(*trace.Event)                          // called with the event that a trace has of each failed expectation; no sink gets it
+	Trace     func(names []string) (*trace.Writer, error) // opens the trace; names has the node ids by number
+	Sinks     []trace.Sink                                // receive the stream of events, too
+	FailFast  bool                                        // end the run at the first failed expectation
+	Stop      func() bool                                 // polled regularly; true interrupts the run
+	Progress  func(now time.Duration)                     // called every virtual second
+	Advance   func(now, end time.Duration)                // like Progress, with the time at which the run will end
+	OnSent    func(*mesh.Envelope)                        // called with the envelope before each envelope_sent; must not change it
+	OnOffered func(*mesh.Envelope)                        // likewise before each session_offer
+	OnStderr  func(node, line string)                     // gets what programs of nodes print to stderr, from any goroutine
+	OnFailed  func(*trace.Event)                          // called with the event that a trace has of each failed expectation; no sink gets it
 
 	// OnNote gets what the scenario asks of custom nodes in vain. nil: stderr gets it, once
 	// in a process. It is also among the warnings of the result.

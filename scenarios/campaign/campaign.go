@@ -190,8 +190,14 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 
 // closeUps runs the small scenarios of a seed, until one fails.
 func (c *Campaign) closeUps(o *seedResult) (finished bool) {
-	for i := range closeUps {
-		s := CloseUp(o.seed, i)
+	steer, d := &steering{reached: map[situation]*moment{}}, (&generator{o.seed}).drawsFor("aim")
+	for i := range closeUps + aimedRuns {
+		var s *scenarios.Scenario
+		if i < closeUps {
+			s = CloseUp(o.seed, i)
+		} else if s = steer.aim(d); s == nil {
+			break
+		}
 		ran, found, finished := examine(s, closeUpOracles(o.seed, i), c.Stop, false)
 		if !finished {
 			return false
@@ -201,6 +207,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 			o.scenario, o.failed = s, found
 			return true
 		}
+		steer.add(ran)
 	}
 	return true
 }

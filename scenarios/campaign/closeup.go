@@ -12,7 +12,7 @@ import (
 
 // closeUps is how many small scenarios a campaign draws for each seed besides the large
 // one.
-const closeUps = 4
+const closeUps = 3
 
 // repeating are the oracles that run the same scenario again, which takes the most time.
 var repeating = []string{"same_seed", "written_out", "light_cone"}
@@ -50,7 +50,9 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario {
 	d := w.drawsFor("close-up")
 	w.s.Duration = d.duration(2*time.Second, 8*time.Second)
 	w.fewNodes(d)
-	w.mesh = must(w.s.Mesh())
+	if !w.buildMesh() {
+		return w.s
+	}
 	w.shortRoutes()
 	w.quickHandshakes()
 	w.failures()
@@ -68,7 +70,9 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario {
 		w.anchors()
 		w.deceivers()
 	}
-	w.manyOrders()
+	if len(w.s.Adversaries) == 0 && w.on("adversary", 20) {
+		w.adversary(w.drawsFor("adversary"), true)
+	}
 	if w.on("session", 55) {
 		w.s.Session.Enabled = true
 		w.sessionQueue(&w.s.Session)
@@ -78,8 +82,30 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario {
 			s.RTOMin, s.RTOMax = r.duration(5*time.Millisecond, 300*time.Millisecond), r.duration(300*time.Millisecond, 3*time.Second)
 			s.FastRetransmit, s.Congestion = new(r.chance(50)), r.word(words("session.congestion"))
 		}
+		if w.on("session/stream", 60) {
+			w.stream(w.drawsFor("session/stream"))
+		}
 	}
+	w.manyOrders()
 	return must(scenarios.LoadBytes(w.s.TOML(), fmt.Sprintf("close-up-%d-%d.toml", of, i)))
+}
+
+// stream draws enough messages from one node to another to fill the queue and the windows of
+// their session.
+func (w *swarm) stream(d *draws) {
+	ends := d.choose(len(w.mesh.Nodes), 2)
+	from, to := w.mesh.Nodes[ends[0]].ID, w.mesh.Nodes[ends[1]].ID
+	t := schema.Traffic{
+		Name: "stream", Kind: schema.Messages{}, From: schema.NodeSet{IDs: []string{from}}, To: schema.Target{How: schema.ToNodes, IDs: []string{to}},
+		Count: int64(d.between(10, 80)), Size: schema.Bytes(int64(d.between(1, 3000))), Interval: d.duration(100*time.Microsecond, 20*time.Millisecond), Start: d.duration(0, w.s.Duration/2),
+	}
+	w.s.Traffic = append(w.s.Traffic, t)
+	if d.chance(40) {
+		at := t.Start + d.duration(0, time.Duration(t.Count)*t.Interval)
+		w.s.Actions = append(w.s.Actions,
+			schema.Action{At: min(at, w.s.Duration), Node: from, Kind: schema.Disconnect{Peer: to}},
+			schema.Action{At: min(at+d.duration(1, w.s.Duration/4), w.s.Duration), Node: from, Kind: schema.Reconnect{Peer: to}})
+	}
 }
 
 // fewNodes draws two to six nodes, and links that lose some copies or none.

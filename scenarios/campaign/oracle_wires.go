@@ -18,7 +18,7 @@ import (
 // have room for it, when its transmission begins, whether loss, a burst or corruption
 // ends it, whether it is duplicated, and when it arrives. It is a reference model: it
 // uses the seed, the keys of messages and the earlier copies, but nothing of netmodel,
-// and of sim only the draws and ratios. It follows links that no fault changes and, for
+// and of sim only the draws and ratios. It follows most links (see planChanges) and, for
 // chance, messages whose key is known.
 func wires(c *Case) string {
 	w := c.newReferenceLinks()
@@ -26,6 +26,9 @@ func wires(c *Case) string {
 		e := &c.Events[i]
 		if e.Kind == trace.EnvelopeSent && e.Control && slices.Contains(routing, e.Type) {
 			w.numberControl(e)
+		}
+		if e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd {
+			w.change(e)
 		}
 		l := w.links[topology.Ends{From: e.Node, To: e.Peer}]
 		what := ""
@@ -48,6 +51,7 @@ func wires(c *Case) string {
 // referenceLinks is the state of the links so far.
 type referenceLinks struct {
 	*Case
+	changes  map[string]*linkChange // by the name of the fault
 	links    map[topology.Ends]*referenceLink
 	last     map[*referenceLink]transmission // the last copy of each link
 	outcomes map[uint64]copyOutcome          // by number of the envelope_transmitted
@@ -73,6 +77,9 @@ func (w *referenceLinks) numberControl(e *trace.Event) {
 // referenceLink is the model of one link.
 type referenceLink struct {
 	topology.MeshLink
+	base        schema.Link   // without faults
+	active      []*linkChange // in the order of their beginning
+	clog        time.Duration
 	path        string
 	uplink      *transmitter // nil: none
 	transmitter transmitter
@@ -200,6 +207,11 @@ func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, after []tr
 			return fmt.Sprintf("a link of %d bit/s begins to send at %v, expected: %v", rate, e.Start, start)
 		}
 	}
+	if before := w.last[l].end; l.choosesLate && l.uplink == nil && !l.isProfile() && e.Cause > 0 && len(e.Because) == 0 { // no fault held it
+		if want := max(before, w.Events[e.Cause-1].T); e.Start != want {
+			return fmt.Sprintf("a link with the policy %s begins to send at %v, expected: %v", l.QueuePolicy, e.Start, want)
+		}
+	}
 	w.last[l] = now
 	burst := l.stepBurst(w.Scenario.Seed)
 	if what := w.checkPropagation(l, e, now.end, burst); what != "" {
@@ -217,10 +229,10 @@ func (c *Case) newReferenceLinks() *referenceLinks {
 			uplinks[sim.NodeID(i)] = &transmitter{queue: up.Queue}
 		}
 	}
-	changed := c.changedLinks()
+	changed := w.planChanges()
 	lost := map[sim.NodeID]bool{} // nodes whose uplink also serves links that are not modelled
 	for _, spec := range c.Mesh.Links {
-		l := &referenceLink{MeshLink: spec, uplink: uplinks[spec.From], transmitter: transmitter{queue: spec.Queue}, choosesLate: spec.QueuePolicy != "drop_tail"}
+		l := &referenceLink{MeshLink: spec, base: spec.Link, uplink: uplinks[spec.From], transmitter: transmitter{queue: spec.Queue}, choosesLate: spec.QueuePolicy != "drop_tail"}
 		l.path = "link/" + c.Mesh.Nodes[l.From].Key + "->" + c.Mesh.Nodes[l.To].Key + "/"
 		ends := topology.Ends{From: l.From, To: l.To}
 		if changed[ends] || !l.readLatencyFile(c.Scenario) {
@@ -235,19 +247,4 @@ func (c *Case) newReferenceLinks() *referenceLinks {
 		}
 	}
 	return w
-}
-
-// changedLinks returns the links that a fault may change.
-func (c *Case) changedLinks() map[topology.Ends]bool {
-	changed := map[topology.Ends]bool{}
-	resolved := c.resolved()
-	for _, f := range resolved.Faults {
-		if schema.ImpactOf(f.Kind) != schema.LinksChanged {
-			continue
-		}
-		for _, ends := range must(c.Mesh.Targets(f.Kind)).Links {
-			changed[ends] = true
-		}
-	}
-	return changed
 }

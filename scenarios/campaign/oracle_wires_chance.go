@@ -105,7 +105,7 @@ func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, end cloc
 		if l.Reorder > 0 && l.Reorder.Hit(draw("reorder")) {
 			low, high = 0, 0
 		}
-		lowest, highest = end.Add(low), end.Add(high)
+		lowest, highest = end.Add(low+l.clog), end.Add(high+l.clog)
 	}
 	if l.FIFO {
 		lowest, highest = max(lowest, latest), max(highest, latest)

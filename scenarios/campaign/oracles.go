@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"runtime/debug"
 	"slices"
@@ -38,6 +39,7 @@ func Oracles() []Oracle {
 	all := []Oracle{
 		{"same_seed", "the same seed gives the same digest again, also from the resolved, self-contained form", sameSeed, AnyNodes, false},
 		{"written_out", "the digest stays the same when every node and link, or every contact, is written out", writtenOut, AnyNodes, false},
+		{"shape", "a generated topology has as many links as its definition says, and none from a node to itself", shape, AnyNodes, false},
 		{"outages", "nothing crosses a link that is down or cut, nodes that are down or paused do nothing, and a copy is handled when it arrives", outages, AnyNodes, false},
 		{"refusals", "links refuse copies only while they are down or cut, and nodes refuse duplicates only of what they accepted", refusals, AnyNodes, false},
 		{"order", "copies leave a link in the order in which they were handed to it", order, AnyNodes, false},
@@ -55,7 +57,9 @@ func Oracles() []Oracle {
 	for _, r := range rules {
 		all = append(all, Oracle{r.name, r.doc, func(c *Case) string { return c.ask(r) }, BuiltInNodes, false})
 	}
-	return all
+	// A rule names the act that broke it, where a derived run shows only how things end.
+	derived := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !o.derives })
+	return append(slices.DeleteFunc(all, func(o Oracle) bool { return o.derives }), derived...)
 }
 
 // maxEvents bounds the runs whose events are kept for oracles.
@@ -109,7 +113,7 @@ func (c *Case) run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result
 	o.Stop, c.compared = c.stop, s
 	r, err := s.Run(o)
 	if signature := SignatureOf(r, err); signature != "" && r == nil {
-		panic(failure{signature, err.Error()})
+		panic(failure{signature, errorText(err)})
 	} else if err != nil {
 		panic(failure{"bad variant", err.Error()})
 	}
@@ -133,7 +137,8 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 		case failure:
 			found, finished = p, true
 		default:
-			found, finished = failure{crashSignature(fmt.Sprint(p)), string(debug.Stack())}, true
+			crash := &scenarios.Crash{Cause: fmt.Sprint(p), Stack: debug.Stack()}
+			found, finished = failure{crashSignature(crash.Cause), errorText(crash) + "\n" + string(crash.Stack)}, true
 		}
 	}()
 	var err error
@@ -147,7 +152,7 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	}
 	c.Result, c.record.result, c.Events = r, r, c.record.Events
 	if signature := SignatureOf(r, err); signature != "" || err != nil {
-		detail := fmt.Sprint(err)
+		detail := errorText(err)
 		if r != nil {
 			detail = r.Failure()
 		}
@@ -163,6 +168,14 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 		}
 	}
 	return c, failure{}, true
+}
+
+// errorText describes why a run has no result; of a crash, also where it was.
+func errorText(err error) string {
+	if crash := (*scenarios.Crash)(nil); errors.As(err, &crash) && crash.Where() != "" {
+		return fmt.Sprintf("in %s: %v", crash.Where(), err)
+	}
+	return fmt.Sprint(err)
 }
 
 func sameSeed(c *Case) string {

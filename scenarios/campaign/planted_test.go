@@ -22,6 +22,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		says string
 	}{
 		planted.FloodBack:        {"oracle clean_flood", "it sends back: envelope_transmitted"},
+		planted.RttvarOrder:      {"oracle segments", "time-out"},
 		planted.LinkDownDelivers: {"oracle outages", "lets a copy arrive while it is down"},
 		planted.DuplicateDraw:    {"oracle wires", "copy"}, // lost, late or corrupt as its original
 		planted.MapRange:         {"oracle same_seed", "digest "},

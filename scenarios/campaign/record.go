@@ -1,16 +1,15 @@
 package campaign
 
 import (
-	"bytes"
-	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"iter"
-	"reflect"
+	"maps"
+	"slices"
 	"strings"
+	"time"
 
-	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -25,9 +24,10 @@ type record struct {
 	analysis.Recording
 	full bool
 
-	text []byte                        // the JSON of all payloads
-	said map[trace.EnvelopeID][2]int32 // where in text that of an envelope is
-	read map[textAs]reflect.Value      // what rules have decoded
+	said     map[trace.EnvelopeID]*payload
+	payloads []*payload // by number of the event; set when first needed
+	buffer   []byte
+	acts     []*trace.Event // see follow
 
 	effects   effects
 	unsteady  []bool // by node; nil: not known yet
@@ -42,46 +42,9 @@ func (r *record) Emit(e *trace.Event) {
 	switch {
 	case r.full:
 	case len(r.Events) >= maxEvents:
-		r.full, r.Events, r.said, r.text = true, nil, nil, nil
+		r.full, r.Events, r.said = true, nil, nil
 	default:
 		r.Recording.Emit(e)
-	}
-}
-
-// hear keeps the payload of a protocol's message.
-func (r *record) hear(e *mesh.Envelope) {
-	if r.full || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
-		return
-	}
-	if r.said == nil {
-		r.said = map[trace.EnvelopeID][2]int32{}
-	}
-	from := len(r.text)
-	r.text = e.Payload.AppendJSON(r.text)
-	r.said[e.ID] = [2]int32{int32(from), int32(len(r.text))}
-	if e.Type == "RTT_DATA" {
-		r.hearInside(from)
-	}
-}
-
-// hearInside keeps the payload of the message in a segment that begins at a place of the
-// text.
-func (r *record) hearInside(from int) {
-	var id trace.EnvelopeID
-	segment := r.text[from:]
-	begin := bytes.Index(segment, []byte(`"message":{"id":"`))
-	end := bytes.LastIndex(segment, []byte(`,"type":"`))
-	if begin < 0 || end < 0 {
-		return
-	}
-	begin += len(`"message":{"id":"`)
-	text := bytes.ReplaceAll(segment[begin:begin+36], []byte("-"), nil)
-	if _, err := hex.Decode(id[:], text); err != nil {
-		return
-	}
-	begin += 36 + len(`","payload":`)
-	if begin < end {
-		r.said[id] = [2]int32{int32(from + begin), int32(from + end)}
 	}
 }
 
@@ -121,37 +84,8 @@ func (r *record) replies(e *trace.Event, to sim.NodeID, typ string) (all []*trac
 // options returns those of a run that the record is to keep.
 func (r *record) options(o scenarios.Options) scenarios.Options {
 	o.Sinks = append(o.Sinks, r)
-	o.OnSent = r.hear
+	o.OnSent, o.OnOffered = r.hear, r.hear
 	return o
-}
-
-// textAs is a payload read as a message of some type.
-type textAs struct {
-	id trace.EnvelopeID
-	as reflect.Type
-}
-
-// decode decodes the payload of an envelope into a message of a protocol, whose slices must
-// stay as they are. It reports false if no protocol sent it, or if it is no such message.
-func (r *record) decode(id trace.EnvelopeID, message any) bool {
-	to := reflect.ValueOf(message).Elem()
-	key := textAs{id, to.Type()}
-	known, ok := r.read[key]
-	if !ok { // rules read most messages several times: where they are sent, and where they arrive
-		if at, said := r.said[id]; said && json.Unmarshal(r.text[at[0]:at[1]], message) == nil {
-			known = reflect.New(key.as).Elem()
-			known.Set(to)
-		}
-		if r.read == nil {
-			r.read = map[textAs]reflect.Value{}
-		}
-		r.read[key] = known
-	}
-	if !known.IsValid() {
-		return false
-	}
-	to.Set(known)
-	return true
 }
 
 // causedBy iterates over the events that an event caused directly, in order.
@@ -192,18 +126,53 @@ func object(e *trace.Event, format string, args ...any) *objection {
 	return &objection{e, fmt.Sprintf(format, args...)}
 }
 
-// follow hands the events of honest nodes to a rule, until it objects.
+// follow hands what honest nodes do to a rule, until it objects.
 func (r *record) follow(take func(*trace.Event) *objection) *objection {
-	for i := range r.Events {
-		e := &r.Events[i]
-		if e.Node < 0 || !r.honest(e.Node) {
-			continue
+	if r.acts == nil {
+		for i := range r.Events {
+			if e := &r.Events[i]; e.Node >= 0 && e.Kind != trace.EnvelopeTransmitted && r.honest(e.Node) {
+				r.acts = append(r.acts, e)
+			}
 		}
+	}
+	for _, e := range r.acts {
 		if o := take(e); o != nil {
 			return o
 		}
 	}
 	return nil
+}
+
+// prompt returns the event of this instant at the same node that caused an event; nil if it
+// was a timer, or the application.
+func (r *record) prompt(e *trace.Event) *trace.Event {
+	if e.Cause == 0 || r.Events[e.Cause-1].T != e.T || r.Events[e.Cause-1].Node != e.Node {
+		return nil
+	}
+	return &r.Events[e.Cause-1]
+}
+
+// causes reports whether an event directly causes one of a kind.
+func (r *record) causes(e *trace.Event, k trace.Kind) bool {
+	for effect := range r.causedBy(e) {
+		if effect.Kind == k && effect.T == e.T {
+			return true
+		}
+	}
+	return false
+}
+
+// pair is a node and one of its peers.
+type pair = [2]sim.NodeID
+
+// forgetPeers removes all that a node knows of its peers from a table.
+func forgetPeers[V any](table map[pair]V, node sim.NodeID) {
+	maps.DeleteFunc(table, func(p pair, _ V) bool { return p[0] == node })
+}
+
+// jitterOf returns how much a jittered wait may differ, rounding included.
+func jitterOf(wait time.Duration, share schema.Ratio) time.Duration {
+	return time.Duration(sim.ScaleHalfUp(uint64(wait), uint64(share), uint64(sim.One))) + 2
 }
 
 // followSteady is follow without the nodes whose clocks are not right.
@@ -220,19 +189,24 @@ func (r *record) followSteady(take func(*trace.Event) *objection) *objection {
 // never stands still.
 func (r *record) steady(node sim.NodeID) bool {
 	if r.unsteady == nil {
-		r.unsteady = make([]bool, len(r.mesh.Nodes))
-		for i := range r.Events {
-			switch e := &r.Events[i]; {
-			case e.Skew != 0:
-				r.unsteady[e.Node] = true
-			case e.Kind == trace.FaultBegin && (e.What == "pause" || e.What == "clock_skew"):
-				for i := range r.unsteady {
-					r.unsteady[i] = true
-				}
-			}
-		}
+		r.findUnsteady()
 	}
 	return !r.unsteady[node]
+}
+
+func (r *record) findUnsteady() {
+	s := r.scenario
+	all := s.NodeDefaults.ClockOffset != 0 || s.NodeDefaults.ClockDrift != 0 || slices.ContainsFunc(s.Faults, func(f schema.Fault) bool {
+		kind := schema.KindName(f.Kind)
+		return kind == "pause" || kind == "clock_skew"
+	})
+	own := map[string]bool{}
+	for _, n := range s.Nodes {
+		own[n.ID] = n.ClockOffset != nil || n.ClockDrift != nil
+	}
+	for _, n := range r.mesh.Nodes {
+		r.unsteady = append(r.unsteady, all || own[n.ID] || own[n.Host])
+	}
 }
 
 // atRestart reports whether a node does something because it starts. What it says then may

@@ -114,6 +114,9 @@ func isControl(e *trace.Event) bool {
 
 // passes checks an envelope that a node sends or passes on.
 func (m *forwardingModel) passes(e *trace.Event) *objection {
+	if isControl(e) && e.Kind == trace.EnvelopeForwarded {
+		return object(e, "%s passes on a %s, which is for neighbours only", m.name(e.Node), e.Type)
+	}
 	if isControl(e) || e.Copies == 0 {
 		return nil
 	}
@@ -129,14 +132,17 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 			return object(e, "%s sends %d copies by %s; expected: 1", m.name(e.Node), e.Copies, m.strategy)
 		}
 		return m.isNearest(e)
-	case m.scenario.Routing.Fanout > 0 || m.strategy == "gossip":
-		return nil
 	}
 	want := 0
 	for _, to := range m.links[e.Node] {
 		if from := m.previous(e); to != from && !m.blocked[[2]sim.NodeID{e.Node, to}] {
 			want++
 		}
+	}
+	if fanout := int(m.scenario.Routing.Fanout); fanout > 0 {
+		want = min(want, fanout)
+	} else if m.strategy == "gossip" {
+		return nil
 	}
 	if int(e.Copies) != want {
 		return object(e, "%s floods %d copies, and has %d neighbours to flood to", m.name(e.Node), e.Copies, want)

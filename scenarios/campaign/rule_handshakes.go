@@ -12,25 +12,8 @@ import (
 // handshakes compares what nodes answer in a handshake, and when they ask again, with the
 // table of states: docs/protocols.md, "Handshake states".
 func handshakes(r *record) *objection {
-	m := &handshakeModel{record: r, ends: map[[2]sim.NodeID]*handshakeEnd{}, incarnation: map[sim.NodeID]int64{}, overloaded: map[sim.NodeID]bool{}}
+	m := &handshakeModel{record: r, ends: map[[2]sim.NodeID]*handshakeEnd{}, overloaded: map[sim.NodeID]bool{}}
 	return r.followSteady(m.take)
-}
-
-// cipText is a CIP message as it is written, as far as a handshake needs it.
-type cipText struct {
-	Sender struct {
-		ID          string `json:"agent_id"`
-		Fingerprint string
-	}
-	Payload struct {
-		Nonce       string `json:"session_nonce"`
-		Incarnation int64
-		InReplyTo   string `json:"in_reply_to"`
-		Answer      string
-		Goal        string
-		RetryAfter  int64 `json:"retry_after"`
-		Decision    struct{ Choice string }
-	}
 }
 
 // handshakeEnd is what one end of a handshake has said.
@@ -48,9 +31,8 @@ type handshakeEnd struct {
 
 type handshakeModel struct {
 	*record
-	ends        map[[2]sim.NodeID]*handshakeEnd // by node and peer
-	incarnation map[sim.NodeID]int64
-	overloaded  map[sim.NodeID]bool
+	ends       map[[2]sim.NodeID]*handshakeEnd // by node and peer
+	overloaded map[sim.NodeID]bool
 }
 
 func (m *handshakeModel) end(node, peer sim.NodeID) *handshakeEnd {
@@ -67,17 +49,16 @@ func (m *handshakeModel) take(e *trace.Event) *objection {
 		for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 			delete(m.ends, [2]sim.NodeID{e.Node, peer})
 		}
-		m.incarnation[e.Node] = e.Incarnation
 		m.overloaded[e.Node] = m.overloaded[e.Node] && e.Lose < trace.LoseState
 	case trace.HandshakeStarted:
-		m.end(e.Node, e.Peer).begin(m.incarnation[e.Peer])
+		m.end(e.Node, e.Peer).begin(e.Incarnation)
 	case trace.HandshakeCompleted:
 		m.end(e.Node, e.Peer).state = "established"
 	case trace.HandshakeFailed:
 		delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
 	case trace.SessionOpen: // a newer incarnation ends what was agreed with the older one
 		h := m.end(e.Node, e.Peer)
-		if m.incarnation[e.Peer] > max(h.incarnation, 1) && (h.state == "ack_sent" || h.state == "established") {
+		if g := m.segment(m.prompt(e)); g != nil && int64(g.From) > max(h.incarnation, 1) && (h.state == "ack_sent" || h.state == "established") {
 			delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
 		}
 	case trace.Action:
@@ -103,7 +84,7 @@ func (h *handshakeEnd) begin(peer int64) {
 			delete(h.hellos, nonce)
 		}
 	}
-	h.last, h.tries, h.rounds, h.incarnation = nil, 1, 0, peer
+	h.last, h.tries, h.rounds, h.incarnation = nil, 1, 0, max(h.incarnation, peer)
 	if h.state == "established" {
 		h.state = "renewed"
 	}
@@ -114,24 +95,24 @@ func (m *handshakeModel) sends(e *trace.Event) *objection {
 	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" {
 		return nil
 	}
-	var said cipText
-	if !m.decode(e.ID, &said) {
+	said := m.cip(e)
+	if said == nil {
 		return nil
 	}
 	h := m.end(e.Node, e.Destination)
-	h.fingerprint = said.Sender.Fingerprint
+	h.fingerprint = said.fingerprint
 	switch {
 	case e.Type == "HELLO":
 		if o := m.retries(e, h); o != nil {
 			return o
 		}
-		h.hellos[said.Payload.Nonce], h.state, h.last, h.spoke = true, "hello_sent", e, e.T
+		h.hellos[said.nonce], h.state, h.last, h.spoke = true, "hello_sent", e, e.T
 	case e.Type == "HELLO_ACK":
-		h.hellos[said.Payload.Nonce], h.last, h.tries = false, nil, 0
+		h.hellos[said.nonce], h.last, h.tries = false, nil, 0
 		if h.state != "established" {
 			h.state, h.spoke = "ack_sent", e.T
 		}
-	case said.Payload.Answer != "":
+	case said.answer != "":
 		h.state, h.last, h.tries, h.spoke, h.unproven = "established", nil, 0, e.T, true
 	}
 	return nil
@@ -145,7 +126,7 @@ func (m *handshakeModel) mayPause(e *trace.Event, h *handshakeEnd) bool {
 		return true
 	}
 	wait := c.Retry << (h.tries - 1)
-	return h.tries >= int(c.Tries) && e.T.Sub(h.last.T) > wait-time.Duration(float64(wait)*float64(c.Jitter)/1e9)-2
+	return h.tries >= int(c.Tries) && e.T.Sub(h.last.T) > wait-jitterOf(wait, c.Jitter)
 }
 
 // retries checks the time since the last HELLO, if nothing has been heard of the peer.
@@ -161,7 +142,7 @@ func (m *handshakeModel) retries(e *trace.Event, h *handshakeEnd) *objection {
 		h.rounds++
 	}
 	waited := e.T.Sub(h.last.T)
-	jitter := time.Duration(float64(wait)*float64(c.Jitter)/1e9) + 2
+	jitter := jitterOf(wait, c.Jitter)
 	if waited < wait-jitter || waited > wait+jitter {
 		return object(e, "%s says HELLO to %s again after %v; expected: %v ± %v", m.name(e.Node), m.name(e.Destination), waited, wait, jitter)
 	}
@@ -170,17 +151,17 @@ func (m *handshakeModel) retries(e *trace.Event, h *handshakeEnd) *objection {
 
 // gets checks the answer to a message that a node accepted.
 func (m *handshakeModel) gets(e *trace.Event) *objection {
-	var said cipText
-	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" && e.Type != "INTENT" || !m.decode(e.ID, &said) {
+	said := m.cip(e)
+	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" && e.Type != "INTENT" || said == nil {
 		return nil
 	}
-	from, ok := m.mesh.Lookup(said.Sender.ID) // who repeats messages is not their author
-	if !ok {
+	from := said.sender // who repeats messages is not their author
+	if from < 0 {
 		return nil
 	}
 	h := m.end(e.Node, from)
-	h.incarnation = max(h.incarnation, said.Payload.Incarnation)
-	isHello, sent := h.hellos[said.Payload.InReplyTo]
+	h.incarnation = max(h.incarnation, said.incarnation)
+	isHello, sent := h.hellos[said.inReplyTo]
 	want, typ := false, ""
 	switch {
 	case e.Type == "HELLO":
@@ -188,14 +169,14 @@ func (m *handshakeModel) gets(e *trace.Event) *objection {
 			h.tries = 0
 			return nil
 		}
-		want, typ = h.state != "hello_sent" || said.Sender.Fingerprint < h.fingerprint, "HELLO_ACK"
+		want, typ = h.state != "hello_sent" || said.fingerprint < h.fingerprint, "HELLO_ACK"
 	case e.Type == "HELLO_ACK":
 		want, typ = sent && isHello && h.state != "idle", "STATE_UPDATE"
 	case m.mayHaveGivenUp(e, h):
 		return nil
-	case e.Type == "STATE_UPDATE" && said.Payload.Answer != "":
+	case e.Type == "STATE_UPDATE" && said.answer != "":
 		want, typ = sent && !isHello && (h.state == "ack_sent" || h.state == "established"), "STATE_UPDATE"
-	case e.Type == "INTENT" && said.Payload.Goal == "ask":
+	case e.Type == "INTENT" && said.goal == "ask":
 		want, typ = h.state == "established", "DECISION_SHARE"
 	case e.Type == "STATE_UPDATE":
 		h.unproven = false
@@ -222,11 +203,11 @@ func (m *handshakeModel) decides(e *trace.Event) *objection {
 	if m.overloaded[e.Node] {
 		want, wait = "deferred", m.scenario.Handshake.RetryAfter.Truncate(time.Millisecond)
 	}
-	var said cipText
-	if !m.decode(e.ID, &said) {
+	said := m.cip(e)
+	if said == nil {
 		return nil
 	}
-	got, after := said.Payload.Decision.Choice, time.Duration(said.Payload.RetryAfter)*time.Millisecond
+	got, after := said.choice, said.retryAfter
 	if got != want || after != wait {
 		return object(e, "%s answers %s by %q, to ask again after %v; expected: %q, after %v", m.name(e.Node), m.name(e.Destination), got, after, want, wait)
 	}
@@ -238,5 +219,5 @@ func (m *handshakeModel) decides(e *trace.Event) *objection {
 func (m *handshakeModel) mayHaveGivenUp(e *trace.Event, h *handshakeEnd) bool {
 	retry := m.scenario.Handshake.Retry
 	waits := h.state == "ack_sent" || h.state == "established" && h.unproven
-	return waits && e.T.Sub(h.spoke) >= retry-time.Duration(float64(retry)*float64(m.scenario.Handshake.Jitter)/1e9)-2
+	return waits && e.T.Sub(h.spoke) >= retry-jitterOf(retry, m.scenario.Handshake.Jitter)
 }

@@ -7,6 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
 // queues follows the messages that wait in sessions, and the times at which sessions speak,
@@ -28,6 +29,7 @@ type queueEnd struct {
 	full    *trace.Event     // the last offer, if it found no room; nil once the overflow is told
 
 	open        bool
+	suspended   bool // by an operator
 	opened      clock.Time
 	spoke       clock.Time    // last segment sent
 	heard       clock.Time    // last segment that arrived, or when the session opened
@@ -62,7 +64,13 @@ func (m *queueModel) take(e *trace.Event) *objection {
 		}
 	case trace.Action:
 		if e.Peer >= 0 {
-			m.end(e.Node, e.Peer).interrupted = true
+			q := m.end(e.Node, e.Peer)
+			q.interrupted, q.suspended = true, e.What == "disconnect" && q.open && m.steady(e.Node)
+		}
+	case trace.TrustUpdated:
+		m.end(e.Node, e.Peer).suspended = false // a block ends that session
+		if m.end(e.Node, e.Peer).open && trust.Level(e.To) == trust.Blocked && !m.closesNow(e) {
+			return object(e, "%s blocks %s, and their session stays open", m.name(e.Node), m.name(e.Peer))
 		}
 	case trace.SessionOffer:
 		return m.offers(e, m.end(e.Node, e.Peer))
@@ -93,6 +101,16 @@ func (m *queueModel) take(e *trace.Event) *objection {
 		}
 	}
 	return nil
+}
+
+// closesNow reports whether the session with the peer of an event closes in the same instant.
+func (m *queueModel) closesNow(e *trace.Event) bool {
+	for i := int(e.Seq); i < len(m.Events) && m.Events[i].T == e.T; i++ {
+		if next := &m.Events[i]; next.Kind == trace.SessionClose && next.Node == e.Node && next.Peer == e.Peer {
+			return true
+		}
+	}
+	return false
 }
 
 // offers notes a message, and checks that the overflow of the last one was told.
@@ -150,6 +168,12 @@ func (m *queueModel) changes(e *trace.Event, q *queueEnd) *objection {
 	q.interrupted = true
 	switch e.Kind {
 	case trace.SessionOpen:
+		if q.suspended {
+			return object(e, "%s opens its session with %s, which an operator has disconnected", m.name(e.Node), m.name(e.Peer))
+		}
+		if q.open {
+			return object(e, "%s opens its session with %s, which is open", m.name(e.Node), m.name(e.Peer))
+		}
 		q.open, q.opened, q.heard = true, e.T, e.T
 	case trace.SessionClose:
 		q.open = false
@@ -178,6 +202,8 @@ func (m *queueModel) speaks(e *trace.Event, q *queueEnd) *objection {
 		q.interrupted = true
 	case e.Type == "RTT_OPEN":
 		return m.reopens(e, q, since)
+	case !q.open:
+		return object(e, "%s sends %s to %s, and their session is not open", m.name(e.Node), e.Type, m.name(e.Destination))
 	case e.Type == "RTT_DATA":
 		return m.sendsNext(e, q)
 	}
@@ -194,7 +220,7 @@ func (m *queueModel) reopens(e *trace.Event, q *queueEnd, since time.Duration) *
 	s := &m.scenario.Session
 	for pause := s.ReconnectMin; ; pause *= 2 {
 		pause = min(pause, s.ReconnectMax)
-		jitter := time.Duration(float64(pause)*float64(s.Jitter)/1e9) + 2
+		jitter := jitterOf(pause, s.Jitter)
 		if since >= pause-jitter && since <= pause+jitter && pause >= q.pause {
 			q.pause = min(2*pause, s.ReconnectMax)
 			return nil
@@ -207,11 +233,11 @@ func (m *queueModel) reopens(e *trace.Event, q *queueEnd, since time.Duration) *
 
 // sendsNext checks that the messages of a channel leave the queue in order.
 func (m *queueModel) sendsNext(e *trace.Event, q *queueEnd) *objection {
-	var g segmentText
-	if !m.decode(e.ID, &g) || g.Retry > 0 {
+	g := m.segment(e)
+	if g == nil || g.Retry > 0 {
 		return nil
 	}
-	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.id == g.Message.ID })
+	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.id == g.Message })
 	if i < 0 {
 		return object(e, "%s sends %s a message that does not wait in their session", m.name(e.Node), m.name(e.Destination))
 	}

@@ -51,6 +51,7 @@ type learner struct {
 type heardHello struct {
 	at    clock.Time // 0: none since the link last changed
 	since clock.Time // when at or lists last changed its meaning
+	late  clock.Time // last one that was overtaken, which counts if the neighbour has been given up
 	lists bool       // it lists the node
 	seqno uint64
 }
@@ -134,10 +135,28 @@ func (m *routesModel) tells(e *trace.Event, n *learner) *objection {
 		if e.Flow == (trace.Flow{}) && m.decode(e.ID, &said) {
 			return m.tellsHello(e, n, &said)
 		}
+	case "DISTANCE_VECTOR":
+		return m.tellsVector(e, n)
 	case "LINK_STATE":
 		var said advertText
 		if m.decode(e.ID, &said) && said.Origin == m.name(e.Node) {
 			return m.advertises(e, n, &said)
+		}
+		if r := &m.scenario.Routing; time.Duration(said.Age) > 5*(r.Advertise+r.Hello) {
+			return object(e, "%s passes on an advert of %s that is %v old; it is forgotten after four times %v", m.name(e.Node), said.Origin, time.Duration(said.Age), r.Advertise)
+		}
+	}
+	return nil
+}
+
+// tellsVector checks that a node offers the routes that it has, at their cost.
+func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
+	var said struct{ Routes []vectorText }
+	m.decode(e.ID, &said)
+	for _, v := range said.Routes {
+		to, _ := m.mesh.Lookup(v.Destination)
+		if cost, has := n.costs[to]; v.Metric != nil && (cost != *v.Metric || !has && to != e.Node) {
+			return object(e, "%s offers a way of %v to %s; it has one: %v, of %v", m.name(e.Node), *v.Metric, v.Destination, has, cost)
 		}
 	}
 	return nil
@@ -159,7 +178,7 @@ func (m *routesModel) tellsHello(e *trace.Event, n *learner, said *helloText) *o
 			continue
 		}
 		silent := e.T.Sub(h.at)
-		if !says && silent < 3*hello*9/10 || says && silent > 4*hello*11/10+1 {
+		if !says && silent < 3*hello*9/10 || says && e.T.Sub(max(h.at, h.late)) > 4*hello*11/10+1 {
 			return object(e, "%s says that it hears %s: %v, whose last hello came %v ago", m.name(e.Node), m.name(to), says, silent)
 		}
 	}
@@ -218,6 +237,7 @@ func (m *routesModel) learns(e *trace.Event, n *learner) *objection {
 		}
 		h, lists := n.neighbours[from], slices.Contains(said.Heard, m.name(e.Node))
 		if h.at > 0 && said.Seqno <= h.seqno {
+			h.late = e.T
 			return nil // a later one overtook it
 		}
 		if h.at == 0 || h.lists != lists || e.T.Sub(h.at) > 3*m.scenario.Routing.Hello*9/10 {

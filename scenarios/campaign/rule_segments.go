@@ -14,7 +14,7 @@ func segments(r *record) *objection {
 	if !r.scenario.Session.Enabled {
 		return nil
 	}
-	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: map[sim.NodeID]uint64{}, places: map[copyAt]place{}, opened: map[[2]sim.NodeID]clock.Time{}}
+	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: map[sim.NodeID]uint64{}, places: map[copyAt]place{}}
 	for i := range r.Events {
 		e := &r.Events[i]
 		if o := m.settle(e.T); o != nil {
@@ -25,15 +25,6 @@ func segments(r *record) *objection {
 		}
 	}
 	return nil
-}
-
-// segmentText is a segment as it is written.
-type segmentText struct {
-	Ack, Credit, Number, Seq, Retry uint64
-	RetryEcho                       uint64 `json:"retry_echo"`
-	Sack                            [][2]uint64
-	From, To                        struct{ Incarnation uint64 }
-	Message                         struct{ ID string }
 }
 
 // sessionEnd is one end of a session: a node, and which session with whom it is.
@@ -50,17 +41,10 @@ type sessionState struct {
 	unread uint64          // the first that was not read
 	retry  uint64          // newest number of a retransmission that arrived
 
-	credit        uint64        // the first sequence number that the peer has not granted
-	sent          []sentSegment // by sequence number
-	transmissions uint64
-	newest        uint64 // transmission known to have arrived
-}
-
-type sentSegment struct {
-	at           clock.Time // last transmission
-	transmission uint64     // its number
-	tries        int
-	acked        bool
+	credit  uint64 // the first sequence number that the peer has not granted
+	granted uint64 // credit in the last segment sent
+	attempt uint64 // the newest of the peer
+	recovery
 }
 
 // copyAt is a message at its receiver.
@@ -88,12 +72,12 @@ type segmentModel struct {
 	incarnation map[sim.NodeID]uint64
 	places      map[copyAt]place
 	grants      []grant
-	opened      map[[2]sim.NodeID]clock.Time
 }
 
 func (m *segmentModel) end(of sessionEnd) *sessionState {
 	if m.ends[of] == nil {
-		m.ends[of] = &sessionState{got: map[uint64]bool{}, read: map[uint64]bool{}}
+		m.ends[of] = &sessionState{got: map[uint64]bool{}, read: map[uint64]bool{}, recovery: recovery{Session: &m.scenario.Session}}
+		m.ends[of].reconnect(0)
 	}
 	return m.ends[of]
 }
@@ -118,28 +102,18 @@ func (m *segmentModel) take(e *trace.Event) *objection {
 	switch e.Kind {
 	case trace.NodeUp:
 		m.incarnation[e.Node] = uint64(e.Incarnation)
-	case trace.SessionOpen:
-		m.opened[[2]sim.NodeID{e.Node, e.Peer}] = e.T
 	case trace.SessionDeliver, trace.SessionDrop:
 		m.reads(e)
 	case trace.EnvelopeSent:
-		if g, ok := m.segment(e); ok && e.Type != "RTT_CLOSE" && m.honest(e.Node) {
+		if g := m.segment(e); g != nil && e.Type != "RTT_CLOSE" && m.honest(e.Node) {
 			return m.sends(e, g)
 		}
 	case trace.EnvelopeDelivered:
-		if g, ok := m.segment(e); ok && e.Type != "RTT_CLOSE" {
-			m.gets(e, g)
+		if g := m.segment(e); g != nil && e.Type != "RTT_CLOSE" {
+			return m.gets(e, g)
 		}
 	}
 	return nil
-}
-
-func (m *segmentModel) segment(e *trace.Event) (g *segmentText, ok bool) {
-	if len(e.Type) < 4 || e.Type[:4] != "RTT_" {
-		return nil, false
-	}
-	g = &segmentText{}
-	return g, m.decode(e.ID, g) && g.From.Incarnation > 0
 }
 
 // reads notes that a message was handed over, or refused by the one that it is for.
@@ -156,29 +130,44 @@ func (m *segmentModel) reads(e *trace.Event) {
 }
 
 // gets notes what a node learns from a segment that it accepts.
-func (m *segmentModel) gets(e *trace.Event, g *segmentText) {
+func (m *segmentModel) gets(e *trace.Event, g *segmentText) *objection {
 	own := m.incarnation[e.Node]
-	if g.To.Incarnation != 0 && g.To.Incarnation != own {
-		return
+	if g.To != 0 && g.To != own || !m.honest(e.Node) {
+		return nil
 	}
-	s := m.end(sessionEnd{e.Node, e.Origin, own, g.From.Incarnation, g.Number})
-	s.credit = max(s.credit, g.Credit)
-	s.newest = max(s.newest, g.RetryEcho)
-	for seq := range min(g.Ack, uint64(len(s.sent))) {
-		s.acknowledge(seq)
+	s := m.end(sessionEnd{e.Node, e.Origin, own, g.From, g.Number})
+	switch {
+	case g.Attempt < s.attempt:
+		return object(e, "%s accepts a segment that %s sent before it reconnected", m.name(e.Node), m.name(e.Origin))
+	case needsAck(e) && !m.causes(e, trace.EnvelopeSent):
+		return object(e, "%s does not acknowledge the %s of %s", m.name(e.Node), e.Type, m.name(e.Origin))
+	case m.causes(e, trace.SessionOpen), e.Type == "RTT_OPEN" && g.Attempt > s.attempt:
+		s.reconnect(e.T)
 	}
-	for _, some := range g.Sack {
-		for seq := some[0]; seq < min(some[1], uint64(len(s.sent))); seq++ {
-			s.acknowledge(seq)
-		}
+	if o := m.isLate(e, s); o != nil {
+		return o
 	}
-	switch e.Type {
-	case "RTT_OPEN": // the peer may have closed it in the meantime
-		m.opened[[2]sim.NodeID{e.Node, e.Origin}] = e.T
-	case "RTT_DATA":
+	s.credit, s.attempt = max(s.credit, g.Credit), g.Attempt
+	s.acknowledged(e.T, g)
+	if e.Type == "RTT_DATA" {
 		s.arrives(g)
-		m.places[copyAt{e.Node, g.Message.ID}] = place{s, g.Seq}
+		m.places[copyAt{e.Node, g.Message}] = place{s, g.Seq}
 	}
+	return nil
+}
+
+// needsAck reports whether an event, which may be nil, brings a segment that is answered at once.
+func needsAck(e *trace.Event) bool { return e != nil && (e.Type == "RTT_DATA" || e.Type == "RTT_OPEN") }
+
+// isLate checks that an open session has missed no retransmission.
+func (m *segmentModel) isLate(e *trace.Event, s *sessionState) *objection {
+	if e.Type == "RTT_OPEN" || !m.steady(e.Node) || m.atRestart(e) {
+		return nil
+	}
+	if what := s.missed(e.T); what != "" {
+		return object(e, "the session of %s %s", m.name(e.Node), what)
+	}
+	return nil
 }
 
 func (s *sessionState) arrives(g *segmentText) {
@@ -192,17 +181,9 @@ func (s *sessionState) arrives(g *segmentText) {
 	}
 }
 
-func (s *sessionState) acknowledge(seq uint64) {
-	f := &s.sent[seq]
-	if !f.acked && f.tries == 1 {
-		s.newest = max(s.newest, f.transmission)
-	}
-	f.acked = true
-}
-
 // sends checks a segment.
 func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
-	s := m.end(sessionEnd{e.Node, e.Destination, g.From.Incarnation, g.To.Incarnation, g.Number})
+	s := m.end(sessionEnd{e.Node, e.Destination, g.From, g.To, g.Number})
 	who, to := m.name(e.Node), m.name(e.Destination)
 	switch least := s.unread + m.window(); {
 	case g.Ack != s.next:
@@ -213,6 +194,14 @@ func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 		return object(e, "%s tells %s that retransmission %d is the newest that arrived; it is %d", who, to, g.RetryEcho, s.retry)
 	case g.Credit < least:
 		return object(e, "%s grants %s credit up to message %d, and has room up to %d", who, to, g.Credit, least)
+	case m.scenario.Session.ReadInterval == 0 && g.Credit < s.next+m.window():
+		return object(e, "%s has not read message %d of %s, and its reader takes no time", who, g.Credit-m.window(), to)
+	case e.Type == "RTT_ACK" && m.steady(e.Node) && !needsAck(m.prompt(e)) && 2*(g.Credit-s.granted) < m.window():
+		return object(e, "%s sends %s an acknowledgement, and has nothing to answer and less than half of its window to grant", who, to)
+	}
+	s.granted = g.Credit
+	if o := m.isLate(e, s); o != nil {
+		return o
 	}
 	if !m.atRestart(e) && m.steady(e.Node) { // otherwise, it may hand over later what it has read
 		m.grants = append(m.grants, grant{s, e, g.Credit})
@@ -253,20 +242,26 @@ func (m *segmentModel) sendsData(e *trace.Event, g *segmentText, s *sessionState
 		if g.Seq >= s.credit {
 			return object(e, "%s sends message %d, and %s has granted credit only up to %d", who, g.Seq, to, s.credit)
 		}
-		s.sent = append(s.sent, sentSegment{at: e.T, transmission: s.transmissions, tries: 1})
+		if flying := s.inFlight(); s.Congestion == "newreno" && flying > 0 && flying+g.Size > s.largestWindow {
+			return object(e, "%s has %d bytes in flight to %s; its congestion window is at most %d", who, flying+g.Size, to, s.largestWindow)
+		}
+		for seq, f := range s.outstanding {
+			if f.stale {
+				return object(e, "%s sends %s a new message, and has not sent message %d again since they reconnected", who, to, seq)
+			}
+		}
+		s.sent = append(s.sent, sentSegment{size: g.Size})
+		s.transmit(e.T, g.Seq)
 		return nil
 	}
 	if g.Retry != s.transmissions || g.Seq >= uint64(len(s.sent)) {
 		return object(e, "%s calls it transmission %d of its session with %s, and it is number %d", who, g.Retry, to, s.transmissions)
 	}
-	f := &s.sent[g.Seq]
-	soon := e.T.Sub(f.at) < m.scenario.Session.RTOMin && m.opened[[2]sim.NodeID{e.Node, e.Destination}] < f.at
-	switch {
-	case f.acked:
+	if s.sent[g.Seq].acked {
 		return object(e, "%s sends message %d again, which %s has acknowledged", who, g.Seq, to)
-	case soon && s.newest < f.transmission && m.steady(e.Node):
-		return object(e, "%s sends message %d again after %v, before the shortest time-out, and nothing sent later has arrived at %s", who, g.Seq, e.T.Sub(f.at), to)
 	}
-	*f = sentSegment{at: e.T, transmission: s.transmissions, tries: f.tries + 1}
+	if what := s.retransmit(e.T, g.Seq); what != "" && m.steady(e.Node) && !m.atRestart(e) {
+		return object(e, "%s sends message %d to %s again %s", who, g.Seq, to, what)
+	}
 	return nil
 }

@@ -30,7 +30,9 @@ func Draw(seed sim.Seed) *scenarios.Scenario {
 	w.topology()
 	w.links()
 	w.nodes()
-	w.mesh = must(w.s.Mesh())
+	if !w.buildMesh() {
+		return w.s
+	}
 	w.routing()
 	w.handshakes()
 	w.faults()
@@ -40,6 +42,9 @@ func Draw(seed sim.Seed) *scenarios.Scenario {
 	w.actionsAndAdversaries()
 	w.sessions()
 	w.measure()
+	if w.floods() {
+		w.s.Routing.SeenMax = 0 // forgotten messages would be flooded again, up to the hop limit
+	}
 	return must(scenarios.LoadBytes(w.s.TOML(), fmt.Sprintf("swarm-%d.toml", seed)))
 }
 
@@ -139,4 +144,12 @@ func (w *swarm) measure() {
 	if w.on("drain", 25) {
 		w.s.Measure.Drain = d.duration(time.Millisecond, w.s.Duration/4)
 	}
+}
+
+// buildMesh reports whether the mesh drawn so far can be built. If not, the scenario ends
+// here, and fails in the same way when it is examined; that must not end the campaign.
+func (w *swarm) buildMesh() (ok bool) {
+	defer func() { ok = recover() == nil }()
+	w.mesh = must(w.s.Mesh())
+	return true
 }

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -107,9 +108,6 @@ func (w *swarm) traffic() {
 		w.pace(e, &t, maxCopies/2)
 		w.s.Traffic = append(w.s.Traffic, t)
 	}
-	if flood := w.floods(); flood && w.s.Routing.SeenMax > 0 {
-		w.s.Routing.SeenMax = 0 // forgotten messages would be flooded again, up to the hop limit
-	}
 }
 
 // memory draws how nodes share records.
@@ -137,7 +135,8 @@ func (w *swarm) floods() bool {
 			return true
 		}
 	}
-	return floodsAll(w.s.Routing.Strategy)
+	junk := slices.ContainsFunc(w.s.Adversaries, func(a schema.Adversary) bool { return schema.KindName(a.Behaviour) == "flood" })
+	return junk || w.s.Registry.Announce > 0 || floodsAll(w.s.Routing.Strategy)
 }
 
 // floodsAll reports whether a strategy sends unicasts to several neighbours.

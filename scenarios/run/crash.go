@@ -48,6 +48,19 @@ func (c *Crash) Own() string {
 	return ""
 }
 
+// Where returns the function in which the crash was and its caller; "" if that is not known.
+func (c *Crash) Where() string {
+	_, stack, _ := strings.Cut(string(c.Stack), "\npanic(")
+	lines := strings.Split(stack, "\n")
+	var calls []string
+	for i := 2; i+1 < len(lines) && len(calls) < 2; i += 2 {
+		if name := lines[i]; !strings.HasPrefix(name, "runtime.") {
+			calls = append(calls, strings.TrimPrefix(name[:max(0, strings.LastIndex(name, "("))], "meshsim/"))
+		}
+	}
+	return strings.Join(calls, ", called by ")
+}
+
 // causeOf describes a panic.
 func (r *execution) causeOf(p any) string {
 	l, ok := p.(netmodel.NoLink)

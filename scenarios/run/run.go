@@ -109,7 +109,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		r.answers = &program.Recording{}
 		config.Sinks = append(config.Sinks, r.answers)
 	}
-	config.Stop, config.OnSent = r.interrupted, o.OnSent
+	config.Stop, config.OnSent, config.OnOffered = r.interrupted, o.OnSent, o.OnOffered
 	if r.world, err = world.New(config); err != nil {
 		return nil, err
 	}

@@ -182,6 +182,9 @@ func (w *World) recordSessionDelivery(id sim.NodeID, a *mesh.Act) {
 // recordSessionOffer records that a session accepted a message. A submitted message is
 // then no longer an envelope that the node holds.
 func (w *World) recordSessionOffer(id sim.NodeID, a *mesh.Act) {
+	if w.config.OnOffered != nil {
+		w.config.OnOffered(a.Envelope)
+	}
 	h, fact := &w.current, w.out.Facts[a.Tag]
 	fact.Node = id
 	if w.in.Kind == mesh.Submit && h.state == held && a.Envelope.ID == h.envelope.ID {

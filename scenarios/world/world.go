@@ -41,6 +41,7 @@ type Config struct {
 	Sinks     []trace.Sink         // receive the stream of events, too
 	OnInstant func(clock.Time)     // called when all events of an instant are done; must not change anything
 	OnSent    func(*mesh.Envelope) // called with the envelope before each envelope_sent; must not change it
+	OnOffered func(*mesh.Envelope) // likewise before each session_offer
 	Stop      func() bool          // polled regularly; true ends the run early
 	OnDown    func(sim.NodeID)     // called when a node crashes
 }

@@ -1,0 +1,84 @@
+package campaign
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/trace"
+)
+
+// linkChange is a fault that changes the values of links.
+type linkChange struct {
+	links []topology.Ends
+	set   schema.LinkValues
+	clog  time.Duration
+}
+
+// planChanges prepares the faults that the model follows. It returns the links that it can't
+// follow: those of which a fault changes a file, a queue policy's state or a
+// chain of bursts.
+func (w *referenceLinks) planChanges() (unknown map[topology.Ends]bool) {
+	w.changes, unknown = map[string]*linkChange{}, map[topology.Ends]bool{}
+	changesLinks := func(f schema.Fault) bool { return schema.ImpactOf(f.Kind) == schema.LinksChanged }
+	if !slices.ContainsFunc(w.Scenario.Faults, changesLinks) {
+		return unknown
+	}
+	for _, f := range w.resolved().Faults {
+		if !changesLinks(f) {
+			continue
+		}
+		c, followed := &linkChange{links: must(w.Mesh.Targets(f.Kind)).Links}, false
+		switch k := f.Kind.(type) {
+		case schema.Clog:
+			c.clog, followed = k.Delay, true
+		case schema.LinkChange:
+			c.set = k.Set
+			followed = k.Set.BurstLoss == nil && k.Set.FIFO == nil && k.Set.ZeroLatency == nil && (k.Set.Latency == nil || !fromFile(*k.Set.Latency))
+		}
+		w.changes[f.Name] = c
+		for _, ends := range c.links {
+			l, _ := w.Mesh.Find(ends.From, ends.To)
+			unknown[ends] = unknown[ends] || !followed || fromFile(l.Latency) || l.QueuePolicy != "drop_tail"
+		}
+	}
+	return unknown
+}
+
+func fromFile(l schema.Latency) bool {
+	switch l.Kind.(type) {
+	case schema.EmpiricalLatency, schema.ProfileLatency:
+		return true
+	}
+	return false
+}
+
+// change applies the beginning or the end of a fault. Delays add up; of other values, that
+// of the fault which began last counts.
+func (w *referenceLinks) change(e *trace.Event) {
+	c := w.changes[e.Name]
+	if c == nil {
+		return
+	}
+	for _, ends := range c.links {
+		l := w.links[ends]
+		if l == nil {
+			continue
+		}
+		if l.active = slices.DeleteFunc(l.active, func(other *linkChange) bool { return other == c }); e.Kind == trace.FaultBegin {
+			l.active = append(l.active, c)
+		}
+		l.Link, l.clog = l.base, 0
+		for _, active := range l.active {
+			l.clog += active.clog
+			for field, value := range reflect.ValueOf(active.set).Fields() {
+				if !value.IsNil() {
+					reflect.ValueOf(&l.Link).Elem().FieldByName(field.Name).Set(value.Elem())
+				}
+			}
+		}
+		l.transmitter.queue = l.Queue
+	}
+}

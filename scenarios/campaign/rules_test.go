@@ -1,0 +1,94 @@
+package campaign
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// Each rule objects if a correct run is judged by other settings than it had, or if its record
+// is changed.
+func TestRulesObject(t *testing.T) {
+	t.Parallel()
+	events := func(change func(*trace.Event)) func(*record) {
+		return func(r *record) {
+			for i := range r.Events {
+				change(&r.Events[i])
+			}
+		}
+	}
+	for says, c := range map[string]struct {
+		rule   func(*record) *objection
+		doctor func(*record)
+	}{
+		"and its payload has":       {encoding, events(func(e *trace.Event) { e.Size++ })},
+		"has the timestamp":         {encoding, events(func(e *trace.Event) { e.T++ })},
+		"which it never met":        {registry, func(r *record) { r.scenario.Registry.Start = "none" }},
+		"which is in its registry":  {registry, func(r *record) { r.scenario.Registry.Start = "all" }},
+		"announced itself last":     {registry, func(r *record) { r.scenario.Registry.Announce *= 2 }},
+		"old; the window is":        {validity, func(r *record) { r.scenario.Trust.Window = 1 }},
+		"refuses a valid":           {validity, func(r *record) { r.scenario.Trust.Window = time.Hour }},
+		"; expected:":               {retries, func(r *record) { r.scenario.Handshake.Retry *= 2 }},
+		"after its last try":        {retries, func(r *record) { r.scenario.Handshake.Tries, r.scenario.Handshake.Rounds = 1, 1 }},
+		"does not repeat":           {retries, func(r *record) { r.scenario.Handshake.Rounds++ }},
+		"it is not overdue":         {segments, func(r *record) { r.scenario.Session.RTOMin = r.scenario.Session.RTOMax }},
+		"again when its time-out":   {segments, func(r *record) { r.scenario.Session.RTOMax = time.Millisecond }},
+		"its congestion window":     {segments, func(r *record) { r.scenario.Session.Congestion = "newreno" }},
+		"peers at a time":           {polls, func(r *record) { r.scenario.Trust.Quorum = 0 }},
+		"decays after":              {decay, func(r *record) { r.scenario.Trust.Decay *= 2 }},
+		"still trusts":              {decay, func(r *record) { r.scenario.Trust.Decay = 1 }},
+		"drops a claim while":       {claims, func(r *record) { r.scenario.Trust.ClaimsMax++ }},
+		"0 times; expected: 1":      {replies, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "_REPLY", "_", 1) })},
+		"misbehaves outside of its": {misdeeds, events(func(e *trace.Event) { e.T -= 1e12 })},
+	} {
+		t.Run(says, func(t *testing.T) {
+			for seed := range sim.Seed(200) {
+				r := closeUpRecord(t, seed)
+				c.doctor(r)
+				if o := c.rule(r); o != nil && strings.Contains(o.what, says) {
+					assert.Nil(t, c.rule(closeUpRecord(t, seed)), "as it was")
+					return
+				}
+			}
+			t.Error("no objection")
+		})
+	}
+}
+
+func closeUpRecord(t *testing.T, seed sim.Seed) *record {
+	c, found, _ := examine(CloseUp(seed, 0), nil, nil, false)
+	require.Empty(t, found)
+	return c.record
+}
+
+func TestAimedRunsReachNewSituations(t *testing.T) {
+	t.Parallel()
+	before, after := 0, 0
+	for seed := range sim.Seed(5) {
+		steer := &steering{reached: map[situation]*moment{}}
+		first, _, _ := examine(CloseUp(seed, 0), nil, nil, false)
+		steer.add(first)
+		before += len(steer.reached)
+
+		s := steer.aim((&generator{seed}).drawsFor("aim"))
+		if s == nil { // no node has met another
+			continue
+		}
+		require.Len(t, s.Faults, len(first.Scenario.Faults)+1)
+		at := clock.Time(s.Faults[len(s.Faults)-1].At - 1)
+		second, found, _ := examine(s, nil, nil, false)
+		require.Empty(t, found)
+		assert.True(t, slices.ContainsFunc(second.Events, func(e trace.Event) bool { return e.T == at }), "the fault follows an event at once")
+		steer.add(second)
+		after += len(steer.reached)
+	}
+	assert.Greater(t, after, before)
+}
