@@ -39,13 +39,12 @@ func (a *app) blame(name string, attempts int) error {
 	o, ctx, done := a.watch(s.Name)
 	defer done()
 	b := campaign.Blamer{Attempts: attempts, Stop: o.Stop}
-	if o.Progress != nil {
-		b.Progress = func(runs int) { fmt.Fprintf(a.err, "\r%s  %s\x1b[K", s.Name, plural(int64(runs), "run")) }
+	line := a.progress("blame of " + s.Name)
+	b.Progress = func(runs int) {
+		line.text(line.left(float64(runs)/float64(attempts)), fmt.Sprintf("%d of at most %d runs", runs, attempts), line.rate(runs))
 	}
 	found, err := b.Blame(s)
-	if o.Progress != nil {
-		fmt.Fprint(a.err, "\r\x1b[K")
-	}
+	line.clear()
 	switch interrupted := ctx.Err() != nil; {
 	case interrupted && found == nil:
 		return rerun.ErrInterrupted
