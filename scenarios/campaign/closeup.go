@@ -148,7 +148,7 @@ func (w *swarm) quickHandshakes() {
 	}
 	h.Retry, h.Backoff, h.RetryAfter = d.duration(30*time.Millisecond, 400*time.Millisecond), d.duration(50*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second)
 	h.Tries, h.Rounds, h.Jitter = int64(d.between(1, 5)), int64(d.between(1, 4)), d.share(0, 30)
-	w.s.Trust.Window = pick(d, 30*time.Second, 30*time.Second, d.duration(20*time.Millisecond, time.Second))
+	w.s.Trust.Window = pick(d, 30*time.Second, 30*time.Second, d.duration(5*time.Millisecond, pick(d, 60*time.Millisecond, time.Second)))
 	w.s.Trust.OnReplay = d.word(words("trust.on_replay"))
 }
 

@@ -25,6 +25,7 @@ type recovery struct {
 	srtt, rttvar, latest, rto time.Duration
 	due                       clock.Time // of the time-out; Never: there is none
 	exactRTO, exactDue        bool
+	lossTimer                 bool // may still run for a segment that was sent again, and restart the time-out
 }
 
 type sentSegment struct {
@@ -81,7 +82,7 @@ func (r *recovery) measure(trip time.Duration) {
 // acknowledged takes in what a segment of the peer says has arrived.
 func (r *recovery) acknowledged(now clock.Time, g *segmentText) {
 	news := g.RetryEcho > r.newest
-	r.newest = max(r.newest, g.RetryEcho)
+	r.newest, r.lossTimer = max(r.newest, g.RetryEcho), false
 	var last *sentSegment
 	for seq, f := range r.outstanding {
 		n := uint64(seq)
@@ -113,7 +114,7 @@ func (r *recovery) acknowledged(now clock.Time, g *segmentText) {
 }
 
 func (r *recovery) restartTimer(now clock.Time) {
-	r.due, r.exactDue = clock.Never, r.exactRTO
+	r.due, r.exactDue = clock.Never, r.exactRTO && !r.lossTimer
 	for _, f := range r.outstanding {
 		r.due = now.Add(r.rto)
 		r.exactDue = r.exactDue && !r.mayBeLost(f) // the timer starts again when it is found to be
@@ -177,9 +178,8 @@ func (r *recovery) retransmit(now clock.Time, seq uint64) (wrong string) {
 		r.setRTO(2 * r.rto)
 		r.due, r.timedOut = clock.Never, true
 	}
-	overtaken := r.mayBeLost(f) // the timer starts again when it would have been overdue
+	r.lossTimer = r.lossTimer || r.mayBeLost(f)
 	r.transmit(now, seq)
-	r.exactDue = r.exactDue && !overtaken
 	return wrong
 }
 

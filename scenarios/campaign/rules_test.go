@@ -29,13 +29,17 @@ func TestRulesObject(t *testing.T) {
 		rule   func(*record) *objection
 		doctor func(*record)
 	}{
-		"and its payload has":       {encoding, events(func(e *trace.Event) { e.Size++ })},
-		"has the timestamp":         {encoding, events(func(e *trace.Event) { e.T++ })},
-		"which it never met":        {registry, func(r *record) { r.scenario.Registry.Start = "none" }},
-		"which is in its registry":  {registry, func(r *record) { r.scenario.Registry.Start = "all" }},
-		"announced itself last":     {registry, func(r *record) { r.scenario.Registry.Announce *= 2 }},
-		"old; the window is":        {validity, func(r *record) { r.scenario.Trust.Window = 1 }},
-		"refuses a valid":           {validity, func(r *record) { r.scenario.Trust.Window = time.Hour }},
+		"and its payload has":      {encoding, events(func(e *trace.Event) { e.Size++ })},
+		"has the timestamp":        {encoding, events(func(e *trace.Event) { e.T++ })},
+		"which it never met":       {registry, func(r *record) { r.scenario.Registry.Start = "none" }},
+		"which is in its registry": {registry, func(r *record) { r.scenario.Registry.Start = "all" }},
+		"announced itself last":    {registry, func(r *record) { r.scenario.Registry.Announce *= 2 }},
+		"old; the window is":       {validity, func(r *record) { r.scenario.Trust.Window = 1 }},
+		"refuses a valid": {validity, events(func(e *trace.Event) {
+			if e.Kind == trace.EnvelopeDelivered {
+				e.Kind, e.Reason = trace.EnvelopeDropped, trace.Replay
+			}
+		})},
 		"; expected:":               {retries, func(r *record) { r.scenario.Handshake.Retry *= 2 }},
 		"after its last try":        {retries, func(r *record) { r.scenario.Handshake.Tries, r.scenario.Handshake.Rounds = 1, 1 }},
 		"does not repeat":           {retries, func(r *record) { r.scenario.Handshake.Rounds++ }},
