@@ -2,6 +2,7 @@ package clock
 
 import (
 	"math"
+	"strconv"
 	"time"
 )
 
@@ -39,5 +40,10 @@ func (t Time) String() string {
 // AppendRFC3339 appends epoch + t in UTC. It always writes nine fractional digits, so
 // that the length does not depend on the value.
 func (t Time) AppendRFC3339(b []byte, epoch time.Time) []byte {
-	return epoch.Add(time.Duration(t)).UTC().AppendFormat(b, "2006-01-02T15:04:05.000000000Z")
+	at := epoch.Add(time.Duration(t)).UTC()
+	b = at.AppendFormat(b, time.RFC3339) // package time writes this layout much faster than others
+	point := len(b) - len("Z")
+	b = strconv.AppendInt(b[:point], 1e9+int64(at.Nanosecond()), 10)
+	b[point] = '.'
+	return append(b, 'Z')
 }

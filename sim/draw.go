@@ -32,14 +32,18 @@ func (s Seed) Stream(path string) Stream { return Stream{uint64(s), Hash(path)} 
 
 // Draw returns 64 uniform bits for a message and copy number: the first word of
 // Block 0.
-func (s Stream) Draw(k Key, copy uint32) uint64 { return s.Block(k, copy, 0)[0] }
+func (s Stream) Draw(k Key, copy uint32) uint64 {
+	word, _, _, _ := philox4x64(k.Source, k.N, uint64(copy), 0, s.seed, s.path)
+	return word
+}
 
 // Block returns 256 uniform bits: Philox4x64-10 (Salmon, Moraes, Dror, Shaw: "Parallel
 // random numbers: as easy as 1, 2, 3", SC'11) with the key (seed, path hash), applied to
 // the counter (source, n, copy, block). It is a bijection of the counter, so no two
 // messages of a stream can get the same block by chance.
 func (s Stream) Block(k Key, copy, block uint32) [4]uint64 {
-	return philox4x64([4]uint64{k.Source, k.N, uint64(copy), uint64(block)}, [2]uint64{s.seed, s.path})
+	a, b, c, d := philox4x64(k.Source, k.N, uint64(copy), uint64(block), s.seed, s.path)
+	return [4]uint64{a, b, c, d}
 }
 
 // Multipliers and Weyl increments of Philox4x64, from the paper's table 2.
@@ -52,13 +56,14 @@ const (
 	philoxRounds = 10
 )
 
-func philox4x64(c [4]uint64, k [2]uint64) [4]uint64 {
+// philox4x64 works on single words, since the compiler keeps no array in registers.
+func philox4x64(c0, c1, c2, c3, k0, k1 uint64) (_, _, _, _ uint64) {
 	for range philoxRounds {
-		hi0, lo0 := bits.Mul64(philoxM0, c[0])
-		hi1, lo1 := bits.Mul64(philoxM1, c[2])
-		c = [4]uint64{hi1 ^ c[1] ^ k[0], lo1, hi0 ^ c[3] ^ k[1], lo0}
-		k[0] += philoxW0
-		k[1] += philoxW1
+		hi0, lo0 := bits.Mul64(philoxM0, c0)
+		hi1, lo1 := bits.Mul64(philoxM1, c2)
+		c0, c1, c2, c3 = hi1^c1^k0, lo1, hi0^c3^k1, lo0
+		k0 += philoxW0
+		k1 += philoxW1
 	}
-	return c
+	return c0, c1, c2, c3
 }

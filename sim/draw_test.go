@@ -31,7 +31,8 @@ func TestPhiloxKnownAnswers(t *testing.T) {
 		},
 	}
 	for _, tt := range tests {
-		require.Equal(t, tt.want, philox4x64(tt.counter, tt.key))
+		a, b, c, d := philox4x64(tt.counter[0], tt.counter[1], tt.counter[2], tt.counter[3], tt.key[0], tt.key[1])
+		require.Equal(t, tt.want, [4]uint64{a, b, c, d})
 	}
 }
 

@@ -22,6 +22,7 @@ type Engine[E any] struct {
 	stepsAtNow uint64 // value of steps when the clock reached now
 	halted     bool
 	queue      queue[E]
+	lane       lane[E]
 	current    E // the event being dispatched
 }
 
@@ -60,7 +61,7 @@ func (e *Engine[E]) Now() clock.Time { return e.now }
 func (e *Engine[E]) Steps() uint64 { return e.steps }
 
 // Len returns the number of scheduled events.
-func (e *Engine[E]) Len() int { return e.queue.len() }
+func (e *Engine[E]) Len() int { return e.queue.len() + e.lane.len }
 
 // At schedules ev for time t. It panics if t is in the past: that would break causality,
 // and is always a bug of the caller.
@@ -69,6 +70,19 @@ func (e *Engine[E]) At(t clock.Time, ev E) Ref {
 		e.panicPast(t)
 	}
 	return e.queue.push(t, &ev)
+}
+
+// Append is At for events that are never cancelled. It is quicker whenever t is not before the
+// times of earlier calls.
+func (e *Engine[E]) Append(t clock.Time, ev E) {
+	if t < e.now {
+		e.panicPast(t)
+	}
+	if l := &e.lane; l.len == 0 || uint64(t) >= l.last.time && l.len < maxSlots {
+		l.push(e.queue.nextKey(t), &ev)
+	} else {
+		e.queue.push(t, &ev)
+	}
 }
 
 func (e *Engine[E]) panicPast(t clock.Time) {
@@ -95,7 +109,10 @@ func (e *Engine[E]) Run(limit Limit, do func(*E)) Stop {
 	e.halted = false
 	for end := e.steps + min(limit.Steps, math.MaxUint64-e.steps); e.steps < end; {
 		e.queue.closeHole()
-		t := e.queue.first()
+		t, inLane := e.queue.first(), e.lane.len > 0 && e.queue.isAfter(e.lane.first)
+		if inLane {
+			t = clock.Time(e.lane.first.time)
+		}
 		if t < 0 || t > limit.Until {
 			return e.finish(limit.Until)
 		}
@@ -109,7 +126,11 @@ func (e *Engine[E]) Run(limit Limit, do func(*E)) Stop {
 			return StopStuck
 		}
 		e.steps++
-		e.queue.pop(&e.current)
+		if inLane {
+			e.lane.pop(&e.current)
+		} else {
+			e.queue.pop(&e.current)
+		}
 		do(&e.current)
 	}
 	return StopSteps
@@ -139,4 +160,7 @@ func (e *Engine[E]) advance(t clock.Time) {
 
 // Each calls f for every scheduled event, in no particular order. Audits use it to add up
 // what is in flight.
-func (e *Engine[E]) Each(f func(clock.Time, *E)) { e.queue.each(f) }
+func (e *Engine[E]) Each(f func(clock.Time, *E)) {
+	e.queue.each(f)
+	e.lane.each(f)
+}

@@ -48,11 +48,7 @@ func (t *tournament) len() int { return int(t.used) - len(t.free) - int(min(t.ho
 // push adds a key for this time. If there is a hole, the new key replaces the popped one,
 // which takes one pass up the tree instead of two.
 func (t *tournament) push(at clock.Time) Ref {
-	if t.pushes == maxPushes {
-		panic(fmt.Sprintf("sim: a run is limited to %d events", uint64(maxPushes)))
-	}
-	k := key{uint64(at), t.pushes << slotBits}
-	t.pushes++
+	k := t.nextKey(at)
 	s := t.hole - 1
 	if t.hole != 0 {
 		t.hole = 0
@@ -64,6 +60,22 @@ func (t *tournament) push(at clock.Time) Ref {
 		t.insert(s, k)
 	}
 	return Ref{slot: s, seq: t.pushes}
+}
+
+// nextKey returns the key of the next event, without a slot.
+func (t *tournament) nextKey(at clock.Time) key {
+	if t.pushes == maxPushes {
+		panic(tooManyEvents)
+	}
+	t.pushes++
+	return key{uint64(at), (t.pushes - 1) << slotBits}
+}
+
+var tooManyEvents = fmt.Sprintf("sim: a run is limited to %d events", uint64(maxPushes))
+
+// isAfter reports whether all keys are later than k. There must be no hole.
+func (t *tournament) isAfter(k key) bool {
+	return len(t.tree) < minTreeLen || k.time < t.tree[1].time || k.time == t.tree[1].time && k.order < t.tree[1].order
 }
 
 // allocSlot returns an empty slot.
