@@ -286,7 +286,10 @@ func appendFingerprint(b []byte, k *PublicKey) []byte {
 	if k == nil {
 		return append(b, `""`...)
 	}
-	return appendHexString(b, k.fingerprint())
+	if k.sumJSON == nil {
+		k.sumJSON = appendHexString(nil, k.fingerprint())
+	}
+	return append(b, k.sumJSON...)
 }
 
 func appendStrings(b []byte, list []string) []byte {

@@ -44,7 +44,14 @@ type Envelope struct {
 const initialHops = 15
 
 // NewEnvelope returns an empty envelope with room for hops, to be filled by Become.
-func NewEnvelope() *Envelope { return &Envelope{pathBuf: make([]sim.NodeID, 0, 1+initialHops)} }
+func NewEnvelope() *Envelope {
+	e := new(struct { // side by side in memory
+		Envelope
+		path [1 + initialHops]sim.NodeID
+	})
+	e.pathBuf = e.path[:0]
+	return &e.Envelope
+}
 
 // Become makes e a copy of other with its own hops. It reuses the memory of e's hops.
 func (e *Envelope) Become(other *Envelope) {

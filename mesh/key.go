@@ -7,6 +7,8 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 
+	"github.com/zeebo/xxh3"
+
 	"meshsim/sim"
 )
 
@@ -33,6 +35,11 @@ type PublicKey struct {
 	private   ed25519.PrivateKey // nil: not generated yet, or not known
 	public    ed25519.PublicKey  // nil: not generated yet
 	sum       [sha256.Size]byte  // fingerprint: SHA-256 of the raw public key
+	sumJSON   []byte             // as messages have it; nil: not needed yet
+
+	// signed has the codes of recent texts with their signatures. Nearly all that is verified
+	// was signed a moment ago, and needs no arithmetic.
+	signed *[recentSignatures]uint64
 }
 
 // newPublicKey returns the key pair for a random 256-bit seed.
@@ -100,17 +107,33 @@ func (k *PublicKey) less(other *PublicKey) bool {
 }
 
 // sign returns the key holder's signature of the text.
-func (k *PublicKey) sign(text []byte) []byte {
+func (k *PublicKey) sign(text []byte) (signature []byte) {
 	if k.algorithm == Ed25519 {
 		k.generate()
-		return ed25519.Sign(k.private, text)
+		signature = ed25519.Sign(k.private, text)
+	} else {
+		h := sha256.New()
+		h.Write(k.seed[:])
+		h.Write(text)
+		signature = h.Sum(nil)
 	}
-	sum := sha256.Sum256(append(k.seed[:len(k.seed):len(k.seed)], text...))
-	return sum[:]
+	if k.signed == nil {
+		k.signed = new([recentSignatures]uint64)
+	}
+	code := signatureCode(text, signature)
+	k.signed[code%recentSignatures] = code
+	return signature
 }
+
+const recentSignatures = 256
+
+func signatureCode(text, signature []byte) uint64 { return mum(xxh3.Hash(text), xxh3.Hash(signature)) }
 
 // verify reports whether a signature of the text is by the key's holder.
 func (k *PublicKey) verify(text, signature []byte) bool {
+	if code := signatureCode(text, signature); k.signed != nil && k.signed[code%recentSignatures] == code {
+		return true
+	}
 	if k.algorithm == Ed25519 {
 		return ed25519.Verify(k.raw(), text, signature)
 	}

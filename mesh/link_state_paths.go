@@ -12,6 +12,7 @@ type pathFinder struct {
 	routes []path // by destination
 	before []path // by the previous find
 	done   []bool
+	open   []sim.NodeID // with a path, and not done
 }
 
 // path is the best known path to a node: the one of least cost, then fewest hops, then
@@ -57,7 +58,7 @@ func (f *pathFinder) next(d sim.NodeID) (sim.NodeID, bool) {
 
 // find computes the paths from a node over the links that both ends advertise. It is
 // Dijkstra's algorithm in its plain form ("A note on two problems in connexion with
-// graphs", 1959), which takes time quadratic in the number of nodes.
+// graphs", 1959), without a heap.
 func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 	f.routes, f.before = f.before, f.routes
 	f.reset()
@@ -76,22 +77,30 @@ func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 			if at == self {
 				p.next = l.to
 			}
-			if known := f.routes[l.to]; known.next == sim.NoNode || p.less(known) {
+			if known := f.routes[l.to]; known.next == sim.NoNode {
+				f.routes[l.to], f.open = p, append(f.open, l.to)
+			} else if p.less(known) {
 				f.routes[l.to] = p
 			}
 		}
 	}
 }
 
-// nearest returns the unfinished node with the best path, or NoNode.
+// nearest takes an open node with the best path, or returns NoNode.
 func (f *pathFinder) nearest() sim.NodeID {
-	best := sim.NoNode
-	for i, p := range f.routes {
-		if !f.done[i] && p.next != sim.NoNode && (best == sim.NoNode || p.less(f.routes[best])) {
-			best = sim.NodeID(i)
+	if len(f.open) == 0 {
+		return sim.NoNode
+	}
+	best, last := 0, len(f.open)-1
+	for i, n := range f.open {
+		if f.routes[n].less(f.routes[f.open[best]]) {
+			best = i
 		}
 	}
-	return best
+	node := f.open[best]
+	f.open[best] = f.open[last]
+	f.open = f.open[:last]
+	return node
 }
 
 // bothAdvertise reports whether the other end advertises an advertised link too.

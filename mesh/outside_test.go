@@ -299,6 +299,8 @@ func TestProgramsShareMemory(t *testing.T) {
 	r := node.memory.records[300]
 	checkSealed(t, r)
 	assert.Equal(t, `{"author":"somebody","id":"any form","text":"déjà vu"}`, string(r.AppendJSON(nil)), "the first version stays")
+	assert.False(t, node.memory.answered, "the chunk was full, so the node asks for more")
+	say("SYNC_GRAPH_CHUNK", `{"chunk": [{"id": "any form"}, {"id": "second"}], "chunk_size": 2}`)
 	assert.True(t, node.memory.answered)
 }
 

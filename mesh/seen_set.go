@@ -1,6 +1,8 @@
 package mesh
 
 import (
+	"slices"
+
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -16,13 +18,17 @@ type SeenSet struct {
 	node  sim.NodeID
 	limit int
 	count int
-	next  int                  // ring index of the next id: that of the oldest, once the ring is full
-	ring  []*[ringChunk]uint32 // rows of the store, in order of arrival
+	ahead []uint32   // the rest of the current chunk; the next id goes to its beginning
+	ring  [][]uint32 // rows of the store in order of arrival, in chunks
+	next  int        // index of the chunk after the current one
 }
 
-// ringChunk is the number of ids by which the ring grows, 4 bytes each. Growing by
-// chunks copies nothing; a node uses at least 4 KB.
-const ringChunk = 1 << 10
+// The ring grows by chunks, which copies nothing. They double between these numbers of ids,
+// 4 bytes each.
+const (
+	firstChunk   = 1 << 4
+	largestChunk = 1 << 10
+)
 
 // Seen returns a new set of up to limit ids, 1 … MaxSeen, for a node. It discards the
 // node's previous set, which must not be used any more.
@@ -34,8 +40,8 @@ func (m *SeenStore) Seen(node sim.NodeID, limit int) *SeenSet {
 		panic("mesh: a Memory has no room for this node")
 	}
 	if before := m.owners[node]; before != nil {
-		for i := range before.count {
-			m.remove(node, *before.at(i))
+		for _, row := range slices.Concat(before.ring...)[:before.count] {
+			m.remove(node, row)
 		}
 	}
 	m.owners[node] = &SeenSet{store: m, node: node, limit: limit}
@@ -44,8 +50,6 @@ func (m *SeenStore) Seen(node sim.NodeID, limit int) *SeenSet {
 
 // Len returns the number of ids in the set.
 func (s *SeenSet) Len() int { return s.count }
-
-func (s *SeenSet) at(i int) *uint32 { return &s.ring[uint(i)/ringChunk][uint(i)%ringChunk] }
 
 // Has reports whether the id is in the set.
 func (s *SeenSet) Has(id trace.EnvelopeID) bool {
@@ -82,17 +86,24 @@ func (s *SeenSet) insert(e *Envelope) {
 		s.store.addRow(e)
 	}
 	s.store.add(s.node, e.row)
-	if s.next == len(s.ring)*ringChunk {
-		s.ring = append(s.ring, new([ringChunk]uint32))
+	if len(s.ahead) == 0 {
+		s.nextChunk()
 	}
-	row := s.at(s.next)
 	if s.count == s.limit {
-		s.store.remove(s.node, *row)
+		s.store.remove(s.node, s.ahead[0])
 	} else {
 		s.count++
 	}
-	*row = e.row
-	if s.next++; s.next == s.limit {
-		s.next = 0
+	s.ahead[0] = e.row
+	s.ahead = s.ahead[1:]
+}
+
+// nextChunk goes on to a new chunk, or to that of the oldest ids if the set is full.
+func (s *SeenSet) nextChunk() {
+	if s.count < s.limit {
+		s.ring = append(s.ring, make([]uint32, min(max(firstChunk, s.count), largestChunk, s.limit-s.count)))
 	}
+	s.next %= len(s.ring)
+	s.ahead = s.ring[s.next]
+	s.next++
 }

@@ -89,9 +89,9 @@ func newSeenSet(limit int) *SeenSet { return NewSeenStore(1).Seen(0, limit) }
 func (m *SeenStore) size() int {
 	bytes := len(m.rows)*int(unsafe.Sizeof([seenChunk]seenRow{})) + len(m.lists)*int(unsafe.Sizeof([seenChunk]nodeList{}))
 	for _, set := range m.owners {
-		bytes += len(set.ring) * int(unsafe.Sizeof([ringChunk]uint32{}))
+		bytes += 4 * len(slices.Concat(set.ring...))
 	}
-	return bytes + 4*cap(m.freeRows) + 8*m.stride*len(m.sets)
+	return bytes + 4*cap(m.freeRows)
 }
 
 func TestSeenSetMemory(t *testing.T) {

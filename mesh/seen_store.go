@@ -14,8 +14,8 @@ import (
 // visit.
 //
 // A row lives as long as any node remembers its id. It takes 24 bytes, and 6 to 12
-// more in the index. In a run of more than 64 nodes it takes 40 more, plus a bit per
-// node once more than fewNodes nodes have seen it.
+// more in the index. In a run of more than 64 nodes it takes 64 more, plus a set
+// once more than fewNodes nodes have seen it.
 type SeenStore struct {
 	rows     []*[seenChunk]seenRow // in chunks, so that growing copies nothing
 	rowCount uint32                // used or not
@@ -23,12 +23,11 @@ type SeenStore struct {
 	index    trace.IDIndex
 
 	// With more than 64 nodes, the exact nodes of each row:
-	lists    []*[seenChunk]nodeList // by row
-	sets     [][]uint64             // one bit per node, for rows with many nodes
-	freeSets []int32                // to be reused
-	room     []uint64               // memory for new sets, allocated in chunks
-	owners   []*SeenSet             // by node
-	stride   int                    // words per set
+	lists []*[seenChunk]nodeList // by row
+	sets  trace.SetPool          // for rows with many nodes
+
+	owners []*SeenSet // by node
+	large  bool       // there are more than 64
 }
 
 // seenRow says which nodes remember an id.
@@ -43,13 +42,13 @@ func bit(node sim.NodeID) uint64 { return 1 << (uint(node) % 64) }
 // nodeList is the exact set of nodes in a row.
 type nodeList struct {
 	count uint32               // number of nodes
-	set   int32                // index of their bits in sets, or −1: they are in few
+	set   int32                // their number in sets, or −1: they are in few
 	few   [fewNodes]sim.NodeID // the first count elements are valid
 }
 
 const (
 	seenChunk = 1 << 10
-	fewNodes  = 8
+	fewNodes  = 14 // fills a cache line
 )
 
 func (m *SeenStore) row(at uint32) *seenRow { return &m.rows[at/seenChunk][at%seenChunk] }
@@ -59,7 +58,7 @@ func (m *SeenStore) nodes(at uint32) *nodeList { return &m.lists[at/seenChunk][a
 // NewSeenStore returns the store for a run with this many nodes.
 func NewSeenStore(nodes int) *SeenStore {
 	return &SeenStore{
-		index: trace.NewIDIndex(), owners: make([]*SeenSet, nodes), stride: (nodes + 63) / 64,
+		index: trace.NewIDIndex(), owners: make([]*SeenSet, nodes), large: nodes > 64, sets: trace.NewSetPool(nodes),
 	}
 }
 
@@ -94,7 +93,7 @@ func (r *seenRow) holds(id *trace.EnvelopeID) bool { return r.id == *id && r.nod
 
 // add adds a node to a row that does not contain it.
 func (m *SeenStore) add(node sim.NodeID, at uint32) {
-	if m.stride > 1 {
+	if m.large {
 		m.addNode(node, m.nodes(at))
 	}
 	m.row(at).nodeBits |= bit(node)
@@ -104,7 +103,7 @@ func (m *SeenStore) add(node sim.NodeID, at uint32) {
 // until the row is empty.
 func (m *SeenStore) remove(node sim.NodeID, at uint32) {
 	r := m.row(at)
-	if m.stride == 1 {
+	if !m.large {
 		r.nodeBits &^= bit(node)
 	} else if m.removeNode(node, m.nodes(at)) {
 		r.nodeBits = 0
@@ -117,12 +116,12 @@ func (m *SeenStore) remove(node sim.NodeID, at uint32) {
 // has reports whether a row with the bit of a node really contains the node. With up to
 // 64 nodes no bit is shared.
 func (m *SeenStore) has(node sim.NodeID, at uint32) bool {
-	if m.stride == 1 {
+	if !m.large {
 		return true
 	}
 	l := m.nodes(at)
 	if l.set >= 0 {
-		return m.sets[l.set][node/64]&bit(node) != 0
+		return m.sets.Has(l.set, uint32(node))
 	}
 	return slices.Contains(l.few[:l.count], node)
 }
@@ -130,12 +129,15 @@ func (m *SeenStore) has(node sim.NodeID, at uint32) bool {
 // addNode adds a node that is not in the list.
 func (m *SeenStore) addNode(node sim.NodeID, l *nodeList) {
 	if l.set < 0 && l.count == fewNodes {
-		m.toBitSet(l)
+		l.set = m.sets.Lend()
+		for _, other := range l.few {
+			m.sets.Add(l.set, uint32(other))
+		}
 	}
 	if l.set < 0 {
 		l.few[l.count] = node
 	} else {
-		m.sets[l.set][node/64] |= bit(node)
+		m.sets.Add(l.set, uint32(node))
 	}
 	l.count++
 }
@@ -145,31 +147,14 @@ func (m *SeenStore) addNode(node sim.NodeID, l *nodeList) {
 func (m *SeenStore) removeNode(node sim.NodeID, l *nodeList) bool {
 	l.count--
 	if l.set >= 0 {
-		m.sets[l.set][node/64] &^= bit(node)
+		m.sets.Remove(l.set, uint32(node))
 	} else {
 		l.few[slices.Index(l.few[:], node)] = l.few[l.count]
 	}
 	if l.count == 0 && l.set >= 0 {
-		m.freeSets = append(m.freeSets, l.set)
+		m.sets.Return(l.set)
 	}
 	return l.count == 0
-}
-
-// toBitSet moves the nodes of a full list to a bit set.
-func (m *SeenStore) toBitSet(l *nodeList) {
-	if n := len(m.freeSets); n > 0 {
-		l.set, m.freeSets = m.freeSets[n-1], m.freeSets[:n-1] // a free set has no bits left
-	} else {
-		l.set = int32(len(m.sets))
-		if len(m.room) == 0 {
-			m.room = make([]uint64, slabSize*m.stride)
-		}
-		m.sets = append(m.sets, m.room[:m.stride:m.stride])
-		m.room = m.room[m.stride:]
-	}
-	for _, node := range l.few {
-		m.sets[l.set][node/64] |= bit(node)
-	}
 }
 
 // addRow creates an empty row for the id of an envelope, which must have none.
@@ -180,14 +165,14 @@ func (m *SeenStore) addRow(e *Envelope) {
 	} else {
 		if at = m.rowCount; at%seenChunk == 0 {
 			m.rows = append(m.rows, new([seenChunk]seenRow))
-			if m.stride > 1 {
+			if m.large {
 				m.lists = append(m.lists, new([seenChunk]nodeList))
 			}
 		}
 		m.rowCount++
 	}
 	*m.row(at) = seenRow{id: e.ID}
-	if m.stride > 1 {
+	if m.large {
 		*m.nodes(at) = nodeList{set: -1}
 	}
 	if m.index.Full() {

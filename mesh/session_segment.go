@@ -91,7 +91,7 @@ func (s *sealer) nextNumber(key string, v uint64) {
 // endpoint renders one end of a session.
 func (s *sealer) endpoint(key string, of *PublicKey, incarnation uint64) {
 	s.text = append(append(append(s.text, `,"`...), key...), `":{"fingerprint":`...)
-	s.text = appendHexString(s.text, of.fingerprint())
+	s.text = appendFingerprint(s.text, of)
 	s.nextNumber("incarnation", incarnation)
 	s.text = append(s.text, '}')
 }

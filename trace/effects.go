@@ -88,7 +88,17 @@ func (f *Effects) Emit(e *Event) {
 	case SessionOpen, SessionClose, HeartbeatTimeout, SessionRetransmit, SessionOverflow:
 		f.effects[fault].Sessions++
 	}
-	f.recent[e.Seq%recentSize] = attribution{e.Seq, fault}
+	f.remember(e.Seq, fault)
+}
+
+// remember notes a recent event. The table grows with the run, since most runs of a campaign
+// are short.
+func (f *Effects) remember(seq uint64, fault int32) {
+	i := int(seq % recentSize)
+	if i >= len(f.recent) {
+		f.recent = append(f.recent, make([]attribution, min(2*i+1, recentSize)-len(f.recent))...)
+	}
+	f.recent[i] = attribution{seq, fault}
 }
 
 // attributeHop is Emit for both events of a hop, which have no further causes: the second
@@ -96,7 +106,7 @@ func (f *Effects) Emit(e *Event) {
 func (f *Effects) attributeHop(e *Event) {
 	if fault, ok := f.faultBehind(e); ok {
 		for seq := e.Seq; seq <= e.Seq+1; seq++ {
-			f.recent[seq%recentSize] = attribution{seq, fault}
+			f.remember(seq, fault)
 		}
 	}
 }
@@ -108,9 +118,6 @@ func (f *Effects) index(name string) int32 {
 		i = int32(len(f.effects))
 		f.faults[name] = i
 		f.effects = append(f.effects, FaultEffect{})
-	}
-	if f.recent == nil {
-		f.recent = make([]attribution, recentSize)
 	}
 	return i
 }
@@ -133,14 +140,17 @@ func (f *Effects) faultBehind(e *Event) (fault int32, ok bool) {
 	if e.Cause == 0 {
 		return 0, false
 	}
-	if t := f.recent[e.Cause%recentSize]; t.seq == e.Cause {
-		return t.fault, true
+	if i := int(e.Cause % recentSize); i < len(f.recent) && f.recent[i].seq == e.Cause {
+		return f.recent[i].fault, true
 	}
 	return f.find(e.Cause)
 }
 
 // find looks up a permanent attribution.
 func (f *Effects) find(seq uint64) (fault int32, ok bool) {
+	if n := len(f.permanent); n == 0 || seq > f.permanent[n-1].seq { // as for most causes
+		return 0, false
+	}
 	i, ok := slices.BinarySearchFunc(f.permanent, seq, func(t attribution, seq uint64) int {
 		switch {
 		case t.seq < seq:

@@ -102,7 +102,7 @@ func (l *Ledger) pass(e *Event, to sim.NodeID) *record {
 	}
 	id, path := e.ID.Hash(), hashPath(e.Path)
 	held := copyHash(id, path, e.Copy)
-	if r.consumed == held || r.copies[0] != held || r.copyCounts[0] != 1 || !r.marks.add(processedAt(e.Node), &l.table.bits) {
+	if r.consumed == held || r.copies[0] != held || r.copyCounts[0] != 1 || !r.marks.add(processedAt(e.Node), &l.table.sets) {
 		return nil
 	}
 	l.replace(r, held, copyHash(id, extendPath(path, to), 0), 1)

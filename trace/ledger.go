@@ -134,7 +134,7 @@ func (l *Ledger) onSent(e *Event, r *record) {
 		l.created += int64(e.Copies)
 		l.begin(r, copyHash(e.ID.Hash(), path, HandOver), e.Copies)
 	}
-	r.marks.add(processedAt(e.Node), &l.table.bits)
+	r.marks.add(processedAt(e.Node), &l.table.sets)
 }
 
 func (l *Ledger) onTransmitted(e *Event, r *record) {
@@ -185,7 +185,7 @@ func (l *Ledger) onDelivered(e *Event, r *record) {
 	case e.Node:
 		l.current.firstDelivery, r.arrived = !r.arrived, true
 	case sim.Everyone:
-		l.current.firstDelivery = e.Node != e.Origin && r.marks.add(deliveredAt(e.Node), &l.table.bits)
+		l.current.firstDelivery = e.Node != e.Origin && r.marks.add(deliveredAt(e.Node), &l.table.sets)
 	}
 }
 
@@ -280,7 +280,7 @@ func (l *Ledger) visit(e *Event, r *record) {
 	if len(e.Path) == 1 && e.Node == e.Path[0] {
 		return
 	}
-	if m := processedAt(e.Node); !r.marks.addFast(m) && !r.marks.add(m, &l.table.bits) {
+	if m := processedAt(e.Node); !r.marks.addFast(m) && !r.marks.add(m, &l.table.sets) {
 		l.current.revisit = l.table.newerThan(r) < uint64(l.table.keep)
 	}
 }

@@ -1,8 +1,67 @@
 package trace
 
-// copySet is a multiset of copies by hash, in an open-addressing table with linear
-// probing. It allocates only to grow.
+import "slices"
+
+// copySet is a multiset of copies by hash. Links take a node's copies at once, and over equal
+// latencies they arrive in the order in which they were sent. So copies wait in a queue, and
+// enter the hash table, where each costs a cache miss, only when they are overtaken.
 type copySet struct {
+	several copySlot // the latest copies that were added together
+	queue   []uint64 // single ones, from head on
+	head    int
+	table   copyTable
+}
+
+func newCopySet() copySet { return copySet{table: copyTable{slots: make([]copySlot, minSlots)}} }
+
+func (s *copySet) add(hash uint64, n int32) {
+	if n != 1 {
+		if s.several.n > 0 {
+			s.table.add(s.several.hash, s.several.n)
+		}
+		s.several = copySlot{hash, n}
+		return
+	}
+	if len(s.queue) == cap(s.queue) {
+		s.queue, s.head = append(s.queue[:0], s.queue[s.head:]...), 0
+		s.queue = slices.Grow(s.queue, len(s.queue))
+	}
+	s.queue = append(s.queue, hash)
+}
+
+// remove removes one copy and reports whether there was one.
+func (s *copySet) remove(hash uint64) bool {
+	switch last := len(s.queue) - 1; {
+	case s.several.hash == hash && s.several.n > 0:
+		s.several.n--
+	case s.head <= last && s.queue[last] == hash:
+		s.queue = s.queue[:last]
+	case s.table.remove(hash):
+	case s.skipTo(hash):
+		s.head++
+	default:
+		return false
+	}
+	return true
+}
+
+// has reports whether the set contains a copy with this hash.
+func (s *copySet) has(hash uint64) bool {
+	return s.several.hash == hash && s.several.n > 0 || s.table.has(hash) || s.skipTo(hash)
+}
+
+// skipTo moves copies from the queue to the table until the first one has this hash, and
+// reports whether there is such a one.
+func (s *copySet) skipTo(hash uint64) bool {
+	for ; s.head < len(s.queue) && s.queue[s.head] != hash; s.head++ {
+		s.table.add(s.queue[s.head], 1)
+	}
+	return s.head < len(s.queue)
+}
+
+// copyTable is a multiset of copies by hash, in an open-addressing table with linear
+// probing. It allocates only to grow.
+type copyTable struct {
 	slots []copySlot
 	used  int
 }
@@ -13,9 +72,7 @@ type copySlot struct {
 	n    int32
 }
 
-func newCopySet() copySet { return copySet{slots: make([]copySlot, minSlots)} }
-
-func (s *copySet) add(hash uint64, n int32) {
+func (s *copyTable) add(hash uint64, n int32) {
 	mask := uint64(len(s.slots) - 1)
 	i := hash & mask
 	for s.slots[i].n != 0 {
@@ -33,7 +90,7 @@ func (s *copySet) add(hash uint64, n int32) {
 }
 
 // remove removes one copy and reports whether there was one.
-func (s *copySet) remove(hash uint64) bool {
+func (s *copyTable) remove(hash uint64) bool {
 	mask := uint64(len(s.slots) - 1)
 	i := hash & mask
 	for s.slots[i].hash != hash || s.slots[i].n == 0 {
@@ -57,7 +114,7 @@ func (s *copySet) remove(hash uint64) bool {
 }
 
 // has reports whether the set contains a copy with this hash.
-func (s *copySet) has(hash uint64) bool {
+func (s *copyTable) has(hash uint64) bool {
 	mask := uint64(len(s.slots) - 1)
 	for i := hash & mask; s.slots[i].n != 0; i = (i + 1) & mask {
 		if s.slots[i].hash == hash {
@@ -67,7 +124,7 @@ func (s *copySet) has(hash uint64) bool {
 	return false
 }
 
-func (s *copySet) grow() {
+func (s *copyTable) grow() {
 	old := s.slots
 	s.slots, s.used = make([]copySlot, 2*len(old)), 0
 	for _, c := range old {

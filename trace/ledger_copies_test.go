@@ -27,6 +27,9 @@ func TestCopySetAgainstMap(t *testing.T) {
 				model[h] += n
 				continue
 			}
+			if h%2 == 0 {
+				require.Equal(t, model[h] > 0, set.has(h))
+			}
 			require.Equal(t, model[h] > 0, set.remove(h))
 			model[h] = max(model[h]-1, 0)
 		}
@@ -36,7 +39,7 @@ func TestCopySetAgainstMap(t *testing.T) {
 			}
 			require.False(t, set.remove(h))
 		}
-		require.Zero(t, set.used)
+		require.Zero(t, set.table.used)
 	})
 }
 
@@ -112,7 +115,7 @@ func TestRecordTableAgainstMap(t *testing.T) {
 func TestMarkSetAgainstMap(t *testing.T) {
 	const marks = 200
 	rapid.Check(t, func(t *rapid.T) {
-		pool := newBitPool(marks / 2)
+		pool := NewSetPool(marks)
 		var set markSet
 		for range 3 { // bit sets are reused in the next round
 			model := map[mark]bool{}
@@ -139,8 +142,8 @@ func TestRecordTableHasRoomForAllMarks(t *testing.T) {
 		table := newRecordTable(nodes, 1)
 		var set markSet
 		for node := range sim.NodeID(nodes) {
-			assert.True(t, set.add(processedAt(node), &table.bits))
-			assert.True(t, set.add(deliveredAt(node), &table.bits))
+			assert.True(t, set.add(processedAt(node), &table.sets))
+			assert.True(t, set.add(deliveredAt(node), &table.sets))
 		}
 	}
 }
@@ -185,9 +188,9 @@ func TestBitSetsAreReused(t *testing.T) {
 		i, _ := table.find(&EnvelopeID{n})
 		r := &table.records[i]
 		for node := range sim.NodeID(nodes) {
-			assert.True(t, r.marks.add(processedAt(node), &table.bits))
+			assert.True(t, r.marks.add(processedAt(node), &table.sets))
 		}
 		table.relocate(i)
 	}
-	assert.LessOrEqual(t, len(table.bits.sets), 3)
+	assert.LessOrEqual(t, len(table.sets.sets), 3)
 }

@@ -11,12 +11,12 @@ func deliveredAt(node sim.NodeID) mark { return mark(2*node + 1) }
 // noMark replaces a removed mark in the list.
 const noMark mark = -1
 
-// markSet is a set of marks: a short list, and a bit set for those that don't fit in
+// markSet is a set of marks: a short list, and a set of the pool for those that don't fit in
 // it.
 type markSet struct {
 	seen uint32 // a small Bloom filter over the list
 	few  [8]mark
-	bits int32 // number of the bit set in the pool, + 1; 0: none
+	more int32 // number of the set in the pool, + 1; 0: none
 	n    uint8
 }
 
@@ -34,7 +34,7 @@ func (s *markSet) addFast(m mark) bool {
 }
 
 // add adds a mark and reports whether it was new.
-func (s *markSet) add(m mark, pool *bitPool) bool {
+func (s *markSet) add(m mark, pool *SetPool) bool {
 	if s.addFast(m) {
 		return true
 	}
@@ -46,16 +46,16 @@ func (s *markSet) add(m mark, pool *bitPool) bool {
 		s.n++
 		return true
 	}
-	if s.bits == 0 {
-		s.bits = pool.lend() + 1
+	if s.more == 0 {
+		s.more = pool.Lend() + 1
 	}
-	return pool.put(s.bits-1, m)
+	return pool.Add(s.more-1, uint32(m))
 }
 
 // remove removes a mark, if present.
-func (s *markSet) remove(m mark, pool *bitPool) {
-	if s.bits != 0 {
-		pool.sets[s.bits-1][m/64] &^= 1 << (m % 64)
+func (s *markSet) remove(m mark, pool *SetPool) {
+	if s.more != 0 {
+		pool.Remove(s.more-1, uint32(m))
 	}
 	for i, has := range s.few[:s.n] {
 		if has == m {
@@ -73,48 +73,10 @@ func (s *markSet) listed(m mark) bool {
 	return false
 }
 
-// clear empties the set and returns its bits to the pool.
-func (s *markSet) clear(pool *bitPool) {
-	if s.bits != 0 {
-		pool.free = append(pool.free, s.bits-1)
+// clear empties the set and returns what it borrowed to the pool.
+func (s *markSet) clear(pool *SetPool) {
+	if s.more != 0 {
+		pool.Return(s.more - 1)
 	}
 	*s = markSet{}
-}
-
-// bitPool allocates numbered bit sets of the same size, in chunks.
-type bitPool struct {
-	words int // per set
-	sets  [][]uint64
-	free  []int32
-	room  []uint64 // memory for new sets
-}
-
-const setsPerChunk = 64
-
-// newBitPool returns a pool of sets that can hold all marks of a run with n nodes.
-func newBitPool(n int) bitPool { return bitPool{words: (2*n + 63) / 64} }
-
-// lend returns the number of an empty set.
-func (p *bitPool) lend() int32 {
-	last := len(p.free) - 1
-	if last < 0 {
-		if len(p.room) == 0 {
-			p.room = make([]uint64, setsPerChunk*p.words)
-		}
-		p.sets = append(p.sets, p.room[:p.words:p.words])
-		p.room = p.room[p.words:]
-		return int32(len(p.sets) - 1)
-	}
-	i := p.free[last]
-	p.free = p.free[:last]
-	clear(p.sets[i])
-	return i
-}
-
-// put adds a mark to a set and reports whether it was new.
-func (p *bitPool) put(i int32, m mark) bool {
-	word, bit := &p.sets[i][uint32(m)/64], uint64(1)<<(uint32(m)%64)
-	isNew := *word&bit == 0
-	*word |= bit
-	return isNew
 }

@@ -65,16 +65,16 @@ type recordTable struct {
 
 	revived bool // the current event's envelope had no open copy and is still in the list
 
-	oldest, newest int32  // ends of the list of past records, −1 if it is empty
-	pastCount      int    // length of that list
-	births         uint64 // ids that appeared, or returned after newer ones
-	bits           bitPool
+	oldest, newest int32   // ends of the list of past records, −1 if it is empty
+	pastCount      int     // length of that list
+	births         uint64  // ids that appeared, or returned after newer ones
+	sets           SetPool // for marks
 }
 
 const pastChunk = 1 << 9
 
 func newRecordTable(nodes, keep int) recordTable {
-	return recordTable{known: NewIDIndex(), keep: keep, oldest: -1, newest: -1, bits: newBitPool(nodes)}
+	return recordTable{known: NewIDIndex(), keep: keep, oldest: -1, newest: -1, sets: NewSetPool(2 * nodes)}
 }
 
 func (t *recordTable) pastAt(place int32) *pastRecord {
@@ -232,9 +232,9 @@ func (t *recordTable) removeMark(m mark) {
 		switch {
 		case p.forgotten:
 		case p.record >= 0:
-			t.records[p.record].marks.remove(m, &t.bits)
+			t.records[p.record].marks.remove(m, &t.sets)
 		default:
-			p.marks.remove(m, &t.bits)
+			p.marks.remove(m, &t.sets)
 		}
 	}
 }
@@ -259,7 +259,7 @@ func (t *recordTable) unlink(place int32) {
 func (t *recordTable) forget(place int32) {
 	t.unlink(place)
 	r := t.pastAt(place)
-	r.marks.clear(&t.bits)
+	r.marks.clear(&t.sets)
 	r.forgotten = true
 	t.freePlaces = append(t.freePlaces, place)
 }

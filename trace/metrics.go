@@ -237,14 +237,39 @@ func (m *Metrics) Fill(s *Summary) {
 // FillCounts updates everything except drops and latencies, in constant time per class.
 // Traffic entries are included only if the summary has a map for them.
 func (m *Metrics) FillCounts(s *Summary) {
-	m.expire()
-	m.fillTallies(s)
-	l := m.ledger
-	s.Copies = CopySummary{Created: l.created, Delivered: l.delivered, Dropped: l.dropped, InFlight: l.open}
-	s.Links, s.Control = m.links, m.control
-	s.Handshakes, s.Trust = m.peers.Handshakes(), m.peers.counts(s.Trust)
-	s.Claims, s.Sessions = m.claims.Summary(), m.sessions.Summary()
-	s.Memory = m.memory.counts(s.Memory)
+	for _, g := range countGroups {
+		g.fill(m, s)
+	}
+}
+
+// countGroups are the parts of a summary that FillCounts updates, by their JSON keys.
+var countGroups = []struct {
+	key  string
+	fill func(*Metrics, *Summary)
+}{
+	{"traffic", func(m *Metrics, s *Summary) { m.expire(); m.fillTallies(s) }},
+	{"copies", func(m *Metrics, s *Summary) {
+		s.Copies = CopySummary{Created: m.ledger.created, Delivered: m.ledger.delivered, Dropped: m.ledger.dropped, InFlight: m.ledger.open}
+	}},
+	{"links", func(m *Metrics, s *Summary) { s.Links = m.links }},
+	{"control", func(m *Metrics, s *Summary) { s.Control = m.control }},
+	{"handshakes", func(m *Metrics, s *Summary) { s.Handshakes = m.peers.Handshakes() }},
+	{"trust", func(m *Metrics, s *Summary) { s.Trust = m.peers.counts(s.Trust) }},
+	{"claims", func(m *Metrics, s *Summary) { s.Claims = m.claims.Summary() }},
+	{"sessions", func(m *Metrics, s *Summary) { s.Sessions = m.sessions.Summary() }},
+	{"memory", func(m *Metrics, s *Summary) { s.Memory = m.memory.counts(s.Memory) }},
+}
+
+// FillGroup updates one part of a summary by its JSON key, such as "trust", without latencies.
+func (m *Metrics) FillGroup(s *Summary, key string) {
+	if key == "drops" {
+		m.FillDrops(s)
+	}
+	for _, g := range countGroups {
+		if g.key == key {
+			g.fill(m, s)
+		}
+	}
 }
 
 // FillLatency updates the latencies, which takes a search of the histograms.
