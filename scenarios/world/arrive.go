@@ -9,6 +9,9 @@ import (
 // arrive handles a copy at the end of its link. If the link was cut meanwhile, the copy
 // is lost; otherwise it enters the receiver's downlink, if there is one, or the node.
 func (w *World) arrive(e *event) {
+	if e.shared {
+		w.unshare(e)
+	}
 	if fate, fault := w.net.CutAt(e.from, e.node); fate != netmodel.Arrives {
 		w.dropCut(e, fate, fault)
 	} else if w.net.HasDownlink(e.node) {

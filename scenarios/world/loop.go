@@ -24,6 +24,7 @@ const (
 const (
 	pollInterval = 1 << 12 // events between two calls of Config.Stop
 	auditEvery   = 1 << 16 // recorded events between two audits; there is also one per checkpoint
+	auditShare   = 16      // or so many for each thing that an audit looks at, if that is more
 	maxTimed     = 1000    // checkpoints at regular times
 )
 
@@ -93,7 +94,8 @@ func (w *World) do(e *event) {
 	}
 	if w.hub.Events() >= w.nextAudit {
 		w.audit()
-		w.nextAudit = w.hub.Events()/auditEvery*auditEvery + auditEvery
+		rounds := 1 + auditShare*uint64(w.engine.Len()+len(w.nodes))/auditEvery
+		w.nextAudit = (w.hub.Events()/auditEvery + rounds) * auditEvery
 	}
 }
 
@@ -120,7 +122,10 @@ func (w *World) audit() {
 // eachCopy calls f for every copy in flight, with its copy number and where it is.
 func (w *World) eachCopy(f func(e *mesh.Envelope, copy int32, at trace.Place)) {
 	w.engine.Each(func(_ clock.Time, e *event) {
-		if e.envelope != nil {
+		if e.shared {
+			e.copyTo(&w.audited)
+			f(&w.audited, w.audited.Copy, trace.OnLink)
+		} else if e.envelope != nil {
 			f(e.envelope, e.envelope.Copy, trace.OnLink)
 		}
 	})

@@ -18,10 +18,12 @@ func (w *World) handOverAll(from sim.NodeID, to []sim.NodeID, e *mesh.Envelope, 
 	}
 	cause = w.emit()
 	w.event.Skew, e.Hint = 0, w.event.Hint
-	for i, neighbour := range to {
-		moved = w.handOver(from, neighbour, e, cause, unneeded && i == len(to)-1)
+	w.shares.sent = e
+	for _, neighbour := range to {
+		w.handOver(from, neighbour, e, cause, false)
 	}
-	return cause, moved
+	w.shares.sent, w.shares.envelope = nil, nil
+	return cause, false
 }
 
 // handOverOnly is handOverAll for a single copy. If the link just takes it, as nearly
@@ -99,17 +101,22 @@ func (w *World) transmit(from, to sim.NodeID, copy int32, fate netmodel.Outcome,
 // scheduleArrival schedules the arrival of the copy of this number, which the verdict is
 // about: the envelope itself, or a copy of it.
 func (w *World) scheduleArrival(from, to sim.NodeID, e *mesh.Envelope, copy int32, cause uint64, itself bool) {
-	if !itself {
-		next := w.newEnvelope()
-		next.Become(e)
-		e = next
-	}
-	e.Hops, e.Copy = append(e.Hops, to), copy
 	fate, at := w.verdict.Fate, w.verdict.Arrive
 	if copy == 1 {
 		fate, at = w.verdict.DuplicateFate, w.verdict.DuplicateArrive
 	}
-	w.engine.At(at, event{kind: arrival, damaged: fate == netmodel.Corrupted, node: to, from: from, cause: cause, envelope: e})
+	next := event{kind: arrival, damaged: fate == netmodel.Corrupted, node: to, from: from, cause: cause, envelope: e, tag: uint64(copy)}
+	switch {
+	case itself:
+		next.copyTo(e)
+	case e == w.shares.sent:
+		w.share(&next, e)
+	default:
+		own := w.newEnvelope()
+		next.copyTo(own)
+		next.envelope = own
+	}
+	w.engine.Append(at, next)
 }
 
 // dropOnLink records that a link lost the copy in w.event, which has the causes already.

@@ -110,6 +110,8 @@ type World struct {
 
 	ids        sim.Stream // stream of envelope ids
 	pool       []*mesh.Envelope
+	shares     shares
+	audited    mesh.Envelope // a shared copy, while an audit looks at it
 	in         mesh.Input
 	out        mesh.Outbox
 	verdict    netmodel.Verdict
@@ -127,6 +129,7 @@ type World struct {
 type event struct {
 	kind     eventKind
 	damaged  bool           // arrival, downlinkDone: the copy is corrupted
+	shared   bool           // arrival: envelope is that of the sender, source its place in World.shares, tag the copy number
 	own      bool           // timer: set by WakeOwn
 	node     sim.NodeID     // the node; linkReady: receiving end of the link
 	from     sim.NodeID     // arrival, downlinkDone: previous hop; linkReady: sending end of the link
