@@ -33,6 +33,7 @@ type condition struct {
 	program *vm.Program
 	names   []*name
 	ratios  []*metric // metrics with a denominator that it reads
+	last    outcome   // of the last run of the program
 	err     string    // error of the last evaluation
 	ignored string    // why the last ignored evaluation was
 }
@@ -49,6 +50,28 @@ func (c *condition) evaluate(s *Set) outcome {
 			}
 		}
 	}
+	if c.isUnchanged() {
+		return c.last
+	}
+	c.last = c.run(s)
+	return c.last
+}
+
+// isUnchanged reports whether the last evaluation read only metrics of the summary, which
+// all have the same values now. So it is at most instants.
+func (c *condition) isUnchanged() bool {
+	if c.last != holds && c.last != fails {
+		return false
+	}
+	for _, n := range c.names {
+		if !n.constant && (n.metric == nil || n.partial || n.call != nil || n.read && n.get() != n.value) {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *condition) run(s *Set) outcome {
 	for _, n := range c.names {
 		n.previous, n.read = n.evaluated, n.constant
 	}

@@ -69,6 +69,13 @@ type TrafficReader interface {
 	Follow(of trace.Part, limits ...time.Duration) TrafficPart
 }
 
+// GroupReader is implemented by a World that can update a part of the summary, which is
+// quicker for expectations that read a few metrics at every instant.
+type GroupReader interface {
+	// FillGroup updates the part of s with a JSON key, such as "trust", without latencies.
+	FillGroup(s *trace.Summary, key string)
+}
+
 // ReportReader is implemented by a World in which programs are nodes.
 type ReportReader interface {
 	// Report returns the number that the program of a reported last under this name.
@@ -281,10 +288,18 @@ func (s *Set) advance() {
 
 // summary updates the metrics, at most once per instant or event.
 func (s *Set) summary() {
-	if !s.metrics.fresh {
-		s.world.FillSummary(&s.metrics.sum, s.metrics.latency || s.metrics.ended)
-		s.metrics.refresh()
+	m := &s.metrics
+	if m.fresh {
+		return
 	}
+	if reader, ok := s.world.(GroupReader); ok && !m.latency && !m.ended {
+		for _, key := range m.watched {
+			reader.FillGroup(&m.sum, key)
+		}
+	} else {
+		s.world.FillSummary(&m.sum, m.latency || m.ended)
+	}
+	m.refresh()
 }
 
 // nodeName returns the id of a node, "*" for everyone, "" for none. It does not allocate.

@@ -14,8 +14,9 @@ import (
 type metrics struct {
 	sum     trace.Summary
 	classes []*classCopy
-	settled int64 // 1 if trust has converged after at least one change, else 0
-	latency bool  // an expression reads a latency before the end
+	settled int64    // 1 if trust has converged after at least one change, else 0
+	latency bool     // an expression reads a latency before the end
+	watched []string // top-level groups that expressions read before the end
 	ended   bool
 	fresh   bool // sum is up to date
 	byPath  map[string]*metric
@@ -186,6 +187,15 @@ func (m *metrics) group(path, key string) {
 // use notes that the expression of a key reads a metric.
 func (m *metrics) use(l *metric, key string) {
 	m.latency = m.latency || l.latency && key != AtEnd
+	if key != AtEnd {
+		group, _, _ := strings.Cut(l.path, ".")
+		m.watched = append(m.watched, group)
+		if l.denominator == &m.sum.Traffic.Delivered {
+			m.watched = append(m.watched, "traffic")
+		}
+		slices.Sort(m.watched)
+		m.watched = slices.Compact(m.watched)
+	}
 	if l.class != nil && !l.class.used {
 		l.class.used = true
 		m.classes = append(m.classes, l.class)
@@ -194,8 +204,10 @@ func (m *metrics) use(l *metric, key string) {
 
 // refresh updates derived values after the summary was filled.
 func (m *metrics) refresh() {
-	for _, c := range m.classes {
-		c.sum = m.sum.Traffic.Classes[c.name]
+	if m.ended || slices.Contains(m.watched, "traffic") {
+		for _, c := range m.classes {
+			c.sum = m.sum.Traffic.Classes[c.name]
+		}
 	}
 	m.settled = 0
 	if t := &m.sum.Trust; t.Converged && t.Transitions > 0 {

@@ -49,7 +49,7 @@ func (t *Table) Zero(name string) Value {
 // Values returns the values of all metrics of a run, in the order of Names.
 func (t *Table) Values(s *trace.Summary) []Value {
 	m := &t.metrics
-	m.sum = *s
+	m.sum, m.ended = *s, true
 	m.refresh()
 	all := make([]Value, len(t.Names))
 	for i, name := range t.Names {

@@ -125,3 +125,10 @@ func (o *observer) FillSummary(s *trace.Summary, latency bool) {
 		m.FillLatency(s)
 	}
 }
+
+// FillGroup implements expect.GroupReader.
+func (o *observer) FillGroup(s *trace.Summary, key string) {
+	m := o.world.Metrics()
+	m.Advance(o.world.Now())
+	m.FillGroup(s, key)
+}

@@ -175,11 +175,15 @@ func (r *execution) run() (result *Result, err error) {
 	return result, nil
 }
 
-// advance runs until the given time, in steps of one second, so that callers can follow the
+// advance runs until the given time, in steps, so that callers can follow the
 // progress and interrupt the run.
 func (r *execution) advance(end clock.Time) world.Stop {
+	step := time.Second
+	if r.Options.Progress == nil { // a year has too many seconds to stop at each
+		step = max(step, (time.Duration(end) / 10_000).Truncate(time.Second))
+	}
 	for until := clock.Time(0); ; {
-		until = min(until.Add(clock.Second), end)
+		until = min(until.Add(step), end)
 		reached := r.world.Run(until)
 		if r.Options.Progress != nil {
 			r.Options.Progress(time.Duration(until))
