@@ -182,6 +182,7 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 		}
 	}
 	o = seedResult{seed, s, found, ran.coverage()}
+	ran.release()
 	if c.Scenario == nil && !c.custom() && finished && found.signature == "" {
 		finished = c.closeUps(&o)
 	}
@@ -208,6 +209,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 			return true
 		}
 		steer.add(ran)
+		ran.release()
 	}
 	return true
 }

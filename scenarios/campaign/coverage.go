@@ -81,8 +81,11 @@ func expectedCoverage() []string {
 // coverage lists what one case showed.
 func (c *Case) coverage() []string {
 	seen := map[string]bool{}
+	var kinds [256]bool
 	for i := range c.Events {
-		seen["event/"+c.Events[i].Kind.String()] = true
+		if k := c.Events[i].Kind; !kinds[k] {
+			kinds[k], seen["event/"+k.String()] = true, true
+		}
 	}
 	for _, f := range c.Scenario.Features() {
 		seen["scenario/"+f] = true

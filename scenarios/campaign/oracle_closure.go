@@ -30,7 +30,7 @@ func closure(c *Case) string {
 // compareClosure compares the end of a run with the closure.
 func (c *Case) compareClosure(s *scenarios.Scenario, end *trust.Closure) string {
 	last := map[[2]sim.NodeID]*trace.Event{}
-	c.run(s, scenarios.Options{Sinks: []trace.Sink{latestTrust(last)}})
+	c.run(s, scenarios.Options{Sinks: []trace.Sink{only{latestTrust(last), []trace.Kind{trace.TrustUpdated}}}})
 	for node := range c.Mesh.Nodes {
 		for peer := range c.Mesh.Nodes {
 			pair := [2]sim.NodeID{sim.NodeID(node), sim.NodeID(peer)}

@@ -83,8 +83,10 @@ func (h *probeRecorder) Emit(e *trace.Event) {
 		h.arrived[[2]sim.NodeID{e.Origin, e.Node}] = true
 	}
 	way := [2]sim.NodeID{e.Origin, e.Destination}
-	if before := h.last[way]; before == nil || before.Kind != trace.EnvelopeDelivered {
+	if before := h.last[way]; before == nil {
 		h.last[way] = cloneEvent(e)
+	} else if before.Kind != trace.EnvelopeDelivered {
+		*before = e.Clone()
 	}
 }
 

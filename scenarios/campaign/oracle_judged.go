@@ -20,7 +20,7 @@ func judged(c *Case) string {
 		return what
 	}
 	s, events := c.judgedVariant(), &analysis.Recording{}
-	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{events}})
+	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{only{events, []trace.Kind{trace.TrustUpdated, trace.Action, trace.Warned, trace.ClaimReceived}}}})
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
 			c.setEvidence(s, &trace.Event{Seq: i.FirstSeq})

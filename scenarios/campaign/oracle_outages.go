@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"encoding/binary"
 	"fmt"
 	"slices"
 
@@ -49,7 +48,7 @@ type outageTable struct {
 // outages compares what happened with a table of what was down.
 func outages(c *Case) string {
 	table := c.outageTable()
-	arrivals := map[copyOnLink]clock.Time{}
+	arrivals := make(map[copyOnLink]clock.Time, len(c.Events)/2)
 	for i := range c.Events {
 		e := &c.Events[i]
 		if what := table.checkNode(c, e); what != "" {
@@ -85,19 +84,9 @@ func outages(c *Case) string {
 const ambiguous clock.Time = -1
 
 // copyOnLink identifies a copy on a link.
-type copyOnLink struct {
-	id   trace.EnvelopeID
-	path string // four bytes for each node
-	copy int32
-}
+type copyOnLink uint64
 
-func copyOf(e *trace.Event) copyOnLink {
-	path := make([]byte, 0, 64)
-	for _, node := range e.Path {
-		path = binary.LittleEndian.AppendUint32(path, uint32(node))
-	}
-	return copyOnLink{e.ID, string(path), e.Copy}
-}
+func copyOf(e *trace.Event) copyOnLink { return copyOnLink(trace.CopyHash(e.ID, e.Path, e.Copy)) }
 
 // checkRoute checks that shortest_path, which knows of crashes, does not send to nodes
 // that are down. A user's own nodes may route by other rules.

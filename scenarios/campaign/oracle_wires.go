@@ -54,7 +54,7 @@ type referenceLinks struct {
 	changes  map[string]*linkChange // by the name of the fault
 	links    map[topology.Ends]*referenceLink
 	last     map[*referenceLink]transmission // the last copy of each link
-	outcomes map[uint64]copyOutcome          // by number of the envelope_transmitted
+	outcomes []copyOutcome                   // by number of the envelope_transmitted
 
 	control       map[trace.EnvelopeID]sim.Key // keys of routing messages
 	controlCounts map[sim.Key]uint64           // routing messages so far, by node and type
@@ -175,8 +175,7 @@ func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
 // atDownlink reports whether a drop happened at the downlink of the receiver, and not
 // at a link that should carry the copy back.
 func (w *referenceLinks) atDownlink(e *trace.Event) bool {
-	_, crossed := w.outcomes[e.Cause]
-	return crossed && e.ByReceiver()
+	return w.outcomes[e.Cause].crossed && e.ByReceiver()
 }
 
 // checkTaken checks that a link was right to accept a copy, and what it did with it.

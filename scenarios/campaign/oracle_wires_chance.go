@@ -11,6 +11,7 @@ import (
 
 // copyOutcome is what the events say about a copy after its transmission.
 type copyOutcome struct {
+	crossed bool         // the event is a transmission
 	lost    trace.Reason // loss or burst_loss; NoReason: neither
 	corrupt bool         // the receiver discarded it as corrupt
 	intact  bool         // the receiver accepted it
@@ -18,16 +19,16 @@ type copyOutcome struct {
 
 // copyOutcomes returns them by the number of the transmission, which is the cause of
 // what follows.
-func (c *Case) copyOutcomes() map[uint64]copyOutcome {
-	of := map[uint64]copyOutcome{}
+func (c *Case) copyOutcomes() []copyOutcome {
+	of := make([]copyOutcome, c.Result.Events+1)
 	for i := range c.Events {
 		e := &c.Events[i]
 		if e.Kind == trace.EnvelopeTransmitted {
-			of[e.Seq] = copyOutcome{}
+			of[e.Seq].crossed = true
 			continue
 		}
-		end, known := of[e.Cause]
-		if !known {
+		end := &of[e.Cause]
+		if !end.crossed {
 			continue
 		}
 		switch {
@@ -40,7 +41,6 @@ func (c *Case) copyOutcomes() map[uint64]copyOutcome {
 		case e.Reason == trace.Corrupt:
 			end.corrupt = true
 		}
-		of[e.Cause] = end
 	}
 	return of
 }

@@ -70,7 +70,7 @@ type Case struct {
 	Scenario *scenarios.Scenario
 	Result   *scenarios.Result
 	Mesh     *scenarios.Mesh
-	Events   []trace.Event
+	Events   []trace.Event // valid while an oracle is asked
 
 	record           *record
 	resolvedScenario *scenarios.Scenario // set when first needed
@@ -86,6 +86,14 @@ func (c *Case) resolved() *scenarios.Scenario {
 		c.resolvedScenario = must(c.Scenario.SelfContained())
 	}
 	return c.resolvedScenario
+}
+
+// release ends the use of the events.
+func (c *Case) release() {
+	if c.record != nil {
+		c.record.release()
+	}
+	c.record, c.Events = nil, nil
 }
 
 // evidence is the event that an oracle objects to: the first one that it cites.
@@ -108,16 +116,21 @@ type failure struct {
 	detail    string
 }
 
-// run runs a variant of the case. If that run fails, the case fails.
+// run runs a variant of the case. If that run fails, the case fails. o.Stop may end it
+// early.
 func (c *Case) run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
-	o.Stop, c.compared = c.stop, s
+	enough, stopped := o.Stop, false
+	o.Stop, c.compared = func() bool {
+		stopped = stopped || c.stop != nil && c.stop()
+		return stopped || enough != nil && enough()
+	}, s
 	r, err := s.Run(o)
 	if signature := SignatureOf(r, err); signature != "" && r == nil {
 		panic(failure{signature, errorText(err)})
 	} else if err != nil {
 		panic(failure{"bad variant", err.Error()})
 	}
-	if r.Interrupted {
+	if stopped {
 		panic(interrupted{})
 	}
 	return r
@@ -145,7 +158,7 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	if c.Mesh, err = s.Mesh(); err != nil {
 		return c, failure{"bad scenario", err.Error()}, true
 	}
-	c.record = &record{scenario: s, mesh: c.Mesh}
+	c.record = &record{scenario: s, mesh: c.Mesh, eventLog: newEventLog()}
 	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop}))
 	if r != nil && r.Interrupted {
 		return c, failure{}, false
@@ -257,9 +270,11 @@ func (c *Case) withoutFault(gone int) string {
 	fault := s.Faults[gone]
 	s.Faults = slices.Delete(s.Faults, gone, gone+1)
 	s.Expects = nil // they may name it
-	variant := &analysis.Recording{}
-	c.run(s, scenarios.Options{Sinks: []trace.Sink{variant}})
-	at := clock.Time(fault.At)
+	variant, at := newEventLog(), clock.Time(fault.At)
+	defer variant.release()
+	c.run(s, scenarios.Options{Sinks: []trace.Sink{variant}, Stop: func() bool { // later events may differ
+		return len(variant.Events) > 0 && variant.Events[len(variant.Events)-1].T >= at
+	}})
 	cone := analysis.LightCone(len(c.Mesh.Nodes), []analysis.Change{{At: at}}, nil, nil)
 	if leak := cone.Outside(c.Events, variant.Events); leak != nil {
 		return fmt.Sprintf("without the fault %s, which begins at %v, %s differs before: %s with it, %s without",
@@ -270,7 +285,8 @@ func (c *Case) withoutFault(gone int) string {
 
 func (c *Case) without(gone *trace.Event) string {
 	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
-	variant := &analysis.Recording{}
+	variant := newEventLog()
+	defer variant.release()
 	taken := false
 	c.run(withoutMessage(c.Scenario, omitted), scenarios.Options{Sinks: []trace.Sink{variant}, Omit: func(m scenarios.Message) bool {
 		taken = taken || m == omitted

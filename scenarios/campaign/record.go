@@ -12,7 +12,6 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
-	"meshsim/trace/analysis"
 )
 
 // record is one run as rules see it: its events, and what the protocols of its nodes said
@@ -21,7 +20,7 @@ type record struct {
 	scenario *scenarios.Scenario
 	mesh     *scenarios.Mesh
 	result   *scenarios.Result
-	analysis.Recording
+	*eventLog
 	full bool
 
 	said     map[trace.EnvelopeID]*payload
@@ -42,9 +41,9 @@ func (r *record) Emit(e *trace.Event) {
 	switch {
 	case r.full:
 	case len(r.Events) >= maxEvents:
-		r.full, r.Events, r.said = true, nil, nil
+		r.full, r.Events, r.said = true, r.Events[:0], nil
 	default:
-		r.Recording.Emit(e)
+		r.eventLog.Emit(e)
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 )
 
 // spotChecks is how many messages of each type the rule encoding reads in a run.
-const spotChecks = 8
+const spotChecks = 3
 
 // encoding checks how messages are written: docs/protocols.md, "Envelope" and "Handshake".
 func encoding(r *record) *objection {

@@ -82,7 +82,8 @@ func failing(oracles []Oracle, signature Signature, stop func() bool) func(*scen
 			s = s.Clone()
 			s.Faults = nil
 		}
-		_, found, finished := examine(s, oracles, stop, true)
+		ran, found, finished := examine(s, oracles, stop, true)
+		ran.release()
 		if !finished || found.signature != signature {
 			return "" // another failure does not count
 		}
