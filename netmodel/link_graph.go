@@ -52,8 +52,9 @@ func (t *linkTable) into(id sim.NodeID) []int32 {
 
 // linkGraph is the links that are up at one time, arranged for the search of paths.
 type linkGraph struct {
-	in, out adjacency // links that lead to a node, and links that leave it
-	rings   rings
+	in, out     adjacency // links that lead to a node, and links that leave it
+	rings       rings
+	least, most time.Duration // mean latency of a link
 }
 
 // adjacency has the links of node i at arcs[first[i]] … arcs[first[i+1]−1], in order of
@@ -102,7 +103,7 @@ func (g *linkGraph) arrange(t *linkTable) {
 		g.in.first = append(g.in.first, int32(len(g.in.arcs)))
 		g.out.first = append(g.out.first, int32(len(g.out.arcs)))
 	}
-	g.rings = ringsFor(least, most)
+	g.rings, g.least, g.most = ringsFor(least, most), least, most
 }
 
 // reversed returns the graph in which each link leads the other way. It shares its

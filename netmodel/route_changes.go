@@ -80,7 +80,9 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	r.swapWithPrevious()
 	c.graph.arrange(&r.links)
 	r.swapWithPrevious()
-	r.findAffected()
+	if r.findAffected(); r.masks != nil {
+		r.keepMasks()
+	}
 	for d := range sim.NodeID(len(n.keys)) {
 		if c.affected[d] {
 			r.search.build(&c.was, &c.graph, d)

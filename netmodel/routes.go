@@ -36,6 +36,10 @@ type routes struct {
 
 	latest tree // for callers that ask about one destination after the other
 	search search
+
+	// Large networks have cheaper ways to the same next hops.
+	masks *hopMasks // nil: they don't fit
+	paths paths
 }
 
 // nextHops is the next hop of every node towards a destination.
@@ -47,12 +51,16 @@ type nextHops struct {
 
 func newRoutes(links linkTable) *routes {
 	nodes := len(links.first) - 1
-	return &routes{
+	r := &routes{
 		links:     links,
 		version:   1, // that of a tree or table without content is 0
 		slot:      make([]int32, nodes),
 		maxTables: max(1, maxNextHops/nodes),
 	}
+	if masksFit(&links) {
+		r.masks = newHopMasks(nodes)
+	}
+	return r
 }
 
 // NextHop returns the first hop of the path between two nodes with the least sum of mean
@@ -68,6 +76,17 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 	if r.latest.destination == to && r.latest.version == r.version {
 		next := r.latest.entries[from].next
 		return next, next != sim.NoNode
+	}
+	if r.masks != nil {
+		if g := r.currentGraph(); g.least == g.most && g.least > 0 {
+			next := r.hopByMask(from, to)
+			return next, next != sim.NoNode
+		}
+	}
+	if r.maxTables < len(r.slot) && r.slot[to] == 0 {
+		if next, ok := r.hopByPath(from, to); ok {
+			return next, next != sim.NoNode
+		}
 	}
 	next := r.table(to).next[from]
 	return next, next != sim.NoNode

@@ -308,7 +308,7 @@ func TestRoutesWithNodesDown(t *testing.T) {
 func TestTablesAreBounded(t *testing.T) {
 	n := network(t, 20, line(20, LinkSpec{Latency: Constant(3)})...)
 	n.routes.maxTables = 3
-	for range 2 {
+	for range 4 { // a destination gets its table once it has been asked for often
 		for to := range sim.NodeID(20) {
 			for from := range sim.NodeID(20) {
 				next, ok := n.NextHop(from, to)

@@ -14,10 +14,9 @@ type Chance struct {
 	Keys []string // by position; all different
 }
 
-// MaxDrawn is the largest number of links of a random topology, and of a file. It is less
-// than MaxPairs, because a wrong parameter, such as a radius, easily asks for all links,
-// and so does a file that is not a network.
-const MaxDrawn = 1 << 19
+// MaxDrawn is the largest number of links of a random topology: with a million nodes they
+// fill 8 GB. A wrong parameter, such as a radius, easily asks for more.
+const MaxDrawn = 1 << 21
 
 func tooManyLinks(kind string, n int) error {
 	return fmt.Errorf("%s of %d nodes: it has more than %d links", kind, n, MaxDrawn)

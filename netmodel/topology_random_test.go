@@ -155,16 +155,16 @@ func TestRedraw(t *testing.T) {
 // TestRandomTopologiesRefuse: topologies that would fill the memory are refused while
 // they are drawn.
 func TestRandomTopologiesRefuse(t *testing.T) {
-	_, err := chance(1, 1100).Random(sim.One, 0)
-	assert.EqualError(t, err, "random of 1100 nodes: it has more than 524288 links")
-	_, _, err = chance(1, 1100).Geometric(MaxRadius, 0)
-	assert.EqualError(t, err, "geometric of 1100 nodes: it has more than 524288 links")
-	_, err = chance(1, 1100).SmallWorld(1000, 0, 0)
-	assert.EqualError(t, err, "small_world of 1100 nodes: it has more than 524288 links")
-	_, err = chance(1, 9000).SmallWorld(4, sim.One, 0)
-	assert.EqualError(t, err, "small_world of 9000 nodes: rewiring would look at more than 67108864 candidates")
-	_, err = chance(1, 2000).ScaleFree(600, 0)
-	assert.EqualError(t, err, "scale_free of 2000 nodes: it has more than 524288 links")
+	_, err := chance(1, 2100).Random(sim.One, 0)
+	assert.EqualError(t, err, "random of 2100 nodes: it has more than 2097152 links")
+	_, _, err = chance(1, 2100).Geometric(MaxRadius, 0)
+	assert.EqualError(t, err, "geometric of 2100 nodes: it has more than 2097152 links")
+	_, err = chance(1, 2100).SmallWorld(2000, 0, 0)
+	assert.EqualError(t, err, "small_world of 2100 nodes: it has more than 2097152 links")
+	_, err = chance(1, 50000).SmallWorld(4, sim.One, 0)
+	assert.EqualError(t, err, "small_world of 50000 nodes: rewiring would look at more than 4294967296 candidates")
+	_, err = chance(1, 5000).ScaleFree(600, 0)
+	assert.EqualError(t, err, "scale_free of 5000 nodes: it has more than 2097152 links")
 	for _, k := range []int{-2, 0, 1, 3, 10, 12} {
 		_, err = chance(1, 10).SmallWorld(k, 0, 0)
 		assert.Error(t, err, "k = %d", k)

@@ -9,7 +9,7 @@ import (
 
 // maxRewireSteps bounds the work of rewiring, in which each rewired link examines all
 // nodes.
-const maxRewireSteps = 1 << 26
+const maxRewireSteps = 1 << 32
 
 // SmallWorld returns the graph of Watts and Strogatz (Nature 393, 1998). In a ring, each
 // of n positions is linked to its k nearest, k even and below n. Then, lap by lap, the
@@ -32,7 +32,7 @@ func (c Chance) SmallWorld(k int, rewire sim.Ratio, attempt uint64) ([]Pair, err
 		return nil, tooManyLinks("small_world", n)
 	}
 	if SmallWorldSteps(n, k, rewire) > maxRewireSteps {
-		return nil, fmt.Errorf("small_world of %d nodes: rewiring would look at more than %d candidates", n, maxRewireSteps)
+		return nil, fmt.Errorf("small_world of %d nodes: rewiring would look at more than %d candidates", n, int64(maxRewireSteps))
 	}
 	w := rewiring{Chance: c, attempt: attempt, hashes: c.hashes(), neighbours: make([][]int, n), seen: make([]int, n)}
 	for i := range n {

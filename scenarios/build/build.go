@@ -25,6 +25,8 @@ type Builder struct {
 	Mesh      *topology.Mesh
 	Faults    []world.Fault
 	next      [][]sim.NodeID      // next hops of the static strategy, by node and destination
+	shortest  *mesh.SinglePath    // the latest policy of shortest_path
+	meets     *bool               // see Meets; nil: not known yet
 	peers     []mesh.Peer         // all peers; shared by all registries
 	behaviour []*schema.Adversary // by node; nil for honest nodes
 	facts     *mesh.Facts         // facts and sources

@@ -65,7 +65,10 @@ func drawStartTime(s schema.StartTime, seed sim.Seed, key string) (clock.Time, e
 // Meets reports whether any node may ever shake hands, or have a trust level other than
 // unknown for a peer.
 func (b *Builder) Meets() bool {
-	return Handshaking(b.Scenario) || b.changesTrust()
+	if b.meets == nil { // it is asked for each node, and looks at all
+		b.meets = new(Handshaking(b.Scenario) || b.changesTrust())
+	}
+	return *b.meets
 }
 
 // handshakes returns the handshake protocol of a node.

@@ -17,7 +17,7 @@ type Options struct {
 	FailFast  bool                                        // end the run at the first failed expectation
 	Stop      func() bool                                 // polled regularly; true interrupts the run
 	Progress  func(now time.Duration)                     // called every virtual second
-	Advance   func(now, end time.Duration)                // like Progress, with the time at which the run will end
+	Advance   func(now, end time.Duration)                // like Progress, with the time at which the run will end; less often in runs of many hours
 	OnSent    func(*mesh.Envelope)                        // called with the envelope before each envelope_sent; must not change it
 	OnOffered func(*mesh.Envelope)                        // likewise before each session_offer
 	OnStderr  func(node, line string)                     // gets what programs of nodes print to stderr, from any goroutine

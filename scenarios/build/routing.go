@@ -81,7 +81,10 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 		}
 		return flood, nil
 	case "shortest_path":
-		return single(mesh.ShortestPath(env.Oracle))
+		if b.shortest == nil || flood.Fanout > 0 { // otherwise it is the same for all nodes
+			b.shortest = mesh.ShortestPath(env.Oracle)
+		}
+		return single(b.shortest)
 	case "static":
 		return single(mesh.Static(b.next[env.Self]))
 	case "link_state":

@@ -2,19 +2,24 @@ package schema
 
 import (
 	"encoding/base64"
+	"sync"
 
 	"github.com/klauspost/compress/zstd"
 )
 
 // Pack returns data compressed by zstd, in base64: the form of an embedded file.
 func Pack(data []byte) string {
+	return base64.StdEncoding.EncodeToString(packer().EncodeAll(data, nil))
+}
+
+// packer is made once, since its tables take longer to make than most files to pack.
+var packer = sync.OnceValue(func() *zstd.Encoder {
 	w, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1))
 	if err != nil {
 		panic(err) // only a bad option fails
 	}
-	defer w.Close()
-	return base64.StdEncoding.EncodeToString(w.EncodeAll(data, nil))
-}
+	return w
+})
 
 // Embed stores a file that the scenario names inside the scenario.
 func (s *Scenario) Embed(name string, data []byte) {

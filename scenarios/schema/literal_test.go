@@ -69,7 +69,7 @@ func TestLiteralProblems(t *testing.T) {
 		{`duration = "-1ns": is out of range; allowed: 1ns … 8760h`, func(s *scenarios.Scenario) { s.Duration = -1 }},
 		{`topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts`, func(s *scenarios.Scenario) { s.Topology.Kind = nil }},
 		{`topology.nodes: is missing; allowed: an integer`, func(s *scenarios.Scenario) { s.Topology.Kind = scenarios.Ring{} }},
-		{`topology.nodes = 2000: is out of range; allowed: 1 … 1000`, func(s *scenarios.Scenario) { s.Topology.Kind = scenarios.Full{Nodes: 2000} }},
+		{`topology.nodes = 3000: is out of range; allowed: 1 … 2500`, func(s *scenarios.Scenario) { s.Topology.Kind = scenarios.Full{Nodes: 3000} }},
 		{`link.loss = "200%": is out of range; allowed: a percentage such as "1.5%"`, func(s *scenarios.Scenario) { s.Link.Loss = 2 * sim.One }},
 		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *scenarios.Scenario) { s.Link.Latency = scenarios.Constant(-1) }},
 		{`routing.strategy = "ospf": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector`, func(s *scenarios.Scenario) { s.Routing.Strategy = "ospf" }},

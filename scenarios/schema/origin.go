@@ -23,7 +23,7 @@ type Origin struct {
 	Lines    lineIndex
 	Included map[string]Place // places of the keys that come from included files
 	Set      map[string]SetValue
-	Parsed   *Parsed   // nil: the topology's file is not cached
+	Parsed   *Parsed   // nil: the network is not cached
 	Notes    []Problem // of the import that made the scenario
 	Linted   *Linted   // nil: warnings are not cached
 	Exec     ExecRules
@@ -186,21 +186,21 @@ func LeadingComment(text string) (comment []string) {
 	return comment
 }
 
-// Parsed caches the network file of a scenario as it was read.
-type Parsed struct{ last atomic.Value }
+// Parsed caches the network of a scenario as it was read from its file, or drawn.
+type Parsed struct{ last atomic.Pointer[any] }
 
 // Load returns what was stored last, or nil.
 func (p *Parsed) Load() any {
-	if p == nil {
+	if p == nil || p.last.Load() == nil {
 		return nil
 	}
-	return p.last.Load()
+	return *p.last.Load()
 }
 
 // Store caches a value, always of one type.
 func (p *Parsed) Store(value any) {
 	if p != nil {
-		p.last.Store(value)
+		p.last.Store(&value)
 	}
 }
 

@@ -15,8 +15,11 @@ import (
 	"meshsim/sim"
 )
 
-// maxNodes is the largest size of a mesh.
-const maxNodes = 100_000
+// The largest size of a mesh: what 8 GB hold, and what a file may have.
+const (
+	maxNodes     = 1_000_000
+	maxFileNodes = 100_000
+)
 
 // Builder assembles a Mesh. Until all nodes are known, it refers to them by position; their
 // numbers follow from the order of their keys.
@@ -199,6 +202,7 @@ func (g *Builder) Draw(kind schema.TopologyKind) {
 
 // addLinks adds links with the values of [link].
 func (g *Builder) addLinks(pairs []netmodel.Pair) {
+	g.Links = slices.Grow(g.Links, 2*len(pairs))
 	for _, pair := range pairs {
 		g.both([2]int{pair.A, pair.B}, Draft{Spec: &g.Scenario.Link, entry: -1, place: "link"})
 	}
@@ -342,11 +346,7 @@ func (g *Builder) finish() *Mesh {
 	for i, n := range m.Nodes {
 		m.byID[n.ID] = sim.NodeID(i)
 	}
-	m.Links = make([]MeshLink, 0, len(g.Links))
-	for _, d := range g.Links {
-		m.Links = append(m.Links, MeshLink{m.byID[g.IDs[d.Ends[0]]], m.byID[g.IDs[d.Ends[1]]], *d.Spec})
-	}
-	slices.SortFunc(m.Links, CompareLinks)
+	m.Links = g.sortedLinks(m)
 	m.Contacts = g.plan(m)
 	g.checkKeys(m)
 	return m
@@ -405,4 +405,27 @@ func CheckID(id string) string {
 		return "has blanks at an end, or characters that can't be printed"
 	}
 	return ""
+}
+
+// sortedLinks returns the links in the order of CompareLinks. It sorts their ends alone, since
+// a MeshLink is large.
+func (g *Builder) sortedLinks(m *Mesh) []MeshLink {
+	numbers := make([]sim.NodeID, len(g.IDs))
+	for i, id := range g.IDs {
+		numbers[i] = m.byID[id]
+	}
+	type link struct {
+		from, to sim.NodeID
+		spec     *schema.Link
+	}
+	order := make([]link, len(g.Links))
+	for i, d := range g.Links {
+		order[i] = link{numbers[d.Ends[0]], numbers[d.Ends[1]], d.Spec}
+	}
+	slices.SortFunc(order, func(a, b link) int { return int(cmp.Or(a.from-b.from, a.to-b.to)) })
+	links := make([]MeshLink, len(order))
+	for i, l := range order {
+		links[i] = MeshLink{l.from, l.to, *l.spec}
+	}
+	return links
 }

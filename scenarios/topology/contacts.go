@@ -196,8 +196,8 @@ func (p *planner) late() {
 // boundFile refuses a graph that is too large to be a mesh, and one of no nodes
 // unless errors, of which there were so many before, say why.
 func (g *Builder) boundFile(name string, before int) {
-	if len(g.IDs) > maxNodes {
-		g.Report.Add("topology.path", name, "has more than %d nodes; allowed: at most %d", maxNodes, maxNodes)
+	if len(g.IDs) > maxFileNodes {
+		g.Report.Add("topology.path", name, "has more than %d nodes; allowed: at most %d", maxFileNodes, maxFileNodes)
 	}
 	if len(g.IDs) == 0 && g.Report.ErrorCount() == before && !g.Touches("files") {
 		g.Report.Put(g.emptyFile(name, tableName(g.Scenario, name)))

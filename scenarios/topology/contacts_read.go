@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/netmodel"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -311,7 +310,7 @@ func timeIsLast(text string) bool {
 }
 
 // maxPlanLinks bounds the pairs of nodes that a plan brings together.
-const maxPlanLinks = netmodel.MaxDrawn
+const maxPlanLinks = 1 << 19
 
 // isION reports whether a line begins as those of an ION contact plan do.
 func isION(text string) bool {

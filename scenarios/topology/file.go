@@ -131,7 +131,7 @@ func (g *Builder) rules(file string, assume netfile.Assumptions) netfile.Rules {
 		untimed = int64(schema.MaxLatency) + 1 // it is not known yet
 	}
 	return netfile.Rules{
-		CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxNodes, MaxLinks: maxFileLinks, Assume: assume,
+		CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxFileNodes, MaxLinks: maxFileLinks, Assume: assume,
 		Latency: untimed, MaxLatency: int64(schema.MaxLatency), MaxBandwidth: int64(schema.MaxBitRate), ZeroLatency: g.Scenario.Link.ZeroLatency,
 		Report: func(p netfile.Problem) bool {
 			if p.Message != netfile.NoNodes { // which matters only if [[node]] has none either

@@ -3,7 +3,9 @@ package topology
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
 	"strconv"
 
 	"meshsim/netmodel"
@@ -16,8 +18,9 @@ type randomGraph struct {
 	key       string // key that determines whether the graph is connected
 	value     any
 	connected *bool
-	steps     int64  // approximate cost of one attempt
-	hint      string // advice if no attempt was connected
+	steps     int64             // approximate cost of one attempt
+	hint      string            // advice if no attempt was connected
+	places    *[]netmodel.Place // where draw leaves those of the nodes; nil: they have none
 	draw      func(c netmodel.Chance, attempt uint64) ([]netmodel.Pair, error)
 }
 
@@ -30,11 +33,41 @@ func (g *Builder) drawGraph(d randomGraph) {
 		return
 	}
 	chance := netmodel.Chance{Seed: g.Scenario.Seed, Keys: g.Keys()[:d.nodes]}
-	draw := func(attempt uint64) ([]netmodel.Pair, error) { return d.draw(chance, attempt) }
-	if d.connected != nil && !*d.connected {
-		pairs, err := draw(0)
-		g.addDrawnLinks(d, pairs, err)
+	last, ok := g.Src.Parsed.Load().(*drawnGraph)
+	connected := d.connected == nil || *d.connected
+	if !ok || last.kind != g.Scenario.Topology.Kind || last.connected != connected || last.Seed != chance.Seed || !slices.Equal(last.Keys, chance.Keys) {
+		last = &drawnGraph{Chance: chance, kind: g.Scenario.Topology.Kind, connected: connected}
+		last.pairs, last.err = d.links(chance, connected)
+		if d.places != nil {
+			last.places = *d.places
+		}
+		g.Src.Parsed.Store(last)
+	}
+	if last.err != nil {
+		g.Report.Add("topology."+d.key, d.value, "%v", last.err)
+		g.linksOpen = true
 		return
+	}
+	g.addLinks(last.pairs)
+	maps.Insert(g.Places, slices.All(last.places))
+}
+
+// drawnGraph is a random graph with all that it depends on. It is kept with the scenario,
+// because loading, validating and running each need it.
+type drawnGraph struct {
+	netmodel.Chance
+	kind      schema.TopologyKind
+	connected bool
+
+	pairs  []netmodel.Pair
+	places []netmodel.Place
+	err    error
+}
+
+func (d *randomGraph) links(chance netmodel.Chance, connected bool) ([]netmodel.Pair, error) {
+	draw := func(attempt uint64) ([]netmodel.Pair, error) { return d.draw(chance, attempt) }
+	if !connected {
+		return draw(0)
 	}
 	attempts := netmodel.Attempts(d.steps)
 	pairs, found, err := netmodel.Redraw(int(d.nodes), attempts, draw)
@@ -44,17 +77,7 @@ func (g *Builder) drawGraph(d randomGraph) {
 		share := 1 - math.Pow(0.05, 1/float64(attempts))
 		err = fmt.Errorf("none of %d graphs drawn was connected, so most likely fewer than %s are; allowed: %s, or connected = false", attempts, percent(share), d.hint)
 	}
-	g.addDrawnLinks(d, pairs, err)
-}
-
-// addDrawnLinks adds the links, or reports why there are none.
-func (g *Builder) addDrawnLinks(d randomGraph, pairs []netmodel.Pair, err error) {
-	if err != nil {
-		g.Report.Add("topology."+d.key, d.value, "%v", err)
-		g.linksOpen = true
-		return
-	}
-	g.addLinks(pairs)
+	return pairs, err
 }
 
 // refuse reports a key for which no links can be drawn.
@@ -110,21 +133,15 @@ func (g *Builder) drawRandom(k schema.Random) {
 func (g *Builder) drawGeometric(k schema.Geometric) {
 	var places []netmodel.Place
 	scanned := float64(k.Nodes) * float64(k.Nodes) * min(1, float64(k.Radius)/float64(schema.Side)) / 8
-	before := g.Report.ErrorCount()
 	g.drawGraph(randomGraph{
 		nodes: k.Nodes, key: "radius", value: k.Radius, connected: k.Connected,
 		steps: k.Nodes + int64(scanned),
-		hint:  "a larger radius, more nodes",
+		hint:  "a larger radius, more nodes", places: &places,
 		draw: func(c netmodel.Chance, attempt uint64) (pairs []netmodel.Pair, err error) {
 			places, pairs, err = c.Geometric(int64(k.Radius), attempt)
 			return pairs, err
 		},
 	})
-	if g.Report.ErrorCount() == before {
-		for i, place := range places {
-			g.Places[i] = place
-		}
-	}
 }
 
 func (g *Builder) drawSmallWorld(k schema.SmallWorld) {

@@ -79,3 +79,9 @@ func TestFailuresKeepTheirCause(t *testing.T) {
 	}
 	assert.Contains(t, read(t, "shrink/steady-1.min.fail.toml"), `at = "2s"`, "the adversary begins no earlier")
 }
+
+func TestQuadraticMemoryIsToldBeforeTheRun(t *testing.T) {
+	scenario(t, "s.toml", steady)
+	got := meshsim("scenario", "validate", "s.toml", "--set", "topology.nodes=12000", "--set", "routing.strategy=link_state")
+	assert.Contains(t, got.stdout+got.stderr, "takes at least 8 GB")
+}

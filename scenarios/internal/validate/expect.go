@@ -80,6 +80,9 @@ func CompileExpects(s *schema.Scenario, m *topology.Mesh) (*expect.Set, []expect
 	for i := range full.Expects {
 		specs = append(specs, expectForms(&full.Expects[i])...)
 	}
+	if len(specs) == 0 {
+		return &expect.Set{}, nil
+	}
 	return expect.Compile(specs, expectEnv(full, m))
 }
 
@@ -134,6 +137,9 @@ func reporters(s *schema.Scenario, nodes []string) (all []string) {
 // checkExpressions reports problems in the expressions of entries that have no other
 // problems.
 func checkExpressions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
+	if len(s.Expects) == 0 {
+		return
+	}
 	env := expectEnv(s, m)
 	faultsOpen := faultNamesUncertain(s, r)
 	var specs []expect.Spec

@@ -29,6 +29,7 @@ func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	for i := range s.Traffic {
 		lintTimes(b, r, i)
 	}
+	lintMemory(b, r)
 	lintActors(b, r)
 	lintTrust(b, r)
 	lintSession(s, r)

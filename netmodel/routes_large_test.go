@@ -1,0 +1,51 @@
+package netmodel
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/sim"
+)
+
+// Masks and single paths give the next hops of the trees, ties included, also after nodes went
+// down.
+func TestNextHopsOfLargeNetworks(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		nodes, degree, latencies := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree"), rapid.IntRange(1, 4).Draw(t, "latencies")
+		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
+		anyNode := func() sim.NodeID { return sim.NodeID(random.IntN(nodes)) }
+		var keys []string
+		var links []LinkSpec
+		for from := range sim.NodeID(nodes) {
+			keys = append(keys, fmt.Sprintf("n%03d", from))
+			for to := range sim.NodeID(nodes) {
+				if to != from && random.IntN(nodes) < degree {
+					links = append(links, LinkSpec{From: from, To: to, Latency: Constant(time.Duration(1 + random.IntN(latencies)))})
+				}
+			}
+		}
+		n, err := New(1, keys, links)
+		require.NoError(t, err)
+		n.routes.masks, n.routes.maxTables = newHopMasks(nodes), 1
+		var plain tree
+		for range 3 {
+			for range 100 {
+				from, to := anyNode(), anyNode()
+				n.routes.search.build(&plain, n.routes.currentGraph(), to)
+				for from != sim.NoNode {
+					next, _ := n.NextHop(from, to)
+					require.True(t, plain.entries[from].next == next, "from %d to %d", from, to)
+					from = next
+				}
+			}
+			n.SetOff([]sim.NodeID{anyNode()}, true)
+			n.RouteChanges(func(Route) {})
+		}
+	})
+}
