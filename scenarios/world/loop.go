@@ -123,7 +123,8 @@ func (w *World) audit() {
 func (w *World) eachCopy(f func(e *mesh.Envelope, copy int32, at trace.Place)) {
 	w.engine.Each(func(_ clock.Time, e *event) {
 		if e.shared {
-			e.copyTo(&w.audited)
+			w.audited.Become(e.envelope)
+			addHop(&w.audited, e.node, int32(e.tag))
 			f(&w.audited, w.audited.Copy, trace.OnLink)
 		} else if e.envelope != nil {
 			f(e.envelope, e.envelope.Copy, trace.OnLink)

@@ -15,12 +15,11 @@ type shares struct {
 	place    int32
 }
 
-// share makes an arrival one of those that share a copy of the envelope.
-func (w *World) share(arrival *event, e *mesh.Envelope) {
+// share returns the shared envelope of the send in progress, for one more arrival.
+func (w *World) share() *mesh.Envelope {
 	s := &w.shares
 	if s.envelope == nil {
-		s.envelope = w.newEnvelope()
-		s.envelope.Become(e)
+		s.envelope = w.clone(s.sent)
 		if last := len(s.free) - 1; last >= 0 {
 			s.place, s.free = s.free[last], s.free[:last]
 		} else {
@@ -28,25 +27,17 @@ func (w *World) share(arrival *event, e *mesh.Envelope) {
 		}
 	}
 	s.holders[s.place]++
-	arrival.shared, arrival.envelope, arrival.source = true, s.envelope, s.place
+	return s.envelope
 }
 
 // unshare gives an arrival an envelope of its own; the last one takes the shared one.
 func (w *World) unshare(e *event) {
 	s, own := &w.shares, e.envelope
 	if s.holders[e.source]--; s.holders[e.source] > 0 {
-		own = w.newEnvelope()
+		own = w.clone(own)
 	} else {
 		s.free = append(s.free, e.source)
 	}
-	e.copyTo(own)
+	addHop(own, e.node, int32(e.tag))
 	e.shared, e.envelope = false, own
-}
-
-// copyTo makes an envelope the copy that arrives: that of the sender with one more hop.
-func (e *event) copyTo(own *mesh.Envelope) {
-	if own != e.envelope {
-		own.Become(e.envelope)
-	}
-	own.Hops, own.Copy = append(own.Hops, e.node), int32(e.tag)
 }

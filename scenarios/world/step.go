@@ -340,9 +340,7 @@ func (w *World) pathOf(e *mesh.Envelope) []sim.NodeID {
 
 // keep stores a copy that a node received and has not ended.
 func (w *World) keep(id sim.NodeID, e *mesh.Envelope) {
-	k := w.newEnvelope()
-	k.Become(e)
-	w.nodes[id].kept = append(w.nodes[id].kept, k)
+	w.nodes[id].kept = append(w.nodes[id].kept, w.clone(e))
 }
 
 // releaseKept removes a kept copy, and reports whether there was one.
@@ -368,6 +366,12 @@ func (w *World) newEnvelope() *mesh.Envelope {
 	e := w.pool[n-1]
 	w.pool = w.pool[:n-1]
 	return e
+}
+
+func (w *World) clone(e *mesh.Envelope) *mesh.Envelope {
+	own := w.newEnvelope()
+	own.Become(e)
+	return own
 }
 
 func (w *World) recycle(e *mesh.Envelope) {

@@ -105,18 +105,25 @@ func (w *World) scheduleArrival(from, to sim.NodeID, e *mesh.Envelope, copy int3
 	if copy == 1 {
 		fate, at = w.verdict.DuplicateFate, w.verdict.DuplicateArrive
 	}
-	next := event{kind: arrival, damaged: fate == netmodel.Corrupted, node: to, from: from, cause: cause, envelope: e, tag: uint64(copy)}
+	shared := e == w.shares.sent
 	switch {
+	case shared:
+		e = w.share()
 	case itself:
-		next.copyTo(e)
-	case e == w.shares.sent:
-		w.share(&next, e)
+		addHop(e, to, copy)
 	default:
-		own := w.newEnvelope()
-		next.copyTo(own)
-		next.envelope = own
+		e = w.clone(e)
+		addHop(e, to, copy)
 	}
-	w.engine.Append(at, next)
+	w.engine.Append(at, event{
+		kind: arrival, damaged: fate == netmodel.Corrupted, node: to, from: from, cause: cause, envelope: e,
+		shared: shared, source: w.shares.place, tag: uint64(copy),
+	})
+}
+
+// addHop turns the envelope of a sender into the copy that arrives at a node.
+func addHop(e *mesh.Envelope, to sim.NodeID, copy int32) {
+	e.Hops, e.Copy = append(e.Hops, to), copy
 }
 
 // dropOnLink records that a link lost the copy in w.event, which has the causes already.
