@@ -159,6 +159,12 @@ func (c *Campaign) runAll(r *Report, started time.Time) (err error) {
 
 // runSeed runs one seed.
 func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err error) {
+	defer func() { // drawing builds meshes and reads scenarios, where a bug must not end the campaign
+		if p := recover(); p != nil {
+			o, finished = seedResult{seed: seed, scenario: &scenarios.Scenario{Name: "swarm", Seed: seed}, failed: crashed(p)}, true
+			o.failed.signature = notDrawn
+		}
+	}()
 	s := c.Scenario
 	var oracles []Oracle
 	if s == nil && c.custom() {

@@ -50,9 +50,7 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario {
 	d := w.drawsFor("close-up")
 	w.s.Duration = d.duration(2*time.Second, 8*time.Second)
 	w.fewNodes(d)
-	if !w.buildMesh() {
-		return w.s
-	}
+	w.mesh = must(w.s.Mesh())
 	w.shortRoutes()
 	w.quickHandshakes()
 	w.failures()

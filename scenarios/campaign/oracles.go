@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
+	"strings"
 
 	"meshsim/clock"
 	"meshsim/scenarios"
@@ -54,9 +55,7 @@ func Oracles() []Oracle {
 		{"judged", "nodes trust no peer without a basis, warn only about peers that they caught, and look up tiers themselves", judged, BuiltInNodes, true},
 		{"closure", "without conflicts and over clean links, trust grows as far as knowledge and handshakes allow", closure, BuiltInNodes, true},
 	}
-	for _, r := range rules {
-		all = append(all, Oracle{r.name, r.doc, func(c *Case) string { return c.ask(r) }, BuiltInNodes, false})
-	}
+	all = append(all, ruleOracles()...)
 	// A rule names the act that broke it, where a derived run shows only how things end.
 	derived := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !o.derives })
 	return append(slices.DeleteFunc(all, func(o Oracle) bool { return o.derives }), derived...)
@@ -150,8 +149,7 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 		case failure:
 			found, finished = p, true
 		default:
-			crash := &scenarios.Crash{Cause: fmt.Sprint(p), Stack: debug.Stack()}
-			found, finished = failure{crashSignature(crash.Cause), errorText(crash) + "\n" + string(crash.Stack)}, true
+			found, finished = crashed(p), true
 		}
 	}()
 	var err error
@@ -177,10 +175,29 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	for _, o := range oracles {
 		c.compared = nil
 		if what := o.Check(c); what != "" {
-			return c, failure{o.signature(), what}, true
+			return c, failure{o.signature(), what + c.earlierAct(&o)}, true
 		}
 	}
 	return c, failure{}, true
+}
+
+// earlierAct asks the rules about the run that an oracle derived, which has only shown a wrong
+// end. It returns what the first one objects to, as a further clause, or "".
+func (c *Case) earlierAct(o *Oracle) string {
+	if !o.derives || o.Judges != BuiltInNodes || c.compared == nil {
+		return ""
+	}
+	ran, found, _ := examine(c.compared, ruleOracles(), c.stop, false)
+	if ran.release(); !strings.HasPrefix(string(found.signature), "oracle ") {
+		return ""
+	}
+	return "; in that run, " + found.detail
+}
+
+// crashed returns the failure for a panic that was just recovered.
+func crashed(p any) failure {
+	crash := &scenarios.Crash{Cause: fmt.Sprint(p), Stack: debug.Stack()}
+	return failure{crashSignature(crash.Cause), errorText(crash) + "\n" + string(crash.Stack)}
 }
 
 // errorText describes why a run has no result; of a crash, also where it was.

@@ -65,6 +65,9 @@ func (m *queueModel) take(e *trace.Event) *objection {
 	case trace.Action:
 		if e.Peer >= 0 {
 			q := m.end(e.Node, e.Peer)
+			if e.What == "reconnect" && q.suspended && !m.causes(e, trace.EnvelopeSent) {
+				return object(e, "%s is told to reconnect with %s, and sends no RTT_OPEN", m.name(e.Node), m.name(e.Peer))
+			}
 			q.interrupted, q.suspended = true, e.What == "disconnect" && q.open && m.steady(e.Node)
 		}
 	case trace.TrustUpdated:

@@ -14,7 +14,7 @@ func segments(r *record) *objection {
 	if !r.scenario.Session.Enabled {
 		return nil
 	}
-	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: map[sim.NodeID]uint64{}, places: map[copyAt]place{}}
+	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: map[sim.NodeID]uint64{}, places: map[copyAt]place{}, queued: map[pair]map[string]bool{}}
 	for i := range r.Events {
 		e := &r.Events[i]
 		if o := m.settle(e.T); o != nil {
@@ -72,6 +72,8 @@ type segmentModel struct {
 	incarnation map[sim.NodeID]uint64
 	places      map[copyAt]place
 	grants      []grant
+	queued      map[pair]map[string]bool // ids of messages that were offered and not sent
+	announced   int                      // session_retransmit events whose segment has not followed
 }
 
 func (m *segmentModel) end(of sessionEnd) *sessionState {
@@ -102,7 +104,20 @@ func (m *segmentModel) take(e *trace.Event) *objection {
 	switch e.Kind {
 	case trace.NodeUp:
 		m.incarnation[e.Node] = uint64(e.Incarnation)
+		forgetPeers(m.queued, e.Node)
+	case trace.SessionOffer:
+		if m.queued[pair{e.Node, e.Peer}] == nil {
+			m.queued[pair{e.Node, e.Peer}] = map[string]bool{}
+		}
+		if !m.atRestart(e) && m.steady(e.Node) {
+			m.queued[pair{e.Node, e.Peer}][e.ID.String()] = true
+		}
+	case trace.SessionRetransmit:
+		if m.honest(e.Node) {
+			m.announced++
+		}
 	case trace.SessionDeliver, trace.SessionDrop:
+		delete(m.queued[pair{e.Node, e.Peer}], e.ID.String())
 		m.reads(e)
 	case trace.EnvelopeSent:
 		if g := m.segment(e); g != nil && e.Type != "RTT_CLOSE" && m.honest(e.Node) {
@@ -199,6 +214,9 @@ func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 	case e.Type == "RTT_ACK" && m.steady(e.Node) && !needsAck(m.prompt(e)) && 2*(g.Credit-s.granted) < m.window():
 		return object(e, "%s sends %s an acknowledgement, and has nothing to answer and less than half of its window to grant", who, to)
 	}
+	if free := s.oldest == len(s.sent) && uint64(len(s.sent)) < s.credit; free && e.Type == "RTT_HEARTBEAT" && len(m.queued[pair{e.Node, e.Destination}]) > 0 {
+		return object(e, "%s leaves a message for %s in its queue, although it has credit and nothing is in flight", who, to)
+	}
 	s.granted = g.Credit
 	if o := m.isLate(e, s); o != nil {
 		return o
@@ -235,6 +253,11 @@ func (s *sessionState) ranges() [][2]uint64 {
 func (m *segmentModel) sendsData(e *trace.Event, g *segmentText, s *sessionState) *objection {
 	who, to := m.name(e.Node), m.name(e.Destination)
 	s.transmissions++
+	delete(m.queued[pair{e.Node, e.Destination}], g.Message)
+	if again := g.Retry > 0; again != (m.announced > 0) {
+		return object(e, "%s sends message %d to %s again: %v, and the event session_retransmit says otherwise", who, g.Seq, to, again)
+	}
+	m.announced = max(0, m.announced-1)
 	if g.Retry == 0 {
 		if want := uint64(len(s.sent)); g.Seq != want {
 			return object(e, "%s sends message %d of its session with %s for the first time, and it is the turn of %d", who, g.Seq, to, want)

@@ -41,3 +41,10 @@ func (c *Case) ask(r rule) string {
 	c.setEvidence(c.Scenario, o.event)
 	return o.what + ": " + c.describe(o.event)
 }
+
+func ruleOracles() (all []Oracle) {
+	for _, r := range rules {
+		all = append(all, Oracle{r.name, r.doc, func(c *Case) string { return c.ask(r) }, BuiltInNodes, false})
+	}
+	return all
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/scenarios"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -65,6 +66,17 @@ func TestRulesObject(t *testing.T) {
 			t.Error("no objection")
 		})
 	}
+}
+
+func TestPanicOutsideOfARunIsAFailure(t *testing.T) {
+	t.Parallel()
+	c := &Campaign{Scenario: CloseUp(1, 0), Seed: newProcessEvery, Runs: 2, Elsewhere: func(*scenarios.Scenario) (string, error) { panic("no way") }}
+	r, err := c.Run()
+	require.NoError(t, err)
+	assert.Equal(t, 2, r.Runs)
+	require.Len(t, r.Signatures, 1)
+	assert.Contains(t, r.Signatures[0].Detail, "no way")
+	assert.NoError(t, c.Save(r, t.TempDir()))
 }
 
 func closeUpRecord(t *testing.T, seed sim.Seed) *record {

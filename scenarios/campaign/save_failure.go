@@ -20,6 +20,9 @@ func (c *Campaign) Save(r *Report, folder string) error {
 	var errs []error
 	for i := range r.Signatures {
 		f := &r.Signatures[i]
+		if f.Signature == notDrawn {
+			continue
+		}
 		var err error
 		if f.File, f.Compared, err = f.save(c, folder); err != nil {
 			errs = append(errs, err)

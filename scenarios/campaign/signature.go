@@ -16,6 +16,10 @@ type Signature string
 // doesNotRun is the signature of a scenario that was refused, such as by nodes of the user's.
 const doesNotRun Signature = "does not run"
 
+// notDrawn is the signature of a seed whose scenario could not be drawn, so that there is none
+// to save.
+const notDrawn Signature = "crash outside of a run"
+
 // SignatureOf returns how a run failed: a broken invariant, a failed expectation, a
 // stuck run, or a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature {

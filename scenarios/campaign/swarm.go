@@ -30,9 +30,7 @@ func Draw(seed sim.Seed) *scenarios.Scenario {
 	w.topology()
 	w.links()
 	w.nodes()
-	if !w.buildMesh() {
-		return w.s
-	}
+	w.mesh = must(w.s.Mesh())
 	w.routing()
 	w.handshakes()
 	w.faults()
@@ -144,12 +142,4 @@ func (w *swarm) measure() {
 	if w.on("drain", 25) {
 		w.s.Measure.Drain = d.duration(time.Millisecond, w.s.Duration/4)
 	}
-}
-
-// buildMesh reports whether the mesh drawn so far can be built. If not, the scenario ends
-// here, and fails in the same way when it is examined; that must not end the campaign.
-func (w *swarm) buildMesh() (ok bool) {
-	defer func() { ok = recover() == nil }()
-	w.mesh = must(w.s.Mesh())
-	return true
 }
