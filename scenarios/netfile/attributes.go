@@ -438,7 +438,7 @@ func inDegrees(v float64) int64 { return int64(math.Floor(float64(v*1e7) + 0.5))
 // coordinate reads a number.
 func (b *builder) coordinate(a attribute) (v float64, ok bool) {
 	text, _ := a.text()
-	if b.decimal > decimalPoint { // coordinates have no thousands
+	if b.decimal.allowsComma() { // coordinates have no thousands
 		text = DecimalPoint(text)
 	}
 	text = strings.TrimSuffix(strings.TrimSpace(text), "°")

@@ -69,7 +69,7 @@ func linkTable(text string, rules *Rules) *Table {
 	for _, pair := range endWords {
 		columns := []Column{{Name: pair[0], Required: true}, {Name: pair[1], Required: true}}
 		t := readHeader(text, columns, &rules.Assume, rules.Suggest)
-		if best != nil && slices.ContainsFunc(t.Header, isNumber) {
+		if len(pair[0]) == 1 && slices.ContainsFunc(t.Header, isNumber) && !t.namesValues() {
 			continue // a,b,3 is a link
 		}
 		if t.Problem == nil && t.Header != nil {

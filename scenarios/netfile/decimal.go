@@ -22,6 +22,8 @@ var (
 	withComma = regexp.MustCompile(`^[+-]?([0-9]+|[1-9][0-9]{0,2}(\.[0-9]{3})+)(,[0-9]+)?[^0-9.,]*$`)
 )
 
+func (d Decimal) allowsComma() bool { return d == decimalComma || d == decimalEither }
+
 // plain returns a number in the notation of programs. Other texts stay as they are.
 func (d Decimal) plain(text string) string {
 	switch {
@@ -51,18 +53,23 @@ func (t *Table) findDecimal(assume *Assumptions) {
 	case assume.Decimal == "point":
 		t.Decimal = decimalPoint
 	case strings.Contains(t.text, ",") && (t.separator != ',' || strings.Contains(t.text, `"`)):
-		t.decimalByCells()
+		t.decimalByCells(assume)
 	}
-	t.Comma = t.Decimal != decimalPoint
 }
 
-func (t *Table) decimalByCells() {
+func (t *Table) decimalByCells(assume *Assumptions) {
+	other := make([]bool, len(t.Header)) // columns of names and remarks, in which 10,20 is no number
+	for i, name := range t.Header {
+		_, measured := quantities[assume.of(ofLink, name).key]
+		moment, _ := momentOf(name)
+		other[i] = !measured && !moment
+	}
 	var points, commas bool
 	doubtful := map[byte]Row{} // by mark, the first number with two readings
 	for row := range t.all() {
-		for _, cell := range row.Cells {
+		for i, cell := range row.Cells {
 			mark := strings.IndexAny(cell, ".,")
-			if mark < 0 {
+			if mark < 0 || i < len(other) && other[i] {
 				continue
 			}
 			if point, comma := withPoint.MatchString(cell), withComma.MatchString(cell); !point || !comma {
@@ -84,11 +91,11 @@ func (t *Table) decimalByCells() {
 	if told.Line == 0 {
 		return
 	}
-	other := "point"
+	instead := "point"
 	if t.Decimal == decimalPoint {
-		other = "comma"
+		instead = "comma"
 	}
-	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s changes that", told.Cells[0], t.Decimal.plain(told.Cells[0]), other)
+	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s changes that", told.Cells[0], t.Decimal.plain(told.Cells[0]), instead)
 	t.Notes = append(t.Notes, Problem{Line: told.Line, Message: message, Warning: true})
 }
 
@@ -96,9 +103,9 @@ var groups = regexp.MustCompile(`^[+-]?[0-9]{1,3}([,.'’ \x{00A0}\x{202F}][0-9]
 
 // Ungrouped is a whole number without the marks between its thousands, as in 1,000 and
 // 1 000. A mark that is also the decimal one is left: 1,000 may be one.
-func Ungrouped(text string, comma bool) string {
+func (d Decimal) Ungrouped(text string) string {
 	decimal := "."
-	if comma {
+	if d.allowsComma() {
 		decimal = ","
 	}
 	if len(text) < len("1,000") || strings.Contains(text, decimal) || !groups.MatchString(text) {

@@ -8,7 +8,7 @@ import (
 // A line of networkx's write_edgelist, such as a b {'latency': 5}, and an item of its dictionary.
 var (
 	listedEdge = regexp.MustCompile(`^(\([^)]*\)|[^\s,;{]+)[\s,;]+(\([^)]*\)|[^\s,;{]+)[\s,;]+\{(.*)\}$`)
-	listedItem = regexp.MustCompile(`'([^']*)': ('[^']*'|"[^"]*"|\{[^}]*\}|\[[^\]]*\]|\([^)]*\)|[^,]+)`)
+	listedItem = regexp.MustCompile(`['"]([^'"]*)['"]\s*:\s*('[^']*'|"[^"]*"|\{[^}]*\}|\[[^\]]*\]|\([^)]*\)|[^,]+)`)
 )
 
 // parseEdgeList reads a text if it is an edge list of networkx.
@@ -26,6 +26,9 @@ func parseEdgeList(b *builder, text string) bool {
 		if found == nil {
 			b.problem(line, "", nil, "is no edge; allowed: two names without blanks and a dictionary, as in a b {'latency': 5}")
 			continue
+		}
+		if rest := strings.Trim(listedItem.ReplaceAllString(found[3], ""), ", "); rest != "" {
+			b.note(Problem{Line: line, Value: rest, Message: "is no item of a dictionary; it is passed over"})
 		}
 		var attributes []attribute
 		for _, item := range listedItem.FindAllStringSubmatch(found[3], -1) {

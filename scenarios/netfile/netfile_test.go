@@ -177,14 +177,14 @@ func TestDrawingsAreReadBack(t *testing.T) {
 // A whole number may have marks between its thousands, but not the decimal one.
 func TestUngrouped(t *testing.T) {
 	for _, c := range []struct {
-		text  string
-		comma bool
-		want  string
+		text string
+		mark Decimal
+		want string
 	}{
-		{"1,000", false, "1000"}, {"1.000", true, "1000"}, {"-12 345 678", true, "-12345678"}, {"1'000", false, "1000"},
-		{"1,000", true, "1,000"}, {"1.000", false, "1.000"}, {"1,00", false, "1,00"}, {"1000", false, "1000"}, {"1,000.5", false, "1,000.5"},
+		{"1,000", decimalPoint, "1000"}, {"1.000", decimalComma, "1000"}, {"-12 345 678", decimalComma, "-12345678"}, {"1'000", decimalPoint, "1000"},
+		{"1,000", decimalComma, "1,000"}, {"1.000", decimalPoint, "1.000"}, {"1,00", decimalPoint, "1,00"}, {"1000", decimalPoint, "1000"}, {"1,000.5", decimalPoint, "1,000.5"},
 	} {
-		assert.Equal(t, c.want, Ungrouped(c.text, c.comma), c.text)
+		assert.Equal(t, c.want, c.mark.Ungrouped(c.text), c.text)
 	}
 }
 

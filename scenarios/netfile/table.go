@@ -23,7 +23,6 @@ type Column struct {
 type Table struct {
 	Columns []Column
 	Header  []string // as the file has it, "" for a column without; nil for none
-	Comma   bool     // numbers may have a decimal comma
 	Decimal Decimal  // how numbers are written
 	Places  []int    // of each of Columns in a row; −1 when it is missing
 	Notes   []Problem

@@ -29,7 +29,6 @@ type csvRow struct {
 	columns []string
 	headers []string // as the file names the columns; nil: as columns do
 	places  []int    // of the columns in cells; nil: in order
-	comma   bool     // numbers may have a decimal comma
 	decimal netfile.Decimal
 	cells   []string
 	bad     bool // a problem was reported
@@ -157,7 +156,7 @@ func (row *csvRow) integer(column string, v *int64, low, high int64) {
 	if !given {
 		return
 	}
-	text = netfile.Ungrouped(text, row.comma)
+	text = row.decimal.Ungrouped(text)
 	n, err := strconv.ParseInt(text, 10, 64)
 	const exact = 1 << 53
 	if v, inexact := strconv.ParseFloat(netfile.DecimalPoint(text), 64); err != nil && inexact == nil && v == math.Trunc(v) && math.Abs(v) < exact {
@@ -270,7 +269,7 @@ func eachRowOf(r *schema.Report, text, file string, columns []column, assume *ne
 		r.Put(schema.Problem{File: file, Line: t.Problem.Line, Key: t.Problem.Key, Message: t.Problem.Message})
 		return
 	}
-	row := &csvRow{Report: r, notes: notes, assume: assume, file: file, places: t.Places, comma: t.Comma, decimal: t.Decimal, headers: make([]string, len(columns))}
+	row := &csvRow{Report: r, notes: notes, assume: assume, file: file, places: t.Places, decimal: t.Decimal, headers: make([]string, len(columns))}
 	for i, c := range columns {
 		row.columns = append(row.columns, c.Name)
 		if p := t.Places[i]; t.Header != nil && p >= 0 && p < len(t.Header) {
