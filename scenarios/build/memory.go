@@ -11,7 +11,9 @@ import (
 // sharingProtocols returns the protocols by which a node announces itself and shares its
 // memory.
 func (b *Builder) sharingProtocols(env world.NodeEnv, registry *mesh.PeerRegistry) (all []mesh.Protocol) {
-	if g := &b.Scenario.Registry; g.Announce > 0 || g.Expire > 0 || b.Programs != nil { // programs announce themselves unasked
+	// Programs announce themselves unasked, and one above this node wants to hear that itself.
+	besidePrograms := b.Programs != nil && b.Programs.Of(env.Self) == nil
+	if g := &b.Scenario.Registry; g.Announce > 0 || g.Expire > 0 || besidePrograms {
 		all = append(all, mesh.NewAnnouncer(mesh.AnnounceConfig{
 			Peer: b.peers[env.Self], Registry: registry, Interval: time.Duration(g.Announce), Expire: time.Duration(g.Expire), Chance: env.Announce,
 		}))

@@ -158,6 +158,22 @@ func TestBuiltInNodesCatchUpFromAProgram(t *testing.T) {
 	assert.Equal(t, 3, announced, "the other nodes understand it")
 }
 
+func TestProgramAboveANodeHearsAnnouncements(t *testing.T) {
+	t.Parallel()
+	announce := "[[action]]\nat = \"5s\"\nnode = \"n0\"\nkind = \"submit\"\npeer = \"n3\"\ntype = \"ANNOUNCE\"\n"
+	r := run(t, withProgram(t, "n3", "app", "echo", announce), scenarios.Options{})
+	assert.EqualValues(t, 3+1, r.Metrics.Programs["n3"]["pings"])
+}
+
+func TestMissingFileOfARecordedProgramIsAnError(t *testing.T) {
+	t.Parallel()
+	text := "version = 1\nduration = \"1s\"\n[topology]\nkind = \"line\"\nnodes = 1\n[node_defaults]\nexec = [\"sh\", \"gone.sh\"]\n[record]\nprograms = { \"gone.sh\" = \"00\" }\n"
+	s, err := scenarios.LoadBytes([]byte(text), "a.fail.toml", scenarios.WithExec(true, t.TempDir()))
+	require.NoError(t, err)
+	_, err = s.Run(scenarios.Options{})
+	assert.ErrorContains(t, err, "the recorded run used gone.sh")
+}
+
 func TestSilentProgram(t *testing.T) {
 	defer program.SetAnswerLimit(program.SetAnswerLimit(200 * time.Millisecond))
 	checkBadProgram(t, "app", "silent", "gave no answer within 200ms")
