@@ -187,7 +187,7 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			found = failure{"oracle new_process", fmt.Sprintf("digest %s here, %s in a new process", ran.Result.Digest, digest)}
 		}
 	}
-	o = seedResult{seed, s, found, ran.coverage()}
+	o = seedResult{seed, s, ran.withAct(found), ran.coverage()}
 	ran.release()
 	if c.Scenario == nil && !c.custom() && finished && found.signature == "" {
 		finished = c.closeUps(&o)
@@ -211,7 +211,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 		}
 		o.shown = append(o.shown, ran.coverage()...)
 		if slices.Sort(o.shown); found.signature != "" {
-			o.scenario, o.failed = s, found
+			o.scenario, o.failed = s, ran.withAct(found)
 			return true
 		}
 		steer.add(ran)

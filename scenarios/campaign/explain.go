@@ -60,7 +60,7 @@ func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explana
 	}
 	x = &rerun.Explanation{
 		Question: fmt.Sprintf("why the oracle %s objects", oracle.Name),
-		Answer:   []string{found.detail, "the rule: " + oracle.Doc + oracle.sections()},
+		Answer:   []string{c.withAct(found).detail, "the rule: " + oracle.Doc + oracle.sections()},
 		Accounts: []rerun.CausalChain{}, Notes: []string{},
 	}
 	if c.evidence.scenario == nil {

@@ -260,6 +260,15 @@ func evenLatencies(s *scenarios.Scenario) {
 	for i := range s.Links {
 		s.Links[i].Latency, s.Links[i].Reorder = new(schema.Constant(evenLatency)), nil
 	}
+	if _, own := s.Topology.Kind.(schema.LinkFile); !own {
+		return
+	}
+	m := must(s.Mesh())
+	for _, l := range m.Links { // the latencies of a file take precedence over [link]
+		if l.Latency != s.Link.Latency {
+			s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID, Latency: new(s.Link.Latency)})
+		}
+	}
 }
 
 // reach returns a function that says who can reach whom with the strategy.

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"strings"
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -37,7 +37,7 @@ const (
 // Oracles returns the oracles of a campaign, in the order in which they are asked.
 // Broken invariants, failed expectations, crashes and stuck runs come before them.
 func Oracles() []Oracle {
-	all := []Oracle{
+	return slices.Concat([]Oracle{
 		{"same_seed", "the same seed gives the same digest again, also from the resolved, self-contained form", sameSeed, AnyNodes, false},
 		{"written_out", "the digest stays the same when every node and link, or every contact, is written out", writtenOut, AnyNodes, false},
 		{"shape", "a generated topology has as many links as its definition says, and none from a node to itself", shape, AnyNodes, false},
@@ -46,6 +46,7 @@ func Oracles() []Oracle {
 		{"order", "copies leave a link in the order in which they were handed to it", order, AnyNodes, false},
 		{"wires", "starts, losses and arrivals on links match an independent reference model", wires, AnyNodes, false},
 		{"light_cone", "without one message or fault, only what it could have reached differs", lightCone, AnyNodes, false},
+	}, ruleOracles(), []Oracle{ // a rule names the act, where a derived run shows only how things end
 		{"recovers", "what arrives in a network that never had a fault also arrives once its faults are over", recovers, OwnNodes, true},
 		{"rests", "over clean links, no message is passed on for ever", rests, OwnNodes, true},
 		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 copies", cleanFlood, BuiltInNodes, true},
@@ -54,11 +55,7 @@ func Oracles() []Oracle {
 		{"sessions", "once links are clean, nodes that never went down have read each message of a session exactly once, unless the session had no room", sessions, BuiltInNodes, true},
 		{"judged", "nodes trust no peer without a basis, warn only about peers that they caught, and look up tiers themselves", judged, BuiltInNodes, true},
 		{"closure", "without conflicts and over clean links, trust grows as far as knowledge and handshakes allow", closure, BuiltInNodes, true},
-	}
-	all = append(all, ruleOracles()...)
-	// A rule names the act that broke it, where a derived run shows only how things end.
-	derived := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !o.derives })
-	return append(slices.DeleteFunc(all, func(o Oracle) bool { return o.derives }), derived...)
+	})
 }
 
 // maxEvents bounds the runs whose events are kept for oracles.
@@ -90,7 +87,7 @@ func (c *Case) resolved() *scenarios.Scenario {
 // release ends the use of the events.
 func (c *Case) release() {
 	if c.record != nil {
-		c.record.release()
+		release(c.record.Recording)
 	}
 	c.record, c.Events = nil, nil
 }
@@ -156,7 +153,7 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	if c.Mesh, err = s.Mesh(); err != nil {
 		return c, failure{"bad scenario", err.Error()}, true
 	}
-	c.record = &record{scenario: s, mesh: c.Mesh, eventLog: newEventLog()}
+	c.record = &record{scenario: (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), mesh: c.Mesh, Recording: newRecording()}
 	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop}))
 	if r != nil && r.Interrupted {
 		return c, failure{}, false
@@ -175,23 +172,24 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	for _, o := range oracles {
 		c.compared = nil
 		if what := o.Check(c); what != "" {
-			return c, failure{o.signature(), what + c.earlierAct(&o)}, true
+			return c, failure{o.signature(), what}, true
 		}
 	}
 	return c, failure{}, true
 }
 
-// earlierAct asks the rules about the run that an oracle derived, which has only shown a wrong
-// end. It returns what the first one objects to, as a further clause, or "".
-func (c *Case) earlierAct(o *Oracle) string {
-	if !o.derives || o.Judges != BuiltInNodes || c.compared == nil {
-		return ""
+// withAct adds to the objection of an oracle that derived a run, and saw only a wrong end, what
+// the rules say about that run.
+func (c *Case) withAct(f failure) failure {
+	if o, ok := oracleOf(f.signature); !ok || !o.derives || o.Judges != BuiltInNodes || c.compared == nil {
+		return f
 	}
 	ran, found, _ := examine(c.compared, ruleOracles(), c.stop, false)
-	if ran.release(); !strings.HasPrefix(string(found.signature), "oracle ") {
-		return ""
+	ran.release()
+	if _, byRule := oracleOf(found.signature); byRule {
+		f.detail += "; in that run, " + found.detail
 	}
-	return "; in that run, " + found.detail
+	return f
 }
 
 // crashed returns the failure for a panic that was just recovered.
@@ -287,8 +285,8 @@ func (c *Case) withoutFault(gone int) string {
 	fault := s.Faults[gone]
 	s.Faults = slices.Delete(s.Faults, gone, gone+1)
 	s.Expects = nil // they may name it
-	variant, at := newEventLog(), clock.Time(fault.At)
-	defer variant.release()
+	variant, at := newRecording(), clock.Time(fault.At)
+	defer release(variant)
 	c.run(s, scenarios.Options{Sinks: []trace.Sink{variant}, Stop: func() bool { // later events may differ
 		return len(variant.Events) > 0 && variant.Events[len(variant.Events)-1].T >= at
 	}})
@@ -302,8 +300,8 @@ func (c *Case) withoutFault(gone int) string {
 
 func (c *Case) without(gone *trace.Event) string {
 	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
-	variant := newEventLog()
-	defer variant.release()
+	variant := newRecording()
+	defer release(variant)
 	taken := false
 	c.run(withoutMessage(c.Scenario, omitted), scenarios.Options{Sinks: []trace.Sink{variant}, Omit: func(m scenarios.Message) bool {
 		taken = taken || m == omitted

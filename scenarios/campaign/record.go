@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/analysis"
 )
 
 // record is one run as rules see it: its events, and what the protocols of its nodes said
@@ -20,7 +21,7 @@ type record struct {
 	scenario *scenarios.Scenario
 	mesh     *scenarios.Mesh
 	result   *scenarios.Result
-	*eventLog
+	*analysis.Recording
 	full bool
 
 	said     map[trace.EnvelopeID]*payload
@@ -43,7 +44,7 @@ func (r *record) Emit(e *trace.Event) {
 	case len(r.Events) >= maxEvents:
 		r.full, r.Events, r.said = true, r.Events[:0], nil
 	default:
-		r.eventLog.Emit(e)
+		r.Recording.Emit(e)
 	}
 }
 

@@ -74,8 +74,8 @@ var members = sync.OnceValue(func() map[string][]string {
 	ofProtocol := map[string]string{
 		"CIP": "cip msg_id type timestamp sender.capabilities receiver.fingerprint trust.sender_view state.presence state.lri payload sign.algo sign.signature",
 		"RTT": "ack attempt credit echo number sack from.fingerprint from.incarnation to.fingerprint to.incarnation",
-		"LIP": "lip msg_id type timestamp sender payload",
-		"HCP": "hcp msg_id type timestamp sender payload",
+		"LIP": "lip msg_id type timestamp sender receiver source payload",
+		"HCP": "hcp msg_id type timestamp sender receiver state payload",
 	}
 	all := map[string][]string{}
 	for _, t := range mesh.MessageTypes() {

@@ -36,10 +36,10 @@ func polls(r *record) *objection {
 		if level := m.levels[pair{e.Node, to}]; level != trust.Trusted {
 			return object(e, "%s asks %s for its voice, which is %s", r.name(e.Node), r.name(to), level)
 		}
-		if !slices.Contains(asked[q], to) {
+		if q.about != "" && !slices.Contains(asked[q], to) {
 			asked[q] = append(asked[q], to)
 		}
-		if k := int(r.scenario.Trust.Quorum); len(asked[q]) > 2*k && e.Type != "LIP_FETCH" {
+		if k := int(r.scenario.Trust.Quorum); len(asked[q]) > 2*k {
 			return object(e, "%s asks more than %d peers at a time", r.name(e.Node), 2*k)
 		}
 		return nil

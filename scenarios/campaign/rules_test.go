@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -8,9 +9,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/tidwall/gjson"
 
 	"meshsim/clock"
+	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -107,4 +111,48 @@ func TestAimedRunsReachNewSituations(t *testing.T) {
 		after += len(steer.reached)
 	}
 	assert.Greater(t, after, before)
+}
+
+func TestRulesKnowTheDefaultsOfALiteral(t *testing.T) {
+	t.Parallel()
+	s := &scenarios.Scenario{Duration: 3 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 3}}, Handshake: schema.Handshake{Auto: "all"}}
+	r, err := (&Campaign{Scenario: s, Seed: 1, Runs: 1}).Run()
+	require.NoError(t, err)
+	assert.Empty(t, r.Signatures)
+}
+
+func TestShapeSeesAMissingLink(t *testing.T) {
+	t.Parallel()
+	c := ranCase(t, "version = 1\nduration = \"1s\"\n[topology]\nkind = \"grid\"\nrows = 2\ncolumns = 3\n")
+	require.Empty(t, shape(c))
+	c.Mesh.Links = c.Mesh.Links[2:]
+	assert.Contains(t, shape(c), "has 6 links; expected: 7")
+}
+
+func TestEncodingAsksForWhatTheSchemasRequire(t *testing.T) {
+	t.Parallel()
+	for _, m := range mesh.MessageTypes() {
+		if !strings.HasSuffix(m.Payload, ".json") {
+			continue
+		}
+		text, err := os.ReadFile("../../mesh/schema/" + m.Payload)
+		require.NoError(t, err)
+		required := gjson.GetBytes(text, "required").Array()
+		require.NotEmpty(t, required, m.Payload)
+		for _, key := range required {
+			assert.Regexp(t, `(^| )`+key.Str+`\b`, strings.Join(members()[m.Name], " "), m.Payload)
+		}
+	}
+}
+
+func TestEvenLatenciesOverrideThoseOfAFile(t *testing.T) {
+	t.Parallel()
+	s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: "net.csv"}}}
+	s.Embed("net.csv", []byte("source,target,latency\nx,y,7ms\n"))
+	evenLatencies(s)
+	links := must(s.Mesh()).Links
+	require.Len(t, links, 2)
+	for _, l := range links {
+		assert.Equal(t, schema.Constant(evenLatency), l.Latency)
+	}
 }

@@ -41,7 +41,7 @@ func (w *Saver) Keep(s *Shrunk) error {
 // write also removes the previous file if the seed in its name has changed.
 func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	small := s.Scenario.Clone()
-	name := filepath.Base(run.FailurePath(w.Folder, &schema.Scenario{Name: small.Name, Seed: small.Seed}, ".min.fail.toml", record))
+	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, ".min.fail.toml", record))
 	small.Comment = []string{
 		fmt.Sprintf("The smallest form found of %s that still fails: %s.", w.From, s.Signature),
 		fmt.Sprintf("%d attempts, of which %d made it smaller; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further step helps", false: "stopped early: shrink it again to continue"}[s.Done]),

@@ -48,7 +48,7 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 		return "", "", err
 	}
 	whole.Record = &schema.Record{Engine: scenarios.Engine, Failure: string(f.Signature)}
-	path = run.FailurePath(folder, &schema.Scenario{Name: f.first.Name, Seed: f.first.Seed}, ".fail.toml", whole.Record)
+	path = run.FailurePath(folder, f.first.Name, f.first.Seed, ".fail.toml", whole.Record)
 	detail, _, _ := strings.Cut(f.Detail, "\n")
 	whole.Comment = []string{
 		fmt.Sprintf("A run of %q that failed, %s; first seed %d of %d.", f.first.Name, how, f.first.Seed, f.Count),

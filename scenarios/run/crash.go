@@ -33,16 +33,12 @@ func (c *Crash) Error() string {
 // Own returns the function of a user's node, and its line, in which the crash was; "" if it
 // was not in one.
 func (c *Crash) Own() string {
-	_, stack, _ := strings.Cut(string(c.Stack), "\npanic(")
-	lines := strings.Split(stack, "\n")
-	for i := 2; i+1 < len(lines); i += 2 { // a line for the function, one for the place
-		name, place := lines[i], strings.TrimSpace(lines[i+1])
+	for name, place := range c.frames {
 		if strings.HasPrefix(name, "meshsim/scenarios/world.") {
 			break // which called the node
 		}
-		if !strings.HasPrefix(name, "meshsim/") && !strings.HasPrefix(name, "runtime.") {
-			place, _, _ = strings.Cut(place, " +0x")
-			return name[:max(0, strings.LastIndex(name, "("))] + ", " + place
+		if !strings.HasPrefix(name, "meshsim/") {
+			return name + ", " + place
 		}
 	}
 	return ""
@@ -50,15 +46,24 @@ func (c *Crash) Own() string {
 
 // Where returns the function in which the crash was and its caller; "" if that is not known.
 func (c *Crash) Where() string {
+	var calls []string
+	for name := range c.frames {
+		calls = append(calls, strings.TrimPrefix(name, "meshsim/"))
+	}
+	return strings.Join(calls[:min(2, len(calls))], ", called by ")
+}
+
+// frames iterates over the calls from the panic outwards, without those of the runtime.
+func (c *Crash) frames(yield func(function, place string) bool) {
 	_, stack, _ := strings.Cut(string(c.Stack), "\npanic(")
 	lines := strings.Split(stack, "\n")
-	var calls []string
-	for i := 2; i+1 < len(lines) && len(calls) < 2; i += 2 {
-		if name := lines[i]; !strings.HasPrefix(name, "runtime.") {
-			calls = append(calls, strings.TrimPrefix(name[:max(0, strings.LastIndex(name, "("))], "meshsim/"))
+	for i := 2; i+1 < len(lines); i += 2 { // a line for the function, one for the place
+		name := lines[i][:max(0, strings.LastIndex(lines[i], "("))]
+		place, _, _ := strings.Cut(strings.TrimSpace(lines[i+1]), " +0x")
+		if !strings.HasPrefix(name, "runtime.") && !yield(name, place) {
+			return
 		}
 	}
-	return strings.Join(calls, ", called by ")
 }
 
 // causeOf describes a panic.

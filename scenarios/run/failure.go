@@ -23,7 +23,7 @@ func SaveFailure(s *schema.Scenario, folder string, r *Result) (path string, err
 	if len(r.Failures) > 0 {
 		whole.Record.Cause = MainLoss(r, r.Failures[0].Expr)
 	}
-	path = FailurePath(folder, whole, ".fail.toml", whole.Record)
+	path = FailurePath(folder, whole.Name, whole.Seed, ".fail.toml", whole.Record)
 	whole.Comment = []string{
 		fmt.Sprintf("A run of %q with seed %d that failed: %s.", whole.Name, whole.Seed, trace.Brief(failure)),
 		"It runs alone anywhere, and must end with the digest that it records:",

@@ -12,8 +12,8 @@ import (
 
 // FailurePath returns where to write a failure: NAME-SEED and the ending. If that file has
 // another failure, it stays, and a short hash of the new failure precedes the ending.
-func FailurePath(folder string, s *schema.Scenario, ending string, r *schema.Record) string {
-	base := filepath.Join(folder, fmt.Sprintf("%s-%d", FileName(s.Name), s.Seed))
+func FailurePath(folder, name string, seed sim.Seed, ending string, r *schema.Record) string {
+	base := filepath.Join(folder, fmt.Sprintf("%s-%d", FileName(name), seed))
 	text, err := os.ReadFile(base + ending)
 	if failure, cause := schema.RecordedFailure(text); err != nil || sameFailure(failure, r.Failure) && cause == r.Cause {
 		return base + ending

@@ -17,7 +17,7 @@ func TestAnotherFailureGetsAnotherFile(t *testing.T) {
 	dir := t.TempDir()
 	first := filepath.Join(dir, "a-1.fail.toml")
 	save := func(failure string) string {
-		path := run.FailurePath(dir, &schema.Scenario{Name: "a", Seed: 1}, ".fail.toml", &schema.Record{Failure: failure})
+		path := run.FailurePath(dir, "a", 1, ".fail.toml", &schema.Record{Failure: failure})
 		require.NoError(t, os.WriteFile(path, []byte("[record]\nfailure = '"+failure+"'\n"), 0o600))
 		return path
 	}

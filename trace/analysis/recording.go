@@ -27,9 +27,6 @@ func Same(a, b *trace.Event) bool {
 	if a.Kind != b.Kind || a.T != b.T || a.Node != b.Node || a.Peer != b.Peer || !slices.Equal(a.Path, b.Path) {
 		return false
 	}
-	if reflect.DeepEqual(&a.Payload, &b.Payload) { // without the copies below
-		return true
-	}
 	p, q := a.Payload, b.Payload
 	p.Path, q.Path = nil, nil
 	return reflect.DeepEqual(&p, &q)
