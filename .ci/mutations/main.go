@@ -215,14 +215,21 @@ func (b *benchmark) build(pkg, name string, with []mutation) error {
 type verdict struct {
 	Signature, Detail string
 	Runs              int
+	Seed              uint64
 	CPU               time.Duration `json:"cpu_ns"`
 }
 
-// fuzz looks for a mutation. A campaign that does not end has found nothing.
+// fuzz looks for a mutation. A campaign that does not end has found nothing, and neither
+// has one whose failure needs no mutation.
 func (b *benchmark) fuzz(mutation int) (v verdict) {
 	text, err := b.judge(mutation, b.cpu+30*time.Second, "fuzz", b.cpu.String(), fmt.Sprint(1_000_000*b.seed))
 	if err != nil || json.Unmarshal(text, &v) != nil {
 		return verdict{Detail: "the campaign did not end by itself"}
+	}
+	if v.Signature != "" {
+		if _, err := b.judge(0, time.Minute, "passes", fmt.Sprint(v.Seed)); err != nil {
+			v.Signature, v.Detail = "", fmt.Sprintf("seed %d also fails without the mutation: %s", v.Seed, v.Detail)
+		}
 	}
 	return v
 }

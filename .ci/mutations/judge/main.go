@@ -3,12 +3,14 @@
 //
 //	judge digests N          prints the digests of the first N drawn runs
 //	judge differs FILE       prints "true" if a run has another digest than FILE says
+//	judge passes SEED        ends with status 0 if a campaign of this one seed finds nothing
 //	judge fuzz CPU SEED      runs a campaign from SEED on, until a failure or for so much CPU time
 package main
 
 import (
 	"bufio"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"strconv"
@@ -47,6 +49,8 @@ func judge(args []string) error {
 		return err
 	case len(args) == 2 && args[0] == "differs":
 		return differs(args[1])
+	case len(args) == 2 && args[0] == "passes":
+		return passes(args[1])
 	case len(args) == 3 && args[0] == "fuzz":
 		limit, err := time.ParseDuration(args[1])
 		if err != nil {
@@ -58,7 +62,7 @@ func judge(args []string) error {
 		}
 		return fuzz(limit, sim.Seed(seed))
 	}
-	return fmt.Errorf("usage: judge digests N, judge differs FILE, or judge fuzz CPU SEED")
+	return fmt.Errorf("usage: judge digests N, judge differs FILE, judge passes SEED, or judge fuzz CPU SEED")
 }
 
 // digest returns that of a drawn run: of a close-up, for three seeds in four. A run that
@@ -95,6 +99,18 @@ func differs(file string) error {
 	}
 	fmt.Println(false)
 	return lines.Err()
+}
+
+func passes(text string) error {
+	seed, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		return err
+	}
+	r, err := (&campaign.Campaign{Seed: sim.Seed(seed), Runs: 1}).Run()
+	if err == nil && r.Failed > 0 {
+		return errors.New(r.Signatures[0].Detail)
+	}
+	return err
 }
 
 func fuzz(limit time.Duration, seed sim.Seed) error {
