@@ -9,8 +9,7 @@ import (
 
 // hopMasks are the next hops in a network whose links all have the same latency, as those of
 // a generated topology do. Shortest paths are then those with the fewest links, and one
-// breadth-first search finds them for 64 destinations, each a bit of a word (Then et al., "The
-// more the merrier: efficient multi-source graph traversal", 2014).
+// breadth-first search finds them for 64 destinations, each a bit of a word.
 type hopMasks struct {
 	blocks []maskBlock // for the destinations 64i … 64i + 63
 

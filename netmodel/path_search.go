@@ -7,8 +7,8 @@ import (
 	"meshsim/sim"
 )
 
-// pathSearch finds the path between two nodes by searching from both ends (Pohl,
-// "Bi-directional search", 1971). In a small world it looks at about √n nodes, where a tree
+// pathSearch finds the path between two nodes by searching from both ends.
+// In a small world it looks at about √n nodes, where a tree
 // looks at all. It needs links that take time.
 type pathSearch struct {
 	forward, backward halfSearch
