@@ -265,7 +265,7 @@ func evenLatencies(s *scenarios.Scenario) {
 	}
 	m := must(s.Mesh())
 	for _, l := range m.Links { // the latencies of a file take precedence over [link]
-		if l.Latency != s.Link.Latency {
+		if l.Latency != s.Link.Latency && !m.Sybil(&l) {
 			s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID, Latency: new(s.Link.Latency)})
 		}
 	}
