@@ -122,7 +122,7 @@ var Watched = []Watch{
 	{"Shared memory", "the peer answers in chunks (`SYNC_GRAPH_CHUNK`) of at most `chunk_size` records", "records"},
 	{"Shared memory", "every honest node ends with every record of every honest node, without duplicates", "remembered records"},
 	{"Other message types", "the receiver answers each message once, with type `TYPE_REPLY`", "replies"},
-	{"Crashes and identity", "Sessions, handshake states and timers never survive a crash", "handshakes healed"},
+	{"Crashes and identity", "Sessions, handshake states and timers do not survive a crash", "handshakes healed"},
 	{"Crashes and identity", "the node is back at the start of the scenario", "refusals judgements records"},
 	{"Crashes and identity", "The node returns under the same id with a new key, which others refuse as `identity_conflict` until an `override`", "validity"},
 	{"Adversaries", "`[[adversary]]` makes nodes misbehave for a time; outside it they are honest", "misdeeds"},
