@@ -89,6 +89,8 @@ func TestHindsightAgainstModel(t *testing.T) {
 		"trust.converged":                     func(c, _ bool) bool { return c },
 		"!trust.converged":                    func(c, _ bool) bool { return !c },
 		"trust.converged or node('a').up":     func(c, up bool) bool { return c || up },
+		"links.bytes > 0 or !trust.converged": func(c, up bool) bool { return up || !c },
+		"links.bytes > 0 and trust.converged": func(c, up bool) bool { return up && c },
 		"trust.converged == node('a').up":     func(c, up bool) bool { return c == up },
 		"!(trust.converged and node('a').up)": func(c, up bool) bool { return !(c && up) },
 	}
@@ -113,7 +115,7 @@ func TestHindsightAgainstModel(t *testing.T) {
 		set.Watch(w)
 		want := [5]bool{true, false, true, true, false}
 		for i, isUp := range up {
-			w.down["a"] = !isUp
+			w.down["a"], w.sum.Links.Bytes = !isUp, map[bool]int64{true: 1}[isUp]
 			if changes[i] {
 				w.changed = clock.Time(i) * s
 				w.sum.Trust.Transitions++
@@ -140,4 +142,18 @@ func TestHindsightAgainstModel(t *testing.T) {
 			require.Equal(t, verdict, r.Verdict, "%s %s", r.Form, text)
 		}
 	})
+}
+
+// A failure under a wrong assumption is forgotten, also if no metric changes when trust does.
+func TestHindsightForgetsItsOutcome(t *testing.T) {
+	set, problems := Compile([]Spec{{Form: Always, Expr: "links.bytes > 0 or !trust.converged"}}, abc)
+	require.Empty(t, problems)
+	w := newScripted()
+	set.Watch(w)
+	set.Instant(0)
+	w.sum.Links.Bytes = 1
+	set.Instant(s)
+	w.changed, w.sum.Trust.Transitions, w.sum.Trust.Converged = 2*s, 1, true
+	set.End(2 * s)
+	assert.Equal(t, Passed, set.Results()[0].Verdict)
 }
