@@ -2,6 +2,7 @@ package trace
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/clock"
@@ -75,6 +76,8 @@ type Metrics struct {
 	claims  *Claims
 
 	sessions *Sessions
+
+	protocolEvents uint64
 }
 
 // NewMetrics returns the metrics of a run whose ledger is l.
@@ -107,8 +110,19 @@ func NewMetrics(l *Ledger, cfg MetricsConfig) *Metrics {
 // traffic is control.
 func isApplication(e *Event) bool { return e.Flow.Name != "" }
 
+// OfProtocols reports whether a metric, such as trust.false_blocked, stays the same before the
+// end of the run as long as ProtocolEvents does.
+func OfProtocols(metric string) bool {
+	group, _, _ := strings.Cut(metric, ".")
+	return slices.Contains([]string{"handshakes", "trust", "memory", "claims", "sessions"}, group)
+}
+
+// ProtocolEvents returns the number of events so far that are not about envelopes.
+func (m *Metrics) ProtocolEvents() uint64 { return m.protocolEvents }
+
 // onOther counts an event that is not about an envelope.
 func (m *Metrics) onOther(e *Event) {
+	m.protocolEvents++
 	if m.peers.Reads(e.Kind) {
 		m.peers.Emit(e)
 	}

@@ -195,7 +195,7 @@ func (c *compiler) compile(key, text string, converged bool) (*condition, readin
 		c.problem(key, "%s%s", oneLine(err, text), r.hint(err))
 		return nil, reading{}
 	}
-	cond := &condition{program: program, names: r.names}
+	cond := &condition{program: program, names: r.names, ofProtocols: !slices.ContainsFunc(r.names, (*name).changesOften)}
 	for _, n := range r.names {
 		if n.metric == nil || n.partial {
 			continue

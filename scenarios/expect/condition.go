@@ -36,6 +36,9 @@ type condition struct {
 	last    outcome   // of the last run of the program
 	err     string    // error of the last evaluation
 	ignored string    // why the last ignored evaluation was
+
+	ofProtocols bool   // it reads only what events of envelopes don't change
+	asOf        uint64 // GroupReader.ProtocolEvents when its names were compared last
 }
 
 // evaluate evaluates the expression for the current state.
@@ -50,7 +53,7 @@ func (c *condition) evaluate(s *Set) outcome {
 			}
 		}
 	}
-	if c.isUnchanged() {
+	if c.isUnchanged(s) {
 		return c.last
 	}
 	c.last = c.run(s)
@@ -59,9 +62,15 @@ func (c *condition) evaluate(s *Set) outcome {
 
 // isUnchanged reports whether the last evaluation read only metrics of the summary, which
 // all have the same values now. So it is at most instants.
-func (c *condition) isUnchanged() bool {
+func (c *condition) isUnchanged(s *Set) bool {
 	if c.last != holds && c.last != fails {
 		return false
+	}
+	if c.ofProtocols && s.groups != nil && !s.metrics.ended {
+		before := c.asOf
+		if c.asOf = s.groups.ProtocolEvents(); c.asOf == before {
+			return true
+		}
 	}
 	for _, n := range c.names {
 		if !n.constant && (n.metric == nil || n.partial || n.call != nil || n.read && n.get() != n.value) {
@@ -149,6 +158,11 @@ type name struct {
 
 	evaluated
 	previous evaluated // in the previous evaluation
+}
+
+// changesOften reports whether the value may change with time, or with an event of an envelope.
+func (n *name) changesOften() bool {
+	return !n.constant && (n.metric == nil || n.partial || n.call != nil || !trace.OfProtocols(n.metric.path))
 }
 
 // evaluated is what an evaluation read for a name.

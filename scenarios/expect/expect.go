@@ -74,6 +74,8 @@ type TrafficReader interface {
 type GroupReader interface {
 	// FillGroup updates the part of s with a JSON key, such as "trust", without latencies.
 	FillGroup(s *trace.Summary, key string)
+	// ProtocolEvents returns the number of events so far that are not about envelopes.
+	ProtocolEvents() uint64
 }
 
 // ReportReader is implemented by a World in which programs are nodes.
@@ -120,6 +122,7 @@ type Set struct {
 	OnFailure func(Failure) // called at once when an expectation fails; may be nil
 
 	world    World
+	groups   GroupReader // the same, if it is one
 	machine  machine
 	metrics  metrics
 	subjects map[Subject]bool // what the scenario has
@@ -140,6 +143,7 @@ type Set struct {
 // Watch connects the set to its run, before the first event.
 func (s *Set) Watch(w World) {
 	s.world = w
+	s.groups, _ = w.(GroupReader)
 	reader, reads := w.(TrafficReader)
 	for _, p := range s.parts {
 		if p.source = unknownPart(struct{}{}); reads {
@@ -201,7 +205,7 @@ func (s *Set) Instant(t clock.Time) {
 	for _, x := range s.undecided {
 		if x.perEvent {
 			x.expire(s, t)
-		} else if x.form != AtEnd {
+		} else {
 			x.step(s, t)
 		}
 		decided = decided || x.verdict != ""
@@ -238,6 +242,9 @@ func (s *Set) End(t clock.Time) {
 
 // watch adds an expectation to those that are evaluated until they have a verdict.
 func (s *Set) watch(x *expectation) {
+	if x.form == AtEnd {
+		return
+	}
 	s.undecided = append(s.undecided, x)
 	if x.perEvent {
 		s.perEvent = append(s.perEvent, x)
@@ -292,9 +299,9 @@ func (s *Set) summary() {
 	if m.fresh {
 		return
 	}
-	if reader, ok := s.world.(GroupReader); ok && !m.latency && !m.ended {
+	if s.groups != nil && !m.latency && !m.ended {
 		for _, key := range m.watched {
-			reader.FillGroup(&m.sum, key)
+			s.groups.FillGroup(&m.sum, key)
 		}
 	} else {
 		s.world.FillSummary(&m.sum, m.latency || m.ended)

@@ -132,3 +132,6 @@ func (o *observer) FillGroup(s *trace.Summary, key string) {
 	m.Advance(o.world.Now())
 	m.FillGroup(s, key)
 }
+
+// ProtocolEvents implements expect.GroupReader.
+func (o *observer) ProtocolEvents() uint64 { return o.world.Metrics().ProtocolEvents() }
