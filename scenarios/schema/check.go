@@ -21,30 +21,26 @@ var (
 // does in a text. Zero counts as absent unless the bounds allow it.
 func CheckTable(r *Report, path string, v reflect.Value) {
 	for _, f := range Schemas[v.Type()].Fields {
-		fv, full := v.Field(f.Index), JoinKey(path, f.Key)
-		switch {
-		case f.Kind:
+		fv := v.Field(f.Index)
+		if fv.Kind() == reflect.Pointer {
 			if fv.IsNil() {
-				r.Add(full, nil, "is missing; allowed: %s", f.Want())
-			} else {
-				CheckTable(r, path, fv.Elem())
+				continue
 			}
-		case IsTable(f.Type):
+			fv = fv.Elem()
+		}
+		switch full := JoinKey(path, f.Key); {
+		case f.Kind && fv.IsNil():
+			r.Add(full, nil, "is missing; allowed: %s", f.Want())
+		case f.Kind:
+			CheckTable(r, path, fv.Elem())
+		case f.shape == plainTable, f.shape == optionalTable:
 			CheckTable(r, full, fv)
-		case f.Type.Kind() == reflect.Slice && IsTable(f.Type.Elem()):
+		case f.shape == tableList:
 			for i := range fv.Len() {
 				CheckTable(r, ElementPath(full, i), fv.Index(i))
 			}
-		case f.Type.Kind() == reflect.Pointer:
-			switch {
-			case fv.IsNil():
-			case IsTable(f.Type.Elem()):
-				CheckTable(r, full, fv.Elem())
-			default:
-				checkField(r, full, &f, fv.Elem())
-			}
 		default:
-			checkField(r, full, &f, fv)
+			checkField(r, full, f, fv)
 		}
 	}
 }

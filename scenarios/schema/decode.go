@@ -47,7 +47,7 @@ func (d decoder) table(path string, m map[string]any, v reflect.Value) {
 	s := Schemas[v.Type()]
 	known, chosen := map[string]bool{}, reflect.Type(nil)
 	for i := range s.Fields {
-		f := &s.Fields[i]
+		f := s.Fields[i]
 		known[f.Key] = true
 		raw, given := m[f.Key]
 		if f.Kind && !given && f.DefaultText != "" {

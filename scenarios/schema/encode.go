@@ -30,19 +30,22 @@ func (e *encoder) table(path string, v reflect.Value) {
 
 func (e *encoder) tablesWithin(path string, v reflect.Value) {
 	for _, f := range Schemas[v.Type()].Fields {
+		if f.shape == plainValue || f.shape == optionalValue {
+			continue
+		}
 		fv, full := v.Field(f.Index), JoinKey(path, f.Key)
 		switch {
 		case f.Kind:
 			if !fv.IsNil() {
 				e.tablesWithin(path, fv.Elem())
 			}
-		case IsTable(f.Type):
+		case f.shape == plainTable:
 			e.inner(full, fv, f.Required)
-		case f.Type.Kind() == reflect.Pointer && IsTable(f.Type.Elem()):
+		case f.shape == optionalTable:
 			if !fv.IsNil() {
 				e.inner(full, fv.Elem(), true)
 			}
-		case f.Type.Kind() == reflect.Slice && IsTable(f.Type.Elem()):
+		case f.shape == tableList:
 			for i := range fv.Len() {
 				e.WriteString("\n[[" + full + "]]\n")
 				e.table(full, fv.Index(i))
@@ -73,11 +76,11 @@ func (e *encoder) values(v reflect.Value) {
 			}
 			continue
 		}
-		if f.Type.Kind() == reflect.Pointer && !IsTable(f.Type.Elem()) && !fv.IsNil() {
+		if f.shape == optionalValue && !fv.IsNil() {
 			e.pair(f.Key, FormatValue(fv.Elem()))
 			continue
 		}
-		if !isValue(f.Type) || !f.Required && !f.always && f.IsDefault(fv) {
+		if f.shape != plainValue || !f.Required && !f.always && f.IsDefault(fv) {
 			continue
 		}
 		if f.Type.Kind() == reflect.Slice && f.Type.Elem().Kind() == reflect.Struct && fv.Len() > 0 {

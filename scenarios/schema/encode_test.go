@@ -41,9 +41,9 @@ func draw(t *rapid.T, v reflect.Value) {
 			draw(t, fv.Elem())
 		case f.Type.Kind() == reflect.Pointer:
 			fv.Set(reflect.New(f.Type.Elem()))
-			drawValue(t, &f, fv.Elem())
+			drawValue(t, f, fv.Elem())
 		default:
-			drawValue(t, &f, fv)
+			drawValue(t, f, fv)
 		}
 	}
 }

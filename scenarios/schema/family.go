@@ -88,7 +88,7 @@ func (d decoder) family(path string, raw any, v reflect.Value) bool {
 
 // plain decodes the only key of the plain kind.
 func (d decoder) plain(path string, raw any, family reflect.Type, kind reflect.Value) {
-	f := &Schemas[kind.Type()].Fields[0]
+	f := Schemas[kind.Type()].Fields[0]
 	value, err := f.parse(Codecs[f.Type], raw)
 	if err != nil {
 		d.Add(path, raw, "%s", Codecs[family].Explain(err))
@@ -137,7 +137,7 @@ func formatFamily(v reflect.Value) string {
 	}
 	var pairs, values []string
 	for i := range s.Fields {
-		f := &s.Fields[i]
+		f := s.Fields[i]
 		fv := kind.Field(f.Index)
 		values = append(values, FormatValue(fv))
 		if f.Required || !f.IsDefault(fv) {
@@ -161,7 +161,7 @@ func checkFamily(r *Report, path string, v reflect.Value) {
 	case !kind.IsValid():
 		r.Add(path, nil, "is missing; allowed: %s", Codecs[v.Type()].Want)
 	case kind.Type() == reflect.TypeOf(rows[0].Zero):
-		f := &Schemas[kind.Type()].Fields[0]
+		f := Schemas[kind.Type()].Fields[0]
 		if problem := f.check(kind.Field(f.Index)); problem != "" {
 			r.Add(path, v.Interface(), "%s", problem)
 		}

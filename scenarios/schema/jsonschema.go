@@ -34,7 +34,7 @@ func JSONSchema() []byte {
 func tableNode(t reflect.Type) node {
 	properties, required := node{}, []string{}
 	for i := range Schemas[t].Fields {
-		f := &Schemas[t].Fields[i]
+		f := Schemas[t].Fields[i]
 		properties[f.Key] = f.node()
 		if f.Required {
 			required = append(required, f.Key)
@@ -55,7 +55,7 @@ func addKinds(properties node, of reflect.Type) {
 	for _, row := range Kinds[of] {
 		s := Schemas[reflect.TypeOf(row.Zero)]
 		for i := range s.Fields {
-			f := &s.Fields[i]
+			f := s.Fields[i]
 			own := f.node()
 			own["description"] = row.Name + ": " + f.Doc
 			switch before := properties[f.Key].(type) {

@@ -11,7 +11,7 @@ import (
 
 // schema lists the keys of one table, read from the tags of its struct.
 type schema struct {
-	Fields []Field
+	Fields []*Field
 	ByKey  map[string]*Field
 }
 
@@ -21,6 +21,7 @@ type Field struct {
 	Key      string
 	Type     reflect.Type
 	Kind     bool // the field is an interface; Key names the kind, whose keys are in the same table
+	shape    shape
 	Required bool
 	always   bool // written even when it has its default
 	keepZero bool // in a Go literal zero means zero, not the default
@@ -36,14 +37,45 @@ type Field struct {
 	minText, maxText, DefaultText string // as in the tags
 }
 
+// shape is how a key is written. Every run walks all keys several times, so it is found once.
+type shape uint8
+
+const (
+	otherShape    shape = iota // a kind, or a map
+	plainValue                 // key = value
+	optionalValue              // a pointer to one
+	plainTable                 // [key]
+	optionalTable              // a pointer to one
+	tableList                  // [[key]]
+)
+
+func shapeOf(t reflect.Type) shape {
+	switch {
+	case IsTable(t):
+		return plainTable
+	case t.Kind() == reflect.Pointer && IsTable(t.Elem()):
+		return optionalTable
+	case t.Kind() == reflect.Pointer:
+		return optionalValue
+	case t.Kind() == reflect.Slice && IsTable(t.Elem()):
+		return tableList
+	case isValue(t):
+		return plainValue
+	}
+	return otherShape
+}
+
 // Schemas has the schema of every table type in Scenario. It is read-only.
 var Schemas = map[reflect.Type]*schema{}
 
 // The codecs of families need the schemas of their kinds, and schemas need the codecs, so
 // neither table can be built by its initializer.
 func init() {
-	for _, c := range []Codec{familyCodec[Latency]("string object", `a duration such as "20ms"`), familyCodec[Size]("integer string object", wantBytes)} {
+	families := []Codec{familyCodec[Latency]("string object", `a duration such as "20ms"`), familyCodec[Size]("integer string object", wantBytes)}
+	for _, c := range families {
 		Codecs[c.typ] = c
+	}
+	for _, c := range families {
 		addSchemas(Schemas, KindsOf(c.typ))
 	}
 	addSchemas(Schemas, reflect.TypeFor[Scenario]())
@@ -84,16 +116,16 @@ func newSchema(t reflect.Type) *schema {
 		}
 		s.Fields = append(s.Fields, newField(sf, key, option == "kind"))
 	}
-	for i := range s.Fields {
-		s.ByKey[s.Fields[i].Key] = &s.Fields[i]
+	for _, f := range s.Fields {
+		s.ByKey[f.Key] = f
 	}
 	return s
 }
 
 // newField reads the tags of a field. It panics on an invalid tag.
-func newField(sf reflect.StructField, key string, kind bool) Field {
-	f := Field{
-		Index: sf.Index[0], Key: key, Type: sf.Type, Kind: kind,
+func newField(sf reflect.StructField, key string, kind bool) *Field {
+	f := &Field{
+		Index: sf.Index[0], Key: key, Type: sf.Type, Kind: kind, shape: shapeOf(sf.Type),
 		Required: sf.Tag.Get("required") == "true",
 		always:   sf.Tag.Get("write") == "always",
 		keepZero: sf.Tag.Get("zero") == "kept",
@@ -198,9 +230,9 @@ func (f *Field) Within(low, high int64) (int64, int64) {
 
 // kindField returns the field that names the kind, or nil.
 func (s *schema) kindField() *Field {
-	for i := range s.Fields {
-		if s.Fields[i].Kind {
-			return &s.Fields[i]
+	for _, f := range s.Fields {
+		if f.Kind {
+			return f
 		}
 	}
 	return nil
@@ -225,12 +257,12 @@ func setDefaults(v reflect.Value) {
 		fv := v.Field(f.Index)
 		switch {
 		case f.Kind:
-			setKindDefaults(&f, fv)
-		case IsTable(f.Type):
+			setKindDefaults(f, fv)
+		case f.shape == plainTable:
 			setDefaults(fv)
-		case f.Type.Kind() == reflect.Slice && IsTable(f.Type.Elem()):
+		case f.shape == tableList:
 			setEntryDefaults(fv)
-		case f.Type.Kind() == reflect.Pointer && IsTable(f.Type.Elem()):
+		case f.shape == optionalTable:
 			setPointerDefaults(fv)
 		case f.Fallback.IsValid() && fv.IsZero() && !f.keepZero:
 			fv.Set(f.Fallback)

@@ -44,7 +44,7 @@ var readings = []string{"topology.file.assume", "topology.contacts.assume"}
 
 func (f *featureList) claim(path string, t reflect.Type) {
 	for i := range schema.Schemas[t].Fields {
-		k := &schema.Schemas[t].Fields[i]
+		k := schema.Schemas[t].Fields[i]
 		full, inner := schema.JoinKey(path, k.Key), tableWithin(k.Type)
 		switch {
 		case path == "" && slices.Contains(bookkeeping, k.Key), slices.Contains(readings, full):
@@ -95,7 +95,7 @@ func pointee(t reflect.Type) reflect.Type {
 
 func (f *featureList) use(path string, v reflect.Value) {
 	for i := range schema.Schemas[v.Type()].Fields {
-		k := &schema.Schemas[v.Type()].Fields[i]
+		k := schema.Schemas[v.Type()].Fields[i]
 		f.useKey(path, k, v.Field(k.Index))
 	}
 }

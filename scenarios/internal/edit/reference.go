@@ -57,7 +57,7 @@ func writeFamily(b *strings.Builder, title string, t reflect.Type) {
 		kind := reflect.TypeOf(row.Zero)
 		fmt.Fprintf(b, "\n`%s`: %s\n\n| key | value | default | meaning |\n|---|---|---|---|\n", row.Name, sentence(row.Doc))
 		for i := range schema.Schemas[kind].Fields {
-			writeKey(b, &schema.Schemas[kind].Fields[i])
+			writeKey(b, schema.Schemas[kind].Fields[i])
 		}
 	}
 }
@@ -69,11 +69,11 @@ func writeTable(b *strings.Builder, title, path string, t reflect.Type, doc stri
 		fmt.Fprintf(b, "\n## %s\n", title)
 	}
 	fmt.Fprintf(b, "\n%s\n", sentence(doc))
-	if slices.ContainsFunc(s.Fields, func(f schema.Field) bool { return tableWithin(f.Type) == nil }) {
+	if slices.ContainsFunc(s.Fields, func(f *schema.Field) bool { return tableWithin(f.Type) == nil }) {
 		b.WriteString("\n| key | value | default | meaning |\n|---|---|---|---|\n")
 	}
 	for i := range s.Fields {
-		if f := &s.Fields[i]; tableWithin(f.Type) == nil {
+		if f := s.Fields[i]; tableWithin(f.Type) == nil {
 			writeKey(b, f)
 		}
 	}
@@ -114,11 +114,11 @@ func writeKinds(b *strings.Builder, key string, of reflect.Type) {
 		}
 		b.WriteString("\n| key | value | default | meaning |\n|---|---|---|---|\n")
 		for i := range schema.Schemas[t].Fields {
-			writeKey(b, &schema.Schemas[t].Fields[i])
+			writeKey(b, schema.Schemas[t].Fields[i])
 		}
 		for _, f := range schema.Schemas[t].Fields {
 			if inner := tableWithin(f.Type); inner != nil {
-				writeTableOf(b, &f, inner)
+				writeTableOf(b, f, inner)
 			}
 		}
 	}
@@ -140,7 +140,7 @@ func exposureNote(kind any) string {
 func writeTableOf(b *strings.Builder, f *schema.Field, inner reflect.Type) {
 	fmt.Fprintf(b, "\nKeys of the table `%s`:\n\n| key | value | default | meaning |\n|---|---|---|---|\n", f.Key)
 	for i := range schema.Schemas[inner].Fields {
-		writeKey(b, &schema.Schemas[inner].Fields[i])
+		writeKey(b, schema.Schemas[inner].Fields[i])
 	}
 }
 

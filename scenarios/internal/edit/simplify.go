@@ -62,7 +62,7 @@ func (w *simplifier) table(path string, v reflect.Value, steps []pathStep) {
 				w.table(schema.ElementPath(full, i), fv.Index(i), append(slices.Clone(on), pathStep{index: i, element: true}))
 			}
 		default:
-			w.value(full, &f, fv, on)
+			w.value(full, f, fv, on)
 		}
 	}
 }
