@@ -52,18 +52,26 @@ const (
 	philoxM1 = 0xCA5A826395121157
 	philoxW0 = 0x9E3779B97F4A7C15
 	philoxW1 = 0xBB67AE8584CAA73B
-
-	philoxRounds = 10
 )
 
-// philox4x64 works on single words, since the compiler keeps no array in registers.
+// philox4x64 works on single words, since the compiler keeps no array in registers, and has its
+// ten rounds written out, since it unrolls no loop.
 func philox4x64(c0, c1, c2, c3, k0, k1 uint64) (_, _, _, _ uint64) {
-	for range philoxRounds {
-		hi0, lo0 := bits.Mul64(philoxM0, c0)
-		hi1, lo1 := bits.Mul64(philoxM1, c2)
-		c0, c1, c2, c3 = hi1^c1^k0, lo1, hi0^c3^k1, lo0
-		k0 += philoxW0
-		k1 += philoxW1
-	}
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, k0, k1 = philoxRound(c0, c1, c2, c3, k0, k1)
+	c0, c1, c2, c3, _, _ = philoxRound(c0, c1, c2, c3, k0, k1)
 	return c0, c1, c2, c3
+}
+
+func philoxRound(c0, c1, c2, c3, k0, k1 uint64) (_, _, _, _, _, _ uint64) {
+	hi0, lo0 := bits.Mul64(philoxM0, c0)
+	hi1, lo1 := bits.Mul64(philoxM1, c2)
+	return hi1 ^ (c1 ^ k0), lo1, hi0 ^ (c3 ^ k1), lo0, k0 + philoxW0, k1 + philoxW1
 }

@@ -72,17 +72,19 @@ func (e *Engine[E]) At(t clock.Time, ev E) Ref {
 	return e.queue.push(t, &ev)
 }
 
-// Append is At for events that are never cancelled. It is quicker whenever t is not before the
-// times of earlier calls.
-func (e *Engine[E]) Append(t clock.Time, ev E) {
+// Append is At for events that are never cancelled. It returns a zero event, which the caller
+// fills in before any other call. It is quicker whenever t is not before the times of earlier
+// calls.
+func (e *Engine[E]) Append(t clock.Time) *E {
 	if t < e.now {
 		e.panicPast(t)
 	}
 	if l := &e.lane; l.len == 0 || uint64(t) >= l.last.time && l.len < maxSlots {
-		l.push(e.queue.nextKey(t), &ev)
-	} else {
-		e.queue.push(t, &ev)
+		return l.push(e.queue.nextKey(t))
 	}
+	ev := e.queue.at(e.queue.tournament.push(t).slot)
+	*ev = *new(E)
+	return ev
 }
 
 func (e *Engine[E]) panicPast(t clock.Time) {

@@ -23,8 +23,8 @@ type laneEntry[E any] struct {
 
 const laneChunkLen = 128
 
-// push appends an event whose key is the latest.
-func (l *lane[E]) push(k key, ev *E) {
+// push appends a zero event whose key is the latest, and returns it.
+func (l *lane[E]) push(k key) *E {
 	if l.tail == nil {
 		l.tail = new(laneChunk[E])
 		l.head = l.tail
@@ -32,7 +32,8 @@ func (l *lane[E]) push(k key, ev *E) {
 	if l.len == 0 {
 		l.first = k
 	}
-	l.tail.entries[l.written], l.last = laneEntry[E]{k, *ev}, k
+	entry := &l.tail.entries[l.written]
+	entry.key, l.last = k, k
 	l.len++
 	if l.written++; l.written == laneChunkLen {
 		if l.spare == nil {
@@ -41,6 +42,7 @@ func (l *lane[E]) push(k key, ev *E) {
 		l.tail.next, l.spare = l.spare, l.spare.next
 		l.tail, l.written = l.tail.next, 0
 	}
+	return &entry.event
 }
 
 // pop moves the first event to ev.

@@ -24,7 +24,7 @@ func TestAppendGivesTheOrderOfAt(t *testing.T) {
 				for range 2 {
 					n++
 					if at := e.Now() + clock.Time(delays[n%len(delays)]); mixed && appends[n%len(appends)] {
-						e.Append(at, n)
+						*e.Append(at) = n
 					} else {
 						e.At(at, n)
 					}

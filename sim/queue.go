@@ -11,12 +11,16 @@ type queue[E any] struct {
 
 func (q *queue[E]) push(t clock.Time, ev *E) Ref {
 	r := q.tournament.push(t)
-	if int(r.slot) < len(q.events) {
-		q.events[r.slot] = *ev
-	} else {
-		q.events = append(q.events, *ev)
-	}
+	*q.at(r.slot) = *ev
 	return r
+}
+
+// at returns the event of a slot, which may be a new one.
+func (q *queue[E]) at(slot uint32) *E {
+	if int(slot) == len(q.events) {
+		q.events = append(q.events, *new(E))
+	}
+	return &q.events[slot]
 }
 
 // pop moves the first event to ev.

@@ -115,10 +115,9 @@ func (w *World) scheduleArrival(from, to sim.NodeID, e *mesh.Envelope, copy int3
 		e = w.clone(e)
 		addHop(e, to, copy)
 	}
-	w.engine.Append(at, event{
-		kind: arrival, damaged: fate == netmodel.Corrupted, node: to, from: from, cause: cause, envelope: e,
-		shared: shared, source: w.shares.place, tag: uint64(copy),
-	})
+	next := w.engine.Append(at)
+	next.kind, next.node, next.from, next.cause, next.envelope = arrival, to, from, cause, e
+	next.damaged, next.shared, next.source, next.tag = fate == netmodel.Corrupted, shared, w.shares.place, uint64(copy)
 }
 
 // addHop turns the envelope of a sender into the copy that arrives at a node.
