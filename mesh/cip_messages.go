@@ -63,6 +63,7 @@ type cipMessage struct {
 	state        AgentState
 	cipPayload
 	signature []byte
+	original  *cipMessage // the message that was signed: this one, unless it is a copy, which may be altered
 	outside   *outsideCIP // nil: by a built-in node
 }
 
@@ -85,7 +86,7 @@ func (m *cipMessage) AppendJSON(b []byte) []byte {
 	if m.outside != nil {
 		return append(b, m.outside.text...)
 	}
-	return m.append(b, true)
+	return m.appendAfterSign(m.appendSign(m.appendBeforeSign(b)))
 }
 
 // appendSigned appends what the signature covers: the message without sign.
@@ -93,10 +94,28 @@ func (m *cipMessage) appendSigned(b []byte) []byte {
 	if m.outside != nil {
 		return append(b, m.outside.signed...)
 	}
-	return m.append(b, false)
+	return m.appendAfterSign(m.appendBeforeSign(b))
 }
 
-func (m *cipMessage) append(b []byte, whole bool) []byte {
+// signAndSeal signs a complete message with its key. It renders it once, into buf, which it
+// returns for reuse.
+func (m *cipMessage) signAndSeal(buf []byte) []byte {
+	buf = m.appendBeforeSign(buf[:0])
+	before := len(buf)
+	buf = m.appendAfterSign(buf)
+	signed := len(buf)
+	m.signature, m.original = m.key.sign(buf), m
+	buf = append(m.appendSign(append(buf, buf[:before]...)), buf[before:signed]...)
+	m.seal = sealOf(buf[signed:])
+	return buf
+}
+
+// verify reports whether the holder of the message's key signed it.
+func (m *cipMessage) verify() bool {
+	return m.original == m || m.key.verify(m.appendSigned(nil), m.signature)
+}
+
+func (m *cipMessage) appendBeforeSign(b []byte) []byte {
 	b = append(b, `{"cip":"`+cipVersion+`","msg_id":`...)
 	b = appendUUID(b, trace.EnvelopeID(m.id))
 	b = append(b, `,"payload":`...)
@@ -113,14 +132,18 @@ func (m *cipMessage) append(b []byte, whole bool) []byte {
 	b = appendFingerprint(b, m.key)
 	b = append(b, `,"pubkey":`...)
 	b = appendBase64(b, m.key.raw())
-	b = append(b, '}')
-	if whole {
-		b = append(b, `,"sign":{"algo":"`...)
-		b = append(b, m.key.algorithm...)
-		b = append(b, `","signature":`...)
-		b = appendBase64(b, m.signature)
-		b = append(b, '}')
-	}
+	return append(b, '}')
+}
+
+func (m *cipMessage) appendSign(b []byte) []byte {
+	b = append(b, `,"sign":{"algo":"`...)
+	b = append(b, m.key.algorithm...)
+	b = append(b, `","signature":`...)
+	b = appendBase64(b, m.signature)
+	return append(b, '}')
+}
+
+func (m *cipMessage) appendAfterSign(b []byte) []byte {
 	b = append(b, `,"state":{"intent":"","kernel_signals":[],`...)
 	b = m.appendState(b)
 	b = append(b, `},"timestamp":"`...)

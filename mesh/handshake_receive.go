@@ -60,7 +60,6 @@ func (h *Handshakes) Take(c *Context, e *Envelope, _ sim.NodeID) trace.Reason {
 // peer's name could get that peer blocked. A message in the name of a blocked peer is
 // refused whoever delivers it.
 func (h *Handshakes) refuse(c *Context, p *handshake, m *cipMessage) trace.Reason {
-	h.buf = m.appendSigned(h.buf[:0])
 	hasNonce := m.nonce != token{}
 	var known keyHistory
 	if history := p.findKey(m.key); history != nil {
@@ -69,7 +68,7 @@ func (h *Handshakes) refuse(c *Context, p *handshake, m *cipMessage) trace.Reaso
 	switch age := c.Now.Sub(m.timestamp); {
 	case h.Trust.Blocked(p.peer):
 		return trace.Blocked
-	case !m.isUnsigned() && !m.key.verify(h.buf, m.signature):
+	case !m.isUnsigned() && !m.verify():
 		return trace.BadSignature
 	case age > h.Window || -age > h.Window, m.incarnation != 0 && m.incarnation < known.incarnation:
 		return trace.Stale

@@ -13,9 +13,7 @@ func (h *Handshakes) send(c *Context, p *handshake, typ string, payload cipPaylo
 		codec: h.Codec, id: h.randomToken(c, p).asID(), typ: typ, timestamp: c.Now, sender: h.Identity.ID, key: h.key, capabilities: h.Capabilities,
 		receiver: p.peer, receiverKey: p.key, senderView: h.Trust.Level(p.peer), state: h.state, cipPayload: payload,
 	}
-	h.buf = m.appendSigned(h.buf[:0])
-	m.signature = h.Identity.signText(h.buf)
-	h.buf = m.computeSeal(m, h.buf)
+	h.buf = m.signAndSeal(h.buf)
 	c.Send(typ, m, p.peer)
 	return m.id
 }

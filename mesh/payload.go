@@ -26,11 +26,13 @@ type seal struct {
 func (s *seal) Size() int64  { return s.size }
 func (s *seal) Code() uint64 { return s.code }
 
+func sealOf(text []byte) seal { return seal{int64(len(text)), xxh3.Hash(text)} }
+
 // computeSeal computes the seal of a complete payload. It renders into buf and returns
 // it for reuse.
 func (s *seal) computeSeal(p Payload, buf []byte) []byte {
 	buf = p.AppendJSON(buf[:0])
-	s.size, s.code = int64(len(buf)), xxh3.Hash(buf)
+	*s = sealOf(buf)
 	return buf
 }
 

@@ -1,7 +1,6 @@
 package mesh
 
 import (
-	"cmp"
 	"slices"
 
 	"meshsim/clock"
@@ -29,6 +28,7 @@ type Sessions struct {
 	now         clock.Time     // the node's clock, made monotonic
 	lastClock   clock.Time     // latest reading of that clock
 	peers       []*sessionPeer // in key order
+	ids         []sim.NodeID   // of peers, side by side for searches
 
 	sealer   sealer
 	segments slab[rttSegment]
@@ -140,9 +140,7 @@ func (s *Sessions) find(id sim.NodeID) *sessionPeer {
 	return nil
 }
 
-func (s *Sessions) search(id sim.NodeID) (int, bool) {
-	return slices.BinarySearchFunc(s.peers, id, func(p *sessionPeer, id sim.NodeID) int { return cmp.Compare(p.id, id) })
-}
+func (s *Sessions) search(id sim.NodeID) (int, bool) { return slices.BinarySearch(s.ids, id) }
 
 // peer returns the peer with its session, creating both if needed. If the peer has a
 // new key after an override, the old session is closed and its messages are lost.
@@ -151,6 +149,7 @@ func (s *Sessions) peer(c *Context, id sim.NodeID) *sessionPeer {
 	key := c.router.pinned(id)
 	if !ok {
 		s.peers = slices.Insert(s.peers, i, &sessionPeer{id: id, key: key})
+		s.ids = slices.Insert(s.ids, i, id)
 	}
 	p := s.peers[i]
 	if p.key != key {

@@ -109,6 +109,10 @@ func (s *sealer) flush() {
 
 // seal returns the seal of everything rendered, and resets the sealer.
 func (s *sealer) seal() seal {
+	if text := s.text; s.size == 0 { // in one piece, as most are
+		s.text = text[:0]
+		return sealOf(text)
+	}
 	s.flush()
 	sealed := seal{size: s.size, code: s.hash.Sum64()}
 	s.size = 0

@@ -79,11 +79,10 @@ func (j *Judgement) takeProposal(c *Context, p *handshake, m *cipMessage) {
 
 // refuseRelayed returns why a relayed proposal is not judged, or "".
 func (j *Judgement) refuseRelayed(m *cipMessage) string {
-	j.h.buf = m.appendSigned(j.h.buf[:0])
 	switch {
 	case j.h.Trust.Blocked(m.sender):
 		return reasonBlocked
-	case m.typ != typeFactPropose || m.fact.relay != nil || !m.key.verify(j.h.buf, m.signature):
+	case m.typ != typeFactPropose || m.fact.relay != nil || !m.verify():
 		return reasonForged
 	}
 	return ""

@@ -7,27 +7,29 @@ import (
 
 // Table holds a node's level for every peer. The zero Table has no peers.
 type Table struct {
-	peers []peerTrust // by number
+	levels []Level // by number; apart from the rest, since every hop of every envelope reads several
+	peers  []peerTrust
 }
 
-// peerTrust is what the node holds about one peer.
+// peerTrust is what else the node holds about one peer.
 type peerTrust struct {
-	level         Level
 	authenticated bool       // the peer has answered a challenge of this node
 	lastHeard     clock.Time // when the last message of the peer came
 }
 
 // NewTable returns the table of a node in a mesh of the given number of nodes.
-func NewTable(nodes int) *Table { return &Table{peers: make([]peerTrust, nodes)} }
+func NewTable(nodes int) *Table {
+	return &Table{levels: make([]Level, nodes), peers: make([]peerTrust, nodes)}
+}
 
-func (t *Table) has(peer sim.NodeID) bool { return uint(peer) < uint(len(t.peers)) }
+func (t *Table) has(peer sim.NodeID) bool { return uint(peer) < uint(len(t.levels)) }
 
 // Level returns the level of a peer; Unknown if it is no node of the mesh.
 func (t *Table) Level(peer sim.NodeID) Level {
 	if !t.has(peer) {
 		return Unknown
 	}
-	return t.peers[peer].level
+	return t.levels[peer]
 }
 
 // Blocked reports whether a peer is blocked.
@@ -42,14 +44,14 @@ func (t *Table) Authenticated(peer sim.NodeID) bool {
 func (t *Table) Authenticate(peer sim.NodeID) { t.peers[peer].authenticated = true }
 
 // Anchor makes a peer trusted from the start.
-func (t *Table) Anchor(peer sim.NodeID) { t.peers[peer].level = Trusted }
+func (t *Table) Anchor(peer sim.NodeID) { t.levels[peer] = Trusted }
 
 // Release requires a peer to authenticate once more.
 func (t *Table) Release(peer sim.NodeID) { t.peers[peer].authenticated = false }
 
 // Forget resets a peer to unknown, because a different one has taken its id.
 func (t *Table) Forget(peer sim.NodeID) {
-	t.peers[peer] = peerTrust{lastHeard: t.peers[peer].lastHeard}
+	t.levels[peer], t.peers[peer].authenticated = Unknown, false
 }
 
 // Hear records that a message of a peer came.
@@ -67,8 +69,7 @@ func (t *Table) Len() int { return len(t.peers) }
 
 // Apply changes a peer's level by an event, and returns the levels before and after.
 func (t *Table) Apply(peer sim.NodeID, e Event) (from, to Level) {
-	p := &t.peers[peer]
-	from = p.level
-	p.level = Next(from, e)
-	return from, p.level
+	from = t.levels[peer]
+	t.levels[peer] = Next(from, e)
+	return from, t.levels[peer]
 }
