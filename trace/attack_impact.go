@@ -54,6 +54,9 @@ func (h *AttackImpacts) Emit(e *Event) {
 			h.impacts[entry].Injected++
 		}
 	}
+	if e.Kind != EnvelopeSent && e.Reason != Adversary && e.Misdeed == NoMisdeed {
+		return
+	}
 	entry, ok := h.entryOf[e.Node]
 	if !ok {
 		return

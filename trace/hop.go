@@ -6,9 +6,9 @@ import (
 )
 
 // Most events of a run come in pairs: a node sends one copy to one neighbour, and the link
-// takes it. EmitHop records such a pair with one call. Whatever is unusual about it, or
-// read by a sink, makes it two calls of Emit; both ways leave the same records, metrics and
-// results of invariants.
+// takes it. EmitHop records such a pair with one call. Anything unusual about it, or a sink
+// that reads transmissions, makes it two calls of Emit; both ways leave the same records,
+// metrics and results of invariants.
 
 // Transmission says how a link took a copy.
 type Transmission struct {
@@ -21,7 +21,7 @@ type Transmission struct {
 // envelope_transmitted event that follows from it. It returns the number of the second one,
 // which e describes afterwards. e.Path must have room for another node, or be copied.
 func (h *Recorder) EmitHop(e *Event, t Transmission) uint64 {
-	read := len(h.readers[e.Kind])+len(h.readers[EnvelopeTransmitted]) > 0
+	read := len(h.readers[EnvelopeTransmitted]) > 0
 	if read || h.seq%checkpointEvery == checkpointEvery-1 || len(e.Because) > 0 || !fits(e) {
 		return h.emitApart(e, t)
 	}
@@ -29,8 +29,10 @@ func (h *Recorder) EmitHop(e *Event, t Transmission) uint64 {
 	if !h.observers.hop(e, t.To) {
 		return h.emitApart(e, t)
 	}
+	h.seq++
+	emitTo(e, h.readers[e.Kind])
 	h.digest.emitHop(e, t)
-	h.seq += 2
+	h.seq++
 	if h.seq%checkpointEvery == 0 {
 		h.Checkpoint(e.T)
 	}

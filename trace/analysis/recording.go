@@ -27,6 +27,9 @@ func Same(a, b *trace.Event) bool {
 	if a.Kind != b.Kind || a.T != b.T || a.Node != b.Node || a.Peer != b.Peer || !slices.Equal(a.Path, b.Path) {
 		return false
 	}
+	if (a.Path == nil) == (b.Path == nil) {
+		return reflect.DeepEqual(&a.Payload, &b.Payload) // without copies, which would be allocated
+	}
 	p, q := a.Payload, b.Payload
 	p.Path, q.Path = nil, nil
 	return reflect.DeepEqual(&p, &q)
