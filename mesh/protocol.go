@@ -47,6 +47,14 @@ func (c *Context) Wake(after time.Duration, tag uint64) {
 	c.out.Wake(after, c.protocol<<tagBits|tag)
 }
 
+// TimerOwner returns the protocol that set the timer with a tag, or nil if none did.
+func (r *Router) TimerOwner(tag uint64) Protocol {
+	if i := int(tag >> tagBits); i < len(r.protocols.all) {
+		return r.protocols.all[i]
+	}
+	return nil
+}
+
 // key returns the key of a node, which identifies it in random draws.
 func (c *Context) key(id sim.NodeID) string { return c.router.author.keys[id] }
 

@@ -313,3 +313,22 @@ mean_down = "1s"`,
 		assert.Equal(t, n0["down"], n0["up"], f.Name)
 	}
 }
+
+// restless is a protocol whose timer is always due.
+type restless struct{}
+
+func (restless) Types() []string                                             { return nil }
+func (restless) Take(*mesh.Context, *mesh.Envelope, sim.NodeID) trace.Reason { return trace.NoReason }
+func (restless) Tell(c *mesh.Context, in *mesh.Input)                        { c.Wake(0, in.Tag+1) }
+
+func TestStuckRunNamesTheProtocol(t *testing.T) {
+	t.Parallel()
+	r, err := load(t, "three-nodes").Run(scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
+		if env.Names[env.Self] != "b" {
+			return nil, nil
+		}
+		return []mesh.Protocol{restless{}}, nil
+	}})
+	require.NoError(t, err)
+	assert.Equal(t, "more than 1000000 events at 0s; over and over: a timer of scenarios_test.restless at b", r.Stuck)
+}

@@ -200,6 +200,9 @@ func (w *World) describe(e *event) string {
 	case downlinkDone:
 		return fmt.Sprintf("%s through the downlink of %s", e.envelope.Type, w.names[e.node])
 	case timer:
+		if r, ok := w.nodes[e.node].node.(*mesh.Router); ok && r.TimerOwner(e.tag) != nil { // its tags mean nothing to others
+			return fmt.Sprintf("a timer of %T at %s", r.TimerOwner(e.tag), w.names[e.node])
+		}
 		return fmt.Sprintf("timer %d of %s", e.tag, w.names[e.node])
 	case sourceAct:
 		return fmt.Sprintf("source %d", e.source)
