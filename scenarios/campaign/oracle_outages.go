@@ -137,6 +137,13 @@ func (o *outageTable) checkArrival(c *Case, e *trace.Event, arrivals map[copyOnL
 }
 
 func (c *Case) outageTable() *outageTable {
+	if c.outages == nil {
+		c.outages = c.newOutageTable()
+	}
+	return c.outages
+}
+
+func (c *Case) newOutageTable() *outageTable {
 	o := &outageTable{map[topology.Ends]spans{}, map[sim.NodeID]spans{}, map[sim.NodeID]spans{}, map[sim.NodeID]bool{}, c.adversariesThat("delay"), map[topology.Ends]bool{}, map[topology.Ends]bool{}}
 	when := map[string]spans{}
 	down := map[sim.NodeID]clock.Time{}

@@ -16,7 +16,7 @@ func rests(c *Case) string {
 	s, over := c.overCleanLinks(), c.Scenario.Duration
 	s.Faults, s.Duration = nil, 4*over
 	chains := &longestChain{most: 2 * over}
-	c.run(s, scenarios.Options{Sinks: []trace.Sink{chains}})
+	c.run(s, scenarios.Options{Sinks: []trace.Sink{chains}, Stop: func() bool { return chains.found != nil }})
 	if chains.found == nil {
 		return ""
 	}

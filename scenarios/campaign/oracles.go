@@ -70,6 +70,7 @@ type Case struct {
 
 	record           *record
 	resolvedScenario *scenarios.Scenario // set when first needed
+	outages          *outageTable        // likewise
 	stop             func() bool
 	thorough         bool // try more variants, as when shrinking
 	evidence         evidence

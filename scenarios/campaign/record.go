@@ -25,7 +25,8 @@ type record struct {
 	full bool
 
 	said     map[trace.EnvelopeID]*payload
-	payloads []*payload // by number of the event; set when first needed
+	payloads []*payload          // by number of the event; set when first needed
+	control  map[string]*payload // by text: nodes repeat and pass on most of these
 	buffer   []byte
 	acts     []*trace.Event // see follow
 

@@ -33,14 +33,23 @@ func (r *record) hear(e *mesh.Envelope) {
 		return
 	}
 	if r.said == nil {
-		r.said = map[trace.EnvelopeID]*payload{}
+		r.said, r.control = map[trace.EnvelopeID]*payload{}, map[string]*payload{}
 	}
 	r.buffer = e.Payload.AppendJSON(r.buffer[:0])
+	if e.Control {
+		if p := r.control[string(r.buffer)]; p != nil {
+			r.said[e.ID] = p
+			return
+		}
+	}
 	p := &payload{text: string(r.buffer)}
 	switch e.Payload.(type) {
 	case mesh.RawPayload, *mesh.OpenPayload:
 	default:
 		p.builtIn = true
+	}
+	if e.Control {
+		r.control[p.text] = p
 	}
 	r.said[e.ID] = p
 }

@@ -15,15 +15,22 @@ import (
 	"meshsim/trace"
 )
 
-// spotChecks is how many messages of each type the rule encoding reads in a run.
-const spotChecks = 3
+// form tells messages of a type apart that have other members, or other lengths of lists. The rule
+// encoding reads the first message of each form in a run.
+type form struct {
+	typ    string
+	commas int
+}
+
+// mostCommas is more than a message has without a long list.
+const mostCommas = 32
 
 // encoding checks how messages are written: docs/protocols.md, "Envelope" and "Handshake".
 func encoding(r *record) *objection {
-	read := map[string]int{}
+	read := map[form]bool{}
 	return r.follow(func(e *trace.Event) *objection {
 		to, ok := says(e)
-		if !ok {
+		if !ok && e.Kind != trace.EnvelopeSent { // segments with data, too
 			return nil
 		}
 		if e.ID[6]>>4 != 4 || e.ID[8]>>6 != 2 {
@@ -36,9 +43,11 @@ func encoding(r *record) *objection {
 		if e.Flow.Name == "" && !mesh.ForApplications(e.Type) && e.Type != "RTT_DATA" && e.Size != int64(len(p.text)) {
 			return object(e, "a %s of %s has the size %d, and its payload has %d bytes", e.Type, r.name(e.Node), e.Size, len(p.text))
 		}
-		if read[e.Type]++; read[e.Type] > spotChecks {
+		f := form{e.Type, min(strings.Count(p.text, ","), mostCommas)}
+		if read[f] {
 			return nil
 		}
+		read[f] = true
 		if !gjson.Valid(p.text) {
 			return object(e, "the payload of a %s of %s is no JSON: %s", e.Type, r.name(e.Node), p.text)
 		}
@@ -69,7 +78,7 @@ func unsorted(v gjson.Result) string {
 }
 
 // members lists what each type of message must have: the members of its example, or those
-// that all messages of its protocol have.
+// that all messages of its protocol have and those of the type.
 var members = sync.OnceValue(func() map[string][]string {
 	ofProtocol := map[string]string{
 		"CIP": "cip msg_id type timestamp sender.capabilities receiver.fingerprint trust.sender_view state.presence state.lri payload sign.algo sign.signature",
@@ -77,10 +86,23 @@ var members = sync.OnceValue(func() map[string][]string {
 		"LIP": "lip msg_id type timestamp sender receiver source payload",
 		"HCP": "hcp msg_id type timestamp sender receiver state payload",
 	}
+	ofType := map[string]string{
+		"HELLO":          "payload.session_nonce payload.challenge payload.protocols payload.capabilities payload.incarnation",
+		"HELLO_ACK":      "payload.answer payload.in_reply_to payload.session_nonce payload.challenge payload.incarnation",
+		"STATE_UPDATE":   "payload.in_reply_to payload.presence payload.lri",
+		"INTENT":         "payload.goal payload.topic payload.priority",
+		"DECISION_SHARE": "payload.decision.choice payload.in_reply_to payload.retry_after",
+		"FACT_PROPOSE":   "payload.fact.statement payload.fact.domain payload.fact.confidence payload.holds payload.version payload.incarnation",
+		"FACT_CONFIRM":   "payload.fact_ref payload.decision payload.holds payload.incarnation",
+		"FACT_CHALLENGE": "payload.fact_ref payload.reason payload.incarnation",
+		"FACT_REJECT":    "payload.fact_ref payload.decision payload.notes",
+		"RTT_DATA":       "channel index seq size message.id message.type message.payload",
+		"RTT_CLOSE":      "final reason",
+	}
 	all := map[string][]string{}
 	for _, t := range mesh.MessageTypes() {
 		if !strings.HasPrefix(t.Payload, "{") {
-			all[t.Name] = strings.Fields(ofProtocol[t.Protocol])
+			all[t.Name] = strings.Fields(ofProtocol[t.Protocol] + " " + ofType[t.Name])
 			continue
 		}
 		for key := range gjson.Parse(t.Payload).ForEach {

@@ -44,23 +44,30 @@ type assertion struct {
 	holds                bool
 }
 
+// peerFact is a fact that a node hears of from a peer.
+type peerFact struct {
+	node, peer sim.NodeID
+	fact       string
+}
+
 type judgementModel struct {
 	*record
+	anchors  trace.Anchors
 	domains  map[string]string // of the facts
 	beliefs  map[string][]belief
 	levels   map[[2]sim.NodeID]trust.Level // by node and peer
 	proven   map[[2]sim.NodeID]bool        // the peer has answered a challenge
 	renewed  map[sim.NodeID]bool           // nodes that came back with another key
-	said     map[string]assertion          // by node, peer and fact
-	refuted  map[[2]sim.NodeID][]string    // proposals that counted against the peer
-	verified map[string]int64              // newest version that proved the peer, by node, peer and fact
-	early    map[[2]sim.NodeID][]factText  // statements from before the peer answered a challenge
+	said     map[peerFact]assertion
+	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
+	verified map[peerFact]int64           // newest version that proved the peer
+	early    map[[2]sim.NodeID][]factText // statements from before the peer answered a challenge
 }
 
 func newJudgementModel(r *record) *judgementModel {
 	m := &judgementModel{
-		record: r, domains: map[string]string{}, beliefs: map[string][]belief{}, levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
-		renewed: map[sim.NodeID]bool{}, said: map[string]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[string]int64{}, early: map[[2]sim.NodeID][]factText{},
+		record: r, anchors: r.scenario.Anchors(r.mesh), domains: map[string]string{}, beliefs: map[string][]belief{}, levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
+		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]factText{},
 	}
 	b := &build.Builder{Scenario: (*schema.Scenario)(r.scenario), Mesh: r.mesh}
 	for i := range r.scenario.Knowledge.Facts {
@@ -78,11 +85,10 @@ func newJudgementModel(r *record) *judgementModel {
 
 // forget brings a node back to the start of the scenario.
 func (m *judgementModel) forget(node sim.NodeID) {
-	anchors := m.scenario.Anchors(m.mesh)
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 		pair := [2]sim.NodeID{node, peer}
 		delete(m.proven, pair)
-		if m.levels[pair] = trust.Unknown; anchors.Has(node, peer) {
+		if delete(m.levels, pair); m.anchors.Has(node, peer) {
 			m.levels[pair], m.proven[pair] = trust.Trusted, true
 		}
 		m.forgetPeer(node, peer)
@@ -94,8 +100,8 @@ func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
 	delete(m.early, [2]sim.NodeID{node, peer})
 	delete(m.refuted, [2]sim.NodeID{node, peer})
 	for fact := range m.domains {
-		delete(m.said, m.key(node, peer, fact))
-		delete(m.verified, m.key(node, peer, fact))
+		delete(m.said, peerFact{node, peer, fact})
+		delete(m.verified, peerFact{node, peer, fact})
 	}
 }
 
@@ -107,15 +113,11 @@ func (m *judgementModel) proves(pair [2]sim.NodeID) {
 		if own := m.beliefs[p.Fact.Statement][pair[0]]; own.knows && own.holds != p.Holds {
 			m.refuted[pair] = append(m.refuted[pair], p.Proposal)
 		} else if own.knows {
-			fact := m.key(pair[0], pair[1], p.Fact.Statement)
+			fact := peerFact{pair[0], pair[1], p.Fact.Statement}
 			m.verified[fact] = max(m.verified[fact], p.Version)
 		}
 	}
 	delete(m.early, pair)
-}
-
-func (m *judgementModel) key(node, peer sim.NodeID, what string) string {
-	return m.name(node) + " " + m.name(peer) + " " + what
 }
 
 func (m *judgementModel) take(e *trace.Event) *objection {
@@ -140,7 +142,7 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 		}
 		for fact := range m.domains {
 			if trust.Event(e.Evidence) == trust.Decay { // the next true statement proves the peer again
-				delete(m.verified, m.key(e.Node, e.Peer, fact))
+				delete(m.verified, peerFact{e.Node, e.Peer, fact})
 			}
 		}
 	}
@@ -165,7 +167,7 @@ func (m *judgementModel) judges(e *trace.Event) *objection {
 	if len(p.RelayOf) > 0 {
 		return m.answersRelayed(e, from, own, said)
 	}
-	pair, fact := [2]sim.NodeID{e.Node, from}, m.key(e.Node, from, p.Fact.Statement)
+	pair, fact := [2]sim.NodeID{e.Node, from}, peerFact{e.Node, from, p.Fact.Statement}
 	if before, ok := m.said[fact]; ok && m.proven[pair] && before.version == p.Version && before.incarnation == p.Incarnation && before.holds != p.Holds {
 		if !m.concludes(e, from, trust.Malicious) && m.levels[pair] != trust.Blocked {
 			return object(e, "%s hears %s say the opposite of what it said before of %s, and does not block it", m.name(e.Node), m.name(from), p.Fact.Statement)
@@ -189,7 +191,7 @@ func (m *judgementModel) judges(e *trace.Event) *objection {
 // knows at first hand.
 func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own belief, said factText) *objection {
 	p, pair := &said.Payload, [2]sim.NodeID{e.Node, from}
-	fact, level := m.key(e.Node, from, p.Fact.Statement), m.levels[pair]
+	fact, level := peerFact{e.Node, from, p.Fact.Statement}, m.levels[pair]
 	switch {
 	case own.knows && own.holds != p.Holds:
 		again := slices.Contains(m.refuted[pair], p.Proposal)

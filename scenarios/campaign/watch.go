@@ -91,6 +91,7 @@ var Watched = []Watch{
 	{"Claims", "The receiver looks up the source's tier", "judged"},
 	{"Claims", "`accepted`, `rejected` and `dropped` are final", "claims"},
 	{"Claims", "The first rule that matches wins", "claim_rules"},
+	{"Claims", "While a claim waits, the node asks trusted peers, 2k at a time", "polls rounds"},
 	{"Claims", "Those who knew nothing are asked again later", ""},
 	{"Claims", "received = pending + accepted + rejected + disputed + dropped", "claims"},
 	{"Claims", "`claims_overflow` says what happens when it is full", "claim_rules"},
@@ -126,4 +127,5 @@ var Watched = []Watch{
 	{"Crashes and identity", "the node is back at the start of the scenario", "refusals judgements records"},
 	{"Crashes and identity", "The node returns under the same id with a new key, which others refuse as `identity_conflict` until an `override`", "validity"},
 	{"Adversaries", "`[[adversary]]` makes nodes misbehave for a time; outside it they are honest", "misdeeds"},
+	{"Adversaries", "says the opposite of what it knows, in proposals", "statements"},
 }

@@ -1,0 +1,42 @@
+package campaign
+
+import (
+	"slices"
+
+	"meshsim/scenarios/schema"
+)
+
+// statements checks that nodes propose what they know, and liars the opposite during their time:
+// docs/protocols.md, "Facts" and "Adversaries".
+func statements(r *record) *objection {
+	if len(r.scenario.Knowledge.Facts) == 0 {
+		return nil
+	}
+	m, plans, proposed := newJudgementModel(r), r.scenario.Misconducts(r.mesh), map[string]bool{}
+	for i := range r.Events {
+		e := &r.Events[i]
+		if _, ok := says(e); !ok || e.Type != "FACT_PROPOSE" || !r.payloadOf(e).builtIn {
+			continue
+		}
+		var said factText
+		if text := r.cip(e); text == nil || text.sender != e.Node || text.relayOf != "" || proposed[text.request] || !r.decode(e.ID, &said) {
+			continue
+		}
+		p := &said.Payload
+		proposed[p.Proposal] = true
+		fact, understood, lies := p.Fact.Statement, r.honest(e.Node), false
+		for k, plan := range plans {
+			if lie, ok := r.scenario.Adversaries[k].Behaviour.(schema.Lie); ok && slices.Contains(plan.Nodes, e.Node) {
+				understood, lies = r.steady(e.Node), plan.From <= e.T && e.T < plan.To && (lie.Domain == "" || lie.Domain == m.domains[fact])
+			}
+		}
+		switch beliefs := m.beliefs[fact]; {
+		case !understood:
+		case beliefs == nil || !beliefs[e.Node].knows:
+			return object(e, "%s proposes %s, of which it knows nothing", r.name(e.Node), fact)
+		case (beliefs[e.Node].holds != p.Holds) != lies:
+			return object(e, "%s says the opposite of what it knows of %s: %v; expected: %v", r.name(e.Node), fact, !lies, lies)
+		}
+	}
+	return nil
+}
