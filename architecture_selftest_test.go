@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -142,6 +144,7 @@ var planted = []struct {
 }
 
 func TestArchitectureRulesDetectViolations(t *testing.T) {
+	testsize.FullOnly(t)
 	std := importer.Default()
 	for _, tt := range planted {
 		t.Run(tt.name, func(t *testing.T) {

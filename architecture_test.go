@@ -42,7 +42,6 @@ var layers = map[string][]string{
 	"clock":           {},
 	"sim":             {"clock", "sim/planted"},
 	"sim/planted":     {},
-	"sim/simtest":     {"clock", "sim"},
 	"trace":           {"clock", "sim", "sim/planted"},
 	"trace/export":    {"clock", "sim", "trace", "trace/export…"},
 	"trace/analysis":  {"clock", "sim", "trace", "trace/analysis…"},

@@ -4,6 +4,7 @@ import (
 	"math"
 	"testing"
 
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"
@@ -71,7 +72,7 @@ func TestBurstLossInTheLongRun(t *testing.T) {
 	} {
 		share, inflation := longRun(c.p, c.r, c.good, c.bad)
 		g := GilbertElliott{ratio(c.p), ratio(c.r), ratio(c.good), ratio(c.bad)}
-		for seed := range sim.Seed(10) {
+		for seed := range testsize.Pick[sim.Seed](1, 10) {
 			lost := count(losses(t, seed, g, n))
 			assert.True(t, shareAgrees(lost, n, share, math.Sqrt(inflation)), "%v, seed %d: %d lost, %.0f expected", c, seed, lost, share*n)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -151,6 +152,9 @@ func TestCoDelAgainstPseudocode(t *testing.T) {
 		}
 		reentered += reference.resumed
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	t.Logf("%d copies dropped, %d times dropping resumed with an earlier count", dropped, reentered)
 	assert.Greater(t, dropped, 100)
 	assert.Positive(t, reentered)

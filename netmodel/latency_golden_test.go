@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"
@@ -33,6 +34,7 @@ func goldenKinds() map[string]Latency {
 // TestLatencyGolden: recorded runs replay only if a million samples of each kind, and the
 // means, give these numbers on every architecture.
 func TestLatencyGolden(t *testing.T) {
+	testsize.FullOnly(t)
 	type golden struct{ Sum, Mixed, Mean int64 } // sums modulo 2⁶⁴
 	want := map[string]golden{
 		"empirical":   {250332544033898, -1248411336747397122, 250085663},

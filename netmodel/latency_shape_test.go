@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"
@@ -179,6 +180,7 @@ func (k *kind) agrees(sorted []float64) (wrong []string) {
 
 // TestSampleDistributions: seed 7 was chosen before the first run.
 func TestSampleDistributions(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, k := range kindsOfLatency() {
 		t.Run(name, func(t *testing.T) {
 			assert.Empty(t, k.agrees(samplesOf(k, 7, 100_000)))

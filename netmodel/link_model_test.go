@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"
@@ -194,6 +195,9 @@ func TestLinksAgainstReferenceModel(t *testing.T) {
 			require.EqualValues(t, []int64{int64(w.taken), w.drops}, []int64{s.Transmissions, s.Drops})
 		}
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	for _, f := range []Outcome{Arrives, Lost, BurstLost, Corrupted, TooLarge, QueueFull} {
 		assert.Positive(t, fates[f], "no copy had the outcome %v, so it was not tested", f)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"
@@ -269,7 +270,8 @@ func TestEvictedPlaceIsUniform(t *testing.T) {
 // TestMM1KDropRandom: M/M/1/K loses the same share whichever copy is dropped, because the
 // sizes of waiting copies are as random as that of the new one.
 func TestMM1KDropRandom(t *testing.T) {
-	const n, k = 100_000, 5
+	const k = 5
+	n := testsize.Pick(20_000, 100_000)
 	want := 0.08882
 	for waiting, agrees := range map[int64]bool{k - 1: true, k: false, k - 2: false} {
 		gaps, sizes := sim.Seed(1).Stream("test/gap"), sim.Seed(1).Stream("test/size")

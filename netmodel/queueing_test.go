@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"
@@ -90,6 +91,7 @@ func TestMD1CheckDetectsSlowService(t *testing.T) {
 // TestMM1: the mean wait is ρ/(1−ρ), with the asymptotic variance of that estimate, and
 // P(wait > t) = ρ e^(−(1−ρ)t).
 func TestMM1(t *testing.T) {
+	testsize.FullOnly(t)
 	const rho, v = 0.5, 29
 	q := queueRun{n: 1_000_000, warm: 10_000, num: 1, den: 2, exponential: true, rate: unitRate}
 	waits, _ := q.waits(t, 1)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 )
 
@@ -80,6 +81,9 @@ func TestRandomTopologiesAreSimpleGraphs(t *testing.T) {
 			}
 		}
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	for _, name := range []string{"random", "geometric", "scale_free", "small_world"} {
 		assert.Positive(t, differ[name], "%s never differs", name)
 	}
@@ -177,7 +181,8 @@ func TestSmallWorldWithoutRewiringIsTheLattice(t *testing.T) {
 // TestSmallWorldAgainstReferenceModel: rewired graphs agree with a direct implementation
 // of the paper's procedure.
 func TestSmallWorldAgainstReferenceModel(t *testing.T) {
-	const n, graphs = 30, 1500
+	const n = 30
+	graphs := testsize.Pick(200, 1500)
 	for _, c := range []struct {
 		k      int
 		rewire float64
@@ -196,6 +201,7 @@ func TestSmallWorldAgainstReferenceModel(t *testing.T) {
 }
 
 func TestScaleFreeAgainstReferenceModel(t *testing.T) {
+	testsize.FullOnly(t)
 	const n, m, graphs = 40, 3, 1500
 	rng := rand.New(rand.NewPCG(3, 4))
 	var own, reference, even [4]sample

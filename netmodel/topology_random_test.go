@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 )
 
@@ -39,7 +40,8 @@ func (s *sample) agrees(t *testing.T, want float64, what string) {
 // TestRandomConnectivityAgainstGilbert: the probability that G(n, p) is connected follows
 // from a recursion over the component of the first node (Gilbert 1959).
 func TestRandomConnectivityAgainstGilbert(t *testing.T) {
-	const n, graphs = 50, 10_000
+	const n = 50
+	graphs := testsize.Pick(1000, 10_000)
 	p := sim.Ratio(math.Round((math.Log(n) + 1) / n * float64(sim.One)))
 	q := 1 - float64(p)/float64(sim.One)
 	exact := make([]float64, n+1)
@@ -59,7 +61,7 @@ func TestRandomConnectivityAgainstGilbert(t *testing.T) {
 		links.add(float64(len(pairs)))
 		connected.add(map[bool]float64{true: 1}[Connected(n, pairs)])
 	}
-	assert.InDelta(t, exact[n], connected.mean(), 0.018)
+	assert.InDelta(t, exact[n], connected.mean(), 1.8/math.Sqrt(float64(graphs)))
 	links.agrees(t, n*(n-1)/2*(1-q), "links")
 	// The number of links is binomial, with this variance. The standard error of the
 	// variance is a factor of √(2/N), as for a normal distribution.

@@ -142,14 +142,17 @@ func formatEvent(now clock.Time, e Event) string {
 // checkSession checks what must hold after every call.
 func checkSession(t tb, s *testSession) {
 	n := s.Stats()
-	require.Equal(t, n.Attempted, n.Enqueued+n.DroppedNewest+n.Errors+uint64(n.Waiting), "%+v", n)
-	require.Equal(t, n.Enqueued, n.Sent+uint64(n.Queued)+n.DroppedOldest+n.Lost, "%+v", n)
-	require.LessOrEqual(t, s.queue.len, s.cfg.MaxQueue)
-	require.LessOrEqual(t, n.MaxQueueLen, s.cfg.MaxQueue)
-	require.LessOrEqual(t, s.send.flight.len(), s.cfg.Window)
-	require.LessOrEqual(t, s.receive.slots.len(), s.cfg.Window)
-	require.LessOrEqual(t, n.Waiting, maxWaiting)
-	require.True(t, n.Waiting == 0 || s.queue.len == s.cfg.MaxQueue, "an offer waits although there is room")
+	must := func(holds bool, rule string) {
+		if !holds { // an assertion after each step would take most of the time of these tests
+			require.Failf(t, rule, "%+v", n)
+		}
+	}
+	must(n.Attempted == n.Enqueued+n.DroppedNewest+n.Errors+uint64(n.Waiting), "every offer is counted")
+	must(n.Enqueued == n.Sent+uint64(n.Queued)+n.DroppedOldest+n.Lost, "every queued message is counted")
+	must(max(s.queue.len, n.MaxQueueLen) <= s.cfg.MaxQueue, "the queue is bounded")
+	must(max(s.send.flight.len(), s.receive.slots.len()) <= s.cfg.Window, "the windows are bounded")
+	must(n.Waiting <= maxWaiting, "waiting offers are bounded")
+	must(n.Waiting == 0 || s.queue.len == s.cfg.MaxQueue, "offers wait only if there is no room")
 	lost, flight := 0, 0
 	for seq := s.send.flight.base; seq < s.send.flight.end; seq++ {
 		switch f := s.send.flight.at(seq); f.state {
@@ -159,9 +162,9 @@ func checkSession(t tb, s *testSession) {
 			flight += f.size
 		}
 	}
-	require.Equal(t, lost, s.send.lost)
-	require.Equal(t, flight, s.window.inFlight)
-	require.Equal(t, flight > 0, s.send.retransmitAt != clock.Never)
+	must(lost == s.send.lost, "lost segments are counted")
+	must(flight == s.window.inFlight, "bytes in flight are counted")
+	must((flight > 0) == (s.send.retransmitAt != clock.Never), "the timer runs while something is in flight")
 }
 
 // offer offers a message at one side.

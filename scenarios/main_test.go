@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/internal/testsize"
 )
 
-func TestMain(m *testing.M) { scenariotest.Main(m, os.LookupEnv) }
+func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }

@@ -15,9 +15,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/trace"
 )
 
@@ -266,7 +266,10 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 		}
 		require.Equal(t, want, got)
 	})
-	require.Greater(t, overlaps, scenariotest.OfDraws(100))
+	if testsize.FewDraws() {
+		return
+	}
+	require.Greater(t, overlaps, testsize.OfDraws(100))
 }
 
 // A path over h relays, each up U and down D on average, is up (U/(U+D))^h of the time.

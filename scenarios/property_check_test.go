@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 )
@@ -58,6 +59,7 @@ func failure(t *testing.T, holds func(*rapid.T, *scenarios.Scenario)) *scenarios
 // A property that fails leaves the smallest scenario as a file that runs alone, to
 // the digest that the failing run had.
 func TestFailedPropertyLeavesItsScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	var last *scenarios.Result
 	s := failure(t, func(t *rapid.T, s *scenarios.Scenario) {
 		last = run(t, s, scenarios.Options{})
@@ -73,6 +75,7 @@ func TestFailedPropertyLeavesItsScenario(t *testing.T) {
 
 // So does one that panics.
 func TestPanickingPropertyLeavesItsScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	s := failure(t, func(_ *rapid.T, s *scenarios.Scenario) {
 		if s.Routing.MaxHops > 3 {
 			panic("planted")

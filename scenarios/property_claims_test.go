@@ -11,9 +11,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -215,9 +215,12 @@ func TestClaimsEndAccepted(t *testing.T) {
 			resolved[how] += n
 		}
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	t.Log("claims:", resolved)
 	for _, how := range []string{"accepted by 5", "accepted by 6", "rejected by 1", "dropped by 0", "forgotten", "pending for lack of voices"} {
-		assert.Greater(t, resolved[how], scenariotest.OfDraws(50), how)
+		assert.Greater(t, resolved[how], testsize.OfDraws(50), how)
 	}
 	drawn.check(t)
 }

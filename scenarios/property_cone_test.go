@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/sim"
@@ -146,6 +147,9 @@ func TestOmittedMessageIsFeltInItsLightConeOnly(t *testing.T) {
 	for _, strategy := range []string{"shortest_path", "static", "flood"} {
 		for _, policy := range []string{"drop_tail", "drop_random", "codel"} {
 			t.Run(strategy+", "+policy, func(t *testing.T) {
+				if strategy != "shortest_path" || policy == "drop_random" {
+					testsize.FullOnly(t)
+				}
 				s := coupled(t, strategy, policy)
 				with, names := recorded(t, s)
 				sent := submissions(with)

@@ -11,9 +11,9 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -157,9 +157,9 @@ func converge(t *testing.T, strategy string) {
 		}
 	})
 	t.Logf("%d routes, %d pairs without one, %d messages arrived", routes, lost, arrived)
-	assert.Greater(t, routes, scenariotest.OfDraws(10_000))
-	assert.Greater(t, lost, scenariotest.OfDraws(1000))
-	assert.Greater(t, arrived, scenariotest.OfDraws(1000))
+	assert.Greater(t, routes, testsize.OfDraws(10_000))
+	assert.Greater(t, lost, testsize.OfDraws(1000))
+	assert.Greater(t, arrived, testsize.OfDraws(1000))
 	drawn.check(t)
 }
 

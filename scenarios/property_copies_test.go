@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/sim"
@@ -118,6 +119,9 @@ func TestCopiesAreConserved(t *testing.T) {
 		}
 		require.Equal(t, copies.Dropped, sum)
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	t.Logf("in flight %d, dropped %v", inFlight, reasons)
 	assert.Positive(t, inFlight)
 	assert.Positive(t, atDownlinks, "no downlink was full")

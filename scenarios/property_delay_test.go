@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -136,7 +136,7 @@ func TestDelayIsSerialisationPropagationAndQueueing(t *testing.T) {
 			}
 		}
 	})
-	require.Greater(t, waited, scenariotest.OfDraws(100), "links where something waited, or queueing was not tested")
+	require.Greater(t, waited, testsize.OfDraws(100), "links where something waited, or queueing was not tested")
 }
 
 // A packet alone on its way takes the plain sum.

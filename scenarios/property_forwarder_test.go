@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -90,7 +90,7 @@ func TestForwardersKeepNoSessions(t *testing.T) {
 	})
 	drawn.check(t)
 	t.Logf("%d messages read, a crash showed in %d runs", read, delayed)
-	assert.Greater(t, delayed, scenariotest.OfDraws(20))
+	assert.Greater(t, delayed, testsize.OfDraws(20))
 }
 
 // happening is what an event of a session says but its number.

@@ -9,9 +9,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -189,7 +189,7 @@ func TestHandshakesComplete(t *testing.T) {
 	})
 	drawn.check(t)
 	t.Logf("%d handshakes completed, %d were given up, %d invalid messages", completed, excused, refused)
-	assert.Greater(t, completed, scenariotest.OfDraws(1000))
+	assert.Greater(t, completed, testsize.OfDraws(1000))
 	assert.Less(t, 100*excused, completed)
 	assert.Positive(t, refused)
 }

@@ -9,10 +9,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -206,8 +206,8 @@ func TestLearnersInTrouble(t *testing.T) {
 		}
 	})
 	t.Logf("%d deliveries, %d refused as blocked, %d changes of routes free of loops", delivered, refused, loopChecks)
-	assert.Greater(t, delivered, scenariotest.OfDraws(1000))
-	assert.Greater(t, refused, scenariotest.OfDraws(100))
-	assert.Greater(t, loopChecks, int64(scenariotest.OfDraws(10_000)))
+	assert.Greater(t, delivered, testsize.OfDraws(1000))
+	assert.Greater(t, refused, testsize.OfDraws(100))
+	assert.Greater(t, loopChecks, int64(testsize.OfDraws(10_000)))
 	drawn.check(t)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/sim"
@@ -132,6 +133,9 @@ func TestFewLiarsHarmNobody(t *testing.T) {
 		result := run(t, s, scenarios.Options{Sinks: []trace.Sink{watch}})
 		require.Zero(t, result.Metrics.Claims.FalseAccepted)
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	t.Log("seen:", seen)
 	for _, what := range []string{
 		"lie", "equivocate", "slander", "introduce_liars", "sybil", "tamper", "blackhole", "grayhole", "replay", "delay", "flood",

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/trace"
@@ -333,6 +334,7 @@ func (w *waits) mean() (mean, se float64) {
 // M/D/1 in a run: the mean wait is ρ/(2(1−ρ)), 2 at ρ = 0.8, in units of service;
 // and a line at 0.98 of its rate is found out.
 func TestMD1InARun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const n, unit = 150_000, 800 * time.Microsecond // 100 bytes at 1 Mbit/s
 	wait := func(policy string, rate scenarios.BitRate) (mean, se float64) {

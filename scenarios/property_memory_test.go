@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -97,7 +97,7 @@ func TestAllEndWithAllRecordsOnce(t *testing.T) {
 		lost += len(twin.missing())
 	})
 	t.Logf("%d records were caught up on, %d were lost for good in crashes", caughtUp, lost)
-	assert.Greater(t, caughtUp, scenariotest.OfDraws(1000))
+	assert.Greater(t, caughtUp, testsize.OfDraws(1000))
 	drawn.check(t)
 }
 

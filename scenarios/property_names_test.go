@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 )
 
 var (
@@ -95,7 +95,7 @@ func TestRenamingChangesNamesOnly(t *testing.T) {
 			different++
 		}
 	})
-	require.Greater(t, different, scenariotest.OfDraws(90), "a digest that does not see names")
+	require.Greater(t, different, testsize.OfDraws(90), "a digest that does not see names")
 }
 
 // Without kept keys the same renaming is another run: it is the keys that chance

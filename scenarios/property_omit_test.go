@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/trace"
@@ -77,6 +78,9 @@ func TestOmittedMessageChangesNoOther(t *testing.T) {
 	for strategy, each := range map[string]int64{"shortest_path": 200, "flood": 40} {
 		for _, duplicate := range []scenarios.Ratio{0, 100_000_000} {
 			t.Run(fmt.Sprintf("%s, duplicate %v", strategy, duplicate), func(t *testing.T) {
+				if strategy == "flood" || duplicate == 0 {
+					testsize.FullOnly(t)
+				}
 				s := busyMesh(strategy, each)
 				s.Link.Duplicate = duplicate
 				others, differ := changed(t, s)
@@ -117,6 +121,9 @@ func TestOmittedMessageIsFelt(t *testing.T) {
 		"fifo":     func(s *scenarios.Scenario) { s.Link.FIFO, s.Routing.Strategy = true, "flood" }, // many copies, so that some hold up others
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "queue" {
+				testsize.FullOnly(t)
+			}
 			s := busyMesh("shortest_path", 24)
 			impair(s)
 			s.Link.Loss = 10_000_000 // the one left out must not be lost at once

@@ -12,9 +12,9 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -36,6 +36,9 @@ func (c *sizes) add(nodes int) {
 
 func (c *sizes) check(t *testing.T) {
 	t.Logf("meshes of 2–9, 10–19, … 50 nodes: %v; %d of %d above 20", c.byTens, c.above20, c.all)
+	if testsize.FewDraws() {
+		return
+	}
 	assert.GreaterOrEqual(t, 3*c.above20, c.all, "a third is large")
 	assert.Positive(t, c.byTens[0], "some are small")
 	assert.Positive(t, c.byTens[4]+c.byTens[5], "some are as large as can be")
@@ -168,7 +171,7 @@ func TestUnicastTakesALeastLatencyPath(t *testing.T) {
 		require.Equal(t, scenarios.Passed, result.Verdict)
 	})
 	t.Logf("%d arrived, %d met the hop limit", arrived, limited)
-	assert.Greater(t, arrived, scenariotest.OfDraws(1000))
-	assert.Greater(t, limited, scenariotest.OfDraws(1000))
+	assert.Greater(t, arrived, testsize.OfDraws(1000))
+	assert.Greater(t, limited, testsize.OfDraws(1000))
 	drawn.check(t)
 }

@@ -9,9 +9,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -334,5 +334,5 @@ func TestMailArrives(t *testing.T) {
 	})
 	drawn.check(t)
 	t.Logf("%d messages read, %d had to be, dropped: %v", read, sure, whys)
-	assert.Greater(t, sure, scenariotest.OfDraws(1000))
+	assert.Greater(t, sure, testsize.OfDraws(1000))
 }

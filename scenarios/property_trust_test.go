@@ -11,9 +11,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -270,6 +270,9 @@ func TestTrustMovesByTheRules(t *testing.T) {
 			moved[what] += n
 		}
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	t.Log("transitions:", moved)
 	for _, what := range []string{
 		"handshake ", "introduction ", "verified local", "verified quorum", "conflict contradiction", "conflict warnings", "conflict challenges",
@@ -329,8 +332,11 @@ func TestTrustEndsAtTheClosure(t *testing.T) {
 			s.Seed++
 		}
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	t.Logf("%d pairs trust, the longest chain of proofs is %d; the slowest took %.2f of the bound", trusted, longest, slowest)
-	assert.Greater(t, trusted, scenariotest.OfDraws(5000))
+	assert.Greater(t, trusted, testsize.OfDraws(5000))
 	assert.Greater(t, longest, 3)
 	assert.Greater(t, slowest, 0.1, "the bound means something")
 	drawn.check(t)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -33,6 +34,7 @@ func lossyLine(n, h int64) *scenarios.Scenario {
 // Links lose independently: over h of them (1−p)ʰ get through. One draw for a
 // message, which all its links would share, would let 1−p through, and is found out.
 func TestDeliveryOverLossyLinks(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const n, want = 100_000, 0.59049
 	s := lossyLine(n, 5)

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
@@ -62,7 +63,7 @@ func readEnvelopes(t *testing.T, schema *jsonschema.Schema, s *scenarios.Scenari
 		codec := mesh.NewCodec(seat.Names, s.Epoch)
 		return reader{node, func(e *mesh.Envelope) {
 			types[e.Type]++
-			if e.Payload == nil {
+			if e.Payload == nil || !testsize.Full && types[e.Type] > 10 {
 				return
 			}
 			var doc any

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -34,10 +35,10 @@ func talking(t *testing.T, n, size int64, settings ...string) *scenarios.Scenari
 // shorter than the round trip takes more, as it sends again what has arrived.
 func TestMeanTriesOfASession(t *testing.T) {
 	t.Parallel()
-	const n = 20_000
+	n := testsize.Pick(2_000., 20_000)
 	for _, p := range []float64{0.1, 0.3} {
 		tries := func(rto string) float64 {
-			s := talking(t, n, 100, "session.window=1", "session.fast_retransmit=false", "session.heartbeat_timeout=1h",
+			s := talking(t, int64(n), 100, "session.window=1", "session.fast_retransmit=false", "session.heartbeat_timeout=1h",
 				"session.rto_min="+rto, "session.rto_max="+rto)
 			s.Links = []scenarios.Links{{From: "a", To: "b", Loss: new(scenarios.Ratio(p * 1e9))}, {From: "b", To: "a"}}
 			m := run(t, s, scenarios.Options{}).Metrics

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/sim"
@@ -53,6 +54,10 @@ var strategies = []string{"shortest_path", "static", "direct", "flood", "gossip"
 func TestStrategies(t *testing.T) {
 	t.Parallel()
 	networks := []string{"routing-ring", "routing-geometric", "routing-geant"}
+	seeds, whole := sim.Seed(3), testsize.Full || *update
+	if !whole {
+		networks, seeds = networks[:1], 1
+	}
 	rows := make(map[string]*comparison)
 	for _, network := range networks {
 		for _, strategy := range strategies {
@@ -64,13 +69,16 @@ func TestStrategies(t *testing.T) {
 			for _, strategy := range strategies {
 				t.Run(network+"/"+strategy, func(t *testing.T) {
 					t.Parallel()
-					for seed := sim.Seed(1); seed <= 3; seed++ {
+					for seed := sim.Seed(1); seed <= seeds; seed++ {
 						rows[network+strategy].run(t, network, strategy, seed)
 					}
 				})
 			}
 		}
 	})
+	if !whole {
+		return
+	}
 	var page strings.Builder
 	page.WriteString(strategiesHeader)
 	for _, network := range networks {

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
@@ -60,6 +61,7 @@ func mm1(t *testing.T, n int64, gap time.Duration, queue int64) (*onLine, *scena
 // 29/N; P(wait > t) = ρe^(−(1−ρ)t); as many copies find the line empty as 1 − ρ; and
 // on average there are ρ/(1−ρ) at the link.
 func TestMM1InARun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const n, warm, rho, v = 200_000, 2_000, 0.5, 29
 	l, _ := mm1(t, n, 2*time.Millisecond, 0)
@@ -106,6 +108,7 @@ func integral(l *onLine) (sum int64) {
 // Little's law holds to the nanosecond, for the link's own account of waiting and
 // sending too.
 func TestMM1KInARun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const n, rho, k = 100_000, 0.8, 5
 	want := (1 - rho) * math.Pow(rho, k) / (1 - math.Pow(rho, k+1))

@@ -5,6 +5,8 @@ import (
 	"math"
 	"testing"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -89,6 +91,7 @@ func TestDrawGolden(t *testing.T) {
 // independent uniform numbers, alone and in pairs of neighbours: chi-square over 16 × 16
 // cells, within 4 standard deviations of its mean.
 func TestDrawsAreIndependent(t *testing.T) {
+	testsize.FullOnly(t)
 	base := Key{Source: Hash("message/n0/t1")}
 	stream := Seed(1).Stream("link/n0->n1/loss")
 	tests := map[string]func(i uint64) uint64{

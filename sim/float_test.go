@@ -8,6 +8,8 @@ import (
 	"math/big"
 	"testing"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -110,6 +112,7 @@ func longExp(x *big.Float) *big.Float {
 // TestNormalError: the error of a quantile is the error of its probability over the
 // density.
 func TestNormalError(t *testing.T) {
+	testsize.FullOnly(t)
 	check := func(t require.TestingT, draw uint64) {
 		z := Normal(draw)
 		require.Equal(t, -z, Normal(^draw), "odd about the middle")
@@ -165,6 +168,7 @@ func TestNormalIsMonotonic(t *testing.T) {
 // TestFloatGolden: recorded runs replay only if these values never change, on any
 // architecture.
 func TestFloatGolden(t *testing.T) {
+	testsize.FullOnly(t)
 	const n = 1_000_000
 	s := Seed(42).Stream("golden/float")
 	sums := map[string]string{}

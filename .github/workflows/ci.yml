@@ -101,7 +101,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go test -timeout 85m ./scenarios/...
+      - run: go test -tags full -timeout 85m ./...
   races: # every night: the packages with goroutines; what a run consists of has none
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -114,7 +114,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go test -race -timeout 50m ./trace/export ./scenarios/program ./scenarios/campaign/...
+      - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program ./scenarios/campaign/...
   readers: # every night: network files are read as networkx and Graphviz read them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

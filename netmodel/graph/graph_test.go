@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph"
@@ -225,6 +227,7 @@ func TestComponentsAndDegree(t *testing.T) {
 // TestMeasuresAreDeterministic: every measure is the same on each call, in whatever order
 // the links are given.
 func TestMeasuresAreDeterministic(t *testing.T) {
+	testsize.FullOnly(t)
 	tied := newBidirectional(t, 36, grid(6)...) // equal latencies, and many equal paths
 	for name, g := range map[string]*Graph{"karate": karate(t), "grid": tied} {
 		links := slices.Clone(g.Links())

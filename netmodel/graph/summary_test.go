@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -48,6 +50,7 @@ func TestSummaryOfSmallGraphs(t *testing.T) {
 // TestLargeGraphs: a large graph does not take minutes: costly measures are null, and
 // named in Skipped.
 func TestLargeGraphs(t *testing.T) {
+	testsize.FullOnly(t)
 	g := newBidirectional(t, 50_000, line(50_000)...)
 	s := g.Summarize(Want{Routes: true})
 	assert.Equal(t, []int{50_000, 49_999, 1}, []int{s.Nodes, s.Links, s.Components})

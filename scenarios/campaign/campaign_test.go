@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -23,11 +24,12 @@ import (
 func TestCampaignIsTheSameForAnyWorkers(t *testing.T) {
 	t.Parallel()
 	var reports []*Report
+	runs := testsize.Pick(2, 12)
 	for _, workers := range []int{1, 3} {
 		var last Progress
-		r, err := (&Campaign{Seed: 40, Runs: 12, Workers: workers, Progress: func(p Progress) { last = p }}).Run()
+		r, err := (&Campaign{Seed: 40, Runs: runs, Workers: workers, Progress: func(p Progress) { last = p }}).Run()
 		require.NoError(t, err)
-		assert.Equal(t, 12, last.Finished)
+		assert.Equal(t, runs, last.Finished)
 		r.PerSecond = 0
 		reports = append(reports, r)
 	}

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/internal/testsize"
 )
 
 func TestMain(m *testing.M) {
@@ -12,5 +12,5 @@ func TestMain(m *testing.M) {
 		playProgram(os.Args[1])
 		return
 	}
-	scenariotest.Main(m, os.LookupEnv)
+	testsize.Main(m, os.LookupEnv)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )
@@ -89,6 +90,9 @@ until = "60ms"
 func TestOwnNodesAreJudged(t *testing.T) {
 	t.Parallel()
 	for fault, want := range map[string]campaign.Signature{"none": "", "deaf": "oracle recovers", "endless": "oracle rests"} {
+		if fault == "endless" && !testsize.Full {
+			continue
+		}
 		s, err := scenarios.LoadBytes(fmt.Appendf(nil, withPrograms, os.Args[0], fault), "own.toml")
 		require.NoError(t, err)
 		c := &campaign.Campaign{Scenario: s, Seed: 1, Runs: 1, Attempts: 1}

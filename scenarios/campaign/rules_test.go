@@ -12,6 +12,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -52,6 +53,10 @@ func TestRulesObject(t *testing.T) {
 		"again when its time-out":   {segments, func(r *record) { r.scenario.Session.RTOMax = time.Millisecond }},
 		"its congestion window":     {segments, func(r *record) { r.scenario.Session.Congestion = "newreno" }},
 		"peers at a time":           {polls, func(r *record) { r.scenario.Trust.Quorum = 0 }},
+		"to answer":                 {rounds, func(r *record) { r.scenario.Trust.VerifyTimeout = time.Hour }},
+		"at a time about the claim": {rounds, func(r *record) { r.scenario.Trust.Quorum = 0 }},
+		"the opposite of what it":   {statements, events(func(e *trace.Event) { e.T -= 1e12 })},
+		"lacks the member channel":  {encoding, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "RTT_OPEN", "RTT_DATA", 1) })},
 		"decays after":              {decay, func(r *record) { r.scenario.Trust.Decay *= 2 }},
 		"still trusts":              {decay, func(r *record) { r.scenario.Trust.Decay = 1 }},
 		"drops a claim while":       {claims, func(r *record) { r.scenario.Trust.ClaimsMax++ }},
@@ -60,6 +65,9 @@ func TestRulesObject(t *testing.T) {
 	} {
 		t.Run(says, func(t *testing.T) {
 			for seed := range sim.Seed(200) {
+				if seed == 5 {
+					testsize.FullOnly(t)
+				}
 				r := closeUpRecord(t, seed)
 				c.doctor(r)
 				if o := c.rule(r); o != nil && strings.Contains(o.what, says) {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/sim"
 )
@@ -17,7 +18,7 @@ import (
 func TestDraw(t *testing.T) {
 	t.Parallel()
 	large, used := 0, map[string]int{}
-	const seeds = 300
+	seeds := testsize.Pick(20, 300)
 	for seed := range sim.Seed(seeds) {
 		s := Draw(seed)
 		text := s.TOML()
@@ -36,6 +37,9 @@ func TestDraw(t *testing.T) {
 		for _, f := range s.Features() {
 			used[f]++
 		}
+	}
+	if !testsize.Full {
+		return // too few to tell what is rare
 	}
 	assert.GreaterOrEqual(t, large, seeds/3, "scenarios of more than 20 nodes")
 	for _, f := range slices.Sorted(maps.Keys(used)) {

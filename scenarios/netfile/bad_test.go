@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -119,6 +121,7 @@ func told(problems []Problem) string {
 // Large and hostile files have one problem. They are so large that a parser whose time
 // grows faster than its input would not come to an end.
 func TestHostileInput(t *testing.T) {
+	testsize.FullOnly(t)
 	const mega = 1 << 20
 	chain := "a" + strings.Repeat(" -- b -- a", mega/10)
 	for _, c := range []struct {
@@ -161,6 +164,7 @@ func TestHostileInput(t *testing.T) {
 
 // A product of subgraphs ends at the bound, not after all of its pairs.
 func TestProductOfSubgraphs(t *testing.T) {
+	testsize.FullOnly(t)
 	many := strings.Join(numbered(90_000), ";")
 	_, problems := parse(DOT, []byte("graph { {"+many+"} -- {"+many+"} }"), 100_000, 1000)
 	require.Equal(t, "1: has more than 500 links; allowed: at most 500", told(problems))

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph"
 	"gonum.org/v1/gonum/graph/encoding/dot"
@@ -36,6 +38,9 @@ func TestDOTIsReadAsGonumDoes(t *testing.T) {
 		slices.Sort(got)
 		require.Equal(t, gonumReads(t, text, directed), got, text)
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	require.Greater(t, linked, 100, "links, or the property was not tried")
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -15,6 +16,7 @@ import (
 // Lines that are JSON but not a valid event count as lost, like lines that are not
 // JSON.
 func TestImpossibleLinesCountAsLost(t *testing.T) {
+	testsize.FullOnly(t)
 	lines := record(t, load(t, cut), scenarios.Options{}, everything)
 	last := len(lines) - 2
 	for lines[last][:5] != `{"t":` {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
@@ -16,6 +17,7 @@ import (
 
 // Large texts of any kind take memory in proportion to their size.
 func TestMemoryOfLargeTexts(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, line := range []string{"[[fault]]\n", "[x]\n", "a.b = 1\n", "x = [[[[[1]]]]]\n", "\"", "'''", "[a.", "{", "= \n", "\n", "# c\n"} {
 		text := strings.Repeat(line, (schema.MaxScenarioBytes/32)/len(line))
 		allocated := scenariotest.Allocated(func() {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
@@ -93,6 +94,7 @@ func table(tb testing.TB, name string) [][]string {
 
 // Every simulator has to reach these sums for this workload.
 func TestWorkloadTotals(t *testing.T) {
+	testsize.FullOnly(t)
 	w := workload(t)
 	require.Equal(t, Reached, w.Run(w.config.Metrics.To))
 	w.Finish()

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -33,8 +34,11 @@ func collect(t *testing.T, name string) (*Collector, *scenarios.Result) {
 
 // The page counts by itself, message by message; the metrics of the run are the model.
 func TestPageAgreesWithTheResult(t *testing.T) {
-	for _, e := range scenarios.Library() {
+	for i, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {
+			if i%8 != 7 {
+				testsize.FullOnly(t)
+			}
 			c, r := collect(t, e.Name)
 			want := r.Metrics.Traffic
 			assert.Equal(t, want.Expected, c.messages.due, "expected")

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/trace"
 )
 
@@ -27,7 +28,7 @@ func TestDeliveriesOverTime(t *testing.T) {
 	assert.Equal(t, "█ ▁"+strings.Repeat(" ", 46)+"▄", blocks)
 	assert.EqualValues(t, 8, most)
 
-	got := meshsim("run", "full-stack", "-v")
+	got := meshsim("run", "full-stack", "-v", "--no-file", "--set", "duration="+testsize.Pick("14s", "60s"))
 	assert.Contains(t, got.stdout, "messages delivered, ")
 	assert.Regexp(t, `(?m)^  flow +sent +delivered +lost`, got.stdout)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios/rerun"
 )
 
@@ -93,6 +94,7 @@ func phaseText(phase *rerun.Phase) string {
 }
 
 func TestOtherDemos(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, parts := range map[string][]string{
 		"claim-partition": {
 			"From 10s to 20s: partition \"cut\".\n  n1 → n0: operator: claim fact bridge-open\n  at 10.02s n0 receives claim n1/n0/1 from n1: \"bridge-open\"\n  Claims: 1 received, 1 undecided at the end.\n",

@@ -11,6 +11,8 @@ import (
 	"sync"
 	"testing"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -29,8 +31,13 @@ func TestDocs(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			was := read(t, file)
-			if _, err := exec.LookPath("python3"); err != nil && strings.Contains(was, "```python") {
-				t.Skip("needs python3")
+			if strings.Contains(was, "```python") {
+				if _, err := exec.LookPath("python3"); err != nil {
+					t.Skip("needs python3")
+				}
+				if !*update {
+					testsize.FullOnly(t) // it starts hundreds of interpreters
+				}
 			}
 			now := runPage(t, t.TempDir(), was)
 			if *update && now != was {

@@ -6,12 +6,15 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 // Every 50th seed also runs in a new process.
 func TestFuzzInAProcess(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	got := process(t, nil, "fuzz", "--seed", "50", "--runs", "2", "--json")
 	require.Equal(t, 0, got.status, got.stderr)

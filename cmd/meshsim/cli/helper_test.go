@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -24,7 +25,7 @@ func TestMain(m *testing.M) {
 		panic(err)
 	}
 	program = filepath.Join(dir, "meshsim")
-	build := exec.Command("go", "build", "-o", program, "..")
+	build := exec.Command("go", "build", "-pgo=off", "-ldflags=-s -w", "-o", program, "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "%s%v\n", out, err)
 		os.Exit(1)
@@ -34,6 +35,7 @@ func TestMain(m *testing.M) {
 			os.Unsetenv(name)
 		}
 	}
+	debug.SetGCPercent(400) // as with the ballast of Main
 	status := m.Run()
 	os.RemoveAll(dir)
 	os.Exit(status)

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -74,6 +75,7 @@ func TestCtrlC(t *testing.T) {
 }
 
 func TestCtrlCInOtherVerbs(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
 	start(t, "t.jsonl.partial", "run", "endless.toml", "--trace", "t.jsonl")(os.Interrupt)
 	write(t, "endless.fail.toml", endless+"[record]\nengine = 3\n")
@@ -106,6 +108,7 @@ func minimal(t *testing.T) []string {
 
 // Whatever ends a shrink, the smallest so far is there, fails, and can be shrunk on.
 func TestShrinkLeavesTheSmallestSoFar(t *testing.T) {
+	testsize.FullOnly(t)
 	many := strings.Repeat("[[fault]]\nkind = \"link_down\"\nlinks = [\"n3-n4\"]\nat = \"1ms\"\nuntil = \"2ms\"\n", 150)
 	for name, end := range map[string]os.Signal{"interrupted": os.Interrupt, "killed": os.Kill} {
 		t.Run(name, func(t *testing.T) {
@@ -161,6 +164,7 @@ func TestClosedStdoutEndsQuietly(t *testing.T) {
 }
 
 func TestFullDisk(t *testing.T) {
+	testsize.FullOnly(t)
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
 		t.Skip("there is no /dev/full here")

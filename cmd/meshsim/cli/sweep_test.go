@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -85,6 +87,7 @@ func TestSweepRefuses(t *testing.T) {
 
 // A sweep that is killed loses no run that had ended.
 func TestKilledSweepGoesOn(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", swept)
 	require.Equal(t, 1, meshsim("sweep", "s.toml", "--seeds", "1..60", "--out", "whole").status)
 	cmd := exec.Command(program, "sweep", "s.toml", "--seeds", "1..60", "--out", "killed", "--workers", "1")

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -130,6 +131,7 @@ func TestTopologyAtATime(t *testing.T) {
 }
 
 func TestTopologyIsTheSameInEveryProcess(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, args := range [][]string{{"topology", "workload", "--json"}, {"topology", "workload", "-v", "--cut", "n7", "--from", "n0", "--to", "n25"}} {
 		want := meshsim(args...)
 		require.Equal(t, 0, want.status, want.stderr)
@@ -250,6 +252,7 @@ func TestTopologyOfASeed(t *testing.T) {
 
 // What is too costly is left out unless it is asked for.
 func TestTopologyOfALargeMesh(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "large.toml", strings.Replace(quiet, "nodes = 2", "nodes = 20000", 1))
 	got := meshsim("topology", "large.toml")
 	assert.Equal(t, 0, got.status)

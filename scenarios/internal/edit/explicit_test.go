@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 )
@@ -14,11 +15,14 @@ import (
 // A mesh written out runs as the one that was made by its kind: every built-in.
 func TestExplicitRunsTheSame(t *testing.T) {
 	t.Parallel()
-	for _, entry := range scenarios.Library() {
+	for i, entry := range scenarios.Library() {
 		if entry.Name == "workload" {
 			continue // long
 		}
 		t.Run(entry.Name, func(t *testing.T) {
+			if i%8 != 7 {
+				testsize.FullOnly(t)
+			}
 			s, err := scenarios.Load(nil, entry.Name)
 			require.NoError(t, err)
 			x, planned := s.ExplicitPlan()

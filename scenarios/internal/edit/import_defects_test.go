@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
@@ -132,6 +133,9 @@ func TestTooManyLinks(t *testing.T) {
 	_, err = scenariotest.Parse("[topology]\nkind = \"file\"\npath = \"n.dot\"\n", "n.dot", product)
 	assert.EqualError(t, err, "n.dot:2: has more than 4194304 links; allowed: at most 4194304")
 
+	if !testsize.Full {
+		return
+	}
 	const most = 1 << 19
 	for _, format := range []struct{ header, line string }{
 		{"", "0 a%d b%d\n"}, {"source,target,start,end\n", "a%d,b%d,0s,1s\n"}, {"", "a contact +0 +1 %d %d 100\n"}, {"", "0 CONN a%d b%d up\n"},

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
@@ -99,6 +100,9 @@ func TestLintAgainstRuns(t *testing.T) {
 				seen.Unreachable += got.Unreachable
 				seen.Looping += got.Looping
 			})
+			if testsize.FewDraws() {
+				return
+			}
 			assert.Positive(t, seen.Unknown)
 			assert.Positive(t, seen.Unreachable)
 			assert.Equal(t, strategy != "direct", seen.Beyond > 0)

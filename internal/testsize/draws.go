@@ -1,23 +1,21 @@
-package scenariotest
+package testsize
 
 import (
 	"flag"
 	"os"
-	"runtime"
 	"runtime/debug"
 	"strconv"
 	"testing"
 )
 
-// quickDraws is how many examples a property is checked on unless somebody says
-// otherwise; the gate asks for fullDraws.
+// The number of examples that a property is checked on, unless somebody says otherwise.
 const (
-	quickDraws = 30
+	quickDraws = 10
 	fullDraws  = 100
 )
 
-// Main runs the tests of a package that draws or runs many scenarios. It collects garbage
-// less often, draws fewer examples, and the same ones each time, unless GOGC,
+// Main runs the tests of a package with long properties or many runs. It collects garbage
+// less often, and draws the same examples each time, as many as the size asks for, unless GOGC,
 // RAPID_CHECKS, RAPID_SEED or the flags of rapid say otherwise. Call it from TestMain,
 // with os.LookupEnv.
 func Main(m *testing.M, env func(string) (string, bool)) {
@@ -28,7 +26,7 @@ func Main(m *testing.M, env func(string) (string, bool)) {
 		debug.SetGCPercent(400)
 	}
 	if _, ok := env("RAPID_CHECKS"); !ok && !given["rapid.checks"] {
-		set("rapid.checks", strconv.Itoa(quickDraws))
+		set("rapid.checks", strconv.Itoa(Pick(quickDraws, fullDraws)))
 	}
 	if seed := flag.Lookup("rapid.seed"); seed != nil && seed.Value.String() == "0" {
 		set(seed.Name, "1") // here, since tests that run side by side read it
@@ -45,22 +43,17 @@ func set(name, value string) {
 	}
 }
 
-// Allocated is how many bytes of memory f allocates. Tests that use it must not be
-// parallel.
-func Allocated(f func()) int {
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	f()
-	runtime.ReadMemStats(&after)
-	return int(after.TotalAlloc - before.TotalAlloc)
-}
-
 // OfDraws scales a bound that holds for a hundred drawn examples to the number that this
 // run draws. Use it for guards that count how often something came up.
-func OfDraws(bound int) int {
+func OfDraws(bound int) int { return bound * draws() / fullDraws }
+
+// FewDraws reports whether this run draws too few examples to expect rare things of them.
+func FewDraws() bool { return draws() < fullDraws }
+
+func draws() int {
 	checks, err := strconv.Atoi(flag.Lookup("rapid.checks").Value.String())
 	if err != nil {
 		panic(err)
 	}
-	return bound * checks / fullDraws
+	return checks
 }
