@@ -54,7 +54,7 @@ func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 func (x *expectation) copyProgress(other *expectation) {
 	x.progress = other.progress
 	x.cond.err, x.cond.last = other.cond.err, skipped // its own last outcome was for other values
-	for i, n := range other.cond.names { // the same names, since both have the same text
+	for i, n := range other.cond.names {              // the same names, since both have the same text
 		x.cond.names[i].evaluated, x.cond.names[i].previous = n.evaluated, n.previous
 	}
 }
