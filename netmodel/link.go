@@ -50,8 +50,9 @@ type Stats struct {
 	QueueMax      int64 `json:"queue_max"` // most copies that waited at once
 }
 
-// link is one direction of a link. The fields that every copy uses come first.
-type link struct {
+// linkCore is all that a simple link needs. The cores of a network lie side by side, so that
+// those of thousands of nodes fit into the processor's cache.
+type linkCore struct {
 	simple bool          // carrySimple may judge copies; set by updateSimple
 	delay  time.Duration // of a simple link: its constant latency
 	header int64         // as in spec
@@ -59,6 +60,11 @@ type link struct {
 
 	transmissions, bytes, drops int64
 	others                      int64 // copies that are not in transmissions: refused ones, and duplicates that the link made
+}
+
+// link is one direction of a link.
+type link struct {
+	*linkCore
 
 	downBy, partitionedBy, heldBy FaultID        // earliest fault that takes it down, partitions it, or keeps copies
 	outOfContact                  bool           // by SetContact
@@ -83,10 +89,10 @@ type optionalState struct {
 	latestArrival              clock.Time // for FIFO only
 }
 
-func newLink(seed sim.Seed, keys []string, s *LinkSpec) link {
+func newLink(seed sim.Seed, keys []string, s *LinkSpec, core *linkCore) link {
 	path := linkPath(keys, s.ends())
 	l := link{
-		spec:   *s,
+		linkCore: core, spec: *s,
 		downBy: NoFault, partitionedBy: NoFault, heldBy: NoFault,
 		lossDraws:      seed.Stream(path + "/loss"),
 		latencyDraws:   seed.Stream(path + "/latency"),
@@ -129,7 +135,7 @@ func (l *link) updateSimple() {
 }
 
 // carrySimple judges a copy on a simple link, with the same result as carry.
-func (l *link) carrySimple(now clock.Time, size int64, v *Verdict) {
+func (l *linkCore) carrySimple(now clock.Time, size int64, v *Verdict) {
 	v.clear()
 	wire := size + l.header
 	start, end := now, now
@@ -190,7 +196,7 @@ func (l *link) carry(now clock.Time, size int64, key sim.Key, v *Verdict) {
 }
 
 // refuse counts a copy that ends without being transmitted.
-func (l *link) refuse() {
+func (l *linkCore) refuse() {
 	l.drops++
 	l.others++
 }

@@ -18,6 +18,7 @@ type Network struct {
 	to           []sim.NodeID // receiving end by link
 	from         []sim.NodeID // sending end by link
 	links        []link       // ordered by (from, to)
+	cores        []linkCore   // of links
 	grid         [][]int32    // link number by its ends, or noLink; nil for large networks
 	access       []access     // by node; nil if no node has shared transmitters
 	active       []activeFault
@@ -50,6 +51,7 @@ func New(seed sim.Seed, keys []string, links []LinkSpec) (*Network, error) {
 		to:    make([]sim.NodeID, len(links)),
 		from:  make([]sim.NodeID, len(links)),
 		links: make([]link, len(links)),
+		cores: make([]linkCore, len(links)),
 		seed:  seed,
 	}
 	limited := 0
@@ -57,7 +59,7 @@ func New(seed sim.Seed, keys []string, links []LinkSpec) (*Network, error) {
 		s := &links[i]
 		n.first[s.From+1]++
 		n.from[i], n.to[i] = s.From, s.To
-		n.links[i] = newLink(seed, keys, s)
+		n.links[i] = newLink(seed, keys, s, &n.cores[i])
 		if s.limited() && s.Policy == DropTail {
 			limited++
 		}
@@ -121,12 +123,12 @@ func (n *Network) Stats(from, to sim.NodeID) Stats { return n.link(from, to).sta
 // its transmission begins: it is Queued, and Serve judges it. If a transmission should
 // have begun by now, the outcome is Due: call Serve, and then Carry again.
 func (n *Network) Carry(now clock.Time, from, to sim.NodeID, size int64, key sim.Key, v *Verdict) {
-	l := n.link(from, to)
-	if l.simple {
+	i := n.number(from, to)
+	if l := &n.cores[i]; l.simple {
 		l.carrySimple(now, size, v)
 		return
 	}
-	l.carry(now, size, key, v)
+	n.links[i].carry(now, size, key, v)
 	if v.Fate == Kept {
 		v.Ticket = n.tickets.take()
 		n.held = append(n.held, heldCopy{v.Fault, v.Ticket})
