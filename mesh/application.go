@@ -68,5 +68,6 @@ func (c *Context) answer(m *Envelope, a Answer, incarnation uint64) {
 		return
 	}
 	author.identity.Sign(e)
+	c.router.seen.add(e) // its id may be known: a request that was forgotten is answered again
 	c.submit(e)
 }

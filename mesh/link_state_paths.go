@@ -70,17 +70,19 @@ func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 			continue
 		}
 		for _, l := range a.links {
-			if f.done[l.to] || !bothAdvertise(base, a, l.to) {
+			if f.done[l.to] {
 				continue
 			}
 			p := path{f.routes[at].cost + l.cost, f.routes[at].hops + 1, f.routes[at].next}
 			if at == self {
 				p.next = l.to
 			}
-			if known := f.routes[l.to]; known.next == sim.NoNode {
-				f.routes[l.to], f.open = p, append(f.open, l.to)
-			} else if p.less(known) {
-				f.routes[l.to] = p
+			known := f.routes[l.to]
+			if known.next != sim.NoNode && !p.less(known) || !bothAdvertise(base, a, l.to) {
+				continue
+			}
+			if f.routes[l.to] = p; known.next == sim.NoNode {
+				f.open = append(f.open, l.to)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func (c *Context) SendControl(typ string, p SealedPayload, to []sim.NodeID) {
 	e := c.out.newEnvelope()
 	*e = Envelope{Type: typ, Destination: sim.Everyone, Payload: p, Size: p.Size(), Control: true, Hops: e.Hops[:0]}
 	c.router.author.issue(e, c.Now)
-	c.router.seen.add(e)
+	c.router.seen.addOwn(e)
 	c.out.Send(e, to)
 }
 
@@ -111,7 +111,7 @@ func (c *Context) offer(ch rtt.Channel, e *Envelope) {
 
 // submit sends a complete envelope.
 func (c *Context) submit(e *Envelope) {
-	c.router.seen.add(e)
+	c.router.seen.addOwn(e)
 	if reason := c.router.forward(e, sim.NoNode, c.out); reason != trace.NoReason {
 		c.out.Drop(e, reason)
 	}

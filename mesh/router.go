@@ -150,7 +150,7 @@ func (r *Router) submit(now clock.Time, e *Envelope, out *Outbox) {
 		return
 	}
 	r.identity.Sign(e)
-	r.seen.add(e)
+	r.seen.addOwn(e)
 	if e.Destination == r.self {
 		r.protocols.deliver(now, e, sim.NoNode, out)
 	} else if reason := r.forward(e, sim.NoNode, out); reason != trace.NoReason {
@@ -163,14 +163,10 @@ func (r *Router) submit(now clock.Time, e *Envelope, out *Outbox) {
 
 // arrive delivers or forwards an envelope, or both, unless it must be dropped.
 func (r *Router) arrive(now clock.Time, in *Input, out *Outbox) {
-	if reason := r.refuseArrival(in); reason != trace.NoReason {
-		out.Drop(in.Envelope, reason)
-		return
-	}
 	e := in.Envelope
-	r.seen.insert(e)
-	if r.gate != nil {
-		r.gate.Hear(e.Origin, now)
+	if reason := r.admit(now, e, in.From); reason != trace.NoReason {
+		out.Drop(e, reason)
+		return
 	}
 	mine := e.Destination == r.self || e.Broadcast() && e.Origin != r.self
 	if mine {
@@ -185,13 +181,22 @@ func (r *Router) arrive(now clock.Time, in *Input, out *Outbox) {
 	}
 }
 
-// refuseArrival returns why a received copy must be dropped, if it must; the order of
+// Relay is Step for the arrival of a unicast envelope for another node, which is most of what
+// nodes do, and needs no outbox. It appends the neighbours that get it to buf, or returns why it
+// is dropped.
+func (r *Router) Relay(now clock.Time, e *Envelope, from sim.NodeID, buf []sim.NodeID) ([]sim.NodeID, trace.Reason) {
+	if reason := r.admit(now, e, from); reason != trace.NoReason {
+		return nil, reason
+	}
+	return r.nextHops(e, from, buf)
+}
+
+// admit accepts a received copy, or returns why it must be dropped; the order of
 // the checks matters. The id becomes seen only after all of them passed, so that a
 // forged copy can't shut out the genuine one.
-func (r *Router) refuseArrival(in *Input) trace.Reason {
-	e := in.Envelope
+func (r *Router) admit(now clock.Time, e *Envelope, from sim.NodeID) trace.Reason {
 	switch {
-	case r.Blocked(in.From), r.Blocked(e.Origin):
+	case r.Blocked(from), r.Blocked(e.Origin):
 		return trace.Blocked
 	case r.seen.lookup(e):
 		return trace.Duplicate
@@ -200,6 +205,10 @@ func (r *Router) refuseArrival(in *Input) trace.Reason {
 			r.seen.insert(e)
 		}
 		return trace.BadSignature
+	}
+	r.seen.insert(e)
+	if r.gate != nil {
+		r.gate.Hear(e.Origin, now)
 	}
 	return trace.NoReason
 }
@@ -254,16 +263,23 @@ func (r *Router) pin(peer sim.NodeID, key *PublicKey) {
 
 // forward forwards the envelope, or returns why it can't.
 func (r *Router) forward(e *Envelope, from sim.NodeID, out *Outbox) trace.Reason {
+	to, reason := r.nextHops(e, from, out.recipientBuf(len(r.neighbours)))
+	if reason == trace.NoReason {
+		out.Send(e, to)
+	}
+	return reason
+}
+
+// nextHops appends the neighbours that get the envelope to buf, or returns why none does.
+func (r *Router) nextHops(e *Envelope, from sim.NodeID, buf []sim.NodeID) ([]sim.NodeID, trace.Reason) {
 	visited := hopFilterOf(e.Hops)
 	if reason := r.refuseForward(e, visited); reason != trace.NoReason {
-		return reason
+		return nil, reason
 	}
-	to := r.policy.Next(View{r, visited}, e, from, out.recipientBuf(len(r.neighbours)))
-	if len(to) == 0 {
-		return trace.NoRoute
+	if to := r.policy.Next(View{r, visited}, e, from, buf); len(to) > 0 {
+		return to, trace.NoReason
 	}
-	out.Send(e, to)
-	return trace.NoReason
+	return nil, trace.NoRoute
 }
 
 // refuseForward returns why an envelope for another node must not be forwarded, if so,

@@ -70,6 +70,16 @@ func (s *SeenSet) add(e *Envelope) bool {
 	return true
 }
 
+// addOwn adds the id of an envelope that the node has just created.
+func (s *SeenSet) addOwn(e *Envelope) {
+	if !s.store.unindexed {
+		s.add(e)
+		return
+	}
+	e.row = noRow
+	s.insert(e)
+}
+
 // lookup reports whether the envelope's id is in the set, and stores its row in the
 // envelope.
 func (s *SeenSet) lookup(e *Envelope) bool {

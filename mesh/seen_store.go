@@ -17,10 +17,11 @@ import (
 // more in the index. In a run of more than 64 nodes it takes 64 more, plus a set
 // once more than fewNodes nodes have seen it.
 type SeenStore struct {
-	rows     []*[seenChunk]seenRow // in chunks, so that growing copies nothing
-	rowCount uint32                // used or not
-	freeRows []uint32              // to be reused
-	index    trace.IDIndex
+	rows      []*[seenChunk]seenRow // in chunks, so that growing copies nothing
+	rowCount  uint32                // used or not
+	freeRows  []uint32              // to be reused
+	index     trace.IDIndex
+	unindexed bool // no id was searched yet; see AssumeUniqueIDs
 
 	// With more than 64 nodes, the exact nodes of each row:
 	lists []*[seenChunk]nodeList // by row
@@ -62,6 +63,10 @@ func NewSeenStore(nodes int) *SeenStore {
 	}
 }
 
+// AssumeUniqueIDs tells a new store that no envelope is created with the id of an earlier one.
+// Copies carry the number of their row, so the store then needs no index until one comes without.
+func (m *SeenStore) AssumeUniqueIDs() { m.unindexed = true }
+
 // noRow means that an id has no row.
 const noRow = ^uint32(0)
 
@@ -79,6 +84,10 @@ func (m *SeenStore) hinted(e *Envelope) *seenRow {
 // search returns the row of an envelope's id, or nil, and stores its index in the
 // envelope.
 func (m *SeenStore) search(e *Envelope) *seenRow {
+	if m.unindexed {
+		m.unindexed = false
+		m.reindex()
+	}
 	hash := uint32(e.ID.Hash())
 	at, found := m.index.Find(hash, func(at uint32) bool { return m.row(at).holds(&e.ID) })
 	if !found {
@@ -175,11 +184,13 @@ func (m *SeenStore) addRow(e *Envelope) {
 	if m.large {
 		*m.nodes(at) = nodeList{set: -1}
 	}
+	if e.row = at; m.unindexed {
+		return
+	}
 	if m.index.Full() {
 		m.reindex()
 	}
 	m.index.Add(uint32(e.ID.Hash()), at)
-	e.row = at
 }
 
 // reindex rebuilds the index. It goes through the rows in the order of memory, because

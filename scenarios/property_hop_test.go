@@ -4,13 +4,19 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
+	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -28,7 +34,7 @@ func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {
 	compare := func(t *rapid.T, s *scenarios.Scenario) {
 		var apart causes
 		want := run(t, s, scenarios.Options{Sinks: []trace.Sink{&apart}})
-		together, got := recordBinary(t, s)
+		together, got := recordBinary(t, s, scenarios.Options{})
 		want.WallNS, got.WallNS = 0, 0
 		require.Equal(t, want, got)
 		require.Equal(t, apart, together)
@@ -39,11 +45,12 @@ func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {
 
 // recordBinary runs a scenario with a binary trace, for which no sink reads the events, and
 // returns the causes that the trace gives. The reader checks the rest by the digest.
-func recordBinary(t require.TestingT, s *scenarios.Scenario) (found causes, result *scenarios.Result) {
+func recordBinary(t require.TestingT, s *scenarios.Scenario, o scenarios.Options) (found causes, result *scenarios.Result) {
 	var file bytes.Buffer
-	result = run(t, s, scenarios.Options{Trace: func(names []string) (*trace.Writer, error) {
+	o.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewBinaryWriter(&file, names, trace.Header{}, trace.Filter{Level: trace.LevelAll})
-	}})
+	}
+	result = run(t, s, o)
 	r, err := trace.NewReader(&file)
 	require.NoError(t, err)
 	for {
@@ -55,4 +62,49 @@ func recordBinary(t require.TestingT, s *scenarios.Scenario) (found causes, resu
 		require.NoError(t, err)
 		found.Emit(e)
 	}
+}
+
+// transparent is a node that only passes its inputs on. The world takes no short way with it.
+type transparent struct{ mesh.Node }
+
+// With every short way and a second core, a run has the result and the trace that it has without
+// any: when each input goes through Step, each id is looked up, and each event is recorded at once.
+func TestFastAndPlainWayGiveTheSameRun(t *testing.T) {
+	t.Parallel()
+	for seed := range testsize.Pick[sim.Seed](4, 100) {
+		for _, s := range []*scenarios.Scenario{campaign.Draw(seed), campaign.CloseUp(seed, 0)} {
+			s.Expects = nil // some would need the record at once
+			var plain causes
+			want := run(t, s, scenarios.Options{Sinks: []trace.Sink{&plain}, OnNote: func(string) {}, NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+				node, err := env.BuiltIn()
+				return transparent{node}, err
+			}})
+			fast, got := recordBinary(t, s, scenarios.Options{SecondCore: true})
+			want.WallNS, want.Code, want.Warnings = got.WallNS, got.Code, got.Warnings
+			require.Equal(t, want, got, "%s of seed %d", s.Name, seed)
+			require.True(t, slices.Equal(plain, fast), "causes in %s of seed %d", s.Name, seed)
+		}
+	}
+}
+
+// brokenDisk panics at the first write after the header of a trace.
+type brokenDisk struct{ writes int }
+
+func (d *brokenDisk) Write(b []byte) (int, error) {
+	if d.writes++; d.writes == 2 {
+		panic("planted")
+	}
+	return len(b), nil
+}
+
+func TestPanicOnTheSecondCoreIsACrash(t *testing.T) {
+	t.Parallel()
+	s := load(t, "long-tail")
+	s.Expects = nil
+	_, err := s.Run(scenarios.Options{SecondCore: true, Trace: func(names []string) (*trace.Writer, error) {
+		return trace.NewWriter(&brokenDisk{}, names, trace.Header{}, trace.Filter{Level: trace.LevelAll})
+	}})
+	var crash *scenarios.Crash
+	require.ErrorAs(t, err, &crash)
+	require.Contains(t, crash.Cause, "planted, on the second core")
 }

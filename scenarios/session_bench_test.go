@@ -83,3 +83,16 @@ func BenchmarkFullStack(b *testing.B) {
 	b.ReportMetric(b.Elapsed().Seconds()/float64(b.N)/time.Duration(s.Duration).Seconds(), "s/virtual-s")
 	b.ReportMetric(0, "ns/op")
 }
+
+// BenchmarkSecondCore runs the comparison workload on one core and on two, in turns.
+func BenchmarkSecondCore(b *testing.B) {
+	s, err := scenarios.Load(nil, "workload")
+	require.NoError(b, err)
+	var one, two int64
+	for b.Loop() {
+		one += run(b, s, scenarios.Options{}).WallNS
+		two += run(b, s, scenarios.Options{SecondCore: true}).WallNS
+	}
+	b.ReportMetric(float64(two)/float64(one), "two/one")
+	b.ReportMetric(0, "ns/op")
+}

@@ -15,18 +15,27 @@ type Transmission struct {
 	To     sim.NodeID
 	Start  clock.Time
 	Arrive clock.Time
+	Header int64 // as MetricsConfig.Header returns it
 }
 
 // EmitHop is Emit for e, by which a node sends or forwards a single copy, and for the
 // envelope_transmitted event that follows from it. It returns the number of the second one,
-// which e describes afterwards. e.Path must have room for another node, or be copied.
+// and may change e. e.Path must have room for another node, or be copied.
 func (h *Recorder) EmitHop(e *Event, t Transmission) uint64 {
+	if h.backlog != nil {
+		if !fitsEntry(e) {
+			return h.emitApart(e, t)
+		}
+		h.backlog.addHop(e, t)
+		h.seq += 2
+		return h.seq
+	}
 	read := len(h.readers[EnvelopeTransmitted]) > 0
 	if read || h.seq%checkpointEvery == checkpointEvery-1 || len(e.Because) > 0 || !fits(e) {
 		return h.emitApart(e, t)
 	}
 	e.Seq = h.seq + 1
-	if !h.observers.hop(e, t.To) {
+	if !h.observers.hop(e, t.To, t.Header) {
 		return h.emitApart(e, t)
 	}
 	h.seq++
@@ -54,7 +63,7 @@ func (e *Event) follow(t Transmission, cause uint64) {
 }
 
 // hop follows both events of a hop, if they are as usual, and reports whether it did.
-func (o *Observers) hop(e *Event, to sim.NodeID) bool {
+func (o *Observers) hop(e *Event, to sim.NodeID, header int64) bool {
 	l := o.Ledger
 	l.current = step{}
 	var r *record
@@ -70,7 +79,7 @@ func (o *Observers) hop(e *Event, to sim.NodeID) bool {
 		}
 		o.NoRevisit.holds(e) // pass has checked it
 	}
-	o.Metrics.addTransmission(e, to)
+	o.Metrics.addTransmission(e, header)
 	o.Conservation.Evaluations += 2 // the copies that the counts are about are the same
 	o.Conservation.seq = e.Seq + 1
 	if o.Effects.anyFault() {

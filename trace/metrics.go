@@ -178,13 +178,13 @@ func (m *Metrics) within(t clock.Time) bool { return t >= m.cfg.From && t <= m.c
 
 func (m *Metrics) onTransmitted(e *Event) {
 	if e.Copy == 0 {
-		m.addTransmission(e, e.Peer)
+		m.addTransmission(e, m.cfg.Header(e.Node, e.Peer))
 	}
 }
 
 // addTransmission counts the envelope of an event on the link from the event's node.
-func (m *Metrics) addTransmission(e *Event, to sim.NodeID) {
-	bytes := e.Size + m.cfg.Header(e.Node, to)
+func (m *Metrics) addTransmission(e *Event, header int64) {
+	bytes := e.Size + header
 	m.links.Transmissions++
 	m.links.Bytes += bytes
 	if !isApplication(e) {

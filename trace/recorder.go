@@ -39,6 +39,7 @@ type Recorder struct {
 	sinks     []Sink
 	readers   [kindCount][]Sink // the sinks that read each kind
 	seq       uint64
+	backlog   *backlog // nil: events are recorded at once
 }
 
 // NewRecorder returns a recorder with the observers and the given sinks; names are the
@@ -62,6 +63,10 @@ func NewRecorder(names []string, o *Observers, sinks ...Sink) *Recorder {
 func (h *Recorder) Emit(e *Event) uint64 {
 	h.seq++
 	e.Seq = h.seq
+	if h.backlog != nil {
+		h.backlog.add(e)
+		return h.seq
+	}
 	h.digest.Emit(e)
 	h.observers.Emit(e)
 	if readers := h.readers[e.Kind]; len(readers) > 0 {
@@ -81,6 +86,10 @@ func emitTo(e *Event, readers []Sink) {
 
 // Checkpoint creates a checkpoint at t, after all events up to then.
 func (h *Recorder) Checkpoint(t clock.Time) {
+	if h.backlog != nil {
+		h.backlog.call(func(later *Recorder) { later.Checkpoint(t) })
+		return
+	}
 	c := h.digest.Checkpoint(t)
 	for _, s := range h.sinks {
 		if cs, ok := s.(CheckpointSink); ok {

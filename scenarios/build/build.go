@@ -136,6 +136,7 @@ func (b *Builder) Config() (world.Config, error) {
 		Warners:     int(s.Trust.Warners),
 		Sessions:    s.Session.Enabled,
 		LoopFree:    s.Routing.Strategy == "distance_vector",
+		UniqueIDs:   b.Options.Code().IsZero() && b.Programs == nil,
 		Metrics: trace.MetricsConfig{
 			Records: s.SharedMemory().Limit, Liars: b.liars(), Settle: time.Duration(s.Trust.Settle),
 			From: clock.Time(s.Measure.Warmup), To: clock.Time(s.Duration - s.Measure.Drain), Classes: b.classes(), Entries: b.entries(),

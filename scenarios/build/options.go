@@ -51,6 +51,10 @@ type Options struct {
 	Answers func() program.Playback
 	// WithoutFaults runs the scenario without its faults.
 	WithoutFaults bool
+	// SecondCore lets another goroutine compute digest, metrics and invariants and write the
+	// trace. The result is the same, and comes sooner if a core is free. It has no effect with
+	// Sinks, code of one's own, programs, or expectations other than at_end.
+	SecondCore bool
 }
 
 // SameRun returns the options that a run with these has in common with every other look at

@@ -178,6 +178,10 @@ func (r *execution) run() (result *Result, err error) {
 // advance runs until the given time, in steps, so that callers can follow the
 // progress and interrupt the run.
 func (r *execution) advance(end clock.Time) world.Stop {
+	if r.usesSecondCore() {
+		resume := r.world.Defer(newSecondCore())
+		defer resume()
+	}
 	step := time.Second
 	if r.Options.Progress == nil { // a year has too many seconds to stop at each
 		step = max(step, (time.Duration(end) / 10_000).Truncate(time.Second))

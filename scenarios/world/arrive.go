@@ -4,6 +4,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim/planted"
+	"meshsim/trace"
 )
 
 // arrive handles a copy at the end of its link. If the link was cut meanwhile, the copy
@@ -43,11 +44,31 @@ func (w *World) enterDownlink(e *event) {
 
 // enterNode passes a copy to its receiver, which discards damaged ones.
 func (w *World) enterNode(e *event) {
-	if e.damaged {
+	switch p := &w.nodes[e.node]; {
+	case e.damaged:
 		w.discardDamaged(e)
-		return
+	case p.ready && p.router != nil && e.envelope.Destination != e.node && !e.envelope.Broadcast():
+		w.relay(p, e)
+	default:
+		w.input(e.node, mesh.Input{Kind: mesh.Arrive, Envelope: e.envelope, From: e.from}, e.cause)
 	}
-	w.input(e.node, mesh.Input{Kind: mesh.Arrive, Envelope: e.envelope, From: e.from}, e.cause)
+}
+
+// relay is the step of a built-in node for a copy that only passes through it.
+func (w *World) relay(p *nodeState, e *event) {
+	to, refused := p.router.Relay(p.now(w.engine.Now()), e.envelope, e.from, w.recipients)
+	w.fill(e.envelope)
+	moved := false
+	if refused != trace.NoReason {
+		w.recordRefusal(e.node, e.from, refused, e.cause)
+	} else {
+		w.event.Copies = int32(len(to))
+		w.prepare(trace.EnvelopeForwarded, e.node, e.from, e.cause)
+		_, moved = w.handOverAll(e.node, to, e.envelope, true)
+	}
+	if !moved {
+		w.recycle(e.envelope)
+	}
 }
 
 func (w *World) discardDamaged(e *event) {

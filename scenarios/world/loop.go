@@ -65,6 +65,13 @@ func (w *World) Run(until clock.Time) Stop {
 	}
 }
 
+// Defer leaves the recording of events to a worker, until resume is called. Meanwhile, sinks get
+// events late, and digest, metrics and invariants must not be asked for.
+func (w *World) Defer(to trace.Worker) (resume func()) {
+	w.hub.Defer(to)
+	return w.hub.Resume
+}
+
 // Halt makes Run return Interrupted after the current event, or immediately if it is
 // called at the end of an instant.
 func (w *World) Halt() { w.engine.Halt() }
@@ -116,7 +123,7 @@ func (w *World) audit() {
 		count++
 		fingerprint += trace.CopyHash(e.ID, w.pathOf(e), copy)
 	})
-	w.conserve.Audit(w.engine.Now(), count, fingerprint)
+	w.hub.Audit(w.engine.Now(), count, fingerprint)
 }
 
 // eachCopy calls f for every copy in flight, with its copy number and where it is.
@@ -200,7 +207,7 @@ func (w *World) describe(e *event) string {
 	case downlinkDone:
 		return fmt.Sprintf("%s through the downlink of %s", e.envelope.Type, w.names[e.node])
 	case timer:
-		if r, ok := w.nodes[e.node].node.(*mesh.Router); ok && r.TimerOwner(e.tag) != nil { // its tags mean nothing to others
+		if r := w.nodes[e.node].router; r != nil && r.TimerOwner(e.tag) != nil { // its tags mean nothing to others
 			return fmt.Sprintf("a timer of %T at %s", r.TimerOwner(e.tag), w.names[e.node])
 		}
 		return fmt.Sprintf("timer %d of %s", e.tag, w.names[e.node])

@@ -23,11 +23,11 @@ import (
 //	crashed   no   no      inputs are lost
 type nodeState struct {
 	node         mesh.Node
+	router       *mesh.Router     // the same, if it is just that
 	clock        *clock.Clock     // nil: true time
 	kept         []*mesh.Envelope // copies that it received and has neither sent on, delivered nor dropped
 	faults       *nodeFaults      // nil until a fault affects the node
 	incarnation  int32            // number of starts; timers of earlier incarnations do not fire
-	custom       bool             // not just a mesh.Router: it may change envelopes that it sends on
 	started      bool             // the time of its first start has passed
 	costsChanged bool             // the cost of a link changed while it was down
 	up, ready    bool
@@ -72,6 +72,9 @@ func (w *World) createNodes(keys []string) error {
 	s.keys = keys
 	s.identities, s.keyring = mesh.NewIdentities(w.config.Seed, keys, w.config.Signatures)
 	s.memory = mesh.NewSeenStore(len(keys))
+	if w.config.UniqueIDs {
+		s.memory.AssumeUniqueIDs()
+	}
 	s.authors = make([]*mesh.Author, len(keys))
 	s.stable = make([]mesh.StableStorage, len(keys))
 	w.nodes = make([]nodeState, len(keys))
@@ -102,9 +105,9 @@ func (w *World) createNode(id sim.NodeID) error {
 	if err != nil {
 		return fmt.Errorf("node %s: %w", spec.ID, err)
 	}
-	_, plain := node.(*mesh.Router)
 	p := &w.nodes[id]
-	p.node, p.custom, p.costsChanged = node, !plain, false
+	p.router, _ = node.(*mesh.Router)
+	p.node, p.costsChanged = node, false
 	return nil
 }
 

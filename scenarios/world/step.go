@@ -139,11 +139,17 @@ func (w *World) drop(id sim.NodeID, a *mesh.Act) {
 	if a.Envelope == w.current.envelope && a.Reason.ByHandler() {
 		w.current.state = taken
 	}
-	w.event.Reason, w.event.Layer, w.event.Misdeed = a.Reason, trace.Node, a.Misdeed
-	if a.Reason == trace.BadSignature || a.Reason == trace.IdentityConflict {
-		w.addCause(w.nodes[a.Envelope.Origin].keyLossCause())
+	w.event.Misdeed = a.Misdeed
+	w.recordRefusal(id, w.in.From, a.Reason, w.current.cause)
+}
+
+// recordRefusal records that a node refuses the copy in w.event.
+func (w *World) recordRefusal(id, from sim.NodeID, why trace.Reason, cause uint64) {
+	w.event.Reason, w.event.Layer = why, trace.Node
+	if why == trace.BadSignature || why == trace.IdentityConflict {
+		w.addCause(w.nodes[w.event.Origin].keyLossCause())
 	}
-	w.emitEnvelope(trace.EnvelopeDropped, id, w.in.From, w.current.cause)
+	w.emitEnvelope(trace.EnvelopeDropped, id, from, cause)
 }
 
 // wake sets a timer by the node's clock.
@@ -228,7 +234,7 @@ func (w *World) send(id sim.NodeID, a *mesh.Act) {
 		}
 		return
 	}
-	if w.nodes[id].custom {
+	if w.nodes[id].router == nil { // it may have changed the envelope
 		e.Recheck()
 	}
 	own := e.Origin == id && len(e.Hops) == 0

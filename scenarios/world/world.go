@@ -33,6 +33,7 @@ type Config struct {
 	LoopFree    bool                 // next hops must never form a loop; enables the invariant loop_free
 	Dishonest   []sim.NodeID         // adversaries, which invariants and trust metrics ignore
 	RouteEvents bool                 // nodes use the Oracle, so changes of its routes are recorded
+	UniqueIDs   bool                 // no source or node gives two envelopes the same key or id, which saves a lookup for each
 	Checks      []trace.CheckingSink // further invariants
 
 	Wrapped   func(sim.NodeID) mesh.Node // the built-in node that a custom one wraps, or nil; nil: there is none
@@ -98,7 +99,6 @@ type World struct {
 	hub       *trace.Recorder
 	ledger    *trace.Ledger
 	metrics   *trace.Metrics
-	conserve  *trace.Conservation
 	checkers  []trace.Checker
 	effects   *trace.Effects
 	nextAudit uint64
@@ -114,6 +114,7 @@ type World struct {
 	audited    mesh.Envelope // a shared copy, while an audit looks at it
 	in         mesh.Input
 	out        mesh.Outbox
+	recipients []sim.NodeID // empty, with room for all nodes
 	verdict    netmodel.Verdict
 	event      trace.Event
 	path       []sim.NodeID // path of the envelope in w.event
@@ -176,6 +177,7 @@ func New(c Config) (*World, error) {
 		w.engine.OnAdvance = w.endInstant
 	}
 	w.ids = c.Seed.Stream("envelope/id")
+	w.recipients = make([]sim.NodeID, 0, len(keys))
 	w.record()
 	if err := w.createNodes(keys); err != nil {
 		return nil, err
@@ -196,10 +198,9 @@ func (w *World) record() {
 	c.Metrics.Nodes, c.Metrics.Dishonest, c.Metrics.Anchors = len(w.names), c.Dishonest, c.Anchors
 	c.Metrics.Header = func(_, _ sim.NodeID) int64 { return w.verdict.Header } // header of the current transmission
 	w.metrics = trace.NewMetrics(w.ledger, c.Metrics)
-	w.conserve = trace.NewConservation(w.ledger, w.names)
 	w.effects = trace.NewEffects()
 	observers := &trace.Observers{
-		Ledger: w.ledger, Metrics: w.metrics, Conservation: w.conserve, Effects: w.effects,
+		Ledger: w.ledger, Metrics: w.metrics, Conservation: trace.NewConservation(w.ledger, w.names), Effects: w.effects,
 		HopLimit:  trace.NewHopLimitCheck(c.MaxHops, w.names),
 		NoRevisit: trace.NewNoRevisit(w.ledger, w.names, c.Dishonest...),
 	}
@@ -219,7 +220,7 @@ func (w *World) record() {
 		own = append(own, trace.NewSessionOnce(w.names), trace.NewChannelOrder(w.names))
 	}
 	own = append(own, c.Checks...)
-	w.checkers = []trace.Checker{w.conserve, observers.HopLimit, observers.NoRevisit}
+	w.checkers = []trace.Checker{observers.Conservation, observers.HopLimit, observers.NoRevisit}
 	var sinks []trace.Sink
 	for _, check := range own {
 		w.checkers, sinks = append(w.checkers, check), append(sinks, check)

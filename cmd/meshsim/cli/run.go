@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"runtime"
 	"strconv"
 	"strings"
 
@@ -102,7 +103,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 	a.warn(s)
 	o, _, done := a.watch(s.Name)
 	defer done()
-	o.FailFast = f.failFast
+	o.FailFast, o.SecondCore = f.failFast, runtime.GOMAXPROCS(0) > 1
 	var arrived *deliveries
 	var nodes *nodeCounts
 	if a.verbose && !a.json && !a.quiet {
