@@ -13,7 +13,9 @@ type Author struct {
 	keys     []string // node keys by number
 	ids      sim.Stream
 	series   map[seriesKey]*sim.Key // the last key, by message type and peer
-	buf      []byte                 // for rendering payloads
+	latest   *sim.Key               // the one used last, as by every advert that a node passes on
+	latestID seriesKey
+	buf      []byte // for rendering payloads
 }
 
 // seriesKey identifies a series of messages with consecutive numbers.
@@ -74,7 +76,10 @@ func (a *Author) stamp(e *Envelope, now clock.Time) {
 // nextKey returns the key of the next message of a type to a peer.
 func (a *Author) nextKey(typ string, peer sim.NodeID) sim.Key {
 	id := seriesKey{typ, peer}
-	series := a.series[id]
+	series := a.latest
+	if id != a.latestID {
+		series = a.series[id]
+	}
 	if series == nil {
 		if a.series == nil {
 			a.series = make(map[seriesKey]*sim.Key)
@@ -86,6 +91,7 @@ func (a *Author) nextKey(typ string, peer sim.NodeID) sim.Key {
 		series = &sim.Key{Source: sim.Hash("message/" + a.keys[a.identity.ID] + "/type/" + typ + "/" + name)}
 		a.series[id] = series
 	}
+	a.latest, a.latestID = series, id
 	key := *series
 	series.N++
 	return key

@@ -102,7 +102,7 @@ func TestApplicationAnswers(t *testing.T) {
 	assert.Equal(t, trace.Flow{Name: "t1"}, second.Flow)
 	assert.Equal(t, []sim.NodeID{1, 0}, []sim.NodeID{second.Origin, second.Destination})
 
-	busy.seen = NewSeenStore(4).Seen(1, 1024) // the router forgets the id, but the application does not
+	NewSeenStore(4).assign(&busy.seen, 1, 1024) // the router forgets the id, but the application does not
 	assert.Equal(t, []act{delivered()}, step(busy, messageFromPeer(5, "ASK", 1)))
 	step(busy, Input{Kind: Start, Tag: 2})
 	later := answer(busy, messageFromPeer(6, "ASK", 1))

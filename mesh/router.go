@@ -45,15 +45,15 @@ type Router struct {
 	self         sim.NodeID
 	maxHops      int32
 	gate         Gate
-	seen         *SeenSet
 	pins         map[sim.NodeID]*envelopeKey // keys that replaced those in the keyring
 	keyring      *Keyring
 	registry     *PeerRegistry
 	policy       ForwardingPolicy
-	neighbourSet nodeSet   // the neighbours
-	sessions     *Sessions // also among the protocols; nil: none
+	neighbourSet nodeSet // the neighbours
+	neighbours   []sim.NodeID
+	seen         SeenSet
 
-	neighbours    []sim.NodeID
+	sessions      *Sessions // also among the protocols; nil: none
 	identity      Identity
 	author        *Author
 	codec         *Codec // see namesAndDates
@@ -84,8 +84,8 @@ func NewRouter(c Config) (*Router, error) {
 		author:       c.Author,
 		codec:        c.Codec,
 		protocols:    protocols,
-		seen:         c.Memory.Seen(c.Self, c.SeenMax),
 	}
+	c.Memory.assign(&r.seen, c.Self, c.SeenMax)
 	protocols.ctx.router = r
 	for i, p := range c.Protocols {
 		if s, ok := p.(*Sessions); ok {

@@ -33,6 +33,13 @@ const (
 // Seen returns a new set of up to limit ids, 1 … MaxSeen, for a node. It discards the
 // node's previous set, which must not be used any more.
 func (m *SeenStore) Seen(node sim.NodeID, limit int) *SeenSet {
+	s := new(SeenSet)
+	m.assign(s, node, limit)
+	return s
+}
+
+// assign is Seen for a set in the caller's memory.
+func (m *SeenStore) assign(s *SeenSet, node sim.NodeID, limit int) {
 	if limit < 1 || limit > MaxSeen {
 		panic("mesh: limit of a SeenSet out of range")
 	}
@@ -44,8 +51,7 @@ func (m *SeenStore) Seen(node sim.NodeID, limit int) *SeenSet {
 			m.remove(node, row)
 		}
 	}
-	m.owners[node] = &SeenSet{store: m, node: node, limit: limit}
-	return m.owners[node]
+	m.owners[node], *s = s, SeenSet{store: m, node: node, limit: limit}
 }
 
 // Len returns the number of ids in the set.

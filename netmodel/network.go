@@ -224,6 +224,15 @@ const noLink = -1
 
 func (n *Network) search(from, to sim.NodeID) int32 {
 	lo, hi := n.first[from], n.first[from+1]
+	if hi-lo <= 16 { // a binary search of few links costs more in mispredicted branches
+		found := int32(noLink)
+		for i, end := range n.to[lo:hi] {
+			if end == to {
+				found = lo + int32(i)
+			}
+		}
+		return found
+	}
 	if i, ok := slices.BinarySearch(n.to[lo:hi], to); ok {
 		return lo + int32(i)
 	}

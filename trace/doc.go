@@ -8,6 +8,7 @@
 //
 //	event, kinds, fields, payload          events, their kinds and payload fields
 //	recorder, observers, digest*           distribution and the identity of a run
+//	hop, backlog, batch                    recording two events at once, or on another core
 //	ledger*, id_index                      the state of every copy of every envelope
 //	metrics, summary, histogram            the metrics of a run
 //	peers, claims, sessions*, shared_memory, attack_impact, effects

@@ -366,7 +366,12 @@ func (m *Metrics) End(now clock.Time, copies func(func(EnvelopeID, sim.NodeID, P
 	}
 	found := make(map[int32]where) // by place of the envelope in the ledger's table
 	known := &m.ledger.table
+	lastID, lastAt := EnvelopeID{}, InSession
 	copies(func(id EnvelopeID, origin sim.NodeID, at Place) {
+		if id == lastID && at == lastAt { // the copies of a flood come in rows
+			return
+		}
+		lastID, lastAt = id, at
 		place := known.place(&id, uint32(id.Hash()))
 		if first, some := found[place]; !some || at < first.at {
 			found[place] = where{origin, at}

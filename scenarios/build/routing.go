@@ -74,6 +74,9 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 	case "direct":
 		return single(mesh.Direct())
 	case "flood":
+		if flood.Fanout == 0 {
+			return mesh.Flood{}, nil // one value for all nodes
+		}
 		return flood, nil
 	case "gossip":
 		if flood.Fanout == 0 {

@@ -4,6 +4,7 @@
 // evaluates the expectations.
 //
 //	run.go, result.go            one run, from the scenario to its Result
+//	second_core.go               digest, metrics and invariants beside the run
 //	observe.go                   what expectations can see of the running world
 //	snapshot.go, trust_ranks.go  the state of the mesh at some time of the run
 //	record.go                    header, filter and replay of traces

@@ -119,37 +119,35 @@ func (w *World) endInstant() {
 func (w *World) audit() {
 	var count int64
 	var fingerprint uint64
-	w.eachCopy(func(e *mesh.Envelope, copy int32, _ trace.Place) {
+	w.eachCopy(func(id trace.EnvelopeID, path []sim.NodeID, copy int32, _ trace.Place) {
 		count++
-		fingerprint += trace.CopyHash(e.ID, w.pathOf(e), copy)
+		fingerprint += trace.CopyHash(id, path, copy)
 	})
 	w.hub.Audit(w.engine.Now(), count, fingerprint)
 }
 
-// eachCopy calls f for every copy in flight, with its copy number and where it is.
-func (w *World) eachCopy(f func(e *mesh.Envelope, copy int32, at trace.Place)) {
+// eachCopy calls f for every copy in flight, with its path, its copy number and where it is.
+func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int32, at trace.Place)) {
 	w.engine.Each(func(_ clock.Time, e *event) {
 		if e.shared {
-			w.audited.Become(e.envelope)
-			addHop(&w.audited, e.node, int32(e.tag))
-			f(&w.audited, w.audited.Copy, trace.OnLink)
+			f(e.envelope.ID, append(w.pathOf(e.envelope), e.node), int32(e.tag), trace.OnLink)
 		} else if e.envelope != nil {
-			f(e.envelope, e.envelope.Copy, trace.OnLink)
+			f(e.envelope.ID, w.pathOf(e.envelope), e.envelope.Copy, trace.OnLink)
 		}
 	})
 	for i := range w.nodes {
 		for _, e := range w.nodes[i].kept {
-			f(e, e.Copy, trace.AtNode)
+			f(e.ID, w.pathOf(e), e.Copy, trace.AtNode)
 		}
 		w.nodes[i].eachWaiting(func(d *deferred) {
 			if d.in.Kind == mesh.Arrive {
-				f(d.in.Envelope, d.in.Envelope.Copy, trace.AtNode)
+				f(d.in.Envelope.ID, w.pathOf(d.in.Envelope), d.in.Envelope.Copy, trace.AtNode)
 			}
 		})
 	}
 	for i := range w.waiting {
 		if e := w.waiting[i].envelope; e != nil {
-			f(e, trace.HandOver, trace.InQueue)
+			f(e.ID, w.pathOf(e), trace.HandOver, trace.InQueue)
 		}
 	}
 }
@@ -165,7 +163,7 @@ func (w *World) Finish() {
 // endTraffic tells the metrics what is still under way.
 func (w *World) endTraffic() {
 	w.metrics.End(w.engine.Now(), func(f func(trace.EnvelopeID, sim.NodeID, trace.Place)) {
-		w.eachCopy(func(e *mesh.Envelope, _ int32, at trace.Place) { f(e.ID, e.Origin, at) })
+		w.eachCopy(func(id trace.EnvelopeID, path []sim.NodeID, _ int32, at trace.Place) { f(id, path[0], at) })
 	})
 }
 

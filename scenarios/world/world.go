@@ -111,7 +111,6 @@ type World struct {
 	ids        sim.Stream // stream of envelope ids
 	pool       []*mesh.Envelope
 	shares     shares
-	audited    mesh.Envelope // a shared copy, while an audit looks at it
 	in         mesh.Input
 	out        mesh.Outbox
 	recipients []sim.NodeID // empty, with room for all nodes

@@ -122,7 +122,7 @@ func (v *survey) buildNetworks() bool {
 			return false
 		}
 		specs = append(specs, spec)
-		if v.Mesh.TwoWay(l) {
+		if v.Scenario.Routing.Learns() && v.Mesh.TwoWay(l) {
 			twoWay = append(twoWay, spec)
 		}
 	}
