@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"encoding/binary"
 	"strconv"
 	"time"
 	"unicode/utf8"
@@ -19,7 +20,7 @@ type encoder struct {
 	second uint64 // that prefix belongs to, counted from the epoch's own second
 	prefix []byte // 2025-01-01T00:00:00.
 
-	texts []envelopeText // by the last bits of the id
+	texts []envelopeText
 }
 
 func newEncoder(names []string, epoch time.Time) encoder {
@@ -45,17 +46,17 @@ var fieldText = func() (text [fieldCount]string) {
 // event appends one event, without a line feed.
 func (c *encoder) event(b []byte, e *Event) []byte {
 	b = append(b, `{"t":`...)
-	b = strconv.AppendInt(b, int64(e.T), 10)
+	b = appendInt(b, int64(e.T))
 	b = append(b, `,"seq":`...)
-	b = strconv.AppendUint(b, e.Seq, 10)
+	b = appendUint(b, e.Seq)
 	b = append(b, `,"cause":`...)
-	b = strconv.AppendUint(b, e.Cause, 10)
+	b = appendUint(b, e.Cause)
 	b = append(b, `,"because":[`...)
 	for i, seq := range e.Because {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		b = strconv.AppendUint(b, seq, 10)
+		b = appendUint(b, seq)
 	}
 	b = append(b, kindText[e.Kind]...)
 	b = append(b, c.names.of(e.Node)...)
@@ -138,7 +139,7 @@ func (c *encoder) field(b []byte, f field, e *Event) []byte {
 	case fieldPath:
 		return c.path(b, e.Path)
 	case fieldHops:
-		return strconv.AppendInt(b, hops(e.Path), 10)
+		return appendInt(b, hops(e.Path))
 	case fieldFlow:
 		if e.Flow.IsRow {
 			return append(b, e.Flow.Name...)
@@ -169,7 +170,7 @@ func (c *encoder) field(b []byte, f field, e *Event) []byte {
 	case fieldEvent:
 		return AppendJSONString(b, e.Evidence.String())
 	default:
-		return strconv.AppendInt(b, e.integer(f), 10)
+		return appendInt(b, e.integer(f))
 	}
 }
 
@@ -198,13 +199,8 @@ func (c *encoder) instant(b []byte, t clock.Time) []byte {
 		c.second = second
 	}
 	b = append(b, c.prefix...)
-	b = append(b, zeros...)
-	digits := b[len(b)-len(zeros):]
-	for n, i := uint32(ns), len(zeros)-2; n > 0; i-- { // 32 bits are divided faster
-		digits[i] = '0' + byte(n%10)
-		n /= 10
-	}
-	return b
+	b = append(b, '0'+byte(ns/1e8))
+	return append(binary.LittleEndian.AppendUint64(b, eightDigits(ns%1e8)|asciiZeros), 'Z')
 }
 
 // plainASCII marks the bytes that need no escape in a JSON string.

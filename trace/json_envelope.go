@@ -2,7 +2,6 @@ package trace
 
 import (
 	"slices"
-	"strconv"
 
 	"meshsim/sim"
 )
@@ -12,7 +11,7 @@ import (
 // which follows the table of kinds.
 
 // envelopeTexts is the number of envelopes whose text is kept; a later one with the same
-// last bits of its id replaces an earlier one.
+// slot replaces an earlier one.
 const envelopeTexts = 1 << 11
 
 // commonFields is the number of fields that all events of an envelope begin with.
@@ -20,10 +19,17 @@ var commonFields = len(ofEnvelope())
 
 // envelopeText is the text of the common fields, without hops.
 type envelopeText struct {
-	common Payload // that the text belongs to; Path is kept in path
-	path   []sim.NodeID
-	head   []byte // up to the last node of the path
-	tail   []byte // after hops
+	// What the text says:
+	id                  EnvelopeID
+	typ                 string
+	control             bool
+	origin, destination sim.NodeID
+	size, n             int64
+	flow                Flow
+	path                []sim.NodeID
+
+	head []byte // up to the last node of the path
+	tail []byte // after hops
 }
 
 // envelope appends the common fields of an event of an envelope.
@@ -31,37 +37,37 @@ func (c *encoder) envelope(b []byte, e *Event) []byte {
 	if c.texts == nil {
 		c.texts = make([]envelopeText, envelopeTexts)
 	}
-	t := &c.texts[(int(e.ID[15])|int(e.ID[14])<<8)%envelopeTexts]
+	slot := uint(e.Hint) // in a run, these are few and differ for all envelopes under way
+	if slot == 0 {
+		slot = uint(e.ID[15]) | uint(e.ID[14])<<8
+	}
+	t := &c.texts[slot%envelopeTexts]
 	if !t.fits(&e.Payload) {
-		c.render(t, &e.Payload)
+		c.render(t, e)
 	}
 	for _, node := range e.Path[len(t.path):] { // the hops since the last event
 		t.head = append(append(t.head, ','), c.names.of(node)...)
 		t.path = append(t.path, node)
 	}
 	b = append(append(b, t.head...), `],"hops":`...)
-	b = strconv.AppendInt(b, hops(e.Path), 10)
+	b = appendInt(b, hops(e.Path))
 	return append(b, t.tail...)
 }
 
 // fits reports whether the text is that of p, or of an earlier part of its path.
 func (t *envelopeText) fits(p *Payload) bool {
-	k := &t.common
-	return k.ID == p.ID && k.Type == p.Type && k.Control == p.Control && k.Origin == p.Origin && k.Destination == p.Destination &&
-		k.Size == p.Size && k.Flow == p.Flow && k.N == p.N &&
+	return t.id == p.ID && t.typ == p.Type && t.control == p.Control && t.origin == p.Origin && t.destination == p.Destination &&
+		t.size == p.Size && t.flow == p.Flow && t.n == p.N &&
 		len(t.path) > 0 && len(t.path) <= len(p.Path) && slices.Equal(t.path, p.Path[:len(t.path)])
 }
 
-// render makes the text anew, with the first node of the path. An envelope always has one.
-func (c *encoder) render(t *envelopeText, p *Payload) {
-	t.common = Payload{ID: p.ID, Type: p.Type, Control: p.Control, Origin: p.Origin, Destination: p.Destination, Size: p.Size, Flow: p.Flow, N: p.N}
-	t.path = append(t.path[:0], p.Path[0])
-	text := &Event{Kind: EnvelopeSent, Payload: t.common}
-	text.Path = t.path
-	row := ofEnvelope()
+// render makes the text anew.
+func (c *encoder) render(t *envelopeText, e *Event) {
+	t.id, t.typ, t.control, t.origin, t.destination = e.ID, e.Type, e.Control, e.Origin, e.Destination
+	t.size, t.flow, t.n, t.path = e.Size, e.Flow, e.N, append(t.path[:0], e.Path...)
+	row := kinds[e.Kind].fields[:commonFields]
 	path, size := slices.Index(row, fieldPath), slices.Index(row, fieldSize)
-	t.head = c.fields(t.head[:0], text, row[:path+1])
+	t.head = c.fields(t.head[:0], e, row[:path+1])
 	t.head = t.head[:len(t.head)-1] // without the bracket
-	t.tail = append(t.tail[:0], ',')
-	t.tail = c.fields(t.tail, text, row[size:])
+	t.tail = c.fields(append(t.tail[:0], ','), e, row[size:])
 }

@@ -103,7 +103,8 @@ func (a *app) runScenario(name string, f runFlags) error {
 	a.warn(s)
 	o, _, done := a.watch(s.Name)
 	defer done()
-	o.FailFast, o.SecondCore = f.failFast, runtime.GOMAXPROCS(0) > 1
+	o.FailFast = f.failFast
+	o.SecondCore = runtime.GOMAXPROCS(0) > 1 && f.trace.path == "" // with a trace, the first one would mostly wait
 	var arrived *deliveries
 	var nodes *nodeCounts
 	if a.verbose && !a.json && !a.quiet {
