@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -37,6 +38,7 @@ traffic = [{ from = "n0", to = "n1", interval = "1us", arrivals = "periodic", co
 
 // The bounds of docs/performance.md, "Memory".
 func TestFootprint(t *testing.T) {
+	testsize.FullOnly(t)
 	const n = 5000
 	base := liveBytes(t, n, 1, "1h")
 	for _, c := range []struct {
