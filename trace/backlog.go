@@ -94,11 +94,7 @@ func (b *backlog) addPlain(form entryForm, e *Event) *batchEntry {
 	b.number(e)
 	n := b.next(form)
 	n.pack(e)
-	paths := b.batch.paths
-	for _, node := range e.Path { // too few to be worth a call
-		paths = append(paths, node)
-	}
-	b.batch.paths = paths
+	b.batch.paths = append(b.batch.paths, e.Path...)
 	return n
 }
 

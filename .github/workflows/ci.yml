@@ -115,6 +115,7 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: go.sum
       - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program ./scenarios/campaign/...
+      - run: go test -tags full -race ./scenarios -run 'FastAndPlain|SecondCore'
   readers: # every night: network files are read as networkx and Graphviz read them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
