@@ -96,6 +96,22 @@ type Payload struct {
 	SegmentHops int64  // links crossed by the segment that brought the message or made it deliverable
 }
 
+// Equal reports whether all fields are equal. TestPayloadEqualComparesEveryField finds one that
+// is left out.
+func (p *Payload) Equal(q *Payload) bool {
+	return p.ID == q.ID && p.Type == q.Type && p.Control == q.Control && p.Origin == q.Origin && p.Destination == q.Destination &&
+		slices.Equal(p.Path, q.Path) && p.Size == q.Size && p.Flow == q.Flow && p.N == q.N && p.Copy == q.Copy &&
+		p.Copies == q.Copies && p.Injected == q.Injected && p.Reason == q.Reason && p.Layer == q.Layer && p.Misdeed == q.Misdeed &&
+		p.Start == q.Start && p.Arrive == q.Arrive && p.Latency == q.Latency && p.Kept == q.Kept && p.Skew == q.Skew &&
+		p.Incarnation == q.Incarnation && p.Lose == q.Lose && p.Name == q.Name && p.What == q.What && p.Detail == q.Detail &&
+		p.Next == q.Next && p.Metric == q.Metric && p.Seqno == q.Seqno &&
+		p.Session == q.Session && p.From == q.From && p.To == q.To && p.Evidence == q.Evidence && p.Record == q.Record &&
+		p.By == q.By && slices.Equal(p.Voices, q.Voices) && p.Subject == q.Subject && p.HopsLeft == q.HopsLeft &&
+		p.Claim == q.Claim && p.Statement == q.Statement && p.Holds == q.Holds && p.Source == q.Source && p.Tier == q.Tier &&
+		p.State == q.State && p.Rule == q.Rule && p.Reconnects == q.Reconnects && p.Why == q.Why && p.Channel == q.Channel &&
+		p.Policy == q.Policy && p.Index == q.Index && p.SegmentHops == q.SegmentHops
+}
+
 // EnvelopeID is the id of an envelope: a UUID in the version 4 layout.
 type EnvelopeID [16]byte
 

@@ -1,7 +1,6 @@
 package analysis
 
 import (
-	"reflect"
 	"slices"
 
 	"meshsim/trace"
@@ -18,19 +17,13 @@ func (r *Recording) Emit(e *trace.Event) {
 	if n := len(r.Events); n == cap(r.Events) { // append would grow by a quarter, and copy the most of the time
 		r.Events = slices.Grow(r.Events, max(n, 256))
 	}
-	r.Events = append(r.Events, e.Clone())
+	r.Events = append(r.Events, *e) // not e.Clone(), which copies the large struct twice more
+	own := &r.Events[len(r.Events)-1]
+	own.Because, own.Path, own.Voices = slices.Clone(e.Because), slices.Clone(e.Path), slices.Clone(e.Voices)
 }
 
 // Same reports whether two events are equal except for Seq, Cause and Because, which
 // depend on everything else in the run.
 func Same(a, b *trace.Event) bool {
-	if a.Kind != b.Kind || a.T != b.T || a.Node != b.Node || a.Peer != b.Peer || !slices.Equal(a.Path, b.Path) {
-		return false
-	}
-	if (a.Path == nil) == (b.Path == nil) {
-		return reflect.DeepEqual(&a.Payload, &b.Payload) // without copies, which would be allocated
-	}
-	p, q := a.Payload, b.Payload
-	p.Path, q.Path = nil, nil
-	return reflect.DeepEqual(&p, &q)
+	return a.Kind == b.Kind && a.T == b.T && a.Node == b.Node && a.Peer == b.Peer && a.Payload.Equal(&b.Payload)
 }
