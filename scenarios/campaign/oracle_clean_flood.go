@@ -31,7 +31,7 @@ func cleanFlood(c *Case) string {
 	if nodes < 2 {
 		return ""
 	}
-	s := c.Scenario.Clone()
+	s := c.variant()
 	cleanLinks(s)
 	forwardingOnly(s)
 	s.Link.Duplicate, s.Faults, s.Expects, s.Measure, s.Registry, s.Memory = 0, nil, nil, schema.Measure{}, fullRegistry, nil

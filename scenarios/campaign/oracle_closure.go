@@ -88,7 +88,7 @@ func (c *Case) hasClosure() bool {
 // by three times the end of the faults. After that, each round of the closure takes at
 // most a handshake and a poll of all trusted peers, twice the quorum at a time.
 func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
-	s, over := c.Scenario.Clone(), c.Scenario.Duration
+	s, over := c.variant(), c.Scenario.Duration
 	cleanLinks(s)
 	evenLatencies(s)
 	s.Expects, s.Registry, s.Measure, s.Memory, s.Adversaries = nil, fullRegistry, schema.Measure{}, nil, nil

@@ -94,7 +94,7 @@ const probeFlow = "healed"
 
 // healedVariant returns the scenario with both phases, and who sends in the second.
 func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
-	s := c.Scenario.Clone()
+	s := c.variant()
 	over := s.Duration // the first phase
 	cleanLinks(s)
 	forwardingOnly(s)

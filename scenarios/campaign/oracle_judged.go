@@ -47,7 +47,7 @@ func isStatement(kind schema.TrafficKind) bool {
 // judgedVariant keeps what nodes know, say and are told to do, and replaces the links:
 // one copy in twenty is lost, so some things are said twice.
 func (c *Case) judgedVariant() *scenarios.Scenario {
-	s := c.Scenario.Clone()
+	s := c.variant()
 	cleanLinks(s)
 	evenLatencies(s)
 	s.Link.Loss = schema.Ratio(50_000_000)

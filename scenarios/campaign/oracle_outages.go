@@ -34,9 +34,9 @@ func (s spans) touch(t clock.Time) bool {
 // targets, it uses the run's events about nodes and links.
 type outageTable struct {
 	links  map[topology.Ends]spans // nothing crosses
-	nodes  map[sim.NodeID]spans    // down
-	paused map[sim.NodeID]spans
-	queues map[sim.NodeID]bool // copies wait there for a downlink
+	nodes  []spans                 // down, by node
+	paused []spans
+	queues []bool              // copies wait there for a downlink
 	delays map[sim.NodeID]bool // adversaries that delay messages
 
 	// reportsLate are links that report a copy when it leaves their queue, not when it
@@ -91,11 +91,11 @@ func copyOf(e *trace.Event) copyOnLink { return copyOnLink(trace.CopyHash(e.ID, 
 // checkRoute checks that shortest_path, which knows of crashes, does not send to nodes
 // that are down. A user's own nodes may route by other rules.
 func (o *outageTable) checkRoute(c *Case, e *trace.Event) string {
-	if own := c.Scenario.Code(); own.NewPolicy != nil || own.NewNode != nil {
+	link := topology.Ends{From: e.Node, To: e.Peer}
+	if !o.nodes[e.Peer].hold(e.T) || c.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || o.reportsLate[link] || o.mayHold[link] {
 		return ""
 	}
-	link := topology.Ends{From: e.Node, To: e.Peer}
-	if c.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || o.reportsLate[link] || o.mayHold[link] || !o.nodes[e.Peer].hold(e.T) {
+	if own := c.Scenario.Code(); own.NewPolicy != nil || own.NewNode != nil {
 		return ""
 	}
 	return fmt.Sprintf("the least-latency path leads over %s, which is down: %s", c.name(e.Peer), c.cite(e))
@@ -117,9 +117,12 @@ func (o *outageTable) checkNode(c *Case, e *trace.Event) string {
 
 // checkArrival checks what happens to a copy at the end of a link.
 func (o *outageTable) checkArrival(c *Case, e *trace.Event, arrivals map[copyOnLink]clock.Time) string {
-	due, crossed := arrivals[copyOf(e)]
 	last := len(e.Path) - 1
-	if !crossed || due == ambiguous || last < 1 || e.Node != e.Path[last] || e.Kind == trace.EnvelopeDropped && e.Reason == trace.NodeIsDown {
+	if last < 1 || e.Node != e.Path[last] || e.Kind == trace.EnvelopeDropped && e.Reason == trace.NodeIsDown {
+		return ""
+	}
+	due, crossed := arrivals[copyOf(e)]
+	if !crossed || due == ambiguous {
 		return ""
 	}
 	link := topology.Ends{From: e.Path[last-1], To: e.Node}
@@ -144,7 +147,11 @@ func (c *Case) outageTable() *outageTable {
 }
 
 func (c *Case) newOutageTable() *outageTable {
-	o := &outageTable{map[topology.Ends]spans{}, map[sim.NodeID]spans{}, map[sim.NodeID]spans{}, map[sim.NodeID]bool{}, c.adversariesThat("delay"), map[topology.Ends]bool{}, map[topology.Ends]bool{}}
+	n := len(c.Mesh.Nodes)
+	o := &outageTable{
+		links: map[topology.Ends]spans{}, nodes: make([]spans, n), paused: make([]spans, n), queues: make([]bool, n),
+		delays: c.adversariesThat("delay"), reportsLate: map[topology.Ends]bool{}, mayHold: map[topology.Ends]bool{},
+	}
 	when := map[string]spans{}
 	down := map[sim.NodeID]clock.Time{}
 	cut := map[topology.Ends]clock.Time{}
@@ -180,10 +187,12 @@ func (c *Case) newOutageTable() *outageTable {
 		o.links[link] = append(o.links[link], span{at, clock.Never})
 	}
 	for i, n := range c.Mesh.Nodes {
-		o.queues[sim.NodeID(i)] = n.Downlink.Bandwidth != 0
+		o.queues[i] = n.Downlink.Bandwidth != 0
 	}
 	for _, l := range c.Mesh.Links {
-		o.reportsLate[topology.Ends{From: l.From, To: l.To}] = l.QueuePolicy != "drop_tail"
+		if l.QueuePolicy != "drop_tail" {
+			o.reportsLate[topology.Ends{From: l.From, To: l.To}] = true
+		}
 	}
 	resolved := c.resolved()
 	for i := range resolved.Faults {

@@ -10,8 +10,14 @@ import (
 // cut, or the node accepted a copy with this id before.
 func refusals(c *Case) string {
 	table := c.outageTable()
-	taken := map[sim.NodeID]map[trace.EnvelopeID]bool{} // ids accepted by each node since it last lost its state
-	delays := c.adversariesThat("delay")                // they accept a copy long before an event shows it
+	taken := map[trace.EnvelopeID]map[sim.NodeID]int{} // by which event, from 1, each node last accepted an id that some node calls a duplicate
+	for i := range c.Events {
+		if e := &c.Events[i]; e.Kind == trace.EnvelopeDropped && e.Reason == trace.Duplicate && taken[e.ID] == nil {
+			taken[e.ID] = map[sim.NodeID]int{}
+		}
+	}
+	forgot := make([]int, len(c.Mesh.Nodes)) // by which event each node last lost its state
+	delays := c.adversariesThat("delay")     // they accept a copy long before an event shows it
 	for i := range c.Events {
 		e := &c.Events[i]
 		link := topology.Ends{From: e.Node, To: e.Peer}
@@ -20,14 +26,13 @@ func refusals(c *Case) string {
 		}
 		switch {
 		case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
-			delete(taken, e.Node)
+			forgot[e.Node] = i + 1
 		case accepts(e):
-			if taken[e.Node] == nil {
-				taken[e.Node] = map[trace.EnvelopeID]bool{}
+			if by := taken[e.ID]; by != nil {
+				by[e.Node] = i + 1
 			}
-			taken[e.Node][e.ID] = true
 		case e.Kind != trace.EnvelopeDropped:
-		case e.Reason == trace.Duplicate && !taken[e.Node][e.ID] && !delays[e.Node]:
+		case e.Reason == trace.Duplicate && taken[e.ID][e.Node] <= forgot[e.Node] && !delays[e.Node]:
 			return "a node refuses a copy as a duplicate, but never accepted one before, or should have forgotten it: " + c.cite(e)
 		case (e.Reason == trace.Partition || e.Reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[link].touch(e.T):
 			return "a link that is neither down nor cut drops a copy as if it were: " + c.cite(e)

@@ -18,7 +18,7 @@ func remembered(c *Case) string {
 	if len(c.Mesh.Contacts) > 0 || !both || c.hasSybils() || n < 2 || n > 20 || slices.Contains(distances(links, 0), -1) {
 		return ""
 	}
-	s := c.Scenario.Clone()
+	s := c.variant()
 	s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool {
 		_, is := t.Kind.(schema.Reflections)
 		return !is

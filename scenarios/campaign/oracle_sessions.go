@@ -30,7 +30,7 @@ func sessions(c *Case) string {
 	}
 	s := c.sessionVariant()
 	l := newLedger()
-	c.run(s, scenarios.Options{Sinks: []trace.Sink{l}})
+	c.run(s, scenarios.Options{Sinks: []trace.Sink{only{l, ledgerKinds}}})
 	for _, id := range l.order {
 		m := l.byID[id]
 		if l.wentDown[m.offer.Node] || l.wentDown[m.offer.Peer] {
@@ -55,6 +55,9 @@ type ledger struct {
 	closed   map[[2]sim.NodeID]uint64 // number of the last session_close, by node and peer
 	waited   *entry                   // first message that timed out after its session had closed
 }
+
+// ledgerKinds are the events that a ledger reads.
+var ledgerKinds = []trace.Kind{trace.NodeDown, trace.SessionOffer, trace.SessionDeliver, trace.SessionClose, trace.SessionDrop}
 
 func newLedger() *ledger {
 	return &ledger{byID: map[trace.EnvelopeID]*entry{}, wentDown: map[sim.NodeID]bool{}, closed: map[[2]sim.NodeID]uint64{}}
@@ -109,7 +112,7 @@ func (m *entry) problem(resumes bool) string {
 // are equal and nothing is lost. There is no trust, and sessions that operators
 // disconnected are reconnected when the second phase begins.
 func (c *Case) sessionVariant() *scenarios.Scenario {
-	s, over := c.Scenario.Clone(), c.Scenario.Duration
+	s, over := c.variant(), c.Scenario.Duration
 	bad := impairments(&s.Link)
 	cleanLinks(s)
 	forwardingOnly(s)

@@ -30,6 +30,9 @@ func wires(c *Case) string {
 		if e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd {
 			w.change(e)
 		}
+		if e.Kind != trace.EnvelopeTransmitted && e.Kind != trace.EnvelopeDropped {
+			continue
+		}
 		l := w.links[topology.Ends{From: e.Node, To: e.Peer}]
 		what := ""
 		switch {
@@ -37,8 +40,8 @@ func wires(c *Case) string {
 		case e.Kind == trace.EnvelopeTransmitted && e.Copy == 0:
 			what = w.checkTaken(l, e, c.Events[i+1:])
 		case e.Kind == trace.EnvelopeTransmitted:
-			what = w.checkPropagation(l, e, w.last[l].end, false)
-		case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire:
+			what = w.checkPropagation(l, e, l.last.end, false)
+		case e.Layer == trace.Wire:
 			what = w.checkRefused(l, e)
 		}
 		if what != "" {
@@ -53,8 +56,7 @@ type referenceLinks struct {
 	*Case
 	changes  map[string]*linkChange // by the name of the fault
 	links    map[topology.Ends]*referenceLink
-	last     map[*referenceLink]transmission // the last copy of each link
-	outcomes []copyOutcome                   // by number of the envelope_transmitted
+	outcomes []copyOutcome // by number of the envelope_transmitted
 
 	control       map[trace.EnvelopeID]sim.Key // keys of routing messages
 	controlCounts map[sim.Key]uint64           // routing messages so far, by node and type
@@ -86,12 +88,13 @@ type referenceLink struct {
 	choosesLate bool // its policy chooses the next copy when a transmission begins
 	inBurst     bool // state of the burst-loss chain
 	copies      uint64
+	last        transmission // of the last copy
 	lastArrival clock.Time   // latest arrival so far
 	rows        []latencyRow // of a latency file
 }
 
 // transmitter is the model of a queue and the line behind it. It keeps everything that
-// it ever sent.
+// it sent since it was last idle.
 type transmitter struct {
 	queue schema.QueueSize
 	sent  []transmission
@@ -132,6 +135,9 @@ func (l *transmitter) room(t clock.Time, wire int64) bool {
 func (l *transmitter) send(t clock.Time, wire int64, rate schema.BitRate) transmission {
 	sent := transmission{max(t, l.free()), 0, wire}
 	sent.end = sent.start.Add(serialisation(wire, rate))
+	if l.free() <= t { // none of them waits, or will
+		l.sent = l.sent[:0]
+	}
 	l.sent = append(l.sent, sent)
 	return sent
 }
@@ -206,12 +212,12 @@ func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, after []tr
 			return fmt.Sprintf("a link of %d bit/s begins to send at %v, expected: %v", rate, e.Start, start)
 		}
 	}
-	if before := w.last[l].end; l.choosesLate && l.uplink == nil && !l.isProfile() && e.Cause > 0 && len(e.Because) == 0 { // no fault held it
+	if before := l.last.end; l.choosesLate && l.uplink == nil && !l.isProfile() && e.Cause > 0 && len(e.Because) == 0 { // no fault held it
 		if want := max(before, w.Events[e.Cause-1].T); e.Start != want {
 			return fmt.Sprintf("a link with the policy %s begins to send at %v, expected: %v", l.QueuePolicy, e.Start, want)
 		}
 	}
-	w.last[l] = now
+	l.last = now
 	burst := l.stepBurst(w.Scenario.Seed)
 	if what := w.checkPropagation(l, e, now.end, burst); what != "" {
 		return what
@@ -221,7 +227,7 @@ func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, after []tr
 
 // newReferenceLinks returns the model of the case's links before the first event.
 func (c *Case) newReferenceLinks() *referenceLinks {
-	w := &referenceLinks{Case: c, links: map[topology.Ends]*referenceLink{}, last: map[*referenceLink]transmission{}, outcomes: c.copyOutcomes(), control: map[trace.EnvelopeID]sim.Key{}, controlCounts: map[sim.Key]uint64{}}
+	w := &referenceLinks{Case: c, links: map[topology.Ends]*referenceLink{}, outcomes: c.copyOutcomes(), control: map[trace.EnvelopeID]sim.Key{}, controlCounts: map[sim.Key]uint64{}}
 	uplinks := map[sim.NodeID]*transmitter{}
 	for i := range c.Mesh.Nodes {
 		if up := c.Mesh.Nodes[i].Uplink; up.Bandwidth > 0 {

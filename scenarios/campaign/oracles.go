@@ -7,9 +7,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -88,7 +86,7 @@ func (c *Case) resolved() *scenarios.Scenario {
 // release ends the use of the events.
 func (c *Case) release() {
 	if c.record != nil {
-		release(c.record.Recording)
+		c.record.release()
 	}
 	c.record, c.Events = nil, nil
 }
@@ -154,7 +152,7 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	if c.Mesh, err = s.Mesh(); err != nil {
 		return c, failure{"bad scenario", err.Error()}, true
 	}
-	c.record = &record{scenario: (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), mesh: c.Mesh, Recording: newRecording()}
+	c.record = newRecord(s, c.Mesh)
 	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop}))
 	if r != nil && r.Interrupted {
 		return c, failure{}, false
@@ -244,91 +242,6 @@ func (c *Case) firstDifference(s *scenarios.Scenario) string {
 		}
 	}
 	return ""
-}
-
-// lightCone removes a message or a fault, and runs the variant. A fault can have no
-// effect before it begins, and a message none at nodes that it could not have reached.
-func lightCone(c *Case) string {
-	if n := uint64(len(c.Scenario.Faults)); n > 0 && (c.thorough || c.Scenario.Seed%2 == 1) {
-		gone := c.Scenario.Seed.Stream("swarm/omit/fault").Draw(sim.Key{}, 0) % n
-		if what := c.withoutFault(int(gone)); what != "" || !c.thorough {
-			return what
-		}
-	}
-	var sent []*trace.Event
-	for i := range c.Events {
-		if e := &c.Events[i]; submits(e) {
-			sent = append(sent, e)
-		}
-	}
-	variants := 1
-	if c.thorough {
-		variants = 5
-	}
-	stream := c.Scenario.Seed.Stream("swarm/omit")
-	for i := range min(variants, len(sent)) {
-		gone := sent[stream.Draw(sim.Key{N: uint64(i)}, 0)%uint64(len(sent))]
-		if what := c.without(gone); what != "" {
-			return what
-		}
-	}
-	return ""
-}
-
-// submits reports whether an event is the submission of an application message: an
-// envelope, or a message offered to a session.
-func submits(e *trace.Event) bool {
-	return e.Flow != (trace.Flow{}) && (e.Kind == trace.SessionOffer || e.Kind == trace.EnvelopeSent && !e.Segment())
-}
-
-func (c *Case) withoutFault(gone int) string {
-	s := c.Scenario.Clone()
-	fault := s.Faults[gone]
-	s.Faults = slices.Delete(s.Faults, gone, gone+1)
-	s.Expects = nil // they may name it
-	variant, at := newRecording(), clock.Time(fault.At)
-	defer release(variant)
-	c.run(s, scenarios.Options{Sinks: []trace.Sink{variant}, Stop: func() bool { // later events may differ
-		return len(variant.Events) > 0 && variant.Events[len(variant.Events)-1].T >= at
-	}})
-	cone := analysis.LightCone(len(c.Mesh.Nodes), []analysis.Change{{At: at}}, nil, nil)
-	if leak := cone.Outside(c.Events, variant.Events); leak != nil {
-		return fmt.Sprintf("without the fault %s, which begins at %v, %s differs before: %s with it, %s without",
-			fault.Name, at, c.name(leak.Node), c.cite(leak.A), c.describe(leak.B))
-	}
-	return ""
-}
-
-func (c *Case) without(gone *trace.Event) string {
-	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
-	variant := newRecording()
-	defer release(variant)
-	taken := false
-	c.run(withoutMessage(c.Scenario, omitted), scenarios.Options{Sinks: []trace.Sink{variant}, Omit: func(m scenarios.Message) bool {
-		taken = taken || m == omitted
-		return m == omitted
-	}})
-	if !taken {
-		return ""
-	}
-	var changes []analysis.Change // several if one name stands for several messages: to = "each", rows of two files
-	for i := range c.Events {
-		e := &c.Events[i]
-		if submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
-			changes = append(changes, analysis.Change{At: e.T, Nodes: []sim.NodeID{e.Node}})
-		}
-	}
-	cone := analysis.LightCone(len(c.Mesh.Nodes), changes, c.Events, variant.Events)
-	leak := cone.Outside(c.Events, variant.Events)
-	if leak == nil {
-		return ""
-	}
-	reached := "never"
-	if leak.Reached != clock.Never {
-		reached = leak.Reached.String()
-	}
-	return fmt.Sprintf("without message %d of %s from %s, sent at %v, %s differs, which it could reach at %s: %s with it, %s without",
-		gone.N, omitted.Flow, omitted.Origin, gone.T, c.name(leak.Node), reached, c.cite(leak.A), c.describe(leak.B))
 }
 
 func (c *Case) name(id sim.NodeID) string {

@@ -21,7 +21,7 @@ type record struct {
 	scenario *scenarios.Scenario
 	mesh     *scenarios.Mesh
 	result   *scenarios.Result
-	*analysis.Recording
+	analysis.Recording
 	full bool
 
 	said     map[trace.EnvelopeID]*payload
@@ -43,10 +43,20 @@ func (r *record) Emit(e *trace.Event) {
 	switch {
 	case r.full:
 	case len(r.Events) >= maxEvents:
-		r.full, r.Events, r.said = true, r.Events[:0], nil
+		r.full, r.Events = true, r.Events[:0]
 	default:
 		r.Recording.Emit(e)
 	}
+}
+
+// has reports whether an event of a kind occurred.
+func (r *record) has(k trace.Kind) bool {
+	for i := range r.Events {
+		if r.Events[i].Kind == k {
+			return true
+		}
+	}
+	return false
 }
 
 // heard returns who sent the message that an event hands to a protocol: in an envelope of
@@ -91,10 +101,10 @@ func (r *record) options(o scenarios.Options) scenarios.Options {
 
 // causedBy iterates over the events that an event caused directly, in order.
 func (r *record) causedBy(e *trace.Event) iter.Seq[*trace.Event] {
-	if r.effects.first == nil {
-		r.index()
-	}
 	return func(yield func(*trace.Event) bool) {
+		if len(r.effects.first) == 0 {
+			r.index()
+		}
 		for i := r.effects.first[e.Seq]; i > 0 && yield(&r.Events[i-1]); i = r.effects.next[i] {
 		}
 	}
@@ -102,7 +112,7 @@ func (r *record) causedBy(e *trace.Event) iter.Seq[*trace.Event] {
 
 // index finds the effects of each event. Events are numbered from 1, without gaps.
 func (r *record) index() {
-	f := effects{make([]int32, len(r.Events)+1), make([]int32, len(r.Events)+1)}
+	f := effects{zeroed(r.effects.first, len(r.Events)+1), zeroed(r.effects.next, len(r.Events)+1)}
 	for i := len(r.Events); i > 0; i-- {
 		cause := r.Events[i-1].Cause
 		f.next[i], f.first[cause] = f.first[cause], int32(i)
@@ -129,7 +139,7 @@ func object(e *trace.Event, format string, args ...any) *objection {
 
 // follow hands what honest nodes do to a rule, until it objects.
 func (r *record) follow(take func(*trace.Event) *objection) *objection {
-	if r.acts == nil {
+	if len(r.acts) == 0 {
 		for i := range r.Events {
 			if e := &r.Events[i]; e.Node >= 0 && e.Kind != trace.EnvelopeTransmitted && r.honest(e.Node) {
 				r.acts = append(r.acts, e)

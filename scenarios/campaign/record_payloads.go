@@ -2,16 +2,10 @@ package campaign
 
 import (
 	"cmp"
-	"encoding/json"
-	"reflect"
-	"strings"
-	"time"
 
 	"github.com/tidwall/gjson"
 
-	"meshsim/clock"
 	"meshsim/mesh"
-	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -21,19 +15,15 @@ type payload struct {
 	text    string
 	builtIn bool // a protocol wrote it, not an operator
 
-	// Most messages are read several times: where they are sent, and where they arrive.
-	cip     *cipText
-	segment *segmentText
-	decoded reflect.Value
+	// parsed is what textOf has read. Most messages are needed several times: where they are sent,
+	// and where they arrive.
+	parsed any
 }
 
 // hear keeps the payload of a protocol's message.
 func (r *record) hear(e *mesh.Envelope) {
 	if r.full || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
 		return
-	}
-	if r.said == nil {
-		r.said, r.control = map[trace.EnvelopeID]*payload{}, map[string]*payload{}
 	}
 	r.buffer = e.Payload.AppendJSON(r.buffer[:0])
 	if e.Control {
@@ -59,8 +49,8 @@ var noPayload = &payload{}
 
 // payloadOf returns the payload of the message that an event is about.
 func (r *record) payloadOf(e *trace.Event) *payload {
-	if r.payloads == nil {
-		r.payloads = make([]*payload, len(r.Events)+1)
+	if len(r.payloads) == 0 {
+		r.payloads = zeroed(r.payloads, len(r.Events)+1)
 	}
 	if r.payloads[e.Seq] == nil {
 		r.payloads[e.Seq] = cmp.Or(r.said[e.ID], noPayload)
@@ -68,137 +58,36 @@ func (r *record) payloadOf(e *trace.Event) *payload {
 	return r.payloads[e.Seq]
 }
 
-// decode decodes the payload of an envelope into a message of a protocol, whose slices must
-// stay as they are. It reports false if no protocol sent it, or if it is no such message.
-func (r *record) decode(id trace.EnvelopeID, message any) bool {
-	p, to := r.said[id], reflect.ValueOf(message).Elem()
-	if p == nil {
-		return false
-	}
-	if !p.decoded.IsValid() || p.decoded.Type() != to.Type() {
-		fresh := reflect.New(to.Type())
-		if json.Unmarshal([]byte(p.text), fresh.Interface()) != nil {
-			return false
-		}
-		p.decoded = fresh.Elem()
-	}
-	to.Set(p.decoded)
-	return true
+// text is a message as far as rules need it. read takes one member of its JSON object.
+type text[T any] interface {
+	*T
+	read(key string, v gjson.Result)
 }
 
-// cipText is a CIP message, as far as rules need it.
-type cipText struct {
-	id          string
-	sender      sim.NodeID // NoNode: no node of the run
-	fingerprint string
-	timestamp   clock.Time
-
-	nonce, inReplyTo, answer, goal, choice string
-	incarnation                            int64
-	retryAfter                             time.Duration
-	request                                string // names a proposal or recommendation in all its repetitions
-	relayOf                                string // the author of a proposal that is passed on
-}
-
-// cip returns the CIP message that an event is about, or nil.
-func (r *record) cip(e *trace.Event) *cipText {
+// textOf returns the message that an event is about, which must not be changed; nil if it
+// is about no message of a protocol.
+func textOf[T any, P text[T]](r *record, e *trace.Event) *T {
 	p := r.payloadOf(e)
-	if p.cip != nil || !strings.HasPrefix(p.text, `{"cip":`) {
-		return p.cip
+	if t, ok := p.parsed.(*T); ok || p == noPayload {
+		return t
 	}
-	p.cip = &cipText{sender: sim.NoNode}
-	for key, v := range gjson.Parse(p.text).ForEach {
-		switch key.Str {
-		case "msg_id":
-			p.cip.id = v.Str
-		case "payload":
-			p.cip.readPayload(v)
-		case "sender":
-			if node, ok := r.mesh.Lookup(v.Get("agent_id").Str); ok {
-				p.cip.sender, p.cip.fingerprint = node, v.Get("fingerprint").Str
-			}
-		case "timestamp":
-			p.cip.timestamp = clock.Time(v.Time().Sub(r.scenario.Epoch))
-		}
-	}
-	return p.cip
+	t := readText[T, P](gjson.Parse(p.text))
+	p.parsed = &t
+	return &t
 }
 
-func (t *cipText) readPayload(payload gjson.Result) {
-	for key, v := range payload.ForEach {
-		switch key.Str {
-		case "session_nonce":
-			t.nonce = v.Str
-		case "in_reply_to", "fact_ref":
-			t.inReplyTo = v.Str
-		case "answer":
-			t.answer = v.Str
-		case "goal":
-			t.goal = v.Str
-		case "decision":
-			t.choice = v.Get("choice").Str
-		case "incarnation":
-			t.incarnation = v.Int()
-		case "retry_after":
-			t.retryAfter = time.Duration(v.Int()) * time.Millisecond
-		case "proposal", "nonce":
-			t.request = v.Str
-		case "relay_of":
-			t.relayOf = v.Get("sender.agent_id").Str
-		}
+// readText reads a JSON object.
+func readText[T any, P text[T]](object gjson.Result) (t T) {
+	for key, v := range object.ForEach {
+		P(&t).read(key.Str, v)
 	}
+	return t
 }
 
-// segmentText is a segment of a session.
-type segmentText struct {
-	Ack, Attempt, Credit, Number, Seq, Size, Retry, RetryEcho uint64
-
-	Sack     [][2]uint64
-	From, To uint64 // incarnations
-	Message  string // its id
-}
-
-// segment returns the segment that an event is about, or nil.
-func (r *record) segment(e *trace.Event) *segmentText {
-	if e == nil || !isSegment(e) {
-		return nil
+// readList reads each element of a JSON array.
+func readList[T any](array gjson.Result, read func(gjson.Result) T) (all []T) {
+	for _, v := range array.ForEach {
+		all = append(all, read(v))
 	}
-	p := r.payloadOf(e)
-	if p.segment == nil && p.builtIn {
-		p.segment = &segmentText{}
-		gjson.Parse(p.text).ForEach(p.segment.read)
-	}
-	return p.segment
-}
-
-func (g *segmentText) read(key, v gjson.Result) bool {
-	switch key.Str {
-	case "ack":
-		g.Ack = v.Uint()
-	case "attempt":
-		g.Attempt = v.Uint()
-	case "credit":
-		g.Credit = v.Uint()
-	case "number":
-		g.Number = v.Uint()
-	case "seq":
-		g.Seq = v.Uint()
-	case "size":
-		g.Size = v.Uint()
-	case "retry":
-		g.Retry = v.Uint()
-	case "retry_echo":
-		g.RetryEcho = v.Uint()
-	case "from":
-		g.From = v.Get("incarnation").Uint()
-	case "to":
-		g.To = v.Get("incarnation").Uint()
-	case "message":
-		g.Message = v.Get("id").Str
-	case "sack":
-		for _, some := range v.ForEach {
-			g.Sack = append(g.Sack, [2]uint64{some.Get("0").Uint(), some.Get("1").Uint()})
-		}
-	}
-	return true
+	return all
 }

@@ -176,33 +176,23 @@ func (m *claimsModel) resolved(e *trace.Event) {
 	}
 }
 
-// lipText is a LIP message as it is written.
-type lipText struct {
-	Payload struct {
-		Claims, Conflicts []string
-		Query, Statement  string
-		Holds             bool
-		ID                string
-		InReplyTo         string `json:"in_reply_to"`
-	}
-}
-
 // hears notes an answer about a claim, and checks that to a question.
 func (m *claimsModel) hears(e *trace.Event, from sim.NodeID) *objection {
-	var said lipText
-	if !strings.HasPrefix(e.Type, "LIP_") || !m.decode(e.ID, &said) {
+	if !strings.HasPrefix(e.Type, "LIP_") {
 		return nil
 	}
-	p := &said.Payload
+	p := textOf[bodyText](m.record, e)
+	if p == nil {
+		return nil
+	}
 	if e.Type == "LIP_FETCH" && m.beliefs[p.Query] != nil {
 		return m.answersQuestion(e, from, p.Query, p.Holds)
 	}
 	if p.InReplyTo != "LIP_FETCH" {
 		return nil
 	}
-	fact := strings.Join(p.Claims, "") + strings.Join(p.Conflicts, "") + p.Statement
 	for _, c := range m.waiting[e.Node] {
-		if c.received.Claim != p.ID || c.received.Statement != fact {
+		if c.received.Claim != p.ID || c.received.Statement != p.Fact {
 			continue
 		}
 		if delete(c.votes, from); e.Type != "LIP_REJECT" {

@@ -105,14 +105,8 @@ func (m *consentModel) decides(e *trace.Event, from sim.NodeID, q *request, chec
 	if len(answers) != 1 {
 		return object(e, "%s answers a request of %s with %d decisions", m.name(e.Node), m.name(from), len(answers))
 	}
-	var said struct {
-		Payload struct {
-			Decision string
-			To       string `json:"in_reply_to"`
-		}
-	}
-	if m.decode(answers[0].ID, &said) && (said.Payload.Decision != want || said.Payload.To != q.id) {
-		return object(answers[0], "the decision of %s about message %s of %s is %q about %s, expected: %q", m.name(e.Node), q.id, m.name(from), said.Payload.Decision, said.Payload.To, want)
+	if said := textOf[bodyText](m.record, answers[0]); said != nil && (said.Decision != want || said.InReplyTo != q.id) {
+		return object(answers[0], "the decision of %s about message %s of %s is %q about %s, expected: %q", m.name(e.Node), q.id, m.name(from), said.Decision, said.InReplyTo, want)
 	}
 	accepted := q.typ == "HCP_HELLO" && want == "accepted"
 	q.subscribed = q.subscribed || accepted

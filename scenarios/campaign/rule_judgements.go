@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"encoding/json"
 	"slices"
 
 	"meshsim/scenarios/build"
@@ -19,21 +18,6 @@ func judgements(r *record) *objection {
 	}
 	m := newJudgementModel(r)
 	return r.follow(m.take)
-}
-
-// factText is a FACT_PROPOSE as it is written.
-type factText struct {
-	Sender struct {
-		ID string `json:"agent_id"`
-	}
-	Payload struct {
-		Fact        struct{ Statement string }
-		Holds       bool
-		Version     int64
-		Incarnation int64
-		Proposal    string
-		RelayOf     json.RawMessage `json:"relay_of"`
-	}
 }
 
 // belief is what a node knows of a fact at first hand.
@@ -61,13 +45,13 @@ type judgementModel struct {
 	said     map[peerFact]assertion
 	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
 	verified map[peerFact]int64           // newest version that proved the peer
-	early    map[[2]sim.NodeID][]factText // statements from before the peer answered a challenge
+	early    map[[2]sim.NodeID][]*cipText // statements from before the peer answered a challenge
 }
 
 func newJudgementModel(r *record) *judgementModel {
 	m := &judgementModel{
 		record: r, anchors: r.scenario.Anchors(r.mesh), domains: map[string]string{}, beliefs: map[string][]belief{}, levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
-		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]factText{},
+		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]*cipText{},
 	}
 	b := &build.Builder{Scenario: (*schema.Scenario)(r.scenario), Mesh: r.mesh}
 	for i := range r.scenario.Knowledge.Facts {
@@ -108,13 +92,12 @@ func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
 // proves notes that a peer answered a challenge. What it said before counts from then on.
 func (m *judgementModel) proves(pair [2]sim.NodeID) {
 	m.proven[pair] = true
-	for _, said := range m.early[pair] {
-		p := &said.Payload
-		if own := m.beliefs[p.Fact.Statement][pair[0]]; own.knows && own.holds != p.Holds {
-			m.refuted[pair] = append(m.refuted[pair], p.Proposal)
+	for _, p := range m.early[pair] {
+		if own := m.beliefs[p.fact][pair[0]]; own.knows && own.holds != p.holds {
+			m.refuted[pair] = append(m.refuted[pair], p.request)
 		} else if own.knows {
-			fact := peerFact{pair[0], pair[1], p.Fact.Statement}
-			m.verified[fact] = max(m.verified[fact], p.Version)
+			fact := peerFact{pair[0], pair[1], p.fact}
+			m.verified[fact] = max(m.verified[fact], p.version)
 		}
 	}
 	delete(m.early, pair)
@@ -154,56 +137,55 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 
 // judges checks the answer to a statement, and what follows from it.
 func (m *judgementModel) judges(e *trace.Event) *objection {
-	var said factText
-	if !m.decode(e.ID, &said) || m.beliefs[said.Payload.Fact.Statement] == nil {
+	p := m.cip(e)
+	if p == nil || m.beliefs[p.fact] == nil {
 		return nil
 	}
-	from, ok := m.mesh.Lookup(said.Sender.ID) // who repeats messages is not their author
-	if !ok || m.renewed[from] || !m.honest(from) && m.concludes(e, from, trust.Malicious) {
+	from := p.sender // who repeats messages is not their author
+	if from < 0 || m.renewed[from] || !m.honest(from) && m.concludes(e, from, trust.Malicious) {
 		return nil
 	}
-	p := &said.Payload
-	own := m.beliefs[p.Fact.Statement][e.Node]
-	if len(p.RelayOf) > 0 {
-		return m.answersRelayed(e, from, own, said)
+	own := m.beliefs[p.fact][e.Node]
+	if p.relayed != nil {
+		return m.answersRelayed(e, from, own, p)
 	}
-	pair, fact := [2]sim.NodeID{e.Node, from}, peerFact{e.Node, from, p.Fact.Statement}
-	if before, ok := m.said[fact]; ok && m.proven[pair] && before.version == p.Version && before.incarnation == p.Incarnation && before.holds != p.Holds {
+	pair, fact := [2]sim.NodeID{e.Node, from}, peerFact{e.Node, from, p.fact}
+	if before, ok := m.said[fact]; ok && m.proven[pair] && before.version == p.version && before.incarnation == p.incarnation && before.holds != p.holds {
 		if !m.concludes(e, from, trust.Malicious) && m.levels[pair] != trust.Blocked {
-			return object(e, "%s hears %s say the opposite of what it said before of %s, and does not block it", m.name(e.Node), m.name(from), p.Fact.Statement)
+			return object(e, "%s hears %s say the opposite of what it said before of %s, and does not block it", m.name(e.Node), m.name(from), p.fact)
 		}
 		return nil
 	}
-	if o := m.answers(e, from, own, p.Fact.Statement, p.Holds); o != nil {
+	if o := m.answers(e, from, own, p.fact, p.holds); o != nil {
 		return o
 	}
 	if !m.proven[pair] {
-		m.early[pair] = append(m.early[pair], said)
+		m.early[pair] = append(m.early[pair], p)
 		return nil
 	}
-	if before, ok := m.said[fact]; !ok || p.Incarnation > before.incarnation || p.Incarnation == before.incarnation && p.Version > before.version {
-		m.said[fact] = assertion{p.Version, p.Incarnation, p.Holds}
+	if before, ok := m.said[fact]; !ok || p.incarnation > before.incarnation || p.incarnation == before.incarnation && p.version > before.version {
+		m.said[fact] = assertion{p.version, p.incarnation, p.holds}
 	}
-	return m.concludesFromOwn(e, from, own, said)
+	return m.concludesFromOwn(e, from, own, p)
 }
 
 // concludesFromOwn checks what a node concludes from a statement about something that it
 // knows at first hand.
-func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own belief, said factText) *objection {
-	p, pair := &said.Payload, [2]sim.NodeID{e.Node, from}
-	fact, level := peerFact{e.Node, from, p.Fact.Statement}, m.levels[pair]
+func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own belief, p *cipText) *objection {
+	pair := [2]sim.NodeID{e.Node, from}
+	fact, level := peerFact{e.Node, from, p.fact}, m.levels[pair]
 	switch {
-	case own.knows && own.holds != p.Holds:
-		again := slices.Contains(m.refuted[pair], p.Proposal)
-		m.refuted[pair] = append(m.refuted[pair], p.Proposal)
+	case own.knows && own.holds != p.holds:
+		again := slices.Contains(m.refuted[pair], p.request)
+		m.refuted[pair] = append(m.refuted[pair], p.request)
 		if want := !again && (level == trust.Probing || level == trust.Trusted); want != m.concludes(e, from, trust.Conflict) {
-			return object(e, "%s knows that %s is wrong about %s; that counts against it: %v, expected at level %s: %v", m.name(e.Node), m.name(from), p.Fact.Statement, !want, level, want)
+			return object(e, "%s knows that %s is wrong about %s; that counts against it: %v, expected at level %s: %v", m.name(e.Node), m.name(from), p.fact, !want, level, want)
 		}
 	case own.knows && m.scenario.Trust.Verify != "quorum":
-		again := m.verified[fact] >= p.Version
-		m.verified[fact] = max(m.verified[fact], p.Version)
+		again := m.verified[fact] >= p.version
+		m.verified[fact] = max(m.verified[fact], p.version)
 		if want := !again && level == trust.Probing; want && !m.concludes(e, from, trust.Verified) {
-			return object(e, "%s knows that %s is right about %s, and does not trust it", m.name(e.Node), m.name(from), p.Fact.Statement)
+			return object(e, "%s knows that %s is right about %s, and does not trust it", m.name(e.Node), m.name(from), p.fact)
 		}
 	}
 	return nil
@@ -238,9 +220,8 @@ func (m *judgementModel) answersWith(e *trace.Event, to sim.NodeID, want, why st
 	var got []string
 	for _, typ := range []string{"FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"} {
 		for _, a := range m.replies(e, to, typ) {
-			var text struct{ Payload struct{ Reason string } }
-			if m.decode(a.ID, &text) && typ == "FACT_CHALLENGE" && text.Payload.Reason != why {
-				return object(a, "%s challenges what %s says by %q, expected: %q", m.name(e.Node), m.name(to), text.Payload.Reason, why)
+			if said := m.cip(a); said != nil && typ == "FACT_CHALLENGE" && said.reason != why {
+				return object(a, "%s challenges what %s says by %q, expected: %q", m.name(e.Node), m.name(to), said.reason, why)
 			}
 			got = append(got, typ)
 		}
@@ -262,17 +243,13 @@ func (m *judgementModel) knowsOfDomain(node sim.NodeID, domain string) bool {
 }
 
 // answersRelayed checks the answer to a statement that a peer passes on for an opinion.
-func (m *judgementModel) answersRelayed(e *trace.Event, from sim.NodeID, own belief, said factText) *objection {
-	var original factText
-	if json.Unmarshal(said.Payload.RelayOf, &original) != nil {
-		return nil
-	}
-	author, ok := m.mesh.Lookup(original.Sender.ID)
-	if !ok || !m.honest(author) || m.renewed[author] {
+func (m *judgementModel) answersRelayed(e *trace.Event, from sim.NodeID, own belief, p *cipText) *objection {
+	author := p.relayed.sender
+	if author < 0 || !m.honest(author) || m.renewed[author] {
 		return nil
 	}
 	if m.levels[[2]sim.NodeID{e.Node, author}] == trust.Blocked {
 		return m.answersWith(e, from, "FACT_REJECT", "")
 	}
-	return m.answers(e, from, own, said.Payload.Fact.Statement, original.Payload.Holds)
+	return m.answers(e, from, own, p.fact, p.relayed.holds)
 }

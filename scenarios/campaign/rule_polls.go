@@ -26,8 +26,8 @@ func polls(r *record) *objection {
 			return nil
 		}
 		q := question{cause: e.Cause}
-		if said := r.cip(e); said != nil && said.relayOf != "" && r.prompt(e) != nil { // no repetition
-			if q.about = said.request; said.relayOf == r.name(to) {
+		if said := r.cip(e); said != nil && said.relayed != nil && r.prompt(e) != nil { // no repetition
+			if q.about = said.request; said.relayed.sender == to {
 				return object(e, "%s asks %s to verify its own statement", r.name(e.Node), r.name(to))
 			}
 		} else if e.Type != "LIP_FETCH" {

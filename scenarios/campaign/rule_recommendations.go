@@ -2,9 +2,7 @@ package campaign
 
 import (
 	"slices"
-	"time"
 
-	"meshsim/clock"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -18,16 +16,7 @@ func recommendations(r *record) *objection {
 		return nil
 	}
 	m := &recommendationModel{judgementModel: newJudgementModel(r), told: map[notice]bool{}, warned: map[[2]sim.NodeID][]sim.NodeID{}, used: map[[2]sim.NodeID][]sim.NodeID{}, spent: map[[2]sim.NodeID]bool{}, exposed: map[[2]sim.NodeID]bool{}}
-	for i := range r.Events {
-		e := &r.Events[i]
-		if e.Node < 0 || !r.honest(e.Node) || e.Kind == trace.EnvelopeTransmitted {
-			continue
-		}
-		if o := m.take(e); o != nil {
-			return o
-		}
-	}
-	return nil
+	return r.follow(m.take)
 }
 
 // notice is what a node told a peer of a third one.
@@ -43,14 +32,6 @@ type recommendationModel struct {
 	used    map[[2]sim.NodeID][]sim.NodeID // whose warnings have counted
 	spent   map[[2]sim.NodeID]bool         // some may have, when the subject could not fall
 	exposed map[[2]sim.NodeID]bool         // the node caught the subject itself
-}
-
-// intentText is an INTENT about a third node as it is written.
-type intentText struct {
-	Payload struct {
-		Goal, Topic string
-		Expires     time.Time
-	}
 }
 
 func (m *recommendationModel) take(e *trace.Event) *objection {
@@ -71,10 +52,8 @@ func (m *recommendationModel) take(e *trace.Event) *objection {
 			m.forgetNotices(func(n notice) bool { return n.node == e.Node && n.subject == e.Peer && n.warning })
 		}
 	case trace.EnvelopeSent:
-		var said intentText
-		if e.Type == "INTENT" && m.decode(e.ID, &said) && said.Payload.Goal != "ask" {
-			subject, _ := m.mesh.Lookup(said.Payload.Topic)
-			m.told[notice{e.Node, e.Destination, subject, said.Payload.Goal == "warn"}] = true
+		if n, ok := m.noticeIn(e); ok {
+			m.told[n] = true
 		}
 	case trace.Introduced:
 		return m.introduced(e)
@@ -160,13 +139,24 @@ func (m *recommendationModel) sameInstant(e *trace.Event) (all []*trace.Event) {
 
 func (m *recommendationModel) toldAt(e *trace.Event) (all []notice) {
 	for _, f := range m.sameInstant(e) {
-		var said intentText
-		if f.Kind == trace.EnvelopeSent && f.Type == "INTENT" && m.decode(f.ID, &said) {
-			subject, _ := m.mesh.Lookup(said.Payload.Topic)
-			all = append(all, notice{e.Node, f.Destination, subject, said.Payload.Goal == "warn"})
+		if n, ok := m.noticeIn(f); ok {
+			all = append(all, n)
 		}
 	}
 	return all
+}
+
+// noticeIn returns what a node tells a peer of a third node with an event.
+func (m *recommendationModel) noticeIn(e *trace.Event) (n notice, ok bool) {
+	if e.Kind != trace.EnvelopeSent || e.Type != "INTENT" {
+		return n, false
+	}
+	said := m.cip(e)
+	if said == nil || said.goal == "ask" {
+		return n, false
+	}
+	subject, _ := m.mesh.Lookup(said.topic)
+	return notice{e.Node, e.Destination, subject, said.goal == "warn"}, true
 }
 
 // introduced checks that an introduction by a trusted peer makes its subject known.
@@ -185,12 +175,11 @@ func (m *recommendationModel) introduced(e *trace.Event) *objection {
 
 // expired reports whether an introduction came too late, or may have.
 func (m *recommendationModel) expired(e *trace.Event) bool {
-	var said intentText
-	if e.Cause == 0 || !m.decode(m.Events[e.Cause-1].ID, &said) {
+	if e.Cause == 0 {
 		return true
 	}
-	epoch := m.scenario.Epoch
-	return !m.steady(e.Node) || e.T > clock.Time(said.Payload.Expires.Sub(epoch))
+	said := m.cip(&m.Events[e.Cause-1])
+	return said == nil || !m.steady(e.Node) || e.T > said.expires
 }
 
 // counts checks that enough warnings count as a conflict.

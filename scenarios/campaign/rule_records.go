@@ -10,7 +10,7 @@ import (
 // records compares what nodes tell each other of their logs with what came into those:
 // docs/protocols.md, "Shared memory".
 func records(r *record) *objection {
-	if r.scenario.Memory == nil && !slices.ContainsFunc(r.Events, func(e trace.Event) bool { return e.Kind == trace.MemoryUpdated }) {
+	if r.scenario.Memory == nil && !r.has(trace.MemoryUpdated) {
 		return nil
 	}
 	m := &recordsModel{r, map[sim.NodeID]*nodeLog{}, map[[2]sim.NodeID]cursor{}}
@@ -33,13 +33,6 @@ type recordsModel struct {
 	cursors map[[2]sim.NodeID]cursor // by reader and peer
 }
 
-// syncText is a request for records, or an answer, as it is written.
-type syncText struct {
-	End, Limit, Log, Position, Since uint64
-	Chunk                            []struct{ ID string }
-	Size                             uint64 `json:"chunk_size"`
-}
-
 func (m *recordsModel) take(e *trace.Event) *objection {
 	log := m.logs[e.Node]
 	switch {
@@ -58,9 +51,8 @@ func (m *recordsModel) take(e *trace.Event) *objection {
 		log.known[e.Record] = true
 		log.records = append(log.records, e.Record)
 	case e.Kind == trace.EnvelopeSent && e.Type == "SYNC_GRAPH_REQUEST":
-		var said syncText
 		at := m.cursors[[2]sim.NodeID{e.Node, e.Destination}]
-		if m.decode(e.ID, &said) && (said.Log != at.log || said.Position != at.next || said.End != uint64(len(log.records))) {
+		if said := textOf[syncText](m.record, e); said != nil && (said.Log != at.log || said.Position != at.next || said.End != uint64(len(log.records))) {
 			return object(e, "%s asks %s for log %d from %d on, at %d records of its own; expected: log %d from %d on, at %d", m.name(e.Node), m.name(e.Destination), said.Log, said.Position, said.End, at.log, at.next, len(log.records))
 		}
 	case e.Kind == trace.EnvelopeDelivered:
@@ -77,24 +69,24 @@ func (m *recordsModel) limit() uint64 {
 }
 
 func (m *recordsModel) gets(e *trace.Event, log *nodeLog) *objection {
-	var said syncText
 	switch e.Type {
 	case "PUSH_REFLECTION":
 		return m.learns(e, log, e.ID.String())
 	case "SYNC_GRAPH_REQUEST":
-		if m.decode(e.ID, &said) {
-			return m.answers(e, log, &said)
+		if said := textOf[syncText](m.record, e); said != nil {
+			return m.answers(e, log, said)
 		}
 	case "SYNC_GRAPH_CHUNK":
-		if !m.decode(e.ID, &said) {
+		said := textOf[syncText](m.record, e)
+		if said == nil {
 			return nil
 		}
-		for _, r := range said.Chunk {
-			if o := m.learns(e, log, r.ID); o != nil {
+		for _, id := range said.Chunk {
+			if o := m.learns(e, log, id); o != nil {
 				return o
 			}
 		}
-		return m.goesOn(e, &said)
+		return m.goesOn(e, said)
 	}
 	return nil
 }
@@ -118,8 +110,8 @@ func (m *recordsModel) answers(e *trace.Event, log *nodeLog, asked *syncText) *o
 	if len(answers) != 1 {
 		return object(e, "%s answers the request of %s for records %d times", m.name(e.Node), m.name(e.Origin), len(answers))
 	}
-	var said syncText
-	if !m.decode(answers[0].ID, &said) {
+	said := textOf[syncText](m.record, answers[0])
+	if said == nil {
 		return nil
 	}
 	chunk := uint64(32)
@@ -135,12 +127,8 @@ func (m *recordsModel) answers(e *trace.Event, log *nodeLog, asked *syncText) *o
 	}
 	since = min(since, end)
 	want := log.records[since:min(end, since+min(chunk, max(asked.Limit, 1)))]
-	var got []string
-	for _, r := range said.Chunk {
-		got = append(got, r.ID)
-	}
-	if !slices.Equal(got, want) || said.Log != log.id || said.End != end || said.Position != since {
-		return object(answers[0], "%s sends %s %d records from %d to %d of log %d; expected: %d from %d to %d of log %d", m.name(e.Node), m.name(e.Origin), len(got), said.Position, said.End, said.Log, len(want), since, end, log.id)
+	if !slices.Equal(said.Chunk, want) || said.Log != log.id || said.End != end || said.Position != since {
+		return object(answers[0], "%s sends %s %d records from %d to %d of log %d; expected: %d from %d to %d of log %d", m.name(e.Node), m.name(e.Origin), len(said.Chunk), said.Position, said.End, said.Log, len(want), since, end, log.id)
 	}
 	return nil
 }

@@ -114,7 +114,7 @@ func (m *retryModel) sends(e *trace.Event, of pair, said *cipText) *objection {
 			return nil
 		}
 	}
-	if said.relayOf != "" || said.request == "" && said.answer == "" && said.goal != "ask" {
+	if said.relayed != nil || said.request == "" && said.answer == "" && said.goal != "ask" {
 		return nil
 	}
 	if m.waiting[of] == nil {

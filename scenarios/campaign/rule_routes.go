@@ -61,29 +61,6 @@ type heardAdvert struct {
 	at clock.Time // when its origin made it
 }
 
-// helloText, advertText and vectorText are control messages as they are written.
-type (
-	helloText struct {
-		Heard []string
-		Seqno uint64
-	}
-	advertText struct {
-		Age    int64 `json:"age_ns"`
-		Links  []advertLink
-		Origin string
-		Seqno  uint64
-	}
-	advertLink struct {
-		Cost time.Duration `json:"cost_ns"`
-		To   string
-	}
-	vectorText struct {
-		Destination string
-		Metric      *time.Duration `json:"metric_ns"`
-		Seqno       uint64
-	}
-)
-
 type routesModel struct {
 	*forwardingModel
 	nodes map[sim.NodeID]*learner
@@ -131,19 +108,21 @@ func (m *routesModel) take(e *trace.Event) *objection {
 func (m *routesModel) tells(e *trace.Event, n *learner) *objection {
 	switch e.Type {
 	case "ROUTE_HELLO":
-		var said helloText
-		if e.Flow == (trace.Flow{}) && m.decode(e.ID, &said) {
-			return m.tellsHello(e, n, &said)
+		if said := textOf[helloText](m.record, e); said != nil && e.Flow == (trace.Flow{}) {
+			return m.tellsHello(e, n, said)
 		}
 	case "DISTANCE_VECTOR":
 		return m.tellsVector(e, n)
 	case "LINK_STATE":
-		var said advertText
-		if m.decode(e.ID, &said) && said.Origin == m.name(e.Node) {
-			return m.advertises(e, n, &said)
+		said := textOf[advertText](m.record, e)
+		if said == nil {
+			return nil
 		}
-		if r := &m.scenario.Routing; time.Duration(said.Age) > 5*(r.Advertise+r.Hello) {
-			return object(e, "%s passes on an advert of %s that is %v old; it is forgotten after four times %v", m.name(e.Node), said.Origin, time.Duration(said.Age), r.Advertise)
+		if said.Origin == m.name(e.Node) {
+			return m.advertises(e, n, said)
+		}
+		if r := &m.scenario.Routing; said.Age > 5*(r.Advertise+r.Hello) {
+			return object(e, "%s passes on an advert of %s that is %v old; it is forgotten after four times %v", m.name(e.Node), said.Origin, said.Age, r.Advertise)
 		}
 	}
 	return nil
@@ -151,12 +130,14 @@ func (m *routesModel) tells(e *trace.Event, n *learner) *objection {
 
 // tellsVector checks that a node offers the routes that it has, at their cost.
 func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
-	var said struct{ Routes []vectorText }
-	m.decode(e.ID, &said)
+	said := textOf[vectorsText](m.record, e)
+	if said == nil {
+		return nil
+	}
 	for _, v := range said.Routes {
 		to, _ := m.mesh.Lookup(v.Destination)
-		if cost, has := n.costs[to]; v.Metric != nil && (cost != *v.Metric || !has && to != e.Node) {
-			return object(e, "%s offers a way of %v to %s; it has one: %v, of %v", m.name(e.Node), *v.Metric, v.Destination, has, cost)
+		if cost, has := n.costs[to]; v.Offered && (cost != v.Metric || !has && to != e.Node) {
+			return object(e, "%s offers a way of %v to %s; it has one: %v, of %v", m.name(e.Node), v.Metric, v.Destination, has, cost)
 		}
 	}
 	return nil
@@ -221,15 +202,15 @@ func (m *routesModel) keep(n *learner, origin sim.NodeID, said *advertText, now 
 	if last := n.adverts[origin]; last == nil || !slices.Equal(last.Links, said.Links) || now.Sub(last.at) > m.surelyKept() {
 		n.changed = now
 	}
-	n.adverts[origin] = &heardAdvert{*said, now.Add(-time.Duration(said.Age))}
+	n.adverts[origin] = &heardAdvert{*said, now.Add(-said.Age)}
 }
 
 func (m *routesModel) learns(e *trace.Event, n *learner) *objection {
 	from := e.Origin
 	switch e.Type {
 	case "ROUTE_HELLO":
-		var said helloText
-		if e.Flow != (trace.Flow{}) || !m.decode(e.ID, &said) || !slices.Contains(m.links[e.Node], from) {
+		said := textOf[helloText](m.record, e)
+		if e.Flow != (trace.Flow{}) || said == nil || !slices.Contains(m.links[e.Node], from) {
 			return nil
 		}
 		if n.neighbours[from] == nil {
@@ -245,20 +226,20 @@ func (m *routesModel) learns(e *trace.Event, n *learner) *objection {
 		}
 		h.at, h.lists, h.seqno = max(e.T, 1), lists, said.Seqno // 0 would mean: none
 	case "LINK_STATE":
-		var said advertText
-		origin, ok := sim.NoNode, m.decode(e.ID, &said)
-		if ok {
-			origin, ok = m.mesh.Lookup(said.Origin)
+		said := textOf[advertText](m.record, e)
+		if said == nil {
+			return nil
 		}
+		origin, ok := m.mesh.Lookup(said.Origin)
 		if !ok || origin == e.Node || n.adverts[origin] != nil && said.Seqno <= n.adverts[origin].Seqno {
 			return nil
 		}
 		o := m.checkRoutes(e, n)
-		m.keep(n, origin, &said, e.T)
+		m.keep(n, origin, said, e.T)
 		return o
 	case "DISTANCE_VECTOR":
-		var said struct{ Routes []vectorText }
-		if !m.decode(e.ID, &said) {
+		said := textOf[vectorsText](m.record, e)
+		if said == nil {
 			return nil
 		}
 		if n.vectors[from] == nil {
@@ -284,13 +265,13 @@ func (m *routesModel) takesRoute(e *trace.Event, n *learner) *objection {
 		return nil
 	}
 	v, ok := n.vectors[e.Next][e.Destination]
-	if !ok || v.Metric == nil {
+	if !ok || !v.Offered {
 		return object(e, "%s goes by %s to %s, which has not offered a way there", m.name(e.Node), m.name(e.Next), m.name(e.Destination))
 	}
 	if m.means == nil {
 		return nil
 	}
-	if want := *v.Metric + max(1, m.means[topology.Ends{From: e.Node, To: e.Next}]); want != time.Duration(e.Metric) {
+	if want := v.Metric + max(1, m.means[topology.Ends{From: e.Node, To: e.Next}]); want != time.Duration(e.Metric) {
 		return object(e, "%s reaches %s by %s in %v; expected: %v", m.name(e.Node), m.name(e.Destination), m.name(e.Next), time.Duration(e.Metric), want)
 	}
 	return nil

@@ -18,13 +18,12 @@ func statements(r *record) *objection {
 		if _, ok := says(e); !ok || e.Type != "FACT_PROPOSE" || !r.payloadOf(e).builtIn {
 			continue
 		}
-		var said factText
-		if text := r.cip(e); text == nil || text.sender != e.Node || text.relayOf != "" || proposed[text.request] || !r.decode(e.ID, &said) {
+		said := r.cip(e)
+		if said == nil || said.sender != e.Node || said.relayed != nil || proposed[said.request] {
 			continue
 		}
-		p := &said.Payload
-		proposed[p.Proposal] = true
-		fact, understood, lies := p.Fact.Statement, r.honest(e.Node), false
+		proposed[said.request] = true
+		fact, understood, lies := said.fact, r.honest(e.Node), false
 		for k, plan := range plans {
 			if lie, ok := r.scenario.Adversaries[k].Behaviour.(schema.Lie); ok && slices.Contains(plan.Nodes, e.Node) {
 				understood, lies = r.steady(e.Node), plan.From <= e.T && e.T < plan.To && (lie.Domain == "" || lie.Domain == m.domains[fact])
@@ -34,7 +33,7 @@ func statements(r *record) *objection {
 		case !understood:
 		case beliefs == nil || !beliefs[e.Node].knows:
 			return object(e, "%s proposes %s, of which it knows nothing", r.name(e.Node), fact)
-		case (beliefs[e.Node].holds != p.Holds) != lies:
+		case (beliefs[e.Node].holds != said.holds) != lies:
 			return object(e, "%s says the opposite of what it knows of %s: %v; expected: %v", r.name(e.Node), fact, !lies, lies)
 		}
 	}

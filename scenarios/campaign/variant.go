@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -15,6 +16,14 @@ import (
 func cloneEvent(e *trace.Event) *trace.Event {
 	own := e.Clone()
 	return &own
+}
+
+// variant returns a copy of the scenario to derive another one from. Its signatures are modelled:
+// real ones give the same verdicts, and the run of the case itself has tried them.
+func (c *Case) variant() *scenarios.Scenario {
+	s := c.Scenario.Clone()
+	s.Wire.Signatures = string(mesh.Modelled)
+	return s
 }
 
 // withoutMessage returns the scenario with a record by which its run leaves out a message.
