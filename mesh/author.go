@@ -12,8 +12,8 @@ type Author struct {
 	identity Identity
 	keys     []string // node keys by number
 	ids      sim.Stream
-	series   map[seriesKey]*sim.Key // the last key, by message type and peer
-	latest   *sim.Key               // the one used last, as by every advert that a node passes on
+	series   map[seriesKey]*series
+	latest   *series // the one used last, as by every advert that a node passes on
 	latestID seriesKey
 	buf      []byte // for rendering payloads
 }
@@ -75,24 +75,35 @@ func (a *Author) stamp(e *Envelope, now clock.Time) {
 
 // nextKey returns the key of the next message of a type to a peer.
 func (a *Author) nextKey(typ string, peer sim.NodeID) sim.Key {
-	id := seriesKey{typ, peer}
-	series := a.latest
-	if id != a.latestID {
-		series = a.series[id]
+	if id := (seriesKey{typ, peer}); id != a.latestID || a.latest == nil {
+		a.latest, a.latestID = a.seriesOf(typ, peer), id
 	}
-	if series == nil {
-		if a.series == nil {
-			a.series = make(map[seriesKey]*sim.Key)
-		}
-		name := "*"
-		if peer != sim.Everyone {
-			name = a.keys[peer]
-		}
-		series = &sim.Key{Source: sim.Hash("message/" + a.keys[a.identity.ID] + "/type/" + typ + "/" + name)}
-		a.series[id] = series
-	}
-	a.latest, a.latestID = series, id
-	key := *series
-	series.N++
+	return a.latest.next()
+}
+
+// series numbers the messages of a type to a peer. It is the key of the next one.
+type series sim.Key
+
+func (s *series) next() sim.Key {
+	key := sim.Key(*s)
+	s.N++
 	return key
+}
+
+// seriesOf returns a series, which stays the same for the whole run.
+func (a *Author) seriesOf(typ string, peer sim.NodeID) *series {
+	id := seriesKey{typ, peer}
+	if s := a.series[id]; s != nil {
+		return s
+	}
+	if a.series == nil {
+		a.series = make(map[seriesKey]*series)
+	}
+	name := "*"
+	if peer != sim.Everyone {
+		name = a.keys[peer]
+	}
+	s := &series{Source: sim.Hash("message/" + a.keys[a.identity.ID] + "/type/" + typ + "/" + name)}
+	a.series[id] = s
+	return s
 }

@@ -94,9 +94,10 @@ func (f *pathFinder) nearest() sim.NodeID {
 		return sim.NoNode
 	}
 	best, last := 0, len(f.open)-1
+	least := f.routes[f.open[0]]
 	for i, n := range f.open {
-		if f.routes[n].less(f.routes[f.open[best]]) {
-			best = i
+		if p := f.routes[n]; p.cost <= least.cost && p.less(least) {
+			best, least = i, p
 		}
 	}
 	node := f.open[best]

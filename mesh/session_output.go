@@ -70,7 +70,11 @@ func (s *Sessions) send(c *Context, p *sessionPeer, g *segment) {
 	if m := g.Message; m != nil {
 		e.Flow, e.N = m.Flow, m.N
 	}
-	c.router.author.issue(e, c.Now)
+	if p.series[g.Kind] == nil {
+		p.series[g.Kind] = c.router.author.seriesOf(e.Type, p.id)
+	}
+	e.Key = p.series[g.Kind].next()
+	c.router.author.stampAndSign(e, c.Now)
 	c.submit(e)
 }
 

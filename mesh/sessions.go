@@ -56,6 +56,8 @@ type sessionPeer struct {
 	due        clock.Time // when the current timer fires; Never: no timer
 	timer      uint64     // number of that timer; earlier ones are void
 	delivering bool       // deliver is running
+
+	series [rtt.Close + 1]*series // of each kind of segment, to save a search; nil: not needed yet
 }
 
 // reasonOverride closes a session whose peer has a new key after an override.

@@ -38,20 +38,29 @@ func Exp(x float64) float64 {
 	return scale(sum, int(k))
 }
 
+// scaleStep is the largest power of two that an int64 holds.
+const scaleStep = 62
+
 // scale returns x·2ᵏ, exact unless it is out of the range of a float64.
 func scale(x float64, k int) float64 {
-	const step = 62
-	for ; k > step; k -= step {
-		x = float64(x * (1 << step))
+	for ; k > scaleStep; k -= scaleStep {
+		x = float64(x * (1 << scaleStep))
 	}
-	for ; k < -step; k += step {
-		x /= 1 << step
+	for ; k < -scaleStep; k += scaleStep {
+		x /= 1 << scaleStep
 	}
-	if k < 0 {
-		return x / float64(int64(1)<<-k)
-	}
-	return float64(x * float64(int64(1)<<k))
+	return float64(x * powersOfTwo[scaleStep+k])
 }
+
+// powersOfTwo are 2⁻⁶² … 2⁶². The sign of an exponent is random, so a branch on it would be
+// mispredicted half the time.
+var powersOfTwo = func() (all [2*scaleStep + 1]float64) {
+	for k := range scaleStep + 1 {
+		all[scaleStep+k] = float64(int64(1) << k)
+		all[scaleStep-k] = 1 / all[scaleStep+k]
+	}
+	return all
+}()
 
 // Log returns the natural logarithm of n ≥ 1, with an error of at most 2⁻⁴⁷.
 func Log(n uint64) float64 {

@@ -28,16 +28,25 @@ type Effects struct {
 	faults    map[string]int32 // index by name
 	effects   []FaultEffect
 	permanent []attribution // by seq
-	recent    []attribution // by the low bits of seq
+
+	// Recent events, by the low bits of seq. Nearly every event is looked up here, so the rest of
+	// seq lies apart, where it stays in the processor's cache.
+	laps   []uint32 // see slotOf; 0: none
+	recent []int32  // the fault
 }
 
 // attribution says that an event was caused by a fault.
 type attribution struct {
-	seq   uint64 // 0: none
+	seq   uint64
 	fault int32
 }
 
 const recentSize = 1 << 16
+
+// slotOf returns the place of a recent event, and what tells it from others of that place.
+func slotOf(seq uint64) (slot int, lap uint32) {
+	return int(seq % recentSize), uint32(seq/recentSize) + 1
+}
 
 // NewEffects returns a sink for any number of faults.
 func NewEffects() *Effects { return &Effects{faults: make(map[string]int32)} }
@@ -94,11 +103,12 @@ func (f *Effects) Emit(e *Event) {
 // remember notes a recent event. The table grows with the run, since most runs of a campaign
 // are short.
 func (f *Effects) remember(seq uint64, fault int32) {
-	i := int(seq % recentSize)
+	i, lap := slotOf(seq)
 	if i >= len(f.recent) {
-		f.recent = append(f.recent, make([]attribution, min(2*i+1, recentSize)-len(f.recent))...)
+		more := min(2*i+1, recentSize) - len(f.recent)
+		f.laps, f.recent = append(f.laps, make([]uint32, more)...), append(f.recent, make([]int32, more)...)
 	}
-	f.recent[i] = attribution{seq, fault}
+	f.laps[i], f.recent[i] = lap, fault
 }
 
 // attributeHop is Emit for both events of a hop, which have no further causes: the second
@@ -140,8 +150,8 @@ func (f *Effects) faultBehind(e *Event) (fault int32, ok bool) {
 	if e.Cause == 0 {
 		return 0, false
 	}
-	if i := int(e.Cause % recentSize); i < len(f.recent) && f.recent[i].seq == e.Cause {
-		return f.recent[i].fault, true
+	if i, lap := slotOf(e.Cause); i < len(f.laps) && f.laps[i] == lap {
+		return f.recent[i], true
 	}
 	return f.find(e.Cause)
 }
