@@ -64,6 +64,12 @@ func (e *Envelope) Become(other *Envelope) {
 	e.pathBuf, e.Hops = path, path[1:]
 }
 
+// TakeHints takes over what nodes have found out about another copy of the same, unchanged message,
+// so that the next one need not search its id or verify its signature again.
+func (e *Envelope) TakeHints(other *Envelope) {
+	e.Hint, e.row, e.verified = other.Hint, other.row, other.verified
+}
+
 // Path returns the origin followed by the hops. If they are adjacent in memory, as
 // after Become, the result shares that memory and has room for another hop; otherwise
 // it is in buf. It is valid until the envelope changes or buf is reused.

@@ -72,19 +72,41 @@ type transparent struct{ mesh.Node }
 func TestFastAndPlainWayGiveTheSameRun(t *testing.T) {
 	t.Parallel()
 	for seed := range testsize.Pick[sim.Seed](4, 100) {
-		for _, s := range []*scenarios.Scenario{campaign.Draw(seed), campaign.CloseUp(seed, 0)} {
-			s.Expects = nil // some would need the record at once
-			var plain causes
-			want := run(t, s, scenarios.Options{Sinks: []trace.Sink{&plain}, OnNote: func(string) {}, NewNode: func(env world.NodeEnv) (mesh.Node, error) {
-				node, err := env.BuiltIn()
-				return transparent{node}, err
-			}})
-			fast, got := recordBinary(t, s, scenarios.Options{SecondCore: true})
-			want.WallNS, want.Code, want.Warnings = got.WallNS, got.Code, got.Warnings
-			require.Equal(t, want, got, "%s of seed %d", s.Name, seed)
-			require.True(t, slices.Equal(plain, fast), "causes in %s of seed %d", s.Name, seed)
-		}
+		requireSameOnBothWays(t, campaign.Draw(seed))
+		requireSameOnBothWays(t, campaign.CloseUp(seed, 0))
 	}
+}
+
+// Copies of a flood share an envelope for a limited number of hops. Drawn meshes are too small to
+// get beyond it.
+func TestLongFloodIsTheSameOnBothWays(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.LoadBytes([]byte(`version = 1
+duration = "200ms"
+topology = { kind = "grid", rows = 3, columns = 60 }
+link = { latency = { uniform = { min = "1ms", max = "2ms" } }, duplicate = "5%" }
+routing = { strategy = "flood", max_hops = 255 }
+traffic = [{ from = "n0", to = "n179", interval = "20ms" }, { from = "n179", to = "*", interval = "20ms" }]
+`), "ladder.toml")
+	require.NoError(t, err)
+	r := requireSameOnBothWays(t, s)
+	require.True(t, r.OK, r.Failure())
+	require.Positive(t, r.Metrics.Copies.InFlight, "the last audit sees shared copies")
+}
+
+func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+	t.Helper()
+	s.Expects = nil // some would need the record at once
+	var plain causes
+	want := run(t, s, scenarios.Options{Sinks: []trace.Sink{&plain}, OnNote: func(string) {}, NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+		node, err := env.BuiltIn()
+		return transparent{node}, err
+	}})
+	fast, got := recordBinary(t, s, scenarios.Options{SecondCore: true})
+	want.WallNS, want.Code, want.Warnings = got.WallNS, got.Code, got.Warnings
+	require.Equal(t, want, got, "%s of seed %d", s.Name, s.Seed)
+	require.True(t, slices.Equal(plain, fast), "causes in %s of seed %d", s.Name, s.Seed)
+	return got
 }
 
 // brokenDisk panics at the first write after the header of a trace.

@@ -20,6 +20,7 @@ func (w *World) arrive(e *event) {
 	} else {
 		w.enterNode(e)
 	}
+	w.shares.arrived = nil
 }
 
 // dropCut drops a copy whose link was cut.

@@ -130,7 +130,7 @@ func (w *World) audit() {
 func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int32, at trace.Place)) {
 	w.engine.Each(func(_ clock.Time, e *event) {
 		if e.shared {
-			f(e.envelope.ID, append(w.pathOf(e.envelope), e.node), int32(e.tag), trace.OnLink)
+			f(e.envelope.ID, w.sharedPath(e), int32(e.tag), trace.OnLink)
 		} else if e.envelope != nil {
 			f(e.envelope.ID, w.pathOf(e.envelope), e.envelope.Copy, trace.OnLink)
 		}

@@ -1,43 +1,121 @@
 package world
 
-import "meshsim/mesh"
+import (
+	"meshsim/mesh"
+	"meshsim/sim"
+)
 
-// shares lets the copies that a node sends to several neighbours share one envelope while they
-// are on their links. Each gets its own when it arrives. A flood has most of its copies in
-// flight at once.
+// shares holds the copies that nodes send to several neighbours, while they are on their links. A
+// flood has most of its copies in flight at once, and they differ only in their paths. So they
+// share one envelope, and those of one send also share the path. Each gets an envelope of its own
+// when it arrives.
 type shares struct {
-	holders []int32 // by place: arrivals that point to the envelope
-	free    []int32
+	bodies slots[body]
+	fans   slots[fan]
 
-	// Of the send in progress:
+	// The copy that is arriving at a built-in node, which sends it on unchanged or not at all.
+	arrived     *mesh.Envelope // nil: there is none, or its body is gone
+	arrivedBody int32
+
+	// The send in progress.
 	sent     *mesh.Envelope // nil: there is none
-	envelope *mesh.Envelope // nil: no link has taken a copy yet
-	place    int32
+	fan      *fan           // nil: no link has taken a copy yet
+	place    int32          // of fan
+	envelope *mesh.Envelope // of its body
 }
 
-// share returns the shared envelope of the send in progress, for one more arrival.
+// body is an envelope with the hops that its fans have in common.
+type body struct {
+	envelope *mesh.Envelope
+	fans     int32
+}
+
+// fan is the copies of one send. It fills a cache line.
+type fan struct {
+	body, copies int32
+	length       int32
+	hops         [fanHops]sim.NodeID // after those of the body
+}
+
+const fanHops = 13
+
+// share adds a copy to the fan of the send in progress, and returns the envelope of its body.
 func (w *World) share() *mesh.Envelope {
 	s := &w.shares
-	if s.envelope == nil {
-		s.envelope = w.clone(s.sent)
-		if last := len(s.free) - 1; last >= 0 {
-			s.place, s.free = s.free[last], s.free[:last]
-		} else {
-			s.place, s.holders = int32(len(s.holders)), append(s.holders, 0)
-		}
+	if s.fan == nil {
+		at := w.bodyOfSent()
+		b := s.bodies.at(at)
+		b.fans++
+		s.place, s.envelope = s.fans.take(), b.envelope
+		s.fan = s.fans.at(s.place)
+		s.fan.body, s.fan.copies, s.fan.length = at, 0, int32(copy(s.fan.hops[:], s.sent.Hops[len(b.envelope.Hops):]))
 	}
-	s.holders[s.place]++
+	s.fan.copies++
 	return s.envelope
 }
 
-// unshare gives an arrival an envelope of its own; the last one takes the shared one.
-func (w *World) unshare(e *event) {
-	s, own := &w.shares, e.envelope
-	if s.holders[e.source]--; s.holders[e.source] > 0 {
-		own = w.clone(own)
-	} else {
-		s.free = append(s.free, e.source)
+// bodyOfSent returns the body from which the sent envelope came, or a new one.
+func (w *World) bodyOfSent() int32 {
+	s := &w.shares
+	if s.sent == s.arrived {
+		if e := s.bodies.at(s.arrivedBody).envelope; len(s.sent.Hops)-len(e.Hops) <= fanHops {
+			e.TakeHints(s.sent)
+			return s.arrivedBody
+		}
 	}
-	addHop(own, e.node, int32(e.tag))
-	e.shared, e.envelope = false, own
+	at := s.bodies.take()
+	*s.bodies.at(at) = body{envelope: w.clone(s.sent)}
+	return at
 }
+
+// unshare gives an arrival an envelope of its own; the last one takes that of the body.
+func (w *World) unshare(e *event) {
+	s := &w.shares
+	f := s.fans.at(e.source)
+	b := s.bodies.at(f.body)
+	if f.copies--; f.copies == 0 {
+		s.fans.release(e.source)
+		b.fans--
+	}
+	if b.fans == 0 {
+		s.bodies.release(f.body)
+	} else if e.envelope = w.clone(b.envelope); w.nodes[e.node].router != nil {
+		s.arrived, s.arrivedBody = e.envelope, f.body
+	}
+	e.shared, e.envelope.Hops = false, append(e.envelope.Hops, f.hops[:f.length]...)
+	addHop(e.envelope, e.node, int32(e.tag))
+}
+
+// sharedPath is pathOf for an arrival that is shared.
+func (w *World) sharedPath(e *event) []sim.NodeID {
+	f := w.shares.fans.at(e.source)
+	return append(append(w.pathOf(e.envelope), f.hops[:f.length]...), e.node)
+}
+
+// slots holds values by number. They lie in chunks, so that growing copies nothing.
+type slots[T any] struct {
+	chunks []*[slotChunk]T
+	used   int32
+	free   []int32
+}
+
+const slotChunk = 64
+
+func (s *slots[T]) at(i int32) *T { return &s.chunks[uint32(i)/slotChunk][uint32(i)%slotChunk] }
+
+// take returns the number of an unused value, which may not be zero.
+func (s *slots[T]) take() int32 {
+	if last := len(s.free) - 1; last >= 0 {
+		i := s.free[last]
+		s.free = s.free[:last]
+		return i
+	}
+	if s.used%slotChunk == 0 {
+		s.chunks = append(s.chunks, new([slotChunk]T))
+	}
+	s.used++
+	return s.used - 1
+}
+
+// release ends the use of a value. It stays as it is until the next take.
+func (s *slots[T]) release(i int32) { s.free = append(s.free, i) }

@@ -22,7 +22,7 @@ func (w *World) handOverAll(from sim.NodeID, to []sim.NodeID, e *mesh.Envelope, 
 	for _, neighbour := range to {
 		w.handOver(from, neighbour, e, cause, false)
 	}
-	w.shares.sent, w.shares.envelope = nil, nil
+	w.shares.sent, w.shares.fan = nil, nil
 	return cause, false
 }
 

@@ -129,7 +129,7 @@ type World struct {
 type event struct {
 	kind     eventKind
 	damaged  bool           // arrival, downlinkDone: the copy is corrupted
-	shared   bool           // arrival: envelope is that of the sender, source its place in World.shares, tag the copy number
+	shared   bool           // arrival: envelope is that of a body, source its fan in World.shares, tag the copy number
 	own      bool           // timer: set by WakeOwn
 	node     sim.NodeID     // the node; linkReady: receiving end of the link
 	from     sim.NodeID     // arrival, downlinkDone: previous hop; linkReady: sending end of the link
