@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -66,6 +67,21 @@ func onDeliver(answer behaviour) behaviour {
 
 func always(text string) behaviour { return onDeliver(func(*question) string { return text }) }
 
+// keeping keeps what it gets for a second. now and then are what it sends at once and after
+// that, with ID for the id of the envelope.
+func keeping(now, then string) behaviour {
+	return func(q *question) string {
+		switch q.Type {
+		case "deliver":
+			answer := `{"keep":true,"timers":[{"tag":ID,"after":1000000000}],"send":` + now + "}"
+			return strings.ReplaceAll(answer, "ID", strconv.Quote(q.Envelope.ID))
+		case "timer":
+			return strings.ReplaceAll(`{"send":`+then+"}", "ID", strconv.Quote(q.Tag))
+		}
+		return "{}"
+	}
+}
+
 var (
 	near  []string // neighbours, after the start
 	seen  = map[string]bool{}
@@ -107,16 +123,11 @@ var behaviours = map[string]behaviour{
 		}
 		return "{}"
 	},
-	// later keeps what it gets for a second.
-	"later": func(q *question) string {
-		switch q.Type {
-		case "deliver":
-			return fmt.Sprintf(`{"keep":true,"timers":[{"tag":%q,"after":1000000000}]}`, q.Envelope.ID)
-		case "timer":
-			return fmt.Sprintf(`{"send":[{"id":%q,"to":"n2"}]}`, q.Tag)
-		}
-		return "{}"
-	},
+	"later":         keeping(`[]`, `[{"id":ID,"to":"n2"}]`),
+	"later-to-each": keeping(`[]`, `[{"id":ID,"to":"n0"},{"id":ID,"to":"n2"}]`),
+	"back-then-on":  keeping(`[{"id":ID,"to":"n0"}]`, `[{"id":ID,"to":"n2"}]`),
+	"gives-up":      keeping(`[]`, `[{"id":ID,"to":[]}]`),
+
 	"silent":  onDeliver(func(*question) string { time.Sleep(time.Hour); return "" }),
 	"mute":    func(*question) string { time.Sleep(time.Hour); return "" },
 	"dies":    onDeliver(func(*question) string { fmt.Fprintln(os.Stderr, "first\nKeyError: 'n0'"); os.Exit(3); return "" }),

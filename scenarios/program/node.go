@@ -10,7 +10,13 @@ import (
 // node is a program that is a node. It implements mesh.Node.
 type node struct {
 	*Host
-	kept map[string]*mesh.Envelope // by id
+	kept map[string]*keptEnvelope // by id
+}
+
+// keptEnvelope is an envelope that a program may send on later.
+type keptEnvelope struct {
+	*mesh.Envelope
+	inFlight bool // false: the copy that came was delivered or sent on, and the world holds none
 }
 
 // Step implements mesh.Node.
@@ -34,7 +40,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		n.addEnvelope(e)
 		a = n.ask(out, holds)
 	case mesh.Start:
-		n.kept = map[string]*mesh.Envelope{}
+		n.kept = map[string]*keptEnvelope{}
 		a = n.handle(now, in, out, holds)
 	default:
 		a = n.handle(now, in, out, holds)
@@ -64,32 +70,49 @@ func (n *node) settle(in *mesh.Input, a *answer, out *mesh.Outbox) {
 		out.Drop(e, a.reason)
 	case mine && !n.takes(e.Type):
 		out.Drop(e, trace.UnknownType)
-	case mine:
-		out.Deliver(e)
-	case a.Keep && !sentOn && n.kept[id] == nil:
-		held := mesh.NewEnvelope()
-		held.Become(e)
-		n.kept[id] = held
-	case !sentOn:
+	case mine || sentOn:
+		if mine {
+			out.Deliver(e)
+		}
+		if a.Keep && n.kept[id] == nil && in.Kind == mesh.Arrive { // its own would count as submitted twice
+			n.keep(e, false)
+		}
+	case a.Keep && (n.kept[id] == nil || !n.kept[id].inFlight):
+		n.keep(e, true)
+	default:
 		out.Drop(e, trace.Program)
 	}
 }
 
-// sendOn sends on envelopes that the program got now or kept. All copies of one go in a
-// single Send.
+func (n *node) keep(e *mesh.Envelope, inFlight bool) {
+	held := mesh.NewEnvelope()
+	held.Become(e)
+	n.kept[e.ID.String()] = &keptEnvelope{held, inFlight}
+}
+
+// sendOn sends on envelopes that the program got now or kept. All copies of a kept one go
+// in a single Send, since the node no longer holds it after that.
 func (n *node) sendOn(e *mesh.Envelope, a *answer, out *mesh.Outbox) {
 	for i := range a.Send {
 		s := &a.Send[i]
-		if s.ID == "" {
+		if e != nil && e.ID.String() == s.ID {
+			out.Send(e, s.to)
 			continue
 		}
 		held := n.kept[s.ID]
-		if e != nil && e.ID.String() == s.ID {
-			held = e
-		} else {
-			delete(n.kept, s.ID)
+		if held == nil { // one of its own, or sent with an earlier entry
+			continue
 		}
-		out.Send(held, s.to)
+		delete(n.kept, s.ID)
+		to := s.to
+		for _, later := range a.Send[i+1:] {
+			if later.ID == s.ID {
+				to = append(to, later.to...)
+			}
+		}
+		if len(to) > 0 || held.inFlight {
+			out.Send(held.Envelope, to)
+		}
 	}
 }
 
