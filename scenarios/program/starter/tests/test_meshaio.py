@@ -87,6 +87,22 @@ asyncio.run(main())
         self.assertEqual(told(p.deliver("X")), [])
         self.assertEqual(told(p.ask("timer", after=3, tag="wake")), ["X", 3.0])
 
+    def test_time_sleep_refuses_and_forwards_at_once(self) -> None:
+        p = self.run_program("""
+async def main():
+    time.sleep(3)
+    say((await mesh.receive()).id)
+
+asyncio.run(main())
+""", mode="node")
+        self.assertEqual(p.deliver(id="1"), {})
+        self.assertEqual(p.deliver(id="1"), {"drop": "duplicate"})
+        onward = {"send": [{"id": "2", "to": ["c"]}]}
+        self.assertEqual(p.deliver(id="2", destination="c"), onward)
+        answer = p.ask("timer", after=3, tag="wake")
+        self.assertEqual(told(answer), ["1"])
+        self.assertEqual(sorted(answer), ["events", "report"])
+
     def test_datagrams(self) -> None:
         p = self.run_program("""
 class Echo(asyncio.DatagramProtocol):
