@@ -2,9 +2,12 @@ package program
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -55,7 +58,9 @@ type letter struct {
 // timer asks for a question of type timer.
 type timer struct {
 	Tag   json.RawMessage `json:"tag"`
-	After *time.Duration  `json:"after"` // nil: cancels the one with this tag
+	After json.RawMessage `json:"after"`
+
+	after *time.Duration // of After; nil: cancels the one with this tag
 }
 
 // event is an event of the program's own, for the trace.
@@ -86,21 +91,79 @@ func parseAnswer(text []byte) (*answer, error) {
 	if !utf8.Valid(text) {
 		return nil, fmt.Errorf("answered %s, which is not UTF-8", excerpt(text))
 	}
-	if len(text) == 0 || text[0] != '{' {
+	if text = bytes.TrimLeft(text, " \t"); len(text) == 0 || text[0] != '{' {
 		return nil, fmt.Errorf("answered %s; allowed: one JSON object in a line", quoted(text))
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(a); err != nil {
-		return nil, fmt.Errorf("answered %s: %w", excerpt(text), err)
+		return nil, fmt.Errorf("answered %s: %w", excerpt(text), inPlainWords(err, ""))
 	}
 	if rest := bytes.TrimSpace(text[d.InputOffset():]); len(rest) > 0 {
 		return nil, fmt.Errorf("answered %s: more than one JSON value in a line", excerpt(text))
+	}
+	if name := repeatedField(text); name != nil {
+		return nil, fmt.Errorf("answered %s, which has the field %q twice", excerpt(text), name)
 	}
 	if a.Error != "" {
 		return nil, errors.New("says: " + plain([]byte(strings.TrimSpace(a.Error))))
 	}
 	return a, nil
+}
+
+// inPlainWords says that a value has the wrong type without naming types of Go. field is the
+// name of what was decoded, if that is not the whole answer.
+func inPlainWords(err error, field string) error {
+	var wrong *json.UnmarshalTypeError
+	if !errors.As(err, &wrong) {
+		return err
+	}
+	allowed := "an object"
+	switch wrong.Type.Kind() {
+	case reflect.Bool:
+		allowed = "true or false"
+	case reflect.Int64:
+		allowed = "an integer of 64 bits, without a point or an exponent"
+	case reflect.Float64:
+		allowed = "a number"
+	case reflect.String:
+		allowed = "a string"
+	case reflect.Slice:
+		allowed = "a list"
+	}
+	return fmt.Errorf("%s can't be %s; allowed: %s", cmp.Or(field, wrong.Field), excerpt([]byte(wrong.Value)), allowed)
+}
+
+// repeatedField returns the name of a field that a valid JSON object has twice, or nil. The
+// decoder would forget the first of them.
+func repeatedField(object []byte) []byte {
+	seen := make([][]byte, 0, 9) // the fields of an answer
+	var last []byte              // string
+	for i, depth := 0, 0; i < len(object); i++ {
+		switch object[i] {
+		case '{':
+			depth++
+		case '}':
+			depth--
+		case '"':
+			from := i + 1
+			for i = from; object[i] != '"'; i++ {
+				if object[i] == '\\' {
+					i++
+				}
+			}
+			last = object[from:i]
+		case ':':
+			if depth > 1 {
+				continue
+			}
+			if slices.ContainsFunc(seen, func(name []byte) bool { return bytes.EqualFold(name, last) }) {
+				return last
+			}
+			seen = append(seen, last)
+		}
+	}
+	return nil
 }
 
 func quoted(text []byte) string {

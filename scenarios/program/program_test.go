@@ -130,6 +130,13 @@ func TestBadPrograms(t *testing.T) {
 		{"app", "badsurr", "half a surrogate pair"},
 		{"app", "reason", `drops an envelope with the reason "tired"`},
 		{"app", "past", "timer 1 is to fire 5ns ago"},
+		{"app", "when", "timer 1 has no after; allowed: ns, or null to cancel it"},
+		{"app", "seconds", "timers.after can't be number 1.5; allowed: an integer"},
+		{"app", "truth", "report can't be bool; allowed: a number"},
+		{"app", "again", `has the field "send" twice`},
+		{"app", "choosy", "names types; allowed: in the answer to start"},
+		{"app", "drops", "drops or keeps an envelope, but the question has none"},
+		{"node", "keeps", "drops or keeps an envelope, but the question has none"},
 		{"app", "loops", "gave 10000 answers at one instant"},
 		{"node", "far", `sends to "n3", which is no neighbour; allowed: n0 n2`},
 		{"node", "forges", "which it does not hold"},
@@ -139,6 +146,13 @@ func TestBadPrograms(t *testing.T) {
 			checkBadProgram(t, c.mode, c.behaviour, c.want)
 		})
 	}
+}
+
+func TestAnswerMayHaveWhiteSpace(t *testing.T) {
+	t.Parallel()
+	r := run(t, withProgram(t, "n3", "app", "spaces", ""), scenarios.Options{})
+	assert.Empty(t, r.Program)
+	assert.EqualValues(t, 1, r.Metrics.Programs["n3"]["state"])
 }
 
 func TestBuiltInNodesCatchUpFromAProgram(t *testing.T) {

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -14,15 +15,11 @@ import (
 // it nothing in the answer can be wrong. holds reports whether the program may send an
 // envelope on, by its id.
 func (h *Host) resolve(a *answer, holds func(id string) bool) error {
-	if a.Drop != "" {
-		i := slices.IndexFunc(trace.Reasons(), func(r trace.Reason) bool { return r.String() == a.Drop })
-		if i < 0 {
-			return fmt.Errorf("drops an envelope with the reason %q; allowed: a key of drops, such as duplicate", a.Drop)
-		}
-		a.reason = trace.Reasons()[i]
+	if a.Types != nil && h.asking != "start" {
+		return errors.New("names types; allowed: in the answer to start")
 	}
-	if a.Keep && (h.App || a.Drop != "") {
-		return errors.New("keeps an envelope; allowed: in mode node, and without drop")
+	if err := h.resolveFate(a); err != nil {
+		return err
 	}
 	for i := range a.Send {
 		s := &a.Send[i]
@@ -42,18 +39,51 @@ func (h *Host) resolve(a *answer, holds func(id string) bool) error {
 			return err
 		}
 	}
-	for i, t := range a.Timers {
-		if len(t.Tag) == 0 {
-			return fmt.Errorf("timers[%d] has no tag", i)
-		}
-		if t.After != nil && *t.After < 0 {
-			return fmt.Errorf("timer %s is to fire %v ago", excerpt(t.Tag), -*t.After)
+	for i := range a.Timers {
+		if err := a.Timers[i].resolve(i); err != nil {
+			return err
 		}
 	}
 	for i, e := range a.Events {
 		if e.Type == "" {
 			return fmt.Errorf("events[%d] has no event_type", i)
 		}
+	}
+	return nil
+}
+
+// resolveFate checks what an answer says of the envelope in the question.
+func (h *Host) resolveFate(a *answer) error {
+	if (a.Drop != "" || a.Keep) && h.asking != "deliver" && h.asking != "submit" {
+		return errors.New("drops or keeps an envelope, but the question has none; allowed: in the answer to deliver or submit")
+	}
+	if a.Drop != "" {
+		i := slices.IndexFunc(trace.Reasons(), func(r trace.Reason) bool { return r.String() == a.Drop })
+		if i < 0 {
+			return fmt.Errorf("drops an envelope with the reason %q; allowed: a key of drops, such as duplicate", a.Drop)
+		}
+		a.reason = trace.Reasons()[i]
+	}
+	if a.Keep && (h.App || a.Drop != "") {
+		return errors.New("keeps an envelope; allowed: in mode node, and without drop")
+	}
+	return nil
+}
+
+// resolve checks the i-th timer of an answer. One without after is refused, not cancelled:
+// encoders that leave out zeros write that for "at once".
+func (t *timer) resolve(i int) error {
+	switch {
+	case len(t.Tag) == 0:
+		return fmt.Errorf("timers[%d] has no tag", i)
+	case len(t.After) == 0:
+		return fmt.Errorf("timer %s has no after; allowed: ns, or null to cancel it", excerpt(t.Tag))
+	}
+	if err := json.Unmarshal(t.After, &t.after); err != nil {
+		return inPlainWords(err, "timers.after")
+	}
+	if t.after != nil && *t.after < 0 {
+		return fmt.Errorf("timer %s is to fire %v ago", excerpt(t.Tag), -*t.after)
 	}
 	return nil
 }

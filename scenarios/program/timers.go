@@ -25,13 +25,13 @@ func (t *timers) apply(asked []timer, mono time.Duration, set func(after time.Du
 		tag := string(a.Tag)
 		delete(t.waiting, t.current[tag])
 		delete(t.current, tag)
-		if a.After == nil {
+		if a.after == nil {
 			continue
 		}
 		t.last++
 		t.current[tag] = t.last
-		t.waiting[t.last] = timing{json.RawMessage(tag), mono + *a.After}
-		set(*a.After, t.last)
+		t.waiting[t.last] = timing{json.RawMessage(tag), mono + *a.after}
+		set(*a.after, t.last)
 	}
 }
 
