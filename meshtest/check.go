@@ -39,12 +39,17 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	}()
 	rapid.Check(t, func(t *rapid.T) {
 		last = nil
-		s := draw(t).WithNodes(o)
+		s := withCode(draw(t), o)
 		last = s
 		if _, signature, why := c.run(s, false); signature != "" {
 			t.Fatal(why)
 		}
 	})
+}
+
+// withCode returns the scenario with the code among the options added to its own.
+func withCode(s *scenarios.Scenario, o scenarios.Options) *scenarios.Scenario {
+	return s.WithNodes(o.With(o.Code().Over(s.Code())))
 }
 
 type check struct {

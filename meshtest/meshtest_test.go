@@ -19,6 +19,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // recorder is a test that may fail without failing this one.
@@ -174,4 +175,25 @@ func TestSameTwice(t *testing.T) {
 	})
 	require.True(t, r.failed)
 	assert.Contains(t, r.log.String(), "its nodes are not deterministic")
+}
+
+// Code that a scenario brings is what is tested, also if the options have none, or other.
+func TestCodeOfTheScenario(t *testing.T) {
+	s, err := scenarios.Load(nil, "detour")
+	require.NoError(t, err)
+	s.Expects = []schema.Expect{{AtEnd: "traffic.hops.max > 1"}}
+	built, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	require.Equal(t, scenarios.Passed, built.Verdict)
+	noChecks := func([]string) []trace.CheckingSink { return nil }
+	for _, o := range []scenarios.Options{{}, {NewChecks: noChecks}} {
+		own := s.WithNodes(scenarios.Options{NewPolicy: lazy})
+		result, err := own.Run(o)
+		require.NoError(t, err)
+		assert.Equal(t, scenarios.Failed, result.Verdict, "Run")
+		r := try(t, func(r *recorder) { meshtest.Check(r, o, func(*rapid.T) *scenarios.Scenario { return own }, nil) })
+		assert.True(t, r.failed, "Check")
+		r = try(t, func(r *recorder) { meshtest.SameTwice(r, s.WithNodes(scenarios.Options{NewPolicy: shared()}), o) })
+		assert.True(t, r.failed, "SameTwice")
+	}
 }

@@ -20,7 +20,7 @@ type TestingT interface {
 // between runs are found that way.
 func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	t.Helper()
-	again, err := twice(s.WithNodes(o), o)
+	again, err := twice(withCode(s, o), o)
 	switch {
 	case err != nil:
 		t.Errorf("%v", err)

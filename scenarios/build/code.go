@@ -32,14 +32,14 @@ func CodeOf(s *schema.Scenario) Code {
 	return c
 }
 
-// WithCode returns the scenario with the code among the options, if there is any. What
+// WithCode returns the scenario with the code among the options added to its own. What
 // expectations may ask of nodes depends on it.
 func WithCode(s *schema.Scenario, o *Options) *schema.Scenario {
 	if o.Code().IsZero() {
 		return s
 	}
 	own := *s
-	own.Origin().Code = o.Code()
+	own.Origin().Code = o.Code().Over(CodeOf(s))
 	return &own
 }
 
@@ -49,12 +49,24 @@ func (o Options) With(c Code) Options {
 	return o
 }
 
-// withCodeOf returns the options with the code of the scenario, unless they have some.
-func (o Options) withCodeOf(s *schema.Scenario) Options {
-	if o.Code().IsZero() {
-		return o.With(CodeOf(s))
+// withCodeOf returns the options with the code of the scenario, where they have none.
+func (o Options) withCodeOf(s *schema.Scenario) Options { return o.With(o.Code().Over(CodeOf(s))) }
+
+// Over returns the code with each function that it lacks taken from other code.
+func (c Code) Over(other Code) Code {
+	if c.NewPolicy == nil {
+		c.NewPolicy = other.NewPolicy
 	}
-	return o
+	if c.NewProtocols == nil {
+		c.NewProtocols = other.NewProtocols
+	}
+	if c.NewNode == nil {
+		c.NewNode = other.NewNode
+	}
+	if c.NewChecks == nil {
+		c.NewChecks = other.NewChecks
+	}
+	return c
 }
 
 // String names the options that change the run; "" if all nodes are built-in.
