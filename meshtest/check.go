@@ -98,6 +98,10 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 		fmt.Fprintf(&text, "it is in %s\n", path)
 	}
 	if r == nil {
+		var crash *scenarios.Crash
+		if _, err := s.Run(c.options); errors.As(err, &crash) {
+			fmt.Fprintf(&text, "it crashed in:\n%s\n", callsInTheNode(crash))
+		}
 		return text.String()
 	}
 	p, err := rerun.OfScenario(s, c.options)
@@ -111,6 +115,15 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 		fmt.Fprintf(&text, "it can't be explained: %v\n", err)
 	}
 	return text.String()
+}
+
+// callsInTheNode returns the stack of a crash from the panic outwards, up to the world that
+// called the node.
+func callsInTheNode(crash *scenarios.Crash) string {
+	stack := string(crash.Stack)
+	stack = stack[strings.Index(stack, "\npanic(")+1:]
+	calls, _, _ := strings.Cut(stack, "\nmeshsim/scenarios/world.")
+	return calls
 }
 
 // save writes a scenario that fails into a folder. r may be nil.

@@ -1,7 +1,6 @@
 package meshtest
 
 import (
-	"fmt"
 	"time"
 
 	"pgregory.net/rapid"
@@ -12,8 +11,8 @@ import (
 )
 
 // Faults draws faults for the nodes and links of a scenario, simple ones first. They begin
-// in the first third of the run and end in the second. Each has a name that no other fault
-// of the scenario has.
+// in the first third of the run and end in the second. They have no names, so that a run
+// calls them f1, f2, … by their place in the scenario.
 func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
 	return rapid.Custom(func(t *rapid.T) schema.Fault {
 		m, err := s.Mesh()
@@ -24,7 +23,7 @@ func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
 		after := func(label string) time.Duration {
 			return time.Duration(rapid.Int64Range(1, max(1, third)).Draw(t, label)) * time.Millisecond
 		}
-		f := schema.Fault{Name: fmt.Sprintf("f%d", len(s.Faults)+1), At: after("at")}
+		f := schema.Fault{At: after("at")}
 		f.Until = f.At + after("for")
 		f.Kind = faultKind(t, m)
 		return f

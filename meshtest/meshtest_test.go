@@ -197,3 +197,31 @@ func TestCodeOfTheScenario(t *testing.T) {
 		assert.True(t, r.failed, "SameTwice")
 	}
 }
+
+func TestListOfFaults(t *testing.T) {
+	r := try(t, func(r *recorder) {
+		meshtest.Check(r, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
+			s := meshtest.Scenarios(meshtest.Limits{Nodes: 3}).Draw(t, "scenario")
+			s.Faults = rapid.SliceOfN(meshtest.Faults(s), 2, 3).Draw(t, "faults")
+			return s
+		}, nil)
+	})
+	assert.False(t, r.failed, r.log.String())
+}
+
+// second is a policy that crashes at a node with one neighbour.
+type second struct{}
+
+func (second) Next(v mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	return append(buf, v.Neighbours()[1])
+}
+
+func TestCrashSaysWhere(t *testing.T) {
+	o := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return second{}, nil }}
+	r := try(t, func(r *recorder) {
+		meshtest.Check(r, o, func(t *rapid.T) *scenarios.Scenario {
+			return meshtest.Scenarios(meshtest.Limits{Nodes: 2}).Draw(t, "scenario")
+		}, nil)
+	})
+	assert.Regexp(t, `(?s)it crashed in:.*second\.Next.*meshtest_test\.go:\d+`, r.log.String())
+}
