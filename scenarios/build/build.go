@@ -147,6 +147,7 @@ func (b *Builder) Config() (world.Config, error) {
 	}
 	if b.Programs != nil {
 		c.OnDown = b.Programs.Crash
+		c.Sinks = append(c.Sinks, b.watchUnspoken())
 	}
 	b.readCustom(&c)
 	var err error

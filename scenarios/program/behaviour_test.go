@@ -128,6 +128,11 @@ var behaviours = map[string]behaviour{
 	"back-then-on":  keeping(`[{"id":ID,"to":"n0"}]`, `[{"id":ID,"to":"n2"}]`),
 	"gives-up":      keeping(`[]`, `[{"id":ID,"to":[]}]`),
 
+	"says-cip":    says("HELLO", `{"cip":"1.0","type":"HELLO",`+head+`,"payload":{"session_nonce":"AAAA","challenge":"BBBB"}}`),
+	"says-hcp":    says("HCP_HELLO", `{"hcp":"1.0","type":"HCP_HELLO",`+head+`,"payload":{"consent_scope":[]},"state":{"human":{"presence":"focused","affect":"calm","clarity":80,"pressure":5,"intent":"","consent":"granted"}}}`),
+	"says-lip":    says("LIP_EVIDENCE", `{"lip":"1.0","type":"LIP_EVIDENCE",`+head+`,"payload":{"claims":["it rains"],"confidence":0.7},"source":{"uri":"u:x","trust_tier":"low","retrieved_at":"2025-01-01T00:00:00Z"}}`),
+	"says-memory": says("PUSH_REFLECTION", `{"id":"r1","text":"x","author":"n3"}`),
+
 	"silent":  onDeliver(func(*question) string { time.Sleep(time.Hour); return "" }),
 	"mute":    func(*question) string { time.Sleep(time.Hour); return "" },
 	"dies":    onDeliver(func(*question) string { fmt.Fprintln(os.Stderr, "first\nKeyError: 'n0'"); os.Exit(3); return "" }),
