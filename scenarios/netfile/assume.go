@@ -47,16 +47,7 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 			continue
 		}
 		spelled := strings.Join(spell(name), "")
-		for _, of := range []owner{ofLink, ofNode} {
-			k := dictionary[of][spelled]
-			if q, measured := quantities[k]; measured {
-				if _, known := q.unit(value); known || k == latency && value == "rtt" {
-					a.units[k] = value
-					break
-				}
-			}
-		}
-		if len(a.units) > 0 && a.units[dictionary[ofLink][spelled]]+a.units[dictionary[ofNode][spelled]] != "" {
+		if a.takeUnit(spelled, value) {
 			continue
 		}
 		if meaningOf(ofLink, value).key == unknown && meaningOf(ofNode, value).key == unknown {
@@ -65,6 +56,20 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 		a.names[spelled] = value
 	}
 	return a, 0, ""
+}
+
+// takeUnit reports whether a value is a unit of the quantity of that name, and keeps it.
+func (a *Assumptions) takeUnit(name, value string) bool {
+	for _, of := range []owner{ofLink, ofNode} {
+		k := dictionary[of][name]
+		if q, measured := quantities[k]; measured {
+			if _, known := q.unit(value); known || k == latency && value == "rtt" {
+				a.units[k] = value
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // of is the meaning of an attribute under these assumptions.
@@ -108,30 +113,41 @@ func (n *bareNumbers) add(p Problem) {
 // fast: no link of a mesh carries less than 1 kbit/s.
 const slow, fast = 1000, 1_000_000
 
+// mega is the size of Mbit/s.
+const mega = 1_000_000
+
+// The notes on bare losses and rates.
+const (
+	barePercent = "has no unit; as a loss of this file is 1 or more, all are taken as percentages (--assume loss=share changes it)"
+	bareShare   = "has no unit; a share from 0 to 1 is taken (--assume loss=percent changes it)"
+	bareMega    = "has no unit, and is too little for a link in bit/s; Mbit/s are taken (--assume bandwidth=bit/s changes it)"
+	bareBits    = "has no unit; bit/s are taken (--assume bandwidth=kbit/s changes it)"
+)
+
 // settle reads bare losses as percentages when one of them is 1 or more, and bare rates
 // as Mbit/s when the slowest is too slow for any link. The reading is noted, but for
 // rates so high that they can only be bit/s.
 func (b *builder) settle() {
 	r := &b.readings
-	percent, mega := r.loss.count > 0 && r.largestLoss >= int64(sim.One), r.rate.count > 0 && r.slowest <= slow
-	if percent || mega {
-		b.rescale(percent, mega)
+	percent, bits := r.loss.count > 0 && r.largestLoss >= int64(sim.One), r.rate.count > 0 && r.slowest > slow
+	if percent || bits {
+		b.rescale(percent, bits)
 	}
 	if percent {
-		b.assumed(r.loss, "has no unit; as a loss of this file is 1 or more, all are taken as percentages (--assume loss=share changes it)")
+		b.assumed(r.loss, barePercent)
 	} else {
-		b.assumed(r.loss, "has no unit; a share from 0 to 1 is taken (--assume loss=percent changes it)")
+		b.assumed(r.loss, bareShare)
 	}
 	switch {
-	case mega:
-		b.assumed(r.rate, "has no unit, and is too little for a link in bit/s; Mbit/s are taken (--assume bandwidth=bit/s changes it)")
+	case !bits:
+		b.assumed(r.rate, bareMega)
 	case r.slowest < fast:
-		b.assumed(r.rate, "has no unit; bit/s are taken (--assume bandwidth=kbit/s changes it)")
+		b.assumed(r.rate, bareBits)
 	}
 }
 
-// rescale turns bare losses into percentages, and bare rates into Mbit/s.
-func (b *builder) rescale(percent, mega bool) {
+// rescale turns bare losses into percentages, and bare rates into bit/s.
+func (b *builder) rescale(percent, bits bool) {
 	for e := range b.edges.all() {
 		for _, v := range [2]*values{&e.there, e.back} {
 			if v == nil {
@@ -140,8 +156,8 @@ func (b *builder) rescale(percent, mega bool) {
 			if percent && v.bare&HasLoss != 0 {
 				v.loss = (v.loss + 50) / 100
 			}
-			if mega && v.bare&HasBandwidth != 0 && v.bandwidth <= fast {
-				v.bandwidth *= 1e6
+			if bits && v.bare&HasBandwidth != 0 {
+				v.bandwidth = (v.bandwidth + mega/2) / mega
 			}
 		}
 	}

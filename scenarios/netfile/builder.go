@@ -183,7 +183,7 @@ func (b *builder) edge(source, target attribute, line int, w way, attributes []a
 	if from < 0 || to < 0 || b.full {
 		return
 	}
-	b.link([2]int{from, to}, line, w, there, back)
+	b.link([2]int{from, to}, line, b.wayOf(attributes, w), there, back)
 }
 
 // finish makes links of the edges, and tells the notes.

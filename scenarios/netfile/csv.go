@@ -126,31 +126,17 @@ func (b *builder) row(t *Table, row Row, attributes []attribute) []attribute {
 		}
 		return ""
 	}
-	way := asGraph
 	for i := 2; i < len(t.Columns); i++ {
 		c, text := t.Columns[i].Name, cell(i)
 		if text == "" || c == "" {
 			continue
 		}
-		if b.meanings.find(ofLink, c).key == direction {
-			way = b.direction(attribute{c, text, row.Line})
-			continue
+		a := attribute{c, text, row.Line}
+		if isType(c) && wayOfWord(text, false) == asGraph && b.meanings.find(ofLink, c).key == direction {
+			b.strange(ofLink, a)
 		}
-		attributes = append(attributes, attribute{c, text, row.Line})
+		attributes = append(attributes, a)
 	}
-	b.edge(attribute{t.Columns[0].Name, cell(0), row.Line}, attribute{t.Columns[1].Name, cell(1), row.Line}, row.Line, way, attributes)
+	b.edge(attribute{t.Columns[0].Name, cell(0), row.Line}, attribute{t.Columns[1].Name, cell(1), row.Line}, row.Line, asGraph, attributes)
 	return attributes
-}
-
-// direction reads the words of this language and of Gephi.
-func (b *builder) direction(a attribute) way {
-	text, _ := a.text()
-	switch strings.ToLower(text) {
-	case "both", "undirected", "false", "0", "no", "bidirectional":
-		return bothWays
-	case "forward", "directed", "true", "1", "yes", "oneway", "one-way":
-		return oneWay
-	}
-	b.leaveOut(a, "is no direction; allowed: both forward")
-	return asGraph
 }

@@ -271,29 +271,6 @@ func (r *dotReader) connect(ends [2]int, line int, attributes []attribute) {
 	r.b.link(ends, line, way, there, back)
 }
 
-// arrows says where an edge of a digraph goes. One that is drawn without arrows, or
-// with two, goes both ways.
-func (r *dotReader) arrows(attributes []attribute) (w way, reversed bool) {
-	if !r.digraph {
-		return asGraph, false
-	}
-	get := func(name string) string {
-		a, _ := exactly(attributes, name)
-		text, _ := a.text()
-		return strings.ToLower(text)
-	}
-	dir := get("dir")
-	forward := dir != "back" && dir != "none" && get("arrowhead") != "none"
-	back := (dir == "back" || dir == "both") && get("arrowtail") != "none"
-	switch {
-	case forward == back:
-		return bothWays, false
-	case back:
-		return oneWay, true
-	}
-	return oneWay, false
-}
-
 // describeAll reads the attributes of a statement that is no edge.
 func (r *dotReader) describeAll(s *dotScope, g dotGroup, known int) {
 	attributes := r.attributes()

@@ -32,7 +32,7 @@ type values struct {
 	bare      Values // of known, numbers without unit that readings settle
 	latency   int64
 	loss      int64 // in billionths; above one while it is bare
-	bandwidth int64
+	bandwidth int64 // as if it were of Mbit/s while it is bare
 	words     *OwnWords
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"iter"
+	"slices"
 	"sort"
 	"strings"
 )
@@ -45,18 +46,22 @@ func init() { // the readers refer to the table
 		{"matrix", isJSONMatrix, (*jsonReader).matrix, "names, and a list of as many lists of latencies"},
 		{"Web4 graph", isWeb4, (*jsonReader).web4, "nodes, and edges with a relation"},
 		{"meshviewer, networkx node-link, NetJSON, meshnet-lab, d3, vis.js", isNodeLink, (*jsonReader).nodeLink, "nodes and links, or edges"},
+		{"pandas, as records", isLinkList, (*jsonReader).linkList, "a list of links"},
 	}
 }
 
 // jsonReader reads one of the shapes.
-type jsonReader struct{ b *builder }
+type jsonReader struct {
+	b       *builder
+	renamed map[string]string // members of links that mean something else in this shape
+}
 
 func parseJSON(b *builder, text string) {
 	documents, ok := jsonDocuments(b, []byte(text))
 	if !ok {
 		return
 	}
-	r := &jsonReader{b}
+	r := &jsonReader{b: b}
 	for _, top := range documents {
 		for _, shape := range jsonShapes {
 			if !shape.is(top) {
@@ -70,7 +75,7 @@ func parseJSON(b *builder, text string) {
 			return
 		}
 	}
-	if len(documents) > 1 && documents[0].get("router").scalar() != nil {
+	if slices.ContainsFunc(documents, func(v jsonValue) bool { return v.get("router").scalar() != nil && v.get("neighbor").in != nil }) {
 		r.batadvLines(documents)
 		return
 	}

@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -36,6 +37,24 @@ func (r *jsonReader) nodeLink(top jsonValue) {
 	if r.b.endNames == [2]string{"a", "b"} && nodes.in != nil {
 		r.b.implied = false // a slip: the shape of this project names all nodes
 	}
+}
+
+// isLinkList recognises a list of links with nothing around it, as pandas writes a table.
+func isLinkList(top jsonValue) bool {
+	for _, first := range top.items() {
+		var names []string
+		for name := range first.members() {
+			names = append(names, name)
+		}
+		_, named := endsIn(names)
+		return named || first.is('[')
+	}
+	return false
+}
+
+func (r *jsonReader) linkList(top jsonValue) {
+	r.b.network.Edges, r.b.implied = "links", true
+	r.list("links", top, r.link)
 }
 
 func (r *jsonReader) directed(top jsonValue) {
@@ -121,11 +140,17 @@ func (r *jsonReader) link(v jsonValue) {
 		return
 	}
 	attributes := slices.DeleteFunc(r.attributes(v, nil, false), func(a attribute) bool { return a.name == ends[0].name || a.name == ends[1].name })
-	way := asGraph
-	if i := slices.IndexFunc(attributes, func(a attribute) bool { return a.name == "directed" }); i >= 0 {
-		way = r.b.direction(attributes[i])
+	for i, a := range attributes {
+		attributes[i].name = cmp.Or(r.renamed[a.name], a.name)
 	}
-	r.b.edge(ends[0], ends[1], v.line(), way, attributes)
+	for i, item := range v.items() { // what follows the ends, as networkx lists edges
+		if i >= 2 && item.is('{') {
+			attributes = r.attributes(item, attributes, false)
+		} else if i >= 2 {
+			attributes = append(attributes, attribute{"weight", item.scalar(), item.line()})
+		}
+	}
+	r.b.edge(ends[0], ends[1], v.line(), asGraph, attributes)
 }
 
 // ends finds the ends of a link by any of the pairs of names, or as endpoints.

@@ -94,8 +94,12 @@ func (r *jsonReader) batadv(top jsonValue) {
 		}
 	})
 	if clients > 0 {
-		r.b.notes.Add("clients", clients, Problem{Line: 1, Message: "clients of the mesh are no nodes of it, and passed over"})
+		r.noteClients(clients, 1)
 	}
+}
+
+func (r *jsonReader) noteClients(count, line int) {
+	r.b.notes.Add("clients", count, Problem{Line: line, Message: "clients of the mesh are no nodes of it, and passed over"})
 }
 
 func (r *jsonReader) batadvLink(n jsonValue, primary map[any]attribute, algorithm any) {
@@ -129,6 +133,8 @@ func (r *jsonReader) batadvLines(documents []jsonValue) {
 	for _, v := range documents {
 		if v.get("router").in != nil && v.get("neighbor").in != nil {
 			r.batadvLink(v, primary, nil)
+		} else if v.get("gateway").in != nil {
+			r.noteClients(1, v.line())
 		}
 	}
 }
@@ -165,7 +171,7 @@ func (r *jsonReader) containerlab(top jsonValue) {
 		}
 		for i, point := range points.items() {
 			end := r.end("endpoints", point)
-			if text, ok := end.value.(string); ok && i < 2 {
+			if text, ok := end.text(); ok && i < 2 {
 				node, _, _ := strings.Cut(text, ":")
 				ends[i] = attribute{"endpoints", node, end.line}
 			}
@@ -180,8 +186,11 @@ func (r *jsonReader) containerlab(top jsonValue) {
 }
 
 // ffmap reads the graph.json of older maps of Freifunk: links name their ends by
-// position.
-func (r *jsonReader) ffmap(top jsonValue) { r.nodeLink(top.get("batadv")) }
+// position, and their tq is the metric of batadv-vis, from 1 upwards.
+func (r *jsonReader) ffmap(top jsonValue) {
+	r.renamed = map[string]string{"tq": "etx"}
+	r.nodeLink(top.get("batadv"))
+}
 
 // isJSONMatrix recognises a list of as many lists, in any member of an object or alone.
 func isJSONMatrix(top jsonValue) bool {
@@ -191,7 +200,7 @@ func isJSONMatrix(top jsonValue) bool {
 
 // jsonMatrix finds the matrix and the names of its places.
 func jsonMatrix(top jsonValue) (name string, list jsonValue, names jsonValue) {
-	if size := squareSize(top); size > 0 {
+	if size := squareSize(top); size > 0 && !beginsWithName(top) {
 		return "latency", top, names
 	}
 	size := 0
@@ -216,6 +225,19 @@ func jsonMatrix(top jsonValue) (name string, list jsonValue, names jsonValue) {
 		}
 	}
 	return name, list, names
+}
+
+// beginsWithName reports whether the first of a list of lists begins with a text that is no
+// latency: two pairs of names are square too.
+func beginsWithName(v jsonValue) bool {
+	for _, row := range v.items() {
+		for _, cell := range row.items() {
+			text, quoted := cell.scalar().(string)
+			_, _, problem := timeQuantity.scaled(text, 1)
+			return quoted && problem != "" && !IsNothing(text)
+		}
+	}
+	return false
 }
 
 // squareSize is the number of lists of as many values, or 0.

@@ -66,7 +66,7 @@ func rateUnit(name string) (size int64, known bool) {
 			if lower = rest; text == strings.ToUpper(text) {
 				text = rest // MBPS are megabits
 			}
-			text = text[:len(lower)]
+			text = text[:min(len(text), len(lower))] // some letters are longer in lower case
 			break
 		}
 	}

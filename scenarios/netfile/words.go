@@ -55,7 +55,7 @@ var nodeWords = []word{
 }
 
 var linkWords = []word{
-	{latency, "latency delay owd onewaydelay onewaylatency meanlatency", "time from end to end, one way"},
+	{latency, "latency delay owd onewaydelay onewaylatency meanlatency owlt", "time from end to end, one way"},
 	{roundTrip, "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean", "time there and back, of which a link takes half"},
 	{loss, "loss packetloss lossrate plr losspct", "share of packets that is lost"},
 	{quality, "tq quality linkquality deliveryratio pdr prr", "share of packets that arrives"},
@@ -124,12 +124,15 @@ func meaningOf(of owner, name string) meaning {
 	if len(name) > longest {
 		return meaning{}
 	}
-	parts := spell(name)
+	parts := wordsOf(name)
+	if name == strings.ToUpper(name) { // then a B says nothing of bytes
+		parts = spell(name)
+	}
 	m := meaningOfParts(of, parts)
 	if m.key != unknown || of == ofNode || len(parts) < 2 {
 		return m
 	}
-	switch parts[0] {
+	switch strings.ToLower(parts[0]) {
 	case "source", "src":
 		m = meaningOfParts(of, parts[1:])
 		m.side = fromSource
@@ -141,21 +144,26 @@ func meaningOf(of owner, name string) meaning {
 }
 
 func meaningOfParts(of owner, parts []string) meaning {
-	if k := dictionary[of][strings.Join(parts, "")]; k != unknown {
-		return meaning{key: k, unit: fixedUnits[strings.Join(parts, "")]}
+	joined := func(parts []string) string { return strings.ToLower(strings.Join(parts, "")) }
+	if k := dictionary[of][joined(parts)]; k != unknown {
+		return meaning{key: k, unit: fixedUnits[joined(parts)]}
 	}
-	if last := len(parts) - 1; last > 0 && (parts[last] == "unit" || parts[last] == "units") {
+	if last := len(parts) - 1; last > 0 && (joined(parts[last:]) == "unit" || joined(parts[last:]) == "units") {
 		if m := meaningOfParts(of, parts[:last]); quantities[m.key].unit != nil {
 			return meaning{key: unitOf, of: m.key}
 		}
 	}
 	for last := len(parts) - 1; last > 0 && last >= len(parts)-3; last-- {
-		k := dictionary[of][strings.Join(parts[:last], "")]
+		k := dictionary[of][joined(parts[:last])]
 		q, measured := quantities[k]
 		if !measured {
 			continue
 		}
-		if size, known := q.unit(strings.Join(parts[last:], "")); known {
+		unit := strings.Join(parts[last:], "")
+		if per, ok := strings.CutSuffix(unit, "s"); ok && parts[len(parts)-1] == "s" && q.want == rateQuantity.want {
+			unit = per + "/s" // MB/s, whose stroke is gone
+		}
+		if size, known := q.unit(unit); known {
 			return meaning{key: k, unit: size}
 		}
 	}
@@ -163,16 +171,26 @@ func meaningOfParts(of owner, parts []string) meaning {
 }
 
 // fixedUnits are those of words that have one by the document of their format:
-// LinkSpeedRaw of the Internet Topology Zoo, and the KiB/s of Shadow 1.
-var fixedUnits = map[string]int64{"linkspeedraw": 1, "bandwidthup": 8 * 1024, "bandwidthdown": 8 * 1024}
+// LinkSpeedRaw of the Internet Topology Zoo, the KiB/s of Shadow 1, and the one-way light
+// time of contact plans.
+var fixedUnits = map[string]int64{"linkspeedraw": 1, "bandwidthup": 8 * 1024, "bandwidthdown": 8 * 1024, "owlt": 1e9}
 
 // spell cuts a name into its words, in lower case.
 func spell(name string) []string {
+	parts := wordsOf(name)
+	for i := range parts {
+		parts[i] = strings.ToLower(parts[i])
+	}
+	return parts
+}
+
+// wordsOf cuts a name into its words, as they are written.
+func wordsOf(name string) []string {
 	var parts []string
 	var part []rune
 	end := func() {
 		if len(part) > 0 {
-			parts = append(parts, strings.ToLower(string(part)))
+			parts = append(parts, string(part))
 			part = part[:0]
 		}
 	}

@@ -1,0 +1,347 @@
+package netfile
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"meshsim/sim"
+)
+
+// weigh reads what the attributes of an edge say of its two directions.
+func (b *builder) weigh(attributes []attribute) (there, back values) {
+	var room [4]given
+	all := room[:0]
+	units := b.unitsOf(attributes)
+	for _, a := range attributes {
+		m := b.meanings.find(ofLink, a.name)
+		if m.unit == 0 {
+			m.unit = units[m.key]
+		}
+		text, scalar := a.text()
+		switch {
+		case m.key == unitOf, m.key == direction:
+			continue
+		case m.key == unknown:
+			if !isEnd(a.name) {
+				b.strange(ofLink, a)
+			}
+			continue
+		case m.key == descriptive:
+			if scalar && strings.EqualFold(a.name, "label") {
+				b.labelled(a, text, &there, &back)
+			}
+			continue
+		case scalar && IsNothing(text):
+			if text != "" {
+				b.leaveOut(a, "is no value")
+			}
+			continue
+		}
+		if better := b.better(all, a, m); better != "" {
+			b.passedOver(a.line, a.name, better, m.key.String())
+			continue
+		}
+		v, ok := b.value(a, m)
+		if !ok {
+			continue
+		}
+		all = append(all, given{a.name, m, v})
+		b.noteReplaced(a.line, all)
+		if m.side != fromTarget {
+			there.set(v)
+		}
+		if m.side != fromSource {
+			back.set(v)
+		}
+	}
+	return there, back
+}
+
+// given is what an attribute said of a link.
+type given struct {
+	name string
+	meaning
+	values
+}
+
+// better is the name of an earlier attribute that is chosen over one of the same meaning,
+// or "".
+func (b *builder) better(earlier []given, a attribute, m meaning) string {
+	for _, g := range slices.Backward(earlier) {
+		if g.key == m.key && g.side == m.side {
+			if b.before(ofLink, a.name, g.name) {
+				break
+			}
+			return g.name
+		}
+	}
+	return ""
+}
+
+// noteReplaced notes the earlier attributes whose value the last one changes. That a value
+// of one direction replaces that of both is what it is for.
+func (b *builder) noteReplaced(line int, all []given) {
+	last := all[len(all)-1]
+	for _, g := range all[:len(all)-1] {
+		if g.side != last.side && last.side != bothSides {
+			continue
+		}
+		switch both := g.known & last.known; {
+		case both&HasLatency != 0 && g.latency != last.latency:
+			b.passedOver(line, g.name, last.name, "latency")
+		case both&HasLoss != 0 && g.loss != last.loss:
+			b.passedOver(line, g.name, last.name, "loss")
+		case both&HasBandwidth != 0 && g.bandwidth != last.bandwidth:
+			b.passedOver(line, g.name, last.name, "bandwidth")
+		}
+	}
+}
+
+// passedOver notes an attribute that gives way to another.
+func (b *builder) passedOver(line int, name, chosen, what string) {
+	message := "is given twice; the first counts"
+	if name != chosen {
+		message = fmt.Sprintf("is passed over for %[1]s, which gives the %[2]s too (--assume %[1]s=comment changes it)", chosen, what)
+	}
+	b.note(Problem{Line: line, Key: name, Message: message})
+}
+
+// unitsOf are the units that attributes such as bandwidth_unit give to bare numbers.
+func (b *builder) unitsOf(attributes []attribute) (units [descriptive + 1]int64) {
+	for _, a := range attributes {
+		m := b.meanings.find(ofLink, a.name)
+		if m.key != unitOf {
+			continue
+		}
+		text, _ := a.text()
+		if size, known := quantities[m.of].unit(strings.TrimSpace(text)); known {
+			units[m.of] = size
+		} else if !IsNothing(text) {
+			b.leaveOut(a, "is no unit of a "+m.of.String())
+		}
+	}
+	return units
+}
+
+// set takes over what another set of values knows.
+func (v *values) set(from values) {
+	if from.known&HasLatency != 0 {
+		v.latency = from.latency
+	}
+	if from.known&HasLoss != 0 {
+		v.loss = from.loss
+	}
+	if from.known&HasBandwidth != 0 {
+		v.bandwidth = from.bandwidth
+	}
+	if from.words != nil {
+		words := *from.words
+		if v.words != nil && words.Queue == "" {
+			words.Queue = v.words.Queue
+		}
+		if v.words != nil && words.Latency == "" {
+			words.Latency = v.words.Latency
+		}
+		v.words = &words
+	}
+	v.known |= from.known
+	v.bare = v.bare&^from.known | from.bare
+}
+
+// labelled reads the label of a drawn link as a value if it has a unit: people write
+// "10 ms" beside a line.
+func (b *builder) labelled(a attribute, text string, there, back *values) {
+	for _, k := range []key{latency, loss, bandwidth} {
+		n, bare, problem := quantities[k].scaled(text, 1)
+		if problem != "" || bare || n == 0 {
+			continue
+		}
+		if v, ok := b.value(a, meaning{key: k}); ok && there.known&v.known == 0 {
+			b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is the label of a link, and taken as its " + k.String()})
+			there.set(v)
+			back.set(v)
+		}
+		return
+	}
+	if isNumber(strings.TrimSpace(text)) {
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is the label of a link, a number without unit; it is passed over (--assume label=etx or label=latency_ms reads it)"})
+	}
+}
+
+func (k key) String() string {
+	for _, w := range slices.Concat(linkWords, nodeWords) {
+		if w.key == k {
+			return strings.Fields(w.names)[0]
+		}
+	}
+	return "value"
+}
+
+// value reads one attribute of a link.
+func (b *builder) value(a attribute, m meaning) (v values, ok bool) {
+	switch m.key {
+	case latency, roundTrip:
+		return b.latency(a, m)
+	case loss:
+		return b.loss(a, m)
+	case quality, etx:
+		return b.quality(a, m)
+	case bandwidth:
+		return b.bandwidth(a, m)
+	case queue:
+		text, _ := a.text()
+		if problem := b.rules.checkQueue(text); problem != "" {
+			b.leaveOut(a, problem)
+			return v, false
+		}
+		return values{words: &OwnWords{Queue: strings.Clone(text)}}, true
+	case netem:
+		return b.netem(a), true
+	}
+	return v, false
+}
+
+func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
+	if text, _ := a.text(); strings.HasPrefix(text, "{") && b.rules.Distribution != nil {
+		mean, problem := b.rules.Distribution(text)
+		if problem != "" {
+			b.problem(a.line, a.name, a.value, "%s", problem)
+			return v, false
+		}
+		return values{known: HasLatency, latency: mean, words: &OwnWords{Latency: strings.Clone(text)}}, true
+	}
+	unit := m.unit
+	if unit == 0 {
+		unit = 1e6
+	}
+	n, bare, ok := b.quantity(a, timeQuantity, unit)
+	if !ok {
+		return v, false
+	}
+	if m.key == roundTrip {
+		n = (n + 1) / 2
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is a round trip; each direction takes half of it"})
+	}
+	switch {
+	case n > b.rules.MaxLatency:
+		b.leaveOut(a, fmt.Sprintf("is too large; allowed: at most %ds", b.rules.MaxLatency/1e9))
+		return v, false
+	case n == 0 && !b.rules.ZeroLatency:
+		b.leaveOut(a, "is no latency of a link; allowed: above 0, or zero_latency = true in [link]")
+		return v, false
+	case bare && m.unit == 0:
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: bareTime(m.key)})
+	}
+	return values{known: HasLatency, latency: n}, true
+}
+
+// bareTime is the note on a latency or round trip without unit.
+func bareTime(k key) string {
+	if k == roundTrip {
+		return "has no unit; milliseconds are taken (--assume rtt=s changes it)"
+	}
+	return "has no unit; milliseconds are taken (--assume latency=s changes it)"
+}
+
+func (b *builder) loss(a attribute, m meaning) (v values, ok bool) {
+	unit := m.unit
+	if unit == 0 {
+		unit = int64(sim.One)
+	}
+	n, bare, ok := b.quantity(a, shareQuantity, unit)
+	if !ok {
+		return v, false
+	}
+	v = values{known: HasLoss, loss: n}
+	bare = bare && m.unit == 0
+	switch {
+	case n > int64(sim.One) && (!bare || n > 100*int64(sim.One)):
+		b.leaveOut(a, "is out of range; allowed: "+shareQuantity.want)
+		return v, false
+	case bare && n > 0:
+		v.bare = HasLoss
+		b.readings.largestLoss = max(b.readings.largestLoss, v.loss)
+		b.readings.loss.add(b.keyed(Problem{Line: a.line, Key: a.name, Value: a.value}))
+	}
+	return v, true
+}
+
+// quality reads the share that arrives: 0.9, 90 or 90%; or the expected transmissions.
+func (b *builder) quality(a attribute, m meaning) (v values, ok bool) {
+	unit := m.unit
+	if unit == 0 {
+		unit = int64(sim.One)
+	}
+	n, bare, ok := b.quantity(a, shareQuantity, unit)
+	if !ok {
+		return v, false
+	}
+	one := int64(sim.One)
+	switch {
+	case m.key == etx && n >= one:
+		text, _ := a.text()
+		times, err := strconv.ParseFloat(text, 64)
+		if err != nil {
+			return v, false
+		}
+		n = int64(math.Floor(float64(float64(one)/times) + 0.5))
+	case n > one && bare && n <= 100*one:
+		n /= 100
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit, and is above 1; a percentage is taken"})
+	}
+	if n > one || m.key == etx && n == 0 {
+		b.leaveOut(a, "is out of range; allowed: "+shareQuantity.want)
+		return v, false
+	}
+	return values{known: HasLoss, loss: one - n}, true
+}
+
+func (b *builder) bandwidth(a attribute, m meaning) (v values, ok bool) {
+	n, bare, ok := b.quantity(a, rateQuantity, m.unit)
+	bare = bare && m.unit == 0
+	v = values{known: HasBandwidth, bandwidth: n}
+	if bare && n <= fast { // it may be Mbit/s, and then its fraction counts
+		v.bare = HasBandwidth
+		v.bandwidth, _, _ = b.quantity(a, rateQuantity, mega)
+	}
+	switch {
+	case !ok:
+		return v, false
+	case v.bandwidth == 0:
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "carries nothing; it is taken as not given"})
+		return v, false
+	case n > b.rules.MaxBandwidth:
+		b.leaveOut(a, fmt.Sprintf("is too large; allowed: at most %d bit/s", b.rules.MaxBandwidth))
+		return v, false
+	}
+	if bare {
+		if b.readings.rate.count == 0 || n < b.readings.slowest {
+			b.readings.slowest = n
+		}
+		b.readings.rate.add(b.keyed(Problem{Line: a.line, Key: a.name, Value: a.value}))
+	}
+	return v, true
+}
+
+// netem reads the options of netem(8) that a link can have.
+func (b *builder) netem(a attribute) (v values) {
+	text, _ := a.text()
+	words := strings.Fields(text)
+	for i, word := range words[:max(len(words)-1, 0)] {
+		k, known := map[string]key{"delay": latency, "loss": loss, "rate": bandwidth}[word]
+		if !known {
+			continue
+		}
+		m := meaning{key: k}
+		if k == loss {
+			m.unit = int64(sim.One) / 100
+		}
+		if part, ok := b.value(attribute{a.name, words[i+1], a.line}, m); ok {
+			v.set(part)
+		}
+	}
+	return v
+}

@@ -1,0 +1,59 @@
+package netfile
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// reading is a text with the links that it means, and a part of what is said of it; no
+// note means that nothing is said.
+type reading struct {
+	name              string
+	format            Format
+	text, links, note string
+}
+
+func checkReadings(t *testing.T, readings []reading) {
+	for _, c := range readings {
+		t.Run(c.name, func(t *testing.T) {
+			network, problems := parse(c.format, []byte(c.text), 100, 100)
+			assert.Equal(t, c.links, strings.ReplaceAll(linksOf(network), "\n", ", "))
+			if assert.Contains(t, told(problems), c.note); c.note == "" {
+				assert.Empty(t, problems)
+			}
+		})
+	}
+}
+
+func TestValuesOfLinks(t *testing.T) {
+	checkReadings(t, []reading{
+		{"fractions of Mbit/s", DOT, "digraph { a -> b [bw=5.5]; b -> c [bw=0.25]; c -> d [bw=2000000] }", "a>b 5500000bit/s, b>c 250000bit/s, c>d 2000000bit/s", "Mbit/s are taken"},
+		{"fractions of bit/s", DOT, "digraph { a -> b [bw=9600.5] }", "a>b 9601bit/s", "bit/s are taken"},
+		{"bytes in a name", DOT, `digraph { a -> b [bandwidth_MBps=10]; b -> c ["Rate (kB/s)"=2]; c -> d ["Speed [Mb/s]"=3] }`, "a>b 80000000bit/s, b>c 16000bit/s, c>d 3000000bit/s", ""},
+		{"bits in capitals", DOT, "digraph { a -> b [BANDWIDTH_MBPS=10]; b -> c [bandwidthMbps=1] }", "a>b 10000000bit/s, b>c 1000000bit/s", ""},
+		{"letters that grow in lower case", DOT, `digraph { a -> b [bw="1 ȺȺȺȺ/s"] }`, "a>b", "is no number with a known unit"},
+		{"latency and round trip", DOT, "digraph { a -> b [latency_ms=4 rtt_ms=100] }", "a>b 50000000ns", `latency_ms: is passed over for rtt_ms, which gives the latency too (--assume rtt_ms=comment`},
+		{"two rates", DOT, `digraph { a -> b [rate="5Mbit/s" capacity="9Mbit/s"] }`, "a>b 5000000bit/s", "capacity: is passed over for rate"},
+		{"a bad value beside a good one", DOT, `digraph { a -> b [latency=soon delay="4ms"] }`, "a>b 4000000ns", "it is left out"},
+		{"one direction differs", JSON, `{"links":[{"source":"a","target":"b","latency_ms":4,"target_latency_ms":6}]}`, "a>b 4000000ns, b>a 6000000ns", ""},
+		{"a bare round trip", DOT, "digraph { a -> b [rtt=8] }", "a>b 4000000ns", "--assume rtt=s"},
+	})
+}
+
+func TestFractionsOfAnUplink(t *testing.T) {
+	network, _ := parse(DOT, []byte("graph { a [uplink=0.25 downlink=2.5] }"), 100, 100)
+	assert.Equal(t, Node{ID: "a", Uplink: 250_000, Downlink: 2_500_000}, network.Nodes[0])
+}
+
+func TestDirectionsOfLinks(t *testing.T) {
+	checkReadings(t, []reading{
+		{"GML", GML, `graph [ node [ id "a" ] node [ id "b" ] edge [ source "a" target "b" direction "forward" ] ]`, "a>b", ""},
+		{"DOT", DOT, "digraph { a -> b [direction=both] }", "a>b, b>a", ""},
+		{"JSON", JSON, `{"links":[{"source":"a","target":"b","type":"Directed"},{"source":"b","target":"c","type":1}]}`, "a>b, b>c, c>b", ""},
+		{"beside a type", CSV, "source,target,direction,type\nx,y,forward,fibre\n", "x>y", "passed over: type"},
+		{"types by number", CSV, "source,target,type\nx,y,1\n", "x>y, y>x", "passed over: type"},
+		{"a word that is none", JSON, `{"links":[{"source":"a","target":"b","direction":"north"}]}`, "a>b, b>a", "is no direction"},
+	})
+}
