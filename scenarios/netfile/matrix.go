@@ -2,6 +2,7 @@ package netfile
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -33,11 +34,8 @@ func parseMatrix(b *builder, text string) bool {
 	for _, n := range t.Notes {
 		b.note(n)
 	}
-	name := "latency"
-	if above, _, _ := strings.Cut(text, "\n"); strings.Contains(strings.ToLower(above), "rtt") || strings.Contains(strings.ToLower(above), "round") {
-		name = "rtt_ms"
-	}
-	b.matrix(m, name, func(yield func(line int, cells []string) bool) {
+	title, _, _ := strings.Cut(text, "\n")
+	b.matrix(m, b.matrixValue(title), func(yield func(line int, cells []string) bool) {
 		for row := range t.all() {
 			if row.Line >= m.first && len(row.Cells) > 0 && !yield(row.Line, row.Cells[m.label:]) {
 				return
@@ -45,6 +43,40 @@ func parseMatrix(b *builder, text string) bool {
 		}
 	})
 	return true
+}
+
+// What the first line of a matrix may say of its numbers.
+var (
+	titleRoundTrip = regexp.MustCompile(`(?i)(^|[^a-z])(rtts?|round[ _-]?trips?)($|[^a-z])`)
+	titleUnit      = regexp.MustCompile(`(?i)(?:\bin |[(\[]|(?:rtt|latency|delay)_)(ns|us|µs|ms|s|(?:nano|micro|milli)?seconds)(?:$|[^\pL\pN_'-])`)
+)
+
+// matrixValue is the attribute that the cells are values of, such as rtt_ms. A unit that the
+// user gives comes before that of the title.
+func (b *builder) matrixValue(title string) string {
+	k := latency
+	if titleRoundTrip.MatchString(title) {
+		k = roundTrip
+	}
+	if unit := titleUnit.FindStringSubmatch(title); unit != nil && b.rules.Assume.units[k] == "" {
+		return k.String() + "_" + strings.ToLower(unit[1])
+	}
+	return k.String()
+}
+
+// cell reads a cell of a matrix; without a latency there is no link.
+func (b *builder) cell(a attribute, text string) (v values, linked bool) {
+	if IsNothing(text) {
+		return v, false
+	}
+	if text[0] == '-' || text[0] == '0' {
+		if n, _, problem := timeQuantity.scaled(b.decimal.plain(text), 1e9); text[0] == '-' || n == 0 && problem == "" {
+			b.note(Problem{Line: a.line, Message: "0 or less between two places is taken as no link, as in an adjacency matrix"})
+			return v, false
+		}
+	}
+	v, _ = b.weigh([]attribute{a})
+	return v, v.known&HasLatency != 0
 }
 
 // matrix makes links of the rows of a matrix.
@@ -68,16 +100,15 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 			columns = ids // they are called otherwise, such as "to Rome"
 		}
 	}
-	b.notes.Add("matrix", 1, Problem{Line: m.first, Message: fmt.Sprintf("is taken as a matrix of the latencies between %d places, from the row to the column", m.size)})
+	b.notes.Add("matrix", 1, Problem{Line: m.first, Message: fmt.Sprintf("is taken as a matrix of %s between %d places, from the row to the column", name, m.size)})
 	i, above, below := 0, false, false // of the diagonal, there are values
 	rows(func(line int, cells []string) bool {
 		for k, text := range cells[:min(len(cells), len(columns))] {
-			if columns[k] < 0 || ids[i] == columns[k] || IsNothing(text) || strings.HasPrefix(text, "-") {
-				continue // nothing was measured
+			if columns[k] < 0 || ids[i] == columns[k] {
+				continue
 			}
-			there, _ := b.weigh([]attribute{{name, Bare(text), line}})
-			if there.known&HasLatency != 0 && there.latency == 0 {
-				b.note(Problem{Line: line, Message: "0 between two places is taken as no link, as in an adjacency matrix"})
+			there, linked := b.cell(attribute{name, Bare(text), line}, text)
+			if !linked {
 				continue
 			}
 			above, below = above || ids[i] < columns[k], below || ids[i] > columns[k]
