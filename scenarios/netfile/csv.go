@@ -9,6 +9,10 @@ import (
 // parseCSV reads a table of links, or a matrix of latencies.
 func parseCSV(b *builder, text string) {
 	b.implied = true
+	if mtrCSV.MatchString(text) {
+		parseMTRTable(b, text)
+		return
+	}
 	if parseEdgeList(b, text) || parseMatrix(b, text) {
 		return
 	}

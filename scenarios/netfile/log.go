@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"meshsim/sim"
 )
@@ -20,14 +20,16 @@ type logFormat struct {
 
 var logs = []logFormat{
 	{"babeld, its local interface", regexp.MustCompile(`(?m)^add (neighbour|interface|route|xroute|self) `), parseBabel},
-	{"mtr --report", regexp.MustCompile(`(?m)^\s*\d+\.\|--`), parseMTR},
-	{"ping, of Linux, BSD and Windows", regexp.MustCompile(`(?mi)^(PING|Pinging) `), parsePing},
+	{"mtr --report", regexp.MustCompile(`(?m)^\s*\d+\.\|--|^HOST: .*Loss%`), parseMTR},
+	{"mtr --csv", mtrCSV, parseMTRTable},
+	{"ping, of Linux, BSD and Windows", regexp.MustCompile(pingHead.String() + "|" + pingSender.String()), parsePing},
 }
 
-// How a graph begins in formats that could be others.
+// How texts begin that could be taken for tables.
 var (
-	beginsDOT = regexp.MustCompile(`(?i)^(strict\s+)?(di)?graph\b[^\[=]*\{`)
-	beginsGML = regexp.MustCompile(`(?i)^(Creator\s|Version\s|graph\s*\[)`)
+	beginsDOT        = regexp.MustCompile(`(?i)^(strict\s+)?(di)?graph\b[^\[=]*\{`)
+	beginsTraceroute = regexp.MustCompile(`^(traceroute6? to|Tracing route to) `)
+	beginsGML        = regexp.MustCompile(`(?i)^(Creator\s|Version\s|graph\s*\[)`)
 )
 
 // parseLog reads what a tool has printed, or a text whose extension says nothing.
@@ -43,6 +45,8 @@ func parseLog(b *builder, text string) {
 		parseJSON(b, text)
 	case strings.HasPrefix(begin, "<"):
 		parseGraphML(b, text)
+	case beginsTraceroute.MatchString(begin):
+		b.stop(1, "is a log of traceroute; allowed: one of mtr --report, which measures the same hops")
 	case beginsDOT.MatchString(begin):
 		parseDOT(b, text)
 	case beginsGML.MatchString(begin):
@@ -64,23 +68,25 @@ func withoutComments(text string) string {
 	return ""
 }
 
-// Replies of ping, in several languages and of several systems.
+// What ping prints, in several languages and on several systems.
 var (
-	pingHead  = regexp.MustCompile(`(?mi)^(?:PING|Pinging) (\S+)`)
-	pingReply = regexp.MustCompile(`(?i)(?:time|zeit|temps|tiempo|tempo|tijd|durata)\s*[=<]\s*([0-9]+(?:[.,][0-9]+)?)\s*(ms|us|s)\b`)
-	pingLoss  = regexp.MustCompile(`([0-9]+(?:[.,][0-9]+)?)\s*% `)
+	pingHead    = regexp.MustCompile(`(?mi)^(?:Ping wird ausgef\S+ f\S+|Haciendo ping a|PING|Pinging) (\S+)`)
+	pingSender  = regexp.MustCompile(`\d bytes from (\S+?)[:,]? (?:\(\S+ )?(?:icmp_)?[sr]eq=`)
+	pingReply   = regexp.MustCompile(`(?i)(?:time|zeit|temps|tiempo|tempo|tijd|durata)\s*[=<]\s*([0-9]+(?:[.,][0-9]+)?)\s*(ms|us|s)\b`)
+	pingSummary = regexp.MustCompile(`min/avg/max\S* = [0-9.]+/([0-9.]+)/`)
+	pingLoss    = regexp.MustCompile(`([0-9]+(?:[.,][0-9]+)?)\s*% `)
 )
 
 // PingTimes are the round trips in ns that a log of ping or fping reports, with the line
-// of each; none if the text is no such log.
+// of each; none if the text is no such log. A duplicate of a reply is no round trip.
 func PingTimes(text string) (times []int64, lines []int) {
-	if !pingHead.MatchString(text) && !strings.Contains(text, "icmp_seq") {
+	if !strings.Contains(text, "icmp_seq") && !pingHead.MatchString(text) && !pingSender.MatchString(text) {
 		return nil, nil
 	}
 	line := 0
 	for row := range strings.Lines(text) {
 		line++
-		if reply := pingReply.FindStringSubmatch(row); reply != nil {
+		if reply := pingReply.FindStringSubmatch(row); reply != nil && !strings.Contains(row, "DUP!") {
 			if n, _, problem := timeQuantity.scaled(strings.Replace(reply[1], ",", ".", 1)+reply[2], 1); problem == "" {
 				times, lines = append(times, n), append(lines, line)
 			}
@@ -89,30 +95,80 @@ func PingTimes(text string) (times []int64, lines []int) {
 	return times, lines
 }
 
+// pinged is what a log says of one host.
+type pinged struct {
+	host, text string
+	line       int
+}
+
 // parsePing makes a star of the hosts that were reached.
 func parsePing(b *builder, text string) {
 	b.implied, b.endNames = true, [2]string{"from", "to"}
-	heads := pingHead.FindAllStringSubmatchIndex(text, -1)
-	for i, head := range heads {
-		part, line := text[head[0]:], 1+strings.Count(text[:head[0]], "\n")
-		if i+1 < len(heads) {
-			part = text[head[0]:heads[i+1][0]]
-		}
-		var sum int64
-		times, _ := PingTimes(part)
-		for _, t := range times {
-			sum += t
-		}
-		var attributes []attribute
-		if len(times) > 0 {
-			b.note(Problem{Line: line, Message: "the mean of the replies is taken; their spread is passed over"})
-			attributes = append(attributes, attribute{"rtt", fmt.Sprintf("%dns", sum/int64(len(times))), line})
-		}
-		if lost := pingLoss.FindStringSubmatch(part); lost != nil {
-			attributes = append(attributes, b.roundTripLoss(strings.Replace(lost[1], ",", ".", 1), line)...)
-		}
-		b.edge(attribute{"from", "here", line}, attribute{"to", text[head[2]:head[3]], line}, line, bothWays, attributes)
+	parts := pingsByHead(text)
+	if parts == nil {
+		parts = pingsBySender(text)
 	}
+	for _, p := range parts {
+		var attributes []attribute
+		if mean := meanRoundTrip(p.text); mean != "" {
+			b.note(Problem{Line: p.line, Message: "the mean of the replies is taken; their spread is passed over"})
+			attributes = append(attributes, attribute{"rtt", mean, p.line})
+		}
+		if lost := pingLoss.FindStringSubmatch(p.text); lost != nil {
+			attributes = append(attributes, b.roundTripLoss(strings.Replace(lost[1], ",", ".", 1), p.line)...)
+		}
+		b.edge(attribute{"from", "here", p.line}, attribute{"to", p.host, p.line}, p.line, bothWays, attributes)
+	}
+}
+
+// pingsByHead cuts a log where ping says whom it asks.
+func pingsByHead(text string) (parts []pinged) {
+	heads := pingHead.FindAllStringSubmatchIndex(text, -1)
+	line, counted := 1, 0
+	for i, head := range heads {
+		line, counted = line+strings.Count(text[counted:head[0]], "\n"), head[0]
+		end := len(text)
+		if i+1 < len(heads) {
+			end = heads[i+1][0]
+		}
+		parts = append(parts, pinged{text[head[2]:head[3]], text[head[0]:end], line})
+	}
+	return parts
+}
+
+// pingsBySender sorts the lines of a log that has lost its head by who replied last.
+func pingsBySender(text string) (parts []pinged) {
+	rows := map[string][]string{}
+	host, line := "", 0
+	for row := range strings.Lines(text) {
+		line++
+		if sender := pingSender.FindStringSubmatch(row); sender != nil {
+			if host = sender[1]; rows[host] == nil {
+				parts = append(parts, pinged{host: host, line: line})
+			}
+		}
+		rows[host] = append(rows[host], row)
+	}
+	for i := range parts {
+		parts[i].text = strings.Join(rows[parts[i].host], "")
+	}
+	return parts
+}
+
+// meanRoundTrip is that of the replies, or of the summary if ping was quiet; else "".
+func meanRoundTrip(text string) string {
+	var sum int64
+	times, _ := PingTimes(text)
+	for _, t := range times {
+		sum += t
+	}
+	if len(times) > 0 {
+		return time.Duration(sum / int64(len(times))).String()
+	}
+	if summary := pingSummary.FindStringSubmatch(text); summary != nil {
+		return summary[1] + "ms"
+	}
+	return ""
 }
 
 // roundTripLoss is what each direction loses for a percentage to be lost there and back.
@@ -125,87 +181,4 @@ func (b *builder) roundTripLoss(percent string, line int) []attribute {
 	one := float64(sim.One)
 	share := int64(math.Floor(float64(one*(1-math.Sqrt(1-lost/100))) + 0.5))
 	return []attribute{{"loss", fmt.Sprintf("%d.%07d%%", share/1e7, share%1e7), line}}
-}
-
-var mtrHop = regexp.MustCompile(`^\s*(\d+)\.\|--\s+(\S+)\s+([0-9.]+)%?\s+(\d+)\s+([0-9.]+)\s+([0-9.]+)`)
-
-// hop is a router on the way that mtr found: the loss and the time there and back.
-type hop struct {
-	host       string
-	line       int
-	loss, time float64 // percent, ms
-}
-
-// parseMTR makes a line of the hops of mtr --report.
-func parseMTR(b *builder, text string) {
-	source, line := "here", 0
-	var hops []hop
-	for row := range strings.Lines(text) {
-		line++
-		if name, ok := strings.CutPrefix(strings.TrimSpace(row), "HOST:"); ok {
-			b.path(source, hops)
-			source, hops = firstWord(name, "here"), nil
-			continue
-		}
-		if m := mtrHop.FindStringSubmatch(row); m != nil {
-			h := hop{host: m[2], line: line}
-			h.loss, _ = strconv.ParseFloat(m[3], 64)
-			h.time, _ = strconv.ParseFloat(m[6], 64)
-			hops = append(hops, h)
-		}
-	}
-	b.path(source, hops)
-}
-
-func firstWord(text, otherwise string) string {
-	if words := strings.Fields(text); len(words) > 0 {
-		return words[0]
-	}
-	return otherwise
-}
-
-// mtr reads the report that mtr --json writes.
-func (r *jsonReader) mtr(top jsonValue) {
-	report := top.get("report")
-	number := func(v jsonValue) float64 {
-		text, _ := attribute{value: v.scalar()}.text()
-		n, _ := strconv.ParseFloat(text, 64)
-		return n
-	}
-	var hops []hop
-	for _, v := range report.get("hubs").items() {
-		host, _ := attribute{value: v.get("host").scalar()}.text()
-		hops = append(hops, hop{host, v.line(), number(v.get("Loss%")), number(v.get("Avg"))})
-	}
-	source, _ := attribute{value: report.get("mtr").get("src").scalar()}.text()
-	r.b.path(firstWord(source, "here"), hops)
-}
-
-// path links hops one after the other. What a router answers late or seldom says little
-// of the links if those behind it answer better, so that the least of it and of all
-// behind it counts.
-func (b *builder) path(source string, hops []hop) {
-	b.implied, b.endNames = true, [2]string{"from", "to"}
-	silent := func(h hop) bool { return h.host == "???" || h.loss >= 100 }
-	if n := len(hops); n > 0 {
-		if hops = slices.DeleteFunc(slices.Clone(hops), silent); len(hops) < n {
-			b.notes.Add("silent", n-len(hops), Problem{Line: 1, Message: "a hop did not answer; it is passed over"})
-		}
-	}
-	for i := len(hops) - 2; i >= 0; i-- {
-		if hops[i].loss > hops[i+1].loss || hops[i].time > hops[i+1].time {
-			b.note(Problem{Line: hops[i].line, Message: "a hop answers later or less often than one behind it, whose values are taken"})
-		}
-		hops[i].loss, hops[i].time = min(hops[i].loss, hops[i+1].loss), min(hops[i].time, hops[i+1].time)
-	}
-	before := hop{host: source}
-	for _, h := range hops {
-		took := max(h.time-before.time, 0.002) // a microsecond each way at least
-		attributes := []attribute{{"rtt", strconv.FormatFloat(took, 'f', 6, 64) + "ms", h.line}}
-		if h.loss > before.loss {
-			attributes = append(attributes, b.roundTripLoss(strconv.FormatFloat(100*(h.loss-before.loss)/(100-before.loss), 'f', 6, 64), h.line)...)
-		}
-		b.edge(attribute{"from", before.host, h.line}, attribute{"to", h.host, h.line}, h.line, bothWays, attributes)
-		before = h
-	}
 }

@@ -1,0 +1,135 @@
+package netfile
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+var (
+	mtrHop = regexp.MustCompile(`^\s*\d+\.(?:\|--|\s+AS\S+)\s+(\S+)(?:\s+\(\S+\))?(.*)`) // a name, perhaps its address, and the numbers
+	mtrCSV = regexp.MustCompile(`^Mtr_Version,`)
+)
+
+// hop is a router on the way that mtr found: the loss and the time there and back.
+type hop struct {
+	host       string
+	line       int
+	loss, time float64 // percent, ms
+}
+
+// parseMTR makes a line of the hops of mtr --report, whose columns can be chosen.
+func parseMTR(b *builder, text string) {
+	source, line := "here", 0
+	columns := []string{"Loss%", "Snt", "Last", "Avg"}
+	var hops []hop
+	for row := range strings.Lines(text) {
+		line++
+		if head, ok := strings.CutPrefix(strings.TrimSpace(row), "HOST:"); ok {
+			b.path(source, hops)
+			source, hops = firstWord(head, "here"), nil
+			if words := strings.Fields(head); len(words) > 1 {
+				columns = words[1:]
+			}
+			if !slices.Contains(columns, "Avg") {
+				b.stop(line, "has no column Avg; allowed: a report with the mean of each hop, as mtr makes it without --order")
+				return
+			}
+		} else if m := mtrHop.FindStringSubmatch(row); m != nil {
+			hops = b.appendHop(hops, hop{host: m[1], line: line}, columns, strings.Fields(m[2]))
+		}
+	}
+	b.path(source, hops)
+}
+
+// parseMTRTable does so for mtr --csv.
+func parseMTRTable(b *builder, text string) {
+	var columns []string
+	var hops []hop
+	line := 0
+	for row := range strings.Lines(text) {
+		line++
+		cells := strings.Split(strings.TrimSpace(row), ",")
+		if mtrCSV.MatchString(row) { // a further run
+			b.path("here", hops)
+			columns, hops = cells, nil
+		} else if at := slices.Index(columns, "Ip"); at >= 0 && at < len(cells) {
+			hops = b.appendHop(hops, hop{host: firstWord(cells[at], "???"), line: line}, columns, cells)
+		}
+	}
+	b.path("here", hops)
+}
+
+// appendHop adds a hop with the numbers of its line.
+func (b *builder) appendHop(hops []hop, h hop, columns, cells []string) []hop {
+	number := func(column string) (float64, bool) {
+		at := slices.Index(columns, column)
+		if at < 0 || at >= len(cells) {
+			return 0, false
+		}
+		text := DecimalPoint(strings.TrimSuffix(cells[at], "%"))
+		n, err := strconv.ParseFloat(text, 64)
+		return n, err == nil && isNumber(text)
+	}
+	var timed bool
+	h.loss, _ = number("Loss%")
+	if h.time, timed = number("Avg"); !timed {
+		b.note(Problem{Line: h.line, Message: "is no whole line of a hop; it is passed over"})
+		return hops
+	}
+	return append(hops, h)
+}
+
+func firstWord(text, otherwise string) string {
+	if words := strings.Fields(text); len(words) > 0 {
+		return words[0]
+	}
+	return otherwise
+}
+
+// mtr reads the report that mtr --json writes.
+func (r *jsonReader) mtr(top jsonValue) {
+	report := top.get("report")
+	number := func(v jsonValue) float64 {
+		text, _ := attribute{value: v.scalar()}.text()
+		n, _ := strconv.ParseFloat(text, 64)
+		return n
+	}
+	var hops []hop
+	for _, v := range report.get("hubs").items() {
+		host, _ := attribute{value: v.get("host").scalar()}.text()
+		hops = append(hops, hop{host, v.line(), number(v.get("Loss%")), number(v.get("Avg"))})
+	}
+	source, _ := attribute{value: report.get("mtr").get("src").scalar()}.text()
+	r.b.path(firstWord(source, "here"), hops)
+}
+
+// path links hops one after the other. What a router answers late or seldom says little
+// of the links if those behind it answer better, so that the least of it and of all
+// behind it counts.
+func (b *builder) path(source string, hops []hop) {
+	b.implied, b.endNames = true, [2]string{"from", "to"}
+	silent := func(h hop) bool { return h.host == "???" || h.loss >= 100 }
+	if n := len(hops); n > 0 {
+		if hops = slices.DeleteFunc(slices.Clone(hops), silent); len(hops) < n {
+			b.notes.Add("silent", n-len(hops), Problem{Line: 1, Message: "a hop did not answer; it is passed over"})
+		}
+	}
+	for i := len(hops) - 2; i >= 0; i-- {
+		if hops[i].loss > hops[i+1].loss || hops[i].time > hops[i+1].time {
+			b.note(Problem{Line: hops[i].line, Message: "a hop answers later or less often than one behind it, whose values are taken"})
+		}
+		hops[i].loss, hops[i].time = min(hops[i].loss, hops[i+1].loss), min(hops[i].time, hops[i+1].time)
+	}
+	before := hop{host: source}
+	for _, h := range hops {
+		took := max(h.time-before.time, 0.002) // a microsecond each way at least
+		attributes := []attribute{{"rtt", strconv.FormatFloat(took, 'f', 6, 64) + "ms", h.line}}
+		if h.loss > before.loss {
+			attributes = append(attributes, b.roundTripLoss(strconv.FormatFloat(100*(h.loss-before.loss)/(100-before.loss), 'f', 6, 64), h.line)...)
+		}
+		b.edge(attribute{"from", before.host, h.line}, attribute{"to", h.host, h.line}, h.line, bothWays, attributes)
+		before = h
+	}
+}
