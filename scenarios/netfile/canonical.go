@@ -2,66 +2,135 @@ package netfile
 
 import (
 	"fmt"
+	"math"
 	"strings"
+
+	"golang.org/x/text/width"
 
 	"meshsim/sim"
 )
 
-// Canonical is the value of a cell below a header as scenarios write it, such as 4ms for
-// 0,004 below latency_s. ok is false for what is no quantity, or no number of it. note
-// says which unit a bare number was taken to have, or is "".
-func Canonical(header, text string, decimal Decimal, assume *Assumptions) (value, note string, ok bool) {
+// Cells is how the cells below a header are read.
+type Cells struct {
+	meaning
+	quantity quantity // none: they are no quantities
+	decimal  Decimal
+	note     string // on a bare number, or ""
+}
+
+// CellsOf finds out how the cells of one of the Columns are read. Bare losses and rates are
+// read as in a network: by all of the column.
+func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
+	header, place := t.Columns[column].Name, t.Places[column]
+	if place < 0 {
+		return Cells{}
+	}
+	if place < len(t.Header) && t.Header[place] != "" {
+		header = t.Header[place]
+	}
 	m := assume.of(ofLink, header)
-	q, measured := quantities[m.key]
-	unit, name := m.unit, ""
+	c := Cells{meaning: m, quantity: quantities[m.key], decimal: t.Decimal}
 	if isMoment, size := momentOf(header); isMoment {
-		q, measured, unit = timeQuantity, true, size
-		if withoutUnit(header) == "" {
-			name = "seconds"
+		if c.quantity, c.unit = timeQuantity, size; withoutUnit(header) == "" {
+			c.note = "has no unit; seconds are taken"
 		}
 	}
-	if !measured {
+	switch {
+	case c.unit != 0:
+	case m.key == latency || m.key == roundTrip:
+		c.unit, c.note = 1e6, bareTime(m.key)
+	case m.key == loss:
+		c.unit, c.note = int64(sim.One), bareShare
+		if _, largest := t.bareRange(place, c); largest >= int64(sim.One) {
+			c.unit, c.note = int64(sim.One)/100, barePercent
+		}
+	case m.key == bandwidth:
+		c.unit = mega
+		switch least, _ := t.bareRange(place, c); {
+		case least <= slow*mega:
+			c.note = bareMega
+		case least < fast*mega:
+			c.unit, c.note = 1, bareBits
+		default:
+			c.unit = 1
+		}
+	}
+	return c
+}
+
+// bareRange are the least and the largest of the bare numbers above 0 at a place of the rows.
+func (t *Table) bareRange(place int, c Cells) (least, largest int64) {
+	least = math.MaxInt64
+	for row := range t.Rows() {
+		if place >= len(row.Cells) {
+			continue
+		}
+		text := c.decimal.plain(width.Narrow.String(row.Cells[place]))
+		n, bare, problem := c.quantity.scaled(text, c.unit)
+		if bare && problem == "" && n > 0 && (c.key != loss || n <= 100*c.unit) { // a greater loss is none in any reading
+			least, largest = min(least, n), max(largest, n)
+		}
+	}
+	return least, largest
+}
+
+// RoundTrips reports whether a link takes half of each value.
+func (c Cells) RoundTrips() bool { return c.key == roundTrip }
+
+// Canonical is the value of a cell as scenarios write it, such as 4ms for 0,004 below
+// latency_s. ok is false for what is no quantity, or no number of it. note says which unit
+// a bare number was taken to have, or is "".
+func (c Cells) Canonical(text string) (value, note string, ok bool) {
+	if c.quantity.unit == nil {
 		return "", "", false
 	}
-	text = decimal.plain(text)
-	switch {
-	case unit != 0:
-	case m.key == latency || m.key == roundTrip:
-		unit, name = 1e6, "milliseconds"
-	case m.key == loss:
-		unit = int64(sim.One)
-	default:
-		unit = 1
+	text = c.decimal.plain(text)
+	if c.note == bareMega {
+		if n, bare, problem := c.quantity.scaled(text, 1); bare && problem == "" && n > fast {
+			return fmt.Sprintf("%dbit/s", n), "", true
+		}
 	}
-	n, bare, problem := q.scaled(text, max(unit, 1))
+	n, bare, problem := c.quantity.scaled(text, max(c.unit, 1))
 	if problem != "" {
 		return "", "", false
 	}
-	if !bare || m.unit != 0 {
-		name = ""
+	if bare && (n > 0 || c.quantity.want == timeQuantity.want) {
+		note = c.note
 	}
-	switch m.key {
+	switch c.key {
 	case roundTrip:
-		n, name = (n+1)/2, "round trips, of which a link takes half,"
+		n = (n + 1) / 2
 	case loss:
-		if n >= int64(sim.One) && bare && m.unit == 0 {
-			n, name = n/100, "percentages"
-		}
-		return fmt.Sprintf("%d.%07d%%", n/1e7, n%1e7), taken(name), true
+		return fmt.Sprintf("%d.%07d%%", n/1e7, n%1e7), note, true
 	case bandwidth:
-		if bare && m.unit == 0 && n <= slow && n > 0 {
-			n, name = n*1e6, "Mbit/s"
-		}
-		return fmt.Sprintf("%dbit/s", n), taken(name), true
+		return fmt.Sprintf("%dbit/s", n), note, true
 	}
-	return fmt.Sprintf("%dns", n), taken(name), true
+	return fmt.Sprintf("%dns", n), note, true
 }
 
-func taken(unit string) string {
-	if unit == "" {
-		return ""
+// placeOfValue finds a column of latencies, losses or bandwidths by any of their words; −1
+// if there is none.
+func placeOfValue(name string, header []string, assume *Assumptions) int {
+	wanted := map[string][]key{"latency": {latency, roundTrip}, "loss": {loss}, "bandwidth": {bandwidth}}
+	for _, k := range wanted[name] {
+		for i, cell := range header {
+			if m := assume.of(ofLink, cell); m.key == k && m.side == bothSides {
+				return i
+			}
+		}
 	}
-	return "has no unit; " + unit + " are taken"
+	return -1
+}
+
+// EndNames are the headers that name the first (0) or second (1) end of a link, but for
+// those that may be a node or a time.
+func EndNames(end int) (names []string) {
+	for _, pair := range endWords {
+		if len(pair[0]) > 1 && pair[0] != "start" {
+			names = append(names, pair[end])
+		}
+	}
+	return names
 }
 
 // momentOf recognises the columns of plans and flows that are times of the run, which

@@ -87,19 +87,19 @@ func readHeader(text string, columns []Column, assume *Assumptions, suggest func
 	}
 	if len(names) > 0 {
 		t.from, t.Header = first[0].Line, names
-		t.Places, _ = places(columns, names)
+		t.Places, _ = places(columns, names, assume)
 		return t
 	}
-	t.findHeader(first)
+	t.findHeader(first, assume)
 	return t
 }
 
 // findHeader takes the first row that names all columns which are needed; without one,
 // the row that names some is told what it lacks, and else there is no header.
-func (t *Table) findHeader(first []Row) {
+func (t *Table) findHeader(first []Row, assume *Assumptions) {
 	best := -1
 	for i, row := range first {
-		found, complete := places(t.Columns, row.Cells)
+		found, complete := places(t.Columns, row.Cells, assume)
 		if complete {
 			best = i
 			break
@@ -119,7 +119,7 @@ func (t *Table) findHeader(first []Row) {
 	}
 	row := first[best]
 	t.Header, t.from, t.width = row.Cells, row.Line+1, len(row.Cells)
-	t.Places, _ = places(t.Columns, row.Cells)
+	t.Places, _ = places(t.Columns, row.Cells, assume)
 	for i, name := range row.Cells {
 		if name != "" && slices.Contains(row.Cells[:i], name) {
 			t.Notes = append(t.Notes, Problem{Line: row.Line, Key: name, Message: "is a column twice; the first counts", Warning: true})
@@ -182,7 +182,7 @@ func (t *Table) withoutHeader(first []Row) {
 
 // places finds the columns among the cells of a header; complete says that all that are
 // needed are there.
-func places(columns []Column, header []string) (found []int, complete bool) {
+func places(columns []Column, header []string, assume *Assumptions) (found []int, complete bool) {
 	complete = true
 	spelled, unitless := make([]string, len(header)), make([]string, len(header))
 	for i, cell := range header {
@@ -196,6 +196,9 @@ func places(columns []Column, header []string) (found []int, complete bool) {
 					place = slices.Index(headers, strings.Join(spell(name), ""))
 				}
 			}
+		}
+		if place < 0 {
+			place = placeOfValue(c.Name, header, assume)
 		}
 		found = append(found, place)
 		complete = complete && (place >= 0 || !c.Required)

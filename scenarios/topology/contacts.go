@@ -17,13 +17,13 @@ const maxContacts = 1 << 21
 // drawContactPlan reads a contact plan. The graph is all links that have a contact at some
 // time; nodes that only [[node]] has come last, without links.
 func (g *Builder) drawContactPlan(k schema.ContactPlan) {
-	p := &planner{Builder: g, name: k.Path, spans: map[[2]int][]span{}, assume: g.assumptions(k.Assume)}
+	p := &planner{Builder: g, name: k.Path, spans: map[[2]int][]span{}, borrowed: map[borrowing]bool{}, assume: g.assumptions(k.Assume)}
 	before := g.Report.ErrorCount()
 	if p.read(); !p.full {
 		p.merge()
 		p.notes.Alike(p.IDs, func(id string) int { return p.met[id].line })
 	}
-	tell(p.Report, p.file, &p.notes)
+	tell(p.Report, p.file, &p.notes, true)
 	p.late()
 	for _, node := range g.Scenario.Nodes {
 		g.addNode(node.ID)
@@ -44,6 +44,8 @@ type planner struct {
 	full  bool              // there are more than are read
 	order [][2]int          // directions of links, as they were met
 	spans map[[2]int][]span // by direction
+
+	borrowed map[borrowing]bool // that were noted
 }
 
 // span is one contact, as a line gives it.

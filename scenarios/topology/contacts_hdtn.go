@@ -70,7 +70,7 @@ func (p *planner) readHDTN(text string) {
 // hdtn adds a contact, read as a row of a table.
 func (p *planner) hdtn(c *hdtnContact, line int) {
 	row := &csvRow{
-		Report: p.Report, notes: &p.notes, assume: &p.assume, file: p.file, line: line,
+		Report: p.Report, notes: &p.notes, file: p.file, line: line,
 		columns: []string{"source", "dest", "startTime", "endTime", "owlt", "rate"},
 		cells:   []string{c.Source.String(), c.Dest.String(), c.Start.String(), c.End.String(), c.Light.String(), c.Bits.String()},
 	}
@@ -91,8 +91,9 @@ func (p *planner) hdtn(c *hdtnContact, line int) {
 		var rate float64
 		if _, err := fmt.Sscan(text, &rate); err != nil || rate < 0 || rate > float64(schema.MaxBitRate) {
 			row.warning("rate", "is no rate; it is left out")
+		} else {
+			at.values.bandwidth = new(schema.BitRate(rate))
 		}
-		at.values.bandwidth = new(schema.BitRate(rate))
 	}
 	if !row.bad && row.bound("endTime", at.end) {
 		p.contact(row, ids, false, at)

@@ -3,6 +3,7 @@ package topology
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -117,8 +118,12 @@ func (r *ion) contactLine(row *csvRow) {
 	}
 	at := r.span(row)
 	ids := [2]string{r.nodeID(row, "source"), r.nodeID(row, "target")}
+	if row.text("bandwidth") == "0" {
+		row.warning("bandwidth", "carries nothing; the contact is dropped")
+		return
+	}
 	at.values.bandwidth = r.rate(row)
-	if c := row.text("confidence"); c != "" && strings.Trim(c, "1.0") != "" {
+	if likelihood, _ := strconv.ParseFloat(cmp.Or(row.text("confidence"), "1"), 64); likelihood != 1 {
 		row.warning("confidence", "is the likelihood of the contact; it is taken as certain")
 	}
 	if !row.bad {
@@ -148,12 +153,14 @@ func (r *ion) rangeLine(row *csvRow) {
 	}
 	at := r.span(row)
 	ends := [2]string{r.nodeID(row, "source"), r.nodeID(row, "target")}
-	var seconds int64
-	row.integer("latency", &seconds, 0, int64(schema.MaxLatency/time.Second))
+	var light schema.Duration
+	if row.seconds("latency", &light) && light > schema.MaxLatency {
+		row.problem("latency", "is out of range; allowed: 0 … %d", schema.MaxLatency/time.Second)
+	}
 	if row.bad {
 		return
 	}
-	one := ionRange{at.start, at.end, schema.Duration(seconds) * time.Second}
+	one := ionRange{at.start, at.end, light}
 	r.ranges[ends] = append(r.ranges[ends], one)
 	if smaller(row.cells[4], row.cells[5]) {
 		back := [2]string{ends[1], ends[0]}

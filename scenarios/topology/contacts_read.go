@@ -12,7 +12,8 @@ import (
 )
 
 var contactColumns = []column{
-	{Name: "source", Also: []string{"src", "from"}, Required: true}, {Name: "target", Also: []string{"destination", "dst", "dest", "to"}, Required: true},
+	{Name: "source", Also: append([]string{"src", "from"}, netfile.EndNames(0)...), Required: true},
+	{Name: "target", Also: append([]string{"destination", "dst", "dest", "to"}, netfile.EndNames(1)...), Required: true},
 	{Name: "start", Also: []string{"start_time", "begin"}, Required: true}, {Name: "end", Also: []string{"end_time", "stop"}, Required: true},
 	{Name: "latency", Also: []string{"latency_ms", "latency_s", "latency_us", "delay", "delay_ms", "delay_s", "owlt"}}, {Name: "loss", Also: []string{"packet_loss"}},
 	{Name: "bandwidth", Also: []string{"rate"}}, {Name: "queue"}, {Name: "direction"},
@@ -130,7 +131,7 @@ func (row *csvRow) seconds(column string, v *schema.Duration) bool {
 // eachLine calls f for every line of words. Blank lines and those that begin with
 // # are comments.
 func (p *planner) eachLine(text string, columns []string, f func(*csvRow)) {
-	row, line := &csvRow{Report: p.Report, notes: &p.notes, assume: &p.assume, file: p.file}, 0
+	row, line := &csvRow{Report: p.Report, notes: &p.notes, file: p.file}, 0
 	for raw := range strings.Lines(text) {
 		line++
 		if raw = strings.TrimSpace(raw); raw == "" || raw[0] == '#' {

@@ -25,9 +25,31 @@ func (p *planner) setValues(ends [2]int, spans []span) {
 		first.take(s.values, false)
 	}
 	first.apply(d)
+	p.noteBorrowed(first, spans)
 	if changes {
 		p.record(d, first, spans)
 	}
+}
+
+// noteBorrowed notes the contacts that lack a value which others of their link have.
+func (p *planner) noteBorrowed(all linkValues, spans []span) {
+	note := func(lacks bool, s span, key string) {
+		if lacks && !p.borrowed[borrowing{s.line, key}] {
+			p.borrowed[borrowing{s.line, key}] = true
+			p.notes.Add("borrowed "+key, 1, netfile.Problem{Line: s.line, Key: key, Message: "is not given for this contact; that of another contact of the link is taken"})
+		}
+	}
+	for _, s := range spans {
+		note(s.values.latency == nil && all.latency != nil, s, "latency")
+		note(s.values.loss == nil && all.loss != nil, s, "loss")
+		note(s.values.bandwidth == nil && all.bandwidth != nil, s, "bandwidth")
+	}
+}
+
+// borrowing is a value that a line lacks, for one direction or both.
+type borrowing struct {
+	line int
+	key  string
 }
 
 // differs reports whether two values are given that are not the same.

@@ -1,10 +1,12 @@
 package topology
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,12 +25,11 @@ type column = netfile.Column
 type csvRow struct {
 	*schema.Report
 	notes   *netfile.Notes // nil: warnings are reported at once
-	assume  *netfile.Assumptions
 	file    string
 	line    int
 	columns []string
-	headers []string // as the file names the columns; nil: as columns do
-	places  []int    // of the columns in cells; nil: in order
+	read    []netfile.Cells // how the cells of each of the columns are read; nil: as they are
+	places  []int           // of the columns in cells; nil: in order
 	decimal netfile.Decimal
 	cells   []string
 	bad     bool // a problem was reported
@@ -43,7 +44,13 @@ func (row *csvRow) problem(column, format string, args ...any) {
 
 // warning is problem for what does not stop a run. Warnings of one sort are counted.
 func (row *csvRow) warning(column, format string, args ...any) {
-	message := fmt.Sprintf(format, args...)
+	row.count(column+format, column, fmt.Sprintf(format, args...))
+}
+
+// noted is warning for a message that is a sort of its own.
+func (row *csvRow) noted(column, message string) { row.count(column+message, column, message) }
+
+func (row *csvRow) count(sort, column, message string) {
 	if row.notes == nil {
 		row.Put(schema.Problem{File: row.file, Line: row.line, Key: column, Value: row.show(column), Message: message, Warning: true})
 		return
@@ -52,12 +59,18 @@ func (row *csvRow) warning(column, format string, args ...any) {
 	if text := row.text(column); text != "" {
 		value = text
 	}
-	row.notes.Add(column+format, 1, netfile.Problem{Line: row.line, Key: column, Value: value, Message: message})
+	row.notes.Add(sort, 1, netfile.Problem{Line: row.line, Key: column, Value: value, Message: message})
 }
 
-// tell reports the notes on a file.
-func tell(r *schema.Report, file string, notes *netfile.Notes) {
+// assumeHint is the part of a note that says how to have it read otherwise.
+var assumeHint = regexp.MustCompile(` \(--assume [^)]*\)|; --assume \S+ changes that`)
+
+// tell reports the notes on a file; assumed says that --assume is for that file.
+func tell(r *schema.Report, file string, notes *netfile.Notes, assumed bool) {
 	for _, n := range notes.All() {
+		if !assumed {
+			n.Message = assumeHint.ReplaceAllString(n.Message, "")
+		}
 		r.PutForeign(schema.Problem{File: file, Line: n.Line, Key: n.Key, Value: renderWord(n.Value), Message: n.Message, Warning: true})
 	}
 }
@@ -102,17 +115,20 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 		return nil, false
 	}
 	c := schema.Codecs[t]
-	header := column
-	if i := slices.Index(row.columns, column); row.headers != nil && i >= 0 && row.headers[i] != "" {
-		header = row.headers[i]
+	var cells netfile.Cells
+	if i := slices.Index(row.columns, column); row.read != nil && i >= 0 {
+		cells = row.read[i]
 	}
 	number := netfile.DecimalPoint(text)
 	bare := strings.Trim(number, "0123456789.-+eE") == ""
 	value, err := c.Parse(cellValue(text))
-	if err != nil || bare {
-		if canonical, note, ok := netfile.Canonical(header, text, row.decimal, row.assume); ok {
+	if err != nil || bare || cells.RoundTrips() {
+		if canonical, note, ok := cells.Canonical(text); ok {
 			if value, err = c.Parse(canonical); err == nil && note != "" {
-				row.warning(column, "%s", note)
+				row.noted(column, note)
+			}
+			if cells.RoundTrips() {
+				row.noted(column, "is a round trip; each direction takes half of it")
 			}
 		}
 	}
@@ -239,6 +255,9 @@ func tableText(s *schema.Scenario, r *schema.Report, key, name, encoding string)
 		if problem != "" {
 			err = errors.New(problem)
 		}
+		if key != "topology.path" {
+			note = assumeHint.ReplaceAllString(note, "")
+		}
 		if note != "" {
 			r.PutForeign(schema.Problem{File: shown, Line: 1, Message: note, Warning: true})
 		}
@@ -253,15 +272,17 @@ func tableText(s *schema.Scenario, r *schema.Report, key, name, encoding string)
 // eachRow calls f for every line of a table file that the scenario names at key.
 func eachRow(s *schema.Scenario, r *schema.Report, key, name string, columns []column, f func(*csvRow)) {
 	if text, file, ok := tableText(s, r, key, name, ""); ok {
-		eachRowOf(r, text, file, columns, &netfile.Assumptions{}, func(row *csvRow) bool { f(row); return true })
+		eachRowOf(r, text, file, columns, nil, func(row *csvRow) bool { f(row); return true })
 	}
 }
 
-// eachRowOf calls f for every row of a table until it returns false.
+// eachRowOf calls f for every row of a table until it returns false. assume is nil for a file
+// that --assume is not for.
 func eachRowOf(r *schema.Report, text, file string, columns []column, assume *netfile.Assumptions, f func(*csvRow) bool) {
-	t := netfile.ReadTable(text, columns, assume, schema.Suggest)
 	notes := &netfile.Notes{}
-	defer tell(r, file, notes)
+	defer tell(r, file, notes, assume != nil)
+	assume = cmp.Or(assume, &netfile.Assumptions{})
+	t := netfile.ReadTable(text, columns, assume, schema.Suggest)
 	for _, n := range t.Notes {
 		notes.Add(n.Message, 1, n)
 	}
@@ -269,12 +290,9 @@ func eachRowOf(r *schema.Report, text, file string, columns []column, assume *ne
 		r.Put(schema.Problem{File: file, Line: t.Problem.Line, Key: t.Problem.Key, Message: t.Problem.Message})
 		return
 	}
-	row := &csvRow{Report: r, notes: notes, assume: assume, file: file, places: t.Places, decimal: t.Decimal, headers: make([]string, len(columns))}
+	row := &csvRow{Report: r, notes: notes, file: file, places: t.Places, decimal: t.Decimal}
 	for i, c := range columns {
-		row.columns = append(row.columns, c.Name)
-		if p := t.Places[i]; t.Header != nil && p >= 0 && p < len(t.Header) {
-			row.headers[i] = t.Header[p]
-		}
+		row.columns, row.read = append(row.columns, c.Name), append(row.read, t.CellsOf(i, assume))
 	}
 	for i, name := range t.Header {
 		if name != "" && !slices.Contains(t.Places, i) {

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"path/filepath"
@@ -67,7 +68,7 @@ func (g *Builder) networkFile(name string, format netfile.Format, assume netfile
 		g.Report.Add("topology.path", name, "%v", err)
 		return
 	}
-	if text, _, problem := netfile.Text(data[:min(len(data), 4096)], assume.Encoding); problem == "" && IsContactPlan(text) {
+	if text, _, problem := netfile.Text(data[:min(len(data), 4096)], assume.Encoding); problem == "" && IsContactPlan(text) && !isEdgeList(name, text, assume) {
 		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(name), Message: ContactPlanHint})
 		return
 	}
@@ -87,6 +88,14 @@ func (g *Builder) networkFile(name string, format netfile.Format, assume netfile
 		}
 		g.Links[i] = d
 	}
+}
+
+// isEdgeList reports whether lines of numbers, which might be contacts, are links with
+// weights: the name of the file says so, or the user has named the columns.
+func isEdgeList(name, text string, assume netfile.Assumptions) bool {
+	words := strings.Fields(FirstLine(text))
+	said := len(assume.Columns) > 0 || strings.HasPrefix(strings.ToLower(path.Ext(name)), ".edge")
+	return said && len(words) > 1 && isNumber(words[1])
 }
 
 // parsedFile is a network file as it was read last, with what was said of it: a scenario's
@@ -255,15 +264,12 @@ func renderWord(v any) string {
 
 // both reads whether a link is of both directions.
 func (row *csvRow) both() bool {
-	words := []string{"both", "forward"}
-	switch direction := strings.ToLower(row.text("direction")); direction {
-	case "", words[0]:
-	case words[1]:
-		return false
-	default:
-		row.problem("direction", "is not known; allowed: both forward%s", schema.Suggest(direction, words))
+	text := row.text("direction")
+	both, known := netfile.Direction(cmp.Or(text, "both"))
+	if !known {
+		row.problem("direction", "is not known; allowed: both forward%s", schema.Suggest(strings.ToLower(text), []string{"both", "forward"}))
 	}
-	return true
+	return both
 }
 
 // Mean is the mean latency of a link, rounded half up, as routing has it. Problems
