@@ -46,6 +46,12 @@ type arrow struct {
 	control  bool
 }
 
+// endsIn reports whether an event that the copy caused is what became of it. A timer that was
+// set on its arrival names it as the cause too.
+func (a *arrow) endsIn(e *trace.Event) bool {
+	return a.to < 0 && !a.lost && e.Kind.OfEnvelope() && e.ID == a.id
+}
+
 func newLamport(w io.Writer, r *Run) (encoder, error) {
 	return &lamport{w: w, run: r, stepOf: map[uint64]int{}, sentBy: map[uint64]int{}}, nil
 }
@@ -71,7 +77,7 @@ func (l *lamport) Emit(e *trace.Event) {
 		l.arrows = append(l.arrows, arrow{id: e.ID, from: at, to: -1, receiver: e.Peer, control: e.Flow.Name == ""})
 		return
 	}
-	if i, sent := l.sentBy[e.Cause]; sent {
+	if i, sent := l.sentBy[e.Cause]; sent && l.arrows[i].endsIn(e) {
 		a := &l.arrows[i]
 		if a.lost = l.steps[a.from].node == e.Node; !a.lost {
 			a.to = at

@@ -52,6 +52,22 @@ func TestLamportSteps(t *testing.T) {
 	assert.Equal(t, []ends{{0, 1, false}, {1, 2, false}, {3, -1, true}, {7, 8, false}, {10, 11, false}}, arrows)
 }
 
+// A timer that a copy has set names that copy as its cause, but is not where it arrived.
+func TestLamportArrowEndsWhereItsCopyArrives(t *testing.T) {
+	r := sample(sampleNames)
+	r.chosen = &chosen{until: clock.Never}
+	e, err := newLamport(io.Discard, r)
+	require.NoError(t, err)
+	l := e.(*lamport)
+	run := sampleRun()[:6]
+	run = append(run, trace.Event{Kind: trace.EnvelopeSent, Seq: 7, Cause: 5, T: 45 * ms, Node: 2, Peer: 0, Payload: trace.Payload{ID: sampleID(8)}})
+	for i := range run {
+		l.Emit(&run[i])
+	}
+	require.Len(t, l.steps, 4)
+	assert.Equal(t, 25*ms, l.steps[l.arrows[1].to].t)
+}
+
 func TestLamportSaysWhatItLeavesOut(t *testing.T) {
 	var run []trace.Event
 	for i := range mostSteps + 7 {
