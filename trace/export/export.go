@@ -102,11 +102,21 @@ func NewWriter(w io.Writer, f *Format, r *Run) (*Writer, error) {
 	if err != nil {
 		return nil, err
 	}
-	var lacks []string
-	if level := r.Header.Level; level != trace.LevelAll {
-		lacks = []string{"the trace was recorded at level " + level.String() + ": it does not tell what links carried, and neither does this"}
+	return &Writer{e, buffer, out, lacking(&r.Header)}, nil
+}
+
+// lacking says what a trace did not record, and so no export of it has.
+func lacking(h *trace.Header) (notes []string) {
+	switch h.Level {
+	case trace.LevelSummary:
+		notes = append(notes, "the trace was recorded at level summary: it has no messages, and neither has this; export the scenario for all")
+	case trace.LevelProtocol:
+		notes = append(notes, "the trace was recorded at level protocol: it does not tell what links carried, and neither does this")
 	}
-	return &Writer{e, buffer, out, lacks}, nil
+	if h.From != 0 || h.To != 0 || len(h.Nodes) > 0 {
+		notes = append(notes, "the trace was recorded for some nodes or some time: counts are of that part, and a message that arrived outside of it has no arrival here")
+	}
+	return notes
 }
 
 // Emit exports an event, if the run's cut leaves it in.

@@ -106,3 +106,18 @@ func TestCopy(t *testing.T) {
 	assert.Equal(t, 3*copyBatch, rows)
 	assert.NoError(t, err)
 }
+
+// What was never recorded is missing in every sum, which is said.
+func TestThinTracesAreToldOf(t *testing.T) {
+	for want, thin := range map[string]func(*trace.Header){
+		"it has no messages":           func(h *trace.Header) { h.Level = trace.LevelSummary },
+		"what links carried":           func(h *trace.Header) { h.Level = trace.LevelProtocol },
+		"for some nodes or some time:": func(h *trace.Header) { h.Nodes = []string{"a"} },
+	} {
+		r := sample(sampleNames)
+		thin(&r.Header)
+		_, notes := exported(t, "csv", r, nil)
+		require.Len(t, notes, 1, want)
+		assert.Contains(t, notes[0], want)
+	}
+}

@@ -302,7 +302,7 @@ func (s *exportSource) repeat() error {
 	if err != nil {
 		return err
 	}
-	s.header.Level = trace.LevelAll
+	s.header.Level, s.header.From, s.header.To, s.header.Nodes = trace.LevelAll, 0, 0, nil
 	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
 		if len(programs) > 0 {
 			var err error
