@@ -195,7 +195,7 @@ func measures(a, b *Run) []measure {
 }
 
 func hundredths(r *Run) int64 {
-	return int64(math.Round(1e4 * float64(r.messages.got) / float64(max(r.messages.due, 1))))
+	return int64(math.Round(1e4 * float64(r.messages.got) / float64(max(r.messages.decided(), 1))))
 }
 
 func (r *Run) carried() (sum int64) {

@@ -225,7 +225,11 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	if result.Verdict != scenarios.Failed {
 		return r, nil
 	}
-	r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
+	if s.past.Recorded() { // a replay leaves no file
+		r.Explain = a.program + " explain " + shellQuote(s.name)
+	} else {
+		r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
+	}
 	autopsy, err := rerun.AnalyzeFailure(s.past.Scenario, result, o)
 	if autopsy != nil {
 		r.WithoutFaults, r.LastEvents = autopsy.WithoutFaults, dedented(autopsy.Events)

@@ -59,6 +59,17 @@ func TestReportOfAFailedRun(t *testing.T) {
 	assert.Contains(t, page, `<th scope="row">link.loss</th><td>&#34;0.1%&#34;</td><td>&#34;5%&#34;</td>`)
 }
 
+// The page names only files that are there: a replay leaves no .fail.toml. Both its parts
+// give one share of messages.
+func TestReportOfAFailedTrace(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.Equal(t, 1, meshsim("run", "abilene-partition", "--set", "link.loss=5%", "--trace", "run.mtrace").status)
+	page := meshsim("report", "run.mtrace", "abilene-partition", "--out", "-").stdout
+	assert.True(t, strings.Contains(page, "meshsim explain run.mtrace"), "explain")
+	assert.False(t, strings.Contains(page, ".fail.toml"), ".fail.toml")
+	assert.True(t, strings.Contains(page, "<td>77.14</td><td>87.26</td>"), "the shares that run prints")
+}
+
 // The trace of another engine is shown as far as it goes.
 func TestReportOfAForeignTrace(t *testing.T) {
 	t.Chdir(t.TempDir())
