@@ -20,12 +20,18 @@ const (
 var (
 	withPoint = regexp.MustCompile(`^[+-]?([0-9]+|[1-9][0-9]{0,2}(,[0-9]{3})+)(\.[0-9]+)?[^0-9.,]*$`)
 	withComma = regexp.MustCompile(`^[+-]?([0-9]+|[1-9][0-9]{0,2}(\.[0-9]{3})+)(,[0-9]+)?[^0-9.,]*$`)
+
+	withBlanks = regexp.MustCompile(`^[+-]?[1-9][0-9]{0,2}(['’ \x{00A0}\x{202F}][0-9]{3})+([.,][0-9]+)?[^0-9.,]*$`)
+	noBlanks   = strings.NewReplacer("'", "", "’", "", " ", "", "\u00A0", "", "\u202F", "")
 )
 
 func (d Decimal) allowsComma() bool { return d == decimalComma || d == decimalEither }
 
 // plain returns a number in the notation of programs. Other texts stay as they are.
 func (d Decimal) plain(text string) string {
+	if d != 0 && len(text) >= len("1 000") && strings.ContainsAny(text, "'’ \u00A0\u202F") && withBlanks.MatchString(text) {
+		text = noBlanks.Replace(text)
+	}
 	switch {
 	case d == 0:
 		return text
@@ -79,10 +85,12 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 			}
 		}
 	}
-	told := doubtful[',']
+	told, instead := doubtful[','], "point"
 	switch {
 	case points && commas:
-		t.Decimal = decimalEither
+		if t.Decimal = decimalEither; told.Line == 0 {
+			told, instead = doubtful['.'], "comma"
+		}
 	case points:
 		t.Decimal = decimalPoint
 	case commas:
@@ -91,7 +99,6 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 	if told.Line == 0 {
 		return
 	}
-	instead := "point"
 	if t.Decimal == decimalPoint {
 		instead = "comma"
 	}
