@@ -28,7 +28,7 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 	}
 	key := schema.ElementPath("traffic", i) + ".file"
 	size := schema.UsualSize()
-	late := 0
+	late, before := 0, r.ErrorCount()
 	eachRow(s, r, key, file, flowColumns, func(row *csvRow) {
 		flow := world.Flow{Source: row.node("source", m), Size: size}
 		if row.text("destination") == schema.Everyone {
@@ -56,6 +56,9 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 		}
 		flows = append(flows, flow)
 	})
+	if len(flows) == 0 && r.ErrorCount() == before && !m.NodesOpen && !r.Touches("files") {
+		r.Warn(key, file, "has no row; nothing is sent")
+	}
 	if late > 0 && !r.Touches("duration") {
 		r.Warn(key, file, "%d of %d flows start after the end of the run (%s)", late, len(flows), schema.FormatDuration(s.Duration))
 	}

@@ -79,3 +79,9 @@ func TestWeightedEdgeLists(t *testing.T) {
 	links, _ = firstDirections(t, networkAt("n.txt")+"assume = [\"columns=source,target,latency_ms\"]\n", "n.txt", "1 2 3.5\n")
 	assert.Equal(t, "n1>n2 3.5ms 0% 0", links)
 }
+
+func TestFlowFileWithoutRows(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, scenariotest.Line("2")+"[[traffic]]\nfile = \"f.csv\"\n", "f.csv", "source,destination\n")
+	assert.Contains(t, scenariotest.Warnings(s), "has no row; nothing is sent")
+}
