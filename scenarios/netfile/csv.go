@@ -36,6 +36,10 @@ func parseCSV(b *builder, text string) {
 		if b.full {
 			return
 		}
+		if t.Repeats(row) {
+			b.note(Problem{Line: row.Line, Message: RepeatedHeader})
+			continue
+		}
 		if problem := t.Surplus(row); problem != "" {
 			b.problem(row.Line, "", nil, "%s", problem)
 			continue
@@ -73,10 +77,14 @@ func linkTable(text string, rules *Rules) *Table {
 	for _, pair := range endWords {
 		columns := []Column{{Name: pair[0], Required: true}, {Name: pair[1], Required: true}}
 		t := readHeader(text, columns, &rules.Assume, rules.Suggest)
-		if len(pair[0]) == 1 && slices.ContainsFunc(t.Header, isNumber) && !t.namesValues() {
-			continue // a,b,3 is a link
+		letters := len(pair[0]) == 1 && t.Header != nil && len(rules.Assume.Columns) == 0 && !t.namesValues()
+		if letters && t.headerIsLink() {
+			continue
 		}
 		if t.Problem == nil && t.Header != nil {
+			if letters && len(t.Header) == 2 {
+				t.Notes = append(t.Notes, Problem{Line: t.from - 1, Message: "is taken as the header (--assume columns=source,target makes a link of it)"})
+			}
 			t.others()
 			return t
 		}
@@ -101,6 +109,25 @@ func linkTable(text string, rules *Rules) *Table {
 	best.Problem.Message = strings.Replace(best.Problem.Message, "source,target", "source,target,latency,loss,bandwidth,queue,direction", 1)
 	return best
 }
+
+// headerIsLink reports whether a row such as a,b, which might be a header, is a link: it has
+// a number, as a,b,3 has, or else nothing but its ends, which other rows name too.
+func (t *Table) headerIsLink() bool {
+	if slices.ContainsFunc(t.Header, func(cell string) bool { return isNumber(strings.TrimRightFunc(cell, isOfUnit)) }) {
+		return true
+	}
+	if len(t.Header) != 2 {
+		return false
+	}
+	for row := range t.all() {
+		if row.Line != t.from-1 && slices.ContainsFunc(row.Cells, func(cell string) bool { return slices.Contains(t.Header, cell) }) {
+			return true
+		}
+	}
+	return false
+}
+
+func isOfUnit(r rune) bool { return r < '0' || r > '9' }
 
 // namesValues reports whether the first row has the name of a value, and so is a header.
 func (t *Table) namesValues() bool {

@@ -236,6 +236,12 @@ func (t *Table) Rows() iter.Seq[Row] {
 	}
 }
 
+// RepeatedHeader is the note on a row that Repeats.
+const RepeatedHeader = "repeats the header; it is passed over"
+
+// Repeats reports whether a row is the header again, as where files were joined.
+func (t *Table) Repeats(row Row) bool { return slices.Equal(row.Cells, t.Header) }
+
 // Surplus says what is wrong with a row of more cells than the header, or "".
 func (t *Table) Surplus(row Row) string {
 	if t.width == 0 || len(row.Cells) <= t.width {

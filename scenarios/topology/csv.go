@@ -308,7 +308,9 @@ func eachRowOf(r *schema.Report, text, file string, columns []column, assume *ne
 			return
 		}
 		row.line, row.cells, row.bad = line.Line, line.Cells, false
-		if problem := t.Surplus(line); problem != "" {
+		if t.Repeats(line) {
+			notes.Add("header", 1, netfile.Problem{Line: line.Line, Message: netfile.RepeatedHeader})
+		} else if problem := t.Surplus(line); problem != "" {
 			r.Put(schema.Problem{File: file, Line: line.Line, Message: problem})
 		} else if !f(row) {
 			return
