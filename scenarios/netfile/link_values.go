@@ -326,22 +326,30 @@ func (b *builder) bandwidth(a attribute, m meaning) (v values, ok bool) {
 	return v, true
 }
 
-// netem reads the options of netem(8) that a link can have.
+// netem reads the options of netem(8) that a link can have, in the units of tc(8): a bare
+// time is in microseconds, and bps are bytes.
 func (b *builder) netem(a attribute) (v values) {
 	text, _ := a.text()
-	words := strings.Fields(text)
-	for i, word := range words[:max(len(words)-1, 0)] {
-		k, known := map[string]key{"delay": latency, "loss": loss, "rate": bandwidth}[word]
-		if !known {
+	words := slices.DeleteFunc(strings.Fields(text), func(word string) bool { return word == "netem" || word == "random" })
+	options := map[string]meaning{"delay": {key: latency, unit: 1e3}, "loss": {key: loss, unit: int64(sim.One) / 100}, "rate": {key: bandwidth, unit: 1}}
+	var others []string
+	for i := 0; i < len(words); i++ {
+		m, known := options[words[i]]
+		if !known || i+1 == len(words) {
+			others = append(others, words[i])
 			continue
 		}
-		m := meaning{key: k}
-		if k == loss {
-			m.unit = int64(sim.One) / 100
+		i++
+		value := words[i]
+		if number, bytes := strings.CutSuffix(strings.ToLower(value), "bps"); bytes {
+			value = number + "bytes/s"
 		}
-		if part, ok := b.value(attribute{a.name, words[i+1], a.line}, m); ok {
+		if part, ok := b.value(attribute{a.name, value, a.line}, m); ok {
 			v.set(part)
 		}
+	}
+	if len(others) > 0 {
+		b.note(Problem{Line: a.line, Key: a.name, Value: strings.Join(others, " "), Message: "is passed over; of the options of netem, delay, loss and rate are read, with one value each"})
 	}
 	return v
 }

@@ -38,6 +38,8 @@ func TestValuesOfLinks(t *testing.T) {
 		{"two rates", DOT, `digraph { a -> b [rate="5Mbit/s" capacity="9Mbit/s"] }`, "a>b 5000000bit/s", "capacity: is passed over for rate"},
 		{"a bad value beside a good one", DOT, `digraph { a -> b [latency=soon delay="4ms"] }`, "a>b 4000000ns", "it is left out"},
 		{"one direction differs", JSON, `{"links":[{"source":"a","target":"b","latency_ms":4,"target_latency_ms":6}]}`, "a>b 4000000ns, b>a 6000000ns", ""},
+		{"units of tc", DOT, `digraph { a -> b [tc="delay 1500 loss random 5% rate 1mbps"]; b -> c [tc="netem rate 2mbit"] }`, "a>b 1500000ns 50000000ppb 8000000bit/s, b>c 2000000bit/s", ""},
+		{"other options of tc", DOT, `digraph { a -> b [tc="delay 10ms 2ms corrupt 1%"] }`, "a>b 10000000ns", `tc = "2ms corrupt 1%": is passed over`},
 		{"a bare round trip", DOT, "digraph { a -> b [rtt=8] }", "a>b 4000000ns", "--assume rtt=s"},
 	})
 }

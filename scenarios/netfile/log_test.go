@@ -26,3 +26,9 @@ func TestLogsOfMTR(t *testing.T) {
 			"here>x 1000000ns, x>here 1000000ns, x>y 5000000ns, y>x 5000000ns", "round trip"},
 	})
 }
+
+func TestOneDumpOfBabeld(t *testing.T) {
+	checkReadings(t, []reading{
+		{"hellos that arrive", Log, "my-id x\nadd neighbour 1 address y if wlan0 reach ff00 txcost 512\n", "y>x 500000000ppb, x>y", "the loss towards it is not known"},
+	})
+}
