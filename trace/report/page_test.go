@@ -134,6 +134,16 @@ func TestSmallRun(t *testing.T) {
 	assert.Equal(t, "10 copies", sections["mesh"].Mesh.Picture.Marks[0].Text, "four losses may be chance")
 }
 
+// Of two nodes that misbehave, only the one that is blocked has the colour that says so.
+func TestOnlyWhoIsBlockedIsColoured(t *testing.T) {
+	r := small([]string{"a", "b", "c", "d"})
+	r.Adversaries = append(r.Adversaries, Adversary{Behaviour: "replay", Nodes: []sim.NodeID{2}})
+	var page strings.Builder
+	require.NoError(t, Write(&page, r))
+	assert.Equal(t, 1, strings.Count(page.String(), `class="n liar"`))
+	assert.Equal(t, 1, strings.Count(page.String(), `class="n liar caught"`))
+}
+
 // What the slider shows at the end of a step: here 20 ms steps, of which the first message
 // spends a half on each of its links.
 func TestSliderData(t *testing.T) {

@@ -32,6 +32,7 @@ type pictureNode struct {
 	Name, Title string
 	X, Y, TextY float64
 	Liar        bool
+	Caught      bool   // a liar whom somebody blocks at the end
 	Shape       string // of a liar
 }
 
@@ -141,10 +142,11 @@ func (r *Run) drawNodes(p *picture) {
 		}
 	}
 	p.Liars = len(liars) > 0
+	_, blockedBy := r.trust.judged()
 	for i, at := range p.Layout.Nodes {
 		n := pictureNode{Name: r.mesh.Names[i], Title: r.title(i), X: round(at[0]), Y: round(at[1]), TextY: round(at[1] + 3)}
 		if behaviour, lies := liars[sim.NodeID(i)]; lies {
-			n.Liar, n.Title = true, n.Title+", misbehaves: "+behaviour
+			n.Liar, n.Caught, n.Title = true, blockedBy[i] > 0, n.Title+", misbehaves: "+behaviour
 			var shape path
 			side := p.Radius + 3
 			shape.to("M", n.X, n.Y-side)
