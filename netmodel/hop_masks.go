@@ -17,6 +17,8 @@ type hopMasks struct {
 	// as the current level, and those that are one link further.
 	reached, level, further []uint64
 	front, candidates       []sim.NodeID
+
+	change maskChange
 }
 
 type maskBlock struct {
@@ -48,21 +50,26 @@ func newHopMasks(nodes int) *hopMasks {
 
 // hopByMask returns the next hop, or NoNode.
 func (r *routes) hopByMask(from, to sim.NodeID) sim.NodeID {
-	b, t := &r.masks.blocks[to/64], &r.links
+	b := &r.masks.blocks[to/64]
 	if b.version != r.version {
-		b.version, b.via = r.version, append(b.via[:0], make([]uint64, len(t.to))...)
-		r.masks.search(t, r.currentGraph(), to/64*64, b.via)
+		b.version, b.via = r.version, r.masks.search(&r.links, r.currentGraph(), to/64*64, b.via)
 	}
+	return r.links.hopVia(b.via, from, to)
+}
+
+// hopVia returns the next hop in the masks of the destination's block, or NoNode.
+func (t *linkTable) hopVia(via []uint64, from, to sim.NodeID) sim.NodeID {
 	for i := t.first[from]; i < t.first[from+1]; i++ {
-		if b.via[i]>>(uint(to)%64)&1 != 0 {
+		if via[i]>>(uint(to)%64)&1 != 0 {
 			return t.to[i]
 		}
 	}
 	return sim.NoNode
 }
 
-// search fills in the block that begins with a destination.
-func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID, via []uint64) {
+// search returns the masks of the block that begins with a destination, in the memory of buf.
+func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID, buf []uint64) []uint64 {
+	via := append(buf[:0], make([]uint64, len(t.to))...)
 	clear(m.reached)
 	for v := first; v < min(first+64, sim.NodeID(len(m.reached))); v++ {
 		m.reached[v], m.level[v] = 1<<(v-first), 1<<(v-first)
@@ -87,6 +94,7 @@ func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID, via []ui
 		m.level, m.further = m.further, m.level
 		m.front, m.candidates = slices.DeleteFunc(m.candidates, func(v sim.NodeID) bool { return m.level[v] == 0 }), m.front[:0]
 	}
+	return via
 }
 
 // findCandidates lists the nodes that may be one link behind the front. Behind a wide front

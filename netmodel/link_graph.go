@@ -106,6 +106,9 @@ func (g *linkGraph) arrange(t *linkTable) {
 	g.rings, g.least, g.most = ringsFor(least, most), least, most
 }
 
+// even reports whether all links have the same latency, above 0.
+func (g *linkGraph) even() bool { return g.least == g.most && g.least > 0 }
+
 // reversed returns the graph in which each link leads the other way. It shares its
 // memory with g.
 func (g *linkGraph) reversed() *linkGraph {

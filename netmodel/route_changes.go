@@ -83,6 +83,10 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	if r.findAffected(); r.masks != nil {
 		r.keepMasks()
 	}
+	if r.masks != nil && len(c.oldMeans) == 0 && c.graph.even() && r.currentGraph().even() && c.graph.least == r.graph.least {
+		r.changesByMask(yield)
+		return
+	}
 	for d := range sim.NodeID(len(n.keys)) {
 		if c.affected[d] {
 			r.search.build(&c.was, &c.graph, d)

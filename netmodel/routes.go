@@ -77,11 +77,9 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 		next := r.latest.entries[from].next
 		return next, next != sim.NoNode
 	}
-	if r.masks != nil {
-		if g := r.currentGraph(); g.least == g.most && g.least > 0 {
-			next := r.hopByMask(from, to)
-			return next, next != sim.NoNode
-		}
+	if r.masks != nil && r.currentGraph().even() {
+		next := r.hopByMask(from, to)
+		return next, next != sim.NoNode
 	}
 	if r.maxTables < len(r.slot) && r.slot[to] == 0 {
 		if next, ok := r.hopByPath(from, to); ok {

@@ -3,6 +3,7 @@ package netmodel
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -20,16 +21,7 @@ func TestNextHopsOfLargeNetworks(t *testing.T) {
 		nodes, degree, latencies := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree"), rapid.IntRange(1, 4).Draw(t, "latencies")
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
 		anyNode := func() sim.NodeID { return sim.NodeID(random.IntN(nodes)) }
-		var keys []string
-		var links []LinkSpec
-		for from := range sim.NodeID(nodes) {
-			keys = append(keys, fmt.Sprintf("n%03d", from))
-			for to := range sim.NodeID(nodes) {
-				if to != from && random.IntN(nodes) < degree {
-					links = append(links, LinkSpec{From: from, To: to, Latency: Constant(time.Duration(1 + random.IntN(latencies)))})
-				}
-			}
-		}
+		keys, links := randomLinks(random, nodes, degree, latencies)
 		n, err := New(1, keys, links)
 		require.NoError(t, err)
 		n.routes.masks, n.routes.maxTables = newHopMasks(nodes), 1
@@ -48,4 +40,44 @@ func TestNextHopsOfLargeNetworks(t *testing.T) {
 			n.RouteChanges(func(Route) {})
 		}
 	})
+}
+
+// Over equal latencies, the masks tell the same changes as the trees do, in the same order.
+func TestRouteChangesByMasks(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		nodes, degree := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree")
+		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
+		keys, links := randomLinks(random, nodes, degree, 1)
+		byMasks, err := New(1, keys, links)
+		require.NoError(t, err)
+		byTrees, err := New(1, keys, links)
+		require.NoError(t, err)
+		byMasks.routes.masks = newHopMasks(nodes)
+		for range 12 {
+			some, from, to := sim.NodeID(random.IntN(min(nodes, 5))), sim.NodeID(random.IntN(nodes)), sim.NodeID(random.IntN(nodes))
+			var changes [2][]Route
+			var next [2]sim.NodeID
+			for i, n := range []*Network{byMasks, byTrees} {
+				n.SetOff([]sim.NodeID{some}, !n.off[some])
+				n.RouteChanges(func(r Route) { changes[i] = append(changes[i], r) })
+				next[i], _ = n.NextHop(from, to) // so some blocks are in use at the next change
+			}
+			require.True(t, slices.Equal(changes[1], changes[0]), "node %d", some)
+			require.Equal(t, next[1], next[0])
+		}
+	})
+}
+
+// randomLinks returns a directed graph with latencies of 1 … most ns.
+func randomLinks(random *rand.Rand, nodes, degree, most int) (keys []string, links []LinkSpec) {
+	for from := range sim.NodeID(nodes) {
+		keys = append(keys, fmt.Sprintf("n%03d", from))
+		for to := range sim.NodeID(nodes) {
+			if to != from && random.IntN(nodes) < degree {
+				links = append(links, LinkSpec{From: from, To: to, Latency: Constant(time.Duration(1 + random.IntN(most)))})
+			}
+		}
+	}
+	return keys, links
 }
