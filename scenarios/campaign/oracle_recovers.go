@@ -65,7 +65,7 @@ func (c *Case) overCleanLinks() *scenarios.Scenario {
 		s.Faults[i] = endedBy(over, s.Faults[i])
 	}
 	for i := range s.Traffic {
-		if t := &s.Traffic[i]; t.Stop == 0 || t.Stop > over {
+		if t := &s.Traffic[i]; t.File == "" && (t.Stop == 0 || t.Stop > over) {
 			t.Stop = over
 		}
 	}
