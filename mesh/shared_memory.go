@@ -15,6 +15,7 @@ type SharedMemoryConfig struct {
 	ChunkSize int           // most records in an answer, 1 or more
 	Limit     int           // records kept, 1 or more; the oldest is dropped first
 	Chance    sim.Stream    // of this node, for the choice of peers and jitter
+	Quiet     bool          // it asks nobody until it knows that records exist
 }
 
 // SharedMemory is one node's replica of the shared memory (docs/protocols.md, "Shared
@@ -125,6 +126,9 @@ func (m *SharedMemory) noteRecords(c *Context) {
 // sync requests new records: from the current peer if it has answered, otherwise from
 // the next one.
 func (m *SharedMemory) sync(c *Context) {
+	if m.Quiet && !m.hasRecords {
+		return
+	}
 	if m.current == sim.NoNode || !m.progress {
 		m.current = m.nextPeer(c)
 	}

@@ -129,16 +129,16 @@ func (b *Builder) Config() (world.Config, error) {
 		SeenMax:     int(s.Routing.SeenMax),
 		Dishonest:   Dishonest(s, b.Mesh),
 		RouteEvents: s.Routing.Strategy == "shortest_path",
-		Meets:       b.Meets(),
+		Meets:       b.Meets() || b.Programs != nil,
 		Anchors:     b.allAnchors(),
 		Quorum:      int(s.Trust.Quorum),
-		Claims:      hasClaims(s),
+		Claims:      hasClaims(s) || b.Programs != nil,
 		Warners:     int(s.Trust.Warners),
 		Sessions:    s.Session.Enabled,
 		LoopFree:    s.Routing.Strategy == "distance_vector",
 		UniqueIDs:   b.Options.Code().IsZero() && b.Programs == nil,
 		Metrics: trace.MetricsConfig{
-			Records: s.SharedMemory().Limit, Liars: b.liars(), Settle: time.Duration(s.Trust.Settle),
+			Records: b.sharedMemory().Limit, Liars: b.liars(), Settle: time.Duration(s.Trust.Settle),
 			From: clock.Time(s.Measure.Warmup), To: clock.Time(s.Duration - s.Measure.Drain), Classes: b.classes(), Entries: b.entries(),
 		},
 	}
@@ -147,7 +147,6 @@ func (b *Builder) Config() (world.Config, error) {
 	}
 	if b.Programs != nil {
 		c.OnDown = b.Programs.Crash
-		c.Sinks = append(c.Sinks, b.watchUnspoken())
 	}
 	b.readCustom(&c)
 	var err error

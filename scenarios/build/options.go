@@ -24,8 +24,7 @@ type Options struct {
 	OnFailed  func(*trace.Event)                          // called with the event that a trace has of each failed expectation; no sink gets it
 
 	// OnNote gets what the scenario asks of custom nodes in vain. nil: stderr gets it, once
-	// in a process. It also gets what programs ask of built-in nodes in vain. Both are among
-	// the warnings of the result.
+	// in a process. It is also among the warnings of the result.
 	OnNote func(note string)
 
 	// NewPolicy gives the built-in nodes a routing of their own, in place of the scenario's

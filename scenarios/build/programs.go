@@ -88,6 +88,13 @@ func ProgramFiles(s *schema.Scenario) map[string]string {
 	return sums
 }
 
+// besidePrograms reports whether a node is a built-in one in a mesh with programs. Nobody knows
+// what those will say, so it speaks every protocol. A program above a built-in node wants to get
+// such messages itself.
+func (b *Builder) besidePrograms(id sim.NodeID) bool {
+	return b.Programs != nil && b.Programs.Of(id) == nil
+}
+
 // readPrograms prepares the programs of the nodes.
 func (b *Builder) readPrograms() error {
 	if !HasPrograms(b.Scenario) {

@@ -26,15 +26,15 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 		policy, protocols = b.routing(env)
 	}
 	var gate mesh.Gate
-	if b.Meets() {
+	if b.Meets() || b.besidePrograms(env.Self) {
 		table := trust.NewTable(len(b.Mesh.Nodes))
 		h := b.handshakes(env, registry, table)
 		gate, protocols = table, append(protocols, h)
-		if hasClaims(b.Scenario) {
+		if hasClaims(b.Scenario) || b.besidePrograms(env.Self) {
 			protocols = append(protocols, b.claims(env, h))
 		}
 	}
-	if usesHCP(b.Scenario) {
+	if usesHCP(b.Scenario) || b.besidePrograms(env.Self) {
 		protocols = append(protocols, mesh.NewHCP(env.Self))
 	}
 	protocols = append(protocols, b.sessions(env, registry)...)

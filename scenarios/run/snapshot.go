@@ -114,7 +114,7 @@ func Inspect(s *schema.Scenario, t schema.Duration, ids []string, o build.Option
 	err := runUntil(s, t, o, func(r *execution) error {
 		if len(ids) == 0 {
 			ids = r.Mesh.IDs()
-			if r.Meets() {
+			if r.Meets() || r.Programs != nil {
 				m.Trust = rankTrust(ids, r.world.Metrics().Peers().Level, r.Pretrusted())
 			}
 		}
