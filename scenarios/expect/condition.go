@@ -48,7 +48,7 @@ func (c *condition) evaluate(s *Set) outcome {
 		s.summary()
 		for _, m := range c.ratios {
 			if m.undefined() {
-				c.ignored = m.none
+				c.ignored = m.whyUndefined()
 				return skipped
 			}
 		}

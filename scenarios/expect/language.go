@@ -19,7 +19,7 @@ func Language() []Section {
 		{"traffic.classes.web.…", "the names of traffic for one class"},
 		{"traffic.flows.t1.…", "the names of traffic for one [[traffic]] entry"},
 		{"node('a').traffic.…", "the names of traffic for the messages that a node sent"},
-		{"last('10s').traffic.…", "of the names of traffic " + strings.Join(trace.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. Those that may still arrive are left out of the ratios. Not evaluated before the run has lasted that long"},
+		{"last('10s').traffic.…", "of the names of traffic " + strings.Join(trace.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. Those that may still arrive are left out of the ratios, and a window without others is ignored. Not evaluated before the run has lasted that long, or has ended"},
 		{"nodes, honest", "lists of all nodes, and of all honest ones"},
 		{"routing.max_hops", "any key of the scenario; traffic[0].size in a list"},
 	}

@@ -32,6 +32,7 @@ type metric struct {
 	atEnd       bool          // available only at the end
 	denominator *int64        // denominator; the metric is undefined while it is 0; nil: none
 	plus        *int64        // second part of the denominator; nil: none
+	minus       *int64        // undecided messages, which the denominator leaves out; nil: none
 	none        string        // why the denominator is 0
 	limit       time.Duration // of in_time
 	get         func() any
@@ -145,12 +146,25 @@ func (l *metric) over(denominator *int64, none string) { l.denominator, l.none =
 
 // undefined reports whether the denominator is 0.
 func (l *metric) undefined() bool {
+	if l.minus != nil {
+		return *l.denominator == *l.minus
+	}
 	return l.denominator != nil && *l.denominator == 0 && (l.plus == nil || *l.plus == 0)
+}
+
+// whyUndefined says why the denominator is 0.
+func (l *metric) whyUndefined() string {
+	if l.minus != nil && *l.minus > 0 {
+		return "every message may still arrive"
+	}
+	return l.none
 }
 
 // guard sets the denominators of the ratios of a class.
 func (m *metrics) guard(path string, c *trace.ClassSummary) {
-	m.byPath[join(path, "delivery_ratio")].over(&c.Expected, noneExpected)
+	delivery := m.byPath[join(path, "delivery_ratio")]
+	delivery.over(&c.Expected, noneExpected)
+	delivery.minus = &c.Undecided
 	loss := m.byPath[join(path, "loss")]
 	loss.over(&c.Delivered, "no message was delivered or lost")
 	loss.plus = &c.Lost

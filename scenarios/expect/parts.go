@@ -86,7 +86,7 @@ func (p *part) metric(s *Set, m *metric) func() any {
 		case !p.says:
 			s.machine.undefined = "the run was shorter than " + p.of.Last.String()
 		case m.undefined():
-			s.machine.undefined = m.none
+			s.machine.undefined = m.whyUndefined()
 		default:
 			return m.get()
 		}
