@@ -196,7 +196,7 @@ func (r *resolver) call(node *ast.Node, c *call, inner *ast.CallNode) {
 		r.fail(inner, "%s takes %d names, not %d", c.name, len(c.of), len(inner.Arguments))
 		return
 	}
-	r.callWith(node, &name{call: c, unit: c.unit}, inner)
+	r.callWith(node, &name{call: c, unit: c.unit, chance: chanceOfCall(c)}, inner)
 }
 
 // callWith resolves a call to a name that is partly known.
@@ -231,7 +231,7 @@ func (r *resolver) literalCall(node *ast.Node, n *name) {
 		return
 	}
 	s := r.set
-	n.get = func() any { return s.defined(n.call.read(s.world, n.args[0], n.args[1])) }
+	n.get = func() any { return n.readCall(s) }
 	r.add(node, n, n.call.literal)
 }
 
@@ -254,7 +254,7 @@ func (r *resolver) computedCall(node *ast.Node, n *name, inner *ast.CallNode) {
 			}
 			n.args[i] = text
 		}
-		n.value, n.read = s.defined(n.call.read(s.world, n.args[0], n.args[1])), true
+		n.value, n.read = n.readCall(s), true
 		return n.value, nil
 	}
 	expr.Function(n.path, load, n.call.signature)(r.config)

@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"slices"
 	"strings"
 
 	"meshsim/trace"
@@ -32,17 +33,19 @@ type chance struct {
 }
 
 var chances = []chance{
-	{"traffic.requests.unanswered traffic.requests.timed_out", Requests,
+	{"traffic.requests.answered traffic.requests.unanswered traffic.requests.undecided traffic.requests.timed_out", Requests,
 		func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Requests.Sent }, "no request was sent"},
-	{"traffic.duplicates traffic.in_flight traffic.lost traffic.lost_by traffic.late", Messages,
+	{"traffic.duplicates traffic.in_flight traffic.undecided traffic.waiting traffic.lost traffic.lost_by traffic.late", Messages,
 		func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Expected }, noneExpected},
-	{"drops", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
-	{"handshakes.failed handshakes.deferred", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
+	{"traffic.delivered", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }, "no message was sent"},
+	{"traffic.last_delivery_ns", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }, noneDelivered},
+	{"drops copies.dropped copies.in_flight", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
+	{"handshakes.completed handshakes.failed handshakes.deferred", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
 	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, "no honest node met a liar"},
 	{"trust.false_blocked trust.false_accusations trust.oscillations", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, "no honest nodes met"},
 	{"claims.false_accepted", FalseClaims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }, "no honest node received a false claim"},
-	{"claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
-	{"sessions.reconnects sessions.retransmits sessions.overflow sessions.lost", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
+	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
+	{"sessions.closed sessions.reconnects sessions.retransmits sessions.overflow sessions.lost", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
 	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was made"},
 }
 
@@ -58,46 +61,78 @@ func chanceOf(path string) *chance {
 	return nil
 }
 
-// question looks for metrics that were 0 without any chance to be more, once the run has
-// ended.
+// idleLink is the chance of the numbers in harmsOfLinks.
+var idleLink = &chance{of: Messages, none: "no copy was sent over it"}
+
+// harmsOfLinks are the fields of link('a', 'b') that count losses and delays.
+var harmsOfLinks = []string{"drops", "wait_ns", "wait_max_ns", "queue_max"}
+
+// question makes an expectation vacuous that passed without being put to the test, once
+// the run has ended.
 func (x *expectation) question(s *Set) {
 	if x.verdict != Passed {
 		return
 	}
-	for _, n := range x.cond.names {
-		if !n.read || n.metric == nil || n.value != any(0.0) {
-			continue
-		}
-		c := chanceOf(n.metric.path)
-		if c == nil {
-			continue
-		}
-		if messages := s.messagesOf(n); c.count(&s.metrics.sum, messages) != 0 {
-			continue
-		}
-		x.note = n.title() + ": " + c.none
-		if s.subjects[c.of] {
-			x.verdict = Vacuous
-			return
-		}
-		x.note = n.title() + ": the scenario has no " + string(c.of)
+	var vacuous bool
+	if x.note, vacuous = x.cond.untested(s); vacuous {
+		x.verdict = Vacuous
 	}
 }
 
-// messagesOf returns the numbers of the messages that a metric is about.
-func (s *Set) messagesOf(n *name) *trace.ClassSummary {
-	s.summary()
-	switch {
-	case n.partial:
-		of := n.of
-		if n.nodeOf != nil {
-			of.Node = n.nodeOf(n.args[0])
+// untested looks for what the last evaluation read as 0 without any chance to be more. That
+// is not vacuous if the scenario does not have the subject at all.
+func (c *condition) untested(s *Set) (note string, vacuous bool) {
+	for _, n := range c.names {
+		if n.chance == nil || !n.read || n.value != any(0.0) || n.hadChance(s) {
+			continue
 		}
-		p := s.part(of)
-		p.update(s)
-		return &p.sum
-	case n.metric.class != nil:
-		return &n.metric.class.sum
+		if s.subjects[n.chance.of] {
+			return n.title() + ": " + n.chance.none, true
+		}
+		note = n.title() + ": the scenario has no " + string(n.chance.of)
 	}
-	return &s.metrics.sum.Traffic.ClassSummary
+	return note, false
+}
+
+// hadChance reports whether a name could have been more than 0 so far.
+func (n *name) hadChance(s *Set) bool {
+	if n.partial || n.call != nil {
+		return n.tested
+	}
+	s.summary()
+	messages := &s.metrics.sum.Traffic.ClassSummary
+	if n.metric.class != nil {
+		messages = &n.metric.class.sum
+	}
+	return n.chance.count(&s.metrics.sum, messages) != 0
+}
+
+// watchPart returns a function that reads as read does, and notes whether the part had a
+// chance. The end can't tell: a window moves on, and node(#) stands for one node after
+// another.
+func (n *name) watchPart(p *part, read func() any) func() any {
+	if n.chance == nil {
+		return read
+	}
+	return func() any {
+		value := read()
+		n.tested = n.tested || p.says && n.chance.count(nil, &p.sum) != 0
+		return value
+	}
+}
+
+// readCall reads the world, and notes whether the link that it names had a chance.
+func (n *name) readCall(s *Set) any {
+	if n.chance == idleLink && !n.tested {
+		n.tested = linkOf(s.world, n.args[0], n.args[1]).Copies > 0
+	}
+	return s.defined(n.call.read(s.world, n.args[0], n.args[1]))
+}
+
+// chanceOfCall returns what a call needs to be more than 0, or nil.
+func chanceOfCall(c *call) *chance {
+	if c.name == "link" && slices.Contains(harmsOfLinks, c.field) {
+		return idleLink
+	}
+	return nil
 }

@@ -155,6 +155,8 @@ type name struct {
 	nodeOf   func(id string) sim.NodeID // of node(…).traffic
 	partial  bool                       // it is read from a part, see parts.go, whose denominators it checks itself
 	call     *call
+	chance   *chance // what it needs to be more than 0; nil: nothing
+	tested   bool    // of a part or a link: it had that chance when it was read
 
 	evaluated
 	previous evaluated // in the previous evaluation

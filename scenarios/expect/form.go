@@ -35,6 +35,7 @@ type progress struct {
 	at          clock.Time
 	value       string
 	note        string
+	idle        string   // eventually, within: why the last evaluation held without proving anything
 	failure     *Failure // failure of a hypothesis, reported if its assumption was right
 }
 
@@ -113,6 +114,12 @@ func (x *expectation) judge(s *Set, t clock.Time, o outcome) {
 	if o == skipped {
 		return
 	}
+	if x.idle = ""; o == holds && x.once {
+		if note, vacuous := x.cond.untested(s); vacuous { // it may yet be put to the test
+			x.idle = note
+			return
+		}
+	}
 	x.evaluations++
 	switch {
 	case o == failed:
@@ -126,7 +133,7 @@ func (x *expectation) judge(s *Set, t clock.Time, o outcome) {
 
 // neverHeld ends a window in which the condition never held.
 func (x *expectation) neverHeld(s *Set, t clock.Time) {
-	if x.evaluations == 0 {
+	if x.evaluations == 0 || x.idle != "" {
 		x.decide(Vacuous, t)
 		return
 	}
@@ -153,7 +160,10 @@ func (x *expectation) finish(s *Set, end clock.Time) {
 
 func (x *expectation) decide(verdict string, t clock.Time) {
 	x.verdict, x.at, x.value = verdict, t, x.text()
-	if x.evaluations == 0 {
+	switch {
+	case x.idle != "":
+		x.note = x.idle
+	case x.evaluations == 0:
 		x.note = x.cond.ignored
 	}
 }

@@ -39,7 +39,7 @@ func Language() []Section {
 	}
 	return append(all,
 		Section{"Vacuous expectations", "An expectation that proves nothing does not pass: it is vacuous, and the result says why. It was never evaluated, or depends on a ratio over zero, or says that something never went wrong " +
-			"although the scenario has it and it never had a chance to, such as trust.missed_liars == 0 if no honest node met a liar.", nil})
+			"although the scenario has it and it never had a chance to, such as trust.missed_liars == 0 if no honest node met a liar. The forms eventually and within wait for that chance.", nil})
 }
 
 var forms = [][2]string{
@@ -150,7 +150,7 @@ var Questions = []Question{
 	{"Is voice fast enough?", `at_end = "traffic.classes.voice.latency_ns.p99 < '150ms'"`},
 	{"Is every request answered before its deadline?", `at_end = "traffic.requests.unanswered == 0 and traffic.requests.timed_out == 0"`},
 	{"How long do clients wait for an answer?", `at_end = "traffic.requests.round_trip_ns.p95 < '300ms'"`},
-	{"Does each honest node get its messages through?", `at_end = "all(honest, node(#).traffic.delivery_ratio > '95%')"`},
+	{"Does each honest node get its messages through?", `at_end = "all(honest, node(#).traffic.sent == 0 or node(#).traffic.delivery_ratio > '95%')"`},
 	{"Is this link good?", `at_end = "link('n0', 'n1').loss < '2%' and link('n0', 'n1').queue_max < 20"`},
 	{"Is there another way 5 s after the cut began?", `stays = "route('n0', 'n1').up", from = "15s"`},
 	{"Does nothing get lost for want of a route?", `at_end = "traffic.lost_by.no_route == 0"`},

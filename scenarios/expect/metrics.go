@@ -207,6 +207,9 @@ func (m *metrics) use(l *metric, key string) {
 		if l.denominator == &m.sum.Traffic.Delivered {
 			m.watched = append(m.watched, "traffic")
 		}
+		if group == "drops" { // for their chance
+			m.watched = append(m.watched, "copies")
+		}
 		slices.Sort(m.watched)
 		m.watched = slices.Compact(m.watched)
 	}

@@ -233,10 +233,10 @@ func (r *resolver) partMetric(node *ast.Node) bool {
 		r.fail(*node, "unknown name %s.%s%s", s.title, dotted(s.rest), hint)
 		return true
 	}
-	n := &name{path: s.title + "." + dotted(s.rest), unit: m.unit, metric: m, of: s.Part, partial: true}
+	n := &name{path: s.title + "." + dotted(s.rest), unit: m.unit, metric: m, of: s.Part, partial: true, chance: chanceOf(m.path)}
 	r.partName(node, n, s, dotted(s.rest), func(p *part) func() any {
 		p.latency = p.latency || m.latency
-		return p.metric(r.set, p.names.byPath[key])
+		return n.watchPart(p, p.metric(r.set, p.names.byPath[key]))
 	})
 	return true
 }
@@ -288,7 +288,17 @@ func (r *resolver) partName(node *ast.Node, n *name, s selection, field string, 
 		readers[id] = reader(r.set.part(s.Part))
 	}
 	c := &call{name: "node", field: "traffic." + field, of: []argument{nodeArgument}, signature: new(func(string) float64), literal: new(func() float64)}
-	c.read = func(_ World, id, _ string) any { return readers[id]() }
+	machine := &r.set.machine
+	c.read = func(_ World, id, _ string) any {
+		if machine.undefined != "" { // an earlier node has spoilt the evaluation, and stays named
+			return 0.0
+		}
+		value := readers[id]()
+		if machine.undefined != "" {
+			machine.undefined = id + ": " + machine.undefined
+		}
+		return value
+	}
 	if id, literal := s.node.Arguments[0].(*ast.StringNode); literal {
 		if slices.Contains(r.env.Nodes, id.Value) { // otherwise, call reports it
 			read(id.Value)

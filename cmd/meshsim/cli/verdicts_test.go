@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -39,4 +40,43 @@ func TestWindowOfUndecidedMessagesHasNoRatio(t *testing.T) {
 
 	got := judged(t, sparse, "at_end", "last('1s').traffic.delivery_ratio == 1", "--set", "duration=14.05s")
 	assert.Equal(t, []any{"vacuous", "every message may still arrive"}, []any{got["verdict"], got["note"]})
+}
+
+func TestWhatWasPutToTheTest(t *testing.T) {
+	const never, lossy = "traffic[0].start=14.5s", "link.loss=100%"
+	for _, c := range []struct{ form, expr, set, verdict, note string }{
+		{"always", "last('1s').traffic.lost == 0", "", "passed", ""}, // although the last window is empty
+		{"at_end", "last('1s').traffic.lost == 0", "", "vacuous", "last('1s').traffic.lost: no message was expected"},
+		{"at_end", "all(nodes, node(#).traffic.lost == 0)", "", "passed", ""}, // although the last node is silent
+		{"at_end", "all(['n1', 'n2'], node(#).traffic.lost == 0)", "", "vacuous", "node('n2').traffic.lost: no message was expected"},
+		{"at_end", "all(nodes, node(#).traffic.delivery_ratio == 1)", "", "vacuous", "n1: no message was expected"},
+		{"at_end", "link('n0', 'n1').drops == 0", "", "passed", ""},
+		{"at_end", "link('n1', 'n0').drops == 0", "", "vacuous", "link('n1', 'n0').drops: no copy was sent over it"},
+		{"always", "link('n1', 'n2').queue_max < 5", "", "vacuous", "link('n1', 'n2').queue_max: no copy was sent over it"},
+		{"at_end", "all(['n0', 'n2'], link(#, 'n1').wait_max_ns < '1s')", "", "passed", ""},
+		{"at_end", "link('n1', 'n0').copies == 0", "", "passed", ""},
+		{"at_end", "traffic.last_delivery_ns < '16s'", "", "passed", ""},
+		{"at_end", "traffic.last_delivery_ns < '16s'", lossy, "vacuous", "traffic.last_delivery_ns: no message was delivered"},
+		{"at_end", "traffic.delivered == 0", lossy, "passed", ""},
+		{"at_end", "traffic.delivered == 0", "duration=14s " + never, "vacuous", "traffic.delivered: no message was sent"},
+		{"at_end", "copies.dropped == 0", "duration=14s " + never, "vacuous", "copies.dropped: nothing was sent"},
+		{"eventually", "drops.loss == 0", "duration=14s " + never, "vacuous", "drops.loss: nothing was sent"},
+		{"eventually", "drops.loss == 0", never, "passed", ""},
+		{"eventually", "drops.loss == 0", lossy + " " + never, "failed", ""},
+	} {
+		var flags []string
+		for set := range strings.FieldsSeq(c.set) {
+			flags = append(flags, "--set", set)
+		}
+		got := judged(t, sparse, c.form, c.expr, flags...)
+		note, _ := got["note"].(string)
+		assert.Equal(t, []any{c.verdict, c.note}, []any{got["verdict"], note}, "%s = %s with %q", c.form, c.expr, c.set)
+	}
+}
+
+func TestEventuallyWaitsUntilALiarWasMet(t *testing.T) {
+	liar := meshsim("scenario", "show", "one-liar").stdout
+	got := judged(t, liar, "eventually", "trust.missed_liars == 0")
+	assert.Equal(t, "passed", got["verdict"])
+	assert.Greater(t, got["at_ns"], 8e9, "n9 lies from 8 s on")
 }
