@@ -100,6 +100,9 @@ func (o *fileOutcome) word(good string) string {
 	return scenarios.Failed
 }
 
+// verdictOfAll says in a word how the worst of many runs went.
+func (a *app) verdictOfAll() string { return (&fileOutcome{status: a.status}).word(scenarios.Passed) }
+
 // fail records an error, which ends the work on this scenario only.
 func (a *app) fail(o *fileOutcome, err error) {
 	var bug *scenarios.Crash
@@ -114,6 +117,9 @@ func (a *app) fail(o *fileOutcome, err error) {
 		return
 	}
 	o.note = o.errors[0].Message
+	if key := o.errors[0].Key; key != "" {
+		o.note = key + ": " + o.note
+	}
 	if more := len(o.errors) - 1; more > 0 {
 		o.note += fmt.Sprintf(" (and %s)", plural(int64(more), "other problem"))
 	}

@@ -154,3 +154,35 @@ func TestAnnotations(t *testing.T) {
 	}
 	assert.Equal(t, "50%25 of a%0Ab", commandText.Replace("50% of a\nb"))
 }
+
+func TestNoFileHoldsForManyRuns(t *testing.T) {
+	scenario(t, "a.toml", failing)
+	write(t, "b.toml", blackholed)
+	for _, args := range [][]string{{"."}, {"a.toml", "--seeds", "1..2"}} {
+		got := meshsim(append([]string{"run", "--no-file"}, args...)...)
+		assert.Equal(t, 1, got.status, got.stderr)
+		assert.NotContains(t, got.stdout, "left")
+		assert.NoFileExists(t, "steady-1.fail.toml")
+		assert.NoFileExists(t, "sad-1.fail.toml")
+	}
+}
+
+func TestTableSaysWhy(t *testing.T) {
+	scenario(t, "bad.toml", strings.Replace(steady, "version = 1\n", "", 1))
+	write(t, "silent.toml", steady+"[[expect]]\nat_end = \"node('n1').traffic.lost == 0\"\n")
+	got := meshsim("run", ".")
+	assert.Regexp(t, `bad.toml +version: is missing`, got.stdout)
+	assert.Regexp(t, `silent.toml .*no message was expected`, got.stdout)
+}
+
+func TestVerdictOfManyRunsAgreesWithTheStatus(t *testing.T) {
+	scenario(t, "v.toml", vacuous)
+	for _, verb := range []string{"run", "sweep"} {
+		got := meshsim(verb, "v.toml", "--seeds", "1..2")
+		assert.Equal(t, 4, got.status, got.stderr)
+		assert.Contains(t, got.stdout, ": vacuous  (", verb)
+	}
+	a := &app{}
+	a.setStatus(exitInterrupted)
+	assert.Equal(t, "interrupted", a.verdictOfAll())
+}

@@ -43,7 +43,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	}
 	o.judge(s, r, f.strict)
 	left := ""
-	if r.Verdict == scenarios.Failed && !r.Interrupted {
+	if r.Verdict == scenarios.Failed && !r.Interrupted && !f.noFile {
 		if left, err = saver.save(s, r, o.file); err != nil {
 			return err
 		}
@@ -67,7 +67,9 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 		key := schema.ElementPath("expect", i) + "." + e.Form
 		what := fmt.Sprintf("found %s at %v", e.Value, time.Duration(e.AtNS))
 		if e.Verdict == scenarios.Vacuous {
-			what = cmp.Or(e.Value, "never evaluated")
+			if what = cmp.Or(e.Value, "never evaluated"); e.Note != "" {
+				what += "; " + e.Note
+			}
 		}
 		at := len(report.Problems)
 		report.Add(key, e.Expr, "%s: %s", e.Verdict, what)

@@ -66,11 +66,13 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 			all[i], errs[i] = s.WithSeed(plan.Seeds.At(i)).Run(o)
 		}
 	}, func(done, i int) {
-		if r := all[i]; r != nil {
-			r.Metrics.Links.By = nil // large
-			if !r.OK {
-				failed++
-			}
+		r := all[i]
+		if r == nil || r.Interrupted {
+			return
+		}
+		r.Metrics.Links.By = nil // large
+		if !r.OK {
+			failed++
 		}
 		line.runs(done, n, failed, 0)
 	})
@@ -108,7 +110,7 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 		for i := range o.cases {
 			o.cases[i].Name += fmt.Sprintf(" (seed %d)", r.Seed)
 		}
-		if r.Verdict == scenarios.Failed && q.left == "" {
+		if r.Verdict == scenarios.Failed && q.left == "" && !q.noFile {
 			s.Sweep = nil
 			if q.left, err = saveFailure(s, r, q.out); err != nil {
 				return err
@@ -158,12 +160,8 @@ func orNull(v float64) *float64 {
 // runs.
 func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	p := a.printer()
-	runs, failed := found.Count()
-	word := scenarios.Passed
-	if failed > 0 {
-		word = scenarios.Failed
-	}
-	p.line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.paint(word), found.Points[0].PassedShare(), plural(int64(runs), "run"), q.plan.Seeds)
+	runs, _ := found.Count()
+	p.line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.paint(a.verdictOfAll()), found.Points[0].PassedShare(), plural(int64(runs), "run"), q.plan.Seeds)
 	var seeds []string
 	for _, r := range q.results {
 		if !r.OK {

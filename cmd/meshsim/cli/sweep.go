@@ -249,14 +249,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	a.printNotes(notes)
 	p := a.printer()
 	runs, failed := r.Count()
-	word := scenarios.Passed
-	if failed > 0 {
-		word = scenarios.Failed
-	}
-	if r.Interrupted {
-		word = "interrupted"
-	}
-	p.line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.paint(word), plural(int64(runs), "run"), plural(int64(len(r.Points)), "point"), failed)
+	p.line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.paint(a.verdictOfAll()), plural(int64(runs), "run"), plural(int64(len(r.Points)), "point"), failed)
 	if !a.quiet {
 		p.points(r)
 		p.differences(differences, a.verbose)
