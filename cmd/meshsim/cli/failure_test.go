@@ -97,7 +97,7 @@ func TestFailingRunIsReported(t *testing.T) {
 	assert.Equal(t, "failed: nothing is lost", lines[11])
 	assert.Regexp(t, `^  at 2s: traffic.delivery_ratio = 0\.`, lines[12])
 	assert.Equal(t, []string{
-		"  copies lost: 31 loss",
+		"  messages lost: 31 loss",
 		"  without its faults: failed as well",
 		"",
 		"This run is saved in some where/sad-3.fail.toml, with everything needed to repeat it. Next:",
@@ -143,7 +143,7 @@ at_end = "drops.adversary == 0"
 	assert.Equal(t, 1, got.status)
 	_, told, _ := strings.Cut(got.stdout, "\nfailed: all arrive\n")
 	assert.Equal(t, `  at 2s: drops.adversary = 10
-  copies lost: 10 adversary
+  messages lost: 10 adversary
   without its faults: failed as well
   without its adversaries: passed
 
@@ -155,7 +155,7 @@ Next:
 
 	got = meshsim("run", "relay.toml", "--no-rerun")
 	_, told, _ = strings.Cut(got.stdout, "\nfailed: all arrive\n")
-	assert.Contains(t, told, "  copies lost: 10 adversary\n\nThis run is saved in relay-1.fail.toml")
+	assert.Contains(t, told, "  messages lost: 10 adversary\n\nThis run is saved in relay-1.fail.toml")
 	assert.NotContains(t, got.stdout, "the last events")
 
 	got = meshsim("run", "relay.toml", "--no-file", "--set", "expect[0].at_end='traffic.latency_ns.max <= \"2ms\" && drops.adversary == 0'")
@@ -239,4 +239,19 @@ func TestMostSeriousStatusWins(t *testing.T) {
 	a := &app{}
 	a.setStatus(verdictStatus(r, true))
 	assert.Equal(t, exitInterrupted, a.status)
+}
+
+// A session sends again what links lose; what it gives up itself is dropped by no link.
+func TestFailureNamesWhyMessagesWereLost(t *testing.T) {
+	scenario(t, "s.toml", steady+"[session]\nenabled = true\nmax_queue = 2\noverflow = \"drop_newest\"\n[[expect]]\nat_end = \"traffic.lost == 0\"\n")
+	got := meshsim("run", "s.toml")
+	assert.Regexp(t, `\n  at 3.99s: traffic.lost = (\d+)\n  messages lost: \d+ overflow\n`, got.stdout, got.stderr)
+}
+
+func TestTimesInFlagsMayBeDays(t *testing.T) {
+	scenario(t, "s.toml", strings.NewReplacer(`"3990ms"`, `"3d"`, `rate = "10/s"`, `interval = "1d"`).Replace(steady))
+	got := meshsim("run", "s.toml", "--trace", "t.jsonl", "--trace-from", "1d", "--trace-to", "1.5d")
+	require.Zero(t, got.status, got.stderr)
+	assert.Equal(t, 1, strings.Count(read(t, "t.jsonl"), `"envelope_sent"`))
+	assert.Contains(t, meshsim("fork", "s.toml", "--at", "1d", "--set", "link.loss=100%").stdout, "different from 24h0m0s on")
 }

@@ -25,7 +25,7 @@ traffic can change as far as they come later, as in --set fault[0].until=20s.`,
 		RunE: func(_ *cobra.Command, args []string) error { return a.fork(args[0], at) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().DurationVar(&at, "at", 0, "`TIME` of the change, such as 1.5s")
+	cmd.Flags().Var((*timeFlag)(&at), "at", "`TIME` of the change, such as 1.5s")
 	return cmd
 }
 

@@ -26,8 +26,12 @@ func (p *printer) failureReport(a *rerun.FailureReport, m *trace.Summary) {
 	}
 	p.line("%s: %s", p.paint(scenarios.Failed), a.What)
 	p.line("  at %v: %s", a.At, a.Value)
-	if lost := causesOfLoss(m); lost != "" {
-		p.line("  copies lost: %s", lost)
+	messages, copies := lostMessages(&m.Traffic.LostBy), lostCopies(m)
+	if messages != "" {
+		p.line("  messages lost: %s", messages)
+	}
+	if copies != "" && copies != messages {
+		p.line("  copies lost: %s", copies)
 	}
 	p.without("its faults", a.WithoutFaults)
 	p.without("its adversaries", a.WithoutAdversaries)
@@ -45,9 +49,20 @@ func (p *printer) without(what, verdict string) {
 	}
 }
 
-// causesOfLoss lists why copies were dropped, the most frequent reason first. Dropped
+// lostMessages lists why messages were lost, the most frequent cause first.
+func lostMessages(lost *trace.Losses) string {
+	causes := slices.DeleteFunc(trace.LossCauses(), func(c trace.LossCause) bool { return lost.Of(c) == 0 })
+	slices.SortStableFunc(causes, func(a, b trace.LossCause) int { return cmp.Compare(lost.Of(b), lost.Of(a)) })
+	parts := make([]string, len(causes))
+	for i, c := range causes {
+		parts[i] = count(lost.Of(c)) + " " + c.String()
+	}
+	return strings.Join(parts, ", ")
+}
+
+// lostCopies lists why copies were dropped, the most frequent reason first. Dropped
 // duplicates are no loss.
-func causesOfLoss(m *trace.Summary) string {
+func lostCopies(m *trace.Summary) string {
 	reasons := slices.DeleteFunc(trace.Reasons(), func(r trace.Reason) bool {
 		return r.String() == "duplicate" || m.Drops[r.String()] == 0
 	})

@@ -29,8 +29,8 @@ type traceFlags struct {
 func (f *traceFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.path, "trace", "", "write a trace to `FILE`, as JSON Lines, or in binary, which costs little, if it ends in .mtrace; .zst or .gz compresses; - is stdout, the summary then goes to stderr")
 	cmd.Flags().StringVar(&f.level, "trace-level", "all", "`LEVEL`: all, protocol (without transmitted and forwarded) or summary")
-	cmd.Flags().DurationVar(&f.from, "trace-from", 0, "trace events from this `TIME` on, such as 1.5s")
-	cmd.Flags().DurationVar(&f.to, "trace-to", 0, "trace events up to this `TIME`, such as 1.5s (default: the end)")
+	cmd.Flags().Var((*timeFlag)(&f.from), "trace-from", "trace events from this `TIME` on, such as 1.5s")
+	cmd.Flags().Var((*timeFlag)(&f.to), "trace-to", "trace events up to this `TIME`, such as 1.5s (default: the end)")
 	cmd.Flags().Var((*nameList)(&f.nodes), "trace-nodes", "trace only events that involve the nodes `A,B`")
 	_ = cmd.RegisterFlagCompletionFunc("trace-level", cobra.FixedCompletions([]string{"all", "protocol", "summary"}, cobra.ShellCompDirectiveNoFileComp))
 }
