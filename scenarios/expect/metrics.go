@@ -44,6 +44,7 @@ type metric struct {
 // have.
 type classCopy struct {
 	name string
+	flow bool // it is that of a flow, for a Table
 	sum  trace.ClassSummary
 	used bool
 }
@@ -223,7 +224,9 @@ func (m *metrics) use(l *metric, key string) {
 func (m *metrics) refresh() {
 	if m.ended || slices.Contains(m.watched, "traffic") {
 		for _, c := range m.classes {
-			c.sum = m.sum.Traffic.Classes[c.name]
+			if c.sum = m.sum.Traffic.Classes[c.name]; c.flow {
+				c.sum = m.sum.Traffic.Flows[c.name]
+			}
 		}
 	}
 	m.settled = 0

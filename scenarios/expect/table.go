@@ -1,12 +1,15 @@
 package expect
 
 import (
+	"reflect"
+	"strings"
+
 	"meshsim/trace"
 )
 
 // Table reads all metrics of finished runs, by the names that expressions use.
 type Table struct {
-	Names   []string // in the order of the result document
+	Names   []string // in the order of the result document, but flows before classes
 	metrics metrics
 }
 
@@ -14,10 +17,16 @@ type Table struct {
 // none, such as the latency of no message.
 type Value = any
 
-// NewTable returns the table for runs with these traffic classes.
-func NewTable(classes []string) *Table {
+// NewTable returns the table for runs with these traffic classes and flows.
+func NewTable(classes []string, flows ...string) *Table {
 	t := &Table{}
 	t.metrics.index(classes, nil)
+	for _, flow := range flows {
+		c, path := &classCopy{name: flow, flow: true}, join("traffic.flows", flow)
+		t.metrics.group("traffic.flows", flow)
+		t.metrics.walk(path, reflect.ValueOf(&c.sum).Elem(), c)
+		t.metrics.causes(path, &c.sum, c)
+	}
 	t.list("")
 	return t
 }
@@ -59,7 +68,7 @@ func (t *Table) Values(s *trace.Summary) []Value {
 }
 
 func (m *metrics) value(l *metric) Value {
-	if l.undefined() || l.hindsight && m.sum.Trust.Transitions == 0 {
+	if l.undefined() || l.hindsight && m.sum.Trust.Transitions == 0 || l.zeroIsNone() && l.get() == any(0.0) {
 		return nil
 	}
 	switch p := l.at.(type) {
@@ -71,4 +80,9 @@ func (m *metrics) value(l *metric) Value {
 		return *p
 	}
 	return int64(l.get().(float64))
+}
+
+// zeroIsNone reports whether the metric is 0 if no message that it is about was delivered.
+func (l *metric) zeroIsNone() bool {
+	return l.path == "sessions.fairness" || strings.HasSuffix(l.path, ".last_delivery_ns")
 }

@@ -27,20 +27,21 @@ func TestTable(t *testing.T) {
 	}
 	got := read()
 	for name, want := range map[string]Value{
-		"traffic.sent":                       int64(9),
-		"traffic.delivery_ratio":             0.5,
-		"traffic.latency_ns.sum":             int64(1<<60 + 1), // exact, though no float64 holds it
-		"traffic.latency_ns.p95":             int64(30),
-		"traffic.classes.web.sent":           int64(2),
-		"traffic.classes.web.delivery_ratio": nil, // nothing was expected
-		"traffic.classes.idle.sent":          int64(0),
-		"memory.completeness":                nil, // no records
-		"memory.sync_latency_ns.p50":         nil,
-		"memory.sync_latency_ns.count":       int64(0),
-		"trust.converged":                    nil, // no transition
-		"trust.converged_at_ns":              nil,
-		"drops.loss":                         int64(7),
-		"drops.corrupt":                      int64(0),
+		"traffic.sent":                         int64(9),
+		"traffic.delivery_ratio":               0.5,
+		"traffic.latency_ns.sum":               int64(1<<60 + 1), // exact, though no float64 holds it
+		"traffic.latency_ns.p95":               int64(30),
+		"traffic.classes.web.sent":             int64(2),
+		"traffic.classes.web.delivery_ratio":   nil, // nothing was expected
+		"traffic.classes.idle.sent":            int64(0),
+		"memory.completeness":                  nil, // no records
+		"traffic.classes.web.last_delivery_ns": nil,
+		"memory.sync_latency_ns.p50":           nil,
+		"memory.sync_latency_ns.count":         int64(0),
+		"trust.converged":                      nil, // no transition
+		"trust.converged_at_ns":                nil,
+		"drops.loss":                           int64(7),
+		"drops.corrupt":                        int64(0),
 	} {
 		assert.Contains(t, got, name)
 		assert.Equal(t, want, got[name], name)

@@ -177,9 +177,10 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	if !a.quiet && p.err == nil && runs > 0 {
 		t := tabwriter.NewWriter(p.w, 0, 0, 3, ' ', 0)
 		fmt.Fprintf(t, "\n  metric\tmean, 95 %% sure\tmin\tmedian\tp95\tmax\n")
+		headline := found.Headline()
 		for m, name := range found.Metrics() {
 			s := found.Summary(0, m)
-			if s.N == 0 || s.Min == 0 && s.Max == 0 {
+			if s.N == 0 || s.Min == 0 && s.Max == 0 || !a.verbose && sweep.IsDetail(name, headline) {
 				continue
 			}
 			show := func(v float64) string { return sweep.FormatMetric(name, v) }

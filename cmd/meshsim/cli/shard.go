@@ -43,6 +43,9 @@ var engines = []engine{
 
 // chosen returns the shard that the flags choose.
 func (f *shardFlags) chosen() (shard.Shard, error) {
+	if f.shard == "" && f.shards != 0 {
+		return shard.Shard{}, fmt.Errorf("--shards %d: needs --shard, which says which part to run", f.shards)
+	}
 	s, err := f.parse()
 	if err != nil {
 		return s, fmt.Errorf("--shard %s: %w", f.shard, err)
@@ -52,8 +55,6 @@ func (f *shardFlags) chosen() (shard.Shard, error) {
 
 func (f *shardFlags) parse() (shard.Shard, error) {
 	switch {
-	case f.shard == "" && f.shards != 0:
-		return shard.Shard{}, errors.New("is missing; --shards says of how many it is one")
 	case f.shard == "":
 		return shard.Shard{}, nil
 	case f.shard == "auto":

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -76,6 +78,9 @@ named.`,
 			if err != nil {
 				return err
 			}
+			if compare != "" && !slices.Contains(r.Plan.Keys, compare) {
+				return fmt.Errorf("--compare %s: is no key that the sweep varies; allowed: %s", compare, cmp.Or(strings.Join(r.Plan.Keys, " "), "none"))
+			}
 			return a.reportSweep(r, out, compare)
 		},
 	}
@@ -99,7 +104,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if err != nil {
 		return err
 	}
-	compared, err := f.apply(s)
+	compared, err := f.apply(s, a.set)
 	if err != nil {
 		return err
 	}
@@ -122,14 +127,16 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	case err != nil:
 		return err
 	case !part.IsWhole():
-		return a.reportShard(r, part, f.out)
+		return a.reportShard(r, part, f.out, compared)
 	}
 	return a.reportSweep(r, f.out, compared)
 }
 
-// apply changes the scenario's sweep as the flags say, and returns the key to compare.
-func (f *sweepFlags) apply(s *scenarios.Scenario) (compared string, err error) {
+// apply changes the scenario's sweep as the flags say, and returns the key to compare. set
+// are the values of --set.
+func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string, err error) {
 	var errs []error
+	var added []string
 	if f.seeds != "" {
 		if err := sweep.SetSeeds(s, f.seeds); err != nil {
 			errs = append(errs, fmt.Errorf("--seeds %s: %w", f.seeds, err))
@@ -137,10 +144,14 @@ func (f *sweepFlags) apply(s *scenarios.Scenario) (compared string, err error) {
 	}
 	add := func(flag, text string) schema.Variation {
 		v, err := sweep.ParseVariation(text)
+		if err == nil && slices.Contains(added, v.Key) {
+			err = fmt.Errorf("%s is varied twice; give all its values at once", v.Key)
+		}
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s %s: %w", flag, text, err))
 			return v
 		}
+		added = append(added, v.Key)
 		sweep.Vary(s, v)
 		return v
 	}
@@ -151,6 +162,12 @@ func (f *sweepFlags) apply(s *scenarios.Scenario) (compared string, err error) {
 		v := add("--compare", f.compare)
 		if compared = v.Key; len(v.Values) == 1 {
 			errs = append(errs, fmt.Errorf("--compare %s: has one value; allowed: two or more", f.compare))
+		}
+	}
+	for _, text := range set {
+		key, _, _ := strings.Cut(text, "=")
+		if key = strings.TrimSpace(key); s.Sweep != nil && slices.ContainsFunc(s.Sweep.Vary.Keys, func(v schema.Variation) bool { return v.Key == key }) {
+			errs = append(errs, fmt.Errorf("--set %s: the sweep varies %s; to run this value alone, use --vary %s", text, key, text))
 		}
 	}
 	return compared, errors.Join(errs...)
@@ -213,7 +230,7 @@ func (a *app) setSweepStatus(r *sweep.Results) {
 	}
 }
 
-func (a *app) reportShard(r *sweep.Results, part shard.Shard, folder string) error {
+func (a *app) reportShard(r *sweep.Results, part shard.Shard, folder, compared string) error {
 	a.setSweepStatus(r)
 	d := a.sweepDocument(r, folder)
 	if a.json {
@@ -222,8 +239,11 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, folder string) err
 	}
 	p := a.printer()
 	p.line("shard %v: %s in %s, %d did not pass, %d missing", part, plural(int64(d.Runs), "run"), folder, d.Failed, d.Missing)
+	if compared != "" {
+		compared = " --compare " + shellQuote(compared)
+	}
 	if !a.quiet {
-		p.line("  when all shards are done: meshsim sweep merge DIR… --out DIR")
+		p.line("  when all shards are done: meshsim sweep merge DIR… --out DIR%s", compared)
 	}
 	return p.err
 }
@@ -252,7 +272,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	p.line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.paint(a.verdictOfAll()), plural(int64(runs), "run"), plural(int64(len(r.Points)), "point"), failed)
 	if !a.quiet {
 		p.points(r)
-		p.differences(differences, a.verbose)
+		p.differences(differences, r.Headline(), a.verbose)
 	}
 	if r.Missing > 0 {
 		p.line("  up to %s missing; the same command goes on", plural(int64(r.Missing), "run"))
@@ -284,11 +304,15 @@ func (p *printer) points(r *sweep.Results) {
 	p.line("")
 }
 
-// differences prints in words what a setting changes; all also what it seems not to.
-func (p *printer) differences(found []sweep.Difference, all bool) {
-	at, unclear := "", 0
+// differences prints in words what a setting changes; all also what it seems not to, and
+// single flows.
+func (p *printer) differences(found []sweep.Difference, headline []string, all bool) {
+	at, unclear, further := "", 0, ""
 	for i := range found {
 		d := &found[i]
+		if sweep.IsDetail(d.Metric, headline) && !all {
+			continue
+		}
 		if !d.Clear() && !all {
 			unclear++
 			continue
@@ -298,9 +322,10 @@ func (p *printer) differences(found []sweep.Difference, all bool) {
 			p.line("  with %s:", at)
 		}
 		p.line("  %s", d)
+		further = " further"
 	}
 	if unclear > 0 {
-		p.line("  no clear difference in %d further comparisons; -v shows them", unclear)
+		p.line("  no clear difference in %d%s comparisons; -v shows them", unclear, further)
 	}
 	if len(found) > 0 {
 		p.line("")

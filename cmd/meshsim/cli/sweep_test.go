@@ -67,7 +67,7 @@ func TestSweepRefuses(t *testing.T) {
 		"sweep s.toml --vary link.losss=1%,2%":        "link.losss",
 		"sweep s.toml --shard 8/8":                    "there is no shard 8 of 8",
 		"sweep s.toml --shard auto":                   "no variable says which it is",
-		"sweep s.toml --shards 8":                     "--shard : is missing",
+		"sweep s.toml --shards 8":                     "--shards 8: needs --shard",
 		"sweep s.toml --out s.toml":                   "s.toml",
 		"sweep wrong.toml":                            `wrong.toml:13: sweep.vary."link.loss": "300%"`,
 		"scenario validate wrong.toml":                `wrong.toml:13: sweep.vary."link.loss": "300%"`,
@@ -193,4 +193,40 @@ func TestRunSeeds(t *testing.T) {
 	assert.Contains(t, read(t, "r.xml"), "(seed 20)")
 	alone := document(t, meshsim("run", "s.toml", "--seed", "20", "--json").stdout)
 	assert.Equal(t, alone["digest"], runs[19].(map[string]any)["digest"])
+}
+
+func TestSweepRefusesWhatItWouldIgnore(t *testing.T) {
+	scenario(t, "s.toml", swept)
+	require.Contains(t, meshsim("sweep", "s.toml", "--shard", "0/2", "--compare", "link.loss=0%,1%", "--out", "p0").stdout, "--out DIR --compare link.loss")
+	meshsim("sweep", "s.toml", "--shard", "1/2", "--compare", "link.loss=0%,1%", "--out", "p1")
+	for line, want := range map[string]string{
+		"s.toml --vary link.loss=1% --vary link.loss=2%":       "--vary link.loss=2%: link.loss is varied twice; give all its values at once",
+		"s.toml --vary link.loss=1% --compare link.loss=2%,3%": "--compare link.loss=2%,3%: link.loss is varied twice; give all its values at once",
+		"s.toml --set link.loss=5%":                            "--set link.loss=5%: the sweep varies link.loss; to run this value alone, use --vary link.loss=5%",
+		"s.toml --shards 3":                                    "--shards 3: needs --shard, which says which part to run",
+		"merge p0 p1 --out all --compare link.los":             "--compare link.los: is no key that the sweep varies; allowed: link.loss",
+		"merge p0 p1 --out all --compare link.loss=0%,1%":      "--compare link.loss=0%,1%: is no key that the sweep varies; allowed: link.loss",
+	} {
+		got := meshsim(append([]string{"sweep"}, strings.Fields(line)...)...)
+		assert.Equal(t, 2, got.status, line)
+		assert.Contains(t, got.stderr, want)
+	}
+}
+
+func TestSweepOfFlows(t *testing.T) {
+	scenario(t, "s.toml", steady+"[[traffic]]\nname = \"near\"\nfrom = \"n0\"\nto = \"n1\"\nrate = \"5/s\"\n"+
+		"[sweep]\nseeds = \"1..30\"\nstop_when = { metric = \"traffic.flows.near.latency_ns.max\", half_width = 1000 }\n")
+	for _, part := range []string{"0", "1"} {
+		got := meshsim("sweep", "s.toml", "--shard", part+"/2", "--out", part)
+		require.Zero(t, got.status, got.stderr)
+	}
+	got := meshsim("sweep", "merge", "0", "1", "--out", "all")
+	assert.Regexp(t, `traffic.flows.near.latency_ns.max\n +10 +100 % +200ms ± 0s`, got.stdout, got.stderr)
+	summary := read(t, "all/summary.csv")
+	assert.Contains(t, summary, "\ntraffic.flows.t1.latency_ns.max,10,400000000,0,")
+	assert.Contains(t, summary, "\nsessions.fairness,0,,", "there are no sessions")
+	assert.NoFileExists(t, "all/plots/traffic.flows.near.sent.svg")
+
+	assert.NotContains(t, meshsim("run", "s.toml", "--seeds", "1..2").stdout, "traffic.flows.t1")
+	assert.Contains(t, meshsim("run", "s.toml", "--seeds", "1..2", "-v").stdout, "traffic.flows.t1")
 }

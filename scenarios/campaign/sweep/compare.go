@@ -99,7 +99,7 @@ func (d *Difference) String() string {
 		return fmt.Sprintf("%s: too few runs to compare %s with %s", d.Metric, d.To, d.From)
 	}
 	change, unit := d.Metric, ""
-	if strings.HasSuffix(d.Metric, "_ratio") { // 5 % less than 50 % could be 45 % or 47.5 %
+	if isShare(d.Metric) { // 5 % less than 50 % could be 45 % or 47.5 %
 		change, unit = "", " percentage points"
 	}
 	scale := map[bool]float64{true: 1, false: 100}[unit == ""]
@@ -133,12 +133,18 @@ func FormatMetric(name string, v float64) string {
 		return "–"
 	case isTime && math.Abs(v) < math.MaxInt64:
 		return significant(time.Duration(v)).String()
-	case strings.HasSuffix(last, "_ratio"):
+	case isShare(name):
 		return fmt.Sprintf("%.4g %%", 100*v)
 	case math.Abs(v) >= 1e4 && math.Abs(v) < 1e15:
 		return fmt.Sprintf("%.0f", v)
 	}
 	return fmt.Sprintf("%.4g", v)
+}
+
+// isShare reports whether a metric is a share of messages. Among causes, loss is a count.
+func isShare(name string) bool {
+	group, isLoss := strings.CutSuffix(name, ".loss")
+	return strings.HasSuffix(name, "_ratio") || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
 }
 
 // significant rounds a time to about four digits.

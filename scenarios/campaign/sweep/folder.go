@@ -31,6 +31,7 @@ type planFile struct {
 	Seeds    string           `json:"seeds"`
 	Stop     *schema.StopWhen `json:"stop_when"`
 	Classes  []string         `json:"classes"`
+	Flows    []string         `json:"flows,omitempty"`
 	Metrics  []string         `json:"metrics"`
 }
 
@@ -45,7 +46,7 @@ const planFormat = 1
 // save writes the plan to a folder.
 func (p *Plan) save(folder string, part shard.Shard) error {
 	part.Total = max(part.Total, 1)
-	f := planFile{planFormat, scenarios.Version, scenarios.Engine, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.metrics.Names}
+	f := planFile{planFormat, scenarios.Version, scenarios.Engine, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows, p.metrics.Names}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
 		for i, v := range point.Values {
@@ -74,7 +75,8 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	if err := json.Unmarshal(text, &f); err != nil || f.Sweep == 0 {
 		return nil, f.Shard, fmt.Errorf("%s: is not the plan of a sweep", name)
 	}
-	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, metrics: expect.NewTable(f.Classes)}
+	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows}
+	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	if f.Sweep != planFormat || f.Engine != scenarios.Engine || !slices.Equal(f.Metrics, p.metrics.Names) {
 		return nil, f.Shard, fmt.Errorf("%s: was written by meshsim %s with engine %d, and this is %s with engine %d: use that one", name, f.Meshsim, f.Engine, scenarios.Version, scenarios.Engine)
 	}

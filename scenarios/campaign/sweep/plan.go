@@ -22,6 +22,7 @@ type Plan struct {
 	Seeds    schema.SeedRange
 	Stop     *schema.StopWhen // nil: every point gets all seeds
 	Classes  []string         // traffic classes, which have metrics of their own
+	Flows    []string         // traffic entries likewise, if there are several
 
 	metrics *expect.Table
 }
@@ -52,7 +53,10 @@ func NewPlan(s *scenarios.Scenario) (*Plan, error) {
 	for i := range n {
 		p.addPoint(s, valuesAt(settings.Vary.Keys, i), problems)
 	}
-	p.metrics = expect.NewTable(p.Classes)
+	if len(p.Flows) == 1 { // its numbers are those of all traffic
+		p.Flows = nil
+	}
+	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	if p.Stop != nil && !slices.Contains(p.metrics.Names, p.Stop.Metric) {
 		problems.add("sweep.stop_when.metric", "is no metric; see the names of metrics in expectations"+schema.Suggest(p.Stop.Metric, p.metrics.Names))
 	}
@@ -82,6 +86,9 @@ func (p *Plan) addPoint(s *scenarios.Scenario, values []any, problems *gridProbl
 	for _, t := range point.scenario.Traffic {
 		if t.Class != "" && !slices.Contains(p.Classes, t.Class) {
 			p.Classes = append(p.Classes, t.Class)
+		}
+		if t.Counts() && !slices.Contains(p.Flows, t.Name) {
+			p.Flows = append(p.Flows, t.Name)
 		}
 	}
 	p.Points = append(p.Points, *point)

@@ -100,7 +100,7 @@ func (r *Results) page(compared string) *reportPage {
 		if n := len(p.Comparisons); n == 0 || p.Comparisons[n-1].Settings != d.Settings {
 			p.Comparisons = append(p.Comparisons, comparison{Settings: d.Settings})
 		}
-		if c := &p.Comparisons[len(p.Comparisons)-1]; d.Clear() {
+		if c := &p.Comparisons[len(p.Comparisons)-1]; d.Clear() && !IsDetail(d.Metric, p.Headline) {
 			c.Clear = append(c.Clear, d.String())
 		}
 	}
@@ -110,6 +110,9 @@ func (r *Results) page(compared string) *reportPage {
 // addCharts draws the metrics that differ between runs.
 func (r *Results) addCharts(p *reportPage) {
 	for m, name := range r.Metrics() {
+		if IsDetail(name, p.Headline) {
+			continue
+		}
 		at := make([]Summary, len(r.Points))
 		low, high, n := 0., 0., 0
 		for i := range at {
@@ -160,6 +163,12 @@ func (r *Results) Headline() []string {
 		add("traffic.latency_ns.p95")
 	}
 	return all
+}
+
+// IsDetail reports whether a metric is left to the tables: those of single flows are many,
+// and are shown only if they are in the headline.
+func IsDetail(metric string, headline []string) bool {
+	return strings.HasPrefix(metric, "traffic.flows.") && !slices.Contains(headline, metric)
 }
 
 func isWord(c rune) bool { return c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' }

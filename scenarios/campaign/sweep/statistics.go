@@ -56,6 +56,9 @@ func (m *moments) add(v float64) {
 	m.n++
 	before := v - m.mean
 	m.sum += v
+	if before == 0 { // dividing the sum could round the mean of equal values
+		return
+	}
 	m.mean = m.sum / float64(m.n)
 	m.squares += float64(before * (v - m.mean))
 }

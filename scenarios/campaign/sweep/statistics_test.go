@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -45,4 +46,15 @@ func TestMomentsAgreeWithGonum(t *testing.T) {
 	s := Summarize(values)
 	assert.InEpsilon(t, mean, s.Mean, 1e-14)
 	assert.InEpsilon(t, deviation, s.StdDev, 1e-9)
+}
+
+func TestEqualValuesHaveNoSpread(t *testing.T) {
+	s := Summarize(slices.Repeat([]float64{0.95}, 20))
+	assert.Equal(t, Summary{N: 20, Mean: 0.95, Min: 0.95, P50: 0.95, P95: 0.95, Max: 0.95}, s)
+}
+
+func TestLossIsAShareUnlessItCountsCopies(t *testing.T) {
+	for name, want := range map[string]string{"traffic.loss": "25 %", "traffic.classes.web.loss": "25 %", "traffic.lost_by.loss": "0.25", "drops.loss": "0.25"} {
+		assert.Equal(t, want, FormatMetric(name, 0.25), name)
+	}
 }
