@@ -43,7 +43,7 @@ type Replay struct{}
 
 // Lie says the opposite of what the node knows.
 type Lie struct {
-	Domain string `toml:"domain" doc:"domain of the facts that it lies about; absent: any"`
+	Domain string `toml:"domain" worse:"more" doc:"domain of the facts that it lies about; absent: any"`
 }
 
 // Equivocate tells different peers opposite things.

@@ -48,7 +48,7 @@ const (
 type Partition struct {
 	Groups [][]string `toml:"groups" doc:"lists of ids; \"*\" stands for all remaining nodes; { random = N } draws N groups whose sizes differ by at most one"`
 	Mode   string     `toml:"mode" enum:"uniform isolate halves" doc:"draws two groups, instead of groups: uniform puts each node in either; isolate separates one node from the rest; halves makes two groups whose sizes differ by at most one"`
-	OneWay bool       `toml:"oneway" default:"false" doc:"cut only the direction from the first group to the others"`
+	OneWay bool       `toml:"oneway" worse:"less" default:"false" doc:"cut only the direction from the first group to the others"`
 }
 
 func (Partition) impact() Impact { return OtherImpact }
@@ -97,7 +97,7 @@ type LinkValues struct {
 	Reorder     *Ratio     `toml:"reorder" worse:"more" doc:"as in [link]"`
 	Corrupt     *Ratio     `toml:"corrupt" worse:"more" doc:"as in [link]"`
 	MTU         *int64     `toml:"mtu" worse:"less" unit:"bytes" min:"1" max:"1073741824" doc:"as in [link]"`
-	Header      *int64     `toml:"header" unit:"bytes" min:"0" max:"65535" doc:"as in [link]"`
+	Header      *int64     `toml:"header" worse:"more" unit:"bytes" min:"0" max:"65535" doc:"as in [link]"`
 	FIFO        *bool      `toml:"fifo" doc:"as in [link]"`
 	ZeroLatency *bool      `toml:"zero_latency" doc:"as in [link]"`
 }

@@ -344,6 +344,8 @@ func (f *Field) Worsens(old, now reflect.Value) bool {
 			n = float64(v.Int())
 		case v.CanUint():
 			n = float64(v.Uint())
+		case !v.IsZero(): // true, or a name
+			n = 1
 		}
 		if n == 0 && endless {
 			return math.Inf(1)

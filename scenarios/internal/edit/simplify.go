@@ -172,7 +172,7 @@ func simplerValues(v any) []any {
 	case schema.Latency:
 		if mean, ok := topology.MeanLatency(v); ok {
 			for _, n := range append(rounderNumbers(int64(mean)), int64(mean)) {
-				if simple := schema.Constant(schema.Duration(n)); simple != v {
+				if simple := schema.Constant(schema.Duration(n)); simple != v && n <= int64(mean) {
 					all = append(all, simple)
 				}
 			}

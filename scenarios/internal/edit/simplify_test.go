@@ -91,3 +91,35 @@ stop = "3.7s"
 	}
 	assert.Contains(t, string(c.TOML()), `loss = "10%"`, "weaker is simpler")
 }
+
+func TestSimplerWidensNoFault(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.LoadBytes([]byte(`version = 1
+duration = "10s"
+topology = { kind = "ring", nodes = 5 }
+knowledge = { facts = [{ id = "f", domain = "d", known_by = ["*"] }] }
+[[fault]]
+kind = "link_set"
+links = ["n1-n2"]
+set = { latency = "17ms", header = 17 }
+at = "2s"
+[[fault]]
+kind = "partition"
+groups = [["n0"], ["*"]]
+oneway = true
+at = "2s"
+[[adversary]]
+nodes = "n3"
+behaviour = "lie"
+domain = "d"
+`), "x.toml")
+	require.NoError(t, err)
+	var all []string
+	for _, e := range s.Simpler() {
+		all = append(all, e.What)
+	}
+	assert.Contains(t, all, `fault[0].set.latency = "10ms"`)
+	for _, worse := range []string{`fault[0].set.latency = "20ms"`, "fault[0].set.header = 20", "fault[1].oneway left out", "adversary[0].domain left out"} {
+		assert.NotContains(t, all, worse)
+	}
+}
