@@ -27,6 +27,9 @@ type Cause struct {
 	Alone bool `json:"alone"`
 	// Otherwise is that other way; "" if there is none.
 	Otherwise Signature `json:"otherwise,omitempty"`
+	// Untried is true if no run lacked this part alone: the search was stopped before, or
+	// the scenario is not valid without it.
+	Untried bool `json:"untried,omitempty"`
 }
 
 // Blame says what a failure needs.
@@ -89,10 +92,16 @@ type part struct {
 func partsOf(s *scenarios.Scenario) []part {
 	var all []part
 	for i, f := range s.Faults {
-		all = append(all, part{Cause{Kind: "fault", Name: f.Name}, func(s *scenarios.Scenario) { s.Faults = slices.Delete(s.Faults, i, i+1) }})
+		all = append(all, part{Cause{Kind: "fault", Name: f.Name}, func(s *scenarios.Scenario) {
+			s.Faults = slices.Replace(s.Faults, i, i+1, standIn(s, f)...)
+		}})
 	}
 	for i, a := range s.Adversaries {
-		name := schema.KindName(a.Behaviour) + " " + strings.Join(a.Nodes.IDs, " ")
+		nodes := strings.Join(a.Nodes.IDs, " ")
+		if spared, others := schema.Excepted(a.Nodes.IDs); others {
+			nodes = "all but " + strings.Join(spared, " ")
+		}
+		name := schema.KindName(a.Behaviour) + " " + nodes
 		all = append(all, part{Cause{Kind: "adversary", Name: name}, func(s *scenarios.Scenario) { s.Adversaries = slices.Delete(s.Adversaries, i, i+1) }})
 	}
 	for i, a := range s.Actions {
@@ -100,6 +109,19 @@ func partsOf(s *scenarios.Scenario) []part {
 		all = append(all, part{Cause{Kind: "action", Name: name}, func(s *scenarios.Scenario) { s.Actions = slices.Delete(s.Actions, i, i+1) }})
 	}
 	return append(all, settingsOf(s)...)
+}
+
+// standIn returns what remains of a fault that is taken out: nothing, or, if an expectation
+// names it, a fault at the same times that does no harm.
+func standIn(s *scenarios.Scenario, f schema.Fault) []schema.Fault {
+	if !slices.ContainsFunc(s.Expects, func(e schema.Expect) bool {
+		text := e.Always + e.Eventually + e.Stays + e.Within + e.AtEnd + e.While
+		return e.After == f.Name || strings.Contains(text, "fault") && strings.Contains(text, f.Name)
+	}) {
+		return nil
+	}
+	f.Kind = schema.LinkChange{Links: schema.LinkSet{schema.Drawn(1)}, Set: schema.LinkValues{ZeroLatency: new(true)}} // only a permission
+	return []schema.Fault{f}
 }
 
 // blamedTables are the tables whose keys can cause a failure. What the scenario asks for,
@@ -158,18 +180,23 @@ type blaming struct {
 func (w *blaming) exhausted() bool { return w.Runs >= w.Attempts || w.Stop != nil && w.Stop() }
 
 // failsAs reports whether a scenario fails like the original. One that is not valid, such
-// as one whose expectation names a fault that is missing, does not.
-func (w *blaming) failsAs(s *scenarios.Scenario) bool { return w.failure(s) == w.Signature }
+// as one with static routes but without their file, does not.
+func (w *blaming) failsAs(s *scenarios.Scenario) bool {
+	failure, _ := w.failure(s)
+	return failure == w.Signature
+}
 
-func (w *blaming) failure(s *scenarios.Scenario) Signature {
-	if _, err := s.Validate(); err != nil {
-		return ""
+// failure returns how a scenario fails, and whether a whole run has shown that.
+func (w *blaming) failure(s *scenarios.Scenario) (failure Signature, known bool) {
+	if _, err := s.Validate(); err != nil || w.exhausted() {
+		return "", false
 	}
 	w.Runs++
 	if w.Progress != nil {
 		w.Progress(w.Runs)
 	}
-	return w.fails(s)
+	failure = w.fails(s)
+	return failure, w.Stop == nil || !w.Stop()
 }
 
 // without is the scenario without some parts, given by their index.
@@ -206,11 +233,13 @@ func (w *blaming) search() {
 	w.Needed = []Cause{}
 	for _, i := range needed {
 		c := w.parts[i].Cause
-		if !w.exhausted() {
-			failure := w.failure(w.without(i))
-			if c.Alone = failure == ""; failure != w.Signature {
-				c.Otherwise = failure
-			}
+		switch failure, known := w.failure(w.without(i)); {
+		case !known:
+			c.Untried = true
+		case failure == "":
+			c.Alone = true
+		case failure != w.Signature:
+			c.Otherwise = failure
 		}
 		w.Needed = append(w.Needed, c)
 	}
@@ -243,6 +272,9 @@ func (w *blaming) healedAt(t time.Duration) *scenarios.Scenario {
 	s := w.whole.Clone()
 	var before []schema.Fault
 	for _, f := range s.Faults {
+		if f.At >= t {
+			before = append(before, standIn(s, f)...)
+		}
 		for n := 0; f.At < t; n++ {
 			once := endedBy(t, f)
 			if n > 0 {

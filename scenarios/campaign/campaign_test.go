@@ -64,7 +64,7 @@ func TestFailuresAreMerged(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, r.Signatures, 1)
 	f := r.Signatures[0]
-	assert.Equal(t, Signature("expectation nothing is lost: loss"), f.Signature)
+	assert.Equal(t, Signature("expectation nothing is lost"), f.Signature)
 	assert.Equal(t, r.Failed, f.Count)
 	assert.Greater(t, f.Count, 1)
 	assert.Len(t, f.Seeds, f.Count)

@@ -120,18 +120,20 @@ func (c *condition) text() string {
 }
 
 // reads returns the metrics and calls that the last evaluation read.
-func (c *condition) reads() []Read {
+func (c *condition) reads(s *Set) []Read {
 	var all []Read
 	for _, n := range c.names {
 		switch {
 		case !n.read || n.constant:
 		case n.metric != nil:
 			r := Read{Metric: n.metric.path, Of: trace.AllTraffic, InTime: n.metric.limit}
+			r.Value, _ = n.value.(float64)
 			if n.partial {
 				r.Of = n.of
 			}
 			if n.call != nil { // node(…).traffic
 				r.Of.Node = n.nodeOf(n.args[0])
+				r.Messages = new(s.part(r.Of).sum)
 			}
 			if n.metric.class != nil {
 				r.Of.Class = n.metric.class.name

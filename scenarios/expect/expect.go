@@ -98,6 +98,11 @@ type Read struct {
 	Metric string        // path in the result, such as drops.loss; of the numbers of a part of the traffic that of all messages, such as traffic.lost; "": a call
 	Of     trace.Part    // the messages that a metric of traffic is about
 	InTime time.Duration // argument of traffic.in_time
+	Value  float64       // of a metric that is a number
+
+	// Messages are the numbers of the messages of a node, which a summary does not have;
+	// nil for other parts.
+	Messages *trace.ClassSummary
 
 	Call string    // such as route
 	Args [2]string // of the call

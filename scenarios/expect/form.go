@@ -170,7 +170,7 @@ func (x *expectation) decide(verdict string, t clock.Time) {
 
 func (x *expectation) fail(s *Set, t clock.Time) {
 	x.decide(Failed, t)
-	failure := Failure{Result: x.result(), At: t, Nodes: x.concerned(s), Reads: x.cond.reads()}
+	failure := Failure{Result: x.result(), At: t, Nodes: x.concerned(s), Reads: x.cond.reads(s)}
 	if s.event != nil {
 		failure.Seq = s.event.Seq
 	}

@@ -1,38 +1,64 @@
 package run
 
 import (
-	"regexp"
-	"strings"
+	"math"
 
+	"meshsim/scenarios/expect"
 	"meshsim/trace"
 )
 
-// partOfTraffic matches the class or flow whose messages an expression is about.
-var partOfTraffic = regexp.MustCompile(`traffic\.(classes|flows)\.([\w-]+)`)
-
-// MainLoss distinguishes why the messages of an expectation did not arrive: those
+// MainLoss distinguishes why the messages of a failed expectation did not arrive: those
 // lost to a fault are a different failure than those still in flight at the end. Control
-// traffic does not count. It returns "" if the expression is not about arrival.
+// traffic does not count. It returns "" if the expression is not about arrival, names the
+// cause itself, or failed mostly because messages were slow.
 func MainLoss(r *Result, expression string) string {
-	if !strings.Contains(expression, "deliver") && !strings.Contains(expression, "lost") && !strings.Contains(expression, "loss") {
-		return ""
-	}
-	t := &r.Metrics.Traffic
-	lost, open := &t.LostBy, t.InFlight
-	if part := partOfTraffic.FindStringSubmatch(expression); part != nil {
-		of := t.Classes
-		if part[1] == "flows" {
-			of = t.Flows
+	for _, f := range r.Failures {
+		if f.Expr != expression {
+			continue
 		}
-		if c, ok := of[part[2]]; ok {
-			lost, open = &c.LostBy, c.InFlight
+		for _, read := range f.Reads {
+			if cause, ofArrival := mainLossOf(read, messagesOf(read, &r.Metrics.Traffic)); ofArrival {
+				return cause
+			}
 		}
 	}
-	what, most := "messages under way at the end", open
+	return ""
+}
+
+// messagesOf returns the numbers of the messages that a metric is about. For a window they
+// are those of the whole run, since a window keeps no causes.
+func messagesOf(read expect.Read, all *trace.TrafficSummary) trace.ClassSummary {
+	switch {
+	case read.Messages != nil:
+		return *read.Messages
+	case read.Of.Class != "":
+		return all.Classes[read.Of.Class]
+	case read.Of.Flow != "":
+		return all.Flows[read.Of.Flow]
+	}
+	return all.ClassSummary
+}
+
+// mainLossOf returns the most frequent reason for which messages count against a metric.
+func mainLossOf(read expect.Read, t trace.ClassSummary) (what string, ofArrival bool) {
+	var most int64 // at first those that were not lost
+	switch read.Metric {
+	case "traffic.delivered", "traffic.delivery_ratio", "traffic.last_delivery_ns", "traffic.lost", "traffic.loss",
+		"traffic.requests.answered", "traffic.requests.unanswered":
+		what, most = "messages under way at the end", t.InFlight-t.Undecided
+	case "traffic.late":
+		most = t.Late - t.Lost
+	case "traffic.requests.timed_out":
+		most = t.Requests.TimedOut - t.Requests.Unanswered
+	case "traffic.in_time":
+		most = int64(math.Floor(float64((1-read.Value)*float64(t.Expected-t.Undecided))+0.5)) - t.Lost
+	default:
+		return "", false
+	}
 	for _, cause := range trace.LossCauses() {
-		if n := lost.Of(cause); n > most {
+		if n := t.LostBy.Of(cause); n > max(most, 0) {
 			what, most = cause.String(), n
 		}
 	}
-	return what
+	return what, true
 }

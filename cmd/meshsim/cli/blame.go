@@ -71,9 +71,14 @@ func (p *printer) blame(b *campaign.Blame) {
 		p.line("It needs:")
 		for _, c := range b.Needed {
 			why := "without it, the run passes"
-			if c.Otherwise != "" {
+			switch {
+			case c.Untried && b.Done:
+				why = "without it, the scenario is not valid"
+			case c.Untried:
+				why = "not tried alone"
+			case c.Otherwise != "":
 				why = "without it, the run fails in another way (" + string(c.Otherwise) + ")"
-			} else if !c.Alone {
+			case !c.Alone:
 				why = "without it alone, others have the same effect"
 			}
 			p.row(c.Kind, "%s: %s", c.Name, why)
