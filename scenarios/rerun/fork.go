@@ -1,11 +1,13 @@
 package rerun
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"iter"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/clock"
@@ -52,115 +54,45 @@ func Fork(s *scenarios.Scenario, at time.Duration, set []string, o scenarios.Opt
 	if err := f.run(a, b, changedFaults(a, b), o); err != nil {
 		return nil, err
 	}
-	if f.FirstDifference != nil && f.SameUntil < clock.Time(at) {
-		return nil, fmt.Errorf("--set %s: acts from the beginning, and so changes the past: the runs already differ at %v. After --at %v, values of links can change, and what comes later: faults, adversaries, actions, traffic", set[0], time.Duration(f.SameUntil), at)
+	if differ := min(time.Duration(f.SameUntil), firstMoved(a.Faults, b.Faults)); differ < at {
+		return nil, fmt.Errorf("--set %s: changes the past: the runs already differ at %v. After --at %v, values of links can change, and what comes later: faults, adversaries, actions, traffic", strings.Join(set, " --set "), differ, at)
 	}
 	return f, nil
 }
 
-// linksFrom gives the links of b the values of a, and changes them by a fault at a time.
-func linksFrom(b, a *scenarios.Scenario, at time.Duration) {
-	if change := changedValues(reflect.ValueOf(a.Link), reflect.ValueOf(b.Link)); change != nil {
-		if m, err := a.Mesh(); err == nil {
-			changeLinks(b, at, plainLinks(a, m, change), change)
+// firstMoved is the first time at which a fault begins or ends in only one of two lists. A
+// comparison of the runs does not see it, since it leaves out the events that announce a
+// change.
+func firstMoved(a, b []schema.Fault) time.Duration {
+	first := ending(0)
+	for _, f := range slices.Concat(a, b) {
+		x, y := timesOf(a, f.Name), timesOf(b, f.Name)
+		for k := range x {
+			if x[k] != y[k] {
+				first = min(first, x[k], y[k])
+			}
 		}
-		restore(reflect.ValueOf(&b.Link), reflect.ValueOf(a.Link), change)
 	}
-	for i := range min(len(a.Links), len(b.Links)) {
-		if change := changedValues(reflect.ValueOf(a.Links[i]), reflect.ValueOf(b.Links[i])); change != nil {
-			changeLinks(b, at, schema.LinkSet{entryName(&a.Links[i])}, change)
-			restore(reflect.ValueOf(&b.Links[i]), reflect.ValueOf(a.Links[i]), change)
-		}
-	}
+	return first
 }
 
-// changeLinks adds a fault that gives links other values from a time on.
-func changeLinks(s *scenarios.Scenario, at time.Duration, links schema.LinkSet, set *schema.LinkValues) {
-	name := fmt.Sprintf("changed links %d", len(s.Faults)+1)
-	s.Faults = append(s.Faults, schema.Fault{Name: name, At: at, Kind: schema.LinkChange{Links: links, Set: *set}})
+// timesOf returns when a fault of a list begins, ends and first recurs; never if it does not.
+func timesOf(faults []schema.Fault, name string) [3]time.Duration {
+	times := [3]time.Duration{ending(0), ending(0), ending(0)}
+	if i := slices.IndexFunc(faults, func(f schema.Fault) bool { return f.Name == name }); i >= 0 {
+		f := &faults[i]
+		if times[0], times[1] = f.At, ending(f.Until); f.Every > 0 {
+			times[2] = f.At + f.Every
+		}
+	}
+	return times
 }
 
-// restore gives a table the values of another, where they change.
-func restore(to, from reflect.Value, change *schema.LinkValues) {
-	set := reflect.ValueOf(change).Elem()
-	for i := range set.NumField() {
-		if name := set.Type().Field(i).Name; !set.Field(i).IsNil() {
-			to.Elem().FieldByName(name).Set(from.FieldByName(name))
-		}
-	}
-}
-
-func entryName(l *schema.Links) string {
-	if len(l.Between) == 2 {
-		return l.Between[0] + "<->" + l.Between[1]
-	}
-	return l.From + "->" + l.To
-}
-
-// changedValues returns the values of links that differ between two tables [link] or
-// entries [[links]], or nil if none does.
-func changedValues(a, b reflect.Value) *schema.LinkValues {
-	set, changed := &schema.LinkValues{}, false
-	to := reflect.ValueOf(set).Elem()
-	for i := range to.NumField() {
-		name := to.Type().Field(i).Name
-		before, after := a.FieldByName(name), b.FieldByName(name)
-		if reflect.DeepEqual(before.Interface(), after.Interface()) {
-			continue
-		}
-		if after.Kind() != reflect.Pointer {
-			p := reflect.New(after.Type())
-			p.Elem().Set(after)
-			after = p
-		}
-		if !after.IsNil() {
-			to.Field(i).Set(after)
-			changed = true
-		}
-	}
-	if !changed {
-		return nil
-	}
-	return set
-}
-
-// plainLinks are the links whose changed values come from [link], not from an entry of
-// their own.
-func plainLinks(s *scenarios.Scenario, m *scenarios.Mesh, change *schema.LinkValues) schema.LinkSet {
-	own := map[string]bool{}
-	for i := range s.Links {
-		l := &s.Links[i]
-		if !overrides(l, change) {
-			continue
-		}
-		if len(l.Between) == 2 {
-			own[l.Between[0]+"->"+l.Between[1]], own[l.Between[1]+"->"+l.Between[0]] = true, true
-		} else {
-			own[l.From+"->"+l.To] = true
-		}
-	}
-	var all schema.LinkSet
-	for _, l := range m.Links {
-		if name := m.Nodes[l.From].ID + "->" + m.Nodes[l.To].ID; !own[name] {
-			all = append(all, name)
-		}
-	}
-	return all
-}
-
-// overrides reports whether an entry has a value of its own for something that changes.
-func overrides(l *schema.Links, change *schema.LinkValues) bool {
-	entry, set := reflect.ValueOf(l).Elem(), reflect.ValueOf(change).Elem()
-	for i := range set.NumField() {
-		if !set.Field(i).IsNil() && !entry.FieldByName(set.Type().Field(i).Name).IsNil() {
-			return true
-		}
-	}
-	return false
-}
-
-// firstChange is when the first entry takes effect that is not the same in both scenarios.
+// firstChange is when the first thing takes effect that is not the same in both scenarios.
 func firstChange(a, b *scenarios.Scenario) time.Duration {
+	if !bytes.Equal(timeless(a), timeless(b)) {
+		return 0
+	}
 	first := earliest(a.Faults, b.Faults, a.Duration, func(f *schema.Fault) (at, end *time.Duration) { return &f.At, &f.Until })
 	first = earliest(a.Adversaries, b.Adversaries, first, func(x *schema.Adversary) (at, end *time.Duration) {
 		if x.ActsInTrueTime() {
@@ -171,9 +103,16 @@ func firstChange(a, b *scenarios.Scenario) time.Duration {
 	first = earliest(a.Traffic, b.Traffic, first, func(t *schema.Traffic) (at, end *time.Duration) { return &t.Start, &t.Stop })
 	first = earliest(a.Actions, b.Actions, first, func(x *schema.Action) (at, end *time.Duration) { return &x.At, new(time.Duration) })
 	if first == a.Duration {
-		return 0 // something else changed
+		return 0 // nothing within the run
 	}
 	return first
+}
+
+// timeless is the text of all in a scenario that acts from the beginning.
+func timeless(s *scenarios.Scenario) []byte {
+	s = s.Clone()
+	s.Faults, s.Adversaries, s.Traffic, s.Actions, s.Expects = nil, nil, nil, nil, nil
+	return s.TOML()
 }
 
 // earliest is when two lists first have different effects, or latest. span returns when an

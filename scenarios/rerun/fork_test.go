@@ -41,7 +41,7 @@ func TestFork(t *testing.T) {
 		})
 	}
 	for set, want := range map[string]string{
-		"routing.max_hops=1": "acts from the beginning, and so changes the past",
+		"routing.max_hops=1": "changes the past: the runs already differ at",
 		"fault[0].at=0s":     "changes the past",
 		"link.los=1%":        "is not a key",
 	} {

@@ -34,7 +34,7 @@ func TestForkCommand(t *testing.T) {
 
 	for want, line := range map[string][]string{
 		"fork needs --set":      {"fork", "three-nodes", "--at", "5s"},
-		"so changes the past":   {"fork", "sad.toml", "--at", "1s", "--set", "traffic[0].size=9"},
+		"changes the past":      {"fork", "sad.toml", "--at", "1s", "--set", "traffic[0].size=9"},
 		"is not within the run": {"fork", "three-nodes", "--at", "24h", "--set", "link.loss=1%"},
 		"link.los = \"1%\"":     {"fork", "three-nodes", "--at", "5s", "--set", "link.los=1%"},
 	} {

@@ -55,14 +55,16 @@ func (a *app) fork(name string, at time.Duration) error {
 
 func (p *printer) forked(f *rerun.Forked) {
 	if f.FirstDifference == nil {
-		p.line("%s: the change takes effect at %v, and makes no difference up to the end.", p.paint("same"), time.Duration(f.CouldDiffer))
-		return
+		p.line("%s: the change takes effect at %v, and changes no event up to the end.", p.paint("same"), time.Duration(f.CouldDiffer))
+	} else {
+		p.line("%s from %v on; the change takes effect at %v.", p.paint("different"), time.Duration(f.SameUntil), time.Duration(f.CouldDiffer))
+		p.difference(f.FirstDifference)
 	}
-	p.line("%s from %v on; the change takes effect at %v.", p.paint("different"), time.Duration(f.SameUntil), time.Duration(f.CouldDiffer))
-	p.difference(f.FirstDifference)
-	p.line("")
-	p.row("", "%-24s %s", "as it was", "with the change")
-	for _, row := range changedRows(f.A, f.B) {
+	for i, row := range changedRows(f.A, f.B) {
+		if i == 0 {
+			p.line("")
+			p.row("", "%-24s %s", "as it was", "with the change")
+		}
 		p.row(row[0], "%-24s %s", row[1], row[2])
 	}
 }
@@ -82,7 +84,7 @@ func changedRows(a, b *scenarios.Result) [][3]string {
 		}
 	}
 	x, y := &a.Metrics, &b.Metrics
-	add("delivered", count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected), count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected))
+	add("delivered", count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
 	add("latency", short(x.Traffic.LatencyNS.Mean).String()+" mean", short(y.Traffic.LatencyNS.Mean).String()+" mean")
 	add("dropped", count(x.Copies.Dropped)+" copies", count(y.Copies.Dropped)+" copies")
 	add("links", count(x.Links.Transmissions)+" transmissions", count(y.Links.Transmissions)+" transmissions")
