@@ -140,7 +140,7 @@ func (c *condition) reads(s *Set) []Read {
 			}
 			all = append(all, r)
 		case n.call != nil:
-			all = append(all, Read{Call: n.call.name, Args: n.args})
+			all = append(all, Read{Call: n.call.name, Args: n.args, Field: n.call.field})
 		}
 	}
 	return all

@@ -104,8 +104,9 @@ type Read struct {
 	// nil for other parts.
 	Messages *trace.ClassSummary
 
-	Call string    // such as route
-	Args [2]string // of the call
+	Call  string    // such as route
+	Args  [2]string // of the call
+	Field string    // that follows the call, such as up
 }
 
 // Result is the result of an expectation.

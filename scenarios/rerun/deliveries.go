@@ -18,7 +18,9 @@ type deliveryTracker struct {
 	byID     map[trace.EnvelopeID]*deliveryOutcome
 	order    []*deliveryOutcome
 	expected int
-	until    clock.Time // later events don't count
+	up       map[sim.NodeID]bool                  // nodes that are running
+	deadline func(*deliveryOutcome) time.Duration // set by failureExplainer.messages
+	until    clock.Time                           // later events don't count
 }
 
 // deliveryOutcome is what happened to one message.
@@ -29,17 +31,26 @@ type deliveryOutcome struct {
 	latency   time.Duration // of the slowest delivery
 	hops      int           // of the longest path of a delivery
 	arrived   clock.Time    // time of the first delivery
+	last      clock.Time    // time of the last delivery
+	fastest   time.Duration // latency of the first delivery
+	open      int           // copies under way, or its place in a session
 	again     int           // duplicates that reached a destination
 	lastDrop  trace.Event   // Seq 0: none. Duplicates and dead ends of a flood do not count
 }
 
 func newDeliveryTracker(names []string) *deliveryTracker {
-	return &deliveryTracker{eventFormatter: newEventFormatter(names), byID: map[trace.EnvelopeID]*deliveryOutcome{}, until: clock.Never}
+	return &deliveryTracker{eventFormatter: newEventFormatter(names), byID: map[trace.EnvelopeID]*deliveryOutcome{}, up: map[sim.NodeID]bool{}, until: clock.Never}
 }
 
 // Emit implements trace.Sink.
 func (f *deliveryTracker) Emit(e *trace.Event) {
 	f.observe(e)
+	switch e.Kind {
+	case trace.NodeUp:
+		f.up[e.Node] = true
+	case trace.NodeDown:
+		delete(f.up, e.Node)
+	}
 	if e.T > f.until || e.Flow.Name == "" || e.Segment() { // a message in a segment is reported by its session
 		return
 	}
@@ -48,18 +59,20 @@ func (f *deliveryTracker) Emit(e *trace.Event) {
 	case (e.Kind == trace.EnvelopeSent || e.Kind == trace.SessionOffer) && m == nil:
 		m = &deliveryOutcome{first: e.Clone(), expected: 1}
 		if e.Kind == trace.EnvelopeSent && e.Destination == sim.Everyone {
-			m.expected = len(f.names) - 1
+			m.expected = len(f.up) - 1
 		}
 		f.byID[e.ID] = m
 		f.order = append(f.order, m)
 		f.expected += m.expected
 	case m == nil:
+		return
 	case e.Kind == trace.SessionDrop:
 		m.lastDrop = e.Clone()
 	case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.SessionDeliver:
 		if m.delivered++; m.delivered == 1 {
-			m.arrived = e.T
+			m.arrived, m.fastest = e.T, e.Latency
 		}
+		m.last = e.T
 		m.latency, m.hops = max(m.latency, e.Latency), max(m.hops, len(e.Path)-1, int(e.SegmentHops))
 	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.Duplicate:
 		if e.Destination == e.Node || e.Destination == sim.Everyone {
@@ -68,6 +81,40 @@ func (f *deliveryTracker) Emit(e *trace.Event) {
 	case e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate && (e.Reason != trace.NoRoute || m.lastDrop.Seq == 0):
 		m.lastDrop = e.Clone()
 	}
+	m.open += opened(e)
+}
+
+// opened returns how many more copies of a message are under way after one of its events.
+func opened(e *trace.Event) int {
+	switch e.Kind {
+	case trace.EnvelopeSent, trace.SessionOffer:
+		return max(int(e.Copies), 1) // without a neighbour, the only one is dropped next
+	case trace.EnvelopeForwarded:
+		if e.Destination == sim.Everyone { // the copy that came has been delivered
+			return int(e.Copies)
+		}
+		return int(e.Copies) - 1
+	case trace.EnvelopeTransmitted:
+		if e.Copy > 0 { // a duplicate of the wire
+			return 1
+		}
+	case trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.SessionDeliver, trace.SessionDrop:
+		return -1
+	}
+	return 0
+}
+
+// lossOf returns why the missing deliveries of a message were lost, as the metrics name it.
+func (m *deliveryOutcome) lossOf() trace.LossCause {
+	switch {
+	case m.lastDrop.Kind == trace.SessionDrop:
+		return trace.LostIn(m.lastDrop.Why)
+	case m.lastDrop.Seq != 0:
+		return trace.LossCause(m.lastDrop.Reason)
+	case m.first.Destination == sim.Everyone:
+		return trace.Unreached
+	}
+	return trace.LossCause(trace.Duplicate)
 }
 
 func (f *deliveryTracker) undelivered() []*deliveryOutcome {
@@ -90,6 +137,22 @@ func (f *deliveryTracker) only(keep func(*deliveryOutcome) bool) *deliveryTracke
 		}
 	}
 	return kept
+}
+
+// leaveOut expects no further deliveries of the messages that are undecided.
+func (f *deliveryTracker) leaveOut(undecided func(*deliveryOutcome) bool) {
+	var kept []*deliveryOutcome
+	for _, m := range f.order {
+		if m.delivered < m.expected && undecided(m) {
+			f.expected -= m.expected - m.delivered
+			m = new(*m) // other trackers share it
+			m.expected = m.delivered
+		}
+		if m.expected > 0 {
+			kept = append(kept, m)
+		}
+	}
+	f.order = kept
 }
 
 // slowest returns the message with the longest latency, or nil if none arrived.
@@ -123,6 +186,10 @@ func (g *dropGroups) add(s *eventFormatter, e *trace.Event) { g.count(s.dropCaus
 
 // addLastDrop counts the missing deliveries of a message under its last drop.
 func (g *dropGroups) addLastDrop(s *eventFormatter, f *deliveryOutcome) {
+	if f.lastDrop.Seq == 0 {
+		g.addCause("not forwarded to the node", f)
+		return
+	}
 	g.count(s.dropCause(&f.lastDrop), f.expected-f.delivered, f.lastDrop.ID)
 }
 

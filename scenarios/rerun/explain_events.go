@@ -53,6 +53,43 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 	return q.event(first)
 }
 
+// link explains a number of a link by the copies that it dropped, kept waiting or carried.
+func (q *failureExplainer) link(r expect.Read, at clock.Time) error {
+	a, b := r.Args[0], r.Args[1]
+	over := func(e *trace.Event, from, to sim.NodeID) bool {
+		return e.T <= at && from >= 0 && to >= 0 && q.run.Names[from] == a && q.run.Names[to] == b
+	}
+	if r.Field == "loss" || r.Field == "drops" {
+		return q.dropsWhere("between "+a+" and "+b, func(e *trace.Event) bool {
+			if e.ByReceiver() {
+				return e.Layer == trace.Wire && over(e, e.Peer, e.Node)
+			}
+			return e.Layer == trace.Wire && over(e, e.Node, e.Peer)
+		})
+	}
+	groups := newDropGroups()
+	var longest time.Duration
+	var waited trace.EnvelopeID
+	look := eventSink(func(e *trace.Event) {
+		if e.Kind == trace.EnvelopeTransmitted && e.Copy == 0 && over(e, e.Node, e.Peer) {
+			groups.count(e.Type, 1, e.ID)
+			if wait := e.Start.Sub(e.T); wait > longest {
+				longest, waited = wait, e.ID
+			}
+		}
+	})
+	if _, err := q.run.play(look); err != nil || groups.total == 0 {
+		return err
+	}
+	q.addAnswer("%s from %s to %s, by type of message:", plural(groups.total, "copy", "copies"), a, b)
+	q.Answer = append(q.Answer, groups.lines("  ")...)
+	if longest > 0 && (r.Field == "queue_max" || strings.HasPrefix(r.Field, "wait_")) {
+		q.addAnswer("the longest wait for the link was %v", longest)
+		return q.messageChain(waited, "the copy that waited longest, ")
+	}
+	return q.messageChain(groups.largest().example, "one of them, ")
+}
+
 // volume says which types of messages most copies belong to, and follows one of them.
 func (q *failureExplainer) volume(r expect.Read, at clock.Time) error {
 	kind := trace.EnvelopeTransmitted

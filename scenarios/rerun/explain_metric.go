@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,7 +24,9 @@ var metricExplainers = []struct {
 	{"traffic.sent traffic.expected traffic.requests.sent", (*failureExplainer).submitted},
 	{"traffic.requests", (*failureExplainer).requests},
 	{"traffic.in_time traffic.late", (*failureExplainer).late},
-	{"traffic.latency_ns traffic.last_delivery_ns", (*failureExplainer).slowest},
+	{"traffic.latency_ns.min", (*failureExplainer).fastest},
+	{"traffic.latency_ns", (*failureExplainer).slowest},
+	{"traffic.last_delivery_ns", (*failureExplainer).lastArrival},
 	{"traffic.hops", (*failureExplainer).longestPath},
 	{"traffic.duplicates", (*failureExplainer).duplicates},
 	{"traffic sessions.fairness", (*failureExplainer).undelivered},
@@ -81,13 +84,7 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 			return (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd) && e.Name == a && e.T <= at
 		})
 	case "link":
-		return q.dropsWhere("between "+a+" and "+b, func(e *trace.Event) bool {
-			from, to := e.Node, e.Peer
-			if e.ByReceiver() {
-				from, to = to, from
-			}
-			return e.T <= at && e.Layer == trace.Wire && from >= 0 && to >= 0 && q.run.Names[from] == a && q.run.Names[to] == b
-		})
+		return q.link(r, at)
 	}
 	return nil
 }
@@ -115,25 +112,30 @@ func (q *failureExplainer) messages(r expect.Read, at clock.Time) (*deliveryTrac
 	s := (*schema.Scenario)(q.run.Scenario).WithDefaults()
 	from, to := clock.Time(s.Measure.Warmup), clock.Time(s.Duration-s.Measure.Drain)
 	owners := build.FlowOwners(s, mesh)
+	deadline := deadlines(s, owners)
 	slowest := make(map[string]time.Duration)
 	for _, m := range q.deliveries.order {
 		entry := owners[m.first.Flow].Entry
 		slowest[entry] = max(slowest[entry], m.latency)
 	}
-	return q.deliveries.only(func(m *deliveryOutcome) bool {
+	own := q.deliveries.only(func(m *deliveryOutcome) bool {
 		e := &m.first
 		origin := e.Origin
 		if e.Kind == trace.SessionOffer {
 			origin = e.Node
 		}
 		owner := owners[e.Flow]
-		if m.delivered == 0 && m.lastDrop.Seq == 0 && at.Sub(e.T) <= slowest[owner.Entry] && !slices.Contains(underWay, r.Metric) {
-			return false
-		}
 		return e.T >= from && e.T <= to && (r.Of.Last == 0 || at.Sub(e.T) < r.Of.Last) && (r.Of.Node == sim.NoNode || r.Of.Node == origin) &&
 			(r.Of.Class == "" || r.Of.Class == owner.Class) && (r.Of.Flow == "" || r.Of.Flow == owner.Entry) &&
-			(owner.Asks || !strings.HasPrefix(r.Metric, "traffic.requests."))
-	}), nil
+			(r.Metric != "traffic.late" || deadline(m) > 0) && (owner.Asks || !strings.HasPrefix(r.Metric, "traffic.requests."))
+	})
+	own.deadline = deadline
+	if !slices.Contains(underWay, r.Metric) {
+		own.leaveOut(func(m *deliveryOutcome) bool {
+			return m.open > 0 && at.Sub(m.first.T) <= slowest[owners[m.first.Flow].Entry]
+		})
+	}
+	return own, nil
 }
 
 // submitted says who sent messages, and follows the last one.
@@ -166,8 +168,8 @@ func (q *failureExplainer) undelivered(r expect.Read, at clock.Time) error {
 	lostOnly := r.Metric == "traffic.lost" || r.Metric == "traffic.loss"
 	groups := newDropGroups()
 	for _, f := range own.undelivered() {
-		switch open := f.lastDrop.Seq == 0; {
-		case byCause && (open || trace.LostIn(f.lastDrop.Why).String() != cause && f.lastDrop.Reason.String() != cause):
+		switch open := f.open > 0; {
+		case byCause && (open || f.lossOf().String() != cause):
 		case open && !lostOnly:
 			groups.addCause("under way at that time", f)
 		case !open && !slices.Contains(underWay, r.Metric): // of a metric about those under way, nothing else matters
@@ -175,7 +177,11 @@ func (q *failureExplainer) undelivered(r expect.Read, at clock.Time) error {
 		}
 	}
 	if groups.total == 0 {
-		q.addAnswer("%s", ifNone(len(own.order), "every message arrived"))
+		text := "every message arrived"
+		if len(own.undelivered()) > 0 {
+			text = "no message is missing for that reason"
+		}
+		q.addAnswer("%s", ifNone(len(own.order), text))
 		return nil
 	}
 	q.addAnswer("%d of %s missing:", groups.total, plural(own.expected, "delivery is", "deliveries are"))
@@ -205,12 +211,63 @@ func (q *failureExplainer) slowest(r expect.Read, at clock.Time) error {
 	return q.messageChain(f.first.ID, "the slowest message, ")
 }
 
-// late explains lost messages and the slowest one, since both are late.
-func (q *failureExplainer) late(r expect.Read, at clock.Time) error {
-	if err := q.undelivered(r, at); err != nil {
+// fastest follows the message that took least time.
+func (q *failureExplainer) fastest(r expect.Read, at clock.Time) error {
+	return q.arrival(r, at, "the fastest message, ", func(a, b *deliveryOutcome) int { return cmp.Compare(b.fastest, a.fastest) })
+}
+
+// lastArrival follows the message that arrived last.
+func (q *failureExplainer) lastArrival(r expect.Read, at clock.Time) error {
+	return q.arrival(r, at, "the last message to arrive, ", func(a, b *deliveryOutcome) int { return cmp.Compare(a.last, b.last) })
+}
+
+// arrival follows the greatest of the messages that arrived.
+func (q *failureExplainer) arrival(r expect.Read, at clock.Time, title string, compare func(a, b *deliveryOutcome) int) error {
+	own, err := q.messages(r, at)
+	if err != nil {
 		return err
 	}
-	return q.slowest(r, at)
+	arrived := own.only(func(m *deliveryOutcome) bool { return m.delivered > 0 }).order
+	if len(arrived) == 0 {
+		return q.undelivered(r, at)
+	}
+	return q.messageChain(slices.MaxFunc(arrived, compare).first.ID, title)
+}
+
+// late explains lost messages and those that took too long, since both are late.
+func (q *failureExplainer) late(r expect.Read, at clock.Time) error {
+	own, err := q.messages(r, at)
+	if err != nil {
+		return err
+	}
+	limit := func(*deliveryOutcome) time.Duration { return r.InTime }
+	if r.Metric == "traffic.late" {
+		limit = own.deadline
+	}
+	slow := own.only(func(m *deliveryOutcome) bool { return m.delivered > 0 && m.latency > limit(m) })
+	if len(slow.order) == 0 || len(own.undelivered()) > 0 {
+		if err := q.undelivered(r, at); err != nil || len(slow.order) == 0 {
+			return err
+		}
+	}
+	m := slow.slowest()
+	q.addAnswer("%s too late; the slowest took %v", plural(len(slow.order), "message arrived", "messages arrived"), m.latency)
+	return q.messageChain(m.first.ID, "the slowest message, ")
+}
+
+// deadlines returns a function for the deadline of a message; 0 if it has none, or if that
+// is for the answer to a request.
+func deadlines(s *schema.Scenario, owners map[trace.Flow]build.FlowOwner) func(*deliveryOutcome) time.Duration {
+	byEntry := map[string]time.Duration{}
+	for _, t := range s.Traffic {
+		byEntry[t.Name] = t.Deadline
+	}
+	return func(m *deliveryOutcome) time.Duration {
+		if owner := owners[m.first.Flow]; !owner.Asks {
+			return byEntry[owner.Entry]
+		}
+		return 0
+	}
 }
 
 // longestPath follows the message that crossed most links.
@@ -232,62 +289,4 @@ func (q *failureExplainer) most(r expect.Read, at clock.Time, title, unit string
 	m := slices.MaxFunc(own.order, func(a, b *deliveryOutcome) int { return number(a) - number(b) })
 	q.addAnswer("%s: %d %s", title, number(m), unit)
 	return q.messageChain(m.first.ID, title+", ")
-}
-
-// requests follows a request without an answer, or the one whose answer took longest.
-func (q *failureExplainer) requests(r expect.Read, at clock.Time) error {
-	own, err := q.messages(r, at)
-	if err != nil {
-		return err
-	}
-	type key struct {
-		flow trace.Flow
-		n    int64
-		peer sim.NodeID // who asked
-	}
-	answers := make(map[key]*deliveryOutcome)
-	for _, m := range q.deliveries.order {
-		if e := &m.first; strings.HasSuffix(e.Type, build.ReplySuffix) {
-			to := e.Destination
-			if e.Kind == trace.SessionOffer {
-				to = e.Peer
-			}
-			answers[key{e.Flow, e.N, to}] = m
-		}
-	}
-	var unanswered []*deliveryOutcome
-	var follow, answer *deliveryOutcome
-	slowest := time.Duration(0)
-	for _, m := range own.order {
-		e := &m.first
-		back := answers[key{e.Flow, e.N, e.Node}]
-		switch {
-		case strings.HasSuffix(e.Type, build.ReplySuffix):
-		case back == nil || back.delivered == 0:
-			unanswered = append(unanswered, m)
-		case back.arrived.Sub(e.T) >= slowest:
-			follow, answer, slowest = m, back, back.arrived.Sub(e.T)
-		}
-	}
-	if follow != nil { // the others may still get their answer
-		unanswered = slices.DeleteFunc(unanswered, func(m *deliveryOutcome) bool { return at.Sub(m.first.T) <= slowest })
-	}
-	switch {
-	case len(unanswered) > 0 && !strings.Contains(r.Metric, "round_trip"):
-		q.addAnswer("%s without an answer", plural(len(unanswered), "request is", "requests are"))
-		follow = unanswered[0]
-		answer = answers[key{follow.first.Flow, follow.first.N, follow.first.Node}]
-		if slowest > 0 {
-			q.addAnswer("the slowest answer took %v", slowest)
-		}
-	case follow != nil:
-		q.addAnswer("the slowest answer took %v", slowest)
-	default:
-		q.addAnswer("%s", ifNone(len(own.order), "no request was answered"))
-		return nil
-	}
-	if err := q.messageChain(follow.first.ID, "the request, "); err != nil || answer == nil {
-		return err
-	}
-	return q.messageChain(answer.first.ID, "its answer, ")
 }
