@@ -96,7 +96,7 @@ func (r *resolver) hint(err error) string {
 
 // roots returns the words with which a name can begin.
 func (r *resolver) roots() []string {
-	all := append([]string{"nodes", "honest", "programs", "envelope"}, r.set.metrics.inGroup[""]...)
+	all := append([]string{"nodes", "honest", "programs", "envelope", "last"}, r.set.metrics.inGroup[""]...)
 	for i := range calls {
 		all = append(all, calls[i].name)
 	}

@@ -80,3 +80,29 @@ func TestEventuallyWaitsUntilALiarWasMet(t *testing.T) {
 	assert.Equal(t, "passed", got["verdict"])
 	assert.Greater(t, got["at_ns"], 8e9, "n9 lies from 8 s on")
 }
+
+func TestPercentageWithoutItsSignIsWarnedOf(t *testing.T) {
+	const warning = "is always true, as a share is at most 1; for a percentage write "
+	for expr, want := range map[string]string{
+		"last('1s').traffic.loss <= 5":                          "'5%'",
+		"traffic.sent > 3 and link('n0', 'n1').loss<2.5":        "'2.5%'",
+		"traffic.in_time('1s') < 50":                            "'50%'",
+		"traffic.delivery_ratio <= 1 and traffic.loss < 5e-2":   "",
+		"drops.loss < 5 and traffic.lost_by.loss < 5":           "",
+		"100 * traffic.loss < 5 and traffic.loss < 5 / 100":     "",
+		"traffic.loss < 0.05 and traffic.delivery_ratio < '5%'": "",
+	} {
+		got := meshsimReading(sparse+expecting("at_end", expr), "scenario", "validate", "-")
+		require.Zero(t, got.status, got.stderr)
+		if want == "" {
+			assert.Empty(t, got.stderr, expr)
+		} else {
+			assert.Contains(t, got.stderr, warning+want, expr)
+		}
+	}
+}
+
+func TestMisspeltWindowIsCorrected(t *testing.T) {
+	got := meshsimReading(sparse+expecting("at_end", "lst('1s').traffic.sent > 0"), "scenario", "validate", "-")
+	assert.Contains(t, got.stderr, "(did you mean last?)")
+}

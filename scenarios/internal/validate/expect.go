@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -52,12 +53,27 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 	if specs[0].Form == expect.Within {
 		checkWithin(s, r, path, x)
 	}
+	lintShares(r, path+"."+specs[0].Form, specs[0].Expr)
 	for _, t := range []struct {
 		key string
 		at  schema.Duration
 	}{{".by", x.By}, {".from", x.From}} {
 		if t.at > s.Duration && !r.Touches(path+t.key, "duration") {
 			r.Warn(path+t.key, t.at, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
+		}
+	}
+}
+
+// shareBelow matches a share that is compared with a number above it, with nothing else on
+// either side: the name and the number.
+var shareBelow = regexp.MustCompile(`(?:^|\band |\bor |&&|\|\|)\s*((?:[\w.]|\([^()]*\))*(?:\.delivery_ratio|\.loss|\.in_time\([^()]*\)))\s*<=?\s*([0-9.]+)\s*(?:$|and\b|or\b|&&|\|\|)`)
+
+// lintShares warns about traffic.loss < 5, which passes whatever is lost.
+func lintShares(r *schema.Report, key, text string) {
+	for _, m := range shareBelow.FindAllStringSubmatch(text, -1) {
+		name := m[1]
+		if n, _ := strconv.ParseFloat(m[2], 64); n > 1 && name != "drops.loss" && !strings.HasSuffix(name, ".lost_by.loss") && !strings.HasPrefix(name, "program(") {
+			r.Warn(key, text, "compares %s with %s, which is always true, as a share is at most 1; for a percentage write '%s%%'", name, m[2], m[2])
 		}
 	}
 }
