@@ -271,6 +271,18 @@ func TestWaitingAtTheEnd(t *testing.T) {
 	assert.Zero(t, result.Metrics.Copies.Dropped)
 }
 
+// A copy waits in a queue until its transmission begins, also where its arrival is long settled.
+func TestWaitingInQueuesOfEveryPolicy(t *testing.T) {
+	t.Parallel()
+	for _, policy := range []string{"drop_tail", "drop_random", "codel"} {
+		s := queueOf(policy, 50, 1) // 8 ms each
+		s.Duration = ms(84)
+		traffic := run(t, s, scenarios.Options{}).Metrics.Traffic
+		assert.EqualValues(t, 50-11, traffic.Waiting.Queues, policy)
+		assert.Equal(t, 11-traffic.Delivered, traffic.Waiting.Links, policy)
+	}
+}
+
 // A release at the very moment at which a transmission is due: that one begins
 // first, and is no doing of the hold.
 func TestReleaseWhenATransmissionIsDue(t *testing.T) {

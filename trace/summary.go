@@ -59,8 +59,8 @@ type RequestSummary struct {
 // WaitingSummary says where messages are that are still under way. One with several
 // copies counts at the first of these places that has one.
 type WaitingSummary struct {
-	Links    int64 `json:"links"`    // on their way, or in a drop_tail queue, which has settled when they arrive
-	Queues   int64 `json:"queues"`   // in another queue, or at a link that is held
+	Links    int64 `json:"links"`    // on their way
+	Queues   int64 `json:"queues"`   // for a link that is busy or held
 	Nodes    int64 `json:"nodes"`    // at a node that is paused, or keeps them
 	Sessions int64 `json:"sessions"` // in a session, waiting or not acknowledged
 }

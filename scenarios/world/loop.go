@@ -128,11 +128,12 @@ func (w *World) audit() {
 
 // eachCopy calls f for every copy in flight, with its path, its copy number and where it is.
 func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int32, at trace.Place)) {
+	now := w.engine.Now()
 	w.engine.Each(func(_ clock.Time, e *event) {
 		if e.shared {
-			f(e.envelope.ID, w.sharedPath(e), int32(e.tag), trace.OnLink)
+			f(e.envelope.ID, w.sharedPath(e), e.copyNumber(), e.place(now))
 		} else if e.envelope != nil {
-			f(e.envelope.ID, w.pathOf(e.envelope), e.envelope.Copy, trace.OnLink)
+			f(e.envelope.ID, w.pathOf(e.envelope), e.envelope.Copy, e.place(now))
 		}
 	})
 	for i := range w.nodes {

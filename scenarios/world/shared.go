@@ -83,7 +83,7 @@ func (w *World) unshare(e *event) {
 		s.arrived, s.arrivedBody = e.envelope, f.body
 	}
 	e.shared, e.envelope.Hops = false, append(e.envelope.Hops, f.hops[:f.length]...)
-	addHop(e.envelope, e.node, int32(e.tag))
+	addHop(e.envelope, e.node, e.copyNumber())
 }
 
 // sharedPath is pathOf for an arrival that is shared.

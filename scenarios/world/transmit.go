@@ -117,7 +117,7 @@ func (w *World) scheduleArrival(from, to sim.NodeID, e *mesh.Envelope, copy int3
 	}
 	next := w.engine.Append(at)
 	next.kind, next.node, next.from, next.cause, next.envelope = arrival, to, from, cause, e
-	next.damaged, next.shared, next.source, next.tag = fate == netmodel.Corrupted, shared, w.shares.place, uint64(copy)
+	next.damaged, next.shared, next.source, next.tag = fate == netmodel.Corrupted, shared, w.shares.place, arrivalTag(w.verdict.Start, copy)
 }
 
 // addHop turns the envelope of a sender into the copy that arrives at a node.

@@ -129,14 +129,28 @@ type World struct {
 type event struct {
 	kind     eventKind
 	damaged  bool           // arrival, downlinkDone: the copy is corrupted
-	shared   bool           // arrival: envelope is that of a body, source its fan in World.shares, tag the copy number
+	shared   bool           // arrival: envelope is that of a body, source its fan in World.shares
 	own      bool           // timer: set by WakeOwn
 	node     sim.NodeID     // the node; linkReady: receiving end of the link
 	from     sim.NodeID     // arrival, downlinkDone: previous hop; linkReady: sending end of the link
 	source   int32          // sourceAct: index of the source; timer: incarnation that set the timer; nodeStart: index in starts
-	tag      uint64         // timer, sourceAct
+	tag      uint64         // timer, sourceAct; arrival: see arrivalTag
 	cause    uint64         // arrival, downlinkDone, timer: number of the event that caused it
 	envelope *mesh.Envelope // arrival, downlinkDone
+}
+
+// arrivalTag packs when the transmission of a copy begins, and its number, 0 or 1.
+func arrivalTag(start clock.Time, copy int32) uint64 { return uint64(start)<<1 | uint64(copy) }
+
+func (e *event) copyNumber() int32 { return int32(e.tag & 1) }
+
+// place returns where the copy of an arrival is. A drop_tail queue settles the arrival when it
+// takes a copy, which may have long to wait.
+func (e *event) place(now clock.Time) trace.Place {
+	if clock.Time(e.tag>>1) > now {
+		return trace.InQueue
+	}
+	return trace.OnLink
 }
 
 type eventKind uint8
