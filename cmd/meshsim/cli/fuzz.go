@@ -65,7 +65,7 @@ interrupted.`,
 	a.registerExec(cmd)
 	f.register(cmd)
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; with only --time, as many as it allows")
-	cmd.Flags().DurationVar(&f.time, "time", 0, "start no run after this time, such as 90s or 10m")
+	cmd.Flags().Var((*timeFlag)(&f.time), "time", "start no run after this time, such as 90s or 10m")
 	cmd.Flags().IntVar(&f.workers, "workers", 0, "run `N` seeds in parallel (default: the number of CPUs)")
 	cmd.Flags().IntVar(&f.attempts, "attempts", 200, "make at most `N` attempts to shrink a failure")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "start no run after a failure")
