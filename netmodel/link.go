@@ -324,7 +324,8 @@ func (l *link) stats() Stats {
 	return s
 }
 
-// sortLinks returns the links ordered by (from, to), or an error if any is invalid.
+// sortLinks returns the links ordered by (from, to), or an error if any is invalid. It does not
+// change its argument.
 func sortLinks(keys []string, links []LinkSpec) ([]LinkSpec, error) {
 	if len(links) > math.MaxInt32 {
 		return nil, fmt.Errorf("%d links; at most %d", len(links), math.MaxInt32)
@@ -334,16 +335,17 @@ func sortLinks(keys []string, links []LinkSpec) ([]LinkSpec, error) {
 			return nil, fmt.Errorf("link %d: %w", i, err)
 		}
 	}
-	links = slices.Clone(links)
-	slices.SortFunc(links, func(a, b LinkSpec) int { return compareEnds(a.ends(), b.ends()) })
+	if byEnds := func(a, b LinkSpec) int { return compareEnds(a.ends(), b.ends()) }; !slices.IsSortedFunc(links, byEnds) {
+		links = slices.SortedFunc(slices.Values(links), byEnds)
+	}
 	var errs []error
 	for i := range links {
-		name := keys[links[i].From] + "->" + keys[links[i].To]
+		from, to := keys[links[i].From], keys[links[i].To]
 		if i > 0 && links[i].ends() == links[i-1].ends() {
-			errs = append(errs, fmt.Errorf("link %s: given twice", name))
+			errs = append(errs, fmt.Errorf("link %s->%s: given twice", from, to))
 		}
 		if err := links[i].check(len(keys)); err != nil {
-			errs = append(errs, fmt.Errorf("link %s: %w", name, err))
+			errs = append(errs, fmt.Errorf("link %s->%s: %w", from, to, err))
 		}
 	}
 	return links, errors.Join(errs...)

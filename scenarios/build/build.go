@@ -40,13 +40,10 @@ type Builder struct {
 	custom    []customNode  // by node
 }
 
-func NewBuilder(s *schema.Scenario, o Options, warnings []schema.Problem) (*Builder, error) {
-	full := s.WithDefaults()
-	m, err := topology.New(full)
+// NewBuilder returns the builder for a valid scenario and its graph.
+func NewBuilder(s *schema.Scenario, m *topology.Mesh, o Options, warnings []schema.Problem) (*Builder, error) {
+	full, err := resolveFaults(s.WithDefaults(), m)
 	if err != nil {
-		return nil, err
-	}
-	if full, err = resolveFaults(full, m); err != nil {
 		return nil, err
 	}
 	b := &Builder{Scenario: full, Options: o.withCodeOf(s), Mesh: m, Warnings: warnings}
@@ -153,12 +150,11 @@ func (b *Builder) Config() (world.Config, error) {
 	if c.Nodes, err = b.nodeSpecs(); err != nil {
 		return c, err
 	}
+	c.Links = make([]netmodel.LinkSpec, len(b.Mesh.Links))
 	for i := range b.Mesh.Links {
-		spec, err := b.Link(&b.Mesh.Links[i])
-		if err != nil {
+		if c.Links[i], err = b.Link(&b.Mesh.Links[i]); err != nil {
 			return c, err
 		}
-		c.Links = append(c.Links, spec)
 	}
 	if len(b.Mesh.Contacts) > 0 { // first, so that at equal times contacts change before faults do
 		c.Sources = append(c.Sources, &world.Contacts{Plan: b.Mesh.Contacts})

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -38,7 +39,9 @@ func factsOf(t *testing.T, text string, set ...string) *build.Builder {
 	t.Helper()
 	s, err := load.LoadBytes([]byte(text), "x.toml", schema.WithSet(set...))
 	require.NoError(t, err)
-	b, err := build.NewBuilder(s, build.Options{}, nil)
+	m, err := topology.New(s)
+	require.NoError(t, err)
+	b, err := build.NewBuilder(s, m, build.Options{}, nil)
 	require.NoError(t, err)
 	return b
 }

@@ -43,7 +43,7 @@ func TraceHeader(s *schema.Scenario) (trace.Header, error) {
 // and last time (0: the end), and the nodes concerned (none: all).
 func TraceFilter(s *schema.Scenario, level string, from, to schema.Duration, nodes []string) (trace.Filter, error) {
 	f := trace.Filter{From: clock.Time(from), To: clock.Time(to)}
-	if err := f.Level.UnmarshalText([]byte(level)); err != nil {
+	if err := f.Level.UnmarshalText([]byte(level)); err != nil || len(nodes) == 0 {
 		return f, err
 	}
 	m, err := topology.New(s)

@@ -62,11 +62,11 @@ type execution struct {
 
 func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	s = build.WithCode(s, &o)
-	warnings, err := validate.Validate(s)
+	m, warnings, err := validate.ValidMesh(s)
 	if err != nil {
 		return nil, err
 	}
-	b, err := build.NewBuilder(s, o, warnings)
+	b, err := build.NewBuilder(s, m, o, warnings)
 	if err != nil {
 		return nil, err
 	}

@@ -20,8 +20,11 @@ func DrawnCount[L ~[]string](list L) (n int64, ok bool) {
 	}
 	rest, ok := strings.CutPrefix(list[0], "{ random = ")
 	digits, closed := strings.CutSuffix(rest, " }")
+	if !ok || !closed {
+		return 0, false
+	}
 	n, err := strconv.ParseInt(digits, 10, 64)
-	return n, ok && closed && err == nil && n > 0
+	return n, err == nil && n > 0
 }
 
 func DrawnGroups(groups [][]string) (n int64, ok bool) {

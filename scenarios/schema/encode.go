@@ -101,7 +101,11 @@ func formatLines(v reflect.Value) string {
 	return b.String() + "]"
 }
 
-func (e *encoder) pair(key, value string) { e.WriteString(key + " = " + value + "\n") }
+func (e *encoder) pair(key, value string) {
+	for _, part := range [...]string{key, " = ", value, "\n"} {
+		e.WriteString(part)
+	}
+}
 
 func (e *encoder) stringMap(path string, v reflect.Value) {
 	if v.Len() == 0 {
@@ -141,6 +145,9 @@ func FormatValue(v reflect.Value) string {
 
 // Quote formats a string as a TOML basic string.
 func Quote(s string) string {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }) {
+		return `"` + s + `"`
+	}
 	var b strings.Builder
 	b.WriteByte('"')
 	for _, r := range s {

@@ -200,11 +200,14 @@ func (g *Builder) Draw(kind schema.TopologyKind) {
 	}
 }
 
-// addLinks adds links with the values of [link].
+// addLinks adds the first links, with the values of [link]. Generators give each pair once, so no
+// link is searched.
 func (g *Builder) addLinks(pairs []netmodel.Pair) {
-	g.Links = slices.Grow(g.Links, 2*len(pairs))
+	g.Links, g.byEnds = slices.Grow(g.Links, 2*len(pairs)), nil
 	for _, pair := range pairs {
-		g.both([2]int{pair.A, pair.B}, Draft{Spec: &g.Scenario.Link, entry: -1, place: "link"})
+		for _, ends := range [...][2]int{{pair.A, pair.B}, {pair.B, pair.A}} {
+			g.Links = append(g.Links, Draft{Ends: ends, Spec: &g.Scenario.Link, entry: -1, place: "link"})
+		}
 	}
 }
 

@@ -14,13 +14,21 @@ import (
 // Go literals as well as for loaded scenarios, which have passed it. The error is of type
 // schema.Errors and has all problems; warnings do not prevent a run.
 func Validate(s *schema.Scenario) (warnings []schema.Problem, err error) {
+	_, warnings, err = ValidMesh(s)
+	return warnings, err
+}
+
+// ValidMesh is Validate for a run. It also returns the graph, which is complete if there is no
+// error.
+func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem, err error) {
 	full := s.WithDefaults()
 	r := full.NewReport()
 	schema.CheckTable(r, "", reflect.ValueOf(full).Elem())
-	if m := Check(full, r); r.ErrorCount() == 0 {
+	if m = Check(full, r); r.ErrorCount() == 0 {
 		lintOnce(full, r, m)
 	}
-	return r.Result()
+	warnings, err = r.Result()
+	return m, warnings, err
 }
 
 // Check checks everything that struct tags can't express. It skips checks that depend on
