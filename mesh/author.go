@@ -13,9 +13,8 @@ type Author struct {
 	keys     []string // node keys by number
 	ids      sim.Stream
 	series   map[seriesKey]*series
-	latest   *series // the one used last, as by every advert that a node passes on
-	latestID seriesKey
-	buf      []byte // for rendering payloads
+	toAll    []broadcastSeries // they are few, and most control messages belong to them
+	buf      []byte            // for rendering payloads
 }
 
 // seriesKey identifies a series of messages with consecutive numbers.
@@ -75,10 +74,21 @@ func (a *Author) stamp(e *Envelope, now clock.Time) {
 
 // nextKey returns the key of the next message of a type to a peer.
 func (a *Author) nextKey(typ string, peer sim.NodeID) sim.Key {
-	if id := (seriesKey{typ, peer}); id != a.latestID || a.latest == nil {
-		a.latest, a.latestID = a.seriesOf(typ, peer), id
+	if peer != sim.Everyone {
+		return a.seriesOf(typ, peer).next()
 	}
-	return a.latest.next()
+	for i := range a.toAll {
+		if a.toAll[i].typ == typ {
+			return a.toAll[i].next()
+		}
+	}
+	a.toAll = append(a.toAll, broadcastSeries{typ, a.newSeries(typ, "*")})
+	return a.toAll[len(a.toAll)-1].next()
+}
+
+type broadcastSeries struct {
+	typ string
+	series
 }
 
 // series numbers the messages of a type to a peer. It is the key of the next one.
@@ -90,20 +100,20 @@ func (s *series) next() sim.Key {
 	return key
 }
 
-// seriesOf returns a series, which stays the same for the whole run.
+// seriesOf returns the series of a type to one peer, which stays the same for the whole run.
 func (a *Author) seriesOf(typ string, peer sim.NodeID) *series {
 	id := seriesKey{typ, peer}
-	if s := a.series[id]; s != nil {
-		return s
+	s := a.series[id]
+	if s == nil {
+		if a.series == nil {
+			a.series = make(map[seriesKey]*series)
+		}
+		s = new(a.newSeries(typ, a.keys[peer]))
+		a.series[id] = s
 	}
-	if a.series == nil {
-		a.series = make(map[seriesKey]*series)
-	}
-	name := "*"
-	if peer != sim.Everyone {
-		name = a.keys[peer]
-	}
-	s := &series{Source: sim.Hash("message/" + a.keys[a.identity.ID] + "/type/" + typ + "/" + name)}
-	a.series[id] = s
 	return s
+}
+
+func (a *Author) newSeries(typ, peer string) series {
+	return series{Source: sim.Hash("message/" + a.keys[a.identity.ID] + "/type/" + typ + "/" + peer)}
 }

@@ -69,15 +69,15 @@ func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 		if a == nil {
 			continue
 		}
+		here := f.routes[at]
 		for _, l := range a.links {
-			if f.done[l.to] {
+			p, known := path{here.cost + l.cost, here.hops + 1, here.next}, f.routes[l.to]
+			if known.next != sim.NoNode && p.cost > known.cost || f.done[l.to] { // the first rules out most links, done ones too
 				continue
 			}
-			p := path{f.routes[at].cost + l.cost, f.routes[at].hops + 1, f.routes[at].next}
 			if at == self {
 				p.next = l.to
 			}
-			known := f.routes[l.to]
 			if known.next != sim.NoNode && !p.less(known) || !bothAdvertise(base, a, l.to) {
 				continue
 			}

@@ -14,13 +14,17 @@ import (
 // reserved for a protocol; all other types are delivered to an application that does
 // not answer.
 type ProtocolRouter struct {
-	all       []Protocol
-	table     map[string]int // index in all, by type; nil: no protocols
-	lastType  string         // cache of the latest lookup
-	lastOwner int            // its result
-	ctx       Context        // of the current step
-	timer     Input          // the current timer, with the tag that its protocol knows
-	rest      int            // index of the CatchAll, or a constant below
+	all    []Protocol
+	table  map[string]int // index in all, by type; nil: no protocols
+	recent [8]ownedType   // cache of lookups, by the length of the type
+	ctx    Context        // of the current step
+	timer  Input          // the current timer, with the tag that its protocol knows
+	rest   int            // index of the CatchAll, or a constant below
+}
+
+type ownedType struct {
+	typ   string
+	owner int
 }
 
 // Results of ownerOf for types that no protocol of the node handles.
@@ -47,18 +51,18 @@ func NewProtocolRouter(all ...Protocol) (*ProtocolRouter, error) {
 			p.table[typ] = i
 		}
 	}
-	p.lastOwner = p.lookUp(p.lastType)
+	p.recent[0].owner = p.lookUp("")
 	return p, nil
 }
 
 // ownerOf returns the index of the protocol that handles a type, or one of the
-// constants above. It caches the latest type, because the same one often comes many
-// times in a row.
+// constants above. It caches them, because a few types make up most of a run.
 func (p *ProtocolRouter) ownerOf(typ string) int {
-	if typ != p.lastType {
-		p.lastType, p.lastOwner = typ, p.lookUp(typ)
+	r := &p.recent[len(typ)%len(p.recent)]
+	if typ != r.typ {
+		*r = ownedType{typ, p.lookUp(typ)}
 	}
-	return p.lastOwner
+	return r.owner
 }
 
 func (p *ProtocolRouter) lookUp(typ string) int {

@@ -28,15 +28,20 @@ const maxExpArgument = 700
 // must not be NaN. Exp reduces x by a multiple of ln 2 to at most ½ ln 2, where the power
 // series is short.
 func Exp(x float64) float64 {
-	x = max(-maxExpArgument, min(x, maxExpArgument))
+	if math.Abs(x) > maxExpArgument { // min and max alone take longer, for the sake of NaN
+		x = max(-maxExpArgument, min(x, maxExpArgument))
+	}
 	k := math.Floor(float64(x*(1/math.Ln2)) + 0.5)
 	x = x - float64(k*ln2High) - float64(k*ln2Low)
-	sum := expCoefficients[0]
-	for _, term := range expCoefficients[1:] {
-		sum = float64(sum*x) + term
-	}
-	return scale(sum, int(k))
+	c := &expCoefficients // Horner's rule, written out since the compiler unrolls no loop
+	sum := horner(horner(horner(horner(c[0], x, c[1]), x, c[2]), x, c[3]), x, c[4])
+	sum = horner(horner(horner(horner(sum, x, c[5]), x, c[6]), x, c[7]), x, c[8])
+	sum = horner(horner(horner(horner(sum, x, c[9]), x, c[10]), x, c[11]), x, c[12])
+	return scale(horner(sum, x, c[13]), int(k))
 }
+
+// horner is one step in the evaluation of a polynomial.
+func horner(sum, x, coefficient float64) float64 { return float64(sum*x) + coefficient }
 
 // scaleStep is the largest power of two that an int64 holds.
 const scaleStep = 62

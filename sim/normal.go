@@ -10,10 +10,9 @@ import "math"
 // below 10⁻¹⁵ with the rounding of the arithmetic.
 func Normal(draw uint64) float64 {
 	const centre = 0.425
-	half, sign := draw, -1.0 // draws between this one and the nearer end
-	if draw>>63 != 0 {
-		half, sign = ^draw, 1
-	}
+	upper := draw >> 63   // a branch on it would be mispredicted half the time
+	half := draw ^ -upper // draws between this one and the nearer end
+	sign := float64(2*int64(upper) - 1)
 	if q := (float64(int64(1<<63-1-half)) + 0.5) / (1 << 64); q <= centre {
 		r := centre*centre - float64(q*q)
 		return float64(sign * float64(q*evalRational(&normalCentre, r)))
@@ -30,12 +29,12 @@ func Normal(draw uint64) float64 {
 type rational struct{ numerator, denominator [8]float64 }
 
 func evalRational(f *rational, x float64) float64 {
-	a, b := f.numerator[0], f.denominator[0]
-	for i := 1; i < len(f.numerator); i++ {
-		a = float64(a*x) + f.numerator[i]
-		b = float64(b*x) + f.denominator[i]
-	}
-	return a / b
+	return polynomial(&f.numerator, x) / polynomial(&f.denominator, x)
+}
+
+func polynomial(c *[8]float64, x float64) float64 {
+	sum := horner(horner(horner(c[0], x, c[1]), x, c[2]), x, c[3])
+	return horner(horner(horner(horner(sum, x, c[4]), x, c[5]), x, c[6]), x, c[7])
 }
 
 // These are the coefficients of AS 241.

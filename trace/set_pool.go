@@ -30,6 +30,9 @@ func NewSetPool(n int) SetPool { return SetPool{words: (n + 31) / 32} }
 func (p *SetPool) Lend() int32 {
 	last := len(p.free) - 1
 	if last < 0 {
+		if len(p.sets) == cap(p.sets) { // append would grow by a quarter, and copy five times as much
+			p.sets = slices.Grow(p.sets, len(p.sets))
+		}
 		p.sets = append(p.sets, pooledSet{})
 		return int32(len(p.sets) - 1)
 	}

@@ -7,8 +7,9 @@ import (
 
 // Table holds a node's level for every peer. The zero Table has no peers.
 type Table struct {
-	levels []Level // by number; apart from the rest, since every hop of every envelope reads several
-	peers  []peerTrust
+	levels  []Level // by number; apart from the rest, since every hop of every envelope reads several
+	blocked int     // how many are; mostly none, and then a hop need not read levels
+	peers   []peerTrust
 }
 
 // peerTrust is what else the node holds about one peer.
@@ -33,7 +34,16 @@ func (t *Table) Level(peer sim.NodeID) Level {
 }
 
 // Blocked reports whether a peer is blocked.
-func (t *Table) Blocked(peer sim.NodeID) bool { return t.Level(peer) == Blocked }
+func (t *Table) Blocked(peer sim.NodeID) bool { return t.blocked > 0 && t.Level(peer) == Blocked }
+
+func (t *Table) set(peer sim.NodeID, l Level) {
+	if t.levels[peer] == Blocked {
+		t.blocked--
+	}
+	if t.levels[peer] = l; l == Blocked {
+		t.blocked++
+	}
+}
 
 // Authenticated reports whether a peer has answered a challenge.
 func (t *Table) Authenticated(peer sim.NodeID) bool {
@@ -44,14 +54,15 @@ func (t *Table) Authenticated(peer sim.NodeID) bool {
 func (t *Table) Authenticate(peer sim.NodeID) { t.peers[peer].authenticated = true }
 
 // Anchor makes a peer trusted from the start.
-func (t *Table) Anchor(peer sim.NodeID) { t.levels[peer] = Trusted }
+func (t *Table) Anchor(peer sim.NodeID) { t.set(peer, Trusted) }
 
 // Release requires a peer to authenticate once more.
 func (t *Table) Release(peer sim.NodeID) { t.peers[peer].authenticated = false }
 
 // Forget resets a peer to unknown, because a different one has taken its id.
 func (t *Table) Forget(peer sim.NodeID) {
-	t.levels[peer], t.peers[peer].authenticated = Unknown, false
+	t.set(peer, Unknown)
+	t.Release(peer)
 }
 
 // Hear records that a message of a peer came.
@@ -70,6 +81,6 @@ func (t *Table) Len() int { return len(t.peers) }
 // Apply changes a peer's level by an event, and returns the levels before and after.
 func (t *Table) Apply(peer sim.NodeID, e Event) (from, to Level) {
 	from = t.levels[peer]
-	t.levels[peer] = Next(from, e)
+	t.set(peer, Next(from, e))
 	return from, t.levels[peer]
 }

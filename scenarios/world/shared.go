@@ -72,18 +72,24 @@ func (w *World) bodyOfSent() int32 {
 func (w *World) unshare(e *event) {
 	s := &w.shares
 	f := s.fans.at(e.source)
-	b := s.bodies.at(f.body)
-	if f.copies--; f.copies == 0 {
-		s.fans.release(e.source)
-		b.fans--
-	}
-	if b.fans == 0 {
-		s.bodies.release(f.body)
-	} else if e.envelope = w.clone(b.envelope); w.nodes[e.node].router != nil {
-		s.arrived, s.arrivedBody = e.envelope, f.body
+	if f.copies--; f.copies > 0 || s.releaseFan(e.source) {
+		if e.envelope = w.clone(e.envelope); w.nodes[e.node].router != nil {
+			s.arrived, s.arrivedBody = e.envelope, f.body
+		}
 	}
 	e.shared, e.envelope.Hops = false, append(e.envelope.Hops, f.hops[:f.length]...)
 	addHop(e.envelope, e.node, e.copyNumber())
+}
+
+// releaseFan ends a fan whose copies have all arrived, and reports whether its body has others.
+func (s *shares) releaseFan(place int32) (others bool) {
+	at := s.fans.at(place).body
+	b := s.bodies.at(at)
+	s.fans.release(place)
+	if b.fans--; b.fans == 0 {
+		s.bodies.release(at)
+	}
+	return b.fans > 0
 }
 
 // sharedPath is pathOf for an arrival that is shared.
