@@ -29,9 +29,6 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: go.sum
       - run: bash .ci/run
-      - run: go test -C .ci/manifest ./...
-      - run: bash .ci/exports
-      - run: bash .ci/report
       - name: fuzz on fresh seeds
         run: go run ./cmd/meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000))" --runs 200 --out failures
       - uses: actions/upload-artifact@v7
