@@ -22,7 +22,8 @@ const maxHealedCopies = 2500
 //
 // If the hop limit may matter, all latencies are made equal: then the path of least
 // latency has the fewest links, and so does the path of a flood's first copy. They are
-// also equal where nodes learn their routes, because the time for this depends on them.
+// also equal where nodes learn their routes, because the time for this depends on them,
+// and for floods over links without latency, which would have too many events at one instant.
 func healed(c *Case) string {
 	if len(c.Mesh.Contacts) > 0 || len(c.Mesh.Nodes) < 2 || c.gossips() || c.hasSybils() {
 		return ""
@@ -101,6 +102,10 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	s.Expects, s.Registry, s.Memory = nil, fullRegistry, nil
 	var faults []schema.Fault
 	for _, f := range s.Faults {
+		if k, ok := f.Kind.(schema.LinkChange); ok && k.Set.Bandwidth != nil && c.learns() {
+			k.Set.Bandwidth = new(schema.MaxBitRate) // the backlog of a slow link would outlast settleTime
+			f.Kind = k
+		}
 		if f.At < over {
 			faults = append(faults, endedBy(over, f))
 		}
@@ -118,7 +123,7 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	again := over + c.settleTime()
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
-	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() {
+	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || s.Routing.Strategy == "flood" && s.Link.ZeroLatency {
 		evenLatencies(s)
 	}
 	sources := c.senders(s.Routing.Strategy)

@@ -73,6 +73,9 @@ func (w *referenceLinks) change(e *trace.Event) {
 		l.Link, l.clog = l.base, 0
 		for _, active := range l.active {
 			l.clog += active.clog
+			if active.set.Latency != nil { // its least value is by the fault's own zero_latency
+				l.ZeroLatency = false
+			}
 			for field, value := range reflect.ValueOf(active.set).Fields() {
 				if !value.IsNil() {
 					reflect.ValueOf(&l.Link).Elem().FieldByName(field.Name).Set(value.Elem())

@@ -227,7 +227,7 @@ func (r *record) atRestart(e *trace.Event) bool {
 		return false
 	}
 	cause := &r.Events[e.Cause-1]
-	return cause.Kind == trace.NodeUp && cause.T == e.T // later, it was a timer
+	return cause.Kind == trace.NodeUp && (cause.T == e.T || !r.steady(e.Node)) // later, it was a timer, unless a pause delayed the start
 }
 
 // honest reports whether a node is no adversary.

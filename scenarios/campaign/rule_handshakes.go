@@ -113,7 +113,10 @@ func (m *handshakeModel) sends(e *trace.Event) *objection {
 			h.state, h.spoke = "ack_sent", e.T
 		}
 	case said.answer != "":
-		h.state, h.last, h.tries, h.spoke, h.unproven = "established", nil, 0, e.T, true
+		if !h.unproven { // a proof for a further HELLO_ACK leaves the timer as it is
+			h.spoke = e.T
+		}
+		h.state, h.last, h.tries, h.unproven = "established", nil, 0, true
 	}
 	return nil
 }

@@ -13,7 +13,7 @@ import (
 // retries checks when nodes repeat what has no answer: the later messages of a handshake,
 // proposals, introductions and warnings. See docs/protocols.md, "Handshake states" and "Facts".
 func retries(r *record) *objection {
-	m := &retryModel{record: r, requests: map[pair]int{}, waiting: map[pair]map[string]*unanswered{}}
+	m := &retryModel{record: r, requests: map[pair]int{}, waiting: map[pair]map[string]*unanswered{}, blocked: map[pair]bool{}}
 	if o := r.followSteady(m.take); o != nil {
 		return o
 	}
@@ -30,6 +30,7 @@ type retryModel struct {
 	waiting  map[pair]map[string]*unanswered // by the name of the request; "": the handshake
 	all      []*unanswered
 	requests map[pair]int // sent so far
+	blocked  map[pair]bool
 }
 
 // surelyPending is how many requests to a peer a node keeps before it forgets the oldest.
@@ -46,7 +47,12 @@ type unanswered struct {
 }
 
 func (m *retryModel) take(e *trace.Event) *objection {
+	if e.Kind == trace.TrustUpdated {
+		m.blocked[pair{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
+	}
 	switch {
+	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+		forgetPeers(m.blocked, e.Node)
 	case e.Kind == trace.NodeDown:
 		for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 			m.endAll(pair{e.Node, peer}, e.T)
@@ -125,6 +131,9 @@ func (m *retryModel) sends(e *trace.Event, of pair, said *cipText) *objection {
 	case m.begins(e, said), u == nil && said.request != "":
 		m.end(of, said.request, e.T)
 		u = &unanswered{until: clock.Time(m.scenario.Duration)}
+		if m.blocked[of] { // the node trusted it earlier in the same step
+			u.until = e.T
+		}
 		m.waiting[of][said.request], m.all = u, append(m.all, u)
 	case u == nil || u.until <= e.T || u.last.Type != e.Type || m.prompt(e) != nil:
 		m.end(of, said.request, e.T)

@@ -21,12 +21,12 @@ func rounds(r *record) *objection {
 	latest := make([]map[string]*round, len(r.mesh.Nodes)) // by node and claim
 	rules := &r.scenario.Trust
 	return r.followSteady(func(e *trace.Event) *objection {
-		switch e.Kind {
-		case trace.NodeUp, trace.TrustUpdated, trace.Action:
+		switch {
+		case e.Kind == trace.NodeUp, e.Kind == trace.TrustUpdated, e.Kind == trace.Action, r.provesPeer(e):
 			for _, q := range latest[e.Node] {
 				q.disturbed = true
 			}
-		case trace.ClaimReceived:
+		case e.Kind == trace.ClaimReceived:
 			if latest[e.Node] == nil {
 				latest[e.Node] = map[string]*round{}
 			}
@@ -50,4 +50,11 @@ func rounds(r *record) *objection {
 		}
 		return nil
 	})
+}
+
+// provesPeer reports whether a peer answers a challenge with an event. A trusted one then counts
+// as newly trusted, although its level stays.
+func (r *record) provesPeer(e *trace.Event) bool {
+	_, ok := heard(e)
+	return ok && (e.Type == "HELLO_ACK" || e.Type == "STATE_UPDATE") && r.cip(e) != nil && r.cip(e).answer != ""
 }

@@ -1,0 +1,35 @@
+package campaign
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+)
+
+// Rare runs to which an oracle once objected, and which the protocols allow or
+// docs/limits.md lists as a known fault.
+func TestNoFalseAlarms(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob("testdata/allowed/*.toml")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		s, err := scenarios.Load(nil, file)
+		require.NoError(t, err)
+		c, found, _ := examine(s, drawnOracles(), nil, false)
+		c.release()
+		assert.Empty(t, found.signature, "%s: %s", file, found.detail)
+	}
+}
+
+func TestHealedFloodTakesTime(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.Load(nil, "testdata/allowed/floor-of-a-fault.toml", scenarios.WithSet("routing.strategy=flood", "link.latency=0s"))
+	require.NoError(t, err)
+	variant, _ := (&Case{Scenario: s, Mesh: must(s.Mesh())}).healedVariant()
+	assert.Positive(t, variant.Link.Latency.Least())
+}
