@@ -44,6 +44,7 @@ type judgementModel struct {
 	renewed  map[sim.NodeID]bool           // nodes that came back with another key
 	said     map[peerFact]assertion
 	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
+	perhaps  map[string]bool              // early ones that may have: a node keeps only some of those
 	verified map[peerFact]int64           // newest version that proved the peer
 	early    map[[2]sim.NodeID][]*cipText // statements from before the peer answered a challenge
 }
@@ -52,6 +53,7 @@ func newJudgementModel(r *record) *judgementModel {
 	m := &judgementModel{
 		record: r, anchors: r.scenario.Anchors(r.mesh), domains: map[string]string{}, beliefs: map[string][]belief{}, levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
 		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]*cipText{},
+		perhaps: map[string]bool{},
 	}
 	b := &build.Builder{Scenario: (*schema.Scenario)(r.scenario), Mesh: r.mesh}
 	for i := range r.scenario.Knowledge.Facts {
@@ -94,7 +96,7 @@ func (m *judgementModel) proves(pair [2]sim.NodeID) {
 	m.proven[pair] = true
 	for _, p := range m.early[pair] {
 		if own := m.beliefs[p.fact][pair[0]]; own.knows && own.holds != p.holds {
-			m.refuted[pair] = append(m.refuted[pair], p.request)
+			m.perhaps[p.request] = true
 		} else if own.knows {
 			fact := peerFact{pair[0], pair[1], p.fact}
 			m.verified[fact] = max(m.verified[fact], p.version)
@@ -178,7 +180,7 @@ func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own b
 	case own.knows && own.holds != p.holds:
 		again := slices.Contains(m.refuted[pair], p.request)
 		m.refuted[pair] = append(m.refuted[pair], p.request)
-		if want := !again && (level == trust.Probing || level == trust.Trusted); want != m.concludes(e, from, trust.Conflict) {
+		if want := !again && (level == trust.Probing || level == trust.Trusted); want != m.concludes(e, from, trust.Conflict) && (again || !m.perhaps[p.request]) {
 			return object(e, "%s knows that %s is wrong about %s; that counts against it: %v, expected at level %s: %v", m.name(e.Node), m.name(from), p.fact, !want, level, want)
 		}
 	case own.knows && m.scenario.Trust.Verify != "quorum":

@@ -81,6 +81,9 @@ func (m *routesModel) take(e *trace.Event) *objection {
 		m.blocked[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
 		if n != nil && n.neighbours[e.Peer] != nil {
 			n.neighbours[e.Peer].since, n.cutOff = e.T, true
+			if trust.Level(e.From) == trust.Blocked { // it may have advertised to nobody meanwhile
+				delete(n.adverts, e.Node)
+			}
 		}
 	case trace.LinkDown, trace.LinkUp:
 		m.down[topology.Ends{From: e.Node, To: e.Peer}] = e.Kind == trace.LinkDown
