@@ -237,7 +237,7 @@ func (v View) Usable(e *Envelope, next sim.NodeID) bool {
 // policy.
 type ForwardingPolicy interface {
 	// Next appends the neighbours that get e, in key order, to buf. The envelope came
-	// from neighbour from, or from NoNode at its origin.
+	// from neighbour from, or from NoNode at its origin, and must not be changed.
 	Next(v View, e *Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID
 }
 
