@@ -323,12 +323,15 @@ func (restless) Tell(c *mesh.Context, in *mesh.Input)                        { c
 
 func TestStuckRunNamesTheProtocol(t *testing.T) {
 	t.Parallel()
-	r, err := load(t, "three-nodes").Run(scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
+	o := scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
 		if env.Names[env.Self] != "b" {
 			return nil, nil
 		}
 		return []mesh.Protocol{restless{}}, nil
-	}})
-	require.NoError(t, err)
-	assert.Equal(t, "more than 1000000 events at 0s; over and over: a timer of scenarios_test.restless at b", r.Stuck)
+	}}
+	for _, adversaries := range []string{`[]`, `[{ nodes = "b", behaviour = "blackhole" }]`} {
+		r, err := load(t, "three-nodes", scenarios.WithSet("adversary="+adversaries)).Run(o)
+		require.NoError(t, err)
+		assert.Equal(t, "more than 1000000 events at 0s; over and over: a timer of scenarios_test.restless at b", r.Stuck, adversaries)
+	}
 }

@@ -199,6 +199,11 @@ func repeats(seen []string, period int) bool {
 	return true
 }
 
+// timerOwners is the built-in node, also inside an adversary.
+type timerOwners interface {
+	TimerOwner(tag uint64) mesh.Protocol
+}
+
 func (w *World) describe(e *event) string {
 	switch e.kind {
 	case arrival:
@@ -206,7 +211,7 @@ func (w *World) describe(e *event) string {
 	case downlinkDone:
 		return fmt.Sprintf("%s through the downlink of %s", e.envelope.Type, w.names[e.node])
 	case timer:
-		if r := w.nodes[e.node].router; r != nil && r.TimerOwner(e.tag) != nil { // its tags mean nothing to others
+		if r, ok := ask[timerOwners](w, e.node); ok && !e.own && r.TimerOwner(e.tag) != nil { // its tags mean nothing to others
 			return fmt.Sprintf("a timer of %T at %s", r.TimerOwner(e.tag), w.names[e.node])
 		}
 		return fmt.Sprintf("timer %d of %s", e.tag, w.names[e.node])
