@@ -207,10 +207,7 @@ func (r *record) steady(node sim.NodeID) bool {
 
 func (r *record) findUnsteady() {
 	s := r.scenario
-	all := s.NodeDefaults.ClockOffset != 0 || s.NodeDefaults.ClockDrift != 0 || slices.ContainsFunc(s.Faults, func(f schema.Fault) bool {
-		kind := schema.KindName(f.Kind)
-		return kind == "pause" || kind == "clock_skew"
-	})
+	all := s.NodeDefaults.ClockOffset != 0 || s.NodeDefaults.ClockDrift != 0 || r.hasFault("pause") || r.hasFault("clock_skew")
 	own := map[string]bool{}
 	for _, n := range s.Nodes {
 		own[n.ID] = n.ClockOffset != nil || n.ClockDrift != nil
@@ -220,6 +217,11 @@ func (r *record) findUnsteady() {
 	}
 }
 
+// hasFault reports whether the scenario has a fault of a kind.
+func (r *record) hasFault(kind string) bool {
+	return slices.ContainsFunc(r.scenario.Faults, func(f schema.Fault) bool { return schema.KindName(f.Kind) == kind })
+}
+
 // atRestart reports whether a node does something because it starts. What it says then may
 // go to the session from before, which ends.
 func (r *record) atRestart(e *trace.Event) bool {
@@ -227,7 +229,7 @@ func (r *record) atRestart(e *trace.Event) bool {
 		return false
 	}
 	cause := &r.Events[e.Cause-1]
-	return cause.Kind == trace.NodeUp && (cause.T == e.T || !r.steady(e.Node)) // later, it was a timer, unless a pause delayed the start
+	return cause.Kind == trace.NodeUp && (cause.T == e.T || r.hasFault("pause")) // later, it was a timer, unless a pause delayed the start
 }
 
 // honest reports whether a node is no adversary.

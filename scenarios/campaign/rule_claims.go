@@ -65,7 +65,9 @@ func (m *claimsModel) settle(now clock.Time) *objection {
 			return object(list[len(list)-1].received, "%d claims wait at %s; it has room for %d", len(list), m.name(node), m.scenario.Trust.ClaimsMax)
 		}
 		for _, c := range m.waiting[node] {
-			if rule, state := m.ruleOf(node, c); state != "" && state != c.state && !c.late {
+			if rule, state := m.ruleOf(node, c); state == "" || state == c.state {
+				c.late = false
+			} else if !c.late {
 				return object(c.received, "the claim %q is %s at %s after %v; by rule %d it is %s", c.received.Claim, c.state, m.name(node), m.now, rule, state)
 			}
 		}

@@ -11,8 +11,8 @@ import (
 // consent compares what nodes answer for their humans with the state that operators gave
 // those: docs/protocols.md, "Consent".
 func consent(r *record) *objection {
-	m := &consentModel{r, map[sim.NodeID]human{}, map[[2]sim.NodeID]*request{}, map[[2]sim.NodeID]bool{}}
-	return r.followSteady(m.take) // a paused node obeys an operator later than the event says
+	m := &consentModel{r, map[sim.NodeID]human{}, map[[2]sim.NodeID]*request{}, map[[2]sim.NodeID]bool{}, map[sim.NodeID]bool{}}
+	return r.follow(m.take)
 }
 
 // human is the state of a node's human.
@@ -36,6 +36,7 @@ type consentModel struct {
 	humans   map[sim.NodeID]human
 	requests map[[2]sim.NodeID]*request // by node and peer
 	blocked  map[[2]sim.NodeID]bool     // likewise; they get no answers
+	unsure   map[sim.NodeID]bool        // told to change, perhaps while paused, and so later than the event says
 }
 
 func (m *consentModel) human(node sim.NodeID) human {
@@ -47,6 +48,8 @@ func (m *consentModel) human(node sim.NodeID) human {
 
 func (m *consentModel) take(e *trace.Event) *objection {
 	switch {
+	case m.unsure[e.Node]:
+		return nil
 	case e.Kind == trace.NodeUp:
 		if e.Lose >= trace.LoseState {
 			delete(m.humans, e.Node)
@@ -60,6 +63,7 @@ func (m *consentModel) take(e *trace.Event) *objection {
 		m.blocked[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
 		return nil
 	case e.Kind == trace.Action && e.What == "set_human":
+		m.unsure[e.Node] = m.hasFault("pause")
 		return m.changes(e)
 	}
 	from, ok := heard(e)
