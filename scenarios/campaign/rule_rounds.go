@@ -1,8 +1,6 @@
 package campaign
 
 import (
-	"github.com/tidwall/gjson"
-
 	"meshsim/clock"
 	"meshsim/trace"
 )
@@ -35,7 +33,7 @@ func rounds(r *record) *objection {
 		if _, ok := says(e); !ok || e.Type != "LIP_FETCH" || !r.payloadOf(e).builtIn {
 			return nil
 		}
-		id := gjson.Get(r.payloadOf(e).text, "payload.id").Str
+		id := textOf[bodyText](r, e).ID
 		q := latest[e.Node][id]
 		switch {
 		case q == nil || q.disturbed:
