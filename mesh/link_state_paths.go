@@ -69,15 +69,15 @@ func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 		if a == nil {
 			continue
 		}
-		here := f.routes[at]
 		for _, l := range a.links {
-			p, known := path{here.cost + l.cost, here.hops + 1, here.next}, f.routes[l.to]
-			if known.next != sim.NoNode && p.cost > known.cost || f.done[l.to] { // the first rules out most links, done ones too
+			if f.done[l.to] {
 				continue
 			}
+			p := path{f.routes[at].cost + l.cost, f.routes[at].hops + 1, f.routes[at].next}
 			if at == self {
 				p.next = l.to
 			}
+			known := f.routes[l.to]
 			if known.next != sim.NoNode && !p.less(known) || !bothAdvertise(base, a, l.to) {
 				continue
 			}
@@ -94,10 +94,9 @@ func (f *pathFinder) nearest() sim.NodeID {
 		return sim.NoNode
 	}
 	best, last := 0, len(f.open)-1
-	least := f.routes[f.open[0]]
 	for i, n := range f.open {
-		if p := f.routes[n]; p.cost <= least.cost && p.less(least) {
-			best, least = i, p
+		if f.routes[n].less(f.routes[f.open[best]]) {
+			best = i
 		}
 	}
 	node := f.open[best]
