@@ -6,7 +6,7 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// timeFlag is a flag for a virtual time. It takes Go's durations, and days as in a scenario.
+// timeFlag is a flag for a length of time. It takes Go's durations, and days as in a scenario.
 type timeFlag time.Duration
 
 func (f *timeFlag) Set(text string) error {
