@@ -32,7 +32,7 @@ type Builder struct {
 	facts     *mesh.Facts         // facts and sources
 	agent     mesh.AgentLoop      // application of every node
 	requests  []string            // message types that agent answers, sorted
-	Sum       string              // SHA-256 of the scenario
+	Sum       string              // SHA-256 of the scenario; "" with Options.OutcomeOnly
 	Warnings  []schema.Problem
 	wire      *mesh.Codec   // writes envelopes and CIP messages
 	clocks    []clock.Clock // by node, without the faults that set them
@@ -59,8 +59,10 @@ func NewBuilder(s *schema.Scenario, m *topology.Mesh, o Options, warnings []sche
 	b.readRequests()
 	b.readFacts()
 	b.wire = mesh.NewCodec(names, full.Epoch)
-	if b.Sum, err = SHA256(full); err != nil {
-		return nil, err
+	if !o.OutcomeOnly {
+		if b.Sum, err = SHA256(full); err != nil {
+			return nil, err
+		}
 	}
 	if err := b.readPrograms(); err != nil {
 		return nil, err

@@ -55,6 +55,10 @@ type Options struct {
 	// trace. The result is the same, and comes sooner if a core is free. It has no effect with
 	// Sinks, code of one's own, programs, or expectations other than at_end.
 	SecondCore bool
+	// OutcomeOnly leaves out of the result what is said about the scenario and not about its
+	// run: ScenarioSHA256, and the warnings of Validate. For a short run they are a good part
+	// of the work. An invalid scenario is refused all the same.
+	OutcomeOnly bool
 }
 
 // SameRun returns the options that a run with these has in common with every other look at

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -61,12 +62,7 @@ type execution struct {
 }
 
 func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
-	s = build.WithCode(s, &o)
-	m, warnings, err := validate.ValidMesh(s)
-	if err != nil {
-		return nil, err
-	}
-	b, err := build.NewBuilder(s, m, o, warnings)
+	b, err := newBuilder(build.WithCode(s, &o), o)
 	if err != nil {
 		return nil, err
 	}
@@ -117,6 +113,21 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	r.expects.OnFailure = r.fail
 	r.expects.Watch(newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder)))
 	return r, nil
+}
+
+// newBuilder validates a scenario and returns its builder.
+func newBuilder(s *schema.Scenario, o build.Options) (b *build.Builder, err error) {
+	var m *topology.Mesh
+	var warnings []schema.Problem
+	if o.OutcomeOnly {
+		m, err = validate.Runnable(s)
+	} else {
+		m, warnings, err = validate.ValidMesh(s)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return build.NewBuilder(s, m, o, warnings)
 }
 
 // activeFaults returns the faults that are applied in this run.

@@ -22,13 +22,26 @@ func Validate(s *schema.Scenario) (warnings []schema.Problem, err error) {
 // error.
 func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem, err error) {
 	full := s.WithDefaults()
-	r := full.NewReport()
-	schema.CheckTable(r, "", reflect.ValueOf(full).Elem())
-	if m = Check(full, r); r.ErrorCount() == 0 {
+	m, r := checkAll(full)
+	if r.ErrorCount() == 0 {
 		lintOnce(full, r, m)
 	}
 	warnings, err = r.Result()
 	return m, warnings, err
+}
+
+// Runnable is ValidMesh without the warnings, which take longer to find than the errors.
+func Runnable(s *schema.Scenario) (*topology.Mesh, error) {
+	m, r := checkAll(s.WithDefaults())
+	_, err := r.Result()
+	return m, err
+}
+
+// checkAll finds all errors of a scenario that has its defaults.
+func checkAll(s *schema.Scenario) (*topology.Mesh, *schema.Report) {
+	r := s.NewReport()
+	schema.CheckTable(r, "", reflect.ValueOf(s).Elem())
+	return Check(s, r), r
 }
 
 // Check checks everything that struct tags can't express. It skips checks that depend on
