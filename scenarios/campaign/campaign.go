@@ -170,7 +170,7 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 	if s == nil && c.custom() {
 		s, oracles = Draw(seed).WithNodes(c.Nodes), c.oracles()
 	} else if s == nil {
-		s, oracles = Draw(seed), append(oraclesInTurn(seed), c.Oracles...)
+		s, oracles = c.finish(drawSwarm(seed)), append(oraclesInTurn(seed), c.Oracles...)
 	} else {
 		s, oracles = s.WithSeed(seed), c.oracles()
 	}
@@ -201,7 +201,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 	for i := range closeUps + aimedRuns {
 		var s *scenarios.Scenario
 		if i < closeUps {
-			s = CloseUp(o.seed, i)
+			s = c.finish(drawCloseUp(o.seed, i))
 		} else if s = steer.aim(d); s == nil {
 			break
 		}

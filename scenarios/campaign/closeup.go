@@ -42,11 +42,11 @@ func closeUpOracles(of sim.Seed, i int) []Oracle {
 // CloseUp draws a small scenario in which a few nodes say much to each other, over seconds,
 // with short time-outs, while some of them fail, forget and come back. It takes a fraction
 // of the time of one by Draw, and gets deeper into the protocols. i counts those of a seed.
-func CloseUp(of sim.Seed, i int) *scenarios.Scenario {
+func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return drawCloseUp(of, i).readBack() }
+
+func drawCloseUp(of sim.Seed, i int) draft {
 	seed := sim.Seed(of.Stream("swarm/close-up").Draw(sim.Key{N: uint64(i)}, 0) % uint64(sim.MaxSeed))
-	w := &swarm{generator: generator{seed}, s: &scenarios.Scenario{
-		Name: "close-up", Seed: seed, Comment: []string{fmt.Sprintf("Drawn by meshsim fuzz --seed %d --runs 1.", of)},
-	}}
+	w := newSwarm("close-up", seed, of)
 	d := w.drawsFor("close-up")
 	w.s.Duration = d.duration(2*time.Second, 8*time.Second)
 	w.fewNodes(d)
@@ -85,7 +85,7 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario {
 		}
 	}
 	w.manyOrders()
-	return must(scenarios.LoadBytes(w.s.TOML(), fmt.Sprintf("close-up-%d-%d.toml", of, i)))
+	return draft{w.s, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
 
 // stream draws enough messages from one node to another to fill the queue and the windows of

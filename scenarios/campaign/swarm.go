@@ -22,10 +22,10 @@ const (
 // traffic, faults, actions and adversaries, each feature independently. It depends only
 // on the seed, which is also the seed of the run, and on this version of meshsim. The
 // result was written as TOML and read back.
-func Draw(seed sim.Seed) *scenarios.Scenario {
-	w := &swarm{generator: generator{seed}, s: &scenarios.Scenario{
-		Name: "swarm", Seed: seed, Comment: []string{fmt.Sprintf("Drawn by meshsim fuzz --seed %d --runs 1.", seed)},
-	}}
+func Draw(seed sim.Seed) *scenarios.Scenario { return drawSwarm(seed).readBack() }
+
+func drawSwarm(seed sim.Seed) draft {
+	w := newSwarm("swarm", seed, seed)
 	w.s.Duration = w.drawsFor("duration").duration(500*time.Millisecond, 5*time.Second)
 	w.topology()
 	w.links()
@@ -43,7 +43,7 @@ func Draw(seed sim.Seed) *scenarios.Scenario {
 	if w.floods() {
 		w.s.Routing.SeenMax = 0 // forgotten messages would be flooded again, up to the hop limit
 	}
-	return must(scenarios.LoadBytes(w.s.TOML(), fmt.Sprintf("swarm-%d.toml", seed)))
+	return draft{w.s, fmt.Sprintf("swarm-%d.toml", seed)}
 }
 
 // must returns v. An error means that Draw is wrong, since drawn scenarios are valid by
@@ -61,6 +61,13 @@ type swarm struct {
 	s     *scenarios.Scenario
 	graph graph           // for explicit links, files and contact plans
 	mesh  *scenarios.Mesh // set once nodes and links are drawn
+}
+
+// newSwarm begins a scenario with a seed of its own, for a seed of the campaign.
+func newSwarm(name string, seed, of sim.Seed) *swarm {
+	s := &schema.Scenario{Name: name, Seed: seed, Comment: []string{fmt.Sprintf("Drawn by meshsim fuzz --seed %d --runs 1.", of)}}
+	s.Origin().Parsed = &schema.Parsed{} // so that its graph is drawn or read once
+	return &swarm{generator: generator{seed}, s: (*scenarios.Scenario)(s)}
 }
 
 // pairs returns the links of the mesh, both directions as one.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
 )
 
@@ -22,7 +23,7 @@ func anyKind[K any](w *swarm, d *draws, name string, longest time.Duration, use 
 		}
 		drawn, trial := v.Interface().(K), *w.s
 		use(&trial, drawn)
-		if _, err := trial.Validate(); err == nil {
+		if _, err := validate.Runnable((*schema.Scenario)(&trial)); err == nil {
 			return drawn
 		}
 	}

@@ -1,0 +1,62 @@
+package campaign
+
+import (
+	"reflect"
+	"testing"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+func TestDraftHasTheValuesThatItsTextHas(t *testing.T) {
+	t.Parallel()
+	for seed := range sim.Seed(300) {
+		for _, d := range []draft{drawSwarm(seed), drawCloseUp(seed, int(seed%closeUps))} {
+			got, want := reflect.ValueOf(*d.filledIn()), reflect.ValueOf(*d.readBack())
+			for _, f := range reflect.VisibleFields(schema.TypeOfScenario) {
+				if !f.IsExported() {
+					continue
+				}
+				if a, b := got.FieldByIndex(f.Index).Interface(), want.FieldByIndex(f.Index).Interface(); !reflect.DeepEqual(a, b) {
+					t.Fatalf("%s: %s is\n%#v\nand in the text\n%#v", d.file, f.Name, a, b)
+				}
+			}
+		}
+	}
+}
+
+func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
+	t.Parallel()
+	warned := false
+	for seed := range sim.Seed(12) {
+		d := drawCloseUp(seed, 0)
+		got, want := must(d.filledIn().Run(scenarios.Options{OutcomeOnly: true})), must(d.readBack().Run(scenarios.Options{}))
+		warned = warned || len(want.Warnings) > 0
+		want.ScenarioSHA256, want.Warnings, want.WallNS = "", []string{}, got.WallNS
+		if !reflect.DeepEqual(got, want) {
+			t.Fatalf("%s: got\n%+v\nwant\n%+v", d.file, got, want)
+		}
+	}
+	if !warned {
+		t.Error("no scenario has a warning to leave out")
+	}
+	invalid := CloseUp(1, 0)
+	invalid.Routing.MaxHops = 256
+	if _, err := invalid.Run(scenarios.Options{OutcomeOnly: true}); err == nil {
+		t.Error("a hop limit of 256 is not refused")
+	}
+}
+
+func TestOwnOraclesGetTheWholeResult(t *testing.T) {
+	t.Parallel()
+	own := Oracle{Name: "whole", Check: func(c *Case) string {
+		if c.Result.ScenarioSHA256 == "" || c.Run(c.Scenario, scenarios.Options{}).ScenarioSHA256 == "" || !c.Scenario.Gives("duration") {
+			return "something is left out"
+		}
+		return ""
+	}}
+	if r := must((&Campaign{Seed: 1, Runs: 1, Workers: 1, Oracles: []Oracle{own}}).Run()); r.Failed > 0 {
+		t.Error(r.Signatures[0].Detail)
+	}
+}
