@@ -131,7 +131,7 @@ func (m *cipMessage) appendBeforeSign(b []byte) []byte {
 	b = append(b, `,"fingerprint":`...)
 	b = appendFingerprint(b, m.key)
 	b = append(b, `,"pubkey":`...)
-	b = appendBase64(b, m.key.raw())
+	b = appendPublicKey(b, m.key)
 	return append(b, '}')
 }
 
@@ -313,6 +313,13 @@ func appendFingerprint(b []byte, k *PublicKey) []byte {
 		k.sumJSON = appendHexString(nil, k.fingerprint())
 	}
 	return append(b, k.sumJSON...)
+}
+
+func appendPublicKey(b []byte, k *PublicKey) []byte {
+	if k.rawJSON == nil {
+		k.rawJSON = appendBase64(nil, k.raw())
+	}
+	return append(b, k.rawJSON...)
 }
 
 func appendStrings(b []byte, list []string) []byte {

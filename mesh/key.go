@@ -7,8 +7,6 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 
-	"github.com/zeebo/xxh3"
-
 	"meshsim/sim"
 )
 
@@ -36,10 +34,7 @@ type PublicKey struct {
 	public    ed25519.PublicKey  // nil: not generated yet
 	sum       [sha256.Size]byte  // fingerprint: SHA-256 of the raw public key
 	sumJSON   []byte             // as messages have it; nil: not needed yet
-
-	// signed has the codes of recent texts with their signatures. Nearly all that is verified
-	// was signed a moment ago, and needs no arithmetic.
-	signed *[recentSignatures]uint64
+	rawJSON   []byte             // the public key, likewise
 }
 
 // newPublicKey returns the key pair for a random 256-bit seed.
@@ -83,9 +78,11 @@ func (k *PublicKey) secret() uint64 { return binary.BigEndian.Uint64(k.seed[:8])
 // generate generates the key pair, once.
 func (k *PublicKey) generate() {
 	if k.public == nil {
-		k.private = ed25519.NewKeyFromSeed(k.seed[:])
-		k.public = ed25519.PublicKey(k.private[ed25519.SeedSize:])
-		k.sum = sha256.Sum256(k.public)
+		pair := keyPairs.get(k.seed, func() keyPair {
+			private := ed25519.NewKeyFromSeed(k.seed[:])
+			return keyPair{private, sha256.Sum256(private[ed25519.SeedSize:])}
+		})
+		k.private, k.public, k.sum = pair.private, ed25519.PublicKey(pair.private[ed25519.SeedSize:]), pair.sum
 	}
 }
 
@@ -107,37 +104,29 @@ func (k *PublicKey) less(other *PublicKey) bool {
 }
 
 // sign returns the key holder's signature of the text.
-func (k *PublicKey) sign(text []byte) (signature []byte) {
-	if k.algorithm == Ed25519 {
+func (k *PublicKey) sign(text []byte) []byte {
+	var modelled [sha256.Size]byte
+	h := sha256.New()
+	h.Write(k.seed[:])
+	h.Write(text)
+	h.Sum(modelled[:0])
+	if k.algorithm == Modelled {
+		return bytes.Clone(modelled[:])
+	}
+	signature := signatures.get(modelled, func() [ed25519.SignatureSize]byte {
 		k.generate()
-		signature = ed25519.Sign(k.private, text)
-	} else {
-		h := sha256.New()
-		h.Write(k.seed[:])
-		h.Write(text)
-		signature = h.Sum(nil)
-	}
-	if k.signed == nil {
-		k.signed = new([recentSignatures]uint64)
-	}
-	code := signatureCode(text, signature)
-	k.signed[code%recentSignatures] = code
-	return signature
+		return [ed25519.SignatureSize]byte(ed25519.Sign(k.private, text))
+	})
+	return signature[:]
 }
 
-const recentSignatures = 256
-
-func signatureCode(text, signature []byte) uint64 { return mum(xxh3.Hash(text), xxh3.Hash(signature)) }
-
-// verify reports whether a signature of the text is by the key's holder.
+// verify reports whether a signature of the text is by the key's holder. Nearly all that is
+// verified was signed a moment ago, so signing it again is a look at the cache.
 func (k *PublicKey) verify(text, signature []byte) bool {
-	if code := signatureCode(text, signature); k.signed != nil && k.signed[code%recentSignatures] == code {
+	if !k.isOutside() && bytes.Equal(k.sign(text), signature) {
 		return true
 	}
-	if k.algorithm == Ed25519 {
-		return ed25519.Verify(k.raw(), text, signature)
-	}
-	return bytes.Equal(k.sign(text), signature)
+	return k.algorithm == Ed25519 && ed25519.Verify(k.raw(), text, signature)
 }
 
 // signText returns the identity's signature of a text.
