@@ -38,6 +38,7 @@ type DistanceVector struct {
 	requested      []request // latest request, by destination
 	changed        []bool    // destinations to advertise after settleDelay
 	starved        []bool    // destinations whose only or shortest route is infeasible (RFC 8966, section 3.8.2)
+	selected       []bool    // destinations for which selectRoute would change nothing
 	lastAdvertised uint64    // tick of the latest full advertisement
 	vectors        slab[vectorPayload]
 	requests       slab[requestPayload]
@@ -100,6 +101,7 @@ func NewDistanceVector(c RoutingConfig, stable *StableStorage) *DistanceVector {
 	d := &DistanceVector{
 		neighbourTable: newNeighbourTable(c), stable: stable, received: make([][]vector, len(c.Neighbours)),
 		routes: make([]vectorRoute, nodes), requested: make([]request, nodes), changed: make([]bool, nodes), starved: make([]bool, nodes),
+		selected: make([]bool, nodes),
 	}
 	for i := range d.received {
 		d.received[i] = make([]vector, nodes)
@@ -193,6 +195,7 @@ func (d *DistanceVector) reset() {
 	clear(d.requested)
 	clear(d.changed)
 	clear(d.starved)
+	clear(d.selected)
 }
 
 // updateAdjacencies handles adjacencies that came or went: a new neighbour gets a full
@@ -212,8 +215,13 @@ func (d *DistanceVector) updateAdjacencies(c *Context) {
 // takeVectors stores a neighbour's advertisement, whether it is feasible or not.
 func (d *DistanceVector) takeVectors(c *Context, p *vectorPayload, place int) {
 	for _, e := range p.entries {
-		if e.destination != d.Self {
-			d.received[place][e.destination] = vector{e.distance, e.reachable, d.ticks}
+		if e.destination == d.Self {
+			continue
+		}
+		v := &d.received[place][e.destination]
+		repeated := v.distance == e.distance && v.reachable == e.reachable
+		*v = vector{e.distance, e.reachable, d.ticks}
+		if !repeated || !d.selected[e.destination] {
 			d.selectRoute(c, e.destination)
 		}
 	}
@@ -271,9 +279,10 @@ func (d *DistanceVector) repeatRequests(c *Context) {
 
 // expire forgets advertisements that neighbours have not repeated for too long.
 func (d *DistanceVector) expire(c *Context) {
+	maxAge := lifetime * d.refreshTicks()
 	for i := range d.received {
 		for to := range d.received[i] {
-			if v := &d.received[i][to]; v.reachable && d.ticks-v.heard >= lifetime*d.refreshTicks() {
+			if v := &d.received[i][to]; v.reachable && d.ticks-v.heard >= maxAge {
 				v.reachable = false
 				d.selectRoute(c, sim.NodeID(to))
 			}
@@ -314,8 +323,9 @@ func (d *DistanceVector) selectRoute(c *Context, to sim.NodeID) {
 			best = route
 		}
 	}
+	d.selected[to] = true
 	if best.place >= 0 && best.better(d.stable.feasible[to]) {
-		d.stable.feasible[to] = best.distance
+		d.stable.feasible[to], d.selected[to] = best.distance, false // other routes may be infeasible now
 	}
 	wasStarved := d.starved[to]
 	d.starved[to] = infeasible.shorter(best) && (best.place < 0 || infeasible.seqno == d.stable.feasible[to].seqno)
