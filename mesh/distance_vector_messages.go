@@ -53,7 +53,7 @@ func (d *DistanceVector) advertise(c *Context, neighbours []sim.NodeID, include 
 // moved, since payloads share them.
 func (d *DistanceVector) reserve() {
 	if cap(d.entries)-len(d.entries) < maxEntries {
-		d.entries = make([]vectorEntry, 0, slabSize*maxEntries)
+		d.entries = make([]vectorEntry, 0, min(2*(cap(d.entries)+maxEntries), slabSize*maxEntries))
 	}
 }
 

@@ -263,8 +263,9 @@ func sessionNumber(one, two *PublicKey, first, second uint64, more ...uint64) ui
 	if two.less(one) {
 		one, two, first, second = two, one, second, first
 	}
-	b := append(append([]byte(nil), one.fingerprint()...), two.fingerprint()...)
-	for _, n := range append([]uint64{first, second}, more...) {
+	b := append(append(make([]byte, 0, 128), one.fingerprint()...), two.fingerprint()...)
+	b = binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, first), second)
+	for _, n := range more {
 		b = binary.BigEndian.AppendUint64(b, n)
 	}
 	return sim.Hash(string(b)) >> 11 // 53 bits, which every JSON reader represents exactly

@@ -37,14 +37,18 @@ func (s *seal) computeSeal(p Payload, buf []byte) []byte {
 }
 
 // slab allocates zero values in chunks. A chunk is freed when none of its values is in
-// use.
-type slab[T any] struct{ free []T }
+// use. Chunks begin small, because most nodes of a short run need only a few values.
+type slab[T any] struct {
+	free []T
+	size int // of the latest chunk
+}
 
-const slabSize = 64
+const slabSize = 64 // of the largest chunks
 
 func (s *slab[T]) take() *T {
 	if len(s.free) == 0 {
-		s.free = make([]T, slabSize)
+		s.size = min(max(2*s.size, 4), slabSize)
+		s.free = make([]T, s.size)
 	}
 	v := &s.free[0]
 	s.free = s.free[1:]

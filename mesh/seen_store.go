@@ -48,7 +48,7 @@ type nodeList struct {
 }
 
 const (
-	seenChunk = 1 << 10
+	seenChunk = 1 << 8
 	fewNodes  = 14 // fills a cache line
 )
 

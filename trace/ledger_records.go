@@ -71,7 +71,7 @@ type recordTable struct {
 	sets           SetPool // for marks
 }
 
-const pastChunk = 1 << 9
+const pastChunk = 1 << 7
 
 func newRecordTable(nodes, keep int) recordTable {
 	return recordTable{known: NewIDIndex(), keep: keep, oldest: -1, newest: -1, sets: NewSetPool(2 * nodes)}
