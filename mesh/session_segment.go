@@ -32,34 +32,33 @@ func (q *rttSegment) AppendJSON(b []byte) []byte {
 func (q *rttSegment) render(w *sealer) (omitted int64) {
 	g := &q.g
 	m, n := g.Message, &g.Name
-	w.text = append(w.text, '{')
-	w.number("ack", g.Ack)
-	w.nextNumber("attempt", g.Attempt)
+	w.number(`{"ack":`, g.Ack)
+	w.number(`,"attempt":`, g.Attempt)
 	if m != nil {
 		w.text = append(w.text, `,"channel":"`...)
 		w.text = append(append(w.text, g.Channel.String()...), '"')
 	}
-	w.nextNumber("credit", g.Credit)
-	w.nextNumber("echo", g.Echo)
+	w.number(`,"credit":`, g.Credit)
+	w.number(`,"echo":`, g.Echo)
 	if g.Reason != "" {
 		w.text = append(w.text, `,"final":`...)
 		w.text = strconv.AppendBool(w.text, g.Final)
 	}
-	w.endpoint("from", n.From, n.FromIncarnation)
+	w.endpoint(`,"from":{"fingerprint":`, n.From, n.FromIncarnation)
 	if m != nil {
-		w.nextNumber("index", g.Index)
+		w.number(`,"index":`, g.Index)
 		omitted = w.message(m)
 	}
-	w.nextNumber("number", n.Number)
+	w.number(`,"number":`, n.Number)
 	if g.Reason != "" {
 		w.text = append(w.text, `,"reason":`...)
 		w.text = trace.AppendJSONString(w.text, string(g.Reason))
 	}
 	if g.Retry > 0 {
-		w.nextNumber("retry", g.Retry)
+		w.number(`,"retry":`, g.Retry)
 	}
 	if g.RetryEcho > 0 {
-		w.nextNumber("retry_echo", g.RetryEcho)
+		w.number(`,"retry_echo":`, g.RetryEcho)
 	}
 	w.text = append(w.text, `,"sack":[`...)
 	for i := 0; i < len(g.Sack) && g.Sack[i].End > 0; i++ {
@@ -74,25 +73,19 @@ func (q *rttSegment) render(w *sealer) (omitted int64) {
 	}
 	w.text = append(w.text, ']')
 	if m != nil {
-		w.nextNumber("seq", g.Seq)
-		w.nextNumber("size", uint64(g.Size))
+		w.number(`,"seq":`, g.Seq)
+		w.number(`,"size":`, uint64(g.Size))
 	}
-	w.endpoint("to", n.To, n.ToIncarnation)
+	w.endpoint(`,"to":{"fingerprint":`, n.To, n.ToIncarnation)
 	w.text = append(w.text, '}')
 	return omitted
 }
 
-// nextNumber renders a comma and a numeric member.
-func (s *sealer) nextNumber(key string, v uint64) {
-	s.text = append(s.text, ',')
-	s.number(key, v)
-}
-
-// endpoint renders one end of a session.
-func (s *sealer) endpoint(key string, of *PublicKey, incarnation uint64) {
-	s.text = append(append(append(s.text, `,"`...), key...), `":{"fingerprint":`...)
+// endpoint renders one end of a session, after the text that leads to its fingerprint.
+func (s *sealer) endpoint(before string, of *PublicKey, incarnation uint64) {
+	s.text = append(s.text, before...)
 	s.text = appendFingerprint(s.text, of)
-	s.nextNumber("incarnation", incarnation)
+	s.number(`,"incarnation":`, incarnation)
 	s.text = append(s.text, '}')
 }
 

@@ -30,14 +30,10 @@ func (q *syncRequest) AppendJSON(b []byte) []byte {
 }
 
 func (q *syncRequest) render(w *sealer) {
-	w.text = append(w.text, '{')
-	w.number("end", q.end)
-	w.text = append(w.text, ',')
-	w.number("limit", q.limit)
-	w.text = append(w.text, ',')
-	w.number("log", q.log)
-	w.text = append(w.text, ',')
-	w.number("position", q.since)
+	w.number(`{"end":`, q.end)
+	w.number(`,"limit":`, q.limit)
+	w.number(`,"log":`, q.log)
+	w.number(`,"position":`, q.since)
 	w.text = append(w.text, `,"since":null}`...)
 }
 
@@ -67,19 +63,16 @@ func (p *syncChunk) render(w *sealer) {
 		}
 		r.render(w)
 	}
-	w.text = append(w.text, `],`...)
-	w.number("chunk_size", uint64(len(p.records)))
-	w.nextNumber("end", p.end)
-	w.nextNumber("log", p.log)
-	w.nextNumber("position", p.first)
-	w.nextNumber("since", p.since)
+	w.number(`],"chunk_size":`, uint64(len(p.records)))
+	w.number(`,"end":`, p.end)
+	w.number(`,"log":`, p.log)
+	w.number(`,"position":`, p.first)
+	w.number(`,"since":`, p.since)
 	w.text = append(w.text, '}')
 }
 
-// number renders a numeric member of an object.
-func (s *sealer) number(key string, v uint64) {
-	s.text = append(s.text, '"')
-	s.text = append(s.text, key...)
-	s.text = append(s.text, `":`...)
-	s.text = strconv.AppendUint(s.text, v, 10)
+// number renders a number after a text. It is small enough to be inlined, which makes the copy of
+// a constant text a few stores.
+func (s *sealer) number(before string, v uint64) {
+	s.text = strconv.AppendUint(append(s.text, before...), v, 10)
 }

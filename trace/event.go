@@ -1,7 +1,6 @@
 package trace
 
 import (
-	"encoding/hex"
 	"slices"
 	"strconv"
 	"time"
@@ -117,11 +116,12 @@ type EnvelopeID [16]byte
 
 // AppendText appends the usual 8-4-4-4-12 form in lower case.
 func (id EnvelopeID) AppendText(b []byte) ([]byte, error) {
-	for i, part := range [...][]byte{id[0:4], id[4:6], id[6:8], id[8:10], id[10:16]} {
-		if i > 0 {
-			b = append(b, '-')
-		}
-		b = hex.AppendEncode(b, part)
+	const digits = "0123456789abcdef"
+	n := len(b)
+	b = append(b, "00000000-0000-0000-0000-000000000000"...)
+	text := (*[36]byte)(b[n:])
+	for i, at := range [...]uint8{0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34} {
+		text[at], text[at+1] = digits[id[i]>>4], digits[id[i]&15]
 	}
 	return b, nil
 }
