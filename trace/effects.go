@@ -1,6 +1,9 @@
 package trace
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // FaultEffect is the effect of a fault on a run.
 type FaultEffect struct {
@@ -28,6 +31,7 @@ type Effects struct {
 	faults    map[string]int32 // index by name
 	effects   []FaultEffect
 	permanent []attribution // by seq
+	filter    [64]uint64    // a bit for each of those, by the low bits of seq; saves most searches
 
 	// Recent events, by the low bits of seq. Nearly every event is looked up here, so the rest of
 	// seq lies apart, where it stays in the processor's cache.
@@ -75,7 +79,7 @@ func (f *Effects) anyFault() bool { return len(f.permanent) > 0 }
 func (f *Effects) Emit(e *Event) {
 	switch e.Kind {
 	case FaultBegin, FaultEnd:
-		f.permanent = append(f.permanent, attribution{e.Seq, f.index(e.Name)})
+		f.keep(e.Seq, f.index(e.Name))
 		return
 	}
 	if !f.anyFault() {
@@ -90,7 +94,7 @@ func (f *Effects) Emit(e *Event) {
 	}
 	switch e.Kind {
 	case LinkUp, LinkDown, NodeUp, NodeDown:
-		f.permanent = append(f.permanent, attribution{e.Seq, fault})
+		f.keep(e.Seq, fault)
 		return
 	case RouteChanged:
 		f.effects[fault].Routes++
@@ -98,6 +102,12 @@ func (f *Effects) Emit(e *Event) {
 		f.effects[fault].Sessions++
 	}
 	f.remember(e.Seq, fault)
+}
+
+// keep notes an event for the whole run.
+func (f *Effects) keep(seq uint64, fault int32) {
+	f.permanent = append(f.permanent, attribution{seq, fault})
+	f.filter[seq/64%64] |= 1 << (seq % 64)
 }
 
 // remember notes a recent event. The table grows with the run, since most runs of a campaign
@@ -158,18 +168,10 @@ func (f *Effects) faultBehind(e *Event) (fault int32, ok bool) {
 
 // find looks up a permanent attribution.
 func (f *Effects) find(seq uint64) (fault int32, ok bool) {
-	if n := len(f.permanent); n == 0 || seq > f.permanent[n-1].seq { // as for most causes
+	if f.filter[seq/64%64]&(1<<(seq%64)) == 0 || seq > f.permanent[len(f.permanent)-1].seq { // as for most causes
 		return 0, false
 	}
-	i, ok := slices.BinarySearchFunc(f.permanent, seq, func(t attribution, seq uint64) int {
-		switch {
-		case t.seq < seq:
-			return -1
-		case t.seq > seq:
-			return 1
-		}
-		return 0
-	})
+	i, ok := slices.BinarySearchFunc(f.permanent, seq, func(t attribution, seq uint64) int { return cmp.Compare(t.seq, seq) })
 	if !ok {
 		return 0, false
 	}
