@@ -165,24 +165,24 @@ func (w *World) wake(id sim.NodeID, a *mesh.Act) {
 
 // recordFact records an event that a node reports, with the events that it names as causes.
 func (w *World) recordFact(id sim.NodeID, a *mesh.Act) {
-	fact := w.out.Facts[a.Tag]
+	fact := &w.out.Facts[a.Tag]
 	fact.Node = id
 	for _, m := range a.Because {
 		if seq := m.Seq(); seq != w.current.causeOfActs() {
 			w.event.Because = append(w.event.Because, seq)
 		}
 	}
-	w.emitFact(fact, w.current.causeOfActs())
+	w.emitInPlace(fact, w.current.causeOfActs())
 }
 
 // recordSessionDelivery records that a session delivers a message.
 func (w *World) recordSessionDelivery(id sim.NodeID, a *mesh.Act) {
-	fact := w.out.Facts[a.Tag]
+	fact := &w.out.Facts[a.Tag]
 	fact.Node = id
 	if fact.Kind == trace.SessionDeliver {
 		fact.Latency = w.engine.Now().Sub(a.Envelope.Sent)
 	}
-	w.current.delivery = w.emitFact(fact, w.current.causeOfActs())
+	w.current.delivery = w.emitInPlace(fact, w.current.causeOfActs())
 }
 
 // recordSessionOffer records that a session accepted a message. A submitted message is
@@ -191,15 +191,15 @@ func (w *World) recordSessionOffer(id sim.NodeID, a *mesh.Act) {
 	if w.config.OnOffered != nil {
 		w.config.OnOffered(a.Envelope)
 	}
-	h, fact := &w.current, w.out.Facts[a.Tag]
+	h, fact := &w.current, &w.out.Facts[a.Tag]
 	fact.Node = id
 	if w.in.Kind == mesh.Submit && h.state == held && a.Envelope.ID == h.envelope.ID {
 		h.state, h.recorded = gone, true
-		h.cause = w.emitFact(fact, h.cause)
+		h.cause = w.emitInPlace(fact, h.cause)
 		return
 	}
 	a.Envelope.Sent = w.engine.Now()
-	w.emitFact(fact, h.causeOfActs())
+	w.emitInPlace(fact, h.causeOfActs())
 }
 
 // causeOfActs returns the event that causes what a node does in this step: the delivery
@@ -330,12 +330,16 @@ func (w *World) emitEnvelope(k trace.Kind, node, peer sim.NodeID, cause uint64) 
 
 // emitFact records an event that is not about an envelope.
 func (w *World) emitFact(fact trace.Event, cause uint64) uint64 {
-	fact.Because = w.event.Because // reuse the buffer
-	fact.T, fact.Cause = w.engine.Now(), cause
-	w.event = fact
-	seq := w.hub.Emit(&w.event)
-	w.event = trace.Event{Because: w.event.Because[:0]} // fill does not reset the other fields
-	return seq
+	w.fact = fact // so that it does not escape to the heap
+	return w.emitInPlace(&w.fact, cause)
+}
+
+// emitInPlace is emitFact for an event that it may change, which saves copying it.
+func (w *World) emitInPlace(fact *trace.Event, cause uint64) uint64 {
+	e := &w.event
+	fact.T, fact.Cause, fact.Because = w.engine.Now(), cause, e.Because
+	e.Because = e.Because[:0]
+	return w.hub.Emit(fact)
 }
 
 // pathOf returns origin and hops in a buffer that the next call overwrites.

@@ -115,7 +115,8 @@ type World struct {
 	out        mesh.Outbox
 	recipients []sim.NodeID // empty, with room for all nodes
 	verdict    netmodel.Verdict
-	event      trace.Event
+	event      trace.Event  // about an envelope
+	fact       trace.Event  // of the world, about something else
 	path       []sim.NodeID // path of the envelope in w.event
 	pathBuffer [mesh.MaxHopLimit + 2]sim.NodeID
 	current    currentCopy
