@@ -17,6 +17,10 @@ type Engine[E any] struct {
 	// run. It may call Halt, but must not schedule events.
 	OnAdvance func()
 
+	// OnRepeat turns a copy of an event into its nth repetition, from 1; see Repeat. It
+	// must change nothing else.
+	OnRepeat func(ev *E, n int)
+
 	now        clock.Time
 	steps      uint64
 	stepsAtNow uint64 // value of steps when the clock reached now
@@ -87,6 +91,18 @@ func (e *Engine[E]) Append(t clock.Time) *E {
 	return ev
 }
 
+// Repeat is Append for an event that OnRepeat can derive from the one that was scheduled last,
+// so that it takes no memory. It reports whether that was possible: it needs the same time, and
+// an event that Append took in its quick way and that still waits.
+func (e *Engine[E]) Repeat(t clock.Time) bool {
+	l := &e.lane
+	if l.len == 0 || l.len == maxSlots || l.last.time != uint64(t) || l.last.seq() != e.queue.pushes || l.lastEntry.key.slot() == maxSlots-1 {
+		return false
+	}
+	l.repeat(e.queue.nextKey(t))
+	return true
+}
+
 func (e *Engine[E]) panicPast(t clock.Time) {
 	panic(fmt.Sprintf("sim: event scheduled for %v at %v, in the past", t, e.now))
 }
@@ -128,10 +144,10 @@ func (e *Engine[E]) Run(limit Limit, do func(*E)) Stop {
 			return StopStuck
 		}
 		e.steps++
-		if inLane {
-			e.lane.pop(&e.current)
-		} else {
+		if !inLane {
 			e.queue.pop(&e.current)
+		} else if n := e.lane.pop(&e.current); n > 0 {
+			e.OnRepeat(&e.current, int(n))
 		}
 		do(&e.current)
 	}
@@ -164,5 +180,12 @@ func (e *Engine[E]) advance(t clock.Time) {
 // what is in flight.
 func (e *Engine[E]) Each(f func(clock.Time, *E)) {
 	e.queue.each(f)
-	e.lane.each(f)
+	var repeated E
+	e.lane.each(func(at clock.Time, ev *E, n uint32) {
+		if n > 0 {
+			repeated, ev = *ev, &repeated
+			e.OnRepeat(ev, int(n))
+		}
+		f(at, ev)
+	})
 }
