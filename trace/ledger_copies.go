@@ -1,7 +1,5 @@
 package trace
 
-import "slices"
-
 // copySet is a multiset of copies by hash. Links take a node's copies at once, and over equal
 // latencies they arrive in the order in which they were sent. So copies wait in a queue, and
 // enter the hash table, where each costs a cache miss, only when they are overtaken.
@@ -23,8 +21,11 @@ func (s *copySet) add(hash uint64, n int32) {
 		return
 	}
 	if len(s.queue) == cap(s.queue) {
-		s.queue, s.head = append(s.queue[:0], s.queue[s.head:]...), 0
-		s.queue = slices.Grow(s.queue, len(s.queue))
+		waiting, room := s.queue[s.head:], s.queue[:0]
+		if 2*len(waiting) > cap(room) {
+			room = make([]uint64, 0, 2*len(waiting))
+		}
+		s.queue, s.head = append(room, waiting...), 0
 	}
 	s.queue = append(s.queue, hash)
 }
