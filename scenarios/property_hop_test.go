@@ -77,21 +77,27 @@ func TestFastAndPlainWayGiveTheSameRun(t *testing.T) {
 	}
 }
 
-// Copies of a flood share an envelope for a limited number of hops. Drawn meshes are too small to
-// get beyond it.
+// Copies of a flood share an envelope for a limited number of hops, and over equal latencies an
+// entry of the event queue while their paths leave room. Drawn meshes are too small to get beyond
+// these limits.
 func TestLongFloodIsTheSameOnBothWays(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 1
+	for _, link := range []string{
+		`{ latency = { uniform = { min = "1ms", max = "2ms" } }, duplicate = "5%" }`,
+		`{ latency = "1.5ms", duplicate = "5%", loss = "5%", corrupt = "5%" }`,
+	} {
+		s, err := scenarios.LoadBytes([]byte(`version = 1
 duration = "200ms"
 topology = { kind = "grid", rows = 3, columns = 60 }
-link = { latency = { uniform = { min = "1ms", max = "2ms" } }, duplicate = "5%" }
+link = `+link+`
 routing = { strategy = "flood", max_hops = 255 }
 traffic = [{ from = "n0", to = "n179", interval = "20ms" }, { from = "n179", to = "*", interval = "20ms" }]
 `), "ladder.toml")
-	require.NoError(t, err)
-	r := requireSameOnBothWays(t, s)
-	require.True(t, r.OK, r.Failure())
-	require.Positive(t, r.Metrics.Copies.InFlight, "the last audit sees shared copies")
+		require.NoError(t, err)
+		r := requireSameOnBothWays(t, s)
+		require.True(t, r.OK, r.Failure())
+		require.Positive(t, r.Metrics.Copies.InFlight, "the last audit sees shared copies")
+	}
 }
 
 func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Result {

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/sim"
 )
@@ -22,6 +23,7 @@ type shares struct {
 	fan      *fan           // nil: no link has taken a copy yet
 	place    int32          // of fan
 	envelope *mesh.Envelope // of its body
+	first    *event         // arrival that later ones repeat; nil: one of them could not
 }
 
 // body is an envelope with the hops that its fans have in common.
@@ -34,7 +36,7 @@ type body struct {
 type fan struct {
 	body, copies int32
 	length       int32
-	hops         [fanHops]sim.NodeID // after those of the body
+	hops         [fanHops]sim.NodeID // after those of the body; then the receivers of repeated arrivals
 }
 
 const fanHops = 13
@@ -52,6 +54,32 @@ func (w *World) share() *mesh.Envelope {
 	}
 	s.fan.copies++
 	return s.envelope
+}
+
+// scheduleShared schedules the arrival of a copy of the send in progress. Over links of equal
+// latency, copies arrive one after the other, and differ only in receiver and cause. So one entry
+// of the event queue stands for the first ones of a fan, as far as that has room for their
+// receivers.
+func (w *World) scheduleShared(at clock.Time, from, to sim.NodeID, cause, tag uint64, damaged bool) {
+	s := &w.shares
+	envelope := w.share()
+	f, first := s.fan, s.first
+	if n := f.copies - 1; first != nil && f.length+n <= fanHops && cause == first.cause+uint64(n) && tag == first.tag && damaged == first.damaged && w.engine.Repeat(at) {
+		f.hops[f.length+n-1] = to
+		return
+	}
+	e := w.engine.Append(at)
+	e.kind, e.node, e.from, e.cause, e.tag, e.damaged = arrival, to, from, cause, tag, damaged
+	e.envelope, e.shared, e.source = envelope, true, s.place
+	if s.first = nil; f.copies == 1 && w.nodes[from].router != nil {
+		s.first = e
+	}
+}
+
+// repeatArrival turns the first arrival of a fan into a later one.
+func (w *World) repeatArrival(e *event, n int) {
+	f := w.shares.fans.at(e.source)
+	e.node, e.cause = f.hops[int(f.length)+n-1], e.cause+uint64(n)
 }
 
 // bodyOfSent returns the body from which the sent envelope came, or a new one.

@@ -22,7 +22,7 @@ func (w *World) handOverAll(from sim.NodeID, to []sim.NodeID, e *mesh.Envelope, 
 	for _, neighbour := range to {
 		w.handOver(from, neighbour, e, cause, false)
 	}
-	w.shares.sent, w.shares.fan = nil, nil
+	w.shares.sent, w.shares.fan, w.shares.first = nil, nil, nil
 	return cause, false
 }
 
@@ -105,19 +105,18 @@ func (w *World) scheduleArrival(from, to sim.NodeID, e *mesh.Envelope, copy int3
 	if copy == 1 {
 		fate, at = w.verdict.DuplicateFate, w.verdict.DuplicateArrive
 	}
-	shared := e == w.shares.sent
-	switch {
-	case shared:
-		e = w.share()
-	case itself:
-		addHop(e, to, copy)
-	default:
-		e = w.clone(e)
-		addHop(e, to, copy)
+	damaged, tag := fate == netmodel.Corrupted, arrivalTag(w.verdict.Start, copy)
+	if e == w.shares.sent {
+		w.scheduleShared(at, from, to, cause, tag, damaged)
+		return
 	}
+	if !itself {
+		e = w.clone(e)
+	}
+	addHop(e, to, copy)
 	next := w.engine.Append(at)
 	next.kind, next.node, next.from, next.cause, next.envelope = arrival, to, from, cause, e
-	next.damaged, next.shared, next.source, next.tag = fate == netmodel.Corrupted, shared, w.shares.place, arrivalTag(w.verdict.Start, copy)
+	next.damaged, next.tag = damaged, tag
 }
 
 // addHop turns the envelope of a sender into the copy that arrives at a node.

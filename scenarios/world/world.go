@@ -190,6 +190,7 @@ func New(c Config) (*World, error) {
 	if c.OnInstant != nil {
 		w.engine.OnAdvance = w.endInstant
 	}
+	w.engine.OnRepeat = w.repeatArrival
 	w.ids = c.Seed.Stream("envelope/id")
 	w.recipients = make([]sim.NodeID, 0, len(keys))
 	w.record()
