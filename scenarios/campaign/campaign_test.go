@@ -191,6 +191,7 @@ func ranCase(t *testing.T, text string) *Case {
 	c, found, finished := examine(s, Oracles(), nil, true)
 	require.True(t, finished)
 	require.Empty(t, found.signature, found.detail)
+	c.record.indexed = false // the test may doctor the events
 	return c
 }
 
@@ -247,6 +248,7 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 			c := ranCase(t, row)
 			require.Empty(t, oracle[doctor.by](c))
 			doctor.change(c)
+			c.record.indexed = false
 			assert.Contains(t, oracle[doctor.by](c), doctor.says)
 			assert.Equal(t, c.Scenario, c.evidence.scenario)
 			assert.Positive(t, c.evidence.seq)

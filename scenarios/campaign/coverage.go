@@ -81,10 +81,10 @@ func expectedCoverage() []string {
 // coverage lists what one case showed.
 func (c *Case) coverage() []string {
 	seen := map[string]bool{}
-	var kinds [256]bool
-	for i := range c.Events {
-		if k := c.Events[i].Kind; !kinds[k] {
-			kinds[k], seen["event/"+k.String()] = true, true
+	x := c.index()
+	for _, k := range trace.Kinds() {
+		if x.has(kinds(k)) {
+			seen["event/"+k.String()] = true
 		}
 	}
 	for _, f := range c.Scenario.Features() {

@@ -1,25 +1,18 @@
 package campaign
 
-import (
-	"meshsim/scenarios/topology"
-	"meshsim/trace"
-)
+import "meshsim/trace"
 
 // order checks that copies leave a link in the order in which they were handed to it,
 // whatever its queue policy.
 func order(c *Case) string {
-	table := c.outageTable()
-	handed := map[topology.Ends]uint64{} // event in which the last copy was handed over
-	for i := range c.Events {
-		e := &c.Events[i]
-		if e.Kind != trace.EnvelopeTransmitted {
-			continue
+	x := c.index()
+	mayHold := byLink(x, c.outageTable().mayHold)
+	handed := make([]int32, len(x.links)) // event in which the last copy was handed over
+	for i, b := range x.about(kinds(trace.EnvelopeTransmitted)) {
+		if b.cause < handed[b.link] && !mayHold[b.link] {
+			return "a link sends a copy after one that was handed over later: " + c.cite(&c.Events[i])
 		}
-		link := topology.Ends{From: e.Node, To: e.Peer}
-		if e.Cause < handed[link] && !table.mayHold[link] {
-			return "a link sends a copy after one that was handed over later: " + c.cite(e)
-		}
-		handed[link] = e.Cause
+		handed[b.link] = b.cause
 	}
 	return ""
 }

@@ -47,34 +47,28 @@ type outageTable struct {
 
 // outages compares what happened with a table of what was down.
 func outages(c *Case) string {
-	table := c.outageTable()
-	arrivals := make(map[copyOnLink]clock.Time, len(c.Events)/2)
-	for i := range c.Events {
+	x, table := c.index(), c.outageTable()
+	cuts := byLink(x, table.links)
+	sent := sentCopies{}
+	sent.numbers.reset(len(c.Events) / 3)
+	for i, b := range x.about(kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
 		e := &c.Events[i]
-		if what := table.checkNode(c, e); what != "" {
-			return what
-		}
-		if !e.Kind.OfEnvelope() {
-			continue
-		}
-		if e.Kind == trace.EnvelopeTransmitted {
-			if link := (topology.Ends{From: e.Node, To: e.Peer}); table.links[link].hold(e.T) && !table.reportsLate[link] {
-				return fmt.Sprintf("a link takes a copy while it is down or cut: %s", c.cite(e))
-			}
-			if what := table.checkRoute(c, e); what != "" {
+		if b.kind != trace.EnvelopeTransmitted {
+			if what := table.checkNode(c, e); what != "" {
 				return what
 			}
-			name := copyOf(e)
-			if _, second := arrivals[name]; second {
-				arrivals[name] = ambiguous
-			} else {
-				arrivals[name] = e.Arrive
+			if what := table.checkArrival(c, e, &sent); what != "" {
+				return what
 			}
 			continue
 		}
-		if what := table.checkArrival(c, e, arrivals); what != "" {
+		if cuts[b.link].hold(b.t) && !table.reportsLate[x.links[b.link]] {
+			return fmt.Sprintf("a link takes a copy while it is down or cut: %s", c.cite(e))
+		}
+		if what := table.checkRoute(c, e); what != "" {
 			return what
 		}
+		sent.add(e)
 	}
 	return ""
 }
@@ -83,10 +77,28 @@ func outages(c *Case) string {
 // may send the same copy twice.
 const ambiguous clock.Time = -1
 
-// copyOnLink identifies a copy on a link.
-type copyOnLink uint64
+// sentCopies are the copies that links have taken so far.
+type sentCopies struct {
+	numbers  numbering
+	arrivals []clock.Time // by number
+}
 
-func copyOf(e *trace.Event) copyOnLink { return copyOnLink(trace.CopyHash(e.ID, e.Path, e.Copy)) }
+func (s *sentCopies) add(e *trace.Event) {
+	if n, isNew := s.numbers.number(trace.CopyHash(e.ID, e.Path, e.Copy)); isNew {
+		s.arrivals = append(s.arrivals, e.Arrive)
+	} else {
+		s.arrivals[n] = ambiguous
+	}
+}
+
+// arrival returns when the copy that an event is about was to arrive, if that is known.
+func (s *sentCopies) arrival(e *trace.Event) (due clock.Time, known bool) {
+	n, crossed := s.numbers.find(trace.CopyHash(e.ID, e.Path, e.Copy))
+	if !crossed {
+		return 0, false
+	}
+	return s.arrivals[n], s.arrivals[n] != ambiguous
+}
 
 // checkRoute checks that shortest_path, which knows of crashes, does not send to nodes
 // that are down. A user's own nodes may route by other rules.
@@ -116,13 +128,13 @@ func (o *outageTable) checkNode(c *Case, e *trace.Event) string {
 }
 
 // checkArrival checks what happens to a copy at the end of a link.
-func (o *outageTable) checkArrival(c *Case, e *trace.Event, arrivals map[copyOnLink]clock.Time) string {
+func (o *outageTable) checkArrival(c *Case, e *trace.Event, sent *sentCopies) string {
 	last := len(e.Path) - 1
 	if last < 1 || e.Node != e.Path[last] || e.Kind == trace.EnvelopeDropped && e.Reason == trace.NodeIsDown {
 		return ""
 	}
-	due, crossed := arrivals[copyOf(e)]
-	if !crossed || due == ambiguous {
+	due, known := sent.arrival(e)
+	if !known {
 		return ""
 	}
 	link := topology.Ends{From: e.Path[last-1], To: e.Node}
@@ -158,7 +170,7 @@ func (c *Case) newOutageTable() *outageTable {
 	for i := range c.Mesh.Nodes {
 		down[sim.NodeID(i)] = -1
 	}
-	for i := range c.Events {
+	for i := range c.index().about(kinds(trace.FaultBegin, trace.FaultEnd, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp)) {
 		e := &c.Events[i]
 		link := topology.Ends{From: e.Node, To: e.Peer}
 		switch e.Kind {

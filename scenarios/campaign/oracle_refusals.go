@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -9,36 +8,61 @@ import (
 // refusals checks that links and nodes refuse copies for a reason: the link is down or
 // cut, or the node accepted a copy with this id before.
 func refusals(c *Case) string {
-	table := c.outageTable()
-	taken := map[trace.EnvelopeID]map[sim.NodeID]int{} // by which event, from 1, each node last accepted an id that some node calls a duplicate
-	for i := range c.Events {
-		if e := &c.Events[i]; e.Kind == trace.EnvelopeDropped && e.Reason == trace.Duplicate && taken[e.ID] == nil {
-			taken[e.ID] = map[sim.NodeID]int{}
-		}
-	}
-	forgot := make([]int, len(c.Mesh.Nodes)) // by which event each node last lost its state
-	delays := c.adversariesThat("delay")     // they accept a copy long before an event shows it
-	for i := range c.Events {
-		e := &c.Events[i]
-		link := topology.Ends{From: e.Node, To: e.Peer}
-		if e.ByReceiver() {
-			link = topology.Ends{From: e.Peer, To: e.Node}
-		}
-		switch {
-		case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
-			forgot[e.Node] = i + 1
-		case accepts(e):
-			if by := taken[e.ID]; by != nil {
-				by[e.Node] = i + 1
-			}
-		case e.Kind != trace.EnvelopeDropped:
-		case e.Reason == trace.Duplicate && taken[e.ID][e.Node] <= forgot[e.Node] && !delays[e.Node]:
+	x, table := c.index(), c.outageTable()
+	taken := newAcceptances(x)
+	forgot := make([]int32, len(c.Mesh.Nodes)) // by which event each node last lost its state
+	delays := c.adversariesThat("delay")       // they accept a copy long before an event shows it
+	for i, b := range x.about(kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+		switch e := &c.Events[i]; {
+		case b.kind == trace.NodeUp && e.Lose >= trace.LoseState:
+			forgot[b.node] = int32(i + 1)
+		case accepts(b):
+			taken.note(b, int32(i+1))
+		case b.kind != trace.EnvelopeDropped:
+		case b.reason == trace.Duplicate && taken.last(b) <= forgot[b.node] && !delays[b.node]:
 			return "a node refuses a copy as a duplicate, but never accepted one before, or should have forgotten it: " + c.cite(e)
-		case (e.Reason == trace.Partition || e.Reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[link].touch(e.T):
+		case (b.reason == trace.Partition || b.reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.links[b.link]].touch(b.t):
 			return "a link that is neither down nor cut drops a copy as if it were: " + c.cite(e)
 		}
 	}
 	return ""
+}
+
+// acceptances says by which event, from 1, a node last accepted an id. It knows only the ids and
+// nodes of which some drop says "duplicate".
+type acceptances struct {
+	refused []bool    // by number of the envelope
+	places  numbering // of envelope and node
+	events  []int32
+}
+
+func newAcceptances(x *eventIndex) *acceptances {
+	a := &acceptances{refused: make([]bool, x.envelopes())}
+	a.places.reset(len(x.briefs) / 16)
+	for _, b := range x.about(kinds(trace.EnvelopeDropped)) {
+		if b.reason == trace.Duplicate {
+			a.refused[b.envelope] = true
+			a.places.number(b.envelopeAtNode())
+		}
+	}
+	a.events = make([]int32, a.places.count)
+	return a
+}
+
+func (b *brief) envelopeAtNode() uint64 { return uint64(b.envelope)<<32 | uint64(uint32(b.node)) }
+
+func (a *acceptances) note(accepted *brief, event int32) {
+	if !a.refused[accepted.envelope] {
+		return
+	}
+	if n, found := a.places.find(accepted.envelopeAtNode()); found {
+		a.events[n] = event
+	}
+}
+
+func (a *acceptances) last(duplicate *brief) int32 {
+	n, _ := a.places.find(duplicate.envelopeAtNode())
+	return a.events[n]
 }
 
 // adversariesThat returns the adversaries with a behaviour.
@@ -56,12 +80,12 @@ func (c *Case) adversariesThat(misbehave string) map[sim.NodeID]bool {
 
 // accepts reports whether an event shows that a node accepted a copy: it sends or
 // delivers it, or drops it for a reason that comes after the check for duplicates.
-func accepts(e *trace.Event) bool {
-	switch e.Kind {
+func accepts(b *brief) bool {
+	switch b.kind {
 	case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered:
 		return true
 	case trace.EnvelopeDropped:
-		return e.Layer == trace.Node && e.Reason != trace.Duplicate && e.Reason != trace.BadSignature && e.Reason != trace.NodeIsDown
+		return b.layer == trace.Node && b.reason != trace.Duplicate && b.reason != trace.BadSignature && b.reason != trace.NodeIsDown
 	}
 	return false
 }

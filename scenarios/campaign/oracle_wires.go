@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"math/bits"
-	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -22,27 +21,24 @@ import (
 // chance, messages whose key is known.
 func wires(c *Case) string {
 	w := c.newReferenceLinks()
-	for i := range c.Events {
-		e := &c.Events[i]
-		if e.Kind == trace.EnvelopeSent && e.Control && slices.Contains(routing, e.Type) {
-			w.numberControl(e)
-		}
-		if e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd {
+	links := byLink(w.index, w.links)
+	for i, b := range w.index.about(kinds(trace.FaultBegin, trace.FaultEnd, trace.EnvelopeTransmitted, trace.EnvelopeDropped) | routingMessages) {
+		e, what := &c.Events[i], ""
+		switch b.kind {
+		case trace.FaultBegin, trace.FaultEnd:
 			w.change(e)
-		}
-		if e.Kind != trace.EnvelopeTransmitted && e.Kind != trace.EnvelopeDropped {
-			continue
-		}
-		l := w.links[topology.Ends{From: e.Node, To: e.Peer}]
-		what := ""
-		switch {
-		case l == nil:
-		case e.Kind == trace.EnvelopeTransmitted && e.Copy == 0:
-			what = w.checkTaken(l, e, c.Events[i+1:])
-		case e.Kind == trace.EnvelopeTransmitted:
-			what = w.checkPropagation(l, e, l.last.end, false)
-		case e.Layer == trace.Wire:
-			what = w.checkRefused(l, e)
+		case trace.EnvelopeSent:
+			w.numberControl(e, b.envelope)
+		case trace.EnvelopeTransmitted:
+			if l := links[b.link]; l != nil && e.Copy == 0 {
+				what = w.checkTaken(l, e, w.drawsFor(e, b.envelope), c.Events[i+1:])
+			} else if l != nil {
+				what = w.checkPropagation(l, e, w.drawsFor(e, b.envelope), l.last.end, false)
+			}
+		case trace.EnvelopeDropped:
+			if l := links[b.link]; l != nil && b.layer == trace.Wire {
+				what = w.checkRefused(l, e)
+			}
 		}
 		if what != "" {
 			return fmt.Sprintf("%s: %s", what, c.cite(e))
@@ -54,26 +50,34 @@ func wires(c *Case) string {
 // referenceLinks is the state of the links so far.
 type referenceLinks struct {
 	*Case
+	index    *eventIndex
 	changes  map[string]*linkChange // by the name of the fault
 	links    map[topology.Ends]*referenceLink
 	outcomes []copyOutcome // by number of the envelope_transmitted
 
-	control       map[trace.EnvelopeID]sim.Key // keys of routing messages
-	controlCounts map[sim.Key]uint64           // routing messages so far, by node and type
+	control     []copyDraws // for routing messages, by number of the envelope
+	nextControl map[typeFrom]*sim.Key
 }
 
-// routing are the types of messages by which nodes learn routes. They go to neighbours
-// only. Other control messages have keys of their own.
-var routing = []string{"ROUTE_HELLO", "LINK_STATE", "DISTANCE_VECTOR", "SEQNO_REQUEST"}
+// typeFrom stands for the messages of one type that a node sends.
+type typeFrom struct {
+	origin sim.NodeID
+	typ    string
+}
 
 // numberControl assigns the key of a routing message: those of one node and type are
-// numbered from 0, also across crashes.
-func (w *referenceLinks) numberControl(e *trace.Event) {
-	key := sim.Key{Source: sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/type/" + e.Type + "/*")}
-	n := w.controlCounts[key]
-	w.controlCounts[key]++
-	key.N = n
-	w.control[e.ID] = key
+// numbered from 0, also across crashes. Other control messages have keys of their own.
+func (w *referenceLinks) numberControl(e *trace.Event, envelope int32) {
+	if !e.Control {
+		return
+	}
+	next := w.nextControl[typeFrom{e.Origin, e.Type}]
+	if next == nil {
+		next = &sim.Key{Source: sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/type/" + e.Type + "/*")}
+		w.nextControl[typeFrom{e.Origin, e.Type}] = next
+	}
+	w.control[envelope] = copyDraws{key: *next, plain: true}
+	next.N++
 }
 
 // referenceLink is the model of one link.
@@ -82,7 +86,7 @@ type referenceLink struct {
 	base        schema.Link   // without faults
 	active      []*linkChange // in the order of their beginning
 	clog        time.Duration
-	path        string
+	streams     linkStreams
 	uplink      *transmitter // nil: none
 	transmitter transmitter
 	choosesLate bool // its policy chooses the next copy when a transmission begins
@@ -186,7 +190,7 @@ func (w *referenceLinks) atDownlink(e *trace.Event) bool {
 
 // checkTaken checks that a link was right to accept a copy, and what it did with it.
 // after are the events that follow.
-func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, after []trace.Event) string {
+func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, d copyDraws, after []trace.Event) string {
 	if l.MTU > 0 && e.Size > l.MTU {
 		return fmt.Sprintf("a link with an MTU of %d takes %d bytes", l.MTU, e.Size)
 	}
@@ -218,16 +222,20 @@ func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, after []tr
 		}
 	}
 	l.last = now
-	burst := l.stepBurst(w.Scenario.Seed)
-	if what := w.checkPropagation(l, e, now.end, burst); what != "" {
+	burst := l.stepBurst()
+	if what := w.checkPropagation(l, e, d, now.end, burst); what != "" {
 		return what
 	}
-	return w.checkDuplicate(l, e, after)
+	return l.checkDuplicate(e, d, after)
 }
 
 // newReferenceLinks returns the model of the case's links before the first event.
 func (c *Case) newReferenceLinks() *referenceLinks {
-	w := &referenceLinks{Case: c, links: map[topology.Ends]*referenceLink{}, outcomes: c.copyOutcomes(), control: map[trace.EnvelopeID]sim.Key{}, controlCounts: map[sim.Key]uint64{}}
+	x := c.index()
+	w := &referenceLinks{
+		Case: c, index: x, links: map[topology.Ends]*referenceLink{}, outcomes: c.copyOutcomes(x),
+		control: make([]copyDraws, x.envelopes()), nextControl: map[typeFrom]*sim.Key{},
+	}
 	uplinks := map[sim.NodeID]*transmitter{}
 	for i := range c.Mesh.Nodes {
 		if up := c.Mesh.Nodes[i].Uplink; up.Bandwidth > 0 {
@@ -238,7 +246,7 @@ func (c *Case) newReferenceLinks() *referenceLinks {
 	lost := map[sim.NodeID]bool{} // nodes whose uplink also serves links that are not modelled
 	for _, spec := range c.Mesh.Links {
 		l := &referenceLink{MeshLink: spec, base: spec.Link, uplink: uplinks[spec.From], transmitter: transmitter{queue: spec.Queue}, choosesLate: spec.QueuePolicy != "drop_tail"}
-		l.path = "link/" + c.Mesh.Nodes[l.From].Key + "->" + c.Mesh.Nodes[l.To].Key + "/"
+		l.streams = streamsOf(c.Scenario.Seed, c.Mesh.Nodes[l.From].Key, c.Mesh.Nodes[l.To].Key)
 		ends := topology.Ends{From: l.From, To: l.To}
 		if changed[ends] || !l.readLatencyFile(c.Scenario) {
 			lost[l.From] = l.uplink != nil

@@ -19,37 +19,63 @@ type copyOutcome struct {
 
 // copyOutcomes returns them by the number of the transmission, which is the cause of
 // what follows.
-func (c *Case) copyOutcomes() []copyOutcome {
+func (c *Case) copyOutcomes(x *eventIndex) []copyOutcome {
 	of := make([]copyOutcome, c.Result.Events+1)
-	for i := range c.Events {
-		e := &c.Events[i]
-		if e.Kind == trace.EnvelopeTransmitted {
-			of[e.Seq].crossed = true
+	for i := range x.briefs {
+		b := &x.briefs[i]
+		if b.kind == trace.EnvelopeTransmitted {
+			of[b.seq].crossed = true
 			continue
 		}
-		end := &of[e.Cause]
+		end := &of[b.cause]
 		if !end.crossed {
 			continue
 		}
 		switch {
-		case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.EnvelopeForwarded,
-			e.Kind == trace.EnvelopeDropped && e.Layer == trace.Node && e.Reason != trace.NodeIsDown:
+		case b.kind == trace.EnvelopeDelivered, b.kind == trace.EnvelopeForwarded,
+			b.kind == trace.EnvelopeDropped && b.layer == trace.Node && b.reason != trace.NodeIsDown:
 			end.intact = true
-		case e.Kind != trace.EnvelopeDropped:
-		case e.Reason == trace.Loss, e.Reason == trace.BurstLoss:
-			end.lost = e.Reason
-		case e.Reason == trace.Corrupt:
+		case b.kind != trace.EnvelopeDropped:
+		case b.reason == trace.Loss, b.reason == trace.BurstLoss:
+			end.lost = b.reason
+		case b.reason == trace.Corrupt:
 			end.corrupt = true
 		}
 	}
 	return of
 }
 
+// linkStreams are the sources of a link's chance.
+type linkStreams struct{ loss, burstLoss, corrupt, duplicate, reorder, latency sim.Stream }
+
+// streamsOf returns those of the link between the nodes with two keys.
+func streamsOf(seed sim.Seed, from, to string) linkStreams {
+	of := func(what string) sim.Stream { return seed.Stream("link/" + from + "->" + to + "/" + what) }
+	return linkStreams{of("loss"), of("burst_loss"), of("corrupt"), of("duplicate"), of("reorder"), of("latency")}
+}
+
+// copyDraws is what selects the draws of a copy from a stream.
+type copyDraws struct {
+	key   sim.Key
+	copy  uint32
+	plain bool // the key is known
+}
+
+func (d copyDraws) from(s sim.Stream) uint64 { return s.Draw(d.key, d.copy) }
+
+// hit reports whether something with a chance happens to the copy.
+func (d copyDraws) hit(chance schema.Ratio, s sim.Stream) bool {
+	return chance > 0 && chance.Hit(d.from(s))
+}
+
 // stepBurst advances the burst-loss chain by one copy and reports whether a burst loses
 // it. The chain starts in the good state and depends on the order of copies, not on
 // their keys.
-func (l *referenceLink) stepBurst(seed sim.Seed) bool {
-	words := seed.Stream(l.path+"burst_loss").Block(sim.Key{N: l.copies}, 0, 0)
+func (l *referenceLink) stepBurst() bool {
+	if l.BurstLoss == (schema.BurstLoss{}) {
+		return false
+	}
+	words := l.streams.burstLoss.Block(sim.Key{N: l.copies}, 0, 0)
 	l.copies++
 	leave, lose := l.BurstLoss.P, l.BurstLoss.Good
 	if l.inBurst {
@@ -66,33 +92,31 @@ func (l *referenceLink) stepBurst(seed sim.Seed) bool {
 
 // checkPropagation checks what a link did with a copy, or with a duplicate that it
 // made.
-func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, end clock.Time, burst bool) string {
-	key, plain := w.key(e)
-	draw := func(what string) uint64 { return w.Scenario.Seed.Stream(l.path+what).Draw(key, uint32(e.Copy)) }
+func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, d copyDraws, end clock.Time, burst bool) string {
 	seen := w.outcomes[e.Seq]
 	handed := e.T
-	want, sure := seen.lost, plain && !(l.choosesLate && l.isProfile())
+	want, sure := seen.lost, d.plain && !(l.choosesLate && l.isProfile())
 	switch {
-	case sure && l.lossAt(handed).Hit(draw("loss")):
+	case sure && d.hit(l.lossAt(handed), l.streams.loss):
 		want = trace.Loss
 	case burst && (sure || seen.lost != trace.Loss):
 		want = trace.BurstLoss
 	case sure || seen.lost != trace.Loss:
 		want = trace.NoReason
 	}
-	switch damaged := plain && l.Corrupt.Hit(draw("corrupt")); {
+	switch damaged := d.plain && d.hit(l.Corrupt, l.streams.corrupt); {
 	case want != seen.lost:
 		return fmt.Sprintf("copy %d ends by %q, expected: %q", e.Copy, seen.lost, want)
-	case !plain || want != trace.NoReason:
+	case !d.plain || want != trace.NoReason:
 	case damaged && seen.intact, !damaged && seen.corrupt:
 		return fmt.Sprintf("copy %d is corrupt: %v, expected: %v", e.Copy, !damaged, damaged)
 	}
-	return w.checkArrival(l, e, end, draw, plain)
+	return w.checkArrival(l, e, d, end)
 }
 
 // checkArrival checks when a copy arrives whose transmission ended at a time, and
 // records the arrival for links that keep order.
-func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, end clock.Time, draw func(string) uint64, plain bool) string {
+func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, d copyDraws, end clock.Time) string {
 	latest := l.lastArrival
 	if w.outcomes[e.Seq].lost == trace.NoReason {
 		l.lastArrival = max(l.lastArrival, e.Arrive)
@@ -101,8 +125,8 @@ func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, end cloc
 		return "" // depends on when it was handed over, which no event says
 	}
 	lowest, highest := end, clock.Never
-	if low, high, known := l.latency(e.T, draw, plain); known && (plain || l.Reorder == 0) {
-		if l.Reorder > 0 && l.Reorder.Hit(draw("reorder")) {
+	if low, high, known := l.latency(e.T, d); known && (d.plain || l.Reorder == 0) {
+		if d.hit(l.Reorder, l.streams.reorder) {
 			low, high = 0, 0
 		}
 		lowest, highest = end.Add(low+l.clog), end.Add(high+l.clog)
@@ -121,9 +145,8 @@ func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, end cloc
 
 // checkDuplicate checks whether a link made a second copy, which the record reports
 // right after the first copy and its loss.
-func (w *referenceLinks) checkDuplicate(l *referenceLink, e *trace.Event, after []trace.Event) string {
-	key, plain := w.key(e)
-	if !plain {
+func (l *referenceLink) checkDuplicate(e *trace.Event, d copyDraws, after []trace.Event) string {
+	if !d.plain {
 		return ""
 	}
 	if len(after) > 0 && after[0].Kind == trace.EnvelopeDropped && after[0].Cause == e.Seq {
@@ -131,20 +154,27 @@ func (w *referenceLinks) checkDuplicate(l *referenceLink, e *trace.Event, after 
 	}
 	made := len(after) > 0 && after[0].Kind == trace.EnvelopeTransmitted && after[0].Copy == 1 &&
 		after[0].ID == e.ID && after[0].Node == e.Node && after[0].Peer == e.Peer && after[0].T == e.T
-	if want := l.Duplicate.Hit(w.Scenario.Seed.Stream(l.path+"duplicate").Draw(key, 0)); made != want {
+	if want := d.hit(l.Duplicate, l.streams.duplicate); made != want {
 		return fmt.Sprintf("a link makes a duplicate: %v, expected: %v", made, want)
 	}
 	return ""
 }
 
-// key returns the message's key in draws. plain is false if it can't be derived from
-// the event: several traffic entries match, or messages to several nodes share a
+// drawsFor returns the draws of a copy that a link takes.
+func (w *referenceLinks) drawsFor(e *trace.Event, envelope int32) copyDraws {
+	d := w.control[envelope]
+	if !d.plain && !e.Control {
+		d.key, d.plain = w.key(e)
+	}
+	d.copy = uint32(e.Copy)
+	return d
+}
+
+// key returns the key in draws of an application's message. plain is false if it can't be
+// derived from the event: several traffic entries match, or messages to several nodes share a
 // number.
 func (w *referenceLinks) key(e *trace.Event) (key sim.Key, plain bool) {
-	if key, known := w.control[e.ID]; known || e.Control {
-		return key, known
-	}
-	path, found := "", 0
+	key, found := sim.Key{N: uint64(e.N)}, 0
 	for i := range w.Scenario.Traffic {
 		t := &w.Scenario.Traffic[i]
 		if kind, ok := t.Kind.(schema.Requests); ok && kind.Type != e.Type {
@@ -155,12 +185,12 @@ func (w *referenceLinks) key(e *trace.Event) (key sim.Key, plain bool) {
 		}
 		switch {
 		case e.Flow.IsRow && t.File != "":
-			path = "message/" + w.Mesh.Nodes[e.Origin].Key + "/traffic/" + t.Name + "/row/" + e.Flow.Name
+			key.Source = sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/traffic/" + t.Name + "/row/" + e.Flow.Name)
 			found++
 		case !e.Flow.IsRow && t.File == "" && t.Name == e.Flow.Name && t.To.How != schema.ToEach:
-			path = "message/" + w.Mesh.Nodes[e.Origin].Key + "/traffic/" + t.Name
+			key.Source = sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/traffic/" + t.Name)
 			found++
 		}
 	}
-	return sim.Key{Source: sim.Hash(path), N: uint64(e.N)}, found == 1
+	return key, found == 1
 }

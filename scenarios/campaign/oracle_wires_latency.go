@@ -15,7 +15,7 @@ import (
 
 // latency computes the latency for a draw by the formula of its distribution: it lies
 // between low and high. known is false if it needs a draw whose key is unknown.
-func (l *referenceLink) latency(handed clock.Time, draw func(string) uint64, plain bool) (low, high time.Duration, known bool) {
+func (l *referenceLink) latency(handed clock.Time, d copyDraws) (low, high time.Duration, known bool) {
 	switch k := l.Latency.Kind.(type) {
 	case schema.ConstantLatency:
 		return k.Value, k.Value, true
@@ -23,10 +23,10 @@ func (l *referenceLink) latency(handed clock.Time, draw func(string) uint64, pla
 		now := l.rowAt(handed).latency
 		return now, now, true
 	}
-	if !plain {
+	if !d.plain {
 		return 0, 0, false
 	}
-	u := schema.Draw(draw("latency"))
+	u := schema.Draw(d.from(l.streams.latency))
 	if k, ok := l.Latency.Kind.(schema.Distribution); ok {
 		low, high = k.Formula(u, l.limits)
 		return low, high, true

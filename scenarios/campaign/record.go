@@ -24,11 +24,15 @@ type record struct {
 	analysis.Recording
 	full bool
 
-	said     map[trace.EnvelopeID]*payload
-	payloads []*payload          // by number of the event; set when first needed
-	control  map[string]*payload // by text: nodes repeat and pass on most of these
-	buffer   []byte
-	acts     []*trace.Event // see follow
+	payloads          []payload
+	said              []said
+	payloadByEnvelope []int32 // positions in payloads; set with the index
+	buffer            []byte
+	texts             strings.Builder
+	reader            jsonReader
+
+	eventIndex eventIndex
+	indexed    bool
 
 	effects   effects
 	unsteady  []bool // by node; nil: not known yet
@@ -47,16 +51,6 @@ func (r *record) Emit(e *trace.Event) {
 	default:
 		r.Recording.Emit(e)
 	}
-}
-
-// has reports whether an event of a kind occurred.
-func (r *record) has(k trace.Kind) bool {
-	for i := range r.Events {
-		if r.Events[i].Kind == k {
-			return true
-		}
-	}
-	return false
 }
 
 // heard returns who sent the message that an event hands to a protocol: in an envelope of
@@ -102,19 +96,25 @@ func (r *record) options(o scenarios.Options) scenarios.Options {
 // causedBy iterates over the events that an event caused directly, in order.
 func (r *record) causedBy(e *trace.Event) iter.Seq[*trace.Event] {
 	return func(yield func(*trace.Event) bool) {
-		if len(r.effects.first) == 0 {
-			r.index()
-		}
-		for i := r.effects.first[e.Seq]; i > 0 && yield(&r.Events[i-1]); i = r.effects.next[i] {
+		for i := r.firstEffect(e); i > 0 && yield(&r.Events[i-1]); i = r.effects.next[i] {
 		}
 	}
 }
 
-// index finds the effects of each event. Events are numbered from 1, without gaps.
-func (r *record) index() {
-	f := effects{zeroed(r.effects.first, len(r.Events)+1), zeroed(r.effects.next, len(r.Events)+1)}
-	for i := len(r.Events); i > 0; i-- {
-		cause := r.Events[i-1].Cause
+// firstEffect returns the number of the first event that an event caused; 0: none.
+func (r *record) firstEffect(e *trace.Event) int32 {
+	if len(r.effects.first) == 0 {
+		r.findEffects()
+	}
+	return r.effects.first[e.Seq]
+}
+
+// findEffects finds the effects of each event. Events are numbered from 1, without gaps.
+func (r *record) findEffects() {
+	briefs := r.index().briefs
+	f := effects{zeroed(r.effects.first, len(briefs)+1), zeroed(r.effects.next, len(briefs)+1)}
+	for i := len(briefs); i > 0; i-- {
+		cause := briefs[i-1].cause
 		f.next[i], f.first[cause] = f.first[cause], int32(i)
 	}
 	r.effects = f
@@ -137,21 +137,45 @@ func object(e *trace.Event, format string, args ...any) *objection {
 	return &objection{e, fmt.Sprintf(format, args...)}
 }
 
-// follow hands what honest nodes do to a rule, until it objects.
-func (r *record) follow(take func(*trace.Event) *objection) *objection {
-	if len(r.acts) == 0 {
-		for i := range r.Events {
-			if e := &r.Events[i]; e.Node >= 0 && e.Kind != trace.EnvelopeTransmitted && r.honest(e.Node) {
-				r.acts = append(r.acts, e)
-			}
-		}
-	}
-	for _, e := range r.acts {
-		if o := take(e); o != nil {
+// followAll hands the events about some topics to a rule, until it objects.
+func (r *record) followAll(about topics, take func(*trace.Event) *objection) *objection {
+	for i := range r.index().about(about) {
+		if o := take(&r.Events[i]); o != nil {
 			return o
 		}
 	}
 	return nil
+}
+
+// followHonest is followAll for the events of honest nodes.
+func (r *record) followHonest(about topics, take func(*trace.Event) *objection) *objection {
+	for i, b := range r.index().about(about) {
+		if b.node < 0 || !r.honest(b.node) {
+			continue
+		}
+		if o := take(&r.Events[i]); o != nil {
+			return o
+		}
+	}
+	return nil
+}
+
+// followSteady is followHonest without the nodes whose clocks are not right.
+func (r *record) followSteady(about topics, take func(*trace.Event) *objection) *objection {
+	for i, b := range r.index().about(about) {
+		if b.node < 0 || !r.honest(b.node) || !r.steady(b.node) {
+			continue
+		}
+		if o := take(&r.Events[i]); o != nil {
+			return o
+		}
+	}
+	return nil
+}
+
+// follow is followHonest for all that nodes do.
+func (r *record) follow(take func(*trace.Event) *objection) *objection {
+	return r.followHonest(everyKind&^kinds(trace.EnvelopeTransmitted), take)
 }
 
 // prompt returns the event of this instant at the same node that caused an event; nil if it
@@ -165,8 +189,8 @@ func (r *record) prompt(e *trace.Event) *trace.Event {
 
 // causes reports whether an event directly causes one of a kind.
 func (r *record) causes(e *trace.Event, k trace.Kind) bool {
-	for effect := range r.causedBy(e) {
-		if effect.Kind == k && effect.T == e.T {
+	for i := r.firstEffect(e); i > 0; i = r.effects.next[i] {
+		if effect := &r.eventIndex.briefs[i-1]; effect.kind == k && effect.t == e.T {
 			return true
 		}
 	}
@@ -184,16 +208,6 @@ func forgetPeers[V any](table map[pair]V, node sim.NodeID) {
 // jitterOf returns how much a jittered wait may differ, rounding included.
 func jitterOf(wait time.Duration, share schema.Ratio) time.Duration {
 	return time.Duration(sim.ScaleHalfUp(uint64(wait), uint64(share), uint64(sim.One))) + 2
-}
-
-// followSteady is follow without the nodes whose clocks are not right.
-func (r *record) followSteady(take func(*trace.Event) *objection) *objection {
-	return r.follow(func(e *trace.Event) *objection {
-		if !r.steady(e.Node) {
-			return nil
-		}
-		return take(e)
-	})
 }
 
 // steady reports whether a node measures time as the run does: its clock is right, and it
@@ -235,19 +249,23 @@ func (r *record) atRestart(e *trace.Event) bool {
 // honest reports whether a node is no adversary.
 func (r *record) honest(node sim.NodeID) bool {
 	if r.dishonest == nil {
-		r.dishonest = make([]bool, len(r.mesh.Nodes))
-		for _, a := range r.result.Adversaries {
-			for _, id := range a.Nodes {
-				if node, ok := r.mesh.Lookup(id); ok {
-					r.dishonest[node] = true
-				}
-			}
-		}
-		for i, n := range r.mesh.Nodes {
-			r.dishonest[i] = r.dishonest[i] || n.Host != ""
-		}
+		r.findDishonest()
 	}
 	return !r.dishonest[node]
+}
+
+func (r *record) findDishonest() {
+	r.dishonest = make([]bool, len(r.mesh.Nodes))
+	for _, a := range r.result.Adversaries {
+		for _, id := range a.Nodes {
+			if node, ok := r.mesh.Lookup(id); ok {
+				r.dishonest[node] = true
+			}
+		}
+	}
+	for i, n := range r.mesh.Nodes {
+		r.dishonest[i] = r.dishonest[i] || n.Host != ""
+	}
 }
 
 // obeys reports whether a node does what an operator tells it with an event.

@@ -1,9 +1,8 @@
 package campaign
 
 import (
-	"cmp"
-
-	"github.com/tidwall/gjson"
+	"bytes"
+	"strings"
 
 	"meshsim/mesh"
 	"meshsim/trace"
@@ -13,11 +12,19 @@ import (
 // that text and not the values behind it, so that they see what another implementation would.
 type payload struct {
 	text    string
-	builtIn bool // a protocol wrote it, not an operator
+	commas  int32 // see form
+	builtIn bool  // a protocol wrote it, not an operator
+	isCIP   bool
 
-	// parsed is what textOf has read. Most messages are needed several times: where they are sent,
-	// and where they arrive.
+	// parsed is what has been read of the text. Most messages are needed several times: where
+	// they are sent, and where they arrive.
 	parsed any
+}
+
+// said is the envelope of a payload.
+type said struct {
+	id      uint64 // its hash
+	payload int32  // position in record.payloads
 }
 
 // hear keeps the payload of a protocol's message.
@@ -26,42 +33,68 @@ func (r *record) hear(e *mesh.Envelope) {
 		return
 	}
 	r.buffer = e.Payload.AppendJSON(r.buffer[:0])
-	if e.Control {
-		if p := r.control[string(r.buffer)]; p != nil {
-			r.said[e.ID] = p
-			return
-		}
-	}
-	p := &payload{text: string(r.buffer)}
+	builtIn := true
 	switch e.Payload.(type) {
 	case mesh.RawPayload, *mesh.OpenPayload:
-	default:
-		p.builtIn = true
+		builtIn = false
 	}
-	if e.Control {
-		r.control[p.text] = p
+	// Routing says the same to one neighbour after the other.
+	if last := len(r.payloads) - 1; last < 0 || r.payloads[last].text != string(r.buffer) || r.payloads[last].builtIn != builtIn {
+		text := r.keep(r.buffer)
+		r.payloads = append(r.payloads, payload{
+			text: text, commas: int32(bytes.Count(r.buffer, []byte{','})), builtIn: builtIn, isCIP: strings.HasPrefix(text, `{"cip":`),
+		})
 	}
-	r.said[e.ID] = p
+	r.said = append(r.said, said{e.ID.Hash(), int32(len(r.payloads) - 1)})
+}
+
+// textsAtOnce is for how many bytes of texts a record allocates at a time.
+const textsAtOnce = 32 << 10
+
+// keep is string(text) without an allocation for each text.
+func (r *record) keep(text []byte) string {
+	if r.texts.Cap()-r.texts.Len() < len(text) {
+		r.texts.Reset()
+		r.texts.Grow(max(len(text), textsAtOnce))
+	}
+	start := r.texts.Len()
+	r.texts.Write(text)
+	return r.texts.String()[start:]
+}
+
+// numberPayloads gives the first numbers to the envelopes that have a payload.
+func (r *record) numberPayloads() {
+	r.payloadByEnvelope = r.payloadByEnvelope[:0]
+	for _, s := range r.said {
+		if n, isNew := r.eventIndex.envelopeNumbers.number(s.id); isNew {
+			r.payloadByEnvelope = append(r.payloadByEnvelope, s.payload)
+		} else {
+			r.payloadByEnvelope[n] = s.payload
+		}
+	}
 }
 
 // noPayload stands for that of an event which is about no message of a protocol.
 var noPayload = &payload{}
 
-// payloadOf returns the payload of the message that an event is about.
-func (r *record) payloadOf(e *trace.Event) *payload {
-	if len(r.payloads) == 0 {
-		r.payloads = zeroed(r.payloads, len(r.Events)+1)
+// payloadIn returns the payload of the envelope with a number.
+func (r *record) payloadIn(envelope int32) *payload {
+	if int(envelope) >= len(r.payloadByEnvelope) {
+		return noPayload
 	}
-	if r.payloads[e.Seq] == nil {
-		r.payloads[e.Seq] = cmp.Or(r.said[e.ID], noPayload)
-	}
-	return r.payloads[e.Seq]
+	return &r.payloads[r.payloadByEnvelope[envelope]]
 }
 
-// text is a message as far as rules need it. read takes one member of its JSON object.
+// envelopeOf returns the number of the id that an event has.
+func (r *record) envelopeOf(e *trace.Event) int32 { return r.index().briefs[e.Seq-1].envelope }
+
+// payloadOf returns the payload of the message that an event is about.
+func (r *record) payloadOf(e *trace.Event) *payload { return r.payloadIn(r.envelopeOf(e)) }
+
+// text is a message as far as rules need it. read takes it from its JSON object.
 type text[T any] interface {
 	*T
-	read(key string, v gjson.Result)
+	read(*jsonReader)
 }
 
 // textOf returns the message that an event is about, which must not be changed; nil if it
@@ -71,23 +104,14 @@ func textOf[T any, P text[T]](r *record, e *trace.Event) *T {
 	if t, ok := p.parsed.(*T); ok || p == noPayload {
 		return t
 	}
-	t := readText[T, P](gjson.Parse(p.text))
-	p.parsed = &t
-	return &t
-}
-
-// readText reads a JSON object.
-func readText[T any, P text[T]](object gjson.Result) (t T) {
-	for key, v := range object.ForEach {
-		P(&t).read(key.Str, v)
-	}
+	t := new(T)
+	P(t).read(r.readerOf(p))
+	p.parsed = t
 	return t
 }
 
-// readList reads each element of a JSON array.
-func readList[T any](array gjson.Result, read func(gjson.Result) T) (all []T) {
-	for _, v := range array.ForEach {
-		all = append(all, read(v))
-	}
-	return all
+// readerOf returns a reader at the start of a payload. It is valid until the next call.
+func (r *record) readerOf(p *payload) *jsonReader {
+	r.reader = jsonReader{text: p.text}
+	return &r.reader
 }

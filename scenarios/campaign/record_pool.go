@@ -6,7 +6,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
 	"meshsim/trace/analysis"
 )
 
@@ -17,7 +16,6 @@ var released = sync.Pool{New: func() any { return new(record) }}
 func newRecord(s *scenarios.Scenario, m *scenarios.Mesh) *record {
 	r := released.Get().(*record)
 	r.scenario, r.mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
-	r.said, r.control = map[trace.EnvelopeID]*payload{}, map[string]*payload{}
 	return r
 }
 
@@ -25,8 +23,9 @@ func newRecord(s *scenarios.Scenario, m *scenarios.Mesh) *record {
 func (r *record) release() {
 	clear(r.payloads)
 	*r = record{
-		Recording: analysis.Recording{Events: r.Events[:0]}, payloads: r.payloads[:0], buffer: r.buffer, acts: r.acts[:0],
-		effects: effects{r.effects.first[:0], r.effects.next[:0]},
+		Recording: analysis.Recording{Events: r.Events[:0]},
+		payloads:  r.payloads[:0], said: r.said[:0], payloadByEnvelope: r.payloadByEnvelope, buffer: r.buffer,
+		eventIndex: r.eventIndex, effects: effects{r.effects.first[:0], r.effects.next[:0]},
 	}
 	released.Put(r)
 }

@@ -1,10 +1,7 @@
 package campaign
 
 import (
-	"strings"
 	"time"
-
-	"github.com/tidwall/gjson"
 
 	"meshsim/clock"
 	"meshsim/sim"
@@ -38,71 +35,86 @@ type cipText struct {
 // cip returns the CIP message that an event is about, or nil.
 func (r *record) cip(e *trace.Event) *cipText {
 	p := r.payloadOf(e)
-	if p.parsed == nil && strings.HasPrefix(p.text, `{"cip":`) {
-		p.parsed = r.readCIP(gjson.Parse(p.text))
+	if p.parsed == nil && p.isCIP {
+		p.parsed = r.readCIP(r.readerOf(p))
 	}
 	t, _ := p.parsed.(*cipText)
 	return t
 }
 
-func (r *record) readCIP(message gjson.Result) *cipText {
+func (r *record) readCIP(j *jsonReader) *cipText {
 	t := &cipText{sender: sim.NoNode}
-	for key, v := range message.ForEach {
-		switch key.Str {
+	for key := range j.members {
+		switch key {
 		case "msg_id":
-			t.id = v.Str
+			t.id = j.string()
 		case "payload":
-			t.readPayload(r, v)
+			t.readPayload(r, j)
 		case "sender":
-			if node, ok := r.mesh.Lookup(v.Get("agent_id").Str); ok {
-				t.sender, t.fingerprint = node, v.Get("fingerprint").Str
-			}
+			t.readSender(r, j)
 		case "timestamp":
-			t.timestamp = r.timeOf(v)
+			t.timestamp = r.readTime(j)
 		}
 	}
 	return t
 }
 
-func (t *cipText) readPayload(r *record, payload gjson.Result) {
-	for key, v := range payload.ForEach {
-		switch key.Str {
+func (t *cipText) readSender(r *record, j *jsonReader) {
+	var name, fingerprint string
+	for key := range j.members {
+		switch key {
+		case "agent_id":
+			name = j.string()
+		case "fingerprint":
+			fingerprint = j.string()
+		}
+	}
+	if node, ok := r.mesh.Lookup(name); ok {
+		t.sender, t.fingerprint = node, fingerprint
+	}
+}
+
+func (t *cipText) readPayload(r *record, j *jsonReader) {
+	for key := range j.members {
+		switch key {
 		case "session_nonce":
-			t.nonce = v.Str
+			t.nonce = j.string()
 		case "in_reply_to", "fact_ref":
-			t.inReplyTo = v.Str
+			t.inReplyTo = j.string()
 		case "answer":
-			t.answer = v.Str
+			t.answer = j.string()
 		case "goal":
-			t.goal = v.Str
+			t.goal = j.string()
 		case "decision":
-			t.choice = v.Get("choice").Str
+			t.choice = readMember(j, "choice", (*jsonReader).string)
 		case "incarnation":
-			t.incarnation = v.Int()
+			t.incarnation = j.int()
 		case "retry_after":
-			t.retryAfter = time.Duration(v.Int()) * time.Millisecond
+			t.retryAfter = time.Duration(j.int()) * time.Millisecond
 		case "proposal", "nonce":
-			t.request = v.Str
+			t.request = j.string()
 		case "topic":
-			t.topic = v.Str
+			t.topic = j.string()
 		case "expires":
-			t.expires = r.timeOf(v)
+			t.expires = r.readTime(j)
 		case "fact":
-			t.fact = v.Get("statement").Str
+			t.fact = readMember(j, "statement", (*jsonReader).string)
 		case "holds":
-			t.holds = v.Bool()
+			t.holds = j.bool()
 		case "version":
-			t.version = v.Int()
+			t.version = j.int()
 		case "relay_of":
-			t.relayed = r.readCIP(v)
+			t.relayed = r.readCIP(j)
 		case "reason":
-			t.reason = v.Str
+			t.reason = j.string()
 		}
 	}
 }
 
-func (r *record) timeOf(date gjson.Result) clock.Time {
-	return clock.Time(date.Time().Sub(r.scenario.Epoch))
+// readTime reads a date as a time of the run. Anything else is long before the run.
+func (r *record) readTime(j *jsonReader) clock.Time {
+	date, _ := time.Parse(time.RFC3339, j.string())
+	return clock.Time(date.Sub(r.scenario.Epoch))
 }
 
 // segmentText is a segment of a session.
@@ -122,33 +134,50 @@ func (r *record) segment(e *trace.Event) *segmentText {
 	return textOf[segmentText](r, e)
 }
 
-func (g *segmentText) read(key string, v gjson.Result) {
-	switch key {
-	case "ack":
-		g.Ack = v.Uint()
-	case "attempt":
-		g.Attempt = v.Uint()
-	case "credit":
-		g.Credit = v.Uint()
-	case "number":
-		g.Number = v.Uint()
-	case "seq":
-		g.Seq = v.Uint()
-	case "size":
-		g.Size = v.Uint()
-	case "retry":
-		g.Retry = v.Uint()
-	case "retry_echo":
-		g.RetryEcho = v.Uint()
-	case "from":
-		g.From = v.Get("incarnation").Uint()
-	case "to":
-		g.To = v.Get("incarnation").Uint()
-	case "message":
-		g.Message = v.Get("id").Str
-	case "sack":
-		g.Sack = readList(v, func(r gjson.Result) [2]uint64 { return [2]uint64{r.Get("0").Uint(), r.Get("1").Uint()} })
+func (g *segmentText) read(j *jsonReader) {
+	for key := range j.members {
+		switch key {
+		case "ack":
+			g.Ack = j.uint()
+		case "attempt":
+			g.Attempt = j.uint()
+		case "credit":
+			g.Credit = j.uint()
+		case "number":
+			g.Number = j.uint()
+		case "seq":
+			g.Seq = j.uint()
+		case "size":
+			g.Size = j.uint()
+		case "retry":
+			g.Retry = j.uint()
+		case "retry_echo":
+			g.RetryEcho = j.uint()
+		case "from":
+			g.From = readMember(j, "incarnation", (*jsonReader).uint)
+		case "to":
+			g.To = readMember(j, "incarnation", (*jsonReader).uint)
+		case "message":
+			g.Message = readID(j)
+		case "sack":
+			g.Sack = readList(j, readRange)
+		}
 	}
+}
+
+// readID reads the id of a message or record.
+func readID(j *jsonReader) string { return readMember(j, "id", (*jsonReader).string) }
+
+// readRange reads the ends of a range of sequence numbers.
+func readRange(j *jsonReader) (ends [2]uint64) {
+	i := 0
+	for range j.elements {
+		if i < len(ends) {
+			ends[i] = j.uint()
+		}
+		i++
+	}
+	return ends
 }
 
 // helloText is a ROUTE_HELLO.
@@ -157,12 +186,14 @@ type helloText struct {
 	Seqno uint64
 }
 
-func (t *helloText) read(key string, v gjson.Result) {
-	switch key {
-	case "heard":
-		t.Heard = readList(v, gjson.Result.String)
-	case "seqno":
-		t.Seqno = v.Uint()
+func (t *helloText) read(j *jsonReader) {
+	for key := range j.members {
+		switch key {
+		case "heard":
+			t.Heard = readList(j, (*jsonReader).string)
+		case "seqno":
+			t.Seqno = j.uint()
+		}
 	}
 }
 
@@ -179,26 +210,31 @@ type advertLink struct {
 	To   string
 }
 
-func (t *advertText) read(key string, v gjson.Result) {
-	switch key {
-	case "age_ns":
-		t.Age = time.Duration(v.Int())
-	case "links":
-		t.Links = readList(v, readText[advertLink])
-	case "origin":
-		t.Origin = v.Str
-	case "seqno":
-		t.Seqno = v.Uint()
+func (t *advertText) read(j *jsonReader) {
+	for key := range j.members {
+		switch key {
+		case "age_ns":
+			t.Age = time.Duration(j.int())
+		case "links":
+			t.Links = readList(j, readAdvertLink)
+		case "origin":
+			t.Origin = j.string()
+		case "seqno":
+			t.Seqno = j.uint()
+		}
 	}
 }
 
-func (l *advertLink) read(key string, v gjson.Result) {
-	switch key {
-	case "cost_ns":
-		l.Cost = time.Duration(v.Int())
-	case "to":
-		l.To = v.Str
+func readAdvertLink(j *jsonReader) (l advertLink) {
+	for key := range j.members {
+		switch key {
+		case "cost_ns":
+			l.Cost = time.Duration(j.int())
+		case "to":
+			l.To = j.string()
+		}
 	}
+	return l
 }
 
 // vectorsText is a DISTANCE_VECTOR.
@@ -210,19 +246,25 @@ type vectorText struct {
 	Metric      time.Duration
 }
 
-func (t *vectorsText) read(key string, v gjson.Result) {
-	if key == "routes" {
-		t.Routes = readList(v, readText[vectorText])
+func (t *vectorsText) read(j *jsonReader) {
+	for key := range j.members {
+		if key == "routes" {
+			t.Routes = readList(j, readVector)
+		}
 	}
 }
 
-func (t *vectorText) read(key string, v gjson.Result) {
-	switch key {
-	case "destination":
-		t.Destination = v.Str
-	case "metric_ns":
-		t.Offered, t.Metric = v.Type == gjson.Number, time.Duration(v.Int())
+func readVector(j *jsonReader) (t vectorText) {
+	for key := range j.members {
+		switch key {
+		case "destination":
+			t.Destination = j.string()
+		case "metric_ns":
+			t.Offered = j.atNumber()
+			t.Metric = time.Duration(j.int())
+		}
 	}
+	return t
 }
 
 // syncText is a request for records, or an answer.
@@ -231,20 +273,22 @@ type syncText struct {
 	Chunk                            []string // ids of the records
 }
 
-func (t *syncText) read(key string, v gjson.Result) {
-	switch key {
-	case "end":
-		t.End = v.Uint()
-	case "limit":
-		t.Limit = v.Uint()
-	case "log":
-		t.Log = v.Uint()
-	case "position":
-		t.Position = v.Uint()
-	case "since":
-		t.Since = v.Uint()
-	case "chunk":
-		t.Chunk = readList(v, func(record gjson.Result) string { return record.Get("id").Str })
+func (t *syncText) read(j *jsonReader) {
+	for key := range j.members {
+		switch key {
+		case "end":
+			t.End = j.uint()
+		case "limit":
+			t.Limit = j.uint()
+		case "log":
+			t.Log = j.uint()
+		case "position":
+			t.Position = j.uint()
+		case "since":
+			t.Since = j.uint()
+		case "chunk":
+			t.Chunk = readList(j, readID)
+		}
 	}
 }
 
@@ -258,26 +302,33 @@ type bodyText struct {
 	Decision  string
 }
 
-func (t *bodyText) read(key string, payload gjson.Result) {
-	if key != "payload" {
-		return
+func (t *bodyText) read(j *jsonReader) {
+	for key := range j.members {
+		if key == "payload" {
+			t.readPayload(j)
+		}
 	}
-	for key, v := range payload.ForEach {
-		switch key.Str {
+}
+
+func (t *bodyText) readPayload(j *jsonReader) {
+	for key := range j.members {
+		switch key {
 		case "claims", "conflicts":
-			t.Fact += strings.Join(readList(v, gjson.Result.String), "")
+			for range j.elements {
+				t.Fact += j.string()
+			}
 		case "statement":
-			t.Fact += v.Str
+			t.Fact += j.string()
 		case "query":
-			t.Query = v.Str
+			t.Query = j.string()
 		case "holds":
-			t.Holds = v.Bool()
+			t.Holds = j.bool()
 		case "id":
-			t.ID = v.Str
+			t.ID = j.string()
 		case "in_reply_to":
-			t.InReplyTo = v.Str
+			t.InReplyTo = j.string()
 		case "decision":
-			t.Decision = v.Str
+			t.Decision = j.string()
 		}
 	}
 }

@@ -18,16 +18,18 @@ func claims(r *record) *objection {
 		return nil
 	}
 	m := &claimsModel{judgementModel: newJudgementModel(r), waiting: map[sim.NodeID][]*claim{}, accepted: map[sim.NodeID]map[string]bool{}, overloaded: map[sim.NodeID]bool{}, down: map[sim.NodeID]bool{}}
-	for i := range r.Events {
-		e := &r.Events[i]
-		if e.Node < 0 || !r.honest(e.Node) {
-			continue
-		}
+	o := r.followHonest(trustTopics|kinds(trace.NodeDown, trace.ClaimReceived, trace.ClaimResolved)|lipMessages, func(e *trace.Event) *objection {
 		if o := m.settle(e.T); o != nil {
 			return o
 		}
-		if o := m.take(e); o != nil {
-			return o
+		return m.take(e)
+	})
+	if o != nil {
+		return o
+	}
+	for _, last := range slices.Backward(r.index().briefs) {
+		if last.node >= 0 && r.honest(last.node) {
+			return m.settle(last.t)
 		}
 	}
 	return nil
@@ -45,7 +47,7 @@ type claim struct {
 type claimsModel struct {
 	*judgementModel
 	now        clock.Time
-	touched    []sim.NodeID // nodes of which something happened in this instant
+	touched    []sim.NodeID // nodes at which something may have changed in this instant
 	waiting    map[sim.NodeID][]*claim
 	accepted   map[sim.NodeID]map[string]bool // what nodes hold by claims, by fact
 	overloaded map[sim.NodeID]bool
@@ -115,9 +117,6 @@ func (m *claimsModel) voices(node sim.NodeID, c *claim, agree bool) (n int) {
 }
 
 func (m *claimsModel) take(e *trace.Event) *objection {
-	if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeForwarded {
-		return nil
-	}
 	if o := m.judgementModel.take(e); o != nil {
 		return nil // another rule says so
 	}

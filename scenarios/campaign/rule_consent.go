@@ -12,7 +12,7 @@ import (
 // those: docs/protocols.md, "Consent".
 func consent(r *record) *objection {
 	m := &consentModel{r, map[sim.NodeID]human{}, map[[2]sim.NodeID]*request{}, map[[2]sim.NodeID]bool{}, map[sim.NodeID]bool{}}
-	return r.follow(m.take)
+	return r.followHonest(kinds(trace.NodeUp, trace.TrustUpdated, trace.Action)|hcpMessages, m.take)
 }
 
 // human is the state of a node's human.

@@ -17,7 +17,8 @@ func decay(r *record) *objection {
 	}
 	heard, trusted, started := map[pair]clock.Time{}, map[pair]clock.Time{}, map[sim.NodeID]clock.Time{}
 	silence := func(of pair, now clock.Time) time.Duration { return now.Sub(max(heard[of], started[of[0]])) }
-	return r.followSteady(func(e *trace.Event) *objection {
+	about := kinds(trace.NodeUp, trace.TrustUpdated, trace.Action, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped)
+	return r.followSteady(about, func(e *trace.Event) *objection {
 		switch of := (pair{e.Node, e.Peer}); {
 		case e.Kind == trace.NodeUp:
 			started[e.Node] = e.T

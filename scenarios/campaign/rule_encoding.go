@@ -11,7 +11,6 @@ import (
 	"github.com/tidwall/gjson"
 
 	"meshsim/mesh"
-	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -19,7 +18,7 @@ import (
 // encoding reads the first message of each form in a run.
 type form struct {
 	typ    string
-	commas int
+	commas int32
 }
 
 // mostCommas is more than a message has without a long list.
@@ -27,12 +26,8 @@ const mostCommas = 32
 
 // encoding checks how messages are written: docs/protocols.md, "Envelope" and "Handshake".
 func encoding(r *record) *objection {
-	read := map[form]bool{}
-	return r.follow(func(e *trace.Event) *objection {
-		to, ok := says(e)
-		if !ok && e.Kind != trace.EnvelopeSent { // segments with data, too
-			return nil
-		}
+	read, outline := map[form]bool{}, outline{}
+	return r.followHonest(kinds(trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *objection {
 		if e.ID[6]>>4 != 4 || e.ID[8]>>6 != 2 {
 			return object(e, "the id of a message is no UUID of version 4")
 		}
@@ -40,10 +35,10 @@ func encoding(r *record) *objection {
 		if !p.builtIn {
 			return nil
 		}
-		if e.Flow.Name == "" && !mesh.ForApplications(e.Type) && e.Type != "RTT_DATA" && e.Size != int64(len(p.text)) {
+		if e.Size != int64(len(p.text)) && e.Flow.Name == "" && e.Type != "RTT_DATA" && !mesh.ForApplications(e.Type) {
 			return object(e, "a %s of %s has the size %d, and its payload has %d bytes", e.Type, r.name(e.Node), e.Size, len(p.text))
 		}
-		f := form{e.Type, min(strings.Count(p.text, ","), mostCommas)}
+		f := form{e.Type, min(p.commas, mostCommas)}
 		if read[f] {
 			return nil
 		}
@@ -51,28 +46,72 @@ func encoding(r *record) *objection {
 		if !gjson.Valid(p.text) {
 			return object(e, "the payload of a %s of %s is no JSON: %s", e.Type, r.name(e.Node), p.text)
 		}
-		text := gjson.Parse(p.text)
-		if what := cmp.Or(unsorted(text), missingMember(e.Type, text), r.untrueHead(e, to, text)); what != "" {
+		outline = outline[:0].add(r.readerOf(p), topLevel)
+		if what := cmp.Or(outline.unsorted(), outline.missing(e.Type), r.untrueHead(e, outline)); what != "" {
 			return object(e, "a %s of %s %s", e.Type, r.name(e.Node), what)
 		}
 		return nil
 	})
 }
 
-// unsorted names a member that is not in the order of canonical JSON, or returns "".
-func unsorted(v gjson.Result) string {
-	if v.Type != gjson.JSON {
-		return ""
+// outline lists the members of all objects in a message, in the order of its text.
+type outline []member
+
+type member struct {
+	key    string
+	before string // the key before it in its object
+	value  string // if it is a string
+	within int    // position of the member whose value its object is
+}
+
+// Values of member.within for objects that are the value of no member.
+const (
+	topLevel = -1
+	inList   = -2
+)
+
+// add adds the members in the next value.
+func (o outline) add(j *jsonReader, within int) outline {
+	switch j.peek() {
+	case '{':
+		before := ""
+		for key := range j.members {
+			o = append(o, member{key: key, before: before, within: within})
+			o, before = o.add(j, len(o)-1), key
+		}
+	case '[':
+		for range j.elements {
+			o = o.add(j, inList)
+		}
+	case '"':
+		if within >= 0 {
+			o[within].value = j.string()
+		}
 	}
-	last := ""
-	for key, member := range v.ForEach {
-		if last != "" && key.Str <= last {
-			return fmt.Sprintf("has the member %q after %q", key.Str, last)
+	return o
+}
+
+// find returns the member at a path such as sender.pubkey.
+func (o outline) find(path string) (m member, found bool) {
+	at := topLevel
+	for key := range strings.SplitSeq(path, ".") {
+		within := at
+		for at++; at < len(o) && (o[at].within != within || o[at].key != key); {
+			at++
 		}
-		if what := unsorted(member); what != "" {
-			return what
+		if at == len(o) {
+			return member{}, false
 		}
-		last = key.Str
+	}
+	return o[at], true
+}
+
+// unsorted names a member that is not in the order of canonical JSON, or returns "".
+func (o outline) unsorted() string {
+	for _, m := range o {
+		if m.before != "" && m.key <= m.before {
+			return fmt.Sprintf("has the member %q after %q", m.key, m.before)
+		}
 	}
 	return ""
 }
@@ -112,9 +151,10 @@ var members = sync.OnceValue(func() map[string][]string {
 	return all
 })
 
-func missingMember(typ string, text gjson.Result) string {
+// missing names a member that a message of a type lacks, or returns "".
+func (o outline) missing(typ string) string {
 	for _, path := range members()[typ] {
-		if !text.Get(path).Exists() {
+		if _, found := o.find(path); !found {
 			return "lacks the member " + path
 		}
 	}
@@ -122,14 +162,17 @@ func missingMember(typ string, text gjson.Result) string {
 }
 
 // untrueHead compares what a CIP message says of itself with the event that sends it.
-func (r *record) untrueHead(e *trace.Event, to sim.NodeID, text gjson.Result) string {
+func (r *record) untrueHead(e *trace.Event, o outline) string {
 	said := r.cip(e)
 	if said == nil {
 		return ""
 	}
-	key, _ := base64.StdEncoding.DecodeString(text.Get("sender.pubkey").Str)
+	to, _ := says(e)
+	pubkey, _ := o.find("sender.pubkey")
+	receiver, _ := o.find("receiver.agent_id")
+	key, _ := base64.StdEncoding.DecodeString(pubkey.value)
 	switch {
-	case said.sender != e.Node || text.Get("receiver.agent_id").Str != r.name(to):
+	case said.sender != e.Node || receiver.value != r.name(to):
 		return "names another sender or receiver"
 	case said.fingerprint != fmt.Sprintf("%x", sha256.Sum256(key)):
 		return "has a fingerprint that is not the SHA-256 of its key"

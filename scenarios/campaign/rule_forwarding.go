@@ -16,19 +16,16 @@ import (
 // a node sends on or drops, and compares its next hops with those of the strategy.
 func forwarding(r *record) *objection {
 	m := newForwardingModel(r)
-	for i := range r.Events {
-		e := &r.Events[i]
+	changes := kinds(trace.FaultBegin, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.TrustUpdated)
+	return r.followAll(changes|kinds(trace.EnvelopeSent, trace.EnvelopeForwarded)|rejections, func(e *trace.Event) *objection {
 		if m.changesLatency(e) {
 			m.means = nil
 		}
 		if e.Node < 0 {
-			continue
+			return nil
 		}
-		if o := m.take(e); o != nil {
-			return o
-		}
-	}
-	return nil
+		return m.take(e)
+	})
 }
 
 type forwardingModel struct {
@@ -104,13 +101,7 @@ func (m *forwardingModel) changesLatency(e *trace.Event) bool {
 }
 
 // isControl reports whether an envelope only goes to neighbours.
-func isControl(e *trace.Event) bool {
-	switch e.Type {
-	case "ROUTE_HELLO", "LINK_STATE", "DISTANCE_VECTOR", "SEQNO_REQUEST":
-		return e.Flow == trace.Flow{}
-	}
-	return false
-}
+func isControl(e *trace.Event) bool { return isRouting(e.Type) && e.Flow == trace.Flow{} }
 
 // passes checks an envelope that a node sends or passes on.
 func (m *forwardingModel) passes(e *trace.Event) *objection {

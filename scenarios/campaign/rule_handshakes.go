@@ -13,7 +13,8 @@ import (
 // table of states: docs/protocols.md, "Handshake states".
 func handshakes(r *record) *objection {
 	m := &handshakeModel{record: r, ends: map[[2]sim.NodeID]*handshakeEnd{}, overloaded: map[sim.NodeID]bool{}}
-	return r.followSteady(m.take)
+	about := kinds(trace.NodeUp, trace.HandshakeStarted, trace.HandshakeCompleted, trace.HandshakeFailed, trace.SessionOpen, trace.Action)
+	return r.followSteady(about|saidCIP|heardCIP, m.take)
 }
 
 // handshakeEnd is what one end of a handshake has said.

@@ -17,8 +17,11 @@ func judgements(r *record) *objection {
 		return nil
 	}
 	m := newJudgementModel(r)
-	return r.follow(m.take)
+	return r.followHonest(trustTopics|heardCIP, m.take)
 }
+
+// trustTopics are those from which judgementModel learns whom nodes trust, and who is proven.
+var trustTopics = kinds(trace.NodeUp, trace.HandshakeCompleted, trace.Action, trace.TrustUpdated)
 
 // belief is what a node knows of a fact at first hand.
 type belief struct{ knows, holds bool }

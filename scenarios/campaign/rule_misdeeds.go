@@ -12,11 +12,11 @@ import (
 // what they alter is refused: docs/protocols.md, "Adversaries".
 func misdeeds(r *record) *objection {
 	for i, plan := range r.scenario.Misconducts(r.mesh) {
-		for k := range r.Events {
-			e := &r.Events[k]
-			if !e.Kind.OfEnvelope() || e.Kind == trace.EnvelopeTransmitted || e.Layer == trace.Wire || !slices.Contains(plan.Nodes, e.Node) || !r.steady(e.Node) {
+		for k, b := range r.index().about(kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+			if b.layer == trace.Wire || !slices.Contains(plan.Nodes, b.node) || !r.steady(b.node) {
 				continue
 			}
+			e := &r.Events[k]
 			arrived := e.T.Add(-e.Kept)
 			if o := r.misdeed(e, r.scenario.Adversaries[i].Behaviour, plan.From <= arrived && arrived < plan.To); o != nil {
 				return o

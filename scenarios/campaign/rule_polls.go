@@ -19,7 +19,7 @@ func polls(r *record) *objection {
 		about string
 	}
 	m, asked := newJudgementModel(r), map[question][]sim.NodeID{}
-	return r.followSteady(func(e *trace.Event) *objection {
+	return r.followSteady(kinds(trace.NodeUp, trace.TrustUpdated, trace.Action)|saidCIP|lipMessages, func(e *trace.Event) *objection {
 		m.followLevels(e)
 		to, ok := says(e)
 		if !ok || !r.payloadOf(e).builtIn {

@@ -17,7 +17,9 @@ func queues(r *record) *objection {
 		return nil
 	}
 	m := &queueModel{record: r, ends: map[[2]sim.NodeID]*queueEnd{}}
-	if o := r.follow(m.take); o != nil {
+	changes := kinds(trace.NodeDown, trace.NodeUp, trace.Action, trace.TrustUpdated, trace.SessionOpen, trace.SessionClose, trace.HeartbeatTimeout)
+	messages := kinds(trace.SessionOffer, trace.SessionOverflow, trace.SessionDrop) | rttMessages | rejections
+	if o := r.followHonest(changes|messages, m.take); o != nil {
 		return o
 	}
 	return m.atEnd()

@@ -16,7 +16,7 @@ func recommendations(r *record) *objection {
 		return nil
 	}
 	m := &recommendationModel{judgementModel: newJudgementModel(r), told: map[notice]bool{}, warned: map[[2]sim.NodeID][]sim.NodeID{}, used: map[[2]sim.NodeID][]sim.NodeID{}, spent: map[[2]sim.NodeID]bool{}, exposed: map[[2]sim.NodeID]bool{}}
-	return r.follow(m.take)
+	return r.followHonest(trustTopics|kinds(trace.Introduced, trace.Warned)|saidCIP, m.take)
 }
 
 // notice is what a node told a peer of a third one.

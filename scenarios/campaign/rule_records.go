@@ -10,11 +10,11 @@ import (
 // records compares what nodes tell each other of their logs with what came into those:
 // docs/protocols.md, "Shared memory".
 func records(r *record) *objection {
-	if r.scenario.Memory == nil && !r.has(trace.MemoryUpdated) {
+	if r.scenario.Memory == nil && !r.index().has(kinds(trace.MemoryUpdated)) {
 		return nil
 	}
 	m := &recordsModel{r, map[sim.NodeID]*nodeLog{}, map[[2]sim.NodeID]cursor{}}
-	return r.followSteady(m.take)
+	return r.followSteady(kinds(trace.NodeUp, trace.MemoryUpdated)|memoryMessages, m.take)
 }
 
 // nodeLog is the log of a node.

@@ -13,7 +13,8 @@ func registry(r *record) *objection {
 		return nil
 	}
 	m := &registryModel{record: r, met: map[pair]clock.Time{}, introduced: map[pair]bool{}, announced: map[sim.NodeID]clock.Time{}}
-	return r.followSteady(m.take)
+	about := kinds(trace.NodeUp, trace.Introduced, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered) | rejections
+	return r.followSteady(about, m.take)
 }
 
 type registryModel struct {

@@ -22,7 +22,7 @@ func replies(r *record) *objection {
 		return nil
 	}
 	answered := map[sim.NodeID]map[trace.EnvelopeID]bool{}
-	return r.follow(func(e *trace.Event) *objection {
+	return r.followHonest(kinds(trace.NodeUp, trace.EnvelopeDelivered, trace.SessionDeliver), func(e *trace.Event) *objection {
 		if e.Kind == trace.NodeUp && (e.Lose >= trace.LoseState || answered[e.Node] == nil) {
 			answered[e.Node] = map[trace.EnvelopeID]bool{}
 		}

@@ -14,7 +14,8 @@ import (
 // proposals, introductions and warnings. See docs/protocols.md, "Handshake states" and "Facts".
 func retries(r *record) *objection {
 	m := &retryModel{record: r, requests: map[pair]int{}, waiting: map[pair]map[string]*unanswered{}, blocked: map[pair]bool{}}
-	if o := r.followSteady(m.take); o != nil {
+	changes := kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.TrustUpdated, trace.HandshakeStarted, trace.HandshakeFailed, trace.SessionOpen, trace.SessionClose)
+	if o := r.followSteady(changes|saidCIP|heardCIP, m.take); o != nil {
 		return o
 	}
 	for _, u := range m.all {

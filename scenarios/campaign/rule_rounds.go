@@ -18,7 +18,7 @@ func rounds(r *record) *objection {
 	}
 	latest := make([]map[string]*round, len(r.mesh.Nodes)) // by node and claim
 	rules := &r.scenario.Trust
-	return r.followSteady(func(e *trace.Event) *objection {
+	return r.followSteady(kinds(trace.NodeUp, trace.TrustUpdated, trace.Action, trace.ClaimReceived)|heardCIP|lipMessages, func(e *trace.Event) *objection {
 		switch {
 		case e.Kind == trace.NodeUp, e.Kind == trace.TrustUpdated, e.Kind == trace.Action, r.provesPeer(e):
 			for _, q := range latest[e.Node] {

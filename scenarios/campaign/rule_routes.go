@@ -21,19 +21,16 @@ func routes(r *record) *objection {
 		return nil
 	}
 	m := &routesModel{forwardingModel: newForwardingModel(r), nodes: map[sim.NodeID]*learner{}}
-	for i := range r.Events {
-		e := &r.Events[i]
+	about := kinds(trace.FaultBegin, trace.NodeUp, trace.TrustUpdated, trace.LinkDown, trace.LinkUp, trace.RouteChanged) | routingMessages
+	return r.followAll(about, func(e *trace.Event) *objection {
 		if m.changesLatency(e) {
 			m.means = nil
 		}
 		if e.Node < 0 || !r.honest(e.Node) || !r.steady(e.Node) {
-			continue
+			return nil
 		}
-		if o := m.take(e); o != nil {
-			return o
-		}
-	}
-	return nil
+		return m.take(e)
+	})
 }
 
 // learner is what a node has heard of its neighbours and of the mesh.

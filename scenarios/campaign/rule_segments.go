@@ -15,16 +15,17 @@ func segments(r *record) *objection {
 		return nil
 	}
 	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: map[sim.NodeID]uint64{}, places: map[copyAt]place{}, queued: map[pair]map[string]bool{}}
-	for i := range r.Events {
-		e := &r.Events[i]
+	about := kinds(trace.NodeUp, trace.SessionOffer, trace.SessionRetransmit, trace.SessionDeliver, trace.SessionDrop) | rttMessages
+	o := r.followAll(about, func(e *trace.Event) *objection {
 		if o := m.settle(e.T); o != nil {
 			return o
 		}
-		if o := m.take(e); o != nil {
-			return o
-		}
+		return m.take(e)
+	})
+	if o != nil || len(r.Events) == 0 {
+		return o
 	}
-	return nil
+	return m.settle(r.Events[len(r.Events)-1].T)
 }
 
 // sessionEnd is one end of a session: a node, and which session with whom it is.

@@ -11,19 +11,15 @@ import (
 // docs/protocols.md, "Invalid messages".
 func validity(r *record) *objection {
 	m := &validityModel{record: r, peers: map[pair]*heardFrom{}, written: map[string]bool{}, lives: map[sim.NodeID]int64{}, renewed: map[sim.NodeID]bool{}}
-	for i := range r.Events {
-		e := &r.Events[i]
+	return r.followAll(kinds(trace.NodeUp, trace.Action)|saidCIP|heardCIP|rejections, func(e *trace.Event) *objection {
 		if e.Kind == trace.NodeUp {
 			m.lives[e.Node], m.renewed[e.Node] = e.Incarnation, m.renewed[e.Node] || e.Lose > trace.LoseState
 		}
-		if e.Kind == trace.EnvelopeTransmitted || e.Node < 0 || !r.honest(e.Node) {
-			continue
+		if e.Node < 0 || !r.honest(e.Node) {
+			return nil
 		}
-		if o := m.take(e); o != nil {
-			return o
-		}
-	}
-	return nil
+		return m.take(e)
+	})
 }
 
 type validityModel struct {

@@ -1,0 +1,126 @@
+package campaign
+
+import (
+	"iter"
+	"math/bits"
+
+	"meshsim/clock"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// eventIndex lets oracles find the events that concern them. An event has several hundred bytes,
+// so those of a run fit into no fast cache, and a pass over all of them costs more than most
+// checks do. The index is made in one such pass.
+type eventIndex struct {
+	briefs  []brief         // by position of the event
+	byTopic []topicBlock    // for each 64 events
+	links   []topology.Ends // by number
+
+	// Two envelopes count as one if their ids have the same hash of 64 bits.
+	envelopeNumbers, linkNumbers numbering
+}
+
+// brief is what is most often asked of an event.
+type brief struct {
+	t          clock.Time
+	seq, cause int32
+	node       sim.NodeID
+	envelope   int32 // number of its id
+	link       int32 // number of the one from its node to its peer; set for transmissions and drops
+	kind       trace.Kind
+	reason     trace.Reason
+	layer      trace.Layer
+}
+
+// topicBlock says for each topic which of 64 events are about it, with a bit for each.
+type topicBlock [64]uint64
+
+// index returns the index of the case's events.
+func (c *Case) index() *eventIndex {
+	if r := c.record; r != nil && len(c.Events) == len(r.Events) && (len(c.Events) == 0 || &c.Events[0] == &r.Events[0]) {
+		return r.index()
+	}
+	other := &record{} // whoever asks has put in events of their own
+	other.Events = c.Events
+	return other.index()
+}
+
+// index returns the index of the events, which must not change from then on.
+func (r *record) index() *eventIndex {
+	if !r.indexed {
+		r.makeIndex()
+	}
+	return &r.eventIndex
+}
+
+func (r *record) makeIndex() {
+	x := &r.eventIndex
+	x.briefs, x.byTopic, x.links = zeroed(x.briefs[:0], len(r.Events)), zeroed(x.byTopic[:0], (len(r.Events)+63)/64), x.links[:0]
+	x.envelopeNumbers.reset(len(r.payloads) + len(r.Events)/16)
+	x.linkNumbers.reset(64)
+	r.numberPayloads()
+	for i := range r.Events {
+		e, b := &r.Events[i], &x.briefs[i]
+		b.t, b.seq, b.cause, b.node, b.kind, b.reason, b.layer = e.T, int32(e.Seq), int32(e.Cause), e.Node, e.Kind, e.Reason, e.Layer
+		b.envelope, _ = x.envelopeNumbers.number(e.ID.Hash())
+		if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped {
+			b.link = x.link(topology.Ends{From: e.Node, To: e.Peer})
+		}
+		for t := topicsOf(e, r.payloadIn(b.envelope)); t != 0; t &= t - 1 {
+			x.byTopic[i/64][bits.TrailingZeros64(uint64(t))] |= 1 << (i % 64)
+		}
+	}
+	r.indexed = true
+}
+
+// link returns the number of a link.
+func (x *eventIndex) link(ends topology.Ends) int32 {
+	n, isNew := x.linkNumbers.number(uint64(uint32(ends.From))<<32 | uint64(uint32(ends.To)))
+	if isNew {
+		x.links = append(x.links, ends)
+	}
+	return n
+}
+
+// envelopes returns how many ids have a number.
+func (x *eventIndex) envelopes() int { return int(x.envelopeNumbers.count) }
+
+// about iterates over the events that are about any of some topics, in order: their positions,
+// and their briefs.
+func (x *eventIndex) about(wanted topics) iter.Seq2[int, *brief] {
+	return func(yield func(int, *brief) bool) {
+		for block := range x.byTopic {
+			for set := x.byTopic[block].union(wanted); set != 0; set &= set - 1 {
+				if i := 64*block + bits.TrailingZeros64(set); !yield(i, &x.briefs[i]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// has reports whether any event is about one of some topics.
+func (x *eventIndex) has(wanted topics) bool {
+	for range x.about(wanted) {
+		return true
+	}
+	return false
+}
+
+func (b *topicBlock) union(wanted topics) (set uint64) {
+	for ; wanted != 0; wanted &= wanted - 1 {
+		set |= b[bits.TrailingZeros64(uint64(wanted))]
+	}
+	return set
+}
+
+// byLink returns the values of a map by the numbers of the links.
+func byLink[V any](x *eventIndex, values map[topology.Ends]V) []V {
+	all := make([]V, len(x.links))
+	for n, ends := range x.links {
+		all[n] = values[ends]
+	}
+	return all
+}
