@@ -28,40 +28,45 @@ func CheckTable(r *Report, path string, v reflect.Value) {
 			}
 			fv = fv.Elem()
 		}
-		switch full := JoinKey(path, f.Key); {
+		switch {
 		case f.Kind && fv.IsNil():
-			r.Add(full, nil, "is missing; allowed: %s", f.Want())
+			r.Add(JoinKey(path, f.Key), nil, "is missing; allowed: %s", f.Want())
 		case f.Kind:
 			CheckTable(r, path, fv.Elem())
 		case f.shape == plainTable, f.shape == optionalTable:
-			CheckTable(r, full, fv)
+			CheckTable(r, JoinKey(path, f.Key), fv)
 		case f.shape == tableList:
 			for i := range fv.Len() {
-				CheckTable(r, ElementPath(full, i), fv.Index(i))
+				CheckTable(r, ElementPath(JoinKey(path, f.Key), i), fv.Index(i))
 			}
 		default:
-			checkField(r, full, f, fv)
+			checkField(r, path, f, fv)
 		}
 	}
 }
 
-func checkField(r *Report, path string, f *Field, v reflect.Value) {
+// checkField checks a key of the table at a path. Every run checks hundreds of keys, so the
+// path of the key itself is put together only where it is needed.
+func checkField(r *Report, table string, f *Field, v reflect.Value) {
 	if !r.Src.Decoded {
-		warnOfLiteral(r, path, v.Interface())
+		warnOfLiteral(r, table, f.Key, v)
 	}
+	hasDefault := f.Fallback.IsValid()
 	zeroAllowed := f.keepZero || f.min != nil && *f.min <= 0
-	empty := v.IsZero() || v.Kind() == reflect.Slice && v.Len() == 0
 	switch {
-	case IsFamily(v.Type()):
-		checkFamily(r, path, v)
-	case !empty || f.Fallback.IsValid():
-		if problem := f.check(v); problem != "" {
-			r.Add(path, v.Interface(), "%s", problem)
-		} else if problem := checkQuantity(v.Interface()); problem != "" {
-			r.Add(path, v.Interface(), "%s", problem)
+	case hasDefault && f.IsDefault(v):
+	case f.family:
+		checkFamily(r, JoinKey(table, f.Key), v)
+	case hasDefault || !v.IsZero() && (v.Kind() != reflect.Slice || v.Len() > 0):
+		problem := f.check(v)
+		if problem == "" && f.ownType {
+			problem = checkQuantity(v.Interface())
+		}
+		if problem != "" {
+			r.Add(JoinKey(table, f.Key), v.Interface(), "%s", problem)
 		}
 	case f.Required && !zeroAllowed:
-		r.Add(path, nil, "is missing; allowed: %s", f.Want())
+		r.Add(JoinKey(table, f.Key), nil, "is missing; allowed: %s", f.Want())
 	}
 }
 
@@ -102,11 +107,11 @@ func checkQuantity(v any) string {
 
 // CheckNames refuses names that an earlier entry already has.
 func CheckNames[T any](r *Report, path string, entries []T, name func(T) string) {
-	key := cmp.Or(map[string]string{"node": ".id", "knowledge.facts": ".id", "knowledge.sources": ".uri"}[path], ".name")
-	first := map[string]int{}
+	first := make(map[string]int, len(entries))
 	for i, entry := range entries {
 		n := name(entry)
 		if j, taken := first[n]; taken && n != "" {
+			key := cmp.Or(map[string]string{"node": ".id", "knowledge.facts": ".id", "knowledge.sources": ".uri"}[path], ".name")
 			r.Add(ElementPath(path, i)+key, n, "is the name of %s too; allowed: one entry for each name", ElementPath(path, j))
 			continue
 		}

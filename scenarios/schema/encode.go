@@ -124,11 +124,17 @@ func isValue(t reflect.Type) bool {
 	return ok || t.Kind() == reflect.Slice && isValue(t.Elem())
 }
 
+// IsDefault reports whether a value of the field is its default, or empty if it has none.
 func (f *Field) IsDefault(v reflect.Value) bool {
-	if !f.Fallback.IsValid() {
-		return v.IsZero() || v.Kind() == reflect.Slice && v.Len() == 0 && !f.keepZero
+	switch kind := v.Kind(); {
+	case !f.Fallback.IsValid():
+		return v.IsZero() || kind == reflect.Slice && v.Len() == 0 && !f.keepZero
+	case kind != reflect.Struct && kind != reflect.Slice:
+		return v.Equal(f.Fallback)
+	case f.Fallback.IsZero():
+		return v.IsZero()
 	}
-	return reflect.DeepEqual(v.Interface(), f.Fallback.Interface())
+	return reflect.DeepEqual(v.Interface(), f.Fallback.Interface()) // which allocates
 }
 
 // FormatValue formats a value as TOML.

@@ -44,16 +44,23 @@ var Kinds = map[reflect.Type][]kindRow{
 // KindName returns the name of a kind in scenarios: "ring" for Ring{}. It panics if the
 // kind is not in the table.
 func KindName(kind any) string {
-	t := reflect.TypeOf(kind)
+	name, ok := kindNames[reflect.TypeOf(kind)]
+	if !ok {
+		panic("scenarios: no kind " + reflect.TypeOf(kind).String())
+	}
+	return name
+}
+
+// kindNames has the names in Kinds by the type of the struct.
+var kindNames = func() map[reflect.Type]string {
+	names := map[reflect.Type]string{}
 	for _, rows := range Kinds {
 		for _, row := range rows {
-			if reflect.TypeOf(row.Zero) == t {
-				return row.Name
-			}
+			names[reflect.TypeOf(row.Zero)] = row.Name
 		}
 	}
-	panic("scenarios: no kind " + t.String())
-}
+	return names
+}()
 
 // KindType returns the struct type of a kind by its name, or nil.
 func KindType(of reflect.Type, name string) reflect.Type {

@@ -1,9 +1,6 @@
 package schema
 
-import (
-	"fmt"
-	"strings"
-)
+import "reflect"
 
 // probablyPercent is the largest number that somebody may have written as a percentage:
 // Ratio(5) is no 5 %, but five billionths.
@@ -11,25 +8,19 @@ const probablyPercent = 100
 
 // warnOfLiteral warns of what a Go literal says differently than a text: it takes numbers
 // without a unit, and knows no absent key.
-func warnOfLiteral(r *Report, path string, v any) {
-	switch q := v.(type) {
-	case Ratio:
-		warnOfBillionths(r, path, q)
-	case Probability:
-		warnOfBillionths(r, path, Ratio(q))
-	case BurstLoss:
-		if q.P > 0 && q.Good == 0 && q.Bad == 0 {
-			r.Warn(path, q, "loses nothing: a Go literal has to give Bad, which is 100%% in a text without it; write Bad: sim.One")
+func warnOfLiteral(r *Report, table, key string, v reflect.Value) {
+	switch v.Type() {
+	case reflect.TypeFor[Ratio](), reflect.TypeFor[Probability]():
+		if q := Ratio(v.Uint()); q > 0 && q <= probablyPercent {
+			r.Warn(JoinKey(table, key), q, "is next to nothing: a Ratio counts billionths; for %d%% write sim.Percent(%d)", q, q)
 		}
-	case int64:
-		if q == 0 && strings.HasSuffix(path, ".clarity") {
-			r.Warn(path, q, "lets the node defer: a Go literal has to give Clarity, which is 100 in a text without it; write 1 if that is meant")
+	case reflect.TypeFor[BurstLoss]():
+		if q, _ := reflect.TypeAssert[BurstLoss](v); q.P > 0 && q.Good == 0 && q.Bad == 0 {
+			r.Warn(JoinKey(table, key), q, "loses nothing: a Go literal has to give Bad, which is 100%% in a text without it; write Bad: sim.One")
 		}
-	}
-}
-
-func warnOfBillionths(r *Report, path string, q Ratio) {
-	if q > 0 && q <= probablyPercent {
-		r.Warn(path, q, "is next to nothing: a Ratio counts billionths; for %s write sim.Percent(%d)", fmt.Sprintf("%d%%", q), q)
+	case reflect.TypeFor[int64]():
+		if key == "clarity" && v.Int() == 0 {
+			r.Warn(JoinKey(table, key), v.Int(), "lets the node defer: a Go literal has to give Clarity, which is 100 in a text without it; write 1 if that is meant")
+		}
 	}
 }

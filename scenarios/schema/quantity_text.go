@@ -3,7 +3,9 @@ package schema
 import (
 	"errors"
 	"fmt"
+	"math"
 	"math/big"
+	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -57,6 +59,32 @@ func SplitNumber(s string) (number, rest string) {
 
 // Exact returns number · num / den if it is a whole number that fits an int64.
 func Exact(number string, num, den int64) (int64, error) {
+	if n, ok := exactInWords(number, num, den); ok {
+		return n, nil
+	}
+	return exactInFractions(number, num, den)
+}
+
+// exactInWords is Exact for a valid decimal number for which machine words suffice, as they do
+// for nearly all. A table may have a million of them.
+func exactInWords(number string, num, den int64) (n int64, ok bool) {
+	whole, fraction, _ := strings.Cut(number, ".")
+	if len(number) > 19 || len(fraction) > 9 || num <= 0 || den <= 0 || den > math.MaxInt32 { // den must not overflow below
+		return 0, false
+	}
+	digits, err := strconv.ParseUint(whole+fraction, 10, 64)
+	high, product := bits.Mul64(digits, uint64(num))
+	for range len(fraction) {
+		den *= 10
+	}
+	if err != nil || high != 0 || product > math.MaxInt64 || int64(product)%den != 0 {
+		return 0, false
+	}
+	return int64(product) / den, true
+}
+
+// exactInFractions is Exact for any text.
+func exactInFractions(number string, num, den int64) (int64, error) {
 	const longest = 40 // digits, enough for every int64 in any unit
 	r, ok := new(big.Rat).SetString(number)
 	if len(number) > longest || !ok {

@@ -31,6 +31,8 @@ type Field struct {
 	name     bool // see CheckName
 	bytes    bool // a number of bytes, which may have a unit
 	nodes    bool // a list of node ids, which may have ranges
+	family   bool // the value is of a family, such as Latency
+	ownType  bool // the value's type is not predeclared, so it may have a range of its own
 	worse    string
 	Doc      string
 
@@ -136,6 +138,11 @@ func newField(sf reflect.StructField, key string, kind bool) *Field {
 		worse:    sf.Tag.Get("worse"),
 		Doc:      sf.Tag.Get("doc"),
 	}
+	value := sf.Type
+	if value.Kind() == reflect.Pointer {
+		value = value.Elem()
+	}
+	f.family, f.ownType = IsFamily(value), value.PkgPath() != ""
 	if kind {
 		if key == "" {
 			f.Key = "kind"
