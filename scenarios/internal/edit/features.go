@@ -3,7 +3,6 @@ package edit
 import (
 	"reflect"
 	"slices"
-	"strings"
 
 	"meshsim/scenarios/schema"
 )
@@ -15,15 +14,15 @@ import (
 // for every key, and are listed once. Keys of [sweep], [record] and [files] are not included.
 func Features() []string {
 	var f featureList
-	f.claim("", reflect.TypeFor[schema.Scenario]())
+	f.claim(scenarioKeys())
 	return f.sorted()
 }
 
 // FeaturesOf returns the features that the scenario uses: keys that differ from their
 // default, and the words and forms in effect.
 func FeaturesOf(s *schema.Scenario) []string {
-	var f featureList
-	f.use("", reflect.ValueOf(s.WithDefaults()).Elem())
+	f := make(featureList, 0, 256)
+	f.use(scenarioKeys(), reflect.ValueOf(s.WithDefaults()).Elem())
 	return f.sorted()
 }
 
@@ -35,109 +34,77 @@ func (f featureList) sorted() []string {
 	return slices.Compact(f)
 }
 
-// bookkeeping lists the keys and tables that do not affect the run.
-var bookkeeping = []string{"sweep", "record", "files", "include"}
-
 // readings lists the keys that say how files are read. The tests of package netfile cover
 // them.
 var readings = []string{"topology.file.assume", "topology.contacts.assume"}
 
-func (f *featureList) claim(path string, t reflect.Type) {
-	for i := range schema.Schemas[t].Fields {
-		k := schema.Schemas[t].Fields[i]
-		full, inner := schema.JoinKey(path, k.Key), tableWithin(k.Type)
-		switch {
-		case path == "" && slices.Contains(bookkeeping, k.Key), slices.Contains(readings, full):
-		case k.Kind:
-			f.claimKinds(full, path, k.Type)
-		case schema.IsFamily(pointee(k.Type)):
-			family := familyName(pointee(k.Type))
-			*f = append(*f, full)
-			f.claimKinds(family, family, schema.KindsOf(pointee(k.Type)))
-		case inner != nil:
-			f.claim(full, inner)
-		default:
-			for _, word := range formsOfKey(k) {
-				*f = append(*f, full+"="+word)
-			}
-			if formsOfKey(k) == nil && !k.Required {
-				*f = append(*f, full)
-			}
+// claim adds all that the keys of a table can express.
+func (f *featureList) claim(keys []featureKey) {
+	for _, k := range keys {
+		if slices.Contains(readings, k.path) {
+			continue
+		}
+		for _, kind := range k.kinds {
+			*f = append(*f, kind.feature)
+			f.claim(kind.keys)
+		}
+		f.claim(k.keys)
+		for _, form := range k.forms {
+			*f = append(*f, k.path+"="+form)
+		}
+		if k.family || !k.Kind && !k.table && k.forms == nil && !k.Required {
+			*f = append(*f, k.path)
 		}
 	}
 }
 
-func (f *featureList) claimKinds(key, within string, of reflect.Type) {
-	for _, row := range schema.Kinds[of] {
-		*f = append(*f, key+"="+row.Name)
-		f.claim(schema.JoinKey(within, row.Name), reflect.TypeOf(row.Zero))
+// use adds what a table expresses.
+func (f *featureList) use(keys []featureKey, table reflect.Value) {
+	for i := range keys {
+		f.useKey(&keys[i], table.Field(keys[i].Index))
 	}
 }
 
-func (f *featureList) useKind(key, within string, kind reflect.Value) {
-	if kind.IsNil() {
-		return
-	}
-	name := schema.KindName(kind.Interface())
-	*f = append(*f, key+"="+name)
-	f.use(schema.JoinKey(within, name), kind.Elem())
-}
-
-// familyName returns the name of a family in features, whatever key has the value.
-func familyName(t reflect.Type) string { return strings.ToLower(t.Name()) }
-
-func pointee(t reflect.Type) reflect.Type {
-	if t.Kind() == reflect.Pointer {
-		return t.Elem()
-	}
-	return t
-}
-
-func (f *featureList) use(path string, v reflect.Value) {
-	for i := range schema.Schemas[v.Type()].Fields {
-		k := schema.Schemas[v.Type()].Fields[i]
-		f.useKey(path, k, v.Field(k.Index))
-	}
-}
-
-func (f *featureList) useKey(path string, k *schema.Field, v reflect.Value) {
-	full := schema.JoinKey(path, k.Key)
-	switch {
-	case path == "" && slices.Contains(bookkeeping, k.Key):
-		return
-	case k.Kind:
-		f.useKind(full, path, v)
-		return
-	case k.Type.Kind() == reflect.Slice && tableWithin(k.Type) != nil:
-		for i := range v.Len() {
-			f.use(full, v.Index(i))
-		}
-		return
-	}
+func (f *featureList) useKey(k *featureKey, v reflect.Value) {
 	if v.Kind() == reflect.Pointer {
 		if v.IsNil() {
 			return
 		}
 		v = v.Elem()
-	} else if formsOfKey(k) == nil && !schema.IsFamily(v.Type()) && k.IsDefault(v) {
+	} else if k.forms == nil && !k.family && k.IsDefault(v) {
 		return
 	}
 	switch {
-	case schema.IsFamily(v.Type()):
-		family := familyName(v.Type())
+	case k.Kind:
+		f.useKind(k.kinds, v)
+	case k.family:
 		if !k.IsDefault(v) {
-			*f = append(*f, full)
+			*f = append(*f, k.path)
 		}
-		f.useKind(family, family, v.Field(0))
-	case schema.IsTable(v.Type()):
-		f.use(full, v)
-	case v.Kind() == reflect.String && v.Len() == 0 && len(k.Enum) > 0: // no word is set
-	case v.Kind() == reflect.Slice && v.Len() == 0 && formsOfKey(k) != nil: // no names are set
-	case formsOfKey(k) != nil:
-		*f = append(*f, full+"="+formOf(k, v))
-	case !k.Required:
-		*f = append(*f, full)
+		f.useKind(k.kinds, v.Field(0))
+	case k.table && v.Kind() == reflect.Slice:
+		for i := range v.Len() {
+			f.use(k.keys, v.Index(i))
+		}
+	case k.table:
+		f.use(k.keys, v)
+	case k.forms == nil:
+		if !k.Required {
+			*f = append(*f, k.path)
+		}
+	case v.Kind() != reflect.String && v.Kind() != reflect.Slice || v.Len() > 0: // a word or names are set
+		*f = append(*f, k.path+"="+formOf(k.forms, v))
 	}
+}
+
+func (f *featureList) useKind(kinds []featureKind, v reflect.Value) {
+	if v.IsNil() {
+		return
+	}
+	name := schema.KindName(v.Interface())
+	kind := &kinds[slices.IndexFunc(kinds, func(k featureKind) bool { return k.name == name })]
+	*f = append(*f, kind.feature)
+	f.use(kind.keys, v.Elem())
 }
 
 // formsOfKey returns the allowed words of a key, or the forms of its values, or nil.
@@ -158,14 +125,17 @@ var formsOf = map[reflect.Type][]string{
 	reflect.TypeFor[schema.QueueSize](): {"unlimited", "copies", "bytes"},
 }
 
-func formOf(k *schema.Field, v reflect.Value) string {
+// formOf returns the word that a value is, or which of the forms of its type it has.
+func formOf(words []string, v reflect.Value) string {
+	if v.Kind() == reflect.String {
+		return v.String()
+	}
 	choose := func(second bool, words []string) string {
 		if second {
 			return words[1]
 		}
 		return words[0]
 	}
-	words := formsOfKey(k)
 	switch q := v.Interface().(type) {
 	case schema.Target:
 		return words[q.How]
