@@ -3,6 +3,7 @@ package topology
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
@@ -139,8 +140,11 @@ const MaxSuggestions = 1000
 
 // Link returns the link from one node to another, or nil.
 func (m *Mesh) Link(from, to sim.NodeID) *MeshLink {
-	i, ok := slices.BinarySearchFunc(m.Links, MeshLink{From: from, To: to}, CompareLinks)
-	if !ok {
+	i := sort.Search(len(m.Links), func(i int) bool { // by index, since a MeshLink is large
+		l := &m.Links[i]
+		return l.From > from || l.From == from && l.To >= to
+	})
+	if i == len(m.Links) || m.Links[i].From != from || m.Links[i].To != to {
 		return nil
 	}
 	return &m.Links[i]
