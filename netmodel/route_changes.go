@@ -13,7 +13,7 @@ type latestChange struct {
 	oldMeans []meanLatency // means before it, of the links whose mean changed
 
 	graph    linkGraph // the links before it
-	was, now tree      // paths to one destination, before and after it
+	was      tree      // paths to one destination before it
 	affected []bool    // by destination: routes to it may have changed
 	ends     [2]tree   // distances from the ends of a link
 }
@@ -89,33 +89,38 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	}
 	for d := range sim.NodeID(len(n.keys)) {
 		if c.affected[d] {
-			r.search.build(&c.was, &c.graph, d)
-			r.search.build(&c.now, r.currentGraph(), d)
-		}
-		r.updateTable(d)
-		if !c.affected[d] {
-			continue
-		}
-		for node, now := range c.now.entries {
-			if was := c.was.entries[node]; now.next != was.next || now.cost != was.cost {
-				yield(Route{sim.NodeID(node), d, now.next, now.cost})
-			}
+			r.compareTrees(d, yield)
+		} else {
+			r.keepRoutes(d)
 		}
 	}
 }
 
-// updateTable brings the next hops towards a destination up to date, if there is a table.
-func (r *routes) updateTable(destination sim.NodeID) {
-	k := r.slot[destination] - 1
-	if k < 0 {
-		return
+// compareTrees yields the changed routes to a destination.
+func (r *routes) compareTrees(destination sim.NodeID, yield func(Route)) {
+	c := &r.change
+	if t := r.kept(destination); t.is(destination, c.before) {
+		c.was, *t = *t, tree{entries: c.was.entries}
+	} else {
+		r.search.build(&c.was, &c.graph, destination)
 	}
-	switch t := &r.tables[k]; {
-	case r.change.affected[destination]:
-		t.fill(&r.change.now)
+	for node, now := range r.tree(destination).entries {
+		if was := c.was.entries[node]; now.next != was.next || now.cost != was.cost {
+			yield(Route{sim.NodeID(node), destination, now.next, now.cost})
+		}
+	}
+	if r.slot[destination] != 0 {
+		r.table(destination) // while its tree is at hand
+	}
+}
+
+// keepRoutes keeps the tree and the table of a destination valid that the change does not concern.
+func (r *routes) keepRoutes(destination sim.NodeID) {
+	if t := r.kept(destination); t.is(destination, r.change.before) {
 		t.version = r.version
-	case t.version == r.change.before:
-		t.version = r.version
+	}
+	if k := r.slot[destination] - 1; k >= 0 && r.tables[k].version == r.change.before {
+		r.tables[k].version = r.version
 	}
 }
 

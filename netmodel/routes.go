@@ -11,6 +11,10 @@ import (
 // 8192 nodes fit; for larger networks, the latest tables are kept.
 const maxNextHops = 1 << 26
 
+// maxTreeNodes is the size of the largest network that keeps the trees of all destinations, in
+// 1 MiB. A change is then compared with them, and not with a second search.
+const maxTreeNodes = 256
+
 // Route is an entry of the routing table with global knowledge.
 type Route struct {
 	Node, Destination sim.NodeID
@@ -34,7 +38,7 @@ type routes struct {
 	maxTables int // limit of len(tables)
 	oldest    int // index of the oldest table, once there are maxTables
 
-	latest tree // for callers that ask about one destination after the other
+	trees  []tree // by destination; in a large network, all destinations share one
 	search search
 
 	// Large networks have cheaper ways to the same next hops.
@@ -56,6 +60,10 @@ func newRoutes(links linkTable) *routes {
 		version:   1, // that of a tree or table without content is 0
 		slot:      make([]int32, nodes),
 		maxTables: max(1, maxNextHops/nodes),
+		trees:     make([]tree, 1),
+	}
+	if nodes <= maxTreeNodes {
+		r.trees = make([]tree, nodes)
 	}
 	if masksFit(&links) {
 		r.masks = newHopMasks(nodes)
@@ -73,8 +81,8 @@ func (n *Network) NextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 }
 
 func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
-	if r.latest.destination == to && r.latest.version == r.version {
-		next := r.latest.entries[from].next
+	if t := &r.trees[0]; t.is(to, r.version) { // as for callers that ask about one destination after the other
+		next := t.entries[from].next
 		return next, next != sim.NoNode
 	}
 	if r.masks != nil && r.currentGraph().even() {
@@ -134,11 +142,17 @@ func (n *Network) SetOff(nodes []sim.NodeID, off bool) {
 
 // tree returns the current tree of a destination, valid until the next call.
 func (r *routes) tree(destination sim.NodeID) *tree {
-	if t := &r.latest; t.destination != destination || t.version != r.version {
+	t := r.kept(destination)
+	if !t.is(destination, r.version) {
 		r.search.build(t, r.currentGraph(), destination)
 		t.version = r.version
 	}
-	return &r.latest
+	return t
+}
+
+// kept returns the place of a destination's tree, which may hold an old one, or another's.
+func (r *routes) kept(destination sim.NodeID) *tree {
+	return &r.trees[min(int(destination), len(r.trees)-1)]
 }
 
 func (r *routes) currentGraph() *linkGraph {

@@ -14,6 +14,10 @@ type tree struct {
 	entries     []entry
 }
 
+func (t *tree) is(destination sim.NodeID, version uint64) bool {
+	return t.destination == destination && t.version == version
+}
+
 type entry struct {
 	cost time.Duration
 	hops int32 // along next, or −1: no path
