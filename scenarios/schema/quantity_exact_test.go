@@ -9,6 +9,8 @@ import (
 
 func TestExactInWordsAgreesWithFractions(t *testing.T) {
 	t.Parallel()
+	_, err := Exact("4294967296", 1<<32, 1)
+	require.EqualError(t, err, "is too large", "2⁶⁴ is 0 in a word")
 	factor := rapid.OneOf(rapid.SampledFrom([]int64{1, 8, 1000, 1e6, 1e9, 3600e9}), rapid.Int64Min(1))
 	rapid.Check(t, func(t *rapid.T) {
 		for range 50 {
