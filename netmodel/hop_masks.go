@@ -12,6 +12,7 @@ import (
 // breadth-first search finds them for 64 destinations, each a bit of a word.
 type hopMasks struct {
 	blocks []maskBlock // for the destinations 64i … 64i + 63
+	via    []uint64    // of the search, by link: the destinations for which it is the next hop of its node
 
 	// Of the search: by node, the destinations to which it has a path, those that are as far
 	// as the current level, and those that are one link further.
@@ -21,14 +22,15 @@ type hopMasks struct {
 	change maskChange
 }
 
+// maskBlock is the next hops to 64 destinations, as of a version of the links.
 type maskBlock struct {
 	version uint64
-	via     []uint64 // by link: the destinations for which it is the next hop of its node
+	hopRows
 }
 
 const (
 	minMaskNodes  = 512     // below, all tables fit into the processor's cache
-	maxMaskDegree = 32      // a lookup reads all links of a node
+	maxMaskDegree = 32      // a search reads all links of a node, at every level
 	maxMaskWords  = 1 << 28 // 2 GiB
 )
 
@@ -36,12 +38,7 @@ const (
 // as their latencies are equal.
 func masksFit(t *linkTable) bool {
 	nodes := len(t.first) - 1
-	for v := range nodes {
-		if t.first[v+1]-t.first[v] > maxMaskDegree {
-			return false
-		}
-	}
-	return nodes >= minMaskNodes && int64(nodes/64)*int64(len(t.to)) <= maxMaskWords
+	return nodes >= minMaskNodes && t.maxDegree() <= maxMaskDegree && int64(nodes)*int64(rowsFor(t).words) <= maxMaskWords
 }
 
 func newHopMasks(nodes int) *hopMasks {
@@ -52,24 +49,15 @@ func newHopMasks(nodes int) *hopMasks {
 func (r *routes) hopByMask(from, to sim.NodeID) sim.NodeID {
 	b := &r.masks.blocks[to/64]
 	if b.version != r.version {
-		b.version, b.via = r.version, r.masks.search(&r.links, r.currentGraph(), to/64*64, b.via)
+		b.pack(&r.links, r.masks.search(&r.links, r.currentGraph(), to/64*64))
+		b.version = r.version
 	}
-	return r.links.hopVia(b.via, from, to)
+	return b.hop(&r.links, from, to)
 }
 
-// hopVia returns the next hop in the masks of the destination's block, or NoNode.
-func (t *linkTable) hopVia(via []uint64, from, to sim.NodeID) sim.NodeID {
-	for i := t.first[from]; i < t.first[from+1]; i++ {
-		if via[i]>>(uint(to)%64)&1 != 0 {
-			return t.to[i]
-		}
-	}
-	return sim.NoNode
-}
-
-// search returns the masks of the block that begins with a destination, in the memory of buf.
-func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID, buf []uint64) []uint64 {
-	via := append(buf[:0], make([]uint64, len(t.to))...)
+// search returns via for the block that begins with a destination, valid until the next call.
+func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID) []uint64 {
+	m.via = append(m.via[:0], make([]uint64, len(t.to))...)
 	clear(m.reached)
 	for v := first; v < min(first+64, sim.NodeID(len(m.reached))); v++ {
 		m.reached[v], m.level[v] = 1<<(v-first), 1<<(v-first)
@@ -78,14 +66,8 @@ func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID, buf []ui
 	for len(m.front) > 0 {
 		m.findCandidates(g)
 		for _, v := range m.candidates {
-			reached := m.reached[v]
-			for i := t.first[v]; i < t.first[v+1]; i++ { // the smallest next hop first
-				if t.up[i] {
-					found := m.level[t.to[i]] &^ reached
-					via[i] |= found
-					reached |= found
-				}
-			}
+			lo, hi := t.first[v], t.first[v+1]
+			reached := takeLinks(m.via[lo:hi], t.to[lo:hi], t.up[lo:hi], m.level, m.reached[v])
 			m.further[v], m.reached[v] = reached&^m.reached[v], reached
 		}
 		for _, v := range m.front {
@@ -94,7 +76,21 @@ func (m *hopMasks) search(t *linkTable, g *linkGraph, first sim.NodeID, buf []ui
 		m.level, m.further = m.further, m.level
 		m.front, m.candidates = slices.DeleteFunc(m.candidates, func(v sim.NodeID) bool { return m.level[v] == 0 }), m.front[:0]
 	}
-	return via
+	return m.via
+}
+
+// takeLinks gives each destination that a node has not reached to the first of its links, and so
+// the smallest next hop, whose other end is at the current level. It returns all that it has
+// reached then.
+func takeLinks(via []uint64, to []sim.NodeID, up []bool, level []uint64, reached uint64) uint64 {
+	for i, end := range to {
+		if up[i] {
+			found := level[end] &^ reached
+			via[i] |= found
+			reached |= found
+		}
+	}
+	return reached
 }
 
 // findCandidates lists the nodes that may be one link behind the front. Behind a wide front

@@ -1,6 +1,7 @@
 package netmodel
 
 import (
+	"math/bits"
 	"slices"
 	"time"
 
@@ -8,21 +9,14 @@ import (
 )
 
 // Over equal latencies, a link is on some shortest path to most destinations, and yet few routes
-// change with it. So routes are not compared tree by tree: the masks before and after a change tell
+// change with it. So routes are not compared tree by tree: the rows before and after a change tell
 // which next hops are others, and only behind those can a path have another length.
 
-// maskChange is the memory for comparing the masks of a block.
+// maskChange is the memory for comparing the rows of a block.
 type maskChange struct {
 	was, now pathLengths
-	turned   []turnedLink
 	changed  []sim.NodeID // whose route to the current destination has changed
 	listed   []bool       // by node: it is in changed
-}
-
-// turnedLink is a link that became or ceased to be the next hop to some destinations.
-type turnedLink struct {
-	from         sim.NodeID
-	destinations uint64
 }
 
 // changesByMask is RouteChanges for links that have the same latency before and after the change.
@@ -36,40 +30,36 @@ func (r *routes) changesByMask(yield func(Route)) {
 		if !slices.Contains(r.change.affected[first:end], true) {
 			continue
 		}
-		r.compareBlock(first)
+		r.searchBlock(first)
 		for d := first; d < end; d++ {
 			r.yieldChangesTo(d, yield)
 		}
 	}
 }
 
-// compareBlock finds the masks before and after the change, and the links at which they differ. A
-// block that was in use stays up to date.
-func (r *routes) compareBlock(first sim.NodeID) {
+// searchBlock finds the next hops before and after the change. A block that was in use stays up to
+// date.
+func (r *routes) searchBlock(first sim.NodeID) {
 	m, t := r.masks, &r.links
 	c, b := &m.change, &m.blocks[first/64]
-	c.now.via = m.search(t, r.currentGraph(), first, c.now.via)
+	c.now.pack(t, m.search(t, r.currentGraph(), first))
 	if b.version == r.change.before {
-		c.was.via, b.via, b.version = b.via, append(c.was.via[:0], c.now.via...), r.version
-	} else {
-		r.toggle()
-		c.was.via = m.search(t, &r.change.graph, first, c.was.via)
-		r.toggle()
+		spare := c.was.rows[:0]
+		c.was.hopRows, b.rows, b.version = b.hopRows, append(spare, c.now.rows...), r.version
+		return
 	}
-	c.turned = c.turned[:0]
-	for i, now := range c.now.via {
-		if was := c.was.via[i]; was != now {
-			c.turned = append(c.turned, turnedLink{t.from[i], was ^ now})
-		}
-	}
+	r.toggle()
+	c.was.pack(t, m.search(t, &r.change.graph, first))
+	r.toggle()
 }
 
-// yieldChangesTo yields the changed routes to a destination of the block that was compared last.
+// yieldChangesTo yields the changed routes to a destination of the block that was searched last.
 func (r *routes) yieldChangesTo(d sim.NodeID, yield func(Route)) {
 	c, t, g := &r.masks.change, &r.links, r.currentGraph()
-	for _, l := range c.turned {
-		if l.destinations>>(uint(d)%64)&1 != 0 {
-			c.list(l.from)
+	was := c.was.row(d)
+	for w, now := range c.now.row(d) {
+		for differ := was[w] ^ now; differ != 0; differ &= differ - 1 {
+			c.list(sim.NodeID((64*w + bits.TrailingZeros64(differ)) >> c.now.shift))
 		}
 	}
 	for i := 0; i < len(c.changed); i++ { // more are listed in the loop
@@ -78,7 +68,7 @@ func (r *routes) yieldChangesTo(d sim.NodeID, yield func(Route)) {
 			continue
 		}
 		for _, a := range g.in.of(v) {
-			if t.hopVia(c.now.via, a.node, d) == v {
+			if c.now.hop(t, a.node, d) == v {
 				c.list(a.node)
 			}
 		}
@@ -86,7 +76,7 @@ func (r *routes) yieldChangesTo(d sim.NodeID, yield func(Route)) {
 	slices.Sort(c.changed)
 	for _, v := range c.changed {
 		c.listed[v] = false
-		yield(Route{v, d, t.hopVia(c.now.via, v, d), time.Duration(c.now.of(t, v, d)) * g.least})
+		yield(Route{v, d, c.now.hop(t, v, d), time.Duration(c.now.of(t, v, d)) * g.least})
 	}
 	c.changed = c.changed[:0]
 	c.was.forget()
@@ -102,7 +92,7 @@ func (c *maskChange) list(v sim.NodeID) {
 // pathLengths counts the links on the paths to one destination. It remembers them, since paths
 // merge, and can be thousands of links long.
 type pathLengths struct {
-	via   []uint64
+	hopRows
 	hops  []int32 // by node; 0: not known
 	known []sim.NodeID
 }
@@ -111,7 +101,7 @@ type pathLengths struct {
 func (p *pathLengths) of(t *linkTable, from, to sim.NodeID) int32 {
 	start, at := len(p.known), from
 	for at != to && p.hops[at] == 0 {
-		next := t.hopVia(p.via, at, to)
+		next := p.hop(t, at, to)
 		if next == sim.NoNode {
 			return 0 // at is from: every next hop has a path
 		}

@@ -45,6 +45,14 @@ func newLinkTable(first []int32, from, to []sim.NodeID, mean []time.Duration) li
 	return t
 }
 
+// maxDegree returns the most links that leave a node.
+func (t *linkTable) maxDegree() (most int32) {
+	for v := range len(t.first) - 1 {
+		most = max(most, t.first[v+1]-t.first[v])
+	}
+	return most
+}
+
 // into returns the links that lead to a node.
 func (t *linkTable) into(id sim.NodeID) []int32 {
 	return t.incoming[t.firstIncoming[id]:t.firstIncoming[id+1]]

@@ -18,7 +18,7 @@ import (
 func TestNextHopsOfLargeNetworks(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		nodes, degree, latencies := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree"), rapid.IntRange(1, 4).Draw(t, "latencies")
+		nodes, degree, latencies := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.SampledFrom([]int{1, 2, 3, 5, 20}).Draw(t, "degree"), rapid.IntRange(1, 4).Draw(t, "latencies")
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
 		anyNode := func() sim.NodeID { return sim.NodeID(random.IntN(nodes)) }
 		keys, links := randomLinks(random, nodes, degree, latencies)
@@ -80,4 +80,33 @@ func randomLinks(random *rand.Rand, nodes, degree, most int) (keys []string, lin
 		}
 	}
 	return keys, links
+}
+
+// A network that keeps its trees tells the same changes as one that searches before and after each,
+// also if some changes are not asked for.
+func TestRouteChangesFromKeptTrees(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		nodes, degree := rapid.IntRange(2, 30).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree")
+		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
+		keys, links := randomLinks(random, nodes, degree, 3)
+		keeping, err := New(1, keys, links)
+		require.NoError(t, err)
+		searching, err := New(1, keys, links)
+		require.NoError(t, err)
+		for range 20 {
+			some, from, to, asked := sim.NodeID(random.IntN(nodes)), sim.NodeID(random.IntN(nodes)), sim.NodeID(random.IntN(nodes)), random.IntN(4) > 0
+			var seen [2][]Route
+			for i, n := range []*Network{keeping, searching} {
+				searching.routes.trees = make([]tree, 1)
+				if n.SetOff([]sim.NodeID{some}, !n.off[some]); asked {
+					n.RouteChanges(func(r Route) { seen[i] = append(seen[i], r) })
+				}
+				next, _ := n.NextHop(from, to)
+				metric, _, _ := n.Distance(from, to)
+				seen[i] = append(seen[i], Route{from, to, next, metric})
+			}
+			require.True(t, slices.Equal(seen[1], seen[0]), "node %d", some)
+		}
+	})
 }
