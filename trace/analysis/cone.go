@@ -1,7 +1,6 @@
 package analysis
 
 import (
-	"cmp"
 	"slices"
 
 	"meshsim/clock"
@@ -35,7 +34,7 @@ func LightCone(nodes int, changes []Change, a, b []trace.Event) Cone {
 			cone[id] = min(cone[id], c.At)
 		}
 	}
-	sent := transmissions(a, b)
+	sent := merge(transmissions(a), transmissions(b))
 	for spreads := true; spreads; { // repeat for links of latency 0, which pass a change on at the same instant
 		spreads = false
 		for _, s := range sent {
@@ -53,18 +52,30 @@ type transmission struct {
 	from, to   sim.NodeID
 }
 
-// transmissions lists the transmissions of the runs by time.
-func transmissions(runs ...[]trace.Event) []transmission {
-	var all []transmission
-	for _, events := range runs {
-		for i := range events {
-			if e := &events[i]; e.Kind == trace.EnvelopeTransmitted {
-				all = append(all, transmission{e.T, e.Arrive, e.Node, e.Peer})
-			}
+// transmissions lists the transmissions of a run, which are in the order of time.
+func transmissions(events []trace.Event) []transmission {
+	all := make([]transmission, 0, len(events)/2)
+	for i := range events {
+		if e := &events[i]; e.Kind == trace.EnvelopeTransmitted {
+			all = append(all, transmission{e.T, e.Arrive, e.Node, e.Peer})
 		}
 	}
-	slices.SortFunc(all, func(a, b transmission) int { return cmp.Compare(a.at, b.at) })
 	return all
+}
+
+// merge puts the transmissions of two runs in the order of time.
+func merge(a, b []transmission) []transmission {
+	if len(b) == 0 {
+		return a
+	}
+	all := make([]transmission, 0, len(a)+len(b))
+	for len(a) > 0 && len(b) > 0 {
+		if b[0].at < a[0].at {
+			a, b = b, a
+		}
+		all, a = append(all, a[0]), a[1:]
+	}
+	return append(append(all, a...), b...)
 }
 
 // Leak is a difference outside the light cone: the events of a node before the change
