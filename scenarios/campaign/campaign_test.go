@@ -191,7 +191,6 @@ func ranCase(t *testing.T, text string) *Case {
 	c, found, finished := examine(s, Oracles(), nil, true)
 	require.True(t, finished)
 	require.Empty(t, found.signature, found.detail)
-	c.record.indexed = false // the test may doctor the events
 	return c
 }
 
@@ -248,7 +247,7 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 			c := ranCase(t, row)
 			require.Empty(t, oracle[doctor.by](c))
 			doctor.change(c)
-			c.record.indexed = false
+			c.record.reindex()
 			assert.Contains(t, oracle[doctor.by](c), doctor.says)
 			assert.Equal(t, c.Scenario, c.evidence.scenario)
 			assert.Positive(t, c.evidence.seq)
@@ -276,6 +275,7 @@ advertise_interval = "100ms"`, 1)
 
 		c = ranCase(t, learnt)
 		control(c, trace.EnvelopeDelivered).T++
+		c.record.reindex()
 		assert.Contains(t, outages(c), "is handled later")
 
 		c = ranCase(t, learnt)

@@ -12,10 +12,11 @@ import (
 
 // eventIndex lets oracles find the events that concern them. An event has several hundred bytes,
 // so those of a run fit into no fast cache, and a pass over all of them costs more than most
-// checks do. The index is made in one such pass.
+// checks do. The index takes each event when it is recorded, and still in the cache.
 type eventIndex struct {
 	briefs  []brief         // by position of the event
 	byTopic []topicBlock    // for each 64 events
+	present topics          // of all events
 	links   []topology.Ends // by number
 
 	// Two envelopes count as one if their ids have the same hash of 64 bits.
@@ -40,39 +41,47 @@ type topicBlock [64]uint64
 // index returns the index of the case's events.
 func (c *Case) index() *eventIndex {
 	if r := c.record; r != nil && len(c.Events) == len(r.Events) && (len(c.Events) == 0 || &c.Events[0] == &r.Events[0]) {
-		return r.index()
+		return &r.index
 	}
-	other := &record{} // whoever asks has put in events of their own
-	other.Events = c.Events
-	return other.index()
+	x := &eventIndex{} // whoever asks has put in events of their own
+	x.reset()
+	for i := range c.Events {
+		x.add(&c.Events[i], x.envelope(&c.Events[i].ID), noPayload)
+	}
+	return x
 }
 
-// index returns the index of the events, which must not change from then on.
-func (r *record) index() *eventIndex {
-	if !r.indexed {
-		r.makeIndex()
-	}
-	return &r.eventIndex
+// reset makes the index an empty one.
+func (x *eventIndex) reset() {
+	x.briefs, x.byTopic, x.present, x.links = x.briefs[:0], x.byTopic[:0], 0, x.links[:0]
+	x.envelopeNumbers.reset(1000)
+	x.linkNumbers.reset(100)
 }
 
-func (r *record) makeIndex() {
-	x := &r.eventIndex
-	x.briefs, x.byTopic, x.links = zeroed(x.briefs[:0], len(r.Events)), zeroed(x.byTopic[:0], (len(r.Events)+63)/64), x.links[:0]
-	x.envelopeNumbers.reset(len(r.payloads) + len(r.Events)/16)
-	x.linkNumbers.reset(64)
-	r.numberPayloads()
-	for i := range r.Events {
-		e, b := &r.Events[i], &x.briefs[i]
-		b.t, b.seq, b.cause, b.node, b.kind, b.reason, b.layer = e.T, int32(e.Seq), int32(e.Cause), e.Node, e.Kind, e.Reason, e.Layer
-		b.envelope, _ = x.envelopeNumbers.number(e.ID.Hash())
-		if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped {
-			b.link = x.link(topology.Ends{From: e.Node, To: e.Peer})
-		}
-		for t := topicsOf(e, r.payloadIn(b.envelope)); t != 0; t &= t - 1 {
-			x.byTopic[i/64][bits.TrailingZeros64(uint64(t))] |= 1 << (i % 64)
-		}
+// add takes the next event, with the number of its envelope and the payload in that.
+func (x *eventIndex) add(e *trace.Event, envelope int32, p *payload) {
+	i := uint(len(x.briefs))
+	x.briefs = append(x.briefs, brief{})
+	b := &x.briefs[i]
+	b.t, b.seq, b.cause, b.node, b.envelope = e.T, int32(e.Seq), int32(e.Cause), e.Node, envelope
+	b.kind, b.reason, b.layer = e.Kind, e.Reason, e.Layer
+	if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped {
+		b.link = x.link(topology.Ends{From: e.Node, To: e.Peer})
 	}
-	r.indexed = true
+	if i%64 == 0 {
+		x.byTopic = append(x.byTopic, topicBlock{})
+	}
+	about := topicsOf(e, p)
+	x.present |= about
+	for block := &x.byTopic[i/64]; about != 0; about &= about - 1 {
+		block[bits.TrailingZeros64(uint64(about))] |= 1 << (i % 64)
+	}
+}
+
+// envelope returns the number of an id.
+func (x *eventIndex) envelope(id *trace.EnvelopeID) int32 {
+	n, _ := x.envelopeNumbers.number(id.Hash())
+	return n
 }
 
 // link returns the number of a link.
@@ -92,7 +101,7 @@ func (x *eventIndex) envelopes() int { return int(x.envelopeNumbers.count) }
 func (x *eventIndex) about(wanted topics) iter.Seq2[int, *brief] {
 	return func(yield func(int, *brief) bool) {
 		for block := range x.byTopic {
-			for set := x.byTopic[block].union(wanted); set != 0; set &= set - 1 {
+			for set := x.byTopic[block].union(wanted & x.present); set != 0; set &= set - 1 {
 				if i := 64*block + bits.TrailingZeros64(set); !yield(i, &x.briefs[i]) {
 					return
 				}
@@ -102,12 +111,7 @@ func (x *eventIndex) about(wanted topics) iter.Seq2[int, *brief] {
 }
 
 // has reports whether any event is about one of some topics.
-func (x *eventIndex) has(wanted topics) bool {
-	for range x.about(wanted) {
-		return true
-	}
-	return false
-}
+func (x *eventIndex) has(wanted topics) bool { return x.present&wanted != 0 }
 
 func (b *topicBlock) union(wanted topics) (set uint64) {
 	for ; wanted != 0; wanted &= wanted - 1 {

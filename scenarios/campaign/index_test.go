@@ -11,6 +11,15 @@ import (
 	"meshsim/trace"
 )
 
+// reindex makes the index again, after a test has doctored the events. Envelopes keep their
+// numbers, and so their payloads.
+func (r *record) reindex() {
+	r.index.briefs, r.index.byTopic, r.index.present = nil, nil, 0
+	for i := range r.Events {
+		r.addToIndex(&r.Events[i])
+	}
+}
+
 func TestEveryKindIsATopic(t *testing.T) {
 	t.Parallel()
 	for _, k := range trace.Kinds() {
@@ -37,9 +46,9 @@ func TestRulesMissNoEvent(t *testing.T) {
 				if rule.name == "encoding" || rule.name == "misdeeds" { // their topics say what they apply to
 					continue
 				}
-				r.makeIndex()
+				r.reindex()
 				said := rule.broken(r)
-				widen(r.index())
+				widen(&r.index)
 				require.Equal(t, rule.broken(r), said, "%s, seed %d", rule.name, seed)
 				if said != nil {
 					objections++
@@ -52,6 +61,7 @@ func TestRulesMissNoEvent(t *testing.T) {
 
 // widen makes every event one about all topics.
 func widen(x *eventIndex) {
+	x.present = ^topics(0)
 	for block := range x.byTopic {
 		all := x.byTopic[block].union(everyKind)
 		for topic := range x.byTopic[block] {

@@ -7,6 +7,7 @@ import "math/bits"
 // a map, it is emptied in a time that does not depend on how large it once was.
 type numbering struct {
 	slots []numberedKey // a power of two of them, at most half in use
+	spare []numberedKey // those before it last grew
 	count int32
 }
 
@@ -51,7 +52,7 @@ func (t *numbering) slot(key uint64) *numberedKey {
 
 func (t *numbering) grow() {
 	old := t.slots
-	t.slots = make([]numberedKey, 2*len(old))
+	t.slots, t.spare = zeroed(t.spare[:0], 2*len(old)), old
 	for _, s := range old {
 		if s.place != 0 {
 			*t.slot(s.key) = s

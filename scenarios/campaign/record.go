@@ -25,18 +25,16 @@ type record struct {
 	full bool
 
 	payloads          []payload
-	said              []said
-	payloadByEnvelope []int32 // positions in payloads; set with the index
+	payloadByEnvelope []int32 // positions in payloads, from 1; 0: none
 	buffer            []byte
 	texts             strings.Builder
 	reader            jsonReader
 
-	eventIndex eventIndex
-	indexed    bool
-
+	index     eventIndex
 	effects   effects
 	unsteady  []bool // by node; nil: not known yet
 	dishonest []bool
+	knowledge *knowledge // nil: not known yet
 }
 
 // effects lists what each event caused, by the number of the event.
@@ -45,12 +43,19 @@ type effects struct{ first, next []int32 }
 // Emit implements trace.Sink.
 func (r *record) Emit(e *trace.Event) {
 	switch {
-	case r.full:
+	case r.full, e.Seq == 0:
 	case len(r.Events) >= maxEvents:
 		r.full, r.Events = true, r.Events[:0]
+		r.index.reset()
 	default:
 		r.Recording.Emit(e)
+		r.addToIndex(e)
 	}
+}
+
+func (r *record) addToIndex(e *trace.Event) {
+	envelope := r.index.envelope(&e.ID)
+	r.index.add(e, envelope, r.payloadIn(envelope))
 }
 
 // heard returns who sent the message that an event hands to a protocol: in an envelope of
@@ -111,7 +116,7 @@ func (r *record) firstEffect(e *trace.Event) int32 {
 
 // findEffects finds the effects of each event. Events are numbered from 1, without gaps.
 func (r *record) findEffects() {
-	briefs := r.index().briefs
+	briefs := r.index.briefs
 	f := effects{zeroed(r.effects.first, len(briefs)+1), zeroed(r.effects.next, len(briefs)+1)}
 	for i := len(briefs); i > 0; i-- {
 		cause := briefs[i-1].cause
@@ -139,7 +144,7 @@ func object(e *trace.Event, format string, args ...any) *objection {
 
 // followAll hands the events about some topics to a rule, until it objects.
 func (r *record) followAll(about topics, take func(*trace.Event) *objection) *objection {
-	for i := range r.index().about(about) {
+	for i := range r.index.about(about) {
 		if o := take(&r.Events[i]); o != nil {
 			return o
 		}
@@ -149,7 +154,7 @@ func (r *record) followAll(about topics, take func(*trace.Event) *objection) *ob
 
 // followHonest is followAll for the events of honest nodes.
 func (r *record) followHonest(about topics, take func(*trace.Event) *objection) *objection {
-	for i, b := range r.index().about(about) {
+	for i, b := range r.index.about(about) {
 		if b.node < 0 || !r.honest(b.node) {
 			continue
 		}
@@ -162,7 +167,7 @@ func (r *record) followHonest(about topics, take func(*trace.Event) *objection) 
 
 // followSteady is followHonest without the nodes whose clocks are not right.
 func (r *record) followSteady(about topics, take func(*trace.Event) *objection) *objection {
-	for i, b := range r.index().about(about) {
+	for i, b := range r.index.about(about) {
 		if b.node < 0 || !r.honest(b.node) || !r.steady(b.node) {
 			continue
 		}
@@ -173,9 +178,10 @@ func (r *record) followSteady(about topics, take func(*trace.Event) *objection) 
 	return nil
 }
 
-// follow is followHonest for all that nodes do.
+// follow is followHonest for what concerns a node's own dealings: not the copies that it relays,
+// nor those that links lose or that come twice.
 func (r *record) follow(take func(*trace.Event) *objection) *objection {
-	return r.followHonest(everyKind&^kinds(trace.EnvelopeTransmitted), take)
+	return r.followHonest(everyKind&^kinds(trace.EnvelopeTransmitted, trace.EnvelopeForwarded, trace.EnvelopeDropped)|rejections, take)
 }
 
 // prompt returns the event of this instant at the same node that caused an event; nil if it
@@ -190,7 +196,7 @@ func (r *record) prompt(e *trace.Event) *trace.Event {
 // causes reports whether an event directly causes one of a kind.
 func (r *record) causes(e *trace.Event, k trace.Kind) bool {
 	for i := r.firstEffect(e); i > 0; i = r.effects.next[i] {
-		if effect := &r.eventIndex.briefs[i-1]; effect.kind == k && effect.t == e.T {
+		if effect := &r.index.briefs[i-1]; effect.kind == k && effect.t == e.T {
 			return true
 		}
 	}

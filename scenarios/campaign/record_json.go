@@ -137,11 +137,14 @@ func byteSet(members string) (set [256]bool) {
 
 // peek goes to the next key, value or closing bracket, and returns its first byte; 0 at the end.
 func (j *jsonReader) peek() byte {
-	for ; j.at < len(j.text); j.at++ {
-		if c := j.text[j.at]; !between[c] {
+	text := j.text
+	for i := j.at; i < len(text); i++ {
+		if c := text[i]; !between[c] {
+			j.at = i
 			return c
 		}
 	}
+	j.at = len(text)
 	return 0
 }
 

@@ -21,13 +21,7 @@ type payload struct {
 	parsed any
 }
 
-// said is the envelope of a payload.
-type said struct {
-	id      uint64 // its hash
-	payload int32  // position in record.payloads
-}
-
-// hear keeps the payload of a protocol's message.
+// hear keeps the payload of a protocol's message, before the event that sends or offers it.
 func (r *record) hear(e *mesh.Envelope) {
 	if r.full || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
 		return
@@ -45,7 +39,11 @@ func (r *record) hear(e *mesh.Envelope) {
 			text: text, commas: int32(bytes.Count(r.buffer, []byte{','})), builtIn: builtIn, isCIP: strings.HasPrefix(text, `{"cip":`),
 		})
 	}
-	r.said = append(r.said, said{e.ID.Hash(), int32(len(r.payloads) - 1)})
+	envelope := int(r.index.envelope(&e.ID))
+	for len(r.payloadByEnvelope) <= envelope {
+		r.payloadByEnvelope = append(r.payloadByEnvelope, 0)
+	}
+	r.payloadByEnvelope[envelope] = int32(len(r.payloads))
 }
 
 // textsAtOnce is for how many bytes of texts a record allocates at a time.
@@ -62,34 +60,21 @@ func (r *record) keep(text []byte) string {
 	return r.texts.String()[start:]
 }
 
-// numberPayloads gives the first numbers to the envelopes that have a payload.
-func (r *record) numberPayloads() {
-	r.payloadByEnvelope = r.payloadByEnvelope[:0]
-	for _, s := range r.said {
-		if n, isNew := r.eventIndex.envelopeNumbers.number(s.id); isNew {
-			r.payloadByEnvelope = append(r.payloadByEnvelope, s.payload)
-		} else {
-			r.payloadByEnvelope[n] = s.payload
-		}
-	}
-}
-
 // noPayload stands for that of an event which is about no message of a protocol.
 var noPayload = &payload{}
 
 // payloadIn returns the payload of the envelope with a number.
 func (r *record) payloadIn(envelope int32) *payload {
-	if int(envelope) >= len(r.payloadByEnvelope) {
+	if int(envelope) >= len(r.payloadByEnvelope) || r.payloadByEnvelope[envelope] == 0 {
 		return noPayload
 	}
-	return &r.payloads[r.payloadByEnvelope[envelope]]
+	return &r.payloads[r.payloadByEnvelope[envelope]-1]
 }
 
-// envelopeOf returns the number of the id that an event has.
-func (r *record) envelopeOf(e *trace.Event) int32 { return r.index().briefs[e.Seq-1].envelope }
-
 // payloadOf returns the payload of the message that an event is about.
-func (r *record) payloadOf(e *trace.Event) *payload { return r.payloadIn(r.envelopeOf(e)) }
+func (r *record) payloadOf(e *trace.Event) *payload {
+	return r.payloadIn(r.index.briefs[e.Seq-1].envelope)
+}
 
 // text is a message as far as rules need it. read takes it from its JSON object.
 type text[T any] interface {

@@ -27,7 +27,7 @@ func claims(r *record) *objection {
 	if o != nil {
 		return o
 	}
-	for _, last := range slices.Backward(r.index().briefs) {
+	for _, last := range slices.Backward(r.index.briefs) {
 		if last.node >= 0 && r.honest(last.node) {
 			return m.settle(last.t)
 		}

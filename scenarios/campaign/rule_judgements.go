@@ -37,11 +37,34 @@ type peerFact struct {
 	fact       string
 }
 
+// knowledge is what nodes know, and whom they trust, at the start of the scenario.
+type knowledge struct {
+	anchors trace.Anchors
+	domains map[string]string // of the facts
+	beliefs map[string][]belief
+}
+
+// knowledgeAtStart returns that of the run, which must not be changed.
+func (r *record) knowledgeAtStart() *knowledge {
+	if r.knowledge != nil {
+		return r.knowledge
+	}
+	k := &knowledge{anchors: r.scenario.Anchors(r.mesh), domains: map[string]string{}, beliefs: map[string][]belief{}}
+	b := &build.Builder{Scenario: (*schema.Scenario)(r.scenario), Mesh: r.mesh}
+	for i := range r.scenario.Knowledge.Facts {
+		f := &r.scenario.Knowledge.Facts[i]
+		k.domains[f.ID] = f.Domain
+		for _, known := range b.Beliefs(f) {
+			k.beliefs[f.ID] = append(k.beliefs[f.ID], belief{known != 0, known == 1})
+		}
+	}
+	r.knowledge = k
+	return k
+}
+
 type judgementModel struct {
 	*record
-	anchors  trace.Anchors
-	domains  map[string]string // of the facts
-	beliefs  map[string][]belief
+	*knowledge
 	levels   map[[2]sim.NodeID]trust.Level // by node and peer
 	proven   map[[2]sim.NodeID]bool        // the peer has answered a challenge
 	renewed  map[sim.NodeID]bool           // nodes that came back with another key
@@ -54,20 +77,12 @@ type judgementModel struct {
 
 func newJudgementModel(r *record) *judgementModel {
 	m := &judgementModel{
-		record: r, anchors: r.scenario.Anchors(r.mesh), domains: map[string]string{}, beliefs: map[string][]belief{}, levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
+		record: r, knowledge: r.knowledgeAtStart(), levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
 		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]*cipText{},
 		perhaps: map[string]bool{},
 	}
-	b := &build.Builder{Scenario: (*schema.Scenario)(r.scenario), Mesh: r.mesh}
-	for i := range r.scenario.Knowledge.Facts {
-		f := &r.scenario.Knowledge.Facts[i]
-		m.domains[f.ID] = f.Domain
-		for _, known := range b.Beliefs(f) {
-			m.beliefs[f.ID] = append(m.beliefs[f.ID], belief{known != 0, known == 1})
-		}
-	}
 	for node := range sim.NodeID(len(r.mesh.Nodes)) {
-		m.forget(node)
+		m.trustAnchors(node)
 	}
 	return m
 }
@@ -75,12 +90,18 @@ func newJudgementModel(r *record) *judgementModel {
 // forget brings a node back to the start of the scenario.
 func (m *judgementModel) forget(node sim.NodeID) {
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
-		pair := [2]sim.NodeID{node, peer}
-		delete(m.proven, pair)
-		if delete(m.levels, pair); m.anchors.Has(node, peer) {
-			m.levels[pair], m.proven[pair] = trust.Trusted, true
-		}
+		delete(m.proven, pair{node, peer})
+		delete(m.levels, pair{node, peer})
 		m.forgetPeer(node, peer)
+	}
+	m.trustAnchors(node)
+}
+
+func (m *judgementModel) trustAnchors(node sim.NodeID) {
+	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
+		if m.anchors.Has(node, peer) {
+			m.levels[pair{node, peer}], m.proven[pair{node, peer}] = trust.Trusted, true
+		}
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 // what they alter is refused: docs/protocols.md, "Adversaries".
 func misdeeds(r *record) *objection {
 	for i, plan := range r.scenario.Misconducts(r.mesh) {
-		for k, b := range r.index().about(kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+		for k, b := range r.index.about(kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
 			if b.layer == trace.Wire || !slices.Contains(plan.Nodes, b.node) || !r.steady(b.node) {
 				continue
 			}

@@ -10,7 +10,7 @@ import (
 // records compares what nodes tell each other of their logs with what came into those:
 // docs/protocols.md, "Shared memory".
 func records(r *record) *objection {
-	if r.scenario.Memory == nil && !r.index().has(kinds(trace.MemoryUpdated)) {
+	if r.scenario.Memory == nil && !r.index.has(kinds(trace.MemoryUpdated)) {
 		return nil
 	}
 	m := &recordsModel{r, map[sim.NodeID]*nodeLog{}, map[[2]sim.NodeID]cursor{}}

@@ -41,6 +41,7 @@ type learner struct {
 	neighbours map[sim.NodeID]*heardHello
 	adverts    map[sim.NodeID]*heardAdvert
 	changed    clock.Time                               // when a link in them last changed
+	shortest   map[sim.NodeID]time.Duration             // by the adverts; nil: not computed since they changed
 	costs      map[sim.NodeID]time.Duration             // of the routes that it told
 	vectors    map[sim.NodeID]map[sim.NodeID]vectorText // by neighbour and destination
 }
@@ -80,6 +81,7 @@ func (m *routesModel) take(e *trace.Event) *objection {
 			n.neighbours[e.Peer].since, n.cutOff = e.T, true
 			if trust.Level(e.From) == trust.Blocked { // it may have advertised to nobody meanwhile
 				delete(n.adverts, e.Node)
+				n.shortest = nil
 			}
 		}
 	case trace.LinkDown, trace.LinkUp:
@@ -200,7 +202,7 @@ func (m *routesModel) surelyKept() time.Duration {
 // keep makes an advert the latest of its origin. The one before may have been forgotten.
 func (m *routesModel) keep(n *learner, origin sim.NodeID, said *advertText, now clock.Time) {
 	if last := n.adverts[origin]; last == nil || !slices.Equal(last.Links, said.Links) || now.Sub(last.at) > m.surelyKept() {
-		n.changed = now
+		n.changed, n.shortest = now, nil
 	}
 	n.adverts[origin] = &heardAdvert{*said, now.Add(-said.Age)}
 }
@@ -291,9 +293,11 @@ func (m *routesModel) checkRoutes(e *trace.Event, n *learner) *objection {
 	if !m.isSettled(e, n) {
 		return nil
 	}
-	costs := m.shortest(e.Node, n)
+	if n.shortest == nil {
+		n.shortest = m.shortest(e.Node, n)
+	}
 	for to := range sim.NodeID(len(m.mesh.Nodes)) {
-		want, reached := costs[to]
+		want, reached := n.shortest[to]
 		got, has := n.costs[to]
 		if to != e.Node && (reached != has || want != got) {
 			return object(e, "%s has a way of %v to %s: %v; by the adverts that it knows, the shortest is %v: %v", m.name(e.Node), got, m.name(to), has, want, reached)

@@ -13,7 +13,7 @@ func statements(r *record) *objection {
 		return nil
 	}
 	m, plans, proposed := newJudgementModel(r), r.scenario.Misconducts(r.mesh), map[string]bool{}
-	for i := range r.index().about(saidCIP) {
+	for i := range r.index.about(saidCIP) {
 		e := &r.Events[i]
 		if _, ok := says(e); !ok || e.Type != "FACT_PROPOSE" || !r.payloadOf(e).builtIn {
 			continue

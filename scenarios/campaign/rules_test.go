@@ -70,6 +70,7 @@ func TestRulesObject(t *testing.T) {
 				}
 				r := closeUpRecord(t, seed)
 				c.doctor(r)
+				r.reindex()
 				if o := c.rule(r); o != nil && strings.Contains(o.what, says) {
 					assert.Nil(t, c.rule(closeUpRecord(t, seed)), "as it was")
 					return
