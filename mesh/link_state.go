@@ -46,6 +46,7 @@ type LinkState struct {
 // it was made; it may be negative.
 type advertEntry struct {
 	advert *advert
+	seqno  uint64 // of advert, which most messages only repeat, and which lies elsewhere in memory
 	born   int64
 }
 
@@ -160,9 +161,12 @@ func (l *LinkState) adjacencies() []adjacency {
 // takeAdvert stores an advert that is newer than the known one of its origin, and
 // forwards the same message, whose age has not changed.
 func (l *LinkState) takeAdvert(c *Context, p *advertPayload, from sim.NodeID) {
-	a, age := p.advert, int64((p.age+l.Hello-1)/l.Hello)
-	known := l.database[a.origin].advert
-	if a.origin == l.Self || known != nil && a.seqno <= known.seqno || age >= l.maxAge() {
+	a := p.advert
+	if known := &l.database[a.origin]; a.origin == l.Self || known.advert != nil && a.seqno <= known.seqno {
+		return
+	}
+	age := int64((p.age + l.Hello - 1) / l.Hello)
+	if age >= l.maxAge() {
 		return
 	}
 	l.store(c, a, int64(l.ticks)-age)
@@ -176,7 +180,7 @@ func (l *LinkState) store(c *Context, a *advert, born int64) {
 		l.linksChanged = true
 		l.scheduleSettle(c)
 	}
-	*entry = advertEntry{a, born}
+	*entry = advertEntry{a, a.seqno, born}
 }
 
 // sendAdvert sends an advert with its current age.
@@ -195,9 +199,10 @@ func (l *LinkState) expire(c *Context) {
 	if planted.Bug == planted.AgeingOff {
 		return
 	}
+	maxAge := l.maxAge()
 	for i := range l.database {
 		entry := &l.database[i]
-		if entry.advert != nil && sim.NodeID(i) != l.Self && int64(l.ticks)-entry.born >= l.maxAge() {
+		if entry.advert != nil && sim.NodeID(i) != l.Self && int64(l.ticks)-entry.born >= maxAge {
 			*entry = advertEntry{}
 			l.linksChanged = true
 			l.scheduleSettle(c)

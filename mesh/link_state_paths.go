@@ -69,11 +69,12 @@ func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 		if a == nil {
 			continue
 		}
+		here := f.routes[at]
 		for _, l := range a.links {
 			if f.done[l.to] {
 				continue
 			}
-			p := path{f.routes[at].cost + l.cost, f.routes[at].hops + 1, f.routes[at].next}
+			p := path{here.cost + l.cost, here.hops + 1, here.next}
 			if at == self {
 				p.next = l.to
 			}
@@ -93,10 +94,10 @@ func (f *pathFinder) nearest() sim.NodeID {
 	if len(f.open) == 0 {
 		return sim.NoNode
 	}
-	best, last := 0, len(f.open)-1
+	best, shortest, last := 0, f.routes[f.open[0]], len(f.open)-1
 	for i, n := range f.open {
-		if f.routes[n].less(f.routes[f.open[best]]) {
-			best = i
+		if p := f.routes[n]; p.cost <= shortest.cost && p.less(shortest) {
+			best, shortest = i, p
 		}
 	}
 	node := f.open[best]
