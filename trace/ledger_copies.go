@@ -67,6 +67,9 @@ type copyTable struct {
 	used  int
 }
 
+// cachedSlots is the size up to which a table never shrinks.
+const cachedSlots = 1 << 11
+
 // copySlot is empty if n is 0.
 type copySlot struct {
 	hash uint64
@@ -86,7 +89,7 @@ func (s *copyTable) add(hash uint64, n int32) {
 	s.slots[i] = copySlot{hash, n}
 	s.used++
 	if 2*s.used > len(s.slots) {
-		s.grow()
+		s.resize(2 * len(s.slots))
 	}
 }
 
@@ -111,6 +114,9 @@ func (s *copyTable) remove(hash uint64) bool {
 		}
 	}
 	s.slots[i].n = 0
+	if len(s.slots) > cachedSlots && 32*s.used < len(s.slots) { // after a burst, the few left would be spread over much memory
+		s.resize(len(s.slots) / 4)
+	}
 	return true
 }
 
@@ -125,9 +131,9 @@ func (s *copyTable) has(hash uint64) bool {
 	return false
 }
 
-func (s *copyTable) grow() {
+func (s *copyTable) resize(slots int) {
 	old := s.slots
-	s.slots, s.used = make([]copySlot, 2*len(old)), 0
+	s.slots, s.used = make([]copySlot, slots), 0
 	for _, c := range old {
 		if c.n != 0 {
 			s.add(c.hash, c.n)

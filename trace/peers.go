@@ -47,6 +47,7 @@ type Peers struct {
 	trust      TrustSummary // without what counts computes
 	levels     [trustCount]int64
 	opinions   [][]opinion // by node and peer; nil: the node has none
+	blocks     []bool      // by node: it has blocked a peer at some time
 	dishonest  []bool
 	liars      map[sim.NodeID]Liar
 	anchors    Anchors
@@ -68,7 +69,7 @@ type opinion struct {
 // about nodes and trust.
 func NewPeers(cfg MetricsConfig) *Peers {
 	p := &Peers{
-		opinions: make([][]opinion, cfg.Nodes), dishonest: make([]bool, cfg.Nodes), liars: make(map[sim.NodeID]Liar),
+		opinions: make([][]opinion, cfg.Nodes), blocks: make([]bool, cfg.Nodes), dishonest: make([]bool, cfg.Nodes), liars: make(map[sim.NodeID]Liar),
 		anchors: cfg.Anchors, settle: cfg.Settle, end: clock.Never,
 	}
 	for _, node := range cfg.Dishonest {
@@ -179,6 +180,7 @@ func (p *Peers) set(node, peer sim.NodeID, o opinion) {
 		p.opinions[node] = make([]opinion, len(p.opinions))
 	}
 	p.opinions[node][peer] = o
+	p.blocks[node] = p.blocks[node] || o.level == blocked
 	p.count(node, peer, +1)
 }
 

@@ -140,7 +140,9 @@ func (c *BlockedCheck) Emit(e *Event) {
 	if !c.Reads(e.Kind) || c.levels.dishonest[e.Node] {
 		return
 	}
-	c.Evaluations++
+	if c.Evaluations++; !c.levels.blocks[e.Node] {
+		return
+	}
 	if e.Kind == SessionDeliver {
 		if c.levels.Level(e.Node, e.Peer) == blocked {
 			c.violated(e.T, e.Seq, func() string {
