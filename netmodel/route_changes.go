@@ -15,6 +15,7 @@ type latestChange struct {
 	graph    linkGraph // the links before it
 	was      tree      // paths to one destination before it
 	affected []bool    // by destination: routes to it may have changed
+	links    []Ends    // that changed in any way
 	ends     [2]tree   // distances from the ends of a link
 }
 
@@ -22,6 +23,20 @@ type latestChange struct {
 type meanLatency struct {
 	link int32
 	mean time.Duration
+}
+
+// all yields the links that have changed in any way.
+func (c *latestChange) all(yield func(link int32) bool) {
+	for _, i := range c.toggled {
+		if !yield(i) {
+			return
+		}
+	}
+	for _, w := range c.oldMeans {
+		if !yield(w.link) {
+			return
+		}
+	}
 }
 
 // beginChange forgets the previous change.
@@ -80,6 +95,10 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	r.swapWithPrevious()
 	c.graph.arrange(&r.links)
 	r.swapWithPrevious()
+	if len(r.trees) > 1 && c.graph.least > 0 && r.currentGraph().least > 0 {
+		r.changesByRepair(yield)
+		return
+	}
 	if r.findAffected(); r.masks != nil {
 		r.keepMasks()
 	}
@@ -89,36 +108,54 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	}
 	for d := range sim.NodeID(len(n.keys)) {
 		if c.affected[d] {
-			r.compareTrees(d, yield)
+			r.compareSearches(d, yield)
 		} else {
-			r.keepRoutes(d)
+			r.keepTable(d)
 		}
 	}
 }
 
-// compareTrees yields the changed routes to a destination.
-func (r *routes) compareTrees(destination sim.NodeID, yield func(Route)) {
+// changesByRepair is RouteChanges for a network that keeps all trees, and whose links take time.
+func (r *routes) changesByRepair(yield func(Route)) {
 	c := &r.change
-	if t := r.kept(destination); t.is(destination, c.before) {
-		c.was, *t = *t, tree{entries: c.was.entries}
-	} else {
-		r.search.build(&c.was, &c.graph, destination)
+	c.links = c.links[:0]
+	for i := range c.all {
+		c.links = append(c.links, Ends{r.links.from[i], r.links.to[i]})
 	}
-	for node, now := range r.tree(destination).entries {
-		if was := c.was.entries[node]; now.next != was.next || now.cost != was.cost {
-			yield(Route{sim.NodeID(node), destination, now.next, now.cost})
+	for d := range sim.NodeID(len(r.trees)) {
+		t := &r.trees[d]
+		if !t.is(d, c.before) {
+			r.search.build(t, &c.graph, d)
 		}
+		c.was.entries = append(c.was.entries[:0], t.entries...)
+		r.search.repair(t, r.currentGraph(), c.links)
+		t.version = r.version
+		yieldDifferences(&c.was, t, yield)
 	}
+}
+
+// compareSearches yields the changed routes to a destination, from a search before the change and
+// one after it.
+func (r *routes) compareSearches(destination sim.NodeID, yield func(Route)) {
+	c := &r.change
+	r.search.build(&c.was, &c.graph, destination)
 	if r.slot[destination] != 0 {
 		r.table(destination) // while its tree is at hand
 	}
+	yieldDifferences(&c.was, r.tree(destination), yield)
 }
 
-// keepRoutes keeps the tree and the table of a destination valid that the change does not concern.
-func (r *routes) keepRoutes(destination sim.NodeID) {
-	if t := r.kept(destination); t.is(destination, r.change.before) {
-		t.version = r.version
+// yieldDifferences yields the routes of a tree that are others than they were.
+func yieldDifferences(was, now *tree, yield func(Route)) {
+	for node, e := range now.entries {
+		if old := &was.entries[node]; e.next != old.next || e.cost != old.cost {
+			yield(Route{sim.NodeID(node), now.destination, e.next, e.cost})
+		}
 	}
+}
+
+// keepTable keeps the table of a destination valid that the change does not concern.
+func (r *routes) keepTable(destination sim.NodeID) {
 	if k := r.slot[destination] - 1; k >= 0 && r.tables[k].version == r.change.before {
 		r.tables[k].version = r.version
 	}
@@ -149,11 +186,11 @@ func (r *routes) findAffected() {
 func (r *routes) markAffected(g *linkGraph) {
 	c, reversed := &r.change, g.reversed()
 	c.ends[0].destination, c.ends[1].destination = sim.NoNode, sim.NoNode
-	mark := func(link int32) {
+	for link := range c.all {
 		from, to := r.links.from[link], r.links.to[link]
 		mean, up := g.out.find(from, to)
 		if !up {
-			return
+			continue
 		}
 		a, b := r.distances(reversed, from, to)
 		for d := range c.affected {
@@ -161,12 +198,6 @@ func (r *routes) markAffected(g *linkGraph) {
 				c.affected[d] = true
 			}
 		}
-	}
-	for _, i := range c.toggled {
-		mark(i)
-	}
-	for _, w := range c.oldMeans {
-		mark(w.link)
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 const maxNextHops = 1 << 26
 
 // maxTreeNodes is the size of the largest network that keeps the trees of all destinations, in
-// 1 MiB. A change is then compared with them, and not with a second search.
+// 1 MiB. It repairs them after a change, instead of searching again.
 const maxTreeNodes = 256
 
 // Route is an entry of the routing table with global knowledge.
@@ -142,17 +142,12 @@ func (n *Network) SetOff(nodes []sim.NodeID, off bool) {
 
 // tree returns the current tree of a destination, valid until the next call.
 func (r *routes) tree(destination sim.NodeID) *tree {
-	t := r.kept(destination)
+	t := &r.trees[min(int(destination), len(r.trees)-1)]
 	if !t.is(destination, r.version) {
 		r.search.build(t, r.currentGraph(), destination)
 		t.version = r.version
 	}
 	return t
-}
-
-// kept returns the place of a destination's tree, which may hold an old one, or another's.
-func (r *routes) kept(destination sim.NodeID) *tree {
-	return &r.trees[min(int(destination), len(r.trees)-1)]
 }
 
 func (r *routes) currentGraph() *linkGraph {

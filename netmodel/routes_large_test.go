@@ -18,13 +18,13 @@ import (
 func TestNextHopsOfLargeNetworks(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		nodes, degree, latencies := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.SampledFrom([]int{1, 2, 3, 5, 20}).Draw(t, "degree"), rapid.IntRange(1, 4).Draw(t, "latencies")
+		nodes, degree, latencies := rapid.IntRange(2, 150).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree"), rapid.IntRange(1, 4).Draw(t, "latencies")
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
 		anyNode := func() sim.NodeID { return sim.NodeID(random.IntN(nodes)) }
 		keys, links := randomLinks(random, nodes, degree, latencies)
 		n, err := New(1, keys, links)
 		require.NoError(t, err)
-		n.routes.masks, n.routes.maxTables = newHopMasks(nodes), 1
+		n.routes.masks, n.routes.maxTables, n.routes.trees = newHopMasks(nodes), 1, make([]tree, 1)
 		var plain tree
 		for range 3 {
 			for range 100 {
@@ -53,7 +53,7 @@ func TestRouteChangesByMasks(t *testing.T) {
 		require.NoError(t, err)
 		byTrees, err := New(1, keys, links)
 		require.NoError(t, err)
-		byMasks.routes.masks = newHopMasks(nodes)
+		byMasks.routes.masks, byMasks.routes.trees = newHopMasks(nodes), make([]tree, 1)
 		for range 12 {
 			some, from, to := sim.NodeID(random.IntN(min(nodes, 5))), sim.NodeID(random.IntN(nodes)), sim.NodeID(random.IntN(nodes))
 			var changes [2][]Route
@@ -82,31 +82,52 @@ func randomLinks(random *rand.Rand, nodes, degree, most int) (keys []string, lin
 	return keys, links
 }
 
-// A network that keeps its trees tells the same changes as one that searches before and after each,
-// also if some changes are not asked for.
-func TestRouteChangesFromKeptTrees(t *testing.T) {
+// A network that repairs its trees has the same routes, and tells the same changes, as one that
+// searches before and after each change; also if some changes are not asked for.
+func TestRepairedTreesAgainstSearches(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		nodes, degree := rapid.IntRange(2, 30).Draw(t, "nodes"), rapid.IntRange(1, 5).Draw(t, "degree")
-		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
-		keys, links := randomLinks(random, nodes, degree, 3)
-		keeping, err := New(1, keys, links)
+	for seed := range uint64(200) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		nodes := 2 + random.IntN(25)
+		keys, links := randomLinks(random, nodes, 1+random.IntN(5), 3)
+		repairing, err := New(1, keys, links)
 		require.NoError(t, err)
 		searching, err := New(1, keys, links)
 		require.NoError(t, err)
+		searching.routes.trees = make([]tree, 1)
+		slowed := false
 		for range 20 {
-			some, from, to, asked := sim.NodeID(random.IntN(nodes)), sim.NodeID(random.IntN(nodes)), sim.NodeID(random.IntN(nodes)), random.IntN(4) > 0
-			var seen [2][]Route
-			for i, n := range []*Network{keeping, searching} {
-				searching.routes.trees = make([]tree, 1)
-				if n.SetOff([]sim.NodeID{some}, !n.off[some]); asked {
-					n.RouteChanges(func(r Route) { seen[i] = append(seen[i], r) })
-				}
-				next, _ := n.NextHop(from, to)
-				metric, _, _ := n.Distance(from, to)
-				seen[i] = append(seen[i], Route{from, to, next, metric})
+			some := sim.NodeID(random.IntN(nodes))
+			change := func(n *Network) { n.SetOff([]sim.NodeID{some}, !n.off[some]) }
+			if how := random.IntN(3); how == 0 && slowed {
+				change, slowed = func(n *Network) { n.End(0) }, false
+			} else if how == 0 && len(links) > 0 {
+				fault := LinkSetFault{Links: []Ends{links[random.IntN(len(links))].ends()}, Set: LinkValues{Latency: new(Constant(time.Duration(random.IntN(5))))}}
+				change, slowed = func(n *Network) { n.Begin(0, fault) }, true
 			}
-			require.True(t, slices.Equal(seen[1], seen[0]), "node %d", some)
+			asked := random.IntN(5) > 0
+			var changes [2][]Route
+			for i, n := range []*Network{repairing, searching} {
+				if change(n); asked {
+					n.RouteChanges(func(r Route) { changes[i] = append(changes[i], r) })
+				}
+			}
+			require.True(t, slices.Equal(changes[1], changes[0]), "seed %d", seed)
+			for to := range sim.NodeID(random.IntN(nodes + 1)) { // the others may stay out of date
+				require.True(t, slices.Equal(searching.routes.tree(to).entries, repairing.routes.tree(to).entries), "seed %d, to %d", seed, to)
+			}
 		}
-	})
+	}
+}
+
+// Rows hold every link of a node, at each number of links for which they get wider.
+func TestRowsHoldEveryLink(t *testing.T) {
+	t.Parallel()
+	for _, degree := range []int{1, 2, 3, 4, 15, 16, maxMaskDegree} {
+		n := network(t, degree+1, full(degree+1, LinkSpec{Latency: Constant(1)})...)
+		n.routes.masks = newHopMasks(degree + 1)
+		for i, to := range n.to {
+			require.Equal(t, to, n.routes.hopByMask(n.from[i], to), "degree %d", degree)
+		}
+	}
 }

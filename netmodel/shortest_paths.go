@@ -29,6 +29,7 @@ type search struct {
 	labels []label
 	heap   labelHeap
 	rings  [][]sim.NodeID // nodes to look at, by ring
+	lost   []sim.NodeID   // see cutOff
 }
 
 // build computes the shortest paths to a destination.
