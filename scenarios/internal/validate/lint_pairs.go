@@ -20,8 +20,8 @@ const surveyWork = 1 << 20
 type survey struct {
 	*build.Builder
 	strategy string
-	net      *netmodel.Network
-	used     *netmodel.Network  // net without the links that the strategy does not use
+	net      *netmodel.Router
+	used     *netmodel.Router   // net without the links that the strategy does not use
 	static   [][]topology.Route // by destination
 	demands  []build.Demand
 	general  []int   // demands for all nodes, or broadcasts
@@ -113,27 +113,33 @@ func (v *survey) buildNetworks() bool {
 			v.static[r.Destination] = append(v.static[r.Destination], r)
 		}
 	}
-	keys, specs := v.Keys(), make([]netmodel.LinkSpec, 0, len(v.Mesh.Links))
-	var twoWay []netmodel.LinkSpec
+	var all, twoWay []*topology.MeshLink
 	for i := range v.Mesh.Links {
 		l := &v.Mesh.Links[i]
-		spec, err := v.Link(l)
-		if err != nil {
-			return false
-		}
-		specs = append(specs, spec)
+		all = append(all, l)
 		if v.Scenario.Routing.Learns() && v.Mesh.TwoWay(l) {
-			twoWay = append(twoWay, spec)
+			twoWay = append(twoWay, l)
 		}
 	}
-	var err error
-	if v.net, err = netmodel.New(v.Scenario.Seed, keys, specs); err != nil {
-		return false
+	v.net = v.routerOver(all)
+	if v.used = v.net; v.Scenario.Routing.Learns() && len(twoWay) < len(all) {
+		v.used = v.routerOver(twoWay)
 	}
-	if v.used = v.net; v.Scenario.Routing.Learns() && len(twoWay) < len(specs) {
-		v.used, err = netmodel.New(v.Scenario.Seed, keys, twoWay)
+	return v.net != nil && v.used != nil
+}
+
+// routerOver returns the routes over some links; nil if a run would refuse one of them.
+func (v *survey) routerOver(links []*topology.MeshLink) *netmodel.Router {
+	refused := false
+	router, err := netmodel.NewRouter(v.Keys(), len(links), func(i int) netmodel.LinkSpec {
+		spec, err := v.Link(links[i])
+		refused = refused || err != nil
+		return spec
+	})
+	if err != nil || refused {
+		return nil
 	}
-	return err == nil
+	return router
 }
 
 // run surveys every destination of the sample.
