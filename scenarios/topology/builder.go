@@ -311,9 +311,14 @@ func (g *Builder) sybils() {
 // checkLatencies refuses a latency of 0 without zero_latency. It reports one error for each
 // key that sets it.
 func (g *Builder) checkLatencies() {
-	for _, d := range g.Links {
-		key := d.place + ".latency"
-		if d.Spec.Latency.Least() == 0 && !d.Spec.ZeroLatency && d.place != "" && !g.Touches(key, d.place+".zero_latency", "link.latency", "link.zero_latency") {
+	var fine *schema.Link // most links share the specification of the one before them
+	for i := range g.Links {
+		d := &g.Links[i]
+		if d.Spec == fine || d.Spec.ZeroLatency || d.Spec.Latency.Least() != 0 {
+			fine = d.Spec
+			continue
+		}
+		if key := d.place + ".latency"; d.place != "" && !g.Touches(key, d.place+".zero_latency", "link.latency", "link.zero_latency") {
 			g.Report.Add(key, d.Spec.Latency, "must be above 0; allowed: at least \"1ns\", or zero_latency = true")
 		}
 	}

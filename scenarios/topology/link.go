@@ -14,10 +14,10 @@ func ApplyLinks(l *schema.Links, spec *schema.Link) { ApplyValues(l, spec) }
 // ApplyValues copies the keys that a table sets to the keys of the same name in spec.
 func ApplyValues(table any, spec *schema.Link) {
 	entry, link := reflect.ValueOf(table).Elem(), reflect.ValueOf(spec).Elem()
-	given := schema.Schemas[entry.Type()].ByKey
-	for _, f := range schema.Schemas[link.Type()].Fields {
-		if own := given[f.Key]; own != nil && !entry.Field(own.Index).IsNil() {
-			link.Field(f.Index).Set(entry.Field(own.Index).Elem())
+	keys := schema.Schemas[link.Type()].ByKey
+	for _, f := range schema.Schemas[entry.Type()].Fields {
+		if own := entry.Field(f.Index); own.Kind() == reflect.Pointer && !own.IsNil() && keys[f.Key] != nil {
+			link.Field(keys[f.Key].Index).Set(own.Elem())
 		}
 	}
 }
@@ -27,12 +27,12 @@ func ApplyValues(table any, spec *schema.Link) {
 func (g *Builder) checkPolicies() {
 	useful := map[string]bool{}
 	for _, d := range g.Links {
+		if d.Spec.QueuePolicy == dropTail {
+			continue
+		}
 		place := "link"
 		if d.entry >= 0 && g.Scenario.Links[d.entry].QueuePolicy != nil {
 			place = schema.ElementPath("links", d.entry)
-		}
-		if d.Spec.QueuePolicy == dropTail {
-			continue
 		}
 		useful[place] = useful[place] || d.Spec.Bandwidth != 0
 		if from := g.IDs[d.Ends[0]]; g.uplinkOf(from) && !g.Touches(place+".queue_policy") {
