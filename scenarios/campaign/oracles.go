@@ -71,7 +71,7 @@ type Case struct {
 	outages          *outageTable        // likewise
 	stop             func() bool
 	thorough         bool // try more variants, as when shrinking
-	outcomeOnly      bool // the option of its runs
+	outcomeOnly      bool // no oracle reads more of a result
 	evidence         evidence
 	compared         *scenarios.Scenario // the last run that an oracle derived from this one
 }
@@ -138,7 +138,7 @@ type interrupted struct{}
 
 // examine runs a scenario and asks the oracles. finished is false if stop ended it.
 func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough bool) (c *Case, found failure, finished bool) {
-	c = &Case{Scenario: s, stop: stop, thorough: thorough, outcomeOnly: !takenInFull(s.Seed, oracles)}
+	c = &Case{Scenario: s, stop: stop, thorough: thorough, outcomeOnly: allBuiltIn(oracles)}
 	defer func() {
 		switch p := recover().(type) {
 		case nil:
@@ -155,7 +155,7 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 		return c, failure{"bad scenario", err.Error()}, true
 	}
 	c.record = newRecord(s, c.Mesh)
-	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop, OutcomeOnly: c.outcomeOnly}))
+	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop, OutcomeOnly: c.outcomeOnly && !takenInFull(s.Seed)}))
 	if r != nil && r.Interrupted {
 		return c, failure{}, false
 	}

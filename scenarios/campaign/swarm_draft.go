@@ -12,11 +12,13 @@ import (
 // written, read, linted and hashed. That tests these steps, but takes as long as a short run.
 const inFullEvery = 10
 
-// takenInFull reports whether the scenario with this seed goes the whole way. It always does for
-// oracles of the user's own, which may read anything of it and of its result.
-func takenInFull(seed sim.Seed, oracles []Oracle) bool {
+func takenInFull(seed sim.Seed) bool { return seed%inFullEvery == 0 }
+
+// allBuiltIn reports whether no oracle is the user's own. Those may read anything of a scenario
+// and of its results, so nothing is left out for them.
+func allBuiltIn(oracles []Oracle) bool {
 	builtIn := Oracles()
-	return seed%inFullEvery == 0 || slices.ContainsFunc(oracles, func(o Oracle) bool {
+	return !slices.ContainsFunc(oracles, func(o Oracle) bool {
 		return !slices.ContainsFunc(builtIn, func(b Oracle) bool { return b.Name == o.Name })
 	})
 }
@@ -29,7 +31,7 @@ type draft struct {
 
 // finish returns the scenario of a draft. Its values are the same either way.
 func (c *Campaign) finish(d draft) *scenarios.Scenario {
-	if takenInFull(d.scenario.Seed, c.Oracles) {
+	if takenInFull(d.scenario.Seed) || len(c.Oracles) > 0 {
 		return d.readBack()
 	}
 	return d.filledIn()

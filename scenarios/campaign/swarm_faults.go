@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -51,9 +50,7 @@ func (w *swarm) fault(d *draws, kind string) schema.FaultKind {
 	if draw := faultKinds[kind]; draw != nil {
 		return draw(w, d)
 	}
-	return anyKind(w, d, kind, w.s.Duration/10, func(s *scenarios.Scenario, k schema.FaultKind) {
-		s.Faults = []schema.Fault{{Name: kind, Kind: k, Until: s.Duration}}
-	})
+	return anyKind(w, d, kind, w.s.Duration/10, w.checkFault)
 }
 
 // faultKinds are generators for kinds of faults, by name. anyKind draws the others.

@@ -5,29 +5,39 @@ import (
 	"reflect"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
 )
 
 // anyKind draws a value of a kind from the types and bounds of its keys. It serves all
-// kinds that have no generator of their own. Durations are at most longest. use puts the
-// value into a scenario, which must be valid with it. The result is nil if the mesh has no
-// suitable links.
-func anyKind[K any](w *swarm, d *draws, name string, longest time.Duration, use func(s *scenarios.Scenario, kind K)) (kind K) {
+// kinds that have no generator of their own. Durations are at most longest. check says what is
+// wrong with a value. The result is nil if the mesh has no suitable links.
+func anyKind[K any](w *swarm, d *draws, name string, longest time.Duration, check func(kind K) error) (kind K) {
 	const attempts = 50 // conditions between keys are left to luck
 	for range attempts {
 		v := reflect.New(schema.KindType(reflect.TypeFor[K](), name)).Elem()
 		if !w.anyKeys(d, v, longest) {
 			return kind
 		}
-		drawn, trial := v.Interface().(K), *w.s
-		use(&trial, drawn)
-		if _, err := validate.Runnable((*schema.Scenario)(&trial)); err == nil {
+		if drawn := v.Interface().(K); check(drawn) == nil {
 			return drawn
 		}
 	}
 	panic(fmt.Sprintf("campaign: %s needs a generator of its own: no values drawn from the bounds of its keys are valid", name))
+}
+
+// checkFault validates a fault that lasts for the whole run, alone on the mesh.
+func (w *swarm) checkFault(k schema.FaultKind) error {
+	faults := []schema.Fault{{Name: schema.KindName(k), Kind: k, Until: w.s.Duration}}
+	_, err := validate.Runnable(&schema.Scenario{Seed: w.s.Seed, Duration: w.s.Duration, Topology: w.s.Topology, Faults: faults}, w.mesh)
+	return err
+}
+
+// checkLatency validates a latency alone, since the drawn scenario may not be valid yet.
+func (w *swarm) checkLatency(k schema.LatencyKind) error {
+	link := schema.Link{Latency: schema.Latency{Kind: k}}
+	_, err := validate.Runnable(&schema.Scenario{Duration: w.s.Duration, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, Link: link}, nil)
+	return err
 }
 
 // anyKeys draws the keys of a table, every second optional one. It reports false if one

@@ -27,7 +27,7 @@ func TestLatenciesFollowTheirFormulas(t *testing.T) {
 		}
 		d := w.drawsFor(row.Name)
 		for range 20 {
-			kind := anyKind(w, d, row.Name, time.Second, func(s *scenarios.Scenario, k schema.LatencyKind) { s.Link.Latency.Kind = k })
+			kind := anyKind(w, d, row.Name, time.Second, w.checkLatency)
 			formula, ok := kind.(schema.Distribution)
 			require.True(t, ok, "%s is neither a schema.Distribution nor a schema.FromFile", row.Name)
 			l := schema.Latency{Kind: kind}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -91,10 +90,7 @@ func (w *swarm) latency(feature string) schema.Latency {
 	if draw := latencyKinds[kind]; draw != nil {
 		return schema.Latency{Kind: draw(w, d, base, spread)}
 	}
-	return schema.Latency{Kind: anyKind(w, d, kind, base+spread, func(s *scenarios.Scenario, k schema.LatencyKind) {
-		// Alone, since the drawn scenario may not be valid yet.
-		*s = scenarios.Scenario{Duration: w.s.Duration, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, Link: schema.Link{Latency: schema.Latency{Kind: k}}}
-	})}
+	return schema.Latency{Kind: anyKind(w, d, kind, base+spread, w.checkLatency)}
 }
 
 // latencyKinds are generators for latency distributions, by name, around base + spread/2.

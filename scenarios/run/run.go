@@ -120,7 +120,7 @@ func newBuilder(s *schema.Scenario, o build.Options) (b *build.Builder, err erro
 	var m *topology.Mesh
 	var warnings []schema.Problem
 	if o.OutcomeOnly {
-		m, err = validate.Runnable(s)
+		m, err = validate.Runnable(s, nil)
 	} else {
 		m, warnings, err = validate.ValidMesh(s)
 	}

@@ -22,7 +22,7 @@ func Validate(s *schema.Scenario) (warnings []schema.Problem, err error) {
 // error.
 func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem, err error) {
 	full := s.WithDefaults()
-	m, r := checkAll(full)
+	m, r := checkAll(full, nil)
 	if r.ErrorCount() == 0 {
 		lintOnce(full, r, m)
 	}
@@ -30,23 +30,27 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem,
 	return m, warnings, err
 }
 
-// Runnable is ValidMesh without the warnings, which take longer to find than the errors.
-func Runnable(s *schema.Scenario) (*topology.Mesh, error) {
-	m, r := checkAll(s.WithDefaults())
+// Runnable is ValidMesh without the warnings, which take longer to find than the errors. If the
+// graph is known, it is not made again from the scenario; otherwise known is nil.
+func Runnable(s *schema.Scenario, known *topology.Mesh) (*topology.Mesh, error) {
+	m, r := checkAll(s.WithDefaults(), known)
 	_, err := r.Result()
 	return m, err
 }
 
 // checkAll finds all errors of a scenario that has its defaults.
-func checkAll(s *schema.Scenario) (*topology.Mesh, *schema.Report) {
+func checkAll(s *schema.Scenario, known *topology.Mesh) (*topology.Mesh, *schema.Report) {
 	r := s.NewReport()
 	schema.CheckTable(r, "", reflect.ValueOf(s).Elem())
-	return Check(s, r), r
+	return check(s, r, known), r
 }
 
 // Check checks everything that struct tags can't express. It skips checks that depend on
 // a value with a problem. The returned graph is complete only if there are no errors.
-func Check(s *schema.Scenario, r *schema.Report) *topology.Mesh {
+func Check(s *schema.Scenario, r *schema.Report) *topology.Mesh { return check(s, r, nil) }
+
+// check is Check with the scenario's graph, or nil if that is yet to be made.
+func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mesh {
 	if r.Skipped > 0 {
 		return nil // too many problems already
 	}
@@ -73,7 +77,9 @@ func Check(s *schema.Scenario, r *schema.Report) *topology.Mesh {
 	}
 	schema.CheckNames(r, "traffic", s.Traffic, func(t schema.Traffic) string { return t.Name })
 	schema.CheckNames(r, "fault", s.Faults, func(f schema.Fault) string { return f.Name })
-	m := topology.Sketch(s, r)
+	if m == nil {
+		m = topology.Sketch(s, r)
+	}
 	checkReferences(s, r, m)
 	return m
 }
