@@ -26,14 +26,19 @@ type eventIndex struct {
 // brief is what is most often asked of an event.
 type brief struct {
 	t          clock.Time
+	arrive     clock.Time
+	copy       uint64 // hash of its id, path and number as a copy; set for transmissions, and if it came over a link
 	seq, cause int32
 	node       sim.NodeID
 	envelope   int32 // number of its id
 	link       int32 // number of the one from its node to its peer; set for transmissions and drops
+	cameOver   int32 // number of the last link of its path, if the node is at the end of that; otherwise noLink
 	kind       trace.Kind
 	reason     trace.Reason
 	layer      trace.Layer
 }
+
+const noLink = -1
 
 // topicBlock says for each topic which of 64 events are about it, with a bit for each.
 type topicBlock [64]uint64
@@ -62,12 +67,7 @@ func (x *eventIndex) reset() {
 func (x *eventIndex) add(e *trace.Event, envelope int32, p *payload) {
 	i := uint(len(x.briefs))
 	x.briefs = append(x.briefs, brief{})
-	b := &x.briefs[i]
-	b.t, b.seq, b.cause, b.node, b.envelope = e.T, int32(e.Seq), int32(e.Cause), e.Node, envelope
-	b.kind, b.reason, b.layer = e.Kind, e.Reason, e.Layer
-	if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped {
-		b.link = x.link(topology.Ends{From: e.Node, To: e.Peer})
-	}
+	x.abridge(&x.briefs[i], e, envelope)
 	if i%64 == 0 {
 		x.byTopic = append(x.byTopic, topicBlock{})
 	}
@@ -75,6 +75,21 @@ func (x *eventIndex) add(e *trace.Event, envelope int32, p *payload) {
 	x.present |= about
 	for block := &x.byTopic[i/64]; about != 0; about &= about - 1 {
 		block[bits.TrailingZeros64(uint64(about))] |= 1 << (i % 64)
+	}
+}
+
+// abridge fills in the brief of an event.
+func (x *eventIndex) abridge(b *brief, e *trace.Event, envelope int32) {
+	b.t, b.seq, b.cause, b.node, b.envelope, b.cameOver = e.T, int32(e.Seq), int32(e.Cause), e.Node, envelope, noLink
+	b.kind, b.reason, b.layer = e.Kind, e.Reason, e.Layer
+	if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped {
+		b.link = x.link(topology.Ends{From: e.Node, To: e.Peer})
+	}
+	switch last := len(e.Path) - 1; {
+	case e.Kind == trace.EnvelopeTransmitted:
+		b.copy, b.arrive = trace.CopyHash(e.ID, e.Path, e.Copy), e.Arrive
+	case last > 0 && e.Path[last] == e.Node:
+		b.copy, b.cameOver = trace.CopyHash(e.ID, e.Path, e.Copy), x.link(topology.Ends{From: e.Path[last-1], To: e.Node})
 	}
 }
 

@@ -48,105 +48,93 @@ type outageTable struct {
 // outages compares what happened with a table of what was down.
 func outages(c *Case) string {
 	x, table := c.index(), c.outageTable()
-	cuts := byLink(x, table.links)
-	sent := sentCopies{}
-	sent.numbers.reset(len(c.Events) / 3)
+	m := &outageModel{Case: c, table: table, links: x.links, cuts: byLink(x, table.links), due: make([]clock.Time, 0, len(c.Events)/2)}
+	m.copies.reset(len(c.Events) / 3)
 	for i, b := range x.about(kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
-		e := &c.Events[i]
-		if b.kind != trace.EnvelopeTransmitted {
-			if what := table.checkNode(c, e); what != "" {
-				return what
-			}
-			if what := table.checkArrival(c, e, &sent); what != "" {
-				return what
-			}
-			continue
+		e, what := &c.Events[i], ""
+		if b.kind == trace.EnvelopeTransmitted {
+			what = m.checkTransmission(b, e)
+		} else if what = m.checkNode(b); what == "" {
+			what = m.checkArrival(b, e)
 		}
-		if cuts[b.link].hold(b.t) && !table.reportsLate[x.links[b.link]] {
-			return fmt.Sprintf("a link takes a copy while it is down or cut: %s", c.cite(e))
+		if what != "" {
+			return what + ": " + c.cite(e)
 		}
-		if what := table.checkRoute(c, e); what != "" {
-			return what
-		}
-		sent.add(e)
 	}
 	return ""
+}
+
+// outageModel follows the copies on links. It reads an event only where its brief leaves a doubt.
+type outageModel struct {
+	*Case
+	table  *outageTable
+	links  []topology.Ends // by number
+	cuts   []spans         // likewise
+	copies numbering       // those that links have taken so far
+	due    []clock.Time    // when they arrive, by number
 }
 
 // ambiguous is the arrival time of copies with the same name: a node that forgot an id
 // may send the same copy twice.
 const ambiguous clock.Time = -1
 
-// sentCopies are the copies that links have taken so far.
-type sentCopies struct {
-	numbers  numbering
-	arrivals []clock.Time // by number
-}
-
-func (s *sentCopies) add(e *trace.Event) {
-	if n, isNew := s.numbers.number(trace.CopyHash(e.ID, e.Path, e.Copy)); isNew {
-		s.arrivals = append(s.arrivals, e.Arrive)
+// checkTransmission checks that a link may take a copy, and notes when that arrives.
+func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
+	link := m.links[b.link]
+	if m.cuts[b.link].hold(b.t) && !m.table.reportsLate[link] {
+		return "a link takes a copy while it is down or cut"
+	}
+	if m.table.nodes[link.To].hold(b.t) && m.knowsOfCrash(e, link) {
+		return fmt.Sprintf("the least-latency path leads over %s, which is down", m.name(link.To))
+	}
+	if n, isNew := m.copies.number(b.copy); isNew {
+		m.due = append(m.due, b.arrive)
 	} else {
-		s.arrivals[n] = ambiguous
+		m.due[n] = ambiguous
 	}
+	return ""
 }
 
-// arrival returns when the copy that an event is about was to arrive, if that is known.
-func (s *sentCopies) arrival(e *trace.Event) (due clock.Time, known bool) {
-	n, crossed := s.numbers.find(trace.CopyHash(e.ID, e.Path, e.Copy))
-	if !crossed {
-		return 0, false
+// knowsOfCrash reports whether shortest_path, which does not send to nodes that are down, has
+// just chosen a link. A user's own nodes may route by other rules.
+func (m *outageModel) knowsOfCrash(e *trace.Event, link topology.Ends) bool {
+	if m.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || m.table.reportsLate[link] || m.table.mayHold[link] {
+		return false
 	}
-	return s.arrivals[n], s.arrivals[n] != ambiguous
-}
-
-// checkRoute checks that shortest_path, which knows of crashes, does not send to nodes
-// that are down. A user's own nodes may route by other rules.
-func (o *outageTable) checkRoute(c *Case, e *trace.Event) string {
-	link := topology.Ends{From: e.Node, To: e.Peer}
-	if !o.nodes[e.Peer].hold(e.T) || c.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || o.reportsLate[link] || o.mayHold[link] {
-		return ""
-	}
-	if own := c.Scenario.Code(); own.NewPolicy != nil || own.NewNode != nil {
-		return ""
-	}
-	return fmt.Sprintf("the least-latency path leads over %s, which is down: %s", c.name(e.Peer), c.cite(e))
+	own := m.Scenario.Code()
+	return own.NewPolicy == nil && own.NewNode == nil
 }
 
 // checkNode checks that a node that is down or paused does nothing.
-func (o *outageTable) checkNode(c *Case, e *trace.Event) string {
-	acts := e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded || e.Kind == trace.EnvelopeDelivered ||
-		e.Kind == trace.EnvelopeDropped && e.Layer == trace.Node && e.Reason != trace.NodeIsDown
-	switch {
+func (m *outageModel) checkNode(b *brief) string {
+	switch acts := b.kind != trace.EnvelopeDropped || b.layer == trace.Node && b.reason != trace.NodeIsDown; {
 	case !acts:
-	case o.nodes[e.Node].hold(e.T):
-		return fmt.Sprintf("%s is down, but acts: %s", c.name(e.Node), c.cite(e))
-	case o.paused[e.Node].hold(e.T):
-		return fmt.Sprintf("%s stands still, but acts: %s", c.name(e.Node), c.cite(e))
+	case m.table.nodes[b.node].hold(b.t):
+		return m.name(b.node) + " is down, but acts"
+	case m.table.paused[b.node].hold(b.t):
+		return m.name(b.node) + " stands still, but acts"
 	}
 	return ""
 }
 
 // checkArrival checks what happens to a copy at the end of a link.
-func (o *outageTable) checkArrival(c *Case, e *trace.Event, sent *sentCopies) string {
-	last := len(e.Path) - 1
-	if last < 1 || e.Node != e.Path[last] || e.Kind == trace.EnvelopeDropped && e.Reason == trace.NodeIsDown {
+func (m *outageModel) checkArrival(b *brief, e *trace.Event) string {
+	if b.cameOver == noLink || b.kind == trace.EnvelopeDropped && b.reason == trace.NodeIsDown {
 		return ""
 	}
-	due, known := sent.arrival(e)
-	if !known {
+	n, crossed := m.copies.find(b.copy)
+	if !crossed {
 		return ""
 	}
-	link := topology.Ends{From: e.Path[last-1], To: e.Node}
-	switch {
-	case e.Layer == trace.Wire && !e.ByReceiver(): // it was forwarded, and the next link refused it
-		return ""
-	case o.links[link].hold(due):
-		return fmt.Sprintf("a link lets a copy arrive while it is down or cut, at %v: %s", due, c.cite(e))
-	case e.T < due:
-		return fmt.Sprintf("a copy that arrives at %v is handled before: %s", due, c.cite(e))
-	case e.T > due && !o.queues[e.Node] && !o.paused[e.Node].touch(due) && (!o.delays[e.Node] || e.Kind == trace.EnvelopeDelivered): // otherwise a pause or the node may have delayed it
-		return fmt.Sprintf("a copy that arrives at %v is handled later: %s", due, c.cite(e))
+	switch o, due := m.table, m.due[n]; {
+	case due == ambiguous:
+	case b.layer == trace.Wire && !e.ByReceiver(): // it was forwarded, and the next link refused it
+	case m.cuts[b.cameOver].hold(due):
+		return fmt.Sprintf("a link lets a copy arrive while it is down or cut, at %v", due)
+	case b.t < due:
+		return fmt.Sprintf("a copy that arrives at %v is handled before", due)
+	case b.t > due && !o.queues[b.node] && !o.paused[b.node].touch(due) && (!o.delays[b.node] || b.kind == trace.EnvelopeDelivered): // otherwise a pause or the node may have delayed it
+		return fmt.Sprintf("a copy that arrives at %v is handled later", due)
 	}
 	return ""
 }

@@ -48,6 +48,9 @@ func (r *record) Emit(e *trace.Event) {
 		r.full, r.Events = true, r.Events[:0]
 		r.index.reset()
 	default:
+		if len(r.Events) == cap(r.Events) {
+			r.grow()
+		}
 		r.Recording.Emit(e)
 		r.addToIndex(e)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 )
 
 // released are records whose memory can be used again. Fresh memory for the events of a run costs
@@ -49,6 +50,13 @@ func (r *record) release() {
 	released.Lock()
 	defer released.Unlock()
 	released.records = append(released.records, weak.Make(r))
+}
+
+// grow makes room for more events, in a few large steps of which the last ends at maxEvents:
+// each copies all events so far, and leaves their memory behind.
+func (r *record) grow() {
+	room := min(max(4*cap(r.Events), maxEvents>>6+1), maxEvents)
+	r.Events = append(make([]trace.Event, 0, room), r.Events...)
 }
 
 // zeroed returns n zero values, in the memory of an empty slice if that has room.

@@ -37,11 +37,12 @@ type handshakeModel struct {
 }
 
 func (m *handshakeModel) end(node, peer sim.NodeID) *handshakeEnd {
-	pair := [2]sim.NodeID{node, peer}
-	if m.ends[pair] == nil {
-		m.ends[pair] = &handshakeEnd{state: "idle", hellos: map[string]bool{}}
+	h := m.ends[pair{node, peer}]
+	if h == nil {
+		h = &handshakeEnd{state: "idle", hellos: map[string]bool{}}
+		m.ends[pair{node, peer}] = h
 	}
-	return m.ends[pair]
+	return h
 }
 
 func (m *handshakeModel) take(e *trace.Event) *objection {

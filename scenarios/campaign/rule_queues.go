@@ -51,11 +51,12 @@ type queueModel struct {
 }
 
 func (m *queueModel) end(node, peer sim.NodeID) *queueEnd {
-	pair := [2]sim.NodeID{node, peer}
-	if m.ends[pair] == nil {
-		m.ends[pair] = &queueEnd{interrupted: true}
+	q := m.ends[pair{node, peer}]
+	if q == nil {
+		q = &queueEnd{interrupted: true}
+		m.ends[pair{node, peer}] = q
 	}
-	return m.ends[pair]
+	return q
 }
 
 func (m *queueModel) take(e *trace.Event) *objection {
@@ -151,7 +152,7 @@ func (m *queueModel) overflows(e *trace.Event, q *queueEnd) *objection {
 
 // drops checks which message is dropped, and when.
 func (m *queueModel) drops(e *trace.Event, q *queueEnd) *objection {
-	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.id == e.ID.String() })
+	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.offer.ID == e.ID })
 	if i < 0 {
 		return nil
 	}

@@ -78,11 +78,13 @@ type segmentModel struct {
 }
 
 func (m *segmentModel) end(of sessionEnd) *sessionState {
-	if m.ends[of] == nil {
-		m.ends[of] = &sessionState{got: map[uint64]bool{}, read: map[uint64]bool{}, recovery: recovery{Session: &m.scenario.Session}}
-		m.ends[of].reconnect(0)
+	s := m.ends[of]
+	if s == nil {
+		s = &sessionState{got: map[uint64]bool{}, read: map[uint64]bool{}, recovery: recovery{Session: &m.scenario.Session}}
+		s.reconnect(0)
+		m.ends[of] = s
 	}
-	return m.ends[of]
+	return s
 }
 
 // settle checks the credit given in an instant that is over.
@@ -233,6 +235,9 @@ func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 
 // ranges are those that arrived after the first gap: four at most, the latest first.
 func (s *sessionState) ranges() [][2]uint64 {
+	if len(s.got) == 0 {
+		return nil
+	}
 	var seqs []uint64
 	for seq := range s.got {
 		seqs = append(seqs, seq)
