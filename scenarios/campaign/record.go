@@ -51,8 +51,8 @@ func (r *record) Emit(e *trace.Event) {
 		if len(r.Events) == cap(r.Events) {
 			r.grow()
 		}
-		r.Recording.Emit(e)
 		r.addToIndex(e)
+		r.Recording.Emit(e)
 	}
 }
 
