@@ -2,7 +2,6 @@ package schema
 
 import (
 	"reflect"
-	"sync"
 
 	"meshsim/sim"
 )
@@ -16,9 +15,12 @@ func (s *Scenario) Clone() *Scenario {
 
 // copyReferences replaces everything that a value refers to by copies.
 func copyReferences(v reflect.Value) {
+	if !v.CanSet() {
+		return // an unexported field: no other package can change it
+	}
 	switch v.Kind() {
 	case reflect.Struct:
-		for _, i := range referringFields(v.Type()) {
+		for i := range v.NumField() {
 			copyReferences(v.Field(i))
 		}
 	case reflect.Slice:
@@ -27,10 +29,8 @@ func copyReferences(v reflect.Value) {
 		}
 		list := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
 		reflect.Copy(list, v)
-		if mayRefer(v.Type().Elem()) {
-			for i := range list.Len() {
-				copyReferences(list.Index(i))
-			}
+		for i := range list.Len() {
+			copyReferences(list.Index(i))
 		}
 		v.Set(list)
 	case reflect.Pointer:
@@ -41,7 +41,7 @@ func copyReferences(v reflect.Value) {
 			v.Set(p)
 		}
 	case reflect.Interface:
-		if !v.IsNil() && mayRefer(v.Elem().Type()) {
+		if !v.IsNil() {
 			own := reflect.New(v.Elem().Type()).Elem()
 			own.Set(v.Elem())
 			copyReferences(own)
@@ -56,35 +56,6 @@ func copyReferences(v reflect.Value) {
 			v.Set(m)
 		}
 	}
-}
-
-// mayRefer reports whether copies of a value of the type can share anything that can be changed.
-func mayRefer(t reflect.Type) bool {
-	switch t.Kind() {
-	case reflect.Slice, reflect.Pointer, reflect.Interface, reflect.Map:
-		return true
-	case reflect.Struct:
-		return len(referringFields(t)) > 0
-	}
-	return false
-}
-
-// referring has the results of referringFields, by type.
-var referring sync.Map
-
-// referringFields lists the fields of a struct that may refer to something. It leaves out those
-// that are not exported: no other package can change them.
-func referringFields(t reflect.Type) (fields []int) {
-	if known, ok := referring.Load(t); ok {
-		return known.([]int)
-	}
-	for i := range t.NumField() {
-		if f := t.Field(i); f.IsExported() && mayRefer(f.Type) {
-			fields = append(fields, i)
-		}
-	}
-	referring.Store(t, fields)
-	return fields
 }
 
 // WithSeed returns a copy of the scenario with another seed.
