@@ -35,7 +35,7 @@ type forwardingModel struct {
 	links    [][]sim.NodeID // of each node, in order
 	blocked  map[[2]sim.NodeID]bool
 	down     map[topology.Ends]bool
-	off      map[sim.NodeID]bool
+	off      []bool                          // by node
 	means    map[topology.Ends]time.Duration // nil: not known, because faults change them
 	costs    map[sim.NodeID][]time.Duration  // to a destination, by node, as of now
 	changed  clock.Time                      // when links last went down or up; others of that instant may be told later
@@ -44,11 +44,9 @@ type forwardingModel struct {
 func newForwardingModel(r *record) *forwardingModel {
 	m := &forwardingModel{
 		record: r, strategy: r.scenario.Routing.Strategy, limit: int(r.scenario.Routing.MaxHops), links: make([][]sim.NodeID, len(r.mesh.Nodes)),
-		blocked: map[[2]sim.NodeID]bool{}, down: map[topology.Ends]bool{}, off: map[sim.NodeID]bool{}, means: map[topology.Ends]time.Duration{},
+		blocked: map[[2]sim.NodeID]bool{}, down: map[topology.Ends]bool{}, means: map[topology.Ends]time.Duration{},
 	}
-	for node := range r.mesh.Nodes {
-		m.off[sim.NodeID(node)] = true // until it starts
-	}
+	m.off = slices.Repeat([]bool{true}, len(r.mesh.Nodes)) // until they start
 	for i := range r.mesh.Links {
 		l := &r.mesh.Links[i]
 		m.links[l.From] = append(m.links[l.From], l.To)
@@ -70,10 +68,10 @@ func (m *forwardingModel) take(e *trace.Event) *objection {
 		m.costs, m.changed = nil, e.T
 		m.forgetBlocked(e)
 	case trace.LinkDown, trace.LinkUp:
-		m.down[topology.Ends{From: e.Node, To: e.Peer}] = e.Kind == trace.LinkDown
+		mark(m.down, topology.Ends{From: e.Node, To: e.Peer}, e.Kind == trace.LinkDown)
 		m.costs, m.changed = nil, e.T
 	case trace.TrustUpdated:
-		m.blocked[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
+		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
 	case trace.EnvelopeSent, trace.EnvelopeForwarded:
 		if m.honest(e.Node) && !e.Injected {
 			return m.passes(e)
@@ -84,6 +82,16 @@ func (m *forwardingModel) take(e *trace.Event) *objection {
 		}
 	}
 	return nil
+}
+
+// mark puts a key into a set or takes it out. Most of these sets stay empty, and then a look-up
+// costs nothing.
+func mark[K comparable](set map[K]bool, key K, in bool) {
+	if in {
+		set[key] = true
+	} else {
+		delete(set, key)
+	}
 }
 
 // forgetBlocked forgives all whom a node blocked, if it comes back without its state.
@@ -124,9 +132,9 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 		}
 		return m.isNearest(e)
 	}
-	want := 0
+	want, from := 0, m.previous(e)
 	for _, to := range m.links[e.Node] {
-		if from := m.previous(e); to != from && !m.blocked[[2]sim.NodeID{e.Node, to}] {
+		if to != from && !m.blocked[[2]sim.NodeID{e.Node, to}] {
 			want++
 		}
 	}

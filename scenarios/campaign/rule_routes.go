@@ -20,7 +20,7 @@ func routes(r *record) *objection {
 	if !r.scenario.Routing.Learns() {
 		return nil
 	}
-	m := &routesModel{forwardingModel: newForwardingModel(r), nodes: map[sim.NodeID]*learner{}}
+	m := &routesModel{forwardingModel: newForwardingModel(r), nodes: make([]*learner, len(r.mesh.Nodes))}
 	about := kinds(trace.FaultBegin, trace.NodeUp, trace.TrustUpdated, trace.LinkDown, trace.LinkUp, trace.RouteChanged) | routingMessages
 	return r.followAll(about, func(e *trace.Event) *objection {
 		if m.changesLatency(e) {
@@ -61,7 +61,7 @@ type heardAdvert struct {
 
 type routesModel struct {
 	*forwardingModel
-	nodes map[sim.NodeID]*learner
+	nodes []*learner // nil: it has not started
 }
 
 func newLearner() *learner {
@@ -76,7 +76,7 @@ func (m *routesModel) take(e *trace.Event) *objection {
 		m.forgetBlocked(e)
 		return nil
 	case trace.TrustUpdated:
-		m.blocked[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
+		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
 		if n != nil && n.neighbours[e.Peer] != nil {
 			n.neighbours[e.Peer].since, n.cutOff = e.T, true
 			if trust.Level(e.From) == trust.Blocked { // it may have advertised to nobody meanwhile
@@ -85,7 +85,7 @@ func (m *routesModel) take(e *trace.Event) *objection {
 			}
 		}
 	case trace.LinkDown, trace.LinkUp:
-		m.down[topology.Ends{From: e.Node, To: e.Peer}] = e.Kind == trace.LinkDown
+		mark(m.down, topology.Ends{From: e.Node, To: e.Peer}, e.Kind == trace.LinkDown)
 		if n != nil && (e.Kind == trace.LinkDown || n.neighbours[e.Peer] == nil) {
 			n.neighbours[e.Peer] = &heardHello{}
 		}

@@ -14,7 +14,7 @@ func segments(r *record) *objection {
 	if !r.scenario.Session.Enabled {
 		return nil
 	}
-	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: map[sim.NodeID]uint64{}, places: map[copyAt]place{}, queued: map[pair]map[string]bool{}}
+	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: make([]uint64, len(r.mesh.Nodes)), places: map[copyAt]place{}, queued: map[pair]map[string]bool{}}
 	about := kinds(trace.NodeUp, trace.SessionOffer, trace.SessionRetransmit, trace.SessionDeliver, trace.SessionDrop) | rttMessages
 	o := r.followAll(about, func(e *trace.Event) *objection {
 		if o := m.settle(e.T); o != nil {
@@ -70,7 +70,7 @@ type grant struct {
 type segmentModel struct {
 	*record
 	ends        map[sessionEnd]*sessionState
-	incarnation map[sim.NodeID]uint64
+	incarnation []uint64 // by node
 	places      map[copyAt]place
 	grants      []grant
 	queued      map[pair]map[string]bool // ids of messages that were offered and not sent
