@@ -10,7 +10,7 @@
 //	generator.go           the random values behind them
 //	oracles.go             rules that hold for every run; oracle_*.go, a file for each
 //	rules.go, record.go    those of the protocols, read from one run; rule_*.go, a file for each
-//	record_*.go            what nodes said in that run, and the reuse of records
+//	record_*.go            what nodes said in that run, how that is read, and the reuse of records
 //	index*.go              how oracles find the events that concern them; numbering.go serves it
 //	watch.go               which rule of docs/protocols.md is watched by what
 //	own.go                 what oracles of a user's own need

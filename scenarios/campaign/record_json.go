@@ -7,8 +7,8 @@ import (
 )
 
 // jsonReader reads a JSON text once, from left to right. Each of its methods consumes the next
-// value, whatever type that has. A run has a message for every six events, and a parser that
-// first finds the end of each value takes longer over them than all rules together.
+// value, whatever type that has. Rules read nearly every message of a run, and gjson, which finds
+// the end of a value before it looks inside, takes twice as long over them.
 //
 // It does not validate: from a text that is no JSON it reads something, and comes to an end.
 // Values of unusual forms are left to gjson.
