@@ -17,7 +17,7 @@ func drawNode(t *rapid.T, name string) sim.NodeID {
 }
 
 func drawNodes(t *rapid.T) []sim.NodeID {
-	nodes := make([]sim.NodeID, rapid.IntRange(0, 20).Draw(t, "n"))
+	nodes := make([]sim.NodeID, rapid.IntRange(0, 4*maxListed).Draw(t, "n"))
 	for i := range nodes {
 		nodes[i] = drawNode(t, "node")
 	}
