@@ -40,7 +40,9 @@ func (h *Recorder) EmitHop(e *Event, t Transmission) uint64 {
 	}
 	h.seq++
 	emitTo(e, h.readers[e.Kind])
-	h.digest.emitHop(e, t)
+	if h.digest != nil {
+		h.digest.emitHop(e, t)
+	}
 	h.seq++
 	if h.seq%checkpointEvery == 0 {
 		h.Checkpoint(e.T)

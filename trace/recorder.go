@@ -34,7 +34,7 @@ const checkpointEvery = 1 << 16
 // Recorder numbers events, adds them to the digest, and passes them to the observers
 // and any number of sinks, always in the same order.
 type Recorder struct {
-	digest    *Digest
+	digest    *Digest // nil: there is none
 	observers *Observers
 	sinks     []Sink
 	readers   [kindCount][]Sink // the sinks that read each kind
@@ -45,13 +45,23 @@ type Recorder struct {
 // NewRecorder returns a recorder with the observers and the given sinks; names are the
 // node ids by number.
 func NewRecorder(names []string, o *Observers, sinks ...Sink) *Recorder {
-	h := &Recorder{digest: NewDigest(names), observers: o, sinks: sinks}
+	return newRecorder(NewDigest(names), o, sinks)
+}
+
+// NewRecorderWithoutDigest returns a recorder whose digest is "", and which makes no checkpoints.
+func NewRecorderWithoutDigest(o *Observers, sinks ...Sink) *Recorder {
+	return newRecorder(nil, o, sinks)
+}
+
+func newRecorder(d *Digest, o *Observers, sinks []Sink) *Recorder {
+	h := &Recorder{digest: d, observers: o, sinks: sinks}
 	for _, s := range sinks {
-		if w, ok := s.(*Writer); ok && w.follow(h.digest) {
+		if w, ok := s.(*Writer); ok && d != nil && w.follow(d) {
 			continue
 		}
+		selective, selects := s.(Selective)
 		for _, k := range Kinds() {
-			if selective, ok := s.(Selective); !ok || selective.Reads(k) {
+			if !selects || selective.Reads(k) {
 				h.readers[k] = append(h.readers[k], s)
 			}
 		}
@@ -67,7 +77,9 @@ func (h *Recorder) Emit(e *Event) uint64 {
 		h.backlog.add(e)
 		return h.seq
 	}
-	h.digest.Emit(e)
+	if h.digest != nil {
+		h.digest.Emit(e)
+	}
 	h.observers.Emit(e)
 	if readers := h.readers[e.Kind]; len(readers) > 0 {
 		emitTo(e, readers)
@@ -86,6 +98,9 @@ func emitTo(e *Event, readers []Sink) {
 
 // Checkpoint creates a checkpoint at t, after all events up to then.
 func (h *Recorder) Checkpoint(t clock.Time) {
+	if h.digest == nil {
+		return
+	}
 	if h.backlog != nil {
 		h.backlog.call(func(later *Recorder) { later.Checkpoint(t) })
 		return
@@ -109,7 +124,17 @@ func (h *Recorder) Second(t clock.Time) { h.Checkpoint(t) }
 func (h *Recorder) Events() uint64 { return h.seq }
 
 // Digest returns the digest of the run so far, 32 hex digits.
-func (h *Recorder) Digest() string { return h.digest.Sum() }
+func (h *Recorder) Digest() string {
+	if h.digest == nil {
+		return ""
+	}
+	return h.digest.Sum()
+}
 
 // Checkpoints returns the checkpoints so far.
-func (h *Recorder) Checkpoints() []Checkpoint { return h.digest.Checkpoints() }
+func (h *Recorder) Checkpoints() []Checkpoint {
+	if h.digest == nil {
+		return nil
+	}
+	return h.digest.Checkpoints()
+}

@@ -135,6 +135,7 @@ func (b *Builder) Config() (world.Config, error) {
 		Warners:     int(s.Trust.Warners),
 		Sessions:    s.Session.Enabled,
 		LoopFree:    s.Routing.Strategy == "distance_vector",
+		NoDigest:    b.Options.NoDigest && b.Options.Trace == nil,
 		UniqueIDs:   b.Options.Code().IsZero() && b.Programs == nil,
 		Metrics: trace.MetricsConfig{
 			Records: b.sharedMemory().Limit, Liars: b.liars(), Settle: time.Duration(s.Trust.Settle),

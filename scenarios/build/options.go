@@ -59,6 +59,9 @@ type Options struct {
 	// run: ScenarioSHA256, and the warnings of Validate. For a short run they are a good part
 	// of the work. An invalid scenario is refused all the same.
 	OutcomeOnly bool
+	// NoDigest leaves Digest and Checkpoints out of the result, which saves a tenth of the
+	// time. It has no effect with Trace.
+	NoDigest bool
 }
 
 // SameRun returns the options that a run with these has in common with every other look at

@@ -34,6 +34,7 @@ type Config struct {
 	Dishonest   []sim.NodeID         // adversaries, which invariants and trust metrics ignore
 	RouteEvents bool                 // nodes use the Oracle, so changes of its routes are recorded
 	UniqueIDs   bool                 // no source or node gives two envelopes the same key or id, which saves a lookup for each
+	NoDigest    bool                 // the run has neither digest nor checkpoints
 	Checks      []trace.CheckingSink // further invariants
 
 	Wrapped   func(sim.NodeID) mesh.Node // the built-in node that a custom one wraps, or nil; nil: there is none
@@ -240,5 +241,9 @@ func (w *World) record() {
 	for _, check := range own {
 		w.checkers, sinks = append(w.checkers, check), append(sinks, check)
 	}
-	w.hub = trace.NewRecorder(w.names, observers, append(sinks, c.Sinks...)...)
+	if sinks = append(sinks, c.Sinks...); c.NoDigest {
+		w.hub = trace.NewRecorderWithoutDigest(observers, sinks...)
+	} else {
+		w.hub = trace.NewRecorder(w.names, observers, sinks...)
+	}
 }
