@@ -47,8 +47,8 @@ type Campaign struct {
 type Progress struct{ Finished, Failed int }
 
 // newProcessEvery is how often a run is repeated in a new process, which takes longer
-// than everything else.
-const newProcessEvery = 50
+// than everything else. Such a run is taken in full, and so has a digest.
+const newProcessEvery = 5 * inFullEvery
 
 // Report is the result of a campaign. Except for the rate, it depends only on the first
 // seed and the number of runs, not on the number of workers.

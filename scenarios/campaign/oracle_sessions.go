@@ -18,7 +18,7 @@ import (
 // room for it or forgets when it reopens; and none is lost without an event.
 func sessions(c *Case) string {
 	own := newLedger()
-	for i := range c.Events {
+	for i := range c.index().about(kinds(ledgerKinds...)) {
 		own.Emit(&c.Events[i])
 	}
 	if m := own.waited; m != nil {

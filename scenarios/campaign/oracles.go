@@ -115,6 +115,12 @@ type failure struct {
 // run runs a variant of the case. If that run fails, the case fails. o.Stop may end it
 // early.
 func (c *Case) run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+	o.NoDigest = o.NoDigest || c.outcomeOnly
+	return c.runWithDigest(s, o)
+}
+
+// runWithDigest is run for an oracle that compares digests.
+func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
 	enough, stopped := o.Stop, false
 	o.Stop, c.compared = func() bool {
 		stopped = stopped || c.stop != nil && c.stop()
@@ -155,7 +161,8 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 		return c, failure{"bad scenario", err.Error()}, true
 	}
 	c.record = newRecord(s, c.Mesh)
-	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop, OutcomeOnly: c.outcomeOnly && !takenInFull(s.Seed)}))
+	brief := c.outcomeOnly && !takenInFull(s.Seed)
+	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop, OutcomeOnly: brief, NoDigest: brief && !slices.ContainsFunc(oracles, comparesDigests)}))
 	if r != nil && r.Interrupted {
 		return c, failure{}, false
 	}
@@ -207,9 +214,11 @@ func errorText(err error) string {
 	return fmt.Sprint(err)
 }
 
+func comparesDigests(o Oracle) bool { return o.Name == "same_seed" || o.Name == "written_out" }
+
 func sameSeed(c *Case) string {
 	s := must(scenarios.LoadBytes(c.resolved().TOML(), "again.toml", c.Scenario.WithExecOf()))
-	if r := c.run(s, scenarios.Options{}); r.Digest != c.Result.Digest {
+	if r := c.runWithDigest(s, scenarios.Options{}); r.Digest != c.Result.Digest {
 		return fmt.Sprintf("digest %s, and then %s%s", c.Result.Digest, r.Digest, c.firstDifference(s))
 	}
 	return ""
@@ -227,7 +236,7 @@ func writtenOut(c *Case) string {
 			return err.Error()
 		}
 	}
-	if r := c.run(s, scenarios.Options{}); r.Digest != c.Result.Digest {
+	if r := c.runWithDigest(s, scenarios.Options{}); r.Digest != c.Result.Digest {
 		return fmt.Sprintf("digest %s, and %s when everything is written out%s", c.Result.Digest, r.Digest, c.firstDifference(s))
 	}
 	return ""

@@ -48,6 +48,18 @@ func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
 	}
 }
 
+func TestNoDigestLeavesOutNothingElse(t *testing.T) {
+	t.Parallel()
+	for seed := range sim.Seed(12) {
+		s := CloseUp(seed, 0)
+		got, want := must(s.Run(scenarios.Options{NoDigest: true})), must(s.Run(scenarios.Options{}))
+		want.Digest, want.Checkpoints, want.WallNS = "", nil, got.WallNS
+		if !reflect.DeepEqual(got, want) {
+			t.Fatalf("seed %d: got\n%+v\nwant\n%+v", seed, got, want)
+		}
+	}
+}
+
 func TestOwnOraclesGetTheWholeResult(t *testing.T) {
 	t.Parallel()
 	own := Oracle{Name: "whole", Check: func(c *Case) string {
