@@ -165,16 +165,8 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			o.failed.signature = notDrawn
 		}
 	}()
-	s := c.Scenario
-	var oracles []Oracle
-	if s == nil && c.custom() {
-		s, oracles = Draw(seed).WithNodes(c.Nodes), c.oracles()
-	} else if s == nil {
-		s, oracles = c.finish(drawSwarm(seed)), append(oraclesInTurn(seed), c.Oracles...)
-	} else {
-		s, oracles = s.WithSeed(seed), c.oracles()
-	}
-	ran, found, finished := examine(s, oracles, c.Stop, false)
+	ran, found, finished := c.examineSeed(seed)
+	s := ran.Scenario
 	if finished && found.signature == "" && c.Elsewhere != nil && uint64(seed)%newProcessEvery == 0 {
 		digest, err := c.Elsewhere(s)
 		if c.stopped() {
@@ -193,6 +185,17 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 		finished = c.closeUps(&o)
 	}
 	return o, finished, nil
+}
+
+// examineSeed examines the scenario of the campaign with a seed, or the large one that the seed draws.
+func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found failure, finished bool) {
+	switch {
+	case c.Scenario != nil:
+		return examine(c.Scenario.WithSeed(seed), c.oracles(), c.Stop, false)
+	case c.custom():
+		return examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), c.Stop, false)
+	}
+	return c.examineLarge(c.finish(drawSwarm(seed)))
 }
 
 // closeUps runs the small scenarios of a seed, until one fails.

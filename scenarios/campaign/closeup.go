@@ -14,31 +14,6 @@ import (
 // one.
 const closeUps = 3
 
-// repeating are the oracles that run the same scenario again, which takes the most time.
-var repeating = []string{"same_seed", "written_out", "light_cone"}
-
-// drawnOracles returns the oracles for drawn scenarios, whose nodes are built in.
-func drawnOracles() []Oracle {
-	return slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.Judges == OwnNodes })
-}
-
-// oraclesInTurn returns the oracles for the large scenario of a seed: it runs again either
-// as it is or with something left out.
-func oraclesInTurn(seed sim.Seed) []Oracle {
-	return slices.DeleteFunc(drawnOracles(), func(o Oracle) bool {
-		return slices.Contains(repeating, o.Name) && (o.Name == "light_cone") == (seed%2 == 0)
-	})
-}
-
-// closeUpOracles returns the oracles for a close-up: those that cost no further run, and in
-// turn one of the others.
-func closeUpOracles(of sim.Seed, i int) []Oracle {
-	all := drawnOracles()
-	further := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !o.derives })
-	one := further[(int(of)+i)%len(further)]
-	return slices.DeleteFunc(all, func(o Oracle) bool { return o.derives && o.Name != one.Name || slices.Contains(repeating, o.Name) })
-}
-
 // CloseUp draws a small scenario in which a few nodes say much to each other, over seconds,
 // with short time-outs, while some of them fail, forget and come back. It takes a fraction
 // of the time of one by Draw, and gets deeper into the protocols. i counts those of a seed.

@@ -56,6 +56,17 @@ func (c *Case) index() *eventIndex {
 	return x
 }
 
+// events iterates over the events of some kinds.
+func (c *Case) events(of []trace.Kind) iter.Seq[*trace.Event] {
+	return func(yield func(*trace.Event) bool) {
+		for i := range c.index().about(kinds(of...)) {
+			if !yield(&c.Events[i]) {
+				return
+			}
+		}
+	}
+}
+
 // reset makes the index an empty one.
 func (x *eventIndex) reset() {
 	x.briefs, x.byTopic, x.present, x.links = x.briefs[:0], x.byTopic[:0], 0, x.links[:0]

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"time"
 
@@ -16,19 +17,28 @@ import (
 // judged checks what nodes conclude from each other's statements, in the run and in a
 // variant over links that lose little: in most drawn meshes, few statements arrive.
 func judged(c *Case) string {
-	if what := c.findUnfounded(c.Scenario, c.Events); what != "" || !c.hasStatements() {
+	if what := judgedInRun(c); what != "" || !c.hasStatements() {
 		return what
 	}
 	s, events := c.judgedVariant(), &analysis.Recording{}
-	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{only{events, []trace.Kind{trace.TrustUpdated, trace.Action, trace.Warned, trace.ClaimReceived}}}})
+	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{only{events, judgedKinds}}})
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
 			c.setEvidence(s, &trace.Event{Seq: i.FirstSeq})
 			return fmt.Sprintf("over links that lose little, invariant %s: %s", i.Name, i.Detail)
 		}
 	}
-	return c.findUnfounded(s, events.Events)
+	return c.findUnfounded(s, func(yield func(*trace.Event) bool) {
+		for i := 0; i < len(events.Events) && yield(&events.Events[i]); i++ {
+		}
+	})
 }
+
+// judgedKinds are the events that findUnfounded reads.
+var judgedKinds = []trace.Kind{trace.TrustUpdated, trace.Action, trace.Warned, trace.ClaimReceived}
+
+// judgedInRun is judged without the variant.
+func judgedInRun(c *Case) string { return c.findUnfounded(c.Scenario, c.events(judgedKinds)) }
 
 // hasStatements reports whether the traffic includes facts or claims.
 func (c *Case) hasStatements() bool {
@@ -65,13 +75,12 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 
 // findUnfounded looks for trust, warnings and tiers without a basis, in a run of the
 // scenario or of a variant.
-func (c *Case) findUnfounded(s *scenarios.Scenario, events []trace.Event) string {
+func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event]) string {
 	cite := func(e *trace.Event) string { c.setEvidence(s, e); return c.describe(e) }
 	var most *trust.Closure // computed when trust first changes
 	caught := map[[2]sim.NodeID]bool{}
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
-	for i := range events {
-		e := &events[i]
+	for e := range events {
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
 		case trace.TrustUpdated:
 			to := trust.Level(e.To)

@@ -21,8 +21,8 @@ func lightCone(c *Case) string {
 		}
 	}
 	var sent []*trace.Event
-	for i := range c.index().about(submissions) {
-		if e := &c.Events[i]; submits(e) {
+	for e := range c.events(submissions) {
+		if submits(e) {
 			sent = append(sent, e)
 		}
 	}
@@ -41,7 +41,7 @@ func lightCone(c *Case) string {
 }
 
 // submissions are the kinds of events of which submits may be true.
-var submissions = kinds(trace.SessionOffer, trace.EnvelopeSent)
+var submissions = []trace.Kind{trace.SessionOffer, trace.EnvelopeSent}
 
 // submits reports whether an event is the submission of an application message: an
 // envelope, or a message offered to a session.
@@ -65,8 +65,7 @@ func (c *Case) withoutFault(gone int) string {
 func (c *Case) without(gone *trace.Event) string {
 	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
 	var changes []analysis.Change // several if one name stands for several messages: to = "each", rows of two files
-	for i := range c.index().about(submissions) {
-		e := &c.Events[i]
+	for e := range c.events(submissions) {
 		if submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
 			changes = append(changes, analysis.Change{At: e.T, Nodes: []sim.NodeID{e.Node}})
 		}

@@ -21,7 +21,7 @@ func remembered(c *Case) string {
 	s := c.variant()
 	s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool {
 		_, is := t.Kind.(schema.Reflections)
-		return !is
+		return !is || t.Start >= s.Duration
 	})
 	if len(s.Traffic) == 0 {
 		return ""

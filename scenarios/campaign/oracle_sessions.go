@@ -17,12 +17,8 @@ import (
 // that never went down, each message is read exactly once, unless its session had no
 // room for it or forgets when it reopens; and none is lost without an event.
 func sessions(c *Case) string {
-	own := newLedger()
-	for i := range c.index().about(kinds(ledgerKinds...)) {
-		own.Emit(&c.Events[i])
-	}
-	if m := own.waited; m != nil {
-		return "a session has closed, but a message that waited for room in it waits on: " + c.cite(&m.offer)
+	if what := waitsOn(c); what != "" {
+		return what
 	}
 	links, both := c.neighbours()
 	if !c.Scenario.Session.Enabled || len(c.Mesh.Contacts) > 0 || c.hasSybils() || !both || slices.Contains(distances(links, 0), -1) {
@@ -43,6 +39,18 @@ func sessions(c *Case) string {
 		c.setEvidence(s, &m.offer)
 		return fmt.Sprintf("after %v and over clean links, %s a message that %s offered to its session with %s at %v, type %s, channel %s",
 			s.Duration, what, c.name(m.offer.Node), c.name(m.offer.Peer), m.offer.T, m.offer.Type, m.offer.Channel)
+	}
+	return ""
+}
+
+// waitsOn is sessions without the variant.
+func waitsOn(c *Case) string {
+	own := newLedger()
+	for e := range c.events(ledgerKinds) {
+		own.Emit(e)
+	}
+	if m := own.waited; m != nil {
+		return "a session has closed, but a message that waited for room in it waits on: " + c.cite(&m.offer)
 	}
 	return ""
 }

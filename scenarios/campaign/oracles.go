@@ -71,6 +71,7 @@ type Case struct {
 	outages          *outageTable        // likewise
 	stop             func() bool
 	thorough         bool // try more variants, as when shrinking
+	cutAfter         int  // events; 0: the run goes on to its end
 	outcomeOnly      bool // no oracle reads more of a result
 	evidence         evidence
 	compared         *scenarios.Scenario // the last run that an oracle derived from this one
@@ -144,7 +145,14 @@ type interrupted struct{}
 
 // examine runs a scenario and asks the oracles. finished is false if stop ended it.
 func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough bool) (c *Case, found failure, finished bool) {
-	c = &Case{Scenario: s, stop: stop, thorough: thorough, outcomeOnly: allBuiltIn(oracles)}
+	c = &Case{Scenario: s, stop: stop, thorough: thorough}
+	found, finished = c.examine(oracles)
+	return c, found, finished
+}
+
+func (c *Case) examine(oracles []Oracle) (found failure, finished bool) {
+	s := c.Scenario
+	c.outcomeOnly = allBuiltIn(oracles)
 	defer func() {
 		switch p := recover().(type) {
 		case nil:
@@ -158,13 +166,14 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 	}()
 	var err error
 	if c.Mesh, err = s.Mesh(); err != nil {
-		return c, failure{"bad scenario", err.Error()}, true
+		return failure{"bad scenario", err.Error()}, true
 	}
 	c.record = newRecord(s, c.Mesh)
+	c.record.cutAfter = c.cutAfter
 	brief := c.outcomeOnly && !takenInFull(s.Seed)
-	r, err := s.Run(c.record.options(scenarios.Options{Stop: stop, OutcomeOnly: brief, NoDigest: brief && !slices.ContainsFunc(oracles, comparesDigests)}))
-	if r != nil && r.Interrupted {
-		return c, failure{}, false
+	r, err := s.Run(c.record.options(scenarios.Options{Stop: c.stop, OutcomeOnly: brief, NoDigest: brief && !slices.ContainsFunc(oracles, comparesDigests)}))
+	if r != nil && r.Interrupted && !c.record.cut {
+		return failure{}, false
 	}
 	c.Result, c.record.result, c.Events = r, r, c.record.Events
 	if signature := SignatureOf(r, err); signature != "" || err != nil {
@@ -172,18 +181,18 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 		if r != nil {
 			detail = r.Failure()
 		}
-		return c, failure{cmp.Or(signature, doesNotRun), detail}, true
+		return failure{cmp.Or(signature, doesNotRun), detail}, true
 	}
 	if c.record.full {
-		return c, failure{}, true
+		return failure{}, true
 	}
 	for _, o := range oracles {
 		c.compared = nil
 		if what := o.Check(c); what != "" {
-			return c, failure{o.signature(), what}, true
+			return failure{o.signature(), what}, true
 		}
 	}
-	return c, failure{}, true
+	return failure{}, true
 }
 
 // withAct adds to the objection of an oracle that derived a run, and saw only a wrong end, what

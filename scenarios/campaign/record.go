@@ -24,6 +24,9 @@ type record struct {
 	analysis.Recording
 	full bool
 
+	cutAfter int  // events; the run then ends with its current instant. 0: never
+	cut      bool // that has happened
+
 	payloads          []payload
 	payloadByEnvelope []int32 // positions in payloads, from 1; 0: none
 	buffer            []byte
@@ -43,7 +46,9 @@ type effects struct{ first, next []int32 }
 // Emit implements trace.Sink.
 func (r *record) Emit(e *trace.Event) {
 	switch {
-	case r.full, e.Seq == 0:
+	case r.full, r.cut, e.Seq == 0:
+	case r.cutAfter > 0 && len(r.Events) >= r.cutAfter && e.T > r.Events[len(r.Events)-1].T:
+		r.cut, r.scenario.Duration = true, time.Duration(r.Events[len(r.Events)-1].T)
 	case len(r.Events) >= maxEvents:
 		r.full, r.Events = true, r.Events[:0]
 		r.index.reset()
@@ -98,6 +103,8 @@ func (r *record) replies(e *trace.Event, to sim.NodeID, typ string) (all []*trac
 func (r *record) options(o scenarios.Options) scenarios.Options {
 	o.Sinks = append(o.Sinks, r)
 	o.OnSent, o.OnOffered = r.hear, r.hear
+	stop := o.Stop
+	o.Stop = func() bool { return r.cut || stop != nil && stop() }
 	return o
 }
 

@@ -23,7 +23,7 @@ type payload struct {
 
 // hear keeps the payload of a protocol's message, before the event that sends or offers it.
 func (r *record) hear(e *mesh.Envelope) {
-	if r.full || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
+	if r.full || r.cut || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
 		return
 	}
 	r.buffer = e.Payload.AppendJSON(r.buffer[:0])

@@ -103,5 +103,6 @@ func (s *steering) aim(d *draws) *scenarios.Scenario {
 		Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), At: m.at + 1, Until: m.at + lasts,
 		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}),
 	})
+	next.Duration = min(next.Duration, m.at+lasts+next.Duration/4) // the rest would be much as before
 	return next
 }
