@@ -2,7 +2,6 @@ package clock
 
 import (
 	"math"
-	"strconv"
 	"time"
 )
 
@@ -41,9 +40,21 @@ func (t Time) String() string {
 // that the length does not depend on the value.
 func (t Time) AppendRFC3339(b []byte, epoch time.Time) []byte {
 	at := epoch.Add(time.Duration(t)).UTC()
-	b = at.AppendFormat(b, time.RFC3339) // package time writes this layout much faster than others
-	point := len(b) - len("Z")
-	b = strconv.AppendInt(b[:point], 1e9+int64(at.Nanosecond()), 10)
-	b[point] = '.'
-	return append(b, 'Z')
+	year, month, day := at.Date()
+	if year < 0 || year > 9999 {
+		return at.AppendFormat(b, "2006-01-02T15:04:05.000000000Z")
+	}
+	hour, minute, second := at.Clock()
+	ns := at.Nanosecond()
+	// Every signed message has a date, and package time takes three times as long.
+	b = append(appendTwo(appendTwo(b, year/100), year%100), '-')
+	b = append(appendTwo(append(appendTwo(b, int(month)), '-'), day), 'T')
+	b = append(appendTwo(append(appendTwo(b, hour), ':'), minute), ':')
+	b = append(appendTwo(b, second), '.', byte('0'+ns/1e8))
+	return append(appendTwo(appendTwo(appendTwo(appendTwo(b, ns/1e6%100), ns/1e4%100), ns/100%100), ns%100), 'Z')
+}
+
+// appendTwo appends a number below 100 in two digits.
+func appendTwo(b []byte, n int) []byte {
+	return append(b, byte('0'+uint8(n)/10), byte('0'+uint8(n)%10))
 }

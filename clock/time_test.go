@@ -55,3 +55,12 @@ func TestAppendRFC3339(t *testing.T) {
 		require.Equal(t, "at "+tt.want, string(tt.t.AppendRFC3339([]byte("at "), tt.epoch)))
 	}
 }
+
+func TestAppendRFC3339AgreesWithPackageTime(t *testing.T) {
+	for _, year := range []int{0, 999, 1969, 2024, 9999} {
+		epoch := time.Date(year, 2, 28, 0, 0, 0, 0, time.UTC)
+		for d := time.Duration(1); d < 200*365*24*time.Hour; d += d/7 + 1 {
+			require.Equal(t, epoch.Add(d).Format("2006-01-02T15:04:05.000000000Z"), string(Time(d).AppendRFC3339(nil, epoch)))
+		}
+	}
+}
