@@ -85,7 +85,7 @@ type seedResult struct {
 	seed     sim.Seed
 	scenario *scenarios.Scenario
 	failed   failure
-	shown    []string
+	shown    map[string]bool // see Coverage
 }
 
 // Run runs the campaign. Failing runs are part of the report; the error is about a
@@ -179,7 +179,8 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			found = failure{"oracle new_process", fmt.Sprintf("digest %s here, %s in a new process", ran.Result.Digest, digest)}
 		}
 	}
-	o = seedResult{seed, s, ran.withAct(found), ran.coverage()}
+	o = seedResult{seed, s, ran.withAct(found), map[string]bool{}}
+	ran.addCoverage(o.shown)
 	ran.release()
 	if c.Scenario == nil && !c.custom() && finished && found.signature == "" {
 		finished = c.closeUps(&o)
@@ -212,8 +213,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 		if !finished {
 			return false
 		}
-		o.shown = append(o.shown, ran.coverage()...)
-		if slices.Sort(o.shown); found.signature != "" {
+		if ran.addCoverage(o.shown); found.signature != "" {
 			o.scenario, o.failed = s, ran.withAct(found)
 			return true
 		}
@@ -243,7 +243,7 @@ func (c *Campaign) oracles() []Oracle {
 // signature.
 func (r *Report) add(o *seedResult) {
 	r.Runs++
-	r.Coverage.add(slices.Compact(o.shown))
+	r.Coverage.add(o.shown)
 	if o.failed.signature == "" {
 		return
 	}

@@ -138,8 +138,8 @@ func TestCoverage(t *testing.T) {
 	}
 	assert.NotContains(t, all, "drop/loop")
 	var c Coverage
-	c.add([]string{"event/node_up", "drop/loop"})
-	c.add([]string{"event/node_up"})
+	c.add(map[string]bool{"event/node_up": true, "drop/loop": true})
+	c.add(map[string]bool{"event/node_up": true})
 	c.finish([]string{"event/node_up", "event/link_up"})
 	assert.Equal(t, Coverage{map[string]int{"event/node_up": 2, "drop/loop": 1}, []string{"event/link_up"}, []string{"drop/loop"}}, c)
 	assert.True(t, (&Report{Runs: EnoughRuns, Coverage: c}).Gaps())

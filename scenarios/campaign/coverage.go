@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -78,9 +77,8 @@ func expectedCoverage() []string {
 	return all
 }
 
-// coverage lists what one case showed.
-func (c *Case) coverage() []string {
-	seen := map[string]bool{}
+// addCoverage adds what the case showed to a set.
+func (c *Case) addCoverage(seen map[string]bool) {
 	x := c.index()
 	for _, k := range trace.Kinds() {
 		if x.has(kinds(k)) {
@@ -102,15 +100,14 @@ func (c *Case) coverage() []string {
 			}
 		}
 	}
-	return slices.Sorted(maps.Keys(seen))
 }
 
-// add counts what one more case showed; the order of cases does not matter.
-func (c *Coverage) add(shown []string) {
+// add counts what one more seed showed; the order of seeds does not matter.
+func (c *Coverage) add(shown map[string]bool) {
 	if c.Seen == nil {
 		c.Seen = map[string]int{}
 	}
-	for _, what := range shown {
+	for what := range shown {
 		c.Seen[what]++
 	}
 }

@@ -36,7 +36,7 @@ func sessions(c *Case) string {
 		if what == "" {
 			continue
 		}
-		c.setEvidence(s, &m.offer)
+		c.setEvidence(s, m.offer)
 		return fmt.Sprintf("after %v and over clean links, %s a message that %s offered to its session with %s at %v, type %s, channel %s",
 			s.Duration, what, c.name(m.offer.Node), c.name(m.offer.Peer), m.offer.T, m.offer.Type, m.offer.Channel)
 	}
@@ -47,10 +47,10 @@ func sessions(c *Case) string {
 func waitsOn(c *Case) string {
 	own := newLedger()
 	for e := range c.events(ledgerKinds) {
-		own.Emit(e)
+		own.add(e)
 	}
 	if m := own.waited; m != nil {
-		return "a session has closed, but a message that waited for room in it waits on: " + c.cite(&m.offer)
+		return "a session has closed, but a message that waited for room in it waits on: " + c.cite(m.offer)
 	}
 	return ""
 }
@@ -72,18 +72,26 @@ func newLedger() *ledger {
 }
 
 type entry struct {
-	offer trace.Event
+	offer *trace.Event
 	read  int
 	drops []string // reasons
 }
 
 // Emit implements trace.Sink.
 func (l *ledger) Emit(e *trace.Event) {
+	if e.Kind == trace.SessionOffer {
+		e = cloneEvent(e)
+	}
+	l.add(e)
+}
+
+// add is Emit for an event that the ledger may keep.
+func (l *ledger) add(e *trace.Event) {
 	switch e.Kind {
 	case trace.NodeDown:
 		l.wentDown[e.Node] = true
 	case trace.SessionOffer:
-		l.byID[e.ID] = &entry{offer: e.Clone()}
+		l.byID[e.ID] = &entry{offer: e}
 		l.order = append(l.order, e.ID)
 	case trace.SessionDeliver:
 		l.byID[e.ID].read++
