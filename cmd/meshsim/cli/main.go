@@ -12,11 +12,6 @@ func Main() int { return MainWith(scenarios.Options{}) }
 // defaultProgram is the name of the command in help texts and suggestions.
 const defaultProgram = "meshsim"
 
-// ballastBytes are allocated at the start and never touched, so they use no memory. The
-// garbage collector runs when the heap has doubled: with the ballast first at 128 MB,
-// instead of every few MB, where the heap of most runs stays.
-const ballastBytes = 64 << 20
-
 // execute runs one command line and returns its exit status.
 func execute(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	a := &app{in: stdin, out: &pipeWriter{w: stdout}, err: stderr}

@@ -21,8 +21,7 @@ func MainWith(o scenarios.Options) int {
 	// Without this, writing to a closed pipe would kill the process. We want to finish,
 	// and return the status of the run.
 	signal.Ignore(syscall.SIGPIPE)
-	ballast := make([]byte, ballastBytes)
-	defer runtime.KeepAlive(ballast)
+	defer runtime.KeepAlive(prepareHeap())
 	a := &app{in: os.Stdin, out: &pipeWriter{w: os.Stdout}, err: os.Stderr, code: o}
 	if !o.Code().IsZero() {
 		a.program = calledAs(os.Args[0])
