@@ -12,7 +12,14 @@ type pathFinder struct {
 	routes []path // by destination
 	before []path // by the previous find
 	done   []bool
-	open   []sim.NodeID // with a path, and not done
+	open   []reached // in the order of cost and hops; a node is there again if it got a shorter path
+}
+
+// reached is a node with the length of a path to it.
+type reached struct {
+	cost time.Duration
+	hops int32
+	node sim.NodeID
 }
 
 // path is the best known path to a node: the one of least cost, then fewest hops, then
@@ -57,13 +64,18 @@ func (f *pathFinder) next(d sim.NodeID) (sim.NodeID, bool) {
 }
 
 // find computes the paths from a node over the links that both ends advertise. It is
-// Dijkstra's algorithm in its plain form ("A note on two problems in connexion with
-// graphs", 1959), without a heap.
+// Dijkstra's algorithm ("A note on two problems in connexion with graphs", 1959) with a
+// sorted list, to whose end most nodes belong.
 func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 	f.routes, f.before = f.before, f.routes
 	f.reset()
 	clear(f.done)
-	for at := self; at != sim.NoNode; at = f.nearest() {
+	f.open = append(f.open[:0], reached{node: self})
+	for i := 0; i < len(f.open); i++ { // more are added in the loop
+		at := f.open[i].node
+		if f.done[at] {
+			continue
+		}
 		f.done[at] = true
 		a := base[at].advert
 		if a == nil {
@@ -82,28 +94,20 @@ func (f *pathFinder) find(base []advertEntry, self sim.NodeID) {
 			if known.next != sim.NoNode && !p.less(known) || !bothAdvertise(base, a, l.to) {
 				continue
 			}
-			if f.routes[l.to] = p; known.next == sim.NoNode {
-				f.open = append(f.open, l.to)
+			if f.routes[l.to] = p; known.next == sim.NoNode || p.cost != known.cost || p.hops != known.hops {
+				f.reach(reached{p.cost, p.hops, l.to})
 			}
 		}
 	}
 }
 
-// nearest takes an open node with the best path, or returns NoNode.
-func (f *pathFinder) nearest() sim.NodeID {
-	if len(f.open) == 0 {
-		return sim.NoNode
+// reach adds to the open nodes. It is farther than the current one, and so comes after it.
+func (f *pathFinder) reach(r reached) {
+	i := len(f.open)
+	for f.open = append(f.open, r); f.open[i-1].cost > r.cost || f.open[i-1].cost == r.cost && f.open[i-1].hops > r.hops; i-- {
+		f.open[i] = f.open[i-1]
 	}
-	best, shortest, last := 0, f.routes[f.open[0]], len(f.open)-1
-	for i, n := range f.open {
-		if p := f.routes[n]; p.cost <= shortest.cost && p.less(shortest) {
-			best, shortest = i, p
-		}
-	}
-	node := f.open[best]
-	f.open[best] = f.open[last]
-	f.open = f.open[:last]
-	return node
+	f.open[i] = r
 }
 
 // bothAdvertise reports whether the other end advertises an advertised link too.
