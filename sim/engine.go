@@ -110,6 +110,11 @@ func (e *Engine[E]) panicPast(t clock.Time) {
 // Cancel removes a scheduled event, and reports whether it was still waiting.
 func (e *Engine[E]) Cancel(r Ref) bool { return e.queue.cancel(r) }
 
+// Compact makes the queue small again after a burst of events, which would otherwise leave the few
+// later ones spread over much memory. It must not be called during Run, and it may make any Ref
+// invalid.
+func (e *Engine[E]) Compact() { e.queue.compact() }
+
 // Halt makes Run return: after the event being dispatched or, when called by OnAdvance,
 // before the clock advances.
 func (e *Engine[E]) Halt() { e.halted = true }

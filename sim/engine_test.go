@@ -263,3 +263,26 @@ func TestOnAdvance(t *testing.T) {
 		require.IsIncreasing(t, left)
 	}
 }
+
+func TestCompactKeepsTheOrder(t *testing.T) {
+	t.Parallel()
+	const burst = 2 * minCompacted
+	run := func(compact bool) (order []int, tree int) {
+		var e Engine[int]
+		for i := range burst {
+			e.At(clock.Time(i*7%100), i)
+		}
+		note := func(ev *int) { order = append(order, *ev) }
+		if e.Run(Limit{Until: 95}, note); compact {
+			e.Compact()
+		}
+		e.At(97, burst)
+		e.Run(Limit{Until: clock.Never}, note)
+		return order, len(e.queue.tree)
+	}
+	want, large := run(false)
+	got, small := run(true)
+	require.Len(t, want, burst+1)
+	require.Equal(t, want, got)
+	require.Less(t, small, large/8)
+}

@@ -48,6 +48,24 @@ func (q *queue[E]) remove(slot uint32) {
 	q.freeSlot(slot)
 }
 
+// compact moves the events to the first slots of a smaller tree, if they use few of its slots.
+func (q *queue[E]) compact() {
+	if q.closeHole(); len(q.tree) < max(minCompacted, 8*q.len()) {
+		return
+	}
+	leaves, events := q.tree[len(q.tree)/2:], q.events
+	q.tournament, q.events = tournament{pushes: q.pushes}, make([]E, 0, 2*q.len())
+	for old, k := range leaves {
+		if k != noKey {
+			k.order -= uint64(old)
+			*q.at(q.place(k)) = events[old]
+		}
+	}
+}
+
+// minCompacted is the length of the smallest tree that is worth it.
+const minCompacted = 1 << 12
+
 func (q *queue[E]) each(f func(clock.Time, *E)) {
 	q.tournament.each(func(at clock.Time, slot uint32) { f(at, &q.events[slot]) })
 }

@@ -48,7 +48,12 @@ func (t *tournament) len() int { return int(t.used) - len(t.free) - int(min(t.ho
 // push adds a key for this time. If there is a hole, the new key replaces the popped one,
 // which takes one pass up the tree instead of two.
 func (t *tournament) push(at clock.Time) Ref {
-	k := t.nextKey(at)
+	slot := t.place(t.nextKey(at))
+	return Ref{slot: slot, seq: t.pushes}
+}
+
+// place gives a key a slot, and returns that.
+func (t *tournament) place(k key) uint32 {
 	s := t.hole - 1
 	if t.hole != 0 {
 		t.hole = 0
@@ -59,7 +64,7 @@ func (t *tournament) push(at clock.Time) Ref {
 		k.order |= uint64(s)
 		t.insert(s, k)
 	}
-	return Ref{slot: s, seq: t.pushes}
+	return s
 }
 
 // nextKey returns the key of the next event, without a slot.

@@ -56,6 +56,7 @@ func (w *World) Run(until clock.Time) Stop {
 			if boundary == w.nextCheckpoint {
 				w.hub.Checkpoint(boundary)
 				w.audit()
+				w.engine.Compact()
 				w.nextCheckpoint = boundary.Add(w.checkpointEvery)
 			}
 			if boundary == until {
