@@ -26,6 +26,8 @@ func unlimited(seed sim.Seed) bool { return seed%newProcessEvery == 0 }
 // repeating are the oracles that run the same scenario again.
 var repeating = []string{"same_seed", "written_out", "light_cone"}
 
+func needsFurtherRun(o Oracle) bool { return o.derives || slices.Contains(repeating, o.Name) }
+
 // halfShare are the oracles that are asked of half as many large scenarios as the others.
 var halfShare = []string{"light_cone", "sessions", "judged"}
 
@@ -67,7 +69,7 @@ func closeUpOracles(of sim.Seed, i int) []Oracle {
 // runsIf changes the oracles that need a further run so that they make it only if it is granted.
 func runsIf(all []Oracle, granted func(c *Case, oracle string) bool) []Oracle {
 	for i, o := range all {
-		if !o.derives && !slices.Contains(repeating, o.Name) {
+		if !needsFurtherRun(o) {
 			continue
 		}
 		all[i].Check = func(c *Case) string {

@@ -1,0 +1,73 @@
+package campaign
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// A campaign would hide such an alarm, and pay for it with a whole run.
+func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
+	t.Parallel()
+	cut := 0
+	for seed := range testsize.Pick[sim.Seed](12, 200) {
+		c := &Case{Scenario: Draw(seed + 1), cutAfter: 300 + 100*int(seed%40)}
+		found, finished := c.examine(runsIf(drawnOracles(), func(*Case, string) bool { return false }))
+		require.True(t, finished)
+		require.Empty(t, found.signature, "seed %d: %s", seed+1, found.detail)
+		if c.record.cut {
+			cut++
+			require.GreaterOrEqual(t, len(c.Events), c.cutAfter)
+		}
+		c.release()
+	}
+	require.Greater(t, cut, 5)
+}
+
+func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
+	t.Parallel()
+	const long = 6 // has twice enoughEvents
+	campaign, s := &Campaign{}, Draw(long)
+	ran, found, _ := campaign.examineLarge(s)
+	require.Empty(t, found.signature)
+	assert.True(t, ran.Result.Interrupted)
+
+	s.Expects = []schema.Expect{{Name: "silence", Always: "links.transmissions == 0"}}
+	ran, found, _ = campaign.examineLarge(s)
+	assert.Equal(t, Signature("expectation silence"), found.signature)
+	assert.False(t, ran.Result.Interrupted)
+
+	ran, _, _ = (&Campaign{Oracles: []Oracle{{Name: "own", Check: func(*Case) string { return "" }}}}).examineLarge(Draw(long))
+	assert.False(t, ran.Result.Interrupted, "oracles of the user's own see whole runs")
+}
+
+func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
+	t.Parallel()
+	got := map[string]bool{}
+	for seed := range sim.Seed(2 * newProcessEvery) {
+		if unlimited(seed) {
+			continue
+		}
+		oracles := largeOracles(seed)
+		for i, o := range oracles {
+			oracles[i].Check = func(c *Case) string {
+				if got[o.Name] {
+					return ""
+				}
+				defer func() { got[o.Name] = c.compared != nil }()
+				return o.Check(c)
+			}
+		}
+		c := &Case{Scenario: Draw(seed), cutAfter: usualEvents}
+		c.examine(oracles)
+		c.release()
+	}
+	for _, o := range drawnOracles() {
+		assert.Equal(t, needsFurtherRun(o), got[o.Name], o.Name)
+	}
+}
