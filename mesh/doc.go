@@ -8,7 +8,7 @@
 // protocols.
 //
 //	envelope, payload, canonical, json       the message, its JSON and its canonical form
-//	author, sign, key, id                    who writes and signs envelopes
+//	author, sign, key*, id                   who writes and signs envelopes
 //	router, seen_set, seen_store, registry   forwarding, duplicates, known peers
 //	direct, flood, static, shortest_path     forwarding policies without a protocol
 //	neighbour_table, link_state*, distance_vector*

@@ -4,8 +4,8 @@
 //
 // Begin with Engine in engine.go, and Stream in draw.go.
 //
-//   - engine.go, queue.go, tournament.go: the event loop, its queue, and the tournament
-//     tree that orders it.
+//   - engine.go, queue.go, tournament.go, lane.go: the event loop, its queue, the tournament
+//     tree that orders it, and a list for events that come in order.
 //   - draw.go: seeds, and streams of draws by key.
 //   - ratio.go, weighted.go: probabilities, and choices by weight.
 //   - exp.go, normal.go, float.go: samples of distributions, with the same bits on every

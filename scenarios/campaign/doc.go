@@ -7,6 +7,8 @@
 //	coverage.go            what the runs of a campaign showed, and what they did not
 //	swarm*.go              Draw: random scenarios, a file for each group of features
 //	closeup.go             CloseUp: small ones that get deep into the protocols
+//	steer.go               close-ups again, with a fault at their rarest moment
+//	budget.go              which oracles each drawn scenario is asked, and how far it runs
 //	generator.go           the random values behind them
 //	oracles.go             rules that hold for every run; oracle_*.go, a file for each
 //	rules.go, record.go    those of the protocols, read from one run; rule_*.go, a file for each
