@@ -29,7 +29,7 @@ func (b *bareLink) update(l *linkCore) {
 
 // count counts a copy. It reports false if the counters are too small for it.
 func (b *bareLink) count(size int64) bool {
-	if b.counts>>bareByteBits == maxBareCopies || size > int64(maxBareBytes-b.counts&maxBareBytes) {
+	if b.counts>>bareByteBits == maxBareCopies || uint64(size) > uint64(maxBareBytes-b.counts&maxBareBytes) {
 		return false
 	}
 	b.counts += 1<<bareByteBits + uint32(size)

@@ -100,7 +100,7 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 
 // Distance returns the sum of mean latencies along the path given by NextHop, and its
 // number of links. It reports false if there is no path. Ask for one destination after the
-// other: only the paths to the latest one are kept.
+// other: a large network keeps only the paths to the latest one.
 func (n *Network) Distance(from, to sim.NodeID) (latency time.Duration, hops int, ok bool) {
 	return n.routes.distance(from, to)
 }
