@@ -62,7 +62,7 @@ func largeOracles(seed sim.Seed) []Oracle {
 func closeUpOracles(of sim.Seed, i int) []Oracle {
 	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return slices.Contains(repeating, o.Name) })
 	further := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !o.derives })
-	inTurn := further[(int(of)+i)%len(further)].Name
+	inTurn := further[(uint64(of)+uint64(i))%uint64(len(further))].Name
 	return runsIf(all, func(c *Case, oracle string) bool { return oracle == inTurn || oracle == "healed" && c.learns() })
 }
 
@@ -89,11 +89,10 @@ func runsIf(all []Oracle, granted func(c *Case, oracle string) bool) []Oracle {
 func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found failure, finished bool) {
 	oracles := append(largeOracles(s.Seed), c.Oracles...)
 	if !unlimited(s.Seed) && len(c.Oracles) == 0 {
-		ran = &Case{Scenario: s, stop: c.Stop, cutAfter: enoughEvents}
-		if found, finished = ran.examine(oracles); found.signature == "" || ran.record == nil || !ran.record.cut {
+		if ran, found, finished = c.examine(s, oracles, enoughEvents); found.signature == "" || ran.record == nil || !ran.record.cut {
 			return ran, found, finished
 		}
 		ran.release()
 	}
-	return examine(s, oracles, c.Stop, false)
+	return c.examine(s, oracles, 0)
 }

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -36,14 +37,17 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	ran, found, _ := campaign.examineLarge(s)
 	require.Empty(t, found.signature)
 	assert.True(t, ran.Result.Interrupted)
+	assert.Equal(t, Draw(long).Duration, s.Duration)
 
-	s.Expects = []schema.Expect{{Name: "silence", Always: "links.transmissions == 0"}}
+	// The run notices that it was cut off a little later. What fails until then counts too.
+	s.Expects = []schema.Expect{{Name: "early", Always: fmt.Sprintf("links.transmissions < %d", ran.Result.Metrics.Links.Transmissions-100)}}
 	ran, found, _ = campaign.examineLarge(s)
-	assert.Equal(t, Signature("expectation silence"), found.signature)
+	assert.Equal(t, Signature("expectation early"), found.signature)
 	assert.False(t, ran.Result.Interrupted)
 
-	ran, _, _ = (&Campaign{Oracles: []Oracle{{Name: "own", Check: func(*Case) string { return "" }}}}).examineLarge(Draw(long))
+	ran, _, _ = (&Campaign{Oracles: []Oracle{{Name: "order", Check: func(*Case) string { return "" }}}}).examineLarge(Draw(long))
 	assert.False(t, ran.Result.Interrupted, "oracles of the user's own see whole runs")
+	assert.NotEmpty(t, ran.Result.ScenarioSHA256, "and whole results, whatever their names")
 }
 
 func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {

@@ -192,11 +192,19 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found failure, finished bool) {
 	switch {
 	case c.Scenario != nil:
-		return examine(c.Scenario.WithSeed(seed), c.oracles(), c.Stop, false)
+		return c.examine(c.Scenario.WithSeed(seed), c.oracles(), 0)
 	case c.custom():
-		return examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), c.Stop, false)
+		return c.examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), 0)
 	}
 	return c.examineLarge(c.finish(drawSwarm(seed)))
+}
+
+// examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of
+// the user's own may read anything of a result, so nothing is left out for them.
+func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found failure, finished bool) {
+	ran = &Case{Scenario: s, stop: c.Stop, cutAfter: events, outcomeOnly: len(c.Oracles) == 0}
+	found, finished = ran.examine(oracles)
+	return ran, found, finished
 }
 
 // closeUps runs the small scenarios of a seed, until one fails.
@@ -209,7 +217,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 		} else if s = steer.aim(d); s == nil {
 			break
 		}
-		ran, found, finished := examine(s, closeUpOracles(o.seed, i), c.Stop, false)
+		ran, found, finished := c.examine(s, closeUpOracles(o.seed, i), 0)
 		if !finished {
 			return false
 		}

@@ -152,7 +152,6 @@ func examine(s *scenarios.Scenario, oracles []Oracle, stop func() bool, thorough
 
 func (c *Case) examine(oracles []Oracle) (found failure, finished bool) {
 	s := c.Scenario
-	c.outcomeOnly = allBuiltIn(oracles)
 	defer func() {
 		switch p := recover().(type) {
 		case nil:

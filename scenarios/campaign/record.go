@@ -48,7 +48,9 @@ func (r *record) Emit(e *trace.Event) {
 	switch {
 	case r.full, r.cut, e.Seq == 0:
 	case r.cutAfter > 0 && len(r.Events) >= r.cutAfter && e.T > r.Events[len(r.Events)-1].T:
-		r.cut, r.scenario.Duration = true, time.Duration(r.Events[len(r.Events)-1].T)
+		short := *r.scenario // the case has the same one
+		short.Duration = time.Duration(r.Events[len(r.Events)-1].T)
+		r.cut, r.scenario = true, &short
 	case len(r.Events) >= maxEvents:
 		r.full, r.Events = true, r.Events[:0]
 		r.index.reset()

@@ -1,8 +1,6 @@
 package campaign
 
 import (
-	"slices"
-
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -13,15 +11,6 @@ import (
 const inFullEvery = 10
 
 func takenInFull(seed sim.Seed) bool { return seed%inFullEvery == 0 }
-
-// allBuiltIn reports whether no oracle is the user's own. Those may read anything of a scenario
-// and of its results, so nothing is left out for them.
-func allBuiltIn(oracles []Oracle) bool {
-	builtIn := Oracles()
-	return !slices.ContainsFunc(oracles, func(o Oracle) bool {
-		return !slices.ContainsFunc(builtIn, func(b Oracle) bool { return b.Name == o.Name })
-	})
-}
 
 // draft is a drawn scenario as a Go literal, in which zero stands for the default.
 type draft struct {
