@@ -68,16 +68,6 @@ func (b Bounds) round(x float64) time.Duration {
 	return time.Duration(math.Floor(x + 0.5))
 }
 
-// roundExp returns round(scale·eˣ). The last digits of the power hardly ever change the nanosecond,
-// and are computed only if they could.
-func (b Bounds) roundExp(scale, x float64) time.Duration {
-	near := float64(scale * sim.QuickExp(x))
-	if d := b.round(float64(near * (1 - 2*sim.QuickExpError))); d == b.round(float64(near*(1+2*sim.QuickExpError))) {
-		return d
-	}
-	return b.round(float64(scale * sim.Exp(x)))
-}
-
 // These are the ranges of shape parameters: wide enough for every measured network, and
 // narrow enough for the accuracy that Mean promises.
 const (

@@ -32,6 +32,4 @@ func Lognormal(median time.Duration, sigma sim.Number, b Bounds) (Latency, error
 
 func (l lognormal) at(z float64) float64 { return float64(l.median * sim.Exp(float64(l.sigma*z))) }
 
-func (l lognormal) sample(draw uint64) time.Duration {
-	return l.bounds.roundExp(l.median, float64(l.sigma*sim.Normal(draw)))
-}
+func (l lognormal) sample(draw uint64) time.Duration { return l.bounds.round(l.at(sim.Normal(draw))) }

@@ -31,5 +31,5 @@ func Pareto(scale time.Duration, shape sim.Number, most time.Duration) (Latency,
 }
 
 func (p pareto) sample(draw uint64) time.Duration {
-	return p.bounds.roundExp(p.scale, sim.StandardExponential(draw)/p.shape)
+	return p.bounds.round(float64(p.scale * sim.Exp(sim.StandardExponential(draw)/p.shape)))
 }

@@ -41,5 +41,5 @@ func (w weibull) mean() time.Duration {
 }
 
 func (w weibull) sample(draw uint64) time.Duration {
-	return w.bounds.roundExp(w.scale, -sim.Gumbel(draw)/w.shape)
+	return w.bounds.round(w.at(-sim.Gumbel(draw)))
 }

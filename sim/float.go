@@ -40,30 +40,6 @@ func Exp(x float64) float64 {
 	return scale(horner(sum, x, c[13]), int(k))
 }
 
-// QuickExpError bounds the relative difference between QuickExp and Exp.
-const QuickExpError = 1e-12
-
-// QuickExp is Exp with fewer digits, in a third of the time. It reduces x by a multiple of
-// ln 2 / 64, whose power it takes from a table.
-func QuickExp(x float64) float64 {
-	if math.Abs(x) > maxExpArgument {
-		return Exp(x)
-	}
-	k := math.Floor(float64(x*(64/math.Ln2)) + 0.5)
-	x -= float64(k * (math.Ln2 / 64))
-	square := float64(x * x)
-	sum := horner(horner(square, 1.0/24, horner(x, 1.0/6, 0.5)), square, 1+x)
-	return float64(sum * scale(sixtyFourths[int(k)&63], int(k)>>6))
-}
-
-// sixtyFourths are 2^(i/64).
-var sixtyFourths = func() (all [64]float64) {
-	for i := range all {
-		all[i] = Exp(float64(float64(i) * (math.Ln2 / 64)))
-	}
-	return all
-}()
-
 // horner is one step in the evaluation of a polynomial.
 func horner(sum, x, coefficient float64) float64 { return float64(sum*x) + coefficient }
 

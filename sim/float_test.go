@@ -215,12 +215,3 @@ func BenchmarkSamplers(b *testing.B) {
 		})
 	}
 }
-
-func TestQuickExpIsWithinItsError(t *testing.T) {
-	t.Parallel()
-	worst := 0.0
-	for x := -710.0; x < 710; x += 0.00137 {
-		worst = max(worst, math.Abs(QuickExp(x)/Exp(x)-1))
-	}
-	require.Less(t, worst, QuickExpError/4)
-}
