@@ -38,7 +38,6 @@ type DistanceVector struct {
 	requested      []request // latest request, by destination
 	changed        []bool    // destinations to advertise after settleDelay
 	starved        []bool    // destinations whose only or shortest route is infeasible (RFC 8966, section 3.8.2)
-	selected       []bool    // destinations for which selectRoute would change nothing
 	lastAdvertised uint64    // tick of the latest full advertisement
 	vectors        slab[vectorPayload]
 	requests       slab[requestPayload]
@@ -101,7 +100,6 @@ func NewDistanceVector(c RoutingConfig, stable *StableStorage) *DistanceVector {
 	d := &DistanceVector{
 		neighbourTable: newNeighbourTable(c), stable: stable, received: make([][]vector, len(c.Neighbours)),
 		routes: make([]vectorRoute, nodes), requested: make([]request, nodes), changed: make([]bool, nodes), starved: make([]bool, nodes),
-		selected: make([]bool, nodes),
 	}
 	for i := range d.received {
 		d.received[i] = make([]vector, nodes)
@@ -195,7 +193,6 @@ func (d *DistanceVector) reset() {
 	clear(d.requested)
 	clear(d.changed)
 	clear(d.starved)
-	clear(d.selected)
 }
 
 // updateAdjacencies handles adjacencies that came or went: a new neighbour gets a full
@@ -221,7 +218,7 @@ func (d *DistanceVector) takeVectors(c *Context, p *vectorPayload, place int) {
 		v := &d.received[place][e.destination]
 		repeated := v.distance == e.distance && v.reachable == e.reachable
 		*v = vector{e.distance, e.reachable, d.ticks}
-		if !repeated || !d.selected[e.destination] {
+		if !repeated { // every other change has been selected from already
 			d.selectRoute(c, e.destination)
 		}
 	}
@@ -323,9 +320,8 @@ func (d *DistanceVector) selectRoute(c *Context, to sim.NodeID) {
 			best = route
 		}
 	}
-	d.selected[to] = true
 	if best.place >= 0 && best.better(d.stable.feasible[to]) {
-		d.stable.feasible[to], d.selected[to] = best.distance, false // other routes may be infeasible now
+		d.stable.feasible[to] = best.distance
 	}
 	wasStarved := d.starved[to]
 	d.starved[to] = infeasible.shorter(best) && (best.place < 0 || infeasible.seqno == d.stable.feasible[to].seqno)
