@@ -36,6 +36,17 @@ func TestNodeSetContainsOnlyItsNodes(t *testing.T) {
 	})
 }
 
+func TestNodeSetOfEachSize(t *testing.T) {
+	var nodes []sim.NodeID
+	for n := range sim.NodeID(2 * maxListed) {
+		nodes = append(nodes, 3*n)
+		set := newNodeSet(nodes)
+		require.Equal(t, len(nodes) > maxListed, len(set) > len(nodes), "a table for %d nodes", len(nodes))
+		require.True(t, set.has(3*n))
+		require.False(t, set.has(3*n+1))
+	}
+}
+
 func TestHopFilterContainsOnlyItsHops(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		hops := drawNodes(t)

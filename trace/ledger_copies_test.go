@@ -194,3 +194,15 @@ func TestBitSetsAreReused(t *testing.T) {
 	}
 	assert.LessOrEqual(t, len(table.sets.sets), 3)
 }
+
+func TestCopyTableShrinksAfterABurst(t *testing.T) {
+	const burst = 4 * cachedSlots
+	table := newCopySet().table
+	for i := range uint64(burst) {
+		table.add(fold(i+1, salt0), 1)
+	}
+	for i := range uint64(burst) {
+		require.True(t, table.remove(fold(i+1, salt0)), "copy %d", i)
+	}
+	require.LessOrEqual(t, len(table.slots), cachedSlots)
+}

@@ -163,3 +163,14 @@ func TestWordsOfSessions(t *testing.T) {
 		assert.Equal(t, want, Words(fourNames, &e))
 	}
 }
+
+func TestBlockedCheckOutlastsOtherOpinions(t *testing.T) {
+	peers := NewPeers(MetricsConfig{Nodes: len(fourNames)})
+	peers.set(0, 1, opinion{level: blocked})
+	peers.set(0, 2, opinion{level: trusted})
+	c := NewBlockedCheck(peers, fourNames)
+	c.Emit(&Event{Kind: SessionDeliver, Node: 0, Peer: 1})
+	if got := c.Result().Violations; got != 1 {
+		t.Errorf("%d violations, want 1", got)
+	}
+}

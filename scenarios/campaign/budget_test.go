@@ -2,6 +2,8 @@ package campaign
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -10,6 +12,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // A campaign would hide such an alarm, and pay for it with a whole run.
@@ -74,4 +77,23 @@ func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
 	for _, o := range drawnOracles() {
 		assert.Equal(t, needsFurtherRun(o), got[o.Name], o.Name)
 	}
+}
+
+func TestBudgetNamesOraclesWithFurtherRuns(t *testing.T) {
+	t.Parallel()
+	for _, name := range slices.Concat(repeating, halfShare, slices.Collect(maps.Keys(ownRunOnly))) {
+		assert.True(t, slices.ContainsFunc(drawnOracles(), func(o Oracle) bool { return o.Name == name && needsFurtherRun(o) }), name)
+	}
+}
+
+func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
+	t.Parallel()
+	s := CloseUp(1, 0)
+	c := &Case{Scenario: s, Mesh: must(s.Mesh()), Events: []trace.Event{
+		{Seq: 1, Kind: trace.SessionOffer, Peer: 1},
+		{Seq: 2, Kind: trace.SessionClose, Peer: 1},
+		{Seq: 3, Kind: trace.SessionDrop, Peer: 1, Payload: trace.Payload{Why: "timeout"}},
+	}}
+	denied := runsIf(drawnOracles(), func(*Case, string) bool { return false })
+	assert.Contains(t, denied[slices.IndexFunc(denied, func(o Oracle) bool { return o.Name == "sessions" })].Check(c), "waits on")
 }
