@@ -46,7 +46,7 @@ func (t Time) AppendRFC3339(b []byte, epoch time.Time) []byte {
 	}
 	hour, minute, second := at.Clock()
 	ns := at.Nanosecond()
-	// Every signed message has a date, and package time takes three times as long.
+	// Every signed message has a date, and package time takes half as long again.
 	b = append(appendTwo(appendTwo(b, year/100), year%100), '-')
 	b = append(appendTwo(append(appendTwo(b, int(month)), '-'), day), 'T')
 	b = append(appendTwo(append(appendTwo(b, hour), ':'), minute), ':')

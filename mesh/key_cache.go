@@ -8,7 +8,7 @@ import (
 )
 
 // Runs with the same seed have the same keys and sign mostly the same texts, and each of these
-// takes as long as a hundred events. So the runs of a process share recent results.
+// takes some tens of microseconds. So the runs of a process share recent results.
 var (
 	keyPairs   cache[keyPair]                     // by secret seed
 	signatures cache[[ed25519.SignatureSize]byte] // by modelled signature, which stands for key and text

@@ -59,8 +59,8 @@ type Options struct {
 	// run: ScenarioSHA256, and the warnings of Validate. For a short run they are a good part
 	// of the work. An invalid scenario is refused all the same.
 	OutcomeOnly bool
-	// NoDigest leaves Digest and Checkpoints out of the result, which saves a tenth of the
-	// time. It has no effect with Trace.
+	// NoDigest leaves Digest and Checkpoints out of the result, and saves computing them. It
+	// has no effect with Trace.
 	NoDigest bool
 }
 

@@ -7,7 +7,7 @@ import (
 	"meshsim/sim"
 )
 
-// A few large scenarios would take most of the time of a campaign, and show no more bugs than the
+// A few large scenarios would take most of the time of a campaign, and show few more bugs than the
 // others: what they do late, they mostly did before. So a campaign limits what it spends on a
 // drawn scenario. All limits count events, so that a seed is examined the same way everywhere.
 
