@@ -157,7 +157,7 @@ func (b *benchmark) lookFor(drawn []mutation, numbers []int, s *score) {
 func inParallel(n int, do func(i int) bool) {
 	var next atomic.Int64
 	var all sync.WaitGroup
-	for range runtime.NumCPU() {
+	for range runtime.GOMAXPROCS(0) {
 		all.Go(func() {
 			for {
 				if i := int(next.Add(1) - 1); i >= n || !do(i) {

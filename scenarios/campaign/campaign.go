@@ -26,7 +26,7 @@ type Campaign struct {
 	Runs     int                 // maximum, of all shards; 0: limited only by Time
 	Shard    shard.Shard         // runs only its part of the seeds
 	Time     time.Duration       // start no run after this time; 0: no limit
-	Workers  int                 // parallel runs; 0: the number of CPUs
+	Workers  int                 // parallel runs; GOMAXPROCS if 0
 	FailFast bool                // start no run after a failure; the first signature does not depend on Workers
 
 	// Oracles are further ones of the user's own.
@@ -95,7 +95,7 @@ type seedResult struct {
 // scenario that can't run at all, or a process that can't be started.
 func (c *Campaign) Run() (*Report, error) {
 	if c.Workers == 0 {
-		c.Workers = runtime.NumCPU()
+		c.Workers = runtime.GOMAXPROCS(0)
 	}
 	if c.Scenario != nil {
 		if err := runnable(c.Scenario); err != nil {

@@ -30,15 +30,10 @@ type batchFlags struct {
 func (f *batchFlags) register(cmd *cobra.Command) {
 	f.reportFlags.register(cmd.Flags())
 	cmd.PreRun = func(*cobra.Command, []string) { f.removeOld() }
-	cmd.Flags().IntVar(&f.workers, "workers", 0, "handle `N` scenarios or seeds in parallel (default: the number of CPUs)")
+	registerWorkers(cmd, &f.workers)
 }
 
-func (f *batchFlags) check() error {
-	if f.workers < 0 {
-		return fmt.Errorf("--workers %d: must be at least 1", f.workers)
-	}
-	return nil
-}
+func (f *batchFlags) check() error { return checkWorkers(f.workers) }
 
 // fileOutcome is what a command found out about one scenario.
 type fileOutcome struct {
@@ -139,7 +134,7 @@ func (a *app) runBatch(b *batch, files []string) error {
 // concurrently, with the number of those that are done.
 func parallel(workers, n int, do func(i int), finished func(done, i int)) {
 	if workers == 0 {
-		workers = runtime.NumCPU()
+		workers = runtime.GOMAXPROCS(0)
 	}
 	var next atomic.Int64
 	var mu sync.Mutex

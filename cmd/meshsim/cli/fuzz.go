@@ -66,7 +66,7 @@ interrupted.`,
 	f.register(cmd)
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; with only --time, as many as it allows")
 	cmd.Flags().Var((*timeFlag)(&f.time), "time", "start no run after this time, such as 90s or 10m")
-	cmd.Flags().IntVar(&f.workers, "workers", 0, "run `N` seeds in parallel (default: the number of CPUs)")
+	registerWorkers(cmd, &f.workers)
 	cmd.Flags().IntVar(&f.attempts, "attempts", 200, "make at most `N` attempts to shrink a failure")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "start no run after a failure")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write NAME-SEED.fail.toml to `DIR`, which is created if needed")
@@ -74,10 +74,7 @@ interrupted.`,
 }
 
 func (f *fuzzFlags) check() error {
-	var errs []error
-	if f.workers < 0 {
-		errs = append(errs, fmt.Errorf("--workers %d: must be at least 1", f.workers))
-	}
+	errs := []error{checkWorkers(f.workers)}
 	if f.attempts < 1 {
 		errs = append(errs, fmt.Errorf("--attempts %d: must be at least 1", f.attempts))
 	}

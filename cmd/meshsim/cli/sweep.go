@@ -55,7 +55,7 @@ Exit status: 0 all runs passed, 1 some run failed, 4 some was vacuous, 130 inter
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "vary a key, as in link.loss=0%,5% for `KEY=A,B` (repeatable)")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "vary a key, and compare its first value with the others: `KEY=A,B`")
 	registerMetric(cmd, &f.metrics)
-	cmd.Flags().IntVar(&f.workers, "workers", 0, "run `N` seeds in parallel (default: the number of CPUs)")
+	registerWorkers(cmd, &f.workers)
 	cmd.AddCommand(a.sweepMergeCommand())
 	return cmd
 }
@@ -111,9 +111,7 @@ func highlight(plan *sweep.Plan, metrics []string) error {
 
 func (a *app) sweep(name string, f sweepFlags) error {
 	part, err := f.chosen()
-	if f.workers < 0 {
-		err = errors.Join(err, fmt.Errorf("--workers %d: must be at least 1", f.workers))
-	}
+	err = errors.Join(err, checkWorkers(f.workers))
 	if a.seed != "" {
 		err = errors.Join(err, errors.New("--seed: a sweep has many; use --seeds FIRST..LAST"))
 	}

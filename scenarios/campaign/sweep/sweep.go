@@ -17,7 +17,7 @@ type Sweep struct {
 	Plan    *Plan
 	Folder  string
 	Shard   shard.Shard // runs all its seeds, as it can't know when a point has enough
-	Workers int         // parallel runs; 0: the number of CPUs
+	Workers int         // parallel runs; GOMAXPROCS if 0
 
 	Stop     func() bool    // polled, also during runs; true ends the sweep with the finished runs
 	Progress func(Progress) // called after every run, never concurrently
@@ -76,7 +76,7 @@ func (s *Sweep) runRounds() {
 		}
 		s.end = seeds * len(s.Plan.Points)
 		var wg sync.WaitGroup
-		for range min(cmp.Or(s.Workers, runtime.NumCPU()), s.end-s.next) {
+		for range min(cmp.Or(s.Workers, runtime.GOMAXPROCS(0)), s.end-s.next) {
 			wg.Go(s.work)
 		}
 		wg.Wait()

@@ -32,7 +32,7 @@ const (
 // CheckTies repeats a few seeds with random ties, at the first and the last point whose ties are
 // ordered. It returns a warning if that changes the verdict or a metric that an expectation
 // names, and "" otherwise or if stop ended it. The results stay as they are; ordered runs that they
-// lack are made too. With 0 workers it uses all CPUs, and stop may be nil.
+// lack are made too. With 0 workers it uses GOMAXPROCS, and stop may be nil.
 func (r *Results) CheckTies(workers int, stop func() bool) string {
 	if slices.Contains(r.Plan.Keys, "ties") { // the sweep itself shows what they change
 		return ""
@@ -44,7 +44,7 @@ func (r *Results) CheckTies(workers int, stop func() bool) string {
 		}
 	}
 	for _, i := range points {
-		c := &tieCheck{plan: r.Plan, point: &r.Plan.Points[i], known: &r.Points[i], workers: cmp.Or(workers, runtime.NumCPU()), stop: stop}
+		c := &tieCheck{plan: r.Plan, point: &r.Plan.Points[i], known: &r.Points[i], workers: cmp.Or(workers, runtime.GOMAXPROCS(0)), stop: stop}
 		if changes := c.changes(); len(changes) > 0 {
 			where := ""
 			if len(r.Plan.Keys) > 0 {
