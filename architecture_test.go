@@ -80,6 +80,7 @@ var layers = map[string][]string{
 var confined = map[string][]string{
 	"gonum.org/v1/":               {"scenarios/campaign/sweep/statistics.go", "netmodel/graph/*.go", "netmodel/graph/draw/*.go", "netmodel/generat*.go"},
 	"github.com/BurntSushi/toml":  {"scenarios/schema/*.go"},
+	"github.com/bmatcuk/":         {"cmd/meshsim/cli/files.go"},
 	"github.com/parquet-go/":      {"trace/export/parquet.go"},
 	"github.com/santhosh-tekuri/": {},
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/bmatcuk/doublestar/v4"
 	"github.com/spf13/cobra"
 
 	"meshsim/scenarios"
@@ -22,9 +23,13 @@ func scenarioFiles(args []string) (names []string, single bool, err error) {
 	var problems []error
 	for _, arg := range args {
 		found := []string{arg}
-		if matches, _ := filepath.Glob(arg); strings.ContainsAny(arg, "*?[") && !exists(arg) {
-			if single, found = false, matches; len(matches) == 0 {
-				problems = append(problems, &fileError{arg, errors.New("no file matches this pattern")})
+		if strings.ContainsAny(arg, "*?[") && !exists(arg) {
+			single = false
+			if found, err = glob(arg); err == nil && len(found) == 0 {
+				err = errors.New("no file matches this pattern")
+			}
+			if err != nil {
+				problems = append(problems, &fileError{arg, err})
 			}
 		}
 		for _, name := range found {
@@ -38,6 +43,36 @@ func scenarioFiles(args []string) (names []string, single bool, err error) {
 		}
 	}
 	return unique(names), single, errors.Join(problems...)
+}
+
+// glob returns the sorted names that match a pattern. In it, ** crosses folders, and a
+// final ** stands for all scenarios below its folder.
+func glob(pattern string) ([]string, error) {
+	if !strings.Contains(pattern, "**") {
+		return filepath.Glob(pattern)
+	}
+	parts := strings.Split(filepath.ToSlash(filepath.Clean(pattern)), "/")
+	for i, part := range parts {
+		// The library reads ** as * unless it stands alone, which would silently skip files.
+		switch at := strings.LastIndex(part, "**"); {
+		case at > 0:
+			return nil, errors.New("** must come first or after a slash, as in tests/**/*.toml")
+		case at == 0 && part != "**":
+			parts[i] = "**/" + part[1:]
+		}
+	}
+	// Symbolic links to folders are not followed, since they may form a loop.
+	names, err := doublestar.FilepathGlob(strings.Join(parts, "/"), doublestar.WithNoFollow(), doublestar.WithFailOnIOErrors())
+	if parts[len(parts)-1] == "**" {
+		names = slices.DeleteFunc(names, func(name string) bool { return !isScenarioFile(name) })
+	}
+	slices.Sort(names)
+	return names, err
+}
+
+// isScenarioFile reports whether a file that was found in a folder counts as a scenario.
+func isScenarioFile(name string) bool {
+	return strings.HasSuffix(name, ".toml") && !strings.HasSuffix(name, ".fail.toml") && !isFolder(name)
 }
 
 // isFolder reports whether an argument names a folder. The name of a built-in scenario
@@ -59,8 +94,7 @@ func scenariosIn(folder string) ([]string, error) {
 	}
 	var names []string
 	for _, e := range entries {
-		name := filepath.Join(folder, e.Name())
-		if strings.HasSuffix(e.Name(), ".toml") && !strings.HasSuffix(e.Name(), ".fail.toml") && !isFolder(name) {
+		if name := filepath.Join(folder, e.Name()); isScenarioFile(name) {
 			names = append(names, name)
 		}
 	}
