@@ -32,9 +32,10 @@ type File struct {
 	unlock func() // nil if there is no unfinished file
 }
 
-// Create creates the file at path. "-" is standard output; a pipe or a device is written
-// in place. A name ending in .zst or .gz is compressed. An unusable path fails here and
-// not at the end of a long run; so does, with ErrBusy, one that another process writes to.
+// Create creates the file at path, and any missing folders. "-" is standard output; a pipe
+// or a device is written in place. A name ending in .zst or .gz is compressed. An unusable
+// path fails here and not at the end of a long run; so does, with ErrBusy, one that another
+// process writes to.
 func Create(path string) (*File, error) {
 	f := &File{}
 	out := os.Stdout
@@ -69,6 +70,9 @@ func (f *File) open(path string) (err error) {
 		f.file, err = os.OpenFile(path, os.O_WRONLY, 0)
 		return err
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}
 	if f.unlock, err = lock(path + partial); err != nil {

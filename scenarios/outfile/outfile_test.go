@@ -80,11 +80,17 @@ func TestCreateFailsForUnusablePaths(t *testing.T) {
 	dir := t.TempDir()
 	_, err := Create(dir)
 	assert.EqualError(t, err, "create "+dir+": is a directory")
-	_, err = Create(filepath.Join(dir, "no", "such", "folder"))
-	assert.ErrorIs(t, err, os.ErrNotExist)
+	_, err = Create(filepath.Join(os.DevNull, "not", "a", "folder"))
+	assert.Error(t, err)
 	_, err = Create(filepath.Join(dir, "a\x00b"))
 	assert.Error(t, err)
 	assert.Empty(t, fileNames(t, dir))
+}
+
+func TestMissingFoldersAreCreated(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "no", "such", "folder", "a")
+	require.NoError(t, Write(path, []byte("text")))
+	assert.FileExists(t, path)
 }
 
 func TestDeviceIsWrittenInPlace(t *testing.T) {

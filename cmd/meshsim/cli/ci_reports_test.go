@@ -50,7 +50,7 @@ func TestReportsAgreeWithTheExitStatus(t *testing.T) {
 		"run all/c-wrong.toml":                           exitBadInput,
 		"run all/c-wrong.toml --seeds 1..2":              exitBadInput,
 		"run all/a-good.toml --seeds 2..x":               exitBadInput,
-		"run all/a-good.toml --trace no/folder/t.jsonl":  exitBadInput,
+		"run all/a-good.toml --trace all/notes.txt/t":    exitBadInput,
 		"run all/b-sad.toml --out all/notes.txt/x":       exitBadInput,
 		"run all/b-sad.toml detour -o all/notes.txt/x":   exitBadInput,
 		"run all/a-good.toml --no-such-flag":             exitBadInput,

@@ -42,14 +42,13 @@ func TestNameOfNewScenario(t *testing.T) {
 	require.NoError(t, os.WriteFile("square.gv", []byte(square), 0o666))
 	require.NoError(t, os.WriteFile("taken.toml", []byte("mine"), 0o666))
 	for line, want := range map[string]string{
-		"scenario import none.gv --out taken.toml":     "taken.toml exists already; it is left as it is\n",
-		"scenario import square.gv --out n.svg":        "--out n.svg: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.svg\n",
-		"scenario import square.gv -o n.GV":            "--out n.GV: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.GV\n",
-		"scenario import - --format dot --out n.dot":   "n.dot: a scenario is TOML; allowed: a name such as village.toml\n",
-		"scenario import square.gv --out n.json":       "n.json: a scenario is TOML; allowed: a name such as village.toml\n",
-		"scenario import square.gv --out n.toml.gz":    "n.toml.gz: a scenario is not compressed; allowed: a name such as village.toml\n",
-		"scenario import square.gv --out none/my.toml": "none/my.toml: can't open: no such file or directory\n",
-		"scenario new n.html":                          "n.html: a scenario is TOML; allowed: a name such as village.toml\n",
+		"scenario import none.gv --out taken.toml":   "taken.toml exists already; it is left as it is\n",
+		"scenario import square.gv --out n.svg":      "--out n.svg: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.svg\n",
+		"scenario import square.gv -o n.GV":          "--out n.GV: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.GV\n",
+		"scenario import - --format dot --out n.dot": "n.dot: a scenario is TOML; allowed: a name such as village.toml\n",
+		"scenario import square.gv --out n.json":     "n.json: a scenario is TOML; allowed: a name such as village.toml\n",
+		"scenario import square.gv --out n.toml.gz":  "n.toml.gz: a scenario is not compressed; allowed: a name such as village.toml\n",
+		"scenario new n.html":                        "n.html: a scenario is TOML; allowed: a name such as village.toml\n",
 	} {
 		got := meshsim(strings.Fields(line)...)
 		assert.Equal(t, 2, got.status, line)

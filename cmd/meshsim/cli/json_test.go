@@ -80,8 +80,8 @@ func TestDocumentOfErrors(t *testing.T) {
 	assert.Equal(t, "file key line message value", strings.Join(slices.Sorted(maps.Keys(e)), " "))
 	assert.Equal(t, []any{"bad.toml", "duration", 4.0, `"2"`}, []any{e["file"], e["key"], e["line"], e["value"]})
 
-	v = document(t, meshsim("run", "detour", "--json", "--trace", "nowhere/x").stdout)
-	assert.Equal(t, "nowhere/x", v["errors"].([]any)[0].(map[string]any)["file"])
+	v = document(t, meshsim("run", "detour", "--json", "--trace", "/dev/null/x").stdout)
+	assert.Equal(t, "/dev/null/x", v["errors"].([]any)[0].(map[string]any)["file"])
 }
 
 func TestLinksByNameOnRequestOnly(t *testing.T) {

@@ -99,7 +99,7 @@ func TestReportRefuses(t *testing.T) {
 	}{
 		{[]string{"nonsense"}, "nonsense: there is no such file"},
 		{[]string{"mine.toml", "--out", "mine.toml"}, "would overwrite what the page is about"},
-		{[]string{"mine.toml", "--out", "nowhere/page.html"}, "nowhere/page.html: can't "},
+		{[]string{"mine.toml", "--out", "mine.toml/page.html"}, "mine.toml/page.html: can't "},
 		{[]string{"mine.toml", "--out", "-", "--json"}, "both want stdout"},
 		{[]string{"-", "-"}, "stdin can be read once"},
 		{[]string{"a", "b", "c"}, "3 arguments"},

@@ -320,7 +320,7 @@ func TestTopologyFormats(t *testing.T) {
 		"--format png: is not known; allowed: dot graphml peers svg web4": "topology karate --format png",
 		"--format jpg: is not known":                                      "topology karate --out x.jpg",
 		"can't be combined with --format or --out":                        "topology karate --json --out x.svg",
-		"nowhere/x.svg": "topology karate --out nowhere/x.svg",
+		"/dev/null/x.svg":                                                 "topology karate --out /dev/null/x.svg",
 	} {
 		got := meshsim(strings.Fields(line)...)
 		assert.Equal(t, 2, got.status, line)

@@ -110,7 +110,7 @@ func TestCommandLines(t *testing.T) {
 		{"diff - -", 2, "", "stdin can contain only one trace"},
 		{"run sad.toml --trace sad.toml", 2, "", "would overwrite the scenario"},
 		{"run detour --trace folder", 2, "", "folder: can't create: is a directory"},
-		{"run detour --trace nowhere/x", 2, "", "nowhere/x: can't open: no such file"},
+		{"run detour --trace /dev/null/x", 2, "", "/dev/null/x: can't stat: not a directory"},
 		{"run sad.toml --out sad.toml", 2, "", "--out sad.toml: is not a folder"},
 		{"run sad.toml -q --out sad.toml/x", 2, "sad: failed", "sad.toml/x: can't create this folder: not a directory"},
 	} {
