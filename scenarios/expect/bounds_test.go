@@ -70,7 +70,6 @@ func TestBounds(t *testing.T) {
 		{"mean(filter([1, 2], # > 5)) < 1", Vacuous, ""},
 		{"median([]) < 1 or min([]) < 1 or max([]) < 1", Vacuous, ""},
 		{"not ((0 - 1) ** 0.5 > 1)", Vacuous, ""},
-		{"len(1..2000000) > 0", Failed, "column 6: memory budget exceeded"},
 		{"bitand(traffic.delivered / 2, 1) == 1", Failed, "column 1: 9.5 is not an integer"},
 	} {
 		got := atEnd(t, unfinishedRun(), c.expr)

@@ -186,7 +186,7 @@ func (r *reading) add(more reading) {
 // compile compiles the expression of a key.
 func (c *compiler) compile(key, text string, converged bool) (*condition, reading) {
 	r := &resolver{set: c.set, env: c.env, converged: converged, byPath: map[string]*name{}}
-	cond, err := r.condition(floatLargeIntegers(text))
+	cond, err := r.condition(text)
 	switch {
 	case r.err != nil:
 		c.problem(key, "%s", oneLine(r.err, text))

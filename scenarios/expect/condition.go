@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"errors"
 	"math"
 	"strconv"
 	"strings"
@@ -33,6 +34,7 @@ type condition struct {
 	last   outcome // of the last evaluation
 	err    string  // error of the last evaluation
 	doubt  *doubt  // of the last evaluation that was neither true nor false
+	cut    error   // why an evaluation was cut short, by a limit or an interrupt; nil if none was
 
 	questionable bool   // it may hold without proving anything; see chances.go
 	ofSurvivors  bool   // it reads a metric that leaves out losses; see survivors.go
@@ -95,7 +97,14 @@ func (c *condition) compute(s *Set) (truth any, err error) {
 	for _, n := range c.names {
 		n.previous, n.read = n.evaluated, n.constant
 	}
-	return s.machine.run(c.root, c.term)
+	truth, err = s.machine.run(c.root, c.term)
+	if err != nil && isLimit(err) {
+		c.cut = errors.Unwrap(err)
+	}
+	if errors.Is(err, errInterrupted) { // not the fault of the expression
+		return &doubt{errInterrupted.Error(), unfinished}, nil
+	}
+	return truth, err
 }
 
 // forget restores the values of the evaluation before the last.

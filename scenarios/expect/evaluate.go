@@ -21,9 +21,9 @@ type term func() any
 
 // machine has the state that the terms of all expressions share.
 type machine struct {
+	budget
 	lists map[string]any // nodes, honest, adversaries, programs
 	at    ast.Node       // the operation that an error refers to
-	spent uint           // elements and characters made by the current evaluation
 
 	strict  bool   // values that prove nothing are doubts; see chances.go
 	lenient bool   // in a strict evaluation, those of silent nodes and links are not
@@ -34,18 +34,13 @@ type machine struct {
 func (m *machine) run(root ast.Node, t term) (truth any, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = &file.Error{Location: m.at.Location(), Message: fmt.Sprint(r)}
+			cause, _ := r.(error)
+			err = &file.Error{Location: m.at.Location(), Message: fmt.Sprint(r), Prev: cause}
 		}
 	}()
-	m.at, m.spent, m.lenient = root, 0, false
+	m.at, m.lenient = root, false
+	m.reset()
 	return not(not(t())), nil // panics unless it is a truth value
-}
-
-// spend limits the memory that one evaluation can allocate.
-func (m *machine) spend(n uint) {
-	if m.spent += n; m.spent >= conf.DefaultMemoryBudget {
-		panic("memory budget exceeded")
-	}
 }
 
 // translator turns a checked expression into terms.
@@ -108,30 +103,31 @@ func (t *translator) data(node ast.Node) term {
 	case *ast.ArrayNode:
 		var list any
 		return t.apply(n, n.Nodes, func(v []any) any {
+			t.read(v...)
 			if old, made := list.([]any); !made || !slices.EqualFunc(old, v, sameScalar) {
-				list = slices.Clone(v)
+				list = t.made(slices.Clone(v))
 			}
 			return list
 		})
 	case *ast.MapNode:
-		return t.apply(n, n.Pairs, certain(func(pairs []any) any {
+		return t.apply(n, n.Pairs, t.metered(certain(func(pairs []any) any {
 			m := make(map[string]any, len(pairs))
 			for _, p := range pairs {
 				m[p.([]any)[0].(string)] = p.([]any)[1]
 			}
 			return m
-		}))
+		})))
 	case *ast.PairNode:
 		return t.apply(n, []ast.Node{n.Key, n.Value}, func(v []any) any { return slices.Clone(v) })
 	case *ast.MemberNode:
-		return t.apply(n, []ast.Node{n.Node, n.Property}, certain(func(v []any) any {
+		return t.apply(n, []ast.Node{n.Node, n.Property}, t.reading(certain(func(v []any) any {
 			if v[0] == nil && isOptional(n) {
 				return nil
 			}
 			return runtime.Fetch(v[0], index(v[1]))
-		}))
+		})))
 	case *ast.SliceNode:
-		return t.apply(n, []ast.Node{n.Node, n.From, n.To}, certain(slice))
+		return t.apply(n, []ast.Node{n.Node, n.From, n.To}, t.reading(certain(slice)))
 	}
 	return t.apply(node, nil, func([]any) any { panic(node.String() + " can't be evaluated") })
 }
@@ -235,7 +231,9 @@ func (t *translator) conditional(n *ast.ConditionalNode) term {
 	return func() any {
 		c := cond()
 		if d, unknown := c.(*doubt); unknown {
-			return either(yes(), no(), d)
+			a, b := yes(), no()
+			t.read(a, b)
+			return either(a, b, d)
 		}
 		if c.(bool) {
 			return yes()
@@ -281,6 +279,9 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 		return func() any {
 			a, b := left(), right()
 			m.at = n
+			if !isTiny(a) || !isTiny(b) {
+				m.read(a, b)
+			}
 			return compare(a, b)
 		}
 	}
@@ -288,7 +289,11 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 	return func() any {
 		values[0], values[1] = left(), right()
 		m.at = n
-		return f(values)
+		if isTiny(values[0]) && isTiny(values[1]) {
+			return f(values)
+		}
+		m.read(values...)
+		return m.made(f(values))
 	}
 }
 
@@ -312,16 +317,19 @@ func (t *translator) operator(op string, rightReadsWindow bool) func([]any) any 
 	switch op {
 	case "..":
 		return certain(func(v []any) any {
-			list := []any{}
-			for i, last := integer(v[0]), integer(v[1]); i <= last; i++ {
-				t.spend(1)
-				list = append(list, float64(i))
+			first, last := integer(v[0]), integer(v[1])
+			n := int64(min(max(float64(last)-float64(first)+1, 0), maxMemory))
+			t.allocate(n * elementSize)
+			list := make([]any, n)
+			for i := range list {
+				list[i] = float64(first + int64(i))
 			}
 			return list
 		})
 	case "matches":
 		var pattern *regexp.Regexp
 		test = func(text, source string) bool {
+			t.step(int64(len(text)) * int64(len(source)))
 			if pattern == nil || pattern.String() != source {
 				pattern = regexp.MustCompile(source)
 			}

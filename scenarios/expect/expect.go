@@ -165,6 +165,10 @@ func (s *Set) Watch(w World) {
 	}
 }
 
+// StopWhen makes long evaluations call stop now and then, and end if it returns true. An
+// expectation with such an evaluation does not pass.
+func (s *Set) StopWhen(stop func() bool) { s.machine.stop = stop }
+
 // Reads implements trace.Selective: it needs envelope events only if an expectation reads
 // them.
 func (s *Set) Reads(k trace.Kind) bool {

@@ -98,15 +98,23 @@ func (x *expectation) finishWindows(s *Set, end clock.Time) {
 
 // flaw says why an expectation proves nothing although its evaluations held, or returns "".
 func (x *expectation) flaw(s *Set) string {
-	why := x.cond.unknownType
+	why := x.cond.flaw()
 	if x.guard != nil {
-		why = cmp.Or(why, x.guard.unknownType)
+		why = cmp.Or(why, x.guard.flaw())
 	}
 	if why == "" && !x.once && slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.path == "envelope.latency" }) {
 		s.summary()
 		return cmp.Or(deliveredEnvelopes.bias(s, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, scope{}), x.overdueEnvelopes(s))
 	}
 	return why
+}
+
+// flaw says why the evaluations of a condition prove nothing, or returns "".
+func (c *condition) flaw() string {
+	if c.cut != nil {
+		return c.cut.Error()
+	}
+	return c.unknownType
 }
 
 // notes returns what a reader should know about an expectation that passed.

@@ -15,7 +15,7 @@ func (t *translator) builtin(n *ast.BuiltinNode) term {
 	if aggregate := aggregates[n.Name]; aggregate != nil {
 		return t.aggregate(n, aggregate)
 	}
-	return t.apply(n, n.Arguments, t.function(n.Name))
+	return t.apply(n, n.Arguments, t.metered(t.function(n.Name)))
 }
 
 // function returns a function without a predicate.
@@ -71,12 +71,12 @@ func (t *translator) function(name string) func([]any) any {
 func (m *machine) library(name string) func([]any) any {
 	f := builtin.Builtins[builtin.Index[name]]
 	return func(v []any) any {
+		m.anticipate(name, v)
 		switch {
 		case f.Fast != nil:
 			return f.Fast(v[0])
 		case f.Safe != nil:
-			result, size, err := f.Safe(v...)
-			m.spend(size)
+			result, _, err := f.Safe(v...)
 			return must(result, err)
 		}
 		return must(f.Func(v...))

@@ -51,7 +51,7 @@ func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 // copyProgress copies the progress of another expectation for the same spec. The guard
 // has no state between evaluations.
 func (x *expectation) copyProgress(other *expectation) {
-	x.progress = other.progress
+	x.progress, x.cond.cut = other.progress, other.cond.cut
 	x.cond.err, x.cond.doubt, x.cond.last = other.cond.err, other.cond.doubt, skipped // its own last outcome was for other values
 	for i, n := range other.cond.names {                                              // the same names, since both have the same text
 		x.cond.names[i].evaluated, x.cond.names[i].previous = n.evaluated, n.previous

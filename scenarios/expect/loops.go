@@ -88,6 +88,7 @@ func (l *loop) pointer(name string) term {
 
 // visit returns the value of the predicate for an element, and whether that is in the list.
 func (l *loop) visit(list []any, i int) (value, present any) {
+	l.step(1)
 	l.element, present = presence(list[i])
 	l.position = i
 	value = l.body()
@@ -170,7 +171,7 @@ func (l *loop) transform(list []any) []any {
 
 // keep returns a value as an element of a new list.
 func (l *loop) keep(value, present any) any {
-	l.spend(1)
+	l.allocate(elementSize + sizeOf(value, 0))
 	if d := doubtIn(present); d != nil {
 		return maybe{value, d}
 	}
@@ -206,6 +207,7 @@ func (l *loop) reduce(list []any) any {
 
 // find returns the first or last element that satisfies the predicate, or its position.
 func (l *loop) find(list []any, last, position bool) any {
+	l.step(int64(len(list)))
 	if d := length(list).cause; d != nil && position {
 		return d
 	}

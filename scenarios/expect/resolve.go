@@ -37,6 +37,10 @@ var nodeLists = []string{"nodes", "honest", "adversaries", "programs"}
 // condition compiles the expression. Types are checked between the passes that resolve
 // names, and after them.
 func (r *resolver) condition(text string) (*condition, error) {
+	if err := checkText(text); err != nil {
+		return nil, err
+	}
+	text = floatLargeIntegers(text)
 	r.config = conf.CreateNew()
 	lists := types.Map{}
 	for _, name := range nodeLists {
@@ -50,9 +54,13 @@ func (r *resolver) condition(text string) (*condition, error) {
 		expr.DisableBuiltin(f)(r.config)
 		delete(r.config.Builtins, f)
 	}
-	r.config.Visitors = []ast.Visitor{&literalDivisionCheck{r}, r, &groupCheck{resolver: r}, &unitConverter{r}, integerOperands{}}
+	r.config.Visitors = []ast.Visitor{&literalDivisionCheck{r}, r, &groupCheck{resolver: r}, &unitConverter{r}, integerOperands{},
+		&workEstimate{r, map[ast.Node]int64{}}}
 	r.config.Check()
 
+	if err := checkTerms(text, r.config); err != nil {
+		return nil, err
+	}
 	tree, err := checker.ParseCheck(text, r.config)
 	if err != nil {
 		return nil, err
@@ -90,6 +98,9 @@ func (r *resolver) fail(at ast.Node, format string, args ...any) {
 
 // hint adds details to an error of package expr.
 func (r *resolver) hint(err error) string {
+	if isLimit(err) {
+		return ""
+	}
 	var at *file.Error
 	if !errors.As(err, &at) {
 		return "; an expectation is true or false"

@@ -111,6 +111,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	}
 	r.tellNotes()
 	r.expects.OnFailure = r.fail
+	r.expects.StopWhen(r.stopRequested)
 	r.expects.Watch(newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder)))
 	return r, nil
 }
@@ -140,10 +141,15 @@ func activeFaults(b *build.Builder) []world.Fault {
 
 // interrupted reports whether the run has to end early, for any reason.
 func (r *execution) interrupted() bool {
+	return r.stopRequested() || r.Options.FailFast && len(r.failures) > 0
+}
+
+// stopRequested reports whether the caller wants the run to end, as after Ctrl-C.
+func (r *execution) stopRequested() bool {
 	if r.Options.Stop != nil && r.Options.Stop() {
 		r.stopped = true
 	}
-	return r.stopped || r.Options.FailFast && len(r.failures) > 0
+	return r.stopped
 }
 
 func (r *execution) fail(f expect.Failure) {
