@@ -47,6 +47,7 @@ var layers = map[string][]string{
 	"trace/analysis":    {"clock", "sim", "trace", "trace/analysis…"},
 	"trace/report":      {"clock", "sim", "trace…", "internal/delivery"},
 	"internal/delivery": {"clock", "sim", "trace"},
+	"internal/termtext": {},
 	"netmodel":          {"clock", "sim", "sim/planted"},
 	"netmodel/graph":    {"clock", "sim", "netmodel…"},
 	"trust":             {"clock", "sim", "sim/planted"},
@@ -72,8 +73,8 @@ var layers = map[string][]string{
 
 	// The front door, and what uses it.
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery"},
-	"meshtest":  {"sim", "trace", "scenarios…"},
-	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli"},
+	"meshtest":  {"sim", "trace", "scenarios…", "internal/termtext"},
+	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/termtext"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/outfile"
@@ -36,7 +37,7 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	var last *scenarios.Scenario
 	defer func() {
 		if t.Failed() && last != nil { // rapid runs the smallest draws last
-			t.Log(c.report(last, filepath.Join("testdata", filepath.FromSlash(t.Name()))))
+			t.Log(termtext.Escape(c.report(last, filepath.Join("testdata", filepath.FromSlash(t.Name())))))
 		}
 	}()
 	rapid.Check(t, func(t *rapid.T) {
@@ -44,7 +45,7 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 		s := withCode(draw(t), o)
 		last = s
 		if _, signature, why := c.run(s, false); signature != "" {
-			t.Fatal(why)
+			t.Fatal(termtext.Escape(why))
 		}
 	})
 }
@@ -93,7 +94,7 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 		s = shrunk.Scenario
 	}
 	r, _, why := c.run(s, false)
-	fmt.Fprintf(&text, "the smallest scenario found fails: %s\n", why)
+	fmt.Fprint(&text, termtext.Sprintf("the smallest scenario found fails: %s\n", why))
 	if path, err := c.save(s, folder, why); err != nil {
 		fmt.Fprintf(&text, "it can't be written: %v\n", err)
 	} else {
@@ -145,14 +146,14 @@ func (c *check) save(s *scenarios.Scenario, folder, why string) (path string, er
 
 // explain writes an explanation as `explain` does.
 func explain(text *strings.Builder, x *rerun.Explanation) {
-	fmt.Fprintln(text, x.Question)
+	fmt.Fprint(text, termtext.Sprintf("%s\n", x.Question))
 	for _, line := range x.Answer {
-		fmt.Fprintln(text, " ", line)
+		fmt.Fprint(text, termtext.Sprintf("  %s\n", line))
 	}
 	for _, chain := range x.Accounts {
-		fmt.Fprintf(text, "%s:\n", chain.Title)
+		fmt.Fprint(text, termtext.Sprintf("%s:\n", chain.Title))
 		for _, step := range chain.Steps {
-			fmt.Fprintf(text, "  %14v  %s\n", step.T, step.Text)
+			fmt.Fprint(text, termtext.Sprintf("  %14v  %s\n", step.T, step.Text))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
@@ -23,7 +24,7 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	again, err := twice(withCode(s, o), o)
 	switch {
 	case err != nil:
-		t.Errorf("%v", err)
+		t.Errorf("%s", termtext.Escape(err.Error()))
 	case !again.Same:
 		t.Errorf("%s", difference(s, again))
 	}
@@ -31,7 +32,7 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 
 func difference(s *scenarios.Scenario, again *rerun.Replayed) string {
 	d := again.FirstDifference
-	return fmt.Sprintf("two runs of %q with seed %d differ from %v on, event #%d:\n  first: %s\n  then:  %s", s.Name, s.Seed, d.T, d.Seq, d.A, d.B)
+	return string(termtext.Sprintf("two runs of %q with seed %d differ from %v on, event #%d:\n  first: %s\n  then:  %s", s.Name, s.Seed, d.T, d.Seq, d.A, d.B))
 }
 
 func twice(s *scenarios.Scenario, o scenarios.Options) (*rerun.Replayed, error) {

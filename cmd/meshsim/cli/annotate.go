@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/outfile"
 )
@@ -70,7 +71,8 @@ var (
 // annotate prints findings as commands to a runner of GitHub, which reads both outputs.
 func annotate(w io.Writer, found []finding) {
 	for _, f := range found {
-		fmt.Fprintf(w, "::error file=%s,line=%d,title=%s::%s\n", commandProperty.Replace(f.File), f.Line, commandProperty.Replace(f.title), commandText.Replace(f.text()))
+		fmt.Fprintln(w, "::error", termtext.Sprintf("file=%s,line=%d,title=%s::%s",
+			commandProperty.Replace(f.File), f.Line, commandProperty.Replace(f.title), commandText.Replace(f.text())))
 	}
 }
 

@@ -16,9 +16,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 )
 
 // batchFlags are the flags of commands that take several scenarios.
@@ -184,10 +184,10 @@ func (a *app) reportBatch(b *batch, all []*fileOutcome) error {
 		width = max(width, utf8.RuneCountInString(o.file))
 		counts[o.word(b.good)]++
 	}
-	var total string
+	var total termtext.Trusted
 	for _, o := range all {
 		if n := counts[o.word(b.good)]; n > 0 {
-			total += fmt.Sprintf(", %s %s", count(n), p.paint(o.word(b.good)))
+			total += termtext.Sprintf(", %s %s", count(n), p.paint(o.word(b.good)))
 			delete(counts, o.word(b.good))
 		}
 	}
@@ -195,7 +195,7 @@ func (a *app) reportBatch(b *batch, all []*fileOutcome) error {
 		if o.note == "" || a.quiet {
 			p.row(o.word(b.good), "  %s", o.file)
 		} else {
-			p.row(o.word(b.good), "  %-*s  %s", width, o.file, schema.OneLine(o.note))
+			p.row(o.word(b.good), "  %-*s  %s", width, o.file, o.note)
 		}
 	}
 	p.line("%s: %s", plural(int64(len(all)), "scenario"), total[2:])

@@ -67,7 +67,7 @@ func (a *app) writeCIReports(cmd *cobra.Command, args []string, err error) error
 		}
 	}
 	if f.annotate {
-		annotate(a.err, findings(a.allOutcomes(cmd, err)))
+		annotate(a.rawErr, findings(a.allOutcomes(cmd, err)))
 	}
 	return err
 }

@@ -1,12 +1,12 @@
 package cli
 
 import (
-	"fmt"
 	"path/filepath"
 	"sync"
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 )
 
@@ -64,6 +64,6 @@ func (a *app) printProgram() func(node, line string) {
 	return func(node, line string) {
 		mu.Lock()
 		defer mu.Unlock()
-		fmt.Fprintf(a.err, "%s: %s\n", node, line)
+		a.stderrLine("%s: %s", node, termtext.Trusted(termtext.Escape(line))) // keeps the tabs of a stack trace
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"syscall"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -176,7 +177,12 @@ func (a *app) crashText(c *scenarios.Crash) string {
 
 // printJSON writes one JSON document.
 func (a *app) printJSON(v any) error {
-	e := json.NewEncoder(a.out)
+	var document strings.Builder
+	e := json.NewEncoder(&document)
 	e.SetEscapeHTML(false)
-	return e.Encode(v)
+	if err := e.Encode(v); err != nil {
+		return err
+	}
+	_, err := fmt.Fprint(a.out, termtext.JSON(document.String()))
+	return err
 }

@@ -152,7 +152,7 @@ func (a *app) checkExternal(command []string, dir string, app bool) error {
 		switch {
 		case !f.OK:
 			p.line("%s  %s", p.paint("failed"), f.Name)
-			p.line("        %s", strings.ReplaceAll(f.Detail, "\n", "\n        "))
+			p.lines("        ", f.Detail)
 		case !a.quiet:
 			p.line("%s  %s", p.paint("passed"), f.Name)
 		}

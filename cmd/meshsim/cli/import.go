@@ -47,8 +47,7 @@ Its extension says its format, or --format does; - is stdin, and needs --format.
 			case a.quiet:
 				return nil
 			}
-			_, err = fmt.Fprintf(a.out, "wrote %s; run it with: %s run %s\n", out, a.program, shellQuote(out))
-			return err
+			return a.printWritten(out)
 		},
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the scenario to `FILE`, which must not exist yet (default: print it)")
@@ -102,6 +101,6 @@ func (a *app) importNotes(s *scenarios.Scenario) {
 		return
 	}
 	for _, note := range s.ImportNotes() {
-		fmt.Fprintln(a.err, note)
+		a.stderrLine("%s", note)
 	}
 }

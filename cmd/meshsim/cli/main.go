@@ -3,6 +3,7 @@ package cli
 import (
 	"io"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 )
 
@@ -20,6 +21,7 @@ func execute(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 
 func (a *app) execute(args []string, colour bool) int {
 	a.colour = colour
+	a.rawErr, a.err = a.err, termtext.Writer{W: a.err}
 	if a.program == "" {
 		a.program = defaultProgram
 	}

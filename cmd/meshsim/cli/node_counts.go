@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"slices"
-	"text/tabwriter"
 
 	"meshsim/trace"
 )
@@ -43,7 +42,7 @@ func (p *printer) nodeCounts(c *nodeCounts) {
 	if c == nil || p.err != nil || !slices.ContainsFunc(c.of, func(n nodeCount) bool { return n.sent > 0 }) {
 		return
 	}
-	w := tabwriter.NewWriter(p.w, 0, 0, 3, ' ', 0)
+	w := p.columns(0)
 	fmt.Fprint(w, "\n  node\tsent\treceived\tforwarded\tcopies dropped\n")
 	for i, n := range c.of {
 		if n != (nodeCount{}) {

@@ -9,13 +9,14 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
-// printer writes text for people. It remembers the first error, so that callers check
-// once.
+// printer writes text for people. It escapes the arguments of each line, which may come from
+// users' files and programs. It remembers the first error, so that callers check once.
 type printer struct {
 	w      io.Writer
 	colour bool
@@ -37,20 +38,32 @@ func (p *printer) name(id string) string {
 
 func (p *printer) line(format string, args ...any) {
 	if p.err == nil {
-		_, p.err = fmt.Fprintf(p.w, format+"\n", args...)
+		_, p.err = fmt.Fprintln(p.w, termtext.Sprintf(format, args...))
 	}
+}
+
+// lines prints a text of several lines, each with the indentation.
+func (p *printer) lines(indent, text string) {
+	for line := range strings.SplitSeq(text, "\n") {
+		p.line("%s%s", indent, termtext.Trusted(termtext.Escape(line)))
+	}
+}
+
+// columns returns a writer that aligns cells, which end with tabs.
+func (p *printer) columns(flags uint) *tabwriter.Writer {
+	return tabwriter.NewWriter(termtext.Writer{W: p.w}, 0, 0, 3, ' ', flags)
 }
 
 // row prints a line with a label, or a verdict, in front.
 func (p *printer) row(label, format string, args ...any) {
 	gap := strings.Repeat(" ", max(0, labelWidth-utf8.RuneCountInString(label)))
-	p.line("  %s%s%s", p.paint(label), gap, fmt.Sprintf(format, args...))
+	p.line("  %s%s%s", p.paint(label), gap, termtext.Sprintf(format, args...))
 }
 
 const labelWidth = 12
 
 // paint colours a word by its meaning. The text is complete without colour.
-func (p *printer) paint(word string) string {
+func (p *printer) paint(word string) termtext.Trusted {
 	code := ""
 	switch word {
 	case scenarios.Passed, "same", "ok":
@@ -61,9 +74,9 @@ func (p *printer) paint(word string) string {
 		code = "33" // yellow
 	}
 	if !p.colour || code == "" {
-		return word
+		return termtext.Sprintf("%s", word)
 	}
-	return "\x1b[" + code + "m" + word + "\x1b[0m"
+	return termtext.Sprintf("\x1b[%sm%s\x1b[0m", code, word)
 }
 
 // result prints the result of a run.
@@ -108,7 +121,11 @@ func (p *printer) summary(r *scenarios.Result) {
 	speed := r.SimNS / max(r.WallNS, 1)
 	p.row("time", "%v simulated in %v (×%s), %s events", time.Duration(r.SimNS), short(r.WallNS), count(speed), count(int64(r.Events)))
 	if r.Program != "" {
-		p.row("program", "%s", strings.ReplaceAll(r.Program, "\n", "\n              "))
+		label := "program"
+		for line := range strings.SplitSeq(r.Program, "\n") {
+			p.row(label, "%s", termtext.Trusted(termtext.Escape(line)))
+			label = ""
+		}
 	}
 	if r.Stuck != "" {
 		p.row("stuck", "%s", r.Stuck)
@@ -175,13 +192,13 @@ func (p *printer) drops(m *trace.Summary) {
 }
 
 func (p *printer) fault(f *run.FaultResult) {
-	effect := fmt.Sprintf("%s copies hit, %s routes changed", count(f.Effect.Envelopes), count(f.Effect.Routes))
+	effect := termtext.Sprintf("%s copies hit, %s routes changed", count(f.Effect.Envelopes), count(f.Effect.Routes))
 	for _, more := range []struct {
 		n    int64
 		what string
 	}{{f.Effect.Sessions, "session event"}, {f.Effect.Trust, "trust change"}, {f.Effect.Inputs, "lost or delayed input"}} {
 		if more.n > 0 {
-			effect += ", " + plural(more.n, more.what)
+			effect += termtext.Sprintf(", %s", plural(more.n, more.what))
 		}
 	}
 	if f.Vacuous {
@@ -234,7 +251,7 @@ func (p *printer) links(by map[string]trace.LinkDetail) {
 	if p.err != nil || len(by) == 0 {
 		return
 	}
-	t := tabwriter.NewWriter(p.w, 0, 0, 3, ' ', tabwriter.AlignRight)
+	t := p.columns(tabwriter.AlignRight)
 	fmt.Fprintf(t, "\n  link\tcopies\tbytes\tdrops\tbusy\ttotal wait\tlongest wait\tlongest queue\t\n")
 	for _, name := range sortedKeys(by) {
 		l := by[name]

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"meshsim/internal/termtext"
 )
 
 // progressLine shows on a terminal how far something has come, and when it will be done.
@@ -22,8 +24,8 @@ type progressLine struct {
 
 func (a *app) progress(label string) *progressLine {
 	p := &progressLine{label: label, started: time.Now(), plain: isDumb()}
-	if !a.quiet && isTerminal(a.err) {
-		p.w = a.err
+	if !a.quiet && isTerminal(a.rawErr) {
+		p.w = a.rawErr
 	}
 	return p
 }
@@ -93,7 +95,7 @@ func (p *progressLine) text(parts ...string) {
 	}
 	p.shown = now
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-	line := p.label + "  " + strings.Join(parts, ", ")
+	line := termtext.Sprintf("%s  %s", p.label, strings.Join(parts, ", "))
 	if p.plain {
 		fmt.Fprintln(p.w, line)
 		return

@@ -3,7 +3,6 @@ package cli
 import (
 	"bufio"
 	"bytes"
-	"fmt"
 	"io"
 	"os"
 
@@ -72,7 +71,7 @@ func (a *app) printNote(note string) { a.printNotes([]string{note}) }
 func (a *app) printNotes(notes []string) {
 	for _, n := range notes {
 		if !a.quiet {
-			fmt.Fprintf(a.err, "warning: %s\n", n)
+			a.stderrLine("warning: %s", n)
 		}
 	}
 }

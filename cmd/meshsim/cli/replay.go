@@ -143,6 +143,6 @@ func (a *app) traceWarnings(path string, r *trace.Reader) {
 		return
 	}
 	for _, w := range r.Warnings() {
-		fmt.Fprintf(a.err, "%s:%d: warning: %s\n", path, w.Line, w.Text)
+		a.stderrLine("%s:%d: warning: %s", path, w.Line, w.Text)
 	}
 }

@@ -133,15 +133,16 @@ func (a *app) tell(d *reported, subjects []*subject) error {
 	for i, s := range subjects {
 		a.printNotes(s.past.Notes)
 		if r := d.Runs[i]; !a.quiet && !a.json && r.Verdict != "" {
-			fmt.Fprintf(a.err, "%s: %s  (seed %d)\n", r.Scenario, r.Verdict, r.Seed)
+			a.stderrLine("%s: %s  (seed %d)", r.Scenario, r.Verdict, r.Seed)
 		}
 	}
 	switch {
 	case a.json:
 		return a.printJSON(d)
 	case d.Page != "-":
-		_, err := fmt.Fprintln(a.out, d.Page)
-		return err
+		p := a.printer()
+		p.line("%s", d.Page)
+		return p.err
 	}
 	return nil
 }

@@ -11,16 +11,19 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 // app is what all commands share: streams, global flags and the exit status.
 type app struct {
-	in       io.Reader
-	out, err io.Writer
-	colour   bool // stdout is a terminal
-	status   int  // the most serious so far
+	in     io.Reader
+	out    io.Writer // takes data as it is; text for people goes through a printer
+	err    io.Writer // escapes control characters and workflow commands
+	rawErr io.Writer // stderr without escaping, for annotations and the progress line
+	colour bool      // stdout is a terminal
+	status int       // the most serious so far
 
 	outcomes []*fileOutcome // of the scenarios, for the reports that CI systems read
 
@@ -148,6 +151,11 @@ func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done
 func (a *app) printer() *printer {
 	refused := os.Getenv("NO_COLOR") != "" || isDumb()
 	return &printer{w: a.out, colour: a.colour && !a.noColor && !refused}
+}
+
+// stderrLine prints a line to stderr, as a printer does.
+func (a *app) stderrLine(format string, args ...any) {
+	fmt.Fprintln(a.err, termtext.Sprintf(format, args...))
 }
 
 func isTerminal(w io.Writer) bool {

@@ -272,6 +272,6 @@ func (a *app) warn(s *scenarios.Scenario) {
 		return
 	}
 	for _, w := range s.Warnings() {
-		fmt.Fprintln(a.err, w)
+		a.stderrLine("%s", w)
 	}
 }

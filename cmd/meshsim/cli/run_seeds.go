@@ -158,7 +158,7 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		p.line("  did not pass: seed %s", strings.Join(seeds, ", "))
 	}
 	if !a.quiet && runs > 0 {
-		p.line("%s", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
+		p.lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
 	}
 	switch {
 	case q.left == "":

@@ -132,8 +132,7 @@ there is one already.`,
 			case a.quiet:
 				return nil
 			}
-			_, err := fmt.Fprintf(a.out, "wrote %s; run it with: %s run %s\n", args[0], a.program, shellQuote(args[0]))
-			return err
+			return a.printWritten(args[0])
 		},
 	}
 }
@@ -179,6 +178,13 @@ func (a *app) scenarioResolve() *cobra.Command {
 			return a.printTOML(whole.TOML())
 		},
 	}
+}
+
+// printWritten says how to run a scenario that was just written.
+func (a *app) printWritten(path string) error {
+	p := a.printer()
+	p.line("wrote %s; run it with: %s run %s", path, a.program, shellQuote(path))
+	return p.err
 }
 
 // printTOML prints a scenario, as TOML or in a JSON document.

@@ -101,7 +101,7 @@ func (a *app) shrink(name string, attempts int, out string) error {
 	}
 	if !a.quiet {
 		p.line("")
-		p.line("%s", got.Scenario.TOML())
+		p.lines("", string(got.Scenario.TOML()))
 	}
 	p.line("left %s; to see why: %s explain %s", file, a.program, shellQuote(file))
 	return p.err

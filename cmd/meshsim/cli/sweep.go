@@ -252,7 +252,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	runs, failed := r.Count()
 	p.line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.paint(a.verdictOfAll()), plural(int64(runs), "run"), plural(int64(len(r.Points)), "point"), failed)
 	if !a.quiet {
-		p.line("%s", r.Text(differences, a.verbose))
+		p.lines("", r.Text(differences, a.verbose))
 	}
 	if r.Missing > 0 {
 		p.line("  up to %s missing; the same command goes on", plural(int64(r.Missing), "run"))

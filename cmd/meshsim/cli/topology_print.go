@@ -282,7 +282,7 @@ func (p *printer) topologyTables(v *topologyView) {
 			}
 		}
 	}
-	t := tabwriter.NewWriter(p.w, 0, 0, 3, ' ', tabwriter.AlignRight)
+	t := p.columns(tabwriter.AlignRight)
 	fmt.Fprintf(t, "\n  node\tdegree\tbetweenness\tcloseness\tPageRank\tcommunity\t\n")
 	for _, c := range v.Centrality {
 		fmt.Fprintf(t, "  %s\t%d\t%s\t%s\t%.5f\t%s\t\n", c.Node, c.Degree, cell(c.Betweenness, 2), cell(c.Closeness, 4), c.PageRank, groupCell(group[c.Node]))

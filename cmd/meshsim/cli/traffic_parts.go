@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"text/tabwriter"
 
 	"meshsim/trace"
 )
@@ -19,7 +18,7 @@ func (p *printer) trafficParts(t *trace.TrafficSummary) {
 			continue
 		}
 		p.line("")
-		w := tabwriter.NewWriter(p.w, 0, 0, 3, ' ', 0)
+		w := p.columns(0)
 		fmt.Fprintf(w, "  %s\tsent\tdelivered\tlost\tlatency, median\tp95\n", part.name)
 		for _, name := range slices.Sorted(maps.Keys(part.by)) {
 			c := part.by[name]
