@@ -28,6 +28,10 @@ type Origin struct {
 	Linted   *Linted   // nil: warnings are not cached
 	Exec     ExecRules
 
+	// RecordedVary lists the keys that the [sweep] of a failure file or trace varies. Their
+	// values are not the user's, so they may name only embedded files.
+	RecordedVary []string
+
 	// Code is the Go code that the scenario's nodes run, as package build knows it; nil: the
 	// built-in one. It goes wherever the scenario goes.
 	Code any
@@ -37,7 +41,7 @@ type Origin struct {
 
 // ExecRules say whether and where the programs of nodes may be started.
 type ExecRules struct {
-	Recorded bool   // meshsim wrote the file: its programs start only if Allow is set
+	Recorded bool   // a failure file, trace or network, by name or contents: its programs start only if Allow is set
 	Allow    bool   // the user allows it
 	Dir      string // folder in which they run; "": that of the scenario
 }
@@ -132,7 +136,7 @@ func WithSet(expressions ...string) Option {
 // WithExec allows a scenario that meshsim recorded to start programs, or forbids it. They
 // run in the given folder, or in that of the scenario if it is empty.
 func WithExec(allow bool, dir string) Option {
-	return func(o *overrides) { o.exec = &ExecRules{Allow: allow, Dir: dir} }
+	return func(o *overrides) { o.exec = func(r *ExecRules) { r.Allow, r.Dir = allow, dir } }
 }
 
 // WithCode sets Origin.Code.
@@ -145,7 +149,9 @@ func WithRecordedCode(code string) Option { return func(o *overrides) { o.record
 func WithExecOf(s *Scenario) Option {
 	return func(o *overrides) {
 		o.code = s.origin.Code
-		o.exec = &ExecRules{Recorded: s.origin.Exec.Recorded, Allow: s.origin.Exec.Allow, Dir: s.origin.ExecDir()}
+		o.exec = func(r *ExecRules) {
+			*r = ExecRules{Recorded: s.origin.Exec.Recorded, Allow: s.origin.Exec.Allow, Dir: s.origin.ExecDir()}
+		}
 	}
 }
 

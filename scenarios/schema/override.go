@@ -14,13 +14,16 @@ type SetValue struct {
 	value any
 }
 
+// Value returns the value, as TOML has it.
+func (v SetValue) Value() any { return v.value }
+
 // overrides are changes that the user makes to the scenario while it is loaded.
 type overrides struct {
 	seed  *sim.Seed
 	set   []string
 	env   func(string) (string, bool)
 	files map[string]string
-	exec  *ExecRules
+	exec  func(*ExecRules)
 	code  any // of the nodes; nil: no other than before
 
 	recordedCode string
@@ -53,7 +56,7 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 		}
 	}
 	if o.exec != nil {
-		r.Src.Exec = *o.exec
+		o.exec(&r.Src.Exec)
 	}
 	if o.code != nil {
 		r.Src.Code = o.code

@@ -72,7 +72,7 @@ func (hidden) Error() string   { return "" }
 func (h hidden) Unwrap() error { return h.error }
 
 // fileReference is a key of the scenario that names a file.
-type fileReference struct{ key, Name string }
+type fileReference struct{ Key, Name string }
 
 // FileReferences lists the files that the scenario names.
 func FileReferences(s *schema.Scenario) []fileReference {

@@ -66,7 +66,9 @@ func (a *app) replay(path string) error {
 }
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {
-	s, err := scenarios.LoadReader(nil, in, name, scenarios.WithNodes(a.code))
+	s, err := untilInterrupt(func() (*scenarios.Scenario, error) {
+		return scenarios.LoadReader(nil, in, name, scenarios.WithNodes(a.code))
+	})
 	if err != nil {
 		return nil, err
 	}

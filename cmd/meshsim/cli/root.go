@@ -111,12 +111,12 @@ func (a *app) load(name string) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	options = append(options, scenarios.WithNodes(a.code))
-	var s *scenarios.Scenario
-	if name == "-" {
-		s, err = scenarios.LoadReader(nil, a.in, "<stdin>", options...)
-	} else {
-		s, err = scenarios.Load(nil, name, options...)
-	}
+	s, err := untilInterrupt(func() (*scenarios.Scenario, error) {
+		if name == "-" {
+			return scenarios.LoadReader(nil, a.in, "<stdin>", options...)
+		}
+		return scenarios.Load(nil, name, options...)
+	})
 	if err != nil {
 		return nil, err
 	}

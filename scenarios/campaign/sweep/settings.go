@@ -36,6 +36,9 @@ func Vary(s *scenarios.Scenario, keys ...schema.Variation) {
 	grid := slices.Clone(own.Vary.Keys)
 	for _, v := range keys {
 		grid = append(slices.DeleteFunc(grid, func(old schema.Variation) bool { return old.Key == v.Key }), v)
+		// The user chose these values, so they may name any file.
+		origin := (*schema.Scenario)(s).Origin()
+		origin.RecordedVary = slices.DeleteFunc(slices.Clone(origin.RecordedVary), func(key string) bool { return key == v.Key })
 	}
 	slices.SortFunc(grid, func(a, b schema.Variation) int { return cmp.Compare(a.Key, b.Key) })
 	own.Vary.Keys = grid

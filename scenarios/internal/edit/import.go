@@ -84,6 +84,9 @@ func importNetwork(data []byte, name, format string, options []schema.Option) (*
 		return nil, tooLarge(name)
 	}
 	s, err := load.LoadBytes(text, name)
+	if err == nil {
+		s.Origin().Exec.Recorded = false // the text is ours, though the name is the network's
+	}
 	if err == nil && len(options) > 0 {
 		s, err = load.With(s, append(slices.Clone(options), schema.WithAssume())...)
 	}

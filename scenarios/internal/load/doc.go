@@ -1,5 +1,6 @@
 // Package load reads scenarios: from files, readers, traces and the built-in library.
 //
-// Begin with Load in load.go. library.go has the built-in scenarios, foreign.go the hint
-// for files of other formats that users try to run.
+// Begin with Load in load.go. received.go has the rules for files that come from other
+// people, embedded.go their size limit, library.go the built-in scenarios, and foreign.go
+// the hints for files of other formats that users try to run.
 package load

@@ -2,6 +2,7 @@ package load
 
 import (
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -25,7 +26,25 @@ func foreignFormatHint(text, name string) string {
 	return fmt.Sprintf("; it looks like a network file: use scenario import %s --format %s", schema.OneLine(schema.Shorten(name)), format)
 }
 
+// networkFileProblem returns the message for a file that is named like a network, or "" if
+// its text is a scenario after all.
+func networkFileProblem(text, name string) string {
+	switch {
+	case hasScenarioKey.MatchString(text):
+		return ""
+	case topology.IsContactPlan(text):
+		return "is not a scenario; it " + topology.ContactPlanHint
+	}
+	command := "scenario import " + schema.OneLine(schema.Shorten(name))
+	if format := networkFormat(text); format != "" && !strings.EqualFold(path.Ext(name), "."+format) {
+		command += " --format " + format
+	}
+	return "is a network file, not a scenario: use " + command
+}
+
 var (
+	hasScenarioKey = regexp.MustCompile(`(?m)^\W*(version|duration|include)\W*=`)
+
 	beginsDOT = regexp.MustCompile(`(?i)^(strict\s+)?(di)?graph\b[^\[=]*\{`)
 	beginsGML = regexp.MustCompile(`(?i)^(Creator\s+"|graph\s*\[)`)
 )

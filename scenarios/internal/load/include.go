@@ -20,24 +20,28 @@ type includer struct {
 	fsys   fs.FS
 	seen   map[string]bool
 	bytes  int64 // read so far
+
+	strictest fileKind // among the files so far
 }
 
 // include replaces the key include by the contents of the files that it names. A file that
 // is reached in two ways is added once. Lines of the scenario itself are already known.
-func include(r *schema.Report, table map[string]any) {
+// It returns the most restricted kind among the scenario, whose kind is given, and those files.
+func include(r *schema.Report, table map[string]any, kind fileKind) fileKind {
 	src := r.Src
-	x := &includer{report: r, fsys: src.Fsys, seen: map[string]bool{}}
+	x := &includer{report: r, fsys: src.Fsys, seen: map[string]bool{}, strictest: kind}
 	if x.fsys == nil {
 		x.fsys = schema.Disk
 	}
 	main := &schema.Part{Table: table, Places: map[string]schema.Place{}}
-	x.add(main, []string{path.Join(src.Dir, path.Base(filepath.ToSlash(src.Name)))}, func(string) (string, int) { return r.Place("include") })
+	x.add(main, kind, []string{path.Join(src.Dir, path.Base(filepath.ToSlash(src.Name)))}, func(string) (string, int) { return r.Place("include") })
 	src.Included = main.Places
+	return x.strictest
 }
 
 // add adds what a part includes. chain has the files that lead to the part, which is the
 // last; place returns where a key of the part is.
-func (x *includer) add(p *schema.Part, chain []string, place func(key string) (string, int)) {
+func (x *includer) add(p *schema.Part, kind fileKind, chain []string, place func(key string) (string, int)) {
 	raw, given := p.Table["include"]
 	delete(p.Table, "include")
 	if !given {
@@ -60,13 +64,15 @@ func (x *includer) add(p *schema.Part, chain []string, place func(key string) (s
 		}
 		file := relativeTo(path.Dir(chain[len(chain)-1]), name)
 		switch {
+		case kind == recordFile:
+			report(name, "is not allowed; a failure file or trace reads only the files that it embeds")
 		case slices.Contains(chain, file):
 			report(name, "includes itself: "+strings.Join(append(slices.Clone(chain), file), " → "))
 		case len(chain) > maxIncludeDepth:
 			report(name, "is nested too deeply; allowed: 8 files, one in the other")
 		case !x.seen[file]:
 			x.seen[file] = true
-			part, err := x.read(file)
+			part, partKind, err := x.read(file)
 			if err != nil {
 				report(name, err.Error())
 				continue
@@ -74,36 +80,51 @@ func (x *includer) add(p *schema.Part, chain []string, place func(key string) (s
 			if part == nil {
 				continue
 			}
-			x.add(part, append(slices.Clone(chain), file), func(key string) (string, int) { return file, part.Places[key].Line })
-			moveFiles(part.Table, path.Dir(filepath.ToSlash(name)), part.Table["files"])
+			x.strictest = max(x.strictest, partKind)
+			x.add(part, partKind, append(slices.Clone(chain), file), func(key string) (string, int) { return file, part.Places[key].Line })
+			moveFiles(part.Table, path.Dir(filepath.ToSlash(name)))
 			p.Merge(part)
 		}
 	}
 }
 
-// read reads a file. It reports a syntax error itself, and then returns nil.
-func (x *includer) read(file string) (*schema.Part, error) {
+// read reads a file. It reports problems in its contents itself, and then returns nil.
+func (x *includer) read(file string) (*schema.Part, fileKind, error) {
 	data, err := topology.ReadLimited(x.fsys, file, schema.MaxScenarioBytes-x.bytes)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	x.bytes += int64(len(data))
 	text, problem := textOf(data)
 	if problem != "" {
 		x.report.Put(schema.Problem{File: file, Message: problem})
-		return nil, nil
+		return nil, 0, nil
 	}
 	table, lines, line, problem := schema.ParseTOML(text)
 	if problem != "" {
 		x.report.Put(schema.SyntaxProblem(file, line, problem))
-		return nil, nil
+		return nil, 0, nil
+	}
+	kind := kindOfTable(table, kindOfFile(x.fsys, file))
+	if kind == recordFile && !x.checkEmbedded(file, table) {
+		return nil, 0, nil
 	}
 	delete(table, "record") // describes a run of that file alone
 	part := &schema.Part{Table: table, Places: make(map[string]schema.Place, len(lines))}
 	for key, line := range lines {
 		part.Places[key] = schema.Place{File: file, Line: line}
 	}
-	return part, nil
+	return part, kind, nil
+}
+
+// checkEmbedded reports whether an included record embeds every file that it names. After
+// the merge, its keys can't be told from those of the scenario.
+func (x *includer) checkEmbedded(file string, table map[string]any) bool {
+	before := x.report.ErrorCount()
+	eachExternalFile(table, func(_ map[string]any, key, name string) {
+		x.report.Put(schema.Problem{File: file, Key: key, Value: schema.RenderValue(name), Message: notEmbedded})
+	})
+	return x.report.ErrorCount() == before
 }
 
 func relativeTo(dir, name string) string {
@@ -118,28 +139,43 @@ var fileKeys = []string{"file", "path", "empirical", "profile"}
 
 // moveFiles makes the names of files in an included table relative to the including file.
 // Embedded files keep their names.
-func moveFiles(v any, dir string, embedded any) {
-	if dir == "." {
-		return
+func moveFiles(table map[string]any, dir string) {
+	if dir != "." {
+		eachExternalFile(table, func(in map[string]any, key, name string) { in[key] = relativeTo(dir, name) })
 	}
-	inside, _ := embedded.(map[string]any)
+}
+
+// eachExternalFile calls f for each key in a file's table that names a file which is not
+// embedded. in is the table that has the key.
+func eachExternalFile(table map[string]any, f func(in map[string]any, key, name string)) {
+	embedded, _ := table["files"].(map[string]any)
+	eachTable(table, func(in map[string]any) {
+		for _, key := range fileKeys {
+			name, _ := in[key].(string)
+			if _, inside := embedded[name].(string); name != "" && !inside {
+				f(in, key, name)
+			}
+		}
+	})
+}
+
+// eachTable calls f for each table in a TOML value, except for that of the embedded files.
+func eachTable(v any, f func(map[string]any)) {
 	switch v := v.(type) {
 	case map[string]any:
+		f(v)
 		for key, value := range v {
-			name, isText := value.(string)
-			if _, kept := inside[name]; isText && !kept && name != "" && slices.Contains(fileKeys, key) {
-				v[key] = relativeTo(dir, name)
-			} else if key != "files" {
-				moveFiles(value, dir, embedded)
+			if key != "files" {
+				eachTable(value, f)
 			}
 		}
 	case []any:
 		for _, element := range v {
-			moveFiles(element, dir, embedded)
+			eachTable(element, f)
 		}
 	case []map[string]any:
 		for _, element := range v {
-			moveFiles(element, dir, embedded)
+			eachTable(element, f)
 		}
 	}
 }

@@ -2,10 +2,12 @@ package load
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"path"
 	"path/filepath"
 	"strings"
@@ -27,15 +29,18 @@ func Load(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, 
 	}
 	data, err := topology.ReadLimited(fsys, name, schema.MaxScenarioBytes)
 	if err == nil {
-		return decodeText(data, schema.Origin{Name: name, Fsys: fsys, Dir: path.Dir(filepath.ToSlash(name))}, options)
+		return fileSource(fsys, name).decode(data, options)
 	}
 	if isBareName(name) && missingOrFolder(fsys, name) {
 		if text, ok := builtin(name); ok {
-			return decodeText(text, schema.Origin{Name: name, Fsys: libraryFS, Dir: libraryDir}, options)
+			return source{origin: schema.Origin{Name: name, Fsys: libraryFS, Dir: libraryDir}}.decode(text, options)
 		}
 		if errors.Is(err, fs.ErrNotExist) {
 			err = fmt.Errorf("there is no such file and no such built-in scenario%s", schema.Suggest(name, libraryNames()))
 		}
+	}
+	if info, statErr := fs.Stat(fsys, name); statErr == nil && info.Size() > schema.MaxScenarioBytes && netfile.IsNetworkFile(name) {
+		err = errors.New(networkFileProblem("", name))
 	}
 	return nil, schema.Errors{{File: name, Message: err.Error()}}
 }
@@ -47,7 +52,7 @@ func LoadReader(fsys fs.FS, r io.Reader, name string, options ...schema.Option) 
 	if err != nil {
 		return nil, schema.Errors{{File: name, Message: err.Error()}}
 	}
-	return decodeText(data, schema.Origin{Name: name, Fsys: fsys, Dir: path.Dir(filepath.ToSlash(name))}, options)
+	return fileSource(fsys, name).decode(data, options)
 }
 
 // LoadBytes is LoadReader for a text, with files on schema.Disk.
@@ -59,7 +64,7 @@ func LoadBytes(text []byte, name string, options ...schema.Option) (*schema.Scen
 // numbers.
 func With(s *schema.Scenario, options ...schema.Option) (*schema.Scenario, error) {
 	src := *s.Origin()
-	changed, err := decodeText(s.TOML(), src, options)
+	changed, err := source{origin: src, base: s}.decode(s.TOML(), options)
 	var problems schema.Errors
 	if errors.As(err, &problems) {
 		for i := range problems {
@@ -90,39 +95,84 @@ func textOf(data []byte) (text, problem string) {
 	return text, problem
 }
 
-// decodeText decodes and validates a scenario.
-func decodeText(data []byte, src schema.Origin, options []schema.Option) (*schema.Scenario, error) {
+// source is where the text of a scenario comes from.
+type source struct {
+	origin schema.Origin
+	kind   fileKind         // as far as it is known without the text
+	base   *schema.Scenario // the scenario that With changes; nil for a file
+}
+
+func fileSource(fsys fs.FS, name string) source {
+	return source{origin: schema.Origin{Name: name, Fsys: fsys, Dir: path.Dir(filepath.ToSlash(name))}, kind: kindOfFile(fsys, name)}
+}
+
+// decode decodes and validates a scenario.
+func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario, error) {
+	name := src.origin.Name
 	text, problem := textOf(data)
+	if src.kind == networkFile {
+		problem = cmp.Or(networkFileProblem(text, name), problem)
+	}
 	if problem != "" {
-		return nil, schema.Errors{{File: src.Name, Message: problem}}
+		return nil, schema.Errors{{File: name, Message: problem}}
 	}
 	table, lines, line, problem := schema.ParseTOML(text)
 	if problem != "" {
-		return nil, schema.Errors{schema.SyntaxProblem(src.Name, line, problem+foreignFormatHint(text, src.Name))}
+		return nil, schema.Errors{schema.SyntaxProblem(name, line, problem+foreignFormatHint(text, name))}
 	}
 	s := &schema.Scenario{Comment: schema.LeadingComment(text)}
-	*s.Origin() = src
+	*s.Origin() = src.origin
 	s.Origin().Lines, s.Origin().Decoded = lines, true
 	s.Origin().Set = map[string]schema.SetValue{}
 	s.Origin().Linted = &schema.Linted{}
 	s.Origin().Parsed = &schema.Parsed{}
 	r := s.NewReport()
-	include(r, table)
-	schema.NewOverrides(options).Apply(r, table)
-	s.Decode(r, table)
-	s.Origin().Exec.Recorded = s.Origin().Exec.Recorded || s.Record != nil
-	validate.Check(s, r)
+	if src.fill(s, r, table, options) {
+		validate.Check(s, r)
+	}
 	if _, err := r.Result(); err != nil {
 		return nil, err
 	}
 	return s, nil
 }
 
+// fill decodes a table, with its includes and overrides, into s. It is the one place that
+// decides whether a scenario needs consent to start programs, and which files it may read.
+// It returns false if those files must not be read.
+func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]any, options []schema.Option) bool {
+	origin, kind := s.Origin(), src.kind
+	if src.base == nil { // a copy inherits the restrictions in its origin
+		kind = kindOfTable(table, kind)
+	}
+	strictest := include(r, table, kind)
+	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile
+	schema.NewOverrides(options).Apply(r, table)
+	s.Decode(r, table)
+	origin.Exec.Recorded = origin.Exec.Recorded || s.Record != nil
+
+	before := r.ErrorCount()
+	switch {
+	case kind == recordFile:
+		checkOnlyEmbedded(s, r, nil)
+	case len(origin.RecordedVary) > 0: // the overrides may come from a record's [sweep]
+		checkOnlyEmbedded(s, r, externalFiles(src.base))
+	}
+	if strictest == recordFile {
+		origin.RecordedVary = variedKeys(s)
+	}
+	if src.base == nil || !maps.Equal(s.Files, src.base.Files) {
+		checkEmbeddedSize(s, r)
+	}
+	return r.ErrorCount() == before
+}
+
 // FromTrace returns the scenario in the header of a trace.
 func FromTrace(h trace.Header) (*schema.Scenario, error) {
-	s, err := LoadBytes([]byte(h.ScenarioTOML), "<trace>", schema.WithFiles(h.Files), schema.WithSeed(h.Seed), schema.WithRecordedCode(h.Code))
-	if err == nil {
-		s.Origin().Exec.Recorded = true
+	const name = "<trace>"
+	text, err := topology.ReadAll(strings.NewReader(h.ScenarioTOML), schema.MaxScenarioBytes)
+	if err != nil {
+		return nil, schema.Errors{{File: name, Message: err.Error()}}
 	}
-	return s, err
+	src := source{origin: schema.Origin{Name: name, Dir: "."}, kind: recordFile}
+	return src.decode(text, []schema.Option{schema.WithFiles(h.Files), schema.WithSeed(h.Seed), schema.WithRecordedCode(h.Code)})
 }
