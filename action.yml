@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   scenarios:
-    description: Files, folders and patterns, one a line. Empty only installs the command meshsim.
+    description: Files, folders and patterns such as tests/**/*.toml, one a line. Empty only installs the command meshsim.
     default: scenarios
   fuzz:
     description: How long a run on a schedule tries fresh seeds on each scenario. Empty is not at all.
@@ -18,25 +18,41 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-go@v7
-      with:
-        go-version-file: ${{ github.action_path }}/go.mod
-        cache: false # it only works for files of the project that uses the action
+    # Not setup-go: it would change PATH and GOTOOLCHAIN for the rest of the caller's job.
     - name: install meshsim
       shell: bash
       working-directory: ${{ github.action_path }}
       run: |
-        mkdir -p "$RUNNER_TEMP/meshsim/bin"
-        go build -buildvcs=false -o "$RUNNER_TEMP/meshsim/bin/" ./cmd/meshsim
-        echo "$RUNNER_TEMP/meshsim/bin" >>"$GITHUB_PATH"
+        home=$RUNNER_TEMP/meshsim
+        rm -rf "$home" # an earlier use of the action may have left reports
+        mkdir -p "$home/bin"
+        unset GOROOT GOEXPERIMENT
+        export GOTOOLCHAIN=local GOWORK=off GO111MODULE=on
+        go=go
+        # Go knows GOTOOLCHAIN since 1.21, and since then refuses a module that needs a newer Go.
+        if [ "$(go env GOTOOLCHAIN 2>/dev/null)" != local ] || ! go list -mod=readonly -m >/dev/null 2>&1; then
+          case $RUNNER_OS in macOS) os=darwin ;; Windows) os=windows ;; *) os=linux ;; esac
+          case $RUNNER_ARCH in ARM64) arch=arm64 ;; ARM) arch=armv6l ;; X86) arch=386 ;; *) arch=amd64 ;; esac
+          url=${GO_DOWNLOAD_BASE_URL:-https://go.dev/dl}/go$(sed -n 's/^go \([0-9.]*\).*/\1/p' go.mod).$os-$arch
+          echo "downloading Go from $url"
+          if [ "$os" = windows ]; then
+            (cd "$home" && curl -fsSL --retry 3 -o go.zip "$url.zip" && unzip -q go.zip)
+          else
+            (cd "$home" && curl -fsSL --retry 3 -o go.tar.gz "$url.tar.gz" && tar -xzf go.tar.gz)
+          fi
+          go=$home/go/bin/go
+        fi
+        GOOS=$("$go" env GOHOSTOS) GOARCH=$("$go" env GOHOSTARCH) "$go" build -mod=readonly -buildvcs=false -o "$home/bin/" ./cmd/meshsim
+        echo "$home/bin" >>"$GITHUB_PATH"
     - name: run scenarios
       if: ${{ inputs.scenarios != '' }}
       shell: bash
       env:
         SCENARIOS: ${{ inputs.scenarios }}
       run: |
-        IFS=$'\n'; set -f # lines are words, whatever is in them
-        meshsim run $SCENARIOS --annotate --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out"
+        IFS=$'\n'; set -f # each line is one argument, and meshsim expands the patterns
+        # shellcheck disable=SC2086
+        meshsim run --annotate --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - name: fuzz on fresh seeds
       if: ${{ !cancelled() && github.event_name == 'schedule' && inputs.scenarios != '' && inputs.fuzz != '' }}
       shell: bash
@@ -44,15 +60,15 @@ runs:
         SCENARIOS: ${{ inputs.scenarios }}
         FUZZ: ${{ inputs.fuzz }}
       run: |
-        IFS=$'\n'
+        IFS=$'\n'; set -f
         failed=0
-        for name in $SCENARIOS; do
-          if [ -d "$name" ]; then name=${name%/}/*.toml; fi
-          for file in $name; do
-            case $file in *.fail.toml) continue ;; esac
-            echo "$file"
-            meshsim fuzz "$file" --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" --out "$RUNNER_TEMP/meshsim/out" || failed=$?
-          done
+        # shellcheck disable=SC2086
+        listed=$(meshsim scenario validate --quiet --no-color -- $SCENARIOS) || failed=$?
+        files=$(sed -n -e 's/^  ok  *//p' -e 's/: ok$//p' <<<"$listed") # a table, or one scenario
+        for file in ${files:?no scenario to fuzz}; do
+          case $file in *.fail.toml) continue ;; esac
+          echo "fuzzing $file"
+          meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" --out "$RUNNER_TEMP/meshsim/out" -- "$file" || failed=$?
         done
         exit "$failed"
     - name: pages about failures

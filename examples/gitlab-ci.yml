@@ -7,22 +7,25 @@ variables:
 .meshsim:
   image: golang:1.26
   before_script:
-    - git clone --quiet --depth 1 "$MESHSIM" "$CI_PROJECT_DIR.tmp/meshsim"
-    - go -C "$CI_PROJECT_DIR.tmp/meshsim" install ./cmd/meshsim
+    - rm -rf meshsim-out # a runner may keep the files of an earlier job
+    - clone=$(mktemp -d)
+    - git clone --quiet --depth 1 "$MESHSIM" "$clone"
+    - go -C "$clone" install ./cmd/meshsim
+    - rm -rf "$clone"
   after_script: # a page about each failure
-    - for file in out/*.fail.toml; do if [ -e "$file" ]; then meshsim report "$file" --out "${file%.fail.toml}.html"; fi; done
+    - for file in meshsim-out/*.fail.toml; do if [ -e "$file" ]; then meshsim report "$file" --out "${file%.fail.toml}.html"; fi; done
   artifacts:
     when: always
-    paths: [out]
+    paths: [meshsim-out]
 
 scenarios:
   extends: .meshsim
   script:
-    - meshsim run scenarios --junit out/report.xml --code-quality out/quality.json --out out
+    - meshsim run scenarios --junit meshsim-out/report.xml --code-quality meshsim-out/quality.json --out meshsim-out
   artifacts:
     reports:
-      junit: out/report.xml
-      codequality: out/quality.json
+      junit: meshsim-out/report.xml
+      codequality: meshsim-out/quality.json
 
 fuzz:
   extends: .meshsim
@@ -30,5 +33,5 @@ fuzz:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
     - status=0
-    - for file in scenarios/*.toml; do meshsim fuzz "$file" --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --out out || status=$?; done
+    - for file in scenarios/*.toml; do meshsim fuzz "$file" --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --out meshsim-out || status=$?; done
     - exit "$status"

@@ -23,11 +23,11 @@ spec:
           command: [sh, -c]
           args: # statuses 1 and 4: all runs are done, and not all passed
             - |
-              meshsim sweep /work/my.toml --shard auto --shards 8 --out "/work/part-$JOB_COMPLETION_INDEX"
+              meshsim sweep /work/my.toml --shard auto --shards 8 --workers 1 --out "/work/part-$JOB_COMPLETION_INDEX"
               case $? in 0 | 1 | 4) ;; *) exit 2 ;; esac
           resources:
             requests:
-              cpu: "1"
+              cpu: "1" # as many as --workers: meshsim sees a limit, but not a request
               memory: 512Mi
           volumeMounts:
             - name: work

@@ -1,11 +1,13 @@
-// Package manifest checks what we give to users for their job engines: that Kubernetes would
-// understand the manifest, and that the steps for GitHub and GitLab do what they promise. It
-// is a module of its own, so that meshsim does not depend on Kubernetes.
+// Package manifest runs what we give to users for their job engines: the GitHub action and
+// every example, each also as a second job that finds the files of the first. It checks the
+// licence notices of releases too. It is a module of its own, so that meshsim does not depend
+// on Kubernetes.
 package manifest
 
 import (
-	"os"
-	"strconv"
+	"fmt"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -13,50 +15,62 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestManifest(t *testing.T) {
-	text, err := os.ReadFile("../../examples/sweep-job.yaml")
-	if err != nil {
-		t.Fatal(err)
+// expectSweep checks that a merged sweep has all 16 runs, and only those of the scenario.
+func expectSweep(t *testing.T, folder, scenario string) {
+	t.Helper()
+	verdict := ",passed,"
+	if scenario == failing {
+		verdict = ",failed,"
 	}
-	var job batch.Job
-	if err := yaml.UnmarshalStrict(text, &job); err != nil {
-		t.Fatal(err)
-	}
-	if mode := job.Spec.CompletionMode; mode == nil || *mode != batch.IndexedCompletion {
-		t.Error("the job is not indexed: its pods would not know their shards")
-	}
-	shards := "--shards " + strconv.Itoa(int(*job.Spec.Completions)) + " "
-	if command := job.Spec.Template.Spec.Containers[0].Args[0]; !strings.Contains(command, shards) {
-		t.Errorf("%q is not in the command: there are %d pods", shards, *job.Spec.Completions)
-	}
-	if err := yaml.UnmarshalStrict([]byte(strings.Replace(string(text), "parallelism", "paralelism", 1)), &job); err == nil {
-		t.Error("a misspelt field was not noticed")
+	if runs := contents(t, folder+"/runs.csv"); strings.Count(runs, verdict) != 16 || strings.Count(runs, "\n") != 17 {
+		t.Errorf("want 16 runs with %q:\n%s", verdict, runs)
 	}
 }
 
-// A workflow that is run again in part has to pass the number of shards itself.
-func TestSweepWorkflow(t *testing.T) {
-	var w struct {
-		Jobs map[string]struct {
-			Strategy struct {
-				Matrix struct {
-					Shard []int `json:"shard"`
-				} `json:"matrix"`
-			} `json:"strategy"`
-			Steps []step `json:"steps"`
-		} `json:"jobs"`
+// sweepTwice runs the tasks and the merge of a sweep that fails, and then those of one that
+// passes, in the same folder.
+func sweepTwice(t *testing.T, tasks int, indexVariable, task, merge, results string) {
+	t.Helper()
+	path := pathWith(filepath.Dir(meshsim))
+	for _, scenario := range []string{failing, passing} {
+		write(t, "my.toml", scenario+seeds)
+		for i := range tasks {
+			succeed(t, task, path, fmt.Sprint(indexVariable, "=", i))
+		}
+		if out, status := shell(t, "", merge, path); (status == 0) != (scenario == passing) {
+			t.Fatalf("merge: exit status %d:\n%s", status, out)
+		}
+		expectSweep(t, results, scenario)
 	}
-	text, err := os.ReadFile("../../examples/sweep-workflow.yml")
-	if err != nil {
-		t.Fatal(err)
+}
+
+var mergeCommand = regexp.MustCompile(`meshsim sweep merge [^"\n]*`)
+
+func TestKubernetes(t *testing.T) {
+	text := contents(t, root+"/examples/sweep-job.yaml")
+	var job batch.Job
+	if yaml.UnmarshalStrict([]byte(strings.Replace(text, "parallelism", "paralelism", 1)), new(batch.Job)) == nil {
+		t.Error("a misspelt field was not noticed")
 	}
-	if err := yaml.Unmarshal(text, &w); err != nil {
-		t.Fatal(err)
+	must(t, yaml.UnmarshalStrict([]byte(text), &job))
+	if mode := job.Spec.CompletionMode; mode == nil || *mode != batch.IndexedCompletion {
+		t.Error("the job is not indexed: its pods would not know their shards")
 	}
-	job := w.Jobs["shard"]
-	var script string
-	for _, s := range job.Steps {
-		script += s.Run
-	}
-	expect(t, "the job", script, "--shards "+strconv.Itoa(len(job.Strategy.Matrix.Shard))+" ")
+	pod := job.Spec.Template.Spec.Containers[0]
+	expect(t, "command", pod.Args[0], fmt.Sprintf("--workers %d ", pod.Resources.Requests.Cpu().Value()))
+
+	project(t)
+	mount := strings.NewReplacer(pod.VolumeMounts[0].MountPath+"/", "./")
+	t.Setenv("SCRIPT", mount.Replace(pod.Args[0]))
+	task := strings.Join(pod.Command, " ") + ` "$SCRIPT"`
+	sweepTwice(t, int(*job.Spec.Completions), "JOB_COMPLETION_INDEX", task, mount.Replace(mergeCommand.FindString(text)), "all")
+}
+
+func TestSlurm(t *testing.T) {
+	text := contents(t, root+"/examples/sweep.sbatch")
+	expect(t, "script", text, "#SBATCH --array=0-7\n")
+	project(t)
+	write(t, "sweep.sbatch", text)
+	t.Setenv("SLURM_ARRAY_TASK_COUNT", "8")
+	sweepTwice(t, 8, "SLURM_ARRAY_TASK_ID", "./sweep.sbatch my.toml results", mergeCommand.FindString(text), "results/all")
 }
