@@ -25,15 +25,15 @@ func TestMain(m *testing.M) {
 }
 
 type question struct {
-	Type, ID, Tag, From string
-	Now, Mono           int64
-	Incarnation         int
-	Lose                string
-	State               json.RawMessage
-	Message             json.RawMessage
-	Neighbours          []struct{ ID string }
-	Verified            bool
-	Envelope            struct {
+	Type, ID, Tag, From  string
+	Now, Mono            int64
+	Incarnation, Request int
+	Lose                 string
+	State                json.RawMessage
+	Message              json.RawMessage
+	Neighbours           []struct{ ID string }
+	Verified             bool
+	Envelope             struct {
 		ID, Type, Origin, Destination string
 		Hops                          []string
 		Payload                       json.RawMessage
@@ -48,10 +48,38 @@ func behave(answer behaviour) {
 	for {
 		line, err := in.ReadBytes('\n')
 		q := new(question)
-		if err != nil || json.Unmarshal(line, q) != nil || q.Type == "stop" {
+		if err != nil || json.Unmarshal(line, q) != nil {
+			return
+		}
+		if q.Type == "stop" {
+			fmt.Print(farewells[os.Args[2]])
 			return
 		}
 		fmt.Println(answer(q))
+	}
+}
+
+// farewells is the output of some behaviours in response to stop.
+var farewells = map[string]string{"answers-stop": "{}\nbye\n", "answers-stop-twice": "{}\n{}\n", "numbered-stray-last": "{}\n"}
+
+// numbered makes a behaviour echo the request number.
+func numbered(answer behaviour) behaviour {
+	return func(q *question) string {
+		return strings.Replace(fmt.Sprintf(`{"request":%d,%s`, q.Request, answer(q)[1:]), ",}", "}", 1)
+	}
+}
+
+// strayAt prints a stray line at one question, and is slow from then on, so that no answer is
+// there yet when the next question is asked.
+func strayAt(typ string) behaviour {
+	var pause time.Duration
+	return func(q *question) string {
+		if q.Type == typ && q.Incarnation <= 1 && pause == 0 {
+			fmt.Println("{}")
+			pause = 100 * time.Millisecond
+		}
+		time.Sleep(pause)
+		return "{}"
 	}
 }
 
@@ -132,6 +160,20 @@ var behaviours = map[string]behaviour{
 	"says-hcp":    says("HCP_HELLO", `{"hcp":"1.0","type":"HCP_HELLO",`+head+`,"payload":{"consent_scope":[]},"state":{"human":{"presence":"focused","affect":"calm","clarity":80,"pressure":5,"intent":"","consent":"granted"}}}`),
 	"says-lip":    says("LIP_EVIDENCE", `{"lip":"1.0","type":"LIP_EVIDENCE",`+head+`,"payload":{"claims":["it rains"],"confidence":0.7},"source":{"uri":"u:x","trust_tier":"low","retrieved_at":"2025-01-01T00:00:00Z"}}`),
 	"says-memory": says("PUSH_REFLECTION", `{"id":"r1","text":"x","author":"n3"}`),
+
+	"stray":                strayAt("deliver"),
+	"stray-first":          strayAt("start"),
+	"numbered-stray":       numbered(strayAt("deliver")),
+	"numbered-stray-first": numbered(strayAt("start")),
+	"numbered-stray-last":  numbered(always("{}")),
+	"plain":                always(`{"state":1}`),
+	"numbered":             numbered(always(`{"state":1}`)),
+	"answers-stop":         always(`{"state":1}`),
+	"answers-stop-twice":   always("{}"),
+	"misnumbered":          always(`{"request":1}`),
+	"no-newline":           onDeliver(func(*question) string { fmt.Print(`{"state":1}`); time.Sleep(time.Hour); return "" }),
+	"stops-reading":        func(*question) string { fmt.Println("{}"); time.Sleep(time.Hour); return "" },
+	"dies-silently":        onDeliver(func(*question) string { fmt.Fprint(os.Stderr, "\a\n\a\n"); os.Exit(3); return "" }),
 
 	"silent":  onDeliver(func(*question) string { time.Sleep(time.Hour); return "" }),
 	"mute":    func(*question) string { time.Sleep(time.Hour); return "" },

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"errors"
 	"fmt"
 	"time"
 
@@ -76,7 +77,7 @@ func newExaminer(command []string, dir string, app bool, stop func() bool, print
 // examine asks everything. After a wrong answer the program starts anew.
 func (x *examiner) examine() error {
 	h := x.host
-	defer h.end(false)
+	defer h.end()
 	for i := range examination {
 		row := &examination[i]
 		if row.nodeOnly && h.App {
@@ -102,11 +103,14 @@ func (x *examiner) examine() error {
 		f.OK = f.Detail == ""
 		x.findings, x.answers = append(x.findings, f), append(x.answers, text)
 		if h.failed {
-			h.failed = false
+			h.failed, h.ended = false, nil
 			x.start(&mesh.Outbox{}, h.state, trace.LoseNothing)
 		}
 	}
 	x.findings = append(x.findings, x.stop())
+	if errors.Is(h.ended, ErrInterrupted) {
+		return ErrInterrupted
+	}
 	return nil
 }
 
@@ -114,7 +118,7 @@ func (x *examiner) examine() error {
 func (x *examiner) start(out *mesh.Outbox, state []byte, lose trace.StateLoss) *answer {
 	h := x.host
 	if h.asked > 0 {
-		h.end(false)
+		h.crash()
 	}
 	h.state = state
 	return h.handle(x.now, &mesh.Input{Kind: mesh.Start, Tag: uint64(h.asked + 1), Lose: lose}, out, x.holds)
@@ -128,10 +132,13 @@ const patience = 5 * stopLimit
 // stop checks that the program ends by itself.
 func (x *examiner) stop() Finding {
 	f := Finding{Name: "ends by itself when the run is over", OK: true}
-	if p := x.host.process; p == nil || !p.stop([]byte(`{"type":"stop","now":0,"mono":0}`+"\n"), patience) {
+	x.host.settle()
+	switch byItself := x.host.stop(patience); {
+	case x.host.ended != nil:
+		f.OK, f.Detail = false, x.host.ended.Error()
+	case !byItself:
 		f.OK, f.Detail = false, fmt.Sprintf("still ran %v after the question stop; a run waits for %v, then kills it", patience, stopLimit)
 	}
-	x.host.process = nil
 	return f
 }
 

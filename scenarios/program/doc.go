@@ -12,6 +12,8 @@
 //	node.go, app.go the two modes: mesh.Node, and mesh.Protocol above the built-in node
 //	recording.go    recorded answers, which replace the programs in a replay
 //	process*.go     the process of one life
+//	watchdog.go     its time limits
+//	pairing.go      checks that each question gets exactly one line
 //	conformance.go  what `meshsim external check` asks; conformance_cases.go, its table
 //
 // This is the only package of a run that has processes, goroutines and a wall clock: to

@@ -2,6 +2,9 @@ package program
 
 import "time"
 
+// CutNumber separates an answer from its request number.
+var CutNumber = cutNumber
+
 // SetAnswerLimit changes how long a program may think, and returns the old limit.
 func SetAnswerLimit(limit time.Duration) time.Duration {
 	old := answerLimit

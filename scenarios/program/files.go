@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 )
 
 // Files returns the SHA-256 of the files that a command names, such as node.py, by their
@@ -18,7 +19,11 @@ func Files(dir string, command []string) map[string]string {
 		if !filepath.IsAbs(path) {
 			path = filepath.Join(dir, word)
 		}
-		if sum, err := sumOf(path); err == nil {
+		sum, err := sumOf(path)
+		if err != nil && runtime.GOOS == "windows" {
+			sum, err = sumOf(path + ".exe") // which ./node starts there
+		}
+		if err == nil {
 			sums[word] = sum
 		}
 	}

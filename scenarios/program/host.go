@@ -43,6 +43,7 @@ type Host struct {
 	process *process // nil: none, or the answers are played
 	fresh   bool     // the process was not asked anything yet
 	failed  bool     // it can't go on; the run ends
+	ended   error    // a mistake found at the end of a process, and not yet reported
 	costs   []time.Duration
 	born    clock.Time // true time at which this life began
 	state   json.RawMessage
@@ -78,17 +79,50 @@ func (h *Host) launch() (err error) {
 	return err
 }
 
-// end ends the current life; at the end of the run the program is told first.
-func (h *Host) end(politely bool) {
-	if h.process == nil {
-		return
+// running reports whether there is a process that has been asked something.
+func (h *Host) running() bool { return h.process != nil && !h.fresh }
+
+// end kills the current process, if there is one.
+func (h *Host) end() {
+	if h.process != nil {
+		h.process.end()
 	}
-	var last []byte
-	if politely && !h.fresh {
-		last = fmt.Appendf(nil, `{"type":"stop","now":%d,"mono":%d}`+"\n", int64(h.now), int64(h.mono))
-	}
-	h.process.stop(last, stopLimit)
 	h.process, h.fresh = nil, false
+}
+
+// settle checks that the process has no output left over. If it has, settle ends it.
+func (h *Host) settle() {
+	if h.running() {
+		if h.ended = h.process.settle(answerLimit, h.set.Stop); h.ended != nil {
+			h.end()
+		}
+	}
+}
+
+// crash kills the current process. Left-over output fails the next question, or the end of the run.
+func (h *Host) crash() {
+	if h.running() {
+		if h.settle(); h.ended != nil {
+			h.ended = fmt.Errorf("before its crash %w", h.ended)
+		}
+	}
+	h.end()
+}
+
+// stop tells a settled process that the run is over, and ends it. It reports whether the program
+// ended by itself within limit.
+func (h *Host) stop(limit time.Duration) (byItself bool) {
+	if h.running() {
+		question := fmt.Appendf(nil, `{"type":"stop","now":%d,"mono":%d`, int64(h.now), int64(h.mono))
+		byItself, h.ended = h.process.finish(question, h.asked+1, limit)
+	}
+	h.end()
+	return byItself
+}
+
+// describe says which question the program failed at, and why.
+func (h *Host) describe(why string) string {
+	return fmt.Sprintf("%s, asked %s at %v (question %d), %s", strings.Join(h.Command, " "), h.asking, h.now, h.asked, why)
 }
 
 // ask finishes the question, records the answer and returns it. It returns nil if there is
@@ -97,9 +131,9 @@ func (h *Host) ask(out *mesh.Outbox, holds func(id string) bool) *answer {
 	if h.failed {
 		return nil
 	}
-	h.question = append(h.question, "}\n"...)
 	h.asked++
-	sum := xxh3.Hash128(h.question).Bytes()
+	sum := xxh3.Hash128(append(h.question, "}\n"...)).Bytes() // without the number, which must not change digests
+	h.question = appendNumber(h.question, h.asked)
 	record := trace.Payload{What: h.asking, Record: hex.EncodeToString(sum[:])}
 	text, err := h.reply(record.Record)
 	if errors.Is(err, ErrInterrupted) {
@@ -113,7 +147,7 @@ func (h *Host) ask(out *mesh.Outbox, holds func(id string) bool) *answer {
 			err = h.resolve(a, holds)
 		}
 		if err == nil && h.process != nil && h.process.lines.Buffered() > 0 {
-			err = h.process.unasked() // now, since this may be the last question
+			err = h.process.unasked() // now, to name the question that caused it
 		}
 		if err != nil && h.process != nil {
 			err = h.withLastWords(err)
@@ -127,8 +161,8 @@ func (h *Host) ask(out *mesh.Outbox, holds func(id string) bool) *answer {
 	out.Tell(trace.Event{Kind: trace.ProgramAnswer, Peer: sim.NoNode, Payload: record})
 	if err != nil {
 		h.failed = true
-		out.Halt(fmt.Sprintf("%s, asked %s at %v (question %d), %s", strings.Join(h.Command, " "), h.asking, h.now, h.asked, record.Why))
-		h.end(false)
+		out.Halt(h.describe(record.Why))
+		h.end()
 		return nil
 	}
 	h.note(a, out)
@@ -146,6 +180,9 @@ func (h *Host) reply(hash string) ([]byte, error) {
 	if h.set.playback != nil {
 		return h.recorded(hash)
 	}
+	if h.ended != nil {
+		return nil, h.ended
+	}
 	limit := answerLimit
 	if h.asking == "start" {
 		limit = startLimit
@@ -157,6 +194,9 @@ func (h *Host) reply(hash string) ([]byte, error) {
 	}
 	h.fresh = false
 	text, err := h.process.ask(h.question, limit, h.set.Stop)
+	if err == nil {
+		text, err = h.process.checkNumber(text, h.asked)
+	}
 	if err != nil && !errors.Is(err, ErrInterrupted) {
 		err = h.withLastWords(err)
 	}

@@ -16,8 +16,7 @@ import (
 const (
 	startLimit = 30 * time.Second // wall time for the answer to start
 	stopLimit  = time.Second      // wall time from stop to the end by force
-	pollEvery  = 100 * time.Millisecond
-	maxLine    = 16 << 20 // bytes
+	maxLine    = 16 << 20         // bytes
 )
 
 // answerLimit is the wall time for answers to other questions. Tests shorten it.
@@ -28,15 +27,18 @@ var ErrInterrupted = errors.New("interrupted")
 
 // process is one life of a program.
 type process struct {
-	cmd    *exec.Cmd
-	in     *os.File // its stdin
-	out    *os.File // its stdout
-	lines  *bufio.Reader
-	long   []byte // collects a line that does not come at once
-	stderr *tail
-	silent chan struct{} // closed when its stderr has ended
-	exited chan struct{} // closed when the process has ended; its children may go on
-	polled time.Time     // the deadlines of in and out are pollEvery later
+	cmd      *exec.Cmd
+	in       *os.File // its stdin
+	unread   *os.File // the program's end of in, open until the process ends
+	out      *os.File // its stdout
+	lines    *bufio.Reader
+	long     []byte // collects a line that does not come at once
+	stderr   *tail
+	silent   chan struct{} // closed when its stderr has ended
+	exited   chan struct{} // closed when the process has ended; its children may go on
+	dog      watchdog
+	orphaned bool // the process had ended before the watchdog aborted it
+	echoes   bool // an answer has had a request number
 }
 
 // launch starts a program in a folder. MESHSIM_NODE is the id of its node. Each line that
@@ -57,7 +59,8 @@ func launch(command []string, dir, node string, print func(line string)) (*proce
 		}
 		pipes[i] = [2]*os.File{r, w}
 	}
-	p := &process{in: pipes[0][1], out: pipes[1][0], stderr: &tail{print: print}, silent: make(chan struct{}), exited: make(chan struct{})}
+	p := &process{in: pipes[0][1], unread: pipes[0][0], out: pipes[1][0], stderr: &tail{print: print}, silent: make(chan struct{}), exited: make(chan struct{})}
+	p.dog.abort = p.abort
 	p.lines = bufio.NewReaderSize(p.out, 64<<10)
 	p.cmd = exec.Command(command[0], command[1:]...)
 	p.cmd.Dir = dir
@@ -68,7 +71,6 @@ func launch(command []string, dir, node string, print func(line string)) (*proce
 		closeAll()
 		return nil, err
 	}
-	pipes[0][0].Close()
 	pipes[1][1].Close()
 	pipes[2][1].Close()
 	go func() {
@@ -78,6 +80,7 @@ func launch(command []string, dir, node string, print func(line string)) (*proce
 	}()
 	go func() {
 		p.cmd.Wait()
+		p.unread.Close() // so that writes fail instead of blocking
 		close(p.exited)
 	}()
 	return p, nil
@@ -93,43 +96,30 @@ func surroundings(env []string) []string {
 
 // ask writes a question, which ends with a line feed, and returns the answer without one.
 // It is valid until the next question. stop is polled while the program thinks.
-func (p *process) ask(question []byte, limit time.Duration, stop func() bool) ([]byte, error) {
+func (p *process) ask(question []byte, limit time.Duration, stop func() bool) (line []byte, err error) {
 	if err := p.unasked(); err != nil {
 		return nil, err
 	}
-	asked := time.Now()
-	p.long = p.long[:0]
-	wait := func() error { // after a deadline
-		switch now := time.Now(); {
-		case stop != nil && stop():
-			return ErrInterrupted
-		case now.Sub(asked) >= limit:
-			if closedWithin(p.exited, pollEvery) { // a child holds its stdout open
-				return errors.New(p.ending())
-			}
-			return fmt.Errorf("gave no answer within %v", limit)
-		default:
-			p.setDeadline(now)
-			return nil
-		}
+	aborted := p.dog.watch(limit, stop, func() {
+		p.in.Write(question) // if this fails, reading tells how the program ended
+		line, err = p.readLine()
+	})
+	switch {
+	case errors.Is(aborted, ErrInterrupted):
+		return nil, aborted
+	case aborted == nil && errors.Is(err, io.EOF), p.orphaned: // a child may hold its stdout open
+		return nil, errors.New(p.ending())
+	case aborted == nil:
+		return line, err
+	case err != nil && len(line) > 0:
+		return nil, fmt.Errorf("gave no answer within %v; the likely cause is a missing newline after %s", limit, excerpt(line))
 	}
-	if asked.Sub(p.polled) > pollEvery/2 {
-		p.setDeadline(asked)
-	}
-	for len(question) > 0 {
-		n, err := p.in.Write(question)
-		question = question[n:]
-		if errors.Is(err, os.ErrDeadlineExceeded) {
-			err = wait()
-		}
-		if err != nil {
-			if isEnded(err) {
-				break // reading tells how it ended
-			}
-			return nil, err
-		}
-	}
-	for {
+	return nil, fmt.Errorf("gave no answer within %v; unless it hangs, the likely cause is a missing newline or flush after the answer", limit)
+}
+
+// readLine returns the next line without its ending, or the incomplete line and an error.
+func (p *process) readLine() ([]byte, error) {
+	for p.long = p.long[:0]; ; {
 		part, err := p.lines.ReadSlice('\n')
 		if err == nil && len(p.long) == 0 {
 			return bytes.TrimRight(part, "\r\n"), nil
@@ -137,26 +127,21 @@ func (p *process) ask(question []byte, limit time.Duration, stop func() bool) ([
 		if p.long = append(p.long, part...); len(p.long) > maxLine {
 			return nil, fmt.Errorf("answered a line of more than %d MiB", maxLine>>20)
 		}
-		switch {
-		case err == nil:
-			return bytes.TrimRight(p.long, "\r\n"), nil
-		case errors.Is(err, bufio.ErrBufferFull):
-		case errors.Is(err, os.ErrDeadlineExceeded):
-			if err := wait(); err != nil {
-				return nil, err
-			}
-		case errors.Is(err, io.EOF):
-			return nil, errors.New(p.ending())
-		default:
-			return nil, err
+		if !errors.Is(err, bufio.ErrBufferFull) {
+			return bytes.TrimRight(p.long, "\r\n"), err
 		}
 	}
 }
 
-func (p *process) setDeadline(now time.Time) {
-	p.polled = now
-	p.in.SetWriteDeadline(now.Add(pollEvery))
-	p.out.SetReadDeadline(now.Add(pollEvery))
+// abort ends the process for the watchdog. Closing the pipes makes blocked I/O return, even if
+// a child of the program holds the other ends.
+func (p *process) abort() {
+	select {
+	case <-p.exited:
+		p.orphaned = true
+	default:
+	}
+	p.end()
 }
 
 // ending describes how a program ended that closed its stdout.
@@ -170,7 +155,7 @@ func (p *process) ending() string {
 // lastWords ends a program that has failed, and returns the last lines of its stderr. Only
 // then is it certain that they have all been read.
 func (p *process) lastWords() string {
-	killGroup(p.cmd.Process)
+	p.kill()
 	closedWithin(p.silent, stopLimit)
 	return p.stderr.last()
 }
@@ -184,31 +169,15 @@ func closedWithin(c <-chan struct{}, limit time.Duration) bool {
 	}
 }
 
-// unasked returns an error if the program has printed something since its last answer.
-func (p *process) unasked() error {
-	text, _ := p.lines.Peek(p.lines.Buffered())
-	if len(text) == 0 {
-		text = waitingIn(p.out)
-	}
-	if len(text) == 0 {
-		return nil
-	}
-	line, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
-	return fmt.Errorf("printed %s without being asked", quoted(line))
-}
-
-// stop ends the process and everything that it started in its group. With a last question
-// it gets the chance to end by itself within limit, and stop reports whether it did.
-func (p *process) stop(last []byte, limit time.Duration) (byItself bool) {
-	if last != nil {
-		p.in.SetWriteDeadline(time.Now().Add(limit))
-		p.in.Write(last)
-		p.in.Close()
-		byItself = closedWithin(p.silent, limit)
-	}
+// kill ends the process and everything that it started in its group.
+func (p *process) kill() {
 	killGroup(p.cmd.Process)
 	<-p.exited
+}
+
+// end kills the process and closes its pipes.
+func (p *process) end() {
+	p.kill()
 	p.in.Close()
 	p.out.Close()
-	return byItself
 }

@@ -1,20 +1,18 @@
-//go:build !unix
+//go:build !unix && !windows
 
 package program
 
 import (
-	"errors"
 	"os"
 	"os/exec"
 )
 
-// There are no process groups here: children of a program may outlive it.
+// These systems, such as WebAssembly, start no programs. The package only has to compile.
 
 func ownGroup(*exec.Cmd) {}
 
 func killGroup(p *os.Process) { p.Kill() }
 
-func isEnded(err error) bool { return !errors.Is(err, os.ErrDeadlineExceeded) }
+func readable(*os.File) bool { return false }
 
-// waitingIn finds nothing here: an answer too many is noticed a question later.
-func waitingIn(*os.File) []byte { return nil }
+func (p *process) awaitRead() {}

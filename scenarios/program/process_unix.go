@@ -3,10 +3,12 @@
 package program
 
 import (
-	"errors"
 	"os"
 	"os/exec"
 	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // ownGroup gives a command a process group of its own, so that its children end with it
@@ -15,20 +17,23 @@ func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: t
 
 func killGroup(p *os.Process) { syscall.Kill(-p.Pid, syscall.SIGKILL) }
 
-// isEnded reports whether a write failed because the program closed its stdin or ended.
-func isEnded(err error) bool { return errors.Is(err, syscall.EPIPE) }
-
-// waitingIn takes what can be read from a pipe at once, at most 200 bytes.
-func waitingIn(pipe *os.File) []byte {
-	raw, err := pipe.SyscallConn()
-	if err != nil {
-		return nil
+// readable reports whether a pipe holds unread bytes.
+func readable(pipe *os.File) (ready bool) {
+	if raw, err := pipe.SyscallConn(); err == nil {
+		raw.Control(func(fd uintptr) {
+			fds := []unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}
+			for _, err := unix.Poll(fds, 0); err == unix.EINTR; {
+				_, err = unix.Poll(fds, 0)
+			}
+			ready = fds[0].Revents&unix.POLLIN != 0
+		})
 	}
-	var text [200]byte
-	n := 0
-	raw.Read(func(fd uintptr) bool {
-		n, _ = syscall.Read(int(fd), text[:]) // the pipe does not block
-		return true
-	})
-	return text[:max(n, 0)]
+	return ready
+}
+
+// awaitRead returns when the program has read all of its stdin, or has ended.
+func (p *process) awaitRead() {
+	for pause := 20 * time.Microsecond; readable(p.unread); pause = min(2*pause, 10*time.Millisecond) {
+		time.Sleep(pause)
+	}
 }

@@ -190,12 +190,24 @@ func TestMissingFileOfARecordedProgramIsAnError(t *testing.T) {
 
 func TestSilentProgram(t *testing.T) {
 	defer program.SetAnswerLimit(program.SetAnswerLimit(200 * time.Millisecond))
-	checkBadProgram(t, "app", "silent", "gave no answer within 200ms")
+	checkBadProgram(t, "app", "silent", "gave no answer within 200ms; unless it hangs, the likely cause is a missing newline or flush")
+	checkBadProgram(t, "app", "no-newline", `the likely cause is a missing newline after {"state":1}`)
+	checkFailure(t, withProgram(t, "n1", "app", "stops-reading", ""), "n1", "did not read its stdin within 200ms")
+}
+
+func TestNoLastWordsWithoutOutput(t *testing.T) {
+	t.Parallel()
+	r := run(t, withProgram(t, "n3", "app", "dies-silently", ""), scenarios.Options{})
+	assert.True(t, strings.HasSuffix(r.Program, "(exit status 3)"), r.Program)
 }
 
 func checkBadProgram(t *testing.T, mode, behaviour, want string) {
 	node := map[string]string{"app": "n3", "node": "n1"}[mode]
-	s := withProgram(t, node, mode, behaviour, "")
+	checkFailure(t, withProgram(t, node, mode, behaviour, ""), node, want)
+}
+
+// checkFailure checks that the program of a node fails the run, and that a replay and explain agree.
+func checkFailure(t *testing.T, s *scenarios.Scenario, node, want string) {
 	r := run(t, s, scenarios.Options{})
 	assert.Equal(t, "failed", r.Verdict)
 	assert.Contains(t, r.Program, want)
@@ -242,7 +254,7 @@ func TestNothingIsLeftBehind(t *testing.T) {
 
 // gone reports whether a process ended. One that nobody has waited for counts as ended.
 func gone(pid int) bool {
-	if syscall.Kill(pid, 0) != nil {
+	if p, err := os.FindProcess(pid); err != nil || p.Signal(syscall.Signal(0)) != nil {
 		return true
 	}
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))

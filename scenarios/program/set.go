@@ -1,13 +1,16 @@
 package program
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
 	"time"
 
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Config is what all programs of a run have in common.
@@ -92,7 +95,7 @@ func (s *Set) Start() error {
 // Crash ends the life of a node's program.
 func (s *Set) Crash(id sim.NodeID) {
 	if h := s.Of(id); h != nil {
-		h.end(false)
+		h.crash()
 	}
 }
 
@@ -101,13 +104,45 @@ func (s *Set) Close() {
 	if s == nil {
 		return
 	}
-	var all sync.WaitGroup
-	for _, h := range s.hosts {
-		if h != nil {
-			all.Go(func() { h.end(!h.failed) })
+	for _, id := range s.Nodes() {
+		if h := s.hosts[id]; h.failed {
+			h.end()
+		} else {
+			h.settle() // one by one, since Stop need not be safe for concurrent use
 		}
 	}
+	var all sync.WaitGroup
+	for _, id := range s.Nodes() {
+		all.Go(func() { s.hosts[id].stop(stopLimit) })
+	}
 	all.Wait()
+}
+
+// Finish ends all programs at the end of a run. If one of them has output left over, its answers
+// can't be trusted, and Finish fails the run in w. It returns ErrInterrupted if the user did not
+// wait for this check.
+func (s *Set) Finish(w *world.World) error {
+	if s == nil || w.Failure() != "" {
+		return nil
+	}
+	s.Close()
+	if s.playback != nil {
+		if a, err := s.playback.Next(); err == nil && a.Question == "stop" && slices.Contains(s.Nodes(), a.Node) {
+			s.hosts[a.Node].ended = errors.New(a.Error)
+		}
+	}
+	for _, id := range s.Nodes() {
+		switch h := s.hosts[id]; {
+		case errors.Is(h.ended, ErrInterrupted):
+			return ErrInterrupted
+		case h.ended != nil:
+			h.asking, h.asked = "stop", h.asked+1
+			record := trace.Payload{What: h.asking, Why: h.ended.Error()}
+			w.Fail(trace.Event{Kind: trace.ProgramAnswer, Node: id, Peer: sim.NoNode, Payload: record}, h.describe(record.Why))
+			return nil
+		}
+	}
+	return nil
 }
 
 // Report returns the latest number that the program of a node reported under a name.

@@ -45,8 +45,8 @@ func (t *tail) Write(b []byte) (int, error) {
 func (t *tail) last() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	lines := bytes.Split(bytes.TrimSpace(t.text), []byte("\n"))
-	return plain(bytes.Join(lines[max(0, len(lines)-lastLines):], []byte("\n")))
+	lines := strings.Split(strings.TrimSpace(plain(t.text)), "\n")
+	return strings.Join(lines[max(0, len(lines)-lastLines):], "\n")
 }
 
 // plain makes text of a program safe to print: control characters could change what the

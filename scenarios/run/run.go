@@ -177,6 +177,9 @@ func (r *execution) run() (result *Result, err error) {
 	started := time.Now()
 	end := clock.Time(r.Scenario.Duration)
 	reached := r.advance(end)
+	if !r.stopped && r.Programs.Finish(r.world) != nil {
+		r.stopped = true
+	}
 	result = r.result()
 	if reached == world.Stuck {
 		result.Stuck = r.world.Cycle()

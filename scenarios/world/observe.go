@@ -14,6 +14,12 @@ func (w *World) NodeUp(id sim.NodeID) bool { return w.nodes[id].up }
 // Failure returns why a node could not go on, beginning with its id; "" if all could.
 func (w *World) Failure() string { return w.failure }
 
+// Fail records the event by which a node failed after the last step of the run, and sets Failure.
+func (w *World) Fail(e trace.Event, why string) {
+	w.emitInPlace(&e, 0)
+	w.failure = w.names[e.Node] + ": " + why
+}
+
 // Digest returns the digest of the run so far.
 func (w *World) Digest() string { return w.hub.Digest() }
 

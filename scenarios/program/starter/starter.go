@@ -4,6 +4,7 @@ import (
 	"embed"
 	"io/fs"
 	"path"
+	"runtime"
 	"strings"
 )
 
@@ -29,7 +30,16 @@ var modules = []string{"python/meshnode.py", "python/meshaio.py", "python/meshws
 // Languages lists all languages; the first is the default.
 var Languages = []Language{
 	{Name: "python", exec: `["python3", "node.py"]`, files: append([]string{"python/node.py"}, modules...)},
-	{Name: "go", Build: "go build -o node .", exec: `["./node"]`, files: []string{"golang/node.go"}, more: []File{{"go.mod", "module node\n\ngo 1.21\n"}}},
+	{Name: "go", Build: goBuild(runtime.GOOS), exec: `["./node"]`, files: []string{"golang/node.go"}, more: []File{{"go.mod", "module node\n\ngo 1.21\n"}}},
+}
+
+// goBuild returns the command that builds the Go starter. Windows starts only files with an
+// extension, and finds node.exe by the name ./node, so the scenario is the same everywhere.
+func goBuild(goos string) string {
+	if goos == "windows" {
+		return "go build -o node.exe ."
+	}
+	return "go build -o node ."
 }
 
 // Files returns the files of the language's starter. The first is the scenario.

@@ -2,6 +2,8 @@
 // protocol between meshsim and a program. To try it:
 //
 //	go build -o node . && meshsim run node.toml
+//
+// On Windows, build node.exe. Print to stderr only: stdout is for the answers.
 package main
 
 import (
@@ -57,9 +59,10 @@ func (n *notes) learn(text string, a *Answer) {
 
 // Question is a line from meshsim. Its type says which fields it has.
 type Question struct {
-	Type string
-	Now  int64 // ns since the epoch, by the node's own clock
-	Mono int64 // ns since this life began
+	Request int64 // the answer echoes it
+	Type    string
+	Now     int64 // ns since the epoch, by the node's own clock
+	Mono    int64 // ns since this life began
 
 	// start
 	ID          string
@@ -97,6 +100,8 @@ type Neighbour struct {
 
 // Answer is the line that meshsim gets back. Every field may be left out.
 type Answer struct {
+	Request int64 `json:"request,omitempty"` // lets meshsim tell answers from stray output
+
 	Types  []string           `json:"types,omitempty"` // to start: message types that it takes
 	Drop   string             `json:"drop,omitempty"`
 	Keep   bool               `json:"keep,omitempty"`
@@ -151,6 +156,8 @@ func main() {
 		if q.Type == "stop" {
 			return
 		}
-		out.Encode(n.handle(&q))
+		a := n.handle(&q)
+		a.Request = q.Request
+		out.Encode(a)
 	}
 }
