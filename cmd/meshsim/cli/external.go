@@ -3,9 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -35,9 +32,10 @@ func (a *app) externalNewCommand() *cobra.Command {
 	}
 	var lang, example string
 	cmd := &cobra.Command{
-		Use:     "new DIR",
-		Short:   "Write a node to start from, with a scenario",
-		Long:    "Write a node to start from, with a scenario that runs it, to a new folder.",
+		Use:   "new DIR",
+		Short: "Write a node to start from, with a scenario",
+		Long: `Write a node to start from, with a scenario that runs it. DIR may hold other files.
+Existing files are kept, with a warning if they differ from the starter's.`,
 		Example: "  meshsim external new notes\n  meshsim external new notes --lang go\n  meshsim external new gossip --example gossip",
 		Args:    argCount(1, 1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -58,44 +56,6 @@ func (a *app) externalNewCommand() *cobra.Command {
 	cmd.Flags().StringVar(&lang, "lang", names[0], "write it in `LANGUAGE`: "+strings.Join(names, " "))
 	cmd.Flags().StringVar(&example, "example", "", "write the example `NAME`: "+strings.Join(starter.Examples(), " "))
 	return cmd
-}
-
-// newExternal writes files to a new folder. The first one is the scenario to run, after
-// the command build, if there is one.
-func (a *app) newExternal(dir string, files []starter.File, build string) error {
-	there, err := os.ReadDir(dir)
-	if len(there) > 0 {
-		return &fileError{dir, errors.New("is not empty; name a new folder")}
-	}
-	if err == nil || errors.Is(err, fs.ErrNotExist) {
-		err = os.MkdirAll(dir, 0o777)
-	}
-	if err != nil {
-		return err
-	}
-	var written []string
-	for _, f := range files {
-		if err := os.WriteFile(filepath.Join(dir, f.Name), []byte(f.Text), 0o666); err != nil {
-			return err
-		}
-		written = append(written, f.Name)
-	}
-	if a.json {
-		return a.printJSON(map[string]any{"folder": dir, "files": written})
-	}
-	if a.quiet {
-		return nil
-	}
-	p := a.printer()
-	p.line("left %s in %s; next:", strings.Join(written, " "), dir)
-	if filepath.Clean(dir) != "." {
-		p.line("  cd %s", shellQuote(dir))
-	}
-	if build != "" {
-		p.line("  %s", build)
-	}
-	p.line("  %s run %s", a.program, written[0])
-	return p.err
 }
 
 func (a *app) externalCheckCommand() *cobra.Command {

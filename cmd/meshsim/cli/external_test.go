@@ -37,7 +37,6 @@ func TestExternalNew(t *testing.T) {
 	}
 	write(t, "file", "")
 	for line, want := range map[string]string{
-		"notes":                        "notes: is not empty; name a new folder",
 		"file":                         "file",
 		"x --lang cobol":               "--lang cobol: is not known; allowed: python go",
 		"x --example nothing":          "--example nothing: is not known; allowed: datagrams echo frames gossip latecomer",
@@ -49,6 +48,36 @@ func TestExternalNew(t *testing.T) {
 		assert.Contains(t, got.stderr, want, line)
 	}
 	assert.NoDirExists(t, "x")
+}
+
+func TestExternalNewOverwritesNothing(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "README", "mine")
+	got := meshsim("external", "new", ".")
+	assert.Equal(t, outcome{0, "wrote node.toml node.py meshnode.py meshaio.py meshws.py meshstream.py in .\nnext:\n  meshsim run node.toml\n", ""}, got)
+
+	require.NoError(t, os.Remove("meshws.py"))
+	got = meshsim("external", "new", ".")
+	assert.Contains(t, got.stdout, "wrote meshws.py in .\nkept the existing node.toml node.py meshnode.py meshaio.py meshstream.py\nnext:")
+	assert.Empty(t, got.stderr)
+
+	write(t, "node.py", "mine")
+	require.NoError(t, os.Remove("meshws.py"))
+	if err := os.Symlink("elsewhere", "meshws.py"); err != nil {
+		t.Skip("needs symbolic links")
+	}
+	got = meshsim("external", "new", ".", "-q")
+	assert.Zero(t, got.status)
+	assert.Contains(t, got.stderr, "differ from its own: node.py meshws.py;")
+	assert.Equal(t, "mine", read(t, "node.py"))
+	assert.NoFileExists(t, "elsewhere")
+
+	write(t, "lib.go", "package lib")
+	all := document(t, meshsim("external", "new", ".", "--lang", "go", "--json").stdout)
+	assert.Equal(t, []any{"go.mod", "node.go"}, all["files"])
+	assert.Equal(t, []any{"node.toml"}, all["kept"])
+	require.Len(t, all["warnings"], 2)
+	assert.Contains(t, all["warnings"].([]any)[1], "may not build together with lib.go")
 }
 
 // TestExternalCheck checks programs that consist of a line of Perl.
@@ -67,6 +96,7 @@ func TestExternalCheck(t *testing.T) {
 		{"takes duplicates", "node", polite, 1, `failed  refuses a message that it has seen`},
 		{"prints", "app", `$| = 1; <STDIN>; print "hello\n"; ` + polite, 1, "answered hello; allowed: one JSON object in a line"},
 		{"ends", "app", `<STDIN>; print STDERR "oh no\n"; exit 3`, 1, "ended without an answer (exit status 3); its last words:\n        oh no"},
+		{"prints JSON", "app", `$| = 1; print "{}\n"; while (<STDIN>) { exit if /"type":"stop"/; select undef, undef, undef, 0.02; print "{}\n" }`, 1, "debugging print"},
 		{"goes on", "app", `$| = 1; while (<STDIN>) { print "{}\n" } sleep 100`, 1, "still ran 5s after the question stop"},
 		{"changes its mind", "app", `$| = 1; while (<STDIN>) { print "{\"report\":{\"pid\":$$}}\n" }`, 1, "answers start: first {\"report\""},
 	} {

@@ -43,10 +43,7 @@ func start(t *testing.T, file string, args ...string) (end func(os.Signal) outco
 func waitFor(t *testing.T, cmd *exec.Cmd, done func() bool) {
 	t.Helper()
 	for !done() {
-		var status syscall.WaitStatus
-		ended, err := syscall.Wait4(cmd.Process.Pid, &status, syscall.WNOHANG, nil)
-		require.NoError(t, err)
-		require.Zero(t, ended, "the program has ended")
+		require.False(t, hasEnded(t, cmd.Process), "the program has ended")
 		time.Sleep(time.Millisecond)
 	}
 }
