@@ -50,8 +50,11 @@ func (c *Cut) of(names []string) (*chosen, error) {
 }
 
 // has reports whether an event was chosen.
-func (s *chosen) has(e *trace.Event) bool {
-	if !s.hasTime(e.T) || s.kinds != nil && !s.kinds[e.Kind] {
+func (s *chosen) has(e *trace.Event) bool { return s.hasTime(e.T) && s.hasSubject(e) }
+
+// hasSubject reports whether the kind and the nodes of an event were chosen.
+func (s *chosen) hasSubject(e *trace.Event) bool {
+	if s.kinds != nil && !s.kinds[e.Kind] {
 		return false
 	}
 	return e.Node == sim.NoNode || s.hasNode(e.Node) || s.hasNode(e.Peer)

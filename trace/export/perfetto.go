@@ -26,8 +26,9 @@ type perfetto struct {
 	cut       *chosen
 	nodes     []timeline
 	mesh      timeline          // of what happens to all
-	sending   map[uint64]int64  // by seq of an event that sends copies: those that have not left
 	faults    map[string]uint64 // tracks, by name
+	started   bool              // the cut's first instant has been reached
+	active    []trace.Event     // fault_begin events of the faults that have not ended
 	lastTrack uint64
 }
 
@@ -56,18 +57,14 @@ const (
 
 var counterNames = [counterCount]string{"copies in queues", "open sessions", "trusted peers"}
 
-// mostSending is how many events may wait for their copies to leave. Copies that leave
-// later have no arrow to them; in a trace without transmissions none ever leaves.
-const mostSending = 1 << 16
-
 // mostLanes is how many copies of a node can be seen on their way at once. Further ones
 // are marks.
 const mostLanes = 100
 
 func newPerfetto(w io.Writer, r *Run) (encoder, error) {
 	return &perfetto{
-		packets: packets{w: w}, names: r.Header.Names, cut: r.chosen, nodes: make([]timeline, len(r.Header.Names)),
-		sending: map[uint64]int64{}, faults: map[string]uint64{},
+		packets: packets{w: w, bySeq: map[uint64]*heldPacket{}}, names: r.Header.Names, cut: r.chosen, nodes: make([]timeline, len(r.Header.Names)),
+		faults: map[string]uint64{},
 	}, nil
 }
 
@@ -90,13 +87,19 @@ func (p *perfetto) newTrack() uint64 {
 	return p.lastTrack
 }
 
+// Emit writes an event. Events before the cut only update the faults and counters.
 func (p *perfetto) Emit(e *trace.Event) {
-	if !p.cut.has(e) {
+	if e.T > p.cut.until || !p.cut.hasSubject(e) {
 		return
+	}
+	if e.T >= p.cut.from {
+		p.start()
 	}
 	switch e.Kind {
 	case trace.EnvelopeTransmitted:
-		p.transmitted(e)
+		if p.started {
+			p.transmitted(e)
+		}
 		return
 	case trace.FaultBegin, trace.FaultEnd:
 		p.fault(e)
@@ -114,44 +117,35 @@ func (p *perfetto) Emit(e *trace.Event) {
 			p.countNone(e, counterTrusted)
 		}
 	}
-	p.happened(e)
+	if p.started {
+		p.happened(e)
+	}
+}
+
+// start writes, once, the faults and counters as they are at the cut's first instant.
+func (p *perfetto) start() {
+	if p.started {
+		return
+	}
+	p.started = true
+	for i := range p.active {
+		p.beginFault(&p.active[i])
+	}
+	for id := range p.nodes {
+		for which, peers := range p.nodes[id].peers {
+			if len(peers) > 0 {
+				p.counter(sim.NodeID(id), which, p.cut.from, int64(len(peers)))
+			}
+		}
+	}
 }
 
 // happened writes an event as a mark on its node's track.
 func (p *perfetto) happened(e *trace.Event) {
-	var flows []uint64
-	if e.Kind.OfEnvelope() && e.Cause != 0 {
-		flows = append(flows, flow(e.Cause, arrival))
-		if sent, ok := p.sending[e.Cause]; ok { // dropped before it left
-			flows[0] = flow(e.Cause, p.left(e.Cause, sent))
-		}
+	p.packets.event(e.T, typeInstant, p.at(e.Node).track, e.Kind.String(), p.notesOf(e))
+	if e.Kind.OfEnvelope() {
+		p.packets.link(e.Seq, e.Cause)
 	}
-	if copies := int64(e.Copies); copies > 0 && e.Kind.OfEnvelope() {
-		if len(p.sending) == mostSending {
-			clear(p.sending)
-		}
-		p.sending[e.Seq] = copies
-		for i := range copies {
-			flows = append(flows, flow(e.Seq, i))
-		}
-	}
-	p.packets.event(e.T, typeInstant, p.at(e.Node).track, e.Kind.String(), flows, p.notesOf(e))
-}
-
-// arrival numbers the arrow from a copy to its receiver, others the copies of an event.
-const arrival = 1<<16 - 1
-
-// flow is the id of an arrow that begins at an event.
-func flow(seq uint64, number int64) uint64 { return seq<<16 | uint64(number)&arrival }
-
-// left takes one of the copies that an event sends as gone, and returns its number.
-func (p *perfetto) left(seq uint64, waiting int64) int64 {
-	if waiting == 1 {
-		delete(p.sending, seq)
-	} else {
-		p.sending[seq] = waiting - 1
-	}
-	return waiting - 1
 }
 
 // transmitted writes a copy as a slice, from when the link sends it until it arrives.
@@ -168,13 +162,10 @@ func (p *perfetto) transmitted(e *trace.Event) {
 		p.packets.track(n.lanes[i].track, n.track, "on links")
 	}
 	n.lanes[i].free = max(e.Arrive, e.Start+1)
-	flows := []uint64{flow(e.Seq, arrival)}
-	if waiting, ok := p.sending[e.Cause]; ok {
-		flows = append(flows, flow(e.Cause, p.left(e.Cause, waiting)))
-	}
 	name := e.Type + " to " + nameOf(p.names, e.Peer)
-	p.packets.event(e.Start, typeBegin, n.lanes[i].track, name, flows, p.notesOf(e))
-	p.packets.event(n.lanes[i].free, typeEnd, n.lanes[i].track, "", nil, nil)
+	p.packets.event(e.Start, typeBegin, n.lanes[i].track, name, p.notesOf(e))
+	p.packets.link(e.Seq, e.Cause)
+	p.packets.event(n.lanes[i].free, typeEnd, n.lanes[i].track, "", nil)
 	p.queue(e)
 }
 
@@ -220,6 +211,9 @@ func (p *perfetto) countNone(e *trace.Event, which int) {
 
 // counter writes the value of a node's counter.
 func (p *perfetto) counter(node sim.NodeID, which int, t clock.Time, value int64) {
+	if !p.started {
+		return
+	}
 	n := p.at(node)
 	track := &n.counters[which]
 	if *track == 0 {
@@ -231,17 +225,32 @@ func (p *perfetto) counter(node sim.NodeID, which int, t clock.Time, value int64
 
 // fault writes a fault as a slice on a track of its name.
 func (p *perfetto) fault(e *trace.Event) {
-	track, begun := p.faults[e.Name]
-	if !begun {
+	if e.Kind == trace.FaultBegin {
+		p.active = append(p.active, e.Clone())
+		if p.started {
+			p.beginFault(e)
+		}
+		return
+	}
+	i := slices.IndexFunc(p.active, func(begin trace.Event) bool { return begin.Name == e.Name })
+	if i < 0 {
+		return // the trace or the cut lacks its beginning
+	}
+	p.active = slices.Delete(p.active, i, i+1)
+	if p.started {
+		p.packets.event(e.T, typeEnd, p.faults[e.Name], "", nil)
+	}
+}
+
+// beginFault opens the slice of a fault, no earlier than the cut.
+func (p *perfetto) beginFault(e *trace.Event) {
+	track, known := p.faults[e.Name]
+	if !known {
 		track = p.newTrack()
 		p.faults[e.Name] = track
 		p.packets.track(track, p.at(sim.NoNode).track, "fault "+e.Name)
 	}
-	if e.Kind == trace.FaultBegin {
-		p.packets.event(e.T, typeBegin, track, cmp.Or(e.What, e.Name), nil, p.notesOf(e))
-	} else {
-		p.packets.event(e.T, typeEnd, track, "", nil, nil)
-	}
+	p.packets.event(max(e.T, p.cut.from), typeBegin, track, cmp.Or(e.What, e.Name), p.notesOf(e))
 }
 
 // notesOf are the particulars of an event, which Perfetto shows of what is selected.
@@ -257,11 +266,13 @@ func (p *perfetto) notesOf(e *trace.Event) [][2]string {
 }
 
 func (p *perfetto) close() error {
+	p.start()
 	for i := range p.nodes {
 		for left := p.nodes[i].waiting; len(left) > 0; left = left[1:] {
 			p.counter(sim.NodeID(i), counterQueue, left[0], int64(len(left)-1))
 		}
 	}
+	p.packets.flush(0)
 	return nil
 }
 

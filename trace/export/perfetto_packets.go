@@ -3,6 +3,7 @@ package export
 import (
 	"encoding/binary"
 	"io"
+	"slices"
 
 	"meshsim/clock"
 )
@@ -54,24 +55,62 @@ func (m *protobuf) text(field int, s string) {
 	*m = append(binary.AppendUvarint(binary.AppendUvarint(*m, uint64(field)<<3|2), uint64(len(s))), s...)
 }
 
-// packets writes the packets of a trace.
+// maxHeld is the number of packets that are held back. Perfetto chains all events that
+// share a flow id, so each arrow needs an id of its own at both ends, and a cause can't be
+// written until its effects are known. An effect that comes later than this has no arrow.
+const maxHeld = 1 << 18
+
+// packets writes the packets of a trace, in order.
 type packets struct {
 	w                     io.Writer
-	packet, inner, inmost protobuf // room
+	held                  []*heldPacket
+	bySeq                 map[uint64]*heldPacket // held events that an arrow may start from
+	packet, inner, inmost protobuf               // room
 	written               int64
 }
 
-// write writes a packet with one message in it.
+// heldPacket is a packet with one message, to which fields can still be added.
+type heldPacket struct {
+	t       clock.Time
+	seq     uint64 // its key in bySeq, if any
+	field   int
+	message protobuf
+}
+
+// write queues a packet with the message p.inner.
 func (p *packets) write(t clock.Time, field int) {
-	p.packet = p.packet[:0]
-	p.packet.number(packetTimestamp, uint64(t))
-	p.packet.number(packetSequence, 1)
-	p.packet.text(field, string(p.inner))
-	var head protobuf
-	head = binary.AppendUvarint(append(head, tracePacket<<3|2), uint64(len(p.packet)))
-	_, _ = p.w.Write(head) // the writer remembers its error
-	_, _ = p.w.Write(p.packet)
-	p.written += int64(len(head) + len(p.packet))
+	p.flush(maxHeld - 1)
+	p.held = append(p.held, &heldPacket{t: t, field: field, message: slices.Clone(p.inner)})
+}
+
+// flush writes all but the newest keep packets.
+func (p *packets) flush(keep int) {
+	for ; len(p.held) > keep; p.held = p.held[1:] {
+		h := p.held[0]
+		p.held[0] = nil
+		delete(p.bySeq, h.seq)
+		p.packet = p.packet[:0]
+		p.packet.number(packetTimestamp, uint64(h.t))
+		p.packet.number(packetSequence, 1)
+		p.packet.text(h.field, string(h.message))
+		var head protobuf
+		head = binary.AppendUvarint(append(head, tracePacket<<3|2), uint64(len(p.packet)))
+		_, _ = p.w.Write(head) // the writer remembers its error
+		_, _ = p.w.Write(p.packet)
+		p.written += int64(len(head) + len(p.packet))
+	}
+}
+
+// link identifies the newest packet as event seq, and draws an arrow to it from its cause.
+// Perfetto points every arrow forward in time, so there is none if the cause is shown
+// later: a queued copy's loss is recorded before the link begins to send it.
+func (p *packets) link(seq, cause uint64) {
+	effect := p.held[len(p.held)-1]
+	if from := p.bySeq[cause]; from != nil && from.t <= effect.t {
+		from.message.fixed(eventFlow, seq)
+		effect.message.fixed(eventFlow, seq)
+	}
+	effect.seq, p.bySeq[seq] = seq, effect
 }
 
 // process describes a process and its track.
@@ -105,15 +144,12 @@ func (p *packets) describe(track, parent uint64, name string, kind int) {
 }
 
 // event writes the begin or the end of a slice, or an instant.
-func (p *packets) event(t clock.Time, kind uint64, track uint64, name string, flows []uint64, notes [][2]string) {
+func (p *packets) event(t clock.Time, kind uint64, track uint64, name string, notes [][2]string) {
 	p.inner = p.inner[:0]
 	p.inner.number(eventType, kind)
 	p.inner.number(eventTrack, track)
 	if name != "" {
 		p.inner.text(eventName, name)
-	}
-	for _, id := range flows {
-		p.inner.fixed(eventFlow, id)
 	}
 	for _, note := range notes {
 		p.inmost = p.inmost[:0]
