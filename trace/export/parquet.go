@@ -35,7 +35,7 @@ type parquetTable struct {
 func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
 	return &parquetTable{
 		w: parquet.NewGenericWriter[any](w, parquet.NewSchema(t.Name, newParquetRow(t.Columns)),
-			parquet.Compression(&parquet.Zstd), parquet.CreatedBy("meshsim", r.Header.Meshsim, ""),
+			parquet.Compression(&parquet.Zstd), parquet.DataPageVersion(1), parquet.CreatedBy("meshsim", r.Header.Meshsim, ""),
 			parquet.KeyValueMetadata("meshsim.scenario", r.Header.Scenario),
 			parquet.KeyValueMetadata("meshsim.seed", strconv.FormatUint(uint64(r.Header.Seed), 10))),
 		columns: t.Columns, batch: make([][]parquet.Value, len(t.Columns)), filled: make([]int, len(t.Columns)),
@@ -141,17 +141,19 @@ func (c parquetColumn) Name() string { return c.name }
 // Value is for rows that are Go values, of which there are none.
 func (c parquetColumn) Value(reflect.Value) reflect.Value { return reflect.Value{} }
 
+// newParquetRow uses only plain and dictionary encoding. The delta encodings are smaller,
+// but fastparquet refuses or misreads them.
 func newParquetRow(columns []Column) parquetRow {
 	word := parquet.Encoded(parquet.String(), &parquet.RLEDictionary)
 	nodes := map[Type]parquet.Node{
-		Integer: parquet.Encoded(parquet.Int(64), &parquet.DeltaBinaryPacked), Boolean: parquet.Leaf(parquet.BooleanType), Text: word,
+		Integer: parquet.Int(64), Boolean: parquet.Leaf(parquet.BooleanType), Text: word,
 		Real: parquet.Leaf(parquet.DoubleType), Integers: parquet.List(parquet.Int(64)), Texts: parquet.List(word),
 	}
 	r := parquetRow{Group: parquet.Group{}}
 	for _, c := range columns {
 		node := nodes[c.Type]
 		if c.Name == "id" { // seldom twice the same
-			node = parquet.String()
+			node = parquet.Encoded(parquet.String(), &parquet.Plain)
 		}
 		r.Group[c.Name] = parquet.Optional(node)
 		r.fields = append(r.fields, parquetColumn{r.Group[c.Name], c.Name})
