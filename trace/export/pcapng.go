@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"strings"
 
 	"meshsim/sim"
 	"meshsim/trace"
@@ -33,7 +34,6 @@ const (
 	tagSource    = 20
 	tagTarget    = 21
 	tagProtocol  = 33 // text of Wireshark's column "Protocol"
-	tagInfo      = 36 // text of its column "Info"
 
 	inbound  = 1
 	outbound = 2
@@ -42,7 +42,7 @@ const (
 // pcapng writes what the links of each node carried: a packet for every copy that a link
 // took, at its sender, and for every copy that came, at its receiver; and one with a
 // comment for every copy that was dropped, where it was. The packet is the event's line in
-// a trace, which Wireshark takes apart as JSON. Nodes are interfaces, and have an address
+// a trace, which Wireshark takes apart as JSON, after a MIME header. Nodes are interfaces, and have an address
 // each, as Wireshark knows no other names.
 type pcapng struct {
 	w     io.Writer
@@ -123,16 +123,17 @@ func (p *pcapng) packet(e *trace.Event, direction uint32, comment string) {
 	if direction == inbound {
 		from, to = to, from
 	}
-	p.data = appendTag(p.data[:0], tagDissector, "json")
+	p.data = appendTag(p.data[:0], tagDissector, "imf")
 	p.data = appendTag(p.data, tagProtocol, e.Type)
-	p.data = appendTag(p.data, tagInfo, trace.Words(p.names, e))
 	if from != sim.NoNode {
 		p.data = appendTag(p.data, tagSource, string(address(from)))
 	}
 	if to != sim.NoNode {
 		p.data = appendTag(p.data, tagTarget, string(address(to)))
 	}
-	p.data = p.lines.Append(append(p.data, 0, 0, 0, 0), e)
+	p.data = append(p.data, 0, 0, 0, 0) // end of the tags
+	p.data = appendMIMEHeader(p.data, trace.Words(p.names, e))
+	p.data = p.lines.Append(p.data, e)
 
 	p.begin(enhancedPacket)
 	at := uint64(p.epoch) + uint64(e.T)
@@ -146,6 +147,17 @@ func (p *pcapng) packet(e *trace.Event, direction uint32, comment string) {
 	p.option(optionFlags, string(binary.LittleEndian.AppendUint32(nil, direction)))
 	p.end()
 }
+
+// appendMIMEHeader appends a header whose subject Wireshark shows in the Info column. The
+// exported PDU's own tag for that column is unknown to Wireshark 4.0. That version also
+// dissects the body only if the content type has a parameter.
+func appendMIMEHeader(b []byte, subject string) []byte {
+	b = append(b, "Subject: "...)
+	b = append(b, oneLine.Replace(subject)...)
+	return append(b, "\r\nContent-Type: application/json; charset=utf-8\r\n\r\n"...)
+}
+
+var oneLine = strings.NewReplacer("\r", " ", "\n", " ")
 
 // appendTag appends a tag of an exported PDU. Its length counts the padding.
 func appendTag(b []byte, tag uint16, value string) []byte {
