@@ -4,7 +4,6 @@ Called by .ci/exports with the folder of the program, in which it works.
 """
 
 import ast
-import importlib
 import json
 import os
 import re
@@ -23,7 +22,8 @@ PAGE = (HERE.parent / "docs" / "exports.md").read_text(encoding="utf-8")
 
 # Ids that CSV, HTML, SQL, DOT or XML could take for more than text. A scenario
 # refuses line breaks, a trace of another program may have them.
-HOSTILE = ["=1+1", "<script>alert(1)</script>", '"; --', "back\\N"]
+HOSTILE = ["=1+1", "<script>alert(1)</script>", '"; --', "NA", "x;=2+2;"]
+HOSTILE += ["back\\N"]
 HOSTILE += ["two\nlines"]
 SCENARIO = """version = 1
 name = "hostile"
@@ -111,6 +111,28 @@ def check_packets(trace: str) -> None:
     same(f"{len(want)} packets in tshark", read.splitlines(), want)
 
 
+def check_wireshark() -> None:
+    """The Info column describes each packet, and the page's filters work."""
+    cut = ["--from-time", "9s", "--to-time", "11s"]
+    run("meshsim", "export", "abilene-partition", *cut, "-o", "cut.pcapng")
+
+    def column(name: str, *options: str) -> list[str]:
+        fields = ["-T", "fields", "-e", name]
+        read = run("tshark", "-r", "cut.pcapng", *fields, *options)
+        return read.splitlines()
+
+    infos = column("_ws.col.Info")
+    types = [name.split("/")[0] for name in column("_ws.col.Protocol")]
+    vague = [info for info, name in zip(infos, types) if name not in info]
+    same("Info columns without the message type", vague, [])
+    table = PAGE.split("| display filter |")[1].split("\n\n")[0]
+    filters = re.findall(r"^\| `(.+?)` \|", table, re.M)
+    same("filters on the page", len(filters), 4)
+    for text in filters:
+        shown = len(column("frame.number", "-Y", text))
+        same(f"{text} shows some packets", 0 < shown < len(infos), True)
+
+
 def check_tables(trace: str) -> None:
     """DuckDB reads the same from Parquet and CSV, and what the trace has."""
     lists = ["path", "voices", "because"]
@@ -135,8 +157,12 @@ def check_tables(trace: str) -> None:
     queries += [
         "SELECT event_type, count(*) FROM 'events.parquet' GROUP BY 1",
         "SELECT seq, node, path FROM 'events.parquet' ORDER BY seq",
+        "SELECT DISTINCT unnest(string_split(encodings, ', '))"
+        f" FROM parquet_metadata({[t + '.parquet' for t in tables]})",
     ]
-    *differences, kinds, paths = sql(*queries)
+    *differences, kinds, paths, encodings = sql(*queries)
+    others = {e for [e] in encodings} - {"PLAIN", "RLE", "RLE_DICTIONARY"}
+    same("encodings that fastparquet may not read", others, set())
     none = [[["0"]]] * len(differences)
     same(f"{len(tables)} tables in Parquet and CSV", differences, none)
     events = events_of(trace)
@@ -191,16 +217,17 @@ def check_timeline(trace: str) -> None:
 
 def check_hostile() -> None:
     """Ids stay what they are, whatever a format could take them for."""
-    nodes = "".join(f"[[node]]\nid = {json.dumps(n)}\n" for n in HOSTILE[:4])
-    pairs = list(zip(HOSTILE[:4], HOSTILE[1:4] + HOSTILE[:1]))
+    ids = HOSTILE[:-1]
+    nodes = "".join(f"[[node]]\nid = {json.dumps(n)}\n" for n in ids)
+    pairs = list(zip(ids, ids[1:] + ids[:1]))
     links = "".join(f"[[links]]\nbetween = {json.dumps(p)}\n" for p in pairs)
     Path("hostile.toml").write_text(SCENARIO + nodes + links, encoding="utf-8")
     run("meshsim", "run", "hostile.toml", "--trace", "scenario.jsonl")
     text = Path("scenario.jsonl").read_text(encoding="utf-8")
     text = text.replace(json.dumps("back\\N"), json.dumps("two\nlines"))
     Path("hostile.jsonl").write_text(text, encoding="utf-8")
-    check_ids("scenario.jsonl", HOSTILE[:4])
-    check_ids("hostile.jsonl", HOSTILE[:3] + HOSTILE[4:])
+    check_ids("scenario.jsonl", ids)
+    check_ids("hostile.jsonl", ids[:-1] + HOSTILE[-1:])
 
 
 def check_ids(trace: str, names: list[str]) -> None:
@@ -218,6 +245,13 @@ def check_ids(trace: str, names: list[str]) -> None:
     same(f"{trace}: ids in Parquet", sorted(n for [n] in typed), want)
     same(f"{trace}: formulas in CSV", marked, [])
     same(f"{trace}: ids in CSV", sorted(n for [n] in stripped), want)
+    pieces = re.split(r"[;\t\n]", Path("ids.csv").read_text(encoding="utf-8"))
+    formulas = [p for p in pieces if re.match(r'"*[=+@-]', p)]
+    same(f"{trace}: formulas in CSV split at ;", formulas, [])
+    options = ["--table", "nodes", "--exact"]
+    run("meshsim", "export", trace, "-o", "exact.csv", *options)
+    in_pandas = answer('set(read("exact.csv")["node"])')
+    same(f"{trace}: ids in pandas", in_pandas, set(want))
     graph = nx.read_graphml("ids.graphml")
     same(f"{trace}: ids in networkx", sorted(graph), want)
     drawn = xml.etree.ElementTree.fromstring(run("dot", "-Tsvg", "ids.dot"))
@@ -232,10 +266,11 @@ def check_ids(trace: str, names: list[str]) -> None:
 
 def answer(python: str) -> Any:
     """Value of the last expression of an example."""
-    *first, last = ast.parse(python).body
+    prelude = re.findall(r"```python\n(import .+?)```", PAGE, re.S)[0]
+    *first, last = ast.parse(prelude + python).body
     if not isinstance(last, ast.Expr):
         sys.exit(f"an example ends without an answer:\n{python}")
-    names = {"np": importlib.import_module("numpy"), "pd": pd, "json": json}
+    names: dict[str, Any] = {}
     exec(compile(ast.Module(first, []), "example", "exec"), names)
     return eval(compile(ast.Expression(last.value), "example", "eval"), names)
 
@@ -319,6 +354,7 @@ def main() -> None:
     check_hostile()
     print("-- docs/exports.md")
     check_questions()
+    check_wireshark()
     check_metrics("torus-gossip")
     check_metrics("abilene-partition", "--set", "routing.strategy=flood")
 

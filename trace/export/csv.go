@@ -4,6 +4,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -35,7 +36,7 @@ type csvTable struct {
 func newCSV(w io.Writer, t *Table, exact bool) *csvTable {
 	c := &csvTable{w: csv.NewWriter(w), columns: t.Columns, record: make([]string, len(t.Columns)), exact: exact}
 	for i, column := range t.Columns {
-		c.record[i] = column.Name
+		c.record[i] = c.text(column.Name)
 	}
 	c.endRow()
 	return c
@@ -64,20 +65,24 @@ func (c *csvTable) endRow() {
 	clear(c.record)
 }
 
-// text is a text as a spreadsheet shows it without running it.
+// text returns s in a form that spreadsheets show without running it.
 func (c *csvTable) text(s string) string {
-	if c.exact || !isFormula(s) {
+	if c.exact || !hasFormula(s) {
 		return s
 	}
 	c.marked++
-	return "'" + s
+	return formula.ReplaceAllString(s, "$1'$2")
 }
 
-// isFormula reports whether a spreadsheet could take a text for a formula. One that has
-// an apostrophe before that counts too, so that it can be told from one that got it here.
-func isFormula(s string) bool {
-	s = strings.TrimLeft(s, "'")
-	return s != "" && strings.ContainsRune("=+-@\t\r", rune(s[0]))
+// formula matches the start of a formula wherever a spreadsheet may begin a cell. One that
+// splits at semicolons or tabs sees our quotes in the middle of its cells and ignores them,
+// so quoting does not help. Apostrophes of the text itself are matched too, which makes
+// the added one removable. docs/exports.md has the inverse.
+var formula = regexp.MustCompile(`(^|[;\t\r\n])(['"]*[=+@-])`)
+
+// hasFormula reports whether formula matches s. Most cells are decided without it.
+func hasFormula(s string) bool {
+	return s != "" && (strings.IndexByte(`=+@-'"`, s[0]) >= 0 || strings.ContainsAny(s, ";\t\r\n")) && formula.MatchString(s)
 }
 
 func (c *csvTable) list(v cell) string {
@@ -95,7 +100,11 @@ func (c *csvTable) list(v cell) string {
 		b = trace.AppendJSONString(b, s)
 	}
 	c.scratch = append(b, ']')
-	return string(c.scratch)
+	list := string(c.scratch)
+	if !c.exact && hasFormula(list) {
+		return strings.ReplaceAll(list, ";", `\u003b`) // the same value in JSON
+	}
+	return list
 }
 
 func (c *csvTable) close() error {
@@ -107,5 +116,5 @@ func (c *csvTable) notes() []string {
 	if c.marked == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("cells that begin with = + - or @ got an apostrophe, so that no spreadsheet runs them: %d; --exact leaves them as they are", c.marked)}
+	return []string{fmt.Sprintf("cells with = + - or @ at the start, or after a semicolon, tab or line break, got an apostrophe, so that no spreadsheet runs them: %d; --exact leaves them as they are", c.marked)}
 }

@@ -53,12 +53,22 @@ func TestHostileNamesInCSV(t *testing.T) {
 }
 
 func TestFormulas(t *testing.T) {
-	for s, want := range map[string]bool{
-		"": false, "a": false, "a=1": false, "'": false, "'a": false, " =1": false, "5": false,
-		"=1": true, "+1": true, "-": true, "@a": true, "\ta": true, "\ra": true, "'=1": true, "''=1": true,
+	for s, want := range map[string]string{
+		"": "", "a": "a", "a=1": "a=1", "'": "'", "'a": "'a", " =1": " =1", "5": "5", "a;b": "a;b", "a-b": "a-b",
+		"=1": "'=1", "+1": "'+1", "-": "'-", "@a": "'@a", "'=1": "''=1", "\t=1": "\t'=1", "\r=1": "\r'=1",
+		"x;=2+2": "x;'=2+2", "x\t@a": "x\t'@a", "x\n-1": "x\n'-1", `x;"=1"`: `x;'"=1"`, "=1;;'+2": "'=1;;''+2",
 	} {
-		assert.Equal(t, want, isFormula(s), "%q", s)
+		assert.Equal(t, want, new(csvTable).text(s), "%q", s)
 	}
+}
+
+func TestFormulasInHeadersAndLists(t *testing.T) {
+	var out strings.Builder
+	c := newCSV(&out, &Table{Columns: []Column{{Name: "a;=1", Type: Texts}}}, false)
+	c.cell(0, cell{texts: []string{"x;=2+2;"}})
+	c.endRow()
+	require.NoError(t, c.close())
+	assert.Equal(t, [][]string{{"a;'=1"}, {`["x\u003b=2+2\u003b"]`}}, records(t, out.String()))
 }
 
 func TestHostileNamesInParquet(t *testing.T) {
@@ -138,6 +148,7 @@ func TestHostileNamesInPcapng(t *testing.T) {
 				comments = append(comments, comment)
 			}
 			assert.True(t, bytes.Contains(body, []byte(`"event_type":"envelope_`)))
+			assert.Regexp(t, `Subject: [^\r\n]+\r\nContent-Type: `, string(body), "a name does not end the subject")
 		}
 		b = b[length:]
 	}
