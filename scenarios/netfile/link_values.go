@@ -288,7 +288,7 @@ func (b *builder) quality(a attribute, m meaning) (v values, ok bool) {
 			return v, false
 		}
 		n = int64(math.Floor(float64(float64(one)/times) + 0.5))
-	case n > one && bare && n <= 100*one:
+	case n > one && bare && m.unit == 0 && n <= 100*one:
 		n /= 100
 		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit, and is above 1; a percentage is taken"})
 	}

@@ -44,6 +44,27 @@ func TestValuesOfLinks(t *testing.T) {
 	})
 }
 
+func TestUnitsInNames(t *testing.T) {
+	var readings []reading
+	for want, names := range map[string][]string{
+		"5000000ppb":   {"loss_pct", "loss pct", "LossPct", "losspct", "LOSS_PCT", "pct_loss", "% loss", "loss_perc", "loss_pc", "loss (%)", "loss ％", "packet-loss-percentage", "Loss in percent"},
+		"500000ppb":    {"loss (‰)", "loss per mille"},
+		"500ppb":       {"loss_ppm"},
+		"500000000ppb": {"loss_fraction"},
+		"500ns":        {"latencyus", "Latency in µs"},
+	} {
+		for _, name := range names {
+			readings = append(readings,
+				reading{name, CSV, "source,target,direction," + name + "\na,b,forward,0.5\n", "a>b " + want, ""},
+				reading{name, DOT, `digraph { a -> b ["` + name + `"=0.5] }`, "a>b " + want, ""})
+		}
+	}
+	for _, name := range []string{"delays", "min_latency", "loss_db"} {
+		readings = append(readings, reading{name, DOT, "digraph { a -> b [" + name + "=0.5] }", "a>b", name})
+	}
+	checkReadings(t, readings)
+}
+
 func TestFractionsOfAnUplink(t *testing.T) {
 	network, _ := parse(DOT, []byte("graph { a [uplink=0.25 downlink=2.5] }"), 100, 100)
 	assert.Equal(t, Node{ID: "a", Uplink: 250_000, Downlink: 2_500_000}, network.Nodes[0])

@@ -30,8 +30,9 @@ var quantities = map[key]quantity{
 
 var timeUnits = map[string]int64{
 	"ns": 1, "nsec": 1, "nanoseconds": 1, "us": 1e3, "µs": 1e3, "μs": 1e3, "usec": 1e3, "microseconds": 1e3,
-	"ms": 1e6, "msec": 1e6, "msecs": 1e6, "millisecond": 1e6, "milliseconds": 1e6,
-	"s": 1e9, "sec": 1e9, "secs": 1e9, "second": 1e9, "seconds": 1e9, "min": 60e9, "h": 3600e9,
+	"ms": 1e6, "msec": 1e6, "msecs": 1e6, "millisecond": 1e6, "milliseconds": 1e6, "millis": 1e6,
+	"s": 1e9, "sec": 1e9, "secs": 1e9, "second": 1e9, "seconds": 1e9,
+	"min": 60e9, "mins": 60e9, "minutes": 60e9, "h": 3600e9, "hours": 3600e9,
 }
 
 // timeUnit is a unit of time in ns.
@@ -42,10 +43,16 @@ func timeUnit(name string) (size int64, known bool) {
 
 // shareUnit is a unit of a share in billionths.
 func shareUnit(name string) (size int64, known bool) {
-	switch strings.ToLower(name) {
-	case "%", "percent", "pct", "prozent":
+	switch strings.ToLower(strings.ReplaceAll(name, " ", "")) {
+	case "%", "percent", "percents", "percentage", "perc", "pct", "pc", "pcnt", "prozent":
 		return int64(sim.One) / 100, true
-	case "share", "ratio", "fraction":
+	case "‰", "permille", "permil", "permill", "promille", "perthousand":
+		return int64(sim.One) / 1000, true
+	case "‱", "permyriad":
+		return int64(sim.One) / 10_000, true
+	case "ppm":
+		return int64(sim.One) / 1_000_000, true
+	case "share", "ratio", "fraction", "frac", "probability", "prob":
 		return int64(sim.One), true
 	}
 	return 0, false

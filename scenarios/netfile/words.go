@@ -57,7 +57,7 @@ var nodeWords = []word{
 var linkWords = []word{
 	{latency, "latency delay owd onewaydelay onewaylatency meanlatency owlt", "time from end to end, one way"},
 	{roundTrip, "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean", "time there and back, of which a link takes half"},
-	{loss, "loss packetloss lossrate plr losspct", "share of packets that is lost"},
+	{loss, "loss packetloss lossrate plr", "share of packets that is lost"},
 	{quality, "tq quality linkquality deliveryratio pdr prr", "share of packets that arrives"},
 	{etx, "etx", "expected transmissions: one in so many packets arrives"},
 	{bandwidth, "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput", "what the link carries"},
@@ -153,22 +153,42 @@ func meaningOfParts(of owner, parts []string) meaning {
 			return meaning{key: unitOf, of: m.key}
 		}
 	}
-	for last := len(parts) - 1; last > 0 && last >= len(parts)-3; last-- {
-		k := dictionary[of][joined(parts[:last])]
+	return meaningWithUnit(of, parts)
+}
+
+// meaningWithUnit reads a name that consists of a keyword and a unit: loss_pct, losspct,
+// "Latency in ms". The unit of a fraction may also come first, as in "% loss"; other units may
+// not, since min_latency is not in minutes.
+func meaningWithUnit(of owner, parts []string) meaning {
+	name := strings.Join(parts, "")
+	lastWord := ""
+	if len(parts) > 1 {
+		lastWord = parts[len(parts)-1]
+	}
+	for cut := len(name) - 1; cut > 0; cut-- {
+		before, after := strings.ToLower(name[:cut]), name[cut:]
+		if size, known := shareUnit(before); known {
+			if k := dictionary[of][strings.ToLower(after)]; k == loss || k == quality {
+				return meaning{key: k, unit: size}
+			}
+		}
+		k := dictionary[of][strings.TrimSuffix(before, "in")]
 		q, measured := quantities[k]
-		if !measured {
+		if !measured || len(after) == 1 && after != lastWord { // delays are not in seconds
 			continue
 		}
-		unit := strings.Join(parts[last:], "")
-		if per, ok := strings.CutSuffix(unit, "s"); ok && parts[len(parts)-1] == "s" && q.want == rateQuantity.want {
-			unit = per + "/s" // MB/s, whose stroke is gone
+		if lastWord == "s" && q.want == rateQuantity.want {
+			after = strings.TrimSuffix(after, "s") + "/s" // MB/s, whose slash is gone
 		}
-		if size, known := q.unit(unit); known {
+		if size, known := q.unit(after); known {
 			return meaning{key: k, unit: size}
 		}
 	}
 	return meaning{}
 }
+
+// unitSigns are the signs that stand for a unit in a name.
+var unitSigns = map[rune]string{'%': "percent", '％': "percent", '٪': "percent", '‰': "permille", '‱': "permyriad"}
 
 // fixedUnits are those of words that have one by the document of their format:
 // LinkSpeedRaw of the Internet Topology Zoo, the KiB/s of Shadow 1, and the one-way light
@@ -196,9 +216,9 @@ func wordsOf(name string) []string {
 	}
 	for _, r := range name {
 		switch {
-		case r == '%':
+		case unitSigns[r] != "":
 			end()
-			parts = append(parts, "percent")
+			parts = append(parts, unitSigns[r])
 		case !unicode.IsLetter(r) && !unicode.IsDigit(r):
 			end()
 		default:
