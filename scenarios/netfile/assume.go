@@ -12,13 +12,14 @@ type Assumptions struct {
 	Encoding string   // of the text
 	Columns  []string // of a table without a header
 	Decimal  string   // "comma" or "point"; "" as the table looks
+	Dates    string   // "dmy" or "mdy": the order in dates such as 01/02/2026; "" if not given
 	units    map[key]string
 	names    map[string]string // attributes to read as others
 }
 
 // AssumptionHelp says what ParseAssumptions takes.
 const AssumptionHelp = `latency=ms, loss=percent, bandwidth=Mbit/s or another unit of bare numbers; NAME=WORD to read an attribute as another, such as weight=latency_ms; ` +
-	`columns=source;target;latency, decimal=comma, encoding=NAME`
+	`columns=source;target;latency, decimal=comma, dates=dmy, encoding=NAME`
 
 // ParseAssumptions reads words such as loss=percent. problem is that of word i.
 func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
@@ -38,6 +39,12 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 			continue
 		case "columns":
 			a.Columns = strings.FieldsFunc(value, func(r rune) bool { return r == ';' || r == ',' || r == '|' })
+			continue
+		case "dates":
+			if value != "dmy" && value != "mdy" {
+				return a, i, fmt.Sprintf("has %q for the order of day and month; allowed: dmy mdy", value)
+			}
+			a.Dates = value
 			continue
 		case "decimal":
 			if value != "comma" && value != "point" {

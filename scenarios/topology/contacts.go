@@ -46,6 +46,8 @@ type planner struct {
 	spans map[[2]int][]span // by direction
 
 	borrowed map[borrowing]bool // that were noted
+	text     string             // of the file
+	calendar *calendar          // nil until a date or clock time is read
 }
 
 // span is one contact, as a line gives it.

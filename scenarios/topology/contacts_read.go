@@ -14,9 +14,9 @@ import (
 var contactColumns = []column{
 	{Name: "source", Also: append([]string{"src", "from"}, netfile.EndNames(0)...), Required: true},
 	{Name: "target", Also: append([]string{"destination", "dst", "dest", "to"}, netfile.EndNames(1)...), Required: true},
-	{Name: "start", Also: []string{"start_time", "begin"}, Required: true}, {Name: "end", Also: []string{"end_time", "stop"}, Required: true},
+	{Name: "start", Also: []string{"start_time", "begin", "start_date", "start_utc", "start_time_utc"}, Required: true}, {Name: "end", Also: []string{"end_time", "stop", "stop_time", "end_date", "end_utc", "end_time_utc"}, Required: true},
 	{Name: "latency", Also: []string{"latency_ms", "latency_s", "latency_us", "delay", "delay_ms", "delay_s", "owlt"}}, {Name: "loss", Also: []string{"packet_loss"}},
-	{Name: "bandwidth", Also: []string{"rate"}}, {Name: "queue"}, {Name: "direction"},
+	{Name: "bandwidth", Also: []string{"rate"}}, {Name: "queue"}, {Name: "direction"}, {Name: "date", Also: []string{"day"}},
 }
 
 // PlanFormats are the formats of contact plans, as messages name them.
@@ -28,7 +28,7 @@ func (p *planner) read() {
 	if !ok {
 		return
 	}
-	p.file = file
+	p.file, p.text = file, text
 	switch first := FirstLine(text); {
 	case strings.HasPrefix(first, "{"):
 		p.readHDTN(text)
@@ -89,8 +89,7 @@ func (p *planner) row(row *csvRow) {
 		}
 	}
 	at := span{end: forever}
-	row.planTime("start", &at.start)
-	row.planTime("end", &at.end)
+	p.readTimes(row, &at)
 	ids := [2]string{p.nodeID(row, "source"), p.nodeID(row, "target")}
 	both := row.both()
 	at.values = p.valuesOf(row)
