@@ -197,7 +197,7 @@ func (r *resolver) member(node *ast.Node, m *ast.MemberNode, inner *ast.CallNode
 // arguments are passed to its function at each evaluation.
 func (r *resolver) call(node *ast.Node, c *call, inner *ast.CallNode) {
 	if len(inner.Arguments) != len(c.of) {
-		r.fail(inner, "%s takes %d names, not %d", c.name, len(c.of), len(inner.Arguments))
+		r.fail(inner, "%s takes %d names, not %d%s", c.name, len(c.of), len(inner.Arguments), directionHint(c, inner))
 		return
 	}
 	r.callWith(node, &name{call: c, unit: c.unit, chance: chanceOfCall(c)}, inner)

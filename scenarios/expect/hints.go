@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/file"
 )
 
@@ -70,6 +71,20 @@ func spelling(at *file.Error, text string) string {
 	}
 	if at.Message == "literal not terminated" {
 		return "a quote is missing"
+	}
+	return ""
+}
+
+// directionHint explains a call such as link('a–b'). That name stands for both directions, and
+// checking only one of them could pass a run that should fail.
+func directionHint(c *call, inner *ast.CallNode) string {
+	if len(c.of) != 2 || len(inner.Arguments) != 1 {
+		return ""
+	}
+	if s, ok := inner.Arguments[0].(*ast.StringNode); ok {
+		if a, b, ok := strings.Cut(s.Value, "–"); ok {
+			return fmt.Sprintf(": write %s('%s', '%s') for one direction", c.name, strings.TrimSpace(a), strings.TrimSpace(b))
+		}
 	}
 	return ""
 }

@@ -122,13 +122,19 @@ func NodeID(text string) (id string, bare bool) {
 
 func printable(text string) string {
 	if strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
-		text = strings.ReplaceAll(text, "\u200D", "") // joins emoji, and has no width
-		text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }), " ")
+		text = strings.Join(strings.FieldsFunc(text, unprintable), " ")
+		// At either end of a name, a joiner joins nothing and would make an invisible difference.
+		text = strings.TrimFunc(text, func(r rune) bool { return r == ' ' || unicode.Is(unicode.Join_Control, r) })
 	}
 	if strings.Contains(text, "->") {
 		text = strings.ReplaceAll(text, "->", "→")
 	}
 	return strings.TrimSpace(text)
+}
+
+// unprintable is schema.Unprintable, which this package may not import.
+func unprintable(r rune) bool {
+	return !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) && (r < 0xE0020 || r > 0xE007F)
 }
 
 // bareNumber is the numbers of TOML, and those of other formats that begin or end

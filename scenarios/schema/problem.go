@@ -61,7 +61,12 @@ func OneLine(s string) string {
 	return b.String()
 }
 
-func Unprintable(c rune) bool { return !unicode.IsPrint(c) }
+// Unprintable reports whether a character has no place in a name. The zero-width joiner and
+// non-joiner are part of emoji and of Persian and Indic spelling, and tags are part of flags.
+func Unprintable(c rune) bool {
+	const firstTag, lastTag = 0xE0020, 0xE007F
+	return !unicode.IsPrint(c) && !unicode.Is(unicode.Join_Control, c) && (c < firstTag || c > lastTag)
+}
 
 // Errors are all errors of a scenario, sorted by place.
 type Errors []Problem

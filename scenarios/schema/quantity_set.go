@@ -161,7 +161,7 @@ func parseLinkSet(raw any) (LinkSet, error) {
 	for i, entry := range list {
 		switch v := entry.(type) {
 		case string:
-			if !strings.Contains(v, "-") {
+			if !strings.ContainsAny(v, "-–→") {
 				return nil, fmt.Errorf("entry %d names no link", i)
 			}
 			set[i] = v

@@ -63,7 +63,7 @@ func (m *Mesh) ResolveParts(words []string) (nodes []int, links [][2]int, err er
 		}
 		ends, problem := m.ResolveLink(word)
 		switch {
-		case problem != "" && !strings.Contains(word, "-"):
+		case problem != "" && !strings.ContainsAny(word, "-–→"):
 			errs = append(errs, fmt.Errorf("%q is neither a node nor a link of this mesh%s", schema.Shorten(word), m.Suggest(word)))
 		case problem != "":
 			errs = append(errs, fmt.Errorf("%q %s", schema.Shorten(word), problem))

@@ -202,8 +202,8 @@ func (m *Mesh) CheckLinks(r *schema.Report, path string, set schema.LinkSet) (en
 	return ends
 }
 
-// ResolveLink parses "a->b", "a<->b", "a--b" or "a-b". Ids may contain hyphens, so the last
-// two are split where both sides are nodes.
+// ResolveLink parses "a->b", "a<->b", "a--b", "a-b", and the "a–b" and "a→b" of our own output. Ids
+// may contain the marks of the last four, so these are split where both sides are nodes.
 func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 	const allowed = `allowed: "a->b" (one way), "a-b" (both ways)`
 	if a, b, ok := strings.Cut(text, "<->"); ok {
@@ -213,32 +213,32 @@ func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 		return m.linkedDirections([][2]string{{a, b}}, false)
 	}
 	var cuts [][2]string
+	both := true
 	for i := range len(text) {
-		if text[i] != '-' {
-			continue
-		}
-		for _, mark := range []string{"--", "-"} {
+		for _, mark := range []string{"--", "-", "–", "→"} {
 			if rest, ok := strings.CutPrefix(text[i:], mark); ok {
 				a, b := strings.TrimSpace(text[:i]), strings.TrimSpace(rest)
 				_, knowsA := m.Lookup(a)
 				_, knowsB := m.Lookup(b)
 				if knowsA && knowsB {
-					cuts = append(cuts, [2]string{a, b})
+					cuts, both = append(cuts, [2]string{a, b}), mark != "→"
 				}
 			}
 		}
 	}
 	switch len(cuts) {
 	case 0:
-		if a, b, ok := strings.Cut(text, "-"); ok && strings.Count(text, "-") == 1 {
-			return m.linkedDirections([][2]string{{a, b}}, true) // reports which end is unknown
+		for _, mark := range []string{"→", "–", "-"} {
+			if a, b, _ := strings.Cut(text, mark); strings.Count(text, mark) == 1 {
+				return m.linkedDirections([][2]string{{a, b}}, true) // reports which end is unknown
+			}
 		}
-		if m.NodesOpen && strings.Contains(text, "-") {
+		if m.NodesOpen && strings.ContainsAny(text, "-–→") {
 			return nil, ""
 		}
 		return nil, "names no two nodes; " + allowed
 	case 1:
-		return m.linkedDirections(cuts, true)
+		return m.linkedDirections(cuts, both)
 	}
 	return nil, `can be read in several ways; allowed: a pair ["a", "b"] or "a<->b"`
 }

@@ -139,7 +139,7 @@ func removeName(v reflect.Value, id string) (emptied bool) {
 
 // endsAt reports whether an entry of a LinkSet names a link of the node.
 func endsAt(link, id string) bool {
-	for _, mark := range []string{"<->", "->", "--", "-"} {
+	for _, mark := range []string{"<->", "->", "→", "–", "--", "-"} {
 		if a, b, ok := strings.Cut(link, mark); ok && (strings.TrimSpace(a) == id || strings.TrimSpace(b) == id) {
 			return true
 		}
