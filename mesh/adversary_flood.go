@@ -13,7 +13,8 @@ import (
 // No evidence exposes it: no rule limits how much a node may send.
 type Flooder struct {
 	adversary
-	rate   uint64 // messages per 10⁹ s
+	rate   uint64 // messages per period
+	period uint64 // in nanoseconds
 	number uint64 // of the next message, from 0
 }
 
@@ -27,7 +28,12 @@ const rateUnit = 1e18
 
 // NewFlooder makes a node send rate messages per 10⁹ s, 1 … 10¹⁸.
 func NewFlooder(r *Router, when Span, rate uint64) *Flooder {
-	return &Flooder{adversary: newAdversary(r, when), rate: rate}
+	return NewFlooderPer(r, when, rate, rateUnit)
+}
+
+// NewFlooderPer makes a node send rate messages per period, which is in nanoseconds.
+func NewFlooderPer(r *Router, when Span, rate, period uint64) *Flooder {
+	return &Flooder{adversary: newAdversary(r, when), rate: rate, period: period}
 }
 
 // Step implements Node.
@@ -50,14 +56,14 @@ func (a *Flooder) Step(now clock.Time, in *Input, out *Outbox) {
 // dueAt returns when a message is due. It is computed from the start, so rounding
 // errors don't add up.
 func (a *Flooder) dueAt(number uint64) clock.Time {
-	return a.From + clock.Time(sim.ScaleHalfUp(number, rateUnit, a.rate))
+	return a.From + clock.Time(sim.ScaleHalfUp(number, a.period, a.rate))
 }
 
 // wakeForNext sets the timer for the first message that is due at from or later.
 func (a *Flooder) wakeForNext(now, from clock.Time, out *Outbox) {
 	a.number = 0
 	if from > a.From { // start one early, since both divisions round
-		a.number = max(1, sim.ScaleHalfUp(uint64(from-a.From), a.rate, rateUnit)) - 1
+		a.number = max(1, sim.ScaleHalfUp(uint64(from-a.From), a.rate, a.period)) - 1
 	}
 	for a.dueAt(a.number) < from {
 		a.number++

@@ -85,7 +85,8 @@ func (b *Builder) adversary(r *mesh.Router, env world.NodeEnv) mesh.Node {
 	case schema.Delay:
 		return mesh.NewDelayer(r, when, k.By)
 	case schema.Flood:
-		return mesh.NewFlooder(r, when, uint64(k.Rate))
+		period, messages := k.Rate.Gap()
+		return mesh.NewFlooderPer(r, when, messages, period)
 	case schema.Replay:
 		return mesh.NewReplayer(r, when)
 	case schema.Lie:

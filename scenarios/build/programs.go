@@ -21,14 +21,28 @@ import (
 // Exec returns the program of a node and its arguments, nil if it has none, and whether it
 // runs above the built-in node. key is the table in which the scenario names the program.
 func Exec(s *schema.Scenario, id string) (command []string, app bool, key string) {
-	command, mode, key := s.NodeDefaults.Exec, s.NodeDefaults.Mode, "node_defaults"
-	if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.ID == id }); i >= 0 {
-		overrideWith(&mode, s.Nodes[i].Mode)
-		if s.Nodes[i].Exec != nil {
-			command, key = s.Nodes[i].Exec, schema.ElementPath("node", i)
+	return ExecIndex(s)(id)
+}
+
+// ExecIndex returns Exec for one scenario. Use it for many nodes: it reads the [[node]] tables
+// only once.
+func ExecIndex(s *schema.Scenario) func(id string) (command []string, app bool, key string) {
+	tables := map[string]int{}
+	for i := range slices.Backward(s.Nodes) {
+		if n := &s.Nodes[i]; n.Exec != nil || n.Mode != nil {
+			tables[n.ID] = i
 		}
 	}
-	return command, mode == "app", key
+	return func(id string) ([]string, bool, string) {
+		command, mode, key := s.NodeDefaults.Exec, s.NodeDefaults.Mode, "node_defaults"
+		if i, ok := tables[id]; ok {
+			overrideWith(&mode, s.Nodes[i].Mode)
+			if s.Nodes[i].Exec != nil {
+				command, key = s.Nodes[i].Exec, schema.ElementPath("node", i)
+			}
+		}
+		return command, mode == "app", key
+	}
 }
 
 // HasPrograms reports whether any node may have a program.
@@ -48,8 +62,9 @@ func Programs(s *schema.Scenario) ([]string, error) {
 	}
 	var commands []string
 	nodes := map[string][]string{}
+	exec := ExecIndex(full)
 	for _, n := range m.Nodes {
-		if command, _, _ := Exec(full, n.ID); len(command) > 0 {
+		if command, _, _ := exec(n.ID); len(command) > 0 {
 			text := strings.Join(command, " ")
 			if nodes[text] == nil {
 				commands = append(commands, text)
@@ -109,8 +124,9 @@ func (b *Builder) readPrograms() error {
 		Names: names, Epoch: b.Scenario.Epoch, MaxHops: int(b.Scenario.Routing.MaxHops), Codec: b.wire,
 		Dir: b.Scenario.Origin().ExecDir(), Stop: b.Options.Stop, Print: b.Options.OnStderr, Answers: answers,
 	})
+	exec := ExecIndex(b.Scenario)
 	for i, name := range names {
-		if command, app, _ := Exec(b.Scenario, name); len(command) > 0 {
+		if command, app, _ := exec(name); len(command) > 0 {
 			b.Programs.Add(sim.NodeID(i), program.Spec{Command: command, App: app, Peers: b.knownPeers(sim.NodeID(i))})
 		}
 	}

@@ -160,11 +160,11 @@ func FlowOwners(s *schema.Scenario, m *topology.Mesh) map[trace.Flow]FlowOwner {
 	return owners
 }
 
-// meanGap returns the mean time between two messages: the interval, or 1/rate. A rate is in
-// units of 10⁻⁹ per second, so 1/rate is 10¹⁸ ns divided by it.
+// meanGap returns the mean time between two messages: the interval, or 1/rate.
 func meanGap(t *schema.Traffic) world.Gap {
 	if t.Interval != 0 {
 		return world.Gap{Num: uint64(t.Interval), Den: 1}
 	}
-	return world.Gap{Num: 1e18, Den: uint64(t.Rate)}
+	num, den := t.Rate.Gap()
+	return world.Gap{Num: num, Den: den}
 }

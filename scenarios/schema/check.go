@@ -81,7 +81,8 @@ func checkQuantity(v any) string {
 	case BitRate:
 		bad = q < 0 || q > MaxBitRate
 	case Frequency:
-		bad = q < minFrequency || q > maxFrequency
+		low, high := q.bounds()
+		bad = q < low || q > high
 	case BurstLoss:
 		bad = max(q.P, q.R, q.Good, q.Bad) > 1_000_000_000
 	case Access:

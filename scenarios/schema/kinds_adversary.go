@@ -35,7 +35,7 @@ type Delay struct {
 
 // Flood fills the mesh with junk.
 type Flood struct {
-	Rate Frequency `toml:"rate" worse:"more" required:"true" doc:"messages per second and node, by its own clock, from start on"`
+	Rate Frequency `toml:"rate" worse:"more" required:"true" doc:"messages per node, by its own clock, from start on; the unit is /s, /m or /min, /h or /d"`
 }
 
 // Replay repeats messages of others.

@@ -2,6 +2,7 @@ package schema
 
 import (
 	"math"
+	"math/big"
 	"time"
 
 	"meshsim/netmodel"
@@ -56,8 +57,34 @@ type Throughput int64
 const MaxBitRate = 1_000_000 * GbitPerSecond
 
 // Frequency is a rate in units of 10⁻⁹ events per second; 0 means that none is given. In
-// TOML it is a string such as "10/s", "30/m" (minute) or "5/h".
+// TOML it is a string such as "10/s", "1/m" (minute), "5/h" or "2/d".
+//
+// A rate such as "1/m" is not a whole number of these units. It is held exactly as a negative
+// Frequency, which counts 10⁻⁵ events per day. Gap reads both forms.
 type Frequency int64
+
+// perDay is one event per day.
+const perDay Frequency = -100_000
+
+const secondsPerDay = 24 * 60 * 60
+
+// Gap returns the time between two events: exactly num/den nanoseconds.
+func (f Frequency) Gap() (num, den uint64) {
+	if f >= 0 {
+		return 1e9 * uint64(PerSecond), uint64(f)
+	}
+	gap := big.NewRat(secondsPerDay*1e9*int64(perDay), int64(f))
+	return gap.Num().Uint64(), gap.Denom().Uint64()
+}
+
+// bounds returns the lowest and the highest valid rate in the form that f has, the smaller
+// number first.
+func (f Frequency) bounds() (low, high Frequency) {
+	if f >= 0 {
+		return minFrequency, maxFrequency
+	}
+	return maxFrequency / PerSecond * secondsPerDay * perDay, minFrequency * secondsPerDay * perDay / PerSecond
+}
 
 // PerSecond is one event per second.
 const PerSecond Frequency = 1_000_000_000

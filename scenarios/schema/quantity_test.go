@@ -58,6 +58,27 @@ func TestBitRateAndFrequency(t *testing.T) {
 	}
 }
 
+func TestFrequencyIsExact(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		text, written string
+		num, den      uint64
+	}{
+		{"1/m", "1/m", 60e9, 1}, {"1/min", "1/m", 60e9, 1}, {"7/m", "7/m", 60e9, 7}, {"1/h", "1/h", 3600e9, 1},
+		{"0.5/m", "30/h", 120e9, 1}, {"1/d", "1/d", 86400e9, 1}, {"0.1/h", "2.4/d", 36000e9, 1}, {"30/m", "0.5/s", 1e18, 5e8},
+	} {
+		f, err := parseFrequency(c.text)
+		require.NoError(t, err, c.text)
+		num, den := f.Gap()
+		assert.Equal(t, [2]uint64{c.num, c.den}, [2]uint64{num, den}, c.text)
+		assert.Equal(t, c.written, formatFrequency(f))
+	}
+	for text, want := range map[string]string{"0.001/d": "at least", "0/h": "at least", "60000000001/m": "at most", "1.0000001/h": "decimal places"} {
+		_, err := parseFrequency(text)
+		assert.ErrorContains(t, err, want, text)
+	}
+}
+
 func TestQueueSize(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

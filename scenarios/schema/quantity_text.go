@@ -36,7 +36,7 @@ var (
 	byteUnits = []unit{
 		{"B", 1}, {"kB", 1e3}, {"KB", 1e3}, {"MB", 1e6}, {"GB", 1e9}, {"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30},
 	}
-	perUnits = []unit{{"/s", 1}, {"/m", 60}, {"/h", 3600}} // divide, unlike the others
+	perUnits = []unit{{"/s", 1}, {"/m", 60}, {"/min", 60}, {"/h", 3600}, {"/d", secondsPerDay}} // divide, unlike the others
 )
 
 func unitNames(units []unit) []string {
@@ -314,20 +314,37 @@ func parseFrequency(s string) (Frequency, error) {
 		return 0, err
 	}
 	v, err := Exact(number, int64(PerSecond), u.Size)
+	f := Frequency(v)
+	if errors.Is(err, errTooFine) {
+		v, err = Exact(number, int64(-perDay)*secondsPerDay/u.Size, 1)
+		f = Frequency(-v)
+	}
+	low, high := f.bounds()
 	switch {
 	case errors.Is(err, errTooFine):
-		return 0, errors.New("is not a whole number of 10⁻⁹/s; an interval may say it exactly")
+		return 0, errors.New("has too many decimal places; an interval may say it exactly")
 	case err != nil:
 		return 0, err
-	case v < int64(minFrequency):
-		return 0, errors.New("must be at least " + formatFrequency(minFrequency))
-	case v > int64(maxFrequency):
+	case f < low || f > high:
+		if num, den := f.Gap(); num > den {
+			return 0, errors.New("must be at least " + formatFrequency(minFrequency))
+		}
 		return 0, errors.New("must be at most " + formatFrequency(maxFrequency))
 	}
-	return Frequency(v), nil
+	return f, nil
 }
 
-func formatFrequency(f Frequency) string { return decimal(int64(f), int64(PerSecond)) + "/s" }
+func formatFrequency(f Frequency) string {
+	if f >= 0 {
+		return decimal(int64(f), int64(PerSecond)) + "/s"
+	}
+	for _, u := range perUnits {
+		if one := perDay * Frequency(secondsPerDay/u.Size); f%one == 0 {
+			return strconv.FormatInt(int64(f/one), 10) + u.Name
+		}
+	}
+	return decimal(int64(-f), int64(-perDay)) + "/d"
+}
 
 // ParseSeed parses a seed as given on the command line or in the environment: decimal, or
 // 0x and hex digits, 0 … 2⁵³−1.

@@ -231,7 +231,7 @@ type Traffic struct {
 	From     NodeSet     `toml:"from" default:"*" doc:"nodes that send"`
 	To       Target      `toml:"to" default:"random" doc:"destination; \"random\": a new random node for each message; \"each\": one message to each other node; \"*\": one broadcast"`
 	Arrivals string      `toml:"arrivals" default:"poisson" enum:"poisson periodic" doc:"distribution of the time between messages"`
-	Rate     Frequency   `toml:"rate" doc:"messages per second and source"`
+	Rate     Frequency   `toml:"rate" doc:"messages per source; the unit is /s, /m or /min, /h or /d"`
 	Interval Duration    `toml:"interval" min:"1ns" max:"8760h" doc:"time between arrivals at a source, or its mean for poisson; instead of rate"`
 	Size     Size        `toml:"size" default:"200" doc:"application bytes, at most 1 GiB"`
 	Start    Duration    `toml:"start" default:"0s" min:"0s" max:"8760h" doc:"periodic: time of the first message; poisson: start of the process, so that the first message comes one gap later"`

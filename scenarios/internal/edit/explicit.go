@@ -35,13 +35,17 @@ func Explicit(s *schema.Scenario) (*schema.Scenario, error) {
 	x.Links = m.Entries(&x.Link, func(*topology.MeshLink) bool { return true })
 	x.Nodes = nil
 	if len(s.Nodes) > 0 || slices.Contains(linked, false) {
+		own := make(map[string]schema.Node, len(s.Nodes))
+		for _, n := range s.Nodes {
+			own[n.ID] = n
+		}
 		for _, n := range m.Nodes { // if any node has an entry, nodes without one would not exist
 			if n.Host != "" {
 				continue
 			}
-			entry := schema.Node{ID: n.ID, Kind: n.Kind}
-			if i := slices.IndexFunc(s.Nodes, func(own schema.Node) bool { return own.ID == n.ID }); i >= 0 {
-				entry = s.Nodes[i]
+			entry, ok := own[n.ID]
+			if !ok {
+				entry = schema.Node{ID: n.ID, Kind: n.Kind}
 			}
 			x.Nodes = append(x.Nodes, entry)
 		}

@@ -167,6 +167,9 @@ func simplerValues(v any) []any {
 			all = append(all, schema.BitRate(n))
 		}
 	case schema.Frequency:
+		if v < 0 {
+			break // a rate such as "1/m" is round already
+		}
 		for _, n := range rounderNumbers(int64(v)) {
 			all = append(all, schema.Frequency(n))
 		}

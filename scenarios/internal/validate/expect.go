@@ -167,8 +167,9 @@ func reporters(s *schema.Scenario, nodes []string) (all []string) {
 	case !build.HasPrograms(s):
 		return nil
 	}
+	exec := build.ExecIndex(s)
 	for _, id := range nodes {
-		if command, _, _ := build.Exec(s, id); len(command) > 0 {
+		if command, _, _ := exec(id); len(command) > 0 {
 			all = append(all, id)
 		}
 	}
@@ -327,7 +328,8 @@ func constantOf(v reflect.Value) (any, bool) {
 	case schema.BitRate:
 		return int64(c), c != 0
 	case schema.Frequency:
-		return float64(c) / float64(schema.PerSecond), c != 0
+		num, den := c.Gap()
+		return float64(den) / (float64(num) / 1e9), c != 0
 	case schema.Number:
 		return c.Float(), true
 	case schema.StartTime:

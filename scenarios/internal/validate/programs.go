@@ -27,12 +27,13 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		return
 	}
 	var inNodeMode []string
+	exec := build.ExecIndex(s)
 	for _, n := range m.Nodes {
-		if command, app, _ := build.Exec(s, n.ID); anyExec && len(command) > 0 && !app {
+		if command, app, _ := exec(n.ID); len(command) > 0 && !app {
 			inNodeMode = append(inNodeMode, n.ID)
 		}
 	}
-	checkProgramActions(s, r, m, inNodeMode)
+	checkProgramActions(s, r, m)
 	if len(inNodeMode) == 0 {
 		return
 	}
@@ -87,7 +88,8 @@ func checkExec(r *schema.Report, path string, command []string) {
 
 // checkProgramActions checks who is told something, and what programs in mode node are
 // asked to do.
-func checkProgramActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh, inNodeMode []string) {
+func checkProgramActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
+	exec := build.ExecIndex(s)
 	for i := range s.Actions {
 		a, path := &s.Actions[i], schema.ElementPath("action", i)
 		if r.Touches(path+".node", path+".kind") {
@@ -99,12 +101,12 @@ func checkProgramActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh,
 		}
 		switch a.Kind.(type) {
 		case schema.Tell:
-			if slices.ContainsFunc(nodes, func(id string) bool { command, _, _ := build.Exec(s, id); return len(command) == 0 }) {
+			if slices.ContainsFunc(nodes, func(id string) bool { command, _, _ := exec(id); return len(command) == 0 }) {
 				r.Add(path+".node", a.Node, "has no program to tell; allowed: a node with exec")
 			}
 		case schema.Submit:
 		default:
-			if k := slices.IndexFunc(nodes, func(id string) bool { return slices.Contains(inNodeMode, id) }); k >= 0 {
+			if k := slices.IndexFunc(nodes, func(id string) bool { command, app, _ := exec(id); return len(command) > 0 && !app }); k >= 0 {
 				r.Add(path+".kind", schema.KindName(a.Kind), "is nothing that the program of %s (mode node) knows; allowed: tell, submit", nodes[k])
 			}
 		}
