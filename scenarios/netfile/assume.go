@@ -19,7 +19,7 @@ type Assumptions struct {
 
 // AssumptionHelp says what ParseAssumptions takes.
 const AssumptionHelp = `latency=ms, loss=percent, bandwidth=Mbit/s or another unit of bare numbers; NAME=WORD to read an attribute as another, such as weight=latency_ms; ` +
-	`columns=source;target;latency, decimal=comma, dates=dmy, encoding=NAME`
+	`columns=source;target;latency, decimal=comma, encoding=NAME`
 
 // ParseAssumptions reads words such as loss=percent. problem is that of word i.
 func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {

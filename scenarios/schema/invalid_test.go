@@ -84,7 +84,7 @@ x.toml:10: traffic[0].size = 1048577: is more than a reflection may have; allowe
 	{"no rate", scenariotest.Ring + scenariotest.Messages, `x.toml:6: traffic[0].rate: is missing; allowed: rate or interval`},
 	{"rate and interval", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\ninterval = \"1s\"\n", `x.toml:9: traffic[0].interval = "1s": can't stand beside rate; allowed: one of them`},
 	{"rate of zero", scenariotest.Ring + scenariotest.Messages + "rate = \"0/s\"\n", `x.toml:8: traffic[0].rate = "0/s": must be at least 0.0000001/s; allowed: a frequency such as "10/s"`},
-	{"rate too fine", scenariotest.Ring + scenariotest.Messages + "rate = \"1/m\"\n", `x.toml:8: traffic[0].rate = "1/m": is not a whole number of 10⁻⁹/s; an interval may say it exactly`},
+	{"rate too fine", scenariotest.Ring + scenariotest.Messages + "rate = \"1.0000001/m\"\n", `x.toml:8: traffic[0].rate = "1.0000001/m": has too many decimal places; an interval may say it exactly`},
 	{"unknown source", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"n0\",\n \"x1\"]\n", `x.toml:10: traffic[0].from[1] = "x1": is not a node (did you mean "n1"?)`},
 	{"too many random sources", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\nfrom = { random = 6 }\n", `x.toml:9: traffic[0].from = { random = 6 }: is more than the mesh has; allowed: 1 … 5`},
 	{"to oneself", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\nfrom = \"n0\"\nto = \"n0\"\n", `x.toml:10: traffic[0].to = "n0": is the source itself`},

@@ -131,7 +131,7 @@ kind = "link_down"
 at = 3
 links = ["n0-n1"]
 [[traffic]]
-rate = "1/m"
+rate = "1.0000001/m"
 class = 5
 [link]
 bandwidth = "3"
@@ -150,7 +150,7 @@ while = 3
 always = "link.losss < 2"
 `, `x.toml:7: fault[0].nmae = "split": is not a key; allowed: name kind links at until every (did you mean "name"?)
 x.toml:9: fault[0].at = 3: has no unit; allowed: a duration such as "20ms"
-x.toml:12: traffic[0].rate = "1/m": is not a whole number of 10⁻⁹/s; an interval may say it exactly
+x.toml:12: traffic[0].rate = "1.0000001/m": has too many decimal places; an interval may say it exactly
 x.toml:13: traffic[0].class = 5: is an integer; allowed: a string
 x.toml:15: link.bandwidth = "3": has no unit; units: bit/s kbit/s Mbit/s Gbit/s bps kbps Mbps Gbps
 x.toml:27: expect[4].while = 3: is an integer; allowed: a string
