@@ -60,7 +60,7 @@ var layers = map[string][]string{
 	"scenarios/outfile":           {},
 	"scenarios/netfile":           {"sim", "netmodel"},
 	"scenarios/expect":            {"clock", "sim", "trace"},
-	"scenarios/schema":            {"clock", "sim", "netmodel", "scenarios/netfile"},
+	"scenarios/schema":            {"clock", "sim", "netmodel", "scenarios/outfile", "scenarios/netfile"},
 	"scenarios/topology":          {"clock", "sim", "netmodel…", "scenarios/netfile", "scenarios/schema", "scenarios/world"},
 	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world"},
 	"scenarios/program/starter":   {},

@@ -141,7 +141,7 @@ func (c *check) save(s *scenarios.Scenario, folder, why string) (path string, er
 		return "", err
 	}
 	path = filepath.Join(folder, scenarios.FileName(s.Name)+".fail.toml")
-	return path, outfile.Write(path, whole.TOML())
+	return path, outfile.WriteRegular(path, whole.TOML())
 }
 
 // explain writes an explanation as `explain` does.

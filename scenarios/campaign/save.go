@@ -45,7 +45,7 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	small.Record = record
 	before := w.path
 	w.path = filepath.Join(w.Folder, name)
-	if err := outfile.Write(w.path, small.TOML()); err != nil {
+	if err := outfile.WriteRegular(w.path, small.TOML()); err != nil {
 		return err
 	}
 	if before != "" && before != w.path {

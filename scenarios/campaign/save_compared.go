@@ -33,7 +33,7 @@ func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop 
 		firstLine(found.detail),
 		nextStep(whole.Record, c.nextQuestion(filepath.Base(to))),
 	}
-	return to, outfile.Write(to, whole.TOML())
+	return to, outfile.WriteRegular(to, whole.TOML())
 }
 
 // nextQuestion returns a command that shows what the oracle objects to, if that is in the run

@@ -62,7 +62,7 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 		found.summary(),
 		nextStep(whole.Record, command),
 	}
-	if err := outfile.Write(path, whole.TOML()); err != nil {
+	if err := outfile.WriteRegular(path, whole.TOML()); err != nil {
 		return path, "", err
 	}
 	compared, err = saveCompared(path, small, f.Signature, c.Stop)

@@ -16,3 +16,9 @@ func lock(path string) (release func(), err error) {
 	}
 	return func() {}, nil
 }
+
+// openLocked are the flags that open the unfinished file after lock.
+const openLocked = os.O_WRONLY | os.O_CREATE | os.O_EXCL
+
+// Share calls alone. This system has no shared locks.
+func Share(_ *os.File, alone func() error) error { return alone() }

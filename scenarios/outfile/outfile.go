@@ -2,6 +2,7 @@ package outfile
 
 import (
 	"bufio"
+	"cmp"
 	"compress/gzip"
 	"errors"
 	"fmt"
@@ -36,15 +37,21 @@ type File struct {
 // or a device is written in place. A name ending in .zst or .gz is compressed. An unusable
 // path fails here and not at the end of a long run; so does, with ErrBusy, one that another
 // process writes to.
-func Create(path string) (*File, error) {
-	f := &File{}
-	out := os.Stdout
-	if path != "-" {
-		if err := f.open(path); err != nil {
-			return nil, err
-		}
-		out = f.file
+func Create(path string) (*File, error) { return create(path, (*File).open) }
+
+// CreateRegular is Create for a name that the user did not choose. It replaces a link, pipe
+// or device of that name, and never writes to it.
+func CreateRegular(path string) (*File, error) { return create(path, (*File).openPartial) }
+
+func create(path string, open func(*File, string) error) (*File, error) {
+	if err := Check(path); err != nil {
+		return nil, err
 	}
+	f := &File{}
+	if err := open(f, path); err != nil {
+		return nil, err
+	}
+	out := cmp.Or(f.file, os.Stdout)
 	f.buf = bufio.NewWriterSize(out, 1<<16)
 	switch strings.ToLower(filepath.Ext(path)) {
 	case ".gz":
@@ -61,17 +68,31 @@ func Create(path string) (*File, error) {
 	return f, nil
 }
 
-func (f *File) open(path string) (err error) {
+func (f *File) open(path string) error {
 	info, err := os.Stat(path)
 	switch {
+	case path == "-", path == "/dev/stdout":
+		return nil
 	case err == nil && info.IsDir():
 		return &fs.PathError{Op: "create", Path: path, Err: syscall.EISDIR}
 	case err == nil && !info.Mode().IsRegular():
 		f.file, err = os.OpenFile(path, os.O_WRONLY, 0)
 		return err
+	case isDescriptor(path): // redirected to a file
+		f.file, err = os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
+		return err
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
+	return f.openPartial(path)
+}
+
+// isDescriptor reports whether path names an open file of this process.
+func isDescriptor(path string) bool {
+	return path == "/dev/stdout" || path == "/dev/stderr" || strings.HasPrefix(path, "/dev/fd/")
+}
+
+func (f *File) openPartial(path string) (err error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}
@@ -79,7 +100,7 @@ func (f *File) open(path string) (err error) {
 		return err
 	}
 	f.path = path
-	if f.file, err = os.Create(path + partial); err != nil {
+	if f.file, err = os.OpenFile(path+partial, openLocked, 0o666); err != nil {
 		f.unlock()
 	}
 	return err
@@ -135,14 +156,19 @@ func (f *File) Abort() {
 
 // Write writes a file with the given content. If another process writes the same file, it
 // waits a moment, since that is usually another call of Write.
-func Write(path string, data []byte) error {
-	f, err := Create(path)
+func Write(path string, data []byte) error { return write(path, data, Create) }
+
+// WriteRegular is Write with CreateRegular.
+func WriteRegular(path string, data []byte) error { return write(path, data, CreateRegular) }
+
+func write(path string, data []byte, create func(string) (*File, error)) error {
+	f, err := create(path)
 	for range 100 {
 		if !errors.Is(err, ErrBusy) {
 			break
 		}
 		time.Sleep(10 * time.Millisecond)
-		f, err = Create(path)
+		f, err = create(path)
 	}
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"bytes"
 	"fmt"
 	"path/filepath"
 
@@ -23,7 +24,6 @@ func SaveFailure(s *schema.Scenario, folder string, r *Result) (path string, err
 	if len(r.Failures) > 0 {
 		whole.Record.Cause = MainLoss(r, r.Failures[0].Expr)
 	}
-	path = FailurePath(folder, whole.Name, whole.Seed, ".fail.toml", whole.Record)
 	whole.Comment = []string{
 		fmt.Sprintf("A run of %q with seed %d that failed: %s.", whole.Name, whole.Seed, trace.Brief(failure)),
 		"It runs alone anywhere, and must end with the digest that it records:",
@@ -34,10 +34,27 @@ func SaveFailure(s *schema.Scenario, folder string, r *Result) (path string, err
 	if r.Code != "" {
 		whole.Comment[1] = "Its nodes run Go code, so only the program that has it can repeat the run (scenarios.WithNodes):"
 		whole.Comment = append(whole.Comment, r.Code)
-		return path, outfile.Write(path, whole.TOML())
 	}
-	whole.Comment = append(whole.Comment, "meshsim replay "+filepath.Base(path))
-	return path, outfile.Write(path, whole.TOML())
+	comment := whole.Comment
+	text := func(path string) []byte {
+		if r.Code == "" {
+			whole.Comment = append(comment, "meshsim replay "+filepath.Base(path))
+		}
+		return whole.TOML()
+	}
+	saved := false // an input already has this very text, so a copy would be clutter
+	path = failurePath(folder, whole.Name, whole.Seed, ".fail.toml", whole.Record, func(path string) bool {
+		if outfile.Check(path) == nil {
+			return true
+		}
+		old, _ := readRegular(path)
+		saved = bytes.Equal(old, text(path))
+		return saved
+	})
+	if saved {
+		return path, nil
+	}
+	return path, outfile.WriteRegular(path, text(path))
 }
 
 // Failure returns what failed: in one line, but for the last words of a program.

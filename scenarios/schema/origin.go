@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"meshsim/scenarios/outfile"
 	"meshsim/sim"
 )
 
@@ -117,7 +118,10 @@ var Disk fs.FS = disk{}
 
 type disk struct{}
 
-func (disk) Open(name string) (fs.File, error) { return os.Open(name) }
+func (disk) Open(name string) (fs.File, error) {
+	outfile.Protect(name)
+	return os.Open(name)
+}
 
 // Option changes what Load reads.
 type Option func(*overrides)

@@ -4,11 +4,14 @@ import (
 	"errors"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"meshsim/scenarios/outfile"
 )
 
 // reportFlags ask for reports that CI systems read.
@@ -23,11 +26,14 @@ func (f *reportFlags) register(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.annotate, "annotate", false, "print problems with their lines to stderr, as GitHub's runners read them")
 }
 
+// startsAsReport matches a JUnit or Code Quality report.
+var startsAsReport = regexp.MustCompile(`^\s*((<\?xml[^>]*>\s*)?<testsuite|\[\s*\]\s*$|\[\s*\{(?s:.*)"fingerprint")`)
+
 // removeOld removes the reports of an earlier command. Otherwise they would pass for those of
 // this one if it is killed.
 func (f *reportFlags) removeOld() {
 	for _, path := range []string{f.junit, f.codeQuality} {
-		if info, err := os.Lstat(path); path != "-" && err == nil && info.Mode().IsRegular() {
+		if info, err := os.Lstat(path); err == nil && info.Mode().IsRegular() && startsAsReport.Match(outfile.Head(path)) {
 			_ = os.Remove(path) // if this fails, so does writing the new report
 		}
 	}
@@ -55,10 +61,16 @@ func (a *app) writeCIReports(cmd *cobra.Command, args []string, err error) error
 	f := requestedReports(args)
 	_, verb, _ := strings.Cut(cmd.CommandPath(), cmd.Root().DisplayName()+" ")
 	var files []func() error
-	if f.codeQuality != "" {
+	// A command that ended early has not opened all its inputs, so any file but a report may be one.
+	early := err != nil || severity(a.status) < severity(exitFailed)
+	wanted := func(path string) bool {
+		old := outfile.Head(path)
+		return path != "" && (!early || len(old) == 0 || startsAsReport.Match(old))
+	}
+	if wanted(f.codeQuality) {
 		files = append(files, func() error { return writeCodeQuality(f.codeQuality, findings(a.allOutcomes(cmd, err))) })
 	}
-	if f.junit != "" {
+	if wanted(f.junit) {
 		files = append(files, func() error { return writeJUnit(f.junit, verb, a.allOutcomes(cmd, err)) })
 	}
 	for i := 0; i < len(files); i++ {

@@ -92,7 +92,7 @@ func TestReportsOfInterruptedRuns(t *testing.T) {
 			scenario(t, "a.toml", endless+"[[node]]\nid = \"n0\"\nexec = [\"sh\", \"node.sh\"]\nmode = \"app\"\n")
 			write(t, "b.toml", quiet)
 			write(t, "node.sh", `: >begun; while read -r q; do echo '{}'; done`)
-			write(t, "r.xml", "of an earlier command")
+			write(t, "r.xml", "<testsuites/>")
 			var stderr strings.Builder
 			cmd := exec.Command(program, append(strings.Fields(line), allReports...)...)
 			cmd.Stderr = &stderr

@@ -141,9 +141,6 @@ func (a *app) export(name string, f exportFlags) error {
 		a.printNotes(notes)
 		return err
 	}
-	if err := notOver(f.out, name); err != nil {
-		return err
-	}
 	file, err := outfile.Create(f.out)
 	if err != nil {
 		return withFile(f.out, err)
@@ -226,18 +223,6 @@ func someOf(names []string) string {
 		return strings.Join(names, " ")
 	}
 	return fmt.Sprintf("%s … (%d nodes)", strings.Join(names[:most], " "), len(names))
-}
-
-// notOver refuses to write over what is read.
-func notOver(out, in string) error {
-	source, err := os.Stat(in)
-	if err != nil {
-		return nil // a built-in, or stdin
-	}
-	if target, err := os.Stat(out); err == nil && target.Mode().IsRegular() && os.SameFile(source, target) {
-		return fmt.Errorf("--out %s would overwrite what is to be exported", out)
-	}
-	return nil
 }
 
 // exportSource is a run to export: a recorded one, or one that is yet to happen.

@@ -99,7 +99,7 @@ func TestExportRefuses(t *testing.T) {
 		"s.toml --to dot --exact":                     "meshsim: --exact: text in dot is exact; allowed: with csv\n",
 		"s.toml --to csv --nodes n0,n9":               "meshsim: --nodes n9: is no node of this run; allowed: n0 n1\n",
 		"s.toml --to csv --from-time 2s --to-time 1s": "meshsim: --from-time 2s, --to-time 1s: is no stretch of time\n",
-		"s.toml --to csv --out s.toml":                "meshsim: --out s.toml would overwrite what is to be exported\n",
+		"s.toml --to csv --out s.toml":                "meshsim: refusing to overwrite s.toml: it is an input of this command\n",
 		"s.toml --to csv --out s.toml/a.csv":          "s.toml/a.csv: can't stat: not a directory\n",
 		"none.jsonl --to csv":                         "none.jsonl: there is no such file\n",
 	} {

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/outfile"
 )
 
 // Main runs the command line of this process and returns its exit status.
@@ -20,6 +21,7 @@ func execute(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 }
 
 func (a *app) execute(args []string, colour bool) int {
+	defer outfile.Guard()()
 	a.colour = colour
 	a.rawErr, a.err = a.err, termtext.Writer{W: a.err}
 	if a.program == "" {

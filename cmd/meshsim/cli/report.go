@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -77,15 +76,11 @@ func (a *app) reportRuns(args []string, out string) error {
 		}
 		longest = max(longest, subjects[i].layout.Duration)
 	}
+	create := outfile.Create
 	if out == "" {
-		out = subjects[0].file(subjects[1:])
+		out, create = subjects[0].file(subjects[1:]), outfile.CreateRegular
 	}
-	for _, name := range args {
-		if sameFile(name, out) {
-			return fmt.Errorf("--out %s would overwrite what the page is about", out)
-		}
-	}
-	file, err := a.pageFile(out)
+	file, err := pageFile(out, create)
 	if err != nil {
 		return err
 	}
@@ -109,11 +104,11 @@ func (a *app) reportRuns(args []string, out string) error {
 }
 
 // pageFile is where the page goes; nil: to stdout.
-func (a *app) pageFile(out string) (*outfile.File, error) {
+func pageFile(out string, create func(string) (*outfile.File, error)) (*outfile.File, error) {
 	if out == "-" {
 		return nil, nil
 	}
-	file, err := outfile.Create(out)
+	file, err := create(out)
 	return file, withFile(out, err)
 }
 
@@ -145,15 +140,6 @@ func (a *app) tell(d *reported, subjects []*subject) error {
 		return p.err
 	}
 	return nil
-}
-
-func sameFile(a, b string) bool {
-	one, err := os.Stat(a)
-	if err != nil {
-		return false
-	}
-	other, err := os.Stat(b)
-	return err == nil && one.Mode().IsRegular() && os.SameFile(one, other)
 }
 
 // subject is a run that a page is to show.

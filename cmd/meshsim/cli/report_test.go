@@ -98,7 +98,7 @@ func TestReportRefuses(t *testing.T) {
 		want string
 	}{
 		{[]string{"nonsense"}, "nonsense: there is no such file"},
-		{[]string{"mine.toml", "--out", "mine.toml"}, "would overwrite what the page is about"},
+		{[]string{"mine.toml", "--out", "mine.toml"}, "refusing to overwrite mine.toml"},
 		{[]string{"mine.toml", "--out", "mine.toml/page.html"}, "mine.toml/page.html: can't "},
 		{[]string{"mine.toml", "--out", "-", "--json"}, "both want stdout"},
 		{[]string{"-", "-"}, "stdin can be read once"},

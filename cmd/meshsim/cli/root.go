@@ -27,6 +27,8 @@ type app struct {
 
 	outcomes []*fileOutcome // of the scenarios, for the reports that CI systems read
 
+	outputs []string // the files that flags name
+
 	program string            // how the user calls it
 	code    scenarios.Options // Go code of the nodes; zero: built-in ones
 
@@ -62,7 +64,7 @@ deterministic · 4 vacuous: something was never put to the test · 5 internal er
   meshsim run my.toml --seed 7 --json    # the result as one JSON document`,
 		SilenceUsage:      true,
 		SilenceErrors:     true,
-		PersistentPreRunE: a.applyEnvironment,
+		PersistentPreRunE: a.prepare,
 	}
 	f := root.PersistentFlags()
 	f.StringVar(&a.seed, "seed", "", "seed `N` of the run, decimal or 0x, 0 … 2⁵³−1 (default: the scenario's)")
@@ -118,6 +120,9 @@ func (a *app) load(name string) (*scenarios.Scenario, error) {
 		return scenarios.Load(nil, name, options...)
 	})
 	if err != nil {
+		return nil, err
+	}
+	if err := a.checkOutputs(s); err != nil {
 		return nil, err
 	}
 	return asRecorded(s), nil

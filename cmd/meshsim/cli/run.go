@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/rerun"
 )
 
@@ -84,6 +85,7 @@ func (a *app) runScenarios(args []string, f runFlags) error {
 		return fmt.Errorf("--out %s: is not a folder", f.out)
 	}
 	files, single, err := scenarioFiles(args)
+	outfile.Protect(files...) // one may fail, and be saved, before another is read
 	switch err = errors.Join(err, f.check()); {
 	case err != nil:
 		return err

@@ -143,7 +143,7 @@ func writeSchemaBeside(file string) error {
 	if _, err := os.Stat(path); err == nil {
 		return nil
 	}
-	return outfile.Write(path, schema.JSONSchema())
+	return outfile.WriteRegular(path, schema.JSONSchema())
 }
 
 func (a *app) scenarioSchema() *cobra.Command {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -136,6 +138,9 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	a.warn(s)
 	if f.out == "" {
 		f.out = scenarios.FileName(s.Name) + "-sweep"
+		if info, err := os.Lstat(f.out); err == nil && info.Mode()&fs.ModeSymlink != 0 {
+			return &fileError{f.out, errors.New("is a symbolic link; to follow it, name it with --out")}
+		}
 	}
 	o, _, done := a.watch("sweep")
 	defer done()

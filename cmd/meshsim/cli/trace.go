@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -81,13 +80,6 @@ func (f *traceFlags) check(argument string) error {
 	}
 	if command := otherFormat(f.path, argument); command != "" {
 		return fmt.Errorf("--trace %s: a trace is JSON Lines, such as run.jsonl.zst; for this format use: %s", f.path, command)
-	}
-	scenario, err := os.Stat(argument)
-	if err != nil {
-		return nil // a built-in, or stdin
-	}
-	if target, err := os.Stat(f.path); err == nil && target.Mode().IsRegular() && os.SameFile(scenario, target) {
-		return fmt.Errorf("--trace %s would overwrite the scenario", f.path)
 	}
 	return nil
 }

@@ -108,7 +108,7 @@ func TestCommandLines(t *testing.T) {
 		{"replay sad.toml --seed 4", 2, "", "--seed, --set and --assume can't be used"},
 		{"diff sad.toml sad.toml", 2, "", "sad.toml: not a trace"},
 		{"diff - -", 2, "", "stdin can contain only one trace"},
-		{"run sad.toml --trace sad.toml", 2, "", "would overwrite the scenario"},
+		{"run sad.toml --trace sad.toml", 2, "", "refusing to overwrite sad.toml"},
 		{"run detour --trace folder", 2, "", "folder: can't create: is a directory"},
 		{"run detour --trace /dev/null/x", 2, "", "/dev/null/x: can't stat: not a directory"},
 		{"run sad.toml --out sad.toml", 2, "", "--out sad.toml: is not a folder"},

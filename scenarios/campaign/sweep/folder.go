@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/expect"
@@ -41,8 +42,8 @@ type pointFile struct {
 // planFormat is the version of planFile.
 const planFormat = 1
 
-// save writes the plan to a folder.
-func (p *Plan) save(folder string, part shard.Shard) error {
+// encode returns the text of the plan's file.
+func (p *Plan) encode(part shard.Shard) ([]byte, error) {
 	part.Total = max(part.Total, 1)
 	f := planFile{planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows, p.recorded}
 	for _, point := range p.Points {
@@ -53,31 +54,48 @@ func (p *Plan) save(folder string, part shard.Shard) error {
 		f.Points = append(f.Points, pointFile{point.ID, values})
 	}
 	text, err := json.MarshalIndent(f, "", " ")
+	return append(text, '\n'), err
+}
+
+// save writes the plan to a folder.
+func (p *Plan) save(folder string, part shard.Shard) error {
+	text, err := p.encode(part)
 	if err != nil {
 		return err
 	}
-	return outfile.Write(filepath.Join(folder, planName), append(text, '\n'))
+	return outfile.WriteRegular(filepath.Join(folder, planName), text)
+}
+
+// readPlan reads the plan file of a folder. If there is none, the error is fs.ErrNotExist.
+func readPlan(folder string) (f planFile, text []byte, err error) {
+	name := filepath.Join(folder, planName)
+	if text, err = os.ReadFile(name); err == nil && (json.Unmarshal(text, &f) != nil || f.Sweep == 0) {
+		err = fmt.Errorf("%s: is not the plan of a sweep", name)
+	}
+	return f, text, err
 }
 
 // load reads the plan of a folder. It can't run anything, but has all that tables need.
 func load(folder string) (*Plan, shard.Shard, error) {
 	name := filepath.Join(folder, planName)
-	text, err := os.ReadFile(name)
+	f, _, err := readPlan(folder)
 	if err != nil {
 		if errors.Is(err, fs.ErrNotExist) {
 			err = fmt.Errorf("%s: there is no sweep in this folder", folder)
 		}
 		return nil, shard.Shard{}, err
 	}
-	var f planFile
-	if err := json.Unmarshal(text, &f); err != nil || f.Sweep == 0 {
-		return nil, f.Shard, fmt.Errorf("%s: is not the plan of a sweep", name)
+	if f.Sweep != planFormat {
+		return nil, f.Shard, fmt.Errorf("%s: has format %d, and this program reads format %d: merge it with the build that wrote it, of %v", name, f.Sweep, planFormat, f.Release)
 	}
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, release: f.Release, recorded: f.Metrics}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
-	unknown := func(metric string) bool { return !slices.Contains(p.metrics.Names, metric) }
-	if f.Sweep != planFormat || slices.ContainsFunc(f.Metrics, unknown) || f.Stop != nil && unknown(f.Stop.Metric) {
-		return nil, f.Shard, fmt.Errorf("%s: has a format or metrics that %v does not know: merge it with %v, which wrote it", name, thisRelease, f.Release)
+	used := slices.Clone(f.Metrics)
+	if f.Stop != nil && !slices.Contains(used, f.Stop.Metric) {
+		used = append(used, f.Stop.Metric)
+	}
+	if unknown := without(used, p.metrics.Names); len(unknown) > 0 {
+		return nil, f.Shard, fmt.Errorf("%s: has metrics that this program does not know (%s): merge it with %v, which wrote it", name, strings.Join(unknown, ", "), f.Release)
 	}
 	if p.Seeds, err = schema.ParseSeedRange(f.Seeds); err != nil {
 		return nil, f.Shard, fmt.Errorf("%s: seeds: %w", name, err)
@@ -92,16 +110,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	return p, f.Shard, nil
 }
 
-// prepare creates the folder of a sweep, or checks that it may go on there.
-func (p *Plan) prepare(folder string, part shard.Shard) error {
-	if err := os.MkdirAll(folder, 0o777); err != nil {
-		return err
-	}
-	if text, err := os.ReadFile(filepath.Join(folder, planName)); err == nil {
-		var f planFile
-		if json.Unmarshal(text, &f) == nil && f.Shard.String() != part.String() {
-			return fmt.Errorf("%s: has shard %v of a sweep, and this is shard %v: each needs a folder of its own", folder, f.Shard, part)
-		}
-	}
-	return p.save(folder, part)
+// without returns the names that are not among others.
+func without(names, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(others, name) })
 }

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -109,16 +110,19 @@ func (p *Plan) differs(q *Plan) string {
 	case !reflect.DeepEqual(p.Stop, q.Stop):
 		return "another stop_when"
 	case !slices.Equal(p.recorded, q.recorded):
-		return "other metrics; releases can't be mixed"
+		changed := append(without(q.recorded, p.recorded), without(p.recorded, q.recorded)...)
+		return fmt.Sprintf("another list of metrics (%s); releases can't be mixed", cmp.Or(strings.Join(changed, ", "), "in another order"))
 	}
 	return ""
 }
 
 // keepMerged writes plan and runs to a folder, which may have some of them already.
 func (p *Plan) keepMerged(runs map[runKey]*Run, folder string) (*Results, error) {
-	if err := p.prepare(folder, shard.Shard{}); err != nil {
+	release, err := p.claim(folder, shard.Shard{})
+	if err != nil {
 		return nil, err
 	}
+	defer release()
 	there, _, err := readJournal(folder, p)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/outfile"
 	"meshsim/trace/report"
 )
@@ -42,6 +41,11 @@ type reportPage struct {
 // Write writes tables, plots and the page to a folder. A key that is not "" is compared.
 // Notes are what readers of the tables have to know.
 func (r *Results) Write(folder, compared string) (notes []string, err error) {
+	release, err := r.Plan.claimForResults(folder)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	if notes, err = r.writeTables(folder); err != nil {
 		return nil, err
 	}
@@ -53,7 +57,7 @@ func (r *Results) Write(folder, compared string) (notes []string, err error) {
 		if !slices.Contains(headline, m.name) && (IsDetail(m.name, headline) || !r.varies(m)) {
 			continue
 		}
-		f, err := outfile.Create(filepath.Join(folder, plotsName, scenarios.FileName(m.name)+".svg"))
+		f, err := outfile.CreateRegular(plotPath(folder, m.name))
 		if err != nil {
 			return nil, err
 		}
@@ -62,7 +66,7 @@ func (r *Results) Write(folder, compared string) (notes []string, err error) {
 		}
 	}
 	p := r.page(compared)
-	f, err := outfile.Create(filepath.Join(folder, ReportName))
+	f, err := outfile.CreateRegular(filepath.Join(folder, ReportName))
 	if err != nil {
 		return nil, err
 	}

@@ -44,10 +44,11 @@ func (s *Sweep) Run() (*Results, error) {
 	if total > MaxRuns {
 		return nil, fmt.Errorf("%d points with %d seeds each are more than %d runs", len(s.Plan.Points), s.Plan.Seeds.Count(), MaxRuns)
 	}
-	if err := s.Plan.prepare(s.Folder, s.Shard); err != nil {
+	release, err := s.Plan.claim(s.Folder, s.Shard)
+	if err != nil {
 		return nil, err
 	}
-	var err error
+	defer release()
 	var foreign map[runKey]bool
 	if s.runs, foreign, err = readJournal(s.Folder, s.Plan); err != nil {
 		return nil, err

@@ -21,7 +21,7 @@ func (r *Results) writeTables(folder string) (notes []string, err error) {
 		rows  iter.Seq[[]any]
 	}{{r.runsTable(), r.runRows()}, {r.summaryTable(), r.summaryRows()}} {
 		for _, format := range []string{"csv", "parquet"} {
-			f, err := outfile.Create(filepath.Join(folder, t.table.Name+"."+format))
+			f, err := outfile.CreateRegular(filepath.Join(folder, t.table.Name+"."+format))
 			if err != nil {
 				return nil, err
 			}

@@ -1,0 +1,56 @@
+package cli
+
+import (
+	"errors"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/outfile"
+	"meshsim/scenarios/schema"
+)
+
+// namesOutput reports whether a flag names an output file. Input files are arguments, so
+// that is every flag whose help calls its value FILE.
+func namesOutput(f *pflag.Flag) bool {
+	placeholder, _ := pflag.UnquoteUsage(f)
+	return placeholder == "FILE"
+}
+
+// prepare runs before every command. It protects the arguments and checks the outputs.
+func (a *app) prepare(cmd *cobra.Command, args []string) error {
+	if err := a.applyEnvironment(cmd, args); err != nil {
+		return err
+	}
+	if cmd.Name() == "import" { // it never replaces a file
+		return nil
+	}
+	outfile.Protect(args...)
+	var errs []error
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if path := f.Value.String(); namesOutput(f) && path != "" {
+			a.outputs = append(a.outputs, path)
+			errs = append(errs, outfile.CheckNotScenario(path))
+		}
+	})
+	return errors.Join(errs...)
+}
+
+// checkOutputs refuses, before a scenario runs, the outputs that would replace one of its
+// files. Loading has protected all of these except the files of its programs.
+func (a *app) checkOutputs(s *scenarios.Scenario) error {
+	for name := range build.ProgramFiles((*schema.Scenario)(s)) {
+		if !filepath.IsAbs(name) {
+			name = filepath.Join(s.ExecDir(), name)
+		}
+		outfile.Protect(name)
+	}
+	var errs []error
+	for _, path := range a.outputs {
+		errs = append(errs, outfile.Check(path))
+	}
+	return errors.Join(errs...)
+}

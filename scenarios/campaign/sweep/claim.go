@@ -1,0 +1,137 @@
+package sweep
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/outfile"
+)
+
+// A folder belongs to one shard of one scenario. Processes that work in it share a lock on
+// the journal, and only a process that is alone may change the plan.
+
+// claim creates the folder of a sweep or continues in it, and keeps other sweeps out until
+// release is called.
+func (p *Plan) claim(folder string, part shard.Shard) (release func(), err error) {
+	if err := p.checkFiles(folder); err != nil {
+		return nil, err
+	}
+	if _, err := p.predecessor(folder, part); err != nil { // before anything is created
+		return nil, err
+	}
+	if err := os.MkdirAll(folder, 0o777); err != nil {
+		return nil, err
+	}
+	return p.share(folder, func() error { return p.replacePlan(folder, part) }, &part)
+}
+
+// claimForResults is claim for writing results. It accepts a folder without a sweep.
+func (p *Plan) claimForResults(folder string) (release func(), err error) {
+	if err := p.checkFiles(folder); err != nil {
+		return nil, err
+	}
+	if _, _, err := readPlan(folder); errors.Is(err, fs.ErrNotExist) {
+		return func() {}, nil
+	}
+	return p.share(folder, func() error { return nil }, nil)
+}
+
+// share locks the folder, and verifies that it has this plan. A nil part matches any shard.
+func (p *Plan) share(folder string, alone func() error, part *shard.Shard) (release func(), err error) {
+	lock, err := os.OpenFile(filepath.Join(folder, journalName), os.O_CREATE|os.O_RDWR, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	if err = outfile.Share(lock, alone); err == nil && !p.isIn(folder, part) {
+		err = fmt.Errorf("%s: is in use by another sweep: each needs a folder of its own", folder)
+	}
+	if err != nil {
+		lock.Close()
+		return nil, err
+	}
+	return func() { lock.Close() }, nil
+}
+
+// isIn reports whether the folder has exactly this plan. A nil part matches any shard.
+func (p *Plan) isIn(folder string, part *shard.Shard) bool {
+	f, stored, err := readPlan(folder)
+	if err != nil || part != nil && part.String() != f.Shard.String() {
+		return false
+	}
+	text, err := p.encode(f.Shard)
+	return err == nil && bytes.Equal(text, stored)
+}
+
+// predecessor returns the plan that the folder has, or nil. It is an error if this sweep is
+// not a continuation of it.
+func (p *Plan) predecessor(folder string, part shard.Shard) (*planFile, error) {
+	f, _, err := readPlan(folder)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case f.Scenario != p.Scenario:
+		return nil, fmt.Errorf("%s: has a sweep of %q, and this is one of %q: each needs a folder of its own", folder, f.Scenario, p.Scenario)
+	case f.Shard.String() != part.String():
+		return nil, fmt.Errorf("%s: has shard %v of a sweep, and this is shard %v: each needs a folder of its own", folder, f.Shard, part)
+	}
+	return &f, nil
+}
+
+// replacePlan saves the plan. It first removes the results of a different one, which would
+// otherwise pass for those of this sweep. The journal keeps their runs.
+func (p *Plan) replacePlan(folder string, part shard.Shard) error {
+	old, err := p.predecessor(folder, part)
+	if err != nil || p.isIn(folder, &part) {
+		return err
+	}
+	if old != nil {
+		for _, path := range resultPaths(folder, old.Metrics) {
+			if err := outfile.Check(path); err != nil {
+				return err
+			}
+			if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return err
+			}
+		}
+	}
+	return p.save(folder, part)
+}
+
+// checkFiles refuses a folder in which the sweep would replace an input or follow a link.
+func (p *Plan) checkFiles(folder string) error {
+	plan, journal := filepath.Join(folder, planName), filepath.Join(folder, journalName)
+	for _, path := range []string{plan, journal, filepath.Join(folder, plotsName)} {
+		if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() && !info.IsDir() {
+			return fmt.Errorf("%s: is a link or a special file, which a sweep does not write to", path)
+		}
+	}
+	for _, path := range append(resultPaths(folder, p.metrics.Names), plan, journal) {
+		if err := outfile.Check(path); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// resultPaths lists the files that Results.Write may write for these metrics.
+func resultPaths(folder string, metrics []string) (paths []string) {
+	for _, name := range []string{ReportName, "runs.csv", "runs.parquet", "summary.csv", "summary.parquet"} {
+		paths = append(paths, filepath.Join(folder, name))
+	}
+	for _, name := range metrics {
+		paths = append(paths, plotPath(folder, name))
+	}
+	return paths
+}
+
+func plotPath(folder, metric string) string {
+	return filepath.Join(folder, plotsName, scenarios.FileName(metric)+".svg")
+}
