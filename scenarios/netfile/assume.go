@@ -13,6 +13,7 @@ type Assumptions struct {
 	Columns  []string // of a table without a header
 	Decimal  string   // "comma" or "point"; "" as the table looks
 	Dates    string   // "dmy" or "mdy": the order in dates such as 01/02/2026; "" if not given
+	matrix   bool     // the table is a matrix, however implausible
 	units    map[key]string
 	names    map[string]string // attributes to read as others
 }
@@ -45,6 +46,11 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 				return a, i, fmt.Sprintf("has %q for the order of day and month; allowed: dmy mdy", value)
 			}
 			a.Dates = value
+			continue
+		case "layout":
+			if a.matrix = value == "matrix"; !a.matrix {
+				return a, i, fmt.Sprintf("has %q for the layout; allowed: matrix (columns=… states the layout of other tables)", value)
+			}
 			continue
 		case "decimal":
 			if value != "comma" && value != "point" {

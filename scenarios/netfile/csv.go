@@ -8,15 +8,28 @@ import (
 
 // parseCSV reads a table of links, or a matrix of latencies.
 func parseCSV(b *builder, text string) {
+	if sndlibHeader.MatchString(withoutComments(text)) {
+		parseSNDlib(b, text)
+		return
+	}
 	b.implied = true
-	if mtrCSV.MatchString(text) {
+	switch {
+	case mtrCSV.MatchString(text):
 		parseMTRTable(b, text)
-		return
+	case isRocketfuel(text):
+		parseRocketfuel(b, text)
+	case parseEdgeList(b, text), parseMatrix(b, text):
+	default:
+		parseLinks(b, text)
 	}
-	if parseEdgeList(b, text) || parseMatrix(b, text) {
-		return
-	}
+}
+
+// parseLinks reads a table that has one link in each row.
+func parseLinks(b *builder, text string) {
 	t := linkTable(text, &b.rules)
+	if !b.plausibleLinks(t) {
+		return
+	}
 	t.survey(&b.rules.Assume)
 	b.decimal = t.Decimal
 	for _, n := range t.Notes {

@@ -7,6 +7,8 @@
 //	netfile.go                       formats, and what Parse returns
 //	text.go                          encodings, line ends, names of nodes
 //	table.go, csv.go, matrix.go      tables, of links or of latencies between all places
+//	guess.go                         the check of every layout that was guessed
+//	rocketfuel.go, sndlib.go         the formats of two collections of networks
 //	gml.go, graphml.go, dot*.go      the formats of graph tools
 //	json*.go, yaml.go                JSON, by the shapes that programs write
 //	log.go, babel.go                 what network tools print

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"meshsim/scenarios/internal/layout"
 )
 
 // matrix is a table of latencies between all places: from that of the row to that of the
@@ -22,12 +24,25 @@ type matrix struct {
 func parseMatrix(b *builder, text string) bool {
 	t := &Table{text: text, separator: separatorOf(text, []Column{{}, {Required: true}})}
 	comma := t.separator != ','
-	m, ok := namedMatrix(t, comma)
-	if !ok {
-		m, ok = matrixOf(t, comma)
+	m, named := namedMatrix(t, comma)
+	if !named {
+		var square bool
+		if m, square = matrixOf(t, comma); !square {
+			return false
+		}
 	}
-	if !ok {
-		return false
+	if !named && !b.rules.Assume.matrix {
+		// The first row of a table of positions can pass for the names of the columns.
+		doubt, headed := m.doubt(t), m.label == 1 && m.above != nil
+		if len(b.rules.Assume.Columns) > 0 && (doubt != "" || headed && layout.Unsupported(text) != "") {
+			return false
+		}
+		if doubt != "" && m.above != nil && !namesPlaces(m.above, comma) && layout.Unsupported(text) == "" {
+			return false // a short list of links between numbered nodes
+		}
+		if (doubt != "" || headed) && !b.plausible(text, doubt, "layout=matrix") {
+			return true
+		}
 	}
 	t.findDecimal(&b.rules.Assume)
 	b.decimal = t.Decimal

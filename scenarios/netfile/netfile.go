@@ -21,6 +21,9 @@ const (
 	JSON    Format = "json"    // several shapes: see jsonShapes
 	YAML    Format = "yaml"    // the same in YAML
 	Log     Format = "log"     // what tools print: see logs
+
+	Rocketfuel Format = "intra"  // latencies.intra and weights.intra of the Rocketfuel project
+	SNDlib     Format = "sndlib" // the native format of sndlib.zib.de
 )
 
 // format is a row of the table of formats: to add one is a row here and a file.
@@ -42,6 +45,8 @@ func init() { // the readers refer to the table
 		{CSV, "CSV", "csv tsv edges edgelist", parseCSV, "a table of links from a spreadsheet, a list of edges, or a matrix of latencies"},
 		{JSON, "JSON", "json cyjs", parseJSON, "any of the shapes below"},
 		{YAML, "YAML", "yaml yml", parseYAML, "the shapes of JSON in YAML, such as containerlab's"},
+		{Rocketfuel, "Rocketfuel", "intra", parseRocketfuel, "the ISP maps `latencies.intra` and `weights.intra`"},
+		{SNDlib, "SNDlib", "sndlib", parseSNDlib, "the native format of SNDlib, usually saved as `.txt`"},
 		{Log, "a log of ping, mtr or babeld", "txt log", parseLog, "what ping, mtr and babeld print; else any of the formats above, told by its text"},
 	}
 }
@@ -169,6 +174,9 @@ type Rules struct {
 	MaxLatency   int64 // ns
 	MaxBandwidth int64 // bit/s
 	ZeroLatency  bool  // a latency of 0 is one
+
+	// Lenient turns the refusal of an implausible layout into a warning.
+	Lenient bool
 
 	// Assume is how the user has ambiguous numbers read.
 	Assume Assumptions

@@ -20,6 +20,7 @@ func (g *Builder) drawContactPlan(k schema.ContactPlan) {
 	p := &planner{Builder: g, name: k.Path, spans: map[[2]int][]span{}, borrowed: map[borrowing]bool{}, assume: g.assumptions(k.Assume)}
 	before := g.Report.ErrorCount()
 	if p.read(); !p.full {
+		p.checkGuess()
 		p.merge()
 		p.notes.Alike(p.IDs, func(id string) int { return p.met[id].line })
 	}
@@ -38,6 +39,8 @@ type planner struct {
 	file   string // of the file, as in messages
 	notes  netfile.Notes
 	assume netfile.Assumptions
+
+	guessed string // the columns, if neither a header nor the user states them
 
 	count int               // of contacts read
 	pairs int               // of nodes that have one

@@ -29,10 +29,15 @@ func (p *planner) read() {
 		return
 	}
 	p.file, p.text = file, text
-	switch first := FirstLine(text); {
+	first := FirstLine(text)
+	hasKeywords := strings.HasPrefix(first, "{") || isION(text) || strings.Contains(text, "CONN")
+	if !hasKeywords && !p.settleLayout(text) {
+		return
+	}
+	switch {
 	case strings.HasPrefix(first, "{"):
 		p.readHDTN(text)
-	case isCSVPlan(first) || !isNumber(firstWord(first)) && !isION(text) && isCSVPlan(text[:min(len(text), 1000)]):
+	case !hasKeywords && slices.Contains(p.assume.Columns, "start"), isCSVPlan(first) || !isNumber(firstWord(first)) && !isION(text) && isCSVPlan(text[:min(len(text), 1000)]):
 		if !p.tooManyPairs(text, pairsOfRows(text, &p.assume)) {
 			eachRowOf(p.Report, text, file, contactColumns, &p.assume, func(row *csvRow) bool { p.row(row); return !p.full })
 		}
@@ -244,16 +249,14 @@ func (p *planner) readContactList(text string) {
 		end schema.Duration
 	}
 	columns, last := []string{"t", "source", "target"}, timeIsLast(text)
-	ends := 1
-	if last {
-		ends = 0
-	}
-	if p.tooManyPairs(text, pairsOfWords(text, ends)) {
-		return
-	}
-	if last {
+	if stated := p.assume.Columns; !slices.ContainsFunc(columns, func(c string) bool { return !slices.Contains(stated, c) }) {
+		columns = stated
+	} else if last {
 		columns = []string{"source", "target", "t"}
 		p.notes.Add("order", 1, netfile.Problem{Line: 1, Message: "the third number of each line is taken as its time, as it alone never falls"})
+	}
+	if p.tooManyPairs(text, pairsOfWords(text, slices.Index(columns, "source"))) {
+		return
 	}
 	var all []meeting
 	first := forever

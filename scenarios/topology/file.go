@@ -13,6 +13,7 @@ import (
 	"github.com/zeebo/xxh3"
 
 	"meshsim/netmodel"
+	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -69,10 +70,15 @@ func (g *Builder) networkFile(name string, format netfile.Format, assume netfile
 		return
 	}
 	if text, _, problem := netfile.Text(data[:min(len(data), 4096)], assume.Encoding); problem == "" && IsContactPlan(text) && !isEdgeList(name, text, assume) {
-		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(name), Message: ContactPlanHint})
+		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(name), Message: cmp.Or(layout.Unsupported(text), ContactPlanHint+contactPlanUse)})
 		return
 	}
-	network := g.parse(format, data, file, assume)
+	if format == netfile.Rocketfuel && len(assume.Columns) == 0 && strings.Contains(strings.ToLower(path.Base(filepath.ToSlash(name))), "latencies") {
+		assume.Columns = []string{"source", "target", "latency_ms"} // only the name tells latencies from weights
+	}
+	rules := g.rules(file, assume)
+	rules.Lenient = g.isStored(name)
+	network := g.parse(format, data, file, rules)
 	positions := make([]int, len(network.Nodes))
 	for i, node := range network.Nodes {
 		positions[i] = g.addNode(node.ID)
@@ -88,6 +94,16 @@ func (g *Builder) networkFile(name string, format netfile.Format, assume netfile
 		}
 		g.Links[i] = d
 	}
+}
+
+// contactPlanUse completes ContactPlanHint.
+const contactPlanUse = ": write a scenario with that kind and this file as its path (--assume columns=source,target reads lines of numbers as links)"
+
+// isStored reports whether a file is embedded in the scenario's text, as in traces and failure
+// files. A recorded run must stay readable even if the layout of its network is implausible.
+func (g *Builder) isStored(name string) bool {
+	_, embedded := g.Scenario.Files[name]
+	return embedded && g.Src.Decoded
 }
 
 // isEdgeList reports whether lines of numbers, which might be contacts, are links with
@@ -112,13 +128,13 @@ type parsedKey struct {
 	length               int
 	hash                 uint64
 	latency              schema.Latency
-	zero, geo            bool
+	zero, geo, lenient   bool
 }
 
 // parse reads a file, or finds what it was read as.
-func (g *Builder) parse(format netfile.Format, data []byte, file string, assume netfile.Assumptions) *netfile.Network {
+func (g *Builder) parse(format netfile.Format, data []byte, file string, rules netfile.Rules) *netfile.Network {
 	link := &g.Scenario.Link
-	key := parsedKey{string(format), file, fmt.Sprint(g.Scenario.Topology.Kind), len(data), xxh3.Hash(data), link.Latency, link.ZeroLatency, link.Geo}
+	key := parsedKey{string(format), file, fmt.Sprint(g.Scenario.Topology.Kind), len(data), xxh3.Hash(data), link.Latency, link.ZeroLatency, link.Geo, rules.Lenient}
 	if last, ok := g.Src.Parsed.Load().(*parsedFile); ok && last.key == key {
 		for _, p := range last.problems {
 			g.Report.PutForeign(p)
@@ -126,7 +142,7 @@ func (g *Builder) parse(format netfile.Format, data []byte, file string, assume 
 		return last.network
 	}
 	before := len(g.Report.Problems)
-	network := netfile.Parse(format, data, g.rules(file, assume))
+	network := netfile.Parse(format, data, rules)
 	if problems := g.Report.Problems[before:]; g.Report.Skipped == 0 {
 		g.Src.Parsed.Store(&parsedFile{key, network, slices.Clone(problems)})
 	}

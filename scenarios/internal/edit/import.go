@@ -1,6 +1,7 @@
 package edit
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"meshsim/netmodel"
+	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/internal/load"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -38,7 +40,7 @@ func Import(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario
 	}
 	format := strings.TrimPrefix(strings.ToLower(path.Ext(filepath.ToSlash(name))), ".")
 	if _, known := netfile.FormatOf(format); !known {
-		return nil, schema.Errors{{File: name, Message: "has no extension that tells its format; allowed: " + topology.NetworkExtensions}}
+		return nil, schema.Errors{{File: name, Message: cmp.Or(layout.Unsupported(string(data)), "has no extension that tells its format; allowed: "+topology.NetworkExtensions)}}
 	}
 	return importNetwork(data, name, format, options)
 }
@@ -60,6 +62,9 @@ func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*
 // importNetwork makes the scenario of a network file.
 func importNetwork(data []byte, name, format string, options []schema.Option) (*schema.Scenario, error) {
 	file := "network." + format
+	if format == string(netfile.Rocketfuel) && strings.Contains(strings.ToLower(filepath.Base(name)), "latencies") {
+		file = "latencies.intra" // the name gives the numbers their meaning
+	}
 	raw := (&schema.Scenario{
 		Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: file, Assume: schema.Assumed(options)}},
 		Files: map[string]string{file: schema.Pack(data)},

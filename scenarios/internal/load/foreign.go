@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -16,6 +17,8 @@ import (
 func foreignFormatHint(text, name string) string {
 	format := networkFormat(text)
 	switch {
+	case format == "" && layout.Unsupported(text) != "":
+		return "; " + layout.Unsupported(text)
 	case topology.IsContactPlan(text):
 		return "; it " + topology.ContactPlanHint
 	case format == "":

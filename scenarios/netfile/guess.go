@@ -1,0 +1,72 @@
+package netfile
+
+import (
+	"slices"
+
+	"meshsim/scenarios/internal/layout"
+)
+
+const tableLayouts = "links below a header such as source,target (none was found), a matrix of latencies, " +
+	"links without a header (--assume columns=source,target), and positions or movement (not supported yet)"
+
+// plausible checks every layout that was guessed for a table, and reports whether to read
+// on. doubt is the reason to distrust the guess, or ""; assume would confirm the guess.
+func (b *builder) plausible(text, doubt, assume string) bool {
+	if unsupported := layout.Unsupported(text); unsupported != "" {
+		doubt = unsupported
+	}
+	if doubt == "" {
+		return true
+	}
+	message := layout.Refusal(doubt, tableLayouts, assume)
+	if b.rules.Lenient {
+		b.note(Problem{Line: 1, Message: message})
+		return true
+	}
+	b.stop(1, "%s", message)
+	return false
+}
+
+// plausibleLinks checks a table of links, unless its header or the user names the ends.
+func (b *builder) plausibleLinks(t *Table) bool {
+	if len(b.rules.Assume.Columns) > 0 || t.Header != nil && t.Problem == nil && t.Columns[0].Name != "start" { // start and end may be times
+		return true
+	}
+	doubt := layout.Doubt(func(yield func(a, b string) bool) {
+		for row := range t.Rows() {
+			var ends [2]string
+			if t.emptyEnd(row) == "" {
+				ends = [2]string{row.Cells[t.Places[0]], row.Cells[t.Places[1]]}
+			}
+			if !yield(ends[0], ends[1]) {
+				return
+			}
+		}
+	})
+	if doubt != "" {
+		doubt = "is not plausible as a table of links: " + doubt
+	}
+	return b.plausible(t.text, doubt, "columns=source,target")
+}
+
+// doubt returns the reason why a square of numbers is unlikely to be a matrix of
+// latencies, or "". Every place should be closest to itself.
+func (m *matrix) doubt(t *Table) string {
+	i, far, diagonal := 0, 0, map[float64]bool{}
+	for row := range t.all() {
+		if row.Line < m.first || m.label+i >= len(row.Cells) {
+			continue
+		}
+		cells := row.Cells[m.label:]
+		own, _ := layout.Number(cells[i])
+		diagonal[own] = true
+		if own > 0 && slices.ContainsFunc(cells, func(cell string) bool { v, _ := layout.Number(cell); return 0 < v && v < own }) {
+			far++
+		}
+		i++
+	}
+	if 2*far < m.size || len(diagonal) == 1 { // one value throughout marks "no link"
+		return ""
+	}
+	return "is not plausible as a matrix of latencies: places would be farther from themselves than from others"
+}
