@@ -98,11 +98,11 @@ func TestNetworkInTheWrongPlace(t *testing.T) {
 		"topology -":                 "<stdin>:1: syntax: ",
 		"topology - --format dot":    "save it, or use scenario import - --format dot\n",
 		"topology - --format json":   "--format json: is not known; allowed: dot graphml peers svg web4; --format is for output: to read a network file from stdin, use scenario import - --format json\n",
-		"topology plan.csv":          "plan.csv:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads\n",
-		"topology plan.txt":          "plan.txt:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads\n",
+		"topology plan.csv":          "plan.csv:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads: write a scenario",
+		"topology plan.txt":          "plan.txt:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads: write a scenario",
 		"topology empty.csv":         "empty.csv:1: has no nodes; allowed: at least one\n",
 		"scenario import empty.csv":  "empty.csv:1: has no nodes; allowed: at least one\n",
-		"scenario import plan.csv":   "plan.csv:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads\n",
+		"scenario import plan.csv":   "plan.csv:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads: write a scenario",
 		"topology plan.csv --seed 1": "plan.csv:1: looks like",
 	} {
 		got := meshsimReading(square, strings.Fields(line)...)
