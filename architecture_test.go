@@ -48,6 +48,7 @@ var layers = map[string][]string{
 	"trace/report":      {"clock", "sim", "trace…", "internal/delivery"},
 	"internal/delivery": {"clock", "sim", "trace"},
 	"internal/termtext": {},
+	"internal/outfile":  {"internal/termtext"},
 	"netmodel":          {"clock", "sim", "sim/planted"},
 	"netmodel/graph":    {"clock", "sim", "netmodel…"},
 	"trust":             {"clock", "sim", "sim/planted"},
@@ -57,25 +58,25 @@ var layers = map[string][]string{
 
 	// From the text of a scenario to its result. Each may use those above it.
 	"scenarios/library":           {},
-	"scenarios/outfile":           {},
+	"scenarios/outfile":           {"internal/outfile"},
 	"scenarios/internal/layout":   {},
 	"scenarios/netfile":           {"sim", "netmodel", "scenarios/internal/layout"},
 	"scenarios/expect":            {"clock", "sim", "trace"},
-	"scenarios/schema":            {"clock", "sim", "netmodel", "scenarios/outfile", "scenarios/netfile"},
+	"scenarios/schema":            {"clock", "sim", "netmodel", "internal/outfile", "scenarios/netfile"},
 	"scenarios/topology":          {"clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world"},
 	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world"},
 	"scenarios/program/starter":   {},
 	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world"},
 	"scenarios/internal/validate": {"clock", "sim…", "netmodel…", "trust", "mesh", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/expect", "scenarios/world"},
 	"scenarios/run": {"clock", "sim…", "trace", "netmodel…", "trust", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate",
-		"scenarios/expect", "scenarios/outfile", "scenarios/program", "scenarios/world"},
+		"scenarios/expect", "internal/outfile", "internal/termtext", "scenarios/program", "scenarios/world"},
 	"scenarios/internal/load": {"trace", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/internal/validate", "scenarios/library"},
 	"scenarios/internal/edit": {"sim", "netmodel", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
 
 	// The front door, and what uses it.
-	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery"},
-	"meshtest":  {"sim", "trace", "scenarios…", "internal/termtext"},
-	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/termtext"},
+	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile"},
+	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
+	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/outfile", "internal/termtext"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.

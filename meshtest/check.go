@@ -9,10 +9,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/outfile"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"meshsim/scenarios/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )

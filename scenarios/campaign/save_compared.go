@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 	"meshsim/trace"
 )
 

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"

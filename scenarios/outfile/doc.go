@@ -1,5 +1,4 @@
 // Package outfile writes files that appear complete or not at all. It writes to
 // PATH.partial, and renames that to PATH when it is complete. If the process is killed,
-// PATH.partial remains. It creates missing folders, and while a Guard is held it refuses to
-// replace the inputs of the command.
+// PATH.partial remains. It creates missing folders.
 package outfile

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )

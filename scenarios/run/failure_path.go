@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"meshsim/scenarios/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"meshsim/scenarios/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/sim"
 )
 

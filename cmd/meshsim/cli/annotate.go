@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"meshsim/internal/outfile"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 )
 
 // finding is a problem at a line, as CI systems show it beside the text of the file.

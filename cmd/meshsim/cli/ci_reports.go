@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"meshsim/scenarios/outfile"
+	"meshsim/internal/outfile"
 )
 
 // reportFlags ask for reports that CI systems read.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 	"meshsim/trace/export"

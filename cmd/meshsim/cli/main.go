@@ -3,9 +3,9 @@ package cli
 import (
 	"io"
 
+	"meshsim/internal/outfile"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 )
 
 // Main runs the command line of this process and returns its exit status.

@@ -7,9 +7,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/schema"
 )
 

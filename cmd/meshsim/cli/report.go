@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/outfile"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/trace/report"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/rerun"
 )
 

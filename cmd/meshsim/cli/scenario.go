@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/schema"
 )
 

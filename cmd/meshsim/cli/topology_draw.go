@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/outfile"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
-	"meshsim/scenarios/outfile"
 )
 
 // topologyFormats are the formats for a graph, besides text and JSON.

@@ -21,9 +21,9 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"
 )

@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
-	"meshsim/scenarios/outfile"
 )
 
 // A folder belongs to one shard of one scenario. Processes that work in it share a lock on

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/outfile"
 	"meshsim/scenarios/schema"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/trace/report"
 )
 

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"slices"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/outfile"
 	"meshsim/trace"
 	"meshsim/trace/export"
 )
