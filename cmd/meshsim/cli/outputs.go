@@ -2,6 +2,7 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -30,9 +31,15 @@ func (a *app) prepare(cmd *cobra.Command, args []string) error {
 	}
 	outfile.Protect(args...)
 	var errs []error
+	var flags []string // the names of a.outputs
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		if path := f.Value.String(); namesOutput(f) && path != "" {
-			a.outputs = append(a.outputs, path)
+			for i, earlier := range a.outputs {
+				if outfile.Collide(earlier, path) {
+					errs = append(errs, fmt.Errorf("--%s %s and --%s %s would overwrite each other", flags[i], earlier, f.Name, path))
+				}
+			}
+			flags, a.outputs = append(flags, f.Name), append(a.outputs, path)
 			errs = append(errs, outfile.CheckNotScenario(path))
 		}
 	})

@@ -74,3 +74,27 @@ func TestFailureFileIsNotReplacedByItsOwnRun(t *testing.T) {
 		assert.Len(t, saved, i+1, "only a different run gets a file of its own")
 	}
 }
+
+func TestTwoOutputsNeedTwoFiles(t *testing.T) {
+	scenario(t, "s.toml", quiet)
+	require.NoError(t, os.Symlink(".", "here"))
+	write(t, "old", "keep")
+	absolute, err := filepath.Abs("old")
+	require.NoError(t, err)
+	for _, c := range []struct {
+		trace, junit string
+		status       int
+	}{
+		{"a", "a", exitBadInput},
+		{"old", absolute, exitBadInput},
+		{"new/b", "here/new/./b", exitBadInput},
+		{"c", "c.partial", exitBadInput},
+		{"one/d", "two/d", exitPassed},
+		{os.DevNull, os.DevNull, exitPassed},
+	} {
+		got := meshsim("run", "s.toml", "--trace", c.trace, "--junit", c.junit)
+		assert.Equal(t, c.status, got.status, c)
+		assert.Equal(t, c.status == exitBadInput, strings.Contains(got.stderr, "would overwrite each other"), got.stderr)
+	}
+	assert.Equal(t, "keep", read(t, "old"))
+}
