@@ -3,11 +3,11 @@ package gen
 import (
 	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -53,9 +53,7 @@ func saveFailing(t rapid.TB, s *scenarios.Scenario) {
 	failed.Record = run.RunForRecord((*schema.Scenario)(s), t.Name(), scenarios.Options{})
 	folder := filepath.Join("testdata", "rapid", filepath.FromSlash(t.Name()))
 	file := filepath.Join(folder, s.Name+".fail.toml")
-	if err := os.MkdirAll(folder, 0o777); err != nil {
-		t.Logf("can't write the scenario: %v", err)
-	} else if err := os.WriteFile(file, failed.TOML(), 0o666); err != nil {
+	if err := outfile.WriteRegular(file, failed.TOML()); err != nil {
 		t.Logf("can't write the scenario: %v", err)
 	} else {
 		t.Logf("to run the failing scenario: meshsim run %s", file)
