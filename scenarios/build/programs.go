@@ -179,8 +179,9 @@ func CheckExec(s *schema.Scenario) error {
 	return fmt.Errorf("%w: %s", ErrExec, strings.Join(programs, ", "))
 }
 
-// ErrExec is returned if a run needs programs that a recorded scenario may not start.
-var ErrExec = errors.New("this needs the programs of a recorded scenario, which start only with --allow-exec")
+// ErrExec is returned if a run needs programs that a failure file, trace or network
+// file may not start.
+var ErrExec = errors.New("a failure file, trace or network file starts programs only with --allow-exec")
 
 // knownPeers returns whom a node knows at the start.
 func (b *Builder) knownPeers(self sim.NodeID) []program.Peer {

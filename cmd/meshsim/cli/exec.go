@@ -18,7 +18,7 @@ type execFlags struct {
 
 // registerExec adds the flags to a command that runs scenarios.
 func (a *app) registerExec(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.exec.allow, "allow-exec", false, "let a recorded scenario start its programs, from its folder")
+	cmd.Flags().BoolVar(&a.exec.allow, "allow-exec", false, "let a failure file, trace or network file start its programs, from its folder")
 	cmd.Flags().StringVar(&a.exec.dir, "exec-dir", "", "start programs from `DIR` (default: the folder of the scenario)")
 }
 

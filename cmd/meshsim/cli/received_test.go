@@ -75,6 +75,8 @@ func TestReceivedFileStartsNoProgram(t *testing.T) {
 	got := meshsim("explain", "x.fail.toml")
 	assert.Equal(t, exitBadInput, got.status)
 	assert.Contains(t, got.stderr, "--allow-exec")
+	write(t, "net.csv", read(t, "x.fail.toml"))
+	assert.Contains(t, meshsim("run", "net.csv").stderr, "network file starts programs only with --allow-exec")
 	assert.True(t, starts("run FILE --allow-exec --out again", "x.mtrace"))
 	assert.False(t, starts("shrink FILE", "again/starts-1.fail.toml"), "consent is not saved")
 	assert.True(t, starts("shrink FILE --allow-exec --exec-dir . --attempts 1", "again/starts-1.fail.toml"))
