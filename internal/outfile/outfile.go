@@ -15,6 +15,9 @@ import (
 	"time"
 
 	"github.com/klauspost/compress/zstd"
+	"golang.org/x/term"
+
+	"meshsim/internal/termtext"
 )
 
 // partial is appended to the name of an unfinished file.
@@ -28,13 +31,15 @@ type File struct {
 	path string   // final name; "" if it is written in place
 	file *os.File // nil: standard output, which stays open
 	buf  *bufio.Writer
-	zip  io.WriteCloser // nil: not compressed
+
+	filter io.WriteCloser // compresses, or escapes for a terminal; nil if neither
 
 	unlock func() // nil if there is no unfinished file
 }
 
 // Create creates the file at path, and any missing folders. "-" is standard output; a pipe
-// or a device is written in place. A name ending in .zst or .gz is compressed. An unusable
+// or a device is written in place, and a terminal gets control characters as escapes.
+// A name ending in .zst or .gz is compressed. An unusable
 // path fails here and not at the end of a long run; so does, with ErrBusy, one that another
 // process writes to.
 func Create(path string) (*File, error) { return create(path, (*File).open) }
@@ -55,7 +60,7 @@ func create(path string, open func(*File, string) error) (*File, error) {
 	f.buf = bufio.NewWriterSize(out, 1<<16)
 	switch strings.ToLower(filepath.Ext(path)) {
 	case ".gz":
-		f.zip = gzip.NewWriter(f.buf)
+		f.filter = gzip.NewWriter(f.buf)
 	case ".zst":
 		// A single thread gives the same bytes on every machine, and needs no goroutine.
 		z, err := zstd.NewWriter(f.buf, zstd.WithEncoderLevel(zstd.SpeedDefault), zstd.WithEncoderConcurrency(1))
@@ -63,9 +68,19 @@ func create(path string, open func(*File, string) error) (*File, error) {
 			f.Abort()
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
-		f.zip = z
+		f.filter = z
+	default:
+		if isTerminal(out) {
+			f.filter = &termtext.LineWriter{W: f.buf}
+		}
 	}
 	return f, nil
+}
+
+// isTerminal avoids File.Fd for pipes and files, since that may make them blocking.
+func isTerminal(f *os.File) bool {
+	info, err := f.Stat()
+	return err == nil && info.Mode()&fs.ModeCharDevice != 0 && term.IsTerminal(int(f.Fd()))
 }
 
 func (f *File) open(path string) error {
@@ -110,8 +125,8 @@ func (f *File) openPartial(path string) (err error) {
 func (f *File) Write(b []byte) (int, error) { return f.out().Write(b) }
 
 func (f *File) out() io.Writer {
-	if f.zip != nil {
-		return f.zip
+	if f.filter != nil {
+		return f.filter
 	}
 	return f.buf
 }
@@ -126,8 +141,8 @@ func (f *File) Commit() error {
 	if f.unlock != nil {
 		defer f.unlock()
 	}
-	if f.zip != nil {
-		err = f.zip.Close()
+	if f.filter != nil {
+		err = f.filter.Close()
 	}
 	err = errors.Join(err, f.buf.Flush())
 	if f.file != nil {

@@ -3,6 +3,7 @@
 package termtext
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"regexp"
@@ -89,6 +90,32 @@ func (w Writer) Write(b []byte) (int, error) {
 		return 0, err
 	}
 	return len(b), nil
+}
+
+// LineWriter applies Escape to whole lines, for data that arrives in arbitrary chunks. It
+// writes CRLF as a newline.
+type LineWriter struct {
+	W       io.Writer
+	pending []byte
+}
+
+func (w *LineWriter) Write(b []byte) (int, error) {
+	end := bytes.LastIndexByte(b, '\n') + 1
+	if end > 0 {
+		w.pending = append(w.pending, b[:end]...)
+		if err := w.Close(); err != nil {
+			return 0, err
+		}
+	}
+	w.pending = append(w.pending, b[end:]...)
+	return len(b), nil
+}
+
+// Close writes the pending text. It leaves W open.
+func (w *LineWriter) Close() error {
+	_, err := Writer{w.W}.Write(bytes.ReplaceAll(w.pending, []byte("\r\n"), []byte("\n")))
+	w.pending = w.pending[:0]
+	return err
 }
 
 // JSON returns the output of encoding/json with the same value, but without the control

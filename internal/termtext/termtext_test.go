@@ -3,6 +3,7 @@ package termtext
 import (
 	"encoding/json"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,4 +49,19 @@ func TestEscapesAreCompleteAndKeepJSONValues(t *testing.T) {
 			require.Equal(t, safe, Escape(safe))
 		}
 	})
+}
+
+func TestLineWriterAcceptsAnyChunks(t *testing.T) {
+	const text = "é,\x1b[31m\r\n::error::a\rb\n##[last]"
+	for size := 1; size <= len(text); size++ {
+		var out strings.Builder
+		w := &LineWriter{W: &out}
+		for chunk := range slices.Chunk([]byte(text), size) {
+			n, err := w.Write(chunk)
+			assert.NoError(t, err)
+			assert.Len(t, chunk, n)
+		}
+		assert.NoError(t, w.Close())
+		assert.Equal(t, "é,\\x1b[31m\n\\x3a:error::a\\rb\n#\\x23[last]", out.String(), size)
+	}
 }

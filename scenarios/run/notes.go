@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"os"
 	"sync"
+
+	"meshsim/internal/termtext"
 )
 
 // told are the notes that stderr has got: a property test runs a scenario a hundred times.
@@ -17,7 +19,7 @@ func (r *execution) tellNotes() {
 		if r.Options.OnNote != nil {
 			r.Options.OnNote(note)
 		} else if _, again := told.LoadOrStore(note, true); !again {
-			fmt.Fprintf(os.Stderr, "meshsim: scenario %q: %s\n", r.Scenario.Name, note)
+			fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s\n", r.Scenario.Name, note))
 		}
 	}
 }

@@ -137,7 +137,11 @@ func (a *app) export(name string, f exportFlags) error {
 		return err
 	}
 	if toStdout {
-		notes, err := a.exportTo(a.out, source, format, run)
+		var notes []string
+		err := a.printData(func(w io.Writer) (err error) {
+			notes, err = a.exportTo(w, source, format, run)
+			return err
+		})
 		a.printNotes(notes)
 		return err
 	}

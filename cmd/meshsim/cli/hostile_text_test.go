@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"io"
 	"os/exec"
 	"strings"
 	"testing"
@@ -119,4 +120,18 @@ func TestHostileTextKeepsItsValueInData(t *testing.T) {
 	annotation, found := strings.CutPrefix(meshsim("run", "s.toml", "-q", "--annotate").stderr, "::error file=s.toml,")
 	require.True(t, found)
 	assertHarmless(t, "--annotate", annotation)
+}
+
+func TestDataIsEscapedOnlyOnATerminal(t *testing.T) {
+	scenario(t, "s.toml", "# ##[error]\n"+hostileScenario)
+	for _, line := range []string{
+		"export s.toml --to csv", "topology s.toml --format dot", "scenario resolve s.toml", "report s.toml --out -",
+	} {
+		for _, terminal := range []bool{false, true} {
+			var out strings.Builder
+			(&app{out: &out, err: io.Discard}).execute(strings.Fields(line), terminal)
+			assert.Equal(t, !terminal, strings.Contains(out.String(), "##[error]"), line)
+			assert.Equal(t, terminal, strings.Contains(out.String(), `#\x23[error]`), line)
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"io"
 
 	"meshsim/internal/outfile"
@@ -37,6 +38,17 @@ func (a *app) execute(args []string, colour bool) int {
 	err := recoverPanics(root.Execute)
 	cmd, _, _ := root.Find(args) // an unknown command is already in err
 	return a.finish(a.writeCIReports(cmd, args, err))
+}
+
+// printData gives write the standard output for data such as CSV or TOML. Control characters
+// are escaped only on a terminal, so that a pipe or a file gets the exact data.
+func (a *app) printData(write func(io.Writer) error) error {
+	if !a.colour {
+		return write(a.out)
+	}
+	w := &termtext.LineWriter{W: a.out}
+	err := write(w)
+	return cmp.Or(err, w.Close())
 }
 
 // pipeWriter is a stdout whose reader may go away. Writes after that are dropped

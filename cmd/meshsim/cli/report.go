@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -114,7 +115,7 @@ func pageFile(out string, create func(string) (*outfile.File, error)) (*outfile.
 
 func (a *app) writePage(file *outfile.File, runs []*report.Run) error {
 	if file == nil {
-		return report.Write(a.out, runs...)
+		return a.printData(func(w io.Writer) error { return report.Write(w, runs...) })
 	}
 	if err := report.Write(file, runs...); err != nil {
 		file.Abort()

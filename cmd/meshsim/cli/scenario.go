@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -194,8 +195,10 @@ func (a *app) printTOML(text []byte) error {
 			TOML string `json:"toml"`
 		}{string(text)})
 	}
-	_, err := a.out.Write(text)
-	return err
+	return a.printData(func(w io.Writer) error {
+		_, err := w.Write(text)
+		return err
+	})
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -47,7 +47,7 @@ func (f *topologyFlags) formatOf() (string, error) {
 func (a *app) draw(v *topologyView, mesh *scenarios.Mesh, format, out string) error {
 	p := v.picture(mesh)
 	if out == "" || out == "-" {
-		return topologyFormats[format](p, a.out)
+		return a.printData(func(w io.Writer) error { return topologyFormats[format](p, w) })
 	}
 	file, err := outfile.Create(out)
 	if err != nil {
