@@ -2,6 +2,7 @@ package netfile
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"meshsim/sim"
@@ -12,15 +13,40 @@ type Assumptions struct {
 	Encoding string   // of the text
 	Columns  []string // of a table without a header
 	Decimal  string   // "comma" or "point"; "" as the table looks
-	Dates    string   // "dmy" or "mdy": the order in dates such as 01/02/2026; "" if not given
-	matrix   bool     // the table is a matrix, however implausible
+	Dates    string   // "dmy" or "mdy" for dates such as 01/02/2026; "excel" or "none" for numbers such as 46082.5; or ""
+	layout   string   // "matrix" if the table is one, however implausible
 	units    map[key]string
 	names    map[string]string // attributes to read as others
 }
 
-// AssumptionHelp says what ParseAssumptions takes.
+// AssumptionHelp lists some of the assumptions. AssumptionForms lists all.
 const AssumptionHelp = `latency=ms, loss=percent, bandwidth=Mbit/s or another unit of bare numbers; NAME=WORD to read an attribute as another, such as weight=latency_ms; ` +
 	`columns=source;target;latency, decimal=comma, encoding=NAME`
+
+// choice is an assumption whose value is one of a few keywords.
+type choice struct {
+	name, subject string
+	values        []string
+	field         func(*Assumptions) *string
+}
+
+var choices = []choice{
+	{"layout", "the layout", []string{"matrix"}, func(a *Assumptions) *string { return &a.layout }},
+	{"decimal", "the decimal mark", []string{"comma", "point"}, func(a *Assumptions) *string { return &a.Decimal }},
+	{"dates", "the form of dates", []string{"dmy", "mdy", "excel", "none"}, func(a *Assumptions) *string { return &a.Dates }},
+}
+
+// AssumptionForms lists the forms that ParseAssumptions accepts, for help texts and messages.
+func AssumptionForms() string {
+	forms := []string{"a unit (latency=ms, loss=percent)", "another name (weight=latency_ms)", "columns=source,target,…", "encoding=NAME"}
+	for _, c := range choices {
+		forms = append(forms, c.name+"="+strings.Join(c.values, "|"))
+	}
+	return strings.Join(forms, "; ")
+}
+
+// SetsAside reports whether an assumption such as start=comment discards a column.
+func (a *Assumptions) SetsAside(header string) bool { return a.of(ofLink, header).key == descriptive }
 
 // ParseAssumptions reads words such as loss=percent. problem is that of word i.
 func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
@@ -29,7 +55,7 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 		name, value, ok := strings.Cut(word, "=")
 		name, value = strings.TrimSpace(name), strings.TrimSpace(value)
 		if !ok || name == "" || value == "" {
-			return a, i, "is no assumption; allowed: " + AssumptionHelp
+			return a, i, "is no assumption; allowed: " + AssumptionForms()
 		}
 		switch strings.ToLower(name) {
 		case "encoding":
@@ -41,22 +67,13 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 		case "columns":
 			a.Columns = strings.FieldsFunc(value, func(r rune) bool { return r == ';' || r == ',' || r == '|' })
 			continue
-		case "dates":
-			if value != "dmy" && value != "mdy" {
-				return a, i, fmt.Sprintf("has %q for the order of day and month; allowed: dmy mdy", value)
+		}
+		if k := slices.IndexFunc(choices, func(c choice) bool { return strings.EqualFold(c.name, name) }); k >= 0 {
+			c := choices[k]
+			if !slices.Contains(c.values, value) {
+				return a, i, fmt.Sprintf("has %q for %s; allowed: %s", value, c.subject, strings.Join(c.values, " "))
 			}
-			a.Dates = value
-			continue
-		case "layout":
-			if a.matrix = value == "matrix"; !a.matrix {
-				return a, i, fmt.Sprintf("has %q for the layout; allowed: matrix (columns=… states the layout of other tables)", value)
-			}
-			continue
-		case "decimal":
-			if value != "comma" && value != "point" {
-				return a, i, fmt.Sprintf("has %q for the decimal mark; allowed: comma point", value)
-			}
-			a.Decimal = value
+			*c.field(&a) = value
 			continue
 		}
 		spelled := strings.Join(spell(name), "")
@@ -64,7 +81,7 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 			continue
 		}
 		if meaningOf(ofLink, value).key == unknown && meaningOf(ofNode, value).key == unknown {
-			return a, i, fmt.Sprintf("has %q, which is neither a unit of %s nor a known attribute; allowed: %s", value, name, AssumptionHelp)
+			return a, i, fmt.Sprintf("has %q, which is neither a unit of %s nor a known attribute; allowed: %s", value, name, AssumptionForms())
 		}
 		a.names[spelled] = value
 	}

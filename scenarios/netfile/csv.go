@@ -88,10 +88,9 @@ func (t *Table) emptyEnd(row Row) string {
 func linkTable(text string, rules *Rules) *Table {
 	var best *Table
 	for _, pair := range endWords {
-		columns := []Column{{Name: pair[0], Required: true}, {Name: pair[1], Required: true}}
-		t := readHeader(text, columns, &rules.Assume, rules.Suggest)
+		t := readHeader(text, endColumns(pair), &rules.Assume, rules.Suggest)
 		letters := len(pair[0]) == 1 && t.Header != nil && len(rules.Assume.Columns) == 0 && !t.namesValues()
-		if letters && t.headerIsLink() {
+		if letters && t.headerIsLink() || len(pair[0]) == 1 && t.Header != nil && t.hasHeaderAbove(rules) {
 			continue
 		}
 		if t.Problem == nil && t.Header != nil {
@@ -121,6 +120,19 @@ func linkTable(text string, rules *Rules) *Table {
 	}
 	best.Problem.Message = strings.Replace(best.Problem.Message, "source,target", "source,target,latency,loss,bandwidth,queue,direction", 1)
 	return best
+}
+
+// hasHeaderAbove reports whether an earlier row names the ends of links, as node1,node2 does
+// above a link a,b.
+func (t *Table) hasHeaderAbove(rules *Rules) bool {
+	return slices.ContainsFunc(endWords, func(pair [2]string) bool {
+		other := readHeader(t.text, endColumns(pair), &rules.Assume, rules.Suggest)
+		return len(pair[0]) > 1 && other.Header != nil && other.Problem == nil && other.from < t.from
+	})
+}
+
+func endColumns(pair [2]string) []Column {
+	return []Column{{Name: pair[0], Required: true}, {Name: pair[1], Required: true}}
 }
 
 // headerIsLink reports whether a row such as a,b, which might be a header, is a link: it has

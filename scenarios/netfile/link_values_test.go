@@ -47,11 +47,12 @@ func TestValuesOfLinks(t *testing.T) {
 func TestUnitsInNames(t *testing.T) {
 	var readings []reading
 	for want, names := range map[string][]string{
-		"5000000ppb":   {"loss_pct", "loss pct", "LossPct", "losspct", "LOSS_PCT", "pct_loss", "% loss", "loss_perc", "loss_pc", "loss (%)", "loss ％", "packet-loss-percentage", "Loss in percent"},
-		"500000ppb":    {"loss (‰)", "loss per mille"},
-		"500ppb":       {"loss_ppm"},
-		"500000000ppb": {"loss_fraction"},
-		"500ns":        {"latencyus", "Latency in µs"},
+		"5000000ppb":    {"loss_pct", "loss pct", "LossPct", "losspct", "LOSS_PCT", "pct_loss", "% loss", "loss_perc", "loss_pc", "loss (%)", "loss ％", "packet-loss-percentage", "Loss in percent"},
+		"500000ppb":     {"loss (‰)", "loss per mille"},
+		"500ppb":        {"loss_ppm"},
+		"500000000ppb":  {"loss_fraction"},
+		"30000000000ns": {"latency_minutes", "Latency in min"},
+		"500ns":         {"latencyus", "Latency in µs"},
 	} {
 		for _, name := range names {
 			readings = append(readings,
@@ -59,7 +60,7 @@ func TestUnitsInNames(t *testing.T) {
 				reading{name, DOT, `digraph { a -> b ["` + name + `"=0.5] }`, "a>b " + want, ""})
 		}
 	}
-	for _, name := range []string{"delays", "min_latency", "loss_db"} {
+	for _, name := range []string{"delays", "min_latency", "latency_min", "rttMin", "DELAY_MIN", "loss_db"} {
 		readings = append(readings, reading{name, DOT, "digraph { a -> b [" + name + "=0.5] }", "a>b", name})
 	}
 	checkReadings(t, readings)

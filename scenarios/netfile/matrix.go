@@ -31,7 +31,7 @@ func parseMatrix(b *builder, text string) bool {
 			return false
 		}
 	}
-	if !named && !b.rules.Assume.matrix {
+	if !named && b.rules.Assume.layout != "matrix" {
 		// The first row of a table of positions can pass for the names of the columns.
 		doubt, headed := m.doubt(t), m.label == 1 && m.above != nil
 		if len(b.rules.Assume.Columns) > 0 && (doubt != "" || headed && layout.Unsupported(text) != "") {

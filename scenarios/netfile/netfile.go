@@ -178,6 +178,10 @@ type Rules struct {
 	// Lenient turns the refusal of an implausible layout into a warning.
 	Lenient bool
 
+	// NamedLatencies is set if the file's name has the word "latencies". Nothing else tells
+	// Rocketfuel's latencies from its weights.
+	NamedLatencies bool
+
 	// Assume is how the user has ambiguous numbers read.
 	Assume Assumptions
 

@@ -177,6 +177,9 @@ func meaningWithUnit(of owner, parts []string) meaning {
 		if !measured || len(after) == 1 && after != lastWord { // delays are not in seconds
 			continue
 		}
+		if strings.EqualFold(after, "min") && !strings.HasSuffix(before, "in") { // more often the minimum than minutes
+			continue
+		}
 		if lastWord == "s" && q.want == rateQuantity.want {
 			after = strings.TrimSuffix(after, "s") + "/s" // MB/s, whose slash is gone
 		}

@@ -7,20 +7,22 @@ import (
 	"regexp"
 	"time"
 
+	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
 
 // calendar converts the dates and clock times of a contact table to times of the run.
 type calendar struct {
-	order string    // of day and month: "dmy", "mdy", or "" if the table doesn't settle it
-	first timestamp // all others must have the same parts
-	zero  time.Time // the earliest time of the table
+	order  string    // of day and month: "dmy", "mdy", or "" if the table doesn't settle it
+	serial bool      // numbers are the serial dates of spreadsheets
+	first  timestamp // all others must have the same parts
+	zero   time.Time // the earliest time of the table
 }
 
 // readTimes reads the start and end of a row.
 func (p *planner) readTimes(row *csvRow, at *span) {
-	if p.calendar == nil && (isTimestamp(row.text("start")) || isTimestamp(row.text("end"))) {
+	if p.calendar == nil && (p.assume.Dates == "excel" || isTimestamp(row.text("start")) || isTimestamp(row.text("end"))) {
 		if p.calendar = p.newCalendar(); p.count > 0 {
 			row.problem("start", "the table mixes durations with dates or clock times; allowed: one form for all rows")
 			return
@@ -56,7 +58,10 @@ func (c *calendar) read(row *csvRow, column string, v *schema.Duration) {
 }
 
 // timestampOf parses a cell, and completes a clock time with the column date.
-func timestampOf(row *csvRow, column string) (timestamp, error) {
+func (c *calendar) timestampOf(row *csvRow, column string) (timestamp, error) {
+	if days, ok := layout.Number(row.text(column)); ok && c.serial {
+		return serialDate(days)
+	}
 	if !isTimestamp(row.text(column)) {
 		return timestamp{}, errors.New("is no date or clock time, unlike other times of the table; allowed: one form for all rows")
 	}
@@ -66,7 +71,7 @@ func timestampOf(row *csvRow, column string) (timestamp, error) {
 }
 
 func (c *calendar) timeOf(row *csvRow, column string) (time.Time, error) {
-	s, err := timestampOf(row, column)
+	s, err := c.timestampOf(row, column)
 	switch {
 	case err != nil:
 		return time.Time{}, err
@@ -93,14 +98,20 @@ func (c *calendar) timeOf(row *csvRow, column string) (time.Time, error) {
 	return time.Time{}, errors.New("the order of day and month is ambiguous; allowed: dates such as 2026-02-01, or --assume dates=dmy or dates=mdy")
 }
 
-// newCalendar surveys the table for the order of its dates and for time zero. Invalid cells are
-// skipped here, and reported when their row is read.
-func (p *planner) newCalendar() *calendar {
-	t := netfile.ReadTable(p.text, contactColumns, &p.assume, schema.Suggest)
+// contactRow returns a row for looking up the cells of a contact table by column.
+func contactRow(t *netfile.Table) *csvRow {
 	row := &csvRow{places: t.Places}
 	for _, column := range contactColumns {
 		row.columns = append(row.columns, column.Name)
 	}
+	return row
+}
+
+// newCalendar surveys the table for the order of its dates and for time zero. Invalid cells are
+// skipped here, and reported when their row is read.
+func (p *planner) newCalendar() *calendar {
+	t := netfile.ReadTable(p.text, contactColumns, &p.assume, schema.Suggest)
+	row := contactRow(t)
 	eachContact := func(f func()) {
 		for line := range t.Rows() {
 			if row.line, row.cells = line.Line, line.Cells; row.text("source") != "" && row.text("target") != "" {
@@ -108,10 +119,10 @@ func (p *planner) newCalendar() *calendar {
 			}
 		}
 	}
-	c, dates := &calendar{}, map[string]bool{}
+	c, dates := &calendar{serial: p.assume.Dates == "excel"}, map[string]bool{}
 	eachContact(func() {
 		for _, column := range []string{"start", "end"} {
-			if s, err := timestampOf(row, column); err == nil {
+			if s, err := c.timestampOf(row, column); err == nil {
 				if len(dates) == 0 {
 					c.first = s
 				}
@@ -119,7 +130,9 @@ func (p *planner) newCalendar() *calendar {
 			}
 		}
 	})
-	c.order = cmp.Or(p.assume.Dates, dateOrder(dates))
+	if c.order = p.assume.Dates; c.order != "dmy" && c.order != "mdy" {
+		c.order = dateOrder(dates)
+	}
 
 	note := netfile.Problem{Key: "start", Message: "is the earliest time of the table, and is time zero of the run"}
 	if c.first.date == "" {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 // datedPlan is a contact table with a link of its own for each "start;end[;date]".
@@ -29,6 +30,7 @@ func TestContactsWithDates(t *testing.T) {
 	}{
 		{[]string{"08:16;08:20", "08:15:30;08:15:30,5"}, "", "30s-4m30s 0s-500ms"},
 		{[]string{"12:00 AM;12:30 p.m.", "1:00\u202fPM;11:00 pm"}, "", "0s-12h30m0s 13h0m0s-23h0m0s"},
+		{[]string{"46082.99;46083.25", "46083,3333333333;46084"}, `"dates=excel"`, "0s-6h14m24s 8h14m24s-24h14m24s"},
 		{[]string{"23:50;24:10"}, "", "0s-20m0s"},
 		{[]string{"2026-02-28 23:50;2026-03-01 00:10"}, "", "0s-20m0s"},
 		{[]string{"2026-03-29T01:30:00+01:00;2026-03-29T03:30:00+0200", "2026-03-29T00:45Z;2026-03-28 20:00 -05"}, "", "0s-1h0m0s 15m0s-30m0s"},
@@ -61,6 +63,7 @@ func TestContactsWithDates(t *testing.T) {
 func TestContactsWithUnclearDates(t *testing.T) {
 	t.Parallel()
 	for _, c := range [][]string{
+		{"--assume dates=excel", "46082.99;46083.25"},
 		{"crosses midnight", "23:50;00:10"},
 		{"--assume dates=dmy", "01/02/2026;02/02/2026"},
 		{"--assume dates=dmy", "13/02/2026;02/14/2026"},
@@ -76,5 +79,26 @@ func TestContactsWithUnclearDates(t *testing.T) {
 	} {
 		_, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", datedPlan(c[1:]...))
 		assert.ErrorContains(t, err, c[0], c[1:])
+	}
+}
+
+func TestSecondsThatResembleSerialDates(t *testing.T) {
+	t.Parallel()
+	const short = "source,target,start,end\na,b,46082.25,46082.5\n"
+	for _, c := range []struct {
+		text, more string
+		warns      bool
+	}{
+		{short, `assume = ["dates=none"]`, false},
+		{short, fmt.Sprintf("[files]\nplan = %q", schema.Pack([]byte(short))), true},
+		{"source,target,start_s,end_s\na,b,46082.25,46082.5\n", "", false},
+		{"source,target,start,end\na,b,46082.25,46142\n", "", true},
+		{short + "a,b,60000,60000.5\n", "", false},
+	} {
+		s := scenariotest.MustParse(t, scenariotest.ContactsTopology+c.more+"\n", "plan", c.text)
+		m, err := s.Mesh()
+		require.NoError(t, err)
+		assert.Equal(t, 46082250*time.Millisecond, time.Duration(m.Contacts[0].Start), c)
+		assert.Equal(t, c.warns, strings.Contains(fmt.Sprint(scenariotest.Warnings(s)), "serial dates"), c)
 	}
 }

@@ -89,13 +89,16 @@ func tableOf(text, columns string) *netfile.Table {
 	return netfile.ReadTable(text, contactColumns, &netfile.Assumptions{Columns: strings.Split(columns, ",")}, schema.Suggest)
 }
 
+// hasHeader reports whether a row of the text names all required columns.
+func hasHeader(text string) bool {
+	t := netfile.ReadTable(text[:min(len(text), headerBytes)], contactColumns, &netfile.Assumptions{}, schema.Suggest)
+	return t.Header != nil && t.Problem == nil
+}
+
 // settleLayout guesses the columns of a plan whose layout the user has not stated, and
 // reports whether to read on.
 func (p *planner) settleLayout(text string) bool {
-	if len(p.assume.Columns) > 0 {
-		return true
-	}
-	if t := netfile.ReadTable(text[:min(len(text), 4096)], contactColumns, &p.assume, schema.Suggest); t.Header != nil && t.Problem == nil {
+	if len(p.assume.Columns) > 0 || hasHeader(text) {
 		return true
 	}
 	if unsupported := layout.Unsupported(text); unsupported != "" {

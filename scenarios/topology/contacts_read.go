@@ -37,8 +37,8 @@ func (p *planner) read() {
 	switch {
 	case strings.HasPrefix(first, "{"):
 		p.readHDTN(text)
-	case !hasKeywords && slices.Contains(p.assume.Columns, "start"), isCSVPlan(first) || !isNumber(firstWord(first)) && !isION(text) && isCSVPlan(text[:min(len(text), 1000)]):
-		if !p.tooManyPairs(text, pairsOfRows(text, &p.assume)) {
+	case hasHeader(text), !hasKeywords && slices.Contains(p.assume.Columns, "start"), isCSVPlan(first) || !isNumber(firstWord(first)) && !isION(text) && isCSVPlan(text[:min(len(text), 1000)]):
+		if !p.tooManyPairs(text, pairsOfRows(text, &p.assume)) && p.checkSerialDates() {
 			eachRowOf(p.Report, text, file, contactColumns, &p.assume, func(row *csvRow) bool { p.row(row); return !p.full })
 		}
 	case isION(text):

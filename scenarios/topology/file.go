@@ -69,15 +69,14 @@ func (g *Builder) networkFile(name string, format netfile.Format, assume netfile
 		g.Report.Add("topology.path", name, "%v", err)
 		return
 	}
-	if text, _, problem := netfile.Text(data[:min(len(data), 4096)], assume.Encoding); problem == "" && IsContactPlan(text) && !isEdgeList(name, text, assume) {
-		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(name), Message: cmp.Or(layout.Unsupported(text), ContactPlanHint+contactPlanUse)})
-		return
-	}
-	if format == netfile.Rocketfuel && len(assume.Columns) == 0 && strings.Contains(strings.ToLower(path.Base(filepath.ToSlash(name))), "latencies") {
-		assume.Columns = []string{"source", "target", "latency_ms"} // only the name tells latencies from weights
-	}
 	rules := g.rules(file, assume)
-	rules.Lenient = g.isStored(name)
+	rules.Lenient, rules.NamedLatencies = g.isStored(name), NamedLatencies(name)
+	if problem := contactPlanProblem(name, data, format, assume); problem != "" {
+		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(name), Message: problem, Warning: rules.Lenient})
+		if !rules.Lenient {
+			return
+		}
+	}
 	network := g.parse(format, data, file, rules)
 	positions := make([]int, len(network.Nodes))
 	for i, node := range network.Nodes {
@@ -96,8 +95,29 @@ func (g *Builder) networkFile(name string, format netfile.Format, assume netfile
 	}
 }
 
-// contactPlanUse completes ContactPlanHint.
-const contactPlanUse = ": write a scenario with that kind and this file as its path (--assume columns=source,target reads lines of numbers as links)"
+// NamedLatencies reports whether a file is named like Rocketfuel's latencies.intra.
+func NamedLatencies(name string) bool {
+	return strings.Contains(strings.ToLower(path.Base(filepath.ToSlash(name))), "latencies")
+}
+
+// contactPlanProblem returns the refusal of a network file that is a contact plan, or "".
+func contactPlanProblem(name string, data []byte, format netfile.Format, assume netfile.Assumptions) string {
+	const hint = ContactPlanHint + ": write a scenario with that kind and this file as its path"
+	text, _, problem := netfile.Text(data[:min(len(data), headerBytes)], assume.Encoding)
+	if problem != "" {
+		return ""
+	}
+	if start := startHeader(text); start != "" && (format == netfile.CSV || format == netfile.Log) {
+		if assume.SetsAside(start) {
+			return ""
+		}
+		return fmt.Sprintf("%s (--assume %q ignores the times, and reads the rows as links)", hint, start+"=comment")
+	}
+	if beginsLikePlan(text) && !isEdgeList(name, text, assume) {
+		return cmp.Or(layout.Unsupported(text), hint+" (--assume columns=source,target reads lines of numbers as links)")
+	}
+	return ""
+}
 
 // isStored reports whether a file is embedded in the scenario's text, as in traces and failure
 // files. A recorded run must stay readable even if the layout of its network is implausible.

@@ -3,13 +3,45 @@ package topology
 import (
 	"slices"
 	"strings"
+
+	"meshsim/scenarios/netfile"
 )
 
 const ContactPlanHint = "looks like a contact plan, which a [topology] of kind = \"contacts\" reads"
 
 // IsContactPlan reports whether a text begins as one of the formats of contact
 // plans does.
-func IsContactPlan(text string) bool {
+func IsContactPlan(text string) bool { return beginsLikePlan(text) || startHeader(text) != "" }
+
+// headerBytes is the length of the prefix that is searched for a header.
+const headerBytes = 4096
+
+// startHeader returns the header of the start times if a table has columns for two nodes and
+// two others for a period, or "". The two pairs may be named in different rows, as with merged cells.
+func startHeader(text string) string {
+	text = strings.TrimPrefix(text[:min(len(text), headerBytes)], "\uFEFF")
+	find := func(pair []column, also ...[]string) *netfile.Table {
+		pair = slices.Clone(pair)
+		for i := range pair {
+			pair[i].Also = slices.Concat(pair[i].Also, also[i])
+		}
+		return netfile.ReadTable(text, pair, &netfile.Assumptions{}, func(string, []string) string { return "" })
+	}
+	nodes := find(contactColumns[:2], []string{"a", "u"}, []string{"b", "v"})
+	times := find(contactColumns[2:4], nil, []string{"duration"})
+	for _, t := range []*netfile.Table{nodes, times} {
+		if t.Header == nil || t.Problem != nil {
+			return ""
+		}
+	}
+	if slices.ContainsFunc(times.Places, func(place int) bool { return slices.Contains(nodes.Places, place) }) {
+		return "" // nodes named start and end
+	}
+	return times.Header[times.Places[0]]
+}
+
+// beginsLikePlan recognises a contact plan by its first line alone.
+func beginsLikePlan(text string) bool {
 	first := FirstLine(strings.TrimPrefix(text, "\uFEFF"))
 	cells, words := SplitHeader(first), strings.Fields(first)
 	switch {

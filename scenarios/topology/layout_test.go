@@ -2,6 +2,7 @@ package topology_test
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -76,12 +77,46 @@ func TestPlausibleLayouts(t *testing.T) {
 		"p,1,5\nq,1,7\nr,1,9\ns,1,2\n":           5,
 		"10.0.0.1 10.0.0.2\n10.0.0.2 10.0.0.3\n": 3,
 		"p,q,r\n99,1,2\n1,99,3\n2,3,99\n":        3,
+		"from,to,delay,loss\nstart,end,1,0\n":    2,
+		"start,end,delay,loss\na,b,1,0\n":        2,
+		"from\tto\tdelay\nA,+AA1\tB,+BB2\t3\n":   2,
+		"node1,node2,delay\na,b,1\nb,c,2\n":      3,
 		"x,y\ny,z\n":                             3,
 		"x,y,z\n0,1,2\n1,0,3\n2,3,0\n":           3,
 		"p,0,1.5,2\nq,1.5,0,3\nr,2,3,0\n":        3,
 		"from,to,lat,lon\np,q,47.1,8.2\n":        2,
 	} {
 		assert.Len(t, scenariotest.Mesh(t, topologyOf("file", "n.csv", ""), "n.csv", text).Nodes, nodes, text)
+	}
+}
+
+func TestContactTableIsNoStaticNetwork(t *testing.T) {
+	t.Parallel()
+	const rows = "p,q,0,5\n"
+	for text, readable := range map[string]bool{
+		"source,target,start,end\n" + rows:                true,
+		"from,to,start,end\n" + rows:                      true,
+		"SOURCE,Target,Start (s),End (s)\n" + rows:        true,
+		`"source","target","start","end"` + "\n" + rows:   true,
+		"2026 passes\nsource,target,start,end\n" + rows:   true,
+		"Nodes,,Times,\nsource,target,start,end\n" + rows: true,
+		"sep=;\nsource;target;start;end\np;q;0;5\n":       true,
+		"from to start end\np q 0 5\n":                    true,
+		"start,end,to,from\n0,5,q,p\n":                    true,
+		"source,target,time,\n,,start,end\n" + rows:       false,
+		"from,to,start,duration\n" + rows:                 false,
+		"u,v,start,end\n" + rows:                          false,
+	} {
+		static := topologyOf("file", "n.csv", "")
+		_, err := scenariotest.Parse(static, "n.csv", text)
+		assert.ErrorContains(t, err, "looks like a contact plan", text)
+		_, err = scenariotest.Parse(static + fmt.Sprintf("[files]\n\"n.csv\" = %q\n", schema.Pack([]byte(text))))
+		assert.NoError(t, err, "%s in a trace or failure file", text)
+		start := regexp.MustCompile(`(?i)start( \(s\))?`).FindString(text)
+		assert.Len(t, scenariotest.Mesh(t, topologyOf("file", "n.csv", start+"=comment"), "n.csv", text).Links, 2, text)
+		if readable {
+			assert.Equal(t, "p>q 0s..5s, q>p 0s..5s", planText(scenariotest.Mesh(t, topologyOf("contacts", "n.csv", ""), "n.csv", text)), text)
+		}
 	}
 }
 
@@ -111,15 +146,18 @@ func TestRocketfuelLatencies(t *testing.T) {
 		there, back  time.Duration
 	}{
 		{"7.latencies.intra", "", 3, 4},
+		{"rocketfuel-latencies.txt", "", 3, 4},
 		{"weights.intra", "", 1, 1},
 		{"map.txt", "columns=source,target,latency", 3, 4},
 	} {
-		m := scenariotest.Mesh(t, topologyOf("file", c.name, c.assume), c.name, text)
-		require.Len(t, m.Nodes, 2, c.name)
-		assert.Equal(t, scenarios.Constant(c.there*time.Millisecond), m.Link(0, 1).Latency, c.name)
-		assert.Equal(t, scenarios.Constant(c.back*time.Millisecond), m.Link(1, 0).Latency, c.name)
+		for _, text := range []string{text, strings.ReplaceAll(text, " ", "\t")} {
+			m := scenariotest.Mesh(t, topologyOf("file", c.name, c.assume), c.name, text)
+			require.Len(t, m.Nodes, 2, c.name)
+			assert.Equal(t, scenarios.Constant(c.there*time.Millisecond), m.Link(0, 1).Latency, c.name)
+			assert.Equal(t, scenarios.Constant(c.back*time.Millisecond), m.Link(1, 0).Latency, c.name)
+		}
 	}
-	s, err := scenarios.Import(fstest.MapFS{"latencies.intra": {Data: []byte(text)}}, "latencies.intra")
+	s, err := scenarios.Import(fstest.MapFS{"latencies.txt": {Data: []byte(text)}}, "latencies.txt")
 	require.NoError(t, err)
 	assert.Contains(t, string(s.TOML()), `latency = "4ms"`)
 }

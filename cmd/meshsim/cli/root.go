@@ -13,6 +13,7 @@ import (
 
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
 
@@ -69,7 +70,7 @@ deterministic · 4 vacuous: something was never put to the test · 5 internal er
 	f := root.PersistentFlags()
 	f.StringVar(&a.seed, "seed", "", "seed `N` of the run, decimal or 0x, 0 … 2⁵³−1 (default: the scenario's)")
 	f.StringArrayVar(&a.set, "set", nil, "override a key by `KEY=VALUE`, as in --set topology.nodes=20 (repeatable)")
-	f.StringArrayVar(&a.assume, "assume", nil, "read ambiguous parts of a network file by `NAME=MEANING`, as in --assume loss=percent (repeatable; see docs/networks.md)")
+	f.StringArrayVar(&a.assume, "assume", nil, "read ambiguous parts of a network file by `NAME=MEANING`: "+netfile.AssumptionForms()+" (repeatable; see docs/networks.md)")
 	f.BoolVar(&a.json, "json", false, "print one JSON document on stdout, nothing else")
 	f.BoolVarP(&a.quiet, "quiet", "q", false, "print less: names and verdicts")
 	f.BoolVarP(&a.verbose, "verbose", "v", false, "print more: deliveries over time, classes, flows, links, checkpoints")

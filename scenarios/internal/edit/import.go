@@ -62,8 +62,8 @@ func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*
 // importNetwork makes the scenario of a network file.
 func importNetwork(data []byte, name, format string, options []schema.Option) (*schema.Scenario, error) {
 	file := "network." + format
-	if format == string(netfile.Rocketfuel) && strings.Contains(strings.ToLower(filepath.Base(name)), "latencies") {
-		file = "latencies.intra" // the name gives the numbers their meaning
+	if topology.NamedLatencies(name) {
+		file = "latencies." + format // the name gives the numbers their meaning
 	}
 	raw := (&schema.Scenario{
 		Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: file, Assume: schema.Assumed(options)}},

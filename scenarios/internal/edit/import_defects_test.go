@@ -38,7 +38,7 @@ func TestImportTellsWhatIsWrong(t *testing.T) {
 		{"n.gml", "graph [ ]", "n.gml:1: has no nodes; allowed: at least one"},
 		{"n.csv", "source,target\na\n", "n.csv:2: target = \"\": is empty; allowed: a node id"},
 		{"n.csv", "source,target\na;b\n", "n.csv:2: target = \"\": is empty; allowed: a node id"},
-		{"n.csv", "source,target,start,end\na,b,0s,1s\n", `n.csv:1: looks like a contact plan, which a [topology] of kind = "contacts" reads: write a scenario with that kind and this file as its path (--assume columns=source,target reads lines of numbers as links)`},
+		{"n.csv", "source,target,start,end\na,b,0s,1s\n", `n.csv:1: looks like a contact plan, which a [topology] of kind = "contacts" reads: write a scenario with that kind and this file as its path (--assume "start=comment" ignores the times, and reads the rows as links)`},
 		{"plan.txt", "0 CONN a b up\n", "plan.txt:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads: write a scenario with that kind and this file as its path (--assume columns=source,target reads lines of numbers as links)"},
 	} {
 		_, err := importOf(c.file, c.text)
