@@ -12,7 +12,7 @@ import (
 
 // RecordedRun is a run that can be looked at as often as needed. Since a run is a
 // function of its scenario, each look runs it again; only a trace of another engine
-// version is taken as it is.
+// version, or of a network that is now read differently, is taken as it is.
 type RecordedRun struct {
 	Scenario *scenarios.Scenario // nil: only the trace is known
 	Names    []string            // node ids, indexed by node number
@@ -58,6 +58,10 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 	}
 	s, err := scenarios.FromTrace(header)
+	if hasChangedNetwork(header, s, err) {
+		note := errChangedNetwork.Error() + "; what follows comes from the trace alone"
+		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
+	}
 	if err != nil {
 		return nil, err
 	}

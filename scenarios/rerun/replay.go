@@ -27,6 +27,9 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 		return nil, EngineError{header.Engine}
 	}
 	s, err := scenarios.FromTrace(header)
+	if hasChangedNetwork(header, s, err) {
+		return nil, errChangedNetwork
+	}
 	if err != nil {
 		return nil, err
 	}
