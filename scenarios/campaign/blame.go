@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/schema"
 )
 
@@ -127,11 +128,11 @@ var blamedTables = []string{"link", "links", "node_defaults", "node", "registry"
 // [[links]] count as one.
 func settingsOf(s *scenarios.Scenario) []part {
 	var all []part
-	for _, e := range s.Simpler() {
-		key, ok := strings.CutSuffix(e.What, " left out")
+	for _, e := range edit.Simpler((*schema.Scenario)(s)) {
+		key, remove := e.Omits, func(s *scenarios.Scenario) { e.Do((*schema.Scenario)(s)) }
 		table, _, _ := strings.Cut(key, ".")
 		table, index, _ := strings.Cut(table, "[")
-		if !ok || !slices.Contains(blamedTables, table) {
+		if !slices.Contains(blamedTables, table) {
 			continue
 		}
 		c := Cause{Kind: "setting", Name: key}
@@ -143,10 +144,10 @@ func settingsOf(s *scenarios.Scenario) []part {
 		}
 		if last := len(all) - 1; last >= 0 && c.Kind == "link" && all[last].Cause == c {
 			before := all[last].remove
-			all[last].remove = func(s *scenarios.Scenario) { before(s); e.Do(s) }
+			all[last].remove = func(s *scenarios.Scenario) { before(s); remove(s) }
 			continue
 		}
-		all = append(all, part{c, e.Do})
+		all = append(all, part{c, remove})
 	}
 	return all
 }

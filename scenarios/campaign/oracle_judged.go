@@ -78,7 +78,7 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event]) string {
 	cite := func(e *trace.Event) string { c.setEvidence(s, e); return c.describe(e) }
 	var most *trust.Closure // computed when trust first changes
-	caught := map[[2]sim.NodeID]bool{}
+	caught, actions := map[[2]sim.NodeID]bool{}, actionsOf(s)
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
 	for e := range events {
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
@@ -95,8 +95,9 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 				return fmt.Sprintf("%s holds %s at %s, and could not come further than %s: %s", c.name(e.Node), c.name(e.Peer), to, most.Level(e.Node, e.Peer), cite(e))
 			}
 		case trace.Action:
-			if e.What == "warn" {
-				caught[[2]sim.NodeID{e.Node, c.subject(e)}] = true
+			if warn, ok := actions.next().(schema.Warn); ok {
+				subject, _ := c.Mesh.Lookup(warn.Subject) // validated
+				caught[[2]sim.NodeID{e.Node, subject}] = true
 			}
 		case trace.Warned:
 			if !caught[[2]sim.NodeID{e.Peer, e.Subject}] && honest(e.Peer) && !relayed {
@@ -124,16 +125,6 @@ func (c *Case) isHonest() func(sim.NodeID) bool {
 		}
 	}
 	return func(node sim.NodeID) bool { return !dishonest[c.name(node)] }
-}
-
-// subject returns the node that the action "warn" is about.
-func (c *Case) subject(e *trace.Event) sim.NodeID {
-	for id, n := range c.Mesh.Nodes {
-		if e.Detail == "subject "+n.ID {
-			return sim.NodeID(id)
-		}
-	}
-	return sim.NoNode
 }
 
 // tierOf returns the tier of a source according to the scenario.

@@ -131,7 +131,7 @@ func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenar
 	if signature := SignatureOf(r, err); signature != "" && r == nil {
 		panic(failure{signature, errorText(err)})
 	} else if err != nil {
-		panic(failure{"bad variant", err.Error()})
+		panic(failure{badVariant, err.Error()})
 	}
 	if stopped {
 		panic(interrupted{})

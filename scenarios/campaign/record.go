@@ -38,6 +38,8 @@ type record struct {
 	unsteady  []bool // by node; nil: not known yet
 	dishonest []bool
 	knowledge *knowledge // nil: not known yet
+
+	actions map[uint64]schema.ActionKind // by event, see obeyed; nil: not known yet
 }
 
 // effects lists what each event caused, by the number of the event.
@@ -275,9 +277,6 @@ func (r *record) findDishonest() {
 		r.dishonest[i] = r.dishonest[i] || n.Host != ""
 	}
 }
-
-// obeys reports whether a node does what an operator tells it with an event.
-func obeys(e *trace.Event) bool { return !strings.HasSuffix(e.Detail, "the node is down") }
 
 // isSegment reports whether an envelope belongs to a session.
 func isSegment(e *trace.Event) bool { return strings.HasPrefix(e.Type, "RTT_") }

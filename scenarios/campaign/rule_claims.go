@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -130,8 +131,8 @@ func (m *claimsModel) take(e *trace.Event) *objection {
 			delete(m.overloaded, e.Node)
 		}
 	case trace.Action:
-		if e.What == "set_presence" && obeys(e) {
-			m.overloaded[e.Node] = strings.HasPrefix(e.Detail, "overloaded")
+		if set, ok := m.obeyed(e).(schema.SetPresence); ok {
+			m.overloaded[e.Node] = mesh.Presence(set.Presence) == mesh.Overloaded
 		}
 	case trace.ClaimReceived:
 		m.waiting[e.Node] = append(m.waiting[e.Node], &claim{received: e, proven: m.sourceSays(e), state: "pending", votes: map[sim.NodeID]bool{}})

@@ -1,8 +1,7 @@
 package campaign
 
 import (
-	"fmt"
-
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -16,12 +15,9 @@ func consent(r *record) *objection {
 }
 
 // human is the state of a node's human.
-type human struct {
-	Presence, Affect, Consent string
-	Clarity, Pressure         int64
-}
+type human schema.SetHuman
 
-var atEase = human{"focused", "neutral", "granted", 100, 0}
+var atEase = human{Presence: "focused", Affect: "neutral", Clarity: 100, Consent: "granted"}
 
 // request is what a peer wants of a human.
 type request struct {
@@ -122,15 +118,11 @@ func (m *consentModel) decides(e *trace.Event, from sim.NodeID, q *request, chec
 
 // changes checks who hears of a change.
 func (m *consentModel) changes(e *trace.Event) *objection {
-	var h human
-	before := m.human(e.Node)
-	if !obeys(e) {
+	set, ok := m.obeyed(e).(schema.SetHuman)
+	if !ok {
 		return nil
 	}
-	if _, err := fmt.Sscanf(e.Detail, "%s %s clarity %d, pressure %d, consent %s", &h.Presence, &h.Affect, &h.Clarity, &h.Pressure, &h.Consent); err != nil {
-		return nil
-	}
-	h.Presence, h.Affect = h.Presence[:len(h.Presence)-1], h.Affect[:len(h.Affect)-1]
+	h, before := human(set), m.human(e.Node)
 	m.humans[e.Node] = h
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 		q := m.requests[[2]sim.NodeID{e.Node, peer}]

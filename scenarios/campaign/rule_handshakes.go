@@ -1,10 +1,11 @@
 package campaign
 
 import (
-	"strings"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -64,10 +65,10 @@ func (m *handshakeModel) take(e *trace.Event) *objection {
 			delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
 		}
 	case trace.Action:
-		if e.What == "override" && obeys(e) {
+		if m.overrides(e) {
 			delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
-		} else if e.What == "set_presence" && obeys(e) {
-			m.overloaded[e.Node] = strings.HasPrefix(e.Detail, "overloaded")
+		} else if set, ok := m.obeyed(e).(schema.SetPresence); ok {
+			m.overloaded[e.Node] = mesh.Presence(set.Presence) == mesh.Overloaded
 		}
 	case trace.EnvelopeSent:
 		return m.sends(e)

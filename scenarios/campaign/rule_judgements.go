@@ -140,7 +140,7 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 	case trace.HandshakeCompleted:
 		m.proves(pair)
 	case trace.Action:
-		if e.What == "override" && obeys(e) {
+		if m.overrides(e) {
 			m.proven[pair] = false
 			m.forgetPeer(e.Node, e.Peer)
 		}

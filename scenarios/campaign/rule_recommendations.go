@@ -48,7 +48,7 @@ func (m *recommendationModel) take(e *trace.Event) *objection {
 	case trace.NodeUp:
 		m.restarts(e)
 	case trace.Action:
-		if e.What == "override" && obeys(e) {
+		if m.overrides(e) {
 			delete(m.warned, pair)
 			delete(m.used, pair)
 			delete(m.spent, pair)

@@ -44,7 +44,7 @@ func (m *validityModel) take(e *trace.Event) *objection {
 	switch {
 	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
 		forgetPeers(m.peers, e.Node)
-	case e.Kind == trace.Action && e.What == "override" && obeys(e):
+	case m.overrides(e):
 		delete(m.peers, pair{e.Node, e.Peer})
 	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.BadSignature:
 		if len(m.scenario.Adversaries) == 0 && !m.renewed[e.Origin] {

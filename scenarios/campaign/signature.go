@@ -15,10 +15,16 @@ import (
 
 // Signature says how a run failed. Failures with the same signature probably have the
 // same cause. "" means that the run did not fail.
+//
+// Failure files store signatures, so their wording must not change. The description of a
+// violation is never part of one.
 type Signature string
 
 // doesNotRun is the signature of a scenario that was refused, such as by nodes of the user's.
 const doesNotRun Signature = "does not run"
+
+// badVariant is the signature of a scenario from which an oracle derived one that does not run.
+const badVariant Signature = "bad variant"
 
 // notDrawn is the signature of a seed whose scenario could not be drawn, so that there is none
 // to save.

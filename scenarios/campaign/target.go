@@ -66,7 +66,7 @@ func oraclesFor(signature Signature, all []Oracle) []Oracle {
 	if i := slices.IndexFunc(all, func(o Oracle) bool { return o.signature() == signature }); i >= 0 {
 		return all[i : i+1] // the others would only cost time
 	}
-	if strings.HasPrefix(string(signature), crashPrefix) || signature == "bad variant" {
+	if strings.HasPrefix(string(signature), crashPrefix) || signature == badVariant {
 		return all // it may occur in a run that one of them derives
 	}
 	return nil

@@ -14,6 +14,8 @@ import (
 type Reduction struct {
 	What string // description, such as "link.loss = 0%"
 	Do   func(*schema.Scenario)
+
+	Omits string // the key that it resets to its default; "" if it sets another value
 }
 
 // Simpler returns changes of single values. For each value the largest simplification
@@ -75,7 +77,7 @@ func (w *simplifier) value(path string, f *schema.Field, v reflect.Value, steps 
 			return
 		}
 		if f.Key != "at" { // without it, an adversary begins at once
-			w.addReduction(path+" left out", steps, reflect.Zero(f.Type))
+			w.addOmission(path, steps, reflect.Zero(f.Type))
 		}
 		for _, simple := range simplerValues(v.Elem().Interface()) {
 			if f.Worsens(v.Elem(), reflect.ValueOf(simple)) {
@@ -95,7 +97,7 @@ func (w *simplifier) value(path string, f *schema.Field, v reflect.Value, steps 
 		return // an absent key can't be simplified
 	}
 	if !f.Required && !f.Worsens(v, standard) {
-		w.addReduction(path+" left out", steps, standard)
+		w.addOmission(path, steps, standard)
 	}
 	for _, simple := range simplerValues(v.Interface()) {
 		if f.Worsens(v, reflect.ValueOf(simple)) {
@@ -106,7 +108,12 @@ func (w *simplifier) value(path string, f *schema.Field, v reflect.Value, steps 
 }
 
 func (w *simplifier) addReduction(what string, steps []pathStep, value reflect.Value) {
-	w.edits = append(w.edits, Reduction{what, func(s *schema.Scenario) { set(reflect.ValueOf(s).Elem(), steps, value) }})
+	w.edits = append(w.edits, Reduction{What: what, Do: func(s *schema.Scenario) { set(reflect.ValueOf(s).Elem(), steps, value) }})
+}
+
+func (w *simplifier) addOmission(key string, steps []pathStep, standard reflect.Value) {
+	w.addReduction(key+" omitted", steps, standard)
+	w.edits[len(w.edits)-1].Omits = key
 }
 
 // set sets the value at the end of a path. Values in interfaces can't be set in place, so

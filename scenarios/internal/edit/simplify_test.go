@@ -79,7 +79,7 @@ stop = "3.7s"
 `), "x.toml")
 	require.NoError(t, err)
 	for _, e := range s.Simpler() {
-		for _, worse := range []string{"loss = 100%", "loss = 50%", "share = 100%", "share = 50%", "until left out", "at = 0s", "at = 2s", "until = 4s", "start left out", "stop left out", "stop = 4s", "bandwidth = 3Mbit/s"} {
+		for _, worse := range []string{"loss = 100%", "loss = 50%", "share = 100%", "share = 50%", "until omitted", "at = 0s", "at = 2s", "until = 4s", "start omitted", "stop omitted", "stop = 4s", "bandwidth = 3Mbit/s"} {
 			assert.False(t, strings.HasSuffix(e.What, "."+worse) || strings.HasSuffix(e.What, "."+strings.ReplaceAll(worse, "= ", "= \"")+"\""), e.What)
 		}
 	}
@@ -119,7 +119,7 @@ domain = "d"
 		all = append(all, e.What)
 	}
 	assert.Contains(t, all, `fault[0].set.latency = "10ms"`)
-	for _, worse := range []string{`fault[0].set.latency = "20ms"`, "fault[0].set.header = 20", "fault[1].oneway left out", "adversary[0].domain left out"} {
+	for _, worse := range []string{`fault[0].set.latency = "20ms"`, "fault[0].set.header = 20", "fault[1].oneway omitted", "adversary[0].domain omitted"} {
 		assert.NotContains(t, all, worse)
 	}
 }
