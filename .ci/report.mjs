@@ -111,7 +111,7 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.html'))) {
 
 {
   const page = await open('failed.html', { javaScriptEnabled: false })
-  assert.match(await page.locator('main').innerText(), /most of the traffic arrives all the same[^]*Where to look[^]*77\.1.%[^]*Denver – KansasCity/)
+  assert.match(await page.locator('main').innerText(), /at least 85 % is delivered, with p99 latency below 60 ms[^]*Where to look[^]*77\.1.%[^]*Denver – KansasCity/)
   assert.equal(await page.locator('#time').isVisible(), false)
   await close(page, 'a page without scripts is whole')
 }

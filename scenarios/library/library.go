@@ -19,38 +19,38 @@ type Group struct {
 
 // Groups has every built-in scenario once, in the order in which to read them.
 var Groups = []Group{
-	{"start here", "a first look at each part", []string{
+	{"start here", "a tour of the main features", []string{
 		"three-nodes", "abilene-partition", "detour", "full-stack", "workload",
 	}},
-	{"networks", "kinds of topologies, real networks, contact plans", []string{
+	{"networks", "generated topologies, real networks, contact plans", []string{
 		"nsfnet", "geant2001", "karate", "freifunk-cloud", "small-world", "geometric", "satellite-passes", "store-and-forward",
 	}},
 	{"links and queues", "loss, latency, bandwidth, queues", []string{
 		"burst-loss", "long-tail", "bottleneck", "shared-uplink", "standing-queue", "stalled-link",
 	}},
-	{"faults", "links and nodes that fail, clocks that are wrong", []string{
+	{"faults", "link failures, node crashes, clock skew", []string{
 		"flapping-link", "flapping-mesh", "swizzle", "mesh-churn", "crash-restart", "pause-backlog", "clock-ahead", "partition-heals",
 	}},
 	{"routing", "strategies, convergence, hop limits", []string{
 		"routing-ring", "routing-geometric", "routing-geant", "flood-abilene", "torus-flood", "torus-gossip", "hop-limit-flood", "line-hop-limit",
 	}},
-	{"handshake", "how nodes authenticate each other, and what disturbs it", []string{
+	{"handshake", "authentication under loss, crashes and replay attacks", []string{
 		"first-contact", "simultaneous-open", "handshake-storm", "handshake-crash", "clock-drift", "overloaded-peer", "replay", "replay-framing",
 		"identity-override",
 	}},
-	{"trust", "whom nodes come to trust, and what exposes a liar", []string{
+	{"trust", "how trust is established and liars are detected", []string{
 		"one-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
 		"blackhole", "tamper",
 	}},
-	{"claims, consent, memory", "what nodes accept from others, and remember together", []string{
+	{"claims, consent, memory", "quorums, consent and the shared memory", []string{
 		"claim-partition", "forgetful-claims", "false-citation", "sybils", "sybils-quorum-3", "consent", "late-joiner",
 	}},
-	{"web4", "what the Web4 mesh promises, kept by built-in nodes", []string{
+	{"web4", "the Web4 mesh's promises, checked on built-in nodes", []string{
 		"web4-handshake", "web4-trust", "web4-late-joiner", "web4-replay", "web4-partition", "web4-liar",
 	}},
-	{"sessions", "reliable transport over links that are not", []string{
+	{"sessions", "reliable transport over unreliable links", []string{
 		"bottleneck-sessions", "slow-reader", "flapping-session", "late-not-lost", "heartbeat", "peer-restarts", "overflow-block", "overflow-drop-newest",
 		"overflow-drop-oldest", "overflow-error", "lossy-flood-session", "lossy-gossip-session", "lossy-link-state-session", "session-replay",
 		"slow-forwarder",

@@ -51,7 +51,7 @@ func TestReportOfAFailedRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"abilene-partition-42.html"}, files)
 	page := pageOf(t, "abilene-partition-42.html")
-	for _, want := range []string{"most of the traffic arrives all the same", "696 too few", "Without its faults it passes.", "between Denver and KansasCity"} {
+	for _, want := range []string{"at least 85 % is delivered, with p99 latency below 60 ms", "696 too few", "Without its faults it passes.", "between Denver and KansasCity"} {
 		assert.Contains(t, page, want)
 	}
 

@@ -20,7 +20,7 @@ import (
 func (a *app) scenarioCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "scenario",
-		Short:   "List, show, create, import, check and resolve scenarios; their schema for editors",
+		Short:   "List, show, create, import and validate scenarios",
 		Example: "  meshsim scenario list\n  meshsim scenario new my.toml",
 	}
 	cmd.AddCommand(a.scenarioList(), a.scenarioShow(), a.scenarioNew(), a.scenarioValidate(), a.scenarioResolve(), a.scenarioImport(), a.scenarioSchema())
@@ -30,12 +30,12 @@ func (a *app) scenarioCommand() *cobra.Command {
 
 func (a *app) scenarioList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list [WORD…]", Short: "List the built-in scenarios, by subject, or those that contain all words",
+		Use: "list [WORD…]", Short: "List the built-in scenarios, or those whose text contains every WORD",
 		Example: "  meshsim scenario list -q\n  meshsim scenario list partition link_state",
 		RunE: func(_ *cobra.Command, words []string) error {
 			entries := scenariosWith(words)
 			if len(entries) == 0 {
-				return fmt.Errorf("no built-in scenario contains %s; meshsim scenario list shows all", strings.Join(words, " and "))
+				return fmt.Errorf("no built-in scenario contains %s; meshsim scenario list shows them all", strings.Join(words, " and "))
 			}
 			switch {
 			case a.json:
@@ -68,10 +68,9 @@ func scenariosWith(words []string) []scenarios.Entry {
 func (a *app) printGroups(entries []scenarios.Entry) error {
 	p := a.printer()
 	described := map[string]string{}
-	width, first := 0, true
+	first := true
 	for _, e := range entries {
 		described[e.Name] = e.Description
-		width = max(width, len(e.Name))
 	}
 	for _, g := range library.Groups {
 		listed := slices.DeleteFunc(slices.Clone(g.Scenarios), func(name string) bool { _, found := described[name]; return !found })
@@ -83,6 +82,10 @@ func (a *app) printGroups(entries []scenarios.Entry) error {
 		}
 		first = false
 		p.line("%s: %s", g.Name, g.About)
+		width := 0 // per group, so that one long name doesn't push every line past 80 columns
+		for _, name := range listed {
+			width = max(width, len(name))
+		}
 		for _, name := range listed {
 			p.line("  %-*s  %s", width, name, described[name])
 		}
@@ -106,10 +109,10 @@ func (a *app) scenarioShow() *cobra.Command {
 
 func (a *app) scenarioNew() *cobra.Command {
 	return &cobra.Command{
-		Use: "new [FILE]", Short: "Write a small scenario to start from, or print it",
-		Long: `Write a small scenario to start from, or print it. Its first line names the schema that
-editors use to complete and check keys; scenario.schema.json is written beside it, unless
-there is one already.`,
+		Use: "new [FILE]", Short: "Write or print a starter scenario",
+		Long: `Write a small starter scenario to FILE, or print it. Its first line refers to
+scenario.schema.json, which editors use to complete and check keys. That file is written
+to the same directory unless it already exists.`,
 		Example: "  meshsim scenario new my.toml\n  meshsim run my.toml",
 		Args:    argCount(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -149,9 +152,9 @@ func writeSchemaBeside(file string) error {
 
 func (a *app) scenarioSchema() *cobra.Command {
 	return &cobra.Command{
-		Use: "schema", Short: "Print the JSON Schema of scenarios, for editors",
-		Long: `Print the JSON Schema (draft 4) of scenarios. Editors with Taplo, such as VS Code with Even
-Better TOML, complete and check the keys of a file whose first line names it:
+		Use: "schema", Short: "Print the JSON Schema for scenario files",
+		Long: `Print the JSON Schema (draft 4) for scenario files. Editors that use Taplo, such as VS Code
+with Even Better TOML, complete and check keys if a file's first line refers to the schema:
 
   #:schema ./scenario.schema.json`,
 		Example: "  meshsim scenario schema > scenario.schema.json", Args: argCount(0, 0),
@@ -164,7 +167,7 @@ Better TOML, complete and check the keys of a file whose first line names it:
 
 func (a *app) scenarioResolve() *cobra.Command {
 	return &cobra.Command{
-		Use: "resolve SCENARIO", Short: "Print the complete scenario: overrides and random choices applied, files included",
+		Use: "resolve SCENARIO", Short: "Print a scenario with overrides, random choices and files resolved",
 		Example: "  meshsim scenario resolve abilene-partition --seed 7 > whole.toml",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {

@@ -1,12 +1,15 @@
 package cli
 
 import (
+	"regexp"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -25,7 +28,18 @@ func TestScenarioSearch(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(one, "\n"), one)
 	assert.Contains(t, one, "links and queues: ")
 	got := meshsim("scenario", "list", "codel", "quantum")
-	assert.Equal(t, outcome{2, "", "meshsim: no built-in scenario contains codel and quantum; meshsim scenario list shows all\n"}, got)
+	assert.Equal(t, outcome{2, "", "meshsim: no built-in scenario contains codel and quantum; meshsim scenario list shows them all\n"}, got)
+}
+
+func TestScenarioListFitsATerminal(t *testing.T) {
+	list := meshsim("scenario", "list").stdout
+	for line := range strings.SplitSeq(list, "\n") {
+		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, line)
+	}
+	for _, e := range scenarios.Library() {
+		assert.Regexp(t, `^[A-Z].*\.$`, e.Description, "%s: the first comment line must be a whole sentence", e.Name)
+		assert.Regexp(t, `(?m)^  `+e.Name+` +`+regexp.QuoteMeta(e.Description)+`$`, list)
+	}
 }
 
 func TestNewScenarioNamesItsSchema(t *testing.T) {
