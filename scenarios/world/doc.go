@@ -14,4 +14,64 @@
 //	contacts.go, actions.go          sources: contact plans, operators
 //	faults.go, fault_*.go            source: faults, and one file per effect
 //	observe.go, observe_sessions.go  state of nodes, for observers
+//
+// # Random streams
+//
+// Every random number of a run comes from one of these streams (see sim.Stream). Changing a path
+// or a counter needs a new engine version. KEY is a node's key, and in KEY-KEY the lesser key comes
+// first. Counters follow the colon. "node", "peer" and "pair" stand for the hash of that key, and
+// "message" for the message's key. "attempt" counts, from 0, the tries at a connected topology.
+//
+//	link/KEY->KEY/loss        also corrupt, duplicate, reorder, latency: message; copy 1 if
+//	                          the link made the duplicate
+//	link/KEY->KEY/burst_loss  word 0 advances the chain, word 1 decides loss: (0, packet number)
+//	link/KEY->KEY/evict       victim of drop_random: (0, eviction number)
+//	traffic/NAME/gap          Poisson gaps: (the source's message key, arrival number)
+//	traffic/NAME/to, size     destination, size: message
+//	traffic/NAME/from         random sources: node
+//	envelope/id               122 bits of block 0: message
+//	node/KEY/secret           block 0 seeds the Ed25519 key, word 0 is the modelled secret:
+//	                          number of identities lost so far
+//	node/KEY/start            start time: 0
+//	node/KEY/gossip           whether to send to a neighbour: message; the block is the
+//	                          neighbour's index among those that a flood would reach
+//	node/KEY/hello            jitter: hello number, with the incarnation in its upper half
+//	node/KEY/handshake        nonces, challenges, message ids (words 0 and 1) and jitter (word 0):
+//	                          (peer, sample number for that peer); copy is the incarnation
+//	node/KEY/session          reconnect jitter: as for handshake
+//	node/KEY/sync             polling order: (peer, incarnation in which the log began);
+//	                          jitter: (0, timer number), copy 1
+//	node/KEY/announce         jitter: announcement number
+//	node/KEY/claims           retry jitter: the claim's key; copy is
+//	                          rounds × (tries + 1) + tries so far
+//	node/KEY/adversary        dropping, tampering: message; equivocation: (peer, fact index)
+//	node/KEY/draws            NodeEnv.Draws: chosen by the custom node
+//	source/URI/secret         secret of a knowledge source: 0
+//	knowledge/ID/known_by     also wrong_at; random nodes: node
+//	adversary/KEY/targets     random slander targets: the target node
+//	adversary/I/nodes         random nodes of adversary I, from 0: node
+//	fault/NAME/nodes          also links, groups; the lowest ranks are chosen: node or pair
+//	fault/NAME/spans          churn and flap intervals, up if even: (node or pair, interval number)
+//	fault/NAME/half           swizzle's half of the nodes: node
+//	fault/NAME/down, up       swizzle's times: pair
+//	topology/KEY/pos          geometric; upper halves of words 0 and 1: (0, attempt)
+//	topology/KEY-KEY          random; whether linked: (hash of the greater key, attempt)
+//	topology/KEY/rewire       small_world; whether link j moves: (j, attempt)
+//	topology/KEY/target       small_world; rendezvous score: (candidate node, attempt), copy j
+//	topology/KEY/attach       scale_free; link l of a joining node: (l, attempt)
+//	ties/events               salt for the order of simultaneous events: 0
+//	ties/nodes                input to sim.Ranking: node
+//
+// # Message keys
+//
+// A message's key is the hash of one of these paths, and its sequence number on that path:
+//
+//	message/KEY/traffic/NAME         a traffic entry; to = "each" mixes in the destination
+//	message/KEY/traffic/NAME/row/I   a row of a flow file
+//	message/KEY/type/TYPE/PEER       sent by the node itself, including control messages
+//	message/KEY/action/AT/TYPE/PEER  the action submit; identical actions are numbered
+//
+// PEER is * for a broadcast. Sending a message through a session doesn't change its key. A claim
+// and its retries use the type LIP. A response has its request's number, and a source that mixes
+// the request's source with the responder's key and incarnation.
 package world
