@@ -1,19 +1,19 @@
 name: meshsim
 description: >-
-  Runs mesh scenarios. Problems appear at their lines; failed runs are kept as files that repeat
-  them, with a page about each. In a nightly run it also looks for seeds that break the scenarios.
+  Runs meshsim scenarios, annotates failing lines, and uploads a failure file and an HTML report
+  for each failed run. Scheduled workflows also fuzz the scenarios with new seeds.
 branding:
   icon: share-2
   color: blue
 inputs:
   scenarios:
-    description: Files, folders and patterns such as tests/**/*.toml, one a line. Empty only installs the command meshsim.
+    description: Files, folders and patterns such as tests/**/*.toml, one per line. If empty, the action only installs meshsim.
     default: scenarios
   fuzz:
-    description: How long a run on a schedule tries fresh seeds on each scenario. Empty is not at all.
+    description: How long a scheduled workflow fuzzes each scenario. If empty, fuzzing is disabled.
     default: 2m
   artifact:
-    description: Name of the artifact with reports and failures. Jobs of one workflow need different ones.
+    description: Name of the artifact that holds reports and failure files. Must be unique within a workflow.
     default: meshsim
 runs:
   using: composite
@@ -29,7 +29,7 @@ runs:
         unset GOROOT GOEXPERIMENT
         export GOTOOLCHAIN=local GOWORK=off GO111MODULE=on
         go=go
-        # Go knows GOTOOLCHAIN since 1.21, and since then refuses a module that needs a newer Go.
+        # Go 1.21 and later support GOTOOLCHAIN, and reject a module that needs a newer Go.
         if [ "$(go env GOTOOLCHAIN 2>/dev/null)" != local ] || ! go list -mod=readonly -m >/dev/null 2>&1; then
           case $RUNNER_OS in macOS) os=darwin ;; Windows) os=windows ;; *) os=linux ;; esac
           case $RUNNER_ARCH in ARM64) arch=arm64 ;; ARM) arch=armv6l ;; X86) arch=386 ;; *) arch=amd64 ;; esac

@@ -1,18 +1,18 @@
-# Runs the scenarios in scenarios/ with GitLab CI: copy this into .gitlab-ci.yml. Merge
-# requests show which expectations fail, and at which line. Pipelines on a schedule also look
-# for seeds that break a scenario.
+# Runs the scenarios in scenarios/ on GitLab CI. Copy this into .gitlab-ci.yml. Merge requests
+# show each failed expectation at its line. Scheduled pipelines also fuzz each scenario with
+# new seeds.
 variables:
-  MESHSIM: https://gitlab.example/tools/meshsim.git # where the repository of meshsim is
+  MESHSIM: https://gitlab.example/tools/meshsim.git # URL of the meshsim repository
 
 .meshsim:
   image: golang:1.26
   before_script:
-    - rm -rf meshsim-out # a runner may keep the files of an earlier job
+    - rm -rf meshsim-out # a runner may keep files from an earlier job
     - clone=$(mktemp -d)
     - git clone --quiet --depth 1 "$MESHSIM" "$clone"
     - go -C "$clone" install ./cmd/meshsim
     - rm -rf "$clone"
-  after_script: # a page about each failure
+  after_script: # write an HTML report for each failure
     - for file in meshsim-out/*.fail.toml; do if [ -e "$file" ]; then meshsim report "$file" --out "${file%.fail.toml}.html"; fi; done
   artifacts:
     when: always

@@ -1,8 +1,8 @@
-# Runs a sweep as a Kubernetes Indexed Job, one shard a pod. A pod that fails is replaced,
-# and goes on where it was.
+# Runs a sweep as a Kubernetes Indexed Job, one shard per pod. If a pod fails, its
+# replacement resumes the shard.
 #
-# Needed: an image with meshsim and a shell, and a volume that all pods can write to, with
-# the scenario in it. When the job is complete:
+# You need an image with meshsim and a shell, and a volume that contains the scenario and
+# is writable by all pods. When the job completes, merge the shards:
 #
 #   meshsim sweep merge /work/part-* --out /work/all
 apiVersion: batch/v1
@@ -21,13 +21,13 @@ spec:
         - name: meshsim
           image: meshsim:0.1.0
           command: [sh, -c]
-          args: # statuses 1 and 4: all runs are done, and not all passed
+          args: # exit statuses 1 and 4 mean that the shard finished but some runs didn't pass
             - |
               meshsim sweep /work/my.toml --shard auto --shards 8 --workers 1 --out "/work/part-$JOB_COMPLETION_INDEX"
               case $? in 0 | 1 | 4) ;; *) exit 2 ;; esac
           resources:
             requests:
-              cpu: "1" # as many as --workers: meshsim sees a limit, but not a request
+              cpu: "1" # match --workers; meshsim detects CPU limits but not requests
               memory: 512Mi
           volumeMounts:
             - name: work

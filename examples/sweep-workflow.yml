@@ -1,6 +1,6 @@
-# Runs a sweep as a GitHub workflow, one shard a job: copy it to .github/workflows, and put
-# the owner of this repository for OWNER. Failed jobs can be run again alone. Results go to the
-# temporary folder because a self-hosted runner empties it for each job, unlike the workspace.
+# Runs a sweep as a GitHub workflow, one shard per job. Copy it to .github/workflows and replace
+# OWNER with the account that hosts meshsim. Failed jobs can be rerun individually. Results go to
+# the temporary folder because self-hosted runners clear it between jobs, unlike the workspace.
 name: sweep
 on: workflow_dispatch
 permissions:
@@ -16,8 +16,8 @@ jobs:
       - uses: actions/checkout@v7
       - uses: OWNER/meshsim@main
         with:
-          scenarios: "" # only installs the command
-      - run: | # statuses 1 and 4: all runs are done, and not all passed
+          scenarios: "" # only install meshsim
+      - run: | # exit statuses 1 and 4 mean that the shard finished but some runs didn't pass
           status=0
           meshsim sweep my.toml --shard ${{ matrix.shard }} --shards 8 --out "$RUNNER_TEMP/part" || status=$?
           case $status in 0 | 1 | 4) ;; *) exit "$status" ;; esac
