@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,18 +13,35 @@ import (
 	"meshsim/trace"
 )
 
-// The table of watched rules follows docs/protocols.md: every section has rules in it, which
-// stand there in these words, and what watches them exists.
+var ruleID = regexp.MustCompile(`\[[A-Z]\d+\]`)
+
+// Watched and docs/protocols.md have the same rule ids, each once and in the same section.
 func TestWatchedRulesAreThoseOfThePage(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../docs/protocols.md")
 	require.NoError(t, err)
-	sections := map[string]string{}
-	for _, part := range strings.Split("\n"+string(text), "\n#")[2:] { // without the title
-		heading, body, _ := strings.Cut(strings.TrimLeft(part, "# "), "\n")
-		sections[heading] = body
-		assert.True(t, slices.ContainsFunc(Watched, func(w Watch) bool { return w.Section == heading }), "no rule of %q is listed", heading)
+	var inPage, inTable []string
+	for _, section := range strings.Split("\n"+string(text), "\n#")[2:] { // without the title
+		heading, body, _ := strings.Cut(strings.TrimLeft(section, "# "), "\n")
+		ids := ruleID.FindAllString(body, -1)
+		assert.NotEmpty(t, ids, "the section %q has no rule ids", heading)
+		for _, id := range ids {
+			inPage = append(inPage, heading+" "+id)
+		}
 	}
+	seen := map[string]bool{}
+	for _, w := range Watched {
+		id, _, _ := strings.Cut(w.Rule, " ")
+		assert.False(t, seen[id], "two rules have the id %s", id)
+		seen[id] = true
+		inTable = append(inTable, w.Section+" "+id)
+	}
+	assert.ElementsMatch(t, inPage, inTable)
+}
+
+// Every name in Watched is an oracle or an invariant, and every rule oracle is in Watched.
+func TestWatchersExist(t *testing.T) {
+	t.Parallel()
 	var names []string
 	for _, o := range Oracles() {
 		names = append(names, o.Name)
@@ -33,7 +51,6 @@ func TestWatchedRulesAreThoseOfThePage(t *testing.T) {
 		names = append(names, i.Name)
 	}
 	for _, w := range Watched {
-		assert.Contains(t, sections[w.Section], w.Rule, "the section %q has no such rule", w.Section)
 		for _, by := range strings.Fields(w.By) {
 			assert.Contains(t, names, by, w.Rule)
 		}

@@ -28,15 +28,15 @@ func oraclePage(t *testing.T) string {
 			}
 		}
 	}
-	p.text("\n## Rules of the protocols\n\nWhich oracle or invariant objects if nodes break a rule of [Protocols](../protocols.md). – means that none does: only unit tests may.")
+	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in [Protocols](../protocols.md), by rule id. A dash means that no check runs during a simulation.")
 	section := ""
 	for _, w := range campaign.Watched {
 		if w.Section != section {
 			section = w.Section
 			p.text("\n### %s", section)
-			p.table("rule", "watched by")
+			p.table("rule", "checked by")
 		}
-		p.row(strings.ReplaceAll(strings.Trim(w.Rule, "| "), " | ", ": "), watchers(w.By))
+		p.row(w.Rule, watchers(w.By))
 	}
 	return p.String()
 }
