@@ -16,9 +16,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var update = flag.Bool("update", false, "write the table of imports in the docs anew")
+var update = flag.Bool("update", false, "regenerate the list of imports in the docs")
 
-const importsHeading = "\n### Table of imports\n"
+const importsHeading = "\n### Allowed imports\n"
 
 // TestImportTable compares the table in the docs with the rule that is enforced.
 func TestImportTable(t *testing.T) {
@@ -30,13 +30,13 @@ func TestImportTable(t *testing.T) {
 	end := strings.Index(rest, "\n## ")
 	require.Positive(t, end)
 	var table strings.Builder
-	table.WriteString("\nA package that is not listed has the row of the folder above it. `…` stands for a package and all below it.\n\n| package | may import |\n|---|---|\n")
+	table.WriteString("\nAn unlisted package follows its parent directory. `…` includes subpackages.\n\n")
 	for _, name := range slices.Sorted(maps.Keys(layers)) {
-		allowed := "nothing of this module"
+		allowed := "none"
 		if len(layers[name]) > 0 {
 			allowed = "`" + strings.Join(layers[name], "` `") + "`"
 		}
-		fmt.Fprintf(&table, "| `%s` | %s |\n", name, allowed)
+		fmt.Fprintf(&table, "- `%s`: %s\n", name, allowed)
 	}
 	got := before + importsHeading + table.String() + rest[end:]
 	if *update {
