@@ -1,3 +1,3 @@
-// Package starter has the files that an author of a node begins with, and examples.
+// Package starter embeds the templates and examples for programs that run as nodes.
 // `meshsim external new` writes them.
 package starter

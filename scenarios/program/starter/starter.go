@@ -17,14 +17,14 @@ type File struct{ Name, Text string }
 // Language is a language with a starter.
 type Language struct {
 	Name  string
-	Build string // command to build the node; "": none
+	Build string // command that builds the node; empty if none is needed
 
-	exec  string // in the scenario
+	exec  string // the scenario's exec value
 	files []string
 	more  []File
 }
 
-// modules are what programs in Python import.
+// modules are the support modules that Python programs import.
 var modules = []string{"python/meshnode.py", "python/meshaio.py", "python/meshws.py", "python/meshstream.py"}
 
 // Languages lists all languages; the first is the default.

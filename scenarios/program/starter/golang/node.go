@@ -1,9 +1,9 @@
-// A node that tells its peers every note that it learns. Edit notes; the rest is the
-// protocol between meshsim and a program. To try it:
+// A node that sends each note from a "tell" action to its peers. Edit the type notes; the
+// rest implements the protocol between meshsim and a program. To run it:
 //
 //	go build -o node . && meshsim run node.toml
 //
-// On Windows, build node.exe. Print to stderr only: stdout is for the answers.
+// On Windows, build node.exe. Print to stderr only: stdout carries the responses.
 package main
 
 import (
@@ -14,18 +14,18 @@ import (
 	"slices"
 )
 
-// notes is this node.
+// notes holds the node's state.
 type notes struct {
 	peers []Peer
 	notes []string
 }
 
-// handle answers a question. Virtual time stands still meanwhile.
+// handle responds to a request. Virtual time does not advance while it runs.
 func (n *notes) handle(q *Question) (a Answer) {
 	switch q.Type {
 	case "start":
 		n.peers = q.Peers
-		json.Unmarshal(q.State, &n.notes) // null if a crash took it
+		json.Unmarshal(q.State, &n.notes) // null if no state survived
 		a.Report = map[string]float64{"notes": float64(len(n.notes))}
 	case "tell":
 		var text string
@@ -57,12 +57,12 @@ func (n *notes) learn(text string, a *Answer) {
 	}
 }
 
-// Question is a line from meshsim. Its type says which fields it has.
+// Question is a request from meshsim. Type determines which fields are set.
 type Question struct {
-	Request int64 // the answer echoes it
+	Request int64 // echoed in the response
 	Type    string
-	Now     int64 // ns since the epoch, by the node's own clock
-	Mono    int64 // ns since this life began
+	Now     int64 // ns since the epoch, by the node's clock
+	Mono    int64 // ns since the node last started
 
 	// start
 	ID          string
@@ -72,7 +72,7 @@ type Question struct {
 	MaxHops     int `json:"max_hops"`
 	Peers       []Peer
 	Neighbours  []Neighbour
-	State       json.RawMessage // what the last life kept
+	State       json.RawMessage // saved before the restart
 
 	// deliver, submit
 	From     string
@@ -98,11 +98,11 @@ type Neighbour struct {
 	LatencyNS int64 `json:"latency_ns"`
 }
 
-// Answer is the line that meshsim gets back. Every field may be left out.
+// Answer is the response to a request. Every field is optional.
 type Answer struct {
-	Request int64 `json:"request,omitempty"` // lets meshsim tell answers from stray output
+	Request int64 `json:"request,omitempty"` // distinguishes responses from stray output
 
-	Types  []string           `json:"types,omitempty"` // to start: message types that it takes
+	Types  []string           `json:"types,omitempty"` // on start: the message types to receive
 	Drop   string             `json:"drop,omitempty"`
 	Keep   bool               `json:"keep,omitempty"`
 	Send   []Send             `json:"send,omitempty"`
@@ -113,7 +113,7 @@ type Answer struct {
 	Error  string             `json:"error,omitempty"`
 }
 
-// Send sends an envelope that came, by its ID, or a new one. To is for mode node.
+// Send forwards the envelope with the given ID, or sends a new one. Mode "node" requires To.
 type Send struct {
 	To       []string  `json:"to,omitempty"`
 	ID       string    `json:"id,omitempty"`
@@ -128,7 +128,7 @@ type Envelope struct {
 	Class       string `json:"class,omitempty"`
 }
 
-// Timer asks for a question of type timer; After is in ns, nil cancels it.
+// Timer schedules a "timer" request. After is in ns; nil cancels the timer.
 type Timer struct {
 	Tag   string `json:"tag"`
 	After *int64 `json:"after"`
@@ -146,7 +146,7 @@ func main() {
 	for {
 		line, err := in.ReadBytes('\n')
 		if err != nil {
-			return // meshsim is gone
+			return // meshsim has exited
 		}
 		var q Question
 		if err := json.Unmarshal(line, &q); err != nil {

@@ -1,4 +1,4 @@
-"""Answers every message with its payload, and counts."""
+"""Echoes the payload of every message, and counts the messages."""
 from meshnode import Message, Node, run
 
 

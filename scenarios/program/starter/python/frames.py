@@ -1,7 +1,7 @@
-"""A node that shares notes over WebSockets, also with built-in nodes.
+"""A node that shares notes over WebSockets, with built-in nodes too.
 
-It is an asyncio program like any other, which could run over a real network:
-only the last line of learn is about meshsim. Usage: frames.py ID PEER…
+This is an ordinary asyncio program that could run on a real network. Only the
+last line of learn() uses meshsim. Usage: frames.py ID PEER…
 """
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class Notes:
             await asyncio.gather(self.write(), *map(self.stay_in_touch, peers))
 
     async def write(self) -> None:
-        """Write a note now and then, and ask what the others have."""
+        """Publish five notes, then keep polling the peers for theirs."""
         for n in range(5):
             await asyncio.sleep(3)
             note = {"id": str(uuid.uuid4()), "text": str(n), "author": self.id}

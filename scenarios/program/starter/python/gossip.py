@@ -1,7 +1,8 @@
-"""Gossip: who hears a rumour for the first time tells it to a few neighbours.
+"""Gossip: a node forwards each new rumour to a few random neighbours.
 
-Every two seconds a node also tells a neighbour which rumours it knows, and
-gets those that it lacks. So a rumour outlives losses, partitions and crashes.
+Every two seconds it also sends a neighbour the ids of its rumours, and gets
+the missing ones back. This repairs the effects of loss, partitions and
+crashes.
 """
 from __future__ import annotations
 

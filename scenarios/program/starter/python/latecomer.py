@@ -1,7 +1,7 @@
-"""Joins late, and catches up with the memory that built-in nodes share.
+"""A node that joins late and catches up with the built-in shared memory.
 
-It asks a neighbour for the records that it lacks, in chunks, and keeps what
-new records come. docs/protocols.md describes the messages ("Shared memory").
+It fetches missing records from a neighbour in chunks, and stores new ones as
+they arrive. docs/protocols.md describes the messages ("Shared memory").
 """
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ AGAIN = 2.0  # seconds
 
 class Latecomer(Node):
     records: dict[str, Any]  # by id
-    log: int  # what the neighbour calls its log
-    since: int  # the position there from which we lack records
+    log: int  # id of the neighbour's log
+    since: int  # position of the first missing record in that log
 
     def on_start(self) -> None:
         self.records, self.log, self.since = {}, 0, 0
@@ -25,7 +25,7 @@ class Latecomer(Node):
         neighbour = min(self.neighbours)
         want = {"log": self.log, "position": self.since, "limit": 10}
         self.send(neighbour, "SYNC_GRAPH_REQUEST", want)
-        self.timer("again", AGAIN)  # this request or its answer may be lost
+        self.timer("again", AGAIN)  # retry in case a packet is lost
 
     def on_timer(self, tag: str) -> None:
         self.ask()

@@ -1,4 +1,4 @@
-"""Asks a Python program what the simulator would."""
+"""Sends a Python program the requests that the simulator would."""
 from __future__ import annotations
 
 import json
@@ -12,7 +12,7 @@ MODULES = os.path.join(os.path.dirname(__file__), "..", "python")
 
 
 class Asked:
-    """A program, given as text, in one life."""
+    """One process of a program that is given as source text."""
 
     def __init__(self, text: str, aio: bool = False, **start: Any) -> None:
         self._file = tempfile.NamedTemporaryFile("w", suffix=".py")
@@ -46,7 +46,7 @@ class Asked:
         self._process.stdin.flush()
 
     def ask(self, type: str, after: float = 0, **more: Any) -> dict[str, Any]:
-        """Return the answer to a question, asked so many seconds later."""
+        """Send a request after a delay in seconds; return the response."""
         self.now += round(after * 1e9)
         self.write(type, **more)
         assert self._process.stdout
@@ -63,7 +63,7 @@ class Asked:
         return self.ask("deliver", envelope=envelope, **question)
 
     def stop(self) -> tuple[int, str, str]:
-        """End the run; return the exit status and what else was printed."""
+        """End the run; return the exit status and any other output."""
         self.write("stop")
         out, err = self._process.communicate(timeout=60)
         self._file.close()
