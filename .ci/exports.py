@@ -19,6 +19,7 @@ import pandas as pd  # type: ignore
 
 HERE = Path(__file__).resolve().parent
 PAGE = (HERE.parent / "docs" / "exports.md").read_text(encoding="utf-8")
+GUIDE = (HERE.parent / "docs" / "howto-analyse.md").read_text(encoding="utf-8")
 
 # Ids that CSV, HTML, SQL, DOT or XML could take for more than text. A scenario
 # refuses line breaks, a trace of another program may have them.
@@ -264,9 +265,9 @@ def check_ids(trace: str, names: list[str]) -> None:
     same(f"{trace}: ids that dot draws", sorted(labels), want)
 
 
-def answer(python: str) -> Any:
+def answer(python: str, page: str = PAGE) -> Any:
     """Value of the last expression of an example."""
-    prelude = re.findall(r"```python\n(import .+?)```", PAGE, re.S)[0]
+    prelude = re.findall(r"```python\n(import .+?)```", page, re.S)[0]
     *first, last = ast.parse(prelude + python).body
     if not isinstance(last, ast.Expr):
         sys.exit(f"an example ends without an answer:\n{python}")
@@ -310,6 +311,23 @@ def check_questions() -> None:
         if not want:
             sys.exit(f"{title} There is no answer.")
         same(title, rows_of(answer(python)), want)
+
+
+def check_guide() -> None:
+    """SQL and pandas both give the results that the how-to guide shows."""
+    for command in re.findall(r"^\$ (.+)", GUIDE, re.M):
+        run("bash", "-euc", command)
+    examples = re.findall(
+        r"```sql\n(.+?)```\n+```python\n(.+?)```\n+```text\n(.+?)```",
+        GUIDE, re.S,
+    )
+    same("examples in the guide", len(examples), GUIDE.count("```sql"))
+    for query, python, shown in examples:
+        want = [line.split() for line in shown.splitlines()]
+        results = sql(query)[0], rows_of(answer(python, GUIDE))
+        for tool, rows in zip(("SQL", "pandas"), results):
+            got = [[str(value) for value in row] for row in rows]
+            same(f"guide: {want[0][0]} in {tool}", got, want)
 
 
 def check_metrics(scenario: str, *options: str) -> None:
@@ -357,6 +375,8 @@ def main() -> None:
     check_wireshark()
     check_metrics("torus-gossip")
     check_metrics("abilene-partition", "--set", "routing.strategy=flood")
+    print("-- docs/howto-analyse.md")
+    check_guide()
 
 
 if __name__ == "__main__":

@@ -289,7 +289,7 @@ by = "10.1s"
 }
 
 // A node is told exactly of its own links that go down, whatever the fault; what happens
-// behind them it has to find out. docs/go.md has this table.
+// behind them it has to find out. docs/go.md lists the faults.
 func TestWhoIsToldOfLinks(t *testing.T) {
 	told := map[string]bool{"link_down": true, "flap": true, "swizzle": true}
 	kinds := map[string]string{

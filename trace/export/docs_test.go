@@ -12,25 +12,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var update = flag.Bool("update", false, "write the generated parts of the page about exports anew")
+var update = flag.Bool("update", false, "rewrite the generated parts of the docs")
 
-const page = "../../docs/exports.md"
-
-// formatTable is the table of formats on the page.
+// formatTable returns the table of formats in Markdown.
 func formatTable() string {
 	var b strings.Builder
-	b.WriteString("| format | holds | open it with | command |\n|---|---|---|---|\n")
+	b.WriteString("| format | contents | open it with | command |\n|---|---|---|---|\n")
 	for _, f := range Formats {
 		fmt.Fprintf(&b, "| `%s` | %s | %s | `meshsim export run.jsonl.zst --out run%s` |\n", f.Name, f.Doc, f.Opens, f.Endings[0])
 	}
 	return b.String()
 }
 
-// columnTables are the tables' columns on the page.
+// columnTables returns a Markdown section for each table.
 func columnTables() string {
 	var b strings.Builder
 	for _, t := range Tables {
-		fmt.Fprintf(&b, "### `%s`\n\nA row is %s.\n\n| column | type | holds |\n|---|---|---|\n", t.Name, t.Doc)
+		fmt.Fprintf(&b, "## `%s`\n\nEach row is %s.\n\n| column | type | meaning |\n|---|---|---|\n", t.Name, t.Doc)
 		for _, c := range t.Columns {
 			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", c.Name, c.Type, c.Doc)
 		}
@@ -39,22 +37,22 @@ func columnTables() string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// The page has the formats and columns that there are.
+// The docs list exactly the formats and columns that exist.
 func TestDocs(t *testing.T) {
-	is, err := os.ReadFile(page)
-	require.NoError(t, err)
-	want := string(is)
-	for part, text := range map[string]string{"formats": formatTable(), "columns": columnTables()} {
-		place := regexp.MustCompile(`(?s)(<!-- ` + part + `: [^\n]* -->\n).*?(<!-- end -->)`)
-		require.Regexp(t, place, want)
-		want = place.ReplaceAllStringFunc(want, func(old string) string {
-			ends := place.FindStringSubmatch(old)
-			return ends[1] + "\n" + text + "\n" + ends[2]
-		})
+	generated := regexp.MustCompile(`(?s)<!-- \w+: [^\n]* -->\n(.*?)<!-- end -->`)
+	for page, text := range map[string]string{
+		"../../docs/exports.md":           formatTable(),
+		"../../docs/reference/exports.md": columnTables(),
+	} {
+		got, err := os.ReadFile(page)
+		require.NoError(t, err)
+		at := generated.FindSubmatchIndex(got)
+		require.NotNil(t, at, "%s has no generated part", page)
+		want := string(got[:at[2]]) + "\n" + text + "\n" + string(got[at[3]:])
+		if *update {
+			require.NoError(t, os.WriteFile(page, []byte(want), 0o666))
+			continue
+		}
+		assert.Equal(t, want, string(got), "run go test ./trace/export -run Docs -update")
 	}
-	if *update {
-		require.NoError(t, os.WriteFile(page, []byte(want), 0o666))
-		return
-	}
-	assert.Equal(t, want, string(is), "go test ./trace/export -run Docs -update writes it")
 }

@@ -17,13 +17,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// omitted, alone on a line of the docs, stands for any number of lines left out.
+// omitted, alone on a line of the docs, matches any number of lines.
 const omitted = "…"
 
 // TestDocs runs the commands in the README and the docs, in code blocks that begin with
-// "$ meshsim", and compares their output. The commands of a page run in order, in a new
+// "$ ", and compares their output. The commands of a page run in order, in a new
 // folder that contains the blocks that begin with "# NAME.toml", "# NAME.csv" or "# NAME.py".
-// With -update it rewrites outputs in which nothing is left out.
+// Those commands must also write each image that the page shows. With -update, TestDocs
+// rewrites the images, and the outputs that omit no lines.
 func TestDocs(t *testing.T) {
 	pages, err := filepath.Glob(repository + "docs/*.md")
 	require.NoError(t, err)
@@ -39,7 +40,11 @@ func TestDocs(t *testing.T) {
 					testsize.FullOnly(t) // it starts hundreds of interpreters
 				}
 			}
-			now := runPage(t, t.TempDir(), was)
+			dir := t.TempDir()
+			now := runPage(t, dir, was)
+			for _, image := range imageLink.FindAllStringSubmatch(was, -1) {
+				compareImage(t, filepath.Join(filepath.Dir(file), image[1]), dir)
+			}
 			if *update && now != was {
 				require.NoError(t, os.WriteFile(file, []byte(now), 0o666))
 			}
@@ -48,23 +53,33 @@ func TestDocs(t *testing.T) {
 }
 
 var (
-	fence    = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
-	fileName = regexp.MustCompile(`^# ([\w.-]+\.(?:toml|csv|py))\n`)
-	wallTime = regexp.MustCompile(`simulated in \S+ \(×[\d,.]+\)`)
+	imageLink = regexp.MustCompile(`!\[[^]]*\]\(([^)]+\.svg)\)`)
+	fence     = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
+	fileName  = regexp.MustCompile(`^# ([\w.-]+\.(?:toml|csv|py))\n`)
+	wallTime  = regexp.MustCompile(`simulated in \S+ \(×[\d,.]+\)`)
 )
+
+// compareImage compares an image in the docs with the file of the same name in dir.
+func compareImage(t *testing.T, image, dir string) {
+	got := read(t, filepath.Join(dir, filepath.Base(image)))
+	if *update {
+		require.NoError(t, os.WriteFile(image, []byte(got), 0o666))
+	}
+	assert.Equal(t, read(t, image), got, "run go test ./cmd/meshsim/cli -run Docs -update")
+}
 
 // runPage runs the commands of a page in a folder, and returns the page with their
 // output.
 func runPage(t *testing.T, dir, page string) string {
 	commands := 0
-	defer func() { assert.Equal(t, strings.Count(page, "\n$ meshsim"), commands, "each command was run") }()
+	defer func() { assert.Equal(t, strings.Count(page, "\n$ "), commands, "each command was run") }()
 	return fence.ReplaceAllStringFunc(page, func(block string) string {
 		parts := fence.FindStringSubmatch(block)
 		language, body := parts[1], parts[2]
 		if name := fileName.FindStringSubmatch(body); (language == "toml" || language == "csv" || language == "python") && name != nil {
 			require.NoError(t, os.WriteFile(filepath.Join(dir, name[1]), []byte(body), 0o666))
 		}
-		if !strings.HasPrefix(body, "$ meshsim") {
+		if !strings.HasPrefix(body, "$ ") {
 			return block
 		}
 		var now strings.Builder
