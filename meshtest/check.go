@@ -84,7 +84,7 @@ func (c *check) run(s *scenarios.Scenario, faultless bool) (r *scenarios.Result,
 func (c *check) report(s *scenarios.Scenario, folder string) string {
 	var text strings.Builder
 	if again, err := twice(s, c.options); err == nil && !again.Same {
-		return "its nodes are not deterministic, so that it can't be made small or explained: " + difference(s, again)
+		return "the nodes are not deterministic, so the failure can't be shrunk or explained: " + difference(s, again)
 	}
 	shrunk, err := campaign.Shrinker{Attempts: attempts, Failing: func(s *scenarios.Scenario, faultless bool) campaign.Signature {
 		_, how, _ := c.run(s, faultless)
@@ -94,16 +94,16 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 		s = shrunk.Scenario
 	}
 	r, _, why := c.run(s, false)
-	fmt.Fprint(&text, termtext.Sprintf("the smallest scenario found fails: %s\n", why))
+	fmt.Fprint(&text, termtext.Sprintf("the shrunk scenario fails: %s\n", why))
 	if path, err := c.save(s, folder, why); err != nil {
-		fmt.Fprintf(&text, "it can't be written: %v\n", err)
+		fmt.Fprintf(&text, "can't write the failure file: %v\n", err)
 	} else {
-		fmt.Fprintf(&text, "it is in %s\n", path)
+		fmt.Fprintf(&text, "wrote %s\n", path)
 	}
 	if r == nil {
 		var crash *scenarios.Crash
 		if _, err := s.Run(c.options); errors.As(err, &crash) {
-			fmt.Fprintf(&text, "it crashed in:\n%s\n", callsInTheNode(crash))
+			fmt.Fprintf(&text, "stack trace:\n%s\n", callsInTheNode(crash))
 		}
 		return text.String()
 	}
@@ -115,7 +115,7 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 		}
 	}
 	if err != nil && !errors.Is(err, rerun.ErrNothingFailed) {
-		fmt.Fprintf(&text, "it can't be explained: %v\n", err)
+		fmt.Fprintf(&text, "can't explain the failure: %v\n", err)
 	}
 	return text.String()
 }
@@ -135,7 +135,7 @@ func (c *check) save(s *scenarios.Scenario, folder, why string) (path string, er
 	if err != nil {
 		return "", err
 	}
-	whole.Comment = []string{"The smallest scenario found that fails: " + trace.Brief(why)}
+	whole.Comment = []string{"The smallest failing scenario found: " + trace.Brief(why)}
 	whole.Record = run.RunForRecord((*schema.Scenario)(s), why, c.options)
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return "", err

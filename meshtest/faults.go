@@ -17,7 +17,7 @@ func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
 	return rapid.Custom(func(t *rapid.T) schema.Fault {
 		m, err := s.Mesh()
 		if err != nil {
-			t.Fatalf("meshtest: no faults for a scenario without a valid mesh: %v", err)
+			t.Fatalf("meshtest: can't generate faults, because the scenario's topology is invalid: %v", err)
 		}
 		third := int64(s.Duration / 3 / time.Millisecond)
 		after := func(label string) time.Duration {

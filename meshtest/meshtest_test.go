@@ -167,14 +167,14 @@ func TestSameTwice(t *testing.T) {
 	meshtest.SameTwice(t, s, scenarios.Options{NewPolicy: lazy})
 	r := try(t, func(r *recorder) { meshtest.SameTwice(r, s, scenarios.Options{NewPolicy: shared()}) })
 	require.True(t, r.failed)
-	assert.Contains(t, r.log.String(), "two runs of \"detour\" with seed 7 differ from")
+	assert.Contains(t, r.log.String(), "two runs of \"detour\" with seed 7 diverge at")
 	assert.Contains(t, r.log.String(), "envelope_")
 	r = try(t, func(r *recorder) { // a property that fails for that reason says so
 		meshtest.Check(r, scenarios.Options{NewPolicy: shared()}, func(*rapid.T) *scenarios.Scenario { return s },
 			func(*scenarios.Result) error { return errors.New("never true") })
 	})
 	require.True(t, r.failed)
-	assert.Contains(t, r.log.String(), "its nodes are not deterministic")
+	assert.Contains(t, r.log.String(), "the nodes are not deterministic")
 }
 
 // Code that a scenario brings is what is tested, also if the options have none, or other.
@@ -223,7 +223,7 @@ func TestCrashSaysWhere(t *testing.T) {
 			return meshtest.Scenarios(meshtest.Limits{Nodes: 2}).Draw(t, "scenario")
 		}, nil)
 	})
-	assert.Regexp(t, `(?s)it crashed in:.*second\.Next.*meshtest_test\.go:\d+`, r.log.String())
+	assert.Regexp(t, `(?s)stack trace:.*second\.Next.*meshtest_test\.go:\d+`, r.log.String())
 	s, err := scenarios.Load(nil, filepath.Join("testdata", "recorded", "drawn.fail.toml"))
 	require.NoError(t, err)
 	assert.ErrorContains(t, s.CheckCode(), "policy meshtest_test.second", "it must not pass with built-in nodes")

@@ -32,7 +32,7 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 
 func difference(s *scenarios.Scenario, again *rerun.Replayed) string {
 	d := again.FirstDifference
-	return string(termtext.Sprintf("two runs of %q with seed %d differ from %v on, event #%d:\n  first: %s\n  then:  %s", s.Name, s.Seed, d.T, d.Seq, d.A, d.B))
+	return string(termtext.Sprintf("two runs of %q with seed %d diverge at %v, event #%d:\n  first run:  %s\n  second run: %s", s.Name, s.Seed, d.T, d.Seq, d.A, d.B))
 }
 
 func twice(s *scenarios.Scenario, o scenarios.Options) (*rerun.Replayed, error) {

@@ -91,7 +91,7 @@ func CheckNotScenario(path string) error {
 		return c
 	}, Head(path))
 	if startsAsTOML.Match(text) {
-		return fmt.Errorf("refusing to overwrite %s: it looks like a scenario; is the name of the output missing?", path)
+		return fmt.Errorf("refusing to overwrite %s: it looks like a scenario; did you forget the output file name?", path)
 	}
 	return nil
 }

@@ -212,5 +212,5 @@ func CheckNew(path string) error {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() && !info.Mode().IsRegular() {
 		return nil
 	}
-	return fmt.Errorf("%s exists already; it is left as it is", path)
+	return fmt.Errorf("%s already exists and was not overwritten", path)
 }

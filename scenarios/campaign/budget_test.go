@@ -95,5 +95,5 @@ func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
 		{Seq: 3, Kind: trace.SessionDrop, Peer: 1, Payload: trace.Payload{Why: "timeout"}},
 	}}
 	denied := runsIf(drawnOracles(), func(*Case, string) bool { return false })
-	assert.Contains(t, denied[slices.IndexFunc(denied, func(o Oracle) bool { return o.Name == "sessions" })].Check(c), "waits on")
+	assert.Contains(t, denied[slices.IndexFunc(denied, func(o Oracle) bool { return o.Name == "sessions" })].Check(c), "is still waiting")
 }

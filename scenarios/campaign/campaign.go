@@ -179,7 +179,7 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			return o, false, err
 		}
 		if digest != ran.Result.Digest {
-			found = failure{"oracle new_process", fmt.Sprintf("digest %s here, %s in a new process", ran.Result.Digest, digest)}
+			found = failure{"oracle new_process", fmt.Sprintf("the digest is %s in this process, but %s in a new process", ran.Result.Digest, digest)}
 		}
 	}
 	o = seedResult{seed, s, ran.withAct(found), map[string]bool{}}

@@ -212,15 +212,15 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 		by, says string
 		change   func(c *Case)
 	}{
-		"a node that is down sends":        {"outages", "n1 is down", func(c *Case) { e := find(c, trace.EnvelopeForwarded, 0); e.T = at(300) }},
-		"a node that stands still accepts": {"outages", "n2 stands still", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T = at(520) }},
-		"a cut link takes a copy":          {"outages", "takes a copy while it is down or cut", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, 0); e.T = at(620) }},
-		"a copy crosses a link that is down": {"outages", "lets a copy arrive while", func(c *Case) {
+		"a node that is down sends":        {"outages", "n1 is active while it is down", func(c *Case) { e := find(c, trace.EnvelopeForwarded, 0); e.T = at(300) }},
+		"a node that stands still accepts": {"outages", "n2 is active while it is paused", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T = at(520) }},
+		"a cut link takes a copy":          {"outages", "accepts a packet while it is down or cut", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, 0); e.T = at(620) }},
+		"a copy crosses a link that is down": {"outages", "delivers a packet while", func(c *Case) {
 			find(c, trace.EnvelopeTransmitted, at(701)).Arrive, find(c, trace.EnvelopeDelivered, at(701)).T = at(820), at(820)
 		}},
 		"a copy is early":             {"outages", "is handled before", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T-- }},
-		"a copy is late":              {"outages", "is handled later", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T++ }},
-		"a link cuts without a fault": {"refusals", "neither down nor cut", func(c *Case) { find(c, trace.EnvelopeDropped, at(600)).T = at(700) }},
+		"a copy is late":              {"outages", "is handled late", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T++ }},
+		"a link cuts without a fault": {"refusals", "as if it were down or cut", func(c *Case) { find(c, trace.EnvelopeDropped, at(600)).T = at(700) }},
 		"a node refuses what it does not know": {"refusals", "as a duplicate", func(c *Case) {
 			e := find(c, trace.EnvelopeDelivered, 0)
 			e.Kind, e.Reason, e.Layer = trace.EnvelopeDropped, trace.Duplicate, trace.Node
@@ -231,13 +231,13 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 			find(c, trace.NodeUp, at(1)).Lose = trace.LoseState
 			c.Events = append(c.Events, e)
 		}},
-		"a copy leaves before an earlier one": {"order", "was handed over later", func(c *Case) {
+		"a copy leaves before an earlier one": {"order", "was enqueued later", func(c *Case) {
 			first := find(c, trace.EnvelopeTransmitted, 0)
 			find(c, trace.EnvelopeTransmitted, at(90)).Cause = first.Cause - 1
 		}},
-		"a transmitter begins early": {"wires", "begins to send", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, at(701)); e.Start -= 5 }},
+		"a transmitter begins early": {"wires", "starts transmitting", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, at(701)); e.Start -= 5 }},
 		"a wire is slow":             {"wires", "arrives at", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, at(701)); e.Arrive++ }},
-		"a copy is lost for no reason": {"wires", `ends by "loss", expected: ""`, func(c *Case) {
+		"a copy is lost for no reason": {"wires", `has the drop reason "loss"; expected: ""`, func(c *Case) {
 			e := *find(c, trace.EnvelopeTransmitted, 0)
 			e.Kind, e.Reason, e.Layer, e.Cause = trace.EnvelopeDropped, trace.Loss, trace.Wire, e.Seq
 			c.Events = append(c.Events, e)
@@ -271,20 +271,20 @@ advertise_interval = "100ms"`, 1)
 		e := *control(c, trace.EnvelopeTransmitted)
 		e.Kind, e.Reason, e.Layer, e.Cause = trace.EnvelopeDropped, trace.Loss, trace.Wire, e.Seq
 		c.Events = append(c.Events, e)
-		assert.Contains(t, wires(c), `ends by "loss", expected: ""`)
+		assert.Contains(t, wires(c), `has the drop reason "loss"; expected: ""`)
 
 		c = ranCase(t, learnt)
 		control(c, trace.EnvelopeDelivered).T++
 		c.record.reindex()
-		assert.Contains(t, outages(c), "is handled later")
+		assert.Contains(t, outages(c), "is handled late")
 
 		c = ranCase(t, learnt)
 		c.Mesh.Links = c.Mesh.Links[:2] // n0 – n1 alone
-		assert.Contains(t, healed(c), "n2 is true, expected: false")
+		assert.Contains(t, healed(c), "n2: true; expected: false")
 
 		c = ranCase(t, learnt)
 		c.Mesh.Links = slices.DeleteFunc(c.Mesh.Links, func(l topology.MeshLink) bool { return l.From == 2 }) // n1 → n2 leads one way
-		assert.Contains(t, healed(c), "n2 is true, expected: false")
+		assert.Contains(t, healed(c), "n2: true; expected: false")
 	}
 }
 
@@ -293,27 +293,27 @@ func TestOraclesSeeOtherRuns(t *testing.T) {
 	t.Parallel()
 	c := ranCase(t, row)
 	c.Result.Digest = "x"
-	assert.Contains(t, sameSeed(c), "digest x, and then ")
-	assert.Contains(t, writtenOut(c), "digest x, and ")
+	assert.Contains(t, sameSeed(c), "the digest is x in the first run, but ")
+	assert.Contains(t, writtenOut(c), "with an explicit topology")
 
 	c = ranCase(t, row)
 	e := c.Events[len(c.Events)-1]
 	e.Node, e.T, e.Kind = 2, 1, trace.NodeUp // before anything sent could have reached n2
 	c.Events = append(c.Events, e)
-	assert.Contains(t, lightCone(c), "n2 differs")
+	assert.Contains(t, lightCone(c), "an earlier event at n2")
 	first := slices.IndexFunc(c.Events, func(e trace.Event) bool { return e.Kind == trace.EnvelopeSent })
-	assert.Contains(t, c.without(&c.Events[first]), "n2 differs, which it could reach at")
+	assert.Contains(t, c.without(&c.Events[first]), "at n2 before the message could affect it")
 
 	c = ranCase(t, row)
 	c.Scenario.Faults = c.Scenario.Faults[:1] // the crash, which begins at 250 ms
 	c.Events[3].T++
-	assert.Contains(t, lightCone(c), "differs before: ")
+	assert.Contains(t, lightCone(c), "changes an earlier event at ")
 
 	c = ranCase(t, row)
 	c.Mesh.Links = c.Mesh.Links[:2] // n0 – n1 alone: the flood does more
 	assert.Contains(t, cleanFlood(c), "expected: ")
 	assert.Nil(t, c.evidence.scenario, "no copy goes back")
-	assert.Contains(t, healed(c), "n2 is true, expected: false; the end of it: envelope_delivered")
+	assert.Contains(t, healed(c), "n2: true; expected: false; last event: envelope_delivered")
 	assert.NotEqual(t, c.Scenario, c.evidence.scenario, "it is of another run")
 }
 

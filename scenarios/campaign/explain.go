@@ -64,16 +64,16 @@ func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explana
 		return nil, true, notReproduced(string(oracle.signature()), found)
 	}
 	x = &rerun.Explanation{
-		Question: fmt.Sprintf("why the oracle %s objects", oracle.Name),
-		Answer:   []string{c.withAct(found).detail, "the rule: " + oracle.Doc + oracle.sections()},
+		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
+		Answer:   []string{c.withAct(found).detail, "rule: " + oracle.Doc + oracle.sections()},
 		Accounts: []rerun.CausalChain{}, Notes: []string{},
 	}
 	if c.evidence.scenario == nil {
 		return x, true, nil
 	}
-	x.Question += fmt.Sprintf(" to event #%d", c.evidence.seq)
+	x.Question += fmt.Sprintf(" at event #%d", c.evidence.seq)
 	if c.evidence.scenario != s {
-		x.Notes = append(x.Notes, fmt.Sprintf("the event is from another run, which the oracle derived from this scenario; fuzz and shrink leave it as NAME-SEED.%s.fail.toml", oracle.Name))
+		x.Notes = append(x.Notes, fmt.Sprintf("the event is from a run that the oracle derived from this scenario; fuzz and shrink write that run to NAME-SEED.%s.fail.toml", oracle.Name))
 	}
 	p, err := rerun.OfScenario(c.evidence.scenario, o)
 	if err != nil {
@@ -85,7 +85,7 @@ func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explana
 	for _, chain := range x.Accounts {
 		for _, step := range chain.Steps {
 			if step.Seq == c.evidence.seq && len(x.Answer) == 2 {
-				x.Answer = append(x.Answer, fmt.Sprintf("the act: %s, at %v", step.Text, step.T))
+				x.Answer = append(x.Answer, fmt.Sprintf("violating event: %s, at %v", step.Text, step.T))
 			}
 		}
 	}

@@ -46,11 +46,11 @@ func cleanFlood(c *Case) string {
 	m := c.run(s, scenarios.Options{Sinks: []trace.Sink{back}}).Metrics
 	want := int64(directed - nodes + 1)
 	if m.Links.Transmissions != want || m.Traffic.Duplicates != want-int64(nodes-1) || m.Copies.Delivered != int64(nodes-1) {
-		what := fmt.Sprintf("a flood from %s, which reaches %d nodes over %d links, sent %d copies, of which %d were delivered and %d were duplicates; expected: %d, %d and %d",
+		what := fmt.Sprintf("a flood from %s, covering %d nodes and %d links, sent %d packets (%d delivered, %d duplicates); expected: %d (%d, %d)",
 			c.Mesh.Nodes[source].ID, nodes, directed/2, m.Links.Transmissions, m.Copies.Delivered, m.Traffic.Duplicates, want, nodes-1, want-int64(nodes-1))
 		if back.first != nil {
 			c.setEvidence(s, back.first)
-			what += "; it sends back: " + c.describe(back.first)
+			what += "; a node sent it back to the previous hop: " + c.describe(back.first)
 		}
 		return what
 	}

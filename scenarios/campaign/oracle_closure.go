@@ -44,9 +44,9 @@ func (c *Case) compareClosure(s *scenarios.Scenario, end *trust.Closure) string 
 				c.setEvidence(s, e)
 				why := ""
 				if p := end.Proof(pair[0], pair[1]); p.Ground != trust.NoGround {
-					why = fmt.Sprintf(", by %s", p.Ground)
+					why = fmt.Sprintf(" (basis: %s)", p.Ground)
 				}
-				return fmt.Sprintf("without mistakes, after %v and over clean links, %s holds %s at %s, expected: %s%s; the last change: %s",
+				return fmt.Sprintf("after %v with clean links and no false statements, the trust of %s in %s is %s; expected: %s%s; last change: %s",
 					s.Duration, c.name(pair[0]), c.name(pair[1]), level, want, why, c.describe(e))
 			}
 		}

@@ -40,7 +40,7 @@ func healed(c *Case) string {
 		c.run(s, scenarios.Options{Sinks: []trace.Sink{copies}})
 		seq, at := copies.Oldest()
 		c.setEvidence(s, &trace.Event{Seq: seq})
-		return fmt.Sprintf("%d copies are still in flight %v after the last message, over clean links, the oldest since event #%d at %v", under, c.drainTime(), seq, at)
+		return fmt.Sprintf("with clean links, %d packets are still in flight %v after the last message; the oldest is from event #%d at %v", under, c.drainTime(), seq, at)
 	}
 	reaches := c.reach(s, links)
 	for _, from := range sources {
@@ -55,7 +55,7 @@ func healed(c *Case) string {
 			want, got := reaches(int(from), int(to)), h.arrived[way]
 			if want != got {
 				c.setEvidence(s, h.last[way])
-				return fmt.Sprintf("after all faults, over clean links, %s with a hop limit of %d: %s reaches %s is %v, expected: %v; the end of it: %s",
+				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, %s reaches %s: %v; expected: %v; last event: %s",
 					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), got, want, c.describe(h.last[way]))
 			}
 		}

@@ -25,7 +25,7 @@ func judged(c *Case) string {
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
 			c.setEvidence(s, &trace.Event{Seq: i.FirstSeq})
-			return fmt.Sprintf("over links that lose little, invariant %s: %s", i.Name, i.Detail)
+			return fmt.Sprintf("with low-loss links, invariant %s was violated: %s", i.Name, i.Detail)
 		}
 	}
 	return c.findUnfounded(s, func(yield func(*trace.Event) bool) {
@@ -92,7 +92,7 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 				most = must(s.Closure())
 			}
 			if !deceived && to > most.Level(e.Node, e.Peer) {
-				return fmt.Sprintf("%s holds %s at %s, and could not come further than %s: %s", c.name(e.Node), c.name(e.Peer), to, most.Level(e.Node, e.Peer), cite(e))
+				return fmt.Sprintf("the trust of %s in %s is %s, but the evidence supports at most %s: %s", c.name(e.Node), c.name(e.Peer), to, most.Level(e.Node, e.Peer), cite(e))
 			}
 		case trace.Action:
 			if warn, ok := actions.next().(schema.Warn); ok {
@@ -101,11 +101,11 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 			}
 		case trace.Warned:
 			if !caught[[2]sim.NodeID{e.Peer, e.Subject}] && honest(e.Peer) && !relayed {
-				return fmt.Sprintf("%s warns of %s, which it caught at nothing: %s", c.name(e.Peer), c.name(e.Subject), cite(e))
+				return fmt.Sprintf("%s warns about %s without having caught it misbehaving: %s", c.name(e.Peer), c.name(e.Subject), cite(e))
 			}
 		case trace.ClaimReceived:
 			if tier := tierOf(s, e.Source); e.Tier != tier && honest(e.Node) {
-				return fmt.Sprintf("%s takes %q for a source of tier %s, and its table says %s: %s", c.name(e.Node), e.Source, e.Tier, tier, cite(e))
+				return fmt.Sprintf("%s treats the source %q as tier %s, but its table says %s: %s", c.name(e.Node), e.Source, e.Tier, tier, cite(e))
 			}
 		}
 	}

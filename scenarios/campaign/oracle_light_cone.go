@@ -56,7 +56,7 @@ func (c *Case) withoutFault(gone int) string {
 	s.Expects = nil // they may name it
 	at := clock.Time(fault.At)
 	if leak := c.outside(s, scenarios.Options{}, []analysis.Change{{At: at}}); leak != nil {
-		return fmt.Sprintf("without the fault %s, which begins at %v, %s differs before: %s with it, %s without",
+		return fmt.Sprintf("removing the fault %s, which starts at %v, changes an earlier event at %s: %s with the fault, %s without",
 			fault.Name, at, c.name(leak.Node), c.cite(leak.A), c.describe(leak.B))
 	}
 	return ""
@@ -82,7 +82,7 @@ func (c *Case) without(gone *trace.Event) string {
 	if leak.Reached != clock.Never {
 		reached = leak.Reached.String()
 	}
-	return fmt.Sprintf("without message %d of %s from %s, sent at %v, %s differs, which it could reach at %s: %s with it, %s without",
+	return fmt.Sprintf("removing message %d of %s from %s, sent at %v, changes an event at %s before the message could affect it (earliest: %s): %s with the message, %s without",
 		gone.N, omitted.Flow, omitted.Origin, gone.T, c.name(leak.Node), reached, c.cite(leak.A), c.describe(leak.B))
 }
 

@@ -10,7 +10,7 @@ func order(c *Case) string {
 	handed := make([]int32, len(x.links)) // event in which the last copy was handed over
 	for i, b := range x.about(kinds(trace.EnvelopeTransmitted)) {
 		if b.cause < handed[b.link] && !mayHold[b.link] {
-			return "a link sends a copy after one that was handed over later: " + c.cite(&c.Events[i])
+			return "a link transmits a packet after one that was enqueued later: " + c.cite(&c.Events[i])
 		}
 		handed[b.link] = b.cause
 	}

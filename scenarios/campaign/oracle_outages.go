@@ -87,13 +87,13 @@ const ambiguous clock.Time = -1
 func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
 	link := m.links[b.link]
 	if m.cuts[b.link].hold(b.t) {
-		return "a link takes a copy while it is down or cut"
+		return "a link accepts a packet while it is down or cut"
 	}
 	if m.table.nodes[link.From].hold(b.t) && !m.table.mayHold[link] {
-		return m.name(link.From) + " is down, but its link takes a copy"
+		return m.name(link.From) + " is down, but its link accepts a packet"
 	}
 	if m.table.nodes[link.To].hold(b.t) && m.knowsOfCrash(e, link) {
-		return fmt.Sprintf("the least-latency path leads over %s, which is down", m.name(link.To))
+		return fmt.Sprintf("the least-latency path passes through %s, which is down", m.name(link.To))
 	}
 	if n, isNew := m.copies.number(b.copy); isNew {
 		m.due = append(m.due, b.arrive)
@@ -126,9 +126,9 @@ func (m *outageModel) checkNode(b *brief) string {
 	switch acts := b.kind != trace.EnvelopeDropped || b.layer == trace.Node && b.reason != trace.NodeIsDown; {
 	case !acts:
 	case m.table.nodes[b.node].hold(b.t):
-		return m.name(b.node) + " is down, but acts"
+		return m.name(b.node) + " is active while it is down"
 	case m.table.paused[b.node].hold(b.t):
-		return m.name(b.node) + " stands still, but acts"
+		return m.name(b.node) + " is active while it is paused"
 	}
 	return ""
 }
@@ -146,11 +146,11 @@ func (m *outageModel) checkArrival(b *brief, e *trace.Event) string {
 	case due == ambiguous:
 	case b.layer == trace.Wire && !e.ByReceiver(): // it was forwarded, and the next link refused it
 	case m.severed[b.cameOver].hold(due):
-		return fmt.Sprintf("a link lets a copy arrive while it is down or cut, at %v", due)
+		return fmt.Sprintf("a link delivers a packet while it is down or cut, at %v", due)
 	case b.t < due:
-		return fmt.Sprintf("a copy that arrives at %v is handled before", due)
+		return fmt.Sprintf("a packet is handled before it arrives at %v", due)
 	case b.t > due && !o.queues[b.node] && !o.paused[b.node].touch(due) && (!o.delays[b.node] || b.kind == trace.EnvelopeDelivered): // otherwise a pause or the node may have delayed it
-		return fmt.Sprintf("a copy that arrives at %v is handled later", due)
+		return fmt.Sprintf("a packet that arrives at %v is handled late", due)
 	}
 	return ""
 }

@@ -39,7 +39,7 @@ func recovers(c *Case) string {
 	if n := healed.Lost + healed.InFlight; n > 0 {
 		e := missing.first()
 		c.setEvidence(s, e)
-		return fmt.Sprintf("%v after all faults, over clean links, %d of %d messages do not arrive; in a run without faults, all do; the first: %s", again-c.Scenario.Duration, n, healed.Sent, c.describe(e))
+		return fmt.Sprintf("%v after all faults ended, with clean links, %d of %d messages are lost, although all arrive in a run without faults; first loss: %s", again-c.Scenario.Duration, n, healed.Sent, c.describe(e))
 	}
 	return ""
 }

@@ -20,9 +20,9 @@ func refusals(c *Case) string {
 			taken.note(b, int32(i+1))
 		case b.kind != trace.EnvelopeDropped:
 		case b.reason == trace.Duplicate && taken.last(b) <= forgot[b.node] && !delays[b.node]:
-			return "a node refuses a copy as a duplicate, but never accepted one before, or should have forgotten it: " + c.cite(e)
+			return "a node drops a packet as a duplicate, but it never accepted the original or should have forgotten it: " + c.cite(e)
 		case (b.reason == trace.Partition || b.reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.links[b.link]].touch(b.t):
-			return "a link that is neither down nor cut drops a copy as if it were: " + c.cite(e)
+			return "a link drops a packet as if it were down or cut, but it is up: " + c.cite(e)
 		}
 	}
 	return ""

@@ -44,7 +44,7 @@ func remembered(c *Case) string {
 	s.Duration = over + time.Minute
 	m := c.run(s, scenarios.Options{}).Metrics.Memory
 	if m.Records > 0 && m.Completeness != 1 {
-		return fmt.Sprintf("a minute after the last record was pushed, over clean links, a node holds %.4f of %d records on average, expected: 1", m.Completeness, m.Records)
+		return fmt.Sprintf("one minute after the last record was pushed, with clean links, the mean completeness is %.4f for %d records; expected: 1", m.Completeness, m.Records)
 	}
 	return ""
 }

@@ -21,7 +21,7 @@ func rests(c *Case) string {
 		return ""
 	}
 	c.setEvidence(s, chains.found)
-	return fmt.Sprintf("over clean links, nodes go on answering each other since %v, and no clock makes them: %s", chains.since, c.describe(chains.found))
+	return fmt.Sprintf("with clean links, nodes have been responding to each other in an endless chain since %v, without any timer: %s", chains.since, c.describe(chains.found))
 }
 
 // longestChain is a sink that looks for an envelope that somebody sent at once when another

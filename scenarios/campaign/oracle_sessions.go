@@ -37,7 +37,7 @@ func sessions(c *Case) string {
 			continue
 		}
 		c.setEvidence(s, m.offer)
-		return fmt.Sprintf("after %v and over clean links, %s a message that %s offered to its session with %s at %v, type %s, channel %s",
+		return fmt.Sprintf("after %v with clean links, a message %s; %s offered it to its session with %s at %v (type %s, channel %s)",
 			s.Duration, what, c.name(m.offer.Node), c.name(m.offer.Peer), m.offer.T, m.offer.Type, m.offer.Channel)
 	}
 	return ""
@@ -50,7 +50,7 @@ func waitsOn(c *Case) string {
 		own.add(e)
 	}
 	if m := own.waited; m != nil {
-		return "a session has closed, but a message that waited for room in it waits on: " + c.cite(m.offer)
+		return "a message is still waiting for queue space in a session that has closed: " + c.cite(m.offer)
 	}
 	return ""
 }
@@ -114,11 +114,11 @@ var noRoom = []string{"error", "drop_oldest", "drop_newest", "timeout", "disconn
 func (m *entry) problem(resumes bool) string {
 	switch {
 	case m.read > 1:
-		return fmt.Sprintf("the peer has read %d times", m.read)
+		return fmt.Sprintf("was read %d times", m.read)
 	case m.read == 0 && len(m.drops) == 0:
-		return "the peer has not read, and no session dropped,"
+		return "was neither read nor dropped"
 	case resumes && slices.ContainsFunc(m.drops, func(why string) bool { return !slices.Contains(noRoom, why) }):
-		return fmt.Sprintf("a session dropped by %q", m.drops)
+		return fmt.Sprintf("was dropped with the reason %q", m.drops)
 	}
 	return ""
 }

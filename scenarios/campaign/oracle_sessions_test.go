@@ -41,7 +41,7 @@ func TestSessionsSeeDoctoredEvents(t *testing.T) {
 	late := *first(trace.SessionDrop, "disconnected") // which is told before the session is closed
 	late.Why = "timeout"
 	c.Events = append(c.Events, late)
-	assert.Contains(t, sessions(c), "waits on: session_offer")
+	assert.Contains(t, sessions(c), "in a session that has closed: session_offer")
 	assert.Equal(t, c.Scenario, c.evidence.scenario)
 }
 
@@ -59,12 +59,12 @@ func TestLedger(t *testing.T) {
 		resumes, clears string // what is wrong
 	}{
 		{[]trace.Event{offer, read}, "", ""},
-		{[]trace.Event{offer}, "has not read", "has not read"},
+		{[]trace.Event{offer}, "neither read nor dropped", "neither read nor dropped"},
 		{[]trace.Event{offer, read, read}, "read 2 times", "read 2 times"},
 		{[]trace.Event{offer, drop(0, "drop_oldest")}, "", ""},
-		{[]trace.Event{offer, drop(0, "lost")}, `dropped by ["lost"]`, ""},
-		{[]trace.Event{offer, read, drop(0, "lost")}, `dropped by ["lost"]`, ""},
-		{[]trace.Event{offer, drop(1, "unread")}, `dropped by ["unread"]`, ""},
+		{[]trace.Event{offer, drop(0, "lost")}, `dropped with the reason ["lost"]`, ""},
+		{[]trace.Event{offer, read, drop(0, "lost")}, `dropped with the reason ["lost"]`, ""},
+		{[]trace.Event{offer, drop(1, "unread")}, `dropped with the reason ["unread"]`, ""},
 	} {
 		l := newLedger()
 		for i := range row.events {

@@ -20,11 +20,11 @@ func shape(c *Case) string {
 	kind := schema.KindName(c.Scenario.Topology.Kind)
 	for _, l := range m.Links {
 		if l.From == l.To {
-			return fmt.Sprintf("the topology %s links %s to itself", kind, m.Nodes[l.From].ID)
+			return fmt.Sprintf("the %s topology links %s to itself", kind, m.Nodes[l.From].ID)
 		}
 	}
 	if got := int64(len(m.Links) / 2); got != want {
-		return fmt.Sprintf("the topology %s of %d nodes has %d links; expected: %d", kind, len(m.Nodes), got, want)
+		return fmt.Sprintf("the %s topology with %d nodes has %d links; expected: %d", kind, len(m.Nodes), got, want)
 	}
 	return ""
 }

@@ -48,15 +48,15 @@ func TestJudgedSeesDoctoredEvents(t *testing.T) {
 		return &c.Events[i]
 	}
 	for says, doctor := range map[string]func(c *Case){
-		"n3 holds n0 at trusted, and could not come further than probing": func(c *Case) {
+		"the trust of n3 in n0 is trusted, but the evidence supports at most probing": func(c *Case) {
 			first(c, func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.Node == 3 && e.Peer == 0 }).To++
 		},
-		"n1 warns of n2, which it caught at nothing": func(c *Case) {
+		"n1 warns about n2 without having caught it": func(c *Case) {
 			e := *first(c, func(e *trace.Event) bool { return e.Kind == trace.ClaimReceived && e.Node == 0 && e.Peer == 1 })
 			e.Kind, e.Subject = trace.Warned, 2
 			c.Events = append(c.Events, e)
 		},
-		`takes "https://x" for a source of tier high, and its table says low`: func(c *Case) {
+		`treats the source "https://x" as tier high, but its table says low`: func(c *Case) {
 			first(c, func(e *trace.Event) bool { return e.Kind == trace.ClaimReceived }).Tier = "high"
 		},
 	} {
@@ -84,7 +84,7 @@ func TestJudgedKnowsTheGroundsOfWarnings(t *testing.T) {
 	}
 	require.True(t, warned(c))
 	c.Events = slices.DeleteFunc(c.Events, is)
-	assert.Contains(t, judged(c), "warns of n2, which it caught at nothing")
+	assert.Contains(t, judged(c), "warns about n2 without having caught it")
 	c.Scenario.Trust.Warnings = "relay"
 	assert.Empty(t, judged(c))
 
@@ -92,7 +92,7 @@ func TestJudgedKnowsTheGroundsOfWarnings(t *testing.T) {
 	require.True(t, warned(c))
 	require.Empty(t, judged(c))
 	c.Events = slices.DeleteFunc(c.Events, func(e trace.Event) bool { return e.Kind == trace.Action })
-	assert.Contains(t, judged(c), "n0 warns of n2, which it caught at nothing")
+	assert.Contains(t, judged(c), "n0 warns about n2 without having caught it")
 }
 
 // A run that ends otherwise than the closure of its knowledge is seen, whether nodes
@@ -106,7 +106,7 @@ func TestClosureSeesOtherLevels(t *testing.T) {
 	ignorant := knowing.Clone()
 	ignorant.Knowledge.Facts[0].KnownBy = []string{"n0", "n1"}
 	less := must(ignorant.Closure())
-	assert.Contains(t, c.compareClosure(ignorant, end), "n0 holds n2 at probing, expected: trusted, by local")
-	assert.Contains(t, c.compareClosure(knowing, less), "n0 holds n2 at trusted, expected: probing")
+	assert.Contains(t, c.compareClosure(ignorant, end), "the trust of n0 in n2 is probing; expected: trusted (basis: local)")
+	assert.Contains(t, c.compareClosure(knowing, less), "the trust of n0 in n2 is trusted; expected: probing")
 	assert.NotEqual(t, c.Scenario, c.evidence.scenario)
 }

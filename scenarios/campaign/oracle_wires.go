@@ -185,7 +185,7 @@ func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
 	wire := e.Size + l.Header
 	switch {
 	case e.Reason == trace.MTU && (l.MTU == 0 || e.Size <= l.MTU):
-		return fmt.Sprintf("a link with an MTU of %d refuses %d bytes", l.MTU, e.Size)
+		return fmt.Sprintf("a link with an MTU of %d drops a packet of %d bytes", l.MTU, e.Size)
 	case e.Reason != trace.QueueFull || l.choosesLate || w.atDownlink(e):
 	case l.uplink != nil && !l.uplink.room(e.T, wire):
 	default:
@@ -194,7 +194,7 @@ func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
 			at = l.uplink.send(e.T, e.T, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth)).end
 		}
 		if l.transmitter.room(at, wire) {
-			return "a link has no room for a copy, though its queue is not full"
+			return "a link drops a packet although its queue is not full"
 		}
 	}
 	return ""
@@ -210,7 +210,7 @@ func (w *referenceLinks) atDownlink(e *trace.Event) bool {
 // after are the events that follow.
 func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, d copyDraws, after []trace.Event) string {
 	if l.MTU > 0 && e.Size > l.MTU {
-		return fmt.Sprintf("a link with an MTU of %d takes %d bytes", l.MTU, e.Size)
+		return fmt.Sprintf("a link with an MTU of %d accepts a packet of %d bytes", l.MTU, e.Size)
 	}
 	wire := e.Size + l.Header
 	if l.choosesLate {
@@ -219,26 +219,26 @@ func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, d copyDraw
 			ready = e.T
 		}
 		if l.last = l.transmitter.send(e.T, ready, wire, l.rateAt); e.Start != l.last.start {
-			return fmt.Sprintf("a link with the policy %s begins to send at %v, expected: %v", l.QueuePolicy, e.Start, l.last.start)
+			return fmt.Sprintf("a link with the policy %s starts transmitting at %v; expected: %v", l.QueuePolicy, e.Start, l.last.start)
 		}
 	} else {
 		at, start := e.T, clock.Time(-1)
 		if l.uplink != nil {
 			if !l.uplink.room(at, wire) {
-				return "an uplink lets a copy wait for which its queue has no room"
+				return "an uplink enqueues a packet although its queue is full"
 			}
 			up := l.uplink.send(at, at, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth))
 			at, start = up.end, up.start
 		}
 		if !l.transmitter.room(at, wire) {
-			return "a link lets a copy wait for which its queue has no room"
+			return "a link enqueues a packet although its queue is full"
 		}
 		l.last = l.transmitter.send(e.T, at, wire, l.rateAt)
 		if start < 0 {
 			start = l.last.start
 		}
 		if e.Start != start {
-			return fmt.Sprintf("a link begins to send at %v, expected: %v", e.Start, start)
+			return fmt.Sprintf("a link starts transmitting at %v; expected: %v", e.Start, start)
 		}
 	}
 	l.carried = append(l.carried, carried{e, min(e.T, l.last.ready), wire})

@@ -61,7 +61,7 @@ func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
 		for _, f := range s.flights {
 			end := &w.outcomes[f.event.Seq]
 			if end.flushed = true; end.lost == trace.NoReason && (!end.cut || end.handled != t) {
-				return fmt.Sprintf("the transmission of %s continues until %v, through an interruption", w.cite(f.event), s.end)
+				return fmt.Sprintf("the transmission of %s continues until %v despite an outage", w.cite(f.event), s.end)
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
 // checkCut checks that a copy is dropped before its arrival only if it was not completely sent.
 func (w *referenceLinks) checkCut(e *trace.Event) string {
 	if end := &w.outcomes[e.Cause]; end.cut && !end.flushed && e.T < end.due {
-		return "a link drops a copy early that it had sent completely"
+		return "a link drops a fully transmitted packet before its arrival time"
 	}
 	return ""
 }
@@ -94,12 +94,12 @@ func (w *referenceLinks) checkRescheduled(l *referenceLink, t clock.Time, moved 
 			f := &s.flights[k]
 			if e := moved[f.event.Seq]; e != nil {
 				if delete(moved, f.event.Seq); l.uplink == nil && e.Start != s.start {
-					return fmt.Sprintf("a link now begins to send %s at %v, expected: %v", w.cite(f.event), e.Start, s.start)
+					return fmt.Sprintf("a link reschedules the transmission of %s to %v; expected: %v", w.cite(f.event), e.Start, s.start)
 				}
 				f.arrive = e.Arrive
 			}
 			if what := w.checkFlight(l, f, s.end); what != "" && w.outcomes[f.event.Seq].lost == trace.NoReason {
-				return fmt.Sprintf("after a change of its link, %s, for %s", what, w.cite(f.event))
+				return fmt.Sprintf("after a link change, %s; the packet: %s", what, w.cite(f.event))
 			}
 		}
 	}
@@ -123,7 +123,7 @@ func (w *referenceLinks) checkFlight(l *referenceLink, f *flight, end clock.Time
 		}
 		return ""
 	case lowest == highest:
-		return fmt.Sprintf("a copy arrives at %v, expected: %v", f.arrive, lowest)
+		return fmt.Sprintf("a packet arrives at %v; expected: %v", f.arrive, lowest)
 	}
-	return fmt.Sprintf("a copy arrives at %v, expected: %v … %v", f.arrive, lowest, highest)
+	return fmt.Sprintf("a packet arrives at %v; expected: %v … %v", f.arrive, lowest, highest)
 }

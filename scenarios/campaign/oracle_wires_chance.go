@@ -118,10 +118,10 @@ func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, d co
 	}
 	switch damaged := d.plain && d.hit(l.Corrupt, l.streams.corrupt); {
 	case want != seen.lost:
-		return fmt.Sprintf("copy %d ends by %q, expected: %q", e.Copy, seen.lost, want)
+		return fmt.Sprintf("packet %d has the drop reason %q; expected: %q", e.Copy, seen.lost, want)
 	case !d.plain || want != trace.NoReason:
 	case damaged && seen.intact, !damaged && seen.corrupt:
-		return fmt.Sprintf("copy %d is corrupt: %v, expected: %v", e.Copy, !damaged, damaged)
+		return fmt.Sprintf("packet %d is corrupt: %v; expected: %v", e.Copy, !damaged, damaged)
 	}
 	return w.checkArrival(l, e, d)
 }
@@ -153,7 +153,7 @@ func (l *referenceLink) checkDuplicate(e *trace.Event, d copyDraws, after []trac
 	made := len(after) > 0 && after[0].Kind == trace.EnvelopeTransmitted && after[0].Copy == 1 &&
 		after[0].ID == e.ID && after[0].Node == e.Node && after[0].Peer == e.Peer && after[0].T == e.T
 	if want := d.hit(l.Duplicate, l.streams.duplicate); made != want {
-		return fmt.Sprintf("a link makes a duplicate: %v, expected: %v", made, want)
+		return fmt.Sprintf("a link duplicates a packet: %v; expected: %v", made, want)
 	}
 	return ""
 }

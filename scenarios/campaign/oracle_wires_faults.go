@@ -111,7 +111,7 @@ func (w *referenceLinks) change(e *trace.Event, after []trace.Event) string {
 		}
 	}
 	if len(moved) > 0 {
-		return "a fault reschedules a copy that is completely sent, or on another link"
+		return "a fault reschedules a packet that is fully transmitted or on another link"
 	}
 	return ""
 }

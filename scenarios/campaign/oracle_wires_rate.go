@@ -99,7 +99,7 @@ func (w *referenceLinks) checkCapacity(l *referenceLink) string {
 		}
 		need := nanobits(c.wire)
 		if free, excess = curve.finish(free, need.Sub(need, big.NewInt(excess))); free > end.handled {
-			return fmt.Sprintf("a link carries more bits than its rate allows: it can't have sent a copy before %v, which is received at %v: %s", free, end.handled, w.cite(e))
+			return fmt.Sprintf("a link exceeds its bandwidth: a packet that can't be transmitted before %v is received at %v: %s", free, end.handled, w.cite(e))
 		}
 	}
 	return ""

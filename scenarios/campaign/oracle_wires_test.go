@@ -54,16 +54,16 @@ func TestWiresSeeDoctoredEvents(t *testing.T) {
 	}
 	remove := func(c *Case, i int) { c.Events = slices.Delete(c.Events, i, i+1) }
 	for says, doctor := range map[string]func(c *Case){
-		"with an MTU of 1000 refuses":              func(c *Case) { c.Events[find(c, dropped(trace.MTU))].Size = 1000 },
-		"with an MTU of 1000 takes":                func(c *Case) { c.Events[find(c, sent(0))].Size = 1001 },
-		"has no room for a copy, though":           func(c *Case) { c.Events[find(c, dropped(trace.QueueFull))].T += 1e10 },
-		"an uplink lets a copy wait":               func(c *Case) { c.Events[find(c, dropped(trace.QueueFull))].Kind = trace.EnvelopeTransmitted },
-		"begins to send":                           func(c *Case) { c.Events[find(c, sent(0))].Start++ },
-		`ends by "", expected: "loss"`:             func(c *Case) { remove(c, find(c, dropped(trace.Loss))) },
-		`ends by "", expected: "burst_loss"`:       func(c *Case) { remove(c, find(c, dropped(trace.BurstLoss))) },
-		`ends by "burst_loss", expected: "loss"`:   func(c *Case) { c.Events[find(c, dropped(trace.Loss))].Reason = trace.BurstLoss },
-		"is corrupt: false, expected: true":        func(c *Case) { c.Events[find(c, dropped(trace.Corrupt))].Kind = trace.EnvelopeDelivered },
-		"makes a duplicate: false, expected: true": func(c *Case) { remove(c, find(c, sent(1))) },
+		"with an MTU of 1000 drops":                  func(c *Case) { c.Events[find(c, dropped(trace.MTU))].Size = 1000 },
+		"with an MTU of 1000 accepts":                func(c *Case) { c.Events[find(c, sent(0))].Size = 1001 },
+		"drops a packet although its queue":          func(c *Case) { c.Events[find(c, dropped(trace.QueueFull))].T += 1e10 },
+		"an uplink enqueues a packet":                func(c *Case) { c.Events[find(c, dropped(trace.QueueFull))].Kind = trace.EnvelopeTransmitted },
+		"starts transmitting":                        func(c *Case) { c.Events[find(c, sent(0))].Start++ },
+		`drop reason ""; expected: "loss"`:           func(c *Case) { remove(c, find(c, dropped(trace.Loss))) },
+		`drop reason ""; expected: "burst_loss"`:     func(c *Case) { remove(c, find(c, dropped(trace.BurstLoss))) },
+		`drop reason "burst_loss"; expected: "loss"`: func(c *Case) { c.Events[find(c, dropped(trace.Loss))].Reason = trace.BurstLoss },
+		"is corrupt: false; expected: true":          func(c *Case) { c.Events[find(c, dropped(trace.Corrupt))].Kind = trace.EnvelopeDelivered },
+		"duplicates a packet: false; expected: true": func(c *Case) { remove(c, find(c, sent(1))) },
 		"arrives at": func(c *Case) { c.Events[find(c, sent(0))].Arrive += 10 },
 	} {
 		t.Run(says, func(t *testing.T) {
@@ -139,11 +139,11 @@ func TestWiresFollowBacklogs(t *testing.T) {
 		says   string
 		doctor func(c *Case)
 	}{
-		"late":      {"after a change of its link", func(c *Case) { first(c, trace.TransmissionRescheduled, 0).Arrive += 10 }},
-		"link_down": {"through an interruption", func(c *Case) { first(c, trace.EnvelopeDropped, trace.LinkIsDown).T++ }},
-		"crash":     {"through an interruption", func(c *Case) { first(c, trace.EnvelopeDropped, trace.NodeIsDown).T++ }},
-		"partition": {"through an interruption", func(c *Case) { first(c, trace.EnvelopeDropped, trace.Partition).T++ }},
-		"too fast": {"more bits than its rate allows", func(c *Case) {
+		"late":      {"after a link change", func(c *Case) { first(c, trace.TransmissionRescheduled, 0).Arrive += 10 }},
+		"link_down": {"despite an outage", func(c *Case) { first(c, trace.EnvelopeDropped, trace.LinkIsDown).T++ }},
+		"crash":     {"despite an outage", func(c *Case) { first(c, trace.EnvelopeDropped, trace.NodeIsDown).T++ }},
+		"partition": {"despite an outage", func(c *Case) { first(c, trace.EnvelopeDropped, trace.Partition).T++ }},
+		"too fast": {"exceeds its bandwidth", func(c *Case) {
 			e := first(c, trace.EnvelopeDelivered, 0)
 			e.T = c.Events[e.Cause-1].T + 1
 		}},

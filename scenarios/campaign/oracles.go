@@ -35,23 +35,23 @@ const (
 // Broken invariants, failed expectations, crashes and stuck runs come before them.
 func Oracles() []Oracle {
 	return slices.Concat([]Oracle{
-		{"same_seed", "the same seed gives the same digest again, also from the resolved, self-contained form", sameSeed, AnyNodes, false},
-		{"written_out", "the digest stays the same when every node and link, or every contact, is written out", writtenOut, AnyNodes, false},
-		{"shape", "a generated topology has as many links as its definition says, and none from a node to itself", shape, AnyNodes, false},
-		{"outages", "nothing crosses a link that is down or cut, nodes that are down or paused do nothing, and a copy is handled when it arrives", outages, AnyNodes, false},
-		{"refusals", "links refuse copies only while they are down or cut, and nodes refuse duplicates only of what they accepted", refusals, AnyNodes, false},
-		{"order", "copies leave a link in the order in which they were handed to it", order, AnyNodes, false},
-		{"wires", "starts, losses and arrivals on links match an independent reference model", wires, AnyNodes, false},
-		{"light_cone", "without one message or fault, only what it could have reached differs", lightCone, AnyNodes, false},
+		{"same_seed", "rerunning the resolved, self-contained scenario with the same seed produces the same digest", sameSeed, AnyNodes, false},
+		{"written_out", "listing every node and link, or every contact, explicitly does not change the digest", writtenOut, AnyNodes, false},
+		{"shape", "a generated topology has the number of links that its definition implies, and no self-loops", shape, AnyNodes, false},
+		{"outages", "no packet crosses a link that is down or cut, nodes that are down or paused do nothing, and packets are handled on arrival", outages, AnyNodes, false},
+		{"refusals", "links report an outage drop only while they are down or cut, and nodes drop a duplicate only after accepting the original", refusals, AnyNodes, false},
+		{"order", "a link transmits packets in the order in which they were enqueued", order, AnyNodes, false},
+		{"wires", "transmission times, losses and arrival times match an independent reference model", wires, AnyNodes, false},
+		{"light_cone", "removing a message or fault changes only events that it could have caused", lightCone, AnyNodes, false},
 	}, ruleOracles(), []Oracle{ // a rule names the act, where a derived run shows only how things end
-		{"recovers", "what arrives in a network that never had a fault also arrives once its faults are over", recovers, OwnNodes, true},
-		{"rests", "over clean links, no message is passed on for ever", rests, OwnNodes, true},
-		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 copies", cleanFlood, BuiltInNodes, true},
-		{"healed", "once faults are over and links are clean, messages reach exactly the nodes that the strategy can reach", healed, BuiltInNodes, true},
-		{"remembered", "over clean links, every node ends with every record, even if it was cut off while they were sent", remembered, BuiltInNodes, true},
-		{"sessions", "once links are clean, nodes that never went down have read each message of a session exactly once, unless the session had no room", sessions, BuiltInNodes, true},
-		{"judged", "nodes trust no peer without a basis, warn only about peers that they caught, and look up tiers themselves", judged, BuiltInNodes, true},
-		{"closure", "without conflicts and over clean links, trust grows as far as knowledge and handshakes allow", closure, BuiltInNodes, true},
+		{"recovers", "messages that arrive in a fault-free run also arrive after all faults have ended", recovers, OwnNodes, true},
+		{"rests", "with clean links, no message triggers an endless chain of messages", rests, OwnNodes, true},
+		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 packets, for E links and n nodes", cleanFlood, BuiltInNodes, true},
+		{"healed", "after all faults have ended, with clean links, messages reach exactly the nodes that the routing strategy can reach", healed, BuiltInNodes, true},
+		{"remembered", "with clean links, every node eventually has every record, even if it was disconnected when they were sent", remembered, BuiltInNodes, true},
+		{"sessions", "once links are clean, nodes that never went down read each session message exactly once, unless the session's queue was full", sessions, BuiltInNodes, true},
+		{"judged", "nodes trust a peer only with evidence, warn only about peers that they caught misbehaving, and take source tiers from their own table", judged, BuiltInNodes, true},
+		{"closure", "with clean links and no conflicts, trust reaches the highest level that shared knowledge and handshakes allow", closure, BuiltInNodes, true},
 	})
 }
 
@@ -224,7 +224,7 @@ func comparesDigests(o Oracle) bool { return o.Name == "same_seed" || o.Name == 
 func sameSeed(c *Case) string {
 	s := must(scenarios.LoadBytes(c.resolved().TOML(), "again.toml", c.Scenario.WithExecOf()))
 	if r := c.runWithDigest(s, scenarios.Options{}); r.Digest != c.Result.Digest {
-		return fmt.Sprintf("digest %s, and then %s%s", c.Result.Digest, r.Digest, c.firstDifference(s))
+		return fmt.Sprintf("the digest is %s in the first run, but %s in the second%s", c.Result.Digest, r.Digest, c.firstDifference(s))
 	}
 	return ""
 }
@@ -242,7 +242,7 @@ func writtenOut(c *Case) string {
 		}
 	}
 	if r := c.runWithDigest(s, scenarios.Options{}); r.Digest != c.Result.Digest {
-		return fmt.Sprintf("digest %s, and %s when everything is written out%s", c.Result.Digest, r.Digest, c.firstDifference(s))
+		return fmt.Sprintf("the digest is %s, but %s with an explicit topology%s", c.Result.Digest, r.Digest, c.firstDifference(s))
 	}
 	return ""
 }
@@ -254,7 +254,7 @@ func (c *Case) firstDifference(s *scenarios.Scenario) string {
 	c.run(s, scenarios.Options{Sinks: []trace.Sink{again}})
 	for i := range min(len(c.Events), len(again.Events)) {
 		if a, b := &c.Events[i], &again.Events[i]; !analysis.Same(a, b) {
-			return fmt.Sprintf("; event #%d is %s, and then %s", a.Seq, c.cite(a), c.describe(b))
+			return fmt.Sprintf("; event #%d is %s in the first run, but %s in the second", a.Seq, c.cite(a), c.describe(b))
 		}
 	}
 	return ""
@@ -280,7 +280,7 @@ func (c *Case) describe(e *trace.Event) string {
 	}
 	text := fmt.Sprintf("%s at %v", e.Kind, e.T)
 	if e.Kind.OfEnvelope() {
-		text += " of " + e.ID.String() + " over"
+		text += " of " + e.ID.String() + " via"
 		for _, node := range e.Path {
 			text += " " + c.name(node)
 		}

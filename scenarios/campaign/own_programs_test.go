@@ -107,7 +107,7 @@ func TestOwnNodesAreJudged(t *testing.T) {
 		require.NoError(t, c.Save(r, t.TempDir()))
 		compared, err := os.ReadFile(r.Signatures[0].Compared)
 		require.NoError(t, err)
-		assert.Contains(t, string(compared), "The run with which the "+string(want)+" compares own-1.fail.toml.")
+		assert.Contains(t, string(compared), "The run that the "+string(want)+" derived from own-1.fail.toml for comparison.")
 		assert.Equal(t, want == "oracle recovers", strings.Contains(string(compared), `name = "t1-again"`))
 	}
 }

@@ -21,10 +21,10 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		by   Signature
 		says string
 	}{
-		planted.FloodBack:        {"oracle clean_flood", "it sends back: envelope_transmitted"},
-		planted.RttvarOrder:      {"oracle segments", "time-out"},
-		planted.LinkDownDelivers: {"oracle outages", "lets a copy arrive while it is down"},
-		planted.DuplicateDraw:    {"oracle wires", "copy"}, // lost, late or corrupt as its original
+		planted.FloodBack:        {"oracle clean_flood", "sent it back to the previous hop: envelope_transmitted"},
+		planted.RttvarOrder:      {"oracle segments", "timeout"},
+		planted.LinkDownDelivers: {"oracle outages", "delivers a packet while it is down"},
+		planted.DuplicateDraw:    {"oracle wires", "packet"}, // lost, late or corrupt as its original
 		planted.MapRange:         {"oracle same_seed", "digest "},
 	} {
 		planted.Bug = bug

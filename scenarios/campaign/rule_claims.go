@@ -64,11 +64,11 @@ func (m *claimsModel) settle(now clock.Time) *objection {
 			continue
 		}
 		if list := m.waiting[node]; len(list) > int(m.scenario.Trust.ClaimsMax) {
-			return object(list[len(list)-1].received, "%d claims wait at %s; it has room for %d", len(list), m.name(node), m.scenario.Trust.ClaimsMax)
+			return object(list[len(list)-1].received, "%d claims are pending at %s; the limit is %d", len(list), m.name(node), m.scenario.Trust.ClaimsMax)
 		}
 		for _, c := range m.waiting[node] {
 			if rule, state := m.ruleOf(node, c); state != "" && state != c.state {
-				return object(c.received, "the claim %q is %s at %s after %v; by rule %d it is %s", c.received.Claim, c.state, m.name(node), m.now, rule, state)
+				return object(c.received, "the claim %q is %s at %s after %v; rule %d requires %s", c.received.Claim, c.state, m.name(node), m.now, rule, state)
 			}
 		}
 	}
@@ -138,7 +138,7 @@ func (m *claimsModel) take(e *trace.Event) *objection {
 		m.waiting[e.Node] = append(m.waiting[e.Node], &claim{received: e, proven: m.sourceSays(e), state: "pending", votes: map[sim.NodeID]bool{}})
 	case trace.ClaimResolved:
 		if n := len(m.waiting[e.Node]); e.State == "dropped" && n > 0 && n <= int(m.scenario.Trust.ClaimsMax) && !m.down[e.Node] {
-			return object(e, "%s drops a claim while %d wait; it has room for %d", m.name(e.Node), n, m.scenario.Trust.ClaimsMax)
+			return object(e, "%s drops a claim while %d are pending; the limit is %d", m.name(e.Node), n, m.scenario.Trust.ClaimsMax)
 		}
 		m.resolved(e)
 	default:
@@ -217,7 +217,7 @@ func (m *claimsModel) answersQuestion(e *trace.Event, to sim.NodeID, fact string
 		}
 	}
 	if len(m.replies(e, to, want)) == 0 {
-		return object(e, "%s does not answer the question of %s about %s with %s", m.name(e.Node), m.name(to), fact, want)
+		return object(e, "%s does not answer the query from %s about %s with %s", m.name(e.Node), m.name(to), fact, want)
 	}
 	return nil
 }

@@ -103,15 +103,15 @@ func (m *consentModel) decides(e *trace.Event, from sim.NodeID, q *request, chec
 	q.mustCheck = want == "check_in"
 	answers := m.replies(e, from, "HCP_DECISION")
 	if len(answers) != 1 {
-		return object(e, "%s answers a request of %s with %d decisions", m.name(e.Node), m.name(from), len(answers))
+		return object(e, "%s answers a request from %s with %d decisions", m.name(e.Node), m.name(from), len(answers))
 	}
 	if said := textOf[bodyText](m.record, answers[0]); said != nil && (said.Decision != want || said.InReplyTo != q.id) {
-		return object(answers[0], "the decision of %s about message %s of %s is %q about %s, expected: %q", m.name(e.Node), q.id, m.name(from), said.Decision, said.InReplyTo, want)
+		return object(answers[0], "%s answers message %s from %s with the decision %q, in reply to %s; expected: %q", m.name(e.Node), q.id, m.name(from), said.Decision, said.InReplyTo, want)
 	}
 	accepted := q.typ == "HCP_HELLO" && want == "accepted"
 	q.subscribed = q.subscribed || accepted
 	if shown := len(m.replies(e, from, "HCP_CONTEXT")) > 0; shown != (accepted && h.Consent == "granted") {
-		return object(e, "%s tells %s how its human is: %v, with consent %s", m.name(e.Node), m.name(from), shown, h.Consent)
+		return object(e, "%s sends %s its human's state: %v, although consent is %s", m.name(e.Node), m.name(from), shown, h.Consent)
 	}
 	return nil
 }
@@ -131,7 +131,7 @@ func (m *consentModel) changes(e *trace.Event) *objection {
 		}
 		told := len(m.replies(e, peer, "HCP_STATE_UPDATE")) > 0
 		if want := q.subscribed && h != before && !m.blocked[[2]sim.NodeID{e.Node, peer}]; told != want && m.steady(e.Node) {
-			return object(e, "%s tells %s of the change: %v, expected: %v", m.name(e.Node), m.name(peer), told, want)
+			return object(e, "%s notifies %s of the change: %v; expected: %v", m.name(e.Node), m.name(peer), told, want)
 		}
 		q.subscribed = q.subscribed && h.Consent != "revoked"
 	}

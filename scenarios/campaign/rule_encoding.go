@@ -30,14 +30,14 @@ func encoding(r *record) *objection {
 	read, outline := map[form]bool{}, outline{}
 	return r.followHonest(kinds(trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *objection {
 		if e.ID[6]>>4 != 4 || e.ID[8]>>6 != 2 {
-			return object(e, "the id of a message is no UUID of version 4")
+			return object(e, "a message id is not a version 4 UUID")
 		}
 		p := r.payloadOf(e)
 		if !p.builtIn {
 			return nil
 		}
 		if e.Size != int64(len(p.text)) && e.Flow.Name == "" && e.Type != "RTT_DATA" && !mesh.ForApplications(e.Type) {
-			return object(e, "a %s of %s has the size %d, and its payload has %d bytes", e.Type, r.name(e.Node), e.Size, len(p.text))
+			return object(e, "a %s from %s has size %d, but its payload has %d bytes", e.Type, r.name(e.Node), e.Size, len(p.text))
 		}
 		f := form{e.Type, min(p.commas, mostCommas)}
 		if read[f] {
@@ -45,11 +45,11 @@ func encoding(r *record) *objection {
 		}
 		read[f] = true
 		if !gjson.Valid(p.text) {
-			return object(e, "the payload of a %s of %s is no JSON: %s", e.Type, r.name(e.Node), p.text)
+			return object(e, "the payload of a %s from %s is not valid JSON: %s", e.Type, r.name(e.Node), p.text)
 		}
 		outline = outline[:0].add(r.readerOf(p), topLevel)
 		if what := cmp.Or(outline.unsorted(), outline.missing(e.Type), r.untrueHead(e, outline)); what != "" {
-			return object(e, "a %s of %s %s", e.Type, r.name(e.Node), what)
+			return object(e, "a %s from %s %s", e.Type, r.name(e.Node), what)
 		}
 		return nil
 	})
@@ -178,7 +178,7 @@ func (r *record) untrueHead(e *trace.Event, o outline) string {
 	key, _ := base64.StdEncoding.DecodeString(pubkey.value)
 	switch {
 	case said.sender != e.Node || receiver.value != r.name(to):
-		return "names another sender or receiver"
+		return "names the wrong sender or receiver"
 	case said.fingerprint != fmt.Sprintf("%x", sha256.Sum256(key)):
 		return "has a fingerprint that is not the SHA-256 of its key"
 	case said.timestamp != e.T && r.steady(e.Node):

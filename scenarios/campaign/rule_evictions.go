@@ -35,7 +35,7 @@ func (m *recommendationModel) keeps(e *trace.Event) *objection {
 		return f.Kind == trace.Evicted && f.Name == trace.EvictedIntroductions && f.Peer == e.Peer
 	})
 	if got != want && !w.unsure {
-		return object(e, "%s evicts an introduction by %s: %v, expected: %v; it has room for %d", m.name(e.Node), m.name(e.Peer), got, want, room)
+		return object(e, "%s evicts an introduction by %s: %v; expected: %v; the limit is %d", m.name(e.Node), m.name(e.Peer), got, want, room)
 	}
 	return nil
 }

@@ -18,7 +18,7 @@ knowledge = { facts = [{ id = "f1", known_by = "*" }] }
 traffic = [{ kind = "facts", from = "n1..n5", to = "n0", start = "1s", rate = "5/s", count = 1 }]`), nil, nil, false)
 	require.Empty(t, found)
 	assert.Nil(t, recommendations(c.record))
-	for room, says := range map[int64]string{1: "false, expected: true", 3: "true, expected: false"} {
+	for room, says := range map[int64]string{1: "false; expected: true", 3: "true; expected: false"} {
 		c.record.scenario.Trust.IntroductionsMax = room
 		o := recommendations(c.record)
 		require.NotNil(t, o, room)

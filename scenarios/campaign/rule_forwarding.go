@@ -116,7 +116,7 @@ func isControl(e *trace.Event) bool { return isRouting(e.Type) && e.Flow == trac
 // passes checks an envelope that a node sends or passes on.
 func (m *forwardingModel) passes(e *trace.Event) *objection {
 	if isControl(e) && e.Kind == trace.EnvelopeForwarded {
-		return object(e, "%s passes on a %s, which is for neighbours only", m.name(e.Node), e.Type)
+		return object(e, "%s forwards a %s, which is for neighbours only", m.name(e.Node), e.Type)
 	}
 	if isControl(e) || e.Copies == 0 {
 		return nil
@@ -125,12 +125,12 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 	broadcast := e.Destination == sim.Everyone
 	switch {
 	case hops >= m.limit:
-		return object(e, "%s passes on an envelope that has crossed %d links; the limit is %d", m.name(e.Node), hops, m.limit)
+		return object(e, "%s forwards an envelope that has crossed %d links; the limit is %d", m.name(e.Node), hops, m.limit)
 	case !broadcast && m.blocked[[2]sim.NodeID{e.Node, e.Destination}]:
-		return object(e, "%s passes on an envelope for %s, which it blocks", m.name(e.Node), m.name(e.Destination))
+		return object(e, "%s forwards an envelope for %s, which it blocks", m.name(e.Node), m.name(e.Destination))
 	case !broadcast && m.strategy != "flood" && m.strategy != "gossip":
 		if e.Copies != 1 {
-			return object(e, "%s sends %d copies by %s; expected: 1", m.name(e.Node), e.Copies, m.strategy)
+			return object(e, "%s sends %d packets with %s routing; expected: 1", m.name(e.Node), e.Copies, m.strategy)
 		}
 		return m.isNearest(e)
 	}
@@ -146,7 +146,7 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 		return nil
 	}
 	if int(e.Copies) != want {
-		return object(e, "%s floods %d copies, and has %d neighbours to flood to", m.name(e.Node), e.Copies, want)
+		return object(e, "%s floods %d packets, but has %d eligible neighbours", m.name(e.Node), e.Copies, want)
 	}
 	return nil
 }
@@ -165,7 +165,7 @@ func (m *forwardingModel) drops(e *trace.Event) *objection {
 	switch e.Reason {
 	case trace.HopLimit:
 		if hops < m.limit && !isControl(e) {
-			return object(e, "%s drops an envelope for its hops, which are %d; the limit is %d", m.name(e.Node), hops, m.limit)
+			return object(e, "%s drops an envelope as over the hop limit after %d hops; the limit is %d", m.name(e.Node), hops, m.limit)
 		}
 	case trace.Blocked:
 		if e.Node == e.Destination {
@@ -176,11 +176,11 @@ func (m *forwardingModel) drops(e *trace.Event) *objection {
 				return nil
 			}
 		}
-		return object(e, "%s drops an envelope as blocked, and blocks neither its origin, its destination nor the node from which it came", m.name(e.Node))
+		return object(e, "%s drops an envelope as blocked, but does not block its origin, destination or previous hop", m.name(e.Node))
 	case trace.NoRoute:
 		if m.knowsCosts(e) && e.Destination >= 0 && hops == 0 && !m.blocksNeighbour(e.Node) {
 			if cost := m.costsTo(e.Destination)[e.Node]; cost >= 0 {
-				return object(e, "%s knows no way to %s, and there is one of %v", m.name(e.Node), m.name(e.Destination), cost)
+				return object(e, "%s has no route to %s, but a path with latency %v exists", m.name(e.Node), m.name(e.Destination), cost)
 			}
 		}
 	}
@@ -209,7 +209,7 @@ func (m *forwardingModel) isNearest(e *trace.Event) *objection {
 			continue
 		}
 		if whole := costs[copied.Peer] + m.means[topology.Ends{From: e.Node, To: copied.Peer}]; costs[copied.Peer] < 0 || whole != costs[e.Node] {
-			return object(copied, "%s sends by %s to %s, which takes %v; the least latency is %v", m.name(e.Node), m.name(copied.Peer), m.name(e.Destination), whole, costs[e.Node])
+			return object(copied, "%s routes via %s to %s with latency %v; the lowest latency is %v", m.name(e.Node), m.name(copied.Peer), m.name(e.Destination), whole, costs[e.Node])
 		}
 		return m.isPreferred(copied, costs)
 	}
@@ -223,7 +223,7 @@ func (m *forwardingModel) isPreferred(sent *trace.Event, costs []time.Duration) 
 		link := topology.Ends{From: sent.Node, To: other}
 		ties := !m.down[link] && costs[other] >= 0 && m.means[link] > 0 && costs[other]+m.means[link] == costs[sent.Node]
 		if ties && m.ranking.Of(sent.Node).Less(other, sent.Peer) {
-			return object(sent, "%s sends by %s, although it ranks %s first, whose path costs the same", m.name(sent.Node), m.name(sent.Peer), m.name(other))
+			return object(sent, "%s routes via %s, although %s has an equal-cost path and ranks first", m.name(sent.Node), m.name(sent.Peer), m.name(other))
 		}
 	}
 	return nil

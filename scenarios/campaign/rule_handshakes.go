@@ -150,7 +150,7 @@ func (m *handshakeModel) retries(e *trace.Event, h *handshakeEnd) *objection {
 	waited := e.T.Sub(h.last.T)
 	jitter := jitterOf(wait, c.Jitter)
 	if waited < wait-jitter || waited > wait+jitter {
-		return object(e, "%s says HELLO to %s again after %v; expected: %v ± %v", m.name(e.Node), m.name(e.Destination), waited, wait, jitter)
+		return object(e, "%s resends HELLO to %s after %v; expected: %v ± %v", m.name(e.Node), m.name(e.Destination), waited, wait, jitter)
 	}
 	return nil
 }
@@ -192,7 +192,7 @@ func (m *handshakeModel) gets(e *trace.Event) *objection {
 	}
 	answers := m.replies(e, from, typ)
 	if got := len(answers) > 0; got != want {
-		return object(e, "%s answers the %s of %s with %s: %v; expected in state %s: %v", m.name(e.Node), e.Type, m.name(from), typ, got, h.state, want)
+		return object(e, "%s answers the %s from %s with %s: %v; expected in state %s: %v", m.name(e.Node), e.Type, m.name(from), typ, got, h.state, want)
 	}
 	if want && e.Type == "STATE_UPDATE" {
 		h.state, h.unproven = "established", false
@@ -215,7 +215,7 @@ func (m *handshakeModel) decides(e *trace.Event) *objection {
 	}
 	got, after := said.choice, said.retryAfter
 	if got != want || after != wait {
-		return object(e, "%s answers %s by %q, to ask again after %v; expected: %q, after %v", m.name(e.Node), m.name(e.Destination), got, after, want, wait)
+		return object(e, "%s answers %s with %q and a retry delay of %v; expected: %q and %v", m.name(e.Node), m.name(e.Destination), got, after, want, wait)
 	}
 	return nil
 }

@@ -178,7 +178,7 @@ func (m *judgementModel) judges(e *trace.Event) *objection {
 	pair, fact := [2]sim.NodeID{e.Node, from}, peerFact{e.Node, from, p.fact}
 	if before, ok := m.said[fact]; ok && m.proven[pair] && before.version == p.version && before.incarnation == p.incarnation && before.holds != p.holds {
 		if !m.concludes(e, from, trust.Malicious) && m.levels[pair] != trust.Blocked {
-			return object(e, "%s hears %s say the opposite of what it said before of %s, and does not block it", m.name(e.Node), m.name(from), p.fact)
+			return object(e, "%s does not block %s, which contradicted its earlier statement about %s", m.name(e.Node), m.name(from), p.fact)
 		}
 		return nil
 	}
@@ -205,13 +205,13 @@ func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own b
 		again := slices.Contains(m.refuted[pair], p.request)
 		m.refuted[pair] = append(m.refuted[pair], p.request)
 		if want := !again && (level == trust.Probing || level == trust.Trusted); want != m.concludes(e, from, trust.Conflict) && (again || !m.perhaps[p.request]) {
-			return object(e, "%s knows that %s is wrong about %s; that counts against it: %v, expected at level %s: %v", m.name(e.Node), m.name(from), p.fact, !want, level, want)
+			return object(e, "%s knows that %s is wrong about %s; conflict recorded: %v; expected at level %s: %v", m.name(e.Node), m.name(from), p.fact, !want, level, want)
 		}
 	case own.knows && m.scenario.Trust.Verify != "quorum":
 		again := m.verified[fact] >= p.version
 		m.verified[fact] = max(m.verified[fact], p.version)
 		if want := !again && level == trust.Probing; want && !m.concludes(e, from, trust.Verified) {
-			return object(e, "%s knows that %s is right about %s, and does not trust it", m.name(e.Node), m.name(from), p.fact)
+			return object(e, "%s knows that %s is right about %s, but does not trust it", m.name(e.Node), m.name(from), p.fact)
 		}
 	}
 	return nil
@@ -247,13 +247,13 @@ func (m *judgementModel) answersWith(e *trace.Event, to sim.NodeID, want, why st
 	for _, typ := range []string{"FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"} {
 		for _, a := range m.replies(e, to, typ) {
 			if said := m.cip(a); said != nil && typ == "FACT_CHALLENGE" && said.reason != why {
-				return object(a, "%s challenges what %s says by %q, expected: %q", m.name(e.Node), m.name(to), said.reason, why)
+				return object(a, "%s challenges a statement from %s with the reason %q; expected: %q", m.name(e.Node), m.name(to), said.reason, why)
 			}
 			got = append(got, typ)
 		}
 	}
 	if !slices.Equal(got, []string{want}) {
-		return object(e, "%s answers what %s says with %v, expected: %s", m.name(e.Node), m.name(to), got, want)
+		return object(e, "%s answers a statement from %s with %v; expected: %s", m.name(e.Node), m.name(to), got, want)
 	}
 	return nil
 }

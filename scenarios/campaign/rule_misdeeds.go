@@ -29,14 +29,14 @@ func misdeeds(r *record) *objection {
 func (r *record) misdeed(e *trace.Event, behaviour schema.AdversaryKind, active bool) *objection {
 	who := r.name(e.Node)
 	if !active && (e.Misdeed != trace.NoMisdeed || e.Reason == trace.Adversary || e.Kind == trace.EnvelopeSent && e.Type == mesh.TypeFlood) {
-		return object(e, "%s misbehaves outside of its time", who)
+		return object(e, "%s misbehaves outside its active period", who)
 	}
 	if !active || e.Kind != trace.EnvelopeForwarded || e.Origin == e.Node {
 		return nil
 	}
 	switch b := behaviour.(type) {
 	case schema.Blackhole:
-		return object(e, "the blackhole %s passes an envelope on", who)
+		return object(e, "the blackhole %s forwards an envelope", who)
 	case schema.Delay:
 		if e.Kept != b.By {
 			return object(e, "%s delays an envelope by %v; expected: %v", who, e.Kept, b.By)
@@ -48,7 +48,7 @@ func (r *record) misdeed(e *trace.Event, behaviour schema.AdversaryKind, active 
 	for copied := range r.causedBy(e) {
 		for end := range r.causedBy(copied) {
 			if end.ID == e.ID && (end.Kind == trace.EnvelopeDelivered || end.Kind == trace.EnvelopeForwarded) {
-				return object(end, "%s accepts a copy that %s has altered", r.name(end.Node), who)
+				return object(end, "%s accepts a packet that %s altered", r.name(end.Node), who)
 			}
 		}
 	}

@@ -39,7 +39,7 @@ func polls(r *record) *objection {
 			return nil
 		}
 		if level := m.levels[pair{e.Node, to}]; level != trust.Trusted {
-			return object(e, "%s asks %s for its voice, which is %s", r.name(e.Node), r.name(to), level)
+			return object(e, "%s requests a vote from %s, whose trust level is %s", r.name(e.Node), r.name(to), level)
 		}
 		if q.about != "" && !slices.Contains(asked[q], to) {
 			asked[q] = append(asked[q], to)

@@ -68,14 +68,14 @@ func (m *queueModel) take(e *trace.Event) *objection {
 		if e.Peer >= 0 {
 			q := m.end(e.Node, e.Peer)
 			if e.What == "reconnect" && q.suspended && !m.causes(e, trace.EnvelopeSent) {
-				return object(e, "%s is told to reconnect with %s, and sends no RTT_OPEN", m.name(e.Node), m.name(e.Peer))
+				return object(e, "%s is told to reconnect with %s, but sends no RTT_OPEN", m.name(e.Node), m.name(e.Peer))
 			}
 			q.interrupted, q.suspended = true, e.What == "disconnect" && q.open && m.steady(e.Node)
 		}
 	case trace.TrustUpdated:
 		m.end(e.Node, e.Peer).suspended = false // a block ends that session
 		if m.end(e.Node, e.Peer).open && trust.Level(e.To) == trust.Blocked && !m.closesNow(e) {
-			return object(e, "%s blocks %s, and their session stays open", m.name(e.Node), m.name(e.Peer))
+			return object(e, "%s blocks %s, but their session stays open", m.name(e.Node), m.name(e.Peer))
 		}
 	case trace.SessionOffer:
 		return m.offers(e, m.end(e.Node, e.Peer))
@@ -122,7 +122,7 @@ func (m *queueModel) closesNow(e *trace.Event) bool {
 func (m *queueModel) offers(e *trace.Event, q *queueEnd) *objection {
 	limit := int(m.scenario.Session.MaxQueue)
 	if q.full != nil && len(q.waiting) > limit { // otherwise the session ended, with all that waited
-		return object(q.full, "%s offers a message to its session with %s, which holds %d already, and there is no overflow", m.name(e.Node), m.name(e.Peer), len(q.waiting)-1)
+		return object(q.full, "%s offers a message to its session with %s, which already holds %d, but the queue does not overflow", m.name(e.Node), m.name(e.Peer), len(q.waiting)-1)
 	}
 	if q.full = nil; len(q.waiting) >= limit {
 		q.full = e
@@ -151,7 +151,7 @@ func (m *queueModel) drops(e *trace.Event, q *queueEnd) *objection {
 	case e.Why == "blocked":
 		q.full = nil
 	case e.Why == "drop_oldest" && older > 0:
-		return object(e, "the session of %s with %s drops a message as the oldest, and %d are older", m.name(e.Node), m.name(e.Peer), older)
+		return object(e, "the session of %s with %s drops a message as the oldest, but %d are older", m.name(e.Node), m.name(e.Peer), older)
 	case e.Why == "timeout" && waited != m.scenario.Session.BlockTimeout && m.steady(e.Node):
 		return object(e, "an offer to the session of %s with %s fails after %v; expected: %v", m.name(e.Node), m.name(e.Peer), waited, m.scenario.Session.BlockTimeout)
 	}
@@ -167,14 +167,14 @@ func (m *queueModel) changes(e *trace.Event, q *queueEnd) *objection {
 			return object(e, "%s opens its session with %s, which an operator has disconnected", m.name(e.Node), m.name(e.Peer))
 		}
 		if q.open {
-			return object(e, "%s opens its session with %s, which is open", m.name(e.Node), m.name(e.Peer))
+			return object(e, "%s opens its session with %s, which is already open", m.name(e.Node), m.name(e.Peer))
 		}
 		q.open, q.opened, q.heard = true, e.T, e.T
 	case trace.SessionClose:
 		q.open = false
 	case trace.HeartbeatTimeout:
 		if silence := e.T.Sub(q.heard); silence != m.scenario.Session.HeartbeatTimeout && m.steady(e.Node) {
-			return object(e, "%s gives up its session with %s after %v of silence; expected: %v", m.name(e.Node), m.name(e.Peer), silence, m.scenario.Session.HeartbeatTimeout)
+			return object(e, "%s times out its session with %s after %v of silence; expected: %v", m.name(e.Node), m.name(e.Peer), silence, m.scenario.Session.HeartbeatTimeout)
 		}
 	}
 	return nil
@@ -190,7 +190,7 @@ func (m *queueModel) speaks(e *trace.Event, q *queueEnd) *objection {
 	}
 	switch {
 	case q.open && q.opened <= q.spoke && since > s.Heartbeat:
-		return object(e, "%s lets %v pass without a word to %s in their session; expected: at most %v", m.name(e.Node), since, m.name(e.Destination), s.Heartbeat)
+		return object(e, "%s is silent for %v in its session with %s; expected: at most %v", m.name(e.Node), since, m.name(e.Destination), s.Heartbeat)
 	case e.Type == "RTT_HEARTBEAT" && since < s.Heartbeat:
 		return object(e, "%s sends %s a heartbeat %v after another segment; expected: after %v", m.name(e.Node), m.name(e.Destination), since, s.Heartbeat)
 	case e.Type == "RTT_CLOSE":
@@ -198,7 +198,7 @@ func (m *queueModel) speaks(e *trace.Event, q *queueEnd) *objection {
 	case e.Type == "RTT_OPEN":
 		return m.reopens(e, q, since)
 	case !q.open:
-		return object(e, "%s sends %s to %s, and their session is not open", m.name(e.Node), e.Type, m.name(e.Destination))
+		return object(e, "%s sends %s to %s, but their session is not open", m.name(e.Node), e.Type, m.name(e.Destination))
 	case e.Type == "RTT_DATA":
 		return m.sendsNext(e, q)
 	}
@@ -234,11 +234,11 @@ func (m *queueModel) sendsNext(e *trace.Event, q *queueEnd) *objection {
 	}
 	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.id == g.Message })
 	if i < 0 {
-		return object(e, "%s sends %s a message that does not wait in their session", m.name(e.Node), m.name(e.Destination))
+		return object(e, "%s sends %s a message that is not queued in their session", m.name(e.Node), m.name(e.Destination))
 	}
 	channel := q.waiting[i].offer.Channel
 	if j := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.offer.Channel == channel }); j >= 0 && j < i {
-		return object(e, "%s sends %s a message of channel %s before one that was offered earlier", m.name(e.Node), m.name(e.Destination), channel)
+		return object(e, "%s sends %s a message on channel %s before one that was offered earlier", m.name(e.Node), m.name(e.Destination), channel)
 	}
 	q.waiting = slices.Delete(q.waiting, i, i+1)
 	return nil

@@ -118,8 +118,8 @@ func (m *recommendationModel) tellsAll(e *trace.Event, subject sim.NodeID, warni
 			continue
 		}
 		if n := (notice{e.Node, to, subject, warning}); !m.told[n] && !slices.Contains(told, n) && !m.changesAgain(e, to) {
-			word := map[bool]string{true: "warn", false: "tell"}[warning]
-			return object(e, "%s does not %s %s of %s, which it has come to hold at %s", m.name(e.Node), word, m.name(to), m.name(subject), e.To)
+			word := map[bool]string{true: "warn", false: "notify"}[warning]
+			return object(e, "%s does not %s %s about %s, whose trust level changed to %s", m.name(e.Node), word, m.name(to), m.name(subject), e.To)
 		}
 	}
 	return nil
@@ -178,7 +178,7 @@ func (m *recommendationModel) introduced(e *trace.Event) *objection {
 			return nil
 		}
 	}
-	return object(e, "%s trusts %s, which introduces %s, and still does not know it", m.name(e.Node), m.name(e.Peer), m.name(e.Subject))
+	return object(e, "%s ignores an introduction from its trusted peer %s for %s", m.name(e.Node), m.name(e.Peer), m.name(e.Subject))
 }
 
 // expired reports whether an introduction came too late, or may have.
@@ -215,7 +215,7 @@ func (m *recommendationModel) counts(e *trace.Event) *objection {
 			return nil
 		}
 	}
-	return object(e, "%d trusted peers have warned %s of %s, which it goes on holding at %s", voices, m.name(e.Node), m.name(e.Subject), level)
+	return object(e, "%d trusted peers have warned %s about %s, but the trust level is still %s", voices, m.name(e.Node), m.name(e.Subject), level)
 }
 
 // voices counts the trusted peers that warned a node of a subject, and have not counted.

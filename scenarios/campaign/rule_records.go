@@ -46,14 +46,14 @@ func (m *recordsModel) take(e *trace.Event) *objection {
 	case log == nil:
 	case e.Kind == trace.MemoryUpdated:
 		if log.known[e.Record] && len(log.records) < int(m.limit()) {
-			return object(e, "%s writes record %s into its log again", m.name(e.Node), e.Record)
+			return object(e, "%s appends record %s to its log twice", m.name(e.Node), e.Record)
 		}
 		log.known[e.Record] = true
 		log.records = append(log.records, e.Record)
 	case e.Kind == trace.EnvelopeSent && e.Type == "SYNC_GRAPH_REQUEST":
 		at := m.cursors[[2]sim.NodeID{e.Node, e.Destination}]
 		if said := textOf[syncText](m.record, e); said != nil && (said.Log != at.log || said.Position != at.next || said.End != uint64(len(log.records))) {
-			return object(e, "%s asks %s for log %d from %d on, at %d records of its own; expected: log %d from %d on, at %d", m.name(e.Node), m.name(e.Destination), said.Log, said.Position, said.End, at.log, at.next, len(log.records))
+			return object(e, "%s asks %s for log %d from position %d, reporting %d local records; expected: log %d, position %d, %d records", m.name(e.Node), m.name(e.Destination), said.Log, said.Position, said.End, at.log, at.next, len(log.records))
 		}
 	case e.Kind == trace.EnvelopeDelivered:
 		return m.gets(e, log)
@@ -101,14 +101,14 @@ func (m *recordsModel) learns(e *trace.Event, log *nodeLog, id string) *objectio
 			return nil
 		}
 	}
-	return object(e, "%s gets record %s, which is new to it, and does not keep it", m.name(e.Node), id)
+	return object(e, "%s receives the new record %s, but does not store it", m.name(e.Node), id)
 }
 
 // answers checks the records in the answer to a request.
 func (m *recordsModel) answers(e *trace.Event, log *nodeLog, asked *syncText) *objection {
 	answers := m.replies(e, e.Origin, "SYNC_GRAPH_CHUNK")
 	if len(answers) != 1 {
-		return object(e, "%s answers the request of %s for records %d times", m.name(e.Node), m.name(e.Origin), len(answers))
+		return object(e, "%s answers the sync request from %s %d times", m.name(e.Node), m.name(e.Origin), len(answers))
 	}
 	said := textOf[syncText](m.record, answers[0])
 	if said == nil {
@@ -146,7 +146,7 @@ func (m *recordsModel) goesOn(e *trace.Event, said *syncText) *objection {
 	at.next = said.Position + uint64(len(said.Chunk))
 	m.cursors[pair] = at
 	if want := at.next < said.End; want != (len(m.replies(e, e.Origin, "SYNC_GRAPH_REQUEST")) > 0) {
-		return object(e, "%s has read %d of %d records in the log of %s, and asks on at once: %v", m.name(e.Node), at.next, said.End, m.name(e.Origin), !want)
+		return object(e, "%s has read %d of %d records in the log of %s; requests more immediately: %v", m.name(e.Node), at.next, said.End, m.name(e.Origin), !want)
 	}
 	return nil
 }

@@ -42,7 +42,7 @@ func (m *registryModel) take(e *trace.Event) *objection {
 		}
 	case (e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded) && e.Copies > 0 && e.Destination >= 0 && !isControl(e):
 		if _, maybe := m.knows(e); !maybe {
-			return object(e, "%s passes on an envelope for %s, which it never met or has forgotten", m.name(e.Node), m.name(e.Destination))
+			return object(e, "%s forwards an envelope for %s, which is not in its registry", m.name(e.Node), m.name(e.Destination))
 		}
 	}
 	return m.announces(e)
@@ -66,11 +66,11 @@ func (m *registryModel) announces(e *trace.Event) *objection {
 	case every == 0:
 	case e.Kind == trace.NodeUp:
 		if m.announced[e.Node] = e.T; len(m.replies(e, sim.Everyone, "ANNOUNCE")) == 0 {
-			return object(e, "%s starts and does not announce itself", m.name(e.Node))
+			return object(e, "%s does not announce itself at startup", m.name(e.Node))
 		}
 	case e.Kind != trace.EnvelopeSent || m.prompt(e) != nil:
 	case since > every+every/10+1, e.Type == "ANNOUNCE" && since < every-every/10-1:
-		return object(e, "%s announced itself last %v ago; expected: every %v ± 10 %%", m.name(e.Node), since, every)
+		return object(e, "%s last announced itself %v ago; expected: every %v ± 10 %%", m.name(e.Node), since, every)
 	case e.Type == "ANNOUNCE":
 		m.announced[e.Node] = e.T
 	}

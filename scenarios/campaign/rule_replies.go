@@ -36,7 +36,7 @@ func replies(r *record) *objection {
 		}
 		answered[e.Node][e.ID] = true
 		if got := len(r.replies(e, from, e.Type+"_REPLY")); got != want && len(answered[e.Node]) < surelyRemembered {
-			return object(e, "%s answers a request of %s %d times; expected: %d", r.name(e.Node), r.name(from), got, want)
+			return object(e, "%s answers a request from %s %d times; expected: %d", r.name(e.Node), r.name(from), got, want)
 		}
 		return nil
 	})

@@ -140,11 +140,11 @@ func (m *retryModel) sends(e *trace.Event, of pair, said *cipText) *objection {
 		m.end(of, said.request, e.T)
 		return nil
 	case u.answered:
-		return object(e, "%s repeats a %s that %s has answered", m.name(e.Node), e.Type, m.name(of[1]))
+		return object(e, "%s resends a %s that %s has already answered", m.name(e.Node), e.Type, m.name(of[1]))
 	case u.due == clock.Never:
-		return object(e, "%s repeats a %s to %s after its last try", m.name(e.Node), e.Type, m.name(of[1]))
+		return object(e, "%s resends a %s to %s after its last attempt", m.name(e.Node), e.Type, m.name(of[1]))
 	case e.T.Sub(u.due).Abs() > u.jitter:
-		return object(e, "%s repeats a %s to %s after %v; expected: %v ± %v", m.name(e.Node), e.Type, m.name(of[1]), e.T.Sub(u.last.T), u.due.Sub(u.last.T), u.jitter)
+		return object(e, "%s resends a %s to %s after %v; expected: %v ± %v", m.name(e.Node), e.Type, m.name(of[1]), e.T.Sub(u.last.T), u.due.Sub(u.last.T), u.jitter)
 	}
 	u.last, u.ids = e, append(u.ids, said.id)
 	m.schedule(u, said.request != "")
@@ -172,5 +172,5 @@ func (m *retryModel) overdue(u *unanswered) *objection {
 	if u.until <= u.due.Add(u.jitter) {
 		return nil
 	}
-	return object(u.last, "%s does not repeat a %s, which is due at %v", m.name(u.last.Node), u.last.Type, u.due)
+	return object(u.last, "%s does not resend a %s; the retry was due at %v", m.name(u.last.Node), u.last.Type, u.due)
 }

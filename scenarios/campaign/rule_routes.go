@@ -124,7 +124,7 @@ func (m *routesModel) tells(e *trace.Event, n *learner) *objection {
 			return m.advertises(e, n, said)
 		}
 		if r := &m.scenario.Routing; said.Age > 5*(r.Advertise+r.Hello) {
-			return object(e, "%s passes on an advert of %s that is %v old; it is forgotten after four times %v", m.name(e.Node), said.Origin, said.Age, r.Advertise)
+			return object(e, "%s forwards an advert from %s that is %v old; adverts expire after 4 × %v", m.name(e.Node), said.Origin, said.Age, r.Advertise)
 		}
 	}
 	return nil
@@ -139,7 +139,7 @@ func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
 	for _, v := range said.Routes {
 		to, _ := m.mesh.Lookup(v.Destination)
 		if cost, has := n.costs[to]; v.Offered && (cost != v.Metric || !has && to != e.Node) {
-			return object(e, "%s offers a way of %v to %s; it has one: %v, of %v", m.name(e.Node), v.Metric, v.Destination, has, cost)
+			return object(e, "%s advertises metric %v to %s, which does not match its table (has a route: %v, metric %v)", m.name(e.Node), v.Metric, v.Destination, has, cost)
 		}
 	}
 	return nil
@@ -149,10 +149,10 @@ func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
 func (m *routesModel) tellsHello(e *trace.Event, n *learner, said *helloText) *objection {
 	hello := m.scenario.Routing.Hello
 	if since := e.T.Sub(n.hello); n.seqno > 0 && !n.cutOff && since > hello+hello/10+1 {
-		return object(e, "%s says nothing to its neighbours for %v; expected: at most %v", m.name(e.Node), since, hello+hello/10)
+		return object(e, "%s sends no hello to its neighbours for %v; expected: at most %v", m.name(e.Node), since, hello+hello/10)
 	}
 	if said.Seqno <= n.seqno {
-		return object(e, "%s calls it hello %d, after %d", m.name(e.Node), said.Seqno, n.seqno)
+		return object(e, "%s sends a hello with sequence number %d after %d", m.name(e.Node), said.Seqno, n.seqno)
 	}
 	n.hello, n.seqno, n.cutOff = e.T, said.Seqno, false
 	for _, to := range m.links[e.Node] {
@@ -161,7 +161,7 @@ func (m *routesModel) tellsHello(e *trace.Event, n *learner, said *helloText) *o
 			continue
 		}
 		if !says && m.surelyHeard(h, e.T) || says && m.surelyGivenUp(h, e.T) {
-			return object(e, "%s says that it hears %s: %v, whose last hello came %v ago", m.name(e.Node), m.name(to), says, e.T.Sub(h.at))
+			return object(e, "%s lists %s as a neighbour: %v, but its last hello arrived %v ago", m.name(e.Node), m.name(to), says, e.T.Sub(h.at))
 		}
 	}
 	return nil
@@ -182,19 +182,19 @@ func (m *routesModel) surelyGivenUp(h *heardHello, now clock.Time) bool {
 func (m *routesModel) advertises(e *trace.Event, n *learner, said *advertText) *objection {
 	self := e.Node
 	if last := n.adverts[self]; last != nil && said.Seqno < last.Seqno {
-		return object(e, "%s advertises its links by number %d, after %d", m.name(self), said.Seqno, last.Seqno)
+		return object(e, "%s sends an advert with sequence number %d after %d", m.name(self), said.Seqno, last.Seqno)
 	}
 	for _, to := range m.links[self] {
 		i := slices.IndexFunc(said.Links, func(l advertLink) bool { return l.To == m.name(to) })
 		if m.means != nil && i >= 0 && said.Links[i].Cost != m.means[topology.Ends{From: self, To: to}] {
-			return object(e, "%s advertises %v to %s; the mean latency is %v", m.name(self), said.Links[i].Cost, m.name(to), m.means[topology.Ends{From: self, To: to}])
+			return object(e, "%s advertises cost %v to %s; the mean latency is %v", m.name(self), said.Links[i].Cost, m.name(to), m.means[topology.Ends{From: self, To: to}])
 		}
 		h := n.neighbours[to]
 		if h == nil || e.T.Sub(h.since) < m.scenario.Routing.Hello*11/10+settledAfter || !m.surelyHeard(h, e.T) && !m.surelyGivenUp(h, e.T.Add(-settledAfter)) {
 			continue // it may have changed since the node looked
 		}
 		if want := m.surelyHeard(h, e.T) && h.lists && m.mayUse(self, to); want != (i >= 0) {
-			return object(e, "%s advertises a link to %s: %v, expected: %v", m.name(self), m.name(to), i >= 0, want)
+			return object(e, "%s advertises a link to %s: %v; expected: %v", m.name(self), m.name(to), i >= 0, want)
 		}
 	}
 	m.keep(n, self, said, e.T)
@@ -278,13 +278,13 @@ func (m *routesModel) takesRoute(e *trace.Event, n *learner) *objection {
 	}
 	v, ok := n.vectors[e.Next][e.Destination]
 	if !ok || !v.Offered {
-		return object(e, "%s goes by %s to %s, which has not offered a way there", m.name(e.Node), m.name(e.Next), m.name(e.Destination))
+		return object(e, "%s routes via %s to %s, but that neighbour advertised no such route", m.name(e.Node), m.name(e.Next), m.name(e.Destination))
 	}
 	if m.means == nil {
 		return nil
 	}
 	if want := v.Metric + max(1, m.means[topology.Ends{From: e.Node, To: e.Next}]); want != time.Duration(e.Metric) {
-		return object(e, "%s reaches %s by %s in %v; expected: %v", m.name(e.Node), m.name(e.Destination), m.name(e.Next), time.Duration(e.Metric), want)
+		return object(e, "%s routes to %s via %s with metric %v; expected: %v", m.name(e.Node), m.name(e.Destination), m.name(e.Next), time.Duration(e.Metric), want)
 	}
 	return nil
 }
@@ -310,7 +310,7 @@ func (m *routesModel) checkRoutes(e *trace.Event, n *learner) *objection {
 		want, reached := n.shortest[to]
 		got, has := n.costs[to]
 		if to != e.Node && (reached != has || want != got) {
-			return object(e, "%s has a way of %v to %s: %v; by the adverts that it knows, the shortest is %v: %v", m.name(e.Node), got, m.name(to), has, want, reached)
+			return object(e, "%s has metric %v to %s (reachable: %v); its adverts imply %v (reachable: %v)", m.name(e.Node), got, m.name(to), has, want, reached)
 		}
 	}
 	return nil

@@ -101,7 +101,7 @@ func (m *segmentModel) settle(now clock.Time) *objection {
 			return nil
 		}
 		if most := g.end.unread + m.window(); g.sum > most {
-			return object(g.e, "%s grants credit up to message %d, and has room up to %d", m.name(g.e.Node), g.sum, most)
+			return object(g.e, "%s grants credit up to message %d, but has buffer space up to %d", m.name(g.e.Node), g.sum, most)
 		}
 	}
 	m.grants = m.grants[:0]
@@ -151,7 +151,7 @@ func (m *segmentModel) reads(e *trace.Event) *objection {
 	s, g := at.end, at.last
 	c := s.channel(g.Channel)
 	if e.Kind == trace.SessionDeliver && (g.More || c.assembled != g.Offset) {
-		return object(e, "%s reads a message of %s before all of its fragments have arrived", m.name(e.Node), m.name(e.Peer))
+		return object(e, "%s reads a message from %s before all of its fragments have arrived", m.name(e.Node), m.name(e.Peer))
 	}
 	s.markRead(g.Seq)
 	if e.Why == "unread" { // a closing session reports this before it hands over the earlier messages
@@ -181,7 +181,7 @@ func (m *segmentModel) gets(e *trace.Event, g *segmentText) *objection {
 	case g.Attempt < s.attempt:
 		return object(e, "%s accepts a segment that %s sent before it reconnected", m.name(e.Node), m.name(e.Origin))
 	case needsAck(e) && !m.causes(e, trace.EnvelopeSent):
-		return object(e, "%s does not acknowledge the %s of %s", m.name(e.Node), e.Type, m.name(e.Origin))
+		return object(e, "%s does not acknowledge the %s from %s", m.name(e.Node), e.Type, m.name(e.Origin))
 	case m.causes(e, trace.SessionOpen), e.Type == "RTT_OPEN" && g.Attempt > s.attempt:
 		s.reconnect(e.T)
 	}
@@ -235,17 +235,17 @@ func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 	who, to := m.name(e.Node), m.name(e.Destination)
 	switch least := s.unread + m.window(); {
 	case g.Ack != s.next:
-		return object(e, "%s tells %s that all before message %d arrived; the first that did not is %d", who, to, g.Ack, s.next)
+		return object(e, "%s sends %s the cumulative acknowledgement %d; the first missing message is %d", who, to, g.Ack, s.next)
 	case !slices.Equal(g.Sack, m.rangesThatFit(e, g, s)):
-		return object(e, "%s tells %s that of the later messages %v arrived, and got %v", who, to, g.Sack, s.ranges())
+		return object(e, "%s sends %s the selective acknowledgement %v, but received %v", who, to, g.Sack, s.ranges())
 	case g.RetryEcho != s.retry:
-		return object(e, "%s tells %s that retransmission %d is the newest that arrived; it is %d", who, to, g.RetryEcho, s.retry)
+		return object(e, "%s reports to %s that the newest retransmission received is %d; expected: %d", who, to, g.RetryEcho, s.retry)
 	case g.Credit < least:
-		return object(e, "%s grants %s credit up to message %d, and has room up to %d", who, to, g.Credit, least)
+		return object(e, "%s grants %s credit up to message %d, but has buffer space up to %d", who, to, g.Credit, least)
 	case m.scenario.Session.ReadInterval == 0 && g.Credit < s.next+m.window():
-		return object(e, "%s has not read message %d of %s, and its reader takes no time", who, g.Credit-m.window(), to)
+		return object(e, "%s has not read message %d from %s, although its read interval is 0", who, g.Credit-m.window(), to)
 	case e.Type == "RTT_ACK" && m.steady(e.Node) && !needsAck(m.prompt(e)) && 2*(g.Credit-s.granted) < m.window():
-		return object(e, "%s sends %s an acknowledgement, and has nothing to answer and less than half of its window to grant", who, to)
+		return object(e, "%s sends %s an acknowledgement with nothing to acknowledge and less than half a window to grant", who, to)
 	}
 	if free := s.oldest == len(s.sent) && uint64(len(s.sent)) < s.credit; free && e.Type == "RTT_HEARTBEAT" && len(m.queued[pair{e.Node, e.Destination}]) > 0 {
 		return object(e, "%s leaves a message for %s in its queue, although it has credit and nothing is in flight", who, to)
@@ -291,28 +291,28 @@ func (m *segmentModel) sendsData(e *trace.Event, g *segmentText, s *sessionState
 	s.transmissions++
 	delete(m.queued[pair{e.Node, e.Destination}], g.Message)
 	if again := g.Retry > 0; again != (m.announced > 0) {
-		return object(e, "%s sends message %d to %s again: %v, and the event session_retransmit says otherwise", who, g.Seq, to, again)
+		return object(e, "%s marks message %d to %s as a retransmission: %v, which contradicts the session_retransmit events", who, g.Seq, to, again)
 	}
 	m.announced = max(0, m.announced-1)
 	if m.mtu > 0 && e.Size > m.mtu {
-		return object(e, "%s sends %s a segment of %d bytes, and the mtu of sessions is %d", who, to, e.Size, m.mtu)
+		return object(e, "%s sends %s a segment of %d bytes; the session MTU is %d", who, to, e.Size, m.mtu)
 	}
 	if !s.paced(e.T, g) && m.steady(e.Node) {
 		return object(e, "%s sends %s a burst of %d bytes; allowed: %d", who, to, s.burst, initialWindow)
 	}
 	if g.Retry == 0 {
 		if want := uint64(len(s.sent)); g.Seq != want {
-			return object(e, "%s sends message %d of its session with %s for the first time, and it is the turn of %d", who, g.Seq, to, want)
+			return object(e, "%s sends message %d of its session with %s for the first time, but the next in sequence is %d", who, g.Seq, to, want)
 		}
 		if g.Seq >= s.credit {
-			return object(e, "%s sends message %d, and %s has granted credit only up to %d", who, g.Seq, to, s.credit)
+			return object(e, "%s sends message %d, but %s has granted credit only up to %d", who, g.Seq, to, s.credit)
 		}
 		if flying := s.inFlight(); s.Congestion == "newreno" && flying > 0 && flying+g.Size > s.largestWindow {
 			return object(e, "%s has %d bytes in flight to %s; its congestion window is at most %d", who, flying+g.Size, to, s.largestWindow)
 		}
 		for seq, f := range s.outstanding {
 			if f.stale {
-				return object(e, "%s sends %s a new message, and has not sent message %d again since they reconnected", who, to, seq)
+				return object(e, "%s sends %s a new message before retransmitting message %d after a reconnect", who, to, seq)
 			}
 		}
 		s.sent = append(s.sent, sentSegment{size: g.Size})
@@ -320,13 +320,13 @@ func (m *segmentModel) sendsData(e *trace.Event, g *segmentText, s *sessionState
 		return m.cuts(e, g, s)
 	}
 	if g.Retry != s.transmissions || g.Seq >= uint64(len(s.sent)) {
-		return object(e, "%s calls it transmission %d of its session with %s, and it is number %d", who, g.Retry, to, s.transmissions)
+		return object(e, "%s uses transmission number %d in its session with %s; expected: %d", who, g.Retry, to, s.transmissions)
 	}
 	if s.sent[g.Seq].acked {
-		return object(e, "%s sends message %d again, which %s has acknowledged", who, g.Seq, to)
+		return object(e, "%s retransmits message %d, which %s has acknowledged", who, g.Seq, to)
 	}
 	if what := s.retransmit(e.T, g.Seq); what != "" && m.steady(e.Node) {
-		return object(e, "%s sends message %d to %s again %s", who, g.Seq, to, what)
+		return object(e, "%s retransmits message %d to %s %s", who, g.Seq, to, what)
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ func (s *sessionState) assemble(c *channelState) {
 func (m *segmentModel) cuts(e *trace.Event, g *segmentText, s *sessionState) *objection {
 	offer, c := m.offers[g.Message], s.channel(g.Channel)
 	if offer == nil {
-		return object(e, "%s sends %s a message that nobody offered", m.name(e.Node), m.name(e.Destination))
+		return object(e, "%s sends %s a message that was never offered to the session", m.name(e.Node), m.name(e.Destination))
 	}
 	total := uint64(max(offer.Size, 1))
 	size := total - c.sent

@@ -186,9 +186,9 @@ func (r *recovery) retransmit(now clock.Time, seq uint64) (wrong string) {
 			r.exactRTO, r.exactDue, r.timedOut = false, false, true
 		}
 	case now < r.due:
-		wrong = fmt.Sprintf("after %v; it is not overdue, and the time-out of %v runs until %v", now.Sub(f.at), r.rto, r.due)
+		wrong = fmt.Sprintf("after %v; it is not overdue, and the timeout of %v expires at %v", now.Sub(f.at), r.rto, r.due)
 	case int(seq) != r.oldest:
-		wrong = fmt.Sprintf("at a time-out, and the earliest outstanding one is %d", r.oldest)
+		wrong = fmt.Sprintf("after a timeout, but the oldest unacknowledged message is %d", r.oldest)
 	default:
 		r.setRTO(2 * r.rto)
 		r.due, r.timedOut = clock.Never, true
@@ -201,17 +201,17 @@ func (r *recovery) retransmit(now clock.Time, seq uint64) (wrong string) {
 // missed returns what should have been sent again before now, or "".
 func (r *recovery) missed(now clock.Time) string {
 	if r.exactDue && now > r.due {
-		return fmt.Sprintf("did not send message %d again when its time-out of %v ran out at %v", r.oldest, r.rto, r.due)
+		return fmt.Sprintf("did not retransmit message %d when its timeout of %v expired at %v", r.oldest, r.rto, r.due)
 	}
 	if r.Congestion != "none" || now == r.heard {
 		return ""
 	}
 	for seq, f := range r.outstanding {
 		if f.stale {
-			return fmt.Sprintf("did not send message %d again after the reconnect", seq)
+			return fmt.Sprintf("did not retransmit message %d after the reconnect", seq)
 		}
 		if r.fast() && r.mayBeLost(f) && now > r.overdue(f) {
-			return fmt.Sprintf("did not send message %d again, which was overtaken, and overdue at %v", seq, r.overdue(f))
+			return fmt.Sprintf("did not retransmit message %d, which was overtaken and became overdue at %v", seq, r.overdue(f))
 		}
 	}
 	return ""

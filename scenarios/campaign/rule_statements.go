@@ -32,9 +32,9 @@ func statements(r *record) *objection {
 		switch beliefs := m.beliefs[fact]; {
 		case !understood:
 		case beliefs == nil || !beliefs[e.Node].knows:
-			return object(e, "%s proposes %s, of which it knows nothing", r.name(e.Node), fact)
+			return object(e, "%s proposes the fact %s, which it does not know", r.name(e.Node), fact)
 		case (beliefs[e.Node].holds != said.holds) != lies:
-			return object(e, "%s says the opposite of what it knows of %s: %v; expected: %v", r.name(e.Node), fact, !lies, lies)
+			return object(e, "%s lies about %s: %v; expected: %v", r.name(e.Node), fact, !lies, lies)
 		}
 	}
 	return nil

@@ -48,7 +48,7 @@ func (m *validityModel) take(e *trace.Event) *objection {
 		delete(m.peers, pair{e.Node, e.Peer})
 	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.BadSignature:
 		if len(m.scenario.Adversaries) == 0 && !m.renewed[e.Origin] {
-			return object(e, "%s refuses the signature of %s, and nobody has altered the message or lost a key", m.name(e.Node), m.name(e.Origin))
+			return object(e, "%s rejects the signature of %s, although the message is unaltered and no key was lost", m.name(e.Node), m.name(e.Origin))
 		}
 	}
 	_, sends := says(e)
@@ -83,15 +83,15 @@ func (m *validityModel) accepts(e *trace.Event, said *cipText, from *heardFrom) 
 	case age.Abs() > m.scenario.Trust.Window && m.steady(e.Node):
 		flaw = fmt.Sprintf("is %v old; the window is %v", age, m.scenario.Trust.Window)
 	case from.pinned != "" && from.pinned != said.fingerprint:
-		flaw = "has another key than the pinned one"
+		flaw = "does not use the pinned key"
 	case m.renewed[said.sender]: // what a node remembers belongs to a key
 	case from.ids[said.id] && len(from.ids) < surelyRemembered:
 		flaw = "is a replay"
 	case said.incarnation != 0 && said.incarnation < from.incarnation:
-		flaw = "is of an older incarnation"
+		flaw = "is from an older incarnation"
 	}
 	if flaw != "" {
-		return object(e, "%s accepts a %s of %s that %s", m.name(e.Node), e.Type, m.name(said.sender), flaw)
+		return object(e, "%s accepts a %s from %s that %s", m.name(e.Node), e.Type, m.name(said.sender), flaw)
 	}
 	if from.ids[said.id] = true; e.Type == "HELLO" {
 		from.incarnation = max(from.incarnation, said.incarnation)
@@ -113,7 +113,7 @@ func (m *validityModel) refuses(e *trace.Event, said *cipText, from *heardFrom) 
 		founded = m.renewed[said.sender] && from.pinned != said.fingerprint
 	}
 	if !founded {
-		return object(e, "%s refuses a valid %s of %s as %s", m.name(e.Node), e.Type, m.name(said.sender), e.Reason)
+		return object(e, "%s rejects a valid %s from %s as %s", m.name(e.Node), e.Type, m.name(said.sender), e.Reason)
 	}
 	return nil
 }

@@ -35,35 +35,35 @@ func TestRulesObject(t *testing.T) {
 		rule   func(*record) *objection
 		doctor func(*record)
 	}{
-		"and its payload has":      {encoding, events(func(e *trace.Event) { e.Size++ })},
+		"but its payload has":      {encoding, events(func(e *trace.Event) { e.Size++ })},
 		"has the timestamp":        {encoding, events(func(e *trace.Event) { e.T++ })},
-		"which it never met":       {registry, func(r *record) { r.scenario.Registry.Start = "none" }},
+		"is not in its registry":   {registry, func(r *record) { r.scenario.Registry.Start = "none" }},
 		"which is in its registry": {registry, func(r *record) { r.scenario.Registry.Start = "all" }},
-		"announced itself last":    {registry, func(r *record) { r.scenario.Registry.Announce *= 2 }},
+		"last announced itself":    {registry, func(r *record) { r.scenario.Registry.Announce *= 2 }},
 		"old; the window is":       {validity, func(r *record) { r.scenario.Trust.Window = 1 }},
-		"refuses a valid": {validity, events(func(e *trace.Event) {
+		"rejects a valid": {validity, events(func(e *trace.Event) {
 			if e.Kind == trace.EnvelopeDelivered {
 				e.Kind, e.Reason = trace.EnvelopeDropped, trace.Replay
 			}
 		})},
 		"; expected:":               {retries, func(r *record) { r.scenario.Handshake.Retry *= 2 }},
-		"after its last try":        {retries, func(r *record) { r.scenario.Handshake.Tries, r.scenario.Handshake.Rounds = 1, 1 }},
-		"does not repeat":           {retries, func(r *record) { r.scenario.Handshake.Rounds++ }},
+		"after its last attempt":    {retries, func(r *record) { r.scenario.Handshake.Tries, r.scenario.Handshake.Rounds = 1, 1 }},
+		"does not resend":           {retries, func(r *record) { r.scenario.Handshake.Rounds++ }},
 		"it is not overdue":         {segments, func(r *record) { r.scenario.Session.RTOMin = r.scenario.Session.RTOMax }},
-		"again when its time-out":   {segments, func(r *record) { r.scenario.Session.RTOMax = time.Millisecond }},
+		"when its timeout":          {segments, func(r *record) { r.scenario.Session.RTOMax = time.Millisecond }},
 		"its congestion window":     {segments, func(r *record) { r.scenario.Session.Congestion = "newreno" }},
-		"the mtu of sessions is":    {segments, func(r *record) { r.scenario.Session.MTU = 1 }},
+		"the session MTU is":        {segments, func(r *record) { r.scenario.Session.MTU = 1 }},
 		"with more =":               {segments, func(r *record) { r.scenario.Session.MTU = 1 << 20 }},
 		"peers at a time":           {polls, func(r *record) { r.scenario.Trust.Quorum = 0 }},
 		"to answer":                 {rounds, func(r *record) { r.scenario.Trust.VerifyTimeout = time.Hour }},
 		"at a time about the claim": {rounds, func(r *record) { r.scenario.Trust.Quorum = 0 }},
-		"the opposite of what it":   {statements, events(func(e *trace.Event) { e.T -= 1e12 })},
+		"lies about":                {statements, events(func(e *trace.Event) { e.T -= 1e12 })},
 		"lacks the member channel":  {encoding, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "RTT_OPEN", "RTT_DATA", 1) })},
 		"decays after":              {decay, func(r *record) { r.scenario.Trust.Decay *= 2 }},
 		"still trusts":              {decay, func(r *record) { r.scenario.Trust.Decay = 1 }},
 		"drops a claim while":       {claims, func(r *record) { r.scenario.Trust.ClaimsMax++ }},
 		"0 times; expected: 1":      {replies, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "_REPLY", "_", 1) })},
-		"misbehaves outside of its": {misdeeds, events(func(e *trace.Event) { e.T -= 1e12 })},
+		"misbehaves outside its":    {misdeeds, events(func(e *trace.Event) { e.T -= 1e12 })},
 	} {
 		t.Run(says, func(t *testing.T) {
 			for seed := range sim.Seed(200) {

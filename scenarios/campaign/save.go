@@ -38,8 +38,8 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	small := s.Scenario.Clone()
 	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, ".min.fail.toml", record))
 	small.Comment = []string{
-		fmt.Sprintf("The smallest form found of %s that still fails: %s.", w.From, s.Title()),
-		fmt.Sprintf("%d attempts, of which %d made it smaller; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further step helps", false: "stopped early: shrink it again to continue"}[s.Done]),
+		fmt.Sprintf("The smallest failing scenario found by shrinking %s: %s.", w.From, s.Title()),
+		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
 		nextStep(record, "explain "+name),
 	}
 	small.Record = record

@@ -29,7 +29,7 @@ func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop 
 	to := strings.TrimSuffix(path, ".fail.toml") + "." + oracle.Name + ".fail.toml"
 	whole.Record = recordRun(c.compared, "", stop)
 	whole.Comment = []string{
-		fmt.Sprintf("The run with which the oracle %s compares %s.", oracle.Name, filepath.Base(path)),
+		fmt.Sprintf("The run that the oracle %s derived from %s for comparison.", oracle.Name, filepath.Base(path)),
 		firstLine(found.detail),
 		nextStep(whole.Record, c.nextQuestion(filepath.Base(to))),
 	}

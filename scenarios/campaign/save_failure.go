@@ -41,7 +41,7 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 	small, found, how := f.first, failure{f.Signature, f.Detail}, "It could not be shrunk."
 	if shrunk, err := (Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop}).shrink(f.first, t); err == nil {
 		small, found = shrunk.Scenario, failure{shrunk.Signature, shrunk.detail}
-		how = fmt.Sprintf("Of %d attempts to shrink it, %d succeeded.", shrunk.Attempts, len(shrunk.Kept))
+		how = fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
 	}
 	whole, err := small.SelfContained()
 	if err != nil {
@@ -90,7 +90,7 @@ func recordRun(s *scenarios.Scenario, failure string, stop func() bool) *schema.
 // the file's nodes.
 func nextStep(record *schema.Record, command string) string {
 	if record.Code != "" {
-		return "Only the program that has its nodes in Go can repeat it: " + record.Code
+		return "To reproduce this run, use the program that contains its custom Go nodes: " + record.Code
 	}
 	return "meshsim " + command
 }

@@ -37,7 +37,7 @@ type Shrunk struct {
 func (s *Shrunk) Title() string { return failure{s.Signature, s.detail}.title() }
 
 // ErrPasses is returned for a scenario that does not fail.
-var ErrPasses = errors.New("does not fail: there is nothing to shrink")
+var ErrPasses = errors.New("the scenario does not fail, so there is nothing to shrink")
 
 // Shrink searches greedily: it removes faults, traffic, links and nodes, shortens the
 // run, then simplifies numbers. It keeps each step after which the scenario still fails
@@ -213,11 +213,11 @@ func (h *shrinking) separable() bool {
 func (h *shrinking) writeOut() {
 	const most = 5000
 	if x, planned := h.Scenario.ExplicitPlan(); planned {
-		h.planExplicit = len(x.Planned()) <= most && h.try("contact plan written out", func(s *scenarios.Scenario) { *s = *x })
+		h.planExplicit = len(x.Planned()) <= most && h.try("contacts listed explicitly", func(s *scenarios.Scenario) { *s = *x })
 		return
 	}
 	if x, err := h.Scenario.Explicit(); err == nil && len(x.Links) <= most {
-		h.try("links written out", func(s *scenarios.Scenario) { *s = *x })
+		h.try("links listed explicitly", func(s *scenarios.Scenario) { *s = *x })
 	}
 }
 
@@ -253,7 +253,7 @@ func (h *shrinking) nodes() {
 
 // duration halves the run as long as it still fails.
 func (h *shrinking) duration() {
-	for h.try("half the time", func(s *scenarios.Scenario) { s.Duration /= 2 }) {
+	for h.try("duration halved", func(s *scenarios.Scenario) { s.Duration /= 2 }) {
 	}
 }
 

@@ -167,7 +167,7 @@ at_end = "drops.link_down == 0 && drops.no_route == 0"
 	require.NoError(t, err)
 	assert.Len(t, m.Nodes, 2, "%s", got.Kept)
 	assert.Len(t, got.Scenario.Planned(), 1, "%s", got.Kept)
-	assert.Contains(t, got.Kept, "contact plan written out")
+	assert.Contains(t, got.Kept, "contacts listed explicitly")
 	alone := load(t, string(got.Scenario.TOML()))
 	r, err := alone.Run(scenarios.Options{})
 	require.NoError(t, err)

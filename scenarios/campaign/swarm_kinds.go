@@ -23,7 +23,7 @@ func anyKind[K any](w *swarm, d *draws, name string, longest time.Duration, chec
 			return drawn
 		}
 	}
-	panic(fmt.Sprintf("campaign: %s needs a generator of its own: no values drawn from the bounds of its keys are valid", name))
+	panic(fmt.Sprintf("campaign: %s needs a custom generator: no random values within the bounds of its keys are valid", name))
 }
 
 // checkFault validates a fault that lasts for the whole run, alone on the mesh.

@@ -18,9 +18,9 @@ type NotReproducedError struct {
 }
 
 func (e *NotReproducedError) Error() string {
-	instead := "now the run does not fail"
+	instead := "the run no longer fails"
 	if e.Instead != "" {
-		instead = fmt.Sprintf("now the run fails with %q", e.Instead)
+		instead = fmt.Sprintf("the run now fails with %q", e.Instead)
 	}
 	return fmt.Sprintf("the recorded failure %q did not reproduce; %s", e.Recorded, instead)
 }

@@ -109,7 +109,7 @@ func (a *app) runBatch(b *batch, files []string) error {
 	failed := 0
 	parallel(b.workers, len(files), func(i int) {
 		if ctx.Err() != nil {
-			all[i] = &fileOutcome{file: files[i], status: exitInterrupted, note: "not begun"}
+			all[i] = &fileOutcome{file: files[i], status: exitInterrupted, note: "not started"}
 			return
 		}
 		started := time.Now()

@@ -15,16 +15,17 @@ func (a *app) blameCommand() *cobra.Command {
 	var attempts int
 	cmd := &cobra.Command{
 		Use:   "blame SCENARIO",
-		Short: "Find out what a failure needs, and from when on it was inevitable",
-		Long: `Take faults, adversaries, actions and settings out of a failing scenario until only
-those are left that it needs to fail in the same way. Then heal everything at ever other
-times to find the moment from which on that no longer helps.`,
+		Short: "Find the faults and settings that cause a failure",
+		Long: `Remove faults, adversaries, actions and settings from a failing scenario until only
+those that cause the failure remain. Then find the point of no return: the earliest
+time at which healing the network no longer prevents the failure. Healing ends all
+faults, removes loss and congestion from links, and makes adversaries honest.`,
 		Example: "  meshsim blame starter-1.fail.toml\n  meshsim blame my.toml --seed 7 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.blame(args[0], attempts) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().IntVar(&attempts, "attempts", 2000, "make at most `N` runs")
+	cmd.Flags().IntVar(&attempts, "attempts", 2000, "stop after `N` runs")
 	return cmd
 }
 
@@ -39,7 +40,7 @@ func (a *app) blame(name string, attempts int) error {
 	o, ctx, done := a.watch(s.Name)
 	defer done()
 	b := campaign.Blamer{Attempts: attempts, Stop: o.Stop}
-	line := a.progress("blame of " + s.Name)
+	line := a.progress("blaming " + s.Name)
 	b.Progress = func(runs int) {
 		line.text(line.left(float64(runs)/float64(attempts)), fmt.Sprintf("%d of at most %d runs", runs, attempts), line.rate(runs))
 	}
@@ -49,7 +50,7 @@ func (a *app) blame(name string, attempts int) error {
 	case interrupted && found == nil:
 		return rerun.ErrInterrupted
 	case err == campaign.ErrPasses: // not a NotReproducedError, which says more
-		return withFile(name, errors.New("does not fail: there is nothing to blame"))
+		return withFile(name, errors.New("the scenario does not fail, so there is nothing to blame"))
 	case err != nil:
 		return withFile(name, withAdvice(err, s))
 	case interrupted:
@@ -66,30 +67,30 @@ func (a *app) blame(name string, attempts int) error {
 func (p *printer) blame(b *campaign.Blame) {
 	p.line("%s: %s", p.paint("failed"), b.Title())
 	if len(b.Needed) == 0 {
-		p.line("It needs no fault, adversary or setting: it also fails without any of them.")
+		p.line("No fault, adversary or setting causes the failure. The run also fails without them.")
 	} else {
-		p.line("It needs:")
+		p.line("Causes:")
 		for _, c := range b.Needed {
 			why := "without it, the run passes"
 			switch {
 			case c.Untried && b.Done:
-				why = "without it, the scenario is not valid"
+				why = "without it, the scenario is invalid"
 			case c.Untried:
-				why = "not tried alone"
+				why = "not tested separately"
 			case c.Otherwise != "":
-				why = "without it, the run fails in another way (" + string(c.Otherwise) + ")"
+				why = "without it, the run fails differently (" + string(c.Otherwise) + ")"
 			case !c.Alone:
-				why = "without it alone, others have the same effect"
+				why = "without it, other causes produce the same failure"
 			}
 			p.row(c.Kind, "%s: %s", c.Name, why)
 		}
 	}
 	switch {
 	case !b.Done:
-		p.line("The search was stopped after %s, so this may be too much.", plural(int64(b.Runs), "run"))
+		p.line("The search stopped after %s, so some of these may not be causes.", plural(int64(b.Runs), "run"))
 	case b.InevitableFrom == 0:
-		p.line("It was inevitable from the beginning: healing everything at once does not prevent it.")
+		p.line("The failure was inevitable from the start. Healing the network at 0s does not prevent it.")
 	default:
-		p.line("It was inevitable from %v on: if everything is healed then, it still fails; %v earlier, it does not.", b.InevitableFrom, time.Millisecond)
+		p.line("The failure became inevitable at %v. Healing the network %v earlier prevents it.", b.InevitableFrom, time.Millisecond)
 	}
 }

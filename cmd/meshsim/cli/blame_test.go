@@ -26,7 +26,7 @@ func TestForkCommand(t *testing.T) {
 	got := meshsim("fork", "three-nodes", "--at", "5s", "--set", "link.loss=50%")
 	assert.Equal(t, 0, got.status, got.stderr)
 	assert.Contains(t, got.stdout, "the change takes effect at 5s")
-	assert.Contains(t, got.stdout, "with the change")
+	assert.Contains(t, got.stdout, " changed\n")
 	v := document(t, meshsim("fork", "three-nodes", "--at", "5s", "--set", "link.loss=50%", "--json").stdout)
 	assert.EqualValues(t, 5e9, v["could_differ_ns"])
 	assert.GreaterOrEqual(t, v["same_until_ns"], 5e9)

@@ -25,14 +25,15 @@ func (a *app) checkCommand() *cobra.Command {
 	var f batchFlags
 	cmd := &cobra.Command{
 		Use:   "check SCENARIO…",
-		Short: "Check that a run is deterministic: the digest must never change",
-		Long: `Run the scenario in this process and in new ones: with GOMAXPROCS 1 and 7, without
-the CPU's fused multiply-add, and with a trace. All digests must be the same.
+		Short: "Check that a scenario runs deterministically",
+		Long: `Run the scenario in this process and in four new ones: with GOMAXPROCS=1, with
+GOMAXPROCS=7, without the CPU's fused multiply-add, and with a trace. All runs must
+have the same digest.
 
-Several scenarios, folders and patterns such as 'net-*.toml' give a table, the worst
-first.
+Given several scenarios, a folder or a pattern such as 'net-*.toml', check prints a
+table with the worst result first.
 
-Exit status: 0 same, 3 different, whatever the verdict of the scenario.`,
+Exit status: 0 same, 3 different. The scenario's verdict doesn't affect it.`,
 		Example: "  meshsim check abilene-partition\n  meshsim check my.toml --seed 7 --json",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -87,10 +88,10 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 			return o
 		}}, files)
 	}
-	o, ctx, done := a.watch("check of " + files[0])
+	o, ctx, done := a.watch("checking " + files[0])
 	defer done()
 	started := time.Now()
-	line := a.progress("check of " + files[0])
+	line := a.progress("checking " + files[0])
 	s, out, err := a.checkFile(ctx, files[0], o, func(done int) { line.runs(done, 1+len(runVariants), 0, 0) })
 	line.clear()
 	if err != nil {
@@ -205,7 +206,7 @@ func (c *checker) runInProcess(how runVariant) (string, error) {
 	case err != nil && !errors.As(err, &exit):
 		return "", fmt.Errorf("%s: %w", how.how, err)
 	case unread != nil || result.Digest == "":
-		return "", fmt.Errorf("%s: gave no result: %v: %s", how.how, cmd.ProcessState, bytes.TrimSpace(stderr.Bytes()))
+		return "", fmt.Errorf("%s: produced no result: %v: %s", how.how, cmd.ProcessState, bytes.TrimSpace(stderr.Bytes()))
 	}
 	return result.Digest, nil
 }
@@ -258,10 +259,10 @@ func (a *app) reportCheck(name string, out *checked) error {
 	}
 	switch {
 	case out.FirstDifference != nil:
-		p.line("  a is the run of a new process, b that of this one")
+		p.line("  a is the run in a new process, b is the run in this process")
 		p.difference(out.FirstDifference)
 	case !out.OK:
-		p.line("  run again and traced, no event differs: it does not happen each time")
+		p.line("  the difference is intermittent: no event differed in a traced rerun")
 	}
 	return p.err
 }

@@ -21,9 +21,9 @@ type reportFlags struct {
 }
 
 func (f *reportFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&f.junit, "junit", "", "write a report for CI systems to `FILE`, in the XML format of JUnit")
-	flags.StringVar(&f.codeQuality, "code-quality", "", "write problems with their lines to `FILE`, as GitLab and Code Climate read them")
-	flags.BoolVar(&f.annotate, "annotate", false, "print problems with their lines to stderr, as GitHub's runners read them")
+	flags.StringVar(&f.junit, "junit", "", "write a JUnit XML report to `FILE`")
+	flags.StringVar(&f.codeQuality, "code-quality", "", "write a GitLab Code Quality (Code Climate) report to `FILE`")
+	flags.BoolVar(&f.annotate, "annotate", false, "print problems to stderr as GitHub Actions annotations")
 }
 
 // startsAsReport matches a JUnit or Code Quality report.

@@ -14,16 +14,16 @@ import (
 func (a *app) diffCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "diff TRACE TRACE",
-		Short: "Find the first event in which two traces differ, and its causes",
-		Long: `Find the first event in which two traces differ, the chain of causes that led to
-it, and the state of the nodes concerned just before it. The state comes from
-running the scenarios in the traces again.
+		Short: "Find the first event that differs between two traces",
+		Long: `Print the first event that differs between two traces, the chain of events that
+caused it, and the state of the affected nodes just before it. To get that state,
+diff reruns the scenarios stored in the traces.
 
-If the traces contain too few events to differ, their checkpoints and end lines show
-in which part of the run the difference is.
+If the traces omit the differing event, their checkpoints and end lines still show
+which part of the run differs. A truncated trace is compared up to its last event,
+with a warning.
 
-Exit status: 0 same, 1 different, 2 a trace without events. A trace that was cut off
-is compared as far as it goes, with a warning.`,
+Exit status: 0 same, 1 different, 2 a trace has no events.`,
 		Example: "  meshsim run detour --trace a.jsonl\n  meshsim run detour --seed 8 --trace b.jsonl\n  meshsim diff a.jsonl b.jsonl",
 		Args:    argCount(2, 2),
 		RunE:    func(_ *cobra.Command, args []string) error { return a.diff(args[0], args[1]) },
@@ -35,7 +35,7 @@ func (a *app) diff(pathA, pathB string) error {
 		return err
 	}
 	if pathA == "-" && pathB == "-" {
-		return errors.New("diff - -: stdin can contain only one trace")
+		return errors.New("diff - -: only one trace can be read from stdin")
 	}
 	traceA, err := a.openTrace(pathA)
 	if err != nil {

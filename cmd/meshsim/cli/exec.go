@@ -18,8 +18,8 @@ type execFlags struct {
 
 // registerExec adds the flags to a command that runs scenarios.
 func (a *app) registerExec(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.exec.allow, "allow-exec", false, "let a failure file, trace or network file start its programs, from its folder")
-	cmd.Flags().StringVar(&a.exec.dir, "exec-dir", "", "start programs from `DIR` (default: the folder of the scenario)")
+	cmd.Flags().BoolVar(&a.exec.allow, "allow-exec", false, "allow a failure file, trace or network file to start the programs that it names")
+	cmd.Flags().StringVar(&a.exec.dir, "exec-dir", "", "start programs in `DIR` (default: the scenario's folder)")
 }
 
 // option returns the option for the flags that are given.

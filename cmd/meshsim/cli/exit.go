@@ -34,14 +34,14 @@ type exitMeaning struct {
 
 // statuses lists the exit statuses, most serious first. If several apply, the first wins.
 var statuses = []exitMeaning{
-	{exitInterrupted, "interrupted by Ctrl-C or SIGTERM; what is finished is kept"},
+	{exitInterrupted, "interrupted by Ctrl-C or SIGTERM; finished results are kept"},
 	{exitInternal, "internal error: a bug in meshsim"},
-	{exitNotDeterministic, "`check` or `replay` found a difference: the run is not deterministic, or not the recorded one"},
-	{exitBadInput, "bad input or wrong usage; output that can't be written; a record of another engine version, or a trace without events"},
-	{exitFailed, "an expectation or invariant failed; `fuzz`: some run failed; `diff`: the traces differ"},
-	{exitVacuous, "vacuous: an expectation was never evaluated, or was decided by a ratio over zero; with `--strict` also a fault without effect; " +
-		"`fuzz`, in 200 runs or more: some feature never occurred"},
-	{exitPassed, "passed; `check`, `replay`, `diff`: the same; `report`: the page is written, whatever the verdict"},
+	{exitNotDeterministic, "`check` or `replay` found a difference: the run is not deterministic, or differs from the recording"},
+	{exitBadInput, "bad input or usage, the output can't be written, the file is from another engine version, or the trace has no events"},
+	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
+	{exitVacuous, "vacuous: an expectation was never evaluated, or depended on a ratio with a zero denominator; `--strict`: a fault had no effect; " +
+		"`fuzz`: a feature never occurred in 200 or more generated scenarios"},
+	{exitPassed, "passed; `check`, `replay`, `diff`: no difference; `report`: the page was written, whatever the verdict"},
 }
 
 // severity is the place of an exit status in statuses; 0 is the most serious.
@@ -162,8 +162,8 @@ func (a *app) crashText(c *scenarios.Crash) string {
 	text := "internal error: " + c.Error() + "\nThis is a bug in meshsim, not in the scenario."
 	next := " Please report it with the scenario and the output of the same command with -v."
 	if c.Code != "" {
-		text = "the run crashed: " + c.Error() + "\nIts nodes run Go code (" + c.Code + "), where the bug probably is."
-		next = " With -v, the stack follows."
+		text = "the run crashed: " + c.Error() + "\nThe bug is probably in the custom Go nodes (" + c.Code + ")."
+		next = " Use -v to print the stack trace."
 		if own := c.Own(); own != "" {
 			text += "\nIt crashed in " + own
 			next = ""

@@ -36,19 +36,19 @@ func (a *app) exportCommand() *cobra.Command {
 	var f exportFlags
 	cmd := &cobra.Command{
 		Use:   "export TRACE|SCENARIO",
-		Short: "Write a run in a format of other tools: " + strings.Join(exportFormats(), " "),
-		Long: `Write a run in a format of other tools. Of a trace it is the recorded run; a scenario is
-run for it, and its verdict goes to stderr.
+		Short: "Convert a run to CSV, Parquet, pcapng, Perfetto or other formats",
+		Long: `Convert a run to a format that other tools read. Given a trace, export converts the
+recorded run. Given a scenario, it runs the scenario and prints the verdict to stderr.
 
 Formats:
 ` + exportFormatList() + `
-Tables of csv and parquet (--table):
+Tables for csv and parquet (--table):
 ` + exportTableList() + `
---from-time, --to-time, --nodes and --kinds choose events. A row that tells of several,
-such as a message, is there if one of them is chosen, and tells of all.
+--from-time, --to-time, --nodes and --kinds select events. A row that summarises several
+events, such as a message, is written in full if any of its events is selected.
 
-Exit status: 0 if the output was written, whatever the verdict; 2 bad input or output that
-can't be written; 130 interrupted, and nothing is left.`,
+Exit status: 0 the output was written, whatever the verdict; 2 bad input, or the output
+can't be written; 130 interrupted, and no file was written.`,
 		Example: `  meshsim run my.toml --trace run.jsonl.zst
   meshsim export run.jsonl.zst --out run.parquet
   meshsim export abilene-partition --table messages --to csv | head
@@ -60,14 +60,14 @@ can't be written; 130 interrupted, and nothing is left.`,
 			return a.export(args[0], f)
 		},
 	}
-	cmd.Flags().StringVar(&f.to, "to", "", "`FORMAT` to write (default: by the end of --out)")
-	cmd.Flags().StringVarP(&f.out, "out", "o", "", "`FILE` to write; .zst or .gz compresses (default: stdout)")
-	cmd.Flags().StringVar(&f.table, "table", "", "`TABLE` of csv and parquet: "+strings.Join(export.TableNames(), " ")+" (default: the first)")
-	cmd.Flags().Var((*timeFlag)(&f.from), "from-time", "first instant, a `TIME` such as 1.5s")
-	cmd.Flags().Var((*timeFlag)(&f.until), "to-time", "last instant, a `TIME` such as 1.5s (default: the end)")
-	cmd.Flags().Var((*nameList)(&f.nodes), "nodes", "events at or with the nodes `A,B` only")
-	cmd.Flags().StringSliceVar(&f.kinds, "kinds", nil, "events of the kinds `K,L` only, such as envelope_dropped")
-	cmd.Flags().BoolVar(&f.exact, "exact", false, "csv: no apostrophe before text that a spreadsheet would run as a formula")
+	cmd.Flags().StringVar(&f.to, "to", "", "output `FORMAT` (default: from the extension of --out)")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE`, compressed if it ends in .zst or .gz (default: stdout)")
+	cmd.Flags().StringVar(&f.table, "table", "", "`TABLE` to write as csv or parquet: "+strings.Join(export.TableNames(), " ")+" (default: the first)")
+	cmd.Flags().Var((*timeFlag)(&f.from), "from-time", "omit events before `TIME`, such as 1.5s")
+	cmd.Flags().Var((*timeFlag)(&f.until), "to-time", "omit events after `TIME`, such as 1.5s")
+	cmd.Flags().Var((*nameList)(&f.nodes), "nodes", "export only events that involve the nodes `A,B`")
+	cmd.Flags().StringSliceVar(&f.kinds, "kinds", nil, "export only events of the kinds `K,L`, such as envelope_dropped")
+	cmd.Flags().BoolVar(&f.exact, "exact", false, "in csv, don't add an apostrophe to text that a spreadsheet would run as a formula")
 	for name, words := range map[string][]string{"to": exportFormats(), "table": export.TableNames(), "kinds": kindNames()} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 	}
@@ -114,9 +114,9 @@ func (a *app) export(name string, f exportFlags) error {
 	toStdout := f.out == "" || f.out == "-"
 	switch {
 	case a.json && toStdout:
-		return errors.New("--json and the export both want stdout for themselves; give the export a file by --out")
+		return errors.New("--json and the export can't both use stdout; add --out FILE")
 	case toStdout && format.Binary && a.colour:
-		return fmt.Errorf("--to %s: is nothing that a terminal can show; allowed: --out FILE, or a pipe", format.Name)
+		return fmt.Errorf("--to %s: can't write binary data to a terminal; use --out FILE or a pipe", format.Name)
 	}
 	source, err := a.exportSource(name)
 	if err != nil {
@@ -181,18 +181,18 @@ func (f *exportFlags) format() (*export.Format, error) {
 		return nil, errors.New("--to FORMAT is missing" + allowed)
 	case f.to == "":
 		if format, known = export.ByEnding(f.out); !known {
-			return nil, fmt.Errorf("--out %s: its end names no format; give --to FORMAT%s", f.out, allowed)
+			return nil, fmt.Errorf("--out %s: unknown file extension; add --to FORMAT%s", f.out, allowed)
 		}
 	case !known:
-		return nil, fmt.Errorf("--to %s: is no format%s", f.to, allowed)
+		return nil, fmt.Errorf("--to %s: unknown format%s", f.to, allowed)
 	}
 	switch {
 	case f.table != "" && !format.Tables:
-		return nil, fmt.Errorf("--table %s: %s has no tables; allowed: with csv and parquet", f.table, format.Name)
+		return nil, fmt.Errorf("--table %s: %s has no tables; use csv or parquet", f.table, format.Name)
 	case f.table != "" && !slices.Contains(export.TableNames(), f.table):
-		return nil, fmt.Errorf("--table %s: is no table; allowed: %s", f.table, strings.Join(export.TableNames(), " "))
+		return nil, fmt.Errorf("--table %s: unknown table; allowed: %s", f.table, strings.Join(export.TableNames(), " "))
 	case f.exact && format.Name != "csv":
-		return nil, fmt.Errorf("--exact: text in %s is exact; allowed: with csv", format.Name)
+		return nil, fmt.Errorf("--exact: applies only to csv; %s never alters text", format.Name)
 	}
 	return format, nil
 }
@@ -202,17 +202,17 @@ func (f *exportFlags) cut(names []string) (export.Cut, error) {
 	c := export.Cut{From: f.from, Until: f.until, Nodes: f.nodes}
 	var problems []error
 	if f.from < 0 || f.hasUntil && (f.until <= 0 || f.until < f.from) {
-		problems = append(problems, fmt.Errorf("--from-time %v, --to-time %v: is no stretch of time", f.from, f.until))
+		problems = append(problems, fmt.Errorf("--from-time %v, --to-time %v: invalid time range", f.from, f.until))
 	}
 	for _, name := range f.nodes {
 		if !slices.Contains(names, name) {
-			problems = append(problems, fmt.Errorf("--nodes %s: is no node of this run; allowed: %s", name, someOf(names)))
+			problems = append(problems, fmt.Errorf("--nodes %s: unknown node; allowed: %s", name, someOf(names)))
 		}
 	}
 	for _, name := range f.kinds {
 		i := slices.Index(kindNames(), name)
 		if i < 0 {
-			problems = append(problems, fmt.Errorf("--kinds %s: is no kind of event; allowed: %s", name, strings.Join(kindNames(), " ")))
+			problems = append(problems, fmt.Errorf("--kinds %s: unknown event kind; allowed: %s", name, strings.Join(kindNames(), " ")))
 			continue
 		}
 		c.Kinds = append(c.Kinds, trace.Kinds()[i])
@@ -288,7 +288,7 @@ func (s *exportSource) repeat() error {
 	case s.header.Engine != scenarios.Engine:
 		return rerun.EngineError{Recorded: s.header.Engine}
 	case s.scenario == nil:
-		return errors.New("the trace does not contain its scenario, which would have to run again")
+		return errors.New("this format requires a rerun, but the trace does not contain its scenario")
 	}
 	programs, err := s.scenario.Programs()
 	if err != nil {
@@ -310,7 +310,7 @@ func (s *exportSource) repeat() error {
 			_, err = s.recorded.Next()
 		}
 		if end, whole := s.recorded.End(); whole && !end.Interrupted && end.Digest != r.Digest {
-			return withFile(s.name, fmt.Errorf("its scenario gives another run now, with the digest %s", r.Digest))
+			return withFile(s.name, fmt.Errorf("the rerun differs from the recorded run; its digest is %s", r.Digest))
 		}
 		return nil
 	}
@@ -401,7 +401,7 @@ func (a *app) exportTo(out io.Writer, source *exportSource, format *export.Forma
 	}
 	_, ctx, release := a.watch(source.name)
 	defer release()
-	progress := a.progress("export of " + source.name)
+	progress := a.progress("exporting " + source.name)
 	err = source.play(w, progress.show, func() bool { return ctx.Err() != nil || w.Err() != nil || a.unheard() })
 	progress.clear()
 	switch {

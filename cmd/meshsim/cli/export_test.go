@@ -92,13 +92,13 @@ func TestExportRefuses(t *testing.T) {
 	scenario(t, "s.toml", quiet)
 	for args, want := range map[string]string{
 		"s.toml":                                      "meshsim: --to FORMAT is missing; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
-		"s.toml --to xls":                             "meshsim: --to xls: is no format; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
-		"s.toml --out a.xls":                          "meshsim: --out a.xls: its end names no format; give --to FORMAT; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
-		"s.toml --to csv --table event":               "meshsim: --table event: is no table; allowed: events messages nodes links flows sessions seconds deliveries\n",
-		"s.toml --to dot --table links":               "meshsim: --table links: dot has no tables; allowed: with csv and parquet\n",
-		"s.toml --to dot --exact":                     "meshsim: --exact: text in dot is exact; allowed: with csv\n",
-		"s.toml --to csv --nodes n0,n9":               "meshsim: --nodes n9: is no node of this run; allowed: n0 n1\n",
-		"s.toml --to csv --from-time 2s --to-time 1s": "meshsim: --from-time 2s, --to-time 1s: is no stretch of time\n",
+		"s.toml --to xls":                             "meshsim: --to xls: unknown format; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
+		"s.toml --out a.xls":                          "meshsim: --out a.xls: unknown file extension; add --to FORMAT; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
+		"s.toml --to csv --table event":               "meshsim: --table event: unknown table; allowed: events messages nodes links flows sessions seconds deliveries\n",
+		"s.toml --to dot --table links":               "meshsim: --table links: dot has no tables; use csv or parquet\n",
+		"s.toml --to dot --exact":                     "meshsim: --exact: applies only to csv; dot never alters text\n",
+		"s.toml --to csv --nodes n0,n9":               "meshsim: --nodes n9: unknown node; allowed: n0 n1\n",
+		"s.toml --to csv --from-time 2s --to-time 1s": "meshsim: --from-time 2s, --to-time 1s: invalid time range\n",
 		"s.toml --to csv --out s.toml":                "meshsim: refusing to overwrite s.toml: it is an input of this command\n",
 		"s.toml --to csv --out s.toml/a.csv":          "s.toml/a.csv: can't stat: not a directory\n",
 		"none.jsonl --to csv":                         "none.jsonl: there is no such file\n",
@@ -108,8 +108,8 @@ func TestExportRefuses(t *testing.T) {
 		assert.Equal(t, want, got.stderr, args)
 		assert.Empty(t, got.stdout, args)
 	}
-	assert.Contains(t, meshsim("export", "s.toml", "--to", "csv", "--kinds", "drop").stderr, "--kinds drop: is no kind of event; allowed: node_up ")
-	assert.Contains(t, meshsim("export", "s.toml", "--to", "csv", "--json").stderr, "both want stdout")
+	assert.Contains(t, meshsim("export", "s.toml", "--to", "csv", "--kinds", "drop").stderr, "--kinds drop: unknown event kind; allowed: node_up ")
+	assert.Contains(t, meshsim("export", "s.toml", "--to", "csv", "--json").stderr, "can't both use stdout")
 	files, err := os.ReadDir(".")
 	require.NoError(t, err)
 	assert.Len(t, files, 1, "nothing was left")

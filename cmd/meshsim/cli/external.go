@@ -16,8 +16,8 @@ import (
 func (a *app) externalCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "external",
-		Short:   "Write a node in a language of your own, and check it",
-		Long:    "Write a node in a language of your own, and check it. See docs/programs.md.",
+		Short:   "Create and check a node program in any language",
+		Long:    "Create and check a program that acts as a node. It can be in any language. See docs/programs.md.",
 		Example: "  meshsim external new notes\n  meshsim external check -- python3 notes/node.py",
 	}
 	cmd.AddCommand(a.externalNewCommand(), a.externalCheckCommand())
@@ -33,8 +33,8 @@ func (a *app) externalNewCommand() *cobra.Command {
 	var lang, example string
 	cmd := &cobra.Command{
 		Use:   "new DIR",
-		Short: "Write a node to start from, with a scenario",
-		Long: `Write a node to start from, with a scenario that runs it. DIR may hold other files.
+		Short: "Create a starter node and a scenario that runs it",
+		Long: `Create a starter node and a scenario that runs it. DIR may contain other files.
 Existing files are kept, with a warning if they differ from the starter's.`,
 		Example: "  meshsim external new notes\n  meshsim external new notes --lang go\n  meshsim external new gossip --example gossip",
 		Args:    argCount(1, 1),
@@ -42,19 +42,19 @@ Existing files are kept, with a warning if they differ from the starter's.`,
 			i := slices.Index(names, lang)
 			switch {
 			case i < 0:
-				return fmt.Errorf("--lang %s: is not known; allowed: %s", lang, strings.Join(names, " "))
+				return fmt.Errorf("--lang %s: unknown language; allowed: %s", lang, strings.Join(names, " "))
 			case example == "":
 				return a.newExternal(args[0], starter.Languages[i].Files(), starter.Languages[i].Build)
 			case !slices.Contains(starter.Examples(), example):
-				return fmt.Errorf("--example %s: is not known; allowed: %s", example, strings.Join(starter.Examples(), " "))
+				return fmt.Errorf("--example %s: unknown example; allowed: %s", example, strings.Join(starter.Examples(), " "))
 			case i > 0:
-				return fmt.Errorf("--example %s: is in %s, not in %s", example, names[0], lang)
+				return fmt.Errorf("--example %s: available only in %s, not in %s", example, names[0], lang)
 			}
 			return a.newExternal(args[0], starter.Example(example), "")
 		},
 	}
-	cmd.Flags().StringVar(&lang, "lang", names[0], "write it in `LANGUAGE`: "+strings.Join(names, " "))
-	cmd.Flags().StringVar(&example, "example", "", "write the example `NAME`: "+strings.Join(starter.Examples(), " "))
+	cmd.Flags().StringVar(&lang, "lang", names[0], "`LANGUAGE` of the node: "+strings.Join(names, " "))
+	cmd.Flags().StringVar(&example, "example", "", "create the example `NAME` instead of the starter: "+strings.Join(starter.Examples(), " "))
 	return cmd
 }
 
@@ -62,11 +62,11 @@ func (a *app) externalCheckCommand() *cobra.Command {
 	var mode, dir string
 	cmd := &cobra.Command{
 		Use:   "check -- COMMAND...",
-		Short: "Ask a program every kind of question, and say what it gets wrong",
-		Long: `Ask a program every kind of question that a node gets, twice, and say what it gets
-wrong. COMMAND is what exec has in a scenario.
+		Short: "Check that a program follows the node protocol",
+		Long: `Send a program every kind of request that a node can receive, twice, and report any
+response that is invalid or not deterministic. COMMAND is the value of exec in a scenario.
 
-Exit status: 0 all is well, 1 something is wrong, 2 the program can't be started.`,
+Exit status: 0 all checks passed, 1 a check failed, 2 the program can't be started.`,
 		Example: "  meshsim external check -- python3 node.py\n  meshsim external check --mode node -- ./node",
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -76,13 +76,13 @@ Exit status: 0 all is well, 1 something is wrong, 2 the program can't be started
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
 			if mode != "node" && mode != "app" {
-				return fmt.Errorf("--mode %s: is not known; allowed: node app", mode)
+				return fmt.Errorf("--mode %s: unknown mode; allowed: node app", mode)
 			}
 			return a.checkExternal(args, dir, mode == "app")
 		},
 	}
-	cmd.Flags().StringVar(&mode, "mode", "app", "`MODE` of the node in scenarios: app or node")
-	cmd.Flags().StringVar(&dir, "exec-dir", ".", "start the program from `DIR`")
+	cmd.Flags().StringVar(&mode, "mode", "app", "the node's `MODE`, as set in the scenario: app or node")
+	cmd.Flags().StringVar(&dir, "exec-dir", ".", "start the program in `DIR`")
 	return cmd
 }
 
@@ -118,9 +118,9 @@ func (a *app) checkExternal(command []string, dir string, app bool) error {
 		}
 	}
 	if wrong == 0 {
-		p.line("%d of %d hold: it can be a node", len(findings), len(findings))
+		p.line("%d of %d checks passed", len(findings), len(findings))
 	} else {
-		p.line("%d of %d are wrong", wrong, len(findings))
+		p.line("%d of %d checks failed", wrong, len(findings))
 	}
 	return p.err
 }

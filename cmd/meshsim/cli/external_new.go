@@ -77,12 +77,12 @@ func writeStarter(dir string, files []starter.File) (*starterFolder, error) {
 		}
 	}
 	if len(different) > 0 {
-		got.Warnings = append(got.Warnings, "the starter may not run, because these existing files differ from its own: "+
+		got.Warnings = append(got.Warnings, "the starter may not run, because these existing files differ from the starter's: "+
 			strings.Join(different, " ")+"; to compare them, write the starter to a new folder")
 	}
 	if others := otherGoFiles(dir); slices.Contains(got.Written, "node.go") && len(others) > 0 {
 		got.Warnings = append(got.Warnings, "node.go is a main package, and may not build together with "+
-			strings.Join(others, " ")+"; give it a folder of its own")
+			strings.Join(others, " ")+"; move it to a separate folder")
 	}
 	return got, nil
 }

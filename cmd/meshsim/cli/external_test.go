@@ -38,9 +38,9 @@ func TestExternalNew(t *testing.T) {
 	write(t, "file", "")
 	for line, want := range map[string]string{
 		"file":                         "file",
-		"x --lang cobol":               "--lang cobol: is not known; allowed: python go",
-		"x --example nothing":          "--example nothing: is not known; allowed: datagrams echo frames gossip latecomer",
-		"x --lang go --example gossip": "--example gossip: is in python, not in go",
+		"x --lang cobol":               "--lang cobol: unknown language; allowed: python go",
+		"x --example nothing":          "--example nothing: unknown example; allowed: datagrams echo frames gossip latecomer",
+		"x --lang go --example gossip": "--example gossip: available only in python, not in go",
 		"":                             "usage: meshsim external new DIR",
 	} {
 		got := meshsim(append([]string{"external", "new"}, strings.Fields(line)...)...)
@@ -68,7 +68,7 @@ func TestExternalNewOverwritesNothing(t *testing.T) {
 	}
 	got = meshsim("external", "new", ".", "-q")
 	assert.Zero(t, got.status)
-	assert.Contains(t, got.stderr, "differ from its own: node.py meshws.py;")
+	assert.Contains(t, got.stderr, "differ from the starter's: node.py meshws.py;")
 	assert.Equal(t, "mine", read(t, "node.py"))
 	assert.NoFileExists(t, "elsewhere")
 
@@ -92,7 +92,7 @@ func TestExternalCheck(t *testing.T) {
 		status             int
 		want               string
 	}{
-		{"all is well", "app", polite, 0, "13 of 13 hold: it can be a node"},
+		{"all is well", "app", polite, 0, "13 of 13 checks passed"},
 		{"takes duplicates", "node", polite, 1, `failed  refuses a message that it has seen`},
 		{"prints", "app", `$| = 1; <STDIN>; print "hello\n"; ` + polite, 1, "answered hello; allowed: one JSON object in a line"},
 		{"ends", "app", `<STDIN>; print STDERR "oh no\n"; exit 3`, 1, "ended without an answer (exit status 3); its last words:\n        oh no"},

@@ -99,7 +99,7 @@ func scenariosIn(folder string) ([]string, error) {
 		}
 	}
 	if len(names) == 0 {
-		return nil, &fileError{folder, errors.New("there is no scenario (*.toml) in this folder")}
+		return nil, &fileError{folder, errors.New("this folder contains no scenarios (*.toml)")}
 	}
 	return names, nil
 }
@@ -125,7 +125,7 @@ func someScenarios(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return nil
 	}
-	return fmt.Errorf("%s: no argument given; usage: %s", cmd.CommandPath(), cmd.UseLine())
+	return fmt.Errorf("%s: no arguments given; usage: %s", cmd.CommandPath(), cmd.UseLine())
 }
 
 // completeSeveral completes the names of scenarios after any number of others.

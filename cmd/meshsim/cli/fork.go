@@ -14,25 +14,26 @@ func (a *app) forkCommand() *cobra.Command {
 	var at time.Duration
 	cmd := &cobra.Command{
 		Use:   "fork SCENARIO --at TIME --set KEY=VALUE",
-		Short: "Change a run from some time on, and see what becomes different",
-		Long: `Run a scenario twice: as it is, and with the values of --set from --at on. Up to then,
-both runs are the same, event by event.
+		Short: "Change a setting in mid-run and compare the outcomes",
+		Long: `Run a scenario twice and compare the runs. The first is unchanged, and the second
+applies --set at the time --at. Until then, both runs have identical events.
 
-Any value of a link can change, as in --set link.loss=5%. Faults, adversaries, actions and
-traffic can change as far as they come later, as in --set fault[0].until=20s.`,
+You can change any link parameter, as in --set link.loss=5%. You can change faults,
+adversaries, actions and traffic if the change only affects times after --at, as in
+--set fault[0].until=20s.`,
 		Example: "  meshsim fork three-nodes --at 5s --set link.loss=20%\n  meshsim fork my.toml --at 10s --set 'fault[0].until=12s' --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.fork(args[0], at) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().Var((*timeFlag)(&at), "at", "`TIME` of the change, such as 1.5s")
+	cmd.Flags().Var((*timeFlag)(&at), "at", "apply the change at `TIME`, such as 1.5s")
 	return cmd
 }
 
 func (a *app) fork(name string, at time.Duration) error {
 	set := a.set
 	if len(set) == 0 {
-		return errors.New("fork needs --set KEY=VALUE: what is different from --at on")
+		return errors.New("fork needs --set KEY=VALUE, the change to apply at --at")
 	}
 	a.set = nil // not from the beginning
 	s, err := a.load(name)
@@ -55,15 +56,15 @@ func (a *app) fork(name string, at time.Duration) error {
 
 func (p *printer) forked(f *rerun.Forked) {
 	if f.FirstDifference == nil {
-		p.line("%s: the change takes effect at %v, and changes no event up to the end.", p.paint("same"), time.Duration(f.CouldDiffer))
+		p.line("%s: the change takes effect at %v, but no event differs.", p.paint("same"), time.Duration(f.CouldDiffer))
 	} else {
-		p.line("%s from %v on; the change takes effect at %v.", p.paint("different"), time.Duration(f.SameUntil), time.Duration(f.CouldDiffer))
+		p.line("%s from %v onwards; the change takes effect at %v.", p.paint("different"), time.Duration(f.SameUntil), time.Duration(f.CouldDiffer))
 		p.difference(f.FirstDifference)
 	}
 	for i, row := range changedRows(f.A, f.B) {
 		if i == 0 {
 			p.line("")
-			p.row("", "%-24s %s", "as it was", "with the change")
+			p.row("", "%-24s %s", "original", "changed")
 		}
 		p.row(row[0], "%-24s %s", row[1], row[2])
 	}
@@ -80,13 +81,13 @@ func changedRows(a, b *scenarios.Result) [][3]string {
 	add("verdict", a.Verdict, b.Verdict)
 	for i := range min(len(a.Expectations), len(b.Expectations)) {
 		if x, y := &a.Expectations[i], &b.Expectations[i]; x.Verdict != y.Verdict {
-			add("expected", x.Verdict, y.Verdict+": "+y.Name)
+			add("expectation", x.Verdict, y.Verdict+": "+y.Name)
 		}
 	}
 	x, y := &a.Metrics, &b.Metrics
 	add("delivered", count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
 	add("latency", short(x.Traffic.LatencyNS.Mean).String()+" mean", short(y.Traffic.LatencyNS.Mean).String()+" mean")
-	add("dropped", count(x.Copies.Dropped)+" copies", count(y.Copies.Dropped)+" copies")
+	add("dropped", count(x.Copies.Dropped)+" packets", count(y.Copies.Dropped)+" packets")
 	add("links", count(x.Links.Transmissions)+" transmissions", count(y.Links.Transmissions)+" transmissions")
 	add("sessions", plural(x.Sessions.Retransmits, "retransmit"), plural(y.Sessions.Retransmits, "retransmit"))
 	add("trust", plural(x.Trust.Transitions, "transition"), plural(y.Trust.Transitions, "transition"))

@@ -49,7 +49,7 @@ func TestForkKeepsThePast(t *testing.T) {
 
 func TestForkTellsAChangeWithoutEvents(t *testing.T) {
 	got := meshsimReading(parted+expecting("at_end", "traffic.lost < 3"), "fork", "-", "--at", "3s", "--set", `expect[0].at_end="traffic.lost < 9"`)
-	assert.Regexp(t, `changes no event(?s:.*)verdict +failed +passed`, got.stdout, got.stderr)
+	assert.Regexp(t, `no event differs(?s:.*)verdict +failed +passed`, got.stdout, got.stderr)
 }
 
 func TestForkAgreesWithTheSummary(t *testing.T) {

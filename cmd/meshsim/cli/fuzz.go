@@ -29,28 +29,28 @@ func (a *app) fuzzCommand() *cobra.Command {
 	var cmd *cobra.Command
 	cmd = &cobra.Command{
 		Use:   "fuzz [SCENARIO]",
-		Short: "Run many seeds, of a scenario or of random ones, and shrink what fails",
-		Long: `Run many seeds, and shrink what fails.
+		Short: "Search many seeds or random scenarios for failures",
+		Long: `Run many seeds to look for failures, and shrink each kind of failure found.
 
-Without SCENARIO, each seed draws a whole random scenario: topology, links, nodes,
-routing, traffic and faults, with some features turned off entirely. Each run is judged
-by rules that hold for every scenario, such as:
+Without SCENARIO, fuzz generates a random scenario for each seed: topology, links,
+nodes, routing, traffic and faults, with a random subset of features disabled. With
+SCENARIO, it runs that scenario with consecutive seeds, starting at --seed, and also
+checks its expectations.
+
+Every run is checked by oracles, which are rules that hold for any scenario:
 
 - all built-in invariants hold
-- the same seed gives the same digest, now and then also in a new process
-- without one message, only what it could have reached differs
-- nothing crosses links that are down, and nodes that are down do nothing
-- a flood over clean links sends 2E − n + 1 copies
-- once the faults are over, messages reach every node within the hop limit
+- the same seed produces the same digest (some runs are repeated in a new process)
+- removing a message changes only events that it could have caused
+- no packet crosses a link that is down, and nodes that are down do nothing
+- a flood over clean links sends 2E − n + 1 packets, for E links and n nodes
+- after all faults end, messages reach every node within the hop limit
 
-With SCENARIO, it runs with many seeds, from --seed on, and its expectations count too.
+docs/reference/oracles.md has the full list. For each kind of failure, fuzz writes a
+failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
-Each kind of failure is written to a file NAME-SEED.fail.toml. After Ctrl-C, finished
-runs are still reported.
-
-Exit status: 0 nothing failed, 1 some run failed, 4 in ` + fmt.Sprint(campaign.EnoughRuns) + ` runs or more,
-something that can occur (a kind of event, a reason of drops, a key) never did, 130
-interrupted.`,
+Exit status: 0 no run failed; 1 a run failed; 4 coverage gap: an event kind, drop reason
+or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios; 130 interrupted.`,
 		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz --runs 8000 --shard 0/8",
 		Args:    argCount(0, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -64,11 +64,11 @@ interrupted.`,
 	}
 	a.registerExec(cmd)
 	f.register(cmd)
-	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; with only --time, as many as it allows")
-	cmd.Flags().Var((*timeFlag)(&f.time), "time", "start no run after this time, such as 90s or 10m")
+	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; unlimited if only --time is given")
+	cmd.Flags().Var((*timeFlag)(&f.time), "time", "stop starting runs after this wall-clock time, such as 90s or 10m")
 	registerWorkers(cmd, &f.workers)
 	cmd.Flags().IntVar(&f.attempts, "attempts", 200, "make at most `N` attempts to shrink a failure")
-	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "start no run after a failure")
+	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "stop after the first failure")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write NAME-SEED.fail.toml to `DIR`, which is created if needed")
 	return cmd
 }
@@ -79,10 +79,10 @@ func (f *fuzzFlags) check() error {
 		errs = append(errs, fmt.Errorf("--attempts %d: must be at least 1", f.attempts))
 	}
 	if f.time < 0 {
-		errs = append(errs, fmt.Errorf("--time %v: must be above 0", f.time))
+		errs = append(errs, fmt.Errorf("--time %v: must be positive", f.time))
 	}
 	if info, err := os.Stat(f.out); err == nil && !info.IsDir() {
-		errs = append(errs, fmt.Errorf("--out %s: is not a folder", f.out))
+		errs = append(errs, fmt.Errorf("--out %s: not a folder", f.out))
 	}
 	return errors.Join(errs...)
 }
@@ -100,7 +100,7 @@ func (a *app) campaign(name string, f fuzzFlags) (*campaign.Campaign, error) {
 		return c, nil
 	}
 	if len(a.set) > 0 {
-		return nil, errors.New("--set needs a SCENARIO: random scenarios can't be overridden")
+		return nil, errors.New("--set needs a SCENARIO, because generated scenarios can't be overridden")
 	}
 	seed := a.seed
 	if seed == "" {
@@ -204,19 +204,17 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	case s == nil && r.Gaps():
 		word = "vacuous"
 	}
-	p.line("fuzz: %s  (%d runs from seed %d on, %d failed, %.1f a second)", p.paint(word), r.Runs, r.Seed, r.Failed, r.PerSecond)
+	p.line("fuzz: %s  (%s starting at seed %d, %s failed, %.1f runs/s)", p.paint(word), plural(int64(r.Runs), "run"), r.Seed, count(int64(r.Failed)), r.PerSecond)
 	for _, f := range r.Signatures {
-		detail, _, _ := strings.Cut(f.Detail, "\n")
-		detail = strings.TrimSuffix(detail, "; its last words:") // the title has them
-		p.line("  %s: %d times, first with seed %d", f.Title(), f.Count, f.Seeds[0])
+		p.line("  %s: %s, first with seed %d", f.Title(), plural(int64(f.Count), "run"), f.Seeds[0])
 		if !a.quiet {
-			p.line("    %s", detail)
+			p.line("    %s", firstSentence(f.Detail))
 		}
 		if f.File != "" {
-			p.line("    left %s; again: %s fuzz %s --runs 1%s", f.File, a.program, shellQuote(f.File), execFor(s, f.File))
+			p.line("    wrote %s; to reproduce: %s fuzz %s --runs 1%s", f.File, a.program, shellQuote(f.File), execFor(s, f.File))
 		}
 		if f.Compared != "" {
-			p.line("    left %s, with which it was compared", f.Compared)
+			p.line("    wrote %s, the run that the oracle compared it with", f.Compared)
 		}
 	}
 	if s == nil {
@@ -229,21 +227,31 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 // everything.
 func (a *app) reportCoverage(p *printer, r *campaign.Report) {
 	c := &r.Coverage
-	p.line("  coverage: %d seen, %d never", len(c.Seen), len(c.Never))
+	p.line("  coverage: %d features exercised, %d not exercised", len(c.Seen), len(c.Never))
 	if a.quiet {
 		return
 	}
 	if a.verbose || r.Gaps() {
 		for _, what := range c.Never {
-			p.line("    never %s", what)
+			p.line("    not exercised: %s", what)
 		}
 	}
 	for _, what := range c.Strange {
-		p.line("    %s occurred, but is listed as impossible", what)
+		p.line("    %s occurred, but is listed as unreachable", what)
 	}
 	if a.verbose {
 		for _, what := range sortedKeys(c.Seen) {
 			p.line("    %6d runs  %s", c.Seen[what], what)
 		}
 	}
+}
+
+// firstSentence returns the first line of a failure's description, without a last clause that
+// only introduces the following lines, such as the stderr of a program.
+func firstSentence(detail string) string {
+	line, _, more := strings.Cut(detail, "\n")
+	if i := strings.LastIndex(line, "; "); i >= 0 && more && strings.HasSuffix(line, ":") {
+		return line[:i]
+	}
+	return line
 }

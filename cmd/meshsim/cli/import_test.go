@@ -42,7 +42,7 @@ func TestNameOfNewScenario(t *testing.T) {
 	require.NoError(t, os.WriteFile("square.gv", []byte(square), 0o666))
 	require.NoError(t, os.WriteFile("taken.toml", []byte("mine"), 0o666))
 	for line, want := range map[string]string{
-		"scenario import none.gv --out taken.toml":   "taken.toml exists already; it is left as it is\n",
+		"scenario import none.gv --out taken.toml":   "taken.toml already exists and was not overwritten\n",
 		"scenario import square.gv --out n.svg":      "--out n.svg: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.svg\n",
 		"scenario import square.gv -o n.GV":          "--out n.GV: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.GV\n",
 		"scenario import - --format dot --out n.dot": "n.dot: a scenario is TOML; allowed: a name such as village.toml\n",
@@ -70,8 +70,8 @@ func TestImportOfBadInput(t *testing.T) {
 		"scenario import none.gml":           "none.gml: there is no such file\n",
 		"scenario import x.doc":              "x.doc: there is no such file\n",
 		"scenario import x.txt --format gml": "x.txt:1: has no graph; allowed: graph [ node [ id 0 ] … ]\n",
-		"scenario import none --format gml":  "none: there is no such file\n",
-		"scenario import . --format gml":     ".: is a directory; a file is needed\n",
+		"scenario import none --format gml":  "none: no such file\n",
+		"scenario import . --format gml":     ".: must be a file, not a folder\n",
 		"scenario import x.txt --format doc": "x.txt: \"doc\" is no format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log (did you mean \"dot\"?)\n",
 		"scenario import -":                  "import -: --format is missing; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log\n",
 		"scenario import - --format json":    "<stdin>:1: is empty; allowed: a network with at least one node\n",

@@ -49,7 +49,7 @@ type junitCase struct {
 
 // The test cases that stand for a whole scenario.
 const (
-	usableCase   = "the scenario can be used"
+	usableCase   = "the scenario is valid"
 	finishedCase = "the command finishes"
 )
 

@@ -86,6 +86,6 @@ func (l lost) Next(v mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID
 func TestCrashOfOwnNodes(t *testing.T) {
 	got := ownWith(lost{crash: true}, "run", "detour", "--no-file")
 	assert.Equal(t, exitInternal, got.status)
-	assert.Contains(t, got.stderr, "\nIts nodes run Go code (policy cli.lost), where the bug probably is.")
+	assert.Contains(t, got.stderr, "\nThe bug is probably in the custom Go nodes (policy cli.lost).")
 	assert.Contains(t, ownWith(lost{}, "run", "detour", "--no-file").stderr, "n0 sends to n0, to which it has no link")
 }

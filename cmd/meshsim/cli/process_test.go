@@ -130,7 +130,7 @@ func TestKilledRunLeavesItsPartialTrace(t *testing.T) {
 	assert.NoFileExists(t, "t.jsonl")
 	got := meshsim("replay", "t.jsonl")
 	assert.Equal(t, 2, got.status)
-	assert.Contains(t, got.stderr, "a run that was killed left t.jsonl.partial")
+	assert.Contains(t, got.stderr, "t.jsonl.partial exists, probably from a run that was killed")
 	for _, args := range [][]string{{"replay", "t.jsonl.partial"}, {"diff", "t.jsonl.partial", "t.jsonl.partial"}} {
 		got := meshsim(args...)
 		assert.Equal(t, 0, got.status, args)
@@ -240,7 +240,7 @@ func TestCheckFindsWhatIsNotDeterministic(t *testing.T) {
 
 func TestCheckOfAProcessThatDies(t *testing.T) {
 	_, err := checking(t, `echo it broke >&2; exit 7`).check()
-	assert.ErrorContains(t, err, "new process, GOMAXPROCS=1: gave no result: exit status 7: it broke")
+	assert.ErrorContains(t, err, "new process, GOMAXPROCS=1: produced no result: exit status 7: it broke")
 }
 
 func TestSignalsEndAProcessOnce(t *testing.T) {

@@ -67,9 +67,9 @@ func (p *progressLine) runs(done, total, failed int, share float64) {
 func (p *progressLine) rate(done int) string {
 	rate := float64(done) / max(time.Since(p.started).Seconds(), 1e-3)
 	if rate < 1 {
-		return fmt.Sprintf("%.2g a second", rate)
+		return fmt.Sprintf("%.2g/s", rate)
 	}
-	return fmt.Sprintf("%.1f a second", rate)
+	return fmt.Sprintf("%.1f/s", rate)
 }
 
 // left describes the share that is done and the time that the rest will take; "" if

@@ -13,7 +13,7 @@ func TestProgress(t *testing.T) {
 		var b strings.Builder
 		p := &progressLine{w: &b, plain: plain, label: "sweep", started: time.Now().Add(-time.Minute)}
 		p.runs(50, 100, 3, 0) // 49 were done before
-		for _, part := range []string{"sweep  50 %, 50m", "left, 50 of 100 runs, 0.01", "a second, 3 failed"} {
+		for _, part := range []string{"sweep  50 %, 50m", "left, 50 of 100 runs, 0.01", "/s, 3 failed"} {
 			assert.Contains(t, b.String(), part)
 		}
 		p.runs(51, 100, 3, 0)

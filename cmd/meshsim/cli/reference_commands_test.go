@@ -18,15 +18,15 @@ func commandPage(t *testing.T) string {
 	root.InitDefaultCompletionCmd()
 	p := newPage(t, "Command line", "SCENARIO is a TOML file, `-` for stdin, or the name of a [built-in](../../scenarios/library/README.md). FILE may be `-` for stdin or stdout.")
 
-	p.table("command", "what it does")
+	p.table("command", "description")
 	visit(root, func(c *cobra.Command) {
 		p.row("["+code(use(c))+"](#"+anchor(c)+")", c.Short)
 	})
-	p.text("\n## Flags of every command")
+	p.text("\n## Global flags")
 	p.flags(root.PersistentFlags())
-	p.text("\n`--help`, or `-h`, explains a command.")
+	p.text("\n`--help` or `-h` prints the help for a command.")
 	p.environment()
-	p.text("\n## Exit status\n\nIf several apply, the first in this order is returned: %s.", severityOrder())
+	p.text("\n## Exit status\n\nIf several statuses apply, meshsim returns the first in this order: %s.", severityOrder())
 	p.table("status", "meaning")
 	ascending := slices.Clone(statuses)
 	slices.SortFunc(ascending, func(a, b exitMeaning) int { return a.status - b.status })
@@ -40,8 +40,8 @@ func commandPage(t *testing.T) string {
 func (p *page) environment() {
 	p.text("\n## Environment variables")
 	p.table("variable", "meaning")
-	p.row("`MESHSIM_NAME`", "value of the flag `--name` of any command, if it is not given: `MESHSIM_SEED=7`, `MESHSIM_TRACE_LEVEL=summary`, `MESHSIM_JSON=true`. `--set seed=N` wins over `MESHSIM_SEED`")
-	p.row("`NO_COLOR`", "if not empty, output has no colour; neither has it with `TERM=dumb`, nor when it is not a terminal")
+	p.row("`MESHSIM_NAME`", "sets the flag `--name` of any command, unless the command line sets it: `MESHSIM_SEED=7`, `MESHSIM_TRACE_LEVEL=summary`, `MESHSIM_JSON=true`. `--set seed=N` overrides `MESHSIM_SEED`")
+	p.row("`NO_COLOR`", "disables colour if not empty. Colour is also disabled if `TERM=dumb` or the output is not a terminal")
 }
 
 // severityOrder lists the exit statuses, most serious first.
@@ -87,7 +87,7 @@ func (p *page) command(c *cobra.Command) {
 		for _, shell := range c.Commands() {
 			shells = append(shells, shell.Name())
 		}
-		p.text("\nPrint a script that completes commands, flags and names of scenarios in a SHELL: %s. `meshsim completion SHELL --help` says how to load it.", code(shells...))
+		p.text("\nPrint a completion script for commands, flags and scenario names. SHELL is one of %s. `meshsim completion SHELL --help` explains how to load the script.", code(shells...))
 		return
 	}
 	about := c.Long

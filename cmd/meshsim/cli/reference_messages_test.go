@@ -13,9 +13,9 @@ import (
 )
 
 func messagePage(t *testing.T) string {
-	p := newPage(t, "Message types", "The `type` of an envelope. These belong to [protocols](../protocols.md); a node that does not speak the protocol refuses them as `unknown_type`. "+
-		"All other types belong to applications. What payloads contain is in the [JSON Schemas](../../mesh/schema).")
-	p.table("type", "protocol", "sent by", "what it does")
+	p := newPage(t, "Message types", "These values of an envelope's `type` belong to the built-in [protocols](../protocols.md). A node that does not run the protocol drops them as `unknown_type`. "+
+		"All other types belong to applications. The [JSON Schemas](../../mesh/schema) define the payloads.")
+	p.table("type", "protocol", "sent by", "purpose")
 	for _, m := range mesh.MessageTypes() {
 		sender := "nodes"
 		if m.Request {

@@ -11,14 +11,14 @@ import (
 // oraclePage lists what `fuzz` asks of each run, and which rules of the protocols that is
 // about.
 func oraclePage(t *testing.T) string {
-	p := newPage(t, "Oracles", "What `meshsim fuzz` asks of each run besides the [invariants](invariants.md).")
+	p := newPage(t, "Oracles", "An oracle is a rule that holds for any scenario. `meshsim fuzz` checks each run against these oracles as well as the [invariants](invariants.md). A clean link has no loss, corruption, MTU or bandwidth limit.")
 	for _, group := range []struct {
 		judges       campaign.Judged
 		title, about string
 	}{
-		{campaign.AnyNodes, "Any nodes", "These need no knowledge of what nodes say to each other."},
-		{campaign.OwnNodes, "Nodes of your own", "Likewise, and asked only of scenarios with nodes that are not built in: others are judged more exactly."},
-		{campaign.BuiltInNodes, "Built-in nodes", "These know the [protocols](../protocols.md)."},
+		{campaign.AnyNodes, "Any nodes", "These oracles apply to any protocol."},
+		{campaign.OwnNodes, "Custom nodes", "These oracles also apply to any protocol, but run only if the scenario has custom nodes. Built-in nodes get the stricter checks below."},
+		{campaign.BuiltInNodes, "Built-in nodes", "These oracles check the built-in [protocols](../protocols.md)."},
 	} {
 		p.text("\n## %s\n\n%s", group.title, group.about)
 		p.table("oracle", "rule")

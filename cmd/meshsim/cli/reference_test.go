@@ -56,7 +56,7 @@ func TestReference(t *testing.T) {
 
 // networkPage lists what the readers of network files know.
 func networkPage(t *testing.T) string {
-	p := newPage(t, "Network files", "What meshsim reads in files of networks. [Networks from files](../networks.md) says how to use them. Names of columns, keys and attributes are read in any letter case, with blanks, `_` and `-` or without; a unit may follow: `latency_ms`, `Delay (s)`, `loss %`. `source_` or `target_` before a name gives the direction from that end.")
+	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Networks from files](../networks.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that end.")
 	for _, topic := range netfile.Reference() {
 		p.text("\n## %s", topic.Title)
 		if topic.About != "" {
@@ -122,20 +122,20 @@ func code(words ...string) string {
 
 // eventKeys are the keys of every event in a trace.
 var eventKeys = [][3]string{
-	{"t", "integer", "virtual time, ns"},
-	{"seq", "integer", "number of the event in the run, from 1; 0 for what is not part of the digest"},
-	{"cause", "integer", "`seq` of the event that triggered it; 0: none"},
-	{"because", "array of integers", "`seq` of further events without which it would not have happened, such as a fault"},
-	{"event_type", "string", "kind of event, see below"},
-	{"node", "node", "where it happened; `\"\"`: the whole mesh"},
-	{"peer", "node", "the other node concerned; `\"\"`: none"},
-	{"occurred_at", "string", "date and time, by `epoch` of the scenario"},
-	{"payload", "object", "fields that depend on the kind, see below"},
+	{"t", "integer", "virtual time in nanoseconds"},
+	{"seq", "integer", "sequence number in the run, starting at 1; 0 if the event is not part of the digest"},
+	{"cause", "integer", "`seq` of the event that triggered this one, or 0"},
+	{"because", "array of integers", "`seq` of other events that this one depends on, such as a fault"},
+	{"event_type", "string", "the event's [kind](#kinds)"},
+	{"node", "node", "the node where the event happened; empty if it affects the whole mesh"},
+	{"peer", "node", "the other node involved; empty if there is none"},
+	{"occurred_at", "string", "date and time: the scenario's `epoch` plus `t`"},
+	{"payload", "object", "[fields](#payload-fields) that depend on the kind"},
 }
 
 func eventPage(t *testing.T) string {
-	p := newPage(t, "Events", "What `meshsim run SCENARIO --trace FILE` writes: one event per line, as JSON. The lines around them are described in [trace files](../determinism.md#trace-files). "+
-		"A node is written as its id.")
+	p := newPage(t, "Events", "`meshsim run SCENARIO --trace FILE` writes one JSON event per line. [Trace files](../determinism.md#trace-files) describes the other lines of a trace. "+
+		"Nodes are identified by their ids.")
 	var line map[string]any
 	require.NoError(t, json.Unmarshal(trace.NewLines(nil, time.Time{}).Append(nil, &trace.Event{Kind: trace.NodeUp, Node: -1, Peer: -1}), &line))
 	p.table("key", "type", "meaning")
@@ -151,7 +151,7 @@ func eventPage(t *testing.T) string {
 			common = slices.DeleteFunc(common, func(f trace.Field) bool { return !slices.Contains(k.Fields(), f) })
 		}
 	}
-	p.text("\n## Kinds\n\nThe level is the lowest `--trace-level` that contains the event: `summary`, `protocol` or `all`. Every `envelope_…` event also has %s.", code(names(common)...))
+	p.text("\n## Kinds\n\nThe level is the lowest `--trace-level` that includes the event: `summary`, `protocol` or `all`. Every `envelope_…` event also has %s.", code(names(common)...))
 	p.table("kind", "level", "payload", "meaning")
 	for _, k := range trace.Kinds() {
 		own := k.Fields()
@@ -161,8 +161,8 @@ func eventPage(t *testing.T) string {
 		p.row(code(k.String()), k.Level().String(), code(names(own)...), k.Doc())
 	}
 	p.fields()
-	p.text("\n## Drop reasons\n\nThe `reason` of `envelope_dropped`. The metric `drops.REASON` counts them.")
-	p.table("reason", "why the copy ended")
+	p.text("\n## Drop reasons\n\nThese are the values of `reason` in an `envelope_dropped` event. The metric `drops.REASON` counts the drops for each.")
+	p.table("reason", "why the packet was dropped")
 	for _, r := range trace.Reasons() {
 		p.row(code(r.String()), r.Doc())
 	}
@@ -179,7 +179,7 @@ func names(fields []trace.Field) []string {
 
 // fields describes the payload fields of all kinds.
 func (p *page) fields() {
-	p.text("\n## Payload fields\n\nA field marked * is left out where it does not apply.")
+	p.text("\n## Payload fields\n\nA field marked * is omitted where it does not apply.")
 	p.table("field", "type", "meaning")
 	types := map[trace.FieldType]string{
 		trace.IntegerField: "integer", trace.BooleanField: "boolean", trace.TextField: "string", trace.NodeField: "node", trace.NodeListField: "array of nodes", trace.JSONField: "any JSON",
@@ -205,13 +205,13 @@ func (p *page) fields() {
 }
 
 func metricPage(t *testing.T) string {
-	p := newPage(t, "Metrics", "Names for `[[expect]]` in a scenario. `meshsim run --json` has the same numbers under `metrics`: `traffic.sent` is `.metrics.traffic.sent`.\n\n"+
-		"Names that end in `_ns` are times in nanoseconds; in expectations they compare with texts such as `'40ms'`, and ratios with `'1%'`. "+
-		"A mean, ratio or percentile of nothing is 0 in the result, and makes an expectation vacuous.")
+	p := newPage(t, "Metrics", "Use these names in a scenario's `[[expect]]` tables. `meshsim run --json` reports the same values under `metrics`, so `traffic.sent` is `.metrics.traffic.sent`.\n\n"+
+		"Metrics that end in `_ns` are in nanoseconds. In an expectation, you can compare them with strings such as `'40ms'`, and ratios with strings such as `'1%'`. "+
+		"A mean, ratio or percentile with no samples is reported as 0, and makes an expectation vacuous.")
 	p.summary("", reflect.TypeFor[trace.Summary]())
 	p.summary("latency", reflect.TypeFor[trace.LatencySummary]())
 	p.summary("link", reflect.TypeFor[trace.LinkDetail]())
-	p.text("\n## Other names in expectations\n\nKeys of the scenario, such as `routing.max_hops`; `nodes` and `honest`, the lists of all and of all honest nodes, for `all(nodes, …)` and `any(honest, …)`; and:")
+	p.text("\n## Other names in expectations\n\nExpectations can also use scenario keys such as `routing.max_hops`, and the names below. `nodes` lists all nodes and `honest` lists the honest ones, as in `all(nodes, …)` and `any(honest, …)`.")
 	p.table("name", "value", "meaning")
 	for _, n := range expect.Names() {
 		p.row(code(n.Name), n.Value, n.Doc)
@@ -227,7 +227,7 @@ func (p *page) summary(path string, of reflect.Type) {
 	}
 	switch {
 	case path == "drops":
-		p.text("\nNames: `drops.REASON`, with a [reason](events.md#drop-reasons) such as `drops.loss`.")
+		p.text("\nThere is one metric `drops.REASON` for each [drop reason](events.md#drop-reasons), such as `drops.loss`.")
 		return
 	case path == "programs":
 		return
@@ -284,17 +284,17 @@ func TestMetricsCanBeExpected(t *testing.T) {
 }
 
 func languagePage(t *testing.T) string {
-	p := newPage(t, "The language of expectations", "What an `[[expect]]` of a scenario can say; `meshsim help language` prints the same. [Metrics](metrics.md) explains the numbers at length.")
+	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. `meshsim help language` prints the same text. [Metrics](metrics.md) defines each metric.")
 	for _, s := range expect.Language() {
 		p.text("\n## %s", s.Title)
 		if s.Text != "" {
 			p.text("\n%s", s.Text)
 		}
 		if len(s.Rows) > 0 {
-			p.table("written as", "meaning")
+			p.table("syntax", "meaning")
 		}
 		for _, row := range s.Rows {
-			p.row(code(row[0]), cmp.Or(row[1], "as they say"))
+			p.row(code(row[0]), cmp.Or(row[1], "the usual meaning"))
 		}
 	}
 	return p.String()
@@ -360,8 +360,8 @@ until = "12s"
 }
 
 func invariantPage(t *testing.T) string {
-	p := newPage(t, "Invariants", "Every run is checked for these without being asked. A run that breaks one has failed, whatever its expectations say; the result names the first violation, and `meshsim explain` says how it came about.")
-	p.table("invariant", "checked if", "what it guarantees")
+	p := newPage(t, "Invariants", "meshsim checks these invariants automatically. A run that violates one fails, even if all its expectations pass. The result names the first violation, and `meshsim explain` shows its causes.")
+	p.table("invariant", "checked if", "guarantee")
 	for _, i := range trace.InvariantDocs {
 		p.row(code(i.Name), i.Watched, i.Guarantees)
 	}
@@ -378,7 +378,7 @@ func libraryPage(t *testing.T) string {
 	end := strings.Index(rest, "\n## ")
 	require.Positive(t, end)
 	p := &page{T: t}
-	p.table("group", "about", "scenarios")
+	p.table("group", "subject", "scenarios")
 	for _, g := range library.Groups {
 		p.row(g.Name, g.About, code(g.Scenarios...))
 	}

@@ -19,16 +19,16 @@ import (
 func (a *app) replayCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "replay FILE",
-		Short: "Run what a trace or a .fail.toml records again, and compare",
-		Long: `Run what a trace or a .fail.toml records again, and print "same" or the first different
-event. FILE contains the scenario and its data files, so nothing else is needed.
+		Short: "Repeat a recorded run and check that it is identical",
+		Long: `Repeat the run recorded in a trace or failure file (.fail.toml), and print "same" or the
+first event that differs. FILE includes the scenario and its data files, so no other
+file is needed.
 
-Checkpoints and the end line are compared too, so a trace with few events still shows
-whether it is the same run. A trace that was cut off is compared as far as it goes,
-with a warning.
+Checkpoints and the end line are compared too, so even a filtered trace shows whether
+the run is the same. A truncated trace is compared up to its last event, with a warning.
 
-Exit status: 0 same, 3 different, whatever the verdict of the scenario; 2 a file of
-another engine version, or a trace without events.`,
+Exit status: 0 same, 3 different, whatever the scenario's verdict; 2 the file is from
+another engine version, or the trace has no events.`,
 		Example: "  meshsim replay run.jsonl.zst\n  meshsim replay starter-1.fail.toml --json",
 		Args:    argCount(1, 1),
 		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0]) },
@@ -107,16 +107,16 @@ func (a *app) openFile(path string) (f io.ReadCloser, name string, err error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		hint := ""
 		if _, err := os.Stat(path + ".partial"); err == nil {
-			hint = fmt.Sprintf("; a run that was killed left %s.partial", path)
+			hint = fmt.Sprintf("; %s.partial exists, probably from a run that was killed", path)
 		}
-		return nil, path, &fileError{path, errors.New("there is no such file" + hint)}
+		return nil, path, &fileError{path, errors.New("no such file" + hint)}
 	}
 	if err != nil {
 		return nil, path, err
 	}
 	if info, err := file.Stat(); err == nil && info.IsDir() {
 		file.Close()
-		return nil, path, &fileError{path, errors.New("is a directory; a file is needed")}
+		return nil, path, &fileError{path, errors.New("must be a file, not a folder")}
 	}
 	return file, path, nil
 }

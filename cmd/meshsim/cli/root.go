@@ -49,34 +49,42 @@ func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "meshsim",
 		Short: "A deterministic simulator for trust-aware mesh networks",
-		Long: `meshsim runs protocol nodes on a virtual clock over a simulated network, checks the
-expectations of a scenario, and reproduces every failure exactly: the same scenario,
-seed and engine version always give the same run.
+		Long: `meshsim simulates a mesh network on a virtual clock and checks the expectations
+of a scenario. The same scenario, seed and engine version always produce the same
+run, so every failure can be reproduced.
 
-Every flag can also be set in the environment: --some-flag as MESHSIM_SOME_FLAG. The
+There are three ways to run many seeds:
+  run --seeds  measures one scenario: its pass rate and the spread of each metric
+  sweep        compares settings, with confidence intervals, tables and charts
+  fuzz         looks for bugs with extra checks, and shrinks the failures it finds
+
+Every flag has an environment variable: MESHSIM_SOME_FLAG sets --some-flag. The
 command line takes precedence.
 
-Exit status: 0 passed · 1 an expectation or invariant failed, or diff found a
-difference · 2 bad input, wrong usage, or output that can't be written · 3 not
-deterministic · 4 vacuous: something was never put to the test · 5 internal error ·
-130 interrupted`,
-		Example: `  meshsim run abilene-partition          # a built-in scenario on a real network
-  meshsim scenario new my.toml           # a scenario of your own to start from
-  meshsim run my.toml --seed 7 --json    # the result as one JSON document`,
+Exit status:
+  0    passed
+  1    an expectation or invariant failed, or diff found a difference
+  2    bad input or usage, or the output can't be written
+  3    not deterministic
+  4    vacuous: a check was never exercised
+  5    internal error
+  130  interrupted`,
+		Example: `  meshsim run abilene-partition          # run a built-in scenario
+  meshsim scenario new my.toml           # create a starter scenario
+  meshsim run my.toml --seed 7 --json    # print the result as JSON`,
 		SilenceUsage:      true,
 		SilenceErrors:     true,
 		PersistentPreRunE: a.prepare,
 	}
 	f := root.PersistentFlags()
-	f.StringVar(&a.seed, "seed", "", "seed `N` of the run, decimal or 0x, 0 … 2⁵³−1 (default: the scenario's)")
-	f.StringArrayVar(&a.set, "set", nil, "override a key by `KEY=VALUE`, as in --set topology.nodes=20 (repeatable)")
-	f.StringArrayVar(&a.assume, "assume", nil, "read ambiguous parts of a network file by `NAME=MEANING`: "+netfile.AssumptionForms()+" (repeatable; see docs/networks.md)")
-	f.BoolVar(&a.json, "json", false, "print one JSON document on stdout, nothing else")
-	f.BoolVarP(&a.quiet, "quiet", "q", false, "print less: names and verdicts")
-	f.BoolVarP(&a.verbose, "verbose", "v", false, "print more: deliveries over time, classes, flows, links, checkpoints")
-	f.BoolVar(&a.noColor, "no-color", false, "no colour, as with NO_COLOR")
-	root.AddCommand(a.runCommand(), a.checkCommand(), a.replayCommand(), a.explainCommand(), a.fuzzCommand(), a.inspectCommand(), a.shrinkCommand(), a.blameCommand(), a.forkCommand(), a.sweepCommand(), a.topologyCommand(), a.diffCommand(), a.exportCommand(), a.reportCommand(), a.demoCommand(), a.scenarioCommand(), a.externalCommand(), a.versionCommand(), languageTopic())
-	root.SetHelpCommand(helpCommand())
+	f.StringVar(&a.seed, "seed", "", "use random seed `N`: decimal or 0x hex, 0 to 2⁵³−1 (default: the scenario's)")
+	f.StringArrayVar(&a.set, "set", nil, "override a scenario key with `KEY=VALUE`, as in --set topology.nodes=20 (repeatable)")
+	f.StringArrayVar(&a.assume, "assume", nil, "resolve an ambiguity in a network file with `NAME=MEANING`: "+netfile.AssumptionForms()+" (repeatable; see docs/networks.md)")
+	f.BoolVar(&a.json, "json", false, "print only a JSON document to stdout")
+	f.BoolVarP(&a.quiet, "quiet", "q", false, "print only names and verdicts")
+	f.BoolVarP(&a.verbose, "verbose", "v", false, "print details: deliveries over time, classes, flows, links, checkpoints")
+	f.BoolVar(&a.noColor, "no-color", false, "disable colour, like NO_COLOR")
+	a.addCommands(root)
 	root.SetFlagErrorFunc(flagError)
 	a.requireSubcommand(root)
 	help := root.RunE
@@ -134,7 +142,7 @@ func (a *app) refuseOverrides(verb string) error {
 	if a.seed == "" && len(a.set) == 0 && len(a.assume) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s repeats what the file records: --seed, --set and --assume can't be used", verb)
+	return fmt.Errorf("%s uses the recorded run, so --seed, --set and --assume can't be used", verb)
 }
 
 // watch returns options for a run that shows its progress on a terminal and that Ctrl-C

@@ -54,7 +54,7 @@ func TestSavedFailureOfAProgram(t *testing.T) {
 			got := meshsim(verb, name, "--allow-exec")
 			assert.Equal(t, exitBadInput, got.status, got.stdout)
 			assert.Contains(t, got.stderr, "--exec-dir")
-			assert.Equal(t, name != file, strings.Contains(got.stderr, `"expectation well" did not reproduce; now the run fails with "program: `), got.stderr)
+			assert.Equal(t, name != file, strings.Contains(got.stderr, `"expectation well" did not reproduce; the run now fails with "program: `), got.stderr)
 		}
 		assert.NoFileExists(t, "restarts-3.min.fail.toml")
 	}

@@ -19,8 +19,8 @@ type shardFlags struct {
 }
 
 func (f *shardFlags) register(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.shard, "shard", "", "run only part `I/N` of the runs, I from 0; I alone with --shards; auto: as the job engine says")
-	cmd.Flags().IntVar(&f.shards, "shards", 0, "the number `N` of parts, for --shard")
+	cmd.Flags().StringVar(&f.shard, "shard", "", "run only shard `I/N`, counting from 0; also I with --shards, or auto to read it from the CI or job scheduler")
+	cmd.Flags().IntVar(&f.shards, "shards", 0, "split the runs into `N` shards, for --shard")
 }
 
 // engine is a job engine that numbers the tasks of a job in variables.
@@ -44,7 +44,7 @@ var engines = []engine{
 // chosen returns the shard that the flags choose.
 func (f *shardFlags) chosen() (shard.Shard, error) {
 	if f.shard == "" && f.shards != 0 {
-		return shard.Shard{}, fmt.Errorf("--shards %d: needs --shard, which says which part to run", f.shards)
+		return shard.Shard{}, fmt.Errorf("--shards %d: needs --shard to select the shard to run", f.shards)
 	}
 	s, err := f.parse()
 	if err != nil {
@@ -65,13 +65,13 @@ func (f *shardFlags) parse() (shard.Shard, error) {
 	if strings.Contains(f.shard, "/") {
 		s, err := shard.Parse(f.shard)
 		if err == nil && s.Total != f.shards {
-			err = fmt.Errorf("--shards says %d", f.shards)
+			err = fmt.Errorf("conflicts with --shards %d", f.shards)
 		}
 		return s, err
 	}
 	index, err := strconv.Atoi(f.shard)
 	if err != nil {
-		return shard.Shard{}, errors.New("is no number, nor auto")
+		return shard.Shard{}, errors.New("must be a number, I/N or auto")
 	}
 	return shard.New(index, f.shards)
 }
@@ -86,12 +86,12 @@ func (f *shardFlags) fromEnvironment() (shard.Shard, error) {
 		}
 		index, err := strconv.Atoi(text)
 		if err != nil {
-			return shard.Shard{}, fmt.Errorf("%s=%s (%s) is no number", e.index, text, e.name)
+			return shard.Shard{}, fmt.Errorf("%s=%s (%s) is not a number", e.index, text, e.name)
 		}
 		total := f.shards
 		if total == 0 {
 			if total, err = strconv.Atoi(os.Getenv(e.total)); err != nil {
-				return shard.Shard{}, fmt.Errorf("%s=%s (%s) does not say of how many; add --shards N", e.index, text, e.name)
+				return shard.Shard{}, fmt.Errorf("%s=%s (%s) does not give the number of shards; add --shards N", e.index, text, e.name)
 			}
 		}
 		s, err := shard.New(index-e.first, total)
@@ -104,5 +104,5 @@ func (f *shardFlags) fromEnvironment() (shard.Shard, error) {
 	for _, e := range engines {
 		known = append(known, e.index+" ("+e.name+")")
 	}
-	return shard.Shard{}, errors.New("no variable says which it is; known: " + strings.Join(known, ", "))
+	return shard.Shard{}, errors.New("none of these environment variables is set: " + strings.Join(known, ", "))
 }

@@ -18,23 +18,22 @@ func (a *app) shrinkCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "shrink SCENARIO",
-		Short: "Make a failing scenario as small as possible",
-		Long: `Remove faults, traffic, links and nodes from a failing scenario, shorten the run, and
-simplify numbers, as long as the scenario still fails in the same way: by the same
-expectation, invariant or rule of fuzz. If the original passes without its faults, so
-does the result.
+		Short: "Reduce a failing scenario to a minimal one",
+		Long: `Remove faults, traffic, links and nodes from a failing scenario, shorten the run and
+simplify its numbers, as long as the same expectation, invariant or oracle still fails.
+If the original passes without its faults, so does the result.
 
-For a .fail.toml, that is the failure that it records. If that no longer occurs, shrink
-refuses with exit status 2.
+Given a failure file (.fail.toml), shrink preserves the recorded failure. If that
+failure no longer occurs, it exits with status 2.
 
-The result is NAME-SEED.min.fail.toml. It is written after each step, so Ctrl-C or a
-kill leaves the smallest scenario so far. To continue, shrink that file.`,
+The result is NAME-SEED.min.fail.toml. The file is updated after each step, so it holds
+the smallest scenario so far if shrink is interrupted. To resume, shrink that file.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], attempts, out) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().IntVar(&attempts, "attempts", 2000, "make at most `N` attempts")
+	cmd.Flags().IntVar(&attempts, "attempts", 2000, "stop after `N` attempts")
 	cmd.Flags().StringVarP(&out, "out", "o", ".", "write NAME-SEED.min.fail.toml to `DIR`, which is created if needed")
 	return cmd
 }
@@ -64,7 +63,7 @@ func (a *app) shrink(name string, attempts int, out string) error {
 	defer done()
 	c := campaign.Shrinker{Attempts: attempts, Stop: o.Stop}
 	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
-	line := a.progress("shrink of " + s.Name)
+	line := a.progress("shrinking " + s.Name)
 	c.Progress = func(now campaign.Shrunk) {
 		if len(now.Kept) > steps {
 			steps = len(now.Kept)
@@ -95,15 +94,15 @@ func (a *app) shrink(name string, attempts int, out string) error {
 	}
 	p := a.printer()
 	p.line("%s: %s", p.paint("failed"), got.Title())
-	p.line("  %d attempts, %d steps: %s", got.Attempts, len(got.Kept), scenarioSize(got))
+	p.line("  %s, %s kept; result: %s", plural(int64(got.Attempts), "attempt"), plural(int64(len(got.Kept)), "step"), scenarioSize(got))
 	if !got.Done {
-		p.line("  ended early; to go on: %s shrink %s%s", a.program, shellQuote(file), execFor(got.Scenario, file))
+		p.line("  stopped early; to resume: %s shrink %s%s", a.program, shellQuote(file), execFor(got.Scenario, file))
 	}
 	if !a.quiet {
 		p.line("")
 		p.lines("", string(got.Scenario.TOML()))
 	}
-	p.line("left %s; to see why: %s explain %s", file, a.program, shellQuote(file))
+	p.line("wrote %s; to see why it fails: %s explain %s", file, a.program, shellQuote(file))
 	return p.err
 }
 
@@ -114,7 +113,7 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 		return err
 	}
 	if programs, _ := s.Programs(); len(programs) > 0 {
-		err = fmt.Errorf("%w. Its programs were started in %q; if they are elsewhere, try --exec-dir DIR", err, s.ExecDir())
+		err = fmt.Errorf("%w. The scenario's programs were started in %q; if they are elsewhere, try --exec-dir DIR", err, s.ExecDir())
 	}
 	if gone.Instead != "" {
 		err = fmt.Errorf("%w. To work on the new failure instead, remove [record] from the file", err)
@@ -124,9 +123,9 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 
 // scenarioSize describes how large a scenario is.
 func scenarioSize(s *campaign.Shrunk) string {
-	nodes := "no mesh"
+	nodes := "invalid topology"
 	if m, err := s.Scenario.Mesh(); err == nil {
-		nodes = fmt.Sprintf("%d nodes", len(m.Nodes))
+		nodes = plural(int64(len(m.Nodes)), "node")
 	}
-	return fmt.Sprintf("%s, %d faults, %d traffic entries", nodes, len(s.Scenario.Faults), len(s.Scenario.Traffic))
+	return fmt.Sprintf("%s, %s, %s", nodes, plural(int64(len(s.Scenario.Faults)), "fault"), plural(int64(len(s.Scenario.Traffic)), "traffic source"))
 }

@@ -13,7 +13,7 @@ func TestShrinkCommand(t *testing.T) {
 	got := meshsim("shrink", "sad.toml", "--out", "small")
 	assert.Equal(t, 0, got.status, got.stderr)
 	assert.Contains(t, got.stdout, "failed: expectation nothing is lost: loss")
-	assert.Contains(t, got.stdout, "left small/sad-1.min.fail.toml")
+	assert.Contains(t, got.stdout, "wrote small/sad-1.min.fail.toml")
 	files, err := os.ReadDir("small")
 	require.NoError(t, err)
 	assert.Len(t, files, 1, "what was smallest on the way is gone, also under another seed")

@@ -72,7 +72,7 @@ func TestSweepRefuses(t *testing.T) {
 	scenario(t, "s.toml", swept)
 	write(t, "wrong.toml", strings.Replace(swept, `"30%"`, `"300%"`, 1))
 	for line, problem := range map[string]string{
-		"sweep":                                       "no argument given",
+		"sweep":                                       "no arguments given",
 		"sweep s.toml --seed 3":                       "use --seeds",
 		"sweep s.toml --seeds 9..1":                   "ends before it begins",
 		"sweep s.toml --vary link.loss":               "has no values",
@@ -80,12 +80,12 @@ func TestSweepRefuses(t *testing.T) {
 		"sweep s.toml --vary link.losss=1%,2%":        "link.losss",
 		"sweep s.toml --metric traffic.los":           "--metric traffic.los: is no metric",
 		"sweep s.toml --shard 8/8":                    "there is no shard 8 of 8",
-		"sweep s.toml --shard auto":                   "no variable says which it is",
+		"sweep s.toml --shard auto":                   "none of these environment variables is set",
 		"sweep s.toml --shards 8":                     "--shards 8: needs --shard",
 		"sweep s.toml --out s.toml":                   "s.toml",
 		"sweep wrong.toml":                            `wrong.toml:13: sweep.vary."link.loss": "300%"`,
 		"scenario validate wrong.toml":                `wrong.toml:13: sweep.vary."link.loss": "300%"`,
-		"sweep merge":                                 "no argument given",
+		"sweep merge":                                 "no arguments given",
 		"sweep merge nowhere":                         "--out DIR is missing",
 		"sweep merge nowhere --out x":                 "there is no sweep in this folder",
 		"run s.toml --seeds 1..3 --seed 2":            "--seeds can't stand beside --seed",
@@ -152,17 +152,17 @@ func TestShardOfEngines(t *testing.T) {
 		{"", shardFlags{}, "0/1", ""},
 		{"", shardFlags{shard: "2/5"}, "2/5", ""},
 		{"", shardFlags{shard: "2", shards: 5}, "2/5", ""},
-		{"", shardFlags{shard: "2/5", shards: 6}, "", "--shards says 6"},
+		{"", shardFlags{shard: "2/5", shards: 6}, "", "conflicts with --shards 6"},
 		{"SLURM_ARRAY_TASK_ID=7 SLURM_ARRAY_TASK_COUNT=8", shardFlags{shard: "auto"}, "7/8", ""},
 		{"SLURM_ARRAY_TASK_ID=7 SLURM_ARRAY_TASK_COUNT=1", shardFlags{shard: "auto"}, "", "there is no shard 7 of 1"},
 		{"SLURM_ARRAY_TASK_ID=7 SLURM_ARRAY_TASK_COUNT=1", shardFlags{shard: "auto", shards: 8}, "7/8", ""},
 		{"JOB_COMPLETION_INDEX=3", shardFlags{shard: "auto"}, "", "add --shards N"},
 		{"JOB_COMPLETION_INDEX=3", shardFlags{shard: "auto", shards: 4}, "3/4", ""},
 		{"GITLAB_CI=true CI_NODE_INDEX=1 CI_NODE_TOTAL=4", shardFlags{shard: "auto"}, "0/4", ""},
-		{"GITLAB_CI=true CI_NODE_TOTAL=1", shardFlags{shard: "auto"}, "", "no variable says which it is"},
+		{"GITLAB_CI=true CI_NODE_TOTAL=1", shardFlags{shard: "auto"}, "", "none of these environment variables is set"},
 		{"CIRCLE_NODE_INDEX=3 CIRCLE_NODE_TOTAL=4", shardFlags{shard: "auto"}, "3/4", ""},
 		{"BUILDKITE_PARALLEL_JOB=0 BUILDKITE_PARALLEL_JOB_COUNT=2", shardFlags{shard: "auto"}, "0/2", ""},
-		{"JOB_COMPLETION_INDEX=x", shardFlags{shard: "auto", shards: 4}, "", "is no number"},
+		{"JOB_COMPLETION_INDEX=x", shardFlags{shard: "auto", shards: 4}, "", "is not a number"},
 	} {
 		t.Run(c.env+" "+c.flags.shard, func(t *testing.T) {
 			for _, e := range engines {
@@ -219,7 +219,7 @@ func TestSweepRefusesWhatItWouldIgnore(t *testing.T) {
 		"s.toml --vary link.loss=1% --vary link.loss=2%":       "--vary link.loss=2%: link.loss is varied twice; give all its values at once",
 		"s.toml --vary link.loss=1% --compare link.loss=2%,3%": "--compare link.loss=2%,3%: link.loss is varied twice; give all its values at once",
 		"s.toml --set link.loss=5%":                            "--set link.loss=5%: the sweep varies link.loss; to run this value alone, use --vary link.loss=5%",
-		"s.toml --shards 3":                                    "--shards 3: needs --shard, which says which part to run",
+		"s.toml --shards 3":                                    "--shards 3: needs --shard to select the shard to run",
 		"merge p0 p1 --out all --compare link.los":             "--compare link.los: is no key that the sweep varies; allowed: link.loss",
 		"merge p0 p1 --out all --compare link.loss=0%,1%":      "--compare link.loss=0%,1%: is no key that the sweep varies; allowed: link.loss",
 	} {

@@ -26,10 +26,10 @@ type traceFlags struct {
 }
 
 func (f *traceFlags) register(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.path, "trace", "", "write a trace to `FILE`, as JSON Lines, or in binary, which costs little, if it ends in .mtrace; .zst or .gz compresses; - is stdout, the summary then goes to stderr")
-	cmd.Flags().StringVar(&f.level, "trace-level", "all", "`LEVEL`: all, protocol (without transmitted and forwarded) or summary")
-	cmd.Flags().Var((*timeFlag)(&f.from), "trace-from", "trace events from this `TIME` on, such as 1.5s")
-	cmd.Flags().Var((*timeFlag)(&f.to), "trace-to", "trace events up to this `TIME`, such as 1.5s (default: the end)")
+	cmd.Flags().StringVar(&f.path, "trace", "", "write a trace to `FILE`: JSON Lines, or a faster binary format for .mtrace; add .zst or .gz to compress; - writes it to stdout and the summary to stderr")
+	cmd.Flags().StringVar(&f.level, "trace-level", "all", "`LEVEL` of detail: all, protocol (omits transmitted and forwarded events) or summary")
+	cmd.Flags().Var((*timeFlag)(&f.from), "trace-from", "start tracing at `TIME`, such as 1.5s")
+	cmd.Flags().Var((*timeFlag)(&f.to), "trace-to", "stop tracing after `TIME`, such as 1.5s (default: the end of the run)")
 	cmd.Flags().Var((*nameList)(&f.nodes), "trace-nodes", "trace only events that involve the nodes `A,B`")
 	_ = cmd.RegisterFlagCompletionFunc("trace-level", cobra.FixedCompletions([]string{"all", "protocol", "summary"}, cobra.ShellCompDirectiveNoFileComp))
 }
@@ -76,10 +76,10 @@ func (f *traceFlags) check(argument string) error {
 	case f.path == "" && (f.level != "all" || f.from != 0 || f.to != 0 || len(f.nodes) > 0):
 		return errors.New("--trace-level, --trace-from, --trace-to and --trace-nodes need --trace FILE")
 	case f.from < 0 || f.to < 0 || f.to != 0 && f.to < f.from:
-		return fmt.Errorf("--trace-from %v, --trace-to %v: is not a valid range of times", f.from, f.to)
+		return fmt.Errorf("--trace-from %v, --trace-to %v: invalid time range", f.from, f.to)
 	}
 	if command := otherFormat(f.path, argument); command != "" {
-		return fmt.Errorf("--trace %s: a trace is JSON Lines, such as run.jsonl.zst; for this format use: %s", f.path, command)
+		return fmt.Errorf("--trace %s: traces are JSON Lines (run.jsonl.zst) or binary (run.mtrace); for this format, use: %s", f.path, command)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func TestTraceFormats(t *testing.T) {
 		"run.html":       "meshsim report detour --out run.html",
 	} {
 		got := meshsim("run", "detour", "--trace", path)
-		assert.Equal(t, outcome{2, "", "meshsim: --trace " + path + ": a trace is JSON Lines, such as run.jsonl.zst; for this format use: " + want + "\n"}, got)
+		assert.Equal(t, outcome{2, "", "meshsim: --trace " + path + ": traces are JSON Lines (run.jsonl.zst) or binary (run.mtrace); for this format, use: " + want + "\n"}, got)
 		assert.Contains(t, sh(t, want+" && echo made"), "made", "the command works")
 	}
 	for _, path := range []string{"run.txt", "run.json", "run.jsonl.gz", "RUN.GZ", "run.zst", "run"} {

@@ -21,7 +21,7 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		if f.Changed && f.Value.Type() == "string" && f.Value.String() == "" {
 			// Usually an unset shell variable: --seed=$SEED.
-			problems = append(problems, scenarios.Problem{File: "--" + f.Name, Message: "is empty"})
+			problems = append(problems, scenarios.Problem{File: "--" + f.Name, Message: "can't be empty"})
 		}
 		value := os.Getenv(variable(f.Name))
 		if value == "" || f.Changed || slices.Contains([]string{"help", "seed", "version"}, f.Name) {
@@ -30,7 +30,7 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 		f.Changed = true
 		if err := f.Value.Set(value); err != nil {
 			problems = append(problems, scenarios.Problem{
-				File: variable(f.Name), Value: value, Message: fmt.Sprintf("%q is not a %s", value, f.Value.Type()),
+				File: variable(f.Name), Value: value, Message: fmt.Sprintf("%q is not a valid %s", value, f.Value.Type()),
 			})
 		}
 	})
@@ -67,7 +67,7 @@ func argCount(least, most int) cobra.PositionalArgs {
 		if least <= len(args) && len(args) <= most {
 			return nil
 		}
-		given := "no argument"
+		given := "no arguments"
 		if len(args) > 0 {
 			given = fmt.Sprintf("%d arguments (%s)", len(args), strings.Join(args, " "))
 		}
@@ -123,7 +123,7 @@ func flagError(cmd *cobra.Command, err error) error {
 // helpCommand is like cobra's, but reports an unknown command as an error.
 func helpCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "help [COMMAND]", Short: "Show the help of a command", Example: "  meshsim help run",
+		Use: "help [COMMAND]", Short: "Show help for a command", Example: "  meshsim help run",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			found, rest, err := cmd.Root().Find(args)
 			if err != nil {

@@ -13,7 +13,7 @@ import (
 func (a *app) versionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "version",
-		Short:   "Print the versions that a result depends on",
+		Short:   "Print the program, engine and file format versions",
 		Example: "  meshsim version --json",
 		Args:    argCount(0, 0),
 		RunE:    func(*cobra.Command, []string) error { return a.printVersion() },

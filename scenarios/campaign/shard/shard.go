@@ -20,9 +20,9 @@ const MaxTotal = 1_000_000
 func New(index, total int) (Shard, error) {
 	switch {
 	case total < 1 || total > MaxTotal:
-		return Shard{}, fmt.Errorf("%d shards are not possible; allowed: 1 … %d", total, MaxTotal)
+		return Shard{}, fmt.Errorf("can't split into %d shards; allowed: 1 … %d", total, MaxTotal)
 	case index < 0 || index >= total:
-		return Shard{}, fmt.Errorf("there is no shard %d of %d; they count from 0 to %d", index, total, total-1)
+		return Shard{}, fmt.Errorf("there is no shard %d of %d; shards are numbered from 0 to %d", index, total, total-1)
 	}
 	return Shard{index, total}, nil
 }
@@ -33,7 +33,7 @@ func Parse(text string) (Shard, error) {
 	index, err := strconv.Atoi(first)
 	total, err2 := strconv.Atoi(second)
 	if !ok || errors.Join(err, err2) != nil {
-		return Shard{}, errors.New("is not of the form I/N, such as 0/8 for the first of eight")
+		return Shard{}, errors.New("must have the form I/N, such as 0/8 for the first of eight")
 	}
 	return New(index, total)
 }

@@ -1,0 +1,28 @@
+package cli
+
+import (
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestHelpGroupsCommands(t *testing.T) {
+	var out strings.Builder
+	require.Equal(t, exitPassed, execute([]string{"--help"}, nil, &out, io.Discard))
+	_, list, _ := strings.Cut(out.String(), "\nExamples:\n")
+	_, list, _ = strings.Cut(list, "\n\n")
+	list, _, _ = strings.Cut(list, "\n\nFlags:")
+
+	// Reduce each heading and each command to its first word.
+	got := strings.Fields(regexp.MustCompile(`(?m)^ *(\w+).*$`).ReplaceAllString(list, "$1"))
+	assert.Equal(t, strings.Fields(`
+		Run run sweep fuzz demo
+		Debug explain inspect shrink blame fork replay diff check
+		Analyse report export topology
+		Author scenario external
+		Additional version help completion`), got)
+}
