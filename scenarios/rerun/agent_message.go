@@ -84,11 +84,11 @@ func (l *agentMessage) describe(sender string) string {
 	case p.RelayOf != nil:
 		return fmt.Sprintf("%s forwards evidence: %s", sender, p.RelayOf.describe(p.RelayOf.Sender.ID))
 	case l.Type == "FACT_PROPOSE":
-		return fmt.Sprintf("%s says %s", sender, p.statement())
+		return fmt.Sprintf("%s states %s", sender, p.statement())
 	case l.Type == "FACT_CONFIRM":
 		return fmt.Sprintf("%s confirms %s", sender, p.statement())
 	case l.Type == "FACT_CHALLENGE" && p.Holds != nil:
-		return fmt.Sprintf("%s disagrees: it says %s", sender, p.statement())
+		return fmt.Sprintf("%s disagrees and states %s", sender, p.statement())
 	case strings.HasPrefix(l.Type, "FACT_"):
 		return fmt.Sprintf("%s has no opinion on %q: %s", sender, p.fact(), p.Reason+p.Notes)
 	case p.Goal == "introduce":

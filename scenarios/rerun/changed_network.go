@@ -9,7 +9,7 @@ import (
 	"meshsim/trace"
 )
 
-var errChangedNetwork = errors.New("this meshsim reads other nodes from the embedded network file than the one that recorded the trace, so the run can't be repeated")
+var errChangedNetwork = errors.New("this version of meshsim reads the embedded network file differently from the version that recorded the trace, so the run can't be repeated")
 
 // hasChangedNetwork reports whether the network file in a trace no longer gives the recorded
 // nodes, as happens when a reader is corrected. s and err are the results of scenarios.FromTrace.

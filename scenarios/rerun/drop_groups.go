@@ -80,7 +80,7 @@ func (g *dropGroups) lines(indent string) []string {
 		}
 	}
 	if rest > 0 {
-		lines = append(lines, fmt.Sprintf("%s%d × at %s", indent, rest, plural(len(sorted)-most, "other place", "other places")))
+		lines = append(lines, fmt.Sprintf("%s%d more in %s", indent, rest, plural(len(sorted)-most, "other group", "other groups")))
 	}
 	return lines
 }

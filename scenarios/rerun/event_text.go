@@ -41,7 +41,7 @@ func (s *eventFormatter) name(id sim.NodeID) string {
 	case sim.Everyone:
 		return "everyone"
 	case sim.NoNode:
-		return "the mesh"
+		return "the network"
 	}
 	return s.names[id]
 }
@@ -72,7 +72,7 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 	node, peer := s.name(e.Node), s.name(e.Peer)
 	switch e.Kind {
 	case trace.EnvelopeSent:
-		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), neighbours(", through", e.Copies))
+		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), neighbours(" via", e.Copies))
 	case trace.EnvelopeForwarded:
 		if e.Injected {
 			return node + " injects a copy of it" + neighbours(" to", e.Copies) + attackText(e)
@@ -101,7 +101,7 @@ func attackText(e *trace.Event) string {
 	case trace.Altered:
 		return ", altered"
 	case trace.Delayed:
-		return fmt.Sprintf(", after holding it back for %v", e.Kept)
+		return fmt.Sprintf(", after delaying it by %v", e.Kept)
 	case trace.Withheld:
 		return "; as an adversary, it does not forward it"
 	}
@@ -116,14 +116,14 @@ func neighbours(preposition string, n int32) string {
 	return preposition + " " + plural(int(n), "neighbour", "neighbours")
 }
 
-func linkCount(n int) string { return plural(n, "link", "links") }
+func linkCount(n int) string { return plural(n, "hop", "hops") }
 
 // transmitted says how long a copy waits for a link and how long it takes.
 func (s *eventFormatter) transmitted(e *trace.Event) string {
-	text := fmt.Sprintf("%s hands it to the link to %s: ", s.name(e.Node), s.name(e.Peer))
+	text := fmt.Sprintf("%s transmits it to %s: ", s.name(e.Node), s.name(e.Peer))
 	wait := time.Duration(e.Start - e.T)
 	if e.Copy != 0 {
-		text, wait = fmt.Sprintf("the link %s → %s makes a second copy of it: ", s.name(e.Node), s.name(e.Peer)), 0
+		text, wait = fmt.Sprintf("the link %s → %s duplicates it: ", s.name(e.Node), s.name(e.Peer)), 0
 	}
 	if e.Arrive == clock.Never {
 		return text + "it waits, because the link's rate is 0"
@@ -153,7 +153,7 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 		}
 		return "dropped: the queue of " + link + " is full"
 	case trace.MTU:
-		return fmt.Sprintf("%s refuses it: %d bytes are more than its MTU", link, e.Size)
+		return fmt.Sprintf("dropped on %s: %d bytes exceed the MTU", link, e.Size)
 	case trace.Corrupt:
 		return fmt.Sprintf("%s drops it: it arrived corrupted from %s", node, peer)
 	case trace.Partition:
@@ -162,23 +162,23 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 		return "lost on " + link + ": the link is down"
 	case trace.NodeIsDown:
 		if e.Layer == trace.Wire {
-			return "lost: " + node + " crashes before it has sent it to " + peer
+			return "lost: " + node + " crashes before sending it to " + peer
 		}
 		return "lost: it arrives at " + node + ", which is down"
 	case trace.HopLimit:
-		return fmt.Sprintf("%s drops it: after %s it has reached the hop limit", node, linkCount(hops))
+		return fmt.Sprintf("%s drops it: the hop limit is reached after %s", node, linkCount(hops))
 	case trace.Loop:
-		return fmt.Sprintf("%s drops it: it has already been at its destination %s", node, s.name(e.Destination))
+		return fmt.Sprintf("%s drops it: it has already passed through its destination %s", node, s.name(e.Destination))
 	case trace.NoRoute:
 		return fmt.Sprintf("%s drops it: there is no route to %s", node, s.name(e.Destination))
 	case trace.UnknownPeer:
-		return fmt.Sprintf("%s drops it: it does not know %s", node, s.name(e.Destination))
+		return fmt.Sprintf("%s drops it: %s is an unknown peer", node, s.name(e.Destination))
 	case trace.Blocked:
-		return node + " drops it: it blocks the origin, the previous hop or the destination"
+		return node + " drops it: the origin, previous hop or destination is blocked"
 	case trace.Duplicate:
 		return node + " drops it as a duplicate"
 	case trace.BadSignature:
-		return node + " drops it: its signature is invalid"
+		return node + " drops it: the signature is invalid"
 	case trace.Adversary:
 		return node + ", an adversary, drops it"
 	}

@@ -50,7 +50,7 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	case len(ids) == 0:
 		return nil, fmt.Errorf("there is no envelope %q in this run", id)
 	case len(ids) > 1:
-		return nil, fmt.Errorf("%d envelope ids begin with %q, such as %s and %s; give more characters", len(ids), id, ids[0], ids[1])
+		return nil, fmt.Errorf("%d envelope ids begin with %q, such as %s and %s; give a longer prefix", len(ids), id, ids[0], ids[1])
 	}
 	first := &w.events[0]
 	segments, err := p.segmentsOf(first)
@@ -60,7 +60,7 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	return &Explanation{
 		Question: "what happened to " + w.messageName(first),
 		Answer:   w.summary(),
-		Accounts: append([]CausalChain{w.describe("event by event", w.events)}, segments...),
+		Accounts: append([]CausalChain{w.describe("events", w.events)}, segments...),
 		Notes:    p.Notes,
 		Envelope: sent,
 	}, nil
@@ -90,7 +90,7 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 	x := &Explanation{
 		Question: fmt.Sprintf("why %s was dropped in event #%d, at %v", w.messageName(drop), seq, drop.T),
 		Answer:   answer,
-		Accounts: []CausalChain{w.describe("how this copy got there", w.causeChain(seq))},
+		Accounts: []CausalChain{w.describe("path of this packet", w.causeChain(seq))},
 	}
 	if drop.Reason == trace.NoRoute && drop.Destination != sim.Everyone {
 		node, destination := w.name(drop.Node), w.name(drop.Destination)
@@ -214,14 +214,14 @@ func (w *eventRecorder) summary() []string {
 		}
 	}
 	if delivered > 3 {
-		answer = append(answer, fmt.Sprintf("delivered %s more", plural(delivered-3, "time", "times")))
+		answer = append(answer, fmt.Sprintf("and %s", plural(delivered-3, "more delivery", "more deliveries")))
 	}
 	if delivered == 0 {
 		answer = append(answer, "it was not delivered")
 	}
 	for _, r := range trace.Reasons() {
 		if n := drops[r]; n > 0 {
-			answer = append(answer, fmt.Sprintf("%s dropped (%s)", plural(n, "copy", "copies"), r))
+			answer = append(answer, fmt.Sprintf("%s dropped (%s)", plural(n, "packet", "packets"), r))
 		}
 	}
 	return answer

@@ -36,7 +36,7 @@ func ExplainClaim(p *RecordedRun, id string) (*Explanation, error) {
 	case len(ids) == 0:
 		return nil, fmt.Errorf("there is no claim %q in this run", id)
 	case len(ids) > 1 && !whole:
-		return nil, fmt.Errorf("%d claim ids begin with %q, such as %s and %s; give more characters", len(ids), id, ids[0], ids[1])
+		return nil, fmt.Errorf("%d claim ids begin with %q, such as %s and %s; give a longer prefix", len(ids), id, ids[0], ids[1])
 	case !whole:
 		id = ids[0]
 	}
@@ -89,7 +89,7 @@ func (p *RecordedRun) whyClaimWaits(id string, nodes []sim.NodeID, end *scenario
 // missingVoices says what a claim lacks.
 func missingVoices(c *mesh.WaitingClaim) (why []string) {
 	if c.Rule > 0 && c.State != "disputed" {
-		why = append(why, fmt.Sprintf("  waiting by rule %d: %s", c.Rule, claimRules[c.Rule]))
+		why = append(why, fmt.Sprintf("  pending under rule %d: %s", c.Rule, claimRules[c.Rule]))
 	}
 	why = append(why, fmt.Sprintf("  %d of %s%s, %s%s", len(c.Agree), plural(c.Needs, "confirmation", "confirmations"), inParentheses(c.Agree),
 		plural(len(c.Contradict), "contradiction", "contradictions"), inParentheses(c.Contradict)))
@@ -120,7 +120,7 @@ var claimRules = [...]string{
 	2: "the node is overloaded",
 	3: "a trusted peer contradicts it",
 	4: "its sender is not trusted",
-	5: "its source, of tier medium or high, really says so",
+	5: "its source has tier medium or high and supports it",
 	6: "enough other trusted peers agree",
 	7: "only one side of the dispute has enough trusted peers",
 }
@@ -132,16 +132,16 @@ func (t *trustExplainer) claimStatus(e *trace.Event) string {
 	}
 	what := fmt.Sprintf("%s it at %v", e.State, e.T)
 	if e.State == "disputed" {
-		what = fmt.Sprintf("considers it disputed since %v", e.T)
+		what = fmt.Sprintf("has considered it disputed since %v", e.T)
 	}
 	switch {
 	case e.State == "dropped":
-		what += ": its queue of claims was full"
+		what += ": the claim queue was full"
 	case e.Rule > 0 && e.Rule < int64(len(claimRules)):
 		what += fmt.Sprintf(", by rule %d: %s", e.Rule, claimRules[e.Rule])
 	}
 	if len(e.Voices) > 0 {
-		what += ": " + t.list(e.Voices, ", ")
+		what += " (" + t.list(e.Voices, ", ") + ")"
 	}
 	return what
 }

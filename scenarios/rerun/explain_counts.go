@@ -70,19 +70,19 @@ func (q *failureExplainer) volume(r expect.Read, at clock.Time) error {
 	if err != nil || groups.total == 0 {
 		return err
 	}
-	one, many := "copy", "copies"
+	one, many := "packet", "packets"
 	switch path.Ext(r.Metric) {
 	case ".bytes":
 		one, many = "byte", "bytes"
 	case ".envelopes":
 		one, many = "envelope", "envelopes"
 	}
-	q.addAnswer("%s, by type of message:", plural(groups.total, one, many))
+	q.addAnswer("%s, by message type:", plural(groups.total, one, many))
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	if r.Metric == "copies.in_flight" { // the first message of a type has probably arrived
 		return nil
 	}
-	return q.messageChain(groups.largest().example, "one of them, ")
+	return q.messageChain(groups.largest().example, "for example, ")
 }
 
 // increase is an event that raised a counter, by an amount that no later event has taken back.
@@ -178,9 +178,9 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	if events := plural(len(list), "event", "events"); sum == int64(len(list)) {
 		q.addAnswer("%s counts %s", r.Metric, events)
 	} else {
-		q.addAnswer("%s counts %d in %s", r.Metric, sum, events)
+		q.addAnswer("%s totals %d over %s", r.Metric, sum, events)
 	}
-	return q.history("what "+r.Metric+" counts", func(e *trace.Event) bool { return counted[e.Seq] })
+	return q.history("events counted by "+r.Metric, func(e *trace.Event) bool { return counted[e.Seq] })
 }
 
 // protocolTimes explains a number of a distribution by its finished cases, or by its censored

@@ -51,7 +51,7 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 	if title != "" {
 		title = " (" + title + ")"
 	}
-	q.addAnswer("%s dropped%s:", plural(groups.total, "copy was", "copies were"), title)
+	q.addAnswer("%s dropped%s:", plural(groups.total, "packet was", "packets were"), title)
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return q.event(first)
 }
@@ -85,13 +85,13 @@ func (q *failureExplainer) link(r expect.Read, at clock.Time) error {
 	if _, err := q.run.play(look); err != nil || groups.total == 0 {
 		return err
 	}
-	q.addAnswer("%s from %s to %s, by type of message:", plural(groups.total, "copy", "copies"), a, b)
+	q.addAnswer("%s from %s to %s, by message type:", plural(groups.total, "packet", "packets"), a, b)
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	if longest > 0 && (r.Field == "queue_max" || strings.HasPrefix(r.Field, "wait_")) {
-		q.addAnswer("the longest wait for the link was %v", longest)
-		return q.messageChain(waited, "the copy that waited longest, ")
+		q.addAnswer("the longest queueing delay on the link was %v", longest)
+		return q.messageChain(waited, "the packet that waited longest, ")
 	}
-	return q.messageChain(groups.largest().example, "one of them, ")
+	return q.messageChain(groups.largest().example, "for example, ")
 }
 
 // title of a list with its length, for long ones.

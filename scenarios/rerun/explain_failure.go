@@ -15,7 +15,7 @@ import (
 )
 
 // ErrNothingFailed is returned if there is no failure to explain.
-var ErrNothingFailed = errors.New("nothing failed in this run; you can still ask about an envelope, a drop, a route, trust or a claim")
+var ErrNothingFailed = errors.New("nothing failed in this run; you can still explain an envelope, a drop, a route, trust or a claim")
 
 // ExplainFailure says why the run failed: the first broken invariant, or else the
 // expectation that failed first.
@@ -39,7 +39,7 @@ func ExplainFailure(p *RecordedRun) (*Explanation, error) {
 	case len(r.Failures) > 0:
 		return why.expectation(r.Failures[0])
 	case r.Stuck != "":
-		why.Question = "why the run got stuck"
+		why.Question = "why the run is stuck"
 		why.Answer = []string{r.Stuck}
 		return why.done()
 	}
@@ -51,6 +51,8 @@ type failureExplainer struct {
 	Explanation
 	run    *RecordedRun
 	result *scenarios.Result
+
+	faultsCleared bool // the run is known to fail without faults, so they are no cause
 }
 
 func (q *failureExplainer) done() (*Explanation, error) {
@@ -84,34 +86,35 @@ func (q *failureExplainer) watch(at clock.Time, attach func(*trace.Metrics), loo
 
 // invariant follows the event that broke an invariant back to its origin.
 func (q *failureExplainer) invariant(i trace.Invariant) (*Explanation, error) {
-	q.Question = fmt.Sprintf("why the invariant %s was broken at %v, in event #%d", i.Name, clock.Time(i.AtNS), i.FirstSeq)
+	q.Question = fmt.Sprintf("why invariant %s was violated at %v, in event #%d", i.Name, clock.Time(i.AtNS), i.FirstSeq)
 	q.addAnswer("%s", i.Detail)
 	if i.Violations > 1 {
-		q.addAnswer("it was broken %d times; this is the first", i.Violations)
+		q.addAnswer("this is the first of %d violations", i.Violations)
 	}
-	if i.Name == "conservation" && !strings.Contains(i.Detail, "envelope") { // the total is wrong, not a single event
-		return q.oldestOpenCopy(i.FirstSeq)
-	}
-	if err := q.event(i.FirstSeq); err != nil {
+	if err := q.invariantCauses(i); err != nil {
 		return nil, err
 	}
 	return q.done()
 }
 
+func (q *failureExplainer) invariantCauses(i trace.Invariant) error {
+	if i.Name == "conservation" && !strings.Contains(i.Detail, "envelope") { // the total is wrong, not a single event
+		return q.oldestOpenCopy(i.FirstSeq)
+	}
+	return q.event(i.FirstSeq)
+}
+
 // oldestOpenCopy follows the oldest copy that has no end after event seq.
-func (q *failureExplainer) oldestOpenCopy(seq uint64) (*Explanation, error) {
+func (q *failureExplainer) oldestOpenCopy(seq uint64) error {
 	o := &InFlight{until: seq}
 	if _, err := q.run.play(o); err != nil {
-		return nil, err
+		return err
 	}
 	if oldest, t := o.Oldest(); oldest != 0 {
-		q.addAnswer("the oldest copy without an end was created by event #%d, at %v", oldest, t)
+		q.addAnswer("the oldest packet that was neither delivered nor dropped was created by event #%d, at %v", oldest, t)
 		seq = oldest
 	}
-	if err := q.event(seq); err != nil {
-		return nil, err
-	}
-	return q.done()
+	return q.event(seq)
 }
 
 // AccountsOf explains how event seq came about.
@@ -138,7 +141,7 @@ func (q *failureExplainer) event(seq uint64) error {
 	if _, err := q.run.play(w); err != nil {
 		return err
 	}
-	q.Accounts = append(q.Accounts, w.describe("how "+w.messageName(at)+" got there", w.causeChain(seq)))
+	q.Accounts = append(q.Accounts, w.describe("path of "+w.messageName(at), w.causeChain(seq)))
 	return nil
 }
 
@@ -159,6 +162,9 @@ func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 	}
 	if len(q.Accounts) == 0 {
 		if err := q.circumstances(f); err != nil {
+			return nil, err
+		}
+		if err := q.lastEvents(f); err != nil {
 			return nil, err
 		}
 	}
@@ -198,7 +204,7 @@ func (q *failureExplainer) noRoute(e *trace.Event) error {
 }
 
 // circumstances describes what led up to a failure that has no more specific explanation:
-// the faults, the numbers that programs reported, and the last events.
+// the faults, and the numbers that programs reported.
 func (q *failureExplainer) circumstances(f expect.Failure) error {
 	if err := q.faultsBefore(f.At); err != nil {
 		return err
@@ -208,7 +214,7 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 			return err
 		}
 	}
-	return q.lastEvents(f)
+	return nil
 }
 
 // lastEvents lists the last events before the failure.

@@ -91,7 +91,7 @@ func (o *causeCollector) Emit(e *trace.Event) {
 		what = fmt.Sprintf("%s from %s, received by %s", e.Type, o.name(e.Origin), o.name(e.Node))
 	}
 	if began, ok := o.nodeUps[e.Cause]; ok && e.T > began {
-		what, more = "a timer of "+o.name(e.Node), o.silentNeighbours(e)
+		what, more = "a timer on "+o.name(e.Node), o.silentNeighbours(e)
 	}
 	o.texts[e.Seq] = fmt.Sprintf("%s at %v (#%d)%s", what, e.T, e.Seq, more)
 }

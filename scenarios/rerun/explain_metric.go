@@ -81,15 +81,15 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 			return q.include(x, nil)
 		}
 	case "node":
-		return q.history("what happened to "+a, func(e *trace.Event) bool {
+		return q.history("events at "+a, func(e *trace.Event) bool {
 			return e.Node != sim.NoNode && q.run.Names[e.Node] == a && !e.Kind.OfEnvelope() && e.Kind != trace.RouteChanged && e.T <= at
 		})
 	case "session":
-		return q.history("the session of "+a+" with "+b, func(e *trace.Event) bool {
+		return q.history("events of "+a+"'s session with "+b, func(e *trace.Event) bool {
 			return e.Kind >= trace.SessionOpen && e.Kind <= trace.SessionClose && e.T <= at && e.Node >= 0 && e.Peer >= 0 && q.run.Names[e.Node] == a && q.run.Names[e.Peer] == b
 		})
 	case "fault":
-		return q.history("the fault "+a, func(e *trace.Event) bool {
+		return q.history("fault "+a, func(e *trace.Event) bool {
 			return (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd) && e.Name == a && e.T <= at
 		})
 	case "link":

@@ -38,7 +38,7 @@ func (t *trustExplainer) missingForTrust(state *world.State, node, peer sim.Node
 			lack.pendingFact(&d.Kept[i], state)
 		}
 	case len(d.Said) == 0 && len(d.Proofs) == 0:
-		lack.add("missing: %s has not told %s any fact", lack.peer, lack.node)
+		lack.add("missing: %s has not sent %s any statement", lack.peer, lack.node)
 	default:
 		for _, proof := range d.Proofs {
 			lack.add("missing: a new proof; %q (version %d) has already been used", proof.Fact, proof.Version)
@@ -76,13 +76,13 @@ func (l *missingEvidence) notAuthenticated(state *world.State) {
 	}
 	l.add("missing: %s has not answered a challenge from %s: %s", l.peer, l.node, how)
 	for _, k := range l.Kept {
-		l.add("its statement %q waits for that", k.Statement)
+		l.add("its statement %q is pending until then", k.Statement)
 	}
 }
 
 // pendingFact says how far a fact is verified.
 func (l *missingEvidence) pendingFact(k *mesh.KeptFact, state *world.State) {
-	l.add("missing: %q, which %s says, has %d of %s%s", k.Statement, l.peer, len(k.Confirmed), plural(k.Needs, "confirmation", "confirmations"), inParentheses(k.Confirmed))
+	l.add("missing: %q, stated by %s, has %d of %s%s", k.Statement, l.peer, len(k.Confirmed), plural(k.Needs, "confirmation", "confirmations"), inParentheses(k.Confirmed))
 	if len(k.Challenged) > 0 {
 		l.add("contradicted by: %s", strings.Join(k.Challenged, ", "))
 	}
@@ -96,7 +96,7 @@ func (l *missingEvidence) pendingFact(k *mesh.KeptFact, state *world.State) {
 		l.add("answered, but not counted: %s", strings.Join(others, ", "))
 	}
 	if !slices.ContainsFunc(state.Dossiers, func(d mesh.PeerRecord) bool { return d.Trust == "trusted" }) {
-		l.add("%s trusts nobody that it could ask", l.node)
+		l.add("%s has no trusted peer to ask", l.node)
 	}
 }
 
@@ -106,9 +106,9 @@ func (l *missingEvidence) usedFact(s mesh.PeerStatement, firstHand []string) {
 	switch {
 	case slices.Contains(l.Proofs, mesh.Proof{Fact: fact, Version: s.Version}):
 	case l.verify == "local" && !slices.Contains(firstHand, fact) && !slices.Contains(firstHand, "not "+fact):
-		l.add("missing: %s can't check %q (version %d) itself, and with verify = %q it asks nobody", l.node, s.Statement, s.Version, l.verify)
+		l.add("missing: %s can't check %q (version %d) itself, and with verify = %q it does not ask its peers", l.node, s.Statement, s.Version, l.verify)
 	default:
-		l.add("missing: %q (version %d) is no longer being verified; %s would have to say it again", s.Statement, s.Version, l.peer)
+		l.add("missing: %q (version %d) is no longer being verified; %s would have to repeat it", s.Statement, s.Version, l.peer)
 	}
 }
 
@@ -126,9 +126,9 @@ func (l *missingEvidence) untrustedAdvice(state *world.State) {
 		switch {
 		case w.Used:
 		case w.Trusted:
-			l.add("%s warns about it", w.By)
+			l.add("%s warned about it", w.By)
 		default:
-			l.add("%s warns about it, but %s does not trust %s", w.By, l.node, w.By)
+			l.add("%s warned about it, but %s does not trust %s", w.By, l.node, w.By)
 		}
 	}
 }

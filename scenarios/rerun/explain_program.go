@@ -11,29 +11,37 @@ import (
 	"meshsim/trace"
 )
 
-// program shows what the program was asked that could not go on, and the faults before that.
+// program explains the failure of a program.
 func (q *failureExplainer) program() (*Explanation, error) {
 	at := clock.Time(q.result.SimNS)
 	node, said, _ := strings.Cut(q.result.Program, ": ")
 	q.Question = fmt.Sprintf("why the program of %s failed at %v", node, at)
 	q.Answer = strings.Split(said, "\n")
-	if err := q.faultsBefore(at); err != nil {
-		return nil, err
-	}
-	last, err := q.run.eventAt(uint64(q.result.Events))
-	if err == nil && last != nil && last.Cause != 0 {
-		err = q.event(last.Cause)
-	}
-	if err != nil {
+	if err := q.programCauses(); err != nil {
 		return nil, err
 	}
 	return q.done()
 }
 
+// programCauses adds the earlier faults, and the event that the failed program was handling.
+func (q *failureExplainer) programCauses() error {
+	if err := q.faultsBefore(clock.Time(q.result.SimNS)); err != nil {
+		return err
+	}
+	last, err := q.run.eventAt(uint64(q.result.Events))
+	if err != nil || last == nil || last.Cause == 0 {
+		return err
+	}
+	return q.event(last.Cause)
+}
+
 // faultsBefore lists the faults up to a time, with the crashes and restarts that they caused.
 func (q *failureExplainer) faultsBefore(at clock.Time) error {
+	if q.faultsCleared {
+		return nil
+	}
 	crashed := map[sim.NodeID]bool{}
-	err := q.history("the faults before the failure", func(e *trace.Event) bool {
+	err := q.history("faults before the failure", func(e *trace.Event) bool {
 		if e.Kind == trace.NodeDown {
 			crashed[e.Node] = true
 		}
@@ -51,7 +59,7 @@ var reportedNumber = regexp.MustCompile(`program\('([^']+)'\)\.(\w+) = `)
 
 // reportChanges lists the latest changes of a number that the program of a node reports.
 func (q *failureExplainer) reportChanges(node, name string, at clock.Time) error {
-	chain := CausalChain{Title: fmt.Sprintf("the last changes of program('%s').%s", node, name)}
+	chain := CausalChain{Title: fmt.Sprintf("latest changes of program('%s').%s", node, name)}
 	last := ""
 	_, err := q.run.play(eventSink(func(e *trace.Event) {
 		var answer struct{ Report map[string]json.RawMessage }

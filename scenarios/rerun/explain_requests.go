@@ -65,7 +65,7 @@ func (q *failureExplainer) requests(d *deliveries) error {
 	case "sent":
 		list, what = all, "counted"
 	case "unanswered":
-		list, what = slices.Concat(lost, open[:young]), "without an answer"
+		list, what = slices.Concat(lost, open[:young]), "unanswered"
 	case "undecided":
 		list, what = open[young:], "undecided"
 	case "timed_out":
@@ -81,12 +81,12 @@ func (q *failureExplainer) requests(d *deliveries) error {
 	}
 	q.addAnswer("%s %s", plural(len(list), "request is", "requests are"), what)
 	if unanswered := slices.Concat(lost, open[:young]); d.read.Metric == "traffic.requests.answered" && len(unanswered) > 0 {
-		q.addAnswer("%s without an answer", plural(len(unanswered), "request is", "requests are"))
+		q.addAnswer("%s unanswered", plural(len(unanswered), "request is", "requests are"))
 		list = unanswered
 	}
 	byTime := func(a, b exchange) int { return cmp.Compare(a.took, b.took) }
 	if len(answered) > 0 {
-		q.addAnswer("the slowest answer took %v", slices.MaxFunc(answered, byTime).took)
+		q.addAnswer("the longest round trip took %v", slices.MaxFunc(answered, byTime).took)
 	}
 	if len(list) == 0 {
 		return nil
@@ -95,5 +95,5 @@ func (q *failureExplainer) requests(d *deliveries) error {
 	if err := q.messageChain(x.request.ID, "the request, "); err != nil || x.answer == nil {
 		return err
 	}
-	return q.messageChain(x.answer.ID, "its answer, ")
+	return q.messageChain(x.answer.ID, "its response, ")
 }

@@ -24,11 +24,11 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	if err != nil {
 		return nil, err
 	}
-	x := &Explanation{Question: fmt.Sprintf("the path of an envelope from %s to %s at %v", a, b, at)}
+	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
 	if route.Up {
-		x.Answer = append(x.Answer, fmt.Sprintf("over %s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
+		x.Answer = append(x.Answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
 	} else {
-		x.Answer = append(x.Answer, "it would not arrive: "+route.Stop)
+		x.Answer = append(x.Answer, "a packet would not arrive: "+route.Stop)
 		if len(route.Path) > 1 {
 			x.Answer = append(x.Answer, "it would get as far as "+strings.Join(route.Path, " → "))
 		}

@@ -3,6 +3,7 @@ package rerun
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"meshsim/mesh"
@@ -10,14 +11,15 @@ import (
 	"meshsim/trace"
 )
 
-// segmentPayload is a segment of a session as it is written, as far as it is needed here.
+// segmentPayload holds the fields of a session segment that explanations need.
 type segmentPayload struct {
 	Number, Seq, Retry, Ack uint64
 	Sack                    [][2]uint64
 	Message                 struct{ ID string }
+	Offset                  *uint64 // nil unless the segment carries a fragment
 }
 
-// acknowledges reports whether a segment says that message seq has arrived.
+// acknowledges reports whether a segment acknowledges segment seq.
 func (s *segmentPayload) acknowledges(seq uint64) bool {
 	for _, some := range s.Sack {
 		if seq >= some[0] && seq < some[1] {
@@ -35,11 +37,10 @@ type segmentFollower struct {
 	from, to sim.NodeID
 
 	carried  map[trace.EnvelopeID]segmentPayload // segments with the message
-	answers  map[trace.EnvelopeID]segmentPayload // segments of the peer that are under way
+	answers  map[trace.EnvelopeID]segmentPayload // segments of the peer that are in flight
 	number   uint64                              // of the latest session that carried it
-	seq      uint64                              // of the message there
+	unacked  []uint64                            // its segments in that session that are not acknowledged yet
 	heard    *segmentPayload                     // the latest answer that arrived since then
-	arrived  bool                                // the sender knows that it arrived
 	steps    []Step
 	segments int
 }
@@ -57,9 +58,12 @@ func (f *segmentFollower) sent(e *mesh.Envelope) {
 		f.answers[e.ID] = s
 	} else if e.Origin == f.from && e.Type == "RTT_DATA" && s.Message.ID == f.message.String() {
 		if s.Number != f.number {
-			f.heard, f.arrived = nil, false
+			f.heard, f.unacked = nil, nil
 		}
-		f.carried[e.ID], f.number, f.seq = s, s.Number, s.Seq
+		if s.Retry == 0 {
+			f.unacked = append(f.unacked, s.Seq)
+		}
+		f.carried[e.ID], f.number = s, s.Number
 	}
 }
 
@@ -78,40 +82,45 @@ func (f *segmentFollower) Emit(e *trace.Event) {
 	}
 	delete(f.answers, e.ID)
 	f.heard = &s
-	if !f.arrived && s.acknowledges(f.seq) {
-		f.arrived = true
-		f.steps = append(f.steps, Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s hears from %s that message %d arrived", f.name(f.from), f.name(f.to), f.seq)})
+	for _, seq := range where(f.unacked, s.acknowledges) {
+		f.steps = append(f.steps, Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s receives %s's acknowledgement of segment %d", f.name(f.from), f.name(f.to), seq)})
 	}
+	f.unacked = slices.DeleteFunc(f.unacked, s.acknowledges)
 }
 
-// follow adds what happens to a segment with the message, but for each single link.
+// follow adds the sending, delivery or drop of a segment, but not its individual hops.
 func (f *segmentFollower) follow(e *trace.Event, s *segmentPayload) {
 	switch e.Kind {
 	case trace.EnvelopeSent:
 		f.segments++
-		how := "for the first time"
+		verb, content := "sends", "the message"
 		if s.Retry > 0 {
-			how = "again"
+			verb = "retransmits"
 		}
-		f.steps = append(f.steps, Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s sends it %s, as message %d of session %d, in envelope %s", f.name(e.Node), how, s.Seq, s.Number, e.ID)})
+		if s.Offset != nil {
+			content = fmt.Sprintf("the fragment at byte %d", *s.Offset)
+		}
+		f.steps = append(f.steps, Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s %s %s as segment %d of session %d, in envelope %s", f.name(e.Node), verb, content, s.Seq, s.Number, e.ID)})
 	case trace.EnvelopeDelivered, trace.EnvelopeDropped:
-		f.steps = append(f.steps, f.step(e))
+		step := f.step(e)
+		step.Text = fmt.Sprintf("segment %d: %s", s.Seq, step.Text)
+		f.steps = append(f.steps, step)
 	}
 }
 
-// outcome says how many segments carried the message, and what their sender heard last.
+// outcome says how many segments were sent for the message, and which ones the peer acknowledged.
 func (f *segmentFollower) outcome() string {
 	if f.segments == 0 {
-		return "no segment carried it"
+		return "no segment carried the message"
 	}
-	last := "from then on, silence"
+	last := fmt.Sprintf("%s has heard nothing from %s since", f.name(f.from), f.name(f.to))
 	if f.heard != nil {
-		last = fmt.Sprintf("its last word is that all before message %d arrived", f.heard.Ack)
+		last = fmt.Sprintf("%s last acknowledged all segments below %d", f.name(f.to), f.heard.Ack)
 		for _, some := range f.heard.Sack {
 			last += fmt.Sprintf(", and %d to %d", some[0], some[1]-1)
 		}
 	}
-	return fmt.Sprintf("%s carried it, last as message %d; what %s hears of %s: %s", plural(f.segments, "segment", "segments"), f.seq, f.name(f.from), f.name(f.to), last)
+	return plural(f.segments, "segment", "segments") + " sent, including retransmissions; " + last
 }
 
 // segmentsOf tells how a session carried the message of an event. Payloads are not in traces,
@@ -127,7 +136,7 @@ func (p *RecordedRun) segmentsOf(e *trace.Event) ([]CausalChain, error) {
 	if _, err := p.playWithSent(f, f.sent); err != nil {
 		return nil, err
 	}
-	chain := CausalChain{Title: "its segments, and what was acknowledged", Steps: f.steps, Left: max(0, len(f.steps)-maxSteps)}
+	chain := CausalChain{Title: "its segments and their acknowledgements", Steps: f.steps, Left: max(0, len(f.steps)-maxSteps)}
 	if chain.Left > 0 {
 		chain.Steps = append(f.steps[:maxSteps/2:maxSteps/2], f.steps[len(f.steps)-maxSteps/2:]...)
 	}

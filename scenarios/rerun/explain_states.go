@@ -41,7 +41,7 @@ func (q *failureExplainer) stateAt(at clock.Time) (*state, error) {
 
 // account describes each subject, with the latest events that led to its state as grounds.
 func (s *state) account(metric string, all []subject, describe func(subject) string) CausalChain {
-	a := CausalChain{Title: "what " + metric + " counts", Steps: []Step{}, Left: max(0, len(all)-maxSteps)}
+	a := CausalChain{Title: "cases counted by " + metric, Steps: []Step{}, Left: max(0, len(all)-maxSteps)}
 	for i, x := range all {
 		if a.Left > 0 && i >= maxSteps/2 && i < len(all)-maxSteps/2 {
 			continue
@@ -82,7 +82,7 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 		return nil
 	}
 	node, liar := s.name(all[0].node), s.name(all[0].peer)
-	q.addAnswer("the first is %s, which met the liar %s:", node, liar)
+	q.addAnswer("the first pair is %s and the liar %s:", node, liar)
 	return q.include(ExplainTrust(q.run, node, liar, time.Duration(at)))
 }
 
@@ -125,5 +125,5 @@ func (q *failureExplainer) convergence(_ expect.Read, at clock.Time) error {
 			return err
 		}
 	}
-	return q.history("changes of trust", func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.T <= at })
+	return q.history("trust changes", func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.T <= at })
 }

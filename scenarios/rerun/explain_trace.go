@@ -26,7 +26,7 @@ func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
 	case first == nil && p.end.End && p.end.Verdict != scenarios.Failed:
 		return nil, ErrNothingFailed
 	case first == nil:
-		return nil, errors.New("the trace records no failed expectation, and no other reason for a failure; you can still ask about an envelope, a drop, a route, trust or a claim")
+		return nil, errors.New("the trace records no failed expectation or other cause of failure; you can still explain an envelope, a drop, a route, trust or a claim")
 	}
 	why := &failureExplainer{run: p, Explanation: Explanation{Accounts: []CausalChain{}}}
 	why.Question = fmt.Sprintf("why %q failed at %v", first.Name, first.T)
@@ -42,7 +42,7 @@ func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
 	if err := p.read(before); err != nil {
 		return nil, err
 	}
-	why.Accounts = append(why.Accounts, before.describe("faults and dropped envelopes until then", before.events))
+	why.Accounts = append(why.Accounts, before.describe("faults and drops before the failure", before.events))
 	return why.done()
 }
 
@@ -57,7 +57,7 @@ func (p *RecordedRun) explainTracedRoute(a, b string, at time.Duration) (*Explan
 	if err != nil {
 		return nil, err
 	}
-	x := &Explanation{Question: fmt.Sprintf("the path of an envelope from %s to %s at %v", a, b, at)}
+	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
 	names, changes := newEventFormatter(p.Names), p.watchRoute(a, b, clock.Time(at))
 	var last *trace.Event
 	err = p.read(eventSink(func(e *trace.Event) {
@@ -70,13 +70,13 @@ func (p *RecordedRun) explainTracedRoute(a, b string, at time.Duration) (*Explan
 	if err != nil {
 		return nil, err
 	}
-	answer := "it records no envelope between them that ended by then"
+	answer := "no envelope between these nodes was delivered or dropped by then"
 	if last != nil && last.Kind == trace.EnvelopeDelivered {
 		answer = fmt.Sprintf("the latest envelope arrived at %v: %s", last.T, names.list(last.Path, " → "))
 	} else if last != nil {
 		answer = fmt.Sprintf("the latest envelope was dropped at %v (%s): %s", last.T, last.Reason, names.list(last.Path, " → "))
 	}
-	x.Answer = []string{"a trace does not contain routing tables; " + answer}
+	x.Answer = []string{"a trace has no routing tables; " + answer}
 	x.Accounts, x.Notes = []CausalChain{changes.describe("earlier changes", changes.events)}, p.Notes
 	return x, nil
 }

@@ -21,7 +21,7 @@ func ofTraffic(explain func(*failureExplainer, *deliveries) error) metricExplain
 			return err
 		}
 		if len(d.sent)+d.decided() == 0 {
-			q.addAnswer("no such message was sent")
+			q.addAnswer("no matching message was sent")
 			return nil
 		}
 		return explain(q, d)
@@ -32,7 +32,7 @@ func ofTraffic(explain func(*failureExplainer, *deliveries) error) metricExplain
 func (q *failureExplainer) listGroups(groups *dropGroups, heading string) error {
 	q.addAnswer("%s:", heading)
 	q.Answer = append(q.Answer, groups.lines("  ")...)
-	return q.messageChain(groups.largest().example, "one of them, ")
+	return q.messageChain(groups.largest().example, "for example, ")
 }
 
 // submitted says who sent messages.
@@ -42,7 +42,7 @@ func (q *failureExplainer) submitted(d *deliveries) error {
 		groups.count(fmt.Sprintf("%s by %s", m.Type, d.name(m.Origin)), 1, m.ID)
 	}
 	if groups.total == 0 {
-		q.addAnswer("no such message was sent")
+		q.addAnswer("no matching message was sent")
 		return nil
 	}
 	q.addAnswer("%s sent:", plural(groups.total, "message was", "messages were"))
@@ -59,7 +59,7 @@ func (q *failureExplainer) expected(d *deliveries) error {
 
 // delivered says how many deliveries happened, and what became of the others.
 func (q *failureExplainer) delivered(d *deliveries) error {
-	q.addAnswer("%s", plural(len(d.arrived), "delivery happened", "deliveries happened"))
+	q.addAnswer("%s", plural(len(d.arrived), "delivery was made", "deliveries were made"))
 	return q.undelivered(d)
 }
 
@@ -82,7 +82,7 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 	case len(d.lost)+len(d.overdue) > 0:
 		q.addAnswer("no message is missing for that reason")
 	case len(d.undecided) > 0:
-		q.addAnswer("every message arrived, except undecided ones")
+		q.addAnswer("every message arrived, except those too recent to count")
 	default:
 		q.addAnswer("every message arrived")
 	}
@@ -92,14 +92,14 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 	groups := newDropGroups()
 	for _, x := range lost {
-		cause := "not forwarded to the node"
+		cause := "never forwarded to the receiver"
 		if drop := x.Data.lastDrop; drop != nil {
 			cause = d.dropCause(drop)
 		}
 		groups.count(cause, int64(x.n), x.ID)
 	}
 	for _, x := range inFlight {
-		groups.count("under way at that time", int64(x.n), x.ID)
+		groups.count("still in flight", int64(x.n), x.ID)
 	}
 	return groups
 }
@@ -118,7 +118,7 @@ func (q *failureExplainer) inFlight(d *deliveries) error {
 	case "traffic.waiting.links", "traffic.waiting.queues", "traffic.waiting.nodes":
 		list, what = where(list, func(x missing) bool { return !x.InSession }), "in flight outside sessions"
 		there := field(&trace.Summary{Traffic: trace.TrafficSummary{ClassSummary: d.summary}}, d.read.Metric).Int()
-		q.addAnswer("%s waiting there", plural(there, "delivery is", "deliveries are"))
+		q.addAnswer("%s waiting at the place that this metric counts", plural(there, "delivery is", "deliveries are"))
 	}
 	if len(list) == 0 {
 		q.addAnswer("no message is %s", what)
@@ -145,7 +145,7 @@ func (q *failureExplainer) percentile(d *deliveries) error {
 		}
 		return q.censored(d) // they limit what is known of the mean
 	}
-	q.addAnswer("the value is only a lower bound, since it falls on a message that has not arrived")
+	q.addAnswer("the value is only a lower bound, because it depends on a message that has not arrived")
 	return q.censored(d)
 }
 
@@ -172,8 +172,8 @@ func (q *failureExplainer) lastArrival(d *deliveries) error {
 }
 
 func (q *failureExplainer) longestPath(d *deliveries) error {
-	q.addAnswer("the longest path: %d links", d.summary.Hops.Max)
-	return q.extreme(d, "the longest path, ", func(a, b arrival) int { return cmp.Compare(a.hops, b.hops) })
+	q.addAnswer("the longest path has %d hops", d.summary.Hops.Max)
+	return q.extreme(d, "the message with the longest path, ", func(a, b arrival) int { return cmp.Compare(a.hops, b.hops) })
 }
 
 // extreme follows the message with the greatest arrival, or says why none arrived.
@@ -191,8 +191,8 @@ func (q *failureExplainer) duplicates(d *deliveries) error {
 	if m.Duplicates == 0 {
 		return nil
 	}
-	q.addAnswer("the message with most duplicates has %d", m.Duplicates)
-	return q.messageChain(m.ID, "the message with most duplicates, ")
+	q.addAnswer("the message with the most duplicates has %d", m.Duplicates)
+	return q.messageChain(m.ID, "the message with the most duplicates, ")
 }
 
 // late explains the deliveries that missed a deadline, or the time of in_time.

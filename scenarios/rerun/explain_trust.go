@@ -25,10 +25,10 @@ func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	if err != nil {
 		return nil, err
 	}
-	x := &Explanation{Question: fmt.Sprintf("%s's trust in %s at %v, and why", a, b, at), Accounts: []CausalChain{}}
+	x := &Explanation{Question: fmt.Sprintf("%s's trust in %s at %v", a, b, at), Accounts: []CausalChain{}}
 	until := clock.Time(at)
 	if at == AtTheEnd {
-		x.Question = fmt.Sprintf("%s's trust in %s at the end, and why", a, b)
+		x.Question = fmt.Sprintf("%s's trust in %s at the end of the run", a, b)
 		until = math.MaxInt64
 	}
 	watch, result, err := p.observe(until, node)
@@ -60,7 +60,7 @@ func (p *RecordedRun) pair(a, b string) (node, peer sim.NodeID, err error) {
 		return node, peer, err
 	}
 	if peer, err = p.node(b); err == nil && node == peer {
-		err = fmt.Errorf("%s has no trust level for itself; allowed: two different nodes", a)
+		err = fmt.Errorf("%s has no trust level for itself; give two different nodes", a)
 	}
 	return node, peer, err
 }
@@ -110,9 +110,9 @@ func (t *trustExplainer) explainChange(e *trace.Event, depth int) Step {
 	if e.Kind != trace.TrustUpdated {
 		return t.step(e)
 	}
-	step := Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s: %s goes from %s to %s (%s): %s", t.name(e.Node), t.name(e.Peer), e.From, e.To, e.Evidence, t.reason(e))}
+	step := Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s changes its trust in %s from %s to %s (%s): %s", t.name(e.Node), t.name(e.Peer), e.From, e.To, e.Evidence, t.reason(e))}
 	if t.explained[e.Seq] {
-		step.Text = fmt.Sprintf("%s: %s has been %s since then (see above)", t.name(e.Node), t.name(e.Peer), e.To)
+		step.Text = fmt.Sprintf("%s has rated %s as %s since then (see above)", t.name(e.Node), t.name(e.Peer), e.To)
 		return step
 	}
 	if depth == maxDepth {
@@ -133,12 +133,12 @@ type evidenceText struct{ message, words string }
 var evidenceTexts = map[string]evidenceText{
 	"handshake":     {"", "B answered a challenge from A"},
 	"introduction":  {"INTENT", "a peer that A trusts introduced B"},
-	"local":         {"", "what B says agrees with what A itself knows"},
-	"quorum":        {"FACT_CONFIRM", "what B says was confirmed by VOICES, which A trusts"},
-	"contradiction": {"", "what B says contradicts what A itself knows"},
-	"challenges":    {"FACT_CHALLENGE", "what B says was contradicted by VOICES, which A trusts"},
+	"local":         {"", "a statement by B matches a fact that A knows first-hand"},
+	"quorum":        {"FACT_CONFIRM", "a statement by B was confirmed by VOICES, which A trusts"},
+	"contradiction": {"", "a statement by B contradicts a fact that A knows first-hand"},
+	"challenges":    {"FACT_CHALLENGE", "a statement by B was contradicted by VOICES, which A trusts"},
 	"warnings":      {"INTENT", "A was warned about B by VOICES, which it trusts"},
-	"citation":      {"", "B cites a source that does not say this"},
+	"citation":      {"", "B cited a source that does not support its statement"},
 	"equivocation":  {"", "B made two statements that contradict each other"},
 	"replay":        {"", "a message from B was replayed"},
 	"override":      {"", "an operator lifted the block on B"},
@@ -195,7 +195,7 @@ func (t *trustExplainer) grounds(e *trace.Event, message string, depth int) (gro
 		grounds = append(grounds, step)
 	}
 	for _, voice := range voices { // the trace does not contain the messages
-		grounds = append(grounds, Step{T: e.T, Text: t.name(voice) + " was counted", Grounds: []Step{t.whyTrusted(e.Node, voice, e, depth+1)}})
+		grounds = append(grounds, Step{T: e.T, Text: "the vote of " + t.name(voice) + " was counted", Grounds: []Step{t.whyTrusted(e.Node, voice, e, depth+1)}})
 	}
 	return grounds
 }
@@ -215,7 +215,7 @@ func (t *trustExplainer) whyTrusted(node, peer sim.NodeID, when *trace.Event, de
 	if n := len(turns); n > 0 && turns[n-1].Kind == trace.TrustUpdated {
 		return t.explainChange(turns[n-1], depth)
 	}
-	return Step{Text: fmt.Sprintf("%s: %s is an anchor, trusted from the start", t.name(node), t.name(peer))}
+	return Step{Text: fmt.Sprintf("%s has trusted %s from the start, as an anchor", t.name(node), t.name(peer))}
 }
 
 // levelSummary returns the level, since when, and why.
@@ -232,7 +232,7 @@ func (t *trustExplainer) levelSummary(node, peer sim.NodeID, turns []*trace.Even
 	case last != nil:
 		level = last.To.String()
 	default:
-		return []string{fmt.Sprintf("the trace contains no change: either %s does not know %s, or it trusts it from the start", a, b)}
+		return []string{fmt.Sprintf("the trace records no change: %s either does not know %s or has trusted it from the start", a, b)}
 	}
 	switch {
 	case last != nil && last.To.String() == level:

@@ -10,7 +10,7 @@ import (
 	"meshsim/trace"
 )
 
-// LastEvents is how many events before a failure a FailureReport contains.
+// LastEvents is the maximum number of events in a FailureReport.
 const LastEvents = 10
 
 // FailureReport says how a run failed.
@@ -19,36 +19,37 @@ type FailureReport struct {
 	At                 clock.Time `json:"at_ns"`
 	Value              string     `json:"value"`               // what was found instead
 	Nodes              []string   `json:"nodes"`               // the nodes concerned; empty: none in particular
-	Events             []string   `json:"events"`              // the last ones before the failure, in words
+	Events             []string   `json:"events"`              // the last events of the first chain of Cause, in words
 	WithoutFaults      string     `json:"without_faults"`      // verdict of the same run without faults; empty: the scenario has none, or it is not known
 	WithoutAdversaries string     `json:"without_adversaries"` // the same without adversaries
 	WithoutBoth        string     `json:"without_both"`        // the same without either, if it fails without each
+
+	// Cause is the part of ExplainFailure's answer that bears on the failure, without restating it.
+	// It is nil if no cause is known, or if the run has more than 1,000,000 events.
+	Cause *Explanation `json:"cause,omitempty"`
 }
 
-// AnalyzeFailure describes the first failure of a run. It runs the scenario again, and
-// once more without its faults and once without its adversaries, if it has any; if it fails
-// each time, also without both. It returns nil for a run without a failure.
+// AnalyzeFailure describes the first failure of a run. It reruns the scenario without its faults
+// and without its adversaries, if it has any; if both reruns fail, also without either. A few more
+// runs find the causes. It returns nil for a run without a failure.
 func AnalyzeFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (*FailureReport, error) {
 	a := FirstFailure(r)
 	if a == nil {
 		return nil, nil
 	}
-	mesh, err := s.Mesh()
-	if err != nil {
+	if r.Answers() == nil || s.MayExec() { // recorded responses fit only the original run
+		if err := a.rerunWithout(s, o); err != nil {
+			return nil, err
+		}
+	}
+	if err := a.findCause(s, r, o); err != nil {
 		return nil, err
 	}
-	tail := &recentEvents{names: mesh.IDs(), until: a.At}
-	for _, id := range a.Nodes {
-		tail.nodes = append(tail.nodes, sim.NodeID(slices.Index(tail.names, id)))
-	}
-	o.Sinks, o.Answers = []trace.Sink{tail}, r.Answers()
-	if _, err := runToEnd(s, o); err != nil {
-		return nil, err
-	}
-	a.Events = tail.describe()
-	if o.Answers != nil && !s.MayExec() {
-		return a, nil // other runs need the programs
-	}
+	return a, nil
+}
+
+// rerunWithout sets the verdicts of the runs without faults and adversaries.
+func (a *FailureReport) rerunWithout(s *scenarios.Scenario, o scenarios.Options) error {
 	honest, canBeHonest := withoutAdversaries(s)
 	for _, c := range []struct {
 		verdict       *string
@@ -68,11 +69,11 @@ func AnalyzeFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Opti
 		o.Sinks, o.Answers, o.WithoutFaults = nil, nil, c.withoutFaults
 		without, err := runToEnd(c.scenario, o)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		*c.verdict = verdictOf(without, a.What)
 	}
-	return a, nil
+	return nil
 }
 
 // withoutAdversaries returns the scenario with honest nodes only. It reports false if it has
@@ -158,12 +159,4 @@ func (t *recentEvents) isRelevant(e *trace.Event) bool {
 		return e.Kind == trace.EnvelopeDropped || !e.Kind.OfEnvelope()
 	}
 	return slices.Contains(t.nodes, e.Node) || e.Peer != sim.NoNode && slices.Contains(t.nodes, e.Peer)
-}
-
-func (t *recentEvents) describe() []string {
-	lines := make([]string, len(t.last))
-	for i := range t.last {
-		lines[i] = trace.Describe(t.names, &t.last[i])
-	}
-	return lines
 }

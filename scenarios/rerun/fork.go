@@ -34,7 +34,7 @@ type Forked struct {
 // the end of a fault. It returns an error if the overrides would change the past.
 func Fork(s *scenarios.Scenario, at time.Duration, set []string, o scenarios.Options) (*Forked, error) {
 	if at < 0 || at >= s.Duration {
-		return nil, fmt.Errorf("--at %v: is not within the run, which lasts %v", at, s.Duration)
+		return nil, fmt.Errorf("--at %v is outside the run, which lasts %v", at, s.Duration)
 	}
 	a, err := s.SelfContained()
 	if err != nil {
@@ -55,7 +55,7 @@ func Fork(s *scenarios.Scenario, at time.Duration, set []string, o scenarios.Opt
 		return nil, err
 	}
 	if differ := min(time.Duration(f.SameUntil), firstMoved(a.Faults, b.Faults)); differ < at {
-		return nil, fmt.Errorf("--set %s: changes the past: the runs already differ at %v. After --at %v, values of links can change, and what comes later: faults, adversaries, actions, traffic", strings.Join(set, " --set "), differ, at)
+		return nil, fmt.Errorf("--set %s changes the past: the runs already differ at %v, before --at %v; a fork can change only link settings and later faults, adversaries, actions and traffic", strings.Join(set, " --set "), differ, at)
 	}
 	return f, nil
 }

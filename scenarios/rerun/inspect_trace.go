@@ -33,10 +33,10 @@ func (p *RecordedRun) inspectTrace(at time.Duration, ids []string) (*scenarios.S
 	config, err := recordedConfig(h)
 	if err != nil {
 		config = world.Config{Duration: clock.Never, Meets: true, SeenMax: 1 << 16, MaxHops: math.MaxInt32, Metrics: trace.MetricsConfig{To: clock.Never}}
-		p.Notes = append(p.Notes, "the scenario in the trace can't be read, so anchors, adversaries and the warm-up are not taken into account")
+		p.Notes = append(p.Notes, "the scenario in the trace can't be read, so anchors, adversaries and the warm-up are ignored")
 	}
 	if t, end := clock.Time(at), min(config.Duration, cmp.Or(h.To, clock.Never)); t < h.From || t > end {
-		return nil, fmt.Errorf("%s is not within the trace, which covers %v to %v", schema.FormatDuration(at), h.From, end)
+		return nil, fmt.Errorf("%s is outside the trace, which covers %v to %v", schema.FormatDuration(at), h.From, end)
 	}
 	nodes, err := p.tracedNodes(ids)
 	if err != nil {
@@ -66,7 +66,7 @@ func recordedConfig(h *trace.Header) (world.Config, error) {
 		return world.Config{}, err
 	}
 	if !slices.Equal(m.IDs(), h.Names) {
-		return world.Config{}, fmt.Errorf("scenario %s has other nodes than its trace", s.Name)
+		return world.Config{}, fmt.Errorf("scenario %s and its trace have different nodes", s.Name)
 	}
 	b, err := build.NewBuilder((*schema.Scenario)(s), m, build.Options{OutcomeOnly: true, Answers: new(program.Recording).Play}, nil)
 	if err != nil {
@@ -94,7 +94,7 @@ func (p *RecordedRun) tracedNodes(ids []string) (nodes []sim.NodeID, err error) 
 			return nil, fmt.Errorf("there is no node %q%s", id, schema.Suggest(id, p.Names))
 		}
 		if len(p.header.Nodes) > 0 && !slices.Contains(traced, id) {
-			return nil, fmt.Errorf("the trace does not contain the events of %s; allowed: %v", id, traced)
+			return nil, fmt.Errorf("the trace does not contain the events of %s; it covers only %v", id, traced)
 		}
 		nodes = append(nodes, n)
 	}
@@ -254,18 +254,18 @@ func (s *tracedState) state(id sim.NodeID) world.State {
 
 // caveats says what the snapshot lacks. ended reports whether the trace reaches the end of its run.
 func (s *tracedState) caveats(ended bool) []string {
-	notes := []string{"a trace does not contain queues, timers, clocks, pauses, statistics of links and sessions, routes that never changed, or the keys, facts and claims that nodes store"}
+	notes := []string{"a trace does not contain queues, timers, clocks, pauses, link and session statistics, routes that never changed, or the keys, facts and claims that nodes store"}
 	if !s.complete {
 		notes = append(notes, "this trace does not contain every event, so there are no metrics and no digest")
 	}
 	if s.header.Level < trace.LevelProtocol {
-		notes = append(notes, "a trace of level summary does not contain routes")
+		notes = append(notes, "a summary-level trace does not contain routes")
 	}
 	if s.header.From > 0 {
-		notes = append(notes, fmt.Sprintf("the trace begins at %v: earlier faults, crashes, handshakes and changes of trust are not shown", s.header.From))
+		notes = append(notes, fmt.Sprintf("the trace begins at %v: earlier faults, crashes, handshakes and trust changes are not shown", s.header.From))
 	}
 	if !ended && s.last <= s.until {
-		notes = append(notes, fmt.Sprintf("the trace ends early, at %v: what happened later is not shown", s.last))
+		notes = append(notes, fmt.Sprintf("the trace ends early, at %v: later events are not shown", s.last))
 	}
 	return notes
 }

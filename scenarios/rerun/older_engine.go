@@ -18,9 +18,9 @@ func (e EngineError) Error() string {
 	s := fmt.Sprintf("was recorded by engine %d, but this is engine %d, whose digests differ", e.Recorded, scenarios.Engine)
 	switch {
 	case e.Recorded > scenarios.Engine:
-		return s + "; a newer meshsim can repeat it"
+		return s + "; a newer meshsim can replay it"
 	case e.Recorded > 0:
-		return s + "; the last commit of meshsim that can repeat it is " + lastCommits[e.Recorded]
+		return s + "; the last meshsim commit that can replay it is " + lastCommits[e.Recorded]
 	}
 	return s
 }

@@ -54,12 +54,12 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	}
 	header := r.Header()
 	if header.Engine != scenarios.Engine {
-		note := fmt.Sprintf("recorded by engine %d, but this is engine %d: the run can't be repeated, and what follows comes from the trace alone", header.Engine, scenarios.Engine)
+		note := fmt.Sprintf("recorded by engine %d, but this is engine %d: the run can't be repeated, so this output is based on the trace alone", header.Engine, scenarios.Engine)
 		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 	}
 	s, err := scenarios.FromTrace(header)
 	if hasChangedNetwork(header, s, err) {
-		note := errChangedNetwork.Error() + "; what follows comes from the trace alone"
+		note := errChangedNetwork.Error() + "; this output is based on the trace alone"
 		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 	}
 	if err != nil {
@@ -75,7 +75,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	p.checkpoints, p.open = r.Checkpoints(), open
 	p.noteDamage(r)
 	if end, whole := r.End(); whole && end.Interrupted {
-		p.Notes = append(p.Notes, "the recorded run was interrupted; what follows covers the complete run")
+		p.Notes = append(p.Notes, "the recorded run was interrupted; this output covers the complete run")
 	}
 	return p, nil
 }
@@ -134,7 +134,7 @@ func (p *RecordedRun) noteDamage(r *trace.Reader) {
 	}
 	p.warned = true
 	for _, w := range r.Warnings() {
-		p.Notes = append(p.Notes, "the trace, "+w.String())
+		p.Notes = append(p.Notes, "in the trace, "+w.String())
 	}
 }
 
@@ -146,14 +146,14 @@ func (p *RecordedRun) checkDigests(r *scenarios.Result) {
 	}
 	p.compared = true
 	if d := compareDigests(digests{checkpoints: p.checkpoints}, digests{checkpoints: r.Checkpoints}); d != nil {
-		p.Notes = append(p.Notes, fmt.Sprintf("this run is not the recorded one: they differ before the checkpoint at %v; what follows describes the new run", d.until))
+		p.Notes = append(p.Notes, fmt.Sprintf("the rerun differs from the recorded run before the checkpoint at %v; this output describes the new run", d.until))
 		return
 	}
 	switch record := p.Scenario.Record; {
 	case record == nil:
 	case record.Engine != scenarios.Engine:
-		p.Notes = append(p.Notes, fmt.Sprintf("recorded by engine %d, but this is engine %d, whose digests differ; what follows describes the new run", record.Engine, scenarios.Engine))
+		p.Notes = append(p.Notes, fmt.Sprintf("recorded by engine %d, but this is engine %d, whose digests differ; this output describes the new run", record.Engine, scenarios.Engine))
 	case record.Digest != "" && record.Digest != r.Digest: // a run that crashed or was interrupted has none
-		p.Notes = append(p.Notes, "this run is not the recorded one: its digest is "+r.Digest)
+		p.Notes = append(p.Notes, "the rerun differs from the recorded run: its digest is "+r.Digest)
 	}
 }

@@ -41,7 +41,7 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 // which is no lack of determinism. recorded describes the code; "": there was none.
 func (r *Replayed) blameCode(recorded string) *Replayed {
 	if r != nil && !r.Same && recorded != "" {
-		why := fmt.Sprintf("the nodes run Go code (%s), which may have changed since; the command check says whether its runs are deterministic", recorded)
+		why := fmt.Sprintf("the nodes run Go code (%s), which may have changed since; use meshsim check to test whether the runs are deterministic", recorded)
 		r.Note = strings.TrimPrefix(r.Note+"; "+why, "; ")
 	}
 	return r
@@ -142,7 +142,7 @@ func replayResult(diff *trace.Difference, d *digestMismatch, early bool, last ui
 	case d != nil:
 		return d.result()
 	case early:
-		return &Replayed{Same: true, Note: fmt.Sprintf("a record ends early; everything is the same up to event #%d, its last", last)}, nil
+		return &Replayed{Same: true, Note: fmt.Sprintf("one recording ends early, at event #%d; the runs are identical up to that event", last)}, nil
 	}
 	return &Replayed{Same: true}, nil
 }
@@ -151,7 +151,7 @@ func replayResult(diff *trace.Difference, d *digestMismatch, early bool, last ui
 // so a difference names none.
 func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	if s.Record == nil {
-		return nil, errors.New("has no [record]: there is nothing to compare a run with")
+		return nil, errors.New("has no [record] section, so there is no recorded run to compare with")
 	}
 	if s.Record.Engine != scenarios.Engine {
 		return nil, EngineError{s.Record.Engine}
@@ -169,7 +169,7 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 		Note:            "the file records only the digest, which differs",
 	}
 	if s.Record.Digest == "" {
-		out.Note = "the file records no digest, because its run crashed or was interrupted; this run reached its end"
+		out.Note = "the file records no digest, because its run crashed or was interrupted; this run completed"
 	}
 	return out.blameCode(s.Record.Code), nil
 }

@@ -74,7 +74,7 @@ func (r *execution) causeOf(p any) string {
 	}
 	name := func(id sim.NodeID) string {
 		if id < 0 || int(id) >= len(r.Mesh.Nodes) {
-			return fmt.Sprintf("a node with the number %d", id)
+			return fmt.Sprintf("node number %d", id)
 		}
 		return r.Mesh.Nodes[id].ID
 	}
@@ -95,7 +95,7 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 	*result, *err = nil, crash
 	if r.writer != nil {
 		if end := r.writer.End(crash.Event, r.world.Digest(), Failed, true); end != nil {
-			crash.Cause += fmt.Sprintf("; and the trace could not be ended: %v", end)
+			crash.Cause += fmt.Sprintf("; finishing the trace also failed: %v", end)
 		}
 	}
 }

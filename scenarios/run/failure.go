@@ -25,14 +25,14 @@ func SaveFailure(s *schema.Scenario, folder string, r *Result) (path string, err
 		whole.Record.Cause = MainLoss(r, r.Failures[0].Expr)
 	}
 	whole.Comment = []string{
-		fmt.Sprintf("A run of %q with seed %d that failed: %s.", whole.Name, whole.Seed, trace.Brief(failure)),
-		"It runs alone anywhere, and must end with the digest that it records:",
+		fmt.Sprintf("Failed run of %q with seed %d: %s.", whole.Name, whole.Seed, trace.Brief(failure)),
+		"This file is self-contained. Replaying it must reproduce the recorded digest:",
 	}
 	if r.answers != nil && whole.Record.Answers == "" {
-		whole.Comment[1] = "The answers of its programs are too long for this file, so it needs --allow-exec; a trace has them."
+		whole.Comment[1] = "The programs' responses are too large for this file. Replay it with --allow-exec, or record a trace."
 	}
 	if r.Code != "" {
-		whole.Comment[1] = "Its nodes run Go code, so only the program that has it can repeat the run (scenarios.WithNodes):"
+		whole.Comment[1] = "The nodes run custom Go code, so only a program that includes that code can replay this run (scenarios.WithNodes):"
 		whole.Comment = append(whole.Comment, r.Code)
 	}
 	comment := whole.Comment

@@ -63,7 +63,7 @@ func RunForRecord(s *schema.Scenario, failure string, o build.Options) (record *
 func (r *execution) programFailure() string {
 	failure, record := r.world.Failure(), r.Scenario.Record
 	if record != nil && record.Engine != Engine && strings.Contains(failure, "has no recorded answer") {
-		return fmt.Sprintf("%s; the answers were recorded by engine %d, and --allow-exec asks the programs again", failure, record.Engine)
+		return fmt.Sprintf("%s; the responses were recorded by engine %d; use --allow-exec to run the programs again", failure, record.Engine)
 	}
 	return failure
 }

@@ -105,7 +105,7 @@ func leaveOut(r *schema.Record, o *build.Options) error {
 		return nil
 	}
 	if len(r.Without) != 3 {
-		return fmt.Errorf("record.without: %q; expected: the name of a traffic entry, an origin and a number", r.Without)
+		return fmt.Errorf("record.without: %q; must be a traffic entry name, an origin and a message number", r.Without)
 	}
 	o.Omit = func(m build.Message) bool {
 		return m.Flow == r.Without[0] && m.Origin == r.Without[1] && strconv.FormatUint(m.N, 10) == r.Without[2]

@@ -43,7 +43,7 @@ func World(s *schema.Scenario, o build.Options) (*world.World, error) {
 		return nil, err
 	}
 	if r.Programs != nil {
-		return nil, errors.New("the world of a scenario with programs exists only during Run, which ends them")
+		return nil, errors.New("a scenario with programs has no world outside Run, which starts and stops the programs; use Run")
 	}
 	return r.world, nil
 }

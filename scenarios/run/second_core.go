@@ -40,7 +40,7 @@ func newSecondCore() *secondCore {
 func (c *secondCore) record(b *trace.Batch) {
 	defer func() {
 		if p := recover(); p != nil {
-			c.crash = fmt.Sprintf("%v, on the second core; GOMAXPROCS=1 shows at which event", p)
+			c.crash = fmt.Sprintf("%v (on the second core; rerun with GOMAXPROCS=1 to see the event)", p)
 		}
 	}()
 	b.Record()

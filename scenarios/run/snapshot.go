@@ -20,7 +20,7 @@ var ErrInterrupted = errors.New("interrupted")
 // where it ended.
 func runUntil(s *schema.Scenario, t schema.Duration, o build.Options, look func(*execution) error) error {
 	if t < 0 || t > s.Duration {
-		return fmt.Errorf("%s is not within the run, which lasts %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
+		return fmt.Errorf("%s is outside the run, which lasts %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
 	}
 	r, err := prepare(s, o.SameRun())
 	if err != nil {

@@ -53,6 +53,6 @@ func (p *printer) deliveries(d *deliveries) {
 		return
 	}
 	p.line("")
-	p.line("  messages delivered, %v a block, at most %s:", (d.duration / deliverySlices).Round(time.Microsecond), count(most))
+	p.line("  deliveries per %v (peak %s):", (d.duration / deliverySlices).Round(time.Microsecond), count(most))
 	p.line("  0s %s %v", blocks, d.duration)
 }

@@ -17,8 +17,11 @@ var defaultDemos = []string{"abilene-partition", "one-liar", "slow-reader"}
 
 func (a *app) demoCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:     "demo [NAME]",
-		Short:   "Run a built-in scenario and describe it phase by phase; without NAME, three of them",
+		Use:   "demo [NAME]",
+		Short: "Run a built-in scenario and describe it phase by phase",
+		Long: `Run a built-in scenario and describe it phase by phase. A new phase starts whenever a
+fault or an adversary starts or stops, or an operator acts. Without NAME, run three
+examples: a partition, a liar and a slow reader.`,
 		Example: "  meshsim demo\n  meshsim demo slander-relayed",
 		Args:    argCount(0, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -102,7 +105,7 @@ func (p *printer) timeline(s *rerun.Timeline) {
 	}
 	p.line("")
 	p.line("Expectations:")
-	p.expectations(s.Result)
+	p.checks(s.Result)
 	p.line("")
 	p.verdict(s.Result)
 	p.line("")
@@ -119,7 +122,7 @@ func (p *printer) phase(phase *rerun.Phase) {
 		p.line("  %s", e)
 	}
 	if len(phase.Peers) > 0 {
-		p.line("  Between peers: %s.", counts(phase.Peers))
+		p.line("  Protocol events: %s.", counts(phase.Peers))
 	}
 	p.trustStats(&phase.Trust)
 	p.claimsStats(&phase.Claims)
@@ -131,27 +134,27 @@ func (p *printer) phase(phase *rerun.Phase) {
 func (p *printer) traffic(phase *rerun.Phase) {
 	if phase.Sent == 0 {
 		if len(phase.Events) == 0 && len(phase.Peers) == 0 && len(phase.Claims.Turns) == 0 {
-			p.line("  No application sends a message.")
+			p.line("  No application traffic.")
 		}
 		return
 	}
 	switch {
 	case phase.Sessions.Offered == phase.Sent:
-		p.line("  %s are sent through sessions, %s are read%s.", plural(phase.Sent, "message"), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.line("  %s sent through sessions, %s read%s.", plural(phase.Sent, "message"), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
 	case phase.Expected == phase.Sent:
-		p.line("  %s are sent, %s arrive%s.", plural(phase.Sent, "message"), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.line("  %s sent, %s delivered%s.", plural(phase.Sent, "message"), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
 	default:
-		p.line("  %s are sent to %s receivers, %s arrive%s.", plural(phase.Sent, "message"), count(phase.Expected), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.line("  %s sent, including broadcasts; %s of %s expected deliveries made%s.", plural(phase.Sent, "message"), count(phase.Delivered), count(phase.Expected), percent(phase.Delivered, phase.Expected))
 	}
 	switch {
 	case phase.Delivered == 0:
 	case phase.Sessions.Offered == phase.Sent:
-		p.line("  It takes %v on average until a message is read, and %v at most.", short(int64(phase.Latency)), short(int64(phase.Slowest)))
+		p.line("  Latency until read: %v mean, %v max.", short(int64(phase.Latency)), short(int64(phase.Slowest)))
 	default:
-		p.line("  On average they take %v over %.2f links.", short(int64(phase.Latency)), phase.Hops)
+		p.line("  Mean latency %v, mean path %.2f hops.", short(int64(phase.Latency)), phase.Hops)
 	}
 	if len(phase.Drops) > 0 {
-		p.line("  Lost: %s.", counts(phase.Drops))
+		p.line("  Packets dropped: %s.", counts(phase.Drops))
 	}
 }
 

@@ -16,14 +16,14 @@ const maxSuspects = 3
 // trustStats describes who began to trust whom, and who was found out.
 func (p *printer) trustStats(t *rerun.TrustStats) {
 	if t.Gained > 0 {
-		p.line("  %s is the first to trust a peer, %s, at %v: %s.", t.First.Node, t.First.Peer, at(t.First.T), t.First.Why)
+		p.line("  %s is the first node to trust a peer (%s), at %v: %s.", t.First.Node, t.First.Peer, at(t.First.T), t.First.Why)
 		if t.Gained > 1 {
-			p.line("  Nodes begin to trust a peer %s, the last one at %v: %s trusts %s.", times(t.Gained), at(t.Last.T), t.Last.Node, t.Last.Peer)
+			p.line("  Trust is established %s, most recently by %s in %s at %v.", times(t.Gained), t.Last.Node, t.Last.Peer, at(t.Last.T))
 		}
 		p.line("  %s", trustSummary(t))
 	}
 	if t.Faded > 0 {
-		p.line("  Trust decays %s, because a peer was silent.", times(t.Faded))
+		p.line("  Trust in a silent peer decays %s.", times(t.Faded))
 	}
 	for i := range t.Suspects[:min(maxSuspects, len(t.Suspects))] {
 		p.suspect(&t.Suspects[i])
@@ -39,9 +39,9 @@ func trustSummary(t *rerun.TrustStats) string {
 		node = "node"
 	}
 	if t.Everyone {
-		return fmt.Sprintf("Since %v every %s trusts every other node.", at(t.Since), node)
+		return fmt.Sprintf("From %v on, every %s trusts every other node.", at(t.Since), node)
 	}
-	return fmt.Sprintf("At the end, %ss trust their peers in %s of %s ordered pairs.", node, count(t.Pairs), count(t.Of))
+	return fmt.Sprintf("At the end of the phase, %ss trust their peers in %s of %s ordered pairs.", node, count(t.Pairs), count(t.Of))
 }
 
 // suspect describes in order of time how a node was found out, or slandered.
@@ -53,7 +53,7 @@ func (p *printer) suspect(s *rerun.Suspect) {
 	var all []sentence
 	if d := &s.FirstDoubt; s.Doubts > 0 {
 		all = append(all, sentence{int64(d.T), func(who string) string {
-			return fmt.Sprintf("%s is the first to doubt %s, at %v: %s.", d.Node, who, at(d.T), d.Why)
+			return fmt.Sprintf("%s is the first to lower its trust in %s, at %v: %s.", d.Node, who, at(d.T), d.Why)
 		}})
 	}
 	if f := &s.First; s.Blocks > 0 {
@@ -63,7 +63,7 @@ func (p *printer) suspect(s *rerun.Suspect) {
 	}
 	if w := &s.FirstWarning; s.Warnings > 0 {
 		all = append(all, sentence{int64(w.T), func(who string) string {
-			return fmt.Sprintf("%s about %s: the first of %s arrives at %v, from %s at %s.", warners(s.Warners), who, plural(s.Warnings, "warning"), at(w.T), w.Peer, w.Node)
+			return fmt.Sprintf("%s about %s: the first of %s reaches %s from %s at %v.", warners(s.Warners), who, plural(s.Warnings, "warning"), w.Node, w.Peer, at(w.T))
 		}})
 	}
 	if l := &s.Last; s.Blocks > 1 {
@@ -72,16 +72,16 @@ func (p *printer) suspect(s *rerun.Suspect) {
 		}})
 	}
 	slices.SortStableFunc(all, func(a, b sentence) int { return cmp.Compare(a.t, b.t) })
-	who := s.Name + ", an adversary"
+	who := s.Name + " (an adversary)"
 	if s.Honest {
-		who = s.Name + ", who is honest"
+		who = s.Name + " (an honest node)"
 	}
 	for _, next := range all {
 		p.line("  %s", next.words(who))
 		who = s.Name
 	}
 	if s.Blocks > 0 {
-		p.line("  %s is blocked %s (%s); at the end, %d of %d honest nodes block it.", who, times(s.Blocks), counts(s.By), s.Blockers, s.Of)
+		p.line("  %s is blocked %s (%s). At the end of the phase, %d of %d honest nodes block it.", who, times(s.Blocks), counts(s.By), s.Blockers, s.Of)
 	}
 }
 
@@ -110,7 +110,7 @@ func (p *printer) claimsStats(t *rerun.ClaimsStats) {
 	for _, d := range t.Decided {
 		words = append(words, count(d.N)+" "+d.What)
 	}
-	words = append(words, count(t.Waiting)+" undecided at the end")
+	words = append(words, count(t.Waiting)+" undecided at the end of the phase")
 	p.line("  Claims: %s.", strings.Join(words, ", "))
 }
 

@@ -19,27 +19,27 @@ func (p *printer) sessionsStats(t *rerun.SessionsStats) {
 		p.line("  Sessions: %s.", words)
 	}
 	if t.Full > 0 {
-		p.line("  The queue of a session is full %s, from %v to %v: %s.", times(t.Full), at(t.FullFrom), at(t.FullTo), overflowEffects[t.Policy])
+		p.line("  A send queue is full %s between %v and %v, so %s.", times(t.Full), at(t.FullFrom), at(t.FullTo), overflowEffects[t.Policy])
 	}
 	if t.Offered > 0 {
-		p.line("  At most %s in sessions at once, at %v.", are(t.Most, "message"), at(t.MostAt))
+		p.line("  Peak backlog in sessions: %s, at %v.", plural(t.Most, "message"), at(t.MostAt))
 	}
 	if goodput := t.Goodput(); goodput > 0 {
-		p.line("  %s are read from %v to %v: %s kbit/s of goodput.", plural(t.Read, "message"), at(t.ReadFrom), at(t.ReadTo), count(goodput/1000))
+		p.line("  %s read between %v and %v, a goodput of %s kbit/s.", plural(t.Read, "message"), at(t.ReadFrom), at(t.ReadTo), count(goodput/1000))
 	}
 	if len(t.Dropped) > 0 {
 		p.line("  Dropped by sessions: %s.", counts(t.Dropped))
 	}
 	if len(t.Refused) > 0 {
-		p.line("  Segments refused by the receiver: %s.", counts(t.Refused))
+		p.line("  Segments rejected by the receiver: %s.", counts(t.Refused))
 	}
 	switch {
 	case len(t.Segments) > 0:
-		p.line("  Segments lost: %s; %s sent again.", counts(t.Segments), are(t.Retransmits, "segment"))
+		p.line("  Segments lost: %s; %s retransmitted.", counts(t.Segments), plural(t.Retransmits, "segment"))
 	case t.Retransmits > 0:
-		p.line("  No segment is lost; %s sent again.", are(t.Retransmits, "segment"))
+		p.line("  No segments lost; %s retransmitted.", plural(t.Retransmits, "segment"))
 	case t.Read > 0:
-		p.line("  No segment is lost, and none is sent again.")
+		p.line("  No segments lost or retransmitted.")
 	}
 }
 
@@ -47,25 +47,17 @@ func (p *printer) sessionsStats(t *rerun.SessionsStats) {
 func sessionChanges(t *rerun.SessionsStats) string {
 	var words []string
 	if t.Opened > 0 {
-		opened := plural(t.Opened, "end") + " opened"
+		opened := plural(t.Opened, "endpoint") + " opened"
 		if t.Reopened > 0 {
-			opened += fmt.Sprintf(" (%s of them again)", count(t.Reopened))
+			opened += fmt.Sprintf(" (%s reopened)", count(t.Reopened))
 		}
 		words = append(words, opened)
 	}
 	if t.Silent > 0 {
-		words = append(words, plural(t.Silent, "time-out")+" of a silent peer")
+		words = append(words, plural(t.Silent, "heartbeat timeout"))
 	}
 	if len(t.Closed) > 0 {
 		words = append(words, "closed: "+counts(t.Closed))
 	}
 	return strings.Join(words, "; ")
-}
-
-// are returns a count with the right form of "to be".
-func are(n int64, what string) string {
-	if n == 1 {
-		return "1 " + what + " is"
-	}
-	return plural(n, what) + " are"
 }

@@ -30,16 +30,16 @@ func (a *app) explainCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain FILE",
 		Short: "Explain a failure, a drop, a route, trust or a claim",
-		Long: `Explain why something happened, from cause to effect.
+		Long: `Explain why something happened, from cause to effect. By default, explain the first
+violated invariant or failed expectation.
 
-FILE is a scenario, a .fail.toml or a trace. Without an option, the first broken
-invariant or failed expectation is explained. The scenario runs again for this, so a
-trace with few events answers as much as a complete one; its checkpoints show that it
-is the same run.
+FILE is a scenario, a failure file or a trace. meshsim reruns the scenario, so a filtered
+trace gives the same answer as a complete one. The trace's checkpoints confirm that the
+rerun is identical.
 
---trust A B lists what changed A's trust in B and, below each step, what it rests on:
-the messages received, which peers were counted, and why A trusted them. If A does not
-trust B, it says what is missing.`,
+--trust A B lists the changes of A's trust in B. Each change is followed by its evidence:
+the messages received, the peers whose votes counted, and why A trusted those peers. If A
+does not trust B, the answer names the missing evidence.`,
 		Example: `  meshsim explain starter-1.fail.toml
   meshsim explain abilene-partition --route Seattle NewYork --at 12s
   meshsim explain run.jsonl.zst --drop 2211
@@ -50,12 +50,12 @@ trust B, it says what is missing.`,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.explain(cmd, args[0], f) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().StringVar(&f.envelope, "envelope", "", "what happened to the envelope `ID`; the first characters are enough")
-	cmd.Flags().Uint64Var(&f.drop, "drop", 0, "why event number `SEQ` dropped an envelope")
-	cmd.Flags().StringVar(&f.route, "route", "", "the path of an envelope between the nodes `A B`, at the time --at")
-	cmd.Flags().StringVar(&f.trust, "trust", "", "for the nodes `A B`: why the first trusts the second, or does not, at the time --at or at the end")
-	cmd.Flags().StringVar(&f.claim, "claim", "", "what happened to the claim `ID`, and by which rules; the first characters are enough")
-	cmd.Flags().StringVar(&f.at, "at", "", "`TIME` for --route or --trust, such as 12s")
+	cmd.Flags().StringVar(&f.envelope, "envelope", "", "follow the envelope with this `ID` or unique prefix")
+	cmd.Flags().Uint64Var(&f.drop, "drop", 0, "explain the packet drop with event number `SEQ`")
+	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at the time given by --at")
+	cmd.Flags().StringVar(&f.trust, "trust", "", "for nodes `A B`, explain A's trust in B at --at (default: the end of the run)")
+	cmd.Flags().StringVar(&f.claim, "claim", "", "follow the claim with this `ID` or unique prefix, and name the rules that decided it")
+	cmd.Flags().StringVar(&f.at, "at", "", "simulated `TIME` for --route or --trust, such as 12s")
 	cmd.MarkFlagsMutuallyExclusive("envelope", "drop", "route", "trust", "claim")
 	return cmd
 }
@@ -117,7 +117,7 @@ func explanation(cmd *cobra.Command, p *rerun.RecordedRun, o scenarios.Options, 
 func explainPair(flag, pair, when string, explain func(a, b string, at time.Duration) (*rerun.Explanation, error)) (*rerun.Explanation, error) {
 	ends := split(pair)
 	if len(ends) != 2 {
-		return nil, fmt.Errorf("--%s %s: two nodes are needed, as in --%s n0 n5", flag, pair, flag)
+		return nil, fmt.Errorf("--%s %s: give two nodes, as in --%s n0 n5", flag, pair, flag)
 	}
 	at := rerun.AtTheEnd
 	if when != "" {

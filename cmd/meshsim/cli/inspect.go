@@ -13,7 +13,6 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
-	"meshsim/trace"
 )
 
 func (a *app) inspectCommand() *cobra.Command {
@@ -21,29 +20,29 @@ func (a *app) inspectCommand() *cobra.Command {
 	var nodes []string
 	cmd := &cobra.Command{
 		Use:   "inspect FILE --at TIME",
-		Short: "Show the state of the mesh, or of a node, at a time",
-		Long: `Show the state of the mesh at a time: copies in flight, active faults, links that are
-not up; with --node, everything about one node or a few.
+		Short: "Show the state of the network or a node at a given time",
+		Long: `Show the state of the network at a given time: packets in flight, active faults and
+unavailable links.
 
-FILE is a scenario, a .fail.toml or a trace. The scenario runs again up to that time,
-so a trace with few events shows as much as a complete one; its checkpoints show that
-it is the same run. A trace of another engine version can't run again: the answer comes
-from its events, and warnings say what it does not contain (with --json, also "missing").
+FILE is a scenario, a failure file or a trace. meshsim reruns the scenario up to that time,
+so a filtered trace shows as much as a complete one. The trace's checkpoints confirm that
+the rerun is identical. A trace from another engine version can't be rerun, so the state
+is rebuilt from its events. Warnings (with --json, also "missing") list the gaps.
 
---node also shows what a node stores about each peer: its key, what it said about
-facts, which of them proved it or are being verified, who warned about it, and whom it
-introduced; and claims that are not decided.
+--node shows a node in full: its links, routes, sessions and undecided claims, and its
+record of each peer (key, statements, their verification, warnings and introductions).
 
-If nodes shake hands, they are ranked by who trusts whom. EigenTrust gives more weight
-to the trust of trusted nodes, starting at the anchors; PageRank does the same, starting
-at all nodes; reputation is (r+1)/(r+s+2), where r nodes trust and s nodes block. --json
-has the ranks of all nodes. The simulated nodes do not use them.`,
+If the scenario has handshakes, nodes are also ranked by trust. EigenTrust weights each
+node's opinion by the trust placed in that node, starting from the anchors. PageRank does
+the same, starting from all nodes. Reputation is (r+1)/(r+s+2) for a node that r nodes
+trust and s nodes block. --json lists the ranks of all nodes. The ranks do not affect
+the simulation.`,
 		Example: `  meshsim inspect abilene-partition --at 12s
   meshsim inspect run.jsonl.zst --at 1.5s --node Denver --json`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !cmd.Flags().Changed("at") {
-				return errors.New("inspect: --at TIME is missing; allowed: a time within the run, such as 12s")
+				return errors.New("inspect: --at TIME is missing; give a time within the run, such as 12s")
 			}
 			t, err := parseAt(at)
 			if err != nil {
@@ -53,8 +52,8 @@ has the ranks of all nodes. The simulated nodes do not use them.`,
 		},
 	}
 	a.registerExec(cmd)
-	cmd.Flags().StringVar(&at, "at", "", "`TIME` within the run, such as 12s")
-	cmd.Flags().Var((*nameList)(&nodes), "node", "show everything about the nodes `A,B`")
+	cmd.Flags().StringVar(&at, "at", "", "simulated `TIME` within the run, such as 12s")
+	cmd.Flags().Var((*nameList)(&nodes), "node", "show the full state of nodes `A,B`")
 	return cmd
 }
 
@@ -108,7 +107,7 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 		}
 		return
 	}
-	p.line("  %-16s %-6s %9s %6s %7s %8s %7s  %s", "node", "", "arriving", "kept", "waiting", "at links", "timers", "links that are not up")
+	p.line("  %-16s %-6s %9s %6s %7s %8s %7s  %s", "node", "state", "arriving", "held", "waiting", "at links", "timers", "unavailable links")
 	for i := range m.Nodes {
 		n := &m.Nodes[i]
 		p.line("  %-16s %-6s %9d %6d %7d %8d %7d  %s", n.ID, upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers, notUp(n))
@@ -118,19 +117,19 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 // totals prints what has happened up to the time of a snapshot.
 func (p *printer) totals(m *scenarios.Snapshot) {
 	p.line("at %v, after %s events (digest so far %s)", time.Duration(m.TNS), count(int64(m.Events)), m.Digest)
-	t := m.Metrics.Traffic
-	p.row("traffic", "%s sent, %s of %s delivered, %s in flight", count(t.Sent), count(t.Delivered), count(t.Expected), count(t.InFlight))
-	p.row("copies", "%s created, %s dropped, %s in flight", count(m.Metrics.Copies.Created), count(m.Metrics.Copies.Dropped), count(m.Metrics.Copies.InFlight))
-	if drops := dropsText(m.Metrics.Drops); drops != "" {
-		p.row("drops", "%s", drops)
+	if t := &m.Metrics.Traffic; t.Sent > 0 {
+		p.row("traffic", "%s sent, %s of %s expected deliveries made, %s in flight", plural(t.Sent, "message"), count(t.Delivered), count(t.Expected), count(t.InFlight))
 	}
+	p.packets(&m.Metrics.Copies)
+	p.drops(&m.Metrics)
+	p.sessions(&m.Metrics.Sessions)
 	p.peers(&m.Metrics)
 }
 
 // trust prints how nodes are ranked by trust: the highest and the lowest.
 func (p *printer) trust(t *run.TrustRanks) {
 	l := &t.Levels
-	p.row("levels", "%s unknown, %s probing, %s trusted, %s blocked, of all %s", count(l.Unknown), count(l.Probing), count(l.Trusted), count(l.Blocked),
+	p.row("levels", "%s unknown, %s probing, %s trusted, %s blocked (%s, including adversaries)", count(l.Unknown), count(l.Probing), count(l.Trusted), count(l.Blocked),
 		plural(l.Unknown+l.Probing+l.Trusted+l.Blocked, "ordered pair"))
 	const most = 5
 	p.row("EigenTrust", "%s", ranksText(t.EigenTrust, most, most))
@@ -162,21 +161,19 @@ func notUp(n *world.State) string {
 	return strings.Join(out, ", ")
 }
 
-func dropsText(drops map[string]int64) string {
-	var parts []string
-	for _, r := range trace.Reasons() {
-		if n := drops[r.String()]; n > 0 {
-			parts = append(parts, r.String()+" "+count(n))
-		}
+// linkStateText names the state of a link, which snapshots give as the outcome of a packet.
+func linkStateText(now string) string {
+	if now == "arrives" {
+		return "up"
 	}
-	return strings.Join(parts, ", ")
+	return now
 }
 
 // node prints everything about a node.
 func (p *printer) node(n *world.State) {
-	p.line("  %s: %s, %d copies arriving, %d kept, %d waiting, %d at links, %d timers", p.name(n.ID), upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers)
+	p.line("  %s: %s, %d packets arriving, %d held, %d waiting, %d at links, %d timers", p.name(n.ID), upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers)
 	for _, l := range n.Links {
-		p.line("    link to %-14s %-12s %s sent, %s dropped, busy %v, longest wait %v", l.To, l.Now, count(l.Transmissions), count(l.Drops), short(l.BusyNS), short(l.WaitMaxNS))
+		p.line("    link to %-14s %-12s %s sent, %s dropped, busy %v, longest wait %v", l.To, linkStateText(l.Now), count(l.Transmissions), count(l.Drops), short(l.BusyNS), short(l.WaitMaxNS))
 	}
 	for _, r := range byNext(n.Routes) {
 		p.line("    %s", r)
@@ -190,7 +187,7 @@ func (p *printer) node(n *world.State) {
 
 // learntRoutes prints what a node has learnt about routes.
 func (p *printer) learntRoutes(k *world.Knowledge) {
-	p.line("    routing state, own sequence number %d:", k.Seqno)
+	p.line("    routing state, local sequence number %d:", k.Seqno)
 	for _, a := range k.Adjacencies {
 		state := "adjacent"
 		if !a.Adjacent {
@@ -205,14 +202,14 @@ func (p *printer) learntRoutes(k *world.Knowledge) {
 		for _, l := range a.Links {
 			links = append(links, fmt.Sprintf("%s (%v)", l.To, time.Duration(l.CostNS)))
 		}
-		p.line("      advert %d of %s, %v old: %s", a.Seqno, a.Origin, time.Duration(a.AgeNS), strings.Join(links, ", "))
+		p.line("      advertisement %d from %s, %v old: %s", a.Seqno, a.Origin, time.Duration(a.AgeNS), strings.Join(links, ", "))
 	}
 	for _, r := range k.Routes {
 		route := "none"
 		if r.Next != "" {
 			route = fmt.Sprintf("via %s, metric %v, sequence number %d", r.Next, time.Duration(r.MetricNS), r.Seqno)
 		}
-		p.line("      route to %s: %s; feasible below %v at %d", r.Destination, route, time.Duration(r.Feasible.MetricNS), r.Feasible.Seqno)
+		p.line("      route to %s: %s; feasibility distance %v at sequence number %d", r.Destination, route, time.Duration(r.Feasible.MetricNS), r.Feasible.Seqno)
 	}
 }
 
@@ -232,8 +229,8 @@ func sessionText(s *world.Session) string {
 	if s.SRTTNS > 0 {
 		text += fmt.Sprintf(", round trip %v", short(s.SRTTNS))
 	}
-	return text + fmt.Sprintf(", time-out %v, %s, %s, %s lost", short(s.RTONS),
-		plural(int64(s.Reconnects), "reconnect"), plural(int64(s.Retransmits), "retransmit"), count(int64(s.Lost)))
+	return text + fmt.Sprintf(", timeout %v, %s, %s, %s lost", short(s.RTONS),
+		plural(int64(s.Reconnects), "reconnect"), plural(int64(s.Retransmits), "retransmission"), count(int64(s.Lost)))
 }
 
 func meetingText(m *world.HandshakeStatus) string {
@@ -270,7 +267,7 @@ func byNext(routes []world.NextHops) []string {
 		if next == "" {
 			lines = append(lines, "no route to "+destinations)
 		} else {
-			lines = append(lines, "sends via "+next+" to "+destinations)
+			lines = append(lines, "routes via "+next+" to "+destinations)
 		}
 	}
 	return lines

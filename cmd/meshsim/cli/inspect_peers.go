@@ -12,7 +12,7 @@ import (
 // claims.
 func (p *printer) peerRecords(n *world.State) {
 	if len(n.FirstHand) > 0 {
-		p.line("    own knowledge: %s", strings.Join(n.FirstHand, ", "))
+		p.line("    first-hand facts: %s", strings.Join(n.FirstHand, ", "))
 	}
 	for i := range n.Dossiers {
 		p.peerRecord(&n.Dossiers[i])
@@ -32,34 +32,34 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 		text += ", key " + d.Fingerprint
 	}
 	if d.Caught {
-		text += ", caught by the node itself"
+		text += ", caught misbehaving by this node"
 	}
 	p.line("    peer %-12s %s", d.Peer, text)
 	for _, s := range d.Said {
-		p.line("      it said %s (version %d)", s.Statement, s.Version)
+		p.line("      stated %s (version %d)", s.Statement, s.Version)
 	}
 	for _, proof := range d.Proofs {
-		p.line("      it proved itself with %s (version %d)", proof.Fact, proof.Version)
+		p.line("      earned trust with %s (version %d)", proof.Fact, proof.Version)
 	}
 	for _, k := range d.Kept {
 		p.line("      %s (version %d) is being verified: %d of %d confirmations (%s), %d contradictions (%s), asked: %s",
 			k.Statement, k.Version, len(k.Confirmed), k.Needs, orNobody(k.Confirmed), len(k.Challenged), orNobody(k.Challenged), orNobody(k.Asked))
 	}
 	for _, w := range d.Warnings {
-		counts := "waits until " + w.By + " is trusted"
+		counts := "pending until " + w.By + " is trusted"
 		switch {
 		case w.Used:
-			counts = "used"
+			counts = "already applied"
 		case w.Trusted:
-			counts = "counts"
+			counts = "counts as a vote"
 		}
-		p.line("      %s warned about it (%s)", w.By, counts)
+		p.line("      warning from %s (%s)", w.By, counts)
 	}
 	for _, i := range d.Introductions {
-		p.line("      it introduced %s: counts once %s is trusted, until %v", i.Subject, d.Peer, time.Duration(i.ExpiresNS))
+		p.line("      introduced %s: pending until %s is trusted, expires at %v", i.Subject, d.Peer, time.Duration(i.ExpiresNS))
 	}
 	if d.Unanswered > 0 {
-		p.line("      it has not answered %s", plural(int64(d.Unanswered), "message"))
+		p.line("      has not answered %s", plural(int64(d.Unanswered), "message"))
 	}
 }
 

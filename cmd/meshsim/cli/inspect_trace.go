@@ -12,7 +12,7 @@ import (
 // not contain, where a zero would look like a measurement.
 func (p *printer) tracedNodes(nodes []world.State, full bool) {
 	if !full {
-		p.line("  %-16s %-6s  %s", "node", "", "links that are not up")
+		p.line("  %-16s %-6s  %s", "node", "state", "unavailable links")
 	}
 	for i := range nodes {
 		n := &nodes[i]
@@ -22,7 +22,7 @@ func (p *printer) tracedNodes(nodes []world.State, full bool) {
 		}
 		p.line("  %s: %s", n.ID, upOrDown(n))
 		for _, l := range n.Links {
-			p.line("    link to %-14s %s", l.To, l.Now)
+			p.line("    link to %-14s %s", l.To, linkStateText(l.Now))
 		}
 		for _, r := range n.Routes {
 			p.line("    route to %-13s last changed to %s", r.Destination, cmp.Or(strings.Join(r.Next, ", "), "none"))

@@ -43,7 +43,7 @@ func (p *printer) nodeCounts(c *nodeCounts) {
 		return
 	}
 	w := p.columns(0)
-	fmt.Fprint(w, "\n  node\tsent\treceived\tforwarded\tcopies dropped\n")
+	fmt.Fprint(w, "\n  node\tsent\treceived\tforwarded\tpackets dropped\n")
 	for i, n := range c.of {
 		if n != (nodeCount{}) {
 			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", p.name(c.names[i]), count(n.sent), count(n.received), count(n.forwarded), count(n.dropped))

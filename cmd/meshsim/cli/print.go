@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -11,7 +12,7 @@ import (
 
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
-	"meshsim/scenarios/run"
+	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 )
 
@@ -25,6 +26,8 @@ type printer struct {
 	scenario *scenarios.Scenario // of the result to print; nil: unknown
 	arrived  *deliveries         // nil: not shown
 	nodes    *nodeCounts         // likewise
+
+	analyse func() *rerun.FailureReport // finds the causes of the first failure; nil if not wanted
 
 	called func(id string) string // a node with its name in a file; nil: by its id alone
 }
@@ -58,6 +61,16 @@ func (p *printer) columns(flags uint) *tabwriter.Writer {
 func (p *printer) row(label, format string, args ...any) {
 	gap := strings.Repeat(" ", max(0, labelWidth-utf8.RuneCountInString(label)))
 	p.line("  %s%s%s", p.paint(label), gap, termtext.Sprintf(format, args...))
+}
+
+// rows prints the lines that are not empty, the first of them with the label.
+func (p *printer) rows(label string, lines ...string) {
+	for _, line := range lines {
+		if line != "" {
+			p.row(label, "%s", line)
+			label = ""
+		}
+	}
 }
 
 const labelWidth = 12
@@ -95,8 +108,9 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		}
 		return
 	}
-	p.summary(r)
-	p.expectations(r)
+	p.checks(r)
+	p.line("")
+	p.summary(r, verbose)
 	if verbose {
 		if p.arrived != nil {
 			p.deliveries(p.arrived)
@@ -116,143 +130,12 @@ func (p *printer) verdict(r *scenarios.Result) {
 	p.line("%s: %s  (seed %d, digest %s)", r.Scenario, word, r.Seed, r.Digest)
 }
 
-// summary prints the run in numbers.
-func (p *printer) summary(r *scenarios.Result) {
-	speed := r.SimNS / max(r.WallNS, 1)
-	p.row("time", "%v simulated in %v (×%s), %s events", time.Duration(r.SimNS), short(r.WallNS), count(speed), count(int64(r.Events)))
-	if r.Program != "" {
-		label := "program"
-		for line := range strings.SplitSeq(r.Program, "\n") {
-			p.row(label, "%s", termtext.Trusted(termtext.Escape(line)))
-			label = ""
-		}
-	}
-	if r.Stuck != "" {
-		p.row("stuck", "%s", r.Stuck)
-	}
-	if p.scenario != nil {
-		p.assumptions(p.scenario, r.Code)
-	}
-	m := &r.Metrics
-	t := &m.Traffic
-	p.messages(&t.ClassSummary)
-	p.honestMessages(t.Honest)
-	p.latency(&t.ClassSummary)
-	p.requests(&t.ClassSummary)
-	p.row("links", "%s transmissions, %s bytes", count(m.Links.Transmissions), count(m.Links.Bytes))
-	if c := &m.Control; c.Envelopes > 0 {
-		p.row("control", "%s envelopes, %s transmissions, %s bytes, %s drops", count(c.Envelopes), count(c.Transmissions), count(c.Bytes), count(c.Drops))
-	}
-	c := &m.Copies
-	p.row("copies", "%s = %s delivered + %s dropped + %s in flight", count(c.Created), count(c.Delivered), count(c.Dropped), count(c.InFlight))
-	p.drops(m)
-	p.peers(m)
-	for _, f := range r.Faults {
-		p.fault(&f)
-	}
-	for _, a := range r.Adversaries {
-		p.adversary(&a)
-	}
-}
-
-// assumptions prints what the scenario means without saying it, where that surprises.
-func (p *printer) assumptions(s *scenarios.Scenario, code string) {
-	if code != "" {
-		p.row("code", "%s", code)
-	}
-	if s.Routing.Strategy == "shortest_path" && !strings.Contains(code, "policy ") {
-		p.row("routing", "shortest_path: every node knows all links at once")
-	}
-	var random []*scenarios.Traffic
-	for i := range s.Traffic {
-		t := &s.Traffic[i]
-		if t.Interval != 0 && t.Arrivals == "poisson" && !s.Gives(fmt.Sprintf("traffic[%d].arrivals", i)) {
-			random = append(random, t)
-		}
-	}
-	switch len(random) {
-	case 0:
-	case 1:
-		p.row("arrivals", "%q sends at random times (poisson), every %v on average", random[0].Name, random[0].Interval)
-	default:
-		p.row("arrivals", "%q and %d more send at random times (poisson); their intervals are averages", random[0].Name, len(random)-1)
-	}
-}
-
-func (p *printer) drops(m *trace.Summary) {
-	var parts []string
-	for _, reason := range trace.Reasons() {
-		if n := m.Drops[reason.String()]; n > 0 {
-			parts = append(parts, count(n)+" "+reason.String())
-		}
-	}
-	if len(parts) > 0 {
-		p.row("drops", "%s", strings.Join(parts, ", "))
-	}
-}
-
-func (p *printer) fault(f *run.FaultResult) {
-	effect := termtext.Sprintf("%s copies hit, %s routes changed", count(f.Effect.Envelopes), count(f.Effect.Routes))
-	for _, more := range []struct {
-		n    int64
-		what string
-	}{{f.Effect.Sessions, "session event"}, {f.Effect.Trust, "trust change"}, {f.Effect.Inputs, "lost or delayed input"}} {
-		if more.n > 0 {
-			effect += termtext.Sprintf(", %s", plural(more.n, more.what))
-		}
-	}
-	if f.Vacuous {
-		effect = p.paint(scenarios.Vacuous) + ", it changed nothing"
-	}
-	recurs := ""
-	if f.EveryNS > 0 {
-		recurs = fmt.Sprintf(", every %v", time.Duration(f.EveryNS))
-	}
-	p.row("fault", "%s %q, %v – %v%s: %s", f.Kind, f.Name, time.Duration(f.AtNS), time.Duration(f.UntilNS), recurs, effect)
-}
-
-func (p *printer) expectations(r *scenarios.Result) {
-	for _, e := range r.Expectations {
-		p.row(e.Verdict, "%s", e.Name)
-		if e.Verdict == scenarios.Passed {
-			if e.Note != "" {
-				p.row("", "%s", e.Note)
-			}
-			continue
-		}
-		if e.Name != e.Expr {
-			p.row("", "%s: %s", e.Form, e.Expr)
-		}
-		note := ""
-		if e.Note != "" {
-			note = "; " + e.Note
-		}
-		if e.Evaluations == 0 {
-			p.row("", "%s%s", e.Value, note)
-		} else {
-			p.row("", "found %s at %v, %s%s", e.Value, time.Duration(e.AtNS), plural(e.Evaluations, "evaluation"), note)
-		}
-	}
-	if len(r.Expectations) == 0 {
-		p.row("expected", "nothing: the scenario has no [[expect]]")
-	}
-	passed := 0
-	for _, i := range r.Invariants {
-		if i.Verdict == scenarios.Passed {
-			passed++
-			continue
-		}
-		p.row(i.Verdict, "invariant %s: %s (at %v, event #%d)", i.Name, i.Detail, time.Duration(i.AtNS), i.FirstSeq)
-	}
-	p.row("invariants", "%d of %d hold", passed, len(r.Invariants))
-}
-
 func (p *printer) links(by map[string]trace.LinkDetail) {
 	if p.err != nil || len(by) == 0 {
 		return
 	}
 	t := p.columns(tabwriter.AlignRight)
-	fmt.Fprintf(t, "\n  link\tcopies\tbytes\tdrops\tbusy\ttotal wait\tlongest wait\tlongest queue\t\n")
+	fmt.Fprintf(t, "\n  link\tpackets\tbytes\tdrops\tbusy\ttotal wait\tlongest wait\tlongest queue\t\n")
 	for _, name := range sortedKeys(by) {
 		l := by[name]
 		fmt.Fprintf(t, "  %s\t%s\t%s\t%s\t%v\t%v\t%v\t%d\t\n", name, count(l.Transmissions), count(l.Bytes), count(l.Drops),
@@ -296,7 +179,28 @@ func plural(n int64, what string) string {
 	return count(n) + " " + what + "s"
 }
 
-// percent formats a share in brackets; "" if the whole is 0.
+// unlessZero formats a count, or returns "" if it is 0.
+func unlessZero(format string, n int64) string {
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprintf(format, count(n))
+}
+
+// pluralUnlessZero is unlessZero for a count with its noun.
+func pluralUnlessZero(format string, n int64, noun string) string {
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprintf(format, plural(n, noun))
+}
+
+// joinParts joins the parts that are not empty.
+func joinParts(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), separator)
+}
+
+// percent formats a fraction in brackets; "" if the whole is 0.
 func percent(part, of int64) string {
 	if of == 0 {
 		return ""

@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -10,68 +10,53 @@ import (
 	"meshsim/trace"
 )
 
-// failureReport prints how a run failed, the conclusion last.
-func (p *printer) failureReport(a *rerun.FailureReport, m *trace.Summary) {
-	p.line("")
-	if len(a.Events) > 0 {
-		where := ", apart from normal traffic"
-		if len(a.Nodes) > 0 {
-			where = " at " + strings.Join(a.Nodes, ", ")
-		}
-		p.line("the last events%s:", where)
-		for _, e := range dedented(a.Events) {
-			p.line("  %s", e)
-		}
-		p.line("")
+// The summary abridges the causes of a failure; the command explain prints all of them.
+const (
+	maxCauseFindings = 8
+	maxCauseChains   = 2
+	maxCauseEvents   = 6 // per chain
+)
+
+// failureAnalysis prints the causes of a failure, which has just been stated, and whether it
+// depends on the faults or adversaries. a may be nil.
+func (p *printer) failureAnalysis(a *rerun.FailureReport) {
+	if a == nil {
+		return
 	}
-	p.line("%s: %s", p.paint(scenarios.Failed), a.What)
-	p.line("  at %v: %s", a.At, a.Value)
-	messages, copies := lostMessages(&m.Traffic.LostBy), lostCopies(m)
-	if messages != "" {
-		p.line("  messages lost: %s", messages)
+	if a.Cause != nil {
+		p.rows("cause", causeLines(a.Cause)...)
 	}
-	if copies != "" && copies != messages {
-		p.line("  copies lost: %s", copies)
-	}
-	p.without("its faults", a.WithoutFaults)
-	p.without("its adversaries", a.WithoutAdversaries)
-	p.without("both", a.WithoutBoth)
+	p.rows("rerun", rerunText("its faults", a.WithoutFaults), rerunText("its adversaries", a.WithoutAdversaries), rerunText("both", a.WithoutBoth))
 }
 
-// without prints the verdict of the run without its faults, adversaries or both, if it is known.
-func (p *printer) without(what, verdict string) {
+// causeLines abridges an explanation to its findings and the last events of its first chains.
+func causeLines(x *rerun.Explanation) []string {
+	lines := slices.Clone(abridged(x.Answer, maxCauseFindings))
+	for _, chain := range x.Accounts[:min(maxCauseChains, len(x.Accounts))] {
+		lines = append(lines, chain.Title+":")
+		steps := chain.Steps[max(0, len(chain.Steps)-maxCauseEvents):]
+		if omitted := chain.Left + len(chain.Steps) - len(steps); omitted > 0 {
+			lines = append(lines, "  … "+plural(int64(omitted), "earlier event"))
+		}
+		for _, s := range steps {
+			lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", short(int64(s.T)), fmt.Sprintf("#%d", s.Seq), s.Text))
+		}
+	}
+	return lines
+}
+
+// rerunText describes the verdict of a failed check in a run without its faults, its adversaries
+// or both. It returns "" if there was no such run.
+func rerunText(without, verdict string) string {
 	switch verdict {
 	case "":
+		return ""
 	case scenarios.Failed:
-		p.line("  without %s: %s as well", what, p.paint(verdict))
-	default:
-		p.line("  without %s: %s", what, p.paint(verdict))
+		verdict = "also failed"
+	case scenarios.Vacuous:
+		verdict += " (the check was never exercised)"
 	}
-}
-
-// lostMessages lists why messages were lost, the most frequent cause first.
-func lostMessages(lost *trace.Losses) string {
-	causes := slices.DeleteFunc(trace.LossCauses(), func(c trace.LossCause) bool { return lost.Of(c) == 0 })
-	slices.SortStableFunc(causes, func(a, b trace.LossCause) int { return cmp.Compare(lost.Of(b), lost.Of(a)) })
-	parts := make([]string, len(causes))
-	for i, c := range causes {
-		parts[i] = count(lost.Of(c)) + " " + c.String()
-	}
-	return strings.Join(parts, ", ")
-}
-
-// lostCopies lists why copies were dropped, the most frequent reason first. Dropped
-// duplicates are no loss.
-func lostCopies(m *trace.Summary) string {
-	reasons := slices.DeleteFunc(trace.Reasons(), func(r trace.Reason) bool {
-		return r.String() == "duplicate" || m.Drops[r.String()] == 0
-	})
-	slices.SortStableFunc(reasons, func(a, b trace.Reason) int { return cmp.Compare(m.Drops[b.String()], m.Drops[a.String()]) })
-	parts := make([]string, len(reasons))
-	for i, r := range reasons {
-		parts[i] = count(m.Drops[r.String()]) + " " + r.String()
-	}
-	return strings.Join(parts, ", ")
+	return "without " + without + ": " + verdict
 }
 
 // dedented removes the indentation that all lines share.
@@ -98,7 +83,7 @@ func (p *printer) nextSteps(left string, commands []string) {
 	if left == "" {
 		p.line("Next:")
 	} else {
-		p.line("This run is saved in %s, with everything needed to repeat it. Next:", left)
+		p.line("Wrote %s, which reproduces this run. Next:", left)
 	}
 	for _, c := range commands {
 		p.line("  %s", c)
@@ -135,7 +120,7 @@ func (p *printer) difference(d *trace.Difference) {
 		p.line("  %s %s", side.name, side.event)
 	}
 	p.causes("caused by", d.Causes)
-	p.causes("in b caused by", d.CausesB)
+	p.causes("caused in b by", d.CausesB)
 }
 
 func (p *printer) causes(title string, causes []string) {
@@ -152,16 +137,16 @@ func (p *printer) causes(title string, causes []string) {
 func (p *printer) stateBefore(side string, b *rerun.Before, err error) {
 	switch {
 	case err != nil:
-		p.line("  state in %s just before: unknown: %v", side, err)
+		p.line("  the state in %s before that event is unknown: %v", side, err)
 		return
 	case b == nil:
 		return
 	}
 	p.line("  state in %s just before event #%d:", side, b.Seq)
 	for _, n := range b.Nodes {
-		p.line("    %s: %s, %d copies arriving, %d kept, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
+		p.line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
 		for _, l := range n.Links {
-			p.line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, l.Now, count(l.Transmissions), count(l.Drops), short(l.BusyNS))
+			p.line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, linkStateText(l.Now), count(l.Transmissions), count(l.Drops), short(l.BusyNS))
 		}
 	}
 }

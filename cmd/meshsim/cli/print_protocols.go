@@ -2,111 +2,112 @@ package cli
 
 import (
 	"fmt"
-	"strings"
-	"time"
 
 	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
-// peers prints handshakes, trust, claims, the shared memory and sessions, if there were any.
+// peers prints trust, claims, the shared memory and handshakes, if the run had any.
 func (p *printer) peers(m *trace.Summary) {
-	if h := &m.Handshakes; *h != (trace.HandshakeSummary{}) {
-		p.row("handshakes", "%s started, %s completed, %s failed, %s deferred%s", count(h.Started), count(h.Completed), count(h.Failed), count(h.Deferred),
-			unlessZero(", %s abandoned", h.Abandoned)+unlessZero(", %s unfinished", h.Pending)+unlessZero(" (%s overdue)", h.Overdue))
-	}
-	if t := &m.Trust; t.Transitions > 0 {
-		p.row("trust", "%s, then %s unknown, %s probing, %s trusted, %s blocked", plural(t.Transitions, "transition"),
-			count(t.Levels.Unknown), count(t.Levels.Probing), count(t.Levels.Trusted), count(t.Levels.Blocked))
-		p.convergence(t)
-	}
-	if c := &m.Claims; c.Sent > 0 || c.Received > 0 {
-		p.row("claims", "%s = %s pending + %s accepted + %s rejected + %s disputed + %s dropped; %s wrongly accepted", count(c.Received),
-			count(c.Pending), count(c.Accepted), count(c.Rejected), count(c.Disputed), count(c.Dropped), count(c.FalseAccepted))
-		p.row("", "%s sent, retries included, %s lost%s", plural(c.Sent, "message"), count(c.Lost),
-			unlessZero(", %s in flight", c.InFlight)+unlessZero(", %s overdue", c.Overdue)+finishedCases("; %s decided", &c.DecisionNS))
-	}
-	if v := &m.Trust.Evicted; *v != (trace.Evictions{}) {
-		p.row("evicted", "%s", strings.TrimPrefix(
-			unlessZero(", %s waiting introductions (raise trust.introductions_max)", v.Introductions)+
-				unlessZero(", %s introductions to pass on (raise trust.introductions_max)", v.Relays)+
-				unlessZero(", %s unanswered requests", v.Requests)+unlessZero(", %s unverified statements", v.Polls)+
-				unlessZero(", %s unanswered claims", v.Claims), ", "))
-	}
+	p.trustLevels(&m.Trust)
+	p.liars(&m.Trust)
+	p.claims(&m.Claims)
 	if s := &m.Memory; s.Records > 0 {
-		p.row("memory", "%s, %.2f %% complete, %s behind%s", plural(s.Records, "record"), 100*s.Completeness, plural(s.Behind, "node"),
-			finishedCases("; %s starts caught up", &s.SyncLatencyNS))
+		p.rows("memory", fmt.Sprintf("%s, %.2f %% replicated, %s behind", plural(s.Records, "record"), 100*s.Completeness, plural(s.Behind, "node")),
+			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
-	p.sessions(&m.Sessions)
+	if h := &m.Handshakes; *h != (trace.HandshakeSummary{}) {
+		p.rows("handshakes", joinParts(", ", count(h.Started)+" started", count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
+			unlessZero("%s deferred", h.Deferred), unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))+unlessZero(" (%s overdue)", h.Overdue))
+	}
+	v := &m.Trust.Evicted
+	p.rows("evicted", joinParts(", ", unlessZero("%s waiting introductions (raise trust.introductions_max)", v.Introductions),
+		unlessZero("%s introductions to forward (raise trust.introductions_max)", v.Relays), unlessZero("%s unanswered requests", v.Requests),
+		unlessZero("%s unverified statements", v.Polls), unlessZero("%s unanswered claims", v.Claims)))
 }
 
-// unlessZero formats a count, or returns "" if it is 0.
-func unlessZero(format string, n int64) string {
-	if n == 0 {
-		return ""
+// trustLevels prints whether trust between honest nodes converged, and to which levels.
+func (p *printer) trustLevels(t *trace.TrustSummary) {
+	if t.Transitions == 0 {
+		return
 	}
-	return fmt.Sprintf(format, count(n))
-}
-
-// finishedCases formats how many cases of a distribution finished, such as "1 of 19", and adds
-// how long they took. It returns "" if there are no cases.
-func finishedCases(format string, l *trace.LatencySummary) string {
-	if l.Count+l.Censored == 0 {
-		return ""
-	}
-	text := fmt.Sprintf(format, count(l.Count)+" of "+count(l.Count+l.Censored))
-	switch {
-	case l.Censored == 0:
-		return fmt.Sprintf("%s after %v mean, %v max", text, short(l.Mean), short(l.Max))
-	case l.Count > 0:
-		return fmt.Sprintf("%s after %v mean, the others still open after %v mean", text, short(l.Mean), short(l.CensoredMean))
-	}
-	return fmt.Sprintf("%s after %v", text, short(l.CensoredMean))
-}
-
-// convergence prints whether trust settled, and what went wrong.
-func (p *printer) convergence(t *trace.TrustSummary) {
-	words := []string{"not converged"}
+	state := "not converged"
 	if t.Converged {
-		words[0] = fmt.Sprintf("converged at %v", time.Duration(t.ConvergedAtNS))
+		state = fmt.Sprintf("converged at %v", short(t.ConvergedAtNS))
 	}
-	for _, flaw := range []struct {
-		n    int64
-		what string
-	}{
-		{t.FalseBlocked, "false block"}, {t.MissedLiars, "missed liar"}, {t.FalseAccusations, "false accusation"}, {t.Oscillations, "oscillation"},
-	} {
-		if flaw.n > 0 {
-			words = append(words, plural(flaw.n, flaw.what))
-		}
+	l := &t.Levels
+	levels := joinParts(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
+	if levels != "" {
+		levels = "ordered pairs of honest nodes: " + levels
 	}
-	p.row("", "%s%s", strings.Join(words, ", "), finishedCases("; liars blocked in %s cases", &t.DistrustNS))
+	p.rows("trust", joinParts(", ", state, plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
+		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), pluralUnlessZero("%s", t.FalseBlocked, "false block")), levels)
 }
 
-// adversary prints who misbehaved, who blocks them, and the harm.
+// liars prints how many honest nodes detected the liars that they know, and how quickly.
+func (p *printer) liars(t *trace.TrustSummary) {
+	var blocked, delay string
+	if t.MetLiars > 0 {
+		blocked = fmt.Sprintf("blocked in %s of %s", count(t.MetLiars-t.MissedLiars), plural(t.MetLiars, "(honest node, liar) pair"))
+	}
+	if d := &t.DistrustNS; d.Count > 0 || d.Censored != t.MissedLiars { // otherwise it repeats that none is blocked
+		delay = waitingTime("time to block", d)
+	}
+	p.rows("liars", blocked, delay)
+}
+
+// claims prints the decisions about claims, and the messages that carried them.
+func (p *printer) claims(c *trace.ClaimSummary) {
+	if c.Sent == 0 && c.Received == 0 {
+		return
+	}
+	states := joinParts(", ", unlessZero("%s accepted", c.Accepted), unlessZero("%s rejected", c.Rejected),
+		unlessZero("%s disputed", c.Disputed), unlessZero("%s pending", c.Pending), unlessZero("%s dropped", c.Dropped))
+	falseClaims := ""
+	if c.FalseReceived > 0 || c.FalseAccepted > 0 {
+		falseClaims = fmt.Sprintf("%s of %s accepted", count(c.FalseAccepted), plural(c.FalseReceived, "false claim"))
+	}
+	p.rows("claims", joinParts("; ", joinParts(": ", count(c.Received)+" received", states), falseClaims),
+		waitingTime("time to decide", &c.DecisionNS),
+		joinParts(", ", plural(c.Sent, "message")+" sent (including retries)", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
+}
+
+// waitingTime formats a distribution of durations, with the cases that have not finished. It
+// returns "" if there are no cases.
+func waitingTime(name string, l *trace.LatencySummary) string {
+	var finished, waiting string
+	if l.Count > 0 {
+		finished = fmt.Sprintf("%v mean, %s max", short(l.Mean), percentileText(l, 100, l.Max))
+	}
+	if l.Censored > 0 {
+		waiting = fmt.Sprintf("%s of %s still waiting after %v on average", count(l.Censored), count(l.Count+l.Censored), short(l.CensoredMean))
+	}
+	if finished+waiting == "" {
+		return ""
+	}
+	return name + ": " + joinParts("; ", finished, waiting)
+}
+
+// adversary prints the nodes of an [[adversary]], how many honest nodes block them, and their harm.
 func (p *printer) adversary(a *run.AdversaryResult) {
-	who := a.Nodes[0]
-	if more := int64(len(a.Nodes) - 1); more > 0 {
-		who += " and " + plural(more, "other node")
-	}
-	results := []string{fmt.Sprintf("blocked by %s of %s%s", count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and in part by %s", a.PartlyBlockedBy))}
-	if harm := harmToMessages(&a.Harm); harm != "" {
-		results = append(results, harm)
-	}
+	who := a.Nodes[0] + pluralUnlessZero(" and %s", int64(len(a.Nodes)-1), "other node")
+	blocked := fmt.Sprintf("blocked by %s of %s%s", count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
+	var accepted, neverLied string
 	if a.FalseAccepted > 0 {
-		results = append(results, plural(a.FalseAcceptedTotal, "false claim")+" accepted"+unlessZero(", %s of them from other nodes", a.FalseAcceptedTotal-a.FalseAccepted))
+		accepted = plural(a.FalseAcceptedTotal, "false claim") + " accepted" + unlessZero(", %s of them from other nodes", a.FalseAcceptedTotal-a.FalseAccepted)
 	}
 	if len(a.NeverLied) > 0 {
-		results = append(results, shortList(a.NeverLied)+" never lied")
+		neverLied = shortList(a.NeverLied) + " never lied"
 	}
-	p.row("adversary", "%s %s: %s", a.Behaviour, who, strings.Join(results, "; "))
+	p.row("adversary", "%s (%s): %s", who, a.Behaviour, joinParts("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
 }
 
-// harmToMessages lists what adversaries did to envelopes, or returns "" if they did nothing.
-func harmToMessages(h *trace.AttackImpact) string {
-	text := unlessZero(", %s dropped", h.Dropped) + unlessZero(", %s copies altered", h.Altered) + unlessZero(", %s injected", h.Injected)
+// harmToPackets lists the effects of adversaries on packets; "" if there were none.
+func harmToPackets(h *trace.AttackImpact) string {
+	delayed := ""
 	if h.Delayed > 0 {
-		text += fmt.Sprintf(", %s delayed by %v on average", count(h.Delayed), short(int64(h.Delay)/h.Delayed))
+		delayed = fmt.Sprintf("%s delayed by %v on average", plural(h.Delayed, "packet"), short(int64(h.Delay)/h.Delayed))
 	}
-	return strings.TrimPrefix(text, ", ")
+	return joinParts(", ", pluralUnlessZero("%s dropped", h.Dropped, "packet"), pluralUnlessZero("%s altered", h.Altered, "packet"),
+		pluralUnlessZero("%s injected", h.Injected, "packet"), delayed)
 }

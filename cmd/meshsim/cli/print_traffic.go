@@ -2,59 +2,63 @@ package cli
 
 import (
 	"fmt"
-	"strings"
 
 	"meshsim/trace"
 )
 
-// messages prints what became of the messages: delivered, lost or still under way.
-func (p *printer) messages(t *trace.ClassSummary) {
+// applicationTraffic prints the outcome of the applications' messages.
+func (p *printer) applicationTraffic(m *trace.Summary) {
+	t := &m.Traffic
+	p.messages(t)
+	p.latency(&t.ClassSummary)
+	p.requests(&t.ClassSummary)
+	p.sessions(&m.Sessions)
+}
+
+// messages prints how many messages were delivered, lost and in flight.
+func (p *printer) messages(all *trace.TrafficSummary) {
+	t := &all.ClassSummary
 	if t.Expected == 0 {
-		p.row("traffic", "%s sent, no delivery was expected", count(t.Sent))
+		p.rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"))
 		return
 	}
-	p.row("traffic", "%s sent, %s, %s duplicates, %s in flight", count(t.Sent), deliveredText(t), count(t.Duplicates), count(t.InFlight))
+	var broadcasts, lost, honest string
+	if t.Expected != t.Sent {
+		broadcasts = plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
+	}
 	if t.Lost > 0 {
-		var causes []string
-		for _, c := range trace.LossCauses() {
-			if n := t.LostBy.Of(c); n != 0 {
-				causes = append(causes, count(n)+" "+c.String())
-			}
-		}
-		p.row("", "%s lost: %s", count(t.Lost), strings.Join(causes, ", "))
+		lost = count(t.Lost) + " lost: " + lossesText(&t.LostBy)
 	}
-	if w := &t.Waiting; w.Links < t.InFlight || t.Undecided < t.InFlight {
-		var places []string
-		for _, at := range []struct {
-			n     int64
-			where string
-		}{{w.Links, "on links"}, {w.Queues, "waiting for a link"}, {w.Nodes, "held by nodes"}, {w.Sessions, "in sessions"}} {
-			if at.n > 0 {
-				places = append(places, count(at.n)+" "+at.where)
-			}
-		}
-		overdue := ""
-		if n := t.InFlight - t.Undecided; n > 0 {
-			overdue = "; " + count(n) + " overdue, counted as not delivered"
-		}
-		p.row("", "%s in flight: %s%s", count(t.InFlight), strings.Join(places, ", "), overdue)
+	if h := all.Honest; h != nil && h.Expected > 0 {
+		honest = "between honest nodes: " + deliveredText(h)
 	}
+	p.rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t), honest)
 }
 
-// deliveredText returns the deliveries with their ratio.
+// deliveredText returns the deliveries with their ratio, which excludes undecided ones.
 func deliveredText(t *trace.ClassSummary) string {
-	ratio := percent(t.Delivered, t.Expected-t.Undecided)
-	if t.Undecided > 0 && ratio != "" {
-		ratio = strings.TrimSuffix(ratio, ")") + fmt.Sprintf(", not counting the last %s under way)", count(t.Undecided))
+	decided := t.Expected - t.Undecided
+	if t.Expected != t.Sent {
+		return fmt.Sprintf("%s of %s expected deliveries made%s", count(t.Delivered), count(decided), percent(t.Delivered, decided))
 	}
-	return fmt.Sprintf("%s of %s delivered%s", count(t.Delivered), count(t.Expected), ratio)
+	return fmt.Sprintf("%s of %s delivered%s", count(t.Delivered), plural(decided, "message"), percent(t.Delivered, decided))
 }
 
-// honestMessages prints the deliveries between honest nodes, if the run has adversaries.
-func (p *printer) honestMessages(t *trace.ClassSummary) {
-	if t != nil && t.Expected > 0 {
-		p.row("", "between honest nodes: %s", deliveredText(t))
+// inFlightText says where unfinished deliveries are and how they count; "" if there are none.
+func inFlightText(t *trace.ClassSummary) string {
+	if t.InFlight == 0 {
+		return ""
 	}
+	places := ""
+	if w := &t.Waiting; w.Links < t.InFlight || t.Undecided < t.InFlight {
+		places = " (" + joinParts(", ", unlessZero("%s on links", w.Links), unlessZero("%s waiting for a link", w.Queues),
+			unlessZero("%s held by nodes", w.Nodes), unlessZero("%s in sessions", w.Sessions)) + ")"
+	}
+	if t.Undecided == t.InFlight {
+		return fmt.Sprintf("%s more still in flight%s, too recent to count", count(t.InFlight), places)
+	}
+	return fmt.Sprintf("%s still in flight%s: %s overdue and counted as not delivered%s", count(t.InFlight), places,
+		count(t.InFlight-t.Undecided), unlessZero(", %s too recent to count", t.Undecided))
 }
 
 // latency prints latencies and hops, and how many messages they cover.
@@ -63,7 +67,7 @@ func (p *printer) latency(t *trace.ClassSummary) {
 	if l.Count == 0 {
 		return
 	}
-	p.row("latency", "%v mean, %s median, %s p95, %s p99, %s max%s", short(l.Mean),
+	p.row("latency", "%v mean, %s p50, %s p95, %s p99, %s max%s", short(l.Mean),
 		percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 99, l.P99), percentileText(l, 100, l.Max),
 		coverageText(l.Count, t.Expected-t.Undecided, "arrived"))
 	p.row("hops", "%.2f mean, %d max", t.Hops.Mean, t.Hops.Max)
@@ -85,34 +89,29 @@ func coverageText(finished, all int64, verb string) string {
 	return fmt.Sprintf(" (%s of %s %s)", count(finished), count(all), verb)
 }
 
-// requests prints what became of requests, and how many messages missed their deadline.
+// requests prints the outcome of requests, and how many messages missed their deadline.
 func (p *printer) requests(t *trace.ClassSummary) {
 	if t.Late > 0 {
-		p.row("deadlines", "%s not delivered in time", count(t.Late))
+		p.row("deadlines", "%s missed", count(t.Late))
 	}
 	q := &t.Requests
 	if q.Sent == 0 {
 		return
 	}
-	p.row("requests", "%s = %s answered + %s unanswered + %s under way; %s timed out",
-		count(q.Sent), count(q.Answered), count(q.Unanswered), count(q.Undecided), count(q.TimedOut))
+	p.row("requests", "%s of %s answered%s", count(q.Answered), count(q.Sent),
+		unlessZero(", %s unanswered", q.Unanswered)+unlessZero(", %s still in flight", q.Undecided)+unlessZero("; %s timed out", q.TimedOut))
 	if l := &q.RoundTripNS; l.Count > 0 {
-		p.row("round trip", "%s median, %s p95, %s max%s", percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 100, l.Max),
+		p.row("round trip", "%s p50, %s p95, %s max%s", percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 100, l.Max),
 			coverageText(l.Count, q.Sent-q.Undecided, "answered"))
 	}
 }
 
-// sessions prints what transport sessions did, if there were any.
+// sessions prints the activity of transport sessions, if there was any.
 func (p *printer) sessions(s *trace.SessionSummary) {
-	if *s != (trace.SessionSummary{}) {
-		lost := ""
-		if s.Lost > 0 {
-			lost = ", " + plural(s.Lost, "message") + " lost when a session ended"
-		}
-		if s.Stalled > 0 {
-			lost += ", " + plural(s.Stalled, "message") + " stalled"
-		}
-		p.row("sessions", "%s opened, %s closed, %s, %s, %s%s", count(s.Opened), count(s.Closed),
-			plural(s.Reconnects, "reconnect"), plural(s.Retransmits, "retransmit"), plural(s.Overflow, "overflow"), lost)
+	if *s == (trace.SessionSummary{}) {
+		return
 	}
+	p.rows("sessions", joinParts(", ", count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
+		pluralUnlessZero("%s", s.Reconnects, "reconnect"), plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
+		pluralUnlessZero("%s lost when a session ended", s.Lost, "message"), pluralUnlessZero("%s stalled", s.Stalled, "message")))
 }

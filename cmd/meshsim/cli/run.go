@@ -31,21 +31,24 @@ func (a *app) runCommand() *cobra.Command {
 	var f runFlags
 	cmd := &cobra.Command{
 		Use:   "run SCENARIO…",
-		Short: "Run scenarios once each and print verdict and summary",
-		Long: `Run a scenario once and print its verdict and a summary. A failing run writes
-NAME-SEED.fail.toml, which contains everything needed to repeat it. It is then run again,
-to tell whether it also fails without its faults and without its adversaries.
+		Short: "Run scenarios and print their verdicts and metrics",
+		Long: `Run a scenario once and print its verdict, its expectations and a summary of its metrics.
+-v adds packet counts and tables by flow, node and link.
 
-SCENARIO is a TOML file, - for stdin, or the name of a built-in. Several scenarios,
-folders and patterns such as 'net-*.toml' give a table, the worst first, and the exit
-status of the worst. A folder stands for its *.toml files, without *.fail.toml and
-without folders inside it.
+A failed run writes a failure file, NAME-SEED.fail.toml, which reproduces it. meshsim then
+reruns the scenario to see whether it also fails without its faults or its adversaries
+and, if the run had at most 1,000,000 events, to find the events that caused the failure.
 
-With --seeds, one scenario runs with many seeds. The answer is the share of them that
-pass, and how far each metric spreads.
+SCENARIO is a TOML file, the name of a built-in scenario, or - for stdin. Several
+scenarios, a folder or a pattern such as 'net-*.toml' print a table, worst verdict first.
+The worst verdict sets the exit status. In a folder, meshsim runs the *.toml files and
+skips failure files and subfolders.
+
+--seeds runs one scenario with many seeds, and prints the pass rate and the spread of
+each metric.
 
 Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
-4 vacuous (an expectation was never put to the test), 130 interrupted.`,
+4 vacuous (an expectation was never exercised), 130 interrupted.`,
 		Example: `  meshsim run abilene-partition
   meshsim run my.toml --seed 0x2a --set link.loss=2% --trace run.jsonl.zst
   meshsim run detour --json | jq .metrics.traffic.delivery_ratio
@@ -58,10 +61,10 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 	f.batchFlags.register(cmd)
 	f.trace.register(cmd)
 	a.registerExec(cmd)
-	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run one scenario with each of the seeds `FIRST..LAST`")
-	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write NAME-SEED.fail.toml to `DIR`, which is created if needed")
-	cmd.Flags().BoolVar(&f.noFile, "no-file", false, "write no NAME-SEED.fail.toml")
-	cmd.Flags().BoolVar(&f.noRerun, "no-rerun", false, "do not run a failed scenario again to find out more")
+	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run one scenario once for each seed in `FIRST..LAST`")
+	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write failure files to `DIR`, which is created if needed")
+	cmd.Flags().BoolVar(&f.noFile, "no-file", false, "do not write a failure file")
+	cmd.Flags().BoolVar(&f.noRerun, "no-rerun", false, "do not rerun a failed scenario to find the cause")
 	cmd.Flags().BoolVar(&f.strict, "strict", false, "exit with status 4 if a fault has no effect")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "end the run at the first failed expectation")
 	return cmd
@@ -79,10 +82,10 @@ type runRequest struct {
 
 func (a *app) runScenarios(args []string, f runFlags) error {
 	if a.json && f.trace.toStdout() {
-		return errors.New("--json and --trace - both need stdout")
+		return errors.New("--json and --trace - both write to stdout; give --trace a file name")
 	}
 	if info, err := os.Stat(f.out); err == nil && !info.IsDir() {
-		return fmt.Errorf("--out %s: is not a folder", f.out)
+		return fmt.Errorf("--out %s: not a folder", f.out)
 	}
 	files, single, err := scenarioFiles(args)
 	outfile.Protect(files...) // one may fail, and be saved, before another is read
@@ -167,37 +170,30 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	if run.trace.toStdout() {
 		p.w, p.colour = a.err, false
 	}
-	p.result(r, a.quiet, a.verbose)
-	if !a.quiet {
-		p.tiesNote(run.scenario)
+	if failed && !run.noRerun {
+		p.analyse = func() *rerun.FailureReport {
+			analysis, failure := a.analyseFailure(run, r)
+			err = errors.Join(err, failure)
+			return analysis
+		}
 	}
+	p.result(r, a.quiet, a.verbose)
 	switch {
 	case a.quiet && left != "":
 		p.row("left", "%s", left)
 	case failed && !a.quiet:
-		err = errors.Join(err, a.reportFailure(p, run, r, left))
+		p.nextSteps(left, a.nextCommands(run, r, left))
 	}
 	return errors.Join(err, p.err)
 }
 
-// reportFailure prints why a run failed, which takes further runs, and what to do next.
-func (a *app) reportFailure(p *printer, run *runRequest, r *scenarios.Result, left string) error {
-	failure, err := rerun.FirstFailure(r), error(nil)
-	if !run.noRerun && p.err == nil {
-		a.line.label += ": runs again to find out more"
-		again := run.options
-		again.Trace, again.Sinks, again.FailFast = nil, nil, false
-		var whole *rerun.FailureReport
-		if whole, err = rerun.AnalyzeFailure(run.scenario, r, again); whole != nil {
-			failure = whole
-		}
-		a.line.clear()
-	}
-	if failure != nil {
-		p.failureReport(failure, &r.Metrics)
-	}
-	p.nextSteps(left, a.nextCommands(run, r, left))
-	return err
+// analyseFailure reruns a failed scenario to find the causes.
+func (a *app) analyseFailure(run *runRequest, r *scenarios.Result) (*rerun.FailureReport, error) {
+	a.line.label += ": rerunning to find the cause"
+	defer a.line.clear()
+	again := run.options
+	again.Trace, again.Sinks, again.FailFast = nil, nil, false
+	return rerun.AnalyzeFailure(run.scenario, r, again)
 }
 
 // nextCommands returns the commands that help with a failed run. Without a file they name

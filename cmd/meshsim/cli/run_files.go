@@ -20,7 +20,7 @@ import (
 // runFiles runs several scenarios once each.
 func (a *app) runFiles(files []string, f runFlags) error {
 	if f.trace.path != "" {
-		return errors.New("--trace takes one scenario, as a trace holds one run")
+		return errors.New("--trace records a single run; give only one scenario")
 	}
 	saver := &failureSaver{folder: f.out, taken: map[string]bool{}}
 	return a.runBatch(&batch{verb: "run", good: scenarios.Passed, batchFlags: f.batchFlags, do: func(ctx context.Context, file string) *fileOutcome {
@@ -48,7 +48,11 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		if left, err = saver.save(s, r, o.file); err != nil {
 			return err
 		}
-		o.note += "; left " + left
+		verb := "wrote"
+		if a.quiet { // scripts read this form
+			verb = "left"
+		}
+		o.note += "; " + verb + " " + left
 	}
 	r.Reproduce = a.commandLine(&runRequest{runFlags: f, name: o.file}, r, left)
 	if !a.verbose {

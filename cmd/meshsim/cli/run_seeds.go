@@ -23,9 +23,9 @@ type seedsDocument struct {
 func (a *app) runSeeds(files []string, f runFlags) error {
 	switch {
 	case len(files) != 1:
-		return fmt.Errorf("--seeds takes one scenario, and there are %d", len(files))
+		return fmt.Errorf("--seeds needs exactly one scenario, but got %d", len(files))
 	case a.seed != "" || f.trace.path != "":
-		return errors.New("--seeds can't stand beside --seed or --trace")
+		return errors.New("--seeds can't be combined with --seed or --trace")
 	}
 	s, err := a.load(files[0])
 	if err != nil {
@@ -139,7 +139,7 @@ func (a *app) printSeeds(outcomes []*fileOutcome, found *sweep.Results) error {
 	return a.printJSON(d)
 }
 
-// printSpread prints the share of seeds that pass, and the metrics that are not 0 in all
+// printSpread prints the pass rate, and the metrics that are not 0 in all
 // runs.
 func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	p := a.printer()

@@ -19,7 +19,7 @@ func (p *printer) trafficParts(t *trace.TrafficSummary) {
 		}
 		p.line("")
 		w := p.columns(0)
-		fmt.Fprintf(w, "  %s\tsent\tdelivered\tlost\tlatency, median\tp95\n", part.name)
+		fmt.Fprintf(w, "  %s\tsent\tdelivered\tlost\tp50 latency\tp95\n", part.name)
 		for _, name := range slices.Sorted(maps.Keys(part.by)) {
 			c := part.by[name]
 			fmt.Fprintf(w, "  %s\t%s\t%s%s\t%s\t%v\t%v\n", name, count(c.Sent), count(c.Delivered), percent(c.Delivered, c.Expected-c.Undecided), count(c.Lost),

@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
+)
+
+// checkResult is the verdict of an expectation, an invariant or a program, with its description.
+type checkResult struct {
+	verdict string
+	lines   []string
+}
+
+// checks prints the verdicts of a run: failures, then vacuous expectations, then the rest.
+func (p *printer) checks(r *scenarios.Result) {
+	for i, c := range checkResults(r) {
+		p.rows(c.verdict, c.lines...)
+		if i == 0 && c.verdict == scenarios.Failed && p.analyse != nil && p.err == nil {
+			p.failureAnalysis(p.analyse())
+		}
+	}
+	held := 0
+	for _, i := range r.Invariants {
+		if i.Verdict == scenarios.Passed {
+			held++
+		}
+	}
+	p.row("invariants", "%d of %d held", held, len(r.Invariants))
+	if len(r.Expectations) == 0 {
+		p.row("note", "the scenario has no [[expect]], so only invariants were checked")
+	}
+}
+
+// checkResults returns the checks to print. The first is the failure that rerun.FirstFailure
+// reports, so that its analysis can follow it.
+func checkResults(r *scenarios.Result) (all []checkResult) {
+	if r.Program != "" {
+		all = append(all, checkResult{scenarios.Failed, strings.Split("the program of "+r.Program, "\n")})
+	}
+	for _, i := range r.Invariants {
+		if i.Verdict != scenarios.Passed {
+			all = append(all, checkResult{i.Verdict, []string{
+				fmt.Sprintf("invariant %s, violated at %v (event #%d)", i.Name, time.Duration(i.AtNS), i.FirstSeq), i.Detail,
+			}})
+		}
+	}
+	position := func(e expect.Result) int {
+		return slices.IndexFunc(r.Failures, func(f expect.Failure) bool { return f.Name == e.Name && f.Expr == e.Expr })
+	}
+	for _, e := range slices.SortedStableFunc(slices.Values(r.Expectations), func(a, b expect.Result) int { return cmp.Compare(position(a), position(b)) }) {
+		all = append(all, checkResult{e.Verdict, expectationLines(&e)})
+	}
+	if r.Stuck != "" {
+		all = append(all, checkResult{scenarios.Failed, []string{"the run is stuck: " + r.Stuck}})
+	}
+	rank := map[string]int{scenarios.Failed: -2, scenarios.Vacuous: -1}
+	slices.SortStableFunc(all, func(a, b checkResult) int { return cmp.Compare(rank[a.verdict], rank[b.verdict]) })
+	return all
+}
+
+// expectationLines describes an expectation and, unless it passed, the values that it found.
+func expectationLines(e *expect.Result) []string {
+	if e.Verdict == scenarios.Passed {
+		return []string{e.Name, e.Note}
+	}
+	expected, found := "", e.Value
+	if e.Name != e.Expr {
+		expected = e.Form + ": " + e.Expr
+	}
+	if e.Evaluations > 0 {
+		found = fmt.Sprintf("found %s at %v", e.Value, time.Duration(e.AtNS))
+	}
+	if e.Evaluations > 1 {
+		found += ", after " + plural(e.Evaluations, "evaluation")
+	}
+	return []string{e.Name, expected, joinParts("; ", found, e.Note)}
+}

@@ -1,0 +1,161 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/trace"
+)
+
+// summary prints the measurements of a run, the scenario's main subject first. Rows without
+// data are omitted.
+func (p *printer) summary(r *scenarios.Result, verbose bool) {
+	m := &r.Metrics
+	subjects := []func(*trace.Summary){p.applicationTraffic, p.peers}
+	if isAboutPeers(r) {
+		slices.Reverse(subjects)
+	}
+	for _, print := range subjects {
+		print(m)
+	}
+	for _, a := range r.Adversaries {
+		p.adversary(&a)
+	}
+	for _, f := range r.Faults {
+		p.fault(&f)
+	}
+	p.network(m, verbose)
+	if p.scenario != nil {
+		p.assumptions(p.scenario, r.Code)
+		p.tiesNote(p.scenario)
+	}
+	p.row("time", "%v simulated in %v (×%s real time), %s", time.Duration(r.SimNS), short(r.WallNS), speedText(r.SimNS, r.WallNS), plural(int64(r.Events), "event"))
+}
+
+// subjectName matches the metrics and calls about traffic, and in its group those about peers.
+var subjectName = regexp.MustCompile(`\b(?:traffic|sessions?|(trust|claims?|handshakes?|memory))[.(]`)
+
+// isAboutPeers reports whether trust and the protocols behind it matter more to a run than
+// application traffic does. Its first failure decides, or else its first expectation about either.
+func isAboutPeers(r *scenarios.Result) bool {
+	var expressions []string
+	for _, f := range r.Failures {
+		expressions = append(expressions, f.Expr)
+	}
+	for _, e := range r.Expectations {
+		expressions = append(expressions, e.Expr)
+	}
+	match := subjectName.FindStringSubmatch(strings.Join(expressions, " "))
+	return match != nil && match[1] != ""
+}
+
+// speedText formats simulated time per wall time, with two significant digits for slow runs.
+func speedText(simNS, wallNS int64) string {
+	speed := float64(simNS) / float64(max(wallNS, 1))
+	if speed >= 10 {
+		return count(int64(speed))
+	}
+	rounded, _ := strconv.ParseFloat(fmt.Sprintf("%.2g", speed), 64) // %g alone may print an exponent
+	return strconv.FormatFloat(rounded, 'f', -1, 64)
+}
+
+// network prints the load on the links, and the dropped packets unless they only repeat the
+// lost messages.
+func (p *printer) network(m *trace.Summary, verbose bool) {
+	if l := &m.Links; l.Transmissions > 0 {
+		control := ""
+		switch bytes := m.Control.Bytes; {
+		case bytes == 0:
+		case bytes == l.Bytes:
+			control = ", all control traffic"
+		default:
+			control = fmt.Sprintf(", of which %s%s are control traffic", count(bytes), percent(bytes, l.Bytes))
+		}
+		p.row("links", "%s, %s%s", plural(l.Transmissions, "transmission"), plural(l.Bytes, "byte"), control)
+	}
+	if c := &m.Control; verbose && c.Envelopes > 0 {
+		p.row("control", "%s, %s, %s", plural(c.Envelopes, "envelope"), plural(c.Transmissions, "transmission"), plural(c.Drops, "drop"))
+	}
+	if verbose {
+		p.packets(&m.Copies)
+	}
+	if drops := dropsText(m.Drops); verbose || drops != lossesText(&m.Traffic.LostBy) {
+		p.drops(m)
+	}
+}
+
+func (p *printer) packets(c *trace.CopySummary) {
+	if c.Created > 0 {
+		p.row("packets", "%s created = %s delivered + %s dropped + %s in flight", count(c.Created), count(c.Delivered), count(c.Dropped), count(c.InFlight))
+	}
+}
+
+func (p *printer) drops(m *trace.Summary) {
+	if drops := dropsText(m.Drops); drops != "" {
+		p.row("drops", "%s: %s", plural(m.Copies.Dropped, "packet"), drops)
+	}
+}
+
+// dropsText lists the reasons for which packets were dropped.
+func dropsText(drops map[string]int64) string {
+	return byFrequency(trace.Reasons(), func(r trace.Reason) int64 { return drops[r.String()] })
+}
+
+// lossesText lists the causes of lost messages.
+func lossesText(lost *trace.Losses) string { return byFrequency(trace.LossCauses(), lost.Of) }
+
+// byFrequency lists the causes that occurred with their counts, the most frequent first.
+func byFrequency[T fmt.Stringer](causes []T, occurred func(T) int64) string {
+	var parts []string
+	for _, c := range slices.SortedStableFunc(slices.Values(causes), func(a, b T) int { return cmp.Compare(occurred(b), occurred(a)) }) {
+		if n := occurred(c); n != 0 {
+			parts = append(parts, count(n)+" "+c.String())
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (p *printer) fault(f *run.FaultResult) {
+	when := fmt.Sprintf("%v – %v", time.Duration(f.AtNS), time.Duration(f.UntilNS))
+	if f.EveryNS > 0 {
+		when += fmt.Sprintf(", every %v", time.Duration(f.EveryNS))
+	}
+	if f.Vacuous {
+		p.row("fault", "%s %q, %s: %s, it had no effect", f.Kind, f.Name, when, p.paint(scenarios.Vacuous))
+		return
+	}
+	e := &f.Effect
+	effect := joinParts(", ", pluralUnlessZero("%s affected", e.Envelopes, "packet"), pluralUnlessZero("%s changed", e.Routes, "route"),
+		pluralUnlessZero("%s", e.Sessions, "session event"), pluralUnlessZero("%s", e.Trust, "trust change"),
+		pluralUnlessZero("%s lost or delayed", e.Inputs, "input"))
+	p.row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
+}
+
+// assumptions prints the defaults that users tend not to expect.
+func (p *printer) assumptions(s *scenarios.Scenario, code string) {
+	p.rows("code", code)
+	if s.Routing.Strategy == "shortest_path" && !strings.Contains(code, "policy ") {
+		p.row("routing", "shortest_path (idealised: every node knows the whole topology)")
+	}
+	var random []*scenarios.Traffic
+	for i := range s.Traffic {
+		t := &s.Traffic[i]
+		if t.Interval != 0 && t.Arrivals == "poisson" && !s.Gives(fmt.Sprintf("traffic[%d].arrivals", i)) {
+			random = append(random, t)
+		}
+	}
+	switch len(random) {
+	case 0:
+	case 1:
+		p.row("arrivals", "%q sends at random times (poisson), every %v on average", random[0].Name, random[0].Interval)
+	default:
+		p.row("arrivals", "%q and %d more send at random times (poisson); their intervals are averages", random[0].Name, len(random)-1)
+	}
+}

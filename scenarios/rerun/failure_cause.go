@@ -1,0 +1,85 @@
+package rerun
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
+)
+
+// Nobody asked for the causes in a FailureReport, so finding them must be cheap. Each name
+// that an expectation read takes a few runs to explain.
+const (
+	maxCauseEvents = 1_000_000
+	maxCauseReads  = 3
+)
+
+// findCause sets Cause and Events. It leaves them empty rather than list unrelated events.
+func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) error {
+	if r.Events > maxCauseEvents {
+		return nil
+	}
+	o.Answers = r.Answers()
+	p, err := OfScenario(s, o)
+	if err != nil {
+		return err
+	}
+	q := &failureExplainer{run: p, result: r, faultsCleared: len(s.Faults) == 0 || a.WithoutFaults == scenarios.Failed}
+	if err := q.causes(); err != nil {
+		return err
+	}
+	for i := range q.Accounts {
+		q.Accounts[i].Steps = where(q.Accounts[i].Steps, func(s Step) bool { return s.Seq != 0 })
+	}
+	q.Accounts = where(q.Accounts, func(c CausalChain) bool { return len(c.Steps) > 0 })
+	if len(q.Answer)+len(q.Accounts) > 0 {
+		a.Cause = &q.Explanation
+	}
+	if len(q.Accounts) > 0 {
+		steps := q.Accounts[0].Steps
+		for _, s := range steps[max(0, len(steps)-LastEvents):] {
+			a.Events = append(a.Events, fmt.Sprintf("%14v  #%-7d %s", s.T, s.Seq, s.Text))
+		}
+	}
+	return nil
+}
+
+// causes explains the failure that FirstFailure reports.
+func (q *failureExplainer) causes() error {
+	if q.result.Program != "" {
+		return q.programCauses()
+	}
+	for _, i := range q.result.Invariants {
+		if i.Verdict == scenarios.Failed {
+			return q.invariantCauses(i)
+		}
+	}
+	if len(q.result.Failures) == 0 {
+		return nil
+	}
+	f := q.result.Failures[0]
+	if f.Seq != 0 {
+		return q.event(f.Seq)
+	}
+	for _, read := range decisiveReads(f.Reads) {
+		if err := q.read(read, f.At); err != nil || len(q.Accounts) > 0 {
+			return err
+		}
+	}
+	return q.circumstances(f)
+}
+
+// decisiveReads returns the names that are most likely to have made an expression false. && and
+// all() stop at the first false operand, so those are the last ones read. The number of messages
+// sent is usually only the reference that another number is compared with.
+func decisiveReads(reads []expect.Read) []expect.Read {
+	decisive := where(reads, func(r expect.Read) bool {
+		return !slices.Contains([]string{"traffic.sent", "traffic.expected", "traffic.requests.sent"}, r.Metric)
+	})
+	if len(decisive) == 0 {
+		decisive = slices.Clone(reads)
+	}
+	slices.Reverse(decisive)
+	return decisive[:min(maxCauseReads, len(decisive))]
+}
