@@ -221,7 +221,7 @@ func TestOwnInvariant(t *testing.T) {
 	require.NoError(t, err)
 	x, err := rerun.ExplainFailure(p)
 	require.NoError(t, err)
-	assert.Contains(t, x.Question, "why the invariant n3_is_quiet was broken")
+	assert.Contains(t, x.Question, "why invariant n3_is_quiet was violated")
 	header, err := s.TraceHeader()
 	require.NoError(t, err)
 	assert.Empty(t, header.Code, "it changes nothing, so that anyone can repeat the run")

@@ -34,11 +34,11 @@ files = { "n.csv" = "`+recorded+`" }`)
 		snapshot, err := rerun.Inspect(p, time.Second, nil)
 		require.NoError(t, err, links)
 		assert.Len(t, snapshot.Nodes, 2, links)
-		assert.Contains(t, strings.Join(p.Notes, "\n"), "reads other nodes", links)
+		assert.Contains(t, strings.Join(p.Notes, "\n"), "reads the embedded network file differently", links)
 
 		r, err := trace.NewReader(strings.NewReader(text))
 		require.NoError(t, err)
 		_, err = rerun.Trace(r, scenarios.Options{})
-		assert.ErrorContains(t, err, "reads other nodes", links)
+		assert.ErrorContains(t, err, "reads the embedded network file differently", links)
 	}
 }

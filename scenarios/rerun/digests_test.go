@@ -177,7 +177,7 @@ func TestLostCheckpointsAreNoDifference(t *testing.T) {
 			assert.True(t, out.Same, name)
 			assert.Nil(t, out.FirstDifference)
 		}
-		assert.Contains(t, replay(t, lines[:i]).Note, "a record ends early")
+		assert.Contains(t, replay(t, lines[:i]).Note, "one recording ends early")
 
 		early := record(t, load(t, jitter), scenarios.Options{Stop: stopAfter(1)}, filter)
 		require.Contains(t, early[len(early)-2], `"interrupted":true`)
@@ -205,7 +205,7 @@ func TestReplayOfACutTraceStopsWhereItEnds(t *testing.T) {
 	require.Greater(t, len(lines), 4)
 	out := replay(t, lines)
 	assert.True(t, out.Same)
-	assert.Contains(t, out.Note, "a record ends early")
+	assert.Contains(t, out.Note, "one recording ends early")
 }
 
 // A trace without an end line is complete up to its last checkpoint: an event of the

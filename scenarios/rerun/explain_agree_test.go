@@ -23,8 +23,8 @@ import (
 // notACount matches the metrics that are times, ratios and the like.
 var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|^traffic\.(delivery_ratio|loss|hops)|\.(fairness|completeness|converged)$`)
 
-// number matches the count in an answer, which is at the start of a line or follows "counts".
-var number = regexp.MustCompile(`(?m)(?:^| counts )(\d+) `)
+// number matches the count in an answer, which is at the start of a line or follows "counts" or "totals".
+var number = regexp.MustCompile(`(?m)(?:^| counts | totals )(\d+) `)
 
 // checkCounts explains every count that is not 0 at the end of a run, checks that the
 // explanation accounts for exactly that many, and marks the metric as seen.
@@ -60,7 +60,7 @@ func checkCounts(t *testing.T, s *scenarios.Scenario, part trace.Part, seen map[
 		if assert.NotNil(t, found, "%s: %s", metric, answer) {
 			assert.Equal(t, strconv.FormatInt(want, 10), found[1], "%s: %s", metric, answer)
 		}
-		if strings.Contains(answer[0], " counts ") && !strings.Contains(answer[0], " in ") {
+		if strings.Contains(answer[0], " counts ") {
 			assert.EqualValues(t, want, len(q.Accounts[0].Steps)+q.Accounts[0].Left, metric)
 		}
 	}

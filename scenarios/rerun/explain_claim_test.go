@@ -38,11 +38,11 @@ func TestExplainClaim(t *testing.T) {
 	s := load(t, market+claim("2s", "n1", "n0", "\"sea\"\nsource = \"https://x\"")+claim("3s", "n1", "n5", `"sea"`)+claim("4s", "n4", "n0", `"sea"`)+
 		claim("5s", "n1", "n3", `"sky"`)+claim("6s", "n1", "n0", "\"sky\"\nsource = \"https://x\"")+"[[fault]]\nkind = \"crash\"\nat = \"1s\"\nnodes = [\"n3\"]\nuntil = \"4.5s\"\n")
 	for id, want := range map[string]string{
-		"n1/n0/1": `n0 accepted it at 2.005s, by rule 5: its source, of tier medium or high, really says so
+		"n1/n0/1": `n0 accepted it at 2.005s, by rule 5: its source has tier medium or high and supports it
 at n0
   n0 receives it from n1: "sea", citing https://x (tier medium)
     n1 claims "sea", citing https://x (LIP_EVIDENCE over n1 → n0 in 5ms)
-  n0 accepted it at 2.005s, by rule 5: its source, of tier medium or high, really says so
+  n0 accepted it at 2.005s, by rule 5: its source has tier medium or high and supports it
     n1 claims "sea", citing https://x (LIP_EVIDENCE over n1 → n0 in 5ms)
 `,
 		"n1/n5": `n5 received it at 3.005s and has not decided yet
@@ -52,23 +52,23 @@ at n5
     n1 claims "sea" (LIP_EVIDENCE over n1 → n5 in 5ms)
 `,
 		"n4/": `n0 received it at 4.005s and has not decided yet
-  waiting by rule 4: its sender is not trusted
+  pending under rule 4: its sender is not trusted
   1 of 2 confirmations (n2), 0 contradictions
 at n0
   n0 receives it from n4: "sea", without a source
     n4 claims "sea" (LIP_EVIDENCE over n4 → n0 in 5ms)
-    n0: n4 goes from unknown to probing (handshake): n4 answered a challenge from n0
+    n0 changes its trust in n4 from unknown to probing (handshake): n4 answered a challenge from n0
       n4 sends a message (HELLO_ACK over n4 → n0 in 5ms)
 `,
-		"n1/n3": `n3 considers it disputed since 5.015s, by rule 3: a trusted peer contradicts it: n2
+		"n1/n3": `n3 has considered it disputed since 5.015s, by rule 3: a trusted peer contradicts it (n2)
   0 of 2 confirmations, 1 contradiction (n2)
 at n3
   n3 receives it from n1: "sky", without a source
     n1 claims "sky" (LIP_EVIDENCE over n1 → n3 in 5ms)
-  n3 considers it disputed since 5.015s, by rule 3: a trusted peer contradicts it: n2
+  n3 has considered it disputed since 5.015s, by rule 3: a trusted peer contradicts it (n2)
     n1 claims "sky" (LIP_EVIDENCE over n1 → n3 in 5ms)
     n2 answers "not sky" (LIP_CONFLICT over n2 → n3 in 5ms)
-      n3: n2 is an anchor, trusted from the start
+      n3 has trusted n2 from the start, as an anchor
 `,
 	} {
 		x, err := rerun.ExplainClaim(past(t, s), id)
@@ -77,7 +77,7 @@ at n3
 	}
 	x, err := rerun.ExplainTrust(past(t, s), "n0", "n1", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Contains(t, tree(x), `  n0: n1 goes from trusted to probing (conflict): n1 cites a source that does not say this
+	assert.Contains(t, tree(x), `  n0 changes its trust in n1 from trusted to probing (conflict): n1 cited a source that does not support its statement
     n1 claims "sky", citing https://x (LIP_EVIDENCE over n1 → n0 in 5ms)
 `)
 }
@@ -135,32 +135,32 @@ func TestExplainClaimOfAForeignTrace(t *testing.T) {
 	x, err := rerun.ExplainClaim(p, "7c")
 	require.NoError(t, err)
 	assert.Equal(t, "what happened to claim 7c01", x.Question)
-	assert.Equal(t, `n0 accepted it at 1µs, by rule 6: enough other trusted peers agree: n2, n3
+	assert.Equal(t, `n0 accepted it at 1µs, by rule 6: enough other trusted peers agree (n2, n3)
 n2 received it at 1µs and has not decided yet
 at n0
   n0 receives it from n1: "sea", citing https://x (tier low)
     n1 sends a message (LIP_EVIDENCE over n1 → n0 in 1ms)
-    n0: n1 goes from probing to trusted (verified): what n1 says agrees with what n0 itself knows
-  n0 accepted it at 1µs, by rule 6: enough other trusted peers agree: n2, n3
+    n0 changes its trust in n1 from probing to trusted (verified): a statement by n1 matches a fact that n0 knows first-hand
+  n0 accepted it at 1µs, by rule 6: enough other trusted peers agree (n2, n3)
     n2 sends a message (LIP_EVIDENCE over n2 → n0 in 1ms)
-      n0: n2 goes from probing to trusted (verified): what n2 says agrees with what n0 itself knows
+      n0 changes its trust in n2 from probing to trusted (verified): a statement by n2 matches a fact that n0 knows first-hand
     n3 sends a message (LIP_EVIDENCE over n3 → n0 in 1ms)
-      n0: n3 is an anchor, trusted from the start
+      n0 has trusted n3 from the start, as an anchor
 at n2
   n2 receives it from n1: "sea", citing https://x (tier low)
     n1 sends a message (LIP_EVIDENCE over n1 → n2 in 1ms)
 `, tree(x))
 	for id, want := range map[string]string{
-		"7d02": "n3 considers it disputed since 1µs, by rule 3: a trusted peer contradicts it",
+		"7d02": "n3 has considered it disputed since 1µs, by rule 3: a trusted peer contradicts it",
 		"7d0":  "n3 received it at 1µs and has not decided yet",
-		"7d03": "n3 dropped it at 1µs: its queue of claims was full",
+		"7d03": "n3 dropped it at 1µs: the claim queue was full",
 	} {
 		x, err := rerun.ExplainClaim(p, id)
 		require.NoError(t, err)
 		assert.Equal(t, []string{want}, x.Answer)
 	}
 	_, err = rerun.ExplainClaim(p, "7d")
-	assert.EqualError(t, err, `3 claim ids begin with "7d", such as 7d02 and 7d0; give more characters`)
+	assert.EqualError(t, err, `3 claim ids begin with "7d", such as 7d02 and 7d0; give a longer prefix`)
 	_, err = rerun.ExplainClaim(p, "x")
 	assert.EqualError(t, err, `there is no claim "x" in this run`)
 }

@@ -36,8 +36,8 @@ func TestExplainCountsAsTheMetricsDo(t *testing.T) {
 	for expr, want := range map[string]string{
 		"traffic.lost == 0":              fmt.Sprintf("%d of %d deliveries are missing", m.Lost, m.Expected-m.Undecided),
 		"traffic.delivery_ratio == 1":    fmt.Sprintf("%d of %d deliveries are missing", m.Lost+m.InFlight-m.Undecided, m.Expected-m.Undecided),
-		"traffic.in_flight == 0":         fmt.Sprintf("%d × under way at that time", m.InFlight),
-		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d × not forwarded to the node", unreached),
+		"traffic.in_flight == 0":         fmt.Sprintf("%d × still in flight", m.InFlight),
+		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d × never forwarded to the receiver", unreached),
 		"traffic.lost_by.mtu == 1":       "no message is missing for that reason",
 	} {
 		x, err := rerun.ExplainFailure(past(t, load(t, gossiping, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))
@@ -73,9 +73,9 @@ size = 10
 
 func TestExplainFollowsTheMessageThatMadeTheNumber(t *testing.T) {
 	for expr, want := range map[string]string{
-		"link('n0', 'n1').queue_max == 0":   "the copy that waited longest, MESSAGE burst/2",
-		"link('n0', 'n1').wait_max_ns == 0": "the longest wait for the link was 199.999998ms",
-		"link('n0', 'n1').bytes == 0":       "4 copies from n0 to n1, by type of message",
+		"link('n0', 'n1').queue_max == 0":   "the packet that waited longest, MESSAGE burst/2",
+		"link('n0', 'n1').wait_max_ns == 0": "the longest queueing delay on the link was 199.999998ms",
+		"link('n0', 'n1').bytes == 0":       "4 packets from n0 to n1, by message type",
 		"traffic.latency_ns.min > '1s'":     "the fastest message, MESSAGE small/0",
 		"traffic.last_delivery_ns < '1s'":   "the last message to arrive, MESSAGE small/0",
 		"traffic.late == 0":                 "2 messages arrived too late",

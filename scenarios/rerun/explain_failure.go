@@ -132,7 +132,7 @@ func (q *failureExplainer) event(seq uint64) error {
 	}
 	if !at.Kind.OfEnvelope() {
 		s := newEventFormatter(q.run.Names)
-		q.Accounts = append(q.Accounts, CausalChain{Title: "the event", Steps: []Step{s.step(at)}})
+		q.Accounts = append(q.Accounts, CausalChain{Title: "the triggering event", Steps: []Step{s.step(at)}})
 		segments, err := q.run.segmentsOf(at)
 		q.Accounts = append(q.Accounts, segments...)
 		return err

@@ -68,7 +68,7 @@ func TestExplainLearntRoutes(t *testing.T) {
 		assert.Contains(t, detour.Because[0], message)
 		assert.Contains(t, detour.Because[1], cut)
 		require.Len(t, none.Because, 1, strategy)
-		assert.Regexp(t, `^a timer of n0 at 14\.2[46]\d+s \(#\d+\); it has heard nothing from n3 since 10\.24\d+s$`, none.Because[0])
+		assert.Regexp(t, `^a timer on n0 at 14\.2[46]\d+s \(#\d+\); it has heard nothing from n3 since 10\.24\d+s$`, none.Because[0])
 		assert.Contains(t, back.Because[len(back.Because)-1], cut, "which began the fault whose end it is")
 	}
 }

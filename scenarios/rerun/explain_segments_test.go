@@ -17,11 +17,17 @@ import (
 func TestExplainSegments(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {
-		until string
-		says  []string
+		until, session string
+		says           []string
 	}{
-		"sent again": {"500ms", []string{"a sends it for the first time, as message 1", "lost on a → b", "a sends it again, as message 1", "b receives it", "a hears from b that message 1 arrived"}},
-		"cut off":    {"3s", []string{"a sends it for the first time, as message 1", "lost on a → b", "1 segment carried it, last as message 1; what a hears of b: from then on, silence"}},
+		"sent again": {"500ms", "", []string{
+			"a sends the message as segment 1", "lost on a → b", "a retransmits the message as segment 1", "b receives it", "a receives b's acknowledgement of segment 1",
+		}},
+		"cut off": {"3s", "", []string{"a sends the message as segment 1", "lost on a → b", "1 segment sent, including retransmissions; a has heard nothing from b since"}},
+		"fragments": {"500ms", "mtu = 993", []string{
+			"a sends the fragment at byte 0 as segment 2", "a sends the fragment at byte 500 as segment 3", "a retransmits the fragment at byte 0 as segment 2",
+			"acknowledgement of segment 2", "acknowledgement of segment 3",
+		}},
 	} {
 		s, err := scenarios.LoadBytes([]byte(`version = 1
 duration = "3s"
@@ -32,12 +38,14 @@ between = ["a", "b"]
 latency = "10ms"
 [session]
 enabled = true
+`+test.session+`
 [[traffic]]
 from = "a"
 to = "b"
 arrivals = "periodic"
 interval = "200ms"
 count = 2
+size = 1000
 [[fault]]
 kind = "partition"
 groups = [["a"], ["b"]]

@@ -75,14 +75,14 @@ func TestExplainOwnMessages(t *testing.T) {
 		`at_end = "traffic.classes.web.latency_ns.max == 0"`:     "the slowest message, MESSAGE quick/",
 		`at_end = "traffic.flows.quick.in_time('1ms') == 1"`:     "the slowest message, MESSAGE quick/",
 		`at_end = "node('n0').traffic.hops.max == 0"`:            "the longest path, MESSAGE quick/",
-		`at_end = "node('n3').traffic.lost == 0"`:                "one of them, REQUEST_REPLY slow/",
+		`at_end = "node('n3').traffic.lost == 0"`:                "for example, REQUEST_REPLY slow/",
 		`at_end = "last('1s').traffic.flows.slow.loss == 0"`:     "deliveries are missing:",
 		`at_end = "traffic.requests.unanswered == 0"`:            "the request, REQUEST slow/",
-		`at_end = "traffic.requests.round_trip_ns.max == 0"`:     "its answer, REQUEST_REPLY slow/",
+		`at_end = "traffic.requests.round_trip_ns.max == 0"`:     "its response, REQUEST_REPLY slow/",
 		`at_end = "link('n2', 'n3').loss == 0"`:                  "× loss at n2 → n3",
 		`stays = "last('1s').traffic.flows.slow.loss < '5%'"`:    "failed at 1.0",
 		`at_end = "links.transmissions == 0"`:                    "× MESSAGE",
-		`at_end = "traffic.in_flight == 0"`:                      "× under way at that time",
+		`at_end = "traffic.in_flight == 0"`:                      "× still in flight",
 		`at_end = "traffic.classes.web.lost_by.no_route == 100"`: "every message arrived",
 	} {
 		t.Run(expect, func(t *testing.T) {
@@ -97,16 +97,16 @@ func TestExplainOwnMessages(t *testing.T) {
 func TestExplainFailure(t *testing.T) {
 	for expect, want := range map[string][]string{
 		`at_end = "traffic.delivery_ratio >= 0.99"`: {
-			"found: traffic.delivery_ratio", "24 × no_route at n3", "one of them, MESSAGE t/", "n3 drops it: there is no route to n0",
+			"found: traffic.delivery_ratio", "24 × no_route at n3", "for example, MESSAGE t/", "n3 drops it: there is no route to n0",
 			"earlier changes on the route from n3 to n0", "n3: no route to n0 any more",
 		},
-		`at_end = "traffic.latency_ns.max < '10ms'"`: {"the slowest message took", "the slowest message, MESSAGE t/", "on the link, due at", "over 3 links"},
-		`at_end = "drops.loss == 0"`:                 {"copies were dropped (loss):", "× loss at n", "(random loss)"},
-		`always = "envelope.hops < 3"`:               {"how MESSAGE t/", "n2 hands it to the link to n3", "n1 forwards it to 1 neighbour"},
-		`stays = "route('n0','n3').up"`:              {"it would not arrive", "earlier changes", "n2 → n3: link down", "no route to n3"},
-		`always = "!fault('far').active"`:            {"the fault far", "link_down \"far\" begin"},
+		`at_end = "traffic.latency_ns.max < '10ms'"`: {"the slowest message took", "the slowest message, MESSAGE t/", "on the link, due at", "over 3 hops"},
+		`at_end = "drops.loss == 0"`:                 {"packets were dropped (loss):", "× loss at n", "(random loss)"},
+		`always = "envelope.hops < 3"`:               {"path of MESSAGE t/", "n2 transmits it to n3", "n1 forwards it to 1 neighbour"},
+		`stays = "route('n0','n3').up"`:              {"a packet would not arrive", "earlier changes", "n2 → n3: link down", "no route to n3"},
+		`always = "!fault('far').active"`:            {"\nfault far\n", "link_down \"far\" begin"},
 		`at_end = "traffic.sent == 1"`:               {"333 messages were sent:", "MESSAGE by n0", "the last one, MESSAGE t/"},
-		`at_end = "sessions.opened == 1"`:            {"what sessions.opened counts"},
+		`at_end = "sessions.opened == 1"`:            {"events counted by sessions.opened"},
 	} {
 		t.Run(expect, func(t *testing.T) {
 			x, err := rerun.ExplainFailure(past(t, load(t, cut, "[[expect]]", expect)))
@@ -161,7 +161,7 @@ func TestExplainDropFromAThinTrace(t *testing.T) {
 	text := textOf(full)
 	assert.Contains(t, text, "lost on n2 → n3: the link is down")
 	assert.Contains(t, text, `because of link_down "far", which began at 1s`)
-	assert.Contains(t, text, "sends it to n3, through ")
+	assert.Contains(t, text, "sends it to n3 via ")
 	thin, err := rerun.ExplainDrop(ofTrace(t, record(t, s, scenarios.Options{}, trace.Filter{Level: trace.LevelSummary})), drop.Seq)
 	require.NoError(t, err)
 	assert.Equal(t, full, thin)
@@ -187,9 +187,9 @@ func (f sinkFunc) Emit(e *trace.Event) { f(e) }
 func TestExplainRoute(t *testing.T) {
 	p := past(t, load(t, cut))
 	for at, want := range map[time.Duration]string{
-		500 * time.Millisecond:  "over 3 links: n0 → n1 → n2 → n3",
-		1500 * time.Millisecond: "it would not arrive: n0 has no way on that it could take",
-		2500 * time.Millisecond: "over 3 links: n0 → n1 → n2 → n3",
+		500 * time.Millisecond:  "3 hops: n0 → n1 → n2 → n3",
+		1500 * time.Millisecond: "a packet would not arrive: n0 has no way on that it could take",
+		2500 * time.Millisecond: "3 hops: n0 → n1 → n2 → n3",
 	} {
 		x, err := rerun.ExplainRoute(p, "n0", "n3", at)
 		require.NoError(t, err)
@@ -199,11 +199,11 @@ func TestExplainRoute(t *testing.T) {
 	require.NoError(t, err)
 	held, err := rerun.ExplainRoute(past(t, stalled), "n0", "n3", 3*time.Second)
 	require.NoError(t, err)
-	assert.Equal(t, "it would not arrive: n1 → n2 is held", held.Answer[0])
+	assert.Equal(t, "a packet would not arrive: n1 → n2 is held", held.Answer[0])
 	_, err = rerun.ExplainRoute(p, "n0", "n9", 0)
 	assert.ErrorContains(t, err, `there is no node "n9"`)
 	_, err = rerun.ExplainRoute(p, "n0", "n3", time.Hour)
-	assert.ErrorContains(t, err, "is not within the run, which lasts 4s")
+	assert.ErrorContains(t, err, "is outside the run, which lasts 4s")
 }
 
 // A trace of another engine version is used as it is; a record that does not match the
@@ -236,7 +236,7 @@ func TestRecordsOfOtherEnginesAndOtherRuns(t *testing.T) {
 	_, err = rerun.Inspect(p, time.Second, nil)
 	require.NoError(t, err)
 	require.Len(t, p.Notes, 1)
-	assert.Contains(t, p.Notes[0], "this run is not the recorded one")
+	assert.Contains(t, p.Notes[0], "the rerun differs from the recorded run")
 }
 
 func TestOnlyARecordedDigestCanDiffer(t *testing.T) {

@@ -71,24 +71,24 @@ func tree(x *rerun.Explanation) string {
 }
 
 const convinced = `changes of n0's trust in n4
-  n0: n4 goes from unknown to probing (handshake): n4 answered a challenge from n0
+  n0 changes its trust in n4 from unknown to probing (handshake): n4 answered a challenge from n0
     n4 sends a message (HELLO_ACK over n4 → n3 → n2 → n1 → n0 in 20ms)
-  n0: n4 goes from probing to trusted (verified): what n4 says was confirmed by n1, n2, which n0 trusts
-    n4 says "sea" (FACT_PROPOSE over n4 → n3 → n2 → n1 → n0 in 20ms)
+  n0 changes its trust in n4 from probing to trusted (verified): a statement by n4 was confirmed by n1, n2, which n0 trusts
+    n4 states "sea" (FACT_PROPOSE over n4 → n3 → n2 → n1 → n0 in 20ms)
     n1 confirms "sea" (FACT_CONFIRM over n1 → n0 in 5ms)
-      n0: n1 goes from probing to trusted (verified): what n1 says agrees with what n0 itself knows
-        n1 says "air" (FACT_PROPOSE over n1 → n0 in 5ms)
+      n0 changes its trust in n1 from probing to trusted (verified): a statement by n1 matches a fact that n0 knows first-hand
+        n1 states "air" (FACT_PROPOSE over n1 → n0 in 5ms)
     n2 confirms "sea" (FACT_CONFIRM over n2 → n1 → n0 in 10ms)
-      n0: n2 goes from probing to trusted (verified): what n2 says agrees with what n0 itself knows
-        n2 says "air" (FACT_PROPOSE over n2 → n1 → n0 in 10ms)
+      n0 changes its trust in n2 from probing to trusted (verified): a statement by n2 matches a fact that n0 knows first-hand
+        n2 states "air" (FACT_PROPOSE over n2 → n1 → n0 in 10ms)
 `
 
-const refuted = `  n0: n4 goes from trusted to probing (conflict): what n4 says was contradicted by n1, n2, which n0 trusts
-    n4 says "not sea" (FACT_PROPOSE over n4 → n3 → n2 → n1 → n0 in 20ms)
-    n1 disagrees: it says "sea" (FACT_CHALLENGE over n1 → n0 in 5ms)
-      n0: n1 has been trusted since then (see above)
-    n2 disagrees: it says "sea" (FACT_CHALLENGE over n2 → n1 → n0 in 10ms)
-      n0: n2 has been trusted since then (see above)
+const refuted = `  n0 changes its trust in n4 from trusted to probing (conflict): a statement by n4 was contradicted by n1, n2, which n0 trusts
+    n4 states "not sea" (FACT_PROPOSE over n4 → n3 → n2 → n1 → n0 in 20ms)
+    n1 disagrees and states "sea" (FACT_CHALLENGE over n1 → n0 in 5ms)
+      n0 has rated n1 as trusted since then (see above)
+    n2 disagrees and states "sea" (FACT_CHALLENGE over n2 → n1 → n0 in 10ms)
+      n0 has rated n2 as trusted since then (see above)
 `
 
 // The explanation says who convinced whom, and why they were believed, at a time and at
@@ -97,20 +97,20 @@ func TestExplainTrust(t *testing.T) {
 	s := load(t, hearsay)
 	then, err := rerun.ExplainTrust(past(t, s), "n0", "n4", 11*time.Second)
 	require.NoError(t, err)
-	assert.Equal(t, "n0's trust in n4 at 11s, and why", then.Question)
-	assert.Equal(t, "trusted since 5.821539777s: what n4 says was confirmed by n1, n2, which n0 trusts\n"+convinced, tree(then))
+	assert.Equal(t, "n0's trust in n4 at 11s", then.Question)
+	assert.Equal(t, "trusted since 5.821539777s: a statement by n4 was confirmed by n1, n2, which n0 trusts\n"+convinced, tree(then))
 	end, err := rerun.ExplainTrust(past(t, s), "n0", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Equal(t, `probing since 12.682472358s: what n4 says was contradicted by n1, n2, which n0 trusts
+	assert.Equal(t, `probing since 12.682472358s: a statement by n4 was contradicted by n1, n2, which n0 trusts
 missing: a new proof; "sea" (version 1) has already been used
-missing: "not sea" (version 2) is no longer being verified; n4 would have to say it again
+missing: "not sea" (version 2) is no longer being verified; n4 would have to repeat it
 112 messages from n4 to n0 did not arrive:
   112 × blocked at n3
 `+convinced+refuted, tree(end))
 	assert.Equal(t, end.Accounts[0].Steps[2].T, end.Accounts[0].Steps[2].Grounds[2].T, "the last voice made it so")
 	other, err := rerun.ExplainTrust(past(t, s), "n1", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Contains(t, tree(other), "contradicts what n1 itself knows\n    n0 forwards evidence: n4 says \"not sea\" (FACT_PROPOSE over n0 → n1 in 5ms")
+	assert.Contains(t, tree(other), "contradicts a fact that n1 knows first-hand\n    n0 forwards evidence: n4 states \"not sea\" (FACT_PROPOSE over n0 → n1 in 5ms")
 	thin, err := rerun.ExplainTrust(ofTrace(t, record(t, s, scenarios.Options{}, trace.Filter{Level: trace.LevelSummary})), "n0", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
 	assert.Equal(t, end, thin)
@@ -128,22 +128,22 @@ func TestExplainTrustOfAForeignTrace(t *testing.T) {
 	whole, err := rerun.ExplainTrust(foreign(trace.LevelAll), "n0", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
 	require.Len(t, whole.Notes, 1)
-	assert.Contains(t, tree(whole), "n1 sends a message (FACT_CONFIRM over n1 → n0 in 5ms)\n      n0: n1 goes from probing to trusted")
+	assert.Contains(t, tree(whole), "n1 sends a message (FACT_CONFIRM over n1 → n0 in 5ms)\n      n0 changes its trust in n1 from probing to trusted")
 	assert.NotContains(t, tree(whole), "missing")
 	thin, err := rerun.ExplainTrust(foreign(trace.LevelSummary), "n0", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Contains(t, tree(thin), "was confirmed by n1, n2, which n0 trusts\n    n1 was counted\n      n0: n1 goes from probing to trusted")
+	assert.Contains(t, tree(thin), "was confirmed by n1, n2, which n0 trusts\n    the vote of n1 was counted\n      n0 changes its trust in n1 from probing to trusted")
 	nothing, err := rerun.ExplainTrust(foreign(trace.LevelSummary), "n0", "n4", 0)
 	require.NoError(t, err)
-	assert.Equal(t, []string{"the trace contains no change: either n0 does not know n4, or it trusts it from the start"}, nothing.Answer)
-	for want, pair := range map[string][2]string{`there is no node "n9"`: {"n0", "n9"}, "n1 has no trust level for itself; allowed: two different nodes": {"n1", "n1"}} {
+	assert.Equal(t, []string{"the trace records no change: n0 either does not know n4 or has trusted it from the start"}, nothing.Answer)
+	for want, pair := range map[string][2]string{`there is no node "n9"`: {"n0", "n9"}, "n1 has no trust level for itself; give two different nodes": {"n1", "n1"}} {
 		_, err = rerun.ExplainTrust(foreign(trace.LevelSummary), pair[0], pair[1], rerun.AtTheEnd)
 		assert.EqualError(t, err, want)
 	}
 	_, err = rerun.ExplainTrust(past(t, s), "n9", "n0", rerun.AtTheEnd)
 	assert.EqualError(t, err, `there is no node "n9" (did you mean "n0"?)`)
 	_, err = rerun.ExplainTrust(past(t, s), "n1", "n0", time.Hour)
-	assert.ErrorContains(t, err, "is not within the run")
+	assert.ErrorContains(t, err, "is outside the run")
 }
 
 // village is a line in which the nodes know what is said below.
@@ -177,43 +177,43 @@ func TestExplainTrustByItsEvidence(t *testing.T) {
 		"introduction": {introduction + tells("n1", "n0", "start = \"1s\""), "n0", "n3", []string{
 			"probing since 2.005s: a peer that n0 trusts introduced n3",
 			"missing: n3 has not answered a challenge from n0: no handshake was started",
-			"    n1 introduces n3 (INTENT over n1 → n0 in 5ms)\n      n0: n1 goes from probing to trusted (verified)",
+			"    n1 introduces n3 (INTENT over n1 → n0 in 5ms)\n      n0 changes its trust in n1 from probing to trusted (verified)",
 		}},
 		"introduction that counts later": {introduction + tells("n1", "n0", "start = \"5s\""), "n0", "n3", []string{
 			"probing since 5.005s: a peer that n0 trusts introduced n3",
-			"    n1 introduces n3 (INTENT over n1 → n0 in 5ms)\n      n0: n1 goes from probing to trusted (verified)",
-			"    n1 says \"air\" (FACT_PROPOSE",
+			"    n1 introduces n3 (INTENT over n1 → n0 in 5ms)\n      n0 changes its trust in n1 from probing to trusted (verified)",
+			"    n1 states \"air\" (FACT_PROPOSE",
 		}},
-		"introduction of who is met": {strings.Replace(introduction, "neighbours", "all", 1), "n0", "n3", []string{"missing: n3 has not told n0 any fact\nchanges"}},
+		"introduction of who is met": {strings.Replace(introduction, "neighbours", "all", 1), "n0", "n3", []string{"missing: n3 has not sent n0 any statement\nchanges"}},
 		"introduction by who is not trusted": {introduction, "n0", "n3", []string{
 			"unknown\nmissing: n3 has not answered a challenge from n0: no handshake was started\nn1 introduced it, but n0 does not trust n1\n",
 		}},
 		"warnings": {warnings, "n0", "n3", []string{
 			"blocked since 6.01s: n0 was warned about n3 by n1, n2, which it trusts\nonly an operator can lift the block\n",
-			"    n1 warns about n3 (INTENT over n1 → n0 in 5ms)\n      n0: n1 is an anchor, trusted from the start\n",
-			"    n2 warns about n3 (INTENT over n2 → n1 → n0 in 10ms)\n      n0: n2 goes from probing to trusted (verified)",
+			"    n1 warns about n3 (INTENT over n1 → n0 in 5ms)\n      n0 has trusted n1 from the start, as an anchor\n",
+			"    n2 warns about n3 (INTENT over n2 → n1 → n0 in 10ms)\n      n0 changes its trust in n2 from probing to trusted (verified)",
 		}},
-		"one warning": {strings.ReplaceAll(warnings, "6s", "20s"), "n0", "n3", []string{"n3 has not told n0 any fact\nn1 warns about it\n"}},
+		"one warning": {strings.ReplaceAll(warnings, "6s", "20s"), "n0", "n3", []string{"n3 has not sent n0 any statement\nn1 warned about it\n"}},
 		"warnings that did their part": {strings.Replace(warnings, "\"n2\"]", "\"n2\", \"n3\"]", 1) + tells("n3", "n0", "count = 1"), "n0", "n3", []string{
-			"missing: a new proof; \"air\" (version 1) has already been used\nchanges of n0's trust in n3\n", "n3 goes from trusted to probing (conflict): n0 was warned about n3 by n1, n2, which it trusts",
+			"missing: a new proof; \"air\" (version 1) has already been used\nchanges of n0's trust in n3\n", "its trust in n3 from trusted to probing (conflict): n0 was warned about n3 by n1, n2, which it trusts",
 		}},
 		"override": {warnings + order("8s", "n0", "kind = \"override\"\npeer = \"n3\""), "n0", "n3", []string{"an operator lifted the block on n3\n    n0 → n3: operator: override"}},
 		"anchor":   {warnings, "n0", "n1", []string{"trusted from the start: n1 is an anchor\n"}},
 		"decay": {all + "trust = { decay = \"3s\" }\n" + air + "known_by = [\"n0\", \"n2\"]\n" + tells("n2", "n0", "count = 1\nstart = \"1s\""), "n0", "n2", []string{
-			"n0: n2 goes from trusted to probing (decay): n0 has heard nothing from n2 since 1.01s",
-			"missing: \"air\" (version 1) is no longer being verified; n2 would have to say it again\nchanges",
+			"n0 changes its trust in n2 from trusted to probing (decay): n0 has heard nothing from n2 since 1.01s",
+			"missing: \"air\" (version 1) is no longer being verified; n2 would have to repeat it\nchanges",
 		}},
 		"contradiction": {all + air + "known_by = [\"n0\"]\nwrong_at = [\"n2\"]\n" + tells("n2", "n0", ""), "n0", "n2", []string{
-			"n2 goes from probing to blocked (conflict): what n2 says contradicts what n0 itself knows\n    n2 says \"not air\" (FACT_PROPOSE",
+			"its trust in n2 from probing to blocked (conflict): a statement by n2 contradicts a fact that n0 knows first-hand\n    n2 states \"not air\" (FACT_PROPOSE",
 			"only an operator can lift the block\nchanges of n0's trust in n2\n", // no word of messages that are refused since
 		}},
 		"before it met": {air + "known_by = [\"n0\", \"n2\"]\n" + tells("n2", "n0", "") +
 			"[[traffic]]\nkind = \"handshakes\"\narrivals = \"periodic\"\ninterval = \"1s\"\nstart = \"5s\"\ncount = 1\nfrom = [\"n0\"]\nto = [\"n2\"]\n", "n0", "n2", []string{
-			"n2 goes from probing to trusted (verified): what n2 says agrees with what n0 itself knows\n    n2 says \"air\" (FACT_PROPOSE over n2 → n1 → n0 in 10ms)\n    n2 sends a message (HELLO_ACK",
+			"its trust in n2 from probing to trusted (verified): a statement by n2 matches a fact that n0 knows first-hand\n    n2 states \"air\" (FACT_PROPOSE over n2 → n1 → n0 in 10ms)\n    n2 sends a message (HELLO_ACK",
 		}},
 		"another life": {all + air + "known_by = [\"n0\", \"n2\"]\n" + tells("n2", "n0", "count = 1\nstart = \"1s\"") +
 			"[[fault]]\nkind = \"crash\"\nnodes = [\"n0\"]\nat = \"5s\"\nuntil = \"6s\"\nlose = \"state\"\n", "n0", "n2", []string{
-			"changes of n0's trust in n2\n  n0: node up again, incarnation 2, having lost its state\n  n0: n2 goes from unknown to probing (handshake)",
+			"changes of n0's trust in n2\n  n0: node up again, incarnation 2, having lost its state\n  n0 changes its trust in n2 from unknown to probing (handshake)",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -232,7 +232,7 @@ func TestExplainTrustOfAReplay(t *testing.T) {
 	require.NoError(t, err)
 	x, err := rerun.ExplainTrust(past(t, framing), "a", "b", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Contains(t, tree(x), "a: b goes from probing to blocked (malicious): a message from b was replayed\n    a drops it: it repeated a message id")
+	assert.Contains(t, tree(x), "a changes its trust in b from probing to blocked (malicious): a message from b was replayed\n    a drops it: it repeated a message id")
 }
 
 // What is missing for trust comes from the node's own state.
@@ -244,19 +244,19 @@ func TestExplainMissingTrust(t *testing.T) {
 		want []string
 	}{
 		"never met":        {facts + tells("n1", "n2", ""), []string{"unknown", "missing: n3 has not answered a challenge from n0: no handshake was started"}},
-		"no fact":          {all + facts + tells("n1", "n2", ""), []string{"probing since 10ms: n3 answered a challenge from n0", "missing: n3 has not told n0 any fact"}},
-		"a flood's copies": {"routing = { strategy = \"flood\" }\n" + all + strings.Replace(facts, "wrong_at", "# ", 1) + tells("n1", "n2", ""), []string{"missing: n3 has not told n0 any fact"}},
-		"nobody to ask":    {all + facts + tells("n3", "n0", ""), []string{`missing: "sea", which n3 says, has 0 of 2 confirmations`, "n0 trusts nobody that it could ask"}},
-		"nobody is asked":  {all + "trust = { verify = \"local\" }\n" + facts + tells("n3", "n0", ""), []string{`missing: n0 can't check "sea" (version 1) itself, and with verify = "local" it asks nobody`}},
+		"no fact":          {all + facts + tells("n1", "n2", ""), []string{"probing since 10ms: n3 answered a challenge from n0", "missing: n3 has not sent n0 any statement"}},
+		"a flood's copies": {"routing = { strategy = \"flood\" }\n" + all + strings.Replace(facts, "wrong_at", "# ", 1) + tells("n1", "n2", ""), []string{"missing: n3 has not sent n0 any statement"}},
+		"nobody to ask":    {all + facts + tells("n3", "n0", ""), []string{`missing: "sea", stated by n3, has 0 of 2 confirmations`, "n0 has no trusted peer to ask"}},
+		"nobody is asked":  {all + "trust = { verify = \"local\" }\n" + facts + tells("n3", "n0", ""), []string{`missing: n0 can't check "sea" (version 1) itself, and with verify = "local" it does not ask its peers`}},
 		"not met yet": {facts + tells("n3", "n0", ""), []string{
-			"missing: n3 has not answered a challenge from n0: their handshake is idle", `its statement "sea" waits for that`,
+			"missing: n3 has not answered a challenge from n0: their handshake is idle", `its statement "sea" is pending until then`,
 		}},
 		"split": {all + "trust = { anchors = [\"n1\", \"n2\", \"n4\"] }\n" + facts + tells("n3", "n0", ""), []string{
-			`missing: "sea", which n3 says, has 1 of 2 confirmations (n1)`, "contradicted by: n2", "answered, but not counted: n4",
+			`missing: "sea", stated by n3, has 1 of 2 confirmations (n1)`, "contradicted by: n2", "answered, but not counted: n4",
 		}},
 		"silent": {all + "trust = { anchors = [\"n1\", \"n4\"], quorum = 2 }\n" + facts + tells("n3", "n0", "start = \"4s\"") +
 			"[[fault]]\nkind = \"crash\"\nnodes = [\"n4\"]\nat = \"3s\"\n", []string{
-			`missing: "sea", which n3 says, has 1 of 2 confirmations (n1)`, "asked, no answer yet: n4",
+			`missing: "sea", stated by n3, has 1 of 2 confirmations (n1)`, "asked, no answer yet: n4",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

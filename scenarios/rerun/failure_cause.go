@@ -32,7 +32,7 @@ func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o 
 	for i := range q.Accounts {
 		q.Accounts[i].Steps = where(q.Accounts[i].Steps, func(s Step) bool { return s.Seq != 0 })
 	}
-	q.Accounts = where(q.Accounts, func(c CausalChain) bool { return len(c.Steps) > 0 })
+	q.Accounts = where(q.Accounts, hasSteps)
 	if len(q.Answer)+len(q.Accounts) > 0 {
 		a.Cause = &q.Explanation
 	}
@@ -44,6 +44,8 @@ func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o 
 	}
 	return nil
 }
+
+func hasSteps(c CausalChain) bool { return len(c.Steps) > 0 }
 
 // causes explains the failure that FirstFailure reports.
 func (q *failureExplainer) causes() error {
@@ -63,7 +65,7 @@ func (q *failureExplainer) causes() error {
 		return q.event(f.Seq)
 	}
 	for _, read := range decisiveReads(f.Reads) {
-		if err := q.read(read, f.At); err != nil || len(q.Accounts) > 0 {
+		if err := q.read(read, f.At); err != nil || slices.ContainsFunc(q.Accounts, hasSteps) {
 			return err
 		}
 	}

@@ -29,35 +29,54 @@ func eventTime(t *testing.T, line string) clock.Time {
 	return clock.Time(d)
 }
 
-func TestFailureReportHasTheLastEvents(t *testing.T) {
+func TestFailureReportFollowsTheOffendingPacket(t *testing.T) {
 	a := examine(t, load(t, cut, `[[expect]]
 name = "short paths"
 always = "!(envelope.origin == 'n3' && envelope.hops >= 2)"`))
 	assert.Equal(t, "short paths", a.What)
 	assert.Contains(t, a.Value, "envelope.hops = 2")
 	require.Len(t, a.Nodes, 2)
-	require.Len(t, a.Events, rerun.LastEvents)
-	for _, line := range a.Events {
-		assert.LessOrEqual(t, eventTime(t, line), a.At, line)
-		assert.True(t, strings.Contains(line, a.Nodes[0]) || strings.Contains(line, a.Nodes[1]), line)
-	}
-	last := a.Events[len(a.Events)-1]
-	assert.Equal(t, a.At, eventTime(t, last), "the last is the failure itself")
-	assert.Contains(t, last, "n3,n2,n1")
+	require.NotEmpty(t, a.Events)
+	assert.Contains(t, a.Events[0], "n3 sends it to ")
+	assert.Equal(t, a.At, eventTime(t, a.Events[len(a.Events)-1]), "the last event is the failure itself")
 	assert.Equal(t, scenarios.Failed, a.WithoutFaults)
 }
 
-func TestFailureReportWithoutNodes(t *testing.T) {
-	a := examine(t, load(t, cut, `[[expect]]
-name = "no copy is ever lost to the cut"
-at_end = "drops.no_route == 0"`))
-	assert.Empty(t, a.Nodes)
-	assert.Equal(t, clock.Time(4e9), a.At)
-	require.Len(t, a.Events, rerun.LastEvents)
-	for _, line := range a.Events {
-		assert.NotContains(t, line, "transmitted")
-		assert.NotContains(t, line, "sent ")
+// The fault ends 2 s before the run does, so the causes are not among the last events.
+func TestFailureReportShowsOnlyCauses(t *testing.T) {
+	for _, tt := range []struct {
+		expression string
+		lastEvent  string // "" if no cause is known
+	}{
+		{"drops.no_route == 0", "there is no route to"},
+		{"traffic.delivered == traffic.sent", "drops it: there is no route to"},
+		{"traffic.hops.max > 0 && drops.no_route == 0", "there is no route to"},
+		{"drops.no_route + drops.loss == 0", "there is no route to"},
+		{"false", ""},
+	} {
+		t.Run(tt.expression, func(t *testing.T) {
+			a := examine(t, load(t, cut, "[[expect]]\nat_end = \""+tt.expression+"\""))
+			assert.Equal(t, clock.Time(4e9), a.At)
+			if tt.lastEvent == "" {
+				assert.Nil(t, a.Cause, "the run also fails without the fault")
+				assert.Empty(t, a.Events)
+				return
+			}
+			require.NotEmpty(t, a.Events)
+			last := a.Events[len(a.Events)-1]
+			assert.Contains(t, last, tt.lastEvent)
+			assert.Less(t, eventTime(t, last), clock.Time(2100*time.Millisecond))
+		})
 	}
+}
+
+func TestFailureReportSkipsTheCausesOfALargeRun(t *testing.T) {
+	s := load(t, cut, "[[expect]]\nat_end = \"drops.no_route == 0\"")
+	r := run(t, s, scenarios.Options{})
+	r.Events = 1_000_001
+	a, err := rerun.AnalyzeFailure(s, r, scenarios.Options{})
+	require.NoError(t, err)
+	assert.Nil(t, a.Cause)
 	assert.Equal(t, scenarios.Passed, a.WithoutFaults, "only the fault makes it fail")
 }
 
@@ -81,7 +100,7 @@ func TestNoFailureToAnalyze(t *testing.T) {
 }
 
 func TestAnalyzeFailureIsInterrupted(t *testing.T) {
-	s := load(t, cut, "[[expect]]\nat_end = \"false\"")
+	s := load(t, cut, "[[expect]]\nat_end = \"drops.no_route == 0\"")
 	r := run(t, s, scenarios.Options{})
 	for _, questions := range []int{1, 6} { // in the first of its runs, and in the second
 		_, err := rerun.AnalyzeFailure(s, r, scenarios.Options{Stop: stopAfter(questions)})

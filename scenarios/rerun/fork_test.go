@@ -49,5 +49,5 @@ func TestFork(t *testing.T) {
 		assert.ErrorContains(t, err, want)
 	}
 	_, err := rerun.Fork(s, 4*time.Second, []string{"link.loss=1%"}, scenarios.Options{})
-	assert.ErrorContains(t, err, "is not within the run")
+	assert.ErrorContains(t, err, "is outside the run")
 }

@@ -116,7 +116,7 @@ func TestInspectSaysWhatATraceLacks(t *testing.T) {
 
 	p := ofOlderEngine(t, traced(trace.Filter{Level: trace.LevelAll, To: 9e9, Nodes: []sim.NodeID{1}}))
 	_, err = rerun.Inspect(p, 10*time.Second, nil)
-	assert.EqualError(t, err, "10s is not within the trace, which covers 0s to 9s")
+	assert.EqualError(t, err, "10s is outside the trace, which covers 0s to 9s")
 	_, err = rerun.Inspect(p, time.Second, []string{"n2"})
 	assert.ErrorContains(t, err, "does not contain the events of n2")
 	_, err = rerun.Inspect(p, time.Second, []string{"n9"})

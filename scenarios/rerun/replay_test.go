@@ -78,7 +78,7 @@ func TestLostEventsAreNoDifference(t *testing.T) {
 	out, err = rerun.Trace(reader(t, partial), scenarios.Options{})
 	require.NoError(t, err)
 	assert.True(t, out.Same)
-	assert.Contains(t, out.Note, "up to event #199,")
+	assert.Contains(t, out.Note, "at event #199;")
 
 	// The whole trace of a run that ended early is as good.
 	early := record(t, s, scenarios.Options{Stop: stopAfter(1)}, everything)
@@ -106,7 +106,7 @@ func TestRecordsOfAnotherEngineAreRefused(t *testing.T) {
 	s.Record = &schema.Record{Engine: 7}
 	_, err = rerun.Record(s, scenarios.Options{})
 	assert.Equal(t, rerun.EngineError{Recorded: 7}, err)
-	assert.EqualError(t, err, fmt.Sprintf("was recorded by engine 7, but this is engine %d, whose digests differ; a newer meshsim can repeat it", scenarios.Engine))
+	assert.EqualError(t, err, fmt.Sprintf("was recorded by engine 7, but this is engine %d, whose digests differ; a newer meshsim can replay it", scenarios.Engine))
 }
 
 func TestRecordComparesTheDigest(t *testing.T) {
@@ -185,8 +185,8 @@ func TestTracesAreCompared(t *testing.T) {
 	missing := slices.Delete(slices.Clone(a), number, number+1)
 	assert.False(t, compare(a, missing).Same, "what is missing does")
 	assert.False(t, compare(missing, a).Same)
-	assert.Contains(t, compare(a, a[:number]).Note, "up to event #199,")
-	assert.Contains(t, compare(a[:number], a).Note, "up to event #199,")
+	assert.Contains(t, compare(a, a[:number]).Note, "at event #199;")
+	assert.Contains(t, compare(a[:number], a).Note, "at event #199;")
 }
 
 func TestStateBefore(t *testing.T) {

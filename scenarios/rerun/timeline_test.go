@@ -109,14 +109,14 @@ func TestTimelineOfTrust(t *testing.T) {
 	require.Len(t, phases, 3)
 
 	says := func(who, whom string) string {
-		return "what " + who + " says agrees with what " + whom + " itself knows"
+		return "a statement by " + who + " matches a fact that " + whom + " knows first-hand"
 	}
 	assert.Equal(t, TrustStats{
 		Gained: 9, First: TrustChange{at(before), "alfa", "bravo", says("bravo", "alfa")}, Last: TrustChange{at(before + 9), "charlie", "mallory", says("mallory", "charlie")},
 		Pairs: 9, Of: 9, Everyone: true, Since: at(before + 9),
 	}, phases[0].Trust)
 
-	exposed := "what mallory says contradicts what bravo itself knows"
+	exposed := "a statement by mallory contradicts a fact that bravo knows first-hand"
 	assert.Equal(t, TrustStats{
 		Faded: 1, Pairs: 6, Of: 9,
 		Suspects: []Suspect{{

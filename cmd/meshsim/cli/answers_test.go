@@ -38,13 +38,13 @@ at_end = "traffic.delivery_ratio > 0.9"
 func TestSummaryTellsRequestsAndNodes(t *testing.T) {
 	scenario(t, "s.toml", steady)
 	got := meshsim("run", "s.toml", "-v")
-	assert.Contains(t, got.stdout, "nothing: the scenario has no [[expect]]", got.stderr)
+	assert.Contains(t, got.stdout, "the scenario has no [[expect]]", got.stderr)
 	assert.Regexp(t, `n0 +40 +0 +0 +0\n +n1 +0 +0 +38 +0\n +n2 +0 +36 +0 +0\n`, got.stdout)
 
 	write(t, "r.toml", strings.Replace(steady, `"messages"`, `"requests"`, 1))
 	got = meshsim("run", "r.toml")
-	assert.Contains(t, got.stdout, "40 = 32 answered + 0 unanswered + 8 under way", got.stderr)
-	assert.Contains(t, got.stdout, "800ms median")
+	assert.Contains(t, got.stdout, "32 of 40 answered, 8 still in flight\n", got.stderr)
+	assert.Contains(t, got.stdout, "800ms p50")
 }
 
 func TestNoLossOfASilentNodeIsVacuous(t *testing.T) {

@@ -16,7 +16,7 @@ nodes = 2
 name = "chat"
 interval = "100ms"
 `)
-	const routing = "\n  routing     shortest_path: every node knows all links at once\n"
+	const routing = "\n  routing     shortest_path (idealised: every node knows the whole topology)\n"
 	const arrivals = "\n  arrivals    \"chat\" sends at random times (poisson), every 100ms on average\n"
 	got := meshsim("run", "my.toml").stdout
 	assert.Contains(t, got, routing)

@@ -33,10 +33,10 @@ func TestForkCommand(t *testing.T) {
 	assert.NotNil(t, v["first_difference"])
 
 	for want, line := range map[string][]string{
-		"fork needs --set":      {"fork", "three-nodes", "--at", "5s"},
-		"changes the past":      {"fork", "sad.toml", "--at", "1s", "--set", "traffic[0].size=9"},
-		"is not within the run": {"fork", "three-nodes", "--at", "24h", "--set", "link.loss=1%"},
-		"link.los = \"1%\"":     {"fork", "three-nodes", "--at", "5s", "--set", "link.los=1%"},
+		"fork needs --set":   {"fork", "three-nodes", "--at", "5s"},
+		"changes the past":   {"fork", "sad.toml", "--at", "1s", "--set", "traffic[0].size=9"},
+		"is outside the run": {"fork", "three-nodes", "--at", "24h", "--set", "link.loss=1%"},
+		"link.los = \"1%\"":  {"fork", "three-nodes", "--at", "5s", "--set", "link.los=1%"},
 	} {
 		got := meshsim(line...)
 		assert.Equal(t, 2, got.status, line)

@@ -29,6 +29,6 @@ func TestDeliveriesOverTime(t *testing.T) {
 	assert.EqualValues(t, 8, most)
 
 	got := meshsim("run", "full-stack", "-v", "--no-file", "--set", "duration="+testsize.Pick("14s", "60s"))
-	assert.Contains(t, got.stdout, "messages delivered, ")
+	assert.Contains(t, got.stdout, "deliveries per ")
 	assert.Regexp(t, `(?m)^  flow +sent +delivered +lost`, got.stdout)
 }

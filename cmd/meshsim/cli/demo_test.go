@@ -20,32 +20,32 @@ func TestDefaultDemos(t *testing.T) {
 	for _, part := range []string{
 		"abilene-partition\n\n  The Abilene", `
 From 10s to 20s: partition "west-cut-off".
-  2,155 messages are sent, 1,048 arrive (48.63 %).
-  On average they take 7.656ms over 1.75 links.
-  Lost: 1 × loss, 1,106 × partition.
+  2,155 messages sent, 1,048 delivered (48.63 %).
+  Mean latency 7.656ms, mean path 1.75 hops.
+  Packets dropped: 1 × loss, 1,106 × partition.
 `, "\nabilene-partition: passed  (seed 42,", "For all metrics: meshsim run abilene-partition --seed 42\n", `
 From 0s to 8s: no faults.
-  Between peers: 90 × handshake_started, 90 × handshake_completed, 180 × trust_updated.
-  n6 is the first to trust a peer, n8, at 1.01s: what n8 says agrees with what n6 itself knows.
-  Nodes begin to trust a peer 81 times, the last one at 1.01s: n2 trusts n3.
-  Since 1.01s every honest node trusts every other node.
+  Protocol events: 90 × handshake_started, 90 × handshake_completed, 180 × trust_updated.
+  n6 is the first node to trust a peer (n8), at 1.01s: a statement by n8 matches a fact that n6 knows first-hand.
+  Trust is established 81 times, most recently by n2 in n3 at 1.01s.
+  From 1.01s on, every honest node trusts every other node.
 
 From 8s to 1m0s: adversary n9 (lie).
-  Between peers: 18 × trust_updated.
-  n0 is the first to doubt n9, an adversary, at 10.01s: what n9 says contradicts what n0 itself knows.
-  n0 is the first to block n9, at 10.02s: what n9 says contradicts what n0 itself knows.
-  n3, n0, n2, n1 warn about n9: the first of 32 warnings arrives at 10.03s, from n3 at n8.
+  Protocol events: 18 × trust_updated.
+  n0 is the first to lower its trust in n9 (an adversary), at 10.01s: a statement by n9 contradicts a fact that n0 knows first-hand.
+  n0 is the first to block n9, at 10.02s: a statement by n9 contradicts a fact that n0 knows first-hand.
+  n3, n0, n2, n1 warn about n9: the first of 32 warnings reaches n8 from n3 at 10.03s.
   n6 is the last to block n9, at 10.03s: n6 was warned about n9 by n2, n0, which it trusts.
-  n9 is blocked 9 times (4 × contradiction, 1 × challenges, 4 × warnings); at the end, 9 of 9 honest nodes block it.
+  n9 is blocked 9 times (4 × contradiction, 1 × challenges, 4 × warnings). At the end of the phase, 9 of 9 honest nodes block it.
 `, "\none-liar: passed  (seed 8,", `
 From 0s to 12s: no faults.
-  200 messages are sent through sessions, 200 are read (100.00 %).
-  It takes 4.011s on average until a message is read, and 7.991s at most.
-  Sessions: 2 ends opened.
-  The queue of a session is full 152 times, from 480ms to 1.99s: the sender has to wait.
-  At most 160 messages are in sessions at once, at 1.98s.
-  200 messages are read from 30.6ms to 9.981s: 160 kbit/s of goodput.
-  No segment is lost, and none is sent again.
+  200 messages sent through sessions, 200 read (100.00 %).
+  Latency until read: 4.011s mean, 7.991s max.
+  Sessions: 2 endpoints opened.
+  A send queue is full 152 times between 480ms and 1.99s, so the sender has to wait.
+  Peak backlog in sessions: 160 messages, at 1.98s.
+  200 messages read between 30.6ms and 9.981s, a goodput of 160 kbit/s.
+  No segments lost or retransmitted.
 `, "\nslow-reader: passed  (seed 4,", "For all metrics: meshsim run slow-reader --seed 4\n",
 	} {
 		_, after, found := strings.Cut(rest, part)
@@ -97,22 +97,22 @@ func TestOtherDemos(t *testing.T) {
 	testsize.FullOnly(t)
 	for name, parts := range map[string][]string{
 		"claim-partition": {
-			"From 10s to 20s: partition \"cut\".\n  n1 → n0: operator: claim fact bridge-open\n  at 10.02s n0 receives claim n1/n0/1 from n1: \"bridge-open\"\n  Claims: 1 received, 1 undecided at the end.\n",
-			"  at 20.06s claim n1/n0/1 is accepted at n0, supported by n2, n3\n  Claims: 1 accepted, 0 undecided at the end.\n",
-			"From 5s to 10s: partition \"cut\".\n  No application sends a message.\n",
+			"From 10s to 20s: partition \"cut\".\n  n1 → n0: operator: claim fact bridge-open\n  at 10.02s n0 receives claim n1/n0/1 from n1: \"bridge-open\"\n  Claims: 1 received, 1 undecided at the end of the phase.\n",
+			"  at 20.06s claim n1/n0/1 is accepted at n0, supported by n2, n3\n  Claims: 1 accepted, 0 undecided at the end of the phase.\n",
+			"From 5s to 10s: partition \"cut\".\n  No application traffic.\n",
 		},
 		"slander-relayed": {
-			"From 10s to 1m0s: adversaries n8, n9 (slander).\n", "n9, n8, n7, n4, … and 5 more warn about n1, who is honest: the first of 53 warnings arrives at 10.01s, from n9 at n0.\n",
+			"From 10s to 1m0s: adversaries n8, n9 (slander).\n", "n9, n8, n7, n4, … and 5 more warn about n1 (an honest node): the first of 53 warnings reaches n0 from n9 at 10.01s.\n",
 		},
-		"forgetful-claims": {"  Claims: 1 forgotten, 1 undecided at the end.\n", "  At the end, nodes trust their peers in 19 of 20 ordered pairs.\n"},
+		"forgetful-claims": {"  Claims: 1 forgotten, 1 undecided at the end of the phase.\n", "  At the end of the phase, nodes trust their peers in 19 of 20 ordered pairs.\n"},
 		"bottleneck-sessions": {
-			"  23,929 messages are sent through sessions, 10,533 are read (44.02 %).\n", "full 12,647 times, from 855.4ms to 30s: the new message is dropped.\n",
-			"  Dropped by sessions: 12,647 × drop_newest.\n  Segments lost: 1,014 × queue_full; 1,009 segments are sent again.\n",
+			"  23,929 messages sent through sessions, 10,533 read (44.02 %).\n", "full 12,647 times between 855.4ms and 30s, so the new message is dropped.\n",
+			"  Dropped by sessions: 12,647 × drop_newest.\n  Segments lost: 1,014 × queue_full; 1,009 segments retransmitted.\n",
 		},
 		"sybils":           {"From 20s to 30s: adversaries n7, n7+1, n7+2 (sybil).\n"},
-		"session-replay":   {"  Segments refused by the receiver: 184 × replay, 942 × identity_conflict.\n"},
-		"flapping-session": {"  Sessions: 20 ends opened (20 of them again); 20 time-outs of a silent peer; closed: 20 × heartbeat_timeout.\n"},
-		"decay":            {"  Trust decays 4 times, because a peer was silent.\n"},
+		"session-replay":   {"  Segments rejected by the receiver: 184 × replay, 942 × identity_conflict.\n"},
+		"flapping-session": {"  Sessions: 20 endpoints opened (20 reopened); 20 heartbeat timeouts; closed: 20 × heartbeat_timeout.\n"},
+		"decay":            {"  Trust in a silent peer decays 4 times.\n"},
 	} {
 		told := meshsim("demo", name).stdout
 		for _, part := range parts {
@@ -129,10 +129,10 @@ func TestSuspectsInOrderOfTime(t *testing.T) {
 	}
 	text := phaseText(&rerun.Phase{To: 9e9, Trust: rerun.TrustStats{Suspects: []rerun.Suspect{s, s, s, s}}})
 	assert.Contains(t, text, `
-  cy warns about eve, an adversary: the first of 1 warning arrives at 2s, from cy at bob.
+  cy warns about eve (an adversary): the first of 1 warning reaches bob from cy at 2s.
   bob is the first to block eve, at 3s: thus.
-  ann is the first to doubt eve, at 4s: so.
-  eve is blocked once (1 × warnings); at the end, 1 of 3 honest nodes block it.
+  ann is the first to lower its trust in eve, at 4s: so.
+  eve is blocked once (1 × warnings). At the end of the phase, 1 of 3 honest nodes block it.
 `)
 	assert.Contains(t, text, "  … and 1 more suspects.\n")
 	assert.Equal(t, maxSuspects, strings.Count(text, "an adversary"))

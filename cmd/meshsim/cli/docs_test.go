@@ -189,8 +189,8 @@ func TestOutputsOfDocsAreCompared(t *testing.T) {
 		{"…\nb\nc\n…", "b\nx\nb\nc", true},
 		{"a\n…\na", "a", false},
 		{"…\nc\n…\nb\n…", "a\nb\nc", false},
-		{"x simulated in 1.2ms (×1,300), 5 events", "x simulated in 3s (×2.5), 5 events", true},
-		{"x simulated in 1.2ms (×1,300), 5 events", "x simulated in 3s (×2.5), 6 events", false},
+		{"x simulated in 1.2ms (×1,300 real time), 5 events", "x simulated in 3s (×2.5 real time), 5 events", true},
+		{"x simulated in 1.2ms (×1,300 real time), 5 events", "x simulated in 3s (×2.5 real time), 6 events", false},
 	} {
 		assert.Equal(t, c.same, differs(lines(c.want), lines(c.got)) == "", "%q %q", c.want, c.got)
 	}

@@ -30,23 +30,23 @@ func TestExplainCommand(t *testing.T) {
 		assert.Contains(t, got.stdout, "a partition cuts Denver → KansasCity")
 	}
 	for want, line := range map[string][]string{
-		"nothing failed in this run":                           {"explain", "detour"},
-		"--route A B needs --at TIME":                          {"explain", "detour", "--route", "a", "b"},
-		"two nodes are needed":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
-		"there is no event #999999":                            {"explain", "detour", "--drop", "999999"},
-		"there is no such file and no such built-in":           {"explain", "nosuch"},
-		"were all set":                                         {"explain", "detour", "--drop", "1", "--envelope", "a"},
-		"--at TIME needs --route A B or --trust A B":           {"explain", "detour", "--at", "1s"},
-		"--trust a: two nodes are needed, as in --trust n0 n5": {"explain", "detour", "--trust", "a"},
-		"has no trust level for itself":                        {"explain", "first-contact", "--trust", "a", "a"},
-		"there is no claim \"7c\" in this run":                 {"explain", "first-contact", "--claim", "7c"},
-		"[claim trust] were all set":                           {"explain", "first-contact", "--claim", "7c", "--trust", "a", "b"},
-		"inspect: --at TIME is missing":                        {"inspect", "detour"},
-		"is not within the run":                                {"inspect", "detour", "--at", "1000h"},
-		"--at soon: does not begin with a number":              {"inspect", "detour", "--at", "soon"},
-		"--at 5: has no unit":                                  {"explain", "detour", "--route", "n0", "n1", "--at", "5"},
-		`there is no node "nobody"`:                            {"inspect", "detour", "--at", "1s", "--node", "nobody"},
-		"--seed, --set and --assume can't":                     {"explain", "sad.jsonl", "--seed", "4"},
+		"nothing failed in this run":                     {"explain", "detour"},
+		"--route A B needs --at TIME":                    {"explain", "detour", "--route", "a", "b"},
+		"give two nodes":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
+		"there is no event #999999":                      {"explain", "detour", "--drop", "999999"},
+		"there is no such file and no such built-in":     {"explain", "nosuch"},
+		"were all set":                                   {"explain", "detour", "--drop", "1", "--envelope", "a"},
+		"--at TIME needs --route A B or --trust A B":     {"explain", "detour", "--at", "1s"},
+		"--trust a: give two nodes, as in --trust n0 n5": {"explain", "detour", "--trust", "a"},
+		"has no trust level for itself":                  {"explain", "first-contact", "--trust", "a", "a"},
+		"there is no claim \"7c\" in this run":           {"explain", "first-contact", "--claim", "7c"},
+		"[claim trust] were all set":                     {"explain", "first-contact", "--claim", "7c", "--trust", "a", "b"},
+		"inspect: --at TIME is missing":                  {"inspect", "detour"},
+		"is outside the run":                             {"inspect", "detour", "--at", "1000h"},
+		"--at soon: does not begin with a number":        {"inspect", "detour", "--at", "soon"},
+		"--at 5: has no unit":                            {"explain", "detour", "--route", "n0", "n1", "--at", "5"},
+		`there is no node "nobody"`:                      {"inspect", "detour", "--at", "1s", "--node", "nobody"},
+		"--seed, --set and --assume can't":               {"explain", "sad.jsonl", "--seed", "4"},
 	} {
 		got := meshsim(line...)
 		assert.Equal(t, 2, got.status, line)
@@ -68,7 +68,7 @@ func TestInspectCommand(t *testing.T) {
 	links := document(t, meshsim("inspect", "stalled-link", "--at", "3s", "--node", "n1", "--json").stdout)["nodes"].([]any)[0].(map[string]any)["links"]
 	assert.Contains(t, links.([]any)[0], "busy_ns", "named as in links.by")
 	full := meshsim("inspect", "abilene-partition", "--at", "12s", "--node", "Denver")
-	assert.Contains(t, full.stdout, "sends via KansasCity to ")
+	assert.Contains(t, full.stdout, "routes via KansasCity to ")
 	v := document(t, meshsim("inspect", "abilene-partition", "--at", "12s", "--json").stdout)
 	assert.Len(t, v["nodes"], 11)
 	assert.Equal(t, []any{"west-cut-off"}, v["faults"])
@@ -132,17 +132,17 @@ func TestExplainTrustCommand(t *testing.T) {
 		got := meshsim(line...)
 		assert.Equal(t, 0, got.status, got.stderr)
 		assert.Contains(t, got.stdout, "\n  trusted since ")
-		assert.Regexp(t, `\n +\d\S+  #\d+ +n0: n1 goes from probing to trusted \(verified\): .*\n +\d\S+  #\d+ {9,}n1 says "air" \(FACT_PROPOSE over n1 → n0 in 5ms`, got.stdout)
+		assert.Regexp(t, `\n +\d\S+  #\d+ +n0 changes its trust in n1 from probing to trusted \(verified\): .*\n +\d\S+  #\d+ {9,}n1 states "air" \(FACT_PROPOSE over n1 → n0 in 5ms`, got.stdout)
 	}
 	lacks := meshsim("explain", "-q", "gossip.toml", "--trust", "n0", "n2").stdout
-	assert.Contains(t, lacks, `  missing: "sea", which n2 says, has 1 of 2 confirmations (n1)`)
+	assert.Contains(t, lacks, `  missing: "sea", stated by n2, has 1 of 2 confirmations (n1)`)
 	assert.NotContains(t, lacks, "changes of")
 	v := document(t, meshsim("explain", "gossip.toml", "--trust", "n0", "n1", "--json").stdout)
 	steps := v["accounts"].([]any)[0].(map[string]any)["steps"].([]any)
-	assert.Contains(t, steps[1].(map[string]any)["grounds"].([]any)[0].(map[string]any)["text"], "n1 says")
+	assert.Contains(t, steps[1].(map[string]any)["grounds"].([]any)[0].(map[string]any)["text"], "n1 states")
 	claim := meshsim("explain", "gossip.toml", "--claim", "n2/")
 	assert.Equal(t, 0, claim.status, claim.stderr)
-	assert.Contains(t, claim.stdout, "what happened to claim n2/n0/1\n  n0 received it at 5.005s and has not decided yet\n    waiting by rule 4: its sender is not trusted\n")
+	assert.Contains(t, claim.stdout, "what happened to claim n2/n0/1\n  n0 received it at 5.005s and has not decided yet\n    pending under rule 4: its sender is not trusted\n")
 	assert.Contains(t, claim.stdout, "at n0:\n")
 	for _, option := range []string{"--trust A B", "--claim ID", "meshsim explain run.jsonl.zst --trust Alice Bob --at 12s"} {
 		assert.Contains(t, meshsim("explain", "--help").stdout, option)
@@ -154,11 +154,11 @@ func TestInspectTrustCommand(t *testing.T) {
 	got := meshsim("inspect", "gossip.toml", "--at", "8s", "--node", "n0")
 	assert.Equal(t, 0, got.status, got.stderr)
 	for _, want := range []string{
-		"    own knowledge: air\n",
-		"      it said air (version 1)\n", "      it proved itself with air (version 1)\n",
+		"    first-hand facts: air\n",
+		"      stated air (version 1)\n", "      earned trust with air (version 1)\n",
 		"      sea (version 1) is being verified: 1 of 2 confirmations (n1), 0 contradictions (nobody), asked: nobody\n",
-		"      n3 warned about it (counts)\n",
-		"      it introduced n1: counts once n2 is trusted, until ",
+		"      warning from n3 (counts as a vote)\n",
+		"      introduced n1: pending until n2 is trusted, expires at ",
 		"    claim n2/n0/1 from n2: sea, source none (tier unknown): pending; needs 2 confirmations, confirmed by: n1, contradicted by: nobody, no answer from: nobody\n",
 	} {
 		assert.Contains(t, got.stdout, want)

@@ -88,26 +88,24 @@ func TestFailingRunIsReported(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	got := meshsim("run", "sad.toml", "--out", "some where")
 	require.Equal(t, 1, got.status)
-	_, told, found := strings.Cut(got.stdout, "\nthe last events, apart from normal traffic:\n")
-	require.True(t, found, got.stdout)
-	lines := strings.Split(told, "\n")
-	for _, l := range lines[:10] {
-		assert.Regexp(t, `^  +[0-9.]+m?s  #[0-9]+ `, l)
-	}
-	assert.Equal(t, "", lines[10])
-	assert.Equal(t, "failed: nothing is lost", lines[11])
-	assert.Regexp(t, `^  at 2s: traffic.delivery_ratio = 0\.`, lines[12])
-	assert.Equal(t, []string{
-		"  messages lost: 31 loss",
-		"  without its faults: failed as well",
-		"",
-		"This run is saved in some where/sad-3.fail.toml, with everything needed to repeat it. Next:",
+	assert.Regexp(t, `^sad: failed .*
+  failed      nothing is lost
+ +at_end: traffic.delivery_ratio .*
+ +found traffic.delivery_ratio = 0\.\d+ at 2s
+  cause       31 of \d+ deliveries are missing:
+(?s:.*) lost on n\d → n\d \(random loss\)
+  rerun       without its faults: also failed
+`, got.stdout)
+	assert.Equal(t, 1, strings.Count(got.stdout, "nothing is lost"), "the failure is stated once")
+	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run. Next:\n")
+	lines := strings.Split(next, "\n")
+	require.Equal(t, []string{
 		"  meshsim replay 'some where/sad-3.fail.toml'",
 		"  meshsim explain 'some where/sad-3.fail.toml'",
 		"  meshsim shrink 'some where/sad-3.fail.toml'",
 		"",
-	}, lines[13:])
-	for _, command := range lines[17:20] {
+	}, lines)
+	for _, command := range lines[:3] {
 		assert.Regexp(t, "sad|same|nothing is lost", sh(t, command), command)
 	}
 	assert.FileExists(t, "sad-1.min.fail.toml")
@@ -142,25 +140,25 @@ at_end = "drops.adversary == 0"
 `)
 	got := meshsim("run", "relay.toml", "--no-file")
 	assert.Equal(t, 1, got.status)
-	_, told, _ := strings.Cut(got.stdout, "\nfailed: all arrive\n")
-	assert.Equal(t, `  at 2s: drops.adversary = 10
-  messages lost: 10 adversary
-  without its faults: failed as well
-  without its adversaries: passed
+	assert.Contains(t, got.stdout, ` n1, an adversary, drops it
+  rerun       without its faults: also failed
+              without its adversaries: passed
+  invariants `)
+	assert.Regexp(t, `
 
 Next:
   meshsim explain relay.toml --seed 1
   meshsim shrink relay.toml --seed 1
-`, told)
+$`, got.stdout)
 	assert.NoFileExists(t, "relay-1.fail.toml")
 
 	got = meshsim("run", "relay.toml", "--no-rerun")
-	_, told, _ = strings.Cut(got.stdout, "\nfailed: all arrive\n")
-	assert.Contains(t, told, "  messages lost: 10 adversary\n\nThis run is saved in relay-1.fail.toml")
-	assert.NotContains(t, got.stdout, "the last events")
+	assert.Contains(t, got.stdout, "found drops.adversary = 10 at 2s\n  invariants ")
+	assert.Contains(t, got.stdout, "10 lost: 10 adversary\n")
+	assert.Contains(t, got.stdout, "Wrote relay-1.fail.toml")
 
 	got = meshsim("run", "relay.toml", "--no-file", "--set", "expect[0].at_end='traffic.latency_ns.max <= \"2ms\" && drops.adversary == 0'")
-	assert.Contains(t, got.stdout, "  without its faults: failed as well\n  without its adversaries: failed as well\n  without both: passed\n")
+	assert.Regexp(t, `without its faults: also failed\n +without its adversaries: also failed\n +without both: passed\n`, got.stdout)
 
 	got = meshsimReading(read(t, "relay.toml"), "run", "-", "--no-file")
 	assert.NotContains(t, got.stdout, "Next:", "stdin can't be read again")
@@ -205,7 +203,7 @@ func TestReplayNamesWhatDiffers(t *testing.T) {
 	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":1`, 1)
 	write(t, "t.jsonl", strings.Join(lines, ""))
 	got = meshsim("replay", "t.jsonl")
-	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d, whose digests differ; the last commit of meshsim that can repeat it is ed8857b\n", scenarios.Engine)}, got)
+	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d, whose digests differ; the last meshsim commit that can replay it is ed8857b\n", scenarios.Engine)}, got)
 }
 
 func TestDiffShowsTheStateBefore(t *testing.T) {
@@ -216,7 +214,7 @@ func TestDiffShowsTheStateBefore(t *testing.T) {
 	assert.Equal(t, 1, got.status)
 	assert.Contains(t, got.stdout, "first different event: #")
 	assert.Regexp(t, `state in a just before event #\d+:\n    n\d: up, `, got.stdout)
-	assert.Regexp(t, `      to n\d: arrives, \d+ sent, \d+ dropped`, got.stdout)
+	assert.Regexp(t, `      to n\d: up, \d+ sent, \d+ dropped`, got.stdout)
 	write(t, "c.jsonl", read(t, "a.jsonl")[:200000])
 	got = meshsim("diff", "a.jsonl", "c.jsonl")
 	assert.Equal(t, 0, got.status)
@@ -246,7 +244,7 @@ func TestMostSeriousStatusWins(t *testing.T) {
 func TestFailureNamesWhyMessagesWereLost(t *testing.T) {
 	scenario(t, "s.toml", steady+"[session]\nenabled = true\nmax_queue = 2\noverflow = \"drop_newest\"\n[[expect]]\nat_end = \"traffic.lost == 0\"\n")
 	got := meshsim("run", "s.toml")
-	assert.Regexp(t, `\n  at 3.99s: traffic.lost = (\d+)\n  messages lost: \d+ overflow\n`, got.stdout, got.stderr)
+	assert.Regexp(t, `found traffic.lost = \d+ at 3.99s\n(?s:.*) \d+ lost: \d+ overflow\n`, got.stdout, got.stderr)
 }
 
 func TestTimesInFlagsMayBeDays(t *testing.T) {

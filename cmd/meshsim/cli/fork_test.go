@@ -41,7 +41,7 @@ func TestForkChangesLinksAsRunWould(t *testing.T) {
 func TestForkKeepsThePast(t *testing.T) {
 	got := meshsimReading(parted, "fork", "-", "--at", "6.05s", "--set", "link.loss=1%", "--set", "fault[0].until=6.01s")
 	assert.Equal(t, 2, got.status, "no message meets the fault in between, but it has ended")
-	assert.Contains(t, got.stderr, "--set link.loss=1% --set fault[0].until=6.01s: changes the past: the runs already differ at 6.01s")
+	assert.Contains(t, got.stderr, "--set link.loss=1% --set fault[0].until=6.01s changes the past: the runs already differ at 6.01s")
 
 	_, v := forked(t, strings.Replace(parted, `stop = "18s"`, `start = "2s"`, 1), "1s", "routing.max_hops=1", "fault[0].until=8s")
 	assert.Equal(t, []any{1e9, 21e8}, []any{v["could_differ_ns"], v["same_until_ns"]})

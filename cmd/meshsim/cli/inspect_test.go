@@ -14,7 +14,7 @@ import (
 
 func TestFaultyNodesAreShown(t *testing.T) {
 	assert.Regexp(t, `n1 +paused +\d+ +0 +31 `, meshsim("inspect", "pause-backlog", "--at", "4s").stdout)
-	assert.Regexp(t, `n1: paused, \d+ copies arriving, 0 kept, 31 waiting, 0 at links, 0 timers`, meshsim("inspect", "pause-backlog", "--at", "4s", "--node", "n1").stdout)
+	assert.Regexp(t, `n1: paused, \d+ packets arriving, 0 held, 31 waiting, 0 at links, 0 timers`, meshsim("inspect", "pause-backlog", "--at", "4s", "--node", "n1").stdout)
 	assert.Contains(t, meshsim("inspect", "clock-ahead", "--at", "10s", "--node", "n1", "--json").stdout, `"clock_ns":12001000000`)
 	assert.Contains(t, meshsim("explain", "crash-restart", "--route", "a", "b", "--at", "6s").stdout, "b is down")
 	told := meshsim("demo", "crash-restart").stdout
@@ -26,7 +26,7 @@ func TestFaultyNodesAreShown(t *testing.T) {
 // meets, has none.
 func TestInspectRanksByTrust(t *testing.T) {
 	assert.Contains(t, meshsim("inspect", "replay-framing", "--at", "3s").stdout, `
-  levels      4 unknown, 0 probing, 0 trusted, 2 blocked, of all 6 ordered pairs
+  levels      4 unknown, 0 probing, 0 trusted, 2 blocked (6 ordered pairs, including adversaries)
   EigenTrust  all equal
   PageRank    same as EigenTrust
   reputation  m 0.5000, a 0.3333, b 0.3333
@@ -56,7 +56,7 @@ func TestRanksInWords(t *testing.T) {
 	p := &printer{w: &text}
 	p.trust(&run.TrustRanks{Levels: trace.TrustLevels{Unknown: 1000, Probing: 2, Trusted: 3, Blocked: 4}, EigenTrust: ranks, PageRank: ranks[:10], Reputation: ranks[:1]})
 	assert.NoError(t, p.err)
-	assert.Equal(t, `  levels      1,000 unknown, 2 probing, 3 trusted, 4 blocked, of all 1,009 ordered pairs
+	assert.Equal(t, `  levels      1,000 unknown, 2 probing, 3 trusted, 4 blocked (1,009 ordered pairs, including adversaries)
   EigenTrust  n0 0.2000, n1 0.1900, n2 0.1800, n3 0.1700, n4 0.1600 … n6 0.1400, n7 0.1300, n8 0.1200, n9 0.1100, n10 0.1000
   PageRank    n0 0.2000, n1 0.1900, n2 0.1800, n3 0.1700, n4 0.1600, n5 0.1500, n6 0.1400, n7 0.1300, n8 0.1200, n9 0.1100
   reputation  all equal

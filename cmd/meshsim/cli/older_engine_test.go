@@ -25,5 +25,5 @@ func TestInspectShowsOnlyWhatAnOlderTraceTells(t *testing.T) {
 // Another latency stands in for a change of the engine that alters what programs are asked.
 func TestAnswersOfAnOlderEngineMayNotFit(t *testing.T) {
 	got := meshsim("run", storedFiles+"6d117e0/stored/python/notes-1.fail.toml", "--set", "link.latency=77ms", "--no-file", "--no-rerun")
-	assert.Contains(t, got.stdout, "recorded by engine 3, and --allow-exec asks the programs again", got.stderr)
+	assert.Contains(t, got.stdout, "recorded by engine 3; use --allow-exec to run the programs again", got.stderr)
 }

@@ -3,9 +3,9 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -36,7 +36,7 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 		p.assumptions(p.scenario, r.Code)
 		p.tiesNote(p.scenario)
 	}
-	p.row("time", "%v simulated in %v (×%s real time), %s", time.Duration(r.SimNS), short(r.WallNS), speedText(r.SimNS, r.WallNS), plural(int64(r.Events), "event"))
+	p.row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), short(r.WallNS), speedText(r.SimNS, r.WallNS), plural(int64(r.Events), "event"))
 }
 
 // subjectName matches the metrics and calls about traffic, and in its group those about peers.
@@ -59,11 +59,13 @@ func isAboutPeers(r *scenarios.Result) bool {
 // speedText formats simulated time per wall time, with two significant digits for slow runs.
 func speedText(simNS, wallNS int64) string {
 	speed := float64(simNS) / float64(max(wallNS, 1))
-	if speed >= 10 {
-		return count(int64(speed))
+	switch {
+	case simNS == 0:
+		return ""
+	case speed >= 10:
+		return " (×" + count(int64(speed)) + " real time)"
 	}
-	rounded, _ := strconv.ParseFloat(fmt.Sprintf("%.2g", speed), 64) // %g alone may print an exponent
-	return strconv.FormatFloat(rounded, 'f', -1, 64)
+	return fmt.Sprintf(" (×%.*f real time)", 1-int(math.Floor(math.Log10(speed))), speed)
 }
 
 // network prints the load on the links, and the dropped packets unless they only repeat the

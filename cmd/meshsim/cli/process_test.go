@@ -67,7 +67,7 @@ func TestCtrlC(t *testing.T) {
 	assert.Equal(t, v["digest"], end["digest"])
 	replayed := meshsim("replay", "t.jsonl")
 	assert.Equal(t, 0, replayed.status)
-	assert.Contains(t, replayed.stdout, "a record ends early")
+	assert.Contains(t, replayed.stdout, "one recording ends early")
 	assert.Empty(t, replayed.stderr)
 }
 

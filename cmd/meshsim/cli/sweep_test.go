@@ -88,8 +88,8 @@ func TestSweepRefuses(t *testing.T) {
 		"sweep merge":                                 "no arguments given",
 		"sweep merge nowhere":                         "--out DIR is missing",
 		"sweep merge nowhere --out x":                 "there is no sweep in this folder",
-		"run s.toml --seeds 1..3 --seed 2":            "--seeds can't stand beside --seed",
-		"run s.toml wrong.toml --seeds 1..3":          "--seeds takes one scenario",
+		"run s.toml --seeds 1..3 --seed 2":            "--seeds can't be combined with --seed",
+		"run s.toml wrong.toml --seeds 1..3":          "--seeds needs exactly one scenario",
 		"run s.toml --set sweep.seeds=5":              "a range of seeds",
 		"run s.toml --set sweep.stop_when.metric='a'": "half_width",
 	} {

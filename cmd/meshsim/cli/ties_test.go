@@ -55,7 +55,7 @@ func TestRunsWithRandomTiesLeaveNoTrace(t *testing.T) {
 func TestSingleRunNotesThatNamesDecideTies(t *testing.T) {
 	scenario(t, "biased.toml", diamond+blackhole)
 	write(t, "honest.toml", diamond)
-	const note = "node names decide ties"
+	const note = "simultaneous events are ordered by node name"
 	assert.Contains(t, meshsim("run", "biased.toml").stdout, note)
 	for _, line := range []string{"biased.toml -q", "biased.toml --json", "biased.toml --set ties=random --no-file", "honest.toml"} {
 		got := meshsim(append([]string{"run"}, strings.Fields(line)...)...)
