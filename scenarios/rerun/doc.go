@@ -13,6 +13,6 @@
 //	node_observer.go           what nodes heard, for trust and claims
 //	deliveries.go, in_flight.go   what happened to messages and to copies
 //	inspect.go, snapshot.go    the state of nodes at a time, or before an event
-//	failure_report.go          the report below a failed run
+//	failure_*.go               the causes and reruns in the summary of a failed run
 //	timeline*.go               a run in phases, for demo
 package rerun

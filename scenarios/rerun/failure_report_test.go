@@ -51,7 +51,7 @@ func TestFailureReportShowsOnlyCauses(t *testing.T) {
 		{"drops.no_route == 0", "there is no route to"},
 		{"traffic.delivered == traffic.sent", "drops it: there is no route to"},
 		{"traffic.hops.max > 0 && drops.no_route == 0", "there is no route to"},
-		{"drops.no_route + drops.loss == 0", "there is no route to"},
+		{"drops.no_route + sessions.opened == 0", "there is no route to"},
 		{"false", ""},
 	} {
 		t.Run(tt.expression, func(t *testing.T) {
