@@ -108,7 +108,6 @@ func (p *printer) timeline(s *rerun.Timeline) {
 	p.checks(s.Result)
 	p.line("")
 	p.verdict(s.Result)
-	p.line("")
 	p.line("For all metrics: %s", s.Result.Reproduce)
 }
 
