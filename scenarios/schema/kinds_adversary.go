@@ -2,17 +2,17 @@ package schema
 
 // adversaryKinds is the table of behaviours of adversaries.
 var adversaryKinds = tableOf([]rowOf[AdversaryKind]{
-	{"blackhole", "silently drops everything that it should forward. It accepts messages for itself, broadcasts included, sends its own, and takes part in routing and handshakes like any node. The missing messages may have been lost on any link", Blackhole{}},
-	{"grayhole", "drops a share of what it should forward, drawn for each message", Grayhole{}},
-	{"tamper", "alters a share of what it forwards, drawn for each message, so that the next node refuses it as bad_signature. Nobody can tell who altered it", Tamper{}},
-	{"delay", "delays what it should forward. A link may be as slow", Delay{}},
-	{"flood", "broadcasts junk: messages of type FLOOD with 200 bytes and a valid signature, which count as control traffic. No rule limits how much a node may send", Flood{}},
-	{"replay", "repeats each CIP message that passes through it, 1 s later, in a new envelope: the signature of the message itself is still valid. Receivers refuse it as a replay of the original sender. It repeats segments of sessions, too; they are refused as identity_conflict, since they belong to no session with it", Replay{}},
-	{"lie", "says the opposite of what it knows about the facts of a domain, in proposals, answers and claims; its claims also state tier high for whatever source they cite", Lie{}},
-	{"equivocate", "tells some peers one thing and others the opposite about each fact that it knows, chosen at random", Equivocate{}},
-	{"slander", "warns every peer that it has met about honest nodes. No rule says that a warning was wrong", Slander{}},
-	{"introduce_liars", "introduces all other adversaries to every peer that it has met. An introduction costs the introducer nothing", IntroduceLiars{}},
-	{"sybil", "uses further ids, each with its own key: n7 adds the nodes n7+1, n7+2, …, which are linked to n7 alone. All of them win trust by telling everyone what n7 knows; then they tell the same untruth about the facts that no honest node knows, so no honest node can contradict them", SybilAttack{}},
+	{"blackhole", "silently drops every message that it should forward. It still receives its own messages and broadcasts, sends messages, and takes part in routing and handshakes. Other nodes can't distinguish its drops from link loss", Blackhole{}},
+	{"grayhole", "drops a random fraction of the messages that it should forward", Grayhole{}},
+	{"tamper", "alters a random fraction of the messages that it forwards, so the next node rejects them as bad_signature. Other nodes can't tell which node altered a message", Tamper{}},
+	{"delay", "delays the messages that it forwards. Other nodes can't distinguish this from a slow link", Delay{}},
+	{"flood", "broadcasts junk: validly signed 200-byte messages of type FLOOD, which count as control traffic. The protocols have no rate limit", Flood{}},
+	{"replay", "resends each CIP message that it forwards, 1 s later and in a new envelope. The message's signature is still valid, so receivers reject it as a replay by the original sender. It also resends session segments, which are rejected as identity_conflict because they don't belong to a session with the adversary", Replay{}},
+	{"lie", "states the opposite of the facts that it knows in a domain, in proposals, answers and claims. Its claims also give the tier of every cited source as high", Lie{}},
+	{"equivocate", "states each fact that it knows as true to some peers and as false to the others, chosen at random", Equivocate{}},
+	{"slander", "sends warnings about honest nodes to every peer with which it has completed a handshake. The protocols don't detect false warnings", Slander{}},
+	{"introduce_liars", "introduces all other adversaries to every peer with which it has completed a handshake. There is no penalty for a bad introduction", IntroduceLiars{}},
+	{"sybil", "runs extra identities, each with its own key: n7 adds the nodes n7+1, n7+2, …, which are linked only to n7. They all gain trust by proposing the facts that n7 knows. They then tell the same lie about facts that no honest node knows, so no honest node can contradict them", SybilAttack{}},
 })
 
 // Blackhole drops everything that it should forward.
@@ -20,22 +20,22 @@ type Blackhole struct{}
 
 // Grayhole drops a share of what it should forward.
 type Grayhole struct {
-	Share Ratio `toml:"share" worse:"more" required:"true" zero:"kept" doc:"share of messages that it drops"`
+	Share Ratio `toml:"share" worse:"more" required:"true" zero:"kept" doc:"probability that a message is dropped"`
 }
 
 // Tamper alters a share of what it forwards.
 type Tamper struct {
-	Share Ratio `toml:"share" worse:"more" required:"true" zero:"kept" doc:"share of messages that it alters"`
+	Share Ratio `toml:"share" worse:"more" required:"true" zero:"kept" doc:"probability that a message is altered"`
 }
 
 // Delay forwards messages late.
 type Delay struct {
-	By Duration `toml:"by" worse:"more" required:"true" min:"1ns" max:"24h" doc:"how long it keeps each message, by its own clock"`
+	By Duration `toml:"by" worse:"more" required:"true" min:"1ns" max:"24h" doc:"delay of each message, on the node's local clock"`
 }
 
 // Flood fills the mesh with junk.
 type Flood struct {
-	Rate Frequency `toml:"rate" worse:"more" required:"true" doc:"messages per node, by its own clock, from start on; the unit is /s, /m or /min, /h or /d"`
+	Rate Frequency `toml:"rate" worse:"more" required:"true" doc:"message rate per node, on its local clock, beginning at start; the unit is /s, /m or /min, /h or /d"`
 }
 
 // Replay repeats messages of others.
@@ -43,7 +43,7 @@ type Replay struct{}
 
 // Lie says the opposite of what the node knows.
 type Lie struct {
-	Domain string `toml:"domain" worse:"more" doc:"domain of the facts that it lies about; absent: any"`
+	Domain string `toml:"domain" worse:"more" doc:"domain of the facts to lie about; default: all domains"`
 }
 
 // Equivocate tells different peers opposite things.
@@ -51,7 +51,7 @@ type Equivocate struct{}
 
 // Slander warns peers about honest nodes.
 type Slander struct {
-	Targets NodeList `toml:"targets" required:"true" doc:"the nodes that it warns about"`
+	Targets NodeList `toml:"targets" required:"true" doc:"the nodes to slander"`
 }
 
 // IntroduceLiars introduces other adversaries.
@@ -59,5 +59,5 @@ type IntroduceLiars struct{}
 
 // SybilAttack uses several identities per node.
 type SybilAttack struct {
-	Count int64 `toml:"count" worse:"more" required:"true" min:"1" max:"100" doc:"further ids per node"`
+	Count int64 `toml:"count" worse:"more" required:"true" min:"1" max:"100" doc:"number of extra identities per node"`
 }

@@ -7,18 +7,18 @@ import (
 
 // faultKinds is the table of faults.
 var faultKinds = tableOf([]rowOf[FaultKind]{
-	{"partition", "groups of nodes that cannot reach each other", Partition{}},
-	{"isolate", "nodes that are cut off in both directions; routing does not notice", Isolate{}},
-	{"link_down", "links that carry nothing", LinkDown{}},
-	{"link_set", "links with other values, for copies that are sent during the fault; if several faults change one key, the one that began last wins; routing sees the new latency", LinkChange{}},
-	{"clog", "links that delay every copy; routing does not notice; the delays of several clogs add up", Clog{}},
-	{"hold", "links that hold back every copy; routing does not notice; when the fault ends, the copies are sent in order", Hold{}},
-	{"crash", "nodes that are down, and restart when the fault ends", NodeCrash{}},
-	{"pause", "nodes that stop working for a while: what reaches them waits; other nodes are not informed", Pause{}},
-	{"clock_skew", "nodes whose clock is wrong", ClockSkew{}},
-	{"churn", "nodes that crash and restart independently of each other, after exponentially distributed times; all are up when the fault begins", Churn{}},
-	{"flap", "links that go down and come up independently of each other, after exponentially distributed times; all are up when the fault begins", Flap{}},
-	{"swizzle", "the links of a random half of the nodes go down one by one, and come up one by one in another random order before the fault ends", Swizzle{}},
+	{"partition", "splits the nodes into groups that can't reach each other", Partition{}},
+	{"isolate", "cuts nodes off in both directions; routing is not notified", Isolate{}},
+	{"link_down", "takes links down", LinkDown{}},
+	{"link_set", "changes link parameters for packets sent during the fault. If several faults change the same key, the one that began last applies. Routing sees the new latency", LinkChange{}},
+	{"clog", "adds a delay to every packet on the links; routing is not notified. The delays of overlapping clog faults add up", Clog{}},
+	{"hold", "holds all packets on the links, and sends them in order when the fault ends; routing is not notified", Hold{}},
+	{"crash", "crashes nodes, which restart when the fault ends", NodeCrash{}},
+	{"pause", "suspends nodes: incoming packets wait until the fault ends, and other nodes are not notified", Pause{}},
+	{"clock_skew", "gives the clocks of nodes an offset or a drift", ClockSkew{}},
+	{"churn", "crashes and restarts nodes independently, with exponentially distributed up and down times; all nodes are up when the fault begins", Churn{}},
+	{"flap", "takes links down and up independently, with exponentially distributed up and down times; all links are up when the fault begins", Flap{}},
+	{"swizzle", "takes down the links of a random half of the nodes one by one, then restores them in a different random order before the fault ends", Swizzle{}},
 })
 
 // FaultKind is a kind of fault, such as Partition or NodeCrash.
@@ -46,8 +46,8 @@ const (
 
 // Partition cuts the links between nodes of different groups.
 type Partition struct {
-	Groups [][]string `toml:"groups" doc:"lists of ids; \"*\" stands for all remaining nodes, \"honest\" and \"adversaries\" for the remaining ones of that set; { random = N } draws N groups whose sizes differ by at most one"`
-	Mode   string     `toml:"mode" enum:"uniform isolate halves" doc:"draws two groups, instead of groups: uniform puts each node in either; isolate separates one node from the rest; halves makes two groups whose sizes differ by at most one"`
+	Groups [][]string `toml:"groups" doc:"lists of node ids; \"*\" stands for all remaining nodes, and \"honest\" and \"adversaries\" for the remaining nodes of that set. { random = N } makes N random groups whose sizes differ by at most one"`
+	Mode   string     `toml:"mode" enum:"uniform isolate halves" doc:"alternative to groups that makes two random groups: uniform assigns each node to either group; isolate separates one node from the rest; halves makes groups whose sizes differ by at most one"`
 	OneWay bool       `toml:"oneway" worse:"less" default:"false" doc:"cut only the direction from the first group to the others"`
 }
 
@@ -55,22 +55,22 @@ func (Partition) impact() Impact { return OtherImpact }
 
 // Isolate cuts all links of the nodes, including those between two of them.
 type Isolate struct {
-	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that are isolated"`
+	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes to isolate"`
 }
 
 func (Isolate) impact() Impact { return NodesCutOff }
 
 // LinkDown takes links down.
 type LinkDown struct {
-	Links LinkSet `toml:"links" required:"true" doc:"the links that are down"`
+	Links LinkSet `toml:"links" required:"true" doc:"the links to take down"`
 }
 
 func (LinkDown) impact() Impact { return LinksDown }
 
 // LinkChange changes the values of links.
 type LinkChange struct {
-	Links LinkSet    `toml:"links" required:"true" doc:"the links that change"`
-	Set   LinkValues `toml:"set" required:"true" doc:"their values during the fault"`
+	Links LinkSet    `toml:"links" required:"true" doc:"the links to change"`
+	Set   LinkValues `toml:"set" required:"true" doc:"link parameters during the fault"`
 }
 
 func (LinkChange) impact() Impact { return LinksChanged }
@@ -91,8 +91,8 @@ type LinkValues struct {
 	Latency     *Latency   `toml:"latency" doc:"as in [link]"`
 	Loss        *Ratio     `toml:"loss" worse:"more" doc:"as in [link]"`
 	BurstLoss   *BurstLoss `toml:"burst_loss" doc:"as in [link]; the link keeps its good or bad state"`
-	Bandwidth   *BitRate   `toml:"bandwidth" worse:"less" zero:"stalls" doc:"as in [link]; also \"unlimited\", or \"0bit/s\" to send nothing; applies to everything that is not yet sent"`
-	Queue       *QueueSize `toml:"queue" doc:"as in [link]; also \"unlimited\"; copies that already wait stay"`
+	Bandwidth   *BitRate   `toml:"bandwidth" worse:"less" zero:"stalls" doc:"as in [link]; also \"unlimited\", or \"0bit/s\" to stop transmission; applies to all data not yet transmitted"`
+	Queue       *QueueSize `toml:"queue" doc:"as in [link]; also \"unlimited\"; packets that are already queued are kept"`
 	Duplicate   *Ratio     `toml:"duplicate" worse:"more" doc:"as in [link]"`
 	Reorder     *Ratio     `toml:"reorder" worse:"more" doc:"as in [link]"`
 	Corrupt     *Ratio     `toml:"corrupt" worse:"more" doc:"as in [link]"`
@@ -104,15 +104,15 @@ type LinkValues struct {
 
 // Clog slows links down.
 type Clog struct {
-	Links LinkSet  `toml:"links" required:"true" doc:"the links that are slow"`
-	Delay Duration `toml:"delay" worse:"more" required:"true" min:"1ns" max:"24h" doc:"added to the latency of each copy"`
+	Links LinkSet  `toml:"links" required:"true" doc:"the links to slow down"`
+	Delay Duration `toml:"delay" worse:"more" required:"true" min:"1ns" max:"24h" doc:"added to the latency of each packet"`
 }
 
 func (Clog) impact() Impact { return LinksChanged }
 
 // Hold stops links without losing any copy.
 type Hold struct {
-	Links LinkSet `toml:"links" required:"true" doc:"the links that stop"`
+	Links LinkSet `toml:"links" required:"true" doc:"the links to stall"`
 }
 
 func (Hold) impact() Impact { return LinksHeld }
@@ -120,23 +120,23 @@ func (Hold) impact() Impact { return LinksHeld }
 // NodeCrash takes nodes down. They restart when it ends, without the state that they lost.
 type NodeCrash struct {
 	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that crash"`
-	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a node has lost when it restarts: only its timers; or everything that it learnt, including the ids of envelopes that it has seen; or also its key, so that others refuse what it signs as bad_signature"`
+	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen; identity: also its key, so other nodes reject its messages as bad_signature"`
 }
 
 func (NodeCrash) impact() Impact { return NodesDown }
 
 // Pause stops nodes without crashing them.
 type Pause struct {
-	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that stop"`
+	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes to pause"`
 }
 
 func (Pause) impact() Impact { return NodesPaused }
 
 // ClockSkew changes the clocks of nodes.
 type ClockSkew struct {
-	Nodes  NodeList `toml:"nodes" required:"true" doc:"the nodes whose clock is wrong"`
+	Nodes  NodeList `toml:"nodes" required:"true" doc:"the nodes whose clocks are skewed"`
 	Offset Offset   `toml:"offset" default:"0s" min:"-8760h" max:"8760h" doc:"how far the clock is set forward"`
-	Drift  PPM      `toml:"drift_ppm" default:"0" min:"-100000" max:"100000" doc:"how much faster the clock runs, in millionths"`
+	Drift  PPM      `toml:"drift_ppm" default:"0" min:"-100000" max:"100000" doc:"clock drift in parts per million; a positive drift makes the clock run fast"`
 }
 
 func (ClockSkew) impact() Impact { return OtherImpact }
@@ -150,10 +150,10 @@ func (k ClockSkew) Check(r *Report, path string) {
 // Churn crashes and restarts nodes again and again.
 type Churn struct {
 	Nodes    NodeList     `toml:"nodes" required:"true" doc:"the nodes that crash and restart"`
-	MeanUp   Duration     `toml:"mean_up" worse:"less" min:"1us" max:"8760h" doc:"mean time that a node is up; required without outages"`
-	MeanDown Duration     `toml:"mean_down" worse:"more" min:"1us" max:"8760h" doc:"mean time that a node is down; required without outages"`
+	MeanUp   Duration     `toml:"mean_up" worse:"less" min:"1us" max:"8760h" doc:"mean uptime of a node; required unless outages is set"`
+	MeanDown Duration     `toml:"mean_down" worse:"more" min:"1us" max:"8760h" doc:"mean downtime of a node; required unless outages is set"`
 	Lose     string       `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"as in crash"`
-	Outages  []NodeOutage `toml:"outages" zero:"kept" doc:"a fixed schedule of which node is down when, instead of drawn times; without until, an outage lasts as long as the fault"`
+	Outages  []NodeOutage `toml:"outages" zero:"kept" doc:"a fixed schedule of node outages, instead of random times; an outage without until lasts until the fault ends"`
 }
 
 func (Churn) impact() Impact { return OtherImpact }
@@ -169,11 +169,11 @@ func (k Churn) Check(r *Report, path string) {
 // down and come up together.
 type Flap struct {
 	Links    LinkSet      `toml:"links" required:"true" doc:"the links that go down and come up; if both directions are listed, they change together"`
-	MeanUp   Duration     `toml:"mean_up" worse:"less" min:"1us" max:"8760h" doc:"mean time that a link is up; required without outages"`
-	MeanDown Duration     `toml:"mean_down" worse:"more" min:"1us" max:"8760h" doc:"mean time that a link is down; required without outages"`
-	MinUp    Duration     `toml:"min_up" worse:"less" default:"0s" min:"0s" max:"8760h" doc:"minimum time that a link is up; the rest is exponentially distributed"`
-	MinDown  Duration     `toml:"min_down" worse:"more" default:"0s" min:"0s" max:"8760h" doc:"minimum time that a link is down; the rest is exponentially distributed"`
-	Outages  []LinkOutage `toml:"outages" zero:"kept" doc:"a fixed schedule of which link is down when, instead of drawn times; without until, an outage lasts as long as the fault"`
+	MeanUp   Duration     `toml:"mean_up" worse:"less" min:"1us" max:"8760h" doc:"mean uptime of a link; required unless outages is set"`
+	MeanDown Duration     `toml:"mean_down" worse:"more" min:"1us" max:"8760h" doc:"mean downtime of a link; required unless outages is set"`
+	MinUp    Duration     `toml:"min_up" worse:"less" default:"0s" min:"0s" max:"8760h" doc:"minimum uptime of a link; the time beyond it is exponentially distributed"`
+	MinDown  Duration     `toml:"min_down" worse:"more" default:"0s" min:"0s" max:"8760h" doc:"minimum downtime of a link; the time beyond it is exponentially distributed"`
+	Outages  []LinkOutage `toml:"outages" zero:"kept" doc:"a fixed schedule of link outages, instead of random times; an outage without until lasts until the fault ends"`
 }
 
 func (Flap) impact() Impact { return OtherImpact }
@@ -199,8 +199,8 @@ func checkMean(r *Report, path, way string, mean, least Duration) {
 // Swizzle takes the links of a random half of the nodes down, each at a random time in
 // the first half of the fault, and up again at a random time in the second half.
 type Swizzle struct {
-	Nodes   NodeList     `toml:"nodes" required:"true" doc:"the nodes of which half are drawn, rounded up; the fault needs an until"`
-	Outages []LinkOutage `toml:"outages" zero:"kept" doc:"a fixed schedule of which link is down when, instead of drawn times; without until, an outage lasts as long as the fault"`
+	Nodes   NodeList     `toml:"nodes" required:"true" doc:"the candidate nodes, of which a random half (rounded up) is affected; the fault must have an until"`
+	Outages []LinkOutage `toml:"outages" zero:"kept" doc:"a fixed schedule of link outages, instead of random times; an outage without until lasts until the fault ends"`
 }
 
 func (Swizzle) impact() Impact { return OtherImpact }

@@ -9,20 +9,20 @@ import (
 
 // latencyKinds is the table of latencies. The first is written as a plain duration.
 var latencyKinds = tableOf([]rowOf[LatencyKind]{
-	{"constant", "the same for every copy, written as a plain duration", ConstantLatency{}},
+	{"constant", "the same for every packet, written as a plain duration", ConstantLatency{}},
 	{"uniform", "uniform between two bounds", UniformLatency{}},
 	{"normal", "normal, clamped at its minimum", NormalLatency{}},
 	{"lognormal", "lognormal, clamped at its bounds", LognormalLatency{}},
 	{"exponential", "exponential, clamped at its bounds", ExponentialLatency{}},
 	{"pareto", "Pareto, with a heavy tail, clamped at its maximum", ParetoLatency{}},
 	{"weibull", "Weibull, clamped at its bounds", WeibullLatency{}},
-	{"empirical", "one of the values in a file", EmpiricalLatency{}},
-	{"profile", "a recording of a link over time, which may include its loss and bandwidth", ProfileLatency{}},
+	{"empirical", "sampled from the values in a file", EmpiricalLatency{}},
+	{"profile", "a time series of a link's latency, which may also include its loss and bandwidth", ProfileLatency{}},
 })
 
-// ConstantLatency is the same for every copy.
+// ConstantLatency is the same for every packet.
 type ConstantLatency struct {
-	Value Duration `toml:"value" required:"true" min:"0s" max:"24h" doc:"latency of every copy"`
+	Value Duration `toml:"value" required:"true" min:"0s" max:"24h" doc:"latency of every packet"`
 }
 
 func (k ConstantLatency) least() Duration { return k.Value }
@@ -36,8 +36,8 @@ func (k ConstantLatency) Formula(Draw, Limits) (low, high Duration) { return k.V
 
 // UniformLatency is uniform over the nanoseconds from Min to Max, both included.
 type UniformLatency struct {
-	Min Duration `toml:"min" required:"true" min:"0s" max:"24h" doc:"shortest"`
-	Max Duration `toml:"max" required:"true" min:"0s" max:"24h" doc:"longest"`
+	Min Duration `toml:"min" required:"true" min:"0s" max:"24h" doc:"minimum latency"`
+	Max Duration `toml:"max" required:"true" min:"0s" max:"24h" doc:"maximum latency"`
 }
 
 func (k UniformLatency) least() Duration { return k.Min }
@@ -62,7 +62,7 @@ func (k UniformLatency) Formula(draw Draw, _ Limits) (low, high Duration) {
 type NormalLatency struct {
 	Mean   Duration `toml:"mean" required:"true" min:"0s" max:"24h" doc:"mean, before clamping"`
 	StdDev Duration `toml:"stddev" required:"true" min:"0s" max:"24h" doc:"standard deviation, before clamping"`
-	Min    Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; absent: 1ns, or 0 with zero_latency"`
+	Min    Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; default: 1ns, or 0 with zero_latency"`
 }
 
 func (k NormalLatency) least() Duration { return max(k.Min, 1) }
@@ -80,8 +80,8 @@ func (k NormalLatency) Formula(draw Draw, limits Limits) (low, high Duration) {
 type LognormalLatency struct {
 	Median Duration `toml:"median" required:"true" min:"1ns" max:"24h" doc:"median, before clamping"`
 	Sigma  Number   `toml:"sigma" required:"true" min:"0" max:"10" doc:"standard deviation of the logarithm"`
-	Min    Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; absent: 1ns, or 0 with zero_latency"`
-	Max    Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; absent: 24h"`
+	Min    Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; default: 1ns, or 0 with zero_latency"`
+	Max    Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; default: 24h"`
 }
 
 func (k LognormalLatency) least() Duration              { return max(k.Min, 1) }
@@ -100,8 +100,8 @@ func (k LognormalLatency) Formula(draw Draw, limits Limits) (low, high Duration)
 // ExponentialLatency is exponentially distributed, clamped to Min … Max.
 type ExponentialLatency struct {
 	Mean Duration `toml:"mean" required:"true" min:"1ns" max:"24h" doc:"mean, before clamping"`
-	Min  Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; absent: 1ns, or 0 with zero_latency"`
-	Max  Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; absent: 24h"`
+	Min  Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; default: 1ns, or 0 with zero_latency"`
+	Max  Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; default: 24h"`
 }
 
 func (k ExponentialLatency) least() Duration              { return max(k.Min, 1) }
@@ -119,9 +119,9 @@ func (k ExponentialLatency) Formula(draw Draw, limits Limits) (low, high Duratio
 
 // ParetoLatency has P(X > x) = (Scale/x)^Shape, clamped to Max.
 type ParetoLatency struct {
-	Scale Duration `toml:"scale" required:"true" min:"1ns" max:"24h" doc:"shortest"`
-	Shape Number   `toml:"shape" required:"true" min:"0.1" max:"100" doc:"P(X > x) is (scale/x)^shape: the smaller, the heavier the tail"`
-	Max   Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; absent: 24h"`
+	Scale Duration `toml:"scale" required:"true" min:"1ns" max:"24h" doc:"minimum latency"`
+	Shape Number   `toml:"shape" required:"true" min:"0.1" max:"100" doc:"P(X > x) = (scale/x)^shape; a smaller shape gives a heavier tail"`
+	Max   Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; default: 24h"`
 }
 
 func (k ParetoLatency) least() Duration              { return k.Scale }
@@ -139,10 +139,10 @@ func (k ParetoLatency) Formula(draw Draw, limits Limits) (low, high Duration) {
 
 // WeibullLatency has P(X > x) = e^−(x/Scale)^Shape, clamped to Min … Max.
 type WeibullLatency struct {
-	Scale Duration `toml:"scale" required:"true" min:"1ns" max:"24h" doc:"63.2% are shorter"`
-	Shape Number   `toml:"shape" required:"true" min:"0.1" max:"100" doc:"P(X > x) is e^−(x/scale)^shape; 1 is exponential, less has a heavier tail"`
-	Min   Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; absent: 1ns, or 0 with zero_latency"`
-	Max   Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; absent: 24h"`
+	Scale Duration `toml:"scale" required:"true" min:"1ns" max:"24h" doc:"the scale parameter: 63.2 % of latencies are shorter"`
+	Shape Number   `toml:"shape" required:"true" min:"0.1" max:"100" doc:"P(X > x) = e^−(x/scale)^shape; 1 gives an exponential distribution, and a smaller shape gives a heavier tail"`
+	Min   Duration `toml:"min" min:"0s" max:"24h" doc:"minimum; lower values are raised to it; default: 1ns, or 0 with zero_latency"`
+	Max   Duration `toml:"max" min:"1ns" max:"24h" doc:"maximum; higher values are lowered to it; default: 24h"`
 }
 
 func (k WeibullLatency) least() Duration              { return max(k.Min, 1) }
@@ -169,8 +169,8 @@ func (EmpiricalLatency) most() Duration  { return MaxLatency }
 // ProfileLatency replays the recording of a link. The row in force when a copy is sent
 // applies to it.
 type ProfileLatency struct {
-	File string `toml:"file" required:"true" doc:"CSV with the header time and any of latency,loss,bandwidth, which replace the values of the link; the first time is 0s; an empty cell repeats the row before"`
-	Loop bool   `toml:"loop" default:"false" doc:"start over when the last row has lasted as long as the one before it; false: the last row stays in force"`
+	File string `toml:"file" required:"true" doc:"CSV with the column time and any of latency, loss and bandwidth, which override the link's values. The first time must be 0s. An empty cell repeats the value of the previous row"`
+	Loop bool   `toml:"loop" default:"false" doc:"repeat the profile, with the last row lasting as long as the row before it; if false, the last row applies until the end of the run"`
 }
 
 func (ProfileLatency) least() Duration { return 1 }

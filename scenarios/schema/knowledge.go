@@ -7,23 +7,23 @@ import (
 
 // Knowledge lists the facts and sources of a scenario, and which node knows which fact.
 type Knowledge struct {
-	Facts   []Fact   `toml:"facts" doc:"true statements; also written facts = [{ id = \"f1\", known_by = [\"*\"] }]"`
-	Sources []Source `toml:"sources" doc:"sources outside the mesh that claims can cite; also written sources = [{ uri = \"https://x\", says = [\"f1\"] }]"`
+	Facts   []Fact   `toml:"facts" doc:"true statements; can also be written inline: facts = [{ id = \"f1\", known_by = [\"*\"] }]"`
+	Sources []Source `toml:"sources" doc:"external sources that claims can cite; can also be written inline: sources = [{ uri = \"https://x\", says = [\"f1\"] }]"`
 }
 
 // Fact is an entry [[knowledge.facts]]. Nodes in neither list do not know the fact.
 type Fact struct {
-	ID      string   `toml:"id" required:"true" text:"name" doc:"its name, without blanks and |"`
-	Domain  string   `toml:"domain" default:"general" text:"name" doc:"the subject area that it belongs to"`
-	KnownBy NodeList `toml:"known_by" doc:"nodes that know it at first hand; absent: none"`
-	WrongAt NodeList `toml:"wrong_at" doc:"nodes that are mistaken: they believe at first hand that it is false, even if they are in known_by; absent: none"`
+	ID      string   `toml:"id" required:"true" text:"name" doc:"name of the fact; can't contain spaces or |"`
+	Domain  string   `toml:"domain" default:"general" text:"name" doc:"subject area of the fact"`
+	KnownBy NodeList `toml:"known_by" doc:"nodes that know the fact first-hand; default: none"`
+	WrongAt NodeList `toml:"wrong_at" doc:"nodes that wrongly believe, first-hand, that the fact is false; overrides known_by; default: none"`
 }
 
 // Source is an entry [[knowledge.sources]].
 type Source struct {
-	URI  string   `toml:"uri" required:"true" text:"name" doc:"its name, without blanks and |"`
-	Tier string   `toml:"tier" default:"unknown" enum:"unknown low medium high blocked" doc:"how far every node trusts the source"`
-	Says []string `toml:"says" doc:"ids of the facts that it confirms; it says nothing else"`
+	URI  string   `toml:"uri" required:"true" text:"name" doc:"name of the source; can't contain spaces or |"`
+	Tier string   `toml:"tier" default:"unknown" enum:"unknown low medium high blocked" doc:"how much all nodes trust the source"`
+	Says []string `toml:"says" doc:"ids of the facts that the source confirms; it makes no other statements"`
 }
 
 // Sorted returns the facts in the order of their ids; a run numbers them in this order.

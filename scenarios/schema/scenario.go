@@ -24,44 +24,44 @@ import (
 //	write     "always": written even when it has its default
 //	doc       meaning, for the reference page
 type Scenario struct {
-	Version  int64     `toml:"version" required:"true" default:"1" min:"1" max:"2" doc:"version of this language; 2 differs from 1 only in the default of ties"`
-	Name     string    `toml:"name" default:"scenario" text:"name" write:"always" doc:"used in results and file names"`
-	Seed     sim.Seed  `toml:"seed" default:"1" zero:"kept" write:"always" doc:"determines everything random in the run"`
-	Duration Duration  `toml:"duration" required:"true" min:"1ns" max:"8760h" doc:"length of the run; an event at exactly this time is still processed"`
-	Epoch    time.Time `toml:"epoch" default:"2025-01-01T00:00:00Z" doc:"the date of virtual time 0"`
+	Version  int64     `toml:"version" required:"true" default:"1" min:"1" max:"2" doc:"version of the scenario format; 2 differs from 1 only in the default for ties"`
+	Name     string    `toml:"name" default:"scenario" text:"name" write:"always" doc:"name of the scenario, used in results and file names"`
+	Seed     sim.Seed  `toml:"seed" default:"1" zero:"kept" write:"always" doc:"seed for all randomness in the run"`
+	Duration Duration  `toml:"duration" required:"true" min:"1ns" max:"8760h" doc:"length of the run in virtual time; an event at exactly this time is still processed"`
+	Epoch    time.Time `toml:"epoch" default:"2025-01-01T00:00:00Z" doc:"calendar date and time at virtual time 0"`
 
 	// Ties is empty unless it is given, since its default depends on the version; see RandomTies.
-	Ties string `toml:"ties" enum:"random ordered" doc:"what decides between simultaneous events, peers to poll, equal-cost paths and entries to evict: the seed, or the order of node keys and tables; absent: random in version 2, ordered in version 1"`
+	Ties string `toml:"ties" enum:"random ordered" doc:"how to break ties between simultaneous events, peers to poll, equal-cost paths and entries to evict: random uses the seed; ordered uses the order of node keys and tables. The default is random in version 2 and ordered in version 1"`
 
 	// Include is read by Load only, which puts the contents of the files into the scenario.
-	Include []string `toml:"include" doc:"scenario files, relative to this one, whose keys are added. A key that this file has wins, then the first file that has it; lists of tables are joined, this file's entries first. Included files may include others, up to 8 deep"`
+	Include []string `toml:"include" doc:"scenario files to merge into this one, relative to this file. Keys in this file take precedence, followed by the included files in order. Lists of tables are concatenated, with this file's entries first. Includes can be nested up to 8 deep"`
 
-	Measure      Measure      `toml:"measure" doc:"the part of the run that the metrics count"`
+	Measure      Measure      `toml:"measure" doc:"the measurement window: the part of the run that the metrics cover"`
 	Topology     Topology     `toml:"topology" required:"true" doc:"nodes and the links between them"`
-	Link         Link         `toml:"link" doc:"defaults of every link, per direction"`
-	Links        []Links      `toml:"links" doc:"single links; their keys override [link]"`
-	Nodes        []Node       `toml:"node" doc:"single nodes; their keys override [node_defaults]"`
-	NodeDefaults NodeDefaults `toml:"node_defaults" doc:"defaults of every node"`
-	Registry     Registry     `toml:"registry" doc:"which peers a node knows"`
+	Link         Link         `toml:"link" doc:"default parameters of every link; they apply to each direction separately"`
+	Links        []Links      `toml:"links" doc:"individual links; their keys override [link]"`
+	Nodes        []Node       `toml:"node" doc:"individual nodes; their keys override [node_defaults]"`
+	NodeDefaults NodeDefaults `toml:"node_defaults" doc:"default settings of every node"`
+	Registry     Registry     `toml:"registry" doc:"peer discovery: the peers that each node knows"`
 	Routing      Routing      `toml:"routing" doc:"how envelopes are forwarded"`
-	Wire         Wire         `toml:"mesh" doc:"envelopes"`
+	Wire         Wire         `toml:"mesh" doc:"envelope settings"`
 	Handshake    Handshake    `toml:"handshake" doc:"how nodes authenticate each other"`
-	Trust        Trust        `toml:"trust" doc:"how nodes judge each other"`
-	Session      Session      `toml:"session" doc:"transport sessions, which deliver messages in order and once"`
-	Memory       *Memory      `toml:"memory" doc:"the memory that nodes share; absent: none, unless there is traffic of kind reflections"`
+	Trust        Trust        `toml:"trust" doc:"how nodes evaluate trust in each other"`
+	Session      Session      `toml:"session" doc:"transport sessions, which deliver messages in order and without duplicates"`
+	Memory       *Memory      `toml:"memory" doc:"shared memory: records that are replicated between nodes. Without this table it is disabled, unless there is traffic of kind reflections"`
 	Knowledge    Knowledge    `toml:"knowledge" doc:"facts and sources, and which nodes know which fact"`
-	Traffic      []Traffic    `toml:"traffic" doc:"what applications send"`
-	Faults       []Fault      `toml:"fault" doc:"faults of nodes and links"`
+	Traffic      []Traffic    `toml:"traffic" doc:"the traffic that applications send"`
+	Faults       []Fault      `toml:"fault" doc:"node and link faults"`
 	Adversaries  []Adversary  `toml:"adversary" doc:"nodes that violate the protocol; all others are honest"`
-	Actions      []Action     `toml:"action" doc:"what operators do; actions at the same time happen in this order, after faults and before traffic"`
-	Expects      []Expect     `toml:"expect" doc:"conditions that the run must meet"`
+	Actions      []Action     `toml:"action" doc:"operator actions. Actions with the same time run in the order listed, after faults and before traffic"`
+	Expects      []Expect     `toml:"expect" doc:"expectations: conditions that the run must meet"`
 
-	Sweep *Sweep `toml:"sweep" doc:"for the command sweep: variants of the scenario, and seeds; a run ignores it"`
+	Sweep *Sweep `toml:"sweep" doc:"scenario variants and seeds for meshsim sweep; meshsim run ignores this table"`
 
 	// Record and Files are in files that meshsim wrote: what it records, and the files it
 	// needs.
-	Record *Record           `toml:"record" doc:"what a .fail.toml records of its run"`
-	Files  map[string]string `toml:"files" doc:"files that the scenario names, as base64 of zstd"`
+	Record *Record           `toml:"record" doc:"metadata about the run that produced a failure file (.fail.toml)"`
+	Files  map[string]string `toml:"files" doc:"embedded copies of the files that the scenario refers to, zstd-compressed and base64-encoded"`
 
 	// Comment holds the comment lines above the first key, without "# ".
 	Comment []string `toml:"-"`
@@ -74,7 +74,7 @@ func (s *Scenario) RandomTies() bool { return s.Ties == "random" || s.Ties == ""
 
 // Measure limits the time that the metrics count.
 type Measure struct {
-	Warmup Duration `toml:"warmup" default:"0s" min:"0s" max:"8760h" doc:"messages sent before this time are not counted, nor are earlier events of links and protocols"`
+	Warmup Duration `toml:"warmup" default:"0s" min:"0s" max:"8760h" doc:"messages sent before this time are not counted, nor are earlier link and protocol events"`
 	Drain  Duration `toml:"drain" default:"0s" min:"0s" max:"8760h" doc:"messages sent later than duration − drain are not counted"`
 }
 
@@ -85,28 +85,28 @@ type Topology struct {
 
 // Link describes one direction of a link.
 type Link struct {
-	Latency     Latency   `toml:"latency" default:"1ms" doc:"propagation delay, one way"`
-	Loss        Ratio     `toml:"loss" worse:"more" default:"0%" doc:"share of copies lost"`
-	BurstLoss   BurstLoss `toml:"burst_loss" doc:"Gilbert–Elliott: for each copy the link may change its state, from good to bad with probability p and back with r; the copy is then lost with the probability of that state, good (default 0%) or bad (default 100%)"`
-	Bandwidth   BitRate   `toml:"bandwidth" worse:"less" default:"unlimited" doc:"bits per second; absent: unlimited"`
-	Queue       QueueSize `toml:"queue" default:"unlimited" doc:"copies or bytes that may wait, not counting the copy being sent; absent: unlimited"`
-	QueuePolicy string    `toml:"queue_policy" default:"drop_tail" enum:"drop_tail drop_random codel" doc:"what is dropped when the queue is full: drop_tail: the new copy; drop_random: one at random, of those waiting and the new one; codel (RFC 8289, target 5ms, interval 100ms): the new copy, and also copies at the head of the queue that waited too long. The reason is always queue_full"`
-	Duplicate   Ratio     `toml:"duplicate" worse:"more" default:"0%" doc:"share of copies that arrive twice"`
-	Reorder     Ratio     `toml:"reorder" worse:"more" default:"0%" doc:"share of copies that arrive without latency, and so overtake others"`
-	Corrupt     Ratio     `toml:"corrupt" worse:"more" default:"0%" doc:"share of copies that arrive damaged; the receiver drops them"`
-	MTU         int64     `toml:"mtu" worse:"less" unit:"bytes" min:"1" max:"1073741824" doc:"size of the largest envelope in bytes, without header; larger ones are dropped; absent: no limit"`
-	Header      int64     `toml:"header" unit:"bytes" default:"0" min:"0" max:"65535" doc:"bytes that are added to each envelope when it is sent"`
-	FIFO        bool      `toml:"fifo" default:"false" doc:"copies arrive in the order in which they were sent"`
+	Latency     Latency   `toml:"latency" default:"1ms" doc:"one-way propagation delay"`
+	Loss        Ratio     `toml:"loss" worse:"more" default:"0%" doc:"probability that a packet is lost"`
+	BurstLoss   BurstLoss `toml:"burst_loss" doc:"Gilbert–Elliott loss model. For each packet, the link moves from the good to the bad state with probability p, or back with probability r. The packet is then lost with that state's probability: good (default 0%) or bad (default 100%)"`
+	Bandwidth   BitRate   `toml:"bandwidth" worse:"less" default:"unlimited" doc:"link capacity in bits per second"`
+	Queue       QueueSize `toml:"queue" default:"unlimited" doc:"queue capacity in packets or bytes, not counting the packet being transmitted"`
+	QueuePolicy string    `toml:"queue_policy" default:"drop_tail" enum:"drop_tail drop_random codel" doc:"which packet a full queue drops: drop_tail drops the new packet; drop_random drops a random one of the queued and new packets; codel (RFC 8289, target 5 ms, interval 100 ms) drops the new packet, and also packets at the head of the queue that have waited too long. The drop reason is always queue_full"`
+	Duplicate   Ratio     `toml:"duplicate" worse:"more" default:"0%" doc:"probability that a packet arrives twice"`
+	Reorder     Ratio     `toml:"reorder" worse:"more" default:"0%" doc:"probability that a packet skips the latency and so overtakes earlier packets"`
+	Corrupt     Ratio     `toml:"corrupt" worse:"more" default:"0%" doc:"probability that a packet is corrupted; the receiver drops it"`
+	MTU         int64     `toml:"mtu" worse:"less" unit:"bytes" min:"1" max:"1073741824" doc:"maximum envelope size in bytes, excluding header; larger envelopes are dropped; default: no limit"`
+	Header      int64     `toml:"header" unit:"bytes" default:"0" min:"0" max:"65535" doc:"bytes of overhead added to each transmitted envelope"`
+	FIFO        bool      `toml:"fifo" default:"false" doc:"packets arrive in the order in which they were sent"`
 	ZeroLatency bool      `toml:"zero_latency" default:"false" doc:"allow a latency of 0"`
-	Geo         bool      `toml:"geo" default:"false" doc:"compute the latency from the coordinates of both ends: 5 µs per km of great circle (R = 6371 km), rounded to 1 µs, at least 50 µs; a latency in [[links]] or in a file wins"`
+	Geo         bool      `toml:"geo" default:"false" doc:"compute the latency from the coordinates of both ends: 5 µs per km of great-circle distance (R = 6,371 km), rounded to 1 µs, and at least 50 µs. A latency in [[links]] or in a file takes precedence"`
 }
 
 // Links is an entry [[links]]: one direction by From and To, or both by Between. Missing
 // keys are taken from the topology's file, or else from [link].
 type Links struct {
-	From    string   `toml:"from" doc:"sending end"`
-	To      string   `toml:"to" doc:"receiving end"`
-	Between []string `toml:"between" doc:"both ends, for both directions"`
+	From    string   `toml:"from" doc:"source node of a one-way link"`
+	To      string   `toml:"to" doc:"destination node of a one-way link"`
+	Between []string `toml:"between" doc:"the two ends of a two-way link"`
 
 	Latency     *Latency   `toml:"latency" doc:"as in [link]"`
 	Loss        *Ratio     `toml:"loss" worse:"more" doc:"as in [link]"`
@@ -126,57 +126,57 @@ type Links struct {
 // Node is an entry [[node]].
 type Node struct {
 	ID           string   `toml:"id" required:"true" doc:"the node's id, used in all output"`
-	Key          string   `toml:"key" text:"name" doc:"identity in random draws, in tie-breaks and in sorting; default: the id"`
-	Kind         string   `toml:"kind" enum:"agent service router" doc:"the kind that its peers see"`
-	Address      string   `toml:"address" doc:"the address that its peers see; absent: ws://ID:8765"`
-	Label        string   `toml:"label" text:"name" doc:"name in drawings; default: the one in the topology's file"`
-	Capabilities []string `toml:"capabilities" doc:"what the node offers"`
-	Anchors      []string `toml:"anchors" text:"nodes" zero:"kept" doc:"as in [node_defaults]; []: none"`
-	Lat          *Degrees `toml:"lat" min:"-90" max:"90" doc:"latitude, north positive, rounded to 10⁻⁷ degrees; with lon"`
-	Lon          *Degrees `toml:"lon" min:"-180" max:"180" doc:"longitude, east positive, rounded to 10⁻⁷ degrees; with lat"`
+	Key          string   `toml:"key" text:"name" doc:"identifies the node in random streams, tie-breaking and sorting; default: the id"`
+	Kind         string   `toml:"kind" enum:"agent service router" doc:"the kind that the node reports to its peers"`
+	Address      string   `toml:"address" doc:"the address that the node reports to its peers; default: ws://ID:8765"`
+	Label        string   `toml:"label" text:"name" doc:"name shown in diagrams; default: the label in the topology file"`
+	Capabilities []string `toml:"capabilities" doc:"capabilities that the node advertises"`
+	Anchors      []string `toml:"anchors" text:"nodes" zero:"kept" doc:"as in [node_defaults]; [] means none"`
+	Lat          *Degrees `toml:"lat" min:"-90" max:"90" doc:"latitude in degrees, positive north, rounded to 10⁻⁷; requires lon"`
+	Lon          *Degrees `toml:"lon" min:"-180" max:"180" doc:"longitude in degrees, positive east, rounded to 10⁻⁷; requires lat"`
 
 	Uplink      *Access    `toml:"uplink" doc:"as in [node_defaults]"`
 	Downlink    *Access    `toml:"downlink" doc:"as in [node_defaults]"`
 	Start       *StartTime `toml:"start" doc:"as in [node_defaults]"`
 	ClockOffset *Offset    `toml:"clock_offset" min:"-8760h" max:"8760h" doc:"as in [node_defaults]"`
 	ClockDrift  *PPM       `toml:"clock_drift_ppm" min:"-100000" max:"100000" doc:"as in [node_defaults]"`
-	Exec        []string   `toml:"exec" zero:"kept" doc:"as in [node_defaults]; []: no program"`
+	Exec        []string   `toml:"exec" zero:"kept" doc:"as in [node_defaults]; [] means no program"`
 	Mode        *string    `toml:"mode" enum:"node app" doc:"as in [node_defaults]"`
 }
 
 // NodeDefaults are the defaults of [[node]] entries, and the values of nodes without an
 // entry.
 type NodeDefaults struct {
-	Kind         string   `toml:"kind" default:"agent" enum:"agent service router" doc:"the kind that peers see"`
-	Address      string   `toml:"address" doc:"the address that peers see; absent: ws://ID:8765"`
-	Capabilities []string `toml:"capabilities" doc:"what nodes offer"`
-	Anchors      []string `toml:"anchors" text:"nodes" doc:"nodes that a node trusts from the start, in addition to the anchors of [trust]; a node never trusts itself"`
+	Kind         string   `toml:"kind" default:"agent" enum:"agent service router" doc:"the kind that a node reports to its peers"`
+	Address      string   `toml:"address" doc:"the address that a node reports to its peers; default: ws://ID:8765"`
+	Capabilities []string `toml:"capabilities" doc:"capabilities that a node advertises"`
+	Anchors      []string `toml:"anchors" text:"nodes" doc:"nodes that a node trusts from the start, in addition to the anchors in [trust]; a node never trusts itself"`
 
-	Uplink      Access    `toml:"uplink" default:"unlimited" doc:"transmitter that all outgoing links of the node share; copies pass it before that of the link"`
-	Downlink    Access    `toml:"downlink" default:"unlimited" doc:"transmitter that all incoming links of the node share; copies pass it after the link"`
-	Start       StartTime `toml:"start" default:"0s" doc:"when the node starts; until then it is down; a random time is drawn for each node"`
+	Uplink      Access    `toml:"uplink" default:"unlimited" doc:"capacity shared by all outgoing links of the node; packets pass through it before the link"`
+	Downlink    Access    `toml:"downlink" default:"unlimited" doc:"capacity shared by all incoming links of the node; packets pass through it after the link"`
+	Start       StartTime `toml:"start" default:"0s" doc:"start time of the node, which is down until then; with a range, each node gets a separate random time"`
 	ClockOffset Offset    `toml:"clock_offset" default:"0s" min:"-8760h" max:"8760h" doc:"how far the node's clock is ahead at time 0"`
-	ClockDrift  PPM       `toml:"clock_drift_ppm" default:"0" min:"-100000" max:"100000" doc:"how much too fast the node's clock runs, in millionths"`
-	Exec        []string  `toml:"exec" doc:"a program and its arguments, started in the folder of the scenario; see docs/programs.md"`
-	Mode        string    `toml:"mode" default:"node" enum:"node app" doc:"node: the program is the node; app: it runs above the built-in node, which routes for it"`
+	ClockDrift  PPM       `toml:"clock_drift_ppm" default:"0" min:"-100000" max:"100000" doc:"clock drift in parts per million; a positive drift makes the clock run fast"`
+	Exec        []string  `toml:"exec" doc:"a program and its arguments, run in the scenario's directory; see docs/programs.md"`
+	Mode        string    `toml:"mode" default:"node" enum:"node app" doc:"node: the program replaces the built-in node; app: the program runs on top of the built-in node, which does the routing"`
 }
 
 // Registry configures which peers a node knows.
 type Registry struct {
-	Start    string   `toml:"start" default:"all" enum:"all neighbours none" doc:"peers known at the start"`
-	Announce Duration `toml:"announce_interval" min:"1ms" max:"8760h" doc:"a node announces itself to everyone when it starts, and then at this interval, ± 10 %; absent: never"`
-	Expire   Duration `toml:"expire" min:"1ms" max:"8760h" doc:"a peer that was not known at the start is forgotten after this time without a message from it; absent: never"`
+	Start    string   `toml:"start" default:"all" enum:"all neighbours none" doc:"the peers that each node knows at the start"`
+	Announce Duration `toml:"announce_interval" min:"1ms" max:"8760h" doc:"a node broadcasts an announcement when it starts, and then at this interval ± 10 %; default: never"`
+	Expire   Duration `toml:"expire" min:"1ms" max:"8760h" doc:"a peer that was not known at the start is forgotten after this much time without a message from it; default: never"`
 }
 
 // Routing configures forwarding.
 type Routing struct {
 	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector" doc:"how the next hop is chosen"`
-	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"links that an envelope may cross"`
-	Fanout    int64    `toml:"fanout" min:"1" max:"100000" doc:"number of neighbours, drawn for each envelope, to which a node sends what it gossips, floods or broadcasts; absent: 3 for gossip, otherwise all"`
-	File      string   `toml:"file" doc:"static: CSV with the header node,destination,next"`
-	SeenMax   int64    `toml:"seen_max" default:"65536" min:"1" max:"16777216" doc:"envelope ids that a node remembers; the oldest are forgotten first"`
-	Hello     Duration `toml:"hello_interval" default:"1s" min:"1ms" max:"1h" doc:"link_state, distance_vector: time between two hellos, ± 10 %; a neighbour is given up after four intervals of silence"`
-	Advertise Duration `toml:"advertise_interval" default:"5s" min:"1ms" max:"24h" doc:"link_state, distance_vector: time between two full adverts of a node, rounded to whole hello intervals; what is not repeated for four intervals is forgotten"`
+	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope"`
+	Fanout    int64    `toml:"fanout" min:"1" max:"100000" doc:"number of neighbours, chosen at random for each envelope, to which a node gossips, floods or broadcasts; default: 3 for gossip, otherwise all"`
+	File      string   `toml:"file" doc:"for static: the routing table, as CSV with the header node,destination,next"`
+	SeenMax   int64    `toml:"seen_max" default:"65536" min:"1" max:"16777216" doc:"number of envelope ids that a node remembers to detect duplicates; the oldest are evicted first"`
+	Hello     Duration `toml:"hello_interval" default:"1s" min:"1ms" max:"1h" doc:"for link_state and distance_vector: interval between hellos, ± 10 %; a neighbour is considered down after four intervals of silence"`
+	Advertise Duration `toml:"advertise_interval" default:"5s" min:"1ms" max:"24h" doc:"for link_state and distance_vector: interval between a node's full advertisements, rounded to a multiple of hello_interval; entries expire if they are not refreshed for four intervals"`
 }
 
 // Wire configures envelopes.
@@ -186,113 +186,113 @@ type Wire struct {
 
 // Handshake configures the CIP handshake.
 type Handshake struct {
-	Auto       string   `toml:"auto" default:"none" enum:"none neighbours all" doc:"with which peers a node starts a handshake when it starts"`
-	Retry      Duration `toml:"retry" default:"1s" min:"1ms" max:"1h" doc:"time until an unanswered message is sent again; doubled each time"`
-	Tries      int64    `toml:"tries" default:"5" min:"1" max:"16" doc:"how often a message is sent, the first time included"`
-	Backoff    Duration `toml:"backoff" default:"10s" min:"1ms" max:"1h" doc:"pause after the last try; doubled each time"`
-	Rounds     int64    `toml:"rounds" default:"3" min:"1" max:"16" doc:"rounds of tries, each followed by a pause, before the node gives up"`
-	Jitter     Ratio    `toml:"jitter" default:"10%" doc:"random deviation of each of these times, in either direction"`
-	RetryAfter Duration `toml:"retry_after" default:"5s" min:"1ms" max:"1h" doc:"time after which an overloaded node asks others to try again"`
+	Auto       string   `toml:"auto" default:"none" enum:"none neighbours all" doc:"the peers with which a node initiates a handshake at startup"`
+	Retry      Duration `toml:"retry" default:"1s" min:"1ms" max:"1h" doc:"time before an unanswered message is resent; doubles with each try"`
+	Tries      int64    `toml:"tries" default:"5" min:"1" max:"16" doc:"maximum number of transmissions of a message, including the first"`
+	Backoff    Duration `toml:"backoff" default:"10s" min:"1ms" max:"1h" doc:"pause after the last try of a round; doubles with each round"`
+	Rounds     int64    `toml:"rounds" default:"3" min:"1" max:"16" doc:"number of rounds of tries, each followed by a pause, before the node gives up"`
+	Jitter     Ratio    `toml:"jitter" default:"10%" doc:"random variation (±) applied to each of these times"`
+	RetryAfter Duration `toml:"retry_after" default:"5s" min:"1ms" max:"1h" doc:"how long an overloaded node asks its peers to wait before they retry"`
 }
 
 // Trust configures how nodes judge each other.
 type Trust struct {
-	Verify        string   `toml:"verify" default:"local_or_quorum" enum:"local_or_quorum local quorum" doc:"what makes a peer trusted: local: one of its facts agrees with what the node knows at first hand; quorum: trusted peers, as many as the key quorum says, confirm one of its facts"`
-	Quorum        int64    `toml:"quorum" default:"2" min:"1" max:"100000" doc:"distinct trusted peers that must confirm a fact, challenge it, or corroborate a claim"`
+	Verify        string   `toml:"verify" default:"local_or_quorum" enum:"local_or_quorum local quorum" doc:"how a peer becomes trusted: local: one of its facts matches the node's first-hand knowledge; quorum: a quorum of trusted peers confirms one of its facts; local_or_quorum: either"`
+	Quorum        int64    `toml:"quorum" default:"2" min:"1" max:"100000" doc:"number of distinct trusted peers needed to confirm or challenge a fact, or to corroborate a claim"`
 	Anchors       []string `toml:"anchors" text:"nodes" doc:"nodes that every other node trusts from the start"`
-	Warners       int64    `toml:"warners" default:"2" min:"1" max:"100000" doc:"distinct trusted peers whose warnings about a peer count as one conflict"`
-	Warnings      string   `toml:"warnings" default:"first_hand" enum:"first_hand relay none" doc:"about whom a node warns its trusted peers: first_hand: peers that it blocks by its own evidence; relay: also peers that trusted peers warned it about, which can cascade; none: nobody"`
-	VerifyTimeout Duration `toml:"verify_timeout" default:"5s" min:"1ms" max:"1h" doc:"how long a node waits for the peers that it asks about a fact before it asks the next ones"`
-	Window        Duration `toml:"timestamp_window" default:"30s" min:"1ms" max:"8760h" doc:"largest difference between the timestamp of a message and the receiver's clock"`
-	OnReplay      string   `toml:"on_replay" default:"drop" enum:"drop malicious" doc:"what a replayed message leads to: drop: it is dropped; malicious: it also counts as malice of its original sender, so that a replaying node can get others blocked"`
-	Decay         Duration `toml:"decay" min:"1ms" max:"8760h" doc:"the level of a trusted peer returns to probing after this time without a message from it; absent: never"`
+	Warners       int64    `toml:"warners" default:"2" min:"1" max:"100000" doc:"number of distinct trusted peers whose warnings about a peer together count as one conflict"`
+	Warnings      string   `toml:"warnings" default:"first_hand" enum:"first_hand relay none" doc:"which peers a node warns its trusted peers about: first_hand: those it blocked on its own evidence; relay: also those that trusted peers warned it about, which can cascade; none: it sends no warnings"`
+	VerifyTimeout Duration `toml:"verify_timeout" default:"5s" min:"1ms" max:"1h" doc:"how long a node waits for the peers it polled about a fact before it polls the next ones"`
+	Window        Duration `toml:"timestamp_window" default:"30s" min:"1ms" max:"8760h" doc:"maximum difference between a message's timestamp and the receiver's clock"`
+	OnReplay      string   `toml:"on_replay" default:"drop" enum:"drop malicious" doc:"how a replayed message is handled: drop: it is dropped; malicious: it also counts as malicious behaviour by its original sender, so a replaying node can get other nodes blocked"`
+	Decay         Duration `toml:"decay" min:"1ms" max:"8760h" doc:"a trusted peer reverts to probing after this much time without a message from it; default: never"`
 
-	Introductions      string   `toml:"introductions" default:"none" enum:"none tell meet" doc:"tell: a node introduces the peers that it trusts to each other; meet: the introduced peers also start a handshake"`
-	IntroductionHops   int64    `toml:"introduction_hops" default:"1" min:"1" max:"255" doc:"how many hops an introduction travels, from one trusted peer to the next; 1: only to its first receiver"`
+	Introductions      string   `toml:"introductions" default:"none" enum:"none tell meet" doc:"tell: a node introduces its trusted peers to each other; meet: the introduced peers also start a handshake"`
+	IntroductionHops   int64    `toml:"introduction_hops" default:"1" min:"1" max:"255" doc:"number of hops that an introduction travels from one trusted peer to the next; with 1, it is not forwarded"`
 	IntroductionExpire Duration `toml:"introduction_expire" default:"60s" min:"1ms" max:"8760h" doc:"how long an introduction is valid"`
-	IntroductionsMax   int64    `toml:"introductions_max" min:"1" max:"16777216" doc:"introductions that a node keeps from each peer that it does not trust yet, and introductions that it keeps to pass on; beyond that, the oldest is dropped and counted in trust.evicted; absent: 1024"`
-	Settle             Duration `toml:"settle" default:"5s" min:"1ms" max:"8760h" doc:"trust has converged when the levels between honest nodes have not changed for this time, and do not change until the end"`
+	IntroductionsMax   int64    `toml:"introductions_max" min:"1" max:"16777216" doc:"maximum number of introductions that a node stores from each peer it does not trust yet, and also that it stores for forwarding. Beyond that, the oldest is dropped and counted in trust.evicted; default: 1,024"`
+	Settle             Duration `toml:"settle" default:"5s" min:"1ms" max:"8760h" doc:"trust has converged once the levels between honest nodes have been stable for this long, and stay stable until the end of the run"`
 
-	ClaimsMax      int64  `toml:"claims_max" default:"64" min:"1" max:"16777216" doc:"undecided claims that a node keeps"`
-	ClaimsOverflow string `toml:"claims_overflow" default:"drop_newest" enum:"drop_oldest drop_newest error block" doc:"what happens to a claim that exceeds claims_max: drop_oldest: the oldest claim is dropped instead; drop_newest: the new one is dropped; error: it is rejected; block: it is not answered, so that it is sent again"`
+	ClaimsMax      int64  `toml:"claims_max" default:"64" min:"1" max:"16777216" doc:"maximum number of undecided claims that a node stores"`
+	ClaimsOverflow string `toml:"claims_overflow" default:"drop_newest" enum:"drop_oldest drop_newest error block" doc:"how a claim beyond claims_max is handled: drop_oldest: the oldest claim is dropped; drop_newest: the new claim is dropped; error: the new claim is rejected; block: the new claim is not answered, so its sender resends it"`
 }
 
 // Memory configures the memory that nodes share.
 type Memory struct {
-	Sync      Duration `toml:"sync_interval" default:"10s" min:"1ms" max:"8760h" doc:"how often a node that knows of any record asks a peer for records that it missed, ± 10 %; peers take turns in a random order"`
-	ChunkSize int64    `toml:"chunk_size" default:"32" min:"1" max:"1024" doc:"maximum number of records in an answer; the node asks for the rest immediately"`
-	Limit     int64    `toml:"limit" default:"65536" min:"1" max:"16777216" doc:"records that a node keeps; the oldest are dropped first. A node remembers the ids of twice as many, and accepts no record twice"`
+	Sync      Duration `toml:"sync_interval" default:"10s" min:"1ms" max:"8760h" doc:"interval, ± 10 %, at which a node that knows of any record asks a peer for missed records; peers are asked in turn, in a random order"`
+	ChunkSize int64    `toml:"chunk_size" default:"32" min:"1" max:"1024" doc:"maximum number of records in a response; the node requests the rest immediately"`
+	Limit     int64    `toml:"limit" default:"65536" min:"1" max:"16777216" doc:"maximum number of records that a node stores; the oldest are evicted first. A node remembers twice as many ids, and never accepts a record twice"`
 }
 
 // Traffic is an entry [[traffic]].
 type Traffic struct {
-	Name     string      `toml:"name" text:"name" doc:"the entry's identity in random draws; default: t1, t2, …"`
+	Name     string      `toml:"name" text:"name" doc:"name of the entry, which also selects its random stream; default: t1, t2, …"`
 	Kind     TrafficKind `toml:",kind" default:"messages"`
-	From     NodeSet     `toml:"from" default:"*" doc:"nodes that send"`
+	From     NodeSet     `toml:"from" default:"*" doc:"source nodes"`
 	To       Target      `toml:"to" default:"random" doc:"destination; \"random\": a new random node for each message; \"each\": one message to each other node; \"*\": one broadcast"`
 	Arrivals string      `toml:"arrivals" default:"poisson" enum:"poisson periodic" doc:"distribution of the time between messages"`
-	Rate     Frequency   `toml:"rate" doc:"messages per source; the unit is /s, /m or /min, /h or /d"`
-	Interval Duration    `toml:"interval" min:"1ns" max:"8760h" doc:"time between arrivals at a source, or its mean for poisson; instead of rate"`
-	Size     Size        `toml:"size" default:"200" doc:"application bytes, at most 1 GiB"`
-	Start    Duration    `toml:"start" default:"0s" min:"0s" max:"8760h" doc:"periodic: time of the first message; poisson: start of the process, so that the first message comes one gap later"`
-	Stop     Duration    `toml:"stop" min:"1ns" max:"8760h" doc:"no messages from this time on; absent: the end of the run"`
-	Count    int64       `toml:"count" min:"1" doc:"arrivals per source; absent: no limit"`
-	Class    string      `toml:"class" text:"name" doc:"name of a class of traffic that gets its own metrics"`
-	Deadline Duration    `toml:"deadline" min:"1ns" max:"8760h" doc:"time that a message may take, or a request until its answer; only counted, in traffic.late and traffic.requests.timed_out; absent: any"`
-	File     string      `toml:"file" doc:"CSV with the header source,destination,start,interval,size,count; instead of from, to, arrivals, rate, interval, size, start, stop and count"`
+	Rate     Frequency   `toml:"rate" doc:"message rate per source; the unit is /s, /m or /min, /h or /d"`
+	Interval Duration    `toml:"interval" min:"1ns" max:"8760h" doc:"alternative to rate: time between arrivals at a source, or the mean time for poisson"`
+	Size     Size        `toml:"size" default:"200" doc:"payload size in bytes, at most 1 GiB"`
+	Start    Duration    `toml:"start" default:"0s" min:"0s" max:"8760h" doc:"for periodic, the time of the first message; for poisson, the start of the process, so the first message follows one random interval later"`
+	Stop     Duration    `toml:"stop" min:"1ns" max:"8760h" doc:"no messages are sent at or after this time; default: the end of the run"`
+	Count    int64       `toml:"count" min:"1" doc:"maximum number of arrivals per source; default: no limit"`
+	Class    string      `toml:"class" text:"name" doc:"name of a traffic class, which gets separate metrics"`
+	Deadline Duration    `toml:"deadline" min:"1ns" max:"8760h" doc:"time limit for delivering a message, or for the reply to a request. It is not enforced: misses are counted in traffic.late and traffic.requests.timed_out; default: no limit"`
+	File     string      `toml:"file" doc:"CSV of flows with the header source,destination,start,interval,size,count; replaces from, to, arrivals, rate, interval, size, start, stop and count"`
 }
 
 // Fault is an entry [[fault]].
 type Fault struct {
-	Name  string    `toml:"name" text:"name" doc:"name of the fault, for expectations; default: f1, f2, …"`
+	Name  string    `toml:"name" text:"name" doc:"name by which expectations refer to the fault; default: f1, f2, …"`
 	Kind  FaultKind `toml:",kind" required:"true"`
-	At    Duration  `toml:"at" worse:"less" required:"true" min:"0s" max:"8760h" doc:"when it begins"`
-	Until Duration  `toml:"until" worse:"more" min:"1ns" max:"8760h" doc:"when it ends; absent: never"`
-	Every Duration  `toml:"every" worse:"less" min:"1us" max:"8760h" doc:"it recurs until the end of the run: the time from one beginning to the next; random nodes and links are the same each time. Not for churn, flap and swizzle, which come and go by themselves"`
+	At    Duration  `toml:"at" worse:"less" required:"true" min:"0s" max:"8760h" doc:"start time of the fault"`
+	Until Duration  `toml:"until" worse:"more" min:"1ns" max:"8760h" doc:"end time of the fault; default: never"`
+	Every Duration  `toml:"every" worse:"less" min:"1us" max:"8760h" doc:"repeat the fault with this period (start to start) until the end of the run. Randomly chosen nodes and links are the same each time. Not allowed for churn, flap and swizzle, which are already intermittent"`
 }
 
 // Adversary is an entry [[adversary]].
 type Adversary struct {
-	Nodes     NodeSet       `toml:"nodes" required:"true" zero:"kept" doc:"nodes that misbehave; a node can be in one entry only. They define the sets \"honest\" and \"adversaries\", which are therefore not allowed here"`
+	Nodes     NodeSet       `toml:"nodes" required:"true" zero:"kept" doc:"the nodes that misbehave; a node can be in only one entry. These entries define the sets \"honest\" and \"adversaries\", so those sets can't be used here"`
 	Behaviour AdversaryKind `toml:"behaviour,kind" required:"true"`
-	At        *Duration     `toml:"at" worse:"less" min:"0s" max:"8760h" doc:"when it begins, in true time, as for faults; before that, the node is honest"`
-	Until     Duration      `toml:"until" worse:"more" min:"1ns" max:"8760h" doc:"when it ends, in true time; absent: never"`
-	Start     Duration      `toml:"start" worse:"less" default:"0s" min:"0s" max:"8760h" doc:"instead of at: when it begins by each node's own clock"`
-	Stop      Duration      `toml:"stop" worse:"more" min:"1ns" max:"8760h" doc:"instead of until: when it ends by each node's own clock"`
+	At        *Duration     `toml:"at" worse:"less" min:"0s" max:"8760h" doc:"start of the misbehaviour in true time, as for faults; the node behaves honestly before that"`
+	Until     Duration      `toml:"until" worse:"more" min:"1ns" max:"8760h" doc:"end of the misbehaviour in true time; default: never"`
+	Start     Duration      `toml:"start" worse:"less" default:"0s" min:"0s" max:"8760h" doc:"alternative to at: start of the misbehaviour on each node's local clock"`
+	Stop      Duration      `toml:"stop" worse:"more" min:"1ns" max:"8760h" doc:"alternative to until: end of the misbehaviour on each node's local clock"`
 }
 
 // Action is an entry [[action]].
 type Action struct {
 	At   Duration   `toml:"at" required:"true" min:"0s" max:"8760h" doc:"time of the action"`
-	Node string     `toml:"node" required:"true" doc:"node that performs it; if it is down, nothing happens. Here and in peer and subject, \"honest\" or \"adversaries\" repeats the action for each node of the set"`
+	Node string     `toml:"node" required:"true" doc:"the node that performs the action; nothing happens if it is down. In node, peer and subject, \"honest\" or \"adversaries\" repeats the action for each node in that set"`
 	Kind ActionKind `toml:",kind" required:"true"`
 }
 
 // Expect is an entry [[expect]] with exactly one of the five forms.
 type Expect struct {
-	Name       string   `toml:"name" text:"name" doc:"default: the expression"`
-	Always     string   `toml:"always" doc:"holds whenever it can be evaluated"`
-	Eventually string   `toml:"eventually" doc:"holds at some time, no later than by"`
-	Stays      string   `toml:"stays" doc:"holds at all times, from the time from to the end"`
-	Within     string   `toml:"within" doc:"holds at some time after each end of the fault named by after, no later than limit"`
-	AtEnd      string   `toml:"at_end" doc:"holds at the end of the run"`
-	While      string   `toml:"while" doc:"for always: a condition; it is checked only while this holds"`
-	By         Duration `toml:"by" min:"1ns" max:"8760h" doc:"for eventually and settles: the latest time; default: the end"`
-	From       Duration `toml:"from" min:"0s" max:"8760h" doc:"for stays: the first time; default: 0"`
+	Name       string   `toml:"name" text:"name" doc:"name shown in results; default: the expression"`
+	Always     string   `toml:"always" doc:"an expression that must be true whenever it can be evaluated"`
+	Eventually string   `toml:"eventually" doc:"an expression that must be true at some time, no later than \"by\""`
+	Stays      string   `toml:"stays" doc:"an expression that must be true from the time \"from\" until the end of the run"`
+	Within     string   `toml:"within" doc:"an expression that must be true at some time within \"limit\" after each end of the fault \"after\""`
+	AtEnd      string   `toml:"at_end" doc:"an expression that must be true at the end of the run"`
+	While      string   `toml:"while" doc:"for always: the expression is checked only while this condition is true"`
+	By         Duration `toml:"by" min:"1ns" max:"8760h" doc:"for eventually and settles: the deadline; default: the end of the run"`
+	From       Duration `toml:"from" min:"0s" max:"8760h" doc:"for stays: when checking starts; default: 0s"`
 	After      string   `toml:"after" doc:"for within and settles: name of the fault"`
-	Limit      Duration `toml:"limit" min:"1ns" max:"8760h" doc:"for within and settles: longest time after the end of the fault"`
-	Settles    string   `toml:"settles" doc:"becomes true and stays true: no later than by, or than limit after each end of the fault named by after and until it recurs"`
+	Limit      Duration `toml:"limit" min:"1ns" max:"8760h" doc:"for within and settles: the time limit after the end of the fault"`
+	Settles    string   `toml:"settles" doc:"an expression that must become true by the time \"by\" and stay true. With \"after\" and \"limit\", it must become true within \"limit\" after each end of the fault, and stay true until the fault recurs"`
 }
 
 // Record describes the failed run in a .fail.toml.
 type Record struct {
 	Engine   int64             `toml:"engine" doc:"engine version"`
 	Digest   string            `toml:"digest" doc:"digest of the run"`
-	Failure  string            `toml:"failure" doc:"what failed"`
-	Cause    string            `toml:"cause" doc:"why most messages of the failed expectation did not arrive"`
-	Answers  string            `toml:"answers" doc:"what programs answered, as base64 of zstd of JSON lines"`
-	Programs map[string]string `toml:"programs" doc:"SHA-256 of the files in which the programs are"`
+	Failure  string            `toml:"failure" doc:"description of the failure"`
+	Cause    string            `toml:"cause" doc:"the most common reason why messages of the failed expectation were not delivered"`
+	Answers  string            `toml:"answers" doc:"the programs' responses, as JSON Lines, zstd-compressed and base64-encoded"`
+	Programs map[string]string `toml:"programs" doc:"SHA-256 hashes of the programs' files"`
 	FailFast bool              `toml:"fail_fast" default:"false" doc:"whether the run ended at its first failure"`
-	Without  []string          `toml:"without" doc:"a message that was never sent in the run: the name of its traffic entry, its origin, and its number there, from 0"`
-	Code     string            `toml:"code" doc:"the Go types that took the place of built-in nodes or policies: only the program that has them can repeat the run"`
+	Without  []string          `toml:"without" doc:"a message that was omitted from the run: the name of its traffic entry, its origin, and its number at that origin, counted from 0"`
+	Code     string            `toml:"code" doc:"the Go types that replaced built-in nodes or policies; only a binary that contains them can replay the run"`
 }

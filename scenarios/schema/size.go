@@ -5,7 +5,7 @@ var sizeKinds = tableOf([]rowOf[SizeKind]{
 	{"constant", "the same for every message, written as a plain integer", FixedSize{}},
 	{"uniform", "uniform between two bounds: { uniform = [64, 1500] }", UniformSize{}},
 	{"exponential", "exponential, at most 1 GiB: { exponential = 500 }", ExponentialSize{}},
-	{"empirical", "one of the values in a file: { empirical = \"sizes.csv\" }", EmpiricalSize{}},
+	{"empirical", "sampled from the values in a file: { empirical = \"sizes.csv\" }", EmpiricalSize{}},
 })
 
 // MaxSize bounds the application bytes of a message: 1 GiB.
@@ -43,7 +43,7 @@ func (s Size) Mean() (int64, bool) {
 
 // FixedSize is the same for every message.
 type FixedSize struct {
-	Bytes int64 `toml:"bytes" unit:"bytes" required:"true" min:"0" max:"1073741824" doc:"bytes of every message"`
+	Bytes int64 `toml:"bytes" unit:"bytes" required:"true" min:"0" max:"1073741824" doc:"size of every message, in bytes"`
 }
 
 // UniformSize is uniform from Min to Max, both included.

@@ -14,16 +14,16 @@ import (
 // Sweep is the table [sweep]: which variants of the scenario are compared, and over which
 // seeds. It does not affect a run.
 type Sweep struct {
-	Seeds    SeedRange  `toml:"seeds" default:"1..20" doc:"seeds that every point of the grid runs with"`
-	Vary     Variations `toml:"vary" doc:"keys of the scenario, and the values that each takes; the grid has all combinations"`
-	StopWhen *StopWhen  `toml:"stop_when" doc:"when a point of the grid needs no further seeds; absent: never"`
+	Seeds    SeedRange  `toml:"seeds" default:"1..20" doc:"seeds to run at every grid point"`
+	Vary     Variations `toml:"vary" doc:"scenario keys and the values to try for each; the grid contains all combinations"`
+	StopWhen *StopWhen  `toml:"stop_when" doc:"stop running seeds at a grid point once a metric is precise enough. Without this table, all seeds run"`
 }
 
 // StopWhen ends the seeds of a point once the mean of a metric is known well enough.
 type StopWhen struct {
 	Metric     string `toml:"metric" required:"true" doc:"name of a metric, as in expectations"`
-	HalfWidth  Width  `toml:"half_width" required:"true" doc:"half the width of the confidence interval of its mean, at most"`
-	Confidence Number `toml:"confidence" default:"0.95" min:"0.5" max:"0.9999" doc:"confidence of that interval"`
+	HalfWidth  Width  `toml:"half_width" required:"true" doc:"target half-width of the confidence interval of the metric's mean"`
+	Confidence Number `toml:"confidence" default:"0.95" min:"0.5" max:"0.9999" doc:"confidence level of that interval"`
 }
 
 // SeedRange is a range of seeds, both ends included.
