@@ -136,7 +136,7 @@ func TestNotesOnCustomNodes(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, told, 2)
 	assert.Contains(t, told[0], "no sessions, handshakes and trust, replies to requests (n4)")
-	assert.Contains(t, told[1], "misbehaviour as an adversary (n5)")
+	assert.Contains(t, told[1], "adversary behaviour (n5)")
 	assert.Subset(t, r.Warnings, told)
 	assert.Equal(t, "node scenarios_test.refuser", r.Code)
 }
@@ -173,7 +173,7 @@ func TestTheSameOptionsAreTheSameRun(t *testing.T) {
 	require.NoError(t, err)
 
 	_, err = rerun.Record(recorded, scenarios.Options{})
-	require.ErrorContains(t, err, "recorded with nodes in Go (policy scenarios_test.astray)")
+	require.ErrorContains(t, err, "recorded with custom Go nodes (policy scenarios_test.astray)")
 	for name, again := range map[string]func() (*rerun.Replayed, error){
 		"options":  func() (*rerun.Replayed, error) { return rerun.Record(recorded, lost) },
 		"scenario": func() (*rerun.Replayed, error) { return rerun.Record(recorded.WithNodes(lost), scenarios.Options{}) },
@@ -188,7 +188,7 @@ func TestTheSameOptionsAreTheSameRun(t *testing.T) {
 	again, err := scenarios.FromTrace(header)
 	require.NoError(t, err)
 	_, err = again.Run(scenarios.Options{})
-	require.ErrorContains(t, err, "recorded with nodes in Go (NewPolicy)")
+	require.ErrorContains(t, err, "recorded with custom Go nodes (NewPolicy)")
 
 	small, err := campaign.Shrinker{}.Shrink(own)
 	require.NoError(t, err)

@@ -106,8 +106,8 @@ func TestIncludeErrors(t *testing.T) {
 			`b.toml:4: traffic[1].rat = "1/s": is not a key; allowed: name kind type from to arrivals rate interval size start stop count class deadline file (did you mean "rate"?)`},
 		"syntax": {map[string]string{"a.toml": head, "b.toml": "[link\n"}, "b.toml:2: syntax: "},
 		"itself": {map[string]string{"a.toml": head, "b.toml": "include = [\"a.toml\"]\n"}, `b.toml:1: include = "a.toml": includes itself: a.toml → b.toml → a.toml`},
-		"depth":  {deep, `7:1: include = "8": is nested too deeply; allowed: 8 files, one in the other`},
-		"a text": {map[string]string{"a.toml": "include = \"b.toml\"\n"}, `a.toml:1: include = "b.toml": is no list; allowed: files such as ["common.toml"]`},
+		"depth":  {deep, `7:1: include = "8": is nested too deeply; allowed: 8 levels`},
+		"a text": {map[string]string{"a.toml": "include = \"b.toml\"\n"}, `a.toml:1: include = "b.toml": is not a list; allowed: files such as ["common.toml"]`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := scenarios.Load(files(c.texts), "a.toml")

@@ -50,10 +50,10 @@ func TestFaultRecurs(t *testing.T) {
 
 func TestRecurringFaultsThatAreRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"kind = \"isolate\"\nnodes = \"n1\"\nevery = \"3s\"":                                                     "is missing; needed for a fault that recurs",
-		"kind = \"isolate\"\nnodes = \"n1\"\nevery = \"1s\"\nuntil = \"2s\"":                                     "is not longer than the fault; allowed: above 1s",
-		"kind = \"isolate\"\nnodes = \"n1\"\nevery = \"20us\"\nuntil = \"1000010us\"":                            "makes it begin more than 100000 times; allowed: a longer time",
-		"kind = \"churn\"\nnodes = \"n1\"\nmean_up = \"1s\"\nmean_down = \"1s\"\nevery = \"3s\"\nuntil = \"2s\"": "is not for kind churn, which comes and goes by itself",
+		"kind = \"isolate\"\nnodes = \"n1\"\nevery = \"3s\"":                                                     "is missing; required for a recurring fault",
+		"kind = \"isolate\"\nnodes = \"n1\"\nevery = \"1s\"\nuntil = \"2s\"":                                     "must be longer than the fault (1s)",
+		"kind = \"isolate\"\nnodes = \"n1\"\nevery = \"20us\"\nuntil = \"1000010us\"":                            "repeats the fault more than 100000 times; use a longer period",
+		"kind = \"churn\"\nnodes = \"n1\"\nmean_up = \"1s\"\nmean_down = \"1s\"\nevery = \"3s\"\nuntil = \"2s\"": "does not apply to kind churn, which is already intermittent",
 	} {
 		_, err := scenariotest.Parse(ticks + "[[fault]]\nat = \"1s\"\n" + text)
 		assert.ErrorContains(t, err, want)
@@ -94,8 +94,8 @@ func TestRangesAndExceptions(t *testing.T) {
 		`from = "n0..n999999999999"`:            `of more than 100000 ids`,
 		`from = "n4..n6"`:                       `traffic[0].from[2] = "n6": is not a node`,
 		`from = { all_but = "n0..n5" }`:         `are all nodes, so none is left`,
-		`from = { all_but = ["n0"], random=1 }`: `has other keys beside all_but`,
-		`from = { allbut = ["n0"] }`:            `is a table of other keys than random or all_but`,
+		`from = { all_but = ["n0"], random=1 }`: `can't combine all_but with other keys`,
+		`from = { allbut = ["n0"] }`:            `is a table with keys other than random or all_but`,
 	} {
 		_, err := scenariotest.Parse(six + keys)
 		assert.ErrorContains(t, err, want)
@@ -147,10 +147,10 @@ behaviour = "blackhole"
 	assert.EqualValues(t, 20, resultOf(t, relay+"until = \"2s\"\n").Metrics.Drops["adversary"])
 	assert.EqualValues(t, 0, resultOf(t, relay+"start = \"2s\"\nstop = \"4s\"\n").Metrics.Drops["adversary"])
 	for keys, want := range map[string]string{
-		"at = \"0s\"\nstart = \"0s\"":   "adversary[0].start = \"0s\": is by the node's own clock, but at and until are in true time",
+		"at = \"0s\"\nstart = \"0s\"":   "adversary[0].start = \"0s\": uses the node's local clock, but at and until use true time",
 		"until = \"4s\"\nstop = \"4s\"": "adversary[0].stop = \"4s\": is by the node's own clock",
-		"at = \"4s\"\nuntil = \"3s\"":   "adversary[0].until = \"3s\": is not after at (4s)",
-		"at = \"1s\"\n[[fault]]\nname = \"off\"\nkind = \"clock_skew\"\nnodes = \"*\"\noffset = \"1s\"\nat = \"1s\"": "acts in true time, but fault \"off\" sets the clock of its nodes",
+		"at = \"4s\"\nuntil = \"3s\"":   "adversary[0].until = \"3s\": must be after at (4s)",
+		"at = \"1s\"\n[[fault]]\nname = \"off\"\nkind = \"clock_skew\"\nnodes = \"*\"\noffset = \"1s\"\nat = \"1s\"": "uses true time, but fault \"off\" skews the clocks of its nodes",
 	} {
 		_, err := scenariotest.Parse(relay + keys)
 		assert.ErrorContains(t, err, want)

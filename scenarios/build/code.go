@@ -98,7 +98,7 @@ func CheckCode(s *schema.Scenario, now Code) error {
 		return CodeError{recorded}
 	}
 	if name := failedCheck(s); name != "" && now.NewChecks == nil { // the run would pass
-		return fmt.Errorf("the run failed the invariant %q, a check in Go that only the program that recorded it has: use that one", name)
+		return fmt.Errorf("the run violated the custom Go invariant %q, which this binary does not contain; use the binary that recorded the run", name)
 	}
 	return nil
 }
@@ -123,7 +123,7 @@ func failedCheck(s *schema.Scenario) string {
 type CodeError struct{ Recorded string }
 
 func (e CodeError) Error() string {
-	return fmt.Sprintf("the run was recorded with nodes in Go (%s), which only the program that recorded it has: use that one", e.Recorded)
+	return fmt.Sprintf("the run was recorded with custom Go nodes (%s), which this binary does not contain; use the binary that recorded the run", e.Recorded)
 }
 
 // Code lists the Go types that took the place of built-in nodes, policies and protocols.

@@ -105,7 +105,7 @@ func (b *Builder) Notes() []string {
 	}
 	for i, missing := range notes {
 		notes[i] = fmt.Sprintf(
-			"custom nodes do nothing of what the scenario asks of them: no %s (%s); to keep it, wrap NodeEnv.BuiltIn, or replace only the routing by Options.NewPolicy",
+			"the scenario uses features that custom nodes don't implement: %s (%s); to keep them, wrap NodeEnv.BuiltIn, or replace only the routing with Options.NewPolicy",
 			missing, shortList(nodes[missing]),
 		)
 	}
@@ -136,10 +136,10 @@ func (b *Builder) missing(id sim.NodeID, node mesh.Node) (all []string) {
 		all = append(all, "replies to requests")
 	}
 	if b.behaviour[id] != nil {
-		all = append(all, "misbehaviour as an adversary")
+		all = append(all, "adversary behaviour")
 	}
 	if b.Programs.Of(id) != nil {
-		all = append(all, "questions to its program")
+		all = append(all, "requests to the node's program")
 	}
 	return all
 }

@@ -81,7 +81,7 @@ func resolveFaults(s *schema.Scenario, m *topology.Mesh) (*schema.Scenario, erro
 	return &c, nil
 }
 
-var TooManyOutages = fmt.Sprintf("has, with the faults before it, more than %d outages; allowed: longer times, a shorter fault, or fewer nodes or links", schema.MaxOutages)
+var TooManyOutages = fmt.Sprintf("produces more than %d outages, counting earlier faults; use longer up and down times, a shorter fault, or fewer nodes or links", schema.MaxOutages)
 
 // DrawFaults returns the faults with all random choices written out. If they have more than
 // schema.MaxOutages outages, crowded is the number of the fault that exceeds the limit;

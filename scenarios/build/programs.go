@@ -160,7 +160,7 @@ func checkProgramFiles(s *schema.Scenario) error {
 	for _, name := range slices.Sorted(maps.Keys(s.Record.Programs)) {
 		used := slices.Contains(s.NodeDefaults.Exec, name) || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return slices.Contains(n.Exec, name) })
 		if used && len(program.Files(dir, []string{name})) == 0 {
-			return fmt.Errorf("the recorded run used %s, which is not in the folder %q; --exec-dir names another one", name, dir)
+			return fmt.Errorf("the recorded run used %s, which is not in the directory %q; use --exec-dir to choose another directory", name, dir)
 		}
 	}
 	return nil

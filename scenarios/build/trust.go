@@ -163,13 +163,13 @@ func (b *Builder) LintKnowledge(r *schema.Report) {
 	k := &s.Knowledge
 	for i := range k.Facts {
 		if f := &k.Facts[i]; len(f.KnownBy) == 0 && len(f.WrongAt) == 0 {
-			r.Warn(schema.ElementPath("knowledge.facts", i), nil, "is known to nobody; a fact may have known_by and wrong_at")
+			r.Warn(schema.ElementPath("knowledge.facts", i), nil, "is not known to any node; set known_by or wrong_at")
 		}
 	}
 	claims := slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
 	used := schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s) || claims || len(s.Adversaries) > 0
 	if len(k.Facts)+len(k.Sources) > 0 && !used {
-		r.Warn("knowledge", nil, "is of no use: no traffic of kind facts or claims, no action claim and no adversary")
+		r.Warn("knowledge", nil, "is unused, because the scenario has no facts or claims traffic, no claim action and no adversary")
 	}
 }
 

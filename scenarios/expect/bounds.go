@@ -37,8 +37,8 @@ func (m *metrics) boundProtocols() {
 	m.boundCount("handshakes.failed", "overdue handshakes", func() int64 { return s.Handshakes.Overdue })
 	m.boundCount("sessions.lost", "messages stalled in sessions", func() int64 { return s.Sessions.Stalled })
 	m.boundCount("claims.lost", "overdue claims", func() int64 { return overdueInFlight(&s.Claims) })
-	m.boundTimes("trust.distrust_ns", "honest nodes yet to block a liar", &s.Trust.DistrustNS, false)
-	m.boundTimes("memory.sync_latency_ns", "nodes yet to catch up", &s.Memory.SyncLatencyNS, false)
+	m.boundTimes("trust.distrust_ns", "honest nodes that have not blocked a liar yet", &s.Trust.DistrustNS, false)
+	m.boundTimes("memory.sync_latency_ns", "nodes that have not caught up yet", &s.Memory.SyncLatencyNS, false)
 	m.boundTimes("claims.decision_ns", "undecided claims", &s.Claims.DecisionNS, false)
 }
 

@@ -119,6 +119,6 @@ func TestSurvivors(t *testing.T) {
 	defended.Claims.Overdue = 50
 	assert.Equal(t, Vacuous, atEnd(t, defended, "claims.false_accepted == 0").Verdict)
 	assert.Equal(t, Passed, atEnd(t, run(11), "traffic.latency_ns.count == 89").Verdict)
-	assert.Equal(t, "11 of 100 messages were lost, and traffic.latency_ns.max leaves them out: use traffic.in_time(…), or add an expectation about loss",
+	assert.Equal(t, "11 of 100 messages were lost, and traffic.latency_ns.max does not include them; use traffic.in_time(…), or add an expectation about loss",
 		atEnd(t, run(11), "traffic.latency_ns.max < 9").Note)
 }

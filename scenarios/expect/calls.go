@@ -54,7 +54,7 @@ func linkCalls() []call {
 	all := []call{{"link", "loss", between, nil, signature, literal, func(w World, a, b string) any {
 		l := linkOf(w, a, b)
 		if l.Copies == 0 {
-			return &doubt{"no copy was sent from " + a + " to " + b, missing}
+			return &doubt{"no packet was sent from " + a + " to " + b, missing}
 		}
 		return loss.of(float64(l.Drops) / float64(l.Copies))
 	}, ratio}}
@@ -197,7 +197,7 @@ func (r *resolver) member(node *ast.Node, m *ast.MemberNode, inner *ast.CallNode
 // arguments are passed to its function at each evaluation.
 func (r *resolver) call(node *ast.Node, c *call, inner *ast.CallNode) {
 	if len(inner.Arguments) != len(c.of) {
-		r.fail(inner, "%s takes %d names, not %d%s", c.name, len(c.of), len(inner.Arguments), directionHint(c, inner))
+		r.fail(inner, "%s takes %d arguments, not %d%s", c.name, len(c.of), len(inner.Arguments), directionHint(c, inner))
 		return
 	}
 	r.callWith(node, &name{call: c, unit: c.unit, chance: chanceOfCall(c)}, inner)

@@ -41,13 +41,13 @@ var chances = []chance{
 	{"traffic.duplicates traffic.last_delivery_ns", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }, noneDelivered},
 	{"drops copies.dropped copies.in_flight", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
 	{"handshakes.completed handshakes.failed handshakes.deferred handshakes.pending handshakes.overdue", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
-	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, "no honest node met a liar"},
-	{"trust.false_blocked trust.false_accusations trust.oscillations trust.evicted", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, "no honest nodes met"},
+	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, "no honest node completed a handshake with a liar"},
+	{"trust.false_blocked trust.false_accusations trust.oscillations trust.evicted", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, "no two honest nodes completed a handshake"},
 	{"claims.false_accepted", FalseClaims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }, "no honest node received a false claim"},
 	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
 	{"claims.lost claims.in_flight claims.overdue", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }, "no claim was sent"},
 	{"sessions.closed sessions.reconnects sessions.retransmits sessions.overflow sessions.lost sessions.stalled", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
-	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was made"},
+	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was created"},
 }
 
 // chanceOf returns what a metric needs to be more than 0, or nil.
@@ -71,7 +71,7 @@ func isAmong(path, list string) bool {
 }
 
 // idleLink is the chance of the numbers in harmsOfLinks.
-var idleLink = &chance{of: Messages, none: "no copy was sent over it"}
+var idleLink = &chance{of: Messages, none: "no packet was sent over the link"}
 
 // harmsOfLinks are the fields of link('a', 'b') that count losses and delays.
 var harmsOfLinks = []string{"drops", "wait_ns", "wait_max_ns", "queue_max"}

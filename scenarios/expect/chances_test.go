@@ -20,10 +20,10 @@ func TestNotes(t *testing.T) {
 		verdict  string
 		note     string
 	}{
-		{"trust.missed_liars == 0", []Subject{Liars}, nil, Vacuous, "trust.missed_liars: no honest node met a liar"},
+		{"trust.missed_liars == 0", []Subject{Liars}, nil, Vacuous, "trust.missed_liars: no honest node completed a handshake with a liar"},
 		{"trust.missed_liars == 0", []Subject{Liars}, func(s *trace.Summary) { s.Trust.MetLiars = 1 }, Passed, ""},
 		{"trust.missed_liars == 0", nil, nil, Passed, "trust.missed_liars: the scenario has no liars that leave evidence"},
-		{"trust.missed_liars < 1 and drops.loss == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Vacuous, "trust.missed_liars: no honest node met a liar"},
+		{"trust.missed_liars < 1 and drops.loss == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Vacuous, "trust.missed_liars: no honest node completed a handshake with a liar"},
 		{"drops.loss == 0 or trust.missed_liars == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Passed, ""},
 		{"trust.missed_liars == 1", []Subject{Liars}, nil, Failed, ""},
 		{"sessions.lost == 0", []Subject{Sessions}, nil, Vacuous, "sessions.lost: no session was opened"},
@@ -32,7 +32,7 @@ func TestNotes(t *testing.T) {
 		{"node('a').traffic.lost == 0", []Subject{Messages}, nil, Vacuous, "node('a').traffic.lost: no message was expected"},
 		{"traffic.requests.timed_out == 0", []Subject{Messages, Requests}, func(s *trace.Summary) { s.Traffic.Expected = 1 }, Vacuous, "traffic.requests.timed_out: no request was sent"},
 		{"traffic.delivery_ratio == 1", nil, nil, Vacuous, "no message was expected"},
-		{"link('b', 'a').loss == 0", nil, nil, Vacuous, "no copy was sent from b to a"},
+		{"link('b', 'a').loss == 0", nil, nil, Vacuous, "no packet was sent from b to a"},
 		{"traffic.sent == 0", []Subject{Messages}, nil, Passed, ""},
 	} {
 		t.Run(c.expr, func(t *testing.T) {

@@ -99,9 +99,9 @@ func (c *compiler) add(spec Spec) {
 	x, reads := c.expectation(spec, false)
 	switch {
 	case (spec.Form == AtEnd || spec.Form == Settles) && reads.envelope:
-		c.problem(spec.Form, "envelope.* is there at envelope events only, not at the end")
+		c.problem(spec.Form, "envelope.* is available only at envelope events, not at the end of the run")
 	case spec.Form != AtEnd && reads.end != "":
-		c.problem(spec.Form, "%s is known at the end only: use at_end", reads.end)
+		c.problem(spec.Form, "%s is available only at the end of the run; use at_end", reads.end)
 	}
 	if len(c.problems) > before {
 		return
@@ -151,20 +151,20 @@ func (c *compiler) checkKeys(spec Spec) {
 		{"limit", []string{Within, Settles}, spec.Limit != 0},
 	} {
 		if k.given && !slices.Contains(k.forms, spec.Form) {
-			c.problem(k.key, "goes with %s, not with %s", strings.Join(k.forms, " or "), spec.Form)
+			c.problem(k.key, "applies only to %s, not to %s", strings.Join(k.forms, " or "), spec.Form)
 		}
 	}
 	switch {
 	case spec.Form != Within && (spec.Form != Settles || spec.After == "" && spec.Limit == 0):
 	case spec.Form == Settles && spec.By != 0:
-		c.problem("by", "can't stand beside after and limit")
+		c.problem("by", "can't be combined with after and limit")
 	case spec.After == "":
-		c.problem("after", "is missing: the name of the fault whose end it is about")
+		c.problem("after", "is missing; set it to the name of a fault")
 	case !slices.Contains(c.env.Faults, spec.After):
 		c.problem("after", "no fault '%s'%s", spec.After, c.env.didYouMean("", spec.After, c.env.Faults))
 	}
 	if spec.Limit < 0 || spec.By < 0 || spec.From < 0 {
-		c.problem(spec.Form, "its times must not be negative")
+		c.problem(spec.Form, "times must not be negative")
 	}
 }
 

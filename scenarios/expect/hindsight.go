@@ -41,7 +41,7 @@ func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 	switch {
 	case trust.Transitions == 0:
 		x.evaluations, x.failure = 0, nil
-		x.vacuous(t, "no level of trust ever changed")
+		x.vacuous(t, "no trust level ever changed")
 	case x.failure != nil:
 		s.report(*x.failure)
 	}

@@ -47,7 +47,7 @@ func spelling(at *file.Error, text string) string {
 		number, unit := line[m[4]:m[5]], line[m[6]:m[7]]
 		if size := byteUnits[unit]; size > 0 {
 			n, _ := strconv.ParseFloat(number, 64) // it has only digits
-			return fmt.Sprintf("bytes are a plain number: write %s", strconv.FormatFloat(float64(n*size), 'f', -1, 64))
+			return fmt.Sprintf("sizes are plain numbers of bytes: write %s", strconv.FormatFloat(float64(n*size), 'f', -1, 64))
 		}
 		return fmt.Sprintf("a number with a unit needs quotes: write '%s%s'", number, unit)
 	}
@@ -62,15 +62,15 @@ func spelling(at *file.Error, text string) string {
 			return "is empty"
 		}
 		if strings.Count(withoutTexts(text), "(") > strings.Count(withoutTexts(text), ")") {
-			return "a ) is missing"
+			return "missing closing parenthesis"
 		}
-		return "something is missing at the end"
+		return "unexpected end of expression"
 	}
 	if m := unexpectedToken.FindStringSubmatch(at.Message); m != nil {
 		return "unexpected " + m[1]
 	}
 	if at.Message == "literal not terminated" {
-		return "a quote is missing"
+		return "missing closing quote"
 	}
 	return ""
 }

@@ -43,7 +43,7 @@ type number struct {
 	bounded box[interval]
 }
 
-var notANumber = &doubt{"a calculation has no result", missing}
+var notANumber = &doubt{"an arithmetic result is undefined", missing}
 
 func (n *number) of(x interval) any {
 	switch {

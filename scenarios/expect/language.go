@@ -15,21 +15,21 @@ type Section struct {
 // Language describes everything that expressions can contain.
 func Language() []Section {
 	names := [][2]string{
-		{"traffic.in_time('200ms')", "share of the expected messages that arrived within this time; lost ones are late"},
-		{"traffic.classes.web.…", "the names of traffic for one class"},
-		{"traffic.flows.t1.…", "the names of traffic for one [[traffic]] entry"},
-		{"node('a').traffic.…", "the names of traffic for the messages that a node sent"},
-		{"last('10s').traffic.…", "of the names of traffic " + strings.Join(trace.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. Those that may still arrive are left out of the ratios, and a window without others is ignored. Not evaluated before the run has lasted that long, or has ended"},
-		{"traffic.honest.…", "the names of traffic for deliveries from one honest node to another; also with classes and flows, and after last(…) and node(…)"},
-		{"nodes, honest, adversaries", "lists of all nodes, of the honest ones, and of the others"},
-		{"routing.max_hops", "any key of the scenario; traffic[0].size in a list"},
+		{"traffic.in_time('200ms')", "fraction of the expected messages that arrived within this time; lost messages count as late"},
+		{"traffic.classes.web.…", "the traffic metrics for one class"},
+		{"traffic.flows.t1.…", "the traffic metrics for one [[traffic]] entry"},
+		{"node('a').traffic.…", "the traffic metrics for the messages that a node sent"},
+		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(trace.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
+		{"traffic.honest.…", "the traffic metrics for deliveries between honest nodes; also with classes and flows, and after last(…) and node(…)"},
+		{"nodes, honest, adversaries", "the lists of all nodes, honest nodes and adversaries"},
+		{"routing.max_hops", "the value of any scenario key; index lists as in traffic[0].size"},
 	}
 	for _, n := range Names() {
 		names = append(names, [2]string{n.Name, strings.ReplaceAll(n.Doc, "`", "") + " (" + strings.ReplaceAll(n.Value, "`", "") + ")"})
 	}
 	all := []Section{
-		{"Forms", "An [[expect]] has one of these keys. Its value is an expression that is true or false.", forms},
-		{"Questions", "What people ask about a mesh, as keys of an [[expect]].", questions()},
+		{"Forms", "Each [[expect]] has exactly one of these keys. Its value is a boolean expression, and the key determines when the expression must be true.", forms},
+		{"Examples", "Common questions about a mesh, each written as the keys of an [[expect]].", questions()},
 		{"Values", "", values},
 		{"Operators", "", operators},
 		{"Functions", "In a condition, # is the current element of the list.", functions},
@@ -39,74 +39,74 @@ func Language() []Section {
 		all = append(all, Section{"Metrics: " + group, withoutMarks(trace.MetricDocs[group]), metricRows(group)})
 	}
 	return append(all,
-		Section{"Unknown values", "A value is undefined if there is nothing to measure: a ratio over zero, the mean of an empty list, the opinion of a node that is down. " +
-			"While work is overdue, some metrics are only bounds. A comparison is true if it holds for every possible value, false if it holds for none, and otherwise unknown. " +
-			"False and unknown is false, and true or unknown is true, in either order. An instant at which the result is unknown is skipped.", bounds},
-		Section{"Vacuous expectations", "An expectation that proves nothing does not pass: it is vacuous, and the result says why. " +
-			"The forms eventually, within and settles wait for an instant that proves something.", vacuities})
+		Section{"Unknown values", "A value is undefined if there is nothing to measure: a ratio with a zero denominator, the mean of an empty list, or a trust level at a node that is down. " +
+			"While messages, handshakes or claims are overdue, the metrics below are known only within bounds. A comparison is then true if it holds for every possible value, false if it holds for none, and otherwise unknown. " +
+			"Logic is three-valued: (false and unknown) is false, and (true or unknown) is true, in either order. Instants at which the result is unknown are skipped.", bounds},
+		Section{"Vacuous expectations", "An expectation that the run never exercised is vacuous. It does not pass, and the result gives one of the reasons below. " +
+			"The forms eventually, within and settles ignore instants at which the expression is only vacuously true.", vacuities})
 }
 
 var bounds = [][2]string{
-	{"p50, p95, p99, max", "at least their value, if they fall on a case that has not finished"},
-	{"mean", "of latencies and round trips: between the means without and with the overdue cases at their age; of other times: at least the latter"},
-	{"traffic.lost, traffic.loss", "may rise by the overdue messages: in_flight − undecided"},
-	{"handshakes.failed", "may rise by handshakes.overdue"},
-	{"sessions.lost", "may rise by sessions.stalled"},
-	{"claims.lost", "may rise by the overdue claims that are in flight"},
+	{"p50, p95, p99, max", "a lower bound, if the percentile falls on an unfinished sample"},
+	{"mean", "for latencies and round trips, between the mean of the finished samples and the mean that also counts overdue samples at their current age; for other times, at least the latter"},
+	{"traffic.lost, traffic.loss", "may increase by the number of overdue messages: in_flight − undecided"},
+	{"handshakes.failed", "may increase by handshakes.overdue"},
+	{"sessions.lost", "may increase by sessions.stalled"},
+	{"claims.lost", "may increase by the number of overdue claims in flight"},
 }
 
 var vacuities = [][2]string{
-	{"never true or false", "it was never evaluated, or always unknown"},
-	{"unknown at the end", "for always, stays, settles and at_end; the first three may end with an empty last(…) window, unless overdue messages left the result unknown before it"},
-	{"untested", "it depends on a count of 0 that had no chance to rise, such as trust.missed_liars == 0 if no honest node met a liar"},
-	{"an empty list", "it depends on all(…) or the like over no elements"},
-	{"an unknown id", "it depends on a claim that no node received, or names a message type that nothing sends"},
-	{"survivors only", "it depends on latencies or counts of received claims of the whole run, more than 10 % were lost, and no expectation reads a measure of that loss; one of a single cause, such as drops.loss, covers only that cause"},
+	{"never true or false", "the expression was never evaluated, or was always unknown"},
+	{"unknown at the end", "applies to always, stays, settles and at_end. The first three may end with an empty last(…) window, unless overdue messages had already made the result unknown"},
+	{"untested", "the result depends on a count that could not have risen above 0, such as trust.missed_liars == 0 when no honest node completed a handshake with a liar"},
+	{"an empty list", "the result depends on all(…) or a similar function over an empty list"},
+	{"an unknown id", "the result depends on a claim that no node received, or on a message type that nothing sends"},
+	{"survivors only", "the result depends on whole-run latencies or counts of received claims, but more than 10 % of the messages or claims were lost and no expectation checks that loss. A metric for a single cause, such as drops.loss, covers only that cause"},
 }
 
 var forms = [][2]string{
-	{"always", "at every instant; with while = \"…\", only when that is true"},
-	{"eventually", "at some instant, no later than by"},
-	{"stays", "at every instant, from the time from to the end"},
-	{"within", "at some instant after each end of the fault named by after, no later than limit"},
-	{"settles", "becomes true no later than by, and stays true to the end; with after and limit instead, after each end of that fault and until it recurs"},
-	{"at_end", "when the run has ended"},
+	{"always", "at every instant; with while = \"…\", only while that condition is true"},
+	{"eventually", "at some instant, no later than the time in the key by"},
+	{"stays", "at every instant from the time in the key from until the end of the run"},
+	{"within", "at some instant after each end of a fault; the key after names the fault, and limit sets the time allowed"},
+	{"settles", "from the time in the key by, or earlier, until the end of the run. With after and limit instead: within limit after each end of that fault, and from then until the fault recurs"},
+	{"at_end", "at the end of the run"},
 }
 
 var values = [][2]string{
 	{"3, 0.5, 1e6", "numbers"},
 	{"'40ms', '1.5s', '2m'", "durations, in quotes; metrics whose names end in _ns are durations"},
-	{"'99%'", "percentages, in quotes: the same as 0.99"},
-	{"'n3'", "names and other texts, in single quotes"},
-	{"true, false", ""},
+	{"'99%'", "percentages, in quotes; '99%' equals 0.99"},
+	{"'n3'", "names and other strings, in single quotes"},
+	{"true, false", "booleans"},
 	{"['n1', 'n2']", "lists"},
 }
 
 var operators = [][2]string{
 	{"== != < <= > >=", "comparisons; trust levels compare by rank: blocked < unknown < probing < trusted"},
-	{"and or not, && || !", "both, one of them, the opposite"},
-	{"+ - * / % **", "calculations; % is the remainder"},
-	{"in, not in", "whether a list has an element: routing.strategy in ['flood', 'gossip']"},
+	{"and or not, && || !", "logical and, or and not"},
+	{"+ - * / % **", "arithmetic; % is the remainder"},
+	{"in, not in", "list membership: routing.strategy in ['flood', 'gossip']"},
 	{"a ? b : c", "b if a is true, otherwise c"},
-	{"let x = 3; x > 2", "a name for a value"},
-	{"1..5", "the list of these numbers"},
-	{"contains, startsWith, endsWith, matches", "comparisons of texts; matches takes a regular expression"},
+	{"let x = 3; x > 2", "binds a name to a value"},
+	{"1..5", "the list of integers from 1 to 5"},
+	{"contains, startsWith, endsWith, matches", "string comparisons; matches takes a regular expression"},
 }
 
 // functions lists the functions of package expr, except the disabled ones.
 var functions = [][2]string{
-	{"all any one none", "whether all, some, one or none of a list fulfil a condition: all(nodes, node(#).up)"},
-	{"count sum", "how many elements fulfil a condition; the sum of a list, or of an expression for each element"},
-	{"filter map find findIndex findLast findLastIndex", "elements that fulfil a condition; a list with an expression for each element; the first or last element that fulfils a condition, or its position"},
-	{"first last get take len", "elements by position; number of elements"},
-	{"sort sortBy reverse uniq concat flatten reduce", "lists made from others"},
-	{"max min mean median", "of several numbers, or of a list"},
+	{"all any one none", "whether all, any, exactly one or none of the elements satisfy a condition: all(nodes, node(#).up)"},
+	{"count sum", "the number of elements that satisfy a condition; the sum of a list, or of an expression over its elements"},
+	{"filter map find findIndex findLast findLastIndex", "the elements that satisfy a condition; an expression applied to each element; the first or last matching element, or its index"},
+	{"first last get take len", "elements by index; the length of a list"},
+	{"sort sortBy reverse uniq concat flatten reduce", "list transformations"},
+	{"max min mean median", "statistics of several numbers, or of a list"},
 	{"abs ceil floor round", "absolute value, rounding"},
 	{"int float string type", "conversions; the type of a value"},
-	{"upper lower trim trimPrefix trimSuffix split splitAfter join replace repeat", "texts made from others"},
-	{"hasPrefix hasSuffix indexOf lastIndexOf", "what a text contains"},
-	{"toJSON fromJSON toBase64 fromBase64 fromPairs", "conversions of data"},
-	{"bitand bitor bitxor bitnand bitnot bitshl bitshr bitushr", "operations on bits"},
+	{"upper lower trim trimPrefix trimSuffix split splitAfter join replace repeat", "string transformations"},
+	{"hasPrefix hasSuffix indexOf lastIndexOf", "substring searches"},
+	{"toJSON fromJSON toBase64 fromBase64 fromPairs", "encoding and decoding"},
+	{"bitand bitor bitxor bitnand bitnot bitshl bitshr bitushr", "bitwise operations"},
 }
 
 // metricRows returns the metrics of a group. Those that only differ in their last word
@@ -167,22 +167,22 @@ type Question struct {
 // Questions are examples of expectations.
 var Questions = []Question{
 	{"Does nearly everything arrive?", `at_end = "traffic.delivery_ratio >= '99%'"`},
-	{"Is there no second with more than 5 % loss?", `always = "last('1s').traffic.loss <= '5%'"`},
-	{"Is it back above 99 % within 10 s after the cut?", `within = "last('1s').traffic.delivery_ratio > '99%'", after = "cut", limit = "10s"`},
-	{"Is the route back for good within 10 s after the cut?", `settles = "route('n0', 'n1').up", after = "cut", limit = "10s"`},
+	{"Is loss at most 5 % in every one-second window?", `always = "last('1s').traffic.loss <= '5%'"`},
+	{"Is the delivery ratio back above 99 % within 10 s after the cut?", `within = "last('1s').traffic.delivery_ratio > '99%'", after = "cut", limit = "10s"`},
+	{"Does the route recover within 10 s after the cut, and stay up?", `settles = "route('n0', 'n1').up", after = "cut", limit = "10s"`},
 	{"Do 95 % of all messages arrive within 200 ms, if lost ones count as late?", `at_end = "traffic.in_time('200ms') >= '95%'"`},
-	{"Is voice fast enough?", `at_end = "traffic.classes.voice.latency_ns.p99 < '150ms'"`},
+	{"Is the p99 latency of voice traffic below 150 ms?", `at_end = "traffic.classes.voice.latency_ns.p99 < '150ms'"`},
 	{"Is every request answered before its deadline?", `at_end = "traffic.requests.unanswered == 0 and traffic.requests.timed_out == 0"`},
-	{"How long do clients wait for an answer?", `at_end = "traffic.requests.round_trip_ns.p95 < '300ms'"`},
+	{"Is the p95 round-trip time of requests below 300 ms?", `at_end = "traffic.requests.round_trip_ns.p95 < '300ms'"`},
 	{"Does each honest node get its messages through?", `at_end = "all(honest, node(#).traffic.sent == 0 or node(#).traffic.delivery_ratio > '95%')"`},
-	{"Is this link good?", `at_end = "link('n0', 'n1').loss < '2%' and link('n0', 'n1').queue_max < 20"`},
-	{"Is there another way 5 s after the cut began?", `stays = "route('n0', 'n1').up", from = "15s"`},
-	{"Does nothing get lost for want of a route?", `at_end = "traffic.lost_by.no_route == 0"`},
+	{"Does this link have low loss and a short queue?", `at_end = "link('n0', 'n1').loss < '2%' and link('n0', 'n1').queue_max < 20"`},
+	{"Is there a route at all times from 15 s on?", `stays = "route('n0', 'n1').up", from = "15s"`},
+	{"Is there a route for every message?", `at_end = "traffic.lost_by.no_route == 0"`},
 	{"Does every honest node block the liar?", `eventually = "all(honest, trust(#, 'n7') == 'blocked')", by = "30s"`},
-	{"Does trust between honest nodes survive?", `always = "trust.false_blocked == 0"`},
-	{"Does no message take more than 4 links?", `always = "envelope.hops <= 4", while = "envelope.type == 'MESSAGE'"`},
-	{"Do the protocols use less than half of the bytes?", `at_end = "control.bytes / links.bytes < '50%'"`},
-	{"Does every node stay up outside of the outage?", `always = "all(nodes, node(#).up)", while = "not fault('outage').active"`},
+	{"Do honest nodes never block each other?", `always = "trust.false_blocked == 0"`},
+	{"Does every message take at most 4 hops?", `always = "envelope.hops <= 4", while = "envelope.type == 'MESSAGE'"`},
+	{"Is control traffic less than half of all bytes?", `at_end = "control.bytes / links.bytes < '50%'"`},
+	{"Does every node stay up outside the outage?", `always = "all(nodes, node(#).up)", while = "not fault('outage').active"`},
 }
 
 func questions() [][2]string {

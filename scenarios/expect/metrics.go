@@ -60,7 +60,7 @@ func (m *metrics) index(classes, flows []string) {
 	m.sum.Drops = map[string]int64{}
 	m.walk("", reflect.ValueOf(&m.sum).Elem(), nil)
 	m.byPath["sessions.fairness"].over(&m.sum.Traffic.Delivered, noneDelivered)
-	m.byPath["memory.completeness"].over(&m.sum.Memory.Records, "no record was made")
+	m.byPath["memory.completeness"].over(&m.sum.Memory.Records, "no record was created")
 	m.guardLatency("memory.sync_latency_ns", &m.sum.Memory.SyncLatencyNS.Count, "no node had to catch up")
 	m.guardLatency("trust.distrust_ns", &m.sum.Trust.DistrustNS.Count, "no liar was blocked")
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
@@ -177,7 +177,7 @@ func (l *metric) undefined() bool {
 // whyUndefined says why the denominator is 0.
 func (l *metric) whyUndefined() string {
 	if l.minus != nil && *l.minus > 0 {
-		return "every message may still arrive"
+		return "all messages are still in flight"
 	}
 	return l.none
 }

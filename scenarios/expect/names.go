@@ -18,20 +18,20 @@ type NameDoc struct {
 
 // nameDocs describes each field of envelope and each call.
 var nameDocs = map[string]string{
-	"envelope.type":        "its message type",
-	"envelope.origin":      "the node that submitted it",
-	"envelope.destination": "the node that it is for; `'*'` for a broadcast",
-	"envelope.hops":        "links that it has crossed so far",
-	"envelope.latency":     "from submission to this delivery; makes the expectation look at deliveries only: with sessions, those of messages instead of segments",
-	"envelope.skew":        "how far the clock of its origin was off at submission; 0 at other events",
+	"envelope.type":        "the envelope's message type",
+	"envelope.origin":      "the node that sent the envelope",
+	"envelope.destination": "the destination node; `'*'` for a broadcast",
+	"envelope.hops":        "number of hops so far",
+	"envelope.latency":     "time from submission to this delivery. An expectation that uses it is evaluated only at deliveries; with sessions, these are deliveries of messages, not of segments",
+	"envelope.skew":        "clock offset of the origin at submission; 0 at other events",
 
-	"route":   "an envelope that a sends now could reach b",
+	"route":   "an envelope sent now by node a could reach node b",
 	"node":    "node a is running",
-	"fault":   "the fault f is in effect",
+	"fault":   "fault f is in effect",
 	"session": "the session between a and b is open at both ends",
-	"trust":   "the level at which a holds b; undefined while a is down",
-	"program": "the number that node a reported last under that name, from its program or Go code; undefined until then, and while a is down",
-	"claim":   "the state of the claim with the id c at node a; `''` if it never received it; undefined while a is down",
+	"trust":   "node a's trust level for node b; undefined while a is down",
+	"program": "the latest number that node a's program or Go code reported under this name; undefined before the first report and while a is down",
+	"claim":   "the state of claim c at node a; `''` if a never received it; undefined while a is down",
 }
 
 // Names returns the fields of envelope and the calls, for the reference page.
@@ -39,7 +39,7 @@ func Names() []NameDoc {
 	var all []NameDoc
 	for _, field := range keysOf(envelopeFields) {
 		name := join("envelope", field)
-		value := map[string]string{"*func() string": "text", "*func() int": "number", "*func() float64": "duration"}[fmt.Sprintf("%T", envelopeFields[field])]
+		value := map[string]string{"*func() string": "string", "*func() int": "number", "*func() float64": "duration"}[fmt.Sprintf("%T", envelopeFields[field])]
 		all = append(all, NameDoc{name, value, nameDocs[name]})
 	}
 	for i := range calls {
@@ -54,7 +54,7 @@ func Names() []NameDoc {
 		doc := nameDocs[c.name]
 		if c.name == "link" {
 			value = [...]string{plain: "number", duration: "duration", ratio: "ratio"}[c.unit]
-			doc = cmp.Or(trace.MetricDocs["link."+c.field], "share of the copies that the link from a to b dropped")
+			doc = cmp.Or(trace.MetricDocs["link."+c.field], "fraction of packets that the link from a to b dropped")
 		}
 		all = append(all, NameDoc{c.title(sampleArguments(c.of)), value, doc})
 	}

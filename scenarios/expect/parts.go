@@ -212,7 +212,7 @@ func (r *resolver) last(n *ast.BuiltinNode) (time.Duration, bool) {
 	}
 	length, unit := parseQuantity(text.Value)
 	if unit != duration || length < 1 {
-		r.fail(text, "last('%s'): allowed: a duration such as '10s'", text.Value)
+		r.fail(text, "last('%s'): the argument must be a duration such as '10s'", text.Value)
 		return 0, false
 	}
 	return time.Duration(length), true
@@ -272,7 +272,7 @@ func (r *resolver) inTimeCall(node *ast.Node, call *ast.CallNode) {
 	}
 	longest, unit := parseQuantity(text.Value)
 	if unit != duration || longest < 0 {
-		r.fail(text, "in_time('%s'): allowed: a duration such as '200ms'", text.Value)
+		r.fail(text, "in_time('%s'): the argument must be a duration such as '200ms'", text.Value)
 		return
 	}
 	field := "in_time('" + text.Value + "')"

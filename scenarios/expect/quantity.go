@@ -44,7 +44,7 @@ func (c *unitConverter) coerce(literal *ast.Node, other ast.Node) {
 		return
 	}
 	if other := c.unitOf(other); other != plain && other != unit {
-		c.fail(s, "'%s' is %s, what it meets is %s", s.Value, unitNames[unit], unitNames[other])
+		c.fail(s, "'%s' is %s, but the other operand is %s", s.Value, unitNames[unit], unitNames[other])
 	}
 	ast.Patch(literal, &ast.FloatNode{Value: value})
 	(*literal).SetNature(c.config.NtCache.NatureOf(value))

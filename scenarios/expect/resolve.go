@@ -103,7 +103,7 @@ func (r *resolver) hint(err error) string {
 	}
 	var at *file.Error
 	if !errors.As(err, &at) {
-		return "; an expectation is true or false"
+		return "; an expectation must be true or false"
 	}
 	if word, found := strings.CutPrefix(at.Message, "unknown name "); found {
 		if c := callNamed(word); c != nil && c.field != "" {
@@ -133,7 +133,7 @@ func (r *resolver) Visit(node *ast.Node) {
 		r.inTimeCall(node, n)
 	case *ast.VariableDeclaratorNode:
 		if slices.Contains(r.roots(), n.Name) {
-			r.fail(n, "let %s: the name is taken", n.Name)
+			r.fail(n, "let %s: the name is already in use", n.Name)
 		}
 	case *ast.MemberNode:
 		if call, ok := n.Node.(*ast.CallNode); ok {
@@ -185,7 +185,7 @@ func (r *resolver) path(node *ast.Node) {
 	}
 	if len(path) > 1 && len(r.children(path)) == 0 {
 		if r.isGroup(path) {
-			r.fail(*node, "%s is a group without a value in it here", text)
+			r.fail(*node, "%s is a group that has no values in this scenario", text)
 			return
 		}
 		last := len(path) - 1
@@ -321,11 +321,11 @@ func (f *groupCheck) Visit(node *ast.Node) {
 		}
 	case *ast.CallNode:
 		if c := callOfNode(n); c != nil && c.field != "" {
-			f.fail(n, "%s(…) alone is no value: write %s(…).%s", c.name, c.name, c.field)
+			f.fail(n, "%s(…) needs a field: write %s(…).%s", c.name, c.name, c.field)
 		}
 	case *ast.BuiltinNode:
 		if length, ok := f.last(n); ok {
-			f.fail(n, "last('%[1]v') alone is no value: write last('%[1]v').traffic.delivery_ratio", length)
+			f.fail(n, "last('%[1]v') needs a metric: write last('%[1]v').traffic.delivery_ratio", length)
 		}
 	}
 }
@@ -344,6 +344,6 @@ func (f *groupCheck) group(node ast.Node) {
 	if len(some) > 3 {
 		some = append(some[:3:3], "…")
 	}
-	f.fail(node, "%s is a group: name a value in it (%s)", dotted(path), strings.Join(some, ", "))
+	f.fail(node, "%s is a group; use one of its values (%s)", dotted(path), strings.Join(some, ", "))
 	f.refused = node
 }

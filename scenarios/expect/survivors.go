@@ -104,7 +104,7 @@ func (v *survivors) bias(s *Set, title string, m *metric, in scope) string {
 	if (lost-seenByCause(s, m, in))*100 <= of*maxUnseenLoss {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d %s, and %s leaves them out: %s", lost, of, v.what, title, v.advice)
+	return fmt.Sprintf("%d of %d %s, and %s does not include them; %s", lost, of, v.what, title, v.advice)
 }
 
 // seenByCause returns how many of a metric's messages were lost for a cause that an

@@ -49,7 +49,7 @@ func fixSeed() {
 func saveFailing(t rapid.TB, s *scenarios.Scenario) {
 	t.Helper()
 	failed := *s
-	failed.Comment = []string{fmt.Sprintf("The smallest scenario found on which the property of %s fails.", t.Name())}
+	failed.Comment = []string{fmt.Sprintf("The smallest scenario found that violates the property in %s.", t.Name())}
 	failed.Record = run.RunForRecord((*schema.Scenario)(s), t.Name(), scenarios.Options{})
 	folder := filepath.Join("testdata", "rapid", filepath.FromSlash(t.Name()))
 	file := filepath.Join(folder, s.Name+".fail.toml")

@@ -113,7 +113,7 @@ func CheckNames[T any](r *Report, path string, entries []T, name func(T) string)
 		n := name(entry)
 		if j, taken := first[n]; taken && n != "" {
 			key := cmp.Or(map[string]string{"node": ".id", "knowledge.facts": ".id", "knowledge.sources": ".uri"}[path], ".name")
-			r.Add(ElementPath(path, i)+key, n, "is the name of %s too; allowed: one entry for each name", ElementPath(path, j))
+			r.Add(ElementPath(path, i)+key, n, "is already used by %s; names must be unique", ElementPath(path, j))
 			continue
 		}
 		first[n] = i

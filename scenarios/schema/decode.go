@@ -151,7 +151,7 @@ func (d decoder) unknownKeys(path string, m map[string]any, s *schema, known map
 		switch {
 		case len(others) > 0 && chosen == nil: // the kind is wrong or missing, so the allowed keys are unknown
 		case len(others) > 0:
-			d.Add(full, m[key], "is a key of %s %s only; allowed: %s", kindField.Key, strings.Join(others, ", "), strings.Join(allowed, " "))
+			d.Add(full, m[key], "applies only to %s %s; allowed: %s", kindField.Key, strings.Join(others, ", "), strings.Join(allowed, " "))
 		default:
 			d.unknownKey(path, key, m, allowed)
 		}

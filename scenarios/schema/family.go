@@ -32,7 +32,7 @@ type Checker interface {
 // have no key paths inside, so a problem with one key is reported for the whole value.
 func familyCodec[T any](json, plain string) Codec {
 	t := reflect.TypeFor[T]()
-	want := plain + ", or { KIND = … } of kind"
+	want := plain + ", or { KIND = … }, where KIND is one of"
 	for _, row := range Kinds[KindsOf(t)][1:] {
 		want += " " + row.Name
 	}
@@ -70,7 +70,7 @@ func (d decoder) family(path string, raw any, v reflect.Value) bool {
 			continue
 		}
 		if len(table) > 1 {
-			d.Add(path, raw, "is of %d kinds; allowed: one of %s", len(table), strings.Join(names, " "))
+			d.Add(path, raw, "specifies %d kinds; allowed: one of %s", len(table), strings.Join(names, " "))
 			return false
 		}
 		kind := reflect.New(t).Elem()
@@ -81,7 +81,7 @@ func (d decoder) family(path string, raw any, v reflect.Value) bool {
 		v.Field(0).Set(kind)
 	}
 	if len(table) == 0 {
-		d.Add(path, raw, "is of no kind; allowed: %s", strings.Join(names, " "))
+		d.Add(path, raw, "specifies no kind; allowed: %s", strings.Join(names, " "))
 	}
 	return d.ErrorCount() == before
 }
@@ -166,7 +166,7 @@ func checkFamily(r *Report, path string, v reflect.Value) {
 			r.Add(path, v.Interface(), "%s", problem)
 		}
 	case Schemas[kind.Type()] == nil:
-		r.Add(path, nil, "is of a kind of its own; allowed: %s", Codecs[v.Type()].Want)
+		r.Add(path, nil, "has an unsupported custom kind; allowed: %s", Codecs[v.Type()].Want)
 	default:
 		before := r.ErrorCount()
 		path = JoinKey(path, KindName(kind.Interface()))

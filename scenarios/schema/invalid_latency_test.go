@@ -41,9 +41,9 @@ func TestBadLatencies(t *testing.T) {
 		`{ empirical = "no.csv" }`:                                              `link.latency.empirical.file = "no.csv": there is no such file`,
 		`{ profile = { file = "no.csv", loop = 1 } }`:                           `link.latency.profile.loop = 1: is an integer; allowed: true or false`,
 		`{ profile = { file = "no.csv" } }`:                                     `link.latency.profile.file = "no.csv": there is no such file`,
-		`{ pareto = { scale = "1s", shape = 2 }, normal = 3 }`:                  `link.latency = {…}: is of 2 kinds; allowed: one of ` + scenariotest.LatencyKinds,
-		`{ }`:  `link.latency = {…}: is of no kind; allowed: ` + scenariotest.LatencyKinds,
-		`true`: `link.latency = true: is a boolean; allowed: a duration such as "20ms", or { KIND = … } of kind ` + scenariotest.LatencyKinds,
+		`{ pareto = { scale = "1s", shape = 2 }, normal = 3 }`:                  `link.latency = {…}: specifies 2 kinds; allowed: one of ` + scenariotest.LatencyKinds,
+		`{ }`:  `link.latency = {…}: specifies no kind; allowed: ` + scenariotest.LatencyKinds,
+		`true`: `link.latency = true: is a boolean; allowed: a duration such as "20ms", or { KIND = … }, where KIND is one of ` + scenariotest.LatencyKinds,
 	} {
 		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[link]\nlatency = "+text+"\n"), "x.toml")
 		assert.EqualError(t, err, "x.toml:7: "+want, text)
@@ -52,7 +52,7 @@ func TestBadLatencies(t *testing.T) {
 	for text, want := range map[string]string{
 		`-1`:                       `traffic[0].size = -1: is out of range; allowed: 0 … 1073741824`,
 		`"200"`:                    `traffic[0].size = "200": has no unit; units: B kB KB MB GB KiB MiB GiB`,
-		`1.5`:                      `traffic[0].size = 1.5: is a float; allowed: a number of bytes, or a size such as "1kB", or { KIND = … } of kind ` + kindsOfSize,
+		`1.5`:                      `traffic[0].size = 1.5: is a float; allowed: a number of bytes, or a size such as "1kB", or { KIND = … }, where KIND is one of ` + kindsOfSize,
 		`{ exponential = 0 }`:      `traffic[0].size.exponential.mean = 0: is out of range; allowed: 1 … 1073741824`,
 		`{ uniform = [64] }`:       `traffic[0].size.uniform.max: is missing; allowed: a number of bytes, or a size such as "1kB"`,
 		`{ uniform = [64, 63] }`:   `traffic[0].size.uniform.max = 63: is below min; allowed: at least 64`,
@@ -112,7 +112,7 @@ func TestBadSampleFiles(t *testing.T) {
 		{profile, "time,latency\n1s,1ms\n", `f.csv:2: time = "1s": is not 0s; allowed: 0s in the first row`},
 		{profile, "time,latency\n0s,1ms\n2s,2ms\n2s,3ms\n,4ms\n", "f.csv:4: time = \"2s\": is not after the row before it\nf.csv:5: time: is missing"},
 		{profile, "time,latency,loss\n0s,1ms,\n1s,,101%\n", "f.csv:2: loss: is missing; the first row needs it\nf.csv:3: loss = \"101%\": is above 100%; allowed: a percentage such as \"1.5%\""},
-		{profile, "time,bandwidth\n0s,1Mbit/s\n1s,unlimited\n", `f.csv:3: bandwidth = "unlimited": can't be unlimited for a time; allowed: a bandwidth such as "10Mbit/s"`},
+		{profile, "time,bandwidth\n0s,1Mbit/s\n1s,unlimited\n", `f.csv:3: bandwidth = "unlimited": can't be temporarily unlimited; allowed: a bandwidth such as "10Mbit/s"`},
 		{profile, "time,loss\n", `x.toml:7: link.latency.profile.file = "f.csv": has no row; allowed: one or more`},
 		{profile, "time,loss\n0s,1%\n8761h,2%\n", `f.csv:3: time = "8761h": is out of range; allowed: at most 8760h`},
 		{size, "size\n200\n-1\n1.5\n", "f.csv:3: size = \"-1\": is out of range; allowed: 0 … 1073741824\nf.csv:4: size = \"1.5\": is no integer; allowed: 0 … 1073741824"},

@@ -19,7 +19,7 @@ func (c topologyCase) topology() string {
 var badTopology = []topologyCase{
 	{"star of none", "kind = \"star\"\nnodes = 0", `x.toml:5: topology.nodes = 0: is out of range; allowed: 1 … 1000000`},
 	{"grid without rows", "kind = \"grid\"\ncolumns = 3", `x.toml:3: topology.rows: is missing; allowed: an integer`},
-	{"grid with nodes", "kind = \"grid\"\nrows = 2\ncolumns = 3\nnodes = 6", `x.toml:7: topology.nodes = 6: is a key of kind line, ring, star, full, tree, random, geometric, small_world, scale_free, links only; allowed: kind rows columns`},
+	{"grid with nodes", "kind = \"grid\"\nrows = 2\ncolumns = 3\nnodes = 6", `x.toml:7: topology.nodes = 6: applies only to kind line, ring, star, full, tree, random, geometric, small_world, scale_free, links; allowed: kind rows columns`},
 	{"grid too large", "kind = \"grid\"\nrows = 1000\ncolumns = 1001", `x.toml:6: topology.columns = 1001: makes 1001000 nodes with 1000 rows; allowed: 1000000 nodes`},
 	{"grid far too large", "kind = \"grid\"\nrows = 9223372036854775807\ncolumns = 9223372036854775807", `x.toml:5: topology.rows = 9223372036854775807: is out of range; allowed: 1 … 1000000
 x.toml:6: topology.columns = 9223372036854775807: is out of range; allowed: 1 … 1000000`},
@@ -56,8 +56,8 @@ x.toml:11: fault[0].links[1] = "n0-x": names the unknown node "x"`},
 	{"nodes of a grid too large", "kind = \"grid\"\nrows = 1000\ncolumns = 2000\n[[traffic]]\nrate = \"1/s\"\nfrom = \"n3\"\n", `x.toml:6: topology.columns = 2000: makes 2000000 nodes with 1000 rows; allowed: 1000000 nodes`},
 	{"latitude beyond the pole", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = 90.1\nlon = 180.1\n", `x.toml:8: node[0].lat = 90.1: is out of range; allowed: -90 … 90
 x.toml:9: node[0].lon = 180.1: is out of range; allowed: -180 … 180`},
-	{"half a place", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = 9\n[[node]]\nid = \"n1\"\nlon = 9\n", `x.toml:6: node[0].lon: is missing; needed beside lat
-x.toml:9: node[1].lat: is missing; needed beside lon`},
+	{"half a place", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = 9\n[[node]]\nid = \"n1\"\nlon = 9\n", `x.toml:6: node[0].lon: is missing; required with lat
+x.toml:9: node[1].lat: is missing; required with lon`},
 	{"latitude as a text", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = \"9N\"\nlon = 9\n", `x.toml:8: node[0].lat = "9N": is a string; allowed: a number of degrees such as 52.52`},
 	{"no place", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\n[[node]]\nid = \"n0\"\nlat = 9\nlon = 9\n", `x.toml:7: link.geo = true: needs coordinates of both ends of each link, and n1 has none; allowed: lat and lon in a [[node]] entry for each, or a latency in [[links]]`},
 	{"no places", "kind = \"ring\"\nnodes = 9\n[link]\ngeo = true\n", `x.toml:7: link.geo = true: needs coordinates of both ends of each link, and n0, n1, n2, n3, n4 and 4 others have none; allowed: lat and lon in a [[node]] entry for each, or a latency in [[links]]`},
@@ -65,7 +65,7 @@ x.toml:9: node[1].lat: is missing; needed beside lon`},
 	{"too fine a probability", "kind = \"random\"\nnodes = 3\np = 0.00000000001\n", `x.toml:6: topology.p = 1e-11: is finer than 0.000000001; allowed: a percentage such as "10%", or a number such as 0.1`},
 	{"places in the square", "kind = \"geometric\"\nnodes = 2\nradius = 2.0\n[link]\ngeo = true\n", `x.toml:8: link.geo = true: needs coordinates of both ends of each link, and n0, n1 have none; allowed: lat and lon in a [[node]] entry for each, or a latency in [[links]]`},
 	{"a bad place is not missing", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\n[[node]]\nid = \"n0\"\nlat = 9\nlon = 9\n[[node]]\nid = \"n1\"\nlat = 99\nlon = 9\n", `x.toml:14: node[1].lat = 99: is out of range; allowed: -90 … 90`},
-	{"geo and latency", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\nlatency = \"5ms\"\n", `x.toml:8: link.latency = "5ms": can't stand beside geo = true, which gives it; allowed: one of them, or a latency in [[links]]`},
+	{"geo and latency", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\nlatency = \"5ms\"\n", `x.toml:8: link.latency = "5ms": can't be combined with geo = true, which computes it; remove one of them, or set the latency in [[links]]`},
 }
 
 func TestBadTopology(t *testing.T) {

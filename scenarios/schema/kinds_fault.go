@@ -143,7 +143,7 @@ func (ClockSkew) impact() Impact { return OtherImpact }
 
 func (k ClockSkew) Check(r *Report, path string) {
 	if k.Offset == 0 && k.Drift == 0 && !r.Touches(path+".offset", path+".drift_ppm") {
-		r.Add(path+".offset", nil, "is missing; needed is an offset or drift_ppm that is not 0")
+		r.Add(path+".offset", nil, "is missing; set a non-zero offset or drift_ppm")
 	}
 }
 
@@ -190,7 +190,7 @@ func checkMean(r *Report, path, way string, mean, least Duration) {
 	switch {
 	case r.Touches(path+".mean_"+way, path+".min_"+way, path+".outages"):
 	case mean == 0:
-		r.Add(path+".mean_"+way, nil, "is missing; needed without outages")
+		r.Add(path+".mean_"+way, nil, "is missing; required unless outages is set")
 	case least > mean:
 		r.Add(path+".min_"+way, least, "is above mean_%s; allowed: at most %s", way, FormatDuration(mean))
 	}

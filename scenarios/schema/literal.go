@@ -12,15 +12,15 @@ func warnOfLiteral(r *Report, table, key string, v reflect.Value) {
 	switch v.Type() {
 	case reflect.TypeFor[Ratio](), reflect.TypeFor[Probability]():
 		if q := Ratio(v.Uint()); q > 0 && q <= probablyPercent {
-			r.Warn(JoinKey(table, key), q, "is next to nothing: a Ratio counts billionths; for %d%% write sim.Percent(%d)", q, q)
+			r.Warn(JoinKey(table, key), q, "is almost zero, because a Ratio is in billionths; for %d%% write sim.Percent(%d)", q, q)
 		}
 	case reflect.TypeFor[BurstLoss]():
 		if q, _ := reflect.TypeAssert[BurstLoss](v); q.P > 0 && q.Good == 0 && q.Bad == 0 {
-			r.Warn(JoinKey(table, key), q, "loses nothing: a Go literal has to give Bad, which is 100%% in a text without it; write Bad: sim.One")
+			r.Warn(JoinKey(table, key), q, "loses no packets, because Bad defaults to 100%% only in TOML, not in a Go literal; write Bad: sim.One")
 		}
 	case reflect.TypeFor[int64]():
 		if key == "clarity" && v.Int() == 0 {
-			r.Warn(JoinKey(table, key), v.Int(), "lets the node defer: a Go literal has to give Clarity, which is 100 in a text without it; write 1 if that is meant")
+			r.Warn(JoinKey(table, key), v.Int(), "makes the node defer, because Clarity defaults to 100 only in TOML, not in a Go literal; write 1 if this is intended")
 		}
 	}
 }

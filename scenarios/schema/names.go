@@ -84,13 +84,13 @@ func parseNodeTable(table map[string]any) ([]string, error) {
 	if !given {
 		keys := strings.Join(SortedKeys(table), " ")
 		if keys != "random" && keys != "among random" {
-			return nil, errors.New("is a table of other keys than random or all_but")
+			return nil, errors.New("is a table with keys other than random or all_but")
 		}
 		random, err := parseRandomNodes(table)
 		return []string{random.String()}, err
 	}
 	if len(table) != 1 {
-		return nil, errors.New("has other keys beside all_but")
+		return nil, errors.New("can't combine all_but with other keys")
 	}
 	if id, one := raw.(string); one {
 		raw = []any{id}
@@ -104,7 +104,7 @@ func parseNodeTable(table map[string]any) ([]string, error) {
 		return nil, fmt.Errorf("all_but %w", err)
 	}
 	if slices.Contains(ids, Everyone) {
-		return nil, errors.New("all_but has \"*\", which leaves no node")
+		return nil, errors.New("all_but has \"*\", which excludes every node")
 	}
 	return AllBut(ids...), nil
 }

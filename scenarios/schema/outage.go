@@ -66,9 +66,9 @@ func (f *Fault) CheckSpans(r *Report, path string) {
 		case o.at < f.At:
 			r.Add(place, o.entry, "begins before its fault; allowed: %s or later", FormatDuration(f.At))
 		case f.Until != 0 && o.at >= f.Until:
-			r.Add(place, o.entry, "does not begin before the end of its fault; allowed: before %s", FormatDuration(f.Until))
+			r.Add(place, o.entry, "begins at or after the end of its fault; allowed: before %s", FormatDuration(f.Until))
 		case o.until != 0 && o.until <= o.at:
-			r.Add(place, o.entry, "ends before it begins; allowed: until after at")
+			r.Add(place, o.entry, "ends before it begins; until must be after at")
 		case f.Until != 0 && o.until > f.Until:
 			r.Add(place, o.entry, "ends after its fault; allowed: %s or earlier", FormatDuration(f.Until))
 		}

@@ -85,7 +85,7 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 func (o *overrides) applyAssume(r *Report, table map[string]any) {
 	topology, _ := table["topology"].(map[string]any)
 	if _, fromFile := topology["path"]; !fromFile {
-		r.Put(Problem{File: "--assume", Message: "there is no network file or contact plan to read; allowed: with a topology of kind file or contacts"})
+		r.Put(Problem{File: "--assume", Message: "the scenario has no network file or contact plan; this requires a topology of kind file or contacts"})
 		return
 	}
 	list, _ := asList(topology["assume"])
@@ -180,7 +180,7 @@ func (s step) enter(at any, wantTable bool) (next any, problem string) {
 func (s step) noTable(at any) string {
 	problem := fmt.Sprintf("%s is inside %s, not a table", s.key, typeName(at))
 	if _, ok := asList(at); ok {
-		problem += "; entries are counted, as in [0]." + s.key
+		problem += "; select an entry by index, as in [0]." + s.key
 	}
 	return problem
 }
@@ -218,7 +218,7 @@ func (s step) outside(list []any, ok bool) string {
 	case !ok:
 		return fmt.Sprintf("[%d] is not in a list", s.index)
 	case s.index >= len(list):
-		return fmt.Sprintf("there is no entry %d; there are %d, counted from 0", s.index, len(list))
+		return fmt.Sprintf("there is no entry %d; the list has %d, indexed from 0", s.index, len(list))
 	}
 	return ""
 }

@@ -33,7 +33,7 @@ var Codecs = codecTable(
 	codecOf("string", "a bandwidth such as \"10Mbit/s\"", fromText(parseBitRate), quoted(formatBitRate)),
 	codecOf("string", "a bandwidth such as \"10Mbit/s\"", fromText(parseThroughput), quoted(formatThroughput)),
 	codecOf("string", "a frequency such as \"10/s\"", fromText(parseFrequency), quoted(formatFrequency)),
-	codecOf("integer string", "a number of copies, or bytes such as \"64KiB\"", parseQueueSize, formatQueueSize),
+	codecOf("integer string", "a number of packets, or bytes such as \"64KiB\"", parseQueueSize, formatQueueSize),
 	codecOf("object", "a table { p = \"0.5%\", r = \"20%\", good = \"0%\", bad = \"100%\" }", parseBurstLoss, formatBurstLoss),
 	codecOf("string object", "a bandwidth such as \"10Mbit/s\", or { bandwidth = \"10Mbit/s\", queue = 64 }", parseAccess, formatAccess),
 	codecOf("number", "a number such as 0.5", fromNumber(parseNumber), formatNumber),
@@ -48,7 +48,7 @@ var Codecs = codecTable(
 	codecOf("string array object", `an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, parseTarget, formatTarget),
 	codecOf("string array object", "a list of \"a->b\" (one way), \"a-b\" or [\"a\", \"b\"] (both ways), or { random = N }", parseLinkSet, formatLinkSet),
 	codecOf("integer string", "an integer 0 … 2⁵³−1, or \"0x…\"", parseSeed, func(s sim.Seed) string { return strconv.FormatUint(uint64(s), 10) }),
-	codecOf("string", "a date with time and offset such as 2025-01-01T00:00:00Z", parseEpoch, formatEpoch),
+	codecOf("string", "a date and time with a UTC offset, such as 2025-01-01T00:00:00Z", parseEpoch, formatEpoch),
 	codecOf("string", "a range of seeds such as \"1..200\"", parseSeedRange, func(r SeedRange) string { return Quote(r.String()) }),
 	codecOf("object", "a table of lists { \"topology.nodes\" = [10, 20], \"link.loss\" = [\"0%\", \"1%\"] }", parseVariations, formatVariations),
 	codecOf("number string", "a number such as 0.005, a percentage or a duration", parseWidth, formatWidth),
@@ -148,7 +148,7 @@ func parseEpoch(raw any) (time.Time, error) {
 		return t, errors.New("is " + typeName(raw))
 	}
 	if isLocal(t) {
-		return t, errors.New("has no offset")
+		return t, errors.New("has no UTC offset")
 	}
 	if t = t.UTC(); t.Year() < minYear || t.Year() > maxYear {
 		return t, fmt.Errorf("is out of range; allowed: the years %d … %d", minYear, maxYear)

@@ -12,7 +12,7 @@ import (
 func parseNodeList(raw any) (NodeList, error) {
 	list, err := parseNames(raw)
 	if err == nil && len(list) > 1 && slices.Contains(list, Everyone) {
-		err = errors.New("has \"*\", which is all nodes, beside others")
+		err = errors.New("can't combine \"*\" (all nodes) with other entries")
 	}
 	return list, err
 }
@@ -80,7 +80,7 @@ func parseUniformStart(kinds map[string]any) (StartTime, error) {
 		ends[i] = d
 	}
 	if ends[0] > ends[1] {
-		return StartTime{}, errors.New("uniform begins after its end")
+		return StartTime{}, errors.New("uniform has a minimum above its maximum")
 	}
 	return StartTime{Min: ends[0], Max: ends[1], Uniform: true}, nil
 }
@@ -117,7 +117,7 @@ func parsePPM(raw any) (PPM, error) {
 		text = strconv.FormatInt(v, 10)
 	case float64:
 		if math.IsNaN(v) || math.IsInf(v, 0) {
-			return 0, errors.New("is no finite number")
+			return 0, errors.New("is not a finite number")
 		}
 		text = strconv.FormatFloat(v, 'f', -1, 64) // the shortest decimal that reads as v
 	default:

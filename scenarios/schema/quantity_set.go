@@ -12,7 +12,7 @@ func parseQueueSize(raw any) (QueueSize, error) {
 	switch v := raw.(type) {
 	case int64:
 		if v < 0 || v > maxQueue {
-			return QueueSize{}, fmt.Errorf("is out of range; allowed: 0 … %d copies", int64(maxQueue))
+			return QueueSize{}, fmt.Errorf("is out of range; allowed: 0 … %d packets", int64(maxQueue))
 		}
 		return QueueSize{QueueCopies, v}, nil
 	case string:
@@ -106,7 +106,7 @@ func parseTarget(raw any) (Target, error) {
 	case map[string]any:
 		but, err := parseNodeTable(v)
 		if err == nil && HasRandom(but) {
-			err = errors.New("is drawn once; \"random\" is another node for each message")
+			err = errors.New("can't use { random = N }; write \"random\" to pick a random node for each message")
 		}
 		return Target{ToNodes, but}, err
 	}
@@ -127,7 +127,7 @@ func formatTarget(t Target) string {
 func parseDrawn(table map[string]any) (int64, error) {
 	n, ok := table["random"].(int64)
 	if len(table) != 1 || !ok {
-		return 0, errors.New("is a table of other keys than random = N")
+		return 0, errors.New("is a table with keys other than random = N")
 	}
 	if n < 1 {
 		return 0, errors.New("random must be at least 1")

@@ -101,7 +101,7 @@ func exactInFractions(number string, num, den int64) (int64, error) {
 	return r.Num().Int64(), nil
 }
 
-var errTooFine = errors.New("is too fine")
+var errTooFine = errors.New("has too many decimal places")
 
 // parseWithUnit parses a number with one of the given units.
 func parseWithUnit(s string, units []unit) (int64, error) {
@@ -222,7 +222,7 @@ func FormatRatio(r Ratio) string { return decimal(int64(r), int64(sim.One)/100) 
 
 const unlimited = "unlimited"
 
-var errZeroRate = errors.New(`must be at least 1bit/s; leave it out for "unlimited", and use a fault for a dead link`)
+var errZeroRate = errors.New(`must be at least 1bit/s; omit it for "unlimited", and use a fault for a dead link`)
 
 func parseThroughput(s string) (Throughput, error) {
 	rate, err := parseBitRate(s)
@@ -230,7 +230,7 @@ func parseThroughput(s string) (Throughput, error) {
 	case errors.Is(err, errZeroRate):
 		return 0, nil
 	case s == unlimited:
-		return 0, errors.New(`can't be unlimited for a time; allowed: a bandwidth such as "10Mbit/s"`)
+		return 0, errors.New(`can't be temporarily unlimited; allowed: a bandwidth such as "10Mbit/s"`)
 	}
 	return Throughput(rate), err
 }
@@ -322,7 +322,7 @@ func parseFrequency(s string) (Frequency, error) {
 	low, high := f.bounds()
 	switch {
 	case errors.Is(err, errTooFine):
-		return 0, errors.New("has too many decimal places; an interval may say it exactly")
+		return 0, errors.New("has too many decimal places; use interval to give the exact value")
 	case err != nil:
 		return 0, err
 	case f < low || f > high:

@@ -204,7 +204,7 @@ func (f *Field) check(v reflect.Value) string {
 // names as they are.
 func CheckName(name string) string {
 	if n := utf8.RuneCountInString(name); n < 1 || n > 100 || strings.ContainsFunc(name, Unprintable) {
-		return "is no name; allowed: " + nameBounds
+		return "is not a valid name; allowed: " + nameBounds
 	}
 	return ""
 }

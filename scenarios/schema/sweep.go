@@ -51,7 +51,7 @@ func ParseSeedRange(text string) (r SeedRange, err error) {
 	}
 	switch {
 	case err != nil:
-		return SeedRange{}, errors.New("is no range of seeds")
+		return SeedRange{}, errors.New("is not a range of seeds")
 	case r.Last < r.First:
 		return SeedRange{}, errors.New("ends before it begins")
 	case r.Last-r.First >= MaxSeeds:
@@ -117,7 +117,7 @@ func NewVariation(key string, values []any) (Variation, error) {
 	case !ok:
 		return Variation{}, fmt.Errorf("has %q, which is not a key; allowed: a path such as link.latency or fault[0].at", Shorten(key))
 	case key == "seed" || key == "sweep" || strings.HasPrefix(key, "sweep."):
-		return Variation{}, fmt.Errorf("has %s, which can't be varied; allowed: keys that change a run (seeds have a key of their own)", key)
+		return Variation{}, fmt.Errorf("has %s, which can't be varied; allowed: keys that change a run (use sweep.seeds for seeds)", key)
 	case len(values) == 0:
 		return Variation{}, fmt.Errorf("gives %s no value; allowed: at least one", key)
 	}
@@ -187,7 +187,7 @@ func parseWidth(raw any) (Width, error) {
 		return 0, errors.New("is " + typeName(raw))
 	}
 	if !(w > 0) || math.IsInf(w, 0) {
-		return 0, errors.New("is no width above 0")
+		return 0, errors.New("must be a width above 0")
 	}
 	return Width(w), nil
 }

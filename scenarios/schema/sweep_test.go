@@ -44,8 +44,8 @@ func TestVariations(t *testing.T) {
 		`{ "topology.nodes" = 10 }`:                   "gives topology.nodes as an integer; allowed: a list of values",
 		`{ "topology.nodes" = [] }`:                   "gives topology.nodes no value; allowed: at least one",
 		`{ "topology.nodes" = [10, 10] }`:             "gives topology.nodes the value 10 twice",
-		`{ seed = [1, 2] }`:                           "has seed, which can't be varied; allowed: keys that change a run (seeds have a key of their own)",
-		`{ "sweep.seeds" = ["1", "2"] }`:              "has sweep.seeds, which can't be varied; allowed: keys that change a run (seeds have a key of their own)",
+		`{ seed = [1, 2] }`:                           "has seed, which can't be varied; allowed: keys that change a run (use sweep.seeds for seeds)",
+		`{ "sweep.seeds" = ["1", "2"] }`:              "has sweep.seeds, which can't be varied; allowed: keys that change a run (use sweep.seeds for seeds)",
 		`{ "topology nodes" = [1] }`:                  `has "topology nodes", which is not a key; allowed: a path such as link.latency or fault[0].at`,
 		`{ topology = { nodes = [1], "a b" = [1] } }`: `has "topology.a b", which is not a key; allowed: a path such as link.latency or fault[0].at`,
 	} {

@@ -52,7 +52,7 @@ func TestNetworkFileProblems(t *testing.T) {
 		{"n.gml", "graph [", `n.gml:1: syntax: the file ends within a list; a ] is missing`},
 		{"n.dot", "graph { ab -- bc\nrandom -- cd\n\"a->b\" -- cd }", "n.dot:2: id = \"random\": is a word of the language; allowed: any other id"},
 		{"n.json", "{\"nodes\":[{\"id\":\"alpha\"}],\"links\":[\n{\"a\":\"alpha\",\"b\":\"alpah\"}]}", `n.json:2: links[0].b = "alpah": is not a node of this file (did you mean "alpha"?)`},
-		{"n.graphml", "<graphml>\n<graph edgedefault=\"directed\"><node id=\"a\nb\"/></graph></graphml>", "x.toml:6: traffic[0].to = \"random\": needs another node, and there is none\nx.toml:8: traffic[0].from = \"nobody\": is not a node"},
+		{"n.graphml", "<graphml>\n<graph edgedefault=\"directed\"><node id=\"a\nb\"/></graph></graphml>", "x.toml:6: traffic[0].to = \"random\": requires at least two nodes\nx.toml:8: traffic[0].from = \"nobody\": is not a node"},
 		{"n.json", `{"links":[{"source":"a","target":"b","latency":0}]}`, "x.toml:8: traffic[0].from = \"nobody\": is not a node"},
 		{"n.gml", strings.Repeat("edge [ ] ", 1), "n.gml:1: has no graph; allowed: graph [ node [ id 0 ] … ]"},
 	} {

@@ -34,7 +34,7 @@ func TestExplainCommand(t *testing.T) {
 		"--route A B needs --at TIME":                    {"explain", "detour", "--route", "a", "b"},
 		"give two nodes":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
 		"there is no event #999999":                      {"explain", "detour", "--drop", "999999"},
-		"there is no such file and no such built-in":     {"explain", "nosuch"},
+		"no such file or built-in":                       {"explain", "nosuch"},
 		"were all set":                                   {"explain", "detour", "--drop", "1", "--envelope", "a"},
 		"--at TIME needs --route A B or --trust A B":     {"explain", "detour", "--at", "1s"},
 		"--trust a: give two nodes, as in --trust n0 n5": {"explain", "detour", "--trust", "a"},

@@ -54,12 +54,12 @@ func TestCommandsForOwnNodes(t *testing.T) {
 		assert.Contains(t, changed.stdout+changed.stderr, "which may have changed since")
 		refused := meshsim("replay", from)
 		assert.Equal(t, exitBadInput, refused.status)
-		assert.Contains(t, refused.stderr, "was recorded with nodes in Go")
+		assert.Contains(t, refused.stderr, "was recorded with custom Go nodes")
 		assert.Contains(t, own("explain", from).stdout, `why "arrive" failed`)
 		assert.Contains(t, own("inspect", from, "--at", "2s", "--json").stdout, `"routes"`)
 	}
 	for _, verb := range []string{"run", "shrink", "blame", "fuzz"} {
-		assert.Contains(t, meshsim(verb, recorded).stderr, "was recorded with nodes in Go", verb)
+		assert.Contains(t, meshsim(verb, recorded).stderr, "was recorded with custom Go nodes", verb)
 	}
 	small := own("shrink", recorded, "--out", folder, "--attempts", "30")
 	assert.Equal(t, exitPassed, small.status, small.stderr)

@@ -99,7 +99,7 @@ func TestSavedPanicNeedsItsNodes(t *testing.T) {
 			require.NoError(t, err)
 			assert.Len(t, files, 2)
 			for _, file := range files {
-				assert.Contains(t, meshsim("run", file).stderr, "was recorded with nodes in Go")
+				assert.Contains(t, meshsim("run", file).stderr, "was recorded with custom Go nodes")
 				assert.Equal(t, exitInternal, withCode(code, "run", file).status)
 			}
 		})

@@ -208,7 +208,7 @@ func TestTopologyCommandLines(t *testing.T) {
 
 		{"topology", 2, "", "no arguments given; usage: meshsim topology SCENARIO|FILE"},
 		{"topology missing.csv", 2, "", "missing.csv: there is no such file"},
-		{"topology missing", 2, "", "missing: there is no such file and no such built-in scenario"},
+		{"topology missing", 2, "", "missing: no such file or built-in scenario"},
 		{"topology bad.csv", 2, "", "bad.csv:1: target"},
 		{"topology barbell.csv --seed x", 2, "", "--seed: seed = "},
 		{"topology barbell.csv --set link.los=1%", 2, "", `--set: link.los = "1%": is not a key`},

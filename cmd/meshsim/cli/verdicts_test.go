@@ -39,7 +39,7 @@ func TestWindowOfUndecidedMessagesHasNoRatio(t *testing.T) {
 	assert.Equal(t, "passed", judged(t, sparse, "always", "last('1s').traffic.delivery_ratio == 1")["verdict"])
 
 	got := judged(t, sparse, "at_end", "last('1s').traffic.delivery_ratio == 1", "--set", "duration=14.05s")
-	assert.Equal(t, []any{"vacuous", "every message may still arrive"}, []any{got["verdict"], got["note"]})
+	assert.Equal(t, []any{"vacuous", "all messages are still in flight"}, []any{got["verdict"], got["note"]})
 }
 
 func TestWhatWasPutToTheTest(t *testing.T) {
@@ -51,8 +51,8 @@ func TestWhatWasPutToTheTest(t *testing.T) {
 		{"at_end", "all(['n1', 'n2'], node(#).traffic.lost == 0)", "", "vacuous", "node('n1').traffic.lost: no message was expected"},
 		{"at_end", "all(nodes, node(#).traffic.delivery_ratio == 1)", "", "vacuous", "n1: no message was expected"},
 		{"at_end", "link('n0', 'n1').drops == 0", "", "passed", ""},
-		{"at_end", "link('n1', 'n0').drops == 0", "", "vacuous", "link('n1', 'n0').drops: no copy was sent over it"},
-		{"always", "link('n1', 'n2').queue_max < 5", "", "vacuous", "link('n1', 'n2').queue_max: no copy was sent over it"},
+		{"at_end", "link('n1', 'n0').drops == 0", "", "vacuous", "link('n1', 'n0').drops: no packet was sent over the link"},
+		{"always", "link('n1', 'n2').queue_max < 5", "", "vacuous", "link('n1', 'n2').queue_max: no packet was sent over the link"},
 		{"at_end", "all(['n0', 'n2'], link(#, 'n1').wait_max_ns < '1s')", "", "passed", ""},
 		{"at_end", "link('n1', 'n0').copies == 0", "", "passed", ""},
 		{"at_end", "traffic.last_delivery_ns < '16s'", "", "passed", ""},
@@ -82,7 +82,7 @@ func TestEventuallyWaitsUntilALiarWasMet(t *testing.T) {
 }
 
 func TestPercentageWithoutItsSignIsWarnedOf(t *testing.T) {
-	const warning = "is always true, as a share is at most 1; for a percentage write "
+	const warning = "is always true, because a ratio is at most 1; for a percentage write "
 	for expr, want := range map[string]string{
 		"last('1s').traffic.loss <= 5":                          "'5%'",
 		"traffic.sent > 3 and link('n0', 'n1').loss<2.5":        "'2.5%'",

@@ -143,7 +143,7 @@ func TestImportErrors(t *testing.T) {
 // passes runs an imported scenario.
 func passes(t require.TestingT, s *scenarios.Scenario) *scenarios.Result {
 	for _, w := range s.Warnings() { // what lint says of a network is no fault of the import
-		require.Contains(t, w.Message, "says that this is meant")
+		require.Contains(t, w.Message, "if intended, add an expectation on")
 	}
 	result, err := s.Run(scenarios.Options{})
 	require.NoError(t, err)

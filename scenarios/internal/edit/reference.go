@@ -15,8 +15,8 @@ import (
 func Reference() string {
 	var b strings.Builder
 	b.WriteString("# Scenario reference\n\n" +
-		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. Keys are case-sensitive, and a key that is not here is an error.\n" + nodeSetsText)
-	writeTable(&b, "", "", reflect.TypeFor[schema.Scenario](), "Keys above the first table.")
+		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. Keys are case-sensitive, and unknown keys are errors.\n" + nodeSetsText)
+	writeTable(&b, "", "", reflect.TypeFor[schema.Scenario](), "Top-level keys must come before the first table.")
 	writeFamily(&b, "Latencies", schema.TypeOfLatency)
 	writeFamily(&b, "Sizes", schema.TypeOfSize)
 	b.WriteString(lintWarnings)
@@ -27,33 +27,33 @@ func Reference() string {
 const lintWarnings = `
 ## Warnings
 
-meshsim warns before a run, and in its result, about a scenario that probably does not do what its author meant. The scenario runs nevertheless. These checks look at the mesh without faults.
+meshsim warns about likely mistakes in a scenario, both before the run and in its result. The scenario still runs. These checks ignore faults.
 
-| warning | not shown if an expectation names |
+| warning | suppressed by an expectation on |
 |---|---|
-| max_hops is too small for pairs that traffic uses. It is compared with the hops of the least-latency path (shortest_path; for link_state and distance_vector, only over links that exist in both directions), of the path in the table (static), or of the path with the fewest hops (flood, gossip, broadcasts and contact plans, which may need more) | ` + "`drops.hop_limit`" + ` |
-| pairs without a path; with direct, pairs that are not neighbours; with static, dead ends and loops; nodes without links; in a contact plan, pairs without a path at any time at which they send (shortest_path: the whole path at once; direct: the link; flood, static and broadcasts: also a path that appears while a copy is on its way) | ` + "`drops.no_route`" + ` |
+| max_hops is too low for some source and destination pairs. It is compared with the hop count of the least-latency path (shortest_path; for link_state and distance_vector, only over links that exist in both directions), of the path in the table (static), or of the path with the fewest hops (flood, gossip, broadcasts and contact plans, which may need more) | ` + "`drops.hop_limit`" + ` |
+| pairs without a path; with direct, pairs that are not neighbours; with static, dead ends and loops; nodes without links; in a contact plan, pairs without a path at any time at which they send (shortest_path: the whole path at once; direct: the link; flood, static and broadcasts: also a path that appears while a packet is in flight) | ` + "`drops.no_route`" + ` |
 | sources that do not know their destination at the start | ` + "`drops.unknown_peer`" + ` |
-| links, uplinks and downlinks with more traffic than they can carry: messages per second × (size + header) along their paths, where shorter bursts are spread over one second; not for contact plans | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
-| application messages of a type that belongs to a protocol, such as HELLO | ` + "`drops.unknown_type`" + ` |
-| messages whose smallest possible size exceeds the mtu of every link of their source, unless sessions split them | ` + "`drops.mtu`" + ` |
+| links, uplinks and downlinks whose offered load exceeds their bandwidth. The load is messages per second × (size + header) along each path, with shorter bursts averaged over one second. Not checked for contact plans | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
+| application messages of a type that is reserved for a protocol, such as HELLO | ` + "`drops.unknown_type`" + ` |
+| messages whose smallest possible size exceeds the mtu of every link of their source, unless sessions fragment them | ` + "`drops.mtu`" + ` |
 | with link_state and distance_vector, links that exist in one direction only, which these strategies do not use | ` + "`drops.no_route`" + ` |
 | with link_state and distance_vector, links whose mtu is too small for control messages that will certainly be sent | ` + "`drops.mtu`" + ` |
 | adversaries with behaviour replay, or the action set_presence, in a scenario without handshakes | |
-| traffic of kind facts or claims in a scenario without handshakes and anchors | ` + "`trust.levels`" + ` for facts, ` + "`claims.pending`" + ` for claims |
-| with verify = "quorum", facts that fewer nodes than the quorum know, not counting the one that proposes them | ` + "`trust.levels`" + ` |
-| facts proposed to nodes that can never trust the proposer, because the two never meet or the receiver can verify none of its facts; not checked with adversaries or in large meshes | ` + "`trust.levels`" + ` |
+| traffic of kind facts or claims in a scenario without handshakes or anchors | ` + "`trust.levels`" + ` for facts, ` + "`claims.pending`" + ` for claims |
+| with verify = "quorum", facts known to fewer nodes than the quorum, not counting the proposer | ` + "`trust.levels`" + ` |
+| facts proposed to nodes that can never trust the proposer, because the two never complete a handshake or the receiver can verify none of its facts; not checked with adversaries or in large meshes | ` + "`trust.levels`" + ` |
 | liars, equivocators and sybils that know no fact to lie about, with the scenario's seed or one of the first 100 seeds of its sweep | |
 | facts that no node knows; knowledge that nothing uses | |
 | adversaries that interfere with forwarding, if none of them has two neighbours to forward between | |
-| faults, contacts, flows and times of expectations outside of the run; traffic that sends nothing during the run, or nothing that is counted | |
+| faults, contacts, flows and expectation times that lie outside the run; traffic that sends nothing during the run or the measurement window | |
 
-An expectation that only says ` + "`… == 0`" + ` does not suppress the warning. In a large mesh only a sample of destinations is checked, and the warning says so.
+An expectation that only requires ` + "`… == 0`" + ` does not suppress the warning. In a large mesh only a sample of destinations is checked, and the warning says so.
 `
 
 // writeFamily writes the section about a type of values that have kinds.
 func writeFamily(b *strings.Builder, title string, t reflect.Type) {
-	fmt.Fprintf(b, "\n## %s\n\n%s. Each value is one random draw, by the inverse of the distribution function. Values outside of the bounds are set to the nearest bound.\n", title, strings.TrimSuffix(sentence(schema.Codecs[t].Want), "."))
+	fmt.Fprintf(b, "\n## %s\n\n%s. Each value is sampled from one random number by inverse transform sampling, and then clamped to the bounds.\n", title, strings.TrimSuffix(sentence(schema.Codecs[t].Want), "."))
 	for _, row := range schema.Kinds[schema.KindsOf(t)] {
 		kind := reflect.TypeOf(row.Zero)
 		fmt.Fprintf(b, "\n`%s`: %s\n\n| key | value | default | meaning |\n|---|---|---|---|\n", row.Name, sentence(row.Doc))
@@ -132,9 +132,9 @@ func exposureNote(kind any) string {
 	case !ok:
 		return ""
 	case build.ExposedBy(a) == "":
-		return " No evidence exposes it."
+		return " It leaves no evidence for which honest nodes could block it."
 	}
-	return " Exposed by `" + build.ExposedBy(a) + "`."
+	return " Honest nodes can block it on evidence of kind `" + build.ExposedBy(a) + "`."
 }
 
 // writeTableOf writes the keys of a nested table of a kind.
@@ -164,7 +164,7 @@ func writeKey(b *strings.Builder, f *schema.Field) {
 	}
 	doc := f.Doc
 	if f.Kind {
-		doc = "the kind; each kind has its own keys, listed below"
+		doc = "selects one of the variants below, each with its own keys"
 	}
 	fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", f.Key, cellText(value), standard, cellText(doc))
 }
@@ -182,7 +182,7 @@ func sentence(s string) string {
 
 // nodeSetsText explains the forms that all keys with nodes share.
 const nodeSetsText = "\n" +
-	"Keys that name nodes also take two sets: `\"adversaries\"`, the nodes of all `[[adversary]]` entries with the further ids of sybils, " +
-	"and `\"honest\"`, all others. If a node has one of these names, the name means that node. " +
-	"`{ random = 3, among = \"honest\" }` draws from a set. A list may have one such table, which adds nodes that it does not name otherwise: " +
-	"`[\"adversaries\", { random = 9 }]`. An empty set is an error where a node is needed.\n"
+	"Keys that take node ids also accept two named sets: `\"adversaries\"` is the nodes of all `[[adversary]]` entries, including Sybil identities, " +
+	"and `\"honest\"` is all other nodes. A node with one of these ids takes precedence over the set. " +
+	"`{ random = 3, among = \"honest\" }` picks random nodes from a set. A list may contain one such table, which adds nodes that are not already in the list: " +
+	"`[\"adversaries\", { random = 9 }]`. An empty set is an error wherever a node is required.\n"

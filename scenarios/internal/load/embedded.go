@@ -33,7 +33,7 @@ func checkEmbeddedSize(s *schema.Scenario, r *schema.Report) {
 			total += n
 		}
 		if total > maxEmbeddedBytes {
-			r.Add("files", nil, "the embedded files are too large; allowed: %d MiB in all, unpacked", maxEmbeddedBytes>>20)
+			r.Add("files", nil, "the embedded files are too large; allowed: %d MiB in total, uncompressed", maxEmbeddedBytes>>20)
 			return
 		}
 	}

@@ -53,13 +53,13 @@ func (x *includer) add(p *schema.Part, kind fileKind, chain []string, place func
 	}
 	names, ok := raw.([]any)
 	if !ok {
-		report(raw, `is no list; allowed: files such as ["common.toml"]`)
+		report(raw, `is not a list; allowed: files such as ["common.toml"]`)
 		return
 	}
 	for _, raw := range names {
 		name, ok := raw.(string)
 		if !ok || name == "" {
-			report(raw, "is no name of a file")
+			report(raw, "is not a file name")
 			continue
 		}
 		file := relativeTo(path.Dir(chain[len(chain)-1]), name)
@@ -69,7 +69,7 @@ func (x *includer) add(p *schema.Part, kind fileKind, chain []string, place func
 		case slices.Contains(chain, file):
 			report(name, "includes itself: "+strings.Join(append(slices.Clone(chain), file), " → "))
 		case len(chain) > maxIncludeDepth:
-			report(name, "is nested too deeply; allowed: 8 files, one in the other")
+			report(name, "is nested too deeply; allowed: 8 levels")
 		case !x.seen[file]:
 			x.seen[file] = true
 			part, partKind, err := x.read(file)

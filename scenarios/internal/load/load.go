@@ -36,7 +36,7 @@ func Load(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, 
 			return source{origin: schema.Origin{Name: name, Fsys: libraryFS, Dir: libraryDir}}.decode(text, options)
 		}
 		if errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("there is no such file and no such built-in scenario%s", schema.Suggest(name, libraryNames()))
+			err = fmt.Errorf("no such file or built-in scenario%s", schema.Suggest(name, libraryNames()))
 		}
 	}
 	if info, statErr := fs.Stat(fsys, name); statErr == nil && info.Size() > schema.MaxScenarioBytes && netfile.IsNetworkFile(name) {
@@ -90,7 +90,7 @@ func missingOrFolder(fsys fs.FS, name string) bool {
 func textOf(data []byte) (text, problem string) {
 	text, guessed, problem := netfile.Text(data, "")
 	if guessed != "" {
-		problem = "is not valid UTF-8; a text in UTF-8 is needed"
+		problem = "is not valid UTF-8; save the file as UTF-8"
 	}
 	return text, problem
 }

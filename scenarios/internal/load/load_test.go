@@ -41,7 +41,7 @@ func TestWhatIsNoScenarioFile(t *testing.T) {
 		dir:                            dir + ": is a directory; a file is needed",
 		huge:                           huge + ": is too large: 104857600 bytes or more; allowed: 16 MiB",
 		filepath.Join(dir, "no.toml"):  filepath.Join(dir, "no.toml") + ": there is no such file",
-		"detuor":                       `detuor: there is no such file and no such built-in scenario (did you mean "detour"?)`,
+		"detuor":                       `detuor: no such file or built-in scenario (did you mean "detour"?)`,
 		"detour.toml":                  `detour.toml: there is no such file`,
 		filepath.Join(secret, "x.tml"): filepath.Join(secret, "x.tml") + ": can't be read: not a directory",
 	} {
@@ -143,8 +143,8 @@ func TestBadOverrides(t *testing.T) {
 		"topology.nodes":         `--set: topology.nodes: has no value; allowed: KEY=VALUE such as topology.nodes=20`,
 		"topology.nodes=many":    `--set: topology.nodes = "many": is a string; allowed: an integer`,
 		"topology.nods=5":        `--set: topology.nods = 5: is not a key; allowed: kind nodes (did you mean "nodes"?)`,
-		"fault[1].at=1s":         `--set: fault[1].at: there is no entry 1; there are 1, counted from 0`,
-		"fault.at=1s":            `--set: fault.at: at is inside a list of tables, not a table; entries are counted, as in [0].at`,
+		"fault[1].at=1s":         `--set: fault[1].at: there is no entry 1; the list has 1, indexed from 0`,
+		"fault.at=1s":            `--set: fault.at: at is inside a list of tables, not a table; select an entry by index, as in [0].at`,
 		"link[0].latency=1s":     `--set: link[0].latency: [0] is not in a list`,
 		"fault[0]=3":             `--set: fault[0]: entry 0 must be one of 1 tables`,
 		"=3":                     `--set: is not a key; allowed: a path such as link.latency or fault[0].at`,
@@ -152,7 +152,7 @@ func TestBadOverrides(t *testing.T) {
 		"fault[x].at=3":          `--set: fault[x].at: is not a key; allowed: a path such as link.latency or fault[0].at`,
 		"link.latency=1\nx = 2":  `--set: link.latency = "1\nx = 2": has the unknown unit "\nx ="; units: ns us µs ms s m h d`,
 		"duration.x=1s":          `--set: duration.x: x is inside a string, not a table`,
-		"fault[0].links[4]=n1n2": `--set: fault[0].links[4]: there is no entry 4; there are 1, counted from 0`,
+		"fault[0].links[4]=n1n2": `--set: fault[0].links[4]: there is no entry 4; the list has 1, indexed from 0`,
 	} {
 		_, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(expression))
 		require.Error(t, err, expression)

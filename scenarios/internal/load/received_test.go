@@ -124,7 +124,7 @@ func TestTotalSizeOfEmbeddedFiles(t *testing.T) {
 	require.NoError(t, err)
 	files["more.csv"] = schema.Pack([]byte{'\n'})
 	_, err = scenarios.LoadBytes([]byte(head+pair), "x.toml", scenarios.WithFiles(files))
-	assert.ErrorContains(t, err, "allowed: 256 MiB in all")
+	assert.ErrorContains(t, err, "allowed: 256 MiB in total")
 }
 
 func TestNetworkFileIsNoScenario(t *testing.T) {

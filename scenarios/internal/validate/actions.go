@@ -28,11 +28,11 @@ func checkActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	for i := range s.Actions {
 		path := schema.ElementPath("action", i)
 		if left -= checkActionNodes(&s.Actions[i], r, path, m); left < 0 {
-			r.Add(path, nil, "makes, with the actions before it, more than %d actions; allowed: fewer node sets", maxActions)
+			r.Add(path, nil, "expands to more than %d actions, counting the earlier ones; use fewer node sets", maxActions)
 			return
 		}
 		if s.Actions[i].Kind != nil && !m.NodesOpen && !r.Touches(path, "adversary") && len(build.ExpandActions(s.Actions[i:i+1], m)) == 0 {
-			r.Add(path, nil, "needs different nodes for its keys, but its node sets have too few")
+			r.Add(path, nil, "needs a different node for each key, but its node sets are too small")
 		}
 	}
 }
@@ -51,7 +51,7 @@ func checkActionNodes(a *schema.Action, r *schema.Report, path string, m *topolo
 			m.CheckNotEmpty(r, place, []string{name})
 			combinations = max(combinations, 1) * len(m.Named([]string{name}))
 		} else if before, taken := seen[name]; taken {
-			r.Add(place, name, "is %s too; allowed: another node", before)
+			r.Add(place, name, "is the same node as %s; use a different node", before)
 		}
 		seen[name] = key
 	}

@@ -16,7 +16,7 @@ func checkRequests(k schema.Requests, r *schema.Report, path string) {
 	key := path + ".type"
 	checkType(r, key, k.Type, longestType-len(build.ReplySuffix))
 	if mesh.IsProtocolType(k.Type) && !r.Touches(key) {
-		r.Add(key, k.Type, "belongs to the protocols of the mesh; allowed: a type of the application's own")
+		r.Add(key, k.Type, "is reserved for the mesh protocols; use a custom type")
 	}
 }
 
@@ -25,7 +25,7 @@ func checkSubmit(k schema.Submit, r *schema.Report, path string) {
 	checkType(r, path+".type", k.Type, longestType)
 	if key := path + ".payload"; k.Payload != "" && !r.Touches(key) {
 		if _, err := mesh.ParsePayload([]byte(k.Payload)); err != nil {
-			r.Add(key, k.Payload, "is no payload: %s", schema.Codec{Want: "a JSON object"}.Explain(err))
+			r.Add(key, k.Payload, "is not a valid payload: %s", schema.Codec{Want: "a JSON object"}.Explain(err))
 		}
 	}
 }
@@ -38,7 +38,7 @@ func checkAnchors(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		}
 		m.CheckIDs(r, path, ids)
 		if i := slices.Index(ids, self); i >= 0 {
-			r.Add(schema.ElementPath(path, i), self, "is the node itself; allowed: others")
+			r.Add(schema.ElementPath(path, i), self, "is the node itself; an anchor must be another node")
 		}
 	}
 	check("trust.anchors", s.Trust.Anchors, "")
@@ -66,7 +66,7 @@ func checkActors(s *schema.Scenario, r *schema.Report) {
 			checkOneClock(a, r, path)
 		}
 		if a.Ends() != 0 && a.Begins() >= a.Ends() && !r.Touches(path+start, path+stop) {
-			r.Add(path+stop, a.Ends(), "is not after %s (%s)", start[1:], schema.FormatDuration(a.Begins()))
+			r.Add(path+stop, a.Ends(), "must be after %s (%s)", start[1:], schema.FormatDuration(a.Begins()))
 		}
 		if a.Begins() > s.Duration && !r.Touches(path+start, "duration") {
 			r.Warn(path+start, a.Begins(), "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
@@ -76,7 +76,7 @@ func checkActors(s *schema.Scenario, r *schema.Report) {
 
 // checkOneClock reports keys of an adversary that mix true time and the clocks of nodes.
 func checkOneClock(a *schema.Adversary, r *schema.Report, path string) {
-	const problem = "is by the node's own clock, but at and until are in true time; allowed: at and until, or start and stop"
+	const problem = "uses the node's local clock, but at and until use true time; use either at and until, or start and stop"
 	if a.Start != 0 || r.Src.Gives(path+".start") {
 		r.Add(path+".start", a.Start, problem)
 	}
@@ -107,7 +107,7 @@ func checkSkewed(b *build.Builder, r *schema.Report) {
 			a, path := &b.Scenario.Adversaries[i], schema.ElementPath("adversary", i)
 			hit := slices.ContainsFunc(b.Adversaries(i), func(n sim.NodeID) bool { return slices.Contains(skewed, n) })
 			if a.ActsInTrueTime() && hit && !r.Touches(path) {
-				r.Add(path, nil, "acts in true time, but fault %q sets the clock of its nodes; allowed: start and stop, by that clock", faults[f].Name)
+				r.Add(path, nil, "uses true time, but fault %q skews the clocks of its nodes; use start and stop, which follow the local clock", faults[f].Name)
 			}
 		}
 	}
@@ -147,7 +147,7 @@ func checkActorNodes(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		key := schema.ElementPath("adversary", i) + ".nodes"
 		for _, id := range b.Adversaries(i) {
 			if other, taken := entry[id]; taken {
-				r.Add(key, s.Adversaries[i].Nodes, "has %s, as %s has; allowed: each node in one entry", schema.Quote(m.Nodes[id].ID), schema.ElementPath("adversary", other))
+				r.Add(key, s.Adversaries[i].Nodes, "includes %s, which is already in %s; a node can be in only one entry", schema.Quote(m.Nodes[id].ID), schema.ElementPath("adversary", other))
 				break
 			}
 			entry[id] = i
@@ -163,7 +163,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 	if !b.Meets() {
 		for i := range s.Actions {
 			if _, ok := s.Actions[i].Kind.(schema.SetPresence); ok {
-				r.Warn(schema.ElementPath("action", i), nil, "changes nothing: no node ever shakes hands")
+				r.Warn(schema.ElementPath("action", i), nil, "has no effect, because the scenario has no handshakes")
 			}
 		}
 		for i := range s.Adversaries {
@@ -172,9 +172,9 @@ func lintActors(b *build.Builder, r *schema.Report) {
 				if s.Session.Enabled {
 					continue
 				}
-				r.Warn(schema.ElementPath("adversary", i), nil, "has nothing to replay: no node ever shakes hands, and there are no sessions")
+				r.Warn(schema.ElementPath("adversary", i), nil, "has nothing to replay, because the scenario has no handshakes or sessions")
 			case schema.Lie, schema.Equivocate, schema.Slander, schema.IntroduceLiars:
-				r.Warn(schema.ElementPath("adversary", i), nil, "deceives nobody: no node ever shakes hands")
+				r.Warn(schema.ElementPath("adversary", i), nil, "can't deceive any node, because the scenario has no handshakes")
 			}
 		}
 	}
@@ -195,7 +195,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 // lintType warns about messages of applications whose type belongs to a protocol.
 func lintType(s *schema.Scenario, r *schema.Report, path, typ string) {
 	if !mesh.ForApplications(typ) && !isIntended(s, "drops.unknown_type") {
-		r.Warn(path+".type", typ, "belongs to the protocols of the mesh: its receivers refuse it %s", intendedHint("drops.unknown_type"))
+		r.Warn(path+".type", typ, "is reserved for the mesh protocols, so receivers reject these messages %s", intendedHint("drops.unknown_type"))
 	}
 }
 
@@ -215,7 +215,7 @@ func lintForwarders(b *build.Builder, r *schema.Report) {
 	for i, a := range b.Scenario.Adversaries {
 		between := func(id sim.NodeID) bool { return len(neighbours[id]) > 1 }
 		if build.ForwardsBadly(a.Behaviour) && !slices.ContainsFunc(b.Adversaries(i), between) {
-			r.Warn(schema.ElementPath("adversary", i)+".nodes", a.Nodes, "pass nothing on: none of them has two neighbours")
+			r.Warn(schema.ElementPath("adversary", i)+".nodes", a.Nodes, "never forward a message, because none of them has two neighbours")
 		}
 	}
 }

@@ -79,7 +79,7 @@ at_end = "fault('split').active"
 x.toml:10: traffic[0].to = "x9": is not a node
 x.toml:14: fault[0].links[1] = "n0-x9": names the unknown node "x9"
 x.toml:16: expect[0].at_end = "traffic.dleivered > 0": column N: unknown name traffic.dleivered (did you mean traffic.delivered?)
-x.toml:20: expect[1].at_end = "true": can't stand beside always; allowed: exactly one of always eventually stays within settles at_end
+x.toml:20: expect[1].at_end = "true": can't be combined with always; allowed: exactly one of always eventually stays within settles at_end
 x.toml:22: expect[2].at_end = "fault('split').active": column N: no fault 'split'`},
 	{"without nodes nothing is said of names", strings.Replace(scenariotest.Ring, `"ring"`, `"rnig"`, 1) + `[[links]]
 between = ["a", "b"]
@@ -150,7 +150,7 @@ while = 3
 always = "link.losss < 2"
 `, `x.toml:7: fault[0].nmae = "split": is not a key; allowed: name kind links at until every (did you mean "name"?)
 x.toml:9: fault[0].at = 3: has no unit; allowed: a duration such as "20ms"
-x.toml:12: traffic[0].rate = "1.0000001/m": has too many decimal places; an interval may say it exactly
+x.toml:12: traffic[0].rate = "1.0000001/m": has too many decimal places; use interval to give the exact value
 x.toml:13: traffic[0].class = 5: is an integer; allowed: a string
 x.toml:15: link.bandwidth = "3": has no unit; units: bit/s kbit/s Mbit/s Gbit/s bps kbps Mbps Gbps
 x.toml:27: expect[4].while = 3: is an integer; allowed: a string
@@ -233,7 +233,7 @@ func TestTrafficIsMessages(t *testing.T) {
 
 func TestNamesArePrintable(t *testing.T) {
 	t.Parallel()
-	const refused = ": is no name; allowed: 1 … 100 printable characters"
+	const refused = ": is not a valid name; allowed: 1 … 100 printable characters"
 	long := strings.Repeat("ä", 100)
 	for text, key := range map[string]string{
 		"name = %s\n" + scenariotest.Ring:                                                                    `x.toml:1: name`,

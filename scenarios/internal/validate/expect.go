@@ -44,11 +44,11 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 	}
 	switch len(specs) {
 	case 0:
-		r.Add(path, nil, "says nothing; allowed: exactly one of %s", formKeys)
+		r.Add(path, nil, "has no expression; allowed: exactly one of %s", formKeys)
 		return
 	case 1:
 	default:
-		r.Add(path+"."+specs[1].Form, specs[1].Expr, "can't stand beside %s; allowed: exactly one of %s", specs[0].Form, formKeys)
+		r.Add(path+"."+specs[1].Form, specs[1].Expr, "can't be combined with %s; allowed: exactly one of %s", specs[0].Form, formKeys)
 		return
 	}
 	if specs[0].Form == expect.Within || specs[0].Form == expect.Settles && x.After != "" {
@@ -74,7 +74,7 @@ func lintShares(r *schema.Report, key, text string) {
 	for _, m := range shareBelow.FindAllStringSubmatch(text, -1) {
 		name := m[1]
 		if n, _ := strconv.ParseFloat(m[2], 64); n > 1 && name != "drops.loss" && !strings.HasSuffix(name, ".lost_by.loss") && !strings.HasPrefix(name, "program(") {
-			r.Warn(key, text, "compares %s with %s, which is always true, as a share is at most 1; for a percentage write '%s%%'", name, m[2], m[2])
+			r.Warn(key, text, "compares %s with %s, which is always true, because a ratio is at most 1; for a percentage write '%s%%'", name, m[2], m[2])
 		}
 	}
 }

@@ -29,10 +29,10 @@ func checkPartition(k schema.Partition, r *schema.Report, path string, m *topolo
 	switch {
 	case r.Touches(groups, mode):
 	case k.Mode != "" && len(k.Groups) > 0:
-		r.Add(mode, k.Mode, "can't stand beside groups; allowed: one of them")
+		r.Add(mode, k.Mode, "can't be combined with groups; remove one of them")
 	case k.Mode != "":
 		if len(m.Nodes) < 2 && !m.NodesOpen {
-			r.Add(mode, k.Mode, "needs another node, and there is none")
+			r.Add(mode, k.Mode, "requires at least two nodes")
 		}
 	case k.Groups == nil:
 		r.Add(groups, nil, "is missing; allowed: groups or mode")
@@ -42,7 +42,7 @@ func checkPartition(k schema.Partition, r *schema.Report, path string, m *topolo
 			n = int64(len(k.Groups))
 		}
 		if n < 2 {
-			r.Add(groups, k.Groups, "has %d groups; allowed: 2 or more (\"*\" is all the rest)", n)
+			r.Add(groups, k.Groups, "has %d groups; allowed: 2 or more (\"*\" stands for the remaining nodes)", n)
 		}
 		m.CheckGroups(r, groups, k.Groups)
 	}

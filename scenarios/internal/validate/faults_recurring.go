@@ -21,9 +21,9 @@ func checkNodeOutages(m *topology.Mesh, r *schema.Report, path string, k schema.
 		switch {
 		case r.Touches(place) || !known && m.NodesOpen:
 		case !known:
-			r.Add(place, o, "is of no node%s", m.Suggest(o.Node))
+			r.Add(place, o, "names an unknown node%s", m.Suggest(o.Node))
 		case !among[n] && !r.Touches(path+".nodes") && !schema.HasRandom(k.Nodes):
-			r.Add(place, o, "is of none of nodes")
+			r.Add(place, o, "names a node that is not in the fault's nodes")
 		}
 	}
 }
@@ -50,7 +50,7 @@ func checkLinkOutages(m *topology.Mesh, r *schema.Report, path string, outages [
 		case problem != "":
 			r.Add(place, o, "%s", problem)
 		case slices.ContainsFunc(ends, func(e topology.Ends) bool { return !among(e) }):
-			r.Add(place, o, "is of none of links")
+			r.Add(place, o, "names a link that is not in the fault's links")
 		}
 	}
 }

@@ -56,7 +56,7 @@ func checkKnowledge(s *schema.Scenario, r *schema.Report) {
 		if domain != "" {
 			checkVocabulary(domains, r, path+".domain", domain)
 		} else if len(k.Facts) == 0 && !noFacts {
-			r.Add(path, nil, "has nothing to tell; needed are facts in [knowledge]")
+			r.Add(path, nil, "has no facts to send; add facts to [knowledge]")
 		}
 		if source != "" {
 			checkVocabulary(sources, r, path+".source", source)
@@ -92,7 +92,7 @@ func checkKnowledge(s *schema.Scenario, r *schema.Report) {
 // such as "not f1", and |, which separates the parts that a source signs.
 func checkTerm(r *schema.Report, key, term string) {
 	if strings.ContainsFunc(term, func(c rune) bool { return c == '|' || unicode.IsSpace(c) }) && !r.Touches(key) {
-		r.Add(key, term, "has blanks or |; allowed: other characters")
+		r.Add(key, term, "can't contain spaces or |")
 	}
 }
 

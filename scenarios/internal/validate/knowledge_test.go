@@ -32,17 +32,17 @@ func TestBadKnowledge(t *testing.T) {
 	const facts, sources = "[[knowledge.facts]]\n", "[[knowledge.sources]]\n"
 	for _, c := range []struct{ name, text, want string }{
 		{"no id", facts, `x.toml:6: knowledge.facts[0].id: is missing; allowed: a string`},
-		{"empty id", facts + "id = \"\"\n", `x.toml:7: knowledge.facts[0].id = "": is no name; allowed: 1 … 100 printable characters`},
-		{"id that negates another", facts + "id = \"not f1\"\n", `x.toml:7: knowledge.facts[0].id = "not f1": has blanks or |; allowed: other characters`},
-		{"uri that parts a statement", sources + "uri = \"a|f1\"\n", `x.toml:7: knowledge.sources[0].uri = "a|f1": has blanks or |; allowed: other characters`},
+		{"empty id", facts + "id = \"\"\n", `x.toml:7: knowledge.facts[0].id = "": is not a valid name; allowed: 1 … 100 printable characters`},
+		{"id that negates another", facts + "id = \"not f1\"\n", `x.toml:7: knowledge.facts[0].id = "not f1": can't contain spaces or |`},
+		{"uri that parts a statement", sources + "uri = \"a|f1\"\n", `x.toml:7: knowledge.sources[0].uri = "a|f1": can't contain spaces or |`},
 		{"id twice", wise + facts + "id = \"f1\"\nknown_by = \"n1\"\n", `x.toml:12: syntax: Key 'knowledge.facts' was already created and cannot be used as an array.`},
 		{"id and uri twice", facts + "id = \"a\"\n" + facts + "id = \"a\"\n" + sources + "uri = \"u\"\n" + sources + "uri = \"u\"\n",
-			`x.toml:9: knowledge.facts[1].id = "a": is the name of knowledge.facts[0] too; allowed: one entry for each name
-x.toml:13: knowledge.sources[1].uri = "u": is the name of knowledge.sources[0] too; allowed: one entry for each name`},
+			`x.toml:9: knowledge.facts[1].id = "a": is already used by knowledge.facts[0]; names must be unique
+x.toml:13: knowledge.sources[1].uri = "u": is already used by knowledge.sources[0]; names must be unique`},
 		{"unknown nodes", "[knowledge]\nfacts = [\n{ id = \"a\", known_by = [\"n0\", \"m1\"],\n  wrong_at = [\"n1\",\n\"n1\"] }]\n",
 			`x.toml:8: knowledge.facts[0].known_by[1] = "m1": is not a node (did you mean "n1"?)
 x.toml:10: knowledge.facts[0].wrong_at[1] = "n1": is named twice`},
-		{"all and one more", facts + "id = \"a\"\nknown_by = [\"*\", \"n1\"]\n", `x.toml:8: knowledge.facts[0].known_by = ["*", "n1"]: has "*", which is all nodes, beside others; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
+		{"all and one more", facts + "id = \"a\"\nknown_by = [\"*\", \"n1\"]\n", `x.toml:8: knowledge.facts[0].known_by = ["*", "n1"]: can't combine "*" (all nodes) with other entries; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
 		{"too many", facts + "id = \"a\"\nknown_by = { random = 6 }\n", `x.toml:8: knowledge.facts[0].known_by = { random = 6 }: is more than the mesh has; allowed: 1 … 5`},
 		{"tier", sources + "uri = \"u\"\ntier = \"mediun\"\n", `x.toml:8: knowledge.sources[0].tier = "mediun": is not known; allowed: unknown low medium high blocked (did you mean "medium"?)`},
 		{"says what is no fact", facts + "id = \"fact1\"\n" + sources + "uri = \"u\"\nsays = [\"fact2\",\n\"fact1\",\n\"fact1\"]\n",
@@ -52,10 +52,10 @@ x.toml:12: knowledge.sources[0].says[2] = "fact1": is named twice`},
 		{"misspelt knowledge", "[knowlege]\n" + tells + "domain = \"d\"\n", `x.toml:6: knowlege = {…}: is not a key; allowed: version name seed duration epoch ties include measure topology link links node node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect sweep record files (did you mean "knowledge"?)`},
 		{"domain", wise + tells + "domain = \"see\"\n", `x.toml:15: traffic[0].domain = "see": is not the domain of a fact (did you mean "sea"?)`},
 		{"source", wise + claims + "source = \"https://y\"\n", `x.toml:15: traffic[0].source = "https://y": is not the uri of a source (did you mean "https://x"?)`},
-		{"no facts", tells, `x.toml:6: traffic[0]: has nothing to tell; needed are facts in [knowledge]`},
-		{"to everyone at once", wise + claims + "to = \"*\"\n", `x.toml:15: traffic[0].to = "*": is everyone at once; allowed with claims: ids, "random", "each"`},
-		{"from a file", wise + "[[traffic]]\nkind = \"facts\"\nfile = \"f.csv\"\n", `x.toml:14: traffic[0].file = "f.csv": is for messages; allowed with facts: from, to and arrivals`},
-		{"source of facts", wise + tells + "source = \"https://x\"\n", `x.toml:15: traffic[0].source = "https://x": is a key of kind claims only; allowed: name kind domain from to arrivals rate interval size start stop count class deadline file`},
+		{"no facts", tells, `x.toml:6: traffic[0]: has no facts to send; add facts to [knowledge]`},
+		{"to everyone at once", wise + claims + "to = \"*\"\n", `x.toml:15: traffic[0].to = "*": is a broadcast; allowed with claims: ids, "random", "each"`},
+		{"from a file", wise + "[[traffic]]\nkind = \"facts\"\nfile = \"f.csv\"\n", `x.toml:14: traffic[0].file = "f.csv": applies only to the kind messages; allowed with facts: from, to and arrivals`},
+		{"source of facts", wise + tells + "source = \"https://x\"\n", `x.toml:15: traffic[0].source = "https://x": applies only to kind claims; allowed: name kind domain from to arrivals rate interval size start stop count class deadline file`},
 		{"claim", wise + order + "kind = \"claim\"\npeer = \"n1\"\nfact = \"f3\"\nsource = \"x\"\n",
 			`x.toml:17: action[0].fact = "f3": is not the id of a fact (did you mean "f2"?)
 x.toml:18: action[0].source = "x": is not the uri of a source`},
@@ -85,22 +85,22 @@ x.toml:14: trust.claims_max = 0: is out of range; allowed: 1 … 16777216`},
 		{"anchors", "[trust]\nanchors = [\"n0\", \"m1\"]\n[node_defaults]\nanchors = [\"n1\", \"n1\"]\n[[node]]\nid = \"n1\"\nanchors = [\"n2\",\n\"n1\"]\n",
 			`x.toml:7: trust.anchors[1] = "m1": is not a node (did you mean "n1"?)
 x.toml:9: node_defaults.anchors[1] = "n1": is named twice
-x.toml:13: node[0].anchors[1] = "n1": is the node itself; allowed: others`},
+x.toml:13: node[0].anchors[1] = "n1": is the node itself; an anchor must be another node`},
 		{"nobody", order + "kind = \"override\"\n", `x.toml:6: action[0].peer: is missing; allowed: a string`},
 		{"a stranger", order + "kind = \"override\"\npeer = \"m1\"\n", `x.toml:10: action[0].peer = "m1": is not a node (did you mean "n1"?)`},
 		{"oneself", order + "kind = \"warn\"\npeer = \"n0\"\nsubject = \"n0\"\n",
-			`x.toml:10: action[0].peer = "n0": is node too; allowed: another node
-x.toml:11: action[0].subject = "n0": is peer too; allowed: another node`},
-		{"to itself", order + "kind = \"introduce\"\npeer = \"n1\"\nsubject = \"n1\"\n", `x.toml:11: action[0].subject = "n1": is peer too; allowed: another node`},
+			`x.toml:10: action[0].peer = "n0": is the same node as node; use a different node
+x.toml:11: action[0].subject = "n0": is the same node as peer; use a different node`},
+		{"to itself", order + "kind = \"introduce\"\npeer = \"n1\"\nsubject = \"n1\"\n", `x.toml:11: action[0].subject = "n1": is the same node as peer; use a different node`},
 		{"human", order + "kind = \"set_human\"\naffect = \"sad\"\nclarity = 101\npressure = -1\nconsent = \"given\"\n",
 			`x.toml:10: action[0].affect = "sad": is not known; allowed: calm tense anxious energized neutral
 x.toml:11: action[0].clarity = 101: is out of range; allowed: 0 … 100
 x.toml:12: action[0].pressure = -1: is out of range; allowed: 0 … 100
 x.toml:13: action[0].consent = "given": is not known; allowed: granted limited revoked`},
 		{"submit", order + "kind = \"submit\"\npeer = \"n1\"\ntype = \"A B\"\nsize = -1\npayload = \"[1]\"\n",
-			`x.toml:11: action[0].type = "A B": is no message type; allowed: 1 … 64 printable ASCII characters without blanks
+			`x.toml:11: action[0].type = "A B": is not a valid message type; allowed: 1 … 64 printable ASCII characters without spaces
 x.toml:12: action[0].size = -1: is out of range; allowed: 0 … 1073741824
-x.toml:13: action[0].payload = "[1]": is no payload: not an object; allowed: {…}`},
+x.toml:13: action[0].payload = "[1]": is not a valid payload: not an object; allowed: {…}`},
 	} {
 		t.Run(c.name, func(t *testing.T) { assertRefused(t, scenariotest.Ring+c.text, c.want) })
 	}
@@ -162,18 +162,18 @@ func TestTrustWithoutEffect(t *testing.T) {
 		made   = "[[action]]\nat = \"1s\"\nnode = \"n0\"\nkind = \"claim\"\npeer = \"n1\"\nfact = \"f1\"\n"
 	)
 	for text, want := range map[string]string{
-		wise:                 `x.toml:6: warning: knowledge: is of no use: no traffic of kind facts or claims, no action claim and no adversary`,
+		wise:                 `x.toml:6: warning: knowledge: is unused, because the scenario has no facts or claims traffic, no claim action and no adversary`,
 		wise + made:          "",
-		meet + wise + tells:  `x.toml:14: warning: traffic[0]: can never convince the destination for 8 of the 20 ordered pairs (40 %) whose source knows a fact, such as n0 → n4, where nothing of it can be verified (an expectation that names trust.levels says that this is meant)`,
+		meet + wise + tells:  `x.toml:14: warning: traffic[0]: can never convince the destination for 8 of the 20 ordered pairs (40 %) whose source knows a fact, such as n0 → n4, where the destination can't verify any of the source's facts (if intended, add an expectation on trust.levels)`,
 		meet + wise + claims: "",
-		wise + tells:         `x.toml:12: warning: traffic[0]: convinces nobody: no node ever shakes hands, and none is an anchor (an expectation that names trust.levels says that this is meant)`,
-		wise + claims:        `x.toml:12: warning: traffic[0]: convinces nobody: no node ever shakes hands, and none is an anchor (an expectation that names claims.pending says that this is meant)`,
+		wise + tells:         `x.toml:12: warning: traffic[0]: can't convince any node, because the scenario has no handshakes or anchors (if intended, add an expectation on trust.levels)`,
+		wise + claims:        `x.toml:12: warning: traffic[0]: can't convince any node, because the scenario has no handshakes or anchors (if intended, add an expectation on claims.pending)`,
 		wise + tells + "[[expect]]\nat_end = \"trust.levels.trusted < 1\"\n": "",
-		"[node_defaults]\nanchors = [\"n1\"]\n" + wise + tells:               `x.toml:14: warning: traffic[0]: can never convince the destination for 16 of the 20 ordered pairs (80 %) whose source knows a fact, such as n0 → n1, which never meet (an expectation that names trust.levels says that this is meant)`,
-		"[[knowledge.facts]]\nid = \"a\"\n" + meet + tells:                   `x.toml:6: warning: knowledge.facts[0]: is known to nobody; a fact may have known_by and wrong_at`,
-		meet + useful + strict:                                                   `x.toml:17: warning: trust.quorum = 4: is more than can confirm any fact: besides who proposes it, at most 2 know it (an expectation that names trust.levels says that this is meant)`,
-		meet + useful + strings.Replace(strict, "4", "2", 1):                     `x.toml:12: warning: traffic[0]: can never convince the destination for 20 of the 20 ordered pairs (100 %) whose source knows a fact, such as n0 → n1, where nothing of it can be verified (an expectation that names trust.levels says that this is meant)`,
-		order + "kind = \"submit\"\npeer = \"n1\"\ntype = \"LIP_FETCH\"\n":       `x.toml:11: warning: action[0].type = "LIP_FETCH": belongs to the protocols of the mesh: its receivers refuse it (an expectation that names drops.unknown_type says that this is meant)`,
+		"[node_defaults]\nanchors = [\"n1\"]\n" + wise + tells:               `x.toml:14: warning: traffic[0]: can never convince the destination for 16 of the 20 ordered pairs (80 %) whose source knows a fact, such as n0 → n1, which never complete a handshake (if intended, add an expectation on trust.levels)`,
+		"[[knowledge.facts]]\nid = \"a\"\n" + meet + tells:                   `x.toml:6: warning: knowledge.facts[0]: is not known to any node; set known_by or wrong_at`,
+		meet + useful + strict:                                                   `x.toml:17: warning: trust.quorum = 4: can never be reached: apart from its proposer, each fact is known to at most 2 of the nodes (if intended, add an expectation on trust.levels)`,
+		meet + useful + strings.Replace(strict, "4", "2", 1):                     `x.toml:12: warning: traffic[0]: can never convince the destination for 20 of the 20 ordered pairs (100 %) whose source knows a fact, such as n0 → n1, where the destination can't verify any of the source's facts (if intended, add an expectation on trust.levels)`,
+		order + "kind = \"submit\"\npeer = \"n1\"\ntype = \"LIP_FETCH\"\n":       `x.toml:11: warning: action[0].type = "LIP_FETCH": is reserved for the mesh protocols, so receivers reject these messages (if intended, add an expectation on drops.unknown_type)`,
 		order + "kind = \"submit\"\npeer = \"n1\"\npayload = '{\"a\":[true]}'\n": "",
 	} {
 		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")

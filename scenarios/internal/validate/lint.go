@@ -78,13 +78,13 @@ func isIntended(s *schema.Scenario, metric string) bool {
 }
 
 func intendedHint(metric string) string {
-	return "(an expectation that names " + metric + " says that this is meant)"
+	return "(if intended, add an expectation on " + metric + ")"
 }
 
 // lintFault warns about a fault that should end, but not before the end of the run.
 func lintFault(s *schema.Scenario, r *schema.Report, i int) {
 	if f := &s.Faults[i]; f.Until > s.Duration && f.At <= s.Duration {
-		r.Warn(schema.ElementPath("fault", i)+".until", f.Until, "is after the end of the run (%s): the fault does not end", schema.FormatDuration(s.Duration))
+		r.Warn(schema.ElementPath("fault", i)+".until", f.Until, "is after the end of the run (%s), so the fault never ends", schema.FormatDuration(s.Duration))
 	}
 }
 
@@ -98,9 +98,9 @@ func lintWithin(s *schema.Scenario, r *schema.Report, i int) {
 	path, until := schema.ElementPath("expect", i), s.Faults[k].Until
 	switch end := clock.Time(until).Add(x.Limit); {
 	case until > s.Duration:
-		r.Warn(path+".after", x.After, "does not end within the run (%s): nothing is judged", schema.FormatDuration(s.Duration))
+		r.Warn(path+".after", x.After, "does not end within the run (%s), so the expectation is never checked", schema.FormatDuration(s.Duration))
 	case end > clock.Time(s.Duration):
-		r.Warn(path+".limit", x.Limit, "reaches beyond the end of the run (%s), as the fault ends at %s", schema.FormatDuration(s.Duration), schema.FormatDuration(until))
+		r.Warn(path+".limit", x.Limit, "extends past the end of the run (%s), because the fault ends at %s", schema.FormatDuration(s.Duration), schema.FormatDuration(until))
 	}
 }
 
@@ -125,12 +125,12 @@ func lintTimes(b *build.Builder, r *schema.Report, i int) {
 	from, to := b.Scenario.Measure.Warmup, end-b.Scenario.Measure.Drain
 	switch {
 	case first > clock.Time(stop) && first != clock.Never:
-		r.Warn(path, nil, "sends nothing in this run: the first message would leave at %s", schema.FormatDuration(schema.Duration(first)))
+		r.Warn(path, nil, "sends nothing in this run: the first message would be sent at %s", schema.FormatDuration(schema.Duration(first)))
 	case from >= to: // reported already
 	case first > clock.Time(to):
-		r.Warn("measure", nil, "counts nothing of traffic %s: its first message leaves at %s, the window ends at %s", schema.Quote(t.Name), schema.FormatDuration(schema.Duration(first)), schema.FormatDuration(to))
+		r.Warn("measure", nil, "excludes all of traffic %s: its first message is sent at %s, but the window ends at %s", schema.Quote(t.Name), schema.FormatDuration(schema.Duration(first)), schema.FormatDuration(to))
 	case build.LastMessage(t, stop) < from:
-		r.Warn("measure", nil, "counts nothing of traffic %s: its last message leaves at %s, the window begins at %s", schema.Quote(t.Name), schema.FormatDuration(build.LastMessage(t, stop)), schema.FormatDuration(from))
+		r.Warn("measure", nil, "excludes all of traffic %s: its last message is sent at %s, but the window begins at %s", schema.Quote(t.Name), schema.FormatDuration(build.LastMessage(t, stop)), schema.FormatDuration(from))
 	}
 }
 

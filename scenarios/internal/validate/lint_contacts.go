@@ -228,8 +228,8 @@ func (v *survey) warnDisconnected(r *schema.Report, t *tally, path string) {
 	}
 	note := ""
 	if v.contacts.of > 0 {
-		note = fmt.Sprintf("; there may be more, as the %d spans between changes of the plan are looked at as %d", v.contacts.of, v.contacts.spans)
+		note = fmt.Sprintf("; there may be more, because the plan's %d intervals were merged into %d for this check", v.contacts.of, v.contacts.spans)
 	}
-	r.Warn(path, nil, "%s have no path at any instant at which they send: links of the plan come and go, and nobody keeps a message until the next is up; such as %s → %s%s %s",
+	r.Warn(path, nil, "%s have no path at any time when they send, and nodes don't store messages until the next contact; for example, %s → %s%s %s",
 		t.share(t.disconnected, v), v.Mesh.Nodes[t.disconnectedPair[0]].ID, v.Mesh.Nodes[t.disconnectedPair[1]].ID, note, intendedHint("drops.no_route"))
 }

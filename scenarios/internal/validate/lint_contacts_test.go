@@ -12,7 +12,7 @@ import (
 	"meshsim/scenarios/internal/scenariotest"
 )
 
-const apartMean = " have no path at any instant at which they send: links of the plan come and go, and nobody keeps a message until the next is up; such as "
+const apartMean = " have no path at any time when they send, and nodes don't store messages until the next contact; for example, "
 
 // A pair whose links are never up together is told, and just short of it not.
 func TestLintOfContactPlans(t *testing.T) {
@@ -57,5 +57,5 @@ func TestLintOfALongContactPlan(t *testing.T) {
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology+"[[traffic]]\nrate = \"0.001/s\"\n[[traffic]]\nfrom = \"x\"\nto = \"z\"\nrate = \"0.1/s\"\n", "plan", plan.String())
 	require.NoError(t, err)
 	s.Duration = 2200 * time.Second
-	assert.Contains(t, scenariotest.Warnings(s), `traffic[1].to: 1 of the 1 ordered pairs (100 %)`+apartMean+"x → z; there may be more, as the 20002 spans between changes of the plan are looked at as 45 ")
+	assert.Contains(t, scenariotest.Warnings(s), `traffic[1].to: 1 of the 1 ordered pairs (100 %)`+apartMean+"x → z; there may be more, because the plan's 20002 intervals were merged into 45 for this check ")
 }

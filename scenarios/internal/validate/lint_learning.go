@@ -33,7 +33,7 @@ func lintOneWay(b *build.Builder, r *schema.Report) {
 		}
 	}
 	if n > 0 && !isIntended(b.Scenario, "drops.no_route") {
-		r.Warn("routing.strategy", b.Scenario.Routing.Strategy, "uses a link only if it leads both ways, and %d of the %d links do not, such as %s %s",
+		r.Warn("routing.strategy", b.Scenario.Routing.Strategy, "uses only two-way links, but %d of the %d links are one-way, such as %s %s",
 			n, len(b.Mesh.Links), b.Mesh.LinkName(first), intendedHint("drops.no_route"))
 	}
 }
@@ -56,7 +56,7 @@ func lintControlMTU(b *build.Builder, r *schema.Report) {
 		}
 	}
 	if len(narrow) > 0 {
-		r.Warn("routing.strategy", b.Scenario.Routing.Strategy, "sends control messages of %d bytes and more, and %d of the %d links do not take them, such as %s: mtu %d at most %s",
+		r.Warn("routing.strategy", b.Scenario.Routing.Strategy, "sends control messages of at least %d bytes, which are too large for %d of the %d links, such as %s; their mtu is at most %d %s",
 			size, len(narrow), len(b.Mesh.Links), b.Mesh.LinkName(narrow[0]), most, intendedHint("drops.mtu"))
 	}
 }

@@ -53,7 +53,7 @@ func describeIdle(kind schema.AdversaryKind, ids []string) string {
 	switch k := kind.(type) {
 	case schema.Lie:
 		if k.Domain != "" {
-			cure += " of the domain " + schema.Quote(k.Domain)
+			cure += " in the domain " + schema.Quote(k.Domain)
 		}
 	case schema.SybilAttack:
 		facts, cure = "facts that no honest node knows", `add a fact with known_by = "adversaries"`

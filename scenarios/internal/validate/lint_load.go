@@ -259,16 +259,16 @@ func (v *survey) warnLoads(r *schema.Report) {
 	for i, o := range all[:min(len(all), shown)] {
 		more := ""
 		if i == shown-1 && len(all) > shown {
-			more = ", and further ones are offered too much"
+			more = ", and other links are overloaded too"
 		}
 		line, why := v.transmitter(o.line), intendedHint("drops.queue_full")
 		if line.Queue == (schema.QueueSize{}) {
-			why = "; its queue is unlimited and grows without bound as long as that lasts " + intendedHint("traffic.in_flight")
+			why = "; its queue is unlimited and grows without bound during the overload " + intendedHint("traffic.in_flight")
 		} else {
 			why = " " + why
 		}
 		name, key, value := v.transmitterName(o.line)
-		r.Warn(key, value, "%s is offered %s, %s %% of it%s%s", name, formatBitRate(o.bits, float64(line.Bandwidth)), formatExcess(100*o.load), more, why)
+		r.Warn(key, value, "%s has an offered load of %s, %s %% of its bandwidth%s%s", name, formatBitRate(o.bits, float64(line.Bandwidth)), formatExcess(100*o.load), more, why)
 	}
 }
 

@@ -39,7 +39,7 @@ func lintMTU(b *build.Builder, r *schema.Report, entry int, demands []build.Dema
 		limit, inSession := most[from], b.Scenario.Session.Enabled && d.To != nil
 		if limit > 0 && bytes > limit && (!inSession || segment == 0 || segment > limit) {
 			if inSession {
-				hint = fmt.Sprintf("; sessions split messages only for links with an mtu of at least %d", max(segment, mesh.MinSessionMTU))
+				hint = fmt.Sprintf("; sessions fragment messages only for links with an mtu of at least %d", max(segment, mesh.MinSessionMTU))
 			}
 			stuck++
 			largest, size = max(largest, limit), max(size, bytes)
@@ -65,7 +65,7 @@ func lintMTU(b *build.Builder, r *schema.Report, entry int, demands []build.Dema
 	if t.File != "" {
 		key, value, what = schema.ElementPath("traffic", entry)+".file", t.File, fmt.Sprintf("messages of up to %d bytes", size)
 	}
-	r.Warn(key, value, "for %d of the %d %s of traffic %s, %s are larger than any link takes that leads away from the source: mtu %d at most%s %s",
+	r.Warn(key, value, "for %d of the %d %s of traffic %s, %s exceed the mtu of every outgoing link of the source, which is at most %d%s %s",
 		stuck, flows, of, schema.Quote(t.Name), what, largest, hint, intendedHint("drops.mtu"))
 }
 

@@ -334,14 +334,14 @@ func (v *survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
 	n, why := t.unreachable, intendedHint("drops.no_route")
 	switch {
 	case n > 0 && !t.broadcast && v.strategy == "direct":
-		r.Warn("routing.strategy", v.strategy, "reaches neighbours only, and %s%s are none, such as %s %s", t.share(n, v), of, v.example(t), why)
+		r.Warn("routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)
 	case n > 0 && !t.broadcast && v.strategy == "static":
-		r.Warn("routing.file", v.Scenario.Routing.File, "leads %s%s to where there is no route, such as %s %s", t.share(n, v), of, v.example(t), why)
+		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s to a dead end, such as %s %s", t.share(n, v), of, v.example(t), why)
 	case n > 0 && of != "":
 		r.Warn(path, nil, "%s have no path, such as %s %s", t.share(n, v), v.example(t), why)
 	}
 	if t.looping > 0 {
-		r.Warn("routing.file", v.Scenario.Routing.File, "leads %s%s in a loop, such as %s %s", t.share(t.looping, v), of, v.example(t), why)
+		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s in a loop, such as %s %s", t.share(t.looping, v), of, v.example(t), why)
 	}
 }
 
@@ -352,11 +352,11 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 	note := ""
 	switch {
 	case v.strategy == "flood" || v.strategy == "gossip" || t.broadcast:
-		note = "; a flood may reach fewer still, as its first copy need not take the fewest links"
+		note = "; a flood may need more, because the first packet to arrive may not have taken the fewest hops"
 	case v.strategy == "contacts":
-		note = "; as links come and go it may be more"
+		note = "; they may need more as contacts change"
 	}
-	r.Warn("routing.max_hops", v.Scenario.Routing.MaxHops, "is too low for %s%s, which need up to %d links%s %s", t.share(t.beyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
+	r.Warn("routing.max_hops", v.Scenario.Routing.MaxHops, "is too low for %s%s, which need up to %d hops%s %s", t.share(t.beyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
 }
 
 // share describes which part of all pairs n is.

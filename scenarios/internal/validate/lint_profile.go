@@ -28,9 +28,9 @@ func lintProfile(b *build.Builder, r *schema.Report, place string, l schema.Link
 	}
 	recordsLoss, recordsBandwidth := latency.Records()
 	if loss && recordsLoss {
-		r.Warn(place+".loss", l.Loss, "is not used: the profile of its latency has a column loss")
+		r.Warn(place+".loss", l.Loss, "is ignored, because the latency profile has a loss column")
 	}
 	if bandwidth && recordsBandwidth {
-		r.Warn(place+".bandwidth", l.Bandwidth, "is not used: the profile of its latency has a column bandwidth")
+		r.Warn(place+".bandwidth", l.Bandwidth, "is ignored, because the latency profile has a bandwidth column")
 	}
 }

@@ -32,12 +32,12 @@ func TestLintOfProfiles(t *testing.T) {
 	}
 	for link, want := range map[string][]string{
 		"latency = { profile = { file = \"both.csv\" } }\nloss = \"50%\"\nbandwidth = \"2Mbit/s\"": {
-			`s.toml:8: warning: link.loss = "50%": is not used: the profile of its latency has a column loss`,
-			`s.toml:9: warning: link.bandwidth = "2Mbit/s": is not used: the profile of its latency has a column bandwidth`,
+			`s.toml:8: warning: link.loss = "50%": is ignored, because the latency profile has a loss column`,
+			`s.toml:9: warning: link.bandwidth = "2Mbit/s": is ignored, because the latency profile has a bandwidth column`,
 		},
 		"latency = { profile = { file = \"bare.csv\" } }\nloss = \"50%\"": nil,
 		"[[links]]\nbetween = [\"n0\", \"n1\"]\nlatency = { profile = { file = \"both.csv\" } }\nloss = \"3%\"": {
-			`s.toml:10: warning: links[0].loss = "3%": is not used: the profile of its latency has a column loss`,
+			`s.toml:10: warning: links[0].loss = "3%": is ignored, because the latency profile has a loss column`,
 		},
 	} {
 		files["s.toml"].Data = []byte("version = 1\nduration = \"1s\"\n[topology]\nkind = \"line\"\nnodes = 2\n[link]\n" + link + "\n[[traffic]]\nrate = \"10/s\"\n")

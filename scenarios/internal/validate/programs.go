@@ -42,7 +42,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		for _, x := range expectForms(&s.Expects[i]) {
 			key := schema.ElementPath("expect", i) + "." + x.Form
 			if routeCall.MatchString(x.Expr+" "+x.While) && !r.Touches(key) {
-				r.Add(key, x.Expr, "asks for a route, which %s may change: only the program knows where it sends; allowed: mode = \"app\", or an expectation about messages", inNodeMode[0])
+				r.Add(key, x.Expr, "uses route(…), but the program of %s does its own routing, which meshsim can't inspect; use mode = \"app\", or an expectation about messages", inNodeMode[0])
 			}
 		}
 	}
@@ -52,7 +52,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		case schema.Handshakes, schema.Facts, schema.Claims:
 			from := m.IDsOf(m.Named(t.From.IDs))
 			if silent := slices.IndexFunc(inNodeMode, func(id string) bool { return t.From.All() || slices.Contains(from, id) }); silent >= 0 {
-				r.Warn(schema.ElementPath("traffic", i)+".from", t.From, "includes %s, whose program (mode node) knows nothing of %s", inNodeMode[silent], schema.KindName(t.Kind))
+				r.Warn(schema.ElementPath("traffic", i)+".from", t.From, "includes %s, whose program (mode node) does not support %s", inNodeMode[silent], schema.KindName(t.Kind))
 			}
 		}
 	}
@@ -102,12 +102,12 @@ func checkProgramActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh)
 		switch a.Kind.(type) {
 		case schema.Tell:
 			if slices.ContainsFunc(nodes, func(id string) bool { command, _, _ := exec(id); return len(command) == 0 }) {
-				r.Add(path+".node", a.Node, "has no program to tell; allowed: a node with exec")
+				r.Add(path+".node", a.Node, "has no program; tell requires a node with exec")
 			}
 		case schema.Submit:
 		default:
 			if k := slices.IndexFunc(nodes, func(id string) bool { command, app, _ := exec(id); return len(command) > 0 && !app }); k >= 0 {
-				r.Add(path+".kind", schema.KindName(a.Kind), "is nothing that the program of %s (mode node) knows; allowed: tell, submit", nodes[k])
+				r.Add(path+".kind", schema.KindName(a.Kind), "is not supported by the program of %s (mode node); allowed: tell, submit", nodes[k])
 			}
 		}
 	}
@@ -122,7 +122,7 @@ func checkProgramAdversaries(s *schema.Scenario, r *schema.Report, m *topology.M
 	for i := range s.Adversaries {
 		for _, id := range b.Adversaries(i) {
 			if name := m.Nodes[id].ID; slices.Contains(inNodeMode, name) {
-				r.Add(schema.ElementPath("adversary", i)+".nodes", s.Adversaries[i].Nodes, "includes %s, whose program (mode node) decides how it behaves; allowed: mode = \"app\"", name)
+				r.Add(schema.ElementPath("adversary", i)+".nodes", s.Adversaries[i].Nodes, "includes %s, whose program (mode node) controls its behaviour; use mode = \"app\"", name)
 				break
 			}
 		}

@@ -22,9 +22,9 @@ func checkSession(s *schema.Scenario, r *schema.Report) {
 		switch {
 		case r.Touches(path, least):
 		case pair.above && pair.value <= pair.min:
-			r.Add(path, pair.value, "is not longer than %s (%s)", pair.least, schema.FormatDuration(pair.min))
+			r.Add(path, pair.value, "must be longer than %s (%s)", pair.least, schema.FormatDuration(pair.min))
 		case pair.value < pair.min:
-			r.Add(path, pair.value, "is shorter than %s (%s)", pair.least, schema.FormatDuration(pair.min))
+			r.Add(path, pair.value, "must be at least %s (%s)", pair.least, schema.FormatDuration(pair.min))
 		}
 	}
 	if s.Session.Enabled {
@@ -33,7 +33,7 @@ func checkSession(s *schema.Scenario, r *schema.Report) {
 	for i := range s.Actions {
 		switch s.Actions[i].Kind.(type) {
 		case schema.Disconnect, schema.Reconnect:
-			r.Add(schema.ElementPath("action", i)+".kind", schema.KindName(s.Actions[i].Kind), "needs sessions; allowed: with [session] enabled = true")
+			r.Add(schema.ElementPath("action", i)+".kind", schema.KindName(s.Actions[i].Kind), "requires sessions; set enabled = true in [session]")
 		}
 	}
 }
@@ -60,6 +60,6 @@ func lintSession(s *schema.Scenario, r *schema.Report) {
 		return false
 	}
 	if !build.HasPrograms(s) && !slices.ContainsFunc(s.Traffic, carried) && !slices.ContainsFunc(s.Actions, acts) {
-		r.Warn("session", nil, "is of no use: no messages to single nodes, no facts and no claims")
+		r.Warn("session", nil, "has no effect, because the scenario has no unicast messages, facts or claims")
 	}
 }

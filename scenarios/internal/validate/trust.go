@@ -25,7 +25,7 @@ func lintTrust(b *build.Builder, r *schema.Report) {
 			continue
 		}
 		if !build.Handshaking(s) && !b.Anchored() && !isIntended(s, metric) {
-			r.Warn(path, nil, "convinces nobody: no node ever shakes hands, and none is an anchor %s", intendedHint(metric))
+			r.Warn(path, nil, "can't convince any node, because the scenario has no handshakes or anchors %s", intendedHint(metric))
 		}
 	}
 	if !lintQuorum(b, r) && (build.Handshaking(s) || b.Anchored()) {
@@ -51,7 +51,7 @@ func lintQuorum(b *build.Builder, r *schema.Report) bool {
 	if int64(most) >= s.Trust.Quorum {
 		return false
 	}
-	r.Warn("trust.quorum", s.Trust.Quorum, "is more than can confirm any fact: besides who proposes it, at most %d know it %s", most, intendedHint("trust.levels"))
+	r.Warn("trust.quorum", s.Trust.Quorum, "can never be reached: apart from its proposer, each fact is known to at most %d of the nodes %s", most, intendedHint("trust.levels"))
 	return true
 }
 
@@ -92,9 +92,9 @@ func warnUnreachableTrust(b *build.Builder, r *schema.Report, i int, p *trust.Cl
 	if h.Node == sim.NoNode {
 		return
 	}
-	why := "which never meet"
+	why := "which never complete a handshake"
 	if h.Unproven > 0 {
-		why = "where nothing of it can be verified"
+		why = "where the destination can't verify any of the source's facts"
 	}
 	never := h.Unproven + h.Strangers
 	r.Warn(schema.ElementPath("traffic", i), nil, "can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s → %s, %s %s",

@@ -56,7 +56,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 		return nil // too many problems already
 	}
 	if len(s.Include) > 0 {
-		r.Add("include", s.Include, "is read from scenario files only")
+		r.Add("include", s.Include, "is supported only in scenario files")
 	}
 	checkTimes(s, r)
 	checkGeo(s, r)
@@ -87,7 +87,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 
 func checkTimes(s *schema.Scenario, r *schema.Report) {
 	if !r.Touches("measure", "duration") && s.Measure.Warmup+s.Measure.Drain >= s.Duration {
-		r.Warn("measure", nil, "warmup and drain leave nothing of the run; no message is counted")
+		r.Warn("measure", nil, "warmup and drain cover the whole run, so no message is counted")
 	}
 }
 
@@ -96,7 +96,7 @@ func checkTimes(s *schema.Scenario, r *schema.Report) {
 func checkGeo(s *schema.Scenario, r *schema.Report) {
 	latency := schema.Schemas[reflect.TypeFor[schema.Link]()].ByKey["latency"]
 	if s.Link.Geo && !latency.IsDefault(reflect.ValueOf(s.Link.Latency)) && !r.Touches("link.latency", "link.geo") {
-		r.Add("link.latency", s.Link.Latency, "can't stand beside geo = true, which gives it; allowed: one of them, or a latency in [[links]]")
+		r.Add("link.latency", s.Link.Latency, "can't be combined with geo = true, which computes it; remove one of them, or set the latency in [[links]]")
 	}
 	for i := range s.Nodes {
 		n, path := &s.Nodes[i], schema.ElementPath("node", i)
@@ -105,7 +105,7 @@ func checkGeo(s *schema.Scenario, r *schema.Report) {
 			if n.Lat == nil {
 				given, missing = missing, given
 			}
-			r.Add(path+"."+missing, nil, "is missing; needed beside %s", given)
+			r.Add(path+"."+missing, nil, "is missing; required with %s", given)
 		}
 	}
 }
@@ -136,9 +136,9 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 	switch {
 	case r.Touches("routing.strategy", "routing.file"):
 	case static && s.Routing.File == "":
-		r.Add("routing.file", nil, "is missing; needed for the strategy static")
+		r.Add("routing.file", nil, "is missing; required for the static strategy")
 	case !static && s.Routing.File != "":
-		r.Add("routing.file", s.Routing.File, "goes with the strategy static, not with %s", s.Routing.Strategy)
+		r.Add("routing.file", s.Routing.File, "applies only to the static strategy, not to %s", s.Routing.Strategy)
 	}
 	if s.Routing.Advertise < s.Routing.Hello && !r.Touches("routing.hello_interval", "routing.advertise_interval") {
 		r.Add("routing.advertise_interval", s.Routing.Advertise, "is less than hello_interval (%s)", schema.FormatDuration(s.Routing.Hello))
@@ -148,7 +148,7 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 func checkRegistry(s *schema.Scenario, r *schema.Report) {
 	g := &s.Registry
 	if g.Expire != 0 && g.Announce != 0 && g.Expire <= g.Announce+g.Announce/10 && !r.Touches("registry.announce_interval", "registry.expire") {
-		r.Warn("registry.expire", g.Expire, "is not above announce_interval and its tenth (%s); peers are forgotten before they are heard of again", schema.FormatDuration(g.Announce+g.Announce/10))
+		r.Warn("registry.expire", g.Expire, "should be above announce_interval plus 10 %% (%s); otherwise peers expire before their next announcement", schema.FormatDuration(g.Announce+g.Announce/10))
 	}
 }
 
@@ -164,10 +164,10 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 		checkPeers(t, r, path)
 	}
 	if t.Stop != 0 && t.Start >= t.Stop && !r.Touches(path+".start", path+".stop") {
-		r.Add(path+".stop", t.Stop, "is not after start (%s)", schema.FormatDuration(t.Start))
+		r.Add(path+".stop", t.Stop, "must be after start (%s)", schema.FormatDuration(t.Start))
 	}
 	if t.Deadline != 0 && t.Kind != nil && !t.Counts() {
-		r.Add(path+".deadline", t.Deadline, "goes with the kinds messages, requests and reflections, not with %s", schema.KindName(t.Kind))
+		r.Add(path+".deadline", t.Deadline, "applies only to the kinds messages, requests and reflections, not to %s", schema.KindName(t.Kind))
 	}
 	if t.Start > s.Duration && !r.Touches(path+".start", "duration") {
 		r.Warn(path+".start", t.Start, "is after the end of the run")
@@ -182,7 +182,7 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 	case t.Rate == 0 && t.Interval == 0:
 		r.Add(path+".rate", nil, "is missing; allowed: rate or interval")
 	case t.Rate != 0 && t.Interval != 0:
-		r.Add(path+".interval", t.Interval, "can't stand beside rate; allowed: one of them")
+		r.Add(path+".interval", t.Interval, "can't be combined with rate; remove one of them")
 	}
 }
 
@@ -190,10 +190,10 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 // too large.
 func checkReflections(t *schema.Traffic, r *schema.Report, path string) {
 	if t.File != "" && !r.Touches(path+".file") {
-		r.Add(path+".file", t.File, "goes with the kind messages")
+		r.Add(path+".file", t.File, "applies only to the kind messages")
 	}
 	if t.To.How != schema.ToRandom && t.To.How != schema.ToAll && !r.Touches(path+".to") {
-		r.Add(path+".to", t.To, "can't choose who gets a reflection; allowed: \"*\", or nothing")
+		r.Add(path+".to", t.To, "can't be set for reflections, which are always broadcast; omit it or use \"*\"")
 	}
 	var most int64
 	switch k := t.Size.Kind.(type) {
@@ -205,7 +205,7 @@ func checkReflections(t *schema.Traffic, r *schema.Report, path string) {
 		most = k.Mean
 	}
 	if most > mesh.MaxRecord && !r.Touches(path+".size") {
-		r.Add(path+".size", t.Size, "is more than a reflection may have; allowed: up to %d bytes", mesh.MaxRecord)
+		r.Add(path+".size", t.Size, "is too large for a reflection; allowed: up to %d bytes", mesh.MaxRecord)
 	}
 }
 
@@ -215,7 +215,7 @@ func checkFlowFile(t *schema.Traffic, r *schema.Report, path string) {
 	for _, key := range []string{"from", "to", "arrivals", "rate", "interval", "size", "start", "stop", "count"} {
 		f := schema.Schemas[schema.TypeOfTraffic].ByKey[key]
 		if fv := v.Field(f.Index); !f.IsDefault(fv) && !r.Touches(path+"."+key) {
-			r.Add(path+"."+key, fv.Interface(), "can't stand beside file, which gives it for each flow")
+			r.Add(path+"."+key, fv.Interface(), "can't be combined with file, which sets it for each flow")
 		}
 	}
 }
@@ -223,10 +223,10 @@ func checkFlowFile(t *schema.Traffic, r *schema.Report, path string) {
 // checkPeers reports broadcasts and flow files for kinds that address one peer at a time.
 func checkPeers(t *schema.Traffic, r *schema.Report, path string) {
 	if t.To.How == schema.ToAll && !r.Touches(path+".to") {
-		r.Add(path+".to", t.To, "is everyone at once; allowed with %s: ids, \"random\", \"each\"", schema.KindName(t.Kind))
+		r.Add(path+".to", t.To, "is a broadcast; allowed with %s: ids, \"random\", \"each\"", schema.KindName(t.Kind))
 	}
 	if t.File != "" && !r.Touches(path+".file") {
-		r.Add(path+".file", t.File, "is for messages; allowed with %s: from, to and arrivals", schema.KindName(t.Kind))
+		r.Add(path+".file", t.File, "applies only to the kind messages; allowed with %s: from, to and arrivals", schema.KindName(t.Kind))
 	}
 }
 
@@ -236,20 +236,20 @@ const longestType = 64
 // checkType reports an invalid message type.
 func checkType(r *schema.Report, key, typ string, longest int) {
 	if (typ == "" || len(typ) > longest || strings.ContainsFunc(typ, func(c rune) bool { return c <= ' ' || c > '~' })) && !r.Touches(key) {
-		r.Add(key, typ, "is no message type; allowed: 1 … %d printable ASCII characters without blanks", longest)
+		r.Add(key, typ, "is not a valid message type; allowed: 1 … %d printable ASCII characters without spaces", longest)
 	}
 }
 
 func checkFault(s *schema.Scenario, r *schema.Report, i int) {
 	f, path := &s.Faults[i], schema.ElementPath("fault", i)
 	if f.Until != 0 && f.At >= f.Until && !r.Touches(path+".at", path+".until") {
-		r.Add(path+".until", f.Until, "is not after at (%s)", schema.FormatDuration(f.At))
+		r.Add(path+".until", f.Until, "must be after at (%s)", schema.FormatDuration(f.At))
 	}
 	if f.At > s.Duration && !r.Touches(path+".at", "duration") {
 		r.Warn(path+".at", f.At, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
 	}
 	if _, ok := f.Kind.(schema.Swizzle); ok && f.Until == 0 && !r.Touches(path+".until") {
-		r.Add(path+".until", nil, "is missing; needed for a swizzle, which ends when all its links are back")
+		r.Add(path+".until", nil, "is missing; required for a swizzle, which restores all its links by that time")
 	}
 	f.CheckSpans(r, path)
 	checkEvery(s, r, path, f)
@@ -261,15 +261,15 @@ func checkEvery(s *schema.Scenario, r *schema.Report, path string, f *schema.Fau
 	switch lasts := f.Until - f.At; {
 	case f.Every == 0 || r.Touches(key, path+".at", path+".until", "duration"):
 	case schema.RecursByItself(f.Kind):
-		r.Add(key, f.Every, "is not for kind %s, which comes and goes by itself", schema.KindName(f.Kind))
+		r.Add(key, f.Every, "does not apply to kind %s, which is already intermittent", schema.KindName(f.Kind))
 	case f.Until == 0:
-		r.Add(path+".until", nil, "is missing; needed for a fault that recurs")
+		r.Add(path+".until", nil, "is missing; required for a recurring fault")
 	case f.Every <= lasts:
-		r.Add(key, f.Every, "is not longer than the fault; allowed: above %s", schema.FormatDuration(lasts))
+		r.Add(key, f.Every, "must be longer than the fault (%s)", schema.FormatDuration(lasts))
 	case f.Recurrences(s.Duration) >= schema.MaxOutages:
-		r.Add(key, f.Every, "makes it begin more than %d times; allowed: a longer time", schema.MaxOutages)
+		r.Add(key, f.Every, "repeats the fault more than %d times; use a longer period", schema.MaxOutages)
 	case f.At <= s.Duration && f.Recurrences(s.Duration) == 0:
-		r.Warn(key, f.Every, "is too long for the run (%s): the fault does not recur", schema.FormatDuration(s.Duration))
+		r.Warn(key, f.Every, "is too long for the run (%s), so the fault never recurs", schema.FormatDuration(s.Duration))
 	}
 }
 
@@ -307,7 +307,7 @@ func checkSources(m *topology.Mesh, r *schema.Report, path string, set schema.No
 
 func checkTarget(m *topology.Mesh, r *schema.Report, path string, t *schema.Traffic) {
 	if len(m.Nodes) < 2 && !m.NodesOpen && t.Target().How != schema.ToAll && t.File == "" && !r.Touches(path) {
-		r.Add(path, t.To, "needs another node, and there is none")
+		r.Add(path, t.To, "requires at least two nodes")
 		return
 	}
 	m.CheckIDs(r, path, t.To.IDs)
