@@ -135,7 +135,7 @@ func TestNotesOnCustomNodes(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.Len(t, told, 2)
-	assert.Contains(t, told[0], "no sessions, handshakes and trust, replies to requests (n4)")
+	assert.Contains(t, told[0], "implement: sessions, handshakes and trust, replies to requests (n4)")
 	assert.Contains(t, told[1], "adversary behaviour (n5)")
 	assert.Subset(t, r.Warnings, told)
 	assert.Equal(t, "node scenarios_test.refuser", r.Code)

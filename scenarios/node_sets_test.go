@@ -120,7 +120,7 @@ func TestNodeSetErrors(t *testing.T) {
 		peaceful + `fault = [{ at = "1s", kind = "crash", nodes = "adversaries" }]`:                             "is empty, because",
 		peaceful + `fault = [{ at = "1s", kind = "partition", groups = [["honest"], ["adversaries"]] }]`:        "is empty, because",
 		peaceful + `action = [{ at = "1s", kind = "override", node = "n0", peer = "adversaries" }]`:             "is empty, because",
-		gatheringWith(`"n1"`, `action = [{ at = "1s", kind = "override", node = "n1", peer = "adversaries" }]`): "needs different nodes",
+		gatheringWith(`"n1"`, `action = [{ at = "1s", kind = "override", node = "n1", peer = "adversaries" }]`): "needs a different node for each key",
 		"topology = { kind = \"line\", nodes = 101 }\n" + `action = [{ at = "1s", kind = "warn", node = "honest", peer = "honest", subject = "honest" }]`: "more than 1000000 actions",
 	} {
 		_, err := scenariotest.Parse(text)

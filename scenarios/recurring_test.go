@@ -148,7 +148,7 @@ behaviour = "blackhole"
 	assert.EqualValues(t, 0, resultOf(t, relay+"start = \"2s\"\nstop = \"4s\"\n").Metrics.Drops["adversary"])
 	for keys, want := range map[string]string{
 		"at = \"0s\"\nstart = \"0s\"":   "adversary[0].start = \"0s\": uses the node's local clock, but at and until use true time",
-		"until = \"4s\"\nstop = \"4s\"": "adversary[0].stop = \"4s\": is by the node's own clock",
+		"until = \"4s\"\nstop = \"4s\"": "adversary[0].stop = \"4s\": uses the node's local clock",
 		"at = \"4s\"\nuntil = \"3s\"":   "adversary[0].until = \"3s\": must be after at (4s)",
 		"at = \"1s\"\n[[fault]]\nname = \"off\"\nkind = \"clock_skew\"\nnodes = \"*\"\noffset = \"1s\"\nat = \"1s\"": "uses true time, but fault \"off\" skews the clocks of its nodes",
 	} {

@@ -132,9 +132,9 @@ func exposureNote(kind any) string {
 	case !ok:
 		return ""
 	case build.ExposedBy(a) == "":
-		return " It leaves no evidence for which honest nodes could block it."
+		return " Honest nodes get no evidence on which to block this adversary."
 	}
-	return " Honest nodes can block it on evidence of kind `" + build.ExposedBy(a) + "`."
+	return " Honest nodes can block this adversary on evidence of kind `" + build.ExposedBy(a) + "`."
 }
 
 // writeTableOf writes the keys of a nested table of a kind.
