@@ -35,7 +35,7 @@ func (n *Network) Share(id sim.NodeID, uplink, downlink LineSpec) error {
 	}
 	for i := n.first[id]; i < n.first[id+1] && uplink.Bandwidth != 0; i++ {
 		if l := &n.links[i]; l.spec.Policy != DropTail {
-			return fmt.Errorf("uplink of node %s: link %s has a queue policy of its own", n.key(id), n.name(l.spec.ends()))
+			return fmt.Errorf("uplink of node %s: can't be combined with the queue policy of link %s", n.key(id), n.name(l.spec.ends()))
 		}
 	}
 	if n.access == nil {

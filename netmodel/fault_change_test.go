@@ -379,6 +379,6 @@ func TestInvalidFaults(t *testing.T) {
 	_, err := New(1, keys(2), []LinkSpec{{From: 0, To: 1, Policy: policyCount}})
 	assert.EqualError(t, err, "link n00000->n00001: no queue policy 3")
 	n = single(t, LinkSpec{Policy: CoDel})
-	assert.EqualError(t, n.Share(0, LineSpec{Bandwidth: 1}, LineSpec{}), "uplink of node n00000: link n00000->n00001 has a queue policy of its own")
+	assert.EqualError(t, n.Share(0, LineSpec{Bandwidth: 1}, LineSpec{}), "uplink of node n00000: can't be combined with the queue policy of link n00000->n00001")
 	assert.NoError(t, n.Share(1, LineSpec{Bandwidth: 1}, LineSpec{Bandwidth: 1}), "no link that leaves it has a queue policy")
 }

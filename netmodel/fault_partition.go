@@ -24,7 +24,7 @@ func (p Partition) affectedLinks(n *Network) ([]int32, error) {
 				return nil, fmt.Errorf("group %d: no node %d", g, id)
 			}
 			if group[id] != 0 {
-				return nil, fmt.Errorf("group %d: node %s is in group %d already", g, n.key(id), group[id]-1)
+				return nil, fmt.Errorf("group %d: node %s is already in group %d", g, n.key(id), group[id]-1)
 			}
 			group[id] = g + 1
 		}

@@ -83,7 +83,7 @@ func TestFaultsOnUnknownNodesAndLinks(t *testing.T) {
 		"no link n00000->node 9":                     LinkDownFault{Links: []Ends{{0, 9}}},
 		"no link node -1->n00000":                    LinkDownFault{Links: []Ends{{sim.NoNode, 0}}},
 		"group 1: no node 3":                         Partition{Groups: [][]sim.NodeID{{0}, {3}}},
-		"group 1: node n00000 is in group 0 already": Partition{Groups: [][]sim.NodeID{{0}, {1, 0}}},
+		"group 1: node n00000 is already in group 0": Partition{Groups: [][]sim.NodeID{{0}, {1, 0}}},
 	} {
 		assert.EqualError(t, n.Check(f), want)
 		assert.Panics(t, func() { n.Begin(0, f) })

@@ -17,7 +17,7 @@ type empirical struct {
 // by weight. Nil weights are all equal. The slice of values is kept.
 func Empirical(values []time.Duration, weights []uint64) (Latency, error) {
 	e := empirical{values: values, choice: sim.Evenly(len(values))}
-	err := errors.New("there is no value")
+	err := errors.New("there are no values")
 	if len(values) > 0 {
 		err = nil
 	}

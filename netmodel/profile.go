@@ -58,14 +58,14 @@ func Recorded(p Profile) (Latency, error) {
 func (p *Profile) check() error {
 	const longest = 1 << 61 // later times would overflow the period
 	if len(p.Rows) == 0 {
-		return errors.New("there is no row")
+		return errors.New("there are no rows")
 	}
 	for i, row := range p.Rows {
 		switch {
 		case i == 0 && row.At != 0:
 			return fmt.Errorf("the first row is at %v; allowed: 0s", row.At)
 		case i > 0 && row.At <= p.Rows[i-1].At || row.At > longest:
-			return fmt.Errorf("row %d is at %v, not after the row before it or too late", i, row.At)
+			return fmt.Errorf("row %d is at %v, which is out of order or out of range", i, row.At)
 		case row.Loss > sim.One:
 			return fmt.Errorf("row %d: loss %d is above %d billionths", i, row.Loss, sim.One)
 		case p.Bandwidth && row.Bandwidth < 0:

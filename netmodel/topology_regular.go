@@ -58,7 +58,7 @@ func Tree(n, branching int) ([]Pair, error) {
 		return nil, err
 	}
 	if branching < 1 {
-		return nil, fmt.Errorf("tree of %d children each: at least 1 is needed", branching)
+		return nil, fmt.Errorf("tree with %d children per node: at least 1 is needed", branching)
 	}
 	pairs := make([]Pair, 0, n-1)
 	for i := 1; i < n; i++ {

@@ -17,7 +17,7 @@ import (
 func (c Chance) ScaleFree(m int, attempt uint64) ([]Pair, error) {
 	n := len(c.Keys)
 	if m < 1 || m >= n {
-		return nil, fmt.Errorf("scale_free of %d nodes with %d links for each that joins: at least 1 and fewer than the nodes are needed", n, m)
+		return nil, fmt.Errorf("scale_free of %d nodes with %d links per new node: must be at least 1 and less than the number of nodes", n, m)
 	}
 	if int64(m)*int64(n-m) > MaxDrawn {
 		return nil, tooManyLinks("scale_free", n)

@@ -26,7 +26,7 @@ const maxRewireSteps = 1 << 32
 func (c Chance) SmallWorld(k int, rewire sim.Ratio, attempt uint64) ([]Pair, error) {
 	n := len(c.Keys)
 	if k < 2 || k%2 != 0 || k >= n {
-		return nil, fmt.Errorf("small_world of %d nodes with %d neighbours each: an even number of at least 2 and below the number of nodes is needed", n, k)
+		return nil, fmt.Errorf("small_world of %d nodes with %d neighbours each: must be even, at least 2 and less than the number of nodes", n, k)
 	}
 	if int64(n)*int64(k)/2 > MaxDrawn {
 		return nil, tooManyLinks("small_world", n)

@@ -110,7 +110,7 @@ func TestNodeSetErrors(t *testing.T) {
 		gatheringWith(`{ all_but = "adversaries" }`):                                                            "is circular",
 		gatheringWith(`{ random = 1, among = "honest" }`):                                                       "is circular",
 		gatheringWith(`"*"`, `FROM="honest"`):                                                                   `traffic[1].from = "honest": is empty, because all nodes are adversaries`,
-		gatheringWith(`"*"`, `FROM={ all_but = "adversaries" }`):                                                "are all nodes, so none is left",
+		gatheringWith(`"*"`, `FROM={ all_but = "adversaries" }`):                                                "excludes every node",
 		gatheringWith(`"n1"`, `FROM="n1"`, `TO="adversaries"`):                                                  "is the source itself",
 		gatheringWith(`"n1"`, `FROM="honset"`):                                                                  `did you mean "honest"`,
 		gatheringWith(`"n1"`, `KNOWN={ random = 5, among = "honest" }`):                                         "draws 5 nodes, but there are only 4",

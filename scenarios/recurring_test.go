@@ -93,7 +93,7 @@ func TestRangesAndExceptions(t *testing.T) {
 		`from = "n3..n1"`:                       `has the range "n3..n1", which ends before it begins`,
 		`from = "n0..n999999999999"`:            `of more than 100000 ids`,
 		`from = "n4..n6"`:                       `traffic[0].from[2] = "n6": is not a node`,
-		`from = { all_but = "n0..n5" }`:         `are all nodes, so none is left`,
+		`from = { all_but = "n0..n5" }`:         `excludes every node`,
 		`from = { all_but = ["n0"], random=1 }`: `can't combine all_but with other keys`,
 		`from = { allbut = ["n0"] }`:            `is a table with keys other than random or all_but`,
 	} {

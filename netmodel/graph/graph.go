@@ -41,7 +41,7 @@ func New(names []string, links []Link) (*Graph, error) {
 		first: make([]int, len(names)+1), neighbours: make([][]int, len(names)),
 	}
 	if len(names) == 0 && len(links) > 0 {
-		return nil, fmt.Errorf("%d links and no node", len(links))
+		return nil, fmt.Errorf("%d links but no nodes", len(links))
 	}
 	for i, l := range links {
 		if l.From != int(sim.NodeID(l.From)) || l.To != int(sim.NodeID(l.To)) {

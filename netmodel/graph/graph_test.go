@@ -284,7 +284,7 @@ func TestNewRefuses(t *testing.T) {
 		links []Link
 		want  string
 	}{
-		{nil, []Link{{0, 1, 1, 0}}, "1 links and no node"},
+		{nil, []Link{{0, 1, 1, 0}}, "1 links but no nodes"},
 		{names(2), []Link{{0, 2, 1, 0}}, "no node 2"},
 		{names(2), []Link{{-1, 1, 1, 0}}, "no node -1"},
 		{names(2), []Link{{1, 1, 1, 0}}, "linked to itself"},

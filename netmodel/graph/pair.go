@@ -21,7 +21,7 @@ func (g *Graph) Between(source, destination, k int, all bool) *Pair {
 	if _, hops, ok := g.Distance(source, destination); ok && !all {
 		each := max(1, int64(hops)) * int64(len(g.names)+len(g.links)) // one search for each hop of the previous path
 		if fit := 1 + maxRouteSteps/each; int64(k) > fit {
-			p.LeftOut = fmt.Sprintf("paths from number %d on: each takes %d steps of work", fit+1, each)
+			p.LeftOut = fmt.Sprintf("path %d and later, which need %d steps each", fit+1, each)
 			k = int(fit)
 		}
 	}

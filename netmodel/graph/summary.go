@@ -104,7 +104,7 @@ func costReason(steps, most int64) string {
 	if steps <= most {
 		return ""
 	}
-	return fmt.Sprintf("%d steps of work, more than %d", steps, most)
+	return fmt.Sprintf("needs %d steps, above the limit of %d", steps, most)
 }
 
 // NameRoute returns a route with the names of its nodes.

@@ -59,7 +59,7 @@ func TestLargeGraphs(t *testing.T) {
 	var left []string
 	for _, x := range s.Skipped {
 		left = append(left, x.Measure)
-		assert.Regexp(t, `^\d+ steps of work, more than \d+$`, x.Why)
+		assert.Regexp(t, `^needs \d+ steps, above the limit of \d+$`, x.Why)
 	}
 	assert.Equal(t, []string{
 		"diameter, mean_hops, closeness", "betweenness", "communities", "algebraic_connectivity",
@@ -72,7 +72,7 @@ func TestLargeGraphs(t *testing.T) {
 	assert.Empty(t, newBidirectional(t, 1000, ring(1000)...).AllPairsCost())
 	p := g.Between(0, 49_998, 3, false)
 	assert.Len(t, p.Paths, 1)
-	assert.Equal(t, "paths from number 2 on: each takes 7499600004 steps of work", p.LeftOut)
+	assert.Equal(t, "path 2 and later, which need 7499600004 steps each", p.LeftOut)
 	assert.Empty(t, g.Between(0, 5, 3, false).LeftOut)
 	c := g.MinCut(0, 49_999)
 	assert.Equal(t, [][2]int{{0, 1}}, c.Links)

@@ -33,7 +33,7 @@ type choice struct {
 var choices = []choice{
 	{"layout", "the layout", []string{"matrix"}, func(a *Assumptions) *string { return &a.layout }},
 	{"decimal", "the decimal mark", []string{"comma", "point"}, func(a *Assumptions) *string { return &a.Decimal }},
-	{"dates", "the form of dates", []string{"dmy", "mdy", "excel", "none"}, func(a *Assumptions) *string { return &a.Dates }},
+	{"dates", "the date format", []string{"dmy", "mdy", "excel", "none"}, func(a *Assumptions) *string { return &a.Dates }},
 }
 
 // AssumptionForms lists the forms that ParseAssumptions accepts, for help texts and messages.
@@ -55,7 +55,7 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 		name, value, ok := strings.Cut(word, "=")
 		name, value = strings.TrimSpace(name), strings.TrimSpace(value)
 		if !ok || name == "" || value == "" {
-			return a, i, "is no assumption; allowed: " + AssumptionForms()
+			return a, i, "is not a valid assumption; allowed: " + AssumptionForms()
 		}
 		switch strings.ToLower(name) {
 		case "encoding":
@@ -148,10 +148,10 @@ const mega = 1_000_000
 
 // The notes on bare losses and rates.
 const (
-	barePercent = "has no unit; as a loss of this file is 1 or more, all are taken as percentages (--assume loss=share changes it)"
-	bareShare   = "has no unit; a share from 0 to 1 is taken (--assume loss=percent changes it)"
-	bareMega    = "has no unit, and is too little for a link in bit/s; Mbit/s are taken (--assume bandwidth=bit/s changes it)"
-	bareBits    = "has no unit; bit/s are taken (--assume bandwidth=kbit/s changes it)"
+	barePercent = "has no unit; assuming percentages, since a loss in this file is 1 or more (--assume loss=fraction overrides this)"
+	bareShare   = "has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)"
+	bareMega    = "has no unit and is too low to be bit/s; assuming Mbit/s (--assume bandwidth=bit/s overrides this)"
+	bareBits    = "has no unit; assuming bit/s (--assume bandwidth=kbit/s overrides this)"
 )
 
 // settle reads bare losses as percentages when one of them is 1 or more, and bare rates

@@ -97,7 +97,7 @@ func (b *builder) access(a attribute, m meaning, rate *int64) {
 	n, bare, ok := b.quantity(a, rateQuantity, m.unit)
 	if ok && bare && m.unit == 0 && n <= slow {
 		if n, _, _ = b.quantity(a, rateQuantity, mega); n > 0 {
-			b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit; Mbit/s are taken"})
+			b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit; assuming Mbit/s"})
 		}
 	}
 	if n > 0 {
@@ -109,7 +109,7 @@ func (b *builder) access(a attribute, m meaning, rate *int64) {
 func (b *builder) quantity(a attribute, q quantity, unit int64) (n int64, bare, ok bool) {
 	text, scalar := a.text()
 	if !scalar {
-		b.leaveOut(a, "is no number; allowed: "+q.want)
+		b.leaveOut(a, "is not a number; allowed: "+q.want)
 		return 0, false, false
 	}
 	text = width.Narrow.String(text) // people type ４ beside 本
@@ -124,7 +124,7 @@ func (b *builder) quantity(a attribute, q quantity, unit int64) (n int64, bare, 
 
 // leaveOut notes a value that can't be used: it costs itself, and no more.
 func (b *builder) leaveOut(a attribute, why string) {
-	b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: why + "; it is left out"})
+	b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: why + "; ignored"})
 }
 
 // degrees reads a place on earth.
@@ -137,7 +137,7 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 		if lat == nil {
 			half, other = lon, "latitude"
 		}
-		b.leaveOut(*half, "has no "+other+" beside it")
+		b.leaveOut(*half, "has no matching "+other)
 		return
 	}
 	y, okY := b.coordinate(*lat)
@@ -152,7 +152,7 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 			wrong = lon
 		}
 		b.impossible++
-		b.leaveOut(*wrong, "is no place on earth; allowed: a latitude up to 90, a longitude up to 180")
+		b.leaveOut(*wrong, "is out of range; allowed: a latitude within ±90, a longitude within ±180")
 		return
 	}
 	b.network.Nodes[node].Place = netmodel.Place{Kind: netmodel.OnEarth, X: inDegrees(x), Y: inDegrees(y)}
@@ -169,13 +169,13 @@ func (b *builder) coordinate(a attribute) (v float64, ok bool) {
 	}
 	text = strings.TrimSuffix(strings.TrimSpace(text), "°")
 	if !isNumber(text) {
-		b.leaveOut(a, "is no coordinate; allowed: a number")
+		b.leaveOut(a, "is not a coordinate; allowed: a number")
 		return 0, false
 	}
 	v, err := strconv.ParseFloat(text, 64)
 	const farthest = 1e15 // beyond any drawing, and exact in a float
 	if err != nil || math.Abs(v) > farthest {
-		b.leaveOut(a, "is out of range of any drawing")
+		b.leaveOut(a, "is too large for a coordinate")
 		return 0, false
 	}
 	return v, true

@@ -100,7 +100,7 @@ func (b *builder) babelLink(d *babelDump, n babelNeighbour, told bool) {
 	source, target := attribute{"neighbour", d.id(n), n.line}, attribute{"my-id", d.self, n.line}
 	b.edge(source, target, n.line, oneWay, from)
 	if !told {
-		b.note(Problem{Line: n.line, Message: "the file has no dump of this neighbour; the loss towards it is not known, and taken as not given"})
+		b.note(Problem{Line: n.line, Message: "the file has no dump from this neighbour, so the loss towards it is unknown; using the default"})
 		b.edge(target, source, n.line, oneWay, both)
 	}
 }

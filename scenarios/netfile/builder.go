@@ -103,7 +103,7 @@ func (b *builder) limit(line int, what string, most int) {
 func (b *builder) id(a attribute) (id, text string) {
 	text, ok := a.text()
 	if !ok {
-		b.problem(a.line, a.name, nil, "is no text and no number; allowed: a node id")
+		b.problem(a.line, a.name, nil, "is not a string or a number; allowed: a node id")
 		return "", ""
 	}
 	id, _ = NodeID(text)
@@ -147,7 +147,7 @@ func collision(id, text, other string, line int) string {
 	if isBareNumber(text) || isBareNumber(other) {
 		return Collision(id, isBareNumber(text), line)
 	}
-	return fmt.Sprintf("would be one node with %q of line %d; allowed: names that differ in what can be printed", other, line)
+	return fmt.Sprintf("would get the same id as %q on line %d; names must differ in their printable characters", other, line)
 }
 
 // declare makes a node of a name that is none yet.
@@ -170,7 +170,7 @@ func (b *builder) node(id attribute, attributes []attribute) {
 		return
 	}
 	if b.names[i].node >= 0 {
-		b.problem(id.line, id.name, id.value, "is the id of an earlier node too; allowed: one node for each id")
+		b.problem(id.line, id.name, id.value, "is already the id of another node; ids must be unique")
 		return
 	}
 	b.describe(b.declare(i, id.line), attributes)
@@ -251,7 +251,7 @@ func (b *builder) byPosition() {
 			e.ends[k] = int32(of[positions[end]-1])
 		}
 	}
-	b.notes.Add("positions", 1, Problem{Line: first, Message: "links name their ends by position in the list of nodes, counted from 0"})
+	b.notes.Add("positions", 1, Problem{Line: first, Message: "assuming that links refer to nodes by their index in the node list, starting at 0"})
 }
 
 // natural reads a small number without sign.

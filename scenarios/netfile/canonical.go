@@ -32,7 +32,7 @@ func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
 	c := Cells{meaning: m, quantity: quantities[m.key], decimal: t.Decimal}
 	if isMoment, size := momentOf(header); isMoment {
 		if c.quantity, c.unit = timeQuantity, size; withoutUnit(header) == "" {
-			c.note = "has no unit; seconds are taken"
+			c.note = "has no unit; assuming seconds"
 		}
 	}
 	switch {

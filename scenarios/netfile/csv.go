@@ -61,7 +61,7 @@ func parseLinks(b *builder, text string) {
 			if len(without) < mostWithout {
 				without = append(without, attribute{end, "", row.Line})
 			}
-			b.notes.Add("row", 1, Problem{Line: row.Line, Key: end, Value: "", Message: "is empty; the row is passed over"})
+			b.notes.Add("row", 1, Problem{Line: row.Line, Key: end, Value: "", Message: "is empty; row skipped"})
 			continue
 		}
 		attributes = b.row(t, row, attributes[:0])
@@ -95,7 +95,7 @@ func linkTable(text string, rules *Rules) *Table {
 		}
 		if t.Problem == nil && t.Header != nil {
 			if letters && len(t.Header) == 2 {
-				t.Notes = append(t.Notes, Problem{Line: t.from - 1, Message: "is taken as the header (--assume columns=source,target makes a link of it)"})
+				t.Notes = append(t.Notes, Problem{Line: t.from - 1, Message: "assuming that this line is the header (--assume columns=source,target reads it as a link)"})
 			}
 			t.others()
 			return t
@@ -108,13 +108,13 @@ func linkTable(text string, rules *Rules) *Table {
 		return best
 	}
 	if best.Header == nil && best.namesValues() {
-		best.Problem.Message = "names no two ends of links; allowed: source,target"
+		best.Problem.Message = "has no columns for the two ends of a link; add columns such as source,target"
 		return best
 	}
 	if best.Header == nil { // more cells than two ends: the others have no name
 		t := readHeader(text, []Column{{Name: "source", Required: true}, {Name: "target", Required: true}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}, {Name: ""}}, &rules.Assume, rules.Suggest)
 		if t.Problem == nil && len(t.Notes) > 0 {
-			t.Notes[0].Message = fmt.Sprintf("has no header; the first two of %d columns are taken as the ends of links, and the others passed over (--assume columns=source,target,latency names them)", t.width)
+			t.Notes[0].Message = fmt.Sprintf("has no header; assuming that the first two of %d columns are source and target, and ignoring the rest (--assume columns=source,target,latency names them)", t.width)
 			return t
 		}
 	}

@@ -102,7 +102,7 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 	if t.Decimal == decimalPoint {
 		instead = "comma"
 	}
-	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s changes that", told.Cells[0], t.Decimal.plain(told.Cells[0]), instead)
+	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s overrides this", told.Cells[0], t.Decimal.plain(told.Cells[0]), instead)
 	t.Notes = append(t.Notes, Problem{Line: told.Line, Message: message, Warning: true})
 }
 

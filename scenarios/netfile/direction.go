@@ -13,7 +13,7 @@ func (b *builder) wayOf(attributes []attribute, w way) way {
 		case said != asGraph:
 			w = said
 		case !isType(a.name):
-			b.leaveOut(a, "is no direction; allowed: both forward")
+			b.leaveOut(a, "is not a direction; allowed: both forward")
 		}
 	}
 	return w

@@ -54,7 +54,7 @@ func parseDOT(b *builder, text string) {
 		t = r.next()
 	}
 	if t.kind != dotWord || t.text != "graph" && t.text != "digraph" {
-		r.bad(t.line, "graph { … } or digraph { … } is expected")
+		r.bad(t.line, "expected graph { … } or digraph { … }")
 		return
 	}
 	r.digraph = t.text == "digraph"
@@ -63,7 +63,7 @@ func parseDOT(b *builder, text string) {
 		t = r.next()
 	}
 	if !t.is("{") {
-		r.bad(t.line, "{ is expected")
+		r.bad(t.line, "expected {")
 		return
 	}
 	r.statements(&dotScope{root: true})
@@ -77,7 +77,7 @@ func parseDOT(b *builder, text string) {
 	case t.kind == dotWord:
 		b.furtherGraph(t.line)
 	case t.kind != dotEnd:
-		r.bad(t.line, "something follows the graph")
+		r.bad(t.line, "unexpected text after the graph")
 	}
 }
 
@@ -91,14 +91,14 @@ func (r *dotReader) statements(s *dotScope) {
 		case t.is(";"):
 			r.next()
 		case t.kind == dotEnd:
-			r.bad(t.line, "the file ends within a graph; a } is missing")
+			r.bad(t.line, "unexpected end of file; missing }")
 		case t.kind == dotWord && t.text != "subgraph":
 			r.next()
 			r.defaults(s, t)
 		case t.kind == dotID, t.kind == dotWord, t.is("{"):
 			r.statement(s)
 		case t.kind != dotBad:
-			r.bad(t.line, "a statement is expected")
+			r.bad(t.line, "expected a statement")
 		}
 	}
 }
@@ -106,7 +106,7 @@ func (r *dotReader) statements(s *dotScope) {
 // defaults reads node [ … ], edge [ … ] or graph [ … ].
 func (r *dotReader) defaults(s *dotScope, word dotToken) {
 	if t := r.peek(); !t.is("[") || word.text == "strict" || word.text == "digraph" {
-		r.bad(word.line, "the keyword "+word.text+" is out of place; a name like it needs quotes")
+		r.bad(word.line, "the keyword "+word.text+" is not allowed here; quote it to use it as a name")
 		return
 	}
 	attributes := r.attributes()
@@ -148,7 +148,7 @@ func (r *dotReader) attributes() (attributes []attribute) {
 			}
 			if t.kind != dotID && t.kind != dotWord {
 				if t.kind != dotBad {
-					r.bad(t.line, "a name or ] is expected")
+					r.bad(t.line, "expected a name or ]")
 				}
 				break
 			}
@@ -157,7 +157,7 @@ func (r *dotReader) attributes() (attributes []attribute) {
 				r.next()
 				if value = r.next(); value.kind != dotID {
 					if value.kind != dotBad {
-						r.bad(value.line, "a value is expected after =")
+						r.bad(value.line, "expected a value after =")
 					}
 					break
 				}
@@ -185,7 +185,7 @@ func (r *dotReader) statement(s *dotScope) {
 	case t.is("=") && word:
 		r.next()
 		if t = r.next(); t.kind != dotID && t.kind != dotBad {
-			r.bad(t.line, "a value is expected after =")
+			r.bad(t.line, "expected a value after =")
 		}
 		return
 	case t.kind != dotEdge:
@@ -195,7 +195,7 @@ func (r *dotReader) statement(s *dotScope) {
 	chain := []dotGroup{first}
 	for r.peek().kind == dotEdge && !r.b.full {
 		if t := r.next(); (t.text == "->") != r.digraph {
-			r.b.problem(t.line, "", nil, "%s is no edge of this graph; allowed: -- in a graph, -> in a digraph", t.text)
+			r.b.problem(t.line, "", nil, "%s is the wrong edge operator; allowed: -- in a graph, -> in a digraph", t.text)
 		}
 		end, _, ok := r.end(s)
 		if !ok {
@@ -317,7 +317,7 @@ func (r *dotReader) end(s *dotScope) (g dotGroup, word, ok bool) {
 			r.next()
 			if port := r.next(); port.kind != dotID {
 				if port.kind != dotBad {
-					r.bad(port.line, "a port is expected after :")
+					r.bad(port.line, "expected a port after :")
 				}
 				return g, false, false
 			}
@@ -328,7 +328,7 @@ func (r *dotReader) end(s *dotScope) (g dotGroup, word, ok bool) {
 		r.next()
 		if t = r.next(); t.kind != dotID {
 			if t.kind != dotBad {
-				r.bad(t.line, "a node is expected after ,")
+				r.bad(t.line, "expected a node after ,")
 			}
 			return g, false, false
 		}
@@ -346,7 +346,7 @@ func (r *dotReader) subgraph(s *dotScope, t dotToken) (inner *dotScope, ok bool)
 	}
 	if !t.is("{") {
 		if t.kind != dotBad {
-			r.bad(t.line, "a node or a subgraph { … } is expected")
+			r.bad(t.line, "expected a node or a subgraph { … }")
 		}
 		return nil, false
 	}

@@ -81,14 +81,14 @@ func (l *dotLexer) scan() dotToken {
 			l.pos++
 		}
 		if number := l.text[start:l.pos]; strings.Trim(number, "-.") == "" || strings.Count(number, ".") > 1 {
-			return l.bad(l.line, shorten(number)+" is no number")
+			return l.bad(l.line, shorten(number)+" is not a number")
 		}
 		if l.pos < len(l.text) && isDotLetter(l.text[l.pos]) { // Graphviz takes two tokens, and warns
 			for l.pos < len(l.text) && (isDotLetter(l.text[l.pos]) || isDotNumeral(l.text[l.pos])) {
 				l.pos++
 			}
 			text := shorten(l.text[start:l.pos])
-			return l.bad(l.line, text+" is a number that goes on as a name; needed: quotes, as in \""+text+"\"")
+			return l.bad(l.line, text+" starts with a number; quote the name, as in \""+text+"\"")
 		}
 		return dotToken{dotID, l.text[start:l.pos], l.line}
 	case isDotLetter(c):
@@ -97,7 +97,7 @@ func (l *dotLexer) scan() dotToken {
 		}
 		return dotName(l.text[start:l.pos], l.line)
 	}
-	return l.bad(l.line, "an unexpected character "+shorten(string([]rune(rest[:min(len(rest), 4)])[:1])))
+	return l.bad(l.line, "unexpected character "+shorten(string([]rune(rest[:min(len(rest), 4)])[:1])))
 }
 
 func isDigit(c byte) bool      { return '0' <= c && c <= '9' }
@@ -133,7 +133,7 @@ func (l *dotLexer) space() (problem string) {
 		case strings.HasPrefix(rest, "/*"):
 			end := strings.Index(rest[2:], "*/")
 			if end < 0 {
-				return "a comment does not end"
+				return "unterminated comment"
 			}
 			l.line += strings.Count(rest[:end+4], "\n")
 			l.pos += end + 4
@@ -163,7 +163,7 @@ func (l *dotLexer) quoted() dotToken {
 			end++
 		}
 		if end >= len(l.text) {
-			return l.bad(line, "a text does not end")
+			return l.bad(line, "unterminated string")
 		}
 		part := l.text[l.pos+1 : end]
 		l.line += strings.Count(part, "\n")
@@ -181,7 +181,7 @@ func (l *dotLexer) quoted() dotToken {
 			if l.pos < len(l.text) && l.text[l.pos] == '"' {
 				continue
 			}
-			return l.bad(l.line, "a text is expected after +")
+			return l.bad(l.line, "expected a string after +")
 		}
 		l.pos, l.line = pos, at
 		return dotToken{dotID, text.String(), line}
@@ -205,5 +205,5 @@ func (l *dotLexer) html() dotToken {
 			return dotToken{dotID, l.text[start:l.pos], line}
 		}
 	}
-	return l.bad(line, "a text in < > does not end")
+	return l.bad(line, "unterminated HTML string; missing >")
 }

@@ -24,11 +24,11 @@ func parseEdgeList(b *builder, text string) bool {
 		}
 		found := listedEdge.FindStringSubmatch(row)
 		if found == nil {
-			b.problem(line, "", nil, "is no edge; allowed: two names without blanks and a dictionary, as in a b {'latency': 5}")
+			b.problem(line, "", nil, "is not an edge; allowed: two names without spaces and a dictionary, as in a b {'latency': 5}")
 			continue
 		}
 		if rest := strings.Trim(listedItem.ReplaceAllString(found[3], ""), ", "); rest != "" {
-			b.note(Problem{Line: line, Value: rest, Message: "is no item of a dictionary; it is passed over"})
+			b.note(Problem{Line: line, Value: rest, Message: "is not a dictionary item; ignored"})
 		}
 		var attributes []attribute
 		for _, item := range listedItem.FindAllStringSubmatch(found[3], -1) {

@@ -114,7 +114,7 @@ func (b *builder) join() {
 		case !ok:
 			continue
 		case ends[0] == ends[1]:
-			b.notes.Add("loop", 1, b.keyed(Problem{Line: int(e.line), Message: b.network.Nodes[ends[0]].ID + " is linked to itself; the link is dropped"}))
+			b.notes.Add("loop", 1, b.keyed(Problem{Line: int(e.line), Message: b.network.Nodes[ends[0]].ID + " is linked to itself; link ignored"}))
 			continue
 		}
 		first := b.merge(at, ends, e, &e.there)
@@ -127,7 +127,7 @@ func (b *builder) join() {
 		}
 		if first > 0 {
 			a, z := b.network.Nodes[ends[0]].ID, b.network.Nodes[ends[1]].ID
-			b.notes.Add("parallel", 1, b.keyed(Problem{Line: int(e.line), Message: fmt.Sprintf("%s and %s are also linked in line %d; the least latency stays", a, z, first)}))
+			b.notes.Add("parallel", 1, b.keyed(Problem{Line: int(e.line), Message: fmt.Sprintf("%s and %s are also linked on line %d; using the lowest latency", a, z, first)}))
 		}
 	}
 }
@@ -146,11 +146,11 @@ func (b *builder) ends(e *edge) (nodes [2]int, ok bool) {
 			nodes[k] = n.node
 		case b.implied:
 			if b.listed {
-				b.note(Problem{Line: int(e.line), Key: key, Value: n.id, Message: "is not in the list of nodes; it is added"})
+				b.note(Problem{Line: int(e.line), Key: key, Value: n.id, Message: "is not in the node list; node added"})
 			}
 			nodes[k] = b.declare(int(e.ends[k]), int(e.line))
 		default:
-			b.problem(int(e.line), key, n.id, "is not a node of this file%s", b.rules.Suggest(n.id, b.known()))
+			b.problem(int(e.line), key, n.id, "is not a node in this file%s", b.rules.Suggest(n.id, b.known()))
 			ok = false
 		}
 	}

@@ -116,7 +116,7 @@ func (r *gmlReader) quoted() gmlToken {
 	line := r.line
 	end := strings.IndexByte(r.text[r.pos+1:], '"')
 	if end < 0 {
-		r.syntax(line, "a text does not end")
+		r.syntax(line, "unterminated string")
 		return gmlToken{gmlBad, nil, line}
 	}
 	text := r.text[r.pos+1 : r.pos+1+end]
@@ -179,7 +179,7 @@ func (r *gmlReader) entry(key, value gmlToken, name string) {
 	if value.kind == gmlOpen {
 		read(key.line)
 	} else {
-		r.b.problem(key.line, "", value.value, "is no list; allowed: %s [ … ]", name)
+		r.b.problem(key.line, "", value.value, "is not a list; allowed: %s [ … ]", name)
 		r.skip(key, value)
 	}
 	r.b.at = place{}
@@ -191,9 +191,9 @@ func (r *gmlReader) isKey(t gmlToken) bool {
 	case t.kind == gmlWord && isDotLetter(word[0]):
 		return true
 	case t.kind == gmlEnd:
-		r.syntax(t.line, "the file ends within a list; a ] is missing")
+		r.syntax(t.line, "unexpected end of file; missing ]")
 	case t.kind != gmlBad:
-		r.syntax(t.line, "a key is expected")
+		r.syntax(t.line, "expected a key")
 	}
 	return false
 }
@@ -212,7 +212,7 @@ func (r *gmlReader) skip(key, value gmlToken) {
 			case gmlClose:
 				depth--
 			case gmlEnd:
-				r.syntax(t.line, "the file ends within a list; a ] is missing")
+				r.syntax(t.line, "unexpected end of file; missing ]")
 				return
 			case gmlBad:
 				return
@@ -291,13 +291,13 @@ func (r *gmlReader) need(attributes []attribute, key, what string, line int) (fo
 			continue
 		}
 		if ok {
-			r.b.problem(a.line, key, a.value, "is given twice; allowed: once in each %s", what)
+			r.b.problem(a.line, key, a.value, "is given twice; allowed: once per %s", what)
 			return found, false
 		}
 		found, ok = a, true
 	}
 	if !ok {
-		r.b.problem(line, key, nil, "is missing in the %s; allowed: a node id", what)
+		r.b.problem(line, key, nil, "is missing from the %s; allowed: a node id", what)
 	}
 	return found, ok
 }

@@ -106,7 +106,7 @@ func parseGraphML(b *builder, text string) {
 	switch {
 	case b.full, r.graphs > 1:
 	case len(r.open) > 0:
-		b.stop(r.at, "syntax: the file ends within <%s>", shorten(r.open[len(r.open)-1]))
+		b.stop(r.at, "syntax: unexpected end of file inside <%s>", shorten(r.open[len(r.open)-1]))
 	case r.graphs == 0:
 		b.problem(1, "", nil, "has no graph; allowed: <graphml><graph edgedefault=\"undirected\">…")
 	}
@@ -147,7 +147,7 @@ func (r *graphmlReader) start(t xml.StartElement) {
 		r.flush()
 		r.edge(t)
 	case "hyperedge":
-		r.b.note(Problem{Line: r.at, Message: "a hyperedge is no link between two nodes; it is dropped"})
+		r.b.note(Problem{Line: r.at, Message: "hyperedges are not supported; ignored"})
 	case "data":
 		r.startData(t)
 	case "Geometry":
@@ -182,7 +182,7 @@ func (r *graphmlReader) key(t xml.StartElement) {
 	const most = 10_000
 	id, ok := value(t, "id")
 	if !ok {
-		r.b.problem(r.at, "id", nil, "is missing in <key>; allowed: the name that <data key=\"…\"> uses")
+		r.b.problem(r.at, "id", nil, "is missing from <key>; allowed: the name that <data key=\"…\"> uses")
 		return
 	}
 	if len(r.keys) == most {
@@ -201,7 +201,7 @@ func (r *graphmlReader) key(t xml.StartElement) {
 			return // some versions of Cytoscape repeat themselves
 		}
 		if k.of == of {
-			r.b.note(Problem{Line: r.at, Key: "id", Value: id, Message: "is the id of an earlier <key> with another name too; the first counts"})
+			r.b.note(Problem{Line: r.at, Key: "id", Value: id, Message: "is already the id of a <key> with a different name; using the first"})
 			r.declaring = graphmlDefault{}
 			return
 		}
@@ -238,7 +238,7 @@ func (r *graphmlReader) graph(t xml.StartElement) {
 	}
 	switch direction, ok := value(t, "edgedefault"); {
 	case !ok:
-		r.b.note(Problem{Line: r.at, Key: "edgedefault", Message: "is missing; undirected is taken"})
+		r.b.note(Problem{Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
 	case direction == "directed":
 		r.b.directed = true
 	case direction != "undirected":
@@ -251,7 +251,7 @@ func (r *graphmlReader) node(t xml.StartElement) {
 	r.nodes++
 	id, ok := value(t, "id")
 	if !ok {
-		r.b.problem(r.at, "id", nil, "is missing in <node>; allowed: a node id")
+		r.b.problem(r.at, "id", nil, "is missing from <node>; allowed: a node id")
 	}
 	r.id, r.inNode = attribute{"id", id, r.at}, ok
 }
@@ -263,7 +263,7 @@ func (r *graphmlReader) edge(t xml.StartElement) {
 	for k, key := range [2]string{"source", "target"} {
 		id, ok := value(t, key)
 		if !ok {
-			r.b.problem(r.at, key, nil, "is missing in <edge>; allowed: a node id")
+			r.b.problem(r.at, key, nil, "is missing from <edge>; allowed: a node id")
 			r.inEdge = false
 		}
 		r.ends[k] = attribute{key, id, r.at}
@@ -315,7 +315,7 @@ func (r *graphmlReader) draw(a attribute) {
 // end reads a closing tag.
 func (r *graphmlReader) end(name string) {
 	if len(r.open) == 0 || r.open[len(r.open)-1] != name {
-		r.b.stop(r.at, "syntax: </%s> closes what is not open", shorten(name))
+		r.b.stop(r.at, "syntax: </%s> has no matching start tag", shorten(name))
 		return
 	}
 	r.open = r.open[:len(r.open)-1]

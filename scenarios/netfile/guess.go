@@ -6,7 +6,7 @@ import (
 	"meshsim/scenarios/internal/layout"
 )
 
-const tableLayouts = "links below a header such as source,target (none was found), a matrix of latencies, " +
+const tableLayouts = "links below a header such as source,target (none was found), a latency matrix, " +
 	"links without a header (--assume columns=source,target), and positions or movement (not supported yet)"
 
 // plausible checks every layout that was guessed for a table, and reports whether to read
@@ -44,7 +44,7 @@ func (b *builder) plausibleLinks(t *Table) bool {
 		}
 	})
 	if doubt != "" {
-		doubt = "is not plausible as a table of links: " + doubt
+		doubt = "does not look like a table of links: " + doubt
 	}
 	return b.plausible(t.text, doubt, "columns=source,target")
 }
@@ -68,5 +68,5 @@ func (m *matrix) doubt(t *Table) string {
 	if 2*far < m.size || len(diagonal) == 1 { // one value throughout marks "no link"
 		return ""
 	}
-	return "is not plausible as a matrix of latencies: places would be farther from themselves than from others"
+	return "does not look like a latency matrix: nodes would be farther from themselves than from other nodes"
 }

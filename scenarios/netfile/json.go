@@ -43,7 +43,7 @@ func init() { // the readers refer to the table
 		{"Cytoscape", hasElements, (*jsonReader).cytoscape, "elements, with nodes and edges"},
 		{"meshviewer of ffmap-backend", hasObject("batadv"), (*jsonReader).ffmap, "batadv, with nodes and links"},
 		{"mtr", hasObject("report"), (*jsonReader).mtr, "report, with hubs"},
-		{"matrix", isJSONMatrix, (*jsonReader).matrix, "names, and a list of as many lists of latencies"},
+		{"matrix", isJSONMatrix, (*jsonReader).matrix, "names, and a square array of latencies"},
 		{"Web4 graph", isWeb4, (*jsonReader).web4, "nodes, and edges with a relation"},
 		{"meshviewer, networkx node-link, NetJSON, meshnet-lab, d3, vis.js", isNodeLink, (*jsonReader).nodeLink, "nodes and links, or edges"},
 		{"pandas, as records", isLinkList, (*jsonReader).linkList, "a list of links"},
@@ -70,7 +70,7 @@ func parseJSON(b *builder, text string) {
 			shape.read(r, top)
 			b.at = place{}
 			if len(documents) > 1 && !b.full {
-				b.notes.Add("graphs", 1, Problem{Line: documents[1].line(), Message: "the file has further documents; the first network is read"})
+				b.notes.Add("graphs", 1, Problem{Line: documents[1].line(), Message: "the file has several documents; reading only the first network"})
 			}
 			return
 		}
@@ -80,10 +80,10 @@ func parseJSON(b *builder, text string) {
 		return
 	}
 	if !documents[0].is('{') {
-		b.stop(1, "is no object; allowed: { \"nodes\": […], \"links\": […] }")
+		b.stop(1, "is not an object; allowed: { \"nodes\": […], \"links\": […] }")
 		return
 	}
-	b.problem(1, "", nil, "has neither nodes nor links; allowed: { \"nodes\": […], \"links\": […] }, or one of the other shapes of the documentation")
+	b.problem(1, "", nil, "has neither nodes nor links; allowed: { \"nodes\": […], \"links\": […] }, or another layout listed in docs/reference/networks.md")
 }
 
 // jsonDocuments finds the values of a text, one after the other.
@@ -105,7 +105,7 @@ func jsonDocuments(b *builder, data []byte) (documents []jsonValue, ok bool) {
 			if plain := plainJSON(data); plain != nil {
 				return jsonDocuments(b, plain)
 			}
-			line, text := t.lineAt(len(data)), "the file ends too early"
+			line, text := t.lineAt(len(data)), "unexpected end of file"
 			if bad := (*json.SyntaxError)(nil); errors.As(err, &bad) && !errors.Is(err, io.ErrUnexpectedEOF) && bad.Offset < int64(len(bytes.TrimSpace(data))) {
 				line, text = t.lineAt(int(bad.Offset)-1), bad.Error()
 			}

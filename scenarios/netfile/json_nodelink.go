@@ -63,7 +63,7 @@ func (r *jsonReader) directed(top jsonValue) {
 	case Bare("true"), Bare("1"):
 		r.b.directed = true
 	default:
-		r.b.leaveOut(attribute{"directed", v.scalar(), v.line()}, "is no boolean; allowed: true false")
+		r.b.leaveOut(attribute{"directed", v.scalar(), v.line()}, "is not a boolean; allowed: true false")
 	}
 }
 
@@ -73,7 +73,7 @@ func (r *jsonReader) list(key string, list jsonValue, each func(jsonValue)) {
 		return
 	}
 	if !list.is('[') {
-		r.b.problem(list.line(), "", nil, "%s is no list; allowed: a list of objects", key)
+		r.b.problem(list.line(), "", nil, "%s is not a list; allowed: a list of objects", key)
 		return
 	}
 	for i, item := range list.items() {
@@ -100,11 +100,11 @@ func (r *jsonReader) node(v jsonValue) {
 	}
 	if id.value == nil {
 		if v.get("id").is('{') {
-			r.b.problem(v.line(), "id", nil, "is no text and no number; allowed: a node id")
+			r.b.problem(v.line(), "id", nil, "is not a string or a number; allowed: a node id")
 			return
 		}
 		id.value = Bare(strings.TrimSuffix(strings.TrimPrefix(r.b.at.key(""), r.b.at.list+"["), "]"))
-		r.b.note(Problem{Line: v.line(), Message: "has no id; its position in the list is taken"})
+		r.b.note(Problem{Line: v.line(), Message: "has no id; using its index in the list"})
 	}
 	r.b.node(id, r.attributes(v, nil, false))
 }
@@ -123,7 +123,7 @@ func (r *jsonReader) attributes(v jsonValue, all []attribute, within bool) []att
 		case member.text() != nil:
 			if i := indexOf(all, name); i >= 0 {
 				if !within && all[i].value != member.text() {
-					r.b.note(Problem{Line: member.line(), Key: name, Value: member.scalar(), Message: "is given twice; the first counts"})
+					r.b.note(Problem{Line: member.line(), Key: name, Value: member.scalar(), Message: "is given twice; using the first"})
 				}
 				continue
 			}
@@ -188,7 +188,7 @@ func (r *jsonReader) ends(v jsonValue) (ends [2]attribute, ok bool) {
 			missing = r.b.endNames[1-i]
 		}
 	}
-	r.b.problem(v.line(), missing, nil, "is missing in the link; allowed: source and target, a and b, or from and to")
+	r.b.problem(v.line(), missing, nil, "is missing from the link; allowed: source and target, a and b, or from and to")
 	return ends, false
 }
 

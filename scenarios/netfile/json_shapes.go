@@ -99,7 +99,7 @@ func (r *jsonReader) batadv(top jsonValue) {
 }
 
 func (r *jsonReader) noteClients(count, line int) {
-	r.b.notes.Add("clients", count, Problem{Line: line, Message: "clients of the mesh are no nodes of it, and passed over"})
+	r.b.notes.Add("clients", count, Problem{Line: line, Message: "clients are not mesh nodes; ignored"})
 }
 
 func (r *jsonReader) batadvLink(n jsonValue, primary map[any]attribute, algorithm any) {
@@ -166,7 +166,7 @@ func (r *jsonReader) containerlab(top jsonValue) {
 		var ends [2]attribute
 		points := v.get("endpoints")
 		if points.in == nil && v.get("endpoint").in != nil {
-			r.b.note(Problem{Line: v.line(), Message: "is a link to the host; it is passed over"})
+			r.b.note(Problem{Line: v.line(), Message: "is a link to the host; ignored"})
 			return
 		}
 		for i, point := range points.items() {
@@ -271,7 +271,7 @@ func (r *jsonReader) matrix(top jsonValue) {
 	}
 	for key, v := range top.members() {
 		if key != name && squareSize(v) > 0 {
-			r.b.note(Problem{Line: v.line(), Key: key, Message: "is a further matrix; it is passed over"})
+			r.b.note(Problem{Line: v.line(), Key: key, Message: "is an additional matrix; ignored"})
 		}
 	}
 	r.b.matrix(m, name, func(yield func(line int, cells []string) bool) {
@@ -282,7 +282,7 @@ func (r *jsonReader) matrix(top jsonValue) {
 				cells = append(cells, text)
 			}
 			if len(cells) != m.size {
-				r.b.problem(row.line(), "", nil, "has %d values; allowed: %d, as many as rows", len(cells), m.size)
+				r.b.problem(row.line(), "", nil, "has %d values, but the matrix has %d rows", len(cells), m.size)
 				return
 			}
 			if !yield(row.line(), cells) {

@@ -36,7 +36,7 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 			continue
 		case scalar && IsNothing(text):
 			if text != "" {
-				b.leaveOut(a, "is no value")
+				b.leaveOut(a, "is a placeholder for a missing value")
 			}
 			continue
 		}
@@ -102,9 +102,9 @@ func (b *builder) noteReplaced(line int, all []given) {
 
 // passedOver notes an attribute that gives way to another.
 func (b *builder) passedOver(line int, name, chosen, what string) {
-	message := "is given twice; the first counts"
+	message := "is given twice; using the first"
 	if name != chosen {
-		message = fmt.Sprintf("is passed over for %[1]s, which gives the %[2]s too (--assume %[1]s=comment changes it)", chosen, what)
+		message = fmt.Sprintf("is ignored because %[1]s also gives the %[2]s (--assume %[1]s=comment overrides this)", chosen, what)
 	}
 	b.note(Problem{Line: line, Key: name, Message: message})
 }
@@ -120,7 +120,7 @@ func (b *builder) unitsOf(attributes []attribute) (units [descriptive + 1]int64)
 		if size, known := quantities[m.of].unit(strings.TrimSpace(text)); known {
 			units[m.of] = size
 		} else if !IsNothing(text) {
-			b.leaveOut(a, "is no unit of a "+m.of.String())
+			b.leaveOut(a, "is not a unit of "+m.of.String())
 		}
 	}
 	return units
@@ -160,14 +160,14 @@ func (b *builder) labelled(a attribute, text string, there, back *values) {
 			continue
 		}
 		if v, ok := b.value(a, meaning{key: k}); ok && there.known&v.known == 0 {
-			b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is the label of a link, and taken as its " + k.String()})
+			b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is a link label; assuming that it is the link's " + k.String()})
 			there.set(v)
 			back.set(v)
 		}
 		return
 	}
 	if isNumber(strings.TrimSpace(text)) {
-		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is the label of a link, a number without unit; it is passed over (--assume label=etx or label=latency_ms reads it)"})
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is a numeric link label without a unit; ignored (--assume label=etx or label=latency_ms reads it)"})
 	}
 }
 
@@ -223,14 +223,14 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 	}
 	if m.key == roundTrip {
 		n = (n + 1) / 2
-		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is a round trip; each direction takes half of it"})
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is a round-trip time; using half for each direction"})
 	}
 	switch {
 	case n > b.rules.MaxLatency:
 		b.leaveOut(a, fmt.Sprintf("is too large; allowed: at most %ds", b.rules.MaxLatency/1e9))
 		return v, false
 	case n == 0 && !b.rules.ZeroLatency:
-		b.leaveOut(a, "is no latency of a link; allowed: above 0, or zero_latency = true in [link]")
+		b.leaveOut(a, "must be above 0 unless [link] has zero_latency = true")
 		return v, false
 	case bare && m.unit == 0:
 		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: bareTime(m.key)})
@@ -241,9 +241,9 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 // bareTime is the note on a latency or round trip without unit.
 func bareTime(k key) string {
 	if k == roundTrip {
-		return "has no unit; milliseconds are taken (--assume rtt=s changes it)"
+		return "has no unit; assuming milliseconds (--assume rtt=s overrides this)"
 	}
-	return "has no unit; milliseconds are taken (--assume latency=s changes it)"
+	return "has no unit; assuming milliseconds (--assume latency=s overrides this)"
 }
 
 func (b *builder) loss(a attribute, m meaning) (v values, ok bool) {
@@ -290,7 +290,7 @@ func (b *builder) quality(a attribute, m meaning) (v values, ok bool) {
 		n = int64(math.Floor(float64(float64(one)/times) + 0.5))
 	case n > one && bare && m.unit == 0 && n <= 100*one:
 		n /= 100
-		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit, and is above 1; a percentage is taken"})
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit and is above 1; assuming a percentage"})
 	}
 	if n > one || m.key == etx && n == 0 {
 		b.leaveOut(a, "is out of range; allowed: "+shareQuantity.want)
@@ -311,7 +311,7 @@ func (b *builder) bandwidth(a attribute, m meaning) (v values, ok bool) {
 	case !ok:
 		return v, false
 	case v.bandwidth == 0:
-		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "carries nothing; it is taken as not given"})
+		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "is zero; ignored"})
 		return v, false
 	case n > b.rules.MaxBandwidth:
 		b.leaveOut(a, fmt.Sprintf("is too large; allowed: at most %d bit/s", b.rules.MaxBandwidth))
@@ -349,7 +349,7 @@ func (b *builder) netem(a attribute) (v values) {
 		}
 	}
 	if len(others) > 0 {
-		b.note(Problem{Line: a.line, Key: a.name, Value: strings.Join(others, " "), Message: "is passed over; of the options of netem, delay, loss and rate are read, with one value each"})
+		b.note(Problem{Line: a.line, Key: a.name, Value: strings.Join(others, " "), Message: "is ignored; only the netem options delay, loss and rate are read, with one value each"})
 	}
 	return v
 }

@@ -29,17 +29,17 @@ func checkReadings(t *testing.T, readings []reading) {
 
 func TestValuesOfLinks(t *testing.T) {
 	checkReadings(t, []reading{
-		{"fractions of Mbit/s", DOT, "digraph { a -> b [bw=5.5]; b -> c [bw=0.25]; c -> d [bw=2000000] }", "a>b 5500000bit/s, b>c 250000bit/s, c>d 2000000bit/s", "Mbit/s are taken"},
-		{"fractions of bit/s", DOT, "digraph { a -> b [bw=9600.5] }", "a>b 9601bit/s", "bit/s are taken"},
+		{"fractions of Mbit/s", DOT, "digraph { a -> b [bw=5.5]; b -> c [bw=0.25]; c -> d [bw=2000000] }", "a>b 5500000bit/s, b>c 250000bit/s, c>d 2000000bit/s", "assuming Mbit/s"},
+		{"fractions of bit/s", DOT, "digraph { a -> b [bw=9600.5] }", "a>b 9601bit/s", "assuming bit/s"},
 		{"bytes in a name", DOT, `digraph { a -> b [bandwidth_MBps=10]; b -> c ["Rate (kB/s)"=2]; c -> d ["Speed [Mb/s]"=3] }`, "a>b 80000000bit/s, b>c 16000bit/s, c>d 3000000bit/s", ""},
 		{"bits in capitals", DOT, "digraph { a -> b [BANDWIDTH_MBPS=10]; b -> c [bandwidthMbps=1] }", "a>b 10000000bit/s, b>c 1000000bit/s", ""},
-		{"letters that grow in lower case", DOT, `digraph { a -> b [bw="1 ȺȺȺȺ/s"] }`, "a>b", "is no number with a known unit"},
-		{"latency and round trip", DOT, "digraph { a -> b [latency_ms=4 rtt_ms=100] }", "a>b 50000000ns", `latency_ms: is passed over for rtt_ms, which gives the latency too (--assume rtt_ms=comment`},
-		{"two rates", DOT, `digraph { a -> b [rate="5Mbit/s" capacity="9Mbit/s"] }`, "a>b 5000000bit/s", "capacity: is passed over for rate"},
-		{"a bad value beside a good one", DOT, `digraph { a -> b [latency=soon delay="4ms"] }`, "a>b 4000000ns", "it is left out"},
+		{"letters that grow in lower case", DOT, `digraph { a -> b [bw="1 ȺȺȺȺ/s"] }`, "a>b", "is not a number with a known unit"},
+		{"latency and round trip", DOT, "digraph { a -> b [latency_ms=4 rtt_ms=100] }", "a>b 50000000ns", `latency_ms: is ignored because rtt_ms also gives the latency (--assume rtt_ms=comment`},
+		{"two rates", DOT, `digraph { a -> b [rate="5Mbit/s" capacity="9Mbit/s"] }`, "a>b 5000000bit/s", "capacity: is ignored because rate"},
+		{"a bad value beside a good one", DOT, `digraph { a -> b [latency=soon delay="4ms"] }`, "a>b 4000000ns", "; ignored"},
 		{"one direction differs", JSON, `{"links":[{"source":"a","target":"b","latency_ms":4,"target_latency_ms":6}]}`, "a>b 4000000ns, b>a 6000000ns", ""},
 		{"units of tc", DOT, `digraph { a -> b [tc="delay 1500 loss random 5% rate 1mbps"]; b -> c [tc="netem rate 2mbit"] }`, "a>b 1500000ns 50000000ppb 8000000bit/s, b>c 2000000bit/s", ""},
-		{"other options of tc", DOT, `digraph { a -> b [tc="delay 10ms 2ms corrupt 1%"] }`, "a>b 10000000ns", `tc = "2ms corrupt 1%": is passed over`},
+		{"other options of tc", DOT, `digraph { a -> b [tc="delay 10ms 2ms corrupt 1%"] }`, "a>b 10000000ns", `tc = "2ms corrupt 1%": is ignored`},
 		{"a bare round trip", DOT, "digraph { a -> b [rtt=8] }", "a>b 4000000ns", "--assume rtt=s"},
 	})
 }
@@ -76,8 +76,8 @@ func TestDirectionsOfLinks(t *testing.T) {
 		{"GML", GML, `graph [ node [ id "a" ] node [ id "b" ] edge [ source "a" target "b" direction "forward" ] ]`, "a>b", ""},
 		{"DOT", DOT, "digraph { a -> b [direction=both] }", "a>b, b>a", ""},
 		{"JSON", JSON, `{"links":[{"source":"a","target":"b","type":"Directed"},{"source":"b","target":"c","type":1}]}`, "a>b, b>c, c>b", ""},
-		{"beside a type", CSV, "source,target,direction,type\nx,y,forward,fibre\n", "x>y", "passed over: type"},
-		{"types by number", CSV, "source,target,type\nx,y,1\n", "x>y, y>x", "passed over: type"},
-		{"a word that is none", JSON, `{"links":[{"source":"a","target":"b","direction":"north"}]}`, "a>b, b>a", "is no direction"},
+		{"beside a type", CSV, "source,target,direction,type\nx,y,forward,fibre\n", "x>y", "unknown link attribute: type"},
+		{"types by number", CSV, "source,target,type\nx,y,1\n", "x>y, y>x", "unknown link attribute: type"},
+		{"a word that is none", JSON, `{"links":[{"source":"a","target":"b","direction":"north"}]}`, "a>b, b>a", "is not a direction"},
 	})
 }

@@ -19,10 +19,10 @@ type logFormat struct {
 }
 
 var logs = []logFormat{
-	{"babeld, its local interface", regexp.MustCompile(`(?m)^add (neighbour|interface|route|xroute|self) `), parseBabel},
+	{"babeld's local configuration interface", regexp.MustCompile(`(?m)^add (neighbour|interface|route|xroute|self) `), parseBabel},
 	{"mtr --report", regexp.MustCompile(`(?m)^\s*\d+\.\|--|^HOST: .*Loss%`), parseMTR},
 	{"mtr --csv", mtrCSV, parseMTRTable},
-	{"ping, of Linux, BSD and Windows", regexp.MustCompile(pingHead.String() + "|" + pingSender.String()), parsePing},
+	{"ping on Linux, BSD and Windows", regexp.MustCompile(pingHead.String() + "|" + pingSender.String()), parsePing},
 }
 
 // How texts begin that could be taken for tables.
@@ -46,7 +46,7 @@ func parseLog(b *builder, text string) {
 	case strings.HasPrefix(begin, "<"):
 		parseGraphML(b, text)
 	case beginsTraceroute.MatchString(begin):
-		b.stop(1, "is a log of traceroute; allowed: one of mtr --report, which measures the same hops")
+		b.stop(1, "is traceroute output, which is not supported; use mtr --report, which measures the same hops")
 	case beginsDOT.MatchString(begin):
 		parseDOT(b, text)
 	case beginsGML.MatchString(begin):
@@ -111,7 +111,7 @@ func parsePing(b *builder, text string) {
 	for _, p := range parts {
 		var attributes []attribute
 		if mean := meanRoundTrip(p.text); mean != "" {
-			b.note(Problem{Line: p.line, Message: "the mean of the replies is taken; their spread is passed over"})
+			b.note(Problem{Line: p.line, Message: "using the mean round-trip time and ignoring jitter"})
 			attributes = append(attributes, attribute{"rtt", mean, p.line})
 		}
 		if lost := pingLoss.FindStringSubmatch(p.text); lost != nil {
@@ -177,7 +177,7 @@ func (b *builder) roundTripLoss(percent string, line int) []attribute {
 	if err != nil || lost <= 0 || lost > 100 {
 		return nil
 	}
-	b.notes.Add("round trip loss", 1, Problem{Line: line, Message: "losses are of round trips; each direction takes its part of them"})
+	b.notes.Add("round trip loss", 1, Problem{Line: line, Message: "loss was measured over round trips; assuming equal loss in both directions"})
 	one := float64(sim.One)
 	share := int64(math.Floor(float64(one*(1-math.Sqrt(1-lost/100))) + 0.5))
 	return []attribute{{"loss", fmt.Sprintf("%d.%07d%%", share/1e7, share%1e7), line}}

@@ -86,7 +86,7 @@ func (b *builder) cell(a attribute, text string) (v values, linked bool) {
 	}
 	if text[0] == '-' || text[0] == '0' {
 		if n, _, problem := timeQuantity.scaled(b.decimal.plain(text), 1e9); text[0] == '-' || n == 0 && problem == "" {
-			b.note(Problem{Line: a.line, Message: "0 or less between two places is taken as no link, as in an adjacency matrix"})
+			b.note(Problem{Line: a.line, Message: "assuming that 0 or less means no link, as in an adjacency matrix"})
 			return v, false
 		}
 	}
@@ -115,7 +115,7 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 			columns = ids // they are called otherwise, such as "to Rome"
 		}
 	}
-	b.notes.Add("matrix", 1, Problem{Line: m.first, Message: fmt.Sprintf("is taken as a matrix of %s between %d places, from the row to the column", name, m.size)})
+	b.notes.Add("matrix", 1, Problem{Line: m.first, Message: fmt.Sprintf("assuming a matrix of %s between %d nodes, with sources in rows and targets in columns", name, m.size)})
 	i, above, below := 0, false, false // of the diagonal, there are values
 	rows(func(line int, cells []string) bool {
 		for k, text := range cells[:min(len(cells), len(columns))] {
@@ -135,7 +135,7 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 		return i < m.size
 	})
 	if above != below {
-		b.note(Problem{Line: m.first, Message: "only one half of the matrix has values; they are taken for both directions"})
+		b.note(Problem{Line: m.first, Message: "only half of the matrix has values; using them for both directions"})
 		for e := range b.edges.all() {
 			e.way = bothWays
 		}

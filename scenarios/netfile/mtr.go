@@ -33,7 +33,7 @@ func parseMTR(b *builder, text string) {
 				columns = words[1:]
 			}
 			if !slices.Contains(columns, "Avg") {
-				b.stop(line, "has no column Avg; allowed: a report with the mean of each hop, as mtr makes it without --order")
+				b.stop(line, "has no Avg column; run mtr without --order to get the mean for each hop")
 				return
 			}
 		} else if m := mtrHop.FindStringSubmatch(row); m != nil {
@@ -75,7 +75,7 @@ func (b *builder) appendHop(hops []hop, h hop, columns, cells []string) []hop {
 	var timed bool
 	h.loss, _ = number("Loss%")
 	if h.time, timed = number("Avg"); !timed {
-		b.note(Problem{Line: h.line, Message: "is no whole line of a hop; it is passed over"})
+		b.note(Problem{Line: h.line, Message: "is an incomplete hop line; skipped"})
 		return hops
 	}
 	return append(hops, h)
@@ -113,12 +113,12 @@ func (b *builder) path(source string, hops []hop) {
 	silent := func(h hop) bool { return h.host == "???" || h.loss >= 100 }
 	if n := len(hops); n > 0 {
 		if hops = slices.DeleteFunc(slices.Clone(hops), silent); len(hops) < n {
-			b.notes.Add("silent", n-len(hops), Problem{Line: 1, Message: "a hop did not answer; it is passed over"})
+			b.notes.Add("silent", n-len(hops), Problem{Line: 1, Message: "a hop did not respond; skipped"})
 		}
 	}
 	for i := len(hops) - 2; i >= 0; i-- {
 		if hops[i].loss > hops[i+1].loss || hops[i].time > hops[i+1].time {
-			b.note(Problem{Line: hops[i].line, Message: "a hop answers later or less often than one behind it, whose values are taken"})
+			b.note(Problem{Line: hops[i].line, Message: "a hop has more latency or loss than a later hop; using the later hop's values"})
 		}
 		hops[i].loss, hops[i].time = min(hops[i].loss, hops[i+1].loss), min(hops[i].time, hops[i+1].time)
 	}

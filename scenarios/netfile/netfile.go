@@ -42,12 +42,12 @@ func init() { // the readers refer to the table
 		{GML, "GML", "gml", parseGML, "networkx, Gephi, igraph, yEd, Shadow, Internet Topology Zoo"},
 		{GraphML, "GraphML", "graphml", parseGraphML, "networkx, igraph, Gephi, Cytoscape, yEd, Shadow 1, Internet Topology Zoo"},
 		{DOT, "DOT", "dot gv", parseDOT, "Graphviz, and the maps of B.A.T.M.A.N. and OLSR"},
-		{CSV, "CSV", "csv tsv edges edgelist", parseCSV, "a table of links from a spreadsheet, a list of edges, or a matrix of latencies"},
-		{JSON, "JSON", "json cyjs", parseJSON, "any of the shapes below"},
-		{YAML, "YAML", "yaml yml", parseYAML, "the shapes of JSON in YAML, such as containerlab's"},
+		{CSV, "CSV", "csv tsv edges edgelist", parseCSV, "a spreadsheet of links, an edge list, or a latency matrix"},
+		{JSON, "JSON", "json cyjs", parseJSON, "any of the layouts below"},
+		{YAML, "YAML", "yaml yml", parseYAML, "the same layouts as JSON, such as containerlab's"},
 		{Rocketfuel, "Rocketfuel", "intra", parseRocketfuel, "the ISP maps `latencies.intra` and `weights.intra`"},
 		{SNDlib, "SNDlib", "sndlib", parseSNDlib, "the native format of SNDlib, usually saved as `.txt`"},
-		{Log, "a log of ping, mtr or babeld", "txt log", parseLog, "what ping, mtr and babeld print; else any of the formats above, told by its text"},
+		{Log, "a log of ping, mtr or babeld", "txt log", parseLog, "the output of ping, mtr or babeld, or any format above, detected from the contents"},
 	}
 }
 

@@ -38,8 +38,8 @@ func TestFormatsAgree(t *testing.T) {
 			}, "\n"), linksOf(network))
 			require.Len(t, problems, 2)
 			first := problems[0].Line - 1
-			assert.Equal(t, fmt.Sprintf("n2 and n0 are also linked in line %d; the least latency stays", first), problems[0].Message)
-			assert.Equal(t, "n2 is linked to itself; the link is dropped", problems[1].Message)
+			assert.Equal(t, fmt.Sprintf("n2 and n0 are also linked on line %d; using the lowest latency", first), problems[0].Message)
+			assert.Equal(t, "n2 is linked to itself; link ignored", problems[1].Message)
 			assert.Equal(t, problems[0].Line+1, problems[1].Line)
 			assert.True(t, problems[0].Warning && problems[1].Warning)
 			assert.Contains(t, strings.Split(text, "\n")[first-1], "900", "the line is that of the link")
@@ -149,7 +149,7 @@ func TestPlaces(t *testing.T) {
 	network, problems = parse(JSON, []byte(`{"nodes":[{"id":"a","x":3,"y":3},{"id":"b","lat":2},{"id":"c","Latitude":"NaN","Longitude":"NaN"}]}`), 100, 100)
 	assert.Equal(t, netmodel.Place{Kind: netmodel.InSquare}, network.Nodes[0].Place, "alone in its plane")
 	require.Len(t, problems, 1)
-	assert.Equal(t, Problem{Line: 1, Key: "nodes[1].lat", Value: Bare("2"), Message: "has no longitude beside it; it is left out", Warning: true}, problems[0])
+	assert.Equal(t, Problem{Line: 1, Key: "nodes[1].lat", Value: Bare("2"), Message: "has no matching longitude; ignored", Warning: true}, problems[0])
 }
 
 // What the tools of this project draw as DOT or GraphML is read back as it was.
@@ -193,5 +193,5 @@ func TestAlikeNames(t *testing.T) {
 	network, problems := parse(CSV, []byte("from,to,latency_ms\nMill,Pub,4\nmill,Café,5\nCafe\u0301.,Pub,6\n"), 100, 100)
 	assert.Len(t, network.Nodes, 5)
 	require.Len(t, problems, 1)
-	assert.Equal(t, `"mill" is a node beside "Mill" of line 2: names count as they are written; likewise 1 more`, problems[0].Message)
+	assert.Equal(t, `"mill" and "Mill" (line 2) are separate nodes; names must match exactly (and 1 more)`, problems[0].Message)
 }

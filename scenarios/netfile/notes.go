@@ -48,21 +48,21 @@ func (n *Notes) All() (problems []Problem) {
 			found.Key, found.Value = "", nil
 			found.Message = listed(found.names, sort)
 		case found.count > 1:
-			found.Message += fmt.Sprintf("; likewise %d more", found.count-1)
+			found.Message += fmt.Sprintf(" (and %d more)", found.count-1)
 		}
 		problems = append(problems, found.Problem)
 	}
 	return problems
 }
 
-// listed says which attributes are passed over.
+// listed returns the warning about unknown attributes.
 func listed(names []string, of string) string {
 	const most = 8
-	verb := "attributes of " + of + " are not known, and passed over: "
+	noun := "attributes"
 	if len(names) == 1 {
-		verb = "attribute of " + of + " is not known, and passed over: "
+		noun = "attribute"
 	}
-	text := fmt.Sprintf("%d %s%s", len(names), verb, strings.Join(names[:min(len(names), most)], ", "))
+	text := fmt.Sprintf("ignored %d unknown %s %s: %s", len(names), of, noun, strings.Join(names[:min(len(names), most)], ", "))
 	if len(names) > most {
 		text += ", …"
 	}
@@ -80,7 +80,7 @@ func (b *builder) keyed(p Problem) Problem {
 
 // strange notes an attribute that means nothing.
 func (b *builder) strange(of owner, a attribute) {
-	sort := [2]string{ofNode: "nodes", ofLink: "links"}[of]
+	sort := [2]string{ofNode: "node", ofLink: "link"}[of]
 	const most = 1000
 	found := b.notes.Add(sort, 1, Problem{Line: a.line})
 	if name := shorten(a.name); len(found.names) < most && !slices.Contains(found.names, name) {
@@ -99,12 +99,12 @@ func (n *Notes) Alike(ids []string, line func(id string) int) {
 			first[plain] = id
 			continue
 		}
-		n.Add("alike", 1, Problem{Line: line(id), Message: fmt.Sprintf("%q is a node beside %q of line %d: names count as they are written", id, other, line(other))})
+		n.Add("alike", 1, Problem{Line: line(id), Message: fmt.Sprintf("%q and %q (line %d) are separate nodes; names must match exactly", id, other, line(other))})
 	}
 }
 
 // furtherGraph notes that a file has more than one graph: several dumps of a mesh, say.
 func (b *builder) furtherGraph(line int) {
 	b.at = place{}
-	b.notes.Add("graphs", 1, Problem{Line: line, Message: "has a further graph; the first is read"})
+	b.notes.Add("graphs", 1, Problem{Line: line, Message: "has more than one graph; reading only the first"})
 }

@@ -20,7 +20,7 @@ func (b *builder) planePlace(node int, x, y, pos *attribute, down bool) {
 		text, _ := pos.text()
 		parts := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" \t,;()[]{}!\"", r) })
 		if len(parts) < 2 {
-			b.leaveOut(*pos, `is no position; allowed: "x,y"`)
+			b.leaveOut(*pos, `is not a position; allowed: "x,y"`)
 			return
 		}
 		x, y, down = &attribute{pos.name, Bare(parts[0]), pos.line}, &attribute{pos.name, Bare(parts[1]), pos.line}, false
@@ -46,7 +46,7 @@ func (b *builder) places() {
 		for i := range b.network.Nodes {
 			if onEarth(b.network.Nodes[i]) {
 				b.network.Nodes[i].Place = netmodel.Place{}
-				b.notes.Add("places", 1, Problem{Line: 1, Message: "latitudes and longitudes of this file are no degrees; all places are left out"})
+				b.notes.Add("places", 1, Problem{Line: 1, Message: "the latitudes and longitudes in this file are not in degrees; ignoring all positions"})
 			}
 		}
 	}

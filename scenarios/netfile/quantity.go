@@ -18,7 +18,7 @@ type quantity struct {
 
 var (
 	timeQuantity  = quantity{`a time such as "20ms"`, timeUnit}
-	shareQuantity = quantity{`a share 0 … 1, or a percentage such as "1.5%"`, shareUnit}
+	shareQuantity = quantity{`a fraction from 0 to 1, or a percentage such as "1.5%"`, shareUnit}
 	rateQuantity  = quantity{`a rate such as "10Mbit/s"`, rateUnit}
 )
 
@@ -107,14 +107,14 @@ func (q quantity) scaled(text string, bareSize int64) (n int64, bare bool, probl
 	if suffix != "" {
 		known := false
 		if size, known = q.unit(suffix); !known {
-			return 0, false, "is no number with a known unit"
+			return 0, false, "is not a number with a known unit"
 		}
 	}
 	if !isNumber(number) {
 		if d, err := time.ParseDuration(text); err == nil && q.want == timeQuantity.want && d >= 0 { // such as 1m30s
 			return int64(d), false, ""
 		}
-		return 0, false, "is no number"
+		return 0, false, "is not a number"
 	}
 	n, problem = times(number, size)
 	return n, suffix == "", problem

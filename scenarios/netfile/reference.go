@@ -11,11 +11,11 @@ type Topic struct {
 
 // Reference returns what Parse knows, in the words of the tables that it goes by.
 func Reference() []Topic {
-	files := Topic{Title: "Formats", About: "The extension tells the format, in any letter case.", Columns: []string{"format", "extensions", "written by"}}
+	files := Topic{Title: "Formats", About: "The file extension selects the format. It is not case-sensitive.", Columns: []string{"format", "extensions", "written by"}}
 	for _, f := range formats {
 		files.Rows = append(files.Rows, []string{f.name, "`." + strings.Join(strings.Fields(f.extensions), "` `.") + "`", f.says})
 	}
-	shapes := Topic{Title: "JSON and YAML", About: "The first shape that fits is read.", Columns: []string{"written by", "told by"}}
+	shapes := Topic{Title: "JSON and YAML", About: "meshsim uses the first layout that matches.", Columns: []string{"written by", "recognised by"}}
 	for _, s := range jsonShapes {
 		shapes.Rows = append(shapes.Rows, []string{s.name, s.lists})
 	}
@@ -23,7 +23,7 @@ func Reference() []Topic {
 	for _, l := range logs {
 		printed.Rows = append(printed.Rows, []string{l.name})
 	}
-	ends := Topic{Title: "Ends of a link", About: "The columns or keys that name the two nodes, in any of these pairs.", Columns: []string{"from", "to"}}
+	ends := Topic{Title: "Ends of a link", About: "Any of these pairs of columns or keys can name the two nodes.", Columns: []string{"from", "to"}}
 	for _, pair := range endWords {
 		ends.Rows = append(ends.Rows, []string{"`" + pair[0] + "`", "`" + pair[1] + "`"})
 	}

@@ -100,15 +100,15 @@ func (r *sndlibReader) capacity(capacity string, modules []string, line int) []a
 			}
 		}
 		if math.IsInf(smallest, 1) {
-			r.note(Problem{Line: line, Message: "the link has no capacity and no modules; it gets the default bandwidth"})
+			r.note(Problem{Line: line, Message: "the link has no capacity and no modules; using the default bandwidth"})
 			return nil
 		}
-		r.note(Problem{Line: line, Message: "the link has no pre-installed capacity; its smallest module is taken"})
+		r.note(Problem{Line: line, Message: "the link has no pre-installed capacity; using its smallest module"})
 	}
 	unit := cmp.Or(r.rules.Assume.units[bandwidth], r.unit)
 	if unit == "" {
 		unit = "Mbit/s"
-		r.note(Problem{Line: line, Message: "the capacity has no unit; Mbit/s are taken (--assume bandwidth=kbit/s changes it)"})
+		r.note(Problem{Line: line, Message: "the capacity has no unit; assuming Mbit/s (--assume bandwidth=kbit/s overrides this)"})
 	}
 	return []attribute{{"capacity", capacity + " " + unit, line}}
 }

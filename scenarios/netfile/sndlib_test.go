@@ -56,7 +56,7 @@ func TestSNDlib(t *testing.T) {
 func TestBadSNDlib(t *testing.T) {
 	for _, c := range [][3]string{
 		{"type: network", "type: solution", "is not an SNDlib network"},
-		{"( C A )", "( C D )", "is not a node of this file"},
+		{"( C A )", "( C D )", "is not a node in this file"},
 		{"622.00 40.00", "622.00", "expected a link"},
 		{"DEMANDS ( )", "DEMANDS (", "DEMANDS is not closed"},
 	} {

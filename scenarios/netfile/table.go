@@ -63,7 +63,7 @@ func (t *Table) noteCommentedRows() {
 	line := 0
 	for text := range strings.Lines(t.text) {
 		if line++; line >= t.from && text[0] == '#' && t.width > 1 && !strings.HasPrefix(text, "# ") && marksIn(text, t.separator) == t.width-1 {
-			notes.Add("comment", 1, Problem{Line: line, Message: "begins with # and is passed over as a comment (a name that begins so needs quotes)"})
+			notes.Add("comment", 1, Problem{Line: line, Message: "begins with #; skipped as a comment (quote a name that begins with #)"})
 		}
 	}
 	t.Notes = append(t.Notes, notes.All()...)
@@ -115,14 +115,14 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 		return
 	}
 	if best > 0 {
-		t.Notes = append(t.Notes, Problem{Line: first[0].Line, Message: fmt.Sprintf("the header is in line %d; what stands above it is passed over", first[best].Line), Warning: true})
+		t.Notes = append(t.Notes, Problem{Line: first[0].Line, Message: fmt.Sprintf("the header is on line %d; skipping the lines above it", first[best].Line), Warning: true})
 	}
 	row := first[best]
 	t.Header, t.from, t.width = row.Cells, row.Line+1, len(row.Cells)
 	t.Places, _ = places(t.Columns, row.Cells, assume)
 	for i, name := range row.Cells {
 		if name != "" && slices.Contains(row.Cells[:i], name) {
-			t.Notes = append(t.Notes, Problem{Line: row.Line, Key: name, Message: "is a column twice; the first counts", Warning: true})
+			t.Notes = append(t.Notes, Problem{Line: row.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true})
 		}
 	}
 	for i, c := range t.Columns {
@@ -170,14 +170,14 @@ func (t *Table) withoutHeader(first []Row) {
 		t.Places = append(t.Places, place)
 	}
 	if len(row.Cells) < required || len(row.Cells) > len(t.Columns) {
-		t.Problem = &Problem{Line: row.Line, Message: "is no header; allowed: " + columnNames(t.Columns)}
+		t.Problem = &Problem{Line: row.Line, Message: "is not a header; allowed: " + columnNames(t.Columns)}
 		return
 	}
 	names := make([]string, len(row.Cells))
 	for i := range names {
 		names[i] = t.Columns[i].Name
 	}
-	t.Notes = append(t.Notes, Problem{Line: row.Line, Message: "has no header; its columns are taken as " + strings.Join(names, ","), Warning: true})
+	t.Notes = append(t.Notes, Problem{Line: row.Line, Message: "has no header; assuming the columns " + strings.Join(names, ","), Warning: true})
 }
 
 // places finds the columns among the cells of a header; complete says that all that are
@@ -247,7 +247,7 @@ func (t *Table) Surplus(row Row) string {
 	if t.width == 0 || len(row.Cells) <= t.width {
 		return ""
 	}
-	return fmt.Sprintf("has %d cells; allowed: %d, as many as the header (a cell with a %s in it needs quotes)", len(row.Cells), t.width, separatorNames[t.separator])
+	return fmt.Sprintf("has %d cells, but the header has %d (quote a cell that contains a %s)", len(row.Cells), t.width, separatorNames[t.separator])
 }
 
 // all are the rows that are neither empty nor comments.

@@ -25,7 +25,7 @@ func Text(data []byte, encoding string) (text, note, problem string) {
 	}
 	text, note, problem = decode(data, encoding)
 	if problem == "" && strings.IndexByte(text, 0) >= 0 {
-		problem = "is a binary file; a text is needed"
+		problem = "is a binary file, not text"
 	}
 	if strings.IndexByte(text, '\r') >= 0 {
 		text = lineEnds.Replace(text)
@@ -54,9 +54,9 @@ var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 func archive(data []byte) string {
 	switch {
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")), bytes.HasPrefix(data, []byte("\xD0\xCF\x11\xE0")):
-		return "is a spreadsheet or an archive; a text is needed: save the table as CSV, or unpack the archive"
+		return "is a spreadsheet or an archive, not text; save the table as CSV, or unpack the archive"
 	case bytes.HasPrefix(data, []byte("\x1F\x8B")), bytes.HasPrefix(data, []byte("\x28\xB5\x2F\xFD")), bytes.HasPrefix(data, []byte("BZh")):
-		return "is compressed; a text is needed: unpack it first"
+		return "is compressed; decompress it first"
 	}
 	return ""
 }
@@ -67,7 +67,7 @@ func decode(data []byte, chosen string) (text, note, problem string) {
 	if chosen != "" {
 		e, err := htmlindex.Get(chosen)
 		if err != nil {
-			return "", "", fmt.Sprintf("%q is no encoding; allowed: utf-8, windows-1252, iso-8859-2, shift_jis and the others of the WHATWG", chosen)
+			return "", "", fmt.Sprintf("%q is not a known encoding; allowed: utf-8, windows-1252, iso-8859-2, shift_jis and the other WHATWG encodings", chosen)
 		}
 		return decodeWith(e, data)
 	}
@@ -89,7 +89,7 @@ func decode(data []byte, chosen string) (text, note, problem string) {
 		return string(data), "", ""
 	}
 	if bytes.IndexByte(data, 0) >= 0 {
-		return "", "", "is a binary file; a text is needed"
+		return "", "", "is a binary file, not text"
 	}
 	if declared := xmlEncoding.FindSubmatch(data[:min(len(data), 200)]); declared != nil {
 		if e, err := htmlindex.Get(string(declared[1])); err == nil && !strings.EqualFold(string(declared[1]), "utf-8") {
@@ -97,7 +97,7 @@ func decode(data []byte, chosen string) (text, note, problem string) {
 		}
 	}
 	text, _, problem = decodeWith(charmap.Windows1252, data)
-	return text, "is not in UTF-8; it is read as Windows-1252, of which Latin-1 is a part (--assume encoding=NAME changes it)", problem
+	return text, "is not UTF-8; assuming Windows-1252, which includes Latin-1 (--assume encoding=NAME overrides this)", problem
 }
 
 func decodeWith(e encoding.Encoding, data []byte) (text, note, problem string) {
@@ -160,7 +160,7 @@ func Collision(id string, bare bool, line int) string {
 	if !bare {
 		other = id[1:]
 	}
-	return fmt.Sprintf("would be one node with %q of line %d: a bare number gets an n before it; allowed: another id for one of them", other, line)
+	return fmt.Sprintf("would get the same id as %q on line %d, because numeric ids get the prefix n; rename one of them", other, line)
 }
 
 // UTF16 is the message on a text in UTF-16.

@@ -28,15 +28,15 @@ func TestTablesAsPeopleTypeThem(t *testing.T) {
 		"no header, a and b":           {"a,b\nb,c\nc,a\n", "a-b=0s b-c=0s a-c=0s", "has no header"},
 		"a and b further down":         {"C D\nA B\nB C\n", "C-D=0s A-B=0s C-B=0s", "has no header"},
 		"a and b with a unit":          {"a,b,3ms\nc,d,4ms\n", "a-b=0s c-d=0s", "has no header"},
-		"a and b as a header":          {"a,b\nx,y\n", "x-y=0s", "is taken as the header"},
+		"a and b as a header":          {"a,b\nx,y\n", "x-y=0s", "assuming that this line is the header"},
 		"two tables in a row":          {"from,to,latency_ms\nx,y,3\nfrom,to,latency_ms\ny,z,4\n", "x-y=3ms y-z=4ms", "repeats the header"},
 		"edge list of networkx":        {"x y {'latency_ms': 3, 'owner': 'a, b'}\ny z {}\n", "x-y=3ms y-z=0s", "owner"},
 		"edge list with JSON":          {"x y {\"latency_ms\":3}\n", "x-y=3ms", ""},
-		"edge list with no dictionary": {"x y {latency=3}\n", "x-y=0s", "is passed over"},
+		"edge list with no dictionary": {"x y {latency=3}\n", "x-y=0s", "is not a dictionary item; ignored"},
 		"list in a further column":     {"source,target,latency_ms,vlans\nx,y,1.250,\"10,20\"\n", "x-y=1.25ms", "vlans"},
 		"list beside semicolons":       {"source;target;latency_ms;vlans\nx;y;1.250;10,20\n", "x-y=1.25ms", "vlans"},
 		"a number in the header":       {"from,to,latency_ms,2026\nx,y,3,up\n", "x-y=3ms", "2026"},
-		"adjacency matrix":             {",x,y,z\nx,0,3,0\ny,3,0,4\nz,0,4,0\n", "x-y=3ms y-z=4ms", "taken as no link"},
+		"adjacency matrix":             {",x,y,z\nx,0,3,0\ny,3,0,4\nz,0,4,0\n", "x-y=3ms y-z=4ms", "0 or less means no link"},
 		"half a matrix":                {",x,y,z\nx,,3,5\ny,,,4\nz,,,\n", "x-y=3ms y-z=4ms x-z=5ms", "both directions"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -42,7 +42,7 @@ func (r *jsonReader) web4(top jsonValue) {
 		}
 	})
 	if others > 0 {
-		r.b.notes.Add("relations", others, Problem{Line: 1, Message: "edges that are inactive or no routes are no links, and passed over"})
+		r.b.notes.Add("relations", others, Problem{Line: 1, Message: "ignoring edges that are inactive or are not routes"})
 	}
 }
 

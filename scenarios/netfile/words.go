@@ -41,29 +41,29 @@ type word struct {
 }
 
 var nodeWords = []word{
-	{label, "label name hostname title", "its name in drawings"},
+	{label, "label name hostname title", "name shown in drawings"},
 	{latitude, "latitude lat", "degrees"},
 	{longitude, "longitude lon lng long", "degrees"},
-	{planeX, "x", "place in any plane; scaled into a square"},
+	{planeX, "x", "position in a plane, in any unit; scaled to fit a square"},
 	{planeY, "y", "likewise"},
-	{planeDown, "ydown", "likewise, where y grows downwards"},
+	{planeDown, "ydown", "the same, with y increasing downwards"},
 	{position, "pos position", "x and y in one value"},
-	{uplink, "uplink hostbandwidthup bandwidthup upload upstream", "what the node sends at most, over all its links"},
-	{downlink, "downlink hostbandwidthdown bandwidthdown download downstream", "what it receives at most"},
+	{uplink, "uplink hostbandwidthup bandwidthup upload upstream", "maximum sending rate, over all of the node's links"},
+	{downlink, "downlink hostbandwidthdown bandwidthdown download downstream", "maximum receiving rate"},
 	{descriptive, "id nodeid key kind mac color colour fill fillcolor fontcolor fontname fontsize fixedsize group height image margin mass penwidth peripheries shape shapes size style " +
 		"tooltip type types url width xlabel z w h suid sharedname selected serviceload country internal hyperedge geocode ip asn timeset viz comment class rank layer index vx vy fx fy description sides orientation", ""},
 }
 
 var linkWords = []word{
-	{latency, "latency delay owd onewaydelay onewaylatency meanlatency owlt", "time from end to end, one way"},
-	{roundTrip, "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean", "time there and back, of which a link takes half"},
-	{loss, "loss packetloss lossrate plr", "share of packets that is lost"},
-	{quality, "tq quality linkquality deliveryratio pdr prr", "share of packets that arrives"},
-	{etx, "etx", "expected transmissions: one in so many packets arrives"},
-	{bandwidth, "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput", "what the link carries"},
-	{queue, "queue", "what may wait for it, as in [link]"},
-	{netem, "tc", "options of netem: delay, loss and rate"},
-	{direction, "direction type directed", "both, or forward for one way"},
+	{latency, "latency delay owd onewaydelay onewaylatency meanlatency owlt", "one-way delay"},
+	{roundTrip, "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean", "round-trip time; each direction gets half"},
+	{loss, "loss packetloss lossrate plr", "fraction of packets lost"},
+	{quality, "tq quality linkquality deliveryratio pdr prr", "fraction of packets delivered"},
+	{etx, "etx", "expected transmission count, the inverse of the delivery ratio"},
+	{bandwidth, "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput", "capacity of the link"},
+	{queue, "queue", "queue limit, as in [link]"},
+	{netem, "tc", "netem options: delay, loss and rate"},
+	{direction, "direction type directed", "both, or forward for a one-way link"},
 	{descriptive, "id key label name color colour arrowhead arrowtail arrowsize dir constraint fontcolor fontname fontsize headlabel taillabel labelfloat len minlen penwidth style " +
 		"splines tooltip url width xlabel ports sourceport targetport sourceendpoint targetendpoint sourceaddr targetaddr sharedname sharedinteraction interaction suid selected timeset linklabel " +
 		"linknote linktype linkspeed linkspeedunits comment class index description", ""},

@@ -26,7 +26,7 @@ func parseYAML(b *builder, text string) {
 
 func yamlError(err error) string {
 	if err == nil {
-		err = errors.New("there is no value")
+		err = errors.New("the document is empty")
 	}
 	return shorten(strings.ReplaceAll(strings.TrimPrefix(err.Error(), "yaml: "), "\n", "; "))
 }
@@ -46,7 +46,7 @@ func (w *yamlWriter) write(n *yaml.Node, depth int) {
 	}
 	switch {
 	case w.json.Len() > w.most:
-		w.problem = "aliases make more of the text than allowed"
+		w.problem = "aliases expand to too much data"
 	case depth > maxDepth:
 		w.problem = "lists and objects are nested too deeply"
 	}

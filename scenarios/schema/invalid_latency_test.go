@@ -34,7 +34,7 @@ func TestBadLatencies(t *testing.T) {
 		`{ pareto = { scale = "1s", shape = 2, max = "1ms" } }`:                 `link.latency.pareto.max = "1ms": is below scale; allowed: at least 1s`,
 		`{ weibull = { scale = "1s", shape = nan } }`:                           `link.latency.weibull.shape = nan: is not a finite number; allowed: a number such as 0.5`,
 		`{ weibull = { scale = "1s", shape = 2, min = "2s", max = "1s" } }`:     `link.latency.weibull.max = "1s": is below min; allowed: at least 2s`,
-		`{ uniform = { min = "0s", max = "1s" } }`:                              `link.latency = { uniform = { min = "0s", max = "1s" } }: must be above 0; allowed: at least "1ns", or zero_latency = true`,
+		`{ uniform = { min = "0s", max = "1s" } }`:                              `link.latency = { uniform = { min = "0s", max = "1s" } }: must be at least "1ns" unless zero_latency = true`,
 		`{ uniform = ["1s", "2s", "3s"] }`:                                      `link.latency.uniform = ["1s", "2s", "3s"]: has 3 values; allowed: min max`,
 		`{ empirical = { file = 3 } }`:                                          `link.latency.empirical.file = 3: is an integer; allowed: a string`,
 		`{ empirical = { } }`:                                                   `link.latency.empirical.file: is missing; allowed: a string`,
@@ -103,28 +103,28 @@ func TestBadSampleFiles(t *testing.T) {
 	empirical, profile := scenariotest.Ring+"[link]\nlatency = { empirical = { file = \"f.csv\" } }\n", scenariotest.Ring+"[link]\nlatency = { profile = { file = \"f.csv\" } }\n"
 	size := scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\nsize = { empirical = \"f.csv\" }\n"
 	for _, c := range []struct{ text, file, want string }{
-		{empirical, "latency\n0s\n25h\n", "f.csv:2: latency = \"0s\": must be above 0; allowed: at least 1ns, or zero_latency = true beside the latency\nf.csv:3: latency = \"25h\": is out of range; allowed: at most 24h"},
+		{empirical, "latency\n0s\n25h\n", "f.csv:2: latency = \"0s\": must be at least 1ns unless the same table has zero_latency = true\nf.csv:3: latency = \"25h\": is out of range; allowed: at most 24h"},
 		{empirical, "latency,weight\n1ms,-1\n,2\n", "f.csv:2: weight = \"-1\": is out of range; allowed: 0 … 4294967296\nf.csv:3: latency: is missing"},
 		{empirical, "latncy\n1ms\n", "f.csv:1: latncy: is not a column; allowed: latency,weight (did you mean \"latency\"?)"},
-		{empirical, "latency\n", `x.toml:7: link.latency.empirical.file = "f.csv": has no row; allowed: one or more`},
+		{empirical, "latency\n", `x.toml:7: link.latency.empirical.file = "f.csv": has no rows`},
 		{empirical, "", `f.csv:1: is empty; allowed: a header with latency,weight`},
 		{empirical, "latency,weight\n1ms,0\n", `x.toml:7: link.latency.empirical.file = "f.csv": empirical latency: the weights are all 0`},
-		{profile, "time,latency\n1s,1ms\n", `f.csv:2: time = "1s": is not 0s; allowed: 0s in the first row`},
-		{profile, "time,latency\n0s,1ms\n2s,2ms\n2s,3ms\n,4ms\n", "f.csv:4: time = \"2s\": is not after the row before it\nf.csv:5: time: is missing"},
-		{profile, "time,latency,loss\n0s,1ms,\n1s,,101%\n", "f.csv:2: loss: is missing; the first row needs it\nf.csv:3: loss = \"101%\": is above 100%; allowed: a percentage such as \"1.5%\""},
+		{profile, "time,latency\n1s,1ms\n", `f.csv:2: time = "1s": must be 0s in the first row`},
+		{profile, "time,latency\n0s,1ms\n2s,2ms\n2s,3ms\n,4ms\n", "f.csv:4: time = \"2s\": must be later than the previous row\nf.csv:5: time: is missing"},
+		{profile, "time,latency,loss\n0s,1ms,\n1s,,101%\n", "f.csv:2: loss: is required in the first row\nf.csv:3: loss = \"101%\": is above 100%; allowed: a percentage such as \"1.5%\""},
 		{profile, "time,bandwidth\n0s,1Mbit/s\n1s,unlimited\n", `f.csv:3: bandwidth = "unlimited": can't be temporarily unlimited; allowed: a bandwidth such as "10Mbit/s"`},
-		{profile, "time,loss\n", `x.toml:7: link.latency.profile.file = "f.csv": has no row; allowed: one or more`},
+		{profile, "time,loss\n", `x.toml:7: link.latency.profile.file = "f.csv": has no rows`},
 		{profile, "time,loss\n0s,1%\n8761h,2%\n", `f.csv:3: time = "8761h": is out of range; allowed: at most 8760h`},
-		{size, "size\n200\n-1\n1.5\n", "f.csv:3: size = \"-1\": is out of range; allowed: 0 … 1073741824\nf.csv:4: size = \"1.5\": is no integer; allowed: 0 … 1073741824"},
+		{size, "size\n200\n-1\n1.5\n", "f.csv:3: size = \"-1\": is out of range; allowed: 0 … 1073741824\nf.csv:4: size = \"1.5\": is not an integer; allowed: 0 … 1073741824"},
 		{size, "size,weight\n1,0\n", `x.toml:9: traffic[0].size.empirical.file = "f.csv": the weights are all 0`},
-		{size, "size\n", `x.toml:9: traffic[0].size.empirical.file = "f.csv": has no row; allowed: one or more`},
+		{size, "size\n", `x.toml:9: traffic[0].size.empirical.file = "f.csv": has no rows`},
 	} {
 		_, err := scenarios.LoadReader(scenariotest.Files("f.csv", c.file), strings.NewReader(c.text), "x.toml")
 		assert.EqualError(t, err, c.want, c.file)
 	}
 	text := strings.Replace(strings.Replace(scenariotest.Ring, `"ring"`, `"file"`, 1), "nodes = 5", `path = "l.csv"`, 1)
 	_, err := scenarios.LoadReader(scenariotest.Files("l.csv", "source,target,latency\na,b,{ empirical = 'f.csv' }\n"), strings.NewReader(text), "x.toml")
-	assert.EqualError(t, err, `l.csv:2: latency = "{ empirical = 'f.csv' }": names a file; allowed in [link] and [[links]] only`)
+	assert.EqualError(t, err, `l.csv:2: latency = "{ empirical = 'f.csv' }": refers to a file, which is allowed only in [link] and [[links]]`)
 }
 
 // Whatever names files takes them along: the scenario runs alone anywhere, to the

@@ -256,7 +256,7 @@ func short(ends [2]int) [2]int32 { return [2]int32{int32(ends[0]), int32(ends[1]
 // generateGrid creates rows × columns nodes.
 func (g *Builder) generateGrid(rows, columns int64, links func(rows, columns int) ([]netmodel.Pair, error)) {
 	if rows*columns > maxNodes {
-		g.Report.Add("topology.columns", columns, "makes %d nodes with %d rows; allowed: %d nodes", rows*columns, rows, maxNodes)
+		g.Report.Add("topology.columns", columns, "gives %d nodes with %d rows; allowed: at most %d nodes", rows*columns, rows, maxNodes)
 		g.nodesOpen = true
 		return
 	}
@@ -289,7 +289,7 @@ func (g *Builder) sybils() {
 			continue
 		}
 		if _, others := schema.Excepted(a.Nodes.IDs); others || a.Nodes.All() || schema.HasRandom(a.Nodes.Names()) {
-			g.Report.Add(path+".nodes", a.Nodes, "adds nodes to the mesh; allowed: ids")
+			g.Report.Add(path+".nodes", a.Nodes, "must list node ids, because this behaviour adds nodes to the mesh")
 			continue
 		}
 		for _, host := range a.Nodes.IDs {
@@ -297,7 +297,7 @@ func (g *Builder) sybils() {
 			for n := int64(1); known && n <= kind.Count; n++ {
 				id := host + "+" + strconv.FormatInt(n, 10)
 				if _, taken := g.positions[id]; taken {
-					g.Report.Add(path+".nodes", a.Nodes, "makes the further id %s, which is a node already", schema.Quote(id))
+					g.Report.Add(path+".nodes", a.Nodes, "creates the Sybil identity %s, but a node with that id already exists", schema.Quote(id))
 					continue
 				}
 				position := g.addNode(id)
@@ -319,7 +319,7 @@ func (g *Builder) checkLatencies() {
 			continue
 		}
 		if key := d.place + ".latency"; d.place != "" && !g.Touches(key, d.place+".zero_latency", "link.latency", "link.zero_latency") {
-			g.Report.Add(key, d.Spec.Latency, "must be above 0; allowed: at least \"1ns\", or zero_latency = true")
+			g.Report.Add(key, d.Spec.Latency, "must be at least \"1ns\" unless zero_latency = true")
 		}
 	}
 }
@@ -394,7 +394,7 @@ func (g *Builder) checkKeys(m *Mesh) {
 			continue
 		}
 		entry := slices.IndexFunc(g.Scenario.Nodes, func(n schema.Node) bool { return n.Key == a.Key })
-		g.Report.Add(schema.ElementPath("node", max(entry, 0))+".key", a.Key, "is the key of both %s and %s; allowed: one node for each key (default: its id)", a.ID, b.ID)
+		g.Report.Add(schema.ElementPath("node", max(entry, 0))+".key", a.Key, "is the key of both %s and %s; keys must be unique (the default key is the node's id)", a.ID, b.ID)
 	}
 }
 
@@ -407,11 +407,11 @@ func CheckID(id string) string {
 	case len(id) > longest:
 		return "is longer than " + strconv.Itoa(longest) + " bytes"
 	case slices.Contains(schema.TargetWords, id), schema.HasRandom([]string{id}):
-		return "is a word of the language; allowed: any other id"
+		return "is a reserved word; choose another id"
 	case strings.Contains(id, "->"):
-		return `contains "->", which stands between the ends of a link`
+		return `contains "->", which separates the ends of a link`
 	case strings.TrimSpace(id) != id || strings.ContainsFunc(id, schema.Unprintable):
-		return "has blanks at an end, or characters that can't be printed"
+		return "has leading or trailing spaces, or unprintable characters"
 	}
 	return ""
 }

@@ -39,7 +39,7 @@ func (m *Mesh) CheckNames(r *schema.Report, path string, list []string) {
 	}
 	m.checkIDs(r, path, list, at)
 	if most := len(m.candidates(list, m.all())); random.N > int64(most) && m.setsKnown(r) && !r.Touches(path) {
-		r.Add(path, schema.NodeList(list), "draws %d nodes, but there are only %d to draw from", random.N, most)
+		r.Add(path, schema.NodeList(list), "selects %d random nodes, but there are only %d to choose from", random.N, most)
 	}
 }
 
@@ -60,7 +60,7 @@ func (m *Mesh) CheckIDs(r *schema.Report, path string, ids []string) {
 	}
 	m.checkIDs(r, path, but, -1)
 	if m.setsKnown(r) && !r.Touches(path) && len(m.Named(ids)) == 0 {
-		r.Add(path, but, "are all nodes, so none is left")
+		r.Add(path, but, "excludes every node")
 	}
 }
 
@@ -161,21 +161,21 @@ func (m *Mesh) listedGroups(r *schema.Report, path string, groups [][]string) (o
 			first, repeated := sets[id]
 			switch {
 			case repeated:
-				r.Add(schema.ElementPath(place, i), id, "is in group %d already; allowed: once", first)
+				r.Add(schema.ElementPath(place, i), id, "is listed twice in group %d", first)
 			case id == schema.Everyone || m.IsSet(id):
 				sets[id] = g
 			case !known && m.NodesOpen:
 			case !known:
 				r.Add(schema.ElementPath(place, i), id, "is not a node%s", m.suggestName(id))
 			case taken:
-				r.Add(schema.ElementPath(place, i), id, "is in group %d already; allowed: one group for each node", other)
+				r.Add(schema.ElementPath(place, i), id, "is already in group %d; a node can be in only one group", other)
 			default:
 				in[n] = g
 				out[g] = append(out[g], n)
 			}
 		}
 		if len(ids) == 0 {
-			r.Add(place, ids, "is empty; allowed: a list of ids, or \"*\" for all the rest")
+			r.Add(place, ids, "is empty; allowed: a list of ids, or \"*\" for the remaining nodes")
 		}
 	}
 	return out, in, sets

@@ -77,9 +77,9 @@ func (p *planner) valuesOf(row *csvRow) (v linkValues) {
 	v.latency = cellOf[schema.Latency](row, "latency")
 	if v.latency != nil {
 		if _, isFile := v.latency.Kind.(schema.FromFile); isFile { // which would not be found to be embedded
-			row.problem("latency", "names a file; allowed in [link] and [[links]] only")
+			row.problem("latency", "refers to a file, which is allowed only in [link] and [[links]]")
 		} else if v.latency.Least() == 0 && !p.Scenario.Link.ZeroLatency {
-			row.warning("latency", "is no latency of a link; allowed: above 0, or zero_latency = true in [link]; it is left out")
+			row.warning("latency", "must be above 0 unless [link] has zero_latency = true; ignored")
 			v.latency = nil
 		}
 	}
@@ -102,15 +102,15 @@ func (p *planner) contact(row *csvRow, ids [2]string, both bool, at span) {
 	case row.bad:
 		return
 	case at.end == at.start:
-		row.warning("end", "is the start; a contact of no length is dropped")
+		row.warning("end", "equals the start; contact ignored")
 		p.addNode(ids[0])
 		p.addNode(ids[1])
 		return
 	case at.end < at.start:
-		row.warning("end", "is before the start; the contact is dropped")
+		row.warning("end", "is before the start; contact ignored")
 		return
 	case ids[0] == ids[1]:
-		row.warning("target", "is the source; the contact is dropped")
+		row.warning("target", "is the same as the source; contact ignored")
 		p.addNode(ids[0])
 		return
 	}
@@ -170,7 +170,7 @@ func (p *planner) merge() {
 				told[lines] = true
 				p.notes.Add("overlap", 1, netfile.Problem{
 					Line:    lines[1],
-					Message: fmt.Sprintf("the contact of %s and %s overlaps that of line %d; they are merged", p.IDs[ends[0]], p.IDs[ends[1]], lines[0]),
+					Message: fmt.Sprintf("the contact of %s and %s overlaps the one on line %d; merging them", p.IDs[ends[0]], p.IDs[ends[1]], lines[0]),
 				})
 			}
 			last.end = max(last.end, next.end)
@@ -239,7 +239,7 @@ func MeshAt(s *schema.Scenario, t schema.Duration) (*Mesh, error) {
 		return nil, err
 	}
 	if t < 0 || t > s.Duration {
-		return nil, fmt.Errorf("%s is no time of the run; allowed: 0s … %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
+		return nil, fmt.Errorf("%s is outside the run; allowed: 0s … %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
 	}
 	in := make(map[Ends]bool) // by link of the plan: whether a contact covers t
 	for _, c := range m.Contacts {

@@ -24,7 +24,7 @@ type calendar struct {
 func (p *planner) readTimes(row *csvRow, at *span) {
 	if p.calendar == nil && (p.assume.Dates == "excel" || isTimestamp(row.text("start")) || isTimestamp(row.text("end"))) {
 		if p.calendar = p.newCalendar(); p.count > 0 {
-			row.problem("start", "the table mixes durations with dates or clock times; allowed: one form for all rows")
+			row.problem("start", "the table mixes durations with dates or clock times; use one format for all rows")
 			return
 		}
 	}
@@ -63,7 +63,7 @@ func (c *calendar) timestampOf(row *csvRow, column string) (timestamp, error) {
 		return serialDate(days)
 	}
 	if !isTimestamp(row.text(column)) {
-		return timestamp{}, errors.New("is no date or clock time, unlike other times of the table; allowed: one form for all rows")
+		return timestamp{}, errors.New("is not a date or clock time, unlike other times in the table; use one format for all rows")
 	}
 	s, err := parseTimestamp(row.text(column))
 	s.date = cmp.Or(s.date, row.text("date"))
@@ -76,9 +76,9 @@ func (c *calendar) timeOf(row *csvRow, column string) (time.Time, error) {
 	case err != nil:
 		return time.Time{}, err
 	case (s.date == "") != (c.first.date == ""):
-		return time.Time{}, errors.New("the table mixes times with and without a date; allowed: a date for all, or for none")
+		return time.Time{}, errors.New("the table mixes times with and without a date; give a date for all times or for none")
 	case s.zoned != c.first.zoned:
-		return time.Time{}, errors.New("the table mixes times with and without a time zone; allowed: a zone for all, or for none")
+		return time.Time{}, errors.New("the table mixes times with and without a time zone; give a zone for all times or for none")
 	case s.date == "":
 		return time.Time{}.Add(s.clock), nil
 	}
@@ -93,9 +93,9 @@ func (c *calendar) timeOf(row *csvRow, column string) (time.Time, error) {
 	case !dmy && !mdy:
 		return time.Time{}, errTimestamp
 	case c.order != "":
-		return time.Time{}, fmt.Errorf("is no valid date in the order %s", c.order)
+		return time.Time{}, fmt.Errorf("is not a valid date in the order %s", c.order)
 	}
-	return time.Time{}, errors.New("the order of day and month is ambiguous; allowed: dates such as 2026-02-01, or --assume dates=dmy or dates=mdy")
+	return time.Time{}, errors.New("the order of day and month is ambiguous; use dates such as 2026-02-01, or --assume dates=dmy or dates=mdy")
 }
 
 // contactRow returns a row for looking up the cells of a contact table by column.
@@ -134,7 +134,7 @@ func (p *planner) newCalendar() *calendar {
 		c.order = dateOrder(dates)
 	}
 
-	note := netfile.Problem{Key: "start", Message: "is the earliest time of the table, and is time zero of the run"}
+	note := netfile.Problem{Key: "start", Message: "is the earliest time in the table; using it as time zero of the run"}
 	if c.first.date == "" {
 		note.Message += "; all times are read as hours and minutes of one day"
 	}

@@ -70,11 +70,11 @@ func TestContactsWithUnclearDates(t *testing.T) {
 		{"--assume dates=dmy", "26/03/01;26/03/02"},
 		{"with and without a time zone", "2026-03-01T08:00Z;2026-03-01T09:00"},
 		{"with and without a date", "2026-03-01 08:00;09:00"},
-		{"one form for all rows", "0s;5s", "08:00;09:00"},
-		{"one form for all rows", "08:00;09:00", "0s;5s"},
-		{"no valid date or time", "2026-02-30;2026-03-05"},
-		{"no valid date or time", "08:00 CET;09:00 CET"},
-		{"no valid date or time", "13:00 PM;14:00 PM"},
+		{"one format for all rows", "0s;5s", "08:00;09:00"},
+		{"one format for all rows", "08:00;09:00", "0s;5s"},
+		{"not a valid date or time", "2026-02-30;2026-03-05"},
+		{"not a valid date or time", "08:00 CET;09:00 CET"},
+		{"not a valid date or time", "13:00 PM;14:00 PM"},
 		{"out of range", "2026-01-01;2028-01-01"},
 	} {
 		_, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", datedPlan(c[1:]...))
@@ -99,6 +99,6 @@ func TestSecondsThatResembleSerialDates(t *testing.T) {
 		m, err := s.Mesh()
 		require.NoError(t, err)
 		assert.Equal(t, 46082250*time.Millisecond, time.Duration(m.Contacts[0].Start), c)
-		assert.Equal(t, c.warns, strings.Contains(fmt.Sprint(scenariotest.Warnings(s)), "serial dates"), c)
+		assert.Equal(t, c.warns, strings.Contains(fmt.Sprint(scenariotest.Warnings(s)), "serial date"), c)
 	}
 }

@@ -32,12 +32,12 @@ func (p *planner) readHDTN(text string) {
 			p.Report.Put(schema.SyntaxProblem(p.file, lineOf(), err.Error()))
 			return
 		}
-		p.Report.Put(schema.Problem{File: p.file, Line: 1, Message: "is no contact plan of a known format; allowed: " + PlanFormats})
+		p.Report.Put(schema.Problem{File: p.file, Line: 1, Message: "is not a contact plan in a known format; allowed: " + PlanFormats})
 	}
 	for depth := 0; ; {
 		t, err := in.Token()
 		if err != nil {
-			refuse(errors.New("there is no list contacts"))
+			refuse(errors.New("the contacts list is missing"))
 			return
 		}
 		switch t {
@@ -90,7 +90,7 @@ func (p *planner) hdtn(c *hdtnContact, line int) {
 	if text := row.text("rate"); text != "" {
 		var rate float64
 		if _, err := fmt.Sscan(text, &rate); err != nil || rate < 0 || rate > float64(schema.MaxBitRate) {
-			row.warning("rate", "is no rate; it is left out")
+			row.warning("rate", "is not a rate; ignored")
 		} else {
 			at.values.bandwidth = new(schema.BitRate(rate))
 		}

@@ -47,7 +47,7 @@ func (p *planner) readION(text string) {
 		case "a range":
 			r.rangeLine(row)
 		case "c contact", "d contact", "d range":
-			row.Put(schema.Problem{File: row.file, Line: row.line, Message: "changes the plan; allowed: what the plan comes to, as lines \"a contact\" and \"a range\""})
+			row.Put(schema.Problem{File: row.file, Line: row.line, Message: "modifies the plan, which is not supported; list the final plan as lines \"a contact\" and \"a range\""})
 		default:
 			if words[0] == "@" {
 				row.columns = []string{"@", "time"}
@@ -93,7 +93,7 @@ func (r *ion) time(row *csvRow, column string, v *schema.Duration) bool {
 	}
 	digits, relative := strings.CutPrefix(text, "+")
 	if !relative || strings.Trim(digits, "0123456789") != "" {
-		row.problem(column, "is no time; allowed: + and seconds, such as +60, or a date such as 2025/03/01-12:00:00")
+		row.problem(column, "is not a time; allowed: + and seconds, such as +60, or a date such as 2025/03/01-12:00:00")
 		return false
 	}
 	n, err := schema.Exact(digits, int64(time.Second), 1)
@@ -119,12 +119,12 @@ func (r *ion) contactLine(row *csvRow) {
 	at := r.span(row)
 	ids := [2]string{r.nodeID(row, "source"), r.nodeID(row, "target")}
 	if row.text("bandwidth") == "0" {
-		row.warning("bandwidth", "carries nothing; the contact is dropped")
+		row.warning("bandwidth", "is zero; contact ignored")
 		return
 	}
 	at.values.bandwidth = r.rate(row)
 	if likelihood, _ := strconv.ParseFloat(cmp.Or(row.text("confidence"), "1"), 64); likelihood != 1 {
-		row.warning("confidence", "is the likelihood of the contact; it is taken as certain")
+		row.warning("confidence", "is the probability of the contact; assuming that it always happens")
 	}
 	if !row.bad {
 		r.contacts = append(r.contacts, ionContact{*row, ids, at})

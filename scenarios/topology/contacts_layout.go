@@ -117,7 +117,7 @@ func (p *planner) settleLayout(text string) bool {
 		return p.doubt("has no header, and its numbers fit more than one layout", columns)
 	default:
 		p.guessed, p.assume.Columns = columns, strings.Split(columns, ",")
-		p.notes.Add("layout", 1, netfile.Problem{Line: 1, Message: "has no header; its columns are taken as " + columns + " (--assume columns=… changes it)"})
+		p.notes.Add("layout", 1, netfile.Problem{Line: 1, Message: "has no header; assuming the columns " + columns + " (--assume columns=… overrides this)"})
 	}
 	return true
 }
@@ -142,7 +142,7 @@ func (p *planner) checkGuess() {
 		}
 	})
 	if doubt != "" {
-		p.doubt("is not plausible as a contact plan: "+doubt, p.guessed)
+		p.doubt("does not look like a contact plan: "+doubt, p.guessed)
 	}
 }
 

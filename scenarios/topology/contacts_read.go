@@ -52,7 +52,7 @@ func (p *planner) read() {
 	case isNumber(firstWord(first)):
 		p.readContactList(text)
 	default:
-		p.Report.Put(schema.Problem{File: file, Line: 1, Message: "is no contact plan of a known format; allowed: " + PlanFormats})
+		p.Report.Put(schema.Problem{File: file, Line: 1, Message: "is not a contact plan in a known format; allowed: " + PlanFormats})
 	}
 }
 
@@ -89,7 +89,7 @@ func isNumber(s string) bool { return s != "" && strings.Trim(s, "0123456789.") 
 func (p *planner) row(row *csvRow) {
 	for _, end := range [2]string{"source", "target"} {
 		if row.text(end) == "" { // a total, say, or units below the header
-			row.warning(end, "is empty; the row is passed over")
+			row.warning(end, "is empty; row skipped")
 			return
 		}
 	}
@@ -120,7 +120,7 @@ func (row *csvRow) bound(column string, v schema.Duration) bool {
 func (row *csvRow) seconds(column string, v *schema.Duration) bool {
 	text := row.text(column)
 	if number, rest := schema.SplitNumber(text); number == "" || rest != "" {
-		row.problem(column, "is no time; allowed: seconds such as 12.5")
+		row.problem(column, "is not a time; allowed: seconds such as 12.5")
 		return false
 	}
 	n, err := schema.Exact(text, int64(time.Second), 1)
@@ -159,7 +159,7 @@ func (row *csvRow) words(least, most int, allowed string) bool {
 
 // pass counts a line of a file that is not for us.
 func (p *planner) pass(row *csvRow, what string) {
-	p.notes.Add(what, 1, netfile.Problem{Line: row.line, Message: what + "; it is passed over"})
+	p.notes.Add(what, 1, netfile.Problem{Line: row.line, Message: what + "; skipped"})
 }
 
 // readConnectivity reads the events CONN of the ONE simulator (input.StandardEventsReader
@@ -177,7 +177,7 @@ func (p *planner) readConnectivity(text string) {
 	last, lastLine := schema.Duration(0), 0
 	p.eachLine(text, columns, func(row *csvRow) {
 		if len(row.cells) > 1 && row.cells[1] != "CONN" {
-			p.pass(row, "is no event CONN")
+			p.pass(row, "is not a CONN event")
 			return
 		}
 		var now schema.Duration
@@ -185,7 +185,7 @@ func (p *planner) readConnectivity(text string) {
 			return
 		}
 		if now < last {
-			row.problem("time", "is before that of line %d", lastLine)
+			row.problem("time", "is earlier than the time on line %d", lastLine)
 			return
 		}
 		last, lastLine = now, row.line
@@ -200,12 +200,12 @@ func (p *planner) readConnectivity(text string) {
 		case state != "up" && state != "down":
 			row.problem("state", "is not known; allowed: up down%s", schema.Suggest(state, []string{"up", "down"}))
 		case state == "up" && isOpen:
-			row.warning("state", "%s and %s are connected since line %d; it is passed over", ids[0], ids[1], since.row.line)
+			row.warning("state", "%s and %s are already connected (line %d); skipped", ids[0], ids[1], since.row.line)
 		case state == "up":
 			open[pair] = up{*row, now}
 			order = append(order, pair)
 		case !isOpen:
-			row.warning("state", "%s and %s are not connected; it is passed over", ids[0], ids[1])
+			row.warning("state", "%s and %s are not connected; skipped", ids[0], ids[1])
 		default:
 			delete(open, pair)
 			p.contact(&since.row, ids, true, span{start: since.since, end: now})
@@ -253,7 +253,7 @@ func (p *planner) readContactList(text string) {
 		columns = stated
 	} else if last {
 		columns = []string{"source", "target", "t"}
-		p.notes.Add("order", 1, netfile.Problem{Line: 1, Message: "the third number of each line is taken as its time, as it alone never falls"})
+		p.notes.Add("order", 1, netfile.Problem{Line: 1, Message: "assuming that the third column is the time, since it is the only one that never decreases"})
 	}
 	if p.tooManyPairs(text, pairsOfWords(text, slices.Index(columns, "source"))) {
 		return

@@ -56,6 +56,6 @@ func (p *planner) checkSerialDates() bool {
 	}
 	refuse := 2*short > rows && !p.isStored(p.name)
 	p.Report.Put(schema.Problem{File: p.file, Line: 1, Key: "start", Warning: !refuse,
-		Message: "looks like the serial dates of a spreadsheet, but bare numbers are seconds; use --assume dates=excel for dates, or dates=none for seconds"})
+		Message: "looks like a spreadsheet's serial date, but bare numbers are seconds; use --assume dates=excel for dates, or dates=none for seconds"})
 	return !refuse
 }

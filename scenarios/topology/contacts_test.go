@@ -42,18 +42,18 @@ func TestContactPlans(t *testing.T) {
 		"csv, overlaps": {
 			"source,target,start,end,direction\na,b,1s,4s,\nb,a,2s,3s,\na,b,3s,5s,forward\na,a,1s,2s,\n",
 			"a>b 1s..5s, b>a 1s..4s",
-			"plan:3: warning: the contact of a and b overlaps that of line 2; they are merged; likewise 1 more\nplan:5: warning: target = \"a\": is the source; the contact is dropped",
+			"plan:3: warning: the contact of a and b overlaps the one on line 2; merging them (and 1 more)\nplan:5: warning: target = \"a\": is the same as the source; contact ignored",
 		},
 		"ONE": {
 			"# comment\n0.00 CONN 3 p4 up\n1.50 CONN p4 3 down\n1.5 CONN 3 p4 UP\n2 C M1 3 p4 100\n3.25 CONN 3 5 up 0\n4 CONN 3 p4 down\n",
 			"n3>n5 3.25s.., n3>p4 0s..4s, n5>n3 3.25s.., p4>n3 0s..4s",
-			"plan:5: warning: is no event CONN; it is passed over",
+			"plan:5: warning: is not a CONN event; skipped",
 		},
 		"ONE, cut": {
 			"1 CONN a b down\n2 CONN a b up\n3 CONN b a up\n4 CONN a b down\n",
 			"a>b 2s..4s, b>a 2s..4s",
-			`plan:1: warning: state = "down": a and b are not connected; it is passed over
-plan:3: warning: state = "up": b and a are connected since line 2; it is passed over`,
+			`plan:1: warning: state = "down": a and b are not connected; skipped
+plan:3: warning: state = "up": b and a are already connected (line 2); skipped`,
 		},
 		"contact list": {
 			"31220\t15\t31\n31220\t15\t22\n31240\t31\t15\n31280\t15\t31\n",
@@ -61,12 +61,12 @@ plan:3: warning: state = "up": b and a are connected since line 2; it is passed 
 		},
 		"contact list, twice": {
 			"20 1 2 5A 5B\n20 2 1 5B 5A\n", "n1>n2 0s..20s, n2>n1 0s..20s",
-			`plan:2: warning: the contact of n1 and n2 overlaps that of line 1; they are merged`,
+			`plan:2: warning: the contact of n1 and n2 overlaps the one on line 1; merging them`,
 		},
 		"ION": {
 			"## begin ionadmin\n1 1 ''\ns\na contact +0 +60 1 2 1000\na contact +60 +90 1 2 1000 1.0\na contact +5 +60 2 1 500\na contact -1 -1 2 2 0\na range +0 +90 1 2 1\n@ +100\na contact +0 +1 2 10 8\na range +0 +1 10 2 0\n",
 			"n1>n2 0s..90s, n2>n1 5s..60s, n2>n10 100s..101s",
-			"plan:2: warning: is neither a scheduled contact nor a range; it is passed over; likewise 2 more",
+			"plan:2: warning: is neither a scheduled contact nor a range; skipped (and 2 more)",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -115,14 +115,14 @@ func TestValuesInContactPlans(t *testing.T) {
 func TestBadContactPlans(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"":                              `plan:1: is no contact plan of a known format; allowed: ` + topology.PlanFormats,
+		"":                              `plan:1: is not a contact plan in a known format; allowed: ` + topology.PlanFormats,
 		"source,target,start\na,b,1s\n": `plan:1: end: is missing; allowed: source,target,start,end,latency,loss,bandwidth,queue,direction,date`,
 		"source,target,start,end,latency,direction\na,b,2s,2s,,\na,b,1,2s,,\na,,1s,2s,0s,\na,c,1s,2s,0s,up\na,b,9999h,2s,,\n":  "plan:5: direction = \"up\": is not known; allowed: both forward\nplan:6: start = \"9999h\": is out of range; allowed: at most 8760h",
-		"1 CONN a b up\n0.5 CONN c d up\n1 CONN a b down\nx CONN a b up\n2 CONN a b sideways\n3 CONN a b\n4 CONN a b up x y\n": "plan:2: time = \"0.5\": is before that of line 1\nplan:4: time = \"x\": is no time; allowed: seconds such as 12.5\nplan:5: state = \"sideways\": is not known; allowed: up down\nplan:6: has 4 words; allowed: TIME CONN A B up|down\nplan:7: has 7 words; allowed: TIME CONN A B up|down",
+		"1 CONN a b up\n0.5 CONN c d up\n1 CONN a b down\nx CONN a b up\n2 CONN a b sideways\n3 CONN a b\n4 CONN a b up x y\n": "plan:2: time = \"0.5\": is earlier than the time on line 1\nplan:4: time = \"x\": is not a time; allowed: seconds such as 12.5\nplan:5: state = \"sideways\": is not known; allowed: up down\nplan:6: has 4 words; allowed: TIME CONN A B up|down\nplan:7: has 7 words; allowed: TIME CONN A B up|down",
 		"20 1 2\n20.5.1 1 2\n40 1\n40 1 a->b\n99999999999999999999 1 2\n99999999999 1 2\n":                                     "plan:2: t = \"20.5.1\": \"20.5.1\" is not a number; allowed: seconds, exact to 1ns\nplan:3: has 2 words; allowed: t i j, or t i j and two groups\nplan:5: t = \"99999999999999999999\": is too large; allowed: seconds, exact to 1ns\nplan:6: t = \"99999999999\": is too large; allowed: seconds, exact to 1ns",
 		"20 1 2\n99999999 1 2\n": `plan:2: t = "99999999": is out of range; allowed: at most 8760h`,
-		"a contact +0 +60 1 2 1000\na contact +70 +80 1 2 2000\na contact 2025/01/01-00:00:00 +1 1 2 5\na contact +5 +5 1 2 0\na contact +1 +2 1 2\nd contact * 1 2\na range +0 +1 1 2 1\na range +1 +2 1 2 2\na range +0 +1 1 2 99999\n": "plan:5: has 6 words; allowed: a contact +START +STOP FROM TO RATE\nplan:6: changes the plan; allowed: what the plan comes to, as lines \"a contact\" and \"a range\"\nplan:9: latency = \"99999\": is out of range; allowed: 0 … 86400",
-		"hello world\n": `plan:1: is no contact plan of a known format; allowed: ` + topology.PlanFormats,
+		"a contact +0 +60 1 2 1000\na contact +70 +80 1 2 2000\na contact 2025/01/01-00:00:00 +1 1 2 5\na contact +5 +5 1 2 0\na contact +1 +2 1 2\nd contact * 1 2\na range +0 +1 1 2 1\na range +1 +2 1 2 2\na range +0 +1 1 2 99999\n": "plan:5: has 6 words; allowed: a contact +START +STOP FROM TO RATE\nplan:6: modifies the plan, which is not supported; list the final plan as lines \"a contact\" and \"a range\"\nplan:9: latency = \"99999\": is out of range; allowed: 0 … 86400",
+		"hello world\n": `plan:1: is not a contact plan in a known format; allowed: ` + topology.PlanFormats,
 	} {
 		_, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", text)
 		assert.EqualError(t, err, want, text)
@@ -250,7 +250,7 @@ func TestMeshAt(t *testing.T) {
 	}
 	for _, at := range []scenarios.Duration{-1, 10*time.Second + 1} {
 		_, err := s.MeshAt(at)
-		assert.ErrorContains(t, err, "is no time of the run; allowed: 0s … 10s")
+		assert.ErrorContains(t, err, "is outside the run; allowed: 0s … 10s")
 	}
 	all, err := s.Mesh()
 	require.NoError(t, err)

@@ -63,7 +63,7 @@ func (row *csvRow) count(sort, column, message string) {
 }
 
 // assumeHint is the part of a note that says how to have it read otherwise.
-var assumeHint = regexp.MustCompile(` \(--assume [^)]*\)|; --assume \S+ changes that`)
+var assumeHint = regexp.MustCompile(` \(--assume [^)]*\)|; --assume \S+ overrides this`)
 
 // tell reports the notes on a file; assumed says that --assume is for that file.
 func tell(r *schema.Report, file string, notes *netfile.Notes, assumed bool) {
@@ -128,13 +128,13 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 				row.noted(column, note)
 			}
 			if cells.RoundTrips() {
-				row.noted(column, "is a round trip; each direction takes half of it")
+				row.noted(column, "is a round-trip time; using half for each direction")
 			}
 		}
 	}
 	switch {
 	case err != nil && row.lenient:
-		row.warning(column, "%s; it is left out", c.Explain(err))
+		row.warning(column, "%s; ignored", c.Explain(err))
 		return nil, false
 	case err != nil:
 		row.problem(column, "%s", c.Explain(err))
@@ -148,7 +148,7 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 func (row *csvRow) value(column string) (text string, given bool) {
 	text = row.text(column)
 	if text != "" && netfile.IsNothing(text) {
-		row.warning(column, "is no value; it is left out")
+		row.warning(column, "is a placeholder for a missing value; ignored")
 		return "", false
 	}
 	return width.Narrow.String(text), text != ""
@@ -180,7 +180,7 @@ func (row *csvRow) integer(column string, v *int64, low, high int64) {
 	}
 	switch {
 	case err != nil && !errors.Is(err, strconv.ErrRange):
-		row.problem(column, "is no integer; allowed: %d … %d", low, high)
+		row.problem(column, "is not an integer; allowed: %d … %d", low, high)
 	case err != nil || n < low || n > high:
 		row.problem(column, "is out of range; allowed: %d … %d", low, high)
 	default:
@@ -296,7 +296,7 @@ func eachRowOf(r *schema.Report, text, file string, columns []column, assume *ne
 	}
 	for i, name := range t.Header {
 		if name != "" && !slices.Contains(t.Places, i) {
-			r.Put(schema.Problem{File: file, Line: 1, Key: name, Warning: true, Message: "is no column here, and passed over; those that are: " + strings.Join(row.columns, ",") + schema.Suggest(name, row.columns)})
+			r.Put(schema.Problem{File: file, Line: 1, Key: name, Warning: true, Message: "is not a known column and is ignored; known columns: " + strings.Join(row.columns, ",") + schema.Suggest(name, row.columns)})
 		}
 	}
 	for line := range t.Rows() {

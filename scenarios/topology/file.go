@@ -34,7 +34,7 @@ func (g *Builder) drawLinkFile(k schema.LinkFile) {
 			g.networkFile(k.Path, format, assume)
 		}
 	} else {
-		g.Report.Add("topology.path", k.Path, "has no extension that tells its format; allowed: %s", NetworkExtensions)
+		g.Report.Add("topology.path", k.Path, "has no known file extension; allowed: %s", NetworkExtensions)
 	}
 	g.tellUntimed(k.Path)
 	for _, node := range g.Scenario.Nodes {
@@ -58,7 +58,7 @@ func (g *Builder) tellUntimed(name string) {
 	}
 	if untimed > 0 {
 		g.Report.PutForeign(schema.Problem{File: tableName(g.Scenario, name), Warning: true,
-			Message: fmt.Sprintf("%d of %d directions of links have no latency; %s is taken", untimed, len(g.Links), schema.FormatDuration(usual.Least()))})
+			Message: fmt.Sprintf("%d of %d link directions have no latency; assuming %s", untimed, len(g.Links), schema.FormatDuration(usual.Least()))})
 	}
 }
 
@@ -206,11 +206,11 @@ func (g *Builder) distribution(text string) (mean int64, problem string) {
 		return 0, problem
 	}
 	if _, isFile := l.Kind.(schema.FromFile); isFile {
-		return 0, "names a file; allowed in [link] and [[links]] only"
+		return 0, "refers to a file, which is allowed only in [link] and [[links]]"
 	}
 	spec := g.Scenario.Link
 	if spec.Latency = l; l.Least() == 0 && !spec.ZeroLatency {
-		return 0, "must be above 0; allowed: at least 1ns, or zero_latency = true in [link]"
+		return 0, "must be at least 1ns unless [link] has zero_latency = true"
 	}
 	return int64(g.Mean(spec)), ""
 }
@@ -287,7 +287,7 @@ func labelOf(text string) (label, problem string) {
 	if len(r) <= longest {
 		return string(r), ""
 	}
-	return string(r[:longest]), fmt.Sprintf("has %d characters; it is cut after %d", len(r), longest)
+	return string(r[:longest]), fmt.Sprintf("has %d characters; truncated to %d", len(r), longest)
 }
 
 // renderWord shows a value of a network file.

@@ -49,9 +49,9 @@ func TestNetworkFileProblems(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ name, text, want string }{
 		{"n.txt", "", "n.txt:1: is empty; allowed: a network with at least one node"},
-		{"n.gml", "graph [", `n.gml:1: syntax: the file ends within a list; a ] is missing`},
-		{"n.dot", "graph { ab -- bc\nrandom -- cd\n\"a->b\" -- cd }", "n.dot:2: id = \"random\": is a word of the language; allowed: any other id"},
-		{"n.json", "{\"nodes\":[{\"id\":\"alpha\"}],\"links\":[\n{\"a\":\"alpha\",\"b\":\"alpah\"}]}", `n.json:2: links[0].b = "alpah": is not a node of this file (did you mean "alpha"?)`},
+		{"n.gml", "graph [", `n.gml:1: syntax: unexpected end of file; missing ]`},
+		{"n.dot", "graph { ab -- bc\nrandom -- cd\n\"a->b\" -- cd }", "n.dot:2: id = \"random\": is a reserved word; choose another id"},
+		{"n.json", "{\"nodes\":[{\"id\":\"alpha\"}],\"links\":[\n{\"a\":\"alpha\",\"b\":\"alpah\"}]}", `n.json:2: links[0].b = "alpah": is not a node in this file (did you mean "alpha"?)`},
 		{"n.graphml", "<graphml>\n<graph edgedefault=\"directed\"><node id=\"a\nb\"/></graph></graphml>", "x.toml:6: traffic[0].to = \"random\": requires at least two nodes\nx.toml:8: traffic[0].from = \"nobody\": is not a node"},
 		{"n.json", `{"links":[{"source":"a","target":"b","latency":0}]}`, "x.toml:8: traffic[0].from = \"nobody\": is not a node"},
 		{"n.gml", strings.Repeat("edge [ ] ", 1), "n.gml:1: has no graph; allowed: graph [ node [ id 0 ] … ]"},
@@ -60,7 +60,7 @@ func TestNetworkFileProblems(t *testing.T) {
 		assert.EqualError(t, err, c.want, c.name)
 	}
 	_, err := scenariotest.Parse("[topology]\nkind = \"file\"\npath = \"n.gml\"\n[link]\nloss = \"2\"\n", "n.gml", "graph [ node [ id x y 5 = ] ]")
-	assert.EqualError(t, err, "x.toml:7: link.loss = \"2\": has no unit; units: %\nn.gml:1: node[0]: syntax: a key is expected")
+	assert.EqualError(t, err, "x.toml:7: link.loss = \"2\": has no unit; units: %\nn.gml:1: node[0]: syntax: expected a key")
 	_, err = scenariotest.Parse("[topology]\nkind = \"file\"\npath = \"n.dot\"\n", "n.dot", "graph {"+strings.Repeat("\nrandom -- x", 3000)+"}")
 	assert.Len(t, err, schema.MaxProblems+1, "and one that says that there are more")
 }

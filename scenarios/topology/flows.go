@@ -46,9 +46,9 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 		case row.bad:
 			return
 		case flow.Source == flow.Destination:
-			row.problem("destination", "is the source")
+			row.problem("destination", "is the same as the source")
 		case count > 1 && interval == 0:
-			row.problem("interval", "is missing; needed for a count above 1")
+			row.problem("interval", "is required if count is above 1")
 		}
 		flow.Start, flow.Interval, flow.Count = clock.Time(start), interval, uint64(count)
 		if start > s.Duration {
@@ -57,7 +57,7 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 		flows = append(flows, flow)
 	})
 	if len(flows) == 0 && r.ErrorCount() == before && !m.NodesOpen && !r.Touches("files") {
-		r.Warn(key, file, "has no row; nothing is sent")
+		r.Warn(key, file, "has no rows, so nothing is sent")
 	}
 	if late > 0 && !r.Touches("duration") {
 		r.Warn(key, file, "%d of %d flows start after the end of the run (%s)", late, len(flows), schema.FormatDuration(s.Duration))

@@ -63,6 +63,6 @@ func (g *Builder) reportMissingPlaces(nowhere map[int]bool) {
 	default:
 		who += " has"
 	}
-	g.Report.Add("link.geo", true, "needs coordinates of both ends of each link, and %s none; allowed: lat and lon in a [[node]] entry for each, or a latency in [[links]]",
+	g.Report.Add("link.geo", true, "needs coordinates for both ends of each link, but %s none; set lat and lon in [[node]], or a latency in [[links]]",
 		who)
 }

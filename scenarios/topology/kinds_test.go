@@ -66,7 +66,7 @@ func TestConnectedMeansConnected(t *testing.T) {
 		s, err := scenariotest.Parse(text)
 		if err != nil {
 			refused++
-			require.Regexp(t, `none of 1000 graphs drawn was connected|links no nodes`, err.Error())
+			require.Regexp(t, `none of 1000 generated graphs was connected|creates no links`, err.Error())
 			text += "connected = false\n"
 			s = scenariotest.MustParse(t, text)
 		}

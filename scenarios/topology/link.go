@@ -36,12 +36,12 @@ func (g *Builder) checkPolicies() {
 		}
 		useful[place] = useful[place] || d.Spec.Bandwidth != 0
 		if from := g.IDs[d.Ends[0]]; g.uplinkOf(from) && !g.Touches(place+".queue_policy") {
-			g.Report.Add(place+".queue_policy", d.Spec.QueuePolicy, "can't be behind an uplink, which %s has; allowed: drop_tail", from)
+			g.Report.Add(place+".queue_policy", d.Spec.QueuePolicy, "can't be combined with the uplink of %s; allowed: drop_tail", from)
 		}
 	}
 	for _, place := range schema.SortedKeys(useful) {
 		if !useful[place] {
-			g.Warn(place+".queue_policy", nil, "is of links without bandwidth, where nothing waits")
+			g.Warn(place+".queue_policy", nil, "has no effect on links without a bandwidth limit, which never queue")
 		}
 	}
 }

@@ -193,7 +193,7 @@ func (m *Mesh) CheckLinks(r *schema.Report, path string, set schema.LinkSet) (en
 		}
 		for _, e := range found {
 			if seen[e] {
-				r.Add(place, text, "names %s->%s a second time", m.Nodes[e.From].ID, m.Nodes[e.To].ID)
+				r.Add(place, text, "lists %s->%s twice", m.Nodes[e.From].ID, m.Nodes[e.To].ID)
 			}
 			seen[e] = true
 			ends = append(ends, e)
@@ -236,11 +236,11 @@ func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 		if m.NodesOpen && strings.ContainsAny(text, "-–→") {
 			return nil, ""
 		}
-		return nil, "names no two nodes; " + allowed
+		return nil, "does not name two nodes; " + allowed
 	case 1:
 		return m.linkedDirections(cuts, both)
 	}
-	return nil, `can be read in several ways; allowed: a pair ["a", "b"] or "a<->b"`
+	return nil, `is ambiguous; use a pair ["a", "b"] or "a<->b"`
 }
 
 // linkedDirections returns the directions between two nodes in which there is a link.

@@ -102,8 +102,8 @@ b,c,"{ uniform = { min = ""1ms"", max = ""2ms"" } }",,,5
 	warnings, err := s.Validate()
 	require.NoError(t, err)
 	require.Len(t, warnings, 2)
-	assert.Equal(t, "l.csv:5: warning: b and a are also linked in line 3; the least latency stays", warnings[0].String())
-	assert.Equal(t, "l.csv:6: warning: a is linked to itself; the link is dropped", warnings[1].String())
+	assert.Equal(t, "l.csv:5: warning: b and a are also linked on line 3; using the lowest latency", warnings[0].String())
+	assert.Equal(t, "l.csv:6: warning: a is linked to itself; link ignored", warnings[1].String())
 }
 
 func TestBadTableFiles(t *testing.T) {
@@ -116,11 +116,11 @@ func TestBadTableFiles(t *testing.T) {
 		{"l.csv", "", "source,traget\n", "l.csv:1: traget: is not a column; allowed: source,target,latency,loss,bandwidth,queue,direction (did you mean \"target\"?)"},
 		{"l.csv", "", "source,target\na\nb,\n", "l.csv:2: target = \"\": is empty; allowed: a node id\nl.csv:3: target = \"\": is empty; allowed: a node id"},
 		{"l.csv", "", "source,target\na,\"b\nc", "l.csv:3: syntax: extraneous or missing \" in quoted-field"},
-		{"l.csv", "", "source,target\na,b\x00", "l.csv:1: is a binary file; a text is needed"},
+		{"l.csv", "", "source,target\na,b\x00", "l.csv:1: is a binary file, not text"},
 		{"r.csv", static, "node,destination,next\na,b,c\na,c,b\na,c,b\na,a,b\nx,a,b\n", "r.csv:2: next = \"c\": is not linked to a\n" +
-			"r.csv:4: destination = \"c\": has a route in line 3 already\nr.csv:5: destination = \"a\": is the node itself\nr.csv:6: node = \"x\": is not a node"},
-		{"f.csv", flows, "source,destination,count,interval,size,start\na,b,2,,,\na,*,1,,-1,\na,a,,,,\nb,c,0,1s,,9000h\n", "f.csv:2: interval: is missing; needed for a count above 1\n" +
-			"f.csv:3: size = \"-1\": is out of range; allowed: 0 … 1073741824\nf.csv:4: destination = \"a\": is the source\n" +
+			"r.csv:4: destination = \"c\": already has a route on line 3\nr.csv:5: destination = \"a\": is the node itself\nr.csv:6: node = \"x\": is not a node"},
+		{"f.csv", flows, "source,destination,count,interval,size,start\na,b,2,,,\na,*,1,,-1,\na,a,,,,\nb,c,0,1s,,9000h\n", "f.csv:2: interval: is required if count is above 1\n" +
+			"f.csv:3: size = \"-1\": is out of range; allowed: 0 … 1073741824\nf.csv:4: destination = \"a\": is the same as the source\n" +
 			"f.csv:5: start = \"9000h\": is out of range; allowed: at most 8760h\nf.csv:5: count = \"0\": is out of range; allowed: 1 … 9007199254740992"},
 	} {
 		files := []string{"l.csv", links, c.name, c.csv}
@@ -197,17 +197,17 @@ to = "way"
 		assert.Equal(t, want, got, text)
 	}
 	for text, want := range map[string]string{
-		"a-b-c":         `can be read in several ways; allowed: a pair ["a", "b"] or "a<->b"`,
+		"a-b-c":         `is ambiguous; use a pair ["a", "b"] or "a<->b"`,
 		"way->one":      "is not a link of this mesh",
 		"a->z":          `names the unknown node "z"`,
 		"one-wya":       `names the unknown node "wya" (did you mean "way"?)`,
-		"who-knows-who": `names no two nodes; allowed: "a->b" (one way), "a-b" (both ways)`,
+		"who-knows-who": `does not name two nodes; allowed: "a->b" (one way), "a-b" (both ways)`,
 	} {
 		_, err := m.Resolve(scenarios.LinkSet{text})
 		assert.ErrorContains(t, err, want, text)
 	}
 	_, err := m.Resolve(scenarios.LinkSet{"one->way", "one-way"})
-	assert.ErrorContains(t, err, "names one->way a second time")
+	assert.ErrorContains(t, err, "lists one->way twice")
 }
 
 func TestResolveGroups(t *testing.T) {
@@ -217,11 +217,11 @@ func TestResolveGroups(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, [][]sim.NodeID{{2}, {1, 0, 3}}, groups)
 	for want, groups := range map[string][][]string{
-		`is empty`:                 {{}, {"*"}},
-		`no node is left for "*"`:  {{"n0", "n1", "n2", "n3"}, {"*"}},
-		`did you mean "n1"`:        {{"m1"}, {"*"}},
-		`is in group 0 already`:    {{"n0"}, {"n0"}},
-		`n1": is in group 0 alrea`: {{"n1", "n1"}, {"n0"}},
+		`is empty`:                   {{}, {"*"}},
+		`no node is left for "*"`:    {{"n0", "n1", "n2", "n3"}, {"*"}},
+		`did you mean "n1"`:          {{"m1"}, {"*"}},
+		`is already in group 0`:      {{"n0"}, {"n0"}},
+		`n1": is already in group 0`: {{"n1", "n1"}, {"n0"}},
 	} {
 		_, err := m.ResolveGroups(groups)
 		assert.ErrorContains(t, err, want)

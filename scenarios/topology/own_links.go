@@ -41,7 +41,7 @@ func (g *Builder) ends(entry *schema.Links, path string) (ids [2]string, keys [2
 	case g.Touches(path+".from", path+".to", path+".between"):
 		return ids, keys, false
 	case len(entry.Between) > 0 && (entry.From != "" || entry.To != ""):
-		g.Report.Add(path+".between", entry.Between, "can't stand beside from and to; allowed: from and to for one direction, between for both")
+		g.Report.Add(path+".between", entry.Between, "can't be combined with from and to; allowed: from and to for one direction, between for both")
 		return ids, keys, false
 	case len(entry.Between) > 0:
 		if len(entry.Between) != 2 {
@@ -78,10 +78,10 @@ func (g *Builder) override(ends [2]int, entry *schema.Links, i int, place string
 	_, only := g.Scenario.Topology.Kind.(schema.OwnLinks)
 	switch {
 	case known && d.entry >= 0:
-		g.Report.Add(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is given by links[%d] already; allowed: one entry for each direction", d.entry)
+		g.Report.Add(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is already defined by links[%d]; each direction can have only one entry", d.entry)
 		return
 	case !known && !only && !g.nodesOpen:
-		g.Warn(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is not a link of the topology; it is added")
+		g.Warn(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is not a link of the topology; link added")
 	}
 	d.entry = i
 	ApplyLinks(entry, d.Own())

@@ -75,7 +75,7 @@ func (d *randomGraph) links(chance netmodel.Chance, connected bool) ([]netmodel.
 		// With this share of connected graphs, so many attempts all fail once in twenty
 		// times.
 		share := 1 - math.Pow(0.05, 1/float64(attempts))
-		err = fmt.Errorf("none of %d graphs drawn was connected, so most likely fewer than %s are; allowed: %s, or connected = false", attempts, percent(share), d.hint)
+		err = fmt.Errorf("none of %d generated graphs was connected, so probably fewer than %s are; try %s, or set connected = false", attempts, percent(share), d.hint)
 	}
 	return pairs, err
 }
@@ -115,7 +115,7 @@ func percent(share float64) string { return strconv.FormatFloat(100*share, 'g', 
 
 func (g *Builder) drawRandom(k schema.Random) {
 	if k.P == 0 && k.Nodes > 1 && (k.Connected == nil || *k.Connected) {
-		g.refuse(k.Nodes, "p", k.P, "links no nodes, so they can't be connected; allowed: above 0%%, or connected = false")
+		g.refuse(k.Nodes, "p", k.P, "creates no links, so the graph can't be connected; use a value above 0%%, or set connected = false")
 		return
 	}
 	// For p = (ln n + c)/n, P(connected) is about exp(−e^−c), which is 95 % for c = 3.
@@ -136,7 +136,7 @@ func (g *Builder) drawGeometric(k schema.Geometric) {
 	g.drawGraph(randomGraph{
 		nodes: k.Nodes, key: "radius", value: k.Radius, connected: k.Connected,
 		steps: k.Nodes + int64(scanned),
-		hint:  "a larger radius, more nodes", places: &places,
+		hint:  "a larger radius or more nodes", places: &places,
 		draw: func(c netmodel.Chance, attempt uint64) (pairs []netmodel.Pair, err error) {
 			places, pairs, err = c.Geometric(int64(k.Radius), attempt)
 			return pairs, err
@@ -147,16 +147,16 @@ func (g *Builder) drawGeometric(k schema.Geometric) {
 func (g *Builder) drawSmallWorld(k schema.SmallWorld) {
 	switch {
 	case k.K%2 != 0:
-		g.refuse(k.Nodes, "k", k.K, "is odd; allowed: an even number, half of them on each side")
+		g.refuse(k.Nodes, "k", k.K, "must be even, since half of the neighbours are on each side")
 		return
 	case k.K >= k.Nodes:
-		g.refuse(k.Nodes, "k", k.K, "is not below nodes (%d), and no node has as many others", k.Nodes)
+		g.refuse(k.Nodes, "k", k.K, "must be less than nodes (%d)", k.Nodes)
 		return
 	}
 	g.drawGraph(randomGraph{
 		nodes: k.Nodes, key: "k", value: k.K, connected: k.Connected,
 		steps: netmodel.SmallWorldSteps(int(k.Nodes), int(k.K), schema.Ratio(k.Rewire)),
-		hint:  "a larger k, a smaller rewire",
+		hint:  "a larger k or a smaller rewire",
 		draw: func(c netmodel.Chance, attempt uint64) ([]netmodel.Pair, error) {
 			return c.SmallWorld(int(k.K), schema.Ratio(k.Rewire), attempt)
 		},
@@ -165,7 +165,7 @@ func (g *Builder) drawSmallWorld(k schema.SmallWorld) {
 
 func (g *Builder) drawScaleFree(k schema.ScaleFree) {
 	if k.Attach >= k.Nodes {
-		g.refuse(k.Nodes, "attach", k.Attach, "is not below nodes (%d), and no node has as many others", k.Nodes)
+		g.refuse(k.Nodes, "attach", k.Attach, "must be less than nodes (%d)", k.Nodes)
 		return
 	}
 	g.drawGraph(randomGraph{

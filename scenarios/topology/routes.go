@@ -37,7 +37,7 @@ func ReadRoutes(s *schema.Scenario, r *schema.Report, m *Mesh) (routes []Route) 
 		ends := [2]sim.NodeID{route.Node, route.Destination}
 		switch first, twice := seen[ends]; {
 		case twice:
-			row.problem("destination", "has a route in line %d already", first)
+			row.problem("destination", "already has a route on line %d", first)
 		case route.Node == route.Destination:
 			row.problem("destination", "is the node itself")
 		case m.Link(route.Node, route.Next) == nil && !m.LinksOpen:

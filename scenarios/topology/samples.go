@@ -96,7 +96,7 @@ func (f *sampleReader) weighted(kind schema.FromFile, column string, value func(
 		weights = append(weights, uint64(weight))
 	})
 	if f.ErrorCount() == before && len(values) == 0 && !f.Touches("files") {
-		f.Add(key, kind.SampleFile(), "has no row; allowed: one or more")
+		f.Add(key, kind.SampleFile(), "has no rows")
 	}
 	if f.ErrorCount() > before || len(values) == 0 {
 		return nil, nil
@@ -120,7 +120,7 @@ func (f *sampleReader) span(row *csvRow, d *schema.Duration) {
 	case *d > schema.MaxLatency:
 		row.problem("latency", "is out of range; allowed: at most %s", schema.FormatDuration(schema.MaxLatency))
 	case *d == 0 && !f.zero:
-		row.problem("latency", "must be above 0; allowed: at least 1ns, or zero_latency = true beside the latency")
+		row.problem("latency", "must be at least 1ns unless the same table has zero_latency = true")
 	}
 }
 
@@ -159,7 +159,7 @@ func (f *sampleReader) pinged(k schema.EmpiricalLatency) (spans []time.Duration)
 		spans = append(spans, min(max(time.Duration(t+1)/2, 1), schema.MaxLatency))
 	}
 	if spans != nil {
-		f.PutForeign(schema.Problem{File: file, Line: lines[0], Warning: true, Message: fmt.Sprintf("is a log of ping; the latency of a link is half of each of its %d round trips", len(spans))})
+		f.PutForeign(schema.Problem{File: file, Line: lines[0], Warning: true, Message: fmt.Sprintf("is ping output; using half of each of its %d round-trip times as a latency sample", len(spans))})
 	}
 	return spans
 }
@@ -191,7 +191,7 @@ func (f *sampleReader) profileLatency(k schema.ProfileLatency) (netmodel.Latency
 		p.Rows = append(p.Rows, now)
 	})
 	if f.ErrorCount() == before && len(p.Rows) == 0 && !f.Touches("files") {
-		f.Add(key, k.File, "has no row; allowed: one or more")
+		f.Add(key, k.File, "has no rows")
 	}
 	if f.ErrorCount() > before || len(p.Rows) == 0 {
 		return netmodel.Latency{}, nil
@@ -207,15 +207,15 @@ func (f *sampleReader) profileRow(row *csvRow, now *netmodel.ProfileRow, earlier
 	switch longest := schema.Duration(*schema.Schemas[schema.TypeOfScenario].ByKey["duration"].Max); {
 	case row.bad:
 	case len(earlier) == 0 && now.At != 0:
-		row.problem("time", "is not 0s; allowed: 0s in the first row")
+		row.problem("time", "must be 0s in the first row")
 	case len(earlier) > 0 && now.At <= earlier[len(earlier)-1].At:
-		row.problem("time", "is not after the row before it")
+		row.problem("time", "must be later than the previous row")
 	case now.At > longest:
 		row.problem("time", "is out of range; allowed: at most %s", schema.FormatDuration(longest))
 	}
 	for _, column := range row.columns {
 		if len(earlier) == 0 && row.has(column) && row.text(column) == "" && column != "time" {
-			row.problem(column, "is missing; the first row needs it")
+			row.problem(column, "is required in the first row")
 		}
 	}
 	f.span(row, &now.Latency)

@@ -23,7 +23,7 @@ var (
 		` ?(?:([AP])\.?M\.?)? ?(Z|UTC|GMT)?(?:([+-])([01]\d)(?::?([0-5]\d))?)?$`)
 	dateLike = regexp.MustCompile(`^\d+[-/.]\d\d?[-/.]\d|^\d+[- ][A-Za-z]{3,}[- ]\d|^[A-Za-z]{3,} \d+,? \d`)
 
-	errTimestamp = errors.New("is no valid date or time; allowed: 2026-03-01 08:15:30, with or without a zone such as Z or +01:00, or 08:15")
+	errTimestamp = errors.New("is not a valid date or time; allowed: 2026-03-01 08:15:30, with or without a zone such as Z or +01:00, or 08:15")
 )
 
 // isTimestamp reports whether a cell is meant as a date or clock time, not as a duration.

@@ -27,18 +27,18 @@ func firstDirections(t *testing.T, scenario, name, text string) (links, warnings
 func TestWordsOfPlans(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ text, links, note string }{
-		"other words":      {"node1,node2,start,end,rtt,packetloss,bw_kbps\na,b,0s,9s,8ms,1%,64\n", "a>b 4ms 1% 64000", "round trip"},
+		"other words":      {"node1,node2,start,end,rtt,packetloss,bw_kbps\na,b,0s,9s,8ms,1%,64\n", "a>b 4ms 1% 64000", "round-trip time"},
 		"light time":       {"source,target,start,end,owlt\na,b,0s,9s,2\n", "a>b 2s 0% 0", ""},
-		"percentages":      {"source,target,start,end,loss\na,b,0s,9s,0.5\nb,c,0s,9s,2\n", "a>b 1ms 0.5% 0, b>c 1ms 2% 0", "--assume loss=share"},
+		"percentages":      {"source,target,start,end,loss\na,b,0s,9s,0.5\nb,c,0s,9s,2\n", "a>b 1ms 0.5% 0, b>c 1ms 2% 0", "--assume loss=fraction"},
 		"shares":           {"source,target,start,end,loss\na,b,0s,9s,0.5\n", "a>b 1ms 50% 0", "--assume loss=percent"},
-		"Mbit/s":           {"source,target,start,end,rate\na,b,0s,9s,2.5\nb,c,0s,9s,2500\n", "a>b 1ms 0% 2500000, b>c 1ms 0% 2500000000", "Mbit/s are taken"},
-		"bit/s":            {"source,target,start,end,rate\na,b,0s,9s,9600\n", "a>b 1ms 0% 9600", "bit/s are taken"},
+		"Mbit/s":           {"source,target,start,end,rate\na,b,0s,9s,2.5\nb,c,0s,9s,2500\n", "a>b 1ms 0% 2500000, b>c 1ms 0% 2500000000", "assuming Mbit/s"},
+		"bit/s":            {"source,target,start,end,rate\na,b,0s,9s,9600\n", "a>b 1ms 0% 9600", "assuming bit/s"},
 		"Gephi's words":    {"source,target,start,end,direction\na,b,0s,9s,Undirected\nc,b,0s,9s,Directed\n", "a>b 1ms 0% 0", ""},
-		"a value for some": {"source,target,start,end,loss\na,b,0s,2s,\na,b,4s,9s,5%\n", "a>b 1ms 5% 0", "plan:2: warning: loss: is not given for this contact"},
-		"ION, unlikely":    {"a contact +0 +9 1 2 100 0.1\n", "n1>n2 1ms 0% 800", "taken as certain"},
+		"a value for some": {"source,target,start,end,loss\na,b,0s,2s,\na,b,4s,9s,5%\n", "a>b 1ms 5% 0", "plan:2: warning: loss: is missing for this contact"},
+		"ION, unlikely":    {"a contact +0 +9 1 2 100 0.1\n", "n1>n2 1ms 0% 800", "assuming that it always happens"},
 		"ION, near":        {"a contact +0 +9 1 2 100\na range +0 +9 1 2 0.25\n", "n1>n2 250ms 0% 800", ""},
-		"ION, no rate":     {"a contact +0 +9 1 2 100\na contact +0 +9 2 3 0\n", "n1>n2 1ms 0% 800", "the contact is dropped"},
-		"HDTN, a bad rate": {`{"contacts":[{"source":1,"dest":2,"startTime":0,"endTime":9,"rateBitsPerSec":-5}]}`, "n1>n2 1ms 0% 0", "is left out"},
+		"ION, no rate":     {"a contact +0 +9 1 2 100\na contact +0 +9 2 3 0\n", "n1>n2 1ms 0% 800", "contact ignored"},
+		"HDTN, a bad rate": {`{"contacts":[{"source":1,"dest":2,"startTime":0,"endTime":9,"rateBitsPerSec":-5}]}`, "n1>n2 1ms 0% 0", "; ignored"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			links, warnings := firstDirections(t, scenariotest.ContactsTopology, "plan", c.text)
@@ -83,5 +83,5 @@ func TestWeightedEdgeLists(t *testing.T) {
 func TestFlowFileWithoutRows(t *testing.T) {
 	t.Parallel()
 	s := scenariotest.MustParse(t, scenariotest.Line("2")+"[[traffic]]\nfile = \"f.csv\"\n", "f.csv", "source,destination\n")
-	assert.Contains(t, scenariotest.Warnings(s), "has no row; nothing is sent")
+	assert.Contains(t, scenariotest.Warnings(s), "has no rows, so nothing is sent")
 }

@@ -15,13 +15,13 @@ import (
 func (a *app) scenarioImport() *cobra.Command {
 	var out, format string
 	cmd := &cobra.Command{
-		Use: "import FILE", Short: "Turn a network file into a scenario, and print or write it",
-		Long: `Read a network and write a complete scenario: nodes and links, some traffic, and an
-expectation that holds. A comment in it, and a line each on stderr, says what was left
-out, added or assumed.
+		Use: "import FILE", Short: "Convert a network file to a scenario",
+		Long: `Convert a network file to a complete scenario, with nodes, links, sample traffic and an
+expectation that passes. Anything that was ignored, added or assumed is reported on
+stderr and in a comment at the top of the scenario.
 
 FILE is ` + scenarios.NetworkFormats() + `.
-Its extension says its format, or --format does; - is stdin, and needs --format.`,
+The extension or --format selects the format. Use - for stdin, which requires --format.`,
 		Example: "  meshsim scenario import Geant2001.graphml --out geant.toml\n  meshsim run geant.toml",
 		Args:    argCount(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -51,7 +51,7 @@ Its extension says its format, or --format does; - is stdin, and needs --format.
 		},
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the scenario to `FILE`, which must not exist yet (default: print it)")
-	cmd.Flags().StringVar(&format, "format", "", "`FORMAT` of the file: "+strings.Join(scenarios.ImportFormats, " ")+" (default: by its extension)")
+	cmd.Flags().StringVar(&format, "format", "", "`FORMAT` of the file: "+strings.Join(scenarios.ImportFormats, " ")+" (default: from its extension)")
 	return cmd
 }
 
@@ -68,9 +68,9 @@ func checkScenarioFile(out, network string) error {
 	case network != "" && network != "-" && (drawing || end == ".gv"):
 		return fmt.Errorf("--out %s: a scenario is TOML, such as village.toml; for this format use: meshsim topology %s --out %s", out, shellQuote(network), shellQuote(out))
 	case exported, end == ".html", end != ".txt" && scenarios.IsNetworkFile("x"+end):
-		return fmt.Errorf("%s: a scenario is TOML; allowed: a name such as village.toml", out)
+		return fmt.Errorf("%s: a scenario is a TOML file; use a name such as village.toml", out)
 	case end != strings.ToLower(filepath.Ext(out)):
-		return fmt.Errorf("%s: a scenario is not compressed; allowed: a name such as village.toml", out)
+		return fmt.Errorf("%s: a scenario can't be compressed; use a name such as village.toml", out)
 	}
 	return outfile.CheckNew(out)
 }

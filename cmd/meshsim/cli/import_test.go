@@ -17,10 +17,10 @@ func TestImport(t *testing.T) {
 	require.NoError(t, os.WriteFile("square.gv", []byte(square), 0o666))
 	got := meshsim("scenario", "import", "square.gv")
 	require.Equal(t, 0, got.status, got.stderr)
-	const notes = "square.gv:2: warning: c is linked to itself; the link is dropped\nsquare.gv: warning: 8 directions of links have no latency; 1ms is taken\n"
+	const notes = "square.gv:2: warning: c is linked to itself; link ignored\nsquare.gv: warning: no latency for 8 link directions; assuming 1ms\n"
 	assert.Equal(t, notes, got.stderr)
 	assert.True(t, strings.HasPrefix(got.stdout, "# Imported from square.gv: 4 nodes, 4 links.\n"), got.stdout)
-	assert.Contains(t, got.stdout, "# Note: line 2: c is linked to itself; the link is dropped\n")
+	assert.Contains(t, got.stdout, "# Note: line 2: c is linked to itself; link ignored\n")
 	ran := meshsimReading(got.stdout, "run", "-", "-q")
 	assert.Equal(t, 0, ran.status, ran.stdout+ran.stderr)
 
@@ -45,10 +45,10 @@ func TestNameOfNewScenario(t *testing.T) {
 		"scenario import none.gv --out taken.toml":   "taken.toml already exists and was not overwritten\n",
 		"scenario import square.gv --out n.svg":      "--out n.svg: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.svg\n",
 		"scenario import square.gv -o n.GV":          "--out n.GV: a scenario is TOML, such as village.toml; for this format use: meshsim topology square.gv --out n.GV\n",
-		"scenario import - --format dot --out n.dot": "n.dot: a scenario is TOML; allowed: a name such as village.toml\n",
-		"scenario import square.gv --out n.json":     "n.json: a scenario is TOML; allowed: a name such as village.toml\n",
-		"scenario import square.gv --out n.toml.gz":  "n.toml.gz: a scenario is not compressed; allowed: a name such as village.toml\n",
-		"scenario new n.html":                        "n.html: a scenario is TOML; allowed: a name such as village.toml\n",
+		"scenario import - --format dot --out n.dot": "n.dot: a scenario is a TOML file; use a name such as village.toml\n",
+		"scenario import square.gv --out n.json":     "n.json: a scenario is a TOML file; use a name such as village.toml\n",
+		"scenario import square.gv --out n.toml.gz":  "n.toml.gz: a scenario can't be compressed; use a name such as village.toml\n",
+		"scenario new n.html":                        "n.html: a scenario is a TOML file; use a name such as village.toml\n",
 	} {
 		got := meshsim(strings.Fields(line)...)
 		assert.Equal(t, 2, got.status, line)
@@ -66,13 +66,13 @@ func TestImportOfBadInput(t *testing.T) {
 	require.NoError(t, os.WriteFile("bad.gml", []byte("graph [ node [ id 1 ]\nedge [ source 1 target 2 ]\nedge [ source 1 ] ]"), 0o666))
 	require.NoError(t, os.WriteFile("x.txt", []byte("graph { a }"), 0o666))
 	for line, want := range map[string]string{
-		"scenario import bad.gml":            "bad.gml:2: edge[0].target = \"n2\": is not a node of this file (did you mean \"n1\"?)\nbad.gml:3: edge[1].target: is missing in the edge; allowed: a node id\n",
+		"scenario import bad.gml":            "bad.gml:2: edge[0].target = \"n2\": is not a node in this file (did you mean \"n1\"?)\nbad.gml:3: edge[1].target: is missing from the edge; allowed: a node id\n",
 		"scenario import none.gml":           "none.gml: there is no such file\n",
 		"scenario import x.doc":              "x.doc: there is no such file\n",
 		"scenario import x.txt --format gml": "x.txt:1: has no graph; allowed: graph [ node [ id 0 ] … ]\n",
 		"scenario import none --format gml":  "none: no such file\n",
 		"scenario import . --format gml":     ".: must be a file, not a folder\n",
-		"scenario import x.txt --format doc": "x.txt: \"doc\" is no format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log (did you mean \"dot\"?)\n",
+		"scenario import x.txt --format doc": "x.txt: \"doc\" is not a known format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log (did you mean \"dot\"?)\n",
 		"scenario import -":                  "import -: --format is missing; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log\n",
 		"scenario import - --format json":    "<stdin>:1: is empty; allowed: a network with at least one node\n",
 	} {
@@ -110,7 +110,7 @@ func TestNetworkInTheWrongPlace(t *testing.T) {
 		assert.Empty(t, got.stdout, line)
 		assert.Contains(t, got.stderr, want, line)
 	}
-	assert.Contains(t, meshsim("topology", "zero.json").stderr, "zero.json:1: warning: links[0].latency = 0: is no latency of a link")
+	assert.Contains(t, meshsim("topology", "zero.json").stderr, "zero.json:1: warning: links[0].latency = 0: must be above 0 unless [link] has zero_latency = true")
 	got := meshsim("scenario", "import", "zero.json", "--set", "link.zero_latency=true")
 	require.Equal(t, 0, got.status, got.stderr)
 	assert.Equal(t, 0, meshsimReading(got.stdout, "run", "-", "-q").status)

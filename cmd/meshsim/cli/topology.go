@@ -38,28 +38,31 @@ func (a *app) topologyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "topology SCENARIO|FILE",
 		Short: "Analyse the graph of a scenario or a network file",
-		Long: `Print the measures of a graph: size, distances, cut points, bridges, central nodes and
-routes. FILE is a network file: ` + scenarios.NetworkFormats() + `.
+		Long: `Print a graph's size, distances, single points of failure (cut points and bridges),
+central nodes and routes.
 
-Hops are counted over links in either direction, between connected nodes. Routes follow
-links in their direction along the least mean latency, like shortest_path in a run.
-PageRank follows links in their direction too, with a damping factor of 0.85. -v adds
-tables, --json has all routes and ranks. Measures that would take long for a large graph
-are listed as omitted; --all computes them.
+FILE is a network file: ` + scenarios.NetworkFormats() + `.
 
---by-trust runs the scenario, to its end or to --at, and ranks the nodes by who trusts
-whom, as inspect does.
+Hop counts ignore link direction and include only connected pairs. Routes follow link
+direction and minimise mean latency, like shortest_path in a run. PageRank also follows
+link direction, with a damping factor of 0.85. -v adds tables, and --json includes all
+routes and ranks. Measures that would be slow on a large graph are listed as omitted;
+--all computes them.
 
-The links of a contact plan are all included; with --at, only those in contact at that
-time of the run. Faults are ignored.
+Faults are ignored. For a contact plan all links are included, or with --at only those
+that are in contact at that time.
 
---cut shows the effect of losing nodes and links together.
---from and --to show the best paths between two nodes, the largest number of paths
-without a common link, and the links that limit them; with --cut, in what is left.
+--cut shows the effect of removing the given nodes and links, all at once.
 
---format draws the graph as SVG, or writes it as DOT, GraphML or the JSON of Web4
-programs (web4). Cut points and bridges are red, and each community has its colour.
---format peers lists the nodes with their addresses.`,
+--from and --to show the best paths between two nodes, the number of link-disjoint paths
+and the minimum cut. With --cut, they apply to the remaining graph.
+
+--by-trust runs the scenario to its end, or to --at, and ranks the nodes by the trust
+they receive, as inspect does.
+
+--format draws the graph as SVG, or writes it as DOT, GraphML or Web4 JSON (web4). Cut
+points and bridges are red, and each community has its own colour. --format peers lists
+the nodes with their addresses.`,
 		Example: `  meshsim topology abilene-partition
   meshsim topology network.csv --json | jq .articulation_points
   meshsim topology abilene-partition --cut Denver --cut Atlanta-Houston
@@ -77,21 +80,21 @@ programs (web4). Cut points and bridges are red, and each community has its colo
 				return err
 			}
 			if f.trust && scenarios.IsNetworkFile(args[0]) {
-				return fmt.Errorf("--by-trust: %s is a network file, which has no trust; allowed: with a scenario", args[0])
+				return fmt.Errorf("--by-trust: %s is a network file, which has no trust levels; use a scenario", args[0])
 			}
 			return a.topology(args[0], f)
 		},
 	}
-	cmd.Flags().StringArrayVar(&f.cut, "cut", nil, "show the effect of losing `NODE|LINK`; a link is a-b, or a->b in one direction (repeatable)")
+	cmd.Flags().StringArrayVar(&f.cut, "cut", nil, "show the effect of removing `NODE|LINK`; a link is a-b, or a->b in one direction (repeatable)")
 	cmd.Flags().StringVar(&f.from, "from", "", "show paths from `NODE`, with --to")
 	cmd.Flags().StringVar(&f.to, "to", "", "show paths to `NODE`, with --from")
 	cmd.Flags().IntVar(&f.paths, "paths", 3, "show `K` paths")
-	cmd.Flags().StringVar(&f.format, "format", "", "write the graph as `FORMAT`: "+strings.Join(sortedKeys(topologyFormats), " ")+" (default: by the extension of --out)")
+	cmd.Flags().StringVar(&f.format, "format", "", "write the graph as `FORMAT`: "+strings.Join(sortedKeys(topologyFormats), " ")+" (default: from the extension of --out)")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the graph to `FILE` (default: stdout)")
 	_ = cmd.RegisterFlagCompletionFunc("format", cobra.FixedCompletions(sortedKeys(topologyFormats), cobra.ShellCompDirectiveNoFileComp))
 	cmd.Flags().StringVar(&f.time, "at", "", "analyse a contact plan, or trust, at this `TIME` of the run, such as 12s")
-	cmd.Flags().BoolVar(&f.trust, "by-trust", false, "run the scenario, and rank its nodes by who trusts whom")
-	cmd.Flags().BoolVar(&f.all, "all", false, "omit nothing, however long it takes")
+	cmd.Flags().BoolVar(&f.trust, "by-trust", false, "run the scenario and rank its nodes by trust")
+	cmd.Flags().BoolVar(&f.all, "all", false, "compute all measures, however long they take")
 	for _, name := range []string{"cut", "from", "to"} {
 		_ = cmd.RegisterFlagCompletionFunc(name, a.completeNodes)
 	}
@@ -105,7 +108,7 @@ func (f *topologyFlags) readAt(given bool, name string) (err error) {
 	case !given:
 		return nil
 	case scenarios.IsNetworkFile(name):
-		return fmt.Errorf("--at %s: %s is a network file, which has no times; allowed: with a scenario", f.time, name)
+		return fmt.Errorf("--at %s: %s is a network file, which does not change over time; use a scenario", f.time, name)
 	}
 	f.at, err = parseAt(f.time)
 	return err
@@ -117,9 +120,9 @@ func (f *topologyFlags) check(paths bool) error {
 	case f.from == "" && f.to == "" && paths:
 		return errors.New("--paths needs --from NODE and --to NODE")
 	case (f.from == "") != (f.to == ""):
-		return errors.New("--from and --to need each other")
+		return errors.New("--from and --to must be used together")
 	case f.from != "" && f.from == f.to:
-		return fmt.Errorf("--from %s --to %s: is the same node; allowed: two different nodes", f.from, f.to)
+		return fmt.Errorf("--from %s --to %s: the nodes must be different", f.from, f.to)
 	case f.paths < 1 || f.paths > maxPaths:
 		return fmt.Errorf("--paths %d: is out of range; allowed: 1 … %d", f.paths, maxPaths)
 	case slices.Contains(f.cut, ""):
@@ -152,7 +155,7 @@ func (a *app) topology(name string, f topologyFlags) error {
 	case format != "" && a.json:
 		return errors.New("--json can't be combined with --format or --out")
 	case format != "" && (len(f.cut) > 0 || f.from != ""):
-		return errors.New("--format and --out draw the whole graph: --cut, --from and --to can't be combined with them")
+		return errors.New("--format and --out draw the whole graph, so they can't be combined with --cut, --from or --to")
 	}
 	s, err := a.loadTopology(name)
 	if err != nil {
@@ -207,7 +210,7 @@ func trustRanks(s *scenarios.Scenario, at time.Duration) (*run.TrustRanks, error
 		return nil, err
 	}
 	if m.Trust == nil {
-		return nil, errors.New("--by-trust: the nodes of this scenario never shake hands")
+		return nil, errors.New("--by-trust: this scenario has no handshakes, so there is no trust to rank")
 	}
 	return m.Trust, nil
 }
@@ -232,7 +235,7 @@ func (v *topologyView) answerFlags(mesh *scenarios.Mesh, f topologyFlags) error 
 	}
 	if len(f.cut) > 0 {
 		if why := v.graph.AllPairsCost(); why != "" && !f.all {
-			return fmt.Errorf("--cut compares the routes of all pairs: %s; --all does it anyway", why)
+			return fmt.Errorf("--cut compares the routes of all pairs, which %s; use --all to run it anyway", why)
 		}
 		v.Cut = v.graph.Lose(nodes, links)
 	}
@@ -246,7 +249,7 @@ func (v *topologyView) answerFlags(mesh *scenarios.Mesh, f topologyFlags) error 
 	}
 	left, now := v.graph.Without(nodes, links)
 	if now[from] < 0 || now[to] < 0 {
-		return errors.New("--cut removes the node of --from or --to")
+		return errors.New("--cut can't remove the --from or --to node")
 	}
 	v.Pair = left.Between(now[from], now[to], f.paths, f.all)
 	return nil

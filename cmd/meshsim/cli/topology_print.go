@@ -95,7 +95,7 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 		}
 	}
 	if v.Trust != nil {
-		p.line("\n  by who trusts whom:")
+		p.line("\n  ranked by trust:")
 		p.trust(v.Trust)
 	}
 	if v.Pair != nil {
@@ -111,12 +111,12 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 
 // distances prints how far apart nodes are.
 func (p *printer) distances(v *topologyView) {
-	p.row("degree", "%d – %d, %.2f mean", v.Degree.Min, v.Degree.Max, v.Degree.Mean)
+	p.row("degree", "min %d, mean %.2f, max %d", v.Degree.Min, v.Degree.Mean, v.Degree.Max)
 	if v.MeanHops != nil {
-		p.row("hops", "%.2f mean, diameter %d", *v.MeanHops, *v.Diameter)
+		p.row("hops", "mean %.2f, diameter %d", *v.MeanHops, *v.Diameter)
 	}
 	if r := v.SlowestRoute; r != nil {
-		p.row("latency", "%v mean, %v at most: %s", short(*v.MeanLatencyNS), short(r.LatencyNS), pathText(r.Path))
+		p.row("latency", "mean %v, max %v: %s", short(*v.MeanLatencyNS), short(r.LatencyNS), pathText(r.Path))
 	}
 	if v.PairsWithoutRoute != nil && *v.PairsWithoutRoute > 0 {
 		all := int64(v.Nodes) * int64(v.Nodes-1)
@@ -126,11 +126,22 @@ func (p *printer) distances(v *topologyView) {
 
 // weakPoints prints the nodes and links that hold the graph together.
 func (p *printer) weakPoints(v *topologyView) {
-	p.row("cut points", "%s", shortList(v.ArticulationPoints))
-	p.row("bridges", "%s", shortList(linkPairs(v.Bridges)))
+	p.row("cut points", "%s", failurePoints(v.ArticulationPoints))
+	p.row("bridges", "%s", failurePoints(linkPairs(v.Bridges)))
 	if v.AlgebraicConnectivity != nil {
-		p.row("strength", "%.4g algebraic connectivity", *v.AlgebraicConnectivity)
+		p.row("robustness", "algebraic connectivity %.4g", *v.AlgebraicConnectivity)
 	}
+}
+
+// failurePoints lists cut points or bridges, and explains both terms.
+func failurePoints(names []string) string {
+	switch len(names) {
+	case 0:
+		return "none"
+	case 1:
+		return names[0] + " (single point of failure)"
+	}
+	return shortList(names) + " (single points of failure)"
 }
 
 // centrality prints central nodes, the busiest link and communities.
@@ -146,7 +157,7 @@ func (p *printer) centrality(v *topologyView) {
 			}
 		}
 		if len(names) > 0 {
-			p.row("central", "%s of the others' shortest paths", strings.Join(names, ", "))
+			p.row("betweenness", "%s of shortest paths between other nodes", strings.Join(names, ", "))
 		}
 	}
 	if len(v.PageRanks) > 2 {
@@ -213,11 +224,11 @@ func (p *printer) pair(x *graph.Pair, cut *graph.Loss, quiet bool) {
 	if x.LeftOut != "" {
 		p.row("omitted", "%s; --all finds them", x.LeftOut)
 	}
-	p.row("disjoint", "%s at most without a common link; losing %s cuts them all", plural(x.Disjoint, "path"), shortList(linkNames(x.MinCut)))
+	p.row("disjoint", "%s; minimum cut: %s", plural(x.Disjoint, "link-disjoint path"), shortList(linkNames(x.MinCut)))
 	if x.Bandwidth == nil {
 		p.row("bandwidth", "unlimited")
 	} else {
-		p.row("bandwidth", "%s over all paths together, limited by %s", bitRate(*x.Bandwidth), shortList(linkNames(x.Bottleneck)))
+		p.row("bandwidth", "%s over all paths combined, limited by %s", bitRate(*x.Bandwidth), shortList(linkNames(x.Bottleneck)))
 	}
 }
 
@@ -239,23 +250,23 @@ func (p *printer) loss(l *graph.Loss, quiet bool) {
 		parts = append(parts, len(part))
 	}
 	if len(parts) == 0 {
-		p.row("components", "none, before %d: no node is left", l.ComponentsBefore)
+		p.row("components", "0 (was %d): no nodes remain", l.ComponentsBefore)
 		return
 	}
-	p.row("components", "%d, before %d: %s", l.Components, l.ComponentsBefore, sizes(parts))
+	p.row("components", "%d (was %d): %s", l.Components, l.ComponentsBefore, sizes(parts))
 	for _, part := range l.Parts[min(1, len(l.Parts)):min(maxNames, len(l.Parts))] {
 		p.row("", "separated: %s", shortList(part))
 	}
-	p.row("pairs", "%s cut, %s rerouted, %s as before", count(int64(l.PairsCut)), count(int64(l.PairsRerouted)), count(int64(l.PairsKept-l.PairsRerouted)))
+	p.row("pairs", "%s disconnected, %s rerouted, %s unchanged", count(int64(l.PairsCut)), count(int64(l.PairsRerouted)), count(int64(l.PairsKept-l.PairsRerouted)))
 	if len(l.LostNodes) > 0 {
-		p.row("", "%s more begin or end at a lost node", count(int64(l.PairsOfLost)))
+		p.row("", "%s more start or end at a removed node", count(int64(l.PairsOfLost)))
 	}
 	if l.PairsKept > 0 {
-		p.row("route hops", "%.2f mean for pairs that still have a route, before %.2f", l.MeanHops, l.MeanHopsBefore)
-		p.row("latency", "%v mean, before %v", short(l.MeanLatencyNS), short(l.MeanLatencyNSBefore))
+		p.row("route hops", "mean %.2f (was %.2f) for pairs that still have a route", l.MeanHops, l.MeanHopsBefore)
+		p.row("latency", "mean %v (was %v)", short(l.MeanLatencyNS), short(l.MeanLatencyNSBefore))
 	}
 	if d := l.WorstDetour; d != nil {
-		p.row("worst", "%v, before %v: %s", short(d.LatencyNS), short(d.LatencyNSBefore), pathText(d.Path))
+		p.row("worst case", "%v (was %v): %s", short(d.LatencyNS), short(d.LatencyNSBefore), pathText(d.Path))
 	}
 	p.loadChanges(l.Loads)
 }
@@ -264,7 +275,7 @@ func (p *printer) loss(l *graph.Loss, quiet bool) {
 func (p *printer) loadChanges(loads []graph.Load) {
 	label := "load"
 	for _, l := range loads[:min(3, len(loads))] {
-		p.row(label, "%s carries %s, before %s", strings.Join(l.Link, "–"), plural(int64(l.Routes), "route"), count(int64(l.Before)))
+		p.row(label, "%s carries %s (was %s)", strings.Join(l.Link, "–"), plural(int64(l.Routes), "route"), count(int64(l.Before)))
 		label = ""
 	}
 }
@@ -296,7 +307,7 @@ func (p *printer) topologyTables(v *topologyView) {
 		p.line("  %10v  %4d  %s", short(r.LatencyNS), len(r.Path)-1, pathText(r.Path))
 	}
 	if more := len(v.Routes) - maxRouteLines; more > 0 {
-		p.line("  … and %s; --json has all", plural(int64(more), "more route"))
+		p.line("  … and %s; --json lists them all", plural(int64(more), "more route"))
 	}
 }
 
@@ -309,7 +320,7 @@ func (p *printer) linkTable(t *tabwriter.Writer, v *topologyView) {
 	for _, l := range v.LinkLoads {
 		loads[[2]string(l.Link)] = l.Routes
 	}
-	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes either way\t\n")
+	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes (both directions)\t\n")
 	for _, l := range v.graph.Links() {
 		routes := "–"
 		if v.LinkLoads != nil {

@@ -31,13 +31,13 @@ func TestTopologyText(t *testing.T) {
 	scenario(t, "barbell.csv", barbell)
 	got := meshsim("topology", "barbell.csv", "--from", "a", "--to", "z", "--cut", "b", "--paths", "2")
 	assert.Equal(t, outcome{0, `barbell.csv: 7 nodes, 8 links (1 one way), connected
-  degree      2 – 3, 2.29 mean
-  hops        2.19 mean, diameter 4
-  latency     6.881ms mean, 13ms at most: z → y → x → m → c → a
-  cut points  c, m, x
-  bridges     c–m, m–x
-  strength    0.2679 algebraic connectivity
-  central     m 60 %, c 53 %, x 53 % of the others' shortest paths
+  degree      min 2, mean 2.29, max 3
+  hops        mean 2.19, diameter 4
+  latency     mean 6.881ms, max 13ms: z → y → x → m → c → a
+  cut points  c, m, x (single points of failure)
+  bridges     c–m, m–x (single points of failure)
+  robustness  algebraic connectivity 0.2679
+  betweenness m 60 %, c 53 %, x 53 % of shortest paths between other nodes
   PageRank    y 0.1823, c 0.1733, x 0.1465
   busiest     c–m, on 24 of 42 routes (57.14 %)
   communities 2 (4 + 3 nodes), modularity 0.37
@@ -45,15 +45,15 @@ func TestTopologyText(t *testing.T) {
 from a to z without b:
   1.          12ms, 4 hops: a → c → m → x → z
   2.          13ms, 5 hops: a → c → m → x → y → z
-  disjoint    1 path at most without a common link; losing a→c cuts them all
-  bandwidth   1500kbit/s over all paths together, limited by m→x
+  disjoint    1 link-disjoint path; minimum cut: a→c
+  bandwidth   1500kbit/s over all paths combined, limited by m→x
 
 without b:
-  components  1, before 1: 6 nodes
-  pairs       0 cut, 0 rerouted, 30 as before
-              12 more begin or end at a lost node
-  route hops  2.20 mean for pairs that still have a route, before 2.20
-  latency     6.733ms mean, before 6.733ms
+  components  1 (was 1): 6 nodes
+  pairs       0 disconnected, 0 rerouted, 30 unchanged
+              12 more start or end at a removed node
+  route hops  mean 2.20 (was 2.20) for pairs that still have a route
+  latency     mean 6.733ms (was 6.733ms)
 `, ""}, got)
 
 	got = meshsim("topology", "barbell.csv", "-q", "--from", "a", "--to", "z", "--cut", "c-m", "--cut", "x->z")
@@ -63,7 +63,7 @@ without c–m, x→z: 2 components, 24 pairs cut
 `, ""}, got)
 
 	verbose := meshsim("topology", "barbell.csv", "-v").stdout
-	for _, part := range []string{"betweenness", "m        2         18.00      0.6000    0.11", "x → z       1ms    unlimited                   5", "12ms     4  a → c → m → x → z"} {
+	for _, part := range []string{"betweenness", "m        2         18.00      0.6000    0.11", "x → z       1ms    unlimited                          5", "12ms     4  a → c → m → x → z"} {
 		assert.Contains(t, verbose, part)
 	}
 }
@@ -126,7 +126,7 @@ func TestTopologyAtATime(t *testing.T) {
 	}
 	got := meshsim("topology", "satellite-passes", "--json", "--at", "6m")
 	assert.Contains(t, got.stdout, `{"scenario":"satellite-passes","seed":1,"at_ns":360000000000,"nodes":4,"links":2,`)
-	assert.Equal(t, outcome{2, "", "meshsim: --at: 3603.6s is no time of the run; allowed: 0s … 1h\n"}, meshsim("topology", "satellite-passes", "--at", "1h3.6s"))
+	assert.Equal(t, outcome{2, "", "meshsim: --at: 3603.6s is outside the run; allowed: 0s … 1h\n"}, meshsim("topology", "satellite-passes", "--at", "1h3.6s"))
 	assert.Equal(t, outcome{2, "", "meshsim: --at -1s: must not be negative; allowed: a duration such as \"20ms\"\n"}, meshsim("topology", "satellite-passes", "--at", "-1s"))
 }
 
@@ -146,13 +146,13 @@ func TestTopologyOfTrust(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const met = "first-contact --set trust.anchors=['b']"
 	anchored := meshsim(append(strings.Fields("topology "+met), "--by-trust")...)
-	assert.Contains(t, anchored.stdout, "by who trusts whom:\n  levels")
+	assert.Contains(t, anchored.stdout, "ranked by trust:\n  levels")
 	assert.Contains(t, anchored.stdout, "EigenTrust  b 1.0000")
 	assert.Contains(t, meshsim(append(strings.Fields("topology "+met), "--by-trust", "--at", "0", "--json")...).stdout, `"trust":{"levels":{`)
-	assert.Equal(t, outcome{2, "", "three-nodes: --by-trust: the nodes of this scenario never shake hands\n"}, meshsim("topology", "three-nodes", "--by-trust"))
+	assert.Equal(t, outcome{2, "", "three-nodes: --by-trust: this scenario has no handshakes, so there is no trust to rank\n"}, meshsim("topology", "three-nodes", "--by-trust"))
 	write(t, "net.csv", barbell)
 	got := meshsim("topology", "net.csv", "--by-trust")
-	assert.Equal(t, outcome{2, "", "meshsim: --by-trust: net.csv is a network file, which has no trust; allowed: with a scenario\n"}, got)
+	assert.Equal(t, outcome{2, "", "meshsim: --by-trust: net.csv is a network file, which has no trust levels; use a scenario\n"}, got)
 }
 
 func TestTopologyCommandLines(t *testing.T) {
@@ -173,35 +173,35 @@ func TestTopologyCommandLines(t *testing.T) {
 		{"topology detour", 0, "detour: 8 nodes, 8 links, connected", ""},
 		{"topology detour --set topology.nodes=5", 0, "detour: 5 nodes, 5 links", ""},
 		{"topology barbell.csv --set link.loss=1%", 0, "7 nodes", ""},
-		{"topology barbell.csv --cut m", 0, "components  2, before 1: 3 + 3 nodes\n              separated: x, y, z\n", ""},
-		{"topology two.toml --cut n1-n2", 0, "2, before 1: 2 + 2 nodes", ""},
-		{"topology sad.toml --set topology.nodes=4 --cut n0-n1", 0, "0 cut, 6 rerouted, 6 as before", ""},
+		{"topology barbell.csv --cut m", 0, "components  2 (was 1): 3 + 3 nodes\n              separated: x, y, z\n", ""},
+		{"topology two.toml --cut n1-n2", 0, "2 (was 1): 2 + 2 nodes", ""},
+		{"topology sad.toml --set topology.nodes=4 --cut n0-n1", 0, "0 disconnected, 6 rerouted, 6 unchanged", ""},
 		{"topology two.toml --cut n1->n2 --cut n0", 0, "without n0, n1→n2:", ""},
 		{"topology two.toml -q", 0, "scenario: 4 nodes, 3 links, connected\n", ""},
 		{"topology loop.csv -q", 0, "loop.csv: 2 nodes, 1 link, connected", ""},
 		{"topology loop.csv", 0, "loop.csv: 2 nodes", "loop.csv:2: warning: a is linked to itself"},
-		{"topology star.toml", 0, "cut points  n0\n", ""},
-		{"topology long.toml --set routing.max_hops=13", 0, "cut points  n1, n2, n3, n4, n5, n6, n7, n8, … and 4 more\n", ""},
-		{"topology two.toml --cut n0 --cut n1 --cut n2 --cut n3", 0, "components  none, before 1: no node is left\n", ""},
+		{"topology star.toml", 0, "cut points  n0 (single point of failure)\n", ""},
+		{"topology long.toml --set routing.max_hops=13", 0, "cut points  n1, n2, n3, n4, n5, n6, n7, n8, … and 4 more (single points of failure)\n", ""},
+		{"topology two.toml --cut n0 --cut n1 --cut n2 --cut n3", 0, "components  0 (was 1): no nodes remain\n", ""},
 		{"topology lone.toml", 0, "communities 1 (1 node), modularity", ""},
 		{"topology lone.toml --format svg", 0, "1 node, 0 links<", ""},
 		{"topology lone.toml --format svg", 0, ", agent, 0 links</title>", ""},
 		{"topology two.toml --format svg", 0, "n0, agent, 1 link</title>", ""},
 		{"topology two.toml --from n0 --to n3 --cut n1", 0, "from n0 to n3 without n1 there is no path", ""},
-		{"topology abilene-partition --cut Denver", 0, "hops        2.42 mean, diameter 5", ""},
-		{"topology abilene-partition --cut Denver", 0, "route hops  2.67 mean for pairs that still have a route, before 2.56", ""},
+		{"topology abilene-partition --cut Denver", 0, "hops        mean 2.42, diameter 5", ""},
+		{"topology abilene-partition --cut Denver", 0, "route hops  mean 2.67 (was 2.56) for pairs that still have a route", ""},
 		{"topology satellite-passes --format svg --at 6m", 0, "<title>satellite-passes at 6m0s</title>", ""},
 		{"topology geometric --format dot --seed 7", 0, "graph \"geometric, seed 7\" {", ""},
 		{"topology geometric --format graphml", 0, "<graph id=\"geometric, seed 42\"", ""},
 		{"topology karate --format dot", 0, "graph \"karate\" {", ""},
 
-		{"topology karate --format svg --cut n1", 2, "", "--format and --out draw the whole graph: --cut, --from and --to can't be combined with them"},
-		{"topology karate --out x.svg --from 1 --to 2", 2, "", "can't be combined with them"},
-		{"topology two.toml --from n0 --to n3 --cut n3", 2, "", "--cut removes the node of --from or --to"},
+		{"topology karate --format svg --cut n1", 2, "", "--format and --out draw the whole graph, so they can't be combined with --cut, --from or --to"},
+		{"topology karate --out x.svg --from 1 --to 2", 2, "", "can't be combined with --cut, --from or --to"},
+		{"topology two.toml --from n0 --to n3 --cut n3", 2, "", "--cut can't remove the --from or --to node"},
 		{"topology satellite-passes --at abc", 2, "", "--at abc: does not begin with a number; allowed: a duration such as \"20ms\""},
 		{"topology satellite-passes --at 5", 2, "", "--at 5: has no unit; units:"},
 		{"topology satellite-passes --at=", 2, "", "--at: can't be empty"},
-		{"topology barbell.csv --at 1s", 2, "", "--at 1s: barbell.csv is a network file, which has no times"},
+		{"topology barbell.csv --at 1s", 2, "", "--at 1s: barbell.csv is a network file, which does not change over time"},
 		{"topology --help", 0, "meshsim topology network.csv --json", ""},
 		{"__complete topology det", 0, "detour\t", "ShellCompDirectiveDefault"},
 		{"__complete topology barbell.csv --cut ", 0, "a\nb\nc\nm\n", "ShellCompDirectiveNoFileComp"},
@@ -215,8 +215,8 @@ func TestTopologyCommandLines(t *testing.T) {
 		{"topology barbell.csv --cut q", 2, "", `--cut: "q" is neither a node nor a link of this mesh`},
 		{"topology barbell.csv --cut a-x --cut n", 2, "", "--cut: \"a-x\" is not a link of this mesh\n--cut: \"n\" is neither"},
 		{"topology barbell.csv --cut=", 2, "", "--cut: is empty"},
-		{"topology barbell.csv --from a", 2, "", "--from and --to need each other"},
-		{"topology barbell.csv --from a --to a", 2, "", "--from a --to a: is the same node"},
+		{"topology barbell.csv --from a", 2, "", "--from and --to must be used together"},
+		{"topology barbell.csv --from a --to a", 2, "", "--from a --to a: the nodes must be different"},
 		{"topology barbell.csv --from aa --to bb", 2, "", "--from: \"aa\" is not a node of this mesh\n--to: \"bb\" is not a node"},
 		{"topology barbell.csv --paths 4", 2, "", "--paths needs --from NODE and --to NODE"},
 		{"topology barbell.csv --from a --to b --paths 0", 2, "", "--paths 0: is out of range; allowed: 1 … 1000"},
@@ -261,7 +261,7 @@ func TestTopologyOfALargeMesh(t *testing.T) {
 	}
 	got = meshsim("topology", "large.toml", "--cut", "n7")
 	assert.Equal(t, 2, got.status)
-	assert.Contains(t, got.stderr, "--cut compares the routes of all pairs: 1199960000 steps of work")
+	assert.Contains(t, got.stderr, "--cut compares the routes of all pairs, which needs 1199960000 steps")
 	got = meshsim("topology", "large.toml", "--json", "--from", "n0", "--to", "n19999")
 	v := document(t, got.stdout)
 	assert.Equal(t, []any{nil, nil}, []any{v["diameter"], v["routes"]})

@@ -40,7 +40,7 @@ func (p *Picture) SVG(w io.Writer) error {
 	edges := p.edges()
 	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, at: layout(p, edges), caption: p.Caption}
 	if len(p.Links) > 0 && s.sameLatency() {
-		s.caption += ", " + shortLatency(p.Links[0].Latency) + " a link"
+		s.caption += ", " + shortLatency(p.Links[0].Latency) + " per link"
 	}
 	s.fit()
 	fmt.Fprintf(s.out, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\" font-family=\"Liberation Sans, Arial, sans-serif\" font-size=\"%.0f\">\n",
@@ -292,8 +292,8 @@ func (s *sheet) legend() {
 		bridge = bridge || l.Bridge
 	}
 	if cut {
-		fmt.Fprintf(s.out, "<circle cx=\"%.0f\" cy=\"%.0f\" r=\"6\" fill=\"white\" stroke=\"%s\" stroke-width=\"3\"/><text x=\"%.0f\" y=\"%.0f\" fill=\"%s\">cut point: without it the mesh falls apart</text>\n", x+6, y-4, warning, x+20, y, ink)
-		x += 290
+		fmt.Fprintf(s.out, "<circle cx=\"%.0f\" cy=\"%.0f\" r=\"6\" fill=\"white\" stroke=\"%s\" stroke-width=\"3\"/><text x=\"%.0f\" y=\"%.0f\" fill=\"%s\">single point of failure (cut point)</text>\n", x+6, y-4, warning, x+20, y, ink)
+		x += 240
 	}
 	if bridge {
 		fmt.Fprintf(s.out, "<line x1=\"%.0f\" y1=\"%.0f\" x2=\"%.0f\" y2=\"%.0f\" stroke=\"%s\" stroke-width=\"2.4\"/><text x=\"%.0f\" y=\"%.0f\" fill=\"%s\">bridge</text>\n", x, y-4, x+24, y-4, warning, x+32, y, ink)

@@ -40,7 +40,7 @@ func Import(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario
 	}
 	format := strings.TrimPrefix(strings.ToLower(path.Ext(filepath.ToSlash(name))), ".")
 	if _, known := netfile.FormatOf(format); !known {
-		return nil, schema.Errors{{File: name, Message: cmp.Or(layout.Unsupported(string(data)), "has no extension that tells its format; allowed: "+topology.NetworkExtensions)}}
+		return nil, schema.Errors{{File: name, Message: cmp.Or(layout.Unsupported(string(data)), "has no known file extension; allowed: "+topology.NetworkExtensions)}}
 	}
 	return importNetwork(data, name, format, options)
 }
@@ -49,7 +49,7 @@ func Import(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario
 // name is for messages.
 func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*schema.Scenario, error) {
 	if !slices.Contains(ImportFormats, format) {
-		message := fmt.Sprintf("%q is no format; allowed: %s%s", schema.Shorten(format), strings.Join(ImportFormats, " "), schema.Suggest(format, ImportFormats))
+		message := fmt.Sprintf("%q is not a known format; allowed: %s%s", schema.Shorten(format), strings.Join(ImportFormats, " "), schema.Suggest(format, ImportFormats))
 		return nil, schema.Errors{{File: name, Message: message}}
 	}
 	data, err := topology.ReadAll(r, topology.MaxTableBytes)
@@ -105,7 +105,7 @@ func importNetwork(data []byte, name, format string, options []schema.Option) (*
 }
 
 func tooLarge(name string) error {
-	return schema.Errors{{File: name, Message: fmt.Sprintf("is too large for one scenario; allowed: %d MiB of TOML (a topology of kind \"file\" takes more)", schema.MaxScenarioBytes>>20)}}
+	return schema.Errors{{File: name, Message: fmt.Sprintf("is too large for one scenario; allowed: %d MiB of TOML (a topology of kind \"file\" can be larger)", schema.MaxScenarioBytes>>20)}}
 }
 
 // zeroLatency is what options say of link.zero_latency. What is wrong with them is
@@ -297,16 +297,16 @@ func (i *importer) entries(k int, d topology.Draft) []schema.Links {
 // assumed says what the importer chose or left out by itself.
 func (i *importer) assumed() (lines []string) {
 	if i.labelled {
-		lines = append(lines, "labels are taken as ids of nodes, which the file only numbers")
+		lines = append(lines, "using labels as node ids, since the file's ids are only numbers")
 	}
 	if i.located > 0 {
-		lines = append(lines, fmt.Sprintf("%s of links have no latency; it is computed from coordinates, as geo in [link] does", topology.Plural(i.located, "direction")))
+		lines = append(lines, fmt.Sprintf("no latency for %s; computed from coordinates, as with geo in [link]", topology.Plural(i.located, "link direction")))
 	}
 	if i.untimed > 0 {
-		lines = append(lines, fmt.Sprintf("%s of links have no latency; %s is taken", topology.Plural(i.untimed, "direction"), schema.FormatDuration(i.Scenario.Link.Latency.Least())))
+		lines = append(lines, fmt.Sprintf("no latency for %s; assuming %s", topology.Plural(i.untimed, "link direction"), schema.FormatDuration(i.Scenario.Link.Latency.Least())))
 	}
 	if i.inSquare > 0 {
-		lines = append(lines, fmt.Sprintf("%s in a plane left out: a [[node]] has a latitude and a longitude", topology.Plural(i.inSquare, "place")))
+		lines = append(lines, fmt.Sprintf("ignored %s in x and y; [[node]] supports only latitude and longitude", topology.Plural(i.inSquare, "position")))
 	}
 	return lines
 }
@@ -317,15 +317,15 @@ func (i *importer) comment(base string, warnings []schema.Problem) []string {
 	size := fmt.Sprintf("%s, %s", topology.Plural(len(i.IDs), "node"), topology.Plural(i.pairs, "link"))
 	lines := []string{
 		fmt.Sprintf("Imported from %s: %s.", schema.OneLine(schema.Shorten(base)), size),
-		"Every message between connected nodes must arrive, unless a link loses it.",
-		"This is a start: change traffic and expectations, and add faults.",
+		"Every message between connected nodes must be delivered, unless a link drops it.",
+		"Use this as a starting point: edit the traffic and expectations, and add faults.",
 	}
 	for _, assumed := range i.assumed() {
 		lines = append(lines, "Note: "+assumed)
 	}
 	for k, w := range warnings {
 		if k == most {
-			lines = append(lines, fmt.Sprintf("… and %d further notes.", len(warnings)-most))
+			lines = append(lines, fmt.Sprintf("… and %d more notes.", len(warnings)-most))
 			break
 		}
 		w.File, w.Warning = "", false

@@ -25,15 +25,15 @@ func importOf(name, text string, options ...scenarios.Option) (*scenarios.Scenar
 func TestImportTellsWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ file, text, want string }{
-		{"n.dot", "graph {\na -- b [latency=4us]\n}", `n.dot:2: syntax: 4us is a number that goes on as a name; needed: quotes, as in "4us"`},
-		{"n.dot", "graph { 3com -- b }", `n.dot:1: syntax: 3com is a number that goes on as a name; needed: quotes, as in "3com"`},
-		{"n.dot", "graph { 1 -- x\nx -- n1\nn1 -- x }", `n.dot:2: id = "n1": would be one node with "1" of line 1: a bare number gets an n before it; allowed: another id for one of them`},
-		{"n.csv", "source,target\nn1,x\nx,1\n", `n.csv:3: target = "1": would be one node with "n1" of line 2: a bare number gets an n before it; allowed: another id for one of them`},
-		{"n.gml", "graph [ node [ id 1 ]\nnode [ id \"n1\" ] ]", `n.gml:2: node[1].id = "n1": would be one node with "1" of line 1: a bare number gets an n before it; allowed: another id for one of them`},
-		{"n.graphml", "<graphml><graph edgedefault=\"directed\"><node id=\"1\"/>\n<node id=\"n1\"/></graph></graphml>", `n.graphml:2: node[1].id = "n1": would be one node with "1" of line 1: a bare number gets an n before it; allowed: another id for one of them`},
-		{"n.json", "{\"links\":[{\"source\":1,\"target\":2},\n{\"source\":\"n2\",\"target\":3}]}", `n.json:2: links[1].source = "n2": would be one node with "2" of line 1: a bare number gets an n before it; allowed: another id for one of them`},
+		{"n.dot", "graph {\na -- b [latency=4us]\n}", `n.dot:2: syntax: 4us starts with a number; quote the name, as in "4us"`},
+		{"n.dot", "graph { 3com -- b }", `n.dot:1: syntax: 3com starts with a number; quote the name, as in "3com"`},
+		{"n.dot", "graph { 1 -- x\nx -- n1\nn1 -- x }", `n.dot:2: id = "n1": would get the same id as "1" on line 1, because numeric ids get the prefix n; rename one of them`},
+		{"n.csv", "source,target\nn1,x\nx,1\n", `n.csv:3: target = "1": would get the same id as "n1" on line 2, because numeric ids get the prefix n; rename one of them`},
+		{"n.gml", "graph [ node [ id 1 ]\nnode [ id \"n1\" ] ]", `n.gml:2: node[1].id = "n1": would get the same id as "1" on line 1, because numeric ids get the prefix n; rename one of them`},
+		{"n.graphml", "<graphml><graph edgedefault=\"directed\"><node id=\"1\"/>\n<node id=\"n1\"/></graph></graphml>", `n.graphml:2: node[1].id = "n1": would get the same id as "1" on line 1, because numeric ids get the prefix n; rename one of them`},
+		{"n.json", "{\"links\":[{\"source\":1,\"target\":2},\n{\"source\":\"n2\",\"target\":3}]}", `n.json:2: links[1].source = "n2": would get the same id as "2" on line 1, because numeric ids get the prefix n; rename one of them`},
 		{"n.json", `{"nodes":[{"id":"a"},{"id":"b"},{"id":""}],"links":[{"a":"a","b":"b"},{"a":"a","b":"c"},{"a":"b","b":"a","loss":3}]}`,
-			"n.json:1: nodes[2].id = \"\": is empty; allowed: a node id\nn.json:1: links[1].b = \"c\": is not a node of this file"},
+			"n.json:1: nodes[2].id = \"\": is empty; allowed: a node id\nn.json:1: links[1].b = \"c\": is not a node in this file"},
 		{"n.csv", "source,target\n", "n.csv:1: has no nodes; allowed: at least one"},
 		{"n.gml", "graph [ ]", "n.gml:1: has no nodes; allowed: at least one"},
 		{"n.csv", "source,target\na\n", "n.csv:2: target = \"\": is empty; allowed: a node id"},
@@ -120,7 +120,7 @@ func TestLongLabels(t *testing.T) {
 	assert.Equal(t, strings.Repeat("ä", 100), s.Nodes[0].Label)
 	assert.Equal(t, strings.Repeat("ö", 100), s.Nodes[1].Label)
 	assert.Contains(t, strings.Join(s.Comment, "\n"), "line 1: nodes[1].label = ")
-	assert.Contains(t, strings.Join(s.Comment, "\n"), "has 101 characters; it is cut after 100")
+	assert.Contains(t, strings.Join(s.Comment, "\n"), "has 101 characters; truncated to 100")
 	assert.NotContains(t, strings.Join(s.Comment, "\n"), "nodes[0]")
 }
 

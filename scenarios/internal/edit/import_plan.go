@@ -35,7 +35,7 @@ func (i *importer) plan(s *schema.Scenario) {
 	if len(sources) == 0 { // no links at all
 		t.Arrivals = "periodic"
 		s.Traffic = []schema.Traffic{t}
-		s.Expects = []schema.Expect{{Name: "without links nobody is heard", AtEnd: "traffic.sent > 0 && traffic.delivered == 0"}}
+		s.Expects = []schema.Expect{{Name: "no message is delivered, since there are no links", AtEnd: "traffic.sent > 0 && traffic.delivered == 0"}}
 		return
 	}
 	t.To = schema.Target{}
@@ -72,9 +72,9 @@ func (i *importer) expectation(sent int, late bool) schema.Expect {
 	if late {
 		accounts = append(accounts, "traffic.in_flight")
 	}
-	name := "everything arrives"
+	name := "every message is delivered"
 	if len(accounts) > 1 {
-		name = "everything is accounted for"
+		name = "every message is accounted for"
 	}
 	return schema.Expect{Name: name, AtEnd: fmt.Sprintf("traffic.sent == %d && %s == traffic.sent", sent, strings.Join(accounts, " + "))}
 }

@@ -34,13 +34,13 @@ edge [ source 1 target 2 latency "4ms" loss 0.1 ]
 edge [ source 0 target 2 ]
 edge [ source 2 target 2 ] ]`)
 	assert.Equal(t, `# Imported from square.gml: 3 nodes, 3 links.
-# Every message between connected nodes must arrive, unless a link loses it.
-# This is a start: change traffic and expectations, and add faults.
-# Note: 2 directions of links have no latency; it is computed from coordinates, as geo in [link] does
-# Note: 2 directions of links have no latency; 1ms is taken
-# Note: line 6: edge[1]: n1 and n0 are also linked in line 5; the least latency stays
-# Note: line 7: edge[2].loss = 0.1: has no unit; a share from 0 to 1 is taken (--assume loss=percent changes it)
-# Note: line 9: edge[4]: n2 is linked to itself; the link is dropped
+# Every message between connected nodes must be delivered, unless a link drops it.
+# Use this as a starting point: edit the traffic and expectations, and add faults.
+# Note: no latency for 2 link directions; computed from coordinates, as with geo in [link]
+# Note: no latency for 2 link directions; assuming 1ms
+# Note: line 6: edge[1]: n1 and n0 are also linked on line 5; using the lowest latency
+# Note: line 7: edge[2].loss = 0.1: has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)
+# Note: line 9: edge[4]: n2 is linked to itself; link ignored
 version = 2
 name = "square"
 seed = 1
@@ -84,7 +84,7 @@ interval = "1s"
 count = 5
 
 [[expect]]
-name = "everything is accounted for"
+name = "every message is accounted for"
 at_end = "traffic.sent == 15 && traffic.delivered + drops.loss == traffic.sent"
 `, string(s.TOML()))
 }
@@ -118,7 +118,7 @@ func TestImportOfPlaces(t *testing.T) {
 	v, _ := m.Lookup("v")
 	assert.Equal(t, scenarios.Constant(9*time.Microsecond), m.Link(d, v).Latency)
 
-	assert.Contains(t, importText(t, "plane.dot", `graph { a [pos="1,2"]; a -- b }`).Comment, "Note: 1 place in a plane left out: a [[node]] has a latitude and a longitude")
+	assert.Contains(t, importText(t, "plane.dot", `graph { a [pos="1,2"]; a -- b }`).Comment, "Note: ignored 1 position in x and y; [[node]] supports only latitude and longitude")
 }
 
 func TestImportErrors(t *testing.T) {
@@ -127,7 +127,7 @@ func TestImportErrors(t *testing.T) {
 	for name, want := range map[string]string{
 		"a.txt": "a.txt:1: is empty; allowed: a network with at least one node",
 		"b.gml": "b.gml: there is no such file",
-		"a.gml": "a.gml:2: node[0].id: is missing in the node; allowed: a node id",
+		"a.gml": "a.gml:2: node[0].id: is missing from the node; allowed: a node id",
 		"a.csv": "a.csv:1: has no nodes; allowed: at least one",
 	} {
 		s, err := scenarios.Import(files, name)
@@ -135,9 +135,9 @@ func TestImportErrors(t *testing.T) {
 		assert.EqualError(t, err, want)
 	}
 	_, err := scenarios.ImportReader(strings.NewReader("{}"), "<stdin>", "jsn")
-	assert.EqualError(t, err, "<stdin>: \"jsn\" is no format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log (did you mean \"json\"?)")
+	assert.EqualError(t, err, "<stdin>: \"jsn\" is not a known format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib txt log (did you mean \"json\"?)")
 	_, err = scenarios.ImportReader(strings.NewReader("{"), "<stdin>", "json")
-	assert.EqualError(t, err, `<stdin>:1: syntax: the file ends too early`)
+	assert.EqualError(t, err, `<stdin>:1: syntax: unexpected end of file`)
 }
 
 // passes runs an imported scenario.

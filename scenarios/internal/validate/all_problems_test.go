@@ -50,7 +50,7 @@ at_end = "node('x7').up"
 `, `x.toml:7: link.loss = 1: has no unit; allowed: a percentage such as "1.5%"
 x.toml:8: links[0]: has no ends; allowed: from and to for one direction, between = [a, b] for both
 x.toml:11: links[1].between = ["n0", "n1", "n2"]: has 3 entries; allowed: 2
-x.toml:14: links[2].between = ["n0", "n1"]: can't stand beside from and to; allowed: from and to for one direction, between for both
+x.toml:14: links[2].between = ["n0", "n1"]: can't be combined with from and to; allowed: from and to for one direction, between for both
 x.toml:17: routing.file = "no.csv": there is no such file
 x.toml:18: routing.max_hop = 3: is not a key; allowed: strategy max_hops fanout file seen_max hello_interval advertise_interval (did you mean "max_hops"?)
 x.toml:21: traffic[0].from = "x9": is not a node
@@ -190,7 +190,7 @@ func TestBadLinkFileHidesNoOther(t *testing.T) {
 	t.Parallel()
 	_, err := scenariotest.Parse(scenariotest.FileTopology+"[routing]\nstrategy = \"static\"\nfile = \"r.csv\"\n"+scenariotest.Messages+"file = \"f.csv\"\n",
 		"l.csv", "source,target,latency\na,b,\nb,c,5\n", "r.csv", "node,destination,next\na,c,b\na,b,b\na,b,z\nb,a,b\na,b,b\n", "f.csv", "source,destination,size\nc,a,1.5\nz,a,\n")
-	assert.EqualError(t, err, "f.csv:2: size = \"1.5\": is no integer; allowed: 0 … 1073741824\nf.csv:3: source = \"z\": is not a node\nr.csv:4: next = \"z\": is not a node\nr.csv:5: next = \"b\": is not linked to b\nr.csv:6: destination = \"b\": has a route in line 3 already")
+	assert.EqualError(t, err, "f.csv:2: size = \"1.5\": is not an integer; allowed: 0 … 1073741824\nf.csv:3: source = \"z\": is not a node\nr.csv:4: next = \"z\": is not a node\nr.csv:5: next = \"b\": is not linked to b\nr.csv:6: destination = \"b\": already has a route on line 3")
 }
 
 func TestOverridesOfUnknownTables(t *testing.T) {
@@ -251,7 +251,7 @@ func TestNamesArePrintable(t *testing.T) {
 		assert.NoError(t, err)
 	}
 	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[[node]]\nid = \"a\\u202eb\"\n"), "x.toml")
-	assert.ErrorContains(t, err, `node[0].id = "a\u202eb": has blanks at an end, or characters that can't be printed`)
+	assert.ErrorContains(t, err, `node[0].id = "a\u202eb": has leading or trailing spaces, or unprintable characters`)
 	_, err = (&scenarios.Scenario{Name: "\a", Duration: 1, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 3}}}).Validate()
 	assert.EqualError(t, err, `name = "\u0007"`+refused)
 }
@@ -263,7 +263,7 @@ func TestNumbersInTableFiles(t *testing.T) {
 	require.NoError(t, err, "one bad value of a network costs that value")
 	assert.Contains(t, fmt.Sprint(s.Warnings()), `l.csv:2: warning: queue = "99999999999999999999": `)
 	_, err = scenariotest.Parse(scenariotest.FileTopology+flows, "l.csv", "source,target\na,b\n", "f.csv", "source,destination,size,count\na,b,1.5,99999999999999999999\n")
-	assert.EqualError(t, err, `f.csv:2: size = "1.5": is no integer; allowed: 0 … 1073741824
+	assert.EqualError(t, err, `f.csv:2: size = "1.5": is not an integer; allowed: 0 … 1073741824
 f.csv:2: count = "99999999999999999999": is out of range; allowed: 1 … 9007199254740992`)
 }
 

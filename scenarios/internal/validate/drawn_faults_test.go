@@ -36,7 +36,7 @@ func TestBadFaults(t *testing.T) {
 		{"links at random of a float", "kind = \"flap\"\nat = \"1s\"\nlinks = { random = 1.5 }\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:9: fault[0].links = {…}: is a table with keys other than random = N; allowed: a list of "a->b" (one way), "a-b" or ["a", "b"] (both ways), or { random = N }`},
 		{"groups of text", "kind = \"partition\"\nat = \"1s\"\ngroups = \"n0\"\n", `x.toml:9: fault[0].groups = "n0": is a string; ` + wantGroups},
 		{"groups of ids", "kind = \"partition\"\nat = \"1s\"\ngroups = [\"n0\", \"n1\"]\n", `x.toml:9: fault[0].groups = ["n0", "n1"]: entry 0 is a string; ` + wantGroups},
-		{"empty group", "kind = \"partition\"\nat = \"1s\"\ngroups = [[\"n0\"], []]\n", `x.toml:9: fault[0].groups[1] = []: is empty; allowed: a list of ids, or "*" for all the rest`},
+		{"empty group", "kind = \"partition\"\nat = \"1s\"\ngroups = [[\"n0\"], []]\n", `x.toml:9: fault[0].groups[1] = []: is empty; allowed: a list of ids, or "*" for the remaining nodes`},
 		{"mode beside groups", "kind = \"partition\"\nat = \"1s\"\ngroups = [[\"n0\"], [\"*\"]]\nmode = \"halves\"\n", `x.toml:10: fault[0].mode = "halves": can't be combined with groups; remove one of them`},
 		{"mode", "kind = \"partition\"\nat = \"1s\"\nmode = \"halvs\"\n", `x.toml:9: fault[0].mode = "halvs": is not known; allowed: uniform isolate halves (did you mean "halves"?)`},
 		{"isolate of nobody known", "kind = \"isolate\"\nat = \"1s\"\nnodes = [\"n1\", \"n9\"]\n", `x.toml:9: fault[0].nodes[1] = "n9": is not a node (did you mean "n0"?)`},
@@ -99,5 +99,5 @@ func TestOutagesAreBounded(t *testing.T) {
 func TestNoNodeIsCalledAsAChoice(t *testing.T) {
 	t.Parallel()
 	_, err := scenarios.LoadBytes([]byte("version = 1\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[node]]\nid = \"{ random = 2 }\"\n"), "x.toml")
-	assert.EqualError(t, err, `x.toml:6: node[0].id = "{ random = 2 }": is a word of the language; allowed: any other id`)
+	assert.EqualError(t, err, `x.toml:6: node[0].id = "{ random = 2 }": is a reserved word; choose another id`)
 }

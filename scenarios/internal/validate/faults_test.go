@@ -23,7 +23,7 @@ func TestBadPoliciesAndFaults(t *testing.T) {
 		{"policy", "[link]\nqueue_policy = \"red\"\n", `x.toml:7: link.queue_policy = "red": is not known; allowed: drop_tail drop_random codel`},
 		{"near policy", "[link]\nqueue_policy = \"cdel\"\n", `x.toml:7: link.queue_policy = "cdel": is not known; allowed: drop_tail drop_random codel (did you mean "codel"?)`},
 		{"policy of a wrong type", "[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = 3\n", `x.toml:8: links[0].queue_policy = 3: is an integer; allowed: a string`},
-		{"policy behind an uplink", "[link]\nbandwidth = \"1Mbit/s\"\nqueue_policy = \"codel\"\n[[node]]\nid = \"n3\"\nuplink = \"1Mbit/s\"\n", `x.toml:8: link.queue_policy = "codel": can't be behind an uplink, which n3 has; allowed: drop_tail`},
+		{"policy behind an uplink", "[link]\nbandwidth = \"1Mbit/s\"\nqueue_policy = \"codel\"\n[[node]]\nid = \"n3\"\nuplink = \"1Mbit/s\"\n", `x.toml:8: link.queue_policy = "codel": can't be combined with the uplink of n3; allowed: drop_tail`},
 		{"no set", linkFault + "\"link_set\"\n", `x.toml:6: fault[0].set: is missing; allowed: a table [set]`},
 		{"empty set", linkFault + "\"link_set\"\nset = {}\n", `x.toml:10: fault[0].set: is empty; allowed: ` + wantValues},
 		{"set that is no table", linkFault + "\"link_set\"\nset = \"5%\"\n", `x.toml:10: fault[0].set = "5%": is a string; allowed: a table [set]`},
@@ -53,9 +53,9 @@ x.toml:13: fault[0].set.mtu = 0: is out of range; allowed: 1 … 1073741824`},
 func TestPolicyWithoutBandwidth(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"[link]\nqueue_policy = \"codel\"\n": `x.toml:7: warning: link.queue_policy: is of links without bandwidth, where nothing waits`,
+		"[link]\nqueue_policy = \"codel\"\n": `x.toml:7: warning: link.queue_policy: has no effect on links without a bandwidth limit, which never queue`,
 		"[link]\nqueue_policy = \"codel\"\n[[links]]\nbetween = [\"n0\", \"n1\"]\nbandwidth = \"1Mbit/s\"\n":                                                  "",
-		"[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = \"drop_random\"\n":                                                                             `x.toml:8: warning: links[0].queue_policy: is of links without bandwidth, where nothing waits`,
+		"[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = \"drop_random\"\n":                                                                             `x.toml:8: warning: links[0].queue_policy: has no effect on links without a bandwidth limit, which never queue`,
 		"[link]\nbandwidth = \"1Mbit/s\"\n[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = \"drop_random\"\n":                                            "",
 		"[link]\nqueue_policy = \"codel\"\nbandwidth = \"1Mbit/s\"\n[node_defaults]\nuplink = \"1Mbit/s\"\n[[links]]\nbetween = [\"n0\", \"n1\"]\nloss = 3\n": "-",
 	} {

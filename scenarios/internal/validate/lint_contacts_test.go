@@ -31,7 +31,7 @@ func TestLintOfContactPlans(t *testing.T) {
 		{"together, but before it sends", ask("", "start = \"5s\"\n"), strings.Replace(plan, "b,c,5s", "b,c,4s", 1), told(8, one, "a → c", wayMeant)},
 		{"together, but after it sends", ask("", "count = 3\n"), strings.Replace(plan, "b,c,5s", "b,c,3s", 1), told(8, one, "a → c", wayMeant)},
 		{"together when the last is sent", ask("", "count = 4\n"), strings.Replace(plan, "b,c,5s", "b,c,3s", 1), ""},
-		{"a link outside of the plan", ask("", "") + "[[links]]\nbetween = [\"b\", \"c\"]\n", strings.Replace(plan, "b,c,5s,9s", "c,d,1s,2s", 1), "x.toml:12: warning: links[0].between[0] = \"b->c\": is not a link of the topology; it is added\nx.toml:12: warning: links[0].between[1] = \"c->b\": is not a link of the topology; it is added"},
+		{"a link outside of the plan", ask("", "") + "[[links]]\nbetween = [\"b\", \"c\"]\n", strings.Replace(plan, "b,c,5s,9s", "c,d,1s,2s", 1), "x.toml:12: warning: links[0].between[0] = \"b->c\": is not a link of the topology; link added\nx.toml:12: warning: links[0].between[1] = \"c->b\": is not a link of the topology; link added"},
 		{"meant", ask("", "") + "[[expect]]\nat_end = \"drops.no_route > 0\"\n", plan, ""},
 		{"flood, on its way meanwhile", ask("[link]\nlatency = \"100ms\"\n[routing]\nstrategy = \"flood\"\n", ""), plan, ""},
 		{"flood, too far apart", ask("[link]\nlatency = \"1ms\"\n[routing]\nstrategy = \"flood\"\n", ""), strings.Replace(plan, "b,c,5s", "b,c,6s", 1), told(12, one, "a → c", wayMeant)},
