@@ -53,6 +53,8 @@ type Expectation struct {
 	Name, Form, Expr, Verdict, Value string
 
 	At time.Duration // when that was certain
+
+	MinDeliveryRatio float64 // the delivery ratio that it requires of all traffic; 0 if none
 }
 
 // Fault is a fault of the scenario.

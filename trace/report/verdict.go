@@ -116,9 +116,6 @@ type fatePart struct {
 	Class       string
 }
 
-// wantedShare finds the delivery ratio that an expectation asks for.
-var wantedShare = regexp.MustCompile(`(?:^|[^.\w])traffic\.delivery_ratio >=? (0?\.\d+|1)\b`)
-
 func (r *Run) fate() *fate {
 	m := r.traffic()
 	if m.Expected == 0 {
@@ -139,13 +136,12 @@ func (r *Run) fate() *fate {
 		f.Honest = percent(h.Delivered, decided(*h)) + " of " + count(decided(*h))
 	}
 	for _, e := range r.Expectations {
-		found := wantedShare.FindStringSubmatch(e.Expr)
-		if found == nil {
+		ratio := e.MinDeliveryRatio
+		if ratio <= 0 || ratio > 1 {
 			continue
 		}
-		share, _ := strconv.ParseFloat(found[1], 64)
-		f.Wanted = &tick{100 * share, strconv.FormatFloat(math.Round(share*1e4)/100, 'f', -1, 64) + nbsp + "% expected"}
-		if few := int64(math.Ceil(share*float64(decided(m)))) - m.Delivered; few > 0 && e.Verdict != passed {
+		f.Wanted = &tick{100 * ratio, strconv.FormatFloat(math.Round(ratio*1e4)/100, 'f', -1, 64) + nbsp + "% expected"}
+		if few := int64(math.Ceil(ratio*float64(decided(m)))) - m.Delivered; few > 0 && e.Verdict != passed {
 			f.Short = ", " + count(few) + " too few"
 		}
 		break

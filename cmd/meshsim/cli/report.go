@@ -235,7 +235,10 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 	r.Checkpoints, r.Reached = result.Checkpoints, time.Duration(result.SimNS)
 	r.Verdict, r.Stuck, r.Metrics, r.Invariants = result.Verdict, result.Stuck, result.Metrics, result.Invariants
 	for _, e := range result.Expectations {
-		r.Expectations = append(r.Expectations, report.Expectation{Name: e.Name, Form: e.Form, Expr: e.Expr, Verdict: e.Verdict, Value: e.Value, At: time.Duration(e.AtNS)})
+		r.Expectations = append(r.Expectations, report.Expectation{
+			Name: e.Name, Form: e.Form, Expr: e.Expr, Verdict: e.Verdict, Value: e.Value, At: time.Duration(e.AtNS),
+			MinDeliveryRatio: e.LowerBound("traffic.delivery_ratio"),
+		})
 	}
 	concrete, err := s.past.Scenario.SelfContained() // in which chance has drawn the groups
 	if err != nil {
