@@ -66,7 +66,7 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   await slider.focus()
   await slider.press('ArrowRight')
   assert.equal(await page.locator('#time output').innerText(), '0.5\u00a0s')
-  assert.match(await now.innerText(), /^0\.5\s+s: \d+ copies under way/)
+  assert.match(await now.innerText(), /^0\.5\s+s: \d+ packets in flight/)
   assert.notEqual(await wires.innerHTML(), before)
   await page.getByRole('button', { name: '25 s' }).first().click()
   assert.match(await now.innerText(), /during .*service restarts.*1 node down/)

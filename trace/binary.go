@@ -46,7 +46,7 @@ type blocks struct {
 	content []byte
 }
 
-var errBlockTooLong = errors.New("the length of a block is impossible")
+var errBlockTooLong = errors.New("invalid block length")
 
 // next returns the next block; its content is valid until the following call.
 func (b *blocks) next(limit int) (kind byte, content []byte, err error) {

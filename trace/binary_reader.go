@@ -15,7 +15,7 @@ func (r *Reader) openBinary(from io.Reader) (header []byte, err error) {
 		return nil, err
 	}
 	if kind != blockHeader {
-		return nil, fmt.Errorf("it begins with a block %q instead of the header", kind)
+		return nil, fmt.Errorf("the first block is %q, not the header", kind)
 	}
 	return header, nil
 }
@@ -27,7 +27,7 @@ func (r *Reader) nextRecord() *Event {
 			e, err := r.records.next()
 			if err != nil {
 				r.damaged++
-				r.warn("damaged, its remaining events are passed over: %v", err)
+				r.warn("damaged, skipping its remaining events: %v", err)
 				r.records.records = nil
 				break
 			}
@@ -43,7 +43,7 @@ func (r *Reader) nextRecord() *Event {
 		}
 		if err != nil {
 			r.damaged++
-			r.warn("damaged, passed over: %v", err)
+			r.warn("damaged, skipped: %v", err)
 		}
 	}
 }
@@ -51,7 +51,7 @@ func (r *Reader) nextRecord() *Event {
 func (r *Reader) block(kind byte, content []byte) error {
 	switch {
 	case r.end != nil:
-		r.warnOnce("what follows the end is ignored")
+		r.warnOnce("ignoring data after the end block")
 		return nil
 	case kind == blockRun || kind == blockSelected:
 		return r.records.open(kind, content)
@@ -65,6 +65,6 @@ func (r *Reader) block(kind byte, content []byte) error {
 		return r.checkpoint(line.Checkpoint)
 	}
 	r.damaged++
-	r.warnOnce("an unknown kind of block, %q, is passed over", kind)
+	r.warnOnce("skipping unknown block type %q", kind)
 	return nil
 }

@@ -49,7 +49,7 @@ func (c *ClaimCheck) Emit(e *Event) {
 		c.Evaluations++
 		if problem := c.violation(e); problem != "" {
 			c.violated(e.T, e.Seq, func() string {
-				return fmt.Sprintf("%s at %s, of claim %q: %s", e.Kind, c.names[e.Node], e.Claim, problem)
+				return fmt.Sprintf("%s at %s for claim %q: %s", e.Kind, c.names[e.Node], e.Claim, problem)
 			})
 		}
 	}
@@ -62,17 +62,17 @@ func (c *ClaimCheck) violation(e *Event) string {
 	to := claimStateOf(e.State)
 	switch {
 	case e.Kind == ClaimReceived && known.state != NoClaim:
-		return "it was received before"
+		return "the claim was already received"
 	case e.Kind == ClaimReceived:
 		return ""
 	case known.state == NoClaim:
-		return "it was never received"
+		return "the claim was never received"
 	case known.sender != e.Peer:
-		return fmt.Sprintf("it came from %s, not from %s", nameOf(c.names, known.sender), nameOf(c.names, e.Peer))
+		return fmt.Sprintf("the claim came from %s, not from %s", nameOf(c.names, known.sender), nameOf(c.names, e.Peer))
 	case !slices.Contains(claimSteps[known.state], to):
-		return fmt.Sprintf("it was %s, and can't become %q", known.state, e.State)
+		return fmt.Sprintf("the state can't change from %s to %q", known.state, e.State)
 	case !slices.Contains(claimRules[to], e.Rule):
-		return fmt.Sprintf("rule %d makes none %s", e.Rule, to)
+		return fmt.Sprintf("rule %d can't result in %s", e.Rule, to)
 	}
 	return c.ruleViolation(e, known)
 }
@@ -83,14 +83,14 @@ func (c *ClaimCheck) ruleViolation(e *Event, known claim) string {
 	switch e.Rule {
 	case 1:
 		if known.tier != "blocked" && sender != blocked {
-			return fmt.Sprintf("its source is of tier %s and its sender at %s, neither is blocked", known.tier, sender)
+			return fmt.Sprintf("neither the source (tier %s) nor the sender (%s) is blocked", known.tier, sender)
 		}
 	case 5, 6:
 		if sender != trusted {
-			return fmt.Sprintf("its sender is at %s, not trusted", sender)
+			return fmt.Sprintf("the sender is %s, not trusted", sender)
 		}
 		if e.Rule == 5 && known.tier != "medium" && known.tier != "high" {
-			return fmt.Sprintf("its source is of tier %s, below medium", known.tier)
+			return fmt.Sprintf("the source has tier %s, below medium", known.tier)
 		}
 	}
 	if e.Rule == 6 || e.Rule == 7 {

@@ -62,7 +62,7 @@ func (h *history) causes(seq uint64, names nameTable) []string {
 			return append(chain, fmt.Sprintf("seq %d: not among the events compared", seq))
 		}
 		if len(chain) == maxCauses {
-			return append(chain, fmt.Sprintf("seq %d, and further back", seq))
+			return append(chain, fmt.Sprintf("seq %d and earlier events", seq))
 		}
 		chain = append(chain, p.text(names))
 		if p.cause >= seq {

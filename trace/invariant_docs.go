@@ -9,15 +9,15 @@ type InvariantDoc struct {
 
 // InvariantDocs describes the invariants, one row per checker.
 var InvariantDocs = []InvariantDoc{
-	{"conservation", "Copies neither appear nor vanish: created = delivered + dropped + in flight after each event, and the copies in flight are the ones that links and nodes hold.", "all"},
+	{"conservation", "Every packet is accounted for: after each event, created = delivered + dropped + in flight, and the packets in flight are exactly those held by links and nodes.", "all"},
 	{"hop_limit", "No envelope is delivered after more than `routing.max_hops` links.", "all"},
 	{"no_revisit", "No honest node processes an envelope twice, as long as it remembers the id (`routing.seen_max`).", "all"},
 	{"loop_free", "The next hops towards a destination never form a loop.", "`routing.strategy = \"distance_vector\"`"},
-	{"trust_transitions", "Trust levels change only as the [table of evidence](../protocols.md#trust) allows.", "nodes shake hands"},
-	{"trust_handshake", "No node trusts a peer that has not proved who it is. Anchors are exempt.", "nodes shake hands"},
-	{"quorum", "An honest node takes something as confirmed, contradicted or warned of by others only if enough distinct peers said so whom it trusts.", "nodes shake hands"},
-	{"blocked", "An honest node neither accepts nor forwards what comes from a peer that it blocks.", "nodes shake hands"},
-	{"claims", "Honest nodes lose no claim, and decide on each by the [rules](../protocols.md#claims).", "nodes make claims"},
-	{"session_once", "A session delivers no message twice, not even across reconnects and restarts. The newest 65,536 deliveries of the run are compared.", "`session.enabled = true`"},
-	{"channel_order", "Messages of a channel arrive in the order in which they were sent.", "`session.enabled = true`"},
+	{"trust_transitions", "Trust levels change only as the [table of evidence](../protocols.md#trust) allows.", "with handshakes"},
+	{"trust_handshake", "No node trusts a peer that has not proved its identity. Anchors are exempt.", "with handshakes"},
+	{"quorum", "An honest node acts on confirmations, contradictions or warnings from others only if they come from enough distinct trusted peers.", "with handshakes"},
+	{"blocked", "An honest node neither accepts nor forwards traffic from a peer that it has blocked.", "with handshakes"},
+	{"claims", "Honest nodes never lose a claim, and decide each one according to the [rules](../protocols.md#claims).", "with claims"},
+	{"session_once", "A session never delivers a message twice, even across reconnects and restarts. The check covers the last 65,536 deliveries.", "`session.enabled = true`"},
+	{"channel_order", "Messages on a channel arrive in the order in which they were sent.", "`session.enabled = true`"},
 }

@@ -81,7 +81,7 @@ func (c *Conservation) broken(e *Event) {
 		c.violated(e.T, e.Seq, func() string { return c.describe(e, violation) })
 	} else {
 		c.violated(e.T, e.Seq, func() string {
-			return fmt.Sprintf("%d copies created, but %d delivered + %d dropped + %d open", l.created, l.delivered, l.dropped, l.open)
+			return fmt.Sprintf("%d packets created, but %d delivered + %d dropped + %d in flight", l.created, l.delivered, l.dropped, l.open)
 		})
 	}
 }
@@ -97,24 +97,24 @@ func (c *Conservation) Audit(t clock.Time, held int64, fingerprint uint64) {
 	}
 	c.violated(t, c.seq, func() string {
 		if held != open {
-			return fmt.Sprintf("%d copies are under way, but the events leave %d open", held, open)
+			return fmt.Sprintf("%d packets are in flight, but the events account for %d", held, open)
 		}
-		return fmt.Sprintf("%d copies are under way, as many as the events leave open, but not the same ones", held)
+		return fmt.Sprintf("%d packets are in flight; the events account for as many, but for different packets", held)
 	})
 }
 
 func (c *Conservation) describe(e *Event, f violation) string {
 	switch f {
 	case sentTwice:
-		return fmt.Sprintf("%s submits envelope %s, whose id was submitted before", c.names[e.Node], e.ID)
+		return fmt.Sprintf("%s submits envelope %s, whose id is already in use", c.names[e.Node], e.ID)
 	case unknownID:
-		return fmt.Sprintf("%s at %s of envelope %s, of which nothing is under way", e.Kind, c.names[e.Node], e.ID)
+		return fmt.Sprintf("%s at %s for envelope %s, which has no packet in flight", e.Kind, c.names[e.Node], e.ID)
 	case notHandedOver:
-		return fmt.Sprintf("a link takes a copy of envelope %s over %s, which %s has not handed over", e.ID, c.route(e.Path), c.names[e.Node])
+		return fmt.Sprintf("a link accepts a packet of envelope %s (path %s) that %s never sent", e.ID, c.route(e.Path), c.names[e.Node])
 	case notHeldForward:
-		return fmt.Sprintf("%s forwards a copy of envelope %s over %s, which it does not hold", c.names[e.Node], e.ID, c.route(e.Path))
+		return fmt.Sprintf("%s forwards a packet of envelope %s (path %s) that it does not hold", c.names[e.Node], e.ID, c.route(e.Path))
 	}
-	return fmt.Sprintf("%s at %s of a copy of envelope %s over %s, which is not open", e.Kind, c.names[e.Node], e.ID, c.route(e.Path))
+	return fmt.Sprintf("%s at %s for a packet of envelope %s (path %s) that is not in flight", e.Kind, c.names[e.Node], e.ID, c.route(e.Path))
 }
 
 // HopLimitCheck checks that no envelope is delivered past the hop limit.
@@ -133,7 +133,7 @@ func (c *HopLimitCheck) check(e *Event) {
 	c.Evaluations++
 	if hops := len(e.Path) - 1; hops > c.maxHops {
 		c.violated(e.T, e.Seq, func() string {
-			return fmt.Sprintf("%s takes envelope %s after %d hops, %s; the limit is %d", c.names[e.Node], e.ID, hops, c.route(e.Path), c.maxHops)
+			return fmt.Sprintf("%s accepts envelope %s after %d hops (path %s); the limit is %d", c.names[e.Node], e.ID, hops, c.route(e.Path), c.maxHops)
 		})
 	}
 }
@@ -173,6 +173,6 @@ func (c *NoRevisit) holds(e *Event) bool {
 //go:noinline
 func (c *NoRevisit) broken(e *Event) {
 	c.violated(e.T, e.Seq, func() string {
-		return fmt.Sprintf("%s processes envelope %s again, over %s", c.names[e.Node], e.ID, c.route(e.Path))
+		return fmt.Sprintf("%s processes envelope %s again (path %s)", c.names[e.Node], e.ID, c.route(e.Path))
 	})
 }

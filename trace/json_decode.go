@@ -167,7 +167,7 @@ func (d *decoder) setPayload(value []byte) error {
 		return errors.New("flow without n, or n without flow")
 	}
 	if d.seen.has(fieldKept) != (row.has(fieldKept) && e.Misdeed == Delayed) {
-		return errors.New("kept_ns without the misdeed delayed, or delayed without kept_ns")
+		return errors.New("kept_ns must be present if and only if misdeed is delayed")
 	}
 	if d.seen.has(fieldHops) && d.hops != hops(e.Path) {
 		return fmt.Errorf("hops is %d, but path has %d nodes", d.hops, len(e.Path))
@@ -279,7 +279,7 @@ func wordOf[T ~uint8](value []byte, words []string) (T, error) {
 	}
 	i := slices.Index(words, string(word))
 	if i < 0 {
-		return 0, fmt.Errorf("unknown word %.40q", word)
+		return 0, fmt.Errorf("unknown value %.40q", word)
 	}
 	return T(i), nil
 }

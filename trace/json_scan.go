@@ -141,7 +141,7 @@ func isPlain(text []byte) bool {
 func integerOf(value []byte, bits int) (int64, error) {
 	i, err := strconv.ParseInt(string(value), 10, bits)
 	if err != nil {
-		return 0, fmt.Errorf("%.40s is not an integer of %d bits", value, bits)
+		return 0, fmt.Errorf("%.40s is not a %d-bit integer", value, bits)
 	}
 	return i, nil
 }
@@ -150,7 +150,7 @@ func integerOf(value []byte, bits int) (int64, error) {
 func countOf(value []byte) (uint64, error) {
 	n, err := strconv.ParseUint(string(value), 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%.40s is not a number from 0", value)
+		return 0, fmt.Errorf("%.40s is not a non-negative integer", value)
 	}
 	return n, nil
 }

@@ -44,7 +44,7 @@ func (c *LoopFree) Emit(e *Event) {
 		c.path = append(c.path, at)
 		if at == e.Node {
 			c.violated(e.T, e.Seq, func() string {
-				return fmt.Sprintf("the next hops to %s go round: %s", c.names[e.Destination], c.route(c.path))
+				return fmt.Sprintf("the next hops to %s form a loop: %s", c.names[e.Destination], c.route(c.path))
 			})
 			return
 		}

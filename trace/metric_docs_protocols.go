@@ -7,79 +7,79 @@ func init() { maps.Copy(MetricDocs, protocolMetricDocs) }
 // protocolMetricDocs is the part of MetricDocs about handshakes, trust, claims and memory.
 var protocolMetricDocs = map[string]string{
 	"handshakes": "Handshakes of all nodes, counted at each of the two ends. Those that end during the warm-up don't count. " +
-		"Here and in the next sections, the grace period is `[trust] settle`, or a tenth of the run's duration if that is less; " +
-		"and a node runs from its `node_up` to its `node_down`, even while it is paused.",
+		"In this and the following sections, the grace period is `[trust] settle` or a tenth of the run's duration, whichever is less. " +
+		"A node is running from its `node_up` to its `node_down`, even while it is paused.",
 	"handshakes.started":   "completed + failed + abandoned + pending. A handshake that completes and then fails, because the peer never confirms the proof, counts twice",
 	"handshakes.completed": "`handshake_completed` events: the peer proved its identity",
 	"handshakes.failed":    "`handshake_failed` events: the node gave up",
-	"handshakes.deferred":  "`handshake_deferred` events: answers that asked the peer to wait",
-	"handshakes.pending":   "pairs of a node and a peer with a `handshake_started` that has not completed, failed or been abandoned",
+	"handshakes.deferred":  "`handshake_deferred` events: responses that asked the peer to wait",
+	"handshakes.pending":   "(node, peer) pairs with a `handshake_started` that has not completed, failed or been abandoned",
 	"handshakes.overdue":   "pending handshakes that are older than the grace period",
-	"handshakes.abandoned": "pending handshakes that ended because their node went down, or started another one with the same peer",
+	"handshakes.abandoned": "pending handshakes that ended because their node crashed or started a new handshake with the same peer",
 
-	"trust": "Trust levels of honest nodes. A level is the `to` of the last `trust_updated`; at the start, and after a `node_up` that loses state or identity, " +
+	"trust": "Trust levels of honest nodes. A level is the `to` field of the last `trust_updated`. At the start, and after a restart that loses state or identity, " +
 		"it is `trusted` for anchors and `unknown` for other peers. Levels rank `blocked` < `unknown` < `probing` < `trusted`. " +
-		"False accusations, oscillations, votes and finished times don't count during the warm-up.",
-	"trust.transitions":    "`trust_updated` events, at dishonest nodes and during the warm-up too",
-	"trust.levels.unknown": "all ordered pairs of honest nodes that the other three levels don't count, such as those with a node that is down",
+		"False accusations, oscillations, votes and finished durations don't count during the warm-up.",
+	"trust.transitions":    "`trust_updated` events, including those at dishonest nodes and during the warm-up",
+	"trust.levels.unknown": "ordered pairs of honest nodes not counted under the other three levels, such as pairs with a crashed node",
 	"trust.levels.probing": "ordered pairs of running honest nodes at `probing`",
 	"trust.levels.trusted": "ordered pairs of running honest nodes at `trusted`",
-	"trust.levels.blocked": "ordered pairs of honest nodes at `blocked` whose first node runs",
-	"trust.converged": "all of these hold at the end of the run, for pairs of honest nodes. " +
-		"(1) The final quiet period, since the last change of a level or else since time 0, is at least `[trust] settle`. Losing state changes levels; going down does not. " +
-		"(2) If a pair's level ever fell, later rose and later fell again, that period is longer than every period between two successive changes of any pairs. " +
-		"(3) No handshake is overdue, and no running node has had a `handshake_failed`, since it last lost its state, with a running peer that it has not met. " +
-		"(4) `trust.levels.probing` is 0, or no proposal is being retried. Take the k `FACT_PROPOSE` that a node sent or offered to a peer since it last went down, " +
-		"and since a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` of that peer was last delivered to it. They are being retried if the first is older than the grace period " +
-		"and the last is no older than `retry` × 2^min(k, `tries`), plus `backoff` × 2^(`rounds` − 1) if k ≥ `tries` and `rounds` > 1, with the keys of `[handshake]`. " +
-		"In an expectation, it is true from the last change on; judged at the end of the run",
-	"trust.converged_at_ns": "time of the last change of a level between honest nodes; 0 if trust did not converge. In expectations of the form `at_end` only",
+	"trust.levels.blocked": "ordered pairs of honest nodes at `blocked` whose first node is running",
+	"trust.converged": "true if all of the following hold at the end of the run, for pairs of honest nodes. " +
+		"(1) No level has changed for at least `[trust] settle`. This final quiet period starts at time 0 if no level ever changed. Losing state changes levels, but a crash alone does not. " +
+		"(2) If a pair's level ever fell, rose and fell again, the final quiet period is longer than every interval between successive changes, taken over all pairs. " +
+		"(3) No handshake is overdue, and no running node has had a `handshake_failed` with a running peer that it has not met (see `trust.met`). Failures before the node last lost its state don't count. " +
+		"(4) `trust.levels.probing` is 0, or no proposal is being retried. Consider the k `FACT_PROPOSE` messages that a node has sent or offered to a peer since the node last crashed " +
+		"and since it last received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. They are being retried if the first is older than the grace period " +
+		"and the last is no older than `retry` × 2^min(k, `tries`), plus `backoff` × 2^(`rounds` − 1) if k ≥ `tries` and `rounds` > 1. These are keys of `[handshake]`. " +
+		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
+	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",
-	"trust.missed_liars":    "pairs of `trust.met_liars` in which the node does not block the liar",
-	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node meets a peer by a `handshake_completed` or a `trust_updated` by `handshake`; " +
-		"any other `trust_updated` from `unknown` undoes that. At the start, and after losing its state, it has met only its anchors",
+	"trust.missed_liars":    "undetected (node, liar) pairs: those in `trust.met_liars` where the node has not blocked the liar",
+	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node has met a peer after a `handshake_completed`, or a `trust_updated` with the evidence `handshake`. " +
+		"Any other `trust_updated` from `unknown` resets this. At the start, and after losing its state, a node has met only its anchors",
 	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie. A liar has the behaviour `lie` or `equivocate`. " +
-		"Its first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers once its entry has begun, in true time, " +
-		"and a fact of its `domain` that it knows (`known_by`, `wrong_at`) has come up. A fact comes up at the `start` of traffic of kind `facts` or `claims` in its domain, " +
-		"at an action `claim` about it, and at an action `submit` of a protocol's message type; with sybils, programs or Go code, at time 0",
-	"trust.false_accusations": "`trust_updated` events by `conflict` or `malicious` between honest nodes; a pair can count several times",
+		"Its first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers once its `[[adversary]]` entry has started (in true time) " +
+		"and a fact of its `domain` that it knows (`known_by`, `wrong_at`) is in play. A fact comes into play at the `start` of traffic of kind `facts` or `claims` in its domain, " +
+		"at a `claim` action about it, or at a `submit` action with a protocol's message type. With Sybil identities, programs or Go code, all facts are in play from time 0",
+	"trust.false_accusations": "`trust_updated` events with the evidence `conflict` or `malicious` between honest nodes; a pair can count several times",
 	"trust.oscillations":      "`trust_updated` events that raise an honest node's level for any peer, when the previous change lowered it and the node has not lost its state since",
-	"trust.convinced":         "`voices` of the `trust_updated` events of honest nodes, summed",
-	"trust.evicted.introductions": "introductions that were dropped while they waited for their sender to become trusted, beyond `[trust] introductions_max`. " +
-		"Each of `trust.evicted` counts the `evicted` events with its name, of all nodes, during the warm-up too",
-	"trust.evicted.relays":   "introductions that were no longer kept for passing on, beyond `[trust] introductions_max`",
-	"trust.evicted.requests": "unanswered proposals, introductions and warnings that their sender gave up, beyond 256 for one peer",
-	"trust.evicted.polls":    "statements that were dropped while they waited for verification, beyond 4096 at one node",
-	"trust.evicted.claims":   "unanswered claims that their sender no longer repeats, beyond 1024",
-	"trust.distrust_ns": "from a liar's first possible lie until the first `trust_updated` after it by which an honest node that has met the liar blocks it, once per pair. " +
-		"The pairs of `trust.missed_liars` without such an event are censored",
+	"trust.convinced":         "total number of votes (`voices`) in the `trust_updated` events of honest nodes",
+	"trust.evicted.introductions": "introductions evicted while waiting for their sender to become trusted (limit: `[trust] introductions_max`). " +
+		"Each `trust.evicted` metric counts the `evicted` events of that name at all nodes, including during the warm-up",
+	"trust.evicted.relays":   "introductions evicted from the list of those to relay (limit: `[trust] introductions_max`)",
+	"trust.evicted.requests": "unanswered proposals, introductions and warnings evicted by their sender (limit: 256 per peer)",
+	"trust.evicted.polls":    "statements evicted while waiting for verification (limit: 4,096 per node)",
+	"trust.evicted.claims":   "unanswered claims that their sender stopped retrying (limit: 1,024)",
+	"trust.distrust_ns": "time from a liar's first possible lie until an honest node that has met the liar next blocks it, measured once per pair. " +
+		"Pairs in `trust.missed_liars` without such a block are censored",
 
-	"claims": "Claims to honest nodes. A claim is `pending` from its `claim_received`, and then has the state of its last `claim_resolved`. " +
+	"claims": "Claims sent to honest nodes. A claim is `pending` from its `claim_received`, and then has the state of its last `claim_resolved`. " +
 		"`accepted`, `rejected` and `dropped` are final, and stay counted when the node forgets the claim. Claims that become final during the warm-up don't count, " +
 		"nor do messages that arrive or are lost during it.",
 	"claims.received":       "pending + accepted + rejected + disputed + dropped. A claim that is forgotten and received again counts twice",
-	"claims.pending":        "waiting for confirmation, also at a node that is down",
-	"claims.accepted":       "accepted",
-	"claims.rejected":       "rejected",
-	"claims.disputed":       "contradicted by others, and not decided yet",
-	"claims.dropped":        "dropped by a full queue, or undecided at a `node_up` that loses state or identity",
+	"claims.pending":        "claims waiting for confirmation, including those at a crashed node",
+	"claims.accepted":       "claims accepted",
+	"claims.rejected":       "claims rejected",
+	"claims.disputed":       "claims contradicted by other peers and not yet decided",
+	"claims.dropped":        "claims dropped from a full queue, or undecided at a restart that loses state or identity",
 	"claims.false_received": "received claims that are false: `holds` is false",
-	"claims.false_accepted": "accepted claims that are false, whoever made them",
-	"claims.sent": "messages that carry a claim, each retry included: `envelope_sent` and `session_offer` of a `LIP_EVIDENCE`, unless it is addressed to a dishonest node, " +
-		"or is a vote, whose `cause` is the delivery of a `LIP_FETCH`. Each has arrived (`envelope_delivered`, `session_deliver`), is lost or is in flight; the first outcome stays",
-	"claims.lost":      "messages whose last copy was dropped, that their session dropped, or whose sender went down while its session held them. A broadcast is lost at once, since nodes refuse it",
+	"claims.false_accepted": "accepted claims that are false, from any sender",
+	"claims.sent": "messages that carry a claim, including retries: each `envelope_sent` or `session_offer` of a `LIP_EVIDENCE`. Messages to dishonest nodes don't count, " +
+		"nor do votes, whose `cause` is the delivery of a `LIP_FETCH`. Each message has arrived (`envelope_delivered`, `session_deliver`), is lost or is in flight. The first outcome is final",
+	"claims.lost":      "messages whose last packet was dropped, that their session dropped, or whose sender crashed while its session held them. A broadcast claim is lost immediately, because nodes reject it",
 	"claims.in_flight": "messages that have neither arrived nor been lost",
-	"claims.overdue": "messages of honest senders that are older than the grace period, and are in flight or lost. " +
-		"A lost one no longer counts once a message that was sent at a later time has arrived from the same sender at the same receiver",
-	"claims.decision_ns": "from the receipt of a claim until it is accepted or rejected. Pending, disputed and dropped claims are censored, " +
-		"if the time since their receipt exceeds the grace period or the longest finished time (0 if there is none)",
+	"claims.overdue": "messages from honest senders that are older than the grace period, and are in flight or lost. " +
+		"A lost message stops counting once a later message from the same sender reaches the same receiver",
+	"claims.decision_ns": "time from the receipt of a claim until it is accepted or rejected. Pending, disputed and dropped claims are censored " +
+		"if the time since their receipt exceeds the grace period or the longest finished duration (0 if there is none)",
 
-	"memory": "The shared memory. A record appears with its first `memory_updated`; its author is that event's peer, or else its node. " +
+	"memory": "The shared memory. A record appears with its first `memory_updated`; its author is that event's peer, or its node if it has no peer. " +
 		"A node has received a record if it has had a `memory_updated` for it since it last lost its state. Apart from `memory.records`, only honest nodes and records of honest authors count.",
-	"memory.records":      "records that have appeared, during the warm-up too",
-	"memory.completeness": "mean over running nodes of the records received, but at most `[memory] limit`, divided by all records; a program in mode node has none; 0 without records or running nodes",
-	"memory.behind":       "running nodes that have not received a record that appeared before their last `node_up`, or that is older than the grace period",
-	"memory.sync_latency_ns": "from a `node_up` at which a node lacks records until it has received all that appeared before its last `node_up`, unless that is during the warm-up. " +
-		"If it crashes before it has them, the time runs on from the earlier start. Running nodes that have not caught up are censored, " +
-		"if their time so far exceeds the grace period or the longest finished time (0 if there is none)",
+	"memory.records":      "records that have appeared, including during the warm-up",
+	"memory.completeness": "fraction of all records that a node has received, averaged over running nodes. A node's count is capped at `[memory] limit`, and is 0 for a program in mode `node`. The metric is 0 if there are no records or no running nodes",
+	"memory.behind":       "running nodes that are missing a record that appeared before their last `node_up` or is older than the grace period",
+	"memory.sync_latency_ns": "time from a `node_up` at which a node is missing records until it has all records that appeared before its last `node_up`. Catching up during the warm-up does not count. " +
+		"If the node crashes again before it has caught up, the time still counts from the earlier start. Running nodes that have not caught up are censored " +
+		"if their time so far exceeds the grace period or the longest finished duration (0 if there is none)",
 }

@@ -69,11 +69,11 @@ func (r *Reader) headerLine() ([]byte, error) {
 		return r.openBinary(r.lines.r)
 	}
 	if first, err := r.lines.r.Peek(1); errors.Is(err, io.EOF) {
-		return nil, errors.New("it is empty")
+		return nil, errors.New("the file is empty")
 	} else if err != nil {
 		return nil, err
 	} else if first[0] != '{' {
-		return nil, errors.New("line 1: a header is a JSON object")
+		return nil, errors.New("line 1: the header must be a JSON object")
 	}
 	line, err := r.lines.next(maxHeader)
 	if err != nil {
@@ -92,24 +92,24 @@ func (r *Reader) readHeader() error {
 		return fmt.Errorf("line 1: %w", err)
 	}
 	if h.Trace < 1 {
-		return errors.New(`line 1: a header has the key "trace", a version from 1`)
+		return errors.New(`line 1: the header must have the key "trace" with a version of 1 or higher`)
 	}
 	if h.Names == nil {
-		return errors.New(`line 1: a header has the key "names", the node ids`)
+		return errors.New(`line 1: the header must have the key "names" with the node ids`)
 	}
 	numbers, err := numbersOf(h.Names)
 	if err != nil {
 		return fmt.Errorf("line 1: names: %w", err)
 	}
 	if h.Trace > FormatVersion {
-		r.warn("the trace has version %d, later than %d; what is new in it is passed over", h.Trace, FormatVersion)
+		r.warn("the trace has format version %d, newer than %d; ignoring unknown content", h.Trace, FormatVersion)
 	}
 	if h.Complete() && h.Record == RecordVersion {
 		r.digest = NewDigest(h.Names)
 	}
 	r.header = h
 	r.records = recordDecoder{nodes: len(h.Names), texts: map[string]string{}}
-	r.dec = decoder{numbers: numbers, unknown: func(key string) { r.warnOnce("unknown key %q is passed over", key) }}
+	r.dec = decoder{numbers: numbers, unknown: func(key string) { r.warnOnce("ignoring unknown key %q", key) }}
 	return nil
 }
 
@@ -117,7 +117,7 @@ func (r *Reader) readHeader() error {
 func (r *Reader) Header() Header { return r.header }
 
 // Next returns the next event, valid until the following call. The only error is
-// io.EOF, at the end or where a damaged trace can't be read any further.
+// io.EOF, at the end or where a damaged trace can't read any further.
 func (r *Reader) Next() (*Event, error) {
 	if r.blocks != nil && !r.done {
 		if e := r.nextRecord(); e != nil {
@@ -128,7 +128,7 @@ func (r *Reader) Next() (*Event, error) {
 		line, err := r.lines.next(maxLine)
 		if errors.Is(err, errLineTooLong) {
 			r.damaged++
-			r.warn("longer than %d bytes, passed over", maxLine)
+			r.warn("longer than %d bytes, skipped", maxLine)
 			continue
 		}
 		if err != nil {
@@ -138,7 +138,7 @@ func (r *Reader) Next() (*Event, error) {
 		e, err := r.line(bytes.TrimSpace(line))
 		if err != nil {
 			r.damaged++
-			r.warn("damaged, passed over: %v", err)
+			r.warn("damaged, skipped: %v", err)
 		} else if e != nil {
 			return e, nil
 		}
@@ -152,7 +152,7 @@ func (r *Reader) line(line []byte) (*Event, error) {
 		return nil, nil
 	}
 	if r.end != nil {
-		r.warnOnce("what follows the end line is ignored")
+		r.warnOnce("ignoring data after the end line")
 		return nil, nil
 	}
 	if !json.Valid(line) {
@@ -169,7 +169,7 @@ func (r *Reader) line(line []byte) (*Event, error) {
 	case raw.end != nil:
 		return nil, r.endLine(line)
 	}
-	return nil, errors.New("neither an event, nor a checkpoint, nor the end")
+	return nil, errors.New("not an event, checkpoint or end line")
 }
 
 func (r *Reader) event(raw *rawLine) (*Event, error) {
@@ -180,7 +180,7 @@ func (r *Reader) event(raw *rawLine) (*Event, error) {
 	k, known := kindByName[name]
 	if !known {
 		r.damaged++
-		r.warnOnce("unknown event type %q is passed over", name)
+		r.warnOnce("skipping unknown event type %q", name)
 		return nil, nil
 	}
 	if err := r.dec.decode(raw, k); err != nil {
@@ -209,10 +209,10 @@ func (r *Reader) checkpoint(value []byte) error {
 		return err
 	}
 	if r.digest != nil && (r.digest.events != c.Events || r.digest.Sum() != c.Digest) {
-		r.warnOnce("from here on, events do not give the digests of the checkpoints")
+		r.warnOnce("from here on, the events don't match the checkpoint digests")
 	}
 	if len(r.checkpoints) == maxCheckpoints {
-		r.warnOnce("checkpoints from here on are not kept")
+		r.warnOnce("ignoring further checkpoints")
 		return nil
 	}
 	r.checkpoints = append(r.checkpoints, c)
@@ -228,7 +228,7 @@ func (r *Reader) endLine(line []byte) error {
 		return errors.New("end is not true")
 	}
 	if r.digest != nil && (r.digest.events != end.Events || r.digest.Sum() != end.Digest) {
-		r.warn("the end line has %d events of digest %s, but those read are %d of digest %s",
+		r.warn("the end line declares %d events with digest %s, but the trace has %d with digest %s",
 			end.Events, end.Digest, r.digest.events, r.digest.Sum())
 	}
 	r.end = &end
@@ -239,10 +239,10 @@ func (r *Reader) endLine(line []byte) error {
 func (r *Reader) finish(err error) {
 	r.done = true
 	if !errors.Is(err, io.EOF) {
-		r.warn("can't be read any further: %v", err)
+		r.warn("can't read any further: %v", err)
 	}
 	if r.end == nil {
-		r.warn("the end line is missing: the trace is not whole")
+		r.warn("the end line is missing: the trace is incomplete")
 	}
 }
 
@@ -266,7 +266,7 @@ func (r *Reader) Warnings() []Warning {
 	if r.unreported == 0 {
 		return r.warnings
 	}
-	return append(slices.Clip(r.warnings), r.warning(fmt.Sprintf("%d further warnings up to here", r.unreported)))
+	return append(slices.Clip(r.warnings), r.warning(fmt.Sprintf("%d more warnings omitted", r.unreported)))
 }
 
 func (r *Reader) warn(format string, args ...any) {

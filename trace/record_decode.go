@@ -29,7 +29,7 @@ type recordDecoder struct {
 	err     error             // the first one of this event
 }
 
-var errRecordEnds = errors.New("a record ends early")
+var errRecordEnds = errors.New("truncated record")
 
 // open begins a block of events.
 func (d *recordDecoder) open(kind byte, content []byte) error {
@@ -55,7 +55,7 @@ func (d *recordDecoder) next() (*Event, error) {
 	d.err = nil
 	d.readLinks(e)
 	if e.Kind = Kind(d.byte()); e.Kind == 0 || e.Kind >= kindCount {
-		return nil, fmt.Errorf("unknown kind %d of an event", e.Kind)
+		return nil, fmt.Errorf("unknown event kind %d", e.Kind)
 	}
 	if e.T = clock.Time(d.integer()); e.T < 0 {
 		return nil, fmt.Errorf("t: %d is negative", e.T)
@@ -273,7 +273,7 @@ func wordIn[T ~uint8](d *recordDecoder, words []string) T {
 	word := d.text()
 	i := slices.Index(words, word)
 	if i < 0 {
-		d.fail(fmt.Errorf("unknown word %.40q", word))
+		d.fail(fmt.Errorf("unknown value %.40q", word))
 		return 0
 	}
 	return T(i)

@@ -34,7 +34,7 @@ func (c *SessionOnce) Emit(e *Event) {
 	c.Evaluations++
 	if _, again := c.known[e.ID]; again {
 		c.violated(e.T, e.Seq, func() string {
-			return fmt.Sprintf("%s gets %s of %s twice from their session", c.names[e.Node], messageName(e), c.names[e.Peer])
+			return fmt.Sprintf("%s receives %s from %s twice in their session", c.names[e.Node], messageName(e), c.names[e.Peer])
 		})
 		return
 	}
@@ -85,7 +85,7 @@ func (c *ChannelOrder) Emit(e *Event) {
 	last, some := c.last[of]
 	if some && last.session == e.Session && e.Index <= last.index {
 		c.violated(e.T, e.Seq, func() string {
-			return fmt.Sprintf("%s gets message %d of channel %s from %s after message %d", c.names[e.Node], e.Index, e.Channel, c.names[e.Peer], last.index)
+			return fmt.Sprintf("%s receives message %d on channel %s from %s after message %d", c.names[e.Node], e.Index, e.Channel, c.names[e.Peer], last.index)
 		})
 	}
 	c.last[of] = lastOf{e.Session, e.Index}

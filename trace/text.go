@@ -13,7 +13,7 @@ func Describe(names []string, e *Event) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%14v  #%-7d %-13s %s", e.T, e.Seq, placeText(names, e), Words(names, e))
 	if e.Cause != 0 {
-		fmt.Fprintf(&b, "  (by #%d)", e.Cause)
+		fmt.Fprintf(&b, "  (cause #%d)", e.Cause)
 	}
 	return b.String()
 }
@@ -53,7 +53,7 @@ func Words(names []string, e *Event) string {
 	switch e.Kind {
 	case NodeUp:
 		if e.Lose != NoLose {
-			return fmt.Sprintf("node up again, incarnation %d, having lost %s", e.Incarnation, lossText[e.Lose])
+			return fmt.Sprintf("node restarted (incarnation %d), lost %s", e.Incarnation, lossText[e.Lose])
 		}
 		return "node up"
 	case NodeDown:
@@ -68,33 +68,33 @@ func Words(names []string, e *Event) string {
 		return fmt.Sprintf("expectation %q failed: %s", e.Name, e.Detail)
 	case RouteChanged:
 		if e.Next == sim.NoNode {
-			return "no route to " + nameOf(names, e.Destination) + " any more"
+			return "route to " + nameOf(names, e.Destination) + " removed"
 		}
-		return fmt.Sprintf("route to %s now by %s, metric %d", nameOf(names, e.Destination), nameOf(names, e.Next), e.Metric)
+		return fmt.Sprintf("route to %s now via %s, metric %d", nameOf(names, e.Destination), nameOf(names, e.Next), e.Metric)
 	case HandshakeStarted, HandshakeCompleted:
-		return fmt.Sprintf("%s, incarnation %d of the peer", strings.ReplaceAll(e.Kind.String(), "_", " "), e.Incarnation)
+		return fmt.Sprintf("%s (peer incarnation %d)", strings.ReplaceAll(e.Kind.String(), "_", " "), e.Incarnation)
 	case HandshakeFailed, HandshakeDeferred:
 		return strings.ReplaceAll(e.Kind.String(), "_", " ") + ": " + e.Detail
 	case TrustUpdated:
-		words := fmt.Sprintf("trust in %s: %s → %s, by %s", nameOf(names, e.Peer), e.From, e.To, e.Evidence)
+		words := fmt.Sprintf("trust in %s: %s → %s, evidence: %s", nameOf(names, e.Peer), e.From, e.To, e.Evidence)
 		if e.By != "" {
 			words += ", " + e.By
 		}
 		return words + voicesText(names, e)
 	case MemoryUpdated:
-		return "has record " + e.Record
+		return "stores record " + e.Record
 	case Introduced:
 		return fmt.Sprintf("%s introduces %s, %d hops left", nameOf(names, e.Peer), nameOf(names, e.Subject), e.HopsLeft)
 	case Warned:
-		return fmt.Sprintf("%s warns of %s", nameOf(names, e.Peer), nameOf(names, e.Subject))
+		return fmt.Sprintf("%s warns about %s", nameOf(names, e.Peer), nameOf(names, e.Subject))
 	case Evicted:
-		return fmt.Sprintf("too many %s: drops the oldest, which concerns %s", e.Name, nameOf(names, e.Peer))
+		return fmt.Sprintf("too many %s: evicts the oldest (peer %s)", e.Name, nameOf(names, e.Peer))
 	case ClaimReceived:
-		return fmt.Sprintf("claim %s of %s: %s, source %s (%s)", e.Claim, nameOf(names, e.Peer), statementText(e), e.Source, e.Tier)
+		return fmt.Sprintf("claim %s from %s: %s, source %s (%s)", e.Claim, nameOf(names, e.Peer), statementText(e), e.Source, e.Tier)
 	case ClaimResolved:
-		words := fmt.Sprintf("claim %s of %s %s", e.Claim, nameOf(names, e.Peer), e.State)
+		words := fmt.Sprintf("claim %s from %s %s", e.Claim, nameOf(names, e.Peer), e.State)
 		if e.Rule != 0 {
-			words += fmt.Sprintf(", by rule %d", e.Rule)
+			words += fmt.Sprintf(" by rule %d", e.Rule)
 		}
 		return words + voicesText(names, e)
 	case SessionOpen, SessionClose, HeartbeatTimeout, SessionRetransmit, SessionOverflow, SessionOffer, SessionDeliver, SessionDrop:
@@ -103,18 +103,18 @@ func Words(names []string, e *Event) string {
 		return "program: " + e.What + " " + shortened(e.Detail)
 	case ProgramAnswer:
 		if e.Why != "" {
-			return "its program fails, asked " + e.What + ": " + Brief(e.Why)
+			return "program failed on " + e.What + ": " + Brief(e.Why)
 		}
-		return "its program, asked " + e.What + ", answers " + shortened(e.Detail)
+		return "program on " + e.What + ": returned " + shortened(e.Detail)
 	case Action:
 		return strings.TrimSpace("operator: " + e.What + " " + e.Detail)
 	}
-	what := fmt.Sprintf("%-11s %s %s→%s over %s", strings.TrimPrefix(e.Kind.String(), "envelope_"), messageName(e), nameOf(names, e.Origin), nameOf(names, e.Destination), pathText(names, e.Path))
+	what := fmt.Sprintf("%-11s %s %s→%s path %s", strings.TrimPrefix(e.Kind.String(), "envelope_"), messageName(e), nameOf(names, e.Origin), nameOf(names, e.Destination), pathText(names, e.Path))
 	switch e.Kind {
 	case EnvelopeSent, EnvelopeForwarded:
-		what += fmt.Sprintf(", to %d", e.Copies)
+		what += fmt.Sprintf(", fan-out %d", e.Copies)
 		if e.Skew != 0 {
-			what += fmt.Sprintf(", dated %v off", e.Skew)
+			what += fmt.Sprintf(", clock skew %v", e.Skew)
 		}
 		what += misdeedText(e)
 	case EnvelopeTransmitted:
@@ -133,7 +133,7 @@ func misdeedText(e *Event) string {
 	case NoMisdeed:
 		return ""
 	case Delayed:
-		return fmt.Sprintf(", kept for %v", e.Kept)
+		return fmt.Sprintf(", delayed by %v", e.Kept)
 	}
 	return ", " + e.Misdeed.String()
 }
@@ -163,7 +163,7 @@ func voicesText(names []string, e *Event) string {
 	if len(e.Voices) == 0 {
 		return ""
 	}
-	return " of " + pathText(names, e.Voices)
+	return ", votes from " + pathText(names, e.Voices)
 }
 
 func pathText(names []string, path []sim.NodeID) string {

@@ -79,7 +79,7 @@ func (c *TrustTransitions) check(e *Event) {
 	}
 	if e.From != held || !legalTransitions[trustStep{e.From, e.Evidence, e.To}] {
 		c.violated(e.T, e.Seq, func() string {
-			return fmt.Sprintf("%s moves %s from %s to %s by %s, and held it at %s", c.names[e.Node], c.names[e.Peer], e.From, e.To, e.Evidence, held)
+			return fmt.Sprintf("%s changes its trust in %s from %s to %s on evidence %s; the level was %s", c.names[e.Node], c.names[e.Peer], e.From, e.To, e.Evidence, held)
 		})
 	}
 }

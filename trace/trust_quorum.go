@@ -51,7 +51,7 @@ func (c *Quorum) Emit(e *Event) {
 	c.Evaluations++
 	if problem := c.violation(e); problem != "" {
 		c.violated(e.T, e.Seq, func() string {
-			return fmt.Sprintf("%s moves %s by %s, %q: %s", c.names[e.Node], c.names[e.Peer], e.Evidence, e.By, problem)
+			return fmt.Sprintf("%s changes its trust in %s on evidence %s (%q): %s", c.names[e.Node], c.names[e.Peer], e.Evidence, e.By, problem)
 		})
 	}
 }
@@ -64,7 +64,7 @@ func (c *Quorum) violation(e *Event) string {
 	}
 	g, known := evidenceRules[e.By]
 	if !known || g.by != e.Evidence {
-		return "it can't be by that"
+		return "no rule allows this evidence"
 	}
 	k := 0
 	switch {
@@ -79,7 +79,7 @@ func (c *Quorum) violation(e *Event) string {
 		return problem
 	}
 	if events := distinctEvents(e); events < k {
-		return fmt.Sprintf("it takes %d events, and %d led to it", k, events)
+		return fmt.Sprintf("needs %d supporting events, has %d", k, events)
 	}
 	return ""
 }
@@ -90,15 +90,15 @@ func voicesViolation(levels *Peers, names []string, e *Event, k int) string {
 	for i, v := range e.Voices {
 		switch {
 		case v == e.Node || v == e.Peer:
-			return fmt.Sprintf("%s has no voice in it", names[v])
+			return fmt.Sprintf("%s is not allowed to vote", names[v])
 		case slices.Contains(e.Voices[:i], v):
-			return fmt.Sprintf("%s counts twice", names[v])
+			return fmt.Sprintf("the vote of %s was counted twice", names[v])
 		case levels.Level(e.Node, v) != trusted:
-			return fmt.Sprintf("%s counts, which it holds at %s", names[v], levels.Level(e.Node, v))
+			return fmt.Sprintf("the vote of %s was counted, but its level is %s", names[v], levels.Level(e.Node, v))
 		}
 	}
 	if len(e.Voices) < k {
-		return fmt.Sprintf("it takes %d voices, and %d count", k, len(e.Voices))
+		return fmt.Sprintf("needs %d votes, has %d", k, len(e.Voices))
 	}
 	return ""
 }
@@ -146,7 +146,7 @@ func (c *BlockedCheck) Emit(e *Event) {
 	if e.Kind == SessionDeliver {
 		if c.levels.Level(e.Node, e.Peer) == blocked {
 			c.violated(e.T, e.Seq, func() string {
-				return fmt.Sprintf("%s takes %s from its session with %s, which it holds at blocked", c.names[e.Node], messageName(e), c.names[e.Peer])
+				return fmt.Sprintf("%s accepts %s from its session with %s, which it has blocked", c.names[e.Node], messageName(e), c.names[e.Peer])
 			})
 		}
 		return
@@ -154,7 +154,7 @@ func (c *BlockedCheck) Emit(e *Event) {
 	for _, peer := range [...]sim.NodeID{e.Origin, e.Peer} {
 		if c.levels.Level(e.Node, peer) == blocked {
 			c.violated(e.T, e.Seq, func() string {
-				return fmt.Sprintf("%s takes envelope %s over %s, and holds %s at blocked", c.names[e.Node], e.ID, c.route(e.Path), c.names[peer])
+				return fmt.Sprintf("%s accepts envelope %s (path %s) although it has blocked %s", c.names[e.Node], e.ID, c.route(e.Path), c.names[peer])
 			})
 			return
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 var csvFormat = Format{
-	Name: "csv", Doc: "a table as text", Opens: "pandas, DuckDB, R, any spreadsheet", Endings: []string{".csv"}, Tables: true,
+	Name: "csv", Doc: "a table as comma-separated text", Opens: "pandas, DuckDB, R, any spreadsheet", Endings: []string{".csv"}, Tables: true,
 	open: func(w io.Writer, r *Run) (encoder, error) {
 		return openTable(r, func(t *Table) (tableWriter, error) { return newCSV(w, t, r.Exact), nil })
 	},
@@ -116,5 +116,5 @@ func (c *csvTable) notes() []string {
 	if c.marked == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("cells with = + - or @ at the start, or after a semicolon, tab or line break, got an apostrophe, so that no spreadsheet runs them: %d; --exact leaves them as they are", c.marked)}
+	return []string{fmt.Sprintf("cells escaped with an apostrophe so that spreadsheets don't run them as formulas: %d (= + - or @ at the start, or after a semicolon, tab or line break); use --exact to turn this off", c.marked)}
 }

@@ -33,7 +33,7 @@ func (c *Cut) of(names []string) (*chosen, error) {
 	for _, name := range c.Nodes {
 		i := slices.Index(names, name)
 		if i < 0 {
-			return nil, fmt.Errorf("there is no node %q", name)
+			return nil, fmt.Errorf("unknown node %q", name)
 		}
 		if s.nodes == nil {
 			s.nodes = make([]bool, len(names))

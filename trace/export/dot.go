@@ -7,7 +7,7 @@ import (
 )
 
 var dotFormat = Format{
-	Name: "dot", Doc: "the graph of who sent how much to whom", Opens: "Graphviz", Endings: []string{".dot", ".gv"}, open: newDOT,
+	Name: "dot", Doc: "a graph of the traffic between nodes", Opens: "Graphviz", Endings: []string{".dot", ".gv"}, open: newDOT,
 }
 
 func newDOT(w io.Writer, r *Run) (encoder, error) {

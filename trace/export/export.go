@@ -123,12 +123,12 @@ func NewWriter(w io.Writer, f *Format, r *Run) (*Writer, error) {
 func lacking(h *trace.Header) (notes []string) {
 	switch h.Level {
 	case trace.LevelSummary:
-		notes = append(notes, "the trace was recorded at level summary: it has no messages, and neither has this; export the scenario for all")
+		notes = append(notes, "the trace was recorded at level summary, so the export has no messages; export the scenario to get all events")
 	case trace.LevelProtocol:
-		notes = append(notes, "the trace was recorded at level protocol: it does not tell what links carried, and neither does this")
+		notes = append(notes, "the trace was recorded at level protocol, so the export has no link transmissions")
 	}
 	if h.From != 0 || h.To != 0 || len(h.Nodes) > 0 {
-		notes = append(notes, "the trace was recorded for some nodes or some time: counts are of that part, and a message that arrived outside of it has no arrival here")
+		notes = append(notes, "the trace was recorded for only some nodes or part of the run; counts cover only that part, and arrivals outside it are missing")
 	}
 	return notes
 }

@@ -8,7 +8,7 @@ import (
 )
 
 var graphMLFormat = Format{
-	Name: "graphml", Doc: "the same graph with typed attributes", Opens: "networkx, Gephi, yEd", Endings: []string{".graphml"}, open: newGraphML,
+	Name: "graphml", Doc: "the traffic graph with typed attributes", Opens: "networkx, Gephi, yEd", Endings: []string{".graphml"}, open: newGraphML,
 }
 
 func newGraphML(w io.Writer, r *Run) (encoder, error) {

@@ -11,7 +11,7 @@ import (
 )
 
 var lamportFormat = Format{
-	Name: "lamport", Doc: "a space-time diagram as SVG, for a few steps", Opens: "any browser", Endings: []string{".svg"}, open: newLamport,
+	Name: "lamport", Doc: "a space-time diagram as SVG, for short excerpts", Opens: "any browser", Endings: []string{".svg"}, open: newLamport,
 }
 
 // mostSteps is how many steps a diagram has: more are no longer read.
@@ -119,13 +119,13 @@ func (l *lamport) words(e *trace.Event) string {
 	case e.Kind == trace.EnvelopeSent:
 		return "sends " + what + " to " + nameOf(names, e.Destination)
 	case e.Kind == trace.EnvelopeForwarded && e.Destination == sim.Everyone: // it was delivered here before
-		return "passes it on"
+		return "forwards it"
 	case e.Kind == trace.EnvelopeForwarded:
-		return "passes on " + what
+		return "forwards " + what
 	case e.Kind == trace.EnvelopeDelivered:
-		return fmt.Sprintf("gets %s of %s after %v", what, nameOf(names, e.Origin), e.Latency)
+		return fmt.Sprintf("receives %s from %s after %v", what, nameOf(names, e.Origin), e.Latency)
 	case e.Layer == trace.Wire && !e.ByReceiver():
-		return fmt.Sprintf("copy to %s dropped: %s", peer, e.Reason)
+		return fmt.Sprintf("packet to %s dropped: %s", peer, e.Reason)
 	}
 	return fmt.Sprintf("drops %s: %s", what, e.Reason)
 }
@@ -134,7 +134,7 @@ func (l *lamport) notes() []string {
 	if l.left == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("the diagram shows the first %d steps; %d events after them are left out: choose others by --from-time, --to-time, --nodes or --kinds", mostSteps, l.left)}
+	return []string{fmt.Sprintf("the diagram shows the first %d steps and omits %d later events; select others with --from-time, --to-time, --nodes or --kinds", mostSteps, l.left)}
 }
 
 func (l *lamport) close() error {
@@ -149,9 +149,9 @@ func (l *lamport) close() error {
 
 // caption says what the diagram is of.
 func (l *lamport) caption() string {
-	text := fmt.Sprintf("%s, seed %d: time runs down, a message is an arrow", l.run.Header.Scenario, l.run.Header.Seed)
+	text := fmt.Sprintf("%s, seed %d: time runs downwards, arrows are packets", l.run.Header.Scenario, l.run.Header.Seed)
 	if l.left > 0 {
-		text += fmt.Sprintf("; the first %d steps, without %d later events", mostSteps, l.left)
+		text += fmt.Sprintf("; first %d steps, %d later events omitted", mostSteps, l.left)
 	}
 	return text
 }
@@ -160,7 +160,7 @@ func (l *lamport) caption() string {
 func (l *lamport) line(s *step) string {
 	line := strings.Join(s.words, ", ")
 	if len(s.words) == 0 {
-		line = "sends a copy"
+		line = "sends a packet"
 	}
 	if s.node >= 0 {
 		line = shortened(l.run.Header.Names[s.node], longestID) + ": " + line

@@ -11,7 +11,7 @@ import (
 )
 
 var pcapngFormat = Format{
-	Name: "pcapng", Doc: "a capture of every node's packets, drops as comments", Opens: "Wireshark, tshark", Endings: []string{".pcapng"}, Binary: true,
+	Name: "pcapng", Doc: "a capture of every node's packets, with drops as comments", Opens: "Wireshark, tshark", Endings: []string{".pcapng"}, Binary: true,
 	open: newPcapng,
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 var perfettoFormat = Format{
-	Name: "perfetto", Doc: "a timeline of every node, with arrows along each envelope", Opens: "ui.perfetto.dev, trace_processor",
+	Name: "perfetto", Doc: "a timeline of every node, with arrows that follow each envelope", Opens: "ui.perfetto.dev, trace_processor",
 	Endings: []string{".pftrace", ".perfetto-trace"}, Binary: true, open: newPerfetto,
 }
 
@@ -55,7 +55,7 @@ const (
 	counterCount
 )
 
-var counterNames = [counterCount]string{"copies in queues", "open sessions", "trusted peers"}
+var counterNames = [counterCount]string{"queued packets", "open sessions", "trusted peers"}
 
 // mostLanes is how many copies of a node can be seen on their way at once. Further ones
 // are marks.
@@ -281,7 +281,7 @@ func (p *perfetto) notes() []string {
 		return nil
 	}
 	return []string{"the timeline has " + strconv.FormatInt(p.packets.written>>20, 10) +
-		" MB; a browser may not hold it: cut it by --from-time, --to-time, --nodes or --kinds, or open it by trace_processor"}
+		" MB; a browser may fail to load it. Reduce it with --from-time, --to-time, --nodes or --kinds, or open it with trace_processor"}
 }
 
 // perfettoMuch is a size in bytes at which ui.perfetto.dev is no longer sure to open a file.

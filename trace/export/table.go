@@ -51,7 +51,7 @@ const (
 )
 
 func (t Type) String() string {
-	return [...]string{"integer", "boolean", "text", "list of integers", "list of texts", "number"}[t]
+	return [...]string{"integer", "boolean", "text", "list of integers", "list of strings", "number"}[t]
 }
 
 // cell is a value in a row: the member that its column's type names.
@@ -124,7 +124,7 @@ func tableOf(r *Run) (*Table, error) {
 	}
 	i := slices.IndexFunc(Tables, func(t Table) bool { return t.Name == r.Table })
 	if i < 0 {
-		return nil, fmt.Errorf("there is no table %q; allowed: %s", r.Table, strings.Join(TableNames(), " "))
+		return nil, fmt.Errorf("unknown table %q; allowed: %s", r.Table, strings.Join(TableNames(), " "))
 	}
 	return &Tables[i], nil
 }

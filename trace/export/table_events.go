@@ -21,16 +21,16 @@ type eventRow struct {
 }
 
 var envelopeColumns = []column[eventRow]{
-	{Column{"seq", Integer, "number of the event in the run, from 1; 0: a failed expectation"}, func(r *eventRow) cell { return integer(r.Seq) }},
+	{Column{"seq", Integer, "sequence number of the event, from 1; 0 for a failed expectation"}, func(r *eventRow) cell { return integer(r.Seq) }},
 	{Column{"t_ns", Integer, "virtual time, ns since the scenario's epoch"}, func(r *eventRow) cell { return integer(r.T) }},
 	{Column{"event_type", Text, "kind of event"}, func(r *eventRow) cell { return text(r.Kind.String()) }},
-	{Column{"node", Text, "where it happened; none: to the whole mesh"}, func(r *eventRow) cell { return text(nameOf(r.names, r.Node)) }},
-	{Column{"peer", Text, "the other end, if there is one"}, func(r *eventRow) cell { return text(nameOf(r.names, r.Peer)) }},
-	{Column{"cause", Integer, "seq of the event that triggered this one; 0: none"}, func(r *eventRow) cell { return integer(r.Cause) }},
+	{Column{"node", Text, "node at which the event happened; empty for network-wide events"}, func(r *eventRow) cell { return text(nameOf(r.names, r.Node)) }},
+	{Column{"peer", Text, "the other node involved, if any"}, func(r *eventRow) cell { return text(nameOf(r.names, r.Peer)) }},
+	{Column{"cause", Integer, "seq of the event that triggered this one; 0 if none"}, func(r *eventRow) cell { return integer(r.Cause) }},
 }
 
 var lastColumns = []column[eventRow]{
-	{Column{"because", Integers, "seq of further events that were needed"}, func(r *eventRow) cell {
+	{Column{"because", Integers, "seq of other events that contributed to this one"}, func(r *eventRow) cell {
 		return cell{integers: r.Because, null: len(r.Because) == 0}
 	}},
 }

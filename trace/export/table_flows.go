@@ -11,20 +11,20 @@ var flowsTable = Table{
 }
 
 var flowColumns = []column[flowRow]{
-	{Column{"flow", Text, "name of the [[traffic]] entry, or row of its flow file from 0"}, func(f *flowRow) cell { return text(f.flow.Name) }},
-	{Column{"class", Text, "class of the entry, if it has one"}, func(f *flowRow) cell { return text(f.class) }},
-	{Column{"sent", Integer, "messages submitted; a broadcast is one"}, func(f *flowRow) cell { return integer(f.sent) }},
+	{Column{"flow", Text, "name of the [[traffic]] entry, or zero-based row of its flow file"}, func(f *flowRow) cell { return text(f.flow.Name) }},
+	{Column{"class", Text, "traffic class, if any"}, func(f *flowRow) cell { return text(f.class) }},
+	{Column{"sent", Integer, "messages submitted; a broadcast counts once"}, func(f *flowRow) cell { return integer(f.sent) }},
 	{Column{"delivered", Integer, "first arrivals at a receiver; latencies and hops cover only these"}, func(f *flowRow) cell { return integer(f.latency.Count) }},
 	{Column{"lost", Integer, "expected deliveries that can no longer happen"}, func(f *flowRow) cell { return integer(f.lost) }},
-	{Column{"bytes", Integer, "submitted, without headers"}, func(f *flowRow) cell { return integer(f.bytes) }},
-	{Column{"latency_min_ns", Integer, "shortest time from submission to delivery, ns"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.Min) }},
-	{Column{"latency_mean_ns", Integer, "mean of these times, ns, rounded down"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.Mean) }},
-	{Column{"latency_max_ns", Integer, "longest of these times, ns"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.Max) }},
-	{Column{"hops_max", Integer, "most links crossed by a delivery"}, func(f *flowRow) cell { return f.ofArrivals(f.hops) }},
-	{Column{"expected", Integer, "one delivery for each message and receiver: delivered + lost + in_flight"}, func(f *flowRow) cell { return integer(f.latency.Count + f.lost + f.inFlight) }},
-	{Column{"in_flight", Integer, "expected deliveries whose message was still under way at the end"}, func(f *flowRow) cell { return integer(f.inFlight) }},
-	{Column{"in_flight_since_ns", Integer, "virtual time at which the oldest of these messages was submitted, ns"}, func(f *flowRow) cell { return cell{integer: int64(f.oldest), null: f.inFlight == 0} }},
-	{Column{"latency_p95_ns", Integer, "95th percentile of the times from submission to delivery, ns"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.P95) }},
+	{Column{"bytes", Integer, "bytes submitted, without headers"}, func(f *flowRow) cell { return integer(f.bytes) }},
+	{Column{"latency_min_ns", Integer, "minimum latency from submission to delivery, ns"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.Min) }},
+	{Column{"latency_mean_ns", Integer, "mean latency, ns, rounded down"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.Mean) }},
+	{Column{"latency_max_ns", Integer, "maximum latency, ns"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.Max) }},
+	{Column{"hops_max", Integer, "maximum hop count of a delivery"}, func(f *flowRow) cell { return f.ofArrivals(f.hops) }},
+	{Column{"expected", Integer, "expected deliveries, one per message and receiver: delivered + lost + in_flight"}, func(f *flowRow) cell { return integer(f.latency.Count + f.lost + f.inFlight) }},
+	{Column{"in_flight", Integer, "expected deliveries whose message was still in flight at the end"}, func(f *flowRow) cell { return integer(f.inFlight) }},
+	{Column{"in_flight_since_ns", Integer, "submission time of the oldest message in flight, ns"}, func(f *flowRow) cell { return cell{integer: int64(f.oldest), null: f.inFlight == 0} }},
+	{Column{"latency_p95_ns", Integer, "p95 latency, ns"}, func(f *flowRow) cell { return f.ofArrivals(f.latency.P95) }},
 }
 
 // flowRow adds up the messages of a flow.
@@ -112,7 +112,7 @@ func (t *flows) choose(m *flowMessage, e *trace.Event) {
 	}
 	m.Data = flowShare{row: f}
 	if !t.run.measured(m.Sent) {
-		t.run.note("the rows include messages outside the [measure] window, which the run's metrics leave out; see the column measured of --table deliveries")
+		t.run.note("the rows include messages outside the [measure] window, which the run's metrics exclude; see the column measured in --table deliveries")
 	}
 }
 
@@ -125,7 +125,7 @@ func (t *flows) ended(m *flowMessage) {
 	if m.InFlight() > 0 {
 		f.inFlight += m.InFlight()
 		f.oldest = min(f.oldest, m.Sent)
-		t.run.note("some messages were still in flight at the end (column in_flight); the latencies cover only those that arrived")
+		t.run.note("some messages were still in flight at the end (column in_flight); the latencies cover only delivered messages")
 	}
 }
 

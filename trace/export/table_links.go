@@ -12,20 +12,20 @@ import (
 )
 
 var linksTable = Table{
-	Name: "links", Doc: "one direction of a link that carried or dropped something, or went down", Columns: columns(linkColumns), open: openLinks,
+	Name: "links", Doc: "one direction of a link that carried or dropped a packet, or went down", Columns: columns(linkColumns), open: openLinks,
 }
 
 var linkColumns = []column[linkRow]{
-	{Column{"node", Text, "where it begins"}, func(l *linkRow) cell { return text(l.node) }},
-	{Column{"peer", Text, "where it leads"}, func(l *linkRow) cell { return text(l.peer) }},
-	{Column{"transmissions", Integer, "copies that it took"}, func(l *linkRow) cell { return integer(l.transmissions) }},
-	{Column{"bytes", Integer, "of these copies, without headers; the metric `links.bytes` includes them"}, func(l *linkRow) cell { return integer(l.bytes) }},
-	{Column{"dropped", Integer, "copies that were dropped on it, or before it took them"}, func(l *linkRow) cell { return integer(l.dropped) }},
-	{Column{"wait_mean_ns", Integer, "mean time from hand-over until it began to send, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.wait) }},
-	{Column{"wait_max_ns", Integer, "greatest of these times, ns"}, func(l *linkRow) cell { return maxOf(&l.wait) }},
-	{Column{"transit_mean_ns", Integer, "mean time from then until arrival, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.transit) }},
-	{Column{"transit_max_ns", Integer, "greatest of these times, ns"}, func(l *linkRow) cell { return maxOf(&l.transit) }},
-	{Column{"downs", Integer, "times that it went down"}, func(l *linkRow) cell { return integer(l.downs) }},
+	{Column{"node", Text, "sending node"}, func(l *linkRow) cell { return text(l.node) }},
+	{Column{"peer", Text, "receiving node"}, func(l *linkRow) cell { return text(l.peer) }},
+	{Column{"transmissions", Integer, "packets accepted"}, func(l *linkRow) cell { return integer(l.transmissions) }},
+	{Column{"bytes", Integer, "bytes accepted, without headers (the metric `links.bytes` includes headers)"}, func(l *linkRow) cell { return integer(l.bytes) }},
+	{Column{"dropped", Integer, "packets that the link dropped or refused"}, func(l *linkRow) cell { return integer(l.dropped) }},
+	{Column{"wait_mean_ns", Integer, "mean queueing delay before transmission, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.wait) }},
+	{Column{"wait_max_ns", Integer, "maximum queueing delay, ns"}, func(l *linkRow) cell { return maxOf(&l.wait) }},
+	{Column{"transit_mean_ns", Integer, "mean time from the start of transmission to arrival, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.transit) }},
+	{Column{"transit_max_ns", Integer, "maximum time from the start of transmission to arrival, ns"}, func(l *linkRow) cell { return maxOf(&l.transit) }},
+	{Column{"downs", Integer, "number of times the link went down"}, func(l *linkRow) cell { return integer(l.downs) }},
 }
 
 // linkRow adds up the events of a link in one direction.

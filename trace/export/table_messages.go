@@ -39,32 +39,32 @@ func (m *messageRow) node(id sim.NodeID) cell { return text(nameOf(m.run.Header.
 var outcomeColumns = []column[messageRow]{
 	{Column{"id", Text, "id of the message, a UUID"}, func(m *messageRow) cell { return text(m.ID.String()) }},
 	{Column{"type", Text, "message type"}, func(m *messageRow) cell { return text(m.Type) }},
-	{Column{"class", Text, "class of its [[traffic]] entry, if it has one"}, func(m *messageRow) cell { return text(m.class) }},
-	{Column{"flow", Text, "name of the [[traffic]] entry, or row of its flow file from 0"}, func(m *messageRow) cell { return text(m.Flow.Name) }},
-	{Column{"n", Integer, "number of the message among those of its flow and origin, from 0"}, func(m *messageRow) cell { return integer(m.N) }},
-	{Column{"origin", Text, "node that submitted it"}, func(m *messageRow) cell { return m.node(m.Origin) }},
-	{Column{"destination", Text, "node that it is for, * for everyone"}, func(m *messageRow) cell { return m.node(m.Destination) }},
-	{Column{"size", Integer, "bytes without a link's header"}, func(m *messageRow) cell { return integer(m.Size) }},
-	{Column{"sent_ns", Integer, "virtual time of its submission, ns"}, func(m *messageRow) cell { return integer(m.Sent) }},
-	{Column{"delivered_ns", Integer, "virtual time of its first arrival, ns; none: it did not arrive"}, func(m *messageRow) cell { return m.arrival.cell(int64(m.arrival.at)) }},
-	{Column{"latency_ns", Integer, "from submission to first arrival, ns"}, func(m *messageRow) cell { return m.arrival.cell(int64(m.arrival.at.Sub(m.Sent))) }},
-	{Column{"hops", Integer, "links that it crossed until its first arrival"}, func(m *messageRow) cell { return m.arrival.cell(m.arrival.hops) }},
+	{Column{"class", Text, "traffic class, if any"}, func(m *messageRow) cell { return text(m.class) }},
+	{Column{"flow", Text, "name of the [[traffic]] entry, or zero-based row of its flow file"}, func(m *messageRow) cell { return text(m.Flow.Name) }},
+	{Column{"n", Integer, "zero-based index of the message within its flow and origin"}, func(m *messageRow) cell { return integer(m.N) }},
+	{Column{"origin", Text, "node that submitted the message"}, func(m *messageRow) cell { return m.node(m.Origin) }},
+	{Column{"destination", Text, "destination node; * for a broadcast"}, func(m *messageRow) cell { return m.node(m.Destination) }},
+	{Column{"size", Integer, "size in bytes, without the link header"}, func(m *messageRow) cell { return integer(m.Size) }},
+	{Column{"sent_ns", Integer, "virtual time of submission, ns"}, func(m *messageRow) cell { return integer(m.Sent) }},
+	{Column{"delivered_ns", Integer, "virtual time of first arrival, ns; empty if not delivered"}, func(m *messageRow) cell { return m.arrival.cell(int64(m.arrival.at)) }},
+	{Column{"latency_ns", Integer, "time from submission to first arrival, ns"}, func(m *messageRow) cell { return m.arrival.cell(int64(m.arrival.at.Sub(m.Sent))) }},
+	{Column{"hops", Integer, "hop count of the first arrival"}, func(m *messageRow) cell { return m.arrival.cell(m.arrival.hops) }},
 }
 
 var reasonColumn = column[messageRow]{
-	Column{"reason", Text, "why it was lost, as in `traffic.lost_by`; none: it arrived, or was still in flight at the end"},
+	Column{"reason", Text, "cause of loss, as in `traffic.lost_by`; empty if delivered or still in flight at the end"},
 	func(m *messageRow) cell {
 		return cell{text: m.Cause().String(), null: m.arrival.happened || m.Lost() == 0}
 	},
 }
 
 var measuredColumn = column[messageRow]{
-	Column{"measured", Boolean, "it was submitted within the [measure] window, so the run's metrics count it"},
+	Column{"measured", Boolean, "true if submitted within the [measure] window, and therefore counted in the run's metrics"},
 	func(m *messageRow) cell { return cell{boolean: m.run.measured(m.Sent)} },
 }
 
 var messageColumns = slices.Concat(outcomeColumns, []column[messageRow]{
-	{Column{"copies", Integer, "copies that were made of it; none: it went through a session, or the trace does not tell"}, func(m *messageRow) cell {
+	{Column{"copies", Integer, "packets created for the message; empty if it used a session or the trace lacks this data"}, func(m *messageRow) cell {
 		return cell{integer: m.Copies, null: m.InSession || !m.run.Header.Complete()}
 	}},
 	reasonColumn,
@@ -72,7 +72,7 @@ var messageColumns = slices.Concat(outcomeColumns, []column[messageRow]{
 })
 
 var deliveryColumns = slices.Concat(outcomeColumns, []column[messageRow]{
-	{Column{"receiver", Text, "its destination; for a broadcast, each other node that was running when it was sent, or received it"}, func(m *messageRow) cell { return m.node(m.receiver) }},
+	{Column{"receiver", Text, "the destination; for a broadcast, each other node that was running when it was sent or that received it"}, func(m *messageRow) cell { return m.node(m.receiver) }},
 	reasonColumn,
 	measuredColumn,
 })

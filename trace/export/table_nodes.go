@@ -5,17 +5,17 @@ import (
 	"meshsim/trace"
 )
 
-var nodesTable = Table{Name: "nodes", Doc: "a node, and what it did", Columns: columns(nodeColumns), open: openNodes}
+var nodesTable = Table{Name: "nodes", Doc: "a node, with its totals", Columns: columns(nodeColumns), open: openNodes}
 
 var nodeColumns = []column[nodeRow]{
 	{Column{"node", Text, "id of the node"}, func(n *nodeRow) cell { return text(n.name) }},
-	{Column{"sent", Integer, "messages of the application that it submitted"}, func(n *nodeRow) cell { return integer(n.sent) }},
-	{Column{"delivered", Integer, "messages of the application that it got, each copy"}, func(n *nodeRow) cell { return integer(n.delivered) }},
-	{Column{"forwarded", Integer, "envelopes that it passed on"}, func(n *nodeRow) cell { return integer(n.forwarded) }},
-	{Column{"transmissions", Integer, "copies that its links took from it"}, func(n *nodeRow) cell { return integer(n.transmissions) }},
-	{Column{"bytes", Integer, "of these copies, without headers"}, func(n *nodeRow) cell { return integer(n.bytes) }},
-	{Column{"dropped", Integer, "copies that were dropped at it, or on their way from it"}, func(n *nodeRow) cell { return integer(n.dropped) }},
-	{Column{"downs", Integer, "times that it went down"}, func(n *nodeRow) cell { return integer(n.downs) }},
+	{Column{"sent", Integer, "application messages submitted"}, func(n *nodeRow) cell { return integer(n.sent) }},
+	{Column{"delivered", Integer, "application messages delivered to the node, counting each packet"}, func(n *nodeRow) cell { return integer(n.delivered) }},
+	{Column{"forwarded", Integer, "envelopes forwarded"}, func(n *nodeRow) cell { return integer(n.forwarded) }},
+	{Column{"transmissions", Integer, "packets accepted by its outgoing links"}, func(n *nodeRow) cell { return integer(n.transmissions) }},
+	{Column{"bytes", Integer, "bytes transmitted, without headers"}, func(n *nodeRow) cell { return integer(n.bytes) }},
+	{Column{"dropped", Integer, "packets dropped at the node or on its outgoing links"}, func(n *nodeRow) cell { return integer(n.dropped) }},
+	{Column{"downs", Integer, "number of crashes"}, func(n *nodeRow) cell { return integer(n.downs) }},
 }
 
 // nodeRow adds up the events at a node.

@@ -7,23 +7,23 @@ import (
 )
 
 var secondsTable = Table{
-	Name: "seconds", Doc: "a second of virtual time in which something happened", Columns: columns(secondColumns),
+	Name: "seconds", Doc: "a second of virtual time with at least one event", Columns: columns(secondColumns),
 	open: func(r *Run, out rowWriter) rows { return &seconds{cut: r.chosen, out: out} },
 }
 
 var secondColumns = []column[secondRow]{
-	{Column{"t_ns", Integer, "virtual time at which it begins, ns"}, func(s *secondRow) cell { return integer(s.number * int64(clock.Second)) }},
-	{Column{"events", Integer, "events in it"}, func(s *secondRow) cell { return integer(s.events) }},
-	{Column{"sent", Integer, "messages of the application that were submitted"}, func(s *secondRow) cell { return integer(s.sent) }},
-	{Column{"delivered", Integer, "messages of the application that arrived, each copy"}, func(s *secondRow) cell { return integer(s.latency.Count) }},
-	{Column{"latency_mean_ns", Integer, "mean time from their submission to then, ns, rounded down"}, func(s *secondRow) cell { return meanOf(&s.latency) }},
-	{Column{"latency_max_ns", Integer, "greatest of these times, ns"}, func(s *secondRow) cell { return maxOf(&s.latency) }},
-	{Column{"transmissions", Integer, "copies that links took"}, func(s *secondRow) cell { return integer(s.transmissions) }},
-	{Column{"bytes", Integer, "of these copies, without headers"}, func(s *secondRow) cell { return integer(s.bytes) }},
-	{Column{"control_bytes", Integer, "of these bytes, those of the protocols themselves"}, func(s *secondRow) cell { return integer(s.control) }},
-	{Column{"dropped", Integer, "copies that were dropped"}, func(s *secondRow) cell { return integer(s.dropped) }},
-	{Column{"routes", Integer, "routes that changed"}, func(s *secondRow) cell { return integer(s.routes) }},
-	{Column{"trust", Integer, "levels of trust that changed"}, func(s *secondRow) cell { return integer(s.trust) }},
+	{Column{"t_ns", Integer, "virtual time at the start of the second, ns"}, func(s *secondRow) cell { return integer(s.number * int64(clock.Second)) }},
+	{Column{"events", Integer, "number of events"}, func(s *secondRow) cell { return integer(s.events) }},
+	{Column{"sent", Integer, "application messages submitted"}, func(s *secondRow) cell { return integer(s.sent) }},
+	{Column{"delivered", Integer, "application messages delivered, counting each packet"}, func(s *secondRow) cell { return integer(s.latency.Count) }},
+	{Column{"latency_mean_ns", Integer, "mean latency of these deliveries, ns, rounded down"}, func(s *secondRow) cell { return meanOf(&s.latency) }},
+	{Column{"latency_max_ns", Integer, "maximum latency of these deliveries, ns"}, func(s *secondRow) cell { return maxOf(&s.latency) }},
+	{Column{"transmissions", Integer, "packets accepted by links"}, func(s *secondRow) cell { return integer(s.transmissions) }},
+	{Column{"bytes", Integer, "bytes transmitted, without headers"}, func(s *secondRow) cell { return integer(s.bytes) }},
+	{Column{"control_bytes", Integer, "the part of bytes that is control traffic"}, func(s *secondRow) cell { return integer(s.control) }},
+	{Column{"dropped", Integer, "packets dropped"}, func(s *secondRow) cell { return integer(s.dropped) }},
+	{Column{"routes", Integer, "route changes"}, func(s *secondRow) cell { return integer(s.routes) }},
+	{Column{"trust", Integer, "trust level changes"}, func(s *secondRow) cell { return integer(s.trust) }},
 }
 
 // secondRow adds up the events of a second.

@@ -11,23 +11,23 @@ import (
 )
 
 var sessionsTable = Table{
-	Name: "sessions", Doc: "a session as one of its ends saw it, from when it opened until it closed", Columns: columns(sessionColumns),
+	Name: "sessions", Doc: "one end of a session, from open to close", Columns: columns(sessionColumns),
 	open: func(r *Run, out rowWriter) rows {
 		return &sessions{names: r.Header.Names, current: map[[2]sim.NodeID]*sessionRow{}, cut: r.chosen, out: out}
 	},
 }
 
 var sessionColumns = []column[sessionRow]{
-	{Column{"session", Integer, "number of the session, equal at both ends"}, func(s *sessionRow) cell { return integer(s.session) }},
-	{Column{"node", Text, "the end that saw it"}, func(s *sessionRow) cell { return text(s.node) }},
-	{Column{"peer", Text, "the other end"}, func(s *sessionRow) cell { return text(s.peer) }},
-	{Column{"opened_ns", Integer, "virtual time at which it opened, ns"}, func(s *sessionRow) cell { return integer(s.opened) }},
-	{Column{"closed_ns", Integer, "virtual time at which it closed, ns; none: it was open at the end"}, func(s *sessionRow) cell { return cell{integer: int64(s.closed), null: s.reason == ""} }},
-	{Column{"reason", Text, "why it closed; node_down: its node did"}, func(s *sessionRow) cell { return text(s.reason) }},
-	{Column{"reconnects", Integer, "times that it was opened before"}, func(s *sessionRow) cell { return integer(s.reconnects) }},
-	{Column{"delivered", Integer, "messages that it brought to the node"}, func(s *sessionRow) cell { return integer(s.delivered) }},
-	{Column{"bytes", Integer, "of these messages"}, func(s *sessionRow) cell { return integer(s.bytes) }},
-	{Column{"retransmits", Integer, "segments that the node sent again"}, func(s *sessionRow) cell { return integer(s.retransmits) }},
+	{Column{"session", Integer, "session number, the same at both ends"}, func(s *sessionRow) cell { return integer(s.session) }},
+	{Column{"node", Text, "node at this end"}, func(s *sessionRow) cell { return text(s.node) }},
+	{Column{"peer", Text, "node at the other end"}, func(s *sessionRow) cell { return text(s.peer) }},
+	{Column{"opened_ns", Integer, "virtual time at which the session opened, ns"}, func(s *sessionRow) cell { return integer(s.opened) }},
+	{Column{"closed_ns", Integer, "virtual time at which the session closed, ns; empty if still open at the end"}, func(s *sessionRow) cell { return cell{integer: int64(s.closed), null: s.reason == ""} }},
+	{Column{"reason", Text, "why the session closed; node_down if the node crashed"}, func(s *sessionRow) cell { return text(s.reason) }},
+	{Column{"reconnects", Integer, "number of times the session was opened before"}, func(s *sessionRow) cell { return integer(s.reconnects) }},
+	{Column{"delivered", Integer, "messages delivered to the node"}, func(s *sessionRow) cell { return integer(s.delivered) }},
+	{Column{"bytes", Integer, "bytes delivered to the node"}, func(s *sessionRow) cell { return integer(s.bytes) }},
+	{Column{"retransmits", Integer, "segments that the node retransmitted"}, func(s *sessionRow) cell { return integer(s.retransmits) }},
 	{Column{"overflows", Integer, "messages that found the node's queue full"}, func(s *sessionRow) cell { return integer(s.overflows) }},
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 var wireFormat = Format{
-	Name: "wire", Doc: "every envelope as it is sent, one JSON object a line", Opens: "programs that speak the same protocols", Endings: []string{".jsonl", ".ndjson"},
+	Name: "wire", Doc: "every envelope as it is sent, one JSON object per line", Opens: "programs that speak the same protocols", Endings: []string{".jsonl", ".ndjson"},
 	Envelopes: true, open: newWire,
 }
 
@@ -20,7 +20,7 @@ type wire struct {
 
 func newWire(w io.Writer, r *Run) (encoder, error) {
 	if r.Envelope == nil {
-		return nil, errors.New("a trace has no envelopes; its scenario has to run again")
+		return nil, errors.New("a trace does not store envelopes; export the scenario instead")
 	}
 	return &wire{w, r}, nil
 }

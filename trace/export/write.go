@@ -23,7 +23,7 @@ func WriteTable(w io.Writer, format string, t *Table, about trace.Header, rows i
 	case parquetFormat.Name:
 		table = newParquet(buffer, t, &Run{Header: about})
 	default:
-		return nil, fmt.Errorf("%s holds no tables", format)
+		return nil, fmt.Errorf("%s is not a table format", format)
 	}
 	for row := range rows {
 		for i, v := range row {

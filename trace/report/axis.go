@@ -33,6 +33,9 @@ func (a axis) after(t time.Duration) int { return min(a.n+1, max(1, int((t+a.ste
 // share is how far along the axis an instant is, in percent.
 func (a axis) share(t time.Duration) float64 { return 100 * float64(min(t, a.end)) / float64(a.end) }
 
+// perSecond converts a count per step to a rate.
+func (a axis) perSecond(count float64) float64 { return count / a.step.Seconds() }
+
 // roundUp is the least 1, 2 or 5 · 10ⁿ that is not below v.
 func roundUp(v int64) int64 {
 	for p := int64(1); ; p *= 10 {

@@ -2,6 +2,7 @@ package report
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -33,6 +34,25 @@ type note struct {
 	Class  string
 	Anchor string
 	Text   string
+}
+
+// gridLine adds a horizontal line at y pixels from the top, labelled left of the plot.
+func (p *plot) gridLine(y float64, label string) {
+	var line path
+	line.to("M", 0, y)
+	line.to("H", float64(p.Columns))
+	p.Layers = slices.Insert(p.Layers, 0, layer{"grid", line.String()})
+	p.Texts = append(p.Texts, note{0, int(math.Round(y)) + 4, "tick", "end", label})
+}
+
+// linearAxis adds a y axis for counts from 0 to top. Each label is the count times factor.
+func (p *plot) linearAxis(top, factor float64) {
+	const minGap = 14 // pixels between labels
+	height := float64(p.Height)
+	step := float64(roundUp(int64(math.Ceil(top * max(minGap/height, 0.2)))))
+	for v := 0.0; v <= top; v += step {
+		p.gridLine(height-height*v/max(top, 1), amount(v*factor))
+	}
 }
 
 // path builds the data of an SVG path with as few characters as it takes.

@@ -49,10 +49,10 @@ func compare(a, b *Run) *comparison {
 // prove.
 func alike(a, b *Run) string {
 	if a.Digest != "" && a.Digest == b.Digest {
-		return "Both runs are the same, event by event."
+		return "The runs are identical, event for event."
 	}
 	if !slices.Equal(a.mesh.Names, b.mesh.Names) {
-		return "They are runs of different meshes."
+		return "The runs have different nodes."
 	}
 	known := map[trace.Checkpoint]bool{}
 	for _, c := range a.Checkpoints {
@@ -67,7 +67,7 @@ func alike(a, b *Run) string {
 	if until == 0 {
 		return ""
 	}
-	return "Up to " + moment(until) + " both runs are the same, event by event."
+	return "The runs are identical up to " + moment(until) + "."
 }
 
 // outcomes are the expectations of which other things came, and those of one run only.
@@ -142,7 +142,7 @@ func (m *measure) change() string {
 	switch {
 	case m.a == 0 || m.b == 0 || m.share:
 	case m.b >= 3*m.a:
-		text += ", " + short(float64(m.b)/float64(m.a)) + " times as much"
+		text += ", " + short(float64(m.b)/float64(m.a)) + " times A"
 	default:
 		text += ", " + sign + short(100*float64(more)/float64(m.a)) + nbsp + "%"
 	}
@@ -153,24 +153,24 @@ func (m *measure) change() string {
 func measures(a, b *Run) []measure {
 	x, y := a.traffic(), b.traffic()
 	all := []measure{
-		{"Messages due", x.Expected, y.Expected, count, false},
-		{"Messages that arrived, in %", hundredths(x), hundredths(y), func(v int64) string { return fmt.Sprintf("%.2f", float64(v)/100) }, true},
+		{"Expected deliveries", x.Expected, y.Expected, count, false},
+		{"Delivery ratio (%)", hundredths(x), hundredths(y), func(v int64) string { return fmt.Sprintf("%.2f", float64(v)/100) }, true},
 	}
 	for _, why := range causesOf(x.LostBy, y.LostBy) {
-		all = append(all, measure{"Messages: " + inWords(why), x.LostBy[why], y.LostBy[why], count, false})
+		all = append(all, measure{"Messages lost: " + inWords(why), x.LostBy[why], y.LostBy[why], count, false})
 	}
 	for _, m := range []struct {
 		name string
 		of   func(*Run) int64
 	}{
-		{"Messages still under way", func(r *Run) int64 { return r.traffic().InFlight }},
-		{"Copies that links took", (*Run).carried},
-		{"Copies lost on links", (*Run).gone},
-		{"Copies dropped at nodes", func(r *Run) int64 { return r.dropsAtNodes() - r.gone() }},
-		{"Segments sent again", func(r *Run) int64 { return r.sessions.again.sum() }},
+		{"Messages in flight at the end", func(r *Run) int64 { return r.traffic().InFlight }},
+		{"Packets carried by links", (*Run).carried},
+		{"Packets lost on links", (*Run).gone},
+		{"Packets dropped at nodes", func(r *Run) int64 { return r.dropsAtNodes() - r.gone() }},
+		{"Segments retransmitted", func(r *Run) int64 { return r.sessions.again.sum() }},
 		{"False claims accepted", func(r *Run) int64 { return r.Metrics.Claims.FalseAccepted }},
-		{"Pairs that trust at the end", func(r *Run) int64 { return r.trust.levels[trusted].sum() }},
-		{"Pairs that block at the end", func(r *Run) int64 { return r.trust.levels[blocked].sum() }},
+		{"Trusted pairs at the end", func(r *Run) int64 { return r.trust.levels[trusted].sum() }},
+		{"Blocked pairs at the end", func(r *Run) int64 { return r.trust.levels[blocked].sum() }},
 	} {
 		all = append(all, measure{m.name, m.of(a), m.of(b), count, false})
 	}
@@ -213,7 +213,7 @@ func merged(a, b *table) *table {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
 	}
-	t := &table{ID: a.ID, Caption: "Those that differ most first", Columns: a.Columns[:1:1]}
+	t := &table{ID: a.ID, Caption: "Largest differences first", Columns: a.Columns[:1:1]}
 	var pairs [][2]int
 	for i, c := range a.Columns[1:] {
 		k := slices.IndexFunc(b.Columns[1:], func(other column) bool { return other.Title == c.Title })

@@ -53,7 +53,8 @@ func (r *Run) latency(within latencyRange) *latencyView {
 		columns[i] = float64(upto - before)
 		before, top = upto, max(top, columns[i])
 	}
-	v := &latencyView{Plot: &plot{Columns: latencyBins, Height: height, Layers: []layer{{"soft", area(columns, top*1.05, height)}}, Label: "distribution of latencies"}}
+	v := &latencyView{Plot: &plot{Columns: latencyBins, Height: height, Layers: []layer{{"soft", area(columns, top*1.05, height)}}, Label: "latency histogram"}}
+	v.Plot.linearAxis(top*1.05, 1)
 	v.Said = latencySentence(traffic)
 	for i, q := range percentiles(s) {
 		x, line, text := within.share(q.ns), 17*(3-i), q.name+" "+percentileText(s, q.percent, q.ns)
@@ -75,18 +76,18 @@ type percentile struct {
 }
 
 func percentiles(s trace.LatencySummary) []percentile {
-	return []percentile{{"median", 50, s.P50}, {"p95", 95, s.P95}, {"p99", 99, s.P99}, {"maximum", 100, s.Max}}
+	return []percentile{{"p50", 50, s.P50}, {"p95", 95, s.P95}, {"p99", 99, s.P99}, {"max", 100, s.Max}}
 }
 
 // latencySentence gives the percentiles, and says which messages they cover.
 func latencySentence(traffic trace.ClassSummary) string {
 	s := traffic.LatencyNS
-	text := "Median " + percentileText(s, 50, s.P50) + ", p95 " + percentileText(s, 95, s.P95) + ", maximum " + percentileText(s, 100, s.Max) +
-		"; " + count(s.Count) + " of " + count(decided(traffic)) + " arrived"
+	text := "p50 " + percentileText(s, 50, s.P50) + ", p95 " + percentileText(s, 95, s.P95) + ", max " + percentileText(s, 100, s.Max) +
+		". " + count(s.Count) + " of " + count(decided(traffic)) + " messages were delivered"
 	if s.Censored > 0 {
-		text += ", and " + plural(s.Censored, "overdue message ranks", "overdue messages rank") + " last"
+		text += "; " + plural(s.Censored, "overdue message counts", "overdue messages count") + " as the slowest"
 	}
-	return text + ". The axis is logarithmic."
+	return text + "."
 }
 
 // ticks are at 1, 2 and 5 times powers of ten, or at those alone if that is enough.

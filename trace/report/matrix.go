@@ -39,7 +39,7 @@ func newMatrix(names []string, rows, columns []sim.NodeID, classes []string, cla
 			}
 		}
 	}
-	m := &matrix{Cell: max(9, min(26, 440/max(len(rows), len(columns), 1)))}
+	m := &matrix{Cell: max(9, min(26, 550/max(len(rows), len(columns), 1)))}
 	for i := range paths {
 		m.Layers = append(m.Layers, layer{classes[i], paths[i].String()})
 	}
@@ -148,7 +148,7 @@ func (r *Run) reach() *reachView {
 	}
 	slices.SortFunc(to, func(a, b sim.NodeID) int { return slices.Index(order, a) - slices.Index(order, b) })
 	v := &reachView{Turned: len(from) > 2*len(to)}
-	v.Said = "Worst off: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] + ", " + count(int64(w.got)) + " of " + count(int64(w.due)) + " arrived."
+	v.Said = "Most undelivered messages: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] + ", with " + count(int64(w.got)) + " of " + count(int64(w.due)) + " delivered."
 	if v.Turned {
 		v.Matrix = newMatrix(r.mesh.Names, to, from, reachClasses, func(row, column sim.NodeID) string { return of(column, row).class() })
 	} else {

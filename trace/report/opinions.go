@@ -46,14 +46,14 @@ func (r *Run) trustView() *trustView {
 		return v
 	}
 	v.Matrix = r.trustAt(r.axis.end)
-	v.Matrix.Label = "who trusts whom at the end"
+	v.Matrix.Label = "trust matrix at the end of the run"
 	for _, s := range []struct {
 		what string
 		of   func(change) bool
 	}{
-		{"most have met", func(c change) bool { return c.from == unknown && c.to == probing }},
-		{"most trust has grown", func(c change) bool { return c.to == trusted }},
-		{"most blocks stand", func(c change) bool { return c.to == blocked }},
+		{"95\u00a0% of first contacts", func(c change) bool { return c.from == unknown && c.to == probing }},
+		{"95\u00a0% of changes to trusted", func(c change) bool { return c.to == trusted }},
+		{"95\u00a0% of changes to blocked", func(c change) bool { return c.to == blocked }},
 	} {
 		var when []time.Duration
 		for _, c := range r.trust.changes {
@@ -84,7 +84,7 @@ func (r *Run) trustAt(t time.Duration) *matrix {
 
 // evidence is what convinced a node by itself, in words.
 var evidence = map[string]string{
-	"contradiction": "knew better", "citation": "found a citation to be false", "equivocation": "heard two words that can't both be honest",
+	"contradiction": "contradicted a known fact", "citation": "false citation", "equivocation": "equivocation",
 }
 
 // told lists who came to think less of whom and why, those of one mind together.
@@ -107,12 +107,12 @@ func (r *Run) told() []told {
 		for _, o := range of {
 			who = append(who, o.a)
 		}
-		t := told{happening: r.happens(first.at, ""), Who: some(r.names(who), 12), Whom: r.mesh.Names[first.b], Did: "doubted", Believed: some(r.names(first.voices), 6)}
+		t := told{happening: r.happens(first.at, ""), Who: some(r.names(who), 12), Whom: r.mesh.Names[first.b], Did: "downgraded", Believed: some(r.names(first.voices), 6)}
 		if first.to == blocked {
 			t.Did = "blocked"
 		}
 		if first.own != "" {
-			t.How = cmp.Or(evidence[first.own], "had evidence ("+strings.ReplaceAll(first.own, "_", " ")+")")
+			t.How = cmp.Or(evidence[first.own], strings.ReplaceAll(first.own, "_", " "))
 		}
 		all = append(all, t)
 	}
@@ -128,11 +128,11 @@ func (r *Run) introducers() string {
 	var parts []string
 	var all int64
 	for _, n := range who {
-		parts = append(parts, r.mesh.Names[n]+" made "+count(made[n]))
+		parts = append(parts, r.mesh.Names[n]+" ("+count(made[n])+")")
 		all += made[n]
 	}
 	if all == 0 {
 		return ""
 	}
-	return some(parts, 5) + " of " + plural(all, "introduction", "introductions") + " that were followed."
+	return plural(all, "introduction", "introductions") + " changed a trust level. Introducers: " + some(parts, 5) + "."
 }

@@ -4,6 +4,7 @@ import (
 	"embed"
 	"html/template"
 	"io"
+	"strconv"
 	"strings"
 )
 
@@ -114,15 +115,15 @@ func newPage(runs []*Run) *page {
 		mergeTables(sides)
 	}
 	for _, s := range []section{
-		{ID: "mesh", Title: "The mesh and its run"},
+		{ID: "mesh", Title: "Topology and timeline"},
 		{ID: "latency", Title: "Latency", Half: true},
-		{ID: "reach", Title: "Who reaches whom", Half: true},
+		{ID: "reach", Title: "Delivery matrix", Half: true},
 		{ID: "protocols", Title: "Protocols"},
 		{ID: "flows", Title: "Flows"},
 		{ID: "links", Title: "Links"},
 		{ID: "nodes", Title: "Nodes"},
 		{ID: "sessions", Title: "Sessions"},
-		{ID: "trust", Title: "Trust"},
+		{ID: "trust", Title: "Trust matrix"},
 		{ID: "scenario", Title: "Scenario"},
 	} {
 		if s.Sides = sides[s.ID]; len(s.Sides) > 0 {
@@ -158,7 +159,7 @@ func (r *Run) view(id string) *view {
 	}
 	const most = 2 // that are told in full
 	if more := len(v.Failed) - most; more > 0 {
-		v.Failed, v.More = v.Failed[:most], plural(int64(more), "more was not met.", "more were not met.")
+		v.Failed, v.More = v.Failed[:most], plural(int64(more), "more check failed.", "more checks failed.")
 	}
 	if r.Verdict == failed {
 		v.Hints = r.hints()
@@ -192,11 +193,11 @@ func (r *Run) sides(mesh *meshSide, within latencyRange) map[string]side {
 		all["protocols"] = s
 	}
 	if t := r.trustView(); t != nil {
-		all["trust"] = side{Find: "Who holds whom as what", Trust: t}
+		all["trust"] = side{Find: "Trust levels", Trust: t}
 	}
 	if r.Scenario != "" {
 		all["scenario"] = side{
-			Find:     "All that it takes to run this again: meshsim " + r.Version + ", seed " + count(int64(r.Seed)) + ", and this file.",
+			Find:     "This file reproduces the run with meshsim " + r.Version + " and seed " + strconv.FormatUint(r.Seed, 10) + ".",
 			Scenario: &scenarioSide{r.Name, r.Scenario, strings.Count(r.Scenario, "\n")},
 		}
 	}
@@ -208,20 +209,21 @@ func (r *Run) sentence(name string, t *table) string {
 	first := t.Rows[0]
 	switch name {
 	case "flows":
-		return first.Cells[1].Text + " of “" + first.Name + "” arrived, the least of all."
+		return "“" + first.Name + "” has the lowest delivery ratio, " + first.Cells[1].Text + "."
 	case "links":
 		return r.lossSentence()
 	case "nodes":
 		if n := r.dropsAtNodes(); n == 0 {
-			return "No node dropped anything."
+			return "No node dropped a packet."
 		}
-		return first.Name + " dropped the most copies, " + first.Cells[0].Text + "."
+		return first.Name + " dropped the most packets, " + first.Cells[0].Text + "."
 	}
 	var again, lost int64
 	for _, s := range r.sessions.by {
 		again, lost = again+s.again, lost+s.lost
 	}
-	return plural(int64(len(r.sessions.by)), "pair", "pairs") + " had a session; " + plural(again, "segment was", "segments were") + " sent again, " + plural(lost, "message was", "messages were") + " given up" + r.stalled() + "."
+	return plural(int64(len(r.sessions.by)), "pair", "pairs") + " of nodes had a session. " +
+		plural(again, "segment was", "segments were") + " retransmitted, " + plural(lost, "message was", "messages were") + " dropped" + r.stalled() + "."
 }
 
 // stalled continues a sentence about sessions with the overdue messages that they hold.
@@ -251,10 +253,10 @@ func (r *Run) lossSentence() string {
 	}
 	switch most := r.links.all[order[0]].lost; {
 	case lost == 0:
-		return "No link lost anything."
+		return "No packets were lost on links."
 	case most*5 > lost*2:
-		return plural(lost, "copy was", "copies were") + " lost on links, " + percent(most, lost) + " of them between " + r.linkEnds(order[0]) + "."
+		return plural(lost, "packet was", "packets were") + " lost on links, " + percent(most, lost) + " of them between " + r.linkEnds(order[0]) + "."
 	default:
-		return plural(lost, "copy was", "copies were") + " lost on links, " + percent(first, lost) + " of them on the first three."
+		return plural(lost, "packet was", "packets were") + " lost on links, " + percent(first, lost) + " of them on the three links that lost the most."
 	}
 }

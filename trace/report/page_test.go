@@ -99,8 +99,8 @@ func written(t require.TestingT, runs ...*Run) string {
 func TestSmallRun(t *testing.T) {
 	p := newPage([]*Run{small([]string{"a", "b", "c", "d"})})
 	v := p.Runs[0]
-	assert.Equal(t, "Nothing was expected of it. 4 nodes, 3 links, 2"+nbsp+"s of simulated time.", v.Lead)
-	assert.Equal(t, &fate{Share: "60.0" + nbsp + "%", Total: "10 messages", Parts: []fatePart{{6, "6", "arrived", "good"}, {4, "4", "link down", "bad b0"}}}, v.Fate)
+	assert.Equal(t, "The scenario has no expectations. 4 nodes, 3 links, 2"+nbsp+"s of simulated time.", v.Lead)
+	assert.Equal(t, &fate{Share: "60.0" + nbsp + "%", Total: "10 messages", Parts: []fatePart{{6, "6", "delivered", "good"}, {4, "4", "link down", "bad b0"}}}, v.Fate)
 	sections := map[string]side{}
 	var order []string
 	for _, s := range p.Sections {
@@ -122,16 +122,16 @@ func TestSmallRun(t *testing.T) {
 	}
 	assert.Equal(t, []string{"b – c|4|40.0" + nbsp + "%|6", "a – b|0|0" + nbsp + "%|10", "c – d|0|0" + nbsp + "%|0"}, texts(sections["links"].Table))
 	assert.Equal(t, []string{"b|4|0|0|0|10|0", "a|0|10|6|0|0|0", "c|0|0|0|6|0|0", "d|0|0|0|0|0|1"}, texts(sections["nodes"].Table))
-	assert.Equal(t, "Median 30"+nbsp+"ms, p95 30"+nbsp+"ms, maximum 30"+nbsp+"ms; 6 of 10 arrived. The axis is logarithmic.", sections["latency"].Find)
+	assert.Equal(t, "p50 30"+nbsp+"ms, p95 30"+nbsp+"ms, max 30"+nbsp+"ms. 6 of 10 messages were delivered.", sections["latency"].Find)
 	told := sections["trust"].Trust.Told
 	require.Len(t, told, 1)
-	assert.Equal(t, []string{"b", "knew better", "", "blocked", "d"}, []string{told[0].Who, told[0].How, told[0].Believed, told[0].Did, told[0].Whom})
+	assert.Equal(t, []string{"b", "contradicted a known fact", "", "blocked", "d"}, []string{told[0].Who, told[0].How, told[0].Believed, told[0].Did, told[0].Whom})
 	var moments []string
 	for _, m := range sections["mesh"].Mesh.Moments {
 		moments = append(moments, m.At+": "+m.Text)
 	}
-	assert.Equal(t, []string{"0" + nbsp + "s: d begins to misbehave: lie", "1" + nbsp + "s: “c” begins", "1" + nbsp + "s: b is the first to block d"}, moments)
-	assert.Equal(t, "10 copies", sections["mesh"].Mesh.Picture.Marks[0].Text, "four losses may be chance")
+	assert.Equal(t, []string{"0" + nbsp + "s: d starts to misbehave: lie", "1" + nbsp + "s: Fault “c” begins", "1" + nbsp + "s: b is the first to block d"}, moments)
+	assert.Equal(t, "10 packets", sections["mesh"].Mesh.Picture.Marks[0].Text, "four losses may be chance")
 }
 
 // Of two nodes that misbehave, only the one that is blocked has the colour that says so.
@@ -197,10 +197,10 @@ func TestTwoRunsSayWhatDiffers(t *testing.T) {
 	b.Emit(&lost)
 	p := newPage([]*Run{a, b})
 	assert.Equal(t, &comparison{
-		Said:     "Up to 1" + nbsp + "s both runs are the same, event by event.",
+		Said:     "The runs are identical up to 1" + nbsp + "s.",
 		Outcomes: []difference{{Name: "Verdict", A: passed, B: failed}},
 		Settings: []difference{{Name: "seed", A: "7", B: "8"}, {Name: "link.loss", A: none, B: `"1%"`}},
-		Numbers:  []difference{{"Copies lost on links", "4", "5", "+1, +25" + nbsp + "%"}},
+		Numbers:  []difference{{"Packets lost on links", "4", "5", "+1, +25" + nbsp + "%"}},
 	}, p.Compared)
 	for _, s := range p.Sections {
 		if s.ID == "links" {
@@ -209,13 +209,37 @@ func TestTwoRunsSayWhatDiffers(t *testing.T) {
 		}
 	}
 	b.Digest = a.Digest
-	assert.Equal(t, "Both runs are the same, event by event.", compare(a, b).Said)
+	assert.Equal(t, "The runs are identical, event for event.", compare(a, b).Said)
+}
+
+func TestRequiredDeliveryRatioIsMarked(t *testing.T) {
+	r := small([]string{"a", "b", "c", "d"})
+	r.Expectations = []Expectation{{Verdict: passed}, {Verdict: failed, MinDeliveryRatio: 0.75}}
+	f := newPage([]*Run{r}).Runs[0].Fate
+	assert.Equal(t, &tick{75, "75" + nbsp + "% required"}, f.Wanted)
+	assert.Equal(t, ", 2 fewer than required", f.Short)
+}
+
+// The run has at most one message and one drop in a step of 20 ms, which is 50 per second.
+func TestTracksHaveAYAxis(t *testing.T) {
+	labels := map[string][]string{}
+	for _, track := range newPage([]*Run{small([]string{"a", "b", "c", "d"})}).Sections[0].Sides[0].Mesh.Tracks {
+		if track.Plot == nil {
+			continue
+		}
+		for _, text := range track.Plot.Texts {
+			if text.Class == "tick" {
+				labels[track.Name] = append(labels[track.Name], strings.ReplaceAll(text.Text, nbsp, " "))
+			}
+		}
+	}
+	assert.Equal(t, map[string][]string{"Messages": {"0", "50"}, "Latency": {"0 ns", "20 ms"}, "Trust": {"0", "1"}, "link down": {"50"}}, labels)
 }
 
 func TestSettings(t *testing.T) {
 	got := settings("# why\nversion = 1\n\n[link]\nlatency = { uniform = { min = \"1ms\" } }\n\n[[fault]]\nname = \"a = b\"\noutages = [\n  { link = \"a\" },\n  { link = \"b\" },\n]\nat = \"1s\"\n\n[[links]]\nfrom = \"x\"\n")
 	assert.Equal(t, []setting{
-		{"version", "1"}, {"link.latency", `{ uniform = { min = "1ms" } }`}, {"fault “a = b”", "there is one"},
+		{"version", "1"}, {"link.latency", `{ uniform = { min = "1ms" } }`}, {"fault “a = b”", "present"},
 		{"fault “a = b”.outages", `[ { link = "a" }, { link = "b" }, ]`}, {"fault “a = b”.at", `"1s"`}, {"links[0].from", `"x"`},
 	}, got)
 }
@@ -251,10 +275,10 @@ func TestUnfinishedWorkIsShown(t *testing.T) {
 	}
 	text := regexp.MustCompile(`(<[^>]*>)+`).ReplaceAllString(strings.ReplaceAll(written(t, r), nbsp, " "), "|")
 	for _, want := range []string{
-		"|66.7 %| of 9 messages arrived",
-		"|3| still under way, counted as not delivered",
-		"Median 30 ms, p95 ≥ 800 ms, maximum ≥ 800 ms; 6 of 9 arrived, and 3 overdue messages rank last.",
-		"|Blocking a liar|19|1|0|18|≥ 2 s|≥ 2 s|",
+		"|66.7 %| of 9 messages delivered",
+		"|3| overdue, counted as not delivered",
+		"p50 30 ms, p95 ≥ 800 ms, max ≥ 800 ms. 6 of 9 messages were delivered; 3 overdue messages count as the slowest.",
+		"|Liar detections|19|1|0|18|≥ 2 s|≥ 2 s|",
 		"|False claims accepted: 63 of 70.|",
 		"|always: envelope.hops != 9|",
 	} {

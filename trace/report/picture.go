@@ -96,7 +96,7 @@ func (r *Run) picture() *picture {
 	}
 	for _, i := range busiest {
 		if n := r.links.all[i].carried; !slices.Contains(lossiest, i) && float64(n) > 1.5*median(carried) {
-			marks = append(marks, Mark{i, plural(n, "copy", "copies")})
+			marks = append(marks, Mark{i, plural(n, "packet", "packets")})
 		}
 	}
 	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24}
@@ -105,7 +105,7 @@ func (r *Run) picture() *picture {
 	for i, m := range p.Layout.Marks {
 		p.Marks = append(p.Marks, pictureMark{m, i < len(lossiest)})
 	}
-	p.Label = "The mesh: " + plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + plural(int64(len(r.mesh.Links)), "link", "links")
+	p.Label = "Topology: " + plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + plural(int64(len(r.mesh.Links)), "link", "links")
 	r.drawLinks(p, slices.Max(append(carried, 1)))
 	r.drawNodes(p)
 	return p
@@ -129,7 +129,7 @@ func (r *Run) drawLinks(p *picture, top float64) {
 		half := min(one.share(), 1) / 2
 		l.Lost[0], l.Lost[1] = at(0.5 - half)
 		l.Lost[2], l.Lost[3] = at(0.5 + half)
-		l.Title = r.linkName(i) + ": " + count(one.carried) + " carried, " + count(one.lost) + " lost (" + percent(one.lost, one.offered) + ")"
+		l.Title = r.linkName(i) + ": " + plural(one.carried, "packet", "packets") + " carried, " + count(one.lost) + " lost (" + percent(one.lost, one.offered) + ")"
 		p.Links = append(p.Links, l)
 	}
 }
@@ -146,7 +146,7 @@ func (r *Run) drawNodes(p *picture) {
 	for i, at := range p.Layout.Nodes {
 		n := pictureNode{Name: r.mesh.Names[i], Title: r.title(i), X: round(at[0]), Y: round(at[1]), TextY: round(at[1] + 3)}
 		if behaviour, lies := liars[sim.NodeID(i)]; lies {
-			n.Liar, n.Caught, n.Title = true, blockedBy[i] > 0, n.Title+", misbehaves: "+behaviour
+			n.Liar, n.Caught, n.Title = true, blockedBy[i] > 0, n.Title+", adversary: "+behaviour
 			var shape path
 			side := p.Radius + 3
 			shape.to("M", n.X, n.Y-side)

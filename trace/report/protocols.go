@@ -17,13 +17,13 @@ func (r *Run) protocolSide() (side, bool) {
 		workRow("Requests", q.Sent, q.Answered, q.RoundTripNS.Censored+q.Undecided, q.RoundTripNS),
 		workRow("Handshakes", h.Started, h.Completed, h.Pending, untimed),
 		workRow("Claims sent", c.Sent, c.Sent-c.Lost-c.InFlight, c.InFlight, untimed),
-		timedRow("Deciding a claim", c.DecisionNS),
-		timedRow("Blocking a liar", m.Trust.DistrustNS),
-		timedRow("Catching up with the shared memory", m.Memory.SyncLatencyNS),
+		timedRow("Claim decisions", c.DecisionNS),
+		timedRow("Liar detections", m.Trust.DistrustNS),
+		timedRow("Shared memory syncs", m.Memory.SyncLatencyNS),
 	}
 	rows = slices.DeleteFunc(rows, func(r row) bool { return *r.Cells[0].Value == 0 })
-	titles := []string{"Work", "Cases", "Finished", "Failed or lost", "Unfinished", "Median", "Longest"}
-	t := newTable("protocols", "Unfinished cases rank last; ≥ marks a time that is only a lower bound", titles, rows).without(4)
+	titles := []string{"Operation", "Total", "Finished", "Failed or lost", "Unfinished", "p50 time", "Max time"}
+	t := newTable("protocols", "Unfinished operations count as the slowest; ≥ marks a lower bound", titles, rows).without(4)
 	return side{Find: strings.Join(r.protocolFindings(), " "), Table: t}, t != nil
 }
 
@@ -47,7 +47,7 @@ func (r *Run) protocolFindings() []string {
 		what  string
 	}{
 		{m.Claims.FalseAccepted, m.Claims.FalseReceived, "False claims accepted"},
-		{m.Trust.MissedLiars, m.Trust.MetLiars, "Liars met but not blocked, in (node, liar) pairs"},
+		{m.Trust.MissedLiars, m.Trust.MetLiars, "Undetected (node, liar) pairs"},
 		{m.Handshakes.Overdue, m.Handshakes.Started, "Handshakes overdue"},
 		{m.Claims.Overdue, m.Claims.Sent, "Claims overdue"},
 	} {

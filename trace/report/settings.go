@@ -39,7 +39,7 @@ func settings(toml string) []setting {
 		}
 		if name, err := strconv.Unquote(value); err == nil && (key == "name" || key == "id") && strings.HasSuffix(table, "]") && len(all) == first {
 			table = table[:strings.LastIndexByte(table, '[')] + " “" + name + "”"
-			all = append(all, setting{table, "there is one"})
+			all = append(all, setting{table, "present"})
 			continue
 		}
 		path := key

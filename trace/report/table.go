@@ -71,7 +71,7 @@ func newTable(id, caption string, titles []string, rows []row) *table {
 		return nil
 	}
 	if left := len(rows) - mostRows; left > 0 {
-		t.Caption += "; " + count(int64(left)) + " more are left out"
+		t.Caption += "; " + count(int64(left)) + " more rows omitted"
 		t.Rows = rows[:mostRows]
 	}
 	if len(t.Rows) > firstRows+2 {
@@ -127,7 +127,7 @@ func (r *Run) flowTable() *table {
 		}})
 	}
 	slices.SortStableFunc(rows, func(a, b row) int { return cmp.Compare(*a.Cells[1].Value, *b.Cells[1].Value) })
-	titles := []string{"Flow", "Expected", "Arrived", "Overdue", "Median", "p95", "Over time"}
+	titles := []string{"Flow", "Expected", "Delivered", "Overdue", "p50 latency", "p95 latency", "Over time"}
 	return newTable("flows", "Messages by traffic entry, lowest delivery ratio first; lost messages have no latency", titles, rows).without(2)
 }
 
@@ -155,15 +155,15 @@ func (r *Run) linkTable() *table {
 		}
 		rows = append(rows, row{Name: r.linkName(i), Cells: cells})
 	}
-	caption := "Links, those that lost most first"
+	caption := "Packets per link, most losses first"
 	if len(r.links.all) > 0 && r.links.all[r.byLoss()[0]].lost == 0 {
-		caption = "Links, those that carried most first"
+		caption = "Packets per link, busiest first"
 	}
 	if len(r.links.all) > mostRows {
-		caption += fmt.Sprintf("; %s in all", count(int64(len(r.links.all))))
+		caption += fmt.Sprintf("; %s links in total", count(int64(len(r.links.all))))
 		rows = rows[:mostRows]
 	}
-	return newTable("links", caption, []string{"Link", "Lost", "Share lost", "Carried", "In use", "Longest wait", "Over time"}, rows).without(3)
+	return newTable("links", caption, []string{"Link", "Lost", "Loss ratio", "Carried", "Utilisation", "Max queueing delay", "Over time"}, rows).without(3)
 }
 
 // details are how long a link was busy, in its busier direction, and its longest wait.
@@ -192,7 +192,8 @@ func (r *Run) nodeTable() *table {
 		}
 		rows = append(rows, row{Name: r.mesh.Names[i], Label: r.label(i), Aside: asides[sim.NodeID(i)], Cells: cells})
 	}
-	return newTable("nodes", "Nodes, those that dropped most first", []string{"Node", "Dropped there", "Sent", "Of these arrived", "Received", "Passed on", "Trusted by", "Blocked by", "Over time"}, rows).without(1)
+	titles := []string{"Node", "Packets dropped", "Messages sent", "Delivered", "Messages received", "Packets forwarded", "Trusted by", "Blocked by", "Over time"}
+	return newTable("nodes", "Most drops first; Delivered counts deliveries of the node's own messages", titles, rows).without(1)
 }
 
 // asides say of nodes what makes them special: that they misbehave, or were down.
@@ -225,9 +226,9 @@ func (r *Run) sessionTable() *table {
 	all := slices.SortedFunc(maps.Keys(by), func(a, b pair) int {
 		return cmp.Or(cmp.Compare(by[b].lost, by[a].lost), cmp.Compare(by[b].again, by[a].again), cmp.Compare(a.a, b.a), cmp.Compare(a.b, b.b))
 	})
-	caption := "Pairs, those that gave up most first"
+	caption := "Sessions per pair of nodes, most dropped messages first"
 	if left := len(all) - most; left > 0 {
-		caption += "; " + count(int64(left)) + " with less trouble are left out"
+		caption += "; " + count(int64(left)) + " more pairs omitted"
 		all = all[:most]
 	}
 	var rows []row
@@ -243,5 +244,5 @@ func (r *Run) sessionTable() *table {
 		}
 		rows = append(rows, row{Name: r.pairName(p.a, p.b, " – "), Cells: cells})
 	}
-	return newTable("sessions", caption, []string{"Pair", "Messages", "Sent again", "Reconnects", "Given up", "Closed for", "Sent again, over time"}, rows)
+	return newTable("sessions", caption, []string{"Pair", "Messages", "Retransmissions", "Reconnects", "Dropped", "Close reasons", "Retransmissions over time"}, rows)
 }

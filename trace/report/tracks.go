@@ -91,18 +91,29 @@ func (r *Run) tracks(s *scales) []track {
 		all = append(all, r.trustTrack(s))
 	}
 	if s.sessions > 0 {
-		open := r.sessions.open.running()
-		all = append(all, track{Name: "Sessions", Note: "open at either end, at most " + count(open.max()), Plot: &plot{
-			Columns: r.axis.n, Height: 30, Layers: []layer{{"soft", open.area(s.sessions, 30)}}, Label: "at most " + count(open.max()) + " open",
-		}})
+		all = append(all, r.sessionTrack(s))
 	}
 	if n := r.sessions.again.sum(); n > 0 {
-		all = append(all, track{Name: count(n), Note: "segments sent again", Class: "drop", Plot: &plot{
-			Columns: r.axis.n, Height: dropHeight, Layers: []layer{{"bad", r.sessions.again.area(s.again, dropHeight)}}, Label: count(n) + " segments sent again",
-		}})
+		p := r.ratePlot(r.sessions.again.area(s.again, dropHeight), s.again, count(n)+" segments retransmitted")
+		all = append(all, track{Name: "Retransmissions", Note: "segments/s", Class: "drop", Plot: p})
 	}
-	all = append(all, r.dropTracks(trace.Wire, "Dropped on links", s)...)
-	return append(all, r.dropTracks(trace.Node, "Dropped at nodes", s)...)
+	all = append(all, r.dropTracks(trace.Wire, "Drops on links", s)...)
+	return append(all, r.dropTracks(trace.Node, "Drops at nodes", s)...)
+}
+
+func (r *Run) sessionTrack(s *scales) track {
+	const height = 40
+	open := r.sessions.open.running()
+	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"soft", open.area(s.sessions, height)}}, Label: "at most " + count(open.max()) + " open"}
+	p.linearAxis(float64(s.sessions), 1)
+	return track{Name: "Open sessions", Note: "counted at each end", Plot: p}
+}
+
+// ratePlot returns a low plot of a shape. Its y axis shows only the top, a count per step, as a rate.
+func (r *Run) ratePlot(shape string, top int64, label string) *plot {
+	p := &plot{Columns: r.axis.n, Height: dropHeight, Layers: []layer{{"bad", shape}}, Label: label}
+	p.gridLine(0, amount(r.axis.perSecond(float64(top))))
+	return p
 }
 
 // faultTrack shows when a fault acts; of one that comes and goes, when something is down.
@@ -147,18 +158,18 @@ func (r *Run) active(f *Fault) []stretch {
 func (r *Run) messageTrack(s *scales) track {
 	const height = 76
 	due, got := r.dueOverTime(), r.gotOverTime()
-	p := &plot{Columns: r.axis.n, Height: height, Label: count(got.sum()) + " of " + count(due.sum()) + " messages arrived"}
+	p := &plot{Columns: r.axis.n, Height: height, Label: count(got.sum()) + " of " + count(due.sum()) + " messages delivered"}
 	p.Layers = []layer{{"bad", due.area(s.messages, height)}, {"good", got.area(s.messages, height)}}
 	if at, low := calmest(got.floats(), r.axis.n/7); low > float64(s.messages)/4 {
-		p.Texts = append(p.Texts, note{100*float64(at)/float64(r.axis.n) + 0.8, height - 5, "on", "start", "arrived"})
+		p.Texts = append(p.Texts, note{100*float64(at)/float64(r.axis.n) + 0.8, height - 5, "on", "start", "delivered"})
 	}
 	missing := due.minus(got)
 	if at, gap := widest(missing.floats(), r.axis.n/12); gap > float64(s.messages)/5 {
 		y := height - int((float64(got[at])+gap/2)/float64(s.messages)*height) + 4
-		p.Texts = append(p.Texts, note{100 * (float64(at) + 0.5) / float64(r.axis.n), y, "on mid", "middle", "did not"})
+		p.Texts = append(p.Texts, note{100 * (float64(at) + 0.5) / float64(r.axis.n), y, "on mid", "middle", "not delivered"})
 	}
-	second := float64(time.Second) / float64(r.axis.step)
-	return track{Name: "Messages", Note: "a second, by when they were sent; at most " + count(int64(math.Round(float64(due.max())*second))), Plot: p}
+	p.linearAxis(float64(s.messages), r.axis.perSecond(1))
+	return track{Name: "Messages", Note: "expected deliveries/s, by send time", Plot: p}
 }
 
 // calmest is where the least of a window of values is greatest: room for a text.
@@ -196,14 +207,14 @@ const bandHeight = 76
 func (s *scales) latencyScale() (y func(float64) float64, ticks []float64, logarithmic bool) {
 	if s.slowest > 12*s.fastest {
 		low, high := math.Pow(10, math.Floor(math.Log10(float64(max(s.fastest, 1))))), float64(roundUp(s.slowest))
-		for v := low * 10; v < high; v *= 10 {
+		for v := low; v <= high; v *= 10 {
 			ticks = append(ticks, v)
 		}
 		return func(v float64) float64 { return bandHeight - bandHeight*math.Log(max(v, low)/low)/math.Log(high/low) }, ticks, true
 	}
 	high := float64(s.slowest) * 1.2
 	step := float64(roundUp(int64(high / 2.5)))
-	for v := step; v < high; v += step {
+	for v := 0.0; v < high; v += step {
 		ticks = append(ticks, v)
 	}
 	return func(v float64) float64 { return bandHeight - bandHeight*v/high }, ticks, false
@@ -213,12 +224,7 @@ func (s *scales) latencyScale() (y func(float64) float64, ticks []float64, logar
 func (r *Run) latencyTrack(s *scales) track {
 	y, ticks, logarithmic := s.latencyScale()
 	p := &plot{Columns: r.axis.n, Height: bandHeight, Label: "latency over time"}
-	var grid, band, line path
-	for _, v := range ticks {
-		grid.to("M", 0, y(v))
-		grid.to("H", float64(r.axis.n))
-		p.Texts = append(p.Texts, note{100, int(y(v)) - 3, "tick", "end", lasting(int64(v))})
-	}
+	var band, line path
 	room := make([]float64, r.axis.n)
 	drawing := false
 	for i := range r.messages.latencies {
@@ -242,11 +248,14 @@ func (r *Run) latencyTrack(s *scales) track {
 		line.to("M", float64(i)+0.5, middle)
 		line.to("h", 0.1) // a single step can be seen too
 	}
-	p.Layers = []layer{{"grid", grid.String()}, {"soft", band.String()}, {"line", line.String()}}
+	p.Layers = []layer{{"soft", band.String()}, {"line", line.String()}}
+	for _, v := range ticks {
+		p.gridLine(y(v), lasting(int64(v)))
+	}
 	p.Texts = append(p.Texts, r.bandTexts(room, y, bandHeight)...)
-	t := track{Name: "Latency", Note: "of those that arrived", Plot: p}
+	t := track{Name: "Latency", Note: "p50 (line) to p95, by send time", Plot: p}
 	if logarithmic {
-		t.Note += ", log scale"
+		t.Note += ", logarithmic scale"
 	}
 	return t
 }
@@ -260,9 +269,9 @@ func (r *Run) bandTexts(room []float64, y func(float64) float64, height int) []n
 	}
 	x := 100*float64(at)/float64(r.axis.n) + 0.8
 	top, middle := int(y(float64(h.Percentile(95)))), int(y(float64(h.Percentile(50))))
-	texts := []note{{x, max(12, top-5), "hi", "start", "95" + nbsp + "% within"}}
+	texts := []note{{x, max(12, top-5), "hi", "start", "p95"}}
 	if gap > 9 {
-		texts = append(texts, note{x, min(height-3, middle+14), "hi", "start", "half within"})
+		texts = append(texts, note{x, min(height-3, middle+14), "hi", "start", "p50"})
 	}
 	return texts
 }
@@ -278,15 +287,15 @@ func (r *Run) trustTrack(s *scales) track {
 	for _, part := range []struct {
 		n           int32
 		text, class string
-	}{{good[end], "trusted", "on"}, {met[end], "met, not yet trusted", "hi"}, {bad[end], "blocked", "on mid"}} {
+	}{{good[end], "trusted", "on"}, {met[end], "probing", "hi"}, {bad[end], "blocked", "on mid"}} {
 		if high := float64(part.n) / float64(s.pairs) * height; high > 13 {
 			p.Texts = append(p.Texts, note{99, height - int(base+high/2) + 4, part.class, "end", part.text})
 		}
 		base += float64(part.n) / float64(s.pairs) * height
 	}
-	most := r.pairsMet().max()
-	p.Label = count(int64(good[end])) + " trusted, " + count(int64(met[end])) + " met, " + count(int64(bad[end])) + " blocked at the end"
-	return track{Name: "Trust", Note: "between " + count(most) + " pairs that met", Plot: p}
+	p.linearAxis(float64(s.pairs), 1)
+	p.Label = count(int64(good[end])) + " trusted, " + count(int64(met[end])) + " probing, " + count(int64(bad[end])) + " blocked at the end"
+	return track{Name: "Trust", Note: "(node, peer) pairs at each level", Plot: p}
 }
 
 const dropHeight = 22
@@ -304,10 +313,9 @@ func (r *Run) dropTracks(layerOf trace.Layer, heading string, s *scales) []track
 	for _, k := range kinds {
 		over := r.drops.by[k]
 		most := slices.Index(over, slices.Max(over))
-		all = append(all, track{Name: count(over.sum()), Note: k.reason.Brief(), Class: "drop", Plot: &plot{
-			Columns: r.axis.n, Height: dropHeight, Layers: []layer{{"bad", area(over.rooted(), math.Sqrt(float64(s.drops)), dropHeight)}},
-			Label: count(over.sum()) + " " + k.reason.Brief() + ", most at " + moment(time.Duration(most)*r.axis.step),
-		}})
+		label := k.reason.Brief() + ": " + plural(over.sum(), "packet", "packets") + ", peak at " + moment(time.Duration(most)*r.axis.step)
+		p := r.ratePlot(area(over.rooted(), math.Sqrt(float64(s.drops)), dropHeight), s.drops, label)
+		all = append(all, track{Name: k.reason.Brief(), Note: count(over.sum()) + nbsp + "total", Class: "drop", Plot: p})
 	}
 	return all
 }

@@ -40,23 +40,27 @@ func (r *Run) checks() []check {
 			c.Found = e.Form + ": " + e.Expr
 		}
 		if e.Verdict == vacuous {
-			c.Found, c.rank = cmp.Or(c.Found, "nothing")+" – it was never put to the test", 2
+			c.Found, c.rank = cmp.Or(c.Found, "no value")+" (vacuous: never exercised)", 2
 		}
 		all = append(all, c)
 	}
 	var held []string
 	for _, i := range r.Invariants {
 		if i.Verdict == failed {
-			all = append(all, check{Name: "Broken: " + i.Name, Expr: "always", Found: i.Detail, When: moment(time.Duration(i.AtNS)), Failed: true})
+			all = append(all, check{Name: "Invariant violated: " + i.Name, Expr: "always", Found: i.Detail, When: moment(time.Duration(i.AtNS)), Failed: true})
 		} else {
 			held = append(held, i.Name)
 		}
 	}
 	if r.Stuck != "" {
-		all = append(all, check{Name: "The run got stuck", Expr: "time goes on", Found: r.Stuck, When: moment(r.reached()), Failed: true})
+		all = append(all, check{Name: "The run got stuck", Expr: "simulated time advances", Found: r.Stuck, When: moment(r.reached()), Failed: true})
 	}
 	if len(held) > 0 {
-		all = append(all, check{Name: "Invariants held", Found: strings.ReplaceAll(some(held, len(held)), "_", " ")})
+		name := "All invariants held"
+		if len(held) < len(r.Invariants) {
+			name = "The other invariants held"
+		}
+		all = append(all, check{Name: name, Found: strings.Join(held, ", ")})
 	}
 	return all
 }
@@ -85,11 +89,11 @@ func (r *Run) lead() string {
 	text := ""
 	switch n := len(r.Expectations); {
 	case r.Verdict == "":
-		text = "What was expected of this run is not known."
+		text = "The verdict is unknown, because only the trace is available."
 	case n == 0:
-		text = "Nothing was expected of it."
+		text = "The scenario has no expectations."
 	case wrong == 0 && n == 1:
-		text = "What was expected was met."
+		text = "The expectation was met."
 	case wrong == 0:
 		text = "All " + strconv.Itoa(n) + " expectations were met."
 	case wrong == 1:
@@ -122,15 +126,15 @@ func (r *Run) fate() *fate {
 		return nil
 	}
 	f := &fate{Share: percent(m.Delivered, decided(m)), Total: plural(decided(m), "message", "messages")}
-	f.Parts = append(f.Parts, fatePart{m.Delivered, count(m.Delivered), "arrived", "good"})
+	f.Parts = append(f.Parts, fatePart{m.Delivered, count(m.Delivered), "delivered", "good"})
 	for i, why := range causesOf(m.LostBy) {
 		f.Parts = append(f.Parts, fatePart{m.LostBy[why], count(m.LostBy[why]), inWords(why), "bad b" + strconv.Itoa(min(i, 2))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
-		f.Parts = append(f.Parts, fatePart{overdue, count(overdue), "still under way, counted as not delivered", "way"})
+		f.Parts = append(f.Parts, fatePart{overdue, count(overdue), "overdue, counted as not delivered", "way"})
 	}
 	if m.Undecided > 0 {
-		f.Parts = append(f.Parts, fatePart{0, count(m.Undecided), "more sent too close to the end to count", "way"})
+		f.Parts = append(f.Parts, fatePart{0, count(m.Undecided), "still in flight, too recent to count", "way"})
 	}
 	if h := r.Metrics.Traffic.Honest; h != nil && decided(*h) > 0 {
 		f.Honest = percent(h.Delivered, decided(*h)) + " of " + count(decided(*h))
@@ -140,9 +144,9 @@ func (r *Run) fate() *fate {
 		if ratio <= 0 || ratio > 1 {
 			continue
 		}
-		f.Wanted = &tick{100 * ratio, strconv.FormatFloat(math.Round(ratio*1e4)/100, 'f', -1, 64) + nbsp + "% expected"}
+		f.Wanted = &tick{100 * ratio, strconv.FormatFloat(math.Round(ratio*1e4)/100, 'f', -1, 64) + nbsp + "% required"}
 		if few := int64(math.Ceil(ratio*float64(decided(m)))) - m.Delivered; few > 0 && e.Verdict != passed {
-			f.Short = ", " + count(few) + " too few"
+			f.Short = ", " + count(few) + " fewer than required"
 		}
 		break
 	}
@@ -155,11 +159,11 @@ func (r *Run) hints() []string {
 	switch r.WithoutFaults {
 	case "":
 	case passed:
-		said = append(said, "Without its faults it passes.")
+		said = append(said, "The run passes without its faults.")
 	case vacuous:
-		said = append(said, "Without its faults the expectation tests nothing.")
+		said = append(said, "Without the faults, the expectation is vacuous.")
 	default:
-		said = append(said, "Without its faults it fails as well.")
+		said = append(said, "The run also fails without its faults.")
 	}
 	var lost, most int64
 	worst := 0
@@ -172,16 +176,16 @@ func (r *Run) hints() []string {
 	}
 	for _, f := range r.Faults {
 		if f.Effect.Envelopes > lost/10 {
-			said = append(said, "“"+f.Name+"” ("+f.when()+") hit "+plural(f.Effect.Envelopes, "copy", "copies")+".")
+			said = append(said, "Fault “"+f.Name+"” ("+f.when()+") affected "+plural(f.Effect.Envelopes, "packet", "packets")+".")
 		}
 	}
 	for _, a := range r.Adversaries {
 		if n := a.Harm.Dropped + a.Harm.Altered; n > 0 {
-			said = append(said, some(r.names(a.Nodes), 6)+" ("+strings.ReplaceAll(a.Behaviour, "_", " ")+") dropped or altered "+plural(n, "copy", "copies")+".")
+			said = append(said, some(r.names(a.Nodes), 6)+" ("+strings.ReplaceAll(a.Behaviour, "_", " ")+") dropped or altered "+plural(n, "packet", "packets")+".")
 		}
 	}
 	if most > lost/4 && len(r.links.all) > 1 {
-		said = append(said, percent(most, lost)+" of all that links lost was lost between "+r.linkEnds(worst)+".")
+		said = append(said, percent(most, lost)+" of all link losses were between "+r.linkEnds(worst)+".")
 	}
 	return said
 }
@@ -189,7 +193,7 @@ func (r *Run) hints() []string {
 // when says at which times a fault is active.
 func (f *Fault) when() string {
 	if f.Every > 0 {
-		return moment(f.At) + " – " + moment(f.At+f.Lasts) + ", and again every " + moment(f.Every)
+		return moment(f.At) + " – " + moment(f.At+f.Lasts) + ", repeating every " + moment(f.Every)
 	}
 	return moment(f.At) + " – " + moment(f.Until)
 }
@@ -213,18 +217,18 @@ func (r *Run) moments() []happening {
 	var all []happening
 	for _, f := range r.Faults {
 		if f.Every > 0 {
-			all = append(all, r.happens(f.At, "“"+f.Name+"” begins: "+f.when()))
+			all = append(all, r.happens(f.At, "Fault “"+f.Name+"” begins: "+f.when()))
 			continue
 		}
-		all = append(all, r.happens(f.At, "“"+f.Name+"” begins"))
+		all = append(all, r.happens(f.At, "Fault “"+f.Name+"” begins"))
 		if f.Until < r.mesh.Duration {
-			all = append(all, r.happens(f.Until, "“"+f.Name+"” ends"))
+			all = append(all, r.happens(f.Until, "Fault “"+f.Name+"” ends"))
 		}
 	}
 	for _, a := range r.Adversaries {
-		verb := " begins"
+		verb := " starts"
 		if len(a.Nodes) > 1 {
-			verb = " begin"
+			verb = " start"
 		}
 		all = append(all, r.happens(a.From, some(r.names(a.Nodes), 6)+verb+" to misbehave: "+strings.ReplaceAll(a.Behaviour, "_", " ")))
 	}
@@ -242,19 +246,19 @@ func (r *Run) moments() []happening {
 		}
 		all = append(all, r.happens(by[0].t, r.mesh.Names[by[0].a]+" is the first to block "+r.mesh.Names[node]))
 		if n := len(by); n > 1 {
-			all = append(all, r.happens(by[n-1].t, r.mesh.Names[by[n-1].a]+" is the last of "+count(int64(n))+" to do so"))
+			all = append(all, r.happens(by[n-1].t, r.mesh.Names[by[n-1].a]+" is the last of "+count(int64(n))+" to block "+r.mesh.Names[node]))
 		}
 	}
 	for _, e := range r.Expectations {
 		if e.Verdict == failed {
-			h := r.happens(e.At, "fails: "+e.Name)
+			h := r.happens(e.At, "Expectation fails: "+e.Name)
 			h.Failed = true
 			all = append(all, h)
 		}
 	}
 	for _, i := range r.Invariants {
 		if i.Verdict == failed {
-			h := r.happens(time.Duration(i.AtNS), "breaks: "+i.Name)
+			h := r.happens(time.Duration(i.AtNS), "Invariant violated: "+i.Name)
 			h.Failed = true
 			all = append(all, h)
 		}
@@ -267,9 +271,9 @@ func (r *Run) moments() []happening {
 func (r *Run) linkSentence() string {
 	busiest, lossiest := r.notable()
 	if len(busiest) == 0 {
-		return "No node has a link."
+		return "The network has no links."
 	}
-	text := r.linkEnds(busiest[0]) + " carry the most, " + plural(r.links.all[busiest[0]].carried, "transmission", "transmissions")
+	text := "The busiest link is " + r.linkName(busiest[0]) + ", with " + plural(r.links.all[busiest[0]].carried, "packet", "packets") + ". "
 	var lost int64
 	for _, l := range r.links.all {
 		lost += l.lost
@@ -277,11 +281,11 @@ func (r *Run) linkSentence() string {
 	switch {
 	case len(lossiest) > 0:
 		l := &r.links.all[lossiest[0]]
-		text += "; " + r.linkEnds(lossiest[0]) + " lose the most, " + percent(l.lost, l.offered) + " of what they send each other"
+		text += r.linkName(lossiest[0]) + " has the highest loss, " + percent(l.lost, l.offered)
 	case lost > 0:
-		text += "; no link loses much more than the others"
+		text += "No link has unusually high loss"
 	default:
-		text += "; nothing is lost on links"
+		text += "No packets were lost on links"
 	}
 	return text + "."
 }

@@ -19,11 +19,11 @@ const nbsp = "\u00a0"
 func inWords(cause trace.LossCause) string {
 	switch cause {
 	case trace.Unreached:
-		return "not reached by a broadcast"
+		return "not reached by broadcast"
 	case trace.Overflow:
 		return "session queue full"
 	case trace.SessionEnd:
-		return "lost with a session"
+		return "session ended"
 	}
 	return trace.Reason(cause).Brief()
 }
@@ -56,6 +56,19 @@ func count(n int64) string {
 		digits = digits[:i] + "," + digits[i:]
 	}
 	return digits
+}
+
+// amount formats a count or rate for an axis, where there is room for about five characters.
+func amount(v float64) string {
+	switch {
+	case v >= 1e6:
+		return amount(v/1e6) + "M"
+	case v >= 1e4:
+		return amount(v/1e3) + "k"
+	case v >= 100:
+		return count(int64(math.Round(v)))
+	}
+	return strconv.FormatFloat(v, 'g', 3, 64)
 }
 
 // plural is a number of things.

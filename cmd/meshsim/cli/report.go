@@ -20,26 +20,26 @@ func (a *app) reportCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "report FILE|SCENARIO [SECOND]",
-		Short: "Make a page that shows a run: verdict, messages, mesh, all over time",
-		Long: `Make a page of HTML that shows a run: what failed and where to look, what became of
-the messages, the mesh with its busiest and lossiest links, and a slider through time.
-The page needs nothing else: no network, no further file, and no scripts to be read.
+		Short: "Write an HTML report of a run, or compare two runs",
+		Long: `Write an HTML report of a run: the verdict, message delivery and latency, the topology
+with its busiest and lossiest links, and a timeline. The report is a single file that
+works offline. Only the time slider and table sorting need JavaScript.
 
-FILE is a trace or a .fail.toml; a SCENARIO is run for it. With a SECOND one the page
-shows both runs beside each other, and first how they differ.
+FILE is a trace or a failure file (.fail.toml). A SCENARIO is run first. With a SECOND
+argument, the report lists the differences and shows both runs side by side.
 
-The page is NAME-SEED.html in the current folder, or what --out says; its name is
-printed on stdout, the verdict on stderr.
+The report is written to NAME-SEED.html unless --out is given. Its file name is printed
+on stdout and the verdict on stderr.
 
-Exit status: 0 if the page was written, whatever the verdict; 2 bad input, or a page
-that can't be written; 130 interrupted.`,
+Exit status: 0 report written, whatever the verdict; 2 invalid input or write error;
+130 interrupted.`,
 		Example: `  meshsim report abilene-partition
   meshsim report starter-1.fail.toml --out failure.html
   meshsim report before.jsonl.zst after.jsonl.zst --out change.html`,
 		Args: argCount(1, 2), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.reportRuns(args, out) },
 	}
-	cmd.Flags().StringVarP(&out, "out", "o", "", "`FILE` for the page; - is stdout (default: NAME-SEED.html)")
+	cmd.Flags().StringVarP(&out, "out", "o", "", "write the report to `FILE`, or - for stdout (default: NAME-SEED.html)")
 	return cmd
 }
 
@@ -59,9 +59,9 @@ type reportedRun struct {
 func (a *app) reportRuns(args []string, out string) error {
 	switch {
 	case out == "-" && a.json:
-		return errors.New("--json and --out - both want stdout for themselves")
+		return errors.New("--json can't be combined with --out -: both write to stdout")
 	case len(args) == 2 && args[0] == "-" && args[1] == "-":
-		return errors.New("stdin can be read once: - and - are one run")
+		return errors.New("only one of the two runs can be read from stdin")
 	}
 	o, _, done := a.watch(args[0])
 	defer done()
@@ -300,12 +300,13 @@ func (s *subject) arrange(marks []report.Mark) report.Layout {
 		p.Links = append(p.Links, draw.Link{From: l[0], To: l[1]}, draw.Link{From: l[1], To: l[0]})
 	}
 	frame := draw.Frame{Width: 440, Height: 400, Font: 11.5, Radius: 5, Room: 12}
-	if n := len(p.Nodes); n < 9 {
+	switch n := len(p.Nodes); {
+	case n < 9:
 		frame.Height = 240
-	} else if n > 60 {
-		frame.Radius, frame.Font, frame.Room = 3.5, 8.5, 0
-	} else if n > 24 {
-		frame.Room = 9
+	case n > 60:
+		frame = draw.Frame{Width: 580, Height: 580, Font: 10, Radius: 3.5}
+	case n > 24: // the page gives these a wider column
+		frame.Width, frame.Height = 580, 580
 	}
 	return s.placed(p, frame, marks)
 }

@@ -30,19 +30,23 @@ func (a *app) sweepCommand() *cobra.Command {
 	var f sweepFlags
 	cmd := &cobra.Command{
 		Use:   "sweep SCENARIO",
-		Short: "Run a grid of settings with many seeds, and say what they change and how sure that is",
-		Long: `Run a scenario at every point of a grid of settings, each with the same seeds. The table
-[sweep] of the scenario has the grid; --vary and --seeds add to it.
+		Short: "Run a parameter grid over many seeds and compare the metrics",
+		Long: `Run a scenario at every point of a parameter grid, with the same seeds at each point. The
+scenario's [sweep] table defines the grid; --vary and --seeds extend or override it.
 
-DIR gets runs.csv, a row for each run; summary.csv, a row for each point and metric with
-mean and confidence interval; both as .parquet; plots; and report.html, which shows it
-all. Stopped at any moment, the same command goes on where it was, and further seeds or
-values cost only their own runs.
+The output folder contains:
+  report.html   tables and charts
+  runs.csv      one row per run (also as .parquet)
+  summary.csv   mean and 95 % confidence interval per point and metric (also as .parquet)
+  plots/        the charts as SVG
 
-The summary and the page lead with the metrics of --metric, stop_when and the expectations.
-With --compare, runs are paired by their seeds, and a table shows how these metrics change.
+Repeat the command to resume an interrupted sweep. If you add seeds or values, only the
+new runs are made.
 
-Exit status: 0 all runs passed, 1 some run failed, 4 some was vacuous, 130 interrupted.`,
+The summary and the report start with the metrics named by --metric, stop_when and the
+expectations. --compare pairs runs by seed and shows how these metrics change.
+
+Exit status: 0 all runs passed, 1 a run failed, 4 a run was vacuous, 130 interrupted.`,
 		Example: `  meshsim sweep my.toml --out results
   meshsim sweep detour --vary link.loss=0%,1%,5% --seeds 1..100
   meshsim sweep my.toml --compare routing.strategy=flood,gossip --metric links.bytes
@@ -52,10 +56,10 @@ Exit status: 0 all runs passed, 1 some run failed, 4 some was vacuous, 130 inter
 	}
 	f.register(cmd)
 	a.registerExec(cmd)
-	cmd.Flags().StringVarP(&f.out, "out", "o", "", "keep runs and results in `DIR` (default: NAME-sweep)")
-	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run the seeds `FIRST..LAST` (default: those of the scenario)")
-	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "vary a key, as in link.loss=0%,5% for `KEY=A,B` (repeatable)")
-	cmd.Flags().StringVar(&f.compare, "compare", "", "vary a key, and compare its first value with the others: `KEY=A,B`")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write runs and results to `DIR` (default: NAME-sweep)")
+	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run the seeds `FIRST..LAST` (default: the scenario's seeds)")
+	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "vary a key over the values in `KEY=A,B`, such as link.loss=0%,5% (repeatable)")
+	cmd.Flags().StringVar(&f.compare, "compare", "", "like --vary `KEY=A,B`, and compare each value with the first")
 	registerMetric(cmd, &f.metrics)
 	registerWorkers(cmd, &f.workers)
 	cmd.AddCommand(a.sweepMergeCommand())
@@ -67,22 +71,22 @@ func (a *app) sweepMergeCommand() *cobra.Command {
 	var metrics []string
 	cmd := &cobra.Command{
 		Use:   "merge DIR…",
-		Short: "Make one sweep of the parts that several machines ran",
-		Long: `Make one sweep of its shards, which --shard ran in a folder each. The results are the
-same as those of one machine that ran all seeds. Shards that are missing, there twice or
-not complete are named. The shards may be of an older release, but all of the same one.`,
+		Short: "Merge the shards of a sweep",
+		Long: `Merge the folders written by sweep --shard. The results are identical to those of an
+unsharded sweep. Missing, duplicate and incomplete shards are reported as errors. All
+shards must come from the same release of meshsim, which may be an older one.`,
 		Example: "  meshsim sweep merge part-* --out results",
 		Args:    someScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {
 			if out == "" {
-				return errors.New("--out DIR is missing: the folder for the whole sweep")
+				return errors.New("--out DIR is required: name a folder for the merged sweep")
 			}
 			r, err := sweep.Merge(args, out)
 			if err != nil {
 				return err
 			}
 			if compare != "" && !slices.Contains(r.Plan.Keys, compare) {
-				return fmt.Errorf("--compare %s: is no key that the sweep varies; allowed: %s", compare, cmp.Or(strings.Join(r.Plan.Keys, " "), "none"))
+				return fmt.Errorf("--compare %s: the sweep does not vary this key; allowed: %s", compare, cmp.Or(strings.Join(r.Plan.Keys, " "), "none"))
 			}
 			if err := highlight(r.Plan, metrics); err != nil {
 				return err
@@ -90,14 +94,14 @@ not complete are named. The shards may be of an older release, but all of the sa
 			return a.reportSweep(r, out, compare)
 		},
 	}
-	cmd.Flags().StringVarP(&out, "out", "o", "", "write the whole sweep to `DIR`")
-	cmd.Flags().StringVar(&compare, "compare", "", "compare the first value of `KEY`, which the sweep varies, with the others")
+	cmd.Flags().StringVarP(&out, "out", "o", "", "write the merged sweep to `DIR`")
+	cmd.Flags().StringVar(&compare, "compare", "", "compare each value of the varied `KEY` with the first")
 	registerMetric(cmd, &metrics)
 	return cmd
 }
 
 func registerMetric(cmd *cobra.Command, metrics *[]string) {
-	cmd.Flags().StringArrayVar(metrics, "metric", nil, "show the metric `NAME` first in the summary and on the page (repeatable)")
+	cmd.Flags().StringArrayVar(metrics, "metric", nil, "show the metric `NAME` first in the summary and the report (repeatable)")
 }
 
 // highlight applies --metric.
@@ -115,7 +119,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	part, err := f.chosen()
 	err = errors.Join(err, checkWorkers(f.workers))
 	if a.seed != "" {
-		err = errors.Join(err, errors.New("--seed: a sweep has many; use --seeds FIRST..LAST"))
+		err = errors.Join(err, errors.New("--seed: a sweep runs a range of seeds; use --seeds FIRST..LAST"))
 	}
 	if err != nil {
 		return err
@@ -139,7 +143,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if f.out == "" {
 		f.out = scenarios.FileName(s.Name) + "-sweep"
 		if info, err := os.Lstat(f.out); err == nil && info.Mode()&fs.ModeSymlink != 0 {
-			return &fileError{f.out, errors.New("is a symbolic link; to follow it, name it with --out")}
+			return &fileError{f.out, errors.New("is a symbolic link; to follow it, pass it to --out")}
 		}
 	}
 	o, _, done := a.watch("sweep")
@@ -174,7 +178,7 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 	add := func(flag, text string) schema.Variation {
 		v, err := sweep.ParseVariation(text)
 		if err == nil && slices.Contains(added, v.Key) {
-			err = fmt.Errorf("%s is varied twice; give all its values at once", v.Key)
+			err = fmt.Errorf("%s is varied twice; list all its values in one flag", v.Key)
 		}
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s %s: %w", flag, text, err))
@@ -190,7 +194,7 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 	if f.compare != "" {
 		v := add("--compare", f.compare)
 		if compared = v.Key; len(v.Values) == 1 {
-			errs = append(errs, fmt.Errorf("--compare %s: has one value; allowed: two or more", f.compare))
+			errs = append(errs, fmt.Errorf("--compare %s: needs at least two values", f.compare))
 		}
 	}
 	for _, text := range set {
@@ -260,8 +264,8 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 		p.lines("", r.Text(differences, a.verbose))
 	}
 	if r.Missing > 0 {
-		p.line("  up to %s missing; the same command goes on", plural(int64(r.Missing), "run"))
+		p.line("  up to %s missing; repeat the command to resume", plural(int64(r.Missing), "run"))
 	}
-	p.line("  left %s", filepath.Join(folder, sweep.ReportName))
+	p.line("  wrote %s", filepath.Join(folder, sweep.ReportName))
 	return p.err
 }

@@ -49,7 +49,7 @@ func (p *Plan) share(folder string, alone func() error, part *shard.Shard) (rele
 		return nil, err
 	}
 	if err = outfile.Share(lock, alone); err == nil && !p.isIn(folder, part) {
-		err = fmt.Errorf("%s: is in use by another sweep: each needs a folder of its own", folder)
+		err = fmt.Errorf("%s: is in use by another sweep; choose a different folder", folder)
 	}
 	if err != nil {
 		lock.Close()
@@ -78,9 +78,9 @@ func (p *Plan) predecessor(folder string, part shard.Shard) (*planFile, error) {
 	case err != nil:
 		return nil, err
 	case f.Scenario != p.Scenario:
-		return nil, fmt.Errorf("%s: has a sweep of %q, and this is one of %q: each needs a folder of its own", folder, f.Scenario, p.Scenario)
+		return nil, fmt.Errorf("%s: contains a sweep of %q, not of %q; choose a different folder", folder, f.Scenario, p.Scenario)
 	case f.Shard.String() != part.String():
-		return nil, fmt.Errorf("%s: has shard %v of a sweep, and this is shard %v: each needs a folder of its own", folder, f.Shard, part)
+		return nil, fmt.Errorf("%s: contains shard %v, not shard %v; use one folder per shard", folder, f.Shard, part)
 	}
 	return &f, nil
 }
@@ -110,7 +110,7 @@ func (p *Plan) checkFiles(folder string) error {
 	plan, journal := filepath.Join(folder, planName), filepath.Join(folder, journalName)
 	for _, path := range []string{plan, journal, filepath.Join(folder, plotsName)} {
 		if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() && !info.IsDir() {
-			return fmt.Errorf("%s: is a link or a special file, which a sweep does not write to", path)
+			return fmt.Errorf("%s: is a symbolic link or special file; remove it or choose a different folder", path)
 		}
 	}
 	for _, path := range append(resultPaths(folder, p.metrics.Names), plan, journal) {

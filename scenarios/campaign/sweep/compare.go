@@ -151,7 +151,7 @@ func (d *Difference) result() string {
 	case d.SurvivorsOnly():
 		return "unknown: " + markSurvivors
 	case !d.significant():
-		return "no clear change"
+		return "not significant"
 	case d.fasterLosesMore && d.Change.Mean < 0:
 		return "lower, but with more" + markLosses
 	case d.fasterLosesMore:
@@ -164,5 +164,5 @@ func (d *Difference) result() string {
 
 // String says in words what the difference is, and how sure.
 func (d *Difference) String() string {
-	return fmt.Sprintf("%s with %s against %s: %s, %s", d.Metric, d.To, d.From, withInterval(d.Change, d.metric.formatChange), d.result())
+	return fmt.Sprintf("%s, %s versus %s: %s, %s", d.Metric, d.To, d.From, withInterval(d.Change, d.metric.formatChange), d.result())
 }

@@ -70,7 +70,7 @@ func (p *Plan) save(folder string, part shard.Shard) error {
 func readPlan(folder string) (f planFile, text []byte, err error) {
 	name := filepath.Join(folder, planName)
 	if text, err = os.ReadFile(name); err == nil && (json.Unmarshal(text, &f) != nil || f.Sweep == 0) {
-		err = fmt.Errorf("%s: is not the plan of a sweep", name)
+		err = fmt.Errorf("%s: is not a valid sweep plan", name)
 	}
 	return f, text, err
 }
@@ -81,12 +81,12 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	f, _, err := readPlan(folder)
 	if err != nil {
 		if errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("%s: there is no sweep in this folder", folder)
+			err = fmt.Errorf("%s: contains no sweep", folder)
 		}
 		return nil, shard.Shard{}, err
 	}
 	if f.Sweep != planFormat {
-		return nil, f.Shard, fmt.Errorf("%s: has format %d, and this program reads format %d: merge it with the build that wrote it, of %v", name, f.Sweep, planFormat, f.Release)
+		return nil, f.Shard, fmt.Errorf("%s: has format %d, but this version reads format %d; merge it using %v, which wrote it", name, f.Sweep, planFormat, f.Release)
 	}
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, release: f.Release, recorded: f.Metrics}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
@@ -95,7 +95,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 		used = append(used, f.Stop.Metric)
 	}
 	if unknown := without(used, p.metrics.Names); len(unknown) > 0 {
-		return nil, f.Shard, fmt.Errorf("%s: has metrics that this program does not know (%s): merge it with %v, which wrote it", name, strings.Join(unknown, ", "), f.Release)
+		return nil, f.Shard, fmt.Errorf("%s: has metrics unknown to this version (%s); merge it using %v, which wrote it", name, strings.Join(unknown, ", "), f.Release)
 	}
 	if p.Seeds, err = schema.ParseSeedRange(f.Seeds); err != nil {
 		return nil, f.Shard, fmt.Errorf("%s: seeds: %w", name, err)

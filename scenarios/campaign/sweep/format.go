@@ -19,10 +19,18 @@ func FormatMetric(name string, v float64) string {
 		return significant(time.Duration(v)).String()
 	case isShare(name):
 		return percent(v)
-	case math.Abs(v) >= 1e4 && math.Abs(v) < 1e15:
-		return fmt.Sprintf("%.0f", v)
+	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
+		return withCommas(fmt.Sprintf("%.0f", v))
 	}
 	return fmt.Sprintf("%.4g", v)
+}
+
+// withCommas separates the thousands of an integer.
+func withCommas(digits string) string {
+	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	return digits
 }
 
 // percent formats a ratio. Only 1 gives "100 %".
@@ -121,14 +129,15 @@ func (m metric) estimate(s Summary) string {
 
 // legend explains the intervals, and the marks that occur in the tables.
 func legend(tables ...table) []string {
-	lines := []string{"Means, with 95 % confidence intervals in parentheses."}
+	lines := []string{"Values are means, with the 95 % confidence interval (CI) in parentheses."}
 	for _, entry := range [][2]string{
-		{markUnreliable, "*: unreliable, because there are too few runs for this distribution."},
-		{markConstant, "no variance: the runs agree, which does not rule out rare exceptions."},
-		{markCensored, "censored: runs with unfinished cases. A percentile, maximum or loss is then a lower bound; a mean omits them."},
-		{markVacuous, "vacuous: runs in which an expectation tested nothing. They count in the mean."},
-		{markSurvivors, "survivors only: some runs lack the value or have unfinished cases, which may explain the change."},
-		{markLosses, "losses: times cover only the messages that arrived, so losing the slow ones lowers them."},
+		{markUnreliable, "*: the interval is unreliable; this distribution needs more runs."},
+		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
+		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},
+		{markVacuous, "vacuous: runs in which an expectation was never exercised. The mean includes them."},
+		{markSurvivors, "survivors only: some runs have no value or ended with unfinished work, which may explain the change."},
+		{markLosses, "losses: latency covers only delivered messages, so losing slow messages lowers it."},
+		{" pp", "pp: percentage points."},
 	} {
 		if slices.ContainsFunc(tables, func(t table) bool { return t.contains(entry[0]) }) {
 			lines = append(lines, entry[1])

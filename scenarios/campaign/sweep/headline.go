@@ -23,7 +23,7 @@ func (p *Plan) checkMetric(name string) error {
 	if slices.Contains(p.metrics.Names, name) {
 		return nil
 	}
-	return errors.New("is no metric; see the names of metrics in expectations" + schema.Suggest(name, p.metrics.Names))
+	return errors.New("unknown metric; use the same names as in expectations" + schema.Suggest(name, p.metrics.Names))
 }
 
 // Headline returns the metrics that were asked about: by Highlight, by stop_when and in

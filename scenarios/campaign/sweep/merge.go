@@ -26,7 +26,7 @@ func Merge(folders []string, out string) (*Results, error) {
 	var problems []error
 	for _, folder := range folders {
 		if same(folder, out) {
-			return nil, fmt.Errorf("%s: can't be both a shard and the result", folder)
+			return nil, fmt.Errorf("%s: can't be both a shard and the output folder", folder)
 		}
 		p, part, err := load(folder)
 		if err != nil {
@@ -37,9 +37,9 @@ func Merge(folders []string, out string) (*Results, error) {
 			whole, first, total = p, folder, part.Total
 		} else if difference := whole.differs(p); difference != "" || part.Total != total {
 			if difference == "" {
-				difference = fmt.Sprintf("%d shards, and there %d", part.Total, total)
+				difference = fmt.Sprintf("%d shards instead of %d", part.Total, total)
 			}
-			problems = append(problems, fmt.Errorf("%s: is not of the same sweep as %s: it has %s", folder, first, difference))
+			problems = append(problems, fmt.Errorf("%s: belongs to a different sweep than %s: it has %s", folder, first, difference))
 			continue
 		}
 		owners[part.Index] = append(owners[part.Index], folder)
@@ -49,7 +49,7 @@ func Merge(folders []string, out string) (*Results, error) {
 			continue
 		}
 		if missing := p.unfinished(found, part); missing > 0 {
-			problems = append(problems, fmt.Errorf("%s: shard %v lacks %d runs: run it again, and it goes on", folder, part, missing))
+			problems = append(problems, fmt.Errorf("%s: shard %v is missing %d runs; run it again to resume", folder, part, missing))
 		}
 		for key, run := range found {
 			runs[key] = run
@@ -81,7 +81,7 @@ func complete(owners map[int][]string, total int) error {
 			missing = append(missing, shard.Shard{Index: i, Total: total}.String())
 		case 1:
 		default:
-			problems = append(problems, fmt.Errorf("shard %d/%d is there %d times: %s", i, total, len(of), strings.Join(of, ", ")))
+			problems = append(problems, fmt.Errorf("shard %d/%d was given %d times: %s", i, total, len(of), strings.Join(of, ", ")))
 		}
 	}
 	if len(missing) > 0 {
@@ -100,18 +100,18 @@ func (p *Plan) differs(q *Plan) string {
 	}
 	switch {
 	case p.release != q.release:
-		return fmt.Sprintf("runs of %v, and there those of %v; releases can't be mixed", q.release, p.release)
+		return fmt.Sprintf("runs from %v instead of %v; releases can't be mixed", q.release, p.release)
 	case !slices.Equal(p.Keys, q.Keys):
-		return "other keys to vary: " + strings.Join(q.Keys, ", ")
+		return "different varied keys: " + strings.Join(q.Keys, ", ")
 	case !slices.Equal(ids(p), ids(q)):
-		return "another scenario, or other values of its keys"
+		return "a different scenario or different values"
 	case p.Seeds != q.Seeds:
-		return "the seeds " + q.Seeds.String() + ", and there " + p.Seeds.String()
+		return "seeds " + q.Seeds.String() + " instead of " + p.Seeds.String()
 	case !reflect.DeepEqual(p.Stop, q.Stop):
-		return "another stop_when"
+		return "a different stop_when"
 	case !slices.Equal(p.recorded, q.recorded):
 		changed := append(without(q.recorded, p.recorded), without(p.recorded, q.recorded)...)
-		return fmt.Sprintf("another list of metrics (%s); releases can't be mixed", cmp.Or(strings.Join(changed, ", "), "in another order"))
+		return fmt.Sprintf("a different list of metrics (%s); releases can't be mixed", cmp.Or(strings.Join(changed, ", "), "in a different order"))
 	}
 	return ""
 }

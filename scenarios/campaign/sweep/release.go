@@ -32,11 +32,11 @@ func (r *Results) Release() Release { return r.Plan.release }
 func (r *Results) ReleaseNotes() (notes []string) {
 	missing := len(r.Metrics()) - len(r.Plan.recorded)
 	if r.Plan.release != thisRelease || missing > 0 {
-		notes = append(notes, fmt.Sprintf("these runs were made by %v, whose definitions of metrics and verdicts apply; %d metrics that it did not record are empty",
+		notes = append(notes, fmt.Sprintf("these runs come from %v and use its definitions of metrics and verdicts; %d metrics that it did not record are empty",
 			r.Plan.release, missing))
 	}
 	if r.superseded > 0 {
-		notes = append(notes, fmt.Sprintf("%d stored runs of another release do not count and are run again; %s keeps their results", r.superseded, journalName))
+		notes = append(notes, fmt.Sprintf("%d stored runs come from a different release and are run again; their results remain in %s", r.superseded, journalName))
 	}
 	return notes
 }

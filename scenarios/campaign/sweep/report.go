@@ -79,12 +79,12 @@ func (r *Results) page(compared string) *reportPage {
 	others, aliases := r.secondary(false)
 	p := &reportPage{
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
-		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d did not.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
+		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d failed or were vacuous.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
 		Points: r.pointsTable(), Constant: r.constantTable(),
 		Changes: changesTable(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if r.Missing > 0 {
-		p.Lead += fmt.Sprintf(" The sweep is not complete: up to %d runs are missing.", r.Missing)
+		p.Lead += fmt.Sprintf(" The sweep is incomplete: up to %d runs are missing.", r.Missing)
 	}
 	p.Legend = append(legend(p.Points, p.Changes, p.OtherChanges), r.stopNotes()...)
 	charts := func(names []string) (all []*chart) {

@@ -15,7 +15,7 @@ import (
 func ParseVariation(text string) (schema.Variation, error) {
 	key, list, ok := strings.Cut(text, "=")
 	if !ok {
-		return schema.Variation{}, errors.New("has no values; allowed: KEY=A,B such as routing.strategy=flood,gossip")
+		return schema.Variation{}, errors.New("has no values; use KEY=A,B, such as routing.strategy=flood,gossip")
 	}
 	values, ok := schema.ParseTOMLValue("[" + list + "]").([]any)
 	if !ok {
@@ -49,7 +49,7 @@ func Vary(s *scenarios.Scenario, keys ...schema.Variation) {
 func SetSeeds(s *scenarios.Scenario, text string) error {
 	seeds, err := schema.ParseSeedRange(text)
 	if err != nil {
-		return fmt.Errorf("%w; allowed: FIRST..LAST such as 1..200", err)
+		return fmt.Errorf("%w; use FIRST..LAST, such as 1..200", err)
 	}
 	Vary(s)
 	s.Sweep.Seeds = seeds

@@ -116,7 +116,7 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 		if verbose {
 			metrics = append(metrics, others...)
 		} else if n := len(clearlyDifferent(differences, others)); n > 0 {
-			notes = append(notes, fmt.Sprintf("Other metrics with a clear change: %d; -v shows them.", n))
+			notes = append(notes, fmt.Sprintf("Other metrics with a significant change: %d (use -v to show them).", n))
 		}
 		tables = append(tables, changesTable(differences, metrics))
 	}
@@ -126,7 +126,7 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 // Spread returns the distribution of each metric at a point as a table for a terminal, the
 // headline first. It omits other metrics that are always 0, and without verbose also details.
 func (r *Results) Spread(point int, verbose bool) string {
-	t := table{Head: []string{"metric", "min", "median", "p95", "max", "mean"}}
+	t := table{Head: []string{"metric", "min", "p50", "p95", "max", "mean (95 % CI)"}}
 	t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(r.Points[point].PassRate())}}
 	headline := r.Headline()
 	others := slices.DeleteFunc(slices.Clone(r.Metrics()), func(name string) bool {
@@ -147,7 +147,7 @@ func (r *Results) stopNotes() []string {
 	if r.imprecise == 0 || r.Missing > 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("stop_when was not met at %d of %d points, which ran all seeds.", r.imprecise, len(r.Points))}
+	return []string{fmt.Sprintf("%d of %d points ran out of seeds before meeting stop_when.", r.imprecise, len(r.Points))}
 }
 
 // render joins tables, their legend and notes.

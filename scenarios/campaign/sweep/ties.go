@@ -50,8 +50,8 @@ func (r *Results) CheckTies(workers int, stop func() bool) string {
 			if len(r.Plan.Keys) > 0 {
 				where = " with " + settingsText(r.Plan.Keys, c.point.Values)
 			}
-			return fmt.Sprintf("the results%s depend on node names or on the order of tables, which decide ties in this scenario. With random ties, %s. "+
-				`Set ties = "random" to let the seed decide`, where, strings.Join(changes, "; "))
+			return fmt.Sprintf("the results%s depend on how simultaneous events are ordered, which follows node names and table order in this scenario. With random ties, %s. "+
+				`Set ties = "random" to order them by the seed`, where, strings.Join(changes, "; "))
 		}
 	}
 	return ""

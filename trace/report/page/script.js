@@ -4,7 +4,7 @@ const find = (query, within = document) => within.querySelector(query)
 const all = (query, within = document) => [...within.querySelectorAll(query)]
 const digit = (text, i) => Math.max(0, signs.indexOf(text[i] || 'A'))
 const two = (text, i) => digit(text, i) * 64 + digit(text, i + 1)
-const many = (n, one, more = one + 's') => n.toLocaleString('en') + ' ' + (n === 1 ? one : more)
+const many = (n, noun) => n.toLocaleString('en') + ' ' + noun + (n === 1 ? '' : 's')
 const levels = ['', 'probing', 'trusted', 'blocked']
 
 // shape is an element of SVG. Texts never become markup.
@@ -82,9 +82,9 @@ function view(run, id) {
     const when = find('#when-' + id)
     if (when) when.textContent = k ? 'at ' + seconds(k) : ''
     const acting = run.faults.filter(f => f.from <= k && k < f.until).map(f => f.name).join(', ')
-    now.textContent = !k ? '' : `${seconds(k)}${acting && ', during ' + acting}: ${many(run.way[k - 1], 'copy', 'copies')} under way` +
-      `${links.size ? ', ' + many(links.size, 'link') + ' cut' : ''}${dead.size ? ', ' + many(dead.size, 'node') + ' down' : ''}. ` +
-      `In the ${seconds(1)} before, links took ${many(run.carried[k - 1], 'copy', 'copies')} and lost ${run.gone[k - 1].toLocaleString('en')}.`
+    now.textContent = !k ? '' : `${seconds(k)}${acting && ', during ' + acting}: ${many(run.way[k - 1], 'packet')} in flight` +
+      `${links.size ? ', ' + many(links.size, 'link') + ' down' : ''}${dead.size ? ', ' + many(dead.size, 'node') + ' down' : ''}. ` +
+      `In the last ${seconds(1)}, links carried ${many(run.carried[k - 1], 'packet')} and lost ${run.gone[k - 1].toLocaleString('en')}.`
     return k ? seconds(k) : '0 – ' + seconds(run.n)
   }
 }
