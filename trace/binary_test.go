@@ -94,11 +94,11 @@ func TestDamagedBinaryTraces(t *testing.T) {
 	}{
 		{"cut", func(b []byte) []byte { return b[:len(b)/2] }, "unexpected EOF"},
 		{"cut between blocks", func(b []byte) []byte { return b[:head] }, "the end line is missing"},
-		{"kind of an event", func(b []byte) []byte { b[head+blockHead+eventsHead] = 200; return b }, "unknown kind 200 of an event"},
-		{"kind of a block", func(b []byte) []byte { b[head] = 'Q'; return b }, `an unknown kind of block, 'Q', is passed over`},
-		{"length of a block", func(b []byte) []byte { b[head+4] = 0xff; return b }, "the length of a block is impossible"},
-		{"length of records", func(b []byte) []byte { b[head+blockHead+8+3] = 1; return b }, "a record ends early"},
-		{"one byte of a name", func(b []byte) []byte { return bytes.Replace(b, []byte("in words"), []byte("on words"), 1) }, "do not give the digests"},
+		{"kind of an event", func(b []byte) []byte { b[head+blockHead+eventsHead] = 200; return b }, "unknown event kind 200"},
+		{"kind of a block", func(b []byte) []byte { b[head] = 'Q'; return b }, `skipping unknown block type 'Q'`},
+		{"length of a block", func(b []byte) []byte { b[head+4] = 0xff; return b }, "invalid block length"},
+		{"length of records", func(b []byte) []byte { b[head+blockHead+8+3] = 1; return b }, "truncated record"},
+		{"one byte of a name", func(b []byte) []byte { return bytes.Replace(b, []byte("in words"), []byte("on words"), 1) }, "don't match the checkpoint digests"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, _ := readAll(t, c.damage(bytes.Clone(whole)))
@@ -107,7 +107,7 @@ func TestDamagedBinaryTraces(t *testing.T) {
 		})
 	}
 	_, err := NewReader(bytes.NewReader([]byte(binaryMagic + "C\x02\x00\x00\x00{}")))
-	assert.ErrorContains(t, err, "begins with a block 'C' instead of the header")
+	assert.ErrorContains(t, err, "the first block is 'C', not the header")
 }
 
 // FuzzBinaryReader checks that whatever is read from a binary trace is written and read as

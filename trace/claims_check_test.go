@@ -32,7 +32,7 @@ func TestClaimCheck(t *testing.T) {
 	disputed := resolvedClaim(ClaimDisputed, 3, charlie)
 	lost := Event{Kind: NodeUp, Node: alfa, Payload: Payload{Lose: LoseState}}
 	checks := func(levels *Peers) CheckingSink { return NewClaimCheck(levels, fiveNames, 2) }
-	const resolved = `claim_resolved at alfa, of claim "c": `
+	const resolved = `claim_resolved at alfa for claim "c": `
 	for _, tt := range []struct {
 		name   string
 		events []Event
@@ -48,25 +48,25 @@ func TestClaimCheck(t *testing.T) {
 		{"disputed, then dropped", []Event{low, disputed, resolvedClaim(ClaimDropped, 0)}, ""},
 		{"again after it was forgotten", []Event{medium, resolvedClaim(ClaimAccepted, 5), lost, medium, resolvedClaim(ClaimAccepted, 5)}, ""},
 
-		{"received twice", []Event{low, low}, `claim_received at alfa, of claim "c": it was received before`},
-		{"never received", []Event{resolvedClaim(ClaimAccepted, 5)}, resolved + "it was never received"},
-		{"received by another node", []Event{func() Event { e := medium; e.Node = charlie; return e }(), resolvedClaim(ClaimAccepted, 5)}, resolved + "it was never received"},
-		{"forgotten", []Event{medium, lost, resolvedClaim(ClaimAccepted, 5)}, resolved + "it was never received"},
-		{"of another sender", []Event{medium, ofEcho(resolvedClaim(ClaimAccepted, 5))}, resolved + "it came from delta, not from echo"},
-		{"accepted is final", []Event{medium, resolvedClaim(ClaimAccepted, 5), resolvedClaim(ClaimRejected, 7, charlie, echo)}, resolved + `it was accepted, and can't become "rejected"`},
-		{"rejected is final", []Event{receivedClaim(delta, "blocked"), resolvedClaim(ClaimRejected, 1), resolvedClaim(ClaimAccepted, 5)}, resolved + `it was rejected, and can't become "accepted"`},
-		{"dropped is final", []Event{medium, resolvedClaim(ClaimDropped, 0), resolvedClaim(ClaimAccepted, 5)}, resolved + `it was dropped, and can't become "accepted"`},
-		{"disputed twice", []Event{medium, disputed, disputed}, resolved + `it was disputed, and can't become "disputed"`},
-		{"back to pending", []Event{medium, disputed, resolvedClaim(ClaimPending, 4)}, resolved + `it was disputed, and can't become "pending"`},
-		{"no such state", []Event{medium, func() Event { e := resolvedClaim(ClaimAccepted, 5); e.State = "believed"; return e }()}, resolved + `it was pending, and can't become "believed"`},
-		{"by the rule of another state", []Event{medium, resolvedClaim(ClaimAccepted, 3)}, resolved + "rule 3 makes none accepted"},
-		{"by a source of a low tier", []Event{low, resolvedClaim(ClaimAccepted, 5)}, resolved + "its source is of tier low, below medium"},
-		{"by its source, of a sender not trusted", []Event{echoSends, ofEcho(resolvedClaim(ClaimAccepted, 5))}, resolved + "its sender is at unknown, not trusted"},
-		{"corroborated by too few", []Event{low, resolvedClaim(ClaimAccepted, 6, charlie)}, resolved + "it takes 2 voices, and 1 count"},
-		{"corroborated by its sender", []Event{low, resolvedClaim(ClaimAccepted, 6, charlie, delta)}, resolved + "delta has no voice in it"},
-		{"corroborated by one not trusted", []Event{low, resolvedClaim(ClaimAccepted, 6, charlie, echo)}, resolved + "echo counts, which it holds at unknown"},
-		{"a dispute ended by one twice", []Event{low, disputed, resolvedClaim(ClaimRejected, 7, charlie, charlie)}, resolved + "charlie counts twice"},
-		{"nothing is blocked", []Event{low, resolvedClaim(ClaimRejected, 1)}, resolved + "its source is of tier low and its sender at trusted, neither is blocked"},
+		{"received twice", []Event{low, low}, `claim_received at alfa for claim "c": the claim was already received`},
+		{"never received", []Event{resolvedClaim(ClaimAccepted, 5)}, resolved + "the claim was never received"},
+		{"received by another node", []Event{func() Event { e := medium; e.Node = charlie; return e }(), resolvedClaim(ClaimAccepted, 5)}, resolved + "the claim was never received"},
+		{"forgotten", []Event{medium, lost, resolvedClaim(ClaimAccepted, 5)}, resolved + "the claim was never received"},
+		{"of another sender", []Event{medium, ofEcho(resolvedClaim(ClaimAccepted, 5))}, resolved + "the claim came from delta, not from echo"},
+		{"accepted is final", []Event{medium, resolvedClaim(ClaimAccepted, 5), resolvedClaim(ClaimRejected, 7, charlie, echo)}, resolved + `the state can't change from accepted to "rejected"`},
+		{"rejected is final", []Event{receivedClaim(delta, "blocked"), resolvedClaim(ClaimRejected, 1), resolvedClaim(ClaimAccepted, 5)}, resolved + `the state can't change from rejected to "accepted"`},
+		{"dropped is final", []Event{medium, resolvedClaim(ClaimDropped, 0), resolvedClaim(ClaimAccepted, 5)}, resolved + `the state can't change from dropped to "accepted"`},
+		{"disputed twice", []Event{medium, disputed, disputed}, resolved + `the state can't change from disputed to "disputed"`},
+		{"back to pending", []Event{medium, disputed, resolvedClaim(ClaimPending, 4)}, resolved + `the state can't change from disputed to "pending"`},
+		{"no such state", []Event{medium, func() Event { e := resolvedClaim(ClaimAccepted, 5); e.State = "believed"; return e }()}, resolved + `the state can't change from pending to "believed"`},
+		{"by the rule of another state", []Event{medium, resolvedClaim(ClaimAccepted, 3)}, resolved + "rule 3 can't result in accepted"},
+		{"by a source of a low tier", []Event{low, resolvedClaim(ClaimAccepted, 5)}, resolved + "the source has tier low, below medium"},
+		{"by its source, of a sender not trusted", []Event{echoSends, ofEcho(resolvedClaim(ClaimAccepted, 5))}, resolved + "the sender is unknown, not trusted"},
+		{"corroborated by too few", []Event{low, resolvedClaim(ClaimAccepted, 6, charlie)}, resolved + "needs 2 votes, has 1"},
+		{"corroborated by its sender", []Event{low, resolvedClaim(ClaimAccepted, 6, charlie, delta)}, resolved + "delta is not allowed to vote"},
+		{"corroborated by one not trusted", []Event{low, resolvedClaim(ClaimAccepted, 6, charlie, echo)}, resolved + "the vote of echo was counted, but its level is unknown"},
+		{"a dispute ended by one twice", []Event{low, disputed, resolvedClaim(ClaimRejected, 7, charlie, charlie)}, resolved + "the vote of charlie was counted twice"},
+		{"nothing is blocked", []Event{low, resolvedClaim(ClaimRejected, 1)}, resolved + "neither the source (tier low) nor the sender (trusted) is blocked"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			assert.Equal(t, tt.detail, firstViolationWithLevels(checks, tt.events))

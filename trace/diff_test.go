@@ -250,7 +250,7 @@ func TestCausesAreBounded(t *testing.T) {
 	chain := h.causes(500, names)
 	require.Len(t, chain, maxCauses+1)
 	assert.Equal(t, `seq 401 at 0s: node_up at "n0"`, chain[maxCauses-1])
-	assert.Equal(t, "seq 400, and further back", chain[maxCauses])
+	assert.Equal(t, "seq 400 and earlier events", chain[maxCauses])
 	assert.Equal(t, []string{"seq 501 at 0s: node_up", "seq 501: not before its effect"}, h.causes(501, names))
 	assert.Empty(t, h.causes(0, names))
 }

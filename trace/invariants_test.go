@@ -19,9 +19,9 @@ func TestConservationAudit(t *testing.T) {
 		detail      string
 	}{
 		{"consistent with the events", 2, hash(alfa, bravo) + hash(alfa, charlie), ""},
-		{"one is missing", 1, hash(alfa, bravo), "1 copies are under way, but the events leave 2 open"},
-		{"one more that adds nothing", 3, hash(alfa, bravo) + hash(alfa, charlie), "3 copies are under way, but the events leave 2 open"},
-		{"one is elsewhere", 2, hash(alfa, bravo) + hash(alfa, delta), "2 copies are under way, as many as the events leave open, but not the same ones"},
+		{"one is missing", 1, hash(alfa, bravo), "1 packets are in flight, but the events account for 2"},
+		{"one more that adds nothing", 3, hash(alfa, bravo) + hash(alfa, charlie), "3 packets are in flight, but the events account for 2"},
+		{"one is elsewhere", 2, hash(alfa, bravo) + hash(alfa, delta), "2 packets are in flight; the events account for as many, but for different packets"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			o := observe(10, MetricsConfig{})
@@ -45,7 +45,7 @@ func TestConservationDetectsMiscount(t *testing.T) {
 	o.emit(one.transmitted(0, alfa, bravo), one.lost(0, alfa, bravo))
 	assert.Equal(t, Invariant{
 		Name: "conservation", Evaluations: 3, Violations: 1, FirstSeq: 2, AtNS: 20, Verdict: "failed",
-		Detail: "1 copies created, but 0 delivered + 1 dropped + 1 open",
+		Detail: "1 packets created, but 0 delivered + 1 dropped + 1 in flight",
 	}, o.Conservation.Result(), "counted where it happened, not at every event after it")
 }
 
@@ -57,7 +57,7 @@ func TestHopLimit(t *testing.T) {
 	o.emit(one.delivered(0, alfa, bravo, charlie, delta), one.delivered(0, alfa, bravo, charlie, alfa))
 	assert.Equal(t, Invariant{
 		Name: "hop_limit", Evaluations: 4, Violations: 2, FirstSeq: 4, AtNS: 40, Verdict: "failed",
-		Detail: "delta takes envelope 00000000-0000-0000-0000-000000000001 after 3 hops, alfa → bravo → charlie → delta; the limit is 2",
+		Detail: "delta accepts envelope 00000000-0000-0000-0000-000000000001 after 3 hops (path alfa → bravo → charlie → delta); the limit is 2",
 	}, o.HopLimit.Result())
 }
 
@@ -137,7 +137,7 @@ func TestNoRevisit(t *testing.T) {
 			assert.Equal(t, tt.violations, got.Violations, got.Detail)
 			if tt.violations > 0 {
 				assert.Equal(t, uint64(len(tt.story)), got.FirstSeq)
-				assert.Contains(t, got.Detail, "processes envelope 00000000-0000-0000-0000-000000000001 again, over alfa → ")
+				assert.Contains(t, got.Detail, "processes envelope 00000000-0000-0000-0000-000000000001 again (path alfa → ")
 			}
 		})
 	}

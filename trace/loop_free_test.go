@@ -26,9 +26,9 @@ func TestLoopFree(t *testing.T) {
 		{"a path", []Event{nextHop(charlie, delta), nextHop(bravo, charlie), nextHop(alfa, bravo)}, ""},
 		{"a tree", []Event{nextHop(bravo, charlie), nextHop(alfa, charlie), nextHop(charlie, delta)}, ""},
 		{"a path that ends nowhere", []Event{nextHop(alfa, bravo), nextHop(bravo, charlie)}, ""},
-		{"two that send to each other", []Event{nextHop(alfa, bravo), nextHop(bravo, alfa)}, "the next hops to delta go round: bravo → alfa → bravo"},
+		{"two that send to each other", []Event{nextHop(alfa, bravo), nextHop(bravo, alfa)}, "the next hops to delta form a loop: bravo → alfa → bravo"},
 		{"three in a ring", []Event{nextHop(alfa, bravo), nextHop(bravo, charlie), nextHop(charlie, alfa)},
-			"the next hops to delta go round: charlie → alfa → bravo → charlie"},
+			"the next hops to delta form a loop: charlie → alfa → bravo → charlie"},
 		{"there and back, for two destinations", []Event{nextHop(alfa, bravo), routeTo(charlie, bravo, alfa)}, ""},
 		{"a path ends at the destination, whatever its own route", []Event{nextHop(delta, alfa), nextHop(alfa, delta)}, ""},
 		{"a route that was replaced", []Event{nextHop(alfa, bravo), nextHop(alfa, delta), nextHop(bravo, alfa)}, ""},
@@ -36,9 +36,9 @@ func TestLoopFree(t *testing.T) {
 		{"a route that went down with its node", []Event{nextHop(alfa, bravo), down(alfa), nextHop(bravo, alfa)}, ""},
 		{"a route that a restarted node does not have", []Event{nextHop(alfa, bravo), restart(alfa, LoseNothing), nextHop(bravo, alfa)}, ""},
 		{"another node's crash", []Event{nextHop(alfa, bravo), down(charlie), restart(charlie, LoseState), nextHop(bravo, alfa)},
-			"the next hops to delta go round: bravo → alfa → bravo"},
+			"the next hops to delta form a loop: bravo → alfa → bravo"},
 		{"closed after the node that returned", []Event{nextHop(bravo, alfa), nextHop(alfa, charlie), down(alfa), restart(alfa, LoseNothing), nextHop(alfa, bravo)},
-			"the next hops to delta go round: alfa → bravo → alfa"},
+			"the next hops to delta form a loop: alfa → bravo → alfa"},
 		{"not a route", []Event{nextHop(alfa, bravo), envelopeEvents{1, bravo, alfa, "t1"}.sent(1)}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -80,13 +80,13 @@ func TestReaderOfAFilteredTrace(t *testing.T) {
 
 func TestReaderNeedsAHeader(t *testing.T) {
 	for file, want := range map[string]string{
-		"":                                   "not a trace: it is empty",
-		"\x7fELF":                            "not a trace: line 1: a header is a JSON object",
-		"[1]":                                "not a trace: line 1: a header is a JSON object",
+		"":                                   "not a trace: the file is empty",
+		"\x7fELF":                            "not a trace: line 1: the header must be a JSON object",
+		"[1]":                                "not a trace: line 1: the header must be a JSON object",
 		"{":                                  "not a trace: line 1: unexpected end of JSON input",
-		"{}\n":                               `not a trace: line 1: a header has the key "trace", a version from 1`,
+		"{}\n":                               `not a trace: line 1: the header must have the key "trace" with a version of 1 or higher`,
 		`{"trace":"1"}`:                      "not a trace: line 1: json: cannot unmarshal",
-		`{"trace":1}`:                        `not a trace: line 1: a header has the key "names", the node ids`,
+		`{"trace":1}`:                        `not a trace: line 1: the header must have the key "names" with the node ids`,
 		`{"trace":1,"names":["a","a"]}`:      `not a trace: line 1: names: node id "a" occurs twice`,
 		`{"trace":1,"level":"x"}`:            `unknown level "x"; allowed: summary protocol all`,
 		"{" + strings.Repeat(" ", maxHeader): "not a trace: line 1: the line is too long",
@@ -168,7 +168,7 @@ func TestReaderOfADamagedZstd(t *testing.T) {
 		for i, e := range got[:n/2] {
 			require.Equal(t, uint64(i+1), e.Seq, name)
 		}
-		assert.Contains(t, warningTexts(r.Warnings()), "can't be read any further: ", name)
+		assert.Contains(t, warningTexts(r.Warnings()), "can't read any further: ", name)
 	}
 }
 
@@ -178,7 +178,7 @@ func TestReaderOfAnUnreadableRest(t *testing.T) {
 	r, err := NewReader(io.MultiReader(bytes.NewReader(data[:half]), failingReader{}))
 	require.NoError(t, err)
 	assert.Equal(t, clones(events[:len(events)/2]), drain(t, r))
-	assert.Contains(t, warningTexts(r.Warnings()), "can't be read any further: disk full")
+	assert.Contains(t, warningTexts(r.Warnings()), "can't read any further: disk full")
 }
 
 // TestReaderOfDamagedLines checks that each damage costs one line, the rest is read,
@@ -194,14 +194,14 @@ func TestReaderOfDamagedLines(t *testing.T) {
 		{line, "\xff\x00garbage", "not JSON"},
 		{line, "null", "not an object"},
 		{line, "[]", "not an object"},
-		{line, "{}", "neither an event, nor a checkpoint, nor the end"},
+		{line, "{}", "not an event, checkpoint or end line"},
 		{`"t":`, `"s":`, "t is missing"},
 		{`"t":`, `"t":-1`, "t: -10 is negative"},
-		{`"seq":`, `"seq":-`, "seq: -7 is not a number from 0"},
-		{`"seq":7`, `"seq":99999999999999999999`, "is not a number from 0"},
-		{`"cause":6`, `"cause":"6"`, `cause: "6" is not a number from 0`},
+		{`"seq":`, `"seq":-`, "seq: -7 is not a non-negative integer"},
+		{`"seq":7`, `"seq":99999999999999999999`, "is not a non-negative integer"},
+		{`"cause":6`, `"cause":"6"`, `cause: "6" is not a non-negative integer`},
 		{`"because":[1,2]`, `"because":{}`, "because: {} is not an array"},
-		{`"because":[1,2]`, `"because":[1,null]`, "because: null is not a number"},
+		{`"because":[1,2]`, `"because":[1,null]`, "because: null is not a non-negative integer"},
 		{`"event_type":"envelope_transmitted"`, `"event_type":7`, "7 is not a string"},
 		{`"node":"n3"`, `"node":"n9"`, `node: node "n9" is not in the header`},
 		{`"peer":"n1"`, `"peer":null`, "peer: null is not a string"},
@@ -214,10 +214,10 @@ func TestReaderOfDamagedLines(t *testing.T) {
 		{`"path":["n2",`, `"path":[`, "payload: hops is 4, but path has 4 nodes"},
 		{`"hops":4`, `"hops":5`, "payload: hops is 5, but path has 5 nodes"},
 		{`"flow":"t1"`, `"flow":""`, "payload: flow: is empty"},
-		{`"flow":"t1"`, `"flow":-1`, "payload: flow: -1 is not a number from 0"},
+		{`"flow":"t1"`, `"flow":-1`, "payload: flow: -1 is not a non-negative integer"},
 		{`"flow":"t1",`, ``, "payload: flow without n, or n without flow"},
-		{`"copy":`, `"copy":99999999999`, "is not an integer of 32 bits"},
-		{`"start_ns":`, `"start_ns":0.`, "is not an integer of 64 bits"},
+		{`"copy":`, `"copy":99999999999`, "is not a 32-bit integer"},
+		{`"start_ns":`, `"start_ns":0.`, "is not a 64-bit integer"},
 	} {
 		changed := strings.Replace(line, c.old, c.new, 1)
 		require.NotEqual(t, line, changed, c.warning)
@@ -227,9 +227,9 @@ func TestReaderOfDamagedLines(t *testing.T) {
 		without := append(clones(events[:at-1]), clones(events[at:])...)
 		assert.Equal(t, without, got, "%s -> %s", c.old, c.new)
 		w := warningTexts(r.Warnings())
-		assert.Contains(t, w, "line 8: damaged, passed over: ", "%s -> %s", c.old, c.new)
+		assert.Contains(t, w, "line 8: damaged, skipped: ", "%s -> %s", c.old, c.new)
 		assert.Contains(t, w, c.warning)
-		assert.Contains(t, w, "the end line has 33 events of digest")
+		assert.Contains(t, w, "the end line declares 33 events with digest")
 		assert.Equal(t, 1, r.Damaged(), "%s -> %s", c.old, c.new)
 	}
 }
@@ -238,15 +238,15 @@ func TestReaderReportsInconsistentLines(t *testing.T) {
 	data, events := sampleTrace(t)
 	digest := digestOf(events...)
 	for _, c := range []struct{ name, old, new, warning string }{
-		{"digest of the end", digest, strings.Repeat("0", 32), "of digest 00000000000000000000000000000000, but those read are 33 of digest " + digest},
-		{"events of the end", `"end":true,"events":33`, `"end":true,"events":34`, "the end line has 34 events"},
+		{"digest of the end", digest, strings.Repeat("0", 32), "with digest 00000000000000000000000000000000, but the trace has 33 with digest " + digest},
+		{"events of the end", `"end":true,"events":33`, `"end":true,"events":34`, "the end line declares 34 events"},
 		{"end false", `"end":true`, `"end":false`, "end is not true"},
-		{"end of another type", `"end":true`, `"end":1`, "damaged, passed over: json: "},
-		{"checkpoint of another type", `"checkpoint":{"t":`, `"checkpoint":{"t":"x","u":`, "damaged, passed over: json: "},
-		{"checkpoint's events", `"events":16,`, `"events":17,`, "events do not give the digests of the checkpoints"},
-		{"a changed event", `"seq":9,"cause":8,"because":[1,2],"event_type":"envelope_delivered","node":"n3"`, `"seq":9,"cause":8,"because":[1,2],"event_type":"envelope_delivered","node":"n2"`, "events do not give the digests"},
+		{"end of another type", `"end":true`, `"end":1`, "damaged, skipped: json: "},
+		{"checkpoint of another type", `"checkpoint":{"t":`, `"checkpoint":{"t":"x","u":`, "damaged, skipped: json: "},
+		{"checkpoint's events", `"events":16,`, `"events":17,`, "the events don't match the checkpoint digests"},
+		{"a changed event", `"seq":9,"cause":8,"because":[1,2],"event_type":"envelope_delivered","node":"n3"`, `"seq":9,"cause":8,"because":[1,2],"event_type":"envelope_delivered","node":"n2"`, "events don't match the checkpoint digests"},
 		{"order", `"seq":9,`, `"seq":3,`, "seq 3 follows seq 8"},
-		{"lines behind the end", `"verdict":"passed"}`, `"verdict":"passed"}` + "\n{}\n{}", "what follows the end line is ignored"},
+		{"lines behind the end", `"verdict":"passed"}`, `"verdict":"passed"}` + "\n{}\n{}", "ignoring data after the end line"},
 	} {
 		changed := bytes.Replace(data, []byte(c.old), []byte(c.new), 1)
 		require.NotEqual(t, data, changed, c.name)
@@ -272,12 +272,12 @@ func TestReaderToleratesANewerVersion(t *testing.T) {
 	}
 	assert.Equal(t, want, got)
 	assert.Equal(t, len(events)-len(want), r.Damaged(), "each may have been an event")
-	assert.Equal(t, `line 1: the trace has version 2, later than 1; what is new in it is passed over
-line 2: unknown key "why" is passed over
-line 2: unknown key "node_up.size" is passed over
-line 5: unknown key "fault_begin.colour" is passed over
-line 6: unknown key "fault_end.colour" is passed over
-line 12: unknown event type "route_painted" is passed over
+	assert.Equal(t, `line 1: the trace has format version 2, newer than 1; ignoring unknown content
+line 2: ignoring unknown key "why"
+line 2: ignoring unknown key "node_up.size"
+line 5: ignoring unknown key "fault_begin.colour"
+line 6: ignoring unknown key "fault_end.colour"
+line 12: skipping unknown event type "route_painted"
 `, warningTexts(r.Warnings()), "each once, and digests of another version are not checked")
 }
 
@@ -288,8 +288,8 @@ func TestReaderBoundsLinesAndWarnings(t *testing.T) {
 		length  int
 		warning string
 	}{
-		{maxLine, "damaged, passed over: not JSON"},
-		{maxLine + 1, "longer than 16777216 bytes, passed over"},
+		{maxLine, "damaged, skipped: not JSON"},
+		{maxLine + 1, "longer than 16777216 bytes, skipped"},
 	} {
 		long := bytes.Repeat([]byte("x"), c.length)
 		r, got := readAll(t, bytes.Join([][]byte{data[:header], long, {'\n'}, data[header:]}, nil))
@@ -301,7 +301,7 @@ func TestReaderBoundsLinesAndWarnings(t *testing.T) {
 	r, got := readAll(t, []byte(string(data[:header])+garbage+string(data[header:])))
 	assert.Equal(t, clones(events), got)
 	require.Len(t, r.Warnings(), maxWarnings+1)
-	assert.Equal(t, Warning{286, "150 further warnings up to here"}, r.Warnings()[maxWarnings])
+	assert.Equal(t, Warning{286, "150 more warnings omitted"}, r.Warnings()[maxWarnings])
 }
 
 func FuzzReader(f *testing.F) {

@@ -100,10 +100,10 @@ func TestInvariantsOfSessions(t *testing.T) {
 		once, order string // violation at the last event
 	}{
 		{"in order", []Event{sessionEvent(SessionDeliver, 1), sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 4)}, "", ""},
-		{"twice", []Event{sessionEvent(SessionDeliver, 1), sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1, withIndex(3))}, "bravo gets NOTE t1/1 of alfa twice from their session", ""},
-		{"twice, in another session", []Event{sessionEvent(SessionDeliver, 1), sessionEvent(SessionDeliver, 1, withIndex(0), withSession(8))}, "bravo gets NOTE t1/1 of alfa twice from their session", ""},
-		{"overtaken", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1)}, "", "bravo gets message 1 of channel state from alfa after message 2"},
-		{"the same place", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 3, withIndex(2))}, "", "bravo gets message 2 of channel state from alfa after message 2"},
+		{"twice", []Event{sessionEvent(SessionDeliver, 1), sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1, withIndex(3))}, "bravo receives NOTE t1/1 from alfa twice in their session", ""},
+		{"twice, in another session", []Event{sessionEvent(SessionDeliver, 1), sessionEvent(SessionDeliver, 1, withIndex(0), withSession(8))}, "bravo receives NOTE t1/1 from alfa twice in their session", ""},
+		{"overtaken", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1)}, "", "bravo receives message 1 on channel state from alfa after message 2"},
+		{"the same place", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 3, withIndex(2))}, "", "bravo receives message 2 on channel state from alfa after message 2"},
 		{"another channel", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1, func(e *Event) { e.Channel = "control" })}, "", ""},
 		{"another session", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1, withSession(8))}, "", ""},
 		{"another pair", []Event{sessionEvent(SessionDeliver, 2), sessionEvent(SessionDeliver, 1, func(e *Event) { e.Peer = charlie })}, "", ""},
@@ -149,15 +149,15 @@ func TestBlockedCheckOfSessions(t *testing.T) {
 	assert.Equal(t, "passed", c.Result().Verdict)
 	peers.Emit(&Event{Kind: TrustUpdated, Node: bravo, Peer: alfa, Payload: Payload{From: unknown, To: blocked, Evidence: byMalicious}})
 	c.Emit(&e)
-	assert.Equal(t, "bravo takes NOTE t1/1 from its session with alfa, which it holds at blocked", c.Result().Detail)
+	assert.Equal(t, "bravo accepts NOTE t1/1 from its session with alfa, which it has blocked", c.Result().Detail)
 }
 
 func TestWordsOfSessions(t *testing.T) {
 	for k, want := range map[Kind]string{
-		SessionOpen: "session with bravo open again, for the 2. time", SessionClose: "session with bravo closed: peer",
-		HeartbeatTimeout: "nothing heard of bravo for too long", SessionRetransmit: "sends segment 4 to bravo again (state)",
-		SessionOverflow: "queue to bravo is full (state, block)", SessionOffer: "hands NOTE t1/1 for bravo to their session (state)",
-		SessionDeliver: "gets NOTE t1/1 of bravo from their session (state 1), after 5ns", SessionDrop: "session with bravo drops NOTE t1/1: peer",
+		SessionOpen: "session with bravo reopened (reconnect 2)", SessionClose: "session with bravo closed: peer",
+		HeartbeatTimeout: "heartbeat from bravo timed out", SessionRetransmit: "retransmits segment 4 to bravo (state)",
+		SessionOverflow: "queue to bravo is full (state, block)", SessionOffer: "submits NOTE t1/1 to the session with bravo (state)",
+		SessionDeliver: "receives NOTE t1/1 from the session with bravo (state 1), after 5ns", SessionDrop: "session with bravo drops NOTE t1/1: peer",
 	} {
 		e := sessionEvent(k, 1, withDuration(5), withReason("peer"), func(e *Event) { e.Node, e.Peer, e.Reconnects, e.Seqno, e.Policy = alfa, bravo, 2, 4, "block" })
 		assert.Equal(t, want, Words(fourNames, &e))

@@ -35,7 +35,7 @@ func TestTrustTransitions(t *testing.T) {
 	meet := trustMoves(unknown, probing, byHandshake)
 	pushed := overrideOf(bravo)
 	pushed.What = "introduce"
-	const anew = "alfa moves bravo from unknown to probing by handshake, and held it at probing"
+	const anew = "alfa changes its trust in bravo from unknown to probing on evidence handshake; the level was probing"
 	for _, tt := range []struct {
 		name   string
 		events []Event
@@ -46,9 +46,9 @@ func TestTrustTransitions(t *testing.T) {
 		}, ""},
 		{"crash without loss", []Event{meet, restarts(LoseNothing), trustMoves(probing, trusted, byVerified)}, ""},
 		{"a crash that lost the state", []Event{meet, restarts(LoseState), meet}, ""},
-		{"no such step", []Event{trustMoves(unknown, trusted, byVerified)}, "alfa moves bravo from unknown to trusted by verified, and held it at unknown"},
-		{"no step at all", []Event{meet, trustMoves(probing, probing, byHandshake)}, "alfa moves bravo from probing to probing by handshake, and held it at probing"},
-		{"out of blocked", []Event{trustMoves(unknown, blocked, byMalicious), trustMoves(blocked, probing, byHandshake)}, "alfa moves bravo from blocked to probing by handshake, and held it at blocked"},
+		{"no such step", []Event{trustMoves(unknown, trusted, byVerified)}, "alfa changes its trust in bravo from unknown to trusted on evidence verified; the level was unknown"},
+		{"no step at all", []Event{meet, trustMoves(probing, probing, byHandshake)}, "alfa changes its trust in bravo from probing to probing on evidence handshake; the level was probing"},
+		{"out of blocked", []Event{trustMoves(unknown, blocked, byMalicious), trustMoves(blocked, probing, byHandshake)}, "alfa changes its trust in bravo from blocked to probing on evidence handshake; the level was blocked"},
 		{"another key after an override", []Event{meet, overrideOf(bravo), meet}, ""},
 		{"the same key after an override", []Event{trustMoves(unknown, blocked, byMalicious), overrideOf(bravo), trustMoves(blocked, probing, byOverride), trustMoves(probing, trusted, byVerified)}, ""},
 		{"another key later after an override", []Event{trustMoves(unknown, blocked, byMalicious), overrideOf(bravo), trustMoves(blocked, probing, byOverride), meet}, ""},
@@ -57,9 +57,9 @@ func TestTrustTransitions(t *testing.T) {
 		{"another key after another action", []Event{meet, pushed, meet}, anew},
 		{"an override forgotten in a crash", []Event{meet, overrideOf(bravo), restarts(LoseState), meet, meet}, anew},
 		{"an override opens no other step", []Event{meet, overrideOf(bravo), trustMoves(trusted, blocked, byMalicious)},
-			"alfa moves bravo from trusted to blocked by malicious, and held it at probing"},
-		{"forwarded from another node", []Event{meet, meet}, "alfa moves bravo from unknown to probing by handshake, and held it at probing"},
-		{"remembered after a crash that lost the state", []Event{meet, restarts(LoseIdentity), trustMoves(probing, trusted, byVerified)}, "alfa moves bravo from probing to trusted by verified, and held it at unknown"},
+			"alfa changes its trust in bravo from trusted to blocked on evidence malicious; the level was probing"},
+		{"forwarded from another node", []Event{meet, meet}, "alfa changes its trust in bravo from unknown to probing on evidence handshake; the level was probing"},
+		{"remembered after a crash that lost the state", []Event{meet, restarts(LoseIdentity), trustMoves(probing, trusted, byVerified)}, "alfa changes its trust in bravo from probing to trusted on evidence verified; the level was unknown"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			detail, violations := firstViolation(NewTrustTransitions(fourNames, nil), tt.events)
@@ -82,7 +82,7 @@ func TestAnchorsAreTrustedFromTheStart(t *testing.T) {
 		{"moves from trusted", func() CheckingSink { return NewTrustTransitions(fourNames, anchors) },
 			[]Event{trustMoves(trusted, probing, byConflict), restarts(LoseState), trustMoves(trusted, blocked, byMalicious)}, ""},
 		{"moves from where it would be without", func() CheckingSink { return NewTrustTransitions(fourNames, anchors) },
-			[]Event{trustMoves(unknown, probing, byHandshake)}, "alfa moves bravo from unknown to probing by handshake, and held it at trusted"},
+			[]Event{trustMoves(unknown, probing, byHandshake)}, "alfa changes its trust in bravo from unknown to probing on evidence handshake; the level was trusted"},
 		{"needs no handshake", func() CheckingSink { return NewTrustHandshake(fourNames, anchors) },
 			[]Event{trustMoves(trusted, probing, byDecay), trustMoves(probing, trusted, byVerified)}, ""},
 		{"an anchor of another node", func() CheckingSink { return NewTrustHandshake(fourNames, Anchors{charlie: {bravo}}) },

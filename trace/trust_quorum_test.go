@@ -59,19 +59,19 @@ func TestQuorum(t *testing.T) {
 		{"first-hand knowledge", []Event{withCause(withVoices(verified, "local"), 9)}, ""},
 		{"contradicting first-hand knowledge", []Event{withVoices(conflict, "contradiction")}, ""},
 		{"no detail needed", []Event{trustMoves(unknown, probing, byHandshake)}, ""},
-		{"malice without detail", []Event{trustMoves(probing, blocked, byMalicious)}, `alfa moves bravo by malicious, "": it can't be by that`},
-		{"one only", []Event{withVoices(verified, "quorum", charlie)}, `alfa moves bravo by verified, "quorum": it takes 2 voices, and 1 count`},
-		{"none that warns", []Event{withVoices(conflict, "warnings")}, `alfa moves bravo by conflict, "warnings": it takes 1 voices, and 0 count`},
-		{"one twice", []Event{withVoices(conflict, "challenges", charlie, charlie)}, `alfa moves bravo by conflict, "challenges": charlie counts twice`},
-		{"the peer itself", []Event{withVoices(verified, "quorum", charlie, bravo)}, `alfa moves bravo by verified, "quorum": bravo has no voice in it`},
-		{"the node itself", []Event{withVoices(verified, "quorum", alfa, charlie)}, `alfa moves bravo by verified, "quorum": alfa has no voice in it`},
-		{"one that is not trusted", []Event{withVoices(verified, "quorum", charlie, echo)}, `alfa moves bravo by verified, "quorum": echo counts, which it holds at unknown`},
-		{"one that was", []Event{fallen, withVoices(verified, "quorum", charlie, delta)}, `alfa moves bravo by verified, "quorum": delta counts, which it holds at probing`},
-		{"one event for two", []Event{withCause(withVoices(verified, "quorum", charlie, delta), 50, 50, 50)}, `alfa moves bravo by verified, "quorum": it takes 2 events, and 1 led to it`},
+		{"malice without detail", []Event{trustMoves(probing, blocked, byMalicious)}, `alfa changes its trust in bravo on evidence malicious (""): no rule allows this evidence`},
+		{"one only", []Event{withVoices(verified, "quorum", charlie)}, `alfa changes its trust in bravo on evidence verified ("quorum"): needs 2 votes, has 1`},
+		{"none that warns", []Event{withVoices(conflict, "warnings")}, `alfa changes its trust in bravo on evidence conflict ("warnings"): needs 1 votes, has 0`},
+		{"one twice", []Event{withVoices(conflict, "challenges", charlie, charlie)}, `alfa changes its trust in bravo on evidence conflict ("challenges"): the vote of charlie was counted twice`},
+		{"the peer itself", []Event{withVoices(verified, "quorum", charlie, bravo)}, `alfa changes its trust in bravo on evidence verified ("quorum"): bravo is not allowed to vote`},
+		{"the node itself", []Event{withVoices(verified, "quorum", alfa, charlie)}, `alfa changes its trust in bravo on evidence verified ("quorum"): alfa is not allowed to vote`},
+		{"one that is not trusted", []Event{withVoices(verified, "quorum", charlie, echo)}, `alfa changes its trust in bravo on evidence verified ("quorum"): the vote of echo was counted, but its level is unknown`},
+		{"one that was", []Event{fallen, withVoices(verified, "quorum", charlie, delta)}, `alfa changes its trust in bravo on evidence verified ("quorum"): the vote of delta was counted, but its level is probing`},
+		{"one event for two", []Event{withCause(withVoices(verified, "quorum", charlie, delta), 50, 50, 50)}, `alfa changes its trust in bravo on evidence verified ("quorum"): needs 2 supporting events, has 1`},
 		{"no cause but two reasons", []Event{withCause(withVoices(verified, "quorum", charlie, delta), 0, 50, 51)}, ""},
-		{"a detail of other evidence", []Event{withVoices(verified, "warnings", charlie, delta)}, `alfa moves bravo by verified, "warnings": it can't be by that`},
-		{"unknown grounds", []Event{withVoices(verified, "hearsay", charlie, delta)}, `alfa moves bravo by verified, "hearsay": it can't be by that`},
-		{"no grounds", []Event{verified}, `alfa moves bravo by verified, "": it can't be by that`},
+		{"a detail of other evidence", []Event{withVoices(verified, "warnings", charlie, delta)}, `alfa changes its trust in bravo on evidence verified ("warnings"): no rule allows this evidence`},
+		{"unknown grounds", []Event{withVoices(verified, "hearsay", charlie, delta)}, `alfa changes its trust in bravo on evidence verified ("hearsay"): no rule allows this evidence`},
+		{"no grounds", []Event{verified}, `alfa changes its trust in bravo on evidence verified (""): no rule allows this evidence`},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			assert.Equal(t, tt.detail, firstViolationWithLevels(checks, tt.events))
@@ -90,7 +90,7 @@ func TestBlocked(t *testing.T) {
 		return e
 	}
 	checks := func(levels *Peers) CheckingSink { return NewBlockedCheck(levels, fiveNames) }
-	const over = "alfa takes envelope 00000000-0000-0000-0000-000000000000 over "
+	const over = "alfa accepts envelope 00000000-0000-0000-0000-000000000000 (path "
 	for _, tt := range []struct {
 		name   string
 		events []Event
@@ -103,10 +103,10 @@ func TestBlocked(t *testing.T) {
 		{"forgiven", []Event{blocks, trustMoves(blocked, probing, byOverride), takes(EnvelopeDelivered, alfa, bravo)}, ""},
 		{"forgotten in a crash", []Event{blocks, restarts(LoseState), takes(EnvelopeDelivered, alfa, bravo)}, ""},
 		{"its own", []Event{blocks, takes(EnvelopeDelivered, alfa, alfa)}, ""},
-		{"of it", []Event{blocks, takes(EnvelopeDelivered, alfa, bravo, charlie)}, over + "bravo → charlie → alfa, and holds bravo at blocked"},
-		{"from it", []Event{blocks, takes(EnvelopeDelivered, alfa, charlie, bravo)}, over + "charlie → bravo → alfa, and holds bravo at blocked"},
-		{"passed on", []Event{blocks, takes(EnvelopeForwarded, alfa, bravo)}, over + "bravo → alfa, and holds bravo at blocked"},
-		{"remembered after a crash", []Event{blocks, restarts(LoseNothing), takes(EnvelopeDelivered, alfa, bravo)}, over + "bravo → alfa, and holds bravo at blocked"},
+		{"of it", []Event{blocks, takes(EnvelopeDelivered, alfa, bravo, charlie)}, over + "bravo → charlie → alfa) although it has blocked bravo"},
+		{"from it", []Event{blocks, takes(EnvelopeDelivered, alfa, charlie, bravo)}, over + "charlie → bravo → alfa) although it has blocked bravo"},
+		{"passed on", []Event{blocks, takes(EnvelopeForwarded, alfa, bravo)}, over + "bravo → alfa) although it has blocked bravo"},
+		{"remembered after a crash", []Event{blocks, restarts(LoseNothing), takes(EnvelopeDelivered, alfa, bravo)}, over + "bravo → alfa) although it has blocked bravo"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			assert.Equal(t, tt.detail, firstViolationWithLevels(checks, tt.events))

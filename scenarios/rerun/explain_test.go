@@ -98,12 +98,12 @@ func TestExplainFailure(t *testing.T) {
 	for expect, want := range map[string][]string{
 		`at_end = "traffic.delivery_ratio >= 0.99"`: {
 			"found: traffic.delivery_ratio", "24 × no_route at n3", "for example, MESSAGE t/", "n3 drops it: there is no route to n0",
-			"earlier changes on the route from n3 to n0", "n3: no route to n0 any more",
+			"earlier changes on the route from n3 to n0", "n3: route to n0 removed",
 		},
 		`at_end = "traffic.latency_ns.max < '10ms'"`: {"the slowest message took", "the slowest message, MESSAGE t/", "on the link, due at", "over 3 hops"},
 		`at_end = "drops.loss == 0"`:                 {"packets were dropped (loss):", "× loss at n", "(random loss)"},
 		`always = "envelope.hops < 3"`:               {"path of MESSAGE t/", "n2 transmits it to n3", "n1 forwards it to 1 neighbour"},
-		`stays = "route('n0','n3').up"`:              {"a packet would not arrive", "earlier changes", "n2 → n3: link down", "no route to n3"},
+		`stays = "route('n0','n3').up"`:              {"a packet would not arrive", "earlier changes", "n2 → n3: link down", "route to n3 removed"},
 		`always = "!fault('far').active"`:            {"\nfault far\n", "link_down \"far\" begin"},
 		`at_end = "traffic.sent == 1"`:               {"333 messages were sent:", "MESSAGE by n0", "the last one, MESSAGE t/"},
 		`at_end = "sessions.opened == 1"`:            {"events counted by sessions.opened"},

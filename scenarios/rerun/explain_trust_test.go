@@ -213,7 +213,7 @@ func TestExplainTrustByItsEvidence(t *testing.T) {
 		}},
 		"another life": {all + air + "known_by = [\"n0\", \"n2\"]\n" + tells("n2", "n0", "count = 1\nstart = \"1s\"") +
 			"[[fault]]\nkind = \"crash\"\nnodes = [\"n0\"]\nat = \"5s\"\nuntil = \"6s\"\nlose = \"state\"\n", "n0", "n2", []string{
-			"changes of n0's trust in n2\n  n0: node up again, incarnation 2, having lost its state\n  n0 changes its trust in n2 from unknown to probing (handshake)",
+			"changes of n0's trust in n2\n  n0: node restarted (incarnation 2), lost its state\n  n0 changes its trust in n2 from unknown to probing (handshake)",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -35,7 +35,7 @@ func TestUnknownTable(t *testing.T) {
 	r := sample(sampleNames)
 	r.Table = "event"
 	_, err := NewWriter(io.Discard, &Formats[0], r)
-	assert.EqualError(t, err, `there is no table "event"; allowed: events messages nodes links flows sessions seconds deliveries`)
+	assert.EqualError(t, err, `unknown table "event"; allowed: events messages nodes links flows sessions seconds deliveries`)
 }
 
 // full is a disk that takes so many bytes.
@@ -110,9 +110,9 @@ func TestCopy(t *testing.T) {
 // What was never recorded is missing in every sum, which is said.
 func TestThinTracesAreToldOf(t *testing.T) {
 	for want, thin := range map[string]func(*trace.Header){
-		"it has no messages":           func(h *trace.Header) { h.Level = trace.LevelSummary },
-		"what links carried":           func(h *trace.Header) { h.Level = trace.LevelProtocol },
-		"for some nodes or some time:": func(h *trace.Header) { h.Nodes = []string{"a"} },
+		"the export has no messages":           func(h *trace.Header) { h.Level = trace.LevelSummary },
+		"no link transmissions":           func(h *trace.Header) { h.Level = trace.LevelProtocol },
+		"only some nodes or part of the run;": func(h *trace.Header) { h.Nodes = []string{"a"} },
 	} {
 		r := sample(sampleNames)
 		thin(&r.Header)

@@ -29,16 +29,16 @@ func TestLamportSteps(t *testing.T) {
 	}
 	assert.Equal(t, []string{
 		"10ms a: sends MESSAGE t1/0 to c",
-		"20ms b: passes on MESSAGE t1/0",
-		"25ms c: gets MESSAGE t1/0 of a after 15ms",
-		"30ms a: sends MESSAGE t1/1 to c, copy to b dropped: loss",
-		"35ms c: session with a open",
-		"40ms a: hands MESSAGE t1/2 for c to their session (state)",
-		"60ms c: gets MESSAGE t1/2 of a from their session (state 0), after 20ms",
+		"20ms b: forwards MESSAGE t1/0",
+		"25ms c: receives MESSAGE t1/0 from a after 15ms",
+		"30ms a: sends MESSAGE t1/1 to c, packet to b dropped: loss",
+		"35ms c: session with a opened",
+		"40ms a: submits MESSAGE t1/2 to the session with c (state)",
+		"60ms c: receives MESSAGE t1/2 from the session with a (state 0), after 20ms",
 		"1.1s a: sends HELLO 09000000 to all",
-		"1.11s b: gets HELLO 09000000 of a after 10ms, passes it on",
+		"1.11s b: receives HELLO 09000000 from a after 10ms, forwards it",
 		"1.111s c: node down",
-		"1.112s b: sends a copy",
+		"1.112s b: sends a packet",
 		"1.12s c: drops HELLO 09000000: node_down",
 	}, steps)
 	type ends struct {
@@ -74,7 +74,7 @@ func TestLamportSaysWhatItLeavesOut(t *testing.T) {
 		run = append(run, trace.Event{Kind: trace.NodeDown, T: clock.Time(i), Seq: uint64(i + 1), Node: 0, Peer: sim.NoNode})
 	}
 	out, notes := exported(t, "lamport", sample(sampleNames), run)
-	assert.Contains(t, out, "the first 150 steps, without 7 later events")
+	assert.Contains(t, out, "first 150 steps, 7 later events omitted")
 	assert.Equal(t, mostSteps, strings.Count(out, ": node down<"))
 	assert.Len(t, notes, 1)
 	out, notes = exported(t, "lamport", sample(sampleNames), run[:mostSteps])

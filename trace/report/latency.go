@@ -59,7 +59,7 @@ func (r *Run) latency(within latencyRange) *latencyView {
 	for i, q := range percentiles(s) {
 		x, line, text := within.share(q.ns), 17*(3-i), q.name+" "+percentileText(s, q.percent, q.ns)
 		v.Plot.Lines = append(v.Plot.Lines, upright{x, line + 4})
-		if x > 33 {
+		if x > 20 {
 			v.Plot.Texts = append(v.Plot.Texts, note{x - 0.8, line + 14, "hi", "end", text})
 		} else {
 			v.Plot.Texts = append(v.Plot.Texts, note{x + 0.8, line + 14, "hi", "start", text})

@@ -51,9 +51,9 @@ func (r *Run) trustView() *trustView {
 		what string
 		of   func(change) bool
 	}{
-		{"95\u00a0% of first contacts", func(c change) bool { return c.from == unknown && c.to == probing }},
-		{"95\u00a0% of changes to trusted", func(c change) bool { return c.to == trusted }},
-		{"95\u00a0% of changes to blocked", func(c change) bool { return c.to == blocked }},
+		{"after 95\u00a0% of first contacts", func(c change) bool { return c.from == unknown && c.to == probing }},
+		{"after 95\u00a0% of changes to trusted", func(c change) bool { return c.to == trusted }},
+		{"after 95\u00a0% of changes to blocked", func(c change) bool { return c.to == blocked }},
 	} {
 		var when []time.Duration
 		for _, c := range r.trust.changes {

@@ -100,7 +100,7 @@ func TestSmallRun(t *testing.T) {
 	p := newPage([]*Run{small([]string{"a", "b", "c", "d"})})
 	v := p.Runs[0]
 	assert.Equal(t, "The scenario has no expectations. 4 nodes, 3 links, 2"+nbsp+"s of simulated time.", v.Lead)
-	assert.Equal(t, &fate{Share: "60.0" + nbsp + "%", Total: "10 messages", Parts: []fatePart{{6, "6", "delivered", "good"}, {4, "4", "link down", "bad b0"}}}, v.Fate)
+	assert.Equal(t, &fate{Share: "60.0" + nbsp + "%", Total: "10 messages", Parts: []fatePart{{6, "6", "delivered", "good"}, {4, "4", "lost (link down)", "bad b0"}}}, v.Fate)
 	sections := map[string]side{}
 	var order []string
 	for _, s := range p.Sections {

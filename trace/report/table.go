@@ -192,8 +192,8 @@ func (r *Run) nodeTable() *table {
 		}
 		rows = append(rows, row{Name: r.mesh.Names[i], Label: r.label(i), Aside: asides[sim.NodeID(i)], Cells: cells})
 	}
-	titles := []string{"Node", "Packets dropped", "Messages sent", "Delivered", "Messages received", "Packets forwarded", "Trusted by", "Blocked by", "Over time"}
-	return newTable("nodes", "Most drops first; Delivered counts deliveries of the node's own messages", titles, rows).without(1)
+	titles := []string{"Node", "Packets dropped", "Messages sent", "Sent and delivered", "Messages received", "Packets forwarded", "Trusted by", "Blocked by", "Over time"}
+	return newTable("nodes", "Totals per node, most drops first", titles, rows).without(1)
 }
 
 // asides say of nodes what makes them special: that they misbehave, or were down.

@@ -128,7 +128,7 @@ func (r *Run) fate() *fate {
 	f := &fate{Share: percent(m.Delivered, decided(m)), Total: plural(decided(m), "message", "messages")}
 	f.Parts = append(f.Parts, fatePart{m.Delivered, count(m.Delivered), "delivered", "good"})
 	for i, why := range causesOf(m.LostBy) {
-		f.Parts = append(f.Parts, fatePart{m.LostBy[why], count(m.LostBy[why]), inWords(why), "bad b" + strconv.Itoa(min(i, 2))})
+		f.Parts = append(f.Parts, fatePart{m.LostBy[why], count(m.LostBy[why]), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
 		f.Parts = append(f.Parts, fatePart{overdue, count(overdue), "overdue, counted as not delivered", "way"})

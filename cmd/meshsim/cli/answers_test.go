@@ -57,7 +57,7 @@ func TestNoLossOfASilentNodeIsVacuous(t *testing.T) {
 func TestReportAgreesWithTheSummary(t *testing.T) {
 	scenario(t, "s.toml", steady)
 	require.Zero(t, meshsim("report", "s.toml", "-o", "s.html").status)
-	assert.Regexp(t, `<b>100.%</b> of 36.messages arrived`, read(t, "s.html"))
+	assert.Regexp(t, `<b>100.%</b> of 36.messages delivered`, read(t, "s.html"))
 
 	write(t, "b.toml", blackholed)
 	require.Zero(t, meshsim("report", "b.toml", "-o", "b.html").status)

@@ -19,7 +19,7 @@ func TestFaultyNodesAreShown(t *testing.T) {
 	assert.Contains(t, meshsim("explain", "crash-restart", "--route", "a", "b", "--at", "6s").stdout, "b is down")
 	told := meshsim("demo", "crash-restart").stdout
 	assert.Contains(t, told, "b: node down\n")
-	assert.Contains(t, told, "b: node up again, incarnation 5, having lost its identity\n")
+	assert.Contains(t, told, "b: node restarted (incarnation 5), lost its identity\n")
 }
 
 // Where nodes meet, the whole mesh has ranks; a node alone, or a mesh where nobody

@@ -51,7 +51,7 @@ func TestReportOfAFailedRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"abilene-partition-42.html"}, files)
 	page := pageOf(t, "abilene-partition-42.html")
-	for _, want := range []string{"at least 85 % is delivered, with p99 latency below 60 ms", "696 too few", "Without its faults it passes.", "between Denver and KansasCity"} {
+	for _, want := range []string{"at least 85 % is delivered, with p99 latency below 60 ms", "696 fewer than required", "The run passes without its faults.", "between Denver and KansasCity"} {
 		assert.Contains(t, page, want)
 	}
 
@@ -87,7 +87,7 @@ func TestReportOfAForeignTrace(t *testing.T) {
 	assert.Contains(t, got.stderr, "recorded by engine 1")
 	assert.Contains(t, got.stderr, "the end line is missing")
 	page := pageOf(t, "trace.html")
-	assert.Contains(t, page, "What was expected of this run is not known. 8 nodes")
+	assert.Contains(t, page, "The verdict is unknown, because only the trace is available. 8 nodes")
 	assert.Contains(t, page, "the end line is missing")
 }
 
@@ -126,5 +126,5 @@ expect = [{ settles = "traffic.lost == 0", after = "down", limit = "100ms" }]
 `), 0o666))
 	got := meshsim("report", "s.toml", "--out", "-")
 	require.Equal(t, "s: failed  (seed 1)\n", got.stderr)
-	assert.Contains(t, got.stdout, "Without its faults the expectation tests nothing.")
+	assert.Contains(t, got.stdout, "Without the faults, the expectation is vacuous.")
 }

@@ -45,7 +45,7 @@ func TestSavedFailureOfAProgram(t *testing.T) {
 	assert.Equal(t, "same\n", meshsim("replay", file).stdout)
 
 	why := meshsim("explain", file)
-	assert.Regexp(t, `(?s)"outage" begin.*n1: node down.*n1: node up again.* 1\.5s +#\d+ +n1 reports ok = 0`, why.stdout, why.stderr)
+	assert.Regexp(t, `(?s)"outage" begin.*n1: node down.*n1: node restarted.* 1\.5s +#\d+ +n1 reports ok = 0`, why.stdout, why.stderr)
 	assert.NotContains(t, why.stdout, "answers {}")
 
 	write(t, "fails/old.fail.toml", text[:strings.Index(text, "answers = ")])

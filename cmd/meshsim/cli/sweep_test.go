@@ -86,8 +86,8 @@ func TestSweepRefuses(t *testing.T) {
 		"sweep wrong.toml":                            `wrong.toml:13: sweep.vary."link.loss": "300%"`,
 		"scenario validate wrong.toml":                `wrong.toml:13: sweep.vary."link.loss": "300%"`,
 		"sweep merge":                                 "no arguments given",
-		"sweep merge nowhere":                         "--out DIR is missing",
-		"sweep merge nowhere --out x":                 "there is no sweep in this folder",
+		"sweep merge nowhere":                         "--out DIR is required",
+		"sweep merge nowhere --out x":                 "contains no sweep",
 		"run s.toml --seeds 1..3 --seed 2":            "--seeds can't be combined with --seed",
 		"run s.toml wrong.toml --seeds 1..3":          "--seeds needs exactly one scenario",
 		"run s.toml --set sweep.seeds=5":              "a range of seeds",
@@ -139,7 +139,7 @@ func TestShardsOfSweep(t *testing.T) {
 	got = meshsim("sweep", "merge", parts[0], parts[1], parts[1], "--out", "again")
 	assert.Equal(t, 2, got.status)
 	assert.Contains(t, got.stderr, "missing: shard 2/3")
-	assert.Contains(t, got.stderr, "shard 1/3 is there 2 times: part-1, part-1")
+	assert.Contains(t, got.stderr, "shard 1/3 was given 2 times: part-1, part-1")
 }
 
 func TestShardOfEngines(t *testing.T) {
@@ -216,12 +216,12 @@ func TestSweepRefusesWhatItWouldIgnore(t *testing.T) {
 	require.Contains(t, meshsim("sweep", "s.toml", "--shard", "0/2", "--compare", "link.loss=0%,1%", "--out", "p0").stdout, "--out DIR --compare link.loss")
 	meshsim("sweep", "s.toml", "--shard", "1/2", "--compare", "link.loss=0%,1%", "--out", "p1")
 	for line, want := range map[string]string{
-		"s.toml --vary link.loss=1% --vary link.loss=2%":       "--vary link.loss=2%: link.loss is varied twice; give all its values at once",
-		"s.toml --vary link.loss=1% --compare link.loss=2%,3%": "--compare link.loss=2%,3%: link.loss is varied twice; give all its values at once",
+		"s.toml --vary link.loss=1% --vary link.loss=2%":       "--vary link.loss=2%: link.loss is varied twice; list all its values in one flag",
+		"s.toml --vary link.loss=1% --compare link.loss=2%,3%": "--compare link.loss=2%,3%: link.loss is varied twice; list all its values in one flag",
 		"s.toml --set link.loss=5%":                            "--set link.loss=5%: the sweep varies link.loss; to run this value alone, use --vary link.loss=5%",
 		"s.toml --shards 3":                                    "--shards 3: needs --shard to select the shard to run",
-		"merge p0 p1 --out all --compare link.los":             "--compare link.los: is no key that the sweep varies; allowed: link.loss",
-		"merge p0 p1 --out all --compare link.loss=0%,1%":      "--compare link.loss=0%,1%: is no key that the sweep varies; allowed: link.loss",
+		"merge p0 p1 --out all --compare link.los":             "--compare link.los: the sweep does not vary this key; allowed: link.loss",
+		"merge p0 p1 --out all --compare link.loss=0%,1%":      "--compare link.loss=0%,1%: the sweep does not vary this key; allowed: link.loss",
 	} {
 		got := meshsim(append([]string{"sweep"}, strings.Fields(line)...)...)
 		assert.Equal(t, 2, got.status, line)

@@ -103,7 +103,7 @@ func TestCommandLines(t *testing.T) {
 		{"replay missing.jsonl", 2, "", "missing.jsonl: no such file"},
 		{"replay huge.toml", 2, "", "huge.toml: not a trace"},
 		{"replay binary.toml", 2, "", "binary.toml: is a binary file"},
-		{"replay empty.toml", 2, "", "empty.toml: not a trace: it is empty"},
+		{"replay empty.toml", 2, "", "empty.toml: not a trace: the file is empty"},
 		{"replay sad.toml", 2, "", "sad.toml: has no [record]"},
 		{"replay sad.toml --seed 4", 2, "", "--seed, --set and --assume can't be used"},
 		{"diff sad.toml sad.toml", 2, "", "sad.toml: not a trace"},

@@ -80,7 +80,7 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 	l.paper = box{1, 1, out.Width - 1, out.Height - 1}
 	var labels []label
 	for _, m := range marks {
-		labels = append(labels, l.linkLabel(m.A, m.B, m.Text, f.Font/2))
+		labels = append(labels, l.markLabel(m))
 	}
 	for i := range p.Nodes {
 		out.Nodes = append(out.Nodes, [2]float64{l.at[i].x, l.at[i].y})
@@ -96,6 +96,18 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 		} else {
 			labels[i].places[labels[i].chosen].box = box{} // left out, so it covers nothing
 		}
+	}
+	return out
+}
+
+// markLabel returns the label of a mark. It is beside its link, or further out if the link is so
+// short that the text would cover the nodes at its ends.
+func (l *labeller) markLabel(m Mark) label {
+	const furtherCost = 30
+	out := l.linkLabel(m.A, m.B, m.Text, l.font/2)
+	for _, p := range l.linkLabel(m.A, m.B, m.Text, l.radius+clearance).places {
+		p.cost += furtherCost
+		out.places = append(out.places, p)
 	}
 	return out
 }

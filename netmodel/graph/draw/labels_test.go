@@ -43,6 +43,13 @@ func TestNamesAreNearestToTheirNodes(t *testing.T) {
 	}
 }
 
+func TestMarkOnAShortLinkCoversNoNode(t *testing.T) {
+	l := &labeller{at: []point{{100, 100}, {130, 100}}, radius: 12, font: 11, paper: box{0, 0, 300, 300}}
+	labels := []label{l.markLabel(Mark{A: 0, B: 1, Text: "7,960 packets"})}
+	l.placeAll(labels)
+	assert.True(t, l.legible(labels, 0))
+}
+
 func TestArrange(t *testing.T) {
 	p := picture(3)
 	for _, l := range [][2]int{{0, 1}, {1, 2}} {

@@ -29,9 +29,9 @@ func TestSweepsDoNotMix(t *testing.T) {
 	require.NoError(t, err)
 
 	_, err = run(scenarios.WithSet("name=other"))
-	assert.ErrorContains(t, err, `has a sweep of "lossy"`)
+	assert.ErrorContains(t, err, `contains a sweep of "lossy"`)
 	_, err = Merge(shards(t, plan(t, lossy, scenarios.WithSet("name=other")), 1), folder)
-	assert.ErrorContains(t, err, `has a sweep of "lossy"`)
+	assert.ErrorContains(t, err, `contains a sweep of "lossy"`)
 
 	_, err = run(scenarios.WithSet("duration=1s"))
 	require.NoError(t, err)
@@ -55,12 +55,12 @@ func TestLinksInTheFolderAreRefused(t *testing.T) {
 func TestMergeNamesFormatAndMetrics(t *testing.T) {
 	folders := shards(t, plan(t, lossy), 2)
 	_, err := Merge([]string{folders[0], shards(t, olderPlans(t)["metrics"], 2)[1]}, t.TempDir())
-	assert.ErrorContains(t, err, "another list of metrics (traffic.expected)")
+	assert.ErrorContains(t, err, "a different list of metrics (traffic.expected)")
 
 	_, text, err := readPlan(folders[0])
 	require.NoError(t, err)
 	newer := strings.Replace(string(text), `"sweep": 1`, `"sweep": 2`, 1)
 	require.NoError(t, os.WriteFile(filepath.Join(folders[0], planName), []byte(newer), 0o666))
 	_, err = Merge(folders, t.TempDir())
-	assert.ErrorContains(t, err, "has format 2, and this program reads format 1")
+	assert.ErrorContains(t, err, "has format 2, but this version reads format 1")
 }

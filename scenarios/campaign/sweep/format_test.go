@@ -108,7 +108,7 @@ func TestPageLeadsWithTheHeadlineAndRepeatsNothing(t *testing.T) {
 	page := r.page("routing.strategy")
 	require.Len(t, page.Headline, 1)
 	assert.Equal(t, "traffic.delivery_ratio", page.Headline[0].Metric)
-	assert.Equal(t, [][]string{{"traffic.delivery_ratio", "gossip", "6", "0 pp (no variance)", "no clear change"}}, page.Changes.Rows)
+	assert.Equal(t, [][]string{{"traffic.delivery_ratio", "gossip", "6", "0 pp (no variance)", "not significant"}}, page.Changes.Rows)
 	assert.Equal(t, [][]string{{"links.bytes", "gossip", "6", "+1 (no variance)", "higher"}}, page.OtherChanges.Rows)
 	require.Len(t, page.Others, 1)
 	assert.Equal(t, "control.bytes", page.Others[0].Aliases)

@@ -27,7 +27,7 @@ func TestStopDoesNotMissARareOutage(t *testing.T) {
 	require.NoError(t, err)
 	s := r.Summary(0, slices.Index(r.Metrics(), "traffic.delivery_ratio"))
 	assert.True(t, s.Low < 0.956 && 0.956 < s.High, "%+v", s)
-	assert.Contains(t, r.Text(nil, false), "stop_when was not met at 1 of 1 points")
+	assert.Contains(t, r.Text(nil, false), "1 of 1 points ran out of seeds before meeting stop_when")
 }
 
 func TestStopIsIndependentOfWorkers(t *testing.T) {

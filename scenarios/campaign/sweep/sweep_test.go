@@ -145,9 +145,9 @@ func TestMergeNamesWhatIsWrong(t *testing.T) {
 		problem string
 	}{
 		{folders[:2], "missing: shard 0/3"},
-		{append(folders[:2:2], folders[0]), "shard 2/3 is there 2 times: " + folders[0] + ", " + folders[0]},
-		{append(folders[:2:2], t.TempDir()), "there is no sweep in this folder"},
-		{append(folders[:2:2], shards(t, plan(t, lossy), 1)...), "is not of the same sweep as " + folders[0] + ": it has 1 shards, and there 3"},
+		{append(folders[:2:2], folders[0]), "shard 2/3 was given 2 times: " + folders[0] + ", " + folders[0]},
+		{append(folders[:2:2], t.TempDir()), "contains no sweep"},
+		{append(folders[:2:2], shards(t, plan(t, lossy), 1)...), "belongs to a different sweep than " + folders[0] + ": it has 1 shards instead of 3"},
 		{append(folders[:2:2], shards(t, plan(t, lossy, scenarios.WithSet("duration=1s")), 1)...), "another scenario"},
 		{append(folders[:2:2], out), "can't be both"},
 	} {
@@ -159,7 +159,7 @@ func TestMergeNamesWhatIsWrong(t *testing.T) {
 	assert.ErrorContains(t, err, "shard 1/3 lacks 8 runs")
 
 	_, err = (&Sweep{Plan: plan(t, lossy), Folder: folders[0]}).Run()
-	assert.ErrorContains(t, err, "has shard 2/3 of a sweep, and this is shard 0/1")
+	assert.ErrorContains(t, err, "contains shard 2/3, not shard 0/1")
 }
 
 func TestBadPlans(t *testing.T) {
