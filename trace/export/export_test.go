@@ -110,8 +110,8 @@ func TestCopy(t *testing.T) {
 // What was never recorded is missing in every sum, which is said.
 func TestThinTracesAreToldOf(t *testing.T) {
 	for want, thin := range map[string]func(*trace.Header){
-		"the export has no messages":           func(h *trace.Header) { h.Level = trace.LevelSummary },
-		"no link transmissions":           func(h *trace.Header) { h.Level = trace.LevelProtocol },
+		"the export has no messages":          func(h *trace.Header) { h.Level = trace.LevelSummary },
+		"no link transmissions":               func(h *trace.Header) { h.Level = trace.LevelProtocol },
 		"only some nodes or part of the run;": func(h *trace.Header) { h.Nodes = []string{"a"} },
 	} {
 		r := sample(sampleNames)

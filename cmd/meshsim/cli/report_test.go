@@ -27,7 +27,7 @@ func TestReport(t *testing.T) {
 	got := meshsim("report", "abilene-partition")
 	assert.Equal(t, outcome{0, "abilene-partition-42.html\n", "abilene-partition: passed  (seed 42)\n"}, got)
 	page := pageOf(t, "abilene-partition-42.html")
-	assert.Contains(t, page, "<b>7,717</b> arrived")
+	assert.Contains(t, page, "<b>7,717</b> delivered")
 	assert.Contains(t, page, "25.3\u00a0% lost")
 
 	require.Equal(t, 0, meshsim("run", "abilene-partition", "--trace", "run.jsonl.zst", "--trace-level", "summary").status)
@@ -100,8 +100,8 @@ func TestReportRefuses(t *testing.T) {
 		{[]string{"nonsense"}, "nonsense: there is no such file"},
 		{[]string{"mine.toml", "--out", "mine.toml"}, "refusing to overwrite mine.toml"},
 		{[]string{"mine.toml", "--out", "mine.toml/page.html"}, "mine.toml/page.html: can't "},
-		{[]string{"mine.toml", "--out", "-", "--json"}, "both want stdout"},
-		{[]string{"-", "-"}, "stdin can be read once"},
+		{[]string{"mine.toml", "--out", "-", "--json"}, "both write to stdout"},
+		{[]string{"-", "-"}, "only one of the two runs can be read from stdin"},
 		{[]string{"a", "b", "c"}, "3 arguments"},
 	} {
 		got := meshsim(append([]string{"report"}, c.args...)...)

@@ -47,7 +47,7 @@ func TestLinksInTheFolderAreRefused(t *testing.T) {
 		folder, target := t.TempDir(), filepath.Join(t.TempDir(), "target")
 		require.NoError(t, os.Symlink(target, filepath.Join(folder, name)))
 		_, err := (&Sweep{Plan: plan(t, lossy), Folder: folder}).Run()
-		assert.ErrorContains(t, err, "is a link", name)
+		assert.ErrorContains(t, err, "is a symbolic link", name)
 		assert.NoFileExists(t, target)
 	}
 }

@@ -67,7 +67,7 @@ func TestCompareByPairs(t *testing.T) {
 			all := r.Compare("routing.strategy")
 			require.Len(t, all, len(r.Metrics()))
 			d := all[slices.Index(r.Metrics(), c.metric)]
-			assert.Equal(t, c.metric+" with gossip against flood: "+c.want, d.String())
+			assert.Equal(t, c.metric+", gossip versus flood: "+c.want, d.String())
 			assert.Equal(t, strings.Contains(c.want, "lower") || strings.Contains(c.want, "higher"), d.Clear())
 		})
 	}
@@ -81,7 +81,7 @@ func TestFormatMetric(t *testing.T) {
 		want string
 	}{
 		{"traffic.latency_ns.p95", 12_345_678, "12.35ms"},
-		{"traffic.latency_ns.count", 12_345_678, "12345678"},
+		{"traffic.latency_ns.count", 12_345_678, "12,345,678"},
 		{"trust.converged_at_ns", 1.5e9, "1.5s"},
 		{"traffic.delivery_ratio", 0.98765, "98.77 %"},
 		{"traffic.delivery_ratio", 0.999999999, "99.9999 %"},

@@ -61,7 +61,7 @@ func TestMergeRefusesUnknownMetrics(t *testing.T) {
 	newer.release.Meshsim, newer.recorded = "9.0.0", []string{"traffic.novel"}
 	require.NoError(t, newer.save(folder, (&Sweep{}).Shard))
 	_, err := Merge([]string{folder}, t.TempDir())
-	assert.ErrorContains(t, err, "merge it with meshsim 9.0.0")
+	assert.ErrorContains(t, err, "merge it using meshsim 9.0.0")
 }
 
 func TestResumingAnOlderSweepRunsItAgain(t *testing.T) {

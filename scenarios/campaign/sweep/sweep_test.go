@@ -148,7 +148,7 @@ func TestMergeNamesWhatIsWrong(t *testing.T) {
 		{append(folders[:2:2], folders[0]), "shard 2/3 was given 2 times: " + folders[0] + ", " + folders[0]},
 		{append(folders[:2:2], t.TempDir()), "contains no sweep"},
 		{append(folders[:2:2], shards(t, plan(t, lossy), 1)...), "belongs to a different sweep than " + folders[0] + ": it has 1 shards instead of 3"},
-		{append(folders[:2:2], shards(t, plan(t, lossy, scenarios.WithSet("duration=1s")), 1)...), "another scenario"},
+		{append(folders[:2:2], shards(t, plan(t, lossy, scenarios.WithSet("duration=1s")), 1)...), "a different scenario"},
 		{append(folders[:2:2], out), "can't be both"},
 	} {
 		_, err := Merge(c.folders, out)
@@ -156,7 +156,7 @@ func TestMergeNamesWhatIsWrong(t *testing.T) {
 	}
 	require.NoError(t, os.Remove(filepath.Join(folders[1], journalName)))
 	_, err := Merge(folders, out)
-	assert.ErrorContains(t, err, "shard 1/3 lacks 8 runs")
+	assert.ErrorContains(t, err, "shard 1/3 is missing 8 runs")
 
 	_, err = (&Sweep{Plan: plan(t, lossy), Folder: folders[0]}).Run()
 	assert.ErrorContains(t, err, "contains shard 2/3, not shard 0/1")
