@@ -42,7 +42,7 @@ func TestMergeOfAnOlderRelease(t *testing.T) {
 			got, err := Merge([]string{out}, t.TempDir()) // the merged folder keeps the label
 			require.NoError(t, err)
 			assert.Equal(t, old.release, got.Release())
-			assert.Contains(t, outputs(t, got)["report.html"], "made by "+old.release.String())
+			assert.Contains(t, outputs(t, got)["report.html"], "come from "+old.release.String())
 			for m, metric := range got.Metrics() {
 				value := want.Points[3].Runs[5].Values[m]
 				if !slices.Contains(old.recorded, metric) {
