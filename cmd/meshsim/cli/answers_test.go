@@ -61,7 +61,7 @@ func TestReportAgreesWithTheSummary(t *testing.T) {
 
 	write(t, "b.toml", blackholed)
 	require.Zero(t, meshsim("report", "b.toml", "-o", "b.html").status)
-	assert.Regexp(t, `n1 \(blackhole\) dropped or altered 20.copies`, read(t, "b.html"))
+	assert.Regexp(t, `n1 \(blackhole\) dropped or altered 20.packets`, read(t, "b.html"))
 }
 
 func TestFailuresKeepTheirCause(t *testing.T) {
