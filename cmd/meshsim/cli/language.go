@@ -12,7 +12,7 @@ import (
 // languageTopic is the help on the expressions in [[expect]]. It is no command.
 func languageTopic() *cobra.Command {
 	topic := &cobra.Command{
-		Use: "language", Short: "Reference for [[expect]] expressions: forms, metrics, functions and examples",
+		Use: "language", Short: "Reference for [[expect]] expressions, with examples",
 		Example: "  meshsim help language",
 	}
 	topic.SetHelpFunc(func(cmd *cobra.Command, _ []string) {

@@ -30,7 +30,7 @@ func (a *app) scenarioCommand() *cobra.Command {
 
 func (a *app) scenarioList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list [WORD…]", Short: "List the built-in scenarios, or those whose text contains every WORD",
+		Use: "list [WORD…]", Short: "List the built-in scenarios, or those that contain every WORD",
 		Example: "  meshsim scenario list -q\n  meshsim scenario list partition link_state",
 		RunE: func(_ *cobra.Command, words []string) error {
 			entries := scenariosWith(words)
