@@ -148,7 +148,7 @@ func (r *Run) drawNodes(p *picture) {
 		if behaviour, lies := liars[sim.NodeID(i)]; lies {
 			n.Liar, n.Caught, n.Title = true, blockedBy[i] > 0, n.Title+", adversary: "+behaviour
 			var shape path
-			side := p.Radius + 3
+			side := p.Radius * 1.45 // large enough for a name inside
 			shape.to("M", n.X, n.Y-side)
 			shape.to("l", side, side)
 			shape.to("l", -side, side)
