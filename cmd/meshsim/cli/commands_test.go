@@ -5,7 +5,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -25,4 +27,18 @@ func TestHelpGroupsCommands(t *testing.T) {
 		Analyse report export topology
 		Author scenario external
 		Additional version help completion`), got)
+}
+
+func TestCommandSummariesFitOneLine(t *testing.T) {
+	const width = 80 - len("  completion  ")
+	check := func(c *cobra.Command) {
+		assert.NotEmpty(t, c.Short, c.Name())
+		assert.LessOrEqual(t, utf8.RuneCountInString(c.Short), width, c.Short)
+	}
+	for _, c := range (&app{}).root().Commands() {
+		check(c)
+		for _, sub := range c.Commands() {
+			check(sub)
+		}
+	}
 }
