@@ -74,7 +74,7 @@ func (r *execution) causeOf(p any) string {
 	}
 	name := func(id sim.NodeID) string {
 		if id < 0 || int(id) >= len(r.Mesh.Nodes) {
-			return fmt.Sprintf("node number %d", id)
+			return fmt.Sprintf("a node with the number %d", id)
 		}
 		return r.Mesh.Nodes[id].ID
 	}

@@ -55,7 +55,7 @@ const (
 	counterCount
 )
 
-var counterNames = [counterCount]string{"queued packets", "open sessions", "trusted peers"}
+var counterNames = [counterCount]string{"copies in queues", "open sessions", "trusted peers"}
 
 // mostLanes is how many copies of a node can be seen on their way at once. Further ones
 // are marks.
