@@ -112,7 +112,7 @@ func (t *trustExplainer) explainChange(e *trace.Event, depth int) Step {
 	}
 	step := Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s changes its trust in %s from %s to %s (%s): %s", t.name(e.Node), t.name(e.Peer), e.From, e.To, e.Evidence, t.reason(e))}
 	if t.explained[e.Seq] {
-		step.Text = fmt.Sprintf("%s has rated %s as %s since then (see above)", t.name(e.Node), t.name(e.Peer), e.To)
+		step.Text = fmt.Sprintf("%s rates %s as %s (explained above)", t.name(e.Node), t.name(e.Peer), e.To)
 		return step
 	}
 	if depth == maxDepth {

@@ -86,9 +86,9 @@ const convinced = `changes of n0's trust in n4
 const refuted = `  n0 changes its trust in n4 from trusted to probing (conflict): a statement by n4 was contradicted by n1, n2, which n0 trusts
     n4 states "not sea" (FACT_PROPOSE over n4 → n3 → n2 → n1 → n0 in 20ms)
     n1 disagrees and states "sea" (FACT_CHALLENGE over n1 → n0 in 5ms)
-      n0 has rated n1 as trusted since then (see above)
+      n0 rates n1 as trusted (explained above)
     n2 disagrees and states "sea" (FACT_CHALLENGE over n2 → n1 → n0 in 10ms)
-      n0 has rated n2 as trusted since then (see above)
+      n0 rates n2 as trusted (explained above)
 `
 
 // The explanation says who convinced whom, and why they were believed, at a time and at
