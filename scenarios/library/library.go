@@ -44,7 +44,7 @@ var Groups = []Group{
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
 		"blackhole", "tamper",
 	}},
-	{"claims, consent, memory", "quorums, consent and the shared memory", []string{
+	{"claims, consent, memory", "verified claims, human consent, replicated notes", []string{
 		"claim-partition", "forgetful-claims", "false-citation", "sybils", "sybils-quorum-3", "consent", "late-joiner",
 	}},
 	{"web4", "the Web4 mesh's promises, checked on built-in nodes", []string{

@@ -213,7 +213,7 @@ func TestDiffShowsTheStateBefore(t *testing.T) {
 	got := meshsim("diff", "a.jsonl", "b.jsonl")
 	assert.Equal(t, 1, got.status)
 	assert.Contains(t, got.stdout, "first different event: #")
-	assert.Regexp(t, `state in a just before event #\d+:\n    n\d: up, `, got.stdout)
+	assert.Regexp(t, `state in run a just before event #\d+:\n    n\d: up, `, got.stdout)
 	assert.Regexp(t, `      to n\d: up, \d+ sent, \d+ dropped`, got.stdout)
 	write(t, "c.jsonl", read(t, "a.jsonl")[:200000])
 	got = meshsim("diff", "a.jsonl", "c.jsonl")

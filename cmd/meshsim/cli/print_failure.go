@@ -120,7 +120,7 @@ func (p *printer) difference(d *trace.Difference) {
 		p.line("  %s %s", side.name, side.event)
 	}
 	p.causes("caused by", d.Causes)
-	p.causes("caused in b by", d.CausesB)
+	p.causes("caused in run b by", d.CausesB)
 }
 
 func (p *printer) causes(title string, causes []string) {

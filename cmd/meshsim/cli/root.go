@@ -82,7 +82,7 @@ Exit status:
 	f.StringArrayVar(&a.assume, "assume", nil, "resolve an ambiguity in a network file with `NAME=MEANING`: "+netfile.AssumptionForms()+" (repeatable; see docs/networks.md)")
 	f.BoolVar(&a.json, "json", false, "print only a JSON document to stdout")
 	f.BoolVarP(&a.quiet, "quiet", "q", false, "print only names and verdicts")
-	f.BoolVarP(&a.verbose, "verbose", "v", false, "print details: deliveries over time, classes, flows, links, checkpoints")
+	f.BoolVarP(&a.verbose, "verbose", "v", false, "print details: deliveries over time, traffic classes, flows, links and intermediate digests")
 	f.BoolVar(&a.noColor, "no-color", false, "disable colour, like NO_COLOR")
 	a.addCommands(root)
 	root.SetFlagErrorFunc(flagError)

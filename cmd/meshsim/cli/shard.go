@@ -19,7 +19,7 @@ type shardFlags struct {
 }
 
 func (f *shardFlags) register(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.shard, "shard", "", "run only shard `I/N`, counting from 0; also I with --shards, or auto to read it from the CI or job scheduler")
+	cmd.Flags().StringVar(&f.shard, "shard", "", "run only shard `I/N`, counting from 0. With --shards, give I alone. The value \"auto\" reads I and N from the CI or job scheduler")
 	cmd.Flags().IntVar(&f.shards, "shards", 0, "split the runs into `N` shards, for --shard")
 }
 
