@@ -70,7 +70,7 @@ func TestRouteNamesItsObstacle(t *testing.T) {
 		"origin's new key":       {newKey("n0"), "n1 refuses the key that n0 signs with"},
 		"real new key":           {newKey("n0") + `mesh.signatures = "ed25519"`, "n1 refuses the key that n0 signs with"},
 		"destination's new key":  {newKey("n2"), ""},
-		"new key in a session":   {newKey("n2") + sessions, "n0 can't open a session with n2, because nothing gets back"},
+		"new key in a session":   {newKey("n2") + sessions, "n0 can't open a session with n2, because there is no return path"},
 		"disconnected":           {sessions + `action = [{ at = "1s", node = "n2", kind = "disconnect", peer = "n0" }]`, "the session between n0 and n2 is disconnected"},
 		"blocked origin":         {exposedLiar("n0"), "n1 blocks n0"},
 		"blocked relay":          {exposedLiar("n1"), "n0 blocks n2 or the next hop towards it"},

@@ -18,7 +18,7 @@ const One Ratio = 1_000_000_000
 // It panics if that is not from 0 to 100.
 func Percent(p float64) Ratio {
 	if !(p >= 0 && p <= 100) {
-		panic(fmt.Sprintf("sim: %v %% is no share; allowed: 0 … 100", p))
+		panic(fmt.Sprintf("sim: %v %% is not between 0 and 100 %%", p))
 	}
 	return Ratio(math.Floor(float64(p*1e7) + 0.5))
 }
@@ -27,7 +27,7 @@ func Percent(p float64) Ratio {
 // panics unless part is from 0 to whole, and whole is above 0.
 func Share(part, whole int64) Ratio {
 	if part < 0 || part > whole || whole == 0 {
-		panic(fmt.Sprintf("sim: %d of %d is no share", part, whole))
+		panic(fmt.Sprintf("sim: %d of %d is not a fraction between 0 and 1", part, whole))
 	}
 	return Ratio(ScaleHalfUp(uint64(part), uint64(One), uint64(whole)))
 }

@@ -188,7 +188,7 @@ func TestExplainRoute(t *testing.T) {
 	p := past(t, load(t, cut))
 	for at, want := range map[time.Duration]string{
 		500 * time.Millisecond:  "3 hops: n0 → n1 → n2 → n3",
-		1500 * time.Millisecond: "a packet would not arrive: n0 has no way on that it could take",
+		1500 * time.Millisecond: "a packet would not arrive: n0 has no usable next hop",
 		2500 * time.Millisecond: "3 hops: n0 → n1 → n2 → n3",
 	} {
 		x, err := rerun.ExplainRoute(p, "n0", "n3", at)

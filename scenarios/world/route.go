@@ -40,10 +40,10 @@ const (
 	keyRefused        obstacle = "%[2]s refuses the key that %[3]s signs with"
 	dropsAll          obstacle = "%[1]s is an adversary that drops everything it should forward"
 	altersAll         obstacle = "%[1]s is an adversary that alters everything it forwards, so the signature fails"
-	noNextHop         obstacle = "%[1]s has no way on that it could take"
+	noNextHop         obstacle = "%[1]s has no usable next hop"
 	linkStalled       obstacle = "the link %[1]s → %[2]s has a rate of 0"
 	disconnected      obstacle = "the session between %[3]s and %[4]s is disconnected"
-	noReturnRoute     obstacle = "%[3]s can't open a session with %[4]s, because nothing gets back"
+	noReturnRoute     obstacle = "%[3]s can't open a session with %[4]s, because there is no return path"
 )
 
 var linkObstacles = [...]obstacle{
