@@ -39,7 +39,10 @@ func newMatrix(names []string, rows, columns []sim.NodeID, classes []string, cla
 			}
 		}
 	}
-	m := &matrix{Cell: max(9, min(26, 550/max(len(rows), len(columns), 1)))}
+	// 510 pixels leave room for the row labels in half a page. Beyond 46 nodes the matrix
+	// scrolls rather than shrink its labels further.
+	side := max(len(rows), len(columns), 1)
+	m := &matrix{Cell: max(9, min(11, 550/side), min(26, 510/side))}
 	for i := range paths {
 		m.Layers = append(m.Layers, layer{classes[i], paths[i].String()})
 	}
