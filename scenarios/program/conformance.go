@@ -39,11 +39,11 @@ func Check(command []string, dir string, app bool, stop func() bool, print func(
 			findings = x.findings
 		}
 	}
-	same := Finding{Name: "gives the same answers when it is asked again", OK: true}
+	same := Finding{Name: "gives the same responses in a second run", OK: true}
 	for i, first := range answers[0] {
 		if second := answers[1][i]; first != second && same.OK {
 			same.OK = false
-			same.Detail = fmt.Sprintf("%s: first %s, then %s. Take chance from the seed, time from the questions, and sort sets", examination[i].name, excerpt([]byte(first)), excerpt([]byte(second)))
+			same.Detail = fmt.Sprintf("%s: first %s, then %s. Use the seed for randomness and the requests for time, and sort sets before iterating", examination[i].name, excerpt([]byte(first)), excerpt([]byte(second)))
 		}
 	}
 	return append(findings, same), nil
@@ -94,7 +94,7 @@ func (x *examiner) examine() error {
 		text := ""
 		for _, fact := range out.Facts {
 			if fact.Kind == trace.ProgramAnswer {
-				text, f.Detail = fact.Detail, fact.Why
+				text, f.Detail = fact.Detail, Readable(fact.Why)
 			}
 		}
 		if f.Detail == "" && a != nil && row.want != nil {
@@ -131,13 +131,13 @@ const patience = 5 * stopLimit
 
 // stop checks that the program ends by itself.
 func (x *examiner) stop() Finding {
-	f := Finding{Name: "ends by itself when the run is over", OK: true}
+	f := Finding{Name: "exits when the run ends", OK: true}
 	x.host.settle()
 	switch byItself := x.host.stop(patience); {
 	case x.host.ended != nil:
-		f.OK, f.Detail = false, x.host.ended.Error()
+		f.OK, f.Detail = false, Readable(x.host.ended.Error())
 	case !byItself:
-		f.OK, f.Detail = false, fmt.Sprintf("still ran %v after the question stop; a run waits for %v, then kills it", patience, stopLimit)
+		f.OK, f.Detail = false, fmt.Sprintf("still running %v after the stop request; a run waits %v and then kills it", patience, stopLimit)
 	}
 	return f
 }

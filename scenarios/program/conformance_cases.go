@@ -16,23 +16,23 @@ var examination = [...]struct {
 	ask      func(x *examiner, out *mesh.Outbox) *answer
 	want     func(a *answer) string // returns what is wrong; nil: any valid answer is fine
 }{
-	{"answers start", false, func(x *examiner, out *mesh.Outbox) *answer { return x.note(x.start(out, nil, trace.NoLose)) }, nil},
-	{"takes an ordinary message (type MESSAGE, payload {})", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"responds to start", false, func(x *examiner, out *mesh.Outbox) *answer { return x.note(x.start(out, nil, trace.NoLose)) }, nil},
+	{"handles an ordinary message (type MESSAGE, payload {})", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "MESSAGE", 1, "{}", true)
 	}, nil},
-	{"takes a message of a type that it does not know", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a message of an unknown type", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "SOMETHING_ELSE", 1, `{"text":"żółw 🐢 \u0000","none":null,"half":0.5,"big":123456789012345678901,"deep":[[{"a":[]}]]}`, true)
 	}, nil},
-	{"takes a message of 1 MB", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a message of 1 MB", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "SOMETHING_ELSE", 1, `{"text":"`+strings.Repeat("x", 1_000_000)+`"}`, true)
 	}, nil},
-	{"takes a broadcast", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a broadcast", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "MESSAGE", sim.Everyone, "{}", true)
 	}, nil},
-	{"refuses a message that it has seen", true, func(x *examiner, out *mesh.Outbox) *answer { return x.again(out, true) }, wantDrop},
-	{"refuses a message that is not verified", true, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 1, "{}", false) }, wantDrop},
-	{"takes a message for another node", true, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 3, "{}", true) }, nil},
-	{"takes a message that its application submits", true, func(x *examiner, out *mesh.Outbox) *answer {
+	{"drops a duplicate message", true, func(x *examiner, out *mesh.Outbox) *answer { return x.again(out, true) }, wantDrop},
+	{"drops an unverified message", true, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 1, "{}", false) }, wantDrop},
+	{"handles a message for another node", true, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 3, "{}", true) }, nil},
+	{"handles a message from its application", true, func(x *examiner, out *mesh.Outbox) *answer {
 		x.last.Origin, x.last.Hops, x.last.Destination = 1, nil, 3
 		x.last.ID[0] ^= 1
 		x.host.begin("submit", x.now)
@@ -40,16 +40,16 @@ var examination = [...]struct {
 		x.held[x.last.ID.String()] = true
 		return x.note(x.host.ask(out, x.holds))
 	}, nil},
-	{"takes the news that a link went down", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a link going down", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.NeighbourDown, From: 2})
 	}, nil},
-	{"takes the news that a link came up", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a link coming up", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.NeighbourUp, From: 2})
 	}, nil},
-	{"takes the news that a link became slower", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a change in a link's latency", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.LinkCost, From: 2, Cost: time.Second})
 	}, nil},
-	{"takes its own timers", false, func(x *examiner, out *mesh.Outbox) (a *answer) {
+	{"handles its timers", false, func(x *examiner, out *mesh.Outbox) (a *answer) {
 		for n := x.host.timers.last; n > 0; n-- {
 			if x.host.timers.waiting[n].tag != nil {
 				return x.tell(out, mesh.Input{Kind: mesh.Timer, Tag: n})
@@ -57,17 +57,17 @@ var examination = [...]struct {
 		}
 		return nil // it has none
 	}, nil},
-	{"starts again after a crash, with its state", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"restarts with its saved state", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.note(x.start(out, x.host.state, trace.LoseNothing))
 	}, nil},
-	{"starts again after a crash that took its state", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"restarts without its saved state", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.note(x.start(out, nil, trace.LoseState))
 	}, nil},
 }
 
 func wantDrop(a *answer) string {
 	if a.Drop == "" {
-		return `answered without "drop"; in mode node nobody else refuses it`
+		return `the response has no "drop"; in mode node the program must drop this message`
 	}
 	return ""
 }

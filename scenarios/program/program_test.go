@@ -227,7 +227,7 @@ func checkFailure(t *testing.T, s *scenarios.Scenario, node, want string) {
 	why, err := rerun.ExplainFailure(recorded)
 	require.NoError(t, err)
 	assert.Contains(t, why.Question, "why the program of "+node+" failed at ")
-	assert.Contains(t, strings.Join(why.Answer, "\n"), want)
+	assert.Equal(t, program.Readable(r.Program), node+": "+strings.Join(why.Answer, "\n"))
 }
 
 // TestNothingIsLeftBehind checks that children of programs end with the run, also of one

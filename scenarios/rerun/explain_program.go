@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -14,7 +15,7 @@ import (
 // program explains the failure of a program.
 func (q *failureExplainer) program() (*Explanation, error) {
 	at := clock.Time(q.result.SimNS)
-	node, said, _ := strings.Cut(q.result.Program, ": ")
+	node, said, _ := strings.Cut(program.Readable(q.result.Program), ": ")
 	q.Question = fmt.Sprintf("why the program of %s failed at %v", node, at)
 	q.Answer = strings.Split(said, "\n")
 	if err := q.programCauses(); err != nil {
@@ -31,6 +32,13 @@ func (q *failureExplainer) programCauses() error {
 	last, err := q.run.eventAt(uint64(q.result.Events))
 	if err != nil || last == nil || last.Cause == 0 {
 		return err
+	}
+	cause, err := q.run.eventAt(last.Cause)
+	if err != nil || cause == nil {
+		return err
+	}
+	if cause.T < last.T && !cause.Kind.OfEnvelope() {
+		return nil // a chain of timers leads back to the node's start, which explains nothing
 	}
 	return q.event(last.Cause)
 }

@@ -6,6 +6,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -96,7 +97,7 @@ func withoutAdversaries(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
 // takes no further run, so events and other verdicts are missing.
 func FirstFailure(r *scenarios.Result) *FailureReport {
 	if r.Program != "" {
-		node, why, _ := strings.Cut(r.Program, ": ")
+		node, why, _ := strings.Cut(program.Readable(r.Program), ": ")
 		return &FailureReport{What: "the program of " + node, At: clock.Time(r.SimNS), Value: trace.Brief(why), Nodes: []string{node}}
 	}
 	for _, i := range r.Invariants {

@@ -93,12 +93,12 @@ func TestExternalCheck(t *testing.T) {
 		want               string
 	}{
 		{"all is well", "app", polite, 0, "13 of 13 checks passed"},
-		{"takes duplicates", "node", polite, 1, `failed  refuses a message that it has seen`},
-		{"prints", "app", `$| = 1; <STDIN>; print "hello\n"; ` + polite, 1, "answered hello; allowed: one JSON object in a line"},
-		{"ends", "app", `<STDIN>; print STDERR "oh no\n"; exit 3`, 1, "ended without an answer (exit status 3); its last words:\n        oh no"},
+		{"takes duplicates", "node", polite, 1, `failed  drops a duplicate message`},
+		{"prints", "app", `$| = 1; <STDIN>; print "hello\n"; ` + polite, 1, "responded with hello; allowed: one JSON object in a line"},
+		{"ends", "app", `<STDIN>; print STDERR "oh no\n"; exit 3`, 1, "exited without responding (exit status 3); its stderr ended with:\n        oh no"},
 		{"prints JSON", "app", `$| = 1; print "{}\n"; while (<STDIN>) { exit if /"type":"stop"/; select undef, undef, undef, 0.02; print "{}\n" }`, 1, "debugging print"},
-		{"goes on", "app", `$| = 1; while (<STDIN>) { print "{}\n" } sleep 100`, 1, "still ran 5s after the question stop"},
-		{"changes its mind", "app", `$| = 1; while (<STDIN>) { print "{\"report\":{\"pid\":$$}}\n" }`, 1, "answers start: first {\"report\""},
+		{"goes on", "app", `$| = 1; while (<STDIN>) { print "{}\n" } sleep 100`, 1, "still running 5s after the stop request"},
+		{"changes its mind", "app", `$| = 1; while (<STDIN>) { print "{\"report\":{\"pid\":$$}}\n" }`, 1, "responds to start: first {\"report\""},
 	} {
 		got := meshsim("external", "check", "--mode", c.mode, "--", "perl", "-e", c.script)
 		assert.Equal(t, c.status, got.status, c.name)

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	nodeprogram "meshsim/scenarios/program"
 )
 
 // checkResult is the verdict of an expectation, an invariant or a program, with its description.
@@ -34,14 +35,20 @@ func (p *printer) checks(r *scenarios.Result) {
 	p.row("invariants", "%d of %d held", held, len(r.Invariants))
 	if len(r.Expectations) == 0 {
 		p.row("note", "the scenario has no [[expect]], so only invariants were checked")
+	} else if r.Interrupted || r.Program != "" || r.Stuck != "" {
+		p.row("note", "the run ended early, so these verdicts cover only the first %v", short(r.SimNS))
 	}
+}
+
+func programFailure(r *scenarios.Result) string {
+	return "the program of " + nodeprogram.Readable(r.Program)
 }
 
 // checkResults returns the checks to print. The first is the failure that rerun.FirstFailure
 // reports, so that its analysis can follow it.
 func checkResults(r *scenarios.Result) (all []checkResult) {
 	if r.Program != "" {
-		all = append(all, checkResult{scenarios.Failed, strings.Split("the program of "+r.Program, "\n")})
+		all = append(all, checkResult{scenarios.Failed, strings.Split(programFailure(r), "\n")})
 	}
 	for _, i := range r.Invariants {
 		if i.Verdict != scenarios.Passed {

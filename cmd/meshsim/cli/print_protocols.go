@@ -90,7 +90,6 @@ func waitingTime(name string, l *trace.LatencySummary) string {
 
 // adversary prints the nodes of an [[adversary]], how many honest nodes block them, and their harm.
 func (p *printer) adversary(a *run.AdversaryResult) {
-	who := a.Nodes[0] + pluralUnlessZero(" and %s", int64(len(a.Nodes)-1), "other node")
 	blocked := fmt.Sprintf("blocked by %s of %s%s", count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
 	var accepted, neverLied string
 	if a.FalseAccepted > 0 {
@@ -99,7 +98,7 @@ func (p *printer) adversary(a *run.AdversaryResult) {
 	if len(a.NeverLied) > 0 {
 		neverLied = shortList(a.NeverLied) + " never lied"
 	}
-	p.row("adversary", "%s (%s): %s", who, a.Behaviour, joinParts("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
+	p.row("adversary", "%s (%s): %s", shortList(a.Nodes), a.Behaviour, joinParts("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
 }
 
 // harmToPackets lists the effects of adversaries on packets; "" if there were none.

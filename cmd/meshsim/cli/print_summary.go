@@ -29,7 +29,7 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 		p.adversary(&a)
 	}
 	for _, f := range r.Faults {
-		p.fault(&f)
+		p.fault(&f, r.SimNS)
 	}
 	p.network(m, verbose)
 	if p.scenario != nil {
@@ -124,13 +124,17 @@ func byFrequency[T fmt.Stringer](causes []T, occurred func(T) int64) string {
 	return strings.Join(parts, ", ")
 }
 
-func (p *printer) fault(f *run.FaultResult) {
+func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	when := fmt.Sprintf("%v – %v", time.Duration(f.AtNS), time.Duration(f.UntilNS))
 	if f.EveryNS > 0 {
 		when += fmt.Sprintf(", every %v", time.Duration(f.EveryNS))
 	}
 	if f.Vacuous {
-		p.row("fault", "%s %q, %s: %s, it had no effect", f.Kind, f.Name, when, p.paint(scenarios.Vacuous))
+		why := "it had no effect"
+		if f.AtNS > endNS {
+			why = "the run ended before it began"
+		}
+		p.row("fault", "%s %q, %s: %s, %s", f.Kind, f.Name, when, p.paint(scenarios.Vacuous), why)
 		return
 	}
 	e := &f.Effect

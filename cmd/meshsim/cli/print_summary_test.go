@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -53,6 +54,21 @@ func TestSummaryBeginsWithTheFirstFailure(t *testing.T) {
 	assert.Equal(t, []string{
 		"the program of n0: crashed", "invariant mine, violated at 0s (event #7)", "early", "late", "the run is stuck: a loop", "idle", "good",
 	}, names)
+}
+
+// A run that ends early must not pass off its verdicts as final, or a fault that it never
+// reached as harmless.
+func TestSummaryOfUnfinishedRun(t *testing.T) {
+	r := &scenarios.Result{
+		Program: "n0: crashed", SimNS: 3e9,
+		Expectations: []expect.Result{{Name: "good", Verdict: scenarios.Passed}},
+		Faults:       []run.FaultResult{{Name: "early", AtNS: 1e9, UntilNS: 2e9, Vacuous: true}, {Name: "late", AtNS: 5e9, UntilNS: 6e9, Vacuous: true}},
+	}
+	var out strings.Builder
+	(&printer{w: &out}).result(r, false, false)
+	assert.Contains(t, out.String(), "the run ended early, so these verdicts cover only the first 3s")
+	assert.Contains(t, out.String(), `"early", 1s – 2s: vacuous, it had no effect`)
+	assert.Contains(t, out.String(), `"late", 5s – 6s: vacuous, the run ended before it began`)
 }
 
 func TestSummaryOfBroadcasts(t *testing.T) {

@@ -87,6 +87,8 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 	switch {
 	case r.Interrupted:
 		o.note = "interrupted"
+	case r.Program != "":
+		o.note = programFailure(r)
 	case r.Verdict == scenarios.Failed:
 		o.note = r.Failure()
 	case len(o.failures) > 0:
@@ -149,7 +151,7 @@ func invariantCase(r *scenarios.Result) junitCase {
 	c := junitCase{Name: "invariants"}
 	var broken []string
 	if r.Program != "" {
-		broken = append(broken, "the program of "+r.Program)
+		broken = append(broken, programFailure(r))
 	}
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
