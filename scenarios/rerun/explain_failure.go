@@ -98,10 +98,17 @@ func (q *failureExplainer) invariant(i trace.Invariant) (*Explanation, error) {
 }
 
 func (q *failureExplainer) invariantCauses(i trace.Invariant) error {
-	if i.Name == "conservation" && !strings.Contains(i.Detail, "envelope") { // the total is wrong, not a single event
-		return q.oldestOpenCopy(i.FirstSeq)
+	if i.Name != "conservation" {
+		return q.event(i.FirstSeq)
 	}
-	return q.event(i.FirstSeq)
+	at, err := q.run.eventAt(i.FirstSeq)
+	if err != nil {
+		return err
+	}
+	if at != nil && at.Kind.OfEnvelope() && strings.Contains(i.Detail, at.ID.String()) {
+		return q.event(i.FirstSeq)
+	}
+	return q.oldestOpenCopy(i.FirstSeq) // the total is wrong, not a single event
 }
 
 // oldestOpenCopy follows the oldest copy that has no end after event seq.

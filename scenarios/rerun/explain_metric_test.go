@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -22,5 +23,25 @@ func TestEveryMetricIsExplained(t *testing.T) {
 		require.NotNil(t, explainerOf(metric), metric)
 		q := &failureExplainer{run: p, result: result}
 		assert.NoError(t, q.read(expect.Read{Metric: metric, Of: trace.AllTraffic}, clock.Time(result.SimNS)), metric)
+	}
+}
+
+// A violation of conservation that names the event's envelope is traced through that envelope.
+// Any other is about the totals, whatever words it uses.
+func TestConservationIsExplainedByEnvelopeOrOldestPacket(t *testing.T) {
+	p, err := OfScenario(scenarioNamed(t, "three-nodes"), scenarios.Options{})
+	require.NoError(t, err)
+	var sent trace.Event
+	_, err = p.play(eventSink(func(e *trace.Event) {
+		if e.Kind == trace.EnvelopeSent && sent.Seq == 0 {
+			sent = e.Clone()
+		}
+	}))
+	require.NoError(t, err)
+	for detail, oldest := range map[string]bool{"n0 lost " + sent.ID.String(): false, "an envelope is missing": true} {
+		q := &failureExplainer{run: p}
+		require.NoError(t, q.invariantCauses(trace.Invariant{Name: "conservation", FirstSeq: sent.Seq, Detail: detail}))
+		assert.Equal(t, oldest, strings.Contains(strings.Join(q.Answer, "\n"), "the oldest packet"), detail)
+		assert.Len(t, q.Accounts, 1, detail)
 	}
 }
