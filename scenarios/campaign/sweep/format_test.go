@@ -118,6 +118,25 @@ func TestPageLeadsWithTheHeadlineAndRepeatsNothing(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(r.Text(differences, true), "bytes"))
 }
 
+func TestUninformativeMetricsAreOmitted(t *testing.T) {
+	for _, c := range []struct {
+		metric string
+		run    cells
+		shown  bool
+	}{
+		{"traffic.honest.sent", cells{"traffic.sent": int64(5), "traffic.honest.sent": int64(5)}, false},
+		{"traffic.honest.sent", cells{"traffic.sent": int64(5), "traffic.honest.sent": int64(4)}, true},
+		{"trust.levels.unknown", cells{"trust.levels.unknown": int64(6)}, false},
+		{"trust.levels.unknown", cells{"trust.levels.unknown": int64(6), "trust.transitions": int64(1)}, true},
+	} {
+		r := resultsOf(t, []cells{c.run}, []cells{c.run})
+		assert.Equal(t, c.shown, strings.Contains(r.Spread(0, true), c.metric), c.run)
+		assert.Equal(t, c.shown, r.constantTable().contains(c.metric), c.run)
+		require.NoError(t, r.Plan.Highlight(c.metric))
+		assert.Contains(t, r.Spread(0, false), c.metric, "in the headline")
+	}
+}
+
 func TestWideTablesAreSplit(t *testing.T) {
 	wide := strings.Repeat("x", maxWidth/2)
 	parts := table{[]string{"key", "a", "b", "c"}, [][]string{{"1", wide, wide, "z"}}}.split(1)

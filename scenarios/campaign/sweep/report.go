@@ -104,10 +104,10 @@ func (r *Results) page(compared string) *reportPage {
 
 // constantTable lists the metrics outside the headline that have the same value in every run.
 func (r *Results) constantTable() table {
-	t, headline := table{Head: []string{"metric", "value"}}, r.Headline()
+	t, headline, uninformative := table{Head: []string{"metric", "value"}}, r.Headline(), r.uninformative()
 	point := slices.IndexFunc(r.Points, func(p PointRuns) bool { return len(p.Runs) > 0 })
 	for _, m := range r.Plan.allMetrics() {
-		if point < 0 || slices.Contains(headline, m.name) || IsDetail(m.name, headline) || r.varies(m) {
+		if point < 0 || slices.Contains(headline, m.name) || IsDetail(m.name, headline) || uninformative(m.name) || r.varies(m) {
 			continue
 		}
 		if v, known := m.value(r.Points[point].Runs[0]); known {

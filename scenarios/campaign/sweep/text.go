@@ -124,13 +124,14 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 }
 
 // Spread returns the distribution of each metric at a point as a table for a terminal, the
-// headline first. It omits other metrics that are always 0, and without verbose also details.
+// headline first. It omits other metrics that are always 0 or uninformative, and without
+// verbose also details.
 func (r *Results) Spread(point int, verbose bool) string {
 	t := table{Head: []string{"metric", "min", "p50", "p95", "max", "mean (95 % CI)"}}
 	t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(r.Points[point].PassRate())}}
-	headline := r.Headline()
+	headline, uninformative := r.Headline(), r.uninformative()
 	others := slices.DeleteFunc(slices.Clone(r.Metrics()), func(name string) bool {
-		return slices.Contains(headline, name) || !verbose && IsDetail(name, headline)
+		return slices.Contains(headline, name) || !verbose && IsDetail(name, headline) || uninformative(name)
 	})
 	for i, name := range slices.Concat(headline, others) {
 		m := r.Plan.metric(name)
