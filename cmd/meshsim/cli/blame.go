@@ -3,12 +3,18 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
 func (a *app) blameCommand() *cobra.Command {
@@ -60,12 +66,12 @@ func (a *app) blame(name string, attempts int) error {
 		return a.printJSON(found)
 	}
 	p := a.printer()
-	p.blame(found)
+	p.blame(s, found)
 	return p.err
 }
 
-func (p *printer) blame(b *campaign.Blame) {
-	p.line("%s: %s", p.paint("failed"), b.Title())
+func (p *printer) blame(s *scenarios.Scenario, b *campaign.Blame) {
+	p.line("%s: %s", p.paint("failed"), failureText(s, b.Title()))
 	if len(b.Needed) == 0 {
 		p.line("No fault, adversary or setting causes the failure. The run also fails without them.")
 	} else {
@@ -78,11 +84,15 @@ func (p *printer) blame(b *campaign.Blame) {
 			case c.Untried:
 				why = "not tested separately"
 			case c.Otherwise != "":
-				why = "without it, the run fails differently (" + string(c.Otherwise) + ")"
+				why = "without it, the run has a different failure: " + failureText(s, string(c.Otherwise))
 			case !c.Alone:
-				why = "without it, other causes produce the same failure"
+				why = "one of several causes; the run still fails if only this one is removed"
 			}
-			p.row(c.Kind, "%s: %s", c.Name, why)
+			name := c.Name
+			if c.Kind == "fault" { // named by the user
+				name = strconv.Quote(name)
+			}
+			p.row(c.Kind, "%s: %s", name, why)
 		}
 	}
 	switch {
@@ -93,4 +103,21 @@ func (p *printer) blame(b *campaign.Blame) {
 	default:
 		p.line("The failure became inevitable at %v. Healing the network %v earlier prevents it.", b.InevitableFrom, time.Millisecond)
 	}
+}
+
+// lossSuffix matches the main cause of loss, which may follow an expectation's name in a signature.
+var lossSuffix = regexp.MustCompile(`^(.*): ([a-z_ ]+)$`)
+
+// failureText rewords the title of a failure of s. An expectation's name is often a sentence,
+// so it needs quotes, which signatures lack.
+func failureText(s *scenarios.Scenario, title string) string {
+	name, ok := strings.CutPrefix(title, "expectation ")
+	if !ok {
+		return title
+	}
+	isWholeName := slices.ContainsFunc(s.Expects, func(e schema.Expect) bool { return e.Name == name })
+	if m := lossSuffix.FindStringSubmatch(name); m != nil && !isWholeName {
+		return fmt.Sprintf("expectation %q (main cause of non-delivery: %s)", m[1], m[2])
+	}
+	return fmt.Sprintf("expectation %q", name)
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -10,15 +11,24 @@ func TestBlameCommand(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	got := meshsim("blame", "sad.toml")
 	assert.Equal(t, 0, got.status, got.stderr)
-	assert.Contains(t, got.stdout, "failed: expectation nothing is lost: loss")
+	assert.Contains(t, got.stdout, `failed: expectation "nothing is lost" (main cause of non-delivery: loss)`)
 	assert.Contains(t, got.stdout, "link.loss: without it, the run passes")
 	v := document(t, meshsim("blame", "sad.toml", "--json").stdout)
+	assert.Equal(t, "expectation nothing is lost: loss", v["signature"])
 	assert.Len(t, v["needed"], 1)
 	assert.Contains(t, v, "inevitable_from_ns")
 
 	got = meshsim("blame", "detour")
 	assert.Equal(t, 2, got.status, "it passes")
 	assert.Contains(t, got.stderr, "there is nothing to blame")
+}
+
+func TestBlameQuotesNames(t *testing.T) {
+	scenario(t, "s.toml", strings.NewReplacer(`"10%"`, `"0%"`, `"n0-n1"`, `"n0-n1", "n0-n4"`,
+		"nothing is lost", "links: all up", "traffic.delivery_ratio == 1.0", "copies.dropped == 0").Replace(failing))
+	got := meshsim("blame", "s.toml")
+	assert.Contains(t, got.stdout, "failed: expectation \"links: all up\"\n", got.stderr)
+	assert.Contains(t, got.stdout, `"cut": without it, the run passes`)
 }
 
 func TestForkCommand(t *testing.T) {

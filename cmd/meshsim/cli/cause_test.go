@@ -80,7 +80,7 @@ func TestBlameSparesAFaultThatIsOnlyNamed(t *testing.T) {
 func TestBlameClaimsOnlyWhatItTried(t *testing.T) {
 	text := parted + expecting("always", "traffic.lost == 0")
 	got := meshsimReading(text, "blame", "-", "--attempts", "2").stdout
-	assert.Contains(t, got, "cut: not tested separately\n")
+	assert.Contains(t, got, "\"cut\": not tested separately\n")
 	assert.Contains(t, got, "stopped after 2 runs")
 
 	names, _ := needed(t, text+"[[adversary]]\nnodes = { all_but = [\"n0\", \"n3\"] }\nbehaviour = \"blackhole\"\n")
