@@ -259,10 +259,10 @@ func (a *app) reportCheck(name string, out *checked) error {
 	}
 	switch {
 	case out.FirstDifference != nil:
-		p.line("  a is the run in a new process, b is the run in this process")
+		p.line("  %s", p.wording("a is the run of a new process, b that of this one", "a is the run in a new process, b is the run in this process"))
 		p.difference(out.FirstDifference)
 	case !out.OK:
-		p.line("  the difference is intermittent: no event differed in a traced rerun")
+		p.line("  %s", p.wording("run again and traced, no event differs: it does not happen each time", "the difference is intermittent: no event differed in a traced rerun"))
 	}
 	return p.err
 }

@@ -97,6 +97,10 @@ func (a *app) checkExternal(command []string, dir string, app bool) error {
 	if err != nil {
 		return err
 	}
+	return a.reportFindings(findings)
+}
+
+func (a *app) reportFindings(findings []nodeprogram.Finding) error {
 	wrong := 0
 	for _, f := range findings {
 		if !f.OK {
@@ -118,9 +122,9 @@ func (a *app) checkExternal(command []string, dir string, app bool) error {
 		}
 	}
 	if wrong == 0 {
-		p.line("%d of %d checks passed", len(findings), len(findings))
+		p.line(p.wording("%d of %d hold: it can be a node", "%d of %d checks passed"), len(findings), len(findings))
 	} else {
-		p.line("%d of %d checks failed", wrong, len(findings))
+		p.line(p.wording("%d of %d are wrong", "%d of %d checks failed"), wrong, len(findings))
 	}
 	return p.err
 }

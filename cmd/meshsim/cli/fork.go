@@ -50,6 +50,7 @@ func (a *app) fork(name string, at time.Duration) error {
 		return a.printJSON(f)
 	}
 	p := a.printer()
+	p.quiet = false // -q does not affect this command
 	p.forked(f)
 	return p.err
 }
@@ -87,8 +88,8 @@ func changedRows(a, b *scenarios.Result) [][3]string {
 	x, y := &a.Metrics, &b.Metrics
 	add("delivered", count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
 	add("latency", short(x.Traffic.LatencyNS.Mean).String()+" mean", short(y.Traffic.LatencyNS.Mean).String()+" mean")
-	add("dropped", count(x.Copies.Dropped)+" packets", count(y.Copies.Dropped)+" packets")
-	add("links", count(x.Links.Transmissions)+" transmissions", count(y.Links.Transmissions)+" transmissions")
+	add("dropped", plural(x.Copies.Dropped, "packet"), plural(y.Copies.Dropped, "packet"))
+	add("links", plural(x.Links.Transmissions, "transmission"), plural(y.Links.Transmissions, "transmission"))
 	add("sessions", plural(x.Sessions.Retransmits, "retransmit"), plural(y.Sessions.Retransmits, "retransmit"))
 	add("trust", plural(x.Trust.Transitions, "transition"), plural(y.Trust.Transitions, "transition"))
 	return rows

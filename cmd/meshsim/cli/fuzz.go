@@ -204,17 +204,20 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	case s == nil && r.Gaps():
 		word = "vacuous"
 	}
-	p.line("fuzz: %s  (%s starting at seed %d, %s failed, %.1f runs/s)", p.paint(word), plural(int64(r.Runs), "run"), r.Seed, count(int64(r.Failed)), r.PerSecond)
+	p.line("fuzz: %s  (%s)", p.paint(word), p.wording(
+		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
+		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f runs/s", plural(int64(r.Runs), "run"), r.Seed, count(int64(r.Failed)), r.PerSecond)))
 	for _, f := range r.Signatures {
-		p.line("  %s: %s, first with seed %d", f.Title(), plural(int64(f.Count), "run"), f.Seeds[0])
+		p.line("  %s: %s, first with seed %d", f.Title(), p.wording(fmt.Sprintf("%d times", f.Count), plural(int64(f.Count), "run")), f.Seeds[0])
 		if !a.quiet {
 			p.line("    %s", firstSentence(f.Detail))
 		}
 		if f.File != "" {
-			p.line("    wrote %s; to reproduce: %s fuzz %s --runs 1%s", f.File, a.program, shellQuote(f.File), execFor(s, f.File))
+			p.line(p.wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
+				f.File, a.program, shellQuote(f.File), execFor(s, f.File))
 		}
 		if f.Compared != "" {
-			p.line("    wrote %s, the run that the oracle compared it with", f.Compared)
+			p.line(p.wording("    left %s, with which it was compared", "    wrote %s, the run that the oracle compared it with"), f.Compared)
 		}
 	}
 	if s == nil {
@@ -227,7 +230,7 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 // everything.
 func (a *app) reportCoverage(p *printer, r *campaign.Report) {
 	c := &r.Coverage
-	p.line("  coverage: %d features exercised, %d not exercised", len(c.Seen), len(c.Never))
+	p.line(p.wording("  coverage: %d seen, %d never", "  coverage: %d features exercised, %d not exercised"), len(c.Seen), len(c.Never))
 	if a.quiet {
 		return
 	}

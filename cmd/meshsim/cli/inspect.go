@@ -75,6 +75,7 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 		return a.printJSON(m)
 	}
 	out := a.printer()
+	out.quiet = false // -q does not affect this command
 	if p.Scenario != nil {
 		if mesh, err := p.Scenario.Mesh(); err == nil {
 			out.called = func(id string) string { return called(mesh, id) }
@@ -129,8 +130,8 @@ func (p *printer) totals(m *scenarios.Snapshot) {
 // trust prints how nodes are ranked by trust: the highest and the lowest.
 func (p *printer) trust(t *run.TrustRanks) {
 	l := &t.Levels
-	p.row("levels", "%s unknown, %s probing, %s trusted, %s blocked (%s, including adversaries)", count(l.Unknown), count(l.Probing), count(l.Trusted), count(l.Blocked),
-		plural(l.Unknown+l.Probing+l.Trusted+l.Blocked, "ordered pair"))
+	p.row("levels", "%s unknown, %s probing, %s trusted, %s blocked"+p.wording(", of all %s", " (%s, including adversaries)"),
+		count(l.Unknown), count(l.Probing), count(l.Trusted), count(l.Blocked), plural(l.Unknown+l.Probing+l.Trusted+l.Blocked, "ordered pair"))
 	const most = 5
 	p.row("EigenTrust", "%s", ranksText(t.EigenTrust, most, most))
 	if slices.Equal(t.EigenTrust, t.PageRank) { // without anchors

@@ -21,6 +21,7 @@ import (
 type printer struct {
 	w      io.Writer
 	colour bool
+	quiet  bool // selects the frozen wording of -q
 	err    error
 
 	scenario *scenarios.Scenario // of the result to print; nil: unknown

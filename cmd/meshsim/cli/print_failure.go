@@ -99,7 +99,7 @@ func (p *printer) comparison(out *rerun.Replayed) {
 		p.difference(out.FirstDifference)
 	}
 	if out.Note != "" {
-		p.line("  %s", out.Note)
+		p.line("  %s", p.comparisonWording(out.Note))
 	}
 }
 
@@ -120,7 +120,7 @@ func (p *printer) difference(d *trace.Difference) {
 		p.line("  %s %s", side.name, side.event)
 	}
 	p.causes("caused by", d.Causes)
-	p.causes("caused in run b by", d.CausesB)
+	p.causes(p.wording("in b caused by", "caused in run b by"), d.CausesB)
 }
 
 func (p *printer) causes(title string, causes []string) {
@@ -129,7 +129,7 @@ func (p *printer) causes(title string, causes []string) {
 	}
 	p.line("  %s:", title)
 	for _, c := range causes {
-		p.line("    %s", c)
+		p.line("    %s", p.comparisonWording(c))
 	}
 }
 

@@ -164,7 +164,7 @@ func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done
 // printer returns a printer to stdout.
 func (a *app) printer() *printer {
 	refused := os.Getenv("NO_COLOR") != "" || isDumb()
-	return &printer{w: a.out, colour: a.colour && !a.noColor && !refused}
+	return &printer{w: a.out, colour: a.colour && !a.noColor && !refused, quiet: a.quiet}
 }
 
 // stderrLine prints a line to stderr, as a printer does.

@@ -48,11 +48,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		if left, err = saver.save(s, r, o.file); err != nil {
 			return err
 		}
-		verb := "wrote"
-		if a.quiet { // scripts read this form
-			verb = "left"
-		}
-		o.note += "; " + verb + " " + left
+		o.note += "; wrote " + left
 	}
 	r.Reproduce = a.commandLine(&runRequest{runFlags: f, name: o.file}, r, left)
 	if !a.verbose {

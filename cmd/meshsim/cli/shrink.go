@@ -63,14 +63,14 @@ func (a *app) shrink(name string, attempts int, out string) error {
 	defer done()
 	c := campaign.Shrinker{Attempts: attempts, Stop: o.Stop}
 	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
-	line := a.progress("shrinking " + s.Name)
+	p, line := a.printer(), a.progress("shrinking "+s.Name)
 	c.Progress = func(now campaign.Shrunk) {
 		if len(now.Kept) > steps {
 			steps = len(now.Kept)
 			err = cmp.Or(err, saver.Keep(&now))
 		}
 		line.text(line.left(float64(now.Attempts)/float64(attempts)), fmt.Sprintf("%d of at most %d attempts", now.Attempts, attempts),
-			line.rate(now.Attempts), plural(int64(len(now.Kept)), "step"), scenarioSize(&now))
+			line.rate(now.Attempts), plural(int64(len(now.Kept)), "step"), p.scenarioSize(&now))
 	}
 	got, failure := c.Shrink(s)
 	line.clear()
@@ -92,17 +92,18 @@ func (a *app) shrink(name string, attempts int, out string) error {
 		kept := append([]string{}, got.Kept...)
 		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(got.Scenario.TOML())})
 	}
-	p := a.printer()
 	p.line("%s: %s", p.paint("failed"), got.Title())
-	p.line("  %s, %s kept; result: %s", plural(int64(got.Attempts), "attempt"), plural(int64(len(got.Kept)), "step"), scenarioSize(got))
+	p.line("  %s: %s", p.wording(
+		fmt.Sprintf("%d attempts, %d steps", got.Attempts, len(got.Kept)),
+		fmt.Sprintf("%s, %s kept; result", plural(int64(got.Attempts), "attempt"), plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
 	if !got.Done {
-		p.line("  stopped early; to resume: %s shrink %s%s", a.program, shellQuote(file), execFor(got.Scenario, file))
+		p.line(p.wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shellQuote(file), execFor(got.Scenario, file))
 	}
 	if !a.quiet {
 		p.line("")
 		p.lines("", string(got.Scenario.TOML()))
 	}
-	p.line("wrote %s; to see why it fails: %s explain %s", file, a.program, shellQuote(file))
+	p.line(p.wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file, a.program, shellQuote(file))
 	return p.err
 }
 
@@ -122,10 +123,11 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 }
 
 // scenarioSize describes how large a scenario is.
-func scenarioSize(s *campaign.Shrunk) string {
-	nodes := "invalid topology"
+func (p *printer) scenarioSize(s *campaign.Shrunk) string {
+	nodes := p.wording("no mesh", "invalid topology")
 	if m, err := s.Scenario.Mesh(); err == nil {
-		nodes = plural(int64(len(m.Nodes)), "node")
+		nodes = p.wording(fmt.Sprintf("%d nodes", len(m.Nodes)), plural(int64(len(m.Nodes)), "node"))
 	}
-	return fmt.Sprintf("%s, %s, %s", nodes, plural(int64(len(s.Scenario.Faults)), "fault"), plural(int64(len(s.Scenario.Traffic)), "traffic source"))
+	faults, traffic := int64(len(s.Scenario.Faults)), int64(len(s.Scenario.Traffic))
+	return nodes + ", " + p.wording(fmt.Sprintf("%d faults, %d traffic entries", faults, traffic), plural(faults, "fault")+", "+plural(traffic, "traffic source"))
 }

@@ -264,8 +264,8 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 		p.lines("", r.Text(differences, a.verbose))
 	}
 	if r.Missing > 0 {
-		p.line("  up to %s missing; repeat the command to resume", plural(int64(r.Missing), "run"))
+		p.line("  up to %s missing; %s", plural(int64(r.Missing), "run"), p.wording("the same command goes on", "repeat the command to resume"))
 	}
-	p.line("  wrote %s", filepath.Join(folder, sweep.ReportName))
+	p.line("  %s %s", p.wording("left", "wrote"), filepath.Join(folder, sweep.ReportName))
 	return p.err
 }

@@ -95,7 +95,7 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 		}
 	}
 	if v.Trust != nil {
-		p.line("\n  ranked by trust:")
+		p.line("\n  %s:", p.wording("by who trusts whom", "ranked by trust"))
 		p.trust(v.Trust)
 	}
 	if v.Pair != nil {
@@ -307,7 +307,7 @@ func (p *printer) topologyTables(v *topologyView) {
 		p.line("  %10v  %4d  %s", short(r.LatencyNS), len(r.Path)-1, pathText(r.Path))
 	}
 	if more := len(v.Routes) - maxRouteLines; more > 0 {
-		p.line("  … and %s; --json lists them all", plural(int64(more), "more route"))
+		p.line("  … and %s; --json %s", plural(int64(more), "more route"), p.wording("has all", "lists them all"))
 	}
 }
 
@@ -320,7 +320,7 @@ func (p *printer) linkTable(t *tabwriter.Writer, v *topologyView) {
 	for _, l := range v.LinkLoads {
 		loads[[2]string(l.Link)] = l.Routes
 	}
-	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes (both directions)\t\n")
+	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes %s\t\n", p.wording("either way", "(both directions)"))
 	for _, l := range v.graph.Links() {
 		routes := "–"
 		if v.LinkLoads != nil {
