@@ -30,7 +30,7 @@ func TestImportTable(t *testing.T) {
 	end := strings.Index(rest, "\n## ")
 	require.Positive(t, end)
 	var table strings.Builder
-	table.WriteString("\nAn unlisted package follows its parent directory. `…` includes subpackages.\n\n")
+	table.WriteString("\nEach line lists the packages that a package may import. An unlisted package follows the rule of its\nparent directory. `…` includes subpackages.\n\n")
 	for _, name := range slices.Sorted(maps.Keys(layers)) {
 		allowed := "none"
 		if len(layers[name]) > 0 {

@@ -232,7 +232,7 @@ func TestExplainTrustOfAReplay(t *testing.T) {
 	require.NoError(t, err)
 	x, err := rerun.ExplainTrust(past(t, framing), "a", "b", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Contains(t, tree(x), "a changes its trust in b from probing to blocked (malicious): a message from b was replayed\n    a drops it: it repeated a message id")
+	assert.Contains(t, tree(x), "a changes its trust in b from probing to blocked (malicious): a message from b was replayed\n    a drops it: the packet reused a message id")
 }
 
 // What is missing for trust comes from the node's own state.

@@ -137,12 +137,12 @@ func (p *printer) causes(title string, causes []string) {
 func (p *printer) stateBefore(side string, b *rerun.Before, err error) {
 	switch {
 	case err != nil:
-		p.line("  the state in %s before that event is unknown: %v", side, err)
+		p.line("  the state in run %s before that event is unknown: %v", side, err)
 		return
 	case b == nil:
 		return
 	}
-	p.line("  state in %s just before event #%d:", side, b.Seq)
+	p.line("  state in run %s just before event #%d:", side, b.Seq)
 	for _, n := range b.Nodes {
 		p.line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
 		for _, l := range n.Links {

@@ -97,7 +97,7 @@ func TestReportRefuses(t *testing.T) {
 		args []string
 		want string
 	}{
-		{[]string{"nonsense"}, "nonsense: there is no such file"},
+		{[]string{"nonsense"}, "nonsense: no such file or built-in scenario"},
 		{[]string{"mine.toml", "--out", "mine.toml"}, "refusing to overwrite mine.toml"},
 		{[]string{"mine.toml", "--out", "mine.toml/page.html"}, "mine.toml/page.html: can't "},
 		{[]string{"mine.toml", "--out", "-", "--json"}, "both write to stdout"},
