@@ -113,5 +113,5 @@ func TestRecordedRunKeepsTheUsersChecks(t *testing.T) {
 	assert.True(t, made)
 	without := meshsim("run", "s.toml")
 	assert.Equal(t, exitBadInput, without.status, "without the check, the file must not pass")
-	assert.Contains(t, without.stderr, `the invariant "mine"`)
+	assert.Contains(t, without.stderr, `the custom Go invariant "mine"`)
 }
