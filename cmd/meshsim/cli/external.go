@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -102,7 +103,10 @@ func (a *app) checkExternal(command []string, dir string, app bool) error {
 
 func (a *app) reportFindings(findings []nodeprogram.Finding) error {
 	wrong := 0
-	for _, f := range findings {
+	for i, f := range findings {
+		if a.quiet || a.json {
+			findings[i].Name = cmp.Or(frozenCheckNames[f.Name], f.Name)
+		}
 		if !f.OK {
 			wrong++
 			a.setStatus(exitFailed)

@@ -107,6 +107,11 @@ func TestExternalCheck(t *testing.T) {
 	all := document(t, meshsim("external", "check", "--json", "--", "perl", "-e", polite).stdout)
 	assert.Equal(t, true, all["ok"])
 	assert.Len(t, all["checks"], 13)
+	assert.Contains(t, all["checks"], map[string]any{"name": "answers start", "ok": true, "detail": ""})
+	plain := meshsim("external", "check", "--mode", "node", "--", "perl", "-e", polite).stdout
+	for name := range frozenCheckNames {
+		assert.Contains(t, plain, "  "+name+"\n", "a reworded check must keep its frozen name")
+	}
 
 	got := meshsim("external", "check", "--", "./nothing")
 	assert.Equal(t, 2, got.status)

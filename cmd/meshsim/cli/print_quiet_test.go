@@ -112,7 +112,9 @@ func TestQuietOutputIsFrozen(t *testing.T) {
 			"  a x\n  b (no further event)\n  caused by:\n    y\n  in b caused by:\n    z"},
 
 		{report(func(a *app) error { return a.reportFindings([]nodeprogram.Finding{{Name: "x", OK: true}}) }), "1 of 1 hold: it can be a node"},
-		{report(func(a *app) error { return a.reportFindings([]nodeprogram.Finding{{Name: "x", Detail: "y"}}) }), "failed  x\n        y\n1 of 1 are wrong"},
+		{report(func(a *app) error {
+			return a.reportFindings([]nodeprogram.Finding{{Name: "responds to start", Detail: "y"}})
+		}), "failed  answers start\n        y\n1 of 1 are wrong"},
 	} {
 		assertForm(t, c.form, c.print())
 	}
