@@ -113,7 +113,7 @@ func TestNodeSetErrors(t *testing.T) {
 		gatheringWith(`"*"`, `FROM={ all_but = "adversaries" }`):                                                "excludes every node",
 		gatheringWith(`"n1"`, `FROM="n1"`, `TO="adversaries"`):                                                  "is the source itself",
 		gatheringWith(`"n1"`, `FROM="honset"`):                                                                  `did you mean "honest"`,
-		gatheringWith(`"n1"`, `KNOWN={ random = 5, among = "honest" }`):                                         "draws 5 nodes, but there are only 4",
+		gatheringWith(`"n1"`, `KNOWN={ random = 5, among = "honest" }`):                                         "selects 5 random nodes, but there are only 4",
 		gatheringWith(`"n1"`, `KNOWN={ random = 1, among = "n1" }`):                                             "among is not a node set",
 		gatheringWith(`"n1"`, `KNOWN=[{ random = 1 }, { random = 2 }]`):                                         "has several tables",
 		peaceful + `traffic = [{ to = "adversaries", rate = "1/s" }]`:                                           "is empty, because the scenario has no [[adversary]]",

@@ -134,5 +134,5 @@ func TestPanicOnTheSecondCoreIsACrash(t *testing.T) {
 	}})
 	var crash *scenarios.Crash
 	require.ErrorAs(t, err, &crash)
-	require.Contains(t, crash.Cause, "planted, on the second core")
+	require.Contains(t, crash.Cause, "planted (on the second core")
 }
