@@ -22,11 +22,13 @@ engine=$("$MESHSIM" version | sed -nE 's/.*engine ([0-9]+).*/\1/p')
 failed=0
 bad() { echo "FAIL $*"; failed=1; }
 
-# A result document as a list of path, type and value, without what may change.
+# A result document as a list of path, type and value, without what may change. A warning
+# keeps its file and line; its wording is text for people.
 flat() {
 	jq -c --argjson values "$1" '[paths(type != "object" and type != "array") as $p
 		| select(($p[0] | IN("wall_ns", "meshsim", "reproduce")) | not)
-		| {p: $p, t: (getpath($p) | type)} + if $values then {v: getpath($p)} else {} end] | .[]' "$2" | sort
+		| (getpath($p) | if $p[0] == "warnings" then sub(": warning: .*"; "") else . end) as $v
+		| {p: $p, t: ($v | type)} + if $values then {v: $v} else {} end] | .[]' "$2" | sort
 }
 
 check_run() { # FILE VERDICT DIGEST
