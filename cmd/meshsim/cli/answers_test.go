@@ -66,7 +66,7 @@ func TestReportAgreesWithTheSummary(t *testing.T) {
 
 func TestFailuresKeepTheirCause(t *testing.T) {
 	scenario(t, "b.toml", blackholed)
-	assert.Contains(t, meshsim("blame", "b.toml", "--set", "link.loss=50%").stdout, "link.loss: without it, the run fails differently")
+	assert.Contains(t, meshsim("blame", "b.toml", "--set", "link.loss=50%").stdout, "link.loss: without it, the run has a different failure")
 
 	for _, loss := range []string{"0%", "50%", "60%"} {
 		meshsim("run", "b.toml", "--set", "link.loss="+loss, "-o", "run")

@@ -56,7 +56,7 @@ func TestCommandLines(t *testing.T) {
 		{"scenario resolve abilene-partition --seed 9", 0, "seed = 9", ""},
 		{"scenario resolve mesh-churn", 0, "outages = [\n  { node = \"n", ""},
 		{"version", 0, "meshsim ", ""},
-		{"fuzz --runs 2 --seed 3 -q", 0, "fuzz: passed  (2 runs starting at seed 3, 0 failed", ""},
+		{"fuzz --runs 2 --seed 3 -q", 0, "fuzz: passed  (2 runs from seed 3 on, 0 failed", ""},
 		{"fuzz quiet.toml --runs 3", 0, "fuzz: passed  (3 runs starting at seed 1", ""},
 		{"fuzz sad.toml --runs 3 --attempts 5 --out found", 1, "wrote found/sad-3.fail.toml", ""},
 		{"help run", 0, "--trace-level", ""},
