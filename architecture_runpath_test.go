@@ -12,6 +12,30 @@ import (
 	"strings"
 )
 
+// markRunPath sets onRunPath in the files of the run path. Tests are never on it.
+func markRunPath(sources map[string]*source) {
+	imported := map[string]bool{} // by a file on the run path
+	for grown := true; grown; {
+		grown = false
+		for _, s := range sources {
+			reached := isWithin(s.dir(), runPath) || imported[module+"/"+s.dir()]
+			if !reached || s.onRunPath || s.isTest() || isWithin(s.dir(), offRunPath) {
+				continue
+			}
+			s.onRunPath, grown = true, true
+			for _, spec := range s.file.Imports {
+				name, _ := strconv.Unquote(spec.Path.Value)
+				imported[name] = true
+			}
+		}
+	}
+}
+
+// isWithin reports whether a package is one of the roots or below one.
+func isWithin(name string, roots []string) bool {
+	return slices.ContainsFunc(roots, func(root string) bool { return name == root || strings.HasPrefix(name, root+"/") })
+}
+
 // bannedImports are packages that the run path must not use: they depend on the machine,
 // its clocks and threads, on randomness without a seed, or on rounding that differs.
 var bannedImports = []string{
@@ -85,7 +109,7 @@ func (s *source) runPathRules() []problem {
 		switch n := n.(type) {
 		case *ast.ImportSpec:
 			name, _ := strconv.Unquote(n.Path.Value)
-			if slices.ContainsFunc(bannedImports, func(b string) bool { return name == b || strings.HasPrefix(name, b+"/") }) {
+			if isWithin(name, bannedImports) {
 				add(n, "import", name+" must not be used on the run path")
 			}
 		case *ast.GoStmt:

@@ -80,6 +80,8 @@ var planted = []struct {
 	{"spans", "mesh/x.go", `import "time";; _ = time.Time{}.Add(time.Second).UTC()`, ""},
 	{"a method called Now", "mesh/x.go", `type e struct{}; func (e) Now() int { return 1 };; _ = e{}.Now()`, ""},
 	{"wall clock off the run path", "scenarios/x.go", `import "time";; _ = time.Now()`, ""},
+	{"wall clock below the run path", "netmodel/radio/x.go", `import "time";; _ = time.Now()`, "wallclock"},
+	{"wall clock in an exempt package", "netmodel/graph/draw/x.go", `import "time";; _ = time.Now()`, ""},
 	{"wall clock in a test", "mesh/x_test.go", `import "time";; _ = time.Now()`, ""},
 
 	{"goroutine", "sim/x.go", `;; go func() {}()`, "goroutine"},
@@ -163,18 +165,56 @@ func TestArchitectureRulesDetectViolations(t *testing.T) {
 	}
 }
 
-// plant parses a file like those of the module, with type information if it is on the run path.
-func plant(t *testing.T, name, text string, std types.Importer) *source {
+func TestRunPathMembership(t *testing.T) {
+	files := []struct {
+		path, imports string
+		want          bool
+	}{
+		{"mesh/x.go", "internal/direct", true},
+		{"internal/direct/x.go", "internal/indirect", true},
+		{"internal/indirect/x.go", "", true},
+		{"internal/indirect/x_test.go", "internal/testonly", false},
+		{"internal/testonly/x.go", "", false},
+		{"mesh/internal/dtn/x.go", "sim/planted", true},
+		{"sim/planted/x.go", "", false},
+		{"trace/export/x.go", "internal/delivery", false},
+		{"internal/delivery/x.go", "", false},
+		{"netmodel/graph/draw/x.go", "", false},
+		{"netmodel/graphite/x.go", "", true},
+		{"meshtest/x.go", "mesh", false},
+	}
+	sources := map[string]*source{}
+	for _, f := range files {
+		text := "package x"
+		if f.imports != "" {
+			text += `; import _ "meshsim/` + f.imports + `"`
+		}
+		sources[f.path] = parse(t, f.path, text)
+	}
+	markRunPath(sources)
+	for _, f := range files {
+		require.Equal(t, f.want, sources[f.path].onRunPath, f.path)
+	}
+}
+
+func parse(t *testing.T, name, text string) *source {
 	s := &source{path: name, text: []byte(text), fset: token.NewFileSet()}
 	var err error
 	s.file, err = parser.ParseFile(s.fset, name, text, parser.ParseComments)
 	require.NoError(t, err)
-	if !s.isRunPath() {
+	return s
+}
+
+// plant parses a file like those of the module, with type information if it is on the run path.
+func plant(t *testing.T, name, text string, std types.Importer) *source {
+	s := parse(t, name, text)
+	markRunPath(map[string]*source{name: s})
+	if !s.onRunPath {
 		return s
 	}
 	s.info = &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}, Defs: map[*ast.Ident]types.Object{}}
 	config := types.Config{Importer: onlyStandard{std}}
-	_, err = config.Check(s.dir(), s.fset, []*ast.File{s.file}, s.info)
+	_, err := config.Check(s.dir(), s.fset, []*ast.File{s.file}, s.info)
 	require.NoError(t, err, "a planted file must compile")
 	return s
 }

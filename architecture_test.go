@@ -33,8 +33,12 @@ const (
 	maxFuncLines = 80
 )
 
-// runPath are the packages that simulate a run.
+// runPath lists the packages that simulate a run. The packages below them and the packages
+// that they import are on the run path too, unless offRunPath exempts them.
 var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/world", "scenarios/expect"}
+
+// offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
+var offRunPath = []string{"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph"}
 
 // layers lists what each package may import from this module. "…" stands for a package
 // and everything below it. A package without a row uses that of its nearest ancestor.
@@ -100,6 +104,8 @@ type source struct {
 	fset *token.FileSet
 	file *ast.File
 	info *types.Info
+
+	onRunPath bool // set by markRunPath
 }
 
 type problem struct {
@@ -110,8 +116,6 @@ type problem struct {
 
 func (s *source) isTest() bool { return strings.HasSuffix(s.path, "_test.go") }
 func (s *source) dir() string  { return path.Dir(s.path) }
-
-func (s *source) isRunPath() bool { return !s.isTest() && slices.Contains(runPath, s.dir()) }
 
 func (s *source) at(p token.Pos) int { return s.fset.Position(p).Line }
 
@@ -205,6 +209,7 @@ func mayImport(dir, name string) bool {
 func TestArchitectureRules(t *testing.T) {
 	sources := readModule(t)
 	require.NotEmpty(t, sources)
+	markRunPath(sources)
 	typecheck(t, sources)
 	for _, s := range sources {
 		for _, p := range s.check() {
@@ -252,7 +257,7 @@ func readModule(t *testing.T) map[string]*source {
 func typecheck(t *testing.T, sources map[string]*source) {
 	var patterns []string
 	for _, s := range sources {
-		if p := "./" + s.dir(); s.isRunPath() && !slices.Contains(patterns, p) {
+		if p := "./" + s.dir(); s.onRunPath && !slices.Contains(patterns, p) {
 			patterns = append(patterns, p)
 		}
 	}
@@ -273,7 +278,7 @@ func typecheck(t *testing.T, sources map[string]*source) {
 		}
 	}
 	for _, s := range sources {
-		if s.isRunPath() && s.info == nil {
+		if s.onRunPath && s.info == nil {
 			t.Errorf("%s: build constraints are not allowed on the run path", s.path)
 		}
 	}
