@@ -12,6 +12,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	runner "meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -59,7 +60,7 @@ func TestNothingGetsPastABlackhole(t *testing.T) {
 		assert.Equal(t, 8, n, way)
 	}
 	assert.Equal(t, int64(4*8), r.Metrics.Drops["adversary"])
-	assert.Equal(t, []scenarios.AdversaryResult{{
+	assert.Equal(t, []runner.AdversaryResult{{
 		Behaviour: "blackhole", Nodes: []string{"n2"}, Harm: trace.AttackImpact{Dropped: 4*8 + 4*4}, HonestNodes: 4, NeverLied: []string{},
 	}}, r.Adversaries)
 }

@@ -163,7 +163,7 @@ func TestTheSameOptionsAreTheSameRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.True(t, route.Up)
 
-	s.Expects = []scenarios.Expect{{Name: "all arrive", AtEnd: "route('n1','n4').up"}}
+	s.Expects = []schema.Expect{{Name: "all arrive", AtEnd: "route('n1','n4').up"}}
 	own := s.WithNodes(lost)
 	r := scenariotest.Run(t, own, scenarios.Options{})
 	require.Equal(t, scenarios.Failed, r.Verdict)

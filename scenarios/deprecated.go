@@ -341,7 +341,7 @@ type MeshNode = topology.MeshNode
 //go:fix inline
 type Messages = schema.Messages
 
-// Deprecated: use build.Misconduct.
+// Deprecated: use build.AdversarySchedule.
 //
 //go:fix inline
 type Misconduct = build.AdversarySchedule

@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -44,9 +45,9 @@ func Example() {
 	s := scenarios.Scenario{
 		Name:     "rumour",
 		Duration: time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 6}},
-		Link:     scenarios.Link{Latency: scenarios.Constant(10 * time.Millisecond), Bandwidth: scenarios.MbitPerSecond},
-		Expects:  []scenarios.Expect{{Name: "all hear it", AtEnd: "copies.delivered == 5"}},
+		Topology: schema.Topology{Kind: schema.Ring{Nodes: 6}},
+		Link:     schema.Link{Latency: schema.Constant(10 * time.Millisecond), Bandwidth: schema.MbitPerSecond},
+		Expects:  []schema.Expect{{Name: "all hear it", AtEnd: "copies.delivered == 5"}},
 	}
 	nodes := make([]*gossip, 6)
 	result, err := s.Run(scenarios.Options{NewNode: func(seat world.NodeEnv) (mesh.Node, error) {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // On a line of 50 the ordered pairs within H hops of each other are
@@ -16,10 +17,10 @@ func TestLineOf50UnderHopLimits(t *testing.T) {
 	for limit, share := range map[int64]float64{3: 0.1176, 16: 0.5420, 32: 0.8751} {
 		s := &scenarios.Scenario{
 			Duration: time.Second,
-			Topology: scenarios.Topology{Kind: scenarios.Line{Nodes: 50}},
-			Routing:  scenarios.Routing{MaxHops: limit},
-			Traffic: []scenarios.Traffic{{
-				Kind: scenarios.Messages{}, To: scenarios.Target{How: scenarios.ToEach}, Arrivals: "periodic", Interval: time.Second, Count: 1,
+			Topology: schema.Topology{Kind: schema.Line{Nodes: 50}},
+			Routing:  schema.Routing{MaxHops: limit},
+			Traffic: []schema.Traffic{{
+				Kind: schema.Messages{}, To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: time.Second, Count: 1,
 			}},
 		}
 		var pairs int64

@@ -47,7 +47,7 @@ func (s *Scenario) ExecDir() string { return in(s).Origin().ExecDir() }
 func (s *Scenario) MayExec() bool { return in(s).Origin().MayExec() }
 
 // Misconducts returns the schedules of all adversaries, in the order of the scenario.
-func (s *Scenario) Misconducts(m *Mesh) []Misconduct { return build.Misconducts(in(s), m) }
+func (s *Scenario) Misconducts(m *Mesh) []build.AdversarySchedule { return build.Misconducts(in(s), m) }
 
 // Anchors returns for each node the nodes that it trusts from the start.
 func (s *Scenario) Anchors(m *Mesh) trace.Anchors { return build.Anchors(in(s), m) }
@@ -65,7 +65,7 @@ func (s *Scenario) Closure() (*trust.Closure, error) { return build.Closure(in(s
 
 // MeshAt returns the graph at time t of the run, 0 … Duration, ignoring faults: Mesh
 // without the links of a contact plan that have no contact then.
-func (s *Scenario) MeshAt(t Duration) (*Mesh, error) { return topology.MeshAt(in(s), t) }
+func (s *Scenario) MeshAt(t schema.Duration) (*Mesh, error) { return topology.MeshAt(in(s), t) }
 
 // TOML returns the scenario in canonical form: keys in the order of the reference page,
 // without those that have their default, except version, name, seed, duration and the
@@ -111,7 +111,7 @@ func (s *Scenario) Flows(m *Mesh, i int) ([]world.Flow, error) { return topology
 
 // Routes reads the routing table of the strategy static, sorted by node and destination.
 // It returns nil if the scenario names none.
-func (s *Scenario) Routes(m *Mesh) ([]Route, error) { return topology.Routes(in(s), m) }
+func (s *Scenario) Routes(m *Mesh) ([]topology.Route, error) { return topology.Routes(in(s), m) }
 
 // Mesh resolves the nodes and links of the scenario. The error is of type Errors.
 func (s *Scenario) Mesh() (*Mesh, error) { return topology.New(in(s)) }
@@ -124,13 +124,13 @@ func (s *Scenario) With(options ...Option) (*Scenario, error) {
 
 // RouteAt returns the path that an envelope from a to b would take at time t, if there
 // were no random loss, queueing or later change.
-func (s *Scenario) RouteAt(a, b string, t Duration, o Options) (route RoutePath, err error) {
+func (s *Scenario) RouteAt(a, b string, t schema.Duration, o Options) (route RoutePath, err error) {
 	return run.RouteAt(in(s), a, b, t, o)
 }
 
 // Inspect runs the scenario up to and including time t, and returns the state of the
 // mesh. ids selects the nodes to describe; none: all.
-func (s *Scenario) Inspect(t Duration, ids []string, o Options) (*Snapshot, error) {
+func (s *Scenario) Inspect(t schema.Duration, ids []string, o Options) (*Snapshot, error) {
 	return run.Inspect(in(s), t, ids, o)
 }
 
@@ -143,10 +143,10 @@ func (s *Scenario) ExplicitPlan() (x *Scenario, ok bool) {
 }
 
 // Planned returns the contacts of the scenario's plan, if it has one.
-func (s *Scenario) Planned() []PlannedContact { return topology.Planned(in(s)) }
+func (s *Scenario) Planned() []topology.PlannedContact { return topology.Planned(in(s)) }
 
 // SetPlan makes these contacts the topology, as a plan that is embedded in the scenario.
-func (s *Scenario) SetPlan(plan []PlannedContact) { topology.SetPlan(in(s), plan) }
+func (s *Scenario) SetPlan(plan []topology.PlannedContact) { topology.SetPlan(in(s), plan) }
 
 // TraceHeader returns the first line of a trace. It has everything that is needed to
 // repeat the run.
@@ -154,7 +154,7 @@ func (s *Scenario) TraceHeader() (trace.Header, error) { return run.TraceHeader(
 
 // TraceFilter selects what a trace keeps: a level (all, protocol or summary), the first
 // and last time (0: the end), and the nodes concerned (none: all).
-func (s *Scenario) TraceFilter(level string, from, to Duration, nodes []string) (trace.Filter, error) {
+func (s *Scenario) TraceFilter(level string, from, to schema.Duration, nodes []string) (trace.Filter, error) {
 	return run.TraceFilter(in(s), level, from, to, nodes)
 }
 

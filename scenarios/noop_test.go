@@ -90,7 +90,7 @@ func allNoops() []noop {
 		switch {
 		case ofLink && key != "geo":
 			all = append(all, row.elsewhere("links."+key, ownLink))
-			if key, _, _ := strings.Cut(key, "="); schema.Schemas[reflect.TypeFor[scenarios.LinkValues]()].ByKey[key] != nil {
+			if key, _, _ := strings.Cut(key, "="); schema.Schemas[reflect.TypeFor[schema.LinkValues]()].ByKey[key] != nil {
 				all = append(all, row.elsewhere("fault.link_set.set."+key, setByFault))
 			}
 		case ofNode:
@@ -159,12 +159,12 @@ func features() (all []string) {
 		}
 	}
 	for prefix, t := range map[string]reflect.Type{
-		"link.": reflect.TypeFor[scenarios.Link](), "links.": reflect.TypeFor[scenarios.Links](), "node.": reflect.TypeFor[scenarios.Node](),
-		"node_defaults.": reflect.TypeFor[scenarios.NodeDefaults](), "registry.": reflect.TypeFor[scenarios.Registry](), "memory.": reflect.TypeFor[scenarios.Memory](), "routing.": reflect.TypeFor[scenarios.Routing](),
-		"knowledge.facts.": reflect.TypeFor[scenarios.Fact](), "knowledge.sources.": reflect.TypeFor[scenarios.Source](),
-		"mesh.": reflect.TypeFor[scenarios.Wire](), "handshake.": reflect.TypeFor[scenarios.Handshake](), "trust.": reflect.TypeFor[scenarios.Trust](), "session.": reflect.TypeFor[scenarios.Session](),
-		"measure.": reflect.TypeFor[scenarios.Measure](), "traffic.": reflect.TypeFor[scenarios.Traffic](), "fault.": reflect.TypeFor[scenarios.Fault](),
-		"adversary.": reflect.TypeFor[scenarios.Adversary](), "action.": reflect.TypeFor[scenarios.Action](),
+		"link.": reflect.TypeFor[schema.Link](), "links.": reflect.TypeFor[schema.Links](), "node.": reflect.TypeFor[schema.Node](),
+		"node_defaults.": reflect.TypeFor[schema.NodeDefaults](), "registry.": reflect.TypeFor[schema.Registry](), "memory.": reflect.TypeFor[schema.Memory](), "routing.": reflect.TypeFor[schema.Routing](),
+		"knowledge.facts.": reflect.TypeFor[schema.Fact](), "knowledge.sources.": reflect.TypeFor[schema.Source](),
+		"mesh.": reflect.TypeFor[schema.Wire](), "handshake.": reflect.TypeFor[schema.Handshake](), "trust.": reflect.TypeFor[schema.Trust](), "session.": reflect.TypeFor[schema.Session](),
+		"measure.": reflect.TypeFor[schema.Measure](), "traffic.": reflect.TypeFor[schema.Traffic](), "fault.": reflect.TypeFor[schema.Fault](),
+		"adversary.": reflect.TypeFor[schema.Adversary](), "action.": reflect.TypeFor[schema.Action](),
 	} {
 		all = append(all, optional(prefix, t)...)
 	}

@@ -18,6 +18,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -92,7 +93,7 @@ func TestConcreteFaults(t *testing.T) {
 			require.Equal(t, want.Digest, got.Digest, c.name)
 			require.Equal(t, want.Faults, got.Faults, c.name)
 			require.Equal(t, "f", want.Faults[0].Name)
-			require.Equal(t, scenarios.KindName(s.Faults[0].Kind), want.Faults[0].Kind)
+			require.Equal(t, schema.KindName(s.Faults[0].Kind), want.Faults[0].Kind)
 			require.Equal(t, concrete.Faults, reread(t, concrete, scenarios.WithSeed(77)).Faults, c.name)
 			require.Contains(t, string(s.TOML()), strings.Split(c.fault, "\n")[1], "it is itself as it was")
 			different[fmt.Sprint(concrete.Faults)] = true
@@ -110,7 +111,7 @@ func TestFaultsThatDoNothing(t *testing.T) {
 			effect := run(t, s, scenarios.Options{}).Faults[0]
 			assert.False(t, effect.Vacuous, c.name)
 			switch s.Faults[0].Kind.(type) {
-			case scenarios.Partition, scenarios.Isolate, scenarios.Pause, scenarios.ClockSkew, scenarios.LinkChange, scenarios.Clog, scenarios.Hold:
+			case schema.Partition, schema.Isolate, schema.Pause, schema.ClockSkew, schema.LinkChange, schema.Clog, schema.Hold:
 				assert.Positive(t, effect.Effect.Envelopes, c.name)
 				assert.Zero(t, effect.Effect.Routes, c.name)
 			default:
@@ -135,10 +136,10 @@ func TestFaultsThatDoNothing(t *testing.T) {
 func TestIsolate(t *testing.T) {
 	t.Parallel()
 	s := &scenarios.Scenario{
-		Name: "isolated", Seed: 1, Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.Full{Nodes: 6}},
-		Traffic: []scenarios.Traffic{{Kind: scenarios.Messages{}, To: scenarios.Target{How: scenarios.ToEach}, Arrivals: "periodic", Interval: ms(100), Count: 1, Start: ms(10)}},
-		Faults:  []scenarios.Fault{{Name: "f", Kind: scenarios.Isolate{Nodes: scenarios.NodeList{"n1", "n4"}}}},
-		Routing: scenarios.Routing{Strategy: "direct"},
+		Name: "isolated", Seed: 1, Duration: time.Second, Topology: schema.Topology{Kind: schema.Full{Nodes: 6}},
+		Traffic: []schema.Traffic{{Kind: schema.Messages{}, To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: ms(100), Count: 1, Start: ms(10)}},
+		Faults:  []schema.Fault{{Name: "f", Kind: schema.Isolate{Nodes: schema.NodeList{"n1", "n4"}}}},
+		Routing: schema.Routing{Strategy: "direct"},
 	}
 	events, result := record(t, s, trace.EnvelopeDropped, trace.EnvelopeDelivered, trace.LinkDown, trace.NodeDown, trace.RouteChanged)
 	require.Len(t, events, 30)
@@ -184,18 +185,18 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := &scenarios.Scenario{
 			Name: "overlaps", Seed: 3, Duration: ms(rapid.Int64Range(100, 900).Draw(t, "duration")),
-			Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 4}},
+			Topology: schema.Topology{Kind: schema.Ring{Nodes: 4}},
 		}
-		links, nodes := scenarios.LinkSet{"n0<->n1", "n1->n2"}, scenarios.NodeList{"n0", "n3"}
+		links, nodes := schema.LinkSet{"n0<->n1", "n1->n2"}, schema.NodeList{"n0", "n3"}
 		for i := range rapid.IntRange(1, 6).Draw(t, "faults") {
-			f := scenarios.Fault{Name: fmt.Sprint("f", i), At: ms(10 * rapid.Int64Range(0, 40).Draw(t, "at"))}
+			f := schema.Fault{Name: fmt.Sprint("f", i), At: ms(10 * rapid.Int64Range(0, 40).Draw(t, "at"))}
 			f.Until = f.At + ms(10*rapid.Int64Range(1, 40).Draw(t, "for"))
 			up, down := ms(rapid.Int64Range(5, 80).Draw(t, "up")), ms(rapid.Int64Range(5, 80).Draw(t, "down"))
-			f.Kind = rapid.SampledFrom([]scenarios.FaultKind{
-				scenarios.LinkDown{Links: links}, scenarios.Flap{Links: links, MeanUp: up, MeanDown: down}, scenarios.Swizzle{Nodes: nodes},
-				scenarios.NodeCrash{Nodes: nodes}, scenarios.Churn{Nodes: nodes, MeanUp: up, MeanDown: down},
+			f.Kind = rapid.SampledFrom([]schema.FaultKind{
+				schema.LinkDown{Links: links}, schema.Flap{Links: links, MeanUp: up, MeanDown: down}, schema.Swizzle{Nodes: nodes},
+				schema.NodeCrash{Nodes: nodes}, schema.Churn{Nodes: nodes, MeanUp: up, MeanDown: down},
 			}).Draw(t, "kind")
-			if _, ok := f.Kind.(scenarios.Swizzle); !ok && rapid.Bool().Draw(t, "stays") {
+			if _, ok := f.Kind.(schema.Swizzle); !ok && rapid.Bool().Draw(t, "stays") {
 				f.Until = 0
 			}
 			s.Faults = append(s.Faults, f)
@@ -203,7 +204,7 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		held := map[string][]stretch{}
-		hold := func(f scenarios.Fault, at, until time.Duration, what string) {
+		hold := func(f schema.Fault, at, until time.Duration, what string) {
 			if until == 0 {
 				until = f.Until
 			}
@@ -217,23 +218,23 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 		require.NoError(t, err)
 		for _, f := range whole.Faults {
 			switch k := f.Kind.(type) {
-			case scenarios.LinkDown:
+			case schema.LinkDown:
 				for _, l := range k.Links {
 					hold(f, f.At, 0, l)
 				}
-			case scenarios.NodeCrash:
+			case schema.NodeCrash:
 				for _, id := range k.Nodes {
 					hold(f, f.At, 0, id)
 				}
-			case scenarios.Churn:
+			case schema.Churn:
 				for _, o := range k.Outages {
 					hold(f, o.At, o.Until, o.Node)
 				}
-			case scenarios.Flap:
+			case schema.Flap:
 				for _, o := range k.Outages {
 					hold(f, o.At, o.Until, o.Link)
 				}
-			case scenarios.Swizzle:
+			case schema.Swizzle:
 				for _, o := range k.Outages {
 					hold(f, o.At, o.Until, o.Link)
 				}
@@ -277,11 +278,11 @@ func TestAvailabilityOfAPath(t *testing.T) {
 	t.Parallel()
 	const batches = 40
 	s := &scenarios.Scenario{
-		Name: "relays", Seed: 11, Duration: 8000 * time.Second, Topology: scenarios.Topology{Kind: scenarios.Line{Nodes: 5}},
-		Link:    scenarios.Link{Latency: scenarios.Constant(time.Microsecond)},
-		Routing: scenarios.Routing{Strategy: "flood"},
-		Faults:  []scenarios.Fault{{Name: "churn", Kind: scenarios.Churn{Nodes: scenarios.NodeList{"n1", "n2", "n3"}, MeanUp: 9 * time.Second, MeanDown: 3 * time.Second}}},
-		Traffic: []scenarios.Traffic{messages("probe", []string{"n0"}, []string{"n4"}, 0, time.Second, 100, 8000)},
+		Name: "relays", Seed: 11, Duration: 8000 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 5}},
+		Link:    schema.Link{Latency: schema.Constant(time.Microsecond)},
+		Routing: schema.Routing{Strategy: "flood"},
+		Faults:  []schema.Fault{{Name: "churn", Kind: schema.Churn{Nodes: schema.NodeList{"n1", "n2", "n3"}, MeanUp: 9 * time.Second, MeanDown: 3 * time.Second}}},
+		Traffic: []schema.Traffic{messages("probe", []string{"n0"}, []string{"n4"}, 0, time.Second, 100, 8000)},
 	}
 	delivered, result := record(t, s, trace.EnvelopeDelivered)
 	require.EqualValues(t, 8000, result.Metrics.Traffic.Sent)
@@ -306,7 +307,7 @@ func TestAvailabilityOfAPath(t *testing.T) {
 func TestOutagesAreEditable(t *testing.T) {
 	t.Parallel()
 	s := reread(t, troubled(t, 1, troubles[12].fault))
-	k := s.Faults[0].Kind.(scenarios.Churn)
+	k := s.Faults[0].Kind.(schema.Churn)
 	require.Greater(t, len(k.Outages), 3)
 	downs := func(s *scenarios.Scenario) int {
 		events, _ := record(t, s, trace.NodeDown)
@@ -317,7 +318,7 @@ func TestOutagesAreEditable(t *testing.T) {
 	k.Outages = k.Outages[1:]
 	less.Faults[0].Kind = k
 	assert.Equal(t, before-1, downs(less))
-	k.Outages = []scenarios.NodeOutage{}
+	k.Outages = []schema.NodeOutage{}
 	less.Faults[0].Kind = k
 	require.True(t, bytes.Contains(less.TOML(), []byte("outages = []")))
 	assert.Zero(t, downs(less))

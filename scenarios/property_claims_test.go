@@ -15,6 +15,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -25,12 +26,12 @@ import (
 func claiming(t *rapid.T) *scenarios.Scenario {
 	c := newSociety(t)
 	c.trouble("nothing", "state")
-	c.Faults = append(c.Faults, scenarios.Fault{ // late enough that there are claims to forget
+	c.Faults = append(c.Faults, schema.Fault{ // late enough that there are claims to forget
 		Name: "forgetful", At: faultsEnd - ms(200), Until: faultsEnd,
-		Kind: scenarios.NodeCrash{Nodes: c.g.Some(t, 1, 5, "forgetful"), Lose: "state"},
+		Kind: schema.NodeCrash{Nodes: c.g.Some(t, 1, 5, "forgetful"), Lose: "state"},
 	})
 	c.library()
-	c.talk("claims", scenarios.Claims{Source: rapid.SampledFrom([]string{"", "book"}).Draw(t, "cites")})
+	c.talk("claims", schema.Claims{Source: rapid.SampledFrom([]string{"", "book"}).Draw(t, "cites")})
 	c.Trust.ClaimsMax = rapid.SampledFrom([]int64{1, 3, 64, 64}).Draw(t, "room")
 	c.Trust.ClaimsOverflow = rapid.SampledFrom([]string{"drop_oldest", "drop_newest", "error", "block"}).Draw(t, "overflow")
 	for i, id := range c.g.Some(t, 0, 6, "busy") {
@@ -47,7 +48,7 @@ func claiming(t *rapid.T) *scenarios.Scenario {
 }
 
 func (c *society) presence(at time.Duration, id, presence string) {
-	c.Actions = append(c.Actions, scenarios.Action{At: at, Node: id, Kind: scenarios.SetPresence{Presence: presence}})
+	c.Actions = append(c.Actions, schema.Action{At: at, Node: id, Kind: schema.SetPresence{Presence: presence}})
 }
 
 // acceptanceBound is how long after the levels are final all is accepted that can be:
@@ -150,14 +151,14 @@ func (c *claimants) settled(e *trace.Event) {
 
 // proven reports whether a claim cites a source that is believed and says so.
 func (o *oneClaim) proven(s *scenarios.Scenario) bool {
-	return (o.tier == "medium" || o.tier == "high") && slices.ContainsFunc(s.Knowledge.Sources, func(source scenarios.Source) bool {
+	return (o.tier == "medium" || o.tier == "high") && slices.ContainsFunc(s.Knowledge.Sources, func(source schema.Source) bool {
 		return source.URI == o.source && source.Tier == o.tier && slices.Contains(source.Says, o.fact)
 	})
 }
 
 // knows reports whether a node knows a fact at first hand.
 func (c *claimants) knows(node sim.NodeID, fact string) bool {
-	return slices.ContainsFunc(c.s.Knowledge.Facts, func(f scenarios.Fact) bool {
+	return slices.ContainsFunc(c.s.Knowledge.Facts, func(f schema.Fact) bool {
 		return f.ID == fact && slices.Contains(f.KnownBy, c.mesh.Nodes[node].ID)
 	})
 }
@@ -180,7 +181,7 @@ func (c *claimants) voices(node sim.NodeID, claim *oneClaim) (voices []sim.NodeI
 func (c *claimants) overloaded(node sim.NodeID) bool {
 	last := ""
 	for _, a := range c.s.Actions {
-		if k, is := a.Kind.(scenarios.SetPresence); is && a.Node == c.mesh.Nodes[node].ID {
+		if k, is := a.Kind.(schema.SetPresence); is && a.Node == c.mesh.Nodes[node].ID {
 			last = k.Presence // they are in the order of their times
 		}
 	}
@@ -195,7 +196,7 @@ func TestClaimsEndAccepted(t *testing.T) {
 	var drawn sizes
 	resolved := map[string]int{}
 	gen.Check(t, claiming, func(t *rapid.T, s *scenarios.Scenario) {
-		drawn.add(int(s.Topology.Kind.(scenarios.OwnLinks).Nodes))
+		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		c := newClaimants(t, s)
 		result := run(t, s, scenarios.Options{Sinks: []trace.Sink{c}})
 		count, received := maps.Clone(c.forgotten), int64(0)

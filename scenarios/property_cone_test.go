@@ -16,6 +16,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -122,11 +123,11 @@ func coupled(t *testing.T, strategy, policy string) *scenarios.Scenario {
 	impair(s)
 	s.Duration = 4 * time.Second
 	s.Link.Loss, s.Link.Duplicate, s.Link.FIFO = 10_000_000, 50_000_000, true
-	s.Link.BurstLoss = scenarios.BurstLoss{P: 20_000_000, R: 250_000_000, Bad: 500_000_000}
-	s.Link.Bandwidth, s.Link.Queue = 50*scenarios.KbitPerSecond, scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 3}
-	s.NodeDefaults.Downlink = scenarios.Access{Bandwidth: 600 * scenarios.KbitPerSecond, Queue: scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 8}}
+	s.Link.BurstLoss = schema.BurstLoss{P: 20_000_000, R: 250_000_000, Bad: 500_000_000}
+	s.Link.Bandwidth, s.Link.Queue = 50*schema.KbitPerSecond, schema.QueueSize{Unit: schema.QueueCopies, Max: 3}
+	s.NodeDefaults.Downlink = schema.Access{Bandwidth: 600 * schema.KbitPerSecond, Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 8}}
 	if policy == "drop_tail" {
-		s.NodeDefaults.Uplink = scenarios.Access{Bandwidth: 600 * scenarios.KbitPerSecond}
+		s.NodeDefaults.Uplink = schema.Access{Bandwidth: 600 * schema.KbitPerSecond}
 	}
 	if strategy == "flood" {
 		s.Traffic[0].Rate /= 10

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -29,10 +30,10 @@ func planned(t require.TestingT, plan, rest string) *scenarios.Scenario {
 }
 
 // stream is traffic from a to b, every 5 ms from 3 ms on.
-func stream(count int64) []scenarios.Traffic {
+func stream(count int64) []schema.Traffic {
 	t := messages("t1", []string{"a"}, []string{"b"}, ms(3), ms(5), 100, count)
-	t.Kind = scenarios.Messages{Type: "MESSAGE"}
-	return []scenarios.Traffic{t}
+	t.Kind = schema.Messages{Type: "MESSAGE"}
+	return []schema.Traffic{t}
 }
 
 // interval is a span in milliseconds: from ≤ t < to.
@@ -95,7 +96,7 @@ func TestContactsAgainstNaiveTwin(t *testing.T) {
 		}
 		s := planned(t, plan+"b,a,0s,5s,forward\n", "[routing]\nstrategy = \"direct\"\n")
 		for i, f := range faults {
-			s.Faults = append(s.Faults, cut(fmt.Sprintf("f%d", i), f.from, f.to, scenarios.LinkDown{Links: scenarios.LinkSet{"a->b"}}))
+			s.Faults = append(s.Faults, cut(fmt.Sprintf("f%d", i), f.from, f.to, schema.LinkDown{Links: schema.LinkSet{"a->b"}}))
 		}
 		s.Traffic = stream(390)
 		events, result := record(t, s)

@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -25,7 +26,7 @@ func convergence(s *scenarios.Scenario) time.Duration {
 	for _, l := range s.Links {
 		slowest = max(slowest, l.Latency.Least())
 	}
-	nodes := time.Duration(s.Topology.Kind.(scenarios.OwnLinks).Nodes)
+	nodes := time.Duration(s.Topology.Kind.(schema.OwnLinks).Nodes)
 	tick, refresh := s.Routing.Hello*11/10, (s.Routing.Advertise+s.Routing.Hello-1)/s.Routing.Hello
 	const settle = 20 * time.Millisecond
 	if s.Routing.Strategy == "link_state" {
@@ -101,9 +102,9 @@ func converge(t *testing.T, strategy string) {
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := gen.Healing(t, strategy)
 		quiet := 2*gen.Healed + convergence(s)
-		s.Traffic = []scenarios.Traffic{{
-			Name: "late", Kind: scenarios.Messages{}, From: scenarios.NodeSet{Random: min(5, s.Topology.Kind.(scenarios.OwnLinks).Nodes)},
-			To: scenarios.Target{How: scenarios.ToEach}, Arrivals: "periodic", Start: quiet, Interval: time.Second, Count: 1,
+		s.Traffic = []schema.Traffic{{
+			Name: "late", Kind: schema.Messages{}, From: schema.NodeSet{Random: min(5, s.Topology.Kind.(schema.OwnLinks).Nodes)},
+			To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Start: quiet, Interval: time.Second, Count: 1,
 		}}
 		s.Duration = quiet + 999*time.Millisecond
 		return s
@@ -169,20 +170,20 @@ func TestCostsThatChangeWhileDown(t *testing.T) {
 	t.Parallel()
 	crash := func(lose string) func(*scenarios.Scenario) {
 		return func(s *scenarios.Scenario) {
-			s.Faults = append(s.Faults, cut("crash", 400, 800, scenarios.NodeCrash{Nodes: scenarios.NodeList{"a"}, Lose: lose}))
+			s.Faults = append(s.Faults, cut("crash", 400, 800, schema.NodeCrash{Nodes: schema.NodeList{"a"}, Lose: lose}))
 		}
 	}
 	for name, absent := range map[string]func(*scenarios.Scenario){
 		"nothing": crash("nothing"), "state": crash("state"),
 		"late": func(s *scenarios.Scenario) {
-			s.Nodes = []scenarios.Node{{ID: "a", Start: new(scenarios.StartAt(ms(800)))}, {ID: "b"}}
+			s.Nodes = []schema.Node{{ID: "a", Start: new(schema.StartAt(ms(800)))}, {ID: "b"}}
 		},
 	} {
 		for _, strategy := range []string{"link_state", "distance_vector"} {
 			s := pair(0)
-			s.Routing = scenarios.Routing{Strategy: strategy, Hello: ms(50), Advertise: ms(50)}
-			slow := scenarios.Constant(ms(30))
-			s.Faults = []scenarios.Fault{cut("slow", 600, 0, scenarios.LinkChange{Links: scenarios.LinkSet{"a<->b"}, Set: scenarios.LinkValues{Latency: &slow}})}
+			s.Routing = schema.Routing{Strategy: strategy, Hello: ms(50), Advertise: ms(50)}
+			slow := schema.Constant(ms(30))
+			s.Faults = []schema.Fault{cut("slow", 600, 0, schema.LinkChange{Links: schema.LinkSet{"a<->b"}, Set: schema.LinkValues{Latency: &slow}})}
 			absent(s)
 			m, err := s.Mesh()
 			require.NoError(t, err)

@@ -11,27 +11,28 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 // straddled has b crash while the second copy of a broadcast is under way to it: the
 // first came at 10 ms, the second comes at 310 ms, by c.
 func straddled(lose string) *scenarios.Scenario {
-	slow := scenarios.Constant(ms(300))
+	slow := schema.Constant(ms(300))
 	return &scenarios.Scenario{
 		Name: "straddled", Duration: 2 * time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.OwnLinks{}},
-		Link:     scenarios.Link{Latency: scenarios.Constant(ms(10))},
-		Links: []scenarios.Links{
+		Topology: schema.Topology{Kind: schema.OwnLinks{}},
+		Link:     schema.Link{Latency: schema.Constant(ms(10))},
+		Links: []schema.Links{
 			{Between: []string{"a", "b"}}, {Between: []string{"a", "c"}}, {Between: []string{"b", "c"}, Latency: &slow},
 		},
-		Routing: scenarios.Routing{Strategy: "flood"},
-		Traffic: []scenarios.Traffic{
-			{Name: "news", Kind: scenarios.Messages{}, From: scenarios.NodeSet{IDs: []string{"a"}}, To: scenarios.Target{How: scenarios.ToAll}, Arrivals: "periodic", Interval: ms(100), Count: 1},
+		Routing: schema.Routing{Strategy: "flood"},
+		Traffic: []schema.Traffic{
+			{Name: "news", Kind: schema.Messages{}, From: schema.NodeSet{IDs: []string{"a"}}, To: schema.Target{How: schema.ToAll}, Arrivals: "periodic", Interval: ms(100), Count: 1},
 			messages("from b", []string{"b"}, []string{"a"}, ms(500), ms(100), 100, 4),
 			messages("to b", []string{"a"}, []string{"b"}, ms(500), ms(100), 100, 4),
 		},
-		Faults: []scenarios.Fault{cut("crash", 100, 200, scenarios.NodeCrash{Nodes: scenarios.NodeList{"b"}, Lose: lose})},
+		Faults: []schema.Fault{cut("crash", 100, 200, schema.NodeCrash{Nodes: schema.NodeList{"b"}, Lose: lose})},
 	}
 }
 
@@ -112,8 +113,8 @@ func TestThePausedDoNothing(t *testing.T) {
 	t.Parallel()
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := gen.Troubled(t)
-		s.Faults = append(s.Faults, scenarios.Fault{
-			Name: "all", At: ms(50), Until: s.Duration + ms(51), Kind: scenarios.Pause{Nodes: scenarios.NodeList{"*"}},
+		s.Faults = append(s.Faults, schema.Fault{
+			Name: "all", At: ms(50), Until: s.Duration + ms(51), Kind: schema.Pause{Nodes: schema.NodeList{"*"}},
 		})
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
@@ -135,7 +136,7 @@ func TestSkewsChangeOnlyDates(t *testing.T) {
 			s.Routing.Strategy = "shortest_path"
 		}
 		skewed := *s
-		offset, drift := scenarios.Offset(-5*time.Second), scenarios.PPM(-12_345)
+		offset, drift := schema.Offset(-5*time.Second), schema.PPM(-12_345)
 		skewed.NodeDefaults.ClockOffset, skewed.NodeDefaults.ClockDrift = offset, drift
 		want, _ := record(t, s)
 		got, _ := record(t, &skewed)
@@ -153,10 +154,10 @@ func TestSkewsChangeOnlyDates(t *testing.T) {
 func TestNodeDefaultsAndEntries(t *testing.T) {
 	t.Parallel()
 	s := pair(1)
-	at, off, fast := scenarios.StartAt(ms(30)), scenarios.Offset(0), scenarios.PPM(1_000_000)
+	at, off, fast := schema.StartAt(ms(30)), schema.Offset(0), schema.PPM(1_000_000)
 	s.Traffic[0].Start = ms(1000)
-	s.NodeDefaults = scenarios.NodeDefaults{Start: scenarios.StartAt(ms(20)), ClockOffset: scenarios.Offset(ms(-3)), ClockDrift: 500}
-	s.Nodes = []scenarios.Node{{ID: "b", Start: &at}, {ID: "a", ClockOffset: &off, ClockDrift: &fast}}
+	s.NodeDefaults = schema.NodeDefaults{Start: schema.StartAt(ms(20)), ClockOffset: schema.Offset(ms(-3)), ClockDrift: 500}
+	s.Nodes = []schema.Node{{ID: "b", Start: &at}, {ID: "a", ClockOffset: &off, ClockDrift: &fast}}
 	events, _ := record(t, s, trace.NodeUp, trace.EnvelopeSent)
 	require.Len(t, events, 3)
 	assert.Equal(t, []any{"0", "20ms", "30ms", ms(1)}, []any{"0", events[0].T.String(), events[1].T.String(), events[2].Skew}, "1000 ppm of 1 s")
@@ -170,8 +171,8 @@ func TestDrawnStartsBelongToTheNode(t *testing.T) {
 	t.Parallel()
 	starts := func(n int64) map[string]string {
 		s := &scenarios.Scenario{
-			Name: "ring", Seed: 3, Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: n}},
-			NodeDefaults: scenarios.NodeDefaults{Start: scenarios.StartTime{Min: ms(100), Max: ms(900), Uniform: true}},
+			Name: "ring", Seed: 3, Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: n}},
+			NodeDefaults: schema.NodeDefaults{Start: schema.StartTime{Min: ms(100), Max: ms(900), Uniform: true}},
 		}
 		m, err := s.Mesh()
 		require.NoError(t, err)

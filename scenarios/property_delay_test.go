@@ -12,6 +12,8 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -31,11 +33,11 @@ type packet struct {
 // known; of a flow that is when the one before it was sent.
 func arrivals(s *scenarios.Scenario, paths map[[2]int][]sim.NodeID) map[[2]int]int64 {
 	m, _ := s.Mesh()
-	free, links, order := map[scenarios.Ends]int64{}, map[scenarios.Ends]scenarios.MeshLink{}, 0
+	free, links, order := map[topology.Ends]int64{}, map[topology.Ends]topology.MeshLink{}, 0
 	for _, l := range m.Links {
-		links[scenarios.Ends{From: l.From, To: l.To}] = l
+		links[topology.Ends{From: l.From, To: l.To}] = l
 	}
-	busySince, busyBits := map[scenarios.Ends]int64{}, map[scenarios.Ends]int64{}
+	busySince, busyBits := map[topology.Ends]int64{}, map[topology.Ends]int64{}
 	var waiting []packet
 	know := func(p packet) {
 		p.order = order
@@ -65,7 +67,7 @@ func arrivals(s *scenarios.Scenario, paths map[[2]int][]sim.NodeID) map[[2]int]i
 			done[[2]int{p.flow, p.n}] = p.at
 			continue
 		}
-		ends := scenarios.Ends{From: p.path[p.hop], To: p.path[p.hop+1]}
+		ends := topology.Ends{From: p.path[p.hop], To: p.path[p.hop+1]}
 		l, first := links[ends], p.hop == 0
 		if free[ends] <= p.at {
 			busySince[ends], busyBits[ends] = p.at, 0
@@ -87,20 +89,20 @@ func chain(t *rapid.T) *scenarios.Scenario {
 	n := rapid.IntRange(3, 9).Draw(t, "nodes")
 	s := &scenarios.Scenario{
 		Name: "chain", Seed: 1, Duration: time.Hour,
-		Topology: scenarios.Topology{Kind: scenarios.Line{Nodes: int64(n)}},
-		Routing:  scenarios.Routing{MaxHops: 255},
+		Topology: schema.Topology{Kind: schema.Line{Nodes: int64(n)}},
+		Routing:  schema.Routing{MaxHops: 255},
 	}
 	pairs := n - 1
 	if rapid.Bool().Draw(t, "ring") {
-		s.Topology.Kind = scenarios.Ring{Nodes: int64(n)}
+		s.Topology.Kind = schema.Ring{Nodes: int64(n)}
 		pairs = n
 	}
 	for i := range pairs {
 		for _, ends := range [][2]int{{i, (i + 1) % n}, {(i + 1) % n, i}} {
-			latency := scenarios.Constant(gen.Many.Draw(t, "latency"))
-			rate := scenarios.BitRate(rapid.Int64Range(10_000, 10_000_000).Draw(t, "rate"))
+			latency := schema.Constant(gen.Many.Draw(t, "latency"))
+			rate := schema.BitRate(rapid.Int64Range(10_000, 10_000_000).Draw(t, "rate"))
 			header := rapid.Int64Range(0, 60).Draw(t, "header")
-			s.Links = append(s.Links, scenarios.Links{
+			s.Links = append(s.Links, schema.Links{
 				From: gen.ID(ends[0]), To: gen.ID(ends[1]), Latency: &latency, Bandwidth: &rate, Header: &header,
 			})
 		}
@@ -127,7 +129,7 @@ func TestDelayIsSerialisationPropagationAndQueueing(t *testing.T) {
 		require.Zero(t, result.Metrics.Copies.InFlight+result.Metrics.Copies.Dropped)
 		paths, got := map[[2]int][]sim.NodeID{}, map[[2]int]int64{}
 		for _, e := range delivered {
-			flow := slices.IndexFunc(s.Traffic, func(t scenarios.Traffic) bool { return t.Name == e.Flow.Name })
+			flow := slices.IndexFunc(s.Traffic, func(t schema.Traffic) bool { return t.Name == e.Flow.Name })
 			id := [2]int{flow, int(e.N)}
 			paths[id], got[id] = e.Path, int64(e.T)
 			sent := int64(s.Traffic[flow].Start) + e.N*int64(s.Traffic[flow].Interval)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -17,7 +18,7 @@ func TestTurningAModelOffMovesNoOtherDraw(t *testing.T) {
 	t.Parallel()
 	all := busyMesh("shortest_path", 20)
 	all.Link.Loss, all.Link.Corrupt, all.Link.Duplicate, all.Link.Reorder = 50_000_000, 100_000_000, 200_000_000, 200_000_000
-	all.NodeDefaults.Uplink.Bandwidth = 10 * scenarios.MbitPerSecond
+	all.NodeDefaults.Uplink.Bandwidth = 10 * schema.MbitPerSecond
 	for model, c := range map[string]struct {
 		decides string
 		off     func(*scenarios.Scenario)
@@ -27,10 +28,10 @@ func TestTurningAModelOffMovesNoOtherDraw(t *testing.T) {
 		"duplicates": {"duplicate", func(s *scenarios.Scenario) { s.Link.Duplicate = 0 }},
 		"reordering": {"travelled", func(s *scenarios.Scenario) { s.Link.Reorder = 0 }},
 		"uplinks":    {"travelled", func(s *scenarios.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 0 }},
-		"no queues":  {"travelled", func(s *scenarios.Scenario) { s.Link.Bandwidth = scenarios.MbitPerSecond }},
+		"no queues":  {"travelled", func(s *scenarios.Scenario) { s.Link.Bandwidth = schema.MbitPerSecond }},
 		"no FIFO":    {"travelled", func(s *scenarios.Scenario) { s.Link.FIFO = true }},
 		"no burst loss": {"", func(s *scenarios.Scenario) {
-			s.Link.BurstLoss = scenarios.BurstLoss{P: 50_000_000, R: 300_000_000, Bad: 1_000_000_000}
+			s.Link.BurstLoss = schema.BurstLoss{P: 50_000_000, R: 300_000_000, Bad: 1_000_000_000}
 		}},
 	} {
 		t.Run(model, func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -18,17 +19,17 @@ import (
 func pair(count int64) *scenarios.Scenario {
 	return &scenarios.Scenario{
 		Name: "pair", Duration: 2 * time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.OwnLinks{}},
-		Link:     scenarios.Link{Latency: scenarios.Constant(10 * time.Millisecond)},
-		Links:    []scenarios.Links{{Between: []string{"a", "b"}}},
-		Traffic:  []scenarios.Traffic{messages("t1", []string{"a"}, []string{"b"}, 0, 100*time.Millisecond, 100, count)},
+		Topology: schema.Topology{Kind: schema.OwnLinks{}},
+		Link:     schema.Link{Latency: schema.Constant(10 * time.Millisecond)},
+		Links:    []schema.Links{{Between: []string{"a", "b"}}},
+		Traffic:  []schema.Traffic{messages("t1", []string{"a"}, []string{"b"}, 0, 100*time.Millisecond, 100, count)},
 	}
 }
 
 func ms(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
 
-func cut(name string, at, until int64, kind scenarios.FaultKind) scenarios.Fault {
-	return scenarios.Fault{Name: name, Kind: kind, At: ms(at), Until: ms(until)}
+func cut(name string, at, until int64, kind schema.FaultKind) schema.Fault {
+	return schema.Fault{Name: name, Kind: kind, At: ms(at), Until: ms(until)}
 }
 
 // Cut off from everyone, everything is lost, at the first link and for that
@@ -38,11 +39,11 @@ func TestPartitionOfAllFromAll(t *testing.T) {
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := gen.Troubled(t)
 		groups := [][]string{}
-		for i := range s.Topology.Kind.(scenarios.OwnLinks).Nodes {
+		for i := range s.Topology.Kind.(schema.OwnLinks).Nodes {
 			groups = append(groups, []string{gen.ID(int(i))})
 		}
-		s.Faults = []scenarios.Fault{{Name: "alone", Kind: scenarios.Partition{Groups: groups}}}
-		s.Registry, s.Routing.Strategy = scenarios.Registry{}, "flood"
+		s.Faults = []schema.Fault{{Name: "alone", Kind: schema.Partition{Groups: groups}}}
+		s.Registry, s.Routing.Strategy = schema.Registry{}, "flood"
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		result := run(t, s, scenarios.Options{})
@@ -56,7 +57,7 @@ func TestOneWayPartition(t *testing.T) {
 	t.Parallel()
 	s := pair(5)
 	s.Traffic = append(s.Traffic, messages("back", []string{"b"}, []string{"a"}, 0, ms(100), 100, 5))
-	s.Faults = []scenarios.Fault{{Name: "cut", Kind: scenarios.Partition{Groups: [][]string{{"a"}, {"b"}}, OneWay: true}}}
+	s.Faults = []schema.Fault{{Name: "cut", Kind: schema.Partition{Groups: [][]string{{"a"}, {"b"}}, OneWay: true}}}
 	delivered, result := record(t, s, trace.EnvelopeDelivered)
 	assert.EqualValues(t, 5, result.Metrics.Drops["partition"])
 	require.Len(t, delivered, 5)
@@ -70,8 +71,8 @@ func TestOneWayPartition(t *testing.T) {
 func TestOverlappingFaults(t *testing.T) {
 	t.Parallel()
 	s := pair(10)
-	link := scenarios.LinkDown{Links: scenarios.LinkSet{"a<->b"}}
-	s.Faults = []scenarios.Fault{cut("first", 150, 450, link), cut("second", 350, 750, link)}
+	link := schema.LinkDown{Links: schema.LinkSet{"a<->b"}}
+	s.Faults = []schema.Fault{cut("first", 150, 450, link), cut("second", 350, 750, link)}
 	events, result := record(t, s, trace.EnvelopeDropped)
 	assert.EqualValues(t, 4, result.Metrics.Traffic.Delivered)
 	for i, e := range events {
@@ -100,7 +101,7 @@ func TestOverlappingFaults(t *testing.T) {
 func TestLinkGoesDownUnderACopy(t *testing.T) {
 	t.Parallel()
 	s := pair(1)
-	s.Faults = []scenarios.Fault{cut("blink", 5, 6, scenarios.LinkDown{Links: scenarios.LinkSet{"a->b"}})}
+	s.Faults = []schema.Fault{cut("blink", 5, 6, schema.LinkDown{Links: schema.LinkSet{"a->b"}})}
 	assert.EqualValues(t, 1, run(t, s, scenarios.Options{}).Metrics.Traffic.Delivered, "it is up again when the copy arrives")
 	s.Faults[0].Until = ms(11)
 	assert.EqualValues(t, 1, run(t, s, scenarios.Options{}).Metrics.Drops["link_down"])
@@ -112,8 +113,8 @@ func TestFaultAfterTheEndChangesNothing(t *testing.T) {
 	t.Parallel()
 	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
 		late := *s
-		late.Faults = append(slices.Clone(s.Faults), scenarios.Fault{
-			Name: "late", At: s.Duration + 1, Kind: scenarios.Partition{Groups: [][]string{{"n0"}, {"*"}}},
+		late.Faults = append(slices.Clone(s.Faults), schema.Fault{
+			Name: "late", At: s.Duration + 1, Kind: schema.Partition{Groups: [][]string{{"n0"}, {"*"}}},
 		})
 		result := run(t, &late, scenarios.Options{})
 		require.Equal(t, run(t, s, scenarios.Options{}).Digest, result.Digest)

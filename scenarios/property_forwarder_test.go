@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -26,20 +27,20 @@ func relayed(t *rapid.T) *scenarios.Scenario {
 	s.Session.MaxQueue, s.Session.OnReconnect = 2*mostLetters, "resume"
 	ends := []string{gen.ID(0), gen.ID(g.Nodes - 1)}
 	for i := range ends {
-		s.Traffic = append(s.Traffic, scenarios.Traffic{
-			Kind: scenarios.Requests{ReplySize: 300}, From: scenarios.NodeSet{IDs: ends[i : i+1]}, To: scenarios.Target{How: scenarios.ToNodes, IDs: ends[1-i : 2-i]},
-			Arrivals: "poisson", Interval: ms(rapid.Int64Range(20, 150).Draw(t, "interval")), Count: mostLetters, Stop: faultsEnd, Size: scenarios.Bytes(rapid.Int64Range(0, 1500).Draw(t, "size")),
+		s.Traffic = append(s.Traffic, schema.Traffic{
+			Kind: schema.Requests{ReplySize: 300}, From: schema.NodeSet{IDs: ends[i : i+1]}, To: schema.Target{How: schema.ToNodes, IDs: ends[1-i : 2-i]},
+			Arrivals: "poisson", Interval: ms(rapid.Int64Range(20, 150).Draw(t, "interval")), Count: mostLetters, Stop: faultsEnd, Size: schema.Bytes(rapid.Int64Range(0, 1500).Draw(t, "size")),
 		})
 	}
 	at := ms(rapid.Int64Range(100, 1500).Draw(t, "at"))
 	s.Duration = faultsEnd + mailBound(t, s)
-	loss := scenarios.Fault{Name: "loss", Until: faultsEnd, Kind: scenarios.LinkChange{
-		Links: scenarios.LinkSet{scenarios.Drawn(int64(len(g.Pairs)))}, Set: scenarios.LinkValues{Loss: new(rapid.SampledFrom([]scenarios.Ratio{0, 100_000_000}).Draw(t, "loss"))},
+	loss := schema.Fault{Name: "loss", Until: faultsEnd, Kind: schema.LinkChange{
+		Links: schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}, Set: schema.LinkValues{Loss: new(rapid.SampledFrom([]schema.Ratio{0, 100_000_000}).Draw(t, "loss"))},
 	}}
-	crash := scenarios.Fault{Name: "crash", At: at, Until: at + ms(rapid.Int64Range(1, int64(faultsEnd.Milliseconds())-1600).Draw(t, "for")), Kind: scenarios.NodeCrash{
-		Nodes: scenarios.NodeList{between(t, s, g)}, Lose: "nothing",
+	crash := schema.Fault{Name: "crash", At: at, Until: at + ms(rapid.Int64Range(1, int64(faultsEnd.Milliseconds())-1600).Draw(t, "for")), Kind: schema.NodeCrash{
+		Nodes: schema.NodeList{between(t, s, g)}, Lose: "nothing",
 	}}
-	s.Faults = []scenarios.Fault{crash, loss}
+	s.Faults = []schema.Fault{crash, loss}
 	return s
 }
 
@@ -61,7 +62,7 @@ func TestForwardersKeepNoSessions(t *testing.T) {
 	var drawn sizes
 	delayed, read := 0, 0
 	gen.Check(t, relayed, func(t *rapid.T, s *scenarios.Scenario) {
-		n := int(s.Topology.Kind.(scenarios.OwnLinks).Nodes)
+		n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 		if n < 3 {
 			return
 		}
@@ -70,7 +71,7 @@ func TestForwardersKeepNoSessions(t *testing.T) {
 		kinds := []trace.Kind{trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop, trace.SessionOpen, trace.SessionClose, trace.SessionRetransmit}
 		one, _ := record(t, s, kinds...)
 		for _, lose := range []string{"state", "identity"} {
-			kind := crash.Kind.(scenarios.NodeCrash)
+			kind := crash.Kind.(schema.NodeCrash)
 			kind.Lose = lose
 			s.Faults[0].Kind = kind
 			other, _ := record(t, s, kinds...)

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -25,13 +26,13 @@ func TestGraphRoutesAreThoseOfARun(t *testing.T) {
 		s.Routing.MaxHops = 255
 		for i := range s.Links {
 			own := time.Duration(rapid.Int64Range(1, 3).Draw(t, "latency")) * time.Millisecond
-			latency := scenarios.Constant(own)
+			latency := schema.Constant(own)
 			s.Links[i].Latency = &latency
 		}
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		_, g := scenariotest.Graph(t, s)
-		s.Expects = []scenarios.Expect{{AtEnd: "copies.dropped == 0 && copies.in_flight == 0"}}
+		s.Expects = []schema.Expect{{AtEnd: "copies.dropped == 0 && copies.in_flight == 0"}}
 		events, result := record(t, s, trace.EnvelopeDelivered)
 		require.Equal(t, scenarios.Passed, result.Verdict)
 		require.NotEmpty(t, events)

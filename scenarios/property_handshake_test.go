@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -26,19 +27,19 @@ func storm(t *rapid.T) *scenarios.Scenario {
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	leg := longestWay(t, s)
-	s.Handshake = scenarios.Handshake{
+	s.Handshake = schema.Handshake{
 		Retry: max(ms(50), leg), Tries: rapid.Int64Range(2, 4).Draw(t, "tries"),
 		Backoff: ms(rapid.Int64Range(100, 1000).Draw(t, "backoff")), Rounds: rapid.Int64Range(2, 3).Draw(t, "rounds"),
 		Auto: rapid.SampledFrom([]string{"none", "neighbours"}).Draw(t, "auto"), Jitter: 100_000_000,
 	}
-	s.Traffic = []scenarios.Traffic{{
-		Name: "wishes", Kind: scenarios.Handshakes{}, To: scenarios.Target{How: scenarios.ToRandom}, Arrivals: "poisson",
+	s.Traffic = []schema.Traffic{{
+		Name: "wishes", Kind: schema.Handshakes{}, To: schema.Target{How: schema.ToRandom}, Arrivals: "poisson",
 		Interval: ms(rapid.Int64Range(200, 2000).Draw(t, "interval")), Count: 4, Stop: 2 * faultsEnd,
 	}}
-	s.Faults = append(s.Faults, scenarios.Fault{Name: "bad wires", Until: faultsEnd, Kind: scenarios.LinkChange{
-		Links: scenarios.LinkSet{scenarios.Drawn(int64(len(g.Pairs)))}, Set: scenarios.LinkValues{
-			Loss:      new(rapid.SampledFrom([]scenarios.Ratio{50_000_000, 200_000_000, 500_000_000}).Draw(t, "loss")),
-			Duplicate: new(scenarios.Ratio(100_000_000)), Reorder: new(scenarios.Ratio(100_000_000)),
+	s.Faults = append(s.Faults, schema.Fault{Name: "bad wires", Until: faultsEnd, Kind: schema.LinkChange{
+		Links: schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}, Set: schema.LinkValues{
+			Loss:      new(rapid.SampledFrom([]schema.Ratio{50_000_000, 200_000_000, 500_000_000}).Draw(t, "loss")),
+			Duplicate: new(schema.Ratio(100_000_000)), Reorder: new(schema.Ratio(100_000_000)),
 		},
 	}})
 	for range rapid.IntRange(0, 4).Draw(t, "faults") {
@@ -51,15 +52,15 @@ func storm(t *rapid.T) *scenarios.Scenario {
 // longest delay that stormFault adds to a copy.
 const clogDelay = 50 * time.Millisecond
 
-func stormFault(t *rapid.T, g gen.Graph) scenarios.Fault {
+func stormFault(t *rapid.T, g gen.Graph) schema.Fault {
 	at := ms(rapid.Int64Range(0, 1900).Draw(t, "at"))
 	until := at + time.Duration(rapid.Int64Range(1, int64(faultsEnd-at)).Draw(t, "for"))
-	few := scenarios.NodeList{scenarios.Drawn(rapid.Int64Range(1, int64(min(g.Nodes, 5))).Draw(t, "nodes"))}
-	kind := rapid.SampledFrom([]scenarios.FaultKind{
-		scenarios.NodeCrash{Nodes: few, Lose: "nothing"}, scenarios.NodeCrash{Nodes: few, Lose: "state"}, scenarios.NodeCrash{Nodes: few, Lose: "identity"},
-		scenarios.Clog{Links: scenarios.LinkSet{scenarios.Drawn(1)}, Delay: clogDelay}, scenarios.Partition{Mode: "halves"},
+	few := schema.NodeList{schema.Drawn(rapid.Int64Range(1, int64(min(g.Nodes, 5))).Draw(t, "nodes"))}
+	kind := rapid.SampledFrom([]schema.FaultKind{
+		schema.NodeCrash{Nodes: few, Lose: "nothing"}, schema.NodeCrash{Nodes: few, Lose: "state"}, schema.NodeCrash{Nodes: few, Lose: "identity"},
+		schema.Clog{Links: schema.LinkSet{schema.Drawn(1)}, Delay: clogDelay}, schema.Partition{Mode: "halves"},
 	}).Draw(t, "kind")
-	return scenarios.Fault{At: at, Until: until, Kind: kind}
+	return schema.Fault{At: at, Until: until, Kind: kind}
 }
 
 // longestWay is the diameter times the largest one-way delay of a link.

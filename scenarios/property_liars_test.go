@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -31,13 +32,13 @@ func fewLiars(t *rapid.T) *scenarios.Scenario {
 		bad = bad[1:]
 	}
 	for _, id := range bad {
-		c.misbehave(id, rapid.SampledFrom([]scenarios.AdversaryKind{
-			scenarios.Tamper{Share: 500_000_000}, scenarios.Blackhole{}, scenarios.Grayhole{Share: 500_000_000}, scenarios.Replay{},
-			scenarios.Delay{By: ms(30)}, scenarios.Flood{Rate: scenarios.PerSecond},
+		c.misbehave(id, rapid.SampledFrom([]schema.AdversaryKind{
+			schema.Tamper{Share: 500_000_000}, schema.Blackhole{}, schema.Grayhole{Share: 500_000_000}, schema.Replay{},
+			schema.Delay{By: ms(30)}, schema.Flood{Rate: schema.PerSecond},
 		}).Draw(t, "passes on badly"))
 	}
 	c.library()
-	c.talk("claims", scenarios.Claims{Source: rapid.SampledFrom([]string{"", "book"}).Draw(t, "cites")})
+	c.talk("claims", schema.Claims{Source: rapid.SampledFrom([]string{"", "book"}).Draw(t, "cites")})
 	c.meetLate(c.by)
 	c.Duration = 3 * faultsEnd
 	return c.Scenario
@@ -57,50 +58,50 @@ func (c *society) liar(id string, most int) int {
 		f := &c.Knowledge.Facts[rapid.IntRange(0, len(c.Knowledge.Facts)-1).Draw(c.t, "wrong")]
 		f.WrongAt = append(f.WrongAt, id)
 	case how == 1 && most > 1:
-		c.Knowledge.Facts = append(c.Knowledge.Facts, scenarios.Fact{ID: "secret" + id, KnownBy: scenarios.NodeList{id}})
-		c.misbehave(id, scenarios.SybilAttack{Count: int64(most - 1)})
+		c.Knowledge.Facts = append(c.Knowledge.Facts, schema.Fact{ID: "secret" + id, KnownBy: schema.NodeList{id}})
+		c.misbehave(id, schema.SybilAttack{Count: int64(most - 1)})
 		return most
 	case how == 2:
-		c.misbehave(id, scenarios.Slander{Targets: slices.DeleteFunc(c.g.Some(c.t, 1, 5, "targets"), func(target string) bool { return target == id })})
+		c.misbehave(id, schema.Slander{Targets: slices.DeleteFunc(c.g.Some(c.t, 1, 5, "targets"), func(target string) bool { return target == id })})
 	case how == 3:
-		c.misbehave(id, scenarios.IntroduceLiars{})
+		c.misbehave(id, schema.IntroduceLiars{})
 	case how == 4:
-		c.misbehave(id, scenarios.Equivocate{})
+		c.misbehave(id, schema.Equivocate{})
 	default:
-		c.misbehave(id, scenarios.Lie{})
+		c.misbehave(id, schema.Lie{})
 	}
 	return 1
 }
 
-func (c *society) misbehave(id string, how scenarios.AdversaryKind) {
-	if k, slanders := how.(scenarios.Slander); slanders && len(k.Targets) == 0 {
-		how = scenarios.Lie{}
+func (c *society) misbehave(id string, how schema.AdversaryKind) {
+	if k, slanders := how.(schema.Slander); slanders && len(k.Targets) == 0 {
+		how = schema.Lie{}
 	}
-	c.Adversaries = append(c.Adversaries, scenarios.Adversary{
-		Nodes: scenarios.NodeSet{IDs: []string{id}}, Behaviour: how, Start: ms(rapid.Int64Range(0, 1000).Draw(c.t, "from")),
+	c.Adversaries = append(c.Adversaries, schema.Adversary{
+		Nodes: schema.NodeSet{IDs: []string{id}}, Behaviour: how, Start: ms(rapid.Int64Range(0, 1000).Draw(c.t, "from")),
 	})
 }
 
 // library makes a source that says all facts; or only one, if nobody believes it anyhow.
 func (c *society) library() {
-	book := scenarios.Source{URI: "book", Tier: rapid.SampledFrom([]string{"unknown", "low", "medium", "high", "high", "blocked"}).Draw(c.t, "tier")}
+	book := schema.Source{URI: "book", Tier: rapid.SampledFrom([]string{"unknown", "low", "medium", "high", "high", "blocked"}).Draw(c.t, "tier")}
 	for _, f := range c.Knowledge.Facts {
 		book.Says = append(book.Says, f.ID)
 	}
 	if book.Tier == "low" {
 		book.Says = book.Says[:1]
 	}
-	c.Knowledge.Sources = []scenarios.Source{book}
+	c.Knowledge.Sources = []schema.Source{book}
 }
 
 // innocent reports whether a node neither lies nor is mistaken. Who passes on badly is
 // innocent in this.
 func (b *believers) innocent(node sim.NodeID) bool {
 	switch b.conduct(node).(type) {
-	case scenarios.Lie, scenarios.Equivocate, scenarios.Slander, scenarios.IntroduceLiars, scenarios.SybilAttack:
+	case schema.Lie, schema.Equivocate, schema.Slander, schema.IntroduceLiars, schema.SybilAttack:
 		return false
 	}
-	return !slices.ContainsFunc(b.s.Knowledge.Facts, func(f scenarios.Fact) bool { return slices.Contains(f.WrongAt, b.mesh.Nodes[node].ID) })
+	return !slices.ContainsFunc(b.s.Knowledge.Facts, func(f schema.Fact) bool { return slices.Contains(f.WrongAt, b.mesh.Nodes[node].ID) })
 }
 
 // Fewer liars than the quorum and the warners, identities and mistaken nodes counted,
@@ -111,10 +112,10 @@ func TestFewLiarsHarmNobody(t *testing.T) {
 	var drawn sizes
 	seen := map[string]int{}
 	gen.Check(t, fewLiars, func(t *rapid.T, s *scenarios.Scenario) {
-		drawn.add(int(s.Topology.Kind.(scenarios.OwnLinks).Nodes))
+		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		b := newBelievers(t, s)
 		for _, a := range s.Adversaries {
-			seen[scenarios.KindName(a.Behaviour)]++
+			seen[schema.KindName(a.Behaviour)]++
 		}
 		watch := sinkFunc(func(e *trace.Event) {
 			b.Emit(e)

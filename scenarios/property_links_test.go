@@ -14,12 +14,13 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 func at(n int64) clock.Time { return clock.Time(ms(n)) }
 
-var aToB = scenarios.LinkSet{"a->b"}
+var aToB = schema.LinkSet{"a->b"}
 
 // transmissions are the copies that links took, by message number, with the names
 // of the faults that each names.
@@ -46,8 +47,8 @@ func transmissions(t *testing.T, s *scenarios.Scenario) (sent []trace.Event, nam
 func TestHoldStory(t *testing.T) {
 	t.Parallel()
 	s := pair(10) // a writes to b at 0, 100, … 900 ms
-	s.Expects = []scenarios.Expect{{Always: "route('a','b').up == !(fault('first').active || fault('second').active)"}}
-	s.Faults = []scenarios.Fault{cut("first", 150, 450, scenarios.Hold{Links: aToB}), cut("second", 350, 550, scenarios.Hold{Links: aToB})}
+	s.Expects = []schema.Expect{{Always: "route('a','b').up == !(fault('first').active || fault('second').active)"}}
+	s.Faults = []schema.Fault{cut("first", 150, 450, schema.Hold{Links: aToB}), cut("second", 350, 550, schema.Hold{Links: aToB})}
 	sent, names, result := transmissions(t, s)
 	require.Len(t, sent, 10)
 	for i, e := range sent {
@@ -76,7 +77,7 @@ func TestHoldStory(t *testing.T) {
 func TestHeldToTheEnd(t *testing.T) {
 	t.Parallel()
 	s := pair(10)
-	s.Faults = []scenarios.Fault{cut("still", 150, 0, scenarios.Hold{Links: aToB})}
+	s.Faults = []schema.Fault{cut("still", 150, 0, schema.Hold{Links: aToB})}
 	result := run(t, s, scenarios.Options{})
 	assert.EqualValues(t, 2, result.Metrics.Traffic.Delivered)
 	assert.EqualValues(t, 8, result.Metrics.Traffic.InFlight)
@@ -85,7 +86,7 @@ func TestHeldToTheEnd(t *testing.T) {
 	assert.EqualValues(t, 8, result.Faults[0].Effect.Envelopes)
 	assert.EqualValues(t, 2, result.Metrics.Links.Transmissions)
 
-	s.Faults = append(s.Faults, cut("down", 850, 950, scenarios.LinkDown{Links: aToB}))
+	s.Faults = append(s.Faults, cut("down", 850, 950, schema.LinkDown{Links: aToB}))
 	s.Routing.Strategy = "direct" // it does not know
 	result = run(t, s, scenarios.Options{})
 	assert.EqualValues(t, 1, result.Metrics.Drops["link_down"], "what is handed to a link that is down is not kept")
@@ -100,10 +101,10 @@ func TestHeldToTheEnd(t *testing.T) {
 func TestClogsAddUp(t *testing.T) {
 	t.Parallel()
 	s := pair(8)
-	s.Faults = []scenarios.Fault{
-		cut("mud", 150, 450, scenarios.Clog{Links: aToB, Delay: ms(30)}),
-		cut("sand", 250, 650, scenarios.Clog{Links: aToB, Delay: ms(7)}),
-		cut("late", 1500, 1600, scenarios.Clog{Links: aToB, Delay: ms(7)}),
+	s.Faults = []schema.Fault{
+		cut("mud", 150, 450, schema.Clog{Links: aToB, Delay: ms(30)}),
+		cut("sand", 250, 650, schema.Clog{Links: aToB, Delay: ms(7)}),
+		cut("late", 1500, 1600, schema.Clog{Links: aToB, Delay: ms(7)}),
 	}
 	sent, names, result := transmissions(t, s)
 	require.Len(t, sent, 8)
@@ -121,10 +122,10 @@ func TestClogsAddUp(t *testing.T) {
 func TestLinkSetStory(t *testing.T) {
 	t.Parallel()
 	s := pair(8)
-	slow, lossy := scenarios.Constant(ms(70)), scenarios.Constant(ms(40))
-	s.Faults = []scenarios.Fault{
-		cut("slow", 150, 450, scenarios.LinkChange{Links: aToB, Set: scenarios.LinkValues{Latency: &slow}}),
-		cut("lossy", 250, 650, scenarios.LinkChange{Links: aToB, Set: scenarios.LinkValues{Latency: &lossy, Loss: new(scenarios.Ratio(1_000_000_000))}}),
+	slow, lossy := schema.Constant(ms(70)), schema.Constant(ms(40))
+	s.Faults = []schema.Fault{
+		cut("slow", 150, 450, schema.LinkChange{Links: aToB, Set: schema.LinkValues{Latency: &slow}}),
+		cut("lossy", 250, 650, schema.LinkChange{Links: aToB, Set: schema.LinkValues{Latency: &lossy, Loss: new(schema.Ratio(1_000_000_000))}}),
 	}
 	sent, _, result := transmissions(t, s)
 	require.Len(t, sent, 8)
@@ -147,23 +148,23 @@ func TestLinkSetStory(t *testing.T) {
 // A change is blamed for what it changed, not for all that happens meanwhile.
 func TestLinkSetIsBlamedForWhatItChanged(t *testing.T) {
 	t.Parallel()
-	all := scenarios.Ratio(1_000_000_000)
+	all := schema.Ratio(1_000_000_000)
 	for name, c := range map[string]struct {
-		set    scenarios.LinkValues
+		set    schema.LinkValues
 		reason string
 		effect int64
 	}{
-		"loss":      {scenarios.LinkValues{Loss: &all}, "loss", 3},
-		"none":      {scenarios.LinkValues{Loss: new(scenarios.Ratio(0))}, "", 0},
-		"corrupt":   {scenarios.LinkValues{Corrupt: &all}, "corrupt", 3},
-		"mtu":       {scenarios.LinkValues{MTU: new(int64(99))}, "mtu", 3},
-		"wide mtu":  {scenarios.LinkValues{MTU: new(int64(100))}, "", 0},
-		"duplicate": {scenarios.LinkValues{Duplicate: &all}, "duplicate", 3},
-		"queue":     {scenarios.LinkValues{Queue: &scenarios.QueueSize{Unit: scenarios.QueueCopies}}, "queue_full", 3},
+		"loss":      {schema.LinkValues{Loss: &all}, "loss", 3},
+		"none":      {schema.LinkValues{Loss: new(schema.Ratio(0))}, "", 0},
+		"corrupt":   {schema.LinkValues{Corrupt: &all}, "corrupt", 3},
+		"mtu":       {schema.LinkValues{MTU: new(int64(99))}, "mtu", 3},
+		"wide mtu":  {schema.LinkValues{MTU: new(int64(100))}, "", 0},
+		"duplicate": {schema.LinkValues{Duplicate: &all}, "duplicate", 3},
+		"queue":     {schema.LinkValues{Queue: &schema.QueueSize{Unit: schema.QueueCopies}}, "queue_full", 3},
 	} {
 		s := pair(8)
-		s.Link.Bandwidth = 100 * scenarios.KbitPerSecond // 8 ms each
-		s.Faults = []scenarios.Fault{cut("change", 150, 450, scenarios.LinkChange{Links: aToB, Set: c.set})}
+		s.Link.Bandwidth = 100 * schema.KbitPerSecond // 8 ms each
+		s.Faults = []schema.Fault{cut("change", 150, 450, schema.LinkChange{Links: aToB, Set: c.set})}
 		if name == "queue" {
 			twice := s.Traffic[0]
 			twice.Name = "t2"
@@ -182,8 +183,8 @@ func TestLinkSetIsBlamedForWhatItChanged(t *testing.T) {
 func queueOf(policy string, count int64, interval time.Duration) *scenarios.Scenario {
 	s := pair(count)
 	s.Duration = 100 * time.Second
-	s.Link.Bandwidth, s.Link.QueuePolicy = scenarios.MbitPerSecond, policy
-	s.Traffic[0].Size, s.Traffic[0].Interval = scenarios.Bytes(1000), interval
+	s.Link.Bandwidth, s.Link.QueuePolicy = schema.MbitPerSecond, policy
+	s.Traffic[0].Size, s.Traffic[0].Interval = schema.Bytes(1000), interval
 	return s
 }
 
@@ -220,7 +221,7 @@ func TestServedQueueOfALinkThatGoesDown(t *testing.T) {
 	t.Parallel()
 	for _, policy := range []string{"drop_tail", "drop_random"} {
 		s := queueOf(policy, 10, 1)
-		s.Faults = []scenarios.Fault{cut("cut", 20, 60, scenarios.LinkDown{Links: aToB})} // arrivals at 18, 26, … 90 ms
+		s.Faults = []schema.Fault{cut("cut", 20, 60, schema.LinkDown{Links: aToB})} // arrivals at 18, 26, … 90 ms
 		delivered, result := record(t, s, trace.EnvelopeDelivered)
 		var numbers []int64
 		for _, e := range delivered {
@@ -288,7 +289,7 @@ func TestWaitingInQueuesOfEveryPolicy(t *testing.T) {
 func TestReleaseWhenATransmissionIsDue(t *testing.T) {
 	t.Parallel()
 	s := queueOf("codel", 3, ms(3)) // 8 ms each
-	s.Faults = []scenarios.Fault{cut("still", 5, 8, scenarios.Hold{Links: aToB})}
+	s.Faults = []schema.Fault{cut("still", 5, 8, schema.Hold{Links: aToB})}
 	sent, names, result := transmissions(t, s)
 	require.Len(t, sent, 3)
 	for i, e := range sent {
@@ -349,20 +350,20 @@ func TestMD1InARun(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	const n, unit = 150_000, 800 * time.Microsecond // 100 bytes at 1 Mbit/s
-	wait := func(policy string, rate scenarios.BitRate) (mean, se float64) {
+	wait := func(policy string, rate schema.BitRate) (mean, se float64) {
 		s := queueOf(policy, n, time.Millisecond)
 		s.Duration = 1000 * time.Second
-		s.Traffic[0].Arrivals, s.Traffic[0].Size = "poisson", scenarios.Bytes(100)
+		s.Traffic[0].Arrivals, s.Traffic[0].Size = "poisson", schema.Bytes(100)
 		s.Link.Bandwidth = rate
 		sink := &waits{fixed: ms(10) + unit, served: unit}
 		result := run(t, s, scenarios.Options{Sinks: []trace.Sink{sink}})
 		require.EqualValues(t, n, result.Metrics.Traffic.Delivered)
 		return sink.mean()
 	}
-	m, se := wait("drop_random", scenarios.MbitPerSecond)
+	m, se := wait("drop_random", schema.MbitPerSecond)
 	t.Logf("mean wait %.4f ± %.4f", m, se)
 	assert.InDelta(t, 2, m, 4*se)
 	assert.Less(t, 4*se, 0.2)
-	m, se = wait("drop_tail", scenarios.MbitPerSecond/100*98)
+	m, se = wait("drop_tail", schema.MbitPerSecond/100*98)
 	assert.Greater(t, math.Abs(m-2), 4*se)
 }

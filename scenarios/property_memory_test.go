@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -36,38 +37,38 @@ func sharing(t *rapid.T) *scenarios.Scenario {
 	if g.Nodes > 15 {
 		s.Routing.Strategy = "shortest_path" // questions that flood are many
 	}
-	quick := scenarios.Uniform(time.Millisecond, 3*time.Millisecond)
+	quick := schema.Uniform(time.Millisecond, 3*time.Millisecond)
 	for i := range s.Links {
 		s.Links[i].Latency = &quick
 	}
-	s.NodeDefaults.Start = scenarios.StartTime{Max: over, Uniform: rapid.Bool().Draw(t, "late")}
+	s.NodeDefaults.Start = schema.StartTime{Max: over, Uniform: rapid.Bool().Draw(t, "late")}
 	if !s.NodeDefaults.Start.Uniform {
 		s.NodeDefaults.Start.Max = 0
 	}
-	s.Memory = &scenarios.Memory{
+	s.Memory = &schema.Memory{
 		Sync: 500 * time.Millisecond, ChunkSize: rapid.Int64Range(1, 6).Draw(t, "chunk"),
 	}
 	sources := int64(min(g.Nodes, 4))
-	s.Traffic = []scenarios.Traffic{{
-		Name: "thoughts", Kind: scenarios.Reflections{}, From: scenarios.NodeSet{Random: sources}, Arrivals: "poisson",
-		Interval: 200 * time.Millisecond, Stop: over, Count: 6, Size: scenarios.Bytes(rapid.Int64Range(0, 300).Draw(t, "size")),
+	s.Traffic = []schema.Traffic{{
+		Name: "thoughts", Kind: schema.Reflections{}, From: schema.NodeSet{Random: sources}, Arrivals: "poisson",
+		Interval: 200 * time.Millisecond, Stop: over, Count: 6, Size: schema.Bytes(rapid.Int64Range(0, 300).Draw(t, "size")),
 	}}
-	var links scenarios.LinkSet
+	var links schema.LinkSet
 	for _, pair := range g.Pairs {
 		links = append(links, gen.ID(pair[0])+"-"+gen.ID(pair[1]))
 	}
-	slow := scenarios.Uniform(time.Millisecond, 100*time.Millisecond)
-	s.Faults = []scenarios.Fault{{
-		Name: "storm", Until: over, Kind: scenarios.LinkChange{Links: links, Set: scenarios.LinkValues{
-			Latency: &slow, Loss: new(rapid.SampledFrom([]scenarios.Ratio{0, 300_000_000, 1_000_000_000}).Draw(t, "loss")),
-			Duplicate: new(rapid.SampledFrom([]scenarios.Ratio{0, 300_000_000}).Draw(t, "duplicate")),
+	slow := schema.Uniform(time.Millisecond, 100*time.Millisecond)
+	s.Faults = []schema.Fault{{
+		Name: "storm", Until: over, Kind: schema.LinkChange{Links: links, Set: schema.LinkValues{
+			Latency: &slow, Loss: new(rapid.SampledFrom([]schema.Ratio{0, 300_000_000, 1_000_000_000}).Draw(t, "loss")),
+			Duplicate: new(rapid.SampledFrom([]schema.Ratio{0, 300_000_000}).Draw(t, "duplicate")),
 		}},
 	}}
 	for i := range rapid.IntRange(0, 4).Draw(t, "crashes") {
 		at := time.Duration(rapid.Int64Range(0, 1800).Draw(t, "at")) * time.Millisecond
-		s.Faults = append(s.Faults, scenarios.Fault{
+		s.Faults = append(s.Faults, schema.Fault{
 			Name: fmt.Sprintf("crash %d", i), At: at, Until: at + time.Duration(rapid.Int64Range(1, 199).Draw(t, "for"))*time.Millisecond,
-			Kind: scenarios.NodeCrash{Nodes: scenarios.NodeList{scenarios.Drawn(1)}, Lose: rapid.SampledFrom([]string{"nothing", "state"}).Draw(t, "lose")},
+			Kind: schema.NodeCrash{Nodes: schema.NodeList{schema.Drawn(1)}, Lose: rapid.SampledFrom([]string{"nothing", "state"}).Draw(t, "lose")},
 		})
 	}
 	n, records := time.Duration(g.Nodes), time.Duration(6*sources)
@@ -82,7 +83,7 @@ func TestAllEndWithAllRecordsOnce(t *testing.T) {
 	var drawn sizes
 	caughtUp, lost := 0, 0
 	gen.Check(t, sharing, func(t *rapid.T, s *scenarios.Scenario) {
-		n := int(s.Topology.Kind.(scenarios.OwnLinks).Nodes)
+		n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 		drawn.add(n)
 		twin := newNaiveMemory(n)
 		result := run(t, s, scenarios.Options{Sinks: []trace.Sink{sinkFunc(func(e *trace.Event) { twin.tell(t, e) })}})

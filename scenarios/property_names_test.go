@@ -13,6 +13,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 )
 
 var (
@@ -23,7 +24,7 @@ var (
 // renamed gives every node another id of the same length and keeps its old one as
 // its key. Nodes swap ids too, so that nothing can be right by their order alone.
 func renamed(s *scenarios.Scenario) (*scenarios.Scenario, func(string) string) {
-	n := int(s.Topology.Kind.(scenarios.OwnLinks).Nodes)
+	n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 	other := map[string]string{}
 	for i := range n {
 		partner := n - 1 - i // of the same number of digits, or none
@@ -37,7 +38,7 @@ func renamed(s *scenarios.Scenario) (*scenarios.Scenario, func(string) string) {
 	}
 	to := *s
 	for i := range n {
-		to.Nodes = append(to.Nodes, scenarios.Node{ID: other[gen.ID(i)], Key: gen.ID(i)})
+		to.Nodes = append(to.Nodes, schema.Node{ID: other[gen.ID(i)], Key: gen.ID(i)})
 	}
 	to.Links = slices.Clone(s.Links)
 	for i, l := range to.Links {
@@ -51,7 +52,7 @@ func renamed(s *scenarios.Scenario) (*scenarios.Scenario, func(string) string) {
 }
 
 // renamedKind gives all nodes that a fault names their other ids.
-func renamedKind(kind scenarios.FaultKind, other map[string]string) scenarios.FaultKind {
+func renamedKind(kind schema.FaultKind, other map[string]string) schema.FaultKind {
 	rename := func(names []string) []string {
 		renamed := make([]string, len(names))
 		for i, name := range names {
@@ -63,9 +64,9 @@ func renamedKind(kind scenarios.FaultKind, other map[string]string) scenarios.Fa
 	v.Set(reflect.ValueOf(kind))
 	for i := range v.NumField() {
 		switch names := v.Field(i).Addr().Interface().(type) {
-		case *scenarios.NodeList:
+		case *schema.NodeList:
 			*names = rename(*names)
-		case *scenarios.LinkSet:
+		case *schema.LinkSet:
 			*names = rename(*names)
 		case *[][]string:
 			groups := make([][]string, len(*names))
@@ -75,7 +76,7 @@ func renamedKind(kind scenarios.FaultKind, other map[string]string) scenarios.Fa
 			*names = groups
 		}
 	}
-	return v.Interface().(scenarios.FaultKind)
+	return v.Interface().(schema.FaultKind)
 }
 
 // Names are but names: with the old ones as keys, other ids of the same length
@@ -123,15 +124,15 @@ func TestIdleNodeChangesNothing(t *testing.T) {
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := gen.Troubled(t)
 		var all []string
-		for i := range s.Topology.Kind.(scenarios.OwnLinks).Nodes {
+		for i := range s.Topology.Kind.(schema.OwnLinks).Nodes {
 			all = append(all, gen.ID(int(i)))
-			s.Nodes = append(s.Nodes, scenarios.Node{ID: all[i]})
+			s.Nodes = append(s.Nodes, schema.Node{ID: all[i]})
 		}
-		s.Topology.Kind = scenarios.OwnLinks{}
+		s.Topology.Kind = schema.OwnLinks{}
 		for i := range s.Traffic {
-			s.Traffic[i].From = scenarios.NodeSet{IDs: all}
-			if s.Traffic[i].To.How != scenarios.ToAll {
-				s.Traffic[i].To = scenarios.Target{How: scenarios.ToNodes, IDs: all}
+			s.Traffic[i].From = schema.NodeSet{IDs: all}
+			if s.Traffic[i].To.How != schema.ToAll {
+				s.Traffic[i].To = schema.Target{How: schema.ToNodes, IDs: all}
 			}
 		}
 		whole, err := s.SelfContained() // or chance might strike the idle one instead of another
@@ -139,7 +140,7 @@ func TestIdleNodeChangesNothing(t *testing.T) {
 		return whole
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		more := *s
-		idle := scenarios.Node{Start: new(scenarios.StartTime), ID: rapid.SampledFrom([]string{"a", "n0a", "n10a", "z"}).Draw(t, "idle")}
+		idle := schema.Node{Start: new(schema.StartTime), ID: rapid.SampledFrom([]string{"a", "n0a", "n10a", "z"}).Draw(t, "idle")}
 		at := rapid.IntRange(0, len(s.Nodes)).Draw(t, "place")
 		more.Nodes = slices.Insert(slices.Clone(s.Nodes), at, idle)
 		got := withoutOrder(written(t, &more))

@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -28,13 +29,13 @@ func busyMesh(strategy string, each int64) *scenarios.Scenario {
 	})
 	s := graph.Example(1)
 	for i := range s.Links {
-		jitter := scenarios.Uniform(5*time.Millisecond, 25*time.Millisecond)
+		jitter := schema.Uniform(5*time.Millisecond, 25*time.Millisecond)
 		s.Links[i].Latency = &jitter
 	}
 	s.Link.Loss = 50_000_000
-	s.Routing = scenarios.Routing{Strategy: strategy, MaxHops: 30}
+	s.Routing = schema.Routing{Strategy: strategy, MaxHops: 30}
 	s.Duration = 40 * time.Second
-	s.Traffic = []scenarios.Traffic{{Name: "t1", Kind: scenarios.Messages{}, Rate: 10 * scenarios.PerSecond, Count: each}}
+	s.Traffic = []schema.Traffic{{Name: "t1", Kind: schema.Messages{}, Rate: 10 * schema.PerSecond, Count: each}}
 	return s
 }
 
@@ -76,7 +77,7 @@ func changed(t *testing.T, s *scenarios.Scenario) (others, differ int) {
 func TestOmittedMessageChangesNoOther(t *testing.T) {
 	t.Parallel()
 	for strategy, each := range map[string]int64{"shortest_path": 200, "flood": 40} {
-		for _, duplicate := range []scenarios.Ratio{0, 100_000_000} {
+		for _, duplicate := range []schema.Ratio{0, 100_000_000} {
 			t.Run(fmt.Sprintf("%s, duplicate %v", strategy, duplicate), func(t *testing.T) {
 				if strategy == "flood" || duplicate == 0 {
 					testsize.FullOnly(t)
@@ -112,12 +113,12 @@ func impair(s *scenarios.Scenario) { s.Link.Corrupt, s.Link.Reorder = 50_000_000
 func TestOmittedMessageIsFelt(t *testing.T) {
 	t.Parallel()
 	for name, couple := range map[string]func(*scenarios.Scenario){
-		"queue": func(s *scenarios.Scenario) { s.Link.Bandwidth = 100 * scenarios.KbitPerSecond },
+		"queue": func(s *scenarios.Scenario) { s.Link.Bandwidth = 100 * schema.KbitPerSecond },
 		"burst loss": func(s *scenarios.Scenario) {
-			s.Link.BurstLoss = scenarios.BurstLoss{P: 20_000_000, R: 250_000_000, Bad: 500_000_000}
+			s.Link.BurstLoss = schema.BurstLoss{P: 20_000_000, R: 250_000_000, Bad: 500_000_000}
 		},
-		"uplink":   func(s *scenarios.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 200 * scenarios.KbitPerSecond },
-		"downlink": func(s *scenarios.Scenario) { s.NodeDefaults.Downlink.Bandwidth = 200 * scenarios.KbitPerSecond },
+		"uplink":   func(s *scenarios.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 200 * schema.KbitPerSecond },
+		"downlink": func(s *scenarios.Scenario) { s.NodeDefaults.Downlink.Bandwidth = 200 * schema.KbitPerSecond },
 		"fifo":     func(s *scenarios.Scenario) { s.Link.FIFO, s.Routing.Strategy = true, "flood" }, // many copies, so that some hold up others
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -15,6 +15,8 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -54,24 +56,24 @@ func TestFloodSendsExactlySoManyCopies(t *testing.T) {
 		s := g.Scenario(t)
 		if rapid.Bool().Draw(t, "jitter") {
 			for i := range s.Links {
-				jitter := scenarios.Uniform(time.Microsecond, gen.Many.Draw(t, "most")+time.Microsecond)
+				jitter := schema.Uniform(time.Microsecond, gen.Many.Draw(t, "most")+time.Microsecond)
 				s.Links[i].Latency = &jitter
 			}
 		}
 		s.Routing.Strategy = "flood"
-		s.Traffic = []scenarios.Traffic{{
-			Kind: scenarios.Messages{}, From: scenarios.NodeSet{Random: 1}, To: scenarios.Target{How: scenarios.ToAll},
+		s.Traffic = []schema.Traffic{{
+			Kind: schema.Messages{}, From: schema.NodeSet{Random: 1}, To: schema.Target{How: schema.ToAll},
 			Arrivals: "periodic", Interval: time.Millisecond, Count: 3,
 		}}
 		n, e := g.Nodes, len(g.Pairs)
-		s.Expects = []scenarios.Expect{
+		s.Expects = []schema.Expect{
 			{AtEnd: fmt.Sprintf("links.transmissions == %d * traffic.sent", 2*e-n+1)},
 			{AtEnd: fmt.Sprintf("drops.duplicate == %d * traffic.sent", 2*e-2*n+2)},
 			{AtEnd: fmt.Sprintf("traffic.delivered == %d * traffic.sent && traffic.sent == 3", n-1)},
 		}
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
-		n := int(s.Topology.Kind.(scenarios.OwnLinks).Nodes)
+		n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 		drawn.add(n)
 		events, result := record(t, s, trace.EnvelopeTransmitted, trace.EnvelopeDropped)
 		copies, duplicates := map[int64]int{}, map[int64]int{}
@@ -117,7 +119,7 @@ func (r *roads) distance(from, to sim.NodeID) float64 { return r.all.Weight(int6
 func (r *roads) road(from, to sim.NodeID) []sim.NodeID {
 	way := []sim.NodeID{from}
 	for at := from; at != to; {
-		i := slices.IndexFunc(r.mesh.Links, func(l scenarios.MeshLink) bool {
+		i := slices.IndexFunc(r.mesh.Links, func(l topology.MeshLink) bool {
 			return l.From == at && float64(l.Latency.Least())+r.distance(l.To, to) == r.distance(at, to)
 		})
 		at = r.mesh.Links[i].To // links are ordered by both ends
@@ -130,10 +132,10 @@ func (r *roads) road(from, to sim.NodeID) []sim.NodeID {
 func everyPair(t *rapid.T) *scenarios.Scenario {
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Routing = scenarios.Routing{Strategy: "shortest_path", MaxHops: rapid.Int64Range(1, 12).Draw(t, "max hops")}
-	s.Traffic = []scenarios.Traffic{{
-		Kind: scenarios.Messages{}, From: scenarios.NodeSet{Random: int64(min(g.Nodes, 8))},
-		To: scenarios.Target{How: scenarios.ToEach}, Arrivals: "periodic", Interval: time.Second, Count: 1,
+	s.Routing = schema.Routing{Strategy: "shortest_path", MaxHops: rapid.Int64Range(1, 12).Draw(t, "max hops")}
+	s.Traffic = []schema.Traffic{{
+		Kind: schema.Messages{}, From: schema.NodeSet{Random: int64(min(g.Nodes, 8))},
+		To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: time.Second, Count: 1,
 	}}
 	return s
 }
@@ -151,7 +153,7 @@ func TestUnicastTakesALeastLatencyPath(t *testing.T) {
 		drawn.add(len(m.Nodes))
 		oracle := newRoads(m)
 		count := len(m.Nodes) - 1
-		s.Expects = []scenarios.Expect{{AtEnd: "copies.dropped == drops.hop_limit && copies.in_flight == 0"}}
+		s.Expects = []schema.Expect{{AtEnd: "copies.dropped == drops.hop_limit && copies.in_flight == 0"}}
 		events, result := record(t, s, trace.EnvelopeDelivered, trace.EnvelopeDropped)
 		require.Len(t, events, count*min(len(m.Nodes), 8))
 		for _, e := range events {

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -27,16 +28,16 @@ func correspondence(t *rapid.T) *scenarios.Scenario {
 	s.Session = drawnSession(t, longestWay(t, s))
 	writers := drawnNodes(t, g, "writers", 3)
 	s.Traffic = letters(t, g, writers)
-	s.Knowledge.Facts = []scenarios.Fact{{ID: "f1", KnownBy: scenarios.NodeList{"*"}}}
-	s.Faults = []scenarios.Fault{badWires(t, g)}
+	s.Knowledge.Facts = []schema.Fact{{ID: "f1", KnownBy: schema.NodeList{"*"}}}
+	s.Faults = []schema.Fault{badWires(t, g)}
 	for range rapid.IntRange(0, 4).Draw(t, "faults") {
 		s.Faults = append(s.Faults, stormFault(t, g))
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "crashes") {
 		f := stormFault(t, g)
-		f.Kind = scenarios.NodeCrash{Nodes: drawnNodes(t, g, "crashed", 2), Lose: rapid.SampledFrom([]string{"nothing", "state"}).Draw(t, "lose")}
+		f.Kind = schema.NodeCrash{Nodes: drawnNodes(t, g, "crashed", 2), Lose: rapid.SampledFrom([]string{"nothing", "state"}).Draw(t, "lose")}
 		if rapid.Bool().Draw(t, "writer") {
-			f.Kind = scenarios.NodeCrash{Nodes: writers[:1], Lose: "nothing"}
+			f.Kind = schema.NodeCrash{Nodes: writers[:1], Lose: "nothing"}
 		}
 		s.Faults = append(s.Faults, f)
 	}
@@ -46,8 +47,8 @@ func correspondence(t *rapid.T) *scenarios.Scenario {
 			continue
 		}
 		s.Actions = append(s.Actions,
-			scenarios.Action{At: ms(rapid.Int64Range(0, 1900).Draw(t, "at")), Node: node, Kind: scenarios.Disconnect{Peer: peer}},
-			scenarios.Action{At: faultsEnd, Node: node, Kind: scenarios.Reconnect{Peer: peer}},
+			schema.Action{At: ms(rapid.Int64Range(0, 1900).Draw(t, "at")), Node: node, Kind: schema.Disconnect{Peer: peer}},
+			schema.Action{At: faultsEnd, Node: node, Kind: schema.Reconnect{Peer: peer}},
 		)
 	}
 	s.Duration = 2*faultsEnd + mailBound(t, s) + time.Second
@@ -56,10 +57,10 @@ func correspondence(t *rapid.T) *scenarios.Scenario {
 
 // drawnSession draws a table [session] for ways that take up to so long: silence is
 // longer than there and back.
-func drawnSession(t *rapid.T, leg time.Duration) scenarios.Session {
+func drawnSession(t *rapid.T, leg time.Duration) schema.Session {
 	heartbeat := ms(rapid.Int64Range(100, 300).Draw(t, "heartbeat"))
 	least := ms(rapid.Int64Range(50, 200).Draw(t, "reconnect"))
-	return scenarios.Session{
+	return schema.Session{
 		Enabled: true, MaxQueue: rapid.Int64Range(1, 20).Draw(t, "queue"),
 		Overflow:     rapid.SampledFrom([]string{"block", "error", "drop_oldest", "drop_newest"}).Draw(t, "overflow"),
 		BlockTimeout: ms(rapid.Int64Range(10, 500).Draw(t, "block")),
@@ -88,29 +89,29 @@ const mostLetters = 25
 
 // letters draws what the writers send: messages, requests and facts, steadily or in
 // bursts that no queue holds.
-func letters(t *rapid.T, g gen.Graph, writers []string) []scenarios.Traffic {
-	var all []scenarios.Traffic
-	for _, kind := range []scenarios.TrafficKind{scenarios.Messages{}, scenarios.Requests{ReplySize: 100}, scenarios.Facts{}} {
+func letters(t *rapid.T, g gen.Graph, writers []string) []schema.Traffic {
+	var all []schema.Traffic
+	for _, kind := range []schema.TrafficKind{schema.Messages{}, schema.Requests{ReplySize: 100}, schema.Facts{}} {
 		readers := drawnNodes(t, g, "readers", 2)
 		if readers[0] == writers[0] && len(readers) == 1 {
 			readers = []string{gen.ID(0), gen.ID(1)}
 		}
-		all = append(all, scenarios.Traffic{
-			Kind: kind, From: scenarios.NodeSet{IDs: writers}, To: scenarios.Target{How: scenarios.ToNodes, IDs: readers},
+		all = append(all, schema.Traffic{
+			Kind: kind, From: schema.NodeSet{IDs: writers}, To: schema.Target{How: schema.ToNodes, IDs: readers},
 			Arrivals: rapid.SampledFrom([]string{"poisson", "periodic"}).Draw(t, "arrivals"),
 			Interval: rapid.SampledFrom([]time.Duration{time.Millisecond, 50 * time.Millisecond, 150 * time.Millisecond}).Draw(t, "interval"),
 			Count:    rapid.Int64Range(1, mostLetters).Draw(t, "count"), Stop: 2 * faultsEnd,
-			Size: scenarios.Bytes(rapid.SampledFrom([]int64{0, 200, 1500}).Draw(t, "size")),
+			Size: schema.Bytes(rapid.SampledFrom([]int64{0, 200, 1500}).Draw(t, "size")),
 		})
 	}
 	return all
 }
 
-func badWires(t *rapid.T, g gen.Graph) scenarios.Fault {
-	return scenarios.Fault{Name: "bad wires", Until: faultsEnd, Kind: scenarios.LinkChange{
-		Links: scenarios.LinkSet{scenarios.Drawn(int64(len(g.Pairs)))}, Set: scenarios.LinkValues{
-			Loss:      new(rapid.SampledFrom([]scenarios.Ratio{0, 50_000_000, 200_000_000, 500_000_000}).Draw(t, "loss")),
-			Duplicate: new(scenarios.Ratio(100_000_000)), Reorder: new(scenarios.Ratio(200_000_000)),
+func badWires(t *rapid.T, g gen.Graph) schema.Fault {
+	return schema.Fault{Name: "bad wires", Until: faultsEnd, Kind: schema.LinkChange{
+		Links: schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}, Set: schema.LinkValues{
+			Loss:      new(rapid.SampledFrom([]schema.Ratio{0, 50_000_000, 200_000_000, 500_000_000}).Draw(t, "loss")),
+			Duplicate: new(schema.Ratio(100_000_000)), Reorder: new(schema.Ratio(200_000_000)),
 		},
 	}}
 }
@@ -142,7 +143,7 @@ func (p *parcel) written() bool { return p.Flow.Name != "" && p.Channel == "stat
 // mail is all messages that go through sessions, as a plain list in the order of
 // their offers.
 type mail struct {
-	config   *scenarios.Session
+	config   *schema.Session
 	bound    time.Duration
 	parcels  []*parcel
 	strange  map[sim.NodeID]bool // lost their keys
@@ -299,7 +300,7 @@ func TestMailArrives(t *testing.T) {
 	var drawn sizes
 	sure, read, whys := 0, 0, map[string]int{}
 	gen.Check(t, correspondence, func(t *rapid.T, s *scenarios.Scenario) {
-		drawn.add(int(s.Topology.Kind.(scenarios.OwnLinks).Nodes))
+		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		events, result := record(t, s, trace.NodeDown, trace.NodeUp, trace.SessionOpen, trace.SessionClose, trace.SessionRetransmit, trace.SessionOverflow,
 			trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop)
 		m := newMail(t, s)

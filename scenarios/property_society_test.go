@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trust"
 )
@@ -32,16 +33,16 @@ func newSociety(t *rapid.T) *society {
 	c.Scenario = s
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	for i := range s.Links {
-		quick := scenarios.Uniform(time.Millisecond, societyDelay)
+		quick := schema.Uniform(time.Millisecond, societyDelay)
 		s.Links[i].Latency = &quick
 	}
 	c.clog = longestWay(t, s)
 	c.leg = c.clog / (time.Millisecond + clogDelay) * societyDelay
-	s.Handshake = scenarios.Handshake{
+	s.Handshake = schema.Handshake{
 		Retry: max(ms(50), 3*c.leg), Tries: rapid.Int64Range(2, 4).Draw(t, "tries"), Jitter: 100_000_000,
 		Backoff: ms(rapid.Int64Range(300, 1000).Draw(t, "backoff")), Rounds: 4, Auto: c.auto(),
 	}
-	s.Trust = scenarios.Trust{
+	s.Trust = schema.Trust{
 		Verify:  rapid.SampledFrom([]string{"local_or_quorum", "local_or_quorum", "local", "quorum"}).Draw(t, "verify"),
 		Quorum:  rapid.Int64Range(1, 3).Draw(t, "quorum"),
 		Warners: rapid.Int64Range(1, 3).Draw(t, "warners"), Anchors: c.g.Some(t, 0, 4, "anchors"),
@@ -57,7 +58,7 @@ func newSociety(t *rapid.T) *society {
 	} else {
 		c.knowledge(rapid.IntRange(1, 4).Draw(t, "facts"))
 	}
-	c.talk("facts", scenarios.Facts{})
+	c.talk("facts", schema.Facts{})
 	s.Duration = 2 * faultsEnd
 	return c
 }
@@ -77,7 +78,7 @@ func (c *society) auto() string {
 func (c *society) knowledge(facts int) {
 	most := rapid.SampledFrom([]int{3, c.g.Nodes}).Draw(c.t, "knowers")
 	for i := range facts {
-		f := scenarios.Fact{ID: fmt.Sprintf("f%d", i), KnownBy: scenarios.NodeList(c.g.Some(c.t, 2, most, "known"))}
+		f := schema.Fact{ID: fmt.Sprintf("f%d", i), KnownBy: schema.NodeList(c.g.Some(c.t, 2, most, "known"))}
 		c.Knowledge.Facts = append(c.Knowledge.Facts, f)
 	}
 }
@@ -87,18 +88,18 @@ func (c *society) knowledge(facts int) {
 func (c *society) chain() {
 	c.by = c.g.Some(c.t, 2, 6, "in the chain")
 	c.Trust.Verify, c.Trust.Quorum, c.Trust.Anchors = "quorum", 1, c.by[:1]
-	c.Knowledge.Facts = []scenarios.Fact{{ID: "f", KnownBy: c.by[:1]}}
+	c.Knowledge.Facts = []schema.Fact{{ID: "f", KnownBy: c.by[:1]}}
 	for i := range c.by[1:] {
-		c.Knowledge.Facts = append(c.Knowledge.Facts, scenarios.Fact{ID: fmt.Sprintf("f%d", i), KnownBy: c.by[i : i+2]})
+		c.Knowledge.Facts = append(c.Knowledge.Facts, schema.Fact{ID: fmt.Sprintf("f%d", i), KnownBy: c.by[i : i+2]})
 	}
 	c.meetLate(c.by)
 }
 
 // talk has some nodes propose or claim a few of their facts to everyone while there are
 // faults, and then all of them.
-func (c *society) talk(name string, kind scenarios.TrafficKind) {
-	entry := scenarios.Traffic{
-		Name: name, Kind: kind, From: scenarios.NodeSet{IDs: c.by}, To: scenarios.Target{How: scenarios.ToEach},
+func (c *society) talk(name string, kind schema.TrafficKind) {
+	entry := schema.Traffic{
+		Name: name, Kind: kind, From: schema.NodeSet{IDs: c.by}, To: schema.Target{How: schema.ToEach},
 		Arrivals: "periodic", Interval: faultsEnd / 3, Count: 2, Start: ms(rapid.Int64Range(0, 500).Draw(c.t, name)),
 	}
 	late := entry
@@ -114,8 +115,8 @@ func (c *society) settled() time.Duration {
 // meetLate has nodes shake hands with everyone when the faults are over.
 func (c *society) meetLate(from []string) {
 	if len(from) > 0 {
-		c.Traffic = append(c.Traffic, scenarios.Traffic{
-			Name: fmt.Sprint("wishes", len(c.Traffic)), Kind: scenarios.Handshakes{}, From: scenarios.NodeSet{IDs: from}, To: scenarios.Target{How: scenarios.ToEach},
+		c.Traffic = append(c.Traffic, schema.Traffic{
+			Name: fmt.Sprint("wishes", len(c.Traffic)), Kind: schema.Handshakes{}, From: schema.NodeSet{IDs: from}, To: schema.Target{How: schema.ToEach},
 			Arrivals: "periodic", Start: faultsEnd, Interval: time.Second, Count: 1,
 		})
 	}
@@ -124,19 +125,19 @@ func (c *society) meetLate(from []string) {
 // trouble adds faults that end at faultsEnd: loss, duplicates, and up to four more, of
 // which crashes take what lose has.
 func (c *society) trouble(lose ...string) {
-	loss := rapid.SampledFrom([]scenarios.Ratio{50_000_000, 200_000_000, 500_000_000}).Draw(c.t, "loss")
-	c.Faults = append(c.Faults, scenarios.Fault{Name: "bad wires", Until: faultsEnd, Kind: scenarios.LinkChange{
-		Links: scenarios.LinkSet{scenarios.Drawn(int64(len(c.g.Pairs)))},
-		Set:   scenarios.LinkValues{Loss: new(loss), Duplicate: new(scenarios.Ratio(100_000_000))},
+	loss := rapid.SampledFrom([]schema.Ratio{50_000_000, 200_000_000, 500_000_000}).Draw(c.t, "loss")
+	c.Faults = append(c.Faults, schema.Fault{Name: "bad wires", Until: faultsEnd, Kind: schema.LinkChange{
+		Links: schema.LinkSet{schema.Drawn(int64(len(c.g.Pairs)))},
+		Set:   schema.LinkValues{Loss: new(loss), Duplicate: new(schema.Ratio(100_000_000))},
 	}})
 	for i := range rapid.IntRange(0, 4).Draw(c.t, "faults") {
 		at := ms(rapid.Int64Range(0, 1900).Draw(c.t, "at"))
-		f := scenarios.Fault{Name: fmt.Sprintf("f%d", i), At: at, Until: at + time.Duration(rapid.Int64Range(1, int64(faultsEnd-at)).Draw(c.t, "for"))}
-		few := scenarios.NodeList(c.g.Some(c.t, 1, 5, "few"))
+		f := schema.Fault{Name: fmt.Sprintf("f%d", i), At: at, Until: at + time.Duration(rapid.Int64Range(1, int64(faultsEnd-at)).Draw(c.t, "for"))}
+		few := schema.NodeList(c.g.Some(c.t, 1, 5, "few"))
 		crash := rapid.SampledFrom(lose).Draw(c.t, "lose")
-		f.Kind = rapid.SampledFrom([]scenarios.FaultKind{
-			scenarios.NodeCrash{Nodes: few, Lose: crash}, scenarios.Churn{Nodes: few, MeanUp: ms(300), MeanDown: ms(100), Lose: crash},
-			scenarios.Clog{Links: scenarios.LinkSet{scenarios.Drawn(1)}, Delay: clogDelay}, scenarios.Partition{Mode: "halves"},
+		f.Kind = rapid.SampledFrom([]schema.FaultKind{
+			schema.NodeCrash{Nodes: few, Lose: crash}, schema.Churn{Nodes: few, MeanUp: ms(300), MeanDown: ms(100), Lose: crash},
+			schema.Clog{Links: schema.LinkSet{schema.Drawn(1)}, Delay: clogDelay}, schema.Partition{Mode: "halves"},
 		}).Draw(c.t, "kind")
 		c.Faults = append(c.Faults, f)
 	}

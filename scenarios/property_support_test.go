@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -57,16 +58,16 @@ func load(t require.TestingT, name string, options ...scenarios.Option) *scenari
 }
 
 // messages is traffic that sends count messages at a steady pace.
-func messages(name string, from, to []string, start, interval time.Duration, size, count int64) scenarios.Traffic {
-	return scenarios.Traffic{
-		Name: name, Kind: scenarios.Messages{}, From: scenarios.NodeSet{IDs: from},
-		To:       scenarios.Target{How: scenarios.ToNodes, IDs: to},
-		Arrivals: "periodic", Start: start, Interval: interval, Size: scenarios.Bytes(size), Count: count,
+func messages(name string, from, to []string, start, interval time.Duration, size, count int64) schema.Traffic {
+	return schema.Traffic{
+		Name: name, Kind: schema.Messages{}, From: schema.NodeSet{IDs: from},
+		To:       schema.Target{How: schema.ToNodes, IDs: to},
+		Arrivals: "periodic", Start: start, Interval: interval, Size: schema.Bytes(size), Count: count,
 	}
 }
 
 // bytesOf is the fixed size of an entry's messages.
-func bytesOf(t *scenarios.Traffic) int64 { return t.Size.Kind.(scenarios.FixedSize).Bytes }
+func bytesOf(t *schema.Traffic) int64 { return t.Size.Kind.(schema.FixedSize).Bytes }
 
 // appendEvent renders all of an event but seq, cause and because.
 func appendEvent(b []byte, e *trace.Event) []byte {

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -51,7 +52,7 @@ func TestMeasureWindow(t *testing.T) {
 		{0, 0, 10, 10, 10}, {1, 0, 9, 9, 10}, {ms(100), 0, 9, 9, 9}, {ms(100) + 1, 0, 8, 8, 9}, {0, ms(100), 10, 10, 10}, {0, ms(100) + 1, 9, 10, 10},
 		{ms(500), ms(500), 1, 5, 5}, {ms(600), ms(500), 0, 4, 4},
 	} {
-		s.Measure = scenarios.Measure{Warmup: c.warmup, Drain: c.drain}
+		s.Measure = schema.Measure{Warmup: c.warmup, Drain: c.drain}
 		result := run(t, s, scenarios.Options{})
 		assert.Equal(t, c.sent, result.Metrics.Traffic.Sent, c)
 		assert.Equal(t, c.sent, result.Metrics.Traffic.Delivered, c)
@@ -85,7 +86,7 @@ func TestScaledTime(t *testing.T) {
 	t.Parallel()
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := everyPair(t)
-		s.Link.Bandwidth = 8 * scenarios.MbitPerSecond // a byte is a microsecond
+		s.Link.Bandwidth = 8 * schema.MbitPerSecond // a byte is a microsecond
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		const k = 5
@@ -94,8 +95,8 @@ func TestScaledTime(t *testing.T) {
 		slow.Link.Bandwidth /= k
 		slow.Links = nil
 		for _, l := range s.Links {
-			latency := scenarios.Constant(k * l.Latency.Least())
-			slow.Links = append(slow.Links, scenarios.Links{From: l.From, To: l.To, Latency: &latency})
+			latency := schema.Constant(k * l.Latency.Least())
+			slow.Links = append(slow.Links, schema.Links{From: l.From, To: l.To, Latency: &latency})
 		}
 		want, _ := record(t, s)
 		got, _ := record(t, &slow)
@@ -140,7 +141,7 @@ func TestResultAgreesWithTheEvents(t *testing.T) {
 	})
 }
 
-func setsHeader(f scenarios.Fault) bool {
-	change, ok := f.Kind.(scenarios.LinkChange)
+func setsHeader(f schema.Fault) bool {
+	change, ok := f.Kind.(schema.LinkChange)
 	return ok && change.Set.Header != nil
 }

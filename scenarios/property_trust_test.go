@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -175,7 +176,7 @@ func (b *believers) senders(e *trace.Event, typ string) (from []sim.NodeID) {
 // says again what others said.
 func (b *believers) came(e *trace.Event, peer sim.NodeID, typ string) bool {
 	return slices.ContainsFunc(b.senders(e, typ), func(from sim.NodeID) bool {
-		_, replays := b.conduct(from).(scenarios.Replay)
+		_, replays := b.conduct(from).(schema.Replay)
 		return from == peer || replays
 	})
 }
@@ -189,7 +190,7 @@ func (b *believers) warned(e *trace.Event) {
 }
 
 // conduct is how a node misbehaves, or the adversary that goes by its id; nil: it is honest.
-func (b *believers) conduct(node sim.NodeID) scenarios.AdversaryKind {
+func (b *believers) conduct(node sim.NodeID) schema.AdversaryKind {
 	n := b.mesh.Nodes[node]
 	for _, a := range b.s.Adversaries {
 		if slices.Contains(a.Nodes.IDs, n.ID) || n.Host != "" && slices.Contains(a.Nodes.IDs, n.Host) {
@@ -213,26 +214,26 @@ func unruly(t *rapid.T) *scenarios.Scenario {
 		s.Trust.Decay = ms(rapid.Int64Range(200, 2000).Draw(t, "decay"))
 	}
 	for i := range s.Knowledge.Facts {
-		s.Knowledge.Facts[i].WrongAt = scenarios.NodeList(c.g.Some(t, 0, 3, "wrong"))
+		s.Knowledge.Facts[i].WrongAt = schema.NodeList(c.g.Some(t, 0, 3, "wrong"))
 	}
 	liars := c.g.Some(t, 0, 5, "liars")
 	if rapid.Bool().Draw(t, "liars talk") {
 		liars = c.by
 	}
 	for _, liar := range liars {
-		s.Adversaries = append(s.Adversaries, scenarios.Adversary{
-			Nodes: scenarios.NodeSet{IDs: []string{liar}}, Start: ms(rapid.Int64Range(0, 1500).Draw(t, "lies from")),
-			Behaviour: rapid.SampledFrom([]scenarios.AdversaryKind{
-				scenarios.Lie{}, scenarios.Equivocate{}, scenarios.Slander{Targets: c.g.Some(t, 1, 3, "targets")}, scenarios.IntroduceLiars{},
-				scenarios.Replay{}, scenarios.SybilAttack{Count: 2}, scenarios.Tamper{Share: 500_000_000}, scenarios.Blackhole{},
+		s.Adversaries = append(s.Adversaries, schema.Adversary{
+			Nodes: schema.NodeSet{IDs: []string{liar}}, Start: ms(rapid.Int64Range(0, 1500).Draw(t, "lies from")),
+			Behaviour: rapid.SampledFrom([]schema.AdversaryKind{
+				schema.Lie{}, schema.Equivocate{}, schema.Slander{Targets: c.g.Some(t, 1, 3, "targets")}, schema.IntroduceLiars{},
+				schema.Replay{}, schema.SybilAttack{Count: 2}, schema.Tamper{Share: 500_000_000}, schema.Blackhole{},
 			}).Draw(t, "behaviour"),
 		})
 	}
 	for range rapid.IntRange(0, 6).Draw(t, "actions") {
 		if who := c.g.Some(t, 3, 3, "who"); len(who) == 3 {
-			s.Actions = append(s.Actions, scenarios.Action{
-				At: ms(rapid.Int64Range(0, 3900).Draw(t, "at")), Node: who[0], Kind: rapid.SampledFrom([]scenarios.ActionKind{
-					scenarios.Override{Peer: who[1]}, scenarios.Introduce{Peer: who[1], Subject: who[2]}, scenarios.Warn{Peer: who[1], Subject: who[2]},
+			s.Actions = append(s.Actions, schema.Action{
+				At: ms(rapid.Int64Range(0, 3900).Draw(t, "at")), Node: who[0], Kind: rapid.SampledFrom([]schema.ActionKind{
+					schema.Override{Peer: who[1]}, schema.Introduce{Peer: who[1], Subject: who[2]}, schema.Warn{Peer: who[1], Subject: who[2]},
 				}).Draw(t, "action"),
 			})
 		}
@@ -240,7 +241,7 @@ func unruly(t *rapid.T) *scenarios.Scenario {
 	if len(liars) > 0 { // by now some have caught it, and forgive it
 		for _, who := range c.g.Some(t, 0, 9, "forgive") {
 			if who != liars[0] {
-				s.Actions = append(s.Actions, scenarios.Action{At: ms(3000), Node: who, Kind: scenarios.Override{Peer: liars[0]}})
+				s.Actions = append(s.Actions, schema.Action{At: ms(3000), Node: who, Kind: schema.Override{Peer: liars[0]}})
 			}
 		}
 	}
@@ -257,7 +258,7 @@ func TestTrustMovesByTheRules(t *testing.T) {
 	moved := map[string]int{}
 	gen.Check(t, unruly, func(t *rapid.T, s *scenarios.Scenario) {
 		b := newBelievers(t, s)
-		drawn.add(int(s.Topology.Kind.(scenarios.OwnLinks).Nodes))
+		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		result := run(t, s, scenarios.Options{Sinks: []trace.Sink{b}})
 		blocked := int64(0)
 		for pair, level := range b.levels {
@@ -290,7 +291,7 @@ func peaceful(t *rapid.T) *scenarios.Scenario {
 	c.meetLate(c.g.Some(t, 0, 3, "late wishes"))
 	for range rapid.IntRange(0, 4).Draw(t, "introductions") {
 		if who := c.g.Some(t, 3, 3, "who"); len(who) == 3 {
-			c.Actions = append(c.Actions, scenarios.Action{At: faultsEnd, Node: who[0], Kind: scenarios.Introduce{Peer: who[1], Subject: who[2]}})
+			c.Actions = append(c.Actions, schema.Action{At: faultsEnd, Node: who[0], Kind: schema.Introduce{Peer: who[1], Subject: who[2]}})
 		}
 	}
 	c.Duration = c.settled() + c.closureBound(c.closure()) + time.Second
@@ -305,7 +306,7 @@ func TestTrustEndsAtTheClosure(t *testing.T) {
 	var drawn sizes
 	trusted, longest, slowest := 0, 0, 0.0
 	gen.Check(t, peaceful, func(t *rapid.T, s *scenarios.Scenario) {
-		drawn.add(int(s.Topology.Kind.(scenarios.OwnLinks).Nodes))
+		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		closure, err := s.Closure()
 		require.NoError(t, err)
 		settled := faultsEnd + time.Duration(len(s.Knowledge.Facts))*ms(20)

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -25,9 +26,9 @@ func lossyLine(n, h int64) *scenarios.Scenario {
 	last := []string{"n0", "n1", "n2", "n3", "n4", "n5"}[h]
 	return &scenarios.Scenario{
 		Name: "lossy", Seed: 1, Duration: time.Hour,
-		Topology: scenarios.Topology{Kind: scenarios.Line{Nodes: h + 1}},
-		Link:     scenarios.Link{Loss: 100_000_000},
-		Traffic:  []scenarios.Traffic{messages("t1", []string{"n0"}, []string{last}, 0, time.Millisecond, 100, n)},
+		Topology: schema.Topology{Kind: schema.Line{Nodes: h + 1}},
+		Link:     schema.Link{Loss: 100_000_000},
+		Traffic:  []schema.Traffic{messages("t1", []string{"n0"}, []string{last}, 0, time.Millisecond, 100, n)},
 	}
 }
 
@@ -53,7 +54,7 @@ func TestBurstLossInARun(t *testing.T) {
 	t.Parallel()
 	const n, inflation = 100_000, 6.69
 	s := lossyLine(n, 1)
-	s.Link = scenarios.Link{BurstLoss: scenarios.BurstLoss{P: 10_000_000, R: 250_000_000, Bad: 1_000_000_000}}
+	s.Link = schema.Link{BurstLoss: schema.BurstLoss{P: 10_000_000, R: 250_000_000, Bad: 1_000_000_000}}
 	result := run(t, s, scenarios.Options{})
 	lost := result.Metrics.Drops["burst_loss"]
 	require.Equal(t, lost, result.Metrics.Copies.Dropped)
@@ -68,19 +69,19 @@ func TestLinksMayBeAsymmetric(t *testing.T) {
 	s.Duration = 10 * time.Second
 	back := messages("back", []string{"b"}, []string{"a"}, 0, ms(100), 100, 50)
 	s.Traffic = append(s.Traffic, back)
-	all, small, slow := scenarios.Ratio(1_000_000_000), new(int64(99)), scenarios.Constant(ms(30))
+	all, small, slow := schema.Ratio(1_000_000_000), new(int64(99)), schema.Constant(ms(30))
 	for name, c := range map[string]struct {
-		forth, back scenarios.Links
+		forth, back schema.Links
 		drops       map[string]int64
 	}{
-		"loss and corruption": {scenarios.Links{Loss: &all}, scenarios.Links{Corrupt: &all}, map[string]int64{"loss": 50, "corrupt": 50}},
+		"loss and corruption": {schema.Links{Loss: &all}, schema.Links{Corrupt: &all}, map[string]int64{"loss": 50, "corrupt": 50}},
 		"mtu and burst loss": {
-			scenarios.Links{MTU: small}, scenarios.Links{BurstLoss: &scenarios.BurstLoss{P: all, Bad: all}}, map[string]int64{"mtu": 50, "burst_loss": 50},
+			schema.Links{MTU: small}, schema.Links{BurstLoss: &schema.BurstLoss{P: all, Bad: all}}, map[string]int64{"mtu": 50, "burst_loss": 50},
 		},
-		"one way only": {scenarios.Links{Loss: &all}, scenarios.Links{Latency: &slow}, map[string]int64{"loss": 50}},
+		"one way only": {schema.Links{Loss: &all}, schema.Links{Latency: &slow}, map[string]int64{"loss": 50}},
 	} {
 		c.forth.From, c.forth.To, c.back.From, c.back.To = "a", "b", "b", "a"
-		s.Links = []scenarios.Links{c.forth, c.back}
+		s.Links = []schema.Links{c.forth, c.back}
 		result := run(t, s, scenarios.Options{})
 		sum := int64(0)
 		for reason, n := range c.drops {
@@ -99,7 +100,7 @@ func TestEnvelopeOfTheMTUPasses(t *testing.T) {
 	result := run(t, s, scenarios.Options{})
 	assert.EqualValues(t, 5, result.Metrics.Traffic.Delivered)
 	assert.EqualValues(t, 5*140, result.Metrics.Links.Bytes)
-	s.Traffic[0].Size = scenarios.Bytes(101)
+	s.Traffic[0].Size = schema.Bytes(101)
 	events, result := record(t, s, trace.EnvelopeDropped, trace.EnvelopeTransmitted)
 	assert.EqualValues(t, 5, result.Metrics.Drops["mtu"])
 	require.Len(t, events, 5, "none was transmitted")
@@ -113,8 +114,8 @@ func TestCorruptionCostsItsTransmission(t *testing.T) {
 	s := pair(100)
 	s.Duration = time.Minute
 	s.Traffic[0].Interval = ms(1)
-	s.Link.Bandwidth = 100 * scenarios.KbitPerSecond // 100 bytes take 8 ms
-	s.NodeDefaults.Downlink.Bandwidth = 50 * scenarios.KbitPerSecond
+	s.Link.Bandwidth = 100 * schema.KbitPerSecond // 100 bytes take 8 ms
+	s.NodeDefaults.Downlink.Bandwidth = 50 * schema.KbitPerSecond
 	sound := deliveries(t, s)
 	s.Link.Corrupt = 300_000_000
 	damaged := deliveries(t, s)
@@ -142,8 +143,8 @@ func TestEveryCopyMayBeCorrupted(t *testing.T) {
 	s := star()
 	s.Link.Corrupt, s.Link.Duplicate = 1_000_000_000, 1_000_000_000
 	s.Routing.Strategy = "flood"
-	s.Traffic = []scenarios.Traffic{messages("t1", []string{"hub"}, nil, 0, time.Second, 100, 5)}
-	s.Traffic[0].To = scenarios.Target{How: scenarios.ToAll}
+	s.Traffic = []schema.Traffic{messages("t1", []string{"hub"}, nil, 0, time.Second, 100, 5)}
+	s.Traffic[0].To = schema.Target{How: schema.ToAll}
 	result := run(t, s, scenarios.Options{})
 	assert.EqualValues(t, 5*3*2, result.Metrics.Drops["corrupt"])
 	assert.Equal(t, result.Metrics.Copies.Created, result.Metrics.Drops["corrupt"])
@@ -165,13 +166,13 @@ const hub sim.NodeID = 3 // of star
 func star() *scenarios.Scenario {
 	s := &scenarios.Scenario{
 		Name: "star", Seed: 1, Duration: 10 * time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.OwnLinks{}},
-		Link:     scenarios.Link{Latency: scenarios.Constant(ms(10)), Header: 25},
+		Topology: schema.Topology{Kind: schema.OwnLinks{}},
+		Link:     schema.Link{Latency: schema.Constant(ms(10)), Header: 25},
 	}
-	s.Nodes = []scenarios.Node{{ID: "hub"}}
+	s.Nodes = []schema.Node{{ID: "hub"}}
 	for _, leaf := range []string{"a", "b", "c"} {
-		s.Nodes = append(s.Nodes, scenarios.Node{ID: leaf})
-		s.Links = append(s.Links, scenarios.Links{Between: []string{"hub", leaf}})
+		s.Nodes = append(s.Nodes, schema.Node{ID: leaf})
+		s.Links = append(s.Links, schema.Links{Between: []string{"hub", leaf}})
 	}
 	return s
 }
@@ -191,13 +192,13 @@ func times(events []trace.Event) (all []time.Duration) {
 func TestUplinkIsSharedByAllLinks(t *testing.T) {
 	t.Parallel()
 	s := star()
-	s.Nodes[0].Uplink = &scenarios.Access{Bandwidth: scenarios.MbitPerSecond}
-	s.Traffic = []scenarios.Traffic{messages("t1", []string{"hub"}, nil, 0, time.Second, 100, 2)}
-	s.Traffic[0].To = scenarios.Target{How: scenarios.ToEach}
+	s.Nodes[0].Uplink = &schema.Access{Bandwidth: schema.MbitPerSecond}
+	s.Traffic = []schema.Traffic{messages("t1", []string{"hub"}, nil, 0, time.Second, 100, 2)}
+	s.Traffic[0].To = schema.Target{How: schema.ToEach}
 	delivered, _ := record(t, s, trace.EnvelopeDelivered)
 	assert.Equal(t, []time.Duration{ms(11), ms(12), ms(13), ms(1011), ms(1012), ms(1013)}, times(delivered))
 
-	s.Link.Bandwidth = 500 * scenarios.KbitPerSecond // 2 ms more on each link
+	s.Link.Bandwidth = 500 * schema.KbitPerSecond // 2 ms more on each link
 	sent, _ := record(t, s, trace.EnvelopeTransmitted)
 	for i, e := range sent[:3] {
 		assert.EqualValues(t, ms(int64(i)), e.Start)
@@ -206,7 +207,7 @@ func TestUplinkIsSharedByAllLinks(t *testing.T) {
 	delivered, _ = record(t, s, trace.EnvelopeDelivered)
 	assert.Equal(t, []time.Duration{ms(13), ms(14), ms(15), ms(1013), ms(1014), ms(1015)}, times(delivered))
 
-	s.Nodes[0].Uplink.Queue = scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 1}
+	s.Nodes[0].Uplink.Queue = schema.QueueSize{Unit: schema.QueueCopies, Max: 1}
 	dropped, result := record(t, s, trace.EnvelopeDropped)
 	assert.EqualValues(t, 2, result.Metrics.Drops["queue_full"])
 	assert.Equal(t, []time.Duration{0, ms(1000)}, times(dropped), "at hand-over, by the sender")
@@ -218,8 +219,8 @@ func TestUplinkIsSharedByAllLinks(t *testing.T) {
 func TestDownlinkIsSharedByAllLinks(t *testing.T) {
 	t.Parallel()
 	s := star()
-	s.Nodes[0].Downlink = &scenarios.Access{Bandwidth: scenarios.MbitPerSecond}
-	s.Traffic = []scenarios.Traffic{messages("t1", []string{"a", "b", "c"}, []string{"hub"}, 0, time.Second, 100, 1)}
+	s.Nodes[0].Downlink = &schema.Access{Bandwidth: schema.MbitPerSecond}
+	s.Traffic = []schema.Traffic{messages("t1", []string{"a", "b", "c"}, []string{"hub"}, 0, time.Second, 100, 1)}
 	sent, _ := record(t, s, trace.EnvelopeTransmitted)
 	require.Len(t, sent, 3)
 	for _, e := range sent {
@@ -234,7 +235,7 @@ func TestDownlinkIsSharedByAllLinks(t *testing.T) {
 	assert.EqualValues(t, 2, result.Metrics.Copies.InFlight, "what waits is in flight")
 
 	s.Duration = time.Second
-	s.Nodes[0].Downlink.Queue = scenarios.QueueSize{Unit: scenarios.QueueBytes, Max: 125}
+	s.Nodes[0].Downlink.Queue = schema.QueueSize{Unit: schema.QueueBytes, Max: 125}
 	dropped, result := record(t, s, trace.EnvelopeDropped)
 	require.Len(t, dropped, 1)
 	e := dropped[0]
@@ -251,9 +252,9 @@ func TestDownlinkIsSharedByAllLinks(t *testing.T) {
 func TestCutReachesNoDownlink(t *testing.T) {
 	t.Parallel()
 	s := star()
-	s.NodeDefaults.Downlink.Bandwidth = 10 * scenarios.KbitPerSecond // 100 ms each
-	s.Traffic = []scenarios.Traffic{messages("t1", []string{"a"}, []string{"hub"}, 0, ms(1), 100, 8)}
-	s.Faults = []scenarios.Fault{cut("split", 15, 2000, scenarios.Partition{Groups: [][]string{{"a"}, {"*"}}})}
+	s.NodeDefaults.Downlink.Bandwidth = 10 * schema.KbitPerSecond // 100 ms each
+	s.Traffic = []schema.Traffic{messages("t1", []string{"a"}, []string{"hub"}, 0, ms(1), 100, 8)}
+	s.Faults = []schema.Fault{cut("split", 15, 2000, schema.Partition{Groups: [][]string{{"a"}, {"*"}}})}
 	result := run(t, s, scenarios.Options{})
 	assert.EqualValues(t, 5, result.Metrics.Traffic.Delivered, "arrived at 10 … 14 ms")
 	assert.EqualValues(t, 3, result.Metrics.Drops["partition"])

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 )
 
 // What nodes are called changes no place, no link and no fate in a random mesh: with
@@ -17,9 +18,9 @@ func TestRenamingARandomMeshChangesNamesOnly(t *testing.T) {
 	s.Expects = nil // they name nodes
 	plain := run(t, s, scenarios.Options{})
 	to := *s
-	nodes := int(s.Topology.Kind.(scenarios.Geometric).Nodes)
+	nodes := int(s.Topology.Kind.(schema.Geometric).Nodes)
 	for i := range nodes {
-		to.Nodes = append(to.Nodes, scenarios.Node{ID: "m" + gen.ID(i)[1:], Key: gen.ID(i), Kind: "agent"})
+		to.Nodes = append(to.Nodes, schema.Node{ID: "m" + gen.ID(i)[1:], Key: gen.ID(i), Kind: "agent"})
 	}
 	renamed := run(t, &to, scenarios.Options{})
 	assert.NotEqual(t, plain.Digest, renamed.Digest)

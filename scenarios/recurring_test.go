@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -105,9 +106,9 @@ func TestRangesAndExceptions(t *testing.T) {
 func TestUnitsThatPeopleWrite(t *testing.T) {
 	s, err := scenariotest.Parse(ticks + "size = \"1KB\"\n[link]\nmtu = \"1.5kB\"\nbandwidth = \"10Mbps\"\n[measure]\nwarmup = \"0.00001d\"\n")
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Bytes(1000), s.Traffic[0].Size)
+	assert.Equal(t, schema.Bytes(1000), s.Traffic[0].Size)
 	assert.EqualValues(t, 1500, s.Link.MTU)
-	assert.Equal(t, 10*scenarios.MbitPerSecond, s.Link.Bandwidth)
+	assert.Equal(t, 10*schema.MbitPerSecond, s.Link.Bandwidth)
 	assert.EqualValues(t, 864_000_000, s.Measure.Warmup)
 	for text, want := range map[string]string{
 		"size = \"1 parsec\"": `has the unknown unit "parsec"; units: B kB KB MB GB KiB MiB GiB`,

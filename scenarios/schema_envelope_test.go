@@ -19,6 +19,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
 
@@ -56,7 +57,7 @@ func (r reader) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 // readEnvelopes runs a scenario, checks every envelope against the schema, and counts the
 // envelopes by message type.
-func readEnvelopes(t *testing.T, schema *jsonschema.Schema, s *scenarios.Scenario) map[string]int {
+func readEnvelopes(t *testing.T, envelope *jsonschema.Schema, s *scenarios.Scenario) map[string]int {
 	types := map[string]int{}
 	_, err := s.Run(scenarios.Options{NewNode: func(seat world.NodeEnv) (mesh.Node, error) {
 		node, err := seat.BuiltIn()
@@ -69,7 +70,7 @@ func readEnvelopes(t *testing.T, schema *jsonschema.Schema, s *scenarios.Scenari
 			var doc any
 			text := codec.AppendEnvelope(nil, e)
 			require.NoError(t, json.Unmarshal(text, &doc), "%s", text)
-			require.NoError(t, schema.Validate(doc), "%s", text)
+			require.NoError(t, envelope.Validate(doc), "%s", text)
 		}}, err
 	}})
 	require.NoError(t, err)
@@ -79,12 +80,12 @@ func readEnvelopes(t *testing.T, schema *jsonschema.Schema, s *scenarios.Scenari
 // TestEveryMessageTypeIsSent checks that built-ins show every message type of the
 // protocols: those listed here, or for a request one that names it.
 func TestEveryMessageTypeIsSent(t *testing.T) {
-	schema, seen := envelopeSchema(t), map[string]int{}
+	envelope, seen := envelopeSchema(t), map[string]int{}
 	run := func(name string) {
 		s, err := scenarios.Load(nil, name)
 		require.NoError(t, err)
-		s.Registry.Announce = scenarios.Duration(time.Hour) // once, at the start
-		maps.Copy(seen, readEnvelopes(t, schema, s))
+		s.Registry.Announce = schema.Duration(time.Hour) // once, at the start
+		maps.Copy(seen, readEnvelopes(t, envelope, s))
 	}
 	for _, name := range []string{"three-nodes", "blackhole", "one-liar", "false-citation", "late-joiner", "peer-restarts"} {
 		run(name)
@@ -114,7 +115,7 @@ func builtinWith(t *testing.T, part string) string {
 
 func TestEveryEnvelopeIsAsItsSchemaSays(t *testing.T) {
 	t.Parallel()
-	schema := envelopeSchema(t)
+	envelope := envelopeSchema(t)
 	for _, text := range []string{
 		`routing.strategy = "link_state"`, `routing.strategy = "distance_vector"`, `mesh.signatures = "ed25519"`,
 		"session.enabled = true\naction = [{ at = \"15s\", node = \"n0\", kind = \"disconnect\", peer = \"n1\" }]",
@@ -146,7 +147,7 @@ at = "5s"
 until = "9s"
 `), "read.toml")
 		require.NoError(t, err)
-		types := readEnvelopes(t, schema, s)
+		types := readEnvelopes(t, envelope, s)
 		for _, typ := range []string{"MESSAGE", "HELLO", "HELLO_ACK", "STATE_UPDATE", "INTENT", "DECISION_SHARE"} {
 			assert.NotZero(t, types[typ], typ)
 		}
@@ -159,7 +160,7 @@ until = "9s"
 // TestSchemasRefuse shows that the schemas can refuse: a table of what is wrong.
 func TestSchemasRefuse(t *testing.T) {
 	t.Parallel()
-	schema := envelopeSchema(t)
+	envelope := envelopeSchema(t)
 	const human = `{"affect":"calm","clarity":100,"consent":"granted","intent":"","presence":"focused","pressure":0}`
 	const hello = `{"hcp":"1.0","msg_id":"00000000-0000-4000-8000-000000000000","payload":{"consent_scope":[]},"receiver":{"agent_id":"b","fingerprint":""},
 		"sender":{"agent_id":"a","fingerprint":""},"state":{"human":` + human + `},"timestamp":"2025-01-01T01:00:00+01:00","type":"HCP_HELLO"}`
@@ -185,6 +186,6 @@ func TestSchemasRefuse(t *testing.T) {
 		var doc map[string]any
 		require.NoError(t, json.Unmarshal([]byte(good), &doc))
 		doc[c.key] = c.value
-		assert.Equal(t, c.ok, schema.Validate(doc) == nil, "%s = %v", c.key, c.value)
+		assert.Equal(t, c.ok, envelope.Validate(doc) == nil, "%s = %v", c.key, c.value)
 	}
 }

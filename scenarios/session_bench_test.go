@@ -11,6 +11,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
 
@@ -18,11 +19,11 @@ import (
 // which a message is offered each 2 ms; after two seconds.
 func bulk(tb testing.TB) *world.World {
 	s := &scenarios.Scenario{
-		Name: "bulk", Duration: time.Hour, Topology: scenarios.Topology{Kind: scenarios.Line{Nodes: 6}},
-		Link: scenarios.Link{Latency: scenarios.Constant(2 * time.Millisecond), Bandwidth: 100 * scenarios.MbitPerSecond},
-		Traffic: []scenarios.Traffic{{
-			Name: "bulk", Kind: scenarios.Messages{}, From: scenarios.NodeSet{IDs: []string{"n0"}}, To: scenarios.Target{How: scenarios.ToNodes, IDs: []string{"n5"}},
-			Arrivals: "periodic", Interval: 2 * time.Millisecond, Size: scenarios.Bytes(1000), Count: 1 << 20,
+		Name: "bulk", Duration: time.Hour, Topology: schema.Topology{Kind: schema.Line{Nodes: 6}},
+		Link: schema.Link{Latency: schema.Constant(2 * time.Millisecond), Bandwidth: 100 * schema.MbitPerSecond},
+		Traffic: []schema.Traffic{{
+			Name: "bulk", Kind: schema.Messages{}, From: schema.NodeSet{IDs: []string{"n0"}}, To: schema.Target{How: schema.ToNodes, IDs: []string{"n5"}},
+			Arrivals: "periodic", Interval: 2 * time.Millisecond, Size: schema.Bytes(1000), Count: 1 << 20,
 		}},
 	}
 	s, err := s.With(scenarios.WithSet("session.enabled=true"))

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -33,7 +32,7 @@ func TestSessionsFragmentMessages(t *testing.T) {
 		s := talking(t, n, c.size, c.settings...)
 		s.Duration = time.Minute
 		if c.faultMTU > 0 {
-			s.Faults = []scenarios.Fault{{Name: "narrow", At: ms(25), Kind: schema.LinkChange{Links: schema.LinkSet{schema.Drawn(1)}, Set: schema.LinkValues{MTU: &c.faultMTU}}}}
+			s.Faults = []schema.Fault{{Name: "narrow", At: ms(25), Kind: schema.LinkChange{Links: schema.LinkSet{schema.Drawn(1)}, Set: schema.LinkValues{MTU: &c.faultMTU}}}}
 		}
 		events, result := record(t, s, trace.EnvelopeSent, trace.EnvelopeDropped, trace.SessionDeliver)
 		segments, read := 0, int64(0)

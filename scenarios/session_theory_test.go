@@ -11,6 +11,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -40,7 +41,7 @@ func TestMeanTriesOfASession(t *testing.T) {
 		tries := func(rto string) float64 {
 			s := talking(t, int64(n), 100, "session.window=1", "session.fast_retransmit=false", "session.heartbeat_timeout=1h",
 				"session.rto_min="+rto, "session.rto_max="+rto)
-			s.Links = []scenarios.Links{{From: "a", To: "b", Loss: new(scenarios.Ratio(p * 1e9))}, {From: "b", To: "a"}}
+			s.Links = []schema.Links{{From: "a", To: "b", Loss: new(schema.Ratio(p * 1e9))}, {From: "b", To: "a"}}
 			m := run(t, s, scenarios.Options{}).Metrics
 			require.EqualValues(t, n, m.Traffic.Delivered)
 			return 1 + float64(m.Sessions.Retransmits)/n
@@ -60,8 +61,8 @@ func TestWindowOfOneMessage(t *testing.T) {
 	t.Parallel()
 	const n = 500
 	s := talking(t, n, 591, "session.window=1")
-	s.Link.Latency = scenarios.Constant(ms(50))
-	s.Links = []scenarios.Links{{From: "a", To: "b", Bandwidth: new(scenarios.MbitPerSecond)}, {From: "b", To: "a"}}
+	s.Link.Latency = schema.Constant(ms(50))
+	s.Links = []schema.Links{{From: "a", To: "b", Bandwidth: new(schema.MbitPerSecond)}, {From: "b", To: "a"}}
 	events, _ := record(t, s, trace.SessionDeliver, trace.EnvelopeDelivered)
 	var first, at clock.Time
 	var wire, count int64
@@ -93,7 +94,7 @@ func TestThroughputOfASession(t *testing.T) {
 	for _, congestion := range []string{"newreno", "none"} {
 		s := talking(t, n, size, "session.congestion="+congestion)
 		s.Duration = time.Minute
-		s.Link.Latency, s.Link.Bandwidth = scenarios.Constant(ms(20)), 10*scenarios.MbitPerSecond
+		s.Link.Latency, s.Link.Bandwidth = schema.Constant(ms(20)), 10*schema.MbitPerSecond
 		events, result := record(t, s, trace.SessionDeliver)
 		require.Len(t, events, n)
 		require.Zero(t, result.Metrics.Sessions.Retransmits)
@@ -113,8 +114,8 @@ func TestHeartbeatBoundsOfACrash(t *testing.T) {
 	for i := range int64(60) {
 		s := talking(t, 1, 100)
 		s.Duration = 10 * time.Second
-		s.Link.Latency = scenarios.Constant(latency)
-		s.Faults = []scenarios.Fault{{Name: "gone", Kind: scenarios.NodeCrash{Nodes: scenarios.NodeList{"b"}, Lose: "nothing"}, At: ms(4000 + 17*i)}}
+		s.Link.Latency = schema.Constant(latency)
+		s.Faults = []schema.Fault{{Name: "gone", Kind: schema.NodeCrash{Nodes: schema.NodeList{"b"}, Lose: "nothing"}, At: ms(4000 + 17*i)}}
 		events, _ := record(t, s, trace.NodeDown, trace.HeartbeatTimeout, trace.SessionClose)
 		require.Len(t, events, 3)
 		for k, kind := range []trace.Kind{trace.NodeDown, trace.HeartbeatTimeout, trace.SessionClose} {
@@ -135,7 +136,7 @@ func TestReconnectTimes(t *testing.T) {
 	t.Parallel()
 	s := talking(t, 1, 100, "session.reconnect_min=70ms", "session.reconnect_max=1s")
 	s.Duration = 10 * time.Second
-	s.Faults = []scenarios.Fault{{Name: "gone", Kind: scenarios.NodeCrash{Nodes: scenarios.NodeList{"b"}, Lose: "nothing"}, At: ms(2000)}}
+	s.Faults = []schema.Fault{{Name: "gone", Kind: schema.NodeCrash{Nodes: schema.NodeList{"b"}, Lose: "nothing"}, At: ms(2000)}}
 	events, _ := record(t, s, trace.SessionClose, trace.EnvelopeSent)
 	var at clock.Time
 	var gaps []time.Duration

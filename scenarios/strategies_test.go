@@ -17,6 +17,7 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -255,11 +256,11 @@ func watch(t *testing.T, s *scenarios.Scenario, strategy string) *watcher {
 	return w
 }
 
-func linksOf(kind scenarios.FaultKind) []string {
-	if down, ok := kind.(scenarios.LinkDown); ok {
+func linksOf(kind schema.FaultKind) []string {
+	if down, ok := kind.(schema.LinkDown); ok {
 		return down.Links
 	}
-	return kind.(scenarios.LinkChange).Links
+	return kind.(schema.LinkChange).Links
 }
 
 // between is the least latency between two nodes in a phase.

@@ -16,6 +16,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -44,9 +45,9 @@ func (l *onLine) Emit(e *trace.Event) {
 func mm1(t *testing.T, n int64, gap time.Duration, queue int64) (*onLine, *scenarios.Result) {
 	s := pair(n)
 	s.Duration = time.Hour
-	s.Link.Bandwidth = 1000 * scenarios.MbitPerSecond
+	s.Link.Bandwidth = 1000 * schema.MbitPerSecond
 	if queue > 0 {
-		s.Link.Queue = scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: queue}
+		s.Link.Queue = schema.QueueSize{Unit: schema.QueueCopies, Max: queue}
 	}
 	s.Traffic[0].Arrivals, s.Traffic[0].Interval = "poisson", gap
 	s, err := s.With(scenarios.WithSet("traffic[0].size={exponential=125000}"))
@@ -158,7 +159,7 @@ func TestWindowOfOnePacket(t *testing.T) {
 	s := pair(1)
 	s.Traffic = nil
 	s.Duration = packets * ms(108)
-	s.Link.Latency, s.Link.Bandwidth = scenarios.Constant(ms(50)), scenarios.MbitPerSecond
+	s.Link.Latency, s.Link.Bandwidth = schema.Constant(ms(50)), schema.MbitPerSecond
 	r := &recorder{kinds: []trace.Kind{trace.EnvelopeDelivered}}
 	run(t, s, scenarios.Options{Sinks: []trace.Sink{r}, NewNode: func(seat world.NodeEnv) (mesh.Node, error) {
 		return &stopAndWait{seat.Author, 1 - seat.Self, seat.Names[seat.Self] == "a"}, nil
@@ -178,11 +179,11 @@ func TestWindowOfOnePacket(t *testing.T) {
 func unitFlood(t *rapid.T, g gen.Graph, limit int64) *scenarios.Scenario {
 	s := g.Scenario(t)
 	for i := range s.Links {
-		s.Links[i].Latency = new(scenarios.Constant(ms(1)))
+		s.Links[i].Latency = new(schema.Constant(ms(1)))
 	}
-	s.Routing = scenarios.Routing{Strategy: "flood", MaxHops: limit}
-	s.Traffic = []scenarios.Traffic{messages("t1", []string{"n0"}, nil, 0, time.Second, 100, 1)}
-	s.Traffic[0].To = scenarios.Target{How: scenarios.ToAll}
+	s.Routing = schema.Routing{Strategy: "flood", MaxHops: limit}
+	s.Traffic = []schema.Traffic{messages("t1", []string{"n0"}, nil, 0, time.Second, 100, 1)}
+	s.Traffic[0].To = schema.Target{How: schema.ToAll}
 	return s
 }
 
@@ -282,8 +283,8 @@ func TestFirstArrivalOfAFloodIsTheDistance(t *testing.T) {
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := gen.Connected(40).Draw(t, "graph").Scenario(t)
 		s.Routing.Strategy = "flood"
-		s.Traffic = []scenarios.Traffic{messages("t1", []string{"n0"}, nil, 0, time.Second, 100, 1)}
-		s.Traffic[0].To = scenarios.Target{How: scenarios.ToAll}
+		s.Traffic = []schema.Traffic{messages("t1", []string{"n0"}, nil, 0, time.Second, 100, 1)}
+		s.Traffic[0].To = schema.Target{How: schema.ToAll}
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		m, err := s.Mesh()
@@ -304,15 +305,15 @@ func TestHopLimitedFloodMayReachLessThanTheBall(t *testing.T) {
 	t.Parallel()
 	s := &scenarios.Scenario{
 		Duration: time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.OwnLinks{}},
-		Links: []scenarios.Links{
+		Topology: schema.Topology{Kind: schema.OwnLinks{}},
+		Links: []schema.Links{
 			{Between: []string{"a", "x"}}, {Between: []string{"x", "b"}},
-			{Between: []string{"a", "b"}, Latency: new(scenarios.Constant(ms(100)))}, {Between: []string{"b", "c"}},
+			{Between: []string{"a", "b"}, Latency: new(schema.Constant(ms(100)))}, {Between: []string{"b", "c"}},
 		},
-		Routing: scenarios.Routing{Strategy: "flood", MaxHops: 2},
-		Traffic: []scenarios.Traffic{messages("t1", []string{"a"}, nil, 0, time.Second, 100, 1)},
+		Routing: schema.Routing{Strategy: "flood", MaxHops: 2},
+		Traffic: []schema.Traffic{messages("t1", []string{"a"}, nil, 0, time.Second, 100, 1)},
 	}
-	s.Traffic[0].To = scenarios.Target{How: scenarios.ToAll}
+	s.Traffic[0].To = schema.Target{How: schema.ToAll}
 	assert.EqualValues(t, 2, run(t, s, scenarios.Options{}).Metrics.Traffic.Delivered, "x and b")
 	s.Links[2].Latency = nil
 	assert.EqualValues(t, 3, run(t, s, scenarios.Options{}).Metrics.Traffic.Delivered)

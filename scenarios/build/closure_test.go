@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trust"
 )
@@ -33,7 +34,7 @@ func TestRunsEndAtTheClosure(t *testing.T) {
 		for seed := range 4 {
 			s, err := scenariotest.Parse(head + text + facts + known)
 			require.NoError(t, err)
-			s.Seed, s.Duration = sim.Seed(seed), scenarios.Duration(60*time.Second)
+			s.Seed, s.Duration = sim.Seed(seed), schema.Duration(60*time.Second)
 			w := scenariotest.World(t, s, scenarios.Options{})
 			w.Run(clock.Time(s.Duration))
 			closure, err := s.Closure()

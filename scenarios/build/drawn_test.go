@@ -17,7 +17,7 @@ import (
 )
 
 // struck is the first fault, without chance, of a ring with these lines under [[fault]].
-func struck(t *testing.T, nodes int, seed uint64, duration string, lines ...string) scenarios.FaultKind {
+func struck(t *testing.T, nodes int, seed uint64, duration string, lines ...string) schema.FaultKind {
 	text := fmt.Sprintf("version = 1\nseed = %d\nduration = %q\n[topology]\nkind = \"ring\"\nnodes = %d\n[[fault]]\n%s\n", seed, duration, nodes, strings.Join(lines, "\n"))
 	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
 	require.NoError(t, err)
@@ -60,7 +60,7 @@ func TestWhoIsDrawn(t *testing.T) {
 		var before []string
 		for n := 6; n < 14; n++ {
 			keys, pairs := ringKeys(n)
-			nodes := struck(t, n, seed, "9s", `kind = "crash"`, `name = "f"`, `at = "1s"`, `nodes = { random = 4 }`).(scenarios.NodeCrash).Nodes
+			nodes := struck(t, n, seed, "9s", `kind = "crash"`, `name = "f"`, `at = "1s"`, `nodes = { random = 4 }`).(schema.NodeCrash).Nodes
 			require.ElementsMatch(t, lowest(seed, "fault/f/nodes", keys, 4), []string(nodes))
 			gone := 0
 			for _, id := range before {
@@ -73,7 +73,7 @@ func TestWhoIsDrawn(t *testing.T) {
 			different[strings.Join(nodes, " ")] = true
 
 			var links []string
-			for _, l := range struck(t, n, seed, "9s", `kind = "link_down"`, `name = "f"`, `at = "1s"`, `links = { random = 3 }`).(scenarios.LinkDown).Links {
+			for _, l := range struck(t, n, seed, "9s", `kind = "link_down"`, `name = "f"`, `at = "1s"`, `links = { random = 3 }`).(schema.LinkDown).Links {
 				links = append(links, strings.Replace(l, "<->", "-", 1))
 			}
 			require.ElementsMatch(t, lowest(seed, "fault/f/links", pairs, 3), links)
@@ -94,7 +94,7 @@ func TestDrawnGroups(t *testing.T) {
 			was := map[string]int{}
 			for n := 6; n < 14; n++ {
 				keys, _ := ringKeys(n)
-				groups := struck(t, n, seed, "9s", `kind = "partition"`, `name = "f"`, `at = "1s"`, fmt.Sprintf("groups = { random = %d }", k)).(scenarios.Partition).Groups
+				groups := struck(t, n, seed, "9s", `kind = "partition"`, `name = "f"`, `at = "1s"`, fmt.Sprintf("groups = { random = %d }", k)).(schema.Partition).Groups
 				require.Len(t, groups, k)
 				var all []string
 				moved, in := 0, map[string]int{}
@@ -125,7 +125,7 @@ func TestModesOfPartitions(t *testing.T) {
 	keys, _ := ringKeys(n)
 	for seed := range uint64(seeds) {
 		mode := func(mode string) [][]string {
-			k := struck(t, n, seed, "9s", `kind = "partition"`, `name = "f"`, `at = "1s"`, "mode = "+schema.Quote(mode)).(scenarios.Partition)
+			k := struck(t, n, seed, "9s", `kind = "partition"`, `name = "f"`, `at = "1s"`, "mode = "+schema.Quote(mode)).(schema.Partition)
 			require.Empty(t, k.Mode)
 			return k.Groups
 		}
@@ -155,7 +155,7 @@ func TestModesOfPartitions(t *testing.T) {
 // fault or the run ends.
 func TestSpansAgainstTwin(t *testing.T) {
 	t.Parallel()
-	twin := func(seed uint64, key string, from, end, limit, up, down, minUp, minDown scenarios.Duration) (spans [][2]scenarios.Duration) {
+	twin := func(seed uint64, key string, from, end, limit, up, down, minUp, minDown schema.Duration) (spans [][2]schema.Duration) {
 		draws := sim.Seed(seed).Stream("fault/f/spans")
 		at := from
 		for n := uint64(0); ; n++ {
@@ -163,13 +163,13 @@ func TestSpansAgainstTwin(t *testing.T) {
 			if n%2 == 1 {
 				mean, least = down, minDown
 			}
-			next := at + least + scenarios.Duration(sim.Exponential(draws.Draw(sim.Key{Source: sim.Hash(key), N: n}, 0), uint64(mean-least), 1))
+			next := at + least + schema.Duration(sim.Exponential(draws.Draw(sim.Key{Source: sim.Hash(key), N: n}, 0), uint64(mean-least), 1))
 			if n%2 == 1 && at < limit {
 				until := next
 				if end != 0 && next >= end {
 					until = 0
 				}
-				spans = append(spans, [2]scenarios.Duration{at, until})
+				spans = append(spans, [2]schema.Duration{at, until})
 			}
 			if at = next; at >= limit {
 				return spans
@@ -179,24 +179,24 @@ func TestSpansAgainstTwin(t *testing.T) {
 	for seed := range uint64(10) {
 		for _, c := range []struct {
 			until      string
-			end, limit scenarios.Duration
+			end, limit schema.Duration
 		}{{"", 0, 60*time.Second + 1}, {`until = "50s"`, 50 * time.Second, 50 * time.Second}, {`until = "70s"`, 70 * time.Second, 60*time.Second + 1}} {
-			churn := struck(t, 4, seed, "60s", `kind = "churn"`, `name = "f"`, `at = "3s"`, c.until, `nodes = ["n1", "n3"]`, `mean_up = "4s"`, `mean_down = "2s"`).(scenarios.Churn)
-			got := map[string][][2]scenarios.Duration{}
+			churn := struck(t, 4, seed, "60s", `kind = "churn"`, `name = "f"`, `at = "3s"`, c.until, `nodes = ["n1", "n3"]`, `mean_up = "4s"`, `mean_down = "2s"`).(schema.Churn)
+			got := map[string][][2]schema.Duration{}
 			for _, o := range churn.Outages {
-				got[o.Node] = append(got[o.Node], [2]scenarios.Duration{o.At, o.Until})
+				got[o.Node] = append(got[o.Node], [2]schema.Duration{o.At, o.Until})
 			}
 			for _, id := range []string{"n1", "n3"} {
 				require.Equal(t, twin(seed, id, 3*time.Second, c.end, c.limit, 4*time.Second, 2*time.Second, 0, 0), got[id])
 				delete(got, id)
 			}
 			require.Empty(t, got)
-			require.True(t, slices.IsSortedFunc(churn.Outages, func(a, b scenarios.NodeOutage) int { return int(a.At - b.At) }))
+			require.True(t, slices.IsSortedFunc(churn.Outages, func(a, b schema.NodeOutage) int { return int(a.At - b.At) }))
 
 			flap := struck(t, 4, seed, "60s", `kind = "flap"`, `name = "f"`, `at = "3s"`, c.until, `links = ["n1-n2", "n3->n0", "n3->n2"]`,
-				`mean_up = "4s"`, `mean_down = "2s"`, `min_up = "1s"`, `min_down = "2s"`).(scenarios.Flap)
+				`mean_up = "4s"`, `mean_down = "2s"`, `min_up = "1s"`, `min_down = "2s"`).(schema.Flap)
 			for _, o := range flap.Outages {
-				got[o.Link] = append(got[o.Link], [2]scenarios.Duration{o.At, o.Until})
+				got[o.Link] = append(got[o.Link], [2]schema.Duration{o.At, o.Until})
 			}
 			for name, key := range map[string]string{"n1<->n2": "n1-n2", "n3->n0": "n0-n3", "n3->n2": "n2-n3"} {
 				require.Equal(t, twin(seed, key, 3*time.Second, c.end, c.limit, 4*time.Second, 2*time.Second, time.Second, 2*time.Second), got[name], name)
@@ -205,7 +205,7 @@ func TestSpansAgainstTwin(t *testing.T) {
 			require.Empty(t, got)
 		}
 	}
-	two := struck(t, 4, 1, "60s", `kind = "flap"`, `at = "0s"`, `links = ["n1->n2", "n2->n1"]`, `mean_up = "4s"`, `mean_down = "2s"`).(scenarios.Flap)
+	two := struck(t, 4, 1, "60s", `kind = "flap"`, `at = "0s"`, `links = ["n1->n2", "n2->n1"]`, `mean_up = "4s"`, `mean_down = "2s"`).(schema.Flap)
 	assert.Equal(t, "n1<->n2", two.Outages[0].Link, "both directions that are named flap together")
 }
 
@@ -214,8 +214,8 @@ func TestSpansAgainstTwin(t *testing.T) {
 func TestDistributionOfSpans(t *testing.T) {
 	t.Parallel()
 	const duration, up, down, minUp, minDown = 20_000., 3., 1., 0.5, 0.25
-	flap := struck(t, 20, 7, "20000s", `kind = "flap"`, `at = "0s"`, `links = { random = 12 }`, `mean_up = "3s"`, `mean_down = "1s"`, `min_up = "500ms"`, `min_down = "250ms"`).(scenarios.Flap)
-	last := map[string]scenarios.Duration{}
+	flap := struck(t, 20, 7, "20000s", `kind = "flap"`, `at = "0s"`, `links = { random = 12 }`, `mean_up = "3s"`, `mean_down = "1s"`, `min_up = "500ms"`, `min_down = "250ms"`).(schema.Flap)
+	last := map[string]schema.Duration{}
 	var ups, downs []float64
 	busy := make([]float64, 40) // seconds down in batches of time, of all links
 	for _, o := range flap.Outages {
@@ -282,7 +282,7 @@ func TestSwizzle(t *testing.T) {
 	var downs, ups []float64
 	orders := 0
 	for seed := range uint64(60) {
-		k := struck(t, n, seed, "60s", `kind = "swizzle"`, `name = "f"`, `at = "10s"`, `until = "20s"`, `nodes = ["n1", "n2", "n4", "n6", "n8"]`).(scenarios.Swizzle)
+		k := struck(t, n, seed, "60s", `kind = "swizzle"`, `name = "f"`, `at = "10s"`, `until = "20s"`, `nodes = ["n1", "n2", "n4", "n6", "n8"]`).(schema.Swizzle)
 		half := lowest(seed, "fault/f/half", []string{"n1", "n2", "n4", "n6", "n8"}, 3)
 		var want, got []string
 		for _, p := range pairs {
@@ -297,7 +297,7 @@ func TestSwizzle(t *testing.T) {
 			downs, ups = append(downs, (o.At-at).Seconds()/5), append(ups, (o.Until-15*time.Second).Seconds()/5)
 		}
 		require.ElementsMatch(t, want, got)
-		if !slices.IsSortedFunc(k.Outages, func(a, b scenarios.LinkOutage) int { return int(a.Until - b.Until) }) {
+		if !slices.IsSortedFunc(k.Outages, func(a, b schema.LinkOutage) int { return int(a.Until - b.Until) }) {
 			orders++
 		}
 	}
@@ -309,6 +309,6 @@ func TestSwizzle(t *testing.T) {
 		}
 		assert.InDelta(t, 0.5, sum/float64(len(times)), 4*math.Sqrt(1./12/float64(len(times))))
 	}
-	short := struck(t, 4, 1, "60s", `kind = "swizzle"`, `at = "1ns"`, `until = "2ns"`, `nodes = "*"`).(scenarios.Swizzle)
-	assert.Equal(t, scenarios.LinkOutage{Link: "n0<->n1", At: 1, Until: 0}, short.Outages[0], "however short it is")
+	short := struck(t, 4, 1, "60s", `kind = "swizzle"`, `at = "1ns"`, `until = "2ns"`, `nodes = "*"`).(schema.Swizzle)
+	assert.Equal(t, schema.LinkOutage{Link: "n0<->n1", At: 1, Until: 0}, short.Outages[0], "however short it is")
 }

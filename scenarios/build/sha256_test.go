@@ -21,7 +21,7 @@ func TestSHA256IdentifiesWhatRuns(t *testing.T) {
 	whole, err := s.SelfContained()
 	require.NoError(t, err)
 	whole.Comment = nil
-	whole.Record = &scenarios.Record{Engine: scenarios.Engine}
+	whole.Record = &schema.Record{Engine: scenarios.Engine}
 	got, err := build.SHA256((*schema.Scenario)(whole))
 	require.NoError(t, err)
 	require.Equal(t, want, got)

@@ -6,12 +6,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // fault draws fault number i. TestTroubles checks that all kinds occur often enough.
-func fault(t *rapid.T, g Graph, i int) scenarios.Fault {
-	f := scenarios.Fault{
+func fault(t *rapid.T, g Graph, i int) schema.Fault {
+	f := schema.Fault{
 		Name: fmt.Sprintf("f%d", i+1),
 		At:   time.Duration(rapid.Int64Range(0, 400).Draw(t, "at")) * time.Millisecond,
 	}
@@ -23,57 +23,57 @@ func fault(t *rapid.T, g Graph, i int) scenarios.Fault {
 	} else {
 		f.Kind = linkFault(t, g)
 	}
-	if _, ok := f.Kind.(scenarios.Swizzle); ok && f.Until == 0 {
+	if _, ok := f.Kind.(schema.Swizzle); ok && f.Until == 0 {
 		f.Until = f.At + 200*time.Millisecond
 	}
 	return f
 }
 
-func linkFault(t *rapid.T, g Graph) scenarios.FaultKind {
+func linkFault(t *rapid.T, g Graph) schema.FaultKind {
 	switch rapid.SampledFrom([]int{0, 1, 3, 4, 5, 6, 7}).Draw(t, "kind") {
 	case 0:
-		p := scenarios.Partition{Mode: rapid.SampledFrom([]string{"uniform", "isolate", "halves"}).Draw(t, "mode")}
+		p := schema.Partition{Mode: rapid.SampledFrom([]string{"uniform", "isolate", "halves"}).Draw(t, "mode")}
 		if rapid.Bool().Draw(t, "groups") {
-			p = scenarios.Partition{Groups: [][]string{{scenarios.Drawn(2)}}}
+			p = schema.Partition{Groups: [][]string{{schema.Drawn(2)}}}
 		}
 		return p
 	case 1:
-		return scenarios.Partition{Groups: [][]string{{ID(uniform(t, g.Nodes, "node"))}, {"*"}}, OneWay: rapid.Bool().Draw(t, "one way")}
+		return schema.Partition{Groups: [][]string{{ID(uniform(t, g.Nodes, "node"))}, {"*"}}, OneWay: rapid.Bool().Draw(t, "one way")}
 	case 3:
-		return scenarios.Flap{
+		return schema.Flap{
 			Links: links(t, g), MeanUp: meanTime(t, "up"), MeanDown: meanTime(t, "down"),
 			MinUp: 5 * time.Millisecond, MinDown: time.Duration(rapid.Int64Range(0, 10).Draw(t, "min down")) * time.Millisecond,
 		}
 	case 4:
-		return scenarios.Hold{Links: links(t, g)}
+		return schema.Hold{Links: links(t, g)}
 	case 5:
-		return scenarios.Clog{Links: links(t, g), Delay: time.Duration(rapid.Int64Range(1, 300).Draw(t, "delay")) * time.Millisecond}
+		return schema.Clog{Links: links(t, g), Delay: time.Duration(rapid.Int64Range(1, 300).Draw(t, "delay")) * time.Millisecond}
 	case 6:
-		return scenarios.LinkChange{Links: links(t, g), Set: linkValues(t)}
+		return schema.LinkChange{Links: links(t, g), Set: linkValues(t)}
 	}
-	return scenarios.LinkDown{Links: links(t, g)}
+	return schema.LinkDown{Links: links(t, g)}
 }
 
 // linkValues draws what a fault changes in a link.
-func linkValues(t *rapid.T) (v scenarios.LinkValues) {
+func linkValues(t *rapid.T) (v schema.LinkValues) {
 	maybe := func(name string) bool { return rapid.Bool().Draw(t, name) }
 	if maybe("latency") {
-		v.Latency = new(scenarios.Constant(time.Duration(rapid.Int64Range(1, 100).Draw(t, "ms")) * time.Millisecond))
+		v.Latency = new(schema.Constant(time.Duration(rapid.Int64Range(1, 100).Draw(t, "ms")) * time.Millisecond))
 	}
 	if maybe("loss") {
-		v.Loss = new(scenarios.Ratio(500_000_000))
+		v.Loss = new(schema.Ratio(500_000_000))
 	}
 	if maybe("bandwidth") {
-		v.Bandwidth = new(rapid.SampledFrom([]scenarios.BitRate{0, 5_000, 100_000}).Draw(t, "rate"))
+		v.Bandwidth = new(rapid.SampledFrom([]schema.BitRate{0, 5_000, 100_000}).Draw(t, "rate"))
 	}
 	if maybe("queue") {
-		v.Queue = new(scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: rapid.Int64Range(0, 3).Draw(t, "room")})
+		v.Queue = new(schema.QueueSize{Unit: schema.QueueCopies, Max: rapid.Int64Range(0, 3).Draw(t, "room")})
 	}
 	if maybe("header") {
 		v.Header = new(int64(17))
 	}
-	if maybe("rest") || v == (scenarios.LinkValues{}) {
-		v.Corrupt, v.Duplicate, v.FIFO, v.MTU = new(scenarios.Ratio(300_000_000)), new(scenarios.Ratio(300_000_000)), new(bool), new(int64(150))
+	if maybe("rest") || v == (schema.LinkValues{}) {
+		v.Corrupt, v.Duplicate, v.FIFO, v.MTU = new(schema.Ratio(300_000_000)), new(schema.Ratio(300_000_000)), new(bool), new(int64(150))
 	}
 	return v
 }
@@ -83,40 +83,40 @@ func meanTime(t *rapid.T, label string) time.Duration {
 	return time.Duration(rapid.Int64Range(10, 300).Draw(t, label)) * time.Millisecond
 }
 
-func links(t *rapid.T, g Graph) scenarios.LinkSet {
+func links(t *rapid.T, g Graph) schema.LinkSet {
 	if rapid.IntRange(0, 2).Draw(t, "random links") == 2 {
-		return scenarios.LinkSet{scenarios.Drawn(1 + int64(uniform(t, len(g.Pairs), "links")))}
+		return schema.LinkSet{schema.Drawn(1 + int64(uniform(t, len(g.Pairs), "links")))}
 	}
 	pair := g.Pairs[uniform(t, len(g.Pairs), "link")]
 	mark := rapid.SampledFrom([]string{"<->", "->"}).Draw(t, "ways")
-	return scenarios.LinkSet{ID(pair[0]) + mark + ID(pair[1])}
+	return schema.LinkSet{ID(pair[0]) + mark + ID(pair[1])}
 }
 
-func nodes(t *rapid.T, g Graph) scenarios.NodeList {
+func nodes(t *rapid.T, g Graph) schema.NodeList {
 	if rapid.IntRange(0, 2).Draw(t, "random nodes") == 2 {
-		return scenarios.NodeList{scenarios.Drawn(1 + int64(uniform(t, g.Nodes, "nodes")))}
+		return schema.NodeList{schema.Drawn(1 + int64(uniform(t, g.Nodes, "nodes")))}
 	}
-	list := scenarios.NodeList{ID(uniform(t, g.Nodes, "node"))}
+	list := schema.NodeList{ID(uniform(t, g.Nodes, "node"))}
 	if other := ID(uniform(t, g.Nodes, "other")); other != list[0] {
 		list = append(list, other)
 	}
 	return list
 }
 
-func nodeFault(t *rapid.T, g Graph) scenarios.FaultKind {
+func nodeFault(t *rapid.T, g Graph) schema.FaultKind {
 	list := nodes(t, g)
 	lose := rapid.SampledFrom([]string{"identity", "state", "nothing", "identity"}) // twice, since the effects of a lost key take time to show
 	switch rapid.IntRange(0, 9).Draw(t, "kind") {
 	case 0:
-		return scenarios.ClockSkew{Nodes: list, Offset: scenarios.Offset(-Many.Draw(t, "offset")), Drift: 50_000}
+		return schema.ClockSkew{Nodes: list, Offset: schema.Offset(-Many.Draw(t, "offset")), Drift: 50_000}
 	case 1, 2:
-		return scenarios.Pause{Nodes: list}
+		return schema.Pause{Nodes: list}
 	case 3:
-		return scenarios.Isolate{Nodes: list}
+		return schema.Isolate{Nodes: list}
 	case 4, 5:
-		return scenarios.Churn{Nodes: list, MeanUp: meanTime(t, "up"), MeanDown: meanTime(t, "down"), Lose: lose.Draw(t, "lose")}
+		return schema.Churn{Nodes: list, MeanUp: meanTime(t, "up"), MeanDown: meanTime(t, "down"), Lose: lose.Draw(t, "lose")}
 	case 6:
-		return scenarios.Swizzle{Nodes: list}
+		return schema.Swizzle{Nodes: list}
 	}
-	return scenarios.NodeCrash{Nodes: list, Lose: lose.Draw(t, "lose")}
+	return schema.NodeCrash{Nodes: list, Lose: lose.Draw(t, "lose")}
 }

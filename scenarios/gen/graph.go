@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // Graph is a connected graph over nodes n0 to n(Nodes−1).
@@ -83,8 +84,8 @@ func (g Graph) Scenario(t *rapid.T) *scenarios.Scenario {
 		Name:     "drawn",
 		Seed:     1,
 		Duration: time.Minute,
-		Topology: scenarios.Topology{Kind: scenarios.OwnLinks{Nodes: int64(g.Nodes)}},
-		Routing:  scenarios.Routing{MaxHops: 255},
+		Topology: schema.Topology{Kind: schema.OwnLinks{Nodes: int64(g.Nodes)}},
+		Routing:  schema.Routing{MaxHops: 255},
 	}
 	latency := Few
 	if rapid.Bool().Draw(t, "many latencies") {
@@ -92,8 +93,8 @@ func (g Graph) Scenario(t *rapid.T) *scenarios.Scenario {
 	}
 	for _, pair := range g.Pairs {
 		for _, ends := range [][2]int{pair, {pair[1], pair[0]}} {
-			l := scenarios.Constant(latency.Draw(t, "latency"))
-			s.Links = append(s.Links, scenarios.Links{From: ID(ends[0]), To: ID(ends[1]), Latency: &l})
+			l := schema.Constant(latency.Draw(t, "latency"))
+			s.Links = append(s.Links, schema.Links{From: ID(ends[0]), To: ID(ends[1]), Latency: &l})
 		}
 	}
 	return s

@@ -6,6 +6,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -15,15 +16,15 @@ func Learning(t *rapid.T, strategies ...string) *scenarios.Scenario {
 	s, g := learning(t, strategies)
 	s.Duration = time.Duration(rapid.Int64Range(100, 2000).Draw(t, "duration")) * time.Millisecond
 	s.Routing.MaxHops = rapid.Int64Range(1, 12).Draw(t, "max hops")
-	s.Link.Loss = rapid.SampledFrom([]scenarios.Ratio{0, 10_000_000, 300_000_000}).Draw(t, "loss")
-	s.Link.Duplicate = rapid.SampledFrom([]scenarios.Ratio{0, 100_000_000}).Draw(t, "duplicate")
-	s.Link.Reorder = rapid.SampledFrom([]scenarios.Ratio{0, 300_000_000}).Draw(t, "reorder")
+	s.Link.Loss = rapid.SampledFrom([]schema.Ratio{0, 10_000_000, 300_000_000}).Draw(t, "loss")
+	s.Link.Duplicate = rapid.SampledFrom([]schema.Ratio{0, 100_000_000}).Draw(t, "duplicate")
+	s.Link.Reorder = rapid.SampledFrom([]schema.Ratio{0, 300_000_000}).Draw(t, "reorder")
 	for i := range rapid.IntRange(0, 6).Draw(t, "faults") {
 		s.Faults = append(s.Faults, fault(t, g, i))
 	}
-	s.Traffic = []scenarios.Traffic{
-		periodicTraffic("unicast", scenarios.ToRandom, 0, 20),
-		periodicTraffic("broadcast", scenarios.ToAll, 50*time.Millisecond, 3),
+	s.Traffic = []schema.Traffic{
+		periodicTraffic("unicast", schema.ToRandom, 0, 20),
+		periodicTraffic("broadcast", schema.ToAll, 50*time.Millisecond, 3),
 	}
 	return s
 }
@@ -47,11 +48,11 @@ func Healing(t *rapid.T, strategy string) *scenarios.Scenario {
 			f.Until += later
 		}
 		switch kind := f.Kind.(type) {
-		case scenarios.LinkChange:
+		case schema.LinkChange:
 			kind.Set.Bandwidth = nil // a backlog could last for any time
-			kind.Set.Loss = new(scenarios.Ratio(500_000_000))
+			kind.Set.Loss = new(schema.Ratio(500_000_000))
 			f.Kind = kind
-		case scenarios.LinkDown, scenarios.NodeCrash:
+		case schema.LinkDown, schema.NodeCrash:
 			if rapid.IntRange(0, 2).Draw(t, "stays") == 0 {
 				f.Until = 0
 			}
@@ -59,8 +60,8 @@ func Healing(t *rapid.T, strategy string) *scenarios.Scenario {
 		s.Faults = append(s.Faults, f)
 	}
 	if rapid.Bool().Draw(t, "lossy") {
-		s.Faults = append(s.Faults, scenarios.Fault{Name: "lossy", Until: Healed, Kind: scenarios.LinkChange{Links: g.all(), Set: scenarios.LinkValues{
-			Loss: new(scenarios.Ratio(400_000_000)), Duplicate: new(scenarios.Ratio(100_000_000)), Corrupt: new(scenarios.Ratio(100_000_000)),
+		s.Faults = append(s.Faults, schema.Fault{Name: "lossy", Until: Healed, Kind: schema.LinkChange{Links: g.all(), Set: schema.LinkValues{
+			Loss: new(schema.Ratio(400_000_000)), Duplicate: new(schema.Ratio(100_000_000)), Corrupt: new(schema.Ratio(100_000_000)),
 		}}})
 	}
 	return s
@@ -71,7 +72,7 @@ func learning(t *rapid.T, strategies []string) (*scenarios.Scenario, Graph) {
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	hello := time.Duration(rapid.Int64Range(50, 100).Draw(t, "hello")) * time.Millisecond
-	s.Routing = scenarios.Routing{
+	s.Routing = schema.Routing{
 		Strategy: rapid.SampledFrom(strategies).Draw(t, "strategy"),
 		Hello:    hello, Advertise: hello * time.Duration(rapid.Int64Range(1, 4).Draw(t, "advertise")),
 	}
@@ -79,17 +80,17 @@ func learning(t *rapid.T, strategies []string) (*scenarios.Scenario, Graph) {
 }
 
 // all returns the links of the graph.
-func (g Graph) all() scenarios.LinkSet {
-	var set scenarios.LinkSet
+func (g Graph) all() schema.LinkSet {
+	var set schema.LinkSet
 	for _, pair := range g.Pairs {
 		set = append(set, ID(pair[0])+"<->"+ID(pair[1]))
 	}
 	return set
 }
 
-func periodicTraffic(name string, how scenarios.TargetKind, start time.Duration, count int64) scenarios.Traffic {
-	return scenarios.Traffic{
-		Name: name, Kind: scenarios.Messages{}, To: scenarios.Target{How: how}, Arrivals: "periodic",
+func periodicTraffic(name string, how schema.TargetKind, start time.Duration, count int64) schema.Traffic {
+	return schema.Traffic{
+		Name: name, Kind: schema.Messages{}, To: schema.Target{How: how}, Arrivals: "periodic",
 		Start: start, Interval: 60 * time.Millisecond, Count: count,
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -18,7 +19,7 @@ func Troubled(t *rapid.T) *scenarios.Scenario {
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	s.Duration = time.Duration(rapid.Int64Range(1, 2000).Draw(t, "duration")) * time.Millisecond
-	s.Routing = scenarios.Routing{
+	s.Routing = schema.Routing{
 		Strategy: rapid.SampledFrom([]string{"shortest_path", "flood", "direct", "gossip", "link_state", "distance_vector"}).Draw(t, "strategy"),
 		MaxHops:  rapid.Int64Range(1, 12).Draw(t, "max hops"),
 	}
@@ -27,11 +28,11 @@ func Troubled(t *rapid.T) *scenarios.Scenario {
 		s.Routing.Advertise = s.Routing.Hello * time.Duration(rapid.Int64Range(1, 5).Draw(t, "advertise"))
 	}
 	s.Registry.Start = rapid.SampledFrom([]string{"all", "neighbours", "none"}).Draw(t, "registry")
-	s.Link = scenarios.Link{
-		Loss:      rapid.SampledFrom([]scenarios.Ratio{0, 10_000_000, 300_000_000, 1_000_000_000}).Draw(t, "loss"),
-		Duplicate: rapid.SampledFrom([]scenarios.Ratio{0, 100_000_000, 1_000_000_000}).Draw(t, "duplicate"),
-		Bandwidth: rapid.SampledFrom([]scenarios.BitRate{0, 20_000, 1_000_000}).Draw(t, "bandwidth"),
-		Queue:     scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: rapid.Int64Range(0, 4).Draw(t, "queue")},
+	s.Link = schema.Link{
+		Loss:      rapid.SampledFrom([]schema.Ratio{0, 10_000_000, 300_000_000, 1_000_000_000}).Draw(t, "loss"),
+		Duplicate: rapid.SampledFrom([]schema.Ratio{0, 100_000_000, 1_000_000_000}).Draw(t, "duplicate"),
+		Bandwidth: rapid.SampledFrom([]schema.BitRate{0, 20_000, 1_000_000}).Draw(t, "bandwidth"),
+		Queue:     schema.QueueSize{Unit: schema.QueueCopies, Max: rapid.Int64Range(0, 4).Draw(t, "queue")},
 		Header:    rapid.Int64Range(0, 40).Draw(t, "header"),
 	}
 	for i := range s.Links {
@@ -42,17 +43,17 @@ func Troubled(t *rapid.T) *scenarios.Scenario {
 		}
 	}
 	if rapid.IntRange(0, 3).Draw(t, "late") == 0 {
-		s.NodeDefaults.Start = scenarios.StartTime{Max: min(s.Duration, 100*time.Millisecond), Uniform: true}
+		s.NodeDefaults.Start = schema.StartTime{Max: min(s.Duration, 100*time.Millisecond), Uniform: true}
 	}
 	for i := range rapid.IntRange(0, 6).Draw(t, "faults") {
 		s.Faults = append(s.Faults, fault(t, g, i))
 	}
 	for i := range rapid.IntRange(1, 3).Draw(t, "entries") {
-		s.Traffic = append(s.Traffic, scenarios.Traffic{
+		s.Traffic = append(s.Traffic, schema.Traffic{
 			Name: fmt.Sprintf("t%d", i+1),
-			Kind: scenarios.Messages{},
-			To: rapid.SampledFrom([]scenarios.Target{
-				{How: scenarios.ToRandom}, {How: scenarios.ToEach}, {How: scenarios.ToAll},
+			Kind: schema.Messages{},
+			To: rapid.SampledFrom([]schema.Target{
+				{How: schema.ToRandom}, {How: schema.ToEach}, {How: schema.ToAll},
 			}).Draw(t, "to"),
 			Arrivals: rapid.SampledFrom([]string{"poisson", "periodic"}).Draw(t, "arrivals"),
 			Interval: time.Duration(rapid.Int64Range(10, 500).Draw(t, "interval")) * time.Millisecond,
@@ -67,14 +68,14 @@ func Troubled(t *rapid.T) *scenarios.Scenario {
 // impair adds rarer impairments to links, uplinks and downlinks.
 func impair(t *rapid.T, s *scenarios.Scenario) {
 	l := &s.Link
-	l.BurstLoss = rapid.SampledFrom([]scenarios.BurstLoss{
+	l.BurstLoss = rapid.SampledFrom([]schema.BurstLoss{
 		{}, {P: 100_000_000, R: 300_000_000, Bad: 1_000_000_000}, {P: 1_000_000_000, R: 500_000_000, Good: 50_000_000, Bad: 500_000_000},
 	}).Draw(t, "burst loss")
-	l.Corrupt = rapid.SampledFrom([]scenarios.Ratio{0, 200_000_000}).Draw(t, "corrupt")
-	l.Reorder = rapid.SampledFrom([]scenarios.Ratio{0, 300_000_000}).Draw(t, "reorder")
+	l.Corrupt = rapid.SampledFrom([]schema.Ratio{0, 200_000_000}).Draw(t, "corrupt")
+	l.Reorder = rapid.SampledFrom([]schema.Ratio{0, 300_000_000}).Draw(t, "reorder")
 	l.FIFO = rapid.Bool().Draw(t, "fifo")
-	access := rapid.SampledFrom([]scenarios.Access{
-		{}, {Bandwidth: 1_000_000}, {Bandwidth: 20_000, Queue: scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 2}},
+	access := rapid.SampledFrom([]schema.Access{
+		{}, {Bandwidth: 1_000_000}, {Bandwidth: 20_000, Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 2}},
 	})
 	s.NodeDefaults.Uplink, s.NodeDefaults.Downlink = access.Draw(t, "uplink"), access.Draw(t, "downlink")
 	if s.NodeDefaults.Uplink.Bandwidth == 0 {
@@ -86,15 +87,15 @@ func impair(t *rapid.T, s *scenarios.Scenario) {
 }
 
 // variedLatency returns a distribution that needs no file, around least + spread/2.
-func variedLatency(least, spread time.Duration) scenarios.Latency {
+func variedLatency(least, spread time.Duration) schema.Latency {
 	middle := least + spread/2
-	all := []scenarios.Latency{
-		scenarios.Uniform(least, least+spread),
-		scenarios.Normal(middle, spread/4),
-		scenarios.Lognormal(middle, scenarios.Num(0.5)),
-		{Kind: scenarios.ExponentialLatency{Mean: middle, Min: least}},
-		scenarios.Pareto(least+spread/4, scenarios.Num(2.5)),
-		scenarios.Weibull(middle, scenarios.Num(1.5)),
+	all := []schema.Latency{
+		schema.Uniform(least, least+spread),
+		schema.Normal(middle, spread/4),
+		schema.Lognormal(middle, schema.Num(0.5)),
+		{Kind: schema.ExponentialLatency{Mean: middle, Min: least}},
+		schema.Pareto(least+spread/4, schema.Num(2.5)),
+		schema.Weibull(middle, schema.Num(1.5)),
 	}
 	return all[spread%time.Duration(len(all))]
 }

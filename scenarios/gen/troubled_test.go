@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // Every impairment occurs in enough of the scenarios that Troubled draws, and none in
@@ -21,7 +21,7 @@ func TestTroubles(t *testing.T) {
 		s := troubled.Example(seed)
 		seen := map[string]bool{}
 		for name, there := range map[string]bool{
-			"loss": s.Link.Loss > 0, "burst_loss": s.Link.BurstLoss != scenarios.BurstLoss{}, "corrupt": s.Link.Corrupt > 0,
+			"loss": s.Link.Loss > 0, "burst_loss": s.Link.BurstLoss != schema.BurstLoss{}, "corrupt": s.Link.Corrupt > 0,
 			"reorder": s.Link.Reorder > 0, "duplicate": s.Link.Duplicate > 0, "fifo": s.Link.FIFO, "bandwidth": s.Link.Bandwidth > 0,
 			"uplink": s.NodeDefaults.Uplink.Bandwidth > 0, "downlink": s.NodeDefaults.Downlink.Bandwidth > 0,
 			"late": s.NodeDefaults.Start.Uniform, "no fault": len(s.Faults) == 0,
@@ -33,9 +33,9 @@ func TestTroubles(t *testing.T) {
 			seen["mtu"] = seen["mtu"] || l.MTU != nil
 		}
 		for _, f := range s.Faults {
-			seen[scenarios.KindName(f.Kind)] = true
+			seen[schema.KindName(f.Kind)] = true
 			seen["random"] = seen["random"] || strings.Contains(fmt.Sprint(f.Kind), "random")
-			if p, ok := f.Kind.(scenarios.Partition); ok && p.Mode != "" {
+			if p, ok := f.Kind.(schema.Partition); ok && p.Mode != "" {
 				seen["mode"] = true
 			}
 		}

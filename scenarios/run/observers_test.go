@@ -42,7 +42,7 @@ func TestWatchingChangesNothing(t *testing.T) {
 	watcher := &counter{}
 	watched := *s
 	watched.Expects = append(watched.Expects[:len(watched.Expects):len(watched.Expects)],
-		scenarios.Expect{Always: "traffic.in_flight < 0"}, scenarios.Expect{Stays: "route('Denver', 'Chicago').up"}, scenarios.Expect{AtEnd: "traffic.latency_ns.p99 > '1ms'"})
+		schema.Expect{Always: "traffic.in_flight < 0"}, schema.Expect{Stays: "route('Denver', 'Chicago').up"}, schema.Expect{AtEnd: "traffic.latency_ns.p99 > '1ms'"})
 	header, err := watched.TraceHeader()
 	require.NoError(t, err)
 	result, err := watched.Run(scenarios.Options{
@@ -51,7 +51,7 @@ func TestWatchingChangesNothing(t *testing.T) {
 			return trace.NewWriter(io.Discard, names, header, trace.Filter{})
 		},
 		Stop:     func() bool { return false },
-		Progress: func(scenarios.Duration) {},
+		Progress: func(schema.Duration) {},
 	})
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Failed, result.Verdict, "the expectations were looked at")

@@ -9,15 +9,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // pings is a line of two, one message every 10 ms for ten seconds.
 func pings() *scenarios.Scenario {
 	return &scenarios.Scenario{
 		Name: "pings", Duration: 10 * time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.Line{Nodes: 2}},
-		Traffic: []scenarios.Traffic{{
-			From: scenarios.NodeSet{IDs: []string{"n0"}}, Arrivals: "periodic", Interval: 10 * time.Millisecond,
+		Topology: schema.Topology{Kind: schema.Line{Nodes: 2}},
+		Traffic: []schema.Traffic{{
+			From: schema.NodeSet{IDs: []string{"n0"}}, Arrivals: "periodic", Interval: 10 * time.Millisecond,
 		}},
 	}
 }
@@ -25,7 +26,7 @@ func pings() *scenarios.Scenario {
 func TestInterruptedRunIsNoPass(t *testing.T) {
 	t.Parallel()
 	s := pings()
-	s.Expects = []scenarios.Expect{{Always: "envelope.hops <= 1"}}
+	s.Expects = []schema.Expect{{Always: "envelope.hops <= 1"}}
 	r, err := s.Run(scenarios.Options{Stop: func() bool { return true }})
 	require.NoError(t, err)
 	assert.True(t, r.Interrupted)
@@ -38,7 +39,7 @@ func TestInterruptedRunIsNoPass(t *testing.T) {
 func TestFailFastEndsWithTheInstant(t *testing.T) {
 	t.Parallel()
 	s := pings()
-	s.Expects = []scenarios.Expect{{Always: "traffic.sent <= 150"}}
+	s.Expects = []schema.Expect{{Always: "traffic.sent <= 150"}}
 	r, err := s.Run(scenarios.Options{FailFast: true})
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Failed, r.Verdict)
@@ -48,7 +49,7 @@ func TestFailFastEndsWithTheInstant(t *testing.T) {
 		assert.Equal(t, scenarios.Passed, i.Verdict, i.Detail)
 	}
 
-	s.Record = &scenarios.Record{FailFast: true}
+	s.Record = &schema.Record{FailFast: true}
 	again, err := s.Run(scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, r.Digest, again.Digest)
@@ -61,8 +62,8 @@ func TestFailFastEndsWithTheInstant(t *testing.T) {
 func TestFaultTimesAreThoseOfTheScenario(t *testing.T) {
 	t.Parallel()
 	s := pings()
-	down := scenarios.LinkDown{Links: scenarios.LinkSet{"n0-n1"}}
-	s.Faults = []scenarios.Fault{
+	down := schema.LinkDown{Links: schema.LinkSet{"n0-n1"}}
+	s.Faults = []schema.Fault{
 		{Name: "inside", Kind: down, At: time.Second, Until: 2 * time.Second},
 		{Name: "late", Kind: down, At: 15 * time.Second, Until: 17 * time.Second},
 		{Name: "endless", Kind: down, At: 9 * time.Second},

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 // Bad values of every kind: what stands after latency =, and the lines that it gets.
@@ -76,21 +77,21 @@ func TestBadLatencyInASubtable(t *testing.T) {
 func TestBadLatencyLiterals(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(*scenarios.Scenario){
-		`link.latency.normal.stddev = "-1ns": is out of range; allowed: 0s … 24h`: func(s *scenarios.Scenario) { s.Link.Latency = scenarios.Normal(1, -1) },
-		`link.latency.pareto.shape = 0.05: is out of range; allowed: 0.1 … 100`:   func(s *scenarios.Scenario) { s.Link.Latency = scenarios.Pareto(1, scenarios.Num(0.05)) },
-		`link.latency.uniform.max = "1ns": is below min; allowed: at least 2ns`:   func(s *scenarios.Scenario) { s.Link.Latency = scenarios.Uniform(2, 1) },
-		`link.latency.empirical.file: is missing; allowed: a string`:              func(s *scenarios.Scenario) { s.Link.Latency = scenarios.Latency{Kind: scenarios.EmpiricalLatency{}} },
+		`link.latency.normal.stddev = "-1ns": is out of range; allowed: 0s … 24h`: func(s *scenarios.Scenario) { s.Link.Latency = schema.Normal(1, -1) },
+		`link.latency.pareto.shape = 0.05: is out of range; allowed: 0.1 … 100`:   func(s *scenarios.Scenario) { s.Link.Latency = schema.Pareto(1, schema.Num(0.05)) },
+		`link.latency.uniform.max = "1ns": is below min; allowed: at least 2ns`:   func(s *scenarios.Scenario) { s.Link.Latency = schema.Uniform(2, 1) },
+		`link.latency.empirical.file: is missing; allowed: a string`:              func(s *scenarios.Scenario) { s.Link.Latency = schema.Latency{Kind: schema.EmpiricalLatency{}} },
 		`links[0].latency: is missing; allowed: a duration such as "20ms", or { KIND`: func(s *scenarios.Scenario) {
-			s.Links = []scenarios.Links{{Between: []string{"n0", "n1"}, Latency: &scenarios.Latency{}}}
+			s.Links = []schema.Links{{Between: []string{"n0", "n1"}, Latency: &schema.Latency{}}}
 		},
 		`traffic[0].size.exponential.mean: is missing; allowed: a number of bytes, or a size such as "1kB"`: func(s *scenarios.Scenario) {
-			s.Traffic = []scenarios.Traffic{{Rate: scenarios.PerSecond, Size: scenarios.Size{Kind: scenarios.ExponentialSize{}}}}
+			s.Traffic = []schema.Traffic{{Rate: schema.PerSecond, Size: schema.Size{Kind: schema.ExponentialSize{}}}}
 		},
 		`traffic[0].size = -1: is out of range; allowed: 0 … 1073741824`: func(s *scenarios.Scenario) {
-			s.Traffic = []scenarios.Traffic{{Rate: scenarios.PerSecond, Size: scenarios.Bytes(-1)}}
+			s.Traffic = []schema.Traffic{{Rate: schema.PerSecond, Size: schema.Bytes(-1)}}
 		},
 	} {
-		s := &scenarios.Scenario{Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 3}}}
+		s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}
 		change(s)
 		_, err := s.Validate()
 		assert.ErrorContains(t, err, want)

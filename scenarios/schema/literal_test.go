@@ -18,10 +18,10 @@ func TestLiteral(t *testing.T) {
 	t.Parallel()
 	literal := &scenarios.Scenario{
 		Duration: 10 * time.Second,
-		Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 5}},
-		Link:     scenarios.Link{Bandwidth: 10 * scenarios.MbitPerSecond, Queue: scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 8}},
-		Traffic:  []scenarios.Traffic{{Kind: scenarios.Messages{}, Rate: 10 * scenarios.PerSecond}},
-		Faults:   []scenarios.Fault{{Kind: scenarios.Partition{Groups: [][]string{{"n0"}, {"*"}}}, At: time.Second}},
+		Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}},
+		Link:     schema.Link{Bandwidth: 10 * schema.MbitPerSecond, Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 8}},
+		Traffic:  []schema.Traffic{{Kind: schema.Messages{}, Rate: 10 * schema.PerSecond}},
+		Faults:   []schema.Fault{{Kind: schema.Partition{Groups: [][]string{{"n0"}, {"*"}}}, At: time.Second}},
 	}
 	warnings, err := literal.Validate()
 	require.NoError(t, err)
@@ -56,7 +56,7 @@ at = "1s"
 	*(*schema.Scenario)(read).Origin(), *(*schema.Scenario)(full).Origin() = schema.Origin{}, schema.Origin{}
 	assert.Equal(t, full, read)
 	assert.Empty(t, literal.Traffic[0].Name, "the literal itself stays as it was")
-	assert.Empty(t, literal.Traffic[0].Kind.(scenarios.Messages).Type)
+	assert.Empty(t, literal.Traffic[0].Kind.(schema.Messages).Type)
 }
 
 func TestLiteralProblems(t *testing.T) {
@@ -68,17 +68,17 @@ func TestLiteralProblems(t *testing.T) {
 		{`duration: is missing; allowed: a duration such as "20ms"`, func(s *scenarios.Scenario) { s.Duration = 0 }},
 		{`duration = "-1ns": is out of range; allowed: 1ns … 8760h`, func(s *scenarios.Scenario) { s.Duration = -1 }},
 		{`topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts`, func(s *scenarios.Scenario) { s.Topology.Kind = nil }},
-		{`topology.nodes: is missing; allowed: an integer`, func(s *scenarios.Scenario) { s.Topology.Kind = scenarios.Ring{} }},
-		{`topology.nodes = 3000: is out of range; allowed: 1 … 2500`, func(s *scenarios.Scenario) { s.Topology.Kind = scenarios.Full{Nodes: 3000} }},
+		{`topology.nodes: is missing; allowed: an integer`, func(s *scenarios.Scenario) { s.Topology.Kind = schema.Ring{} }},
+		{`topology.nodes = 3000: is out of range; allowed: 1 … 2500`, func(s *scenarios.Scenario) { s.Topology.Kind = schema.Full{Nodes: 3000} }},
 		{`link.loss = "200%": is out of range; allowed: a percentage such as "1.5%"`, func(s *scenarios.Scenario) { s.Link.Loss = 2 * sim.One }},
-		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *scenarios.Scenario) { s.Link.Latency = scenarios.Constant(-1) }},
+		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *scenarios.Scenario) { s.Link.Latency = schema.Constant(-1) }},
 		{`routing.strategy = "ospf": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector`, func(s *scenarios.Scenario) { s.Routing.Strategy = "ospf" }},
-		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *scenarios.Scenario) { s.Traffic[0].To = scenarios.Target{How: scenarios.ToNodes} }},
+		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *scenarios.Scenario) { s.Traffic[0].To = schema.Target{How: schema.ToNodes} }},
 		{`links[0].header = -1: is out of range; allowed: 0 … 65535`, func(s *scenarios.Scenario) {
-			s.Links = []scenarios.Links{{Between: []string{"n0", "n1"}, Header: new(int64(-1))}}
+			s.Links = []schema.Links{{Between: []string{"n0", "n1"}, Header: new(int64(-1))}}
 		}},
 	} {
-		s := &scenarios.Scenario{Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 5}}, Traffic: []scenarios.Traffic{{Kind: scenarios.Messages{}, Rate: scenarios.PerSecond}}}
+		s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}, Traffic: []schema.Traffic{{Kind: schema.Messages{}, Rate: schema.PerSecond}}}
 		c.change(s)
 		_, err := s.Validate()
 		require.Error(t, err, c.want)
@@ -90,10 +90,10 @@ func TestLiteralProblems(t *testing.T) {
 func TestLiteralTraps(t *testing.T) {
 	t.Parallel()
 	s := &scenarios.Scenario{
-		Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 5}},
-		Link:    scenarios.Link{Loss: 5, BurstLoss: scenarios.BurstLoss{P: sim.Percent(1), R: sim.Percent(30)}},
-		Traffic: []scenarios.Traffic{{Kind: scenarios.Messages{}, Rate: scenarios.PerSecond}},
-		Actions: []scenarios.Action{{Node: "n1", Kind: scenarios.SetHuman{}}},
+		Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}},
+		Link:    schema.Link{Loss: 5, BurstLoss: schema.BurstLoss{P: sim.Percent(1), R: sim.Percent(30)}},
+		Traffic: []schema.Traffic{{Kind: schema.Messages{}, Rate: schema.PerSecond}},
+		Actions: []schema.Action{{Node: "n1", Kind: schema.SetHuman{}}},
 	}
 	warnings, err := s.Validate()
 	require.NoError(t, err)

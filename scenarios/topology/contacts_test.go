@@ -24,9 +24,9 @@ func planText(m *scenarios.Mesh) string {
 	for _, c := range m.Contacts {
 		end := ""
 		if c.End != clock.Never {
-			end = schema.FormatDuration(scenarios.Duration(c.End))
+			end = schema.FormatDuration(schema.Duration(c.End))
 		}
-		all = append(all, fmt.Sprintf("%s>%s %s..%s", m.Nodes[c.From].ID, m.Nodes[c.To].ID, schema.FormatDuration(scenarios.Duration(c.Start)), end))
+		all = append(all, fmt.Sprintf("%s>%s %s..%s", m.Nodes[c.From].ID, m.Nodes[c.To].ID, schema.FormatDuration(schema.Duration(c.Start)), end))
 	}
 	return strings.Join(all, ", ")
 }
@@ -93,10 +93,10 @@ func TestValuesInContactPlans(t *testing.T) {
 	require.NoError(t, err)
 	m, err := s.Mesh()
 	require.NoError(t, err)
-	fiveMS := scenarios.Constant(5 * time.Millisecond)
-	assert.Equal(t, []scenarios.MeshLink{
-		{From: 0, To: 1, Link: scenarios.Link{Latency: fiveMS, Bandwidth: 1000, Header: 8, QueuePolicy: "drop_tail"}},
-		{From: 1, To: 0, Link: scenarios.Link{Latency: fiveMS, Bandwidth: 1000, Header: 8, Loss: 20_000_000, Queue: scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 7}, QueuePolicy: "drop_tail"}},
+	fiveMS := schema.Constant(5 * time.Millisecond)
+	assert.Equal(t, []topology.MeshLink{
+		{From: 0, To: 1, Link: schema.Link{Latency: fiveMS, Bandwidth: 1000, Header: 8, QueuePolicy: "drop_tail"}},
+		{From: 1, To: 0, Link: schema.Link{Latency: fiveMS, Bandwidth: 1000, Header: 8, Loss: 20_000_000, Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 7}, QueuePolicy: "drop_tail"}},
 	}, m.Links)
 
 	s, err = scenariotest.Parse(scenariotest.ContactsTopology, "plan", "a contact +0 +9 1 2 1000\na contact +0 +9 2 1 500\na contact +0 +9 2 3 1\na contact +0 +9 3 2 1\n"+
@@ -139,8 +139,8 @@ func TestPlannedLatencyBesidePlaces(t *testing.T) {
 	require.NoError(t, err)
 	m, err := s.Mesh()
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Constant(3*time.Millisecond), m.Links[0].Latency)
-	assert.Equal(t, scenarios.Constant(5560*time.Microsecond), m.Links[1].Latency, "10 degrees along the equator")
+	assert.Equal(t, schema.Constant(3*time.Millisecond), m.Links[0].Latency)
+	assert.Equal(t, schema.Constant(5560*time.Microsecond), m.Links[1].Latency, "10 degrees along the equator")
 }
 
 // Whatever words a plan is made of, it is read or refused, with a line each.
@@ -198,13 +198,13 @@ func TestMergedContactsAgainstNaiveTwin(t *testing.T) {
 		type row struct {
 			from, to   string
 			both       bool
-			start, end scenarios.Duration
+			start, end schema.Duration
 		}
 		var rows []row
 		for range rapid.IntRange(1, 12).Draw(t, "rows") {
 			r := row{from: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "from"), to: "c", both: rapid.Bool().Draw(t, "both")}
-			r.start = scenarios.Duration(rapid.IntRange(0, 9).Draw(t, "start")) * time.Second
-			r.end = r.start + scenarios.Duration(rapid.IntRange(1, 4).Draw(t, "for"))*time.Second
+			r.start = schema.Duration(rapid.IntRange(0, 9).Draw(t, "start")) * time.Second
+			r.end = r.start + schema.Duration(rapid.IntRange(1, 4).Draw(t, "for"))*time.Second
 			direction := "forward"
 			if r.both {
 				direction = "both"
@@ -221,7 +221,7 @@ func TestMergedContactsAgainstNaiveTwin(t *testing.T) {
 				require.Less(t, before.End, c.Start)
 			}
 		}
-		for at := scenarios.Duration(0); at <= 10*time.Second; at += time.Second / 2 {
+		for at := schema.Duration(0); at <= 10*time.Second; at += time.Second / 2 {
 			want := map[string]bool{}
 			for _, r := range rows {
 				if r.start <= at && at < r.end {
@@ -242,13 +242,13 @@ func TestMeshAt(t *testing.T) {
 	t.Parallel()
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology+"[[node]]\nid = \"c\"\n[[links]]\nfrom = \"b\"\nto = \"c\"\n", "plan", "source,target,start,end\na,b,1s,2s\n")
 	require.NoError(t, err)
-	for at, want := range map[scenarios.Duration]string{0: "b>c", time.Second: "a>b b>a b>c", 2*time.Second - 1: "a>b b>a b>c", 2 * time.Second: "b>c", 10 * time.Second: "b>c"} {
+	for at, want := range map[schema.Duration]string{0: "b>c", time.Second: "a>b b>a b>c", 2*time.Second - 1: "a>b b>a b>c", 2 * time.Second: "b>c", 10 * time.Second: "b>c"} {
 		m, err := s.MeshAt(at)
 		require.NoError(t, err)
 		assert.Equal(t, want, scenariotest.Arrows(m), at)
 		assert.Len(t, m.Nodes, 3)
 	}
-	for _, at := range []scenarios.Duration{-1, 10*time.Second + 1} {
+	for _, at := range []schema.Duration{-1, 10*time.Second + 1} {
 		_, err := s.MeshAt(at)
 		assert.ErrorContains(t, err, "is outside the run; allowed: 0s … 10s")
 	}

@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 // A node has what it says, or else what [node_defaults] says, if it has an entry or
@@ -36,14 +37,14 @@ fifo = true
 	require.NoError(t, err)
 	m, err := s.Mesh()
 	require.NoError(t, err)
-	up, down := scenarios.Access{Bandwidth: scenarios.MbitPerSecond}, scenarios.Access{Bandwidth: 2 * scenarios.MbitPerSecond, Queue: scenarios.QueueSize{Unit: scenarios.QueueBytes, Max: 3000}}
-	for id, want := range map[string][2]scenarios.Access{
-		"n0": {up, down}, "n1": {{}, down}, "n2": {up, {Bandwidth: 9 * scenarios.MbitPerSecond}}, "n4": {up, down},
+	up, down := schema.Access{Bandwidth: schema.MbitPerSecond}, schema.Access{Bandwidth: 2 * schema.MbitPerSecond, Queue: schema.QueueSize{Unit: schema.QueueBytes, Max: 3000}}
+	for id, want := range map[string][2]schema.Access{
+		"n0": {up, down}, "n1": {{}, down}, "n2": {up, {Bandwidth: 9 * schema.MbitPerSecond}}, "n4": {up, down},
 	} {
 		n, _ := m.Lookup(id)
-		assert.Equal(t, want, [2]scenarios.Access{m.Nodes[n].Uplink, m.Nodes[n].Downlink}, id)
+		assert.Equal(t, want, [2]schema.Access{m.Nodes[n].Uplink, m.Nodes[n].Downlink}, id)
 	}
 	forth, back := m.Link(0, 1), m.Link(1, 0)
-	assert.Equal(t, []any{int64(100), scenarios.BurstLoss{}, true}, []any{forth.MTU, forth.BurstLoss, forth.FIFO})
-	assert.Equal(t, []any{int64(1500), scenarios.BurstLoss{P: 10_000_000, R: 200_000_000, Good: 0, Bad: 1_000_000_000}, false}, []any{back.MTU, back.BurstLoss, back.FIFO})
+	assert.Equal(t, []any{int64(100), schema.BurstLoss{}, true}, []any{forth.MTU, forth.BurstLoss, forth.FIFO})
+	assert.Equal(t, []any{int64(1500), schema.BurstLoss{P: 10_000_000, R: 200_000_000, Good: 0, Bad: 1_000_000_000}, false}, []any{back.MTU, back.BurstLoss, back.FIFO})
 }

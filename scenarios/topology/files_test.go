@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -30,15 +31,15 @@ func TestNetworkFiles(t *testing.T) {
 		"n.json":    `{"nodes":[{"id":1,"label":"One","lat":50,"lon":8},{"id":2},{"id":"x"}],"links":[{"a":1,"b":2,"latency_us":7},{"a":2,"b":"x"}]}`,
 	} {
 		m := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \""+name+"\"\n[link]\nlatency = \"3ms\"\n[[node]]\nid = \"n2\"\nkey = \"a\"\nlabel = \"Two\"\n[[node]]\nid = \"lone\"\n[[links]]\nbetween = [\"n2\", \"x\"]\nloss = \"1%\"\n", name, text)
-		assert.Equal(t, []scenarios.MeshNode{
+		assert.Equal(t, []topology.MeshNode{
 			{ID: "n2", Key: "a", Kind: "agent", Address: "ws://n2:8765", Label: "Two"},
 			{ID: "lone", Key: "lone", Kind: "agent", Address: "ws://lone:8765"},
 			{ID: "n1", Key: "n1", Kind: "agent", Address: "ws://n1:8765", Label: "One", Place: netmodel.Place{Kind: netmodel.OnEarth, X: 8e7, Y: 50e7}},
 			{ID: "x", Key: "x", Kind: "agent", Address: "ws://x:8765"},
 		}, m.Nodes, name)
 		require.Len(t, m.Links, 4, name)
-		assert.Equal(t, scenarios.Constant(7*time.Microsecond), m.Link(0, 2).Latency, name)
-		assert.Equal(t, scenarios.Constant(3*time.Millisecond), m.Link(3, 0).Latency, name)
+		assert.Equal(t, schema.Constant(7*time.Microsecond), m.Link(0, 2).Latency, name)
+		assert.Equal(t, schema.Constant(3*time.Millisecond), m.Link(3, 0).Latency, name)
 		assert.Equal(t, sim.One/100, m.Link(3, 0).Loss, name)
 	}
 }

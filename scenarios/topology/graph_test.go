@@ -10,17 +10,18 @@ import (
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 // The graph has a link's mean latency, its bandwidth, and nodes by key.
 func TestMeshGraph(t *testing.T) {
 	t.Parallel()
 	s := &scenarios.Scenario{
-		Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.OwnLinks{}},
-		Nodes: []scenarios.Node{{ID: "a", Key: "z"}, {ID: "b", Key: "y"}, {ID: "c-d"}},
-		Links: []scenarios.Links{
-			{From: "a", To: "b", Latency: ptr(scenarios.Uniform(time.Millisecond, 2*time.Millisecond))},
-			{Between: []string{"b", "c-d"}, Bandwidth: ptr(5 * scenarios.MbitPerSecond)},
+		Duration: time.Second, Topology: schema.Topology{Kind: schema.OwnLinks{}},
+		Nodes: []schema.Node{{ID: "a", Key: "z"}, {ID: "b", Key: "y"}, {ID: "c-d"}},
+		Links: []schema.Links{
+			{From: "a", To: "b", Latency: ptr(schema.Uniform(time.Millisecond, 2*time.Millisecond))},
+			{Between: []string{"b", "c-d"}, Bandwidth: ptr(5 * schema.MbitPerSecond)},
 		},
 	}
 	m, g := scenariotest.Graph(t, s)

@@ -188,14 +188,14 @@ lon = -74
 func TestGeo(t *testing.T) {
 	t.Parallel()
 	m := scenariotest.Mesh(t, twoCities)
-	ms := func(micros int64) scenarios.Latency {
-		return scenarios.Constant(time.Duration(micros) * time.Microsecond)
+	ms := func(micros int64) schema.Latency {
+		return schema.Constant(time.Duration(micros) * time.Microsecond)
 	}
-	var got []scenarios.Latency
+	var got []schema.Latency
 	for _, l := range m.Links {
 		got = append(got, l.Latency)
 	}
-	assert.Equal(t, []scenarios.Latency{ms(27851), ms(27851), ms(396), ms(396)}, got)
+	assert.Equal(t, []schema.Latency{ms(27851), ms(27851), ms(396), ms(396)}, got)
 	assert.Equal(t, netmodel.Place{Kind: netmodel.OnEarth, X: -1_278_000, Y: 515_074_000}, m.Nodes[0].Place)
 
 	m = scenariotest.Mesh(t, twoCities+"[[links]]\nfrom = \"n0\"\nto = \"n1\"\nlatency = \"1ms\"\n[[links]]\nfrom = \"n1\"\nto = \"n0\"\nloss = \"1%\"\nzero_latency = true\n")
@@ -216,13 +216,13 @@ func TestGeo(t *testing.T) {
 
 func TestNumbers(t *testing.T) {
 	t.Parallel()
-	for raw, want := range map[any]scenarios.Length{int64(1): scenarios.Side, 0.28: 280_000_000, 1e-9: 1, 2.0: 2 * scenarios.Side} {
-		got, err := schema.Codecs[reflect.TypeFor[scenarios.Length]()].Parse(raw)
+	for raw, want := range map[any]schema.Length{int64(1): schema.Side, 0.28: 280_000_000, 1e-9: 1, 2.0: 2 * schema.Side} {
+		got, err := schema.Codecs[reflect.TypeFor[schema.Length]()].Parse(raw)
 		require.NoError(t, err, raw)
 		assert.Equal(t, want, got)
 	}
-	for raw, want := range map[any]scenarios.Degrees{int64(-90): -900_000_000, 52.5200066: 525_200_066, -0.12574: -1_257_400, 1.00000005: 10_000_001, -1.00000005: -10_000_001, 1.000000049: 10_000_000} {
-		got, err := schema.Codecs[reflect.TypeFor[scenarios.Degrees]()].Parse(raw)
+	for raw, want := range map[any]schema.Degrees{int64(-90): -900_000_000, 52.5200066: 525_200_066, -0.12574: -1_257_400, 1.00000005: 10_000_001, -1.00000005: -10_000_001, 1.000000049: 10_000_000} {
+		got, err := schema.Codecs[reflect.TypeFor[schema.Degrees]()].Parse(raw)
 		require.NoError(t, err, raw)
 		assert.Equal(t, want, got)
 	}
@@ -231,9 +231,9 @@ func TestNumbers(t *testing.T) {
 // A probability may be given as a number.
 func TestProbabilityAsNumber(t *testing.T) {
 	t.Parallel()
-	for text, want := range map[string]scenarios.Probability{"\"25%\"": 250_000_000, "0.25": 250_000_000, "1": 1_000_000_000, "0.0": 0} {
+	for text, want := range map[string]schema.Probability{"\"25%\"": 250_000_000, "0.25": 250_000_000, "1": 1_000_000_000, "0.0": 0} {
 		s, err := scenarios.LoadBytes([]byte("version = 1\nduration = \"1s\"\n[topology]\nkind = \"random\"\nnodes = 3\nconnected = false\np = "+text), "x.toml")
 		require.NoError(t, err)
-		assert.Equal(t, want, s.Topology.Kind.(scenarios.Random).P, text)
+		assert.Equal(t, want, s.Topology.Kind.(schema.Random).P, text)
 	}
 }

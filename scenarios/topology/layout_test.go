@@ -153,8 +153,8 @@ func TestRocketfuelLatencies(t *testing.T) {
 		for _, text := range []string{text, strings.ReplaceAll(text, " ", "\t")} {
 			m := scenariotest.Mesh(t, topologyOf("file", c.name, c.assume), c.name, text)
 			require.Len(t, m.Nodes, 2, c.name)
-			assert.Equal(t, scenarios.Constant(c.there*time.Millisecond), m.Link(0, 1).Latency, c.name)
-			assert.Equal(t, scenarios.Constant(c.back*time.Millisecond), m.Link(1, 0).Latency, c.name)
+			assert.Equal(t, schema.Constant(c.there*time.Millisecond), m.Link(0, 1).Latency, c.name)
+			assert.Equal(t, schema.Constant(c.back*time.Millisecond), m.Link(1, 0).Latency, c.name)
 		}
 	}
 	s, err := scenarios.Import(fstest.MapFS{"latencies.txt": {Data: []byte(text)}}, "latencies.txt")

@@ -13,6 +13,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -72,12 +73,12 @@ kind = "router"
 address = "there"
 capabilities = ["store"]
 `)
-	standard := scenarios.Link{Latency: scenarios.Constant(5 * time.Millisecond), Loss: 10_000_000, QueuePolicy: "drop_tail"}
+	standard := schema.Link{Latency: schema.Constant(5 * time.Millisecond), Loss: 10_000_000, QueuePolicy: "drop_tail"}
 	slow, instant := standard, standard
-	slow.Latency = scenarios.Constant(7 * time.Millisecond)
-	instant.Latency, instant.Loss, instant.ZeroLatency = scenarios.Constant(0), 0, true
-	assert.Equal(t, []scenarios.MeshLink{{From: 0, To: 1, Link: slow}, {From: 1, To: 0, Link: standard}, {From: 1, To: 2, Link: instant}, {From: 2, To: 1, Link: instant}}, m.Links)
-	assert.Equal(t, []scenarios.MeshNode{
+	slow.Latency = schema.Constant(7 * time.Millisecond)
+	instant.Latency, instant.Loss, instant.ZeroLatency = schema.Constant(0), 0, true
+	assert.Equal(t, []topology.MeshLink{{From: 0, To: 1, Link: slow}, {From: 1, To: 0, Link: standard}, {From: 1, To: 2, Link: instant}, {From: 2, To: 1, Link: instant}}, m.Links)
+	assert.Equal(t, []topology.MeshNode{
 		{ID: "n0", Key: "n0", Kind: "agent", Address: "ws://n0:8765"},
 		{ID: "n1", Key: "n1", Kind: "router", Address: "there", Capabilities: []string{"store"}},
 		{ID: "n2", Key: "n2", Kind: "agent", Address: "ws://n2:8765"},
@@ -96,9 +97,9 @@ b,c,"{ uniform = { min = ""1ms"", max = ""2ms"" } }",,,5
 `)
 	m, err := s.Mesh()
 	require.NoError(t, err)
-	quick := scenarios.Link{Latency: scenarios.Constant(2 * time.Millisecond), Loss: 20_000_000, Header: 30, QueuePolicy: "drop_tail"}
-	jitter := scenarios.Link{Latency: scenarios.Uniform(time.Millisecond, 2*time.Millisecond), Queue: scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 5}, Header: 30, QueuePolicy: "drop_tail"}
-	assert.Equal(t, []scenarios.MeshLink{{From: 0, To: 1, Link: quick}, {From: 1, To: 0, Link: quick}, {From: 1, To: 2, Link: jitter}, {From: 2, To: 1, Link: jitter}}, m.Links)
+	quick := schema.Link{Latency: schema.Constant(2 * time.Millisecond), Loss: 20_000_000, Header: 30, QueuePolicy: "drop_tail"}
+	jitter := schema.Link{Latency: schema.Uniform(time.Millisecond, 2*time.Millisecond), Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 5}, Header: 30, QueuePolicy: "drop_tail"}
+	assert.Equal(t, []topology.MeshLink{{From: 0, To: 1, Link: quick}, {From: 1, To: 0, Link: quick}, {From: 1, To: 2, Link: jitter}, {From: 2, To: 1, Link: jitter}}, m.Links)
 	warnings, err := s.Validate()
 	require.NoError(t, err)
 	require.Len(t, warnings, 2)
@@ -139,7 +140,7 @@ func TestRoutesAndFlows(t *testing.T) {
 	require.NoError(t, err)
 	routes, err := s.Routes(m)
 	require.NoError(t, err)
-	assert.Equal(t, []scenarios.Route{{Node: 0, Destination: 1, Next: 1}, {Node: 0, Destination: 2, Next: 1}, {Node: 2, Destination: 0, Next: 1}}, routes)
+	assert.Equal(t, []topology.Route{{Node: 0, Destination: 1, Next: 1}, {Node: 0, Destination: 2, Next: 1}, {Node: 2, Destination: 0, Next: 1}}, routes)
 	flows, err := s.Flows(m, 0)
 	require.NoError(t, err)
 	assert.Equal(t, []world.Flow{
@@ -184,7 +185,7 @@ to = "way"
 		require.True(t, ok, name)
 		return n
 	}
-	for text, want := range map[string][]scenarios.Ends{
+	for text, want := range map[string][]topology.Ends{
 		"a-b->c":    {{From: id("a-b"), To: id("c")}},
 		"a-b <-> c": {{From: id("a-b"), To: id("c")}, {From: id("c"), To: id("a-b")}},
 		"a->b-c":    {{From: id("a"), To: id("b-c")}},
@@ -192,7 +193,7 @@ to = "way"
 		"x-y-":      {{From: id("x"), To: id("y-")}, {From: id("y-"), To: id("x")}},
 		"one-way":   {{From: id("one"), To: id("way")}},
 	} {
-		got, err := m.Resolve(scenarios.LinkSet{text})
+		got, err := m.Resolve(schema.LinkSet{text})
 		require.NoError(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
@@ -203,10 +204,10 @@ to = "way"
 		"one-wya":       `names the unknown node "wya" (did you mean "way"?)`,
 		"who-knows-who": `does not name two nodes; allowed: "a->b" (one way), "a-b" (both ways)`,
 	} {
-		_, err := m.Resolve(scenarios.LinkSet{text})
+		_, err := m.Resolve(schema.LinkSet{text})
 		assert.ErrorContains(t, err, want, text)
 	}
-	_, err := m.Resolve(scenarios.LinkSet{"one->way", "one-way"})
+	_, err := m.Resolve(schema.LinkSet{"one->way", "one-way"})
 	assert.ErrorContains(t, err, "lists one->way twice")
 }
 

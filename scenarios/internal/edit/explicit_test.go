@@ -10,6 +10,8 @@ import (
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // A mesh written out runs as the one that was made by its kind: every built-in.
@@ -31,7 +33,7 @@ func TestExplicitRunsTheSame(t *testing.T) {
 			} else {
 				x, err = s.Explicit()
 				require.NoError(t, err)
-				require.IsType(t, scenarios.OwnLinks{}, x.Topology.Kind)
+				require.IsType(t, schema.OwnLinks{}, x.Topology.Kind)
 			}
 			again, err := scenarios.LoadBytes(x.TOML(), "explicit.toml", scenarios.WithFiles(packed(t, x)))
 			require.NoError(t, err)
@@ -96,7 +98,7 @@ func TestCloneSharesNothing(t *testing.T) {
 	before := string(s.TOML())
 	c := s.Clone()
 	require.Equal(t, before, string(c.TOML()))
-	c.Faults[0].Kind.(scenarios.Partition).Groups[0][0] = "changed"
+	c.Faults[0].Kind.(schema.Partition).Groups[0][0] = "changed"
 	c.Traffic[0].Name = "changed"
 	c.Expects[0].Always = "true"
 	c.Comment[0] = "changed"
@@ -124,7 +126,7 @@ to = "*"
 	require.NoError(t, err)
 	x, planned := s.ExplicitPlan()
 	require.True(t, planned)
-	require.Equal(t, []scenarios.PlannedContact{
+	require.Equal(t, []topology.PlannedContact{
 		{From: "a", To: "b", Both: true, End: time.Second}, {From: "a", To: "b", Both: true, Start: 2 * time.Second}, {From: "b", To: "c", Start: time.Second, End: 4 * time.Second},
 	}, x.Planned())
 	require.Len(t, x.Links, 2, "a – b for its latency, and c – a")

@@ -13,6 +13,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 func importText(t require.TestingT, name, text string) *scenarios.Scenario {
@@ -100,11 +101,11 @@ func TestImportOfPlaces(t *testing.T) {
 	assert.NotContains(t, text, "latency =")
 	m, err := s.Mesh()
 	require.NoError(t, err)
-	for ends, want := range map[string]scenarios.Duration{"s v": 5693, "d s": 8206, "d v": 7518} { // as in the built-in abilene.csv
+	for ends, want := range map[string]schema.Duration{"s v": 5693, "d s": 8206, "d v": 7518} { // as in the built-in abilene.csv
 		a, b, _ := strings.Cut(ends, " ")
 		from, _ := m.Lookup(a)
 		to, _ := m.Lookup(b)
-		assert.Equal(t, scenarios.Constant(want*time.Microsecond), m.Link(from, to).Latency, ends)
+		assert.Equal(t, schema.Constant(want*time.Microsecond), m.Link(from, to).Latency, ends)
 	}
 	passes(t, s)
 
@@ -116,7 +117,7 @@ func TestImportOfPlaces(t *testing.T) {
 	assert.Equal(t, want.Nodes, m.Nodes)
 	d, _ := m.Lookup("d")
 	v, _ := m.Lookup("v")
-	assert.Equal(t, scenarios.Constant(9*time.Microsecond), m.Link(d, v).Latency)
+	assert.Equal(t, schema.Constant(9*time.Microsecond), m.Link(d, v).Latency)
 
 	assert.Contains(t, importText(t, "plane.dot", `graph { a [pos="1,2"]; a -- b }`).Comment, "Note: ignored 1 position in x and y; [[node]] supports only latitude and longitude")
 }
@@ -193,7 +194,7 @@ func TestImportReckonsWithTies(t *testing.T) {
 func TestImportAllowsDetours(t *testing.T) {
 	t.Parallel()
 	s := importText(t, "ring.dot", "graph { a -- b -- c -- d -- e -- f -- g -- h -- i -- j -- k -- l -- m -- n -- a }")
-	s.Faults = []scenarios.Fault{{Name: "f", Kind: scenarios.NodeCrash{Nodes: scenarios.NodeList{"a"}, Lose: "nothing"}}}
+	s.Faults = []schema.Fault{{Name: "f", Kind: schema.NodeCrash{Nodes: schema.NodeList{"a"}, Lose: "nothing"}}}
 	r := scenariotest.Run(t, s, scenarios.Options{})
 	assert.Greater(t, r.Metrics.Traffic.Hops.Max, int64(8))
 	assert.Zero(t, r.Metrics.Drops["hop_limit"])

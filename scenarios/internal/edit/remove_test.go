@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // A node that goes is named nowhere any more.
@@ -30,7 +31,7 @@ func TestRemoveNodeThatIsKnown(t *testing.T) {
 	assert.Len(t, less.Actions, 1)
 	assert.Equal(t, 2, strings.Count(text, `"c"`), text)
 	assert.Len(t, s.Actions, 3, "the clone is its own")
-	assert.Equal(t, scenarios.NodeList{"b", "c"}, s.Knowledge.Facts[0].KnownBy)
+	assert.Equal(t, schema.NodeList{"b", "c"}, s.Knowledge.Facts[0].KnownBy)
 }
 
 func TestRemoveNode(t *testing.T) {
@@ -79,7 +80,7 @@ at = "0s"
 	s.Routing.Strategy, s.Routing.File = "static", "routes.csv"
 	s.Embed("routes.csv", []byte("node,destination,next\na,b,b\na,c,b\nb,c,c\nb,a,a\n"))
 	flows := s.Traffic[0]
-	flows.From, flows.To, flows.Rate, flows.File = scenarios.NodeSet{}, scenarios.Target{}, 0, "flows.csv"
+	flows.From, flows.To, flows.Rate, flows.File = schema.NodeSet{}, schema.Target{}, 0, "flows.csv"
 	s.Traffic = append(s.Traffic, flows)
 	s.Embed("flows.csv", []byte("source,destination,start,interval,size,count\na,c,0s,1s,1,1\n"))
 	s.RemoveNode("c")
@@ -97,9 +98,9 @@ at = "0s"
 	require.Len(t, s.Traffic, 1)
 	assert.Equal(t, []string{"a"}, s.Traffic[0].From.IDs)
 	require.Len(t, s.Faults, 3)
-	assert.Equal(t, [][]string{{"a"}, {"*"}}, s.Faults[0].Kind.(scenarios.Partition).Groups)
-	assert.Equal(t, []scenarios.NodeOutage{{Node: "a", At: 2 * time.Millisecond}}, s.Faults[1].Kind.(scenarios.Churn).Outages)
-	assert.Equal(t, []scenarios.LinkOutage{}, s.Faults[2].Kind.(scenarios.Flap).Outages, "which is not the same as none given")
+	assert.Equal(t, [][]string{{"a"}, {"*"}}, s.Faults[0].Kind.(schema.Partition).Groups)
+	assert.Equal(t, []schema.NodeOutage{{Node: "a", At: 2 * time.Millisecond}}, s.Faults[1].Kind.(schema.Churn).Outages)
+	assert.Equal(t, []schema.LinkOutage{}, s.Faults[2].Kind.(schema.Flap).Outages, "which is not the same as none given")
 	_, err = s.Validate()
 	assert.NoError(t, err)
 }

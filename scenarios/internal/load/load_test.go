@@ -15,6 +15,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -93,7 +94,7 @@ func TestFileBeforeBuiltIn(t *testing.T) {
 	files := fstest.MapFS{"detour": {Data: []byte(scenariotest.Ring)}, "bottleneck/x": {}}
 	s, err := scenarios.Load(files, "detour")
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Ring{Nodes: 5}, s.Topology.Kind)
+	assert.Equal(t, schema.Ring{Nodes: 5}, s.Topology.Kind)
 	s, err = scenarios.Load(files, "bottleneck")
 	require.NoError(t, err)
 	assert.Equal(t, "bottleneck", s.Name)
@@ -115,21 +116,21 @@ func TestOverrides(t *testing.T) {
 
 	s := load(scenarios.WithSet("topology.nodes=20", "link.latency=3ms", "routing.strategy = flood", "fault[0].at=\"2s\"", "fault[0].links[0]=n3-n4",
 		"measure.warmup=1s", `link.queue={}`, "link.queue=12", `node=[{id="n3", key="a"}]`))
-	assert.Equal(t, scenarios.Ring{Nodes: 20}, s.Topology.Kind)
-	assert.Equal(t, scenarios.Constant(3*time.Millisecond), s.Link.Latency)
+	assert.Equal(t, schema.Ring{Nodes: 20}, s.Topology.Kind)
+	assert.Equal(t, schema.Constant(3*time.Millisecond), s.Link.Latency)
 	assert.Equal(t, "flood", s.Routing.Strategy)
 	assert.Equal(t, 2*time.Second, s.Faults[0].At)
-	assert.Equal(t, scenarios.LinkDown{Links: scenarios.LinkSet{"n3-n4"}}, s.Faults[0].Kind)
+	assert.Equal(t, schema.LinkDown{Links: schema.LinkSet{"n3-n4"}}, s.Faults[0].Kind)
 	assert.Equal(t, time.Second, s.Measure.Warmup)
-	assert.Equal(t, scenarios.QueueSize{Unit: scenarios.QueueCopies, Max: 12}, s.Link.Queue)
+	assert.Equal(t, schema.QueueSize{Unit: schema.QueueCopies, Max: 12}, s.Link.Queue)
 	assert.Equal(t, "a", s.Nodes[0].Key)
 
 	again, err := s.With(scenarios.WithSeed(3), scenarios.WithSet("topology.nodes=6"))
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Ring{Nodes: 6}, again.Topology.Kind)
+	assert.Equal(t, schema.Ring{Nodes: 6}, again.Topology.Kind)
 	assert.Equal(t, sim.Seed(3), again.Seed)
 	assert.Equal(t, "flood", again.Routing.Strategy)
-	assert.Equal(t, scenarios.Ring{Nodes: 20}, s.Topology.Kind)
+	assert.Equal(t, schema.Ring{Nodes: 20}, s.Topology.Kind)
 	_, err = s.With(scenarios.WithSet("duration=1ns", "fault[0].links[0]=n3-n5"))
 	assert.EqualError(t, err, `--set: fault[0].links[0] = "n3-n5": is not a link of this mesh`)
 	_, err = s.With(scenarios.WithSet("topology.kind=rong"))

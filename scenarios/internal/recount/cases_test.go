@@ -85,7 +85,7 @@ func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
 	}
 	s.Traffic = append(s.Traffic, schema.Traffic{
 		Name: "added", Kind: schema.Requests{Type: "ASK", ReplySize: 100}, From: schema.NodeSet{Random: 2}, Interval: percent(2, 6), Class: "added",
-		Arrivals: "poisson", Size: scenarios.Bytes(200),
+		Arrivals: "poisson", Size: schema.Bytes(200),
 	})
 	if random.IntN(8) == 0 {
 		s.Traffic[len(s.Traffic)-1].To.How = schema.ToAll
@@ -102,7 +102,7 @@ func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
 		schema.Hold{Links: schema.LinkSet{schema.Drawn(1)}}, schema.Pause{Nodes: schema.NodeList{schema.Drawn(1)}},
 	} {
 		if sometimes() {
-			s.Faults = append(s.Faults, schema.Fault{Name: "added-" + scenarios.KindName(kind), Kind: kind, At: percent(70, 100)})
+			s.Faults = append(s.Faults, schema.Fault{Name: "added-" + schema.KindName(kind), Kind: kind, At: percent(70, 100)})
 		}
 	}
 	return s

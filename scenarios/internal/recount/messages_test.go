@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // entry is a [[traffic]] entry, and the messages of it that are measured.
@@ -214,7 +214,7 @@ func (s *state) placeOf(last *event) (place string, stuck bool) {
 	switch {
 	case last.Kind != "envelope_transmitted":
 		held := slices.ContainsFunc(s.heldLinks(), func(l pair) bool { return l[0] == last.Node })
-		if held && slices.ContainsFunc(s.mesh.Links, func(l scenarios.MeshLink) bool {
+		if held && slices.ContainsFunc(s.mesh.Links, func(l topology.MeshLink) bool {
 			return s.nodes[l.From] == last.Node && l.QueuePolicy != "drop_tail"
 		}) {
 			s.ambiguous = "no event says whether a copy waits for a held link or in the queue of another"

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
@@ -56,7 +57,7 @@ type run struct {
 	*schema.Scenario // with defaults, and with random nodes and links resolved
 	mesh             *scenarios.Mesh
 	nodes            []string
-	adversaries      []scenarios.Misconduct
+	adversaries      []build.AdversarySchedule
 	dishonest        map[string]bool
 	events           []*event
 	bySeq            map[int64]*event
@@ -165,7 +166,7 @@ func (s *state) paused(node string) bool {
 	})
 }
 
-func (r *run) node(id string) scenarios.MeshNode { return r.mesh.Nodes[slices.Index(r.nodes, id)] }
+func (r *run) node(id string) topology.MeshNode { return r.mesh.Nodes[slices.Index(r.nodes, id)] }
 
 func (r *run) linksOf(set schema.LinkSet) (links []pair) {
 	for _, l := range must(r.mesh.Resolve(set)) {

@@ -12,6 +12,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 // Problems of one part hide none of another, and no one is blamed for naming what
@@ -216,18 +217,18 @@ func TestTrafficIsMessages(t *testing.T) {
 	t.Parallel()
 	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[[traffic]]\nrate = \"1/s\"\n"), "x.toml")
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Messages{Type: "MESSAGE"}, s.Traffic[0].Kind)
+	assert.Equal(t, schema.Messages{Type: "MESSAGE"}, s.Traffic[0].Kind)
 	s, err = scenarios.LoadBytes([]byte(scenariotest.Ring+"[[traffic]]\nrate = \"1/s\"\ntype = \"PING\"\n"), "x.toml")
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Messages{Type: "PING"}, s.Traffic[0].Kind)
+	assert.Equal(t, schema.Messages{Type: "PING"}, s.Traffic[0].Kind)
 
-	literal := &scenarios.Scenario{Duration: time.Second, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 3}}, Traffic: []scenarios.Traffic{{Rate: scenarios.PerSecond}}}
+	literal := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}, Traffic: []schema.Traffic{{Rate: schema.PerSecond}}}
 	_, err = literal.Validate()
 	require.NoError(t, err)
 	assert.Nil(t, literal.Traffic[0].Kind, "the caller's stay")
 	again, err := scenarios.LoadBytes(literal.TOML(), "x.toml")
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.Messages{Type: "MESSAGE"}, again.Traffic[0].Kind)
+	assert.Equal(t, schema.Messages{Type: "MESSAGE"}, again.Traffic[0].Kind)
 	assert.Equal(t, string(literal.TOML()), string(again.TOML()))
 }
 
@@ -252,7 +253,7 @@ func TestNamesArePrintable(t *testing.T) {
 	}
 	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[[node]]\nid = \"a\\u202eb\"\n"), "x.toml")
 	assert.ErrorContains(t, err, `node[0].id = "a\u202eb": has leading or trailing spaces, or unprintable characters`)
-	_, err = (&scenarios.Scenario{Name: "\a", Duration: 1, Topology: scenarios.Topology{Kind: scenarios.Ring{Nodes: 3}}}).Validate()
+	_, err = (&scenarios.Scenario{Name: "\a", Duration: 1, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}).Validate()
 	assert.EqualError(t, err, `name = "\u0007"`+refused)
 }
 

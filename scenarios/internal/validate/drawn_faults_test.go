@@ -83,14 +83,14 @@ func TestOutagesAreBounded(t *testing.T) {
 	require.NoError(t, err)
 	whole, err := s.SelfContained()
 	require.NoError(t, err)
-	assert.InDelta(t, 50_000, len(whole.Faults[0].Kind.(scenarios.Churn).Outages), 1000)
+	assert.InDelta(t, 50_000, len(whole.Faults[0].Kind.(schema.Churn).Outages), 1000)
 	assert.Less(t, len(whole.TOML()), schema.MaxScenarioBytes/3)
 	_, err = scenarios.LoadBytes([]byte(scenariotest.Ring+strings.Repeat(many, 3)), "x.toml")
 	assert.EqualError(t, err, "x.toml:18: fault[2]: "+build.TooManyOutages)
 	s.Faults = append(s.Faults, s.Faults[0], s.Faults[0])
 	_, err = s.SelfContained()
 	assert.ErrorContains(t, err, build.TooManyOutages)
-	s.Faults[0].Kind = scenarios.Churn{Nodes: scenarios.NodeList{scenarios.Drawn(9)}} // what no text gives is no reason to hang
+	s.Faults[0].Kind = schema.Churn{Nodes: schema.NodeList{schema.Drawn(9)}} // what no text gives is no reason to hang
 	_, err = s.SelfContained()
 	assert.ErrorContains(t, err, build.TooManyOutages)
 }

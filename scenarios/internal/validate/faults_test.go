@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 const (
@@ -79,9 +80,9 @@ func TestSetOfAFault(t *testing.T) {
 	text := scenariotest.Ring + linkFault + "\"link_set\"\nset = { latency = \"200ms\", loss = \"5%\" }\n" + linkFault + "\"hold\"\n"
 	s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet("fault[0].set.loss=7%"))
 	require.NoError(t, err)
-	set := s.Faults[0].Kind.(scenarios.LinkChange).Set
-	assert.Equal(t, scenarios.Constant(200*time.Millisecond), *set.Latency)
-	assert.Equal(t, scenarios.Ratio(70_000_000), *set.Loss)
+	set := s.Faults[0].Kind.(schema.LinkChange).Set
+	assert.Equal(t, schema.Constant(200*time.Millisecond), *set.Latency)
+	assert.Equal(t, schema.Ratio(70_000_000), *set.Loss)
 	assert.Nil(t, set.Queue)
 	again, err := scenarios.LoadBytes(s.TOML(), "y.toml")
 	require.NoError(t, err)

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/scenarios/schema"
 )
 
 // wise is knowledge to build on; its first line is number 6 of sound+wise.
@@ -148,7 +149,7 @@ says = ["f1"]
 	assert.Equal(t, inline.Knowledge, apart.Knowledge)
 	nobody, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[knowledge]\nfacts = [{ id = \"f1\", known_by = [], wrong_at = [] }]\n"), "x.toml")
 	require.NoError(t, err)
-	assert.Equal(t, []scenarios.Fact{{ID: "f1", Domain: "general"}}, nobody.Knowledge.Facts)
+	assert.Equal(t, []schema.Fact{{ID: "f1", Domain: "general"}}, nobody.Knowledge.Facts)
 	assert.NotContains(t, strings.Join(nobody.Features(), " "), "knowledge.facts.known_by")
 }
 

@@ -56,7 +56,7 @@ func TestBadWiresInLiterals(t *testing.T) {
 	*(*schema.Scenario)(s).Origin() = schema.Origin{}
 	s.Link.BurstLoss.R, s.Link.MTU = 1_000_000_001, -1
 	s.NodeDefaults.Uplink.Queue.Max, s.NodeDefaults.Downlink.Bandwidth = -1, -1
-	s.Nodes = []scenarios.Node{{ID: "n2", Uplink: &scenarios.Access{Bandwidth: schema.MaxBitRate + 1}}}
+	s.Nodes = []schema.Node{{ID: "n2", Uplink: &schema.Access{Bandwidth: schema.MaxBitRate + 1}}}
 	_, err = s.Validate()
 	require.Error(t, err)
 	for _, want := range []string{
