@@ -2,18 +2,14 @@
 // drives them, and the recorder of everything that happens. It knows nothing of TOML;
 // package build creates its Config from a scenario.
 //
-// Begin with Config and New in world.go, and with Run in loop.go. A node handles one
-// input at a time, in step.go, and answers with a list of acts, which the world performs.
+// New creates a World from a Config, Run advances it, and Finish ends it. A Source, such as
+// traffic or Faults, acts on the world from outside. A node handles one input at a time, in
+// step, and answers with a list of acts, which the world performs.
 //
-//	world.go, loop.go                configuration, event queue, audits
-//	node_state.go, step.go           state of nodes; inputs and acts
-//	transmit.go, link_queue.go       copies on their way over links, and waiting for them
-//	arrive.go                        copies at their receiver
-//	source.go                        what acts on the world from outside: Source, Schedule
-//	traffic.go, size.go              source: applications
-//	contacts.go, actions.go          sources: contact plans, operators
-//	faults.go, fault_*.go            source: faults, and one file per effect
-//	observe.go, observe_sessions.go  state of nodes, for observers
+// Fast paths must produce the same events as step. A node leaves them while a fault acts on
+// it, so every input passes interceptInput, the one place where faults hold back, change or
+// discard inputs. Every packet in flight must be visible to eachCopy, because audits compare
+// those packets with the recorded events. Observers must not change the run.
 //
 // # Random streams
 //

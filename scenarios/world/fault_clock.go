@@ -33,10 +33,12 @@ func (p *nodeState) activeSkew() netmodel.FaultID {
 	return netmodel.NoFault
 }
 
+func (f Skew) nodes() []sim.NodeID { return f.Nodes }
+
 func (f Skew) begin(w *World, id netmodel.FaultID, _ uint64) {
 	for _, node := range f.Nodes {
 		p := &w.nodes[node]
-		t := p.ensureFaults()
+		t := p.faults
 		if len(t.skews) == 0 {
 			t.unskewed = p.clock
 		}

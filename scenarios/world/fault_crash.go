@@ -1,7 +1,6 @@
 package world
 
 import (
-	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -28,13 +27,13 @@ type Crash struct {
 	Lose  trace.StateLoss // LoseNothing, LoseState or LoseIdentity
 }
 
+func (c Crash) nodes() []sim.NodeID { return c.Nodes }
+
 func (c Crash) begin(w *World, id netmodel.FaultID, cause uint64) {
 	var fall []sim.NodeID
 	for _, node := range c.Nodes {
 		p := &w.nodes[node]
-		t := p.ensureFaults()
-		t.crashes = append(t.crashes, id)
-		if c.Lose > t.lose {
+		if t := p.faults; c.Lose > t.lose {
 			t.lose, t.worstCrash = c.Lose, id
 		}
 		if p.up {
@@ -49,12 +48,10 @@ func (c Crash) begin(w *World, id netmodel.FaultID, cause uint64) {
 	w.reportRoutes(cause)
 }
 
-func (c Crash) end(w *World, id netmodel.FaultID, cause uint64) {
+func (c Crash) end(w *World, _ netmodel.FaultID, cause uint64) {
 	var rise []sim.NodeID
 	for _, node := range c.Nodes {
-		p := &w.nodes[node]
-		p.faults.crashes = without(p.faults.crashes, id)
-		if p.started && len(p.faults.crashes) == 0 {
+		if p := &w.nodes[node]; p.started && firstActive[Crash](p) == netmodel.NoFault {
 			rise = append(rise, node)
 		}
 	}
@@ -71,24 +68,14 @@ func (w *World) stopNode(id sim.NodeID, fault netmodel.FaultID, cause uint64) {
 	seq := w.emitFact(trace.Event{Kind: trace.NodeDown, Node: id, Peer: sim.NoNode, Payload: trace.Payload{Incarnation: int64(p.incarnation)}}, cause)
 	w.dropBacklogs(id, fault)
 	for _, e := range p.kept {
-		w.dropAtNode(id, e, fault, seq)
+		w.dropAtNode(id, e, trace.NodeIsDown, fault, seq)
 	}
 	clear(p.kept)
 	p.kept = p.kept[:0]
 	t := p.faults
 	for _, d := range t.deferred {
 		w.blame(d.fault, d.in.Kind)
-		if d.in.Kind != mesh.Arrive { // a copy gets an event
-			w.blame(fault, d.in.Kind)
-		}
-		switch d.in.Kind {
-		case mesh.Arrive:
-			w.dropAtNode(id, d.in.Envelope, fault, seq)
-		case mesh.Submit:
-			w.recycle(d.in.Envelope)
-		case mesh.LinkCost:
-			p.costsChanged = true
-		}
+		w.discardInput(id, &d.in, trace.NodeIsDown, fault, seq)
 	}
 	clear(t.deferred)
 	t.deferred = t.deferred[:0]

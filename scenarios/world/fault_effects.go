@@ -1,8 +1,6 @@
 package world
 
 import (
-	"slices"
-
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/trace"
@@ -23,11 +21,11 @@ func (w *World) Effect(fault string) trace.FaultEffect {
 			effect.Envelopes++
 		}
 	}
-	is := func(id netmodel.FaultID) bool { return w.faultOf(id).name == fault }
+	is := func(id netmodel.FaultID) bool { return id != netmodel.NoFault && w.faultOf(id).name == fault }
 	for i := range w.nodes {
 		p := &w.nodes[i]
 		p.eachWaiting(func(d *deferred) {
-			if is(d.fault) || slices.ContainsFunc(p.faults.pauses[:min(1, len(p.faults.pauses))], is) {
+			if is(d.fault) || is(firstActive[Pause](p)) {
 				countInput(&effect, d.in.Kind)
 			}
 		})

@@ -12,6 +12,8 @@ import (
 // LinkEffect applies a fault of links.
 type LinkEffect struct{ netmodel.Fault }
 
+func (LinkEffect) nodes() []sim.NodeID { return nil }
+
 func (o LinkEffect) begin(w *World, id netmodel.FaultID, cause uint64) {
 	w.reportLinks(w.net.Begin(id, o.Fault), trace.LinkDown, mesh.NeighbourDown, cause)
 	w.reviseLinks(id, true)

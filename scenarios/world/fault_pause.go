@@ -19,19 +19,17 @@ type Pause struct {
 	Nodes []sim.NodeID // each once
 }
 
-func (f Pause) begin(w *World, id netmodel.FaultID, _ uint64) {
+func (f Pause) nodes() []sim.NodeID { return f.Nodes }
+
+func (f Pause) begin(w *World, _ netmodel.FaultID, _ uint64) {
 	for _, node := range f.Nodes {
-		p := &w.nodes[node]
-		t := p.ensureFaults()
-		t.pauses = append(t.pauses, id)
-		p.ready = false
+		w.nodes[node].ready = false
 	}
 }
 
-func (f Pause) end(w *World, id netmodel.FaultID, _ uint64) {
+func (f Pause) end(w *World, _ netmodel.FaultID, _ uint64) {
 	for _, node := range f.Nodes {
-		t := w.nodes[node].faults
-		if t.pauses = without(t.pauses, id); len(t.pauses) == 0 {
+		if firstActive[Pause](&w.nodes[node]) == netmodel.NoFault {
 			w.resume(node)
 		}
 	}

@@ -27,6 +27,9 @@ type Outage struct {
 
 // Effect is what a fault changes in the world. Each kind has a file fault_*.go.
 type Effect interface {
+	// nodes returns the nodes that the effect acts on. They leave the fast paths from just
+	// before begin until just before end.
+	nodes() []sim.NodeID
 	// begin applies the effect. id identifies the outage in the run; cause is the number
 	// of the fault_begin event.
 	begin(w *World, id netmodel.FaultID, cause uint64)
@@ -127,10 +130,14 @@ func (w *World) switchOutage(f *Fault, state *faultState, k int, begins bool, ca
 	if o.active == begins {
 		return
 	}
+	effect := f.Outages[k].Effect
+	for _, node := range effect.nodes() {
+		w.nodes[node].setActive(activeFault{o.id, effect}, begins)
+	}
 	if o.active = begins; begins {
-		f.Outages[k].Effect.begin(w, o.id, cause)
+		effect.begin(w, o.id, cause)
 	} else {
-		f.Outages[k].Effect.end(w, o.id, cause)
+		effect.end(w, o.id, cause)
 	}
 }
 

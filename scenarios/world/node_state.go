@@ -23,7 +23,7 @@ import (
 //	crashed   no   no      inputs are lost
 type nodeState struct {
 	node         mesh.Node
-	router       *mesh.Router     // the same, if it is just that
+	router       *mesh.Router     // the same node if it may take the fast paths, or nil; see updateFastPaths
 	clock        *clock.Clock     // nil: true time
 	kept         []*mesh.Envelope // copies that it received and has neither sent on, delivered nor dropped
 	faults       *nodeFaults      // nil until a fault affects the node
@@ -31,28 +31,6 @@ type nodeState struct {
 	started      bool             // the time of its first start has passed
 	costsChanged bool             // the cost of a link changed while it was down
 	up, ready    bool
-}
-
-// nodeFaults is the state of the faults that affect a node.
-type nodeFaults struct {
-	crashes      []netmodel.FaultID // active crashes, in the order in which they began
-	lose         trace.StateLoss    // the most that any of the crashes takes, including ended ones
-	worstCrash   netmodel.FaultID   // the first crash that takes this much
-	keyLosses    uint64             // identities lost so far
-	keyLossCrash netmodel.FaultID   // the crash in which the node last lost its identity
-
-	pauses   []netmodel.FaultID // active pauses, in the order in which they began
-	deferred []deferred         // inputs in the order in which they came
-
-	skews    []skew       // active skews, in the order in which they began
-	unskewed *clock.Clock // the node's clock without skews
-}
-
-// deferred is an input that waits for the end of a pause.
-type deferred struct {
-	in    mesh.Input
-	cause uint64
-	fault netmodel.FaultID // the first pause that delayed it
 }
 
 // nodeEnvs has what nodes are given when they are created, also after a crash that lost
@@ -109,9 +87,18 @@ func (w *World) createNode(id sim.NodeID) error {
 		return fmt.Errorf("node %s: %w", spec.ID, err)
 	}
 	p := &w.nodes[id]
-	p.router, _ = node.(*mesh.Router)
 	p.node, p.costsChanged = node, false
+	p.updateFastPaths()
 	return nil
+}
+
+// updateFastPaths sets p.router, on which every fast path through a node depends. They skip
+// step, or assume that envelopes don't change, so only a built-in node without an active
+// fault may take them.
+func (p *nodeState) updateFastPaths() {
+	if p.router = nil; !p.hasActiveFault() {
+		p.router, _ = p.node.(*mesh.Router)
+	}
 }
 
 // scheduleStarts schedules the first start of all nodes. At time 0 each node starts on
@@ -145,7 +132,7 @@ func (w *World) firstStart(nodes []sim.NodeID) {
 	var free []sim.NodeID
 	for _, id := range nodes {
 		p := &w.nodes[id]
-		if p.started = true; p.faults == nil || len(p.faults.crashes) == 0 {
+		if p.started = true; firstActive[Crash](p) == netmodel.NoFault {
 			free = append(free, id)
 		}
 	}
@@ -177,7 +164,7 @@ func (w *World) startNode(id sim.NodeID, cause uint64) uint64 {
 		t.lose = trace.NoLose
 	}
 	p.incarnation++
-	p.up, p.ready = true, p.faults == nil || len(p.faults.pauses) == 0
+	p.up, p.ready = true, firstActive[Pause](p) == netmodel.NoFault
 	seq := w.emitFact(trace.Event{Kind: trace.NodeUp, Node: id, Peer: sim.NoNode, Payload: trace.Payload{Incarnation: int64(p.incarnation), Lose: lose}}, cause)
 	w.input(id, mesh.Input{Kind: mesh.Start, From: sim.NoNode, Tag: uint64(p.incarnation), Lose: lose}, seq)
 	w.reportLinksOf(id, seq)
@@ -223,45 +210,10 @@ func (w *World) input(id sim.NodeID, in mesh.Input, cause uint64) {
 	w.step(id, cause)
 }
 
-// deferInput handles the input in w.in for a node that does not run. A paused node gets it
-// later. If the node is down, the input is lost; for a copy, this is recorded. It reports
-// whether it handled the input.
-func (w *World) deferInput(id sim.NodeID, cause uint64) bool {
-	p, in := &w.nodes[id], &w.in
-	switch {
-	case planted.Bug == planted.CrashedHandles && !p.up,
-		planted.Bug == planted.PauseSubmits && p.up && in.Kind == mesh.Submit:
-		return false
-	case p.up:
-		t := p.faults
-		t.deferred = append(t.deferred, deferred{*in, cause, t.pauses[0]})
-	case in.Kind == mesh.Arrive:
-		w.dropAtNode(id, in.Envelope, p.crashCause(), cause)
-	case in.Kind == mesh.LinkCost:
-		p.costsChanged = true
-	default:
-		w.blame(p.crashCause(), in.Kind)
-	}
-	return true
-}
-
-// dropAtNode drops a copy at a node that is down.
-func (w *World) dropAtNode(id sim.NodeID, e *mesh.Envelope, fault netmodel.FaultID, cause uint64) {
-	w.fill(e)
-	from := sim.NoNode
-	if n := len(w.path); n > 1 {
-		from = w.path[n-2]
-	}
-	w.event.Reason, w.event.Layer = trace.NodeIsDown, trace.Node
-	w.addCause(fault)
-	w.emitEnvelope(trace.EnvelopeDropped, id, from, cause)
-	w.recycle(e)
-}
-
 // crashCause returns the first of the crashes that keep the node down.
 func (p *nodeState) crashCause() netmodel.FaultID {
-	if t := p.faults; p.started && t != nil && len(t.crashes) > 0 {
-		return t.crashes[0]
+	if p.started {
+		return firstActive[Crash](p)
 	}
 	return netmodel.NoFault
 }
@@ -289,27 +241,4 @@ func (p *nodeState) trueTime(t clock.Time, span time.Duration) time.Duration {
 		return span
 	}
 	return p.clock.Until(t, span)
-}
-
-// ensureFaults returns the fault state of the node, and creates it if necessary.
-func (p *nodeState) ensureFaults() *nodeFaults {
-	if p.faults == nil {
-		p.faults = &nodeFaults{}
-	}
-	return p.faults
-}
-
-func (p *nodeState) eachWaiting(f func(*deferred)) {
-	if p.faults == nil {
-		return
-	}
-	for i := range p.faults.deferred {
-		f(&p.faults.deferred[i])
-	}
-}
-
-// without removes a fault from a list.
-func without(faults []netmodel.FaultID, id netmodel.FaultID) []netmodel.FaultID {
-	i := slices.Index(faults, id)
-	return slices.Delete(faults, i, i+1)
 }

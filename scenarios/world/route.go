@@ -212,7 +212,8 @@ func (s *routeSearch) forward(v *visit) {
 	if why != "" && (why != noNextHop || s.failed.obstacle == "") { // dead ends are normal in a flood
 		s.failed = Route{Path: v.path(nil), Next: sim.NoNode, obstacle: why}
 	}
-	certain := v.certain && p.router != nil && p.router.FloodsAll()
+	router, builtIn := p.node.(*mesh.Router)
+	certain := v.certain && builtIn && router.FloodsAll()
 	for _, next := range hops {
 		if v.hops+1 >= s.needsFewer[next] {
 			if s.failed.obstacle == "" {

@@ -69,7 +69,7 @@ func (w *World) Command(id sim.NodeID, c mesh.Command, cause uint64) {
 // order.
 func (w *World) step(id sim.NodeID, cause uint64) {
 	p, h, now := &w.nodes[id], &w.current, w.engine.Now()
-	if !p.ready && w.deferInput(id, cause) {
+	if (!p.ready || p.hasActiveFault()) && w.interceptInput(id, cause) {
 		return
 	}
 	*h = currentCopy{envelope: w.in.Envelope, cause: cause}

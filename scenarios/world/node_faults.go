@@ -1,0 +1,142 @@
+package world
+
+import (
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/netmodel"
+	"meshsim/sim"
+	"meshsim/sim/planted"
+	"meshsim/trace"
+)
+
+// inputFilter is an Effect that acts on the inputs of its nodes.
+type inputFilter interface {
+	// filter is called once for each input, just before the node handles it, and may change
+	// the input. Any result other than trace.NoReason discards the input. A packet is then
+	// dropped for that reason, with the fault as a cause.
+	filter(w *World, node sim.NodeID, in *mesh.Input) trace.Reason
+}
+
+// nodeFaults is the state of the faults that affect a node.
+type nodeFaults struct {
+	active []activeFault // in the order in which they began
+
+	lose         trace.StateLoss  // the greatest loss among the crashes since the node last ran
+	worstCrash   netmodel.FaultID // the first crash with that loss
+	keyLosses    uint64           // identities lost so far
+	keyLossCrash netmodel.FaultID // the crash in which the node last lost its identity
+
+	deferred []deferred // in the order in which the inputs came
+
+	skews    []skew       // active skews, in the order in which they began
+	unskewed *clock.Clock // the node's clock without skews
+}
+
+// activeFault is an outage that has begun and not ended.
+type activeFault struct {
+	id     netmodel.FaultID
+	effect Effect
+}
+
+// deferred is an input that waits for the end of a pause.
+type deferred struct {
+	in    mesh.Input
+	cause uint64
+	fault netmodel.FaultID // the first pause that delayed it
+}
+
+// setActive adds a fault to the node's active faults, or removes it.
+func (p *nodeState) setActive(f activeFault, active bool) {
+	if p.faults == nil {
+		p.faults = &nodeFaults{}
+	}
+	if t := p.faults; active {
+		t.active = append(t.active, f)
+	} else {
+		t.active = slices.DeleteFunc(t.active, func(a activeFault) bool { return a.id == f.id })
+	}
+	p.updateFastPaths()
+}
+
+func (p *nodeState) hasActiveFault() bool { return p.faults != nil && len(p.faults.active) > 0 }
+
+// firstActive returns the node's oldest active fault whose effect is an E, or NoFault.
+func firstActive[E Effect](p *nodeState) netmodel.FaultID {
+	if p.faults != nil {
+		for _, f := range p.faults.active {
+			if _, ok := f.effect.(E); ok {
+				return f.id
+			}
+		}
+	}
+	return netmodel.NoFault
+}
+
+// interceptInput applies a node's faults to the input in w.in, and reports whether they
+// consumed it. A node that is down loses the input, and a paused node gets it later. For a
+// running node, the filters decide, oldest first.
+func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
+	p, in := &w.nodes[id], &w.in
+	switch {
+	case planted.Bug == planted.CrashedHandles && !p.up,
+		planted.Bug == planted.PauseSubmits && p.up && in.Kind == mesh.Submit:
+		return false
+	case !p.up:
+		w.discardInput(id, in, trace.NodeIsDown, p.crashCause(), cause)
+		return true
+	case !p.ready:
+		p.faults.deferred = append(p.faults.deferred, deferred{*in, cause, firstActive[Pause](p)})
+		return true
+	}
+	for _, f := range p.faults.active {
+		if effect, ok := f.effect.(inputFilter); ok {
+			if why := effect.filter(w, id, in); why != trace.NoReason {
+				w.discardInput(id, in, why, f.id, cause)
+				return true
+			}
+			if in.Envelope != nil { // the filter may have changed it
+				in.Envelope.Recheck()
+			}
+		}
+	}
+	return false
+}
+
+// discardInput accounts for an input that a node never handles. Only a packet gets an event.
+func (w *World) discardInput(id sim.NodeID, in *mesh.Input, why trace.Reason, fault netmodel.FaultID, cause uint64) {
+	switch in.Kind {
+	case mesh.Arrive:
+		w.dropAtNode(id, in.Envelope, why, fault, cause)
+		return
+	case mesh.Submit:
+		w.recycle(in.Envelope)
+	case mesh.LinkCost:
+		w.nodes[id].costsChanged = true
+	}
+	w.blame(fault, in.Kind)
+}
+
+// dropAtNode drops a packet that has reached a node, on behalf of a fault.
+func (w *World) dropAtNode(id sim.NodeID, e *mesh.Envelope, why trace.Reason, fault netmodel.FaultID, cause uint64) {
+	w.fill(e)
+	from := sim.NoNode
+	if n := len(w.path); n > 1 {
+		from = w.path[n-2]
+	}
+	w.event.Reason, w.event.Layer = why, trace.Node
+	w.addCause(fault)
+	w.emitEnvelope(trace.EnvelopeDropped, id, from, cause)
+	w.recycle(e)
+}
+
+// eachWaiting calls f for each input that waits for the end of a pause.
+func (p *nodeState) eachWaiting(f func(*deferred)) {
+	if p.faults == nil {
+		return
+	}
+	for i := range p.faults.deferred {
+		f(&p.faults.deferred[i])
+	}
+}
