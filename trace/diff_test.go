@@ -92,7 +92,7 @@ func TestDiffSeesEveryField(t *testing.T) {
 				change(&other)
 				d, err := Diff(sampleList([]Event{sampleEvent(k, 1)}), sampleList([]Event{other}))
 				require.NoError(t, err)
-				assert.NotNil(t, d, "%v, change %d of %s", k, i, fieldNames[f])
+				assert.NotNil(t, d, "%v, change %d of %s", k, i, f.name)
 			}
 		}
 	}

@@ -57,7 +57,7 @@ type Digest struct {
 }
 
 // Marker bytes before optional fields at the end of a record. No kind has these
-// numbers.
+// numbers. Further markers count down from 254.
 const (
 	markOptional = 0
 	markVoices   = 255
@@ -146,73 +146,34 @@ func appendRecord(b []byte, e *Event) []byte {
 	b = appendRecordNode(b, e.Node)
 	b = appendRecordNode(b, e.Peer)
 	for _, f := range kinds[e.Kind].fields {
-		switch f {
-		case fieldID:
-			b = append(b, e.ID[:]...)
-		case fieldType, fieldName, fieldWhat, fieldDetail, fieldRecord, fieldClaim, fieldStatement, fieldSource, fieldTier, fieldState,
-			fieldWhy, fieldChannel, fieldPolicy, fieldEventType, fieldContent, fieldQuestion, fieldHash, fieldAnswer:
-			b = appendRecordString(b, *e.text(f))
-		case fieldControl:
-			b = appendRecordBool(b, e.Control)
-		case fieldOrigin:
-			b = appendRecordNode(b, e.Origin)
-		case fieldDestination:
-			b = appendRecordNode(b, e.Destination)
-		case fieldPath:
-			b = appendRecordPath(b, e.Path)
-		case fieldHops: // follows from path
-		case fieldError: // in the words of the program or the operating system, which may contain paths
-		case fieldFlow:
-			b = appendRecordFlow(b, e.Flow)
-		case fieldN:
-			if e.Flow.Name != "" {
-				b = appendRecordInt(b, e.N)
-			}
-		case fieldInjected:
-			b = appendRecordBool(b, e.Injected)
-		case fieldReason:
-			b = appendRecordString(b, e.Reason.String())
-		case fieldLayer:
-			b = appendRecordString(b, e.Layer.String())
-		case fieldHolds:
-			b = appendRecordBool(b, e.Holds)
-		case fieldLose:
-			if e.Lose != NoLose {
-				b = appendRecordString(append(b, markOptional), e.Lose.String())
-			}
-		case fieldBy:
-			if e.By != "" {
-				b = appendRecordString(append(b, markOptional), e.By)
-			}
-		case fieldVoices:
-			if len(e.Voices) > 0 {
-				b = appendRecordPath(append(b, markVoices), e.Voices)
-			}
-		case fieldSkew:
-			if e.Skew != 0 {
-				b = appendRecordInt(append(b, markOptional), int64(e.Skew))
-			}
-		case fieldMisdeed:
-			if e.Misdeed != NoMisdeed {
-				b = appendRecordString(append(b, markOptional), e.Misdeed.String())
-			}
-		case fieldKept:
-			if e.Misdeed == Delayed {
-				b = appendRecordInt(b, int64(e.Kept))
-			}
-		case fieldNext:
-			b = appendRecordNode(b, e.Next)
-		case fieldSubject:
-			b = appendRecordNode(b, e.Subject)
-		case fieldFrom:
-			b = appendRecordString(b, e.From.String())
-		case fieldTo:
-			b = appendRecordString(b, e.To.String())
-		case fieldEvent:
-			b = appendRecordString(b, e.Evidence.String())
-		default:
-			b = appendRecordInt(b, e.integer(f))
+		switch {
+		case f.storage == inRecord, f.storage == ifPresent && f.present(&e.Payload):
+			b = appendRecordValue(b, f, &e.Payload)
+		case f.storage == afterMarker && f.present(&e.Payload):
+			b = appendRecordValue(append(b, f.marker), f, &e.Payload)
 		}
+	}
+	return b
+}
+
+func appendRecordValue(b []byte, f *field, p *Payload) []byte {
+	switch f.form {
+	case formInteger:
+		b = appendRecordInt(b, f.get(p))
+	case formBoolean:
+		b = appendRecordBool(b, *f.boolean(p))
+	case formText, formJSON:
+		b = appendRecordString(b, *f.text(p))
+	case formNode:
+		b = appendRecordNode(b, *f.node(p))
+	case formNodeList:
+		b = appendRecordPath(b, *f.nodes(p))
+	case formEnum:
+		b = appendRecordString(b, f.values[f.get(p)])
+	case formID:
+		b = append(b, p.ID[:]...)
+	case formFlow:
+		b = appendRecordFlow(b, p.Flow)
 	}
 	return b
 }

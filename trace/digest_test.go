@@ -34,16 +34,16 @@ func TestDigestSeesEveryField(t *testing.T) {
 		for f, changes := range mutations {
 			for i, change := range changes {
 				e := sampleEvent(k, 1)
-				setSample(&e, field(f))
-				if sharesMember(k, field(f)) {
+				setSample(&e, f)
+				if sharesMember(k, f) {
 					continue
 				}
-				if !rowSets[k].has(field(f)) {
-					assert.Equal(t, before, digestOf(e), "%v has no %s", k, fieldNames[f])
+				if !slices.Contains(kinds[k].fields, f) {
+					assert.Equal(t, before, digestOf(e), "%v has no %s", k, f.name)
 					continue
 				}
 				change(&e)
-				assert.NotEqual(t, before, digestOf(e), "%v, change %d of %s", k, i, fieldNames[f])
+				assert.NotEqual(t, before, digestOf(e), "%v, change %d of %s", k, i, f.name)
 			}
 		}
 	}
@@ -51,8 +51,8 @@ func TestDigestSeesEveryField(t *testing.T) {
 
 // sharesMember reports whether the kind lacks the field, but has one that is kept in the
 // same member of the payload.
-func sharesMember(k Kind, f field) bool {
-	member := func(f field) field {
+func sharesMember(k Kind, f *field) bool {
+	member := func(f *field) *field {
 		switch f {
 		case fieldEventType, fieldQuestion:
 			return fieldWhat
@@ -65,12 +65,12 @@ func sharesMember(k Kind, f field) bool {
 		}
 		return f
 	}
-	return !rowSets[k].has(f) && slices.ContainsFunc(kinds[k].fields, func(own field) bool { return member(own) == member(f) })
+	return !slices.Contains(kinds[k].fields, f) && slices.ContainsFunc(kinds[k].fields, func(own *field) bool { return member(own) == member(f) })
 }
 
 func TestMutationsCoverEveryField(t *testing.T) {
-	for f, changes := range mutations {
-		assert.Equal(t, field(f) == fieldHops || field(f) == fieldError, len(changes) == 0, fieldNames[f])
+	for _, f := range allFields {
+		assert.Equal(t, f == fieldHops || f == fieldError, len(mutations[f]) == 0, "mutations of %s", f.name)
 	}
 }
 
@@ -123,7 +123,12 @@ func TestDigestGolden(t *testing.T) {
 	assert.Equal(t, "4856a4043c1b2bc6394fe661e7c7c582", digestOf())
 	run := sampleRun(ExpectationFailed)
 	for i := range run {
-		run[i].Lose, run[i].Skew, run[i].Misdeed = NoLose, 0, NoMisdeed
+		run[i].Payload = Payload{}
+		for _, f := range kinds[run[i].Kind].fields {
+			if f.storage != afterMarker {
+				setSample(&run[i], f)
+			}
+		}
 	}
 	assert.Equal(t, "1aa5906e2c0c717e729ddd96d7023547", digestOf(run...), "kinds and fields added later must not change it")
 }
@@ -154,13 +159,6 @@ func TestDigestCheckpoints(t *testing.T) {
 	assert.Equal(t, []Checkpoint{first, second}, d.Checkpoints())
 }
 
-// TestMarkersAreNoKinds checks that no record begins with a marker byte; otherwise two
-// different runs could have the same digest.
-func TestMarkersAreNoKinds(t *testing.T) {
-	assert.Greater(t, int(NodeUp), markOptional)
-	assert.Less(t, int(kindCount), markVoices)
-}
-
 // referenceHeader returns what the digest covers before the first event.
 func referenceHeader(names []string) *bytes.Buffer {
 	var w bytes.Buffer
@@ -181,7 +179,7 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 	put(int64(e.T))
 	node(e.Node)
 	node(e.Peer)
-	values := map[field]func(){
+	values := map[*field]func(){
 		fieldID: func() { put(e.ID) }, fieldType: func() { text(e.Type) }, fieldControl: func() { put(e.Control) },
 		fieldOrigin: func() { node(e.Origin) }, fieldDestination: func() { node(e.Destination) },
 		fieldPath: func() {
@@ -255,6 +253,9 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 		},
 	}
 	for _, f := range kinds[e.Kind].fields {
+		if values[f] == nil {
+			panic("referenceRecord has no entry for the field " + f.name)
+		}
 		values[f]()
 	}
 }
@@ -361,5 +362,25 @@ func TestDigestOfLongRecords(t *testing.T) {
 		}
 		want := xxh3.Hash128(record.Bytes()).Bytes()
 		assert.Equal(t, hex.EncodeToString(want[:]), d.Sum(), "%d bytes", size)
+	}
+}
+
+// TestDigestOfHopAgreesWithTable checks the fast path that writes both records of a hop. The
+// transmission inherits the fields that follow does not reset, so all of them are set.
+func TestDigestOfHopAgreesWithTable(t *testing.T) {
+	hop := Transmission{To: 5, Start: 7, Arrive: 9}
+	for _, k := range []Kind{EnvelopeSent, EnvelopeForwarded} {
+		e := sampleEvent(EnvelopeTransmitted, 1)
+		e.Kind = k
+		for _, f := range kinds[k].fields {
+			setSample(&e, f)
+		}
+		second := e.Clone()
+		second.follow(hop, 1)
+		want := appendRecord(appendRecord(nil, &e), &second)
+
+		d := NewDigest(sampleNames)
+		d.emitHop(&e, hop)
+		assert.Equal(t, want, d.buf[:d.n], k)
 	}
 }

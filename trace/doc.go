@@ -1,24 +1,23 @@
-// Package trace is the record of a run: one ordered stream of events, and its readers. A
-// Recorder numbers the events of a run and passes each one to the digest, the observers
-// and any further sinks, always in the same order. No reader can change the run, and all
-// of them work alike on a live run and on a recorded file.
+// Package trace records a run as one ordered stream of events, and derives from that stream
+// the run's digest, metrics, invariant checks and trace files.
 //
-// Begin with event.go (Event and its values), kinds.go (the table of kinds and fields,
-// which drives digest, writer and reader) and recorder.go (Recorder, Sink).
+// A simulation passes each Event to a Recorder. The Recorder numbers it and hands it to the
+// Digest, the Observers (ledger, metrics and invariant checkers) and any further sinks,
+// always in that order. A Writer is a sink that saves the events as JSON lines or in a
+// binary format. A Reader yields them again, and Diff finds the first difference between
+// two runs.
 //
-//	event, kinds, fields, payload          events, their kinds and payload fields
-//	recorder, observers, digest*           distribution and the identity of a run
-//	hop, backlog, batch                    recording two events at once, or on another core
-//	ledger*, id_index                      the state of every copy of every envelope
-//	metrics*, summary, latency, histogram  the metrics of a run
-//	messages, tally, undecided, window     deliveries, by the rules of docs/verdicts.md
-//	peers, claims, sessions*, shared_memory, attack_impact, effects
-//	                                       the parts of the metrics with state of their own
-//	invariants, *_check*, loop_free, trust_quorum
-//	                                       invariant checkers
-//	header, writer, json_encode            writing trace files
-//	reader*, json_decode, json_scan        reading them, damaged ones included
-//	diff*                                  the first difference between two runs
-//	text*, name_table                      events as text
-//	*_docs                                 descriptions for the reference pages
+// Two tables define the events. The table of kinds (kinds.go) lists the fields of each
+// Kind. The table of fields (fields.go) gives each field's key, type, member of Payload and
+// description. The digest, the encoders, the decoders and the reference follow both tables.
+//
+// The following must hold:
+//
+//   - Sinks only observe. They cannot change the run, and they work alike on a live run
+//     and on a trace file.
+//   - An event and its slices are valid only during the call that receives them, so that
+//     recording needs no allocation. Use Event.Clone to keep one.
+//   - The bytes of an event's record, documented at Digest, change only together with
+//     RecordVersion.
+//   - The fast paths for envelope events produce the same bytes as the tables.
 package trace

@@ -3,7 +3,6 @@ package trace
 import (
 	"slices"
 	"strconv"
-	"time"
 
 	"meshsim/clock"
 	"meshsim/sim"
@@ -30,85 +29,10 @@ type Event struct {
 
 // Clone returns a copy that stays valid after the call that the event was passed to.
 func (e *Event) Clone() Event {
+	// The lists are named here because the table's accessors would move c to the heap.
 	c := *e
 	c.Because, c.Path, c.Voices = slices.Clone(e.Because), slices.Clone(e.Path), slices.Clone(e.Voices)
 	return c
-}
-
-// Payload holds the payload fields of all kinds. The table of kinds says which of them
-// an event has. Times are in ns of virtual time.
-type Payload struct {
-	ID          EnvelopeID
-	Type        string // message type
-	Control     bool   // counted apart from application traffic
-	Origin      sim.NodeID
-	Destination sim.NodeID
-	Path        []sim.NodeID // origin, then the hops so far
-	Size        int64        // bytes without header
-	Flow        Flow
-	N           int64 // message number of the flow's source, from 0
-	Copy        int32 // 1: the duplicate that a link made
-	Copies      int32 // neighbours that it is forwarded to
-	Injected    bool  // sent by a node that did not hold the envelope
-	Reason      Reason
-	Layer       Layer
-	Misdeed     AttackAction // of the adversary at Node
-	Start       clock.Time
-	Arrive      clock.Time
-	Latency     time.Duration // from submission to this delivery
-	Kept        time.Duration // delay by an adversary, by its own clock
-	Skew        time.Duration // created_at, by the origin's clock, minus true time
-
-	Incarnation int64     // of a node: 1 at its first start
-	Lose        StateLoss // of a node that restarts
-	Name        string    // of a fault or expectation
-	What        string    // kind of a fault, form of an expectation
-	Detail      string    // as text
-
-	Next   sim.NodeID // next hop of a route; NoNode: retracted
-	Metric int64      // of a route
-	Seqno  int64      // of a route
-
-	Session  uint64 // number of a handshake, or of a transport session in session_* events
-	From, To Trust  // a peer's level before and after
-	Evidence Evidence
-	Record   string // id of a record in the shared memory
-
-	By       string       // detail of the evidence, where its kind is ambiguous
-	Voices   []sim.NodeID // distinct peers that were counted
-	Subject  sim.NodeID   // of an introduction or warning
-	HopsLeft int64        // of an introduction, this one included
-
-	Claim     string // id
-	Statement string // id of the fact
-	Holds     bool   // whether the claim says that the fact holds
-	Source    string // uri
-	Tier      string // of the source, in the receiver's own table
-	State     string // new state of the claim
-	Rule      int64  // that decided, see docs/protocols.md, "Claims"; 0: none
-
-	Reconnects  int64  // of a session, before it opened now
-	Why         string // reason for closing a session or dropping its message
-	Channel     string // of a session
-	Policy      string // overflow policy of a full queue
-	Index       int64  // of a message in its session channel, from 0
-	SegmentHops int64  // links crossed by the segment that brought the message or made it deliverable
-}
-
-// Equal reports whether all fields are equal. TestPayloadEqualComparesEveryField finds one that
-// is left out.
-func (p *Payload) Equal(q *Payload) bool {
-	return p.ID == q.ID && p.Type == q.Type && p.Control == q.Control && p.Origin == q.Origin && p.Destination == q.Destination &&
-		slices.Equal(p.Path, q.Path) && p.Size == q.Size && p.Flow == q.Flow && p.N == q.N && p.Copy == q.Copy &&
-		p.Copies == q.Copies && p.Injected == q.Injected && p.Reason == q.Reason && p.Layer == q.Layer && p.Misdeed == q.Misdeed &&
-		p.Start == q.Start && p.Arrive == q.Arrive && p.Latency == q.Latency && p.Kept == q.Kept && p.Skew == q.Skew &&
-		p.Incarnation == q.Incarnation && p.Lose == q.Lose && p.Name == q.Name && p.What == q.What && p.Detail == q.Detail &&
-		p.Next == q.Next && p.Metric == q.Metric && p.Seqno == q.Seqno &&
-		p.Session == q.Session && p.From == q.From && p.To == q.To && p.Evidence == q.Evidence && p.Record == q.Record &&
-		p.By == q.By && slices.Equal(p.Voices, q.Voices) && p.Subject == q.Subject && p.HopsLeft == q.HopsLeft &&
-		p.Claim == q.Claim && p.Statement == q.Statement && p.Holds == q.Holds && p.Source == q.Source && p.Tier == q.Tier &&
-		p.State == q.State && p.Rule == q.Rule && p.Reconnects == q.Reconnects && p.Why == q.Why && p.Channel == q.Channel &&
-		p.Policy == q.Policy && p.Index == q.Index && p.SegmentHops == q.SegmentHops
 }
 
 // EnvelopeID is the id of an envelope: a UUID in the version 4 layout.

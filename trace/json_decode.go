@@ -15,8 +15,7 @@ import (
 type decoder struct {
 	numbers map[string]sim.NodeID
 	event   Event
-	hops    int64
-	seen    fieldSet
+	hops    int64 // as the line states it, to be checked against the path
 
 	// unknown is called with keys that this version does not know.
 	unknown func(key string)
@@ -77,32 +76,10 @@ var kindByName = func() map[string]Kind {
 	return byName
 }()
 
-// fieldByName maps names to payload fields, for each kind.
-var fieldByName = func() (byName [kindCount]map[string]field) {
-	for k, row := range kinds {
-		byName[k] = make(map[string]field, len(row.fields))
-		for _, f := range row.fields {
-			byName[k][fieldNames[f]] = f
-		}
-	}
-	return byName
-}()
-
-// rowSets are the payload fields of each kind, as sets.
-var rowSets = func() (sets [kindCount]fieldSet) {
-	for k, row := range kinds {
-		for _, f := range row.fields {
-			sets[k].add(f)
-		}
-	}
-	return sets
-}()
-
 // decode fills d.event from the line of an event of kind k.
 func (d *decoder) decode(raw *rawLine, k Kind) error {
 	e := &d.event
 	*e = Event{Kind: k, Because: e.Because[:0], Payload: Payload{Path: e.Path[:0], Voices: e.Voices[:0]}}
-	d.seen, d.hops = 0, 0
 	for _, part := range [...]struct {
 		key   string
 		value []byte
@@ -145,87 +122,64 @@ func (d *decoder) setBecause(value []byte) error {
 
 func (d *decoder) setPayload(value []byte) error {
 	e := &d.event
-	row := rowSets[e.Kind]
+	row := kinds[e.Kind].fields
+	var seen uint64 // bit i is set if the payload has row[i]
 	err := members(value, func(key, value []byte) error {
-		f, known := fieldByName[e.Kind][string(key)]
-		if !known {
+		i := slices.IndexFunc(row, func(f *field) bool { return f.name == string(key) })
+		if i < 0 {
 			d.unknown(e.Kind.String() + "." + string(key))
 			return nil
 		}
-		d.seen.add(f)
-		return d.setField(f, value)
+		seen |= 1 << i
+		return d.setField(row[i], value)
 	})
 	if err != nil {
 		return err
 	}
-	for _, f := range kinds[e.Kind].fields {
-		if !d.seen.has(f) && !optionalFields.has(f) {
-			return fmt.Errorf("%s is missing", fieldNames[f])
+	for i, f := range row {
+		switch has := seen&(1<<i) != 0; {
+		case f.present == nil && !has:
+			return fmt.Errorf("%s is missing", f.name)
+		case f.storage == ifPresent && has != f.present(&e.Payload):
+			return errors.New(f.mismatch)
 		}
 	}
-	if d.seen.has(fieldFlow) != d.seen.has(fieldN) {
-		return errors.New("flow without n, or n without flow")
-	}
-	if d.seen.has(fieldKept) != (row.has(fieldKept) && e.Misdeed == Delayed) {
-		return errors.New("kept_ns must be present if and only if misdeed is delayed")
-	}
-	if d.seen.has(fieldHops) && d.hops != hops(e.Path) {
+	if slices.Contains(row, fieldHops) && d.hops != hops(e.Path) {
 		return fmt.Errorf("hops is %d, but path has %d nodes", d.hops, len(e.Path))
 	}
 	return nil
 }
 
 // setField sets one payload field.
-func (d *decoder) setField(f field, v []byte) (err error) {
-	e := &d.event
-	switch f {
-	case fieldID:
-		e.ID, err = idOf(v)
-	case fieldType, fieldName, fieldWhat, fieldDetail, fieldRecord, fieldBy, fieldClaim, fieldStatement, fieldSource, fieldTier, fieldState,
-		fieldWhy, fieldChannel, fieldPolicy, fieldEventType, fieldQuestion, fieldHash, fieldError:
-		*e.text(f), err = stringOf(v)
-	case fieldContent, fieldAnswer:
-		*e.text(f) = string(v)
-	case fieldControl:
-		e.Control, err = booleanOf(v)
-	case fieldOrigin:
-		e.Origin, err = d.node(v)
-	case fieldDestination:
-		e.Destination, err = d.node(v)
-	case fieldPath:
-		e.Path, err = d.path(e.Path[:0], v)
-	case fieldVoices:
-		e.Voices, err = d.path(e.Voices[:0], v)
-	case fieldHops:
-		d.hops, err = integerOf(v, 64)
-	case fieldFlow:
-		e.Flow, err = flowOf(v)
-	case fieldInjected:
-		e.Injected, err = booleanOf(v)
-	case fieldReason:
-		e.Reason, err = wordOf[Reason](v, reasonNames[:])
-	case fieldLayer:
-		e.Layer, err = wordOf[Layer](v, layerNames[:])
-	case fieldHolds:
-		e.Holds, err = booleanOf(v)
-	case fieldLose:
-		e.Lose, err = wordOf[StateLoss](v, loseNames[:])
-	case fieldMisdeed:
-		e.Misdeed, err = wordOf[AttackAction](v, misdeedNames[:])
-	case fieldNext:
-		e.Next, err = d.node(v)
-	case fieldSubject:
-		e.Subject, err = d.node(v)
-	case fieldFrom:
-		e.From, err = wordOf[Trust](v, trustNames[:])
-	case fieldTo:
-		e.To, err = wordOf[Trust](v, trustNames[:])
-	case fieldEvent:
-		e.Evidence, err = wordOf[Evidence](v, evidenceNames[:])
-	default:
+func (d *decoder) setField(f *field, v []byte) (err error) {
+	p := &d.event.Payload
+	switch f.form {
+	case formInteger:
 		var i int64
-		i, err = integerOf(v, f.bits())
-		e.setInteger(f, i)
+		if i, err = integerOf(v, f.bits); f == fieldHops {
+			d.hops = i
+		} else {
+			f.set(p, i)
+		}
+	case formBoolean:
+		*f.boolean(p), err = booleanOf(v)
+	case formText:
+		*f.text(p), err = stringOf(v)
+	case formJSON:
+		*f.text(p) = string(v)
+	case formNode:
+		*f.node(p), err = d.node(v)
+	case formNodeList:
+		list := f.nodes(p)
+		*list, err = d.path((*list)[:0], v)
+	case formEnum:
+		if v, err = unquoted(v); err == nil {
+			err = f.setEnum(p, string(v))
+		}
+	case formID:
+		p.ID, err = idOf(v)
+	case formFlow:
+		p.Flow, err = flowOf(v)
 	}
 	return err
 }
@@ -269,19 +223,6 @@ func flowOf(value []byte) (Flow, error) {
 		err = errors.New("is empty")
 	}
 	return Flow{Name: name}, err
-}
-
-// wordOf returns the index of a word in a list.
-func wordOf[T ~uint8](value []byte, words []string) (T, error) {
-	word, err := unquoted(value)
-	if err != nil {
-		return 0, err
-	}
-	i := slices.Index(words, string(word))
-	if i < 0 {
-		return 0, fmt.Errorf("unknown value %.40q", word)
-	}
-	return T(i), nil
 }
 
 func idOf(value []byte) (EnvelopeID, error) {

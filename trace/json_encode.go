@@ -35,14 +35,6 @@ var kindText = func() (text [kindCount]string) {
 	return text
 }()
 
-// fieldText is the key of a field after a comma.
-var fieldText = func() (text [fieldCount]string) {
-	for f, name := range fieldNames {
-		text[f] = `,"` + name + `":`
-	}
-	return text
-}()
-
 // event appends one event, without a line feed.
 func (c *encoder) event(b []byte, e *Event) []byte {
 	b = append(b, `{"t":`...)
@@ -74,104 +66,48 @@ func (c *encoder) event(b []byte, e *Event) []byte {
 }
 
 // fields appends fields of the payload, separated by commas.
-func (c *encoder) fields(b []byte, e *Event, row []field) []byte {
+func (c *encoder) fields(b []byte, e *Event, row []*field) []byte {
 	start := len(b)
 	for _, f := range row {
-		if e.absent(f) {
+		if f.absent(&e.Payload) {
 			continue
 		}
-		key := fieldText[f]
+		key := f.key
 		if len(b) == start {
 			key = key[1:]
 		}
-		b = c.field(append(b, key...), f, e)
+		b = c.value(append(b, key...), f, &e.Payload)
 	}
 	return b
 }
 
-// absent reports whether a field of the kind is omitted because it is empty.
-func (p *Payload) absent(f field) bool {
-	switch f {
-	case fieldFlow, fieldN:
-		return p.Flow.Name == ""
-	case fieldInjected:
-		return !p.Injected
-	case fieldLose:
-		return p.Lose == NoLose
-	case fieldSkew:
-		return p.Skew == 0
-	case fieldBy:
-		return p.By == ""
-	case fieldVoices:
-		return len(p.Voices) == 0
-	case fieldMisdeed:
-		return p.Misdeed == NoMisdeed
-	case fieldKept:
-		return p.Misdeed != Delayed
-	case fieldAnswer, fieldError:
-		return *p.text(f) == ""
-	}
-	return false
-}
-
-// optionalFields are the fields that may be absent.
-const optionalFields fieldSet = 1<<fieldFlow | 1<<fieldN | 1<<fieldInjected | 1<<fieldLose | 1<<fieldSkew | 1<<fieldBy | 1<<fieldVoices |
-	1<<fieldMisdeed | 1<<fieldKept | 1<<fieldAnswer | 1<<fieldError
-
-// field appends the value of one payload field.
-func (c *encoder) field(b []byte, f field, e *Event) []byte {
-	switch f {
-	case fieldID:
+// value appends the value of one payload field.
+func (c *encoder) value(b []byte, f *field, p *Payload) []byte {
+	switch f.form {
+	case formInteger:
+		b = appendInt(b, f.get(p))
+	case formBoolean:
+		b = strconv.AppendBool(b, *f.boolean(p))
+	case formText:
+		b = AppendJSONString(b, *f.text(p))
+	case formJSON:
+		b = append(b, *f.text(p)...)
+	case formNode:
+		b = append(b, c.names.of(*f.node(p))...)
+	case formNodeList:
+		b = c.path(b, *f.nodes(p))
+	case formEnum:
+		b = AppendJSONString(b, f.values[f.get(p)])
+	case formID:
+		b, _ = p.ID.AppendText(append(b, '"'))
 		b = append(b, '"')
-		b, _ = e.ID.AppendText(b)
-		return append(b, '"')
-	case fieldType, fieldName, fieldWhat, fieldDetail, fieldRecord, fieldBy, fieldClaim, fieldStatement, fieldSource, fieldTier, fieldState,
-		fieldWhy, fieldChannel, fieldPolicy, fieldEventType, fieldQuestion, fieldHash, fieldError:
-		return AppendJSONString(b, *e.text(f))
-	case fieldContent, fieldAnswer:
-		return append(b, *e.text(f)...)
-	case fieldControl:
-		return strconv.AppendBool(b, e.Control)
-	case fieldOrigin:
-		return append(b, c.names.of(e.Origin)...)
-	case fieldDestination:
-		return append(b, c.names.of(e.Destination)...)
-	case fieldPath:
-		return c.path(b, e.Path)
-	case fieldHops:
-		return appendInt(b, hops(e.Path))
-	case fieldFlow:
-		if e.Flow.IsRow {
-			return append(b, e.Flow.Name...)
+	case formFlow:
+		if p.Flow.IsRow {
+			return append(b, p.Flow.Name...)
 		}
-		return AppendJSONString(b, e.Flow.Name)
-	case fieldInjected:
-		return strconv.AppendBool(b, e.Injected)
-	case fieldReason:
-		return AppendJSONString(b, e.Reason.String())
-	case fieldLayer:
-		return AppendJSONString(b, e.Layer.String())
-	case fieldHolds:
-		return strconv.AppendBool(b, e.Holds)
-	case fieldVoices:
-		return c.path(b, e.Voices)
-	case fieldLose:
-		return AppendJSONString(b, e.Lose.String())
-	case fieldMisdeed:
-		return AppendJSONString(b, e.Misdeed.String())
-	case fieldNext:
-		return append(b, c.names.of(e.Next)...)
-	case fieldSubject:
-		return append(b, c.names.of(e.Subject)...)
-	case fieldFrom:
-		return AppendJSONString(b, e.From.String())
-	case fieldTo:
-		return AppendJSONString(b, e.To.String())
-	case fieldEvent:
-		return AppendJSONString(b, e.Evidence.String())
-	default:
-		return appendInt(b, e.integer(f))
+		b = AppendJSONString(b, p.Flow.Name)
 	}
+	return b
 }
 
 func (c *encoder) path(b []byte, path []sim.NodeID) []byte {

@@ -44,82 +44,6 @@ const (
 	kindCount
 )
 
-// field is one payload field. Its number is not recorded anywhere, but the order of
-// fields in a kind's row is.
-type field uint8
-
-const (
-	fieldID field = iota
-	fieldType
-	fieldControl
-	fieldOrigin
-	fieldDestination
-	fieldPath
-	fieldHops // derived from path
-	fieldSize
-	fieldFlow // with n; absent for traffic that no entry asked for
-	fieldN
-	fieldCopies
-	fieldCopy
-	fieldInjected // absent unless true
-	fieldStart
-	fieldArrive
-	fieldLatency
-	fieldReason
-	fieldLayer
-	fieldIncarnation
-	fieldName
-	fieldWhat // written "kind"
-	fieldDetail
-	fieldNext // written "" when retracted
-	fieldMetric
-	fieldSeqno
-	fieldLose // absent at a node's first start
-	fieldSkew // absent unless the origin's clock is wrong
-	fieldSession
-	fieldFrom
-	fieldTo
-	fieldEvent
-	fieldRecord
-	fieldBy     // absent unless the kind of evidence is ambiguous
-	fieldVoices // absent if none were counted
-	fieldSubject
-	fieldHopsLeft
-	fieldClaim
-	fieldStatement
-	fieldHolds
-	fieldSource
-	fieldTier
-	fieldState
-	fieldRule
-	fieldReconnects
-	fieldWhy // written "reason"
-	fieldChannel
-	fieldPolicy
-	fieldIndex
-	fieldSegmentHops
-	fieldMisdeed   // absent unless an adversary did it
-	fieldKept      // absent unless misdeed is delayed
-	fieldEventType // written "event_type"
-	fieldContent   // JSON; written "payload"
-	fieldQuestion
-	fieldHash
-	fieldAnswer // JSON; absent if there is none
-	fieldError  // absent if there is none
-	fieldCount
-)
-
-// fieldNames are the keys in the JSON payload.
-var fieldNames = [fieldCount]string{
-	"id", "type", "control", "origin", "destination", "path", "hops", "size", "flow", "n", "copies", "copy", "injected",
-	"start_ns", "arrive_ns", "latency_ns", "reason", "layer", "incarnation", "name", "kind", "detail", "next", "metric", "seqno", "lose", "skew_ns",
-	"session", "from", "to", "event", "record",
-	"by", "voices", "subject", "hops_left", "claim", "statement", "holds", "source", "tier", "state", "rule",
-	"reconnects", "reason", "channel", "policy", "index", "segment_hops",
-	"misdeed", "kept_ns",
-	"event_type", "payload", "question", "hash", "answer", "error",
-}
-
 // Level is the level of detail of a trace. Each one includes the previous ones.
 type Level uint8
 
@@ -130,56 +54,56 @@ const (
 )
 
 // kindRow is one row of the table of kinds: all that writer, reader and digest need to
-// know.
+// know. The order of the fields is part of the digest.
 type kindRow struct {
 	name   string
 	level  Level
-	fields []field
+	fields []*field
 }
 
 // ofEnvelope returns the fields of an envelope_* event, and more.
-func ofEnvelope(more ...field) []field {
-	return append([]field{fieldID, fieldType, fieldControl, fieldOrigin, fieldDestination, fieldPath, fieldHops, fieldSize, fieldFlow, fieldN}, more...)
+func ofEnvelope(more ...*field) []*field {
+	return append([]*field{fieldID, fieldType, fieldControl, fieldOrigin, fieldDestination, fieldPath, fieldHops, fieldSize, fieldFlow, fieldN}, more...)
 }
 
 var kinds = [kindCount]kindRow{
-	NodeUp:              {"node_up", LevelSummary, []field{fieldIncarnation, fieldLose}},
+	NodeUp:              {"node_up", LevelSummary, []*field{fieldIncarnation, fieldLose}},
 	LinkUp:              {"link_up", LevelSummary, nil},
 	LinkDown:            {"link_down", LevelSummary, nil},
-	FaultBegin:          {"fault_begin", LevelSummary, []field{fieldName, fieldWhat}},
-	FaultEnd:            {"fault_end", LevelSummary, []field{fieldName, fieldWhat}},
+	FaultBegin:          {"fault_begin", LevelSummary, []*field{fieldName, fieldWhat}},
+	FaultEnd:            {"fault_end", LevelSummary, []*field{fieldName, fieldWhat}},
 	EnvelopeSent:        {"envelope_sent", LevelProtocol, ofEnvelope(fieldCopies, fieldSkew)},
 	EnvelopeTransmitted: {"envelope_transmitted", LevelAll, ofEnvelope(fieldCopy, fieldStart, fieldArrive)},
 	EnvelopeForwarded:   {"envelope_forwarded", LevelAll, ofEnvelope(fieldCopy, fieldCopies, fieldInjected, fieldMisdeed, fieldKept)},
 	EnvelopeDelivered:   {"envelope_delivered", LevelProtocol, ofEnvelope(fieldCopy, fieldLatency, fieldMisdeed)},
 	EnvelopeDropped:     {"envelope_dropped", LevelProtocol, ofEnvelope(fieldCopy, fieldReason, fieldLayer, fieldMisdeed)},
-	RouteChanged:        {"route_changed", LevelProtocol, []field{fieldDestination, fieldNext, fieldMetric, fieldSeqno}},
-	ExpectationFailed:   {"expectation_failed", LevelSummary, []field{fieldName, fieldWhat, fieldDetail}},
-	NodeDown:            {"node_down", LevelSummary, []field{fieldIncarnation}},
-	HandshakeStarted:    {"handshake_started", LevelSummary, []field{fieldIncarnation}},
-	HandshakeCompleted:  {"handshake_completed", LevelSummary, []field{fieldIncarnation, fieldSession}},
-	HandshakeFailed:     {"handshake_failed", LevelSummary, []field{fieldDetail}},
-	HandshakeDeferred:   {"handshake_deferred", LevelSummary, []field{fieldDetail}},
-	TrustUpdated:        {"trust_updated", LevelSummary, []field{fieldFrom, fieldTo, fieldEvent, fieldBy, fieldVoices}},
-	MemoryUpdated:       {"memory_updated", LevelProtocol, []field{fieldRecord}},
-	Action:              {"action", LevelSummary, []field{fieldWhat, fieldDetail}},
-	Introduced:          {"introduction", LevelSummary, []field{fieldSubject, fieldHopsLeft}},
-	Warned:              {"warning", LevelSummary, []field{fieldSubject}},
-	ClaimReceived:       {"claim_received", LevelSummary, []field{fieldClaim, fieldStatement, fieldHolds, fieldSource, fieldTier}},
-	ClaimResolved:       {"claim_resolved", LevelSummary, []field{fieldClaim, fieldState, fieldRule, fieldVoices}},
-	SessionOpen:         {"session_open", LevelSummary, []field{fieldSession, fieldReconnects}},
-	SessionClose:        {"session_close", LevelSummary, []field{fieldSession, fieldWhy}},
-	HeartbeatTimeout:    {"heartbeat_timeout", LevelSummary, []field{fieldSession}},
-	SessionRetransmit:   {"session_retransmit", LevelSummary, []field{fieldSession, fieldSeqno, fieldChannel}},
-	SessionOverflow:     {"session_overflow", LevelSummary, []field{fieldSession, fieldChannel, fieldPolicy}},
-	SessionOffer:        {"session_offer", LevelProtocol, []field{fieldID, fieldType, fieldSize, fieldChannel, fieldFlow, fieldN}},
-	SessionDeliver:      {"session_deliver", LevelProtocol, []field{fieldID, fieldType, fieldSize, fieldSession, fieldChannel, fieldIndex, fieldFlow, fieldN, fieldSegmentHops, fieldLatency}},
-	SessionDrop:         {"session_drop", LevelProtocol, []field{fieldID, fieldType, fieldChannel, fieldFlow, fieldN, fieldWhy}},
-	ProgramEvent:        {"program", LevelSummary, []field{fieldEventType, fieldContent}},
-	ProgramAnswer:       {"program_answer", LevelSummary, []field{fieldQuestion, fieldHash, fieldAnswer, fieldError}},
+	RouteChanged:        {"route_changed", LevelProtocol, []*field{fieldDestination, fieldNext, fieldMetric, fieldSeqno}},
+	ExpectationFailed:   {"expectation_failed", LevelSummary, []*field{fieldName, fieldWhat, fieldDetail}},
+	NodeDown:            {"node_down", LevelSummary, []*field{fieldIncarnation}},
+	HandshakeStarted:    {"handshake_started", LevelSummary, []*field{fieldIncarnation}},
+	HandshakeCompleted:  {"handshake_completed", LevelSummary, []*field{fieldIncarnation, fieldSession}},
+	HandshakeFailed:     {"handshake_failed", LevelSummary, []*field{fieldDetail}},
+	HandshakeDeferred:   {"handshake_deferred", LevelSummary, []*field{fieldDetail}},
+	TrustUpdated:        {"trust_updated", LevelSummary, []*field{fieldFrom, fieldTo, fieldEvent, fieldBy, fieldVoices}},
+	MemoryUpdated:       {"memory_updated", LevelProtocol, []*field{fieldRecord}},
+	Action:              {"action", LevelSummary, []*field{fieldWhat, fieldDetail}},
+	Introduced:          {"introduction", LevelSummary, []*field{fieldSubject, fieldHopsLeft}},
+	Warned:              {"warning", LevelSummary, []*field{fieldSubject}},
+	ClaimReceived:       {"claim_received", LevelSummary, []*field{fieldClaim, fieldStatement, fieldHolds, fieldSource, fieldTier}},
+	ClaimResolved:       {"claim_resolved", LevelSummary, []*field{fieldClaim, fieldState, fieldRule, fieldVoices}},
+	SessionOpen:         {"session_open", LevelSummary, []*field{fieldSession, fieldReconnects}},
+	SessionClose:        {"session_close", LevelSummary, []*field{fieldSession, fieldWhy}},
+	HeartbeatTimeout:    {"heartbeat_timeout", LevelSummary, []*field{fieldSession}},
+	SessionRetransmit:   {"session_retransmit", LevelSummary, []*field{fieldSession, fieldSeqno, fieldChannel}},
+	SessionOverflow:     {"session_overflow", LevelSummary, []*field{fieldSession, fieldChannel, fieldPolicy}},
+	SessionOffer:        {"session_offer", LevelProtocol, []*field{fieldID, fieldType, fieldSize, fieldChannel, fieldFlow, fieldN}},
+	SessionDeliver:      {"session_deliver", LevelProtocol, []*field{fieldID, fieldType, fieldSize, fieldSession, fieldChannel, fieldIndex, fieldFlow, fieldN, fieldSegmentHops, fieldLatency}},
+	SessionDrop:         {"session_drop", LevelProtocol, []*field{fieldID, fieldType, fieldChannel, fieldFlow, fieldN, fieldWhy}},
+	ProgramEvent:        {"program", LevelSummary, []*field{fieldEventType, fieldContent}},
+	ProgramAnswer:       {"program_answer", LevelSummary, []*field{fieldQuestion, fieldHash, fieldAnswer, fieldError}},
 
-	TransmissionRescheduled: {"transmission_rescheduled", LevelAll, []field{fieldStart, fieldArrive}},
-	Evicted:                 {"evicted", LevelSummary, []field{fieldName}},
+	TransmissionRescheduled: {"transmission_rescheduled", LevelAll, []*field{fieldStart, fieldArrive}},
+	Evicted:                 {"evicted", LevelSummary, []*field{fieldName}},
 }
 
 func (k Kind) String() string {

@@ -7,7 +7,7 @@ import (
 )
 
 // Field is a payload field. It lets other packages write events in their own formats.
-type Field struct{ field field }
+type Field struct{ field *field }
 
 // FieldType is the type of a field's value.
 type FieldType uint8
@@ -40,87 +40,45 @@ func (k Kind) Fields() []Field {
 }
 
 // String returns the field's key in a trace. Fields of different kinds may share one.
-func (f Field) String() string { return fieldNames[f.field] }
+func (f Field) String() string { return f.field.name }
+
+// Doc describes the field, with its unit.
+func (f Field) Doc() string { return f.field.doc }
 
 // Type returns the type of the field's value.
-func (f Field) Type() FieldType {
-	switch f.field {
-	case fieldControl, fieldInjected, fieldHolds:
-		return BooleanField
-	case fieldOrigin, fieldDestination, fieldNext, fieldSubject:
-		return NodeField
-	case fieldPath, fieldVoices:
-		return NodeListField
-	case fieldID, fieldType, fieldFlow, fieldReason, fieldLayer, fieldLose, fieldMisdeed, fieldFrom, fieldTo, fieldEvent,
-		fieldName, fieldWhat, fieldDetail, fieldRecord, fieldBy, fieldClaim, fieldStatement, fieldSource, fieldTier, fieldState,
-		fieldWhy, fieldChannel, fieldPolicy, fieldEventType, fieldQuestion, fieldHash, fieldError:
-		return TextField
-	case fieldContent, fieldAnswer:
-		return JSONField
-	}
-	return IntegerField
+func (f Field) Type() FieldType { return fieldTypes[f.field.form] }
+
+var fieldTypes = [...]FieldType{
+	formInteger: IntegerField, formBoolean: BooleanField, formNode: NodeField, formNodeList: NodeListField, formJSON: JSONField,
+	formText: TextField, formEnum: TextField, formID: TextField, formFlow: TextField,
 }
 
 // In returns the field's value in an event whose kind has the field; ok is false if a
 // trace would omit it.
 func (f Field) In(e *Event) (v Value, ok bool) {
-	if e.absent(f.field) {
+	row, p := f.field, &e.Payload
+	if row.absent(p) {
 		return Value{}, false
 	}
-	switch f.field {
-	case fieldControl:
-		v.Boolean = e.Control
-	case fieldInjected:
-		v.Boolean = e.Injected
-	case fieldHolds:
-		v.Boolean = e.Holds
-	case fieldOrigin:
-		v.Node = e.Origin
-	case fieldDestination:
-		v.Node = e.Destination
-	case fieldNext:
-		v.Node = e.Next
-	case fieldSubject:
-		v.Node = e.Subject
-	case fieldPath:
-		v.Nodes = e.Path
-	case fieldVoices:
-		v.Nodes = e.Voices
-	case fieldHops:
-		v.Integer = hops(e.Path)
-	default:
-		if f.Type() == IntegerField {
-			v.Integer = e.integer(f.field)
-		} else {
-			v.Text = e.word(f.field)
-		}
+	switch row.form {
+	case formInteger:
+		v.Integer = row.get(p)
+	case formBoolean:
+		v.Boolean = *row.boolean(p)
+	case formText, formJSON:
+		v.Text = *row.text(p)
+	case formNode:
+		v.Node = *row.node(p)
+	case formNodeList:
+		v.Nodes = *row.nodes(p)
+	case formEnum:
+		v.Text = row.values[row.get(p)]
+	case formID:
+		v.Text = p.ID.String()
+	case formFlow:
+		v.Text = p.Flow.Name
 	}
 	return v, true
-}
-
-// word returns the value of a field that is a string in a trace, except for nodes.
-func (e *Event) word(f field) string {
-	switch f {
-	case fieldID:
-		return e.ID.String()
-	case fieldFlow:
-		return e.Flow.Name
-	case fieldReason:
-		return e.Reason.String()
-	case fieldLayer:
-		return e.Layer.String()
-	case fieldLose:
-		return e.Lose.String()
-	case fieldMisdeed:
-		return e.Misdeed.String()
-	case fieldFrom:
-		return e.From.String()
-	case fieldTo:
-		return e.To.String()
-	case fieldEvent:
-		return e.Evidence.String()
-	}
-	return *e.text(f)
 }
 
 // Lines renders events as lines of a trace.

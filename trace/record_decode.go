@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 
 	"meshsim/clock"
 	"meshsim/sim"
@@ -62,7 +61,7 @@ func (d *recordDecoder) next() (*Event, error) {
 	}
 	e.Node, e.Peer = d.node(), d.node()
 	for _, f := range kinds[e.Kind].fields {
-		d.field(e, f)
+		d.field(f, &e.Payload)
 	}
 	return e, d.err
 }
@@ -121,84 +120,44 @@ func (d *recordDecoder) linkedText() string {
 }
 
 // field reads one payload field, as appendRecord writes it.
-func (d *recordDecoder) field(e *Event, f field) {
-	switch f {
-	case fieldID:
-		copy(e.ID[:], d.take(len(e.ID)))
-	case fieldType, fieldName, fieldWhat, fieldDetail, fieldRecord, fieldClaim, fieldStatement, fieldSource, fieldTier, fieldState,
-		fieldWhy, fieldChannel, fieldPolicy, fieldEventType, fieldContent, fieldQuestion, fieldHash, fieldAnswer:
-		*e.text(f) = d.text()
-	case fieldControl:
-		e.Control = d.boolean()
-	case fieldOrigin:
-		e.Origin = d.node()
-	case fieldDestination:
-		e.Destination = d.node()
-	case fieldPath:
-		e.Path = d.path(e.Path)
-	case fieldHops: // follows from path
-	case fieldError:
-		*e.text(f) = d.linkedText()
-	case fieldFlow:
-		if e.Flow.Name = d.text(); e.Flow.Name != "" {
-			e.Flow.IsRow = d.boolean()
-		}
-	case fieldN:
-		if e.Flow.Name != "" {
-			e.N = d.integer()
-		}
-	case fieldInjected:
-		e.Injected = d.boolean()
-	case fieldReason:
-		e.Reason = wordIn[Reason](d, reasonNames[:])
-	case fieldLayer:
-		e.Layer = wordIn[Layer](d, layerNames[:])
-	case fieldHolds:
-		e.Holds = d.boolean()
-	case fieldLose:
-		if d.marked(markOptional) {
-			e.Lose = wordIn[StateLoss](d, loseNames[:])
-		}
-	case fieldBy:
-		if d.marked(markOptional) {
-			e.By = d.text()
-		}
-	case fieldVoices:
-		if d.marked(markVoices) {
-			e.Voices = d.path(e.Voices)
-		}
-	case fieldSkew:
-		if d.marked(markOptional) {
-			e.setInteger(f, d.integer())
-		}
-	case fieldMisdeed:
-		if d.marked(markOptional) {
-			e.Misdeed = wordIn[AttackAction](d, misdeedNames[:])
-		}
-	case fieldKept:
-		if e.Misdeed == Delayed {
-			e.setInteger(f, d.integer())
-		}
-	case fieldNext:
-		e.Next = d.node()
-	case fieldSubject:
-		e.Subject = d.node()
-	case fieldFrom:
-		e.From = wordIn[Trust](d, trustNames[:])
-	case fieldTo:
-		e.To = wordIn[Trust](d, trustNames[:])
-	case fieldEvent:
-		e.Evidence = wordIn[Evidence](d, evidenceNames[:])
-	default:
-		v := d.integer()
-		if f.bits() == 32 && (v < math.MinInt32 || v > math.MaxInt32) {
-			d.fail(fmt.Errorf("%s: %d is out of range", fieldNames[f], v))
-		}
-		e.setInteger(f, v)
+func (d *recordDecoder) field(f *field, p *Payload) {
+	switch {
+	case f.storage == inRecord, f.storage == ifPresent && f.present(p), f.storage == afterMarker && d.marked(f.marker):
+		d.value(f, p)
+	case f.storage == inLinks:
+		*f.text(p) = d.linkedText()
 	}
 }
 
-// marked reports whether an optional field follows, and passes over its marker.
+func (d *recordDecoder) value(f *field, p *Payload) {
+	switch f.form {
+	case formInteger:
+		v := d.integer()
+		if f.bits == 32 && (v < math.MinInt32 || v > math.MaxInt32) {
+			d.fail(fmt.Errorf("%s: %d is out of range", f.name, v))
+		}
+		f.set(p, v)
+	case formBoolean:
+		*f.boolean(p) = d.boolean()
+	case formText, formJSON:
+		*f.text(p) = d.text()
+	case formNode:
+		*f.node(p) = d.node()
+	case formNodeList:
+		list := f.nodes(p)
+		*list = d.path(*list)
+	case formEnum:
+		d.fail(f.setEnum(p, d.text()))
+	case formID:
+		copy(p.ID[:], d.take(len(p.ID)))
+	case formFlow:
+		if p.Flow.Name = d.text(); p.Flow.Name != "" {
+			p.Flow.IsRow = d.boolean()
+		}
+	}
+}
+
+// marked reports whether an optional field follows, and skips its marker.
 func (d *recordDecoder) marked(marker byte) bool {
 	if len(d.records) == 0 || d.records[0] != marker {
 		return false
@@ -268,17 +227,7 @@ func (d *recordDecoder) text() string {
 	return text
 }
 
-// wordIn reads a word of a list, and returns its index.
-func wordIn[T ~uint8](d *recordDecoder, words []string) T {
-	word := d.text()
-	i := slices.Index(words, word)
-	if i < 0 {
-		d.fail(fmt.Errorf("unknown value %.40q", word))
-		return 0
-	}
-	return T(i)
-}
-
+// fail keeps the first error of an event.
 func (d *recordDecoder) fail(err error) {
 	if d.err == nil {
 		d.err = err

@@ -50,82 +50,37 @@ func genEvent(nodes int) *rapid.Generator[Event] {
 		for _, f := range kinds[e.Kind].fields {
 			drawField(t, &e, f, nodes)
 		}
-		if e.Flow.Name == "" {
-			e.Flow, e.N = Flow{}, 0
-		}
 		return e
 	})
 }
 
-func drawField(t *rapid.T, e *Event, f field, nodes int) {
-	node, text := genNode(nodes), genText()
-	switch f {
-	case fieldID:
-		copy(e.ID[:], rapid.SliceOfN(rapid.Byte(), 16, 16).Draw(t, "id"))
-	case fieldType:
-		e.Type = text.Draw(t, "type")
-	case fieldControl:
-		e.Control = rapid.Bool().Draw(t, "control")
-	case fieldOrigin:
-		e.Origin = node.Draw(t, "origin")
-	case fieldDestination:
-		e.Destination = node.Draw(t, "destination")
-	case fieldPath:
-		e.Path = rapid.SliceOfN(node, 0, 6).Draw(t, "path")
-	case fieldHops:
-	case fieldFlow:
-		e.Flow = Flow{Name: text.Draw(t, "flow")}
+func drawField(t *rapid.T, e *Event, f *field, nodes int) {
+	p := &e.Payload
+	if f.storage == derived || f.storage == ifPresent && !f.present(p) {
+		return
+	}
+	switch f.form {
+	case formInteger:
+		f.set(p, rapid.Int64Range(-1<<(f.bits-1), 1<<(f.bits-1)-1).Draw(t, f.name))
+	case formBoolean:
+		*f.boolean(p) = rapid.Bool().Draw(t, f.name)
+	case formText:
+		*f.text(p) = genText().Draw(t, f.name)
+	case formJSON:
+		*f.text(p) = rapid.SampledFrom([]string{`{}`, `{"a":[1.50,null,{"b":"}\""}]}`, `7`, `"x"`, `[ ]`}).Draw(t, f.name)
+	case formNode:
+		*f.node(p) = genNode(nodes).Draw(t, f.name)
+	case formNodeList:
+		*f.nodes(p) = rapid.SliceOfN(genNode(nodes), 0, 6).Draw(t, f.name)
+	case formEnum:
+		f.set(p, rapid.Int64Range(0, int64(len(f.values)-1)).Draw(t, f.name))
+	case formID:
+		copy(p.ID[:], rapid.SliceOfN(rapid.Byte(), 16, 16).Draw(t, f.name))
+	case formFlow:
+		p.Flow = Flow{Name: genText().Draw(t, f.name)}
 		if rapid.Bool().Draw(t, "row") {
-			e.Flow = Flow{Name: rapid.StringMatching(`0|[1-9][0-9]{0,6}`).Draw(t, "flow"), IsRow: true}
+			p.Flow = Flow{Name: rapid.StringMatching(`0|[1-9][0-9]{0,6}`).Draw(t, f.name), IsRow: true}
 		}
-	case fieldInjected:
-		e.Injected = rapid.Bool().Draw(t, "injected")
-	case fieldReason:
-		e.Reason = Reason(rapid.IntRange(0, int(reasonCount)-1).Draw(t, "reason"))
-	case fieldLayer:
-		e.Layer = Layer(rapid.IntRange(0, int(layerCount)-1).Draw(t, "layer"))
-	case fieldName:
-		e.Name = text.Draw(t, "name")
-	case fieldWhat:
-		e.What = text.Draw(t, "what")
-	case fieldDetail:
-		e.Detail = text.Draw(t, "detail")
-	case fieldLose:
-		e.Lose = StateLoss(rapid.IntRange(0, int(loseCount)-1).Draw(t, "lose"))
-	case fieldMisdeed:
-		e.Misdeed = AttackAction(rapid.IntRange(0, int(misdeedCount)-1).Draw(t, "misdeed"))
-	case fieldKept:
-		if e.Misdeed == Delayed {
-			e.setInteger(f, rapid.Int64().Draw(t, "kept"))
-		}
-	case fieldFrom:
-		e.From = Trust(rapid.IntRange(0, int(trustCount)-1).Draw(t, "from"))
-	case fieldTo:
-		e.To = Trust(rapid.IntRange(0, int(trustCount)-1).Draw(t, "to"))
-	case fieldEvent:
-		e.Evidence = Evidence(rapid.IntRange(0, int(evidenceCount)-1).Draw(t, "event"))
-	case fieldRecord:
-		e.Record = text.Draw(t, "record")
-	case fieldBy, fieldClaim, fieldStatement, fieldSource, fieldTier, fieldState, fieldWhy, fieldChannel, fieldPolicy:
-		*e.text(f) = text.Draw(t, fieldNames[f])
-	case fieldEventType, fieldQuestion, fieldHash, fieldError:
-		*e.text(f) = text.Draw(t, fieldNames[f])
-	case fieldContent, fieldAnswer:
-		*e.text(f) = rapid.SampledFrom([]string{`{}`, `{"a":[1.50,null,{"b":"}\""}]}`, `7`, `"x"`, `[ ]`}).Draw(t, fieldNames[f])
-	case fieldVoices:
-		e.Voices = rapid.SliceOfN(node, 0, 3).Draw(t, "voices")
-	case fieldSubject:
-		e.Subject = node.Draw(t, "subject")
-	case fieldHolds:
-		e.Holds = rapid.Bool().Draw(t, "holds")
-	case fieldNext:
-		e.Next = node.Draw(t, "next")
-	default:
-		if f.bits() == 32 {
-			e.setInteger(f, int64(rapid.Int32().Draw(t, fieldNames[f])))
-			return
-		}
-		e.setInteger(f, rapid.Int64().Draw(t, fieldNames[f]))
 	}
 }
 
@@ -215,7 +170,7 @@ func TestEveryFieldIsWritten(t *testing.T) {
 			for i, change := range mutations[f] {
 				e := sampleEvent(k, 1)
 				change(&e)
-				assert.NotEqual(t, string(enc.event(nil, &before)), string(enc.event(nil, &e)), "%v, change %d of %s", k, i, fieldNames[f])
+				assert.NotEqual(t, string(enc.event(nil, &before)), string(enc.event(nil, &e)), "%v, change %d of %s", k, i, f.name)
 			}
 		}
 	}

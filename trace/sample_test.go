@@ -19,7 +19,7 @@ func sampleEvent(k Kind, seq uint64) Event {
 	return e
 }
 
-func setSample(e *Event, f field) {
+func setSample(e *Event, f *field) {
 	switch f {
 	case fieldID:
 		e.ID = EnvelopeID{0x0f, 1, 2, 3, 4, 5, 0x46, 7, 0x88, 9, 10, 11, 12, 13, 14, 0xff}
@@ -99,17 +99,34 @@ func setSample(e *Event, f field) {
 	case fieldError:
 		e.Why = "no answer within 5s"
 	default:
+		setSampleByForm(&e.Payload, f)
+	}
+}
+
+func setSampleByForm(p *Payload, f *field) {
+	switch f.form {
+	case formInteger:
 		v := int64(0)
-		for _, c := range []byte(fieldNames[f]) {
+		for _, c := range []byte(f.name) {
 			v = v*31%1_000_003 + int64(c)
 		}
-		e.setInteger(f, v)
+		f.set(p, v)
+	case formBoolean:
+		*f.boolean(p) = true
+	case formText, formJSON:
+		*f.text(p) = `"` + f.name + `"`
+	case formNode:
+		*f.node(p) = 2
+	case formNodeList:
+		*f.nodes(p) = []sim.NodeID{1, 2}
+	case formEnum:
+		f.set(p, 1)
 	}
 }
 
 // mutations are, for each field, the smallest changes that must alter the digest and
 // the trace.
-var mutations = [fieldCount][]func(*Event){
+var mutations = map[*field][]func(*Event){
 	fieldID: {
 		func(e *Event) { e.ID[0] ^= 1 },
 		func(e *Event) { e.ID[15] ^= 0x80 },
@@ -185,8 +202,8 @@ var mutations = [fieldCount][]func(*Event){
 	fieldError:       nil, // in words
 }
 
-func addTo(f field) func(*Event) {
-	return func(e *Event) { e.setInteger(f, e.integer(f)+1) }
+func addTo(f *field) func(*Event) {
+	return func(e *Event) { f.set(&e.Payload, f.get(&e.Payload)+1) }
 }
 
 // sampleRun returns a few events of every kind up to last, numbered from 1.
