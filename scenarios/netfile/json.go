@@ -9,22 +9,22 @@ import (
 	"slices"
 	"sort"
 	"strings"
+
+	"github.com/tidwall/gjson"
 )
 
-// jsonText is a text that was found to be JSON, so that values in it are ranges.
+// jsonText is the source of JSON values. It maps their offsets to lines.
 type jsonText struct {
-	data []byte
-	ends []int // of lines
+	lineEnds []int
 }
 
-// jsonValue is a value of a text; the zero value is none.
+// jsonValue is a value in a validated text. The zero value stands for a missing one.
 type jsonValue struct {
-	in       *jsonText
-	from, to int
+	in     *jsonText
+	parsed gjson.Result // its Index is the offset in the whole text
 }
 
-// jsonShape is a row of the table of what programs write as JSON: to add one is a row
-// here and a file.
+// jsonShape describes one way in which programs lay out a network in JSON.
 type jsonShape struct {
 	name  string
 	is    func(top jsonValue) bool
@@ -86,16 +86,16 @@ func parseJSON(b *builder, text string) {
 	b.problem(1, "", nil, "has neither nodes nor links; allowed: { \"nodes\": […], \"links\": […] }, or another layout listed in docs/reference/networks.md")
 }
 
-// jsonDocuments finds the values of a text, one after the other.
+// jsonDocuments returns the top-level values of a text. It validates them with encoding/json,
+// because gjson reports no errors.
 func jsonDocuments(b *builder, data []byte) (documents []jsonValue, ok bool) {
-	t := &jsonText{data: data}
-	if depth := t.prepare(); depth > maxDepth {
+	t := &jsonText{}
+	if depth := t.prepare(data); depth > maxDepth {
 		b.stop(1, "syntax: lists and objects are nested too deeply")
 		return nil, false
 	}
 	in := json.NewDecoder(bytes.NewReader(data))
 	for {
-		from := int(in.InputOffset())
 		var raw json.RawMessage
 		err := in.Decode(&raw)
 		if errors.Is(err, io.EOF) {
@@ -112,20 +112,21 @@ func jsonDocuments(b *builder, data []byte) (documents []jsonValue, ok bool) {
 			b.stop(line, "syntax: %s", text)
 			return nil, false
 		}
-		to := int(in.InputOffset())
-		documents = append(documents, jsonValue{t, from + bytes.Index(data[from:to], raw[:1]), to})
+		parsed := gjson.ParseBytes(raw)
+		parsed.Index = int(in.InputOffset()) - len(raw)
+		documents = append(documents, jsonValue{t, parsed})
 	}
 }
 
-// prepare finds the lines and how deep the text nests, and makes nothing of what Python
-// writes for numbers that are none.
-func (t *jsonText) prepare() (deepest int) {
+// prepare records the line ends and returns the depth of nesting. It also replaces NaN and
+// Infinity, which Python emits, with empty strings.
+func (t *jsonText) prepare(data []byte) (deepest int) {
 	depth := 0
 	quoted := false
-	for i := 0; i < len(t.data); i++ {
-		switch c := t.data[i]; {
+	for i := 0; i < len(data); i++ {
+		switch c := data[i]; {
 		case c == '\n':
-			t.ends = append(t.ends, i)
+			t.lineEnds = append(t.lineEnds, i)
 		case quoted && c == '\\':
 			i++
 		case c == '"':
@@ -136,13 +137,13 @@ func (t *jsonText) prepare() (deepest int) {
 			deepest = max(deepest, depth)
 		case c == '}', c == ']':
 			depth--
-		case c == 'N' && bytes.HasPrefix(t.data[i:], []byte("NaN")):
-			copy(t.data[i:], `"" `)
+		case c == 'N' && bytes.HasPrefix(data[i:], []byte("NaN")):
+			copy(data[i:], `"" `)
 			i += 2
-		case (c == 'I' || c == '-') && bytes.HasPrefix(bytes.TrimPrefix(t.data[i:min(i+9, len(t.data))], []byte("-")), []byte("Infinity")):
-			copy(t.data[i:], `""       `[:len("Infinity")])
+		case (c == 'I' || c == '-') && bytes.HasPrefix(bytes.TrimPrefix(data[i:min(i+9, len(data))], []byte("-")), []byte("Infinity")):
+			copy(data[i:], `""       `[:len("Infinity")])
 			if c == '-' {
-				t.data[i+len("Infinity")] = ' '
+				data[i+len("Infinity")] = ' '
 				i++
 			}
 			i += len("Infinity") - 1
@@ -151,93 +152,37 @@ func (t *jsonText) prepare() (deepest int) {
 	return deepest
 }
 
-func (t *jsonText) lineAt(offset int) int {
-	return 1 + sort.SearchInts(t.ends, min(offset, len(t.data)))
-}
+func (t *jsonText) lineAt(offset int) int { return 1 + sort.SearchInts(t.lineEnds, offset) }
 
 func (v jsonValue) line() int {
 	if v.in == nil {
 		return 1
 	}
-	return v.in.lineAt(v.from)
+	return v.in.lineAt(v.parsed.Index)
 }
 
 // is reports whether a value begins with a mark: { for an object, [ for a list.
-func (v jsonValue) is(mark byte) bool { return v.in != nil && v.in.data[v.from] == mark }
+func (v jsonValue) is(mark byte) bool { return v.in != nil && v.parsed.Raw[0] == mark }
 
-// skip is the end of the value that begins at i, and next the beginning of what follows
-// white space, commas and colons.
-func (t *jsonText) skip(i int) int {
-	depth, quoted := 0, false
-	for ; i < len(t.data); i++ {
-		switch c := t.data[i]; {
-		case quoted && c == '\\':
-			i++
-		case c == '"':
-			if quoted = !quoted; !quoted && depth == 0 {
-				return i + 1
-			}
-		case quoted:
-		case c == '{', c == '[':
-			depth++
-		case c == '}', c == ']':
-			if depth--; depth == 0 {
-				return i + 1
-			}
-			if depth < 0 {
-				return i
-			}
-		case depth == 0 && strings.IndexByte(", \t\n:", c) >= 0:
-			return i
-		}
-	}
-	return i
-}
-
-func (t *jsonText) next(i int) int {
-	for i < len(t.data) && strings.IndexByte(", \t\n:", t.data[i]) >= 0 {
-		i++
-	}
-	return i
-}
-
-// items are the elements of a list.
+// items yields the elements of a list, and nothing for other values.
 func (v jsonValue) items() iter.Seq2[int, jsonValue] {
 	return func(yield func(int, jsonValue) bool) {
-		if !v.is('[') {
-			return
-		}
-		n := 0
-		for i := v.in.next(v.from + 1); i < v.to-1; i = v.in.next(i) {
-			item := jsonValue{v.in, i, v.in.skip(i)}
-			if !yield(n, item) {
-				return
-			}
-			i = item.to
-			n++
+		if v.is('[') {
+			v.parsed.ForEach(func(i, item gjson.Result) bool { return yield(int(i.Num), jsonValue{v.in, item}) })
 		}
 	}
 }
 
-// members are those of an object.
+// members yields the members of an object, and nothing for other values.
 func (v jsonValue) members() iter.Seq2[string, jsonValue] {
 	return func(yield func(string, jsonValue) bool) {
-		if !v.is('{') {
-			return
-		}
-		for i := v.in.next(v.from + 1); i < v.to-1; i = v.in.next(i) {
-			name := jsonValue{v.in, i, v.in.skip(i)}
-			i = v.in.next(name.to)
-			member := jsonValue{v.in, i, v.in.skip(i)}
-			if !yield(name.unquoted(), member) {
-				return
-			}
-			i = member.to
+		if v.is('{') {
+			v.parsed.ForEach(func(name, member gjson.Result) bool { return yield(name.Str, jsonValue{v.in, member}) })
 		}
 	}
 }
 
-// get is the member of the first of the names that an object has.
+// get returns the member with the earliest of the names that an object has.
 func (v jsonValue) get(names ...string) (found jsonValue) {
 	best := len(names)
 	for name, member := range v.members() {
@@ -251,7 +196,7 @@ func (v jsonValue) get(names ...string) (found jsonValue) {
 	return found
 }
 
-// count is how often an object has a member.
+// count returns the number of members with a name.
 func (v jsonValue) count(name string) (n int) {
 	for other := range v.members() {
 		if other == name {
@@ -261,32 +206,19 @@ func (v jsonValue) count(name string) (n int) {
 	return n
 }
 
-func (v jsonValue) unquoted() string {
-	raw := v.in.data[v.from:v.to]
-	if bytes.IndexByte(raw, '\\') < 0 {
-		return string(raw[1 : len(raw)-1])
-	}
-	var text string
-	_ = json.Unmarshal(raw, &text) // it was found to be JSON
-	return text
-}
-
-// scalar is a string, a Bare word, or nil for null, a list or an object.
+// scalar returns a string or a Bare word, or nil for null, a list or an object. It copies the
+// text, so that a network doesn't keep its whole file in memory.
 func (v jsonValue) scalar() any {
-	if v.in == nil || v.is('{') || v.is('[') {
+	switch v.parsed.Type {
+	case gjson.Null, gjson.JSON:
 		return nil
+	case gjson.String:
+		return strings.Clone(v.parsed.Str)
 	}
-	if v.is('"') {
-		return v.unquoted()
-	}
-	if word := Bare(v.in.data[v.from:v.to]); word != "null" {
-		return word
-	}
-	return nil
+	return Bare(strings.Clone(v.parsed.Raw))
 }
 
-// text is the scalar as a text, and that of a list as Python writes a tuple: networkx
-// has such ids in grids.
+// text is like scalar, but formats a list as a Python tuple. networkx uses such ids in grids.
 func (v jsonValue) text() any {
 	if !v.is('[') {
 		return v.scalar()
