@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/scenarios/internal/layout"
 	"meshsim/sim"
 )
 
@@ -25,14 +27,9 @@ var logs = []logFormat{
 	{"ping on Linux, BSD and Windows", regexp.MustCompile(pingHead.String() + "|" + pingSender.String()), parsePing},
 }
 
-// How texts begin that could be taken for tables.
-var (
-	beginsDOT        = regexp.MustCompile(`(?i)^(strict\s+)?(di)?graph\b[^\[=]*\{`)
-	beginsTraceroute = regexp.MustCompile(`^(traceroute6? to|Tracing route to) `)
-	beginsGML        = regexp.MustCompile(`(?i)^(Creator\s|Version\s|graph\s*\[)`)
-)
+var beginsTraceroute = regexp.MustCompile(`^(traceroute6? to|Tracing route to) `)
 
-// parseLog reads what a tool has printed, or a text whose extension says nothing.
+// parseLog reads a tool's output, or any other format if the file's extension names none.
 func parseLog(b *builder, text string) {
 	for _, l := range logs {
 		if l.is.MatchString(text) {
@@ -40,20 +37,13 @@ func parseLog(b *builder, text string) {
 			return
 		}
 	}
-	switch begin := strings.TrimSpace(withoutComments(text)); {
-	case strings.HasPrefix(begin, "{"), strings.HasPrefix(begin, "["):
-		parseJSON(b, text)
-	case strings.HasPrefix(begin, "<"):
-		parseGraphML(b, text)
-	case beginsTraceroute.MatchString(begin):
+	begin := strings.TrimSpace(withoutComments(text))
+	if beginsTraceroute.MatchString(begin) {
 		b.stop(1, "is traceroute output, which is not supported; use mtr --report, which measures the same hops")
-	case beginsDOT.MatchString(begin):
-		parseDOT(b, text)
-	case beginsGML.MatchString(begin):
-		parseGML(b, text)
-	default:
-		parseCSV(b, text)
+		return
 	}
+	guess, _ := layout.Format(begin)
+	cmp.Or(Format(guess), CSV).read(b, text)
 }
 
 // withoutComments is a text from its first line that is no comment.

@@ -224,12 +224,17 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 	case note != "":
 		b.report(Problem{Line: 1, Message: note, Warning: true}) // at once: it may explain what is wrong further on
 	}
-	i := slices.IndexFunc(formats, func(f format) bool { return f.Format == as })
-	if i < 0 {
-		panic("netfile: format " + string(as))
-	}
-	formats[i].read(b, text)
+	as.read(b, text)
 	b.finish()
 	network := b.network
 	return &network // not a part of b, which would stay
+}
+
+// read passes a text to the format's reader.
+func (f Format) read(b *builder, text string) {
+	i := slices.IndexFunc(formats, func(row format) bool { return row.Format == f })
+	if i < 0 {
+		panic("netfile: format " + string(f))
+	}
+	formats[i].read(b, text)
 }

@@ -1,7 +1,7 @@
-// Package layout checks guesses about the layout of network files and contact plans. A
-// table without a header can be read in several ways, and nearly every wrong way still
-// gives some network. Doubt finds such networks, Unsupported recognises files of positions
-// and movement, and Refusal tells the user how to settle the matter.
+// Package layout makes and checks guesses about network files and contact plans. Format
+// guesses a file's format. A table without a header can be read in several ways, and nearly
+// every wrong way still gives some network. Doubt finds such networks, Unsupported recognises
+// files of positions and movement, and Refusal tells the user how to settle the matter.
 package layout
 
 import (

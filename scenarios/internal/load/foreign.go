@@ -45,12 +45,7 @@ func networkFileProblem(text, name string) string {
 	return "is a network file, not a scenario: use " + command
 }
 
-var (
-	hasScenarioKey = regexp.MustCompile(`(?m)^\W*(version|duration|include)\W*=`)
-
-	beginsDOT = regexp.MustCompile(`(?i)^(strict\s+)?(di)?graph\b[^\[=]*\{`)
-	beginsGML = regexp.MustCompile(`(?i)^(Creator\s+"|graph\s*\[)`)
-)
+var hasScenarioKey = regexp.MustCompile(`(?m)^\W*(version|duration|include)\W*=`)
 
 // networkFormat guesses the format of a network file from its beginning, or returns "".
 func networkFormat(text string) string {
@@ -59,17 +54,10 @@ func networkFormat(text string) string {
 	text = strings.TrimLeft(text, " \t\r\n")
 	first := topology.FirstLine(text)
 	text = text[max(0, strings.Index(text, first)):] // after comments
-	cells := topology.SplitHeader(first)
-	switch {
-	case strings.HasPrefix(text, "{"):
-		return "json"
-	case strings.HasPrefix(text, "<"):
-		return "graphml"
-	case beginsDOT.MatchString(text):
-		return "dot"
-	case beginsGML.MatchString(text):
-		return "gml"
-	case slices.Contains(cells, "source") && slices.Contains(cells, "target"):
+	if format, certain := layout.Format(text); certain {
+		return format
+	}
+	if cells := topology.SplitHeader(first); slices.Contains(cells, "source") && slices.Contains(cells, "target") {
 		return "csv"
 	}
 	return ""
