@@ -1,10 +1,9 @@
 package export
 
 import (
-	"encoding/xml"
-	"fmt"
 	"io"
-	"strings"
+
+	"meshsim/internal/xmlout"
 )
 
 var graphMLFormat = Format{
@@ -12,42 +11,31 @@ var graphMLFormat = Format{
 }
 
 func newGraphML(w io.Writer, r *Run) (encoder, error) {
-	fmt.Fprint(w, xml.Header, `<graphml xmlns="http://graphml.graphdrawing.org/xmlns">`, "\n")
-	declare := func(of string, all []Column) {
-		for _, c := range all {
+	g := xmlout.NewGraphML(w)
+	declare := func(element string, columns []Column) {
+		for _, c := range columns {
 			kind := "long"
 			if c.Type == Text {
 				kind = "string"
 			}
-			fmt.Fprintf(w, "  <key id=\"%s_%s\" for=\"%s\" attr.name=\"%s\" attr.type=\"%s\"/>\n", of, c.Name, of, c.Name, kind)
+			g.Key(element, c.Name, kind, "")
 		}
 	}
 	declare("node", nodesTable.Columns[1:])
 	declare("edge", linksTable.Columns[2:])
-	fmt.Fprintf(w, "  <graph id=\"%s\" edgedefault=\"directed\">\n", escaped(r.Header.Scenario))
-	data := func(of string, about []attribute) {
-		for _, a := range about {
-			fmt.Fprintf(w, "<data key=\"%s_%s\">%s</data>", of, a.Name, escaped(a.value))
+	g.Graph(r.Header.Scenario, true)
+	data := func(attributes []attribute) {
+		for _, a := range attributes {
+			g.Data(a.Name, a.value)
 		}
-		fmt.Fprintf(w, "</%s>\n", of)
 	}
-	node := func(ids []string, about []attribute) {
-		fmt.Fprintf(w, "    <node id=\"%s\">", escaped(ids[0]))
-		data("node", about)
+	node := func(ids []string, attributes []attribute) {
+		g.Node(ids[0])
+		data(attributes)
 	}
-	link := func(ids []string, about []attribute) {
-		fmt.Fprintf(w, "    <edge source=\"%s\" target=\"%s\">", escaped(ids[0]), escaped(ids[1]))
-		data("edge", about)
+	link := func(ids []string, attributes []attribute) {
+		g.Edge(ids[0], ids[1])
+		data(attributes)
 	}
-	return newGraph(r, node, link, func() error {
-		_, err := fmt.Fprint(w, "  </graph>\n</graphml>\n")
-		return err
-	}), nil
-}
-
-// escaped is a text in XML, element or attribute.
-func escaped(s string) string {
-	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(s)) // a strings.Builder takes everything
-	return b.String()
+	return newGraph(r, node, link, g.Close), nil
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"meshsim/internal/xmlout"
 	"meshsim/sim"
 )
 
@@ -69,7 +70,7 @@ func (d *diagram) begin() {
 	fmt.Fprintf(d.w, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\" font-family=\"Liberation Sans, Arial, sans-serif\" font-size=\"12\">\n",
 		d.width, d.height, d.width, d.height)
 	fmt.Fprint(d.w, `<defs><marker id="tip" viewBox="0 0 8 8" refX="12" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0L8 4L0 8Z" fill="context-stroke"/></marker></defs>`, "\n")
-	fmt.Fprintf(d.w, "<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n<text x=\"16\" y=\"26\" font-size=\"13\" fill=\"#222\">%s</text>\n", escaped(d.caption()))
+	fmt.Fprintf(d.w, "<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n<text x=\"16\" y=\"26\" font-size=\"13\" fill=\"#222\">%s</text>\n", xmlout.Escape(d.caption()))
 }
 
 // lines draws a line down for each node, and a faint one from each step to its words.
@@ -80,7 +81,7 @@ func (d *diagram) lines() {
 		fmt.Fprintf(d.w, "<line x1=\"%.1f\" y1=\"%d\" x2=\"%.1f\" y2=\"%.1f\" stroke=\"#9aa5b1\"/>\n", x, topMargin-6, x, bottom)
 		for _, y := range []float64{topMargin - 14, bottom + 18} {
 			fmt.Fprintf(d.w, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"middle\" font-weight=\"bold\" fill=\"#222\">%s<title>%s</title></text>\n",
-				x, y, escaped(d.names[i]), escaped(d.run.Header.Names[id]))
+				x, y, xmlout.Escape(d.names[i]), xmlout.Escape(d.run.Header.Names[id]))
 		}
 	}
 	for i, s := range d.steps {
@@ -131,6 +132,6 @@ func (d *diagram) texts() {
 		if i == 0 || s.t != d.steps[i-1].t {
 			fmt.Fprintf(d.w, "<text x=\"%d\" y=\"%.1f\" text-anchor=\"end\" font-size=\"11\" fill=\"#667\">%v</text>\n", timeWidth-10, y+4, s.t)
 		}
-		fmt.Fprintf(d.w, "<text x=\"%.1f\" y=\"%.1f\" fill=\"#222\">%s</text>\n", d.right+10, y+4, escaped(d.line(s)))
+		fmt.Fprintf(d.w, "<text x=\"%.1f\" y=\"%.1f\" fill=\"#222\">%s</text>\n", d.right+10, y+4, xmlout.Escape(d.line(s)))
 	}
 }

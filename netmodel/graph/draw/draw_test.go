@@ -16,6 +16,7 @@ import (
 	"gonum.org/v1/gonum/graph/formats/dot/ast"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/xmlout"
 	"meshsim/netmodel"
 )
 
@@ -260,7 +261,7 @@ func TestFilesCanBeReadBack(t *testing.T) {
 		assert.Len(t, doc.Graph.Edges, 4)
 		assert.Equal(t, 8, elements(t, text)["key"], "label, kind, lat, lon of nodes; latency, bandwidth and its unit, loss of links")
 	})
-	t.Run("SVG", func(t *testing.T) { assert.Contains(t, render(t, p.SVG), escaped(awkwardName)) })
+	t.Run("SVG", func(t *testing.T) { assert.Contains(t, render(t, p.SVG), xmlout.Escape(awkwardName)) })
 }
 
 // TestUndirectedFiles: a graph whose links are the same in both directions is written as

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"meshsim/internal/xmlout"
 )
 
 // These are the measures of a picture, in pixels.
@@ -45,9 +47,9 @@ func (p *Picture) SVG(w io.Writer) error {
 	s.fit()
 	fmt.Fprintf(s.out, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\" font-family=\"Liberation Sans, Arial, sans-serif\" font-size=\"%.0f\">\n",
 		s.width, s.height, s.width, s.height, fontSize)
-	fmt.Fprintf(s.out, "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n", escaped(p.Title))
-	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"26\" font-size=\"17\" font-weight=\"bold\" fill=\"%s\">%s</text>\n", margin/2, ink, escaped(p.Title))
-	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"46\" fill=\"#555555\">%s</text>\n", margin/2, escaped(s.caption))
+	fmt.Fprintf(s.out, "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n", xmlout.Escape(p.Title))
+	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"26\" font-size=\"17\" font-weight=\"bold\" fill=\"%s\">%s</text>\n", margin/2, ink, xmlout.Escape(p.Title))
+	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"46\" fill=\"#555555\">%s</text>\n", margin/2, xmlout.Escape(s.caption))
 	s.drawEdges()
 	s.drawNodes()
 	s.drawLabels()
@@ -133,7 +135,7 @@ func (s *sheet) drawEdges() {
 		if e.anyLink().Bridge {
 			style = fmt.Sprintf(" stroke=\"%s\" stroke-width=\"2.4\"", warning)
 		}
-		fmt.Fprintf(s.out, "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"%s><title>%s</title></line>\n", a.x, a.y, b.x, b.y, style, escaped(s.describe(e)))
+		fmt.Fprintf(s.out, "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"%s><title>%s</title></line>\n", a.x, a.y, b.x, b.y, style, xmlout.Escape(s.describe(e)))
 		if e.forward == nil || e.backward == nil {
 			l := e.anyLink()
 			s.arrow(s.at[l.From], s.at[l.To])
@@ -191,7 +193,7 @@ func (s *sheet) text(t Text) {
 	if t.Anchor != "start" {
 		anchor = fmt.Sprintf(" text-anchor=\"%s\"", t.Anchor)
 	}
-	fmt.Fprintf(s.out, "<text x=\"%.1f\" y=\"%.1f\"%s>%s</text>\n", t.X, t.Y, anchor, escaped(t.Text))
+	fmt.Fprintf(s.out, "<text x=\"%.1f\" y=\"%.1f\"%s>%s</text>\n", t.X, t.Y, anchor, xmlout.Escape(t.Text))
 }
 
 // sameLatency reports whether all links have the same latency.
@@ -276,7 +278,7 @@ func (s *sheet) drawNodes() {
 			links = "link"
 		}
 		fmt.Fprintf(s.out, "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\"%s><title>%s, %s, %d %s</title></circle>\n",
-			s.at[i].x, s.at[i].y, radius, palette[n.Group%len(palette)], style, escaped(text), n.Kind, degree[i], links)
+			s.at[i].x, s.at[i].y, radius, palette[n.Group%len(palette)], style, xmlout.Escape(text), n.Kind, degree[i], links)
 	}
 	fmt.Fprintln(s.out, "</g>")
 }
