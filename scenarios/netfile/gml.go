@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"meshsim/internal/human"
 )
 
 // gmlReader reads GML: lists of a key with a number, a "text" or a [list].
@@ -302,11 +304,5 @@ func (r *gmlReader) need(attributes []attribute, key, what string, line int) (fo
 	return found, ok
 }
 
-// shorten bounds a word in a message.
-func shorten(s string) string {
-	const most = 60
-	if r := []rune(s[:min(len(s), 8*most)]); len(r) > most {
-		return string(r[:most]) + "…"
-	}
-	return s
-}
+// shorten limits a word that a message quotes.
+func shorten(s string) string { return human.Clip(s, 60) }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -80,7 +81,7 @@ func (g *dropGroups) lines(indent string) []string {
 		}
 	}
 	if rest > 0 {
-		lines = append(lines, fmt.Sprintf("%s%d more in %s", indent, rest, plural(len(sorted)-most, "other group", "other groups")))
+		lines = append(lines, fmt.Sprintf("%s%d more in %s", indent, rest, human.PlainPlural(len(sorted)-most, "other group", "other groups")))
 	}
 	return lines
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -113,10 +114,10 @@ func neighbours(preposition string, n int32) string {
 	if n == 0 {
 		return ""
 	}
-	return preposition + " " + plural(int(n), "neighbour", "neighbours")
+	return preposition + " " + human.PlainPlural(int(n), "neighbour", "neighbours")
 }
 
-func linkCount(n int) string { return plural(n, "hop", "hops") }
+func linkCount(n int) string { return human.PlainPlural(n, "hop", "hops") }
 
 // transmitted says how long a copy waits for a link and how long it takes.
 func (s *eventFormatter) transmitted(e *trace.Event) string {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -214,24 +215,17 @@ func (w *eventRecorder) summary() []string {
 		}
 	}
 	if delivered > 3 {
-		answer = append(answer, fmt.Sprintf("and %s", plural(delivered-3, "more delivery", "more deliveries")))
+		answer = append(answer, fmt.Sprintf("and %s", human.PlainPlural(delivered-3, "more delivery", "more deliveries")))
 	}
 	if delivered == 0 {
 		answer = append(answer, "it was not delivered")
 	}
 	for _, r := range trace.Reasons() {
 		if n := drops[r]; n > 0 {
-			answer = append(answer, fmt.Sprintf("%s dropped (%s)", plural(n, "packet", "packets"), r))
+			answer = append(answer, fmt.Sprintf("%s dropped (%s)", human.PlainPlural(n, "packet", "packets"), r))
 		}
 	}
 	return answer
-}
-
-func plural[N int | int64](n N, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
 }
 
 // location names the link or the node where something happened.

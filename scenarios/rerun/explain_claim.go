@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/sim"
@@ -91,8 +92,8 @@ func missingVoices(c *mesh.WaitingClaim) (why []string) {
 	if c.Rule > 0 && c.State != "disputed" {
 		why = append(why, fmt.Sprintf("  pending under rule %d: %s", c.Rule, claimRules[c.Rule]))
 	}
-	why = append(why, fmt.Sprintf("  %d of %s%s, %s%s", len(c.Agree), plural(c.Needs, "confirmation", "confirmations"), inParentheses(c.Agree),
-		plural(len(c.Contradict), "contradiction", "contradictions"), inParentheses(c.Contradict)))
+	why = append(why, fmt.Sprintf("  %d of %s%s, %s%s", len(c.Agree), human.PlainPlural(c.Needs, "confirmation", "confirmations"), inParentheses(c.Agree),
+		human.PlainPlural(len(c.Contradict), "contradiction", "contradictions"), inParentheses(c.Contradict)))
 	if len(c.NotAnswered) > 0 {
 		why = append(why, "  asked, no answer yet: "+strings.Join(c.NotAnswered, ", "))
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -77,7 +78,7 @@ func (q *failureExplainer) volume(r expect.Read, at clock.Time) error {
 	case ".envelopes":
 		one, many = "envelope", "envelopes"
 	}
-	q.addAnswer("%s, by message type:", plural(groups.total, one, many))
+	q.addAnswer("%s, by message type:", human.PlainPlural(groups.total, one, many))
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	if r.Metric == "copies.in_flight" { // the first message of a type has probably arrived
 		return nil
@@ -175,7 +176,7 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 		counted[x.seq] = true
 		sum += x.n
 	}
-	if events := plural(len(list), "event", "events"); sum == int64(len(list)) {
+	if events := human.PlainPlural(len(list), "event", "events"); sum == int64(len(list)) {
 		q.addAnswer("%s counts %s", r.Metric, events)
 	} else {
 		q.addAnswer("%s totals %d over %s", r.Metric, sum, events)
@@ -192,7 +193,7 @@ func (q *failureExplainer) protocolTimes(r expect.Read, at clock.Time) error {
 	}
 	name := strings.TrimSuffix(r.Metric, path.Ext(r.Metric))
 	s := field(new(metrics.Summary()), name).Interface().(trace.LatencySummary)
-	q.addAnswer("%d of %s finished", s.Count, plural(s.Count+s.Censored, "case", "cases"))
+	q.addAnswer("%d of %s finished", s.Count, human.PlainPlural(s.Count+s.Censored, "case", "cases"))
 	if r.Metric == name+".count" || s.Count > 0 && !strings.Contains(r.Metric, "censored") && s.Known(percentileOf(r.Metric)) {
 		return q.occurrences(expect.Read{Metric: name + ".count"}, at)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -51,7 +52,7 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 	if title != "" {
 		title = " (" + title + ")"
 	}
-	q.addAnswer("%s dropped%s:", plural(groups.total, "packet was", "packets were"), title)
+	q.addAnswer("%s dropped%s:", human.PlainPlural(groups.total, "packet was", "packets were"), title)
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return q.event(first)
 }
@@ -85,7 +86,7 @@ func (q *failureExplainer) link(r expect.Read, at clock.Time) error {
 	if _, err := q.run.play(look); err != nil || groups.total == 0 {
 		return err
 	}
-	q.addAnswer("%s from %s to %s, by message type:", plural(groups.total, "packet", "packets"), a, b)
+	q.addAnswer("%s from %s to %s, by message type:", human.PlainPlural(groups.total, "packet", "packets"), a, b)
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	if longest > 0 && (r.Field == "queue_max" || strings.HasPrefix(r.Field, "wait_")) {
 		q.addAnswer("the longest queueing delay on the link was %v", longest)

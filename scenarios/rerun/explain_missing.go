@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -82,7 +83,7 @@ func (l *missingEvidence) notAuthenticated(state *world.State) {
 
 // pendingFact says how far a fact is verified.
 func (l *missingEvidence) pendingFact(k *mesh.KeptFact, state *world.State) {
-	l.add("missing: %q, stated by %s, has %d of %s%s", k.Statement, l.peer, len(k.Confirmed), plural(k.Needs, "confirmation", "confirmations"), inParentheses(k.Confirmed))
+	l.add("missing: %q, stated by %s, has %d of %s%s", k.Statement, l.peer, len(k.Confirmed), human.PlainPlural(k.Needs, "confirmation", "confirmations"), inParentheses(k.Confirmed))
 	if len(k.Challenged) > 0 {
 		l.add("contradicted by: %s", strings.Join(k.Challenged, ", "))
 	}
@@ -136,7 +137,7 @@ func (l *missingEvidence) untrustedAdvice(state *world.State) {
 // lostMessages says where messages from the peer were lost.
 func (l *missingEvidence) lostMessages(groups *dropGroups) {
 	if groups != nil {
-		l.add("%s from %s to %s did not arrive:", plural(groups.total, "message", "messages"), l.peer, l.node)
+		l.add("%s from %s to %s did not arrive:", human.PlainPlural(groups.total, "message", "messages"), l.peer, l.node)
 		l.lines = append(l.lines, groups.lines("  ")...)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios/build"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -79,9 +80,9 @@ func (q *failureExplainer) requests(d *deliveries) error {
 			list, what = open[:young], "overdue"
 		}
 	}
-	q.addAnswer("%s %s", plural(len(list), "request is", "requests are"), what)
+	q.addAnswer("%s %s", human.PlainPlural(len(list), "request is", "requests are"), what)
 	if unanswered := slices.Concat(lost, open[:young]); d.read.Metric == "traffic.requests.answered" && len(unanswered) > 0 {
-		q.addAnswer("%s unanswered", plural(len(unanswered), "request is", "requests are"))
+		q.addAnswer("%s unanswered", human.PlainPlural(len(unanswered), "request is", "requests are"))
 		list = unanswered
 	}
 	byTime := func(a, b exchange) int { return cmp.Compare(a.took, b.took) }

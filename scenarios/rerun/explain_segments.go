@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -120,7 +121,7 @@ func (f *segmentFollower) outcome() string {
 			last += fmt.Sprintf(", and %d to %d", some[0], some[1]-1)
 		}
 	}
-	return plural(f.segments, "segment", "segments") + " sent, including retransmissions; " + last
+	return human.PlainPlural(f.segments, "segment", "segments") + " sent, including retransmissions; " + last
 }
 
 // segmentsOf tells how a session carried the message of an event. Payloads are not in traces,

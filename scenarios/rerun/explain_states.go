@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -74,7 +75,7 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 			}
 		}
 	}
-	q.addAnswer("%s counts %s", r.Metric, plural(len(all), "pair", "pairs"))
+	q.addAnswer("%s counts %s", r.Metric, human.PlainPlural(len(all), "pair", "pairs"))
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		return fmt.Sprintf("%s rates %s as %s", s.name(x.node), s.name(x.peer), s.metrics.Peers().Level(x.node, x.peer))
 	}))
@@ -105,7 +106,7 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 			all = append(all, subject{node, sim.NoNode})
 		}
 	}
-	q.addAnswer("%s counts %s with missing records", r.Metric, plural(len(all), "node", "nodes"))
+	q.addAnswer("%s counts %s with missing records", r.Metric, human.PlainPlural(len(all), "node", "nodes"))
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		own, _ := s.metrics.MemoryOfNode(x.node)
 		return fmt.Sprintf("%s has %.4g %% of the records", s.name(x.node), 100*own.Completeness)

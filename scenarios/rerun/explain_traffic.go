@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/scenarios/expect"
 	"meshsim/trace"
 )
@@ -45,21 +46,21 @@ func (q *failureExplainer) submitted(d *deliveries) error {
 		q.addAnswer("no matching message was sent")
 		return nil
 	}
-	q.addAnswer("%s sent:", plural(groups.total, "message was", "messages were"))
+	q.addAnswer("%s sent:", human.PlainPlural(groups.total, "message was", "messages were"))
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return q.messageChain(d.sent[len(d.sent)-1].ID, "the last one, ")
 }
 
 // expected says what became of all expected deliveries.
 func (q *failureExplainer) expected(d *deliveries) error {
-	q.addAnswer("%s expected: %d arrived, %d lost, %d in flight", plural(d.decided()+total(d.undecided), "delivery is", "deliveries are"),
+	q.addAnswer("%s expected: %d arrived, %d lost, %d in flight", human.PlainPlural(d.decided()+total(d.undecided), "delivery is", "deliveries are"),
 		len(d.arrived), total(d.lost), total(d.overdue)+total(d.undecided))
 	return q.submitted(d)
 }
 
 // delivered says how many deliveries happened, and what became of the others.
 func (q *failureExplainer) delivered(d *deliveries) error {
-	q.addAnswer("%s", plural(len(d.arrived), "delivery was made", "deliveries were made"))
+	q.addAnswer("%s", human.PlainPlural(len(d.arrived), "delivery was made", "deliveries were made"))
 	return q.undelivered(d)
 }
 
@@ -78,7 +79,7 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 	groups := d.groupMissing(lost, overdue)
 	switch {
 	case groups.total > 0:
-		return q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, plural(d.decided(), "delivery is", "deliveries are")))
+		return q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are")))
 	case len(d.lost)+len(d.overdue) > 0:
 		q.addAnswer("no message is missing for that reason")
 	case len(d.undecided) > 0:
@@ -118,13 +119,13 @@ func (q *failureExplainer) inFlight(d *deliveries) error {
 	case "traffic.waiting.links", "traffic.waiting.queues", "traffic.waiting.nodes":
 		list, what = where(list, func(x missing) bool { return !x.InSession }), "in flight outside sessions"
 		there := field(&trace.Summary{Traffic: trace.TrafficSummary{ClassSummary: d.summary}}, d.read.Metric).Int()
-		q.addAnswer("%s waiting at the place that this metric counts", plural(there, "delivery is", "deliveries are"))
+		q.addAnswer("%s waiting at the place that this metric counts", human.PlainPlural(there, "delivery is", "deliveries are"))
 	}
 	if len(list) == 0 {
 		q.addAnswer("no message is %s", what)
 		return nil
 	}
-	return q.listGroups(d.groupMissing(nil, list), plural(total(list), "delivery is ", "deliveries are ")+what)
+	return q.listGroups(d.groupMissing(nil, list), human.PlainPlural(total(list), "delivery is ", "deliveries are ")+what)
 }
 
 // censored explains the cases that rank last among latencies.
@@ -187,7 +188,7 @@ func (q *failureExplainer) extreme(d *deliveries, title string, compare func(a, 
 // duplicates follows the message that arrived most often.
 func (q *failureExplainer) duplicates(d *deliveries) error {
 	m := slices.MaxFunc(d.sent, func(a, b *message) int { return cmp.Compare(a.Duplicates, b.Duplicates) })
-	q.addAnswer("%s in all, including those of session segments", plural(d.summary.Duplicates, "duplicate", "duplicates"))
+	q.addAnswer("%s in all, including those of session segments", human.PlainPlural(d.summary.Duplicates, "duplicate", "duplicates"))
 	if m.Duplicates == 0 {
 		return nil
 	}
@@ -213,9 +214,9 @@ func (q *failureExplainer) late(d *deliveries) error {
 	}
 	groups := d.groupMissing(where(d.lost, func(x missing) bool { return limit(x.message) > 0 }), slices.Concat(overdue, where(d.undecided, expired)))
 	slow := where(d.arrived, func(a arrival) bool { return limit(a.message) > 0 && a.latency() > limit(a.message) })
-	q.addAnswer("%s late", plural(int(groups.total)+len(slow), "delivery is", "deliveries are"))
+	q.addAnswer("%s late", human.PlainPlural(int(groups.total)+len(slow), "delivery is", "deliveries are"))
 	if groups.total > 0 {
-		if err := q.listGroups(groups, plural(groups.total, "delivery is", "deliveries are")+" missing"); err != nil {
+		if err := q.listGroups(groups, human.PlainPlural(groups.total, "delivery is", "deliveries are")+" missing"); err != nil {
 			return err
 		}
 	}
@@ -223,6 +224,6 @@ func (q *failureExplainer) late(d *deliveries) error {
 		return nil
 	}
 	slowest := slices.MaxFunc(slow, byLatency)
-	q.addAnswer("%s too late; the slowest took %v", plural(len(slow), "message arrived", "messages arrived"), slowest.latency())
+	q.addAnswer("%s too late; the slowest took %v", human.PlainPlural(len(slow), "message arrived", "messages arrived"), slowest.latency())
 	return q.messageChain(slowest.message.ID, "the slowest message, ")
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 )
 
@@ -364,10 +365,4 @@ func ParseSeed(s string) (sim.Seed, error) {
 }
 
 // Shorten shortens quoted input so that a message stays readable.
-func Shorten(s string) string {
-	const most = 60
-	if r := []rune(s[:min(len(s), 4*most)]); len(r) > most {
-		return string(r[:most-1]) + "…"
-	}
-	return s
-}
+func Shorten(s string) string { return human.Shorten(s, 60) }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios/schema"
 )
 
@@ -151,9 +152,5 @@ func Unpack(packed string) ([]byte, error) {
 	return data, nil
 }
 
-func Plural(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
+// Plural formats a count with a regular noun.
+func Plural(n int, what string) string { return human.PlainPlural(n, what, what+"s") }

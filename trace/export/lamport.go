@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -163,15 +164,7 @@ func (l *lamport) line(s *step) string {
 		line = "sends a packet"
 	}
 	if s.node >= 0 {
-		line = shortened(l.run.Header.Names[s.node], longestID) + ": " + line
+		line = human.Shorten(l.run.Header.Names[s.node], longestID) + ": " + line
 	}
-	return shortened(line, 120)
-}
-
-// shortened is a text with at most so many characters.
-func shortened(s string, most int) string {
-	if r := []rune(s); len(r) > most {
-		return string(r[:most-1]) + "…"
-	}
-	return s
+	return human.Shorten(line, 120)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"meshsim/internal/human"
 	"meshsim/internal/xmlout"
 	"meshsim/sim"
 )
@@ -43,7 +44,7 @@ func (l *lamport) layOut() *diagram {
 	gap := float64(leastGap)
 	for i, name := range l.run.Header.Names {
 		if takesPart[i] {
-			name = shortened(name, longestID)
+			name = human.Shorten(name, longestID)
 			d.shown, d.names = append(d.shown, sim.NodeID(i)), append(d.names, name)
 			gap = max(gap, textWidth(name)+14)
 		}

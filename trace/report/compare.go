@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -34,7 +35,7 @@ func compare(a, b *Run) *comparison {
 	c.Outcomes = outcomes(a, b)
 	c.Settings = changedSettings(settings(a.Scenario), settings(b.Scenario))
 	if n := len(c.Settings); n > fewChanged {
-		c.Many = plural(int64(n), "setting differs", "settings differ")
+		c.Many = human.Plural(int64(n), "setting differs", "settings differ")
 		c.Settings = c.Settings[:min(n, mostRows)]
 	}
 	for _, m := range measures(a, b) {
@@ -153,11 +154,11 @@ func (m *measure) change() string {
 func measures(a, b *Run) []measure {
 	x, y := a.traffic(), b.traffic()
 	all := []measure{
-		{"Expected deliveries", x.Expected, y.Expected, count, false},
+		{"Expected deliveries", x.Expected, y.Expected, human.Count, false},
 		{"Delivery ratio (%)", hundredths(x), hundredths(y), func(v int64) string { return fmt.Sprintf("%.2f", float64(v)/100) }, true},
 	}
 	for _, why := range causesOf(x.LostBy, y.LostBy) {
-		all = append(all, measure{"Messages lost: " + inWords(why), x.LostBy[why], y.LostBy[why], count, false})
+		all = append(all, measure{"Messages lost: " + inWords(why), x.LostBy[why], y.LostBy[why], human.Count, false})
 	}
 	for _, m := range []struct {
 		name string
@@ -172,7 +173,7 @@ func measures(a, b *Run) []measure {
 		{"Trusted pairs at the end", func(r *Run) int64 { return r.trust.levels[trusted].sum() }},
 		{"Blocked pairs at the end", func(r *Run) int64 { return r.trust.levels[blocked].sum() }},
 	} {
-		all = append(all, measure{m.name, m.of(a), m.of(b), count, false})
+		all = append(all, measure{m.name, m.of(a), m.of(b), human.Count, false})
 	}
 	return append(all, latencyMeasures(x.LatencyNS, y.LatencyNS)...)
 }

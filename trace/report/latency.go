@@ -3,6 +3,7 @@ package report
 import (
 	"math"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -83,9 +84,9 @@ func percentiles(s trace.LatencySummary) []percentile {
 func latencySentence(traffic trace.ClassSummary) string {
 	s := traffic.LatencyNS
 	text := "p50 " + percentileText(s, 50, s.P50) + ", p95 " + percentileText(s, 95, s.P95) + ", max " + percentileText(s, 100, s.Max) +
-		". " + count(s.Count) + " of " + count(decided(traffic)) + " messages were delivered"
+		". " + human.Count(s.Count) + " of " + human.Count(decided(traffic)) + " messages were delivered"
 	if s.Censored > 0 {
-		text += "; " + plural(s.Censored, "overdue message counts", "overdue messages count") + " as the slowest"
+		text += "; " + human.Plural(s.Censored, "overdue message counts", "overdue messages count") + " as the slowest"
 	}
 	return text + "."
 }

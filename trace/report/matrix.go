@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 )
 
@@ -151,7 +152,7 @@ func (r *Run) reach() *reachView {
 	}
 	slices.SortFunc(to, func(a, b sim.NodeID) int { return slices.Index(order, a) - slices.Index(order, b) })
 	v := &reachView{Turned: len(from) > 2*len(to)}
-	v.Said = "Most undelivered messages: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] + ", with " + count(int64(w.got)) + " of " + count(int64(w.due)) + " delivered."
+	v.Said = "Most undelivered messages: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] + ", with " + human.Count(int64(w.got)) + " of " + human.Count(int64(w.due)) + " delivered."
 	if v.Turned {
 		v.Matrix = newMatrix(r.mesh.Names, to, from, reachClasses, func(row, column sim.NodeID) string { return of(column, row).class() })
 	} else {

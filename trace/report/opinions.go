@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 )
 
@@ -128,11 +129,11 @@ func (r *Run) introducers() string {
 	var parts []string
 	var all int64
 	for _, n := range who {
-		parts = append(parts, r.mesh.Names[n]+" ("+count(made[n])+")")
+		parts = append(parts, r.mesh.Names[n]+" ("+human.Count(made[n])+")")
 		all += made[n]
 	}
 	if all == 0 {
 		return ""
 	}
-	return plural(all, "introduction", "introductions") + " changed a trust level. Introducers: " + some(parts, 5) + "."
+	return human.Plural(all, "introduction", "introductions") + " changed a trust level. Introducers: " + some(parts, 5) + "."
 }

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/human"
 )
 
 //go:embed page
@@ -159,7 +161,7 @@ func (r *Run) view(id string) *view {
 	}
 	const most = 2 // that are told in full
 	if more := len(v.Failed) - most; more > 0 {
-		v.Failed, v.More = v.Failed[:most], plural(int64(more), "more check failed.", "more checks failed.")
+		v.Failed, v.More = v.Failed[:most], human.Plural(int64(more), "more check failed.", "more checks failed.")
 	}
 	if r.Verdict == failed {
 		v.Hints = r.hints()
@@ -222,8 +224,8 @@ func (r *Run) sentence(name string, t *table) string {
 	for _, s := range r.sessions.by {
 		again, lost = again+s.again, lost+s.lost
 	}
-	return plural(int64(len(r.sessions.by)), "pair", "pairs") + " of nodes had a session. " +
-		plural(again, "segment was", "segments were") + " retransmitted, " + plural(lost, "message was", "messages were") + " dropped" + r.stalled() + "."
+	return human.Plural(int64(len(r.sessions.by)), "pair", "pairs") + " of nodes had a session. " +
+		human.Plural(again, "segment was", "segments were") + " retransmitted, " + human.Plural(lost, "message was", "messages were") + " dropped" + r.stalled() + "."
 }
 
 // stalled continues a sentence about sessions with the overdue messages that they hold.
@@ -231,7 +233,7 @@ func (r *Run) stalled() string {
 	if r.Metrics.Sessions.Stalled == 0 {
 		return ""
 	}
-	return ", and " + plural(r.Metrics.Sessions.Stalled, "is", "are") + " stalled"
+	return ", and " + human.Plural(r.Metrics.Sessions.Stalled, "is", "are") + " stalled"
 }
 
 func (r *Run) dropsAtNodes() (sum int64) {
@@ -255,8 +257,8 @@ func (r *Run) lossSentence() string {
 	case lost == 0:
 		return "No packets were lost on links."
 	case most*5 > lost*2:
-		return plural(lost, "packet was", "packets were") + " lost on links, " + percent(most, lost) + " of them between " + r.linkEnds(order[0]) + "."
+		return human.Plural(lost, "packet was", "packets were") + " lost on links, " + percent(most, lost) + " of them between " + r.linkEnds(order[0]) + "."
 	default:
-		return plural(lost, "packet was", "packets were") + " lost on links, " + percent(first, lost) + " of them on the three links that lost the most."
+		return human.Plural(lost, "packet was", "packets were") + " lost on links, " + percent(first, lost) + " of them on the three links that lost the most."
 	}
 }

@@ -245,7 +245,6 @@ func TestSettings(t *testing.T) {
 }
 
 func TestWords(t *testing.T) {
-	assert.Equal(t, []string{"0", "999", "1,000", "-12,345,678"}, []string{count(0), count(999), count(1000), count(-12345678)})
 	for ns, want := range map[int64]string{0: "0 ns", 999: "999 ns", 1500: "1.5 µs", 26_771_400: "26.8 ms", 3_325_448_946: "3.33 s", 3_600_000_000_000: "3600 s"} {
 		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), lasting(ns))
 	}

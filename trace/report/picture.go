@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 )
 
@@ -96,7 +97,7 @@ func (r *Run) picture() *picture {
 	}
 	for _, i := range busiest {
 		if n := r.links.all[i].carried; !slices.Contains(lossiest, i) && float64(n) > 1.5*median(carried) {
-			marks = append(marks, Mark{i, plural(n, "packet", "packets")})
+			marks = append(marks, Mark{i, human.Plural(n, "packet", "packets")})
 		}
 	}
 	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24}
@@ -105,7 +106,7 @@ func (r *Run) picture() *picture {
 	for i, m := range p.Layout.Marks {
 		p.Marks = append(p.Marks, pictureMark{m, i < len(lossiest)})
 	}
-	p.Label = "Topology: " + plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + plural(int64(len(r.mesh.Links)), "link", "links")
+	p.Label = "Topology: " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links")
 	r.drawLinks(p, slices.Max(append(carried, 1)))
 	r.drawNodes(p)
 	return p
@@ -129,7 +130,7 @@ func (r *Run) drawLinks(p *picture, top float64) {
 		half := min(one.share(), 1) / 2
 		l.Lost[0], l.Lost[1] = at(0.5 - half)
 		l.Lost[2], l.Lost[3] = at(0.5 + half)
-		l.Title = r.linkName(i) + ": " + plural(one.carried, "packet", "packets") + " carried, " + count(one.lost) + " lost (" + percent(one.lost, one.offered) + ")"
+		l.Title = r.linkName(i) + ": " + human.Plural(one.carried, "packet", "packets") + " carried, " + human.Count(one.lost) + " lost (" + percent(one.lost, one.offered) + ")"
 		p.Links = append(p.Links, l)
 	}
 }

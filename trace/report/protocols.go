@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -52,7 +53,7 @@ func (r *Run) protocolFindings() []string {
 		{m.Claims.Overdue, m.Claims.Sent, "Claims overdue"},
 	} {
 		if f.n > 0 {
-			found = append(found, f.what+": "+count(f.n)+" of "+count(f.of)+".")
+			found = append(found, f.what+": "+human.Count(f.n)+" of "+human.Count(f.of)+".")
 		}
 	}
 	return found

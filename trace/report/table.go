@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -39,7 +40,7 @@ type cell struct {
 	Spark *plot
 }
 
-func number(n int64) cell { return valued(float64(n), count(n)) }
+func number(n int64) cell { return valued(float64(n), human.Count(n)) }
 
 func share(part, of int64) cell { return valued(float64(part)/max(float64(of), 1), percent(part, of)) }
 
@@ -71,7 +72,7 @@ func newTable(id, caption string, titles []string, rows []row) *table {
 		return nil
 	}
 	if left := len(rows) - mostRows; left > 0 {
-		t.Caption += "; " + count(int64(left)) + " more rows omitted"
+		t.Caption += "; " + human.Count(int64(left)) + " more rows omitted"
 		t.Rows = rows[:mostRows]
 	}
 	if len(t.Rows) > firstRows+2 {
@@ -160,7 +161,7 @@ func (r *Run) linkTable() *table {
 		caption = "Packets per link, busiest first"
 	}
 	if len(r.links.all) > mostRows {
-		caption += fmt.Sprintf("; %s links in total", count(int64(len(r.links.all))))
+		caption += fmt.Sprintf("; %s links in total", human.Count(int64(len(r.links.all))))
 		rows = rows[:mostRows]
 	}
 	return newTable("links", caption, []string{"Link", "Lost", "Loss ratio", "Carried", "Utilisation", "Max queueing delay", "Over time"}, rows).without(3)
@@ -212,7 +213,7 @@ func (r *Run) asides() map[sim.NodeID]string {
 	}
 	for n, f := range r.outages.falls {
 		if f.times > 1 {
-			add(n, "down "+count(int64(f.times))+" times")
+			add(n, "down "+human.Count(int64(f.times))+" times")
 		} else {
 			add(n, "down "+moment(f.from)+" – "+moment(f.to))
 		}
@@ -228,7 +229,7 @@ func (r *Run) sessionTable() *table {
 	})
 	caption := "Sessions per pair of nodes, most dropped messages first"
 	if left := len(all) - most; left > 0 {
-		caption += "; " + count(int64(left)) + " more pairs omitted"
+		caption += "; " + human.Count(int64(left)) + " more pairs omitted"
 		all = all[:most]
 	}
 	var rows []row

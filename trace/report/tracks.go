@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -94,7 +95,7 @@ func (r *Run) tracks(s *scales) []track {
 		all = append(all, r.sessionTrack(s))
 	}
 	if n := r.sessions.again.sum(); n > 0 {
-		p := r.ratePlot(r.sessions.again.area(s.again, dropHeight), s.again, count(n)+" segments retransmitted")
+		p := r.ratePlot(r.sessions.again.area(s.again, dropHeight), s.again, human.Count(n)+" segments retransmitted")
 		all = append(all, track{Name: "Retransmissions", Note: "segments/s", Class: "drop", Plot: p})
 	}
 	all = append(all, r.dropTracks(trace.Wire, "Drops on links", s)...)
@@ -104,7 +105,7 @@ func (r *Run) tracks(s *scales) []track {
 func (r *Run) sessionTrack(s *scales) track {
 	const height = 40
 	open := r.sessions.open.running()
-	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"soft", open.area(s.sessions, height)}}, Label: "at most " + count(open.max()) + " open"}
+	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"soft", open.area(s.sessions, height)}}, Label: "at most " + human.Count(open.max()) + " open"}
 	p.linearAxis(float64(s.sessions), 1)
 	return track{Name: "Open sessions", Note: "counted at each end", Plot: p}
 }
@@ -158,7 +159,7 @@ func (r *Run) active(f *Fault) []stretch {
 func (r *Run) messageTrack(s *scales) track {
 	const height = 76
 	due, got := r.dueOverTime(), r.gotOverTime()
-	p := &plot{Columns: r.axis.n, Height: height, Label: count(got.sum()) + " of " + count(due.sum()) + " messages delivered"}
+	p := &plot{Columns: r.axis.n, Height: height, Label: human.Count(got.sum()) + " of " + human.Count(due.sum()) + " messages delivered"}
 	p.Layers = []layer{{"bad", due.area(s.messages, height)}, {"good", got.area(s.messages, height)}}
 	if at, low := calmest(got.floats(), r.axis.n/7); low > float64(s.messages)/4 {
 		p.Texts = append(p.Texts, note{100*float64(at)/float64(r.axis.n) + 0.8, height - 5, "on", "start", "delivered"})
@@ -294,7 +295,7 @@ func (r *Run) trustTrack(s *scales) track {
 		base += float64(part.n) / float64(s.pairs) * height
 	}
 	p.linearAxis(float64(s.pairs), 1)
-	p.Label = count(int64(good[end])) + " trusted, " + count(int64(met[end])) + " probing, " + count(int64(bad[end])) + " blocked at the end"
+	p.Label = human.Count(int64(good[end])) + " trusted, " + human.Count(int64(met[end])) + " probing, " + human.Count(int64(bad[end])) + " blocked at the end"
 	return track{Name: "Trust", Note: "(node, peer) pairs at each level", Plot: p}
 }
 
@@ -313,9 +314,9 @@ func (r *Run) dropTracks(layerOf trace.Layer, heading string, s *scales) []track
 	for _, k := range kinds {
 		over := r.drops.by[k]
 		most := slices.Index(over, slices.Max(over))
-		label := k.reason.Brief() + ": " + plural(over.sum(), "packet", "packets") + ", peak at " + moment(time.Duration(most)*r.axis.step)
+		label := k.reason.Brief() + ": " + human.Plural(over.sum(), "packet", "packets") + ", peak at " + moment(time.Duration(most)*r.axis.step)
 		p := r.ratePlot(area(over.rooted(), math.Sqrt(float64(s.drops)), dropHeight), s.drops, label)
-		all = append(all, track{Name: k.reason.Brief(), Note: count(over.sum()) + nbsp + "total", Class: "drop", Plot: p})
+		all = append(all, track{Name: k.reason.Brief(), Note: human.Count(over.sum()) + nbsp + "total", Class: "drop", Plot: p})
 	}
 	return all
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -97,11 +98,11 @@ func (r *Run) lead() string {
 	case wrong == 0:
 		text = "All " + strconv.Itoa(n) + " expectations were met."
 	case wrong == 1:
-		text = "1 of " + plural(int64(n), "expectation", "expectations") + " was not met."
+		text = "1 of " + human.Plural(int64(n), "expectation", "expectations") + " was not met."
 	default:
-		text = count(int64(wrong)) + " of " + strconv.Itoa(n) + " expectations were not met."
+		text = human.Count(int64(wrong)) + " of " + strconv.Itoa(n) + " expectations were not met."
 	}
-	return text + " " + plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + plural(int64(len(r.mesh.Links)), "link", "links") + ", " + moment(r.reached()) + " of simulated time."
+	return text + " " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links") + ", " + moment(r.reached()) + " of simulated time."
 }
 
 func (r *Run) reached() time.Duration { return cmp.Or(r.Reached, r.mesh.Duration) }
@@ -125,19 +126,19 @@ func (r *Run) fate() *fate {
 	if m.Expected == 0 {
 		return nil
 	}
-	f := &fate{Share: percent(m.Delivered, decided(m)), Total: plural(decided(m), "message", "messages")}
-	f.Parts = append(f.Parts, fatePart{m.Delivered, count(m.Delivered), "delivered", "good"})
+	f := &fate{Share: percent(m.Delivered, decided(m)), Total: human.Plural(decided(m), "message", "messages")}
+	f.Parts = append(f.Parts, fatePart{m.Delivered, human.Count(m.Delivered), "delivered", "good"})
 	for i, why := range causesOf(m.LostBy) {
-		f.Parts = append(f.Parts, fatePart{m.LostBy[why], count(m.LostBy[why]), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
+		f.Parts = append(f.Parts, fatePart{m.LostBy[why], human.Count(m.LostBy[why]), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
-		f.Parts = append(f.Parts, fatePart{overdue, count(overdue), "overdue, counted as not delivered", "way"})
+		f.Parts = append(f.Parts, fatePart{overdue, human.Count(overdue), "overdue, counted as not delivered", "way"})
 	}
 	if m.Undecided > 0 {
-		f.Parts = append(f.Parts, fatePart{0, count(m.Undecided), "still in flight, too recent to count", "way"})
+		f.Parts = append(f.Parts, fatePart{0, human.Count(m.Undecided), "still in flight, too recent to count", "way"})
 	}
 	if h := r.Metrics.Traffic.Honest; h != nil && decided(*h) > 0 {
-		f.Honest = percent(h.Delivered, decided(*h)) + " of " + count(decided(*h))
+		f.Honest = percent(h.Delivered, decided(*h)) + " of " + human.Count(decided(*h))
 	}
 	for _, e := range r.Expectations {
 		ratio := e.MinDeliveryRatio
@@ -146,7 +147,7 @@ func (r *Run) fate() *fate {
 		}
 		f.Wanted = &tick{100 * ratio, strconv.FormatFloat(math.Round(ratio*1e4)/100, 'f', -1, 64) + nbsp + "% required"}
 		if few := int64(math.Ceil(ratio*float64(decided(m)))) - m.Delivered; few > 0 && e.Verdict != passed {
-			f.Short = ", " + count(few) + " fewer than required"
+			f.Short = ", " + human.Count(few) + " fewer than required"
 		}
 		break
 	}
@@ -176,12 +177,12 @@ func (r *Run) hints() []string {
 	}
 	for _, f := range r.Faults {
 		if f.Effect.Envelopes > lost/10 {
-			said = append(said, "Fault “"+f.Name+"” ("+f.when()+") affected "+plural(f.Effect.Envelopes, "packet", "packets")+".")
+			said = append(said, "Fault “"+f.Name+"” ("+f.when()+") affected "+human.Plural(f.Effect.Envelopes, "packet", "packets")+".")
 		}
 	}
 	for _, a := range r.Adversaries {
 		if n := a.Harm.Dropped + a.Harm.Altered; n > 0 {
-			said = append(said, some(r.names(a.Nodes), 6)+" ("+strings.ReplaceAll(a.Behaviour, "_", " ")+") dropped or altered "+plural(n, "packet", "packets")+".")
+			said = append(said, some(r.names(a.Nodes), 6)+" ("+strings.ReplaceAll(a.Behaviour, "_", " ")+") dropped or altered "+human.Plural(n, "packet", "packets")+".")
 		}
 	}
 	if most > lost/4 && len(r.links.all) > 1 {
@@ -246,7 +247,7 @@ func (r *Run) moments() []happening {
 		}
 		all = append(all, r.happens(by[0].t, r.mesh.Names[by[0].a]+" is the first to block "+r.mesh.Names[node]))
 		if n := len(by); n > 1 {
-			all = append(all, r.happens(by[n-1].t, r.mesh.Names[by[n-1].a]+" is the last of "+count(int64(n))+" to block "+r.mesh.Names[node]))
+			all = append(all, r.happens(by[n-1].t, r.mesh.Names[by[n-1].a]+" is the last of "+human.Count(int64(n))+" to block "+r.mesh.Names[node]))
 		}
 	}
 	for _, e := range r.Expectations {
@@ -273,7 +274,7 @@ func (r *Run) linkSentence() string {
 	if len(busiest) == 0 {
 		return "The network has no links."
 	}
-	text := "The busiest link is " + r.linkName(busiest[0]) + ", with " + plural(r.links.all[busiest[0]].carried, "packet", "packets") + ". "
+	text := "The busiest link is " + r.linkName(busiest[0]) + ", with " + human.Plural(r.links.all[busiest[0]].carried, "packet", "packets") + ". "
 	var lost int64
 	for _, l := range r.links.all {
 		lost += l.lost

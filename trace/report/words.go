@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -49,15 +50,6 @@ func percentileText(s trace.LatencySummary, percent, ns int64) string {
 	return lasting(ns)
 }
 
-// count writes a number with commas.
-func count(n int64) string {
-	digits := strconv.FormatInt(n, 10)
-	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
-}
-
 // amount formats a count or rate for an axis, where there is room for about five characters.
 func amount(v float64) string {
 	switch {
@@ -66,17 +58,9 @@ func amount(v float64) string {
 	case v >= 1e4:
 		return amount(v/1e3) + "k"
 	case v >= 100:
-		return count(int64(math.Round(v)))
+		return human.Count(int64(math.Round(v)))
 	}
 	return strconv.FormatFloat(v, 'g', 3, 64)
-}
-
-// plural is a number of things.
-func plural(n int64, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return count(n) + " " + many
 }
 
 // percent is a share. What is not all or nothing is not rounded to it.

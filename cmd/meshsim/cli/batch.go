@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/human"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -187,7 +188,7 @@ func (a *app) reportBatch(b *batch, all []*fileOutcome) error {
 	var total termtext.Trusted
 	for _, o := range all {
 		if n := counts[o.word(b.good)]; n > 0 {
-			total += termtext.Sprintf(", %s %s", count(n), p.paint(o.word(b.good)))
+			total += termtext.Sprintf(", %s %s", human.Count(n), p.paint(o.word(b.good)))
 			delete(counts, o.word(b.good))
 		}
 	}

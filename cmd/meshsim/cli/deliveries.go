@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -53,6 +54,6 @@ func (p *printer) deliveries(d *deliveries) {
 		return
 	}
 	p.line("")
-	p.line("  deliveries per %v (peak %s):", (d.duration / deliverySlices).Round(time.Microsecond), count(most))
+	p.line("  deliveries per %v (peak %s):", (d.duration / deliverySlices).Round(time.Microsecond), human.Count(most))
 	p.line("  0s %s %v", blocks, d.duration)
 }

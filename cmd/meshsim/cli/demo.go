@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -139,11 +140,11 @@ func (p *printer) traffic(phase *rerun.Phase) {
 	}
 	switch {
 	case phase.Sessions.Offered == phase.Sent:
-		p.line("  %s sent through sessions, %s read%s.", plural(phase.Sent, "message"), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.line("  %s sent through sessions, %s read%s.", plural(phase.Sent, "message"), human.Count(phase.Delivered), percent(phase.Delivered, phase.Expected))
 	case phase.Expected == phase.Sent:
-		p.line("  %s sent, %s delivered%s.", plural(phase.Sent, "message"), count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.line("  %s sent, %s delivered%s.", plural(phase.Sent, "message"), human.Count(phase.Delivered), percent(phase.Delivered, phase.Expected))
 	default:
-		p.line("  %s sent, including broadcasts; %s of %s expected deliveries made%s.", plural(phase.Sent, "message"), count(phase.Delivered), count(phase.Expected), percent(phase.Delivered, phase.Expected))
+		p.line("  %s sent, including broadcasts; %s of %s expected deliveries made%s.", plural(phase.Sent, "message"), human.Count(phase.Delivered), human.Count(phase.Expected), percent(phase.Delivered, phase.Expected))
 	}
 	switch {
 	case phase.Delivered == 0:
@@ -161,7 +162,7 @@ func (p *printer) traffic(phase *rerun.Phase) {
 func counts(all []rerun.Count) string {
 	var words []string
 	for _, c := range all {
-		words = append(words, fmt.Sprintf("%s × %s", count(c.N), c.What))
+		words = append(words, fmt.Sprintf("%s × %s", human.Count(c.N), c.What))
 	}
 	return strings.Join(words, ", ")
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios/rerun"
 )
 
@@ -41,7 +42,7 @@ func trustSummary(t *rerun.TrustStats) string {
 	if t.Everyone {
 		return fmt.Sprintf("From %v on, every %s trusts every other node.", at(t.Since), node)
 	}
-	return fmt.Sprintf("At the end of the phase, %ss trust their peers in %s of %s ordered pairs.", node, count(t.Pairs), count(t.Of))
+	return fmt.Sprintf("At the end of the phase, %ss trust their peers in %s of %s ordered pairs.", node, human.Count(t.Pairs), human.Count(t.Of))
 }
 
 // suspect describes in order of time how a node was found out, or slandered.
@@ -105,12 +106,12 @@ func (p *printer) claimsStats(t *rerun.ClaimsStats) {
 	}
 	var words []string
 	if t.Received > 0 {
-		words = append(words, count(t.Received)+" received")
+		words = append(words, human.Count(t.Received)+" received")
 	}
 	for _, d := range t.Decided {
-		words = append(words, count(d.N)+" "+d.What)
+		words = append(words, human.Count(d.N)+" "+d.What)
 	}
-	words = append(words, count(t.Waiting)+" undecided at the end of the phase")
+	words = append(words, human.Count(t.Waiting)+" undecided at the end of the phase")
 	p.line("  Claims: %s.", strings.Join(words, ", "))
 }
 
@@ -118,5 +119,5 @@ func times(n int64) string {
 	if n == 1 {
 		return "once"
 	}
-	return count(n) + " times"
+	return human.Count(n) + " times"
 }

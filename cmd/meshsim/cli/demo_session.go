@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios/rerun"
 )
 
@@ -25,7 +26,7 @@ func (p *printer) sessionsStats(t *rerun.SessionsStats) {
 		p.line("  Peak backlog in sessions: %s, at %v.", plural(t.Most, "message"), at(t.MostAt))
 	}
 	if goodput := t.Goodput(); goodput > 0 {
-		p.line("  %s read between %v and %v, a goodput of %s kbit/s.", plural(t.Read, "message"), at(t.ReadFrom), at(t.ReadTo), count(goodput/1000))
+		p.line("  %s read between %v and %v, a goodput of %s kbit/s.", plural(t.Read, "message"), at(t.ReadFrom), at(t.ReadTo), human.Count(goodput/1000))
 	}
 	if len(t.Dropped) > 0 {
 		p.line("  Dropped by sessions: %s.", counts(t.Dropped))
@@ -49,7 +50,7 @@ func sessionChanges(t *rerun.SessionsStats) string {
 	if t.Opened > 0 {
 		opened := plural(t.Opened, "endpoint") + " opened"
 		if t.Reopened > 0 {
-			opened += fmt.Sprintf(" (%s reopened)", count(t.Reopened))
+			opened += fmt.Sprintf(" (%s reopened)", human.Count(t.Reopened))
 		}
 		words = append(words, opened)
 	}

@@ -119,9 +119,6 @@ func TestColourIsRefused(t *testing.T) {
 }
 
 func TestWordsAndNumbers(t *testing.T) {
-	for n, want := range map[int64]string{0: "0", 999: "999", 1000: "1,000", 1234567: "1,234,567", -1: "-1", -999: "-999", -1000: "-1,000"} {
-		assert.Equal(t, want, count(n))
-	}
 	for ns, want := range map[int64]string{0: "0s", 123: "123ns", 12345: "12.35µs", 16427093: "16.43ms", 1e9: "1s", 999_999_999_999: "16m40s"} {
 		assert.Equal(t, want, short(ns).String())
 	}

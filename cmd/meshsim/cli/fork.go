@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -86,7 +87,7 @@ func changedRows(a, b *scenarios.Result) [][3]string {
 		}
 	}
 	x, y := &a.Metrics, &b.Metrics
-	add("delivered", count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
+	add("delivered", human.Count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), human.Count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
 	add("latency", short(x.Traffic.LatencyNS.Mean).String()+" mean", short(y.Traffic.LatencyNS.Mean).String()+" mean")
 	add("dropped", plural(x.Copies.Dropped, "packet"), plural(y.Copies.Dropped, "packet"))
 	add("links", plural(x.Links.Transmissions, "transmission"), plural(y.Links.Transmissions, "transmission"))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -206,7 +207,7 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	}
 	p.line("fuzz: %s  (%s)", p.paint(word), p.wording(
 		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
-		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f runs/s", plural(int64(r.Runs), "run"), r.Seed, count(int64(r.Failed)), r.PerSecond)))
+		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f runs/s", plural(int64(r.Runs), "run"), r.Seed, human.Count(int64(r.Failed)), r.PerSecond)))
 	for _, f := range r.Signatures {
 		p.line("  %s: %s, first with seed %d", f.Title(), p.wording(fmt.Sprintf("%d times", f.Count), plural(int64(f.Count), "run")), f.Seeds[0])
 		if !a.quiet {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
@@ -117,9 +118,9 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 
 // totals prints what has happened up to the time of a snapshot.
 func (p *printer) totals(m *scenarios.Snapshot) {
-	p.line("at %v, after %s events (digest so far %s)", time.Duration(m.TNS), count(int64(m.Events)), m.Digest)
+	p.line("at %v, after %s events (digest so far %s)", time.Duration(m.TNS), human.Count(int64(m.Events)), m.Digest)
 	if t := &m.Metrics.Traffic; t.Sent > 0 {
-		p.row("traffic", "%s sent, %s of %s expected deliveries made, %s in flight", plural(t.Sent, "message"), count(t.Delivered), count(t.Expected), count(t.InFlight))
+		p.row("traffic", "%s sent, %s of %s expected deliveries made, %s in flight", plural(t.Sent, "message"), human.Count(t.Delivered), human.Count(t.Expected), human.Count(t.InFlight))
 	}
 	p.packets(&m.Metrics.Copies)
 	p.drops(&m.Metrics)
@@ -131,7 +132,7 @@ func (p *printer) totals(m *scenarios.Snapshot) {
 func (p *printer) trust(t *run.TrustRanks) {
 	l := &t.Levels
 	p.row("levels", "%s unknown, %s probing, %s trusted, %s blocked"+p.wording(", of all %s", " (%s, including adversaries)"),
-		count(l.Unknown), count(l.Probing), count(l.Trusted), count(l.Blocked), plural(l.Unknown+l.Probing+l.Trusted+l.Blocked, "ordered pair"))
+		human.Count(l.Unknown), human.Count(l.Probing), human.Count(l.Trusted), human.Count(l.Blocked), plural(l.Unknown+l.Probing+l.Trusted+l.Blocked, "ordered pair"))
 	const most = 5
 	p.row("EigenTrust", "%s", ranksText(t.EigenTrust, most, most))
 	if slices.Equal(t.EigenTrust, t.PageRank) { // without anchors
@@ -174,7 +175,7 @@ func linkStateText(now string) string {
 func (p *printer) node(n *world.State) {
 	p.line("  %s: %s, %d packets arriving, %d held, %d waiting, %d at links, %d timers", p.name(n.ID), upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers)
 	for _, l := range n.Links {
-		p.line("    link to %-14s %-12s %s sent, %s dropped, busy %v, longest wait %v", l.To, linkStateText(l.Now), count(l.Transmissions), count(l.Drops), short(l.BusyNS), short(l.WaitMaxNS))
+		p.line("    link to %-14s %-12s %s sent, %s dropped, busy %v, longest wait %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), short(l.BusyNS), short(l.WaitMaxNS))
 	}
 	for _, r := range byNext(n.Routes) {
 		p.line("    %s", r)
@@ -226,12 +227,12 @@ func (p *printer) peerStates(n *world.State) {
 }
 
 func sessionText(s *world.Session) string {
-	text := fmt.Sprintf("%s, %d queued, %d in flight, %s sent, %s delivered", s.State, s.Queue, s.UnderWay, count(int64(s.Sent)), count(int64(s.Delivered)))
+	text := fmt.Sprintf("%s, %d queued, %d in flight, %s sent, %s delivered", s.State, s.Queue, s.UnderWay, human.Count(int64(s.Sent)), human.Count(int64(s.Delivered)))
 	if s.SRTTNS > 0 {
 		text += fmt.Sprintf(", round trip %v", short(s.SRTTNS))
 	}
 	return text + fmt.Sprintf(", timeout %v, %s, %s, %s lost", short(s.RTONS),
-		plural(int64(s.Reconnects), "reconnect"), plural(int64(s.Retransmits), "retransmission"), count(int64(s.Lost)))
+		plural(int64(s.Reconnects), "reconnect"), plural(int64(s.Retransmits), "retransmission"), human.Count(int64(s.Lost)))
 }
 
 func meetingText(m *world.HandshakeStatus) string {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -46,7 +47,7 @@ func (p *printer) nodeCounts(c *nodeCounts) {
 	fmt.Fprint(w, "\n  node\tsent\treceived\tforwarded\tpackets dropped\n")
 	for i, n := range c.of {
 		if n != (nodeCount{}) {
-			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", p.name(c.names[i]), count(n.sent), count(n.received), count(n.forwarded), count(n.dropped))
+			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", p.name(c.names[i]), human.Count(n.sent), human.Count(n.received), human.Count(n.forwarded), human.Count(n.dropped))
 		}
 	}
 	p.err = w.Flush()

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 	"text/tabwriter"
 	"time"
 	"unicode/utf8"
 
+	"meshsim/internal/human"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -139,7 +139,7 @@ func (p *printer) links(by map[string]trace.LinkDetail) {
 	fmt.Fprintf(t, "\n  link\tpackets\tbytes\tdrops\tbusy\ttotal wait\tlongest wait\tlongest queue\t\n")
 	for _, name := range sortedKeys(by) {
 		l := by[name]
-		fmt.Fprintf(t, "  %s\t%s\t%s\t%s\t%v\t%v\t%v\t%d\t\n", name, count(l.Transmissions), count(l.Bytes), count(l.Drops),
+		fmt.Fprintf(t, "  %s\t%s\t%s\t%s\t%v\t%v\t%v\t%d\t\n", name, human.Count(l.Transmissions), human.Count(l.Bytes), human.Count(l.Drops),
 			short(l.BusyNS), short(l.WaitNS), short(l.WaitMaxNS), l.QueueMax)
 	}
 	p.err = t.Flush()
@@ -149,7 +149,7 @@ func (p *printer) checkpoints(all []trace.Checkpoint) {
 	p.line("")
 	p.line("  %14s  %12s   %s", "checkpoint", "events", "digest")
 	for _, c := range all {
-		p.line("  %14v  %12s   %s", c.T, count(int64(c.Events)), c.Digest)
+		p.line("  %14v  %12s   %s", c.T, human.Count(int64(c.Events)), c.Digest)
 	}
 }
 
@@ -164,28 +164,15 @@ func short(ns int64) time.Duration {
 	return d.Round(time.Second)
 }
 
-// count formats a number with commas between thousands.
-func count(n int64) string {
-	digits := strconv.FormatInt(n, 10)
-	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
-}
-
-func plural(n int64, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return count(n) + " " + what + "s"
-}
+// plural formats a count with a regular noun.
+func plural(n int64, noun string) string { return human.Plural(n, noun, noun+"s") }
 
 // unlessZero formats a count, or returns "" if it is 0.
 func unlessZero(format string, n int64) string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf(format, count(n))
+	return fmt.Sprintf(format, human.Count(n))
 }
 
 // pluralUnlessZero is unlessZero for a count with its noun.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
@@ -146,7 +147,7 @@ func (p *printer) stateBefore(side string, b *rerun.Before, err error) {
 	for _, n := range b.Nodes {
 		p.line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
 		for _, l := range n.Links {
-			p.line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, linkStateText(l.Now), count(l.Transmissions), count(l.Drops), short(l.BusyNS))
+			p.line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), short(l.BusyNS))
 		}
 	}
 }

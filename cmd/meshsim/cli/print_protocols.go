@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
@@ -17,7 +18,7 @@ func (p *printer) peers(m *trace.Summary) {
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
 	if h := &m.Handshakes; *h != (trace.HandshakeSummary{}) {
-		p.rows("handshakes", joinParts(", ", count(h.Started)+" started", count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
+		p.rows("handshakes", joinParts(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
 			unlessZero("%s deferred", h.Deferred), unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))+unlessZero(" (%s overdue)", h.Overdue))
 	}
 	v := &m.Trust.Evicted
@@ -48,7 +49,7 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 func (p *printer) liars(t *trace.TrustSummary) {
 	var blocked, delay string
 	if t.MetLiars > 0 {
-		blocked = fmt.Sprintf("blocked in %s of %s", count(t.MetLiars-t.MissedLiars), plural(t.MetLiars, "(honest node, liar) pair"))
+		blocked = fmt.Sprintf("blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), plural(t.MetLiars, "(honest node, liar) pair"))
 	}
 	if d := &t.DistrustNS; d.Count > 0 || d.Censored != t.MissedLiars { // otherwise it repeats that none is blocked
 		delay = waitingTime("time to block", d)
@@ -65,9 +66,9 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 		unlessZero("%s disputed", c.Disputed), unlessZero("%s pending", c.Pending), unlessZero("%s dropped", c.Dropped))
 	falseClaims := ""
 	if c.FalseReceived > 0 || c.FalseAccepted > 0 {
-		falseClaims = fmt.Sprintf("%s of %s accepted", count(c.FalseAccepted), plural(c.FalseReceived, "false claim"))
+		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), plural(c.FalseReceived, "false claim"))
 	}
-	p.rows("claims", joinParts("; ", joinParts(": ", count(c.Received)+" received", states), falseClaims),
+	p.rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims),
 		waitingTime("time to decide", &c.DecisionNS),
 		joinParts(", ", plural(c.Sent, "message")+" sent (including retries)", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
 }
@@ -80,7 +81,7 @@ func waitingTime(name string, l *trace.LatencySummary) string {
 		finished = fmt.Sprintf("%v mean, %s max", short(l.Mean), percentileText(l, 100, l.Max))
 	}
 	if l.Censored > 0 {
-		waiting = fmt.Sprintf("%s of %s still waiting after %v on average", count(l.Censored), count(l.Count+l.Censored), short(l.CensoredMean))
+		waiting = fmt.Sprintf("%s of %s still waiting after %v on average", human.Count(l.Censored), human.Count(l.Count+l.Censored), short(l.CensoredMean))
 	}
 	if finished+waiting == "" {
 		return ""
@@ -90,7 +91,7 @@ func waitingTime(name string, l *trace.LatencySummary) string {
 
 // adversary prints the nodes of an [[adversary]], how many honest nodes block them, and their harm.
 func (p *printer) adversary(a *run.AdversaryResult) {
-	blocked := fmt.Sprintf("blocked by %s of %s%s", count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
+	blocked := fmt.Sprintf("blocked by %s of %s%s", human.Count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
 	var accepted, neverLied string
 	if a.FalseAccepted > 0 {
 		accepted = plural(a.FalseAcceptedTotal, "false claim") + " accepted" + unlessZero(", %s of them from other nodes", a.FalseAcceptedTotal-a.FalseAccepted)

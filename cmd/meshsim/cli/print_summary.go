@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
@@ -63,7 +64,7 @@ func speedText(simNS, wallNS int64) string {
 	case simNS == 0:
 		return ""
 	case speed >= 10:
-		return " (×" + count(int64(speed)) + " real time)"
+		return " (×" + human.Count(int64(speed)) + " real time)"
 	}
 	return fmt.Sprintf(" (×%.*f real time)", 1-int(math.Floor(math.Log10(speed))), speed)
 }
@@ -78,7 +79,7 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 		case bytes == l.Bytes:
 			control = ", all control traffic"
 		default:
-			control = fmt.Sprintf(", of which %s%s are control traffic", count(bytes), percent(bytes, l.Bytes))
+			control = fmt.Sprintf(", of which %s%s are control traffic", human.Count(bytes), percent(bytes, l.Bytes))
 		}
 		p.row("links", "%s, %s%s", plural(l.Transmissions, "transmission"), plural(l.Bytes, "byte"), control)
 	}
@@ -95,7 +96,7 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 
 func (p *printer) packets(c *trace.CopySummary) {
 	if c.Created > 0 {
-		p.row("packets", "%s created = %s delivered + %s dropped + %s in flight", count(c.Created), count(c.Delivered), count(c.Dropped), count(c.InFlight))
+		p.row("packets", "%s created = %s delivered + %s dropped + %s in flight", human.Count(c.Created), human.Count(c.Delivered), human.Count(c.Dropped), human.Count(c.InFlight))
 	}
 }
 
@@ -118,7 +119,7 @@ func byFrequency[T fmt.Stringer](causes []T, occurred func(T) int64) string {
 	var parts []string
 	for _, c := range slices.SortedStableFunc(slices.Values(causes), func(a, b T) int { return cmp.Compare(occurred(b), occurred(a)) }) {
 		if n := occurred(c); n != 0 {
-			parts = append(parts, count(n)+" "+c.String())
+			parts = append(parts, human.Count(n)+" "+c.String())
 		}
 	}
 	return strings.Join(parts, ", ")

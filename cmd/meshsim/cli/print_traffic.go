@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -27,7 +28,7 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 		broadcasts = plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
 	}
 	if t.Lost > 0 {
-		lost = count(t.Lost) + " lost: " + lossesText(&t.LostBy)
+		lost = human.Count(t.Lost) + " lost: " + lossesText(&t.LostBy)
 	}
 	if h := all.Honest; h != nil && h.Expected > 0 {
 		honest = "between honest nodes: " + deliveredText(h)
@@ -39,9 +40,9 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 func deliveredText(t *trace.ClassSummary) string {
 	decided := t.Expected - t.Undecided
 	if t.Expected != t.Sent {
-		return fmt.Sprintf("%s of %s expected deliveries made%s", count(t.Delivered), count(decided), percent(t.Delivered, decided))
+		return fmt.Sprintf("%s of %s expected deliveries made%s", human.Count(t.Delivered), human.Count(decided), percent(t.Delivered, decided))
 	}
-	return fmt.Sprintf("%s of %s delivered%s", count(t.Delivered), plural(decided, "message"), percent(t.Delivered, decided))
+	return fmt.Sprintf("%s of %s delivered%s", human.Count(t.Delivered), plural(decided, "message"), percent(t.Delivered, decided))
 }
 
 // inFlightText says where unfinished deliveries are and how they count; "" if there are none.
@@ -55,10 +56,10 @@ func inFlightText(t *trace.ClassSummary) string {
 			unlessZero("%s held by nodes", w.Nodes), unlessZero("%s in sessions", w.Sessions)) + ")"
 	}
 	if t.Undecided == t.InFlight {
-		return fmt.Sprintf("%s more still in flight%s, too recent to count", count(t.InFlight), places)
+		return fmt.Sprintf("%s more still in flight%s, too recent to count", human.Count(t.InFlight), places)
 	}
-	return fmt.Sprintf("%s still in flight%s: %s overdue and counted as not delivered%s", count(t.InFlight), places,
-		count(t.InFlight-t.Undecided), unlessZero(", %s too recent to count", t.Undecided))
+	return fmt.Sprintf("%s still in flight%s: %s overdue and counted as not delivered%s", human.Count(t.InFlight), places,
+		human.Count(t.InFlight-t.Undecided), unlessZero(", %s too recent to count", t.Undecided))
 }
 
 // latency prints latencies and hops, and how many messages they cover.
@@ -86,19 +87,19 @@ func coverageText(finished, all int64, verb string) string {
 	if finished == all {
 		return ""
 	}
-	return fmt.Sprintf(" (%s of %s %s)", count(finished), count(all), verb)
+	return fmt.Sprintf(" (%s of %s %s)", human.Count(finished), human.Count(all), verb)
 }
 
 // requests prints the outcome of requests, and how many messages missed their deadline.
 func (p *printer) requests(t *trace.ClassSummary) {
 	if t.Late > 0 {
-		p.row("deadlines", "%s missed", count(t.Late))
+		p.row("deadlines", "%s missed", human.Count(t.Late))
 	}
 	q := &t.Requests
 	if q.Sent == 0 {
 		return
 	}
-	p.row("requests", "%s of %s answered%s", count(q.Answered), count(q.Sent),
+	p.row("requests", "%s of %s answered%s", human.Count(q.Answered), human.Count(q.Sent),
 		unlessZero(", %s unanswered", q.Unanswered)+unlessZero(", %s still in flight", q.Undecided)+unlessZero("; %s timed out", q.TimedOut))
 	if l := &q.RoundTripNS; l.Count > 0 {
 		p.row("round trip", "%s p50, %s p95, %s max%s", percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 100, l.Max),
@@ -111,7 +112,7 @@ func (p *printer) sessions(s *trace.SessionSummary) {
 	if *s == (trace.SessionSummary{}) {
 		return
 	}
-	p.rows("sessions", joinParts(", ", count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
+	p.rows("sessions", joinParts(", ", human.Count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
 		pluralUnlessZero("%s", s.Reconnects, "reconnect"), plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
 		pluralUnlessZero("%s lost when a session ended", s.Lost, "message"), pluralUnlessZero("%s stalled", s.Stalled, "message")))
 }

@@ -9,6 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"meshsim/internal/human"
 	"meshsim/netmodel/graph"
 	"meshsim/netmodel/graph/draw"
 )
@@ -79,7 +80,7 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 	}
 	oneWay := ""
 	if v.OneWayLinks > 0 {
-		oneWay = fmt.Sprintf(" (%s one way)", count(int64(v.OneWayLinks)))
+		oneWay = fmt.Sprintf(" (%s one way)", human.Count(int64(v.OneWayLinks)))
 	}
 	name := v.Scenario
 	if v.At != nil {
@@ -120,7 +121,7 @@ func (p *printer) distances(v *topologyView) {
 	}
 	if v.PairsWithoutRoute != nil && *v.PairsWithoutRoute > 0 {
 		all := int64(v.Nodes) * int64(v.Nodes-1)
-		p.row("no route", "%s of %s ordered pairs%s", count(*v.PairsWithoutRoute), count(all), percent(*v.PairsWithoutRoute, all))
+		p.row("no route", "%s of %s ordered pairs%s", human.Count(*v.PairsWithoutRoute), human.Count(all), percent(*v.PairsWithoutRoute, all))
 	}
 }
 
@@ -166,7 +167,7 @@ func (p *printer) centrality(v *topologyView) {
 	if len(v.LinkLoads) > 0 {
 		busiest := v.LinkLoads[0]
 		routes := int64(v.Nodes)*int64(v.Nodes-1) - *v.PairsWithoutRoute
-		p.row("busiest", "%s, on %s of %s routes%s", strings.Join(busiest.Link, "–"), count(int64(busiest.Routes)), count(routes), percent(int64(busiest.Routes), routes))
+		p.row("busiest", "%s, on %s of %s routes%s", strings.Join(busiest.Link, "–"), human.Count(int64(busiest.Routes)), human.Count(routes), percent(int64(busiest.Routes), routes))
 	}
 	if c := v.Communities; c != nil {
 		var groups []int
@@ -257,9 +258,9 @@ func (p *printer) loss(l *graph.Loss, quiet bool) {
 	for _, part := range l.Parts[min(1, len(l.Parts)):min(maxNames, len(l.Parts))] {
 		p.row("", "separated: %s", shortList(part))
 	}
-	p.row("pairs", "%s disconnected, %s rerouted, %s unchanged", count(int64(l.PairsCut)), count(int64(l.PairsRerouted)), count(int64(l.PairsKept-l.PairsRerouted)))
+	p.row("pairs", "%s disconnected, %s rerouted, %s unchanged", human.Count(int64(l.PairsCut)), human.Count(int64(l.PairsRerouted)), human.Count(int64(l.PairsKept-l.PairsRerouted)))
 	if len(l.LostNodes) > 0 {
-		p.row("", "%s more start or end at a removed node", count(int64(l.PairsOfLost)))
+		p.row("", "%s more start or end at a removed node", human.Count(int64(l.PairsOfLost)))
 	}
 	if l.PairsKept > 0 {
 		p.row("route hops", "mean %.2f (was %.2f) for pairs that still have a route", l.MeanHops, l.MeanHopsBefore)
@@ -275,7 +276,7 @@ func (p *printer) loss(l *graph.Loss, quiet bool) {
 func (p *printer) loadChanges(loads []graph.Load) {
 	label := "load"
 	for _, l := range loads[:min(3, len(loads))] {
-		p.row(label, "%s carries %s (was %s)", strings.Join(l.Link, "–"), plural(int64(l.Routes), "route"), count(int64(l.Before)))
+		p.row(label, "%s carries %s (was %s)", strings.Join(l.Link, "–"), plural(int64(l.Routes), "route"), human.Count(int64(l.Before)))
 		label = ""
 	}
 }
@@ -324,7 +325,7 @@ func (p *printer) linkTable(t *tabwriter.Writer, v *topologyView) {
 	for _, l := range v.graph.Links() {
 		routes := "–"
 		if v.LinkLoads != nil {
-			routes = count(int64(loads[[2]string{v.graph.Name(min(l.From, l.To)), v.graph.Name(max(l.From, l.To))}]))
+			routes = human.Count(int64(loads[[2]string{v.graph.Name(min(l.From, l.To)), v.graph.Name(max(l.From, l.To))}]))
 		}
 		bandwidth := "unlimited"
 		if l.Bandwidth > 0 {

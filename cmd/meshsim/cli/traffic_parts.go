@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"meshsim/internal/human"
 	"meshsim/trace"
 )
 
@@ -22,7 +23,7 @@ func (p *printer) trafficParts(t *trace.TrafficSummary) {
 		fmt.Fprintf(w, "  %s\tsent\tdelivered\tlost\tp50 latency\tp95\n", part.name)
 		for _, name := range slices.Sorted(maps.Keys(part.by)) {
 			c := part.by[name]
-			fmt.Fprintf(w, "  %s\t%s\t%s%s\t%s\t%v\t%v\n", name, count(c.Sent), count(c.Delivered), percent(c.Delivered, c.Expected-c.Undecided), count(c.Lost),
+			fmt.Fprintf(w, "  %s\t%s\t%s%s\t%s\t%v\t%v\n", name, human.Count(c.Sent), human.Count(c.Delivered), percent(c.Delivered, c.Expected-c.Undecided), human.Count(c.Lost),
 				percentileText(&c.LatencyNS, 50, c.LatencyNS.P50), percentileText(&c.LatencyNS, 95, c.LatencyNS.P95))
 		}
 		p.err = w.Flush()

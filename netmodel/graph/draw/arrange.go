@@ -1,6 +1,10 @@
 package draw
 
-import "unicode/utf8"
+import (
+	"unicode/utf8"
+
+	"meshsim/internal/human"
+)
 
 // Frame is the area that a drawing fills, in pixels.
 type Frame struct {
@@ -35,12 +39,7 @@ const (
 )
 
 // abbreviate shortens a name so that it fits into a frame.
-func abbreviate(name string) string {
-	if letters := []rune(name); len(letters) > maxNameRunes {
-		return string(letters[:maxNameRunes-1]) + "…"
-	}
-	return name
-}
+func abbreviate(name string) string { return human.Shorten(name, maxNameRunes) }
 
 // Arrange positions the nodes, their names and the marks, for drawings that are not made
 // by SVG.

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/human"
 )
 
 // chart shows a metric at all points: one key along the axis, one as lines, and a panel
@@ -171,7 +173,7 @@ func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summa
 	columns, lines := r.valuesOf(a.x), r.valuesOf(a.line)
 	width := float64(plotRight-plotLeft) / float64(len(columns))
 	for i, text := range columns {
-		p.Labels = append(p.Labels, mark{rounded(plotLeft + width*(float64(i)+0.5)), shortened(text, int(width/6.5))})
+		p.Labels = append(p.Labels, mark{rounded(plotLeft + width*(float64(i)+0.5)), human.Shorten(text, max(int(width/6.5), 3))})
 	}
 	apart := min(9, width/float64(len(lines)+1)) // so that error bars don't cover each other
 	for l, name := range lines {
@@ -252,13 +254,6 @@ func cleaned(v, step float64) float64 { return math.Round(v/step) * step }
 func rounded(v float64) float64 { return math.Round(v*10) / 10 }
 
 func decimal(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
-
-func shortened(text string, most int) string {
-	if r := []rune(text); len(r) > max(most, 3) {
-		return string(r[:max(most, 3)-1]) + "…"
-	}
-	return text
-}
 
 // write writes the chart as an SVG file.
 func (c *chart) write(w io.Writer) error { return templates.ExecuteTemplate(w, "chart", c) }

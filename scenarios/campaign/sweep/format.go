@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"meshsim/internal/human"
 )
 
 // FormatMetric formats a value of a metric for people, with the unit that its name
@@ -20,17 +22,9 @@ func FormatMetric(name string, v float64) string {
 	case isShare(name):
 		return percent(v)
 	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
-		return withCommas(fmt.Sprintf("%.0f", v))
+		return human.Thousands(fmt.Sprintf("%.0f", v))
 	}
 	return fmt.Sprintf("%.4g", v)
-}
-
-// withCommas separates the thousands of an integer.
-func withCommas(digits string) string {
-	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
 }
 
 // percent formats a ratio. Only 1 gives "100 %".

@@ -1,0 +1,52 @@
+// Package human formats counts and shortens text for people to read.
+//
+// Its results don't depend on the locale or the machine. They appear in messages and pages
+// that tests and the documentation quote, so a change here shows in many places.
+package human
+
+import (
+	"strconv"
+	"unicode/utf8"
+)
+
+// Count formats n with commas between thousands.
+func Count(n int64) string { return Thousands(strconv.FormatInt(n, 10)) }
+
+// Thousands inserts commas into a decimal integer, which may be negative.
+func Thousands(digits string) string {
+	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	return digits
+}
+
+// Plural formats a count with its noun: "1 copy", "2,000 copies".
+func Plural(n int64, one, many string) string { return withNoun(Count(n), one, many) }
+
+// PlainPlural is Plural without commas: "2000 copies".
+func PlainPlural[N int | int64](n N, one, many string) string {
+	return withNoun(strconv.FormatInt(int64(n), 10), one, many)
+}
+
+func withNoun(number, one, many string) string {
+	if number == "1" {
+		return "1 " + one
+	}
+	return number + " " + many
+}
+
+// Shorten limits s to width characters, including the ellipsis that marks a cut. width must
+// be positive.
+func Shorten(s string, width int) string { return cut(s, width, width-1) }
+
+// Clip limits s to n characters, not including the ellipsis that marks a cut.
+func Clip(s string, n int) string { return cut(s, n, n) }
+
+// cut keeps the first characters of a text that has more than limit. It decodes only the
+// beginning, because s may be a whole file.
+func cut(s string, limit, keep int) string {
+	if r := []rune(s[:min(len(s), utf8.UTFMax*(limit+1))]); len(r) > limit {
+		return string(r[:keep]) + "…"
+	}
+	return s
+}
