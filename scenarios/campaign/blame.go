@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/traits"
 	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/schema"
 )
@@ -49,7 +51,9 @@ type Blame struct {
 }
 
 // Title describes the failure like the signature, but with the numbers of an error message intact.
-func (b *Blame) Title() string { return failure{b.Signature, b.detail}.title() }
+func (b *Blame) Title() string {
+	return oracle.Failure{Signature: b.Signature, Detail: b.detail}.Title()
+}
 
 // blameStep is how exactly the time of InevitableFrom is searched.
 const blameStep = time.Millisecond
@@ -70,7 +74,7 @@ func (b Blamer) Blame(s *scenarios.Scenario) (*Blame, error) {
 		return nil, err
 	}
 	w := &blaming{Blamer: b, whole: whole, parts: partsOf(whole), target: t}
-	w.Signature, w.detail, w.Runs = t.last.signature, t.last.detail, 1
+	w.Signature, w.detail, w.Runs = t.last.Signature, t.last.Detail, 1
 	w.search()
 	w.bisect()
 	w.Done = !w.exhausted()
@@ -179,13 +183,13 @@ func (w *blaming) exhausted() bool { return w.Runs >= w.Attempts || w.Stop != ni
 // as one with static routes but without their file, does not.
 func (w *blaming) failsAs(s *scenarios.Scenario) bool {
 	f, _ := w.failure(s)
-	return f.signature == w.Signature
+	return f.Signature == w.Signature
 }
 
 // failure returns how a scenario fails, and whether a whole run has shown that.
-func (w *blaming) failure(s *scenarios.Scenario) (f failure, known bool) {
+func (w *blaming) failure(s *scenarios.Scenario) (f oracle.Failure, known bool) {
 	if _, err := s.Validate(); err != nil || w.exhausted() {
-		return failure{}, false
+		return oracle.Failure{}, false
 	}
 	w.Runs++
 	if w.Progress != nil {
@@ -232,10 +236,10 @@ func (w *blaming) search() {
 		switch f, known := w.failure(w.without(i)); {
 		case !known:
 			c.Untried = true
-		case f.signature == "":
+		case f.Signature == "":
 			c.Alone = true
-		case f.signature != w.Signature:
-			c.Otherwise = Signature(f.title())
+		case f.Signature != w.Signature:
+			c.Otherwise = Signature(f.Title())
 		}
 		w.Needed = append(w.Needed, c)
 	}
@@ -272,7 +276,7 @@ func (w *blaming) healedAt(t time.Duration) *scenarios.Scenario {
 			before = append(before, standIn(s, f)...)
 		}
 		for n := 0; f.At < t; n++ {
-			once := endedBy(t, f)
+			once := oracle.EndedBy(t, f)
 			if n > 0 {
 				once.Name = fmt.Sprintf("%s, time %d", f.Name, n+1)
 			}
@@ -292,7 +296,7 @@ func (w *blaming) healedAt(t time.Duration) *scenarios.Scenario {
 		}
 	}
 	if m, err := s.Mesh(); err == nil && len(m.Links) > 0 {
-		all := schema.Drawn(int64(len((&swarm{s: s, mesh: m}).pairs())))
+		all := schema.Drawn(int64(len(traits.LinkPairs(m))))
 		s.Faults = append(s.Faults, schema.Fault{Name: "healed", At: t, Kind: schema.LinkChange{Links: schema.LinkSet{all}, Set: cleanValues()}})
 	}
 	return s

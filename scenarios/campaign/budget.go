@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/sim"
 )
 
@@ -23,16 +24,10 @@ const (
 // unlimited reports whether a seed is spared all limits, so that long runs get examined too.
 func unlimited(seed sim.Seed) bool { return seed%newProcessEvery == 0 }
 
-// repeating are the oracles that run the same scenario again.
-var repeating = []string{"same_seed", "written_out", "light_cone"}
-
-func needsFurtherRun(o Oracle) bool { return o.derives || slices.Contains(repeating, o.Name) }
-
-// halfShare are the oracles that are asked of half as many large scenarios as the others.
-var halfShare = []string{"light_cone", "sessions", "judged"}
-
-// ownRunOnly has the parts of oracles that need no further run, and so are always asked.
-var ownRunOnly = map[string]func(*Case) string{"sessions": waitsOn, "judged": judgedInRun}
+func needsFurtherRun(o Oracle) bool {
+	cost := oracle.CostOf(o)
+	return cost.Derives || cost.Repeats
+}
 
 // drawnOracles returns the oracles for drawn scenarios, whose nodes are built in.
 func drawnOracles() []Oracle {
@@ -46,13 +41,13 @@ func largeOracles(seed sim.Seed) []Oracle {
 		return drawnOracles()
 	}
 	inTurn := [...]string{"written_out", "light_cone", "same_seed", "light_cone"}[seed%4]
-	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return slices.Contains(repeating, o.Name) && o.Name != inTurn })
-	return runsIf(all, func(c *Case, oracle string) bool {
+	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats && o.Name != inTurn })
+	return runsIf(all, func(c *Case, o Oracle) bool {
 		cost := uint64(max(len(c.Events), usualEvents))
-		if slices.Contains(halfShare, oracle) {
+		if oracle.CostOf(o).Expensive {
 			cost *= 2
 		}
-		return !c.record.cut && sim.Below(seed.Stream("swarm/budget/"+oracle).Draw(sim.Key{}, 0), cost) < usualEvents
+		return !oracle.WasCut(c) && sim.Below(seed.Stream("swarm/budget/"+o.Name).Draw(sim.Key{}, 0), cost) < usualEvents
 	})
 }
 
@@ -60,22 +55,24 @@ func largeOracles(seed sim.Seed) []Oracle {
 // does healed where nodes learn their routes: it is cheap here, and nothing else sees that they
 // fail to.
 func closeUpOracles(of sim.Seed, i int) []Oracle {
-	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return slices.Contains(repeating, o.Name) })
-	further := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !o.derives })
+	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
+	further := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !oracle.CostOf(o).Derives })
 	inTurn := further[(uint64(of)+uint64(i))%uint64(len(further))].Name
-	return runsIf(all, func(c *Case, oracle string) bool { return oracle == inTurn || oracle == "healed" && c.learns() })
+	return runsIf(all, func(c *Case, o Oracle) bool {
+		return o.Name == inTurn || o.Name == "healed" && c.Scenario.Routing.Learns()
+	})
 }
 
 // runsIf changes the oracles that need a further run so that they make it only if it is granted.
-func runsIf(all []Oracle, granted func(c *Case, oracle string) bool) []Oracle {
+func runsIf(all []Oracle, granted func(c *Case, o Oracle) bool) []Oracle {
 	for i, o := range all {
 		if !needsFurtherRun(o) {
 			continue
 		}
 		all[i].Check = func(c *Case) string {
-			if granted(c, o.Name) {
+			if granted(c, o) {
 				return o.Check(c)
-			} else if part := ownRunOnly[o.Name]; part != nil {
+			} else if part := oracle.CostOf(o).WithoutRun; part != nil {
 				return part(c)
 			}
 			return ""
@@ -86,13 +83,13 @@ func runsIf(all []Oracle, granted func(c *Case, oracle string) bool) []Oracle {
 
 // examineLarge is examine for the large scenario of a seed. What fails in a run that was cut off is
 // examined again as a whole, since that is what gets saved and shrunk.
-func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found failure, finished bool) {
+func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found oracle.Failure, finished bool) {
 	oracles := append(largeOracles(s.Seed), c.Oracles...)
 	if !unlimited(s.Seed) && len(c.Oracles) == 0 {
-		if ran, found, finished = c.examine(s, oracles, enoughEvents); found.signature == "" || ran.record == nil || !ran.record.cut {
+		if ran, found, finished = c.examine(s, oracles, enoughEvents); found.Signature == "" || !oracle.WasCut(ran) {
 			return ran, found, finished
 		}
-		ran.release()
+		oracle.Release(ran)
 	}
 	return c.examine(s, oracles, 0)
 }

@@ -2,7 +2,6 @@ package campaign
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"testing"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testsize"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -20,15 +20,15 @@ func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
 	t.Parallel()
 	cut := 0
 	for seed := range testsize.Pick[sim.Seed](12, 200) {
-		c := &Case{Scenario: Draw(seed + 1), cutAfter: 300 + 100*int(seed%40)}
-		found, finished := c.examine(runsIf(drawnOracles(), func(*Case, string) bool { return false }))
+		limit := 300 + 100*int(seed%40)
+		c, found, finished := oracle.Examine(Draw(seed+1), runsIf(drawnOracles(), func(*Case, Oracle) bool { return false }), oracle.Options{CutAfter: limit})
 		require.True(t, finished)
-		require.Empty(t, found.signature, "seed %d: %s", seed+1, found.detail)
-		if c.record.cut {
+		require.Empty(t, found.Signature, "seed %d: %s", seed+1, found.Detail)
+		if oracle.WasCut(c) {
 			cut++
-			require.GreaterOrEqual(t, len(c.Events), c.cutAfter)
+			require.GreaterOrEqual(t, len(c.Events), limit)
 		}
-		c.release()
+		oracle.Release(c)
 	}
 	require.Greater(t, cut, 5)
 }
@@ -38,14 +38,14 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	const long = 6 // has twice enoughEvents
 	campaign, s := &Campaign{}, Draw(long)
 	ran, found, _ := campaign.examineLarge(s)
-	require.Empty(t, found.signature)
+	require.Empty(t, found.Signature)
 	assert.True(t, ran.Result.Interrupted)
 	assert.Equal(t, Draw(long).Duration, s.Duration)
 
 	// The run notices that it was cut off a little later. What fails until then counts too.
 	s.Expects = []schema.Expect{{Name: "early", Always: fmt.Sprintf("links.transmissions < %d", ran.Result.Metrics.Links.Transmissions-100)}}
 	ran, found, _ = campaign.examineLarge(s)
-	assert.Equal(t, Signature("expectation early"), found.signature)
+	assert.Equal(t, Signature("expectation early"), found.Signature)
 	assert.False(t, ran.Result.Interrupted)
 
 	ran, _, _ = (&Campaign{Oracles: []Oracle{{Name: "order", Check: func(*Case) string { return "" }}}}).examineLarge(Draw(long))
@@ -66,23 +66,24 @@ func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
 				if got[o.Name] {
 					return ""
 				}
-				defer func() { got[o.Name] = c.compared != nil }()
+				defer func() { got[o.Name] = oracle.Compared(c) != nil }()
 				return o.Check(c)
 			}
 		}
-		c := &Case{Scenario: Draw(seed), cutAfter: usualEvents}
-		c.examine(oracles)
-		c.release()
+		c, _, _ := oracle.Examine(Draw(seed), oracles, oracle.Options{CutAfter: usualEvents})
+		oracle.Release(c)
 	}
 	for _, o := range drawnOracles() {
 		assert.Equal(t, needsFurtherRun(o), got[o.Name], o.Name)
 	}
 }
 
-func TestBudgetNamesOraclesWithFurtherRuns(t *testing.T) {
+func TestOnlyOraclesWithFurtherRunsHaveACost(t *testing.T) {
 	t.Parallel()
-	for _, name := range slices.Concat(repeating, halfShare, slices.Collect(maps.Keys(ownRunOnly))) {
-		assert.True(t, slices.ContainsFunc(drawnOracles(), func(o Oracle) bool { return o.Name == name && needsFurtherRun(o) }), name)
+	for _, o := range Oracles() {
+		if !needsFurtherRun(o) {
+			assert.Zero(t, oracle.CostOf(o), o.Name)
+		}
 	}
 }
 
@@ -94,6 +95,6 @@ func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
 		{Seq: 2, Kind: trace.SessionClose, Peer: 1},
 		{Seq: 3, Kind: trace.SessionDrop, Peer: 1, Payload: trace.Payload{Why: "timeout"}},
 	}}
-	denied := runsIf(drawnOracles(), func(*Case, string) bool { return false })
+	denied := runsIf(drawnOracles(), func(*Case, Oracle) bool { return false })
 	assert.Contains(t, denied[slices.IndexFunc(denied, func(o Oracle) bool { return o.Name == "sessions" })].Check(c), "is still waiting")
 }

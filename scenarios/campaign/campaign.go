@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/sim"
 )
@@ -46,6 +48,12 @@ type Campaign struct {
 // Progress is how far a campaign has come.
 type Progress struct{ Finished, Failed int }
 
+// inFullEvery is how often a campaign takes a scenario the whole way that a user's file goes:
+// written, read, linted and hashed. That tests these steps, but takes as long as a short run.
+const inFullEvery = 10
+
+func takenInFull(seed sim.Seed) bool { return seed%inFullEvery == 0 }
+
 // newProcessEvery is how often a run is repeated in a new process, which takes longer
 // than everything else. Such a run is taken in full, and so has a digest.
 const newProcessEvery = 5 * inFullEvery
@@ -75,7 +83,9 @@ type Failure struct {
 }
 
 // Title describes the failure like the signature, but with the numbers of an error message intact.
-func (f *Failure) Title() string { return failure{f.Signature, f.Detail}.title() }
+func (f *Failure) Title() string {
+	return oracle.Failure{Signature: f.Signature, Detail: f.Detail}.Title()
+}
 
 // Gaps reports whether the campaign was long enough to show everything, and did not. It
 // is meaningful only for drawn scenarios.
@@ -87,7 +97,7 @@ func (r *Report) Gaps() bool {
 type seedResult struct {
 	seed     sim.Seed
 	scenario *scenarios.Scenario
-	failed   failure
+	failed   oracle.Failure
 	shown    map[string]bool // see Coverage
 }
 
@@ -164,13 +174,13 @@ func (c *Campaign) runAll(r *Report, started time.Time) (err error) {
 func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err error) {
 	defer func() { // drawing builds meshes and reads scenarios, where a bug must not end the campaign
 		if p := recover(); p != nil {
-			o, finished = seedResult{seed: seed, scenario: &scenarios.Scenario{Name: "swarm", Seed: seed}, failed: crashed(p)}, true
-			o.failed.signature = notDrawn
+			o, finished = seedResult{seed: seed, scenario: &scenarios.Scenario{Name: "swarm", Seed: seed}, failed: oracle.Crashed(p)}, true
+			o.failed.Signature = oracle.NotDrawn
 		}
 	}()
 	ran, found, finished := c.examineSeed(seed)
 	s := ran.Scenario
-	if finished && found.signature == "" && c.Elsewhere != nil && uint64(seed)%newProcessEvery == 0 {
+	if finished && found.Signature == "" && c.Elsewhere != nil && uint64(seed)%newProcessEvery == 0 {
 		digest, err := c.Elsewhere(s)
 		if c.stopped() {
 			return o, false, nil
@@ -179,57 +189,63 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			return o, false, err
 		}
 		if digest != ran.Result.Digest {
-			found = failure{"oracle new_process", fmt.Sprintf("the digest is %s in this process, but %s in a new process", ran.Result.Digest, digest)}
+			found = oracle.Failure{Signature: "oracle new_process", Detail: fmt.Sprintf("the digest is %s in this process, but %s in a new process", ran.Result.Digest, digest)}
 		}
 	}
-	o = seedResult{seed, s, ran.withAct(found), map[string]bool{}}
-	ran.addCoverage(o.shown)
-	ran.release()
-	if c.Scenario == nil && !c.custom() && finished && found.signature == "" {
+	o = seedResult{seed, s, oracle.WithRootCause(ran, found), map[string]bool{}}
+	addCoverage(o.shown, ran)
+	oracle.Release(ran)
+	if c.Scenario == nil && !c.custom() && finished && found.Signature == "" {
 		finished = c.closeUps(&o)
 	}
 	return o, finished, nil
 }
 
 // examineSeed examines the scenario of the campaign with a seed, or the large one that the seed draws.
-func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found failure, finished bool) {
+func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found oracle.Failure, finished bool) {
 	switch {
 	case c.Scenario != nil:
 		return c.examine(c.Scenario.WithSeed(seed), c.oracles(), 0)
 	case c.custom():
 		return c.examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), 0)
 	}
-	return c.examineLarge(c.finish(drawSwarm(seed)))
+	return c.examineLarge(c.finish(swarm.DraftLarge(seed)))
 }
 
 // examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of
 // the user's own may read anything of a result, so nothing is left out for them.
-func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found failure, finished bool) {
-	ran = &Case{Scenario: s, stop: c.Stop, cutAfter: events, outcomeOnly: len(c.Oracles) == 0}
-	found, finished = ran.examine(oracles)
-	return ran, found, finished
+func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found oracle.Failure, finished bool) {
+	return oracle.Examine(s, oracles, oracle.Options{Stop: c.Stop, CutAfter: events, OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed)})
+}
+
+// finish returns the scenario of a draft. Its values are the same either way.
+func (c *Campaign) finish(d swarm.Draft) *scenarios.Scenario {
+	if takenInFull(d.Seed()) || len(c.Oracles) > 0 {
+		return d.ReadBack()
+	}
+	return d.FilledIn()
 }
 
 // closeUps runs the small scenarios of a seed, until one fails.
 func (c *Campaign) closeUps(o *seedResult) (finished bool) {
-	steer, d := &steering{reached: map[situation]*moment{}}, (&generator{o.seed}).drawsFor("aim")
-	for i := range closeUps + aimedRuns {
+	steer, injector := &steering{reached: map[situation]*moment{}}, swarm.NewInjector(o.seed)
+	for i := range swarm.CloseUps + aimedRuns {
 		var s *scenarios.Scenario
-		if i < closeUps {
-			s = c.finish(drawCloseUp(o.seed, i))
-		} else if s = steer.aim(d); s == nil {
+		if i < swarm.CloseUps {
+			s = c.finish(swarm.DraftCloseUp(o.seed, i))
+		} else if s = steer.aim(injector); s == nil {
 			break
 		}
 		ran, found, finished := c.examine(s, closeUpOracles(o.seed, i), 0)
 		if !finished {
 			return false
 		}
-		if ran.addCoverage(o.shown); found.signature != "" {
-			o.scenario, o.failed = s, ran.withAct(found)
+		if addCoverage(o.shown, ran); found.Signature != "" {
+			o.scenario, o.failed = s, oracle.WithRootCause(ran, found)
 			return true
 		}
 		steer.add(ran)
-		ran.release()
+		oracle.Release(ran)
 	}
 	return true
 }
@@ -243,10 +259,10 @@ func (c *Campaign) custom() bool { return !c.Nodes.Code().IsZero() }
 func (c *Campaign) oracles() []Oracle {
 	recorded, own := Signature(""), c.custom()
 	if c.Scenario != nil {
-		recorded, own = Recorded(c.Scenario), own || hasOwnNodes(c.Scenario)
+		recorded, own = Recorded(c.Scenario), own || oracle.HasOwnNodes(c.Scenario)
 	}
 	return slices.DeleteFunc(append(Oracles(), c.Oracles...), func(o Oracle) bool {
-		return o.signature() != recorded && (o.Judges == BuiltInNodes && own || o.Judges == OwnNodes && !own || o.Judges != OwnNodes && o.derives)
+		return oracle.SignatureFor(o) != recorded && (o.Judges == BuiltInNodes && own || o.Judges == OwnNodes && !own || o.Judges != OwnNodes && oracle.CostOf(o).Derives)
 	})
 }
 
@@ -255,19 +271,19 @@ func (c *Campaign) oracles() []Oracle {
 func (r *Report) add(o *seedResult) {
 	r.Runs++
 	r.Coverage.add(o.shown)
-	if o.failed.signature == "" {
+	if o.failed.Signature == "" {
 		return
 	}
 	r.Failed++
-	i := slices.IndexFunc(r.Signatures, func(f Failure) bool { return f.Signature == o.failed.signature })
+	i := slices.IndexFunc(r.Signatures, func(f Failure) bool { return f.Signature == o.failed.Signature })
 	if i < 0 {
 		i = len(r.Signatures)
-		r.Signatures = append(r.Signatures, Failure{Signature: o.failed.signature})
+		r.Signatures = append(r.Signatures, Failure{Signature: o.failed.Signature})
 	}
 	f := &r.Signatures[i]
 	f.Count++
 	f.Seeds = append(f.Seeds, uint64(o.seed))
 	if f.first == nil || o.seed < f.first.Seed {
-		f.Detail, f.first = o.failed.detail, o.scenario
+		f.Detail, f.first = o.failed.Detail, o.scenario
 	}
 }

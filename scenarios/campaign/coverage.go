@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/trace"
 )
 
@@ -78,10 +79,9 @@ func expectedCoverage() []string {
 }
 
 // addCoverage adds what the case showed to a set.
-func (c *Case) addCoverage(seen map[string]bool) {
-	x := c.index()
+func addCoverage(seen map[string]bool, c *Case) {
 	for _, k := range trace.Kinds() {
-		if x.has(kinds(k)) {
+		if oracle.HasEvent(c, k) {
 			seen["event/"+k.String()] = true
 		}
 	}

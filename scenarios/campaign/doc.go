@@ -1,26 +1,23 @@
-// Package campaign runs a scenario many times, with other seeds or in other forms, or
-// draws whole random scenarios, to find failures and to make them small.
+// Package campaign finds failures by running many scenarios, and makes them easy to understand.
 //
-// Begin with Campaign, which is `meshsim fuzz`, and Shrinker, which is `meshsim shrink`.
+// A [Campaign] (meshsim fuzz) runs a range of seeds in parallel: either of one scenario, or each
+// with scenarios generated from it. Every run is checked by its invariants and expectations, and
+// then by oracles, which test properties that hold for every scenario. Failures are grouped by
+// [Signature].
 //
-//	campaign.go            many seeds in parallel; save_failure.go writes what failed
-//	coverage.go            what the runs of a campaign showed, and what they did not
-//	swarm*.go              Draw: random scenarios, a file for each group of features
-//	closeup.go             CloseUp: small ones that get deep into the protocols
-//	steer.go               close-ups again, with a fault at their rarest moment
-//	budget.go              which oracles each drawn scenario is asked, and how far it runs
-//	generator.go           the random values behind them
-//	oracles.go             rules that hold for every run; oracle_*.go, a file for each
-//	rules.go, record.go    those of the protocols, read from one run; rule_*.go, a file for each
-//	record_*.go            what nodes said in that run, how that is read, and the reuse of records
-//	index*.go              how oracles find the events that concern them; numbering.go serves it
-//	watch.go               which rule of docs/protocols.md is watched by what
-//	own.go                 what oracles of a user's own need
-//	variant.go             changes to a scenario that several oracles need
-//	oracle_wires*.go       a reference model of links
-//	shrink.go, save.go     a smaller scenario that still fails in the same way
-//	save_compared.go       the run with which an oracle compares it
-//	signature.go           what counts as the same failure
-//	explain.go             why an oracle objected
-//	plants                 a command that looks for planted bugs; PLANTED.md has its results
+//	c := campaign.Campaign{Seed: 1, Runs: 1000}
+//	report, err := c.Run() // failing runs are in the report, not in err
+//	...
+//	err = c.Save(report, "failures")
+//
+// Save writes one self-contained scenario for each signature, after a [Shrinker] (meshsim shrink)
+// has removed everything that the failure does not need. A [Blamer] finds out which of the
+// remaining parts cause it, and [ExplainOracle] traces a violation back to its event.
+//
+// A report depends only on the seeds that were run, not on the number of workers or the speed of
+// the machine. So seeds share no state, and budgets count events rather than time. Shrinking
+// preserves the failure: a candidate that fails in another way is rejected.
+//
+// This package is the driver. It generates scenarios with internal/swarm and checks them with
+// internal/oracle, and it alone decides how much work each seed gets.
 package campaign

@@ -1,25 +1,10 @@
 package campaign
 
 import (
-	"fmt"
-	"slices"
-	"strings"
-
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/rerun"
 )
-
-func (o *Oracle) signature() Signature { return Signature("oracle " + o.Name) }
-
-// oracleOf returns the oracle that a signature names, if any.
-func oracleOf(signature Signature) (Oracle, bool) {
-	all := Oracles()
-	i := slices.IndexFunc(all, func(o Oracle) bool { return o.signature() == signature })
-	if i < 0 {
-		return Oracle{}, false
-	}
-	return all[i], true
-}
 
 // Recorded returns the signature of the failure that a scenario records, or "".
 func Recorded(s *scenarios.Scenario) Signature {
@@ -37,7 +22,7 @@ const maxExplainRuns = 20
 // ok is false if the record names none. The error is rerun.ErrNothingFailed if the
 // oracle does not object, and a *NotReproducedError if the run fails in another way.
 func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explanation, ok bool, err error) {
-	oracle, ok := oracleOf(Recorded(s))
+	checker, ok := oracle.Named(Recorded(s))
 	if !ok {
 		return nil, false, nil
 	}
@@ -48,60 +33,21 @@ func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explana
 		return nil, true, err
 	}
 	var c *Case
-	var found failure
+	var found oracle.Failure
 	finished := true
 	for range maxExplainRuns {
-		if c, found, finished = examine(s, []Oracle{oracle}, o.Stop, true); !finished || found.signature != "" {
+		if c, found, finished = oracle.Examine(s, []Oracle{checker}, oracle.Options{Stop: o.Stop, Thorough: true}); !finished || found.Signature != "" {
 			break
 		}
 	}
 	switch {
 	case !finished:
 		return nil, true, rerun.ErrInterrupted
-	case found.signature == "":
+	case found.Signature == "":
 		return nil, true, rerun.ErrNothingFailed
-	case found.signature != oracle.signature():
-		return nil, true, notReproduced(string(oracle.signature()), found)
+	case found.Signature != oracle.SignatureFor(checker):
+		return nil, true, notReproduced(string(oracle.SignatureFor(checker)), found)
 	}
-	x = &rerun.Explanation{
-		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
-		Answer:   []string{c.withAct(found).detail, "rule: " + oracle.Doc + oracle.sections()},
-		Accounts: []rerun.CausalChain{}, Notes: []string{},
-	}
-	if c.evidence.scenario == nil {
-		return x, true, nil
-	}
-	x.Question += fmt.Sprintf(" at event #%d", c.evidence.seq)
-	if c.evidence.scenario != s {
-		x.Notes = append(x.Notes, fmt.Sprintf("the event is from a run that the oracle derived from this scenario; fuzz and shrink write that run to NAME-SEED.%s.fail.toml", oracle.Name))
-	}
-	p, err := rerun.OfScenario(c.evidence.scenario, o)
-	if err != nil {
-		return nil, true, err
-	}
-	if x.Accounts, err = rerun.AccountsOf(p, c.evidence.seq); err != nil {
-		return nil, true, err
-	}
-	for _, chain := range x.Accounts {
-		for _, step := range chain.Steps {
-			if step.Seq == c.evidence.seq && len(x.Answer) == 2 {
-				x.Answer = append(x.Answer, fmt.Sprintf("violating event: %s, at %v", step.Text, step.T))
-			}
-		}
-	}
-	return x, true, nil
-}
-
-// sections names the parts of docs/protocols.md whose rules an oracle watches.
-func (o *Oracle) sections() string {
-	var all []string
-	for _, w := range Watched {
-		if slices.Contains(strings.Fields(w.By), o.Name) && !slices.Contains(all, w.Section) {
-			all = append(all, w.Section)
-		}
-	}
-	if len(all) == 0 {
-		return ""
-	}
-	return "; see docs/protocols.md: " + strings.Join(all, ", ")
+	x, err = oracle.Explain(c, checker, found, o)
+	return x, true, err
 }

@@ -11,10 +11,16 @@ import (
 	"meshsim/scenarios/schema"
 )
 
+const happy = `version = 1
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ rate = "10/s" }]
+`
+
 // An oracle is asked again about what its record says that it objected to.
 func TestExplainOracleOfAPass(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(row), "row.toml")
+	s, err := scenarios.LoadBytes([]byte(happy), "happy.toml")
 	require.NoError(t, err)
 	_, ok, err := ExplainOracle(s, scenarios.Options{})
 	assert.False(t, ok, "it has no record")

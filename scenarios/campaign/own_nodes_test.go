@@ -45,15 +45,3 @@ func TestOraclesOfOwnPolicies(t *testing.T) {
 	assert.Equal(t, 1, r.Runs)
 	assert.Empty(t, r.Signatures)
 }
-
-// A flow file has its own times, so a variant must not give its traffic entry a stop.
-func TestVariantsOfOwnNodesWithFlowFiles(t *testing.T) {
-	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte("version = 1\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 2 }\n"), "flows.toml")
-	require.NoError(t, err)
-	s.Embed("flows.csv", []byte("source,destination,start,interval,size,count\nn0,n1,0s,1ms,100,3\n"))
-	s, err = s.With(scenarios.WithSet(`traffic=[{ file = "flows.csv" }]`))
-	require.NoError(t, err)
-	_, err = (&Case{Scenario: s}).overCleanLinks().Validate()
-	assert.NoError(t, err)
-}

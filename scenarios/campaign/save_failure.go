@@ -5,13 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"strings"
 
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
 )
 
 // Save shrinks each failure and writes it to the folder as NAME-SEED.fail.toml, named
@@ -21,7 +20,7 @@ func (c *Campaign) Save(r *Report, folder string) error {
 	var errs []error
 	for i := range r.Signatures {
 		f := &r.Signatures[i]
-		if f.Signature == notDrawn {
+		if f.Signature == oracle.NotDrawn {
 			continue
 		}
 		var err error
@@ -38,16 +37,16 @@ const defaultAttempts = 200
 func (f *Failure) save(c *Campaign, folder string) (path, compared string, err error) {
 	t := newTarget(f.first, f.Title(), append(Oracles(), c.Oracles...), c.Stop)
 	t.fullRuns = true
-	small, found, how := f.first, failure{f.Signature, f.Detail}, "It could not be shrunk."
+	small, found, how := f.first, oracle.Failure{Signature: f.Signature, Detail: f.Detail}, "It could not be shrunk."
 	if shrunk, err := (Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop}).shrink(f.first, t); err == nil {
-		small, found = shrunk.Scenario, failure{shrunk.Signature, shrunk.detail}
+		small, found = shrunk.Scenario, oracle.Failure{Signature: shrunk.Signature, Detail: shrunk.detail}
 		how = fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
 	}
 	whole, err := small.SelfContained()
 	if err != nil {
 		return "", "", err
 	}
-	whole.Record = recordRun(small, found.title(), nil)
+	whole.Record = recordRun(small, found.Title(), nil)
 	path = run.FailurePath(folder, f.first.Name, f.first.Seed, ".fail.toml", whole.Record)
 	which := "the only seed that failed this way"
 	if f.Count > 1 {
@@ -59,7 +58,7 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 	}
 	whole.Comment = []string{
 		fmt.Sprintf("A run of %q with seed %d, %s. %s", f.first.Name, f.first.Seed, which, how),
-		found.summary(),
+		found.Summary(),
 		nextStep(whole.Record, command),
 	}
 	if err := outfile.WriteRegular(path, whole.TOML()); err != nil {
@@ -67,17 +66,6 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 	}
 	compared, err = saveCompared(path, small, f.Signature, c.Stop)
 	return path, compared, err
-}
-
-// summary describes a failure in one line.
-func (f failure) summary() string {
-	switch kind, _, _ := strings.Cut(string(f.signature), " "); kind {
-	case "crash:":
-		return crashPrefix + firstLine(f.detail)
-	case "expectation", "invariant", "program:": // the detail names it
-		return trace.Brief(f.detail)
-	}
-	return fmt.Sprintf("%s: %s", f.signature, firstLine(f.detail))
 }
 
 // recordRun runs a failing scenario for the record of its file. The record has no digest if

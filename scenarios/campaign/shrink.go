@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 )
 
@@ -34,7 +35,9 @@ type Shrunk struct {
 }
 
 // Title describes the failure like the signature, but with the numbers of an error message intact.
-func (s *Shrunk) Title() string { return failure{s.Signature, s.detail}.title() }
+func (s *Shrunk) Title() string {
+	return oracle.Failure{Signature: s.Signature, Detail: s.detail}.Title()
+}
 
 // ErrPasses is returned for a scenario that does not fail.
 var ErrPasses = errors.New("the scenario does not fail, so there is nothing to shrink")
@@ -64,7 +67,7 @@ func (c Shrinker) shrink(s *scenarios.Scenario, t *target) (*Shrunk, error) {
 		if err := t.confirm(whole); err != nil {
 			return nil, err
 		}
-		h.Failing, h.Signature, h.detail = t.failing, t.last.signature, t.last.detail
+		h.Failing, h.Signature, h.detail = t.failing, t.last.Signature, t.last.Detail
 	} else if h.Signature = c.Failing(whole, false); h.Signature == "" {
 		return nil, cmp.Or(startError(whole, c.Stop), ErrPasses)
 	}
@@ -137,7 +140,7 @@ func (h *shrinking) try(what string, edit func(*scenarios.Scenario)) bool {
 	}
 	h.Shrunk.Attempts++
 	same := h.Failing(c, false) == h.Signature
-	detail := h.target.last.detail // before the runs below replace it
+	detail := h.target.last.Detail // before the runs below replace it
 	kept := same && (!h.needsFaults || h.Failing(c, true) != h.Signature) && (!h.needsCode || h.failsBuiltIn(c) == "")
 	if kept {
 		h.Scenario, h.detail = c, detail

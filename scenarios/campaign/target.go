@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
 )
@@ -38,8 +39,8 @@ type target struct {
 	fullRuns bool        // runs go on after their first failure, as those of a campaign do
 	stop     func() bool // polled during runs
 
-	original Signature // of the target in the scenario that the search starts from
-	last     failure   // of the latest run that showed the target
+	original Signature      // of the target in the scenario that the search starts from
+	last     oracle.Failure // of the latest run that showed the target
 }
 
 // identity is what makes two failures the same.
@@ -55,7 +56,7 @@ func newTarget(s *scenarios.Scenario, recorded string, oracles []Oracle, stop fu
 	if t.hasMessage() {
 		t.recorded = string(t.signature)
 	}
-	if t.oracles = oraclesFor(t.signature, oracles); len(t.oracles) > 1 && hasOwnNodes(s) {
+	if t.oracles = oraclesFor(t.signature, oracles); len(t.oracles) > 1 && oracle.HasOwnNodes(s) {
 		t.oracles = slices.DeleteFunc(slices.Clone(t.oracles), func(o Oracle) bool { return o.Judges == BuiltInNodes })
 	}
 	return t
@@ -63,10 +64,10 @@ func newTarget(s *scenarios.Scenario, recorded string, oracles []Oracle, stop fu
 
 // oraclesFor returns the oracles that it takes to show a failure; nil if the run alone shows it.
 func oraclesFor(signature Signature, all []Oracle) []Oracle {
-	if i := slices.IndexFunc(all, func(o Oracle) bool { return o.signature() == signature }); i >= 0 {
+	if i := slices.IndexFunc(all, func(o Oracle) bool { return oracle.SignatureFor(o) == signature }); i >= 0 {
 		return all[i : i+1] // the others would only cost time
 	}
-	if strings.HasPrefix(string(signature), crashPrefix) || signature == badVariant {
+	if strings.HasPrefix(string(signature), oracle.CrashPrefix) || signature == oracle.BadVariant {
 		return all // it may occur in a run that one of them derives
 	}
 	return nil
@@ -94,11 +95,11 @@ func identify(recorded string) identity {
 	case recordedInvariant.MatchString(recorded):
 		recorded, _, _ = strings.Cut(recorded, ": ")
 	case recordedProgram.MatchString(recorded):
-		recorded = programPrefix + programError(strings.Replace(recorded, ": … ", ":\n", 1)) // undoes trace.Brief
+		recorded = oracle.ProgramPrefix + oracle.ProgramError(strings.Replace(recorded, ": … ", ":\n", 1)) // undoes trace.Brief
 	case recordedStuck.MatchString(recorded):
 		recorded = "stuck"
 	case recordedCrash.MatchString(recorded):
-		recorded = crashPrefix + panicMessage(recorded)
+		recorded = oracle.CrashPrefix + oracle.PanicMessage(recorded)
 	}
 	return identity{signature: Signature(recorded)}
 }
@@ -125,7 +126,7 @@ func identifyExpectation(all []expect.Result, recorded string) (id identity, ok 
 
 // hasMessage reports whether the failure is a panic or the error of a program.
 func (id identity) hasMessage() bool {
-	return strings.HasPrefix(string(id.signature), crashPrefix) || strings.HasPrefix(string(id.signature), programPrefix)
+	return strings.HasPrefix(string(id.signature), oracle.CrashPrefix) || strings.HasPrefix(string(id.signature), oracle.ProgramPrefix)
 }
 
 // folders matches the folders of an absolute path, which differ between machines.
@@ -136,28 +137,28 @@ func normalized(message string) string {
 }
 
 // is reports whether a failure other than that of an expectation has this identity.
-func (id identity) is(f failure) bool {
+func (id identity) is(f oracle.Failure) bool {
 	if !id.hasMessage() {
-		return f.signature == id.signature
+		return f.Signature == id.signature
 	}
 	want := normalized(string(id.signature))
-	if strings.HasPrefix(string(f.signature), programPrefix) { // older releases always recorded the last line
-		if lastLine := f.detail[strings.LastIndexByte(f.detail, '\n')+1:]; normalized(programPrefix+lastLine) == want {
+	if strings.HasPrefix(string(f.Signature), oracle.ProgramPrefix) { // older releases always recorded the last line
+		if lastLine := f.Detail[strings.LastIndexByte(f.Detail, '\n')+1:]; normalized(oracle.ProgramPrefix+lastLine) == want {
 			return true
 		}
 	}
-	return normalized(f.title()) == want
+	return normalized(f.Title()) == want
 }
 
 // failing is a Shrinker.Failing. It returns the signature of the target if the scenario shows
 // it, even beside other failures, and otherwise that of its main failure.
 func (t *target) failing(s *scenarios.Scenario, faultless bool) Signature {
 	f, _ := t.check(s, faultless)
-	return f.signature
+	return f.Signature
 }
 
 // check runs a scenario. It returns the target if that occurs, and otherwise the main failure.
-func (t *target) check(s *scenarios.Scenario, faultless bool) (f failure, isTarget bool) {
+func (t *target) check(s *scenarios.Scenario, faultless bool) (f oracle.Failure, isTarget bool) {
 	if t.oracles != nil {
 		f = examined(s, t.oracles, t.stop, faultless)
 		isTarget = t.is(f)
@@ -166,27 +167,27 @@ func (t *target) check(s *scenarios.Scenario, faultless bool) (f failure, isTarg
 	}
 	if isTarget {
 		t.last = f
-	} else if f.signature != "" && f.signature == t.original {
-		f.signature += " (a different one)" // such as another expectation with the same name
+	} else if f.Signature != "" && f.Signature == t.original {
+		f.Signature += " (a different one)" // such as another expectation with the same name
 	}
 	return f, isTarget
 }
 
-func (t *target) run(s *scenarios.Scenario, o scenarios.Options) (f failure, isTarget bool) {
+func (t *target) run(s *scenarios.Scenario, o scenarios.Options) (f oracle.Failure, isTarget bool) {
 	r, err := s.Run(o)
 	if r != nil && r.Interrupted {
-		return failure{}, false
+		return oracle.Failure{}, false
 	}
 	halted := r != nil && o.FailFast && len(r.Failures) > 0 && r.SimNS < int64(s.Duration)
 	if halted {
 		keepFirstFailure(r)
 	}
-	main := mainFailure(r, err)
-	if main.signature == "" {
+	main := oracle.MainFailure(r, err)
+	if main.Signature == "" {
 		return main, false
 	}
 	if t.signature == "" {
-		t.recorded, t.identity = main.title(), identify(main.title())
+		t.recorded, t.identity = main.Title(), identify(main.Title())
 	}
 	if r == nil || r.Program != "" { // expectations were cut short
 		return main, t.is(main)
@@ -196,7 +197,7 @@ func (t *target) run(s *scenarios.Scenario, o scenarios.Options) (f failure, isT
 			t.identity = id
 		}
 	}
-	if all := fatalFailures(r); slices.ContainsFunc(all, t.is) {
+	if all := oracle.FatalFailures(r); slices.ContainsFunc(all, t.is) {
 		return all[slices.IndexFunc(all, t.is)], true
 	}
 	if i := slices.IndexFunc(r.Expectations, t.isExpectation); i >= 0 {
@@ -204,7 +205,7 @@ func (t *target) run(s *scenarios.Scenario, o scenarios.Options) (f failure, isT
 		if r.Stuck != "" { // only as good as the original if that was stuck, too
 			return main, true
 		}
-		return expectationFailure(r, r.Expectations[i]), true
+		return oracle.ExpectationFailure(r, r.Expectations[i]), true
 	}
 	if halted { // by another expectation
 		o.FailFast = false
@@ -232,10 +233,10 @@ func (id *identity) isExpectation(e expect.Result) bool {
 func (t *target) confirm(s *scenarios.Scenario) error {
 	f, isTarget := t.check(s, false)
 	if isTarget {
-		t.original = f.signature
+		t.original = f.Signature
 		return nil
 	}
-	if f.signature == "" {
+	if f.Signature == "" {
 		if err := startError(s, t.stop); err != nil {
 			return err
 		}
@@ -246,10 +247,10 @@ func (t *target) confirm(s *scenarios.Scenario) error {
 	return notReproduced(t.recorded, f)
 }
 
-func notReproduced(recorded string, instead failure) error {
-	text := instead.title()
-	if instead.signature == doesNotRun {
-		text = firstLine(instead.detail)
+func notReproduced(recorded string, instead oracle.Failure) error {
+	text := instead.Title()
+	if instead.Signature == oracle.DoesNotRun {
+		text = oracle.FirstLine(instead.Detail)
 	}
 	return &NotReproducedError{Recorded: recorded, Instead: text}
 }
@@ -264,13 +265,13 @@ func startError(s *scenarios.Scenario, stop func() bool) error {
 }
 
 // examined returns how a scenario fails, by its run or by one of the oracles.
-func examined(s *scenarios.Scenario, oracles []Oracle, stop func() bool, faultless bool) failure {
+func examined(s *scenarios.Scenario, oracles []Oracle, stop func() bool, faultless bool) oracle.Failure {
 	if faultless {
 		s = s.Clone()
 		s.Faults = nil
 	}
-	ran, found, _ := examine(s, oracles, stop, true)
-	ran.release()
+	ran, found, _ := oracle.Examine(s, oracles, oracle.Options{Stop: stop, Thorough: true})
+	oracle.Release(ran)
 	return found
 }
 

@@ -7,33 +7,34 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 const asked = "n0: python3 node.py, asked start at 0s (question 1), ended without an answer (exit status 1); its last words:\n"
 
-func programFailure(lastWords string) failure {
-	return mainFailure(&scenarios.Result{Program: asked + lastWords}, nil)
+func programFailure(lastWords string) oracle.Failure {
+	return oracle.MainFailure(&scenarios.Result{Program: asked + lastWords}, nil)
 }
 
 func TestIdentityOfRecordedFailures(t *testing.T) {
 	t.Parallel()
 	keyError := programFailure("Traceback:\nKeyError: 'n3'")
 	nodeJS := programFailure("TypeError: x is not a function\n    at f (/a/node.js:3:1)\nNode.js v20.1.0")
-	crash := mainFailure(nil, &scenarios.Crash{Scenario: "a", Cause: "index 7 out of range"})
+	crash := oracle.MainFailure(nil, &scenarios.Crash{Scenario: "a", Cause: "index 7 out of range"})
 	for _, c := range []struct {
 		recorded string
-		now      failure
+		now      oracle.Failure
 		same     bool
 	}{
-		{"invariant hop_limit: n3 took it", failure{signature: "invariant hop_limit"}, true},
-		{"invariant hop_limit", failure{signature: "invariant hop_limit"}, true},
-		{"invariant hop_limit: n3 took it", failure{signature: "invariant blocked"}, false},
-		{"oracle healed", failure{signature: "oracle healed"}, true},
-		{"oracle healed", failure{signature: "oracle wires"}, false},
-		{"more than 1000 events at 1s; over and over: x", failure{signature: "stuck"}, true},
-		{"stuck (always: x > 1) at 1s", failure{signature: "stuck"}, false},
+		{"invariant hop_limit: n3 took it", oracle.Failure{Signature: "invariant hop_limit"}, true},
+		{"invariant hop_limit", oracle.Failure{Signature: "invariant hop_limit"}, true},
+		{"invariant hop_limit: n3 took it", oracle.Failure{Signature: "invariant blocked"}, false},
+		{"oracle healed", oracle.Failure{Signature: "oracle healed"}, true},
+		{"oracle healed", oracle.Failure{Signature: "oracle wires"}, false},
+		{"more than 1000 events at 1s; over and over: x", oracle.Failure{Signature: "stuck"}, true},
+		{"stuck (always: x > 1) at 1s", oracle.Failure{Signature: "stuck"}, false},
 		{asked + "KeyError: 'n12'", keyError, true},
 		{trace.Brief(asked + "Traceback:\nKeyError: 'n12'"), keyError, true},
 		{"program: KeyError: 'n#'", keyError, true},
@@ -48,10 +49,10 @@ func TestIdentityOfRecordedFailures(t *testing.T) {
 		{"crash: nil map", crash, false},
 		{"crash: index 3 out of range", keyError, false},
 	} {
-		assert.Equal(t, c.same, identify(c.recorded).is(c.now), "%q and %q", c.recorded, c.now.title())
+		assert.Equal(t, c.same, identify(c.recorded).is(c.now), "%q and %q", c.recorded, c.now.Title())
 	}
-	assert.Equal(t, "program: KeyError: 'n3'", keyError.title())
-	assert.Equal(t, "crash: index 7 out of range", crash.title())
+	assert.Equal(t, "program: KeyError: 'n3'", keyError.Title())
+	assert.Equal(t, "crash: index 7 out of range", crash.Title())
 }
 
 // threeFailures fails "early" at once, and both expectations named "late" at the end. Only the

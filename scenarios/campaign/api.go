@@ -1,0 +1,71 @@
+package campaign
+
+import (
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/sim"
+)
+
+// Oracle checks a property that holds for every scenario. Its fields are:
+//
+//	Name   string
+//	Doc    string             // the property
+//	Check  func(*Case) string // returns the violation, or ""
+//	Judges Judged             // the kind of nodes whose runs it understands
+type Oracle = oracle.Oracle
+
+// Case is a scenario and its run, as an oracle sees them. Its fields are:
+//
+//	Scenario *scenarios.Scenario
+//	Result   *scenarios.Result
+//	Mesh     *scenarios.Mesh
+//	Events   []trace.Event // valid only during Oracle.Check
+//
+// Its method Cite(*trace.Event) string describes an event and records it as the evidence of a
+// violation. Run(*scenarios.Scenario, scenarios.Options) *scenarios.Result runs a variant of the
+// scenario for comparison; if that run fails, so does the case.
+type Case = oracle.Case
+
+// Judged is the kind of nodes whose runs an oracle can check.
+type Judged = oracle.Judged
+
+// The values of Judged.
+const (
+	AnyNodes     = oracle.AnyNodes     // the oracle needs no knowledge of their protocol
+	BuiltInNodes = oracle.BuiltInNodes // it applies the rules of the built-in protocols
+	OwnNodes     = oracle.OwnNodes     // it is for custom nodes, about which little is known
+)
+
+// Oracles returns the built-in oracles, in the order in which they are checked. Broken invariants,
+// failed expectations, crashes and stuck runs take precedence over them.
+func Oracles() []Oracle { return oracle.Oracles() }
+
+// Signature is a string that identifies how a run failed, or "" if it did not. Failures with the
+// same signature probably have the same cause. Failure files store signatures, so their wording is
+// stable.
+type Signature = oracle.Signature
+
+// SignatureOf returns how a run failed: a broken invariant, a failed expectation, a stuck run, or a
+// crash of meshsim.
+func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
+
+// Watch names the oracles and invariants that check one rule of docs/protocols.md. Its fields are:
+//
+//	Section string // the heading above the rule
+//	Rule    string // the rule's id in brackets, then a summary
+//	By      string // names separated by spaces; empty if nothing checks the rule during a run
+type Watch = oracle.Watch
+
+// Watched lists the rules, grouped by section in the order of the page.
+var Watched = oracle.Watched
+
+// Draw generates a scenario of up to 50 nodes: topology, links, nodes, routing, traffic, faults,
+// actions and adversaries, each feature independently. The result depends only on the seed, which
+// is also the seed of the run, and on this version of meshsim.
+func Draw(seed sim.Seed) *scenarios.Scenario { return swarm.Draw(seed) }
+
+// CloseUp generates the i-th small scenario of a seed: a few nodes exchange many messages with short
+// timeouts, while some of them fail and restart. It runs faster than a scenario from Draw, and
+// reaches deeper into the protocols.
+func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return swarm.CloseUp(of, i) }

@@ -1,0 +1,21 @@
+// Package oracle decides whether a run is correct, without knowing its expected result.
+//
+// [Examine] runs a scenario, captures its events in a [Case], and checks a list of oracles until
+// one reports a [Failure]. The caller then calls [Release], after which the events are invalid.
+//
+//	c, failure, finished := oracle.Examine(s, oracle.Oracles(), oracle.Options{})
+//	defer oracle.Release(c)
+//
+// Some oracles only read the events: they compare links with a reference model, or recompute what
+// each node should have done under the rules of docs/protocols.md ([Watched] maps rules to
+// oracles). Others repeat the run or derive a variant with a known outcome, such as one with all
+// faults healed. [Cost] describes these further runs, so that the caller can ration them.
+//
+// An oracle must raise no false alarm on any valid scenario of the nodes that it supports. One that
+// only reads events must also accept a run that was cut off. Rules are written from the
+// specification rather than from the code that they check, and the package does not import the
+// generator, so it cannot depend on how a scenario was made.
+//
+// Package campaign exports aliases of Case, Oracle, Judged, Signature and Watch. An exported field
+// or method of these types is therefore public API; give the driver a function instead.
+package oracle

@@ -1,0 +1,79 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+	"meshsim/trace"
+)
+
+// SignatureFor returns the signature of a violation that an oracle reports.
+func SignatureFor(o Oracle) Signature { return Signature("oracle " + o.Name) }
+
+// Named returns the oracle that a signature names, if any.
+func Named(signature Signature) (Oracle, bool) {
+	all := Oracles()
+	i := slices.IndexFunc(all, func(o Oracle) bool { return SignatureFor(o) == signature })
+	if i < 0 {
+		return Oracle{}, false
+	}
+	return all[i], true
+}
+
+// Explain describes the violation that an oracle found in a case, with the causal chain of the
+// event that it cited.
+func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun.Explanation, error) {
+	x := &rerun.Explanation{
+		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
+		Answer:   []string{WithRootCause(c, found).Detail, "rule: " + oracle.Doc + oracle.sections()},
+		Accounts: []rerun.CausalChain{}, Notes: []string{},
+	}
+	if c.evidence.scenario == nil {
+		return x, nil
+	}
+	x.Question += fmt.Sprintf(" at event #%d", c.evidence.seq)
+	if c.evidence.scenario != c.Scenario {
+		x.Notes = append(x.Notes, fmt.Sprintf("the event is from a run that the oracle derived from this scenario; fuzz and shrink write that run to NAME-SEED.%s.fail.toml", oracle.Name))
+	}
+	p, err := rerun.OfScenario(c.evidence.scenario, o)
+	if err != nil {
+		return nil, err
+	}
+	if x.Accounts, err = rerun.AccountsOf(p, c.evidence.seq); err != nil {
+		return nil, err
+	}
+	for _, chain := range x.Accounts {
+		for _, step := range chain.Steps {
+			if step.Seq == c.evidence.seq && len(x.Answer) == 2 {
+				x.Answer = append(x.Answer, fmt.Sprintf("violating event: %s, at %v", step.Text, step.T))
+			}
+		}
+	}
+	return x, nil
+}
+
+// sections names the parts of docs/protocols.md whose rules an oracle watches.
+func (o *Oracle) sections() string {
+	var all []string
+	for _, w := range Watched {
+		if slices.Contains(strings.Fields(w.By), o.Name) && !slices.Contains(all, w.Section) {
+			all = append(all, w.Section)
+		}
+	}
+	if len(all) == 0 {
+		return ""
+	}
+	return "; see docs/protocols.md: " + strings.Join(all, ", ")
+}
+
+// NextQuestion returns a command that shows what the oracle objects to, if that is in the run
+// in a file, or the end of it.
+func NextQuestion(c *Case, file string) string {
+	if c.evidence.scenario == c.compared && c.evidence.envelope != (trace.EnvelopeID{}) {
+		return fmt.Sprintf("explain %s --envelope %s", file, c.evidence.envelope)
+	}
+	return fmt.Sprintf("inspect %s --at %v", file, c.compared.Duration)
+}

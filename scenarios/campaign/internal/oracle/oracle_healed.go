@@ -1,0 +1,305 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// maxHealedCopies bounds the copies of the second phase.
+const maxHealedCopies = 2500
+
+// healed runs the scenario again over clean links. When its faults are over and its
+// traffic has settled, some nodes send a message to every other node. Exactly what the
+// strategy can reach within the hop limit must arrive. Gossip is excluded, since it
+// promises nothing for a particular node.
+//
+// If the hop limit may matter, all latencies are made equal: then the path of least
+// latency has the fewest links, and so does the path of a flood's first copy. They are
+// also equal where nodes learn their routes, because the time for this depends on them,
+// and for floods over links without latency, which would have too many events at one instant.
+func healed(c *Case) string {
+	if len(c.Mesh.Contacts) > 0 || len(c.Mesh.Nodes) < 2 || c.gossips() || c.hasSybils() {
+		return ""
+	}
+	s, sources := c.healedVariant()
+	h := &probeRecorder{senders: map[sim.NodeID]bool{}, arrived: map[[2]sim.NodeID]bool{}, newIdentity: map[sim.NodeID]bool{}, last: map[[2]sim.NodeID]*trace.Event{}}
+	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{h}})
+	under, links := r.Metrics.Copies.InFlight, c.usableLinks(h)
+	if c.learns() {
+		under = r.Metrics.Traffic.InFlight // hellos never end
+	}
+	if under > 0 {
+		copies := &rerun.InFlight{}
+		c.run(s, scenarios.Options{Sinks: []trace.Sink{copies}})
+		seq, at := copies.Oldest()
+		c.setEvidence(s, &trace.Event{Seq: seq})
+		return fmt.Sprintf("with clean links, %d packets are still in flight %v after the last message; the oldest is from event #%d at %v", under, c.drainTime(), seq, at)
+	}
+	reaches := c.reach(s, links)
+	for _, from := range sources {
+		if !h.senders[from] || h.newIdentity[from] {
+			continue // it never started, or it has a new key that others don't know
+		}
+		for to := range sim.NodeID(len(links)) {
+			if to == from {
+				continue
+			}
+			way := [2]sim.NodeID{from, to}
+			want, got := reaches(int(from), int(to)), h.arrived[way]
+			if want != got {
+				c.setEvidence(s, h.last[way])
+				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, %s reaches %s: %v; expected: %v; last event: %s",
+					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), got, want, c.describe(h.last[way]))
+			}
+		}
+	}
+	return ""
+}
+
+// probeRecorder is a sink that records which messages of the second phase arrived.
+type probeRecorder struct {
+	senders     map[sim.NodeID]bool
+	arrived     map[[2]sim.NodeID]bool
+	newIdentity map[sim.NodeID]bool
+	last        map[[2]sim.NodeID]*trace.Event // the delivery, or else the last event of the message
+}
+
+// Emit implements trace.Sink.
+func (h *probeRecorder) Emit(e *trace.Event) {
+	switch {
+	case e.Kind == trace.NodeUp && e.Lose == trace.LoseIdentity:
+		h.newIdentity[e.Node] = true
+	case e.Flow.Name != probeFlow:
+		return
+	case e.Kind == trace.EnvelopeSent:
+		h.senders[e.Node] = true
+	case e.Kind == trace.EnvelopeDelivered:
+		h.arrived[[2]sim.NodeID{e.Origin, e.Node}] = true
+	}
+	way := [2]sim.NodeID{e.Origin, e.Destination}
+	if before := h.last[way]; before == nil {
+		h.last[way] = cloneEvent(e)
+	} else if before.Kind != trace.EnvelopeDelivered {
+		*before = e.Clone()
+	}
+}
+
+const probeFlow = "healed"
+
+// healedVariant returns the scenario with both phases, and who sends in the second.
+func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
+	s := c.variant()
+	over := s.Duration // the first phase
+	cleanLinks(s)
+	forwardingOnly(s)
+	s.Expects, s.Registry, s.Memory = nil, fullRegistry, nil
+	var faults []schema.Fault
+	for _, f := range s.Faults {
+		if k, ok := f.Kind.(schema.LinkChange); ok && k.Set.Bandwidth != nil && c.learns() {
+			k.Set.Bandwidth = new(schema.MaxBitRate) // the backlog of a slow link would outlast settleTime
+			f.Kind = k
+		}
+		if f.At < over {
+			faults = append(faults, EndedBy(over, f))
+		}
+	}
+	s.Faults = faults
+	var traffic []schema.Traffic
+	for _, t := range s.Traffic {
+		if t.File == "" && t.Start < over && forwards(t.Kind) {
+			if t.Stop == 0 || t.Stop > over {
+				t.Stop = over
+			}
+			traffic = append(traffic, t)
+		}
+	}
+	again := over + c.settleTime()
+	s.Duration = again + c.drainTime()
+	s.Measure = schema.Measure{Warmup: again}
+	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || s.Routing.Strategy == "flood" && s.Link.ZeroLatency {
+		evenLatencies(s)
+	}
+	sources := c.senders(s.Routing.Strategy)
+	var ids []string
+	for _, node := range sources {
+		ids = append(ids, c.name(node))
+	}
+	s.Traffic = append(traffic, schema.Traffic{Name: probeFlow, Kind: schema.Messages{Type: "MESSAGE"}, Size: schema.Bytes(200), From: schema.NodeSet{IDs: ids},
+		To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: time.Second, Start: again, Count: 1})
+	return s, sources
+}
+
+// forwards reports whether traffic consists of plain messages.
+func forwards(kind schema.TrafficKind) bool {
+	switch kind.(type) {
+	case schema.Reflections, schema.Handshakes, schema.Facts, schema.Claims:
+		return false
+	}
+	return true
+}
+
+// EndedBy returns a fault that ends by a time, including the outages that it lists, and
+// does not recur.
+func EndedBy(end time.Duration, f schema.Fault) schema.Fault {
+	if f.Until == 0 || f.Until > end {
+		f.Until = end
+	}
+	f.Every = 0
+	nodes := func(o *schema.NodeOutage) bool { o.Until = min(o.Until, end); return o.At >= end }
+	links := func(o *schema.LinkOutage) bool { o.Until = min(o.Until, end); return o.At >= end }
+	switch k := f.Kind.(type) {
+	case schema.Churn:
+		k.Outages = cutOff(k.Outages, nodes)
+		f.Kind = k
+	case schema.Flap:
+		k.Outages = cutOff(k.Outages, links)
+		f.Kind = k
+	case schema.Swizzle:
+		k.Outages = cutOff(k.Outages, links)
+		f.Kind = k
+	}
+	return f
+}
+
+// cutOff shortens outages by a function that reports whether one is dropped entirely. A
+// nil list stays nil: its outages are still to be drawn.
+func cutOff[O any](outages []O, shorten func(*O) bool) []O {
+	outages = slices.Clone(outages)
+	for i := range slices.Backward(outages) {
+		if shorten(&outages[i]) {
+			outages = slices.Delete(outages, i, i+1)
+		}
+	}
+	return outages
+}
+
+// gossips reports whether nodes pass unicasts to a random subset of their neighbours.
+func (c *Case) gossips() bool {
+	r := &c.Scenario.Routing
+	return r.Strategy == "gossip" || r.Strategy == "flood" && r.Fanout > 0
+}
+
+// learns reports whether nodes learn their routes from each other.
+func (c *Case) learns() bool { return c.Scenario.Routing.Learns() }
+
+// settleTime is how long after the last fault the second phase begins.
+//
+// Where nodes learn their routes, this is the longest time that it may take over clean
+// links: four hellos until silence is noticed, one until both ends hear each other, one
+// advert of everything, since lost ones are repeated by then, and five hellos with
+// requests that were lost or came too early; all with clocks a tenth too slow and a
+// jitter of a tenth. Then news crosses the mesh three times in both directions, and may
+// wait for 20 ms at every node to be sent together with more.
+//
+// In distance_vector, a lost retraction is not repeated: the route is forgotten after
+// four adverts without it.
+func (c *Case) settleTime() time.Duration {
+	if !c.learns() {
+		return maxDrain
+	}
+	links, _ := c.neighbours()
+	longest := 0
+	for i := range links {
+		longest = max(longest, slices.Max(distances(links, i)))
+	}
+	r, adverts := &c.Scenario.Routing, time.Duration(1)
+	if r.Strategy == "distance_vector" {
+		adverts = 4
+	}
+	return (10*r.Hello+adverts*(r.Advertise+r.Hello))*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
+}
+
+// drainTime is how long the second phase goes on after its messages.
+func (c *Case) drainTime() time.Duration {
+	if c.learns() { // all latencies are even
+		return time.Second
+	}
+	return maxDrain
+}
+
+// usableLinks lists, for each node, the nodes to which the strategy may use a link.
+// Nodes that learn their routes ignore one-way links, and links to nodes that lost
+// their key.
+func (c *Case) usableLinks(h *probeRecorder) [][]int {
+	links, _ := c.neighbours()
+	if !c.learns() {
+		return links
+	}
+	for from := range links {
+		links[from] = slices.DeleteFunc(links[from], func(to int) bool {
+			_, back := c.Mesh.Find(sim.NodeID(to), sim.NodeID(from))
+			return !back || h.newIdentity[sim.NodeID(from)] || h.newIdentity[sim.NodeID(to)]
+		})
+	}
+	return links
+}
+
+// senders returns as many nodes as the bound allows, starting at a random one.
+func (c *Case) senders(strategy string) []sim.NodeID {
+	n := len(c.Mesh.Nodes)
+	cost := 6 * (n - 1)
+	if strategy == "flood" {
+		cost = (n - 1) * (len(c.Mesh.Links) + 1)
+	}
+	var nodes []sim.NodeID
+	first := int(c.Scenario.Seed.Stream("swarm/healed").Draw(sim.Key{}, 0) % uint64(n))
+	for i := range min(n, max(1, maxHealedCopies/cost)) {
+		nodes = append(nodes, sim.NodeID((first+i)%n))
+	}
+	return nodes
+}
+
+// evenLatency is the latency that evenLatencies gives to all links.
+const evenLatency = time.Millisecond
+
+// evenLatencies gives all links the same constant latency.
+func evenLatencies(s *scenarios.Scenario) {
+	s.Link.Latency, s.Link.Geo, s.Link.Reorder = schema.Constant(evenLatency), false, 0
+	for i := range s.Links {
+		s.Links[i].Latency, s.Links[i].Reorder = new(schema.Constant(evenLatency)), nil
+	}
+	if _, own := s.Topology.Kind.(schema.LinkFile); !own {
+		return
+	}
+	m := must(s.Mesh())
+	for _, l := range m.Links { // the latencies of a file take precedence over [link]
+		if l.Latency != s.Link.Latency && !m.Sybil(&l) {
+			s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID, Latency: new(s.Link.Latency)})
+		}
+	}
+}
+
+// reach returns a function that says who can reach whom with the strategy.
+func (c *Case) reach(s *scenarios.Scenario, links [][]int) func(from, to int) bool {
+	limit := int(s.Routing.MaxHops)
+	next := map[[2]int]int{}
+	if s.Routing.Strategy == "static" {
+		for _, r := range must(s.Routes(c.Mesh)) {
+			next[[2]int{int(r.Node), int(r.Destination)}] = int(r.Next)
+		}
+	}
+	known := make([][]int, len(links))
+	return func(from, to int) bool {
+		switch s.Routing.Strategy {
+		case "static":
+			at, ok := from, true
+			for hops := 0; ok && hops < limit && at != to; hops++ {
+				at, ok = next[[2]int{at, to}]
+			}
+			return ok && at == to
+		case "direct":
+			limit = 1
+		}
+		if known[from] == nil {
+			known[from] = distances(links, from)
+		}
+		return known[from][to] >= 0 && known[from][to] <= limit
+	}
+}

@@ -1,0 +1,116 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/scenarios"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trace/analysis"
+)
+
+// lightCone removes a message or a fault, and runs the variant. A fault can have no
+// effect before it begins, and a message none at nodes that it could not have reached.
+func lightCone(c *Case) string {
+	if n := uint64(len(c.Scenario.Faults)); n > 0 && (c.options.Thorough || c.Scenario.Seed%2 == 1) {
+		gone := c.Scenario.Seed.Stream("swarm/omit/fault").Draw(sim.Key{}, 0) % n
+		if what := c.withoutFault(int(gone)); what != "" || !c.options.Thorough {
+			return what
+		}
+	}
+	var sent []*trace.Event
+	for e := range c.events(submissions) {
+		if submits(e) {
+			sent = append(sent, e)
+		}
+	}
+	variants := 1
+	if c.options.Thorough {
+		variants = 5
+	}
+	stream := c.Scenario.Seed.Stream("swarm/omit")
+	for i := range min(variants, len(sent)) {
+		gone := sent[stream.Draw(sim.Key{N: uint64(i)}, 0)%uint64(len(sent))]
+		if what := c.without(gone); what != "" {
+			return what
+		}
+	}
+	return ""
+}
+
+// submissions are the kinds of events of which submits may be true.
+var submissions = []trace.Kind{trace.SessionOffer, trace.EnvelopeSent}
+
+// submits reports whether an event is the submission of an application message: an
+// envelope, or a message offered to a session.
+func submits(e *trace.Event) bool {
+	return e.Flow != (trace.Flow{}) && (e.Kind == trace.SessionOffer || e.Kind == trace.EnvelopeSent && !e.Segment())
+}
+
+func (c *Case) withoutFault(gone int) string {
+	s := c.Scenario.Clone()
+	fault := s.Faults[gone]
+	s.Faults = slices.Delete(s.Faults, gone, gone+1)
+	s.Expects = nil // they may name it
+	at := clock.Time(fault.At)
+	if leak := c.outside(s, scenarios.Options{}, []analysis.Change{{At: at}}); leak != nil {
+		return fmt.Sprintf("removing the fault %s, which starts at %v, changes an earlier event at %s: %s with the fault, %s without",
+			fault.Name, at, c.name(leak.Node), c.cite(leak.A), c.describe(leak.B))
+	}
+	return ""
+}
+
+func (c *Case) without(gone *trace.Event) string {
+	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
+	var changes []analysis.Change // several if one name stands for several messages: to = "each", rows of two files
+	for e := range c.events(submissions) {
+		if submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
+			changes = append(changes, analysis.Change{At: e.T, Nodes: []sim.NodeID{e.Node}})
+		}
+	}
+	taken := false
+	leak := c.outside(withoutMessage(c.Scenario, omitted), scenarios.Options{Omit: func(m scenarios.Message) bool {
+		taken = taken || m == omitted
+		return m == omitted
+	}}, changes)
+	if !taken || leak == nil {
+		return ""
+	}
+	reached := "never"
+	if leak.Reached != clock.Never {
+		reached = leak.Reached.String()
+	}
+	return fmt.Sprintf("removing message %d of %s from %s, sent at %v, changes an event at %s before the message could affect it (earliest: %s): %s with the message, %s without",
+		gone.N, omitted.Flow, omitted.Origin, gone.T, c.name(leak.Node), reached, c.cite(leak.A), c.describe(leak.B))
+}
+
+// outside runs a variant, and returns the earliest difference that its changes can't have caused.
+//
+// The transmissions of the variant can only widen the cone that those of the case give. So the
+// variant's events inside of that are not kept, and it ends when that cone has reached all nodes.
+func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []analysis.Change) *analysis.Leak {
+	nodes := len(c.Mesh.Nodes)
+	variant := &outsideOf{cone: analysis.LightCone(nodes, changes, c.Events, nil)}
+	last := slices.Max(variant.cone)
+	o.Sinks, o.Stop = []trace.Sink{variant}, func() bool { return variant.now >= last }
+	c.run(s, o)
+	return analysis.LightCone(nodes, changes, c.Events, variant.Events).Outside(c.Events, variant.Events)
+}
+
+// outsideOf is a sink that keeps the events outside of a cone, and the transmissions that may
+// widen it.
+type outsideOf struct {
+	analysis.Recording
+	cone analysis.Cone
+	now  clock.Time
+}
+
+// Emit implements trace.Sink.
+func (o *outsideOf) Emit(e *trace.Event) {
+	o.now = e.T
+	if e.Node >= 0 && e.T < o.cone[e.Node] || (e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.TransmissionRescheduled) && e.Arrive < o.cone[e.Peer] {
+		o.Recording.Emit(e)
+	}
+}

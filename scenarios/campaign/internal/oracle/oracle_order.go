@@ -1,0 +1,18 @@
+package oracle
+
+import "meshsim/trace"
+
+// order checks that copies leave a link in the order in which they were handed to it,
+// whatever its queue policy.
+func order(c *Case) string {
+	x := c.index()
+	mayHold := byLink(x, c.outageTable().mayHold)
+	handed := make([]int32, len(x.links)) // event in which the last copy was handed over
+	for i, b := range x.about(kinds(trace.EnvelopeTransmitted)) {
+		if b.cause < handed[b.link] && !mayHold[b.link] {
+			return "a link transmits a packet after one that was enqueued later: " + c.cite(&c.Events[i])
+		}
+		handed[b.link] = b.cause
+	}
+	return ""
+}

@@ -1,0 +1,285 @@
+package oracle
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// span is a time without its ends: events at the same instant may come before or after
+// the change.
+type span struct{ from, to clock.Time }
+
+func (s span) holds(t clock.Time) bool { return s.from < t && t < s.to }
+
+type spans []span
+
+func (s spans) hold(t clock.Time) bool {
+	return slices.ContainsFunc(s, func(one span) bool { return one.holds(t) })
+}
+
+// touch reports whether one of them contains a time, ends included.
+func (s spans) touch(t clock.Time) bool {
+	return slices.ContainsFunc(s, func(one span) bool { return one.from <= t && t <= one.to })
+}
+
+// outageTable says what faults stop according to the scenario: from its groups, links
+// and nodes, and from when each fault began and ended. For faults that draw their
+// targets, it uses the run's events about nodes and links.
+type outageTable struct {
+	links   map[topology.Ends]spans // nothing is sent
+	severed map[topology.Ends]spans // of those, the ones that certainly are due to a fault: nothing arrives
+	nodes   []spans                 // down, by node
+	paused  []spans
+	queues  []bool              // copies wait there for a downlink
+	delays  map[sim.NodeID]bool // adversaries that delay messages
+
+	// reportsLate are links that report a copy when it leaves their queue, not when it
+	// is handed over: its receiver may be down by then.
+	reportsLate map[topology.Ends]bool
+	mayHold     map[topology.Ends]bool // a fault may hold copies and release them later
+}
+
+// outages compares what happened with a table of what was down.
+func outages(c *Case) string {
+	x, table := c.index(), c.outageTable()
+	m := &outageModel{Case: c, table: table, links: x.links, cuts: byLink(x, table.links), severed: byLink(x, table.severed), due: make([]clock.Time, 0, len(c.Events)/2)}
+	m.copies.reset(len(c.Events) / 3)
+	for i, b := range x.about(kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.TransmissionRescheduled, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+		e, what := &c.Events[i], ""
+		if b.kind == trace.EnvelopeTransmitted {
+			what = m.checkTransmission(b, e)
+		} else if b.kind == trace.TransmissionRescheduled {
+			m.reschedule(e)
+		} else if what = m.checkNode(b); what == "" {
+			what = m.checkArrival(b, e)
+		}
+		if what != "" {
+			return what + ": " + c.cite(e)
+		}
+	}
+	return ""
+}
+
+// outageModel follows the copies on links. It reads an event only where its brief leaves a doubt.
+type outageModel struct {
+	*Case
+	table   *outageTable
+	links   []topology.Ends // by number
+	cuts    []spans         // likewise
+	severed []spans
+	copies  numbering    // those that links have taken so far
+	due     []clock.Time // when they arrive, by number
+}
+
+// ambiguous is the arrival time of copies with the same name: a node that forgot an id
+// may send the same copy twice.
+const ambiguous clock.Time = -1
+
+// checkTransmission checks that a link may take a copy, and notes when that arrives.
+func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
+	link := m.links[b.link]
+	if m.cuts[b.link].hold(b.t) {
+		return "a link accepts a packet while it is down or cut"
+	}
+	if m.table.nodes[link.From].hold(b.t) && !m.table.mayHold[link] {
+		return m.name(link.From) + " is down, but its link accepts a packet"
+	}
+	if m.table.nodes[link.To].hold(b.t) && m.knowsOfCrash(e, link) {
+		return fmt.Sprintf("the least-latency path passes through %s, which is down", m.name(link.To))
+	}
+	if n, isNew := m.copies.number(b.copy); isNew {
+		m.due = append(m.due, b.arrive)
+	} else {
+		m.due[n] = ambiguous
+	}
+	return ""
+}
+
+// reschedule notes the new arrival time of a copy.
+func (m *outageModel) reschedule(e *trace.Event) {
+	sent := &m.Events[e.Cause-1]
+	if n, crossed := m.copies.find(trace.CopyHash(sent.ID, sent.Path, sent.Copy)); crossed && m.due[n] != ambiguous {
+		m.due[n] = e.Arrive
+	}
+}
+
+// knowsOfCrash reports whether shortest_path, which does not send to nodes that are down, has
+// just chosen a link. A user's own nodes may route by other rules.
+func (m *outageModel) knowsOfCrash(e *trace.Event, link topology.Ends) bool {
+	if m.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || m.table.reportsLate[link] || m.table.mayHold[link] {
+		return false
+	}
+	own := m.Scenario.Code()
+	return own.NewPolicy == nil && own.NewNode == nil
+}
+
+// checkNode checks that a node that is down or paused does nothing.
+func (m *outageModel) checkNode(b *brief) string {
+	switch acts := b.kind != trace.EnvelopeDropped || b.layer == trace.Node && b.reason != trace.NodeIsDown; {
+	case !acts:
+	case m.table.nodes[b.node].hold(b.t):
+		return m.name(b.node) + " is active while it is down"
+	case m.table.paused[b.node].hold(b.t):
+		return m.name(b.node) + " is active while it is paused"
+	}
+	return ""
+}
+
+// checkArrival checks what happens to a copy at the end of a link.
+func (m *outageModel) checkArrival(b *brief, e *trace.Event) string {
+	if b.cameOver == noLink || b.kind == trace.EnvelopeDropped && b.reason == trace.NodeIsDown {
+		return ""
+	}
+	n, crossed := m.copies.find(b.copy)
+	if !crossed {
+		return ""
+	}
+	switch o, due := m.table, m.due[n]; {
+	case due == ambiguous:
+	case b.layer == trace.Wire && !e.ByReceiver(): // it was forwarded, and the next link refused it
+	case m.severed[b.cameOver].hold(due):
+		return fmt.Sprintf("a link delivers a packet while it is down or cut, at %v", due)
+	case b.t < due:
+		return fmt.Sprintf("a packet is handled before it arrives at %v", due)
+	case b.t > due && !o.queues[b.node] && !o.paused[b.node].touch(due) && (!o.delays[b.node] || b.kind == trace.EnvelopeDelivered): // otherwise a pause or the node may have delayed it
+		return fmt.Sprintf("a packet that arrives at %v is handled late", due)
+	}
+	return ""
+}
+
+func (c *Case) outageTable() *outageTable {
+	if c.outages == nil {
+		c.outages = c.newOutageTable()
+	}
+	return c.outages
+}
+
+func (c *Case) newOutageTable() *outageTable {
+	n := len(c.Mesh.Nodes)
+	o := &outageTable{
+		links: map[topology.Ends]spans{}, nodes: make([]spans, n), paused: make([]spans, n), queues: make([]bool, n),
+		delays: c.adversariesThat("delay"), reportsLate: map[topology.Ends]bool{}, mayHold: map[topology.Ends]bool{},
+	}
+	when := map[string]spans{}
+	down := map[sim.NodeID]clock.Time{}
+	cut := map[topology.Ends]clock.Time{}
+	for i := range c.Mesh.Nodes {
+		down[sim.NodeID(i)] = -1
+	}
+	for i := range c.index().about(kinds(trace.FaultBegin, trace.FaultEnd, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp)) {
+		e := &c.Events[i]
+		link := topology.Ends{From: e.Node, To: e.Peer}
+		switch e.Kind {
+		case trace.FaultBegin:
+			when[e.Name] = append(when[e.Name], span{e.T, clock.Never})
+		case trace.FaultEnd:
+			when[e.Name][len(when[e.Name])-1].to = e.T
+		case trace.NodeDown:
+			down[e.Node] = e.T
+		case trace.NodeUp:
+			o.nodes[e.Node] = append(o.nodes[e.Node], span{down[e.Node], e.T})
+			delete(down, e.Node)
+		case trace.LinkDown:
+			cut[link] = e.T
+		case trace.LinkUp:
+			if at, known := cut[link]; known {
+				o.links[link] = append(o.links[link], span{at, e.T})
+				delete(cut, link)
+			}
+		}
+	}
+	for node, at := range down {
+		o.nodes[node] = append(o.nodes[node], span{at, clock.Never})
+	}
+	for link, at := range cut {
+		o.links[link] = append(o.links[link], span{at, clock.Never})
+	}
+	for i, n := range c.Mesh.Nodes {
+		o.queues[i] = n.Downlink.Bandwidth != 0
+	}
+	for _, l := range c.Mesh.Links {
+		if l.QueuePolicy != "drop_tail" {
+			o.reportsLate[topology.Ends{From: l.From, To: l.To}] = true
+		}
+	}
+	o.severed = maps.Clone(o.links)
+	for _, contact := range c.Mesh.Contacts { // what was sent during a contact arrives after it
+		delete(o.severed, topology.Ends{From: contact.From, To: contact.To})
+	}
+	resolved := c.resolved()
+	for i := range resolved.Faults {
+		f := &resolved.Faults[i]
+		o.addFault(c.Mesh, f.Kind, when[f.Name])
+	}
+	return o
+}
+
+// addFault adds what a fault stops according to the scenario.
+func (o *outageTable) addFault(m *scenarios.Mesh, kind schema.FaultKind, when spans) {
+	on := must(m.Targets(kind))
+	for _, node := range on.Nodes {
+		switch schema.ImpactOf(kind) {
+		case schema.NodesDown:
+			o.nodes[node] = append(o.nodes[node], when...)
+		case schema.NodesPaused:
+			o.paused[node] = append(o.paused[node], when...)
+		case schema.NodesCutOff:
+			for _, l := range m.Links {
+				if l.From == node || l.To == node {
+					o.cut(l.From, l.To, when)
+				}
+			}
+		}
+	}
+	for _, link := range on.Links {
+		switch schema.ImpactOf(kind) {
+		case schema.LinksDown:
+			o.cut(link.From, link.To, when)
+		case schema.LinksHeld:
+			o.mayHold[link] = true
+		}
+	}
+	if k, ok := kind.(schema.Partition); ok {
+		group := partitionGroups(m, k.Groups)
+		for _, l := range m.Links {
+			if a, b := group[l.From], group[l.To]; a >= 0 && b >= 0 && a != b && (!k.OneWay || a == 0) {
+				o.cut(l.From, l.To, when)
+			}
+		}
+	}
+}
+
+// cut adds spans in which a link carries nothing.
+func (o *outageTable) cut(from, to sim.NodeID, when spans) {
+	link := topology.Ends{From: from, To: to}
+	o.links[link], o.severed[link] = append(o.links[link], when...), slices.Concat(o.severed[link], when)
+}
+
+// partitionGroups returns the group of each node, −1 for none.
+func partitionGroups(m *scenarios.Mesh, groups [][]string) []int {
+	of := slices.Repeat([]int{-1}, len(m.Nodes))
+	rest := -1
+	for i, names := range groups {
+		for _, name := range names {
+			if node, ok := m.Lookup(name); ok {
+				of[node] = i
+			} else if name == "*" {
+				rest = i
+			}
+		}
+	}
+	for i := range of {
+		if of[i] < 0 {
+			of[i] = rest
+		}
+	}
+	return of
+}

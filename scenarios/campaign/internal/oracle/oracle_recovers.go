@@ -1,0 +1,117 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+// HasOwnNodes reports whether nodes of a scenario are the user's own: rules of the built-in
+// protocols say nothing about them.
+func HasOwnNodes(s *scenarios.Scenario) bool {
+	programs, err := s.Programs()
+	return err != nil || len(programs) > 0 || s.Code().String() != ""
+}
+
+// recovers compares two runs over clean links whose traffic begins again at the end: one in
+// which the faults of the scenario are over by then, and one that had none. If everything
+// arrives in the second one, it does in the first. So the oracle needs to know nothing of the
+// protocol, and expects nothing of one that promises nothing.
+func recovers(c *Case) string {
+	if len(c.Scenario.Faults) == 0 || !c.hasMessages() {
+		return ""
+	}
+	s, again := c.secondPhase()
+	faults := s.Faults
+	s.Faults = nil
+	if healthy := c.run(s, scenarios.Options{}).Metrics.Traffic; healthy.Sent == 0 || healthy.Lost+healthy.InFlight > 0 {
+		return ""
+	}
+	s = s.Clone()
+	s.Faults = faults
+	missing := &firstMissing{sent: map[trace.EnvelopeID]*trace.Event{}, from: clock.Time(again)}
+	healed := c.run(s, scenarios.Options{Sinks: []trace.Sink{missing}}).Metrics.Traffic
+	if n := healed.Lost + healed.InFlight; n > 0 {
+		e := missing.first()
+		c.setEvidence(s, e)
+		return fmt.Sprintf("%v after all faults ended, with clean links, %d of %d messages are lost, although all arrive in a run without faults; first loss: %s", again-c.Scenario.Duration, n, healed.Sent, c.describe(e))
+	}
+	return ""
+}
+
+// hasMessages reports whether the scenario sends plain messages.
+func (c *Case) hasMessages() bool {
+	return len(c.Mesh.Contacts) == 0 && slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { return t.File == "" && forwards(t.Kind) })
+}
+
+// overCleanLinks returns the scenario over clean links, with nothing but its messages and what
+// its programs are told, which all end with the time of the scenario.
+func (c *Case) overCleanLinks() *scenarios.Scenario {
+	s, over := c.Scenario.Clone(), c.Scenario.Duration
+	told := slices.DeleteFunc(slices.Clone(s.Actions), func(a schema.Action) bool { _, is := a.Kind.(schema.Tell); return !is })
+	cleanLinks(s)
+	forwardingOnly(s)
+	s.Expects, s.Registry, s.Actions = nil, fullRegistry, told
+	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool {
+		crash, is := f.Kind.(schema.NodeCrash)
+		return is && crash.Lose == "identity" // others may refuse the new one for good
+	})
+	for i := range s.Faults {
+		s.Faults[i] = EndedBy(over, s.Faults[i])
+	}
+	for i := range s.Traffic {
+		if t := &s.Traffic[i]; t.File == "" && (t.Stop == 0 || t.Stop > over) {
+			t.Stop = over
+		}
+	}
+	return s
+}
+
+// secondPhase lets a pause follow the scenario, then its traffic once more, and time for that
+// to arrive. Each takes as long as the scenario, the pause twice as long: whoever waits longer
+// after each failure has then tried again. Only the second phase is measured, which begins at
+// the time returned.
+func (c *Case) secondPhase() (*scenarios.Scenario, time.Duration) {
+	s, over := c.overCleanLinks(), c.Scenario.Duration
+	again := 3 * over
+	for _, t := range s.Traffic {
+		if t.File == "" && forwards(t.Kind) {
+			t.Name, t.Start, t.Stop = t.Name+"-again", t.Start+again, t.Stop+again
+			s.Traffic = append(s.Traffic, t)
+		}
+	}
+	s.Duration = again + 3*over
+	s.Measure = schema.Measure{Warmup: again}
+	return s, again
+}
+
+// firstMissing is a sink that keeps the messages that have not arrived, from a time on.
+type firstMissing struct {
+	from clock.Time
+	sent map[trace.EnvelopeID]*trace.Event
+}
+
+// Emit implements trace.Sink.
+func (m *firstMissing) Emit(e *trace.Event) {
+	switch {
+	case e.T < m.from:
+	case submits(e):
+		m.sent[e.ID] = cloneEvent(e)
+	case e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver:
+		delete(m.sent, e.ID)
+	}
+}
+
+func (m *firstMissing) first() (first *trace.Event) {
+	for _, e := range m.sent {
+		if first == nil || e.Seq < first.Seq {
+			first = e
+		}
+	}
+	return first
+}

@@ -1,0 +1,285 @@
+package oracle
+
+import (
+	"cmp"
+	"fmt"
+	"math/big"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// wires recomputes what happens to each copy on a link: whether the uplink and the link
+// have room for it, when its transmission begins, whether loss, a burst or corruption
+// ends it, whether it is duplicated, and when it arrives; and what a change of rate, an
+// outage or a crash does to the copies that are not yet sent. It is a reference model: it
+// uses the seed, the keys of messages and the earlier copies, but nothing of netmodel,
+// and of sim only the draws and ratios. It follows most links (see planChanges) and, for
+// chance, messages whose key is known.
+func wires(c *Case) string {
+	w := c.newReferenceLinks()
+	links := byLink(w.index, w.links)
+	for i, b := range w.index.about(kinds(trace.FaultBegin, trace.FaultEnd, trace.LinkDown, trace.NodeDown, trace.EnvelopeTransmitted, trace.EnvelopeDropped) | routingMessages) {
+		e, what := &c.Events[i], ""
+		switch b.kind {
+		case trace.FaultBegin, trace.FaultEnd:
+			what = cmp.Or(w.change(e, c.Events[i+1:]), w.interrupt(e))
+		case trace.LinkDown, trace.NodeDown:
+			what = w.interrupt(e)
+		case trace.EnvelopeSent:
+			w.numberControl(e, b.envelope)
+		case trace.EnvelopeTransmitted:
+			if l := links[b.link]; l != nil && e.Copy == 0 {
+				what = w.checkTaken(l, e, w.drawsFor(e, b.envelope), c.Events[i+1:])
+			} else if l != nil {
+				what = w.checkPropagation(l, e, w.drawsFor(e, b.envelope), false)
+			}
+		case trace.EnvelopeDropped:
+			if l := links[b.link]; l != nil && b.layer == trace.Wire {
+				what = cmp.Or(w.checkRefused(l, e), w.checkCut(e))
+			}
+		}
+		if what != "" {
+			return fmt.Sprintf("%s: %s", what, c.cite(e))
+		}
+	}
+	for _, l := range links {
+		if l != nil {
+			if what := w.checkCapacity(l); what != "" {
+				return what
+			}
+		}
+	}
+	return ""
+}
+
+// referenceLinks is the state of the links so far.
+type referenceLinks struct {
+	*Case
+	index      *eventIndex
+	changes    map[string]*linkChange // by the name of the fault
+	links      map[topology.Ends]*referenceLink
+	uplinks    map[sim.NodeID]*transmitter
+	leaving    map[sim.NodeID][]topology.Ends
+	partitions map[string][]topology.Ends // links that a fault cuts without events, by its name
+	outcomes   []copyOutcome              // by number of the envelope_transmitted
+
+	control     []copyDraws // for routing messages, by number of the envelope
+	nextControl map[typeFrom]*sim.Key
+}
+
+// typeFrom stands for the messages of one type that a node sends.
+type typeFrom struct {
+	origin sim.NodeID
+	typ    string
+}
+
+// numberControl assigns the key of a routing message: those of one node and type are
+// numbered from 0, also across crashes. Other control messages have keys of their own.
+func (w *referenceLinks) numberControl(e *trace.Event, envelope int32) {
+	if !e.Control {
+		return
+	}
+	next := w.nextControl[typeFrom{e.Origin, e.Type}]
+	if next == nil {
+		next = &sim.Key{Source: sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/type/" + e.Type + "/*")}
+		w.nextControl[typeFrom{e.Origin, e.Type}] = next
+	}
+	w.control[envelope] = copyDraws{key: *next, plain: true}
+	next.N++
+}
+
+// referenceLink is the model of one link.
+type referenceLink struct {
+	topology.MeshLink
+	base        schema.Link   // without faults
+	active      []*linkChange // in the order of their beginning
+	clog        time.Duration
+	streams     linkStreams
+	uplink      *transmitter // nil: none
+	transmitter transmitter
+	choosesLate bool // its policy chooses the next copy when a transmission begins
+	inBurst     bool // state of the burst-loss chain
+	copies      uint64
+	rates       []rateStep // so far
+	carried     []carried
+	last        *transmission // of the last copy
+	lastArrival clock.Time    // latest arrival so far
+	rows        []latencyRow  // of a latency file
+}
+
+// transmitter is the model of a queue and the line behind it. It keeps everything that
+// it sent since it was last idle or interrupted.
+type transmitter struct {
+	queue schema.QueueSize
+	sent  []*transmission
+}
+
+type transmission struct {
+	ready, start, end clock.Time // ready: when it joined the queue
+	wire              int64      // bytes, including the header
+	credit, excess    int64      // nanobits of it that were sent before start, and of the next one before end
+	flights           []flight
+}
+
+// follow places a transmission behind another. If it has to wait, it uses what is left of the
+// other's last nanosecond.
+func (s *transmission) follow(before *transmission) {
+	if s.start, s.credit = s.ready, 0; before.end > s.ready {
+		s.start, s.credit = before.end, before.excess
+	}
+}
+
+// finish computes when a transmission ends.
+func (s *transmission) finish(rate rateCurve) {
+	need := nanobits(s.wire)
+	s.end, s.excess = rate.finish(s.start, need.Sub(need, big.NewInt(s.credit)))
+}
+
+// free is when everything accepted so far has been sent.
+func (l *transmitter) free() clock.Time {
+	if len(l.sent) == 0 {
+		return 0
+	}
+	return l.sent[len(l.sent)-1].end
+}
+
+// room reports whether a copy of this size can be sent at once, or may wait.
+func (l *transmitter) room(t clock.Time, wire int64) bool {
+	if l.free() <= t {
+		return true
+	}
+	var copies, bytes int64
+	for i := len(l.sent) - 1; i >= 0 && l.sent[i].start > t; i-- {
+		copies, bytes = copies+1, bytes+l.sent[i].wire
+	}
+	switch l.queue.Unit {
+	case schema.QueueCopies:
+		return copies+1 <= l.queue.Max
+	case schema.QueueBytes:
+		return bytes+wire <= l.queue.Max
+	}
+	return true
+}
+
+// send sends a copy as soon as possible. It is recorded at t, and joins the queue at ready.
+func (l *transmitter) send(t, ready clock.Time, wire int64, rate rateCurve) *transmission {
+	s := &transmission{ready: ready, start: ready, wire: wire}
+	if len(l.sent) > 0 {
+		s.follow(l.sent[len(l.sent)-1])
+	}
+	s.finish(rate)
+	if l.free() <= t { // none of them waits, or will
+		l.sent = l.sent[:0]
+	}
+	l.sent = append(l.sent, s)
+	return s
+}
+
+// checkRefused checks that a link was right to refuse a copy.
+func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
+	wire := e.Size + l.Header
+	switch {
+	case e.Reason == trace.MTU && (l.MTU == 0 || e.Size <= l.MTU):
+		return fmt.Sprintf("a link with an MTU of %d drops a packet of %d bytes", l.MTU, e.Size)
+	case e.Reason != trace.QueueFull || l.choosesLate || w.atDownlink(e):
+	case l.uplink != nil && !l.uplink.room(e.T, wire):
+	default:
+		at := e.T
+		if l.uplink != nil { // it crossed the uplink in vain
+			at = l.uplink.send(e.T, e.T, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth)).end
+		}
+		if l.transmitter.room(at, wire) {
+			return "a link drops a packet although its queue is not full"
+		}
+	}
+	return ""
+}
+
+// atDownlink reports whether a drop happened at the downlink of the receiver, and not
+// at a link that should carry the copy back.
+func (w *referenceLinks) atDownlink(e *trace.Event) bool {
+	return w.outcomes[e.Cause].crossed && e.ByReceiver()
+}
+
+// checkTaken checks that a link was right to accept a copy, and what it did with it.
+// after are the events that follow.
+func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, d copyDraws, after []trace.Event) string {
+	if l.MTU > 0 && e.Size > l.MTU {
+		return fmt.Sprintf("a link with an MTU of %d accepts a packet of %d bytes", l.MTU, e.Size)
+	}
+	wire := e.Size + l.Header
+	if l.choosesLate {
+		ready := w.Events[e.Cause-1].T
+		if len(e.Because) > 0 && e.Start != l.transmitter.free() { // a fault held it
+			ready = e.T
+		}
+		if l.last = l.transmitter.send(e.T, ready, wire, l.rateAt); e.Start != l.last.start {
+			return fmt.Sprintf("a link with the policy %s starts transmitting at %v; expected: %v", l.QueuePolicy, e.Start, l.last.start)
+		}
+	} else {
+		at, start := e.T, clock.Time(-1)
+		if l.uplink != nil {
+			if !l.uplink.room(at, wire) {
+				return "an uplink enqueues a packet although its queue is full"
+			}
+			up := l.uplink.send(at, at, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth))
+			at, start = up.end, up.start
+		}
+		if !l.transmitter.room(at, wire) {
+			return "a link enqueues a packet although its queue is full"
+		}
+		l.last = l.transmitter.send(e.T, at, wire, l.rateAt)
+		if start < 0 {
+			start = l.last.start
+		}
+		if e.Start != start {
+			return fmt.Sprintf("a link starts transmitting at %v; expected: %v", e.Start, start)
+		}
+	}
+	l.carried = append(l.carried, carried{e, min(e.T, l.last.ready), wire})
+	burst := l.stepBurst()
+	if what := w.checkPropagation(l, e, d, burst); what != "" {
+		return what
+	}
+	return l.checkDuplicate(e, d, after)
+}
+
+// newReferenceLinks returns the model of the case's links before the first event.
+func (c *Case) newReferenceLinks() *referenceLinks {
+	x := c.index()
+	w := &referenceLinks{
+		Case: c, index: x, links: map[topology.Ends]*referenceLink{}, outcomes: c.copyOutcomes(x),
+		control: make([]copyDraws, x.envelopes()), nextControl: map[typeFrom]*sim.Key{},
+	}
+	w.uplinks, w.leaving = map[sim.NodeID]*transmitter{}, map[sim.NodeID][]topology.Ends{}
+	for i := range c.Mesh.Nodes {
+		if up := c.Mesh.Nodes[i].Uplink; up.Bandwidth > 0 {
+			w.uplinks[sim.NodeID(i)] = &transmitter{queue: up.Queue}
+		}
+	}
+	changed := w.planChanges()
+	w.planPartitions()
+	lost := map[sim.NodeID]bool{} // nodes whose uplink also serves links that are not modelled
+	for _, spec := range c.Mesh.Links {
+		l := &referenceLink{MeshLink: spec, base: spec.Link, uplink: w.uplinks[spec.From], transmitter: transmitter{queue: spec.Queue}, choosesLate: spec.QueuePolicy != "drop_tail"}
+		l.streams = streamsOf(c.Scenario.Seed, c.Mesh.Nodes[l.From].Key, c.Mesh.Nodes[l.To].Key)
+		ends := topology.Ends{From: l.From, To: l.To}
+		l.rates, w.leaving[l.From] = []rateStep{{0, l.Bandwidth}}, append(w.leaving[l.From], ends)
+		if changed[ends] || !l.readLatencyFile(c.Scenario) {
+			lost[l.From] = l.uplink != nil
+			continue
+		}
+		w.links[ends] = l
+	}
+	for ends := range w.links {
+		if lost[ends.From] {
+			delete(w.links, ends)
+		}
+	}
+	return w
+}

@@ -1,0 +1,129 @@
+package oracle
+
+import (
+	"fmt"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/topology"
+	"meshsim/trace"
+)
+
+// flight is the model of a copy after its transmission; a duplicate has its own.
+type flight struct {
+	event     *trace.Event  // its envelope_transmitted
+	low, high time.Duration // bounds of its propagation delay
+	arrive    clock.Time    // as last recorded
+	fifo      bool
+	latest    clock.Time // the link's latest arrival before it
+}
+
+// unsent returns the transmissions that are not complete at a time.
+func (l *transmitter) unsent(t clock.Time) []*transmission {
+	i := len(l.sent)
+	for i > 0 && l.sent[i-1].end > t {
+		i--
+	}
+	return l.sent[i:]
+}
+
+// interrupt applies an event that may cut links or crash their sender.
+func (w *referenceLinks) interrupt(e *trace.Event) string {
+	var links []topology.Ends
+	switch e.Kind {
+	case trace.LinkDown:
+		links = append(links, topology.Ends{From: e.Node, To: e.Peer})
+	case trace.FaultBegin:
+		links = w.partitions[e.Name]
+	case trace.NodeDown:
+		links = w.leaving[e.Node]
+		if uplink := w.uplinks[e.Node]; uplink != nil {
+			uplink.sent = nil
+		}
+	}
+	for _, ends := range links {
+		if l := w.links[ends]; l != nil {
+			if what := w.flush(l, e.T); what != "" {
+				return what
+			}
+		}
+	}
+	return ""
+}
+
+// flush checks that a link drops, at once, every copy that it has not sent completely.
+func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
+	unsent := l.transmitter.unsent(t)
+	if len(unsent) > 0 {
+		l.lastArrival = unsent[0].flights[0].latest
+	}
+	for _, s := range unsent {
+		for _, f := range s.flights {
+			end := &w.outcomes[f.event.Seq]
+			if end.flushed = true; end.lost == trace.NoReason && (!end.cut || end.handled != t) {
+				return fmt.Sprintf("the transmission of %s continues until %v despite an outage", w.cite(f.event), s.end)
+			}
+		}
+	}
+	l.transmitter.sent = nil
+	return ""
+}
+
+// checkCut checks that a copy is dropped before its arrival only if it was not completely sent.
+func (w *referenceLinks) checkCut(e *trace.Event) string {
+	if end := &w.outcomes[e.Cause]; end.cut && !end.flushed && e.T < end.due {
+		return "a link drops a fully transmitted packet before its arrival time"
+	}
+	return ""
+}
+
+// checkRescheduled sends the backlog of a link again, with all its rates so far, and compares
+// the result with the recorded arrivals. moved has the new ones by the number of their
+// envelope_transmitted; the entries that are used are removed.
+func (w *referenceLinks) checkRescheduled(l *referenceLink, t clock.Time, moved map[uint64]*trace.Event) string {
+	unsent := l.transmitter.unsent(t)
+	if len(unsent) > 0 {
+		l.lastArrival = unsent[0].flights[0].latest
+	}
+	for i, s := range unsent {
+		if i > 0 {
+			s.follow(unsent[i-1])
+		}
+		s.finish(l.rateAt)
+		for k := range s.flights {
+			f := &s.flights[k]
+			if e := moved[f.event.Seq]; e != nil {
+				if delete(moved, f.event.Seq); l.uplink == nil && e.Start != s.start {
+					return fmt.Sprintf("a link reschedules the transmission of %s to %v; expected: %v", w.cite(f.event), e.Start, s.start)
+				}
+				f.arrive = e.Arrive
+			}
+			if what := w.checkFlight(l, f, s.end); what != "" && w.outcomes[f.event.Seq].lost == trace.NoReason {
+				return fmt.Sprintf("after a link change, %s; the packet: %s", what, w.cite(f.event))
+			}
+		}
+	}
+	return ""
+}
+
+// checkFlight checks when a copy arrives whose transmission ends at a time, and records the
+// arrival for links that keep order.
+func (w *referenceLinks) checkFlight(l *referenceLink, f *flight, end clock.Time) string {
+	lowest, highest := end.Add(f.low), end.Add(f.high)
+	if f.latest = l.lastArrival; f.fifo {
+		lowest, highest = max(lowest, f.latest), max(highest, f.latest)
+	}
+	if w.outcomes[f.event.Seq].lost == trace.NoReason {
+		l.lastArrival = max(l.lastArrival, f.arrive)
+	}
+	switch {
+	case lowest <= f.arrive && f.arrive <= highest:
+		if !f.fifo && f.arrive != clock.Never { // now its delay is known
+			f.low, f.high = f.arrive.Sub(end), f.arrive.Sub(end)
+		}
+		return ""
+	case lowest == highest:
+		return fmt.Sprintf("a packet arrives at %v; expected: %v", f.arrive, lowest)
+	}
+	return fmt.Sprintf("a packet arrives at %v; expected: %v … %v", f.arrive, lowest, highest)
+}

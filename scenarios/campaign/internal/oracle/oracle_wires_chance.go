@@ -1,0 +1,194 @@
+package oracle
+
+import (
+	"fmt"
+	"math"
+
+	"meshsim/clock"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// copyOutcome is what the events say about a copy after its transmission.
+type copyOutcome struct {
+	crossed bool         // the event is a transmission
+	lost    trace.Reason // loss or burst_loss; NoReason: neither
+	corrupt bool         // the receiver discarded it as corrupt
+	intact  bool         // the receiver accepted it
+	cut     bool         // it was dropped by an outage of its link, or a crash of its sender
+	flushed bool         // the model expects that, before it is completely sent
+	due     clock.Time   // its last recorded time of arrival
+	handled clock.Time   // when it was received or dropped
+}
+
+// copyOutcomes returns them by the number of the transmission, which is the cause of
+// what follows.
+func (c *Case) copyOutcomes(x *eventIndex) []copyOutcome {
+	of := make([]copyOutcome, c.Result.Events+1)
+	for i := range x.briefs {
+		b := &x.briefs[i]
+		if b.kind == trace.EnvelopeTransmitted {
+			of[b.seq].crossed, of[b.seq].due = true, b.arrive
+			continue
+		}
+		end := &of[b.cause]
+		if !end.crossed {
+			continue
+		}
+		if b.kind == trace.TransmissionRescheduled {
+			end.due = c.Events[i].Arrive
+		} else if end.handled == 0 {
+			end.handled = b.t
+		}
+		switch {
+		case b.kind == trace.EnvelopeDelivered, b.kind == trace.EnvelopeForwarded,
+			b.kind == trace.EnvelopeDropped && b.layer == trace.Node && b.reason != trace.NodeIsDown:
+			end.intact = true
+		case b.kind != trace.EnvelopeDropped:
+		case b.reason == trace.Loss, b.reason == trace.BurstLoss:
+			end.lost = b.reason
+		case b.reason == trace.Corrupt:
+			end.corrupt = true
+		case b.layer == trace.Wire && b.reason != trace.QueueFull:
+			end.cut = true
+		}
+	}
+	return of
+}
+
+// linkStreams are the sources of a link's chance.
+type linkStreams struct{ loss, burstLoss, corrupt, duplicate, reorder, latency sim.Stream }
+
+// streamsOf returns those of the link between the nodes with two keys.
+func streamsOf(seed sim.Seed, from, to string) linkStreams {
+	of := func(what string) sim.Stream { return seed.Stream("link/" + from + "->" + to + "/" + what) }
+	return linkStreams{of("loss"), of("burst_loss"), of("corrupt"), of("duplicate"), of("reorder"), of("latency")}
+}
+
+// copyDraws is what selects the draws of a copy from a stream.
+type copyDraws struct {
+	key   sim.Key
+	copy  uint32
+	plain bool // the key is known
+}
+
+func (d copyDraws) from(s sim.Stream) uint64 { return s.Draw(d.key, d.copy) }
+
+// hit reports whether something with a chance happens to the copy.
+func (d copyDraws) hit(chance schema.Ratio, s sim.Stream) bool {
+	return chance > 0 && chance.Hit(d.from(s))
+}
+
+// stepBurst advances the burst-loss chain by one copy and reports whether a burst loses
+// it. The chain starts in the good state and depends on the order of copies, not on
+// their keys.
+func (l *referenceLink) stepBurst() bool {
+	if l.BurstLoss == (schema.BurstLoss{}) {
+		return false
+	}
+	words := l.streams.burstLoss.Block(sim.Key{N: l.copies}, 0, 0)
+	l.copies++
+	leave, lose := l.BurstLoss.P, l.BurstLoss.Good
+	if l.inBurst {
+		leave = l.BurstLoss.R
+	}
+	if leave.Hit(words[0]) {
+		l.inBurst = !l.inBurst
+	}
+	if l.inBurst {
+		lose = l.BurstLoss.Bad
+	}
+	return lose.Hit(words[1])
+}
+
+// checkPropagation checks what a link did with a copy, or with a duplicate that it
+// made.
+func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, d copyDraws, burst bool) string {
+	seen := w.outcomes[e.Seq]
+	handed := e.T
+	want, sure := seen.lost, d.plain && !(l.choosesLate && l.isProfile())
+	switch {
+	case sure && d.hit(l.lossAt(handed), l.streams.loss):
+		want = trace.Loss
+	case burst && (sure || seen.lost != trace.Loss):
+		want = trace.BurstLoss
+	case sure || seen.lost != trace.Loss:
+		want = trace.NoReason
+	}
+	switch damaged := d.plain && d.hit(l.Corrupt, l.streams.corrupt); {
+	case want != seen.lost:
+		return fmt.Sprintf("packet %d has the drop reason %q; expected: %q", e.Copy, seen.lost, want)
+	case !d.plain || want != trace.NoReason:
+	case damaged && seen.intact, !damaged && seen.corrupt:
+		return fmt.Sprintf("packet %d is corrupt: %v; expected: %v", e.Copy, !damaged, damaged)
+	}
+	return w.checkArrival(l, e, d)
+}
+
+// checkArrival checks when a copy of the link's last transmission arrives.
+func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, d copyDraws) string {
+	f := flight{event: e, high: math.MaxInt64, arrive: e.Arrive, fifo: l.FIFO}
+	known := !l.isProfile() || !l.choosesLate // otherwise it depends on when it was handed over, which no event says
+	if low, high, drawn := l.latency(e.T, d); known && drawn && (d.plain || l.Reorder == 0) {
+		if d.hit(l.Reorder, l.streams.reorder) {
+			low, high = 0, 0
+		}
+		f.low, f.high = low+l.clog, high+l.clog
+	}
+	what := w.checkFlight(l, &f, l.last.end)
+	l.last.flights = append(l.last.flights, f)
+	return what
+}
+
+// checkDuplicate checks whether a link made a second copy, which the record reports
+// right after the first copy and its loss.
+func (l *referenceLink) checkDuplicate(e *trace.Event, d copyDraws, after []trace.Event) string {
+	if !d.plain {
+		return ""
+	}
+	if len(after) > 0 && after[0].Kind == trace.EnvelopeDropped && after[0].Cause == e.Seq {
+		after = after[1:]
+	}
+	made := len(after) > 0 && after[0].Kind == trace.EnvelopeTransmitted && after[0].Copy == 1 &&
+		after[0].ID == e.ID && after[0].Node == e.Node && after[0].Peer == e.Peer && after[0].T == e.T
+	if want := d.hit(l.Duplicate, l.streams.duplicate); made != want {
+		return fmt.Sprintf("a link duplicates a packet: %v; expected: %v", made, want)
+	}
+	return ""
+}
+
+// drawsFor returns the draws of a copy that a link takes.
+func (w *referenceLinks) drawsFor(e *trace.Event, envelope int32) copyDraws {
+	d := w.control[envelope]
+	if !d.plain && !e.Control {
+		d.key, d.plain = w.key(e)
+	}
+	d.copy = uint32(e.Copy)
+	return d
+}
+
+// key returns the key in draws of an application's message. plain is false if it can't be
+// derived from the event: several traffic entries match, or messages to several nodes share a
+// number.
+func (w *referenceLinks) key(e *trace.Event) (key sim.Key, plain bool) {
+	key, found := sim.Key{N: uint64(e.N)}, 0
+	for i := range w.Scenario.Traffic {
+		t := &w.Scenario.Traffic[i]
+		if kind, ok := t.Kind.(schema.Requests); ok && kind.Type != e.Type {
+			continue // answers have other keys
+		}
+		if kind, ok := t.Kind.(schema.Messages); ok && kind.Type != e.Type {
+			continue
+		}
+		switch {
+		case e.Flow.IsRow && t.File != "":
+			key.Source = sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/traffic/" + t.Name + "/row/" + e.Flow.Name)
+			found++
+		case !e.Flow.IsRow && t.File == "" && t.Name == e.Flow.Name && t.To.How != schema.ToEach:
+			key.Source = sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/traffic/" + t.Name)
+			found++
+		}
+	}
+	return key, found == 1
+}

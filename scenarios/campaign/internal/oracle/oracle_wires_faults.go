@@ -1,0 +1,117 @@
+package oracle
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/trace"
+)
+
+// linkChange is a fault that changes the values of links.
+type linkChange struct {
+	links []topology.Ends
+	set   schema.LinkValues
+	clog  time.Duration
+}
+
+// planChanges prepares the faults that the model follows. It returns the links that it can't
+// follow: those of which a fault changes a file, a queue policy's state or a
+// chain of bursts.
+func (w *referenceLinks) planChanges() (unknown map[topology.Ends]bool) {
+	w.changes, unknown = map[string]*linkChange{}, map[topology.Ends]bool{}
+	changesLinks := func(f schema.Fault) bool { return schema.ImpactOf(f.Kind) == schema.LinksChanged }
+	if !slices.ContainsFunc(w.Scenario.Faults, changesLinks) {
+		return unknown
+	}
+	for _, f := range w.resolved().Faults {
+		if !changesLinks(f) {
+			continue
+		}
+		c, followed := &linkChange{links: must(w.Mesh.Targets(f.Kind)).Links}, false
+		switch k := f.Kind.(type) {
+		case schema.Clog:
+			c.clog, followed = k.Delay, true
+		case schema.LinkChange:
+			c.set = k.Set
+			followed = k.Set.BurstLoss == nil && k.Set.FIFO == nil && k.Set.ZeroLatency == nil && (k.Set.Latency == nil || !fromFile(*k.Set.Latency))
+		}
+		w.changes[f.Name] = c
+		for _, ends := range c.links {
+			l, _ := w.Mesh.Find(ends.From, ends.To)
+			unknown[ends] = unknown[ends] || !followed || fromFile(l.Latency) || l.QueuePolicy != "drop_tail"
+		}
+	}
+	return unknown
+}
+
+// planPartitions lists the links that partitions cut, since no event names them.
+func (w *referenceLinks) planPartitions() {
+	w.partitions = map[string][]topology.Ends{}
+	for _, f := range w.resolved().Faults {
+		switch f.Kind.(type) {
+		case schema.Partition, schema.Isolate:
+			cuts := outageTable{links: map[topology.Ends]spans{}, severed: map[topology.Ends]spans{}}
+			cuts.addFault(w.Mesh, f.Kind, spans{{}})
+			for _, l := range w.Mesh.Links {
+				if ends := (topology.Ends{From: l.From, To: l.To}); cuts.links[ends] != nil {
+					w.partitions[f.Name] = append(w.partitions[f.Name], ends)
+				}
+			}
+		}
+	}
+}
+
+func fromFile(l schema.Latency) bool {
+	switch l.Kind.(type) {
+	case schema.EmpiricalLatency, schema.ProfileLatency:
+		return true
+	}
+	return false
+}
+
+// change applies the beginning or the end of a fault. Delays add up; of other values, that
+// of the fault which began last counts. after are the events that follow.
+func (w *referenceLinks) change(e *trace.Event, after []trace.Event) string {
+	c := w.changes[e.Name]
+	if c == nil {
+		return ""
+	}
+	moved := map[uint64]*trace.Event{}
+	for i := 0; i < len(after) && after[i].T == e.T && after[i].Kind != trace.FaultBegin && after[i].Kind != trace.FaultEnd; i++ {
+		if r := &after[i]; r.Kind == trace.TransmissionRescheduled && w.links[topology.Ends{From: r.Node, To: r.Peer}] != nil {
+			moved[r.Cause] = r
+		}
+	}
+	for _, ends := range c.links {
+		l := w.links[ends]
+		if l == nil {
+			continue
+		}
+		if l.active = slices.DeleteFunc(l.active, func(other *linkChange) bool { return other == c }); e.Kind == trace.FaultBegin {
+			l.active = append(l.active, c)
+		}
+		l.Link, l.clog = l.base, 0
+		for _, active := range l.active {
+			l.clog += active.clog
+			if active.set.Latency != nil { // its least value is by the fault's own zero_latency
+				l.ZeroLatency = false
+			}
+			for field, value := range reflect.ValueOf(active.set).Fields() {
+				if !value.IsNil() {
+					reflect.ValueOf(&l.Link).Elem().FieldByName(field.Name).Set(value.Elem())
+				}
+			}
+		}
+		l.transmitter.queue, l.rates = l.Queue, append(l.rates, rateStep{e.T, l.Bandwidth})
+		if what := w.checkRescheduled(l, e.T, moved); what != "" {
+			return what
+		}
+	}
+	if len(moved) > 0 {
+		return "a fault reschedules a packet that is fully transmitted or on another link"
+	}
+	return ""
+}

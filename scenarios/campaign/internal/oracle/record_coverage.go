@@ -1,0 +1,43 @@
+package oracle
+
+import (
+	"cmp"
+
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// HasEvent reports whether the run has an event of a kind.
+func HasEvent(c *Case, k trace.Kind) bool { return c.index().has(kinds(k)) }
+
+// EachHappening calls visit, in order, for each event that concerns a node and one of its peers.
+func EachHappening(c *Case, visit func(e *trace.Event, h Happening, peer sim.NodeID)) {
+	c.record.follow(func(e *trace.Event) *objection {
+		if h, peer := happeningOf(e); peer >= 0 && peer != e.Node {
+			visit(e, h, peer)
+		}
+		return nil
+	})
+}
+
+// Happening is an event between a node and a peer, without its time and contents.
+type Happening struct {
+	kind trace.Kind
+	what string // type of message, or reason
+}
+
+// happeningOf returns what an event means for a node's dealings with a peer; NoNode if nothing.
+func happeningOf(e *trace.Event) (Happening, sim.NodeID) {
+	if to, ok := says(e); ok {
+		return Happening{e.Kind, e.Type}, to
+	}
+	switch from, ok := heard(e); {
+	case ok:
+		return Happening{e.Kind, e.Type}, from
+	case e.Kind == trace.EnvelopeDropped && e.Reason.ByHandler():
+		return Happening{e.Kind, e.Reason.String()}, e.Origin
+	case e.Kind.OfEnvelope():
+		return Happening{}, sim.NoNode
+	}
+	return Happening{e.Kind, cmp.Or(e.Why, e.By, e.State)}, e.Peer
+}

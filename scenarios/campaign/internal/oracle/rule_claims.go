@@ -1,0 +1,223 @@
+package oracle
+
+import (
+	"slices"
+	"strings"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// claims applies the rules for claims after every instant to all that nodes have not decided,
+// and checks what they answer each other about them: docs/protocols.md, "Claims".
+func claims(r *record) *objection {
+	if len(r.scenario.Knowledge.Facts) == 0 {
+		return nil
+	}
+	m := &claimsModel{judgementModel: newJudgementModel(r), waiting: map[sim.NodeID][]*claim{}, accepted: map[sim.NodeID]map[string]bool{}, overloaded: map[sim.NodeID]bool{}, down: map[sim.NodeID]bool{}}
+	o := r.followHonest(trustTopics|kinds(trace.NodeDown, trace.ClaimReceived, trace.ClaimResolved)|lipMessages, func(e *trace.Event) *objection {
+		if o := m.settle(e.T); o != nil {
+			return o
+		}
+		return m.take(e)
+	})
+	if o != nil {
+		return o
+	}
+	for _, last := range slices.Backward(r.index.briefs) {
+		if last.node >= 0 && r.honest(last.node) {
+			return m.settle(last.t)
+		}
+	}
+	return nil
+}
+
+// claim is one that a node has not decided.
+type claim struct {
+	received *trace.Event
+	proven   bool // its source says so
+	state    string
+	votes    map[sim.NodeID]bool // by peer: whether it holds the same
+}
+
+type claimsModel struct {
+	*judgementModel
+	now        clock.Time
+	touched    []sim.NodeID // nodes at which something may have changed in this instant
+	waiting    map[sim.NodeID][]*claim
+	accepted   map[sim.NodeID]map[string]bool // what nodes hold by claims, by fact
+	overloaded map[sim.NodeID]bool
+	down       map[sim.NodeID]bool
+}
+
+// settle applies the rules to the claims of an instant that is over.
+func (m *claimsModel) settle(now clock.Time) *objection {
+	if now == m.now {
+		return nil
+	}
+	for _, node := range m.touched {
+		if m.down[node] || !m.steady(node) {
+			continue
+		}
+		if list := m.waiting[node]; len(list) > int(m.scenario.Trust.ClaimsMax) {
+			return object(list[len(list)-1].received, "%d claims are pending at %s; the limit is %d", len(list), m.name(node), m.scenario.Trust.ClaimsMax)
+		}
+		for _, c := range m.waiting[node] {
+			if rule, state := m.ruleOf(node, c); state != "" && state != c.state {
+				return object(c.received, "the claim %q is %s at %s after %v; rule %d requires %s", c.received.Claim, c.state, m.name(node), m.now, rule, state)
+			}
+		}
+	}
+	m.now, m.touched = now, m.touched[:0]
+	return nil
+}
+
+// ruleOf returns the first rule that matches, and the state to which it leads; "": the claim
+// waits.
+func (m *claimsModel) ruleOf(node sim.NodeID, c *claim) (int, string) {
+	e := c.received
+	sender := m.levels[[2]sim.NodeID{node, e.Peer}]
+	same, other, k := m.voices(node, c, true), m.voices(node, c, false), int(m.scenario.Trust.Quorum)
+	switch disputed := c.state == "disputed"; {
+	case e.Tier == "blocked" || sender == trust.Blocked:
+		return 1, "rejected"
+	case m.overloaded[node]:
+		return 2, ""
+	case disputed && same >= k && other < k:
+		return 7, "accepted"
+	case disputed && other >= k && same < k:
+		return 7, "rejected"
+	case other > 0:
+		return 3, "disputed"
+	case sender != trust.Trusted:
+		return 4, ""
+	case (e.Tier == "medium" || e.Tier == "high") && c.proven:
+		return 5, "accepted"
+	case same >= k:
+		return 6, "accepted"
+	}
+	return 0, ""
+}
+
+// voices counts the trusted peers on one side whose keys are known.
+func (m *claimsModel) voices(node sim.NodeID, c *claim, agree bool) (n int) {
+	for peer, agrees := range c.votes {
+		pair := [2]sim.NodeID{node, peer}
+		if agrees == agree && m.levels[pair] == trust.Trusted && m.proven[pair] { // an override releases the key
+			n++
+		}
+	}
+	return n
+}
+
+func (m *claimsModel) take(e *trace.Event) *objection {
+	if o := m.judgementModel.take(e); o != nil {
+		return nil // another rule says so
+	}
+	if !slices.Contains(m.touched, e.Node) {
+		m.touched = append(m.touched, e.Node)
+	}
+	switch e.Kind {
+	case trace.NodeDown:
+		m.down[e.Node] = true
+	case trace.NodeUp:
+		if m.down[e.Node] = false; e.Lose >= trace.LoseState {
+			delete(m.waiting, e.Node)
+			delete(m.accepted, e.Node)
+			delete(m.overloaded, e.Node)
+		}
+	case trace.Action:
+		if set, ok := m.obeyed(e).(schema.SetPresence); ok {
+			m.overloaded[e.Node] = mesh.Presence(set.Presence) == mesh.Overloaded
+		}
+	case trace.ClaimReceived:
+		m.waiting[e.Node] = append(m.waiting[e.Node], &claim{received: e, proven: m.sourceSays(e), state: "pending", votes: map[sim.NodeID]bool{}})
+	case trace.ClaimResolved:
+		if n := len(m.waiting[e.Node]); e.State == "dropped" && n > 0 && n <= int(m.scenario.Trust.ClaimsMax) && !m.down[e.Node] {
+			return object(e, "%s drops a claim while %d are pending; the limit is %d", m.name(e.Node), n, m.scenario.Trust.ClaimsMax)
+		}
+		m.resolved(e)
+	default:
+		if from, ok := heard(e); ok && from >= 0 {
+			return m.hears(e, from)
+		}
+	}
+	return nil
+}
+
+// sourceSays reports whether the source that a claim cites says the same.
+func (m *claimsModel) sourceSays(e *trace.Event) bool {
+	return e.Holds && slices.ContainsFunc(m.scenario.Knowledge.Sources, func(s schema.Source) bool { return s.URI == e.Source && slices.Contains(s.Says, e.Statement) })
+}
+
+func (m *claimsModel) resolved(e *trace.Event) {
+	list := m.waiting[e.Node]
+	i := slices.IndexFunc(list, func(c *claim) bool { return c.received.Claim == e.Claim && c.received.Peer == e.Peer })
+	if i < 0 {
+		return // the invariant claims says so
+	}
+	c := list[i]
+	if c.state = e.State; c.state == "disputed" {
+		return
+	}
+	m.waiting[e.Node] = slices.Delete(list, i, i+1)
+	if e.State != "accepted" {
+		return
+	}
+	if m.accepted[e.Node] == nil {
+		m.accepted[e.Node] = map[string]bool{}
+	}
+	if _, known := m.accepted[e.Node][c.received.Statement]; !known {
+		m.accepted[e.Node][c.received.Statement] = c.received.Holds
+	}
+}
+
+// hears notes an answer about a claim, and checks that to a question.
+func (m *claimsModel) hears(e *trace.Event, from sim.NodeID) *objection {
+	if !strings.HasPrefix(e.Type, "LIP_") {
+		return nil
+	}
+	p := textOf[bodyText](m.record, e)
+	if p == nil {
+		return nil
+	}
+	if e.Type == "LIP_FETCH" && m.beliefs[p.Query] != nil {
+		return m.answersQuestion(e, from, p.Query, p.Holds)
+	}
+	if p.InReplyTo != "LIP_FETCH" {
+		return nil
+	}
+	for _, c := range m.waiting[e.Node] {
+		if c.received.Claim != p.ID || c.received.Statement != p.Fact {
+			continue
+		}
+		if delete(c.votes, from); e.Type != "LIP_REJECT" {
+			c.votes[from] = p.Holds == c.received.Holds
+		}
+	}
+	return nil
+}
+
+// answersQuestion checks what a node says of a fact: what it knows at first hand, otherwise
+// what it accepted.
+func (m *claimsModel) answersQuestion(e *trace.Event, to sim.NodeID, fact string, holds bool) *objection {
+	own := m.beliefs[fact][e.Node]
+	if !own.knows {
+		own.holds, own.knows = m.accepted[e.Node][fact], false
+		_, own.knows = m.accepted[e.Node][fact]
+	}
+	want := "LIP_REJECT"
+	if own.knows {
+		if want = "LIP_EVIDENCE"; own.holds != holds {
+			want = "LIP_CONFLICT"
+		}
+	}
+	if len(m.replies(e, to, want)) == 0 {
+		return object(e, "%s does not answer the query from %s about %s with %s", m.name(e.Node), m.name(to), fact, want)
+	}
+	return nil
+}

@@ -1,0 +1,260 @@
+package oracle
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// forwarding asks the questions of docs/protocols.md, "Forwarding", about each envelope that
+// a node sends on or drops, and compares its next hops with those of the strategy.
+func forwarding(r *record) *objection {
+	m := newForwardingModel(r)
+	changes := kinds(trace.FaultBegin, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.TrustUpdated)
+	return r.followAll(changes|kinds(trace.EnvelopeSent, trace.EnvelopeForwarded)|rejections, func(e *trace.Event) *objection {
+		if m.changesLatency(e) {
+			m.means = nil
+		}
+		if e.Node < 0 {
+			return nil
+		}
+		return m.take(e)
+	})
+}
+
+type forwardingModel struct {
+	*record
+	strategy string
+	limit    int
+	links    [][]sim.NodeID // of each node, in order
+	blocked  map[[2]sim.NodeID]bool
+	down     map[topology.Ends]bool
+	off      []bool                          // by node
+	means    map[topology.Ends]time.Duration // nil: not known, because faults change them
+	costs    map[sim.NodeID][]time.Duration  // to a destination, by node, as of now
+	ranking  sim.Ranking                     // decides between paths of equal cost
+	changed  clock.Time                      // when links last went down or up; others of that instant may be told later
+}
+
+func newForwardingModel(r *record) *forwardingModel {
+	m := &forwardingModel{
+		record: r, strategy: r.scenario.Routing.Strategy, limit: int(r.scenario.Routing.MaxHops), links: make([][]sim.NodeID, len(r.mesh.Nodes)),
+		blocked: map[[2]sim.NodeID]bool{}, down: map[topology.Ends]bool{}, means: map[topology.Ends]time.Duration{},
+	}
+	m.ranking = r.mesh.Ranking((*schema.Scenario)(r.scenario))
+	m.off = slices.Repeat([]bool{true}, len(r.mesh.Nodes)) // until they start
+	for i := range r.mesh.Links {
+		l := &r.mesh.Links[i]
+		m.links[l.From] = append(m.links[l.From], l.To)
+		model, err := r.mesh.LatencyModel(l)
+		_, recorded := l.Latency.Kind.(schema.ProfileLatency)
+		if err != nil || recorded || l.ZeroLatency || len(r.mesh.Contacts) > 0 {
+			m.means = nil
+		} else if m.means != nil {
+			m.means[topology.Ends{From: l.From, To: l.To}] = model.Mean()
+		}
+	}
+	return m
+}
+
+func (m *forwardingModel) take(e *trace.Event) *objection {
+	switch e.Kind {
+	case trace.NodeDown, trace.NodeUp:
+		m.off[e.Node] = e.Kind == trace.NodeDown
+		m.costs, m.changed = nil, e.T
+		m.forgetBlocked(e)
+	case trace.LinkDown, trace.LinkUp:
+		mark(m.down, topology.Ends{From: e.Node, To: e.Peer}, e.Kind == trace.LinkDown)
+		m.costs, m.changed = nil, e.T
+	case trace.TrustUpdated:
+		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
+	case trace.EnvelopeSent, trace.EnvelopeForwarded:
+		if m.honest(e.Node) && !e.Injected {
+			return m.passes(e)
+		}
+	case trace.EnvelopeDropped:
+		if e.Layer == trace.Node && m.honest(e.Node) {
+			return m.drops(e)
+		}
+	}
+	return nil
+}
+
+// mark puts a key into a set or takes it out. Most of these sets stay empty, and then a look-up
+// costs nothing.
+func mark[K comparable](set map[K]bool, key K, in bool) {
+	if in {
+		set[key] = true
+	} else {
+		delete(set, key)
+	}
+}
+
+// forgetBlocked forgives all whom a node blocked, if it comes back without its state.
+func (m *forwardingModel) forgetBlocked(up *trace.Event) {
+	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
+		if up.Lose >= trace.LoseState {
+			delete(m.blocked, [2]sim.NodeID{up.Node, peer})
+		}
+	}
+}
+
+// changesLatency reports whether a fault begins that may change what links take.
+func (m *forwardingModel) changesLatency(e *trace.Event) bool {
+	return e.Kind == trace.FaultBegin && (e.What == "link_set" || e.What == "clog")
+}
+
+// isControl reports whether an envelope only goes to neighbours.
+func isControl(e *trace.Event) bool { return isRouting(e.Type) && e.Flow == trace.Flow{} }
+
+// passes checks an envelope that a node sends or passes on.
+func (m *forwardingModel) passes(e *trace.Event) *objection {
+	if isControl(e) && e.Kind == trace.EnvelopeForwarded {
+		return object(e, "%s forwards a %s, which is for neighbours only", m.name(e.Node), e.Type)
+	}
+	if isControl(e) || e.Copies == 0 {
+		return nil
+	}
+	hops := len(e.Path) - 1
+	broadcast := e.Destination == sim.Everyone
+	switch {
+	case hops >= m.limit:
+		return object(e, "%s forwards an envelope that has crossed %d links; the limit is %d", m.name(e.Node), hops, m.limit)
+	case !broadcast && m.blocked[[2]sim.NodeID{e.Node, e.Destination}]:
+		return object(e, "%s forwards an envelope for %s, which it blocks", m.name(e.Node), m.name(e.Destination))
+	case !broadcast && m.strategy != "flood" && m.strategy != "gossip":
+		if e.Copies != 1 {
+			return object(e, "%s sends %d packets with %s routing; expected: 1", m.name(e.Node), e.Copies, m.strategy)
+		}
+		return m.isNearest(e)
+	}
+	want, from := 0, m.previous(e)
+	for _, to := range m.links[e.Node] {
+		if to != from && !m.blocked[[2]sim.NodeID{e.Node, to}] {
+			want++
+		}
+	}
+	if fanout := int(m.scenario.Routing.Fanout); fanout > 0 {
+		want = min(want, fanout)
+	} else if m.strategy == "gossip" {
+		return nil
+	}
+	if int(e.Copies) != want {
+		return object(e, "%s floods %d packets, but has %d eligible neighbours", m.name(e.Node), e.Copies, want)
+	}
+	return nil
+}
+
+// previous returns the node from which an envelope came, or NoNode at its origin.
+func (m *forwardingModel) previous(e *trace.Event) sim.NodeID {
+	if n := len(e.Path); n > 1 {
+		return e.Path[n-2]
+	}
+	return sim.NoNode
+}
+
+// drops checks that what a node says of an envelope that it drops is true.
+func (m *forwardingModel) drops(e *trace.Event) *objection {
+	hops := len(e.Path) - 1
+	switch e.Reason {
+	case trace.HopLimit:
+		if hops < m.limit && !isControl(e) {
+			return object(e, "%s drops an envelope as over the hop limit after %d hops; the limit is %d", m.name(e.Node), hops, m.limit)
+		}
+	case trace.Blocked:
+		if e.Node == e.Destination {
+			return nil // it may block the author of a message that somebody else repeats
+		}
+		for _, peer := range []sim.NodeID{e.Origin, e.Destination, m.previous(e)} {
+			if peer >= 0 && m.blocked[[2]sim.NodeID{e.Node, peer}] {
+				return nil
+			}
+		}
+		return object(e, "%s drops an envelope as blocked, but does not block its origin, destination or previous hop", m.name(e.Node))
+	case trace.NoRoute:
+		if m.knowsCosts(e) && e.Destination >= 0 && hops == 0 && !m.blocksNeighbour(e.Node) {
+			if cost := m.costsTo(e.Destination)[e.Node]; cost >= 0 {
+				return object(e, "%s has no route to %s, but a path with latency %v exists", m.name(e.Node), m.name(e.Destination), cost)
+			}
+		}
+	}
+	return nil
+}
+
+// knowsCosts reports whether it is known which ways shortest_path sees.
+func (m *forwardingModel) knowsCosts(e *trace.Event) bool {
+	return m.strategy == "shortest_path" && m.means != nil && e.T != m.changed
+}
+
+// blocksNeighbour reports whether a node blocks a neighbour, which may be its next hop.
+func (m *forwardingModel) blocksNeighbour(node sim.NodeID) bool {
+	return slices.ContainsFunc(m.links[node], func(to sim.NodeID) bool { return m.blocked[[2]sim.NodeID{node, to}] })
+}
+
+// isNearest checks that shortest_path goes along a path of least latency, and of several such
+// paths along the one whose next hop the node ranks first.
+func (m *forwardingModel) isNearest(e *trace.Event) *objection {
+	if !m.knowsCosts(e) {
+		return nil
+	}
+	costs := m.costsTo(e.Destination)
+	for copied := range m.causedBy(e) {
+		if copied.Kind != trace.EnvelopeTransmitted && copied.Kind != trace.EnvelopeDropped || copied.Peer < 0 || copied.Node != e.Node {
+			continue
+		}
+		if whole := costs[copied.Peer] + m.means[topology.Ends{From: e.Node, To: copied.Peer}]; costs[copied.Peer] < 0 || whole != costs[e.Node] {
+			return object(copied, "%s routes via %s to %s with latency %v; the lowest latency is %v", m.name(e.Node), m.name(copied.Peer), m.name(e.Destination), whole, costs[e.Node])
+		}
+		return m.isPreferred(copied, costs)
+	}
+	return nil
+}
+
+// isPreferred checks that a node ranks no equally good next hop before the one that it took.
+// Links without latency are skipped, since the number of hops decides about them too.
+func (m *forwardingModel) isPreferred(sent *trace.Event, costs []time.Duration) *objection {
+	for _, other := range m.links[sent.Node] {
+		link := topology.Ends{From: sent.Node, To: other}
+		ties := !m.down[link] && costs[other] >= 0 && m.means[link] > 0 && costs[other]+m.means[link] == costs[sent.Node]
+		if ties && m.ranking.Of(sent.Node).Less(other, sent.Peer) {
+			return object(sent, "%s routes via %s, although %s has an equal-cost path and ranks first", m.name(sent.Node), m.name(sent.Peer), m.name(other))
+		}
+	}
+	return nil
+}
+
+// costsTo returns the least latency from each node to a destination over links that are up,
+// by the algorithm of Bellman and Ford; −1: there is no way.
+func (m *forwardingModel) costsTo(to sim.NodeID) []time.Duration {
+	if m.costs == nil {
+		m.costs = map[sim.NodeID][]time.Duration{}
+	}
+	if known := m.costs[to]; known != nil {
+		return known
+	}
+	costs := make([]time.Duration, len(m.mesh.Nodes))
+	for i := range costs {
+		costs[i] = -1
+	}
+	costs[to] = 0
+	for changed := true; changed; {
+		changed = false
+		for i := range m.mesh.Links {
+			l := topology.Ends{From: m.mesh.Links[i].From, To: m.mesh.Links[i].To}
+			if costs[l.To] < 0 || m.down[l] || m.off[l.From] || m.off[l.To] {
+				continue
+			}
+			if cost := costs[l.To] + m.means[l]; costs[l.From] < 0 || cost < costs[l.From] {
+				costs[l.From], changed = cost, true
+			}
+		}
+	}
+	m.costs[to] = costs
+	return costs
+}

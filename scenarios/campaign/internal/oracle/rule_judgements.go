@@ -1,0 +1,281 @@
+package oracle
+
+import (
+	"slices"
+
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// judgements recomputes what nodes answer to statements, and what they conclude at once
+// about those who made them: docs/protocols.md, "Facts" and "Trust".
+func judgements(r *record) *objection {
+	if len(r.scenario.Knowledge.Facts) == 0 {
+		return nil
+	}
+	m := newJudgementModel(r)
+	return r.followHonest(trustTopics|heardCIP, m.take)
+}
+
+// trustTopics are those from which judgementModel learns whom nodes trust, and who is proven.
+var trustTopics = kinds(trace.NodeUp, trace.HandshakeCompleted, trace.Action, trace.TrustUpdated)
+
+// belief is what a node knows of a fact at first hand.
+type belief struct{ knows, holds bool }
+
+type assertion struct {
+	version, incarnation int64
+	holds                bool
+}
+
+// peerFact is a fact that a node hears of from a peer.
+type peerFact struct {
+	node, peer sim.NodeID
+	fact       string
+}
+
+// knowledge is what nodes know, and whom they trust, at the start of the scenario.
+type knowledge struct {
+	anchors trace.Anchors
+	domains map[string]string // of the facts
+	beliefs map[string][]belief
+}
+
+// knowledgeAtStart returns that of the run, which must not be changed.
+func (r *record) knowledgeAtStart() *knowledge {
+	if r.knowledge != nil {
+		return r.knowledge
+	}
+	k := &knowledge{anchors: r.scenario.Anchors(r.mesh), domains: map[string]string{}, beliefs: map[string][]belief{}}
+	b := &build.Builder{Scenario: (*schema.Scenario)(r.scenario), Mesh: r.mesh}
+	for i := range r.scenario.Knowledge.Facts {
+		f := &r.scenario.Knowledge.Facts[i]
+		k.domains[f.ID] = f.Domain
+		for _, known := range b.Beliefs(f) {
+			k.beliefs[f.ID] = append(k.beliefs[f.ID], belief{known != 0, known == 1})
+		}
+	}
+	r.knowledge = k
+	return k
+}
+
+type judgementModel struct {
+	*record
+	*knowledge
+	levels   map[[2]sim.NodeID]trust.Level // by node and peer
+	proven   map[[2]sim.NodeID]bool        // the peer has answered a challenge
+	renewed  map[sim.NodeID]bool           // nodes that came back with another key
+	said     map[peerFact]assertion
+	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
+	perhaps  map[string]bool              // early ones that may have: a node keeps only some of those
+	verified map[peerFact]int64           // newest version that proved the peer
+	early    map[[2]sim.NodeID][]*cipText // statements from before the peer answered a challenge
+}
+
+func newJudgementModel(r *record) *judgementModel {
+	m := &judgementModel{
+		record: r, knowledge: r.knowledgeAtStart(), levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
+		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]*cipText{},
+		perhaps: map[string]bool{},
+	}
+	for node := range sim.NodeID(len(r.mesh.Nodes)) {
+		m.trustAnchors(node)
+	}
+	return m
+}
+
+// forget brings a node back to the start of the scenario.
+func (m *judgementModel) forget(node sim.NodeID) {
+	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
+		delete(m.proven, pair{node, peer})
+		delete(m.levels, pair{node, peer})
+		m.forgetPeer(node, peer)
+	}
+	m.trustAnchors(node)
+}
+
+func (m *judgementModel) trustAnchors(node sim.NodeID) {
+	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
+		if m.anchors.Has(node, peer) {
+			m.levels[pair{node, peer}], m.proven[pair{node, peer}] = trust.Trusted, true
+		}
+	}
+}
+
+// forgetPeer forgets what a peer said.
+func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
+	delete(m.early, [2]sim.NodeID{node, peer})
+	delete(m.refuted, [2]sim.NodeID{node, peer})
+	for fact := range m.domains {
+		delete(m.said, peerFact{node, peer, fact})
+		delete(m.verified, peerFact{node, peer, fact})
+	}
+}
+
+// proves notes that a peer answered a challenge. What it said before counts from then on.
+func (m *judgementModel) proves(pair [2]sim.NodeID) {
+	m.proven[pair] = true
+	for _, p := range m.early[pair] {
+		if own := m.beliefs[p.fact][pair[0]]; own.knows && own.holds != p.holds {
+			m.perhaps[p.request] = true
+		} else if own.knows {
+			fact := peerFact{pair[0], pair[1], p.fact}
+			m.verified[fact] = max(m.verified[fact], p.version)
+		}
+	}
+	delete(m.early, pair)
+}
+
+func (m *judgementModel) take(e *trace.Event) *objection {
+	pair := [2]sim.NodeID{e.Node, e.Peer}
+	switch e.Kind {
+	case trace.NodeUp:
+		if m.renewed[e.Node] = m.renewed[e.Node] || e.Lose == trace.LoseIdentity; e.Lose >= trace.LoseState {
+			m.forget(e.Node)
+		}
+		return nil
+	case trace.HandshakeCompleted:
+		m.proves(pair)
+	case trace.Action:
+		if m.overrides(e) {
+			m.proven[pair] = false
+			m.forgetPeer(e.Node, e.Peer)
+		}
+	case trace.TrustUpdated:
+		m.levels[pair] = trust.Level(e.To)
+		if trust.Event(e.Evidence) == trust.Handshake {
+			m.proves(pair)
+		}
+		for fact := range m.domains {
+			if trust.Event(e.Evidence) == trust.Decay { // the next true statement proves the peer again
+				delete(m.verified, peerFact{e.Node, e.Peer, fact})
+			}
+		}
+	}
+	if _, ok := heard(e); ok && e.Type == "FACT_PROPOSE" {
+		return m.judges(e)
+	}
+	return nil
+}
+
+// judges checks the answer to a statement, and what follows from it.
+func (m *judgementModel) judges(e *trace.Event) *objection {
+	p := m.cip(e)
+	if p == nil || m.beliefs[p.fact] == nil {
+		return nil
+	}
+	from := p.sender // who repeats messages is not their author
+	if from < 0 || m.renewed[from] || !m.honest(from) && m.concludes(e, from, trust.Malicious) {
+		return nil
+	}
+	own := m.beliefs[p.fact][e.Node]
+	if p.relayed != nil {
+		return m.answersRelayed(e, from, own, p)
+	}
+	pair, fact := [2]sim.NodeID{e.Node, from}, peerFact{e.Node, from, p.fact}
+	if before, ok := m.said[fact]; ok && m.proven[pair] && before.version == p.version && before.incarnation == p.incarnation && before.holds != p.holds {
+		if !m.concludes(e, from, trust.Malicious) && m.levels[pair] != trust.Blocked {
+			return object(e, "%s does not block %s, which contradicted its earlier statement about %s", m.name(e.Node), m.name(from), p.fact)
+		}
+		return nil
+	}
+	if o := m.answers(e, from, own, p.fact, p.holds); o != nil {
+		return o
+	}
+	if !m.proven[pair] {
+		m.early[pair] = append(m.early[pair], p)
+		return nil
+	}
+	if before, ok := m.said[fact]; !ok || p.incarnation > before.incarnation || p.incarnation == before.incarnation && p.version > before.version {
+		m.said[fact] = assertion{p.version, p.incarnation, p.holds}
+	}
+	return m.concludesFromOwn(e, from, own, p)
+}
+
+// concludesFromOwn checks what a node concludes from a statement about something that it
+// knows at first hand.
+func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own belief, p *cipText) *objection {
+	pair := [2]sim.NodeID{e.Node, from}
+	fact, level := peerFact{e.Node, from, p.fact}, m.levels[pair]
+	switch {
+	case own.knows && own.holds != p.holds:
+		again := slices.Contains(m.refuted[pair], p.request)
+		m.refuted[pair] = append(m.refuted[pair], p.request)
+		if want := !again && (level == trust.Probing || level == trust.Trusted); want != m.concludes(e, from, trust.Conflict) && (again || !m.perhaps[p.request]) {
+			return object(e, "%s knows that %s is wrong about %s; conflict recorded: %v; expected at level %s: %v", m.name(e.Node), m.name(from), p.fact, !want, level, want)
+		}
+	case own.knows && m.scenario.Trust.Verify != "quorum":
+		again := m.verified[fact] >= p.version
+		m.verified[fact] = max(m.verified[fact], p.version)
+		if want := !again && level == trust.Probing; want && !m.concludes(e, from, trust.Verified) {
+			return object(e, "%s knows that %s is right about %s, but does not trust it", m.name(e.Node), m.name(from), p.fact)
+		}
+	}
+	return nil
+}
+
+// concludes reports whether an event is evidence of a kind about a peer that changes its
+// level.
+func (m *judgementModel) concludes(e *trace.Event, peer sim.NodeID, by trust.Event) bool {
+	for effect := range m.causedBy(e) {
+		if effect.Kind == trace.TrustUpdated && effect.Peer == peer && trust.Event(effect.Evidence) == by {
+			return true
+		}
+	}
+	return false
+}
+
+// answers checks the answer to a statement.
+func (m *judgementModel) answers(e *trace.Event, to sim.NodeID, own belief, fact string, holds bool) *objection {
+	want, why := "FACT_CHALLENGE", "cannot_verify"
+	switch {
+	case own.knows && own.holds == holds:
+		want, why = "FACT_CONFIRM", ""
+	case own.knows:
+		why = "conflict"
+	case m.knowsOfDomain(e.Node, m.domains[fact]):
+		why = "insufficient_evidence"
+	}
+	return m.answersWith(e, to, want, why)
+}
+
+func (m *judgementModel) answersWith(e *trace.Event, to sim.NodeID, want, why string) *objection {
+	var got []string
+	for _, typ := range []string{"FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"} {
+		for _, a := range m.replies(e, to, typ) {
+			if said := m.cip(a); said != nil && typ == "FACT_CHALLENGE" && said.reason != why {
+				return object(a, "%s challenges a statement from %s with the reason %q; expected: %q", m.name(e.Node), m.name(to), said.reason, why)
+			}
+			got = append(got, typ)
+		}
+	}
+	if !slices.Equal(got, []string{want}) {
+		return object(e, "%s answers a statement from %s with %v; expected: %s", m.name(e.Node), m.name(to), got, want)
+	}
+	return nil
+}
+
+// knowsOfDomain reports whether a node knows any fact of a domain.
+func (m *judgementModel) knowsOfDomain(node sim.NodeID, domain string) bool {
+	for fact, of := range m.domains {
+		if of == domain && m.beliefs[fact][node].knows {
+			return true
+		}
+	}
+	return false
+}
+
+// answersRelayed checks the answer to a statement that a peer passes on for an opinion.
+func (m *judgementModel) answersRelayed(e *trace.Event, from sim.NodeID, own belief, p *cipText) *objection {
+	author := p.relayed.sender
+	if author < 0 || !m.honest(author) || m.renewed[author] {
+		return nil
+	}
+	if m.levels[[2]sim.NodeID{e.Node, author}] == trust.Blocked {
+		return m.answersWith(e, from, "FACT_REJECT", "")
+	}
+	return m.answers(e, from, own, p.fact, p.relayed.holds)
+}

@@ -1,0 +1,121 @@
+package oracle
+
+import (
+	"slices"
+
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// polls checks whom nodes ask about the statements and claims of others: docs/protocols.md,
+// "Trust" and "Claims".
+func polls(r *record) *objection {
+	if len(r.scenario.Knowledge.Facts) == 0 {
+		return nil
+	}
+	type question struct {
+		cause uint64
+		about string
+	}
+	m, asked := newJudgementModel(r), map[question][]sim.NodeID{}
+	order := newPollOrder(m)
+	return r.followSteady(kinds(trace.ClaimReceived, trace.NodeUp, trace.TrustUpdated, trace.Action)|saidCIP|lipMessages, func(e *trace.Event) *objection {
+		m.followLevels(e)
+		if e.Kind == trace.ClaimReceived {
+			order.noteClaim(e)
+		}
+		to, ok := says(e)
+		if !ok || !r.payloadOf(e).builtIn {
+			return nil
+		}
+		q := question{cause: e.Cause}
+		if said := r.cip(e); said != nil && said.relayed != nil && r.prompt(e) != nil { // no repetition
+			if q.about = said.request; said.relayed.sender == to {
+				return object(e, "%s asks %s to verify its own statement", r.name(e.Node), r.name(to))
+			}
+		} else if e.Type != "LIP_FETCH" {
+			return nil
+		}
+		if level := m.levels[pair{e.Node, to}]; level != trust.Trusted {
+			return object(e, "%s requests a vote from %s, whose trust level is %s", r.name(e.Node), r.name(to), level)
+		}
+		if q.about != "" && !slices.Contains(asked[q], to) {
+			asked[q] = append(asked[q], to)
+		}
+		if k := int(r.scenario.Trust.Quorum); len(asked[q]) > 2*k {
+			return object(e, "%s asks more than %d peers at a time", r.name(e.Node), 2*k)
+		}
+		return order.check(e, to)
+	})
+}
+
+// pollOrder checks that the first peer whom a node asks about an author's statements or claims
+// of a fact is the trusted one that it ranks first for them.
+type pollOrder struct {
+	*judgementModel
+	ranking sim.Ranking
+	senders map[receivedClaim]sim.NodeID // NoNode: several senders use the id
+	begun   map[pollSubject]bool
+}
+
+type receivedClaim struct {
+	node sim.NodeID
+	id   string
+}
+
+type pollSubject struct {
+	node, author sim.NodeID
+	fact         string
+	isClaim      bool
+}
+
+func newPollOrder(m *judgementModel) *pollOrder {
+	return &pollOrder{m, m.mesh.Ranking((*schema.Scenario)(m.scenario)), map[receivedClaim]sim.NodeID{}, map[pollSubject]bool{}}
+}
+
+func (o *pollOrder) noteClaim(e *trace.Event) {
+	claim := receivedClaim{e.Node, e.Claim}
+	if sender, known := o.senders[claim]; !known {
+		o.senders[claim] = e.Peer
+	} else if sender != e.Peer {
+		o.senders[claim] = sim.NoNode
+	}
+}
+
+// subjectOf returns what a question is about. Its author is NoNode if that is not certain.
+func (o *pollOrder) subjectOf(e *trace.Event) pollSubject {
+	if e.Type != "LIP_FETCH" {
+		original := o.cip(e).relayed
+		return pollSubject{e.Node, original.sender, original.fact, false}
+	}
+	if said := textOf[bodyText](o.record, e); said != nil {
+		if sender, known := o.senders[receivedClaim{e.Node, said.ID}]; known {
+			return pollSubject{e.Node, sender, said.Query, true}
+		}
+	}
+	return pollSubject{author: sim.NoNode}
+}
+
+func (o *pollOrder) check(e *trace.Event, to sim.NodeID) *objection {
+	s := o.subjectOf(e)
+	if s.author == sim.NoNode || o.begun[s] {
+		return nil
+	}
+	o.begun[s] = true
+	ranking := o.ranking.Of(e.Node).Of(s.author).For(sim.Hash(s.fact))
+	for peer := range sim.NodeID(len(o.mesh.Nodes)) {
+		if peer != s.author && peer != e.Node && o.levels[pair{e.Node, peer}] == trust.Trusted && ranking.Less(peer, to) {
+			return object(e, "%s asks %s about %s before %s, which it trusts and ranks first", o.name(e.Node), o.name(to), s.fact, o.name(peer))
+		}
+	}
+	return nil
+}
+
+// followLevels keeps the levels of trust up to date, and nothing else.
+func (m *judgementModel) followLevels(e *trace.Event) {
+	if e.Kind == trace.NodeUp || e.Kind == trace.TrustUpdated || e.Kind == trace.Action {
+		m.take(e) // the rule judgements tells its objections
+	}
+}

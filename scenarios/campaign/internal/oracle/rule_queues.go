@@ -1,0 +1,262 @@
+package oracle
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// queues follows the messages that wait in sessions, and the times at which sessions speak,
+// close and open: docs/protocols.md, "Sessions".
+func queues(r *record) *objection {
+	if !r.scenario.Session.Enabled {
+		return nil
+	}
+	m := &queueModel{record: r, ends: map[[2]sim.NodeID]*queueEnd{}}
+	changes := kinds(trace.NodeDown, trace.NodeUp, trace.Action, trace.TrustUpdated, trace.SessionOpen, trace.SessionClose, trace.HeartbeatTimeout)
+	messages := kinds(trace.SessionOffer, trace.SessionOverflow, trace.SessionDrop) | rttMessages | rejections
+	if o := r.followHonest(changes|messages, m.take); o != nil {
+		return o
+	}
+	return m.atEnd()
+}
+
+// queueEnd is one end of the sessions between two nodes.
+type queueEnd struct {
+	waiting []waitingMessage // offered and not sent, in order
+	full    *trace.Event     // the last offer, if it found no room; nil once the overflow is told
+
+	open        bool
+	suspended   bool // by an operator
+	opened      clock.Time
+	spoke       clock.Time    // last segment sent
+	heard       clock.Time    // last segment that arrived, or when the session opened
+	interrupted bool          // something may have changed when the next RTT_OPEN is due
+	pause       time.Duration // the shortest that may come before the next one
+}
+
+type waitingMessage struct {
+	offer *trace.Event
+	id    string
+}
+
+type queueModel struct {
+	*record
+	ends map[[2]sim.NodeID]*queueEnd // by node and peer
+}
+
+func (m *queueModel) end(node, peer sim.NodeID) *queueEnd {
+	q := m.ends[pair{node, peer}]
+	if q == nil {
+		q = &queueEnd{interrupted: true}
+		m.ends[pair{node, peer}] = q
+	}
+	return q
+}
+
+func (m *queueModel) take(e *trace.Event) *objection {
+	switch e.Kind {
+	case trace.NodeDown, trace.NodeUp:
+		for peer := range sim.NodeID(len(m.mesh.Nodes)) {
+			delete(m.ends, [2]sim.NodeID{e.Node, peer})
+		}
+	case trace.Action:
+		if e.Peer >= 0 {
+			q := m.end(e.Node, e.Peer)
+			if e.What == "reconnect" && q.suspended && !m.causes(e, trace.EnvelopeSent) {
+				return object(e, "%s is told to reconnect with %s, but sends no RTT_OPEN", m.name(e.Node), m.name(e.Peer))
+			}
+			q.interrupted, q.suspended = true, e.What == "disconnect" && q.open && m.steady(e.Node)
+		}
+	case trace.TrustUpdated:
+		m.end(e.Node, e.Peer).suspended = false // a block ends that session
+		if m.end(e.Node, e.Peer).open && trust.Level(e.To) == trust.Blocked && !m.closesNow(e) {
+			return object(e, "%s blocks %s, but their session stays open", m.name(e.Node), m.name(e.Peer))
+		}
+	case trace.SessionOffer:
+		return m.offers(e, m.end(e.Node, e.Peer))
+	case trace.SessionOverflow:
+		return m.overflows(e, m.end(e.Node, e.Peer))
+	case trace.SessionDrop:
+		return m.drops(e, m.end(e.Node, e.Peer))
+	case trace.SessionOpen, trace.SessionClose, trace.HeartbeatTimeout:
+		return m.changes(e, m.end(e.Node, e.Peer))
+	case trace.EnvelopeSent:
+		if isSegment(e) {
+			return m.speaks(e, m.end(e.Node, e.Destination))
+		}
+	case trace.EnvelopeDelivered:
+		if isSegment(e) {
+			q := m.end(e.Node, e.Origin)
+			if q.interrupted = true; e.Type != "RTT_CLOSE" {
+				q.heard = e.T
+			}
+		}
+	case trace.EnvelopeDropped:
+		if isSegment(e) && e.Layer == trace.Node && e.Reason.ByHandler() {
+			q := m.end(e.Node, e.Origin)
+			q.interrupted = true
+			if e.Reason == trace.Replay {
+				q.heard = e.T
+			}
+		}
+	}
+	return nil
+}
+
+// closesNow reports whether the session with the peer of an event closes in the same instant.
+func (m *queueModel) closesNow(e *trace.Event) bool {
+	for i := int(e.Seq); i < len(m.Events) && m.Events[i].T == e.T; i++ {
+		if next := &m.Events[i]; next.Kind == trace.SessionClose && next.Node == e.Node && next.Peer == e.Peer {
+			return true
+		}
+	}
+	return false
+}
+
+// offers notes a message, and checks that the overflow of the last one was told.
+func (m *queueModel) offers(e *trace.Event, q *queueEnd) *objection {
+	limit := int(m.scenario.Session.MaxQueue)
+	if q.full != nil && len(q.waiting) > limit { // otherwise the session ended, with all that waited
+		return object(q.full, "%s offers a message to its session with %s, which already holds %d, but the queue does not overflow", m.name(e.Node), m.name(e.Peer), len(q.waiting)-1)
+	}
+	if q.full = nil; len(q.waiting) >= limit {
+		q.full = e
+	}
+	q.waiting = append(q.waiting, waitingMessage{e, e.ID.String()})
+	return nil
+}
+
+// overflows checks that an overflow has a reason.
+func (m *queueModel) overflows(e *trace.Event, q *queueEnd) *objection {
+	if q.full = nil; len(q.waiting) < int(m.scenario.Session.MaxQueue) {
+		return object(e, "the session of %s with %s overflows with %d messages", m.name(e.Node), m.name(e.Peer), len(q.waiting))
+	}
+	return nil
+}
+
+// drops checks which message is dropped, and when.
+func (m *queueModel) drops(e *trace.Event, q *queueEnd) *objection {
+	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.offer.ID == e.ID })
+	if i < 0 {
+		return nil
+	}
+	offer, older := q.waiting[i].offer, i
+	q.waiting = slices.Delete(q.waiting, i, i+1)
+	switch waited := e.T.Sub(offer.T); {
+	case e.Why == "blocked":
+		q.full = nil
+	case e.Why == "drop_oldest" && older > 0:
+		return object(e, "the session of %s with %s drops a message as the oldest, but %d are older", m.name(e.Node), m.name(e.Peer), older)
+	case e.Why == "timeout" && waited != m.scenario.Session.BlockTimeout && m.steady(e.Node):
+		return object(e, "an offer to the session of %s with %s fails after %v; expected: %v", m.name(e.Node), m.name(e.Peer), waited, m.scenario.Session.BlockTimeout)
+	}
+	return nil
+}
+
+// changes checks when a session closes for silence.
+func (m *queueModel) changes(e *trace.Event, q *queueEnd) *objection {
+	q.interrupted = true
+	switch e.Kind {
+	case trace.SessionOpen:
+		if q.suspended {
+			return object(e, "%s opens its session with %s, which an operator has disconnected", m.name(e.Node), m.name(e.Peer))
+		}
+		if q.open {
+			return object(e, "%s opens its session with %s, which is already open", m.name(e.Node), m.name(e.Peer))
+		}
+		q.open, q.opened, q.heard = true, e.T, e.T
+	case trace.SessionClose:
+		q.open = false
+	case trace.HeartbeatTimeout:
+		if silence := e.T.Sub(q.heard); silence != m.scenario.Session.HeartbeatTimeout && m.steady(e.Node) {
+			return object(e, "%s times out its session with %s after %v of silence; expected: %v", m.name(e.Node), m.name(e.Peer), silence, m.scenario.Session.HeartbeatTimeout)
+		}
+	}
+	return nil
+}
+
+// speaks checks the time since the last segment, and takes a message out of the queue.
+func (m *queueModel) speaks(e *trace.Event, q *queueEnd) *objection {
+	s := &m.scenario.Session
+	since := e.T.Sub(q.spoke)
+	defer func() { q.spoke = e.T }()
+	if !m.steady(e.Node) {
+		since = s.Heartbeat
+	}
+	switch {
+	case q.open && q.opened <= q.spoke && since > s.Heartbeat:
+		return object(e, "%s is silent for %v in its session with %s; expected: at most %v", m.name(e.Node), since, m.name(e.Destination), s.Heartbeat)
+	case e.Type == "RTT_HEARTBEAT" && since < s.Heartbeat:
+		return object(e, "%s sends %s a heartbeat %v after another segment; expected: after %v", m.name(e.Node), m.name(e.Destination), since, s.Heartbeat)
+	case e.Type == "RTT_CLOSE":
+		q.interrupted = true
+	case e.Type == "RTT_OPEN":
+		return m.reopens(e, q, since)
+	case !q.open:
+		return object(e, "%s sends %s to %s, but their session is not open", m.name(e.Node), e.Type, m.name(e.Destination))
+	case e.Type == "RTT_DATA":
+		return m.sendsNext(e, q)
+	}
+	return nil
+}
+
+// reopens checks the pause between two attempts to open a session: it begins with
+// reconnect_min and doubles, up to reconnect_max.
+func (m *queueModel) reopens(e *trace.Event, q *queueEnd, since time.Duration) *objection {
+	if q.interrupted || !m.steady(e.Node) {
+		q.interrupted, q.pause = false, 0
+		return nil
+	}
+	s := &m.scenario.Session
+	for pause := s.ReconnectMin; ; pause *= 2 {
+		pause = min(pause, s.ReconnectMax)
+		jitter := jitterOf(pause, s.Jitter)
+		if since >= pause-jitter && since <= pause+jitter && pause >= q.pause {
+			q.pause = min(2*pause, s.ReconnectMax)
+			return nil
+		}
+		if pause == s.ReconnectMax {
+			return object(e, "%s tries to open its session with %s again after %v; expected: %v ± %v", m.name(e.Node), m.name(e.Destination), since, max(q.pause, s.ReconnectMin), jitter)
+		}
+	}
+}
+
+// sendsNext checks that the messages of a channel leave the queue in order.
+func (m *queueModel) sendsNext(e *trace.Event, q *queueEnd) *objection {
+	g := m.segment(e)
+	if g == nil || g.Retry > 0 {
+		return nil
+	}
+	i := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.id == g.Message })
+	if i < 0 {
+		return object(e, "%s sends %s a message that is not queued in their session", m.name(e.Node), m.name(e.Destination))
+	}
+	channel := q.waiting[i].offer.Channel
+	if j := slices.IndexFunc(q.waiting, func(w waitingMessage) bool { return w.offer.Channel == channel }); j >= 0 && j < i {
+		return object(e, "%s sends %s a message on channel %s before one that was offered earlier", m.name(e.Node), m.name(e.Destination), channel)
+	}
+	q.waiting = slices.Delete(q.waiting, i, i+1)
+	return nil
+}
+
+// atEnd checks that no session is open although its peer has been silent for too long.
+func (m *queueModel) atEnd() *objection {
+	if len(m.Events) == 0 {
+		return nil
+	}
+	end := clock.Time(m.scenario.Duration)
+	for node := range sim.NodeID(len(m.mesh.Nodes)) {
+		for peer := range sim.NodeID(len(m.mesh.Nodes)) {
+			q := m.ends[[2]sim.NodeID{node, peer}]
+			if q != nil && q.open && end.Sub(q.heard) > m.scenario.Session.HeartbeatTimeout && m.steady(node) {
+				return object(&m.Events[len(m.Events)-1], "the session of %s with %s is still open after %v of silence", m.name(node), m.name(peer), end.Sub(q.heard))
+			}
+		}
+	}
+	return nil
+}

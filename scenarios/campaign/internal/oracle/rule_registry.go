@@ -1,0 +1,78 @@
+package oracle
+
+import (
+	"meshsim/clock"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// registry checks whom nodes know, by the envelopes that they pass on or drop, and when they
+// announce themselves: docs/protocols.md, "Peers".
+func registry(r *record) *objection {
+	noDrops := r.result.Metrics.Drops["unknown_peer"] == 0 && r.scenario.Measure.Warmup == 0 // metrics omit the warm-up
+	if g := r.scenario.Registry; g.Start == "all" && g.Announce == 0 && noDrops {
+		return nil
+	}
+	m := &registryModel{record: r, met: map[pair]clock.Time{}, introduced: map[pair]bool{}, announced: map[sim.NodeID]clock.Time{}}
+	about := kinds(trace.NodeUp, trace.Introduced, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered) | rejections
+	return r.followSteady(about, m.take)
+}
+
+type registryModel struct {
+	*record
+	met        map[pair]clock.Time // last
+	introduced map[pair]bool       // which counts once the introducer is trusted
+	announced  map[sim.NodeID]clock.Time
+}
+
+func (m *registryModel) take(e *trace.Event) *objection {
+	switch {
+	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+		forgetPeers(m.met, e.Node)
+		forgetPeers(m.introduced, e.Node)
+	case e.Kind == trace.Introduced:
+		m.introduced[pair{e.Node, e.Subject}] = true
+	case e.Kind == trace.EnvelopeDelivered && (e.Type == "ANNOUNCE" || e.Type == "RTT_OPEN"):
+		m.met[pair{e.Node, e.Origin}] = e.T
+	case e.Kind == trace.EnvelopeDelivered && e.Type == "HELLO" && m.cip(e) != nil:
+		m.met[pair{e.Node, m.cip(e).sender}] = e.T
+	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.UnknownPeer:
+		if surely, _ := m.knows(e); surely {
+			return object(e, "%s drops an envelope for %s, which is in its registry", m.name(e.Node), m.name(e.Destination))
+		}
+	case (e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded) && e.Copies > 0 && e.Destination >= 0 && !isControl(e):
+		if _, maybe := m.knows(e); !maybe {
+			return object(e, "%s forwards an envelope for %s, which is not in its registry", m.name(e.Node), m.name(e.Destination))
+		}
+	}
+	return m.announces(e)
+}
+
+// knows reports whether the destination of an envelope is in the registry of a node.
+func (m *registryModel) knows(e *trace.Event) (surely, maybe bool) {
+	g, of := &m.scenario.Registry, pair{e.Node, e.Destination}
+	if _, linked := m.mesh.Find(e.Node, e.Destination); g.Start == "all" || g.Start == "neighbours" && linked {
+		return true, true
+	}
+	at, met := m.met[of]
+	silence := e.T.Sub(at)
+	return met && (g.Expire == 0 || silence < g.Expire), met && (g.Expire == 0 || silence <= g.Expire) || m.introduced[of]
+}
+
+// announces checks the time since a node's last announcement whenever it sends anything.
+func (m *registryModel) announces(e *trace.Event) *objection {
+	every := m.scenario.Registry.Announce
+	switch since := e.T.Sub(m.announced[e.Node]); {
+	case every == 0:
+	case e.Kind == trace.NodeUp:
+		if m.announced[e.Node] = e.T; len(m.replies(e, sim.Everyone, "ANNOUNCE")) == 0 {
+			return object(e, "%s does not announce itself at startup", m.name(e.Node))
+		}
+	case e.Kind != trace.EnvelopeSent || m.prompt(e) != nil:
+	case since > every+every/10+1, e.Type == "ANNOUNCE" && since < every-every/10-1:
+		return object(e, "%s last announced itself %v ago; expected: every %v ± 10 %%", m.name(e.Node), since, every)
+	case e.Type == "ANNOUNCE":
+		m.announced[e.Node] = e.T
+	}
+	return nil
+}

@@ -1,0 +1,358 @@
+package oracle
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// settledAfter is longer than nodes collect changes before they compute routes.
+const settledAfter = 21 * time.Millisecond
+
+// routes compares what nodes tell their neighbours, and the routes that they compute, with
+// what they have heard: docs/protocols.md, "Routing strategies".
+func routes(r *record) *objection {
+	if !r.scenario.Routing.Learns() {
+		return nil
+	}
+	m := &routesModel{forwardingModel: newForwardingModel(r), nodes: make([]*learner, len(r.mesh.Nodes))}
+	about := kinds(trace.FaultBegin, trace.NodeUp, trace.TrustUpdated, trace.LinkDown, trace.LinkUp, trace.RouteChanged) | routingMessages
+	return r.followAll(about, func(e *trace.Event) *objection {
+		if m.changesLatency(e) {
+			m.means = nil
+		}
+		if e.Node < 0 || !r.honest(e.Node) || !r.steady(e.Node) {
+			return nil
+		}
+		return m.take(e)
+	})
+}
+
+// learner is what a node has heard of its neighbours and of the mesh.
+type learner struct {
+	hello      clock.Time // last one sent; 0: none
+	seqno      uint64
+	cutOff     bool // since then a link went down, or a neighbour was blocked: there may be nobody to say it to
+	neighbours map[sim.NodeID]*heardHello
+	adverts    map[sim.NodeID]*heardAdvert
+	changed    clock.Time                               // when a link in them last changed
+	shortest   map[sim.NodeID]time.Duration             // by the adverts; nil: not computed since they changed
+	costs      map[sim.NodeID]time.Duration             // of the routes that it told
+	vectors    map[sim.NodeID]map[sim.NodeID]vectorText // by neighbour and destination
+}
+
+type heardHello struct {
+	at    clock.Time // 0: none since the link last changed
+	since clock.Time // when at or lists last changed its meaning
+	late  clock.Time // last one that was overtaken, which counts if the neighbour has been given up
+	lists bool       // it lists the node
+	seqno uint64
+}
+
+type heardAdvert struct {
+	advertText
+	at clock.Time // when its origin made it
+}
+
+type routesModel struct {
+	*forwardingModel
+	nodes []*learner // nil: it has not started
+}
+
+func newLearner() *learner {
+	return &learner{neighbours: map[sim.NodeID]*heardHello{}, adverts: map[sim.NodeID]*heardAdvert{}, costs: map[sim.NodeID]time.Duration{}, vectors: map[sim.NodeID]map[sim.NodeID]vectorText{}}
+}
+
+func (m *routesModel) take(e *trace.Event) *objection {
+	n := m.nodes[e.Node]
+	switch e.Kind {
+	case trace.NodeUp:
+		m.nodes[e.Node] = newLearner()
+		m.forgetBlocked(e)
+		return nil
+	case trace.TrustUpdated:
+		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
+		if n != nil && n.neighbours[e.Peer] != nil {
+			n.neighbours[e.Peer].since, n.cutOff = e.T, true
+			if trust.Level(e.From) == trust.Blocked { // it may have advertised to nobody meanwhile
+				delete(n.adverts, e.Node)
+				n.shortest = nil
+			}
+		}
+	case trace.LinkDown, trace.LinkUp:
+		mark(m.down, topology.Ends{From: e.Node, To: e.Peer}, e.Kind == trace.LinkDown)
+		if n != nil && (e.Kind == trace.LinkDown || n.neighbours[e.Peer] == nil) {
+			n.neighbours[e.Peer] = &heardHello{}
+		}
+		if n != nil {
+			n.neighbours[e.Peer].since, n.cutOff = e.T, true
+		}
+	}
+	if n == nil {
+		return nil
+	}
+	switch e.Kind {
+	case trace.RouteChanged:
+		return m.takesRoute(e, n)
+	case trace.EnvelopeSent:
+		return m.tells(e, n)
+	case trace.EnvelopeDelivered:
+		return m.learns(e, n)
+	}
+	return nil
+}
+
+func (m *routesModel) tells(e *trace.Event, n *learner) *objection {
+	switch e.Type {
+	case "ROUTE_HELLO":
+		if said := textOf[helloText](m.record, e); said != nil && e.Flow == (trace.Flow{}) {
+			return m.tellsHello(e, n, said)
+		}
+	case "DISTANCE_VECTOR":
+		return m.tellsVector(e, n)
+	case "LINK_STATE":
+		said := textOf[advertText](m.record, e)
+		if said == nil {
+			return nil
+		}
+		if said.Origin == m.name(e.Node) {
+			return m.advertises(e, n, said)
+		}
+		if r := &m.scenario.Routing; said.Age > 5*(r.Advertise+r.Hello) {
+			return object(e, "%s forwards an advert from %s that is %v old; adverts expire after 4 × %v", m.name(e.Node), said.Origin, said.Age, r.Advertise)
+		}
+	}
+	return nil
+}
+
+// tellsVector checks that a node offers the routes that it has, at their cost.
+func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
+	said := textOf[vectorsText](m.record, e)
+	if said == nil {
+		return nil
+	}
+	for _, v := range said.Routes {
+		to, _ := m.mesh.Lookup(v.Destination)
+		if cost, has := n.costs[to]; v.Offered && (cost != v.Metric || !has && to != e.Node) {
+			return object(e, "%s advertises metric %v to %s, which does not match its table (has a route: %v, metric %v)", m.name(e.Node), v.Metric, v.Destination, has, cost)
+		}
+	}
+	return nil
+}
+
+// tellsHello checks whom a node says that it hears, and how long it was silent.
+func (m *routesModel) tellsHello(e *trace.Event, n *learner, said *helloText) *objection {
+	hello := m.scenario.Routing.Hello
+	if since := e.T.Sub(n.hello); n.seqno > 0 && !n.cutOff && since > hello+hello/10+1 {
+		return object(e, "%s sends no hello to its neighbours for %v; expected: at most %v", m.name(e.Node), since, hello+hello/10)
+	}
+	if said.Seqno <= n.seqno {
+		return object(e, "%s sends a hello with sequence number %d after %d", m.name(e.Node), said.Seqno, n.seqno)
+	}
+	n.hello, n.seqno, n.cutOff = e.T, said.Seqno, false
+	for _, to := range m.links[e.Node] {
+		h, says := n.neighbours[to], slices.Contains(said.Heard, m.name(to))
+		if h == nil || h.at == 0 {
+			continue
+		}
+		if !says && m.surelyHeard(h, e.T) || says && m.surelyGivenUp(h, e.T) {
+			return object(e, "%s lists %s as a neighbour: %v, but its last hello arrived %v ago", m.name(e.Node), m.name(to), says, e.T.Sub(h.at))
+		}
+	}
+	return nil
+}
+
+// surelyHeard reports whether a neighbour's last hello came less than four intervals ago.
+// One that came at time 0 is recorded a nanosecond late.
+func (m *routesModel) surelyHeard(h *heardHello, now clock.Time) bool {
+	return h.at > 0 && now.Sub(h.at)+1 < 4*m.scenario.Routing.Hello
+}
+
+// surelyGivenUp reports whether no hello of a neighbour came for more than four intervals.
+func (m *routesModel) surelyGivenUp(h *heardHello, now clock.Time) bool {
+	return h.at == 0 || now.Sub(max(h.at, h.late)) > 4*m.scenario.Routing.Hello
+}
+
+// advertises checks which links a node advertises, and at which cost.
+func (m *routesModel) advertises(e *trace.Event, n *learner, said *advertText) *objection {
+	self := e.Node
+	if last := n.adverts[self]; last != nil && said.Seqno < last.Seqno {
+		return object(e, "%s sends an advert with sequence number %d after %d", m.name(self), said.Seqno, last.Seqno)
+	}
+	for _, to := range m.links[self] {
+		i := slices.IndexFunc(said.Links, func(l advertLink) bool { return l.To == m.name(to) })
+		if m.means != nil && i >= 0 && said.Links[i].Cost != m.means[topology.Ends{From: self, To: to}] {
+			return object(e, "%s advertises cost %v to %s; the mean latency is %v", m.name(self), said.Links[i].Cost, m.name(to), m.means[topology.Ends{From: self, To: to}])
+		}
+		h := n.neighbours[to]
+		if h == nil || e.T.Sub(h.since) < m.scenario.Routing.Hello*11/10+settledAfter || !m.surelyHeard(h, e.T) && !m.surelyGivenUp(h, e.T.Add(-settledAfter)) {
+			continue // it may have changed since the node looked
+		}
+		if want := m.surelyHeard(h, e.T) && h.lists && m.mayUse(self, to); want != (i >= 0) {
+			return object(e, "%s advertises a link to %s: %v; expected: %v", m.name(self), m.name(to), i >= 0, want)
+		}
+	}
+	m.keep(n, self, said, e.T)
+	return nil
+}
+
+// surelyKept is how long a node keeps an advert at least: four advertisement intervals, which
+// it counts in hellos. The first may come at once, the others a tenth early.
+func (m *routesModel) surelyKept() time.Duration {
+	r := &m.scenario.Routing
+	hellos := 4*((r.Advertise+r.Hello-1)/r.Hello) - 1
+	return hellos * r.Hello * 9 / 10
+}
+
+// keep makes an advert the latest of its origin. The one before may have been forgotten.
+func (m *routesModel) keep(n *learner, origin sim.NodeID, said *advertText, now clock.Time) {
+	if last := n.adverts[origin]; last == nil || !slices.Equal(last.Links, said.Links) || now.Sub(last.at) > m.surelyKept() {
+		n.changed, n.shortest = now, nil
+	}
+	n.adverts[origin] = &heardAdvert{*said, now.Add(-said.Age)}
+}
+
+func (m *routesModel) learns(e *trace.Event, n *learner) *objection {
+	from := e.Origin
+	switch e.Type {
+	case "ROUTE_HELLO":
+		said := textOf[helloText](m.record, e)
+		if e.Flow != (trace.Flow{}) || said == nil || !slices.Contains(m.links[e.Node], from) {
+			return nil
+		}
+		if n.neighbours[from] == nil {
+			n.neighbours[from] = &heardHello{since: e.T}
+		}
+		h, lists := n.neighbours[from], slices.Contains(said.Heard, m.name(e.Node))
+		if h.at > 0 && said.Seqno <= h.seqno {
+			h.late = e.T
+			return nil // a later one overtook it
+		}
+		if !m.surelyHeard(h, e.T) || h.lists != lists {
+			h.since = e.T
+		}
+		h.at, h.lists, h.seqno = max(e.T, 1), lists, said.Seqno // 0 would mean: none
+	case "LINK_STATE":
+		said := textOf[advertText](m.record, e)
+		if said == nil {
+			return nil
+		}
+		origin, ok := m.mesh.Lookup(said.Origin)
+		if !ok || origin == e.Node || n.adverts[origin] != nil && said.Seqno <= n.adverts[origin].Seqno {
+			return nil
+		}
+		o := m.checkRoutes(e, n)
+		m.keep(n, origin, said, e.T)
+		return o
+	case "DISTANCE_VECTOR":
+		said := textOf[vectorsText](m.record, e)
+		if said == nil {
+			return nil
+		}
+		if n.vectors[from] == nil {
+			n.vectors[from] = map[sim.NodeID]vectorText{}
+		}
+		for _, v := range said.Routes {
+			if to, ok := m.mesh.Lookup(v.Destination); ok {
+				n.vectors[from][to] = v
+			}
+		}
+	}
+	return nil
+}
+
+// takesRoute notes a route, and checks that a neighbour offered it.
+func (m *routesModel) takesRoute(e *trace.Event, n *learner) *objection {
+	delete(n.costs, e.Destination)
+	if e.Next < 0 {
+		return nil
+	}
+	n.costs[e.Destination] = time.Duration(e.Metric)
+	if m.scenario.Routing.Strategy != "distance_vector" {
+		return nil
+	}
+	v, ok := n.vectors[e.Next][e.Destination]
+	if !ok || !v.Offered {
+		return object(e, "%s routes via %s to %s, but that neighbour advertised no such route", m.name(e.Node), m.name(e.Next), m.name(e.Destination))
+	}
+	if m.means == nil {
+		return nil
+	}
+	if want := v.Metric + max(1, m.means[topology.Ends{From: e.Node, To: e.Next}]); want != time.Duration(e.Metric) {
+		return object(e, "%s routes to %s via %s with metric %v; expected: %v", m.name(e.Node), m.name(e.Destination), m.name(e.Next), time.Duration(e.Metric), want)
+	}
+	return nil
+}
+
+// checkRoutes compares the routes of link_state, which a node has had time to compute, with
+// the shortest ways over the links that both ends advertise.
+func (m *routesModel) checkRoutes(e *trace.Event, n *learner) *objection {
+	if e.T.Sub(n.changed) < settledAfter {
+		return nil
+	}
+	for _, a := range n.adverts {
+		if e.T.Sub(a.at) > m.surelyKept() { // it may have been forgotten
+			return nil
+		}
+	}
+	if !m.isSettled(e, n) {
+		return nil
+	}
+	if n.shortest == nil {
+		n.shortest = m.shortest(e.Node, n)
+	}
+	for to := range sim.NodeID(len(m.mesh.Nodes)) {
+		want, reached := n.shortest[to]
+		got, has := n.costs[to]
+		if to != e.Node && (reached != has || want != got) {
+			return object(e, "%s has metric %v to %s (reachable: %v); its adverts imply %v (reachable: %v)", m.name(e.Node), got, m.name(to), has, want, reached)
+		}
+	}
+	return nil
+}
+
+// isSettled reports whether a node still hears all that it advertised last. It tells nobody
+// when the last one is gone.
+func (m *routesModel) isSettled(e *trace.Event, n *learner) bool {
+	own := n.adverts[e.Node]
+	return own != nil && !slices.ContainsFunc(own.Links, func(l advertLink) bool {
+		to, _ := m.mesh.Lookup(l.To)
+		h := n.neighbours[to]
+		return h == nil || !m.surelyHeard(h, e.T) || !h.lists || !m.mayUse(e.Node, to)
+	})
+}
+
+// mayUse reports whether a node's link to a neighbour is up, and the neighbour not blocked.
+func (m *routesModel) mayUse(from, to sim.NodeID) bool {
+	return !m.down[topology.Ends{From: from, To: to}] && !m.blocked[[2]sim.NodeID{from, to}]
+}
+
+// shortest returns the cost from a node to all that it can reach.
+func (m *routesModel) shortest(from sim.NodeID, n *learner) map[sim.NodeID]time.Duration {
+	costs := map[sim.NodeID]time.Duration{from: 0}
+	for changed := true; changed; {
+		changed = false
+		for at := range sim.NodeID(len(m.mesh.Nodes)) {
+			so, reached := costs[at]
+			if !reached || n.adverts[at] == nil {
+				continue
+			}
+			for _, l := range n.adverts[at].Links {
+				to, _ := m.mesh.Lookup(l.To)
+				back := n.adverts[to]
+				if back == nil || !slices.ContainsFunc(back.Links, func(l advertLink) bool { return l.To == m.name(at) }) {
+					continue
+				}
+				if cost, known := costs[to]; !known || so+l.Cost < cost {
+					costs[to], changed = so+l.Cost, true
+				}
+			}
+		}
+	}
+	return costs
+}

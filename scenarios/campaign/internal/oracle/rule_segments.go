@@ -1,0 +1,332 @@
+package oracle
+
+import (
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// segments compares every segment of a session with what its sender had got and sent until
+// then: docs/protocols.md, "Sessions" and "Loss recovery".
+func segments(r *record) *objection {
+	if !r.scenario.Session.Enabled {
+		return nil
+	}
+	m := &segmentModel{record: r, ends: map[sessionEnd]*sessionState{}, incarnation: make([]uint64, len(r.mesh.Nodes)), places: map[copyAt]place{}, queued: map[pair]map[string]bool{}}
+	m.mtu, m.offers = build.SessionMTU((*schema.Scenario)(r.scenario), r.mesh), map[string]*trace.Event{}
+	about := kinds(trace.NodeUp, trace.SessionOffer, trace.SessionRetransmit, trace.SessionDeliver, trace.SessionDrop) | rttMessages
+	o := r.followAll(about, func(e *trace.Event) *objection {
+		if o := m.settle(e.T); o != nil {
+			return o
+		}
+		return m.take(e)
+	})
+	if o != nil || len(r.Events) == 0 {
+		return o
+	}
+	return m.settle(r.Events[len(r.Events)-1].T)
+}
+
+// sessionEnd is one end of a session: a node, and which session with whom it is.
+type sessionEnd struct {
+	node, peer        sim.NodeID
+	own, theirs, name uint64 // incarnations of both, and the number of the session
+}
+
+// sessionState is what one end has sent and got.
+type sessionState struct {
+	got    map[uint64]bool // sequence numbers that arrived
+	read   map[uint64]bool // and were read
+	next   uint64          // the first that did not arrive
+	unread uint64          // the first that was not read
+	retry  uint64          // newest number of a retransmission that arrived
+
+	credit  uint64 // the first sequence number that the peer has not granted
+	granted uint64 // credit in the last segment sent
+	attempt uint64 // the newest of the peer
+	recovery
+
+	channels map[string]*channelState
+}
+
+// copyAt is a message at its receiver.
+type copyAt struct {
+	node sim.NodeID
+	id   string
+}
+
+// place is where the receiver has a message.
+type place struct {
+	end  *sessionState
+	last *segmentText // the segment that ends it or, until that arrives, another fragment
+}
+
+// grant is credit that a node gave. What it reads in the same instant may count already.
+type grant struct {
+	end *sessionState
+	e   *trace.Event
+	sum uint64
+}
+
+type segmentModel struct {
+	*record
+	ends        map[sessionEnd]*sessionState
+	incarnation []uint64 // by node
+	places      map[copyAt]place
+	grants      []grant
+	queued      map[pair]map[string]bool // ids of messages that were offered and not sent
+	announced   int                      // session_retransmit events whose segment has not followed
+	mtu         int64                    // 0: no limit
+	offers      map[string]*trace.Event  // by id
+}
+
+func (m *segmentModel) end(of sessionEnd) *sessionState {
+	s := m.ends[of]
+	if s == nil {
+		s = &sessionState{got: map[uint64]bool{}, read: map[uint64]bool{}, channels: map[string]*channelState{}, recovery: recovery{Session: &m.scenario.Session}}
+		s.reconnect(0)
+		m.ends[of] = s
+	}
+	return s
+}
+
+// settle checks the credit given in an instant that is over.
+func (m *segmentModel) settle(now clock.Time) *objection {
+	for _, g := range m.grants {
+		if g.e.T == now {
+			return nil
+		}
+		if most := g.end.unread + m.window(); g.sum > most {
+			return object(g.e, "%s grants credit up to message %d, but has buffer space up to %d", m.name(g.e.Node), g.sum, most)
+		}
+	}
+	m.grants = m.grants[:0]
+	return nil
+}
+
+func (m *segmentModel) window() uint64 { return uint64(m.scenario.Session.Window) }
+
+func (m *segmentModel) take(e *trace.Event) *objection {
+	switch e.Kind {
+	case trace.NodeUp:
+		m.incarnation[e.Node] = uint64(e.Incarnation)
+		forgetPeers(m.queued, e.Node)
+	case trace.SessionOffer:
+		m.offers[e.ID.String()] = e
+		if m.queued[pair{e.Node, e.Peer}] == nil {
+			m.queued[pair{e.Node, e.Peer}] = map[string]bool{}
+		}
+		if m.steady(e.Node) {
+			m.queued[pair{e.Node, e.Peer}][e.ID.String()] = true
+		}
+	case trace.SessionRetransmit:
+		if m.honest(e.Node) {
+			m.announced++
+		}
+	case trace.SessionDeliver, trace.SessionDrop:
+		delete(m.queued[pair{e.Node, e.Peer}], e.ID.String())
+		return m.reads(e)
+	case trace.EnvelopeSent:
+		if g := m.anySegment(e); g != nil && e.Type != "RTT_CLOSE" && m.honest(e.Node) {
+			return m.sends(e, g)
+		}
+	case trace.EnvelopeDelivered:
+		if g := m.anySegment(e); g != nil && e.Type != "RTT_CLOSE" {
+			return m.gets(e, g)
+		}
+	}
+	return nil
+}
+
+// reads notes that a message was handed over, or refused by the one that it is for.
+func (m *segmentModel) reads(e *trace.Event) *objection {
+	at, ok := m.places[copyAt{e.Node, e.ID.String()}]
+	if !ok {
+		return nil
+	}
+	s, g := at.end, at.last
+	c := s.channel(g.Channel)
+	if e.Kind == trace.SessionDeliver && (g.More || c.assembled != g.Offset) {
+		return object(e, "%s reads a message from %s before all of its fragments have arrived", m.name(e.Node), m.name(e.Peer))
+	}
+	s.markRead(g.Seq)
+	if e.Why == "unread" { // a closing session reports this before it hands over the earlier messages
+		return nil
+	}
+	c.index, c.assembled = g.Index+1, 0
+	s.assemble(c)
+	return nil
+}
+
+func (s *sessionState) markRead(seq uint64) {
+	s.read[seq] = true
+	for s.read[s.unread] {
+		delete(s.read, s.unread)
+		s.unread++
+	}
+}
+
+// gets notes what a node learns from a segment that it accepts.
+func (m *segmentModel) gets(e *trace.Event, g *segmentText) *objection {
+	own := m.incarnation[e.Node]
+	if g.To != 0 && g.To != own || !m.honest(e.Node) {
+		return nil
+	}
+	s := m.end(sessionEnd{e.Node, e.Origin, own, g.From, g.Number})
+	switch {
+	case g.Attempt < s.attempt:
+		return object(e, "%s accepts a segment that %s sent before it reconnected", m.name(e.Node), m.name(e.Origin))
+	case needsAck(e) && !m.causes(e, trace.EnvelopeSent):
+		return object(e, "%s does not acknowledge the %s from %s", m.name(e.Node), e.Type, m.name(e.Origin))
+	case m.causes(e, trace.SessionOpen), e.Type == "RTT_OPEN" && g.Attempt > s.attempt:
+		s.reconnect(e.T)
+	}
+	if o := m.isLate(e, s); o != nil {
+		return o
+	}
+	s.credit, s.attempt = max(s.credit, g.Credit), g.Attempt
+	s.acknowledged(e.T, g)
+	if e.Type == "RTT_DATA" {
+		s.arrives(g)
+		if at := (copyAt{e.Node, g.Message}); !g.More || m.places[at].end == nil {
+			m.places[at] = place{s, g}
+		}
+	}
+	return nil
+}
+
+// needsAck reports whether an event, which may be nil, brings a segment that is answered at once.
+func needsAck(e *trace.Event) bool { return e != nil && (e.Type == "RTT_DATA" || e.Type == "RTT_OPEN") }
+
+// isLate checks that an open session has missed no retransmission.
+func (m *segmentModel) isLate(e *trace.Event, s *sessionState) *objection {
+	if e.Type == "RTT_OPEN" || !m.steady(e.Node) {
+		return nil
+	}
+	if what := s.missed(e.T); what != "" {
+		return object(e, "the session of %s %s", m.name(e.Node), what)
+	}
+	return nil
+}
+
+func (s *sessionState) arrives(g *segmentText) {
+	s.retry = max(s.retry, g.Retry)
+	if g.More {
+		c := s.channel(g.Channel)
+		c.waiting[[2]uint64{g.Index, g.Offset}] = g
+		s.assemble(c)
+	}
+	if g.Seq >= s.next {
+		s.got[g.Seq] = true
+	}
+	for s.got[s.next] {
+		delete(s.got, s.next)
+		s.next++
+	}
+}
+
+// sends checks a segment.
+func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
+	s := m.end(sessionEnd{e.Node, e.Destination, g.From, g.To, g.Number})
+	who, to := m.name(e.Node), m.name(e.Destination)
+	switch least := s.unread + m.window(); {
+	case g.Ack != s.next:
+		return object(e, "%s sends %s the cumulative acknowledgement %d; the first missing message is %d", who, to, g.Ack, s.next)
+	case !slices.Equal(g.Sack, m.rangesThatFit(e, g, s)):
+		return object(e, "%s sends %s the selective acknowledgement %v, but received %v", who, to, g.Sack, s.ranges())
+	case g.RetryEcho != s.retry:
+		return object(e, "%s reports to %s that the newest retransmission received is %d; expected: %d", who, to, g.RetryEcho, s.retry)
+	case g.Credit < least:
+		return object(e, "%s grants %s credit up to message %d, but has buffer space up to %d", who, to, g.Credit, least)
+	case m.scenario.Session.ReadInterval == 0 && g.Credit < s.next+m.window():
+		return object(e, "%s has not read message %d from %s, although its read interval is 0", who, g.Credit-m.window(), to)
+	case e.Type == "RTT_ACK" && m.steady(e.Node) && !needsAck(m.prompt(e)) && 2*(g.Credit-s.granted) < m.window():
+		return object(e, "%s sends %s an acknowledgement with nothing to acknowledge and less than half a window to grant", who, to)
+	}
+	if free := s.oldest == len(s.sent) && uint64(len(s.sent)) < s.credit; free && e.Type == "RTT_HEARTBEAT" && len(m.queued[pair{e.Node, e.Destination}]) > 0 {
+		return object(e, "%s leaves a message for %s in its queue, although it has credit and nothing is in flight", who, to)
+	}
+	s.granted = g.Credit
+	if o := m.isLate(e, s); o != nil {
+		return o
+	}
+	if m.steady(e.Node) { // otherwise, it may hand over later what it has read
+		m.grants = append(m.grants, grant{s, e, g.Credit})
+	}
+	if e.Type == "RTT_DATA" {
+		return m.sendsData(e, g, s)
+	}
+	return nil
+}
+
+// ranges are those that arrived after the first gap: four at most, the latest first.
+func (s *sessionState) ranges() [][2]uint64 {
+	if len(s.got) == 0 {
+		return nil
+	}
+	var seqs []uint64
+	for seq := range s.got {
+		seqs = append(seqs, seq)
+	}
+	slices.Sort(seqs)
+	all := [][2]uint64{}
+	for _, seq := range seqs {
+		if last := len(all) - 1; last >= 0 && all[last][1] == seq {
+			all[last][1]++
+		} else {
+			all = append(all, [2]uint64{seq, seq + 1})
+		}
+	}
+	slices.Reverse(all)
+	return all[:min(4, len(all))]
+}
+
+// sendsData checks that a message is sent in its turn, or again for a reason.
+func (m *segmentModel) sendsData(e *trace.Event, g *segmentText, s *sessionState) *objection {
+	who, to := m.name(e.Node), m.name(e.Destination)
+	s.transmissions++
+	delete(m.queued[pair{e.Node, e.Destination}], g.Message)
+	if again := g.Retry > 0; again != (m.announced > 0) {
+		return object(e, "%s marks message %d to %s as a retransmission: %v, which contradicts the session_retransmit events", who, g.Seq, to, again)
+	}
+	m.announced = max(0, m.announced-1)
+	if m.mtu > 0 && e.Size > m.mtu {
+		return object(e, "%s sends %s a segment of %d bytes; the session MTU is %d", who, to, e.Size, m.mtu)
+	}
+	if !s.paced(e.T, g) && m.steady(e.Node) {
+		return object(e, "%s sends %s a burst of %d bytes; allowed: %d", who, to, s.burst, initialWindow)
+	}
+	if g.Retry == 0 {
+		if want := uint64(len(s.sent)); g.Seq != want {
+			return object(e, "%s sends message %d of its session with %s for the first time, but the next in sequence is %d", who, g.Seq, to, want)
+		}
+		if g.Seq >= s.credit {
+			return object(e, "%s sends message %d, but %s has granted credit only up to %d", who, g.Seq, to, s.credit)
+		}
+		if flying := s.inFlight(); s.Congestion == "newreno" && flying > 0 && flying+g.Size > s.largestWindow {
+			return object(e, "%s has %d bytes in flight to %s; its congestion window is at most %d", who, flying+g.Size, to, s.largestWindow)
+		}
+		for seq, f := range s.outstanding {
+			if f.stale {
+				return object(e, "%s sends %s a new message before retransmitting message %d after a reconnect", who, to, seq)
+			}
+		}
+		s.sent = append(s.sent, sentSegment{size: g.Size})
+		s.transmit(e.T, g.Seq)
+		return m.cuts(e, g, s)
+	}
+	if g.Retry != s.transmissions || g.Seq >= uint64(len(s.sent)) {
+		return object(e, "%s uses transmission number %d in its session with %s; expected: %d", who, g.Retry, to, s.transmissions)
+	}
+	if s.sent[g.Seq].acked {
+		return object(e, "%s retransmits message %d, which %s has acknowledged", who, g.Seq, to)
+	}
+	if what := s.retransmit(e.T, g.Seq); what != "" && m.steady(e.Node) {
+		return object(e, "%s retransmits message %d to %s %s", who, g.Seq, to, what)
+	}
+	return nil
+}

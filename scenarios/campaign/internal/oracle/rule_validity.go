@@ -1,0 +1,119 @@
+package oracle
+
+import (
+	"fmt"
+
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// validity checks that nodes refuse invalid CIP messages, and no others:
+// docs/protocols.md, "Invalid messages".
+func validity(r *record) *objection {
+	m := &validityModel{record: r, peers: map[pair]*heardFrom{}, written: map[string]bool{}, lives: map[sim.NodeID]int64{}, renewed: map[sim.NodeID]bool{}}
+	return r.followAll(kinds(trace.NodeUp, trace.Action)|saidCIP|heardCIP|rejections, func(e *trace.Event) *objection {
+		if e.Kind == trace.NodeUp {
+			m.lives[e.Node], m.renewed[e.Node] = e.Incarnation, m.renewed[e.Node] || e.Lose > trace.LoseState
+		}
+		if e.Node < 0 || !r.honest(e.Node) {
+			return nil
+		}
+		return m.take(e)
+	})
+}
+
+type validityModel struct {
+	*record
+	peers   map[pair]*heardFrom
+	written map[string]bool // ids and nonces of all messages so far
+	lives   map[sim.NodeID]int64
+	renewed map[sim.NodeID]bool // it has lost a key
+}
+
+// heardFrom is what a node has accepted from a peer.
+type heardFrom struct {
+	ids         map[string]bool
+	pinned      string // fingerprint
+	incarnation int64
+}
+
+// surelyRemembered is how many messages of a peer a node can tell from their replays.
+const surelyRemembered = 2048
+
+func (m *validityModel) take(e *trace.Event) *objection {
+	switch {
+	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+		forgetPeers(m.peers, e.Node)
+	case m.overrides(e):
+		delete(m.peers, pair{e.Node, e.Peer})
+	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.BadSignature:
+		if len(m.scenario.Adversaries) == 0 && !m.renewed[e.Origin] {
+			return object(e, "%s rejects the signature of %s, although the message is unaltered and no key was lost", m.name(e.Node), m.name(e.Origin))
+		}
+	}
+	_, sends := says(e)
+	_, accepts := heard(e)
+	if !sends && !accepts && (e.Kind != trace.EnvelopeDropped || !e.Reason.ByHandler()) {
+		return nil
+	}
+	said := m.cip(e)
+	switch {
+	case said == nil || said.sender < 0 || !m.payloadOf(e).builtIn:
+		return nil
+	case sends && (m.written[said.id] || said.nonce != "" && m.written[said.nonce]):
+		return object(e, "%s sends a %s with the id or nonce of an earlier message", m.name(e.Node), e.Type)
+	case sends:
+		m.written[said.id], m.written[said.nonce] = true, true
+		return nil
+	}
+	from := m.peers[pair{e.Node, said.sender}]
+	if from == nil {
+		from = &heardFrom{ids: map[string]bool{}}
+		m.peers[pair{e.Node, said.sender}] = from
+	}
+	if accepts {
+		return m.accepts(e, said, from)
+	}
+	return m.refuses(e, said, from)
+}
+
+func (m *validityModel) accepts(e *trace.Event, said *cipText, from *heardFrom) *objection {
+	flaw := ""
+	switch age := e.T.Sub(said.timestamp); {
+	case age.Abs() > m.scenario.Trust.Window && m.steady(e.Node):
+		flaw = fmt.Sprintf("is %v old; the window is %v", age, m.scenario.Trust.Window)
+	case from.pinned != "" && from.pinned != said.fingerprint:
+		flaw = "does not use the pinned key"
+	case m.renewed[said.sender]: // what a node remembers belongs to a key
+	case from.ids[said.id] && len(from.ids) < surelyRemembered:
+		flaw = "is a replay"
+	case said.incarnation != 0 && said.incarnation < from.incarnation:
+		flaw = "is from an older incarnation"
+	}
+	if flaw != "" {
+		return object(e, "%s accepts a %s from %s that %s", m.name(e.Node), e.Type, m.name(said.sender), flaw)
+	}
+	if from.ids[said.id] = true; e.Type == "HELLO" {
+		from.incarnation = max(from.incarnation, said.incarnation)
+	}
+	if m.causes(e, trace.HandshakeCompleted) {
+		from.pinned = said.fingerprint
+	}
+	return nil
+}
+
+func (m *validityModel) refuses(e *trace.Event, said *cipText, from *heardFrom) *objection {
+	founded := true
+	switch e.Reason {
+	case trace.Stale:
+		founded = !m.steady(e.Node) || e.T.Sub(said.timestamp).Abs() > m.scenario.Trust.Window || said.incarnation != 0 && said.incarnation < m.lives[said.sender]
+	case trace.Replay:
+		founded = from.ids[said.id]
+	case trace.IdentityConflict:
+		founded = m.renewed[said.sender] && from.pinned != said.fingerprint
+	}
+	if !founded {
+		return object(e, "%s rejects a valid %s from %s as %s", m.name(e.Node), e.Type, m.name(said.sender), e.Reason)
+	}
+	return nil
+}

@@ -1,0 +1,52 @@
+package oracle
+
+// rule is an oracle that only reads the events of a run and what its nodes said: it costs no
+// further run.
+type rule struct {
+	name, doc string
+	broken    func(*record) *objection // nil: not broken
+}
+
+// rules are written from docs/protocols.md. Each recomputes what should have happened.
+var rules = []rule{
+	{"encoding", "messages are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
+	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
+	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
+	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
+	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
+	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
+	{"validity", "nodes reject stale, replayed and forged CIP messages, and no others", validity},
+	{"handshakes", "nodes answer and retry handshake messages according to the handshake state table", handshakes},
+	{"retries", "nodes retry unanswered messages with exponential backoff, and stop after a response or the last attempt", retries},
+	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
+	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},
+	{"polls", "nodes request votes only from trusted peers, and from at most twice the quorum at a time", polls},
+	{"decay", "trust decays after the configured period of silence, and no earlier", decay},
+	{"recommendations", "nodes immediately warn about peers that they catch, introduce peers that they trust, and count the warnings and introductions that they receive", recommendations},
+	{"claim_rules", "after every event, each claim is in the state that the claim rules require", claims},
+	{"rounds", "nodes query at most twice the quorum at a time about a claim, and wait for the verification timeout before asking again", rounds},
+	{"consent", "nodes answer consent requests according to their human's state", consent},
+	{"records", "nodes store every record that they receive, and answer a sync request with the next records in their log", records},
+	{"replies", "applications answer each request exactly once", replies},
+	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
+}
+
+// ask asks a rule about the run of the case.
+func (c *Case) ask(r rule) string {
+	if c.record.full || c.record.result == nil {
+		return ""
+	}
+	o := r.broken(c.record)
+	if o == nil {
+		return ""
+	}
+	c.setEvidence(c.Scenario, o.event)
+	return o.what + ": " + c.describe(o.event)
+}
+
+func ruleOracles() (all []Oracle) {
+	for _, r := range rules {
+		all = append(all, Oracle{r.name, r.doc, func(c *Case) string { return c.ask(r) }, BuiltInNodes, Cost{}})
+	}
+	return all
+}

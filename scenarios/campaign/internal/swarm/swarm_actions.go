@@ -1,0 +1,50 @@
+package swarm
+
+import (
+	"fmt"
+
+	"meshsim/scenarios/schema"
+)
+
+// peerActions draws actions between nodes, changes of humans' states, and single
+// messages besides the traffic. Each involves two or three nodes.
+func (w *swarm) peerActions() {
+	circle := w.circle()
+	if len(circle) < 3 || !w.on("orders", 40) {
+		return
+	}
+	for i := range w.drawsFor("orders").between(2, 6) {
+		d := w.drawsFor(fmt.Sprintf("orders/%d", i+1))
+		at, turn := d.choose(len(circle), 3), d.below(3) // the roles of the three nodes
+		node, peer, subject := circle[at[turn]], circle[at[(turn+1)%3]], circle[at[(turn+2)%3]]
+		w.s.Actions = append(w.s.Actions, schema.Action{At: d.duration(0, w.s.Duration), Node: node, Kind: w.peerAction(d, peer, subject)})
+	}
+}
+
+// peerAction draws one action.
+func (w *swarm) peerAction(d *draws, peer, subject string) schema.ActionKind {
+	facts := w.s.Knowledge.Facts
+	switch how := d.below(7); {
+	case how == 0:
+		return schema.Override{Peer: peer}
+	case how == 1:
+		return schema.Introduce{Peer: peer, Subject: subject}
+	case how == 2:
+		return schema.Warn{Peer: peer, Subject: subject}
+	case how == 3 && len(facts) > 0:
+		return schema.Claim{Peer: peer, Fact: pick(d, facts...).ID, Source: w.sourceToCite(d)}
+	case how < 6:
+		return schema.SetHuman{
+			Presence: d.word(words("action.set_human.presence")), Affect: d.word(words("action.set_human.affect")), Consent: d.word(words("action.set_human.consent")),
+			Clarity: int64(d.between(0, 100)), Pressure: int64(d.between(0, 100)),
+		}
+	}
+	k := schema.Submit{Peer: peer, Type: pick(d, "HCP_HELLO", "HCP_HELLO", "HCP_INTENT", "REPORT")}
+	if d.chance(50) {
+		k.Size = new(int64(d.between(0, 3000)))
+	}
+	if d.chance(50) {
+		k.Payload = `{"wants":"a talk"}`
+	}
+	return k
+}

@@ -1,0 +1,139 @@
+package swarm
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/scenarios/campaign/internal/traits"
+	"meshsim/scenarios/schema"
+)
+
+// actionsAndAdversaries draws what operators do and who misbehaves. Actions have no
+// effect unless nodes meet, so handshakes are turned on if needed.
+func (w *swarm) actionsAndAdversaries() {
+	if w.on("action", 35) {
+		w.presenceActions(w.drawsFor("action"))
+	}
+	if w.on("adversary", 45) {
+		w.adversaries(w.drawsFor("adversary"))
+	}
+	w.deceivers()
+	w.trueTimes()
+	if len(w.s.Knowledge.Facts) > 0 {
+		w.ensureHandshakes()
+	}
+	w.peerActions()
+	if len(w.s.Actions) > 0 && w.s.Handshake.Auto == "" {
+		w.s.Handshake.Auto = "neighbours"
+	}
+}
+
+// trueTimes lets adversaries act in true time instead of by their own clocks, unless a fault
+// sets those.
+func (w *swarm) trueTimes() {
+	skewed := slices.ContainsFunc(w.s.Faults, func(f schema.Fault) bool { _, ok := f.Kind.(schema.ClockSkew); return ok })
+	if skewed || !w.on("adversary/true time", 50) {
+		return
+	}
+	for i := range w.s.Adversaries {
+		a := &w.s.Adversaries[i]
+		a.At, a.Until, a.Start, a.Stop = new(a.Start), a.Stop, 0, 0
+	}
+}
+
+func (w *swarm) presenceActions(d *draws) {
+	for range d.between(1, 3) {
+		w.s.Actions = append(w.s.Actions, schema.Action{
+			At: d.duration(0, w.s.Duration), Node: w.mesh.Nodes[d.below(len(w.mesh.Nodes))].ID,
+			Kind: schema.SetPresence{Presence: d.word(words("action.set_presence.presence")), LRI: int64(d.between(0, 100))},
+		})
+	}
+	if d.chance(75) { // requests that peers make right after the handshake are deferred
+		for _, n := range w.mesh.Nodes[:min(12, len(w.mesh.Nodes))] {
+			w.s.Actions = append(w.s.Actions, schema.Action{Node: n.ID, Kind: schema.SetPresence{Presence: "overloaded"}})
+		}
+	}
+}
+
+// adversaries draws one entry for any nodes, or several entries for a few nodes each.
+func (w *swarm) adversaries(d *draws) {
+	several := d.chance(50)
+	w.adversary(d, several)
+	for range 2 {
+		if several && len(w.honest()) > 0 {
+			w.adversary(d, true)
+		}
+	}
+}
+
+// honest returns the nodes that no entry names so far.
+func (w *swarm) honest() []string {
+	var ids []string
+	for _, n := range w.mesh.Nodes {
+		if !slices.ContainsFunc(w.s.Adversaries, func(a schema.Adversary) bool { return slices.Contains(a.Nodes.IDs, n.ID) }) {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
+}
+
+func (w *swarm) adversary(d *draws, named bool) {
+	var a schema.Adversary
+	switch how := d.below(3); {
+	case named || how == 0:
+		honest := w.honest()
+		for _, i := range d.subset(len(honest), 4) {
+			a.Nodes.IDs = append(a.Nodes.IDs, honest[i])
+		}
+	case how == 1:
+		a.Nodes.Random = int64(d.between(1, min(4, len(w.mesh.Nodes))))
+	}
+	if d.chance(50) {
+		a.Start = d.duration(1, w.s.Duration/4)
+	}
+	if d.chance(50) {
+		a.Stop = a.Start + d.duration(w.s.Duration/4, w.s.Duration)
+	}
+	a.Behaviour = w.behaviour(d, &a)
+	w.s.Adversaries = append(w.s.Adversaries, a)
+}
+
+func (w *swarm) behaviour(d *draws, a *schema.Adversary) schema.AdversaryKind {
+	kinds := slices.DeleteFunc(slices.Clone(words("adversary.behaviour")), func(k string) bool { return slices.Contains(traits.Deceptions, k) })
+	switch kind := d.word(kinds); kind {
+	case "blackhole":
+		return schema.Blackhole{}
+	case "grayhole":
+		return schema.Grayhole{Share: d.share(50, 1000)}
+	case "tamper":
+		return schema.Tamper{Share: d.share(50, 1000)}
+	case "delay":
+		return schema.Delay{By: d.duration(time.Millisecond, w.s.Duration/4)}
+	case "flood":
+		few := 4 // messages per node
+		if a.Nodes.All() {
+			few = 1
+		}
+		return schema.Flood{Rate: schema.Frequency(int64(d.between(1, few)) * int64(schema.PerSecond) * int64(time.Second) / int64(w.s.Duration))}
+	case "replay":
+		w.prepareReplay(d)
+		return schema.Replay{}
+	default:
+		panic("campaign: there is no generator for adversary " + kind)
+	}
+}
+
+// prepareReplay makes sure that replaying adversaries have messages to replay, and time
+// for it.
+func (w *swarm) prepareReplay(d *draws) {
+	w.s.Duration += time.Second // replays come a second later
+	if d.chance(75) {           // the victim of a replay is blocked
+		w.s.Trust.OnReplay = "malicious"
+	}
+	if w.s.Handshake.Auto == "" {
+		w.s.Handshake.Auto = "neighbours"
+	}
+	if d.chance(50) && len(w.mesh.Nodes) <= 12 { // forwarders can replay handshakes of others
+		w.s.Handshake.Auto = "all"
+	}
+}

@@ -1,0 +1,33 @@
+package swarm
+
+import (
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// handshakes draws who shakes hands when, and how nodes react. Handshakes between all
+// nodes are only for small meshes: each takes seven messages.
+func (w *swarm) handshakes() {
+	h, d := &w.s.Handshake, w.drawsFor("handshake")
+	if w.on("handshake", 40) {
+		h.Auto = d.word(words("handshake.auto"))
+		if h.Auto == "all" && len(w.mesh.Nodes) > 12 {
+			h.Auto = "neighbours"
+		}
+	}
+	if w.on("handshake times", 40) {
+		h.Retry, h.Backoff, h.RetryAfter = d.duration(10*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second)
+		h.Tries, h.Rounds, h.Jitter = int64(d.between(1, 6)), int64(d.between(1, 4)), d.share(0, 50)
+	}
+	if w.on("ed25519", 50) && len(w.mesh.Nodes) <= 10 { // at 80 µs a hop
+		w.s.Wire.Signatures = "ed25519"
+	}
+	if w.on("trust", 40) {
+		widest := time.Minute
+		if d.chance(50) { // drawn clocks are rarely far off
+			widest = time.Second
+		}
+		w.s.Trust = schema.Trust{Window: d.duration(100*time.Millisecond, widest), OnReplay: d.word(words("trust.on_replay"))}
+	}
+}

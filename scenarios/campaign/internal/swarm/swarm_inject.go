@@ -1,0 +1,32 @@
+package swarm
+
+import (
+	"fmt"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// Injector makes the random choices for the faults that a campaign adds to the close-ups of a seed.
+type Injector struct{ draws *draws }
+
+// NewInjector returns the injector for a seed.
+func NewInjector(seed sim.Seed) Injector { return Injector{generator{seed}.drawsFor("aim")} }
+
+// Choose returns a number from 0 to n−1.
+func (in Injector) Choose(n int) int { return in.draws.below(n) }
+
+// Inject returns a copy of s in which the node or its peer crashes or is isolated right after at.
+func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer string) *scenarios.Scenario {
+	d := in.draws
+	next, nodes := s.Clone(), schema.NodeList{pick(d, node, peer)}
+	lasts := pick(d, d.duration(time.Millisecond, 60*time.Millisecond), d.duration(time.Millisecond, next.Duration/2)) // a lost answer, or a long silence
+	next.Faults = append(next.Faults, schema.Fault{
+		Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), At: at + 1, Until: at + lasts,
+		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}),
+	})
+	next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would be much as before
+	return next
+}

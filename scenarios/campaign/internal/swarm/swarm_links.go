@@ -1,0 +1,229 @@
+package swarm
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// links draws the default link, and gives some links values of their own.
+func (w *swarm) links() {
+	w.s.Link = w.link("link")
+	d := w.drawsFor("links")
+	switch {
+	case w.s.Topology.Kind == nil:
+	case len(w.s.Links) > 0:
+		other := w.link("links")
+		for i := range w.s.Links {
+			if d.chance(30) {
+				override(d, reflect.ValueOf(&w.s.Links[i]).Elem(), &other)
+			}
+		}
+	case w.on("links", 70):
+		w.mesh = must(w.s.Mesh())
+		other := w.link("links")
+		for _, l := range w.mesh.Links {
+			if !d.chance(20) {
+				continue
+			}
+			entry := schema.Links{From: w.mesh.Nodes[l.From].ID, To: w.mesh.Nodes[l.To].ID}
+			override(d, reflect.ValueOf(&entry).Elem(), &other)
+			w.s.Links = append(w.s.Links, entry)
+		}
+	}
+}
+
+// link draws the values of a link, feature by feature.
+func (w *swarm) link(of string) schema.Link {
+	l := schema.Link{Latency: w.latency(of + "/latency")}
+	feature := func(name string, percent int, draw func(d *draws)) {
+		if w.on(of+"/"+name, percent) {
+			draw(w.drawsFor(of + "/" + name))
+		}
+	}
+	feature("loss", 40, func(d *draws) { l.Loss = pick(d, d.share(1, 50), d.share(50, 500)) })
+	feature("burst_loss", 30, func(d *draws) {
+		l.BurstLoss = schema.BurstLoss{P: d.share(5, 200), R: d.share(100, 900), Good: d.share(0, 20), Bad: d.share(300, 1000)}
+	})
+	feature("bandwidth", 40, func(d *draws) {
+		l.Bandwidth = pick[schema.BitRate](d, 20, 100, 777, 1000, 10_000) * schema.KbitPerSecond
+	})
+	feature("queue", 40, func(d *draws) {
+		l.Queue = pick(d, schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(0, 6))},
+			schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(0, 2000))})
+	})
+	feature("queue_policy", 40, func(d *draws) {
+		if l.QueuePolicy = d.word(words("link.queue_policy")); l.Bandwidth == 0 {
+			l.Bandwidth = 100 * schema.KbitPerSecond
+		}
+	})
+	feature("duplicate", 35, func(d *draws) { l.Duplicate = pick(d, d.share(1, 300), 1_000_000_000) })
+	feature("reorder", 35, func(d *draws) { l.Reorder = d.share(1, 500) })
+	feature("corrupt", 35, func(d *draws) { l.Corrupt = d.share(1, 300) })
+	feature("mtu", 35, func(d *draws) { l.MTU = int64(pick(d, 199, 200, 1000)) })
+	feature("header", 35, func(d *draws) { l.Header = int64(d.between(1, 60)) })
+	feature("fifo", 35, func(*draws) { l.FIFO = true })
+	feature("zero_latency", 20, func(d *draws) {
+		if l.ZeroLatency = true; d.chance(50) {
+			l.Latency = schema.Constant(0)
+		}
+	})
+	return l
+}
+
+// latency draws one of few round values, so that many paths tie, or an odd value, or a
+// distribution.
+func (w *swarm) latency(feature string) schema.Latency {
+	d := w.drawsFor(feature)
+	base := time.Duration(d.between(1, 4)) * time.Millisecond
+	if d.chance(50) {
+		base = time.Duration(d.between(1, 30_000_000))
+	}
+	spread := time.Duration(d.between(1, 20_000_000))
+	kind := d.word(words("latency"))
+	if d.chance(25) {
+		return schema.Constant(base)
+	}
+	if draw := latencyKinds[kind]; draw != nil {
+		return schema.Latency{Kind: draw(w, d, base, spread)}
+	}
+	return schema.Latency{Kind: anyKind(w, d, kind, base+spread, w.checkLatency)}
+}
+
+// latencyKinds are generators for latency distributions, by name, around base + spread/2.
+// Tails are cut, so that every run comes to rest. anyKind draws the others.
+var latencyKinds = map[string]func(w *swarm, d *draws, base, spread time.Duration) schema.LatencyKind{
+	"constant": func(_ *swarm, _ *draws, base, _ time.Duration) schema.LatencyKind {
+		return schema.ConstantLatency{Value: base}
+	},
+	"uniform": func(_ *swarm, _ *draws, base, spread time.Duration) schema.LatencyKind {
+		return schema.UniformLatency{Min: base, Max: base + spread}
+	},
+	"normal": func(_ *swarm, d *draws, base, spread time.Duration) schema.LatencyKind {
+		return schema.NormalLatency{Mean: base, StdDev: spread / 4, Min: pick(d, 0, base/2+1)}
+	},
+	"lognormal": func(_ *swarm, d *draws, base, spread time.Duration) schema.LatencyKind {
+		return schema.LognormalLatency{Median: base + 1, Sigma: schema.Num(0.1 * float64(d.between(1, 10))), Min: pick(d, 0, base/2+1), Max: base + 10*spread}
+	},
+	"exponential": func(_ *swarm, d *draws, base, spread time.Duration) schema.LatencyKind {
+		return schema.ExponentialLatency{Mean: base + 1, Min: pick(d, 0, base/2+1), Max: base + 10*spread}
+	},
+	"pareto": func(_ *swarm, d *draws, base, spread time.Duration) schema.LatencyKind {
+		return schema.ParetoLatency{Scale: base + 1, Shape: schema.Num(0.5 * float64(d.between(2, 8))), Max: base + 1 + 10*spread}
+	},
+	"weibull": func(_ *swarm, d *draws, base, spread time.Duration) schema.LatencyKind {
+		return schema.WeibullLatency{Scale: base + 1, Shape: schema.Num(0.5 * float64(d.between(1, 6))), Min: pick(d, 0, base/2+1), Max: base + 10*spread}
+	},
+	"empirical": func(w *swarm, _ *draws, base, spread time.Duration) schema.LatencyKind {
+		w.s.Embed("latency.csv", fmt.Appendf(nil, "latency,weight\n%dns,3\n%dns,1\n", base, base+spread))
+		return schema.EmpiricalLatency{File: "latency.csv"}
+	},
+	"profile": func(w *swarm, d *draws, base, spread time.Duration) schema.LatencyKind {
+		rows := fmt.Appendf(nil, "time,latency,loss,bandwidth\n0s,%dns,0%%,1Mbit/s\n%dns,%dns,%d%%,\n", base, w.s.Duration/5, base+spread, d.between(0, 40))
+		if d.chance(50) { // a short gap in the recording
+			rows = fmt.Appendf(rows, "%dns,,,0Mbit/s\n%dns,,,3Mbit/s\n", w.s.Duration/4, w.s.Duration/4+min(spread, w.s.Duration/20))
+		}
+		w.s.Embed("profile.csv", rows)
+		return schema.ProfileLatency{File: "profile.csv", Loop: d.chance(50)}
+	},
+}
+
+// override sets some keys of an entry to the values of another link. entry has the same
+// keys as a link, as pointers.
+func override(d *draws, entry reflect.Value, from *schema.Link) {
+	wire := reflect.ValueOf(from).Elem()
+	for i := range wire.NumField() {
+		key := entry.FieldByName(wire.Type().Field(i).Name)
+		if !key.IsValid() || wire.Field(i).IsZero() || !d.chance(60) {
+			continue
+		}
+		value := reflect.New(wire.Field(i).Type())
+		value.Elem().Set(wire.Field(i))
+		key.Set(value)
+	}
+	if d.chance(10) { // no bound, in case the default has one
+		entry.FieldByName("Queue").Set(reflect.ValueOf(new(schema.QueueSize{})))
+	}
+	if from.Latency == schema.Constant(0) { // latency 0 needs zero_latency
+		entry.FieldByName("ZeroLatency").Set(reflect.ValueOf(new(true)))
+	}
+}
+
+// nodes draws what nodes have besides links.
+func (w *swarm) nodes() {
+	n := &w.s.NodeDefaults
+	if w.on("uplink", 25) && !w.hasQueuePolicy() {
+		n.Uplink = access(w.drawsFor("uplink"))
+	}
+	if w.on("downlink", 25) {
+		n.Downlink = access(w.drawsFor("downlink"))
+	}
+	if w.on("start", 30) {
+		d := w.drawsFor("start")
+		n.Start = pick(d, schema.StartAt(d.duration(1, w.s.Duration/10)), schema.StartTime{Max: w.s.Duration / 5, Uniform: true})
+	}
+	if w.on("clock", 25) {
+		d := w.drawsFor("clock")
+		n.ClockOffset = schema.Offset(d.duration(-time.Second, time.Second))
+		n.ClockDrift = schema.PPM(d.between(-100_000_000, 100_000_000))
+	}
+	geo := w.on("geo", 10)
+	if geo { // latencies from coordinates, instead of the drawn one
+		w.s.Link.Geo, w.s.Link.Latency = true, schema.Latency{}
+	}
+	if w.on("node", 25) || geo {
+		w.nodeEntries()
+	}
+}
+
+// hasQueuePolicy reports whether a link has a queue policy, which is not allowed behind
+// an uplink.
+func (w *swarm) hasQueuePolicy() bool {
+	const plain = "drop_tail"
+	if p := w.s.Link.QueuePolicy; p != "" && p != plain {
+		return true
+	}
+	return slices.ContainsFunc(w.s.Links, func(l schema.Links) bool { return l.QueuePolicy != nil && *l.QueuePolicy != plain })
+}
+
+// nodeEntries writes an entry for every node, since explicit links need them, and gives
+// some of them values.
+func (w *swarm) nodeEntries() {
+	d := w.drawsFor("node")
+	bare := *w.s
+	bare.Link.Geo = false // it needs the coordinates that are drawn here
+	for _, seat := range must(bare.Mesh()).Nodes {
+		n := schema.Node{ID: seat.ID, Kind: d.word(words("node.kind"))}
+		if w.s.Link.Geo || d.chance(10) {
+			n.Lat, n.Lon = new(schema.Degree*schema.Degrees(d.between(-60, 60))), new(schema.Degree*schema.Degrees(d.between(-180, 180)))
+		}
+		if d.chance(20) && !w.hasQueuePolicy() {
+			n.Uplink = new(access(d))
+		}
+		if d.chance(20) {
+			n.Downlink = new(access(d))
+		}
+		if d.chance(20) {
+			n.Start = new(pick(d, schema.StartAt(d.duration(0, w.s.Duration/10)), schema.StartTime{Max: w.s.Duration / 5, Uniform: true}))
+		}
+		if d.chance(20) {
+			n.ClockOffset = new(schema.Offset(d.duration(-time.Second, time.Second)))
+			n.ClockDrift = new(schema.PPM(d.between(-100_000, 100_000)))
+		}
+		if d.chance(20) {
+			n.Key = "k" + seat.ID
+		}
+		w.s.Nodes = append(w.s.Nodes, n)
+	}
+}
+
+func access(d *draws) schema.Access {
+	a := schema.Access{Bandwidth: pick[schema.BitRate](d, 50, 200, 2000) * schema.KbitPerSecond}
+	if d.chance(60) {
+		a.Queue = schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(0, 8))}
+	}
+	return a
+}

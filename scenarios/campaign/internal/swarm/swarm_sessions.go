@@ -1,0 +1,112 @@
+package swarm
+
+import (
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// sessions turns sessions on, mostly so that one overflows, closes and reopens within
+// the run, and lets operators disconnect some.
+func (w *swarm) sessions() {
+	if len(w.mesh.Nodes) < 2 || w.sessionEnds() == 0 || !w.on("session", 35) {
+		return
+	}
+	s := &w.s.Session
+	s.Enabled = true
+	w.sessionQueue(s)
+	w.sessionTimes(s)
+	if w.on("session/recovery", 60) {
+		d := w.drawsFor("session/recovery")
+		s.RTOMin, s.RTOMax = d.duration(5*time.Millisecond, 500*time.Millisecond), d.duration(500*time.Millisecond, 5*time.Second)
+		s.FastRetransmit, s.Congestion = new(d.chance(50)), d.word(words("session.congestion"))
+	}
+	if w.on("session/actions", 60) {
+		w.disconnections(w.drawsFor("session/actions"))
+	}
+}
+
+// sessionQueue draws how much a session and a segment hold, and what happens to more.
+func (w *swarm) sessionQueue(s *schema.Session) {
+	if w.on("session/queue", 75) {
+		d := w.drawsFor("session/queue")
+		s.MaxQueue, s.Overflow = int64(pick(d, 1, 2, d.between(1, 40))), d.word(words("session.overflow"))
+		s.BlockTimeout = d.duration(time.Millisecond, w.s.Duration/4)
+	}
+	if w.on("session/window", 50) {
+		d := w.drawsFor("session/window")
+		s.Window = int64(pick(d, 1, 2, 3, d.between(1, 64)))
+	}
+	if w.on("session/mtu", 35) {
+		s.MTU = int64(w.drawsFor("session/mtu").between(600, 1000))
+	}
+	if w.on("session/read", 40) {
+		s.ReadInterval = w.drawsFor("session/read").duration(time.Microsecond, 20*time.Millisecond)
+	}
+}
+
+// maxHeartbeats bounds the copies that only carry heartbeats.
+const maxHeartbeats = 2 * maxCopies
+
+// sessionTimes draws how soon silence is noticed, at least long enough for the first
+// answer, and how soon a session reopens. The more sessions there may be, the rarer are
+// heartbeats.
+func (w *swarm) sessionTimes(s *schema.Session) {
+	d := w.drawsFor("session/times")
+	s.Heartbeat = max(d.duration(20*time.Millisecond, 500*time.Millisecond), w.s.Duration*time.Duration(w.sessionEnds()*w.copiesPerMessage())/maxHeartbeats)
+	s.HeartbeatTimeout = 2*s.Heartbeat + d.duration(200*time.Millisecond, 2*time.Second)
+	s.ReconnectMin, s.ReconnectMax = d.duration(10*time.Millisecond, 200*time.Millisecond), d.duration(200*time.Millisecond, 2*time.Second)
+	s.Jitter, s.OnReconnect = d.share(0, 30), d.word(words("session.on_reconnect"))
+}
+
+// sessionEnds returns an upper bound of the number of ends of sessions.
+func (w *swarm) sessionEnds() int {
+	n, ends := len(w.mesh.Nodes), 0
+	for _, t := range w.s.Traffic {
+		sources, peers := n, min(n-1, int(max(1, t.Count)))
+		if k := len(t.From.IDs) + int(t.From.Random); k > 0 {
+			sources = k
+		}
+		switch {
+		case t.File != "":
+			sources, peers = maxFlowRows, 1
+		case t.To.How == schema.ToAll:
+			peers = 0
+		case t.To.How == schema.ToEach:
+			peers = n - 1
+		case t.To.How == schema.ToNodes:
+			peers = len(t.To.IDs)
+		}
+		ends += 2 * sources * peers
+	}
+	return min(ends, n*(n-1))
+}
+
+// copiesPerMessage is the approximate number of copies of a message to one node.
+func (w *swarm) copiesPerMessage() int {
+	if floodsAll(w.s.Routing.Strategy) {
+		return len(w.mesh.Links) + len(w.mesh.Nodes)
+	}
+	return 6 // approximate length of a path
+}
+
+// disconnections draws operators who disconnect sessions, preferably those with
+// traffic. Most are reconnected later.
+func (w *swarm) disconnections(d *draws) {
+	nodes := w.mesh.Nodes
+	for range d.between(1, 4) {
+		at := d.below(len(nodes))
+		node, peer := nodes[at].ID, nodes[(at+1+d.below(len(nodes)-1))%len(nodes)].ID
+		if t := pick(d, w.s.Traffic...); len(t.From.IDs) > 0 && t.From.IDs[0] != peer {
+			node = t.From.IDs[0]
+		}
+		if t := pick(d, w.s.Traffic...); len(t.To.IDs) > 0 && t.To.IDs[0] != node {
+			peer = t.To.IDs[0]
+		}
+		when := d.duration(0, w.s.Duration)
+		w.s.Actions = append(w.s.Actions, schema.Action{At: when, Node: node, Kind: schema.Disconnect{Peer: peer}})
+		if d.chance(75) {
+			w.s.Actions = append(w.s.Actions, schema.Action{At: when + d.duration(1, w.s.Duration/2), Node: node, Kind: schema.Reconnect{Peer: peer}})
+		}
+	}
+}

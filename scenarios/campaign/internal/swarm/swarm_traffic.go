@@ -1,0 +1,224 @@
+package swarm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// maxAdverts bounds the copies of adverts that link_state floods again because they
+// expire.
+const maxAdverts = 5000
+
+// routing draws the strategy, tight or generous hop limits, whom nodes know, and how
+// often they announce themselves.
+func (w *swarm) routing() {
+	r, d, n := &w.s.Routing, w.drawsFor("routing"), len(w.mesh.Nodes)
+	r.Strategy = d.word(words("routing.strategy"))
+	r.MaxHops = int64(pick(d, d.between(1, 8), max(1, n-1), 255))
+	if r.Strategy == "static" {
+		r.File = "routes.csv"
+		w.s.Embed(r.File, []byte(w.routes()))
+	}
+	if w.on("registry", 25) {
+		w.s.Registry.Start = w.drawsFor("registry").word(words("registry.start"))
+	}
+	if w.on("announce", 15) {
+		w.s.Registry.Announce = w.drawsFor("announce").duration(w.s.Duration/8, w.s.Duration)
+	}
+	if w.on("expire", 10) {
+		w.s.Registry.Expire = w.drawsFor("expire").duration(w.s.Duration/8, 2*w.s.Duration)
+	}
+	if w.on("seen_max", 30) {
+		r.SeenMax = int64(w.drawsFor("seen_max").between(1, 32))
+	}
+	if w.on("fanout", 25) {
+		r.Fanout = int64(w.drawsFor("fanout").between(1, 5))
+	}
+	if w.on("hello_interval", 80) {
+		d := w.drawsFor("hello_interval")
+		r.Hello = d.duration(w.s.Duration/40, w.s.Duration/8)
+		flooded := time.Duration(n * len(w.mesh.Links))
+		r.Advertise = max(r.Hello*time.Duration(d.between(1, 6)), w.s.Duration*flooded/maxAdverts)
+	}
+}
+
+// routes returns a table of next hops with the fewest hops to each destination, by a
+// breadth-first search from each destination.
+func (w *swarm) routes() string {
+	var b strings.Builder
+	b.WriteString("node,destination,next\n")
+	for to := range w.mesh.Nodes {
+		next := map[int]int{to: to}
+		for queue := []int{to}; len(queue) > 0; queue = queue[1:] {
+			for _, l := range w.mesh.Links {
+				if _, done := next[int(l.From)]; int(l.To) == queue[0] && !done {
+					next[int(l.From)] = queue[0]
+					queue = append(queue, int(l.From))
+				}
+			}
+		}
+		for from := range w.mesh.Nodes {
+			if via, ok := next[from]; ok && from != to {
+				fmt.Fprintf(&b, "%s,%s,%s\n", w.mesh.Nodes[from].ID, w.mesh.Nodes[to].ID, w.mesh.Nodes[via].ID)
+			}
+		}
+	}
+	return b.String()
+}
+
+// traffic draws up to three entries, which together produce as many copies as a short
+// run can take.
+func (w *swarm) traffic() {
+	d := w.drawsFor("traffic")
+	entries := d.between(1, 3)
+	for i := range entries {
+		e := w.drawsFor(fmt.Sprintf("traffic/%d", i+1))
+		t := schema.Traffic{Name: fmt.Sprintf("t%d", i+1), Kind: schema.Messages{}}
+		if e.chance(15) && len(w.mesh.Nodes) > 1 {
+			t.File = t.Name + ".csv"
+			w.s.Embed(t.File, []byte(w.flows(e)))
+		} else {
+			w.sources(e, &t)
+			w.pace(e, &t, maxCopies/entries)
+		}
+		if e.chance(25) {
+			t.Class = pick(e, "web", "bulk")
+		}
+		if e.chance(25) {
+			t.Kind = schema.Messages{Type: pick(e, "REPORT", "ROUTE_HELLO", "LIP_FETCH")} // types of protocols, which nodes that don't speak them refuse
+		} else if e.chance(30) && t.To.How != schema.ToAll { // otherwise every node would answer
+			t.Kind = schema.Requests{Type: pick(e, "REQUEST", "ASK"), ReplySize: int64(pick(e, 0, 200, e.between(0, 3000)))}
+		}
+		if t.File == "" && t.To.How != schema.ToAll && e.chance(20) {
+			t.Kind = schema.Handshakes{}
+		}
+		if e := w.drawsFor(t.Name + "/deadline"); t.Counts() && e.chance(15) {
+			t.Deadline = e.duration(time.Millisecond, time.Second)
+		}
+		w.s.Traffic = append(w.s.Traffic, t)
+	}
+	if w.on("reflections", 20) {
+		e := w.drawsFor("reflections")
+		t := schema.Traffic{Name: "thoughts", Kind: schema.Reflections{}, To: schema.Target{How: schema.ToAll}}
+		t.From = schema.NodeSet{IDs: w.someNodes(e, 5)}
+		w.pace(e, &t, maxCopies/2)
+		w.s.Traffic = append(w.s.Traffic, t)
+	}
+}
+
+// memory draws how nodes share records.
+func (w *swarm) memory() {
+	if !w.on("memory", 25) {
+		return
+	}
+	d, m := w.drawsFor("memory"), &schema.Memory{}
+	if d.chance(70) { // rarely enough for large meshes
+		m.Sync = d.duration(w.s.Duration/6, w.s.Duration)
+	}
+	if d.chance(50) {
+		m.ChunkSize = int64(d.between(1, 8))
+	}
+	if d.chance(40) {
+		m.Limit = int64(d.between(1, 20))
+	}
+	w.s.Memory = m
+}
+
+// floods reports whether any message is sent to all neighbours.
+func (w *swarm) floods() bool {
+	for _, t := range w.s.Traffic {
+		if t.To.How == schema.ToAll && t.File == "" {
+			return true
+		}
+	}
+	junk := slices.ContainsFunc(w.s.Adversaries, func(a schema.Adversary) bool { return schema.KindName(a.Behaviour) == "flood" })
+	return junk || w.s.Registry.Announce > 0 || floodsAll(w.s.Routing.Strategy)
+}
+
+// floodsAll reports whether a strategy sends unicasts to several neighbours.
+func floodsAll(strategy string) bool { return strategy == "flood" || strategy == "gossip" }
+
+// sources draws who sends to whom.
+func (w *swarm) sources(d *draws, t *schema.Traffic) {
+	n := len(w.mesh.Nodes)
+	switch d.below(3) {
+	case 0:
+		t.From = schema.NodeSet{IDs: w.someNodes(d, 5)}
+	case 1:
+		t.From = schema.NodeSet{Random: int64(d.between(1, min(n, 5)))}
+	}
+	switch how := d.below(4); {
+	case how == 0 || n < 2:
+		t.To = schema.Target{How: schema.ToAll}
+	case how == 1:
+		t.To = schema.Target{How: schema.ToEach}
+	case how == 2 && t.From.All():
+		t.To = schema.Target{How: schema.ToNodes, IDs: w.someNodes(d, 3)}
+	}
+}
+
+// pace draws when messages are sent, with a limit on the expected number of copies.
+func (w *swarm) pace(d *draws, t *schema.Traffic, copies int) {
+	n := len(w.mesh.Nodes)
+	sources, each := n, 6 // approximate length of a path
+	if k := len(t.From.IDs) + int(t.From.Random); k > 0 {
+		sources = k
+	}
+	if floodsAll(w.s.Routing.Strategy) || t.To.How == schema.ToAll {
+		each = len(w.mesh.Links) + n
+	}
+	if t.To.How == schema.ToEach {
+		each *= max(1, n-1)
+	}
+	count := max(1, copies/max(1, sources*each))
+	t.Arrivals = d.word(words("traffic.arrivals"))
+	gap := max(time.Millisecond, w.s.Duration/time.Duration(min(count, 40)+1))
+	if d.chance(50) {
+		t.Interval = gap
+	} else {
+		t.Rate = max(schema.PerSecond/10, schema.Frequency(int64(schema.PerSecond)*int64(time.Second)/int64(gap)))
+	}
+	t.Count = int64(min(count, 40))
+	t.Size = w.size(d)
+	if d.chance(40) {
+		t.Start = d.duration(1, w.s.Duration/3)
+	}
+	if d.chance(30) {
+		t.Stop = t.Start + d.duration(w.s.Duration/10, w.s.Duration)
+	}
+}
+
+// size draws the size of messages.
+func (w *swarm) size(d *draws) schema.Size {
+	fixed := schema.Bytes(int64(pick(d, 0, 1, 199, 200, 201, d.between(0, 3000))))
+	switch d.word(words("size")) {
+	case "uniform":
+		return schema.Size{Kind: schema.UniformSize{Min: int64(d.between(0, 200)), Max: int64(d.between(200, 3000))}}
+	case "exponential":
+		return schema.Size{Kind: schema.ExponentialSize{Mean: int64(d.between(1, 800))}}
+	case "empirical":
+		w.s.Embed("sizes.csv", []byte("size,weight\n40,7\n576,4\n1500,1\n"))
+		return schema.Size{Kind: schema.EmpiricalSize{File: "sizes.csv"}}
+	}
+	return fixed
+}
+
+// maxFlowRows is the maximum number of rows in a flow file.
+const maxFlowRows = 4
+
+// flows returns a flow file with a few rows.
+func (w *swarm) flows(d *draws) string {
+	var b strings.Builder
+	b.WriteString("source,destination,start,interval,size,count\n")
+	n := len(w.mesh.Nodes)
+	for range d.between(1, maxFlowRows) {
+		from := d.below(n)
+		to := (from + 1 + d.below(n-1)) % n
+		fmt.Fprintf(&b, "%s,%s,%dns,%dns,%d,%d\n", w.mesh.Nodes[from].ID, w.mesh.Nodes[to].ID, d.duration(0, w.s.Duration/2), d.duration(time.Millisecond, w.s.Duration/5), d.between(0, 1500), d.between(1, 8))
+	}
+	return b.String()
+}

@@ -1,0 +1,197 @@
+package swarm
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// maxCircle bounds the circle. If everyone tells everyone something, that takes about
+// ten messages per pair.
+const maxCircle = 8
+
+// circle returns the nodes that exchange knowledge, in a large mesh only some of them:
+// only a handful of nodes can gain and lose trust in such a short run.
+func (w *swarm) circle() (ids []string) {
+	d, n := w.drawsFor("circle"), len(w.mesh.Nodes)
+	for _, i := range d.choose(n, d.between(min(n, 4), min(n, maxCircle))) {
+		ids = append(ids, w.mesh.Nodes[i].ID)
+	}
+	return ids
+}
+
+// someOfCircle draws some nodes of the circle.
+func (w *swarm) someOfCircle(d *draws, most int) (ids []string) {
+	circle := w.circle()
+	for _, i := range d.subset(len(circle), most) {
+		ids = append(ids, circle[i])
+	}
+	return ids
+}
+
+// knowledge draws facts, what nodes tell each other about them, and how they judge
+// that.
+func (w *swarm) knowledge() {
+	if !w.on("knowledge", 50) {
+		return
+	}
+	w.s.Duration += time.Second // trust takes a few round trips
+	w.facts()
+	if w.on("facts", 85) {
+		w.statements(w.drawsFor("facts"), schema.Facts{Domain: w.domain(w.drawsFor("facts/domain"))})
+	}
+	if w.on("claims", 60) {
+		d := w.drawsFor("claims")
+		w.statements(d, schema.Claims{Domain: w.domain(d), Source: w.sourceToCite(d)})
+	}
+	w.trustRules()
+	w.anchors()
+}
+
+// ensureHandshakes lets the nodes of the circle meet; statements from strangers have no
+// effect.
+func (w *swarm) ensureHandshakes() {
+	if w.s.Handshake.Auto == "all" || len(w.mesh.Nodes) < 2 {
+		return
+	}
+	if len(w.mesh.Nodes) <= maxCircle && w.on("all meet", 60) {
+		w.s.Handshake.Auto = "all"
+		return
+	}
+	ids := w.circle()
+	w.s.Traffic = append(w.s.Traffic, schema.Traffic{
+		Name: "meetings", Kind: schema.Handshakes{}, From: schema.NodeSet{IDs: ids}, To: schema.Target{How: schema.ToNodes, IDs: ids},
+		Arrivals: "periodic", Interval: w.s.Duration / 100, Count: int64(2 * len(ids)),
+	})
+}
+
+// facts draws what is true, who knows it, and which sources say so.
+func (w *swarm) facts() {
+	d, k := w.drawsFor("knowledge"), &w.s.Knowledge
+	mistaken := w.on("mistaken", 35)
+	for i := range d.between(1, 4) {
+		f := schema.Fact{ID: fmt.Sprintf("f%d", i+1), Domain: pick(d, "general", "general", "weather", "tides"), KnownBy: w.knownBy(d)}
+		if mistaken && d.chance(60) {
+			f.WrongAt = w.knownBy(w.drawsFor("mistaken/" + f.ID))
+		}
+		k.Facts = append(k.Facts, f)
+	}
+	d = w.drawsFor("sources")
+	for i := range d.below(5) {
+		s := schema.Source{URI: fmt.Sprintf("https://s%d", i+1), Tier: d.word(words("knowledge.sources.tier"))}
+		for _, fact := range k.Facts {
+			if d.chance(50) {
+				s.Says = append(s.Says, fact.ID)
+			}
+		}
+		k.Sources = append(k.Sources, s)
+	}
+}
+
+// knownBy draws who knows a fact: everyone, nodes drawn in the run, or some of the
+// circle.
+func (w *swarm) knownBy(d *draws) schema.NodeList {
+	switch how := d.below(10); {
+	case how < 3:
+		return schema.NodeList{"*"}
+	case how < 5:
+		return schema.NodeList{schema.Drawn(int64(d.between(1, len(w.mesh.Nodes))))}
+	}
+	return w.someOfCircle(d, maxCircle)
+}
+
+// domain draws the domain of a fact, or none, which means any.
+func (w *swarm) domain(d *draws) string {
+	if d.chance(50) {
+		return ""
+	}
+	return pick(d, w.s.Knowledge.Facts...).Domain
+}
+
+// sourceToCite draws a source, or none.
+func (w *swarm) sourceToCite(d *draws) string {
+	if all := w.s.Knowledge.Sources; len(all) > 0 && d.chance(75) {
+		return pick(d, all...).URI
+	}
+	return ""
+}
+
+// statements draws traffic in which the circle, or all nodes of a small mesh, tell each
+// other what they know.
+func (w *swarm) statements(d *draws, kind schema.TrafficKind) {
+	n, ids := len(w.mesh.Nodes), w.circle()
+	if n < 2 {
+		return
+	}
+	t := schema.Traffic{
+		Name: schema.KindName(kind), Kind: kind, Arrivals: d.word(words("traffic.arrivals")), Start: d.duration(0, w.s.Duration/4),
+		From: schema.NodeSet{IDs: ids}, To: schema.Target{How: schema.ToNodes, IDs: ids}, Count: int64(d.between(4, 24)),
+	}
+	switch how := d.below(4); {
+	case how == 0 && n <= maxCircle:
+		t.From, t.To, t.Count = schema.NodeSet{}, schema.Target{How: schema.ToEach}, int64(d.between(1, 6))
+	case how == 1 && n <= maxCircle:
+		t.From, t.To = schema.NodeSet{}, schema.Target{}
+	case how == 2 && len(ids) > 2:
+		t.From.IDs = ids[:2] // two nodes tell all others the same
+	}
+	t.Interval = max(time.Millisecond, w.s.Duration/2/time.Duration(t.Count))
+	w.s.Traffic = append(w.s.Traffic, t)
+}
+
+// trustRules draws the rules by which nodes trust.
+func (w *swarm) trustRules() {
+	if !w.on("judgement", 75) {
+		return
+	}
+	d, t := w.drawsFor("judgement"), &w.s.Trust
+	t.Verify, t.Quorum, t.Warners = d.word(words("trust.verify")), int64(d.between(1, 3)), int64(d.between(1, 3))
+	t.Warnings = d.word(words("trust.warnings"))
+	t.VerifyTimeout = d.duration(20*time.Millisecond, w.s.Duration/2)
+	t.Settle = d.duration(time.Millisecond, w.s.Duration)
+	if d.chance(25) {
+		t.Decay = d.duration(w.s.Duration/8, w.s.Duration)
+	}
+	t.Introductions = d.word(words("trust.introductions"))
+	if d.chance(50) {
+		t.IntroductionHops = int64(d.between(2, 4))
+	}
+	if d.chance(50) {
+		t.IntroductionExpire = d.duration(w.s.Duration/50, w.s.Duration)
+	}
+	if d = w.drawsFor("introductions_max"); d.chance(40) {
+		t.IntroductionsMax = int64(d.between(1, 3))
+	}
+	if d = w.drawsFor("claims_max"); d.chance(60) {
+		t.ClaimsMax, t.ClaimsOverflow = int64(d.between(1, 3)), d.word(words("trust.claims_overflow"))
+	}
+}
+
+// anchors draws whom nodes trust from the start: the same nodes for all, or different
+// ones for some.
+func (w *swarm) anchors() {
+	if w.on("anchors", 35) {
+		w.s.Trust.Anchors = w.someOfCircle(w.drawsFor("anchors"), 3)
+	}
+	if w.on("default anchors", 20) {
+		w.s.NodeDefaults.Anchors = w.someOfCircle(w.drawsFor("default anchors"), 3)
+	}
+	if !w.on("node anchors", 25) {
+		return
+	}
+	d := w.drawsFor("node anchors")
+	if len(w.s.Nodes) == 0 { // all nodes: with explicit links, a node without an entry does not exist
+		for _, n := range w.mesh.Nodes {
+			w.s.Nodes = append(w.s.Nodes, schema.Node{ID: n.ID})
+		}
+	}
+	for i := range w.s.Nodes {
+		n := &w.s.Nodes[i]
+		if d.chance(40) {
+			self := func(id string) bool { return id == n.ID }
+			n.Anchors = slices.DeleteFunc(w.someOfCircle(d, 4), self) // often an empty list, which overrides the default
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package campaign
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+func TestAimedRunsReachNewSituations(t *testing.T) {
+	t.Parallel()
+	before, after := 0, 0
+	for seed := range sim.Seed(5) {
+		steer := &steering{reached: map[situation]*moment{}}
+		first, _, _ := oracle.Examine(CloseUp(seed, 0), nil, oracle.Options{})
+		steer.add(first)
+		before += len(steer.reached)
+
+		s := steer.aim(swarm.NewInjector(seed))
+		if s == nil { // no node has met another
+			continue
+		}
+		require.Len(t, s.Faults, len(first.Scenario.Faults)+1)
+		at := clock.Time(s.Faults[len(s.Faults)-1].At - 1)
+		second, found, _ := oracle.Examine(s, nil, oracle.Options{})
+		require.Empty(t, found)
+		assert.True(t, slices.ContainsFunc(second.Events, func(e trace.Event) bool { return e.T == at }), "the fault follows an event at once")
+		steer.add(second)
+		after += len(steer.reached)
+	}
+	assert.Greater(t, after, before)
+}
