@@ -79,6 +79,12 @@ var layers = map[string][]string{
 	"scenarios/internal/load": {"trace", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/internal/validate", "scenarios/library"},
 	"scenarios/internal/edit": {"sim", "netmodel", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
 
+	// Below the fuzzer's driver. The generator and the oracles must not import each other.
+	"scenarios/campaign/internal/traits": {"scenarios/topology"},
+	"scenarios/campaign/internal/swarm":  {"sim", "scenarios", "scenarios/campaign/internal/traits", "scenarios/internal/validate", "scenarios/schema"},
+	"scenarios/campaign/internal/oracle": {"clock", "mesh", "netmodel", "sim", "trace", "trace/analysis", "trust", "scenarios", "scenarios/build",
+		"scenarios/campaign/internal/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology"},
+
 	// The front door, and what uses it.
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile", "internal/human"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
@@ -94,7 +100,7 @@ var confined = map[string][]string{
 	"github.com/santhosh-tekuri/": {},
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},
 	"github.com/stretchr/testify": {},
-	"github.com/tidwall/gjson":    {"scenarios/netfile/json.go", "scenarios/campaign/*.go"},
+	"github.com/tidwall/gjson":    {"scenarios/netfile/json.go", "scenarios/campaign/internal/oracle/*.go"},
 	"golang.org/x/tools":          {},
 	"pgregory.net/rapid":          {"scenarios/gen/*.go", "meshtest/*.go"},
 }
