@@ -53,13 +53,14 @@ var layers = map[string][]string{
 	"internal/delivery": {"clock", "sim", "trace"},
 	"internal/human":    {},
 	"internal/xmlout":   {},
+	"internal/msgtype":  {},
 	"internal/termtext": {},
 	"internal/outfile":  {"internal/termtext"},
 	"netmodel":          {"clock", "sim", "sim/planted"},
 	"netmodel/graph":    {"clock", "sim", "netmodel…", "internal/human", "internal/xmlout"},
 	"trust":             {"clock", "sim", "sim/planted"},
 	"rtt":               {"clock", "sim", "sim/planted"},
-	"mesh":              {"clock", "sim", "sim/planted", "trace", "trust", "rtt"},
+	"mesh":              {"clock", "sim", "sim/planted", "trace", "trust", "rtt", "mesh", "internal/msgtype"},
 	"scenarios/world":   {"clock", "sim", "sim/planted", "trace", "netmodel", "trust", "rtt", "mesh"},
 
 	// From the text of a scenario to its result. Each may use those above it.
@@ -72,8 +73,8 @@ var layers = map[string][]string{
 	"scenarios/topology":          {"clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world", "internal/human"},
 	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world"},
 	"scenarios/program/starter":   {},
-	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world"},
-	"scenarios/internal/validate": {"clock", "sim…", "netmodel…", "trust", "mesh", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/expect", "scenarios/world"},
+	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "trust", "rtt", "mesh…", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/msgtype"},
+	"scenarios/internal/validate": {"clock", "sim…", "netmodel…", "trust", "mesh", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/expect", "scenarios/world", "internal/msgtype"},
 	"scenarios/run": {"clock", "sim…", "trace", "netmodel…", "trust", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate",
 		"scenarios/expect", "internal/outfile", "internal/termtext", "scenarios/program", "scenarios/world"},
 	"scenarios/internal/load": {"trace", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/internal/validate", "scenarios/library"},
@@ -86,7 +87,7 @@ var layers = map[string][]string{
 		"scenarios/campaign/internal/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology"},
 
 	// The front door, and what uses it.
-	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile", "internal/human"},
+	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile", "internal/human", "internal/msgtype"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
 	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/outfile", "internal/termtext", "internal/human"},
 }

@@ -3,6 +3,7 @@ package mesh
 import (
 	"time"
 
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -41,7 +42,7 @@ func NewAnnouncer(c AnnounceConfig) *Announcer {
 }
 
 // Types implements Protocol.
-func (a *Announcer) Types() []string { return typesOf[ofPeers] }
+func (a *Announcer) Types() []string { return msgtype.Of(msgtype.Peers) }
 
 // Tell implements Protocol.
 func (a *Announcer) Tell(c *Context, in *Input) {

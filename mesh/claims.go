@@ -7,6 +7,7 @@ import (
 	"github.com/zeebo/xxh3"
 
 	"meshsim/clock"
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 	"meshsim/trace"
@@ -126,7 +127,7 @@ func NewClaims(c ClaimsConfig) *Claims {
 }
 
 // Types implements Protocol.
-func (l *Claims) Types() []string { return typesOf[ofLIP] }
+func (l *Claims) Types() []string { return msgtype.Of(msgtype.LIP) }
 
 // Tell implements Protocol.
 func (l *Claims) Tell(c *Context, in *Input) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 	"meshsim/trace"
@@ -132,7 +133,7 @@ func (d *DistanceVector) next(to sim.NodeID) sim.NodeID {
 
 // Types implements Protocol.
 func (d *DistanceVector) Types() []string {
-	return slices.Concat(typesOf[ofNeighbours], typesOf[ofDistanceVector])
+	return slices.Concat(msgtype.Of(msgtype.Neighbours), msgtype.Of(msgtype.DistanceVector))
 }
 
 // Take implements Protocol.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -153,7 +154,7 @@ func NewHandshakes(c HandshakeConfig, nodes int) *Handshakes {
 func (h *Handshakes) Trusts() TrustView { return h.judgement }
 
 // Types implements Protocol.
-func (h *Handshakes) Types() []string { return typesOf[ofCIP] }
+func (h *Handshakes) Types() []string { return msgtype.Of(msgtype.CIP) }
 
 // Tell implements Protocol.
 func (h *Handshakes) Tell(c *Context, in *Input) {

@@ -3,6 +3,7 @@ package mesh
 import (
 	"slices"
 
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -81,7 +82,7 @@ func gate(h *HumanState, checkedIn bool) *gateRule {
 }
 
 // Types implements Protocol.
-func (h *HCP) Types() []string { return typesOf[ofHCP] }
+func (h *HCP) Types() []string { return msgtype.Of(msgtype.HCP) }
 
 // Tell implements Protocol.
 func (h *HCP) Tell(c *Context, in *Input) {

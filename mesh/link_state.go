@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 	"meshsim/trace"
@@ -65,7 +66,7 @@ func (l *LinkState) Policy() *SinglePath {
 
 // Types implements Protocol.
 func (l *LinkState) Types() []string {
-	return slices.Concat(typesOf[ofNeighbours], typesOf[ofLinkState])
+	return slices.Concat(msgtype.Of(msgtype.Neighbours), msgtype.Of(msgtype.LinkState))
 }
 
 // Take implements Protocol.

@@ -33,7 +33,7 @@ func TestEveryTypeHasARow(t *testing.T) {
 			if text, ok := c.Values[0].(*ast.BasicLit); ok && text.Kind == token.STRING {
 				typ, err := strconv.Unquote(text.Value)
 				require.NoError(t, err)
-				assert.True(t, mesh.IsProtocolType(typ), "%s: %s has no row in messageTypes", file, c.Names[0].Name)
+				assert.True(t, mesh.IsProtocolType(typ), "%s: %s has no row in msgtype.All", file, c.Names[0].Name)
 				found++
 			}
 			return true

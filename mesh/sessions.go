@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/msgtype"
 	"meshsim/rtt"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -88,7 +89,7 @@ func channelOf(typ string) (ch rtt.Channel, carried bool) {
 }
 
 // Types implements Protocol.
-func (s *Sessions) Types() []string { return typesOf[ofRTT] }
+func (s *Sessions) Types() []string { return msgtype.Of(msgtype.RTT) }
 
 // Tell implements Protocol. On Start, the ProtocolRouter has called restart already.
 func (s *Sessions) Tell(c *Context, in *Input) {

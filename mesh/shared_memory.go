@@ -3,6 +3,7 @@ package mesh
 import (
 	"time"
 
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 	"meshsim/trace"
@@ -60,7 +61,7 @@ func NewSharedMemory(c SharedMemoryConfig) *SharedMemory {
 }
 
 // Types implements Protocol.
-func (m *SharedMemory) Types() []string { return typesOf[ofSharedMemory] }
+func (m *SharedMemory) Types() []string { return msgtype.Of(msgtype.SharedMemory) }
 
 // Tell implements Protocol.
 func (m *SharedMemory) Tell(c *Context, in *Input) {

@@ -134,7 +134,7 @@ func (b *Builder) Config() (world.Config, error) {
 		Meets:       b.Meets() || b.Programs != nil,
 		Anchors:     b.allAnchors(),
 		Quorum:      int(s.Trust.Quorum),
-		Claims:      hasClaims(s) || b.Programs != nil,
+		Claims:      b.hasClaims() || b.Programs != nil,
 		Warners:     int(s.Trust.Warners),
 		Sessions:    s.Session.Enabled,
 		LoopFree:    s.Routing.Strategy == "distance_vector",

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -80,11 +81,11 @@ func (b *Builder) customProtocols(env world.NodeEnv) ([]mesh.Protocol, error) {
 	if b.Options.NewProtocols == nil {
 		return nil, nil
 	}
-	protocols, err := b.Options.NewProtocols(env)
-	for _, p := range protocols {
+	all, err := b.Options.NewProtocols(env)
+	for _, p := range all {
 		b.custom[env.Self].note("protocol", p)
 	}
-	return protocols, err
+	return all, err
 }
 
 // Notes says what the scenario asks in vain of custom nodes that replace the built-in ones
@@ -116,20 +117,13 @@ func (b *Builder) Notes() []string {
 func (b *Builder) missing(id sim.NodeID, node mesh.Node) (all []string) {
 	speaker, _ := mesh.As[mesh.Speaker](node)
 	speaks := func(typ string) bool { return speaker != nil && speaker.Speaks(typ) }
-	s := b.Scenario
-	for _, asked := range []struct {
-		what, protocol string
-		wanted         bool
-	}{
-		{"sessions", "RTT", s.Session.Enabled},
-		{"handshakes and trust", "CIP", b.Meets()},
-		{"claims", "LIP", hasClaims(s)},
-		{"consent", "HCP", usesHCP(s)},
-		{"announcements", "peers", s.Registry.Announce > 0},
-		{"shared memory", "shared memory", s.SharedMemory().Limit > 0},
-	} {
-		if asked.wanted && !speaks(firstTypeOf(asked.protocol)) {
-			all = append(all, asked.what)
+	for _, p := range protocols {
+		switch {
+		case !p.wanted(b) || speaks(msgtype.Of(p.name)[0]):
+		case p.name == msgtype.RTT: // first, because the other protocols use sessions
+			all = slices.Insert(all, 0, p.feature)
+		default:
+			all = append(all, p.feature)
 		}
 	}
 	if len(b.requests) > 0 && !speaks(b.requests[0]) {
@@ -142,12 +136,6 @@ func (b *Builder) missing(id sim.NodeID, node mesh.Node) (all []string) {
 		all = append(all, "requests to the node's program")
 	}
 	return all
-}
-
-// firstTypeOf returns a message type that every node takes that speaks a protocol.
-func firstTypeOf(protocol string) string {
-	all := mesh.MessageTypes()
-	return all[slices.IndexFunc(all, func(t mesh.MessageType) bool { return t.Protocol == protocol })].Name
 }
 
 // shortList names a few nodes, and says how many more there are.

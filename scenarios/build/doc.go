@@ -1,17 +1,13 @@
-// Package build turns a scenario into the configuration of a world, which package run then
-// executes.
+// Package build turns a valid scenario into the configuration of a world, which package run
+// then executes.
 //
-// Begin with Builder and its method Config in build.go. Package validate uses the Builder
-// too: its warnings need the same resolved nodes, links and traffic.
+// NewBuilder resolves everything that the scenario leaves open, such as defaults and random
+// choices of nodes. Builder.Config then returns the nodes, links, faults and traffic. Package
+// validate uses a Builder too, so that its warnings describe the world that would be run.
 //
-//	build.go, options.go               Builder, Config, links, run options
-//	code.go, custom.go                 Go code of users in nodes
-//	nodes.go, routing.go, requests.go  nodes, and the protocols that they run
-//	trust.go, session.go, memory.go    settings of those protocols
-//	traffic.go, load.go, actions.go    what applications and operators do; expected load
-//	faults.go, faults_recurring.go     effects of faults
-//	drawn.go                           random choices of faults, written out
-//	adversaries.go                     misbehaving nodes
-//	closure.go                         who can come to trust whom
-//	files.go                           scenarios with all their files inside
+// A built-in node is a mesh.Router with a forwarding policy and the protocols that the
+// scenario needs; the table in protocols.go decides which. Options can replace or extend it.
+//
+// The same scenario must always give the same configuration. The order of a node's protocols
+// and of the world's sources breaks ties between events, so digests depend on both.
 package build

@@ -5,24 +5,32 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/world"
+	"meshsim/sim"
 )
 
-// sharingProtocols returns the protocols by which a node announces itself and shares its
-// memory.
-func (b *Builder) sharingProtocols(env world.NodeEnv, registry *mesh.PeerRegistry) (all []mesh.Protocol) {
-	if g := &b.Scenario.Registry; g.Announce > 0 || g.Expire > 0 || b.besidePrograms(env.Self) {
-		all = append(all, mesh.NewAnnouncer(mesh.AnnounceConfig{
-			Peer: b.peers[env.Self], Registry: registry, Interval: time.Duration(g.Announce), Expire: time.Duration(g.Expire), Chance: env.Announce,
-		}))
-	}
-	if asked := b.Scenario.SharedMemory() != (schema.Memory{}); asked || b.besidePrograms(env.Self) {
-		m := b.sharedMemory()
-		all = append(all, mesh.NewSharedMemory(mesh.SharedMemoryConfig{
-			Registry: registry, Sync: time.Duration(m.Sync), ChunkSize: int(m.ChunkSize), Limit: int(m.Limit), Chance: env.Sync, Quiet: !asked,
-		}))
-	}
-	return all
+func (b *Builder) announces() bool { return b.Scenario.Registry.Announce > 0 }
+
+// tracksPeers reports whether a node must expire peers or accept announcements of programs.
+func (b *Builder) tracksPeers(id sim.NodeID) bool {
+	return b.Scenario.Registry.Expire > 0 || b.besidePrograms(id)
+}
+
+// announcer returns the protocol by which a node announces itself and learns of peers.
+func (b *Builder) announcer(n *nodeParts) mesh.Protocol {
+	r := &b.Scenario.Registry
+	return mesh.NewAnnouncer(mesh.AnnounceConfig{
+		Peer: b.peers[n.Self], Registry: n.registry, Interval: time.Duration(r.Announce), Expire: time.Duration(r.Expire), Chance: n.Announce,
+	})
+}
+
+func (b *Builder) sharesMemory() bool { return b.Scenario.SharedMemory() != (schema.Memory{}) }
+
+// memory returns the protocol by which a node shares its records.
+func (b *Builder) memory(n *nodeParts) mesh.Protocol {
+	m := b.sharedMemory()
+	return mesh.NewSharedMemory(mesh.SharedMemoryConfig{
+		Registry: n.registry, Sync: time.Duration(m.Sync), ChunkSize: int(m.ChunkSize), Limit: int(m.Limit), Chance: n.Sync, Quiet: !b.sharesMemory(),
+	})
 }
 
 // sharedMemory returns the settings of the nodes that have a shared memory; zero if none has.

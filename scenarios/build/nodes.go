@@ -71,25 +71,26 @@ func (b *Builder) Meets() bool {
 	return *b.meets
 }
 
-// handshakes returns the handshake protocol of a node.
-func (b *Builder) handshakes(env world.NodeEnv, registry *mesh.PeerRegistry, table *trust.Table) *mesh.Handshakes {
-	h := &b.Scenario.Handshake
+// handshakes returns the handshake protocol of a node, and makes its trust table the node's gate.
+func (b *Builder) handshakes(n *nodeParts) mesh.Protocol {
+	h, table := &b.Scenario.Handshake, trust.NewTable(len(b.peers))
 	c := mesh.HandshakeConfig{
-		Identity: env.Identity, Codec: b.wire, Registry: registry, Trust: table, Capabilities: b.peers[env.Self].Capabilities,
+		Identity: n.Identity, Codec: b.wire, Registry: n.registry, Trust: table, Capabilities: b.peers[n.Self].Capabilities,
 		Retry: time.Duration(h.Retry), Jitter: int64(h.Jitter), Tries: int(h.Tries), Backoff: time.Duration(h.Backoff), Rounds: int(h.Rounds),
 		RetryAfter: time.Duration(h.RetryAfter), Window: time.Duration(b.Scenario.Trust.Window),
-		Malicious: b.Scenario.Trust.OnReplay == "malicious", Chance: env.Handshake,
-		Judgement: b.judgement(env),
+		Malicious: b.Scenario.Trust.OnReplay == "malicious", Chance: n.Handshake,
+		Judgement: b.judgement(n.NodeEnv),
 	}
 	switch h.Auto {
 	case "neighbours":
-		c.Auto = env.Neighbours
+		c.Auto = n.Neighbours
 	case "all":
 		for id := range sim.NodeID(len(b.peers)) {
-			if id != env.Self {
+			if id != n.Self {
 				c.Auto = append(c.Auto, id)
 			}
 		}
 	}
-	return mesh.NewHandshakes(c, len(b.peers))
+	n.gate, n.handshakes = table, mesh.NewHandshakes(c, len(b.peers))
+	return n.handshakes
 }

@@ -3,6 +3,7 @@ package build
 import (
 	"slices"
 
+	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -10,7 +11,7 @@ import (
 )
 
 // ReplySuffix is appended to the type of a request to form the type of its answer.
-const ReplySuffix = "_REPLY"
+const ReplySuffix = msgtype.ReplySuffix
 
 // readRequests creates the application that answers requests, if the scenario has any.
 func (b *Builder) readRequests() {
@@ -21,7 +22,7 @@ func (b *Builder) readRequests() {
 	answers := map[request]mesh.Answer{}
 	for i, t := range b.Scenario.Traffic {
 		kind, ok := t.Kind.(schema.Requests)
-		if !ok {
+		if !ok || mesh.IsProtocolType(kind.Type) { // a protocol answers its own requests
 			continue
 		}
 		answer := mesh.Answer{Type: kind.Type + ReplySuffix, Size: kind.ReplySize}

@@ -5,7 +5,6 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
-	"meshsim/trust"
 )
 
 // gossipFanout is the default fanout of the strategy gossip.
@@ -18,41 +17,29 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	policy, protocols, err := b.customRouting(env)
+	policy, running, err := b.customRouting(env)
 	if err != nil {
 		return nil, err
 	}
 	if policy == nil {
-		policy, protocols = b.routing(env)
+		policy, running = b.routing(env)
 	}
-	var gate mesh.Gate
-	if b.Meets() || b.besidePrograms(env.Self) {
-		table := trust.NewTable(len(b.Mesh.Nodes))
-		h := b.handshakes(env, registry, table)
-		gate, protocols = table, append(protocols, h)
-		if hasClaims(b.Scenario) || b.besidePrograms(env.Self) {
-			protocols = append(protocols, b.claims(env, h))
-		}
-	}
-	if usesHCP(b.Scenario) || b.besidePrograms(env.Self) {
-		protocols = append(protocols, mesh.NewHCP(env.Self))
-	}
-	protocols = append(protocols, b.sessions(env, registry)...)
-	protocols = append(protocols, b.sharingProtocols(env, registry)...)
+	parts := nodeParts{NodeEnv: env, registry: registry}
+	running = b.appendProtocols(running, &parts)
 	if len(b.requests) > 0 {
-		protocols = append(protocols, mesh.NewApplication(b.agent, b.requests...))
+		running = append(running, mesh.NewApplication(b.agent, b.requests...))
 	}
 	if h := b.Programs.Of(env.Self); h != nil {
-		protocols = append(protocols, h.Protocol())
+		running = append(running, h.Protocol())
 	}
 	further, err := b.customProtocols(env)
 	if err != nil {
 		return nil, err
 	}
-	protocols = append(protocols, further...)
+	running = append(running, further...)
 	node, err := mesh.NewRouter(mesh.Config{
-		Gate: gate,
-		Self: env.Self, Neighbours: env.Neighbours, Registry: registry, Policy: policy, Protocols: protocols, Author: env.Author,
+		Gate: parts.gate,
+		Self: env.Self, Neighbours: env.Neighbours, Registry: registry, Policy: policy, Protocols: running, Author: env.Author,
 		MaxHops: int(r.MaxHops), SeenMax: int(r.SeenMax), Memory: env.Memory, Identity: env.Identity, Keyring: env.Keyring,
 		Codec: b.wire, Ranking: b.ranking, SharedUplink: b.Mesh.Nodes[env.Self].Uplink.Bandwidth > 0,
 	})

@@ -7,7 +7,6 @@ import (
 	"meshsim/rtt"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
-	"meshsim/scenarios/world"
 )
 
 // sessionConfig returns the configuration of all sessions of a run.
@@ -53,14 +52,12 @@ var overflows = map[string]rtt.Overflow{
 	"error": rtt.FailFast, "drop_oldest": rtt.DropOldest, "drop_newest": rtt.DropNewest, "block": rtt.Block,
 }
 
-// sessions returns the session protocol of a node, if the scenario uses sessions.
-func (b *Builder) sessions(env world.NodeEnv, registry *mesh.PeerRegistry) []mesh.Protocol {
-	s := &b.Scenario.Session
-	if !s.Enabled {
-		return nil
-	}
-	return []mesh.Protocol{mesh.NewSessions(mesh.SessionConfig{
-		Session: sessionConfig(s), Identity: env.Identity, Names: env.Names, Registry: registry, Chance: env.Session,
+func (b *Builder) hasSessions() bool { return b.Scenario.Session.Enabled }
+
+// sessions returns the session protocol of a node.
+func (b *Builder) sessions(n *nodeParts) mesh.Protocol {
+	return mesh.NewSessions(mesh.SessionConfig{
+		Session: sessionConfig(&b.Scenario.Session), Identity: n.Identity, Names: n.Names, Registry: n.registry, Chance: n.Session,
 		MTU: b.sessionMTU,
-	})}
+	})
 }

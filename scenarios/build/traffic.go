@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -127,7 +128,7 @@ func (b *Builder) entries() []trace.TrafficEntry {
 		}
 		e := trace.TrafficEntry{Name: t.Name, Deadline: time.Duration(t.Deadline)}
 		if kind, ok := t.Kind.(schema.Requests); ok {
-			e.Request, e.Answer = kind.Type, kind.Type+ReplySuffix
+			e.Request, e.Answer = kind.Type, msgtype.AnswerTo(kind.Type)
 		}
 		if t.File != "" {
 			if files++; files == 1 { // all rows that no later file has

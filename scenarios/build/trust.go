@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -66,36 +67,28 @@ func (b *Builder) resolveList(list schema.NodeList, path string) []sim.NodeID {
 }
 
 // hasClaims reports whether any node may ever make a claim.
-func hasClaims(s *schema.Scenario) bool {
+func (b *Builder) hasClaims() bool {
+	s := b.Scenario
 	return schema.HasTraffic[schema.Claims](s) || slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
 }
 
 // claims returns the protocol for claims. It uses the trust levels of the node's
 // handshakes.
-func (b *Builder) claims(env world.NodeEnv, h *mesh.Handshakes) *mesh.Claims {
+func (b *Builder) claims(n *nodeParts) mesh.Protocol {
 	t, c := &b.Scenario.Trust, &b.Scenario.Handshake
 	return mesh.NewClaims(mesh.ClaimsConfig{
-		Identity: env.Identity, Codec: b.wire, Facts: b.facts, Trusts: h.Trusts(), Quorum: int(t.Quorum),
+		Identity: n.Identity, Codec: b.wire, Facts: b.facts, Trusts: n.handshakes.Trusts(), Quorum: int(t.Quorum),
 		Max: int(t.ClaimsMax), Overflow: mesh.ClaimOverflow(t.ClaimsOverflow), VerifyTimeout: time.Duration(t.VerifyTimeout),
-		Retry: time.Duration(c.Retry), Tries: int(c.Tries), Backoff: time.Duration(c.Backoff), Rounds: int(c.Rounds), Chance: env.Claims,
+		Retry: time.Duration(c.Retry), Tries: int(c.Tries), Backoff: time.Duration(c.Backoff), Rounds: int(c.Rounds), Chance: n.Claims,
 	})
 }
 
 // usesHCP reports whether the scenario uses HCP, the protocol for humans.
-func usesHCP(s *schema.Scenario) bool {
-	return asks(s, "HCP") || slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, sets := a.Kind.(schema.SetHuman); return sets })
+func (b *Builder) usesHCP() bool {
+	return b.asks(msgtype.HCP) || slices.ContainsFunc(b.Scenario.Actions, func(a schema.Action) bool { _, sets := a.Kind.(schema.SetHuman); return sets })
 }
 
-// asks reports whether any application sends requests to a protocol of other nodes.
-func asks(s *schema.Scenario, protocol string) bool {
-	return slices.ContainsFunc(s.Actions, func(a schema.Action) bool {
-		submit, _ := a.Kind.(schema.Submit)
-		return mesh.RequestTo(submit.Type) == protocol
-	}) || slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool {
-		messages, _ := t.Kind.(schema.Messages)
-		return mesh.RequestTo(messages.Type) == protocol
-	})
-}
+func (*Builder) hcp(n *nodeParts) mesh.Protocol { return mesh.NewHCP(n.Self) }
 
 // judgement returns the rules by which a node judges its peers.
 func (b *Builder) judgement(env world.NodeEnv) mesh.JudgementConfig {
@@ -166,8 +159,7 @@ func (b *Builder) LintKnowledge(r *schema.Report) {
 			r.Warn(schema.ElementPath("knowledge.facts", i), nil, "is not known to any node; set known_by or wrong_at")
 		}
 	}
-	claims := slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
-	used := schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s) || claims || len(s.Adversaries) > 0
+	used := schema.HasTraffic[schema.Facts](s) || b.hasClaims() || len(s.Adversaries) > 0
 	if len(k.Facts)+len(k.Sources) > 0 && !used {
 		r.Warn("knowledge", nil, "is unused, because the scenario has no facts or claims traffic, no claim action and no adversary")
 	}

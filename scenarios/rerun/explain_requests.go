@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
-	"meshsim/scenarios/build"
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -35,14 +35,14 @@ func (d *deliveries) exchanges() []exchange {
 	answers := make(map[key]*message)
 	for _, m := range d.all {
 		k := key{m.Flow, m.N, m.Destination}
-		if other := answers[k]; strings.HasSuffix(m.Type, build.ReplySuffix) &&
+		if other := answers[k]; msgtype.IsAnswer(m.Type) &&
 			(other == nil || other.Delivered == 0 || m.Delivered > 0 && m.Data.arrivals[0].at < other.Data.arrivals[0].at) {
 			answers[k] = m
 		}
 	}
 	var all []exchange
 	for _, m := range d.sent {
-		if !d.owners[m.Flow].Asks || strings.HasSuffix(m.Type, build.ReplySuffix) {
+		if !d.owners[m.Flow].Asks || msgtype.IsAnswer(m.Type) {
 			continue
 		}
 		x := exchange{request: m, answer: answers[key{m.Flow, m.N, m.Origin}], took: d.at.Sub(m.Sent)}

@@ -3,6 +3,7 @@ package validate
 import (
 	"slices"
 
+	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -10,12 +11,12 @@ import (
 	"meshsim/sim"
 )
 
-// checkRequests reports a type that belongs to a protocol, which the application could
-// not answer, and one that is too long for the type of its answer.
+// checkRequests reports a protocol's type that has no answer, and a type
+// that is too long for the type of its answer.
 func checkRequests(k schema.Requests, r *schema.Report, path string) {
 	key := path + ".type"
 	checkType(r, key, k.Type, longestType-len(build.ReplySuffix))
-	if mesh.IsProtocolType(k.Type) && !r.Touches(key) {
+	if msgtype.AnswerTo(k.Type) == "" && !r.Touches(key) {
 		r.Add(key, k.Type, "is reserved for the mesh protocols; use a custom type")
 	}
 }
