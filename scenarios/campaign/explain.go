@@ -14,13 +14,13 @@ func Recorded(s *scenarios.Scenario) Signature {
 	return Signature(s.Record.Failure)
 }
 
-// maxExplainRuns is how often a run is repeated until its oracle objects: a difference
-// between runs need not show each time.
+// maxExplainRuns limits how often a run is repeated to reproduce a violation. Nondeterminism
+// doesn't show in every run.
 const maxExplainRuns = 20
 
-// ExplainOracle explains the objection of the oracle that the scenario's record names.
-// ok is false if the record names none. The error is rerun.ErrNothingFailed if the
-// oracle does not object, and a *NotReproducedError if the run fails in another way.
+// ExplainOracle explains the violation reported by the oracle that the scenario's [record] table
+// names. ok is false if it names no oracle. The error is rerun.ErrNothingFailed if the oracle finds
+// no violation, and a *NotReproducedError if the run fails in another way.
 func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explanation, ok bool, err error) {
 	checker, ok := oracle.Named(Recorded(s))
 	if !ok {
@@ -29,7 +29,7 @@ func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explana
 	if !o.Code().IsZero() {
 		s = s.WithNodes(o)
 	}
-	if err := runnable(s); err != nil { // recorded answers don't fit the runs that the oracle derives
+	if err := runnable(s); err != nil { // recorded responses don't match the oracle's derived runs
 		return nil, true, err
 	}
 	var c *Case

@@ -10,9 +10,9 @@ import (
 	"meshsim/scenarios/campaign/internal/oracle"
 )
 
-// saveCompared writes the run with which an oracle compares a failing one, such as that in
-// which links are healed, beside the file at path: NAME-SEED.ORACLE.fail.toml. It returns ""
-// if the oracle objects to the run itself.
+// saveCompared writes the run that an oracle derived for comparison, such as the one with clean
+// links. The file is named NAME-SEED.ORACLE.fail.toml and goes next to path. It returns "" if the
+// oracle found the violation without a derived run.
 func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop func() bool) (string, error) {
 	checker, ok := oracle.Named(signature)
 	if !ok {

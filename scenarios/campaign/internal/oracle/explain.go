@@ -55,7 +55,7 @@ func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun
 	return x, nil
 }
 
-// sections names the parts of docs/protocols.md whose rules an oracle watches.
+// sections lists the sections of docs/protocols.md whose rules the oracle checks.
 func (o *Oracle) sections() string {
 	var all []string
 	for _, w := range Watched {
@@ -69,8 +69,8 @@ func (o *Oracle) sections() string {
 	return "; see docs/protocols.md: " + strings.Join(all, ", ")
 }
 
-// NextQuestion returns a command that shows what the oracle objects to, if that is in the run
-// in a file, or the end of it.
+// NextQuestion returns a command to run on the saved file. It shows the violating envelope if that
+// is in the saved run, and otherwise the final state.
 func NextQuestion(c *Case, file string) string {
 	if c.evidence.scenario == c.compared && c.evidence.envelope != (trace.EnvelopeID{}) {
 		return fmt.Sprintf("explain %s --envelope %s", file, c.evidence.envelope)

@@ -10,29 +10,29 @@ import (
 	"meshsim/trace"
 )
 
-// eventIndex lets oracles find the events that concern them. An event has several hundred bytes,
-// so those of a run fit into no fast cache, and a pass over all of them costs more than most
-// checks do. The index takes each event when it is recorded, and still in the cache.
+// eventIndex lets oracles find the events that they need. An event takes several hundred bytes, so
+// a run's events don't fit in the CPU cache, and scanning them costs more than most checks. Each
+// event is indexed as it is recorded, while it is still in the cache.
 type eventIndex struct {
-	briefs  []brief         // by position of the event
-	byTopic []topicBlock    // for each 64 events
-	present topics          // of all events
-	links   []topology.Ends // by number
+	briefs  []brief         // by event position
+	byTopic []topicBlock    // one block per 64 events
+	present topics          // union of all events' topics
+	links   []topology.Ends // by link number
 
-	// Two envelopes count as one if their ids have the same hash of 64 bits.
+	// Envelopes whose ids have the same 64-bit hash get the same number.
 	envelopeNumbers, linkNumbers numbering
 }
 
-// brief is what is most often asked of an event.
+// brief summarises an event. It holds the fields that oracles read most often, packed for cache locality.
 type brief struct {
 	t          clock.Time
 	arrive     clock.Time
-	copy       uint64 // hash of its id, path and number as a copy; set for transmissions, and if it came over a link
+	copy       uint64 // hash of id, path and copy number; set for transmissions and arrivals
 	seq, cause int32
 	node       sim.NodeID
-	envelope   int32 // number of its id
-	link       int32 // number of the one from its node to its peer; set for transmissions and drops
-	cameOver   int32 // number of the last link of its path, if the node is at the end of that; otherwise noLink
+	envelope   int32 // envelope number
+	link       int32 // number of the link from node to peer; set for transmissions and drops
+	cameOver   int32 // number of the link over which the packet reached the node, or noLink
 	kind       trace.Kind
 	reason     trace.Reason
 	layer      trace.Layer
@@ -40,7 +40,7 @@ type brief struct {
 
 const noLink = -1
 
-// topicBlock says for each topic which of 64 events are about it, with a bit for each.
+// topicBlock holds a bitmap for each topic, with one bit for each of 64 events.
 type topicBlock [64]uint64
 
 // index returns the index of the case's events.
@@ -48,7 +48,7 @@ func (c *Case) index() *eventIndex {
 	if r := c.record; r != nil && len(c.Events) == len(r.Events) && (len(c.Events) == 0 || &c.Events[0] == &r.Events[0]) {
 		return &r.index
 	}
-	x := &eventIndex{} // whoever asks has put in events of their own
+	x := &eventIndex{} // the caller has replaced the events
 	x.reset()
 	for i := range c.Events {
 		x.add(&c.Events[i], x.envelope(&c.Events[i].ID), noPayload)
@@ -56,7 +56,7 @@ func (c *Case) index() *eventIndex {
 	return x
 }
 
-// events iterates over the events of some kinds.
+// events iterates over the events of the given kinds.
 func (c *Case) events(of []trace.Kind) iter.Seq[*trace.Event] {
 	return func(yield func(*trace.Event) bool) {
 		for i := range c.index().about(kinds(of...)) {
@@ -67,14 +67,13 @@ func (c *Case) events(of []trace.Kind) iter.Seq[*trace.Event] {
 	}
 }
 
-// reset makes the index an empty one.
 func (x *eventIndex) reset() {
 	x.briefs, x.byTopic, x.present, x.links = x.briefs[:0], x.byTopic[:0], 0, x.links[:0]
 	x.envelopeNumbers.reset(1000)
 	x.linkNumbers.reset(100)
 }
 
-// add takes the next event, with the number of its envelope and the payload in that.
+// add indexes the next event, given its envelope's number and payload.
 func (x *eventIndex) add(e *trace.Event, envelope int32, p *payload) {
 	i := uint(len(x.briefs))
 	x.briefs = append(x.briefs, brief{})
@@ -89,7 +88,7 @@ func (x *eventIndex) add(e *trace.Event, envelope int32, p *payload) {
 	}
 }
 
-// abridge fills in the brief of an event.
+// abridge fills in the summary of an event.
 func (x *eventIndex) abridge(b *brief, e *trace.Event, envelope int32) {
 	b.t, b.seq, b.cause, b.node, b.envelope, b.cameOver = e.T, int32(e.Seq), int32(e.Cause), e.Node, envelope, noLink
 	b.kind, b.reason, b.layer = e.Kind, e.Reason, e.Layer
@@ -104,13 +103,13 @@ func (x *eventIndex) abridge(b *brief, e *trace.Event, envelope int32) {
 	}
 }
 
-// envelope returns the number of an id.
+// envelope returns the number of an envelope id, and assigns one if the id is new.
 func (x *eventIndex) envelope(id *trace.EnvelopeID) int32 {
 	n, _ := x.envelopeNumbers.number(id.Hash())
 	return n
 }
 
-// link returns the number of a link.
+// link returns the number of a link, and assigns one if the link is new.
 func (x *eventIndex) link(ends topology.Ends) int32 {
 	n, isNew := x.linkNumbers.number(uint64(uint32(ends.From))<<32 | uint64(uint32(ends.To)))
 	if isNew {
@@ -119,11 +118,11 @@ func (x *eventIndex) link(ends topology.Ends) int32 {
 	return n
 }
 
-// envelopes returns how many ids have a number.
+// envelopes returns the number of distinct envelope ids.
 func (x *eventIndex) envelopes() int { return int(x.envelopeNumbers.count) }
 
-// about iterates over the events that are about any of some topics, in order: their positions,
-// and their briefs.
+// about iterates in order over the events in any of the wanted topics. It yields each event's
+// position and summary.
 func (x *eventIndex) about(wanted topics) iter.Seq2[int, *brief] {
 	return func(yield func(int, *brief) bool) {
 		for block := range x.byTopic {
@@ -136,7 +135,7 @@ func (x *eventIndex) about(wanted topics) iter.Seq2[int, *brief] {
 	}
 }
 
-// has reports whether any event is about one of some topics.
+// has reports whether any event is in one of the wanted topics.
 func (x *eventIndex) has(wanted topics) bool { return x.present&wanted != 0 }
 
 func (b *topicBlock) union(wanted topics) (set uint64) {
@@ -146,7 +145,7 @@ func (b *topicBlock) union(wanted topics) (set uint64) {
 	return set
 }
 
-// byLink returns the values of a map by the numbers of the links.
+// byLink converts a map into a slice indexed by link number.
 func byLink[V any](x *eventIndex, values map[topology.Ends]V) []V {
 	all := make([]V, len(x.links))
 	for n, ends := range x.links {

@@ -6,12 +6,12 @@ import (
 	"meshsim/trace"
 )
 
-// topics is a set of things that events are about. An oracle names those that it needs, and is
-// spared all other events: one that comes to read a further kind must name that too.
+// topics is a set of event categories. An oracle sees only the events in the topics that it
+// requests, so a check on another kind of event must also request that kind.
 type topics uint64
 
-// The lower bits are the kinds of events. A topic of messages has the events in which a node sends
-// or offers one, and those in which it is delivered, directly or by a session.
+// The low bits stand for event kinds. A message topic covers the events that send or offer such a
+// message, and those that deliver it, directly or through a session.
 const (
 	saidCIP topics = 1 << (kindTopics + iota)
 	heardCIP
@@ -20,13 +20,13 @@ const (
 	lipMessages
 	hcpMessages
 	memoryMessages
-	rejections // drops by a node, except those of duplicates
+	rejections // drops by a node, except duplicates
 
 	kindTopics        = 56
 	everyKind  topics = 1<<kindTopics - 1
 )
 
-// kinds returns the topics of all events of these kinds.
+// kinds returns the topics for the given event kinds.
 func kinds(all ...trace.Kind) (t topics) {
 	for _, k := range all {
 		t |= 1 << k
@@ -34,7 +34,7 @@ func kinds(all ...trace.Kind) (t topics) {
 	return t
 }
 
-// topicsOf returns what an event is about, given the payload of its message.
+// topicsOf returns the topics of an event whose message has the payload p.
 func topicsOf(e *trace.Event, p *payload) topics {
 	t := kinds(e.Kind)
 	switch e.Kind {
@@ -70,7 +70,7 @@ func topicOfType(typ string) topics {
 	return 0
 }
 
-// isRouting reports whether nodes learn routes by messages of a type. Those go to neighbours only.
+// isRouting reports whether typ is a routing message. Routing messages go to neighbours only.
 func isRouting(typ string) bool {
 	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST"
 }

@@ -2,26 +2,26 @@ package oracle
 
 import "math/bits"
 
-// numbering gives keys the numbers 0, 1, 2, … in the order in which they are first seen, so that
-// what is known about them can be kept in slices. It is a hash table with linear probing. Unlike
-// a map, it is emptied in a time that does not depend on how large it once was.
+// numbering numbers keys 0, 1, 2, … in order of first appearance, so that data about them can be
+// kept in slices. It is a hash table with linear probing. Unlike clearing a map, resetting it takes
+// no longer if the table was once large.
 type numbering struct {
-	slots []numberedKey // a power of two of them, at most half in use
-	spare []numberedKey // those before it last grew
+	slots []numberedKey // length is a power of two; at most half are in use
+	spare []numberedKey // the slots from before the last resize, kept for reuse
 	count int32
 }
 
 type numberedKey struct {
 	key   uint64
-	place int32 // the number + 1; 0: the slot is free
+	place int32 // the number + 1, or 0 if the slot is free
 }
 
-// reset forgets all keys, and makes room for about n.
+// reset removes all keys and makes room for about n.
 func (t *numbering) reset(n int) {
 	t.slots, t.count = zeroed(t.slots[:0], 1<<bits.Len(uint(2*n))), 0
 }
 
-// number returns the number of a key, and whether it has just got it.
+// number returns the number of a key, and assigns one if the key is new.
 func (t *numbering) number(key uint64) (n int32, isNew bool) {
 	s := t.slot(key)
 	if s.place != 0 {
@@ -40,7 +40,7 @@ func (t *numbering) find(key uint64) (n int32, found bool) {
 	return place - 1, place != 0
 }
 
-// slot returns the slot that holds a key, or the free one where it belongs.
+// slot returns the slot that holds key, or the free slot where it belongs.
 func (t *numbering) slot(key uint64) *numberedKey {
 	const golden = 0x9e3779b97f4a7c15 // 2⁶⁴ / φ, which spreads keys that are not random
 	for i := key * golden >> 32; ; i++ {

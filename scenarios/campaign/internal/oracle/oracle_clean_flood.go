@@ -10,10 +10,10 @@ import (
 	"meshsim/trace"
 )
 
-// cleanFlood floods one broadcast over the same mesh without faults. Every node acts on
-// the first copy and sends it to all neighbours except the one that it came from. So
-// each link carries it once in each direction, except the n − 1 links of the first
-// copies, whatever the latencies are.
+// cleanFlood floods one broadcast over the same mesh without faults. Every node forwards the first
+// packet that it receives to all neighbours except the previous hop. Whatever the latencies, each
+// link therefore carries the message once in each direction, except that the n − 1 links that
+// deliver a first packet carry it in one direction only.
 func cleanFlood(c *Case) string {
 	links, both := c.neighbours()
 	if len(c.Mesh.Contacts) > 0 || !both || c.hasSybils() {
@@ -57,7 +57,7 @@ func cleanFlood(c *Case) string {
 	return ""
 }
 
-// returnedCopy is a sink that keeps the first copy that returns to where it came from.
+// returnedCopy is a sink that keeps the first packet that is sent back to its previous hop.
 type returnedCopy struct{ first *trace.Event }
 
 // Emit implements trace.Sink.

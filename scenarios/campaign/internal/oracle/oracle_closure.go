@@ -14,13 +14,13 @@ import (
 	"meshsim/trust"
 )
 
-// maxClosureNodes bounds the meshes that are compared with the closure.
+// maxClosureNodes is the size of the largest mesh that is compared with the closure.
 const maxClosureNodes = 10
 
-// closure compares trust in a run with a fixed point, which is computed without any
-// messages from who knows what and who meets whom. The run is a variant without
-// mistakes, conflicts and decay, whose links are clean in the end; it must arrive
-// exactly there.
+// closure compares a run's final trust levels with the trust closure: a fixed point computed from
+// the nodes' knowledge and handshakes, without simulating messages. The run is a variant with no
+// mistaken facts, conflicts or decay, whose links end up clean. It must reach exactly that fixed
+// point.
 func closure(c *Case) string {
 	if !c.hasClosure() {
 		return ""
@@ -28,7 +28,7 @@ func closure(c *Case) string {
 	return c.compareClosure(c.closureVariant())
 }
 
-// compareClosure compares the end of a run with the closure.
+// compareClosure runs s and compares its final trust levels with the closure.
 func (c *Case) compareClosure(s *scenarios.Scenario, end *trust.Closure) string {
 	last := map[[2]sim.NodeID]*trace.Event{}
 	c.run(s, scenarios.Options{Sinks: []trace.Sink{only{latestTrust(last), []trace.Kind{trace.TrustUpdated}}}})
@@ -55,7 +55,7 @@ func (c *Case) compareClosure(s *scenarios.Scenario, end *trust.Closure) string 
 	return ""
 }
 
-// latestTrust is a sink that keeps the last change of trust of each pair.
+// latestTrust is a sink that keeps the last trust change of each pair of nodes.
 type latestTrust map[[2]sim.NodeID]*trace.Event
 
 // Emit implements trace.Sink.
@@ -70,8 +70,8 @@ func (c *Case) hasDeception() bool {
 	return slices.ContainsFunc(c.Result.Adversaries, func(a run.AdversaryResult) bool { return slices.Contains(traits.Deceptions, a.Behaviour) })
 }
 
-// hasClosure reports whether the mesh is suitable: small, connected in both directions,
-// and with traffic of facts.
+// hasClosure reports whether the closure oracle applies: the mesh is small and connected, its links
+// are bidirectional, and its traffic includes facts.
 func (c *Case) hasClosure() bool {
 	links, both := c.neighbours()
 	n := len(links)
@@ -81,19 +81,17 @@ func (c *Case) hasClosure() bool {
 	return slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { _, is := t.Kind.(schema.Facts); return is })
 }
 
-// closureVariant returns the scenario in which trust reaches the closure, and the
-// closure.
-//
-// Its faults only affect links. Lost messages are repeated in many rounds with pauses
-// so short that none is longer than all the time before it, so everything was repeated
-// by three times the end of the faults. After that, each round of the closure takes at
-// most a handshake and a poll of all trusted peers, twice the quorum at a time.
+// closureVariant returns a scenario in which trust reaches the closure, and that closure. Its
+// faults affect only links. Lost messages are retried for many rounds, and no backoff is longer
+// than all the time before it, so every message has been retried by three times the time at which
+// the faults end. After that, each round of the closure takes at most one handshake and one poll of
+// all trusted peers, twice the quorum at a time.
 func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
 	s, over := c.variant(), c.Scenario.Duration
 	cleanLinks(s)
 	evenLatencies(s)
 	s.Expects, s.Registry, s.Measure, s.Memory, s.Adversaries = nil, fullRegistry, schema.Measure{}, nil, nil
-	s.Session.Enabled = false // facts are repeated anyway
+	s.Session.Enabled = false // facts are retried anyway
 	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536
 	h, t := &s.Handshake, &s.Trust
 	h.Retry, h.Tries, h.Backoff, h.Rounds, h.RetryAfter = 100*time.Millisecond, 3, 200*time.Millisecond, 16, 100*time.Millisecond
@@ -111,7 +109,7 @@ func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
 		_, handshakes := t.Kind.(schema.Handshakes)
 		return !facts && !handshakes
 	})
-	for i := range s.Traffic { // everything once to everyone; the rest is up to the nodes
+	for i := range s.Traffic { // send everything once to every node; nodes retry by themselves
 		t := &s.Traffic[i]
 		t.To, t.Count, t.Stop, t.Start = schema.Target{How: schema.ToEach}, 1, 0, min(t.Start, over)
 		t.Rate, t.Interval = 0, over/time.Duration(len(s.Knowledge.Facts)+1)+1

@@ -12,18 +12,18 @@ import (
 	"meshsim/trace"
 )
 
-// maxHealedCopies bounds the copies of the second phase.
+// maxHealedCopies limits the number of packets in the second phase.
 const maxHealedCopies = 2500
 
-// healed runs the scenario again over clean links. When its faults are over and its
-// traffic has settled, some nodes send a message to every other node. Exactly what the
-// strategy can reach within the hop limit must arrive. Gossip is excluded, since it
-// promises nothing for a particular node.
+// healed reruns the scenario over clean links. Once the faults have ended and the traffic has
+// settled, a second phase begins, in which some nodes send a message to every other node. A message
+// must arrive if and only if the routing strategy can reach its destination within the hop limit.
+// Gossip is skipped, because it guarantees delivery to no particular node.
 //
-// If the hop limit may matter, all latencies are made equal: then the path of least
-// latency has the fewest links, and so does the path of a flood's first copy. They are
-// also equal where nodes learn their routes, because the time for this depends on them,
-// and for floods over links without latency, which would have too many events at one instant.
+// All latencies are made equal in three cases. If the hop limit may matter, this gives the fewest
+// hops to the least-latency path and to a flood's first packet. If nodes learn their routes, it
+// bounds the convergence time. And a flood over links without latency would have too many events at
+// one instant.
 func healed(c *Case) string {
 	if len(c.Mesh.Contacts) > 0 || len(c.Mesh.Nodes) < 2 || c.gossips() || c.hasSybils() {
 		return ""
@@ -33,7 +33,7 @@ func healed(c *Case) string {
 	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{h}})
 	under, links := r.Metrics.Copies.InFlight, c.usableLinks(h)
 	if c.learns() {
-		under = r.Metrics.Traffic.InFlight // hellos never end
+		under = r.Metrics.Traffic.InFlight // hellos never stop
 	}
 	if under > 0 {
 		copies := &rerun.InFlight{}
@@ -45,7 +45,7 @@ func healed(c *Case) string {
 	reaches := c.reach(s, links)
 	for _, from := range sources {
 		if !h.senders[from] || h.newIdentity[from] {
-			continue // it never started, or it has a new key that others don't know
+			continue // it never started, or has a new key that the others don't know
 		}
 		for to := range sim.NodeID(len(links)) {
 			if to == from {
@@ -68,7 +68,7 @@ type probeRecorder struct {
 	senders     map[sim.NodeID]bool
 	arrived     map[[2]sim.NodeID]bool
 	newIdentity map[sim.NodeID]bool
-	last        map[[2]sim.NodeID]*trace.Event // the delivery, or else the last event of the message
+	last        map[[2]sim.NodeID]*trace.Event // the message's delivery, or else its last event
 }
 
 // Emit implements trace.Sink.
@@ -93,10 +93,10 @@ func (h *probeRecorder) Emit(e *trace.Event) {
 
 const probeFlow = "healed"
 
-// healedVariant returns the scenario with both phases, and who sends in the second.
+// healedVariant returns the two-phase scenario and the nodes that send in its second phase.
 func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	s := c.variant()
-	over := s.Duration // the first phase
+	over := s.Duration // end of the first phase
 	cleanLinks(s)
 	forwardingOnly(s)
 	s.Expects, s.Registry, s.Memory = nil, fullRegistry, nil
@@ -145,8 +145,7 @@ func forwards(kind schema.TrafficKind) bool {
 	return true
 }
 
-// EndedBy returns a fault that ends by a time, including the outages that it lists, and
-// does not recur.
+// EndedBy returns a copy of f that doesn't recur and is over by end, as are the outages that it lists.
 func EndedBy(end time.Duration, f schema.Fault) schema.Fault {
 	if f.Until == 0 || f.Until > end {
 		f.Until = end
@@ -168,8 +167,8 @@ func EndedBy(end time.Duration, f schema.Fault) schema.Fault {
 	return f
 }
 
-// cutOff shortens outages by a function that reports whether one is dropped entirely. A
-// nil list stays nil: its outages are still to be drawn.
+// cutOff applies shorten to a copy of each outage, and removes those for which it returns true. A
+// nil list stays nil, which means that the outages are still to be generated.
 func cutOff[O any](outages []O, shorten func(*O) bool) []O {
 	outages = slices.Clone(outages)
 	for i := range slices.Backward(outages) {
@@ -180,7 +179,7 @@ func cutOff[O any](outages []O, shorten func(*O) bool) []O {
 	return outages
 }
 
-// gossips reports whether nodes pass unicasts to a random subset of their neighbours.
+// gossips reports whether nodes forward unicasts to a random subset of their neighbours.
 func (c *Case) gossips() bool {
 	r := &c.Scenario.Routing
 	return r.Strategy == "gossip" || r.Strategy == "flood" && r.Fanout > 0
@@ -189,17 +188,15 @@ func (c *Case) gossips() bool {
 // learns reports whether nodes learn their routes from each other.
 func (c *Case) learns() bool { return c.Scenario.Routing.Learns() }
 
-// settleTime is how long after the last fault the second phase begins.
+// settleTime is the time from the end of the faults to the second phase. If nodes learn their
+// routes, it is the worst-case convergence time over clean links. That is four hello intervals to
+// notice silence, one until both ends hear each other, one advert interval to replace lost adverts,
+// and five hello intervals for requests that were lost or came too early. All of these allow for
+// clocks that are 10 % slow and for 10 % jitter. Updates then cross the mesh three times in both
+// directions, and each node may batch them for 20 ms.
 //
-// Where nodes learn their routes, this is the longest time that it may take over clean
-// links: four hellos until silence is noticed, one until both ends hear each other, one
-// advert of everything, since lost ones are repeated by then, and five hellos with
-// requests that were lost or came too early; all with clocks a tenth too slow and a
-// jitter of a tenth. Then news crosses the mesh three times in both directions, and may
-// wait for 20 ms at every node to be sent together with more.
-//
-// In distance_vector, a lost retraction is not repeated: the route is forgotten after
-// four adverts without it.
+// distance_vector doesn't repeat a lost retraction, so the route expires only after four adverts
+// without it.
 func (c *Case) settleTime() time.Duration {
 	if !c.learns() {
 		return maxDrain
@@ -216,9 +213,9 @@ func (c *Case) settleTime() time.Duration {
 	return (10*r.Hello+adverts*(r.Advertise+r.Hello))*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
 }
 
-// drainTime is how long the second phase goes on after its messages.
+// drainTime is how long the second phase continues after its messages are sent.
 func (c *Case) drainTime() time.Duration {
-	if c.learns() { // all latencies are even
+	if c.learns() { // all latencies are evenLatency
 		return time.Second
 	}
 	return maxDrain
@@ -241,7 +238,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 	return links
 }
 
-// senders returns as many nodes as the bound allows, starting at a random one.
+// senders returns as many nodes as maxHealedCopies allows, starting at a random node.
 func (c *Case) senders(strategy string) []sim.NodeID {
 	n := len(c.Mesh.Nodes)
 	cost := 6 * (n - 1)
@@ -269,14 +266,14 @@ func evenLatencies(s *scenarios.Scenario) {
 		return
 	}
 	m := must(s.Mesh())
-	for _, l := range m.Links { // the latencies of a file take precedence over [link]
+	for _, l := range m.Links { // latencies from a file take precedence over [link]
 		if l.Latency != s.Link.Latency && !m.Sybil(&l) {
 			s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID, Latency: new(s.Link.Latency)})
 		}
 	}
 }
 
-// reach returns a function that says who can reach whom with the strategy.
+// reach returns a function that reports whether the routing strategy can deliver from one node to another.
 func (c *Case) reach(s *scenarios.Scenario, links [][]int) func(from, to int) bool {
 	limit := int(s.Routing.MaxHops)
 	next := map[[2]int]int{}

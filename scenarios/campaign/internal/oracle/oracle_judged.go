@@ -14,8 +14,8 @@ import (
 	"meshsim/trust"
 )
 
-// judged checks what nodes conclude from each other's statements, in the run and in a
-// variant over links that lose little: in most drawn meshes, few statements arrive.
+// judged checks the conclusions that nodes draw from each other's statements. It checks the run
+// itself and a variant with low-loss links, because few statements arrive in most generated meshes.
 func judged(c *Case) string {
 	if what := judgedInRun(c); what != "" || !c.hasStatements() {
 		return what
@@ -54,8 +54,8 @@ func isStatement(kind schema.TrafficKind) bool {
 	return false
 }
 
-// judgedVariant keeps what nodes know, say and are told to do, and replaces the links:
-// one copy in twenty is lost, so some things are said twice.
+// judgedVariant keeps the nodes' knowledge, statements and actions, but replaces the links. The new
+// links lose 5 % of packets, so that some statements are retried.
 func (c *Case) judgedVariant() *scenarios.Scenario {
 	s := c.variant()
 	cleanLinks(s)
@@ -73,11 +73,11 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 	return s
 }
 
-// findUnfounded looks for trust, warnings and tiers without a basis, in a run of the
-// scenario or of a variant.
+// findUnfounded looks for unjustified trust levels, warnings and source tiers in a run of s, which
+// is the scenario or a variant.
 func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event]) string {
 	cite := func(e *trace.Event) string { c.setEvidence(s, e); return c.describe(e) }
-	var most *trust.Closure // computed when trust first changes
+	var most *trust.Closure // computed at the first trust change
 	caught, actions := map[[2]sim.NodeID]bool{}, actionsOf(s)
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
 	for e := range events {
@@ -112,11 +112,12 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 	return ""
 }
 
-// ownEvidence is the evidence by which a node may warn others of a peer that it blocked
-// for a conflict. For malicious behaviour it may always warn: it is its own witness.
+// ownEvidence lists the first-hand evidence that lets a node warn others about a peer that it
+// blocked for a conflict. A node may always warn about malicious behaviour, which it witnessed
+// itself.
 var ownEvidence = map[string]bool{"contradiction": true, "citation": true}
 
-// isHonest returns a function that reports whether a node is no adversary.
+// isHonest returns a function that reports whether a node is not an adversary.
 func (c *Case) isHonest() func(sim.NodeID) bool {
 	dishonest := map[string]bool{}
 	for _, a := range c.Result.Adversaries {

@@ -11,8 +11,8 @@ import (
 	"meshsim/trace/analysis"
 )
 
-// lightCone removes a message or a fault, and runs the variant. A fault can have no
-// effect before it begins, and a message none at nodes that it could not have reached.
+// lightCone reruns the scenario without one message or one fault. A fault can't affect events
+// before it begins, and a message can affect only events in its causal future (its light cone).
 func lightCone(c *Case) string {
 	if n := uint64(len(c.Scenario.Faults)); n > 0 && (c.options.Thorough || c.Scenario.Seed%2 == 1) {
 		gone := c.Scenario.Seed.Stream("swarm/omit/fault").Draw(sim.Key{}, 0) % n
@@ -40,11 +40,11 @@ func lightCone(c *Case) string {
 	return ""
 }
 
-// submissions are the kinds of events of which submits may be true.
+// submissions are the event kinds for which submits can be true.
 var submissions = []trace.Kind{trace.SessionOffer, trace.EnvelopeSent}
 
-// submits reports whether an event is the submission of an application message: an
-// envelope, or a message offered to a session.
+// submits reports whether an event submits an application message, either in its own envelope or to
+// a session.
 func submits(e *trace.Event) bool {
 	return e.Flow != (trace.Flow{}) && (e.Kind == trace.SessionOffer || e.Kind == trace.EnvelopeSent && !e.Segment())
 }
@@ -53,7 +53,7 @@ func (c *Case) withoutFault(gone int) string {
 	s := c.Scenario.Clone()
 	fault := s.Faults[gone]
 	s.Faults = slices.Delete(s.Faults, gone, gone+1)
-	s.Expects = nil // they may name it
+	s.Expects = nil // they may refer to the fault
 	at := clock.Time(fault.At)
 	if leak := c.outside(s, scenarios.Options{}, []analysis.Change{{At: at}}); leak != nil {
 		return fmt.Sprintf("removing the fault %s, which starts at %v, changes an earlier event at %s: %s with the fault, %s without",
@@ -64,7 +64,7 @@ func (c *Case) withoutFault(gone int) string {
 
 func (c *Case) without(gone *trace.Event) string {
 	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
-	var changes []analysis.Change // several if one name stands for several messages: to = "each", rows of two files
+	var changes []analysis.Change // one name can match several messages: to = "each", or rows of two files
 	for e := range c.events(submissions) {
 		if submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
 			changes = append(changes, analysis.Change{At: e.T, Nodes: []sim.NodeID{e.Node}})
@@ -86,10 +86,10 @@ func (c *Case) without(gone *trace.Event) string {
 		gone.N, omitted.Flow, omitted.Origin, gone.T, c.name(leak.Node), reached, c.cite(leak.A), c.describe(leak.B))
 }
 
-// outside runs a variant, and returns the earliest difference that its changes can't have caused.
-//
-// The transmissions of the variant can only widen the cone that those of the case give. So the
-// variant's events inside of that are not kept, and it ends when that cone has reached all nodes.
+// outside runs a variant and returns the earliest difference that the changes can't have caused.
+// The variant's transmissions can only widen the cone computed from the original run. So the
+// variant's events inside that cone are discarded, and the run stops once that cone covers all
+// nodes.
 func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []analysis.Change) *analysis.Leak {
 	nodes := len(c.Mesh.Nodes)
 	variant := &outsideOf{cone: analysis.LightCone(nodes, changes, c.Events, nil)}
@@ -99,8 +99,7 @@ func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []ana
 	return analysis.LightCone(nodes, changes, c.Events, variant.Events).Outside(c.Events, variant.Events)
 }
 
-// outsideOf is a sink that keeps the events outside of a cone, and the transmissions that may
-// widen it.
+// outsideOf is a sink that keeps the events outside a cone, and the transmissions that may widen it.
 type outsideOf struct {
 	analysis.Recording
 	cone analysis.Cone

@@ -13,8 +13,8 @@ import (
 	"meshsim/trace"
 )
 
-// span is a time without its ends: events at the same instant may come before or after
-// the change.
+// span is an open time interval. Its ends are excluded because an event at the same instant may
+// come before or after the change.
 type span struct{ from, to clock.Time }
 
 func (s span) holds(t clock.Time) bool { return s.from < t && t < s.to }
@@ -25,29 +25,29 @@ func (s spans) hold(t clock.Time) bool {
 	return slices.ContainsFunc(s, func(one span) bool { return one.holds(t) })
 }
 
-// touch reports whether one of them contains a time, ends included.
+// touch reports whether any interval contains t, counting its ends.
 func (s spans) touch(t clock.Time) bool {
 	return slices.ContainsFunc(s, func(one span) bool { return one.from <= t && t <= one.to })
 }
 
-// outageTable says what faults stop according to the scenario: from its groups, links
-// and nodes, and from when each fault began and ended. For faults that draw their
-// targets, it uses the run's events about nodes and links.
+// outageTable records when faults take links and nodes down. It is built from the groups, links and
+// nodes that the scenario names, and from the times at which each fault began and ended. For faults
+// with random targets, it uses the run's node and link events.
 type outageTable struct {
 	links   map[topology.Ends]spans // nothing is sent
-	severed map[topology.Ends]spans // of those, the ones that certainly are due to a fault: nothing arrives
+	severed map[topology.Ends]spans // the subset that is certainly due to a fault, when nothing arrives either
 	nodes   []spans                 // down, by node
 	paused  []spans
-	queues  []bool              // copies wait there for a downlink
+	queues  []bool              // by node: packets may queue for its downlink
 	delays  map[sim.NodeID]bool // adversaries that delay messages
 
-	// reportsLate are links that report a copy when it leaves their queue, not when it
-	// is handed over: its receiver may be down by then.
+	// reportsLate holds the links that record a packet when it leaves the queue rather than when it
+	// is enqueued. The receiver may be down by then.
 	reportsLate map[topology.Ends]bool
-	mayHold     map[topology.Ends]bool // a fault may hold copies and release them later
+	mayHold     map[topology.Ends]bool // a fault may hold packets and release them later
 }
 
-// outages compares what happened with a table of what was down.
+// outages checks the run's events against the outage table.
 func outages(c *Case) string {
 	x, table := c.index(), c.outageTable()
 	m := &outageModel{Case: c, table: table, links: x.links, cuts: byLink(x, table.links), severed: byLink(x, table.severed), due: make([]clock.Time, 0, len(c.Events)/2)}
@@ -68,22 +68,22 @@ func outages(c *Case) string {
 	return ""
 }
 
-// outageModel follows the copies on links. It reads an event only where its brief leaves a doubt.
+// outageModel tracks packets on links. It reads a full event only if the summary isn't enough.
 type outageModel struct {
 	*Case
 	table   *outageTable
-	links   []topology.Ends // by number
-	cuts    []spans         // likewise
+	links   []topology.Ends // by link number
+	cuts    []spans         // by link number
 	severed []spans
-	copies  numbering    // those that links have taken so far
-	due     []clock.Time // when they arrive, by number
+	copies  numbering    // the packets transmitted so far
+	due     []clock.Time // arrival times, by packet number
 }
 
-// ambiguous is the arrival time of copies with the same name: a node that forgot an id
-// may send the same copy twice.
+// ambiguous is the arrival time of packets that can't be told apart. A node that has forgotten an
+// id may send the same packet twice.
 const ambiguous clock.Time = -1
 
-// checkTransmission checks that a link may take a copy, and notes when that arrives.
+// checkTransmission checks that a link may accept a packet, and records its arrival time.
 func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
 	link := m.links[b.link]
 	if m.cuts[b.link].hold(b.t) {
@@ -103,7 +103,7 @@ func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
 	return ""
 }
 
-// reschedule notes the new arrival time of a copy.
+// reschedule records a packet's new arrival time.
 func (m *outageModel) reschedule(e *trace.Event) {
 	sent := &m.Events[e.Cause-1]
 	if n, crossed := m.copies.find(trace.CopyHash(sent.ID, sent.Path, sent.Copy)); crossed && m.due[n] != ambiguous {
@@ -111,8 +111,8 @@ func (m *outageModel) reschedule(e *trace.Event) {
 	}
 }
 
-// knowsOfCrash reports whether shortest_path, which does not send to nodes that are down, has
-// just chosen a link. A user's own nodes may route by other rules.
+// knowsOfCrash reports whether shortest_path, which never sends to nodes that are down, has just
+// chosen this link. Custom nodes may route differently.
 func (m *outageModel) knowsOfCrash(e *trace.Event, link topology.Ends) bool {
 	if m.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || m.table.reportsLate[link] || m.table.mayHold[link] {
 		return false
@@ -133,7 +133,7 @@ func (m *outageModel) checkNode(b *brief) string {
 	return ""
 }
 
-// checkArrival checks what happens to a copy at the end of a link.
+// checkArrival checks what happens to a packet at the end of a link.
 func (m *outageModel) checkArrival(b *brief, e *trace.Event) string {
 	if b.cameOver == noLink || b.kind == trace.EnvelopeDropped && b.reason == trace.NodeIsDown {
 		return ""
@@ -149,7 +149,7 @@ func (m *outageModel) checkArrival(b *brief, e *trace.Event) string {
 		return fmt.Sprintf("a link delivers a packet while it is down or cut, at %v", due)
 	case b.t < due:
 		return fmt.Sprintf("a packet is handled before it arrives at %v", due)
-	case b.t > due && !o.queues[b.node] && !o.paused[b.node].touch(due) && (!o.delays[b.node] || b.kind == trace.EnvelopeDelivered): // otherwise a pause or the node may have delayed it
+	case b.t > due && !o.queues[b.node] && !o.paused[b.node].touch(due) && (!o.delays[b.node] || b.kind == trace.EnvelopeDelivered): // otherwise a downlink, a pause or an adversary may have delayed it
 		return fmt.Sprintf("a packet that arrives at %v is handled late", due)
 	}
 	return ""
@@ -211,7 +211,7 @@ func (c *Case) newOutageTable() *outageTable {
 		}
 	}
 	o.severed = maps.Clone(o.links)
-	for _, contact := range c.Mesh.Contacts { // what was sent during a contact arrives after it
+	for _, contact := range c.Mesh.Contacts { // a packet sent during a contact may arrive after it
 		delete(o.severed, topology.Ends{From: contact.From, To: contact.To})
 	}
 	resolved := c.resolved()
@@ -222,7 +222,7 @@ func (c *Case) newOutageTable() *outageTable {
 	return o
 }
 
-// addFault adds what a fault stops according to the scenario.
+// addFault adds the outages that the scenario specifies for a fault.
 func (o *outageTable) addFault(m *scenarios.Mesh, kind schema.FaultKind, when spans) {
 	on := must(m.Targets(kind))
 	for _, node := range on.Nodes {
@@ -257,13 +257,13 @@ func (o *outageTable) addFault(m *scenarios.Mesh, kind schema.FaultKind, when sp
 	}
 }
 
-// cut adds spans in which a link carries nothing.
+// cut adds intervals in which a link carries nothing.
 func (o *outageTable) cut(from, to sim.NodeID, when spans) {
 	link := topology.Ends{From: from, To: to}
 	o.links[link], o.severed[link] = append(o.links[link], when...), slices.Concat(o.severed[link], when)
 }
 
-// partitionGroups returns the group of each node, −1 for none.
+// partitionGroups returns each node's group, or −1 for a node in no group.
 func partitionGroups(m *scenarios.Mesh, groups [][]string) []int {
 	of := slices.Repeat([]int{-1}, len(m.Nodes))
 	rest := -1

@@ -11,17 +11,17 @@ import (
 	"meshsim/trace"
 )
 
-// HasOwnNodes reports whether nodes of a scenario are the user's own: rules of the built-in
-// protocols say nothing about them.
+// HasOwnNodes reports whether a scenario has custom nodes. The rules of the built-in protocols
+// don't apply to them.
 func HasOwnNodes(s *scenarios.Scenario) bool {
 	programs, err := s.Programs()
 	return err != nil || len(programs) > 0 || s.Code().String() != ""
 }
 
-// recovers compares two runs over clean links whose traffic begins again at the end: one in
-// which the faults of the scenario are over by then, and one that had none. If everything
-// arrives in the second one, it does in the first. So the oracle needs to know nothing of the
-// protocol, and expects nothing of one that promises nothing.
+// recovers compares two runs over clean links that both repeat their traffic at the end. One has
+// the scenario's faults, which are over by then, and the other has none. If every message arrives
+// in the run without faults, every message must also arrive in the other. The oracle therefore
+// needs no knowledge of the protocol, and demands nothing of one that loses messages anyway.
 func recovers(c *Case) string {
 	if len(c.Scenario.Faults) == 0 || !c.hasMessages() {
 		return ""
@@ -49,8 +49,9 @@ func (c *Case) hasMessages() bool {
 	return len(c.Mesh.Contacts) == 0 && slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { return t.File == "" && forwards(t.Kind) })
 }
 
-// overCleanLinks returns the scenario over clean links, with nothing but its messages and what
-// its programs are told, which all end with the time of the scenario.
+// overCleanLinks returns the scenario with clean links and without handshakes, trust, adversaries
+// or sessions. Of the actions, only those that tell programs something remain. Faults and traffic
+// end with the original duration.
 func (c *Case) overCleanLinks() *scenarios.Scenario {
 	s, over := c.Scenario.Clone(), c.Scenario.Duration
 	told := slices.DeleteFunc(slices.Clone(s.Actions), func(a schema.Action) bool { _, is := a.Kind.(schema.Tell); return !is })
@@ -72,10 +73,10 @@ func (c *Case) overCleanLinks() *scenarios.Scenario {
 	return s
 }
 
-// secondPhase lets a pause follow the scenario, then its traffic once more, and time for that
-// to arrive. Each takes as long as the scenario, the pause twice as long: whoever waits longer
-// after each failure has then tried again. Only the second phase is measured, which begins at
-// the time returned.
+// secondPhase appends a pause to the scenario, then the same traffic again, then time for that to
+// arrive. The pause and the final wait each last twice as long as the scenario, so that protocols
+// with exponential backoff have retried. Only the second phase is measured. The result includes its
+// start time.
 func (c *Case) secondPhase() (*scenarios.Scenario, time.Duration) {
 	s, over := c.overCleanLinks(), c.Scenario.Duration
 	again := 3 * over
@@ -90,7 +91,7 @@ func (c *Case) secondPhase() (*scenarios.Scenario, time.Duration) {
 	return s, again
 }
 
-// firstMissing is a sink that keeps the messages that have not arrived, from a time on.
+// firstMissing is a sink that keeps the undelivered messages among those sent since from.
 type firstMissing struct {
 	from clock.Time
 	sent map[trace.EnvelopeID]*trace.Event

@@ -5,13 +5,13 @@ import (
 	"meshsim/trace"
 )
 
-// refusals checks that links and nodes refuse copies for a reason: the link is down or
-// cut, or the node accepted a copy with this id before.
+// refusals checks that drops are justified. A link that reports an outage must be down or cut, and
+// a node that reports a duplicate must have accepted that id before.
 func refusals(c *Case) string {
 	x, table := c.index(), c.outageTable()
 	taken := newAcceptances(x)
-	forgot := make([]int32, len(c.Mesh.Nodes)) // by which event each node last lost its state
-	delays := c.adversariesThat("delay")       // they accept a copy long before an event shows it
+	forgot := make([]int32, len(c.Mesh.Nodes)) // by node: the event in which it last lost its state
+	delays := c.adversariesThat("delay")       // they accept a packet long before an event shows it
 	for i, b := range x.about(kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
 		switch e := &c.Events[i]; {
 		case b.kind == trace.NodeUp && e.Lose >= trace.LoseState:
@@ -28,11 +28,11 @@ func refusals(c *Case) string {
 	return ""
 }
 
-// acceptances says by which event, from 1, a node last accepted an id. It knows only the ids and
-// nodes of which some drop says "duplicate".
+// acceptances records the event, numbered from 1, in which a node last accepted an id. It tracks
+// only the ids and nodes that appear in a duplicate drop.
 type acceptances struct {
-	refused []bool    // by number of the envelope
-	places  numbering // of envelope and node
+	refused []bool    // by envelope number
+	places  numbering // maps envelope and node to an index into events
 	events  []int32
 }
 
@@ -65,7 +65,7 @@ func (a *acceptances) last(duplicate *brief) int32 {
 	return a.events[n]
 }
 
-// adversariesThat returns the adversaries with a behaviour.
+// adversariesThat returns the nodes that have the given adversary behaviour.
 func (c *Case) adversariesThat(misbehave string) map[sim.NodeID]bool {
 	of := map[sim.NodeID]bool{}
 	for _, a := range c.Result.Adversaries {
@@ -78,8 +78,8 @@ func (c *Case) adversariesThat(misbehave string) map[sim.NodeID]bool {
 	return of
 }
 
-// accepts reports whether an event shows that a node accepted a copy: it sends or
-// delivers it, or drops it for a reason that comes after the check for duplicates.
+// accepts reports whether an event shows that a node accepted a packet. The node sends or delivers
+// it, or drops it for a reason that is checked after duplicates.
 func accepts(b *brief) bool {
 	switch b.kind {
 	case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered:

@@ -9,9 +9,9 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// remembered runs only the records of the scenario, over clean links, with one node cut
-// off until all are pushed. A minute later it has caught up, chunk by chunk, and every
-// node has every record.
+// remembered runs only the scenario's shared-memory traffic, over clean links, with one node
+// isolated until all records are pushed. A minute later that node must have caught up, chunk by
+// chunk, and every node must have every record.
 func remembered(c *Case) string {
 	links, both := c.neighbours()
 	n := len(links)

@@ -9,9 +9,8 @@ import (
 	"meshsim/trace"
 )
 
-// rests checks that what a message causes comes to an end. Nodes may say something by their
-// clocks for ever; answers to answers may not go on, over clean links, for twice the time of
-// the scenario.
+// rests checks that the traffic caused by a message dies out. Timers may send messages forever, but
+// over clean links a chain of responses must not last longer than twice the scenario's duration.
 func rests(c *Case) string {
 	s, over := c.overCleanLinks(), c.Scenario.Duration
 	s.Faults, s.Duration = nil, 4*over
@@ -24,16 +23,16 @@ func rests(c *Case) string {
 	return fmt.Sprintf("with clean links, nodes have been responding to each other in an endless chain since %v, without any timer: %s", chains.since, c.describe(chains.found))
 }
 
-// longestChain is a sink that looks for an envelope that somebody sent at once when another
-// one arrived, and so on, for too long.
+// longestChain is a sink that looks for an overlong chain of envelopes, each sent immediately on
+// the arrival of the previous one.
 type longestChain struct {
 	most  time.Duration
-	links []chainLink // by number of the event
+	links []chainLink // by event number
 	found *trace.Event
 	since clock.Time
 }
 
-// chainLink is an event, and the first one of its chain.
+// chainLink holds the times of an event and of the first event in its chain.
 type chainLink struct{ at, first clock.Time }
 
 // Emit implements trace.Sink.
@@ -47,7 +46,7 @@ func (l *longestChain) Emit(e *trace.Event) {
 	cause := l.links[e.Cause]
 	onTheWay := e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent
 	if e.Cause == 0 || cause.at != e.T && !onTheWay {
-		return // a clock, an operator or an application began it
+		return // a timer, an operator or an application started a new chain
 	}
 	l.links[e.Seq].first = cause.first
 	if e.Kind == trace.EnvelopeSent && e.T.Sub(cause.first) > l.most {

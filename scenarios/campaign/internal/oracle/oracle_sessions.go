@@ -12,11 +12,11 @@ import (
 	"meshsim/trace"
 )
 
-// sessions checks in every run that no message waits for room longer than its session
-// is open. Then it runs the scenario's messages again through sessions: first over its
-// own links and with its faults, then over clean links for long enough. Between nodes
-// that never went down, each message is read exactly once, unless its session had no
-// room for it or forgets when it reopens; and none is lost without an event.
+// sessions checks in every run that no message keeps waiting for queue space after its session has
+// closed. It then reruns the scenario's messages through sessions, first with the scenario's links
+// and faults, then over clean links until the sessions drain. Between nodes that never went down,
+// each message must be read exactly once, unless its session's queue was full or the session
+// discards messages on a reconnect. No message may be lost without an event.
 func sessions(c *Case) string {
 	if what := waitsOn(c); what != "" {
 		return what
@@ -86,7 +86,7 @@ func (l *ledger) Emit(e *trace.Event) {
 	l.add(e)
 }
 
-// add is Emit for an event that the ledger may keep.
+// add is like Emit, but keeps e without copying it.
 func (l *ledger) add(e *trace.Event) {
 	switch e.Kind {
 	case trace.NodeDown:
@@ -107,11 +107,11 @@ func (l *ledger) add(e *trace.Event) {
 	}
 }
 
-// noRoom are the reasons for a drop because the session had no room.
+// noRoom lists the drop reasons that mean that the session's queue was full.
 var noRoom = []string{"error", "drop_oldest", "drop_newest", "timeout", "disconnected"}
 
-// problem says what went wrong with a message, in a session that resumes or one that
-// does not.
+// problem describes what went wrong with a message, or returns "". resumes is true if sessions
+// resume after a reconnect.
 func (m *entry) problem(resumes bool) string {
 	switch {
 	case m.read > 1:
@@ -124,10 +124,10 @@ func (m *entry) problem(resumes bool) string {
 	return ""
 }
 
-// sessionVariant returns the scenario with both phases. In the first, all links have
-// the values of [link], except those that let nothing through; in the second, latencies
-// are equal and nothing is lost. There is no trust, and sessions that operators
-// disconnected are reconnected when the second phase begins.
+// sessionVariant returns the two-phase scenario. In the first phase, all links have the impairments
+// of [link], except settings that could block all traffic. In the second, latencies are equal and
+// nothing is lost. Trust is off, and sessions that operators disconnected are reconnected when the
+// second phase begins.
 func (c *Case) sessionVariant() *scenarios.Scenario {
 	s, over := c.variant(), c.Scenario.Duration
 	bad := impairments(&s.Link)
@@ -138,7 +138,7 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 	for i := range s.Links {
 		s.Links[i].Duplicate = nil
 	}
-	t := &s.Session // bounded times; the heartbeat time-out exceeds a round trip
+	t := &s.Session // cap the timers; the heartbeat timeout must exceed a round trip
 	t.Enabled, t.RTOMax, t.ReconnectMax = true, max(t.RTOMin, min(t.RTOMax, 5*time.Second)), max(t.ReconnectMin, min(t.ReconnectMax, 2*time.Second))
 	t.HeartbeatTimeout = max(t.HeartbeatTimeout, 2*t.Heartbeat+400*time.Millisecond)
 	s.Expects, s.Registry, s.Measure, s.Memory, s.Knowledge = nil, fullRegistry, schema.Measure{}, nil, schema.Knowledge{}
@@ -166,7 +166,7 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 		}
 	}
 	fragments := 1
-	if t.MTU > 0 { // the time to drain a session grows with the fragments of a message
+	if t.MTU > 0 { // a session takes longer to drain if messages have more fragments
 		fragments = maxFragments
 		for e := range c.events([]trace.Kind{trace.SessionOffer}) {
 			t.MTU = max(t.MTU, fragmentOverhead+e.Size/maxFragments+1)
@@ -176,8 +176,7 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 	return s
 }
 
-// impairments returns the values of a link that lose, duplicate, reorder or delay
-// copies.
+// impairments returns the settings of a link that lose, duplicate, reorder or delay packets.
 func impairments(l *schema.Link) (v schema.LinkValues) {
 	for _, of := range []struct {
 		value schema.Ratio
@@ -196,17 +195,17 @@ func impairments(l *schema.Link) (v schema.LinkValues) {
 	return v
 }
 
-// resumeTime is how long after the last fault sessions may take to deliver what they
-// hold: they notice silence, reopen and find out what was lost, each of which may fail
-// once while old copies are still in flight; then all messages that a session holds go
-// through, one fragment at a time. Clocks may be a tenth too slow.
+// resumeTime bounds the time after the last fault that sessions need to deliver their backlog. They
+// must notice silence, reopen and detect losses, and each step may fail once while old packets are
+// still in flight. All queued messages then go through, one fragment at a time. Clocks may be 10 %
+// slow.
 func (c *Case) resumeTime(s *schema.Session, fragments int) time.Duration {
 	trip := time.Duration(2*len(c.Mesh.Nodes)) * evenLatency
 	return c.Scenario.Duration/2 + 2*(s.HeartbeatTimeout+s.RTOMax+2*s.ReconnectMax) + time.Duration(min(s.MaxQueue+s.Window, maxHeldMessages))*(s.ReadInterval+time.Duration(fragments)*trip)
 }
 
-// maxFragments bounds the fragments of a message in a variant.
+// maxFragments limits the number of fragments per message in the variant.
 const maxFragments = 4
 
-// maxHeldMessages bounds the messages that a session of a drawn scenario holds.
+// maxHeldMessages is the most messages that a session holds in a generated scenario.
 const maxHeldMessages = 200

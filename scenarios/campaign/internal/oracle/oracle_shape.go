@@ -7,14 +7,14 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// shape counts the links of a generated topology.
+// shape checks that a generated topology has the expected number of links and no self-loops.
 func shape(c *Case) string {
 	want, known := linksOf(c.Scenario.Topology.Kind)
 	if !known {
 		return ""
 	}
 	m := c.Mesh
-	if len(c.Scenario.Links) > 0 || c.hasSybils() { // which add links
+	if len(c.Scenario.Links) > 0 || c.hasSybils() { // both add links
 		m = must((&scenarios.Scenario{Seed: c.Scenario.Seed, Duration: c.Scenario.Duration, Topology: c.Scenario.Topology, Nodes: keysOf(c.Scenario.Nodes)}).Mesh())
 	}
 	kind := schema.KindName(c.Scenario.Topology.Kind)
@@ -29,7 +29,7 @@ func shape(c *Case) string {
 	return ""
 }
 
-// keysOf returns nodes with nothing but what topologies are drawn by.
+// keysOf returns the nodes with only the fields that topology generators use.
 func keysOf(nodes []schema.Node) (bare []schema.Node) {
 	for _, n := range nodes {
 		bare = append(bare, schema.Node{ID: n.ID, Key: n.Key})
@@ -37,7 +37,8 @@ func keysOf(nodes []schema.Node) (bare []schema.Node) {
 	return bare
 }
 
-// linksOf returns the number of links of a topology, unless chance or a file decides.
+// linksOf returns the number of links in a topology. known is false if the number is random or
+// comes from a file.
 func linksOf(kind schema.TopologyKind) (links int64, known bool) {
 	switch k := kind.(type) {
 	case schema.Line:

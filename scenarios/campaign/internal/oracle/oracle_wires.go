@@ -13,13 +13,15 @@ import (
 	"meshsim/trace"
 )
 
-// wires recomputes what happens to each copy on a link: whether the uplink and the link
-// have room for it, when its transmission begins, whether loss, a burst or corruption
-// ends it, whether it is duplicated, and when it arrives; and what a change of rate, an
-// outage or a crash does to the copies that are not yet sent. It is a reference model: it
-// uses the seed, the keys of messages and the earlier copies, but nothing of netmodel,
-// and of sim only the draws and ratios. It follows most links (see planChanges) and, for
-// chance, messages whose key is known.
+// wires recomputes what happens to each packet on a link: whether the uplink and the link have room
+// for it, when its transmission starts, whether it is lost, corrupted or duplicated, and when it
+// arrives. It also recomputes how a rate change, an outage or a crash affects packets that are not
+// yet sent.
+//
+// This is an independent reference model. It uses the seed, the message keys and the earlier
+// packets, but none of netmodel's link logic, and only the random streams and ratios of sim. It
+// models most links (see planChanges), and checks random outcomes only for messages whose key is
+// known.
 func wires(c *Case) string {
 	w := c.newReferenceLinks()
 	links := byLink(w.index, w.links)
@@ -57,29 +59,29 @@ func wires(c *Case) string {
 	return ""
 }
 
-// referenceLinks is the state of the links so far.
+// referenceLinks is the reference model's state of all links.
 type referenceLinks struct {
 	*Case
 	index      *eventIndex
-	changes    map[string]*linkChange // by the name of the fault
+	changes    map[string]*linkChange // by fault name
 	links      map[topology.Ends]*referenceLink
 	uplinks    map[sim.NodeID]*transmitter
 	leaving    map[sim.NodeID][]topology.Ends
-	partitions map[string][]topology.Ends // links that a fault cuts without events, by its name
-	outcomes   []copyOutcome              // by number of the envelope_transmitted
+	partitions map[string][]topology.Ends // by fault name: the links that it cuts without link events
+	outcomes   []copyOutcome              // by number of the envelope_transmitted event
 
-	control     []copyDraws // for routing messages, by number of the envelope
+	control     []copyDraws // for routing messages, by envelope number
 	nextControl map[typeFrom]*sim.Key
 }
 
-// typeFrom stands for the messages of one type that a node sends.
+// typeFrom identifies the messages of one type from one node.
 type typeFrom struct {
 	origin sim.NodeID
 	typ    string
 }
 
-// numberControl assigns the key of a routing message: those of one node and type are
-// numbered from 0, also across crashes. Other control messages have keys of their own.
+// numberControl assigns a routing message's key. Messages are numbered from 0 for each node and
+// type, and the count survives crashes. Other control messages are keyed differently.
 func (w *referenceLinks) numberControl(e *trace.Event, envelope int32) {
 	if !e.Control {
 		return
@@ -97,23 +99,23 @@ func (w *referenceLinks) numberControl(e *trace.Event, envelope int32) {
 type referenceLink struct {
 	topology.MeshLink
 	base        schema.Link   // without faults
-	active      []*linkChange // in the order of their beginning
+	active      []*linkChange // in order of start time
 	clog        time.Duration
 	streams     linkStreams
-	uplink      *transmitter // nil: none
+	uplink      *transmitter // nil if there is none
 	transmitter transmitter
-	choosesLate bool // its policy chooses the next copy when a transmission begins
+	choosesLate bool // the queue policy picks the next packet when a transmission starts
 	inBurst     bool // state of the burst-loss chain
 	copies      uint64
-	rates       []rateStep // so far
+	rates       []rateStep // rate changes so far
 	carried     []carried
-	last        *transmission // of the last copy
+	last        *transmission // of the last packet
 	lastArrival clock.Time    // latest arrival so far
-	rows        []latencyRow  // of a latency file
+	rows        []latencyRow  // from the latency file
 }
 
-// transmitter is the model of a queue and the line behind it. It keeps everything that
-// it sent since it was last idle or interrupted.
+// transmitter models a queue and the line that it feeds. It keeps all transmissions since it was
+// last idle or interrupted.
 type transmitter struct {
 	queue schema.QueueSize
 	sent  []*transmission
@@ -122,12 +124,12 @@ type transmitter struct {
 type transmission struct {
 	ready, start, end clock.Time // ready: when it joined the queue
 	wire              int64      // bytes, including the header
-	credit, excess    int64      // nanobits of it that were sent before start, and of the next one before end
+	credit, excess    int64      // nanobits of this packet sent before start, and of the next one before end
 	flights           []flight
 }
 
-// follow places a transmission behind another. If it has to wait, it uses what is left of the
-// other's last nanosecond.
+// follow schedules a transmission after another. If it has to wait, it uses the rest of the other's
+// last nanosecond.
 func (s *transmission) follow(before *transmission) {
 	if s.start, s.credit = s.ready, 0; before.end > s.ready {
 		s.start, s.credit = before.end, before.excess
@@ -140,7 +142,7 @@ func (s *transmission) finish(rate rateCurve) {
 	s.end, s.excess = rate.finish(s.start, need.Sub(need, big.NewInt(s.credit)))
 }
 
-// free is when everything accepted so far has been sent.
+// free returns the time at which all accepted packets have been sent.
 func (l *transmitter) free() clock.Time {
 	if len(l.sent) == 0 {
 		return 0
@@ -148,7 +150,7 @@ func (l *transmitter) free() clock.Time {
 	return l.sent[len(l.sent)-1].end
 }
 
-// room reports whether a copy of this size can be sent at once, or may wait.
+// room reports whether a packet of this size can be sent immediately or fits in the queue.
 func (l *transmitter) room(t clock.Time, wire int64) bool {
 	if l.free() <= t {
 		return true
@@ -166,21 +168,21 @@ func (l *transmitter) room(t clock.Time, wire int64) bool {
 	return true
 }
 
-// send sends a copy as soon as possible. It is recorded at t, and joins the queue at ready.
+// send transmits a packet as early as possible. The packet is recorded at t and joins the queue at ready.
 func (l *transmitter) send(t, ready clock.Time, wire int64, rate rateCurve) *transmission {
 	s := &transmission{ready: ready, start: ready, wire: wire}
 	if len(l.sent) > 0 {
 		s.follow(l.sent[len(l.sent)-1])
 	}
 	s.finish(rate)
-	if l.free() <= t { // none of them waits, or will
+	if l.free() <= t { // all earlier transmissions are complete
 		l.sent = l.sent[:0]
 	}
 	l.sent = append(l.sent, s)
 	return s
 }
 
-// checkRefused checks that a link was right to refuse a copy.
+// checkRefused checks that a link was right to refuse a packet.
 func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
 	wire := e.Size + l.Header
 	switch {
@@ -190,7 +192,7 @@ func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
 	case l.uplink != nil && !l.uplink.room(e.T, wire):
 	default:
 		at := e.T
-		if l.uplink != nil { // it crossed the uplink in vain
+		if l.uplink != nil { // the packet used the uplink before it was dropped
 			at = l.uplink.send(e.T, e.T, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth)).end
 		}
 		if l.transmitter.room(at, wire) {
@@ -200,14 +202,14 @@ func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
 	return ""
 }
 
-// atDownlink reports whether a drop happened at the downlink of the receiver, and not
-// at a link that should carry the copy back.
+// atDownlink reports whether a drop happened at the receiver's downlink, rather than on the link
+// that was to carry the packet back.
 func (w *referenceLinks) atDownlink(e *trace.Event) bool {
 	return w.outcomes[e.Cause].crossed && e.ByReceiver()
 }
 
-// checkTaken checks that a link was right to accept a copy, and what it did with it.
-// after are the events that follow.
+// checkTaken checks that a link was right to accept a packet, and handled it correctly. after holds
+// the events that follow e.
 func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, d copyDraws, after []trace.Event) string {
 	if l.MTU > 0 && e.Size > l.MTU {
 		return fmt.Sprintf("a link with an MTU of %d accepts a packet of %d bytes", l.MTU, e.Size)

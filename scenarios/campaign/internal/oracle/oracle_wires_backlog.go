@@ -9,16 +9,16 @@ import (
 	"meshsim/trace"
 )
 
-// flight is the model of a copy after its transmission; a duplicate has its own.
+// flight models a packet after its transmission. A duplicate has a separate flight.
 type flight struct {
-	event     *trace.Event  // its envelope_transmitted
+	event     *trace.Event  // its envelope_transmitted event
 	low, high time.Duration // bounds of its propagation delay
 	arrive    clock.Time    // as last recorded
 	fifo      bool
 	latest    clock.Time // the link's latest arrival before it
 }
 
-// unsent returns the transmissions that are not complete at a time.
+// unsent returns the transmissions that are not complete at t.
 func (l *transmitter) unsent(t clock.Time) []*transmission {
 	i := len(l.sent)
 	for i > 0 && l.sent[i-1].end > t {
@@ -51,7 +51,7 @@ func (w *referenceLinks) interrupt(e *trace.Event) string {
 	return ""
 }
 
-// flush checks that a link drops, at once, every copy that it has not sent completely.
+// flush checks that a link immediately drops every packet that it has not fully sent.
 func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
 	unsent := l.transmitter.unsent(t)
 	if len(unsent) > 0 {
@@ -69,7 +69,7 @@ func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
 	return ""
 }
 
-// checkCut checks that a copy is dropped before its arrival only if it was not completely sent.
+// checkCut checks that a packet is dropped before its arrival time only if it was not fully sent.
 func (w *referenceLinks) checkCut(e *trace.Event) string {
 	if end := &w.outcomes[e.Cause]; end.cut && !end.flushed && e.T < end.due {
 		return "a link drops a fully transmitted packet before its arrival time"
@@ -77,9 +77,9 @@ func (w *referenceLinks) checkCut(e *trace.Event) string {
 	return ""
 }
 
-// checkRescheduled sends the backlog of a link again, with all its rates so far, and compares
-// the result with the recorded arrivals. moved has the new ones by the number of their
-// envelope_transmitted; the entries that are used are removed.
+// checkRescheduled recomputes a link's backlog with all rate changes so far, and compares the
+// result with the recorded arrivals. moved holds the rescheduling events, keyed by the number of
+// their envelope_transmitted event. Entries are deleted as they are used.
 func (w *referenceLinks) checkRescheduled(l *referenceLink, t clock.Time, moved map[uint64]*trace.Event) string {
 	unsent := l.transmitter.unsent(t)
 	if len(unsent) > 0 {
@@ -106,8 +106,8 @@ func (w *referenceLinks) checkRescheduled(l *referenceLink, t clock.Time, moved 
 	return ""
 }
 
-// checkFlight checks when a copy arrives whose transmission ends at a time, and records the
-// arrival for links that keep order.
+// checkFlight checks the arrival time of a packet whose transmission finishes at end, and records
+// the arrival for FIFO links.
 func (w *referenceLinks) checkFlight(l *referenceLink, f *flight, end clock.Time) string {
 	lowest, highest := end.Add(f.low), end.Add(f.high)
 	if f.latest = l.lastArrival; f.fifo {

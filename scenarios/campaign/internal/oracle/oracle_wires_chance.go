@@ -10,20 +10,20 @@ import (
 	"meshsim/trace"
 )
 
-// copyOutcome is what the events say about a copy after its transmission.
+// copyOutcome is what happened to a packet after its transmission, according to the events.
 type copyOutcome struct {
 	crossed bool         // the event is a transmission
-	lost    trace.Reason // loss or burst_loss; NoReason: neither
+	lost    trace.Reason // Loss, BurstLoss or NoReason
 	corrupt bool         // the receiver discarded it as corrupt
 	intact  bool         // the receiver accepted it
-	cut     bool         // it was dropped by an outage of its link, or a crash of its sender
-	flushed bool         // the model expects that, before it is completely sent
-	due     clock.Time   // its last recorded time of arrival
+	cut     bool         // dropped by a link outage or a crash of the sender
+	flushed bool         // the model expects such a drop before the packet is fully sent
+	due     clock.Time   // last recorded arrival time
 	handled clock.Time   // when it was received or dropped
 }
 
-// copyOutcomes returns them by the number of the transmission, which is the cause of
-// what follows.
+// copyOutcomes returns the outcomes indexed by the number of the transmission event, which later
+// events give as their cause.
 func (c *Case) copyOutcomes(x *eventIndex) []copyOutcome {
 	of := make([]copyOutcome, c.Result.Events+1)
 	for i := range x.briefs {
@@ -57,16 +57,16 @@ func (c *Case) copyOutcomes(x *eventIndex) []copyOutcome {
 	return of
 }
 
-// linkStreams are the sources of a link's chance.
+// linkStreams are a link's random streams.
 type linkStreams struct{ loss, burstLoss, corrupt, duplicate, reorder, latency sim.Stream }
 
-// streamsOf returns those of the link between the nodes with two keys.
+// streamsOf returns the random streams of the link between the nodes with the keys from and to.
 func streamsOf(seed sim.Seed, from, to string) linkStreams {
 	of := func(what string) sim.Stream { return seed.Stream("link/" + from + "->" + to + "/" + what) }
 	return linkStreams{of("loss"), of("burst_loss"), of("corrupt"), of("duplicate"), of("reorder"), of("latency")}
 }
 
-// copyDraws is what selects the draws of a copy from a stream.
+// copyDraws selects a packet's random values from a stream.
 type copyDraws struct {
 	key   sim.Key
 	copy  uint32
@@ -75,14 +75,13 @@ type copyDraws struct {
 
 func (d copyDraws) from(s sim.Stream) uint64 { return s.Draw(d.key, d.copy) }
 
-// hit reports whether something with a chance happens to the copy.
+// hit reports whether an event with the given probability happens to the packet.
 func (d copyDraws) hit(chance schema.Ratio, s sim.Stream) bool {
 	return chance > 0 && chance.Hit(d.from(s))
 }
 
-// stepBurst advances the burst-loss chain by one copy and reports whether a burst loses
-// it. The chain starts in the good state and depends on the order of copies, not on
-// their keys.
+// stepBurst advances the burst-loss chain by one packet and reports whether that packet is lost.
+// The chain starts in the good state and depends on the order of packets, not on their keys.
 func (l *referenceLink) stepBurst() bool {
 	if l.BurstLoss == (schema.BurstLoss{}) {
 		return false
@@ -102,8 +101,7 @@ func (l *referenceLink) stepBurst() bool {
 	return lose.Hit(words[1])
 }
 
-// checkPropagation checks what a link did with a copy, or with a duplicate that it
-// made.
+// checkPropagation checks the loss, corruption and arrival time of a packet or its duplicate.
 func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, d copyDraws, burst bool) string {
 	seen := w.outcomes[e.Seq]
 	handed := e.T
@@ -126,10 +124,10 @@ func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, d co
 	return w.checkArrival(l, e, d)
 }
 
-// checkArrival checks when a copy of the link's last transmission arrives.
+// checkArrival checks the arrival time of a packet from the link's last transmission.
 func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, d copyDraws) string {
 	f := flight{event: e, high: math.MaxInt64, arrive: e.Arrive, fifo: l.FIFO}
-	known := !l.isProfile() || !l.choosesLate // otherwise it depends on when it was handed over, which no event says
+	known := !l.isProfile() || !l.choosesLate // otherwise it depends on the enqueue time, which no event records
 	if low, high, drawn := l.latency(e.T, d); known && drawn && (d.plain || l.Reorder == 0) {
 		if d.hit(l.Reorder, l.streams.reorder) {
 			low, high = 0, 0
@@ -141,8 +139,8 @@ func (w *referenceLinks) checkArrival(l *referenceLink, e *trace.Event, d copyDr
 	return what
 }
 
-// checkDuplicate checks whether a link made a second copy, which the record reports
-// right after the first copy and its loss.
+// checkDuplicate checks whether a link duplicated a packet. The duplicate's event comes right after
+// the original's transmission and its loss, if any.
 func (l *referenceLink) checkDuplicate(e *trace.Event, d copyDraws, after []trace.Event) string {
 	if !d.plain {
 		return ""
@@ -158,7 +156,7 @@ func (l *referenceLink) checkDuplicate(e *trace.Event, d copyDraws, after []trac
 	return ""
 }
 
-// drawsFor returns the draws of a copy that a link takes.
+// drawsFor returns the selector for the random values of a transmitted packet.
 func (w *referenceLinks) drawsFor(e *trace.Event, envelope int32) copyDraws {
 	d := w.control[envelope]
 	if !d.plain && !e.Control {
@@ -168,15 +166,15 @@ func (w *referenceLinks) drawsFor(e *trace.Event, envelope int32) copyDraws {
 	return d
 }
 
-// key returns the key in draws of an application's message. plain is false if it can't be
-// derived from the event: several traffic entries match, or messages to several nodes share a
+// key returns the random-stream key of an application message. plain is false if the event doesn't
+// determine the key, because several traffic entries match or messages to several nodes share a
 // number.
 func (w *referenceLinks) key(e *trace.Event) (key sim.Key, plain bool) {
 	key, found := sim.Key{N: uint64(e.N)}, 0
 	for i := range w.Scenario.Traffic {
 		t := &w.Scenario.Traffic[i]
 		if kind, ok := t.Kind.(schema.Requests); ok && kind.Type != e.Type {
-			continue // answers have other keys
+			continue // responses have other keys
 		}
 		if kind, ok := t.Kind.(schema.Messages); ok && kind.Type != e.Type {
 			continue

@@ -10,16 +10,16 @@ import (
 	"meshsim/trace"
 )
 
-// linkChange is a fault that changes the values of links.
+// linkChange is a fault that changes link settings.
 type linkChange struct {
 	links []topology.Ends
 	set   schema.LinkValues
 	clog  time.Duration
 }
 
-// planChanges prepares the faults that the model follows. It returns the links that it can't
-// follow: those of which a fault changes a file, a queue policy's state or a
-// chain of bursts.
+// planChanges prepares the faults that the model supports. It returns the changed links that it
+// can't model: those for which the change involves a latency file, a queue policy, burst loss, fifo
+// or zero_latency.
 func (w *referenceLinks) planChanges() (unknown map[topology.Ends]bool) {
 	w.changes, unknown = map[string]*linkChange{}, map[topology.Ends]bool{}
 	changesLinks := func(f schema.Fault) bool { return schema.ImpactOf(f.Kind) == schema.LinksChanged }
@@ -72,8 +72,8 @@ func fromFile(l schema.Latency) bool {
 	return false
 }
 
-// change applies the beginning or the end of a fault. Delays add up; of other values, that
-// of the fault which began last counts. after are the events that follow.
+// change applies the start or end of a fault. Delays add up. For other settings, the fault that
+// started last wins. after holds the events that follow e.
 func (w *referenceLinks) change(e *trace.Event, after []trace.Event) string {
 	c := w.changes[e.Name]
 	if c == nil {
@@ -96,7 +96,7 @@ func (w *referenceLinks) change(e *trace.Event, after []trace.Event) string {
 		l.Link, l.clog = l.base, 0
 		for _, active := range l.active {
 			l.clog += active.clog
-			if active.set.Latency != nil { // its least value is by the fault's own zero_latency
+			if active.set.Latency != nil { // the fault's own zero_latency decides the minimum
 				l.ZeroLatency = false
 			}
 			for field, value := range reflect.ValueOf(active.set).Fields() {

@@ -15,8 +15,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// latency computes the latency for a draw by the formula of its distribution: it lies
-// between low and high. known is false if it needs a draw whose key is unknown.
+// latency computes bounds on a packet's latency from the formula of its distribution. known is
+// false if that needs a random value whose key is unknown.
 func (l *referenceLink) latency(handed clock.Time, d copyDraws) (low, high time.Duration, known bool) {
 	switch k := l.Latency.Kind.(type) {
 	case schema.ConstantLatency:
@@ -37,7 +37,7 @@ func (l *referenceLink) latency(handed clock.Time, d copyDraws) (low, high time.
 	return exact, exact, true
 }
 
-// limits returns the bounds of a latency with these keys, where 0 means none.
+// limits returns the bounds of a latency, given its min and max keys. 0 means that a key is not set.
 func (l *referenceLink) limits(least, most time.Duration) netmodel.Bounds {
 	if least == 0 && !l.ZeroLatency {
 		least = 1
@@ -48,12 +48,12 @@ func (l *referenceLink) limits(least, most time.Duration) netmodel.Bounds {
 	return netmodel.Bounds{Min: least, Max: most}
 }
 
-// latencyRow is a row of a latency file: a value with its weight, or the values that
-// hold from a time on.
+// latencyRow is a row of a latency file: either a weighted value, or the settings that apply from a
+// given time.
 type latencyRow struct {
 	latency, from time.Duration
 	weight        uint64
-	loss          *schema.Ratio // nil: that of the link
+	loss          *schema.Ratio // nil to use the link's
 	rate          *schema.BitRate
 }
 
@@ -63,8 +63,8 @@ func (l *referenceLink) isProfile() bool {
 	return profile
 }
 
-// readLatencyFile reads the file of a latency, if it has one. It reports false for
-// forms that the generator never writes.
+// readLatencyFile reads the link's latency file, if it has one. It returns false for formats that
+// the generator never writes.
 func (l *referenceLink) readLatencyFile(s *scenarios.Scenario) bool {
 	file := ""
 	switch k := l.Latency.Kind.(type) {
@@ -94,10 +94,10 @@ func (l *referenceLink) readLatencyFile(s *scenarios.Scenario) bool {
 		l.rows = append(l.rows, now)
 	}
 	sends := func(row latencyRow) bool { return row.rate == nil || *row.rate != schema.ZeroBitRate }
-	return slices.ContainsFunc(l.rows, sends) // the integral of a loop that never sends would not end
+	return slices.ContainsFunc(l.rows, sends) // integrating a looped profile that never sends would not terminate
 }
 
-// set reads a cell; an empty cell keeps the value of the row before.
+// set parses one cell. The caller skips empty cells, which keep the previous row's value.
 func (s *latencyRow) set(column, cell string) (ok bool) {
 	var err error
 	switch column {
@@ -119,7 +119,7 @@ func (s *latencyRow) set(column, cell string) (ok bool) {
 	return err == nil
 }
 
-// empirical returns the value that a draw selects by weight.
+// empirical returns the latency that a random value selects by weight.
 func (l *referenceLink) empirical(draw schema.Draw) time.Duration {
 	total := uint64(0)
 	for _, s := range l.rows {
@@ -135,7 +135,7 @@ func (l *referenceLink) empirical(draw schema.Draw) time.Duration {
 	return -1
 }
 
-// rowAt returns the row of a profile that holds at a time, and when it ends.
+// rowAt returns the profile row that applies at a time, and when it ends.
 func (l *referenceLink) rowAt(at clock.Time) (row latencyRow, until clock.Time) {
 	t, last := time.Duration(at), len(l.rows)-1
 	until = clock.Never
@@ -153,7 +153,7 @@ func (l *referenceLink) rowAt(at clock.Time) (row latencyRow, until clock.Time) 
 	return row, until
 }
 
-// lossAt returns the loss for a copy handed over at a time.
+// lossAt returns the loss probability for a packet enqueued at the given time.
 func (l *referenceLink) lossAt(handed clock.Time) schema.Ratio {
 	if l.isProfile() {
 		if row, _ := l.rowAt(handed); row.loss != nil {

@@ -9,20 +9,20 @@ import (
 	"meshsim/trace"
 )
 
-// rateCurve gives a rate at a time, and a later time until which it certainly holds.
+// rateCurve returns the rate at a time, and a later time until which that rate is certain to hold.
 type rateCurve func(clock.Time) (schema.BitRate, clock.Time)
 
 func constantRate(rate schema.BitRate) rateCurve {
 	return func(clock.Time) (schema.BitRate, clock.Time) { return rate, clock.Never }
 }
 
-// nanobits converts bytes to the unit in which a rate in bit/s is an amount per nanosecond.
+// nanobits converts bytes to nanobits. A rate in bit/s is the same number in nanobits per nanosecond.
 func nanobits(bytes int64) *big.Int { return times(bytes, 8e9) }
 
 func times(a, b int64) *big.Int { return new(big.Int).Mul(big.NewInt(a), big.NewInt(b)) }
 
-// finish returns the first nanosecond at which the integral of the rate from t on reaches an
-// amount, and by how much it exceeds it then.
+// finish returns the first nanosecond at which the integral of the rate from t reaches amount, and
+// the excess at that point.
 func (curve rateCurve) finish(t clock.Time, amount *big.Int) (end clock.Time, excess int64) {
 	left := new(big.Int).Set(amount)
 	if left.Sign() < 0 {
@@ -52,8 +52,7 @@ type rateStep struct {
 	rate schema.BitRate
 }
 
-// rateAt is the link's rateCurve as far as it is known: faults that are still to begin or end
-// are not part of it.
+// rateAt is the link's rateCurve as known so far. It ignores the future starts and ends of faults.
 func (l *referenceLink) rateAt(t clock.Time) (schema.BitRate, clock.Time) {
 	if l.isProfile() && l.rows[0].rate != nil {
 		row, until := l.rowAt(t)
@@ -68,16 +67,16 @@ func (l *referenceLink) rateAt(t clock.Time) (schema.BitRate, clock.Time) {
 	}
 }
 
-// carried is a copy that reached the end of a link.
+// carried is a packet that a link accepted.
 type carried struct {
-	event *trace.Event // its envelope_transmitted
-	ready clock.Time   // when it was handed to the link
+	event *trace.Event // its envelope_transmitted event
+	ready clock.Time   // when it was enqueued
 	wire  int64
 }
 
-// checkCapacity checks the conservation law: in no span of time does a link carry more bits
-// than the integral of its rate. It uses only the recorded times and the rates. An ideal link,
-// which sends the same copies without loss or latency, must have sent each when it arrives.
+// checkCapacity checks a conservation law: in any interval, a link carries no more bits than the
+// integral of its rate. It uses only the recorded times and the rates. An ideal link, sending the
+// same packets without loss or latency, must have finished each packet by the time it was received.
 func (w *referenceLinks) checkCapacity(l *referenceLink) string {
 	curve := rateCurve(func(t clock.Time) (schema.BitRate, clock.Time) {
 		rate, until := l.rateAt(t)

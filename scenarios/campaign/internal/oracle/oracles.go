@@ -18,13 +18,13 @@ type Oracle struct {
 	Doc   string             // the rule
 	Check func(*Case) string // returns what is wrong, or ""
 
-	Judges Judged // whose runs it understands
+	Judges Judged // the kind of nodes that it can check
 	cost   Cost
 }
 
 // Cost describes the further runs that an oracle makes. It is zero if there are none.
 type Cost struct {
-	Derives         bool // it runs other scenarios, derived from this one
+	Derives         bool // it runs variants of the scenario
 	Repeats         bool // it runs the same scenario again
 	ComparesDigests bool // the first run must compute its digest
 	Expensive       bool // it gets half as many further runs of large scenarios
@@ -36,17 +36,17 @@ type Cost struct {
 // CostOf returns the cost of a built-in oracle, and zero for a custom one.
 func CostOf(o Oracle) Cost { return o.cost }
 
-// Judged says which nodes an oracle judges.
+// Judged is the kind of nodes that an oracle can check.
 type Judged int
 
 const (
-	AnyNodes     Judged = iota // it needs no knowledge of their protocol
-	BuiltInNodes               // by the rules of the built-in protocols
-	OwnNodes                   // those of the user, about which little is known
+	AnyNodes     Judged = iota // any nodes; needs no knowledge of their protocol
+	BuiltInNodes               // nodes that run the built-in protocols
+	OwnNodes                   // custom nodes, about which little is known
 )
 
-// Oracles returns the oracles of a campaign, in the order in which they are asked.
-// Broken invariants, failed expectations, crashes and stuck runs come before them.
+// Oracles returns a campaign's oracles in the order in which they run. Violated invariants, failed
+// expectations, crashes and stuck runs take precedence over them.
 func Oracles() []Oracle {
 	return slices.Concat([]Oracle{
 		{"same_seed", "rerunning the resolved, self-contained scenario with the same seed produces the same digest", sameSeed, AnyNodes, Cost{Repeats: true, ComparesDigests: true}},
@@ -57,7 +57,7 @@ func Oracles() []Oracle {
 		{"order", "a link transmits packets in the order in which they were enqueued", order, AnyNodes, Cost{}},
 		{"wires", "transmission times, losses and arrival times match an independent reference model", wires, AnyNodes, Cost{}},
 		{"light_cone", "removing a message or fault changes only events that it could have caused", lightCone, AnyNodes, Cost{Repeats: true, Expensive: true}},
-	}, ruleOracles(), []Oracle{ // a rule names the act, where a derived run shows only how things end
+	}, ruleOracles(), []Oracle{ // rules come first: they identify the faulty event, while a derived run only shows a wrong final state
 		{"recovers", "messages that arrive in a fault-free run also arrive after all faults have ended", recovers, OwnNodes, Cost{Derives: true}},
 		{"rests", "with clean links, no message triggers an endless chain of messages", rests, OwnNodes, Cost{Derives: true}},
 		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 packets, for E links and n nodes", cleanFlood, BuiltInNodes, Cost{Derives: true}},
@@ -69,7 +69,7 @@ func Oracles() []Oracle {
 	})
 }
 
-// maxEvents bounds the runs whose events are kept for oracles.
+// maxEvents is the most events that are kept for oracles. Longer runs are not checked.
 const maxEvents = 300_000
 
 // Case is a scenario, its run, and what oracles need to know about it.
@@ -77,11 +77,11 @@ type Case struct {
 	Scenario *scenarios.Scenario
 	Result   *scenarios.Result
 	Mesh     *scenarios.Mesh
-	Events   []trace.Event // valid while an oracle is asked
+	Events   []trace.Event // valid only while an oracle runs
 
 	record           *record
 	resolvedScenario *scenarios.Scenario // set when first needed
-	outages          *outageTable        // likewise
+	outages          *outageTable        // set when first needed
 	options          Options
 	evidence         evidence
 	compared         *scenarios.Scenario // the last run that an oracle derived from this one
@@ -109,21 +109,21 @@ func Release(c *Case) {
 	c.record, c.Events = nil, nil
 }
 
-// evidence is the event that an oracle objects to: the first one that it cites.
+// evidence identifies the violating event, which is the first event that an oracle cites.
 type evidence struct {
-	scenario *scenarios.Scenario // whose run contains it; nil: no evidence
+	scenario *scenarios.Scenario // whose run contains the event; nil if there is no evidence
 	seq      uint64
-	envelope trace.EnvelopeID // zero: it is about none, or that is not known
+	envelope trace.EnvelopeID // zero if there is none, or it is unknown
 }
 
-// setEvidence records the evidence, unless there is some already.
+// setEvidence records e as the evidence, unless the case already has some.
 func (c *Case) setEvidence(s *scenarios.Scenario, e *trace.Event) {
 	if c.evidence.scenario == nil && e != nil {
 		c.evidence = evidence{s, e.Seq, e.ID}
 	}
 }
 
-// Failure is how a case failed. As a panic, it ends the examination.
+// Failure describes how a case failed. Panicking with a Failure ends the examination.
 type Failure struct {
 	Signature Signature
 	Detail    string
@@ -136,7 +136,7 @@ func (c *Case) run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result
 	return c.runWithDigest(s, o)
 }
 
-// runWithDigest is run for an oracle that compares digests.
+// runWithDigest is like run, for oracles that compare digests.
 func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
 	enough, stopped := o.Stop, false
 	o.Stop, c.compared = func() bool {
@@ -156,7 +156,7 @@ func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenar
 	return r
 }
 
-// interrupted is the panic that ends a case that was not finished.
+// interrupted is the panic value that abandons a case when the caller stops it.
 type interrupted struct{}
 
 // Options control how a scenario is examined.
@@ -239,7 +239,7 @@ func Crashed(p any) Failure {
 	return Failure{crashSignature(crash.Cause), errorText(crash) + "\n" + string(crash.Stack)}
 }
 
-// errorText describes why a run has no result; of a crash, also where it was.
+// errorText describes why a run has no result. For a crash, it includes the location.
 func errorText(err error) string {
 	if crash := (*scenarios.Crash)(nil); errors.As(err, &crash) && crash.Where() != "" {
 		return fmt.Sprintf("in %s: %v", crash.Where(), err)
@@ -255,7 +255,8 @@ func sameSeed(c *Case) string {
 	return ""
 }
 
-// writtenOut is checked for one seed in four.
+// writtenOut checks that listing the topology explicitly doesn't change the digest. It checks only
+// one seed in four, unless the case is thorough.
 func writtenOut(c *Case) string {
 	if c.Scenario.Seed%4 != 0 && !c.options.Thorough {
 		return ""
@@ -273,8 +274,8 @@ func writtenOut(c *Case) string {
 	return ""
 }
 
-// firstDifference runs a scenario with another digest again, and describes the first
-// event that differs; "" if this time there is none.
+// firstDifference reruns a scenario whose digest differed, and describes the first event that
+// differs. It returns "" if none differs this time.
 func (c *Case) firstDifference(s *scenarios.Scenario) string {
 	again := &analysis.Recording{}
 	c.run(s, scenarios.Options{Sinks: []trace.Sink{again}})
@@ -299,7 +300,7 @@ func (c *Case) cite(e *trace.Event) string {
 	return c.describe(e)
 }
 
-// describe puts an event of any run of these nodes into words.
+// describe formats an event from the case's run or from a variant with the same nodes.
 func (c *Case) describe(e *trace.Event) string {
 	if e == nil {
 		return "nothing"

@@ -5,11 +5,11 @@ import (
 	"meshsim/trace"
 )
 
-// What oracles of a user's own need besides the fields of a Case.
+// These methods let custom oracles do more than read the fields of a Case.
 
-// Cite puts an event of the run into words, and names it as what the oracle objects to.
+// Cite describes an event of the run and marks it as the violating event.
 func (c *Case) Cite(e *trace.Event) string { return c.cite(e) }
 
-// Run runs a variant of the scenario, such as one without its faults, to compare it. If that
-// run fails, so does the case.
+// Run runs a variant of the scenario for comparison, such as one without faults. If that run fails,
+// so does the case.
 func (c *Case) Run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result { return c.run(s, o) }

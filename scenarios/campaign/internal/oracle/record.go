@@ -15,8 +15,8 @@ import (
 	"meshsim/trace/analysis"
 )
 
-// record is one run as rules see it: its events, and what the protocols of its nodes said
-// to each other. It keeps nothing of a run with too many events.
+// record is a captured run, as the rules see it: its events and the payloads of its protocol
+// messages. It keeps nothing if the run has more than maxEvents events.
 type record struct {
 	scenario *scenarios.Scenario
 	mesh     *scenarios.Mesh
@@ -24,25 +24,25 @@ type record struct {
 	analysis.Recording
 	full bool
 
-	cutAfter int  // events; the run then ends with its current instant. 0: never
-	cut      bool // that has happened
+	cutAfter int  // after this many events, finish the current instant and stop; 0 for no limit
+	cut      bool // the run was stopped by cutAfter
 
 	payloads          []payload
-	payloadByEnvelope []int32 // positions in payloads, from 1; 0: none
+	payloadByEnvelope []int32 // index into payloads + 1, or 0 if there is none
 	buffer            []byte
 	texts             strings.Builder
 	reader            jsonReader
 
 	index     eventIndex
 	effects   effects
-	unsteady  []bool // by node; nil: not known yet
+	unsteady  []bool // by node; nil until first needed
 	dishonest []bool
-	knowledge *knowledge // nil: not known yet
+	knowledge *knowledge // nil until first needed
 
-	actions map[uint64]schema.ActionKind // by event, see obeyed; nil: not known yet
+	actions map[uint64]schema.ActionKind // by event number (see obeyed); nil until first needed
 }
 
-// effects lists what each event caused, by the number of the event.
+// effects holds a linked list of each event's direct effects, indexed by event number.
 type effects struct{ first, next []int32 }
 
 // Emit implements trace.Sink.
@@ -50,7 +50,7 @@ func (r *record) Emit(e *trace.Event) {
 	switch {
 	case r.full, r.cut, e.Seq == 0:
 	case r.cutAfter > 0 && len(r.Events) >= r.cutAfter && e.T > r.Events[len(r.Events)-1].T:
-		short := *r.scenario // the case has the same one
+		short := *r.scenario // a copy, so that the original stays unchanged
 		short.Duration = time.Duration(r.Events[len(r.Events)-1].T)
 		r.cut, r.scenario = true, &short
 	case len(r.Events) >= maxEvents:
@@ -70,8 +70,8 @@ func (r *record) addToIndex(e *trace.Event) {
 	r.index.add(e, envelope, r.payloadIn(envelope))
 }
 
-// heard returns who sent the message that an event hands to a protocol: in an envelope of
-// its own, or through a session.
+// heard returns the sender of the message that an event delivers to a protocol, either in its own
+// envelope or through a session.
 func heard(e *trace.Event) (from sim.NodeID, ok bool) {
 	switch {
 	case e.Kind == trace.SessionDeliver:
@@ -82,7 +82,8 @@ func heard(e *trace.Event) (from sim.NodeID, ok bool) {
 	return sim.NoNode, false
 }
 
-// says returns to whom a node says something with an event, likewise.
+// says returns the recipient of the message that an event sends, either in its own envelope or
+// through a session.
 func says(e *trace.Event) (to sim.NodeID, ok bool) {
 	switch {
 	case e.Kind == trace.SessionOffer:
@@ -93,7 +94,7 @@ func says(e *trace.Event) (to sim.NodeID, ok bool) {
 	return sim.NoNode, false
 }
 
-// replies lists what a node says to a peer, of one type, because of an event.
+// replies returns the messages of one type that a node sends to a peer in response to an event.
 func (r *record) replies(e *trace.Event, to sim.NodeID, typ string) (all []*trace.Event) {
 	for reply := range r.causedBy(e) {
 		if peer, ok := says(reply); ok && peer == to && reply.Type == typ {
@@ -103,7 +104,7 @@ func (r *record) replies(e *trace.Event, to sim.NodeID, typ string) (all []*trac
 	return all
 }
 
-// options returns those of a run that the record is to keep.
+// options extends o so that the record captures the run.
 func (r *record) options(o scenarios.Options) scenarios.Options {
 	o.Sinks = append(o.Sinks, r)
 	o.OnSent, o.OnOffered = r.hear, r.hear
@@ -120,7 +121,7 @@ func (r *record) causedBy(e *trace.Event) iter.Seq[*trace.Event] {
 	}
 }
 
-// firstEffect returns the number of the first event that an event caused; 0: none.
+// firstEffect returns the number of the first event that e caused, or 0 if there is none.
 func (r *record) firstEffect(e *trace.Event) int32 {
 	if len(r.effects.first) == 0 {
 		r.findEffects()
@@ -128,7 +129,7 @@ func (r *record) firstEffect(e *trace.Event) int32 {
 	return r.effects.first[e.Seq]
 }
 
-// findEffects finds the effects of each event. Events are numbered from 1, without gaps.
+// findEffects builds the lists of effects. Events are numbered from 1, without gaps.
 func (r *record) findEffects() {
 	briefs := r.index.briefs
 	f := effects{zeroed(r.effects.first, len(briefs)+1), zeroed(r.effects.next, len(briefs)+1)}
@@ -146,7 +147,7 @@ func (r *record) name(id sim.NodeID) string {
 	return r.mesh.Nodes[id].ID
 }
 
-// objection is what a rule says about a run: which event broke it, and how.
+// objection is a violation of a rule: the violating event and a description.
 type objection struct {
 	event *trace.Event
 	what  string
@@ -156,7 +157,7 @@ func object(e *trace.Event, format string, args ...any) *objection {
 	return &objection{e, fmt.Sprintf(format, args...)}
 }
 
-// followAll hands the events about some topics to a rule, until it objects.
+// followAll passes the events in the given topics to take, until it returns a violation.
 func (r *record) followAll(about topics, take func(*trace.Event) *objection) *objection {
 	for i := range r.index.about(about) {
 		if o := take(&r.Events[i]); o != nil {
@@ -166,7 +167,7 @@ func (r *record) followAll(about topics, take func(*trace.Event) *objection) *ob
 	return nil
 }
 
-// followHonest is followAll for the events of honest nodes.
+// followHonest is like followAll, but only for the events of honest nodes.
 func (r *record) followHonest(about topics, take func(*trace.Event) *objection) *objection {
 	for i, b := range r.index.about(about) {
 		if b.node < 0 || !r.honest(b.node) {
@@ -179,7 +180,7 @@ func (r *record) followHonest(about topics, take func(*trace.Event) *objection) 
 	return nil
 }
 
-// followSteady is followHonest without the nodes whose clocks are not right.
+// followSteady is like followHonest, but also skips nodes with clock skew or pauses.
 func (r *record) followSteady(about topics, take func(*trace.Event) *objection) *objection {
 	for i, b := range r.index.about(about) {
 		if b.node < 0 || !r.honest(b.node) || !r.steady(b.node) {
@@ -192,14 +193,14 @@ func (r *record) followSteady(about topics, take func(*trace.Event) *objection) 
 	return nil
 }
 
-// follow is followHonest for what concerns a node's own dealings: not the copies that it relays,
-// nor those that links lose or that come twice.
+// follow is like followHonest for all topics, except link transmissions, forwarded packets, link
+// losses and duplicates.
 func (r *record) follow(take func(*trace.Event) *objection) *objection {
 	return r.followHonest(everyKind&^kinds(trace.EnvelopeTransmitted, trace.EnvelopeForwarded, trace.EnvelopeDropped)|rejections, take)
 }
 
-// prompt returns the event of this instant at the same node that caused an event; nil if it
-// was a timer, or the application.
+// prompt returns the cause of e, if that happened at the same node and instant. It returns nil if a
+// timer or the application caused e.
 func (r *record) prompt(e *trace.Event) *trace.Event {
 	if e.Cause == 0 || r.Events[e.Cause-1].T != e.T || r.Events[e.Cause-1].Node != e.Node {
 		return nil
@@ -207,7 +208,7 @@ func (r *record) prompt(e *trace.Event) *trace.Event {
 	return &r.Events[e.Cause-1]
 }
 
-// causes reports whether an event directly causes one of a kind.
+// causes reports whether e directly causes an event of kind k in the same instant.
 func (r *record) causes(e *trace.Event, k trace.Kind) bool {
 	for i := r.firstEffect(e); i > 0; i = r.effects.next[i] {
 		if effect := &r.index.briefs[i-1]; effect.kind == k && effect.t == e.T {
@@ -220,18 +221,17 @@ func (r *record) causes(e *trace.Event, k trace.Kind) bool {
 // pair is a node and one of its peers.
 type pair = [2]sim.NodeID
 
-// forgetPeers removes all that a node knows of its peers from a table.
+// forgetPeers deletes a node's entries for all its peers from a table.
 func forgetPeers[V any](table map[pair]V, node sim.NodeID) {
 	maps.DeleteFunc(table, func(p pair, _ V) bool { return p[0] == node })
 }
 
-// jitterOf returns how much a jittered wait may differ, rounding included.
+// jitterOf returns the most by which jitter and rounding can change a wait.
 func jitterOf(wait time.Duration, share schema.Ratio) time.Duration {
 	return time.Duration(sim.ScaleHalfUp(uint64(wait), uint64(share), uint64(sim.One))) + 2
 }
 
-// steady reports whether a node measures time as the run does: its clock is right, and it
-// never stands still.
+// steady reports whether a node's clock always shows the run's time, without skew or pauses.
 func (r *record) steady(node sim.NodeID) bool {
 	if r.unsteady == nil {
 		r.findUnsteady()
@@ -251,12 +251,12 @@ func (r *record) findUnsteady() {
 	}
 }
 
-// hasFault reports whether the scenario has a fault of a kind.
+// hasFault reports whether the scenario has a fault of the given kind.
 func (r *record) hasFault(kind string) bool {
 	return slices.ContainsFunc(r.scenario.Faults, func(f schema.Fault) bool { return schema.KindName(f.Kind) == kind })
 }
 
-// honest reports whether a node is no adversary.
+// honest reports whether a node is neither an adversary nor a Sybil identity.
 func (r *record) honest(node sim.NodeID) bool {
 	if r.dishonest == nil {
 		r.findDishonest()

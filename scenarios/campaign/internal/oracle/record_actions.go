@@ -18,7 +18,7 @@ func actionsOf(s *scenarios.Scenario) actionQueue {
 	return slices.SortedStableFunc(slices.Values(s.Actions), func(a, b schema.Action) int { return cmp.Compare(a.At, b.At) })
 }
 
-// next returns the action of the next event of the kind trace.Action.
+// next returns the action of the next trace.Action event.
 func (q *actionQueue) next() schema.ActionKind {
 	kind := (*q)[0].Kind
 	*q = (*q)[1:]
@@ -49,7 +49,7 @@ func (r *record) findActions() {
 	}
 }
 
-// overrides reports whether an event makes a node forgive a peer.
+// overrides reports whether a node carries out an override action in an event.
 func (r *record) overrides(e *trace.Event) bool {
 	_, ok := r.obeyed(e).(schema.Override)
 	return ok

@@ -23,10 +23,10 @@ func EachHappening(c *Case, visit func(e *trace.Event, h Happening, peer sim.Nod
 // Happening is an event between a node and a peer, without its time and contents.
 type Happening struct {
 	kind trace.Kind
-	what string // type of message, or reason
+	what string // message type or reason
 }
 
-// happeningOf returns what an event means for a node's dealings with a peer; NoNode if nothing.
+// happeningOf classifies an event and returns the peer that it concerns, or NoNode if there is none.
 func happeningOf(e *trace.Event) (Happening, sim.NodeID) {
 	if to, ok := says(e); ok {
 		return Happening{e.Kind, e.Type}, to

@@ -6,19 +6,19 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// jsonReader reads a JSON text once, from left to right. Each of its methods consumes the next
-// value, whatever type that has. Rules read nearly every message of a run, and gjson, which finds
-// the end of a value before it looks inside, takes twice as long over them.
+// jsonReader reads JSON in a single pass. Each reading method consumes the next value, whatever its
+// type. Rules read nearly every message of a run, and gjson takes twice as long for that, because
+// it finds the end of a value before it looks inside.
 //
-// It does not validate: from a text that is no JSON it reads something, and comes to an end.
-// Values of unusual forms are left to gjson.
+// jsonReader does not validate. On invalid JSON it returns arbitrary values, but always terminates.
+// It leaves values in unusual forms to gjson.
 type jsonReader struct {
 	text string
 	at   int
 }
 
-// members iterates over the keys of an object. The loop may read the value of a key; if it
-// does not, the value is skipped. Other values than objects have no members.
+// members iterates over the keys of an object. The loop body may read a key's value. If it doesn't,
+// the value is skipped. A value that is not an object has no members.
 func (j *jsonReader) members(yield func(key string) bool) {
 	if j.peek() != '{' {
 		j.skip()
@@ -38,8 +38,8 @@ func (j *jsonReader) members(yield func(key string) bool) {
 	j.at++
 }
 
-// elements runs a loop for each element of an array, likewise. Any other value counts as an
-// array of itself.
+// elements iterates over the elements of an array, in the same way as members. Any other value is
+// treated as an array with one element.
 func (j *jsonReader) elements(yield func() bool) {
 	inArray := j.peek() == '['
 	if inArray {
@@ -60,7 +60,7 @@ func (j *jsonReader) elements(yield func() bool) {
 	j.at++
 }
 
-// string reads a string; "" for any other value.
+// string reads a string. It returns "" for any other value.
 func (j *jsonReader) string() string {
 	if j.peek() == '"' {
 		start := j.at + 1
@@ -72,10 +72,9 @@ func (j *jsonReader) string() string {
 	return gjson.Parse(j.raw()).Str
 }
 
-// safeDigits is how many digits a number may have and still fit into an int64.
+// safeDigits is the most digits that always fit in an int64.
 const safeDigits = 18
 
-// int reads a whole number.
 func (j *jsonReader) int() int64 {
 	raw := j.raw()
 	if n, ok := smallNumber(raw); ok {
@@ -84,7 +83,6 @@ func (j *jsonReader) int() int64 {
 	return gjson.Parse(raw).Int()
 }
 
-// uint reads a whole number that is not negative.
 func (j *jsonReader) uint() uint64 {
 	raw := j.raw()
 	if n, ok := smallNumber(raw); ok {
@@ -93,7 +91,7 @@ func (j *jsonReader) uint() uint64 {
 	return gjson.Parse(raw).Uint()
 }
 
-// smallNumber returns the value of a few digits.
+// smallNumber parses raw if it consists of at most safeDigits digits.
 func smallNumber(raw string) (n int64, ok bool) {
 	for i := range len(raw) {
 		digit := raw[i] - '0'
@@ -105,16 +103,15 @@ func smallNumber(raw string) (n int64, ok bool) {
 	return n, len(raw) <= safeDigits
 }
 
-// bool reads true or false.
 func (j *jsonReader) bool() bool { return gjson.Parse(j.raw()).Bool() }
 
-// atNumber reports whether the next value is a number, and leaves it to be read.
+// atNumber reports whether the next value is a number, without consuming it.
 func (j *jsonReader) atNumber() bool {
 	c := j.peek()
 	return c == '-' || '0' <= c && c <= '9'
 }
 
-// raw returns a value as it is written.
+// raw returns the source text of the next value.
 func (j *jsonReader) raw() string {
 	if j.peek(); j.at >= len(j.text) {
 		return ""
@@ -124,8 +121,8 @@ func (j *jsonReader) raw() string {
 	return j.text[start:j.at]
 }
 
-// between are the bytes that only separate keys and values, and endsWord those that come after
-// a number, true, false or null.
+// between holds the bytes that separate keys and values. endsWord holds the bytes that can follow a
+// number, true, false or null.
 var between, endsWord = byteSet(" \t\r\n,:"), byteSet(" \t\r\n,:]}")
 
 func byteSet(members string) (set [256]bool) {
@@ -135,7 +132,8 @@ func byteSet(members string) (set [256]bool) {
 	return set
 }
 
-// peek goes to the next key, value or closing bracket, and returns its first byte; 0 at the end.
+// peek advances to the next key, value or closing bracket, and returns its first byte. It returns 0
+// at the end of the text.
 func (j *jsonReader) peek() byte {
 	text := j.text
 	for i := j.at; i < len(text); i++ {
@@ -148,7 +146,7 @@ func (j *jsonReader) peek() byte {
 	return 0
 }
 
-// skip passes the value at which the reader stands.
+// skip advances past the current value.
 func (j *jsonReader) skip() {
 	text, i := j.text, j.at
 	for depth := 0; i < len(text); {
@@ -175,9 +173,9 @@ func (j *jsonReader) skip() {
 	j.at = min(i, len(text))
 }
 
-// quoteOrEscape returns the position of the first quote or backslash from i on, or the length of
-// the text. Most of a message is ids and keys, so it looks at eight bytes at a time: Warren,
-// "Hacker's Delight", section 6-1.
+// quoteOrEscape returns the position of the first quote or backslash at or after i, or len(text) if
+// there is none. Messages consist mostly of ids and keys, so it scans eight bytes at a time
+// (Warren, "Hacker's Delight", section 6-1).
 func quoteOrEscape(text string, i int) int {
 	const ones, highs = 0x0101010101010101, 0x8080808080808080
 	for ; i+8 <= len(text); i += 8 {

@@ -8,20 +8,21 @@ import (
 	"meshsim/trace"
 )
 
-// payload is what a message of a protocol says, as it is written on the wire. Rules read
-// that text and not the values behind it, so that they see what another implementation would.
+// payload is the body of a protocol message in its wire format. Rules read this text rather than
+// the Go values, so that they see what another implementation would see.
 type payload struct {
 	text    string
 	commas  int32 // see form
-	builtIn bool  // a protocol wrote it, not an operator
+	builtIn bool  // written by a protocol, not by an operator
 	isCIP   bool
 
-	// parsed is what has been read of the text. Most messages are needed several times: where
-	// they are sent, and where they arrive.
+	// parsed caches the parsed text. Most messages are read several times, at the sender and at the
+	// receiver.
 	parsed any
 }
 
-// hear keeps the payload of a protocol's message, before the event that sends or offers it.
+// hear stores the payload of a protocol message. It is called before the event that sends or offers
+// the message.
 func (r *record) hear(e *mesh.Envelope) {
 	if r.full || r.cut || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
 		return
@@ -32,7 +33,7 @@ func (r *record) hear(e *mesh.Envelope) {
 	case mesh.RawPayload, *mesh.OpenPayload:
 		builtIn = false
 	}
-	// Routing says the same to one neighbour after the other.
+	// Routing sends the same payload to each neighbour in turn, so store it only once.
 	if last := len(r.payloads) - 1; last < 0 || r.payloads[last].text != string(r.buffer) || r.payloads[last].builtIn != builtIn {
 		text := r.keep(r.buffer)
 		r.payloads = append(r.payloads, payload{
@@ -46,10 +47,10 @@ func (r *record) hear(e *mesh.Envelope) {
 	r.payloadByEnvelope[envelope] = int32(len(r.payloads))
 }
 
-// textsAtOnce is for how many bytes of texts a record allocates at a time.
+// textsAtOnce is the size in bytes of the blocks that a record allocates for payload texts.
 const textsAtOnce = 32 << 10
 
-// keep is string(text) without an allocation for each text.
+// keep is like string(text), but avoids an allocation per call.
 func (r *record) keep(text []byte) string {
 	if r.texts.Cap()-r.texts.Len() < len(text) {
 		r.texts.Reset()
@@ -60,10 +61,10 @@ func (r *record) keep(text []byte) string {
 	return r.texts.String()[start:]
 }
 
-// noPayload stands for that of an event which is about no message of a protocol.
+// noPayload is the payload of events that don't concern a protocol message.
 var noPayload = &payload{}
 
-// payloadIn returns the payload of the envelope with a number.
+// payloadIn returns the payload of the envelope with the given number.
 func (r *record) payloadIn(envelope int32) *payload {
 	if int(envelope) >= len(r.payloadByEnvelope) || r.payloadByEnvelope[envelope] == 0 {
 		return noPayload
@@ -76,14 +77,15 @@ func (r *record) payloadOf(e *trace.Event) *payload {
 	return r.payloadIn(r.index.briefs[e.Seq-1].envelope)
 }
 
-// text is a message as far as rules need it. read takes it from its JSON object.
+// text is a pointer to a parsed message, with only the fields that rules need. read fills it from a
+// JSON object.
 type text[T any] interface {
 	*T
 	read(*jsonReader)
 }
 
-// textOf returns the message that an event is about, which must not be changed; nil if it
-// is about no message of a protocol.
+// textOf returns the parsed message of an event, or nil if the event doesn't concern a protocol
+// message. The caller must not modify the result.
 func textOf[T any, P text[T]](r *record, e *trace.Event) *T {
 	p := r.payloadOf(e)
 	if t, ok := p.parsed.(*T); ok || p == noPayload {

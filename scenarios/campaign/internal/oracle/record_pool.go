@@ -10,9 +10,9 @@ import (
 	"meshsim/trace"
 )
 
-// released are records whose memory can be used again. Fresh memory for the events of a run costs
-// more than the run. A sync.Pool would keep a record for each processor that a worker has run on,
-// and each of them would grow to the size of the largest run.
+// released holds records whose memory can be reused. Allocating memory for a run's events costs
+// more than the run itself. A sync.Pool would keep one record for each processor that a worker has
+// run on, and each would grow to the size of the largest run.
 var released struct {
 	sync.Mutex
 	records []weak.Pointer[record]
@@ -38,7 +38,7 @@ func takeReleased() *record {
 	return new(record)
 }
 
-// release gives the memory of a record to a later run. Its events must not be used any more.
+// release makes a record's memory available to a later run. Its events must not be used afterwards.
 func (r *record) release() {
 	clear(r.payloads)
 	r.Events = r.Events[:0]
@@ -52,14 +52,14 @@ func (r *record) release() {
 	released.records = append(released.records, weak.Make(r))
 }
 
-// grow makes room for more events, in a few large steps of which the last ends at maxEvents:
-// each copies all events so far, and leaves their memory behind.
+// grow makes room for more events, up to maxEvents. It grows in a few large steps, because each
+// step copies all events and leaves the old array as garbage.
 func (r *record) grow() {
 	room := min(max(4*cap(r.Events), maxEvents>>6+1), maxEvents)
 	r.Events = append(make([]trace.Event, 0, room), r.Events...)
 }
 
-// zeroed returns n zero values, in the memory of an empty slice if that has room.
+// zeroed returns n zero values, reusing the memory of empty if it is large enough.
 func zeroed[T any](empty []T, n int) []T {
 	s := slices.Grow(empty, n)[:n]
 	clear(s)

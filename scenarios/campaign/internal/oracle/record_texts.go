@@ -8,19 +8,19 @@ import (
 	"meshsim/trace"
 )
 
-// The messages of the protocols, as far as rules need them. See textOf.
+// The types in this file hold the fields of protocol messages that rules need. See textOf.
 
 // cipText is a CIP message.
 type cipText struct {
 	id          string
-	sender      sim.NodeID // NoNode: no node of the run
+	sender      sim.NodeID // NoNode if it isn't a node of this run
 	fingerprint string
 	timestamp   clock.Time
 
 	nonce, inReplyTo, answer, goal, choice string
 	incarnation                            int64
 	retryAfter                             time.Duration
-	request                                string // names a proposal or recommendation in all its repetitions
+	request                                string // identifies a proposal or recommendation across retries
 
 	topic   string     // of an INTENT: the node that it is about
 	expires clock.Time // of an introduction
@@ -28,7 +28,7 @@ type cipText struct {
 	fact    string // of a proposal
 	holds   bool
 	version int64
-	relayed *cipText // the proposal that this one passes on; nil: none
+	relayed *cipText // the proposal that this one relays, or nil
 	reason  string   // of a challenge
 }
 
@@ -111,7 +111,8 @@ func (t *cipText) readPayload(r *record, j *jsonReader) {
 	}
 }
 
-// readTime reads a date as a time of the run. Anything else is long before the run.
+// readTime reads a date and converts it to simulated time. An invalid date yields a time long
+// before the run.
 func (r *record) readTime(j *jsonReader) clock.Time {
 	date, _ := time.Parse(time.RFC3339, j.string())
 	return clock.Time(date.Sub(r.scenario.Epoch))
@@ -130,8 +131,7 @@ type segmentText struct {
 	More          bool
 }
 
-// segment is anySegment for rules about messages: of the fragments of a message, it
-// returns only the first.
+// segment is like anySegment, but returns nil for all fragments of a message except the first.
 func (r *record) segment(e *trace.Event) *segmentText {
 	if g := r.anySegment(e); g != nil && g.Offset == 0 {
 		return g
@@ -288,7 +288,7 @@ func readVector(j *jsonReader) (t vectorText) {
 	return t
 }
 
-// syncText is a request for records, or an answer.
+// syncText is a sync request or its response.
 type syncText struct {
 	End, Limit, Log, Position, Since uint64
 	Chunk                            []string // ids of the records
@@ -315,8 +315,8 @@ func (t *syncText) read(j *jsonReader) {
 
 // bodyText is the payload inside a LIP or HCP message.
 type bodyText struct {
-	Fact      string // that an answer is about
-	Query     string // the fact that a question is about
+	Fact      string // the subject of a response
+	Query     string // the subject of a query
 	Holds     bool
 	ID        string // of the claim
 	InReplyTo string

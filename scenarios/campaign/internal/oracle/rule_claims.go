@@ -12,8 +12,8 @@ import (
 	"meshsim/trust"
 )
 
-// claims applies the rules for claims after every instant to all that nodes have not decided,
-// and checks what they answer each other about them: docs/protocols.md, "Claims".
+// claims applies the claim rules to all undecided claims after every instant, and checks how nodes
+// answer queries about claims. See docs/protocols.md, "Claims".
 func claims(r *record) *objection {
 	if len(r.scenario.Knowledge.Facts) == 0 {
 		return nil
@@ -36,12 +36,12 @@ func claims(r *record) *objection {
 	return nil
 }
 
-// claim is one that a node has not decided.
+// claim is a claim that a node has not yet decided.
 type claim struct {
 	received *trace.Event
-	proven   bool // its source says so
+	proven   bool // the cited source confirms it
 	state    string
-	votes    map[sim.NodeID]bool // by peer: whether it holds the same
+	votes    map[sim.NodeID]bool // by peer: whether it agrees
 }
 
 type claimsModel struct {
@@ -49,12 +49,12 @@ type claimsModel struct {
 	now        clock.Time
 	touched    []sim.NodeID // nodes at which something may have changed in this instant
 	waiting    map[sim.NodeID][]*claim
-	accepted   map[sim.NodeID]map[string]bool // what nodes hold by claims, by fact
+	accepted   map[sim.NodeID]map[string]bool // values accepted from claims, by node and fact
 	overloaded map[sim.NodeID]bool
 	down       map[sim.NodeID]bool
 }
 
-// settle applies the rules to the claims of an instant that is over.
+// settle checks the claims of the previous instant, once time has advanced.
 func (m *claimsModel) settle(now clock.Time) *objection {
 	if now == m.now {
 		return nil
@@ -76,8 +76,8 @@ func (m *claimsModel) settle(now clock.Time) *objection {
 	return nil
 }
 
-// ruleOf returns the first rule that matches, and the state to which it leads; "": the claim
-// waits.
+// ruleOf returns the first rule that matches, and the resulting state. The state is "" if the claim
+// must wait.
 func (m *claimsModel) ruleOf(node sim.NodeID, c *claim) (int, string) {
 	e := c.received
 	sender := m.levels[[2]sim.NodeID{node, e.Peer}]
@@ -103,11 +103,11 @@ func (m *claimsModel) ruleOf(node sim.NodeID, c *claim) (int, string) {
 	return 0, ""
 }
 
-// voices counts the trusted peers on one side whose keys are known.
+// voices counts the votes for or against a claim from trusted, authenticated peers.
 func (m *claimsModel) voices(node sim.NodeID, c *claim, agree bool) (n int) {
 	for peer, agrees := range c.votes {
 		pair := [2]sim.NodeID{node, peer}
-		if agrees == agree && m.levels[pair] == trust.Trusted && m.proven[pair] { // an override releases the key
+		if agrees == agree && m.levels[pair] == trust.Trusted && m.proven[pair] { // an override unpins the key
 			n++
 		}
 	}
@@ -116,7 +116,7 @@ func (m *claimsModel) voices(node sim.NodeID, c *claim, agree bool) (n int) {
 
 func (m *claimsModel) take(e *trace.Event) *objection {
 	if o := m.judgementModel.take(e); o != nil {
-		return nil // another rule says so
+		return nil // the judgements rule reports it
 	}
 	if !slices.Contains(m.touched, e.Node) {
 		m.touched = append(m.touched, e.Node)
@@ -149,7 +149,7 @@ func (m *claimsModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// sourceSays reports whether the source that a claim cites says the same.
+// sourceSays reports whether the source that a claim cites confirms the claim.
 func (m *claimsModel) sourceSays(e *trace.Event) bool {
 	return e.Holds && slices.ContainsFunc(m.scenario.Knowledge.Sources, func(s schema.Source) bool { return s.URI == e.Source && slices.Contains(s.Says, e.Statement) })
 }
@@ -158,7 +158,7 @@ func (m *claimsModel) resolved(e *trace.Event) {
 	list := m.waiting[e.Node]
 	i := slices.IndexFunc(list, func(c *claim) bool { return c.received.Claim == e.Claim && c.received.Peer == e.Peer })
 	if i < 0 {
-		return // the invariant claims says so
+		return // the claims invariant reports it
 	}
 	c := list[i]
 	if c.state = e.State; c.state == "disputed" {
@@ -176,7 +176,7 @@ func (m *claimsModel) resolved(e *trace.Event) {
 	}
 }
 
-// hears notes an answer about a claim, and checks that to a question.
+// hears records a vote on a claim, or checks the response to a query.
 func (m *claimsModel) hears(e *trace.Event, from sim.NodeID) *objection {
 	if !strings.HasPrefix(e.Type, "LIP_") {
 		return nil
@@ -202,8 +202,8 @@ func (m *claimsModel) hears(e *trace.Event, from sim.NodeID) *objection {
 	return nil
 }
 
-// answersQuestion checks what a node says of a fact: what it knows at first hand, otherwise
-// what it accepted.
+// answersQuestion checks a node's response to a query about a fact. First-hand knowledge takes
+// precedence over accepted claims.
 func (m *claimsModel) answersQuestion(e *trace.Event, to sim.NodeID, fact string, holds bool) *objection {
 	own := m.beliefs[fact][e.Node]
 	if !own.knows {

@@ -7,8 +7,8 @@ import (
 	"meshsim/trust"
 )
 
-// consent compares what nodes answer for their humans with the state that operators gave
-// those: docs/protocols.md, "Consent".
+// consent checks that nodes answer consent requests according to the state that operators set for
+// their humans. See docs/protocols.md, "Consent".
 func consent(r *record) *objection {
 	m := &consentModel{r, map[sim.NodeID]human{}, map[[2]sim.NodeID]*request{}, map[[2]sim.NodeID]bool{}, map[sim.NodeID]bool{}}
 	return r.followHonest(kinds(trace.NodeUp, trace.TrustUpdated, trace.Action)|hcpMessages, m.take)
@@ -19,11 +19,11 @@ type human schema.SetHuman
 
 var atEase = human{Presence: "focused", Affect: "neutral", Clarity: 100, Consent: "granted"}
 
-// request is what a peer wants of a human.
+// request is a peer's request to a node's human.
 type request struct {
 	typ        string
 	id         string // of its message
-	mustCheck  bool   // it was asked to check in first
+	mustCheck  bool   // the peer was asked to check in first
 	subscribed bool
 }
 
@@ -31,8 +31,8 @@ type consentModel struct {
 	*record
 	humans   map[sim.NodeID]human
 	requests map[[2]sim.NodeID]*request // by node and peer
-	blocked  map[[2]sim.NodeID]bool     // likewise; they get no answers
-	unsure   map[sim.NodeID]bool        // told to change, perhaps while paused, and so later than the event says
+	blocked  map[[2]sim.NodeID]bool     // by node and peer; blocked peers get no responses
+	unsure   map[sim.NodeID]bool        // the node may have been paused, and so applied a change after its event
 }
 
 func (m *consentModel) human(node sim.NodeID) human {
@@ -83,7 +83,7 @@ func (m *consentModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// decision is the first rule that matches.
+// decision returns the outcome of the first consent rule that matches.
 func (h human) decision(checkedIn bool) string {
 	switch {
 	case h.Consent == "revoked":
@@ -96,7 +96,7 @@ func (h human) decision(checkedIn bool) string {
 	return "accepted"
 }
 
-// decides checks the answer to a request.
+// decides checks the response to a request.
 func (m *consentModel) decides(e *trace.Event, from sim.NodeID, q *request, checkedIn bool) *objection {
 	h := m.human(e.Node)
 	want := h.decision(checkedIn)
@@ -116,7 +116,7 @@ func (m *consentModel) decides(e *trace.Event, from sim.NodeID, q *request, chec
 	return nil
 }
 
-// changes checks who hears of a change.
+// changes checks which peers are notified when a human's state changes.
 func (m *consentModel) changes(e *trace.Event) *objection {
 	set, ok := m.obeyed(e).(schema.SetHuman)
 	if !ok {

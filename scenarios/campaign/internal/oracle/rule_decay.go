@@ -9,7 +9,8 @@ import (
 	"meshsim/trust"
 )
 
-// decay checks that trust ends after a silence, and not before: docs/protocols.md, "Trust".
+// decay checks that trust decays after the configured silence, and no earlier. See
+// docs/protocols.md, "Trust".
 func decay(r *record) *objection {
 	limit := r.scenario.Trust.Decay
 	if limit == 0 {
@@ -35,7 +36,7 @@ func decay(r *record) *objection {
 				return object(e, "%s still trusts %s after %v of silence; trust decays after %v", r.name(e.Node), r.name(e.Origin), silence(of, e.T), limit)
 			}
 			heard[of] = e.T
-		case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Node: // which may or may not count as a sign of life
+		case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Node: // a dropped packet may or may not count as a sign of life
 			if _, ok := trusted[pair{e.Node, e.Origin}]; ok {
 				trusted[pair{e.Node, e.Origin}] = e.T
 			}

@@ -15,17 +15,17 @@ import (
 	"meshsim/trace"
 )
 
-// form tells messages of a type apart that have other members, or other lengths of lists. The rule
-// encoding reads the first message of each form in a run.
+// form distinguishes messages of one type that have different members or list lengths. The encoding
+// rule parses only the first message of each form in a run.
 type form struct {
 	typ    string
 	commas int32
 }
 
-// mostCommas is more than a message has without a long list.
+// mostCommas exceeds the number of commas in any message without a long list.
 const mostCommas = 32
 
-// encoding checks how messages are written: docs/protocols.md, "Envelope" and "Handshake".
+// encoding checks the wire format of messages. See docs/protocols.md, "Envelope" and "Handshake".
 func encoding(r *record) *objection {
 	read, outline := map[form]bool{}, outline{}
 	return r.followHonest(kinds(trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *objection {
@@ -55,23 +55,23 @@ func encoding(r *record) *objection {
 	})
 }
 
-// outline lists the members of all objects in a message, in the order of its text.
+// outline lists the members of all objects in a message, in source order.
 type outline []member
 
 type member struct {
 	key    string
-	before string // the key before it in its object
+	before string // the previous key in the same object
 	value  string // if it is a string
-	within int    // position of the member whose value its object is
+	within int    // index of the parent member
 }
 
-// Values of member.within for objects that are the value of no member.
+// Values of member.within for objects that have no parent member.
 const (
 	topLevel = -1
 	inList   = -2
 )
 
-// add adds the members in the next value.
+// add appends all members within the next value.
 func (o outline) add(j *jsonReader, within int) outline {
 	switch j.peek() {
 	case '{':
@@ -107,7 +107,7 @@ func (o outline) find(path string) (m member, found bool) {
 	return o[at], true
 }
 
-// unsorted names a member that is not in the order of canonical JSON, or returns "".
+// unsorted describes a member that violates the key order of canonical JSON, or returns "".
 func (o outline) unsorted() string {
 	for _, m := range o {
 		if m.before != "" && m.key <= m.before {
@@ -117,8 +117,8 @@ func (o outline) unsorted() string {
 	return ""
 }
 
-// members lists what each type of message must have: the members of its example, or those
-// that all messages of its protocol have and those of the type.
+// members lists the required members of each message type. They come from the type's example
+// payload if it has one, and otherwise from the tables for its protocol and type.
 var members = sync.OnceValue(func() map[string][]string {
 	ofProtocol := map[string]string{
 		"CIP": "cip msg_id type timestamp sender.capabilities receiver.fingerprint trust.sender_view state.presence state.lri payload sign.algo sign.signature",
@@ -152,7 +152,7 @@ var members = sync.OnceValue(func() map[string][]string {
 	return all
 })
 
-// missing names a member that a message of a type lacks, or returns "".
+// missing describes a required member that the message lacks, or returns "".
 func (o outline) missing(typ string) string {
 	required := members()[typ]
 	if _, fragment := o.find("offset"); fragment && typ == "RTT_DATA" {
@@ -166,7 +166,7 @@ func (o outline) missing(typ string) string {
 	return ""
 }
 
-// untrueHead compares what a CIP message says of itself with the event that sends it.
+// untrueHead checks the header of a CIP message against the event that sends it.
 func (r *record) untrueHead(e *trace.Event, o outline) string {
 	said := r.cip(e)
 	if said == nil {

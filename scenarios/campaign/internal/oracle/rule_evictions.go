@@ -9,14 +9,14 @@ import (
 	"meshsim/trust"
 )
 
-// waitingIntroductions is what a node keeps from a peer that it does not trust yet.
+// waitingIntroductions holds the introductions that a node keeps from a peer that it doesn't trust yet.
 type waitingIntroductions struct {
 	events []*trace.Event // oldest first
-	unsure bool           // the peer was trusted for less than an instant, so they may have been applied
+	unsure bool           // the peer was trusted and demoted in one instant, so they may have been applied
 }
 
-// keeps checks that an introduction evicts the oldest one from the same peer if, and only if,
-// there is no room and that one has not expired.
+// keeps checks that an introduction evicts the oldest one from the same peer if and only if there
+// is no room and the oldest has not expired.
 func (m *recommendationModel) keeps(e *trace.Event) *objection {
 	from := [2]sim.NodeID{e.Node, e.Peer}
 	w, want := m.waiting[from], false

@@ -12,8 +12,8 @@ import (
 	"meshsim/trust"
 )
 
-// forwarding asks the questions of docs/protocols.md, "Forwarding", about each envelope that
-// a node sends on or drops, and compares its next hops with those of the strategy.
+// forwarding checks each envelope that a node forwards or drops against docs/protocols.md,
+// "Forwarding", and compares its next hops with those of the routing strategy.
 func forwarding(r *record) *objection {
 	m := newForwardingModel(r)
 	changes := kinds(trace.FaultBegin, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.TrustUpdated)
@@ -36,10 +36,10 @@ type forwardingModel struct {
 	blocked  map[[2]sim.NodeID]bool
 	down     map[topology.Ends]bool
 	off      []bool                          // by node
-	means    map[topology.Ends]time.Duration // nil: not known, because faults change them
-	costs    map[sim.NodeID][]time.Duration  // to a destination, by node, as of now
-	ranking  sim.Ranking                     // decides between paths of equal cost
-	changed  clock.Time                      // when links last went down or up; others of that instant may be told later
+	means    map[topology.Ends]time.Duration // mean latencies; nil if they are unknown or vary
+	costs    map[sim.NodeID][]time.Duration  // current path costs, by destination and node
+	ranking  sim.Ranking                     // breaks ties between paths of equal cost
+	changed  clock.Time                      // last link or node change; more changes may follow in that instant
 }
 
 func newForwardingModel(r *record) *forwardingModel {
@@ -86,8 +86,7 @@ func (m *forwardingModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// mark puts a key into a set or takes it out. Most of these sets stay empty, and then a look-up
-// costs nothing.
+// mark adds a key to a set or removes it. Most of these sets stay empty, which makes look-ups nearly free.
 func mark[K comparable](set map[K]bool, key K, in bool) {
 	if in {
 		set[key] = true
@@ -96,7 +95,7 @@ func mark[K comparable](set map[K]bool, key K, in bool) {
 	}
 }
 
-// forgetBlocked forgives all whom a node blocked, if it comes back without its state.
+// forgetBlocked clears a node's blocklist if it restarts without its state.
 func (m *forwardingModel) forgetBlocked(up *trace.Event) {
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 		if up.Lose >= trace.LoseState {
@@ -105,15 +104,15 @@ func (m *forwardingModel) forgetBlocked(up *trace.Event) {
 	}
 }
 
-// changesLatency reports whether a fault begins that may change what links take.
+// changesLatency reports whether an event starts a fault that may change link latencies.
 func (m *forwardingModel) changesLatency(e *trace.Event) bool {
 	return e.Kind == trace.FaultBegin && (e.What == "link_set" || e.What == "clog")
 }
 
-// isControl reports whether an envelope only goes to neighbours.
+// isControl reports whether an envelope is a routing message, which goes to neighbours only.
 func isControl(e *trace.Event) bool { return isRouting(e.Type) && e.Flow == trace.Flow{} }
 
-// passes checks an envelope that a node sends or passes on.
+// passes checks an envelope that a node sends or forwards.
 func (m *forwardingModel) passes(e *trace.Event) *objection {
 	if isControl(e) && e.Kind == trace.EnvelopeForwarded {
 		return object(e, "%s forwards a %s, which is for neighbours only", m.name(e.Node), e.Type)
@@ -151,7 +150,7 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 	return nil
 }
 
-// previous returns the node from which an envelope came, or NoNode at its origin.
+// previous returns an envelope's previous hop, or NoNode at its origin.
 func (m *forwardingModel) previous(e *trace.Event) sim.NodeID {
 	if n := len(e.Path); n > 1 {
 		return e.Path[n-2]
@@ -159,7 +158,7 @@ func (m *forwardingModel) previous(e *trace.Event) sim.NodeID {
 	return sim.NoNode
 }
 
-// drops checks that what a node says of an envelope that it drops is true.
+// drops checks the reason that a node gives for dropping an envelope.
 func (m *forwardingModel) drops(e *trace.Event) *objection {
 	hops := len(e.Path) - 1
 	switch e.Reason {
@@ -169,7 +168,7 @@ func (m *forwardingModel) drops(e *trace.Event) *objection {
 		}
 	case trace.Blocked:
 		if e.Node == e.Destination {
-			return nil // it may block the author of a message that somebody else repeats
+			return nil // it may block the author of a message that another node replays
 		}
 		for _, peer := range []sim.NodeID{e.Origin, e.Destination, m.previous(e)} {
 			if peer >= 0 && m.blocked[[2]sim.NodeID{e.Node, peer}] {
@@ -187,7 +186,7 @@ func (m *forwardingModel) drops(e *trace.Event) *objection {
 	return nil
 }
 
-// knowsCosts reports whether it is known which ways shortest_path sees.
+// knowsCosts reports whether the model knows the path costs that shortest_path sees.
 func (m *forwardingModel) knowsCosts(e *trace.Event) bool {
 	return m.strategy == "shortest_path" && m.means != nil && e.T != m.changed
 }
@@ -197,8 +196,8 @@ func (m *forwardingModel) blocksNeighbour(node sim.NodeID) bool {
 	return slices.ContainsFunc(m.links[node], func(to sim.NodeID) bool { return m.blocked[[2]sim.NodeID{node, to}] })
 }
 
-// isNearest checks that shortest_path goes along a path of least latency, and of several such
-// paths along the one whose next hop the node ranks first.
+// isNearest checks that shortest_path takes a least-latency path. Among several such paths, it must
+// take the one whose next hop the node ranks first.
 func (m *forwardingModel) isNearest(e *trace.Event) *objection {
 	if !m.knowsCosts(e) {
 		return nil
@@ -216,8 +215,8 @@ func (m *forwardingModel) isNearest(e *trace.Event) *objection {
 	return nil
 }
 
-// isPreferred checks that a node ranks no equally good next hop before the one that it took.
-// Links without latency are skipped, since the number of hops decides about them too.
+// isPreferred checks that no equally good next hop ranks before the chosen one. It skips links
+// without latency, where the hop count also breaks ties.
 func (m *forwardingModel) isPreferred(sent *trace.Event, costs []time.Duration) *objection {
 	for _, other := range m.links[sent.Node] {
 		link := topology.Ends{From: sent.Node, To: other}
@@ -229,8 +228,8 @@ func (m *forwardingModel) isPreferred(sent *trace.Event, costs []time.Duration) 
 	return nil
 }
 
-// costsTo returns the least latency from each node to a destination over links that are up,
-// by the algorithm of Bellman and Ford; −1: there is no way.
+// costsTo returns the least latency from each node to a destination over links that are up, or −1
+// if there is no path. It uses the Bellman–Ford algorithm.
 func (m *forwardingModel) costsTo(to sim.NodeID) []time.Duration {
 	if m.costs == nil {
 		m.costs = map[sim.NodeID][]time.Duration{}

@@ -10,25 +10,25 @@ import (
 	"meshsim/trace"
 )
 
-// handshakes compares what nodes answer in a handshake, and when they ask again, with the
-// table of states: docs/protocols.md, "Handshake states".
+// handshakes checks the responses and retries in a handshake against the state table in
+// docs/protocols.md, "Handshake states".
 func handshakes(r *record) *objection {
 	m := &handshakeModel{record: r, ends: map[[2]sim.NodeID]*handshakeEnd{}, overloaded: map[sim.NodeID]bool{}}
 	about := kinds(trace.NodeUp, trace.HandshakeStarted, trace.HandshakeCompleted, trace.HandshakeFailed, trace.SessionOpen, trace.Action)
 	return r.followSteady(about|saidCIP|heardCIP, m.take)
 }
 
-// handshakeEnd is what one end of a handshake has said.
+// handshakeEnd is the state of one end of a handshake.
 type handshakeEnd struct {
 	state       string
-	hellos      map[string]bool // nonces of this attempt, by whether a HELLO had them, or a HELLO_ACK
+	hellos      map[string]bool // nonces sent in this attempt: true for a HELLO, false for a HELLO_ACK
 	fingerprint string          // of the node
-	last        *trace.Event    // the HELLO that waits for an answer
-	tries       int             // of this round; 0: not known
+	last        *trace.Event    // the unanswered HELLO
+	tries       int             // in this round; 0 if unknown
 	rounds      int
-	spoke       clock.Time // last message of this handshake
-	unproven    bool       // its proof has no answer
-	incarnation int64      // the newest that is known of the peer
+	spoke       clock.Time // when it last sent a message of this handshake
+	unproven    bool       // its proof is unanswered
+	incarnation int64      // the peer's newest known incarnation
 }
 
 type handshakeModel struct {
@@ -59,7 +59,7 @@ func (m *handshakeModel) take(e *trace.Event) *objection {
 		m.end(e.Node, e.Peer).state = "established"
 	case trace.HandshakeFailed:
 		delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
-	case trace.SessionOpen: // a newer incarnation ends what was agreed with the older one
+	case trace.SessionOpen: // a newer incarnation voids the handshake with the older one
 		h := m.end(e.Node, e.Peer)
 		if g := m.anySegment(m.prompt(e)); g != nil && int64(g.From) > max(h.incarnation, 1) && (h.state == "ack_sent" || h.state == "established") {
 			delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
@@ -78,8 +78,8 @@ func (m *handshakeModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// begin begins an attempt. If the peer is a newer incarnation, what the node said to the
-// older one is void, except for its HELLOs.
+// begin starts an attempt. If the peer is a newer incarnation, the messages sent to the older one
+// are void, except for HELLOs.
 func (h *handshakeEnd) begin(peer int64) {
 	fresh := h.state == "idle"
 	for nonce, hello := range h.hellos {
@@ -93,7 +93,7 @@ func (h *handshakeEnd) begin(peer int64) {
 	}
 }
 
-// sends notes what a node says, and checks when it asks again.
+// sends records a handshake message that a node sends, and checks the timing of retries.
 func (m *handshakeModel) sends(e *trace.Event) *objection {
 	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" {
 		return nil
@@ -116,7 +116,7 @@ func (m *handshakeModel) sends(e *trace.Event) *objection {
 			h.state, h.spoke = "ack_sent", e.T
 		}
 	case said.answer != "":
-		if !h.unproven { // a proof for a further HELLO_ACK leaves the timer as it is
+		if !h.unproven { // a proof for another HELLO_ACK doesn't restart the timer
 			h.spoke = e.T
 		}
 		h.state, h.last, h.tries, h.unproven = "established", nil, 0, true
@@ -124,8 +124,7 @@ func (m *handshakeModel) sends(e *trace.Event) *objection {
 	return nil
 }
 
-// mayPause reports whether a node may have begun to wait for the next round since its last
-// HELLO.
+// mayPause reports whether a node may have started to back off for the next round since its last HELLO.
 func (m *handshakeModel) mayPause(e *trace.Event, h *handshakeEnd) bool {
 	c := &m.scenario.Handshake
 	if h.last == nil || h.tries == 0 {
@@ -135,7 +134,7 @@ func (m *handshakeModel) mayPause(e *trace.Event, h *handshakeEnd) bool {
 	return h.tries >= int(c.Tries) && e.T.Sub(h.last.T) > wait-jitterOf(wait, c.Jitter)
 }
 
-// retries checks the time since the last HELLO, if nothing has been heard of the peer.
+// retries checks the time since the last HELLO, if the peer has not responded.
 func (m *handshakeModel) retries(e *trace.Event, h *handshakeEnd) *objection {
 	c := &m.scenario.Handshake
 	if h.last == nil || h.tries == 0 {
@@ -155,13 +154,13 @@ func (m *handshakeModel) retries(e *trace.Event, h *handshakeEnd) *objection {
 	return nil
 }
 
-// gets checks the answer to a message that a node accepted.
+// gets checks the response to a message that a node accepted.
 func (m *handshakeModel) gets(e *trace.Event) *objection {
 	said := m.cip(e)
 	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" && e.Type != "INTENT" || said == nil {
 		return nil
 	}
-	from := said.sender // who repeats messages is not their author
+	from := said.sender // the author, even if another node replays the message
 	if from < 0 {
 		return nil
 	}
@@ -203,7 +202,7 @@ func (m *handshakeModel) gets(e *trace.Event) *objection {
 	return nil
 }
 
-// decides checks that a node defers what a peer wants if it is overloaded, and only then.
+// decides checks that a node defers a peer's intent if and only if the node is overloaded.
 func (m *handshakeModel) decides(e *trace.Event) *objection {
 	want, wait := "accepted", time.Duration(0)
 	if m.overloaded[e.Node] {
@@ -220,8 +219,8 @@ func (m *handshakeModel) decides(e *trace.Event) *objection {
 	return nil
 }
 
-// mayHaveGivenUp reports whether a node may have stopped to wait for a proof, or for the
-// answer to its own, which no event shows.
+// mayHaveGivenUp reports whether a node may have stopped waiting for a proof, or for the response
+// to its own proof. No event records that.
 func (m *handshakeModel) mayHaveGivenUp(e *trace.Event, h *handshakeEnd) bool {
 	retry := m.scenario.Handshake.Retry
 	waits := h.state == "ack_sent" || h.state == "established" && h.unproven

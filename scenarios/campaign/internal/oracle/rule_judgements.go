@@ -10,8 +10,8 @@ import (
 	"meshsim/trust"
 )
 
-// judgements recomputes what nodes answer to statements, and what they conclude at once
-// about those who made them: docs/protocols.md, "Facts" and "Trust".
+// judgements recomputes how nodes answer statements, and how they immediately update their trust in
+// the authors. See docs/protocols.md, "Facts" and "Trust".
 func judgements(r *record) *objection {
 	if len(r.scenario.Knowledge.Facts) == 0 {
 		return nil
@@ -20,10 +20,11 @@ func judgements(r *record) *objection {
 	return r.followHonest(trustTopics|heardCIP, m.take)
 }
 
-// trustTopics are those from which judgementModel learns whom nodes trust, and who is proven.
+// trustTopics are the topics from which judgementModel learns trust levels and which peers are
+// authenticated.
 var trustTopics = kinds(trace.NodeUp, trace.HandshakeCompleted, trace.Action, trace.TrustUpdated)
 
-// belief is what a node knows of a fact at first hand.
+// belief is a node's first-hand knowledge of a fact.
 type belief struct{ knows, holds bool }
 
 type assertion struct {
@@ -37,14 +38,14 @@ type peerFact struct {
 	fact       string
 }
 
-// knowledge is what nodes know, and whom they trust, at the start of the scenario.
+// knowledge holds the nodes' beliefs and trust anchors at the start of the scenario.
 type knowledge struct {
 	anchors trace.Anchors
-	domains map[string]string // of the facts
+	domains map[string]string // by fact
 	beliefs map[string][]belief
 }
 
-// knowledgeAtStart returns that of the run, which must not be changed.
+// knowledgeAtStart returns the run's initial knowledge. The caller must not modify it.
 func (r *record) knowledgeAtStart() *knowledge {
 	if r.knowledge != nil {
 		return r.knowledge
@@ -67,11 +68,11 @@ type judgementModel struct {
 	*knowledge
 	levels   map[[2]sim.NodeID]trust.Level // by node and peer
 	proven   map[[2]sim.NodeID]bool        // the peer has answered a challenge
-	renewed  map[sim.NodeID]bool           // nodes that came back with another key
+	renewed  map[sim.NodeID]bool           // nodes that restarted with a new key
 	said     map[peerFact]assertion
 	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
-	perhaps  map[string]bool              // early ones that may have: a node keeps only some of those
-	verified map[peerFact]int64           // newest version that proved the peer
+	perhaps  map[string]bool              // early proposals that may have counted; a node keeps only some
+	verified map[peerFact]int64           // newest version that verified the peer
 	early    map[[2]sim.NodeID][]*cipText // statements from before the peer answered a challenge
 }
 
@@ -87,7 +88,7 @@ func newJudgementModel(r *record) *judgementModel {
 	return m
 }
 
-// forget brings a node back to the start of the scenario.
+// forget resets a node to its initial state.
 func (m *judgementModel) forget(node sim.NodeID) {
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 		delete(m.proven, pair{node, peer})
@@ -105,7 +106,7 @@ func (m *judgementModel) trustAnchors(node sim.NodeID) {
 	}
 }
 
-// forgetPeer forgets what a peer said.
+// forgetPeer discards a peer's statements.
 func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
 	delete(m.early, [2]sim.NodeID{node, peer})
 	delete(m.refuted, [2]sim.NodeID{node, peer})
@@ -115,7 +116,7 @@ func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
 	}
 }
 
-// proves notes that a peer answered a challenge. What it said before counts from then on.
+// proves records that a peer answered a challenge. Its earlier statements count from now on.
 func (m *judgementModel) proves(pair [2]sim.NodeID) {
 	m.proven[pair] = true
 	for _, p := range m.early[pair] {
@@ -150,7 +151,7 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 			m.proves(pair)
 		}
 		for fact := range m.domains {
-			if trust.Event(e.Evidence) == trust.Decay { // the next true statement proves the peer again
+			if trust.Event(e.Evidence) == trust.Decay { // the next true statement verifies the peer again
 				delete(m.verified, peerFact{e.Node, e.Peer, fact})
 			}
 		}
@@ -161,13 +162,13 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// judges checks the answer to a statement, and what follows from it.
+// judges checks the response to a statement, and the resulting trust changes.
 func (m *judgementModel) judges(e *trace.Event) *objection {
 	p := m.cip(e)
 	if p == nil || m.beliefs[p.fact] == nil {
 		return nil
 	}
-	from := p.sender // who repeats messages is not their author
+	from := p.sender // the author, even if another node replays the message
 	if from < 0 || m.renewed[from] || !m.honest(from) && m.concludes(e, from, trust.Malicious) {
 		return nil
 	}
@@ -195,8 +196,8 @@ func (m *judgementModel) judges(e *trace.Event) *objection {
 	return m.concludesFromOwn(e, from, own, p)
 }
 
-// concludesFromOwn checks what a node concludes from a statement about something that it
-// knows at first hand.
+// concludesFromOwn checks how a node updates trust after a statement about a fact that it knows at
+// first hand.
 func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own belief, p *cipText) *objection {
 	pair := [2]sim.NodeID{e.Node, from}
 	fact, level := peerFact{e.Node, from, p.fact}, m.levels[pair]
@@ -217,8 +218,7 @@ func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own b
 	return nil
 }
 
-// concludes reports whether an event is evidence of a kind about a peer that changes its
-// level.
+// concludes reports whether e changes the trust in a peer, with the given kind of evidence.
 func (m *judgementModel) concludes(e *trace.Event, peer sim.NodeID, by trust.Event) bool {
 	for effect := range m.causedBy(e) {
 		if effect.Kind == trace.TrustUpdated && effect.Peer == peer && trust.Event(effect.Evidence) == by {
@@ -228,7 +228,7 @@ func (m *judgementModel) concludes(e *trace.Event, peer sim.NodeID, by trust.Eve
 	return false
 }
 
-// answers checks the answer to a statement.
+// answers checks the response to a statement.
 func (m *judgementModel) answers(e *trace.Event, to sim.NodeID, own belief, fact string, holds bool) *objection {
 	want, why := "FACT_CHALLENGE", "cannot_verify"
 	switch {
@@ -268,7 +268,7 @@ func (m *judgementModel) knowsOfDomain(node sim.NodeID, domain string) bool {
 	return false
 }
 
-// answersRelayed checks the answer to a statement that a peer passes on for an opinion.
+// answersRelayed checks the response to a statement that a peer relays for a vote.
 func (m *judgementModel) answersRelayed(e *trace.Event, from sim.NodeID, own belief, p *cipText) *objection {
 	author := p.relayed.sender
 	if author < 0 || !m.honest(author) || m.renewed[author] {

@@ -8,8 +8,8 @@ import (
 	"meshsim/trace"
 )
 
-// misdeeds checks that adversaries do what the scenario says, in their time only, and that
-// what they alter is refused: docs/protocols.md, "Adversaries".
+// misdeeds checks that adversaries behave as the scenario specifies, only while they are active,
+// and that nodes refuse the packets that they alter. See docs/protocols.md, "Adversaries".
 func misdeeds(r *record) *objection {
 	for i, plan := range r.scenario.Misconducts(r.mesh) {
 		for k, b := range r.index.about(kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {

@@ -9,7 +9,7 @@ import (
 	"meshsim/trust"
 )
 
-// polls checks whom nodes ask about the statements and claims of others: docs/protocols.md,
+// polls checks which peers a node asks to vote on statements and claims. See docs/protocols.md,
 // "Trust" and "Claims".
 func polls(r *record) *objection {
 	if len(r.scenario.Knowledge.Facts) == 0 {
@@ -31,7 +31,7 @@ func polls(r *record) *objection {
 			return nil
 		}
 		q := question{cause: e.Cause}
-		if said := r.cip(e); said != nil && said.relayed != nil && r.prompt(e) != nil { // no repetition
+		if said := r.cip(e); said != nil && said.relayed != nil && r.prompt(e) != nil { // not a retry
 			if q.about = said.request; said.relayed.sender == to {
 				return object(e, "%s asks %s to verify its own statement", r.name(e.Node), r.name(to))
 			}
@@ -51,12 +51,12 @@ func polls(r *record) *objection {
 	})
 }
 
-// pollOrder checks that the first peer whom a node asks about an author's statements or claims
-// of a fact is the trusted one that it ranks first for them.
+// pollOrder checks that a poll about an author's statement or claim starts with the trusted peer
+// that the node ranks first for that author and fact.
 type pollOrder struct {
 	*judgementModel
 	ranking sim.Ranking
-	senders map[receivedClaim]sim.NodeID // NoNode: several senders use the id
+	senders map[receivedClaim]sim.NodeID // NoNode if several senders use the id
 	begun   map[pollSubject]bool
 }
 
@@ -84,7 +84,7 @@ func (o *pollOrder) noteClaim(e *trace.Event) {
 	}
 }
 
-// subjectOf returns what a question is about. Its author is NoNode if that is not certain.
+// subjectOf returns the subject of a vote request. The author is NoNode if it is uncertain.
 func (o *pollOrder) subjectOf(e *trace.Event) pollSubject {
 	if e.Type != "LIP_FETCH" {
 		original := o.cip(e).relayed
@@ -113,9 +113,9 @@ func (o *pollOrder) check(e *trace.Event, to sim.NodeID) *objection {
 	return nil
 }
 
-// followLevels keeps the levels of trust up to date, and nothing else.
+// followLevels updates the trust levels without checking anything.
 func (m *judgementModel) followLevels(e *trace.Event) {
 	if e.Kind == trace.NodeUp || e.Kind == trace.TrustUpdated || e.Kind == trace.Action {
-		m.take(e) // the rule judgements tells its objections
+		m.take(e) // the judgements rule reports its violations
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"meshsim/trust"
 )
 
-// queues follows the messages that wait in sessions, and the times at which sessions speak,
-// close and open: docs/protocols.md, "Sessions".
+// queues tracks the messages queued in sessions, and checks when sessions send, close and reopen.
+// See docs/protocols.md, "Sessions".
 func queues(r *record) *objection {
 	if !r.scenario.Session.Enabled {
 		return nil
@@ -27,16 +27,16 @@ func queues(r *record) *objection {
 
 // queueEnd is one end of the sessions between two nodes.
 type queueEnd struct {
-	waiting []waitingMessage // offered and not sent, in order
-	full    *trace.Event     // the last offer, if it found no room; nil once the overflow is told
+	waiting []waitingMessage // offered but not yet sent, in order
+	full    *trace.Event     // the last offer, if the queue was full; nil once the overflow is reported
 
 	open        bool
 	suspended   bool // by an operator
 	opened      clock.Time
 	spoke       clock.Time    // last segment sent
 	heard       clock.Time    // last segment that arrived, or when the session opened
-	interrupted bool          // something may have changed when the next RTT_OPEN is due
-	pause       time.Duration // the shortest that may come before the next one
+	interrupted bool          // the time of the next RTT_OPEN may have changed
+	pause       time.Duration // shortest allowed pause before the next RTT_OPEN
 }
 
 type waitingMessage struct {
@@ -73,7 +73,7 @@ func (m *queueModel) take(e *trace.Event) *objection {
 			q.interrupted, q.suspended = true, e.What == "disconnect" && q.open && m.steady(e.Node)
 		}
 	case trace.TrustUpdated:
-		m.end(e.Node, e.Peer).suspended = false // a block ends that session
+		m.end(e.Node, e.Peer).suspended = false // blocking ends the suspended session
 		if m.end(e.Node, e.Peer).open && trust.Level(e.To) == trust.Blocked && !m.closesNow(e) {
 			return object(e, "%s blocks %s, but their session stays open", m.name(e.Node), m.name(e.Peer))
 		}
@@ -108,7 +108,7 @@ func (m *queueModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// closesNow reports whether the session with the peer of an event closes in the same instant.
+// closesNow reports whether the session between an event's node and peer closes in the same instant.
 func (m *queueModel) closesNow(e *trace.Event) bool {
 	for i := int(e.Seq); i < len(m.Events) && m.Events[i].T == e.T; i++ {
 		if next := &m.Events[i]; next.Kind == trace.SessionClose && next.Node == e.Node && next.Peer == e.Peer {
@@ -118,10 +118,10 @@ func (m *queueModel) closesNow(e *trace.Event) bool {
 	return false
 }
 
-// offers notes a message, and checks that the overflow of the last one was told.
+// offers records a message, and checks that any overflow by the previous one was reported.
 func (m *queueModel) offers(e *trace.Event, q *queueEnd) *objection {
 	limit := int(m.scenario.Session.MaxQueue)
-	if q.full != nil && len(q.waiting) > limit { // otherwise the session ended, with all that waited
+	if q.full != nil && len(q.waiting) > limit { // otherwise the session ended and dropped its queue
 		return object(q.full, "%s offers a message to its session with %s, which already holds %d, but the queue does not overflow", m.name(e.Node), m.name(e.Peer), len(q.waiting)-1)
 	}
 	if q.full = nil; len(q.waiting) >= limit {
@@ -131,7 +131,7 @@ func (m *queueModel) offers(e *trace.Event, q *queueEnd) *objection {
 	return nil
 }
 
-// overflows checks that an overflow has a reason.
+// overflows checks that the queue is full when it overflows.
 func (m *queueModel) overflows(e *trace.Event, q *queueEnd) *objection {
 	if q.full = nil; len(q.waiting) < int(m.scenario.Session.MaxQueue) {
 		return object(e, "the session of %s with %s overflows with %d messages", m.name(e.Node), m.name(e.Peer), len(q.waiting))
@@ -158,7 +158,7 @@ func (m *queueModel) drops(e *trace.Event, q *queueEnd) *objection {
 	return nil
 }
 
-// changes checks when a session closes for silence.
+// changes checks that a session may open, and that it times out after exactly the configured silence.
 func (m *queueModel) changes(e *trace.Event, q *queueEnd) *objection {
 	q.interrupted = true
 	switch e.Kind {
@@ -180,7 +180,7 @@ func (m *queueModel) changes(e *trace.Event, q *queueEnd) *objection {
 	return nil
 }
 
-// speaks checks the time since the last segment, and takes a message out of the queue.
+// speaks checks the time since the last segment, and dequeues the message that a segment carries.
 func (m *queueModel) speaks(e *trace.Event, q *queueEnd) *objection {
 	s := &m.scenario.Session
 	since := e.T.Sub(q.spoke)
@@ -205,8 +205,8 @@ func (m *queueModel) speaks(e *trace.Event, q *queueEnd) *objection {
 	return nil
 }
 
-// reopens checks the pause between two attempts to open a session: it begins with
-// reconnect_min and doubles, up to reconnect_max.
+// reopens checks the backoff between two attempts to open a session. It starts at reconnect_min and
+// doubles up to reconnect_max.
 func (m *queueModel) reopens(e *trace.Event, q *queueEnd, since time.Duration) *objection {
 	if q.interrupted || !m.steady(e.Node) {
 		q.interrupted, q.pause = false, 0
@@ -244,7 +244,7 @@ func (m *queueModel) sendsNext(e *trace.Event, q *queueEnd) *objection {
 	return nil
 }
 
-// atEnd checks that no session is open although its peer has been silent for too long.
+// atEnd checks that no session is still open after its peer has been silent for too long.
 func (m *queueModel) atEnd() *objection {
 	if len(m.Events) == 0 {
 		return nil

@@ -11,8 +11,8 @@ import (
 	"meshsim/trust"
 )
 
-// recommendations checks of whom nodes warn, whom they introduce, and what they make of such
-// words: docs/protocols.md, "Trust".
+// recommendations checks which warnings and introductions nodes send, and how the receivers act on
+// them. See docs/protocols.md, "Trust".
 func recommendations(r *record) *objection {
 	if len(r.scenario.Knowledge.Facts) == 0 {
 		return nil
@@ -22,7 +22,7 @@ func recommendations(r *record) *objection {
 	return r.followHonest(trustTopics|kinds(trace.Introduced, trace.Warned)|saidCIP, m.take)
 }
 
-// notice is what a node told a peer of a third one.
+// notice is a warning or introduction that a node sent to a peer about a third node.
 type notice struct {
 	node, to, subject sim.NodeID
 	warning           bool
@@ -31,9 +31,9 @@ type notice struct {
 type recommendationModel struct {
 	*judgementModel
 	told    map[notice]bool
-	warned  map[[2]sim.NodeID][]sim.NodeID // who warned a node of a subject
-	used    map[[2]sim.NodeID][]sim.NodeID // whose warnings have counted
-	spent   map[[2]sim.NodeID]bool         // some may have, when the subject could not fall
+	warned  map[[2]sim.NodeID][]sim.NodeID // warners, by node and subject
+	used    map[[2]sim.NodeID][]sim.NodeID // warners whose warnings have counted
+	spent   map[[2]sim.NodeID]bool         // warnings may have been used up without a level change; see spend
 	exposed map[[2]sim.NodeID]bool         // the node caught the subject itself
 	waiting map[[2]sim.NodeID]waitingIntroductions
 }
@@ -41,7 +41,7 @@ type recommendationModel struct {
 func (m *recommendationModel) take(e *trace.Event) *objection {
 	before := m.levels[[2]sim.NodeID{e.Node, e.Peer}]
 	if m.judgementModel.take(e) != nil {
-		return nil // another rule says so
+		return nil // the judgements rule reports it
 	}
 	pair := [2]sim.NodeID{e.Node, e.Peer}
 	switch e.Kind {
@@ -97,7 +97,7 @@ func (m *recommendationModel) forgetNotices(which func(notice) bool) {
 	}
 }
 
-// recommends checks whom a node tells of a peer that it has come to trust or to block.
+// recommends checks that a node notifies its peers when it starts to trust or block a node.
 func (m *recommendationModel) recommends(e *trace.Event, before trust.Level) *objection {
 	subject, t := e.Peer, &m.scenario.Trust
 	if to := trust.Level(e.To); to == trust.Blocked && (trust.Event(e.Evidence) == trust.Malicious || ownEvidence[e.By]) && t.Warnings != "none" {
@@ -109,8 +109,8 @@ func (m *recommendationModel) recommends(e *trace.Event, before trust.Level) *ob
 	return nil
 }
 
-// tellsAll checks that all other trusted peers hear of a subject in the same instant, unless
-// they did before.
+// tellsAll checks that all other trusted peers are notified about a subject in the same instant,
+// unless they were notified earlier.
 func (m *recommendationModel) tellsAll(e *trace.Event, subject sim.NodeID, warning bool) *objection {
 	told := m.toldAt(e)
 	for to := range sim.NodeID(len(m.mesh.Nodes)) {
@@ -125,7 +125,7 @@ func (m *recommendationModel) tellsAll(e *trace.Event, subject sim.NodeID, warni
 	return nil
 }
 
-// changesAgain reports whether the node changes its mind about a peer in the same instant.
+// changesAgain reports whether the node's trust in peer or in e.Peer changes later in the same instant.
 func (m *recommendationModel) changesAgain(e *trace.Event, peer sim.NodeID) bool {
 	for _, f := range m.sameInstant(e) {
 		if f.Kind == trace.TrustUpdated && (f.Peer == peer || f.Peer == e.Peer) {
@@ -135,7 +135,7 @@ func (m *recommendationModel) changesAgain(e *trace.Event, peer sim.NodeID) bool
 	return false
 }
 
-// sameInstant lists what a node does after an event in the same instant.
+// sameInstant returns the events that follow e at the same node and instant.
 func (m *recommendationModel) sameInstant(e *trace.Event) (all []*trace.Event) {
 	for i := int(e.Seq); i < len(m.Events) && m.Events[i].T == e.T; i++ {
 		if m.Events[i].Node == e.Node {
@@ -154,7 +154,7 @@ func (m *recommendationModel) toldAt(e *trace.Event) (all []notice) {
 	return all
 }
 
-// noticeIn returns what a node tells a peer of a third node with an event.
+// noticeIn returns the warning or introduction that an event sends, if any.
 func (m *recommendationModel) noticeIn(e *trace.Event) (n notice, ok bool) {
 	if e.Kind != trace.EnvelopeSent || e.Type != "INTENT" {
 		return n, false
@@ -181,7 +181,7 @@ func (m *recommendationModel) introduced(e *trace.Event) *objection {
 	return object(e, "%s ignores an introduction from its trusted peer %s for %s", m.name(e.Node), m.name(e.Peer), m.name(e.Subject))
 }
 
-// expired reports whether an introduction came too late, or may have.
+// expired reports whether an introduction has expired, or may have.
 func (m *recommendationModel) expired(e *trace.Event) bool {
 	expires, known := m.expiry(e)
 	return !known || e.T > expires
@@ -218,7 +218,7 @@ func (m *recommendationModel) counts(e *trace.Event) *objection {
 	return object(e, "%d trusted peers have warned %s about %s, but the trust level is still %s", voices, m.name(e.Node), m.name(e.Subject), level)
 }
 
-// voices counts the trusted peers that warned a node of a subject, and have not counted.
+// voices counts the trusted peers that warned a node about a subject and whose warnings are still unused.
 func (m *recommendationModel) voices(pair [2]sim.NodeID) (n int) {
 	for _, by := range m.warned[pair] {
 		if m.levels[[2]sim.NodeID{pair[0], by}] == trust.Trusted && !slices.Contains(m.used[pair], by) {
@@ -228,8 +228,8 @@ func (m *recommendationModel) voices(pair [2]sim.NodeID) (n int) {
 	return n
 }
 
-// spend notes of which subjects enough peers have warned a node while it held them at a level
-// that no conflict changes: their warnings are used up, and no event says so.
+// spend marks the subjects that got enough warnings while they were unknown or blocked. A conflict
+// doesn't change those levels, so the warnings are used up without any event.
 func (m *recommendationModel) spend(node sim.NodeID) {
 	for subject := range sim.NodeID(len(m.mesh.Nodes)) {
 		pair := [2]sim.NodeID{node, subject}

@@ -7,7 +7,7 @@ import (
 	"meshsim/trace"
 )
 
-// records compares what nodes tell each other of their logs with what came into those:
+// records checks the sync messages of nodes against the contents of their logs. See
 // docs/protocols.md, "Shared memory".
 func records(r *record) *objection {
 	if r.scenario.Memory == nil && !r.index.has(kinds(trace.MemoryUpdated)) {
@@ -17,7 +17,6 @@ func records(r *record) *objection {
 	return r.followSteady(kinds(trace.NodeUp, trace.MemoryUpdated)|memoryMessages, m.take)
 }
 
-// nodeLog is the log of a node.
 type nodeLog struct {
 	id      uint64 // the incarnation in which it began
 	records []string
@@ -91,7 +90,7 @@ func (m *recordsModel) gets(e *trace.Event, log *nodeLog) *objection {
 	return nil
 }
 
-// learns checks that a record that is new to a node comes into its log.
+// learns checks that a node appends a new record to its log.
 func (m *recordsModel) learns(e *trace.Event, log *nodeLog, id string) *objection {
 	if log.known[id] {
 		return nil
@@ -104,7 +103,7 @@ func (m *recordsModel) learns(e *trace.Event, log *nodeLog, id string) *objectio
 	return object(e, "%s receives the new record %s, but does not store it", m.name(e.Node), id)
 }
 
-// answers checks the records in the answer to a request.
+// answers checks the records in the response to a sync request.
 func (m *recordsModel) answers(e *trace.Event, log *nodeLog, asked *syncText) *objection {
 	answers := m.replies(e, e.Origin, "SYNC_GRAPH_CHUNK")
 	if len(answers) != 1 {
@@ -133,7 +132,7 @@ func (m *recordsModel) answers(e *trace.Event, log *nodeLog, asked *syncText) *o
 	return nil
 }
 
-// goesOn checks that a node asks on until it has a peer's whole log.
+// goesOn checks that a node keeps requesting until it has a peer's whole log.
 func (m *recordsModel) goesOn(e *trace.Event, said *syncText) *objection {
 	pair := [2]sim.NodeID{e.Node, e.Origin}
 	at := m.cursors[pair]
@@ -141,7 +140,7 @@ func (m *recordsModel) goesOn(e *trace.Event, said *syncText) *objection {
 		at = cursor{log: said.Log}
 	}
 	if said.Log != at.log || said.Since != at.next {
-		return nil // the answer to an earlier request
+		return nil // the response to an earlier request
 	}
 	at.next = said.Position + uint64(len(said.Chunk))
 	m.cursors[pair] = at

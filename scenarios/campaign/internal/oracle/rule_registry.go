@@ -6,8 +6,8 @@ import (
 	"meshsim/trace"
 )
 
-// registry checks whom nodes know, by the envelopes that they pass on or drop, and when they
-// announce themselves: docs/protocols.md, "Peers".
+// registry checks that nodes forward envelopes only to peers in their registry, drop none for such
+// peers as unknown, and announce themselves on schedule. See docs/protocols.md, "Peers".
 func registry(r *record) *objection {
 	noDrops := r.result.Metrics.Drops["unknown_peer"] == 0 && r.scenario.Measure.Warmup == 0 // metrics omit the warm-up
 	if g := r.scenario.Registry; g.Start == "all" && g.Announce == 0 && noDrops {
@@ -20,8 +20,8 @@ func registry(r *record) *objection {
 
 type registryModel struct {
 	*record
-	met        map[pair]clock.Time // last
-	introduced map[pair]bool       // which counts once the introducer is trusted
+	met        map[pair]clock.Time // when the node last heard from the peer
+	introduced map[pair]bool       // takes effect once the introducer is trusted
 	announced  map[sim.NodeID]clock.Time
 }
 
@@ -48,7 +48,7 @@ func (m *registryModel) take(e *trace.Event) *objection {
 	return m.announces(e)
 }
 
-// knows reports whether the destination of an envelope is in the registry of a node.
+// knows reports whether an envelope's destination is certainly, or possibly, in the node's registry.
 func (m *registryModel) knows(e *trace.Event) (surely, maybe bool) {
 	g, of := &m.scenario.Registry, pair{e.Node, e.Destination}
 	if _, linked := m.mesh.Find(e.Node, e.Destination); g.Start == "all" || g.Start == "neighbours" && linked {

@@ -9,8 +9,7 @@ import (
 	"meshsim/trace"
 )
 
-// replies checks that applications answer each request once: docs/protocols.md, "Other
-// message types".
+// replies checks that applications answer each request once. See docs/protocols.md, "Other message types".
 func replies(r *record) *objection {
 	var types []string
 	for _, t := range r.scenario.Traffic {

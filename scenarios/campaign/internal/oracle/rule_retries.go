@@ -10,8 +10,8 @@ import (
 	"meshsim/trust"
 )
 
-// retries checks when nodes repeat what has no answer: the later messages of a handshake,
-// proposals, introductions and warnings. See docs/protocols.md, "Handshake states" and "Facts".
+// retries checks when nodes resend unanswered messages: later handshake messages, proposals,
+// introductions and warnings. See docs/protocols.md, "Handshake states" and "Facts".
 func retries(r *record) *objection {
 	m := &retryModel{record: r, requests: map[pair]int{}, waiting: map[pair]map[string]*unanswered{}, blocked: map[pair]bool{}}
 	changes := kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.TrustUpdated, trace.HandshakeStarted, trace.HandshakeFailed, trace.SessionOpen, trace.SessionClose)
@@ -28,7 +28,7 @@ func retries(r *record) *objection {
 
 type retryModel struct {
 	*record
-	waiting  map[pair]map[string]*unanswered // by the name of the request; "": the handshake
+	waiting  map[pair]map[string]*unanswered // by request name; "" for the handshake
 	all      []*unanswered
 	requests map[pair]int // sent so far
 	blocked  map[pair]bool
@@ -37,14 +37,14 @@ type retryModel struct {
 // surelyPending is how many requests to a peer a node keeps before it forgets the oldest.
 const surelyPending = 256
 
-// unanswered is a message with its repetitions.
+// unanswered tracks a message and its retries.
 type unanswered struct {
 	last     *trace.Event
 	ids      []string
 	answered bool
-	due      clock.Time // of the next one; Never: there is none
+	due      clock.Time // of the next retry; Never if there is none
 	jitter   time.Duration
-	until    clock.Time // when something happened that may have ended the wait, or the run ends
+	until    clock.Time // when the wait may have been cancelled, or else the end of the run
 }
 
 func (m *retryModel) take(e *trace.Event) *objection {
@@ -72,7 +72,7 @@ func (m *retryModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// end stops following a message.
+// end stops tracking a message.
 func (m *retryModel) end(of pair, name string, now clock.Time) {
 	if u := m.waiting[of][name]; u != nil {
 		u.until = min(u.until, now)
@@ -89,7 +89,7 @@ func (m *retryModel) gets(e *trace.Event, said *cipText) {
 	of := pair{e.Node, said.sender}
 	for name, u := range m.waiting[of] {
 		switch answers := slices.Contains(u.ids, said.inReplyTo); {
-		case e.T > u.due.Add(u.jitter): // the repetition was missed before
+		case e.T > u.due.Add(u.jitter): // the retry was already overdue
 		case answers && said.choice == "deferred":
 			u.ids, u.due, u.jitter = nil, e.T.Add(said.retryAfter), 0
 		case answers:
@@ -100,7 +100,7 @@ func (m *retryModel) gets(e *trace.Event, said *cipText) {
 	}
 }
 
-// begins reports whether a message is certainly a first try.
+// begins reports whether a message is certainly a first attempt.
 func (m *retryModel) begins(e *trace.Event, said *cipText) bool {
 	switch prompt := m.prompt(e); {
 	case prompt == nil:
@@ -132,7 +132,7 @@ func (m *retryModel) sends(e *trace.Event, of pair, said *cipText) *objection {
 	case m.begins(e, said), u == nil && said.request != "":
 		m.end(of, said.request, e.T)
 		u = &unanswered{until: clock.Time(m.scenario.Duration)}
-		if m.blocked[of] { // the node trusted it earlier in the same step
+		if m.blocked[of] { // it was still trusted earlier in the same step
 			u.until = e.T
 		}
 		m.waiting[of][said.request], m.all = u, append(m.all, u)
@@ -151,8 +151,8 @@ func (m *retryModel) sends(e *trace.Event, of pair, said *cipText) *objection {
 	return nil
 }
 
-// schedule says when the next try is due. Further rounds of a handshake begin with a HELLO,
-// which the rule handshakes follows.
+// schedule computes when the next retry is due. Later rounds of a handshake start with a HELLO,
+// which the handshakes rule checks.
 func (m *retryModel) schedule(u *unanswered, inRounds bool) {
 	c, before := &m.scenario.Handshake, int64(len(u.ids)-1)
 	try, round := before%c.Tries, before/c.Tries
@@ -167,7 +167,7 @@ func (m *retryModel) schedule(u *unanswered, inRounds bool) {
 	u.due, u.jitter = u.last.T.Add(wait), jitterOf(wait, c.Jitter)
 }
 
-// overdue objects to a repetition that never came.
+// overdue reports a retry that was never sent.
 func (m *retryModel) overdue(u *unanswered) *objection {
 	if u.until <= u.due.Add(u.jitter) {
 		return nil

@@ -5,8 +5,8 @@ import (
 	"meshsim/trace"
 )
 
-// rounds checks how often nodes ask about a claim that waits: docs/protocols.md, "Claims".
-// Only a restart, which cancels timers, may cut a round short.
+// rounds checks how often nodes poll their peers about a pending claim. Only a restart, which
+// cancels timers, may cut a round short. See docs/protocols.md, "Claims".
 func rounds(r *record) *objection {
 	if len(r.scenario.Knowledge.Facts) == 0 {
 		return nil
@@ -28,7 +28,7 @@ func rounds(r *record) *objection {
 			if latest[e.Node] == nil {
 				latest[e.Node] = map[string]*round{}
 			}
-			latest[e.Node][e.Claim] = &round{ambiguous: latest[e.Node][e.Claim] != nil} // two may have one id
+			latest[e.Node][e.Claim] = &round{ambiguous: latest[e.Node][e.Claim] != nil} // two claims may share an id
 		}
 		if _, ok := says(e); !ok || e.Type != "LIP_FETCH" || !r.payloadOf(e).builtIn {
 			return nil

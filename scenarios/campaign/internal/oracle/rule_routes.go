@@ -11,11 +11,11 @@ import (
 	"meshsim/trust"
 )
 
-// settledAfter is longer than nodes collect changes before they compute routes.
+// settledAfter exceeds the time for which nodes batch changes before they compute routes.
 const settledAfter = 21 * time.Millisecond
 
-// routes compares what nodes tell their neighbours, and the routes that they compute, with
-// what they have heard: docs/protocols.md, "Routing strategies".
+// routes checks the routing messages that nodes send, and the routes that they compute, against the
+// messages that they have received. See docs/protocols.md, "Routing strategies".
 func routes(r *record) *objection {
 	if !r.scenario.Routing.Learns() {
 		return nil
@@ -33,35 +33,35 @@ func routes(r *record) *objection {
 	})
 }
 
-// learner is what a node has heard of its neighbours and of the mesh.
+// learner holds the routing information that a node has received.
 type learner struct {
-	hello      clock.Time // last one sent; 0: none
+	hello      clock.Time // when it last sent a hello; 0 if never
 	seqno      uint64
-	cutOff     bool // since then a link went down, or a neighbour was blocked: there may be nobody to say it to
+	cutOff     bool // a link or trust level changed since then, so there may be no neighbour to send to
 	neighbours map[sim.NodeID]*heardHello
 	adverts    map[sim.NodeID]*heardAdvert
-	changed    clock.Time                               // when a link in them last changed
-	shortest   map[sim.NodeID]time.Duration             // by the adverts; nil: not computed since they changed
-	costs      map[sim.NodeID]time.Duration             // of the routes that it told
+	changed    clock.Time                               // when an advertised link last changed
+	shortest   map[sim.NodeID]time.Duration             // path costs according to the adverts; nil if not yet recomputed
+	costs      map[sim.NodeID]time.Duration             // from its route_changed events
 	vectors    map[sim.NodeID]map[sim.NodeID]vectorText // by neighbour and destination
 }
 
 type heardHello struct {
-	at    clock.Time // 0: none since the link last changed
-	since clock.Time // when at or lists last changed its meaning
-	late  clock.Time // last one that was overtaken, which counts if the neighbour has been given up
-	lists bool       // it lists the node
+	at    clock.Time // arrival of the last hello; 0 if none since the link last changed
+	since clock.Time // when the neighbour's status last changed
+	late  clock.Time // last out-of-order hello, which counts if the neighbour has timed out
+	lists bool       // the hello lists this node
 	seqno uint64
 }
 
 type heardAdvert struct {
 	advertText
-	at clock.Time // when its origin made it
+	at clock.Time // when its origin created it
 }
 
 type routesModel struct {
 	*forwardingModel
-	nodes []*learner // nil: it has not started
+	nodes []*learner // nil until the node starts
 }
 
 func newLearner() *learner {
@@ -79,7 +79,7 @@ func (m *routesModel) take(e *trace.Event) *objection {
 		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
 		if n != nil && n.neighbours[e.Peer] != nil {
 			n.neighbours[e.Peer].since, n.cutOff = e.T, true
-			if trust.Level(e.From) == trust.Blocked { // it may have advertised to nobody meanwhile
+			if trust.Level(e.From) == trust.Blocked { // meanwhile it may have made an advert with no neighbour to send it to
 				delete(n.adverts, e.Node)
 				n.shortest = nil
 			}
@@ -130,7 +130,7 @@ func (m *routesModel) tells(e *trace.Event, n *learner) *objection {
 	return nil
 }
 
-// tellsVector checks that a node offers the routes that it has, at their cost.
+// tellsVector checks that the routes and metrics that a node advertises match its table.
 func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
 	said := textOf[vectorsText](m.record, e)
 	if said == nil {
@@ -145,7 +145,7 @@ func (m *routesModel) tellsVector(e *trace.Event, n *learner) *objection {
 	return nil
 }
 
-// tellsHello checks whom a node says that it hears, and how long it was silent.
+// tellsHello checks a hello's timing, sequence number and list of neighbours.
 func (m *routesModel) tellsHello(e *trace.Event, n *learner, said *helloText) *objection {
 	hello := m.scenario.Routing.Hello
 	if since := e.T.Sub(n.hello); n.seqno > 0 && !n.cutOff && since > hello+hello/10+1 {
@@ -173,7 +173,7 @@ func (m *routesModel) surelyHeard(h *heardHello, now clock.Time) bool {
 	return h.at > 0 && now.Sub(h.at)+1 < 4*m.scenario.Routing.Hello
 }
 
-// surelyGivenUp reports whether no hello of a neighbour came for more than four intervals.
+// surelyGivenUp reports whether a neighbour has sent no hello for more than four intervals.
 func (m *routesModel) surelyGivenUp(h *heardHello, now clock.Time) bool {
 	return h.at == 0 || now.Sub(max(h.at, h.late)) > 4*m.scenario.Routing.Hello
 }
@@ -191,7 +191,7 @@ func (m *routesModel) advertises(e *trace.Event, n *learner, said *advertText) *
 		}
 		h := n.neighbours[to]
 		if h == nil || e.T.Sub(h.since) < m.scenario.Routing.Hello*11/10+settledAfter || !m.surelyHeard(h, e.T) && !m.surelyGivenUp(h, e.T.Add(-settledAfter)) {
-			continue // it may have changed since the node looked
+			continue // it may have changed since the node last checked
 		}
 		if want := m.surelyHeard(h, e.T) && h.lists && m.mayUse(self, to); want != (i >= 0) {
 			return object(e, "%s advertises a link to %s: %v; expected: %v", m.name(self), m.name(to), i >= 0, want)
@@ -201,15 +201,15 @@ func (m *routesModel) advertises(e *trace.Event, n *learner, said *advertText) *
 	return nil
 }
 
-// surelyKept is how long a node keeps an advert at least: four advertisement intervals, which
-// it counts in hellos. The first may come at once, the others a tenth early.
+// surelyKept is the minimum time for which a node keeps an advert. That is four advert intervals,
+// counted in hellos. The first hello may come immediately, and the others 10 % early.
 func (m *routesModel) surelyKept() time.Duration {
 	r := &m.scenario.Routing
 	hellos := 4*((r.Advertise+r.Hello-1)/r.Hello) - 1
 	return hellos * r.Hello * 9 / 10
 }
 
-// keep makes an advert the latest of its origin. The one before may have been forgotten.
+// keep stores an advert as the latest from its origin. The node may have expired the previous one.
 func (m *routesModel) keep(n *learner, origin sim.NodeID, said *advertText, now clock.Time) {
 	if last := n.adverts[origin]; last == nil || !slices.Equal(last.Links, said.Links) || now.Sub(last.at) > m.surelyKept() {
 		n.changed, n.shortest = now, nil
@@ -231,12 +231,12 @@ func (m *routesModel) learns(e *trace.Event, n *learner) *objection {
 		h, lists := n.neighbours[from], slices.Contains(said.Heard, m.name(e.Node))
 		if h.at > 0 && said.Seqno <= h.seqno {
 			h.late = e.T
-			return nil // a later one overtook it
+			return nil // overtaken by a later hello
 		}
 		if !m.surelyHeard(h, e.T) || h.lists != lists {
 			h.since = e.T
 		}
-		h.at, h.lists, h.seqno = max(e.T, 1), lists, said.Seqno // 0 would mean: none
+		h.at, h.lists, h.seqno = max(e.T, 1), lists, said.Seqno // 0 would mean none
 	case "LINK_STATE":
 		said := textOf[advertText](m.record, e)
 		if said == nil {
@@ -266,7 +266,7 @@ func (m *routesModel) learns(e *trace.Event, n *learner) *objection {
 	return nil
 }
 
-// takesRoute notes a route, and checks that a neighbour offered it.
+// takesRoute records a route, and checks that a neighbour advertised it.
 func (m *routesModel) takesRoute(e *trace.Event, n *learner) *objection {
 	delete(n.costs, e.Destination)
 	if e.Next < 0 {
@@ -289,14 +289,14 @@ func (m *routesModel) takesRoute(e *trace.Event, n *learner) *objection {
 	return nil
 }
 
-// checkRoutes compares the routes of link_state, which a node has had time to compute, with
-// the shortest ways over the links that both ends advertise.
+// checkRoutes compares a node's link_state routes with the shortest paths over links that both ends
+// advertise, once the node has had time to compute them.
 func (m *routesModel) checkRoutes(e *trace.Event, n *learner) *objection {
 	if e.T.Sub(n.changed) < settledAfter {
 		return nil
 	}
 	for _, a := range n.adverts {
-		if e.T.Sub(a.at) > m.surelyKept() { // it may have been forgotten
+		if e.T.Sub(a.at) > m.surelyKept() { // it may have expired
 			return nil
 		}
 	}
@@ -316,8 +316,8 @@ func (m *routesModel) checkRoutes(e *trace.Event, n *learner) *objection {
 	return nil
 }
 
-// isSettled reports whether a node still hears all that it advertised last. It tells nobody
-// when the last one is gone.
+// isSettled reports whether a node still hears all neighbours in its last advert. A node that loses
+// its last neighbour sends no new advert.
 func (m *routesModel) isSettled(e *trace.Event, n *learner) bool {
 	own := n.adverts[e.Node]
 	return own != nil && !slices.ContainsFunc(own.Links, func(l advertLink) bool {
@@ -327,12 +327,12 @@ func (m *routesModel) isSettled(e *trace.Event, n *learner) bool {
 	})
 }
 
-// mayUse reports whether a node's link to a neighbour is up, and the neighbour not blocked.
+// mayUse reports whether a node's link to a neighbour is up and the neighbour is not blocked.
 func (m *routesModel) mayUse(from, to sim.NodeID) bool {
 	return !m.down[topology.Ends{From: from, To: to}] && !m.blocked[[2]sim.NodeID{from, to}]
 }
 
-// shortest returns the cost from a node to all that it can reach.
+// shortest returns the path costs from a node to all nodes that it can reach.
 func (m *routesModel) shortest(from sim.NodeID, n *learner) map[sim.NodeID]time.Duration {
 	costs := map[sim.NodeID]time.Duration{from: 0}
 	for changed := true; changed; {

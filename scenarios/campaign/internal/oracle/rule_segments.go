@@ -10,8 +10,8 @@ import (
 	"meshsim/trace"
 )
 
-// segments compares every segment of a session with what its sender had got and sent until
-// then: docs/protocols.md, "Sessions" and "Loss recovery".
+// segments checks every session segment against the segments that its sender has received and sent
+// so far. See docs/protocols.md, "Sessions" and "Loss recovery".
 func segments(r *record) *objection {
 	if !r.scenario.Session.Enabled {
 		return nil
@@ -31,41 +31,42 @@ func segments(r *record) *objection {
 	return m.settle(r.Events[len(r.Events)-1].T)
 }
 
-// sessionEnd is one end of a session: a node, and which session with whom it is.
+// sessionEnd identifies one end of a session.
 type sessionEnd struct {
 	node, peer        sim.NodeID
-	own, theirs, name uint64 // incarnations of both, and the number of the session
+	own, theirs, name uint64 // the incarnations of node and peer, and the session number
 }
 
-// sessionState is what one end has sent and got.
+// sessionState records the segments that one end has sent and received.
 type sessionState struct {
 	got    map[uint64]bool // sequence numbers that arrived
-	read   map[uint64]bool // and were read
-	next   uint64          // the first that did not arrive
-	unread uint64          // the first that was not read
-	retry  uint64          // newest number of a retransmission that arrived
+	read   map[uint64]bool // sequence numbers that were read
+	next   uint64          // first sequence number not yet received
+	unread uint64          // first sequence number not yet read
+	retry  uint64          // highest retransmission number received
 
 	credit  uint64 // the first sequence number that the peer has not granted
 	granted uint64 // credit in the last segment sent
-	attempt uint64 // the newest of the peer
+	attempt uint64 // the peer's latest connection attempt
 	recovery
 
 	channels map[string]*channelState
 }
 
-// copyAt is a message at its receiver.
+// copyAt identifies a message at its receiver.
 type copyAt struct {
 	node sim.NodeID
 	id   string
 }
 
-// place is where the receiver has a message.
+// place locates a message in its receiver's session.
 type place struct {
 	end  *sessionState
-	last *segmentText // the segment that ends it or, until that arrives, another fragment
+	last *segmentText // its last fragment or, until that arrives, another one
 }
 
-// grant is credit that a node gave. What it reads in the same instant may count already.
+// grant is credit that a node gave. It may already include messages that the node reads later in
+// the same instant.
 type grant struct {
 	end *sessionState
 	e   *trace.Event
@@ -78,9 +79,9 @@ type segmentModel struct {
 	incarnation []uint64 // by node
 	places      map[copyAt]place
 	grants      []grant
-	queued      map[pair]map[string]bool // ids of messages that were offered and not sent
+	queued      map[pair]map[string]bool // ids of messages offered but not yet sent
 	announced   int                      // session_retransmit events whose segment has not followed
-	mtu         int64                    // 0: no limit
+	mtu         int64                    // 0 for no limit
 	offers      map[string]*trace.Event  // by id
 }
 
@@ -94,7 +95,7 @@ func (m *segmentModel) end(of sessionEnd) *sessionState {
 	return s
 }
 
-// settle checks the credit given in an instant that is over.
+// settle checks the credit granted in the previous instant, once time has advanced.
 func (m *segmentModel) settle(now clock.Time) *objection {
 	for _, g := range m.grants {
 		if g.e.T == now {
@@ -142,7 +143,7 @@ func (m *segmentModel) take(e *trace.Event) *objection {
 	return nil
 }
 
-// reads notes that a message was handed over, or refused by the one that it is for.
+// reads records that a message was delivered, or refused by its recipient.
 func (m *segmentModel) reads(e *trace.Event) *objection {
 	at, ok := m.places[copyAt{e.Node, e.ID.String()}]
 	if !ok {
@@ -154,7 +155,7 @@ func (m *segmentModel) reads(e *trace.Event) *objection {
 		return object(e, "%s reads a message from %s before all of its fragments have arrived", m.name(e.Node), m.name(e.Peer))
 	}
 	s.markRead(g.Seq)
-	if e.Why == "unread" { // a closing session reports this before it hands over the earlier messages
+	if e.Why == "unread" { // a closing session reports this before it delivers the earlier messages
 		return nil
 	}
 	c.index, c.assembled = g.Index+1, 0
@@ -170,7 +171,7 @@ func (s *sessionState) markRead(seq uint64) {
 	}
 }
 
-// gets notes what a node learns from a segment that it accepts.
+// gets updates the model with a segment that a node accepts.
 func (m *segmentModel) gets(e *trace.Event, g *segmentText) *objection {
 	own := m.incarnation[e.Node]
 	if g.To != 0 && g.To != own || !m.honest(e.Node) {
@@ -199,7 +200,7 @@ func (m *segmentModel) gets(e *trace.Event, g *segmentText) *objection {
 	return nil
 }
 
-// needsAck reports whether an event, which may be nil, brings a segment that is answered at once.
+// needsAck reports whether e delivers a segment that must be acknowledged immediately. e may be nil.
 func needsAck(e *trace.Event) bool { return e != nil && (e.Type == "RTT_DATA" || e.Type == "RTT_OPEN") }
 
 // isLate checks that an open session has missed no retransmission.
@@ -229,7 +230,7 @@ func (s *sessionState) arrives(g *segmentText) {
 	}
 }
 
-// sends checks a segment.
+// sends checks a segment that a node sends.
 func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 	s := m.end(sessionEnd{e.Node, e.Destination, g.From, g.To, g.Number})
 	who, to := m.name(e.Node), m.name(e.Destination)
@@ -254,7 +255,7 @@ func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 	if o := m.isLate(e, s); o != nil {
 		return o
 	}
-	if m.steady(e.Node) { // otherwise, it may hand over later what it has read
+	if m.steady(e.Node) { // otherwise it may deliver a message some time after reading it
 		m.grants = append(m.grants, grant{s, e, g.Credit})
 	}
 	if e.Type == "RTT_DATA" {
@@ -263,7 +264,7 @@ func (m *segmentModel) sends(e *trace.Event, g *segmentText) *objection {
 	return nil
 }
 
-// ranges are those that arrived after the first gap: four at most, the latest first.
+// ranges returns the received ranges after the first gap. There are at most four, highest first.
 func (s *sessionState) ranges() [][2]uint64 {
 	if len(s.got) == 0 {
 		return nil
@@ -285,7 +286,7 @@ func (s *sessionState) ranges() [][2]uint64 {
 	return all[:min(4, len(all))]
 }
 
-// sendsData checks that a message is sent in its turn, or again for a reason.
+// sendsData checks that a new data segment is next in sequence, and that a retransmission is justified.
 func (m *segmentModel) sendsData(e *trace.Event, g *segmentText, s *sessionState) *objection {
 	who, to := m.name(e.Node), m.name(e.Destination)
 	s.transmissions++

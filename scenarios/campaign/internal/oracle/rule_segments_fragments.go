@@ -6,18 +6,18 @@ import (
 	"meshsim/trace"
 )
 
-// What a segment may add to its data: docs/protocols.md, "Fragments".
+// The maximum overhead of a segment in bytes. See docs/protocols.md, "Fragments".
 const (
 	messageOverhead  = 483
 	fragmentOverhead = 493
 )
 
-// channelState is how far one end of a session is with the messages of a channel.
+// channelState is the progress of one end of a session on one channel.
 type channelState struct {
-	sent uint64 // bytes of the message that it is sending
+	sent uint64 // bytes sent of the current message
 
-	index, assembled uint64                     // the message that it reads next, and its bytes so far
-	waiting          map[[2]uint64]*segmentText // fragments that arrived and end no message, by index and offset
+	index, assembled uint64                     // the next message to read, and its bytes so far
+	waiting          map[[2]uint64]*segmentText // received fragments other than last ones, by index and offset
 }
 
 func (s *sessionState) channel(name string) *channelState {
@@ -27,7 +27,7 @@ func (s *sessionState) channel(name string) *channelState {
 	return s.channels[name]
 }
 
-// assemble reads the fragments that are next in a channel, which frees their room.
+// assemble consumes the fragments that are next in a channel, which frees their buffer space.
 func (s *sessionState) assemble(c *channelState) {
 	for {
 		g := c.waiting[[2]uint64{c.index, c.assembled}]
@@ -58,8 +58,8 @@ func (m *segmentModel) cuts(e *trace.Event, g *segmentText, s *sessionState) *ob
 	return nil
 }
 
-// rangesThatFit returns the selective ranges that a segment must have: all, unless the first
-// that it omits would exceed the mtu.
+// rangesThatFit returns the selective acknowledgement ranges that a segment must carry. It may omit
+// ranges only if the first omitted one would exceed the MTU.
 func (m *segmentModel) rangesThatFit(e *trace.Event, g *segmentText, s *sessionState) [][2]uint64 {
 	all, n := s.ranges(), len(g.Sack)
 	if m.mtu > 0 && n < len(all) {

@@ -9,31 +9,31 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// recovery says when one end of a session may and must send a segment again:
-// docs/protocols.md, "Loss recovery". No event shows when a segment counts as lost, so the
-// model keeps the earliest time-out that is possible, and whether that is exact.
+// recovery models when one end of a session may and must retransmit. See docs/protocols.md, "Loss
+// recovery". No event shows when a segment is declared lost, so the model keeps the earliest
+// possible timeout, and whether that time is exact.
 type recovery struct {
 	*schema.Session
 	sent          []sentSegment // by sequence number
-	oldest        int           // the first that is not acknowledged
+	oldest        int           // first unacknowledged sequence number
 	transmissions uint64
-	newest        uint64     // transmission known to have arrived
-	heard         clock.Time // when that was learnt, or the session reconnected
-	timedOut      bool       // there has been a time-out
-	largestWindow uint64     // the congestion window in bytes, had nothing been lost
+	newest        uint64     // latest transmission known to have arrived
+	heard         clock.Time // time of the last new acknowledgement or reconnect
+	timedOut      bool       // a timeout has occurred
+	largestWindow uint64     // the congestion window in bytes, if nothing had been lost
 	burst         uint64     // bytes that the pacer released in one instant
 	burstAt       clock.Time // that instant
 
 	srtt, rttvar, latest, rto time.Duration
-	due                       clock.Time // of the time-out; Never: there is none
+	due                       clock.Time // when the timeout expires; Never if there is none
 	exactRTO, exactDue        bool
-	lossTimer                 bool // may still run for a segment that was sent again, and restart the time-out
+	lossTimer                 bool // may still be running for a retransmitted segment, and restart the timeout
 }
 
 type sentSegment struct {
 	first, at    clock.Time    // first and last transmission
-	transmission uint64        // number of the last one
-	roundTrip    time.Duration // measured last before it
+	transmission uint64        // number of the last transmission
+	roundTrip    time.Duration // latest round-trip sample at the last transmission
 	size         uint64
 	tries        int
 	acked        bool
@@ -56,10 +56,10 @@ func (r *recovery) outstanding(yield func(seq int, f *sentSegment) bool) {
 
 func (r *recovery) setRTO(rto time.Duration) { r.rto = min(max(rto, r.RTOMin), r.RTOMax) }
 
-// usual is the longest round trip that is no surprise.
+// usual returns the longest expected round-trip time.
 func (r *recovery) usual() time.Duration { return r.srtt + max(granularity, 4*r.rttvar) }
 
-// reconnect starts the estimates anew.
+// reconnect resets the estimates.
 func (r *recovery) reconnect(now clock.Time) {
 	r.heard, r.burst = now, 0
 	for _, f := range r.outstanding {
@@ -69,7 +69,7 @@ func (r *recovery) reconnect(now clock.Time) {
 	r.setRTO(time.Second)
 }
 
-// measure is RFC 6298, section 2.
+// measure updates the round-trip estimates as in RFC 6298, section 2.
 func (r *recovery) measure(trip time.Duration) {
 	if r.srtt == 0 {
 		r.srtt, r.rttvar = trip, trip/2
@@ -81,7 +81,7 @@ func (r *recovery) measure(trip time.Duration) {
 	r.setRTO(r.usual())
 }
 
-// acknowledged takes in what a segment of the peer says has arrived.
+// acknowledged applies the acknowledgements in a segment from the peer.
 func (r *recovery) acknowledged(now clock.Time, g *segmentText) {
 	news := g.RetryEcho > r.newest
 	r.newest, r.lossTimer = max(r.newest, g.RetryEcho), false
@@ -119,13 +119,13 @@ func (r *recovery) restartTimer(now clock.Time) {
 	r.due, r.exactDue = clock.Never, r.exactRTO && !r.lossTimer
 	for _, f := range r.outstanding {
 		r.due = now.Add(r.rto)
-		r.exactDue = r.exactDue && !r.mayBeLost(f) // the timer starts again when it is found to be
+		r.exactDue = r.exactDue && !r.mayBeLost(f) // the timer restarts when the segment is declared lost
 	}
 }
 
 func (r *recovery) fast() bool { return r.FastRetransmit == nil || *r.FastRetransmit }
 
-// mayBeLost reports whether a segment can count as lost once it is overdue.
+// mayBeLost reports whether a segment can be declared lost once it is overdue.
 func (r *recovery) mayBeLost(f *sentSegment) bool {
 	return f.transmission < r.newest && (r.fast() || r.timedOut)
 }
@@ -142,7 +142,7 @@ func (r *recovery) inFlight() (bytes uint64) {
 
 // paced adds a segment to the burst of its instant, and reports whether the pacer allows that.
 func (r *recovery) paced(now clock.Time, g *segmentText) bool {
-	if r.Congestion != "newreno" || r.srtt == 0 || g.Retry > 0 && int(g.Seq) == r.oldest { // possibly a time-out
+	if r.Congestion != "newreno" || r.srtt == 0 || g.Retry > 0 && int(g.Seq) == r.oldest { // possibly a timeout
 		return true
 	}
 	if now != r.burstAt || r.inFlight() == 0 {
@@ -153,7 +153,7 @@ func (r *recovery) paced(now clock.Time, g *segmentText) bool {
 	return first || r.burst <= initialWindow
 }
 
-// overdue returns when an overtaken segment counts as lost, by the estimates of now.
+// overdue returns when an overtaken segment is declared lost, according to the current estimates.
 func (r *recovery) overdue(f *sentSegment) clock.Time {
 	if f.transmission+3 <= r.newest {
 		return f.at.Add(f.roundTrip + granularity)
@@ -161,7 +161,7 @@ func (r *recovery) overdue(f *sentSegment) clock.Time {
 	return f.at.Add(max(f.roundTrip+granularity, r.usual()))
 }
 
-// transmit notes that a segment is sent.
+// transmit records a transmission.
 func (r *recovery) transmit(now clock.Time, seq uint64) {
 	f := &r.sent[seq]
 	if f.tries++; f.tries == 1 {
@@ -173,16 +173,17 @@ func (r *recovery) transmit(now clock.Time, seq uint64) {
 	}
 }
 
-// retransmit notes that a segment is sent again. It returns why that is wrong, or "".
+// retransmit records a retransmission. It returns the reason if the retransmission is wrong, and
+// otherwise "".
 func (r *recovery) retransmit(now clock.Time, seq uint64) (wrong string) {
 	f := &r.sent[seq]
 	earliest := f.at.Add(f.roundTrip + granularity)
-	if r.Congestion == "none" { // it did not wait for the window while the estimates changed
+	if r.Congestion == "none" { // it can't have waited for the window while the estimates changed
 		earliest = r.overdue(f)
 	}
 	switch {
 	case f.stale || r.mayBeLost(f) && now >= earliest:
-		if now >= r.due { // it may be a time-out as well
+		if now >= r.due { // it may also be a timeout
 			r.exactRTO, r.exactDue, r.timedOut = false, false, true
 		}
 	case now < r.due:
@@ -198,7 +199,7 @@ func (r *recovery) retransmit(now clock.Time, seq uint64) (wrong string) {
 	return wrong
 }
 
-// missed returns what should have been sent again before now, or "".
+// missed describes a retransmission that was due before now, or returns "".
 func (r *recovery) missed(now clock.Time) string {
 	if r.exactDue && now > r.due {
 		return fmt.Sprintf("did not retransmit message %d when its timeout of %v expired at %v", r.oldest, r.rto, r.due)

@@ -6,8 +6,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// statements checks that nodes propose what they know, and liars the opposite during their time:
-// docs/protocols.md, "Facts" and "Adversaries".
+// statements checks that nodes propose only facts that they know, and that active liars propose the
+// opposite. See docs/protocols.md, "Facts" and "Adversaries".
 func statements(r *record) *objection {
 	if len(r.scenario.Knowledge.Facts) == 0 {
 		return nil

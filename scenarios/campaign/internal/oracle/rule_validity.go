@@ -7,8 +7,8 @@ import (
 	"meshsim/trace"
 )
 
-// validity checks that nodes refuse invalid CIP messages, and no others:
-// docs/protocols.md, "Invalid messages".
+// validity checks that nodes refuse invalid CIP messages, and no others. See docs/protocols.md,
+// "Invalid messages".
 func validity(r *record) *objection {
 	m := &validityModel{record: r, peers: map[pair]*heardFrom{}, written: map[string]bool{}, lives: map[sim.NodeID]int64{}, renewed: map[sim.NodeID]bool{}}
 	return r.followAll(kinds(trace.NodeUp, trace.Action)|saidCIP|heardCIP|rejections, func(e *trace.Event) *objection {
@@ -37,7 +37,7 @@ type heardFrom struct {
 	incarnation int64
 }
 
-// surelyRemembered is how many messages of a peer a node can tell from their replays.
+// surelyRemembered is the minimum number of a peer's message ids that a node remembers to detect replays.
 const surelyRemembered = 2048
 
 func (m *validityModel) take(e *trace.Event) *objection {
@@ -84,7 +84,7 @@ func (m *validityModel) accepts(e *trace.Event, said *cipText, from *heardFrom) 
 		flaw = fmt.Sprintf("is %v old; the window is %v", age, m.scenario.Trust.Window)
 	case from.pinned != "" && from.pinned != said.fingerprint:
 		flaw = "does not use the pinned key"
-	case m.renewed[said.sender]: // what a node remembers belongs to a key
+	case m.renewed[said.sender]: // a node remembers ids and incarnations per key
 	case from.ids[said.id] && len(from.ids) < surelyRemembered:
 		flaw = "is a replay"
 	case said.incarnation != 0 && said.incarnation < from.incarnation:

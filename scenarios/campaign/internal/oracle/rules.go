@@ -1,13 +1,12 @@
 package oracle
 
-// rule is an oracle that only reads the events of a run and what its nodes said: it costs no
-// further run.
+// rule is an oracle that only reads a run's events and payloads, so it needs no extra run.
 type rule struct {
 	name, doc string
-	broken    func(*record) *objection // nil: not broken
+	broken    func(*record) *objection // returns nil if the rule holds
 }
 
-// rules are written from docs/protocols.md. Each recomputes what should have happened.
+// rules are written from docs/protocols.md. Each one recomputes what should have happened.
 var rules = []rule{
 	{"encoding", "messages are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
 	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
@@ -31,7 +30,7 @@ var rules = []rule{
 	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
 }
 
-// ask asks a rule about the run of the case.
+// ask checks a rule on the case's run.
 func (c *Case) ask(r rule) string {
 	if c.record.full || c.record.result == nil {
 		return ""

@@ -21,25 +21,25 @@ import (
 // violation is never part of one.
 type Signature string
 
-// DoesNotRun is the signature of a scenario that was refused, such as by nodes of the user's.
+// DoesNotRun is the signature of a scenario that was rejected, for example by custom nodes.
 const DoesNotRun Signature = "does not run"
 
-// BadVariant is the signature of a scenario from which an oracle derived one that does not run.
+// BadVariant is the signature of a scenario from which an oracle derived a variant that doesn't run.
 const BadVariant Signature = "bad variant"
 
-// NotDrawn is the signature of a seed whose scenario could not be drawn, so that there is none
-// to save.
+// NotDrawn is the signature of a seed whose scenario could not be generated, so that there is
+// nothing to save.
 const NotDrawn Signature = "crash outside of a run"
 
-// The signature of a panic or of a program's error is one of these prefixes and the message,
+// The signature of a panic or a program error is one of these prefixes followed by the message,
 // with its numbers masked.
 const (
 	CrashPrefix   = "crash: "
 	ProgramPrefix = "program: "
 )
 
-// SignatureOf returns how a run failed: a broken invariant, a failed expectation, a
-// stuck run, or a crash of meshsim.
+// SignatureOf returns how a run failed: a violated invariant, a failed expectation, a stuck run, or
+// a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return MainFailure(r, err).Signature }
 
 // MainFailure returns the most serious failure of a run; its signature is "" if there is none.
@@ -87,7 +87,7 @@ func ExpectationFailure(r *scenarios.Result, e expect.Result) Failure {
 	return Failure{Signature(signature), fmt.Sprintf("%s (%s: %s) at %v", e.Name, e.Form, e.Expr, time.Duration(e.AtNS))}
 }
 
-// Title returns the signature as people should read it: with the numbers of a message intact.
+// Title returns the signature for display, with the numbers in its message unmasked.
 func (f Failure) Title() string {
 	switch signature := string(f.Signature); {
 	case f.Detail == "":
@@ -105,7 +105,7 @@ func crashSignature(cause string) Signature {
 	return Signature(CrashPrefix + run.MaskNumbers(FirstLine(cause)))
 }
 
-// aroundPanic matches the place and the time that errorText adds to the message of a panic.
+// aroundPanic matches the location and time that errorText adds to a panic message.
 var aroundPanic = regexp.MustCompile(`^in \S+\.\S+(, called by \S+)?: | \(scenario ".*$`)
 
 // PanicMessage returns the first line of a panic's message, given the description of the crash.
@@ -115,10 +115,10 @@ func PanicMessage(detail string) string { return aroundPanic.ReplaceAllString(Fi
 // Node.js print more after it, which is the same for many errors.
 var errorLine = regexp.MustCompile(`^(panic: |fatal error: |thread '.*' .*panicked|Exception in thread |[\w.]*(Error|Exception)\b)`)
 
-// ProgramError returns the line that identifies the failure of a program: the uncaught error
-// that it printed, or else its last line.
+// ProgramError returns the line that identifies a program's failure: the uncaught error that it
+// printed, or else its last line.
 func ProgramError(why string) string {
-	_, why, _ = strings.Cut(why, "), ") // after the node, the command and the number of the question
+	_, why, _ = strings.Cut(why, "), ") // skip the node, the command and the request number
 	lines := strings.Split(strings.TrimSpace(why), "\n")
 	for _, line := range slices.Backward(lines) {
 		if errorLine.MatchString(line) {

@@ -6,7 +6,7 @@ import (
 	"meshsim/trace"
 )
 
-// only is a sink that passes on some kinds of events. Runs are quicker if no sink reads hops.
+// only is a sink that receives only some kinds of events. Runs are faster if no sink reads per-hop events.
 type only struct {
 	trace.Sink
 	kinds []trace.Kind

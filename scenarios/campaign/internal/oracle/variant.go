@@ -13,14 +13,14 @@ import (
 	"meshsim/trace"
 )
 
-// cloneEvent returns a copy of an event that outlives the call of a sink.
+// cloneEvent returns a copy of an event that stays valid after Emit returns.
 func cloneEvent(e *trace.Event) *trace.Event {
 	own := e.Clone()
 	return &own
 }
 
-// variant returns a copy of the scenario to derive another one from. Its signatures are modelled:
-// real ones give the same verdicts, and the run of the case itself has tried them.
+// variant returns a copy of the scenario for an oracle to modify. It uses modelled signatures,
+// because real ones give the same results and the original run has already tested them.
 func (c *Case) variant() *scenarios.Scenario {
 	s := c.Scenario.Clone()
 	s.Wire.Signatures = string(mesh.Modelled)
@@ -28,7 +28,7 @@ func (c *Case) variant() *scenarios.Scenario {
 	return s
 }
 
-// withoutMessage returns the scenario with a record by which its run leaves out a message.
+// withoutMessage returns a copy of the scenario whose [record] table makes the run omit a message.
 func withoutMessage(s *scenarios.Scenario, m scenarios.Message) *scenarios.Scenario {
 	s = s.Clone()
 	record := schema.Record{Engine: scenarios.Engine}
@@ -40,11 +40,11 @@ func withoutMessage(s *scenarios.Scenario, m scenarios.Message) *scenarios.Scena
 	return s
 }
 
-// fullRegistry lets every node know all nodes.
+// fullRegistry makes every node know all other nodes from the start.
 var fullRegistry = schema.Registry{Start: "all"}
 
-// maxDrain is how long a variant of a scenario continues after its last message: longer
-// than anything takes over clean links.
+// maxDrain is how long a variant continues after its last message. It is longer than any delivery
+// over clean links takes.
 const maxDrain = 5 * time.Minute
 
 // cleanLinks removes from links and nodes everything that may lose or delay a message,
@@ -65,8 +65,7 @@ func cleanLinks(s *scenarios.Scenario) {
 	}
 }
 
-// forwardingOnly leaves only forwarding: no handshakes, trust, actions, adversaries and
-// sessions.
+// forwardingOnly removes handshakes, trust anchors, actions, adversaries and sessions.
 func forwardingOnly(s *scenarios.Scenario) {
 	s.Handshake.Auto, s.Actions, s.Adversaries = "none", nil, nil
 	s.Trust.Anchors, s.NodeDefaults.Anchors, s.Session.Enabled = nil, nil, false
@@ -75,14 +74,13 @@ func forwardingOnly(s *scenarios.Scenario) {
 	}
 }
 
-// hasSybils reports whether some nodes are further ids of adversaries: without
-// adversaries, the mesh would be another one.
+// hasSybils reports whether the mesh includes Sybil identities. If it does, removing the
+// adversaries would change the mesh.
 func (c *Case) hasSybils() bool {
 	return slices.ContainsFunc(c.Mesh.Nodes, func(n topology.MeshNode) bool { return n.Host != "" })
 }
 
-// removeProfile replaces a recorded latency, which also loses copies, by a constant
-// one.
+// removeProfile replaces a recorded latency profile, which can also lose packets, with a constant latency.
 func removeProfile(l *schema.Latency) {
 	if l == nil {
 		return
@@ -92,8 +90,8 @@ func removeProfile(l *schema.Latency) {
 	}
 }
 
-// neighbours lists the nodes to which each node has a link, and reports whether all
-// links go in both directions.
+// neighbours lists the nodes to which each node has a link, and reports whether all links are
+// bidirectional.
 func (c *Case) neighbours() (links [][]int, both bool) {
 	links, both = make([][]int, len(c.Mesh.Nodes)), true
 	for _, l := range c.Mesh.Links {
@@ -104,8 +102,7 @@ func (c *Case) neighbours() (links [][]int, both bool) {
 	return links, both
 }
 
-// distances returns the number of links from a node to every other, −1 where there is
-// no path.
+// distances returns the hop count from a node to every other node, or −1 where there is no path.
 func distances(links [][]int, from int) []int {
 	of := make([]int, len(links))
 	for i := range of {

@@ -11,13 +11,14 @@ import (
 	"meshsim/sim"
 )
 
-// CloseUps is how many small scenarios a campaign draws for each seed besides the large
-// one.
+// CloseUps is the number of small scenarios that a campaign generates for each seed, in addition to
+// the large one.
 const CloseUps = 3
 
-// CloseUp draws a small scenario in which a few nodes say much to each other, over seconds,
-// with short time-outs, while some of them fail, forget and come back. It takes a fraction
-// of the time of one by Draw, and gets deeper into the protocols. i counts those of a seed.
+// CloseUp generates a small scenario: a few nodes exchange many messages over a few seconds, with
+// short timeouts, while some of them crash, lose their state and restart. It runs much faster than
+// a scenario from Draw, and reaches deeper protocol states. i selects one of the seed's small
+// scenarios.
 func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return DraftCloseUp(of, i).ReadBack() }
 
 func DraftCloseUp(of sim.Seed, i int) Draft {
@@ -64,8 +65,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	return Draft{w.s, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
 
-// stream draws enough messages from one node to another to fill the queue and the windows of
-// their session.
+// stream generates enough messages from one node to another to fill their session's queue and windows.
 func (w *swarm) stream(d *draws) {
 	ends := d.choose(len(w.mesh.Nodes), 2)
 	from, to := w.mesh.Nodes[ends[0]].ID, w.mesh.Nodes[ends[1]].ID
@@ -82,7 +82,7 @@ func (w *swarm) stream(d *draws) {
 	}
 }
 
-// fewNodes draws two to six nodes, and links that lose some copies or none.
+// fewNodes generates two to six nodes, with links that may lose or duplicate packets.
 func (w *swarm) fewNodes(d *draws) {
 	n := int64(d.between(2, 6))
 	w.s.Topology.Kind = pick[schema.TopologyKind](d, schema.Full{Nodes: n}, schema.Full{Nodes: n}, schema.Line{Nodes: n}, schema.Star{Nodes: n}, schema.Ring{Nodes: max(n, 3)})
@@ -96,7 +96,7 @@ func (w *swarm) fewNodes(d *draws) {
 	}
 }
 
-// shortRoutes draws how nodes find each other.
+// shortRoutes generates routing and discovery settings with short intervals.
 func (w *swarm) shortRoutes() {
 	r, d := &w.s.Routing, w.drawsFor("routing")
 	r.Strategy = pick(d, "shortest_path", "shortest_path", "flood", "link_state", "distance_vector")
@@ -114,7 +114,7 @@ func (w *swarm) shortRoutes() {
 	}
 }
 
-// quickHandshakes lets nodes meet, give up and try again within the run.
+// quickHandshakes picks timeouts so short that handshakes can complete, fail and be retried within the run.
 func (w *swarm) quickHandshakes() {
 	h, d := &w.s.Handshake, w.drawsFor("handshake")
 	if h.Auto = "all"; d.chance(20) {
@@ -126,7 +126,8 @@ func (w *swarm) quickHandshakes() {
 	w.s.Trust.OnReplay = d.word(words("trust.on_replay"))
 }
 
-// failures draws up to five faults, each begun soon after another one or any time.
+// failures generates up to five faults. Each starts either right after the previous one starts, or
+// at a random later time.
 func (w *swarm) failures() {
 	d := w.drawsFor("failures")
 	at := d.duration(0, w.s.Duration/2)
@@ -145,7 +146,7 @@ func (w *swarm) failures() {
 	slices.SortStableFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.At, b.At) })
 }
 
-// fewMessages draws a little traffic of each kind.
+// fewMessages generates a little traffic of each kind.
 func (w *swarm) fewMessages() {
 	for i, kind := range []schema.TrafficKind{schema.Messages{}, schema.Requests{Type: "ASK"}, schema.Reflections{}, schema.Handshakes{}} {
 		d := w.drawsFor(fmt.Sprintf("few/%d", i))
@@ -166,7 +167,7 @@ func (w *swarm) fewMessages() {
 	}
 }
 
-// manyOrders draws what operators do, and what nodes want of each other's humans.
+// manyOrders generates operator actions and consent requests.
 func (w *swarm) manyOrders() {
 	for i := range w.drawsFor("many").below(16) {
 		d := w.drawsFor(fmt.Sprintf("many/%d", i))

@@ -8,22 +8,22 @@ import (
 	"meshsim/sim"
 )
 
-// generator draws whole scenarios. Each feature has its own stream, swarm/FEATURE, so a
-// new feature, or more draws for one, does not change the others.
+// generator supplies the random values for a scenario. Each feature has its own random stream,
+// swarm/FEATURE, so adding or extending a feature doesn't change the others.
 type generator struct{ seed sim.Seed }
 
 func (c generator) drawsFor(feature string) *draws {
 	return &draws{stream: c.seed.Stream("swarm/" + feature)}
 }
 
-// on decides whether a scenario has a feature at all, in so many of 100 cases. Turning
-// features off entirely finds bugs that all features together would hide (Groce, Zhang,
-// Eide, Chen, Regehr: "Swarm testing", ISSTA 2012).
+// on enables a feature with the given probability, in percent. Turning features off entirely finds
+// bugs that stay hidden when all features are on (Groce, Zhang, Eide, Chen, Regehr: "Swarm
+// testing", ISSTA 2012).
 func (c generator) on(feature string, percent int) bool {
 	return c.drawsFor("on/" + feature).chance(percent)
 }
 
-// draws are the random values for one feature, in order.
+// draws is the sequence of random values for one feature.
 type draws struct {
 	stream sim.Stream
 	n      uint64
@@ -34,19 +34,20 @@ func (d *draws) next() uint64 {
 	return d.stream.Draw(sim.Key{N: d.n}, 0)
 }
 
-// below draws from 0 to n−1; n is at least 1.
+// below returns a random number in [0, n). n must be at least 1.
 func (d *draws) below(n int) int {
 	high, _ := bits.Mul64(d.next(), uint64(n))
 	return int(high)
 }
 
-// between draws from low to high, both included.
+// between returns a random number in [low, high].
 func (d *draws) between(low, high int) int { return low + d.below(high-low+1) }
 
 func (d *draws) chance(percent int) bool { return d.below(100) < percent }
 
-// duration draws from low to high in steps of a hundredth of the range. In one of four
-// cases it adds a few odd nanoseconds: round times coincide, odd ones do not.
+// duration returns a random duration in [low, high], in steps of 1 % of the range. One time in
+// four it adds up to a millisecond, so that scenarios have both times that coincide and times that
+// don't.
 func (d *draws) duration(low, high time.Duration) time.Duration {
 	t := low + (high-low)/100*time.Duration(d.below(101))
 	if odd := d.below(4_000_000); odd < 1_000_000 && t+time.Duration(odd) <= high {
@@ -59,11 +60,11 @@ func (d *draws) share(low, high int) schema.Ratio {
 	return schema.Ratio(d.between(low, high) * 1_000_000)
 }
 
-// pick draws one of the values.
+// pick returns one of the values at random.
 func pick[T any](d *draws, from ...T) T { return from[d.below(len(from))] }
 
-// word draws one of the words that a key allows. Each word gets its own draw and the
-// largest wins, so a new word changes only the cases that it wins (rendezvous hashing).
+// word picks one of a key's allowed values. Each value gets its own random number and the largest
+// wins (rendezvous hashing), so a new value changes only the scenarios in which it wins.
 func (d *draws) word(words []string) string {
 	d.n++
 	best, most := "", uint64(0)
@@ -75,10 +76,10 @@ func (d *draws) word(words []string) string {
 	return best
 }
 
-// subset draws 1 to most of n things, as indices in ascending order.
+// subset picks between 1 and most indices from [0, n), in ascending order.
 func (d *draws) subset(n, most int) []int { return d.choose(n, d.between(1, min(n, most))) }
 
-// choose draws exactly that many of n things, as indices in ascending order.
+// choose picks exactly wanted indices from [0, n), in ascending order.
 func (d *draws) choose(n, wanted int) []int {
 	var chosen []int
 	for i := range n {

@@ -6,8 +6,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// peerActions draws actions between nodes, changes of humans' states, and single
-// messages besides the traffic. Each involves two or three nodes.
+// peerActions generates actions between nodes, changes to humans' states, and single messages
+// outside the regular traffic. Each involves up to three nodes.
 func (w *swarm) peerActions() {
 	circle := w.circle()
 	if len(circle) < 3 || !w.on("orders", 40) {
@@ -21,7 +21,6 @@ func (w *swarm) peerActions() {
 	}
 }
 
-// peerAction draws one action.
 func (w *swarm) peerAction(d *draws, peer, subject string) schema.ActionKind {
 	facts := w.s.Knowledge.Facts
 	switch how := d.below(7); {

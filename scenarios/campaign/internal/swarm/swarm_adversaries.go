@@ -8,8 +8,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// actionsAndAdversaries draws what operators do and who misbehaves. Actions have no
-// effect unless nodes meet, so handshakes are turned on if needed.
+// actionsAndAdversaries generates operator actions and adversaries. Actions have no effect unless
+// nodes complete handshakes, so it turns handshakes on if needed.
 func (w *swarm) actionsAndAdversaries() {
 	if w.on("action", 35) {
 		w.presenceActions(w.drawsFor("action"))
@@ -28,8 +28,8 @@ func (w *swarm) actionsAndAdversaries() {
 	}
 }
 
-// trueTimes lets adversaries act in true time instead of by their own clocks, unless a fault
-// sets those.
+// trueTimes may schedule adversaries in simulated time instead of by their local clocks, unless a
+// fault skews clocks.
 func (w *swarm) trueTimes() {
 	skewed := slices.ContainsFunc(w.s.Faults, func(f schema.Fault) bool { _, ok := f.Kind.(schema.ClockSkew); return ok })
 	if skewed || !w.on("adversary/true time", 50) {
@@ -55,7 +55,8 @@ func (w *swarm) presenceActions(d *draws) {
 	}
 }
 
-// adversaries draws one entry for any nodes, or several entries for a few nodes each.
+// adversaries generates either one entry for arbitrary nodes, or several entries for a few named
+// nodes each.
 func (w *swarm) adversaries(d *draws) {
 	several := d.chance(50)
 	w.adversary(d, several)
@@ -66,7 +67,7 @@ func (w *swarm) adversaries(d *draws) {
 	}
 }
 
-// honest returns the nodes that no entry names so far.
+// honest returns the nodes that no adversary entry names so far.
 func (w *swarm) honest() []string {
 	var ids []string
 	for _, n := range w.mesh.Nodes {

@@ -7,15 +7,14 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// deceivers draws adversaries that lie about facts or about peers. They do not
-// misbehave in other ways.
+// deceivers generates adversaries that lie about facts or peers. They don't misbehave in other ways.
 func (w *swarm) deceivers() {
 	if !w.on("deceit", 30) {
 		return
 	}
 	for _, a := range w.s.Adversaries {
 		if a.Nodes.All() || a.Nodes.Random > 0 {
-			return // it is not known yet who is honest
+			return // the honest nodes aren't known until the run
 		}
 	}
 	if len(w.s.Knowledge.Facts) == 0 {
@@ -45,7 +44,7 @@ func (w *swarm) deceivers() {
 	}
 }
 
-// deception draws how an entry deceives.
+// deception picks an adversary's deceptive behaviour.
 func (w *swarm) deception(d *draws, a *schema.Adversary) schema.AdversaryKind {
 	switch d.below(5) {
 	case 0:
@@ -53,7 +52,7 @@ func (w *swarm) deception(d *draws, a *schema.Adversary) schema.AdversaryKind {
 	case 1:
 		return schema.Equivocate{}
 	case 2:
-		a.Start = d.duration(0, w.s.Duration/2) // after the first handshakes: it looks only once a second
+		a.Start = d.duration(0, w.s.Duration/2) // after the first handshakes, since it acts only once a second
 		return schema.Slander{Targets: w.slanderTargets(d)}
 	case 3:
 		a.Start = d.duration(0, w.s.Duration/2)
@@ -64,7 +63,7 @@ func (w *swarm) deception(d *draws, a *schema.Adversary) schema.AdversaryKind {
 	return schema.SybilAttack{Count: int64(d.between(1, 2))}
 }
 
-// slanderTargets draws the nodes that an adversary warns others about.
+// slanderTargets picks the nodes that an adversary warns others about.
 func (w *swarm) slanderTargets(d *draws) schema.NodeList {
 	switch d.below(3) {
 	case 0:

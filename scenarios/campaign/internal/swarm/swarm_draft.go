@@ -6,22 +6,22 @@ import (
 	"meshsim/sim"
 )
 
-// Draft is a drawn scenario as a Go literal, in which zero stands for the default.
+// Draft is a generated scenario as a Go value, in which zero means the default.
 type Draft struct {
 	scenario *scenarios.Scenario
-	file     string // its name in messages
+	file     string // file name for error messages
 }
 
 // Seed returns the seed of the scenario.
 func (d Draft) Seed() sim.Seed { return d.scenario.Seed }
 
-// ReadBack returns the scenario as it is read from its text.
+// ReadBack writes the scenario as TOML and parses it again.
 func (d Draft) ReadBack() *scenarios.Scenario {
 	return must(scenarios.LoadBytes(d.scenario.TOML(), d.file))
 }
 
-// FilledIn is readBack without the text: problems have no line numbers, and it is left to the
-// run to validate the scenario.
+// FilledIn is like ReadBack, but skips the TOML round trip. Errors have no line numbers, and
+// validation is left to the run.
 func (d Draft) FilledIn() *scenarios.Scenario {
 	s := (*schema.Scenario)(d.scenario).WithDefaults()
 	*s.Origin() = schema.Origin{Name: d.file, Dir: ".", Decoded: true, Parsed: s.Origin().Parsed, Linted: &schema.Linted{}}

@@ -10,9 +10,9 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// faults draws faults: each kind independently, up to three times. Each lasts for a
-// minimum time, and there is a minimum time before the next of its kind, so that the
-// mesh can settle in each state. Faults of different kinds overlap.
+// faults generates up to three faults of each kind, independently. Each fault has a minimum
+// duration and a minimum gap before the next of its kind, so that the mesh can settle in each
+// state. Faults of different kinds may overlap.
 func (w *swarm) faults() {
 	if !w.on("faults", 80) {
 		return
@@ -46,7 +46,7 @@ func (w *swarm) faults() {
 	slices.SortStableFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.At, b.At) })
 }
 
-// fault draws a fault of a kind; nil if the mesh has no suitable links.
+// fault generates a fault of the given kind. It returns nil if the mesh has no suitable links.
 func (w *swarm) fault(d *draws, kind string) schema.FaultKind {
 	if draw := faultKinds[kind]; draw != nil {
 		return draw(w, d)
@@ -54,7 +54,7 @@ func (w *swarm) fault(d *draws, kind string) schema.FaultKind {
 	return anyKind(w, d, kind, w.s.Duration/10, w.checkFault)
 }
 
-// faultKinds are generators for kinds of faults, by name. anyKind draws the others.
+// faultKinds holds the generators for fault kinds, by name. anyKind generates the other kinds.
 var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 	"partition": func(w *swarm, d *draws) schema.FaultKind {
 		p := schema.Partition{OneWay: d.chance(30)}
@@ -108,8 +108,8 @@ var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 	},
 }
 
-// groups draws two or three groups: one and the rest, halves, or some nodes in no
-// group.
+// groups generates two or three partition groups: one group and the rest, the rest split in halves,
+// or with some nodes in no group.
 func (w *swarm) groups(d *draws) [][]string {
 	n := len(w.mesh.Nodes)
 	first := w.someNodes(d, max(1, n/2))

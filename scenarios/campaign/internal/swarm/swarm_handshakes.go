@@ -6,8 +6,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// handshakes draws who shakes hands when, and how nodes react. Handshakes between all
-// nodes are only for small meshes: each takes seven messages.
+// handshakes generates the handshake, signature and replay settings. Only small meshes get
+// handshakes between all pairs, because each takes seven messages.
 func (w *swarm) handshakes() {
 	h, d := &w.s.Handshake, w.drawsFor("handshake")
 	if w.on("handshake", 40) {
@@ -20,12 +20,12 @@ func (w *swarm) handshakes() {
 		h.Retry, h.Backoff, h.RetryAfter = d.duration(10*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second)
 		h.Tries, h.Rounds, h.Jitter = int64(d.between(1, 6)), int64(d.between(1, 4)), d.share(0, 50)
 	}
-	if w.on("ed25519", 50) && len(w.mesh.Nodes) <= 10 { // at 80 µs a hop
+	if w.on("ed25519", 50) && len(w.mesh.Nodes) <= 10 { // costs 80 µs per hop
 		w.s.Wire.Signatures = "ed25519"
 	}
 	if w.on("trust", 40) {
 		widest := time.Minute
-		if d.chance(50) { // drawn clocks are rarely far off
+		if d.chance(50) { // generated clocks are rarely far off
 			widest = time.Second
 		}
 		w.s.Trust = schema.Trust{Window: d.duration(100*time.Millisecond, widest), OnReplay: d.word(words("trust.on_replay"))}

@@ -22,11 +22,11 @@ func (in Injector) Choose(n int) int { return in.draws.below(n) }
 func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer string) *scenarios.Scenario {
 	d := in.draws
 	next, nodes := s.Clone(), schema.NodeList{pick(d, node, peer)}
-	lasts := pick(d, d.duration(time.Millisecond, 60*time.Millisecond), d.duration(time.Millisecond, next.Duration/2)) // a lost answer, or a long silence
+	lasts := pick(d, d.duration(time.Millisecond, 60*time.Millisecond), d.duration(time.Millisecond, next.Duration/2)) // a lost response, or a long silence
 	next.Faults = append(next.Faults, schema.Fault{
 		Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), At: at + 1, Until: at + lasts,
 		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}),
 	})
-	next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would be much as before
+	next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would mostly repeat the original run
 	return next
 }

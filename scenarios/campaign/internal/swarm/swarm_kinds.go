@@ -9,11 +9,11 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// anyKind draws a value of a kind from the types and bounds of its keys. It serves all
-// kinds that have no generator of their own. Durations are at most longest. check says what is
-// wrong with a value. The result is nil if the mesh has no suitable links.
+// anyKind generates a value of the named kind from the types and bounds of its keys. It is the
+// fallback for kinds without a dedicated generator. No duration exceeds longest, and check
+// validates each candidate. The result is nil if the mesh has no suitable links.
 func anyKind[K any](w *swarm, d *draws, name string, longest time.Duration, check func(kind K) error) (kind K) {
-	const attempts = 50 // conditions between keys are left to luck
+	const attempts = 50 // retry until the constraints between keys happen to hold
 	for range attempts {
 		v := reflect.New(schema.KindType(reflect.TypeFor[K](), name)).Elem()
 		if !w.anyKeys(d, v, longest) {
@@ -26,25 +26,26 @@ func anyKind[K any](w *swarm, d *draws, name string, longest time.Duration, chec
 	panic(fmt.Sprintf("campaign: %s needs a custom generator: no random values within the bounds of its keys are valid", name))
 }
 
-// checkFault validates a fault that lasts for the whole run, alone on the mesh.
+// checkFault validates a fault as the only one on the mesh, lasting for the whole run.
 func (w *swarm) checkFault(k schema.FaultKind) error {
 	faults := []schema.Fault{{Name: schema.KindName(k), Kind: k, Until: w.s.Duration}}
 	_, err := validate.Runnable(&schema.Scenario{Seed: w.s.Seed, Duration: w.s.Duration, Topology: w.s.Topology, Faults: faults}, w.mesh)
 	return err
 }
 
-// checkLatency validates a latency alone, since the drawn scenario may not be valid yet.
+// checkLatency validates a latency in isolation, since the generated scenario may not be valid yet.
 func (w *swarm) checkLatency(k schema.LatencyKind) error {
 	link := schema.Link{Latency: schema.Latency{Kind: k}}
 	_, err := validate.Runnable(&schema.Scenario{Duration: w.s.Duration, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, Link: link}, nil)
 	return err
 }
 
-// anyKeys draws the keys of a table, every second optional one. It reports false if one
-// needs links and there are none. Keys of other types are left out; coverage reports them.
+// anyKeys generates a table's required keys, and each optional key with probability 1/2. It returns
+// false if a key needs links and there are none. Keys of unsupported types are omitted, which the
+// coverage report shows.
 func (w *swarm) anyKeys(d *draws, table reflect.Value, longest time.Duration) bool {
 	for _, f := range schema.Schemas[table.Type()].Fields {
-		// A maximum cuts the tail of a distribution, so that every run comes to rest.
+		// Always set max, which cuts off a distribution's tail, so that every run settles.
 		if !f.Required && f.Key != "max" && d.chance(50) {
 			continue
 		}

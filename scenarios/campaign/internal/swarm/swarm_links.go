@@ -9,7 +9,7 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// links draws the default link, and gives some links values of their own.
+// links generates the default link settings, and overrides them for some links.
 func (w *swarm) links() {
 	w.s.Link = w.link("link")
 	d := w.drawsFor("links")
@@ -36,7 +36,7 @@ func (w *swarm) links() {
 	}
 }
 
-// link draws the values of a link, feature by feature.
+// link generates a link's settings, feature by feature.
 func (w *swarm) link(of string) schema.Link {
 	l := schema.Link{Latency: w.latency(of + "/latency")}
 	feature := func(name string, percent int, draw func(d *draws)) {
@@ -74,8 +74,8 @@ func (w *swarm) link(of string) schema.Link {
 	return l
 }
 
-// latency draws one of few round values, so that many paths tie, or an odd value, or a
-// distribution.
+// latency generates a constant or a distribution. Its base is either one of a few round values, so
+// that many paths tie, or an arbitrary value.
 func (w *swarm) latency(feature string) schema.Latency {
 	d := w.drawsFor(feature)
 	base := time.Duration(d.between(1, 4)) * time.Millisecond
@@ -93,8 +93,8 @@ func (w *swarm) latency(feature string) schema.Latency {
 	return schema.Latency{Kind: anyKind(w, d, kind, base+spread, w.checkLatency)}
 }
 
-// latencyKinds are generators for latency distributions, by name, around base + spread/2.
-// Tails are cut, so that every run comes to rest. anyKind draws the others.
+// latencyKinds holds the generators for latency distributions around base + spread/2, by name.
+// Tails are cut off, so that every run settles. anyKind generates the other kinds.
 var latencyKinds = map[string]func(w *swarm, d *draws, base, spread time.Duration) schema.LatencyKind{
 	"constant": func(_ *swarm, _ *draws, base, _ time.Duration) schema.LatencyKind {
 		return schema.ConstantLatency{Value: base}
@@ -131,8 +131,8 @@ var latencyKinds = map[string]func(w *swarm, d *draws, base, spread time.Duratio
 	},
 }
 
-// override sets some keys of an entry to the values of another link. entry has the same
-// keys as a link, as pointers.
+// override copies some settings from a link into entry. entry has the same fields as a link, but as
+// pointers.
 func override(d *draws, entry reflect.Value, from *schema.Link) {
 	wire := reflect.ValueOf(from).Elem()
 	for i := range wire.NumField() {
@@ -144,7 +144,7 @@ func override(d *draws, entry reflect.Value, from *schema.Link) {
 		value.Elem().Set(wire.Field(i))
 		key.Set(value)
 	}
-	if d.chance(10) { // no bound, in case the default has one
+	if d.chance(10) { // unbounded, in case the default queue is bounded
 		entry.FieldByName("Queue").Set(reflect.ValueOf(new(schema.QueueSize{})))
 	}
 	if from.Latency == schema.Constant(0) { // latency 0 needs zero_latency
@@ -152,7 +152,7 @@ func override(d *draws, entry reflect.Value, from *schema.Link) {
 	}
 }
 
-// nodes draws what nodes have besides links.
+// nodes generates the node settings.
 func (w *swarm) nodes() {
 	n := &w.s.NodeDefaults
 	if w.on("uplink", 25) && !w.hasQueuePolicy() {
@@ -171,7 +171,7 @@ func (w *swarm) nodes() {
 		n.ClockDrift = schema.PPM(d.between(-100_000_000, 100_000_000))
 	}
 	geo := w.on("geo", 10)
-	if geo { // latencies from coordinates, instead of the drawn one
+	if geo { // latencies from coordinates replace the generated one
 		w.s.Link.Geo, w.s.Link.Latency = true, schema.Latency{}
 	}
 	if w.on("node", 25) || geo {
@@ -189,12 +189,12 @@ func (w *swarm) hasQueuePolicy() bool {
 	return slices.ContainsFunc(w.s.Links, func(l schema.Links) bool { return l.QueuePolicy != nil && *l.QueuePolicy != plain })
 }
 
-// nodeEntries writes an entry for every node, since explicit links need them, and gives
-// some of them values.
+// nodeEntries adds an entry for every node, since explicit links need them, and overrides the
+// defaults in some.
 func (w *swarm) nodeEntries() {
 	d := w.drawsFor("node")
 	bare := *w.s
-	bare.Link.Geo = false // it needs the coordinates that are drawn here
+	bare.Link.Geo = false // it needs the coordinates that are generated below
 	for _, seat := range must(bare.Mesh()).Nodes {
 		n := schema.Node{ID: seat.ID, Kind: d.word(words("node.kind"))}
 		if w.s.Link.Geo || d.chance(10) {

@@ -6,8 +6,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// sessions turns sessions on, mostly so that one overflows, closes and reopens within
-// the run, and lets operators disconnect some.
+// sessions may enable sessions, usually with settings that make them overflow, close and reopen
+// within the run. It also lets operators disconnect some.
 func (w *swarm) sessions() {
 	if len(w.mesh.Nodes) < 2 || w.sessionEnds() == 0 || !w.on("session", 35) {
 		return
@@ -26,7 +26,7 @@ func (w *swarm) sessions() {
 	}
 }
 
-// sessionQueue draws how much a session and a segment hold, and what happens to more.
+// sessionQueue generates the queue, window and segment sizes, and the overflow policy.
 func (w *swarm) sessionQueue(s *schema.Session) {
 	if w.on("session/queue", 75) {
 		d := w.drawsFor("session/queue")
@@ -45,12 +45,11 @@ func (w *swarm) sessionQueue(s *schema.Session) {
 	}
 }
 
-// maxHeartbeats bounds the copies that only carry heartbeats.
+// maxHeartbeats limits the number of heartbeat packets.
 const maxHeartbeats = 2 * maxCopies
 
-// sessionTimes draws how soon silence is noticed, at least long enough for the first
-// answer, and how soon a session reopens. The more sessions there may be, the rarer are
-// heartbeats.
+// sessionTimes generates the heartbeat and reconnect timers. The heartbeat timeout leaves time for
+// the first response. The more sessions are possible, the longer the heartbeat interval.
 func (w *swarm) sessionTimes(s *schema.Session) {
 	d := w.drawsFor("session/times")
 	s.Heartbeat = max(d.duration(20*time.Millisecond, 500*time.Millisecond), w.s.Duration*time.Duration(w.sessionEnds()*w.copiesPerMessage())/maxHeartbeats)
@@ -59,7 +58,7 @@ func (w *swarm) sessionTimes(s *schema.Session) {
 	s.Jitter, s.OnReconnect = d.share(0, 30), d.word(words("session.on_reconnect"))
 }
 
-// sessionEnds returns an upper bound of the number of ends of sessions.
+// sessionEnds returns an upper bound on the number of session endpoints.
 func (w *swarm) sessionEnds() int {
 	n, ends := len(w.mesh.Nodes), 0
 	for _, t := range w.s.Traffic {
@@ -82,7 +81,7 @@ func (w *swarm) sessionEnds() int {
 	return min(ends, n*(n-1))
 }
 
-// copiesPerMessage is the approximate number of copies of a message to one node.
+// copiesPerMessage estimates the number of packets per unicast message.
 func (w *swarm) copiesPerMessage() int {
 	if floodsAll(w.s.Routing.Strategy) {
 		return len(w.mesh.Links) + len(w.mesh.Nodes)
@@ -90,8 +89,8 @@ func (w *swarm) copiesPerMessage() int {
 	return 6 // approximate length of a path
 }
 
-// disconnections draws operators who disconnect sessions, preferably those with
-// traffic. Most are reconnected later.
+// disconnections generates actions that disconnect sessions, preferably those with traffic. Most
+// sessions are reconnected later.
 func (w *swarm) disconnections(d *draws) {
 	nodes := w.mesh.Nodes
 	for range d.between(1, 4) {

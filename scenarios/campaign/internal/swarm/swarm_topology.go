@@ -8,8 +8,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// topology draws the graph. Half of the scenarios have more than 20 nodes: bugs in
-// small graphs are simple, but many show only in larger ones.
+// topology generates the graph. Half of the scenarios have more than 20 nodes: bugs in small graphs
+// are easier to understand, but many appear only in larger ones.
 func (w *swarm) topology() {
 	size := w.drawsFor("nodes")
 	n := pick(size, size.between(2, 20), size.between(21, MaxNodes))
@@ -18,7 +18,7 @@ func (w *swarm) topology() {
 	w.graph = w.connected(n)
 	if draw := topologies[kind]; draw != nil {
 		w.s.Topology.Kind = draw(w, d, int64(n))
-	} else { // no generator yet: coverage reports it
+	} else { // no generator yet, which the coverage report shows
 		w.s.Topology.Kind = schema.Ring{Nodes: int64(max(n, 3))}
 	}
 }
@@ -41,7 +41,7 @@ var topologies = map[string]func(w *swarm, d *draws, n int64) schema.TopologyKin
 		return schema.Tree{Nodes: n, Branching: int64(d.between(1, 4))}
 	},
 	"random": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
-		// 6/n is above ln n/n up to 50 nodes, so that a few draws are connected.
+		// 6/n exceeds the threshold ln(n)/n for up to 50 nodes, so a few attempts yield a connected graph.
 		return schema.Random{Nodes: n, P: schema.Probability(min(1_000_000_000, 6_000_000_000/n)), Connected: maybeConnected(d)}
 	},
 	"geometric": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
@@ -84,10 +84,9 @@ type graph struct {
 	pairs [][2]int // each once
 }
 
-// id returns the id of node i.
 func id(i int) string { return fmt.Sprintf("n%d", i) }
 
-// connected draws a random tree and further links.
+// connected generates a random tree with some extra links.
 func (w *swarm) connected(n int) graph {
 	d, g, seen := w.drawsFor("graph"), graph{nodes: n}, map[[2]int]bool{}
 	link := func(a, b int) {
@@ -105,7 +104,7 @@ func (w *swarm) connected(n int) graph {
 	return g
 }
 
-// file writes the graph in the format of the name's extension.
+// file returns the graph in the format given by the extension of name.
 func (g graph) file(name string) string {
 	var b strings.Builder
 	_, format, _ := strings.Cut(name, ".")
@@ -129,7 +128,7 @@ func (g graph) file(name string) string {
 	return b.String() + f.foot
 }
 
-// fileForms are minimal files of each format.
+// fileForms holds a minimal template for each file format.
 var fileForms = map[string]struct{ head, node, middle, edge, between, foot string }{
 	"csv":     {head: "source,target\n", edge: "n%d,n%d\n"},
 	"dot":     {head: "graph {\n", node: "n%d;\n", edge: "n%d -- n%d;\n", foot: "}\n"},
@@ -138,8 +137,8 @@ var fileForms = map[string]struct{ head, node, middle, edge, between, foot strin
 	"graphml": {head: `<graphml><graph edgedefault="undirected">`, node: `<node id="n%d"/>`, edge: `<edge source="n%d" target="n%d"/>`, foot: "</graph></graphml>\n"},
 }
 
-// plan writes a contact plan in which every link has up to three contacts. In half of
-// the cases, the first one begins at the start.
+// plan returns a contact plan with up to three contacts per link. For about half of the links, the
+// first contact starts at time 0.
 func (g graph) plan(d *draws, end time.Duration) string {
 	var b strings.Builder
 	b.WriteString("source,target,start,end\n")

@@ -9,12 +9,11 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// maxAdverts bounds the copies of adverts that link_state floods again because they
-// expire.
+// maxAdverts limits the number of packets that link_state floods to refresh its adverts.
 const maxAdverts = 5000
 
-// routing draws the strategy, tight or generous hop limits, whom nodes know, and how
-// often they announce themselves.
+// routing generates the routing strategy, a tight or generous hop limit, the initial registries and
+// the announcement interval.
 func (w *swarm) routing() {
 	r, d, n := &w.s.Routing, w.drawsFor("routing"), len(w.mesh.Nodes)
 	r.Strategy = d.word(words("routing.strategy"))
@@ -70,8 +69,7 @@ func (w *swarm) routes() string {
 	return b.String()
 }
 
-// traffic draws up to three entries, which together produce as many copies as a short
-// run can take.
+// traffic generates up to three entries, which together produce about maxCopies packets.
 func (w *swarm) traffic() {
 	d := w.drawsFor("traffic")
 	entries := d.between(1, 3)
@@ -89,7 +87,7 @@ func (w *swarm) traffic() {
 			t.Class = pick(e, "web", "bulk")
 		}
 		if e.chance(25) {
-			t.Kind = schema.Messages{Type: pick(e, "REPORT", "ROUTE_HELLO", "LIP_FETCH")} // types of protocols, which nodes that don't speak them refuse
+			t.Kind = schema.Messages{Type: pick(e, "REPORT", "ROUTE_HELLO", "LIP_FETCH")} // includes protocol types, which nodes without that protocol refuse
 		} else if e.chance(30) && t.To.How != schema.ToAll { // otherwise every node would answer
 			t.Kind = schema.Requests{Type: pick(e, "REQUEST", "ASK"), ReplySize: int64(pick(e, 0, 200, e.between(0, 3000)))}
 		}
@@ -110,13 +108,13 @@ func (w *swarm) traffic() {
 	}
 }
 
-// memory draws how nodes share records.
+// memory generates the shared-memory settings.
 func (w *swarm) memory() {
 	if !w.on("memory", 25) {
 		return
 	}
 	d, m := w.drawsFor("memory"), &schema.Memory{}
-	if d.chance(70) { // rarely enough for large meshes
+	if d.chance(70) { // infrequent enough for large meshes
 		m.Sync = d.duration(w.s.Duration/6, w.s.Duration)
 	}
 	if d.chance(50) {
@@ -142,7 +140,7 @@ func (w *swarm) floods() bool {
 // floodsAll reports whether a strategy sends unicasts to several neighbours.
 func floodsAll(strategy string) bool { return strategy == "flood" || strategy == "gossip" }
 
-// sources draws who sends to whom.
+// sources picks the senders and destinations.
 func (w *swarm) sources(d *draws, t *schema.Traffic) {
 	n := len(w.mesh.Nodes)
 	switch d.below(3) {
@@ -161,7 +159,7 @@ func (w *swarm) sources(d *draws, t *schema.Traffic) {
 	}
 }
 
-// pace draws when messages are sent, with a limit on the expected number of copies.
+// pace generates the timing, count and size of messages, so that they produce at most about copies packets.
 func (w *swarm) pace(d *draws, t *schema.Traffic, copies int) {
 	n := len(w.mesh.Nodes)
 	sources, each := n, 6 // approximate length of a path
@@ -192,7 +190,6 @@ func (w *swarm) pace(d *draws, t *schema.Traffic, copies int) {
 	}
 }
 
-// size draws the size of messages.
 func (w *swarm) size(d *draws) schema.Size {
 	fixed := schema.Bytes(int64(pick(d, 0, 1, 199, 200, 201, d.between(0, 3000))))
 	switch d.word(words("size")) {

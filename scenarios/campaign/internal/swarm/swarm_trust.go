@@ -8,12 +8,12 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// maxCircle bounds the circle. If everyone tells everyone something, that takes about
+// maxCircle limits the size of the circle. A statement from every node to every other takes about
 // ten messages per pair.
 const maxCircle = 8
 
-// circle returns the nodes that exchange knowledge, in a large mesh only some of them:
-// only a handful of nodes can gain and lose trust in such a short run.
+// circle returns the nodes that exchange knowledge. In a large mesh this is a subset, because only
+// a few nodes can gain and lose trust in such a short run.
 func (w *swarm) circle() (ids []string) {
 	d, n := w.drawsFor("circle"), len(w.mesh.Nodes)
 	for _, i := range d.choose(n, d.between(min(n, 4), min(n, maxCircle))) {
@@ -22,7 +22,7 @@ func (w *swarm) circle() (ids []string) {
 	return ids
 }
 
-// someOfCircle draws some nodes of the circle.
+// someOfCircle picks up to most nodes of the circle.
 func (w *swarm) someOfCircle(d *draws, most int) (ids []string) {
 	circle := w.circle()
 	for _, i := range d.subset(len(circle), most) {
@@ -31,8 +31,7 @@ func (w *swarm) someOfCircle(d *draws, most int) (ids []string) {
 	return ids
 }
 
-// knowledge draws facts, what nodes tell each other about them, and how they judge
-// that.
+// knowledge generates facts, the statements and claims about them, and the trust settings.
 func (w *swarm) knowledge() {
 	if !w.on("knowledge", 50) {
 		return
@@ -50,8 +49,8 @@ func (w *swarm) knowledge() {
 	w.anchors()
 }
 
-// ensureHandshakes lets the nodes of the circle meet; statements from strangers have no
-// effect.
+// ensureHandshakes makes the nodes of the circle start handshakes with each other. Statements from
+// unauthenticated peers have no effect.
 func (w *swarm) ensureHandshakes() {
 	if w.s.Handshake.Auto == "all" || len(w.mesh.Nodes) < 2 {
 		return
@@ -67,7 +66,7 @@ func (w *swarm) ensureHandshakes() {
 	})
 }
 
-// facts draws what is true, who knows it, and which sources say so.
+// facts generates the facts, the nodes that know them, and the sources that confirm them.
 func (w *swarm) facts() {
 	d, k := w.drawsFor("knowledge"), &w.s.Knowledge
 	mistaken := w.on("mistaken", 35)
@@ -90,8 +89,8 @@ func (w *swarm) facts() {
 	}
 }
 
-// knownBy draws who knows a fact: everyone, nodes drawn in the run, or some of the
-// circle.
+// knownBy picks the nodes that know a fact: all nodes, nodes that the run picks at random, or some
+// of the circle.
 func (w *swarm) knownBy(d *draws) schema.NodeList {
 	switch how := d.below(10); {
 	case how < 3:
@@ -102,7 +101,7 @@ func (w *swarm) knownBy(d *draws) schema.NodeList {
 	return w.someOfCircle(d, maxCircle)
 }
 
-// domain draws the domain of a fact, or none, which means any.
+// domain picks the domain of a fact, or "" for any domain.
 func (w *swarm) domain(d *draws) string {
 	if d.chance(50) {
 		return ""
@@ -110,7 +109,7 @@ func (w *swarm) domain(d *draws) string {
 	return pick(d, w.s.Knowledge.Facts...).Domain
 }
 
-// sourceToCite draws a source, or none.
+// sourceToCite picks a source, or "" for none.
 func (w *swarm) sourceToCite(d *draws) string {
 	if all := w.s.Knowledge.Sources; len(all) > 0 && d.chance(75) {
 		return pick(d, all...).URI
@@ -118,8 +117,8 @@ func (w *swarm) sourceToCite(d *draws) string {
 	return ""
 }
 
-// statements draws traffic in which the circle, or all nodes of a small mesh, tell each
-// other what they know.
+// statements generates traffic in which the circle, or all nodes of a small mesh, send each other
+// facts or claims.
 func (w *swarm) statements(d *draws, kind schema.TrafficKind) {
 	n, ids := len(w.mesh.Nodes), w.circle()
 	if n < 2 {
@@ -135,13 +134,12 @@ func (w *swarm) statements(d *draws, kind schema.TrafficKind) {
 	case how == 1 && n <= maxCircle:
 		t.From, t.To = schema.NodeSet{}, schema.Target{}
 	case how == 2 && len(ids) > 2:
-		t.From.IDs = ids[:2] // two nodes tell all others the same
+		t.From.IDs = ids[:2] // two nodes send the same statements to all others
 	}
 	t.Interval = max(time.Millisecond, w.s.Duration/2/time.Duration(t.Count))
 	w.s.Traffic = append(w.s.Traffic, t)
 }
 
-// trustRules draws the rules by which nodes trust.
 func (w *swarm) trustRules() {
 	if !w.on("judgement", 75) {
 		return
@@ -169,8 +167,7 @@ func (w *swarm) trustRules() {
 	}
 }
 
-// anchors draws whom nodes trust from the start: the same nodes for all, or different
-// ones for some.
+// anchors generates the trust anchors, either the same for all nodes or different for some.
 func (w *swarm) anchors() {
 	if w.on("anchors", 35) {
 		w.s.Trust.Anchors = w.someOfCircle(w.drawsFor("anchors"), 3)
@@ -182,7 +179,7 @@ func (w *swarm) anchors() {
 		return
 	}
 	d := w.drawsFor("node anchors")
-	if len(w.s.Nodes) == 0 { // all nodes: with explicit links, a node without an entry does not exist
+	if len(w.s.Nodes) == 0 { // list all nodes: with explicit links, a node without an entry doesn't exist
 		for _, n := range w.mesh.Nodes {
 			w.s.Nodes = append(w.s.Nodes, schema.Node{ID: n.ID})
 		}
