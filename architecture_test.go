@@ -1,9 +1,10 @@
 // Package meshsim_test checks the architecture rules: which package may import which, and
 // what the run path must never do, because it would make runs differ.
 //
-//	architecture_test.go            the table of imports, limits of size, the test
-//	architecture_runpath_test.go    the rules for the run path
-//	architecture_selftest_test.go   a violation of each rule, which must be detected
+//	architecture_test.go              the table of imports, limits of size, the test
+//	architecture_runpath_test.go      the rules for the run path
+//	architecture_deprecated_test.go   the ban on using our own deprecated names
+//	architecture_selftest_test.go     a violation of each rule, which must be detected
 package meshsim_test
 
 import (

@@ -1,0 +1,128 @@
+package meshsim_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"meshsim/internal/testsize"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/tools/go/packages"
+)
+
+// TestDeprecatedNamesAreUnused covers a gap in staticcheck, which reports only the uses in
+// other modules. Files named deprecated.go and deprecated_test.go may use the old names.
+func TestDeprecatedNamesAreUnused(t *testing.T) {
+	testsize.FullOnly(t)
+	root, err := filepath.Abs(".")
+	require.NoError(t, err)
+	config := &packages.Config{Mode: packages.LoadAllSyntax, Tests: true, BuildFlags: []string{"-tags=full,planted"}, Fset: token.NewFileSet()}
+	config.ParseFile = func(fset *token.FileSet, name string, text []byte) (*ast.File, error) {
+		file, err := parser.ParseFile(fset, name, text, parser.ParseComments|parser.SkipObjectResolution)
+		if err == nil && !strings.HasPrefix(name, root) {
+			for _, decl := range file.Decls {
+				if f, ok := decl.(*ast.FuncDecl); ok {
+					f.Body = nil // checking the code of other modules would take most of the time
+				}
+			}
+		}
+		return file, err
+	}
+	loaded, err := packages.Load(config, "./...")
+	require.NoError(t, err)
+	loaded = slices.DeleteFunc(loaded, func(pkg *packages.Package) bool { return strings.HasSuffix(pkg.ID, ".test") }) // generated
+
+	deprecated := map[token.Pos]bool{}
+	for _, pkg := range loaded {
+		require.Empty(t, pkg.Errors, pkg.ID)
+		for _, file := range pkg.Syntax {
+			for _, name := range deprecatedNames(file) {
+				deprecated[name.Pos()] = true
+			}
+		}
+	}
+	require.NotEmpty(t, deprecated)
+
+	uses := map[token.Pos]string{} // a file is loaded both with and without its package's tests
+	for _, pkg := range loaded {
+		for id, object := range pkg.TypesInfo.Uses {
+			if deprecated[object.Pos()] {
+				uses[id.Pos()] = object.Pkg().Name() + "." + object.Name()
+			}
+		}
+	}
+	for _, pos := range slices.Sorted(maps.Keys(uses)) {
+		at := config.Fset.Position(pos)
+		if file := filepath.Base(at.Filename); file != "deprecated.go" && file != "deprecated_test.go" {
+			t.Errorf("%s: %s is deprecated", at, uses[pos])
+		}
+	}
+}
+
+var deprecation = regexp.MustCompile(`(?m)^Deprecated: `)
+
+// deprecatedNames returns the names, including fields and methods, that a file declares as deprecated.
+func deprecatedNames(file *ast.File) []*ast.Ident {
+	var found []*ast.Ident
+	add := func(doc *ast.CommentGroup, names ...*ast.Ident) {
+		if deprecation.MatchString(doc.Text()) {
+			found = append(found, names...)
+		}
+	}
+	var group *ast.CommentGroup // the comment of the enclosing const, type or var declaration
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.FuncDecl:
+			add(n.Doc, n.Name)
+		case *ast.Field:
+			add(n.Doc, n.Names...)
+		case *ast.GenDecl:
+			group = n.Doc
+		case *ast.TypeSpec:
+			add(group, n.Name)
+			add(n.Doc, n.Name)
+		case *ast.ValueSpec:
+			add(group, n.Names...)
+			add(n.Doc, n.Names...)
+		}
+		return true
+	})
+	return found
+}
+
+func TestDeprecatedNamesAreRecognised(t *testing.T) {
+	s := parse(t, "x.go", `package x
+		// Deprecated: no.
+		func Func() {}
+		// Method is old.
+		//
+		// Deprecated: no.
+		func (Struct) Method() {}
+		// Deprecated: no.
+		type Alias = Struct
+		type Struct struct {
+			// Deprecated: no.
+			Field int
+			Current int
+		}
+		// Deprecated: no.
+		var A, B int
+		const (
+			// Deprecated: no.
+			Const = 1
+			// Replacement is not Deprecated: it is new.
+			Replacement = 2
+		)`)
+	var names []string
+	for _, id := range deprecatedNames(s.file) {
+		names = append(names, id.Name)
+	}
+	require.Equal(t, []string{"Func", "Method", "Alias", "Field", "A", "B", "Const"}, names)
+}
