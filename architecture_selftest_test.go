@@ -197,6 +197,18 @@ func TestRunPathMembership(t *testing.T) {
 	}
 }
 
+func TestOversizedPackagesAreDetected(t *testing.T) {
+	sources := map[string]*source{}
+	for name, lines := range map[string]int{
+		"sim/a.go": maxPackageLines, "sim/b.go": 1,
+		"rtt/a.go": maxPackageLines, "rtt/a_test.go": 1, "rtt/sub/a.go": 1,
+		"mesh/a.go": maxPackageLines + 1, "mesh/dtn/a.go": maxPackageLines + 2,
+	} {
+		sources[name] = parse(t, name, "package x"+strings.Repeat("\n", lines))
+	}
+	require.Equal(t, map[string]int{"sim": maxPackageLines + 1, "mesh/dtn": maxPackageLines + 2}, oversized(sources))
+}
+
 func parse(t *testing.T, name, text string) *source {
 	s := &source{path: name, text: []byte(text), fset: token.NewFileSet()}
 	var err error

@@ -15,6 +15,7 @@ import (
 	"go/token"
 	"go/types"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -30,9 +31,14 @@ import (
 const module = "meshsim"
 
 const (
-	maxFileLines = 500
-	maxFuncLines = 80
+	maxPackageLines = 9000 // without tests
+	maxFileLines    = 500
+	maxFuncLines    = 80
 )
+
+// largePackages may exceed maxPackageLines, because splitting them would export much of their
+// core. New protocols and formats go into subpackages.
+var largePackages = []string{"mesh", "trace"}
 
 // runPath lists the packages that simulate a run. The packages below them and the packages
 // that they import are on the run path too, unless offRunPath exempts them.
@@ -226,6 +232,19 @@ func TestArchitectureRules(t *testing.T) {
 			t.Errorf("%s:%d: %s: %s", s.path, p.line, p.rule, p.what)
 		}
 	}
+	require.Empty(t, oversized(sources), "packages with more than %d lines, not counting tests", maxPackageLines)
+}
+
+// oversized returns the number of lines of each package that exceeds maxPackageLines.
+func oversized(sources map[string]*source) map[string]int {
+	lines := map[string]int{}
+	for _, s := range sources {
+		if !s.isTest() && !slices.Contains(largePackages, s.dir()) {
+			lines[s.dir()] += bytes.Count(s.text, []byte("\n"))
+		}
+	}
+	maps.DeleteFunc(lines, func(_ string, n int) bool { return n <= maxPackageLines })
+	return lines
 }
 
 // readModule parses every Go file of the module.
