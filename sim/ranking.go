@@ -53,8 +53,8 @@ func (r Ranking) Among(ids []NodeID) Ranking {
 	return r
 }
 
-// Rank returns a number that is lower for a node that comes earlier.
-func (r Ranking) Rank(id NodeID) uint64 {
+// rank returns a number that is lower for a node that comes earlier.
+func (r Ranking) rank(id NodeID) uint64 {
 	if r.draws == nil {
 		return uint64(id)
 	}
@@ -62,10 +62,10 @@ func (r Ranking) Rank(id NodeID) uint64 {
 }
 
 // Less reports whether a comes before b.
-func (r Ranking) Less(a, b NodeID) bool { return r.Rank(a) < r.Rank(b) }
+func (r Ranking) Less(a, b NodeID) bool { return r.rank(a) < r.rank(b) }
 
 // Compare is the comparison function of the ranking.
-func (r Ranking) Compare(a, b NodeID) int { return cmp.Compare(r.Rank(a), r.Rank(b)) }
+func (r Ranking) Compare(a, b NodeID) int { return cmp.Compare(r.rank(a), r.rank(b)) }
 
 // Shuffle sorts nodes by a random ranking. Any other ranking leaves them as they are.
 func (r Ranking) Shuffle(ids []NodeID) {

@@ -18,7 +18,7 @@ func TestZeroRankingIsKeyOrder(t *testing.T) {
 // Another node changes the numbers of the nodes, but not their ranks.
 func TestRanksDependOnKeysOnly(t *testing.T) {
 	few, more := Seed(1).Ranking([]string{"b", "d"}), Seed(1).Ranking([]string{"a", "b", "c", "d"})
-	assert.Equal(t, few.Of(0).For(9).Rank(1), more.Of(1).For(9).Rank(3))
+	assert.Equal(t, few.Of(0).For(9).rank(1), more.Of(1).For(9).rank(3))
 	assert.Equal(t, few, more.Among([]NodeID{1, 3}))
 }
 
