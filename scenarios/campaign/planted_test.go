@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim/planted"
 )
 
@@ -39,7 +40,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		require.NoError(t, err)
 		assert.LessOrEqual(t, len(mesh.Nodes), 6, want.by)
 		assert.LessOrEqual(t, len(small.Scenario.Faults), 3, want.by)
-		small.Scenario.Record = &scenarios.Record{Failure: string(first.Signature)}
+		small.Scenario.Record = &schema.Record{Failure: string(first.Signature)}
 		why, ok, err := ExplainOracle(small.Scenario, scenarios.Options{})
 		require.NoError(t, err)
 		require.True(t, ok)

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -151,7 +152,7 @@ func (p *printer) assumptions(s *scenarios.Scenario, code string) {
 	if s.Routing.Strategy == "shortest_path" && !strings.Contains(code, "policy ") {
 		p.row("routing", "shortest_path (idealised: every node knows the whole topology)")
 	}
-	var random []*scenarios.Traffic
+	var random []*schema.Traffic
 	for i := range s.Traffic {
 		t := &s.Traffic[i]
 		if t.Interval != 0 && t.Arrivals == "poisson" && !s.Gives(fmt.Sprintf("traffic[%d].arrivals", i)) {
