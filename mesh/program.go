@@ -28,8 +28,9 @@ func (c *Context) Outbox() *Outbox { return c.out }
 func (c *Context) SubmitMessage(typ string, p SealedPayload, to sim.NodeID, flow trace.Flow, n int64) {
 	e := c.out.newEnvelope()
 	*e = Envelope{Type: typ, Destination: to, Payload: p, Size: p.Size(), Hops: e.Hops[:0], Key: c.router.author.nextKey(typ, to), Flow: flow, N: n}
-	if c.router.sessions == nil || e.Broadcast() || IsProtocolType(typ) && !IsHuman(typ) {
-		c.router.author.stampAndSign(e, c.Now)
+	c.router.author.stamp(e, c.Now)
+	if c.router.sessions == nil || e.Broadcast() || IsProtocolType(typ) && RequestTo(typ) != "HCP" {
+		c.router.author.identity.Sign(e)
 		c.submit(e)
 		return
 	}

@@ -83,6 +83,12 @@ at_end = "all(programs, program(#).pings == 3)"
 	assert.Equal(t, r.Digest, replayed.Digest)
 }
 
+func TestProgramSendsThroughSessions(t *testing.T) {
+	r := run(t, withProgram(t, "n3", "app", "echo", "[session]\nenabled = true\n"), scenarios.Options{})
+	assert.Equal(t, "passed", r.Verdict, r.Failure())
+	assert.EqualValues(t, 6, r.Metrics.Traffic.Delivered, "3 messages and 3 replies")
+}
+
 type sink func(*trace.Event)
 
 func (s sink) Emit(e *trace.Event) { s(e) }
