@@ -46,8 +46,8 @@ func Oracles() []Oracle { return oracle.Oracles() }
 // stable.
 type Signature = oracle.Signature
 
-// SignatureOf returns how a run failed: a broken invariant, a failed expectation, a stuck run, or a
-// crash of meshsim.
+// SignatureOf returns how a run failed: a violated invariant, a failed expectation, a stuck run, or
+// a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
 
 // Watch names the oracles and invariants that check one rule of docs/protocols.md. Its fields are:

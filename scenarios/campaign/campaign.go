@@ -48,8 +48,8 @@ type Campaign struct {
 // Progress is how far a campaign has come.
 type Progress struct{ Finished, Failed int }
 
-// inFullEvery is how often a campaign takes a scenario the whole way that a user's file goes:
-// written, read, linted and hashed. That tests these steps, but takes as long as a short run.
+// One scenario in inFullEvery goes through the same steps as a user's file: it is written, parsed,
+// linted and hashed. That tests these steps, but takes as long as a short run.
 const inFullEvery = 10
 
 func takenInFull(seed sim.Seed) bool { return seed%inFullEvery == 0 }
@@ -218,7 +218,7 @@ func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) 
 	return oracle.Examine(s, oracles, oracle.Options{Stop: c.Stop, CutAfter: events, OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed)})
 }
 
-// finish returns the scenario of a draft. Its values are the same either way.
+// finish turns a draft into a scenario. Both methods produce the same values.
 func (c *Campaign) finish(d swarm.Draft) *scenarios.Scenario {
 	if takenInFull(d.Seed()) || len(c.Oracles) > 0 {
 		return d.ReadBack()
