@@ -99,6 +99,6 @@ func textOf[T any, P text[T]](r *record, e *trace.Event) *T {
 
 // readerOf returns a reader at the start of a payload. It is valid until the next call.
 func (r *record) readerOf(p *payload) *jsonReader {
-	r.reader = jsonReader{text: p.text}
+	r.reader = newJSONReader(p.text)
 	return &r.reader
 }

@@ -3,6 +3,8 @@ package oracle
 import (
 	"time"
 
+	"github.com/tidwall/gjson"
+
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -169,7 +171,7 @@ func (g *segmentText) read(j *jsonReader) {
 		case "offset":
 			g.Offset = j.uint()
 		case "more":
-			g.More = j.peek() == 't'
+			g.More = j.value.Type == gjson.True
 		case "retry":
 			g.Retry = j.uint()
 		case "retry_echo":
@@ -281,7 +283,7 @@ func readVector(j *jsonReader) (t vectorText) {
 		case "destination":
 			t.Destination = j.string()
 		case "metric_ns":
-			t.Offered = j.atNumber()
+			t.Offered = j.value.Type == gjson.Number
 			t.Metric = time.Duration(j.int())
 		}
 	}

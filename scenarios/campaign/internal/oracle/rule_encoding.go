@@ -73,21 +73,19 @@ const (
 
 // add appends all members within the next value.
 func (o outline) add(j *jsonReader, within int) outline {
-	switch j.peek() {
-	case '{':
+	switch {
+	case j.value.IsObject():
 		before := ""
 		for key := range j.members {
 			o = append(o, member{key: key, before: before, within: within})
 			o, before = o.add(j, len(o)-1), key
 		}
-	case '[':
+	case j.value.IsArray():
 		for range j.elements {
 			o = o.add(j, inList)
 		}
-	case '"':
-		if within >= 0 {
-			o[within].value = j.string()
-		}
+	case within >= 0:
+		o[within].value = j.string()
 	}
 	return o
 }
