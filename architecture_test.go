@@ -53,7 +53,7 @@ var layers = map[string][]string{
 	"clock":             {},
 	"sim":               {"clock", "sim/planted"},
 	"sim/planted":       {},
-	"trace":             {"clock", "sim", "sim/planted"},
+	"trace":             {"clock", "sim", "sim/planted", "internal/human"},
 	"trace/export":      {"clock", "sim", "trace", "trace/export…", "internal/delivery", "internal/human", "internal/xmlout"},
 	"trace/analysis":    {"clock", "sim", "trace", "trace/analysis…"},
 	"trace/report":      {"clock", "sim", "trace…", "internal/delivery", "internal/human"},
@@ -67,7 +67,7 @@ var layers = map[string][]string{
 	"netmodel/graph":    {"clock", "sim", "netmodel…", "internal/human", "internal/xmlout"},
 	"trust":             {"clock", "sim", "sim/planted"},
 	"rtt":               {"clock", "sim", "sim/planted"},
-	"mesh":              {"clock", "sim", "sim/planted", "trace", "trust", "rtt", "mesh", "internal/msgtype"},
+	"mesh":              {"clock", "sim", "sim/planted", "trace", "trust", "rtt", "mesh", "internal/msgtype", "internal/human"},
 	"scenarios/world":   {"clock", "sim", "sim/planted", "trace", "netmodel", "trust", "rtt", "mesh"},
 
 	// From the text of a scenario to its result. Each may use those above it.

@@ -1,7 +1,6 @@
 package mesh
 
 import (
-	"bytes"
 	"crypto/ed25519"
 	"encoding/binary"
 	"encoding/hex"
@@ -14,6 +13,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -300,10 +300,4 @@ func text(value []byte) (string, error) {
 }
 
 // excerpt shortens a value for use in an error message.
-func excerpt(value []byte) []byte {
-	const most = 60
-	if len(value) <= most {
-		return value
-	}
-	return append(bytes.ToValidUTF8(value[:most], nil), "…"...)
-}
+func excerpt(value []byte) string { return human.ClipBytes(value, 60) }

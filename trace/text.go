@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/sim"
 )
 
@@ -29,14 +30,8 @@ func Brief(text string) string {
 	return first + " … " + strings.TrimSpace(rest[strings.LastIndexByte(rest, '\n')+1:])
 }
 
-// shortened returns the beginning of what a program said.
-func shortened(text string) string {
-	const most = 100
-	if len(text) <= most {
-		return text
-	}
-	return strings.ToValidUTF8(text[:most], "") + "…"
-}
+// quotedBytes limits how much of a program's output an event's text quotes.
+const quotedBytes = 100
 
 func placeText(names []string, e *Event) string {
 	switch {
@@ -100,12 +95,12 @@ func Words(names []string, e *Event) string {
 	case SessionOpen, SessionClose, HeartbeatTimeout, SessionRetransmit, SessionOverflow, SessionOffer, SessionDeliver, SessionDrop:
 		return sessionWords(names, e)
 	case ProgramEvent:
-		return "program: " + e.What + " " + shortened(e.Detail)
+		return "program: " + e.What + " " + human.ClipBytes(e.Detail, quotedBytes)
 	case ProgramAnswer:
 		if e.Why != "" {
 			return "program failed on " + e.What + ": " + Brief(e.Why)
 		}
-		return "program on " + e.What + ": returned " + shortened(e.Detail)
+		return "program on " + e.What + ": returned " + human.ClipBytes(e.Detail, quotedBytes)
 	case Action:
 		return strings.TrimSpace("operator: " + e.What + " " + e.Detail)
 	}

@@ -1,4 +1,4 @@
-// Package human formats counts and shortens text for people to read.
+// Package human formats counts and percentages, and shortens text for people to read.
 //
 // Its results don't depend on the locale or the machine. They appear in messages and pages
 // that tests and the documentation quote, so a change here shows in many places.
@@ -6,6 +6,7 @@ package human
 
 import (
 	"strconv"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -35,12 +36,31 @@ func withNoun(number, one, many string) string {
 	return number + " " + many
 }
 
+// Percent formats 100 times fraction as strconv.FormatFloat does, without the percent sign. It
+// adds digits rather than round to 0 or 100, which would hide a few lost messages.
+func Percent(fraction float64, format byte, precision int) string {
+	for exact := float64(100 * fraction); ; precision++ {
+		text := strconv.FormatFloat(exact, format, precision, 64)
+		if shown, _ := strconv.ParseFloat(text, 64); shown == exact || shown != 0 && shown != 100 {
+			return text
+		}
+	}
+}
+
 // Shorten limits s to width characters, including the ellipsis that marks a cut. width must
 // be positive.
 func Shorten(s string, width int) string { return cut(s, width, width-1) }
 
 // Clip limits s to n characters, not including the ellipsis that marks a cut.
 func Clip(s string, n int) string { return cut(s, n, n) }
+
+// ClipBytes limits s to n bytes, not including the ellipsis that marks a cut.
+func ClipBytes[T string | []byte](s T, n int) string {
+	if len(s) <= n {
+		return string(s)
+	}
+	return strings.ToValidUTF8(string(s[:n]), "") + "…"
+}
 
 // cut keeps the first characters of a text that has more than limit. It decodes only the
 // beginning, because s may be a whole file.

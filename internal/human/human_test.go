@@ -26,6 +26,25 @@ func TestPlural(t *testing.T) {
 	}
 }
 
+func TestPercent(t *testing.T) {
+	for fraction, want := range map[float64][2]string{
+		0:         {"0.0", "0"},
+		0.0000123: {"0.001", "0.00123"},
+		0.12345:   {"12.3", "12.3"},
+		0.9996:    {"99.96", "99.96"},
+		0.999999:  {"99.9999", "99.9999"},
+		1:         {"100.0", "100"},
+	} {
+		assert.Equal(t, want, [2]string{Percent(fraction, 'f', 1), Percent(fraction, 'g', 3)})
+	}
+	assert.Equal(t, "NaN", Percent(math.NaN(), 'f', 1))
+}
+
+func TestClipBytes(t *testing.T) {
+	assert.Equal(t, "aä", ClipBytes("aä", 3))
+	assert.Equal(t, "ä…", ClipBytes([]byte("ää"), 3))
+}
+
 func TestShortenAndClip(t *testing.T) {
 	for _, c := range []struct{ text, shortened, clipped string }{
 		{"", "", ""},

@@ -109,7 +109,7 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 	q.addAnswer("%s counts %s with missing records", r.Metric, human.PlainPlural(len(all), "node", "nodes"))
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		own, _ := s.metrics.MemoryOfNode(x.node)
-		return fmt.Sprintf("%s has %.4g %% of the records", s.name(x.node), 100*own.Completeness)
+		return fmt.Sprintf("%s has %s %% of the records", s.name(x.node), human.Percent(own.Completeness, 'g', 4))
 	}))
 	return nil
 }

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strconv"
 
+	"meshsim/internal/human"
 	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 )
@@ -111,7 +111,7 @@ func (g *Builder) Keys() []string {
 }
 
 // percent formats a share with three digits.
-func percent(share float64) string { return strconv.FormatFloat(100*share, 'g', 3, 64) + "%" }
+func percent(share float64) string { return human.Percent(share, 'g', 3) + "%" }
 
 func (g *Builder) drawRandom(k schema.Random) {
 	if k.P == 0 && k.Nodes > 1 && (k.Connected == nil || *k.Connected) {

@@ -249,7 +249,7 @@ func TestWords(t *testing.T) {
 		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), lasting(ns))
 	}
 	assert.Equal(t, "38.59"+nbsp+"s", moment(38_590_123_456))
-	for want, p := range map[string][2]int64{"0 %": {0, 0}, "100 %": {5, 5}, "under 0.1 %": {1, 10000}, "over 99.9 %": {9999, 10000}, "33.3 %": {1, 3}} {
+	for want, p := range map[string][2]int64{"0 %": {0, 0}, "100 %": {5, 5}, "0.01 %": {1, 10000}, "99.99 %": {9999, 10000}, "33.3 %": {1, 3}} {
 		assert.Equal(t, want, strings.ReplaceAll(percent(p[0], p[1]), nbsp, " "))
 	}
 	assert.Equal(t, "a, b and 3 more", some([]string{"a", "b", "c", "d", "e"}, 2))

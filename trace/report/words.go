@@ -63,20 +63,12 @@ func amount(v float64) string {
 	return strconv.FormatFloat(v, 'g', 3, 64)
 }
 
-// percent is a share. What is not all or nothing is not rounded to it.
 func percent(part, of int64) string {
-	switch share := 100 * float64(part) / max(float64(of), 1); {
-	case part == 0:
-		return "0" + nbsp + "%"
-	case part == of:
-		return "100" + nbsp + "%"
-	case share < 0.1:
-		return "under 0.1" + nbsp + "%"
-	case share > 99.9:
-		return "over 99.9" + nbsp + "%"
-	default:
-		return strconv.FormatFloat(share, 'f', 1, 64) + nbsp + "%"
+	decimals := 1
+	if part == 0 || part == of {
+		decimals = 0
 	}
+	return human.Percent(float64(part)/max(float64(of), 1), 'f', decimals) + nbsp + "%"
 }
 
 // lasting is a time in three significant digits.

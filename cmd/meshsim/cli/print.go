@@ -188,15 +188,10 @@ func joinParts(separator string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), separator)
 }
 
-// percent formats a fraction in brackets; "" if the whole is 0. It never rounds up to 100 %,
-// which would hide a few lost messages.
+// percent formats a fraction in brackets; "" if the whole is 0.
 func percent(part, of int64) string {
 	if of == 0 {
 		return ""
 	}
-	v := 100 * float64(part) / float64(of)
-	if part < of {
-		v = min(v, 99.99)
-	}
-	return fmt.Sprintf(" (%.2f %%)", v)
+	return " (" + human.Percent(float64(part)/float64(of), 'f', 2) + " %)"
 }

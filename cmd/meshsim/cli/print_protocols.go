@@ -14,7 +14,7 @@ func (p *printer) peers(m *trace.Summary) {
 	p.liars(&m.Trust)
 	p.claims(&m.Claims)
 	if s := &m.Memory; s.Records > 0 {
-		p.rows("memory", fmt.Sprintf("%s, %.2f %% replicated, %s behind", plural(s.Records, "record"), 100*s.Completeness, plural(s.Behind, "node")),
+		p.rows("memory", fmt.Sprintf("%s, %s %% replicated, %s behind", plural(s.Records, "record"), human.Percent(s.Completeness, 'f', 2), plural(s.Behind, "node")),
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
 	if h := &m.Handshakes; *h != (trace.HandshakeSummary{}) {

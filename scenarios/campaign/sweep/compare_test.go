@@ -84,7 +84,7 @@ func TestFormatMetric(t *testing.T) {
 		{"traffic.latency_ns.count", 12_345_678, "12,345,678"},
 		{"trust.converged_at_ns", 1.5e9, "1.5s"},
 		{"traffic.delivery_ratio", 0.98765, "98.77 %"},
-		{"traffic.delivery_ratio", 0.999999999, "99.9999 %"},
+		{"traffic.delivery_ratio", 0.999999999, "99.9999999 %"},
 		{"traffic.sent", 12.3456, "12.35"},
 		{"links.bytes", 1e20, "1e+20"},
 	} {

@@ -27,13 +27,7 @@ func FormatMetric(name string, v float64) string {
 	return fmt.Sprintf("%.4g", v)
 }
 
-// percent formats a ratio. Only 1 gives "100 %".
-func percent(v float64) string {
-	if v > 0.9999 && v < 1 {
-		return fmt.Sprintf("%.8g %%", math.Floor(v*1e6)/1e4)
-	}
-	return fmt.Sprintf("%.4g %%", 100*v)
-}
+func percent(fraction float64) string { return human.Percent(fraction, 'g', 4) + " %" }
 
 // isShare reports whether a metric is a ratio of messages. Among causes, loss is a count.
 func isShare(name string) bool {
