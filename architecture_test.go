@@ -57,6 +57,7 @@ var layers = map[string][]string{
 	"trace/export":      {"clock", "sim", "trace", "trace/export…", "internal/delivery", "internal/human", "internal/xmlout"},
 	"trace/analysis":    {"clock", "sim", "trace", "trace/analysis…"},
 	"trace/report":      {"clock", "sim", "trace…", "internal/delivery", "internal/human"},
+	"internal/cireport": {"scenarios", "internal/outfile", "internal/termtext"},
 	"internal/delivery": {"clock", "sim", "trace"},
 	"internal/human":    {},
 	"internal/xmlout":   {},
@@ -96,7 +97,7 @@ var layers = map[string][]string{
 	// The front door, and what uses it.
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile", "internal/human", "internal/msgtype"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
-	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/outfile", "internal/termtext", "internal/human"},
+	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/cireport", "internal/outfile", "internal/termtext", "internal/human"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.

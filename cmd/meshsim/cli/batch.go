@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/cireport"
 	"meshsim/internal/human"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
@@ -44,7 +45,7 @@ type fileOutcome struct {
 	errors   scenarios.Errors // why there is no result
 	failures scenarios.Errors // where the scenario says what was not met
 	document any              // JSON document of the command for this scenario alone
-	cases    []junitCase
+	cases    []cireport.Case
 	took     time.Duration
 }
 

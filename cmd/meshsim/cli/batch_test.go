@@ -140,7 +140,8 @@ func TestAnnotations(t *testing.T) {
 	var issues []issue
 	require.NoError(t, json.Unmarshal([]byte(read(t, "quality.json")), &issues))
 	require.Len(t, issues, 4)
-	assert.Equal(t, issueLocation{at + "b-sad.toml", issueLines{21}}, issues[1].Location)
+	assert.Equal(t, at+"b-sad.toml", issues[1].Location.Path)
+	assert.Equal(t, 21, issues[1].Location.Lines.Begin)
 
 	for line, problems := range map[string]int{
 		"run all/b-sad.toml":                 1,
@@ -152,7 +153,6 @@ func TestAnnotations(t *testing.T) {
 		got := meshsim(append(strings.Fields(line), "--annotate")...)
 		assert.Equal(t, problems, strings.Count(got.stderr, "::error file="), "%s: %s", line, got.stderr)
 	}
-	assert.Equal(t, "50%25 of a%0Ab", commandText.Replace("50% of a\nb"))
 }
 
 func TestNoFileHoldsForManyRuns(t *testing.T) {

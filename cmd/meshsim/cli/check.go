@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/cireport"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"
@@ -131,15 +132,15 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 // checked fills the outcome of a scenario that was checked.
 func (o *fileOutcome) checked(s *scenarios.Scenario, out *checked) {
 	o.document, o.note = out, "digest "+out.Digest
-	c := junitCase{Name: "deterministic"}
+	c := cireport.Case{Name: "deterministic"}
 	if !out.OK {
 		o.status, o.note = exitNotDeterministic, "digests differ"
 		if d := out.FirstDifference; d != nil {
 			o.note = fmt.Sprintf("event #%d at %v differs", d.Seq, d.T)
 		}
-		c.Failure = &junitProblem{"different", o.note, o.note}
+		c.Failure = &cireport.Problem{Type: "different", Message: o.note, Text: o.note}
 	}
-	o.cases = []junitCase{c}
+	o.cases = []cireport.Case{c}
 }
 
 // checker runs one scenario in all variants.

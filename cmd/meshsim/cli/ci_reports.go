@@ -4,13 +4,13 @@ import (
 	"errors"
 	"io"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"meshsim/internal/cireport"
 	"meshsim/internal/outfile"
 )
 
@@ -26,14 +26,11 @@ func (f *reportFlags) register(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.annotate, "annotate", false, "print problems to stderr as GitHub Actions annotations")
 }
 
-// startsAsReport matches a JUnit or Code Quality report.
-var startsAsReport = regexp.MustCompile(`^\s*((<\?xml[^>]*>\s*)?<testsuite|\[\s*\]\s*$|\[\s*\{(?s:.*)"fingerprint")`)
-
 // removeOld removes the reports of an earlier command. Otherwise they would pass for those of
 // this one if it is killed.
 func (f *reportFlags) removeOld() {
 	for _, path := range []string{f.junit, f.codeQuality} {
-		if info, err := os.Lstat(path); err == nil && info.Mode().IsRegular() && startsAsReport.Match(outfile.Head(path)) {
+		if info, err := os.Lstat(path); err == nil && info.Mode().IsRegular() && cireport.IsReport(outfile.Head(path)) {
 			_ = os.Remove(path) // if this fails, so does writing the new report
 		}
 	}
@@ -65,13 +62,13 @@ func (a *app) writeCIReports(cmd *cobra.Command, args []string, err error) error
 	early := err != nil || severity(a.status) < severity(exitFailed)
 	wanted := func(path string) bool {
 		old := outfile.Head(path)
-		return path != "" && (!early || len(old) == 0 || startsAsReport.Match(old))
+		return path != "" && (!early || len(old) == 0 || cireport.IsReport(old))
 	}
 	if wanted(f.codeQuality) {
-		files = append(files, func() error { return writeCodeQuality(f.codeQuality, findings(a.allOutcomes(cmd, err))) })
+		files = append(files, func() error { return cireport.WriteCodeQuality(f.codeQuality, a.allOutcomes(cmd, err)) })
 	}
 	if wanted(f.junit) {
-		files = append(files, func() error { return writeJUnit(f.junit, verb, a.allOutcomes(cmd, err)) })
+		files = append(files, func() error { return cireport.WriteJUnit(f.junit, verb, a.allOutcomes(cmd, err)) })
 	}
 	for i := 0; i < len(files); i++ {
 		if failed := files[i](); failed != nil { // start again, so that the other file shows this error
@@ -79,14 +76,14 @@ func (a *app) writeCIReports(cmd *cobra.Command, args []string, err error) error
 		}
 	}
 	if f.annotate {
-		annotate(a.rawErr, findings(a.allOutcomes(cmd, err)))
+		cireport.Annotate(a.rawErr, a.allOutcomes(cmd, err))
 	}
 	return err
 }
 
 // allOutcomes returns the outcomes of the scenarios, and one for the command itself if it ends
 // with an error or a status that none of them accounts for.
-func (a *app) allOutcomes(cmd *cobra.Command, err error) []*fileOutcome {
+func (a *app) allOutcomes(cmd *cobra.Command, err error) []cireport.Outcome {
 	own := &fileOutcome{file: ".", status: a.status}
 	if cmd.Flags().NArg() == 1 {
 		own.file = cmd.Flags().Arg(0)
@@ -97,8 +94,19 @@ func (a *app) allOutcomes(cmd *cobra.Command, err error) []*fileOutcome {
 	accounted := func(o *fileOutcome) bool {
 		return o.status == own.status && (len(own.errors) == 0 || slices.Equal(o.errors, own.errors))
 	}
-	if slices.ContainsFunc(a.outcomes, accounted) {
-		return a.outcomes
+	var all []cireport.Outcome
+	if !slices.ContainsFunc(a.outcomes, accounted) {
+		all = append(all, own.forReports())
 	}
-	return append([]*fileOutcome{own}, a.outcomes...)
+	for _, o := range a.outcomes {
+		all = append(all, o.forReports())
+	}
+	return all
+}
+
+func (o *fileOutcome) forReports() cireport.Outcome {
+	return cireport.Outcome{
+		File: o.file, Passed: o.status == exitPassed, Interrupted: o.status == exitInterrupted, Verdict: o.word(""),
+		Note: o.note, Errors: o.errors, Failures: o.failures, Cases: o.cases, Took: o.took,
+	}
 }

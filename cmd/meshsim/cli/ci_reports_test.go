@@ -11,9 +11,36 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/cireport"
 )
 
 var allReports = []string{"--junit", "r.xml", "--code-quality", "q.json", "--annotate"}
+
+// junitReport and issue hold the fields of the reports that CI systems read.
+type junitReport struct {
+	junitCounts
+	Suites []struct {
+		junitCounts
+		Cases []cireport.Case `xml:"testcase"`
+	} `xml:"testsuite"`
+}
+
+type junitCounts struct {
+	Name     string `xml:"name,attr"`
+	Tests    int    `xml:"tests,attr"`
+	Failures int    `xml:"failures,attr"`
+	Errors   int    `xml:"errors,attr"`
+}
+
+type issue struct {
+	Description, Fingerprint, Severity string
+	Check                              string `json:"check_name"`
+	Location                           struct {
+		Path  string
+		Lines struct{ Begin int }
+	}
+}
 
 func readJUnit(t *testing.T) (report junitReport) {
 	t.Helper()
@@ -124,7 +151,7 @@ func TestJUnitNamesAndPlaces(t *testing.T) {
 	got := meshsim("run", "v1.2.toml", "--junit", "r.xml")
 	cases := readJUnit(t).Suites[0].Cases
 	require.Len(t, cases, 3, got.stderr)
-	for i, want := range []junitCase{
+	for i, want := range []cireport.Case{
 		{Name: "same", File: "wan/v1.2.toml", Line: 15}, {Name: "same (2)", File: "wan/common.toml", Line: 5}, {Name: "invariants", File: "wan/v1.2.toml"},
 	} {
 		want.ClassName, want.Time = "wan.v1_2", cases[i].Time

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"meshsim/internal/cireport"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -95,12 +96,12 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 // addCase adds the test case for a key of the scenario. Unless it passed, what describes the
 // problem, which is also added to the report.
 func (o *fileOutcome) addCase(report *schema.Report, name, key string, value any, verdict, what string) {
-	c := junitCase{Name: name}
+	c := cireport.Case{Name: name}
 	c.File, c.Line = report.Place(key)
 	if verdict != scenarios.Passed {
 		p := scenarios.Problem{File: c.File, Line: c.Line, Key: key, Value: schema.RenderValue(value), Message: verdict + ": " + what}
 		report.Put(p)
-		c.Failure = &junitProblem{verdict, what, p.String()}
+		c.Failure = &cireport.Problem{Type: verdict, Message: what, Text: p.String()}
 	}
 	o.cases = append(o.cases, c)
 }
@@ -121,7 +122,7 @@ func (o *fileOutcome) judgeFaults(report *schema.Report, s *scenarios.Scenario, 
 func (o *fileOutcome) skipUndecided() {
 	for i := range o.cases {
 		if c := &o.cases[i]; c.Failure == nil || c.Failure.Type != scenarios.Failed {
-			c.Failure, c.Skipped = nil, &junitSkip{"the run was interrupted"}
+			c.Failure, c.Skipped = nil, &cireport.Skip{Message: "the run was interrupted"}
 		}
 	}
 }
@@ -143,8 +144,8 @@ func verdictStatus(r *scenarios.Result, strict bool) int {
 }
 
 // invariantCase is the test case for all that must hold in every run.
-func invariantCase(r *scenarios.Result) junitCase {
-	c := junitCase{Name: "invariants"}
+func invariantCase(r *scenarios.Result) cireport.Case {
+	c := cireport.Case{Name: "invariants"}
 	var broken []string
 	if r.Program != "" {
 		broken = append(broken, programFailure(r))
@@ -158,7 +159,7 @@ func invariantCase(r *scenarios.Result) junitCase {
 		broken = append(broken, "stuck: "+r.Stuck)
 	}
 	if len(broken) > 0 {
-		c.Failure = &junitProblem{scenarios.Failed, trace.Brief(broken[0]), strings.Join(broken, "\n")}
+		c.Failure = &cireport.Problem{Type: scenarios.Failed, Message: trace.Brief(broken[0]), Text: strings.Join(broken, "\n")}
 	}
 	return c
 }

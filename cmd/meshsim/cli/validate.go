@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/cireport"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
 )
@@ -77,6 +78,6 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 	if n := len(v.Warnings); n > 0 {
 		o.note = plural(int64(n), "warning")
 	}
-	o.document, o.cases = v, []junitCase{{Name: usableCase}}
+	o.document, o.cases = v, []cireport.Case{{Name: cireport.ValidCase}}
 	return o, s
 }

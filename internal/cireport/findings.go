@@ -1,13 +1,10 @@
-package cli
+package cireport
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"strings"
 
 	"meshsim/internal/outfile"
@@ -23,37 +20,24 @@ type finding struct {
 
 // findings returns what is wrong with scenarios, each line once: with many seeds, an
 // expectation may fail many times.
-func findings(all []*fileOutcome) []finding {
+func findings(all []Outcome) []finding {
 	var found []finding
 	seen := map[string]bool{}
 	for _, o := range all {
-		problems := append(append(scenarios.Errors{}, o.errors...), o.failures...)
-		if len(problems) == 0 && o.status != exitPassed { // such as a broken invariant
-			problems = scenarios.Errors{{Message: cmp.Or(o.note, o.word(""))}}
+		problems := append(append(scenarios.Errors{}, o.Errors...), o.Failures...)
+		if len(problems) == 0 && !o.Passed { // such as a broken invariant
+			problems = scenarios.Errors{{Message: o.reason()}}
 		}
 		for _, p := range problems {
-			if !exists(p.File) { // such as --set
-				p.File, p.Line = o.file, 0
-			}
-			p.File, p.Line = fromProjectRoot(p.File), max(p.Line, 1)
+			p.File, p.Line = o.place(p.File, p.Line)
+			p.Line = max(p.Line, 1)
 			if at := fmt.Sprint(p.File, p.Line, p.Key); !seen[at] {
 				seen[at] = true
-				found = append(found, finding{p, "meshsim: " + o.word("")})
+				found = append(found, finding{p, "meshsim: " + o.Verdict})
 			}
 		}
 	}
 	return found
-}
-
-// fromProjectRoot names a file as CI systems do: from the root of the project, with slashes.
-func fromProjectRoot(file string) string {
-	root := cmp.Or(os.Getenv("GITHUB_WORKSPACE"), os.Getenv("CI_PROJECT_DIR"))
-	if whole, err := filepath.Abs(file); root != "" && err == nil {
-		if short, err := filepath.Rel(root, whole); err == nil && filepath.IsLocal(short) {
-			file = short
-		}
-	}
-	return filepath.ToSlash(filepath.Clean(file))
 }
 
 // text describes the problem without its place.
@@ -68,9 +52,9 @@ var (
 	commandProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 )
 
-// annotate prints findings as commands to a runner of GitHub, which reads both outputs.
-func annotate(w io.Writer, found []finding) {
-	for _, f := range found {
+// Annotate prints findings as commands to a runner of GitHub, which reads both outputs.
+func Annotate(w io.Writer, all []Outcome) {
+	for _, f := range findings(all) {
 		fmt.Fprintln(w, "::error", termtext.Sprintf("file=%s,line=%d,title=%s::%s",
 			commandProperty.Replace(f.File), f.Line, commandProperty.Replace(f.title), commandText.Replace(f.text())))
 	}
@@ -94,10 +78,10 @@ type issueLines struct {
 	Begin int `json:"begin"`
 }
 
-// writeCodeQuality writes findings as a Code Climate report.
-func writeCodeQuality(path string, found []finding) error {
+// WriteCodeQuality writes findings as a Code Climate report.
+func WriteCodeQuality(path string, all []Outcome) error {
 	issues := []issue{}
-	for _, f := range found {
+	for _, f := range findings(all) {
 		same := sha256.Sum256([]byte(strings.Join([]string{f.File, f.Key, f.Value}, "\n")))
 		issues = append(issues, issue{f.text(), f.title, fmt.Sprintf("%x", same[:16]), "major", issueLocation{f.File, issueLines{f.Line}}})
 	}

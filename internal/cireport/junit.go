@@ -1,4 +1,4 @@
-package cli
+package cireport
 
 import (
 	"cmp"
@@ -26,58 +26,59 @@ type junitReport struct {
 
 // junitSuite is one scenario.
 type junitSuite struct {
-	Name     string      `xml:"name,attr"`
-	File     string      `xml:"file,attr"`
-	Tests    int         `xml:"tests,attr"`
-	Failures int         `xml:"failures,attr"`
-	Errors   int         `xml:"errors,attr"`
-	Time     string      `xml:"time,attr"`
-	Cases    []junitCase `xml:"testcase"`
+	Name     string `xml:"name,attr"`
+	File     string `xml:"file,attr"`
+	Tests    int    `xml:"tests,attr"`
+	Failures int    `xml:"failures,attr"`
+	Errors   int    `xml:"errors,attr"`
+	Time     string `xml:"time,attr"`
+	Cases    []Case `xml:"testcase"`
 }
 
-// junitCase is an expectation, or something else that a scenario is tested for.
-type junitCase struct {
-	Name      string        `xml:"name,attr"`
-	ClassName string        `xml:"classname,attr"`
-	File      string        `xml:"file,attr"`
-	Line      int           `xml:"line,attr,omitempty"`
-	Time      string        `xml:"time,attr"`
-	Failure   *junitProblem `xml:"failure"`
-	Error     *junitProblem `xml:"error"`
-	Skipped   *junitSkip    `xml:"skipped"`
+// Case is an expectation, or something else that a scenario is tested for. WriteJUnit
+// sets ClassName and Time.
+type Case struct {
+	Name      string   `xml:"name,attr"`
+	ClassName string   `xml:"classname,attr"`
+	File      string   `xml:"file,attr"`
+	Line      int      `xml:"line,attr,omitempty"`
+	Time      string   `xml:"time,attr"`
+	Failure   *Problem `xml:"failure"`
+	Error     *Problem `xml:"error"`
+	Skipped   *Skip    `xml:"skipped"`
 }
 
 // The test cases that stand for a whole scenario.
 const (
-	usableCase   = "the scenario is valid"
+	ValidCase    = "the scenario is valid"
 	finishedCase = "the command finishes"
 )
 
-type junitSkip struct {
+// Skip says why a case was not decided.
+type Skip struct {
 	Message string `xml:"message,attr"`
 }
 
-type junitProblem struct {
+// Problem says why a case did not pass.
+type Problem struct {
 	Type    string `xml:"type,attr"`
 	Message string `xml:"message,attr"`
 	Text    string `xml:",chardata"`
 }
 
-// writeJUnit writes the report on the scenarios of one command.
-func writeJUnit(path, command string, all []*fileOutcome) error {
+// WriteJUnit writes the report on the scenarios of one command.
+func WriteJUnit(path, command string, all []Outcome) error {
 	report := junitReport{Name: "meshsim " + command}
 	var total time.Duration
 	uses := map[[2]string]int{}
 	for _, o := range all {
-		suite := junitSuite{Name: o.file, File: fromProjectRoot(o.file), Time: seconds(o.took), Cases: o.testCases()}
+		suite := junitSuite{Name: o.File, File: fromProjectRoot(o.File), Time: seconds(o.Took), Cases: o.testCases()}
 		suite.Tests = len(suite.Cases)
 		for i := range suite.Cases {
 			c := &suite.Cases[i]
 			c.ClassName, c.Time = className(suite.File), "0.000"
-			if !exists(c.File) { // such as --set
-				c.File, c.Line = o.file, 0
-			}
-			c.File, c.Name = fromProjectRoot(c.File), uniqueName(uses, c.ClassName, c.Name)
+			c.File, c.Line = o.place(c.File, c.Line)
+			c.Name = uniqueName(uses, c.ClassName, c.Name)
 			if i == 0 { // a run is not timed by expectation
 				c.Time = suite.Time
 			}
@@ -90,7 +91,7 @@ func writeJUnit(path, command string, all []*fileOutcome) error {
 		}
 		report.Tests, report.Failures, report.Errors = report.Tests+suite.Tests, report.Failures+suite.Failures, report.Errors+suite.Errors
 		report.Suites = append(report.Suites, suite)
-		total += o.took
+		total += o.Took
 	}
 	report.Time = seconds(total)
 	text, err := xml.MarshalIndent(report, "", "  ")
@@ -100,21 +101,20 @@ func writeJUnit(path, command string, all []*fileOutcome) error {
 	return outfile.Write(path, append([]byte(xml.Header), append(text, '\n')...))
 }
 
-// testCases returns the cases of a scenario. Unless its status is 0, at least one of them has a
+// testCases returns the cases of a scenario. Unless it passed, at least one of them has a
 // failure or an error.
-func (o *fileOutcome) testCases() []junitCase {
-	cases := slices.Clone(o.cases)
-	failed := slices.ContainsFunc(cases, func(c junitCase) bool { return c.Failure != nil })
-	if o.status == exitPassed || failed && len(o.errors) == 0 && o.status != exitInterrupted {
+func (o *Outcome) testCases() []Case {
+	cases := slices.Clone(o.Cases)
+	failed := slices.ContainsFunc(cases, func(c Case) bool { return c.Failure != nil })
+	if o.Passed || failed && len(o.Errors) == 0 && !o.Interrupted {
 		return cases
 	}
-	why := cmp.Or(o.note, o.word(""))
-	c := junitCase{Name: finishedCase, Error: &junitProblem{o.word(""), why, why}}
-	if len(o.errors) > 0 {
-		first := o.errors[0]
-		c.Error.Message, c.Error.Text = first.String(), o.errors.Error()
+	c := Case{Name: finishedCase, Error: &Problem{o.Verdict, o.reason(), o.reason()}}
+	if len(o.Errors) > 0 {
+		first := o.Errors[0]
+		c.Error.Message, c.Error.Text = first.String(), o.Errors.Error()
 		if first.Line > 0 || first.Key != "" { // a mistake in the scenario
-			c.Name, c.File, c.Line = usableCase, first.File, first.Line
+			c.Name, c.File, c.Line = ValidCase, first.File, first.Line
 		}
 	}
 	return append(cases, c)
@@ -129,7 +129,7 @@ func className(file string) string {
 			parts = append(parts, strings.ReplaceAll(part, ".", "_"))
 		}
 	}
-	return cmp.Or(strings.Join(parts, "."), defaultProgram)
+	return cmp.Or(strings.Join(parts, "."), "meshsim")
 }
 
 // uniqueName numbers a name that its class already has, because GitLab keeps only one such case.
