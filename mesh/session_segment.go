@@ -134,7 +134,11 @@ func (s *sealer) message(g *segment) (omitted int64) {
 		omitted = m.Size
 	} else {
 		s.text = m.Payload.AppendJSON(s.text)
-		omitted = max(0, m.Size-int64(len(s.text)-from))
+		if omitted = m.Size - int64(len(s.text)-from); omitted < 0 {
+			if _, binary := m.Payload.(*Bytes); !binary { // the overhead of base64 is not on the link
+				omitted = 0
+			}
+		}
 	}
 	s.text = append(s.text, `,"type":`...)
 	s.text = append(trace.AppendJSONString(s.text, m.Type), '}')

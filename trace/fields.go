@@ -150,6 +150,8 @@ var (
 		"node that the introduction or warning is about")
 	fieldHopsLeft = integerField("hops_left", func(p *Payload) *int64 { return &p.HopsLeft },
 		"remaining hops of the introduction, including this one")
+	fieldPayloadHash = textField("payload_hash", func(p *Payload) *string { return &p.Record },
+		"XXH3-64 of the payload's JSON, in hexadecimal")
 	fieldRecord = textField("record", func(p *Payload) *string { return &p.Record },
 		"id of a shared memory record")
 

@@ -35,6 +35,7 @@ var kindDocs = [kindCount]string{
 	SessionOffer:        "the node submits a message for peer to the session",
 	SessionDeliver:      "the session delivers a message from peer to the node",
 	SessionDrop:         "the session drops a message for peer",
+	PayloadBytes:        "Go code sends a payload of plain bytes; precedes its envelope_sent or session_offer",
 	ProgramEvent:        "the node's program or Go code emits a custom event",
 	ProgramAnswer:       "the node's program responds to a request; recorded at every trace level, so that a replay does not need the program",
 

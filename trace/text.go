@@ -94,6 +94,8 @@ func Words(names []string, e *Event) string {
 		return words + voicesText(names, e)
 	case SessionOpen, SessionClose, HeartbeatTimeout, SessionRetransmit, SessionOverflow, SessionOffer, SessionDeliver, SessionDrop:
 		return sessionWords(names, e)
+	case PayloadBytes:
+		return fmt.Sprintf("payload of %d bytes, hash %s", e.Size, e.Record)
 	case ProgramEvent:
 		return "program: " + e.What + " " + human.ClipBytes(e.Detail, quotedBytes)
 	case ProgramAnswer:

@@ -39,7 +39,8 @@ type Builder struct {
 	clocks     []clock.Clock // by node, without the faults that set them
 	Programs   *program.Set  // programs of nodes; nil: none
 	custom     []customNode  // by node
-	ranking    sim.Ranking   // decides ties between nodes
+	params     nodeParams
+	ranking    sim.Ranking // decides ties between nodes
 }
 
 // NewBuilder returns the builder for a valid scenario and its graph.
@@ -60,6 +61,7 @@ func NewBuilder(s *schema.Scenario, m *topology.Mesh, o Options, warnings []sche
 	b.readAdversaries()
 	b.readRequests()
 	b.readFacts()
+	b.readParams()
 	b.wire = mesh.NewCodec(names, full.Epoch)
 	if !o.OutcomeOnly {
 		if b.Sum, err = SHA256(full); err != nil {

@@ -18,13 +18,17 @@ type Code struct {
 	NewProtocols func(world.NodeEnv) ([]mesh.Protocol, error)
 	NewNode      func(world.NodeEnv) (mesh.Node, error)
 	NewChecks    func(names []string) []trace.CheckingSink
+	AtEnd        func() error
+	PerRun       func(names []string) Code
 }
 
 // Code returns the code among the options.
-func (o *Options) Code() Code { return Code{o.NewPolicy, o.NewProtocols, o.NewNode, o.NewChecks} }
+func (o *Options) Code() Code {
+	return Code{o.NewPolicy, o.NewProtocols, o.NewNode, o.NewChecks, o.AtEnd, o.PerRun}
+}
 
 // IsZero reports whether there is no code.
-func (c Code) IsZero() bool { return c.String() == "" && c.NewChecks == nil }
+func (c Code) IsZero() bool { return c.String() == "" && c.NewChecks == nil && c.AtEnd == nil }
 
 // CodeOf returns the code that a scenario brings.
 func CodeOf(s *schema.Scenario) Code {
@@ -46,6 +50,7 @@ func WithCode(s *schema.Scenario, o *Options) *schema.Scenario {
 // With returns the options with other code.
 func (o Options) With(c Code) Options {
 	o.NewPolicy, o.NewProtocols, o.NewNode, o.NewChecks = c.NewPolicy, c.NewProtocols, c.NewNode, c.NewChecks
+	o.AtEnd, o.PerRun = c.AtEnd, c.PerRun
 	return o
 }
 
@@ -63,19 +68,25 @@ func (c Code) Over(other Code) Code {
 	if c.NewNode == nil {
 		c.NewNode = other.NewNode
 	}
+	if c.AtEnd == nil {
+		c.AtEnd = other.AtEnd
+	}
+	if c.PerRun == nil {
+		c.PerRun = other.PerRun
+	}
 	if c.NewChecks == nil {
 		c.NewChecks = other.NewChecks
 	}
 	return c
 }
 
-// String names the options that change the run; "" if all nodes are built-in.
+// String names the options that may change the run; "" if all nodes are built-in.
 func (c Code) String() string {
 	var set []string
 	for _, o := range []struct {
 		name string
 		is   bool
-	}{{"NewPolicy", c.NewPolicy != nil}, {"NewProtocols", c.NewProtocols != nil}, {"NewNode", c.NewNode != nil}} {
+	}{{"NewPolicy", c.NewPolicy != nil}, {"NewProtocols", c.NewProtocols != nil}, {"NewNode", c.NewNode != nil}, {"PerRun", c.PerRun != nil}} {
 		if o.is {
 			set = append(set, o.name)
 		}
@@ -97,7 +108,7 @@ func CheckCode(s *schema.Scenario, now Code) error {
 	if recorded := RecordedCode(s); recorded != "" && now.String() == "" {
 		return CodeError{recorded}
 	}
-	if name := failedCheck(s); name != "" && now.NewChecks == nil { // the run would pass
+	if name := failedCheck(s); name != "" && !now.mayCheck(name) { // the run would pass
 		return fmt.Errorf("the run violated the custom Go invariant %q, which this binary does not contain; use the binary that recorded the run", name)
 	}
 	return nil

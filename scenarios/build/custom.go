@@ -25,6 +25,7 @@ func (c *customNode) note(what string, value any) {
 
 // readCustom tells the world what it must know of custom nodes.
 func (b *Builder) readCustom(c *world.Config) {
+	c.HashBytes = b.Options.Code().String() != ""
 	if b.Options.NewNode != nil {
 		c.Wrapped = func(id sim.NodeID) mesh.Node { return b.custom[id].inside }
 	}
@@ -36,6 +37,7 @@ func (b *Builder) readCustom(c *world.Config) {
 
 // node creates a node: the user's own, if Options.NewNode returns one, or the built-in one.
 func (b *Builder) node(env world.NodeEnv) (mesh.Node, error) {
+	env.Params = b.paramsOf(env.Self)
 	if node := b.programNode(env); node != nil {
 		return node, nil
 	}
@@ -110,7 +112,7 @@ func (b *Builder) Notes() []string {
 			missing, shortList(nodes[missing]),
 		)
 	}
-	return notes
+	return append(notes, b.unreadParams()...)
 }
 
 // missing lists what the scenario asks of a node and the custom node does not do.

@@ -43,6 +43,14 @@ type Options struct {
 	// like the built-in ones: for the verdict, and for fuzz, shrink and explain. names has the
 	// node ids by number.
 	NewChecks func(names []string) []trace.CheckingSink
+	// AtEnd is called at the end of a run, unless the run was interrupted or cut short by a
+	// failure. An error violates the invariant at_end. See also trace.NewEndCheck.
+	AtEnd func() error
+	// PerRun is called before each run, and returns functions such as NewProtocols, NewChecks
+	// and AtEnd for that run alone. They can share its local variables without locks, even if
+	// runs are parallel. A function may be set here or in the result, but not in both. names has
+	// the node ids by number.
+	PerRun func(names []string) Code
 	// Omit removes messages, for a comparison run in which they were never sent. Their
 	// numbers stay in use, so that nothing else changes directly.
 	Omit func(Message) bool
@@ -69,6 +77,7 @@ type Options struct {
 func (o Options) SameRun() Options {
 	return Options{
 		NewPolicy: o.NewPolicy, NewProtocols: o.NewProtocols, NewNode: o.NewNode, NewChecks: o.NewChecks, OnNote: o.OnNote,
+		AtEnd: o.AtEnd, PerRun: o.PerRun,
 		Omit: o.Omit, Answers: o.Answers, WithoutFaults: o.WithoutFaults, Stop: o.Stop,
 	}
 }

@@ -116,7 +116,7 @@ func (h *shrinking) failsBuiltIn(s *scenarios.Scenario) Signature {
 	if s.Code().String() == "" {
 		return h.Signature
 	}
-	signature := h.Failing(s.WithNodes(scenarios.Options{NewChecks: s.Code().NewChecks}), false)
+	signature := h.Failing(s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly())), false)
 	if h.target.oracles != nil && signature != h.Signature {
 		return "" // the oracles were only asked about this failure
 	}

@@ -59,11 +59,16 @@ type execution struct {
 	failures []expect.Failure
 	notes    []string // what the scenario asks of custom nodes in vain
 	stopped  bool
+
+	endChecks []trace.EndChecker
 }
 
 func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	b, err := newBuilder(build.WithCode(s, &o), o)
 	if err != nil {
+		return nil, err
+	}
+	if err := usePerRun(b); err != nil {
 		return nil, err
 	}
 	if err := build.CheckCode(b.Scenario, b.Options.Code()); err != nil {
@@ -89,6 +94,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	if b.Options.NewChecks != nil {
 		config.Checks = b.Options.NewChecks(b.Mesh.IDs())
 	}
+	r.watchEnd(&config)
 	if len(b.Scenario.Adversaries) > 0 {
 		r.harms = b.Harms()
 		config.Sinks = append(config.Sinks, r.harms)
@@ -185,6 +191,7 @@ func (r *execution) run() (result *Result, err error) {
 		result.Stuck = r.world.Cycle()
 	}
 	r.world.Finish()
+	r.checkEnd(reached)
 	r.expects.End(r.world.Now())
 	r.fill(result)
 	result.WallNS = int64(time.Since(started))

@@ -120,7 +120,7 @@ func (Hold) impact() Impact { return LinksHeld }
 // NodeCrash takes nodes down. They restart when it ends, without the state that they lost.
 type NodeCrash struct {
 	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that crash"`
-	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen; identity: also its key, so other nodes reject its messages as bad_signature"`
+	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen, but not the store of a program or Go node; identity: also its store and its key, so other nodes reject its messages as bad_signature"`
 }
 
 func (NodeCrash) impact() Impact { return NodesDown }

@@ -52,6 +52,7 @@ var Codecs = codecTable(
 	codecOf("string", "a range of seeds such as \"1..200\"", parseSeedRange, func(r SeedRange) string { return Quote(r.String()) }),
 	codecOf("object", "a table of lists { \"topology.nodes\" = [10, 20], \"link.loss\" = [\"0%\", \"1%\"] }", parseVariations, formatVariations),
 	codecOf("number string", "a number such as 0.005, a percentage or a duration", parseWidth, formatWidth),
+	codecOf("object", wantParams, parseParams, formatParams),
 	codecOf("string", "a string", native[string], Quote),
 	codecOf("integer", "an integer", native[int64], func(v int64) string { return strconv.FormatInt(v, 10) }),
 	codecOf("boolean", "true or false", native[bool], strconv.FormatBool),

@@ -142,6 +142,7 @@ type Node struct {
 	ClockDrift  *PPM       `toml:"clock_drift_ppm" min:"-100000" max:"100000" doc:"as in [node_defaults]"`
 	Exec        []string   `toml:"exec" zero:"kept" doc:"as in [node_defaults]; [] means no program"`
 	Mode        *string    `toml:"mode" enum:"node app" doc:"as in [node_defaults]"`
+	Params      Params     `toml:"params" doc:"as in [node_defaults], whose params it overrides key by key"`
 }
 
 // NodeDefaults are the defaults of [[node]] entries, and the values of nodes without an
@@ -159,6 +160,7 @@ type NodeDefaults struct {
 	ClockDrift  PPM       `toml:"clock_drift_ppm" default:"0" min:"-100000" max:"100000" doc:"clock drift in parts per million; a positive drift makes the clock run fast"`
 	Exec        []string  `toml:"exec" doc:"a program and its arguments, run in the scenario's directory; see docs/programs.md"`
 	Mode        string    `toml:"mode" default:"node" enum:"node app" doc:"node: the program replaces the built-in node; app: the program runs on top of the built-in node, which does the routing"`
+	Params      Params    `toml:"params" doc:"parameters for a program or a node in Go, which defines their keys; see docs/go.md"`
 }
 
 // Registry configures which peers a node knows.

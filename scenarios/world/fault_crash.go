@@ -15,8 +15,8 @@ import (
 // oracle of shortest_path knows, so its routes change.
 //
 // The node returns with the next incarnation. Lose says what it has lost. LoseNothing:
-// nothing but its timers. LoseState: everything; it is created anew, as at the start of
-// the scenario. LoseIdentity: also its key. Then other nodes drop what it signs as
+// nothing but its timers. LoseState: everything but its Store; it is created anew, as at the
+// start of the scenario. LoseIdentity: also its Store and key. Then other nodes drop what it signs as
 // bad_signature, for which the crash is recorded as the cause. In a handshake they see
 // the new key, which those who know the old one refuse as identity_conflict.
 //

@@ -40,6 +40,7 @@ type nodeEnvs struct {
 	identities []mesh.Identity      // by node
 	authors    []*mesh.Author       // by node; they continue counting after a crash
 	stable     []mesh.StableStorage // by node
+	stores     []mesh.Store         // by node
 	keyring    *mesh.Keyring
 	memory     *mesh.SeenStore
 }
@@ -58,6 +59,7 @@ func (w *World) createNodes(keys []string) error {
 	}
 	s.authors = make([]*mesh.Author, len(keys))
 	s.stable = make([]mesh.StableStorage, len(keys))
+	s.stores = make([]mesh.Store, len(keys))
 	w.nodes = make([]nodeState, len(keys))
 	for i := range w.config.Nodes {
 		spec, p := &w.config.Nodes[i], &w.nodes[i]
@@ -79,7 +81,7 @@ func (w *World) createNode(id sim.NodeID) error {
 	node, err := spec.New(NodeEnv{
 		Self: id, Names: w.names, Neighbours: w.net.Neighbours(id), Costs: w.net.Costs(id), Oracle: w.net,
 		Identity: s.identities[id], Keyring: s.keyring, Author: s.authors[id], Memory: s.memory, Stable: &s.stable[id],
-		Now:   w.engine.Now,
+		Now: w.engine.Now, Store: &s.stores[id],
 		Draws: stream("draws"), Hello: stream("hello"), Gossip: stream("gossip"), Handshake: stream("handshake"), Claims: stream("claims"),
 		Sync: stream("sync"), Announce: stream("announce"), Adversary: stream("adversary"), Session: stream("session"),
 	})
@@ -193,6 +195,7 @@ func (w *World) loseState(id sim.NodeID, lose trace.StateLoss) {
 		t.keyLossCrash = t.worstCrash
 		s.identities[id] = s.identities[id].Renewed(w.config.Seed, s.keys[id], t.keyLosses)
 		s.authors[id].Renew(s.identities[id])
+		s.stores[id] = mesh.Store{}
 	}
 	if planted.Bug == planted.StateKept {
 		return

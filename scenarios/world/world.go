@@ -36,6 +36,7 @@ type Config struct {
 	Dishonest   []sim.NodeID         // adversaries, which invariants and trust metrics ignore
 	RouteEvents bool                 // nodes use the Oracle, so changes of its routes are recorded
 	UniqueIDs   bool                 // no source or node gives two envelopes the same key or id, which saves a lookup for each
+	HashBytes   bool                 // nodes may send mesh.Bytes, whose hashes are then recorded
 	NoDigest    bool                 // the run has neither digest nor checkpoints
 	Checks      []trace.CheckingSink // further invariants
 
@@ -75,7 +76,10 @@ type NodeEnv struct {
 	Keyring    *mesh.Keyring
 	Author     *mesh.Author        // creates envelopes of this node
 	Memory     *mesh.SeenStore     // remembers envelopes that were seen
-	Stable     *mesh.StableStorage // survives every crash
+	Stable     *mesh.StableStorage // of the built-in routing; survives every crash
+
+	Store  *mesh.Store // the node's disk; survives every crash except one that loses the identity
+	Params Params      // from the scenario
 
 	Now func() clock.Time // true time, which only programs may know: their monotonic clock follows it
 
@@ -192,6 +196,9 @@ func New(c Config) (*World, error) {
 				return nil, err
 			}
 		}
+	}
+	if c.HashBytes {
+		w.config.OnSent, w.config.OnOffered = w.recordingBytes(c.OnSent), w.recordingBytes(c.OnOffered)
 	}
 	if c.OnInstant != nil {
 		w.engine.OnAdvance = w.endInstant

@@ -60,7 +60,7 @@ func asRecorded(s *scenarios.Scenario) *scenarios.Scenario {
 	if s.Record == nil || s.Record.Code != "" {
 		return s
 	}
-	return s.WithNodes(scenarios.Options{NewChecks: s.Code().NewChecks})
+	return s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly()))
 }
 
 // repeating returns options for the run of a trace, whose header has this field code.

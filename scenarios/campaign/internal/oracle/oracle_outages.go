@@ -118,7 +118,7 @@ func (m *outageModel) knowsOfCrash(e *trace.Event, link topology.Ends) bool {
 		return false
 	}
 	own := m.Scenario.Code()
-	return own.NewPolicy == nil && own.NewNode == nil
+	return own.NewPolicy == nil && own.NewNode == nil && own.PerRun == nil
 }
 
 // checkNode checks that a node that is down or paused does nothing.

@@ -1,0 +1,50 @@
+package mesh
+
+import (
+	"bytes"
+	"encoding/base64"
+)
+
+// Bytes is a payload of plain bytes, for protocols with their own encoding. Its size on a link
+// is the number of bytes, and its JSON is {"base64":"…"}. Unlike other payloads, its content
+// enters the digest, through a payload_bytes event.
+type Bytes struct {
+	seal
+	data []byte
+}
+
+const bytesPrefix, bytesSuffix = `{"base64":"`, `"}`
+
+// NewBytes returns a payload with a copy of data.
+func NewBytes(data []byte) *Bytes {
+	p := &Bytes{data: bytes.Clone(data)}
+	p.computeSeal(p, make([]byte, 0, len(bytesPrefix)+base64.StdEncoding.EncodedLen(len(data))+len(bytesSuffix)))
+	p.size = int64(len(data))
+	return p
+}
+
+// AppendJSON implements Payload.
+func (p *Bytes) AppendJSON(b []byte) []byte {
+	return append(base64.StdEncoding.AppendEncode(append(b, bytesPrefix...), p.data), bytesSuffix...)
+}
+
+// BytesOf returns a copy of the bytes in a payload, and whether it has any. It accepts a
+// *Bytes, or the same JSON from a program or a submit action.
+func BytesOf(p Payload) (data []byte, ok bool) {
+	switch p := p.(type) {
+	case nil:
+		return nil, false
+	case *Bytes:
+		return bytes.Clone(p.data), true
+	}
+	text, begins := bytes.CutPrefix(p.AppendJSON(nil), []byte(bytesPrefix))
+	text, ends := bytes.CutSuffix(text, []byte(bytesSuffix))
+	if !begins || !ends {
+		return nil, false
+	}
+	data, err := base64.StdEncoding.AppendDecode(nil, text)
+	if err != nil {
+		return nil, false
+	}
+	return data, true
+}
