@@ -118,6 +118,8 @@ type Invariant struct {
 	Violations  int64  `json:"violations"`
 	FirstSeq    uint64 `json:"first_seq"` // event of the first violation
 	AtNS        int64  `json:"at_ns"`
-	Verdict     string `json:"verdict"` // passed, failed
-	Detail      string `json:"detail"`  // description of the first violation
+	Verdict     string `json:"verdict"` // passed, failed, vacuous
+	Detail      string `json:"detail"`  // description of the first violation, or why it is vacuous
+
+	History *History `json:"history,omitempty"` // the operations that violate linearizability
 }

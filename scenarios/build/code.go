@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/mesh"
+	"meshsim/scenarios/history"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
@@ -122,6 +123,7 @@ func failedCheck(s *schema.Scenario) string {
 	failure, isInvariant := strings.CutPrefix(s.Record.Failure, "invariant ")
 	name, _, _ := strings.Cut(failure, ": ")
 	builtIn := slices.ContainsFunc(trace.InvariantDocs, func(d trace.InvariantDoc) bool { return d.Name == name })
+	builtIn = builtIn || s.History != nil && (name == history.Invariant || name == history.Malformed)
 	expected := slices.ContainsFunc(s.Expects, func(x schema.Expect) bool { return x.Name != "" && strings.HasPrefix(s.Record.Failure, x.Name) })
 	if !isInvariant || builtIn || expected {
 		return ""

@@ -88,6 +88,7 @@ func (q *failureExplainer) watch(at clock.Time, attach func(*trace.Metrics), loo
 func (q *failureExplainer) invariant(i trace.Invariant) (*Explanation, error) {
 	q.Question = fmt.Sprintf("why invariant %s was violated at %v, in event #%d", i.Name, clock.Time(i.AtNS), i.FirstSeq)
 	q.addAnswer("%s", i.Detail)
+	q.Answer = append(q.Answer, i.History.Lines()...)
 	if i.Violations > 1 {
 		q.addAnswer("this is the first of %d violations", i.Violations)
 	}

@@ -77,6 +77,7 @@ func (r *Result) setVerdict() {
 	}
 	for _, i := range r.Invariants {
 		failed = failed || i.Verdict == Failed
+		vacuous = vacuous || i.Verdict == Vacuous
 	}
 	switch {
 	case failed:

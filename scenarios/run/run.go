@@ -60,6 +60,8 @@ type execution struct {
 	notes    []string // what the scenario asks of custom nodes in vain
 	stopped  bool
 
+	unchecked uncheckedHistory
+
 	endChecks []trace.EndChecker
 }
 
@@ -95,6 +97,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		config.Checks = b.Options.NewChecks(b.Mesh.IDs())
 	}
 	r.watchEnd(&config)
+	r.watchHistory(&config)
 	if len(b.Scenario.Adversaries) > 0 {
 		r.harms = b.Harms()
 		config.Sinks = append(config.Sinks, r.harms)
@@ -259,7 +262,7 @@ func (r *execution) fill(res *Result) {
 	res.Metrics.Links.By = r.linkDetails()
 	res.Faults, res.Adversaries = r.faultResults(), r.adversaryResults()
 	res.Expectations = r.expects.Results()
-	res.Invariants = w.Invariants()
+	res.Invariants = append(w.Invariants(), r.unchecked.results()...)
 	res.Warnings = []string{}
 	for _, warning := range r.Warnings {
 		res.Warnings = append(res.Warnings, warning.String())

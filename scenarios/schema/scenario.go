@@ -56,6 +56,8 @@ type Scenario struct {
 	Actions      []Action     `toml:"action" doc:"operator actions. Actions with the same time run in the order listed, after faults and before traffic"`
 	Expects      []Expect     `toml:"expect" doc:"expectations: conditions that the run must meet"`
 
+	History *History `toml:"history" doc:"checks that the client operations which Go nodes and programs record are linearizable"`
+
 	Sweep *Sweep `toml:"sweep" doc:"scenario variants and seeds for meshsim sweep; meshsim run ignores this table"`
 
 	// Record and Files are in files that meshsim wrote: what it records, and the files it

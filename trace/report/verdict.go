@@ -49,6 +49,8 @@ func (r *Run) checks() []check {
 	for _, i := range r.Invariants {
 		if i.Verdict == failed {
 			all = append(all, check{Name: "Invariant violated: " + i.Name, Expr: "always", Found: i.Detail, When: moment(time.Duration(i.AtNS)), Failed: true})
+		} else if i.Verdict == vacuous {
+			all = append(all, check{Name: "Invariant " + i.Name, Found: i.Detail + " (vacuous)", When: moment(r.reached()), Failed: true, rank: 2})
 		} else {
 			held = append(held, i.Name)
 		}

@@ -51,10 +51,12 @@ func checkResults(r *scenarios.Result) (all []checkResult) {
 		all = append(all, checkResult{scenarios.Failed, strings.Split(programFailure(r), "\n")})
 	}
 	for _, i := range r.Invariants {
-		if i.Verdict != scenarios.Passed {
-			all = append(all, checkResult{i.Verdict, []string{
+		if i.Verdict == scenarios.Vacuous {
+			all = append(all, checkResult{i.Verdict, []string{"invariant " + i.Name, i.Detail}})
+		} else if i.Verdict != scenarios.Passed {
+			all = append(all, checkResult{i.Verdict, append([]string{
 				fmt.Sprintf("invariant %s, violated at %v (event #%d)", i.Name, time.Duration(i.AtNS), i.FirstSeq), i.Detail,
-			}})
+			}, i.History.Lines()...)})
 		}
 	}
 	position := func(e expect.Result) int {

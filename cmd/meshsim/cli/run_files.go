@@ -74,6 +74,11 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 		o.addCase(report, e.Name, schema.ElementPath("expect", i)+"."+e.Form, e.Expr, e.Verdict, what)
 	}
 	o.cases = append(o.cases, invariantCase(r))
+	for _, i := range r.Invariants {
+		if i.Verdict == scenarios.Vacuous {
+			o.addCase(report, "invariant "+i.Name, "history", nil, i.Verdict, i.Detail)
+		}
+	}
 	if strict {
 		o.judgeFaults(report, s, r)
 	}
@@ -153,6 +158,7 @@ func invariantCase(r *scenarios.Result) cireport.Case {
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
 			broken = append(broken, fmt.Sprintf("%s: %s (at %v, event #%d)", i.Name, i.Detail, time.Duration(i.AtNS), i.FirstSeq))
+			broken = append(broken, i.History.Lines()...)
 		}
 	}
 	if r.Stuck != "" {
