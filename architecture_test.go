@@ -90,8 +90,9 @@ var layers = map[string][]string{
 	"scenarios/internal/edit": {"sim", "netmodel", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
 
 	// Below the fuzzer's driver. The generator and the oracles must not import each other.
-	"scenarios/campaign/internal/traits": {"scenarios/topology"},
-	"scenarios/campaign/internal/swarm":  {"sim", "scenarios", "scenarios/campaign/internal/traits", "scenarios/internal/validate", "scenarios/schema"},
+	"scenarios/campaign/internal/traits":  {"scenarios/topology"},
+	"scenarios/campaign/internal/nemesis": {"sim", "scenarios", "scenarios/internal/validate", "scenarios/schema", "scenarios/topology"},
+	"scenarios/campaign/internal/swarm":   {"sim", "scenarios", "scenarios/campaign/internal/traits", "scenarios/internal/validate", "scenarios/schema"},
 	"scenarios/campaign/internal/oracle": {"clock", "mesh", "netmodel", "sim", "trace", "trace/analysis", "trust", "scenarios", "scenarios/build",
 		"scenarios/campaign/internal/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology"},
 

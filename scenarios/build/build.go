@@ -232,10 +232,10 @@ func queueSpec(q schema.QueueSize) netmodel.Queue {
 }
 
 // SHA256 identifies what is run: it is the hash of the scenario with its defaults, without
-// comment, sweep and record, and of the unpacked files that it names.
+// comment, sweep, fuzz and record, and of the unpacked files that it names.
 func SHA256(s *schema.Scenario) (string, error) {
 	plain := *s.WithDefaults()
-	plain.Comment, plain.Sweep, plain.Record, plain.Files = nil, nil, nil, nil
+	plain.Comment, plain.Sweep, plain.Fuzz, plain.Record, plain.Files = nil, nil, nil, nil, nil
 	h := sha256.New()
 	h.Write(plain.TOML())
 	for _, ref := range topology.FileReferences(&plain) {

@@ -31,6 +31,11 @@ type Campaign struct {
 	Workers  int                 // parallel runs; GOMAXPROCS if 0
 	FailFast bool                // start no run after a failure; the first signature does not depend on Workers
 
+	// Faults adds generated faults to each seed of Scenario, within the fault model of its [fuzz]
+	// table. FaultKinds, if not empty, replaces that table's kinds.
+	Faults     bool
+	FaultKinds []string
+
 	// Oracles are further ones of the user's own.
 	Oracles []Oracle
 
@@ -43,6 +48,9 @@ type Campaign struct {
 
 	// Attempts bounds the runs spent on shrinking each failure; 0: 200.
 	Attempts int
+
+	// KeepNodes makes Save shrink failures as with Shrinker.KeepNodes.
+	KeepNodes bool
 }
 
 // Progress is how far a campaign has come.
@@ -68,6 +76,9 @@ type Report struct {
 	PerSecond   float64   `json:"runs_per_second"`
 	Seed        uint64    `json:"seed"`
 	Interrupted bool      `json:"interrupted"`
+
+	Vacuous int          `json:"vacuous,omitempty"` // runs of Campaign.Scenario with that verdict
+	Faults  *FaultReport `json:"faults,omitempty"`  // nil without Campaign.Faults
 }
 
 // Failure is all failures of one signature.
@@ -99,6 +110,8 @@ type seedResult struct {
 	scenario *scenarios.Scenario
 	failed   oracle.Failure
 	shown    map[string]bool // see Coverage
+	vacuous  int             // runs
+	faults   *FaultReport    // nil if none were generated
 }
 
 // Run runs the campaign. Failing runs are part of the report; the error is about a
@@ -112,8 +125,14 @@ func (c *Campaign) Run() (*Report, error) {
 			return nil, err
 		}
 	}
+	if err := c.checkFaults(); err != nil {
+		return nil, err
+	}
 	started := time.Now()
 	r := &Report{Seed: uint64(c.Seed), Signatures: []Failure{}}
+	if c.Faults {
+		r.Faults = &FaultReport{Injected: map[string]int{}}
+	}
 	if err := c.runAll(r, started); err != nil {
 		return nil, err
 	}
@@ -178,27 +197,42 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			o.failed.Signature = oracle.NotDrawn
 		}
 	}()
+	if c.Faults {
+		return c.searchFaults(seed)
+	}
 	ran, found, finished := c.examineSeed(seed)
-	s := ran.Scenario
-	if finished && found.Signature == "" && c.Elsewhere != nil && uint64(seed)%newProcessEvery == 0 {
-		digest, err := c.Elsewhere(s)
-		if c.stopped() {
-			return o, false, nil
-		}
-		if err != nil {
+	if finished && found.Signature == "" {
+		if found, finished, err = c.compareElsewhere(ran); !finished {
 			return o, false, err
 		}
-		if digest != ran.Result.Digest {
-			found = oracle.Failure{Signature: "oracle new_process", Detail: fmt.Sprintf("the digest is %s in this process, but %s in a new process", ran.Result.Digest, digest)}
-		}
 	}
-	o = seedResult{seed, s, oracle.WithRootCause(ran, found), map[string]bool{}}
+	o = seedResult{seed: seed, scenario: ran.Scenario, failed: oracle.WithRootCause(ran, found), shown: map[string]bool{}}
+	if c.Scenario != nil && finished && found.Signature == "" && ran.Result.Verdict == scenarios.Vacuous {
+		o.vacuous++
+	}
 	addCoverage(o.shown, ran)
 	oracle.Release(ran)
 	if c.Scenario == nil && !c.custom() && finished && found.Signature == "" {
 		finished = c.closeUps(&o)
 	}
 	return o, finished, nil
+}
+
+// compareElsewhere repeats the runs of some seeds in a new process, and compares the digests.
+func (c *Campaign) compareElsewhere(ran *Case) (found oracle.Failure, finished bool, err error) {
+	if c.Elsewhere == nil || uint64(ran.Scenario.Seed)%newProcessEvery != 0 {
+		return found, true, nil
+	}
+	digest, err := c.Elsewhere(ran.Scenario)
+	switch {
+	case c.stopped():
+		return found, false, nil
+	case err != nil:
+		return found, false, err
+	case digest != ran.Result.Digest:
+		found = oracle.Failure{Signature: "oracle new_process", Detail: fmt.Sprintf("the digest is %s in this process, but %s in a new process", ran.Result.Digest, digest)}
+	}
+	return found, true, nil
 }
 
 // examineSeed examines the scenario of the campaign with a seed, or the large one that the seed draws.
@@ -228,12 +262,15 @@ func (c *Campaign) finish(d swarm.Draft) *scenarios.Scenario {
 
 // closeUps runs the small scenarios of a seed, until one fails.
 func (c *Campaign) closeUps(o *seedResult) (finished bool) {
-	steer, injector := &steering{reached: map[situation]*moment{}}, swarm.NewInjector(o.seed)
+	injector := swarm.NewInjector(o.seed)
+	steer := newSteering(injector.Choose)
 	for i := range swarm.CloseUps + aimedRuns {
 		var s *scenarios.Scenario
 		if i < swarm.CloseUps {
 			s = c.finish(swarm.DraftCloseUp(o.seed, i))
-		} else if s = steer.aim(injector); s == nil {
+		} else if m := steer.rarest(); m != nil {
+			s = injector.Inject(m.scenario, m.at, m.mesh.Nodes[m.node].ID, m.mesh.Nodes[m.peer].ID)
+		} else {
 			break
 		}
 		ran, found, finished := c.examine(s, closeUpOracles(o.seed, i), 0)
@@ -270,7 +307,11 @@ func (c *Campaign) oracles() []Oracle {
 // signature.
 func (r *Report) add(o *seedResult) {
 	r.Runs++
+	r.Vacuous += o.vacuous
 	r.Coverage.add(o.shown)
+	if o.faults != nil {
+		r.Faults.add(o.faults)
+	}
 	if o.failed.Signature == "" {
 		return
 	}

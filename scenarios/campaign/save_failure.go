@@ -38,7 +38,7 @@ func (f *Failure) save(c *Campaign, folder string) (path, compared string, err e
 	t := newTarget(f.first, f.Title(), append(Oracles(), c.Oracles...), c.Stop)
 	t.fullRuns = true
 	small, found, how := f.first, oracle.Failure{Signature: f.Signature, Detail: f.Detail}, "It could not be shrunk."
-	if shrunk, err := (Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop}).shrink(f.first, t); err == nil {
+	if shrunk, err := (Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop, KeepNodes: c.KeepNodes}).shrink(f.first, t); err == nil {
 		small, found = shrunk.Scenario, oracle.Failure{Signature: shrunk.Signature, Detail: shrunk.detail}
 		how = fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
 	}

@@ -17,6 +17,10 @@ type Shrinker struct {
 	Stop     func() bool  // polled; true ends the search with the best result so far
 	Progress func(Shrunk) // called after every attempt
 
+	// KeepNodes keeps all nodes and links, as quorum protocols require. It sets keep_nodes in the
+	// result's [fuzz] table, which has the same effect.
+	KeepNodes bool
+
 	// Failing returns how a scenario fails, with or without its faults; "" if it does
 	// not fail. If it is nil, the failure that the scenario records is preserved, or
 	// without a record the first failure of its run.
@@ -63,6 +67,13 @@ func (c Shrinker) shrink(s *scenarios.Scenario, t *target) (*Shrunk, error) {
 	}
 	h := &shrinking{Shrinker: c, target: t}
 	h.Scenario = whole
+	if c.KeepNodes {
+		whole.Fuzz = cmp.Or(whole.Fuzz, &schema.Fuzz{})
+		whole.Fuzz.KeepNodes = true
+	}
+	if h.limits, err = limitsOf(whole); err != nil {
+		return nil, err
+	}
 	if c.Failing == nil {
 		if err := t.confirm(whole); err != nil {
 			return nil, err
@@ -105,6 +116,7 @@ type shrinking struct {
 	Shrinker
 	Shrunk
 	target       *target
+	limits       limits
 	needsFaults  bool
 	needsCode    bool // it passes with built-in nodes
 	planExplicit bool // the contact plan is written out
@@ -135,7 +147,7 @@ func (h *shrinking) try(what string, edit func(*scenarios.Scenario)) bool {
 	}
 	c := h.Scenario.Clone()
 	edit(c)
-	if _, err := c.Validate(); err != nil {
+	if _, err := c.Validate(); err != nil || !h.limits.allow(c) {
 		return false
 	}
 	h.Shrunk.Attempts++
@@ -190,6 +202,9 @@ func (h *shrinking) lists() {
 		func(s *scenarios.Scenario, from, to int) {
 			s.Knowledge.Facts = slices.Delete(s.Knowledge.Facts, from, to)
 		})
+	if h.limits.nodes > 0 {
+		return
+	}
 	if !h.separable() {
 		h.writeOut()
 	}
@@ -244,7 +259,7 @@ func (h *shrinking) nodes() {
 	if err != nil {
 		return
 	}
-	if !h.separable() {
+	if !h.separable() || h.limits.nodes > 0 {
 		return
 	}
 	ids := m.IDs()
@@ -256,7 +271,7 @@ func (h *shrinking) nodes() {
 
 // duration halves the run as long as it still fails.
 func (h *shrinking) duration() {
-	for h.try("duration halved", func(s *scenarios.Scenario) { s.Duration /= 2 }) {
+	for h.try("duration halved", h.limits.halve) {
 	}
 }
 
@@ -280,6 +295,9 @@ func (h *shrinking) values() {
 
 // restoreKind replaces a list of links by a kind of topology, if it is one.
 func (h *shrinking) restoreKind() {
+	if h.limits.nodes > 0 {
+		return
+	}
 	for _, kind := range possibleKinds(h.Scenario) {
 		if h.try("topology "+schema.KindName(kind), func(s *scenarios.Scenario) {
 			s.Topology.Kind, s.Links, s.Nodes = kind, nil, nil

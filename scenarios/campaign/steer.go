@@ -5,56 +5,101 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
-	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// Steering: a close-up runs again with one more fault, at the moment of its rarest situation.
-// Up to then it is the same run. A run that reaches something new is aimed at in turn, which
-// puts second faults over first ones. Each seed steers by its own runs only, so that it can be
-// repeated alone, with any number of workers or shards.
+// Steering: a scenario runs again with more faults, at the moment of a rare situation. Up to
+// then it is the same run. What the new run reaches is aimed at in turn, which puts second faults
+// over first ones. Each seed steers by its own runs only, so that it can be repeated alone, with
+// any number of workers or shards.
 
-// aimedRuns is how many such runs a campaign makes for each seed.
+// aimedRuns is how many such runs a campaign makes for the close-ups of each seed.
 const aimedRuns = 3
 
 // situation is a pair of state and event: what last happened between a node and a peer, and
 // what happens now.
 type situation struct{ state, event oracle.Happening }
 
-// moment is the first occurrence of a situation.
+// moment is one occurrence of a situation.
 type moment struct {
 	scenario   *scenarios.Scenario
+	mesh       *scenarios.Mesh
 	at         time.Duration
-	node, peer string
+	node, peer sim.NodeID
 	count      int // of all occurrences
 	aimedAt    bool
 }
 
-// steering is what the close-ups of a seed have reached.
+// steering is what the runs of a seed have reached.
 type steering struct {
+	choose  func(n int) int // returns a random number from 0 to n−1
 	reached map[situation]*moment
 	moments []*moment // in the order in which they were reached
 }
 
-// add counts the situations of a run.
-func (s *steering) add(c *Case) {
-	n := len(c.Mesh.Nodes)
-	states := make([]oracle.Happening, n*n)
-	oracle.EachHappening(c, func(e *trace.Event, event oracle.Happening, peer sim.NodeID) {
-		state := &states[int(e.Node)*n+int(peer)]
-		m := s.reached[situation{*state, event}]
-		if m == nil {
-			m = &moment{scenario: c.Scenario, at: time.Duration(e.T), node: c.Mesh.Nodes[e.Node].ID, peer: c.Mesh.Nodes[peer].ID}
-			s.reached[situation{*state, event}], s.moments = m, append(s.moments, m)
+func newSteering(choose func(n int) int) *steering {
+	return &steering{choose: choose, reached: map[situation]*moment{}}
+}
+
+// count counts one occurrence of a situation.
+func (s *steering) count(now situation) *moment {
+	m := s.reached[now]
+	if m == nil {
+		m = &moment{}
+		s.reached[now], s.moments = m, append(s.moments, m)
+	}
+	m.count++
+	return m
+}
+
+func (m *moment) set(c *Case, e *trace.Event, peer sim.NodeID) {
+	m.scenario, m.mesh, m.at, m.node, m.peer = c.Scenario, c.Mesh, time.Duration(e.T), e.Node, peer
+}
+
+// eachSituation calls visit for the situations of a run, in order. If nodes emit custom events,
+// only those count, since their author chose them as the steps that matter.
+func eachSituation(c *Case, visit func(now situation, e *trace.Event, peer sim.NodeID)) {
+	each, custom := oracle.EachHappening, oracle.HasEvent(c, trace.ProgramEvent)
+	if custom {
+		each = oracle.EachCustomEvent
+	}
+	states := map[[2]sim.NodeID]oracle.Happening{}
+	each(c, func(e *trace.Event, event oracle.Happening, peer sim.NodeID) {
+		key := [2]sim.NodeID{e.Node, peer}
+		if custom {
+			key[1] = e.Node // a custom event changes the state of the whole node
 		}
-		m.count++
-		*state = event
+		visit(situation{states[key], event}, e, peer)
+		states[key] = event
 	})
 }
 
-// aim returns the next scenario, or nil if no situation is left.
-func (s *steering) aim(injector swarm.Injector) *scenarios.Scenario {
+// add counts the situations of a close-up, and keeps the first occurrence of each.
+func (s *steering) add(c *Case) {
+	eachSituation(c, func(now situation, e *trace.Event, peer sim.NodeID) {
+		if m := s.count(now); m.count == 1 {
+			m.set(c, e, peer)
+		}
+	})
+}
+
+// sample counts the situations of a run in [from, to), and keeps a random occurrence of each
+// (reservoir sampling). All seeds of a user's scenario begin alike, so first occurrences would be
+// much the same.
+func (s *steering) sample(c *Case, from, to time.Duration) {
+	eachSituation(c, func(now situation, e *trace.Event, peer sim.NodeID) {
+		if at := time.Duration(e.T); at < from || at >= to {
+			return
+		}
+		if m := s.count(now); s.choose(m.count) == 0 {
+			m.set(c, e, peer)
+		}
+	})
+}
+
+// rarest returns the rarest situation that it has not returned before, or nil if none is left.
+func (s *steering) rarest() *moment {
 	var rarest []*moment
 	for _, m := range s.moments {
 		switch {
@@ -68,7 +113,20 @@ func (s *steering) aim(injector swarm.Injector) *scenarios.Scenario {
 	if len(rarest) == 0 {
 		return nil
 	}
-	m := rarest[injector.Choose(len(rarest))]
+	m := rarest[s.choose(len(rarest))]
 	m.aimedAt = true
-	return injector.Inject(m.scenario, m.at, m.node, m.peer)
+	return m
+}
+
+// rare returns the rarer of two random situations, or nil if there is none. One scenario has the
+// same rarest situations in most seeds, and the others need their turn too.
+func (s *steering) rare() *moment {
+	if len(s.moments) == 0 {
+		return nil
+	}
+	a, b := s.moments[s.choose(len(s.moments))], s.moments[s.choose(len(s.moments))]
+	if b.count < a.count {
+		return b
+	}
+	return a
 }

@@ -18,15 +18,16 @@ func TestAimedRunsReachNewSituations(t *testing.T) {
 	t.Parallel()
 	before, after := 0, 0
 	for seed := range sim.Seed(5) {
-		steer := &steering{reached: map[situation]*moment{}}
+		steer := newSteering(swarm.NewInjector(seed).Choose)
 		first, _, _ := oracle.Examine(CloseUp(seed, 0), nil, oracle.Options{})
 		steer.add(first)
 		before += len(steer.reached)
 
-		s := steer.aim(swarm.NewInjector(seed))
-		if s == nil { // no node has met another
+		m := steer.rarest()
+		if m == nil { // no node has met another
 			continue
 		}
+		s := swarm.NewInjector(seed).Inject(m.scenario, m.at, m.mesh.Nodes[m.node].ID, m.mesh.Nodes[m.peer].ID)
 		require.Len(t, s.Faults, len(first.Scenario.Faults)+1)
 		at := clock.Time(s.Faults[len(s.Faults)-1].At - 1)
 		second, found, _ := oracle.Examine(s, nil, oracle.Options{})

@@ -59,6 +59,7 @@ type Scenario struct {
 	History *History `toml:"history" doc:"checks that the client operations which Go nodes and programs record are linearizable"`
 
 	Sweep *Sweep `toml:"sweep" doc:"scenario variants and seeds for meshsim sweep; meshsim run ignores this table"`
+	Fuzz  *Fuzz  `toml:"fuzz" doc:"the fault model for meshsim fuzz --faults, and limits for shrinking; meshsim run ignores this table"`
 
 	// Record and Files are in files that meshsim wrote: what it records, and the files it
 	// needs.

@@ -22,6 +22,8 @@ type fuzzFlags struct {
 	runs, workers, attempts int
 	time                    time.Duration
 	out                     string
+	faults                  string
+	hasFaults, keepNodes    bool
 	failFast                bool
 }
 
@@ -38,6 +40,11 @@ nodes, routing, traffic and faults, with a random subset of features disabled. W
 SCENARIO, it runs that scenario with consecutive seeds, starting at --seed, and also
 checks its expectations.
 
+--faults adds generated faults to each seed of SCENARIO: crashes, pauses, partitions, link
+failures, delay and loss spikes, and clock jumps. A seed runs with a random schedule, then
+up to four more times with faults aimed at rare events. The scenario's [fuzz] table limits
+the faults; see docs/howto-faults.md.
+
 Every run is checked by oracles, which are rules that hold for any scenario:
 
 - all built-in invariants hold
@@ -51,8 +58,9 @@ docs/reference/oracles.md has the full list. For each kind of failure, fuzz writ
 failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
 Exit status: 0 no run failed; 1 a run failed; 4 coverage gap: an event kind, drop reason
-or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios; 130 interrupted.`,
-		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz --runs 8000 --shard 0/8",
+or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios, or
+--faults tested nothing; 130 interrupted.`,
+		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz --runs 8000 --shard 0/8",
 		Args:    argCount(0, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {
 			if f.time > 0 && !cmd.Flags().Changed("runs") {
@@ -60,11 +68,14 @@ or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or mor
 			} else if f.runs < 1 {
 				return fmt.Errorf("--runs %d: must be at least 1", f.runs)
 			}
+			f.hasFaults = cmd.Flags().Changed("faults")
 			return a.fuzz(strings.Join(args, ""), f)
 		},
 	}
 	a.registerExec(cmd)
 	f.register(cmd)
+	registerFaults(cmd, &f.faults)
+	registerKeepNodes(cmd, &f.keepNodes)
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; unlimited if only --time is given")
 	cmd.Flags().Var((*timeFlag)(&f.time), "time", "stop starting runs after this wall-clock time, such as 90s or 10m")
 	registerWorkers(cmd, &f.workers)
@@ -90,7 +101,7 @@ func (f *fuzzFlags) check() error {
 
 // campaign returns the campaign that the command line describes.
 func (a *app) campaign(name string, f fuzzFlags) (*campaign.Campaign, error) {
-	c := &campaign.Campaign{Nodes: a.code, Seed: 1, Runs: f.runs, Time: f.time, Workers: f.workers, Attempts: f.attempts, FailFast: f.failFast}
+	c := &campaign.Campaign{Nodes: a.code, Seed: 1, Runs: f.runs, Time: f.time, Workers: f.workers, Attempts: f.attempts, FailFast: f.failFast, KeepNodes: f.keepNodes}
 	if name != "" {
 		s, err := a.load(name)
 		if err != nil {
@@ -129,6 +140,11 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 	if err != nil {
 		return err
 	}
+	if f.hasFaults {
+		if err := setFaults(c, f.faults); err != nil {
+			return err
+		}
+	}
 	c.Shard = part
 	o, ctx, done := a.watch("fuzz")
 	defer done()
@@ -161,7 +177,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 		}
 		err = c.Save(r, f.out)
 	}
-	if name == "" && r.Gaps() {
+	if name == "" && r.Gaps() || r.Undecided() && !r.Interrupted {
 		a.setStatus(exitVacuous)
 	}
 	a.warnAboutFuzzedTies(c)
@@ -202,14 +218,18 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 		word = "failed"
 	case r.Interrupted:
 		word = "interrupted"
-	case s == nil && r.Gaps():
+	case s == nil && r.Gaps() || r.Undecided():
 		word = "vacuous"
+	}
+	unit := "run"
+	if r.Faults != nil {
+		unit = "seed" // each has several runs
 	}
 	p.line("fuzz: %s  (%s)", p.paint(word), p.wording(
 		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
-		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f runs/s", plural(int64(r.Runs), "run"), r.Seed, human.Count(int64(r.Failed)), r.PerSecond)))
+		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f %ss/s", plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), r.PerSecond, unit)))
 	for _, f := range r.Signatures {
-		p.line("  %s: %s, first with seed %d", f.Title(), p.wording(fmt.Sprintf("%d times", f.Count), plural(int64(f.Count), "run")), f.Seeds[0])
+		p.line("  %s: %s, first with seed %d", f.Title(), p.wording(fmt.Sprintf("%d times", f.Count), plural(int64(f.Count), unit)), f.Seeds[0])
 		if !a.quiet {
 			p.line("    %s", firstSentence(f.Detail))
 		}
@@ -223,6 +243,8 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	}
 	if s == nil {
 		a.reportCoverage(p, r)
+	} else {
+		a.reportFaults(p, s, r)
 	}
 	return p.err
 }

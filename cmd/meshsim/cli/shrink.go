@@ -14,14 +14,15 @@ import (
 )
 
 func (a *app) shrinkCommand() *cobra.Command {
-	var attempts int
+	var c campaign.Shrinker
 	var out string
 	cmd := &cobra.Command{
 		Use:   "shrink SCENARIO",
 		Short: "Reduce a failing scenario to a minimal one",
 		Long: `Remove faults, traffic, links and nodes from a failing scenario, shorten the run and
 simplify its numbers, as long as the same expectation, invariant or oracle still fails.
-If the original passes without its faults, so does the result.
+If the original passes without its faults, so does the result. If the scenario's
+[fuzz] table sets heal_by, the result stays within that fault model.
 
 Given a failure file (.fail.toml), shrink preserves the recorded failure. If that
 failure no longer occurs, it exits with status 2.
@@ -30,11 +31,12 @@ The result is NAME-SEED.min.fail.toml. The file is updated after each step, so i
 the smallest scenario so far if shrink is interrupted. To resume, shrink that file.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
-		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], attempts, out) },
+		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], c, out) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().IntVar(&attempts, "attempts", 2000, "stop after `N` attempts")
+	cmd.Flags().IntVar(&c.Attempts, "attempts", 2000, "stop after `N` attempts")
 	cmd.Flags().StringVarP(&out, "out", "o", ".", "write NAME-SEED.min.fail.toml to `DIR`, which is created if needed")
+	registerKeepNodes(cmd, &c.KeepNodes)
 	return cmd
 }
 
@@ -48,7 +50,8 @@ type shrinkDocument struct {
 	TOML      string   `json:"toml"`
 }
 
-func (a *app) shrink(name string, attempts int, out string) error {
+func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
+	attempts := c.Attempts
 	if attempts < 1 {
 		return fmt.Errorf("--attempts %d: must be at least 1", attempts)
 	}
@@ -61,7 +64,7 @@ func (a *app) shrink(name string, attempts int, out string) error {
 	}
 	o, ctx, done := a.watch(s.Name)
 	defer done()
-	c := campaign.Shrinker{Attempts: attempts, Stop: o.Stop}
+	c.Stop = o.Stop
 	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
 	p, line := a.printer(), a.progress("shrinking "+s.Name)
 	c.Progress = func(now campaign.Shrunk) {

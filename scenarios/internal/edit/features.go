@@ -11,7 +11,7 @@ import (
 // optional keys, such as link.loss; words and kinds, such as routing.strategy=flood,
 // fault.kind=crash and fault.crash.lose=state; and forms of a value, such as
 // traffic.to=each. The kinds of latencies and sizes, such as latency=pareto, are the same
-// for every key, and are listed once. Keys of [sweep], [record] and [files] are not included.
+// for every key, and are listed once. Keys of [sweep], [fuzz], [record] and [files] are not included.
 func Features() []string {
 	var f featureList
 	f.claim(scenarioKeys())

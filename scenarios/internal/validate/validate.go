@@ -294,6 +294,7 @@ func checkReferences(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	checkAnchors(s, r, m)
 	checkPrograms(s, r, m)
 	checkOutageCount(s, r, m)
+	checkFuzz(s, r, m)
 	if !r.Touches("routing.file") {
 		topology.ReadRoutes(s, r, m)
 	}

@@ -41,3 +41,21 @@ func happeningOf(e *trace.Event) (Happening, sim.NodeID) {
 	}
 	return Happening{e.Kind, cmp.Or(e.Why, e.By, e.State)}, e.Peer
 }
+
+// EachCustomEvent is like EachHappening for the events that programs and Go nodes emit. The peer is
+// the sender of the last message that the node received, or the node itself if there was none.
+func EachCustomEvent(c *Case, visit func(e *trace.Event, h Happening, peer sim.NodeID)) {
+	senders := map[sim.NodeID]sim.NodeID{}
+	for i := range c.Events {
+		e := &c.Events[i]
+		if from, ok := heard(e); ok {
+			senders[e.Node] = from
+		} else if e.Kind == trace.ProgramEvent {
+			peer, ok := senders[e.Node]
+			if !ok {
+				peer = e.Node
+			}
+			visit(e, Happening{e.Kind, e.What}, peer)
+		}
+	}
+}

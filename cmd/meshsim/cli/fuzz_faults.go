@@ -1,0 +1,70 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"meshsim/internal/human"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
+)
+
+// defaultKinds is the value of --faults without a list.
+const defaultKinds = "default"
+
+func registerFaults(cmd *cobra.Command, kinds *string) {
+	cmd.Flags().StringVar(kinds, "faults", "", "generate faults for SCENARIO; --faults=`KINDS` selects kinds, such as crash,partition")
+	cmd.Flags().Lookup("faults").NoOptDefVal = defaultKinds
+}
+
+func registerKeepNodes(cmd *cobra.Command, keep *bool) {
+	cmd.Flags().BoolVar(keep, "keep-nodes", false, "remove no nodes or links when shrinking, as quorum protocols require")
+}
+
+// setFaults applies --faults to a campaign.
+func setFaults(c *campaign.Campaign, kinds string) error {
+	if c.Scenario == nil {
+		return errors.New("--faults needs a SCENARIO, because generated scenarios already have faults")
+	}
+	if c.Faults = true; kinds != defaultKinds {
+		c.FaultKinds = strings.Split(kinds, ",")
+	}
+	if _, err := schema.FuzzKinds(c.FaultKinds); err != nil {
+		return fmt.Errorf("--faults %w", err)
+	}
+	return nil
+}
+
+// reportFaults says which faults a campaign of one scenario generated, and what it left untested.
+func (a *app) reportFaults(p *printer, s *scenarios.Scenario, r *campaign.Report) {
+	if a.quiet {
+		return
+	}
+	switch f := r.Faults; {
+	case f != nil:
+		total, kinds := 0, []string{}
+		for _, kind := range sortedKeys(f.Injected) {
+			total += f.Injected[kind]
+			kinds = append(kinds, human.Count(int64(f.Injected[kind]))+" "+kind)
+		}
+		p.line("  injected %s in %s, %s aimed at events", plural(int64(total), "fault"), plural(int64(f.Runs), "run"), human.Count(int64(f.Aimed)))
+		if total > 0 {
+			p.line("    %s", strings.Join(kinds, ", "))
+		}
+	case s.Record != nil: // a failure file is fuzzed to repeat one run
+	case len(s.Faults) == 0:
+		p.line("  the scenario has no faults, so only the seed varies; add --faults to generate some")
+	case s.Fuzz != nil:
+		p.line("  the fault model in [fuzz] generates no faults without --faults")
+	}
+	if r.Vacuous > 0 {
+		p.line("  %s left an expectation or invariant untested (vacuous)", plural(int64(r.Vacuous), "run"))
+	}
+	if r.Undecided() && !r.Interrupted {
+		p.line("  nothing was tested: each run was vacuous, or no generated fault had an effect on it")
+	}
+}

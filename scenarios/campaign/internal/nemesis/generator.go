@@ -1,0 +1,168 @@
+package nemesis
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/validate"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+const (
+	maxScheduled = 8 // faults in a random schedule
+	maxAimed     = 3 // faults aimed at one moment
+	maxTries     = 8 // to find a fault that the model allows
+)
+
+// Generator generates the faults of one seed.
+type Generator struct {
+	*Model
+	*rand.Rand
+
+	base      *scenarios.Scenario
+	enabled   []kind
+	targets   []sim.NodeID // the nodes that aren't spared, ascending
+	pairs     []topology.LinkPair
+	generated map[string]string // kind by fault name
+	serial    int               // of the last name
+}
+
+// NewGenerator returns the generator for a scenario and its seed. Each seed uses a random subset
+// of the model's kinds, because one kind of fault can hide the bugs that another would reveal
+// (swarm testing).
+func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
+	m, err := NewModel(s)
+	if err != nil {
+		return nil, err
+	}
+	base := s.Clone()
+	base.Fuzz = cmp.Or(base.Fuzz, &schema.Fuzz{})
+	base.Fuzz.HealBy = m.HealBy // makes shrinking keep the model
+	allowed, err := schema.FuzzKinds(base.Fuzz.Kinds)
+	if err != nil {
+		return nil, err
+	}
+	g := &Generator{
+		Model: m, Rand: rand.New(&source{stream: s.Seed.Stream("nemesis")}),
+		base: base, pairs: m.mesh.Pairs(), generated: map[string]string{},
+	}
+	g.targets = slices.DeleteFunc(slices.Clone(m.mesh.Primary()), func(n sim.NodeID) bool { return slices.Contains(m.spare, n) })
+	for len(g.enabled) == 0 {
+		g.enabled = slices.DeleteFunc(slices.Clone(kinds), func(k kind) bool { return !slices.Contains(allowed, k.name) || g.IntN(2) == 0 })
+	}
+	return g, nil
+}
+
+// KindOf returns the kind of a generated fault, or "" for one of the scenario's own.
+func (g *Generator) KindOf(fault string) string { return g.generated[fault] }
+
+// Schedule returns the scenario with faults at random times.
+func (g *Generator) Schedule() *scenarios.Scenario {
+	return g.extend(g.base, 1+g.IntN(maxScheduled), func(int) (kind, sim.NodeID, time.Duration) {
+		return pick(g, g.enabled), pick(g, g.targets), time.Duration(g.Int64N(int64(g.HealBy)))
+	})
+}
+
+// Aim adds faults right after a moment in the run of s, which Schedule or Aim returned. The first
+// fault targets the node at which something happened. Further ones target the peer that caused it,
+// or any node. Up to that moment, the new scenario has the same run.
+func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.NodeID) *scenarios.Scenario {
+	var weighted []kind
+	for _, k := range g.enabled {
+		weighted = append(weighted, slices.Repeat([]kind{k}, k.weight)...)
+	}
+	return g.extend(s, 1+g.IntN(maxAimed), func(i int) (kind, sim.NodeID, time.Duration) {
+		target, delay := node, time.Duration(1)
+		if i > 0 || !g.mayTarget(node) {
+			target = pick(g, []sim.NodeID{peer, pick(g, g.targets)})
+		}
+		if g.IntN(2) == 0 { // lets the messages that the node just sent leave or arrive
+			delay = g.logUniform(g.HealBy>>14, g.HealBy>>7)
+		}
+		return pick(g, weighted), target, at + delay
+	})
+}
+
+// extend returns a copy of s with up to n more faults. propose chooses the kind, target and start
+// of the i-th one, and is called again if the model forbids the result.
+func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) (kind, sim.NodeID, time.Duration)) *scenarios.Scenario {
+	if len(g.targets) == 0 {
+		return s
+	}
+	next := s.Clone()
+	down := g.allOutages(slices.Concat(g.faults, s.Faults[len(g.faults):]))
+	for i := range n {
+		for range maxTries {
+			k, node, at := propose(i)
+			if at >= g.HealBy || !g.mayTarget(node) {
+				continue
+			}
+			f := schema.Fault{Kind: k.at(g, node), At: at, Until: min(at+g.duration(), g.HealBy)}
+			if f.Kind == nil {
+				continue
+			}
+			if with := append(down, g.outages(f)...); g.allows(f, with) {
+				f.Name = g.newName()
+				down, next.Faults, g.generated[f.Name] = with, append(next.Faults, f), k.name
+				break
+			}
+		}
+	}
+	if _, err := validate.Runnable((*schema.Scenario)(next), g.mesh); err != nil {
+		return s // the scenario is at a limit, such as schema.MaxOutages
+	}
+	return next
+}
+
+func (g *Generator) mayTarget(node sim.NodeID) bool {
+	_, found := slices.BinarySearch(g.targets, node)
+	return found
+}
+
+// newName returns a name that no other fault has.
+func (g *Generator) newName() string {
+	for {
+		g.serial++
+		name := fmt.Sprintf("fuzz%d", g.serial)
+		if !slices.ContainsFunc(g.faults, func(f schema.Fault) bool { return f.Name == name }) {
+			return name
+		}
+	}
+}
+
+// duration returns the length of a fault. Half of them are short enough to fit between two
+// messages, and the others long enough for timeouts to expire.
+func (g *Generator) duration() time.Duration {
+	if g.IntN(2) == 0 {
+		return g.logUniform(g.HealBy>>16, g.HealBy>>7)
+	}
+	return g.logUniform(g.HealBy>>6, g.HealBy>>1)
+}
+
+// logUniform returns a positive duration between about low and high. Every power of two is equally
+// likely, since the time scale of the user's protocol is unknown.
+func (g *Generator) logUniform(low, high time.Duration) time.Duration {
+	first, last := bits.Len64(uint64(max(low, 1))), bits.Len64(uint64(max(high, 1)))
+	floor := int64(1) << (first - 1 + g.IntN(last-first+1))
+	return min(time.Duration(floor+g.Int64N(floor)), max(high, 1))
+}
+
+func pick[T any](g *Generator, from []T) T { return from[g.IntN(len(from))] }
+
+// source adapts a random stream to rand.Source.
+type source struct {
+	stream sim.Stream
+	n      uint64
+}
+
+func (s *source) Uint64() uint64 {
+	s.n++
+	return s.stream.Draw(sim.Key{N: s.n}, 0)
+}

@@ -1,0 +1,94 @@
+package nemesis
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// kind is a kind of generated fault.
+type kind struct {
+	name string // as in schema.FuzzKinds
+
+	// weight is the relative frequency among aimed faults. It is high for the kinds whose effect
+	// depends most on their exact time.
+	weight int
+
+	// at returns a fault that targets the node, or nil if there is none.
+	at func(g *Generator, node sim.NodeID) schema.FaultKind
+}
+
+var kinds = []kind{
+	{"crash_keep_state", 2, func(g *Generator, node sim.NodeID) schema.FaultKind {
+		return schema.NodeCrash{Nodes: g.ids(node), Lose: "nothing"}
+	}},
+	{"crash_lose_state", 8, func(g *Generator, node sim.NodeID) schema.FaultKind {
+		return schema.NodeCrash{Nodes: g.ids(node), Lose: "state"}
+	}},
+	{"pause", 1, func(g *Generator, node sim.NodeID) schema.FaultKind {
+		return schema.Pause{Nodes: g.ids(node)}
+	}},
+	{"partition_twoway", 2, func(g *Generator, node sim.NodeID) schema.FaultKind {
+		return g.partition(node, false)
+	}},
+	{"partition_oneway", 3, func(g *Generator, node sim.NodeID) schema.FaultKind {
+		return g.partition(node, true)
+	}},
+	{"link_down", 1, onLinks(func(_ *Generator, links schema.LinkSet) schema.FaultKind {
+		return schema.LinkDown{Links: links}
+	})},
+	{"delay", 1, onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
+		return schema.Clog{Links: links, Delay: g.logUniform(g.HealBy>>10, g.HealBy>>3)}
+	})},
+	{"loss", 1, onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
+		loss := sim.One / 10 * schema.Ratio(2+g.IntN(8))
+		return schema.LinkChange{Links: links, Set: schema.LinkValues{Loss: &loss}}
+	})},
+	{"clock_jump", 1, func(g *Generator, node sim.NodeID) schema.FaultKind {
+		offset := g.logUniform(g.HealBy>>10, g.HealBy) * time.Duration(1-2*g.IntN(2))
+		return schema.ClockSkew{Nodes: g.ids(node), Offset: schema.Offset(offset)}
+	}},
+}
+
+func (g *Generator) ids(nodes ...sim.NodeID) []string { return g.mesh.IDsOf(nodes) }
+
+// partition cuts off the node, alone or with up to half of all nodes.
+func (g *Generator) partition(node sim.NodeID, oneWay bool) schema.FaultKind {
+	half := len(g.mesh.Primary()) / 2
+	if half == 0 {
+		return nil
+	}
+	group := []sim.NodeID{node}
+	if g.IntN(2) == 0 {
+		for range g.IntN(half) {
+			group = append(group, pick(g, g.targets))
+		}
+	}
+	slices.Sort(group)
+	groups := [][]string{g.ids(slices.Compact(group)...), {schema.Everyone}}
+	if oneWay && g.IntN(3) == 0 {
+		slices.Reverse(groups) // the group can send, but not receive
+	}
+	return schema.Partition{Groups: groups, OneWay: oneWay}
+}
+
+// onLinks returns a kind.at for a fault on one or all of the node's links.
+func onLinks(fault func(*Generator, schema.LinkSet) schema.FaultKind) func(*Generator, sim.NodeID) schema.FaultKind {
+	return func(g *Generator, node sim.NodeID) schema.FaultKind {
+		var links schema.LinkSet
+		for _, p := range g.pairs {
+			if (p.From == node || p.To == node) && g.mayTarget(p.From) && g.mayTarget(p.To) {
+				links = append(links, g.mesh.PairName(p))
+			}
+		}
+		if len(links) == 0 {
+			return nil
+		}
+		if g.IntN(2) == 0 {
+			links = schema.LinkSet{pick(g, links)}
+		}
+		return fault(g, links)
+	}
+}

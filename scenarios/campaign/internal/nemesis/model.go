@@ -1,0 +1,138 @@
+package nemesis
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// Model is the fault model of a scenario, with its defaults applied.
+type Model struct {
+	HealBy time.Duration
+
+	mesh    *scenarios.Mesh
+	maxDown int
+	spare   []sim.NodeID
+	end     time.Duration  // of the run
+	faults  []schema.Fault // the scenario's, with their random choices resolved
+	late    []outage       // of the nodes that start after time 0
+}
+
+// outage is an interval in which a node is crashed, paused or not yet started.
+type outage struct {
+	node      sim.NodeID
+	at, until time.Duration
+}
+
+// NewModel returns the model of a scenario. It depends on the seed if the topology or a fault is
+// random.
+func NewModel(s *scenarios.Scenario) (*Model, error) {
+	s, err := s.Resolved()
+	if err != nil {
+		return nil, err
+	}
+	mesh, err := s.Mesh()
+	if err != nil {
+		return nil, err
+	}
+	table := cmp.Or(s.Fuzz, &schema.Fuzz{})
+	m := &Model{
+		HealBy:  cmp.Or(table.HealBy, max(1, s.Duration*3/5)),
+		mesh:    mesh,
+		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-1)/2)),
+		spare:   mesh.Named(table.Spare),
+		end:     s.Duration,
+		faults:  s.Faults,
+	}
+	starts := map[string]*schema.StartTime{}
+	for _, n := range s.Nodes {
+		starts[n.ID] = n.Start
+	}
+	for _, node := range mesh.Primary() {
+		if latest := cmp.Or(starts[mesh.Nodes[node].ID], &s.NodeDefaults.Start).Max; latest > 0 {
+			m.late = append(m.late, outage{node, 0, latest})
+		}
+	}
+	return m, nil
+}
+
+// Violations returns the names of the scenario's faults that end too late, or that take a node
+// down while too many are down. A scenario's own faults may do so; generated ones may not.
+func (m *Model) Violations() (names []string) {
+	down := m.allOutages(m.faults)
+	for _, f := range m.faults {
+		if !m.allows(f, down) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// allows reports whether a fault is within the model, given the outages of all faults including it.
+func (m *Model) allows(f schema.Fault, down []outage) bool {
+	healed := f.Until
+	if clog, ok := f.Kind.(schema.Clog); ok {
+		healed += clog.Delay // when its last packet is no longer delayed
+	}
+	if f.Until == 0 || f.Every != 0 || healed > m.HealBy {
+		return false
+	}
+	return len(m.outages(f)) == 0 || mostDown(down, f.At, f.Until) <= m.maxDown
+}
+
+// mostDown returns the largest number of nodes that are down at once in [from, to).
+func mostDown(down []outage, from, to time.Duration) (most int) {
+	type change struct {
+		at    time.Duration
+		node  sim.NodeID
+		delta int
+	}
+	var changes []change
+	for _, o := range down {
+		if o.at < to && o.until > from {
+			changes = append(changes, change{max(o.at, from), o.node, 1}, change{o.until, o.node, -1})
+		}
+	}
+	slices.SortFunc(changes, func(a, b change) int { return cmp.Or(cmp.Compare(a.at, b.at), a.delta-b.delta) })
+	open := map[sim.NodeID]int{}
+	for _, c := range changes {
+		if open[c.node] += c.delta; open[c.node] == 0 {
+			delete(open, c.node)
+		}
+		most = max(most, len(open))
+	}
+	return most
+}
+
+func (m *Model) allOutages(faults []schema.Fault) []outage {
+	all := slices.Clone(m.late)
+	for _, f := range faults {
+		all = append(all, m.outages(f)...)
+	}
+	return all
+}
+
+// outages returns the intervals in which a resolved fault takes nodes down.
+func (m *Model) outages(f schema.Fault) (all []outage) {
+	until := cmp.Or(f.Until, m.end+1)
+	if churn, ok := f.Kind.(schema.Churn); ok {
+		for _, o := range churn.Outages {
+			node, _ := m.mesh.Lookup(o.Node)
+			all = append(all, outage{node, o.At, cmp.Or(o.Until, until)})
+		}
+	}
+	if impact := schema.ImpactOf(f.Kind); impact != schema.NodesDown && impact != schema.NodesPaused {
+		return all
+	}
+	targets, _ := m.mesh.Targets(f.Kind) // the scenario is valid
+	for i := range time.Duration(f.Recurrences(m.end) + 1) {
+		for _, node := range targets.Nodes {
+			all = append(all, outage{node, f.At + i*f.Every, until + i*f.Every})
+		}
+	}
+	return all
+}

@@ -1,0 +1,58 @@
+package campaign
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/nemesis"
+)
+
+// limits are the properties of a scenario's [fuzz] table that shrinking must preserve. Without
+// them, a bug could shrink to a failure that no protocol can avoid, such as a run that ends
+// before the nodes have had time to recover.
+type limits struct {
+	nodes int // the number to keep; 0 if it may change
+
+	hasModel bool
+	recovery time.Duration // from heal_by to the end of the run
+	exempt   []string      // the scenario's own faults that are outside the model
+}
+
+func limitsOf(s *scenarios.Scenario) (l limits, err error) {
+	if s.Fuzz == nil {
+		return l, nil
+	}
+	if s.Fuzz.KeepNodes {
+		m, err := s.Mesh()
+		if err != nil {
+			return l, err
+		}
+		l.nodes = len(m.Nodes)
+	}
+	if s.Fuzz.HealBy > 0 {
+		model, err := nemesis.NewModel(s)
+		if err != nil {
+			return l, err
+		}
+		l.hasModel, l.recovery, l.exempt = true, s.Duration-model.HealBy, model.Violations()
+	}
+	return l, nil
+}
+
+// allow reports whether a candidate is within the limits of the original.
+func (l limits) allow(candidate *scenarios.Scenario) bool {
+	c, err := limitsOf(candidate)
+	return err == nil && c.nodes == l.nodes && c.hasModel == l.hasModel && c.recovery >= l.recovery &&
+		!slices.ContainsFunc(c.exempt, func(fault string) bool { return !slices.Contains(l.exempt, fault) })
+}
+
+// halve halves the run. With a fault model, it halves only the part before heal_by.
+func (l limits) halve(s *scenarios.Scenario) {
+	if !l.hasModel {
+		s.Duration /= 2
+		return
+	}
+	s.Fuzz.HealBy /= 2
+	s.Duration = s.Fuzz.HealBy + l.recovery
+}

@@ -1,0 +1,23 @@
+package validate
+
+import (
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// checkFuzz checks the fault model in [fuzz].
+func checkFuzz(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
+	f := s.Fuzz
+	if f == nil {
+		return
+	}
+	if _, err := schema.FuzzKinds(f.Kinds); err != nil {
+		r.Add("fuzz.kinds", f.Kinds, "%v", err)
+	} else if f.Kinds != nil && len(f.Kinds) == 0 {
+		r.Add("fuzz.kinds", f.Kinds, "is empty; omit it to generate all kinds")
+	}
+	if f.HealBy > s.Duration && !r.Touches("fuzz.heal_by", "duration") {
+		r.Add("fuzz.heal_by", f.HealBy, "is after the end of the run; allowed: at most %s", schema.FormatDuration(s.Duration))
+	}
+	m.CheckIDs(r, "fuzz.spare", f.Spare)
+}
