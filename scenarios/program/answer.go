@@ -27,6 +27,7 @@ type answer struct {
 	Events []event             `json:"events"`
 	Report map[string]*float64 `json:"report"`
 	State  json.RawMessage     `json:"state"`
+	Store  writes              `json:"store"`
 	Error  string              `json:"error"`
 
 	reason trace.Reason // of Drop

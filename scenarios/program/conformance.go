@@ -69,7 +69,7 @@ func newExaminer(command []string, dir string, app bool, stop func() bool, print
 	x.host = set.Of(1)
 	x.host.Seat(world.NodeEnv{
 		Self: 1, Names: names, Neighbours: []sim.NodeID{0, 2}, Costs: []time.Duration{20 * time.Millisecond, 30 * time.Millisecond},
-		Now: func() clock.Time { return x.now }, Draws: sim.Seed(1).Stream("node/b/draws"),
+		Now: func() clock.Time { return x.now }, Draws: sim.Seed(1).Stream("node/b/draws"), Store: new(mesh.Store),
 	})
 	return x
 }

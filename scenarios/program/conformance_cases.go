@@ -63,6 +63,10 @@ var examination = [...]struct {
 	{"restarts without its saved state", false, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.note(x.start(out, nil, trace.LoseState))
 	}, nil},
+	{"restarts without its store", false, func(x *examiner, out *mesh.Outbox) *answer {
+		*x.host.env.Store = mesh.Store{}
+		return x.note(x.start(out, nil, trace.LoseIdentity))
+	}, nil},
 }
 
 func wantDrop(a *answer) string {

@@ -47,6 +47,7 @@ type Host struct {
 	costs   []time.Duration
 	born    clock.Time // true time at which this life began
 	state   json.RawMessage
+	params  []byte    // as JSON; nil if the node has none
 	types   *[]string // message types that it takes; nil: all
 	timers  timers
 	reports map[string]float64
@@ -63,7 +64,7 @@ type Host struct {
 
 // Seat gives the program its place. It is called again when a crash took the node's state.
 func (h *Host) Seat(env world.NodeEnv) {
-	h.env, h.state = env, nil
+	h.env, h.state, h.params = env, nil, paramsJSON(env.Params)
 	h.costs = slices.Clone(env.Costs)
 }
 
@@ -234,6 +235,7 @@ func (h *Host) note(a *answer, out *mesh.Outbox) {
 			h.reports[name] = *value
 		}
 	}
+	a.Store.apply(h.env.Store)
 	if a.State != nil {
 		h.state = bytes.Clone(a.State)
 	}

@@ -72,4 +72,8 @@ func (h *Host) addStart(in *mesh.Input) {
 		b = append(b, "null"...)
 	}
 	h.question = append(b, h.state...)
+	if h.params != nil {
+		h.question = append(append(h.question, `,"params":`...), h.params...)
+	}
+	h.addStore()
 }

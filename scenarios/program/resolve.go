@@ -21,6 +21,9 @@ func (h *Host) resolve(a *answer, holds func(id string) bool) error {
 	if err := h.resolveFate(a); err != nil {
 		return err
 	}
+	if err := a.Store.check(h.env.Store); err != nil {
+		return err
+	}
 	for i := range a.Send {
 		s := &a.Send[i]
 		var err error

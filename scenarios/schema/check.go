@@ -97,6 +97,10 @@ func checkQuantity(v any) string {
 		bad = q.Random < 0 || q.Random > 0 && len(q.IDs) > 0
 	case Target:
 		bad = q.How > ToNodes || (q.How == ToNodes) != (len(q.IDs) > 0)
+	case Params:
+		if _, err := q.Normalized(); err != nil {
+			return err.Error()
+		}
 	case time.Time:
 		bad = q.UTC().Year() < minYear || q.UTC().Year() > maxYear
 	}

@@ -92,7 +92,7 @@ func TestExternalCheck(t *testing.T) {
 		status             int
 		want               string
 	}{
-		{"all is well", "app", polite, 0, "13 of 13 checks passed"},
+		{"all is well", "app", polite, 0, "14 of 14 checks passed"},
 		{"takes duplicates", "node", polite, 1, `failed  drops a duplicate message`},
 		{"prints", "app", `$| = 1; <STDIN>; print "hello\n"; ` + polite, 1, "responded with hello; allowed: one JSON object in a line"},
 		{"ends", "app", `<STDIN>; print STDERR "oh no\n"; exit 3`, 1, "exited without responding (exit status 3); its stderr ended with:\n        oh no"},

@@ -72,7 +72,9 @@ type Question struct {
 	MaxHops     int `json:"max_hops"`
 	Peers       []Peer
 	Neighbours  []Neighbour
-	State       json.RawMessage // saved before the restart
+	State       json.RawMessage            // saved before the restart
+	Store       map[string]json.RawMessage // survives lose = "state" too
+	Params      json.RawMessage            // from the scenario; nil if there are none
 
 	// deliver, submit
 	From     string
@@ -110,6 +112,7 @@ type Answer struct {
 	Events []Event            `json:"events,omitempty"`
 	Report map[string]float64 `json:"report,omitempty"`
 	State  any                `json:"state,omitempty"`
+	Store  map[string]any     `json:"store,omitempty"` // keys to write; nil deletes a key
 	Error  string             `json:"error,omitempty"`
 }
 
@@ -125,6 +128,7 @@ type Envelope struct {
 	Type        string `json:"type"`
 	Destination string `json:"destination"`
 	Payload     any    `json:"payload,omitempty"`
+	Size        int64  `json:"size,omitempty"` // bytes; default: the length of the payload's JSON
 	Class       string `json:"class,omitempty"`
 }
 
