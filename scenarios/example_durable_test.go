@@ -78,7 +78,7 @@ func Example_durable() {
 			Topology:     schema.Topology{Kind: schema.Line{Nodes: 2}},
 			NodeDefaults: schema.NodeDefaults{Params: schema.Params{"tick": "300ms", "durable": durable}},
 			Faults: []schema.Fault{{
-				Kind: schema.Crash{Nodes: schema.NodeSet{IDs: []string{"n1"}}, Lose: "state"}, At: time.Second, Until: 2 * time.Second,
+				Kind: schema.NodeCrash{Nodes: schema.NodeList{"n1"}, Lose: "state"}, At: time.Second, Until: 2 * time.Second,
 			}},
 		}
 		r, err := s.Run(scenarios.Options{PerRun: tickets})

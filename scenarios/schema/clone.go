@@ -51,7 +51,10 @@ func copyReferences(v reflect.Value) {
 		if !v.IsNil() {
 			m := reflect.MakeMap(v.Type())
 			for it := v.MapRange(); it.Next(); {
-				m.SetMapIndex(it.Key(), it.Value())
+				own := reflect.New(v.Type().Elem()).Elem()
+				own.Set(it.Value())
+				copyReferences(own)
+				m.SetMapIndex(it.Key(), own)
 			}
 			v.Set(m)
 		}

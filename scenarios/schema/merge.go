@@ -58,6 +58,11 @@ func (m *merger) tables(path string, own, other map[string]any, t reflect.Type) 
 			inner = inner.Elem()
 		}
 		switch {
+		case inner == reflect.TypeFor[Params]():
+			a, isTable := mine.(map[string]any)
+			if b, too := other[key].(map[string]any); isTable && too {
+				own[key] = map[string]any(Params(a).Over(b))
+			}
 		case !IsTable(inner):
 		case f.Type.Kind() == reflect.Slice:
 			own[key] = m.lists(full, mine, other[key])

@@ -111,7 +111,7 @@ func formatParam(value any) string {
 	return fmt.Sprint(value)
 }
 
-// Over returns normalized parameters p with the keys that they lack taken from defaults. Nested
+// Over returns p with the keys that they lack taken from defaults. Nested
 // tables are merged too; lists are not.
 func (p Params) Over(defaults Params) Params {
 	if len(p) == 0 {

@@ -55,7 +55,7 @@ func checkResults(r *scenarios.Result) (all []checkResult) {
 			all = append(all, checkResult{i.Verdict, []string{"invariant " + i.Name, i.Detail}})
 		} else if i.Verdict != scenarios.Passed {
 			all = append(all, checkResult{i.Verdict, append([]string{
-				fmt.Sprintf("invariant %s, violated at %v (event #%d)", i.Name, time.Duration(i.AtNS), i.FirstSeq), i.Detail,
+				fmt.Sprintf("invariant %s, violated at %v (%s)", i.Name, time.Duration(i.AtNS), violatingEvent(i.FirstSeq)), i.Detail,
 			}, i.History.Lines()...)})
 		}
 	}
@@ -89,4 +89,12 @@ func expectationLines(e *expect.Result) []string {
 		found += ", after " + plural(e.Evaluations, "evaluation")
 	}
 	return []string{e.Name, expected, joinParts("; ", found, e.Note)}
+}
+
+// violatingEvent names the event that violated an invariant. A check at the end of a run has none.
+func violatingEvent(seq uint64) string {
+	if seq == 0 {
+		return "end of the run"
+	}
+	return fmt.Sprintf("event #%d", seq)
 }

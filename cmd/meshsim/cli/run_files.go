@@ -157,7 +157,7 @@ func invariantCase(r *scenarios.Result) cireport.Case {
 	}
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
-			broken = append(broken, fmt.Sprintf("%s: %s (at %v, event #%d)", i.Name, i.Detail, time.Duration(i.AtNS), i.FirstSeq))
+			broken = append(broken, fmt.Sprintf("%s: %s (at %v, %s)", i.Name, i.Detail, time.Duration(i.AtNS), violatingEvent(i.FirstSeq)))
 			broken = append(broken, i.History.Lines()...)
 		}
 	}
