@@ -128,7 +128,7 @@ func (h *shrinking) failsBuiltIn(s *scenarios.Scenario) Signature {
 	if s.Code().String() == "" {
 		return h.Signature
 	}
-	signature := h.Failing(s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly())), false)
+	signature := h.Failing(withoutGoNodes(s), false)
 	if h.target.oracles != nil && signature != h.Signature {
 		return "" // the oracles were only asked about this failure
 	}
@@ -300,7 +300,7 @@ func (h *shrinking) restoreKind() {
 	}
 	for _, kind := range possibleKinds(h.Scenario) {
 		if h.try("topology "+schema.KindName(kind), func(s *scenarios.Scenario) {
-			s.Topology.Kind, s.Links, s.Nodes = kind, nil, nil
+			s.Topology.Kind, s.Links, s.Nodes = kind, nil, paramEntries(s.Nodes)
 		}) {
 			return
 		}

@@ -29,7 +29,7 @@ type question struct {
 	Now, Mono            int64
 	Incarnation, Request int
 	Lose                 string
-	State                json.RawMessage
+	State, Store, Params json.RawMessage
 	Message              json.RawMessage
 	Neighbours           []struct{ ID string }
 	Verified             bool
@@ -117,6 +117,7 @@ var (
 )
 
 var behaviours = map[string]behaviour{
+	"storing": storing,
 	// echo sends back what it gets, and counts it in its state.
 	"echo": func(q *question) string {
 		switch q.Type {

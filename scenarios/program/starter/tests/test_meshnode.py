@@ -91,6 +91,16 @@ class MeshnodeTest(unittest.TestCase):
         self.assertEqual(dice[0], dice[1])
         self.assertNotEqual(dice[0], dice[2])
 
+    def test_store_and_params(self) -> None:
+        p = Asked(RECORDER, store={"a": 1, "b": 2}, params={"n": 3})
+        answer = p.ask("tell", message=(
+            "log = [self.params['n']]; self.store('log', log); log.append(4);"
+            "self.store('a', None); self.event('now', **self.stored)"
+        ))
+        self.assertEqual(answer["store"], {"log": [3], "a": None})
+        self.assertEqual(answer["events"][0]["payload"], {"b": 2, "log": [3]})
+        p.stop()
+
     def test_mode_node(self) -> None:
         p = Asked(RECORDER, mode="node")
         self.assertEqual(p.deliver(verified=False), {"drop": "bad_signature"})

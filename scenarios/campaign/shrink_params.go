@@ -1,0 +1,31 @@
+package campaign
+
+import (
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// withoutGoNodes returns the scenario with its custom checks, but with built-in nodes in place of
+// those in Go. It drops their params, which would cause a warning about a scenario that the user
+// never wrote.
+func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
+	c := s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly()))
+	if programs, _ := c.Programs(); len(programs) == 0 {
+		c.NodeDefaults.Params = nil
+		for i := range c.Nodes {
+			c.Nodes[i].Params = nil
+		}
+	}
+	return c
+}
+
+// paramEntries returns the entries that have params, without their other settings. With
+// different params, a node could fail for another reason.
+func paramEntries(nodes []schema.Node) (kept []schema.Node) {
+	for _, n := range nodes {
+		if len(n.Params) > 0 {
+			kept = append(kept, schema.Node{ID: n.ID, Params: n.Params})
+		}
+	}
+	return kept
+}
