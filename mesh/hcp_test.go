@@ -77,8 +77,8 @@ func (r *hcpHarness) takeLog() string {
 	return strings.Join(words, ", ")
 }
 
-// human returns the state of a human at ease, altered by with.
-func human(with func(*HumanState)) HumanState {
+// humanWith returns the state of a human at ease, altered by with.
+func humanWith(with func(*HumanState)) HumanState {
 	h := calmHuman
 	with(&h)
 	return h
@@ -93,19 +93,19 @@ func TestGate(t *testing.T) {
 		first, second string // decisions before and after a check-in; "": none
 	}{
 		{"at ease", calmHuman, "accepted", ""},
-		{"calm", human(func(h *HumanState) { h.Affect = "calm" }), "accepted", ""},
-		{"energized", human(func(h *HumanState) { h.Affect = "energized" }), "accepted", ""},
-		{"limited consent", human(func(h *HumanState) { h.Consent = "limited" }), "accepted", ""},
-		{"overloaded", human(func(h *HumanState) { h.Presence = Overloaded }), "accepted", ""},
-		{"revoked", human(func(h *HumanState) { h.Consent = "revoked" }), "refused", ""},
+		{"calm", humanWith(func(h *HumanState) { h.Affect = "calm" }), "accepted", ""},
+		{"energized", humanWith(func(h *HumanState) { h.Affect = "energized" }), "accepted", ""},
+		{"limited consent", humanWith(func(h *HumanState) { h.Consent = "limited" }), "accepted", ""},
+		{"overloaded", humanWith(func(h *HumanState) { h.Presence = Overloaded }), "accepted", ""},
+		{"revoked", humanWith(func(h *HumanState) { h.Consent = "revoked" }), "refused", ""},
 		{"revoked before all else", HumanState{Focused, "tense", 0, 100, "revoked"}, "refused", ""},
-		{"pressure 80", human(func(h *HumanState) { h.Pressure = 80 }), "deferred", ""},
-		{"pressure 79", human(func(h *HumanState) { h.Pressure = 79 }), "accepted", ""},
-		{"clarity 30", human(func(h *HumanState) { h.Clarity = 30 }), "deferred", ""},
-		{"clarity 31", human(func(h *HumanState) { h.Clarity = 31 }), "accepted", ""},
+		{"pressure 80", humanWith(func(h *HumanState) { h.Pressure = 80 }), "deferred", ""},
+		{"pressure 79", humanWith(func(h *HumanState) { h.Pressure = 79 }), "accepted", ""},
+		{"clarity 30", humanWith(func(h *HumanState) { h.Clarity = 30 }), "deferred", ""},
+		{"clarity 31", humanWith(func(h *HumanState) { h.Clarity = 31 }), "accepted", ""},
 		{"deferred before a check-in", HumanState{Focused, "anxious", 100, 80, "granted"}, "deferred", ""},
-		{"anxious", human(func(h *HumanState) { h.Affect = "anxious" }), "check_in", "accepted"},
-		{"tense", human(func(h *HumanState) { h.Affect = "tense" }), "check_in", "accepted"},
+		{"anxious", humanWith(func(h *HumanState) { h.Affect = "anxious" }), "check_in", "accepted"},
+		{"tense", humanWith(func(h *HumanState) { h.Affect = "tense" }), "check_in", "accepted"},
 	} {
 		r := newHCPHarness(t)
 		r.setHumanState(c.human)
@@ -131,7 +131,7 @@ func TestGate(t *testing.T) {
 // TestCheckIn checks that after a check-in the gate uses the human's current state.
 func TestCheckIn(t *testing.T) {
 	r := newHCPHarness(t)
-	tense := human(func(h *HumanState) { h.Affect = "tense" })
+	tense := humanWith(func(h *HumanState) { h.Affect = "tense" })
 	r.setHumanState(tense)
 	r.receive(1, typeHCPHello, RawPayload(`{"hcp":"1.0","type":"HCP_HELLO"}`))
 	r.receive(2, typeHCPIntent, nil)

@@ -246,7 +246,7 @@ func TestApplicationsAskHumans(t *testing.T) {
 		{typeHCPIntent, `{"goal":"decide"}`, `{"goal":"decide"}`},
 	} {
 		r := newHCPHarness(t)
-		r.setHumanState(human(func(h *HumanState) { h.Affect = "calm" }))
+		r.setHumanState(humanWith(func(h *HumanState) { h.Affect = "calm" }))
 		e := &Envelope{ID: idOf(5), Type: c.typ, Origin: 0, Destination: 2, Size: 10, Created: 1_000_000_000}
 		if c.submitted != "" {
 			e.Payload = RawPayload(c.submitted)
