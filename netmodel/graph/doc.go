@@ -15,5 +15,7 @@
 //   - centrality.go, community.go, reputation.go: betweenness, PageRank, communities,
 //     EigenTrust.
 //   - loss.go: what removing nodes and links does to the rest.
+//   - rank.go: all single failures, worst first.
+//   - suggest.go, reach.go: the new links that help most against single failures.
 //   - view.go: the graph as gonum reads it.
 package graph

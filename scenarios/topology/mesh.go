@@ -202,15 +202,31 @@ func (m *Mesh) CheckLinks(r *schema.Report, path string, set schema.LinkSet) (en
 	return ends
 }
 
-// ResolveLink parses "a->b", "a<->b", "a--b", "a-b", and the "a–b" and "a→b" of our own output. Ids
-// may contain the marks of the last four, so these are split where both sides are nodes.
+// ResolveLink returns those directions of a link that exist; see parseLink for its name.
 func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
+	named, problem := m.parseLink(text)
+	for _, e := range named {
+		if m.hasLink(e) {
+			ends = append(ends, e)
+		}
+	}
+	if len(named) > 0 && len(ends) == 0 && !m.LinksOpen {
+		return nil, "is not a link of this mesh"
+	}
+	return ends, problem
+}
+
+func (m *Mesh) hasLink(e Ends) bool { return m.Link(e.From, e.To) != nil }
+
+// parseLink parses "a->b", "a<->b", "a--b", "a-b", and the "a–b" and "a→b" of our own output. Ids
+// may contain the marks of the last four, so these are split where both sides are nodes.
+func (m *Mesh) parseLink(text string) (ends []Ends, problem string) {
 	const allowed = `allowed: "a->b" (one way), "a-b" (both ways)`
 	if a, b, ok := strings.Cut(text, "<->"); ok {
-		return m.linkedDirections([][2]string{{a, b}}, true)
+		return m.directions([][2]string{{a, b}}, true)
 	}
 	if a, b, ok := strings.Cut(text, "->"); ok {
-		return m.linkedDirections([][2]string{{a, b}}, false)
+		return m.directions([][2]string{{a, b}}, false)
 	}
 	var cuts [][2]string
 	both := true
@@ -230,7 +246,7 @@ func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 	case 0:
 		for _, mark := range []string{"→", "–", "-"} {
 			if a, b, _ := strings.Cut(text, mark); strings.Count(text, mark) == 1 {
-				return m.linkedDirections([][2]string{{a, b}}, true) // reports which end is unknown
+				return m.directions([][2]string{{a, b}}, true) // reports which end is unknown
 			}
 		}
 		if m.NodesOpen && strings.ContainsAny(text, "-–→") {
@@ -238,13 +254,13 @@ func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 		}
 		return nil, "does not name two nodes; " + allowed
 	case 1:
-		return m.linkedDirections(cuts, both)
+		return m.directions(cuts, both)
 	}
 	return nil, `is ambiguous; use a pair ["a", "b"] or "a<->b"`
 }
 
-// linkedDirections returns the directions between two nodes in which there is a link.
-func (m *Mesh) linkedDirections(cuts [][2]string, both bool) (ends []Ends, problem string) {
+// directions returns one or both directions between two nodes.
+func (m *Mesh) directions(cuts [][2]string, both bool) (ends []Ends, problem string) {
 	var n [2]sim.NodeID
 	for i, id := range cuts[0] {
 		id = strings.TrimSpace(id)
@@ -257,19 +273,10 @@ func (m *Mesh) linkedDirections(cuts [][2]string, both bool) (ends []Ends, probl
 		}
 		n[i] = node
 	}
-	directions := []Ends{{n[0], n[1]}, {n[1], n[0]}}
-	if !both {
-		directions = directions[:1]
+	if both {
+		return []Ends{{n[0], n[1]}, {n[1], n[0]}}, ""
 	}
-	for _, e := range directions {
-		if m.Link(e.From, e.To) != nil {
-			ends = append(ends, e)
-		}
-	}
-	if len(ends) == 0 && !m.LinksOpen {
-		return nil, "is not a link of this mesh"
-	}
-	return ends, ""
+	return []Ends{{n[0], n[1]}}, ""
 }
 
 // Find returns the link from one node to another, and whether it exists.

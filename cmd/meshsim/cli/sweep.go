@@ -21,9 +21,9 @@ import (
 // sweepFlags are the flags of `sweep`.
 type sweepFlags struct {
 	shardFlags
-	out, seeds, compare string
-	vary, metrics       []string
-	workers             int
+	out, seeds, compare, sort string
+	vary, each, metrics       []string
+	workers                   int
 }
 
 func (a *app) sweepCommand() *cobra.Command {
@@ -46,10 +46,16 @@ new runs are made.
 The summary and the report start with the metrics named by --metric, stop_when and the
 expectations. --compare pairs runs by seed and shows how these metrics change.
 
+--vary-each tries every node or link for a key that names one. Values that make the
+scenario invalid are listed as skipped. --sort ranks the points by a metric or by passed,
+worst first: the lowest for measures of success, such as delivery_ratio, and otherwise the
+highest. METRIC:asc and METRIC:desc set the direction.
+
 Exit status: 0 all runs passed, 1 a run failed, 4 a run was vacuous, 130 interrupted.`,
 		Example: `  meshsim sweep my.toml --out results
   meshsim sweep detour --vary link.loss=0%,1%,5% --seeds 1..100
   meshsim sweep my.toml --compare routing.strategy=flood,gossip --metric links.bytes
+  meshsim sweep my.toml --vary-each 'fault[0].nodes' --sort traffic.delivery_ratio
   meshsim sweep my.toml --shard 0/8 --out part-0`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.sweep(args[0], f) },
@@ -59,15 +65,16 @@ Exit status: 0 all runs passed, 1 a run failed, 4 a run was vacuous, 130 interru
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write runs and results to `DIR` (default: NAME-sweep)")
 	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run the seeds `FIRST..LAST` (default: the scenario's seeds)")
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "vary a key over the values in `KEY=A,B`, such as link.loss=0%,5% (repeatable)")
+	cmd.Flags().StringArrayVar(&f.each, "vary-each", nil, "vary `KEY` over all nodes or links, such as fault[0].nodes (repeatable)")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "like --vary `KEY=A,B`, and compare each value with the first")
-	registerMetric(cmd, &f.metrics)
+	registerMetric(cmd, &f.metrics, &f.sort)
 	registerWorkers(cmd, &f.workers)
 	cmd.AddCommand(a.sweepMergeCommand())
 	return cmd
 }
 
 func (a *app) sweepMergeCommand() *cobra.Command {
-	var out, compare string
+	var out, compare, sort string
 	var metrics []string
 	cmd := &cobra.Command{
 		Use:   "merge DIR…",
@@ -88,7 +95,7 @@ shards must come from the same release of meshsim, which may be an older one.`,
 			if compare != "" && !slices.Contains(r.Plan.Keys, compare) {
 				return fmt.Errorf("--compare %s: the sweep does not vary this key; allowed: %s", compare, cmp.Or(strings.Join(r.Plan.Keys, " "), "none"))
 			}
-			if err := highlight(r.Plan, metrics); err != nil {
+			if err := highlight(r.Plan, metrics, sort); err != nil {
 				return err
 			}
 			return a.reportSweep(r, out, compare)
@@ -96,17 +103,23 @@ shards must come from the same release of meshsim, which may be an older one.`,
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the merged sweep to `DIR`")
 	cmd.Flags().StringVar(&compare, "compare", "", "compare each value of the varied `KEY` with the first")
-	registerMetric(cmd, &metrics)
+	registerMetric(cmd, &metrics, &sort)
 	return cmd
 }
 
-func registerMetric(cmd *cobra.Command, metrics *[]string) {
+func registerMetric(cmd *cobra.Command, metrics *[]string, sort *string) {
+	cmd.Flags().StringVar(sort, "sort", "", "rank the points by `METRIC`, worst first; append :asc or :desc to set the direction")
 	cmd.Flags().StringArrayVar(metrics, "metric", nil, "show the metric `NAME` first in the summary and the report (repeatable)")
 }
 
-// highlight applies --metric.
-func highlight(plan *sweep.Plan, metrics []string) error {
+// highlight applies --metric and --sort.
+func highlight(plan *sweep.Plan, metrics []string, sort string) error {
 	var errs []error
+	if sort != "" {
+		if err := plan.SortBy(sort); err != nil {
+			errs = append(errs, fmt.Errorf("--sort %s: %w", sort, err))
+		}
+	}
 	for _, name := range metrics {
 		if err := plan.Highlight(name); err != nil {
 			errs = append(errs, fmt.Errorf("--metric %s: %w", name, err))
@@ -132,11 +145,11 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if err != nil {
 		return err
 	}
-	plan, err := sweep.NewPlan(s)
+	plan, err := sweep.NewPlanForEach(s, f.each)
 	if err != nil {
 		return err
 	}
-	if err := highlight(plan, f.metrics); err != nil {
+	if err := highlight(plan, f.metrics, f.sort); err != nil {
 		return err
 	}
 	a.warn(s)
@@ -175,8 +188,8 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 			errs = append(errs, fmt.Errorf("--seeds %s: %w", f.seeds, err))
 		}
 	}
-	add := func(flag, text string) schema.Variation {
-		v, err := sweep.ParseVariation(text)
+	add := func(flag, text string, parse func(string) (schema.Variation, error)) schema.Variation {
+		v, err := parse(text)
 		if err == nil && slices.Contains(added, v.Key) {
 			err = fmt.Errorf("%s is varied twice; list all its values in one flag", v.Key)
 		}
@@ -189,10 +202,13 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 		return v
 	}
 	for _, text := range f.vary {
-		add("--vary", text)
+		add("--vary", text, sweep.ParseVariation)
+	}
+	for _, key := range f.each {
+		add("--vary-each", key, func(key string) (schema.Variation, error) { return sweep.EachValue(s, key) })
 	}
 	if f.compare != "" {
-		v := add("--compare", f.compare)
+		v := add("--compare", f.compare, sweep.ParseVariation)
 		if compared = v.Key; len(v.Values) == 1 {
 			errs = append(errs, fmt.Errorf("--compare %s: needs at least two values", f.compare))
 		}
@@ -235,6 +251,9 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 	for _, name := range f.metrics {
 		flags += " --metric " + shellQuote(name)
 	}
+	if f.sort != "" {
+		flags += " --sort " + shellQuote(f.sort)
+	}
 	if !a.quiet {
 		p.line("  when all shards are done: meshsim sweep merge DIR… --out DIR%s", flags)
 	}
@@ -262,6 +281,9 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	p.line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.paint(a.verdictOfAll()), plural(int64(runs), "run"), plural(int64(len(r.Points)), "point"), failed)
 	if !a.quiet {
 		p.lines("", r.Text(differences, a.verbose))
+	}
+	if n := len(r.Plan.Skipped); n > 0 && a.quiet {
+		p.line("  skipped %s", plural(int64(n), "invalid point"))
 	}
 	if r.Missing > 0 {
 		p.line("  up to %s missing; %s", plural(int64(r.Missing), "run"), p.wording("the same command goes on", "repeat the command to resume"))

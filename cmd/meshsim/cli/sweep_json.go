@@ -19,6 +19,8 @@ type sweepDocument struct {
 	Folder      string            `json:"folder"`
 	Release     sweep.Release     `json:"release"` // that made the runs
 	Points      []sweptPoint      `json:"points"`
+	Sort        *sweep.Sorting    `json:"sort,omitempty"` // the order of Points
+	Skipped     []sweep.Skipped   `json:"skipped,omitempty"`
 	Differences []sweptDifference `json:"differences,omitempty"`
 }
 
@@ -31,11 +33,11 @@ type sweptPoint struct {
 }
 
 func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
-	d := &sweepDocument{Folder: folder, Release: r.Release(), Missing: r.Missing, Interrupted: r.Interrupted}
+	d := &sweepDocument{Folder: folder, Release: r.Release(), Missing: r.Missing, Interrupted: r.Interrupted, Sort: r.Plan.Sorting, Skipped: r.Plan.Skipped}
 	d.Runs, d.Failed = r.Count()
 	d.OK = d.Failed == 0 && !r.Interrupted
 	headline := r.Headline()
-	for i := range r.Points {
+	for _, i := range r.Order() {
 		p := &r.Points[i]
 		point := sweptPoint{Set: map[string]any{}, Runs: len(p.Runs), Passed: len(p.Runs) - p.Failed(), PassRate: newPassRate(p)}
 		for k, key := range r.Plan.Keys {

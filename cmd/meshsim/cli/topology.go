@@ -15,11 +15,14 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // topologyFlags are the flags of `topology`.
 type topologyFlags struct {
-	cut      []string
+	cut, add []string
+	rank     bool
+	suggest  int
 	from, to string
 	paths    int
 	all      bool
@@ -54,6 +57,15 @@ that are in contact at that time.
 
 --cut shows the effect of removing the given nodes and links, all at once.
 
+--add adds links with the values of [link] before anything else is computed or drawn.
+
+--rank lists all single node and link failures, worst first: by ordered pairs that lose
+their route, then by the mean latency added to the remaining pairs.
+
+--suggest picks new two-way links between unlinked nodes, one at a time. Each is the link
+that most reduces the sum of pairs cut over all single failures; ties go to the shortest
+if nodes have positions. With --cut, --rank and --suggest apply to the remaining graph.
+
 --from and --to show the best paths between two nodes, the number of link-disjoint paths
 and the minimum cut. With --cut, they apply to the remaining graph.
 
@@ -67,6 +79,8 @@ the nodes with their addresses.`,
   meshsim topology network.csv --json | jq .articulation_points
   meshsim topology abilene-partition --cut Denver --cut Atlanta-Houston
   meshsim topology abilene-partition --from Seattle --to NewYork --paths 5
+  meshsim topology abilene-partition --rank --add Seattle-Chicago
+  meshsim topology geometric --suggest 3
   meshsim topology geometric --out mesh.svg
   meshsim topology satellite-passes --at 6m
   meshsim topology first-contact --by-trust`,
@@ -76,7 +90,7 @@ the nodes with their addresses.`,
 			if err := f.readAt(cmd.Flags().Changed("at"), args[0]); err != nil {
 				return err
 			}
-			if err := f.check(cmd.Flags().Changed("paths")); err != nil {
+			if err := f.check(cmd.Flags().Changed("paths"), cmd.Flags().Changed("suggest")); err != nil {
 				return err
 			}
 			if f.trust && scenarios.IsNetworkFile(args[0]) {
@@ -86,6 +100,9 @@ the nodes with their addresses.`,
 		},
 	}
 	cmd.Flags().StringArrayVar(&f.cut, "cut", nil, "show the effect of removing `NODE|LINK`; a link is a-b, or a->b in one direction (repeatable)")
+	cmd.Flags().StringArrayVar(&f.add, "add", nil, "add the `LINK` a-b, or a->b in one direction (repeatable)")
+	cmd.Flags().BoolVar(&f.rank, "rank", false, "rank all single node and link failures, worst first")
+	cmd.Flags().IntVar(&f.suggest, "suggest", 0, "suggest up to `N` new links that reduce the effect of single failures")
 	cmd.Flags().StringVar(&f.from, "from", "", "show paths from `NODE`, with --to")
 	cmd.Flags().StringVar(&f.to, "to", "", "show paths to `NODE`, with --from")
 	cmd.Flags().IntVar(&f.paths, "paths", 3, "show `K` paths")
@@ -115,7 +132,7 @@ func (f *topologyFlags) readAt(given bool, name string) (err error) {
 }
 
 // check refuses combinations of flags that make no sense.
-func (f *topologyFlags) check(paths bool) error {
+func (f *topologyFlags) check(paths, suggest bool) error {
 	switch {
 	case f.from == "" && f.to == "" && paths:
 		return errors.New("--paths needs --from NODE and --to NODE")
@@ -125,6 +142,10 @@ func (f *topologyFlags) check(paths bool) error {
 		return fmt.Errorf("--from %s --to %s: the nodes must be different", f.from, f.to)
 	case f.paths < 1 || f.paths > maxPaths:
 		return fmt.Errorf("--paths %d: is out of range; allowed: 1 … %d", f.paths, maxPaths)
+	case suggest && (f.suggest < 1 || f.suggest > maxSuggestions):
+		return fmt.Errorf("--suggest %d: is out of range; allowed: 1 … %d", f.suggest, maxSuggestions)
+	case f.trust && len(f.add) > 0:
+		return errors.New("--by-trust runs the scenario, so it can't be combined with --add; add the link to [[links]] instead")
 	case slices.Contains(f.cut, ""):
 		return errors.New("--cut: is empty")
 	}
@@ -139,6 +160,11 @@ type topologyView struct {
 	*graph.Summary
 	Pair *graph.Pair `json:"pair,omitempty"` // with --from and --to
 	Cut  *graph.Loss `json:"cut,omitempty"`  // with --cut
+
+	Added       []topology.AddedLink `json:"added,omitempty"`                 // with --add
+	Failures    []graph.Failure      `json:"failures,omitzero"`               // with --rank
+	Suggestions []graph.Suggestion   `json:"suggestions,omitzero"`            // with --suggest
+	NoLinkHelps bool                 `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
 
 	Trust *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
 
@@ -156,6 +182,8 @@ func (a *app) topology(name string, f topologyFlags) error {
 		return errors.New("--json can't be combined with --format or --out")
 	case format != "" && (len(f.cut) > 0 || f.from != ""):
 		return errors.New("--format and --out draw the whole graph, so they can't be combined with --cut, --from or --to")
+	case format != "" && (f.rank || f.suggest > 0):
+		return errors.New("--format and --out can't be combined with --rank or --suggest; to draw a suggested link, pass it to --add")
 	}
 	s, err := a.loadTopology(name)
 	if err != nil {
@@ -166,11 +194,15 @@ func (a *app) topology(name string, f topologyFlags) error {
 	if err != nil {
 		return err
 	}
+	added, err := mesh.AddLinks(f.add)
+	if err != nil {
+		return flagProblems("--add", err)
+	}
 	g, err := mesh.Graph()
 	if err != nil {
 		return err
 	}
-	v := &topologyView{Scenario: s.Name, Seed: uint64(s.Seed), graph: g, random: s.Topology.Random()}
+	v := &topologyView{Scenario: s.Name, Seed: uint64(s.Seed), Added: added, graph: g, random: s.Topology.Random()}
 	if scenarios.IsNetworkFile(name) {
 		v.Scenario = filepath.Base(name)
 	}
@@ -227,7 +259,7 @@ func (f *topologyFlags) mesh(s *scenarios.Scenario) (*scenarios.Mesh, error) {
 	return m, nil
 }
 
-// answerFlags computes what --cut, --from and --to ask for.
+// answerFlags computes what --cut, --rank, --suggest, --from and --to ask for.
 func (v *topologyView) answerFlags(mesh *scenarios.Mesh, f topologyFlags) error {
 	nodes, links, err := mesh.ResolveParts(f.cut)
 	if err != nil {
@@ -239,15 +271,18 @@ func (v *topologyView) answerFlags(mesh *scenarios.Mesh, f topologyFlags) error 
 		}
 		v.Cut = v.graph.Lose(nodes, links)
 	}
-	if f.from == "" {
+	if f.from == "" && !f.rank && f.suggest == 0 {
 		return nil
+	}
+	left, now := v.graph.Without(nodes, links)
+	if err := v.findWeakPoints(mesh, left, f); err != nil || f.from == "" {
+		return err
 	}
 	from, err := mesh.ResolveNode(f.from)
 	to, other := mesh.ResolveNode(f.to)
 	if err != nil || other != nil {
 		return errors.Join(flagProblems("--from", err), flagProblems("--to", other))
 	}
-	left, now := v.graph.Without(nodes, links)
 	if now[from] < 0 || now[to] < 0 {
 		return errors.New("--cut can't remove the --from or --to node")
 	}

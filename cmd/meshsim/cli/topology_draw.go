@@ -96,6 +96,9 @@ func (v *topologyView) title() string {
 	if v.At != nil {
 		title += " at " + time.Duration(*v.At).String()
 	}
+	for _, l := range v.Added {
+		title += " + " + l.String()
+	}
 	if v.random {
 		title += fmt.Sprintf(", seed %d", v.Seed)
 	}

@@ -88,6 +88,9 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 	}
 	p.line("%s: %s, %s%s, %s", name, plural(int64(v.Nodes), "node"), plural(int64(v.Links), "link"), oneWay, whole)
 	if !quiet {
+		for _, l := range v.Added {
+			p.row("added", "%s, latency %v", l, short(l.LatencyNS))
+		}
 		p.distances(v)
 		p.weakPoints(v)
 		p.centrality(v)
@@ -104,6 +107,12 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 	}
 	if v.Cut != nil {
 		p.loss(v.Cut, quiet)
+	}
+	if len(v.Failures) > 0 {
+		p.failures(v.Failures, quiet, verbose)
+	}
+	if v.Suggestions != nil {
+		p.suggestions(v, quiet)
 	}
 	if verbose {
 		p.topologyTables(v)

@@ -5,6 +5,7 @@
 // moment and goes on where it was.
 //
 //	plan.go, point.go       the grid and its seeds
+//	each.go                 keys that are varied over all nodes or links
 //	sweep.go                runs what is missing, perhaps one shard of several
 //	journal.go, folder.go   what a folder keeps of plan and runs
 //	release.go              which meshsim made the runs
@@ -12,6 +13,7 @@
 //	metric.go, headline.go  how a metric is read from runs, and which ones were asked about
 //	statistics.go, stop.go  means with their intervals, and when they are good enough
 //	results.go, tables.go   the runs of all points, and their CSV and Parquet files
+//	order.go                points ranked by a metric
 //	compare.go              settings compared seed by seed
 //	format.go, text.go      estimates and tables for people
 //	chart.go, report.go     plots with error bars, and the page that has them all

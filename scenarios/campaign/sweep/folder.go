@@ -32,6 +32,7 @@ type planFile struct {
 	Classes  []string         `json:"classes"`
 	Flows    []string         `json:"flows,omitempty"`
 	Metrics  []string         `json:"metrics"`
+	Skipped  []Skipped        `json:"skipped,omitempty"`
 }
 
 type pointFile struct {
@@ -45,7 +46,7 @@ const planFormat = 1
 // encode returns the text of the plan's file.
 func (p *Plan) encode(part shard.Shard) ([]byte, error) {
 	part.Total = max(part.Total, 1)
-	f := planFile{planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows, p.recorded}
+	f := planFile{planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows, p.recorded, p.Skipped}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
 		for i, v := range point.Values {
@@ -88,7 +89,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	if f.Sweep != planFormat {
 		return nil, f.Shard, fmt.Errorf("%s: has format %d, but this version reads format %d; merge it using %v, which wrote it", name, f.Sweep, planFormat, f.Release)
 	}
-	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, release: f.Release, recorded: f.Metrics}
+	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, Skipped: f.Skipped, release: f.Release, recorded: f.Metrics}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	used := slices.Clone(f.Metrics)
 	if f.Stop != nil && !slices.Contains(used, f.Stop.Metric) {

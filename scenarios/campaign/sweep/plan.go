@@ -23,6 +23,8 @@ type Plan struct {
 	Stop     *schema.StopWhen // nil: every point gets all seeds
 	Classes  []string         // traffic classes, which have metrics of their own
 	Flows    []string         // traffic entries likewise, if there are several
+	Skipped  []Skipped        // see NewPlanForEach
+	Sorting  *Sorting         // see SortBy; nil for the order of the grid
 
 	metrics     *expect.Table
 	release     Release  // that makes, or made, the runs
@@ -35,7 +37,12 @@ const MaxPoints = 10_000
 
 // NewPlan returns the plan of a scenario's [sweep]. The error is of type scenarios.Errors
 // and has all problems.
-func NewPlan(s *scenarios.Scenario) (*Plan, error) {
+func NewPlan(s *scenarios.Scenario) (*Plan, error) { return NewPlanForEach(s, nil) }
+
+// NewPlanForEach is NewPlan for a grid in which some keys have their values from EachValue.
+// Nobody chose those values, so a point that they make invalid, such as traffic from a node to
+// itself, is listed in Plan.Skipped instead of being an error.
+func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
 	settings := schema.Sweep{}
 	if s.Sweep != nil {
 		settings = *s.Sweep
@@ -53,9 +60,15 @@ func NewPlan(s *scenarios.Scenario) (*Plan, error) {
 			return nil, problems.all
 		}
 	}
+	var rejected []rejectedPoint
 	for i := range n {
-		p.addPoint(s, valuesAt(settings.Vary.Keys, i), problems)
+		values := valuesAt(settings.Vary.Keys, i)
+		if err := p.addPoint(s, values); err != nil {
+			rejected = append(rejected, rejectedPoint{values, err})
+		}
 	}
+	p.skipOrReport(rejected, each, problems)
+	p.checkEach(s, each, problems)
 	if len(p.Flows) == 1 { // its numbers are those of all traffic
 		p.Flows = nil
 	}
@@ -83,11 +96,10 @@ func valuesAt(keys []schema.Variation, i int) []any {
 }
 
 // addPoint adds the point with these values, unless the scenario can't have them.
-func (p *Plan) addPoint(s *scenarios.Scenario, values []any, problems *gridProblems) {
+func (p *Plan) addPoint(s *scenarios.Scenario, values []any) error {
 	point, err := newPoint(s, p.Keys, values)
 	if err != nil {
-		problems.ofPoint(p.Keys, values, err)
-		return
+		return err
 	}
 	for _, t := range point.scenario.Traffic {
 		if t.Class != "" && !slices.Contains(p.Classes, t.Class) {
@@ -98,6 +110,7 @@ func (p *Plan) addPoint(s *scenarios.Scenario, values []any, problems *gridProbl
 		}
 	}
 	p.Points = append(p.Points, *point)
+	return nil
 }
 
 // gridProblems collects the problems of all points, each once.

@@ -86,7 +86,7 @@ func (r *Results) page(compared string) *reportPage {
 	if r.Missing > 0 {
 		p.Lead += fmt.Sprintf(" The sweep is incomplete: up to %d runs are missing.", r.Missing)
 	}
-	p.Legend = append(legend(p.Points, p.Changes, p.OtherChanges), r.stopNotes()...)
+	p.Legend = slices.Concat(legend(p.Points, p.Changes, p.OtherChanges), r.sortNotes(), r.stopNotes(), r.Plan.skipNotes(true))
 	charts := func(names []string) (all []*chart) {
 		for _, name := range names {
 			c := r.chart(r.Plan.metric(name))

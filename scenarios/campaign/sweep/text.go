@@ -64,7 +64,8 @@ func (t table) width() (width int) {
 func (r *Results) pointsTable() table {
 	headline := r.Headline()
 	t := table{Head: slices.Concat(r.Plan.Keys, []string{"runs", passRate.name}, headline)}
-	for i, point := range r.Points {
+	for _, i := range r.Order() {
+		point := &r.Points[i]
 		var row []string
 		for _, v := range point.Values {
 			row = append(row, schema.OneLine(plainText(v)))
@@ -110,7 +111,7 @@ func clearlyDifferent(differences []Difference, metrics []string) []string {
 // terminal. With verbose, it has the differences in all metrics that vary.
 func (r *Results) Text(differences []Difference, verbose bool) string {
 	tables, metrics := r.pointsTable().split(len(r.Plan.Keys)), r.Headline()
-	notes := r.stopNotes()
+	notes := slices.Concat(r.sortNotes(), r.stopNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
 		if verbose {

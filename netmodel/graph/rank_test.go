@@ -1,0 +1,157 @@
+package graph
+
+import (
+	"cmp"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/netmodel"
+)
+
+// eachFailure calls f with the arguments of Lose for each single failure.
+func eachFailure(g *Graph, f func(nodes []int, links [][2]int)) {
+	for v := range g.Nodes() {
+		f([]int{v}, nil)
+	}
+	for _, e := range g.Edges() {
+		f(nil, [][2]int{e, {e[1], e[0]}})
+	}
+}
+
+// bruteFailure compares the distances of all pairs before and after a failure.
+func bruteFailure(g *Graph, before [][]int64, nodes []int, links [][2]int) (f Failure) {
+	left, now := g.Without(nodes, links)
+	after := left.latencyDistances()
+	var kept, added int64
+	g.eachPair(func(a, b int) {
+		switch {
+		case now[a] < 0 || now[b] < 0 || before[a][b] == unreachable:
+		case after[now[a]][now[b]] == unreachable:
+			f.PairsCut++
+		default:
+			more := after[now[a]][now[b]] - before[a][b]
+			kept, added = kept+1, added+more
+			f.PairsSlower += int(min(more, 1))
+			f.MaxAddedLatencyNS = max(f.MaxAddedLatencyNS, more)
+		}
+	})
+	f.AddedLatencyNS = added / max(kept, 1)
+	return f
+}
+
+func TestRankFailuresAgainstBruteForce(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		links := slices.Clone(drawGraph(t, 12, 0).links)
+		for i := range links {
+			links[i].Latency *= 1000 // so that the means are not rounded to 0
+		}
+		g := newGraph(t, 12, links)
+		var want []Failure
+		before := g.latencyDistances()
+		eachFailure(g, func(nodes []int, links [][2]int) {
+			f := bruteFailure(g, before, nodes, links)
+			require.Equal(t, g.Lose(nodes, links).PairsCut, f.PairsCut)
+			if nodes != nil {
+				f.Kind, f.Name = "node", g.Name(nodes[0])
+			} else {
+				f.Between = g.namesOf(links[0][:])
+				f.Kind, f.Name = "link", f.Between[0]+"-"+f.Between[1]
+			}
+			want = append(want, f)
+		})
+		slices.SortStableFunc(want, func(a, b Failure) int {
+			return cmp.Or(b.PairsCut-a.PairsCut, int(b.AddedLatencyNS-a.AddedLatencyNS))
+		})
+		got, err := g.RankFailures(false)
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+	})
+}
+
+// totalCut sums the pairs cut by RankFailures, which shares no algorithm with Suggest.
+func totalCut(t require.TestingT, g *Graph) (total int64) {
+	failures, err := g.RankFailures(false)
+	require.NoError(t, err)
+	for _, f := range failures {
+		total += int64(f.PairsCut)
+	}
+	return total
+}
+
+func TestSuggestAgainstBruteForce(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		g := drawGraph(t, 11, 1)
+		n := g.Nodes()
+		places := make([]netmodel.Place, n)
+		for i := range places {
+			if x := rapid.Int64Range(-1, 4).Draw(t, "x"); x >= 0 {
+				places[i] = netmodel.Place{Kind: netmodel.InSquare, X: x << 29}
+			}
+		}
+		got, err := g.Suggest(3, places, false)
+		require.NoError(t, err)
+		want := []Suggestion{}
+		for len(want) < 3 {
+			before, next := totalCut(t, g), g
+			best, shortest := Suggestion{TotalBefore: before, Total: before}, 0.0
+			for _, pair := range slices.SortedFunc(slices.Values(full(n)), comparePairs) {
+				a, b := pair[0], pair[1]
+				if slices.Contains(g.Neighbours(a), b) {
+					continue
+				}
+				with := newGraph(t, n, append(slices.Clone(g.links), Link{From: a, To: b}, Link{From: b, To: a}))
+				length, known := 2.0, places[a].Kind != netmodel.Nowhere && places[b].Kind != netmodel.Nowhere
+				if known {
+					length = float64(max(places[a].X-places[b].X, places[b].X-places[a].X)) / (1 << 32)
+				}
+				if total := totalCut(t, with); total < best.Total || total == best.Total && length < shortest {
+					best.Between, best.Total, best.Length, shortest, next = g.namesOf(pair[:]), total, nil, length, with
+					if known {
+						best.Length = &length
+					}
+				}
+			}
+			if next == g {
+				break
+			}
+			want, g = append(want, best), next
+		}
+		require.Equal(t, want, got)
+	})
+}
+
+// A long one-way line has sets of components that span several machine words.
+func TestSuggestOnAOneWayLine(t *testing.T) {
+	const n = 150
+	var links []Link
+	for _, p := range line(n) {
+		links = append(links, Link{From: p[0], To: p[1]})
+	}
+	g := newGraph(t, n, links)
+	got, err := g.Suggest(2, make([]netmodel.Place, n), false)
+	require.NoError(t, err)
+	require.Len(t, got, 2)
+	for _, s := range got {
+		assert.Equal(t, totalCut(t, g), s.TotalBefore)
+		a, _ := g.Find(s.Between[0])
+		b, _ := g.Find(s.Between[1])
+		links = append(links, Link{From: a, To: b}, Link{From: b, To: a})
+		g = newGraph(t, n, links)
+		assert.Equal(t, totalCut(t, g), s.Total)
+	}
+}
+
+func TestLargeGraphsAreRefused(t *testing.T) {
+	var cost *CostError
+	g := newBidirectional(t, 4000, line(4000)...)
+	_, err := g.RankFailures(false)
+	assert.ErrorAs(t, err, &cost)
+	_, err = g.Suggest(1, make([]netmodel.Place, 4000), false)
+	assert.ErrorAs(t, err, &cost)
+	_, err = newGraph(t, 5001, nil).Suggest(1, nil, true)
+	assert.EqualError(t, err, "the graph has 5001 nodes; allowed: at most 5000")
+}

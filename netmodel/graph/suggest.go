@@ -1,0 +1,164 @@
+package graph
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"meshsim/netmodel"
+)
+
+// Suggestion is a new two-way link. Its totals are sums of Failure.PairsCut over all single
+// failures, with the earlier suggestions in place.
+type Suggestion struct {
+	Between     []string `json:"between"`
+	TotalBefore int64    `json:"total_pairs_cut_before"`
+	Total       int64    `json:"total_pairs_cut"`
+
+	// At most one length is set, if both ends have a position.
+	LengthKM *float64 `json:"length_km,omitempty"` // on Earth
+	Length   *float64 `json:"length,omitempty"`    // in a square with side 1
+}
+
+const (
+	// maxSuggestSteps bounds the search for one link to about half a minute.
+	maxSuggestSteps = 20_000_000_000
+	// maxSuggestNodes bounds its memory, which is 16 bytes for each ordered pair.
+	maxSuggestNodes = 5000
+)
+
+// Suggest picks up to count new links greedily, between nodes that have no link in either
+// direction. Each is the one that most reduces the sum of Failure.PairsCut over all single
+// failures, including its own. Ties go to the shortest link, and then to the first in the
+// graph's order. The result is shorter than count if no further link reduces the sum.
+//
+// places has the position of each node. Suggest returns a CostError for a large graph, unless
+// unlimited is set.
+func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]Suggestion, error) {
+	n := len(g.names)
+	if n > maxSuggestNodes {
+		return nil, fmt.Errorf("the graph has %d nodes; allowed: at most %d", n, maxSuggestNodes)
+	}
+	p := &planner{}
+	p.out, p.in = g.adjacency()
+	suggestions := []Suggestion{}
+	for len(suggestions) < count {
+		intact := newReach(p.out, p.in, noOutage)
+		outages := relevantOutages(intact)
+		perOutage := int64(n*n+3*len(g.links)) + int64(len(intact.size))*(intact.from.rows()+intact.to.rows())
+		if steps := int64(len(outages)) * perOutage; steps > maxSuggestSteps && !unlimited && len(suggestions) == 0 {
+			return nil, &CostError{steps, maxSuggestSteps}
+		}
+		total := p.evaluate(intact, outages)
+		a, b, reduction := p.best(places)
+		if reduction == 0 {
+			break
+		}
+		s := Suggestion{Between: g.namesOf([]int{a, b}), TotalBefore: total, Total: total - reduction}
+		switch length := distance(places[a], places[b]); {
+		case math.IsInf(length, 1):
+		case places[a].Kind == netmodel.OnEarth:
+			s.LengthKM = &length
+		default:
+			s.Length = &length
+		}
+		suggestions = append(suggestions, s)
+		for _, lists := range [][][]arc{p.out, p.in} {
+			lists[a], lists[b] = append(lists[a], arc{node: int32(b)}), append(lists[b], arc{node: int32(a)})
+		}
+	}
+	return suggestions, nil
+}
+
+// relevantOutages returns the failures of all nodes, and of the links in the skeleton. No other
+// link can cut a pair, even after a link is added.
+func relevantOutages(intact *reach) (all []outage) {
+	for v := range intact.component {
+		all = append(all, outage{int32(v), none, none})
+	}
+	seen := map[outage]bool{}
+	for _, l := range intact.skeleton {
+		if o := (outage{none, min(l[0], l[1]), max(l[0], l[1])}); !seen[o] {
+			seen[o], all = true, append(all, o)
+		}
+	}
+	return all
+}
+
+// planner evaluates all possible new links at once.
+type planner struct {
+	out, in [][]arc
+
+	// A link between a and b reduces the total by saved[a*n+b] + saved[b*n+a]. The two directions
+	// add up, because no pair can gain a route from both.
+	saved   []int64
+	scratch [2][]int32
+}
+
+// evaluate fills in saved, and returns the sum of the pairs cut by each outage.
+//
+// An outage cuts the pairs of the intact graph, less those that have a route during the outage. So
+// a link saves the pairs that it connects during each outage, and costs those that it connects in
+// the intact graph. Each of the latter counts for all outages but those of its two ends, and for the
+// failure of the new link.
+func (p *planner) evaluate(intact *reach, outages []outage) (total int64) {
+	n := len(p.out)
+	if p.saved == nil {
+		p.saved, p.scratch = make([]int64, n*n), [2][]int32{make([]int32, n*n), make([]int32, n*n)}
+	}
+	clear(p.saved)
+	p.add(intact, -int64(len(outages)-2+1))
+	total = int64(len(outages)-2) * intact.pairs()
+	for _, o := range outages {
+		r := newReach(p.out, p.in, o)
+		p.add(r, 1)
+		total -= r.pairs()
+	}
+	return total
+}
+
+// add adds a multiple of the pairs that each link would connect to saved.
+func (p *planner) add(r *reach, factor int64) {
+	pairs := r.newPairs(&p.scratch)
+	n := len(r.component)
+	if !slices.ContainsFunc(pairs.cells, func(pairs int32) bool { return pairs > 0 }) {
+		return
+	}
+	for a, c := range r.component {
+		row, saved := pairs.row(c), p.saved[a*n:][:n]
+		for b, d := range r.component {
+			saved[b] += factor * int64(row[d])
+		}
+	}
+}
+
+// best returns the link that reduces the total most; the reduction is 0 if no link helps.
+func (p *planner) best(places []netmodel.Place) (bestA, bestB int, reduction int64) {
+	n := len(p.out)
+	shortest := math.Inf(1)
+	linked := make([]bool, n)
+	for a := range n {
+		clear(linked)
+		for _, l := range slices.Concat(p.out[a], p.in[a]) {
+			linked[l.node] = true
+		}
+		for b := a + 1; b < n; b++ {
+			saved := p.saved[a*n+b] + p.saved[b*n+a]
+			if linked[b] || saved < max(reduction, 1) {
+				continue
+			}
+			if length := distance(places[a], places[b]); saved > reduction || length < shortest {
+				bestA, bestB, reduction, shortest = a, b, saved, length
+			}
+		}
+	}
+	return bestA, bestB, reduction
+}
+
+// distance is netmodel.Distance with six significant digits, or +Inf if it is unknown.
+func distance(a, b netmodel.Place) float64 {
+	if d, known := netmodel.Distance(a, b); known {
+		return sixDigits(d)
+	}
+	return math.Inf(1)
+}

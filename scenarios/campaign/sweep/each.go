@@ -1,0 +1,123 @@
+package sweep
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// Skipped is a combination of values that a plan omits, because the scenario would be invalid.
+type Skipped struct {
+	Settings string `json:"settings"`
+	Reason   string `json:"reason"`
+}
+
+// EachValue returns a variation of a key over all nodes or all links of the scenario, whichever
+// the key names. Sybil identities are not nodes in this sense, as they exist only through their host.
+func EachValue(s *scenarios.Scenario, key string) (schema.Variation, error) {
+	referent, err := schema.ReferentOf((*schema.Scenario)(s), key)
+	switch {
+	case err != nil:
+		return schema.Variation{}, err
+	case referent == schema.RefersToNothing:
+		return schema.Variation{}, errors.New("this key does not name a node or link; use a key such as fault[0].nodes, fault[0].links, " +
+			"adversary[0].nodes or traffic[0].from, or list the values with --vary")
+	case referent == schema.RefersToLink && s.Topology.Random():
+		return schema.Variation{}, errors.New("each seed of this topology has different links; use a fixed topology, such as a network file")
+	}
+	mesh, err := s.Mesh()
+	if err != nil {
+		return schema.Variation{}, err
+	}
+	var values []any
+	if referent == schema.RefersToLink {
+		for _, pair := range mesh.Pairs() {
+			if !mesh.Sybil(mesh.Link(pair.From, pair.To)) {
+				values = append(values, mesh.PairName(pair))
+			}
+		}
+		return schema.NewVariation(key, values)
+	}
+	for _, id := range mesh.IDsOf(mesh.Primary()) {
+		if referent == schema.RefersToNodeList {
+			values = append(values, []any{id})
+		} else {
+			values = append(values, id)
+		}
+	}
+	return schema.NewVariation(key, values)
+}
+
+// rejectedPoint is a combination of values that gives an invalid scenario.
+type rejectedPoint struct {
+	values []any
+	err    error
+}
+
+// skipOrReport skips a rejected point if it becomes valid with other values of the keys in each.
+// Otherwise the user's own values are at fault.
+func (p *Plan) skipOrReport(rejected []rejectedPoint, each []string, problems *gridProblems) {
+	valid := map[string]bool{}
+	for _, point := range p.Points {
+		valid[p.settingsExcept(each, point.Values)] = true
+	}
+	for _, r := range rejected {
+		var causes scenarios.Errors
+		if !valid[p.settingsExcept(each, r.values)] || !errors.As(r.err, &causes) {
+			problems.ofPoint(p.Keys, r.values, r.err)
+			continue
+		}
+		reason := strings.Join(strings.Fields(causes[0].Key+" "+causes[0].Value+" "+causes[0].Message), " ")
+		p.Skipped = append(p.Skipped, Skipped{settingsText(p.Keys, r.values), reason})
+	}
+}
+
+func (p *Plan) settingsExcept(keys []string, values []any) string {
+	all := settings(p.Keys, values)
+	for i, key := range p.Keys {
+		if slices.Contains(keys, key) {
+			all[i] = ""
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+// checkEach refuses a grid whose other keys change the nodes or links, since some of these would
+// never be tried.
+func (p *Plan) checkEach(s *scenarios.Scenario, each []string, problems *gridProblems) {
+	for _, key := range each {
+		listed, _ := EachValue(s, key)
+		checked := map[string]bool{}
+		for _, point := range p.Points {
+			others := p.settingsExcept([]string{key}, point.Values)
+			if checked[others] {
+				continue
+			}
+			checked[others] = true
+			if own, err := EachValue(point.scenario, key); err != nil || schema.FormatRaw(own.Values) != schema.FormatRaw(listed.Values) {
+				problems.add("sweep.vary", fmt.Sprintf("changes the nodes or links over which %s is varied (with %s); run one sweep for each topology",
+					key, settingsText(p.Keys, point.Values)))
+				return
+			}
+		}
+	}
+}
+
+// skipNotes lists all skipped points with their reasons, or only the first few.
+func (p *Plan) skipNotes(all bool) (notes []string) {
+	shown := p.Skipped
+	if !all {
+		shown = shown[:min(len(shown), 5)]
+	}
+	for _, s := range shown {
+		notes = append(notes, schema.OneLine(fmt.Sprintf("Skipped %s: %s.", s.Settings, s.Reason)))
+	}
+	if more := len(p.Skipped) - len(shown); more > 0 {
+		notes = append(notes, fmt.Sprintf("Skipped %d more (use -v to list them).", more))
+	}
+	return notes
+}

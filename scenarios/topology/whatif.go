@@ -1,0 +1,96 @@
+package topology
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"meshsim/netmodel"
+	"meshsim/netmodel/graph"
+	"meshsim/scenarios/schema"
+)
+
+// AddedLink describes a link that AddLinks added.
+type AddedLink struct {
+	Between   []string `json:"between"`
+	OneWay    bool     `json:"one_way"`    // only from the first node to the second
+	LatencyNS int64    `json:"latency_ns"` // mean
+}
+
+func (l AddedLink) String() string {
+	if l.OneWay {
+		return l.Between[0] + "→" + l.Between[1]
+	}
+	return l.Between[0] + "–" + l.Between[1]
+}
+
+// AddLinks adds links, named as in a LinkSet, with the values of [link]. If one direction of a
+// link exists, only the other is added.
+func (m *Mesh) AddLinks(names []string) (added []AddedLink, err error) {
+	var errs []error
+	for _, name := range names {
+		l, err := m.addLink(name)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("%q %w", schema.Shorten(name), err))
+		}
+		added = append(added, l)
+	}
+	return added, errors.Join(errs...)
+}
+
+func (m *Mesh) addLink(name string) (AddedLink, error) {
+	ends, problem := m.parseLink(name)
+	if problem != "" {
+		return AddedLink{}, errors.New(problem)
+	}
+	if ends[0].From == ends[0].To {
+		return AddedLink{}, errors.New("links a node to itself; name two different nodes")
+	}
+	if ends = slices.DeleteFunc(ends, m.hasLink); len(ends) == 0 {
+		return AddedLink{}, errors.New("is already a link of this mesh")
+	}
+	link := MeshLink{Link: m.scenario.Link}
+	from, to := &m.Nodes[ends[0].From], &m.Nodes[ends[0].To]
+	if link.Geo {
+		if from.Place.Kind != netmodel.OnEarth || to.Place.Kind != netmodel.OnEarth {
+			return AddedLink{}, errors.New("needs coordinates for both ends, because link.geo is set")
+		}
+		link.Latency = schema.Constant(netmodel.GeoLatency(from.Place, to.Place))
+	}
+	latency, err := m.LatencyModel(&link)
+	if err != nil {
+		return AddedLink{}, fmt.Errorf("can't use the latency of [link]: %w", err)
+	}
+	for _, e := range ends {
+		link.From, link.To = e.From, e.To
+		i, _ := slices.BinarySearchFunc(m.Links, link, CompareLinks)
+		m.Links = slices.Insert(m.Links, i, link)
+	}
+	return AddedLink{[]string{from.ID, to.ID}, len(ends) == 1, int64(latency.Mean())}, nil
+}
+
+// RankFailures ranks the single failures of g, which is the mesh's graph or a part of it.
+// ResolveParts accepts their names: a link is "a-b", or "a<->b" if that would be ambiguous.
+func (m *Mesh) RankFailures(g *graph.Graph, unlimited bool) ([]graph.Failure, error) {
+	failures, err := g.RankFailures(unlimited)
+	for i, f := range failures {
+		if f.Between == nil {
+			continue
+		}
+		a, b := m.byID[f.Between[0]], m.byID[f.Between[1]]
+		_, isNode := m.Lookup(f.Name)
+		if ends, _ := m.parseLink(f.Name); isNode || !slices.Equal(ends, []Ends{{a, b}, {b, a}}) {
+			failures[i].Name = f.Between[0] + "<->" + f.Between[1]
+		}
+	}
+	return failures, err
+}
+
+// SuggestLinks suggests new links for g, which is the mesh's graph or a part of it.
+func (m *Mesh) SuggestLinks(g *graph.Graph, count int, unlimited bool) ([]graph.Suggestion, error) {
+	places := make([]netmodel.Place, g.Nodes())
+	for i := range places {
+		places[i] = m.Nodes[m.byID[g.Name(i)]].Place
+	}
+	return g.Suggest(count, places, unlimited)
+}
