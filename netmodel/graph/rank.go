@@ -129,6 +129,9 @@ func newPathTree(g *Graph) *pathTree {
 func (t *pathTree) estimate() (steps int64) {
 	const nodeSteps = 2 // the cost of a node, apart from its links
 	n := len(t.out)
+	if least := int64(n) * int64(n); least > maxRankSteps {
+		return least
+	}
 	samples := min(n, 16)
 	for i := range samples {
 		t.grow(int32(i * n / samples))

@@ -1,0 +1,143 @@
+package sweep
+
+import (
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/schema"
+)
+
+const threeInLine = `version = 2
+name = "line"
+duration = "2s"
+topology = { kind = "line", nodes = 3 }
+sweep.seeds = "1..2"
+traffic = [{ from = "n0", to = "n1", rate = "20/s" }]
+fault = [
+  { kind = "crash", nodes = ["n2"], at = "1s", until = "1500ms" },
+  { kind = "link_down", links = ["n1-n2"], at = "1600ms", until = "1700ms" },
+  { kind = "partition", groups = [["n2"], ["*"]], at = "1800ms", until = "1900ms" },
+  { kind = "churn", nodes = "*", at = "1900ms", outages = [{ node = "n2", at = "1950ms" }] },
+]
+knowledge.facts = [{ id = "f", known_by = "*" }]
+adversary = [{ nodes = "n2", behaviour = "sybil", count = 1 }]
+`
+
+func loadLine(t *testing.T, set ...string) *scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.LoadBytes([]byte(threeInLine), "line.toml", scenarios.WithSet(set...))
+	require.NoError(t, err)
+	return s
+}
+
+func planForEach(t *testing.T, s *scenarios.Scenario, keys ...string) (*Plan, error) {
+	t.Helper()
+	for _, key := range keys {
+		v, err := EachValue(s, key)
+		require.NoError(t, err, key)
+		Vary(s, v)
+	}
+	return NewPlanForEach(s, keys)
+}
+
+func TestEachValue(t *testing.T) {
+	const nodes, lists, links = `["n0", "n1", "n2"]`, `[["n0"], ["n1"], ["n2"]]`, `["n0<->n1", "n1<->n2"]`
+	for key, want := range map[string]string{
+		"fault[0].nodes": nodes, "adversary[0].nodes": nodes, "traffic[0].from": nodes, "traffic[0].to": nodes,
+		"fault[2].groups[0][0]": nodes, "fault[3].outages[0].node": nodes,
+		"fault[2].groups[0]": lists, "trust.anchors": lists,
+		"fault[1].links": links, "fault[1].links[0]": links,
+	} {
+		v, err := EachValue(loadLine(t), key)
+		require.NoError(t, err, key)
+		assert.Equal(t, want, schema.FormatRaw(v.Values), key)
+		p, err := planForEach(t, loadLine(t), key)
+		require.NoError(t, err, key)
+		assert.Len(t, v.Values, len(p.Points)+len(p.Skipped), key)
+	}
+	for key, want := range map[string]string{
+		"fault[0].at":    "does not name a node or link",
+		"topology.nodes": "does not name a node or link",
+		"fault[0].links": "has no key links there",
+		"fault[4].nodes": "there is no entry 4",
+		"name[0]":        "is not in a list",
+		"a b":            "is not a key",
+	} {
+		_, err := EachValue(loadLine(t), key)
+		assert.ErrorContains(t, err, want, key)
+	}
+	_, err := EachValue(loadLine(t, `topology={kind="random",nodes=3,p=1}`), "fault[1].links")
+	assert.ErrorContains(t, err, "each seed of this topology has different links")
+}
+
+func TestOnlyGeneratedValuesAreSkipped(t *testing.T) {
+	p, err := planForEach(t, loadLine(t), "traffic[0].from", "traffic[0].to")
+	require.NoError(t, err)
+	assert.Len(t, p.Points, 6)
+	require.Len(t, p.Skipped, 3)
+	assert.Equal(t, Skipped{"traffic[0].from = n0, traffic[0].to = n0", `traffic[0].to "n0" is the source itself`}, p.Skipped[0])
+
+	for text, want := range map[string]string{
+		"link.loss=0%,200%":  "200%",
+		"topology.nodes=3,4": "changes the nodes or links over which traffic[0].from is varied",
+	} {
+		s := loadLine(t)
+		v, err := ParseVariation(text)
+		require.NoError(t, err)
+		Vary(s, v)
+		_, err = planForEach(t, s, "traffic[0].from")
+		assert.ErrorContains(t, err, want)
+	}
+}
+
+func TestSkippedPointsSurviveMerging(t *testing.T) {
+	p, err := planForEach(t, loadLine(t), "traffic[0].from")
+	require.NoError(t, err)
+	whole, err := (&Sweep{Plan: p, Folder: t.TempDir()}).Run()
+	require.NoError(t, err)
+	var folders []string
+	for i := range 2 {
+		folders = append(folders, filepath.Join(t.TempDir(), strconv.Itoa(i)))
+		_, err := (&Sweep{Plan: p, Folder: folders[i], Shard: shard.Shard{Index: i, Total: 2}}).Run()
+		require.NoError(t, err)
+	}
+	merged, err := Merge(folders, t.TempDir())
+	require.NoError(t, err)
+	want := outputs(t, whole)
+	assert.Equal(t, want, outputs(t, merged))
+	assert.Contains(t, want["report.html"], "Skipped traffic[0].from = n1")
+	assert.Contains(t, merged.Text(nil, false), "Skipped traffic[0].from = n1")
+}
+
+func TestOrder(t *testing.T) {
+	p := plan(t, lossy, scenarios.WithSet(`sweep.vary={"link.loss"=["20%","0%","100%"]}`))
+	r, err := (&Sweep{Plan: p, Folder: t.TempDir()}).Run()
+	require.NoError(t, err)
+	assert.Equal(t, []int{0, 1, 2}, r.Order())
+	unsorted := outputs(t, r)
+	for by, want := range map[string][]int{
+		"traffic.delivery_ratio":      {2, 0, 1},
+		"traffic.delivery_ratio:desc": {1, 0, 2},
+		"traffic.lost":                {2, 0, 1},
+		"traffic.lost:asc":            {1, 0, 2},
+		"traffic.hops.mean:desc":      {2, 1, 0}, // no value if nothing arrives
+		"traffic.hops.mean:asc":       {2, 0, 1},
+		"passed":                      {2, 0, 1},
+	} {
+		require.NoError(t, p.SortBy(by))
+		assert.Equal(t, want, r.Order(), by)
+	}
+	require.NoError(t, p.SortBy("traffic.lost"))
+	sorted := outputs(t, r)
+	assert.Regexp(t, `(?s)<tr><td>100%<.*<tr><td>20%<.*<tr><td>0%<.*traffic.lost, highest first`, sorted["report.html"])
+	assert.Equal(t, unsorted["runs.csv"], sorted["runs.csv"])
+	assert.Equal(t, unsorted["summary.csv"], sorted["summary.csv"])
+	assert.ErrorContains(t, p.SortBy("traffic.lots"), "unknown metric")
+	assert.ErrorContains(t, p.SortBy("traffic.lost:up"), "unknown direction")
+}
