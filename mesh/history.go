@@ -1,6 +1,13 @@
 package mesh
 
-import "meshsim/trace"
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"reflect"
+
+	"meshsim/trace"
+)
 
 // Call records that a client at this node invokes an operation, such as Call(7, "put", "k", 1).
 // The scenario's [history] table, or package scenarios/history, checks that the operations of all
@@ -10,16 +17,33 @@ import "meshsim/trace"
 // their calls. An operation stays pending until Return or Fail, and may take effect at any time
 // after its call or never. So record nothing after a timeout.
 func (o *Outbox) Call(id uint64, op string, args ...any) {
+	for _, arg := range args {
+		mustSurviveJSON(arg)
+	}
 	o.Event(trace.HistoryCall, trace.HistoryEntry{ID: id, Op: op, Args: args})
 }
 
 // Return records that an operation took effect, and its result: nil if it has none.
 func (o *Outbox) Return(id uint64, result any) {
+	mustSurviveJSON(result)
 	o.Event(trace.HistoryReturn, trace.HistoryEntry{ID: id, Result: result})
 }
 
 // Fail records that an operation did not take effect and never will.
 func (o *Outbox) Fail(id uint64) { o.Event(trace.HistoryFail, trace.HistoryEntry{ID: id}) }
+
+// mustSurviveJSON panics for two kinds of value whose differences JSON erases. A wrong read of
+// such a value would pass.
+func mustSurviveJSON(value any) {
+	text, _ := json.Marshal(value) // Event reports the error
+	v := reflect.Indirect(reflect.ValueOf(value))
+	if string(text) == "{}" && v.Kind() == reflect.Struct && !v.IsZero() {
+		panic(fmt.Sprintf("mesh: a history can't record a %T, because JSON omits its fields; export them", value))
+	}
+	if bytes.Contains(bytes.ReplaceAll(text, []byte(`\\`), nil), []byte(`\ufffd`)) {
+		panic("mesh: a history can't record a string that is not UTF-8; pass a []byte")
+	}
+}
 
 // Call is Outbox.Call for a protocol.
 func (c *Context) Call(id uint64, op string, args ...any) { c.out.Call(id, op, args...) }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"pgregory.net/rapid"
@@ -27,7 +28,7 @@ const unmet campaign.Signature = "property"
 
 // Check draws scenarios with rapid and runs each with the options. A run must keep all
 // invariants and meet the scenario's expectations; holds, unless it is nil, says what else
-// is wrong with its result.
+// is wrong with its result. The test also fails if an invariant is vacuous in every run.
 //
 // The smallest failing scenario is written to testdata/NAME OF THE TEST, and the log says
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
@@ -40,14 +41,28 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 			t.Log(termtext.Escape(c.report(last, filepath.Join("testdata", filepath.FromSlash(t.Name())))))
 		}
 	}()
+	runs, vacuous := 0, []string(nil)
 	rapid.Check(t, func(t *rapid.T) {
 		last = nil
 		s := withCode(draw(t), o)
 		last = s
-		if _, signature, why := c.run(s, false); signature != "" {
+		r, signature, why := c.run(s, false)
+		if signature != "" {
 			t.Fatal(termtext.Escape(why))
 		}
+		runs++
+		if i := slices.IndexFunc(r.Invariants, func(i trace.Invariant) bool { return i.Verdict == scenarios.Vacuous }); i >= 0 {
+			vacuous = append(vacuous, "invariant "+r.Invariants[i].Name+": "+r.Invariants[i].Detail)
+		}
 	})
+	if len(vacuous) > 0 && !t.Failed() {
+		last = nil // there is no failure to shrink
+		report := t.Logf
+		if len(vacuous) == runs {
+			report = t.Errorf
+		}
+		report("%d of %d runs were vacuous; the first: %s", len(vacuous), runs, termtext.Escape(vacuous[0]))
+	}
 }
 
 // withCode returns the scenario with the code among the options added to its own.

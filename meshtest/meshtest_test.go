@@ -198,6 +198,16 @@ func TestCodeOfTheScenario(t *testing.T) {
 	}
 }
 
+func TestEmptyHistoryFailsCheck(t *testing.T) {
+	s, err := scenarios.Load(nil, "detour")
+	require.NoError(t, err)
+	s.Expects, s.History = nil, &schema.History{Model: "kv"}
+	r := try(t, func(r *recorder) {
+		meshtest.Check(r, scenarios.Options{}, func(*rapid.T) *scenarios.Scenario { return s }, nil)
+	})
+	assert.True(t, r.failed)
+}
+
 func TestListOfFaults(t *testing.T) {
 	r := try(t, func(r *recorder) {
 		meshtest.Check(r, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {

@@ -43,6 +43,7 @@ var notExpected = map[string]string{
 	"scenario/fault.flap.outages":    "as for churn",
 	"scenario/fault.swizzle.outages": "as for churn",
 	"scenario/epoch":                 "changes only dates",
+	"scenario/history":               "needs Go nodes or programs",
 	"scenario/name":                  "a name",
 	"scenario/node.address":          "for people",
 	"scenario/node.label":            "for people",

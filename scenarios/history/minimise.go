@@ -45,7 +45,7 @@ func (s *searcher) firstViolation(ops []*operation, whole porcupine.CheckResult)
 // only forgets outcomes. The other operations remain, as pending ones that the search may use.
 func (s *searcher) core(ops []*operation, seq uint64) []*operation {
 	ops = slices.Clone(ops)
-	// Reads go first, since the search can then prune the writes that only they observed.
+	// Reads go first, since the search can then omit the writes that only they observed.
 	for _, candidate := range []func(*operation) bool{(*operation).observes, func(o *operation) bool { return !o.pending() }} {
 		var indexes []int
 		for i, o := range ops {

@@ -21,9 +21,9 @@ type model interface {
 	step(state any, o *operation) (ok bool, next any)
 	equal(a, b any) bool
 
-	// prune omits pending operations, to shorten the search. If the rest is linearizable, so
-	// is the whole. exact reports whether the converse holds too.
-	prune(ops []*operation) (rest []*operation, exact bool)
+	// simplify returns two histories that are quicker to search. If strict is linearizable, so is
+	// ops, and if ops is, so is loose. exact reports that strict is equivalent to ops.
+	simplify(ops []*operation) (strict, loose []*operation, exact bool)
 	// supplies reports whether w may have written what r observed. It only selects the context
 	// that is shown with a violation.
 	supplies(w, r *operation) bool
@@ -88,7 +88,9 @@ func (m custom) equal(a, b any) bool {
 	return m.Equal(a, b)
 }
 
-func (custom) prune(ops []*operation) ([]*operation, bool) { return ops, true }
+func (custom) simplify(ops []*operation) (strict, loose []*operation, exact bool) {
+	return ops, ops, true
+}
 
 func (m custom) supplies(w, r *operation) bool {
 	if possible, _ := m.step(m.Init(), r); possible {

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/anishathalye/porcupine"
@@ -18,7 +19,7 @@ import (
 
 func TestMain(m *testing.M) {
 	// Histories are cheap, and the interesting ones are rare.
-	if err := flag.Set("rapid.checks", "2000"); err != nil {
+	if err := flag.Set("rapid.checks", strconv.Itoa(testsize.Pick(500, 3000))); err != nil {
 		panic(err)
 	}
 	testsize.Main(m, os.LookupEnv)

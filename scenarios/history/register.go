@@ -54,7 +54,7 @@ func (registers) initial() any        { return Null }
 func (registers) equal(a, b any) bool { return a == b }
 
 func (m registers) step(state any, o *operation) (bool, any) {
-	if o.result == "false" && o.Op == "cas" {
+	if mismatched(o) {
 		return state != o.Args[m.keyArgs], state
 	}
 	if v := m.reads(o); v != Unknown && state != v {
@@ -71,7 +71,7 @@ func (m registers) reads(o *operation) Value {
 	switch {
 	case o.Op == "get":
 		return o.result
-	case o.Op == "cas" && o.result != "false":
+	case o.Op == "cas" && !mismatched(o):
 		return o.Args[m.keyArgs]
 	}
 	return Unknown
@@ -79,7 +79,7 @@ func (m registers) reads(o *operation) Value {
 
 // writes returns the value that o stores if it takes effect, or Unknown.
 func (registers) writes(o *operation) Value {
-	if o.Op == "get" || o.result == "false" {
+	if o.Op == "get" || mismatched(o) {
 		return Unknown
 	}
 	return o.Args[len(o.Args)-1]
@@ -89,35 +89,35 @@ func (m registers) supplies(w, r *operation) bool {
 	return m.writes(w) != Unknown && m.writes(w) == m.reads(r)
 }
 
-// prune omits pending reads, and pending writes of values that nobody read. Such a write can
-// only matter as the reason why a cas returned false.
-func (m registers) prune(ops []*operation) (rest []*operation, exact bool) {
+// mismatched reports whether o is a cas that returned false.
+func mismatched(o *operation) bool { return o.Op == "cas" && o.result == "false" }
+
+// simplify omits pending reads, and pending writes of values that nobody read. Such a write can
+// only matter as the reason why a cas returned false, so loose omits those too.
+func (m registers) simplify(ops []*operation) (strict, loose []*operation, exact bool) {
+	read := m.valuesRead(ops)
+	strict = slices.DeleteFunc(slices.Clone(ops), func(o *operation) bool { return o.pending() && !read[m.writes(o)] })
+	loose = slices.DeleteFunc(slices.Clone(strict), mismatched)
+	return strict, loose, len(strict) == len(ops) || len(strict) == len(loose)
+}
+
+// valuesRead returns the values that completed operations read, directly or through a chain of
+// pending cas operations.
+func (m registers) valuesRead(ops []*operation) map[Value]bool {
 	var queue []Value
-	needs := map[Value][]Value{} // the values that pending operations read in order to write a value
-	var lastMismatch uint64
+	replaces := map[Value][]Value{}
 	for _, o := range ops {
-		switch {
-		case o.pending():
-			needs[m.writes(o)] = append(needs[m.writes(o)], m.reads(o))
-		case o.Op == "cas" && o.result == "false":
-			lastMismatch = max(lastMismatch, o.end.seq)
-		default:
+		if o.pending() {
+			replaces[m.writes(o)] = append(replaces[m.writes(o)], m.reads(o))
+		} else {
 			queue = append(queue, m.reads(o))
 		}
 	}
 	read := map[Value]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
 		if v := queue[0]; v != Unknown && !read[v] {
-			read[v], queue = true, append(queue, needs[v]...)
+			read[v], queue = true, append(queue, replaces[v]...)
 		}
 	}
-	exact = true
-	rest = slices.DeleteFunc(slices.Clone(ops), func(o *operation) bool {
-		omit := o.pending() && !read[m.writes(o)]
-		if omit && o.Op != "get" && o.call.seq < lastMismatch {
-			exact = false
-		}
-		return omit
-	})
-	return rest, exact
+	return read
 }

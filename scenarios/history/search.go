@@ -32,12 +32,14 @@ func (s *searcher) decide(ops []*operation, limit int) porcupine.CheckResult {
 	}
 	s.budget -= len(ops)
 	ops = slices.DeleteFunc(slices.Clone(ops), (*operation).failed)
-	rest, exact := s.model.prune(ops)
-	result := s.search(rest, limit)
-	if result == porcupine.Illegal && !exact {
-		return s.search(ops, limit)
+	strict, loose, exact := s.model.simplify(ops)
+	if result := s.search(strict, limit); result != porcupine.Illegal || exact {
+		return result
 	}
-	return result
+	if s.search(loose, limit) == porcupine.Illegal {
+		return porcupine.Illegal
+	}
+	return s.search(ops, limit)
 }
 
 // returnTime returns the end of an operation's interval for porcupine.

@@ -30,6 +30,8 @@ type answer struct {
 	Store  writes              `json:"store"`
 	Error  string              `json:"error"`
 
+	History []historyEntry `json:"history"`
+
 	reason trace.Reason // of Drop
 }
 

@@ -56,6 +56,7 @@ type examiner struct {
 	sent     int // envelopes so far
 	last     *mesh.Envelope
 	held     map[string]bool
+	history  historyAudit
 	findings []Finding
 	answers  []string // one for each row of the table
 }
@@ -107,6 +108,7 @@ func (x *examiner) examine() error {
 			x.start(&mesh.Outbox{}, h.state, trace.LoseNothing)
 		}
 	}
+	x.findings = append(x.findings, x.history.findings...)
 	x.findings = append(x.findings, x.stop())
 	if errors.Is(h.ended, ErrInterrupted) {
 		return ErrInterrupted
@@ -119,6 +121,7 @@ func (x *examiner) start(out *mesh.Outbox, state []byte, lose trace.StateLoss) *
 	h := x.host
 	if h.asked > 0 {
 		h.crash()
+		x.history.process++
 	}
 	h.state = state
 	return h.handle(x.now, &mesh.Input{Kind: mesh.Start, Tag: uint64(h.asked + 1), Lose: lose}, out, x.holds)
@@ -167,10 +170,11 @@ func (x *examiner) again(out *mesh.Outbox, verified bool) *answer {
 	return x.note(h.ask(out, x.holds))
 }
 
-// note sets the timers of an answer.
+// note applies the timers and the history entries of an answer.
 func (x *examiner) note(a *answer) *answer {
 	if a != nil {
 		x.host.timers.apply(a.Timers, x.host.mono, func(time.Duration, uint64) {})
+		x.history.add(a.History)
 	}
 	return a
 }

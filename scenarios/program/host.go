@@ -246,6 +246,7 @@ func (h *Host) note(a *answer, out *mesh.Outbox) {
 		}
 		out.Tell(trace.Event{Kind: trace.ProgramEvent, Peer: sim.NoNode, Payload: trace.Payload{What: e.Type, Detail: payload}})
 	}
+	emitHistory(a.History, out)
 }
 
 // takes reports whether the program wants messages of a type.

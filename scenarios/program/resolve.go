@@ -52,7 +52,7 @@ func (h *Host) resolve(a *answer, holds func(id string) bool) error {
 			return fmt.Errorf("events[%d] has no event_type", i)
 		}
 	}
-	return nil
+	return checkHistory(a.History)
 }
 
 // resolveFate checks what an answer says of the envelope in the question.

@@ -365,6 +365,8 @@ func invariantPage(t *testing.T) string {
 	for _, i := range trace.InvariantDocs {
 		p.row(code(i.Name), i.Watched, i.Guarantees)
 	}
+	p.row(code("linearizable"), "`[history]`", "The [client operations](../go.md#client-histories) have an order that agrees with real time and with the model.")
+	p.row(code("history"), "`[history]`", "The model knows every operation, and every return matches a call. It is listed only if violated.")
 	return p.String()
 }
 

@@ -114,6 +114,8 @@ type Answer struct {
 	State  any                `json:"state,omitempty"`
 	Store  map[string]any     `json:"store,omitempty"` // keys to write; nil deletes a key
 	Error  string             `json:"error,omitempty"`
+
+	History []HistoryEntry `json:"history,omitempty"`
 }
 
 // Send forwards the envelope with the given ID, or sends a new one. Mode "node" requires To.
@@ -142,6 +144,16 @@ type Timer struct {
 type Event struct {
 	Type    string `json:"event_type"`
 	Payload any    `json:"payload,omitempty"`
+}
+
+// HistoryEntry records a client operation for the scenario's [history] check. Record nothing
+// after a timeout, since the operation may still take effect.
+type HistoryEntry struct {
+	Type   string `json:"type"` // "call", "return", or "fail" if it never takes effect
+	ID     int64  `json:"id"`
+	Op     string `json:"op,omitempty"`     // call
+	Args   []any  `json:"args,omitempty"`   // call
+	Result any    `json:"result,omitempty"` // return
 }
 
 func main() {

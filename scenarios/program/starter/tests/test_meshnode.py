@@ -67,6 +67,13 @@ class MeshnodeTest(unittest.TestCase):
                     {"tag": "t", "after": None},
                 ],
             },
+            "self.op_return(self.op_call('get', 'k'), 0); self.op_fail(7)": {
+                "history": [
+                    {"type": "call", "id": 1, "op": "get", "args": ["k"]},
+                    {"type": "return", "id": 1, "result": 0},
+                    {"type": "fail", "id": 7},
+                ],
+            },
             "self.save([1])": {"state": [1]},
             "self.fail('lost')": {"error": "lost"},
             "pass": {},
