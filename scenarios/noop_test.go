@@ -233,8 +233,6 @@ var noNoop = map[string]string{
 	"node.kind=router":              "described to others, decides nothing",
 	"node.kind=service":             "described to others, decides nothing",
 	"action.tell":                   programsAreTested,
-	"history.model=kv":              "needs clients: see the tests of scenarios/history",
-	"history.model=register":        "needs clients: see the tests of scenarios/history",
 	"node.exec":                     programsAreTested,
 	"node.mode=app":                 programsAreTested,
 	"node.mode=node":                programsAreTested,
