@@ -62,7 +62,7 @@ func TestExternalCheckOfAHistory(t *testing.T) {
 	}
 	const call, end = `{"type":"call","id":1,"op":"get"}`, `{"type":"return","id":1}`
 	for entries, want := range map[string]string{
-		call + "," + end: "ok      pairs the calls and returns in its history",
+		call + "," + end: "passed  pairs the calls and returns in its history",
 		call:             "reuses the id 1",
 		end:              "ends operation 1, which it never called",
 	} {
