@@ -6,6 +6,9 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io"
+	"os"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -147,7 +150,7 @@ var planted = []struct {
 
 func TestArchitectureRulesDetectViolations(t *testing.T) {
 	testsize.FullOnly(t)
-	std := importer.Default()
+	std := importer.ForCompiler(token.NewFileSet(), "gc", exportData)
 	for _, tt := range planted {
 		t.Run(tt.name, func(t *testing.T) {
 			head, body, hasBody := strings.Cut(tt.code, ";;")
@@ -215,6 +218,16 @@ func parse(t *testing.T, name, text string) *source {
 	s.file, err = parser.ParseFile(s.fset, name, text, parser.ParseComments)
 	require.NoError(t, err)
 	return s
+}
+
+// exportData asks the go command for a compiled package. The default importer needs GOROOT,
+// which a test built with -trimpath doesn't know.
+func exportData(path string) (io.ReadCloser, error) {
+	file, err := exec.Command("go", "list", "-export", "-f", "{{.Export}}", path).Output()
+	if err != nil {
+		return nil, err
+	}
+	return os.Open(strings.TrimSpace(string(file)))
 }
 
 // plant parses a file like those of the module, with type information if it is on the run path.
