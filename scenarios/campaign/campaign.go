@@ -268,7 +268,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 		var s *scenarios.Scenario
 		if i < swarm.CloseUps {
 			s = c.finish(swarm.DraftCloseUp(o.seed, i))
-		} else if m := steer.rarest(); m != nil {
+		} else if m := steer.rarest(false); m != nil {
 			s = injector.Inject(m.scenario, m.at, m.mesh.Nodes[m.node].ID, m.mesh.Nodes[m.peer].ID)
 		} else {
 			break

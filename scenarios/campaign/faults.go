@@ -79,16 +79,28 @@ func (c *Campaign) searchFaults(seed sim.Seed) (o seedResult, finished bool, err
 	h.result = seedResult{seed: seed, shown: map[string]bool{}, faults: &FaultReport{Injected: map[string]int{}}}
 	finished, err = h.run(base, g.Schedule())
 	for i := 0; i < aimedFaultRuns && finished && h.result.failed.Signature == ""; i++ {
-		m := h.steering.rare()
-		if m == nil {
-			break
-		}
-		if s := g.Aim(m.scenario, m.at, m.node, m.peer); len(s.Faults) > len(m.scenario.Faults) {
-			h.result.faults.Aimed += len(s.Faults) - len(m.scenario.Faults)
-			finished, err = h.run(m.scenario, s)
+		if parent, s := h.aim(i%2 == 1); s != nil {
+			h.result.faults.Aimed += len(s.Faults) - len(parent.Faults)
+			finished, err = h.run(parent, s)
 		}
 	}
 	return h.result, finished, err
+}
+
+// aim returns an earlier scenario and a copy with more faults; nil if there is nothing to aim at.
+// With restart, it prefers to restart a node for which two peers compete.
+func (h *faultSearch) aim(restart bool) (parent, s *scenarios.Scenario) {
+	if restart {
+		if m := h.steering.rarest(true); m != nil {
+			if s := h.generator.Restart(m.scenario, m.node, m.idleFrom, m.idleUntil); s != nil {
+				return m.scenario, s
+			}
+		}
+	}
+	if m := h.steering.rare(); m != nil {
+		return m.scenario, h.generator.Aim(m.scenario, m.at, m.node, m.peer)
+	}
+	return nil, nil
 }
 
 // run examines s, which adds faults to parent.

@@ -19,7 +19,10 @@ const aimedRuns = 3
 
 // situation is a pair of state and event: what last happened between a node and a peer, and
 // what happens now.
-type situation struct{ state, event oracle.Happening }
+type situation struct {
+	state, event oracle.Happening
+	contested    bool // see oracle.Contest
+}
 
 // moment is one occurrence of a situation.
 type moment struct {
@@ -29,6 +32,9 @@ type moment struct {
 	node, peer sim.NodeID
 	count      int // of all occurrences
 	aimedAt    bool
+
+	// In a contested situation, the node is idle from its response until its next message.
+	idleFrom, idleUntil time.Duration
 }
 
 // steering is what the runs of a seed have reached.
@@ -70,7 +76,7 @@ func eachSituation(c *Case, visit func(now situation, e *trace.Event, peer sim.N
 		if custom {
 			key[1] = e.Node // a custom event changes the state of the whole node
 		}
-		visit(situation{states[key], event}, e, peer)
+		visit(situation{state: states[key], event: event}, e, peer)
 		states[key] = event
 	})
 }
@@ -92,18 +98,24 @@ func (s *steering) sample(c *Case, from, to time.Duration) {
 		if at := time.Duration(e.T); at < from || at >= to {
 			return
 		}
+		sent, arrival, contested := oracle.Contest(c, e)
+		now.contested = contested
 		if m := s.count(now); s.choose(m.count) == 0 {
 			m.set(c, e, peer)
+			if contested {
+				m.idleFrom, m.idleUntil, m.aimedAt = time.Duration(sent), time.Duration(arrival), false
+			}
 		}
 	})
 }
 
 // rarest returns the rarest situation that it has not returned before, or nil if none is left.
-func (s *steering) rarest() *moment {
+func (s *steering) rarest(onlyContested bool) *moment {
 	var rarest []*moment
 	for _, m := range s.moments {
 		switch {
 		case m.aimedAt || m.at >= m.scenario.Duration*3/4: // too late to see what follows
+		case onlyContested && m.idleUntil == 0:
 		case len(rarest) == 0 || m.count < rarest[0].count:
 			rarest = append(rarest[:0], m)
 		case m.count == rarest[0].count:

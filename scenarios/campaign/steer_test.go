@@ -23,7 +23,7 @@ func TestAimedRunsReachNewSituations(t *testing.T) {
 		steer.add(first)
 		before += len(steer.reached)
 
-		m := steer.rarest()
+		m := steer.rarest(false)
 		if m == nil { // no node has met another
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"math/bits"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/scenarios"
@@ -27,7 +28,8 @@ type Generator struct {
 	*rand.Rand
 
 	base      *scenarios.Scenario
-	enabled   []kind
+	enabled   []kind       // for this seed
+	crashes   []kind       // those of the model, enabled or not
 	targets   []sim.NodeID // the nodes that aren't spared, ascending
 	pairs     []topology.LinkPair
 	generated map[string]string // kind by fault name
@@ -53,9 +55,11 @@ func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
 		Model: m, Rand: rand.New(&source{stream: s.Seed.Stream("nemesis")}),
 		base: base, pairs: m.mesh.Pairs(), generated: map[string]string{},
 	}
-	g.targets = slices.DeleteFunc(slices.Clone(m.mesh.Primary()), func(n sim.NodeID) bool { return slices.Contains(m.spare, n) })
+	g.targets = without(m.mesh.Primary(), func(n sim.NodeID) bool { return slices.Contains(m.spare, n) })
+	permitted := without(kinds, func(k kind) bool { return !slices.Contains(allowed, k.name) })
+	g.crashes = without(permitted, func(k kind) bool { return !strings.HasPrefix(k.name, "crash") })
 	for len(g.enabled) == 0 {
-		g.enabled = slices.DeleteFunc(slices.Clone(kinds), func(k kind) bool { return !slices.Contains(allowed, k.name) || g.IntN(2) == 0 })
+		g.enabled = without(permitted, func(kind) bool { return g.IntN(2) == 0 })
 	}
 	return g, nil
 }
@@ -65,20 +69,17 @@ func (g *Generator) KindOf(fault string) string { return g.generated[fault] }
 
 // Schedule returns the scenario with faults at random times.
 func (g *Generator) Schedule() *scenarios.Scenario {
-	return g.extend(g.base, 1+g.IntN(maxScheduled), func(int) (kind, sim.NodeID, time.Duration) {
-		return pick(g, g.enabled), pick(g, g.targets), time.Duration(g.Int64N(int64(g.HealBy)))
-	})
+	return cmp.Or(g.extend(g.base, 1+g.IntN(maxScheduled), func(int) proposal {
+		return proposal{pick(g, g.enabled), pick(g, g.targets), time.Duration(g.Int64N(int64(g.HealBy))), g.duration()}
+	}), g.base)
 }
 
-// Aim adds faults right after a moment in the run of s, which Schedule or Aim returned. The first
+// Aim adds faults right after a moment in the run of s, which came from this generator. The first
 // fault targets the node at which something happened. Further ones target the peer that caused it,
-// or any node. Up to that moment, the new scenario has the same run.
+// or any node. Up to that moment, the new scenario has the same run. It is nil if the model
+// allows no such fault.
 func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.NodeID) *scenarios.Scenario {
-	var weighted []kind
-	for _, k := range g.enabled {
-		weighted = append(weighted, slices.Repeat([]kind{k}, k.weight)...)
-	}
-	return g.extend(s, 1+g.IntN(maxAimed), func(i int) (kind, sim.NodeID, time.Duration) {
+	return g.extend(s, 1+g.IntN(maxAimed), func(i int) proposal {
 		target, delay := node, time.Duration(1)
 		if i > 0 || !g.mayTarget(node) {
 			target = pick(g, []sim.NodeID{peer, pick(g, g.targets)})
@@ -86,37 +87,57 @@ func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.
 		if g.IntN(2) == 0 { // lets the messages that the node just sent leave or arrive
 			delay = g.logUniform(g.HealBy>>14, g.HealBy>>7)
 		}
-		return pick(g, weighted), target, at + delay
+		return proposal{g.pickWeighted(g.enabled), target, at + delay, g.duration()}
 	})
 }
 
-// extend returns a copy of s with up to n more faults. propose chooses the kind, target and start
-// of the i-th one, and is called again if the model forbids the result.
-func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) (kind, sim.NodeID, time.Duration)) *scenarios.Scenario {
+// Restart is like Aim, but adds a crash that begins and ends while the node is idle, in (from,
+// until). The node misses no message, so the run tests only whether it remembers what it promised.
+func (g *Generator) Restart(s *scenarios.Scenario, node sim.NodeID, from, until time.Duration) *scenarios.Scenario {
+	quarter := (until - from) / 4
+	if len(g.crashes) == 0 || quarter == 0 {
+		return nil
+	}
+	return g.extend(s, 1, func(int) proposal { return proposal{g.pickWeighted(g.crashes), node, from + 2*quarter, quarter} })
+}
+
+// proposal is a fault that the model may yet forbid.
+type proposal struct {
+	kind       kind
+	node       sim.NodeID
+	at, length time.Duration
+}
+
+// extend returns a copy of s with up to n more faults, or nil if it could add none. It calls
+// propose for the i-th one until the model allows the result.
+func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) proposal) *scenarios.Scenario {
 	if len(g.targets) == 0 {
-		return s
+		return nil
 	}
 	next := s.Clone()
 	down := g.allOutages(slices.Concat(g.faults, s.Faults[len(g.faults):]))
 	for i := range n {
 		for range maxTries {
-			k, node, at := propose(i)
-			if at >= g.HealBy || !g.mayTarget(node) {
+			p := propose(i)
+			if p.at >= g.HealBy || !g.mayTarget(p.node) {
 				continue
 			}
-			f := schema.Fault{Kind: k.at(g, node), At: at, Until: min(at+g.duration(), g.HealBy)}
+			f := schema.Fault{Kind: p.kind.at(g, p.node), At: p.at, Until: min(p.at+p.length, g.HealBy)}
 			if f.Kind == nil {
 				continue
 			}
 			if with := append(down, g.outages(f)...); g.allows(f, with) {
 				f.Name = g.newName()
-				down, next.Faults, g.generated[f.Name] = with, append(next.Faults, f), k.name
+				down, next.Faults, g.generated[f.Name] = with, append(next.Faults, f), p.kind.name
 				break
 			}
 		}
 	}
+	if len(next.Faults) == len(s.Faults) {
+		return nil
+	}
 	if _, err := validate.Runnable((*schema.Scenario)(next), g.mesh); err != nil {
-		return s // the scenario is at a limit, such as schema.MaxOutages
+		return nil // the scenario is at a limit, such as schema.MaxOutages
 	}
 	return next
 }
@@ -152,6 +173,18 @@ func (g *Generator) logUniform(low, high time.Duration) time.Duration {
 	first, last := bits.Len64(uint64(max(low, 1))), bits.Len64(uint64(max(high, 1)))
 	floor := int64(1) << (first - 1 + g.IntN(last-first+1))
 	return min(time.Duration(floor+g.Int64N(floor)), max(high, 1))
+}
+
+func (g *Generator) pickWeighted(from []kind) kind {
+	var weighted []kind
+	for _, k := range from {
+		weighted = append(weighted, slices.Repeat([]kind{k}, k.weight)...)
+	}
+	return pick(g, weighted)
+}
+
+func without[T any](all []T, drop func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), drop)
 }
 
 func pick[T any](g *Generator, from []T) T { return from[g.IntN(len(from))] }

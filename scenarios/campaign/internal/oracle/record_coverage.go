@@ -3,6 +3,7 @@ package oracle
 import (
 	"cmp"
 
+	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -58,4 +59,33 @@ func EachCustomEvent(c *Case, visit func(e *trace.Event, h Happening, peer sim.N
 			visit(e, Happening{e.Kind, e.What}, peer)
 		}
 	}
+}
+
+// maxLookahead bounds the events that Contest reads.
+const maxLookahead = 1000
+
+// Contest reports whether two peers compete for a node: a message from one caused the custom event
+// e, the node then sent something, and its next message came from another. It returns the times of
+// the node's last send and of that arrival.
+func Contest(c *Case, e *trace.Event) (sent, arrival clock.Time, ok bool) {
+	cause := c.record.prompt(e)
+	if e.Kind != trace.ProgramEvent || cause == nil {
+		return 0, 0, false
+	}
+	first, ok := heard(cause)
+	if !ok {
+		return 0, 0, false
+	}
+	sent = clock.Never
+	later := c.Events[cause.Seq:]
+	for i := range later[:min(len(later), maxLookahead)] {
+		if next := &later[i]; next.Node != e.Node {
+			continue
+		} else if _, sends := says(next); sends {
+			sent = next.T
+		} else if second, receives := heard(next); receives {
+			return sent, next.T, second != first && sent < next.T
+		}
+	}
+	return 0, 0, false
 }
