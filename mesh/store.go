@@ -58,7 +58,7 @@ func (s *Store) Size() int { return s.size }
 // store: it skips the keys that it adds or deletes.
 func (s *Store) Scan(prefix string) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
-		for _, key := range slices.Sorted(maps.Keys(s.values)) {
+		for _, key := range slices.Sorted(maps.Keys(s.values)) { //meshsim:allow maprange: the keys are sorted first
 			if !strings.HasPrefix(key, prefix) {
 				continue
 			}

@@ -150,8 +150,6 @@ var (
 		"node that the introduction or warning is about")
 	fieldHopsLeft = integerField("hops_left", func(p *Payload) *int64 { return &p.HopsLeft },
 		"remaining hops of the introduction, including this one")
-	fieldPayloadHash = textField("payload_hash", func(p *Payload) *string { return &p.Record },
-		"XXH3-64 of the payload's JSON, in hexadecimal")
 	fieldRecord = textField("record", func(p *Payload) *string { return &p.Record },
 		"id of a shared memory record")
 
@@ -195,7 +193,7 @@ var (
 	fieldQuestion = textField("question", func(p *Payload) *string { return &p.What },
 		"type of the request to the program")
 	fieldHash = textField("hash", func(p *Payload) *string { return &p.Record },
-		"XXH3-128 hash of the request line")
+		"XXH3-128 hash of the request line; for payload_bytes, XXH3-64 hash of the payload's JSON")
 	fieldAnswer = jsonField("answer", func(p *Payload) *string { return &p.Detail },
 		"the program's response, verbatim").omitEmpty()
 	fieldError = textField("error", func(p *Payload) *string { return &p.Why },

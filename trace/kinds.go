@@ -100,7 +100,7 @@ var kinds = [kindCount]kindRow{
 	SessionOffer:        {"session_offer", LevelProtocol, []*field{fieldID, fieldType, fieldSize, fieldChannel, fieldFlow, fieldN}},
 	SessionDeliver:      {"session_deliver", LevelProtocol, []*field{fieldID, fieldType, fieldSize, fieldSession, fieldChannel, fieldIndex, fieldFlow, fieldN, fieldSegmentHops, fieldLatency}},
 	SessionDrop:         {"session_drop", LevelProtocol, []*field{fieldID, fieldType, fieldChannel, fieldFlow, fieldN, fieldWhy}},
-	PayloadBytes:        {"payload_bytes", LevelProtocol, []*field{fieldID, fieldSize, fieldPayloadHash}},
+	PayloadBytes:        {"payload_bytes", LevelProtocol, []*field{fieldID, fieldSize, fieldHash}},
 	ProgramEvent:        {"program", LevelSummary, []*field{fieldEventType, fieldContent}},
 	ProgramAnswer:       {"program_answer", LevelSummary, []*field{fieldQuestion, fieldHash, fieldAnswer, fieldError}},
 

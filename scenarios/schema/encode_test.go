@@ -92,6 +92,8 @@ func drawValue(t *rapid.T, f *Field, v reflect.Value) {
 		drawn = sim.Seed(rapid.Uint64Range(0, uint64(sim.MaxSeed)).Draw(t, f.Key))
 	case QueueSize:
 		drawn = rapid.SampledFrom([]QueueSize{{}, {QueueCopies, 0}, {QueueCopies, 7}, {QueueBytes, 0}, {QueueBytes, 65536}, {QueueBytes, 1001}}).Draw(t, f.Key)
+	case Params:
+		drawn = rapid.SampledFrom([]Params{nil, {"tick": "1s", "a.b": []any{int64(1), 2.0}, "log": map[string]any{"on": true}}}).Draw(t, f.Key)
 	case BurstLoss:
 		drawn = rapid.SampledFrom([]BurstLoss{{}, {P: 1, R: 2, Good: 3, Bad: 4}, {R: sim.One}}).Draw(t, f.Key)
 	case Access:
