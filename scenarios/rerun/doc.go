@@ -8,7 +8,8 @@
 //
 //	recorded_run.go, play.go   RecordedRun
 //	replay.go                  replay and diff; digests.go and lossy_trace.go compare
-//	explain*.go                explain: a failure, an envelope, a drop, a route, trust, a claim
+//	explain*.go                explain: a failure, an event, an envelope, a drop, a route, trust, a claim
+//	history.go                 the selection of events for a causal history
 //	event_text.go              events in words; agent_message.go: messages in words
 //	node_observer.go           what nodes heard, for trust and claims
 //	deliveries.go, in_flight.go   what happened to messages and to copies

@@ -18,6 +18,8 @@ type Step struct {
 	Text    string     `json:"text"`
 	Because []string   `json:"because,omitempty"` // further causes, such as a fault
 	Grounds []Step     `json:"grounds,omitempty"` // what the step rests on, such as the messages that convinced a node
+
+	Concurrent bool `json:"concurrent,omitempty"` // in a causal history, the event did not happen before the one explained
 }
 
 // eventFormatter puts events into words. It must observe every event first, so that it

@@ -27,6 +27,14 @@ type CausalChain struct {
 	Title string `json:"title"`
 	Steps []Step `json:"steps"`
 	Left  int    `json:"left_out"` // number of steps omitted
+
+	Omitted []OmittedEvents `json:"omitted,omitempty"` // in a causal history, the events that were not selected, by type
+}
+
+// OmittedEvents counts the events of one type that a causal history omits.
+type OmittedEvents struct {
+	Type  string `json:"type"` // an event kind, "packet", "fault", or the type of a node's own event in quotes
+	Count int64  `json:"count"`
 }
 
 // maxSteps bounds a chain: nobody reads more, and a flood has hundreds.
@@ -44,7 +52,7 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 			sent = mesh.NewCodec(p.Names, p.Scenario.Epoch).AppendEnvelope(nil, e)
 		}
 	}
-	if _, err := p.playWithSent(w, keep); err != nil {
+	if _, err := p.playWithSent(w, keep); err != nil && customPanic(err) == nil {
 		return nil, err
 	}
 	switch ids := w.envelopeIDs(); {
@@ -107,8 +115,8 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 
 // eventAt returns event seq, or nil if there is none.
 func (p *RecordedRun) eventAt(seq uint64) (at *trace.Event, err error) {
-	_, err = p.play(eventSink(func(e *trace.Event) {
-		if e.Seq == seq {
+	err = p.playUntilPanic(eventSink(func(e *trace.Event) {
+		if e.Seq == seq && seq != 0 {
 			kept := e.Clone()
 			at = &kept
 		}

@@ -3,6 +3,7 @@ package rerun
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"meshsim/clock"
@@ -15,7 +16,7 @@ import (
 )
 
 // ErrNothingFailed is returned if there is no failure to explain.
-var ErrNothingFailed = errors.New("nothing failed in this run; you can still explain an envelope, a drop, a route, trust or a claim")
+var ErrNothingFailed = errors.New("nothing failed in this run; you can still explain an event, an envelope, a drop, a route, trust or a claim")
 
 // ExplainFailure says why the run failed: the first broken invariant, or else the
 // expectation that failed first.
@@ -24,10 +25,13 @@ func ExplainFailure(p *RecordedRun) (*Explanation, error) {
 		return p.explainTracedFailure()
 	}
 	r, err := p.play(eventSink(func(*trace.Event) {}))
+	why := &failureExplainer{run: p, result: r, Explanation: Explanation{Accounts: []CausalChain{}}}
+	if crash := customPanic(err); crash != nil {
+		return why.panicked(crash)
+	}
 	if err != nil {
 		return nil, err
 	}
-	why := &failureExplainer{run: p, result: r, Explanation: Explanation{Accounts: []CausalChain{}}}
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
 			return why.invariant(i)
@@ -104,17 +108,22 @@ func (q *failureExplainer) invariant(i trace.Invariant) (*Explanation, error) {
 }
 
 func (q *failureExplainer) invariantCauses(i trace.Invariant) error {
-	if i.Name != "conservation" {
-		return q.event(i.FirstSeq)
-	}
 	at, err := q.run.eventAt(i.FirstSeq)
-	if err != nil {
+	builtIn := slices.ContainsFunc(trace.InvariantDocs, func(d trace.InvariantDoc) bool { return d.Name == i.Name })
+	switch {
+	case err != nil:
 		return err
+	case at == nil && !builtIn: // it was checked at the end
+		return q.causalHistory(&trace.Event{T: clock.Time(q.result.SimNS), Seq: uint64(q.result.Events) + 1, Node: sim.NoNode}, i.Detail)
+	case at != nil && (!builtIn || at.Kind == trace.ProgramEvent):
+		if err := q.causalHistory(at, i.Detail); err != nil || !at.Kind.OfEnvelope() {
+			return err
+		}
+		return q.packetPath(at)
+	case i.Name == "conservation" && (at == nil || !at.Kind.OfEnvelope() || !strings.Contains(i.Detail, at.ID.String())):
+		return q.oldestOpenCopy(i.FirstSeq) // the total is wrong, not a single event
 	}
-	if at != nil && at.Kind.OfEnvelope() && strings.Contains(i.Detail, at.ID.String()) {
-		return q.event(i.FirstSeq)
-	}
-	return q.oldestOpenCopy(i.FirstSeq) // the total is wrong, not a single event
+	return q.causesOf(at)
 }
 
 // oldestOpenCopy follows the oldest copy that has no end after event seq.
@@ -140,21 +149,36 @@ func AccountsOf(p *RecordedRun, seq uint64) ([]CausalChain, error) {
 // event adds the causes of one event, and the path of its envelope if it has one.
 func (q *failureExplainer) event(seq uint64) error {
 	at, err := q.run.eventAt(seq)
-	if err != nil || at == nil {
+	if err != nil {
 		return err
 	}
-	if !at.Kind.OfEnvelope() {
-		s := newEventFormatter(q.run.Names)
-		q.Accounts = append(q.Accounts, CausalChain{Title: "the triggering event", Steps: []Step{s.step(at)}})
-		segments, err := q.run.segmentsOf(at)
-		q.Accounts = append(q.Accounts, segments...)
+	return q.causesOf(at)
+}
+
+// causesOf is event for an event that is already known, or nil.
+func (q *failureExplainer) causesOf(at *trace.Event) error {
+	switch {
+	case at == nil:
+		return nil
+	case at.Kind.OfEnvelope():
+		return q.packetPath(at)
+	case at.Kind == trace.ProgramEvent:
+		return q.causalHistory(at, "")
+	}
+	s := newEventFormatter(q.run.Names)
+	q.Accounts = append(q.Accounts, CausalChain{Title: "the triggering event", Steps: []Step{s.step(at)}})
+	segments, err := q.run.segmentsOf(at)
+	q.Accounts = append(q.Accounts, segments...)
+	return err
+}
+
+// packetPath adds the path of a packet up to one of its events.
+func (q *failureExplainer) packetPath(at *trace.Event) error {
+	w := &eventRecorder{eventFormatter: newEventFormatter(q.run.Names), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == at.ID && e.Seq <= at.Seq }}
+	if err := q.run.playUntilPanic(w); err != nil {
 		return err
 	}
-	w := &eventRecorder{eventFormatter: newEventFormatter(q.run.Names), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == at.ID && e.Seq <= seq }}
-	if _, err := q.run.play(w); err != nil {
-		return err
-	}
-	q.Accounts = append(q.Accounts, w.describe("path of "+w.messageName(at), w.causeChain(seq)))
+	q.Accounts = append(q.Accounts, w.describe("path of "+w.messageName(at), w.causeChain(at.Seq)))
 	return nil
 }
 

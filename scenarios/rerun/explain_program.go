@@ -18,7 +18,22 @@ func (q *failureExplainer) program() (*Explanation, error) {
 	node, said, _ := strings.Cut(program.Readable(q.result.Program), ": ")
 	q.Question = fmt.Sprintf("why the program of %s failed at %v", node, at)
 	q.Answer = strings.Split(said, "\n")
-	if err := q.programCauses(); err != nil {
+	var failed *trace.Event
+	_, err := q.run.play(eventSink(func(e *trace.Event) {
+		if e.Kind == trace.ProgramAnswer && e.Why != "" && failed == nil {
+			failed = new(e.Clone())
+		}
+	}))
+	if err != nil {
+		return nil, err
+	}
+	if failed != nil {
+		q.Question += fmt.Sprintf(", in event #%d", failed.Seq)
+		if err := q.causalHistory(failed, ""); err != nil {
+			return nil, err
+		}
+	}
+	if err := q.programInput(); err != nil {
 		return nil, err
 	}
 	return q.done()
@@ -29,6 +44,11 @@ func (q *failureExplainer) programCauses() error {
 	if err := q.faultsBefore(clock.Time(q.result.SimNS)); err != nil {
 		return err
 	}
+	return q.programInput()
+}
+
+// programInput adds the event that the failed program was handling.
+func (q *failureExplainer) programInput() error {
 	last, err := q.run.eventAt(uint64(q.result.Events))
 	if err != nil || last == nil || last.Cause == 0 {
 		return err

@@ -26,7 +26,7 @@ func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
 	case first == nil && p.end.End && p.end.Verdict != scenarios.Failed:
 		return nil, ErrNothingFailed
 	case first == nil:
-		return nil, errors.New("the trace records no failed expectation or other cause of failure; you can still explain an envelope, a drop, a route, trust or a claim")
+		return nil, errors.New("the trace records no failed expectation or other cause of failure; you can still explain an event, an envelope, a drop, a route, trust or a claim")
 	}
 	why := &failureExplainer{run: p, Explanation: Explanation{Accounts: []CausalChain{}}}
 	why.Question = fmt.Sprintf("why %q failed at %v", first.Name, first.T)

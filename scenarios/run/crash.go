@@ -20,6 +20,7 @@ type Crash struct {
 	Cause    string
 	Stack    []byte
 	Code     string // the Go types of users that took part, as in Result.Code
+	Trigger  uint64 // number of the event that triggered the node's step; 0 if unknown
 }
 
 // Error describes the crash in one line, without the stack.
@@ -33,15 +34,24 @@ func (c *Crash) Error() string {
 // Own returns the function of a user's node, and its line, in which the crash was; "" if it
 // was not in one.
 func (c *Crash) Own() string {
+	if calls := c.OwnCalls(); len(calls) > 0 {
+		return calls[0]
+	}
+	return ""
+}
+
+// OwnCalls returns the functions of a user's node that were running, with their lines, from the
+// panic outwards. It skips package log, which only panics for its caller.
+func (c *Crash) OwnCalls() (calls []string) {
 	for name, place := range c.frames {
 		if strings.HasPrefix(name, "meshsim/scenarios/world.") {
 			break // which called the node
 		}
-		if !strings.HasPrefix(name, "meshsim/") {
-			return name + ", " + place
+		if !strings.HasPrefix(name, "meshsim/") && !strings.HasPrefix(name, "log.") {
+			calls = append(calls, name+", "+place)
 		}
 	}
-	return ""
+	return calls
 }
 
 // Where returns the function in which the crash was and its caller; "" if that is not known.
@@ -91,6 +101,11 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 	crash := &Crash{
 		Scenario: r.Scenario.Name, Seed: uint64(r.Scenario.Seed), At: r.world.Now(), Event: r.world.Events(),
 		Cause: r.causeOf(p), Stack: debug.Stack(), Code: r.Code(),
+	}
+	for name := range crash.frames {
+		if name == "meshsim/scenarios/world.(*World).step" { // a flag for this would slow down every step
+			crash.Trigger = r.world.StepCause()
+		}
 	}
 	*result, *err = nil, crash
 	if r.writer != nil {

@@ -98,6 +98,9 @@ func (w *World) step(id sim.NodeID, cause uint64) {
 	}
 }
 
+// StepCause returns the number of the event that caused the latest step of a node, or 0.
+func (w *World) StepCause() uint64 { return w.current.cause }
+
 func (w *World) perform(id sim.NodeID, a *mesh.Act) {
 	switch a.Kind {
 	case mesh.ActSend:

@@ -1,4 +1,5 @@
 // Package analysis draws conclusions from the recorded events of runs alone. recording.go
 // keeps and compares events; cone.go computes what a change could have influenced, and
-// finds differences between two runs outside of that.
+// finds differences between two runs outside of that; past.go computes which events
+// happened before an event.
 package analysis

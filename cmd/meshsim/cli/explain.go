@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
@@ -19,6 +20,7 @@ import (
 type explainFlags struct {
 	envelope string
 	drop     uint64
+	event    uint64
 	route    string
 	trust    string
 	claim    string
@@ -29,7 +31,7 @@ func (a *app) explainCommand() *cobra.Command {
 	var f explainFlags
 	cmd := &cobra.Command{
 		Use:   "explain FILE",
-		Short: "Explain a failure, a drop, a route, trust or a claim",
+		Short: "Explain a failure, an event, a drop, a route, trust or a claim",
 		Long: `Explain why something happened, from cause to effect. By default, explain the first
 violated invariant or failed expectation.
 
@@ -37,11 +39,20 @@ FILE is a scenario, a failure file or a trace. meshsim reruns the scenario, so a
 trace gives the same answer as a complete one. The trace's checkpoints confirm that the
 rerun is identical.
 
+--event SEQ prints the causal history of any event: the messages that triggered it, a
+selection of the nodes' events that happened before it, and the latest faults. SEQ is the
+number after # in meshsim's output, and "seq" in traces and exports. A violated custom
+invariant, a panic in Go nodes and a program's failure get the same history. For an
+invariant, it also covers the events that the message cites as #SEQ, or else the most
+similar event on each node that the message names. Events marked ∥ are concurrent: no
+chain of messages leads from them to the explained event.
+
 --trust A B lists the changes of A's trust in B. Each change is followed by its evidence:
 the messages received, the peers whose votes counted, and why A trusted those peers. If A
 does not trust B, the answer names the missing evidence.`,
 		Example: `  meshsim explain starter-1.fail.toml
   meshsim explain abilene-partition --route Seattle NewYork --at 12s
+  meshsim explain run.jsonl.zst --event 2210
   meshsim explain run.jsonl.zst --drop 2211
   meshsim explain run.jsonl.zst --envelope 3f2a
   meshsim explain run.jsonl.zst --trust Alice Bob --at 12s
@@ -51,12 +62,13 @@ does not trust B, the answer names the missing evidence.`,
 	}
 	a.registerExec(cmd)
 	cmd.Flags().StringVar(&f.envelope, "envelope", "", "follow the envelope with this `ID` or unique prefix")
+	cmd.Flags().Uint64Var(&f.event, "event", 0, "show the causal history of the event with number `SEQ`")
 	cmd.Flags().Uint64Var(&f.drop, "drop", 0, "explain the packet drop with event number `SEQ`")
 	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at the time given by --at")
 	cmd.Flags().StringVar(&f.trust, "trust", "", "for nodes `A B`, explain A's trust in B at --at (default: the end of the run)")
 	cmd.Flags().StringVar(&f.claim, "claim", "", "follow the claim with this `ID` or unique prefix, and name the rules that decided it")
 	cmd.Flags().StringVar(&f.at, "at", "", "simulated `TIME` for --route or --trust, such as 12s")
-	cmd.MarkFlagsMutuallyExclusive("envelope", "drop", "route", "trust", "claim")
+	cmd.MarkFlagsMutuallyExclusive("envelope", "event", "drop", "route", "trust", "claim")
 	return cmd
 }
 
@@ -91,6 +103,8 @@ func explanation(cmd *cobra.Command, p *rerun.RecordedRun, o scenarios.Options, 
 	switch changed := cmd.Flags().Changed; {
 	case changed("envelope"):
 		return rerun.ExplainEnvelope(p, f.envelope)
+	case changed("event"):
+		return rerun.ExplainEvent(p, f.event)
 	case changed("drop"):
 		return rerun.ExplainDrop(p, f.drop)
 	case changed("claim"):
@@ -149,6 +163,28 @@ func (p *printer) explanation(x *rerun.Explanation, quiet bool) {
 			}
 			p.step(&s, "")
 		}
+		p.historyLegend(&account)
+	}
+}
+
+// maxOmittedTypes limits the types of omitted events that are named. --json lists all.
+const maxOmittedTypes = 6
+
+// historyLegend says what a causal history omits, and how to see that.
+func (p *printer) historyLegend(c *rerun.CausalChain) {
+	if slices.ContainsFunc(c.Steps, func(s rerun.Step) bool { return s.Concurrent }) {
+		p.line("  ∥ marks concurrent events: no chain of messages leads from them to the explained event")
+	}
+	var types []string
+	for _, o := range c.Omitted {
+		types = append(types, human.Count(o.Count)+" "+o.Type)
+	}
+	if len(types) > maxOmittedTypes {
+		types = append(types[:maxOmittedTypes], "…")
+	}
+	if len(types) > 0 {
+		p.line("  omitted events: %s", strings.Join(types, ", "))
+		p.line("  --event SEQ continues from an event; `export FILE --to csv --table events` lists all events")
 	}
 }
 
@@ -157,6 +193,9 @@ func (p *printer) step(s *rerun.Step, indent string) {
 	at, number := fmt.Sprint(s.T), fmt.Sprintf("#%d", s.Seq)
 	if s.Seq == 0 {
 		at, number = "", ""
+	}
+	if s.Concurrent {
+		number += " ∥"
 	}
 	p.line("  %14s  %-8s %s%s", at, number, indent, s.Text)
 	for _, b := range s.Because {

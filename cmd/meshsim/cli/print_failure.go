@@ -36,7 +36,9 @@ func causeLines(x *rerun.Explanation) []string {
 	for _, chain := range x.Accounts[:min(maxCauseChains, len(x.Accounts))] {
 		lines = append(lines, chain.Title+":")
 		steps := chain.Steps[max(0, len(chain.Steps)-maxCauseEvents):]
-		if omitted := chain.Left + len(chain.Steps) - len(steps); omitted > 0 {
+		if omitted := chain.Left + len(chain.Steps) - len(steps); len(chain.Omitted) > 0 {
+			lines = append(lines, "  … explain shows more")
+		} else if omitted > 0 {
 			lines = append(lines, "  … "+plural(int64(omitted), "earlier event"))
 		}
 		for _, s := range steps {
