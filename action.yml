@@ -12,6 +12,9 @@ inputs:
   fuzz:
     description: How long a scheduled workflow fuzzes each scenario. If empty, fuzzing is disabled.
     default: 2m
+  faults:
+    description: Faults to generate while fuzzing. Either true, false, or a list of kinds such as crash,partition.
+    default: 'false'
   artifact:
     description: Name of the artifact that holds reports and failure files. Must be unique within a workflow.
     default: meshsim
@@ -59,16 +62,20 @@ runs:
       env:
         SCENARIOS: ${{ inputs.scenarios }}
         FUZZ: ${{ inputs.fuzz }}
+        FAULTS: ${{ inputs.faults }}
       run: |
         IFS=$'\n'; set -f
-        failed=0
+        failed=0 n=0
+        case $FAULTS in '' | false) faults= ;; true) faults=--faults ;; *) faults=--faults=$FAULTS ;; esac
         # shellcheck disable=SC2086
         listed=$(meshsim scenario validate --quiet --no-color -- $SCENARIOS) || failed=$?
         files=$(sed -n -e 's/^  ok  *//p' -e 's/: ok$//p' <<<"$listed") # a table, or one scenario
         for file in ${files:?no scenario to fuzz}; do
           case $file in *.fail.toml) continue ;; esac
           echo "fuzzing $file"
-          meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" --out "$RUNNER_TEMP/meshsim/out" -- "$file" || failed=$?
+          n=$((n + 1))
+          meshsim fuzz ${faults:+"$faults"} --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
+            --junit "$RUNNER_TEMP/meshsim/out/fuzz-$n.xml" --out "$RUNNER_TEMP/meshsim/out" -- "$file" || failed=$?
         done
         exit "$failed"
     - name: pages about failures

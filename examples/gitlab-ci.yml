@@ -1,6 +1,6 @@
 # Runs the scenarios in scenarios/ on GitLab CI. Copy this into .gitlab-ci.yml. Merge requests
 # show each failed expectation at its line. Scheduled pipelines also fuzz each scenario with
-# new seeds.
+# new seeds. Add --faults to the fuzz command to generate faults too.
 variables:
   MESHSIM: https://gitlab.example/tools/meshsim.git # URL of the meshsim repository
 
@@ -33,5 +33,8 @@ fuzz:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
     - status=0
-    - for file in scenarios/*.toml; do meshsim fuzz "$file" --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --out meshsim-out || status=$?; done
+    - for file in scenarios/*.toml; do meshsim fuzz "$file" --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --junit "meshsim-out/fuzz-${file##*/}.xml" --out meshsim-out || status=$?; done
     - exit "$status"
+  artifacts:
+    reports:
+      junit: meshsim-out/fuzz-*.xml

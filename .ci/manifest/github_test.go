@@ -152,13 +152,33 @@ func TestAction(t *testing.T) {
 	r.job(steps, false)
 	expect(t, "log", r.log, "::error file=scenarios/a/b/deep.toml,line=9,", "passed        scenarios/good one.toml",
 		"fuzzing scenarios/good one.toml\n", "fuzzing scenarios/a/b/deep.toml\n")
-	expectFiles(t, artifact, "report.xml", "scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
+	expectFiles(t, artifact, "fuzz-1.xml", "fuzz-2.xml", "fuzz-3.xml", "report.xml", "scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
 
 	r.values["inputs.scenarios"] = "scenarios/good one.toml"
 	r.job(steps, true)
-	expect(t, "log", r.log, "fuzzing scenarios/good one.toml\n", "fuzz: passed")
-	expectFiles(t, artifact, "report.xml")
+	expect(t, "log", r.log, "fuzzing scenarios/good one.toml\n", "fuzz: passed", "only the seed varies")
+	expectFiles(t, artifact, "fuzz-1.xml", "report.xml")
 	expect(t, "JUnit", contents(t, artifact+"/report.xml"), `failures="0"`)
+	expect(t, "JUnit", contents(t, artifact+"/fuzz-1.xml"), `failures="0" errors="0"`)
+}
+
+func TestActionPassesFaults(t *testing.T) {
+	r := newRunner(t)
+	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...) // without the installation
+	r.values["github.event_name"] = "schedule"
+	for faults, want := range map[string]string{"true": "injected ", "pause": " pause\n", "": "only the seed varies"} {
+		r.values["inputs.faults"], r.log = faults, ""
+		r.run(steps)
+		expect(t, "log", r.log, want)
+	}
+	const text = "crash $(touch ran) *"
+	r.values["inputs.faults"] = text
+	r.job(steps, false)
+	expect(t, "log", r.log, text)
+	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), `errors="1"`)
+	if _, err := os.Stat("ran"); err == nil {
+		t.Error("the shell evaluated the input")
+	}
 }
 
 func TestActionLeavesGoAlone(t *testing.T) {

@@ -56,12 +56,12 @@ func TestGitLab(t *testing.T) {
 	run(file.Scenarios, 0, "quality.json", "report.xml")
 
 	write(t, "scenarios/other.toml", failing)
-	run(file.Fuzz, 1, "scenario-7000000.fail.toml", "scenario-7000000.html")
+	run(file.Fuzz, 1, "fuzz-good one.toml.xml", "fuzz-other.toml.xml", "scenario-7000000.fail.toml", "scenario-7000000.html")
 	run(file.Scenarios, 1, "quality.json", "report.xml", "scenario-1.fail.toml", "scenario-1.html")
 	expect(t, "code quality", contents(t, reports["codequality"]), `"path": "scenarios/other.toml"`, `"begin": 9`)
 
 	write(t, "scenarios/other.toml", passing)
 	run(file.Scenarios, 0, "quality.json", "report.xml")
 	expect(t, "JUnit", contents(t, reports["junit"]), `failures="0"`)
-	run(file.Fuzz, 0)
+	run(file.Fuzz, 0, "fuzz-good one.toml.xml", "fuzz-other.toml.xml")
 }

@@ -96,6 +96,9 @@ func (q *failureExplainer) invariant(i trace.Invariant) (*Explanation, error) {
 		return q.done()
 	}
 	q.Question = fmt.Sprintf("why invariant %s was violated at %v, in event #%d", i.Name, clock.Time(i.AtNS), i.FirstSeq)
+	if i.FirstSeq == 0 {
+		q.Question = fmt.Sprintf("why invariant %s was violated at the end of the run, at %v", i.Name, clock.Time(i.AtNS))
+	}
 	q.addAnswer("%s", i.Detail)
 	q.Answer = append(q.Answer, i.History.Lines()...)
 	if i.Violations > 1 {
@@ -116,7 +119,7 @@ func (q *failureExplainer) invariantCauses(i trace.Invariant) error {
 	case at == nil && !builtIn: // it was checked at the end
 		return q.causalHistory(&trace.Event{T: clock.Time(q.result.SimNS), Seq: uint64(q.result.Events) + 1, Node: sim.NoNode}, i.Detail)
 	case at != nil && (!builtIn || at.Kind == trace.ProgramEvent):
-		if err := q.causalHistory(at, i.Detail); err != nil || !at.Kind.OfEnvelope() {
+		if err := q.causalHistory(at, strings.Join(append(i.History.Lines(), i.Detail), "\n")); err != nil || !at.Kind.OfEnvelope() {
 			return err
 		}
 		return q.packetPath(at)

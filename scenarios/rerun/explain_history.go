@@ -163,8 +163,8 @@ type relatedEvents struct {
 	named  []sim.NodeID
 	words  []string // of the violation and the target
 
-	found   []*trace.Event
-	similar []scoredEvent // by node
+	found   []*trace.Event // the latest cited event of each node
+	similar []scoredEvent  // by node
 }
 
 type scoredEvent struct {
@@ -201,7 +201,7 @@ func wordsOf(text string) []string {
 // Emit implements trace.Sink.
 func (r *relatedEvents) Emit(e *trace.Event) {
 	if slices.Contains(r.cited, e.Seq) {
-		r.found = append(r.found, new(e.Clone()))
+		r.found = append(where(r.found, func(f *trace.Event) bool { return f.Node != e.Node }), new(e.Clone()))
 	}
 	if r.similar == nil || e.Kind != trace.ProgramEvent || e.Node < 0 || e.Node == r.target.Node {
 		return
@@ -222,8 +222,11 @@ func (r *relatedEvents) Emit(e *trace.Event) {
 
 // events returns the related events.
 func (r *relatedEvents) events() []*trace.Event {
+	if others := where(r.found, func(e *trace.Event) bool { return e.Node != r.target.Node }); len(others) > 0 {
+		return lastOf(others, maxRelated)
+	}
 	if len(r.found) > 0 {
-		return r.found[max(0, len(r.found)-maxRelated):]
+		return r.found
 	}
 	candidates := where(r.similar, func(s scoredEvent) bool {
 		return s.event != nil && (slices.Contains(r.named, s.event.Node) || len(r.named) == 0 && s.event.What == r.target.What)

@@ -81,7 +81,7 @@ func category(e *trace.Event) string {
 	switch {
 	case e.Kind == trace.ProgramEvent:
 		return fmt.Sprintf("%q", e.What)
-	case e.Kind.OfEnvelope() || e.Kind == trace.TransmissionRescheduled:
+	case e.Kind.OfEnvelope() || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes:
 		return "packet"
 	case e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd:
 		return "fault"
@@ -138,12 +138,11 @@ func (h *history) countDrop(e *trace.Event) {
 }
 
 func (p *pastEvents) add(e *trace.Event) {
-	if e.Kind.OfMessage() || slices.Contains([]trace.Kind{trace.TransmissionRescheduled, trace.ProgramAnswer, trace.NodeUp}, e.Kind) || e.Seq == p.of.Seq {
+	if category(e) == "packet" || e.Kind.OfMessage() || e.Kind == trace.ProgramAnswer || e.Kind == trace.NodeUp || e.Seq == p.of.Seq {
 		return
 	}
 	key := nodeType{e.Node, category(e)}
-	events := append(p.latest[key], new(e.Clone()))
-	p.latest[key] = events[max(0, len(events)-maxOfNodeType):]
+	p.latest[key] = lastOf(append(p.latest[key], new(e.Clone())), maxOfNodeType)
 	p.counts[key.category]++
 }
 

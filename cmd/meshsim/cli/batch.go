@@ -30,8 +30,7 @@ type batchFlags struct {
 }
 
 func (f *batchFlags) register(cmd *cobra.Command) {
-	f.reportFlags.register(cmd.Flags())
-	cmd.PreRun = func(*cobra.Command, []string) { f.removeOld() }
+	f.reportFlags.register(cmd)
 	registerWorkers(cmd, &f.workers)
 }
 

@@ -20,7 +20,12 @@ type reportFlags struct {
 	annotate           bool
 }
 
-func (f *reportFlags) register(flags *pflag.FlagSet) {
+func (f *reportFlags) register(cmd *cobra.Command) {
+	f.define(cmd.Flags())
+	cmd.PreRun = func(*cobra.Command, []string) { f.removeOld() }
+}
+
+func (f *reportFlags) define(flags *pflag.FlagSet) {
 	flags.StringVar(&f.junit, "junit", "", "write a JUnit XML report to `FILE`")
 	flags.StringVar(&f.codeQuality, "code-quality", "", "write a GitLab Code Quality (Code Climate) report to `FILE`")
 	flags.BoolVar(&f.annotate, "annotate", false, "print problems to stderr as GitHub Actions annotations")
@@ -42,7 +47,7 @@ func requestedReports(args []string) (f reportFlags) {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.ParseErrorsAllowlist.UnknownFlags = true
-	f.register(flags)
+	f.define(flags)
 	flags.VisitAll(func(flag *pflag.Flag) { _ = flag.Value.Set(os.Getenv(variable(flag.Name))) })
 	_ = flags.Parse(args) // the command reports bad values
 	return f

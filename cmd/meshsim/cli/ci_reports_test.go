@@ -63,30 +63,36 @@ func assertReportsAgree(t *testing.T, status int, got outcome) {
 
 func TestReportsAgreeWithTheExitStatus(t *testing.T) {
 	for line, status := range map[string]int{
-		"run all/a-good.toml":                            exitPassed,
-		"run all/a-good.toml detour":                     exitPassed,
-		"run all/a-good.toml --seeds 1..2":               exitPassed,
-		"scenario validate all/b-sad.toml":               exitPassed,
-		"run all/b-sad.toml --no-rerun":                  exitFailed,
-		"run all/b-sad.toml --seeds 1..2":                exitFailed,
-		"run dies.toml --no-rerun":                       exitFailed,
-		"run all/d-vacuous.toml":                         exitVacuous,
-		"run all/a-good.toml --strict":                   exitVacuous,
-		"run all/a-good.toml detour --strict":            exitVacuous,
-		"run all/a-good.toml --seeds 1..2 --strict":      exitVacuous,
-		"run all/c-wrong.toml":                           exitBadInput,
-		"run all/c-wrong.toml --seeds 1..2":              exitBadInput,
-		"run all/a-good.toml --seeds 2..x":               exitBadInput,
-		"run all/a-good.toml --trace all/notes.txt/t":    exitBadInput,
-		"run all/b-sad.toml --out all/notes.txt/x":       exitBadInput,
-		"run all/b-sad.toml detour -o all/notes.txt/x":   exitBadInput,
-		"run all/a-good.toml --no-such-flag":             exitBadInput,
-		"run all/a-good.toml --workers many":             exitBadInput,
-		"run nothing*":                                   exitBadInput,
-		"run":                                            exitBadInput,
-		"check all/c-wrong.toml":                         exitBadInput,
-		"scenario validate all/c-wrong.toml":             exitBadInput,
-		"scenario validate all/a-good.toml missing.toml": exitBadInput,
+		"run all/a-good.toml":                                          exitPassed,
+		"run all/a-good.toml detour":                                   exitPassed,
+		"run all/a-good.toml --seeds 1..2":                             exitPassed,
+		"scenario validate all/b-sad.toml":                             exitPassed,
+		"run all/b-sad.toml --no-rerun":                                exitFailed,
+		"run all/b-sad.toml --seeds 1..2":                              exitFailed,
+		"run dies.toml --no-rerun":                                     exitFailed,
+		"run all/d-vacuous.toml":                                       exitVacuous,
+		"run all/a-good.toml --strict":                                 exitVacuous,
+		"run all/a-good.toml detour --strict":                          exitVacuous,
+		"run all/a-good.toml --seeds 1..2 --strict":                    exitVacuous,
+		"run all/c-wrong.toml":                                         exitBadInput,
+		"run all/c-wrong.toml --seeds 1..2":                            exitBadInput,
+		"run all/a-good.toml --seeds 2..x":                             exitBadInput,
+		"run all/a-good.toml --trace all/notes.txt/t":                  exitBadInput,
+		"run all/b-sad.toml --out all/notes.txt/x":                     exitBadInput,
+		"run all/b-sad.toml detour -o all/notes.txt/x":                 exitBadInput,
+		"run all/a-good.toml --no-such-flag":                           exitBadInput,
+		"run all/a-good.toml --workers many":                           exitBadInput,
+		"run nothing*":                                                 exitBadInput,
+		"run":                                                          exitBadInput,
+		"fuzz all/a-good.toml --runs 1":                                exitPassed,
+		"fuzz all/b-sad.toml --runs 1 --attempts 1":                    exitFailed,
+		"fuzz all/d-vacuous.toml --runs 1 --faults":                    exitVacuous,
+		"fuzz all/c-wrong.toml":                                        exitBadInput,
+		"fuzz --faults":                                                exitBadInput,
+		"fuzz all/b-sad.toml --runs 1 --attempts 1 -o all/notes.txt/x": exitBadInput,
+		"check all/c-wrong.toml":                                       exitBadInput,
+		"scenario validate all/c-wrong.toml":                           exitBadInput,
+		"scenario validate all/a-good.toml missing.toml":               exitBadInput,
 	} {
 		t.Run(line, func(t *testing.T) {
 			several(t)
@@ -114,7 +120,7 @@ func TestReportThatCannotBeWrittenShowsInTheOther(t *testing.T) {
 }
 
 func TestReportsOfInterruptedRuns(t *testing.T) {
-	for _, line := range []string{"run a.toml", "run a.toml b.toml --workers 1", "run a.toml --seeds 1..3"} {
+	for _, line := range []string{"run a.toml", "run a.toml b.toml --workers 1", "run a.toml --seeds 1..3", "fuzz a.toml"} {
 		t.Run(line, func(t *testing.T) {
 			scenario(t, "a.toml", endless+"[[node]]\nid = \"n0\"\nexec = [\"sh\", \"node.sh\"]\nmode = \"app\"\n")
 			write(t, "b.toml", quiet)
@@ -138,6 +144,18 @@ func TestReportsOfInterruptedRuns(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestFuzzReportsACasePerSignature(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	got := meshsim("fuzz", "sad.toml", "--seed", "4", "--runs", "2", "--attempts", "1", "--junit", "r.xml", "--json")
+	require.Equal(t, exitFailed, got.status, got.stderr)
+	found := document(t, got.stdout)["signatures"].([]any)[0].(map[string]any)
+	cases := readJUnit(t).Suites[0].Cases
+	require.Len(t, cases, 1)
+	assert.Equal(t, found["signature"], cases[0].Name)
+	assert.Equal(t, "sad.toml", cases[0].File)
+	assert.Contains(t, cases[0].Failure.Text, "\nseeds: 4 5\nfailure file: "+found["file"].(string))
 }
 
 func TestJUnitNamesAndPlaces(t *testing.T) {

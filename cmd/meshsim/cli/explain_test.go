@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -34,6 +35,8 @@ func TestExplainCommand(t *testing.T) {
 		"--route A B needs --at TIME":                    {"explain", "detour", "--route", "a", "b"},
 		"give two nodes":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
 		"there is no event #999999":                      {"explain", "detour", "--drop", "999999"},
+		"its events are #1 to #":                         {"explain", "detour", "--event", "0"},
+		"[drop event] were all set":                      {"explain", "detour", "--drop", "1", "--event", "1"},
 		"no such file or built-in":                       {"explain", "nosuch"},
 		"were all set":                                   {"explain", "detour", "--drop", "1", "--envelope", "a"},
 		"--at TIME needs --route A B or --trust A B":     {"explain", "detour", "--at", "1s"},
@@ -52,6 +55,28 @@ func TestExplainCommand(t *testing.T) {
 		assert.Equal(t, 2, got.status, line)
 		assert.Contains(t, got.stderr, want)
 		assert.Empty(t, got.stdout)
+	}
+}
+
+func TestExplainEvent(t *testing.T) {
+	old := meshsim("explain", storedFiles+"stored/engine-2/trust.jsonl.zst", "--event", "300")
+	assert.Equal(t, exitPassed, old.status, old.stderr)
+	assert.Contains(t, old.stdout, "omitted events: ")
+
+	scenario(t, "sad.toml", failing)
+	require.Equal(t, exitFailed, meshsim("run", "sad.toml", "--trace", "thin.jsonl", "--trace-level", "summary", "--no-rerun").status)
+	want := meshsim("explain", "sad.toml", "--event", "40", "--json").stdout
+	assert.Contains(t, want, `"title":"causal history"`)
+	failure, err := filepath.Glob("*.fail.toml")
+	require.NoError(t, err)
+	for _, file := range []string{"thin.jsonl", failure[0]} {
+		assert.Equal(t, want, meshsim("explain", file, "--event", "40", "--json").stdout, file)
+	}
+
+	for _, args := range [][]string{{"explain", "detour"}, {"explain", "detour", "--event", "1"}} {
+		got := ownWith(lost{crash: true}, args...)
+		assert.Equal(t, exitPassed, got.status, got.stderr)
+		assert.Contains(t, got.stdout, "causal history:")
 	}
 }
 

@@ -19,6 +19,7 @@ import (
 // fuzzFlags are the flags of `fuzz`.
 type fuzzFlags struct {
 	shardFlags
+	reports                 reportFlags
 	runs, workers, attempts int
 	time                    time.Duration
 	out                     string
@@ -74,6 +75,7 @@ or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or mor
 	}
 	a.registerExec(cmd)
 	f.register(cmd)
+	f.reports.register(cmd)
 	registerFaults(cmd, &f.faults)
 	registerKeepNodes(cmd, &f.keepNodes)
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; unlimited if only --time is given")
@@ -162,6 +164,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 		return err
 	}
 	defer remove()
+	started := time.Now()
 	r, err := c.Run()
 	if err != nil {
 		return err
@@ -180,6 +183,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 	if name == "" && r.Gaps() || r.Undecided() && !r.Interrupted {
 		a.setStatus(exitVacuous)
 	}
+	a.outcomes = []*fileOutcome{fuzzOutcome(name, r, a.status, time.Since(started))}
 	a.warnAboutFuzzedTies(c)
 	done()
 	return errors.Join(err, a.reportFuzz(c.Scenario, r))

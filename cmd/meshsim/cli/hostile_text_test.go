@@ -79,7 +79,7 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 		{"check s.toml", 0}, {"replay s.jsonl", 0}, {"diff s.jsonl p.jsonl", 1},
 		{"explain s.jsonl", 0}, {"explain p.toml", 0}, {"inspect s.jsonl --at 500ms", 0}, {"inspect p.toml --at 500ms", 0},
 		{"shrink s.toml --attempts 5", 0}, {"blame s.toml", 0}, {"fork s.toml --at 100ms --set link.loss=50%", 0},
-		{"fuzz s.toml --runs 2", 1}, {"sweep s.toml --seeds 2 --out sw -v", 1}, {"sweep merge sw --out merged", 1},
+		{"explain s.toml --event 20", 0}, {"fuzz s.toml --runs 2 --junit fuzz.xml", 1}, {"sweep s.toml --seeds 2 --out sw -v", 1}, {"sweep merge sw --out merged", 1},
 		{"topology s.toml -v", 0}, {"topology s.toml --rank --suggest 2", 0}, {"export p.jsonl --out " + odd + ".csv", 0}, {"report p.jsonl --out " + odd + ".html", 0},
 		{"scenario validate s.toml", 0}, {"scenario import net.csv --out " + odd + ".toml", 0}, {"scenario new " + odd + "2.toml", 0},
 		{"scenario list " + odd, 2}, {"scenario show " + odd, 2}, {"demo " + odd, 2}, {"help " + odd, 2},

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/internal/cireport"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/trace"
+)
+
+// fuzzOutcome describes a campaign for the CI reports, with a test case per failure signature.
+// name is "" for generated scenarios.
+func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration) *fileOutcome {
+	o := &fileOutcome{file: cmp.Or(name, "."), status: status, took: took}
+	for _, f := range r.Signatures {
+		seeds := strings.Trim(fmt.Sprint(f.Seeds), "[]")
+		if more := f.Count - len(f.Seeds); more > 0 {
+			seeds += fmt.Sprintf(" and %d more", more)
+		}
+		lines := []string{f.Detail, "seeds: " + seeds}
+		if f.File != "" {
+			lines = append(lines, "failure file: "+f.File)
+		}
+		problem := &cireport.Problem{Type: scenarios.Failed, Message: trace.Brief(f.Detail), Text: strings.Join(lines, "\n")}
+		o.cases = append(o.cases, cireport.Case{Name: string(f.Signature), Failure: problem})
+		o.failures = append(o.failures, scenarios.Problem{Key: string(f.Signature), Message: problem.Message + "; " + strings.Join(lines[1:], "; ")})
+	}
+	if len(o.cases) > 0 {
+		return o
+	}
+	c := cireport.Case{Name: "fuzzing finds no failure"}
+	switch status {
+	case exitInterrupted:
+		c.Skipped = &cireport.Skip{Message: "the campaign was interrupted"}
+	case exitVacuous:
+		if o.note = "each run was vacuous, or no generated fault had an effect on it"; !r.Undecided() {
+			o.note = "coverage gap: " + strings.Join(slices.Concat(r.Coverage.Never, r.Coverage.Strange), ", ")
+		}
+		c.Failure = &cireport.Problem{Type: scenarios.Vacuous, Message: o.note, Text: o.note}
+	}
+	o.cases = []cireport.Case{c}
+	return o
+}
