@@ -90,14 +90,9 @@ func (q *failureExplainer) watch(at clock.Time, attach func(*trace.Metrics), loo
 
 // invariant follows the event that broke an invariant back to its origin.
 func (q *failureExplainer) invariant(i trace.Invariant) (*Explanation, error) {
+	q.Question = fmt.Sprintf("why invariant %s was violated at %v, in event #%d", i.Name, clock.Time(i.AtNS), i.FirstSeq)
 	if i.FirstSeq == 0 { // see trace.NewEndCheck
 		q.Question = fmt.Sprintf("why invariant %s was violated at the end of the run", i.Name)
-		q.addAnswer("%s", i.Detail)
-		return q.done()
-	}
-	q.Question = fmt.Sprintf("why invariant %s was violated at %v, in event #%d", i.Name, clock.Time(i.AtNS), i.FirstSeq)
-	if i.FirstSeq == 0 {
-		q.Question = fmt.Sprintf("why invariant %s was violated at the end of the run, at %v", i.Name, clock.Time(i.AtNS))
 	}
 	q.addAnswer("%s", i.Detail)
 	q.Answer = append(q.Answer, i.History.Lines()...)

@@ -251,6 +251,6 @@ func TestHistoryOfACheckAtTheEnd(t *testing.T) {
 		return []trace.CheckingSink{trace.NewEndCheck("final", nil, func() error { return fmt.Errorf("n4 still leads") })}
 	}
 	x, story := explained(t, o)
-	assert.Equal(t, "why invariant final was violated at the end of the run, at 3s", x.Question)
+	assert.Equal(t, "why invariant final was violated at the end of the run", x.Question)
 	assert.Contains(t, story, `n4: leader "term 1"`)
 }
