@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -126,6 +127,9 @@ func (q *failureExplainer) causalHistory(target *trace.Event, violation string) 
 		order.Emit(target)
 	}
 	h := newHistory(q.run.Names, order, target, related.events())
+	if h.faultKeys, err = q.run.faultKeys(); err != nil {
+		return err
+	}
 	if err := q.run.playUntilPanic(h); err != nil {
 		return err
 	}
@@ -142,6 +146,23 @@ func (q *failureExplainer) causalHistory(target *trace.Event, violation string) 
 		q.Accounts = append(q.Accounts, chain)
 	}
 	return nil
+}
+
+// faultKeys returns the keys of each fault by its name, with random choices resolved. Events name
+// only the kind of a fault, so the result is empty if only a trace is known.
+func (p *RecordedRun) faultKeys() (map[string]string, error) {
+	if p.Scenario == nil {
+		return nil, nil
+	}
+	s, err := p.Scenario.SelfContained()
+	if err != nil {
+		return nil, err
+	}
+	keys := map[string]string{}
+	for _, f := range (*schema.Scenario)(s).WithDefaults().Faults {
+		keys[f.Name] = f.KindKeys()
+	}
+	return keys, nil
 }
 
 func (p *RecordedRun) addNote(note string) {

@@ -185,7 +185,7 @@ func explained(t *testing.T, o scenarios.Options) (*rerun.Explanation, string) {
 	require.NoError(t, err)
 	var story []string
 	for _, s := range x.Accounts[0].Steps {
-		if !strings.Contains(s.Text, "tick") && !strings.Contains(s.Text, "node up") {
+		if !strings.Contains(s.Text, "tick") {
 			text, _, _ := strings.Cut(s.Text, " (envelope")
 			story = append(story, map[bool]string{true: "∥ "}[s.Concurrent]+text)
 		}
@@ -242,6 +242,30 @@ n2: node restarted (incarnation 2), lost its state
 n4: candidate "term 1"
 n4 sends MSG to n2
 n2 panics`, story)
+}
+
+func TestHistoryDescribesAFaultThatLeavesNoCausalLink(t *testing.T) {
+	t.Parallel()
+	p, err := rerun.OfScenario(load(t, fiveNodes, `[[fault]]
+name = "split"
+kind = "partition"
+groups = [["n0", "n1"], ["*"]]
+oneway = true
+at = "100ms"`), vectorClocks())
+	require.NoError(t, err)
+	var last uint64
+	all := &analysis.Recording{}
+	_, err = p.Play(all)
+	require.NoError(t, err)
+	for _, e := range all.Events {
+		if e.Kind == trace.ProgramEvent && e.Node == 4 {
+			last = e.Seq
+		}
+	}
+	x, err := rerun.ExplainEvent(p, last)
+	require.NoError(t, err)
+	text, _ := json.Marshal(x.Accounts[0])
+	assert.Regexp(t, `split.* begin \(groups = .*, oneway = true\); it drops \d+ packets, including some to n4 from n0, n1"`, string(text))
 }
 
 func TestHistoryOfACheckAtTheEnd(t *testing.T) {

@@ -36,6 +36,8 @@ type history struct {
 	pasts    []*pastEvents // of the target, then of the related events
 	required []uint64      // the target, its triggers and the related events
 
+	faultKeys map[string]string // by the name of the fault
+
 	shown            map[uint64]*trace.Event
 	faults, restarts []*trace.Event
 	crashed          map[sim.NodeID]bool
@@ -95,7 +97,7 @@ func (h *history) Emit(e *trace.Event) {
 		return
 	}
 	h.observe(e)
-	if slices.Contains(h.required, e.Seq) {
+	if slices.Contains(h.required, e.Seq) && (e.Kind != trace.NodeUp || e.Seq == h.target.Seq) { // a first start explains nothing
 		h.shown[e.Seq] = new(e.Clone())
 	}
 	h.countDrop(e)
@@ -218,16 +220,24 @@ func (h *history) chain() CausalChain {
 // maxSenders limits the senders named for one fault.
 const maxSenders = 5
 
-// faultDetail names the fault behind a crash, or the packets that a fault dropped.
+// faultDetail names the fault behind a crash, or describes a fault that begins and the packets
+// that it dropped.
 func (h *history) faultDetail(e *trace.Event) string {
 	if i := slices.IndexFunc(h.faults, func(f *trace.Event) bool { return f.Seq == e.Cause }); i >= 0 && e.Kind == trace.NodeDown {
 		return " (" + faultName(h.faults[i]) + ")"
 	}
 	d := h.drops[e.Seq]
-	if d == nil || d.n == 0 {
+	if d == nil { // not the beginning of a fault
 		return ""
 	}
-	text := "; it drops " + human.PlainPlural(d.n, "packet", "packets")
+	text := ""
+	if keys := h.faultKeys[e.Name]; keys != "" {
+		text = " (" + human.ClipBytes(keys, maxDetailBytes) + ")"
+	}
+	if d.n == 0 {
+		return text
+	}
+	text += "; it drops " + human.PlainPlural(d.n, "packet", "packets")
 	if n := len(d.from); n > maxSenders {
 		text += fmt.Sprintf(", including some to %s from %d neighbours", h.name(h.target.Node), n)
 	} else if n > 0 {
@@ -261,5 +271,5 @@ func (s *eventFormatter) standalone(e *trace.Event) string {
 	return s.sentence(e)
 }
 
-// maxDetailBytes limits the quoted detail of a node's own event.
+// maxDetailBytes limits the quoted detail of a node's own event or of a fault.
 const maxDetailBytes = 120

@@ -20,6 +20,13 @@ func (s *Scenario) TOML() []byte {
 	return []byte(e.String())
 }
 
+// KindKeys returns the keys of the fault's kind on one line, such as `nodes = "n1"`.
+func (f *Fault) KindKeys() string {
+	e := &encoder{}
+	e.values(reflect.ValueOf(f.Kind))
+	return strings.NewReplacer("[\n  ", "[", ",\n  ", ", ", ",\n]", "]", "\n", ", ").Replace(strings.TrimSpace(e.String()))
+}
+
 // encoder writes tables: the plain values first, then the nested tables.
 type encoder struct{ strings.Builder }
 
