@@ -72,7 +72,7 @@ func WriteJUnit(path, command string, all []Outcome) error {
 	var total time.Duration
 	uses := map[[2]string]int{}
 	for _, o := range all {
-		suite := junitSuite{Name: o.File, File: fromProjectRoot(o.File), Time: seconds(o.Took), Cases: o.testCases()}
+		suite := junitSuite{Name: o.File, File: o.fromProjectRoot(o.File), Time: seconds(o.Took), Cases: o.testCases()}
 		suite.Tests = len(suite.Cases)
 		for i := range suite.Cases {
 			c := &suite.Cases[i]

@@ -15,6 +15,7 @@ import (
 // Outcome is the result of a command for one scenario.
 type Outcome struct {
 	File        string
+	Root        string // the project's folder, to which reported paths are relative; "" if unknown
 	Passed      bool
 	Interrupted bool
 	Verdict     string           // such as "failed" or "bad input"; unused if Passed
@@ -34,14 +35,13 @@ func (o *Outcome) place(file string, line int) (string, int) {
 	if _, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) {
 		file, line = o.File, 0
 	}
-	return fromProjectRoot(file), line
+	return o.fromProjectRoot(file), line
 }
 
 // fromProjectRoot names a file as CI systems do: from the root of the project, with slashes.
-func fromProjectRoot(file string) string {
-	root := cmp.Or(os.Getenv("GITHUB_WORKSPACE"), os.Getenv("CI_PROJECT_DIR"))
-	if whole, err := filepath.Abs(file); root != "" && err == nil {
-		if short, err := filepath.Rel(root, whole); err == nil && filepath.IsLocal(short) {
+func (o *Outcome) fromProjectRoot(file string) string {
+	if whole, err := filepath.Abs(file); o.Root != "" && err == nil {
+		if short, err := filepath.Rel(o.Root, whole); err == nil && filepath.IsLocal(short) {
 			file = short
 		}
 	}

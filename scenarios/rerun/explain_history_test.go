@@ -51,10 +51,13 @@ func scripted(of func(world.NodeEnv) script) scenarios.Options {
 
 // vectorClocks returns nodes that gossip vector clocks, which survive crashes, and emit them in
 // each step. They do so after sending, so the event is in the receiver's past only because a step
-// is atomic. The options serve one run.
+// is atomic.
 func vectorClocks() scenarios.Options {
 	var clocks [5][5]int
 	return scripted(func(env world.NodeEnv) script {
+		if env.Self == 0 { // which never restarts, so a new run begins
+			clocks = [5][5]int{}
+		}
 		own := &clocks[env.Self]
 		return func(c *mesh.Context, in mesh.InputKind, m []byte, _ sim.NodeID) {
 			var other [5]int

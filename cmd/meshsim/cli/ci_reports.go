@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"os"
@@ -111,7 +112,8 @@ func (a *app) allOutcomes(cmd *cobra.Command, err error) []cireport.Outcome {
 
 func (o *fileOutcome) forReports() cireport.Outcome {
 	return cireport.Outcome{
-		File: o.file, Passed: o.status == exitPassed, Interrupted: o.status == exitInterrupted, Verdict: o.word(""),
+		File: o.file, Root: cmp.Or(os.Getenv("GITHUB_WORKSPACE"), os.Getenv("CI_PROJECT_DIR")),
+		Passed: o.status == exitPassed, Interrupted: o.status == exitInterrupted, Verdict: o.word(""),
 		Note: o.note, Errors: o.errors, Failures: o.failures, Cases: o.cases, Took: o.took,
 	}
 }
