@@ -20,7 +20,7 @@ type Failure struct {
 	MaxAddedLatencyNS int64 `json:"max_added_latency_ns"`
 }
 
-// maxRankSteps bounds RankFailures to about half a minute. A step is a visit to a link.
+// maxRankSteps bounds RankFailures to a minute or so. A step is a visit to a link.
 const maxRankSteps = 8_000_000_000
 
 // CostError reports that a computation was refused because it would take too long.

@@ -12,6 +12,24 @@ import (
 	"meshsim/netmodel"
 )
 
+// drawFragile adds most of a random tree to a generated graph and removes some other links, which
+// gives many cut points and equally good new links.
+func drawFragile(t *rapid.T, least int64) *Graph {
+	g := drawGraph(t, 11, least)
+	n := g.Nodes() + 3
+	links := slices.Clone(g.links[:rapid.IntRange(0, len(g.links)).Draw(t, "kept")])
+	for v := 1; v < n; v++ {
+		parent := v - rapid.IntRange(1, v).Draw(t, "parent")
+		for _, l := range []Link{{From: v, To: parent, Latency: 2}, {From: parent, To: v, Latency: 2}} {
+			exists := slices.ContainsFunc(links, func(x Link) bool { return x.From == l.From && x.To == l.To })
+			if !exists && rapid.IntRange(0, 9).Draw(t, "omit") < 9 {
+				links = append(links, l)
+			}
+		}
+	}
+	return newGraph(t, n, links)
+}
+
 // eachFailure calls f with the arguments of Lose for each single failure.
 func eachFailure(g *Graph, f func(nodes []int, links [][2]int)) {
 	for v := range g.Nodes() {
@@ -45,11 +63,12 @@ func bruteFailure(g *Graph, before [][]int64, nodes []int, links [][2]int) (f Fa
 
 func TestRankFailuresAgainstBruteForce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		links := slices.Clone(drawGraph(t, 12, 0).links)
+		g := drawFragile(t, 0)
+		links := slices.Clone(g.links)
 		for i := range links {
 			links[i].Latency *= 1000 // so that the means are not rounded to 0
 		}
-		g := newGraph(t, 12, links)
+		g = newGraph(t, g.Nodes(), links)
 		var want []Failure
 		before := g.latencyDistances()
 		eachFailure(g, func(nodes []int, links [][2]int) {
@@ -84,11 +103,11 @@ func totalCut(t require.TestingT, g *Graph) (total int64) {
 
 func TestSuggestAgainstBruteForce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		g := drawGraph(t, 11, 1)
+		g := drawFragile(t, 1)
 		n := g.Nodes()
 		places := make([]netmodel.Place, n)
 		for i := range places {
-			if x := rapid.Int64Range(-1, 4).Draw(t, "x"); x >= 0 {
+			if x := rapid.Int64Range(0, 5).Draw(t, "x"); x < 5 {
 				places[i] = netmodel.Place{Kind: netmodel.InSquare, X: x << 29}
 			}
 		}

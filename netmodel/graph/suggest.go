@@ -21,7 +21,7 @@ type Suggestion struct {
 }
 
 const (
-	// maxSuggestSteps bounds the search for one link to about half a minute.
+	// maxSuggestSteps bounds the search for one link to a minute or so.
 	maxSuggestSteps = 20_000_000_000
 	// maxSuggestNodes bounds its memory, which is 16 bytes for each ordered pair.
 	maxSuggestNodes = 5000

@@ -65,6 +65,7 @@ their route, then by the mean latency added to the remaining pairs.
 --suggest picks new two-way links between unlinked nodes, one at a time. Each is the link
 that most reduces the sum of pairs cut over all single failures; ties go to the shortest
 if nodes have positions. With --cut, --rank and --suggest apply to the remaining graph.
+Both omit the list of all routes from -v and --json.
 
 --from and --to show the best paths between two nodes, the number of link-disjoint paths
 and the minimum cut. With --cut, they apply to the remaining graph.
@@ -218,7 +219,8 @@ func (a *app) topology(name string, f topologyFlags) error {
 			return withFile(name, err)
 		}
 	}
-	v.Summary = g.Summarize(graph.Want{All: f.all, Routes: a.json || a.verbose && format == ""})
+	routes := (a.json || a.verbose && format == "") && !f.rank && f.suggest == 0 // they can take gigabytes
+	v.Summary = g.Summarize(graph.Want{All: f.all, Routes: routes})
 	if format != "" {
 		return a.draw(v, mesh, format, f.out)
 	}

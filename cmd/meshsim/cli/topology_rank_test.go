@@ -24,6 +24,7 @@ func TestRankedFailuresCanBeCut(t *testing.T) {
 		scenario(t, name, text)
 		v := topologyJSON(t, name, "--rank")
 		require.Len(t, v.Failures, v.Nodes+v.Links)
+		assert.Nil(t, v.Routes)
 		for _, f := range v.Failures {
 			cut := topologyJSON(t, name, "--cut", f.Name).Cut
 			assert.Equal(t, cut.PairsCut, f.PairsCut, f.Name)
