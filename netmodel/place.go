@@ -23,7 +23,7 @@ func Distance(a, b Place) (distance float64, known bool) {
 	switch {
 	case a.Kind != b.Kind:
 	case a.Kind == OnEarth:
-		return angle(a, b) * earthRadiusKM, true
+		return float64(angle(a, b) * earthRadiusKM), true
 	case a.Kind == InSquare:
 		dx, dy := float64(a.X-b.X), float64(a.Y-b.Y)
 		return math.Sqrt(float64(dx*dx)+float64(dy*dy)) / (1 << 32), true

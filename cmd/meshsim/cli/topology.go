@@ -100,6 +100,14 @@ the nodes with their addresses.`,
 			return a.topology(args[0], f)
 		},
 	}
+	f.register(cmd)
+	for _, name := range []string{"cut", "from", "to"} {
+		_ = cmd.RegisterFlagCompletionFunc(name, a.completeNodes)
+	}
+	return cmd
+}
+
+func (f *topologyFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&f.cut, "cut", nil, "show the effect of removing `NODE|LINK`; a link is a-b, or a->b in one direction (repeatable)")
 	cmd.Flags().StringArrayVar(&f.add, "add", nil, "add the `LINK` a-b, or a->b in one direction (repeatable)")
 	cmd.Flags().BoolVar(&f.rank, "rank", false, "rank all single node and link failures, worst first")
@@ -113,10 +121,6 @@ the nodes with their addresses.`,
 	cmd.Flags().StringVar(&f.time, "at", "", "analyse a contact plan, or trust, at this `TIME` of the run, such as 12s")
 	cmd.Flags().BoolVar(&f.trust, "by-trust", false, "run the scenario and rank its nodes by trust")
 	cmd.Flags().BoolVar(&f.all, "all", false, "compute all measures, however long they take")
-	for _, name := range []string{"cut", "from", "to"} {
-		_ = cmd.RegisterFlagCompletionFunc(name, a.completeNodes)
-	}
-	return cmd
 }
 
 // readAt reads --at.
