@@ -65,6 +65,8 @@ type tieCheck struct {
 	workers int
 	stop    func() bool
 
+	mu sync.Mutex // guards the plan's table of metrics, which reads one result at a time
+
 	ordered, random []*Run // by seed; nil if the run did not finish
 }
 
@@ -137,6 +139,8 @@ func (c *tieCheck) run(seed sim.Seed, ties string) *Run {
 	if err != nil || r.Interrupted {
 		return nil
 	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	return c.plan.newRun(r)
 }
 
