@@ -152,7 +152,7 @@ func TestAction(t *testing.T) {
 	r.job(steps, false)
 	expect(t, "log", r.log, "::error file=scenarios/a/b/deep.toml,line=9,", "passed        scenarios/good one.toml",
 		"fuzzing scenarios/good one.toml\n", "fuzzing scenarios/a/b/deep.toml\n")
-	expectFiles(t, artifact, "fuzz-1.xml", "fuzz-2.xml", "fuzz-3.xml", "report.xml", "scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
+	expectFiles(t, artifact, "fuzz-1.xml", "fuzz-2.xml", "fuzz-3.xml", "fuzz-4.xml", "report.xml", "scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
 
 	r.values["inputs.scenarios"] = "scenarios/good one.toml"
 	r.job(steps, true)
