@@ -73,10 +73,10 @@ func TestExplainEvent(t *testing.T) {
 		assert.Equal(t, want, meshsim("explain", file, "--event", "40", "--json").stdout, file)
 	}
 
-	for _, args := range [][]string{{"explain", "detour"}, {"explain", "detour", "--event", "1"}} {
+	for want, args := range map[string][]string{"panicked at 0s": {"explain", "detour"}, "causal history:": {"explain", "detour", "--event", "1"}} {
 		got := ownWith(lost{crash: true}, args...)
 		assert.Equal(t, exitPassed, got.status, got.stderr)
-		assert.Contains(t, got.stdout, "causal history:")
+		assert.Contains(t, got.stdout, want)
 	}
 }
 
