@@ -18,6 +18,6 @@
 // the machine. So seeds share no state, and budgets count events rather than time. Shrinking
 // preserves the failure: a candidate that fails in another way is rejected.
 //
-// This package is the driver. It generates scenarios with internal/swarm and checks them with
-// internal/oracle, and it alone decides how much work each seed gets.
+// This package is the driver. It generates scenarios with internal/swarm and faults with
+// internal/nemesis, and checks runs with internal/oracle. It alone decides how much work each seed gets.
 package campaign

@@ -24,7 +24,7 @@ type fuzzFlags struct {
 	time                    time.Duration
 	out                     string
 	faults                  string
-	hasFaults, keepNodes    bool
+	keepNodes               bool
 	failFast                bool
 }
 
@@ -69,7 +69,6 @@ or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or mor
 			} else if f.runs < 1 {
 				return fmt.Errorf("--runs %d: must be at least 1", f.runs)
 			}
-			f.hasFaults = cmd.Flags().Changed("faults")
 			return a.fuzz(strings.Join(args, ""), f)
 		},
 	}
@@ -142,7 +141,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 	if err != nil {
 		return err
 	}
-	if f.hasFaults {
+	if f.faults != "" {
 		if err := setFaults(c, f.faults); err != nil {
 			return err
 		}

@@ -47,19 +47,14 @@ func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
 	base := s.Clone()
 	base.Fuzz = cmp.Or(base.Fuzz, &schema.Fuzz{})
 	base.Fuzz.HealBy = m.HealBy // makes shrinking keep the model
-	allowed, err := schema.FuzzKinds(base.Fuzz.Kinds)
-	if err != nil {
-		return nil, err
-	}
 	g := &Generator{
 		Model: m, Rand: rand.New(&source{stream: s.Seed.Stream("nemesis")}),
 		base: base, pairs: m.mesh.Pairs(), generated: map[string]string{},
 	}
 	g.targets = without(m.mesh.Primary(), func(n sim.NodeID) bool { return slices.Contains(m.spare, n) })
-	permitted := without(kinds, func(k kind) bool { return !slices.Contains(allowed, k.name) })
-	g.crashes = without(permitted, func(k kind) bool { return !strings.HasPrefix(k.name, "crash") })
+	g.crashes = without(m.kinds, func(k kind) bool { return !strings.HasPrefix(k.name, "crash") })
 	for len(g.enabled) == 0 {
-		g.enabled = without(permitted, func(kind) bool { return g.IntN(2) == 0 })
+		g.enabled = without(m.kinds, func(kind) bool { return g.IntN(2) == 0 })
 	}
 	return g, nil
 }

@@ -16,40 +16,62 @@ type kind struct {
 	// depends most on their exact time.
 	weight int
 
+	// is reports whether a fault is of this kind.
+	is func(schema.FaultKind) bool
+
 	// at returns a fault that targets the node, or nil if there is none.
 	at func(g *Generator, node sim.NodeID) schema.FaultKind
 }
 
 var kinds = []kind{
-	{"crash_keep_state", 2, func(g *Generator, node sim.NodeID) schema.FaultKind {
+	{"crash_keep_state", 2, loses("nothing"), func(g *Generator, node sim.NodeID) schema.FaultKind {
 		return schema.NodeCrash{Nodes: g.ids(node), Lose: "nothing"}
 	}},
-	{"crash_lose_state", 8, func(g *Generator, node sim.NodeID) schema.FaultKind {
+	{"crash_lose_state", 8, loses("state"), func(g *Generator, node sim.NodeID) schema.FaultKind {
 		return schema.NodeCrash{Nodes: g.ids(node), Lose: "state"}
 	}},
-	{"pause", 1, func(g *Generator, node sim.NodeID) schema.FaultKind {
+	{"pause", 1, is[schema.Pause], func(g *Generator, node sim.NodeID) schema.FaultKind {
 		return schema.Pause{Nodes: g.ids(node)}
 	}},
-	{"partition_twoway", 2, func(g *Generator, node sim.NodeID) schema.FaultKind {
+	{"partition_twoway", 2, cuts(false), func(g *Generator, node sim.NodeID) schema.FaultKind {
 		return g.partition(node, false)
 	}},
-	{"partition_oneway", 3, func(g *Generator, node sim.NodeID) schema.FaultKind {
+	{"partition_oneway", 3, cuts(true), func(g *Generator, node sim.NodeID) schema.FaultKind {
 		return g.partition(node, true)
 	}},
-	{"link_down", 1, onLinks(func(_ *Generator, links schema.LinkSet) schema.FaultKind {
+	{"link_down", 1, is[schema.LinkDown], onLinks(func(_ *Generator, links schema.LinkSet) schema.FaultKind {
 		return schema.LinkDown{Links: links}
 	})},
-	{"delay", 1, onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
+	{"delay", 1, is[schema.Clog], onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
 		return schema.Clog{Links: links, Delay: g.logUniform(g.HealBy>>10, g.HealBy>>3)}
 	})},
-	{"loss", 1, onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
+	{"loss", 1, is[schema.LinkChange], onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
 		loss := sim.One / 10 * schema.Ratio(2+g.IntN(8))
 		return schema.LinkChange{Links: links, Set: schema.LinkValues{Loss: &loss}}
 	})},
-	{"clock_jump", 1, func(g *Generator, node sim.NodeID) schema.FaultKind {
+	{"clock_jump", 1, is[schema.ClockSkew], func(g *Generator, node sim.NodeID) schema.FaultKind {
 		offset := g.logUniform(g.HealBy>>10, g.HealBy) * time.Duration(1-2*g.IntN(2))
 		return schema.ClockSkew{Nodes: g.ids(node), Offset: schema.Offset(offset)}
 	}},
+}
+
+func is[T schema.FaultKind](f schema.FaultKind) bool {
+	_, ok := f.(T)
+	return ok
+}
+
+func loses(what string) func(schema.FaultKind) bool {
+	return func(f schema.FaultKind) bool {
+		crash, ok := f.(schema.NodeCrash)
+		return ok && crash.Lose == what
+	}
+}
+
+func cuts(oneWay bool) func(schema.FaultKind) bool {
+	return func(f schema.FaultKind) bool {
+		partition, ok := f.(schema.Partition)
+		return ok && partition.OneWay == oneWay
+	}
 }
 
 func (g *Generator) ids(nodes ...sim.NodeID) []string { return g.mesh.IDsOf(nodes) }

@@ -15,6 +15,7 @@ type Model struct {
 	HealBy time.Duration
 
 	mesh    *scenarios.Mesh
+	kinds   []kind
 	maxDown int
 	spare   []sim.NodeID
 	end     time.Duration  // of the run
@@ -40,9 +41,14 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 		return nil, err
 	}
 	table := cmp.Or(s.Fuzz, &schema.Fuzz{})
+	names, err := schema.FuzzKinds(table.Kinds)
+	if err != nil {
+		return nil, err
+	}
 	m := &Model{
 		HealBy:  cmp.Or(table.HealBy, max(1, s.Duration*3/5)),
 		mesh:    mesh,
+		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) }),
 		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-1)/2)),
 		spare:   mesh.Named(table.Spare),
 		end:     s.Duration,
@@ -60,8 +66,8 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	return m, nil
 }
 
-// Violations returns the names of the scenario's faults that end too late, or that take a node
-// down while too many are down. A scenario's own faults may do so; generated ones may not.
+// Violations returns the names of the scenario's faults that are of another kind, end too late, or
+// take a node down while too many are down. A scenario's own faults may do so; generated ones may not.
 func (m *Model) Violations() (names []string) {
 	down := m.allOutages(m.faults)
 	for _, f := range m.faults {
@@ -78,7 +84,7 @@ func (m *Model) allows(f schema.Fault, down []outage) bool {
 	if clog, ok := f.Kind.(schema.Clog); ok {
 		healed += clog.Delay // when its last packet is no longer delayed
 	}
-	if f.Until == 0 || f.Every != 0 || healed > m.HealBy {
+	if f.Until == 0 || f.Every != 0 || healed > m.HealBy || !slices.ContainsFunc(m.kinds, func(k kind) bool { return k.is(f.Kind) }) {
 		return false
 	}
 	return len(m.outages(f)) == 0 || mostDown(down, f.At, f.Until) <= m.maxDown

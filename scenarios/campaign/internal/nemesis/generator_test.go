@@ -1,0 +1,149 @@
+package nemesis
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trace/analysis"
+)
+
+func load(t *testing.T, text string) *scenarios.Scenario {
+	s, err := scenarios.LoadBytes([]byte("version = 2\nduration = \"10s\"\n"+text), "s.toml")
+	require.NoError(t, err)
+	return s
+}
+
+// generate returns a schedule with several layers of aimed faults.
+func generate(t *testing.T, s *scenarios.Scenario) (*Generator, *scenarios.Scenario) {
+	g, err := NewGenerator(s)
+	require.NoError(t, err)
+	s = g.Schedule()
+	for range 4 {
+		node, at := pick(g, g.mesh.Primary()), time.Duration(g.Int64N(int64(s.Duration)))
+		if next := g.Aim(s, at, node, pick(g, g.mesh.Primary())); next != nil {
+			s = next
+		}
+		if next := g.Restart(s, node, at, at+time.Second); next != nil {
+			s = next
+		}
+	}
+	return g, s
+}
+
+func TestEveryKindHasARow(t *testing.T) {
+	var names []string
+	for _, k := range kinds {
+		names = append(names, k.name)
+	}
+	all, err := schema.FuzzKinds(nil)
+	require.NoError(t, err)
+	assert.Equal(t, all, names)
+}
+
+// The scenario's own faults take up to two nodes down. The events of a run show which nodes are down.
+func TestFaultsRespectTheModel(t *testing.T) {
+	base := load(t, `topology = { kind = "full", nodes = 6 }
+node = [{ id = "n4", start = "1s" }]
+fuzz = { max_down = 2, spare = ["n5"] }
+fault = [
+  { name = "fuzz1", kind = "crash", nodes = "n0", at = "1500ms", until = "2s", every = "1s" },
+  { kind = "churn", nodes = "n1", mean_up = "1s", mean_down = "1s", at = "0s" },
+]`)
+	seen, most := map[string]bool{}, 0
+	for seed := range sim.Seed(60) {
+		g, s := generate(t, base.WithSeed(seed))
+		paused := map[string]string{} // node by fault
+		for _, f := range s.Faults[2:] {
+			seen[g.KindOf(f.Name)] = true
+			assert.True(t, 0 < f.Until && f.Until <= 6*time.Second, "%+v", f)
+			assert.NotContains(t, fmt.Sprint(f.Kind), "n5")
+			if pause, ok := f.Kind.(schema.Pause); ok {
+				paused[f.Name] = pause.Nodes[0]
+			}
+		}
+		run := &analysis.Recording{}
+		_, err := s.Run(scenarios.Options{Sinks: []trace.Sink{run}})
+		require.NoError(t, err)
+		down := map[string]string{"n4": "n4"} // node by itself, or by its pause
+		for i, e := range run.Events {
+			switch node := fmt.Sprintf("n%d", e.Node); {
+			case e.Kind == trace.NodeDown:
+				down[node] = node
+			case e.Kind == trace.NodeUp:
+				delete(down, node)
+			case e.Kind == trace.FaultBegin && paused[e.Name] != "":
+				down[e.Name] = paused[e.Name]
+			case e.Kind == trace.FaultEnd:
+				delete(down, e.Name)
+			}
+			if i+1 < len(run.Events) && run.Events[i+1].T > e.T {
+				nodes := map[string]bool{}
+				for _, node := range down {
+					nodes[node] = true
+				}
+				most = max(most, len(nodes))
+			}
+		}
+	}
+	assert.Equal(t, 2, most)
+	assert.Len(t, seen, len(kinds))
+}
+
+func TestOnlyTheChosenKinds(t *testing.T) {
+	base := load(t, `topology = { kind = "ring", nodes = 4 }`+"\nfuzz.kinds = [\"partition\", \"delay\"]")
+	seen, alone := map[string]bool{}, 0
+	for seed := range sim.Seed(30) {
+		g, s := generate(t, base.WithSeed(seed))
+		for _, f := range s.Faults {
+			seen[g.KindOf(f.Name)] = true
+		}
+		if len(g.enabled) == 1 {
+			alone++
+		}
+	}
+	assert.Equal(t, map[string]bool{"partition_twoway": true, "partition_oneway": true, "delay": true}, seen)
+	assert.Positive(t, alone, "some seeds use a single kind")
+}
+
+// The generator drops a schedule that is invalid, so each kind must be seen to survive.
+func TestEveryKindIsValidOnOddMeshes(t *testing.T) {
+	for _, mesh := range []string{
+		`topology = { kind = "line", nodes = 2 }`,
+		`topology.kind = "links"` + "\n" + `links = [{ from = "a-b", to = "c" }, { from = "c", to = "a" }]`,
+		`topology = { kind = "star", nodes = 4 }` + "\n" + `link = { bandwidth = "1Mbit/s", burst_loss = { p = "1%", r = "50%" } }`,
+	} {
+		for _, k := range kinds {
+			_, s := generate(t, load(t, fmt.Sprintf("%s\nfuzz.kinds = [%q]", mesh, k.name)))
+			assert.NotEmpty(t, s.Faults, "%s on %s", k.name, mesh)
+			_, err := scenarios.LoadBytes(s.TOML(), "again.toml")
+			assert.NoError(t, err)
+		}
+	}
+}
+
+func TestViolations(t *testing.T) {
+	for faults, want := range map[string]string{
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "6s" }`:                                                            "",
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "7s" }`:                                                            "f1",
+		`{ kind = "crash", nodes = "n0", lose = "identity", at = "1s", until = "2s" }`:                                         "f1",
+		`{ kind = "link_down", links = "n0-n1", at = "1s" }`:                                                                   "f1",
+		`{ kind = "clog", links = "n0-n1", delay = "2s", at = "1s", until = "5s" }`:                                            "f1",
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "3s" }, { kind = "pause", nodes = "n1", at = "2s", until = "4s" }`: "f1 f2",
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "3s" }, { kind = "pause", nodes = "n0", at = "2s", until = "4s" }`: "",
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "2s" }, { kind = "pause", nodes = "n1", at = "2s", until = "4s" }`: "",
+	} {
+		m, err := NewModel(load(t, `topology = { kind = "full", nodes = 3 }`+"\nfault = ["+faults+"]"))
+		require.NoError(t, err)
+		assert.True(t, slices.Equal(strings.Fields(want), m.Violations()), "%s: %v", faults, m.Violations())
+	}
+}
