@@ -197,6 +197,7 @@ measure.drain = "50ms"
 	assert.Less(t, s.Fuzz.HealBy, 6*time.Second)
 	assert.LessOrEqual(t, s.Faults[0].Until, s.Fuzz.HealBy)
 	assert.Equal(t, 4*time.Second, s.Duration-s.Fuzz.HealBy)
+	assert.Equal(t, []string{"n0"}, s.Traffic[0].From.IDs)
 	m, err = s.Mesh()
 	require.NoError(t, err)
 	assert.Len(t, m.Links, 20)

@@ -281,7 +281,7 @@ func (h *shrinking) values() {
 	for again := true; again && !h.exhausted(); {
 		again = false
 		for _, e := range h.Scenario.Simpler() {
-			if tried[e.What] {
+			if tried[e.What] || h.limits.keeps(e.Omits) {
 				continue
 			}
 			tried[e.What] = true

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/scenarios"
@@ -15,8 +16,9 @@ type limits struct {
 	nodes int // the number to keep; 0 if it may change
 
 	hasModel bool
-	recovery time.Duration // from heal_by to the end of the run
-	exempt   []string      // the scenario's own faults that are outside the model
+	recovery time.Duration       // from heal_by to the end of the run
+	quiet    time.Duration       // likewise from the end of the last fault, if that is later
+	exempt   []nemesis.Violation // by the scenario's own faults
 }
 
 func limitsOf(s *scenarios.Scenario) (l limits, err error) {
@@ -36,6 +38,10 @@ func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 			return l, err
 		}
 		l.hasModel, l.recovery, l.exempt = true, s.Duration-model.HealBy, model.Violations()
+		l.quiet = l.recovery
+		for _, f := range s.Faults {
+			l.quiet = min(l.quiet, s.Duration-f.Until)
+		}
 	}
 	return l, nil
 }
@@ -43,8 +49,14 @@ func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 // allow reports whether a candidate is within the limits of the original.
 func (l limits) allow(candidate *scenarios.Scenario) bool {
 	c, err := limitsOf(candidate)
-	return err == nil && c.nodes == l.nodes && c.hasModel == l.hasModel && c.recovery >= l.recovery &&
-		!slices.ContainsFunc(c.exempt, func(fault string) bool { return !slices.Contains(l.exempt, fault) })
+	return err == nil && c.nodes == l.nodes && c.hasModel == l.hasModel && c.recovery >= l.recovery && c.quiet >= l.quiet &&
+		!slices.ContainsFunc(c.exempt, func(v nemesis.Violation) bool { return !slices.Contains(l.exempt, v) })
+}
+
+// keeps reports whether a key must not be reset to its default. By default, traffic involves all
+// nodes, including those that the model lets fail.
+func (l limits) keeps(key string) bool {
+	return l.hasModel && (strings.HasSuffix(key, "].from") || strings.HasSuffix(key, "].to"))
 }
 
 // halve halves the run. With a fault model, it halves only the part before heal_by.

@@ -121,7 +121,7 @@ func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) pro
 			if f.Kind == nil {
 				continue
 			}
-			if with := append(down, g.outages(f)...); g.allows(f, with) {
+			if with := append(down, g.outages(f)...); len(g.broken(f, with)) == 0 {
 				f.Name = g.newName()
 				down, next.Faults, g.generated[f.Name] = with, append(next.Faults, f), p.kind.name
 				break

@@ -2,8 +2,6 @@ package nemesis
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -134,16 +132,16 @@ func TestEveryKindIsValidOnOddMeshes(t *testing.T) {
 func TestViolations(t *testing.T) {
 	for faults, want := range map[string]string{
 		`{ kind = "crash", nodes = "n0", at = "1s", until = "6s" }`:                                                            "",
-		`{ kind = "crash", nodes = "n0", at = "1s", until = "7s" }`:                                                            "f1",
-		`{ kind = "crash", nodes = "n0", lose = "identity", at = "1s", until = "2s" }`:                                         "f1",
-		`{ kind = "link_down", links = "n0-n1", at = "1s" }`:                                                                   "f1",
-		`{ kind = "clog", links = "n0-n1", delay = "2s", at = "1s", until = "5s" }`:                                            "f1",
-		`{ kind = "crash", nodes = "n0", at = "1s", until = "3s" }, { kind = "pause", nodes = "n1", at = "2s", until = "4s" }`: "f1 f2",
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "7s" }`:                                                            "{f1 heal_by}",
+		`{ kind = "crash", nodes = "n0", lose = "identity", at = "1s", until = "2s" }`:                                         "{f1 kinds}",
+		`{ kind = "link_down", links = "n0-n1", at = "1s" }`:                                                                   "{f1 heal_by}",
+		`{ kind = "clog", links = "n0-n1", delay = "2s", at = "1s", until = "5s" }`:                                            "{f1 heal_by}",
+		`{ kind = "crash", nodes = "n0", at = "1s", until = "3s" }, { kind = "pause", nodes = "n1", at = "2s", until = "4s" }`: "{f1 max_down} {f2 max_down}",
 		`{ kind = "crash", nodes = "n0", at = "1s", until = "3s" }, { kind = "pause", nodes = "n0", at = "2s", until = "4s" }`: "",
 		`{ kind = "crash", nodes = "n0", at = "1s", until = "2s" }, { kind = "pause", nodes = "n1", at = "2s", until = "4s" }`: "",
 	} {
 		m, err := NewModel(load(t, `topology = { kind = "full", nodes = 3 }`+"\nfault = ["+faults+"]"))
 		require.NoError(t, err)
-		assert.True(t, slices.Equal(strings.Fields(want), m.Violations()), "%s: %v", faults, m.Violations())
+		assert.Equal(t, "["+want+"]", fmt.Sprint(m.Violations()), faults)
 	}
 }

@@ -66,28 +66,37 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	return m, nil
 }
 
-// Violations returns the names of the scenario's faults that are of another kind, end too late, or
-// take a node down while too many are down. A scenario's own faults may do so; generated ones may not.
-func (m *Model) Violations() (names []string) {
+// Violation is a fault that breaks the limit in one key of [fuzz].
+type Violation struct{ Fault, Key string }
+
+// Violations lists how the scenario's faults break the model. Its own faults may do so; generated
+// ones may not.
+func (m *Model) Violations() (all []Violation) {
 	down := m.allOutages(m.faults)
 	for _, f := range m.faults {
-		if !m.allows(f, down) {
-			names = append(names, f.Name)
+		for _, key := range m.broken(f, down) {
+			all = append(all, Violation{f.Name, key})
 		}
 	}
-	return names
+	return all
 }
 
-// allows reports whether a fault is within the model, given the outages of all faults including it.
-func (m *Model) allows(f schema.Fault, down []outage) bool {
+// broken returns the keys whose limits a fault breaks, given the outages of all faults including it.
+func (m *Model) broken(f schema.Fault, down []outage) (keys []string) {
+	if !slices.ContainsFunc(m.kinds, func(k kind) bool { return k.is(f.Kind) }) {
+		keys = append(keys, "kinds")
+	}
 	healed := f.Until
 	if clog, ok := f.Kind.(schema.Clog); ok {
 		healed += clog.Delay // when its last packet is no longer delayed
 	}
-	if f.Until == 0 || f.Every != 0 || healed > m.HealBy || !slices.ContainsFunc(m.kinds, func(k kind) bool { return k.is(f.Kind) }) {
-		return false
+	if f.Until == 0 || f.Every != 0 || healed > m.HealBy {
+		return append(keys, "heal_by")
 	}
-	return len(m.outages(f)) == 0 || mostDown(down, f.At, f.Until) <= m.maxDown
+	if len(m.outages(f)) > 0 && mostDown(down, f.At, f.Until) > m.maxDown {
+		keys = append(keys, "max_down")
+	}
+	return keys
 }
 
 // mostDown returns the largest number of nodes that are down at once in [from, to).
