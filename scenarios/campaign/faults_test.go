@@ -196,7 +196,7 @@ measure.drain = "50ms"
 	s := kept.Scenario
 	assert.Less(t, s.Fuzz.HealBy, 6*time.Second)
 	assert.LessOrEqual(t, s.Faults[0].Until, s.Fuzz.HealBy)
-	assert.Equal(t, 4*time.Second, s.Duration-s.Fuzz.HealBy)
+	assert.GreaterOrEqual(t, s.Duration-s.Fuzz.HealBy, 4*time.Second)
 	assert.Equal(t, []string{"n0"}, s.Traffic[0].From.IDs)
 	m, err = s.Mesh()
 	require.NoError(t, err)

@@ -281,7 +281,7 @@ func (h *shrinking) values() {
 	for again := true; again && !h.exhausted(); {
 		again = false
 		for _, e := range h.Scenario.Simpler() {
-			if tried[e.What] || h.limits.keeps(e.Omits) {
+			if tried[e.What] || h.limits.forbids(e) {
 				continue
 			}
 			tried[e.What] = true

@@ -53,10 +53,10 @@ func (l limits) allow(candidate *scenarios.Scenario) bool {
 		!slices.ContainsFunc(c.exempt, func(v nemesis.Violation) bool { return !slices.Contains(l.exempt, v) })
 }
 
-// keeps reports whether a key must not be reset to its default. By default, traffic involves all
+// forbids reports whether a reduction drops the endpoints of traffic. By default, traffic involves all
 // nodes, including those that the model lets fail.
-func (l limits) keeps(key string) bool {
-	return l.hasModel && (strings.HasSuffix(key, "].from") || strings.HasSuffix(key, "].to"))
+func (l limits) forbids(r scenarios.Reduction) bool {
+	return l.hasModel && (strings.HasSuffix(r.What, "].from omitted") || strings.HasSuffix(r.What, "].to omitted"))
 }
 
 // halve halves the run. With a fault model, it halves only the part before heal_by.
