@@ -140,10 +140,20 @@ func (c *check) Result() trace.Invariant {
 		r.Verdict, r.Detail = expect.Vacuous, err.Error()
 	case len(c.ops) == 0:
 		r.Verdict, r.Detail = expect.Vacuous, "no node recorded an operation"
-	case !slices.ContainsFunc(c.ops, (*operation).observes):
-		r.Verdict, r.Detail = expect.Vacuous, fmt.Sprintf("no operation returned a result other than null (%d called, %d returned)", len(c.ops), r.Evaluations)
+	case !slices.ContainsFunc(c.ops, c.dependsOnAnother):
+		r.Verdict, r.Detail = expect.Vacuous, fmt.Sprintf("no result depends on another operation, as a read of a written value does (%d called, %d returned)", len(c.ops), r.Evaluations)
 	}
 	return r
+}
+
+// dependsOnAnother reports whether o returned a result that is impossible in the initial state.
+// Without such a result, a system that forgets every operation has the same history.
+func (c *check) dependsOnAnother(o *operation) bool {
+	if o.result == Unknown {
+		return false
+	}
+	possible, _ := c.model.step(c.model.initial(), o)
+	return !possible
 }
 
 var errUndecided = errors.New("undecided: the search reached its limit; use more keys, unique values, or fewer concurrent and pending operations")

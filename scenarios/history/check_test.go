@@ -32,7 +32,7 @@ func TestRecording(t *testing.T) {
 		lines []string
 		want  string
 	}{
-		"only writes":         {[]string{put, done}, "linearizable vacuous: no operation returned a result other than null (1 called, 1 returned)"},
+		"only writes":         {[]string{put, done}, "linearizable vacuous: no result depends on another operation, as a read of a written value does (1 called, 1 returned)"},
 		"unknown operation":   {[]string{`call {"id":1,"op":"delete"}`}, "history failed: n0: delete() is pending, but the model has no such operation"},
 		"put with a result":   {[]string{put, `return {"id":1,"result":"ok"}`}, "put must return null"},
 		"cas with no result":  {[]string{`call {"id":1,"op":"cas","args":[1,2]}`, done}, "cas must return true or false"},
@@ -47,6 +47,31 @@ func TestRecording(t *testing.T) {
 		r := script(BuiltIn("register", []string{"n0"}), c.lines...)
 		assert.Contains(t, r.Name+" "+r.Verdict+": "+r.Detail, c.want, name)
 	}
+}
+
+// Each of these histories could come from a store that discards every write.
+func TestForgetfulStoreDoesNotPass(t *testing.T) {
+	acknowledging := Linearizable(porcupine.Model{
+		Init: func() any { return Value("0") },
+		Step: func(state, input, output any) (bool, any) {
+			if in := input.(Input); in.Op == "put" {
+				return output == Unknown || output == Value(`"ok"`), in.Args[0]
+			}
+			return output == Unknown || output == state, state
+		},
+	}, "get", "put")
+	names := []string{"n0"}
+	const put, get = `call {"id":1,"op":"put","args":[1]}`, `call {"id":2,"op":"get"}`
+	for name, r := range map[string]trace.Invariant{
+		"reads time out":       script(BuiltIn("register", names), put, `return {"id":1}`, get),
+		"cas never matches":    script(BuiltIn("register", names), put, `return {"id":1}`, `call {"id":2,"op":"cas","args":[2,3]}`, `return {"id":2,"result":false}`),
+		"cas of an empty key":  script(BuiltIn("register", names), `call {"id":1,"op":"cas","args":[null,1]}`, `return {"id":1,"result":true}`),
+		"writes return values": script(acknowledging(names)[0], put, `return {"id":1,"result":"ok"}`, get),
+		"initial value read":   script(acknowledging(names)[0], put, get, `return {"id":2,"result":0}`),
+	} {
+		assert.Equal(t, "vacuous", r.Verdict, name)
+	}
+	assert.Equal(t, "passed", script(acknowledging(names)[0], put, get, `return {"id":2,"result":1}`).Verdict)
 }
 
 func TestValuesThatJSONConfusesAreRefused(t *testing.T) {

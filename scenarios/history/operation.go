@@ -62,7 +62,7 @@ type operation struct {
 func (o *operation) pending() bool { return o.end.seq == 0 }
 func (o *operation) failed() bool  { return !o.pending() && o.result == Unknown }
 
-// observes reports whether the operation returned something that another one must have caused.
+// observes reports whether the operation returned a result other than null, as most reads do.
 func (o *operation) observes() bool { return o.result != Unknown && o.result != Null }
 
 // withoutOutcome returns a pending copy. It permits every order that the original permits.

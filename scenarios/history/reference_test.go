@@ -188,7 +188,10 @@ func TestAgreesWithBruteForce(t *testing.T) {
 			r := feed(c, ops)
 			require.Equal(t, first, r.FirstSeq, "%+v", r)
 			if first == 0 {
-				observed := slices.ContainsFunc(ops, func(o refOp) bool { return o.end != 0 && !o.failed && (o.op == "cas" || o.result != 0) })
+				observed := slices.ContainsFunc(ops, func(o refOp) bool {
+					var empty [2]int
+					return o.end != 0 && !o.failed && apply(&empty, o) != o.result
+				})
 				require.Equal(t, map[bool]string{true: "passed", false: "vacuous"}[observed], r.Verdict)
 				continue
 			}

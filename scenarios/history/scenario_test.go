@@ -43,24 +43,33 @@ func reading(value int) scenarios.Options {
 }
 
 func TestVerdictOfARun(t *testing.T) {
-	anything := history.Linearizable(porcupine.Model{
-		Init: func() any { return 0 },
-		Step: func(state, _, _ any) (bool, any) { return true, state },
-	}, "get", "put")
-	custom := reading(1)
-	custom.NewChecks = anything
+	// custom returns options whose model permits a read after minWrites writes.
+	custom := func(minWrites int) scenarios.Options {
+		o := reading(1)
+		o.NewChecks = history.Linearizable(porcupine.Model{
+			Init: func() any { return 0 },
+			Step: func(writes, input, _ any) (bool, any) {
+				if input.(history.Input).Op == "put" {
+					return true, writes.(int) + 1
+				}
+				return writes.(int) >= minWrites, writes
+			},
+		}, "get", "put")
+		return o
+	}
 	register := &schema.History{Model: "register"}
 	for name, c := range map[string]struct {
 		history         *schema.History
 		options         scenarios.Options
 		verdict, detail string
 	}{
-		"fresh read":   {register, reading(2), scenarios.Passed, ""},
-		"stale read":   {register, reading(1), scenarios.Failed, "n1: get() returned 1, which no order of the operations explains"},
-		"wrong model":  {&schema.History{Model: "kv"}, reading(2), scenarios.Failed, "allowed: get(key), put(key, value)"},
-		"no model":     {nil, reading(2), scenarios.Vacuous, "no model checks them"},
-		"no clients":   {register, scenarios.Options{}, scenarios.Vacuous, "no node recorded an operation"},
-		"custom model": {nil, custom, scenarios.Passed, ""},
+		"fresh read":                    {register, reading(2), scenarios.Passed, ""},
+		"stale read":                    {register, reading(1), scenarios.Failed, "n1: get() returned 1, which no order of the operations explains"},
+		"wrong model":                   {&schema.History{Model: "kv"}, reading(2), scenarios.Failed, "allowed: get(key), put(key, value)"},
+		"no model":                      {nil, reading(2), scenarios.Vacuous, "no model checks them"},
+		"no clients":                    {register, scenarios.Options{}, scenarios.Vacuous, "no node recorded an operation"},
+		"custom model":                  {nil, custom(2), scenarios.Passed, ""},
+		"model that accepts everything": {nil, custom(0), scenarios.Vacuous, "no result depends on another operation"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &scenarios.Scenario{Version: 1, Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, History: c.history}
