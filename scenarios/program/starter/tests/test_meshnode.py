@@ -74,6 +74,13 @@ class MeshnodeTest(unittest.TestCase):
                     {"type": "fail", "id": 7},
                 ],
             },
+            "v = []; self.op_return(self.op_call('put', v), v); v.append(1)": {
+                "history": [
+                    {"type": "call", "id": 2, "op": "put", "args": [[]]},
+                    {"type": "return", "id": 2, "result": []},
+                ],
+            },
+            "v = []; self.store('k', v); v.append(1)": {"store": {"k": []}},
             "self.save([1])": {"state": [1]},
             "self.fail('lost')": {"error": "lost"},
             "pass": {},
@@ -87,6 +94,8 @@ class MeshnodeTest(unittest.TestCase):
         self.assertTrue(error.endswith("KeyError: 'x'\n"), error)
         error = p.ask("tell", message="self.save(float('nan'))")["error"]
         self.assertIn("this is no JSON", error)
+        error = p.ask("tell", message="self.store(1, 'x')")["error"]
+        self.assertIn("keys are strings, not 1", error)
         p.stop()
 
     def test_chance_follows_from_the_seed(self) -> None:
