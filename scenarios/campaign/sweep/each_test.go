@@ -115,6 +115,24 @@ func TestSkippedPointsSurviveMerging(t *testing.T) {
 	assert.Contains(t, merged.Text(nil, false), "Skipped traffic[0].from = n1")
 }
 
+func TestResumeForEach(t *testing.T) {
+	var runs int
+	sweepOf := func(folder, seeds string) *Results {
+		p, err := planForEach(t, loadLine(t, "sweep.seeds="+seeds), "traffic[0].from")
+		require.NoError(t, err)
+		require.NoError(t, p.SortBy("traffic.lost"))
+		r, err := (&Sweep{Plan: p, Folder: folder, Workers: 1, Progress: func(Progress) { runs++ }}).Run()
+		require.NoError(t, err)
+		return r
+	}
+	folder := t.TempDir()
+	sweepOf(folder, "1..2")
+	resumed := sweepOf(folder, "1..3")
+	assert.Equal(t, 2*3, runs, "each run is made once")
+	assert.Equal(t, outputs(t, sweepOf(t.TempDir(), "1..3")), outputs(t, resumed))
+	assert.Contains(t, resumed.Text(nil, false), "Skipped traffic[0].from = n1")
+}
+
 func TestOrder(t *testing.T) {
 	p := plan(t, lossy, scenarios.WithSet(`sweep.vary={"link.loss"=["20%","0%","100%"]}`))
 	r, err := (&Sweep{Plan: p, Folder: t.TempDir()}).Run()
@@ -124,6 +142,7 @@ func TestOrder(t *testing.T) {
 	for by, want := range map[string][]int{
 		"traffic.delivery_ratio":      {2, 0, 1},
 		"traffic.delivery_ratio:desc": {1, 0, 2},
+		"traffic.delivered":           {2, 0, 1},
 		"traffic.lost":                {2, 0, 1},
 		"traffic.lost:asc":            {1, 0, 2},
 		"traffic.hops.mean:desc":      {2, 1, 0}, // no value if nothing arrives
