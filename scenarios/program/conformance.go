@@ -81,7 +81,7 @@ func (x *examiner) examine() error {
 	defer h.end()
 	for i := range examination {
 		row := &examination[i]
-		if row.nodeOnly && h.App {
+		if row.skip != nil && row.skip(x) {
 			x.answers = append(x.answers, "")
 			continue
 		}

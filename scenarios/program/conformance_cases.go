@@ -11,28 +11,28 @@ import (
 
 // examination is the table of checks.
 var examination = [...]struct {
-	name     string
-	nodeOnly bool
-	ask      func(x *examiner, out *mesh.Outbox) *answer
-	want     func(a *answer) string // returns what is wrong; nil: any valid answer is fine
+	name string
+	skip func(x *examiner) bool // nil if the check applies to every program
+	ask  func(x *examiner, out *mesh.Outbox) *answer
+	want func(a *answer) string // returns what is wrong; nil: any valid answer is fine
 }{
-	{"responds to start", false, func(x *examiner, out *mesh.Outbox) *answer { return x.note(x.start(out, nil, trace.NoLose)) }, nil},
-	{"handles an ordinary message (type MESSAGE, payload {})", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"responds to start", nil, func(x *examiner, out *mesh.Outbox) *answer { return x.note(x.start(out, nil, trace.NoLose)) }, nil},
+	{"handles an ordinary message (type MESSAGE, payload {})", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "MESSAGE", 1, "{}", true)
 	}, nil},
-	{"handles a message of an unknown type", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a message of an unknown type", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "SOMETHING_ELSE", 1, `{"text":"żółw 🐢 \u0000","none":null,"half":0.5,"big":123456789012345678901,"deep":[[{"a":[]}]]}`, true)
 	}, nil},
-	{"handles a message of 1 MB", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a message of 1 MB", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "SOMETHING_ELSE", 1, `{"text":"`+strings.Repeat("x", 1_000_000)+`"}`, true)
 	}, nil},
-	{"handles a broadcast", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a broadcast", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.deliver(out, "MESSAGE", sim.Everyone, "{}", true)
 	}, nil},
-	{"drops a duplicate message", true, func(x *examiner, out *mesh.Outbox) *answer { return x.again(out, true) }, wantDrop},
-	{"drops an unverified message", true, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 1, "{}", false) }, wantDrop},
-	{"handles a message for another node", true, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 3, "{}", true) }, nil},
-	{"handles a message from its application", true, func(x *examiner, out *mesh.Outbox) *answer {
+	{"drops a duplicate message", inModeApp, func(x *examiner, out *mesh.Outbox) *answer { return x.again(out, true) }, wantDrop},
+	{"drops an unverified message", inModeApp, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 1, "{}", false) }, wantDrop},
+	{"handles a message for another node", inModeApp, func(x *examiner, out *mesh.Outbox) *answer { return x.deliver(out, "MESSAGE", 3, "{}", true) }, nil},
+	{"handles a message from its application", inModeApp, func(x *examiner, out *mesh.Outbox) *answer {
 		x.last.Origin, x.last.Hops, x.last.Destination = 1, nil, 3
 		x.last.ID[0] ^= 1
 		x.host.begin("submit", x.now)
@@ -40,16 +40,16 @@ var examination = [...]struct {
 		x.held[x.last.ID.String()] = true
 		return x.note(x.host.ask(out, x.holds))
 	}, nil},
-	{"handles a link going down", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a link going down", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.NeighbourDown, From: 2})
 	}, nil},
-	{"handles a link coming up", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a link coming up", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.NeighbourUp, From: 2})
 	}, nil},
-	{"handles a change in a link's latency", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"handles a change in a link's latency", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.LinkCost, From: 2, Cost: time.Second})
 	}, nil},
-	{"handles its timers", false, func(x *examiner, out *mesh.Outbox) (a *answer) {
+	{"handles its timers", nil, func(x *examiner, out *mesh.Outbox) (a *answer) {
 		for n := x.host.timers.last; n > 0; n-- {
 			if x.host.timers.waiting[n].tag != nil {
 				return x.tell(out, mesh.Input{Kind: mesh.Timer, Tag: n})
@@ -57,17 +57,20 @@ var examination = [...]struct {
 		}
 		return nil // it has none
 	}, nil},
-	{"restarts with its saved state", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"restarts with its saved state", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.note(x.start(out, x.host.state, trace.LoseNothing))
 	}, nil},
-	{"restarts without its saved state", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"restarts without its saved state", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.note(x.start(out, nil, trace.LoseState))
 	}, nil},
-	{"restarts without its store", false, func(x *examiner, out *mesh.Outbox) *answer {
+	{"restarts without its store", storeIsEmpty, func(x *examiner, out *mesh.Outbox) *answer {
 		*x.host.env.Store = mesh.Store{}
 		return x.note(x.start(out, nil, trace.LoseIdentity))
 	}, nil},
 }
+
+func inModeApp(x *examiner) bool    { return x.host.App }
+func storeIsEmpty(x *examiner) bool { return x.host.env.Store.Size() == 0 }
 
 func wantDrop(a *answer) string {
 	if a.Drop == "" {

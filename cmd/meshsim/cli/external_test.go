@@ -92,7 +92,9 @@ func TestExternalCheck(t *testing.T) {
 		status             int
 		want               string
 	}{
-		{"all is well", "app", polite, 0, "14 of 14 checks passed"},
+		{"all is well", "app", polite, 0, "13 of 13 checks passed"},
+		{"has no store", "app", `$| = 1; while (<STDIN>) { exit if /"type":"stop"|"lose":"identity"/; print "{}\n" }`, 0, "13 of 13 checks passed"},
+		{"needs its store", "app", `$| = 1; while (<STDIN>) { exit if /"type":"stop"|"lose":"identity"/; print /"type":"deliver"/ ? '{"store":{"k":1}}' : "{}", "\n" }`, 1, "failed  restarts without its store"},
 		{"takes duplicates", "node", polite, 1, `failed  drops a duplicate message`},
 		{"prints", "app", `$| = 1; <STDIN>; print "hello\n"; ` + polite, 1, "responded with hello; allowed: one JSON object in a line"},
 		{"ends", "app", `<STDIN>; print STDERR "oh no\n"; exit 3`, 1, "exited without responding (exit status 3); its stderr ended with:\n        oh no"},
