@@ -127,3 +127,16 @@ jobs:
           cache-dependency-path: go.sum
       - run: sudo apt-get update -q && sudo apt-get install -q -y graphviz python3-networkx
       - run: SEED="$GITHUB_RUN_NUMBER" COUNT=2000 bash .ci/readers
+  raft: # every night: generated faults find three mistakes in a raft adapter, and pass the correct one
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: go.mod
+          cache-dependency-path: go.sum
+      - run: bash .ci/raft

@@ -1,5 +1,5 @@
 // A module of its own, so that the other examples don't depend on raft.
-module raftexample
+module examples/raft
 
 go 1.26.0
 
