@@ -79,14 +79,23 @@ func (r *replica) Tell(c *mesh.Context, in *mesh.Input) {
 	r.handleReady(c)
 }
 
-// start boots the process. Only the store survives a crash.
+// start sets the timers, which every crash cancels.
 func (r *replica) start(c *mesh.Context, incarnation uint64) {
-	seed := r.env.Draws.Draw(sim.Key{N: incarnation}, 0)
-	*r = replica{
-		params: r.params, env: r.env, rand: rand.New(rand.NewPCG(seed, 0)),
-		disk:   openDisk(r.env.Store, len(r.env.Names)),
-		client: client{incarnation: incarnation, pending: map[string]uint64{}},
+	if r.raft == nil { // the first start, or the crash lost the node's state
+		r.boot(incarnation)
 	}
+	if r.writing != nil {
+		c.Wake(r.WriteTime, writeTimer)
+	}
+	c.Wake(r.Tick, tickTimer)
+	r.scheduleRequest(c)
+}
+
+// boot recovers raft from the store. raft then delivers the committed entries again.
+func (r *replica) boot(incarnation uint64) {
+	r.rand = rand.New(rand.NewPCG(r.env.Draws.Draw(sim.Key{N: incarnation}, 0), 0))
+	r.disk = openDisk(r.env.Store, len(r.env.Names))
+	r.client = client{incarnation: incarnation, pending: map[string]uint64{}}
 	var err error
 	r.raft, err = raft.NewRawNode(&raft.Config{
 		ID: uint64(r.env.Self) + 1, Storage: r.disk.cache, ElectionTick: electionTicks, HeartbeatTick: 1,
@@ -95,8 +104,6 @@ func (r *replica) start(c *mesh.Context, incarnation uint64) {
 	must(err)
 	r.vote = ballotOf(r.raft.BasicStatus(), r.env.Names)
 	r.resetTimeout()
-	c.Wake(r.Tick, tickTimer)
-	r.scheduleRequest(c)
 }
 
 // tick advances raft's clock only on a leader. raft takes its election timeouts from
