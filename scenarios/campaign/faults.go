@@ -108,7 +108,10 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 	count, added := h.result.faults, s.Faults[len(parent.Faults):]
 	first, oracles := count.Runs == 0, h.oracles()
 	if !first || s.Seed%repeatEvery != 1 {
-		oracles = slices.DeleteFunc(oracles, func(o Oracle) bool { return oracle.CostOf(o).Repeats })
+		oracles = slices.DeleteFunc(oracles, func(o Oracle) bool {
+			cost := oracle.CostOf(o)
+			return cost.Repeats || cost.IgnoresFaults
+		})
 	}
 	ran, found, finished := h.examine(s, oracles, 0)
 	defer oracle.Release(ran)
@@ -144,8 +147,8 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 	return true, nil
 }
 
-// repeatEvery is how many seeds share one use of the oracles that repeat a run, which would
-// otherwise take most of the time.
+// repeatEvery is how many seeds share one use of the oracles that repeat a run or ignore its
+// faults, which would otherwise take most of the time.
 const repeatEvery = 5
 
 func (h *faultSearch) hadEffect(f scenarios.FaultResult) bool {

@@ -3,12 +3,14 @@ package campaign_test
 import (
 	"fmt"
 	"os"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -116,6 +118,25 @@ func TestGeneratedFaultsSpareACorrectProtocol(t *testing.T) {
 	assert.False(t, r.Undecided())
 	assert.Len(t, r.Faults.Injected, 9)
 	assert.Positive(t, r.Faults.Aimed)
+}
+
+// The oracle rests runs a scenario four times as long and without faults, so repeating it for
+// each fault schedule would take most of the time and find nothing new.
+func TestGeneratedFaultsShareOneRunWithoutFaults(t *testing.T) {
+	t.Parallel()
+	var clocks []func() clock.Time // one per run
+	s := members(t, true)
+	newMember := s.Code().NewProtocols
+	s = s.WithNodes(scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
+		if env.Self == 0 {
+			clocks = append(clocks, env.Now)
+		}
+		return newMember(env)
+	}})
+	_, err := (&campaign.Campaign{Scenario: s, Seed: 1, Runs: 5, Workers: 1, Faults: true}).Run()
+	require.NoError(t, err)
+	long := slices.DeleteFunc(clocks, func(now func() clock.Time) bool { return time.Duration(now()) <= 3*s.Duration })
+	assert.Len(t, long, 1)
 }
 
 // lock is granted by n0 to the first of n1 and n2 that asks, 1 ms apart. n0 keeps its decision in

@@ -27,6 +27,7 @@ type Cost struct {
 	Derives         bool // it runs variants of the scenario
 	Repeats         bool // it runs the same scenario again
 	ComparesDigests bool // the first run must compute its digest
+	IgnoresFaults   bool // its result is the same for any faults
 	Expensive       bool // it gets half as many further runs of large scenarios
 
 	// WithoutRun is the part of the check that needs no further run, or nil.
@@ -59,7 +60,7 @@ func Oracles() []Oracle {
 		{"light_cone", "removing a message or fault changes only events that it could have caused", lightCone, AnyNodes, Cost{Repeats: true, Expensive: true}},
 	}, ruleOracles(), []Oracle{ // rules come first: they identify the faulty event, while a derived run only shows a wrong final state
 		{"recovers", "messages that arrive in a fault-free run also arrive after all faults have ended", recovers, OwnNodes, Cost{Derives: true}},
-		{"rests", "with clean links, no message triggers an endless chain of messages", rests, OwnNodes, Cost{Derives: true}},
+		{"rests", "with clean links, no message triggers an endless chain of messages", rests, OwnNodes, Cost{Derives: true, IgnoresFaults: true}},
 		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 packets, for E links and n nodes", cleanFlood, BuiltInNodes, Cost{Derives: true}},
 		{"healed", "after all faults have ended, with clean links, messages reach exactly the nodes that the routing strategy can reach", healed, BuiltInNodes, Cost{Derives: true}},
 		{"remembered", "with clean links, every node eventually has every record, even if it was disconnected when they were sent", remembered, BuiltInNodes, Cost{Derives: true}},
