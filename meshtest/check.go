@@ -162,7 +162,7 @@ func (c *check) save(s *scenarios.Scenario, folder, why string) (path string, er
 // explain writes an explanation as `explain` does.
 func explain(text *strings.Builder, x *rerun.Explanation) {
 	fmt.Fprint(text, termtext.Sprintf("%s\n", x.Question))
-	for _, line := range x.Answer {
+	for _, line := range slices.Concat(x.Answer, x.Related) {
 		fmt.Fprint(text, termtext.Sprintf("  %s\n", line))
 	}
 	for _, chain := range x.Accounts {

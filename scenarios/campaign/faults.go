@@ -31,9 +31,14 @@ func (r *FaultReport) add(other *FaultReport) {
 	}
 }
 
-// Undecided reports whether a campaign with generated faults proved nothing: each run was vacuous,
-// or no generated fault had an effect on it.
-func (r *Report) Undecided() bool { return r.Faults != nil && r.Faults.Decided == 0 && r.Failed == 0 }
+// Undecided reports whether a campaign of one scenario proved nothing: each run was vacuous or,
+// with generated faults, none of them had an effect on it.
+func (r *Report) Undecided() bool {
+	if r.Faults != nil {
+		return r.Faults.Decided == 0 && r.Failed == 0
+	}
+	return r.Runs > 0 && r.Vacuous == r.Runs
+}
 
 // checkFaults returns an error if the campaign's settings for generated faults are invalid.
 func (c *Campaign) checkFaults() error {

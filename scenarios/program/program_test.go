@@ -232,7 +232,7 @@ func checkFailure(t *testing.T, s *scenarios.Scenario, node, want string) {
 	require.NoError(t, err)
 	why, err := rerun.ExplainFailure(recorded)
 	require.NoError(t, err)
-	assert.Contains(t, why.Question, "why the program of "+node+" failed at ")
+	assert.Regexp(t, "^why the program of "+node+` failed at \S+$`, why.Question, "explain -q prints this line, so it is frozen")
 	assert.Equal(t, program.Readable(r.Program), node+": "+strings.Join(why.Answer, "\n"))
 }
 

@@ -19,6 +19,8 @@ type Explanation struct {
 	Accounts []CausalChain `json:"accounts"`
 	Notes    []string      `json:"notes"` // caveats about the run that was examined
 
+	Related []string `json:"related,omitempty"` // the other events involved in a violation
+
 	Envelope json.RawMessage `json:"envelope,omitempty"` // as it was sent; absent if only a trace is known, or a session carried the message
 }
 

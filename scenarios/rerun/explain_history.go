@@ -70,24 +70,14 @@ func (p *RecordedRun) playUntilPanic(sink trace.Sink) error {
 // maxCalls is the number of stack frames in the explanation of a panic.
 const maxCalls = 8
 
-// panicked explains a panic in custom Go code. The step that panicked recorded no events, so its
-// node is known only from the event that triggered it.
+// panicked explains a panic in custom Go code.
 func (q *failureExplainer) panicked(crash *scenarios.Crash) (*Explanation, error) {
 	at := &trace.Event{T: crash.At, Seq: crash.Event + 1, Cause: crash.Trigger, Node: sim.NoNode, Peer: sim.NoNode}
-	trigger, err := q.run.eventAt(crash.Trigger)
-	switch {
-	case err != nil:
-		return nil, err
-	case trigger == nil:
+	who := cmp.Or(crash.Node, "the run")
+	if crash.Node == "" {
 		at.Cause = crash.Event
-	case trigger.Kind == trace.EnvelopeTransmitted:
-		at.Node = trigger.Peer
-	default:
-		at.Node = trigger.Node
-	}
-	who := "the run"
-	if at.Node != sim.NoNode {
-		who = q.run.Names[at.Node]
+	} else {
+		at.Node = sim.NodeID(slices.Index(q.run.Names, crash.Node))
 	}
 	q.Question = fmt.Sprintf("why %s panicked at %v, after event #%d", who, crash.At, crash.Event)
 	q.Answer = strings.Split(crash.Cause, "\n")
@@ -134,7 +124,7 @@ func (q *failureExplainer) causalHistory(target *trace.Event, violation string) 
 		return err
 	}
 	for _, e := range related.events() {
-		q.addAnswer("related event #%d, at %v: %s", e.Seq, e.T, h.standalone(e))
+		q.Related = append(q.Related, fmt.Sprintf("related event #%d, at %v: %s", e.Seq, e.T, h.standalone(e)))
 	}
 	if order.Filtered {
 		q.run.addNote("the trace lacks some events, so the history may be incomplete, and events marked as concurrent may not be")

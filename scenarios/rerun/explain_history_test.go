@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -219,7 +220,8 @@ func TestHistoryOfACustomInvariant(t *testing.T) {
 			})}
 		}
 		x, story := explained(t, o)
-		assert.Regexp(t, `^related event #\d+, at .*: n0: leader "term 1"$`, x.Answer[1], name)
+		assert.Regexp(t, `^related event #\d+, at .*: n0: leader "term 1"$`, x.Related[0], name)
+		assert.Len(t, x.Answer, 1, "explain -q prints the answer, so it is frozen")
 		assert.Equal(t, `n0: candidate "term 1"
 n2: voted "n0"
 ∥ n0: leader "term 1"
@@ -245,6 +247,27 @@ n2: node restarted (incarnation 2), lost its state
 n4: candidate "term 1"
 n4 sends MSG to n2
 n2 panics`, story)
+}
+
+// No event precedes the submission of a message by traffic.
+func TestPanicWithoutATriggerNamesItsNode(t *testing.T) {
+	t.Parallel()
+	p, err := rerun.OfScenario(load(t, fiveNodes, `[[traffic]]
+from = "n3"
+to = "n1"
+interval = "1s"`), scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return panicsOnSubmit{}, nil }})
+	require.NoError(t, err)
+	x, err := rerun.ExplainFailure(p)
+	require.NoError(t, err)
+	assert.Contains(t, x.Question, "why n3 panicked")
+}
+
+type panicsOnSubmit struct{}
+
+func (panicsOnSubmit) Step(_ clock.Time, in *mesh.Input, _ *mesh.Outbox) {
+	if in.Kind == mesh.Submit {
+		panic("no route")
+	}
 }
 
 func TestHistoryDescribesAFaultThatLeavesNoCausalLink(t *testing.T) {

@@ -28,7 +28,6 @@ func (q *failureExplainer) program() (*Explanation, error) {
 		return nil, err
 	}
 	if failed != nil {
-		q.Question += fmt.Sprintf(", in event #%d", failed.Seq)
 		if err := q.causalHistory(failed, ""); err != nil {
 			return nil, err
 		}

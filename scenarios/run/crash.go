@@ -20,7 +20,8 @@ type Crash struct {
 	Cause    string
 	Stack    []byte
 	Code     string // the Go types of users that took part, as in Result.Code
-	Trigger  uint64 // number of the event that triggered the node's step; 0 if unknown
+	Node     string // the node whose step panicked; "" if the panic was outside of a step
+	Trigger  uint64 // number of the event that triggered that step; 0 if there is none
 }
 
 // Error describes the crash in one line, without the stack.
@@ -104,7 +105,7 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 	}
 	for name := range crash.frames {
 		if name == "meshsim/scenarios/world.(*World).step" { // a flag for this would slow down every step
-			crash.Trigger = r.world.StepCause()
+			crash.Node, crash.Trigger = r.world.LatestStep()
 		}
 	}
 	*result, *err = nil, crash

@@ -15,12 +15,13 @@ import (
 // one that its application submitted.
 type currentCopy struct {
 	envelope *mesh.Envelope
+	cause    uint64     // number of the event that caused the step
+	delivery uint64     // number of its envelope_delivered event; 0: none
+	node     sim.NodeID // whose step it is
 	state    copyState
-	cause    uint64 // number of the event that caused the step
-	delivery uint64 // number of its envelope_delivered event; 0: none
-	recorded bool   // for Submit: envelope_sent is recorded
-	last     bool   // the current act is the last one of the step
-	moved    bool   // the envelope itself was sent on, not a copy of it
+	recorded bool // for Submit: envelope_sent is recorded
+	last     bool // the current act is the last one of the step
+	moved    bool // the envelope itself was sent on, not a copy of it
 }
 
 // copyState is the state of the current copy. Its transitions:
@@ -72,7 +73,7 @@ func (w *World) step(id sim.NodeID, cause uint64) {
 	if (!p.ready || p.hasActiveFault()) && w.interceptInput(id, cause) {
 		return
 	}
-	*h = currentCopy{envelope: w.in.Envelope, cause: cause}
+	*h = currentCopy{envelope: w.in.Envelope, cause: cause, node: id}
 	own := p.now(now)
 	if h.envelope != nil {
 		h.state = held
@@ -98,8 +99,11 @@ func (w *World) step(id sim.NodeID, cause uint64) {
 	}
 }
 
-// StepCause returns the number of the event that caused the latest step of a node, or 0.
-func (w *World) StepCause() uint64 { return w.current.cause }
+// LatestStep returns the node that took the latest step, and the number of the event that caused
+// the step, or 0.
+func (w *World) LatestStep() (node string, cause uint64) {
+	return w.names[w.current.node], w.current.cause
+}
 
 func (w *World) perform(id sim.NodeID, a *mesh.Act) {
 	switch a.Kind {

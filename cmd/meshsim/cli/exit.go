@@ -40,7 +40,7 @@ var statuses = []exitMeaning{
 	{exitBadInput, "bad input or usage, the output can't be written, the file is from another engine version, or the trace has no events"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
 	{exitVacuous, "vacuous: an expectation was never evaluated, or depended on a ratio with a zero denominator; `--strict`: a fault had no effect; " +
-		"`fuzz`: a feature never occurred in 200 or more generated scenarios"},
+		"`fuzz`: every run of a scenario was vacuous or unaffected by `--faults`, or a feature never occurred in 200 or more generated scenarios"},
 	{exitPassed, "passed; `check`, `replay`, `diff`: no difference; `report`: the page was written, whatever the verdict"},
 }
 

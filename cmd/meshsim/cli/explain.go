@@ -151,6 +151,9 @@ func (p *printer) explanation(x *rerun.Explanation, quiet bool) {
 	if quiet {
 		return
 	}
+	for _, l := range x.Related {
+		p.line("  %s", l)
+	}
 	for _, account := range x.Accounts {
 		p.line("")
 		p.line("%s:", account.Title)

@@ -59,10 +59,10 @@ docs/reference/oracles.md has the full list. For each kind of failure, fuzz writ
 failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
 Exit status: 0 no run failed; 1 a run failed; 4 coverage gap: an event kind, drop reason
-or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios, or
---faults tested nothing; 130 interrupted.`,
+or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios;
+also 4 if every run of SCENARIO was vacuous or unaffected by --faults; 130 interrupted.`,
 		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz --runs 8000 --shard 0/8",
-		Args:    argCount(0, 1), ValidArgsFunction: completeScenarios,
+		Args:    cobra.MatchAll(f.checkDetachedKinds, argCount(0, 1)), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {
 			if f.time > 0 && !cmd.Flags().Changed("runs") {
 				f.runs = 0
@@ -211,10 +211,6 @@ func (a *app) compareInNewProcess(ctx context.Context, c *campaign.Campaign) (re
 
 // reportFuzz prints the result for a scenario, or for random ones if it is nil.
 func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
-	if a.json {
-		return a.printJSON(r)
-	}
-	p := a.printer()
 	word := "passed"
 	switch {
 	case r.Failed > 0:
@@ -224,6 +220,13 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	case s == nil && r.Gaps() || r.Undecided():
 		word = "vacuous"
 	}
+	if a.json {
+		return a.printJSON(struct {
+			*campaign.Report
+			Verdict string `json:"verdict"`
+		}{r, word})
+	}
+	p := a.printer()
 	unit := "run"
 	if r.Faults != nil {
 		unit = "seed" // each has several runs

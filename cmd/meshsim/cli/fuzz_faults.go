@@ -25,6 +25,16 @@ func registerKeepNodes(cmd *cobra.Command, keep *bool) {
 	cmd.Flags().BoolVar(keep, "keep-nodes", false, "remove no nodes or links when shrinking, as quorum protocols require")
 }
 
+// checkDetachedKinds rejects `--faults crash`, which is parsed as a flag and a second scenario.
+func (f *fuzzFlags) checkDetachedKinds(_ *cobra.Command, args []string) error {
+	for _, arg := range args {
+		if _, err := schema.FuzzKinds(strings.Split(arg, ",")); err == nil && f.faults == defaultKinds && len(args) > 1 {
+			return fmt.Errorf("the kinds of faults must follow an equals sign: write --faults=%s", arg)
+		}
+	}
+	return nil
+}
+
 // setFaults applies --faults to a campaign.
 func setFaults(c *campaign.Campaign, kinds string) error {
 	if c.Scenario == nil {
@@ -65,6 +75,13 @@ func (a *app) reportFaults(p *printer, s *scenarios.Scenario, r *campaign.Report
 		p.line("  %s left an expectation or invariant untested (vacuous)", plural(int64(r.Vacuous), "run"))
 	}
 	if r.Undecided() && !r.Interrupted {
-		p.line("  nothing was tested: each run was vacuous, or no generated fault had an effect on it")
+		p.line("  nothing was tested: %s", whyUndecided(r))
 	}
+}
+
+func whyUndecided(r *campaign.Report) string {
+	if r.Faults == nil || r.Vacuous == r.Faults.Runs {
+		return "every run was vacuous; `run` names the untested checks"
+	}
+	return "each run was vacuous, or no generated fault had an effect on it"
 }

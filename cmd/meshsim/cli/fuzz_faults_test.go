@@ -27,7 +27,12 @@ func TestFuzzFaults(t *testing.T) {
 		{"ring.toml --faults", 0, "aimed at events"},
 		{`ring.toml --faults --set fuzz.spare=["n0","n1","n2","n3"]`, 4, "injected 0 faults"},
 		{"vacuous.toml --faults", 4, "fuzz: vacuous"},
-		{"vacuous.toml", 0, "2 runs left an expectation or invariant untested"},
+		{"vacuous.toml", 4, "2 runs left an expectation or invariant untested"},
+		{"vacuous.toml -q", 4, "fuzz: vacuous"},
+		{"vacuous.toml --json", 4, `"verdict":"vacuous"`},
+		{"ring.toml --json", 0, `"verdict":"passed"`},
+		{"ring.toml --faults crash", 2, "write --faults=crash"},
+		{"--faults crash,pause ring.toml", 2, "write --faults=crash,pause"},
 		{"--faults", 2, "--faults needs a SCENARIO"},
 		{"ring.toml --faults=crush", 2, `--faults has the unknown kind "crush"; allowed: crash partition`},
 		{"ring.toml --faults=", 2, "can't be empty"},
@@ -41,6 +46,8 @@ func TestFuzzFaults(t *testing.T) {
 		assert.Equal(t, c.status, got.status, c.line)
 		assert.Contains(t, got.stdout+got.stderr, c.text, c.line)
 	}
+	meshsim("fuzz", "vacuous.toml", "--runs", "2", "--junit", "fuzz.xml")
+	assert.Contains(t, read(t, "fuzz.xml"), `<failure type="vacuous" message="every run was vacuous`)
 }
 
 func TestFuzzFaultsFailureFile(t *testing.T) {

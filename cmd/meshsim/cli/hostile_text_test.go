@@ -80,6 +80,8 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 		{"explain s.jsonl", 0}, {"explain p.toml", 0}, {"inspect s.jsonl --at 500ms", 0}, {"inspect p.toml --at 500ms", 0},
 		{"shrink s.toml --attempts 5", 0}, {"blame s.toml", 0}, {"fork s.toml --at 100ms --set link.loss=50%", 0},
 		{"explain s.toml --event 20", 0}, {"fuzz s.toml --runs 2 --junit fuzz.xml", 1}, {"sweep s.toml --seeds 2 --out sw -v", 1}, {"sweep merge sw --out merged", 1},
+		{"fuzz s.toml --faults --keep-nodes --runs 1 --attempts 5", 1}, {"shrink s.toml --keep-nodes --attempts 5", 0},
+		{"fuzz s.toml --faults=" + odd, 2}, {"explain dies.toml", 0}, {"explain p.toml --event 20", 0},
 		{"topology s.toml -v", 0}, {"topology s.toml --rank --suggest 2", 0}, {"export p.jsonl --out " + odd + ".csv", 0}, {"report p.jsonl --out " + odd + ".html", 0},
 		{"scenario validate s.toml", 0}, {"scenario import net.csv --out " + odd + ".toml", 0}, {"scenario new " + odd + "2.toml", 0},
 		{"scenario list " + odd, 2}, {"scenario show " + odd, 2}, {"demo " + odd, 2}, {"help " + odd, 2},

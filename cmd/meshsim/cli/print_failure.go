@@ -32,7 +32,7 @@ func (p *printer) failureAnalysis(a *rerun.FailureReport) {
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
 func causeLines(x *rerun.Explanation) []string {
-	lines := slices.Clone(abridged(x.Answer, maxCauseFindings))
+	lines := slices.Clone(abridged(slices.Concat(x.Answer, x.Related), maxCauseFindings))
 	for _, chain := range x.Accounts[:min(maxCauseChains, len(x.Accounts))] {
 		lines = append(lines, chain.Title+":")
 		steps := chain.Steps[max(0, len(chain.Steps)-maxCauseEvents):]
