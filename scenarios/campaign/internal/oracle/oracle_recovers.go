@@ -59,8 +59,9 @@ func (c *Case) overCleanLinks() *scenarios.Scenario {
 	forwardingOnly(s)
 	s.Expects, s.Registry, s.Actions = nil, fullRegistry, told
 	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool {
-		crash, is := f.Kind.(schema.NodeCrash)
-		return is && crash.Lose == "identity" // others may refuse the new one for good
+		crash, _ := f.Kind.(schema.NodeCrash)
+		churn, _ := f.Kind.(schema.Churn)
+		return crash.Lose == "identity" || churn.Lose == "identity" // peers may refuse the new key for good
 	})
 	for i := range s.Faults {
 		s.Faults[i] = EndedBy(over, s.Faults[i])
