@@ -139,6 +139,8 @@ func TestCoverage(t *testing.T) {
 	assert.Equal(t, Coverage{map[string]int{"event/node_up": 2, "drop/loop": 1}, []string{"event/link_up"}, []string{"drop/loop"}}, c)
 	assert.True(t, (&Report{Runs: EnoughRuns, Coverage: c}).Gaps())
 	assert.False(t, (&Report{Runs: EnoughRuns - 1, Coverage: c}).Gaps())
+	c.finish(nil)
+	assert.False(t, (&Report{Runs: EnoughRuns, Coverage: c}).Gaps(), "custom nodes may show anything")
 }
 
 // Where a record names an oracle, it is asked about the scenario's seeds too.

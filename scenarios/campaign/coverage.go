@@ -116,9 +116,13 @@ func (c *Coverage) add(shown map[string]bool) {
 	}
 }
 
-// finish fills in what is missing.
+// finish compares the coverage with the features that the generator claims to reach. claimed is
+// nil for a user's scenario or nodes, which may show anything.
 func (c *Coverage) finish(claimed []string) {
 	c.Never, c.Strange = []string{}, []string{}
+	if claimed == nil {
+		return
+	}
 	for _, what := range claimed {
 		if c.Seen[what] == 0 {
 			c.Never = append(c.Never, what)
