@@ -9,6 +9,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/nemesis"
 	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -156,6 +157,6 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 // faults, which would otherwise take most of the time.
 const repeatEvery = 5
 
-func (h *faultSearch) hadEffect(f scenarios.FaultResult) bool {
+func (h *faultSearch) hadEffect(f run.FaultResult) bool {
 	return !f.Vacuous && h.generator.KindOf(f.Name) != ""
 }
