@@ -3,12 +3,10 @@ package oracle
 import (
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/netmodel"
 	"meshsim/trace"
 )
 
@@ -73,13 +71,6 @@ func TestWiresSeeDoctoredEvents(t *testing.T) {
 			assert.Contains(t, wires(&c), says)
 		})
 	}
-}
-
-func TestReferenceTransmission(t *testing.T) {
-	t.Parallel()
-	end, excess := constantRate(8_000_000_001).finish(0, nanobits(1))
-	assert.Equal(t, [2]int64{1, 1}, [2]int64{int64(end), excess}, "rounded up")
-	assert.Equal(t, netmodel.MaxLatency, 24*time.Hour, "the most that clamp knows")
 }
 
 // backlogged is a link with a backlog that is throttled, stalled, cut, and loses its sender.

@@ -1,4 +1,4 @@
-package oracle
+package linkmodel
 
 import (
 	"reflect"
@@ -22,15 +22,15 @@ type linkChange struct {
 // or zero_latency.
 func (w *referenceLinks) planChanges() (unknown map[topology.Ends]bool) {
 	w.changes, unknown = map[string]*linkChange{}, map[topology.Ends]bool{}
-	changesLinks := func(f schema.Fault) bool { return schema.ImpactOf(f.Kind) == schema.LinksChanged }
-	if !slices.ContainsFunc(w.Scenario.Faults, changesLinks) {
-		return unknown
-	}
-	for _, f := range w.resolved().Faults {
-		if !changesLinks(f) {
+	for _, f := range w.Faults {
+		if schema.ImpactOf(f.Kind) != schema.LinksChanged {
 			continue
 		}
-		c, followed := &linkChange{links: must(w.Mesh.Targets(f.Kind)).Links}, false
+		targets, err := w.Mesh.Targets(f.Kind)
+		if err != nil {
+			panic("linkmodel: a fault of a finished run is invalid: " + err.Error())
+		}
+		c, followed := &linkChange{links: targets.Links}, false
 		switch k := f.Kind.(type) {
 		case schema.Clog:
 			c.clog, followed = k.Delay, true
@@ -45,23 +45,6 @@ func (w *referenceLinks) planChanges() (unknown map[topology.Ends]bool) {
 		}
 	}
 	return unknown
-}
-
-// planPartitions lists the links that partitions cut, since no event names them.
-func (w *referenceLinks) planPartitions() {
-	w.partitions = map[string][]topology.Ends{}
-	for _, f := range w.resolved().Faults {
-		switch f.Kind.(type) {
-		case schema.Partition, schema.Isolate:
-			cuts := outageTable{links: map[topology.Ends]spans{}, severed: map[topology.Ends]spans{}}
-			cuts.addFault(w.Mesh, f.Kind, spans{{}})
-			for _, l := range w.Mesh.Links {
-				if ends := (topology.Ends{From: l.From, To: l.To}); cuts.links[ends] != nil {
-					w.partitions[f.Name] = append(w.partitions[f.Name], ends)
-				}
-			}
-		}
-	}
 }
 
 func fromFile(l schema.Latency) bool {

@@ -1,4 +1,4 @@
-package oracle
+package linkmodel
 
 import (
 	"fmt"
@@ -34,7 +34,7 @@ func (w *referenceLinks) interrupt(e *trace.Event) string {
 	case trace.LinkDown:
 		links = append(links, topology.Ends{From: e.Node, To: e.Peer})
 	case trace.FaultBegin:
-		links = w.partitions[e.Name]
+		links = w.Partitions[e.Name]
 	case trace.NodeDown:
 		links = w.leaving[e.Node]
 		if uplink := w.uplinks[e.Node]; uplink != nil {
@@ -59,9 +59,9 @@ func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
 	}
 	for _, s := range unsent {
 		for _, f := range s.flights {
-			end := &w.outcomes[f.event.Seq]
-			if end.flushed = true; end.lost == trace.NoReason && (!end.cut || end.handled != t) {
-				return fmt.Sprintf("the transmission of %s continues until %v despite an outage", w.cite(f.event), s.end)
+			end := &w.Outcomes[f.event.Seq]
+			if end.flushed = true; end.Lost == trace.NoReason && (!end.Cut || end.Handled != t) {
+				return fmt.Sprintf("the transmission of %s continues until %v despite an outage", w.Cite(f.event), s.end)
 			}
 		}
 	}
@@ -71,7 +71,7 @@ func (w *referenceLinks) flush(l *referenceLink, t clock.Time) string {
 
 // checkCut checks that a packet is dropped before its arrival time only if it was not fully sent.
 func (w *referenceLinks) checkCut(e *trace.Event) string {
-	if end := &w.outcomes[e.Cause]; end.cut && !end.flushed && e.T < end.due {
+	if end := &w.Outcomes[e.Cause]; end.Cut && !end.flushed && e.T < end.Due {
 		return "a link drops a fully transmitted packet before its arrival time"
 	}
 	return ""
@@ -94,12 +94,12 @@ func (w *referenceLinks) checkRescheduled(l *referenceLink, t clock.Time, moved 
 			f := &s.flights[k]
 			if e := moved[f.event.Seq]; e != nil {
 				if delete(moved, f.event.Seq); l.uplink == nil && e.Start != s.start {
-					return fmt.Sprintf("a link reschedules the transmission of %s to %v; expected: %v", w.cite(f.event), e.Start, s.start)
+					return fmt.Sprintf("a link reschedules the transmission of %s to %v; expected: %v", w.Cite(f.event), e.Start, s.start)
 				}
 				f.arrive = e.Arrive
 			}
-			if what := w.checkFlight(l, f, s.end); what != "" && w.outcomes[f.event.Seq].lost == trace.NoReason {
-				return fmt.Sprintf("after a link change, %s; the packet: %s", what, w.cite(f.event))
+			if what := w.checkFlight(l, f, s.end); what != "" && w.Outcomes[f.event.Seq].Lost == trace.NoReason {
+				return fmt.Sprintf("after a link change, %s; the packet: %s", what, w.Cite(f.event))
 			}
 		}
 	}
@@ -113,7 +113,7 @@ func (w *referenceLinks) checkFlight(l *referenceLink, f *flight, end clock.Time
 	if f.latest = l.lastArrival; f.fifo {
 		lowest, highest = max(lowest, f.latest), max(highest, f.latest)
 	}
-	if w.outcomes[f.event.Seq].lost == trace.NoReason {
+	if w.Outcomes[f.event.Seq].Lost == trace.NoReason {
 		l.lastArrival = max(l.lastArrival, f.arrive)
 	}
 	switch {

@@ -1,4 +1,4 @@
-package oracle
+package linkmodel
 
 import (
 	"fmt"
@@ -89,16 +89,16 @@ func (w *referenceLinks) checkCapacity(l *referenceLink) string {
 	})
 	free, excess := clock.Time(0), int64(0)
 	for _, c := range l.carried {
-		e, end := c.event, &w.outcomes[c.event.Seq]
-		if !end.intact && !end.corrupt {
+		e, end := c.event, &w.Outcomes[c.event.Seq]
+		if !end.Intact && !end.Corrupt {
 			continue
 		}
 		if c.ready > free {
 			free, excess = c.ready, 0
 		}
 		need := nanobits(c.wire)
-		if free, excess = curve.finish(free, need.Sub(need, big.NewInt(excess))); free > end.handled {
-			return fmt.Sprintf("a link exceeds its bandwidth: a packet that can't be transmitted before %v is received at %v: %s", free, end.handled, w.cite(e))
+		if free, excess = curve.finish(free, need.Sub(need, big.NewInt(excess))); free > end.Handled {
+			return fmt.Sprintf("a link exceeds its bandwidth: a packet that can't be transmitted before %v is received at %v: %s", free, end.Handled, w.Cite(e))
 		}
 	}
 	return ""

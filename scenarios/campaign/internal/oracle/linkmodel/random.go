@@ -1,4 +1,4 @@
-package oracle
+package linkmodel
 
 import (
 	"fmt"
@@ -10,51 +10,16 @@ import (
 	"meshsim/trace"
 )
 
-// copyOutcome is what happened to a packet after its transmission, according to the events.
-type copyOutcome struct {
-	crossed bool         // the event is a transmission
-	lost    trace.Reason // Loss, BurstLoss or NoReason
-	corrupt bool         // the receiver discarded it as corrupt
-	intact  bool         // the receiver accepted it
-	cut     bool         // dropped by a link outage or a crash of the sender
+// Outcome is what happened to a packet after its transmission, according to the events.
+type Outcome struct {
+	Crossed bool         // the event is a transmission
+	Lost    trace.Reason // Loss, BurstLoss or NoReason
+	Corrupt bool         // the receiver discarded it as corrupt
+	Intact  bool         // the receiver accepted it
+	Cut     bool         // dropped by a link outage or a crash of the sender
 	flushed bool         // the model expects such a drop before the packet is fully sent
-	due     clock.Time   // last recorded arrival time
-	handled clock.Time   // when it was received or dropped
-}
-
-// copyOutcomes returns the outcomes indexed by the number of the transmission event, which later
-// events give as their cause.
-func (c *Case) copyOutcomes(x *eventIndex) []copyOutcome {
-	of := make([]copyOutcome, c.Result.Events+1)
-	for i := range x.briefs {
-		b := &x.briefs[i]
-		if b.kind == trace.EnvelopeTransmitted {
-			of[b.seq].crossed, of[b.seq].due = true, b.arrive
-			continue
-		}
-		end := &of[b.cause]
-		if !end.crossed {
-			continue
-		}
-		if b.kind == trace.TransmissionRescheduled {
-			end.due = c.Events[i].Arrive
-		} else if end.handled == 0 {
-			end.handled = b.t
-		}
-		switch {
-		case b.kind == trace.EnvelopeDelivered, b.kind == trace.EnvelopeForwarded,
-			b.kind == trace.EnvelopeDropped && b.layer == trace.Node && b.reason != trace.NodeIsDown:
-			end.intact = true
-		case b.kind != trace.EnvelopeDropped:
-		case b.reason == trace.Loss, b.reason == trace.BurstLoss:
-			end.lost = b.reason
-		case b.reason == trace.Corrupt:
-			end.corrupt = true
-		case b.layer == trace.Wire && b.reason != trace.QueueFull:
-			end.cut = true
-		}
-	}
-	return of
+	Due     clock.Time   // last recorded arrival time
+	Handled clock.Time   // when it was received or dropped
 }
 
 // linkStreams are a link's random streams.
@@ -103,22 +68,22 @@ func (l *referenceLink) stepBurst() bool {
 
 // checkPropagation checks the loss, corruption and arrival time of a packet or its duplicate.
 func (w *referenceLinks) checkPropagation(l *referenceLink, e *trace.Event, d copyDraws, burst bool) string {
-	seen := w.outcomes[e.Seq]
+	seen := w.Outcomes[e.Seq]
 	handed := e.T
-	want, sure := seen.lost, d.plain && !(l.choosesLate && l.isProfile())
+	want, sure := seen.Lost, d.plain && !(l.choosesLate && l.isProfile())
 	switch {
 	case sure && d.hit(l.lossAt(handed), l.streams.loss):
 		want = trace.Loss
-	case burst && (sure || seen.lost != trace.Loss):
+	case burst && (sure || seen.Lost != trace.Loss):
 		want = trace.BurstLoss
-	case sure || seen.lost != trace.Loss:
+	case sure || seen.Lost != trace.Loss:
 		want = trace.NoReason
 	}
 	switch damaged := d.plain && d.hit(l.Corrupt, l.streams.corrupt); {
-	case want != seen.lost:
-		return fmt.Sprintf("packet %d has the drop reason %q; expected: %q", e.Copy, seen.lost, want)
+	case want != seen.Lost:
+		return fmt.Sprintf("packet %d has the drop reason %q; expected: %q", e.Copy, seen.Lost, want)
 	case !d.plain || want != trace.NoReason:
-	case damaged && seen.intact, !damaged && seen.corrupt:
+	case damaged && seen.Intact, !damaged && seen.Corrupt:
 		return fmt.Sprintf("packet %d is corrupt: %v; expected: %v", e.Copy, !damaged, damaged)
 	}
 	return w.checkArrival(l, e, d)
