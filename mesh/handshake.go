@@ -200,6 +200,8 @@ func (h *Handshakes) execute(c *Context, command *Command) {
 		h.judgement.propose(c, command)
 	case Override:
 		h.judgement.override(c, command.Peer)
+	case Block:
+		h.judgement.applyEvidence(c, command.Peer, trust.Block, "", nil)
 	case Introduce:
 		h.judgement.introduce(c, command.Peer, command.Subject)
 	case Warn:

@@ -64,6 +64,7 @@ const (
 	Disconnect                       // close the session with Peer, and keep it closed
 	Reconnect                        // open the session with Peer, if it is closed or was never open
 	TellProgram                      // pass Message to the program of the node
+	Block                            // block Peer without evidence
 )
 
 // InputKind is the kind of an Input.

@@ -115,7 +115,7 @@ func (n *Network) updateRoutes(f Outcome, links []int32) []Ends {
 	ends := make([]Ends, len(links))
 	for k, i := range links {
 		ends[k] = Ends{n.from[i], n.to[i]}
-		if !n.off[n.from[i]] && !n.off[n.to[i]] {
+		if !n.off[n.from[i]] && !n.off[n.to[i]] && !n.excluded[i] {
 			n.routes.change.toggled = append(n.routes.change.toggled, i)
 		}
 	}

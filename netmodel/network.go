@@ -26,6 +26,8 @@ type Network struct {
 	off    []bool // by node: routing treats its links as down
 	routes *routes
 
+	excluded map[int32]bool // links that work, but that routing does not use
+
 	seed     sim.Seed
 	tickets  tickets
 	held     []heldCopy // in order of hand-over

@@ -136,14 +136,34 @@ func (n *Network) SetOff(nodes []sim.NodeID, off bool) {
 		}
 		n.off[id] = off
 		for i := n.first[id]; i < n.first[id+1]; i++ {
-			if !n.links[i].isDown() && !n.off[n.to[i]] {
+			if !n.links[i].isDown() && !n.off[n.to[i]] && !n.excluded[i] {
 				r.change.toggled = append(r.change.toggled, i)
 			}
 		}
 		for _, i := range r.links.into(id) {
-			if !n.links[i].isDown() && !n.off[n.from[i]] {
+			if !n.links[i].isDown() && !n.off[n.from[i]] && !n.excluded[i] {
 				r.change.toggled = append(r.change.toggled, i)
 			}
+		}
+	}
+	r.apply()
+}
+
+// SetExcluded tells routing to avoid the links between two nodes, in both directions, or to
+// use them again. The links still carry packets. The nodes need not be neighbours.
+func (n *Network) SetExcluded(a, b sim.NodeID, excluded bool) {
+	r := n.routes
+	r.beginChange()
+	if n.excluded == nil {
+		n.excluded = map[int32]bool{}
+	}
+	for _, i := range [...]int32{n.find(a, b), n.find(b, a)} {
+		if i == noLink || n.excluded[i] == excluded {
+			continue
+		}
+		n.excluded[i] = excluded
+		if !n.links[i].isDown() && !n.off[a] && !n.off[b] {
+			r.change.toggled = append(r.change.toggled, i)
 		}
 	}
 	r.apply()

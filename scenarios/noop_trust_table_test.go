@@ -129,6 +129,7 @@ var trustNoops = []noop{
 	{"trust.warnings=first_hand", "one-liar", sets(`trust.warnings="first_hand"`), "all nine honest nodes detect the liar", sets(`trust.warnings="none"`)},
 	{"trust.warnings=relay", "slander-relayed", nil, "an honest node is blocked by 11 s", sets(`trust.warnings="first_hand"`)},
 	{"trust.warnings=none", "one-liar", sets(`trust.warnings="none"`, `trust.verify="local"`, `expect=[{name="unwarned",at_end="trust('n5', 'n9') == 'trusted'"}]`), "unwarned", sets(`trust.warnings="first_hand"`)},
+	{"action.block", town, told(`kind="block",peer="n0"`), "trust.false_blocked == 1", noAction},
 	{"action.override", "override", nil, "a new handshake puts bob at probing by 31 s", noAction},
 
 	{"action.introduce", town, street("3", told(`kind="introduce",peer="n0",subject="n2"`)...), "trust('n0', 'n2') == 'probing'", noAction},

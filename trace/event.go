@@ -142,9 +142,10 @@ const (
 	byMalicious
 	byOverride
 	byDecay
+	byBlock
 	evidenceCount
 )
 
-var evidenceNames = [evidenceCount]string{"handshake", "introduction", "verified", "conflict", "malicious", "override", "decay"}
+var evidenceNames = [evidenceCount]string{"handshake", "introduction", "verified", "conflict", "malicious", "override", "decay", "block"}
 
 func (e Evidence) String() string { return evidenceNames[e] }

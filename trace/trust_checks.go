@@ -20,6 +20,9 @@ var legalTransitions = map[trustStep]bool{
 	{trusted, byMalicious, blocked}:    true,
 	{trusted, byDecay, probing}:        true,
 	{blocked, byOverride, probing}:     true,
+	{unknown, byBlock, blocked}:        true,
+	{probing, byBlock, blocked}:        true,
+	{trusted, byBlock, blocked}:        true,
 }
 
 // trustStep is a transition: from a level, by evidence, to a level.

@@ -29,21 +29,22 @@ const (
 	Malicious                 // the peer provably lied, as by equivocation
 	Override                  // an operator forgave the peer
 	Decay                     // nothing was heard of the peer for long
+	Block                     // an operator blocked the peer
 	eventCount
 )
 
-var eventNames = [eventCount]string{"handshake", "introduction", "verified", "conflict", "malicious", "override", "decay"}
+var eventNames = [eventCount]string{"handshake", "introduction", "verified", "conflict", "malicious", "override", "decay", "block"}
 
 func (e Event) String() string { return eventNames[e] }
 
 // transitions is the table of the state machine. By decision, verified does not move an
 // unknown or blocked peer, and only override leads out of blocked.
 var transitions = [levelCount][eventCount]Level{
-	//        Handshake Introduction Verified Conflict Malicious Override Decay
-	Unknown: {Probing, Probing, Unknown, Unknown, Blocked, Unknown, Unknown},
-	Probing: {Probing, Probing, Trusted, Blocked, Blocked, Probing, Probing},
-	Trusted: {Trusted, Trusted, Trusted, Probing, Blocked, Trusted, Probing},
-	Blocked: {Blocked, Blocked, Blocked, Blocked, Blocked, Probing, Blocked},
+	//        Handshake Introduction Verified Conflict Malicious Override Decay Block
+	Unknown: {Probing, Probing, Unknown, Unknown, Blocked, Unknown, Unknown, Blocked},
+	Probing: {Probing, Probing, Trusted, Blocked, Blocked, Probing, Probing, Blocked},
+	Trusted: {Trusted, Trusted, Trusted, Probing, Blocked, Trusted, Probing, Blocked},
+	Blocked: {Blocked, Blocked, Blocked, Blocked, Blocked, Probing, Blocked, Blocked},
 }
 
 // Next returns the level after an event.

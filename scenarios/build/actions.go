@@ -53,6 +53,8 @@ func (b *Builder) setCommand(kind schema.ActionKind, a *world.Action) {
 		}}
 	case schema.Override:
 		a.Command = mesh.Command{Kind: mesh.Override, Peer: a.Peer}
+	case schema.Block:
+		a.Command = mesh.Command{Kind: mesh.Block, Peer: a.Peer}
 	case schema.Disconnect:
 		a.Command = mesh.Command{Kind: mesh.Disconnect, Peer: a.Peer}
 	case schema.Reconnect:

@@ -138,7 +138,7 @@ func (b *Builder) changesTrust() bool {
 	sybils := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is })
 	return sybils || schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s) || b.Anchored() || slices.ContainsFunc(s.Actions, func(a schema.Action) bool {
 		switch a.Kind.(type) {
-		case schema.Override, schema.Introduce, schema.Warn, schema.Claim:
+		case schema.Override, schema.Block, schema.Introduce, schema.Warn, schema.Claim:
 			return true
 		}
 		return false

@@ -142,6 +142,7 @@ var evidenceTexts = map[string]evidenceText{
 	"equivocation":  {"", "B made two statements that contradict each other"},
 	"replay":        {"", "a message from B was replayed"},
 	"override":      {"", "an operator lifted the block on B"},
+	"block":         {"", "an operator blocked B with a block action"},
 	"decay":         {"", "A has heard nothing from B since SILENCE"},
 }
 

@@ -39,6 +39,7 @@ func (Messages) isTrafficKind()         {}
 func (Reflections) isTrafficKind()      {}
 func (Requests) isTrafficKind()         {}
 func (Submit) isTrafficKind()           {}
+func (Block) isActionKind()             {}
 func (Claim) isActionKind()             {}
 func (Disconnect) isActionKind()        {}
 func (Introduce) isActionKind()         {}

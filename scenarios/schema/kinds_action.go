@@ -12,6 +12,7 @@ var actionKinds = tableOf([]rowOf[ActionKind]{
 	{"tell", "sends a message to the node's program", Tell{}},
 	{"disconnect", "the node closes its session with a peer until a reconnect action; messages stay queued, up to the size of the queue", Disconnect{}},
 	{"reconnect", "the node opens its session with a peer", Reconnect{}},
+	{"block", "the node blocks a peer until an override, without evidence and without warning others. With node = \"honest\" and peer = \"adversaries\", this is an ideal detector", Block{}},
 })
 
 // SetPresence changes the attention that a node's agent reports.
@@ -23,6 +24,11 @@ type SetPresence struct {
 // Override makes a node forgive a peer.
 type Override struct {
 	Peer string `toml:"peer" required:"true" doc:"the peer to forgive"`
+}
+
+// Block makes a node block a peer.
+type Block struct {
+	Peer string `toml:"peer" required:"true" doc:"the peer to block; if it is \"adversaries\" and there are none, the action does nothing"`
 }
 
 // Introduce makes a node introduce one peer to another.
@@ -80,6 +86,7 @@ func (Tell) Others() []namedNode         { return nil }
 func (SetPresence) Others() []namedNode  { return nil }
 func (SetHuman) Others() []namedNode     { return nil }
 func (k Override) Others() []namedNode   { return []namedNode{{"peer", k.Peer}} }
+func (k Block) Others() []namedNode      { return []namedNode{{"peer", k.Peer}} }
 func (k Disconnect) Others() []namedNode { return []namedNode{{"peer", k.Peer}} }
 func (k Reconnect) Others() []namedNode  { return []namedNode{{"peer", k.Peer}} }
 func (k Claim) Others() []namedNode      { return []namedNode{{"peer", k.Peer}} }

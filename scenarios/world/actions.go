@@ -47,5 +47,34 @@ func (a Actions) Do(s *Schedule, tag uint64) {
 		s.Submit(m)
 		return
 	}
+	if kind := action.Command.Kind; (kind == mesh.Block || kind == mesh.Override) && s.NodeUp(action.Node) {
+		s.setBlock(action.Node, action.Peer, kind == mesh.Block, seq)
+	}
 	s.Command(action.Node, action.Command, seq)
+}
+
+// setBlock records that an operator's block begins or ends. The global routing table omits the
+// link between two nodes while such a block is in force at either end.
+func (w *World) setBlock(node, peer sim.NodeID, blocked bool, cause uint64) {
+	if w.blocks[[2]sim.NodeID{node, peer}] == blocked {
+		return
+	}
+	if w.blocks == nil {
+		w.blocks = map[[2]sim.NodeID]bool{}
+	}
+	w.blocks[[2]sim.NodeID{node, peer}] = blocked
+	w.net.SetExcluded(node, peer, blocked || w.blocks[[2]sim.NodeID{peer, node}])
+	w.reportRoutes(cause)
+}
+
+// forgetBlocks ends the operator's blocks at nodes that lose their state.
+func (w *World) forgetBlocks(nodes []sim.NodeID, cause uint64) {
+	if w.blocks == nil {
+		return
+	}
+	for _, node := range nodes {
+		for peer := range sim.NodeID(len(w.nodes)) {
+			w.setBlock(node, peer, false, cause)
+		}
+	}
 }

@@ -46,6 +46,9 @@ func (c Crash) begin(w *World, id netmodel.FaultID, cause uint64) {
 		w.stopNode(node, id, cause)
 	}
 	w.reportRoutes(cause)
+	if c.Lose >= trace.LoseState {
+		w.forgetBlocks(c.Nodes, cause)
+	}
 }
 
 func (c Crash) end(w *World, _ netmodel.FaultID, cause uint64) {

@@ -102,7 +102,8 @@ type World struct {
 	faults       []faultState
 	outageFaults []int // by outage: the index of its fault
 	faultEvents  []faultEvent
-	schedules    []Schedule // by source
+	schedules    []Schedule             // by source
+	blocks       map[[2]sim.NodeID]bool // by node and peer: a block action is in force
 
 	hub       *trace.Recorder
 	ledger    *trace.Ledger

@@ -31,10 +31,16 @@ func checkActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 			r.Add(path, nil, "expands to more than %d actions, counting the earlier ones; use fewer node sets", maxActions)
 			return
 		}
-		if s.Actions[i].Kind != nil && !m.NodesOpen && !r.Touches(path, "adversary") && len(build.ExpandActions(s.Actions[i:i+1], m)) == 0 {
+		if s.Actions[i].Kind != nil && !blocksAdversaries(&s.Actions[i]) && !m.NodesOpen && !r.Touches(path, "adversary") && len(build.ExpandActions(s.Actions[i:i+1], m)) == 0 {
 			r.Add(path, nil, "needs a different node for each key, but its node sets are too small")
 		}
 	}
+}
+
+// blocksAdversaries reports whether an action blocks the set of adversaries. That set may be
+// empty, so that a sweep over the number of adversaries can start at 0.
+func blocksAdversaries(a *schema.Action) bool {
+	return a.Kind == schema.Block{Peer: schema.Adversaries} && a.Node != schema.Adversaries
 }
 
 // checkActionNodes reports nodes of an action that do not exist or are named twice. It returns
@@ -48,7 +54,9 @@ func checkActionNodes(a *schema.Action, r *schema.Report, path string, m *topolo
 		}
 		m.CheckIDs(r, place, []string{name})
 		if m.IsSet(name) {
-			m.CheckNotEmpty(r, place, []string{name})
+			if key != "peer" || !blocksAdversaries(a) {
+				m.CheckNotEmpty(r, place, []string{name})
+			}
 			combinations = max(combinations, 1) * len(m.Named([]string{name}))
 		} else if before, taken := seen[name]; taken {
 			r.Add(place, name, "is the same node as %s; use a different node", before)

@@ -20,13 +20,13 @@ func TestBadConduct(t *testing.T) {
 		traffic   = "[[traffic]]\nrate = \"1/s\"\n"
 	)
 	for _, c := range []struct{ name, text, want string }{
-		{"no kind", action, `x.toml:6: action[0].kind: is missing; allowed: set_presence override introduce warn set_human claim submit tell disconnect reconnect`},
-		{"kind", action + "kind = \"forgive\"\n", `x.toml:9: action[0].kind = "forgive": is not known; allowed: set_presence override introduce warn set_human claim submit tell disconnect reconnect`},
+		{"no kind", action, `x.toml:6: action[0].kind: is missing; allowed: set_presence override introduce warn set_human claim submit tell disconnect reconnect block`},
+		{"kind", action + "kind = \"forgive\"\n", `x.toml:9: action[0].kind = "forgive": is not known; allowed: set_presence override introduce warn set_human claim submit tell disconnect reconnect block`},
 		{"no presence", action + "kind = \"set_presence\"\n", `x.toml:6: action[0].presence: is missing; allowed: focused diffuse overloaded engaged`},
 		{"presence", action + "kind = \"set_presence\"\npresence = \"overload\"\n", `x.toml:10: action[0].presence = "overload": is not known; allowed: focused diffuse overloaded engaged (did you mean "overloaded"?)`},
 		{"lri", action + "kind = \"set_presence\"\npresence = \"focused\"\nlri = 101\n", `x.toml:11: action[0].lri = 101: is out of range; allowed: 0 … 100`},
 		{"node", "[[action]]\nat = \"1s\"\nnode = \"n77\"\nkind = \"set_presence\"\npresence = \"focused\"\n", `x.toml:8: action[0].node = "n77": is not a node`},
-		{"stray key", action + "kind = \"set_presence\"\npresence = \"focused\"\npeer = \"n1\"\n", `x.toml:11: action[0].peer = "n1": applies only to kind override, introduce, warn, claim, submit, disconnect, reconnect; allowed: at node kind presence lri`},
+		{"stray key", action + "kind = \"set_presence\"\npresence = \"focused\"\npeer = \"n1\"\n", `x.toml:11: action[0].peer = "n1": applies only to kind override, introduce, warn, claim, submit, disconnect, reconnect, block; allowed: at node kind presence lri`},
 		{"no nodes", adversary, `x.toml:6: adversary[0].nodes: is missing; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
 		{"behaviour", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"cheat\"\n", `x.toml:8: adversary[0].behaviour = "cheat": is not known; allowed: blackhole grayhole tamper delay flood replay lie equivocate slander introduce_liars sybil`},
 		{"no share", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"grayhole\"\n", `x.toml:6: adversary[0].share: is missing; allowed: a percentage such as "1.5%"`},

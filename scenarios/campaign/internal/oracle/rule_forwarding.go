@@ -16,7 +16,7 @@ import (
 // "Forwarding", and compares its next hops with those of the routing strategy.
 func forwarding(r *record) *objection {
 	m := newForwardingModel(r)
-	changes := kinds(trace.FaultBegin, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.TrustUpdated)
+	changes := kinds(trace.FaultBegin, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.TrustUpdated, trace.Action)
 	return r.followAll(changes|kinds(trace.EnvelopeSent, trace.EnvelopeForwarded)|rejections, func(e *trace.Event) *objection {
 		if m.changesLatency(e) {
 			m.means = nil
@@ -34,6 +34,7 @@ type forwardingModel struct {
 	limit    int
 	links    [][]sim.NodeID // of each node, in order
 	blocked  map[[2]sim.NodeID]bool
+	ordered  map[pair]bool // blocks by an operator, which shortest_path sees
 	down     map[topology.Ends]bool
 	off      []bool                          // by node
 	means    map[topology.Ends]time.Duration // mean latencies; nil if they are unknown or vary
@@ -45,7 +46,7 @@ type forwardingModel struct {
 func newForwardingModel(r *record) *forwardingModel {
 	m := &forwardingModel{
 		record: r, strategy: r.scenario.Routing.Strategy, limit: int(r.scenario.Routing.MaxHops), links: make([][]sim.NodeID, len(r.mesh.Nodes)),
-		blocked: map[[2]sim.NodeID]bool{}, down: map[topology.Ends]bool{}, means: map[topology.Ends]time.Duration{},
+		blocked: map[[2]sim.NodeID]bool{}, ordered: map[pair]bool{}, down: map[topology.Ends]bool{}, means: map[topology.Ends]time.Duration{},
 	}
 	m.ranking = r.mesh.Ranking((*schema.Scenario)(r.scenario))
 	m.off = slices.Repeat([]bool{true}, len(r.mesh.Nodes)) // until they start
@@ -72,6 +73,11 @@ func (m *forwardingModel) take(e *trace.Event) *objection {
 	case trace.LinkDown, trace.LinkUp:
 		mark(m.down, topology.Ends{From: e.Node, To: e.Peer}, e.Kind == trace.LinkDown)
 		m.costs, m.changed = nil, e.T
+	case trace.Action:
+		if _, blocks := m.obeyed(e).(schema.Block); blocks || m.overrides(e) {
+			mark(m.ordered, pair{e.Node, e.Peer}, blocks)
+			m.costs = nil
+		}
 	case trace.TrustUpdated:
 		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
 	case trace.EnvelopeSent, trace.EnvelopeForwarded:
@@ -100,6 +106,7 @@ func (m *forwardingModel) forgetBlocked(up *trace.Event) {
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 		if up.Lose >= trace.LoseState {
 			delete(m.blocked, [2]sim.NodeID{up.Node, peer})
+			delete(m.ordered, pair{up.Node, peer})
 		}
 	}
 }
@@ -220,12 +227,17 @@ func (m *forwardingModel) isNearest(e *trace.Event) *objection {
 func (m *forwardingModel) isPreferred(sent *trace.Event, costs []time.Duration) *objection {
 	for _, other := range m.links[sent.Node] {
 		link := topology.Ends{From: sent.Node, To: other}
-		ties := !m.down[link] && costs[other] >= 0 && m.means[link] > 0 && costs[other]+m.means[link] == costs[sent.Node]
+		ties := !m.omits(link) && costs[other] >= 0 && m.means[link] > 0 && costs[other]+m.means[link] == costs[sent.Node]
 		if ties && m.ranking.Of(sent.Node).Less(other, sent.Peer) {
 			return object(sent, "%s routes via %s, although %s has an equal-cost path and ranks first", m.name(sent.Node), m.name(sent.Peer), m.name(other))
 		}
 	}
 	return nil
+}
+
+// omits reports whether shortest_path must not use a link.
+func (m *forwardingModel) omits(l topology.Ends) bool {
+	return m.down[l] || m.ordered[pair{l.From, l.To}] || m.ordered[pair{l.To, l.From}]
 }
 
 // costsTo returns the least latency from each node to a destination over links that are up, or −1
@@ -246,7 +258,7 @@ func (m *forwardingModel) costsTo(to sim.NodeID) []time.Duration {
 		changed = false
 		for i := range m.mesh.Links {
 			l := topology.Ends{From: m.mesh.Links[i].From, To: m.mesh.Links[i].To}
-			if costs[l.To] < 0 || m.down[l] || m.off[l.From] || m.off[l.To] {
+			if costs[l.To] < 0 || m.omits(l) || m.off[l.From] || m.off[l.To] {
 				continue
 			}
 			if cost := costs[l.To] + m.means[l]; costs[l.From] < 0 || cost < costs[l.From] {
