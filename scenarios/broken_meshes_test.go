@@ -117,6 +117,7 @@ var (
 	nobodyMeets    = faultOf("nobody meets", `kind = "isolate"; nodes = "*"; at = "0s"`)
 	fewMeet        = faultOf("only two nodes meet", `kind = "isolate"; nodes = "n1..n4"; at = "0s"`)
 	halfDead       = faultOf("half the nodes dead", `kind = "crash"; nodes = "n2..n4"; at = "8s"`)
+	allDead        = faultOf("all honest nodes dead", `kind = "crash"; nodes = "n0..n4"; at = "8s"`)
 	halfCutOff     = faultOf("half the nodes cut off", `kind = "isolate"; nodes = "n2..n4"; at = "8s"`)
 	halfPaused     = faultOf("half the nodes paused", `kind = "pause"; nodes = "n2..n4"; at = "8s"`)
 	heldLinks      = faultOf("links that hold everything", `kind = "hold"; links = ["n0-n1", "n0-n2", "n0-n3", "n1-n2", "n3-n4"]; at = "8s"`)
@@ -157,6 +158,8 @@ var naturalExpectations = []struct {
 }{
 	{withMessages, "traffic.delivery_ratio >= '99%'", undelivered},
 	{withMessages, "traffic.honest.delivery_ratio >= '99%'", undelivered},
+	{withMessages, "traffic.connected.delivery_ratio >= '99%'", undelivered},
+	{withMessages, "traffic.connected.delivered == traffic.connected.expected - traffic.connected.undecided", undelivered},
 	{withMessages, "traffic.delivered == traffic.expected - traffic.undecided", undelivered},
 	{withMessages, "traffic.delivered > 0.99 * traffic.sent", undelivered},
 	{withMessages, "traffic.lost == 0", undelivered},
@@ -216,6 +219,12 @@ var naturalExpectations = []struct {
 	{withTrust, "trust.evicted.introductions + trust.evicted.relays + trust.evicted.requests + trust.evicted.polls + trust.evicted.claims == 0", []breakage{nothingArrives, nobodyMeets}},
 	{withLiar, "trust.missed_liars == 0", []breakage{nobodyMeets, halfCutOff}},
 	{withLiar, "trust.met_liars == 5", []breakage{nobodyMeets, fewMeet}},
+	{withLiar, "trust.trusted_liars == 0", []breakage{nobodyMeets, halfCutOff}},
+	{withLiar, "trust.eclipse_ratio < '10%'", []breakage{nobodyMeets, halfCutOff}},
+	{withLiar, "trust.detection_ratio == 1", []breakage{nobodyMeets, fewMeet, halfCutOff, allDead}},
+	{withLiar, "trust.blocked_attackers == trust.attacker_pairs", []breakage{nobodyMeets, fewMeet, halfCutOff, allDead}},
+	{withLiar, "trust.met_attackers == 5", []breakage{nobodyMeets, fewMeet, halfDead}},
+	{withLiar, "trust.false_positive_ratio == 0", []breakage{nothingArrives, nobodyMeets, allDead}},
 	{withLiar, "trust.distrust_ns.max < '5s'", []breakage{nobodyMeets, halfCutOff}},
 	{withLiar, "trust.distrust_ns.mean < '5s'", []breakage{nobodyMeets, halfCutOff}},
 
@@ -224,6 +233,7 @@ var naturalExpectations = []struct {
 	{withClaims, "claims.lost == 0", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.in_flight + claims.overdue == 0", []breakage{halfPaused, heldLinks}},
 	{withClaims, "claims.pending + claims.disputed + claims.rejected + claims.dropped == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
+	{withClaims, "claims.true_rejected == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.decision_ns.max < '5s'", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.false_accepted == 0", []breakage{colluders}},
 
@@ -236,6 +246,7 @@ var naturalExpectations = []struct {
 var volumes = []string{
 	"traffic.hops.mean", "traffic.waiting.links", "links.transmissions", "links.bytes", "control.envelopes", "control.transmissions",
 	"control.bytes", "handshakes.deferred", "trust.transitions", "trust.convinced", "claims.false_received", "memory.records",
+	"data.transmissions", "data.bytes", "control_bytes.",
 }
 
 // judge runs a mesh with each expression in two forms, and returns the results of at_end
@@ -273,7 +284,7 @@ func TestNoBrokenMeshPasses(t *testing.T) {
 
 func TestEveryMetricMeetsABrokenMesh(t *testing.T) {
 	// The statistics of a time, and the counts by cause, each share one definition.
-	family := regexp.MustCompile(`^(.*_ns\.|.*lost_by\.|drops\.)\w+$`)
+	family := regexp.MustCompile(`^(.*_ns\.|.*lost_by\.|drops\.|control_bytes\.)\w+$`)
 	named := map[string]bool{}
 	for _, row := range naturalExpectations {
 		for _, name := range regexp.MustCompile(`[\w.]+`).FindAllString(row.expr, -1) {

@@ -56,6 +56,7 @@ type ClaimSummary struct {
 	Dropped       int64 `json:"dropped"`        // by a full queue, or forgotten in a crash before a decision
 	FalseReceived int64 `json:"false_received"` // claims that deny a fact
 	FalseAccepted int64 `json:"false_accepted"` // part of these: accepted
+	TrueRejected  int64 `json:"true_rejected"`  // rejected claims that hold
 
 	Sent       int64          `json:"sent"`        // messages with a claim, retries included
 	Lost       int64          `json:"lost"`        // of these: will never arrive
@@ -74,6 +75,7 @@ type Claims struct {
 	byState           [claimStateCount]int64
 	falseReceived     int64
 	falseAccepted     int64
+	trueRejected      int64
 	falseAcceptedFrom map[sim.NodeID]int64 // by sender
 	decision          durations
 }
@@ -151,6 +153,9 @@ func (c *Claims) move(cl *claim, to ClaimState, e *Event) {
 		c.decision.open.remove(cl.received)
 		c.decision.finished.Add(int64(e.T.Sub(cl.received)))
 	}
+	if to == ClaimRejected && cl.holds {
+		c.trueRejected++
+	}
 	if to == ClaimAccepted && !cl.holds {
 		c.falseAccepted++
 		c.falseAcceptedFrom[cl.sender]++
@@ -184,7 +189,7 @@ func (c *Claims) Summary() ClaimSummary {
 	n := &c.byState
 	s := ClaimSummary{
 		Pending: n[ClaimPending], Accepted: n[ClaimAccepted], Rejected: n[ClaimRejected], Disputed: n[ClaimDisputed], Dropped: n[ClaimDropped],
-		FalseReceived: c.falseReceived, FalseAccepted: c.falseAccepted,
+		FalseReceived: c.falseReceived, FalseAccepted: c.falseAccepted, TrueRejected: c.trueRejected,
 	}
 	s.Received = s.Pending + s.Accepted + s.Rejected + s.Disputed + s.Dropped
 	return s

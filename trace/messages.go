@@ -15,6 +15,8 @@ type message struct {
 
 	// The parts of account.missing and record.contributes between honest nodes.
 	honestMissing, honestContributes int32
+
+	cutOff bool // as in owner
 }
 
 // roster follows which nodes run, since those are the receivers that a broadcast expects.
@@ -70,8 +72,10 @@ func (m *Metrics) onMessageSent(e *Event, r *record) {
 		m.submit(of, e, int64(all))
 		return
 	}
+	of.cutOff = m.isCutOff(of, e.Destination)
+	m.messageOf(r).cutOff = of.cutOff
 	m.submit(of, e, int64(honest))
-	of.honest = false
+	of.honest, of.cutOff = false, false
 	m.expect(of, e.T, 0, int64(all-honest))
 }
 
@@ -90,6 +94,7 @@ func (r *roster) receivers(origin sim.NodeID) (all, honest int32) {
 // onFirstDelivery counts the first arrival of a measured message at a receiver.
 func (m *Metrics) onFirstDelivery(e *Event, r *record) {
 	of := m.ownerOf(r.entry, e.Origin, e.Node)
+	of.cutOff = of.honest && m.messageOf(r).cutOff
 	if e.Destination == sim.Everyone && !m.roster.wasUp(e.Node, m.messageOf(r).seq) {
 		// This node was not expected, and must not make up for one that misses the message.
 		m.expect(of, m.messageOf(r).sent, 0, 1)
@@ -137,8 +142,8 @@ func (m *Metrics) settle(e *Event, r *record) {
 			m.open(of, x.sent, int64(more))
 		}
 	}
-	move(owner{r.entry, x.origin, true}, honestWas, honestNow)
-	move(owner{r.entry, x.origin, false}, was-honestWas, now-honestNow)
+	move(owner{r.entry, x.origin, true, x.cutOff}, honestWas, honestNow)
+	move(owner{r.entry, x.origin, false, false}, was-honestWas, now-honestNow)
 	if e.Destination != sim.Everyone && (now < 0) != (was < 0) {
 		m.setRequestLost(m.requestOf(r.entry, e, e.Origin, e.Destination), now < 0)
 	}

@@ -47,10 +47,17 @@ var protocolMetricDocs = map[string]string{
 	"trust.convinced":         "total number of votes (`voices`) in the `trust_updated` events of honest nodes",
 	"trust.evicted.introductions": "introductions evicted while waiting for their sender to become trusted (limit: `[trust] introductions_max`). " +
 		"Each `trust.evicted` metric counts the `evicted` events of that name at all nodes, including during the warm-up",
-	"trust.evicted.relays":   "introductions evicted from the list of those to relay (limit: `[trust] introductions_max`)",
-	"trust.evicted.requests": "unanswered proposals, introductions and warnings evicted by their sender (limit: 256 per peer)",
-	"trust.evicted.polls":    "statements evicted while waiting for verification (limit: 4,096 per node)",
-	"trust.evicted.claims":   "unanswered claims that their sender stopped retrying (limit: 1,024)",
+	"trust.evicted.relays":       "introductions evicted from the list of those to relay (limit: `[trust] introductions_max`)",
+	"trust.evicted.requests":     "unanswered proposals, introductions and warnings evicted by their sender (limit: 256 per peer)",
+	"trust.evicted.polls":        "statements evicted while waiting for verification (limit: 4,096 per node)",
+	"trust.evicted.claims":       "unanswered claims that their sender stopped retrying (limit: 1,024)",
+	"trust.attacker_pairs":       "pairs of a running honest node and an adversary. Adversaries of every behaviour count, including Sybil identities and those that are down or not yet active",
+	"trust.met_attackers":        "pairs in `trust.attacker_pairs` in which the node has met the adversary",
+	"trust.blocked_attackers":    "pairs in `trust.attacker_pairs` at `blocked`, whatever the reason for the block",
+	"trust.trusted_liars":        "pairs in `trust.attacker_pairs` at `trusted`",
+	"trust.eclipse_ratio":        "the largest fraction of adversaries among the trusted peers of one running honest node. Honest peers count only while they are running. Undefined if no such node trusts a peer",
+	"trust.detection_ratio":      "the detection rate: blocked_attackers / attacker_pairs. A node that never met an adversary counts as not having detected it; `trust.missed_liars` counts only nodes that could have",
+	"trust.false_positive_ratio": "the false-positive rate: false_blocked / the pairs that are in `trust.met` or `trust.false_blocked`",
 	"trust.distrust_ns": "time from a liar's first possible lie until an honest node that has met the liar next blocks it, measured once per pair. " +
 		"Pairs in `trust.missed_liars` without such a block are censored",
 
@@ -65,6 +72,7 @@ var protocolMetricDocs = map[string]string{
 	"claims.dropped":        "claims dropped from a full queue, or undecided at a restart that loses state or identity",
 	"claims.false_received": "received claims that are false: `holds` is false",
 	"claims.false_accepted": "accepted claims that are false, from any sender",
+	"claims.true_rejected":  "rejected claims that are true, from any sender",
 	"claims.sent": "messages that carry a claim, including retries: each `envelope_sent` or `session_offer` of a `LIP_EVIDENCE`. Messages to dishonest nodes don't count, " +
 		"nor do votes, whose `cause` is the delivery of a `LIP_FETCH`. Each message has arrived (`envelope_delivered`, `session_deliver`), is lost or is in flight. The first outcome is final",
 	"claims.lost":      "messages whose last packet was dropped, that their session dropped, or whose sender crashed while its session held them. A broadcast claim is lost immediately, because nodes reject it",

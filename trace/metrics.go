@@ -28,6 +28,7 @@ type Metrics struct {
 	parts       map[sim.NodeID][]*TrafficPart // that have tallies of their own, by origin or NoNode; nil: none
 	partTallies []*tally
 	honest      *TrafficPart    // nil if all nodes are honest
+	cutOff      *TrafficPart    // the unicast messages between nodes that are cut off; nil without MetricsConfig.CutOff
 	limits      []time.Duration // for TrafficPart.InTime
 
 	now      clock.Time // of the latest event or call of Advance
@@ -45,6 +46,8 @@ type Metrics struct {
 	links   LinkSummary
 	control ControlSummary
 
+	bytesByType map[string]int64 // of control traffic
+
 	protocols
 	sessions *Sessions
 
@@ -56,7 +59,7 @@ func NewMetrics(l *Ledger, cfg MetricsConfig) *Metrics {
 	m := &Metrics{
 		cfg: cfg, ledger: l, classOf: make(map[Flow]int32), entryAt: make(map[Flow]int32),
 		roster: roster{up: make([]bool, cfg.Nodes)}, warming: cfg.From > 0,
-		protocols: newProtocols(cfg), sessions: NewSessions(cfg.Nodes),
+		protocols: newProtocols(cfg), sessions: NewSessions(cfg.Nodes), bytesByType: make(map[string]int64),
 	}
 	for _, c := range cfg.Classes {
 		m.names = append(m.names, c.Class)
@@ -80,6 +83,10 @@ func NewMetrics(l *Ledger, cfg MetricsConfig) *Metrics {
 			m.dishonest[node] = true
 		}
 		m.honest = m.Follow(Part{Node: sim.NoNode, Honest: true})
+		if cfg.CutOff != nil {
+			m.cutOff = m.Follow(Part{Node: sim.NoNode, Honest: true})
+			m.cutOff.cutOff = true
+		}
 	}
 	return m
 }
@@ -132,6 +139,7 @@ func (m *Metrics) addTransmission(e *Event, header int64) {
 	if !isApplication(e) {
 		m.control.Transmissions++
 		m.control.Bytes += bytes
+		m.bytesByType[e.Type] += bytes
 	}
 }
 
@@ -180,6 +188,7 @@ func (m *Metrics) catchUp() {
 func (m *Metrics) discardWarmUp() {
 	m.warmUp = m.ledger.endedCopies
 	m.links, m.control, m.sessions.sum = LinkSummary{}, ControlSummary{}, SessionSummary{}
+	clear(m.bytesByType)
 }
 
 // before prepares for an event at a time.
@@ -219,13 +228,20 @@ var countGroups = []struct {
 	key  string
 	fill func(*Metrics, *Summary)
 }{
-	{"traffic", func(m *Metrics, s *Summary) { m.fillTraffic(&s.Traffic, (*TrafficPart).fillCounts) }},
+	{"traffic", func(m *Metrics, s *Summary) {
+		m.fillTraffic(&s.Traffic, (*TrafficPart).fillCounts)
+		m.fillConnected(&s.Traffic)
+	}},
 	{"copies", func(m *Metrics, s *Summary) {
 		l, w := m.ledger, &m.warmUp // copies that outlast the warm-up count as created
 		s.Copies = CopySummary{Created: l.created - w.delivered - w.dropped, Delivered: l.delivered - w.delivered, Dropped: l.dropped - w.dropped, InFlight: l.open}
 	}},
 	{"links", func(m *Metrics, s *Summary) { s.Links = m.links }},
 	{"control", func(m *Metrics, s *Summary) { s.Control = m.control }},
+	{"data", func(m *Metrics, s *Summary) {
+		s.Data = DataSummary{m.links.Transmissions - m.control.Transmissions, m.links.Bytes - m.control.Bytes}
+	}},
+	{"control_bytes", (*Metrics).fillControlBytes},
 	{"handshakes", (*Metrics).fillHandshakes},
 	{"trust", (*Metrics).fillTrust},
 	{"claims", (*Metrics).fillClaims},
@@ -295,6 +311,22 @@ func (m *Metrics) fillTraffic(s *TrafficSummary, fill func(*TrafficPart, *ClassS
 		}
 		fill(m.honest, s.Honest)
 	}
+}
+
+// fillConnected subtracts the messages that are cut off from the honest traffic, which must be
+// up to date.
+func (m *Metrics) fillConnected(s *TrafficSummary) {
+	from := &s.ClassSummary
+	if m.honest != nil {
+		from = s.Honest
+	}
+	c := ConnectedSummary{Expected: from.Expected, Delivered: from.Delivered, Undecided: from.Undecided}
+	if cut := &m.partSummary; m.cutOff != nil {
+		m.cutOff.fillCounts(cut)
+		c.Expected, c.Delivered, c.Undecided = c.Expected-cut.Expected, c.Delivered-cut.Delivered, c.Undecided-cut.Undecided
+	}
+	c.DeliveryRatio = ratio(c.Delivered, c.Expected-c.Undecided)
+	s.Connected = c
 }
 
 // ratio returns a / b, or 0 if b is 0.

@@ -14,6 +14,10 @@ type MetricsConfig struct {
 	// Dishonest are the nodes whose trust levels, claims and records don't count.
 	Dishonest []sim.NodeID
 
+	// CutOff reports whether two honest nodes are connected, but only through dishonest ones.
+	// It may be nil if none are.
+	CutOff func(a, b sim.NodeID) bool
+
 	Anchors Anchors       // peers trusted from the start
 	Liars   []Liar        // the dishonest nodes whose discovery is measured
 	Settle  time.Duration // trust has not converged unless it was unchanged for this long at the end

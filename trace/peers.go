@@ -40,6 +40,15 @@ type TrustSummary struct {
 	DistrustNS       LatencySummary `json:"distrust_ns"`       // from a liar's first possible lie until a node that met it blocked it, once per node
 
 	Evicted Evictions `json:"evicted"` // of all nodes
+
+	AttackerPairs    int64 `json:"attacker_pairs"`    // pairs of a running honest node and an adversary of any behaviour
+	MetAttackers     int64 `json:"met_attackers"`     // of these: the node met the adversary
+	BlockedAttackers int64 `json:"blocked_attackers"` // of these: the node blocks the adversary
+	TrustedLiars     int64 `json:"trusted_liars"`     // of these: the node trusts the adversary
+
+	EclipseRatio       float64 `json:"eclipse_ratio"`        // the largest fraction of adversaries among one node's trusted peers
+	DetectionRatio     float64 `json:"detection_ratio"`      // BlockedAttackers / AttackerPairs
+	FalsePositiveRatio float64 `json:"false_positive_ratio"` // FalseBlocked / the pairs that are in Met or FalseBlocked
 }
 
 // Anchors are, by node, the peers that it trusts from the start; nil: none.
@@ -66,6 +75,7 @@ type Peers struct {
 	liars      map[sim.NodeID]*liar // the exposable ones
 	distrust   durations
 	convergence
+	exposure
 }
 
 // opinion is a node's view of a peer.
@@ -84,7 +94,8 @@ func NewPeers(cfg MetricsConfig) *Peers {
 	p := &Peers{
 		cfg: cfg, handshakes: handshakes{from: cfg.From, started: make([]peerMap[clock.Time], n)},
 		opinions: make([][]opinion, n), blocks: make([]bool, n), up: make([]bool, n), dishonest: make([]bool, n),
-		liars: make(map[sim.NodeID]*liar), convergence: convergence{unanswered: make([]peerMap[proposals], n), gaveUp: make([]peerMap[bool], n)},
+		exposure: exposure{trustedPeers: make([]trustedPeers, n)},
+		liars:    make(map[sim.NodeID]*liar), convergence: convergence{unanswered: make([]peerMap[proposals], n), gaveUp: make([]peerMap[bool], n)},
 	}
 	for _, node := range cfg.Dishonest {
 		p.dishonest[node] = true
@@ -200,6 +211,9 @@ func (p *Peers) setUp(node sim.NodeID, up bool) {
 		}
 		if !p.dishonest[node] {
 			p.countOpinionsOf(node, sign)
+			if p.up[node] {
+				p.running += sign
+			}
 		}
 		p.up[node] = up
 	}
@@ -235,14 +249,10 @@ func (p *Peers) count(node, peer sim.NodeID, sign int64) {
 	switch o := p.opinion(node, peer); {
 	case p.dishonest[node] || !p.up[node]:
 	case p.dishonest[peer]:
+		p.countAttacker(node, o, sign)
 		p.countLiar(peer, o, sign)
-	case p.up[peer]:
-		p.levels[o.level] += sign
-		if o.met {
-			p.trust.Met += sign
-		}
-	case o.level == blocked: // a false block is not undone by the crash of its victim
-		p.levels[blocked] += sign
+	default:
+		p.countHonest(node, peer, o, sign)
 	}
 }
 
@@ -261,5 +271,6 @@ func (p *Peers) counts(s TrustSummary) TrustSummary {
 	honest, l := int64(p.cfg.Nodes-len(p.cfg.Dishonest)), &p.levels
 	s.Levels = TrustLevels{honest*(honest-1) - l[probing] - l[trusted] - l[blocked], l[probing], l[trusted], l[blocked]}
 	s.FalseBlocked = s.Levels.Blocked
+	p.fillExposure(&s)
 	return s
 }

@@ -9,6 +9,9 @@ type Summary struct {
 	Links   LinkSummary      `json:"links"`
 	Control ControlSummary   `json:"control"`
 
+	Data         DataSummary      `json:"data"`
+	ControlBytes map[string]int64 `json:"control_bytes"` // Control.Bytes by each of ControlGroups
+
 	Handshakes HandshakeSummary `json:"handshakes"`
 	Trust      TrustSummary     `json:"trust"`
 	Claims     ClaimSummary     `json:"claims"`
@@ -27,6 +30,17 @@ type TrafficSummary struct {
 
 	// Honest counts deliveries from one honest node to another. It is nil without adversaries.
 	Honest *ClassSummary `json:"honest,omitempty" expr:"-"`
+
+	Connected ConnectedSummary `json:"connected"`
+}
+
+// ConnectedSummary counts the deliveries between honest nodes, without the unicast messages
+// whose every path crosses an adversary. No defence could deliver those.
+type ConnectedSummary struct {
+	Expected      int64   `json:"expected"`
+	Delivered     int64   `json:"delivered"`
+	Undecided     int64   `json:"undecided"`
+	DeliveryRatio float64 `json:"delivery_ratio"`
 }
 
 // ClassSummary counts the messages of one class, or all messages.
@@ -109,6 +123,12 @@ type ControlSummary struct {
 	Transmissions int64 `json:"transmissions"`
 	Bytes         int64 `json:"bytes"`
 	Drops         int64 `json:"drops"`
+}
+
+// DataSummary is the part of the links' traffic that belongs to applications.
+type DataSummary struct {
+	Transmissions int64 `json:"transmissions"`
+	Bytes         int64 `json:"bytes"`
 }
 
 // Invariant is the result of a checker.

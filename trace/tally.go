@@ -62,11 +62,17 @@ type owner struct {
 	entry  int32 // index in Metrics.entries
 	origin sim.NodeID
 	honest bool // there are adversaries, and neither the origin nor the receiver is one
+	cutOff bool // an honest unicast message whose every path crosses an adversary
 }
 
 // ownerOf returns the owner of a delivery. For a broadcast as a whole, the origin decides.
 func (m *Metrics) ownerOf(entry int32, origin, receiver sim.NodeID) owner {
-	return owner{entry, origin, m.dishonest != nil && !m.isDishonest(origin) && !m.isDishonest(receiver)}
+	return owner{entry: entry, origin: origin, honest: m.dishonest != nil && !m.isDishonest(origin) && !m.isDishonest(receiver)}
+}
+
+// isCutOff returns owner.cutOff for a message to a destination, which may be sim.Everyone.
+func (m *Metrics) isCutOff(of owner, destination sim.NodeID) bool {
+	return of.honest && m.cutOff != nil && destination >= 0 && m.cfg.CutOff(of.origin, destination)
 }
 
 func (m *Metrics) isDishonest(node sim.NodeID) bool {
@@ -85,7 +91,7 @@ func (m *Metrics) each(of owner, count func(*tally, *window)) {
 func (m *Metrics) eachPart(of owner, count func(*tally, *window)) {
 	for _, origin := range [...]sim.NodeID{sim.NoNode, of.origin} {
 		for _, p := range m.parts[origin] {
-			if p.has(of.entry) && (of.honest || !p.honest) {
+			if p.has(of.entry) && (of.honest || !p.honest) && (of.cutOff || !p.cutOff) {
 				count(p.ownTally(of.entry), p.window)
 			}
 		}

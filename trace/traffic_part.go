@@ -28,6 +28,7 @@ type TrafficPart struct {
 	entry   int32 // −1: any
 	class   int32 // 0: any
 	honest  bool
+	cutOff  bool    // only the deliveries of owner.cutOff
 	window  *window // nil: the whole run
 
 	// A part that is not made of whole entries has tallies of its own, by entry.

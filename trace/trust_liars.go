@@ -25,6 +25,7 @@ func (p *Peers) onStatement(node sim.NodeID, t clock.Time) {
 		return
 	}
 	if l := p.liars[node]; l != nil && l.lied == clock.Never && t >= l.start {
+		p.countOpinionsOf(node, -1)
 		l.lied = t
 		p.countOpinionsOf(node, +1)
 	}

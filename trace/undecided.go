@@ -109,10 +109,10 @@ func (m *Metrics) openMessages(places map[int32]Place) []openMessage {
 		}
 		x := m.messageOf(r)
 		if n := x.honestContributes; n > 0 {
-			all = append(all, openMessage{owner{r.entry, x.origin, true}, x.sent, int64(n), places[r.place]})
+			all = append(all, openMessage{owner{r.entry, x.origin, true, x.cutOff}, x.sent, int64(n), places[r.place]})
 		}
 		if n := r.contributes - x.honestContributes; n > 0 {
-			all = append(all, openMessage{owner{r.entry, x.origin, false}, x.sent, int64(n), places[r.place]})
+			all = append(all, openMessage{owner{r.entry, x.origin, false, false}, x.sent, int64(n), places[r.place]})
 		}
 	}
 	for i := range m.sessions.held {

@@ -16,6 +16,7 @@ const (
 	Requests    Subject = "requests"
 	Handshakes  Subject = "handshakes"
 	Liars       Subject = "liars that leave evidence"
+	Attackers   Subject = "adversaries"
 	Claims      Subject = "claims"
 	FalseClaims Subject = "false claims"
 	Sessions    Subject = "sessions"
@@ -37,11 +38,20 @@ var chances = []chance{
 		func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Requests.Sent }, "no request was sent"},
 	{"traffic.in_flight traffic.undecided traffic.waiting traffic.lost traffic.lost_by traffic.late", Messages,
 		func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Expected }, noneExpected},
+	{"traffic.connected.delivered traffic.connected.undecided", Messages,
+		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Traffic.Connected.Expected }, noneExpected},
 	{"traffic.delivered", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }, "no message was sent"},
 	{"traffic.duplicates traffic.last_delivery_ns", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }, noneDelivered},
 	{"drops copies.dropped copies.in_flight", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
 	{"handshakes.completed handshakes.failed handshakes.deferred handshakes.pending handshakes.overdue", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
 	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, "no honest node completed a handshake with a liar"},
+	{"trust.trusted_liars trust.eclipse_ratio", Attackers,
+		func(s *trace.Summary, _ *trace.ClassSummary) int64 {
+			return s.Trust.MetAttackers + s.Trust.BlockedAttackers
+		}, "no honest node met or blocked an adversary"},
+	{"trust.blocked_attackers trust.attacker_pairs", Attackers,
+		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }, "no honest node is running"},
+	{"claims.true_rejected", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received - s.Claims.FalseReceived }, "no honest node received a true claim"},
 	{"trust.false_blocked trust.false_accusations trust.oscillations trust.evicted", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, "no two honest nodes completed a handshake"},
 	{"claims.false_accepted", FalseClaims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }, "no honest node received a false claim"},
 	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},

@@ -35,7 +35,7 @@ func Language() []Section {
 		{"Functions", "In a condition, # is the current element of the list.", functions},
 		{"Names", "", names},
 	}
-	for _, group := range []string{"traffic", "copies", "drops", "links", "control", "handshakes", "trust", "claims", "sessions", "memory"} {
+	for _, group := range []string{"traffic", "copies", "drops", "links", "control", "data", "control_bytes", "handshakes", "trust", "claims", "sessions", "memory"} {
 		all = append(all, Section{"Metrics: " + group, withoutMarks(trace.MetricDocs[group]), metricRows(group)})
 	}
 	return append(all,
@@ -120,7 +120,8 @@ func metricRows(of string) [][2]string {
 		}
 		dot := strings.LastIndexByte(path, '.')
 		group, word := path[:dot], path[dot+1:]
-		if group != "drops" && group != "traffic.lost_by" && !strings.HasSuffix(group, "_ns") {
+		byKey := group == "drops" || group == "control_bytes"
+		if !byKey && group != "traffic.lost_by" && !strings.HasSuffix(group, "_ns") {
 			rows = append(rows, [2]string{path, trace.MetricDocs[path]})
 			continue
 		}
@@ -129,7 +130,7 @@ func metricRows(of string) [][2]string {
 			at = len(rows)
 			row[group] = at
 			doc := trace.MetricDocs[group] + ": "
-			if group == "drops" {
+			if byKey {
 				doc = ""
 			}
 			rows = append(rows, [2]string{group + ".…", doc})

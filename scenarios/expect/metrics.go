@@ -64,11 +64,12 @@ func (m *metrics) index(classes, flows []string) {
 	m.guardLatency("memory.sync_latency_ns", &m.sum.Memory.SyncLatencyNS.Count, "no node had to catch up")
 	m.guardLatency("trust.distrust_ns", &m.sum.Trust.DistrustNS.Count, "no liar was blocked")
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
+	m.guardDefences()
 	m.boundProtocols()
 	m.byPath["trust.converged_at_ns"].over(&m.settled, "trust did not converge")
 	m.byPath["trust.converged_at_ns"].atEnd = true
 	m.causes("traffic", &m.sum.Traffic.ClassSummary, nil)
-	all := slices.Clone(m.inGroup["traffic"])
+	all := slices.DeleteFunc(slices.Clone(m.inGroup["traffic"]), func(key string) bool { return key == "connected" })
 	m.group("traffic", "flows")
 	for _, flow := range flows {
 		m.group("traffic.flows", flow)
@@ -91,6 +92,23 @@ func (m *metrics) index(classes, flows []string) {
 		m.group("drops", reason)
 		m.byPath[join("drops", reason)] = &metric{path: join("drops", reason), get: func() any { return last.of(float64(m.sum.Drops[reason])) }}
 	}
+	for _, group := range trace.ControlGroups() {
+		last := new(box[float64])
+		m.leaf("control_bytes", group, &metric{get: func() any { return last.of(float64(m.sum.ControlBytes[group])) }})
+	}
+}
+
+// guardDefences sets the denominators of the ratios that compare defences.
+func (m *metrics) guardDefences() {
+	t, c := &m.sum.Trust, &m.sum.Traffic.Connected
+	delivery, eclipse, falsePositives := m.byPath["traffic.connected.delivery_ratio"], m.byPath["trust.eclipse_ratio"], m.byPath["trust.false_positive_ratio"]
+	delivery.over(&c.Expected, "no message was expected between connected honest nodes")
+	delivery.minus = &c.Undecided
+	eclipse.over(&t.Levels.Trusted, "no running honest node trusts a peer")
+	eclipse.plus = &t.TrustedLiars
+	falsePositives.over(&t.Met, "no two honest nodes completed a handshake")
+	falsePositives.plus = &t.FalseBlocked
+	m.byPath["trust.detection_ratio"].over(&t.AttackerPairs, "there is no adversary, or no honest node is running")
 }
 
 // addCopy registers the metrics of a summary that has no fixed address.

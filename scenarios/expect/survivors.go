@@ -39,7 +39,7 @@ var survivorMetrics = []*survivors{
 			r := &m.messages.Requests
 			return r.Unanswered - r.RoundTripNS.Censored, r.Sent
 		}},
-	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.decision_ns",
+	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.true_rejected claims.decision_ns",
 		"claims.lost claims.sent claims.overdue", "claims did not arrive", "add an expectation about claims.lost",
 		func(s *Set, _ *metric) (lost, of int64) {
 			c := &s.metrics.sum.Claims

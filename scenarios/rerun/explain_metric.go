@@ -34,7 +34,7 @@ var metricExplainers = []struct {
 	{"traffic.duplicates", ofTraffic((*failureExplainer).duplicates)},
 	{"traffic sessions.fairness", ofTraffic((*failureExplainer).undelivered)},
 	{"drops copies.dropped control.drops", (*failureExplainer).drops},
-	{"copies links control", (*failureExplainer).volume},
+	{"copies links control data control_bytes", (*failureExplainer).volume},
 	{"trust.distrust_ns claims.decision_ns memory.sync_latency_ns", (*failureExplainer).protocolTimes},
 	{"trust.levels trust.false_blocked trust.met trust.met_liars trust.missed_liars", (*failureExplainer).pairs},
 	{"trust.converged trust.converged_at_ns", (*failureExplainer).convergence},

@@ -21,7 +21,7 @@ import (
 
 // neverInTrace are the keys of a snapshot that no event tells. See Snapshot.Missing.
 var neverInTrace = []string{
-	"metrics.links.bytes", "metrics.control.bytes",
+	"metrics.links.bytes", "metrics.control.bytes", "metrics.data.bytes", "metrics.control_bytes",
 	"nodes.paused", "nodes.clock_ns", "nodes.arriving", "nodes.kept", "nodes.waiting", "nodes.at_links", "nodes.timers", "nodes.peers",
 	"nodes.links.*", "nodes.sessions.*", "nodes.knows", "nodes.dossiers", "nodes.first_hand", "nodes.claims", "nodes.uplink", "nodes.downlink",
 }
@@ -214,7 +214,8 @@ func (s *tracedState) snapshot(nodes []sim.NodeID) *scenarios.Snapshot {
 	if s.complete {
 		s.observers.Metrics.End(s.until, func(func(trace.EnvelopeID, sim.NodeID, trace.Place)) {})
 		m.Events, m.Digest, m.Metrics = s.seq, s.digest.Sum(), s.observers.Metrics.Summary()
-		m.Metrics.Links.Bytes, m.Metrics.Control.Bytes = 0, 0 // events do not tell the headers that links add
+		m.Metrics.Links.Bytes, m.Metrics.Control.Bytes, m.Metrics.Data.Bytes = 0, 0, 0 // events do not tell the headers that links add
+		clear(m.Metrics.ControlBytes)
 	} else {
 		m.Missing = append(m.Missing, "events", "digest", "metrics")
 	}

@@ -45,7 +45,8 @@ func TestInspectOfEventsAgreesWithTheRun(t *testing.T) {
 				require.NoError(t, err)
 				got, err := rerun.Inspect(ofOlderEngine(t, lines), at, nil)
 				require.NoError(t, err)
-				want.Metrics.Links.Bytes, want.Metrics.Control.Bytes = 0, 0
+				want.Metrics.Links.Bytes, want.Metrics.Control.Bytes, want.Metrics.Data.Bytes = 0, 0, 0
+				clear(want.Metrics.ControlBytes)
 				assert.Equal(t, want.Metrics, got.Metrics)
 				assert.Equal(t, []any{want.Events, want.Digest, want.Faults, want.Trust}, []any{got.Events, got.Digest, got.Faults, got.Trust})
 				require.Len(t, got.Nodes, len(want.Nodes))

@@ -37,6 +37,13 @@ trust = { anchors = ["n0", "n1", "n2"] }
 knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2"] }] }
 action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
 
+// In cutOffPairs, a grayhole splits the honest nodes of a line.
+const cutOffPairs = `topology = { kind = "line", nodes = 5 }
+link = { latency = "90ms" }
+adversary = [{ nodes = "n2", behaviour = "grayhole", share = "50%" }]
+traffic = [{ to = "each", arrivals = "periodic", interval = "3300ms" }, { to = "*", rate = "0.2/s" }]
+`
+
 func cases(t *testing.T) (all []testCase) {
 	add := func(name string, seed int, scenario func() *scenarios.Scenario) {
 		all = append(all, testCase{name, scenario},
@@ -50,6 +57,8 @@ func cases(t *testing.T) (all []testCase) {
 		add(name, i, func() *scenarios.Scenario { return scenariotest.Load(t, name) })
 	}
 	add("evictions", 0, func() *scenarios.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
+	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
+	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
 	return append(all, testCase{"rare-states", func() *scenarios.Scenario { return scenariotest.MustParse(t, rareStates) }})
 }
 

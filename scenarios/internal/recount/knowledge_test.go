@@ -38,7 +38,7 @@ func (r *run) claims(m metrics) {
 			}
 		}
 	}
-	n := map[string]int{"received": 0, "pending": 0, "accepted": 0, "rejected": 0, "disputed": 0, "dropped": 0, "false_received": 0, "false_accepted": 0}
+	n := map[string]int{"received": 0, "pending": 0, "accepted": 0, "rejected": 0, "disputed": 0, "dropped": 0, "false_received": 0, "false_accepted": 0, "true_rejected": 0}
 	var decisions, ages []int64
 	for _, c := range all {
 		if c.state != "pending" && c.state != "disputed" && c.since < r.warmup {
@@ -51,6 +51,8 @@ func (r *run) claims(m metrics) {
 			if c.state == "accepted" {
 				n["false_accepted"]++
 			}
+		} else if c.state == "rejected" {
+			n["true_rejected"]++
 		}
 		if c.state == "accepted" || c.state == "rejected" {
 			decisions = append(decisions, c.since-c.received.T)

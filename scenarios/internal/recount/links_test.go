@@ -3,7 +3,9 @@ package recount
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"meshsim/internal/msgtype"
 	"meshsim/scenarios/schema"
 )
 
@@ -26,6 +28,7 @@ func (r *run) links(m metrics) {
 		stats[pair{r.nodes[l.From], r.nodes[l.To]}] = &linkStats{Link: l.Link}
 	}
 	var bytes, controlBytes int64
+	byGroup := map[string]int64{}
 	for _, e := range r.events {
 		before := s.active
 		s.apply(e)
@@ -61,6 +64,7 @@ func (r *run) links(m metrics) {
 			l.transmit(settings, size, e.Start-queued.T, took)
 			if bytes += size; e.Control {
 				controlBytes += size
+				byGroup[controlGroup(e.Type)] += size
 			}
 		}
 	}
@@ -74,6 +78,26 @@ func (r *run) links(m metrics) {
 		"envelopes": r.count("envelope_sent", control), "transmissions": r.count("envelope_transmitted", original, control),
 		"bytes": controlBytes, "drops": r.count("envelope_dropped", control),
 	})
+	data := func(e *event) bool { return !e.Control }
+	m.set("data", metrics{"transmissions": r.count("envelope_transmitted", original, data), "bytes": bytes - controlBytes})
+	m["control_bytes.other"] = byGroup["other"]
+	for _, t := range msgtype.All {
+		m["control_bytes."+controlGroup(t.Name)] = byGroup[controlGroup(t.Name)]
+	}
+}
+
+// controlGroup returns the key of control_bytes for a message type.
+func controlGroup(name string) string {
+	t := msgtype.Lookup(name)
+	switch {
+	case t == nil:
+		return "other"
+	case name == "INTENT":
+		return "cip_intents"
+	case slices.Contains([]string{"FACT_PROPOSE", "FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"}, name):
+		return "cip_facts"
+	}
+	return strings.ToLower(strings.Join(strings.FieldsFunc(t.Protocol, func(r rune) bool { return r == ' ' || r == '-' }), "_"))
 }
 
 // changed returns the settings of a link under some faults.

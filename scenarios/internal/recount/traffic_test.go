@@ -24,7 +24,45 @@ func (r *run) traffic(m metrics, envelopes map[string]*envelope) {
 			l.part(m, "traffic.classes."+t.Class, func(u *entry) bool { return u.Class == t.Class }, anyone)
 		}
 	}
+	l.connected(m)
 	l.sessions(m)
+}
+
+// connected sets the metrics of the honest deliveries that adversaries don't cut off.
+func (l *ledger) connected(m metrics) {
+	expected, delivered, undecided := 0, 0, 0
+	cutOff := map[pair]bool{}
+	for _, t := range l.entries {
+		for _, d := range t.deliveries {
+			ends := pair{d.Node, d.to}
+			if _, known := cutOff[ends]; !known && len(l.dishonest) > 0 {
+				cutOff[ends] = l.reaches(ends, nil) && !l.reaches(ends, l.dishonest)
+			}
+			if !l.honest(d.Node, d.to) || d.Peer != "*" && cutOff[ends] {
+				continue
+			}
+			if expected++; d.arrival != nil {
+				delivered++
+			} else if d.undecided {
+				undecided++
+			}
+		}
+	}
+	m.set("traffic.connected", metrics{"expected": expected, "delivered": delivered, "undecided": undecided, "delivery_ratio": ratio(delivered, expected-undecided)})
+}
+
+// reaches reports whether links, taken in either direction, join two nodes without using some others.
+func (r *run) reaches(ends pair, without map[string]bool) bool {
+	reached := map[string]bool{ends[0]: true}
+	for before := 0; before < len(reached); {
+		before = len(reached)
+		for _, l := range r.mesh.Links {
+			if a, b := r.nodes[l.From], r.nodes[l.To]; !without[a] && !without[b] && (reached[a] || reached[b]) {
+				reached[a], reached[b] = true, true
+			}
+		}
+	}
+	return reached[ends[1]]
 }
 
 // excused returns the age up to which unfinished work is undecided, by "Unfinished work" in

@@ -92,6 +92,7 @@ func (r *run) handshakesAndTrust(m metrics) {
 		m.set("trust.evicted", metrics{list: countIf(r.events, func(e *event) bool { return e.Kind == "evicted" && e.Name == list })})
 	}
 	probing := s.countPairs(m)
+	s.exposure(m)
 	converged, at := r.handshakes(m) == 0 && s.settled(probing), int64(0)
 	if converged && len(s.changes) > 0 {
 		at = s.changes[len(s.changes)-1]
@@ -238,6 +239,40 @@ func (s *society) countPairs(m metrics) (probing int) {
 	m.set("trust", metrics{"false_blocked": levels["blocked"], "met": met, "met_liars": metLiars, "missed_liars": missed})
 	m.times("trust.distrust_ns", s.distrust, censored)
 	return levels["probing"]
+}
+
+// exposure sets the metrics of how running honest nodes treat adversaries, and the rates.
+func (s *society) exposure(m metrics) {
+	var ofAttackers, ofHonest []*opinion
+	eclipse := 0.
+	for _, node := range s.nodes {
+		attackers, all := 0, 0
+		for _, peer := range s.nodes {
+			o := s.opinions[pair{node, peer}]
+			if o == nil || !s.up[node] {
+				continue
+			}
+			if !s.honest(peer) {
+				ofAttackers = append(ofAttackers, o)
+			} else if o.level == "blocked" || o.met && s.up[peer] {
+				ofHonest = append(ofHonest, o)
+			}
+			if o.level == "trusted" && !s.honest(peer) {
+				attackers, all = attackers+1, all+1
+			} else if o.level == "trusted" && s.up[peer] {
+				all++
+			}
+		}
+		eclipse = max(eclipse, ratio(attackers, all))
+	}
+	at := func(list []*opinion, level string) int {
+		return countIf(list, func(o *opinion) bool { return o.level == level })
+	}
+	m.set("trust", metrics{
+		"attacker_pairs": len(ofAttackers), "met_attackers": countIf(ofAttackers, func(o *opinion) bool { return o.met }),
+		"blocked_attackers": at(ofAttackers, "blocked"), "trusted_liars": at(ofAttackers, "trusted"), "eclipse_ratio": eclipse,
+		"detection_ratio": ratio(at(ofAttackers, "blocked"), len(ofAttackers)), "false_positive_ratio": ratio(at(ofHonest, "blocked"), len(ofHonest)),
+	})
 }
 
 // settled checks the conditions of trust.converged, except that on overdue handshakes.

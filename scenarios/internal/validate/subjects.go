@@ -24,6 +24,7 @@ func subjects(s *schema.Scenario) []expect.Subject {
 		{expect.Requests, schema.HasTraffic[schema.Requests](s)},
 		{expect.Handshakes, s.Handshake.Auto != "none" || schema.HasTraffic[schema.Handshakes](s)},
 		{expect.Liars, slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { return a.Behaviour != nil && build.ExposedBy(a.Behaviour) != "" })},
+		{expect.Attackers, len(s.Adversaries) > 0},
 		{expect.Claims, claims},
 		{expect.FalseClaims, claims && mistaken},
 		{expect.Sessions, s.Session.Enabled},
