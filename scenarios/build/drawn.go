@@ -131,8 +131,8 @@ func (d *faultSampler) resolveDrawn(kind schema.FaultKind) schema.FaultKind {
 				*list = d.ids(d.mesh.Draw(*list, d.all(), d.seed.Stream(d.path+"nodes")))
 			}
 		case *schema.LinkSet:
-			if n, ok := schema.DrawnCount(*list); ok {
-				*list = d.links(int(n))
+			if random, at := schema.FindRandom(*list); at >= 0 {
+				*list = d.links(random)
 			}
 		case *[][]string:
 			if n, ok := schema.DrawnGroups(*list); ok {
@@ -183,8 +183,8 @@ func (d *faultSampler) first(stream string, nodes []sim.NodeID, n int) []sim.Nod
 	return chosen
 }
 
-// links returns the names of the n pairs of linked nodes with the lowest draws.
-func (d *faultSampler) links(n int) schema.LinkSet {
+// links returns the names of the pairs of linked nodes with the lowest draws.
+func (d *faultSampler) links(random schema.RandomNodes) schema.LinkSet {
 	pairs := d.mesh.Pairs()
 	draws := make(map[topology.Ends]uint64, len(pairs))
 	for _, p := range pairs {
@@ -193,7 +193,7 @@ func (d *faultSampler) links(n int) schema.LinkSet {
 	slices.SortFunc(pairs, func(a, b topology.LinkPair) int {
 		return cmp.Or(cmp.Compare(draws[a.Ends], draws[b.Ends]), topology.CompareEnds(a.Ends, b.Ends))
 	})
-	pairs = pairs[:min(n, len(pairs))]
+	pairs = pairs[:min(int(random.Count(len(pairs))), len(pairs))]
 	slices.SortFunc(pairs, func(a, b topology.LinkPair) int { return topology.CompareEnds(a.Ends, b.Ends) })
 	set := make(schema.LinkSet, len(pairs))
 	for i, p := range pairs {

@@ -129,8 +129,8 @@ func writeOutNodes(s *schema.Scenario, m *topology.Mesh) *schema.Scenario {
 	}
 	for i := range c.Adversaries {
 		a := &c.Adversaries[i]
-		if open(a.Nodes.Names()) {
-			a.Nodes = schema.NodeSet{IDs: m.IDsOf(b.Adversaries(i))}
+		if nodes := b.Adversaries(i); open(a.Nodes.Names()) && len(nodes) > 0 { // a set without ids means all nodes
+			a.Nodes = schema.NodeSet{IDs: m.IDsOf(nodes)}
 		}
 		a.Behaviour = mapNodeLists(a.Behaviour, named)
 	}

@@ -34,13 +34,17 @@ func DrawnGroups(groups [][]string) (n int64, ok bool) {
 	return DrawnCount(groups[0])
 }
 
+// IsDrawn reports whether a list consists of { random = N } or { random = "20%" }.
 func IsDrawn(names ...string) bool {
-	_, ok := DrawnCount(names)
-	return ok
+	random, at := FindRandom(names)
+	return len(names) == 1 && at == 0 && random.Among == ""
 }
 
 func parseGroups(raw any) ([][]string, error) {
 	if table, ok := raw.(map[string]any); ok {
+		if _, isText := table["random"].(string); isText {
+			return nil, errors.New("random is the number of groups, so it must be a whole number")
+		}
 		n, err := parseDrawn(table)
 		return [][]string{{Drawn(n)}}, err
 	}

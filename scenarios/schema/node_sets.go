@@ -4,7 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+
+	"meshsim/sim"
 )
 
 // The node sets, which may appear in any list of node ids. If a node has such a name, the
@@ -15,18 +18,33 @@ const (
 )
 
 // RandomNodes is the entry { random = N, among = "honest" } of a NodeList or NodeSet: N
-// nodes in addition to those that the list names, drawn once per run.
+// nodes in addition to those that the list names, drawn once per run. In place of N, it may
+// give a percentage: { random = "20%" }.
 type RandomNodes struct {
-	N     int64
-	Among string // Honest or Adversaries; "" for all nodes
+	N        int64  // 0 if the entry gives a percentage
+	Among    string // Honest or Adversaries; "" for all nodes
+	Fraction Ratio  // used if N is 0
+}
+
+// Count returns how many members of a population the entry selects. A percentage is rounded
+// to the nearest number, halves up, but only 0% selects none.
+func (r RandomNodes) Count(population int) int64 {
+	if r.N > 0 || r.Fraction == 0 {
+		return r.N
+	}
+	return max(1, int64(sim.ScaleHalfUp(uint64(population), uint64(r.Fraction), uint64(sim.One))))
 }
 
 // String returns the entry as it appears in a list, and in TOML.
 func (r RandomNodes) String() string {
-	if r.Among == "" {
-		return Drawn(r.N)
+	amount := strconv.FormatInt(r.N, 10)
+	if r.N == 0 {
+		amount = Quote(FormatRatio(r.Fraction))
 	}
-	return fmt.Sprintf("{ random = %d, among = %q }", r.N, r.Among)
+	if r.Among == "" {
+		return "{ random = " + amount + " }"
+	}
+	return fmt.Sprintf("{ random = %s, among = %q }", amount, r.Among)
 }
 
 // FindRandom returns the first RandomNodes entry of a list and its index, or −1.
@@ -35,11 +53,9 @@ func FindRandom(list []string) (RandomNodes, int) {
 		if !strings.HasPrefix(entry, "{ random = ") {
 			continue
 		}
-		for _, among := range []string{"", Honest, Adversaries} {
-			plain := strings.Replace(entry, fmt.Sprintf(", among = %q", among), "", 1)
-			if n, ok := DrawnCount([]string{plain}); ok {
-				return RandomNodes{n, among}, i
-			}
+		table, _ := ParseTOMLValue(entry).(map[string]any)
+		if random, err := parseRandomNodes(table); err == nil {
+			return random, i
 		}
 	}
 	return RandomNodes{}, -1
@@ -63,15 +79,30 @@ func (s NodeSet) Names() []string {
 func parseRandomNodes(table map[string]any) (RandomNodes, error) {
 	raw, limited := table["among"]
 	if _, random := table["random"]; !limited || !random || len(table) != 2 {
-		n, err := parseDrawn(table)
-		return RandomNodes{N: n}, err
+		return parseRandomAmount(table)
 	}
 	among, _ := raw.(string)
 	if among != Honest && among != Adversaries {
 		return RandomNodes{}, fmt.Errorf("among is not a node set; allowed: %q or %q", Honest, Adversaries)
 	}
-	n, err := parseDrawn(map[string]any{"random": table["random"]})
-	return RandomNodes{n, among}, err
+	random, err := parseRandomAmount(map[string]any{"random": table["random"]})
+	random.Among = among
+	return random, err
+}
+
+// parseRandomAmount reads { random = N } or { random = "20%" }.
+func parseRandomAmount(table map[string]any) (RandomNodes, error) {
+	raw, given := table["random"]
+	if _, whole := raw.(int64); whole || !given || len(table) != 1 {
+		n, err := parseDrawn(table)
+		return RandomNodes{N: n}, err
+	}
+	text, _ := raw.(string)
+	fraction, err := parseRatio(text)
+	if err != nil || !strings.HasSuffix(text, "%") {
+		return RandomNodes{}, errors.New(`random must be a whole number or a percentage from "0%" to "100%"`)
+	}
+	return RandomNodes{Fraction: fraction}, nil
 }
 
 // parseNodeEntries reads a list of names, of which one may be a table { random = N }.

@@ -136,16 +136,16 @@ func parseDrawn(table map[string]any) (int64, error) {
 }
 
 func formatLinkSet(s LinkSet) string {
-	if n, ok := DrawnCount(s); ok {
-		return Drawn(n)
+	if IsDrawn(s...) {
+		return s[0]
 	}
 	return quoteList(s)
 }
 
 func parseLinkSet(raw any) (LinkSet, error) {
 	if table, ok := raw.(map[string]any); ok {
-		n, err := parseDrawn(table)
-		return LinkSet{Drawn(n)}, err
+		random, err := parseRandomAmount(table)
+		return LinkSet{random.String()}, err
 	}
 	list, ok := raw.([]any)
 	if text, isText := raw.(string); isText {

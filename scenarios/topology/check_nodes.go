@@ -28,7 +28,7 @@ func (m *Mesh) CheckNodes(r *schema.Report, path string, list schema.NodeList) [
 // CheckNames is CheckIDs for a list that may have random nodes. It reports if there are too
 // few nodes to draw them from.
 func (m *Mesh) CheckNames(r *schema.Report, path string, list []string) {
-	random, at := schema.FindRandom(list)
+	_, at := schema.FindRandom(list)
 	if _, inverted := schema.Excepted(list); inverted || at < 0 {
 		m.CheckIDs(r, path, list)
 		return
@@ -38,8 +38,12 @@ func (m *Mesh) CheckNames(r *schema.Report, path string, list []string) {
 		return
 	}
 	m.checkIDs(r, path, list, at)
-	if most := len(m.candidates(list, m.all())); random.N > int64(most) && m.setsKnown(r) && !r.Touches(path) {
-		r.Add(path, schema.NodeList(list), "selects %d random nodes, but there are only %d to choose from", random.N, most)
+	switch pool, count := m.candidates(list, m.all()); {
+	case r.Touches(path):
+	case count == 0 && len(list) == 1:
+		r.Add(path, schema.NodeList(list), `selects no node; "0%%" is allowed only for the nodes of an [[adversary]]`)
+	case count > int64(len(pool)) && m.setsKnown(r):
+		r.Add(path, schema.NodeList(list), "selects %d random nodes, but there are only %d to choose from", count, len(pool))
 	}
 }
 
@@ -103,6 +107,8 @@ func (m *Mesh) CheckNotEmpty(r *schema.Report, path string, list []string) {
 	why := "the scenario has no [[adversary]]"
 	if list[0] == schema.Honest {
 		why = "all nodes are adversaries"
+	} else if m.HasAdversaryEntries() {
+		why = "0% of the nodes are adversaries"
 	}
 	r.Add(path, list[0], "is empty, because %s; allowed: at least one node", why)
 }

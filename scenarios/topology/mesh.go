@@ -178,8 +178,11 @@ func (m *Mesh) CheckLinks(r *schema.Report, path string, set schema.LinkSet) (en
 	if r.Touches(path) {
 		return nil
 	}
-	if n, ok := schema.DrawnCount(set); ok {
-		if most := len(m.Pairs()); n > int64(most) && !m.NodesOpen && !m.LinksOpen {
+	if schema.IsDrawn(set...) {
+		random, _ := schema.FindRandom(set)
+		if most := len(m.Pairs()); random.Count(most) == 0 {
+			r.Add(path, set, `selects no link; allowed: more than "0%%"`)
+		} else if random.Count(most) > int64(most) && !m.NodesOpen && !m.LinksOpen {
 			r.Add(path, set, "is more than the mesh has; allowed: 1 … %d pairs of linked nodes", most)
 		}
 		return nil

@@ -92,26 +92,29 @@ func (m *Mesh) Select(set schema.NodeSet, draws sim.Stream) []sim.NodeID {
 
 // Draw returns the nodes that a list names and its random nodes, ascending. These come from
 // the pool, unless the list gives another one. They are those whose keys have the lowest
-// draws, so that an additional node changes at most one of them.
+// draws, so that an additional node changes at most one of them, and a larger number or
+// percentage includes the nodes of a smaller one.
 func (m *Mesh) Draw(list []string, pool []sim.NodeID, draws sim.Stream) []sim.NodeID {
-	random, _ := schema.FindRandom(list)
-	pool = m.candidates(list, pool)
+	pool, count := m.candidates(list, pool)
 	rank := make([]uint64, len(m.Nodes))
 	for _, n := range pool {
 		rank[n] = draws.Draw(sim.Key{Source: sim.Hash(m.Nodes[n].Key)}, 0)
 	}
 	slices.SortFunc(pool, func(a, b sim.NodeID) int { return cmp.Or(cmp.Compare(rank[a], rank[b]), cmp.Compare(a, b)) })
-	nodes := append(m.Named(list), pool[:min(random.N, int64(len(pool)))]...)
+	nodes := append(m.Named(list), pool[:min(count, int64(len(pool)))]...)
 	slices.Sort(nodes)
 	return nodes
 }
 
-// candidates returns the nodes from which the random ones of a list are drawn.
-func (m *Mesh) candidates(list []string, pool []sim.NodeID) []sim.NodeID {
-	if random, _ := schema.FindRandom(list); random.Among != "" {
+// candidates returns the nodes from which the random ones of a list are drawn, and how many
+// to draw. A percentage refers to these candidates.
+func (m *Mesh) candidates(list []string, pool []sim.NodeID) ([]sim.NodeID, int64) {
+	random, _ := schema.FindRandom(list)
+	if random.Among != "" {
 		pool = m.members(random.Among)
 	}
-	return without(pool, m.Named(list))
+	pool = without(pool, m.Named(list))
+	return pool, random.Count(len(pool))
 }
 
 // AdversaryNodes returns the nodes of the i-th [[adversary]] entry and the further ids of
@@ -126,6 +129,9 @@ func (m *Mesh) AdversaryNodes(seed sim.Seed, i int, set schema.NodeSet) []sim.No
 	slices.Sort(nodes)
 	return nodes
 }
+
+// HasAdversaryEntries reports whether the scenario has an [[adversary]], even one without nodes.
+func (m *Mesh) HasAdversaryEntries() bool { return len(m.scenario.Adversaries) > 0 }
 
 // drawAdversaries returns the nodes of all [[adversary]] entries, ascending.
 func (m *Mesh) drawAdversaries(seed sim.Seed) (all []sim.NodeID) {

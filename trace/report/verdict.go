@@ -229,6 +229,9 @@ func (r *Run) moments() []happening {
 		}
 	}
 	for _, a := range r.Adversaries {
+		if len(a.Nodes) == 0 {
+			continue
+		}
 		verb := " starts"
 		if len(a.Nodes) > 1 {
 			verb = " start"

@@ -91,6 +91,10 @@ func waitingTime(name string, l *trace.LatencySummary) string {
 
 // adversary prints the nodes of an [[adversary]], how many honest nodes block them, and their harm.
 func (p *printer) adversary(a *run.AdversaryResult) {
+	if len(a.Nodes) == 0 {
+		p.row("adversary", "no nodes (%s)", a.Behaviour)
+		return
+	}
 	blocked := fmt.Sprintf("blocked by %s of %s%s", human.Count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
 	var accepted, neverLied string
 	if a.FalseAccepted > 0 {

@@ -171,9 +171,9 @@ func (r *Results) panelsOf(a axes) (groups [][]int, titles []string) {
 
 func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summary, s scale) {
 	columns, lines := r.valuesOf(a.x), r.valuesOf(a.line)
-	width := float64(plotRight-plotLeft) / float64(len(columns))
+	centres, width := placeColumns(columns)
 	for i, text := range columns {
-		p.Labels = append(p.Labels, mark{rounded(plotLeft + width*(float64(i)+0.5)), human.Shorten(text, max(int(width/6.5), 3))})
+		p.Labels = append(p.Labels, mark{rounded(centres[i]), human.Shorten(text, max(int(width/6.5), 3))})
 	}
 	apart := min(9, width/float64(len(lines)+1)) // so that error bars don't cover each other
 	for l, name := range lines {
@@ -186,7 +186,7 @@ func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summa
 			}
 			low, high := errorBar(n)
 			c := chartPoint{
-				X: rounded(plotLeft + width*(float64(x)+0.5) + apart*(float64(l)-float64(len(lines)-1)/2)),
+				X: rounded(centres[x] + apart*(float64(l)-float64(len(lines)-1)/2)),
 				Y: s.y(n.Mean), Low: s.y(low), High: s.y(high), Mark: symbols[l%len(symbols)],
 				Text:       settingsText(r.Plan.Keys, r.Points[i].Values) + ": " + m.estimate(n),
 				Unreliable: !n.Reliable, Partial: n.N < n.Runs || n.Censored > 0,
@@ -246,6 +246,37 @@ func newScale(at []Summary) scale {
 
 func (s scale) y(v float64) float64 {
 	return rounded(plotBottom - (v-s.first)/(s.top-s.first)*(plotBottom-plotTop))
+}
+
+// minColumnWidth is the room that a label such as "100%" needs.
+const minColumnWidth = 30
+
+// placeColumns returns the centre of each value on the x axis, and the room for its label.
+// Ascending percentages are placed to scale if their labels fit; other values are evenly spaced.
+func placeColumns(values []string) (centres []float64, width float64) {
+	width = float64(plotRight-plotLeft) / float64(len(values))
+	var numbers []float64
+	for i, text := range values {
+		centres = append(centres, plotLeft+width*(float64(i)+0.5))
+		if digits, ok := strings.CutSuffix(text, "%"); ok {
+			if v, err := strconv.ParseFloat(digits, 64); err == nil && (len(numbers) == 0 || v > numbers[len(numbers)-1]) {
+				numbers = append(numbers, v)
+			}
+		}
+	}
+	last := len(values) - 1
+	if last < 2 || len(numbers) != len(values) {
+		return centres, width
+	}
+	scaled, narrowest := slices.Clone(centres), width
+	for i := 1; i <= last; i++ {
+		scaled[i] = centres[0] + (centres[last]-centres[0])*(numbers[i]-numbers[0])/(numbers[last]-numbers[0])
+		narrowest = min(narrowest, scaled[i]-scaled[i-1])
+	}
+	if narrowest < minColumnWidth {
+		return centres, width
+	}
+	return scaled, narrowest
 }
 
 // cleaned removes what adding up steps leaves in the last digits.

@@ -31,16 +31,20 @@ func checkActions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 			r.Add(path, nil, "expands to more than %d actions, counting the earlier ones; use fewer node sets", maxActions)
 			return
 		}
-		if s.Actions[i].Kind != nil && !blocksAdversaries(&s.Actions[i]) && !m.NodesOpen && !r.Touches(path, "adversary") && len(build.ExpandActions(s.Actions[i:i+1], m)) == 0 {
+		if s.Actions[i].Kind != nil && !mayBeSkipped(&s.Actions[i], m) && !m.NodesOpen && !r.Touches(path, "adversary") && len(build.ExpandActions(s.Actions[i:i+1], m)) == 0 {
 			r.Add(path, nil, "needs a different node for each key, but its node sets are too small")
 		}
 	}
 }
 
-// blocksAdversaries reports whether an action blocks the set of adversaries. That set may be
-// empty, so that a sweep over the number of adversaries can start at 0.
-func blocksAdversaries(a *schema.Action) bool {
-	return a.Kind == schema.Block{Peer: schema.Adversaries} && a.Node != schema.Adversaries
+// mayBeSkipped reports whether an action may name an empty set of adversaries, so that a sweep
+// can start without any. That holds for an action that blocks them, and for all actions if 0% of
+// the nodes are adversaries.
+func mayBeSkipped(a *schema.Action, m *topology.Mesh) bool {
+	if a.Kind == (schema.Block{Peer: schema.Adversaries}) && a.Node != schema.Adversaries {
+		return true
+	}
+	return a.Kind != nil && Names(a, schema.Adversaries) && m.HasAdversaryEntries() && len(m.Named([]string{schema.Adversaries})) == 0
 }
 
 // checkActionNodes reports nodes of an action that do not exist or are named twice. It returns
@@ -54,7 +58,7 @@ func checkActionNodes(a *schema.Action, r *schema.Report, path string, m *topolo
 		}
 		m.CheckIDs(r, place, []string{name})
 		if m.IsSet(name) {
-			if key != "peer" || !blocksAdversaries(a) {
+			if name != schema.Adversaries || !mayBeSkipped(a, m) {
 				m.CheckNotEmpty(r, place, []string{name})
 			}
 			combinations = max(combinations, 1) * len(m.Named([]string{name}))

@@ -123,6 +123,7 @@ func checkAdversaryNodes(s *schema.Scenario, r *schema.Report, m *topology.Mesh)
 		case r.Touches(key):
 		case random.Among != "" || !m.NodesOpen && slices.ContainsFunc(nodes.IDs, m.IsSet):
 			r.Add(key, nodes, `is circular: the [[adversary]] entries define "honest" and "adversaries"; allowed: ids, "*", { random = N } or { all_but = [ids] }`)
+		case schema.IsDrawn(nodes.IDs...) && random.N == 0: // any percentage is valid; a sweep may start at 0%
 		default:
 			m.CheckNames(r, key, nodes.Names())
 		}
@@ -215,7 +216,7 @@ func lintForwarders(b *build.Builder, r *schema.Report) {
 	}
 	for i, a := range b.Scenario.Adversaries {
 		between := func(id sim.NodeID) bool { return len(neighbours[id]) > 1 }
-		if build.ForwardsBadly(a.Behaviour) && !slices.ContainsFunc(b.Adversaries(i), between) {
+		if nodes := b.Adversaries(i); build.ForwardsBadly(a.Behaviour) && len(nodes) > 0 && !slices.ContainsFunc(nodes, between) {
 			r.Warn(schema.ElementPath("adversary", i)+".nodes", a.Nodes, "never forward a message, because none of them has two neighbours")
 		}
 	}
