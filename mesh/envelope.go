@@ -29,6 +29,7 @@ type Envelope struct {
 	Flow    trace.Flow
 	N       int64
 	Control bool       // of a routing protocol: it crosses a single link
+	Flooded bool       // under adaptive routing, the previous hop flooded it; only a sinkhole reads this
 	Sent    clock.Time // true time of submission
 	Copy    int32      // 1: the duplicate that the last link made
 

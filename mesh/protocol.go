@@ -2,6 +2,7 @@ package mesh
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -54,6 +55,15 @@ func (r *Router) TimerOwner(tag uint64) Protocol {
 	}
 	return nil
 }
+
+// ContextOf returns the context of one of the router's protocols, so that a node around the router
+// can act for that protocol. It is valid until the router's next step.
+func (r *Router) ContextOf(p Protocol, now clock.Time, out *Outbox) *Context {
+	return r.protocols.context(slices.Index(r.protocols.all, p), now, out)
+}
+
+// Verify reports whether an envelope is signed with the key that the node has for its origin.
+func (c *Context) Verify(e *Envelope) bool { return c.router.verify(e) }
 
 // key returns the key of a node, which identifies it in random draws.
 func (c *Context) key(id sim.NodeID) string { return c.router.author.keys[id] }

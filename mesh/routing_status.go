@@ -12,6 +12,22 @@ type Knowledge struct {
 	Adjacencies []Adjacency   `json:"adjacencies"`
 	Adverts     []KnownAdvert `json:"adverts,omitempty"` // link_state: the latest of each origin
 	Routes      []KnownRoute  `json:"routes,omitempty"`  // distance_vector: one for each destination that ever had a route
+	Flows       []KnownFlow   `json:"flows,omitempty"`   // adaptive
+}
+
+// KnownFlow holds a node's estimates for the packets from one origin to one destination.
+type KnownFlow struct {
+	Origin      string     `json:"origin"`
+	Destination string     `json:"destination"`
+	Estimates   []Estimate `json:"estimates"` // one for each neighbour
+}
+
+// Estimate is a neighbour's record for a flow.
+type Estimate struct {
+	Neighbour      string  `json:"neighbour"`
+	Reliability    float64 `json:"reliability"`    // from 0 to 1
+	Acknowledged   int64   `json:"acknowledged"`   // packets sent to it
+	Unacknowledged int64   `json:"unacknowledged"` // packets sent to it that timed out
 }
 
 // Adjacency is the state of a neighbour.

@@ -5,6 +5,7 @@ const (
 	Neighbours     = "neighbour discovery" // part of every protocol that learns routes
 	LinkState      = "link_state"
 	DistanceVector = "distance_vector"
+	Adaptive       = "adaptive"
 	Peers          = "peers"
 	CIP            = "CIP"
 	LIP            = "LIP"
@@ -23,6 +24,11 @@ var All = []Type{
 		"advertises the sender's cost to each destination; a route without `metric_ns` is withdrawn",
 	),
 	message("SEQNO_REQUEST", DistanceVector, `{"destination":"n2","seqno":2}`, "requests a route with at least this sequence number"),
+	message(
+		"ROUTE_ACK", Adaptive,
+		`{"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","signature":"c2lnbmF0dXJl"}`,
+		"proves with the destination's signature that the envelope with this id arrived; passed back hop by hop",
+	),
 	message("ANNOUNCE", Peers, `{"address":"ws://n3:8765","capabilities":["relay"],"kind":"agent","peer_id":"n3"}`, "broadcasts the sender's address, kind and capabilities"),
 
 	message("HELLO", CIP, "cip.schema.json", "begins a handshake with a challenge"),

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/mesh"
+	"meshsim/mesh/adaptive"
 	"meshsim/scenarios/world"
 )
 
@@ -46,6 +47,9 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	if err != nil {
 		return nil, err
 	}
+	if learner, ok := policy.(*adaptive.Routing); ok {
+		return learner.Wrap(b.adversary(node, env), node), nil
+	}
 	return b.adversary(node, env), nil
 }
 
@@ -83,6 +87,12 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 	case "distance_vector":
 		protocol := mesh.NewDistanceVector(b.routingConfig(env), env.Stable)
 		return single(protocol.Policy(), protocol)
+	case "adaptive":
+		learner := adaptive.New(adaptive.Config{
+			Identity: env.Identity, Names: env.Names, Neighbours: env.Neighbours, Timeout: r.AckWait(),
+			Broadcasts: flood, Random: env.Adaptive, Ranking: b.ranking.Of(env.Self),
+		})
+		return learner, []mesh.Protocol{learner}
 	}
 	panic("scenarios: strategy " + r.Strategy + " passed validation")
 }

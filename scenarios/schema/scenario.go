@@ -175,13 +175,15 @@ type Registry struct {
 
 // Routing configures forwarding.
 type Routing struct {
-	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector" doc:"how the next hop is chosen"`
+	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector adaptive" doc:"how the next hop is chosen"`
 	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope"`
 	Fanout    int64    `toml:"fanout" min:"1" max:"100000" doc:"number of neighbours, chosen at random for each envelope, to which a node gossips, floods or broadcasts; default: 3 for gossip, otherwise all"`
 	File      string   `toml:"file" doc:"for static: the routing table, as CSV with the header node,destination,next"`
 	SeenMax   int64    `toml:"seen_max" default:"65536" min:"1" max:"16777216" doc:"number of envelope ids that a node remembers to detect duplicates; the oldest are evicted first"`
 	Hello     Duration `toml:"hello_interval" default:"1s" min:"1ms" max:"1h" doc:"for link_state and distance_vector: interval between hellos, ± 10 %; a neighbour is considered down after four intervals of silence"`
 	Advertise Duration `toml:"advertise_interval" default:"5s" min:"1ms" max:"24h" doc:"for link_state and distance_vector: interval between a node's full advertisements, rounded to a multiple of hello_interval; entries expire if they are not refreshed for four intervals"`
+
+	AckTimeout Duration `toml:"ack_timeout" min:"1ms" max:"24h" doc:"for adaptive: how long a node waits for a packet's acknowledgement; it must exceed the round-trip time, or every packet is flooded; default: 500ms"`
 }
 
 // Wire configures envelopes.

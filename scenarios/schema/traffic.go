@@ -1,8 +1,10 @@
 package schema
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
+	"time"
 )
 
 // HasTraffic reports whether any traffic entry is of kind K.
@@ -35,6 +37,10 @@ func (s *Scenario) SharedMemory() Memory {
 func (r *Routing) Learns() bool {
 	return r.Strategy == "link_state" || r.Strategy == "distance_vector"
 }
+
+// AckWait returns ack_timeout or its default. The key has no default tag, which would change the
+// hash of every scenario.
+func (r *Routing) AckWait() Duration { return cmp.Or(r.AckTimeout, 500*time.Millisecond) }
 
 // Random reports whether the links are drawn at random.
 func (t Topology) Random() bool {

@@ -31,6 +31,7 @@
 //	node/KEY/start            start time: 0
 //	node/KEY/gossip           whether to send to a neighbour: message; the block is the
 //	                          neighbour's index among those that a flood would reach
+//	node/KEY/adaptive         whether to flood: message
 //	node/KEY/hello            jitter: hello number, with the incarnation in its upper half
 //	node/KEY/handshake        nonces, challenges, message ids (words 0 and 1) and jitter (word 0):
 //	                          (peer, sample number for that peer); copy is the incarnation

@@ -84,6 +84,7 @@ func (w *World) createNode(id sim.NodeID) error {
 		Now: w.engine.Now, Store: &s.stores[id],
 		Draws: stream("draws"), Hello: stream("hello"), Gossip: stream("gossip"), Handshake: stream("handshake"), Claims: stream("claims"),
 		Sync: stream("sync"), Announce: stream("announce"), Adversary: stream("adversary"), Session: stream("session"),
+		Adaptive: stream("adaptive"),
 	})
 	if err != nil {
 		return fmt.Errorf("node %s: %w", spec.ID, err)

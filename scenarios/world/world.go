@@ -86,7 +86,7 @@ type NodeEnv struct {
 	Draws sim.Stream // random draws for custom nodes; a key and a copy number identify a draw
 
 	// Random streams of this node for the protocols that they are named after.
-	Hello, Gossip, Handshake, Claims, Sync, Announce, Adversary, Session sim.Stream
+	Hello, Gossip, Handshake, Claims, Sync, Announce, Adversary, Session, Adaptive sim.Stream
 }
 
 // World is a run in progress. It must be used by one goroutine only.

@@ -140,6 +140,9 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 	case !static && s.Routing.File != "":
 		r.Add("routing.file", s.Routing.File, "applies only to the static strategy, not to %s", s.Routing.Strategy)
 	}
+	if s.Routing.AckTimeout != 0 && s.Routing.Strategy != "adaptive" && !r.Touches("routing.strategy", "routing.ack_timeout") {
+		r.Warn("routing.ack_timeout", s.Routing.AckTimeout, "applies only to the adaptive strategy, not to %s", s.Routing.Strategy)
+	}
 	if s.Routing.Advertise < s.Routing.Hello && !r.Touches("routing.hello_interval", "routing.advertise_interval") {
 		r.Add("routing.advertise_interval", s.Routing.Advertise, "is less than hello_interval (%s)", schema.FormatDuration(s.Routing.Hello))
 	}

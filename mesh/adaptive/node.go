@@ -1,0 +1,81 @@
+package adaptive
+
+import (
+	"cmp"
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// node shows a Routing what its node did with each packet. It lies outside any adversary
+// behaviour, so a node neither awaits nor passes on acknowledgements of packets that it discarded.
+type node struct {
+	inner   mesh.Node
+	router  *mesh.Router
+	routing *Routing
+}
+
+// Wrap returns the node to run in place of inner, which is the router or an adversary around it.
+// The router must have r as its policy and among its protocols.
+func (r *Routing) Wrap(inner mesh.Node, router *mesh.Router) mesh.Node {
+	return &node{inner, router, r}
+}
+
+// Unwrap implements mesh.Wrapper.
+func (n *node) Unwrap() mesh.Node { return n.inner }
+
+// Step implements mesh.Node.
+func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	first := len(out.Acts)
+	n.inner.Step(now, in, out)
+	r := n.routing
+	c := n.router.ContextOf(r, now, out)
+	for _, a := range out.Acts[first:] {
+		e := a.Envelope
+		switch {
+		case e == nil || e.Broadcast():
+		case a.Kind == mesh.ActSend:
+			_, floods := r.choose(e, a.To)
+			e.Flooded = floods || len(a.To) > 1
+			r.sent(c, e, a.To)
+		case in.Kind != mesh.Arrive || e != in.Envelope:
+		case a.Kind == mesh.ActDeliver, a.Reason.ByHandler():
+			r.delivered(c, e)
+		case a.Reason == trace.Duplicate && c.Verify(e): // the router drops duplicates unverified
+			r.received(c, e)
+		}
+	}
+}
+
+// MayFlood reports whether the node may flood a probe for which Route returned these next hops.
+func (n *node) MayFlood(probe *mesh.Envelope, next []sim.NodeID) bool {
+	_, floods := n.routing.choose(probe, next)
+	return floods
+}
+
+// Knowledge returns the node's estimates, ordered by origin and destination.
+func (n *node) Knowledge() *mesh.Knowledge {
+	r := n.routing
+	var flows []*flow
+	for e := r.flows.recent.Front(); e != nil; e = e.Next() {
+		flows = append(flows, e.Value.(*flow))
+	}
+	slices.SortFunc(flows, func(a, b *flow) int {
+		return cmp.Or(cmp.Compare(a.id.origin, b.id.origin), cmp.Compare(a.id.destination, b.id.destination))
+	})
+	k, names := &mesh.Knowledge{Adjacencies: []mesh.Adjacency{}}, r.config.Names
+	for _, f := range flows {
+		known := mesh.KnownFlow{Origin: names[f.id.origin], Destination: names[f.id.destination]}
+		for i, s := range f.estimates {
+			known.Estimates = append(known.Estimates, mesh.Estimate{
+				Neighbour: names[r.config.Neighbours[i]], Reliability: float64(s.value()) / float64(sim.One),
+				Acknowledged: s.acknowledged, Unacknowledged: s.expired,
+			})
+		}
+		k.Flows = append(k.Flows, known)
+	}
+	return k
+}

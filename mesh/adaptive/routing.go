@@ -1,0 +1,109 @@
+package adaptive
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/internal/msgtype"
+	"meshsim/mesh"
+	"meshsim/sim"
+)
+
+// Config configures the routing of one node. All fields are required.
+type Config struct {
+	Identity   mesh.Identity // signs acknowledgements
+	Names      []string      // node ids by number; not modified
+	Neighbours []sim.NodeID  // in ascending order; not modified
+	Timeout    time.Duration // how long the node waits for an acknowledgement
+	Broadcasts mesh.Flood    // forwards broadcasts
+	Random     sim.Stream    // of this node; decides which packets are flooded
+	Ranking    sim.Ranking   // of this node; breaks ties between equal estimates
+}
+
+// Routing is both the forwarding policy and the routing protocol of a node. It learns only if
+// the node is passed to Wrap.
+type Routing struct {
+	config  Config
+	down    []bool // by neighbour index: the link is down
+	flows   flowTable
+	packets packetTable
+}
+
+// New returns the routing of a node that knows nothing yet.
+func New(c Config) *Routing {
+	return &Routing{config: c, down: make([]bool, len(c.Neighbours))}
+}
+
+// Next implements mesh.ForwardingPolicy. It changes no state.
+func (r *Routing) Next(v mesh.View, e *mesh.Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	if e.Broadcast() {
+		return r.config.Broadcasts.Next(v, e, from, buf)
+	}
+	first := len(buf)
+	for i, n := range r.config.Neighbours {
+		if !r.down[i] && v.Usable(e, n) {
+			buf = append(buf, n)
+		}
+	}
+	if best, floods := r.choose(e, buf[first:]); !floods {
+		return append(buf[:first], best)
+	}
+	return buf
+}
+
+// choose returns the candidate with the highest estimate, and whether the packet is flooded
+// instead. A probe stands for all packets, so it is flooded if any packet may be.
+func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.NodeID, floods bool) {
+	f := r.flows.find(flowOf(e))
+	if f == nil {
+		return sim.NoNode, true
+	}
+	best, highest := sim.NoNode, sim.Ratio(0)
+	for _, n := range candidates {
+		value := f.estimates[r.index(n)].value()
+		if best == sim.NoNode || value > highest || value == highest && r.config.Ranking.Less(n, best) {
+			best, highest = n, value
+		}
+	}
+	p := floodProbability(highest)
+	if e.IsProbe() {
+		return best, p > 0
+	}
+	return best, p.Hit(r.config.Random.Draw(e.Key, 0))
+}
+
+// reliable is the estimate from which a node never floods.
+const reliable = sim.One / 4 * 3
+
+// floodProbability returns (1 − best/reliable)⁴, or 0 if the best estimate is reliable.
+func floodProbability(best sim.Ratio) sim.Ratio {
+	p := sim.Share(int64(reliable-min(best, reliable)), int64(reliable))
+	p = p.Times(p)
+	return p.Times(p)
+}
+
+// Types implements mesh.Protocol.
+func (r *Routing) Types() []string { return msgtype.Of(msgtype.Adaptive) }
+
+// Tell implements mesh.Protocol.
+func (r *Routing) Tell(_ *mesh.Context, in *mesh.Input) {
+	switch in.Kind {
+	case mesh.Start: // the timers are gone, and every link counts as up
+		r.packets = packetTable{}
+		clear(r.down)
+	case mesh.Timer:
+		r.expire(in.Tag)
+	case mesh.NeighbourUp, mesh.NeighbourDown:
+		if i := r.index(in.From); i >= 0 {
+			r.down[i] = in.Kind == mesh.NeighbourDown
+		}
+	}
+}
+
+// index returns the index of a neighbour, or −1 if there is no link to that node.
+func (r *Routing) index(n sim.NodeID) int {
+	if i, ok := slices.BinarySearch(r.config.Neighbours, n); ok {
+		return i
+	}
+	return -1
+}
