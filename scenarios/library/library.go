@@ -42,7 +42,7 @@ var Groups = []Group{
 		"one-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
-		"blackhole", "tamper",
+		"blackhole", "blackhole-ring", "tamper",
 	}},
 	{"claims, consent, memory", "verified claims, human consent, replicated notes", []string{
 		"claim-partition", "forgetful-claims", "false-citation", "sybils", "sybils-quorum-3", "consent", "late-joiner",

@@ -72,5 +72,5 @@ func topicOfType(typ string) topics {
 
 // isRouting reports whether typ is a routing message. Routing messages go to neighbours only.
 func isRouting(typ string) bool {
-	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST"
+	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK"
 }

@@ -134,6 +134,8 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 		return object(e, "%s forwards an envelope that has crossed %d links; the limit is %d", m.name(e.Node), hops, m.limit)
 	case !broadcast && m.blocked[[2]sim.NodeID{e.Node, e.Destination}]:
 		return object(e, "%s forwards an envelope for %s, which it blocks", m.name(e.Node), m.name(e.Destination))
+	case !broadcast && m.strategy == "adaptive":
+		return nil // the rule adaptive checks the next hops
 	case !broadcast && m.strategy != "flood" && m.strategy != "gossip":
 		if e.Copies != 1 {
 			return object(e, "%s sends %d packets with %s routing; expected: 1", m.name(e.Node), e.Copies, m.strategy)

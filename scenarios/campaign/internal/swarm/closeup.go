@@ -99,7 +99,7 @@ func (w *swarm) fewNodes(d *draws) {
 // shortRoutes generates routing and discovery settings with short intervals.
 func (w *swarm) shortRoutes() {
 	r, d := &w.s.Routing, w.drawsFor("routing")
-	r.Strategy = pick(d, "shortest_path", "shortest_path", "flood", "link_state", "distance_vector")
+	r.Strategy = pick(d, "shortest_path", "shortest_path", "flood", "link_state", "distance_vector", "adaptive")
 	r.MaxHops = int64(pick(d, 8, 8, d.between(1, 8)))
 	r.Hello = d.duration(50*time.Millisecond, 300*time.Millisecond)
 	r.Advertise = r.Hello * time.Duration(d.between(1, 5))

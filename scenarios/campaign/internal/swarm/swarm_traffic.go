@@ -22,6 +22,9 @@ func (w *swarm) routing() {
 		r.File = "routes.csv"
 		w.s.Embed(r.File, []byte(w.routes()))
 	}
+	if r.Strategy == "adaptive" && w.on("ack_timeout", 70) {
+		r.AckTimeout = w.drawsFor("ack_timeout").duration(max(w.s.Duration/200, time.Millisecond), w.s.Duration/2)
+	}
 	if w.on("registry", 25) {
 		w.s.Registry.Start = w.drawsFor("registry").word(words("registry.start"))
 	}
@@ -138,7 +141,9 @@ func (w *swarm) floods() bool {
 }
 
 // floodsAll reports whether a strategy sends unicasts to several neighbours.
-func floodsAll(strategy string) bool { return strategy == "flood" || strategy == "gossip" }
+func floodsAll(strategy string) bool {
+	return strategy == "flood" || strategy == "gossip" || strategy == "adaptive"
+}
 
 // sources picks the senders and destinations.
 func (w *swarm) sources(d *draws, t *schema.Traffic) {
