@@ -7,14 +7,15 @@ type WaitingClaim struct {
 	Claim       string   `json:"claim"` // id
 	From        string   `json:"from"`
 	Statement   string   `json:"statement"`
-	Source      string   `json:"source"`       // uri; "": none is cited
-	Tier        string   `json:"tier"`         // of the source, in the node's own table
-	State       string   `json:"state"`        // pending or disputed
-	Rule        int64    `json:"rule"`         // that keeps it waiting (docs/protocols.md, "Claims"); 0: it has too few voices
-	Needs       int      `json:"needs"`        // voices
-	Agree       []string `json:"agree"`        // trusted peers that confirm it, each key once
-	Contradict  []string `json:"contradict"`   // likewise
-	NotAnswered []string `json:"not_answered"` // peers that were asked
+	Source      string   `json:"source"`              // uri; "": none is cited
+	Tier        string   `json:"tier"`                // of the source, in the node's own table
+	State       string   `json:"state"`               // pending or disputed
+	Rule        int64    `json:"rule"`                // that keeps it waiting (docs/protocols.md, "Claims"); 0: it has too few voices
+	Needs       int      `json:"needs"`               // voices
+	Agree       []string `json:"agree"`               // trusted peers that confirm it, each key once
+	Contradict  []string `json:"contradict"`          // likewise
+	NotAnswered []string `json:"not_answered"`        // peers that were asked
+	TooYoung    []string `json:"too_young,omitempty"` // voted, but are not yet old enough
 }
 
 // WaitingClaims lists the undecided claims in order of arrival; none if the node takes
@@ -33,6 +34,9 @@ func (r *Router) WaitingClaims() []WaitingClaim {
 			Agree: l.voices(cl, agrees), Contradict: l.voices(cl, contradicts), NotAnswered: []string{},
 		}
 		for _, v := range cl.votes {
+			if v.says != silent && l.tooYoung(v.peer) {
+				w.TooYoung = append(w.TooYoung, l.Codec.names[v.peer])
+			}
 			if !v.answered {
 				w.NotAnswered = append(w.NotAnswered, l.Codec.names[v.peer])
 			}

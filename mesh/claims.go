@@ -29,6 +29,9 @@ type ClaimsConfig struct {
 	Backoff       time.Duration // between two rounds; doubled by each round
 	Rounds        int           // the first one included
 	Chance        sim.Stream    // of this node, for jitter
+
+	// Young reports whether a trusted peer is too young to vote. It is nil if none ever is.
+	Young func(sim.NodeID) bool
 }
 
 // TrustView is the view of a node's trust that its other protocols have.

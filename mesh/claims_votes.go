@@ -50,19 +50,21 @@ func (cl *claim) resetSilentVotes() {
 }
 
 // count returns the votes for one side that count now: those of peers trusted at this
-// moment, each key once, without the sender and the node itself.
+// moment and old enough, each key once, without the sender and the node itself.
 func (l *Claims) count(cl *claim, says claimVote) []*vote {
 	l.counted, l.keys = l.counted[:0], append(l.keys[:0], l.key, l.Trusts.Key(cl.sender))
 	for i := range cl.votes {
 		v := &cl.votes[i]
 		key := l.Trusts.Key(v.peer)
-		if v.says != says || l.Trusts.Level(v.peer) != trust.Trusted || key == nil || slices.Contains(l.keys, key) {
+		if v.says != says || l.Trusts.Level(v.peer) != trust.Trusted || l.tooYoung(v.peer) || key == nil || slices.Contains(l.keys, key) {
 			continue
 		}
 		l.counted, l.keys = append(l.counted, v), append(l.keys, key)
 	}
 	return l.counted
 }
+
+func (l *Claims) tooYoung(peer sim.NodeID) bool { return l.Young != nil && l.Young(peer) }
 
 // hasQuorum reports whether one side has a quorum.
 func (l *Claims) hasQuorum(cl *claim, says claimVote) bool { return len(l.count(cl, says)) >= l.Quorum }

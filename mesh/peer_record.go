@@ -22,6 +22,8 @@ type PeerRecord struct {
 	Introductions []KeptIntroduction `json:"introductions,omitempty"` // by it, waiting until it is trusted
 	Unanswered    int                `json:"unanswered,omitempty"`    // proposals, introductions and warnings sent to it
 	Caught        bool               `json:"caught,omitempty"`        // the node has first-hand evidence against it
+	StrikesNS     []int64            `json:"strikes_ns,omitempty"`    // times of its strikes, by the node's own clock; some may have expired since the last one
+	VotesFromNS   int64              `json:"votes_from_ns,omitempty"` // when it will be old enough to vote, by the node's own clock; 0 unless it is too young
 }
 
 // PeerStatement is what a peer said about a fact.
@@ -41,11 +43,12 @@ type Proof struct {
 type KeptFact struct {
 	Statement  string   `json:"statement"`
 	Version    uint64   `json:"version"`
-	Needs      int      `json:"needs"`      // confirmations, or conflicting challenges
-	Confirmed  []string `json:"confirmed"`  // by peers that are trusted now
-	Challenged []string `json:"challenged"` // with a conflict, by peers that are trusted now
-	Asked      []string `json:"asked"`      // not answered yet
-	Answered   []string `json:"answered"`   // in any way
+	Needs      int      `json:"needs"`               // confirmations, or conflicting challenges
+	Confirmed  []string `json:"confirmed"`           // by peers that are trusted now
+	Challenged []string `json:"challenged"`          // with a conflict, by peers that are trusted now
+	Asked      []string `json:"asked"`               // not answered yet
+	Answered   []string `json:"answered"`            // in any way
+	TooYoung   []string `json:"too_young,omitempty"` // voted, but are not yet old enough
 }
 
 // KeptWarning is a warning about a peer.
@@ -138,6 +141,12 @@ func (j *Judgement) peerRecord(id sim.NodeID) PeerRecord {
 	for _, i := range f.introductions {
 		d.Introductions = append(d.Introductions, KeptIntroduction{names[i.subject], i.hops, int64(i.expires)})
 	}
+	for _, s := range f.strikes {
+		d.StrikesNS = append(d.StrikesNS, int64(s.at))
+	}
+	if j.h.Trust.Young(id) {
+		d.VotesFromNS = int64(f.probation.until)
+	}
 	d.Unanswered, d.Caught = len(f.pending), f.hasEvidence
 	return d
 }
@@ -146,9 +155,18 @@ func (j *Judgement) keptFact(p *poll) KeptFact {
 	s := p.original.fact
 	confirmed, _ := p.confirm.Trusted(j.h.Trust)
 	challenged, _ := p.conflict.Trusted(j.h.Trust)
+	var young []sim.NodeID
+	for _, votes := range []*trust.Tally[*PublicKey]{&p.confirm, &p.conflict} {
+		for voter := range votes.All() {
+			if j.h.Trust.Young(voter) {
+				young = append(young, voter)
+			}
+		}
+	}
 	return KeptFact{
 		Statement: j.Facts.statement(s.fact, s.holds), Version: s.version, Needs: j.K,
 		Confirmed: j.names(confirmed), Challenged: j.names(challenged), Asked: j.names(p.asked), Answered: j.names(p.answered),
+		TooYoung: j.names(young),
 	}
 }
 

@@ -31,6 +31,10 @@ type JudgementConfig struct {
 
 	Decay time.Duration // silence after which a peer is no longer trusted; 0: never
 
+	Strikes      int           // first-hand conflicts that block a peer, whatever it said in between; 0: no limit
+	StrikeExpire time.Duration // how long a strike counts; 0: until an override
+	MinAge       time.Duration // how long a peer must have been trusted before its votes count
+
 	Tongue FactResponder // what the node says about facts; nil: what it knows
 }
 
@@ -75,12 +79,13 @@ const (
 	byWarnings      = "warnings"      // trusted peers warned about the peer
 	byEquivocation  = "equivocation"  // the peer contradicted itself
 	byReplay        = "replay"        // a message in the peer's name was replayed
+	byStrikes       = "strikes"       // the peer reached the limit of strikes
 )
 
 // firstHand reports whether the node holds such evidence itself, and so may warn
 // others.
 func firstHand(e trust.Event, by string) bool {
-	return e == trust.Malicious || by == byContradiction || by == ByCitation
+	return e == trust.Malicious || by == byContradiction || by == byStrikes || isStrike(by)
 }
 
 // Judgement decides whom a node trusts, from its peers' statements about facts,
@@ -100,7 +105,7 @@ func firstHand(e trust.Event, by string) bool {
 // first part, lost messages are repeated and their handshakes complete. Then each round
 // of the closure takes an introduction, a handshake, an answered proposal, and
 // questions to all trusted peers, 2K at a time. No message that waits for an answer may
-// have used up its tries before.
+// have used up its tries before. MinAge adds its length to each round.
 type Judgement struct {
 	JudgementConfig
 	h      *Handshakes
@@ -128,6 +133,8 @@ type peerState struct {
 	hasEvidence        bool                    // the node has first-hand evidence against it
 	relayWarning       bool                    // trusted peers warned about it, and the node passes that on
 	releasedKey        *PublicKey              // the key pinned before an override
+	strikes            []strike                // oldest first; some may have expired
+	probation          probation               // while the peer is too young to vote
 }
 
 // notice identifies a recommendation that is sent to a peer only once.
@@ -214,6 +221,7 @@ func (j *Judgement) restart(c *Context) {
 		}
 	}
 	byRank(c.router.ranking, j.changes, func(ch levelChange) sim.NodeID { return ch.peer })
+	j.resumeProbations(c)
 	if j.Decay > 0 {
 		for id := range sim.NodeID(len(j.states)) {
 			j.h.Trust.Hear(id, c.Now)
@@ -231,12 +239,23 @@ func (j *Judgement) attributable(p *handshake, key *PublicKey) bool {
 	return p.key == key && (j.h.Trust.Authenticated(p.peer) || slices.Contains(j.Anchors, p.peer))
 }
 
-// applyEvidence applies evidence about a peer, and records a change of its level: what
-// the evidence was, whose voices were counted, and which earlier events were needed.
+// applyEvidence applies evidence about a peer, and the consequences if its level changes.
 func (j *Judgement) applyEvidence(c *Context, peer sim.NodeID, e trust.Event, by string, voices []sim.NodeID, because ...*trust.Mark) {
+	if !j.changeLevel(c, peer, e, by, voices, because) {
+		return
+	}
+	if j.Strikes > 0 && isStrike(by) {
+		j.addStrike(c, peer, because)
+	}
+	j.settle(c)
+}
+
+// changeLevel reports whether evidence changes a peer's level. If so, it records the
+// evidence, the votes that were counted, and the earlier events that were needed.
+func (j *Judgement) changeLevel(c *Context, peer sim.NodeID, e trust.Event, by string, voices []sim.NodeID, because []*trust.Mark) bool {
 	from, to := j.h.Trust.Apply(peer, e)
 	if from == to {
-		return
+		return false
 	}
 	c.Tell(trace.Event{Kind: trace.TrustUpdated, Peer: peer, Payload: trace.Payload{
 		From: trace.Trust(from), To: trace.Trust(to), Evidence: trace.Evidence(e), By: by, Voices: voices,
@@ -244,8 +263,11 @@ func (j *Judgement) applyEvidence(c *Context, peer sim.NodeID, e trust.Event, by
 	if to == trust.Blocked && firstHand(e, by) {
 		j.state(peer).hasEvidence = true
 	}
+	if to == trust.Trusted && j.MinAge > 0 {
+		j.startProbation(c, peer, j.MinAge)
+	}
 	j.changes = append(j.changes, levelChange{peer, to})
-	j.settle(c)
+	return true
 }
 
 // Level implements TrustView.
@@ -329,7 +351,11 @@ func (j *Judgement) override(c *Context, peer sim.NodeID) {
 	if p.key != nil {
 		f.releasedKey = p.key
 	}
-	*f = peerState{introductions: f.introductions, pending: f.pending, told: f.told, releasedKey: f.releasedKey}
+	kept := peerState{introductions: f.introductions, pending: f.pending, told: f.told, releasedKey: f.releasedKey, probation: f.probation}
+	if j.Strikes > 0 { // otherwise anyone could relay the forgiven lies, and they would be strikes again
+		kept.refuted = f.refuted
+	}
+	*f = kept
 	j.dropPolls(peer)
 	for _, other := range j.states {
 		if other != nil {

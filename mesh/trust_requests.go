@@ -13,6 +13,7 @@ const (
 	tagRequest = 1 << 55 // peer<<32 | serial
 	tagPoll    = 1 << 54 // serial
 	tagDecay   = 1 << 53
+	tagAge     = tagDecay // serial, which is never 0
 )
 
 // onTimer handles a timer of the judgement.
@@ -22,8 +23,10 @@ func (j *Judgement) onTimer(c *Context, tag uint64) {
 		j.retryRequest(c, tag)
 	case tag&tagPoll != 0:
 		j.pollTimeout(c, tag&^tagPoll)
-	default:
+	case tag == tagDecay:
 		j.decay(c)
+	default:
+		j.endProbation(c, tag&^tagAge)
 	}
 }
 

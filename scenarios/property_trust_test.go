@@ -31,12 +31,14 @@ type believers struct {
 	mesh     *scenarios.Mesh
 	arrived  map[uint64]arrival // by sequence number
 	levels   map[ordered]trust.Level
-	met      map[ordered]bool // the peer has answered a challenge
-	released map[ordered]bool // the peer may show another key
-	caught   map[ordered]bool // the node held evidence of its own against the peer, ever
-	said     map[ordered]bool // an operator had the node warn of the peer
-	moved    map[string]int   // transitions, by evidence and what it was
-	last     clock.Time       // of the latest one
+	met      map[ordered]bool       // the peer has answered a challenge
+	released map[ordered]bool       // the peer may show another key
+	caught   map[ordered]bool       // the node held evidence of its own against the peer, ever
+	said     map[ordered]bool       // an operator had the node warn of the peer
+	since    map[ordered]clock.Time // when the peer last became trusted; anchors have no entry at first
+	strikes  map[ordered]int64
+	moved    map[string]int // transitions, by evidence and what it was
+	last     clock.Time     // of the latest one
 }
 
 // arrival is a message that a node received.
@@ -51,6 +53,7 @@ func newBelievers(t require.TestingT, s *scenarios.Scenario) *believers {
 	b := &believers{
 		t: t, s: s, mesh: m, arrived: map[uint64]arrival{}, levels: map[ordered]trust.Level{}, met: map[ordered]bool{},
 		released: map[ordered]bool{}, caught: map[ordered]bool{}, said: map[ordered]bool{}, moved: map[string]int{},
+		since: map[ordered]clock.Time{}, strikes: map[ordered]int64{},
 	}
 	for node := range m.Nodes {
 		b.begin(sim.NodeID(node))
@@ -64,6 +67,8 @@ func (b *believers) begin(node sim.NodeID) {
 		pair := ordered{node, sim.NodeID(peer)}
 		delete(b.met, pair)
 		delete(b.released, pair)
+		delete(b.since, pair)
+		delete(b.strikes, pair)
 		b.levels[pair] = trust.Unknown
 		if b.anchor(pair) {
 			b.levels[pair] = trust.Trusted
@@ -119,12 +124,16 @@ func (b *believers) updated(e *trace.Event, pair ordered) {
 		require.Equal(b.t, trust.Override, evidence, what)
 	}
 	if to == trust.Trusted {
+		b.since[pair] = e.T
 		require.Equal(b.t, trust.Verified, evidence, what)
 		require.True(b.t, b.met[pair] || b.anchor(pair), "%s, which never proved who it is", what)
 	}
+	if e.By == "contradiction" || e.By == "citation" {
+		b.strikes[pair]++
+	}
 	b.grounds(e, evidence, what)
 	b.levels[pair] = to
-	b.caught[pair] = b.caught[pair] || to == trust.Blocked && (evidence == trust.Malicious || e.By == "contradiction" || e.By == "citation")
+	b.caught[pair] = b.caught[pair] || to == trust.Blocked && (evidence == trust.Malicious || e.By == "contradiction" || e.By == "citation" || e.By == "strikes")
 	b.moved[fmt.Sprint(e.Evidence, " ", e.By)]++
 	b.last = e.T
 }
@@ -145,6 +154,9 @@ func (b *believers) grounds(e *trace.Event, evidence trust.Event, what string) {
 		require.Equal(b.t, "quorum", e.By, what)
 		require.True(b.t, b.came(e, e.Peer, "FACT_PROPOSE"), what)
 		b.voices(e, b.s.Trust.Quorum, "FACT_CONFIRM", what)
+	case e.By == "strikes":
+		require.Positive(b.t, b.s.Trust.Strikes, what)
+		require.GreaterOrEqual(b.t, b.strikes[ordered{e.Node, e.Peer}], b.s.Trust.Strikes, what)
 	case e.By == "challenges":
 		b.voices(e, b.s.Trust.Quorum, "FACT_CHALLENGE", what)
 	case e.By == "warnings":
@@ -159,6 +171,9 @@ func (b *believers) voices(e *trace.Event, least int64, typ, what string) {
 		require.NotContains(b.t, e.Voices[:i], voice, what)
 		require.Equal(b.t, trust.Trusted, b.levels[ordered{e.Node, voice}], what)
 		require.True(b.t, b.came(e, voice, typ), what)
+		if since, earned := b.since[ordered{e.Node, voice}]; earned {
+			require.GreaterOrEqual(b.t, e.T.Sub(since), b.s.Trust.MinAge, what)
+		}
 	}
 }
 
@@ -213,6 +228,8 @@ func unruly(t *rapid.T) *scenarios.Scenario {
 	if rapid.IntRange(0, 3).Draw(t, "decays") == 0 {
 		s.Trust.Decay = ms(rapid.Int64Range(200, 2000).Draw(t, "decay"))
 	}
+	s.Trust.Strikes = rapid.SampledFrom([]int64{0, 0, 1, 2}).Draw(t, "strikes")
+	s.Trust.MinAge = ms(rapid.SampledFrom([]int64{0, 0, 50, 500}).Draw(t, "min age"))
 	for i := range s.Knowledge.Facts {
 		s.Knowledge.Facts[i].WrongAt = schema.NodeList(c.g.Some(t, 0, 3, "wrong"))
 	}
@@ -234,6 +251,7 @@ func unruly(t *rapid.T) *scenarios.Scenario {
 			s.Actions = append(s.Actions, schema.Action{
 				At: ms(rapid.Int64Range(0, 3900).Draw(t, "at")), Node: who[0], Kind: rapid.SampledFrom([]schema.ActionKind{
 					schema.Override{Peer: who[1]}, schema.Introduce{Peer: who[1], Subject: who[2]}, schema.Warn{Peer: who[1], Subject: who[2]},
+					schema.Block{Peer: who[1]},
 				}).Draw(t, "action"),
 			})
 		}
@@ -277,7 +295,7 @@ func TestTrustMovesByTheRules(t *testing.T) {
 	t.Log("transitions:", moved)
 	for _, what := range []string{
 		"handshake ", "introduction ", "verified local", "verified quorum", "conflict contradiction", "conflict warnings", "conflict challenges",
-		"malicious equivocation", "malicious replay", "override ", "decay ",
+		"malicious equivocation", "malicious replay", "override ", "decay ", "block ", "conflict strikes",
 	} {
 		assert.Positive(t, moved[what], what)
 	}

@@ -15,7 +15,7 @@ var InvariantDocs = []InvariantDoc{
 	{"loop_free", "The next hops towards a destination never form a loop.", "`routing.strategy = \"distance_vector\"`"},
 	{"trust_transitions", "Trust levels change only as the [table of evidence](../protocols.md#trust) allows.", "with handshakes"},
 	{"trust_handshake", "No node trusts a peer that has not proved its identity. Anchors are exempt.", "with handshakes"},
-	{"quorum", "An honest node acts on confirmations, contradictions or warnings from others only if they come from enough distinct trusted peers.", "with handshakes"},
+	{"quorum", "An honest node acts on confirmations, contradictions or warnings from others only if they come from enough distinct trusted peers. These must be older than `min_age`, which is checked unless clocks drift or jump. A block by strikes rests on enough distinct statements.", "with handshakes"},
 	{"blocked", "An honest node neither accepts nor forwards traffic from a peer that it has blocked.", "with handshakes"},
 	{"claims", "Honest nodes never lose a claim, and decide each one according to the [rules](../protocols.md#claims).", "with claims"},
 	{"session_once", "A session never delivers a message twice, even across reconnects and restarts. The check covers the last 65,536 deliveries.", "`session.enabled = true`"},

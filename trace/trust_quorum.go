@@ -3,7 +3,9 @@ package trace
 import (
 	"fmt"
 	"slices"
+	"time"
 
+	"meshsim/clock"
 	"meshsim/sim"
 )
 
@@ -20,6 +22,7 @@ var evidenceRules = map[string]struct {
 	"challenges":    {by: byConflict, quorum: true},
 	"warnings":      {by: byConflict, warned: true},
 	"citation":      {by: byConflict},
+	"strikes":       {by: byConflict},
 	"equivocation":  {by: byMalicious},
 	"replay":        {by: byMalicious},
 }
@@ -27,25 +30,38 @@ var evidenceRules = map[string]struct {
 // Quorum checks that evidence by several peers rests on enough of them: distinct
 // trusted peers, and distinct events. It can't detect that two ids share a key.
 type Quorum struct {
+	// Set these before the first event.
+	Strikes int           // distinct events on which a block by strikes must rest; 0: there is no such block
+	MinAge  time.Duration // how long each voter must have been trusted, in votes on claims too
+
 	violationLog
-	levels  *Peers
-	quorum  int
-	warners int
+	levels    *Peers
+	quorum    int
+	warners   int
+	trustedAt []peerMap[clock.Time] // by node: when it last began to trust a peer; anchors have no entry at first
 }
 
 // NewQuorum returns the checker of "quorum". At least quorum peers must confirm or
 // challenge, or warners must warn; both are at least 1. levels must get each event
 // before the checker does.
 func NewQuorum(levels *Peers, names []string, quorum, warners int) *Quorum {
-	return &Quorum{violationLog: newViolationLog("quorum", names), levels: levels, quorum: quorum, warners: warners}
+	return &Quorum{violationLog: newViolationLog("quorum", names), levels: levels, quorum: quorum, warners: warners, trustedAt: make([]peerMap[clock.Time], len(names))}
 }
 
 // Reads implements Selective.
-func (c *Quorum) Reads(k Kind) bool { return k == TrustUpdated }
+func (c *Quorum) Reads(k Kind) bool {
+	return k == TrustUpdated || c.MinAge > 0 && (k == NodeUp || k == ClaimResolved)
+}
 
 // Emit checks a transition.
 func (c *Quorum) Emit(e *Event) {
 	if !c.Reads(e.Kind) || c.levels.dishonest[e.Node] {
+		return
+	}
+	if c.MinAge > 0 {
+		c.checkAges(e)
+	}
+	if e.Kind != TrustUpdated {
 		return
 	}
 	c.Evaluations++
@@ -53,6 +69,23 @@ func (c *Quorum) Emit(e *Event) {
 		c.violated(e.T, e.Seq, func() string {
 			return fmt.Sprintf("%s changes its trust in %s on evidence %s (%q): %s", c.names[e.Node], c.names[e.Peer], e.Evidence, e.By, problem)
 		})
+	}
+}
+
+// checkAges follows how long peers have been trusted, and checks the voters of a decision.
+func (c *Quorum) checkAges(e *Event) {
+	for _, since := range c.trustedAt[e.Node] {
+		if age := e.T.Sub(since.value); age < c.MinAge && slices.Contains(e.Voices, since.peer) {
+			c.violated(e.T, e.Seq, func() string {
+				return fmt.Sprintf("%s counts the vote of %s, which it has trusted for only %v; min_age is %v", c.names[e.Node], c.names[since.peer], age, c.MinAge)
+			})
+		}
+	}
+	switch {
+	case e.Kind == NodeUp && e.Lose >= LoseState:
+		c.trustedAt[e.Node] = nil
+	case e.Kind == TrustUpdated && e.To == trusted:
+		*c.trustedAt[e.Node].at(e.Peer) = e.T
 	}
 }
 
@@ -72,6 +105,10 @@ func (c *Quorum) violation(e *Event) string {
 		k = c.quorum
 	case g.warned:
 		k = c.warners
+	case e.By == "strikes" && c.Strikes == 0:
+		return "strikes are not enabled"
+	case e.By == "strikes" && distinctEvents(e) < c.Strikes:
+		return fmt.Sprintf("needs %d strikes, has %d", c.Strikes, distinctEvents(e))
 	default:
 		return ""
 	}

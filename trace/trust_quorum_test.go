@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/clock"
 	"meshsim/sim"
 )
 
@@ -113,4 +114,27 @@ func TestBlocked(t *testing.T) {
 			assert.Empty(t, firstViolationWithLevels(checks, tt.events, alfa), "dishonest nodes are not checked")
 		})
 	}
+}
+
+func TestQuorumChecksDefences(t *testing.T) {
+	struck := withVoices(trustMoves(probing, blocked, byConflict), "strikes")
+	trustsEcho := withVoices(trustMoves(probing, trusted, byVerified), "local")
+	trustsEcho.Peer, trustsEcho.T = echo, 5
+	warned := func(at clock.Time, by sim.NodeID) Event {
+		e := withVoices(trustMoves(probing, blocked, byConflict), "warnings", by)
+		e.T = at
+		return e
+	}
+	checks := func(levels *Peers) CheckingSink {
+		q := NewQuorum(levels, fiveNames, 2, 1)
+		q.Strikes, q.MinAge = 3, 10
+		return q
+	}
+	assert.Empty(t, firstViolationWithLevels(checks, []Event{withCause(struck, 9, 7, 8)}))
+	assert.Contains(t, firstViolationWithLevels(checks, []Event{withCause(struck, 9, 8, 8)}), "needs 3 strikes, has 2")
+	assert.Empty(t, firstViolationWithLevels(checks, []Event{warned(0, delta)}), "an anchor")
+	assert.Empty(t, firstViolationWithLevels(checks, []Event{trustsEcho, warned(15, echo)}))
+	assert.Contains(t, firstViolationWithLevels(checks, []Event{trustsEcho, warned(14, echo)}), "trusted for only 9ns")
+	claim := Event{Kind: ClaimResolved, T: 14, Node: alfa, Peer: bravo, Payload: Payload{Voices: []sim.NodeID{echo}}}
+	assert.Contains(t, firstViolationWithLevels(checks, []Event{trustsEcho, claim}), "trusted for only 9ns")
 }

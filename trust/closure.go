@@ -77,7 +77,8 @@ type Proof struct {
 // Every run without liars, mistaken nodes, decay and overrides ends there, in whatever
 // order messages arrive, because the rules used here only add trust. Those that take it
 // away are left out, so with mistaken nodes, who may agree with each other, the closure
-// is an upper bound.
+// is an upper bound. A minimum age of voters delays each round, and leaves the
+// result unchanged.
 type Closure struct {
 	nodes  int
 	levels []Level

@@ -15,6 +15,7 @@ type Table struct {
 // peerTrust is what else the node holds about one peer.
 type peerTrust struct {
 	authenticated bool       // the peer has answered a challenge of this node
+	young         bool       // the peer is trusted, but not yet for long enough to vote
 	lastHeard     clock.Time // when the last message of the peer came
 }
 
@@ -37,6 +38,9 @@ func (t *Table) Level(peer sim.NodeID) Level {
 func (t *Table) Blocked(peer sim.NodeID) bool { return t.blocked > 0 && t.Level(peer) == Blocked }
 
 func (t *Table) set(peer sim.NodeID, l Level) {
+	if l != Trusted {
+		t.peers[peer].young = false
+	}
 	if t.levels[peer] == Blocked {
 		t.blocked--
 	}
@@ -44,6 +48,12 @@ func (t *Table) set(peer sim.NodeID, l Level) {
 		t.blocked++
 	}
 }
+
+// Young reports whether a peer is trusted, but not yet for long enough to vote.
+func (t *Table) Young(peer sim.NodeID) bool { return t.has(peer) && t.peers[peer].young }
+
+// SetYoung suspends the votes of a trusted peer, or lets them count.
+func (t *Table) SetYoung(peer sim.NodeID, young bool) { t.peers[peer].young = young }
 
 // Authenticated reports whether a peer has answered a challenge.
 func (t *Table) Authenticated(peer sim.NodeID) bool {

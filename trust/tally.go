@@ -10,7 +10,7 @@ import (
 
 // Tally collects the peers that said the same thing. Each peer counts once, and so does
 // each key of type K, because a peer may use several ids. A voice counts only while its
-// peer is trusted.
+// peer is trusted and not young.
 type Tally[K comparable] struct{ voices []voice[K] }
 
 type voice[K comparable] struct {
@@ -44,7 +44,7 @@ func (t *Tally[K]) Trusted(table *Table) (peers []sim.NodeID, marks []*Mark) {
 			keys = append(keys, v.key)
 			continue
 		}
-		if table.Level(v.peer) != Trusted && planted.Bug != planted.VoiceUntrusted {
+		if table.Level(v.peer) != Trusted && planted.Bug != planted.VoiceUntrusted || table.Young(v.peer) {
 			continue
 		}
 		keys = append(keys, v.key)

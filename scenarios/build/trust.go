@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
@@ -80,6 +81,7 @@ func (b *Builder) claims(n *nodeParts) mesh.Protocol {
 		Identity: n.Identity, Codec: b.wire, Facts: b.facts, Trusts: n.handshakes.Trusts(), Quorum: int(t.Quorum),
 		Max: int(t.ClaimsMax), Overflow: mesh.ClaimOverflow(t.ClaimsOverflow), VerifyTimeout: time.Duration(t.VerifyTimeout),
 		Retry: time.Duration(c.Retry), Tries: int(c.Tries), Backoff: time.Duration(c.Backoff), Rounds: int(c.Rounds), Chance: n.Claims,
+		Young: n.handshakes.Trust.Young,
 	})
 }
 
@@ -99,7 +101,18 @@ func (b *Builder) judgement(env world.NodeEnv) mesh.JudgementConfig {
 		Warnings: mesh.Warnings(t.Warnings), Warners: int(t.Warners),
 		Introductions: mesh.Introductions(t.Introductions), Hops: int(t.IntroductionHops), Expire: time.Duration(t.IntroductionExpire),
 		MaxIntroductions: int(t.IntroductionsMax), Decay: time.Duration(t.Decay),
+		Strikes: int(t.Strikes), StrikeExpire: t.StrikeExpire, MinAge: t.MinAge,
 	}
+}
+
+// checkedMinAge returns the age of voters that the quorum invariant demands. Nodes measure it by
+// their own clocks and events have true times, so it is 0 if any clock may run at another speed.
+func (b *Builder) checkedMinAge() time.Duration {
+	drifts := slices.ContainsFunc(b.clocks, func(c clock.Clock) bool { return c.At(clock.Time(time.Hour)).Sub(c.At(0)) != time.Hour })
+	if drifts || slices.ContainsFunc(b.Scenario.Faults, func(f schema.Fault) bool { _, skews := f.Kind.(schema.ClockSkew); return skews }) {
+		return 0
+	}
+	return b.Scenario.Trust.MinAge
 }
 
 // anchors returns the nodes that a node trusts from the start: those of [trust] and its
@@ -150,7 +163,7 @@ func Handshaking(s *schema.Scenario) bool {
 	return s.Handshake.Auto != "none" || schema.HasTraffic[schema.Handshakes](s)
 }
 
-// LintKnowledge warns about facts that no node knows, and about unused knowledge.
+// LintKnowledge warns about facts that no node knows, and about unused knowledge and strikes.
 func (b *Builder) LintKnowledge(r *schema.Report) {
 	s := b.Scenario
 	k := &s.Knowledge
@@ -158,6 +171,9 @@ func (b *Builder) LintKnowledge(r *schema.Report) {
 		if f := &k.Facts[i]; len(f.KnownBy) == 0 && len(f.WrongAt) == 0 {
 			r.Warn(schema.ElementPath("knowledge.facts", i), nil, "is not known to any node; set known_by or wrong_at")
 		}
+	}
+	if s.Trust.StrikeExpire > 0 && s.Trust.Strikes == 0 {
+		r.Warn("trust.strike_expire", s.Trust.StrikeExpire, "has no effect, because strikes are not counted; set trust.strikes")
 	}
 	used := schema.HasTraffic[schema.Facts](s) || b.hasClaims() || len(s.Adversaries) > 0
 	if len(k.Facts)+len(k.Sources) > 0 && !used {

@@ -94,6 +94,9 @@ func missingVoices(c *mesh.WaitingClaim) (why []string) {
 	}
 	why = append(why, fmt.Sprintf("  %d of %s%s, %s%s", len(c.Agree), human.PlainPlural(c.Needs, "confirmation", "confirmations"), inParentheses(c.Agree),
 		human.PlainPlural(len(c.Contradict), "contradiction", "contradictions"), inParentheses(c.Contradict)))
+	if len(c.TooYoung) > 0 {
+		why = append(why, "  voted, but trusted for less than min_age: "+strings.Join(c.TooYoung, ", "))
+	}
 	if len(c.NotAnswered) > 0 {
 		why = append(why, "  asked, no answer yet: "+strings.Join(c.NotAnswered, ", "))
 	}

@@ -91,7 +91,7 @@ func (l *missingEvidence) pendingFact(k *mesh.KeptFact, state *world.State) {
 		l.add("asked, no answer yet: %s", strings.Join(k.Asked, ", "))
 	}
 	others := slices.DeleteFunc(slices.Clone(k.Answered), func(id string) bool {
-		return slices.Contains(k.Confirmed, id) || slices.Contains(k.Challenged, id)
+		return slices.Contains(k.Confirmed, id) || slices.Contains(k.Challenged, id) || slices.Contains(k.TooYoung, id)
 	})
 	if len(others) > 0 {
 		l.add("answered, but not counted: %s", strings.Join(others, ", "))

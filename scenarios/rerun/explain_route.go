@@ -38,6 +38,15 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 		return nil, err
 	}
 	x.Accounts = []CausalChain{before}
+	if route.Up {
+		avoided, err := p.avoidedNeighbours(route.Path[:len(route.Path)-1], clock.Time(at))
+		if err != nil {
+			return nil, err
+		}
+		if len(avoided.Steps) > 0 {
+			x.Accounts = append(x.Accounts, avoided)
+		}
+	}
 	x.Notes = p.Notes
 	return x, nil
 }

@@ -49,7 +49,9 @@ func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 			return nil, err
 		}
 		x.Answer = append(t.levelSummary(node, peer, turns, &m.Nodes[0]), t.missingForTrust(&m.Nodes[0], node, peer, p.Scenario.Trust.Verify)...)
+		x.Answer = append(x.Answer, defenceState(&m.Nodes[0], t.name(peer), &p.Scenario.Trust)...)
 	}
+	x.Answer = append(x.Answer, t.strikes(turns)...)
 	x.Notes = p.Notes
 	return x, nil
 }
@@ -139,6 +141,7 @@ var evidenceTexts = map[string]evidenceText{
 	"challenges":    {"FACT_CHALLENGE", "a statement by B was contradicted by VOICES, which A trusts"},
 	"warnings":      {"INTENT", "A was warned about B by VOICES, which it trusts"},
 	"citation":      {"", "B cited a source that does not support its statement"},
+	"strikes":       {"", "B reached the limit of strikes at A"},
 	"equivocation":  {"", "B made two statements that contradict each other"},
 	"replay":        {"", "a message from B was replayed"},
 	"override":      {"", "an operator lifted the block on B"},

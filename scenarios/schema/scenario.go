@@ -214,6 +214,10 @@ type Trust struct {
 	OnReplay      string   `toml:"on_replay" default:"drop" enum:"drop malicious" doc:"how a replayed message is handled: drop: it is dropped; malicious: it also counts as malicious behaviour by its original sender, so a replaying node can get other nodes blocked"`
 	Decay         Duration `toml:"decay" min:"1ms" max:"8760h" doc:"a trusted peer reverts to probing after this much time without a message from it; default: never"`
 
+	Strikes      int64    `toml:"strikes" min:"0" max:"1000" doc:"number of strikes that block a peer, whatever it said in between. A strike is a proposal that contradicts the node's first-hand knowledge, or a claim with a false citation; default: 0, strikes are not counted"`
+	StrikeExpire Duration `toml:"strike_expire" min:"1ms" max:"8760h" doc:"how long a strike counts; default: until an override"`
+	MinAge       Duration `toml:"min_age" min:"0s" max:"8760h" doc:"how long a peer must have been trusted, without interruption, before its votes and warnings count. Anchors start old enough; default: 0s"`
+
 	Introductions      string   `toml:"introductions" default:"none" enum:"none tell meet" doc:"tell: a node introduces its trusted peers to each other; meet: the introduced peers also start a handshake"`
 	IntroductionHops   int64    `toml:"introduction_hops" default:"1" min:"1" max:"255" doc:"number of hops that an introduction travels from one trusted peer to the next; with 1, it is not forwarded"`
 	IntroductionExpire Duration `toml:"introduction_expire" default:"60s" min:"1ms" max:"8760h" doc:"how long an introduction is valid"`

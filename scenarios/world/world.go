@@ -30,6 +30,8 @@ type Config struct {
 	Anchors     [][]sim.NodeID       // by node: nodes that it trusts from the start; nil: none
 	Quorum      int                  // trusted peers needed to verify a fact or claim, for invariants
 	Warners     int                  // trusted peers whose warnings count as a conflict, for invariants
+	Strikes     int                  // strikes that block a peer, for invariants; 0: they are not counted
+	MinAge      time.Duration        // true time for which a voter must have been trusted, for invariants
 	Claims      bool                 // nodes make claims; enables the invariant claims
 	Sessions    bool                 // messages use sessions; enables session_once and channel_order
 	LoopFree    bool                 // next hops must never form a loop; enables the invariant loop_free
@@ -241,9 +243,11 @@ func (w *World) record() {
 		own = append(own, trace.NewLoopFree(w.names))
 	}
 	if c.Meets {
+		quorum := trace.NewQuorum(w.metrics.Peers(), w.names, c.Quorum, c.Warners)
+		quorum.Strikes, quorum.MinAge = c.Strikes, c.MinAge
 		own = append(own,
 			trace.NewTrustTransitions(w.names, c.Anchors), trace.NewTrustHandshake(w.names, c.Anchors),
-			trace.NewQuorum(w.metrics.Peers(), w.names, c.Quorum, c.Warners), trace.NewBlockedCheck(w.metrics.Peers(), w.names))
+			quorum, trace.NewBlockedCheck(w.metrics.Peers(), w.names))
 	}
 	if c.Claims {
 		own = append(own, trace.NewClaimCheck(w.metrics.Peers(), w.names, c.Quorum))

@@ -125,7 +125,7 @@ func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
 		}
 	}
 	polls := n/int(2*t.Quorum) + 2
-	s.Duration = 6*over + time.Duration(rounds)*(time.Second+time.Duration(polls)*t.VerifyTimeout)
+	s.Duration = 6*over + time.Duration(rounds)*(time.Second+t.MinAge+time.Duration(polls)*t.VerifyTimeout)
 	return s, end
 }
 

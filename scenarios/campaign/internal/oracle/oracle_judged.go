@@ -115,7 +115,7 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 // ownEvidence lists the first-hand evidence that lets a node warn others about a peer that it
 // blocked for a conflict. A node may always warn about malicious behaviour, which it witnessed
 // itself.
-var ownEvidence = map[string]bool{"contradiction": true, "citation": true}
+var ownEvidence = map[string]bool{"contradiction": true, "citation": true, "strikes": true}
 
 // isHonest returns a function that reports whether a node is not an adversary.
 func (c *Case) isHonest() func(sim.NodeID) bool {

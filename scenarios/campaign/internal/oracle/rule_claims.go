@@ -47,15 +47,31 @@ type claim struct {
 type claimsModel struct {
 	*judgementModel
 	now        clock.Time
-	touched    []sim.NodeID // nodes at which something may have changed in this instant
+	touched    []sim.NodeID   // nodes at which something may have changed in this instant
+	maturing   []*trace.Event // changes to trusted whose peers are still too young to vote, oldest first
 	waiting    map[sim.NodeID][]*claim
 	accepted   map[sim.NodeID]map[string]bool // values accepted from claims, by node and fact
 	overloaded map[sim.NodeID]bool
 	down       map[sim.NodeID]bool
 }
 
-// settle checks the claims of the previous instant, once time has advanced.
+// settle checks the claims of all instants before now, including those in which a voter came of age.
 func (m *claimsModel) settle(now clock.Time) *objection {
+	for ; len(m.maturing) > 0; m.maturing = m.maturing[1:] {
+		ofAge := m.maturing[0].T.Add(m.scenario.Trust.MinAge)
+		if ofAge > now {
+			break
+		}
+		if o := m.advance(ofAge); o != nil {
+			return o
+		}
+		m.touched = append(m.touched, m.maturing[0].Node)
+	}
+	return m.advance(now)
+}
+
+// advance checks the claims of the previous instant, once time has advanced.
+func (m *claimsModel) advance(now clock.Time) *objection {
 	if now == m.now {
 		return nil
 	}
@@ -107,7 +123,7 @@ func (m *claimsModel) ruleOf(node sim.NodeID, c *claim) (int, string) {
 func (m *claimsModel) voices(node sim.NodeID, c *claim, agree bool) (n int) {
 	for peer, agrees := range c.votes {
 		pair := [2]sim.NodeID{node, peer}
-		if agrees == agree && m.levels[pair] == trust.Trusted && m.proven[pair] { // an override unpins the key
+		if agrees == agree && m.mayVote(pair, m.now) && m.proven[pair] { // an override unpins the key
 			n++
 		}
 	}
@@ -133,6 +149,10 @@ func (m *claimsModel) take(e *trace.Event) *objection {
 	case trace.Action:
 		if set, ok := m.obeyed(e).(schema.SetPresence); ok {
 			m.overloaded[e.Node] = mesh.Presence(set.Presence) == mesh.Overloaded
+		}
+	case trace.TrustUpdated:
+		if trust.Level(e.To) == trust.Trusted && m.scenario.Trust.MinAge > 0 {
+			m.maturing = append(m.maturing, e)
 		}
 	case trace.ClaimReceived:
 		m.waiting[e.Node] = append(m.waiting[e.Node], &claim{received: e, proven: m.sourceSays(e), state: "pending", votes: map[sim.NodeID]bool{}})

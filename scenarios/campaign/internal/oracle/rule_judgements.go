@@ -3,6 +3,7 @@ package oracle
 import (
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -68,6 +69,7 @@ type judgementModel struct {
 	*knowledge
 	levels   map[[2]sim.NodeID]trust.Level // by node and peer
 	proven   map[[2]sim.NodeID]bool        // the peer has answered a challenge
+	ofAge    map[pair]clock.Time           // when a trusted peer may vote; anchors have no entry at first
 	renewed  map[sim.NodeID]bool           // nodes that restarted with a new key
 	said     map[peerFact]assertion
 	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
@@ -80,7 +82,7 @@ func newJudgementModel(r *record) *judgementModel {
 	m := &judgementModel{
 		record: r, knowledge: r.knowledgeAtStart(), levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
 		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]*cipText{},
-		perhaps: map[string]bool{},
+		perhaps: map[string]bool{}, ofAge: map[pair]clock.Time{},
 	}
 	for node := range sim.NodeID(len(r.mesh.Nodes)) {
 		m.trustAnchors(node)
@@ -93,6 +95,8 @@ func (m *judgementModel) forget(node sim.NodeID) {
 	for peer := range sim.NodeID(len(m.mesh.Nodes)) {
 		delete(m.proven, pair{node, peer})
 		delete(m.levels, pair{node, peer})
+		delete(m.ofAge, pair{node, peer})
+		delete(m.refuted, pair{node, peer})
 		m.forgetPeer(node, peer)
 	}
 	m.trustAnchors(node)
@@ -109,7 +113,9 @@ func (m *judgementModel) trustAnchors(node sim.NodeID) {
 // forgetPeer discards a peer's statements.
 func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
 	delete(m.early, [2]sim.NodeID{node, peer})
-	delete(m.refuted, [2]sim.NodeID{node, peer})
+	if m.scenario.Trust.Strikes == 0 { // with strikes, a forgiven lie never counts again
+		delete(m.refuted, pair{node, peer})
+	}
 	for fact := range m.domains {
 		delete(m.said, peerFact{node, peer, fact})
 		delete(m.verified, peerFact{node, peer, fact})
@@ -146,7 +152,9 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 			m.forgetPeer(e.Node, e.Peer)
 		}
 	case trace.TrustUpdated:
-		m.levels[pair] = trust.Level(e.To)
+		if m.levels[pair] = trust.Level(e.To); m.levels[pair] == trust.Trusted {
+			m.ofAge[pair] = e.T.Add(m.scenario.Trust.MinAge)
+		}
 		if trust.Event(e.Evidence) == trust.Handshake {
 			m.proves(pair)
 		}
@@ -160,6 +168,11 @@ func (m *judgementModel) take(e *trace.Event) *objection {
 		return m.judges(e)
 	}
 	return nil
+}
+
+// mayVote reports whether a node trusts a peer, and has done so for long enough at a time.
+func (m *judgementModel) mayVote(of pair, now clock.Time) bool {
+	return m.levels[of] == trust.Trusted && now >= m.ofAge[of]
 }
 
 // judges checks the response to a statement, and the resulting trust changes.

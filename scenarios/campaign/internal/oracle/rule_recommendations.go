@@ -30,6 +30,7 @@ type notice struct {
 
 type recommendationModel struct {
 	*judgementModel
+	now     clock.Time
 	told    map[notice]bool
 	warned  map[[2]sim.NodeID][]sim.NodeID // warners, by node and subject
 	used    map[[2]sim.NodeID][]sim.NodeID // warners whose warnings have counted
@@ -39,6 +40,9 @@ type recommendationModel struct {
 }
 
 func (m *recommendationModel) take(e *trace.Event) *objection {
+	if m.now = e.T; m.scenario.Trust.MinAge > 0 {
+		m.spend(e.Node) // a warner comes of age without an event
+	}
 	before := m.levels[[2]sim.NodeID{e.Node, e.Peer}]
 	if m.judgementModel.take(e) != nil {
 		return nil // the judgements rule reports it
@@ -205,6 +209,9 @@ func (m *recommendationModel) counts(e *trace.Event) *objection {
 	if !slices.Contains(m.warned[pair], e.Peer) {
 		m.warned[pair] = append(m.warned[pair], e.Peer)
 	}
+	if m.scenario.Trust.MinAge > 0 && !m.steady(e.Node) {
+		return nil // the ages of the warners depend on the node's clock
+	}
 	voices := m.voices(pair)
 	level := m.levels[pair]
 	if m.spend(e.Node); voices < int(m.scenario.Trust.Warners) || m.spent[pair] || slices.ContainsFunc(m.mesh.Nodes, func(n topology.MeshNode) bool { return n.Host != "" }) {
@@ -221,7 +228,7 @@ func (m *recommendationModel) counts(e *trace.Event) *objection {
 // voices counts the trusted peers that warned a node about a subject and whose warnings are still unused.
 func (m *recommendationModel) voices(pair [2]sim.NodeID) (n int) {
 	for _, by := range m.warned[pair] {
-		if m.levels[[2]sim.NodeID{pair[0], by}] == trust.Trusted && !slices.Contains(m.used[pair], by) {
+		if m.mayVote([2]sim.NodeID{pair[0], by}, m.now) && !slices.Contains(m.used[pair], by) {
 			n++
 		}
 	}

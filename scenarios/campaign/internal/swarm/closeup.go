@@ -42,6 +42,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 			w.statements(w.drawsFor("claims"), schema.Claims{Source: w.sourceToCite(w.drawsFor("claims/source"))})
 		}
 		w.trustRules()
+		w.defences()
 		w.anchors()
 		w.deceivers()
 	}
@@ -62,6 +63,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 		}
 	}
 	w.manyOrders()
+	w.blockActions()
 	return Draft{w.s, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
 

@@ -23,6 +23,7 @@ func (w *swarm) actionsAndAdversaries() {
 		w.ensureHandshakes()
 	}
 	w.peerActions()
+	w.blockActions()
 	if len(w.s.Actions) > 0 && w.s.Handshake.Auto == "" {
 		w.s.Handshake.Auto = "neighbours"
 	}

@@ -46,6 +46,7 @@ func (w *swarm) knowledge() {
 		w.statements(d, schema.Claims{Domain: w.domain(d), Source: w.sourceToCite(d)})
 	}
 	w.trustRules()
+	w.defences()
 	w.anchors()
 }
 
