@@ -2,8 +2,8 @@ package scenarios_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -108,14 +108,8 @@ func (d decisions) times(what string) (all []time.Duration) {
 // decide runs a built-in scenario with other settings, and requires that its invariants hold.
 func decide(t *testing.T, name string, seed sim.Seed, settings ...string) (decisions, *scenarios.Result) {
 	t.Helper()
-	options := []scenarios.Option{scenarios.Set("expect", "[]")}
-	for _, s := range settings {
-		key, value, _ := strings.Cut(s, "=")
-		options = append(options, scenarios.Set(key, value))
-	}
-	s, err := scenarios.Load(name, options...)
+	s, err := scenarios.Load(fstest.MapFS{}, name, scenarios.WithSeed(seed), scenarios.WithSet(append(settings, "expect=[]")...))
 	require.NoError(t, err)
-	s.Seed = seed
 	var d decisions
 	r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{&d}})
 	require.NoError(t, err)
@@ -152,6 +146,7 @@ func TestStrikes(t *testing.T) {
 		{"crash that loses state", []string{fmt.Sprintf(crash, "n0", "state"), `trust.warnings="none"`}, nil},
 		{"crash of the liar", []string{fmt.Sprintf(crash, "n5", "nothing")}, seconds(6)},
 		{"override", []string{`action=[{at="2500ms",node="n0",kind="override",peer="n5"}]`, `trust.warnings="none"`}, seconds(8)},
+		{"retry of a forgiven lie", []string{`action=[{at="2012ms",node="n0",kind="override",peer="n5"}]`, `trust.warnings="none"`, `handshake.retry="5ms"`}, seconds(8)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			d, _ := decide(t, "on-off-liar", 1, c.settings...)
@@ -170,10 +165,7 @@ func TestSlanderIsNoStrike(t *testing.T) {
 func TestStrikesOverSeeds(t *testing.T) {
 	t.Parallel()
 	thrice := 0
-	for seed := range sim.Seed(30) {
-		if seed == 5 && testsize.FewDraws() {
-			break
-		}
+	for seed := range testsize.Pick[sim.Seed](5, 30) {
 		d, _ := decide(t, "on-off-liar", seed, `link.loss="5%"`, `trust.warnings="none"`)
 		caught, level := map[sim.NodeID]int{}, map[sim.NodeID]trust.Level{}
 		for i := range d {

@@ -1,0 +1,40 @@
+package rerun_test
+
+import (
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+)
+
+func TestExplainDefences(t *testing.T) {
+	const (
+		block = `action=[{at="1s",node="honest",kind="block",peer="adversaries"}]`
+		warn  = `action=[{at="2s",node="n1",kind="warn",peer="n0",subject="n2"}]`
+	)
+	for _, c := range []struct {
+		scenario, setting string
+		explain           func(*rerun.RecordedRun, string, string, time.Duration) (*rerun.Explanation, error)
+		peer              string
+		at                time.Duration
+		want              string
+	}{
+		{"on-off-liar", "seed=1", rerun.ExplainTrust, "n5", 9, `(?s)limit of strikes.*\nstrike 1 at 2.01s \(event \d+\).*\nstrike 2 at 4.01s .*\nstrike 3 at 6.01s `},
+		{"on-off-liar", "seed=1", rerun.ExplainTrust, "n5", 5, `its latest strike, at 4.01s, was number 2 of 3`},
+		{"on-off-liar", block, rerun.ExplainTrust, "n5", 5, `blocked since 1s: an operator blocked n5 with a block action`},
+		{"on-off-liar", warn, rerun.ExplainTrust, "n2", 5, `the warning by n1 does not count until 51.01s: n0 has trusted n1 for less than min_age \(50s\)`},
+		{"sybils", "seed=1", rerun.ExplainTrust, "n7+1", 31, `the vote on "vault-empty" by n7 does not count until 51.01s`},
+		{"sybils", block, rerun.ExplainRoute, "n6", 5, `(?s)^6 hops: .*the route avoids\n  n0 blocks its neighbour n7: an operator blocked n7`},
+	} {
+		s, err := scenarios.Load(fstest.MapFS{}, c.scenario, scenarios.WithSet(c.setting, "trust.min_age=50s"))
+		require.NoError(t, err)
+		x, err := c.explain(past(t, s), "n0", c.peer, c.at*time.Second)
+		require.NoError(t, err)
+		assert.Regexp(t, c.want, tree(x))
+	}
+}
