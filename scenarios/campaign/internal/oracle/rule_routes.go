@@ -77,6 +77,9 @@ func (m *routesModel) take(e *trace.Event) *objection {
 		return nil
 	case trace.TrustUpdated:
 		mark(m.blocked, pair{e.Node, e.Peer}, trust.Level(e.To) == trust.Blocked)
+		if n != nil && n.neighbours[e.Peer] == nil && m.blocked[pair{e.Node, e.Peer}] && slices.Contains(m.links[e.Node], e.Peer) {
+			n.neighbours[e.Peer] = &heardHello{} // an operator can block a neighbour before its first hello
+		}
 		if n != nil && n.neighbours[e.Peer] != nil {
 			n.neighbours[e.Peer].since, n.cutOff = e.T, true
 			if trust.Level(e.From) == trust.Blocked { // meanwhile it may have made an advert with no neighbour to send it to
