@@ -22,6 +22,7 @@ type Collector struct {
 	nodes    nodes
 	drops    drops
 	trust    trust
+	claims   claims
 	sessions sessions
 	outages  outages
 }
@@ -34,6 +35,7 @@ func NewCollector(m Mesh) *Collector {
 	c.links = newLinks(c.axis, m)
 	c.drops = drops{axis: c.axis, by: map[dropKind]series{}}
 	c.trust = newTrust(c.axis, m)
+	c.claims = newClaims()
 	c.sessions = newSessions(c.axis, len(m.Names))
 	c.outages = newOutages(c.axis)
 	return c
@@ -58,10 +60,14 @@ func (c *Collector) Emit(e *trace.Event) {
 		c.drops.dropped(e)
 	case trace.TrustUpdated, trace.Introduced:
 		c.trust.emit(e)
+	case trace.ClaimReceived, trace.ClaimResolved:
+		c.claims.emit(e)
 	case trace.NodeUp:
 		c.trust.emit(e)
+		c.claims.emit(e)
 		c.outages.emit(e)
 	case trace.NodeDown:
+		c.trust.emit(e)
 		c.sessions.emit(e)
 		c.outages.emit(e)
 	case trace.LinkDown, trace.LinkUp:

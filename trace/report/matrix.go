@@ -20,6 +20,7 @@ type matrix struct {
 	Layers        []layer
 	Rows, Columns []matrixName // nil: without names
 	FontSize      int          // 0: the usual one
+	Framed        int          // pixels from the left that the columns of adversaries take
 	Label         string
 }
 
@@ -53,16 +54,21 @@ func newMatrix(names []string, rows, columns []sim.NodeID, classes []string, cla
 	}
 	middle := func(i int) float64 { return float64(i*m.Cell) + float64(m.Cell)/2 + 3.5 }
 	for i, n := range rows {
-		m.Left = max(m.Left, utf8.RuneCountInString(names[n])*6+8)
+		m.Left = max(m.Left, labelWidth(names[n]))
 		m.Rows = append(m.Rows, matrixName{middle(i), names[n]})
 	}
 	for i, n := range columns {
-		m.Top = max(m.Top, utf8.RuneCountInString(names[n])*6+8)
+		m.Top = max(m.Top, labelWidth(names[n]))
 		m.Columns = append(m.Columns, matrixName{middle(i), names[n]})
 	}
 	m.Small = len(columns) < 17
 	m.Drawn = m.ViewWidth()
 	return m
+}
+
+// labelWidth estimates the pixels that a name needs. The mark of an adversary is wider than a letter.
+func labelWidth(name string) int {
+	return utf8.RuneCountInString(name)*6 + strings.Count(name, adversaryMark)*4 + 8
 }
 
 // ViewWidth and ViewHeight are the size in the matrix's own pixels, names included.
@@ -154,9 +160,9 @@ func (r *Run) reach() *reachView {
 	v := &reachView{Turned: len(from) > 2*len(to)}
 	v.Said = "Most undelivered messages: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] + ", with " + human.Count(int64(w.got)) + " of " + human.Count(int64(w.due)) + " delivered."
 	if v.Turned {
-		v.Matrix = newMatrix(r.mesh.Names, to, from, reachClasses, func(row, column sim.NodeID) string { return of(column, row).class() })
+		v.Matrix = newMatrix(r.markedNames(), to, from, reachClasses, func(row, column sim.NodeID) string { return of(column, row).class() })
 	} else {
-		v.Matrix = newMatrix(r.mesh.Names, from, to, reachClasses, func(row, column sim.NodeID) string { return of(row, column).class() })
+		v.Matrix = newMatrix(r.markedNames(), from, to, reachClasses, func(row, column sim.NodeID) string { return of(row, column).class() })
 	}
 	v.Matrix.Label = strings.TrimSuffix(v.Said, ".")
 	return v

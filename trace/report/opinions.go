@@ -10,14 +10,17 @@ import (
 
 	"meshsim/internal/human"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // trustView is who holds whom as what, and how that came.
 type trustView struct {
-	Matrix *matrix // at the end
-	Told   []told
-	Met    string // who introduced whom
-	Stages []stage
+	Matrix  *matrix // at the end
+	Excerpt bool    // the mesh is too large, so Matrix has only some nodes and ignores the slider
+	Told    []told
+	Omitted int    // entries after those of Told
+	Met     string // who introduced whom
+	Stages  []stage
 }
 
 // told is one step of how a node lost the trust of others.
@@ -32,22 +35,44 @@ type stage struct {
 	Matrix *matrix
 }
 
+// caption says which part of the matrix is shown.
+func (v *trustView) caption() string {
+	switch {
+	case !v.Excerpt:
+		return "Trust levels"
+	case v.Matrix == nil:
+		return "The network is too large for a matrix."
+	}
+	return "The network is too large for the whole matrix. The columns are the first nodes of the table above. " +
+		"Each row shows how one node rates them at the end; the nodes that trust the most adversaries come first."
+}
+
 var trustClasses = []string{"probing", "trusted", "blocked"}
 
 func (r *Run) showsTrust() bool {
 	return len(r.trust.changes) > 0 && len(r.mesh.Names) <= mostMatrix
 }
 
-func (r *Run) trustView() *trustView {
+func (r *Run) trustView(x *exposure) *trustView {
 	if len(r.trust.changes) == 0 {
 		return nil
 	}
 	v := &trustView{Told: r.told(), Met: r.introducers()}
-	if !r.showsTrust() {
+	const maxTold = 16
+	if len(v.Told) > maxTold {
+		v.Told, v.Omitted = v.Told[:maxTold], len(v.Told)-maxTold
+	}
+	rows, columns := r.trustOrder(), r.trustOrder()
+	if v.Excerpt = !r.showsTrust(); v.Excerpt {
+		if rows, columns = x.excerpt(); len(rows) == 0 || len(columns) == 0 {
+			return v
+		}
+	}
+	v.Matrix = r.trustMatrix(rows, columns, r.trust.peers.Level)
+	v.Matrix.Label = "trust matrix at the end of the run"
+	if v.Excerpt {
 		return v
 	}
-	v.Matrix = r.trustAt(r.axis.end)
-	v.Matrix.Label = "trust matrix at the end of the run"
 	for _, s := range []struct {
 		what string
 		of   func(change) bool
@@ -74,18 +99,64 @@ func (r *Run) trustView() *trustView {
 }
 
 func (r *Run) trustAt(t time.Duration) *matrix {
-	levels, order := r.trust.levelsAt(t, r.mesh.Anchors), r.ordered()
-	return newMatrix(r.mesh.Names, order, order, trustClasses, func(row, column sim.NodeID) string {
-		if l := levels[pair{row, column}]; l != unknown {
+	levels, order := r.trust.levelsAt(t, r.mesh.Anchors), r.trustOrder()
+	return r.trustMatrix(order, order, func(row, column sim.NodeID) trace.Trust { return levels[pair{row, column}] })
+}
+
+// trustMatrix draws levels, with a frame around the columns of adversaries, which must come first.
+func (r *Run) trustMatrix(rows, columns []sim.NodeID, level func(row, column sim.NodeID) trace.Trust) *matrix {
+	m := newMatrix(r.markedNames(), rows, columns, trustClasses, func(row, column sim.NodeID) string {
+		if l := level(row, column); l != unknown {
 			return l.String()
 		}
 		return ""
 	})
+	behaviours := r.behaviours()
+	for _, n := range columns {
+		if behaviours[n] != "" {
+			m.Framed += m.Cell
+		}
+	}
+	return m
+}
+
+// trustOrder lists the adversaries first, so that they stay in view when a matrix scrolls.
+func (r *Run) trustOrder() []sim.NodeID {
+	var adversaries, honest []sim.NodeID
+	behaviours := r.behaviours()
+	for _, n := range r.ordered() {
+		if behaviours[n] != "" {
+			adversaries = append(adversaries, n)
+		} else {
+			honest = append(honest, n)
+		}
+	}
+	return append(adversaries, honest...)
+}
+
+// excerpt selects the part of a large matrix that matters most: the first suspects as columns,
+// and as rows the honest nodes that trust the most adversaries.
+func (x *exposure) excerpt() (rows, columns []sim.NodeID) {
+	const maxSide = 40
+	judges := slices.Clone(x.judges)
+	slices.SortStableFunc(judges, func(a, b judge) int { return cmp.Compare(b.adversaries, a.adversaries) })
+	for _, j := range judges[:min(len(judges), maxSide)] {
+		rows = append(rows, j.node)
+	}
+	for _, s := range x.suspects[:min(len(x.suspects), maxSide)] {
+		columns = append(columns, s.node)
+	}
+	return rows, columns
 }
 
 // evidence is what convinced a node by itself, in words.
 var evidence = map[string]string{
 	"contradiction": "contradicted a known fact", "citation": "false citation", "equivocation": "equivocation",
+	"block": "blocked by the scenario",
+}
+
+func evidenceInWords(name string) string {
+	return cmp.Or(evidence[name], strings.ReplaceAll(name, "_", " "))
 }
 
 // told lists who came to think less of whom and why, those of one mind together.
@@ -101,6 +172,7 @@ func (r *Run) told() []told {
 		groups[key] = append(groups[key], o)
 	}
 	var all []told
+	marked := r.markedNames()
 	for _, key := range order {
 		of := groups[key]
 		first := slices.MinFunc(of, func(a, b *opinion) int { return cmp.Compare(a.at, b.at) })
@@ -108,18 +180,15 @@ func (r *Run) told() []told {
 		for _, o := range of {
 			who = append(who, o.a)
 		}
-		t := told{happening: r.happens(first.at, ""), Who: some(r.names(who), 12), Whom: r.mesh.Names[first.b], Did: "downgraded", Believed: some(r.names(first.voices), 6)}
+		t := told{happening: r.happens(first.at, ""), Who: some(r.names(who), 12), Whom: marked[first.b], Did: "downgraded", Believed: some(r.names(first.voices), 6)}
 		if first.to == blocked {
 			t.Did = "blocked"
 		}
-		if first.own != "" {
-			t.How = cmp.Or(evidence[first.own], strings.ReplaceAll(first.own, "_", " "))
-		}
+		t.How = evidenceInWords(first.own)
 		all = append(all, t)
 	}
 	slices.SortStableFunc(all, func(a, b told) int { return cmp.Compare(a.t, b.t) })
-	const most = 40
-	return all[:min(most, len(all))]
+	return all
 }
 
 // introducers says who made the introductions that moved trust; "" if there were none.

@@ -4,6 +4,7 @@ import (
 	"embed"
 	"html/template"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -42,6 +43,7 @@ type view struct {
 	Run    *Run
 	Class  string // of the verdict
 	Lead   string
+	Trust  string // the main findings, if the page leads with trust
 	Failed []check
 	More   string // how many more failed; "" if all are told
 	Hints  []string
@@ -67,6 +69,7 @@ type side struct {
 	Reach    *reachView
 	Table    *table
 	Trust    *trustView
+	Claims   *claimView
 	Scenario *scenarioSide
 }
 
@@ -96,7 +99,7 @@ func newPage(runs []*Run) *page {
 	for _, r := range runs {
 		r.outages.finish(len(r.mesh.Names), r.mesh.Links)
 		r.messages.Finish()
-		top.include(r.Collector)
+		top.include(r)
 		within.include(r.traffic().LatencyNS)
 		titles = append(titles, strings.TrimSpace(r.Name+" "+r.Verdict))
 	}
@@ -116,18 +119,7 @@ func newPage(runs []*Run) *page {
 		p.Compared = compare(runs[0], runs[1])
 		mergeTables(sides)
 	}
-	for _, s := range []section{
-		{ID: "mesh", Title: "Topology and timeline"},
-		{ID: "latency", Title: "Latency", Half: true},
-		{ID: "reach", Title: "Delivery matrix", Half: true},
-		{ID: "protocols", Title: "Protocols"},
-		{ID: "flows", Title: "Flows"},
-		{ID: "links", Title: "Links"},
-		{ID: "nodes", Title: "Nodes"},
-		{ID: "sessions", Title: "Sessions"},
-		{ID: "trust", Title: "Trust matrix"},
-		{ID: "scenario", Title: "Scenario"},
-	} {
+	for _, s := range sectionOrder(slices.ContainsFunc(runs, (*Run).leadsWithTrust)) {
 		if s.Sides = sides[s.ID]; len(s.Sides) > 0 {
 			s.Half = s.Half && len(runs) == 1 && sides["latency"] != nil && sides["reach"] != nil
 			p.Sections = append(p.Sections, s)
@@ -136,10 +128,29 @@ func newPage(runs []*Run) *page {
 	return p
 }
 
+// sectionOrder lists all sections, with those about trust before or after those about the network.
+func sectionOrder(trustFirst bool) []section {
+	first := []section{
+		{ID: "mesh", Title: "Topology and timeline"},
+		{ID: "latency", Title: "Latency", Half: true},
+		{ID: "reach", Title: "Delivery matrix", Half: true},
+		{ID: "protocols", Title: "Protocols"},
+		{ID: "flows", Title: "Flows"},
+		{ID: "links", Title: "Links"},
+		{ID: "nodes", Title: "Nodes"},
+		{ID: "sessions", Title: "Sessions"},
+	}
+	second := []section{{ID: "suspects", Title: "Trust"}, {ID: "trust", Title: "Trust matrix"}, {ID: "claims", Title: "Claims"}}
+	if trustFirst {
+		first, second = second, first
+	}
+	return slices.Concat(first, second, []section{{ID: "scenario", Title: "Scenario"}})
+}
+
 // mergeTables puts the tables of two runs into one each.
 func mergeTables(sides map[string][]side) {
 	for name, both := range sides {
-		if len(both) == 2 && both[0].Table != nil {
+		if len(both) == 2 && both[0].Table != nil && both[1].Table != nil {
 			sides[name] = []side{{Table: merged(both[0].Table, both[1].Table), Find: "A: " + both[0].Find + " B: " + both[1].Find}}
 		}
 	}
@@ -158,6 +169,10 @@ func (r *Run) view(id string) *view {
 	v := &view{ID: id, Run: r, Class: "yes", Lead: r.lead(), Fate: r.fate(), Checks: r.checks()}
 	if v.Failed = failures(v.Checks); len(v.Failed) > 0 {
 		v.Class = "no"
+	}
+	if r.leadsWithTrust() {
+		found := r.trustFindings(r.exposure())
+		v.Trust = strings.Join(found[:min(2, len(found))], " ")
 	}
 	const most = 2 // that are told in full
 	if more := len(v.Failed) - most; more > 0 {
@@ -194,8 +209,15 @@ func (r *Run) sides(mesh *meshSide, within latencyRange) map[string]side {
 	if s, ok := r.protocolSide(); ok {
 		all["protocols"] = s
 	}
-	if t := r.trustView(); t != nil {
-		all["trust"] = side{Find: "Trust levels", Trust: t}
+	if r.usesTrust() {
+		x := r.exposure()
+		all["suspects"] = side{Find: strings.Join(r.trustFindings(x), " "), Table: r.suspectTable(x)}
+		if t := r.trustView(x); t != nil {
+			all["trust"] = side{Find: t.caption(), Trust: t}
+		}
+	}
+	if s, ok := r.claimSide(); ok {
+		all["claims"] = s
 	}
 	if r.Scenario != "" {
 		all["scenario"] = side{

@@ -136,11 +136,11 @@ func (r *Run) sliderPicture(s *slider, p *picture) {
 
 func (r *Run) sliderTrust(s *slider) {
 	s.Order = make([]int, len(r.mesh.Names))
-	for i, n := range r.ordered() {
+	for i, n := range r.trustOrder() {
 		s.Order[n] = i
 	}
 	var changes, anchors strings.Builder
-	for _, c := range r.trust.changes {
+	for _, c := range r.trust.changes[:min(len(r.trust.changes), mostChanges)] {
 		coded(&changes, 2, r.axis.after(c.t), s.Order[c.a], s.Order[c.b])
 		coded(&changes, 1, int(c.to))
 	}

@@ -32,15 +32,21 @@ func (a axis) stretch(from, to time.Duration) stretch {
 // scales are the tops of the tracks, shared by runs that stand beside each other.
 type scales struct {
 	messages, sessions, again, pairs, drops int64
+	adversaryPairs, mistakes                int64
 	fastest, slowest                        int64 // median and 95 % of latency
 }
 
-func (s *scales) include(c *Collector) {
+func (s *scales) include(r *Run) {
+	c := r.Collector
+	if levels, ok := r.adversaryLevels(); ok {
+		s.adversaryPairs = max(s.adversaryPairs, pairsMet(&levels).max())
+	}
+	s.mistakes = max(s.mistakes, r.mistakesOverTime().sum())
 	due := c.dueOverTime()
 	s.messages = max(s.messages, due.max())
 	s.sessions = max(s.sessions, c.sessions.open.running().max())
 	s.again = max(s.again, c.sessions.again.max())
-	s.pairs = max(s.pairs, c.pairsMet().max())
+	s.pairs = max(s.pairs, pairsMet(&c.trust.levels).max())
 	for _, d := range c.drops.by {
 		s.drops = max(s.drops, d.max())
 	}
@@ -71,8 +77,7 @@ func (c *Collector) gotOverTime() series {
 }
 
 // pairsMet is how many pairs stand at another level than unknown.
-func (c *Collector) pairsMet() series {
-	l := &c.trust.levels
+func pairsMet(l *[blocked + 1]series) series {
 	return l[probing].plus(l[trusted]).plus(l[blocked]).running()
 }
 
@@ -89,7 +94,13 @@ func (r *Run) tracks(s *scales) []track {
 		all = append(all, r.latencyTrack(s))
 	}
 	if s.pairs > 0 {
-		all = append(all, r.trustTrack(s))
+		all = append(all, track{Name: "Trust", Note: "(node, peer) pairs at each level", Plot: r.trustPlot(&r.trust.levels, s.pairs)})
+	}
+	if levels, ok := r.adversaryLevels(); ok {
+		all = append(all, track{Name: "Trust in adversaries", Note: "(honest node, adversary) pairs", Plot: r.trustPlot(&levels, s.adversaryPairs)})
+	}
+	if s.mistakes > 0 {
+		all = append(all, r.mistakeTrack(s))
 	}
 	if s.sessions > 0 {
 		all = append(all, r.sessionTrack(s))
@@ -277,26 +288,34 @@ func (r *Run) bandTexts(room []float64, y func(float64) float64, height int) []n
 	return texts
 }
 
-func (r *Run) trustTrack(s *scales) track {
+func (r *Run) mistakeTrack(s *scales) track {
+	const height = 40
+	total := r.mistakesOverTime().running()
+	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"bad", total.area(s.mistakes, height)}}, Label: human.Count(total.max()) + " accepted"}
+	p.linearAxis(float64(s.mistakes), 1)
+	return track{Name: "False claims accepted", Note: "running total", Plot: p}
+}
+
+// trustPlot stacks the pairs at each level, given their changes, on an axis up to top.
+func (r *Run) trustPlot(l *[blocked + 1]series, top int64) *plot {
 	const height = 56
-	l := &r.trust.levels
 	good, met, bad := l[trusted].running(), l[probing].running(), l[blocked].running()
 	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{
-		{"bad", good.plus(met).plus(bad).area(s.pairs, height)}, {"soft", good.plus(met).area(s.pairs, height)}, {"good", good.area(s.pairs, height)},
+		{"bad", good.plus(met).plus(bad).area(top, height)}, {"soft", good.plus(met).area(top, height)}, {"good", good.area(top, height)},
 	}}
 	base, end := 0.0, r.axis.n-1
 	for _, part := range []struct {
 		n           int32
 		text, class string
 	}{{good[end], "trusted", "on"}, {met[end], "probing", "hi"}, {bad[end], "blocked", "on mid"}} {
-		if high := float64(part.n) / float64(s.pairs) * height; high > 13 {
+		if high := float64(part.n) / float64(top) * height; high > 13 {
 			p.Texts = append(p.Texts, note{99, height - int(base+high/2) + 4, part.class, "end", part.text})
 		}
-		base += float64(part.n) / float64(s.pairs) * height
+		base += float64(part.n) / float64(top) * height
 	}
-	p.linearAxis(float64(s.pairs), 1)
+	p.linearAxis(float64(top), 1)
 	p.Label = human.Count(int64(good[end])) + " trusted, " + human.Count(int64(met[end])) + " probing, " + human.Count(int64(bad[end])) + " blocked at the end"
-	return track{Name: "Trust", Note: "(node, peer) pairs at each level", Plot: p}
+	return p
 }
 
 const dropHeight = 22

@@ -23,7 +23,8 @@ type trust struct {
 	axis       axis
 	peers      *trace.Peers
 	nodes      int
-	changes    []change             // as far as the slider goes through them
+	changes    []change             // at most maxKept
+	up         map[sim.NodeID]bool  // of the nodes that were seen to start or crash
 	levels     [blocked + 1]series  // changes of how many pairs stand at each
 	introduced map[pair]sim.NodeID  // by whom, the newest introduction
 	made       map[sim.NodeID]int64 // introductions that moved trust, by who made them
@@ -41,6 +42,9 @@ type change struct {
 // mostChanges bounds the transitions that the slider goes through.
 const mostChanges = 60_000
 
+// maxKept bounds the transitions, and the false acceptances, that are kept in memory.
+const maxKept = 1 << 21
+
 // opinion is what made a node think less of another.
 type opinion struct {
 	pair
@@ -48,12 +52,13 @@ type opinion struct {
 	to     trace.Trust
 	own    string // its own evidence; "" if it only believed others
 	voices []sim.NodeID
+	times  int64 // downgrades and blocks
 }
 
 func newTrust(a axis, m Mesh) trust {
 	t := trust{
 		axis: a, peers: trace.NewPeers(trace.MetricsConfig{Nodes: len(m.Names), Anchors: m.Anchors}), nodes: len(m.Names),
-		introduced: map[pair]sim.NodeID{}, made: map[sim.NodeID]int64{}, opinions: map[pair]*opinion{},
+		up: map[sim.NodeID]bool{}, introduced: map[pair]sim.NodeID{}, made: map[sim.NodeID]int64{}, opinions: map[pair]*opinion{},
 	}
 	for i := range t.levels {
 		t.levels[i] = make(series, a.n)
@@ -68,17 +73,20 @@ func (t *trust) emit(e *trace.Event) {
 	switch e.Kind {
 	case trace.Introduced:
 		t.introduced[pair{e.Node, e.Subject}] = e.Peer
+	case trace.NodeDown:
+		t.up[e.Node] = false
 	case trace.NodeUp:
+		t.up[e.Node] = true
 		t.forgets(e)
 	case trace.TrustUpdated:
 		t.peers.Emit(e)
 		t.changed(change{pair{e.Node, e.Peer}, time.Duration(e.T), e.From, e.To})
-		switch e.Evidence.String() {
-		case "introduction":
+		switch evidence := e.Evidence.String(); {
+		case evidence == "introduction":
 			if by, known := t.introduced[pair{e.Node, e.Peer}]; known {
 				t.made[by]++
 			}
-		case "conflict", "malicious":
+		case evidence == "conflict" || e.To == blocked:
 			t.accused(e)
 		}
 	}
@@ -106,7 +114,7 @@ func (t *trust) changed(c change) {
 	step := t.axis.at(clock.Time(c.t))
 	t.levels[c.from][step]--
 	t.levels[c.to][step]++
-	if len(t.changes) < mostChanges {
+	if len(t.changes) < maxKept {
 		t.changes = append(t.changes, c)
 	}
 }
@@ -120,7 +128,7 @@ func (t *trust) accused(e *trace.Event) {
 		t.opinions[who] = o
 		t.order = append(t.order, o)
 	}
-	o.at, o.to = time.Duration(e.T), e.To
+	o.at, o.to, o.times = time.Duration(e.T), e.To, o.times+1
 	for _, v := range e.Voices {
 		o.voices = with(o.voices, v)
 	}

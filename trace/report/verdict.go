@@ -159,6 +159,9 @@ func (r *Run) fate() *fate {
 // hints are what the numbers say of a failure; none where they say nothing.
 func (r *Run) hints() []string {
 	said := r.protocolFindings()
+	if first := r.mistakeMoments(2); len(first) > 0 {
+		said = append(said, "At "+first[0].At+", "+first[0].Text+".")
+	}
 	switch r.WithoutFaults {
 	case "":
 	case passed:
@@ -255,6 +258,7 @@ func (r *Run) moments() []happening {
 			all = append(all, r.happens(by[n-1].t, r.mesh.Names[by[n-1].a]+" is the last of "+human.Count(int64(n))+" to block "+r.mesh.Names[node]))
 		}
 	}
+	all = append(all, r.mistakeMoments(4)...)
 	for _, e := range r.Expectations {
 		if e.Verdict == failed {
 			h := r.happens(e.At, "Expectation fails: "+e.Name)

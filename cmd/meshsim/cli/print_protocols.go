@@ -12,6 +12,7 @@ import (
 func (p *printer) peers(m *trace.Summary) {
 	p.trustLevels(&m.Trust)
 	p.liars(&m.Trust)
+	p.exposure(&m.Trust)
 	p.claims(&m.Claims)
 	if s := &m.Memory; s.Records > 0 {
 		p.rows("memory", fmt.Sprintf("%s, %s %% replicated, %s behind", plural(s.Records, "record"), human.Percent(s.Completeness, 'f', 2), plural(s.Behind, "node")),
@@ -41,8 +42,12 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 	if levels != "" {
 		levels = "ordered pairs of honest nodes: " + levels
 	}
+	var falseBlocks string
+	if t.FalseBlocked > 0 {
+		falseBlocks = fmt.Sprintf("%s (false-positive rate %s %%)", plural(t.FalseBlocked, "false block"), human.Percent(t.FalsePositiveRatio, 'f', 2))
+	}
 	p.rows("trust", joinParts(", ", state, plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
-		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), pluralUnlessZero("%s", t.FalseBlocked, "false block")), levels)
+		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), falseBlocks), levels)
 }
 
 // liars prints how many honest nodes detected the liars that they know, and how quickly.
@@ -57,6 +62,20 @@ func (p *printer) liars(t *trace.TrustSummary) {
 	p.rows("liars", blocked, delay)
 }
 
+// exposure prints how honest nodes rate adversaries of any behaviour. It prints nothing if that
+// would only repeat that all liars are blocked.
+func (p *printer) exposure(t *trace.TrustSummary) {
+	if t.MetAttackers+t.BlockedAttackers == 0 || t.BlockedAttackers == t.AttackerPairs && t.MetLiars == t.AttackerPairs {
+		return
+	}
+	var eclipse string
+	if t.TrustedLiars > 0 {
+		eclipse = fmt.Sprintf("adversaries are up to %s %% of one node's trusted peers", human.Percent(t.EclipseRatio, 'f', 2))
+	}
+	p.rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", plural(t.AttackerPairs, "(honest node, adversary) pair"),
+		human.Count(t.BlockedAttackers), percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)
+}
+
 // claims prints the decisions about claims, and the messages that carried them.
 func (p *printer) claims(c *trace.ClaimSummary) {
 	if c.Sent == 0 && c.Received == 0 {
@@ -68,7 +87,7 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 	if c.FalseReceived > 0 || c.FalseAccepted > 0 {
 		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), plural(c.FalseReceived, "false claim"))
 	}
-	p.rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims),
+	p.rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
 		waitingTime("time to decide", &c.DecisionNS),
 		joinParts(", ", plural(c.Sent, "message")+" sent (including retries)", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
 }

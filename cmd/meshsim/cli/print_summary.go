@@ -85,7 +85,15 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 		p.row("links", "%s, %s%s", plural(l.Transmissions, "transmission"), plural(l.Bytes, "byte"), control)
 	}
 	if c := &m.Control; verbose && c.Envelopes > 0 {
-		p.row("control", "%s, %s, %s", plural(c.Envelopes, "envelope"), plural(c.Transmissions, "transmission"), plural(c.Drops, "drop"))
+		var bytes []string
+		for _, group := range trace.ControlGroups() {
+			bytes = append(bytes, unlessZero("%s "+group, m.ControlBytes[group]))
+		}
+		byProtocol := joinParts(", ", bytes...)
+		if byProtocol != "" {
+			byProtocol = "bytes: " + byProtocol
+		}
+		p.rows("control", joinParts(", ", plural(c.Envelopes, "envelope"), plural(c.Transmissions, "transmission"), plural(c.Drops, "drop")), byProtocol)
 	}
 	if verbose {
 		p.packets(&m.Copies)

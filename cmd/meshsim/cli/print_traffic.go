@@ -23,7 +23,7 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 		p.rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"))
 		return
 	}
-	var broadcasts, lost, honest string
+	var broadcasts, lost, honest, connected string
 	if t.Expected != t.Sent {
 		broadcasts = plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
 	}
@@ -32,8 +32,11 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 	}
 	if h := all.Honest; h != nil && h.Expected > 0 {
 		honest = "between honest nodes: " + deliveredText(h)
+		if c := &all.Connected; c.Expected < h.Expected {
+			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), percent(c.Delivered, c.Expected-c.Undecided))
+		}
 	}
-	p.rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t), honest)
+	p.rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t), honest, connected)
 }
 
 // deliveredText returns the deliveries with their ratio, which excludes undecided ones.

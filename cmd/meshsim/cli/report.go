@@ -199,6 +199,11 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		return nil, err
 	}
 	r := &report.Run{Collector: c, Name: s.name, Notes: s.past.Notes, Arrange: s.arrange, Compare: draw.Natural}
+	if s.mesh != nil {
+		for _, m := range s.past.Scenario.Misconducts(s.mesh) {
+			r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From)})
+		}
+	}
 	if result == nil {
 		r.Reproduce = a.program + " report " + shellQuote(s.name)
 		return r, nil
@@ -251,8 +256,8 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			Every: time.Duration(f.EveryNS), Lasts: given.Until - given.At,
 		})
 	}
-	for i, m := range s.past.Scenario.Misconducts(s.mesh) {
-		r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From), Harm: result.Adversaries[i].Harm})
+	for i := range r.Adversaries {
+		r.Adversaries[i].Harm = result.Adversaries[i].Harm
 	}
 	return nil
 }
