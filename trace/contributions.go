@@ -3,15 +3,21 @@ package trace
 import "meshsim/sim"
 
 // TrustOfPair returns what one node's opinion of a peer adds to the trust metrics that describe
-// the present: Levels, FalseBlocked, Met, MetLiars, MissedLiars and DistrustNS.Censored.
+// the present: Levels, FalseBlocked, Met, MetLiars, MissedLiars, DistrustNS.Censored and
+// the counts of attackers.
 func (m *Metrics) TrustOfPair(node, peer sim.NodeID) TrustSummary {
 	p := *m.peers // a copy, which counts nothing but this pair
 	p.trust, p.levels, p.distrust.open = TrustSummary{}, [trustCount]int64{}, openWork{}
+	p.exposure, p.holders = exposure{trustedPeers: p.trustedPeers}, nil
 	p.count(node, peer, +1)
+	defer p.count(node, peer, -1) // trustedPeers is shared with the original
 	s := p.counts(TrustSummary{})
 	s.Levels.Unknown = 0
 	if !p.dishonest[node] && !p.dishonest[peer] && s.Levels == (TrustLevels{}) {
 		s.Levels.Unknown = 1
+	}
+	if p.up[node] && !p.dishonest[node] && p.dishonest[peer] {
+		s.AttackerPairs = 1
 	}
 	s.DistrustNS.Censored = p.distrust.open.len()
 	return s

@@ -72,7 +72,7 @@ func (m *Metrics) onMessageSent(e *Event, r *record) {
 		m.submit(of, e, int64(all))
 		return
 	}
-	of.cutOff = m.isCutOff(of, e.Destination)
+	of.cutOff = m.CutOff(e.Origin, e.Destination)
 	m.messageOf(r).cutOff = of.cutOff
 	m.submit(of, e, int64(honest))
 	of.honest, of.cutOff = false, false

@@ -28,7 +28,7 @@ type Metrics struct {
 	parts       map[sim.NodeID][]*TrafficPart // that have tallies of their own, by origin or NoNode; nil: none
 	partTallies []*tally
 	honest      *TrafficPart    // nil if all nodes are honest
-	cutOff      *TrafficPart    // the unicast messages between nodes that are cut off; nil without MetricsConfig.CutOff
+	connected   *TrafficPart    // likewise
 	limits      []time.Duration // for TrafficPart.InTime
 
 	now      clock.Time // of the latest event or call of Advance
@@ -83,10 +83,7 @@ func NewMetrics(l *Ledger, cfg MetricsConfig) *Metrics {
 			m.dishonest[node] = true
 		}
 		m.honest = m.Follow(Part{Node: sim.NoNode, Honest: true})
-		if cfg.CutOff != nil {
-			m.cutOff = m.Follow(Part{Node: sim.NoNode, Honest: true})
-			m.cutOff.cutOff = true
-		}
+		m.connected = m.Follow(Part{Node: sim.NoNode, Honest: true, Connected: true})
 	}
 	return m
 }
@@ -165,7 +162,9 @@ func (m *Metrics) onDropped(e *Event, r *record) {
 	}
 	r.noteDrop(e.Reason)
 	if e.Reason == Duplicate && (e.Destination == e.Node || e.Destination == sim.Everyone) {
-		m.each(m.ownerOf(r.entry, e.Origin, e.Node), func(t *tally, _ *window) { t.duplicates++ })
+		of := m.ownerOf(r.entry, e.Origin, e.Node)
+		of.cutOff = m.CutOff(e.Origin, e.Destination)
+		m.each(of, func(t *tally, _ *window) { t.duplicates++ })
 	}
 }
 
@@ -313,20 +312,14 @@ func (m *Metrics) fillTraffic(s *TrafficSummary, fill func(*TrafficPart, *ClassS
 	}
 }
 
-// fillConnected subtracts the messages that are cut off from the honest traffic, which must be
-// up to date.
+// fillConnected updates s.Connected. Without adversaries it copies the totals, which must be up to date.
 func (m *Metrics) fillConnected(s *TrafficSummary) {
-	from := &s.ClassSummary
-	if m.honest != nil {
-		from = s.Honest
+	c := &s.ClassSummary
+	if m.connected != nil {
+		c = &m.partSummary
+		m.connected.fillCounts(c)
 	}
-	c := ConnectedSummary{Expected: from.Expected, Delivered: from.Delivered, Undecided: from.Undecided}
-	if cut := &m.partSummary; m.cutOff != nil {
-		m.cutOff.fillCounts(cut)
-		c.Expected, c.Delivered, c.Undecided = c.Expected-cut.Expected, c.Delivered-cut.Delivered, c.Undecided-cut.Undecided
-	}
-	c.DeliveryRatio = ratio(c.Delivered, c.Expected-c.Undecided)
-	s.Connected = c
+	s.Connected = ConnectedSummary{c.Expected, c.Delivered, c.Undecided, c.DeliveryRatio}
 }
 
 // ratio returns a / b, or 0 if b is 0.

@@ -102,7 +102,8 @@ func TestMetricsOfTrust(t *testing.T) {
 			o.Metrics.Peers().End(end)
 			got := o.Metrics.Summary().Trust
 			assert.GreaterOrEqual(t, got.MetLiars, got.MissedLiars)
-			got.Met, got.MetLiars = 0, 0 // see TestMetricsOfMeetings
+			got.Met, got.MetLiars = 0, 0                                                                                          // see TestMetricsOfMeetings
+			got.AttackerPairs, got.MetAttackers, got.BlockedAttackers, got.DetectionRatio, got.FalsePositiveRatio = 0, 0, 0, 0, 0 // see the reference model
 			assert.Equal(t, tt.want, got)
 		})
 	}
@@ -225,6 +226,8 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 		p := runningPeers(cfg)
 		for i := range events {
 			p.Emit(&events[i])
+			p.counts(TrustSummary{})                                            // fills the cache that later events must invalidate
+			(&Metrics{protocols: protocols{peers: p}}).TrustOfPair(alfa, delta) // must change nothing
 		}
 		end := clock.Time(rapid.IntRange(145, 185).Draw(t, "end"))
 		p.End(end)
@@ -233,8 +236,9 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 		var times Histogram
 		var changes []clock.Time
 		var ages []time.Duration
-		oscillates := false
+		oscillates, judged := false, int64(0)
 		for node := range sim.NodeID(cfg.Nodes) {
+			var trustedHonest, trustedAttackers int64
 			for peer := range sim.NodeID(cfg.Nodes) {
 				pair := referencePairOf(node, peer, events, &cfg)
 				honest := node < delta && node != peer
@@ -248,6 +252,12 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 				want.Convinced += pair.voices
 				for _, ns := range pair.caught {
 					times.Add(ns)
+				}
+				if peer >= delta && running[node] {
+					want.AttackerPairs++
+					want.MetAttackers += oneIf(pair.met)
+					want.BlockedAttackers += oneIf(pair.level == blocked)
+					trustedAttackers += oneIf(pair.level == trusted)
 				}
 				if peer < delta {
 					want.FalseAccusations += pair.accusations
@@ -263,6 +273,8 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 					if pair.met {
 						want.Met++
 					}
+					judged += oneIf(pair.met || pair.level == blocked)
+					trustedHonest += oneIf(pair.level == trusted)
 				} else if peer == delta && pair.met && running[node] {
 					want.MetLiars++
 					if pair.level != blocked {
@@ -273,7 +285,10 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 					}
 				}
 			}
+			want.TrustedLiars += trustedAttackers
+			want.EclipseRatio = max(want.EclipseRatio, ratio(trustedAttackers, trustedAttackers+trustedHonest))
 		}
+		want.DetectionRatio, want.FalsePositiveRatio = ratio(want.BlockedAttackers, want.AttackerPairs), ratio(want.Levels.Blocked, judged)
 		for _, e := range events {
 			if e.Kind == TrustUpdated {
 				want.Transitions++
@@ -295,6 +310,13 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 		require.Equal(t, summarize(&times, censoredAt(ages)), p.distrustTimes(end))
 		require.Equal(t, changed, p.Changed())
 	})
+}
+
+func oneIf(condition bool) int64 {
+	if condition {
+		return 1
+	}
+	return 0
 }
 
 // TestMetricsOfTrustDoNotAllocate checks that a node's trust allocates only when it

@@ -34,7 +34,7 @@ func (m *Metrics) onOffer(e *Event) {
 	}
 	if h.measured {
 		h.owner = m.ownerOf(m.entryOf(e.Flow), e.Node, e.Peer)
-		h.owner.cutOff = m.isCutOff(h.owner, e.Peer)
+		h.owner.cutOff = m.CutOff(e.Node, e.Peer)
 		m.sessions.fair.offered(nodePair{e.Node, e.Peer})
 		m.submit(h.owner, e, 1)
 		m.openInSession(&h, +1)
@@ -56,7 +56,7 @@ func (m *Metrics) onSessionDelivery(e *Event) {
 	}
 	s.fair.delivered(nodePair{e.Peer, e.Node}, e.Size)
 	of := m.ownerOf(m.entryOf(e.Flow), e.Peer, e.Node)
-	of.cutOff = m.isCutOff(of, e.Node)
+	of.cutOff = m.CutOff(e.Peer, e.Node)
 	m.arrive(of, e, e.SegmentHops)
 	if h.measured {
 		m.openInSession(&h, -1)

@@ -70,9 +70,10 @@ func (m *Metrics) ownerOf(entry int32, origin, receiver sim.NodeID) owner {
 	return owner{entry: entry, origin: origin, honest: m.dishonest != nil && !m.isDishonest(origin) && !m.isDishonest(receiver)}
 }
 
-// isCutOff returns owner.cutOff for a message to a destination, which may be sim.Everyone.
-func (m *Metrics) isCutOff(of owner, destination sim.NodeID) bool {
-	return of.honest && m.cutOff != nil && destination >= 0 && m.cfg.CutOff(of.origin, destination)
+// CutOff reports whether two honest nodes are connected only through adversaries. It is false
+// for the destination sim.Everyone.
+func (m *Metrics) CutOff(origin, destination sim.NodeID) bool {
+	return m.cfg.CutOff != nil && destination >= 0 && !m.isDishonest(origin) && !m.isDishonest(destination) && m.cfg.CutOff(origin, destination)
 }
 
 func (m *Metrics) isDishonest(node sim.NodeID) bool {
@@ -91,7 +92,7 @@ func (m *Metrics) each(of owner, count func(*tally, *window)) {
 func (m *Metrics) eachPart(of owner, count func(*tally, *window)) {
 	for _, origin := range [...]sim.NodeID{sim.NoNode, of.origin} {
 		for _, p := range m.parts[origin] {
-			if p.has(of.entry) && (of.honest || !p.honest) && (of.cutOff || !p.cutOff) {
+			if p.has(of.entry) && (of.honest || !p.honest) && !(of.cutOff && p.connected) {
 				count(p.ownTally(of.entry), p.window)
 			}
 		}

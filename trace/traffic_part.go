@@ -16,7 +16,8 @@ type Part struct {
 	Node  sim.NodeID
 	Last  time.Duration // submitted during this time before now; 0: at any time
 
-	Honest bool // only deliveries from one honest node to another
+	Honest    bool // only deliveries from one honest node to another
+	Connected bool // without the unicast messages for which Metrics.CutOff is true
 }
 
 // AllTraffic selects all messages that count.
@@ -24,12 +25,12 @@ var AllTraffic = Part{Node: sim.NoNode}
 
 // TrafficPart has the numbers of a Part while the run goes on.
 type TrafficPart struct {
-	metrics *Metrics
-	entry   int32 // −1: any
-	class   int32 // 0: any
-	honest  bool
-	cutOff  bool    // only the deliveries of owner.cutOff
-	window  *window // nil: the whole run
+	metrics   *Metrics
+	entry     int32 // −1: any
+	class     int32 // 0: any
+	honest    bool
+	connected bool
+	window    *window // nil: the whole run
 
 	// A part that is not made of whole entries has tallies of its own, by entry.
 	own                bool
@@ -40,7 +41,7 @@ type TrafficPart struct {
 // Follow counts the messages of a part from now on, and which of them were delivered
 // within each of the given times. It must be called before the first event.
 func (m *Metrics) Follow(of Part, limits ...time.Duration) *TrafficPart {
-	p := &TrafficPart{metrics: m, entry: -1, honest: of.Honest && m.dishonest != nil}
+	p := &TrafficPart{metrics: m, entry: -1, honest: of.Honest && m.dishonest != nil, connected: of.Connected && m.cfg.CutOff != nil}
 	if of.Flow != "" {
 		p.entry = m.entryOf(Flow{Name: of.Flow})
 	}
@@ -50,7 +51,7 @@ func (m *Metrics) Follow(of Part, limits ...time.Duration) *TrafficPart {
 	if of.Last > 0 {
 		p.window = &window{length: of.Last, limits: limits, sum: cohort{inTime: make([]int64, len(limits))}}
 	}
-	if p.own = p.honest || p.window != nil || of.Node != sim.NoNode; p.own {
+	if p.own = p.honest || p.connected || p.window != nil || of.Node != sim.NoNode; p.own {
 		p.latency, p.roundTrip = new(Histogram), new(Histogram)
 		if m.parts == nil {
 			m.parts = make(map[sim.NodeID][]*TrafficPart)

@@ -153,7 +153,7 @@ func TestHintsForExpressions(t *testing.T) {
 		"drops.loss == 0)":                                "column 16: unexpected )",
 		"node('a).up":                                     "column 12: missing closing quote",
 		"node(a).up":                                      "column 6: unknown name a: names need quotes: write 'a'",
-		"delivery_ratio > 0":                              "column 1: unknown name delivery_ratio (did you mean traffic.delivery_ratio, traffic.classes.web.delivery_ratio?)",
+		"delivery_ratio > 0":                              "column 1: unknown name delivery_ratio (did you mean traffic.delivery_ratio, traffic.connected.delivery_ratio, traffic.classes.web.delivery_ratio?)",
 		"latency < '5ms'":                                 "column 1: unknown name latency (did you mean traffic.latency_ns, traffic.classes.web.latency_ns?)",
 		"traffic.links.bytes > 0":                         "column 9: unknown name traffic.links (did you mean links?)",
 	} {

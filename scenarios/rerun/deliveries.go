@@ -86,7 +86,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 	}
 	part.Fill(&d.summary, true)
 	for _, m := range d.all {
-		if t := time.Duration(m.Sent); t >= s.Measure.Warmup && t <= s.Duration-s.Measure.Drain && d.inPart(m) {
+		if t := time.Duration(m.Sent); t >= s.Measure.Warmup && t <= s.Duration-s.Measure.Drain && d.inPart(m) && !(r.Of.Connected && d.metrics.CutOff(m.Origin, m.Destination)) {
 			d.add(m)
 		}
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 // notACount matches the metrics that are times, ratios and the like.
-var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|^traffic\.(delivery_ratio|loss|hops)|\.(fairness|completeness|converged)$`)
+var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|_ratio$|^traffic\.(loss|hops)|\.(fairness|completeness|converged)$`)
 
 // number matches the count in an answer, which is at the start of a line or follows "counts" or "totals".
 var number = regexp.MustCompile(`(?m)(?:^| counts | totals )(\d+) `)
@@ -117,7 +117,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	}
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {
-		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "traffic.lost_by.")
+		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "control_bytes.") || strings.HasPrefix(metric, "traffic.lost_by.")
 	})
 	assert.Empty(t, missed, "counts that are 0 in all of these scenarios")
 }

@@ -22,6 +22,9 @@ import (
 func field(s *trace.Summary, metric string) reflect.Value {
 	v := reflect.ValueOf(s).Elem()
 	for key := range strings.SplitSeq(metric, ".") {
+		if v.Kind() == reflect.Map { // the result is a copy, unlike a field
+			return reflect.ValueOf(v.Interface().(map[string]int64)[key])
+		}
 		fields := reflect.VisibleFields(v.Type())
 		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Tag.Get("json") == key })
 		v = v.FieldByIndex(fields[i].Index)
@@ -37,7 +40,10 @@ func (q *failureExplainer) changes(metric string, at clock.Time, filter func(*tr
 	var s trace.Summary
 	var before int64
 	group, _, _ := strings.Cut(metric, ".")
-	counter := field(&s, metric)
+	counter := field(&s, metric).Int
+	if group == "control_bytes" {
+		counter = func() int64 { return s.ControlBytes[strings.TrimPrefix(metric, "control_bytes.")] }
+	}
 	err := q.watch(at, func(m *trace.Metrics) { metrics = m }, func(e *trace.Event) {
 		if !filter(e) {
 			return
@@ -49,14 +55,14 @@ func (q *failureExplainer) changes(metric string, at clock.Time, filter func(*tr
 			metrics.FillGroup(&s, group)
 		}
 		metrics.Advance(e.T)
-		moved(e, counter.Int()-before)
-		before = counter.Int()
+		moved(e, counter()-before)
+		before = counter()
 	})
 	if err != nil {
 		return 0, err
 	}
 	metrics.Fill(&s)
-	return counter.Int(), nil
+	return counter(), nil
 }
 
 // volume says which types of messages a count of copies or bytes consists of.
@@ -72,10 +78,10 @@ func (q *failureExplainer) volume(r expect.Read, at clock.Time) error {
 		return err
 	}
 	one, many := "packet", "packets"
-	switch path.Ext(r.Metric) {
-	case ".bytes":
+	switch key := path.Ext(r.Metric); {
+	case key == ".bytes" || strings.HasPrefix(r.Metric, "control_bytes."):
 		one, many = "byte", "bytes"
-	case ".envelopes":
+	case key == ".envelopes":
 		one, many = "envelope", "envelopes"
 	}
 	q.addAnswer("%s, by message type:", human.PlainPlural(groups.total, one, many))

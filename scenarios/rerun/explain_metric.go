@@ -37,9 +37,25 @@ var metricExplainers = []struct {
 	{"copies links control data control_bytes", (*failureExplainer).volume},
 	{"trust.distrust_ns claims.decision_ns memory.sync_latency_ns", (*failureExplainer).protocolTimes},
 	{"trust.levels trust.false_blocked trust.met trust.met_liars trust.missed_liars", (*failureExplainer).pairs},
+	{"trust.attacker_pairs trust.met_attackers trust.blocked_attackers trust.trusted_liars", (*failureExplainer).pairs},
+	{"trust.eclipse_ratio", pairsOf("trust.trusted_liars")},
+	{"trust.detection_ratio", pairsOf("trust.blocked_attackers", "trust.trusted_liars")},
+	{"trust.false_positive_ratio", pairsOf("trust.false_blocked")},
 	{"trust.converged trust.converged_at_ns", (*failureExplainer).convergence},
 	{"memory.behind memory.completeness", (*failureExplainer).memoryNodes},
 	{"handshakes trust claims sessions memory", (*failureExplainer).occurrences},
+}
+
+// pairsOf explains a ratio by the pairs that some other metrics count.
+func pairsOf(metrics ...string) metricExplainer {
+	return func(q *failureExplainer, _ expect.Read, at clock.Time) error {
+		for _, metric := range metrics {
+			if err := q.pairs(expect.Read{Metric: metric}, at); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
 }
 
 // read explains a metric or call.
@@ -49,6 +65,9 @@ func (q *failureExplainer) read(r expect.Read, at clock.Time) error {
 	}
 	if !strings.HasPrefix(r.Metric, "traffic.") {
 		r.Of = trace.AllTraffic
+	}
+	if key, ok := strings.CutPrefix(r.Metric, "traffic.connected."); ok {
+		r.Metric, r.Of = "traffic."+key, trace.Part{Node: sim.NoNode, Honest: true, Connected: true}
 	}
 	if explain := explainerOf(r.Metric); explain != nil {
 		return explain(q, r, at)

@@ -169,13 +169,13 @@ func (r *Run) trustFindings(x *exposure) []string {
 }
 
 func (r *Run) adversaryFindings(x *exposure) []string {
-	var adversaries, exposed, blocks int64
+	var adversaries, exposed, blocks, downgrades int64
 	var first *change
 	for _, s := range x.suspects {
 		if s.behaviour == "" {
 			continue
 		}
-		adversaries, blocks = adversaries+1, blocks+int64(len(s.blockedBy))
+		adversaries, blocks, downgrades = adversaries+1, blocks+int64(len(s.blockedBy)), downgrades+s.downgrades
 		if len(s.blockedBy) > 0 {
 			exposed++
 		}
@@ -203,6 +203,8 @@ func (r *Run) adversaryFindings(x *exposure) []string {
 	if first != nil {
 		found = append(found, r.mesh.Names[first.a]+" was the first to block an adversary, "+r.mesh.Names[first.b]+", at "+moment(first.t)+".",
 			"The detection rate is "+percent(blocks, adversaries*judges)+" of all (honest node, adversary) pairs.")
+	} else if downgrades > 0 {
+		found = append(found, "Honest nodes downgraded an adversary "+human.Plural(downgrades, "time", "times")+", but never blocked one.")
 	}
 	if len(deceived) > 0 {
 		found = append(found, r.mesh.Names[worst.node]+" has the largest fraction of adversaries among its trusted peers, "+outOf(worst.adversaries, worst.all)+".")
@@ -227,15 +229,15 @@ func (r *Run) suspectTable(x *exposure) *table {
 			aside = "honest"
 		}
 		rows = append(rows, row{Name: names[s.node], Aside: aside, Cells: []cell{
-			number(s.downgrades), first, {Text: by}, last, number(int64(len(s.blockedBy))), number(int64(len(s.trustedBy))), {Text: some(r.names(s.trustedBy), 4)},
+			number(int64(len(s.blockedBy))), number(int64(len(s.trustedBy))), {Text: some(r.names(s.trustedBy), 5)}, number(s.downgrades), first, last, {Text: by},
 		}})
 	}
 	caption := "Nodes that lost trust"
 	if len(r.Adversaries) > 0 {
 		caption = "Adversaries, most trusted first, and honest nodes that lost trust"
 	}
-	caption += "; the last three columns count the " + human.Plural(int64(len(x.judges)), r.judges(), r.judges()+"s") + " running at the end"
-	titles := []string{"Node", "Downgrades", "First block", "First blocker", "Last block", "Blocked by", "Trusted by", "Still trusting"}
+	caption += "; “Blocked by” and “Trusted by” count the " + human.Plural(int64(len(x.judges)), r.judges(), r.judges()+"s") + " running at the end"
+	titles := []string{"Node", "Blocked by", "Trusted by", "Still trusting", "Downgrades", "First block", "Last block", "First blocker"}
 	return newTable("suspects", caption, titles, rows)
 }
 

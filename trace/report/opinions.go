@@ -27,6 +27,7 @@ type trustView struct {
 type told struct {
 	happening
 	Who, How, Believed, Did, Whom string
+	Repeats                       string // if the nodes downgraded the peer again and again
 }
 
 // stage is the matrix at a moment at which most of something had happened.
@@ -177,12 +178,16 @@ func (r *Run) told() []told {
 		of := groups[key]
 		first := slices.MinFunc(of, func(a, b *opinion) int { return cmp.Compare(a.at, b.at) })
 		var who []sim.NodeID
+		times, since := int64(0), first.since
 		for _, o := range of {
-			who = append(who, o.a)
+			who, times, since = append(who, o.a), times+o.times, min(since, o.since)
 		}
 		t := told{happening: r.happens(first.at, ""), Who: some(r.names(who), 12), Whom: marked[first.b], Did: "downgraded", Believed: some(r.names(first.voices), 6)}
 		if first.to == blocked {
 			t.Did = "blocked"
+		}
+		if times > 2*int64(len(of)) { // it takes two downgrades to block a trusted peer
+			t.Repeats = human.Count(times) + " downgrades since " + moment(since)
 		}
 		t.How = evidenceInWords(first.own)
 		all = append(all, t)

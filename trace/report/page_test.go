@@ -107,7 +107,7 @@ func TestSmallRun(t *testing.T) {
 		sections[s.ID] = s.Sides[0]
 		order = append(order, s.ID)
 	}
-	assert.Equal(t, []string{"mesh", "latency", "links", "nodes", "trust", "scenario"}, order, "one pair and one flow need no table")
+	assert.Equal(t, []string{"suspects", "trust", "mesh", "latency", "links", "nodes", "scenario"}, order, "one pair and one flow need no table")
 	texts := func(t *table) (all []string) {
 		for _, r := range t.Rows {
 			line := r.Name
@@ -125,7 +125,7 @@ func TestSmallRun(t *testing.T) {
 	assert.Equal(t, "p50 30"+nbsp+"ms, p95 30"+nbsp+"ms, max 30"+nbsp+"ms. 6 of 10 messages were delivered.", sections["latency"].Find)
 	told := sections["trust"].Trust.Told
 	require.Len(t, told, 1)
-	assert.Equal(t, []string{"b", "contradicted a known fact", "", "blocked", "d"}, []string{told[0].Who, told[0].How, told[0].Believed, told[0].Did, told[0].Whom})
+	assert.Equal(t, []string{"b", "contradicted a known fact", "", "blocked", adversaryMark + "d"}, []string{told[0].Who, told[0].How, told[0].Believed, told[0].Did, told[0].Whom})
 	var moments []string
 	for _, m := range sections["mesh"].Mesh.Moments {
 		moments = append(moments, m.At+": "+m.Text)
@@ -155,7 +155,7 @@ func TestSliderData(t *testing.T) {
 	assert.Equal(t, int64(6+9), s.Way.sum(), "and nine that are sent just then")
 	assert.Equal(t, int64(16), s.Carried.sum())
 	assert.Equal(t, []acting{{"c", 50, 101}}, s.Faults)
-	assert.Equal(t, "AyABADD", s.Trust, "at step 50 the second blocks the fourth")
+	assert.Equal(t, "AyACAAD", s.Trust, "at step 50 b blocks d, which comes first in the matrix")
 }
 
 // Names are shown as typed wherever they stand, and are never markup or script.
@@ -223,7 +223,7 @@ func TestRequiredDeliveryRatioIsMarked(t *testing.T) {
 // The run has at most one message and one drop in a step of 20 ms, which is 50 per second.
 func TestTracksHaveAYAxis(t *testing.T) {
 	labels := map[string][]string{}
-	for _, track := range newPage([]*Run{small([]string{"a", "b", "c", "d"})}).Sections[0].Sides[0].Mesh.Tracks {
+	for _, track := range sidesOf(small([]string{"a", "b", "c", "d"}))["mesh"].Mesh.Tracks {
 		if track.Plot == nil {
 			continue
 		}
@@ -233,7 +233,7 @@ func TestTracksHaveAYAxis(t *testing.T) {
 			}
 		}
 	}
-	assert.Equal(t, map[string][]string{"Messages": {"0", "50"}, "Latency": {"0 ns", "20 ms"}, "Trust": {"0", "1"}, "link down": {"50"}}, labels)
+	assert.Equal(t, map[string][]string{"Messages": {"0", "50"}, "Latency": {"0 ns", "20 ms"}, "Trust": {"0", "1"}, "Trust in adversaries": {"0", "1"}, "link down": {"50"}}, labels)
 }
 
 func TestSettings(t *testing.T) {

@@ -48,11 +48,11 @@ const maxKept = 1 << 21
 // opinion is what made a node think less of another.
 type opinion struct {
 	pair
-	at     time.Duration
-	to     trace.Trust
-	own    string // its own evidence; "" if it only believed others
-	voices []sim.NodeID
-	times  int64 // downgrades and blocks
+	since, at time.Duration // of the first and the last downgrade
+	to        trace.Trust
+	own       string // its own evidence; "" if it only believed others
+	voices    []sim.NodeID
+	times     int64 // downgrades and blocks
 }
 
 func newTrust(a axis, m Mesh) trust {
@@ -124,7 +124,7 @@ func (t *trust) accused(e *trace.Event) {
 	who := pair{e.Node, e.Peer}
 	o := t.opinions[who]
 	if o == nil {
-		o = &opinion{pair: who}
+		o = &opinion{pair: who, since: time.Duration(e.T)}
 		t.opinions[who] = o
 		t.order = append(t.order, o)
 	}
