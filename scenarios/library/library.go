@@ -39,7 +39,7 @@ var Groups = []Group{
 		"identity-override",
 	}},
 	{"trust", "how trust is established and liars are detected", []string{
-		"one-liar", "on-off-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
+		"one-liar", "liars-partition", "on-off-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
 		"blackhole", "blackhole-ring", "tamper",
