@@ -39,8 +39,8 @@ func NewDelayer(r *Router, when Span, delay time.Duration) *Delayer {
 // Step implements Node.
 func (a *Delayer) Step(now clock.Time, in *Input, out *Outbox) {
 	switch {
-	case in.Kind == Timer && in.Tag >= adversaryTag:
-		a.release(now, int(in.Tag&^adversaryTag), out)
+	case a.ownsTimer(in):
+		a.release(now, int(in.Tag&timerIndex), out)
 		return
 	case in.Kind == Start: // the timers are gone, and the copies with them
 		a.free = a.free[:0]
@@ -67,7 +67,7 @@ func (a *Delayer) hold(now clock.Time, in *Input, out *Outbox) {
 	hops := append(h.envelope.Hops[:0], in.Envelope.Hops...)
 	h.envelope, h.from, h.since = *in.Envelope, in.From, now
 	h.envelope.Hops = hops
-	out.Wake(a.delay, adversaryTag|uint64(index))
+	out.Wake(a.delay, a.tag|uint64(index))
 }
 
 // release forwards a held copy, if it still may be forwarded.

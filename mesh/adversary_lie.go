@@ -19,12 +19,7 @@ func (l *liar) Says(c *Context, to sim.NodeID, fact int) (holds bool, version ui
 	if !l.lies[fact] {
 		return holds, version, knows
 	}
-	if l.From != 0 && c.Now >= l.From {
-		version++
-	}
-	if c.Now >= l.To {
-		version++
-	}
+	version += l.switches(c.Now)
 	return holds != l.active(c.Now), version, knows
 }
 

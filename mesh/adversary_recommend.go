@@ -33,18 +33,23 @@ func NewFalseRecommender(r *Router, when Span, kind CommandKind, subjects []sim.
 
 // Step implements Node.
 func (a *FalseRecommender) Step(now clock.Time, in *Input, out *Outbox) {
-	if in.Kind != Timer || in.Tag != adversaryTag {
-		a.Router.Step(now, in, out)
-		if in.Kind == Start && now < a.To {
-			out.Wake(max(a.From.Sub(now), 0), adversaryTag)
+	if !a.ownsTimer(in) {
+		a.inner.Step(now, in, out)
+		if span := a.recurrence(now); in.Kind == Start && now < span.To {
+			out.Wake(max(span.From.Sub(now), 0), a.tag)
 		}
 		return
 	}
 	if a.active(now) {
 		a.recommend(now, out)
 	}
-	if now < a.To {
-		out.Wake(recommendInterval, adversaryTag)
+	switch span := a.recurrence(now); {
+	case a.Every > 0 && now < span.From:
+		out.Wake(span.From.Sub(now), a.tag)
+	case a.Every > 0: // don't miss the next recurrence, however short
+		out.Wake(min(recommendInterval, span.From.Add(a.Every).Sub(now)), a.tag)
+	case now < a.To:
+		out.Wake(recommendInterval, a.tag)
 	}
 }
 

@@ -42,7 +42,7 @@ func NewReplayer(r *Router, when Span) *Replayer {
 // Step implements Node.
 func (a *Replayer) Step(now clock.Time, in *Input, out *Outbox) {
 	switch {
-	case in.Kind == Timer && in.Tag == adversaryTag:
+	case a.ownsTimer(in):
 		a.replay(now, out)
 		return
 	case in.Kind == Start:
@@ -50,7 +50,7 @@ func (a *Replayer) Step(now clock.Time, in *Input, out *Outbox) {
 	case in.Kind == Arrive:
 		a.capture(now, in.Envelope, out)
 	}
-	a.Router.Step(now, in, out)
+	a.inner.Step(now, in, out)
 }
 
 // capture stores a message to be repeated, unless it is the node's own or known
@@ -72,7 +72,7 @@ func (a *Replayer) capture(now clock.Time, e *Envelope, out *Outbox) {
 	}
 	a.seenIDs.add(id)
 	a.captured = append(a.captured, msg)
-	out.Wake(replayDelay, adversaryTag)
+	out.Wake(replayDelay, a.tag)
 }
 
 // replay sends the oldest captured message. Each one has its own timer.

@@ -44,7 +44,7 @@ func TestReplayer(t *testing.T) {
 			conf := config(t, 1, 4, 0, 2, 3)
 			conf.Protocols = []Protocol{NewApplication(echo)}
 			conf.Author = NewAuthor(conf.Identity, sim.Seed(1).Stream("envelope/id"), keysOf(4))
-			r := NewReplayer(newRouter(t, conf), Span{from, to})
+			r := NewReplayer(newRouter(t, conf), Span{From: from, To: to})
 			var out Outbox
 			in := pass(c.sender, c.receiver, message(1, c.sender, c.receiver))
 			r.Step(c.at, &in, &out)
@@ -82,7 +82,7 @@ func TestReplayer(t *testing.T) {
 func TestReplayerOfSegments(t *testing.T) {
 	conf := config(t, 1, 4, 0, 2, 3)
 	conf.Author = NewAuthor(conf.Identity, sim.Seed(1).Stream("envelope/id"), keysOf(4))
-	r := NewReplayer(newRouter(t, conf), Span{0, clock.Never})
+	r := NewReplayer(newRouter(t, conf), Span{From: 0, To: clock.Never})
 	for _, c := range []struct {
 		from, to sim.NodeID
 		kept     bool

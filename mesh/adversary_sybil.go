@@ -24,17 +24,17 @@ func NewSybil(r *Router, when Span, lies []bool, facts []int) *Sybil {
 
 // Step implements Node.
 func (a *Sybil) Step(now clock.Time, in *Input, out *Outbox) {
-	if in.Kind == Timer && in.Tag == adversaryTag {
+	if a.ownsTimer(in) {
 		a.proposeFacts(now, out)
-		out.Wake(recommendInterval, adversaryTag)
+		out.Wake(recommendInterval, a.tag)
 		return
 	}
-	a.Router.Step(now, in, out)
+	a.inner.Step(now, in, out)
 	if in.Kind == Start {
 		for _, p := range byRank(a.ranking, a.registry.List(), func(p Peer) sim.NodeID { return p.ID }) {
 			a.command(now, &Command{Kind: WantHandshake, Peer: p.ID}, out)
 		}
-		out.Wake(recommendInterval, adversaryTag)
+		out.Wake(recommendInterval, a.tag)
 	}
 }
 

@@ -34,7 +34,7 @@ func actsOf(n Node, now clock.Time, in Input) []Act {
 }
 
 func blackhole(r *Router) Node {
-	return NewBlackhole(r, Span{clock.Time(clock.Second), clock.Time(2 * clock.Second)}, sim.One, sim.Stream{})
+	return NewBlackhole(r, Span{From: clock.Time(clock.Second), To: clock.Time(2 * clock.Second)}, sim.One, sim.Stream{})
 }
 
 // TestBlackhole checks that a blackhole discards what it should forward while it is
@@ -95,7 +95,7 @@ func TestBlackholeWithholdsRefusedBroadcast(t *testing.T) {
 // that no node accepts it.
 func TestTampererBreaksTheSignature(t *testing.T) {
 	node, conf := newAdversaryNode(t, func(r *Router) Node {
-		return NewTamperer(r, Span{0, clock.Never}, sim.One, sim.Stream{})
+		return NewTamperer(r, Span{From: 0, To: clock.Never}, sim.One, sim.Stream{})
 	})
 	for n, to := range map[uint64]sim.NodeID{1: 2, 2: sim.Everyone} {
 		in := transitEnvelope(n, to)
@@ -112,7 +112,7 @@ func TestTampererBreaksTheSignature(t *testing.T) {
 // are released, and that a start discards them.
 func TestDelayerKeepsCopiesApart(t *testing.T) {
 	const by = time.Second
-	node, _ := newAdversaryNode(t, func(r *Router) Node { return NewDelayer(r, Span{0, clock.Never}, by) })
+	node, _ := newAdversaryNode(t, func(r *Router) Node { return NewDelayer(r, Span{From: 0, To: clock.Never}, by) })
 	var tags []uint64
 	for n := range uint64(3) {
 		acts := actsOf(node, clock.Time(n), transitEnvelope(n, 2))
@@ -139,10 +139,10 @@ func TestDelayerKeepsCopiesApart(t *testing.T) {
 
 func TestAdversariesDoNotAllocate(t *testing.T) {
 	for name, corrupt := range map[string]func(*Router) Node{
-		"blackhole": func(r *Router) Node { return NewBlackhole(r, Span{0, clock.Never}, sim.One/2, sim.Stream{}) },
-		"tamper":    func(r *Router) Node { return NewTamperer(r, Span{0, clock.Never}, sim.One/2, sim.Stream{}) },
-		"delay":     func(r *Router) Node { return NewDelayer(r, Span{0, clock.Never}, time.Second) },
-		"flood":     func(r *Router) Node { return NewFlooder(r, Span{0, clock.Never}, 1e9) },
+		"blackhole": func(r *Router) Node { return NewBlackhole(r, Span{From: 0, To: clock.Never}, sim.One/2, sim.Stream{}) },
+		"tamper":    func(r *Router) Node { return NewTamperer(r, Span{From: 0, To: clock.Never}, sim.One/2, sim.Stream{}) },
+		"delay":     func(r *Router) Node { return NewDelayer(r, Span{From: 0, To: clock.Never}, time.Second) },
+		"flood":     func(r *Router) Node { return NewFlooder(r, Span{From: 0, To: clock.Never}, 1e9) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			conf := config(t, 1, 4, 0, 2, 3)
@@ -183,7 +183,7 @@ func TestAdversariesDoNotAllocate(t *testing.T) {
 // TestLiarCitesSourceAsHighTier checks that a liar rates the source of a lie high, and
 // otherwise uses the tier in its table.
 func TestLiarCitesSourceAsHighTier(t *testing.T) {
-	lies := &liar{Span{10, 20}, honestResponder{}, []bool{true, false}}
+	lies := &liar{Span{From: 10, To: 20}, honestResponder{}, []bool{true, false}}
 	for _, c := range []struct {
 		now  clock.Time
 		fact int

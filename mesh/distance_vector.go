@@ -45,6 +45,7 @@ type DistanceVector struct {
 	entries        []vectorEntry // buffer for those of coming payloads
 	single         []sim.NodeID  // scratch: one neighbour
 
+	forging           bool // see ForgeRoutes
 	ignoreFeasibility bool // set by a test to produce a count to infinity
 }
 

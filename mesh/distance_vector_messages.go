@@ -63,6 +63,9 @@ func (d *DistanceVector) entry(to sim.NodeID) vectorEntry {
 		return vectorEntry{to, distance{seqno: d.stable.seqno}, true}
 	}
 	route := d.routes[to]
+	if d.forging && route.place >= 0 {
+		route.distance = d.forge(to)
+	}
 	return vectorEntry{to, route.distance, route.place >= 0}
 }
 

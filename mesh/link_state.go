@@ -44,6 +44,9 @@ type LinkState struct {
 	adverts        slab[advertPayload]
 	ownAdverts     slab[advert]
 	current        []adjacency // scratch: this node's adjacencies
+
+	forging     bool         // see ForgeRoutes
+	accomplices []sim.NodeID // the other sinkholes
 }
 
 // advertEntry is the latest advert of an origin. born is the tick of this node at which
@@ -191,6 +194,9 @@ func (l *LinkState) store(c *Context, a *advert, born int64) {
 func (l *LinkState) sendAdvert(c *Context, entry *advertEntry, to []sim.NodeID) {
 	p := l.adverts.take()
 	*p = advertPayload{advert: entry.advert, age: time.Duration(int64(l.ticks)-entry.born) * l.Hello}
+	if l.forging && entry.advert.origin == l.Self {
+		p.advert = l.forge(entry.advert)
+	}
 	l.buf = p.computeSeal(p, l.buf)
 	c.SendControl(typeLinkState, p, to)
 }

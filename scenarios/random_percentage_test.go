@@ -45,7 +45,7 @@ func TestPercentageMeansItsCount(t *testing.T) {
 			return run(t, scenariotest.MustParse(t, ringOfTen+fmt.Sprintf(line, amount)), scenarios.Options{}).Digest
 		}
 		assert.Equal(t, digest("3"), digest(`"30%"`), line)
-		_, err := scenarios.Parse("x.toml", []byte("version = 2\nname = \"x\"\n"+ringOfTen+fmt.Sprintf(line, `"0%"`)))
+		_, err := scenariotest.Parse(ringOfTen + fmt.Sprintf(line, `"0%"`))
 		assert.ErrorContains(t, err, "selects no", line)
 	}
 }

@@ -17,28 +17,53 @@ type AttackImpact struct {
 	Injected int64         `json:"injected"` // junk envelopes sent, and replayed ones that were refused as such
 }
 
+// HarmKind is a way in which a behaviour harms packets.
+type HarmKind uint8
+
+// The harms, in the order in which a node with several behaviours applies them.
+const (
+	NoHarm HarmKind = iota
+	HarmReplay
+	HarmJunk
+	HarmDrop
+	HarmAlter
+	HarmDelay
+)
+
 // HarmConfig describes one adversary entry.
 type HarmConfig struct {
-	Nodes []sim.NodeID // each in one entry only
-	Junk  string       // message type of the junk that they send; "": none
+	Nodes []sim.NodeID
+	Junk  string   // message type of the junk that they send; "": none
+	Harm  HarmKind // tells apart the entries of a node that is in several
 }
 
 // AttackImpacts is a sink that adds up the impact of each adversary entry.
 type AttackImpacts struct {
-	entries []HarmConfig
-	entryOf map[sim.NodeID]int // entry of each node
-	impacts []AttackImpact
+	entries   []HarmConfig
+	entriesOf map[sim.NodeID][]int
+	impacts   []AttackImpact
 }
 
 // NewAttackImpacts returns a sink for these entries.
 func NewAttackImpacts(entries []HarmConfig) *AttackImpacts {
-	h := &AttackImpacts{entries: entries, entryOf: make(map[sim.NodeID]int), impacts: make([]AttackImpact, len(entries))}
+	h := &AttackImpacts{entries: entries, entriesOf: make(map[sim.NodeID][]int), impacts: make([]AttackImpact, len(entries))}
 	for i := range entries {
 		for _, node := range entries[i].Nodes {
-			h.entryOf[node] = i
+			h.entriesOf[node] = append(h.entriesOf[node], i)
 		}
 	}
 	return h
+}
+
+// culprit returns the entry that answers for a harm by a node, if there is one.
+func (h *AttackImpacts) culprit(node sim.NodeID, harm HarmKind) (entry int, ok bool) {
+	entries := h.entriesOf[node]
+	for _, i := range entries {
+		if len(entries) == 1 || h.entries[i].Harm == harm {
+			return i, true
+		}
+	}
+	return 0, false
 }
 
 // Of returns the impact of an entry, by its index, so far.
@@ -50,27 +75,43 @@ func (h *AttackImpacts) Reads(k Kind) bool { return k.OfEnvelope() && k != Envel
 // Emit counts the event.
 func (h *AttackImpacts) Emit(e *Event) {
 	if e.Kind == EnvelopeDropped && (e.Reason == Replay || e.Reason == IdentityConflict && strings.HasPrefix(e.Type, "RTT_")) {
-		if entry, ok := h.entryOf[e.Origin]; ok {
+		if entry, ok := h.culprit(e.Origin, HarmReplay); ok {
 			h.impacts[entry].Injected++
 		}
 	}
-	if e.Kind != EnvelopeSent && e.Reason != Adversary && e.Misdeed == NoMisdeed {
+	harm := harmIn(e)
+	if harm == NoHarm {
 		return
 	}
-	entry, ok := h.entryOf[e.Node]
+	entry, ok := h.culprit(e.Node, harm)
 	if !ok {
 		return
 	}
-	impact := &h.impacts[entry]
-	switch {
-	case e.Kind == EnvelopeDropped && e.Reason == Adversary, e.Misdeed == Withheld:
+	switch impact := &h.impacts[entry]; {
+	case harm == HarmDrop:
 		impact.Dropped++
-	case e.Misdeed == Altered:
+	case harm == HarmAlter:
 		impact.Altered += int64(e.Copies)
-	case e.Misdeed == Delayed:
+	case harm == HarmDelay:
 		impact.Delayed++
 		impact.Delay += e.Kept
-	case e.Kind == EnvelopeSent && e.Type == h.entries[entry].Junk && e.Flow == (Flow{}):
+	case e.Type == h.entries[entry].Junk:
 		impact.Injected++
 	}
+}
+
+// harmIn returns the harm that an event's node did. Any message that belongs to no flow may
+// be junk.
+func harmIn(e *Event) HarmKind {
+	switch {
+	case e.Kind == EnvelopeDropped && e.Reason == Adversary, e.Misdeed == Withheld:
+		return HarmDrop
+	case e.Misdeed == Altered:
+		return HarmAlter
+	case e.Misdeed == Delayed:
+		return HarmDelay
+	case e.Kind == EnvelopeSent && e.Flow == (Flow{}):
+		return HarmJunk
+	}
+	return NoHarm
 }

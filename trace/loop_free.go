@@ -2,6 +2,7 @@ package trace
 
 import (
 	"fmt"
+	"slices"
 
 	"meshsim/sim"
 )
@@ -10,8 +11,9 @@ import (
 // distance_vector guarantees. A node has no routes after it goes down or comes up.
 type LoopFree struct {
 	violationLog
-	next [][]sim.NodeID // by node and destination
-	path []sim.NodeID   // scratch: the path being followed
+	next   [][]sim.NodeID // by node and destination
+	path   []sim.NodeID   // scratch: the path being followed
+	exempt []sim.NodeID   // see Except
 }
 
 // NewLoopFree returns the checker of "loop_free". Its memory grows with the square of
@@ -25,12 +27,19 @@ func NewLoopFree(names []string) *LoopFree {
 	return c // a loop that another node closed, which was reported then
 }
 
+// Except allows loops through nodes that advertise false routes, and returns c. The other
+// nodes must still form no loop among themselves.
+func (c *LoopFree) Except(forgers []sim.NodeID) *LoopFree {
+	c.exempt = forgers
+	return c
+}
+
 // Reads implements Selective.
 func (c *LoopFree) Reads(k Kind) bool { return k == RouteChanged || k == NodeUp || k == NodeDown }
 
 // Emit checks a change of a route.
 func (c *LoopFree) Emit(e *Event) {
-	if !c.Reads(e.Kind) {
+	if !c.Reads(e.Kind) || slices.Contains(c.exempt, e.Node) {
 		return
 	}
 	if e.Kind != RouteChanged {

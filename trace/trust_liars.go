@@ -10,13 +10,17 @@ type Liar struct {
 	Node      sim.NodeID
 	Start     clock.Time // the earliest time at which it can lie; clock.Never if it has nothing to lie about
 	Exposable bool       // its behaviour leaves evidence with peers that met it
+
+	// During has the times at which an on-off liar is active. If it is nil, any time from Start on counts.
+	During interface{ Contains(clock.Time) bool }
 }
 
 // liar is the state of an exposable liar. Events don't show what a message says, so its first
 // statement from start on stands for its first lie. That can only overstate times of distrust.
 type liar struct {
-	start clock.Time
-	lied  clock.Time // time of that statement; clock.Never: there was none
+	start  clock.Time
+	during interface{ Contains(clock.Time) bool } // see Liar
+	lied   clock.Time                             // time of that statement; clock.Never: there was none
 }
 
 // onStatement notes that a node sent a message that can contain a lie.
@@ -24,7 +28,7 @@ func (p *Peers) onStatement(node sim.NodeID, t clock.Time) {
 	if !p.dishonest[node] {
 		return
 	}
-	if l := p.liars[node]; l != nil && l.lied == clock.Never && t >= l.start {
+	if l := p.liars[node]; l != nil && l.lied == clock.Never && t >= l.start && (l.during == nil || l.during.Contains(t)) {
 		p.countOpinionsOf(node, -1)
 		l.lied = t
 		p.countOpinionsOf(node, +1)

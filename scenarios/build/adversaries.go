@@ -1,8 +1,10 @@
 package build
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/mesh"
@@ -15,10 +17,16 @@ import (
 
 // readAdversaries resolves which nodes misbehave, and how.
 func (b *Builder) readAdversaries() {
-	b.behaviour = make([]*schema.Adversary, len(b.Mesh.Nodes))
+	b.behaviour, b.sinkholes = make([][]*schema.Adversary, len(b.Mesh.Nodes)), nil
 	for i := range b.Scenario.Adversaries {
 		for _, id := range b.Adversaries(i) {
-			b.behaviour[id] = &b.Scenario.Adversaries[i]
+			b.behaviour[id] = append(b.behaviour[id], &b.Scenario.Adversaries[i])
+		}
+	}
+	for id, entries := range b.behaviour {
+		slices.SortFunc(entries, compareLayers)
+		if slices.ContainsFunc(entries, func(a *schema.Adversary) bool { return a.Behaviour == schema.Sinkhole{} }) {
+			b.sinkholes = append(b.sinkholes, sim.NodeID(id))
 		}
 	}
 }
@@ -39,10 +47,16 @@ func (b *Builder) Adversaries(i int) []sim.NodeID {
 
 // liars returns all adversaries in order, and whether peers that met them can expose them.
 func (b *Builder) liars() (all []trace.Liar) {
-	for id, a := range b.behaviour {
-		if a != nil {
-			all = append(all, trace.Liar{Node: sim.NodeID(id), Start: clock.Time(a.Begins()), Exposable: ExposedBy(a.Behaviour) != ""})
+	for id, entries := range b.behaviour {
+		if entries == nil {
+			continue
 		}
+		node := sim.NodeID(id)
+		a := b.lyingEntry(node)
+		if a == nil {
+			a = slices.MinFunc(entries, func(x, y *schema.Adversary) int { return cmp.Compare(x.Begins(), y.Begins()) })
+		}
+		all = append(all, trace.Liar{Node: node, Start: clock.Time(a.Begins()), Exposable: ExposedBy(a.Behaviour) != "", During: b.recurringSpan(a, node)})
 	}
 	return all
 }
@@ -54,6 +68,12 @@ type AdversarySchedule struct {
 	Behaviour string
 	Nodes     []sim.NodeID // ascending, the further ids of sybils included
 	From, To  clock.Time
+	Every     time.Duration // period with which it recurs; 0 if it doesn't
+}
+
+// Active reports whether the nodes misbehave at a time.
+func (a *AdversarySchedule) Active(t clock.Time) bool {
+	return mesh.Span{From: a.From, To: a.To, Every: a.Every}.Contains(t)
 }
 
 // Misconducts returns the schedules of all adversaries, in the order of the scenario.
@@ -63,23 +83,42 @@ func Misconducts(s *schema.Scenario, m *topology.Mesh) []AdversarySchedule {
 	for i := range s.Adversaries {
 		a := &s.Adversaries[i]
 		when := activeSpan(a)
-		all[i] = AdversarySchedule{schema.KindName(a.Behaviour), b.Adversaries(i), when.From, when.To}
+		all[i] = AdversarySchedule{schema.KindName(a.Behaviour), b.Adversaries(i), when.From, when.To, when.Every}
 	}
 	return all
 }
 
-// adversary wraps the router of a node in the behaviour of its [[adversary]] entry, if any.
-func (b *Builder) adversary(r *mesh.Router, env world.NodeEnv) mesh.Node {
-	a := b.behaviour[env.Self]
-	if a == nil {
-		return r
+// adversary wraps the router of a node in the behaviours of its [[adversary]] entries, if any.
+func (b *Builder) adversary(r *mesh.Router, env world.NodeEnv) (mesh.Node, error) {
+	entries := b.behaviour[env.Self]
+	var behaviours []mesh.Node
+	for i, a := range entries {
+		for _, other := range entries[:i] {
+			if why := Contradiction(a, other); why != "" { // validation saw only the random nodes of one seed
+				return nil, fmt.Errorf("with seed %d, %s is in two [[adversary]] entries, but %s", b.Scenario.Seed, b.Mesh.Nodes[env.Self].ID, why)
+			}
+		}
+		if len(entries) > 1 { // with one stream, a tamperer would pick the packets that a grayhole has dropped
+			env.Adversary = b.Scenario.Seed.Stream("adversary/" + b.Mesh.Nodes[env.Self].Key + "/" + schema.KindName(a.Behaviour))
+		}
+		behaviours = append(behaviours, b.misbehave(r, a, env))
 	}
+	if len(behaviours) == 1 {
+		return behaviours[0], nil
+	}
+	return mesh.Combine(r, behaviours...), nil
+}
+
+// misbehave wraps a router in the behaviour of one entry.
+func (b *Builder) misbehave(r *mesh.Router, a *schema.Adversary, env world.NodeEnv) mesh.Node {
 	when := b.activeSpanOf(a, env.Self)
 	switch k := a.Behaviour.(type) {
 	case schema.Blackhole:
 		return mesh.NewBlackhole(r, when, sim.One, env.Adversary)
 	case schema.Grayhole:
 		return mesh.NewBlackhole(r, when, k.Share, env.Adversary)
+	case schema.Sinkhole:
+		return mesh.NewSinkhole(r, when, b.sinkholes)
 	case schema.Tamper:
 		return mesh.NewTamperer(r, when, k.Share, env.Adversary)
 	case schema.Delay:
@@ -122,7 +161,7 @@ func ExposedBy(kind schema.AdversaryKind) string {
 
 // activeSpan returns when an adversary misbehaves, as the scenario gives it.
 func activeSpan(a *schema.Adversary) mesh.Span {
-	when := mesh.Span{From: clock.Time(a.Begins()), To: clock.Never}
+	when := mesh.Span{From: clock.Time(a.Begins()), To: clock.Never, Every: a.Every}
 	if a.Ends() != 0 {
 		when.To = clock.Time(a.Ends())
 	}
@@ -136,10 +175,33 @@ func (b *Builder) activeSpanOf(a *schema.Adversary, node sim.NodeID) mesh.Span {
 		return when
 	}
 	own := b.clocks[node]
+	when.Every = own.At(when.From.Add(when.Every)).Sub(own.At(when.From)) // with drift, it is rounded to 1 ns
 	if when.From = own.At(when.From); when.To != clock.Never {
 		when.To = own.At(when.To)
 	}
 	return when
+}
+
+// spanOnClock is a span by a node's clock.
+type spanOnClock struct {
+	span mesh.Span
+	own  clock.Clock
+}
+
+// Contains reports whether a true time is in the span.
+func (s spanOnClock) Contains(t clock.Time) bool { return s.span.Contains(s.own.At(t)) }
+
+// recurringSpan returns the true times at which an on-off adversary is active. It returns nil
+// for other adversaries, and if a fault may set the node's clock.
+func (b *Builder) recurringSpan(a *schema.Adversary, node sim.NodeID) interface{ Contains(clock.Time) bool } {
+	skews := func(f schema.Fault) bool {
+		k, ok := f.Kind.(schema.ClockSkew)
+		return ok && slices.Contains(b.resolveList(k.Nodes, ""), node)
+	}
+	if a.Every == 0 || slices.ContainsFunc(b.Scenario.Faults, skews) {
+		return nil
+	}
+	return spanOnClock{b.activeSpanOf(a, node), b.clocks[node]}
 }
 
 // marked returns for each fact whether it is in the list.
@@ -165,10 +227,10 @@ func (b *Builder) unverifiableFacts() (facts []int) {
 	return facts
 }
 
-// ForwardsBadly reports whether the behaviour affects nothing but forwarding.
+// ForwardsBadly reports whether the behaviour harms nothing but the packets that it should forward.
 func ForwardsBadly(k schema.AdversaryKind) bool {
 	switch k.(type) {
-	case schema.Blackhole, schema.Grayhole, schema.Tamper, schema.Delay:
+	case schema.Blackhole, schema.Grayhole, schema.Sinkhole, schema.Tamper, schema.Delay:
 		return true
 	}
 	return false
@@ -178,7 +240,7 @@ func ForwardsBadly(k schema.AdversaryKind) bool {
 func (b *Builder) Harms() *trace.AttackImpacts {
 	entries := make([]trace.HarmConfig, len(b.Scenario.Adversaries))
 	for i := range entries {
-		entries[i].Nodes = b.Adversaries(i)
+		entries[i].Nodes, entries[i].Harm = b.Adversaries(i), harmOf(b.Scenario.Adversaries[i].Behaviour)
 		if _, floods := b.Scenario.Adversaries[i].Behaviour.(schema.Flood); floods {
 			entries[i].Junk = mesh.TypeFlood
 		}

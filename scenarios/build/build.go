@@ -24,16 +24,17 @@ type Builder struct {
 	Options    Options
 	Mesh       *topology.Mesh
 	Faults     []world.Fault
-	next       [][]sim.NodeID      // next hops of the static strategy, by node and destination
-	shortest   *mesh.SinglePath    // the latest policy of shortest_path
-	meets      *bool               // see Meets; nil: not known yet
-	peers      []mesh.Peer         // all peers; shared by all registries
-	behaviour  []*schema.Adversary // by node; nil for honest nodes
-	facts      *mesh.Facts         // facts and sources
-	agent      mesh.AgentLoop      // application of every node
-	requests   []string            // message types that agent answers, sorted
-	Sum        string              // SHA-256 of the scenario; "" with Options.OutcomeOnly
-	sessionMTU int64               // see SessionMTU
+	next       [][]sim.NodeID        // next hops of the static strategy, by node and destination
+	shortest   *mesh.SinglePath      // the latest policy of shortest_path
+	meets      *bool                 // see Meets; nil: not known yet
+	peers      []mesh.Peer           // all peers; shared by all registries
+	behaviour  [][]*schema.Adversary // the entries of each node; nil if it is honest
+	sinkholes  []sim.NodeID
+	facts      *mesh.Facts    // facts and sources
+	agent      mesh.AgentLoop // application of every node
+	requests   []string       // message types that agent answers, sorted
+	Sum        string         // SHA-256 of the scenario; "" with Options.OutcomeOnly
+	sessionMTU int64          // see SessionMTU
 	Warnings   []schema.Problem
 	wire       *mesh.Codec   // writes envelopes and CIP messages
 	clocks     []clock.Clock // by node, without the faults that set them
@@ -142,6 +143,7 @@ func (b *Builder) Config() (world.Config, error) {
 		MinAge:      b.checkedMinAge(),
 		Sessions:    s.Session.Enabled,
 		LoopFree:    s.Routing.Strategy == "distance_vector",
+		Sinkholes:   b.sinkholes,
 		NoDigest:    b.Options.NoDigest && b.Options.Trace == nil,
 		UniqueIDs:   b.Options.Code().IsZero() && b.Programs == nil,
 		Metrics: trace.MetricsConfig{

@@ -17,7 +17,7 @@ func (b *Builder) delayToFirstLie(liars []trace.Liar) []trace.Liar {
 		if !l.Exposable {
 			continue
 		}
-		lie, _ := b.behaviour[l.Node].Behaviour.(schema.Lie) // an equivocator lies about any domain
+		lie, _ := b.lyingEntry(l.Node).Behaviour.(schema.Lie) // an equivocator lies about any domain
 		first := clock.Never
 		for _, fact := range b.Scenario.Knowledge.About(lie.Domain) {
 			if b.facts.All[fact].Known[l.Node] != mesh.Ignorant {

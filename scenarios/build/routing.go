@@ -47,10 +47,11 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	if learner, ok := policy.(*adaptive.Routing); ok {
-		return learner.Wrap(b.adversary(node, env), node), nil
+	wrapped, err := b.adversary(node, env)
+	if learner, ok := policy.(*adaptive.Routing); ok && err == nil {
+		return learner.Wrap(wrapped, node), nil
 	}
-	return b.adversary(node, env), nil
+	return wrapped, err
 }
 
 // routing returns the forwarding policy of a node, and its routing protocol, if any.

@@ -71,6 +71,7 @@ func namesSets(s *schema.Scenario, isSet func(string) bool) bool {
 		mapNodeLists(f.Kind, func(list []string) []string { see(list); return list })
 	}
 	for _, a := range s.Adversaries {
+		see(a.Nodes.IDs)
 		mapNodeLists(a.Behaviour, func(list []string) []string { see(list); return list })
 	}
 	for i := range s.Actions {

@@ -248,7 +248,8 @@ func (w *blaming) search() {
 // bisect finds the time from which on healing does not help.
 func (w *blaming) bisect() {
 	helps, late := time.Duration(0), w.whole.Duration
-	if w.failsAs(w.healedAt(0)) {
+	onOff := slices.ContainsFunc(w.whole.Adversaries, func(a schema.Adversary) bool { return a.Every != 0 })
+	if onOff || w.failsAs(w.healedAt(0)) { // no key ends the recurrences of an adversary
 		return
 	}
 	for late-helps > blameStep && !w.exhausted() {

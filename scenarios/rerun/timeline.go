@@ -62,7 +62,7 @@ func BuildTimeline(s *scenarios.Scenario, o scenarios.Options) (*Timeline, error
 	if err != nil {
 		return nil, err
 	}
-	n := newPhaseCollector(m.IDs(), s.Anchors(m), s.Misconducts(m))
+	n := newPhaseCollector(m.IDs(), s.Anchors(m), s.Misconducts(m), clock.Time(s.Duration))
 	o.Sinks = []trace.Sink{n}
 	r, err := s.Run(o)
 	if err != nil {
@@ -98,7 +98,7 @@ type adversaryChange struct {
 	who  string
 }
 
-func newPhaseCollector(names []string, anchors trace.Anchors, misconducts []build.AdversarySchedule) *phaseCollector {
+func newPhaseCollector(names []string, anchors trace.Anchors, misconducts []build.AdversarySchedule, end clock.Time) *phaseCollector {
 	n := &phaseCollector{eventFormatter: newEventFormatter(names)}
 	n.messages = delivery.NewTracker(len(names), math.MaxInt, delivery.Hooks[sentMessage]{
 		OnSent: n.sent, OnDelivered: n.delivered, OnEvent: n.followMessage,
@@ -108,9 +108,15 @@ func newPhaseCollector(names []string, anchors trace.Anchors, misconducts []buil
 	for _, m := range misconducts {
 		dishonest = append(dishonest, m.Nodes...)
 		who := fmt.Sprintf("%s %s (%s)", adversaryWord(len(m.Nodes)), n.list(m.Nodes, ", "), m.Behaviour)
-		n.changes = append(n.changes, adversaryChange{m.From, false, who})
-		if m.To != clock.Never {
-			n.changes = append(n.changes, adversaryChange{m.To, true, who})
+		for len(m.Nodes) > 0 {
+			n.changes = append(n.changes, adversaryChange{m.From, false, who})
+			if m.To != clock.Never {
+				n.changes = append(n.changes, adversaryChange{m.To, true, who})
+			}
+			if m.Every == 0 || m.From.Add(m.Every) > end {
+				break
+			}
+			m.From, m.To = m.From.Add(m.Every), m.To.Add(m.Every)
 		}
 	}
 	slices.SortStableFunc(n.changes, func(a, b adversaryChange) int { return cmp.Compare(a.t, b.t) })

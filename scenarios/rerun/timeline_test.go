@@ -27,7 +27,7 @@ var names = []string{"alfa", "bravo", "charlie", "mallory"}
 
 // phasesOf divides these events, up to 20 s, into phases.
 func phasesOf(from, to time.Duration, events ...trace.Event) []Phase {
-	n := newPhaseCollector(names, nil, []build.AdversarySchedule{{Behaviour: "lie", Nodes: []sim.NodeID{mallory}, From: clock.Time(from), To: clock.Time(to)}})
+	n := newPhaseCollector(names, nil, []build.AdversarySchedule{{Behaviour: "lie", Nodes: []sim.NodeID{mallory}, From: clock.Time(from), To: clock.Time(to)}}, clock.Never)
 	for i := range events {
 		events[i].Seq = uint64(i + 1)
 		n.Emit(&events[i])
@@ -132,7 +132,7 @@ func TestTimelineOfTrust(t *testing.T) {
 
 // A node that lost its state trusts only its anchors.
 func TestTimelineAfterStateLoss(t *testing.T) {
-	n := newPhaseCollector([]string{"alfa", "bravo"}, trace.Anchors{alfa: {bravo}, bravo: nil}, nil)
+	n := newPhaseCollector([]string{"alfa", "bravo"}, trace.Anchors{alfa: {bravo}, bravo: nil}, nil, clock.Never)
 	n.Emit(&trace.Event{Kind: trace.TrustUpdated, T: 1, Node: bravo, Peer: alfa, Payload: moves(0, bravo, alfa, trust.Probing, trust.Trusted, trust.Verified, "local").Payload})
 	n.endPhase(2)
 	assert.Equal(t, TrustStats{

@@ -33,6 +33,9 @@ func (r *execution) adversaryResults() []AdversaryResult {
 		for _, id := range nodes {
 			name := r.Mesh.Nodes[id].ID
 			result.Nodes = append(result.Nodes, name)
+			if !r.AnswersForLies(i, id) {
+				continue
+			}
 			result.FalseAccepted += claims.FalseAcceptedFrom(id)
 			if peers.NeverLied(id) {
 				result.NeverLied = append(result.NeverLied, name)

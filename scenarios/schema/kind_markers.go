@@ -4,6 +4,7 @@ package schema
 // only the right kinds in a field. go/ast does the same for its nodes.
 
 func (Blackhole) isAdversaryKind()      {}
+func (Sinkhole) isAdversaryKind()       {}
 func (Delay) isAdversaryKind()          {}
 func (Equivocate) isAdversaryKind()     {}
 func (Flood) isAdversaryKind()          {}

@@ -264,12 +264,13 @@ type Fault struct {
 
 // Adversary is an entry [[adversary]].
 type Adversary struct {
-	Nodes     NodeSet       `toml:"nodes" required:"true" zero:"kept" doc:"the nodes that misbehave; a node can be in only one entry. These entries define the sets \"honest\" and \"adversaries\", so those sets can't be used here"`
+	Nodes     NodeSet       `toml:"nodes" required:"true" zero:"kept" doc:"the nodes that misbehave; a node in several entries has all their behaviours. \"adversaries\" adds a behaviour to the nodes of the other entries, and { random = N, among = \"adversaries\" } to some of them. No other use of the node sets is allowed here"`
 	Behaviour AdversaryKind `toml:"behaviour,kind" required:"true"`
 	At        *Duration     `toml:"at" worse:"less" min:"0s" max:"8760h" doc:"start of the misbehaviour in true time, as for faults; the node behaves honestly before that"`
 	Until     Duration      `toml:"until" worse:"more" min:"1ns" max:"8760h" doc:"end of the misbehaviour in true time; default: never"`
 	Start     Duration      `toml:"start" worse:"less" default:"0s" min:"0s" max:"8760h" doc:"alternative to at: start of the misbehaviour on each node's local clock"`
 	Stop      Duration      `toml:"stop" worse:"more" min:"1ns" max:"8760h" doc:"alternative to until: end of the misbehaviour on each node's local clock"`
+	Every     Duration      `toml:"every" worse:"less" min:"1us" max:"8760h" doc:"repeat the misbehaviour with this period (start to start) until the end of the run, as for faults; the node is honest in between. Requires until or stop, and uses the same clock"`
 }
 
 // Action is an entry [[action]].

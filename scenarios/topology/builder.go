@@ -288,7 +288,8 @@ func (g *Builder) sybils() {
 		if !ok || g.Touches(path) {
 			continue
 		}
-		if _, others := schema.Excepted(a.Nodes.IDs); others || a.Nodes.All() || schema.HasRandom(a.Nodes.Names()) {
+		_, isNode := g.positions[schema.Adversaries]
+		if _, others := schema.Excepted(a.Nodes.IDs); others || !isNode && slices.Contains(a.Nodes.IDs, schema.Adversaries) || a.Nodes.All() || schema.HasRandom(a.Nodes.Names()) {
 			g.Report.Add(path+".nodes", a.Nodes, "must list node ids, because this behaviour adds nodes to the mesh")
 			continue
 		}

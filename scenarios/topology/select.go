@@ -120,14 +120,35 @@ func (m *Mesh) candidates(list []string, pool []sim.NodeID) ([]sim.NodeID, int64
 // AdversaryNodes returns the nodes of the i-th [[adversary]] entry and the further ids of
 // the sybils among them, ascending.
 func (m *Mesh) AdversaryNodes(seed sim.Seed, i int, set schema.NodeSet) []sim.NodeID {
-	nodes := m.Select(set, seed.Stream(fmt.Sprintf("adversary/%d/nodes", i)))
+	var nodes []sim.NodeID
+	entries := m.scenario.Adversaries
+	if m.ReusesAdversaries(set) {
+		nodes = m.WithAdversariesOf(seed).Select(set, seed.Stream("adversary/"+schema.KindName(entries[i].Behaviour)+"/nodes"))
+	} else {
+		for _, a := range entries[:min(i, len(entries))] {
+			if m.ReusesAdversaries(a.Nodes) {
+				i-- // so that the position of such an entry doesn't change the draws
+			}
+		}
+		nodes = m.Select(set, seed.Stream(fmt.Sprintf("adversary/%d/nodes", i)))
+	}
 	for id, n := range m.Nodes {
 		if n.Host != "" && slices.Contains(nodes, m.byID[n.Host]) {
 			nodes = append(nodes, sim.NodeID(id))
 		}
 	}
 	slices.Sort(nodes)
-	return nodes
+	return slices.Compact(nodes)
+}
+
+// ReusesAdversaries reports whether the nodes of an [[adversary]] entry are all or some of the
+// nodes of the other entries.
+func (m *Mesh) ReusesAdversaries(set schema.NodeSet) bool {
+	if len(set.IDs) != 1 {
+		return false
+	}
+	random, _ := schema.FindRandom(set.IDs)
+	return random.Among == schema.Adversaries || set.IDs[0] == schema.Adversaries && m.IsSet(schema.Adversaries)
 }
 
 // HasAdversaryEntries reports whether the scenario has an [[adversary]], even one without nodes.
@@ -136,7 +157,9 @@ func (m *Mesh) HasAdversaryEntries() bool { return len(m.scenario.Adversaries) >
 // drawAdversaries returns the nodes of all [[adversary]] entries, ascending.
 func (m *Mesh) drawAdversaries(seed sim.Seed) (all []sim.NodeID) {
 	for i, a := range m.scenario.Adversaries {
-		all = append(all, m.AdversaryNodes(seed, i, a.Nodes)...)
+		if !m.ReusesAdversaries(a.Nodes) {
+			all = append(all, m.AdversaryNodes(seed, i, a.Nodes)...)
+		}
 	}
 	slices.Sort(all)
 	return slices.Compact(all)

@@ -35,6 +35,7 @@ type Config struct {
 	Claims      bool                 // nodes make claims; enables the invariant claims
 	Sessions    bool                 // messages use sessions; enables session_once and channel_order
 	LoopFree    bool                 // next hops must never form a loop; enables the invariant loop_free
+	Sinkholes   []sim.NodeID         // nodes that advertise false routes; loops through them are allowed
 	Dishonest   []sim.NodeID         // adversaries, which invariants and trust metrics ignore
 	RouteEvents bool                 // nodes use the Oracle, so changes of its routes are recorded
 	UniqueIDs   bool                 // no source or node gives two envelopes the same key or id, which saves a lookup for each
@@ -240,7 +241,7 @@ func (w *World) record() {
 	}
 	var own []trace.CheckingSink // checks that are not among the observers
 	if c.LoopFree {
-		own = append(own, trace.NewLoopFree(w.names))
+		own = append(own, trace.NewLoopFree(w.names).Except(c.Sinkholes))
 	}
 	if c.Meets {
 		quorum := trace.NewQuorum(w.metrics.Peers(), w.names, c.Quorum, c.Warners)

@@ -72,6 +72,24 @@ func checkActors(s *schema.Scenario, r *schema.Report) {
 		if a.Begins() > s.Duration && !r.Touches(path+start, "duration") {
 			r.Warn(path+start, a.Begins(), "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
 		}
+		if a.Every != 0 && !r.Touches(path+".every", path+start, path+stop, "duration") {
+			checkOnOff(s, a, r, path)
+		}
+	}
+}
+
+// checkOnOff checks an adversary that recurs.
+func checkOnOff(s *schema.Scenario, a *schema.Adversary, r *schema.Report, path string) {
+	key := path + ".every"
+	switch lasts, recurrences := a.Ends()-a.Begins(), int64((s.Duration-a.Begins())/a.Every); {
+	case a.Ends() == 0:
+		r.Add(key, a.Every, "requires until or stop, the end of the first period of misbehaviour")
+	case a.Every <= lasts:
+		r.Add(key, a.Every, "must be longer than the misbehaviour (%s)", schema.FormatDuration(lasts))
+	case recurrences >= schema.MaxOutages:
+		r.Add(key, a.Every, "repeats the misbehaviour more than %d times; use a longer period", schema.MaxOutages)
+	case a.Begins() <= s.Duration && recurrences == 0:
+		r.Warn(key, a.Every, "is too long for the run (%s), so the misbehaviour never recurs", schema.FormatDuration(s.Duration))
 	}
 }
 
@@ -121,8 +139,14 @@ func checkAdversaryNodes(s *schema.Scenario, r *schema.Report, m *topology.Mesh)
 		random, _ := schema.FindRandom(nodes.IDs)
 		switch {
 		case r.Touches(key):
+		case m.ReusesAdversaries(nodes):
+			if !slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { return !m.ReusesAdversaries(a.Nodes) }) {
+				r.Add(key, nodes, "refers to the nodes of the other [[adversary]] entries, but no entry selects any")
+			} else if random.N > 0 {
+				m.CheckNames(r, key, nodes.IDs)
+			}
 		case random.Among != "" || !m.NodesOpen && slices.ContainsFunc(nodes.IDs, m.IsSet):
-			r.Add(key, nodes, `is circular: the [[adversary]] entries define "honest" and "adversaries"; allowed: ids, "*", { random = N } or { all_but = [ids] }`)
+			r.Add(key, nodes, `is circular: the [[adversary]] entries define "honest" and "adversaries"; allowed: ids, "*", "adversaries" alone, { random = N } or { all_but = [ids] }`)
 		case schema.IsDrawn(nodes.IDs...) && random.N == 0: // any percentage is valid; a sweep may start at 0%
 		default:
 			m.CheckNames(r, key, nodes.Names())
@@ -144,15 +168,18 @@ func checkActorNodes(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		return
 	}
 	b := &build.Builder{Scenario: s, Mesh: m}
-	entry := map[sim.NodeID]int{}
+	entries := map[sim.NodeID][]int{}
 	for i := range s.Adversaries {
 		key := schema.ElementPath("adversary", i) + ".nodes"
 		for _, id := range b.Adversaries(i) {
-			if other, taken := entry[id]; taken {
-				r.Add(key, s.Adversaries[i].Nodes, "includes %s, which is already in %s; a node can be in only one entry", schema.Quote(m.Nodes[id].ID), schema.ElementPath("adversary", other))
-				break
+			for _, other := range entries[id] {
+				if why := build.Contradiction(&s.Adversaries[i], &s.Adversaries[other]); why != "" && !r.Touches(key) {
+					r.Add(key, s.Adversaries[i].Nodes, "includes %s, which is also in %s, but %s", schema.Quote(m.Nodes[id].ID), schema.ElementPath("adversary", other), why)
+				}
 			}
-			entry[id] = i
+			if !r.Touches(key) {
+				entries[id] = append(entries[id], i)
+			}
 		}
 	}
 	checkSkewed(b, r)
@@ -181,6 +208,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 		}
 	}
 	lintForwarders(b, r)
+	lintSinkholes(s, r)
 	lintIdleLiars(b, r)
 	for i := range s.Traffic {
 		if kind, ok := s.Traffic[i].Kind.(schema.Messages); ok {
@@ -190,6 +218,15 @@ func lintActors(b *build.Builder, r *schema.Report) {
 	for i := range s.Actions {
 		if kind, ok := s.Actions[i].Kind.(schema.Submit); ok && kind.Payload == "" { // protocols read whole messages
 			lintType(s, r, schema.ElementPath("action", i), kind.Type)
+		}
+	}
+}
+
+// lintSinkholes warns about sinkholes that have no routing messages to forge.
+func lintSinkholes(s *schema.Scenario, r *schema.Report) {
+	for i, a := range s.Adversaries {
+		if a.Behaviour == (schema.Sinkhole{}) && !s.Routing.Learns() && s.Routing.Strategy != "adaptive" {
+			r.Warn(schema.ElementPath("adversary", i)+".behaviour", "sinkhole", "acts as a blackhole, because %s routing has no adverts to forge", s.Routing.Strategy)
 		}
 	}
 }

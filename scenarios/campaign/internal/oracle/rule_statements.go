@@ -26,7 +26,7 @@ func statements(r *record) *objection {
 		fact, understood, lies := said.fact, r.honest(e.Node), false
 		for k, plan := range plans {
 			if lie, ok := r.scenario.Adversaries[k].Behaviour.(schema.Lie); ok && slices.Contains(plan.Nodes, e.Node) {
-				understood, lies = r.steady(e.Node), plan.From <= e.T && e.T < plan.To && (lie.Domain == "" || lie.Domain == m.domains[fact])
+				understood, lies = r.steady(e.Node), plan.Active(e.T) && (lie.Domain == "" || lie.Domain == m.domains[fact])
 			}
 		}
 		switch beliefs := m.beliefs[fact]; {

@@ -105,6 +105,8 @@ func (w *swarm) behaviour(d *draws, a *schema.Adversary) schema.AdversaryKind {
 	switch kind := d.word(kinds); kind {
 	case "blackhole":
 		return schema.Blackhole{}
+	case "sinkhole":
+		return schema.Sinkhole{}
 	case "grayhole":
 		return schema.Grayhole{Share: d.share(50, 1000)}
 	case "tamper":

@@ -1,0 +1,117 @@
+package mesh
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/sim"
+)
+
+// Sinkhole is a blackhole that attracts traffic: while it is active, its routing protocol
+// advertises false routes. Without a RouteForger among its protocols, it is just a blackhole.
+//
+// No evidence exposes it: no node can verify the costs that another one advertises.
+type Sinkhole struct {
+	Blackhole
+	accomplices []sim.NodeID
+	forging     bool
+}
+
+// RouteForger is implemented by routing protocols that a Sinkhole can abuse.
+type RouteForger interface {
+	// ForgeRoutes starts or stops the false advertisements. The accomplices are the other
+	// sinkholes, in ascending order. A restart with intact memory doesn't change the setting.
+	ForgeRoutes(c *Context, on bool, accomplices []sim.NodeID)
+}
+
+// NewSinkhole makes a node attract messages and discard them. sinkholes lists all such nodes,
+// in ascending order.
+func NewSinkhole(r *Router, when Span, sinkholes []sim.NodeID) *Sinkhole {
+	others := slices.DeleteFunc(slices.Clone(sinkholes), func(n sim.NodeID) bool { return n == r.self })
+	return &Sinkhole{Blackhole: *NewBlackhole(r, when, sim.One, sim.Stream{}), accomplices: others}
+}
+
+// Step implements Node. It looks at the clock in every step, because the clock may have been
+// set, and because other inputs may precede its timer at the same instant.
+func (a *Sinkhole) Step(now clock.Time, in *Input, out *Outbox) {
+	switch {
+	case in.Kind == Start: // the protocols must start before they can send
+		a.Blackhole.Step(now, in, out)
+		a.updateForging(now, out)
+		a.wakeForSwitch(now, out)
+	case a.ownsTimer(in):
+		a.updateForging(now, out)
+		a.wakeForSwitch(now, out)
+	default:
+		a.updateForging(now, out)
+		a.Blackhole.Step(now, in, out)
+	}
+}
+
+// updateForging tells the routing protocol if the attack has begun or ended.
+func (a *Sinkhole) updateForging(now clock.Time, out *Outbox) {
+	if a.forging == a.active(now) {
+		return
+	}
+	a.forging = !a.forging
+	for i, p := range a.protocols.all {
+		if forger, ok := p.(RouteForger); ok {
+			forger.ForgeRoutes(a.protocols.context(i, now, out), a.forging, a.accomplices)
+		}
+	}
+}
+
+// wakeForSwitch sets a timer for the next beginning or end of the attack.
+func (a *Sinkhole) wakeForSwitch(now clock.Time, out *Outbox) {
+	if span := a.recurrence(now); now < span.From {
+		out.Wake(span.From.Sub(now), a.tag)
+	} else if now < span.To && span.To != clock.Never {
+		out.Wake(span.To.Sub(now), a.tag)
+	}
+}
+
+// forgedCost is the cost of a sinkhole's links and routes. It is the lowest one that still
+// leaves a destination closer to itself.
+const forgedCost = time.Nanosecond
+
+// ForgeRoutes implements RouteForger. Other nodes use a link only if both ends advertise it,
+// so the node can invent links only to its accomplices. It also understates the cost of its
+// real links.
+func (l *LinkState) ForgeRoutes(c *Context, on bool, accomplices []sim.NodeID) {
+	l.forging, l.accomplices = on, accomplices
+	l.advertise(c)
+}
+
+// forge returns the advert that a sinkhole sends in place of its true one.
+func (l *LinkState) forge(truth *advert) *advert {
+	forged := *truth
+	forged.links = nil
+	for _, link := range truth.links {
+		forged.links = append(forged.links, adjacency{link.to, forgedCost})
+	}
+	for _, to := range l.accomplices {
+		forged.links = append(forged.links, adjacency{to, forgedCost})
+	}
+	slices.SortFunc(forged.links, func(a, b adjacency) int { return cmp.Compare(a.to, b.to) })
+	forged.links = slices.Compact(forged.links)
+	return &forged
+}
+
+// ForgeRoutes implements RouteForger. The node claims to be next to every destination to
+// which it has a route.
+func (d *DistanceVector) ForgeRoutes(c *Context, on bool, _ []sim.NodeID) {
+	d.forging = on
+	d.advertiseAll(c, d.adjacentExcept(sim.NoNode))
+}
+
+// forge returns the distance that a sinkhole advertises. It has the newest sequence number
+// that the node has heard, so that neighbours find it feasible.
+func (d *DistanceVector) forge(to sim.NodeID) distance {
+	forged := distance{metric: forgedCost}
+	for i := range d.received {
+		forged.seqno = max(forged.seqno, d.received[i][to].seqno)
+	}
+	return forged
+}
