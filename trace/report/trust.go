@@ -43,7 +43,7 @@ type change struct {
 const mostChanges = 60_000
 
 // maxKept bounds the transitions, and the false acceptances, that are kept in memory.
-const maxKept = 1 << 21
+const maxKept = 1 << 20
 
 // opinion is what made a node think less of another.
 type opinion struct {
