@@ -229,6 +229,9 @@ func (p *page) summary(path string, of reflect.Type) {
 	case path == "drops":
 		p.text("\nThere is one metric `drops.REASON` for each [drop reason](events.md#drop-reasons), such as `drops.loss`.")
 		return
+	case path == "control_bytes":
+		p.text("\nThere is one metric `control_bytes.KEY` for each of these keys: `%s`.", strings.Join(trace.ControlGroups(), "`, `"))
+		return
 	case path == "programs":
 		return
 	case path != "":
