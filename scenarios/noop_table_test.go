@@ -323,6 +323,8 @@ var noops = []noop{
 
 	{"adversary.blackhole", "blackhole", nil, "m drops 150 packets, and all other drops are duplicates", sets(`adversary=[]`)},
 	{"adversary.grayhole", "blackhole", sets(`adversary[0].behaviour="grayhole"`, `adversary[0].share="100%"`), "m drops 150 packets, and all other drops are duplicates", sets(`adversary[0].share="0%"`)},
+	{"adversary.sinkhole", "blackhole", sets(`routing.strategy="distance_vector"`, `traffic[0].to="c"`, `adversary[0].behaviour="sinkhole"`, `expect=[{name="lured",at_end="traffic.classes.parcels.delivered < 60"}]`), "lured", sets(`adversary[0].behaviour="blackhole"`)},
+	{"adversary.every", "blackhole", sets(`adversary[0].stop="11s"`, `adversary[0].every="5s"`, `expect=[{name="thrice",at_end="drops.adversary == 30"}]`), "thrice", sets(`adversary[0].every="15s"`)},
 	{"adversary.tamper", "tamper", nil, "750 to 870 packets are dropped as bad_signature (three per altered message)", sets(`adversary=[]`)},
 	{"adversary.delay", "slow-forwarder", nil, "the mean latency matches 27 delayed messages", sets(`adversary=[]`)},
 	{"adversary.flood", pairs, sets(`adversary=[{nodes="n1",behaviour="flood",rate="2/s"}]`), "control.envelopes == 21", sets(`adversary=[]`)}, // 0 s … 10 s

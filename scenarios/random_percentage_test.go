@@ -11,7 +11,6 @@ import (
 )
 
 const ringOfTen = `topology = { kind = "ring", nodes = 10 }
-duration = "3s"
 handshake.auto = "neighbours"
 `
 

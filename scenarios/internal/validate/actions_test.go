@@ -37,7 +37,7 @@ func TestBadConduct(t *testing.T) {
 		{"rate", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"flood\"\nrate = \"0/s\"\n", `x.toml:9: adversary[0].rate = "0/s": must be at least 0.0000001/s; allowed: a frequency such as "10/s"`},
 		{"unknown adversary", adversary + "nodes = [\"n1\", \"n77\"]\n", `x.toml:8: adversary[0].nodes[1] = "n77": is not a node`},
 		{"stop", adversary + "nodes = \"n1\"\nstart = \"2s\"\nstop = \"2s\"\n", `x.toml:10: adversary[0].stop = "2s": must be after start (2s)`},
-		{"two behaviours", adversary + "nodes = \"n1\"\n" + adversary + "nodes = \"*\"\n", `x.toml:11: adversary[1].nodes = "*": includes "n1", which is already in adversary[0]; a node can be in only one entry`},
+		{"two behaviours", adversary + "nodes = \"n1\"\n" + adversary + "nodes = \"*\"\n", `x.toml:11: adversary[1].nodes = "*": includes "n1", which is also in adversary[0], but a node can have the behaviour blackhole only once; use every to repeat it`},
 		{"too many", adversary + "nodes = { random = 100 }\n", `x.toml:8: adversary[0].nodes = { random = 100 }: is more than the mesh has; allowed: 1 … 5`},
 		{"request of a protocol", traffic + "kind = \"requests\"\ntype = \"HELLO\"\n", `x.toml:9: traffic[0].type = "HELLO": is reserved for the mesh protocols; use a custom type`},
 		{"no room for _REPLY", traffic + "kind = \"requests\"\ntype = \"" + strings.Repeat("Q", 59) + "\"\n", `x.toml:9: traffic[0].type = "` + strings.Repeat("Q", 59) + `": is not a valid message type; allowed: 1 … 58 printable ASCII characters without spaces`},

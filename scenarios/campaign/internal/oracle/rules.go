@@ -30,6 +30,7 @@ var rules = []rule{
 	{"consent", "nodes answer consent requests according to their human's state", consent},
 	{"records", "nodes store every record that they receive, and answer a sync request with the next records in their log", records},
 	{"replies", "applications answer each request exactly once", replies},
+	{"forgeries", "sinkholes advertise false routes while they are active, and only then", forgeries},
 	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
 }
 

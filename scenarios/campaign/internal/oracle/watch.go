@@ -139,5 +139,8 @@ var Watched = []Watch{
 	{"Crashes and identity", "[X2] losing state resets a node", "refusals judgements records"},
 	{"Crashes and identity", "[X3] a new key is refused until an override", "validity"},
 	{"Adversaries", "[A1] adversaries are honest outside their interval", "misdeeds"},
+	{"Adversaries", "[A3] on-off adversaries misbehave in every period", "misdeeds statements forgeries"},
+	{"Adversaries", "[A5] the behaviours of a node combine in a fixed order", "misdeeds"},
+	{"Adversaries", "[A4] sinkholes advertise false routes and drop what they attract", "forgeries misdeeds"},
 	{"Adversaries", "[A2] liars invert the facts that they know", "statements"},
 }

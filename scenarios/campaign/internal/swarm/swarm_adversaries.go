@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/traits"
 	"meshsim/scenarios/schema"
 )
@@ -18,6 +19,9 @@ func (w *swarm) actionsAndAdversaries() {
 		w.adversaries(w.drawsFor("adversary"))
 	}
 	w.deceivers()
+	w.furtherBehaviours()
+	w.onOff()
+	w.percentages()
 	w.trueTimes()
 	if len(w.s.Knowledge.Facts) > 0 {
 		w.ensureHandshakes()
@@ -26,6 +30,58 @@ func (w *swarm) actionsAndAdversaries() {
 	w.blockActions()
 	if len(w.s.Actions) > 0 && w.s.Handshake.Auto == "" {
 		w.s.Handshake.Auto = "neighbours"
+	}
+}
+
+// furtherBehaviours may give adversaries more behaviours, unless these contradict an entry.
+func (w *swarm) furtherBehaviours() {
+	if len(w.s.Adversaries) == 0 || !w.on("adversary/combined", 40) {
+		return
+	}
+	d := w.drawsFor("adversary/combined")
+	for range d.between(1, 3) {
+		a := schema.Adversary{Nodes: w.s.Adversaries[0].Nodes}
+		a.Behaviour = w.behaviour(d, &a)
+		if a.Nodes.Random > 0 || d.chance(50) {
+			a.Nodes = schema.NodeSet{IDs: []string{schema.Adversaries}}
+		}
+		if d.chance(50) {
+			a.Start = d.duration(1, w.s.Duration/2)
+		}
+		if !slices.ContainsFunc(w.s.Adversaries, func(other schema.Adversary) bool { return build.Contradiction(&a, &other) != "" }) {
+			w.s.Adversaries = append(w.s.Adversaries, a)
+		}
+	}
+}
+
+// onOff may shorten the misbehaviour of adversaries that stop, and repeat it.
+func (w *swarm) onOff() {
+	if len(w.s.Adversaries) == 0 || !w.on("adversary/every", 50) {
+		return
+	}
+	d := w.drawsFor("adversary/every")
+	for i := range w.s.Adversaries {
+		a := w.s.Adversaries[i]
+		lasts := d.duration(w.s.Duration/20, w.s.Duration/4)
+		a.Stop, a.Every = a.Start+lasts, lasts+d.duration(w.s.Duration/20, w.s.Duration/4)
+		if w.s.Adversaries[i].Stop != 0 && !slices.ContainsFunc(w.s.Adversaries, func(other schema.Adversary) bool { return clash(&a, &other) }) {
+			w.s.Adversaries[i] = a
+		}
+	}
+}
+
+// clash reports whether two different behaviours can't share a node.
+func clash(a, other *schema.Adversary) bool {
+	return schema.KindName(a.Behaviour) != schema.KindName(other.Behaviour) && build.Contradiction(a, other) != ""
+}
+
+// percentages may give the number of random adversaries as a percentage.
+func (w *swarm) percentages() {
+	for i := range w.s.Adversaries {
+		if set := &w.s.Adversaries[i].Nodes; set.Random > 0 && w.on("adversary/percentage", 50) {
+			percent := int64(w.drawsFor("adversary/percentage").between(0, 100*int(set.Random)/len(w.mesh.Nodes)))
+			*set = schema.NodeSet{IDs: []string{schema.RandomNodes{Fraction: schema.Ratio(percent * 10_000_000)}.String()}}
+		}
 	}
 }
 
