@@ -147,7 +147,7 @@ func (b *Builder) Config() (world.Config, error) {
 		NoDigest:    b.Options.NoDigest && b.Options.Trace == nil,
 		UniqueIDs:   b.Options.Code().IsZero() && b.Programs == nil,
 		Metrics: trace.MetricsConfig{
-			Records: b.sharedMemory().Limit, Liars: b.delayToFirstLie(b.liars()), Settle: max(s.Trust.Settle, s.Trust.MinAge),
+			Records: b.sharedMemory().Limit, Settle: max(s.Trust.Settle, s.Trust.MinAge),
 			Grace: time.Duration(min(s.Trust.Settle, s.Duration/10)), RetryGaps: retryGaps(&s.Handshake),
 			From: clock.Time(s.Measure.Warmup), To: clock.Time(s.Duration - s.Measure.Drain), Classes: b.classes(), Entries: b.entries(),
 		},
@@ -164,6 +164,7 @@ func (b *Builder) Config() (world.Config, error) {
 	if c.Nodes, err = b.nodeSpecs(); err != nil {
 		return c, err
 	}
+	c.Metrics.Liars = b.delayToFirstLie(b.liars()) // needs the clocks of the nodes
 	c.Links = make([]netmodel.LinkSpec, len(b.Mesh.Links))
 	for i := range b.Mesh.Links {
 		if c.Links[i], err = b.Link(&b.Mesh.Links[i]); err != nil {
