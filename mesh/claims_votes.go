@@ -160,6 +160,8 @@ func (l *Claims) answer(c *Context, peer sim.NodeID, q *lipMessage) {
 	known := l.lookup(c, peer, q.fact)
 	m := lipMessage{claim: q.claim, statement: q.statement}
 	switch holds, knows := known.belief.holds(); {
+	case l.backsClaim(c, peer, q.claim):
+		m.lipExchange = lipConfirms
 	case !knows:
 		m.lipExchange, m.reason = lipUnknown, reasonUnknown
 	case holds == q.holds:

@@ -111,6 +111,8 @@ type Judgement struct {
 	h      *Handshakes
 	states []*peerState // by peer; nil: no information
 
+	colluder *colluder // nil unless the node is an adversary with accomplices
+
 	polls   []*poll         // statements that are not judged yet, oldest first
 	relayed []*introduction // introductions that are passed on
 	serial  uint64          // of timers and requests
@@ -241,7 +243,7 @@ func (j *Judgement) attributable(p *handshake, key *PublicKey) bool {
 
 // applyEvidence applies evidence about a peer, and the consequences if its level changes.
 func (j *Judgement) applyEvidence(c *Context, peer sim.NodeID, e trust.Event, by string, voices []sim.NodeID, because ...*trust.Mark) {
-	if !j.changeLevel(c, peer, e, by, voices, because) {
+	if j.colluder.excuses(c, peer, e) || !j.changeLevel(c, peer, e, by, voices, because) {
 		return
 	}
 	if j.Strikes > 0 && isStrike(by) {

@@ -56,6 +56,10 @@ func (j *Judgement) takeProposal(c *Context, p *handshake, m *cipMessage) {
 	original, author := m, p
 	if m.fact.relay != nil {
 		original = m.fact.relay
+		if j.colluder.backs(c, original.sender) {
+			j.backProposal(c, p, m)
+			return
+		}
 		author = j.h.peer(original.sender)
 		if why := j.refuseRelayed(original); why != "" {
 			j.answer(c, p, m, typeFactReject, why)

@@ -145,6 +145,11 @@ var trustNoops = []noop{
 
 	{"adversary.lie", "one-liar", nil, "every honest node blocks n9 by 11 s", sets(`adversary=[]`)},
 	{"adversary.lie.domain", "one-liar", nil, "every honest node blocks n9 by 11 s", sets(`adversary[0].domain="clock"`)},
+	{"adversary.lie.collude", "collusion", nil, "n0 accepts the false claim", sets(`adversary[0].collude=false`)},
+	{"adversary.rejoin_after", "whitewashing", nil, "every honest node trusts the first new id by 18 s", sets(`adversary[0].rejoin_after="20s"`)},
+	{"adversary.rejoins", "whitewashing", sets(`expect=[{name="two new ids",at_end="trust.met_liars == 15"}]`), "two new ids", sets(`adversary[0].rejoins=1`)},
+	{"routing.rate_limit", "rate-limit", nil, "the slow link never overflows", sets(`routing.rate_limit="1000/s"`)},
+	{"routing.rate_burst", "rate-limit", nil, "the slow link never overflows", sets(`routing.rate_burst=1000`)},
 	{"adversary.equivocate", "equivocation", nil, "every honest node blocks n7 by 11 s", sets(`adversary[0].behaviour="lie"`)},
 	{"adversary.slander", "slander-relayed", nil, "an honest node is blocked by 11 s", sets(`adversary=[]`)},
 	{"adversary.introduce_liars", town, street("3", `adversary=[{nodes="n2",behaviour="lie",domain="well"},{nodes="n1",behaviour="introduce_liars"}]`), "trust('n0', 'n2') == 'probing'", sets(`adversary[1].behaviour="lie"`, `adversary[1].domain="well"`)},

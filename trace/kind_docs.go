@@ -15,7 +15,7 @@ var kindDocs = [kindCount]string{
 	EnvelopeDropped:     "a packet is dropped",
 	RouteChanged:        "the node's route to a destination changes",
 	ExpectationFailed:   "an `[[expect]]` fails; not part of the digest",
-	NodeDown:            "the node crashes",
+	NodeDown:            "the node crashes, or an adversary abandons this id",
 	HandshakeStarted:    "the node starts a handshake with peer",
 	HandshakeCompleted:  "the node has verified peer's identity",
 	HandshakeFailed:     "the node gives up on a handshake with peer",

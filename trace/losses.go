@@ -12,18 +12,18 @@ import (
 type LossCause uint8
 
 const (
-	Unreached  = LossCause(reasonCount) + iota // a broadcast that no copy took to the node
+	Unreached  = LossCause(Program) + 1 + iota // a broadcast that no copy took to the node
 	Overflow                                   // a full session queue
 	SessionEnd                                 // held by a session that ended for good
-	causeCount
 
-	noCause = LossCause(NoReason)
+	causeCount = LossCause(reasonCount)
+	noCause    = LossCause(NoReason)
 )
 
 var causeNames = [...]string{"unreached", "overflow", "session_end"}
 
 func (c LossCause) String() string {
-	if c < Unreached {
+	if c < Unreached || c > SessionEnd {
 		return Reason(c).String()
 	}
 	return causeNames[c-Unreached]

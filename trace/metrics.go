@@ -278,7 +278,9 @@ func (m *Metrics) FillDrops(s *Summary) {
 		s.Drops = make(map[string]int64, reasonCount)
 	}
 	for r := Loss; r < reasonCount; r++ {
-		s.Drops[r.String()] = m.ledger.reasons[r] - m.warmUp.reasons[r]
+		if name := r.String(); name != "" {
+			s.Drops[name] = m.ledger.reasons[r] - m.warmUp.reasons[r]
+		}
 	}
 }
 

@@ -29,6 +29,10 @@ const (
 	Session
 	Adversary
 	Program
+	_ // These three numbers belong to the loss causes that are not reasons.
+	_
+	_
+	RateLimited
 	reasonCount
 )
 
@@ -69,6 +73,7 @@ var reasons = [reasonCount]struct {
 	Session:          {"session", byProtocol, "no open session", "the packet belonged to no open session"},
 	Adversary:        {"adversary", onTheWay, "dropped by an adversary", "an adversary dropped the packet"},
 	Program:          {"program", byProtocol, "dropped by a program", "the node's program neither accepted nor forwarded the packet"},
+	RateLimited:      {"rate_limited", onTheWay, "rate limit", "the previous hop had exceeded `routing.rate_limit`"},
 }
 
 // reasonNames are the names by number, for the decoder.
@@ -95,7 +100,9 @@ func (r Reason) ByHandler() bool { return reasons[r].byHandler }
 func Reasons() []Reason {
 	all := make([]Reason, 0, reasonCount-1)
 	for r := Loss; r < reasonCount; r++ {
-		all = append(all, r)
+		if reasons[r].name != "" {
+			all = append(all, r)
+		}
 	}
 	return all
 }

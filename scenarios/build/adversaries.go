@@ -56,7 +56,7 @@ func (b *Builder) liars() (all []trace.Liar) {
 		if a == nil {
 			a = slices.MinFunc(entries, func(x, y *schema.Adversary) int { return cmp.Compare(x.Begins(), y.Begins()) })
 		}
-		all = append(all, trace.Liar{Node: node, Start: clock.Time(a.Begins()), Exposable: ExposedBy(a.Behaviour) != "", During: b.recurringSpan(a, node)})
+		all = append(all, trace.Liar{Node: node, Start: max(clock.Time(a.Begins()), b.Mesh.Nodes[id].Joins), Exposable: ExposedBy(a.Behaviour) != "", During: b.recurringSpan(a, node)})
 	}
 	return all
 }
@@ -129,7 +129,7 @@ func (b *Builder) misbehave(r *mesh.Router, a *schema.Adversary, env world.NodeE
 	case schema.Replay:
 		return mesh.NewReplayer(r, when)
 	case schema.Lie:
-		return mesh.NewLiar(r, when, b.marked(b.Scenario.Knowledge.About(k.Domain)))
+		return b.colluding(mesh.NewLiar(r, when, b.marked(b.Scenario.Knowledge.About(k.Domain))), when, k)
 	case schema.Equivocate:
 		return mesh.NewEquivocator(r, when, env.Adversary)
 	case schema.Slander:

@@ -36,7 +36,7 @@ func (b *Builder) Premises() *trust.ClosureInput {
 	}
 	for _, f := range s.Knowledge.Sorted() {
 		right, wrong := b.believers(&f)
-		p.Facts = append(p.Facts, trust.Fact{Right: right, Wrong: wrong})
+		p.Facts = append(p.Facts, trust.Fact{Right: b.Mesh.WithSuccessors(right), Wrong: b.Mesh.WithSuccessors(wrong)})
 	}
 	for node := range sim.NodeID(n) {
 		p.Anchors = append(p.Anchors, b.anchors(node))

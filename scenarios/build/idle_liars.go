@@ -30,5 +30,11 @@ func (b *Builder) IdleLiars() [][]sim.NodeID {
 			return slices.ContainsFunc(facts, func(f int) bool { return b.facts.All[f].Known[n] != mesh.Ignorant })
 		})
 	}
+	allIdle := slices.Concat(idle...)
+	if slices.ContainsFunc(b.colluders(), func(n sim.NodeID) bool { return !slices.Contains(allIdle, n) }) {
+		for i := range idle { // one accomplice has a lie for all of them to back
+			idle[i] = slices.DeleteFunc(idle[i], b.colludes)
+		}
+	}
 	return idle
 }

@@ -24,6 +24,9 @@ func (b *Builder) delayToFirstLie(liars []trace.Liar) []trace.Liar {
 				first = min(first, raised[fact])
 			}
 		}
+		if b.colludes(l.Node) { // it may repeat an accomplice's lie about any fact
+			first = slices.Min(raised)
+		}
 		liars[i].Start = max(l.Start, first)
 	}
 	return liars

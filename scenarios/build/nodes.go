@@ -37,7 +37,7 @@ func (b *Builder) nodeSpecs() ([]world.NodeSpec, error) {
 		}
 		b.clocks[i] = own
 		specs[i] = world.NodeSpec{
-			ID: n.ID, Key: n.Key, Start: start, Clock: own, New: b.node, Uplink: lineSpec(n.Uplink), Downlink: lineSpec(n.Downlink),
+			ID: n.ID, Key: n.Key, Start: max(start, n.Joins), Stop: n.Leaves, Clock: own, New: b.node, Uplink: lineSpec(n.Uplink), Downlink: lineSpec(n.Downlink),
 		}
 	}
 	return specs, nil
@@ -91,6 +91,7 @@ func (b *Builder) handshakes(n *nodeParts) mesh.Protocol {
 			}
 		}
 	}
+	c.Auto = b.Mesh.PresentAtJoin(n.Self, c.Auto)
 	n.gate, n.handshakes = table, mesh.NewHandshakes(c, len(b.peers))
 	return n.handshakes
 }

@@ -48,10 +48,13 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 		return nil, err
 	}
 	wrapped, err := b.adversary(node, env)
-	if learner, ok := policy.(*adaptive.Routing); ok && err == nil {
-		return learner.Wrap(wrapped, node), nil
+	if err != nil {
+		return nil, err
 	}
-	return wrapped, err
+	if learner, ok := policy.(*adaptive.Routing); ok {
+		wrapped = learner.Wrap(wrapped, node)
+	}
+	return b.rateLimited(wrapped), nil
 }
 
 // routing returns the forwarding policy of a node, and its routing protocol, if any.

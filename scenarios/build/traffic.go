@@ -93,7 +93,7 @@ func (b *Builder) All() []sim.NodeID { return b.Mesh.Primary() }
 
 // sources returns the nodes that send the messages of a traffic entry.
 func (b *Builder) sources(t *schema.Traffic) []sim.NodeID {
-	return b.resolveSet(t.From, "traffic/"+t.Name+"/from")
+	return b.Mesh.WithSuccessors(b.resolveSet(t.From, "traffic/"+t.Name+"/from"))
 }
 
 func (b *Builder) Keys() []string {

@@ -40,9 +40,10 @@ var Groups = []Group{
 	}},
 	{"trust", "how trust is established and liars are detected", []string{
 		"one-liar", "liars-partition", "on-off-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
+		"collusion", "whitewashing",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
-		"blackhole", "blackhole-ring", "tamper",
+		"blackhole", "blackhole-ring", "tamper", "rate-limit",
 	}},
 	{"claims, consent, memory", "verified claims, human consent, replicated notes", []string{
 		"claim-partition", "forgetful-claims", "false-citation", "sybils", "sybils-quorum-3", "consent", "late-joiner",

@@ -182,6 +182,8 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 		return node + " drops it as a duplicate"
 	case trace.BadSignature:
 		return node + " drops it: the signature is invalid"
+	case trace.RateLimited:
+		return node + " drops it: " + peer + " has exceeded the rate limit"
 	case trace.Adversary:
 		return node + ", an adversary, drops it"
 	}

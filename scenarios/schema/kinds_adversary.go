@@ -7,7 +7,7 @@ var adversaryKinds = tableOf([]rowOf[AdversaryKind]{
 	{"sinkhole", "advertises false routes to attract traffic, and drops it like a blackhole. With distance_vector, it advertises a metric of 1 ns to every destination. With link_state, it advertises a cost of 1 ns for its links, and invents such links to all other sinkholes. With a strategy that has no routing messages, it is just a blackhole", Sinkhole{}},
 	{"tamper", "alters a random fraction of the messages that it forwards, so the next node rejects them as bad_signature. Other nodes can't tell which node altered a message", Tamper{}},
 	{"delay", "delays the messages that it forwards. Other nodes can't distinguish this from a slow link", Delay{}},
-	{"flood", "broadcasts junk: validly signed 200-byte messages of type FLOOD, which count as control traffic. The protocols have no rate limit", Flood{}},
+	{"flood", "broadcasts junk: validly signed 200-byte messages of type FLOOD, which count as control traffic. Only routing.rate_limit restrains it", Flood{}},
 	{"replay", "resends each CIP message that it forwards, 1 s later and in a new envelope. The message's signature is still valid, so receivers reject it as a replay by the original sender. It also resends session segments, which are rejected as identity_conflict because they don't belong to a session with the adversary", Replay{}},
 	{"lie", "states the opposite of the facts that it knows in a domain, in proposals, answers and claims. Its claims also give the tier of every cited source as high", Lie{}},
 	{"equivocate", "states each fact that it knows as true to some peers and as false to the others, chosen at random", Equivocate{}},
@@ -47,7 +47,8 @@ type Replay struct{}
 
 // Lie says the opposite of what the node knows.
 type Lie struct {
-	Domain string `toml:"domain" worse:"more" doc:"domain of the facts to lie about; default: all domains"`
+	Domain  string `toml:"domain" worse:"more" doc:"domain of the facts to lie about; default: all domains"`
+	Collude bool   `toml:"collude" doc:"whether the nodes back all other liars with this key: when polled, they confirm any proposal or claim of an accomplice, even about a fact that they don't know. They also ignore evidence against accomplices"`
 }
 
 // Equivocate tells different peers opposite things.

@@ -184,6 +184,9 @@ type Routing struct {
 	Advertise Duration `toml:"advertise_interval" default:"5s" min:"1ms" max:"24h" doc:"for link_state and distance_vector: interval between a node's full advertisements, rounded to a multiple of hello_interval; entries expire if they are not refreshed for four intervals"`
 
 	AckTimeout Duration `toml:"ack_timeout" min:"1ms" max:"24h" doc:"for adaptive: how long a node waits for a packet's acknowledgement; it must exceed the round-trip time, or every packet is flooded; default: 500ms"`
+
+	RateLimit Frequency `toml:"rate_limit" doc:"packets that a node accepts from each neighbour, on its local clock; it drops the excess as rate_limited. The unit is /s, /m or /min, /h or /d; default: no limit"`
+	RateBurst int64     `toml:"rate_burst" min:"1" max:"1000000" doc:"for rate_limit: packets that a node accepts from a neighbour at once, which is the size of the token bucket; default: 20"`
 }
 
 // Wire configures envelopes.
@@ -271,6 +274,9 @@ type Adversary struct {
 	Start     Duration      `toml:"start" worse:"less" default:"0s" min:"0s" max:"8760h" doc:"alternative to at: start of the misbehaviour on each node's local clock"`
 	Stop      Duration      `toml:"stop" worse:"more" min:"1ns" max:"8760h" doc:"alternative to until: end of the misbehaviour on each node's local clock"`
 	Every     Duration      `toml:"every" worse:"less" min:"1us" max:"8760h" doc:"repeat the misbehaviour with this period (start to start) until the end of the run, as for faults; the node is honest in between. Requires until or stop, and uses the same clock"`
+
+	RejoinAfter Duration `toml:"rejoin_after" min:"1ms" max:"8760h" doc:"whitewashing: true time from the start of the misbehaviour until each node abandons its id, and between further changes. n7 returns as n7+r1, n7+r2, …, each with a new key and with the links, knowledge and traffic of n7; default: never"`
+	Rejoins     int64    `toml:"rejoins" min:"1" max:"16" doc:"for rejoin_after: number of new ids per node; default: 1"`
 }
 
 // Action is an entry [[action]].

@@ -35,6 +35,7 @@ type Builder struct {
 	roles     map[int]netfile.Node           // likewise; kind, address and capabilities by a file
 	Access    map[int][2]schema.BitRate      // uplink and downlink by position; only nodes that have them
 	hosts     map[int]string                 // by position of a sybil's further id: the id of its node
+	terms     map[int]term                   // by position; only ids of adversaries that rejoin
 	contacts  []contactDraft                 // contacts of a contact plan
 	recorded  map[string]recording           // profiles of links that change in a contact plan, by file
 	closed    bool                           // all nodes are known, so a link to another one is an error
@@ -99,6 +100,7 @@ func Sketch(s *schema.Scenario, r *schema.Report) *Mesh {
 	}
 	g.checkLatencies()
 	g.checkPolicies()
+	g.rejoin()
 	return g.finish()
 }
 
@@ -351,6 +353,7 @@ func (g *Builder) finish() *Mesh {
 			m.Nodes[i].set(&n)
 		}
 	}
+	g.inherit(m.Nodes)
 	slices.SortFunc(m.Nodes, func(a, b MeshNode) int { return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.ID, b.ID)) })
 	for i, n := range m.Nodes {
 		m.byID[n.ID] = sim.NodeID(i)

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -41,11 +42,14 @@ type Mesh struct {
 // MeshNode is a node.
 type MeshNode struct {
 	ID, Key, Kind, Address string
-	Host                   string // for a further id of a sybil, the id of its node; otherwise ""
+	Host                   string // for a further id of an adversary, the id of its node; otherwise ""
 	Label                  string // name in drawings; may be ""
 	Capabilities, Anchors  []string
 	Uplink, Downlink       schema.Access
 	Place                  netmodel.Place // for drawings, and for latencies from coordinates
+
+	// Joins and Leaves bound the time in which an adversary with rejoin_after uses this id. 0 means no bound.
+	Joins, Leaves clock.Time
 }
 
 // MeshLink is one direction of a link.

@@ -62,8 +62,9 @@ func (c Crash) end(w *World, _ netmodel.FaultID, cause uint64) {
 }
 
 // stopNode records that a node went down, and drops the copies that it had not sent
-// completely, that it kept, or that waited for the end of a pause.
-func (w *World) stopNode(id sim.NodeID, fault netmodel.FaultID, cause uint64) {
+// completely, that it kept, or that waited for the end of a pause. It returns the number of its
+// node_down event.
+func (w *World) stopNode(id sim.NodeID, fault netmodel.FaultID, cause uint64) uint64 {
 	p := &w.nodes[id]
 	if w.config.OnDown != nil {
 		w.config.OnDown(id)
@@ -76,10 +77,14 @@ func (w *World) stopNode(id sim.NodeID, fault netmodel.FaultID, cause uint64) {
 	clear(p.kept)
 	p.kept = p.kept[:0]
 	t := p.faults
+	if t == nil {
+		return seq
+	}
 	for _, d := range t.deferred {
 		w.blame(d.fault, d.in.Kind)
 		w.discardInput(id, &d.in, trace.NodeIsDown, fault, seq)
 	}
 	clear(t.deferred)
 	t.deferred = t.deferred[:0]
+	return seq
 }

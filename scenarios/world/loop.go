@@ -107,6 +107,8 @@ func (w *World) do(e *event) {
 		w.config.Sources[e.source].Do(&w.schedules[e.source], e.tag)
 	case nodeStart:
 		w.firstStart(w.starts[e.source])
+	case nodeStop:
+		w.retire(e.node)
 	case linkReady:
 		w.serve(e.from, e.node)
 	}

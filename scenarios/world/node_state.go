@@ -135,7 +135,7 @@ func (w *World) firstStart(nodes []sim.NodeID) {
 	var free []sim.NodeID
 	for _, id := range nodes {
 		p := &w.nodes[id]
-		if p.started = true; firstActive[Crash](p) == netmodel.NoFault {
+		if p.started = !w.retired(id); p.started && firstActive[Crash](p) == netmodel.NoFault {
 			free = append(free, id)
 		}
 	}

@@ -33,7 +33,7 @@ func (w *World) randomiseTies(keys []string) {
 func (w *World) priority(e *event) uint64 {
 	var lane uint64
 	switch e.kind {
-	case nodeStart:
+	case nodeStart, nodeStop:
 		return w.laneRank(w.ties.keys[e.node]) % scriptedPriority
 	case sourceAct:
 		if lane = e.cause; lane == scriptedLane {

@@ -60,6 +60,7 @@ type NodeSpec struct {
 	ID    string
 	Key   string
 	Start clock.Time  // the node is down until then
+	Stop  clock.Time  // the node is down for good from then on; 0 means never
 	Clock clock.Clock // zero: true time
 	New   func(NodeEnv) (mesh.Node, error)
 
@@ -177,6 +178,7 @@ const (
 	sourceAct                     // a source acts
 	nodeStart                     // nodes start for the first time
 	linkReady                     // the transmitter of a link is free, and copies wait for it
+	nodeStop                      // a node stops for good
 )
 
 // New builds a world at time 0, with the first events of its nodes and sources scheduled.
@@ -218,6 +220,7 @@ func New(c Config) (*World, error) {
 		return nil, err
 	}
 	w.scheduleStarts()
+	w.scheduleStops()
 	w.schedules = make([]Schedule, len(c.Sources))
 	for i, s := range c.Sources {
 		w.schedules[i] = Schedule{World: w, source: int32(i)}

@@ -90,6 +90,7 @@ var addedMetrics = []*regexp.Regexp{
 	regexp.MustCompile(`\.censored(_mean)?$|^traffic\.honest\.|^handshakes\.(pending|overdue|abandoned)$|` +
 		`^claims\.(sent|lost|in_flight|overdue|decision_ns\..*)$|^sessions\.stalled$`),
 	regexp.MustCompile(`^trust\.evicted\.`),
+	regexp.MustCompile(`\.rate_limited$`),
 	regexp.MustCompile(`^(traffic\.connected|data|control_bytes)\.|^claims\.true_rejected$|` +
 		`^trust\.(attacker_pairs|(met|blocked)_attackers|trusted_liars|(eclipse|detection|false_positive)_ratio)$`),
 }

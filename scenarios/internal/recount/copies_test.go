@@ -6,7 +6,7 @@ import (
 )
 
 var dropReasons = strings.Fields(`loss burst_loss queue_full mtu corrupt partition link_down node_down hop_limit loop no_route
-	unknown_peer blocked duplicate bad_signature stale replay identity_conflict unknown_type expired session adversary program`)
+	unknown_peer blocked duplicate bad_signature stale replay identity_conflict unknown_type expired session adversary program rate_limited`)
 
 // envelope is what has become of the copies of one envelope.
 type envelope struct {

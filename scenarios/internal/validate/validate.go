@@ -143,6 +143,9 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 	if s.Routing.AckTimeout != 0 && s.Routing.Strategy != "adaptive" && !r.Touches("routing.strategy", "routing.ack_timeout") {
 		r.Warn("routing.ack_timeout", s.Routing.AckTimeout, "applies only to the adaptive strategy, not to %s", s.Routing.Strategy)
 	}
+	if s.Routing.RateBurst != 0 && s.Routing.RateLimit == 0 && !r.Touches("routing.rate_limit", "routing.rate_burst") {
+		r.Add("routing.rate_burst", s.Routing.RateBurst, "has no effect without routing.rate_limit")
+	}
 	if s.Routing.Advertise < s.Routing.Hello && !r.Touches("routing.hello_interval", "routing.advertise_interval") {
 		r.Add("routing.advertise_interval", s.Routing.Advertise, "is less than hello_interval (%s)", schema.FormatDuration(s.Routing.Hello))
 	}

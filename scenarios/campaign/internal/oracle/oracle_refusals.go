@@ -85,7 +85,7 @@ func accepts(b *brief) bool {
 	case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered:
 		return true
 	case trace.EnvelopeDropped:
-		return b.layer == trace.Node && b.reason != trace.Duplicate && b.reason != trace.BadSignature && b.reason != trace.NodeIsDown
+		return b.layer == trace.Node && b.reason != trace.Duplicate && b.reason != trace.BadSignature && b.reason != trace.RateLimited && b.reason != trace.NodeIsDown
 	}
 	return false
 }

@@ -11,6 +11,7 @@ var rules = []rule{
 	{"encoding", "messages are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
 	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
 	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
+	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
 	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
 	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
@@ -18,6 +19,7 @@ var rules = []rule{
 	{"handshakes", "nodes answer and retry handshake messages according to the handshake state table", handshakes},
 	{"retries", "nodes retry unanswered messages with exponential backoff, and stop after a response or the last attempt", retries},
 	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
+	{"collusion", "colluding liars confirm each other's proposals and claims, and hold no evidence against each other", collusion},
 	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},
 	{"polls", "nodes request votes only from trusted peers, and from at most twice the quorum at a time", polls},
 	{"decay", "trust decays after the configured period of silence, and no earlier", decay},
@@ -32,6 +34,7 @@ var rules = []rule{
 	{"replies", "applications answer each request exactly once", replies},
 	{"forgeries", "sinkholes advertise false routes while they are active, and only then", forgeries},
 	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
+	{"rejoins", "an adversary's ids run one after another, on schedule and with the links of the first", rejoins},
 }
 
 // ask checks a rule on the case's run.

@@ -58,6 +58,7 @@ func cleanLinks(s *scenarios.Scenario) {
 		l.Loss, l.BurstLoss, l.Corrupt, l.MTU, l.Bandwidth, l.Queue, l.QueuePolicy = nil, nil, nil, nil, nil, nil, nil
 		removeProfile(l.Latency)
 	}
+	s.Routing.RateLimit, s.Routing.RateBurst = 0, 0
 	s.NodeDefaults.Uplink, s.NodeDefaults.Downlink, s.NodeDefaults.Start = schema.Access{}, schema.Access{}, schema.StartTime{}
 	for i := range s.Nodes {
 		n := &s.Nodes[i]

@@ -30,6 +30,7 @@ var Watched = []Watch{
 	{"Forwarding", "[F9] duplicates are dropped", "no_revisit refusals"},
 	{"Forwarding", "[F10] only valid packets count as seen", "refusals"},
 	{"Forwarding", "[F11] `seen_max` bounds the remembered ids", "refusals"},
+	{"Rate limit", "[Q1] packets beyond a neighbour's token bucket are dropped", "rate_limit"},
 
 	{"Routing strategies", "[R1] `direct` sends only to the destination", "healed"},
 	{"Routing strategies", "[R2] a flood sends 2E − n + 1 packets", "clean_flood"},
@@ -143,4 +144,6 @@ var Watched = []Watch{
 	{"Adversaries", "[A5] the behaviours of a node combine in a fixed order", "misdeeds"},
 	{"Adversaries", "[A4] sinkholes advertise false routes and drop what they attract", "forgeries misdeeds"},
 	{"Adversaries", "[A2] liars invert the facts that they know", "statements"},
+	{"Adversaries", "[A10] colluding liars back each other", "collusion"},
+	{"Adversaries", "[A11] an adversary rejoins under new ids", "rejoins"},
 }

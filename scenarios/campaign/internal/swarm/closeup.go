@@ -49,6 +49,9 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	if len(w.s.Adversaries) == 0 && w.on("adversary", 20) {
 		w.adversary(w.drawsFor("adversary"), true)
 	}
+	w.collusion()
+	w.whitewashing()
+	w.rateLimit()
 	if w.on("session", 55) {
 		w.s.Session.Enabled = true
 		w.sessionQueue(&w.s.Session)

@@ -38,6 +38,9 @@ func DraftLarge(seed sim.Seed) Draft {
 	w.memory()
 	w.knowledge()
 	w.actionsAndAdversaries()
+	w.collusion()
+	w.whitewashing()
+	w.rateLimit()
 	w.sessions()
 	w.measure()
 	if w.floods() {

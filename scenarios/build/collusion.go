@@ -1,0 +1,34 @@
+package build
+
+import (
+	"slices"
+
+	"meshsim/mesh"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// colluders returns the liars that back each other, ascending.
+func (b *Builder) colluders() []sim.NodeID {
+	if b.coalition == nil {
+		b.coalition = []sim.NodeID{}
+		for i, a := range b.Scenario.Adversaries {
+			if lie, _ := a.Behaviour.(schema.Lie); lie.Collude {
+				b.coalition = append(b.coalition, b.Adversaries(i)...)
+			}
+		}
+		slices.Sort(b.coalition)
+	}
+	return b.coalition
+}
+
+// colluding makes a liar back its accomplices, if its entry says so.
+func (b *Builder) colluding(r *mesh.Router, when mesh.Span, lie schema.Lie) *mesh.Router {
+	if !lie.Collude {
+		return r
+	}
+	return mesh.Collude(r, when, b.colluders())
+}
+
+// colludes reports whether a node backs other liars.
+func (b *Builder) colludes(node sim.NodeID) bool { return slices.Contains(b.colluders(), node) }
