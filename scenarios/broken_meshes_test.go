@@ -282,6 +282,13 @@ func TestNoBrokenMeshPasses(t *testing.T) {
 	}
 }
 
+func TestVolumesCanBeRead(t *testing.T) {
+	for _, r := range judge(t, withClaims+withMessages, breakage{}, "control_bytes.cip + control_bytes.cip_facts + control_bytes.cip_intents + control_bytes.lip == control.bytes"+
+		" and control_bytes.lip > 0 and data.transmissions > 0 and data.bytes + control.bytes == links.bytes") {
+		assert.Equal(t, scenarios.Passed, r.Verdict, "%s: %s", r.Form, r.Value)
+	}
+}
+
 func TestEveryMetricMeetsABrokenMesh(t *testing.T) {
 	// The statistics of a time, and the counts by cause, each share one definition.
 	family := regexp.MustCompile(`^(.*_ns\.|.*lost_by\.|drops\.|control_bytes\.)\w+$`)

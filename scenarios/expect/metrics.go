@@ -142,7 +142,7 @@ func (m *metrics) walk(path string, v reflect.Value, class *classCopy) {
 		case *bool:
 			m.leaf(path, key, &metric{at: p, hindsight: true})
 		default:
-			if field.Kind() == reflect.Map && key != "drops" {
+			if field.Kind() == reflect.Map && key != "drops" && key != "control_bytes" {
 				continue // see index
 			}
 			m.group(path, key)

@@ -136,17 +136,12 @@ func (r *Run) drawLinks(p *picture, top float64) {
 }
 
 func (r *Run) drawNodes(p *picture) {
-	liars := map[sim.NodeID]string{}
-	for _, a := range r.Adversaries {
-		for _, n := range a.Nodes {
-			liars[n] = a.Behaviour
-		}
-	}
-	p.Liars = len(liars) > 0
+	behaviours := r.behaviours()
+	p.Liars = len(r.Adversaries) > 0
 	_, blockedBy := r.trust.judged()
 	for i, at := range p.Layout.Nodes {
 		n := pictureNode{Name: r.mesh.Names[i], Title: r.title(i), X: round(at[0]), Y: round(at[1]), TextY: round(at[1] + 3)}
-		if behaviour, lies := liars[sim.NodeID(i)]; lies {
+		if behaviour := behaviours[i]; behaviour != "" {
 			n.Liar, n.Caught, n.Title = true, blockedBy[i] > 0, n.Title+", adversary: "+behaviour
 			var shape path
 			side := p.Radius * 1.45 // large enough for a name inside
