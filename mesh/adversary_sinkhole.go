@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Sinkhole is a blackhole that attracts traffic: while it is active, its routing protocol
@@ -16,7 +17,8 @@ import (
 type Sinkhole struct {
 	Blackhole
 	accomplices []sim.NodeID
-	forging     bool
+	forging     bool // the attack was active in the last step
+	lures       bool // and a protocol advertises false routes
 }
 
 // RouteForger is implemented by routing protocols that a Sinkhole can abuse.
@@ -46,7 +48,21 @@ func (a *Sinkhole) Step(now clock.Time, in *Input, out *Outbox) {
 		a.wakeForSwitch(now, out)
 	default:
 		a.updateForging(now, out)
+		first := len(out.Acts)
 		a.Blackhole.Step(now, in, out)
+		if a.lures && in.Kind == Arrive {
+			claimDeadEnd(in.Envelope, out.Acts[first:])
+		}
+	}
+}
+
+// claimDeadEnd attributes to the attack a packet for which the router had no next hop. That is
+// the usual case, because the sinkhole's true route often leads back to the node that it misled.
+func claimDeadEnd(e *Envelope, acts []Act) {
+	for i := range acts {
+		if act := &acts[i]; act.Kind == ActDrop && act.Envelope == e && act.Reason == trace.NoRoute {
+			act.Reason = trace.Adversary
+		}
 	}
 }
 
@@ -59,6 +75,7 @@ func (a *Sinkhole) updateForging(now clock.Time, out *Outbox) {
 	for i, p := range a.protocols.all {
 		if forger, ok := p.(RouteForger); ok {
 			forger.ForgeRoutes(a.protocols.context(i, now, out), a.forging, a.accomplices)
+			a.lures = a.forging
 		}
 	}
 }
