@@ -100,7 +100,7 @@ func TestBadAdversaryCombinations(t *testing.T) {
 		`{ nodes = "n1", behaviour = "lie", until = "1s", every = "1s" }`:                 "must be longer than the misbehaviour",
 		`{ nodes = "n1", behaviour = "lie", until = "1us", every = "2us" }`:               "use a longer period",
 	} {
-		_, err := scenariotest.Parse(throughN1 + "adversary = [" + entries + "]")
+		_, err := scenariotest.Parse(throughN1 + "knowledge.facts = [{ id = \"f\", known_by = \"*\" }]\nadversary = [" + entries + "]")
 		assert.ErrorContains(t, err, want)
 	}
 }
