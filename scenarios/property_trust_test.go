@@ -246,6 +246,9 @@ func unruly(t *rapid.T) *scenarios.Scenario {
 			}).Draw(t, "behaviour"),
 		})
 	}
+	if s.Trust.OnReplay == "malicious" && len(liars) > 0 { // the setting matters only if a node replays
+		s.Adversaries[len(liars)-1].Behaviour = schema.Replay{}
+	}
 	for range rapid.IntRange(0, 6).Draw(t, "actions") {
 		if who := c.g.Some(t, 3, 3, "who"); len(who) == 3 {
 			s.Actions = append(s.Actions, schema.Action{
