@@ -155,18 +155,18 @@ func (j *Judgement) keptFact(p *poll) KeptFact {
 	s := p.original.fact
 	confirmed, _ := p.confirm.Trusted(j.h.Trust)
 	challenged, _ := p.conflict.Trusted(j.h.Trust)
-	var young []sim.NodeID
+	var young []string
 	for _, votes := range []*trust.Tally[*PublicKey]{&p.confirm, &p.conflict} {
 		for voter := range votes.All() {
 			if j.h.Trust.Young(voter) {
-				young = append(young, voter)
+				young = append(young, j.h.Codec.names[voter])
 			}
 		}
 	}
 	return KeptFact{
 		Statement: j.Facts.statement(s.fact, s.holds), Version: s.version, Needs: j.K,
 		Confirmed: j.names(confirmed), Challenged: j.names(challenged), Asked: j.names(p.asked), Answered: j.names(p.answered),
-		TooYoung: j.names(young),
+		TooYoung: young,
 	}
 }
 
