@@ -18,7 +18,7 @@ import (
 // which lies and leaves none.
 var twoLiars = MetricsConfig{
 	Nodes: 5, Dishonest: []sim.NodeID{delta, echo}, Settle: 20,
-	Liars: []Liar{{delta, 25, true}, {echo, 0, false}},
+	Liars: []Liar{{Node: delta, Start: 25, Exposable: true}, {Node: echo}},
 }
 
 // runningPeers returns the sink for a mesh whose nodes all run, and whose liars have made a

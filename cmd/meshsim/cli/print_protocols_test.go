@@ -18,8 +18,8 @@ func TestSummaryOfProtocols(t *testing.T) {
 		{"churn-erases-false-claims", nil, []string{"61 of 68 false claims accepted", "61 false claims accepted, 46 of them from other nodes"}},
 		{"one-node-detects-the-liar", nil, []string{"converged at 1.01s", "blocked in 1 of 19 (honest node, liar) pairs", "time to block: 20ms mean, ≥ 50s max", "18 of 19 still waiting", "blocked by 1 of 19 honest nodes"}},
 		{"one-node-detects-the-liar", []string{"adversary[0].at=0s"}, []string{"time to block: 20ms mean", "18 of 19 still waiting"}},
-		{"one-node-detects-the-liar", []string{"measure.warmup=30s", `expect=[{at_end="trust.converged"}]`}, []string{"converged at 1.01s", "blocked in 1 of 19 (honest node, liar) pairs\n  adversary"}},
-		{"one-node-detects-the-liar", []string{`knowledge.facts[1].known_by=["n0"]`}, []string{"converged at 1.01s", " trusted\n  handshakes", "n19 never lied"}},
+		{"one-node-detects-the-liar", []string{"measure.warmup=30s", `expect=[{at_end="trust.converged"}]`}, []string{"converged at 1.01s", "blocked in 1 of 19 (honest node, liar) pairs\n  detection   19 (honest node, adversary) pairs: 1 blocked (5.26 %), 18 still trusted\n"}},
+		{"one-node-detects-the-liar", []string{`knowledge.facts[1].known_by=["n0"]`}, []string{"converged at 1.01s", " trusted\n  detection", "n19 never lied"}},
 		{"trust-oscillates", nil, []string{"not converged"}},
 		{"trust-oscillates", []string{"duration=59s"}, []string{"not converged"}},
 		{"handshakes-never-finish", nil, []string{"90 started, 2 completed, 88 unfinished (88 overdue)", "not converged"}},
@@ -31,7 +31,7 @@ func TestSummaryOfProtocols(t *testing.T) {
 		{"memory-never-catches-up", nil, []string{"39 records, 25.21 % replicated, 5 nodes behind"}},
 		{"blocked-liar-counts-as-loss", nil, []string{"100.00 % replicated, 0 nodes behind", "blocked by 9 of 9 honest nodes"}},
 		{"dead-nodes-keep-their-opinions", nil, []string{"honest nodes: 90 unknown\n"}},
-		{"random-liars-know-nothing", nil, []string{"converged at 1.02s", " trusted\n  claims", "n4, n6, n13 never lied"}},
+		{"random-liars-know-nothing", nil, []string{"converged at 1.02s", " trusted\n  detection", "up to 10.34 % of one node's trusted peers", "n4, n6, n13 never lied"}},
 		{"on-off-liar", nil, []string{"blocked in 0 of 5 (honest node, liar) pairs", "n5 (lie): blocked by 0 of 5 honest nodes\n"}},
 	} {
 		t.Run(tt.scenario, func(t *testing.T) {
