@@ -18,7 +18,8 @@ const maxHealedCopies = 2500
 // healed reruns the scenario over clean links. Once the faults have ended and the traffic has
 // settled, a second phase begins, in which some nodes send a message to every other node. A message
 // must arrive if and only if the routing strategy can reach its destination within the hop limit.
-// Gossip is skipped, because it guarantees delivery to no particular node.
+// Gossip is skipped, because it guarantees delivery to no particular node. Under adaptive routing, only
+// the first message of a flow must arrive: a later one may follow an estimate that a fault outdated.
 //
 // All latencies are made equal in three cases. If the hop limit may matter, this gives the fewest
 // hops to the least-latency path and to a flood's first packet. If nodes learn their routes, it
@@ -29,7 +30,10 @@ func healed(c *Case) string {
 		return ""
 	}
 	s, sources := c.healedVariant()
-	h := &probeRecorder{senders: map[sim.NodeID]bool{}, arrived: map[[2]sim.NodeID]bool{}, newIdentity: map[sim.NodeID]bool{}, last: map[[2]sim.NodeID]*trace.Event{}}
+	h := &probeRecorder{
+		senders: map[sim.NodeID]bool{}, arrived: map[[2]sim.NodeID]bool{}, usedBefore: map[[2]sim.NodeID]bool{},
+		newIdentity: map[sim.NodeID]bool{}, last: map[[2]sim.NodeID]*trace.Event{},
+	}
 	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{h}})
 	under, links := r.Metrics.Copies.InFlight, c.usableLinks(h)
 	if c.learns() {
@@ -53,7 +57,7 @@ func healed(c *Case) string {
 			}
 			way := [2]sim.NodeID{from, to}
 			want, got := reaches(int(from), int(to)), h.arrived[way]
-			if want != got {
+			if want != got && (got || !h.usedBefore[way] || s.Routing.Strategy != "adaptive") {
 				c.setEvidence(s, h.last[way])
 				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, %s reaches %s: %v; expected: %v; last event: %s",
 					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), got, want, c.describe(h.last[way]))
@@ -67,6 +71,7 @@ func healed(c *Case) string {
 type probeRecorder struct {
 	senders     map[sim.NodeID]bool
 	arrived     map[[2]sim.NodeID]bool
+	usedBefore  map[[2]sim.NodeID]bool // the origin sent other envelopes to the destination
 	newIdentity map[sim.NodeID]bool
 	last        map[[2]sim.NodeID]*trace.Event // the message's delivery, or else its last event
 }
@@ -77,6 +82,9 @@ func (h *probeRecorder) Emit(e *trace.Event) {
 	case e.Kind == trace.NodeUp && e.Lose == trace.LoseIdentity:
 		h.newIdentity[e.Node] = true
 	case e.Flow.Name != probeFlow:
+		if e.Kind == trace.EnvelopeSent {
+			h.usedBefore[[2]sim.NodeID{e.Origin, e.Destination}] = true
+		}
 		return
 	case e.Kind == trace.EnvelopeSent:
 		h.senders[e.Node] = true
@@ -123,7 +131,7 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	again := over + c.settleTime()
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
-	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || s.Routing.Strategy == "flood" && s.Link.ZeroLatency {
+	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || floods(s.Routing.Strategy) && s.Link.ZeroLatency {
 		evenLatencies(s)
 	}
 	sources := c.senders(s.Routing.Strategy)
@@ -185,6 +193,9 @@ func (c *Case) gossips() bool {
 	return r.Strategy == "gossip" || r.Strategy == "flood" && r.Fanout > 0
 }
 
+// floods reports whether a strategy floods the first message between two nodes.
+func floods(strategy string) bool { return strategy == "flood" || strategy == "adaptive" }
+
 // learns reports whether nodes learn their routes from each other.
 func (c *Case) learns() bool { return c.Scenario.Routing.Learns() }
 
@@ -242,7 +253,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 func (c *Case) senders(strategy string) []sim.NodeID {
 	n := len(c.Mesh.Nodes)
 	cost := 6 * (n - 1)
-	if strategy == "flood" {
+	if floods(strategy) {
 		cost = (n - 1) * (len(c.Mesh.Links) + 1)
 	}
 	var nodes []sim.NodeID

@@ -13,6 +13,7 @@ var rules = []rule{
 	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
 	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
 	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
+	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", adaptive},
 	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
 	{"validity", "nodes reject stale, replayed and forged CIP messages, and no others", validity},
