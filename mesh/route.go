@@ -20,9 +20,6 @@ func NewProbe(origin, destination sim.NodeID) Envelope {
 	return Envelope{Origin: origin, Destination: destination, Key: probeKey}
 }
 
-// IsProbe reports whether NewProbe made the envelope.
-func (e *Envelope) IsProbe() bool { return e.Key == probeKey }
-
 // Route appends to buf where the node would forward an envelope from the given
 // neighbour, or from NoNode at its origin.
 func (r *Router) Route(e *Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {

@@ -25,6 +25,7 @@ type KnownFlow struct {
 // Estimate is a neighbour's record for a flow.
 type Estimate struct {
 	Neighbour      string  `json:"neighbour"`
+	Usable         bool    `json:"usable"`         // it isn't blocked, and the link is up
 	Reliability    float64 `json:"reliability"`    // from 0 to 1
 	Acknowledged   int64   `json:"acknowledged"`   // packets sent to it
 	Unacknowledged int64   `json:"unacknowledged"` // packets sent to it that timed out

@@ -38,8 +38,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		switch {
 		case e == nil || e.Broadcast():
 		case a.Kind == mesh.ActSend:
-			_, floods := r.choose(e, a.To)
-			e.Flooded = floods || len(a.To) > 1
+			e.Flooded = r.floods(e, n.FloodProbability(e, a.To))
 			r.sent(c, e, a.To)
 		case in.Kind != mesh.Arrive || e != in.Envelope:
 		case a.Kind == mesh.ActDeliver, a.Reason.ByHandler():
@@ -50,18 +49,22 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 }
 
-// MayFlood reports whether the node may flood a probe for which Route returned these next hops.
-func (n *node) MayFlood(probe *mesh.Envelope, next []sim.NodeID) bool {
-	_, floods := n.routing.choose(probe, next)
-	return floods
+// FloodProbability returns the probability that the node floods a packet for which the router
+// returned these next hops. They always include the best neighbour.
+func (n *node) FloodProbability(e *mesh.Envelope, next []sim.NodeID) sim.Ratio {
+	_, p := n.routing.choose(e, next)
+	return p
 }
 
-// Knowledge returns the node's estimates, ordered by origin and destination.
+// Knowledge returns the node's estimates, ordered by origin and destination, or nil if it has none.
 func (n *node) Knowledge() *mesh.Knowledge {
 	r := n.routing
 	var flows []*flow
 	for e := r.flows.recent.Front(); e != nil; e = e.Next() {
 		flows = append(flows, e.Value.(*flow))
+	}
+	if flows == nil {
+		return nil
 	}
 	slices.SortFunc(flows, func(a, b *flow) int {
 		return cmp.Or(cmp.Compare(a.id.origin, b.id.origin), cmp.Compare(a.id.destination, b.id.destination))
@@ -70,8 +73,9 @@ func (n *node) Knowledge() *mesh.Knowledge {
 	for _, f := range flows {
 		known := mesh.KnownFlow{Origin: names[f.id.origin], Destination: names[f.id.destination]}
 		for i, s := range f.estimates {
+			to := r.config.Neighbours[i]
 			known.Estimates = append(known.Estimates, mesh.Estimate{
-				Neighbour: names[r.config.Neighbours[i]], Reliability: float64(s.value()) / float64(sim.One),
+				Neighbour: names[to], Usable: !r.down[i] && !n.router.Blocked(to), Reliability: float64(s.value()) / float64(sim.One),
 				Acknowledged: s.acknowledged, Unacknowledged: s.expired,
 			})
 		}

@@ -7,6 +7,7 @@ import (
 	"meshsim/internal/msgtype"
 	"meshsim/mesh"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Config configures the routing of one node. All fields are required.
@@ -45,18 +46,18 @@ func (r *Routing) Next(v mesh.View, e *mesh.Envelope, from sim.NodeID, buf []sim
 			buf = append(buf, n)
 		}
 	}
-	if best, floods := r.choose(e, buf[first:]); !floods {
+	if best, p := r.choose(e, buf[first:]); !r.floods(e, p) {
 		return append(buf[:first], best)
 	}
 	return buf
 }
 
-// choose returns the candidate with the highest estimate, and whether the packet is flooded
-// instead. A probe stands for all packets, so it is flooded if any packet may be.
-func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.NodeID, floods bool) {
+// choose returns the candidate with the highest estimate, and the probability that the packet is
+// flooded instead.
+func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.NodeID, flood sim.Ratio) {
 	f := r.flows.find(flowOf(e))
 	if f == nil {
-		return sim.NoNode, true
+		return sim.NoNode, sim.One
 	}
 	best, highest := sim.NoNode, sim.Ratio(0)
 	for _, n := range candidates {
@@ -65,11 +66,16 @@ func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.No
 			best, highest = n, value
 		}
 	}
-	p := floodProbability(highest)
-	if e.IsProbe() {
-		return best, p > 0
+	return best, floodProbability(highest)
+}
+
+// floods decides with probability p to flood a packet. An envelope without an id is a probe, which
+// stands for all packets of its flow, so it is flooded if any of them may be.
+func (r *Routing) floods(e *mesh.Envelope, p sim.Ratio) bool {
+	if e.ID == (trace.EnvelopeID{}) {
+		return p > 0
 	}
-	return best, p.Hit(r.config.Random.Draw(e.Key, 0))
+	return p.Hit(r.config.Random.Draw(e.Key, 0))
 }
 
 // reliable is the estimate from which a node never floods.

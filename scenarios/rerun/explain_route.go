@@ -33,6 +33,13 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 			x.Answer = append(x.Answer, "it would get as far as "+strings.Join(route.Path, " → "))
 		}
 	}
+	if p.Scenario.Routing.Strategy == "adaptive" {
+		estimates, err := p.explainEstimates(route.Path, b, at)
+		if err != nil {
+			return nil, err
+		}
+		x.Answer = append(x.Answer, estimates...)
+	}
 	before, err := p.routeChanges("earlier changes", a, b, clock.Time(at))
 	if err != nil {
 		return nil, err

@@ -70,6 +70,12 @@ type routeAdvisor interface {
 	SessionState(peer sim.NodeID) string
 }
 
+// adaptiveNode is a node under adaptive routing.
+type adaptiveNode interface {
+	mesh.Wrapper
+	FloodProbability(e *mesh.Envelope, next []sim.NodeID) sim.Ratio
+}
+
 // RouteUp reports whether a message that a submits now could reach b, if nothing changed. It
 // is false if every such message would be lost or wait for a fault to end, and true if that
 // depends on chance, on queues or on the message's size.
@@ -212,8 +218,7 @@ func (s *routeSearch) forward(v *visit) {
 	if why != "" && (why != noNextHop || s.failed.obstacle == "") { // dead ends are normal in a flood
 		s.failed = Route{Path: v.path(nil), Next: sim.NoNode, obstacle: why}
 	}
-	router, builtIn := p.node.(*mesh.Router)
-	certain := v.certain && builtIn && router.FloodsAll()
+	certain := v.certain && s.sendsToAll(p.node, hops)
 	for _, next := range hops {
 		if v.hops+1 >= s.needsFewer[next] {
 			if s.failed.obstacle == "" {
@@ -232,6 +237,17 @@ func (s *routeSearch) forward(v *visit) {
 		}
 		s.push(visit{before: v, node: next, hops: v.hops + 1, earliest: v.earliest + link.Earliest, certain: certain && link.Certain})
 	}
+}
+
+// sendsToAll reports whether a node is sure to send a packet to all the next hops of the probe.
+func (s *routeSearch) sendsToAll(node mesh.Node, hops []sim.NodeID) bool {
+	if a, ok := node.(adaptiveNode); ok {
+		_, builtIn := a.Unwrap().(*mesh.Router)
+		p := a.FloodProbability(&s.probe, hops)
+		return builtIn && (p == 0 || p == sim.One)
+	}
+	router, builtIn := node.(*mesh.Router)
+	return builtIn && router.FloodsAll()
 }
 
 // nextHopsOf returns where the last node of a path would send the probe, or why nowhere.

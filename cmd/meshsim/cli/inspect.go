@@ -189,6 +189,15 @@ func (p *printer) node(n *world.State) {
 
 // learntRoutes prints what a node has learnt about routes.
 func (p *printer) learntRoutes(k *world.Knowledge) {
+	for _, f := range k.Flows {
+		p.line("    estimates for the flow from %s to %s:", f.Origin, f.Destination)
+		for _, s := range f.Estimates {
+			p.line("      neighbour %-12s reliability %.2f, %s acknowledged, %s not", s.Neighbour, s.Reliability, plural(s.Acknowledged, "packet"), human.Count(s.Unacknowledged))
+		}
+	}
+	if len(k.Flows) > 0 {
+		return // adaptive routing has no other state
+	}
 	p.line("    routing state, local sequence number %d:", k.Seqno)
 	for _, a := range k.Adjacencies {
 		state := "adjacent"
