@@ -27,6 +27,7 @@ type Estimate struct {
 	Neighbour      string  `json:"neighbour"`
 	Usable         bool    `json:"usable"`         // it isn't blocked, and the link is up
 	Reliability    float64 `json:"reliability"`    // from 0 to 1
+	Sufficient     bool    `json:"sufficient"`     // the node never floods while it can use this neighbour
 	Acknowledged   int64   `json:"acknowledged"`   // packets sent to it
 	Unacknowledged int64   `json:"unacknowledged"` // packets sent to it that timed out
 }

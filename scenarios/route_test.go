@@ -144,7 +144,7 @@ func obstructed(t *rapid.T) *scenarios.Scenario {
 	order := rapid.Permutation([]int{0, 1, 2}).Draw(t, "adversaries")
 	pick := func(label string, options ...string) string { return rapid.SampledFrom(options).Draw(t, label) }
 	text := fmt.Sprintf("routing = { strategy = %q, max_hops = %d }\nsession.enabled = %s\n",
-		pick("strategy", "shortest_path", "flood", "direct", "link_state", "distance_vector"), rapid.IntRange(1, 6).Draw(t, "hops"), pick("sessions", "false", "true"))
+		pick("strategy", "shortest_path", "flood", "direct", "link_state", "distance_vector", "adaptive"), rapid.IntRange(1, 6).Draw(t, "hops"), pick("sessions", "false", "true"))
 	if rapid.Bool().Draw(t, "liar") {
 		text += exposedLiar(gen.ID(order[0]))
 	}

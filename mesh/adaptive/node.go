@@ -76,7 +76,7 @@ func (n *node) Knowledge() *mesh.Knowledge {
 			to := r.config.Neighbours[i]
 			known.Estimates = append(known.Estimates, mesh.Estimate{
 				Neighbour: names[to], Usable: !r.down[i] && !n.router.Blocked(to), Reliability: float64(s.value()) / float64(sim.One),
-				Acknowledged: s.acknowledged, Unacknowledged: s.expired,
+				Sufficient: s.value() >= reliable, Acknowledged: s.acknowledged, Unacknowledged: s.expired,
 			})
 		}
 		k.Flows = append(k.Flows, known)

@@ -37,14 +37,16 @@ func describeEstimates(node *world.State, visited []string, destination string) 
 		}
 	}
 	used := func(s mesh.Estimate) bool { return slices.Contains(visited, s.Neighbour) }
-	best := 0.0
+	best, sufficient := 0.0, false
 	for _, s := range flow.Estimates {
 		if !used(s) && s.Usable {
-			best = max(best, s.Reliability)
+			best, sufficient = max(best, s.Reliability), sufficient || s.Sufficient
 		}
 	}
 	if best == 0 {
-		lines = append(lines, node.ID+" floods, because no usable neighbour has acknowledged a packet of this flow")
+		lines = append(lines, node.ID+" floods every packet, because no usable neighbour has a positive estimate for this flow")
+	} else if !sufficient {
+		lines = append(lines, node.ID+" floods some packets, because its best estimate is low")
 	}
 	for _, s := range flow.Estimates {
 		verb := "avoids"

@@ -16,6 +16,14 @@ func adaptive(r *record) *objection {
 		return nil
 	}
 	m := &adaptiveModel{forwardingModel: newForwardingModel(r), nodes: make([]adaptiveNode, len(r.mesh.Nodes)), rekeyed: map[sim.NodeID]bool{}}
+	for _, c := range r.mesh.Contacts { // a link's state at time 0 has no event
+		m.down[topology.Ends{From: c.From, To: c.To}] = true
+	}
+	for _, c := range r.mesh.Contacts {
+		if c.Start == 0 {
+			delete(m.down, topology.Ends{From: c.From, To: c.To})
+		}
+	}
 	changes := kinds(trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.TrustUpdated)
 	packets := kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)
 	o := r.followAll(changes|packets, func(e *trace.Event) *objection {
