@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/analysis"
 )
 
 // symmetricCase is a scenario in which one of several interchangeable nodes, SUBJECT, has a role.
@@ -43,6 +44,7 @@ func TestNamesDoNotDecideChoices(t *testing.T) {
 	t.Parallel()
 	for _, c := range []symmetricCase{
 		blackholeOnTorus("shortest_path"), blackholeOnTorus("link_state"), blackholeOnTorus("distance_vector"),
+		{"adaptive next hops", adaptiveDiamond, [2]string{"n1", "n3"}, forwardedBySubject},
 		{"votes on claims", pollMesh + liarsClaim, [2]string{"n1", "n8"}, falseClaimsAccepted},
 		{"votes on facts", pollMesh + strangerProposes, [2]string{"n1", "n8"}, arrivalsAtSubject("FACT_PROPOSE")},
 		{"broadcasts through an uplink", narrowUplink + "[[traffic]]\nfrom = 'n0'\nto = '*'\ninterval = '1s'\ncount = 4", [2]string{"n1", "n8"}, arrivalsAtSubject("MESSAGE")},
@@ -79,6 +81,27 @@ adversary = [{ nodes = "SUBJECT", behaviour = "blackhole" }]
 `, strategy), [2]string{"n0", "n9"}, func(t *testing.T, s *scenarios.Scenario, _ string) float64 {
 		return float64(16*15 - run(t, s, scenarios.Options{}).Metrics.Traffic.Delivered)
 	}}
+}
+
+// adaptiveDiamond has two equally good paths, through n1 and n3.
+const adaptiveDiamond = `
+duration = "2s"
+topology = { kind = "ring", nodes = 4 }
+routing = { strategy = "adaptive" }
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
+`
+
+func forwardedBySubject(t *testing.T, s *scenarios.Scenario, subject string) (n float64) {
+	m, err := s.Mesh()
+	require.NoError(t, err)
+	record := &analysis.Recording{}
+	run(t, s, scenarios.Options{Sinks: []trace.Sink{record}})
+	for _, e := range record.Events {
+		if e.Kind == trace.EnvelopeForwarded && m.Nodes[e.Node].ID == subject {
+			n++
+		}
+	}
+	return n
 }
 
 // pollMesh is a full mesh in which n0 does not know the fact, and has to ask its anchors.

@@ -119,8 +119,12 @@ func TestRouteWithGossip(t *testing.T) {
 // as a duplicate. If the detour may lose its copy, the direct one gets through.
 func TestRouteOfAFloodThatOvertakesItself(t *testing.T) {
 	t.Parallel()
-	for loss, up := range map[string]bool{"0%": false, "50%": true} {
-		s := scenariotest.MustParse(t, `routing = { strategy = "flood", max_hops = 2 }
+	for _, c := range []struct {
+		strategy, loss string
+		up             bool
+	}{{"flood", "0%", false}, {"flood", "50%", true}, {"adaptive", "0%", false}} {
+		loss, up := c.loss, c.up
+		s := scenariotest.MustParse(t, `routing = { strategy = "`+c.strategy+`", max_hops = 2 }
 topology.kind = "links"
 links = [{ between = ["a", "b"], loss = "`+loss+`" }, { between = ["b", "c"] }, { between = ["a", "c"], latency = "1s" }, { between = ["c", "d"] }]
 traffic = [{ from = "a", to = "d", rate = "10/s" }]`)

@@ -9,7 +9,6 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/sim"
-	"meshsim/trace"
 )
 
 // The node under test is relay. It has links to all others except destination.

@@ -58,6 +58,7 @@ func TestRulesObject(t *testing.T) {
 		"at a time about the claim": {rounds, func(r *record) { r.scenario.Trust.Quorum = 0 }},
 		"lies about":                {statements, events(func(e *trace.Event) { e.T -= 1e12 })},
 		"lacks the member channel":  {encoding, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "RTT_OPEN", "RTT_DATA", 1) })},
+		"acknowledge":               {adaptive, func(r *record) { r.scenario.Routing.AckTimeout = time.Nanosecond }},
 		"decays after":              {decay, func(r *record) { r.scenario.Trust.Decay *= 2 }},
 		"still trusts":              {decay, func(r *record) { r.scenario.Trust.Decay = 1 }},
 		"drops a claim while":       {claims, func(r *record) { r.scenario.Trust.ClaimsMax++ }},

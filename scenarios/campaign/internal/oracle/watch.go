@@ -46,6 +46,12 @@ var Watched = []Watch{
 	{"Routing strategies", "[R12] silent neighbours time out", "routes"},
 	{"Routing strategies", "[R13] adverts expire", "routes"},
 	{"Routing strategies", "[R14] changes are batched for 20 ms", "routes"},
+	{"Adaptive routing", "[D1] a packet goes to the best usable neighbour, or is flooded", "adaptive healed"},
+	{"Adaptive routing", "[D2] estimates are weighted means of scores", "adaptive"},
+	{"Adaptive routing", "[D3] only a next hop's first valid acknowledgement scores", "adaptive"},
+	{"Adaptive routing", "[D4] previous hops are acknowledged once, and only with a proof", "adaptive"},
+	{"Adaptive routing", "[D5] estimates survive only a crash that loses nothing", "adaptive"},
+	{"Adaptive routing", "[D6] flows and tracked packets are bounded", ""},
 	{"Ties", "[R15] polls follow rank order", "polls"},
 	{"Ties", "[R16] rank breaks ties between next hops", "forwarding"},
 
