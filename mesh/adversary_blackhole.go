@@ -15,18 +15,20 @@ type Blackhole struct {
 	adversary
 	share  sim.Ratio
 	chance sim.Stream
+
+	passesFloods bool // it forwards packets that are marked as Flooded
 }
 
 // NewBlackhole makes a node discard messages. Each one is drawn from chance, a stream
 // of this node.
 func NewBlackhole(r *Router, when Span, share sim.Ratio, chance sim.Stream) *Blackhole {
-	return &Blackhole{newAdversary(r, when), share, chance}
+	return &Blackhole{adversary: newAdversary(r, when), share: share, chance: chance}
 }
 
 // Step implements Node.
 func (a *Blackhole) Step(now clock.Time, in *Input, out *Outbox) {
 	send := a.stepRouter(now, in, out)
-	if send != noAct && a.share.Hit(a.chance.Draw(in.Envelope.Key, 0)) {
+	if send != noAct && !(a.passesFloods && in.Envelope.Flooded) && a.share.Hit(a.chance.Draw(in.Envelope.Key, 0)) {
 		out.discardSend(send)
 	}
 }

@@ -53,6 +53,14 @@ func (c *combined) DropsAll(now clock.Time) bool {
 	})
 }
 
+// DropsFloods is Blackhole.DropsFloods for any of the behaviours.
+func (c *combined) DropsFloods(now clock.Time) bool {
+	return slices.ContainsFunc(c.behaviours, func(b behaviour) bool {
+		hole, ok := b.(interface{ DropsFloods(clock.Time) bool })
+		return ok && hole.DropsFloods(now)
+	})
+}
+
 // AltersAll is Tamperer.AltersAll for any of the behaviours.
 func (c *combined) AltersAll(now clock.Time) bool {
 	return slices.ContainsFunc(c.behaviours, func(b behaviour) bool {

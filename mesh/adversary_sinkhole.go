@@ -12,6 +12,7 @@ import (
 
 // Sinkhole is a blackhole that attracts traffic: while it is active, its routing protocol
 // advertises false routes. Without a RouteForger among its protocols, it is just a blackhole.
+// Under adaptive routing, it earns good estimates by forwarding the packets that were flooded.
 //
 // No evidence exposes it: no node can verify the costs that another one advertises.
 type Sinkhole struct {
@@ -32,7 +33,8 @@ type RouteForger interface {
 // in ascending order.
 func NewSinkhole(r *Router, when Span, sinkholes []sim.NodeID) *Sinkhole {
 	others := slices.DeleteFunc(slices.Clone(sinkholes), func(n sim.NodeID) bool { return n == r.self })
-	return &Sinkhole{Blackhole: *NewBlackhole(r, when, sim.One, sim.Stream{}), accomplices: others}
+	hole := Blackhole{adversary: newAdversary(r, when), share: sim.One, passesFloods: true}
+	return &Sinkhole{Blackhole: hole, accomplices: others}
 }
 
 // Step implements Node. It looks at the clock in every step, because the clock may have been

@@ -70,5 +70,8 @@ func (r *Router) SessionState(peer sim.NodeID) string {
 // time now.
 func (a *Blackhole) DropsAll(now clock.Time) bool { return a.share == sim.One && a.active(now) }
 
+// DropsFloods is DropsAll for packets that the previous hop flooded under adaptive routing.
+func (a *Blackhole) DropsFloods(now clock.Time) bool { return !a.passesFloods && a.DropsAll(now) }
+
 // AltersAll reports whether the node alters everything that it forwards, at its own time now.
 func (a *Tamperer) AltersAll(now clock.Time) bool { return a.share == sim.One && a.active(now) }

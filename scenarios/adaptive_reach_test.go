@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"flag"
 	"fmt"
 	"slices"
 	"testing"
@@ -16,8 +17,12 @@ import (
 	"meshsim/sim"
 )
 
+var reachSeeds = flag.Int("reach-seeds", testsize.Pick(2, 8), "number of seeds for TestAdaptiveReach")
+
 // TestAdaptiveReach compares adaptive routing with the ideal detector, or with shortest_path if
-// there are no attackers. With -tags full -v, it prints the figures for 30 seeds.
+// there are no attackers. To print the figures for 30 seeds:
+//
+//	go test ./scenarios -run AdaptiveReach -v -reach-seeds 30
 func TestAdaptiveReach(t *testing.T) {
 	t.Parallel()
 	const (
@@ -77,7 +82,7 @@ func (r routingTotals) String() string {
 
 func measureRouting(t *testing.T, file string, set []string) routingTotals {
 	sum := routingTotals{worst: 1}
-	for seed := range testsize.Pick[sim.Seed](2, 30) {
+	for seed := range sim.Seed(*reachSeeds) {
 		s := scenariotest.Load(t, "testdata/adaptive/"+file+".toml", scenarios.WithSeed(seed+1), scenarios.WithSet(set...))
 		moveFlowsToHonestNodes(t, s)
 		m := scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Metrics
@@ -85,7 +90,7 @@ func measureRouting(t *testing.T, file string, set []string) routingTotals {
 		sum.expected += connected.Expected
 		sum.delivered += connected.Delivered
 		sum.worst = min(sum.worst, connected.DeliveryRatio)
-		sum.data += m.Links.Transmissions - m.Control.Transmissions
+		sum.data += m.Data.Transmissions
 		sum.dataBytes += m.Links.Bytes - m.Control.Bytes
 		sum.controlBytes += m.Control.Bytes
 	}

@@ -68,7 +68,9 @@ func (f *fixture) step(in mesh.Input) (packets, acks []sim.NodeID) {
 	return packets, acks
 }
 
-func (f *fixture) message() *mesh.Envelope { return f.authors[origin].Compose(0, "MESSAGE", destination, 10) }
+func (f *fixture) message() *mesh.Envelope {
+	return f.authors[origin].Compose(0, "MESSAGE", destination, 10)
+}
 
 // arrive hands the relay a copy of e that came over these nodes.
 func (f *fixture) arrive(e mesh.Envelope, via ...sim.NodeID) (packets, acks []sim.NodeID) {

@@ -28,6 +28,7 @@ type Routing struct {
 	down    []bool // by neighbour index: the link is down
 	flows   flowTable
 	packets packetTable
+	forging bool // the node is an active sinkhole
 }
 
 // New returns the routing of a node that knows nothing yet.
@@ -56,7 +57,7 @@ func (r *Routing) Next(v mesh.View, e *mesh.Envelope, from sim.NodeID, buf []sim
 // flooded instead.
 func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.NodeID, flood sim.Ratio) {
 	f := r.flows.find(flowOf(e))
-	if f == nil {
+	if f == nil || r.forging && len(e.Hops) > 0 {
 		return sim.NoNode, sim.One
 	}
 	best, highest := sim.NoNode, sim.Ratio(0)
@@ -87,6 +88,10 @@ func floodProbability(best sim.Ratio) sim.Ratio {
 	p = p.Times(p)
 	return p.Times(p)
 }
+
+// ForgeRoutes implements mesh.RouteForger. A sinkhole floods the packets that it forwards, so that
+// its accomplices forward them too and it can acknowledge them as early as possible.
+func (r *Routing) ForgeRoutes(_ *mesh.Context, on bool, _ []sim.NodeID) { r.forging = on }
 
 // Types implements mesh.Protocol.
 func (r *Routing) Types() []string { return msgtype.Of(msgtype.Adaptive) }

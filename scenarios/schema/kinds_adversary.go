@@ -4,7 +4,7 @@ package schema
 var adversaryKinds = tableOf([]rowOf[AdversaryKind]{
 	{"blackhole", "silently drops every message that it should forward. It still receives its own messages and broadcasts, sends messages, and takes part in routing and handshakes. Other nodes can't distinguish its drops from link loss", Blackhole{}},
 	{"grayhole", "drops a random fraction of the messages that it should forward", Grayhole{}},
-	{"sinkhole", "advertises false routes to attract traffic, and drops it like a blackhole. With distance_vector, it advertises a metric of 1 ns to every destination. With link_state, it advertises a cost of 1 ns for its links, and invents such links to all other sinkholes. With a strategy that has no routing messages, it is just a blackhole", Sinkhole{}},
+	{"sinkhole", "advertises false routes to attract traffic, and drops it like a blackhole. With distance_vector, it advertises a metric of 1 ns to every destination. With link_state, it advertises a cost of 1 ns for its links, and invents such links to all other sinkholes. With adaptive, it forwards only packets that its previous hop flooded, and their acknowledgements. With other strategies, it is just a blackhole", Sinkhole{}},
 	{"tamper", "alters a random fraction of the messages that it forwards, so the next node rejects them as bad_signature. Other nodes can't tell which node altered a message", Tamper{}},
 	{"delay", "delays the messages that it forwards. Other nodes can't distinguish this from a slow link", Delay{}},
 	{"flood", "broadcasts junk: validly signed 200-byte messages of type FLOOD, which count as control traffic. Only routing.rate_limit restrains it", Flood{}},

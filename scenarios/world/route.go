@@ -169,6 +169,7 @@ type visit struct {
 	order    int // breaks ties as the engine does: first sent, first handled
 	earliest time.Duration
 	certain  bool // it is sure to happen, at that time
+	flooded  bool // under adaptive routing, the previous hop may have flooded it
 }
 
 // path returns the nodes from the origin to the visit, reusing a buffer.
@@ -194,6 +195,7 @@ func (s *routeSearch) run(a, b sim.NodeID) Route {
 			return Route{Up: true, Path: v.path(nil), Next: sim.NoNode}
 		case v.hops >= needsFewer[v.node]:
 			continue
+		case !v.certain && !v.flooded && s.passesFloods(v.node): // a flooded copy may still pass
 		case v.certain && needsFewer[v.node] == unvisited: // no other copy can come first
 			needsFewer[v.node] = 0
 		default:
@@ -214,11 +216,14 @@ func (s *routeSearch) push(v visit) {
 func (s *routeSearch) forward(v *visit) {
 	s.path = v.path(s.path)
 	now, p := s.w.engine.Now(), &s.w.nodes[v.node]
+	s.probe.Flooded = v.flooded
 	hops, why := s.nextHopsOf(s.path)
 	if why != "" && (why != noNextHop || s.failed.obstacle == "") { // dead ends are normal in a flood
 		s.failed = Route{Path: v.path(nil), Next: sim.NoNode, obstacle: why}
 	}
 	certain := v.certain && s.sendsToAll(p.node, hops)
+	a, adaptive := ask[adaptiveNode](s.w, v.node)
+	flooded := adaptive && a.FloodProbability(&s.probe, hops) > 0
 	for _, next := range hops {
 		if v.hops+1 >= s.needsFewer[next] {
 			if s.failed.obstacle == "" {
@@ -235,7 +240,7 @@ func (s *routeSearch) forward(v *visit) {
 			s.failed = Route{Path: v.path(nil), Next: next, Fate: link.Fate, obstacle: why}
 			continue
 		}
-		s.push(visit{before: v, node: next, hops: v.hops + 1, earliest: v.earliest + link.Earliest, certain: certain && link.Certain})
+		s.push(visit{before: v, node: next, hops: v.hops + 1, earliest: v.earliest + link.Earliest, certain: certain && link.Certain, flooded: flooded})
 	}
 }
 
@@ -250,13 +255,26 @@ func (s *routeSearch) sendsToAll(node mesh.Node, hops []sim.NodeID) bool {
 	return builtIn && router.FloodsAll()
 }
 
+// passesFloods reports whether a node is an active sinkhole, which forwards only flooded packets.
+func (s *routeSearch) passesFloods(id sim.NodeID) bool {
+	a, ok := ask[interface {
+		DropsAll(clock.Time) bool
+		DropsFloods(clock.Time) bool
+	}](s.w, id)
+	if !ok {
+		return false
+	}
+	now := s.w.nodes[id].now(s.w.engine.Now())
+	return a.DropsAll(now) && !a.DropsFloods(now)
+}
+
 // nextHopsOf returns where the last node of a path would send the probe, or why nowhere.
 func (s *routeSearch) nextHopsOf(path []sim.NodeID) ([]sim.NodeID, obstacle) {
 	at, from := path[len(path)-1], sim.NoNode
 	if len(path) > 1 {
 		from = path[len(path)-2]
 		now := s.w.nodes[at].now(s.w.engine.Now())
-		if a, ok := ask[interface{ DropsAll(clock.Time) bool }](s.w, at); ok && a.DropsAll(now) {
+		if a, ok := ask[interface{ DropsAll(clock.Time) bool }](s.w, at); ok && a.DropsAll(now) && !(s.probe.Flooded && s.passesFloods(at)) {
 			return nil, dropsAll
 		}
 		if a, ok := ask[interface{ AltersAll(clock.Time) bool }](s.w, at); ok && a.AltersAll(now) {
