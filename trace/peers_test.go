@@ -332,3 +332,15 @@ func TestMetricsOfTrustDoNotAllocate(t *testing.T) {
 		p.counts(TrustSummary{})
 	}))
 }
+
+// An honest peer dilutes the attackers among a node's trusted peers only while it runs.
+func TestEclipseRatioFollowsHonestPeers(t *testing.T) {
+	p, verified := runningPeers(twoLiars), trustMoves(probing, trusted, byVerified)
+	for _, step := range []struct {
+		e    Event
+		want float64
+	}{{between(alfa, delta, verified), 1}, {between(alfa, bravo, verified), 0.5}, {down(bravo), 1}, {down(alfa), 0}} {
+		p.Emit(&step.e)
+		assert.Equal(t, step.want, p.counts(TrustSummary{}).EclipseRatio)
+	}
+}
