@@ -64,6 +64,9 @@ func (r *record) misdeed(e *trace.Event, active []schema.AdversaryKind) *objecti
 	for _, behaviour := range active {
 		switch b := behaviour.(type) {
 		case schema.Blackhole, schema.Sinkhole:
+			if b == (schema.Sinkhole{}) && r.scenario.Routing.Strategy == "adaptive" && e.Destination >= 0 {
+				continue // it forwards floods, and the trace can't tell a flood to one neighbour from a unicast
+			}
 			return object(e, "the %s %s forwards an envelope", schema.KindName(b), who)
 		case schema.Delay:
 			want := b.By
