@@ -44,12 +44,14 @@ func (g *Builder) rejoin() {
 // canRejoin reports whether an entry has a valid rejoin_after, and reports an invalid one.
 func (g *Builder) canRejoin(a *schema.Adversary, path string) bool {
 	_, others := schema.Excepted(a.Nodes.IDs)
+	_, isNode := g.positions[schema.Adversaries]
+	everyEntry := !isNode && slices.Contains(a.Nodes.IDs, schema.Adversaries)
 	_, contacts := g.Scenario.Topology.Kind.(schema.ContactPlan)
 	switch {
 	case a.RejoinAfter == 0 && a.Rejoins != 0:
 		g.Report.Add(path+".rejoins", a.Rejoins, "has no effect without rejoin_after")
 	case a.RejoinAfter == 0:
-	case others || a.Nodes.All() || schema.HasRandom(a.Nodes.Names()):
+	case others || everyEntry || a.Nodes.All() || schema.HasRandom(a.Nodes.Names()):
 		g.Report.Add(path+".nodes", a.Nodes, "must list node ids, because rejoin_after adds nodes to the mesh")
 	case contacts:
 		g.Report.Add(path+".rejoin_after", a.RejoinAfter, "can't be used with a contact plan, which has no contacts for new ids")

@@ -37,6 +37,14 @@ trust = { anchors = ["n0", "n1", "n2"] }
 knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2"] }] }
 action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
 
+// In refusals, n0 exceeds its rate limit, and has segments in flight when n1 closes their session.
+const refusals = `topology = { kind = "line", nodes = 2 }
+link = { latency = "100ms" }
+routing = { rate_limit = "15/s", rate_burst = 5 }
+session = { enabled = true }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "50ms", count = 40 }]
+action = [{ at = "1s", node = "n1", kind = "disconnect", peer = "n0" }]`
+
 // In cutOffPairs, a grayhole splits the honest nodes of a line.
 const cutOffPairs = `topology = { kind = "line", nodes = 5 }
 link = { latency = "90ms" }
@@ -59,6 +67,7 @@ func cases(t *testing.T) (all []testCase) {
 	add("evictions", 0, func() *scenarios.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
 	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
 	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
+	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
 	return append(all, testCase{"rare-states", func() *scenarios.Scenario { return scenariotest.MustParse(t, rareStates) }})
 }
 
