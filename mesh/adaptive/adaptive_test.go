@@ -180,7 +180,7 @@ func TestAcknowledgementsOfDuplicates(t *testing.T) {
 }
 
 func TestFloodProbability(t *testing.T) {
-	for best, want := range map[float64]float64{0: 100, 37.5: 6.25, 75: 0, 100: 0} {
+	for best, want := range map[float64]float64{0: 100, 37.5: 12.5, 75: 0, 100: 0} {
 		assert.Equal(t, sim.Percent(want), floodProbability(sim.Percent(best)), best)
 	}
 }

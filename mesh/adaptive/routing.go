@@ -82,11 +82,10 @@ func (r *Routing) floods(e *mesh.Envelope, p sim.Ratio) bool {
 // reliable is the estimate from which a node never floods.
 const reliable = sim.One / 4 * 3
 
-// floodProbability returns (1 − best/reliable)⁴, or 0 if the best estimate is reliable.
+// floodProbability returns (1 − best/reliable)³, or 0 if the best estimate is reliable.
 func floodProbability(best sim.Ratio) sim.Ratio {
 	p := sim.Share(int64(reliable-min(best, reliable)), int64(reliable))
-	p = p.Times(p)
-	return p.Times(p)
+	return p.Times(p).Times(p)
 }
 
 // ForgeRoutes implements mesh.RouteForger. A sinkhole floods the packets that it forwards, so that
