@@ -13,17 +13,26 @@ type LossCause uint8
 
 const (
 	Unreached  = LossCause(Program) + 1 + iota // a broadcast that no copy took to the node
-	Overflow                                   // a full session queue
+	Overflow                                   // a full session queue, or an exceeded rate limit
 	SessionEnd                                 // held by a session that ended for good
+	causeCount
 
-	causeCount = LossCause(reasonCount)
-	noCause    = LossCause(NoReason)
+	noCause = LossCause(NoReason)
 )
+
+// LossCause returns the cause of a message's loss if its last copy was dropped for the reason.
+// The length of Losses is part of the API, so a reason after Program shares an earlier cause.
+func (r Reason) LossCause() LossCause {
+	if r == RateLimited {
+		return Overflow
+	}
+	return LossCause(r)
+}
 
 var causeNames = [...]string{"unreached", "overflow", "session_end"}
 
 func (c LossCause) String() string {
-	if c < Unreached || c > SessionEnd {
+	if c < Unreached {
 		return Reason(c).String()
 	}
 	return causeNames[c-Unreached]
@@ -45,7 +54,7 @@ func LostIn(why string) LossCause {
 		return Overflow
 	}
 	if r := slices.Index(reasonNames[:], why); r > 0 {
-		return LossCause(r)
+		return Reason(r).LossCause()
 	}
 	return SessionEnd
 }

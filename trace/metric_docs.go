@@ -19,7 +19,7 @@ var MetricDocs = map[string]string{
 	"traffic.waiting.sessions": "the part that is in a session, queued or unacknowledged",
 	"traffic.lost":             "deliveries that can no longer happen: expected − delivered − in_flight",
 	"traffic.loss":             "lost / (delivered + lost)",
-	"traffic.lost_by":          "lost deliveries by cause, such as `traffic.lost_by.no_route`. The cause is the [reason](events.md#drop-reasons) for the message's last drop, and applies to all nodes that missed the message. `duplicate` is never a cause, and `no_route` only if there is no other. `unreached` means that a broadcast missed a node without such a drop. In a session, the first loss counts: `overflow` if the queue discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, and otherwise the reason why a node rejected it",
+	"traffic.lost_by":          "lost deliveries by cause, such as `traffic.lost_by.no_route`. The cause is the [reason](events.md#drop-reasons) for the message's last drop, and applies to all nodes that missed the message. `duplicate` is never a cause, and `no_route` only if there is no other. A `rate_limited` drop counts as `overflow`. `unreached` means that a broadcast missed a node without such a drop. In a session, the first loss counts: `overflow` if the queue discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, and otherwise the reason why a node rejected it",
 	"traffic.late":             "deliveries that missed the `deadline` of their `[[traffic]]` entry: delivered after it, lost, or still in flight past it. For requests, see `requests.timed_out` instead",
 
 	"traffic.requests.sent":          "requests submitted",

@@ -278,9 +278,7 @@ func (m *Metrics) FillDrops(s *Summary) {
 		s.Drops = make(map[string]int64, reasonCount)
 	}
 	for r := Loss; r < reasonCount; r++ {
-		if name := r.String(); name != "" {
-			s.Drops[name] = m.ledger.reasons[r] - m.warmUp.reasons[r]
-		}
+		s.Drops[r.String()] = m.ledger.reasons[r] - m.warmUp.reasons[r]
 	}
 }
 

@@ -29,10 +29,7 @@ const (
 	Session
 	Adversary
 	Program
-	_ // These three numbers belong to the loss causes that are not reasons.
-	_
-	_
-	RateLimited
+	RateLimited // from here on, LossCause must map each reason to a cause
 	reasonCount
 )
 
@@ -100,9 +97,7 @@ func (r Reason) ByHandler() bool { return reasons[r].byHandler }
 func Reasons() []Reason {
 	all := make([]Reason, 0, reasonCount-1)
 	for r := Loss; r < reasonCount; r++ {
-		if reasons[r].name != "" {
-			all = append(all, r)
-		}
+		all = append(all, r)
 	}
 	return all
 }

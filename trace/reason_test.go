@@ -7,9 +7,18 @@ import (
 )
 
 func TestEveryReasonHasARow(t *testing.T) {
-	assert.Len(t, Reasons(), int(reasonCount)-1-len(causeNames), "every other number is a reason")
 	for _, r := range Reasons() {
 		row := reasons[r]
 		assert.True(t, row.name != "" && row.brief != "" && row.doc != "", "reason %d: %+v", r, row)
+	}
+}
+
+func TestEveryReasonHasALossCause(t *testing.T) {
+	for _, r := range Reasons() {
+		want := r.String()
+		if r == RateLimited {
+			want = "overflow"
+		}
+		assert.Equal(t, want, r.LossCause().String())
 	}
 }

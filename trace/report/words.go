@@ -22,7 +22,7 @@ func inWords(cause trace.LossCause) string {
 	case trace.Unreached:
 		return "not reached by broadcast"
 	case trace.Overflow:
-		return "session queue full"
+		return "session queue full or rate limit"
 	case trace.SessionEnd:
 		return "session ended"
 	}

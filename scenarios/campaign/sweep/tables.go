@@ -90,8 +90,7 @@ var addedMetrics = []*regexp.Regexp{
 	regexp.MustCompile(`\.censored(_mean)?$|^traffic\.honest\.|^handshakes\.(pending|overdue|abandoned)$|` +
 		`^claims\.(sent|lost|in_flight|overdue|decision_ns\..*)$|^sessions\.stalled$`),
 	regexp.MustCompile(`^trust\.evicted\.`),
-	regexp.MustCompile(`\.rate_limited$`),
-	regexp.MustCompile(`^(traffic\.connected|data|control_bytes)\.|^claims\.true_rejected$|` +
+	regexp.MustCompile(`^(traffic\.connected|data|control_bytes)\.|^claims\.true_rejected$|^drops\.rate_limited$|` +
 		`^trust\.(attacker_pairs|(met|blocked)_attackers|trusted_liars|(eclipse|detection|false_positive)_ratio)$`),
 }
 

@@ -205,6 +205,9 @@ func lossCause(v *envelope) string {
 			cause = e.Reason
 		}
 	}
+	if cause == "rate_limited" {
+		return "overflow"
+	}
 	return cause
 }
 
