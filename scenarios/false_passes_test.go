@@ -30,6 +30,7 @@ from = "n0"
 to = "n1"
 rate = "5/s"
 `
+	const limited = "[routing]\nrate_limit = '1/s'\n"
 	hold := func(times string) string {
 		return faultOf("", `kind = "hold"; links = ["n0-n1"]; `+times).toml
 	}
@@ -39,6 +40,8 @@ rate = "5/s"
 		{"everything arrives during the drain", drain + hold("at = '50s'; until = '59s'"), `always = "last('1s').traffic.loss < '1%'"`, scenarios.Passed},
 		{"an expectation about another cause", halfCutOff.toml, `at_end = "traffic.latency_ns.p99 < '1s' and drops.queue_full == 0"`, scenarios.Vacuous},
 		{"an expectation about the cause", halfCutOff.toml, `at_end = "traffic.latency_ns.p99 < '1s' and drops.partition > 0"`, scenarios.Passed},
+		{"session queues do not cover the rate limit", limited, `at_end = "traffic.latency_ns.p99 < '1s' and sessions.overflow >= 0"`, scenarios.Vacuous},
+		{"an expectation about the rate limit", limited, `at_end = "traffic.latency_ns.p99 < '1s' and drops.rate_limited > 0"`, scenarios.Passed},
 		{"an expectation about another class", classes, `at_end = "traffic.classes.far.latency_ns.max < '1s' and traffic.classes.near.loss == 0"`, scenarios.Vacuous},
 		{"an expectation about another flow", classes, `at_end = "traffic.flows.t2.latency_ns.max < '1s' and traffic.flows.t3.loss == 0"`, scenarios.Vacuous},
 		{"an expectation about the class", classes, `at_end = "traffic.classes.far.latency_ns.max < '1s' and traffic.classes.far.loss < 1"`, scenarios.Passed},

@@ -115,14 +115,23 @@ func seenByCause(s *Set, m *metric, in scope) (seen int64) {
 	}
 	for _, cause := range trace.LossCauses() {
 		n := m.messages.LostBy.Of(cause)
-		if n > 0 && s.readsAbout(in, func(path string) bool {
-			i := strings.LastIndexByte(path, '.')
-			return path[i+1:] == cause.String() && isAmong(path, "drops traffic.lost_by sessions.overflow")
-		}) {
+		if n > 0 && s.readsAbout(in, func(path string) bool { return coversCause(path, cause, &s.metrics.sum) }) {
 			seen += n
 		}
 	}
 	return seen
+}
+
+// coversCause reports whether a metric reflects every loss with a cause. Session queues and
+// the rate limit share a cause, so the counter of one covers it only if the other is zero.
+func coversCause(path string, cause trace.LossCause, sum *trace.Summary) bool {
+	switch path {
+	case "sessions.overflow":
+		return cause == trace.Overflow && sum.Drops[trace.RateLimited.String()] == 0
+	case "drops.rate_limited":
+		return cause == trace.Overflow && sum.Sessions.Overflow == 0
+	}
+	return path[strings.LastIndexByte(path, '.')+1:] == cause.String() && isAmong(path, "drops traffic.lost_by")
 }
 
 // overdueEnvelopes says why a condition on envelope.latency would fail if the overdue
