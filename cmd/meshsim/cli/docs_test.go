@@ -29,6 +29,9 @@ func TestDocs(t *testing.T) {
 	pages, err := filepath.Glob(repository + "docs/*.md")
 	require.NoError(t, err)
 	for _, file := range append(pages, repository+"README.md") {
+		if filepath.Base(file) == filepath.Base(attacksPage) {
+			continue // see TestDocsOfAttacks
+		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			was := read(t, file)
