@@ -258,3 +258,6 @@ func lintForwarders(b *build.Builder, r *schema.Report) {
 		}
 	}
 }
+
+// Compatible reports whether a node may be in both adversary entries.
+func Compatible(a, b *schema.Adversary) bool { return build.Contradiction(a, b) == "" }

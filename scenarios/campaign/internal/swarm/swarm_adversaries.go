@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/traits"
+	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
 )
 
@@ -48,7 +48,7 @@ func (w *swarm) furtherBehaviours() {
 		if d.chance(50) {
 			a.Start = d.duration(1, w.s.Duration/2)
 		}
-		if !slices.ContainsFunc(w.s.Adversaries, func(other schema.Adversary) bool { return build.Contradiction(&a, &other) != "" }) {
+		if !slices.ContainsFunc(w.s.Adversaries, func(other schema.Adversary) bool { return !validate.Compatible(&a, &other) }) {
 			w.s.Adversaries = append(w.s.Adversaries, a)
 		}
 	}
@@ -72,7 +72,7 @@ func (w *swarm) onOff() {
 
 // clash reports whether two different behaviours can't share a node.
 func clash(a, other *schema.Adversary) bool {
-	return schema.KindName(a.Behaviour) != schema.KindName(other.Behaviour) && build.Contradiction(a, other) != ""
+	return schema.KindName(a.Behaviour) != schema.KindName(other.Behaviour) && !validate.Compatible(a, other)
 }
 
 // percentages may give the number of random adversaries as a percentage.
