@@ -3,6 +3,7 @@ package validate
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/netmodel"
 	"meshsim/scenarios/build"
@@ -57,6 +58,8 @@ type tally struct {
 	pair                                       [2]sim.NodeID // first pair whose messages are lost for lack of a path
 	disconnectedPair                           [2]sim.NodeID // first pair that is apart
 	broadcast                                  bool
+	late                                       int           // with adaptive: the acknowledgement takes longer than ack_timeout
+	slowest                                    time.Duration // longest one-way latency among these
 }
 
 // newSurvey prepares a survey. It returns nil for a mesh of fewer than two nodes.
@@ -277,12 +280,25 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 			continue
 		default:
 			lost = false
+			v.countLateAck(t, d, s, to)
 		}
 		if lost && t.unknown+t.looping+t.unreachable == 1 {
 			t.pair = [2]sim.NodeID{s, to}
 		}
 	}
 	v.loadPaths(k, to)
+}
+
+// countLateAck counts a pair whose acknowledgements arrive after ack_timeout. It assumes that the
+// return path takes as long, because only the routes to the sampled destinations are cheap to find.
+func (v *survey) countLateAck(t *tally, d *build.Demand, s, to sim.NodeID) {
+	if v.strategy != "adaptive" || d.To == nil {
+		return
+	}
+	if latency, _, ok := v.net.Distance(s, to); ok && latency > v.Scenario.Routing.AckWait()/2 {
+		t.late++
+		t.slowest = max(t.slowest, latency)
+	}
 }
 
 // known reports whether a node has a peer in its registry at the start, or may learn
@@ -299,7 +315,7 @@ func (v *survey) known(s, to sim.NodeID) bool {
 	return true
 }
 
-// warnPairs warns about pairs whose messages are always lost.
+// warnPairs warns about pairs whose messages are always lost, or always flooded.
 func (v *survey) warnPairs(r *schema.Report) {
 	for i := range v.tallies {
 		t := &v.tallies[i]
@@ -318,6 +334,7 @@ func (v *survey) warnPairs(r *schema.Report) {
 		v.warnWithoutPath(r, t, of, path)
 		v.warnDisconnected(r, t, path)
 		v.warnHopLimit(r, t, of)
+		v.warnLateAcks(r, t, of)
 	}
 }
 
@@ -357,6 +374,13 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 		note = "; they may need more as contacts change"
 	}
 	r.Warn("routing.max_hops", v.Scenario.Routing.MaxHops, "is too low for %s%s, which need up to %d hops%s %s", t.share(t.beyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
+}
+
+func (v *survey) warnLateAcks(r *schema.Report, t *tally, of string) {
+	if t.late > 0 {
+		r.Warn("routing.ack_timeout", v.Scenario.Routing.AckWait(), "is below the round-trip time of %s%s, which is up to %s; their sources learn no route and flood the packets",
+			t.share(t.late, v), of, schema.FormatDuration(2*t.slowest))
+	}
 }
 
 // share describes which part of all pairs n is.
