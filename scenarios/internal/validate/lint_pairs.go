@@ -58,7 +58,7 @@ type tally struct {
 	pair                                       [2]sim.NodeID // first pair whose messages are lost for lack of a path
 	disconnectedPair                           [2]sim.NodeID // first pair that is apart
 	broadcast                                  bool
-	late                                       int           // with adaptive: the acknowledgement takes longer than ack_timeout
+	late                                       int           // with adaptive: the acknowledgement takes at least ack_timeout
 	slowest                                    time.Duration // longest one-way latency among these
 }
 
@@ -289,13 +289,13 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 	v.loadPaths(k, to)
 }
 
-// countLateAck counts a pair whose acknowledgements arrive after ack_timeout. It assumes that the
+// countLateAck counts a pair whose acknowledgements take ack_timeout or longer. It assumes that the
 // return path takes as long, because only the routes to the sampled destinations are cheap to find.
 func (v *survey) countLateAck(t *tally, d *build.Demand, s, to sim.NodeID) {
 	if v.strategy != "adaptive" || d.To == nil {
 		return
 	}
-	if latency, _, ok := v.net.Distance(s, to); ok && latency > v.Scenario.Routing.AckWait()/2 {
+	if latency, _, ok := v.net.Distance(s, to); ok && latency >= (v.Scenario.Routing.AckWait()+1)/2 {
 		t.late++
 		t.slowest = max(t.slowest, latency)
 	}
@@ -378,7 +378,7 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 
 func (v *survey) warnLateAcks(r *schema.Report, t *tally, of string) {
 	if t.late > 0 {
-		r.Warn("routing.ack_timeout", v.Scenario.Routing.AckWait(), "is below the round-trip time of %s%s, which is up to %s; their sources learn no route and flood the packets",
+		r.Warn("routing.ack_timeout", v.Scenario.Routing.AckWait(), "does not exceed the round-trip time of %s%s, which is up to %s; late acknowledgements are ignored, so packets are flooded",
 			t.share(t.late, v), of, schema.FormatDuration(2*t.slowest))
 	}
 }
