@@ -83,7 +83,6 @@ func TestBadRejoinsAndRateLimits(t *testing.T) {
 		"has no effect without rejoin_after":       ring + `adversary = [{ nodes = "n1", behaviour = "blackhole", rejoins = 2 }]`,
 		"more than once":                           ring + `adversary = [{ nodes = "n1", behaviour = "blackhole", rejoin_after = "1s" }, { nodes = "n1", behaviour = "flood", rate = "1/s", rejoin_after = "2s" }]`,
 		"because rejoin_after adds nodes":          ring + `adversary = [{ nodes = "n1", behaviour = "blackhole" }, { nodes = "adversaries", behaviour = "flood", rate = "1/s", rejoin_after = "2s" }]`,
-		"must list node ids":                       ring + `adversary = [{ nodes = { random = 1 }, behaviour = "blackhole", rejoin_after = "1s" }]`,
 		"allowed: 1 … 16":                          ring + `adversary = [{ nodes = "n1", behaviour = "blackhole", rejoin_after = "1s", rejoins = 17 }]`,
 		"has or is an extra identity":              ring + `knowledge.facts = [{ id = "f", known_by = "n1" }]` + "\n" + `adversary = [{ nodes = "n1", behaviour = "sybil", count = 1, rejoin_after = "1s" }]`,
 		"a node with that id already exists":       `topology = { kind = "links" }` + "\n" + `links = [{ between = ["a", "a+r1"] }]` + "\n" + `adversary = [{ nodes = "a", behaviour = "blackhole", rejoin_after = "1s" }]`,

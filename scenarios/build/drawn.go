@@ -60,7 +60,7 @@ func hasRandomChoices(f *schema.Fault) bool {
 // m is the mesh of the scenario, or nil.
 func resolveFaults(s *schema.Scenario, m *topology.Mesh) (*schema.Scenario, error) {
 	sets := namesSets(s, func(name string) bool { return name == schema.Honest || name == schema.Adversaries })
-	if !sets && !slices.ContainsFunc(s.Faults, func(f schema.Fault) bool { return hasRandomChoices(&f) }) {
+	if !sets && !(hasRejoins(s) && len(s.Faults) > 0) && !slices.ContainsFunc(s.Faults, func(f schema.Fault) bool { return hasRandomChoices(&f) }) {
 		return s, nil
 	}
 	if m == nil {
@@ -94,7 +94,9 @@ func DrawFaults(s *schema.Scenario, m *topology.Mesh) (faults []schema.Fault, cr
 			d.limit = s.Duration + 1
 		}
 		f.Kind = d.resolveDrawn(f.Kind)
-		f.Kind = drawOutages(f.Kind, d)
+		if f.Kind = drawOutages(f.Kind, d); hasRejoins(s) {
+			f.Kind = followRejoins(m, f.Kind)
+		}
 		if left < 0 {
 			return nil, i
 		}
@@ -147,12 +149,15 @@ func (d *faultSampler) resolveDrawn(kind schema.FaultKind) schema.FaultKind {
 	return v.Interface().(schema.FaultKind)
 }
 
+// all returns the nodes that random choices apply to. It omits the new ids of adversaries, which
+// follow their first id.
 func (d *faultSampler) all() []sim.NodeID {
-	all := make([]sim.NodeID, len(d.mesh.Nodes))
-	for i := range all {
-		all[i] = sim.NodeID(i)
-	}
-	return all
+	return firstIDs(d.mesh, d.list(schema.NodeList{schema.Everyone}))
+}
+
+// pairs is like all, for pairs of linked nodes.
+func (d *faultSampler) pairs() []topology.LinkPair {
+	return slices.DeleteFunc(d.mesh.Pairs(), func(p topology.LinkPair) bool { return firstEnds(d.mesh, p.Ends) != p.Ends })
 }
 
 // list resolves a list of nodes that has no Drawn entry.
@@ -185,7 +190,7 @@ func (d *faultSampler) first(stream string, nodes []sim.NodeID, n int) []sim.Nod
 
 // links returns the names of the pairs of linked nodes with the lowest draws.
 func (d *faultSampler) links(random schema.RandomNodes) schema.LinkSet {
-	pairs := d.mesh.Pairs()
+	pairs := d.pairs()
 	draws := make(map[topology.Ends]uint64, len(pairs))
 	for _, p := range pairs {
 		draws[p.Ends] = d.draw("links", d.mesh.PairKey(p.Ends), 0)

@@ -44,7 +44,7 @@ func drawChurn(k schema.Churn, d *faultSampler) schema.FaultKind {
 	k.Outages = []schema.NodeOutage{}
 	for _, n := range d.list(k.Nodes) {
 		node := &d.mesh.Nodes[n]
-		d.alternate(node.Key, dwellTime{mean: k.MeanUp}, dwellTime{mean: k.MeanDown}, func(at, until schema.Duration) {
+		d.alternate(d.mesh.Nodes[d.mesh.FirstID(n)].Key, dwellTime{mean: k.MeanUp}, dwellTime{mean: k.MeanDown}, func(at, until schema.Duration) {
 			k.Outages = append(k.Outages, schema.NodeOutage{Node: node.ID, At: at, Until: until})
 		})
 	}
@@ -62,7 +62,7 @@ func drawFlap(k schema.Flap, d *faultSampler) schema.FaultKind {
 	ends, _ := d.mesh.Resolve(k.Links) // validated
 	for _, p := range topology.PairsOf(ends) {
 		name := d.mesh.PairName(p)
-		d.alternate(d.mesh.PairKey(p.Ends), dwellTime{k.MeanUp, k.MinUp}, dwellTime{k.MeanDown, k.MinDown}, func(at, until schema.Duration) {
+		d.alternate(d.mesh.PairKey(firstEnds(d.mesh, p.Ends)), dwellTime{k.MeanUp, k.MinUp}, dwellTime{k.MeanDown, k.MinDown}, func(at, until schema.Duration) {
 			k.Outages = append(k.Outages, schema.LinkOutage{Link: name, At: at, Until: until})
 		})
 	}
@@ -83,10 +83,10 @@ func drawSwizzle(k schema.Swizzle, d *faultSampler) schema.FaultKind {
 		return k
 	}
 	k.Outages = []schema.LinkOutage{}
-	nodes := d.list(k.Nodes)
+	nodes := firstIDs(d.mesh, d.list(k.Nodes))
 	half := Marked(d.mesh, d.first("half", nodes, (len(nodes)+1)/2))
 	middle := d.from + (d.end-d.from)/2
-	for _, p := range d.mesh.Pairs() {
+	for _, p := range d.pairs() {
 		if !half[p.From] && !half[p.To] {
 			continue
 		}

@@ -131,6 +131,9 @@ func writeOutNodes(s *schema.Scenario, m *topology.Mesh) *schema.Scenario {
 	for i := range c.Adversaries {
 		a := &c.Adversaries[i]
 		if nodes := b.Adversaries(i); open(a.Nodes.Names()) && len(nodes) > 0 { // a set without ids means all nodes
+			if a.RejoinAfter != 0 { // the entry itself creates the new ids
+				nodes = firstIDs(m, nodes)
+			}
 			a.Nodes = schema.NodeSet{IDs: m.IDsOf(nodes)}
 		}
 		a.Behaviour = mapNodeLists(a.Behaviour, named)

@@ -327,8 +327,18 @@ func (g *Builder) checkLatencies() {
 	}
 }
 
-// finish numbers the nodes in the order of their keys.
+// finish returns the complete mesh.
 func (g *Builder) finish() *Mesh {
+	m := g.numberNodes()
+	m.adversaries = m.drawAdversaries(g.Scenario.Seed)
+	m.Links = g.sortedLinks(m)
+	m.Contacts = g.plan(m)
+	g.checkKeys(m)
+	return m
+}
+
+// numberNodes returns a mesh without links, whose nodes are numbered in the order of their keys.
+func (g *Builder) numberNodes() *Mesh {
 	m := &Mesh{scenario: g.Scenario, recorded: g.recorded, Nodes: make([]MeshNode, len(g.IDs)), byID: make(map[string]sim.NodeID, len(g.IDs)), NodesOpen: g.nodesOpen, LinksOpen: g.linksOpen}
 	common := &g.Scenario.NodeDefaults
 	for i, id := range g.IDs {
@@ -358,10 +368,6 @@ func (g *Builder) finish() *Mesh {
 	for i, n := range m.Nodes {
 		m.byID[n.ID] = sim.NodeID(i)
 	}
-	m.adversaries = m.drawAdversaries(g.Scenario.Seed)
-	m.Links = g.sortedLinks(m)
-	m.Contacts = g.plan(m)
-	g.checkKeys(m)
 	return m
 }
 

@@ -30,10 +30,14 @@ func (g *Builder) rejoin() {
 		if g.Touches(path) || !g.canRejoin(a, path) {
 			continue
 		}
-		for _, host := range a.Nodes.IDs {
-			if at, known := g.positions[host]; known {
-				successors[at], last = g.addSuccessors(a, path, at), path
-			}
+		m := g.numberNodes()
+		if m.ReusesAdversaries(a.Nodes) {
+			g.Report.Add(path+".nodes", a.Nodes, "can't refer to the other entries, because rejoin_after adds nodes to the mesh; set rejoin_after in those entries")
+			continue
+		}
+		for _, host := range m.IDsOf(m.selectAdversaries(g.Scenario.Seed, i)) {
+			at := g.positions[host]
+			successors[at], last = g.addSuccessors(a, path, at), path
 		}
 	}
 	if last != "" && !g.copyLinks(successors) {
@@ -43,16 +47,11 @@ func (g *Builder) rejoin() {
 
 // canRejoin reports whether an entry has a valid rejoin_after, and reports an invalid one.
 func (g *Builder) canRejoin(a *schema.Adversary, path string) bool {
-	_, others := schema.Excepted(a.Nodes.IDs)
-	_, isNode := g.positions[schema.Adversaries]
-	everyEntry := !isNode && slices.Contains(a.Nodes.IDs, schema.Adversaries)
 	_, contacts := g.Scenario.Topology.Kind.(schema.ContactPlan)
 	switch {
 	case a.RejoinAfter == 0 && a.Rejoins != 0:
 		g.Report.Add(path+".rejoins", a.Rejoins, "has no effect without rejoin_after")
 	case a.RejoinAfter == 0:
-	case others || everyEntry || a.Nodes.All() || schema.HasRandom(a.Nodes.Names()):
-		g.Report.Add(path+".nodes", a.Nodes, "must list node ids, because rejoin_after adds nodes to the mesh")
 	case contacts:
 		g.Report.Add(path+".rejoin_after", a.RejoinAfter, "can't be used with a contact plan, which has no contacts for new ids")
 	default:
@@ -119,6 +118,15 @@ func (g *Builder) inherit(nodes []MeshNode) {
 			n.Uplink, n.Downlink, n.Place = first.Uplink, first.Downlink, first.Place
 		}
 	}
+}
+
+// FirstID returns the id with which a node began. It differs from n only for the new id of an
+// adversary that rejoins.
+func (m *Mesh) FirstID(n sim.NodeID) sim.NodeID {
+	if m.Nodes[n].Joins == 0 {
+		return n
+	}
+	return m.byID[m.Nodes[n].Host]
 }
 
 // WithSuccessors returns the nodes and the new ids under which they rejoin, ascending.

@@ -95,12 +95,22 @@ func (m *Mesh) Select(set schema.NodeSet, draws sim.Stream) []sim.NodeID {
 // draws, so that an additional node changes at most one of them, and a larger number or
 // percentage includes the nodes of a smaller one.
 func (m *Mesh) Draw(list []string, pool []sim.NodeID, draws sim.Stream) []sim.NodeID {
+	return m.drawAvoiding(list, pool, nil, draws)
+}
+
+// drawAvoiding is Draw, but it takes the nodes of avoid, which must be ascending, only if the
+// others don't suffice.
+func (m *Mesh) drawAvoiding(list []string, pool, avoid []sim.NodeID, draws sim.Stream) []sim.NodeID {
 	pool, count := m.candidates(list, pool)
 	rank := make([]uint64, len(m.Nodes))
 	for _, n := range pool {
 		rank[n] = draws.Draw(sim.Key{Source: sim.Hash(m.Nodes[n].Key)}, 0)
 	}
 	slices.SortFunc(pool, func(a, b sim.NodeID) int { return cmp.Or(cmp.Compare(rank[a], rank[b]), cmp.Compare(a, b)) })
+	if len(avoid) > 0 {
+		free := without(pool, avoid)
+		pool = append(free, without(pool, slices.Sorted(slices.Values(free)))...)
+	}
 	nodes := append(m.Named(list), pool[:min(count, int64(len(pool)))]...)
 	slices.Sort(nodes)
 	return nodes
@@ -121,16 +131,10 @@ func (m *Mesh) candidates(list []string, pool []sim.NodeID) ([]sim.NodeID, int64
 // the sybils among them, ascending.
 func (m *Mesh) AdversaryNodes(seed sim.Seed, i int, set schema.NodeSet) []sim.NodeID {
 	var nodes []sim.NodeID
-	entries := m.scenario.Adversaries
 	if m.ReusesAdversaries(set) {
-		nodes = m.WithAdversariesOf(seed).Select(set, seed.Stream("adversary/"+schema.KindName(entries[i].Behaviour)+"/nodes"))
+		nodes = m.WithAdversariesOf(seed).Select(set, seed.Stream("adversary/"+schema.KindName(m.scenario.Adversaries[i].Behaviour)+"/nodes"))
 	} else {
-		for _, a := range entries[:min(i, len(entries))] {
-			if m.ReusesAdversaries(a.Nodes) {
-				i-- // so that the position of such an entry doesn't change the draws
-			}
-		}
-		nodes = m.Select(set, seed.Stream(fmt.Sprintf("adversary/%d/nodes", i)))
+		nodes = m.selectAdversaries(seed, i)
 	}
 	for id, n := range m.Nodes {
 		if n.Host != "" && slices.Contains(nodes, m.byID[n.Host]) {
@@ -139,6 +143,35 @@ func (m *Mesh) AdversaryNodes(seed sim.Seed, i int, set schema.NodeSet) []sim.No
 	}
 	slices.Sort(nodes)
 	return slices.Compact(nodes)
+}
+
+// selectAdversaries returns the nodes of the i-th [[adversary]] entry, which must not reuse those
+// of the others. Random nodes avoid the nodes that any entry names or an earlier entry has drawn, so
+// that two entries of 20% make 40% with every seed.
+func (m *Mesh) selectAdversaries(seed sim.Seed, i int) (nodes []sim.NodeID) {
+	entries := m.scenario.Adversaries
+	if !schema.HasRandom(entries[i].Nodes.Names()) {
+		return m.Select(entries[i].Nodes, seed.Stream(""))
+	}
+	var taken []sim.NodeID
+	for _, a := range entries {
+		if !m.ReusesAdversaries(a.Nodes) {
+			taken = append(taken, m.Named(a.Nodes.IDs)...)
+		}
+	}
+	stream := 0
+	for _, a := range entries[:i+1] {
+		if m.ReusesAdversaries(a.Nodes) {
+			continue // so that the position of such an entry doesn't change the draws
+		}
+		if list := a.Nodes.Names(); schema.HasRandom(list) {
+			slices.Sort(taken)
+			nodes = m.drawAvoiding(list, m.Primary(), taken, seed.Stream(fmt.Sprintf("adversary/%d/nodes", stream)))
+			taken = append(taken, nodes...)
+		}
+		stream++
+	}
+	return nodes
 }
 
 // ReusesAdversaries reports whether the nodes of an [[adversary]] entry are all or some of the

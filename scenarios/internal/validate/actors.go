@@ -209,6 +209,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 	}
 	lintForwarders(b, r)
 	lintSinkholes(s, r)
+	lintRejoins(b, r)
 	lintIdleLiars(b, r)
 	for i := range s.Traffic {
 		if kind, ok := s.Traffic[i].Kind.(schema.Messages); ok {

@@ -18,7 +18,11 @@ func rejoins(r *record) *objection {
 		if a.RejoinAfter == 0 || len(r.Events) == 0 {
 			continue
 		}
-		for _, host := range a.Nodes.IDs {
+		for _, node := range r.mesh.AdversaryNodes(r.scenario.Seed, i, a.Nodes) {
+			if r.mesh.Nodes[node].Host != "" {
+				continue
+			}
+			host := r.name(node)
 			id, term, last := host, span{0, clock.Time(a.Begins() + a.RejoinAfter)}, max(a.Rejoins, 1)
 			for n := range last + 1 {
 				if n == last {

@@ -38,7 +38,7 @@ func (w *swarm) whitewashing() {
 	}
 	d := w.drawsFor("rejoin")
 	a := &w.s.Adversaries[d.below(len(w.s.Adversaries))]
-	if len(a.Nodes.IDs) == 0 || slices.Contains(a.Nodes.IDs, schema.Adversaries) || schema.HasRandom(a.Nodes.Names()) || !w.on("rejoin", 20) {
+	if a.Nodes.All() || w.mesh.ReusesAdversaries(a.Nodes) || !w.on("rejoin", 20) {
 		return
 	}
 	a.RejoinAfter, a.Rejoins = d.duration(w.s.Duration/8, w.s.Duration/2), int64(d.between(0, 3))
