@@ -40,6 +40,7 @@ type Run struct {
 	Metrics       trace.Summary
 	Faults        []Fault
 	Adversaries   []Adversary
+	Rejoins       []Rejoin
 	WithoutFaults string   // verdict of what failed, without the faults; "" if that is not known
 	LastEvents    []string // before the failure, in words
 	Notes         []string // what is to be known of the run
@@ -73,6 +74,12 @@ type Adversary struct {
 	Nodes     []sim.NodeID
 	From      time.Duration
 	Harm      trace.AttackImpact
+}
+
+// Rejoin is the return of an adversary under a new id.
+type Rejoin struct {
+	First, New sim.NodeID
+	At         time.Duration
 }
 
 // Mark is a text about a link.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -231,7 +232,15 @@ func (r *Run) moments() []happening {
 			all = append(all, r.happens(f.Until, "Fault “"+f.Name+"” ends"))
 		}
 	}
+	for _, j := range r.Rejoins {
+		if j.At <= r.mesh.Duration {
+			all = append(all, r.happens(j.At, r.names([]sim.NodeID{j.First})[0]+" returns under the new id "+r.names([]sim.NodeID{j.New})[0]))
+		}
+	}
 	for _, a := range r.Adversaries {
+		a.Nodes = slices.DeleteFunc(slices.Clone(a.Nodes), func(n sim.NodeID) bool {
+			return slices.ContainsFunc(r.Rejoins, func(j Rejoin) bool { return j.New == n && j.At > a.From })
+		})
 		if len(a.Nodes) == 0 {
 			continue
 		}

@@ -34,7 +34,9 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 		return
 	}
 	state := "not converged"
-	if t.Converged {
+	if t.Converged && t.ConvergedAtNS == 0 {
+		state = "unchanged between honest nodes"
+	} else if t.Converged {
 		state = fmt.Sprintf("converged at %v", short(t.ConvergedAtNS))
 	}
 	l := &t.Levels

@@ -20,6 +20,7 @@ func TestSummaryOfProtocols(t *testing.T) {
 		{"one-node-detects-the-liar", []string{"adversary[0].at=0s"}, []string{"time to block: 20ms mean", "18 of 19 still waiting"}},
 		{"one-node-detects-the-liar", []string{"measure.warmup=30s", `expect=[{at_end="trust.converged"}]`}, []string{"converged at 1.01s", "blocked in 1 of 19 (honest node, liar) pairs\n  detection   19 (honest node, adversary) pairs: 1 blocked (5.26 %), 18 still trusted\n"}},
 		{"one-node-detects-the-liar", []string{`knowledge.facts[1].known_by=["n0"]`}, []string{"converged at 1.01s", " trusted\n  detection", "n19 never lied"}},
+		{"trust-oscillates", []string{`traffic=[]`, `fault=[]`, `handshake.auto="none"`, `adversary=[{nodes="n1",behaviour="blackhole"}]`, `action=[{at="1s",kind="block",node="n0",peer="n1"}]`}, []string{"unchanged between honest nodes, 1 level change"}},
 		{"trust-oscillates", nil, []string{"not converged"}},
 		{"trust-oscillates", []string{"duration=59s"}, []string{"not converged"}},
 		{"handshakes-never-finish", nil, []string{"90 started, 2 completed, 88 unfinished (88 overdue)", "not converged"}},

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 	"meshsim/trace/report"
 )
 
@@ -202,6 +203,11 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	if s.mesh != nil {
 		for _, m := range s.past.Scenario.Misconducts(s.mesh) {
 			r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From)})
+		}
+		for i, n := range s.mesh.Nodes {
+			if id := sim.NodeID(i); n.Joins != 0 {
+				r.Rejoins = append(r.Rejoins, report.Rejoin{First: s.mesh.FirstID(id), New: id, At: time.Duration(n.Joins)})
+			}
 		}
 	}
 	if result == nil {

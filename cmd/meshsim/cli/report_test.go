@@ -40,6 +40,13 @@ func TestReport(t *testing.T) {
 	assert.Equal(t, "abilene-partition: passed  (seed 42)\n", got.stderr)
 }
 
+func TestReportOfWhitewashing(t *testing.T) {
+	page := meshsim("report", "whitewashing", "--out", "-").stdout
+	for _, want := range []string{"n5 starts to misbehave", "n5 returns under the new id n5&#43;r2"} {
+		assert.True(t, strings.Contains(page, want), want)
+	}
+}
+
 // A failed run is a page that was written, made of its .fail.toml too; no further file is left.
 func TestReportOfAFailedRun(t *testing.T) {
 	t.Chdir(t.TempDir())
