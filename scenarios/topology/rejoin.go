@@ -35,7 +35,7 @@ func (g *Builder) rejoin() {
 			g.Report.Add(path+".nodes", a.Nodes, "can't refer to the other entries, because rejoin_after adds nodes to the mesh; set rejoin_after in those entries")
 			continue
 		}
-		for _, host := range m.IDsOf(m.selectAdversaries(g.Scenario.Seed, i)) {
+		for _, host := range m.IDsOf(m.selectAdversaries(g.Scenario.Seed, i, a.Nodes)) {
 			at := g.positions[host]
 			successors[at], last = g.addSuccessors(a, path, at), path
 		}

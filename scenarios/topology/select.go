@@ -134,7 +134,7 @@ func (m *Mesh) AdversaryNodes(seed sim.Seed, i int, set schema.NodeSet) []sim.No
 	if m.ReusesAdversaries(set) {
 		nodes = m.WithAdversariesOf(seed).Select(set, seed.Stream("adversary/"+schema.KindName(m.scenario.Adversaries[i].Behaviour)+"/nodes"))
 	} else {
-		nodes = m.selectAdversaries(seed, i)
+		nodes = m.selectAdversaries(seed, i, set)
 	}
 	for id, n := range m.Nodes {
 		if n.Host != "" && slices.Contains(nodes, m.byID[n.Host]) {
@@ -148,11 +148,11 @@ func (m *Mesh) AdversaryNodes(seed sim.Seed, i int, set schema.NodeSet) []sim.No
 // selectAdversaries returns the nodes of the i-th [[adversary]] entry, which must not reuse those
 // of the others. Random nodes avoid the nodes that any entry names or an earlier entry has drawn, so
 // that two entries of 20% make 40% with every seed.
-func (m *Mesh) selectAdversaries(seed sim.Seed, i int) (nodes []sim.NodeID) {
-	entries := m.scenario.Adversaries
-	if !schema.HasRandom(entries[i].Nodes.Names()) {
-		return m.Select(entries[i].Nodes, seed.Stream(""))
+func (m *Mesh) selectAdversaries(seed sim.Seed, i int, set schema.NodeSet) []sim.NodeID {
+	if !schema.HasRandom(set.Names()) {
+		return m.Select(set, seed.Stream(""))
 	}
+	entries := m.scenario.Adversaries
 	var taken []sim.NodeID
 	for _, a := range entries {
 		if !m.ReusesAdversaries(a.Nodes) {
@@ -160,18 +160,21 @@ func (m *Mesh) selectAdversaries(seed sim.Seed, i int) (nodes []sim.NodeID) {
 		}
 	}
 	stream := 0
-	for _, a := range entries[:i+1] {
+	draw := func(list []string) []sim.NodeID {
+		slices.Sort(taken)
+		return m.drawAvoiding(list, m.Primary(), taken, seed.Stream(fmt.Sprintf("adversary/%d/nodes", stream)))
+	}
+	for _, a := range entries[:min(i, len(entries))] {
 		if m.ReusesAdversaries(a.Nodes) {
 			continue // so that the position of such an entry doesn't change the draws
 		}
 		if list := a.Nodes.Names(); schema.HasRandom(list) {
-			slices.Sort(taken)
-			nodes = m.drawAvoiding(list, m.Primary(), taken, seed.Stream(fmt.Sprintf("adversary/%d/nodes", stream)))
-			taken = append(taken, nodes...)
+			drawn := draw(list)
+			taken = append(taken, drawn...)
 		}
 		stream++
 	}
-	return nodes
+	return draw(set.Names())
 }
 
 // ReusesAdversaries reports whether the nodes of an [[adversary]] entry are all or some of the
