@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -62,8 +63,8 @@ does not trust B, the answer names the missing evidence.`,
 	}
 	a.registerExec(cmd)
 	cmd.Flags().StringVar(&f.envelope, "envelope", "", "follow the envelope with this `ID` or unique prefix")
-	cmd.Flags().Uint64Var(&f.event, "event", 0, "show the causal history of the event with number `SEQ`")
-	cmd.Flags().Uint64Var(&f.drop, "drop", 0, "explain the packet drop with event number `SEQ`")
+	cmd.Flags().Var((*eventNumber)(&f.event), "event", "show the causal history of the event with number `SEQ`")
+	cmd.Flags().Var((*eventNumber)(&f.drop), "drop", "explain the packet drop with event number `SEQ`")
 	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at the time given by --at")
 	cmd.Flags().StringVar(&f.trust, "trust", "", "for nodes `A B`, explain A's trust in B at --at (default: the end of the run)")
 	cmd.Flags().StringVar(&f.claim, "claim", "", "follow the claim with this `ID` or unique prefix, and name the rules that decided it")
@@ -261,4 +262,19 @@ func parseAt(text string) (time.Duration, error) {
 		return 0, fmt.Errorf("--at %s: %w", text, err)
 	}
 	return t, nil
+}
+
+// eventNumber is a flag that accepts an event's number as the output shows it, with or without "#".
+type eventNumber uint64
+
+func (n *eventNumber) String() string { return strconv.FormatUint(uint64(*n), 10) }
+func (n *eventNumber) Type() string   { return "uint64" }
+
+func (n *eventNumber) Set(text string) error {
+	seq, err := strconv.ParseUint(strings.TrimPrefix(text, "#"), 10, 64)
+	if err != nil {
+		return errors.New("not an event number, such as 52 or '#52'")
+	}
+	*n = eventNumber(seq)
+	return nil
 }

@@ -36,6 +36,7 @@ func TestExplainCommand(t *testing.T) {
 		"give two nodes":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
 		"there is no event #999999":                      {"explain", "detour", "--drop", "999999"},
 		"its events are #1 to #":                         {"explain", "detour", "--event", "0"},
+		"not an event number":                            {"explain", "detour", "--event", "last"},
 		"[drop event] were all set":                      {"explain", "detour", "--drop", "1", "--event", "1"},
 		"no such file or built-in":                       {"explain", "nosuch"},
 		"were all set":                                   {"explain", "detour", "--drop", "1", "--envelope", "a"},
@@ -70,7 +71,7 @@ func TestExplainEvent(t *testing.T) {
 	failure, err := filepath.Glob("*.fail.toml")
 	require.NoError(t, err)
 	for _, file := range []string{"thin.jsonl", failure[0]} {
-		assert.Equal(t, want, meshsim("explain", file, "--event", "40", "--json").stdout, file)
+		assert.Equal(t, want, meshsim("explain", file, "--event", "#40", "--json").stdout, file)
 	}
 
 	for want, args := range map[string][]string{"panicked at 0s": {"explain", "detour"}, "causal history:": {"explain", "detour", "--event", "1"}} {
