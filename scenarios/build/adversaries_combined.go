@@ -27,8 +27,8 @@ func harmOf(kind schema.AdversaryKind) trace.HarmKind {
 	return trace.NoHarm
 }
 
-// LiesAboutFacts reports whether a behaviour changes what the node says about facts.
-func LiesAboutFacts(kind schema.AdversaryKind) bool {
+// liesAboutFacts reports whether a behaviour changes what the node says about facts.
+func liesAboutFacts(kind schema.AdversaryKind) bool {
 	switch kind.(type) {
 	case schema.Lie, schema.Equivocate, schema.SybilAttack:
 		return true
@@ -45,7 +45,7 @@ func compareLayers(a, b *schema.Adversary) int {
 // lyingEntry returns the entry that makes a node lie about facts, or nil. There is at most one.
 func (b *Builder) lyingEntry(node sim.NodeID) *schema.Adversary {
 	entries := b.behaviour[node]
-	if i := slices.IndexFunc(entries, func(a *schema.Adversary) bool { return LiesAboutFacts(a.Behaviour) }); i >= 0 {
+	if i := slices.IndexFunc(entries, func(a *schema.Adversary) bool { return liesAboutFacts(a.Behaviour) }); i >= 0 {
 		return entries[i]
 	}
 	return nil
@@ -54,7 +54,7 @@ func (b *Builder) lyingEntry(node sim.NodeID) *schema.Adversary {
 // AnswersForLies reports whether a node's false claims count for an entry. If the node has
 // several entries, they count only for the one that makes it lie.
 func (b *Builder) AnswersForLies(entry int, node sim.NodeID) bool {
-	return len(b.behaviour[node]) == 1 || LiesAboutFacts(b.Scenario.Adversaries[entry].Behaviour)
+	return len(b.behaviour[node]) == 1 || liesAboutFacts(b.Scenario.Adversaries[entry].Behaviour)
 }
 
 // Contradiction returns why a node can't be in both entries, or "" if it can.
@@ -69,7 +69,7 @@ func Contradiction(a, b *schema.Adversary) string {
 		return fmt.Sprintf("a node can have the behaviour %s only once; use every to repeat it", first)
 	case harmOf(a.Behaviour) == trace.HarmDrop && harmOf(b.Behaviour) == trace.HarmDrop:
 		return fmt.Sprintf("%s and %s both decide which packets the node drops; keep one of them", first, second)
-	case LiesAboutFacts(a.Behaviour) && LiesAboutFacts(b.Behaviour):
+	case liesAboutFacts(a.Behaviour) && liesAboutFacts(b.Behaviour):
 		return fmt.Sprintf("%s and %s both decide what the node says about facts; keep one of them", first, second)
 	case dropsAll && ForwardsBadly(b.Behaviour) && covers(a, b):
 		return fmt.Sprintf("%s leaves no packet for %s; use grayhole, or give them different times", first, second)
