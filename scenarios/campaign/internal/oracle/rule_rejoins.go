@@ -54,7 +54,7 @@ func (r *record) checkTerm(host, id string, term span) *objection {
 	}
 	var started, last *trace.Event
 	for i, b := range r.index.about(kinds(trace.NodeUp, trace.NodeDown)) {
-		if b.node == node {
+		if b.node == node && (b.kind == trace.NodeUp || b.kind == trace.NodeDown) {
 			last = &r.Events[i]
 			started = cmp.Or(started, last)
 		}
