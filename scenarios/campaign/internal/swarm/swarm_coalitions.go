@@ -10,7 +10,7 @@ import (
 // has nobody to back.
 func (w *swarm) collusion() {
 	lies := func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.Lie); return is }
-	if !slices.ContainsFunc(w.s.Adversaries, lies) || !w.on("collude", 50) {
+	if !slices.ContainsFunc(w.s.Adversaries, lies) || !w.on("collude", 70) {
 		return
 	}
 	for i := range w.s.Adversaries {
