@@ -34,7 +34,7 @@ func adaptive(r *record) *objection {
 		}
 		if changes&kinds(e.Kind) != 0 {
 			m.change(e)
-		} else if e.Layer != trace.Wire && r.honest(e.Node) && r.steady(e.Node) {
+		} else if packets&kinds(e.Kind) != 0 && e.Layer != trace.Wire && r.honest(e.Node) && r.steady(e.Node) {
 			return m.handle(e)
 		}
 		return nil
