@@ -100,7 +100,8 @@ func (p *TrafficPart) all(yield func(*entry, *tally) bool) {
 		entries = entries[p.entry : p.entry+1]
 	}
 	for i := range entries {
-		if en := &entries[i]; en.sent > 0 && en.in(p.class) && !yield(en, &en.tally) {
+		// A message of the warm-up is not counted as sent, but duplicates of its later segments count.
+		if en := &entries[i]; (en.sent > 0 || en.duplicates > 0) && en.in(p.class) && !yield(en, &en.tally) {
 			return
 		}
 	}
