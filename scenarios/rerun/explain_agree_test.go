@@ -99,7 +99,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	seen := map[string]bool{}
 	names, warmups := []string{"testdata/unfinished-traffic.toml", "testdata/unfinished-sessions.toml", "testdata/unfinished-protocols.toml"}, []time.Duration{5050 * time.Millisecond}
 	if testsize.Full {
-		names = append(names, "one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils")
+		names = append(names, "one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils", "full-stack")
 		warmups = append(warmups, 0)
 	}
 	for _, name := range names {
