@@ -13,7 +13,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
-	"meshsim/sim"
 	"meshsim/trace/report"
 )
 
@@ -204,8 +203,9 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		for _, m := range s.past.Scenario.Misconducts(s.mesh) {
 			r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From)})
 		}
-		for i, n := range s.mesh.Nodes {
-			if id := sim.NodeID(i); n.Joins != 0 {
+		for _, n := range s.mesh.Nodes {
+			if n.Joins != 0 {
+				id, _ := s.mesh.Lookup(n.ID)
 				r.Rejoins = append(r.Rejoins, report.Rejoin{First: s.mesh.FirstID(id), New: id, At: time.Duration(n.Joins)})
 			}
 		}
