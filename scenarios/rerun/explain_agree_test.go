@@ -95,11 +95,18 @@ traffic = [{ kind = "facts", from = "n1..n65", to = "n0", arrivals = "periodic",
 	return scenariotest.MustParse(t, text)
 }
 
+// rejectedTruth is a scenario in which n1 rejects a true claim, because its own knowledge is wrong.
+const rejectedTruth = `topology = { kind = "line", nodes = 2 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "n0", wrong_at = "n1" }]
+traffic = [{ kind = "claims", from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", count = 1, start = "500ms" }]
+`
+
 func TestExplanationsAccountForEveryCount(t *testing.T) {
 	seen := map[string]bool{}
 	names, warmups := []string{"testdata/unfinished-traffic.toml", "testdata/unfinished-sessions.toml", "testdata/unfinished-protocols.toml"}, []time.Duration{5050 * time.Millisecond}
 	if testsize.Full {
-		names = append(names, "one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils", "full-stack")
+		names = append(names, "one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils")
 		warmups = append(warmups, 0)
 	}
 	for _, name := range names {
@@ -116,6 +123,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 		return
 	}
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {
 		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "control_bytes.") || strings.HasPrefix(metric, "traffic.lost_by.")
 	})
