@@ -95,11 +95,12 @@ traffic = [{ kind = "facts", from = "n1..n65", to = "n0", arrivals = "periodic",
 	return scenariotest.MustParse(t, text)
 }
 
-// rejectedTruth is a scenario in which n1 rejects a true claim, because its own knowledge is wrong.
+// rejectedTruth is a scenario in which n1 rejects a true claim, because it cites a blocked source.
 const rejectedTruth = `topology = { kind = "line", nodes = 2 }
 handshake.auto = "all"
-knowledge.facts = [{ id = "f", known_by = "n0", wrong_at = "n1" }]
-traffic = [{ kind = "claims", from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", count = 1, start = "500ms" }]
+knowledge.facts = [{ id = "f", known_by = "n0" }]
+knowledge.sources = [{ uri = "https://tabloid", tier = "blocked", says = ["f"] }]
+traffic = [{ kind = "claims", source = "https://tabloid", from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", count = 1, start = "500ms" }]
 `
 
 func TestExplanationsAccountForEveryCount(t *testing.T) {
