@@ -1,0 +1,58 @@
+package process
+
+import (
+	"math"
+	"time"
+)
+
+// Never is the result of Step if no timer is set.
+const Never = time.Duration(math.MaxInt64)
+
+// Epoch is the origin of the times that Step takes.
+var Epoch = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// scheduler is the type that the overlay adds to package runtime. Its times are nanoseconds
+// since 1970.
+type scheduler interface {
+	Step(mono, wall int64, f func()) (next int64)
+	Kill()
+	Turn() (goroutine uint64)
+}
+
+// A Process is a set of goroutines with their own clock and random number generators.
+// Its methods must be called from outside every process, and not concurrently.
+type Process struct {
+	scheduler scheduler // nil after Kill
+}
+
+// New returns a process without goroutines. It panics unless [Available] is true.
+//
+// Package net finds value through the runtime and uses it as the network. onPanic receives
+// each unrecovered panic. It runs on the panicking goroutine, which then blocks forever.
+func New(seed uint64, value any, onPanic func(any)) *Process {
+	return &Process{scheduler: newScheduler(seed, value, onPanic)}
+}
+
+// Step sets the monotonic clock and the wall clock, both relative to [Epoch], starts f in a
+// new goroutine unless it is nil, and waits until all goroutines are blocked. It returns the
+// monotonic time of the next timer. After Kill it does nothing.
+func (p *Process) Step(mono, wall time.Duration, f func()) (next time.Duration) {
+	if p.scheduler == nil {
+		return Never
+	}
+	epoch := Epoch.UnixNano()
+	when := p.scheduler.Step(epoch+int64(mono), epoch+int64(wall), f)
+	if when == 0 || when == math.MaxInt64 { // the runtime clamps a timer that overflows
+		return Never
+	}
+	return time.Duration(when - epoch)
+}
+
+// Kill ends all goroutines without running their deferred calls. A process stays in memory
+// until it is killed. Further calls do nothing.
+func (p *Process) Kill() {
+	if p.scheduler != nil {
+		p.scheduler.Kill()
+		p.scheduler = nil
+	}
+}

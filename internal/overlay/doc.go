@@ -1,0 +1,9 @@
+// Package overlay runs the go command with a patched runtime and standard library, in which
+// the goroutines of a simulated host are deterministic.
+//
+// The patch is a table of text edits for each supported minor version of Go. The edits are
+// applied to copies of the installed sources, which are kept in the user's cache directory
+// and passed to the go command with -overlay. The installed Go does not change.
+//
+// A binary built with the overlay has fixed hash seeds, so it is for simulation only.
+package overlay

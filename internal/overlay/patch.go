@@ -1,0 +1,101 @@
+package overlay
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"go/version"
+	"io/fs"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// An edit replaces text in the standard library.
+type edit struct {
+	files string // a glob pattern below GOROOT/src; test files never match
+	count int    // the exact number of occurrences of old in all those files
+	old   string // if empty, new is appended to each file, and count is the number of files
+	new   string // $0 stands for old
+}
+
+// A patch holds all changes to one minor version of Go.
+type patch struct {
+	edits []edit
+	added []map[string]string // new files, by path below GOROOT/src
+}
+
+// patches has an entry for each supported minor version of Go.
+var patches = map[string]patch{
+	"go1.26": {
+		edits: slices.Concat(runtimeEdits, netEdits),
+		added: []map[string]string{{"runtime/sim.go": runtimeSource}, netFiles},
+	},
+}
+
+// patchFor returns the patch for a value of GOVERSION, such as "go1.26.8 X:nodwarf5".
+func patchFor(goVersion string) (patch, error) {
+	release, _, _ := strings.Cut(goVersion, " ")
+	p, ok := patches[version.Lang(release)]
+	if !ok {
+		supported := slices.SortedFunc(maps.Keys(patches), version.Compare)
+		return patch{}, fmt.Errorf("simulated hosts do not support %s, only %s; select a supported version, for example with GOTOOLCHAIN=%s.8",
+			goVersion, strings.Join(supported, ", "), supported[0])
+	}
+	return p, nil
+}
+
+// version identifies the patch by its content.
+func (p patch) version() string {
+	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendf(nil, "%#v", p)))
+}
+
+// apply returns the changed and added files by their paths in src, which is GOROOT/src.
+func (p patch) apply(src fs.FS) (map[string]string, error) {
+	// The version is in package net so that a change to the network's edits does not
+	// recompile the runtime.
+	files := map[string]string{
+		"net/sim_version.go": fmt.Sprintf("package net\n\nconst SimOverlayVersion = %q\n", p.version()),
+	}
+	var errs []error
+	for _, e := range p.edits {
+		errs = append(errs, e.apply(src, files))
+	}
+	for _, added := range p.added {
+		maps.Copy(files, added)
+	}
+	return files, errors.Join(errs...)
+}
+
+// apply makes the edit in files, first reading from src the files that are not there yet.
+func (e edit) apply(src fs.FS, files map[string]string) error {
+	paths, err := fs.Glob(src, e.files)
+	if err != nil {
+		return err
+	}
+	count := 0
+	for _, path := range paths {
+		if strings.HasSuffix(path, "_test.go") {
+			continue
+		}
+		text, ok := files[path]
+		if !ok {
+			data, err := fs.ReadFile(src, path)
+			if err != nil {
+				return err
+			}
+			text = string(data)
+		}
+		if e.old == "" {
+			files[path] = text + "\n" + e.new + "\n"
+			count++
+		} else if n := strings.Count(text, e.old); n > 0 {
+			files[path] = strings.ReplaceAll(text, e.old, strings.ReplaceAll(e.new, "$0", e.old))
+			count += n
+		}
+	}
+	if count != e.count {
+		return fmt.Errorf("%s has %d occurrences of %q, expected %d", e.files, count, e.old, e.count)
+	}
+	return nil
+}
