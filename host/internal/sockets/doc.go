@@ -1,0 +1,37 @@
+// Package sockets is the network stack of a simulated host: IPv4 addresses, ports, UDP, and blocking
+// TCP sockets on top of package tcp. In a build with the overlay, package net finds the caller's Stack
+// through the runtime and calls its exported methods; internal/overlay has that side.
+//
+// # Addresses
+//
+// Node i has the address 10.0.0.0 + i + 1 on eth0, in 10.0.0.0/8, and 127.0.0.0/8 on lo. Node names and
+// localhost resolve at once; other names, and all SRV, MX, NS and TXT records, are not found. No name
+// server is asked, not even through Resolver.Dial. Other addresses are unreachable. IPv6 (except "[::]" as
+// a wildcard), multicast, broadcast, raw IP and Unix sockets are refused. A packet from a host to itself
+// takes up to 50 µs, is never lost, and does not appear in the trace.
+//
+// # Limits
+//
+//   - A datagram holds up to 65,507 bytes and is never fragmented. Its headers take 28 bytes.
+//   - A UDP socket queues 4,096 datagrams or 8 MiB, and drops further ones.
+//   - A closed UDP port answers with a 56-byte ICMP message, which the trace counts as UDP.
+//     A connected socket reports it as "connection refused".
+//   - A listener holds 4,096 connections that were not accepted yet, including incomplete handshakes.
+//     It ignores further requests, which their senders repeat.
+//   - Ephemeral ports are 32768 to 60999.
+//   - Socket options succeed and do nothing, so there are no keep-alive probes and buffer sizes are fixed.
+//     The exception is SetLinger(0), after which Close resets the connection.
+//   - Control messages (ECN, packet information) are neither sent nor received. File is refused.
+//   - On linux/amd64 and linux/arm64, SyscallConn offers setsockopt, getsockopt for the buffer sizes, and
+//     recvmmsg for UDP, which is what quic-go needs. Elsewhere Control does nothing and Read is refused;
+//     pass quic-go a struct{ net.PacketConn } there.
+//   - A socket works only in the incarnation that opened it, and a real socket does not work in a host.
+//     System calls that bypass package net are not intercepted.
+//
+// # Package net/http
+//
+// Each incarnation gets its own copy of http.DefaultTransport and http.DefaultServeMux when it first uses
+// them, with the settings and handlers that they have then. The variables themselves and their fields,
+// such as http.DefaultClient.Timeout, are shared by all hosts, so set them in main only.
+// Proxy settings in the environment are ignored.
+package sockets
