@@ -67,9 +67,13 @@ var layers = map[string][]string{
 	"netmodel":          {"clock", "sim", "sim/planted"},
 	"netmodel/graph":    {"clock", "sim", "netmodel…", "internal/human", "internal/xmlout"},
 	"trust":             {"clock", "sim", "sim/planted"},
-	"rtt":               {"clock", "sim", "sim/planted"},
+	"rtt":               {"clock", "sim", "sim/planted", "internal/congestion"},
 	"mesh":              {"clock", "sim", "sim/planted", "trace", "trust", "rtt", "mesh", "internal/msgtype", "internal/human"},
 	"scenarios/world":   {"clock", "sim", "sim/planted", "trace", "netmodel", "trust", "rtt", "mesh"},
+
+	// The transports share their congestion control.
+	"internal/congestion": {"clock", "sim/planted"},
+	"host/internal/tcp":   {"clock", "internal/congestion"},
 
 	// From the text of a scenario to its result. Each may use those above it.
 	"scenarios/library":           {},

@@ -29,7 +29,7 @@ func (s *Session[K, M]) handleAck(now clock.Time, g *Segment[K, M]) {
 	}
 	if newest != nil {
 		if at, ok := newest.arrivedFrom(g.RetryEcho); ok {
-			s.rtt.sample(&s.cfg, now.Sub(at))
+			s.rtt.Sample(now.Sub(at))
 		}
 	}
 	if newest != nil || d.newestAcked > known {
@@ -57,9 +57,9 @@ func (s *Session[K, M]) markAcked(seq uint64, other *sent[M]) *sent[M] {
 		return other
 	case segmentLost: // late, not lost
 		d.lost--
-		s.window.inFlight += f.size
+		s.window.InFlight += f.size
 	}
-	s.window.onAcked(&s.cfg, f.at, f.size)
+	s.window.OnAcked(f.at, f.size)
 	f.state = segmentAcked
 	d.overtaken = max(d.overtaken, seq+1)
 	if f.tries == 1 { // otherwise RetryEcho says which transmission has arrived
@@ -87,7 +87,7 @@ func (f *sent[M]) arrivedFrom(retryEcho uint64) (clock.Time, bool) {
 // (5.2) and (5.3).
 func (s *Session[K, M]) restartTimer(now clock.Time) {
 	s.send.retransmitAt = clock.Never
-	if s.window.inFlight > 0 {
-		s.send.retransmitAt = now.Add(s.rtt.rto)
+	if s.window.InFlight > 0 {
+		s.send.retransmitAt = now.Add(s.rtt.RTO)
 	}
 }

@@ -63,13 +63,3 @@ func BenchmarkBulk(b *testing.B) {
 	}
 	b.ReportMetric(float64(w.read)/b.Elapsed().Seconds(), "messages/s")
 }
-
-func BenchmarkEstimator(b *testing.B) {
-	cfg := Default()
-	e := newEstimator(&cfg)
-	r := 100 * ms
-	for b.Loop() {
-		e.sample(&cfg, r)
-		r = 100*ms + (r*7)%ms
-	}
-}

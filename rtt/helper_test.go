@@ -163,7 +163,7 @@ func checkSession(t tb, s *testSession) {
 		}
 	}
 	must(lost == s.send.lost, "lost segments are counted")
-	must(flight == s.window.inFlight, "bytes in flight are counted")
+	must(flight == s.window.InFlight, "bytes in flight are counted")
 	must((flight > 0) == (s.send.retransmitAt != clock.Never), "the timer runs while something is in flight")
 }
 

@@ -18,7 +18,7 @@ type timeouts struct {
 // (5.6). The congestion window does not hold it back: RFC 9002, section 7.5.
 func (s *Session[K, M]) retransmitTimeout(now clock.Time) {
 	d, t := &s.send, &s.send.timeouts
-	s.rtt.backOff(&s.cfg)
+	s.rtt.BackOff()
 	seq := d.flight.base
 	for d.flight.at(seq).state == segmentAcked {
 		seq++
@@ -26,7 +26,7 @@ func (s *Session[K, M]) retransmitTimeout(now clock.Time) {
 	if f := d.flight.at(seq); f.state == segmentLost {
 		d.lost--
 	} else {
-		s.window.inFlight -= f.size // it counts once, however often it is sent
+		s.window.InFlight -= f.size // it counts once, however often it is sent
 		if !t.replaced {
 			t.replaced, t.from = true, f.at
 		}
@@ -72,7 +72,7 @@ func (s *Session[K, M]) detectLoss(now clock.Time) {
 func (s *Session[K, M]) overdue(f *sent[M], enough bool) clock.Time {
 	wait := f.roundTrip + s.cfg.Granularity
 	if !enough {
-		wait = max(wait, s.rtt.srtt+s.rtt.margin(&s.cfg))
+		wait = max(wait, s.rtt.SRTT+s.rtt.Margin())
 	}
 	return f.at.Add(wait)
 }
@@ -82,10 +82,10 @@ func (s *Session[K, M]) overdue(f *sent[M], enough bool) clock.Time {
 func (s *Session[K, M]) endTimeouts(now clock.Time) {
 	d, t := &s.send, &s.send.timeouts
 	if t.replaced {
-		span := s.rtt.persistentSpan(&s.cfg)
-		s.window.onLost(&s.cfg, now, t.from, 0, span)
+		span := s.rtt.PersistentSpan()
+		s.window.OnLost(now, t.from, 0, span)
 		if d.newestAcked >= t.last {
-			s.window.onLost(&s.cfg, now, t.to, 0, span)
+			s.window.OnLost(now, t.to, 0, span)
 		}
 	}
 	d.answered, *t = d.newestAcked, timeouts{}
@@ -94,7 +94,7 @@ func (s *Session[K, M]) endTimeouts(now clock.Time) {
 func (s *Session[K, M]) markLost(now clock.Time, f *sent[M]) {
 	f.state = segmentLost
 	s.send.lost++
-	s.window.onLost(&s.cfg, now, f.at, f.size, s.rtt.persistentSpan(&s.cfg))
+	s.window.OnLost(now, f.at, f.size, s.rtt.PersistentSpan())
 }
 
 // markAllLost marks everything in flight as lost.

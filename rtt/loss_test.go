@@ -188,10 +188,10 @@ func TestTimeoutAndCongestionWindow(t *testing.T) {
 		p.offer(0, State, 100, 1)
 		p.run(start.Add(1010 * ms))
 		require.Len(t, p.sides[0].retransmissions(), 1, c.name)
-		require.Equal(t, 12_000, p.sides[0].session.window.size, c.name)
+		require.Equal(t, 12_000, p.sides[0].session.window.Size, c.name)
 		p.run(start.Add(5 * time.Second))
 		require.Equal(t, []int{0, 1}, p.sides[1].read, c.name)
-		assert.Equal(t, c.size, p.sides[0].session.window.size, c.name)
+		assert.Equal(t, c.size, p.sides[0].session.window.Size, c.name)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/congestion"
 	"meshsim/sim"
 )
 
@@ -21,16 +22,16 @@ type pacer struct {
 // pace returns when a segment may be sent. If that is now, it charges the segment to the
 // bucket. As with the congestion window, one segment may always be in flight.
 func (s *Session[K, M]) pace(now clock.Time, size int) clock.Time {
-	if !s.cfg.Congestion || s.rtt.srtt == 0 {
+	if !s.cfg.Congestion || s.rtt.SRTT == 0 {
 		return now
 	}
-	p, burst := &s.window.pacer, initialWindow(&s.cfg)
-	srtt, perRoundTrip := uint64(s.rtt.srtt), uint64(pacingGain*s.window.size)
+	p, burst := &s.pacer, congestion.InitialWindow(s.cfg.MaxSegment)
+	srtt, perRoundTrip := uint64(s.rtt.SRTT), uint64(pacingGain*s.window.Size)
 	drained := func(bytes int) clock.Time {
 		return p.at.Add(time.Duration(sim.ScaleHalfUp(uint64(bytes), srtt, perRoundTrip)) + 1)
 	}
 	size = min(size, burst)
-	if excess := p.level + size - burst; excess > 0 && s.window.inFlight > 0 {
+	if excess := p.level + size - burst; excess > 0 && s.window.InFlight > 0 {
 		if due := drained(excess); due > now {
 			return due
 		}

@@ -43,7 +43,7 @@ func TestSlowStartAfterPersistentCongestion(t *testing.T) {
 // TestBursts: the acknowledgement that ends a short outage finds a whole window lost. Only
 // an initial window of it is sent at once, unless there is no congestion control.
 func TestBursts(t *testing.T) {
-	for congestion, want := range map[bool]int{true: initialSegments, false: 255} {
+	for congestion, want := range map[bool]int{true: 10, false: 255} {
 		cfg := noJitter()
 		cfg.Congestion = congestion
 		burst, largest := map[clock.Time]int{}, 0
@@ -58,10 +58,10 @@ func TestBursts(t *testing.T) {
 // TestPacingRate: after the burst, two congestion windows leave in a round trip.
 func TestPacingRate(t *testing.T) {
 	s := newPair(t, noJitter(), 0).sides[0].session
-	s.rtt.sample(&s.cfg, 100*ms)
-	s.window.size, s.window.inFlight = 50*1200, 1
+	s.rtt.Sample(100 * ms)
+	s.window.Size, s.window.InFlight = 50*1200, 1
 	now := at(time.Second)
-	for range initialSegments {
+	for range 10 { // the initial window
 		assert.Equal(t, now, s.pace(now, 1200))
 	}
 	for range 100 {
@@ -70,6 +70,6 @@ func TestPacingRate(t *testing.T) {
 		now = due
 		assert.Equal(t, now, s.pace(now, 1200))
 	}
-	s.window.inFlight = 0
+	s.window.InFlight = 0
 	assert.Equal(t, now, s.pace(now, 1<<30), "nothing is in flight")
 }

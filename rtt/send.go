@@ -67,15 +67,15 @@ func (s *Session[K, M]) sendData(now clock.Time) {
 			m := s.queue.head(s.queue.next())
 			size = min(m.size, m.limit)
 		default:
-			s.window.cwndLimited = false
+			s.window.Limited = false
 			return
 		}
-		if !s.window.canSend(&s.cfg, size) {
-			s.window.cwndLimited = true
+		if s.cfg.Congestion && !s.window.CanSend(size) {
+			s.window.Limited = true
 			return
 		}
 		if due := s.pace(now, size); due > now {
-			d.paceAt, s.window.cwndLimited = due, true // RFC 9002, 7.8: waiting for the pacer is no lack of data
+			d.paceAt, s.window.Limited = due, true // RFC 9002, 7.8: waiting for the pacer is no lack of data
 			return
 		}
 		if again {
@@ -108,15 +108,15 @@ func (s *Session[K, M]) transmit(now clock.Time, seq uint64) {
 	d := &s.send
 	f := d.flight.at(seq)
 	d.transmissions++
-	f.state, f.transmission, f.roundTrip = segmentInFlight, d.transmissions, s.rtt.latest
+	f.state, f.transmission, f.roundTrip = segmentInFlight, d.transmissions, s.rtt.Latest
 	f.at, f.before = now, f.at
 	if f.tries++; f.tries > 1 {
 		s.stats.Retransmits++
 		s.emit(Event{Kind: Retransmitted, Channel: f.channel, Seq: seq, Count: f.tries})
 	}
-	s.window.inFlight += f.size
+	s.window.InFlight += f.size
 	if d.retransmitAt == clock.Never { // RFC 6298, (5.1)
-		d.retransmitAt = now.Add(s.rtt.rto)
+		d.retransmitAt = now.Add(s.rtt.RTO)
 	}
 	g := s.newSegment(now, Data)
 	g.Seq, g.Channel, g.Index, g.Size, g.Message = seq, f.channel, f.index, f.size, f.message

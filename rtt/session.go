@@ -2,6 +2,7 @@ package rtt
 
 import (
 	"meshsim/clock"
+	"meshsim/internal/congestion"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 )
@@ -20,8 +21,9 @@ type Session[K comparable, M any] struct {
 	stats  Stats
 
 	connection
-	rtt        estimator
-	window     window
+	rtt        congestion.Estimator
+	window     congestion.Window
+	pacer      pacer
 	queue      queue[M]
 	waiters    ring[waiter[M]]
 	send       sender[M]
@@ -207,8 +209,7 @@ func (s *Session[K, M]) reportLoss(ch Channel, why LossReason, m M) {
 func (s *Session[K, M]) resetSender() {
 	d := &s.send
 	*d = sender[M]{flight: ring[sent[M]]{slots: d.flight.slots}, retransmitAt: clock.Never, lossAt: clock.Never, paceAt: clock.Never}
-	s.window.start(&s.cfg)
-	s.rtt.start(&s.cfg)
+	s.resetPath()
 	s.established, s.openCount = false, 0
 }
 
@@ -223,8 +224,14 @@ func (s *Session[K, M]) resume(now clock.Time) {
 			s.send.lost--
 		}
 	}
-	s.window.start(&s.cfg)
-	s.rtt.start(&s.cfg)
+	s.resetPath()
+}
+
+// resetPath forgets all measurements of the path.
+func (s *Session[K, M]) resetPath() {
+	s.window.Start(s.cfg.MaxSegment)
+	s.rtt.Start(congestion.Limits{Min: s.cfg.RTOMin, Max: s.cfg.RTOMax, Granularity: s.cfg.Granularity})
+	s.pacer = pacer{}
 }
 
 // abandon ends a name for good. Unacknowledged messages are lost. Those that were never

@@ -37,6 +37,6 @@ func (s *Session[K, M]) Stats() Stats {
 	t := s.stats
 	t.Waiting = s.waiters.len()
 	t.Queued = s.queue.len + s.send.messages
-	t.SRTT, t.RTTVAR, t.RTO = s.rtt.srtt, s.rtt.rttvar, s.rtt.rto
+	t.SRTT, t.RTTVAR, t.RTO = s.rtt.SRTT, s.rtt.RTTVar, s.rtt.RTO
 	return t
 }
