@@ -1,0 +1,118 @@
+package tcp
+
+import (
+	"math"
+	"syscall"
+	"time"
+
+	"meshsim/internal/congestion"
+)
+
+// Never is the Deadline of a connection that needs no Tick.
+const Never time.Duration = math.MaxInt64
+
+const (
+	handshakeTimeout = 127 * time.Second
+	silenceTimeout   = 15 * time.Minute
+	orphanTimeout    = time.Minute
+)
+
+// As on Linux, the 200 ms are a floor for the margin above the round-trip time.
+var rtoLimits = congestion.Limits{Granularity: 200 * time.Millisecond, Max: 120 * time.Second}
+
+// KeepAlive configures probes on an idle connection. The zero value turns them off.
+type KeepAlive struct {
+	Idle     time.Duration // silence before the first probe
+	Interval time.Duration // between probes
+	Count    int           // unanswered probes after which the connection fails
+}
+
+type timers struct {
+	waiting      bool          // data or a FIN is unsent or unacknowledged
+	waitingSince time.Duration // start of the handshake or the wait, or the last progress
+	retransmitAt time.Duration // of a SYN or data, or the next window probe
+	lossAt       time.Duration // when an overtaken chunk counts as lost
+	orphanAt     time.Duration // when a closed end stops waiting for the peer's FIN
+
+	keepAlive   KeepAlive
+	keepAliveAt time.Duration
+	probes      int // unanswered keep-alive probes
+}
+
+// SetKeepAlive replaces the keep-alive settings, and starts the idle time anew.
+func (c *Conn) SetKeepAlive(now time.Duration, k KeepAlive) {
+	c.keepAlive = k
+	c.heard(now)
+}
+
+// heard restarts the keep-alive timer.
+func (c *Conn) heard(now time.Duration) {
+	c.probes, c.keepAliveAt = 0, Never
+	if c.keepAlive.Idle > 0 {
+		c.keepAliveAt = now + min(c.keepAlive.Idle, Never-now)
+	}
+}
+
+// Deadline returns when Tick must be called next, or Never.
+func (c *Conn) Deadline() time.Duration {
+	switch {
+	case c.state == done:
+		return Never
+	case c.idle():
+		return min(c.orphanAt, c.keepAliveAt)
+	}
+	return min(c.retransmitAt, c.lossAt, c.giveUpAt())
+}
+
+func (c *Conn) idle() bool { return c.state == open && !c.waiting }
+
+func (c *Conn) giveUpAt() time.Duration {
+	if c.state == open {
+		return c.waitingSince + silenceTimeout
+	}
+	return c.waitingSince + handshakeTimeout
+}
+
+// Tick handles the timers that have expired. It does nothing before the Deadline.
+func (c *Conn) Tick(now time.Duration) {
+	switch {
+	case now < c.Deadline():
+	case c.idle():
+		c.tickIdle(now)
+	case now >= c.giveUpAt():
+		c.finish(syscall.ETIMEDOUT)
+	case now >= c.retransmitAt:
+		c.retransmit(now)
+	default:
+		c.detectLoss(now)
+		c.flush(now)
+	}
+}
+
+func (c *Conn) tickIdle(now time.Duration) {
+	switch {
+	case now >= c.orphanAt:
+		c.finish(nil)
+	case c.probes >= c.keepAlive.Count:
+		c.finish(syscall.ETIMEDOUT)
+	default:
+		c.probes++
+		c.keepAliveAt = now + min(c.keepAlive.Interval, Never-now)
+		c.send(Segment{Flags: ACK | Probe})
+	}
+}
+
+func (c *Conn) retransmit(now time.Duration) {
+	c.rtt.BackOff()
+	c.retransmitAt = now + c.rtt.RTO
+	switch {
+	case c.state != open:
+		c.synRepeated = true
+		c.sendSYN()
+	case len(c.out.unacked) == 0: // the window is closed, and its update may have been lost
+		c.send(Segment{Flags: ACK | Probe})
+	default:
+		c.loseFlight(now)
+		c.flush(now)
+	}
+}
