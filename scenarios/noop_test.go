@@ -239,6 +239,8 @@ var noNoop = map[string]string{
 	"node_defaults.exec":            programsAreTested,
 	"node_defaults.mode=app":        programsAreTested,
 	"node_defaults.mode=node":       programsAreTested,
+	"node.go":                       "needs the runtime overlay: see package host",
+	"node_defaults.go":              "needs the runtime overlay: see package host",
 	"node.params":                   "needs custom code: see TestParams",
 	"node_defaults.params":          "needs custom code: see TestParams",
 	"topology.scale_free.connected": "this kind is always connected",

@@ -41,6 +41,7 @@ type Builder struct {
 	clocks     []clock.Clock // by node, without the faults that set them
 	Programs   *program.Set  // programs of nodes; nil: none
 	custom     []customNode  // by node
+	hosts      []nodeHost    // by node; nil if there are none
 	params     nodeParams
 	ranking    sim.Ranking // decides ties between nodes
 }
@@ -157,8 +158,8 @@ func (b *Builder) Config() (world.Config, error) {
 	if s.Wire.Signatures == string(mesh.Ed25519) {
 		c.Signatures = b.wire
 	}
-	if b.Programs != nil {
-		c.OnDown = b.Programs.Crash
+	if b.Programs != nil || b.hosts != nil {
+		c.OnDown = b.nodeDown
 	}
 	b.readCustom(&c)
 	var err error

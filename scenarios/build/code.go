@@ -21,11 +21,12 @@ type Code struct {
 	NewChecks    func(names []string) []trace.CheckingSink
 	AtEnd        func() error
 	PerRun       func(names []string) Code
+	Hosts        Hosts
 }
 
 // Code returns the code among the options.
 func (o *Options) Code() Code {
-	return Code{o.NewPolicy, o.NewProtocols, o.NewNode, o.NewChecks, o.AtEnd, o.PerRun}
+	return Code{o.NewPolicy, o.NewProtocols, o.NewNode, o.NewChecks, o.AtEnd, o.PerRun, o.Hosts}
 }
 
 // IsZero reports whether there is no code.
@@ -51,7 +52,7 @@ func WithCode(s *schema.Scenario, o *Options) *schema.Scenario {
 // With returns the options with other code.
 func (o Options) With(c Code) Options {
 	o.NewPolicy, o.NewProtocols, o.NewNode, o.NewChecks = c.NewPolicy, c.NewProtocols, c.NewNode, c.NewChecks
-	o.AtEnd, o.PerRun = c.AtEnd, c.PerRun
+	o.AtEnd, o.PerRun, o.Hosts = c.AtEnd, c.PerRun, c.Hosts
 	return o
 }
 
@@ -75,6 +76,9 @@ func (c Code) Over(other Code) Code {
 	if c.PerRun == nil {
 		c.PerRun = other.PerRun
 	}
+	if c.Hosts == nil {
+		c.Hosts = other.Hosts
+	}
 	if c.NewChecks == nil {
 		c.NewChecks = other.NewChecks
 	}
@@ -92,6 +96,9 @@ func (c Code) String() string {
 			set = append(set, o.name)
 		}
 	}
+	if c.Hosts != nil {
+		set = append(set, describeHosts(c.Hosts, c.Hosts.Names()))
+	}
 	return strings.Join(set, " ")
 }
 
@@ -104,7 +111,8 @@ func RecordedCode(s *schema.Scenario) string {
 }
 
 // CheckCode returns an error if the scenario records a run with Go code and there is none
-// now. The run would be another one, which looks like a lack of determinism.
+// now. The run would be another one, which looks like a lack of determinism. It also
+// returns an error if the scenario and the host programs don't match.
 func CheckCode(s *schema.Scenario, now Code) error {
 	if recorded := RecordedCode(s); recorded != "" && now.String() == "" {
 		return CodeError{recorded}
@@ -112,7 +120,7 @@ func CheckCode(s *schema.Scenario, now Code) error {
 	if name := failedCheck(s); name != "" && !now.mayCheck(name) { // the run would pass
 		return fmt.Errorf("the run violated the custom Go invariant %q, which this binary does not contain; use the binary that recorded the run", name)
 	}
-	return nil
+	return checkHosts(s, now)
 }
 
 // failedCheck returns the name of the user's check that a failure file records as failed, or "".
@@ -139,7 +147,8 @@ func (e CodeError) Error() string {
 	return fmt.Sprintf("the run was recorded with custom Go nodes (%s), which this binary does not contain; use the binary that recorded the run", e.Recorded)
 }
 
-// Code lists the Go types that took the place of built-in nodes, policies and protocols.
+// Code lists the Go types that took the place of built-in nodes, policies and protocols,
+// and the host programs.
 func (b *Builder) Code() string {
 	var all []string
 	for i := range b.custom {
@@ -148,6 +157,9 @@ func (b *Builder) Code() string {
 				all = append(all, t)
 			}
 		}
+	}
+	if b.hosts != nil {
+		all = append(all, describeHosts(b.Options.Hosts, b.hostPrograms()))
 	}
 	return strings.Join(all, ", ")
 }

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,6 +51,9 @@ func (b *Builder) node(env world.NodeEnv) (mesh.Node, error) {
 	}
 	if b.Options.NewNode != nil {
 		node, err := b.Options.NewNode(env)
+		if node != nil && own.inside == nil && b.isHost(env.Self) {
+			return nil, errors.New("its host program needs the built-in node, but Options.NewNode replaces that; wrap NodeEnv.BuiltIn instead")
+		}
 		if node != nil || err != nil {
 			own.whole = node
 			own.note("node", node)
@@ -112,7 +116,13 @@ func (b *Builder) Notes() []string {
 			missing, shortList(nodes[missing]),
 		)
 	}
-	return append(notes, b.unreadParams()...)
+	if b.hosts == nil {
+		return append(notes, b.unreadParams()...)
+	}
+	if change := RuntimeChange(RecordedCode(b.Scenario), b.Code()); change != "" {
+		notes = append(notes, change)
+	}
+	return notes
 }
 
 // missing lists what the scenario asks of a node and the custom node does not do.

@@ -10,7 +10,7 @@ import (
 )
 
 // Options are what may differ between runs of one scenario. Only NewNode, NewPolicy,
-// NewProtocols, Omit and WithoutFaults change what happens; the others observe the run.
+// NewProtocols, Hosts, Omit and WithoutFaults change what happens; the others observe the run.
 type Options struct {
 	Trace     func(names []string) (*trace.Writer, error) // opens the trace; names has the node ids by number
 	Sinks     []trace.Sink                                // receive the stream of events, too
@@ -39,6 +39,9 @@ type Options struct {
 	// node nor an error, the built-in node is used. A custom node does only what it does
 	// itself or leaves to the built-in node that it wraps.
 	NewNode func(world.NodeEnv) (mesh.Node, error)
+	// Hosts has the programs that a scenario selects with the key go; see package meshsim/host.
+	// A scenario that selects none of them is refused.
+	Hosts Hosts
 	// NewChecks creates invariants of one's own for a run, as trace.NewCheck does. They count
 	// like the built-in ones: for the verdict, and for fuzz, shrink and explain. names has the
 	// node ids by number.
@@ -77,7 +80,7 @@ type Options struct {
 func (o Options) SameRun() Options {
 	return Options{
 		NewPolicy: o.NewPolicy, NewProtocols: o.NewProtocols, NewNode: o.NewNode, NewChecks: o.NewChecks, OnNote: o.OnNote,
-		AtEnd: o.AtEnd, PerRun: o.PerRun,
+		AtEnd: o.AtEnd, PerRun: o.PerRun, Hosts: o.Hosts,
 		Omit: o.Omit, Answers: o.Answers, WithoutFaults: o.WithoutFaults, Stop: o.Stop,
 	}
 }

@@ -50,7 +50,10 @@ func (b *Builder) paramsOf(node sim.NodeID) world.Params {
 // unreadParams returns notes about params that no node read when it was created. Some nodes
 // may ignore the defaults, as built-in relays among custom nodes do.
 func (b *Builder) unreadParams() (notes []string) {
-	const advice = "only programs, and Go code that calls NodeEnv.Params.Decode when a node is created, read params"
+	advice := "only programs, and Go code that calls NodeEnv.Params.Decode when a node is created, read params"
+	if b.hosts != nil {
+		advice = "a host program reads them with Host.Params.Decode"
+	}
 	p := &b.params
 	if p.defaults != nil && len(p.read) == 0 {
 		notes = append(notes, "no node reads node_defaults.params; "+advice)

@@ -33,6 +33,9 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	if h := b.Programs.Of(env.Self); h != nil {
 		running = append(running, h.Protocol())
 	}
+	if b.isHost(env.Self) {
+		running = append(running, b.hostOf(env))
+	}
 	further, err := b.customProtocols(env)
 	if err != nil {
 		return nil, err

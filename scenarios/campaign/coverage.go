@@ -36,6 +36,8 @@ var notExpected = map[string]string{
 	"scenario/node_defaults.exec":    "as drop/program",
 	"scenario/node_defaults.mode":    "as drop/program",
 	"event/payload_bytes":            "needs nodes in Go",
+	"scenario/node.go":               "needs host programs",
+	"scenario/node_defaults.go":      "as for node.go",
 	"scenario/node.params":           "needs programs or nodes in Go",
 	"scenario/node_defaults.params":  "as for node.params",
 	"scenario/expect.":               "oracles judge instead",

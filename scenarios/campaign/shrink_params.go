@@ -10,6 +10,10 @@ import (
 // never wrote.
 func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	c := s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly()))
+	c.NodeDefaults.Go = ""
+	for i := range c.Nodes {
+		c.Nodes[i].Go = nil
+	}
 	if programs, _ := c.Programs(); len(programs) == 0 {
 		c.NodeDefaults.Params = nil
 		for i := range c.Nodes {
@@ -19,12 +23,12 @@ func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	return c
 }
 
-// paramEntries returns the entries that have params, without their other settings. With
-// different params, a node could fail for another reason.
+// paramEntries returns the entries that have params or select a host program, without their other
+// settings. With different params or another program, a node could fail for another reason.
 func paramEntries(nodes []schema.Node) (kept []schema.Node) {
 	for _, n := range nodes {
-		if len(n.Params) > 0 {
-			kept = append(kept, schema.Node{ID: n.ID, Params: n.Params})
+		if len(n.Params) > 0 || n.Go != nil {
+			kept = append(kept, schema.Node{ID: n.ID, Go: n.Go, Params: n.Params})
 		}
 	}
 	return kept

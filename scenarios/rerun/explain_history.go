@@ -79,7 +79,11 @@ func (q *failureExplainer) panicked(crash *scenarios.Crash) (*Explanation, error
 	} else {
 		at.Node = sim.NodeID(slices.Index(q.run.Names, crash.Node))
 	}
-	q.Question = fmt.Sprintf("why %s panicked at %v, after event #%d", who, crash.At, crash.Event)
+	did, does := "panicked", "panics"
+	if !crash.Panicked() {
+		did, does = "failed", "fails"
+	}
+	q.Question = fmt.Sprintf("why %s %s at %v, after event #%d", who, did, crash.At, crash.Event)
 	q.Answer = strings.Split(crash.Cause, "\n")
 	calls := crash.OwnCalls()
 	for _, call := range calls[:min(maxCalls, len(calls))] {
@@ -92,7 +96,7 @@ func (q *failureExplainer) panicked(crash *scenarios.Crash) (*Explanation, error
 		return nil, err
 	}
 	if len(q.Accounts) > 0 {
-		q.Accounts[0].Steps = append(q.Accounts[0].Steps, Step{T: crash.At, Text: who + " panics"})
+		q.Accounts[0].Steps = append(q.Accounts[0].Steps, Step{T: crash.At, Text: who + " " + does})
 	}
 	return q.done()
 }

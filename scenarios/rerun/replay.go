@@ -1,11 +1,13 @@
 package rerun
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/trace"
 )
 
@@ -34,15 +36,16 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 		return nil, err
 	}
 	out, err := Compare(r, s, o)
-	return out.blameCode(header.Code), err
+	return out.blameCode(header.Code, o.Code().String()), err
 }
 
 // blameCode says that a difference may come from Go code that was changed after the run,
-// which is no lack of determinism. recorded describes the code; "": there was none.
-func (r *Replayed) blameCode(recorded string) *Replayed {
+// which is no lack of determinism. recorded describes the code; "": there was none. now
+// describes the current code.
+func (r *Replayed) blameCode(recorded, now string) *Replayed {
 	if r != nil && !r.Same && recorded != "" {
 		why := fmt.Sprintf("the nodes run Go code (%s), which may have changed since; use meshsim check to test whether the runs are deterministic", recorded)
-		r.Note = strings.TrimPrefix(r.Note+"; "+why, "; ")
+		r.Note = strings.TrimPrefix(r.Note+"; "+cmp.Or(build.RuntimeChange(recorded, now), why), "; ")
 	}
 	return r
 }
@@ -171,5 +174,5 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	if s.Record.Digest == "" {
 		out.Note = "the file records no digest, because its run crashed or was interrupted; this run completed"
 	}
-	return out.blameCode(s.Record.Code), nil
+	return out.blameCode(s.Record.Code, r.Code), nil
 }

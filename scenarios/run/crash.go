@@ -11,7 +11,7 @@ import (
 )
 
 // Crash is the error for a panic, which is a bug in meshsim or in a node that the user
-// wrote.
+// wrote. It is also the error for a host program that fails its run.
 type Crash struct {
 	Scenario string // "" if it was outside of a run; Seed, At and Event are then meaningless
 	Seed     uint64
@@ -22,6 +22,7 @@ type Crash struct {
 	Code     string // the Go types of users that took part, as in Result.Code
 	Node     string // the node whose step panicked; "" if the panic was outside of a step
 	Trigger  uint64 // number of the event that triggered that step; 0 if there is none
+	Host     bool   // Node's host program panicked, returned an error or called Failf
 }
 
 // Error describes the crash in one line, without the stack.
@@ -29,8 +30,15 @@ func (c *Crash) Error() string {
 	if c.Scenario == "" {
 		return c.Cause
 	}
-	return fmt.Sprintf("%s (scenario %q, seed %d, at %v, after event #%d)", c.Cause, c.Scenario, c.Seed, c.At, c.Event)
+	where := ""
+	if c.Host {
+		where = ", on node " + c.Node
+	}
+	return fmt.Sprintf("%s (scenario %q, seed %d, at %v, after event #%d%s)", c.Cause, c.Scenario, c.Seed, c.At, c.Event, where)
 }
+
+// Panicked reports whether the crash was a panic. A host program can also fail without one.
+func (c *Crash) Panicked() bool { return !c.Host || strings.Contains(string(c.Stack), "\npanic(") }
 
 // Own returns the function of a user's node, and its line, in which the crash was; "" if it
 // was not in one.
@@ -66,7 +74,12 @@ func (c *Crash) Where() string {
 
 // frames iterates over the calls from the panic outwards, without those of the runtime.
 func (c *Crash) frames(yield func(function, place string) bool) {
-	_, stack, _ := strings.Cut(string(c.Stack), "\npanic(")
+	top := "\npanic("
+	if !c.Panicked() {
+		top = "\nmeshsim/host.(*Host).Failf("
+	}
+	_, stack, _ := strings.Cut(string(c.Stack), top)
+	stack, _, _ = strings.Cut(stack, "\ncreated by ")
 	lines := strings.Split(stack, "\n")
 	for i := 2; i+1 < len(lines); i += 2 { // a line for the function, one for the place
 		name := lines[i][:max(0, strings.LastIndex(lines[i], "("))]
@@ -99,19 +112,39 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 	if p == nil {
 		return
 	}
-	crash := &Crash{
-		Scenario: r.Scenario.Name, Seed: uint64(r.Scenario.Seed), At: r.world.Now(), Event: r.world.Events(),
-		Cause: r.causeOf(p), Stack: debug.Stack(), Code: r.Code(),
-	}
+	crash := r.crash(r.causeOf(p), debug.Stack())
 	for name := range crash.frames {
 		if name == "meshsim/scenarios/world.(*World).step" { // a flag for this would slow down every step
 			crash.Node, crash.Trigger = r.world.LatestStep()
 		}
 	}
 	*result, *err = nil, crash
+}
+
+// hostCrash returns the failure of a host program, or nil. It also ends the trace.
+func (r *execution) hostCrash() *Crash {
+	node, cause, stack := r.HostFailure()
+	if node == "" {
+		return nil
+	}
+	crash := r.crash(cause, stack)
+	crash.Node, crash.Host = node, true
+	if latest, trigger := r.world.LatestStep(); latest == node {
+		crash.Trigger = trigger
+	}
+	return crash
+}
+
+// crash ends the trace, and returns a Crash at the current time.
+func (r *execution) crash(cause string, stack []byte) *Crash {
+	crash := &Crash{
+		Scenario: r.Scenario.Name, Seed: uint64(r.Scenario.Seed), At: r.world.Now(), Event: r.world.Events(),
+		Cause: cause, Stack: stack, Code: r.Code(),
+	}
 	if r.writer != nil {
 		if end := r.writer.End(crash.Event, r.world.Digest(), Failed, true); end != nil {
 			crash.Cause += fmt.Sprintf("; finishing the trace also failed: %v", end)
 		}
 	}
+	return crash
 }

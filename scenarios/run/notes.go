@@ -13,9 +13,9 @@ var told sync.Map
 
 // tellNotes reports what the scenario asks of custom nodes in vain. A run that silently did
 // without sessions or adversaries would seem to pass.
-func (r *execution) tellNotes() {
-	r.notes = r.Notes()
-	for _, note := range r.notes {
+func (r *execution) tellNotes(notes []string) {
+	r.notes = append(r.notes, notes...)
+	for _, note := range notes {
 		if r.Options.OnNote != nil {
 			r.Options.OnNote(note)
 		} else if _, again := told.LoadOrStore(note, true); !again {

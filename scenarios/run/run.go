@@ -42,7 +42,7 @@ func World(s *schema.Scenario, o build.Options) (*world.World, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Programs != nil {
+	if r.Programs != nil || r.Options.Hosts != nil {
 		return nil, errors.New("a scenario with programs has no world outside Run, which starts and stops the programs; use Run")
 	}
 	return r.world, nil
@@ -74,6 +74,9 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		return nil, err
 	}
 	if err := build.CheckCode(b.Scenario, b.Options.Code()); err != nil {
+		return nil, err
+	}
+	if err := b.SelectHosts(); err != nil {
 		return nil, err
 	}
 	if s.Record != nil && s.Record.FailFast {
@@ -118,7 +121,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	if r.world, err = world.New(config); err != nil {
 		return nil, err
 	}
-	r.tellNotes()
+	r.tellNotes(r.Notes())
 	r.expects.OnFailure = r.fail
 	r.expects.StopWhen(r.stopRequested)
 	r.expects.Watch(newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder)))
@@ -178,7 +181,7 @@ func (r *execution) fail(f expect.Failure) {
 }
 
 func (r *execution) run() (result *Result, err error) {
-	defer r.Programs.Close()
+	defer r.Close()
 	if err := r.StartPrograms(); err != nil {
 		return nil, err
 	}
@@ -186,6 +189,12 @@ func (r *execution) run() (result *Result, err error) {
 	started := time.Now()
 	end := clock.Time(r.Scenario.Duration)
 	reached := r.advance(end)
+	if crash := r.hostCrash(); crash != nil {
+		return nil, crash
+	}
+	if !r.stopped && reached == world.Reached {
+		r.tellNotes(r.HostNotes())
+	}
 	if !r.stopped && r.Programs.Finish(r.world) != nil {
 		r.stopped = true
 	}

@@ -26,7 +26,7 @@ func runUntil(s *schema.Scenario, t schema.Duration, o build.Options, look func(
 	if err != nil {
 		return err
 	}
-	defer r.Programs.Close()
+	defer r.Close()
 	if err := r.StartPrograms(); err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ func Watch(s *schema.Scenario, t clock.Time, o build.Options, attach func(*trace
 	if err != nil {
 		return nil, err
 	}
-	defer r.Programs.Close()
+	defer r.Close()
 	if err := r.StartPrograms(); err != nil {
 		return nil, err
 	}

@@ -145,6 +145,7 @@ type Node struct {
 	ClockDrift  *PPM       `toml:"clock_drift_ppm" min:"-100000" max:"100000" doc:"as in [node_defaults]"`
 	Exec        []string   `toml:"exec" zero:"kept" doc:"as in [node_defaults]; [] means no program"`
 	Mode        *string    `toml:"mode" enum:"node app" doc:"as in [node_defaults]"`
+	Go          *string    `toml:"go" doc:"as in [node_defaults]; an empty string means no host program"`
 	Params      Params     `toml:"params" doc:"as in [node_defaults], whose params it overrides key by key"`
 }
 
@@ -163,6 +164,7 @@ type NodeDefaults struct {
 	ClockDrift  PPM       `toml:"clock_drift_ppm" default:"0" min:"-100000" max:"100000" doc:"clock drift in parts per million; a positive drift makes the clock run fast"`
 	Exec        []string  `toml:"exec" doc:"a program and its arguments, run in the scenario's directory; see docs/programs.md"`
 	Mode        string    `toml:"mode" default:"node" enum:"node app" doc:"node: the program replaces the built-in node; app: the program runs on top of the built-in node, which does the routing"`
+	Go          string    `toml:"go" doc:"the name of a host program in Options.Hosts: ordinary Go network code that runs on top of the built-in node; conflicts with exec"`
 	Params      Params    `toml:"params" doc:"parameters for a program or a node in Go, which defines their keys; see docs/go.md"`
 }
 
@@ -312,5 +314,5 @@ type Record struct {
 	Programs map[string]string `toml:"programs" doc:"SHA-256 hashes of the programs' files"`
 	FailFast bool              `toml:"fail_fast" default:"false" doc:"whether the run ended at its first failure"`
 	Without  []string          `toml:"without" doc:"a message that was omitted from the run: the name of its traffic entry, its origin, and its number at that origin, counted from 0"`
-	Code     string            `toml:"code" doc:"the Go types that replaced built-in nodes or policies; only a binary that contains them can replay the run"`
+	Code     string            `toml:"code" doc:"the Go types that replaced built-in nodes or policies, and the host programs with the versions of Go and the overlay; only a binary that contains them can replay the run"`
 }

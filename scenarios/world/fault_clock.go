@@ -48,7 +48,7 @@ func (f Skew) begin(w *World, id netmodel.FaultID, _ uint64) {
 		}
 		own = own.Skewed(w.engine.Now(), f.Offset, f.Drift)
 		t.skews = append(t.skews, skew{id, &own})
-		p.clock = &own
+		p.setClock(&own, w.engine.Now())
 	}
 }
 
@@ -62,8 +62,25 @@ func (f Skew) end(w *World, id netmodel.FaultID, _ uint64) {
 				break
 			}
 		}
-		if p.clock = t.unskewed; len(t.skews) > 0 {
-			p.clock = t.skews[len(t.skews)-1].clock
+		own := t.unskewed
+		if len(t.skews) > 0 {
+			own = t.skews[len(t.skews)-1].clock
 		}
+		p.setClock(own, w.engine.Now())
 	}
+}
+
+// setClock replaces the node's clock at true time t, and remembers by how much it jumped.
+func (p *nodeState) setClock(c *clock.Clock, t clock.Time) {
+	before := p.now(t)
+	p.clock = c
+	p.faults.jumps += p.now(t).Sub(before)
+}
+
+// monotonic returns the time on the node's clock without its jumps.
+func (p *nodeState) monotonic(t clock.Time) clock.Time {
+	if p.faults == nil {
+		return p.now(t)
+	}
+	return p.now(t).Add(-p.faults.jumps)
 }

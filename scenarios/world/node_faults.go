@@ -2,6 +2,7 @@ package world
 
 import (
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/mesh"
@@ -30,8 +31,9 @@ type nodeFaults struct {
 
 	deferred []deferred // in the order in which the inputs came
 
-	skews    []skew       // active skews, in the order in which they began
-	unskewed *clock.Clock // the node's clock without skews
+	skews    []skew        // active skews, in the order in which they began
+	unskewed *clock.Clock  // the node's clock without skews
+	jumps    time.Duration // sum of the jumps of its clock
 }
 
 // activeFault is an outage that has begun and not ended.

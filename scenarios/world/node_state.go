@@ -81,7 +81,7 @@ func (w *World) createNode(id sim.NodeID) error {
 	node, err := spec.New(NodeEnv{
 		Self: id, Names: w.names, Neighbours: w.net.Neighbours(id), Costs: w.net.Costs(id), Oracle: w.net,
 		Identity: s.identities[id], Keyring: s.keyring, Author: s.authors[id], Memory: s.memory, Stable: &s.stable[id],
-		Now: w.engine.Now, Store: &s.stores[id],
+		Now: w.engine.Now, Monotonic: func() clock.Time { return w.nodes[id].monotonic(w.engine.Now()) }, Store: &s.stores[id],
 		Draws: stream("draws"), Hello: stream("hello"), Gossip: stream("gossip"), Handshake: stream("handshake"), Claims: stream("claims"),
 		Sync: stream("sync"), Announce: stream("announce"), Adversary: stream("adversary"), Session: stream("session"),
 		Adaptive: stream("adaptive"),

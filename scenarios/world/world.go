@@ -86,6 +86,8 @@ type NodeEnv struct {
 	Params Params      // from the scenario
 
 	Now func() clock.Time // true time, which only programs may know: their monotonic clock follows it
+	// Monotonic returns the node's clock without the jumps that skews cause. It drifts with that clock.
+	Monotonic func() clock.Time
 
 	Draws sim.Stream // random draws for custom nodes; a key and a copy number identify a draw
 

@@ -74,6 +74,7 @@ type checked struct {
 	Digest          string            `json:"digest"`
 	Runs            []checkedRun      `json:"runs"`
 	FirstDifference *trace.Difference `json:"first_difference"`
+	LikelyCause     string            `json:"likely_cause,omitempty"`
 }
 
 func (a *app) check(files []string, single bool, f batchFlags) error {
@@ -138,6 +139,9 @@ func (o *fileOutcome) checked(s *scenarios.Scenario, out *checked) {
 		if d := out.FirstDifference; d != nil {
 			o.note = fmt.Sprintf("event #%d at %v differs", d.Seq, d.T)
 		}
+		if out.LikelyCause != "" {
+			o.note = out.LikelyCause
+		}
 		c.Failure = &cireport.Problem{Type: "different", Message: o.note, Text: o.note}
 	}
 	o.cases = []cireport.Case{c}
@@ -164,9 +168,20 @@ func (c *checker) check() (*checked, error) {
 		return nil, rerun.ErrInterrupted
 	}
 	out := &checked{OK: true, Digest: r.Digest, Runs: []checkedRun{{"this process", r.Digest}}}
-	for _, how := range runVariants {
+	again, err := rerun.RepeatHosts(c.scenario, c.options, r)
+	if err != nil {
+		return nil, err
+	}
+	if again != nil {
+		out.Runs = append(out.Runs, checkedRun{"this process, again", again.Digest})
+		if again.Cause != "" { // further runs in this process would differ too, or crash
+			out.OK, out.LikelyCause = false, again.Cause
+			return out, nil
+		}
+	}
+	for i, how := range runVariants {
 		if c.finished != nil {
-			c.finished(len(out.Runs))
+			c.finished(1 + i)
 		}
 		digest, err := c.runInProcess(how)
 		if err != nil {
@@ -259,6 +274,8 @@ func (a *app) reportCheck(name string, out *checked) error {
 		}
 	}
 	switch {
+	case out.LikelyCause != "":
+		p.line("  %s", out.LikelyCause)
 	case out.FirstDifference != nil:
 		p.line("  %s", p.wording("a is the run of a new process, b that of this one", "a is the run in a new process, b is the run in this process"))
 		p.difference(out.FirstDifference)

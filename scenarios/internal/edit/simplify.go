@@ -41,7 +41,7 @@ type pathStep struct {
 
 // fixedKeys lists the keys that are never simplified: names, the rule for ties, and what a file
 // records.
-var fixedKeys = []string{"version", "ties", "name", "epoch", "id", "key", "sweep", "fuzz", "record", "files", "expect", "kind", "after", "exec", "mode", "params"}
+var fixedKeys = []string{"version", "ties", "name", "epoch", "id", "key", "sweep", "fuzz", "record", "files", "expect", "kind", "after", "exec", "go", "mode", "params"}
 
 func (w *simplifier) table(path string, v reflect.Value, steps []pathStep) {
 	for _, f := range schema.Schemas[v.Type()].Fields {

@@ -162,7 +162,7 @@ func messageTypes(s *schema.Scenario) []string {
 // they run Go code of the user's.
 func reporters(s *schema.Scenario, nodes []string) (all []string) {
 	switch {
-	case build.CodeOf(s).String() != "" || build.RecordedCode(s) != "":
+	case build.CodeOf(s).String() != "" || build.RecordedCode(s) != "" || build.HasHosts(s):
 		return nodes
 	case !build.HasPrograms(s):
 		return nil

@@ -26,6 +26,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	if m.NodesOpen || r.Touches("node", "node_defaults") {
 		return
 	}
+	checkHosts(s, r, m)
 	var inNodeMode []string
 	exec := build.ExecIndex(s)
 	for _, n := range m.Nodes {

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -251,7 +253,11 @@ func errorText(err error) string {
 func sameSeed(c *Case) string {
 	s := must(scenarios.LoadBytes(c.resolved().TOML(), "again.toml", c.Scenario.WithExecOf()))
 	if r := c.runWithDigest(s, scenarios.Options{}); r.Digest != c.Result.Digest {
-		return fmt.Sprintf("the digest is %s in the first run, but %s in the second%s", c.Result.Digest, r.Digest, c.firstDifference(s))
+		hint := ""
+		if build.HasHosts((*schema.Scenario)(s)) {
+			hint = "; " + build.SharedStateHint
+		}
+		return fmt.Sprintf("the digest is %s in the first run, but %s in the second%s%s", c.Result.Digest, r.Digest, hint, c.firstDifference(s))
 	}
 	return ""
 }

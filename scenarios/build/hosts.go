@@ -1,0 +1,214 @@
+package build
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/mesh"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// Hosts is a set of named Go programs with goroutines, timers and sockets. The type Programs of
+// package meshsim/host implements it.
+type Hosts interface {
+	// Names returns the names of the programs, sorted.
+	Names() []string
+	// Runtime returns the versions of Go and of the runtime overlay, as in "go1.26.8, overlay 1".
+	// It returns an error if this binary can't run hosts.
+	Runtime() (string, error)
+	// NewHost returns the host of one node for a whole run. epoch is the date at time 0.
+	NewHost(program string, env world.NodeEnv, epoch time.Time) Host
+}
+
+// Host is the protocol that runs a node's host program. It starts the program at each Start input.
+type Host interface {
+	mesh.Protocol
+	// Kill ends the program's goroutines, if it has any.
+	Kill()
+	// Failure returns why the program failed the run, or "", and the stack trace if there is one.
+	Failure() (cause string, stack []byte)
+}
+
+// HasHosts reports whether the scenario selects a host program.
+func HasHosts(s *schema.Scenario) bool {
+	return s.NodeDefaults.Go != "" || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Go != nil && *n.Go != "" })
+}
+
+// HostIndex returns a function that gives a node's host program, or "", and the table that names it.
+func HostIndex(s *schema.Scenario) func(id string) (program, table string) {
+	tables := map[string]int{}
+	for i := range s.Nodes {
+		if s.Nodes[i].Go != nil {
+			tables[s.Nodes[i].ID] = i
+		}
+	}
+	return func(id string) (string, string) {
+		if i, ok := tables[id]; ok {
+			return *s.Nodes[i].Go, schema.ElementPath("node", i)
+		}
+		return s.NodeDefaults.Go, "node_defaults"
+	}
+}
+
+// checkHosts returns an error unless the code can run the scenario's host programs.
+func checkHosts(s *schema.Scenario, c Code) error {
+	switch {
+	case c.Hosts == nil && (c.PerRun != nil || !HasHosts(s)): // PerRun may still provide them
+		return nil
+	case !HasHosts(s):
+		return noHostSelected(c.Hosts)
+	}
+	r := s.NewReport()
+	check := func(table, name string) {
+		switch {
+		case name == "":
+		case c.Hosts == nil:
+			r.Add(table+".go", name, "is a host program that this binary does not contain; in the Go module that sets Options.Hosts, use `meshsim go run . …`")
+		case !slices.Contains(c.Hosts.Names(), name):
+			r.Add(table+".go", name, "is not a host program of this binary; allowed: %s", hostNames(c.Hosts))
+		}
+	}
+	check("node_defaults", s.NodeDefaults.Go)
+	for i, n := range s.Nodes {
+		if n.Go != nil {
+			check(schema.ElementPath("node", i), *n.Go)
+		}
+	}
+	if _, err := r.Result(); err != nil {
+		return err
+	}
+	_, err := c.Hosts.Runtime()
+	return err
+}
+
+// noHostSelected is the error for a run that would pass without executing any of the user's programs.
+func noHostSelected(h Hosts) error {
+	names := h.Names()
+	if len(names) == 0 {
+		return errors.New("Options.Hosts contains no program")
+	}
+	return fmt.Errorf("no node runs a host program of this binary (%s); select one with go = %q under [node_defaults] or [[node]]", hostNames(h), names[0])
+}
+
+func hostNames(h Hosts) string {
+	if names := h.Names(); len(names) > 0 {
+		return strings.Join(names, ", ")
+	}
+	return "none"
+}
+
+// describeHosts names host programs and their runtime, for records. RuntimeChange parses it.
+func describeHosts(h Hosts, programs []string) string {
+	runtime, err := h.Runtime()
+	if err != nil {
+		runtime = "no overlay"
+	}
+	return fmt.Sprintf("hosts %s [%s]", strings.Join(programs, " "), runtime)
+}
+
+var hostRuntime = regexp.MustCompile(`\bhosts .* \[([^\]]*overlay[^\]]*)\]`)
+
+// RuntimeChange compares two descriptions of code. It explains why the runs may differ if their
+// hosts have different versions of Go or of the overlay, and otherwise returns "".
+func RuntimeChange(recorded, now string) string {
+	a, b := hostRuntime.FindStringSubmatch(recorded), hostRuntime.FindStringSubmatch(now)
+	if a == nil || b == nil || a[1] == b[1] {
+		return ""
+	}
+	return fmt.Sprintf("the run was recorded with %s, but this binary has %s; host programs may run differently with other versions", a[1], b[1])
+}
+
+// SharedStateHint is the likely cause when two runs of a scenario with hosts differ.
+const SharedStateHint = "the likely cause is package-level state, which all hosts and runs in a process share; create the state inside the host program instead"
+
+// nodeHost is a node's host program.
+type nodeHost struct {
+	program string // "" if the node has none
+	host    Host   // nil until the node is created
+}
+
+// SelectHosts assigns host programs to nodes. CheckCode must have accepted the options.
+func (b *Builder) SelectHosts() error {
+	if b.Options.Hosts == nil {
+		return nil
+	}
+	programOf := HostIndex(b.Scenario)
+	b.hosts = make([]nodeHost, len(b.Mesh.Nodes))
+	for i, n := range b.Mesh.Nodes {
+		b.hosts[i].program, _ = programOf(n.ID)
+	}
+	if len(b.hostPrograms()) == 0 {
+		return noHostSelected(b.Options.Hosts)
+	}
+	return nil
+}
+
+// hostPrograms returns the names of the programs that nodes run, sorted.
+func (b *Builder) hostPrograms() (names []string) {
+	for _, h := range b.hosts {
+		if h.program != "" && !slices.Contains(names, h.program) {
+			names = append(names, h.program)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (b *Builder) isHost(id sim.NodeID) bool { return b.hosts != nil && b.hosts[id].program != "" }
+
+// hostOf returns the host of a node that has a program. The host outlives the node's crashes.
+func (b *Builder) hostOf(env world.NodeEnv) Host {
+	h := &b.hosts[env.Self]
+	if h.host == nil {
+		h.host = b.Options.Hosts.NewHost(h.program, env, b.Scenario.Epoch)
+	}
+	return h.host
+}
+
+// nodeDown ends the program or the host program of a node that crashed.
+func (b *Builder) nodeDown(id sim.NodeID) {
+	if b.Programs != nil {
+		b.Programs.Crash(id)
+	}
+	if b.hosts != nil && b.hosts[id].host != nil {
+		b.hosts[id].host.Kill()
+	}
+}
+
+// Close ends the programs and the host programs of all nodes.
+func (b *Builder) Close() {
+	b.Programs.Close()
+	for _, h := range b.hosts {
+		if h.host != nil {
+			h.host.Kill()
+		}
+	}
+}
+
+// HostFailure returns a node whose host program failed the run, and why. node is "" if none did.
+func (b *Builder) HostFailure() (node, cause string, stack []byte) {
+	for id, h := range b.hosts {
+		if h.host == nil {
+			continue
+		}
+		if cause, stack := h.host.Failure(); cause != "" {
+			return b.Mesh.Nodes[id].ID, cause, stack
+		}
+	}
+	return "", "", nil
+}
+
+// HostNotes returns the notes that are known only at the end of a run with hosts, since a host
+// program may read its params at any time.
+func (b *Builder) HostNotes() []string {
+	if b.hosts == nil {
+		return nil
+	}
+	return b.unreadParams()
+}
