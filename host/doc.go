@@ -1,0 +1,41 @@
+// Package host runs ordinary Go network code, with goroutines, timers and sockets, on the nodes of
+// a scenario.
+//
+//	func web(h *host.Host) error {
+//		if h.Name == "n0" {
+//			return http.ListenAndServe(":80", handler)
+//		}
+//		// Request http://n0/, and then:
+//		h.Report("answers", n)
+//		return nil
+//	}
+//
+//	func main() { os.Exit(cli.MainWith(scenarios.Options{Hosts: host.Programs{"web": web}})) }
+//
+// The scenario selects the program with go = "web" under [node_defaults] or [[node]]. Build with
+// "meshsim go run", "meshsim go test" or "meshsim go build", which add an overlay to the Go runtime.
+// Without the overlay the package builds, but a scenario with hosts is refused.
+//
+// # Faults and time
+//
+// Packets are messages of the types UDP and TCP that the built-in node routes, so all routing
+// strategies and faults apply. Their bytes are part of the digest.
+//
+// A crash kills the node's goroutines without running deferred calls, whatever its key lose says.
+// The program is called again at the restart. A pause stops the goroutines while the clock goes on.
+//
+// Each node has its own clock, which starts at the scenario's epoch. An offset or a skew moves
+// time.Now, but not time.Since or timers. Drift affects all of them. Computing takes no time.
+//
+// # Failures
+//
+// A run fails if a program returns an error, calls [Host.Failf], or has an unrecovered panic in any
+// goroutine. Run then returns a *scenarios.Crash. Package net/http recovers from panics in handlers,
+// so use Failf for assertions there.
+//
+// # Package-level state
+//
+// All hosts and runs in a process share package-level variables, and a crash does not reset them.
+// Create state inside the program. "meshsim check" repeats the run in one process, and reports
+// shared state if the second run differs. It can't see shared state that leaves both runs the same.
+package host

@@ -1,0 +1,178 @@
+package host
+
+import (
+	"fmt"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/host/internal/process"
+	"meshsim/host/internal/sockets"
+	"meshsim/mesh"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+const (
+	// maxWait bounds the simulator's timers, so that a very long sleep can't overflow the clock.
+	maxWait = 1000 * time.Hour
+	// loopbackDelay is the latency of a packet from a node to itself. It is not zero, so that time
+	// passes for a program that talks only to itself.
+	loopbackDelay = 10 * time.Microsecond
+	// loopbackTag marks the timer of such a packet. The tags of the program's timers start at 1.
+	loopbackTag = 0
+)
+
+// node is the protocol that steps a host's goroutines. The built-in router carries their packets.
+// A node lasts for the whole run, while each incarnation has a new Host and process.
+type node struct {
+	env   world.NodeEnv
+	name  string // of the program
+	main  func(*Host) error
+	epoch time.Duration // the date at time 0, relative to process.Epoch
+
+	incarnation
+
+	mu      sync.Mutex // guards the fields below, which the program's goroutines write
+	actions []func(*mesh.Context)
+	failure string
+	stack   []byte // of the failure
+}
+
+// incarnation is the state that a crash destroys.
+type incarnation struct {
+	process  *process.Process // nil while the node is down
+	network  *sockets.Stack
+	started  clock.Time    // on the node's monotonic clock
+	due      time.Duration // when the current timer fires, since started
+	tag      uint64        // of the current timer; timers with older tags are ignored
+	loopback []func()      // deliveries of packets to the node itself, oldest first
+}
+
+// Types implements mesh.Protocol.
+func (*node) Types() []string { return []string{"UDP", "TCP"} }
+
+// Take implements mesh.Protocol.
+func (n *node) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reason {
+	packet, ok := mesh.BytesOf(e.Payload)
+	if !ok {
+		return trace.UnknownType
+	}
+	n.step(c, n.delivery(e.Origin, e.Type, packet))
+	return trace.NoReason
+}
+
+func (n *node) delivery(from sim.NodeID, protocol string, packet []byte) func() {
+	network := n.network
+	return func() { network.Receive(from, protocol, packet) }
+}
+
+// Tell implements mesh.Protocol.
+func (n *node) Tell(c *mesh.Context, in *mesh.Input) {
+	switch {
+	case in.Kind == mesh.Start:
+		n.start(c, in.Tag, in.Lose)
+	case in.Kind != mesh.Timer || n.process == nil:
+	case in.Tag == loopbackTag:
+		deliver := n.loopback[0]
+		n.loopback[0], n.loopback = nil, n.loopback[1:]
+		n.step(c, deliver)
+	case in.Tag == n.tag:
+		n.due = process.Never
+		n.step(c, nil)
+	}
+}
+
+// start calls the program in a new process.
+func (n *node) start(c *mesh.Context, number uint64, lost trace.StateLoss) {
+	n.Kill()
+	env := &n.env
+	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, Send: n.send})
+	n.started, n.due = env.Monotonic(), process.Never
+	n.process = process.New(env.Draws.Draw(sim.Key{N: number}, 0), n.network, func(p any) {
+		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
+	})
+	h := &Host{Name: env.Names[env.Self], Incarnation: int(number), Nodes: slices.Clone(env.Names), Params: env.Params, node: n, lost: lost}
+	n.step(c, func() {
+		if err := n.main(h); err != nil {
+			n.fail(fmt.Sprintf("the program %s returned an error: %v", n.name, err), nil)
+		}
+	})
+}
+
+// step runs f, if it is not nil, and the goroutines until all are blocked. It then performs their
+// actions.
+func (n *node) step(c *mesh.Context, f func()) {
+	if n.process == nil { // the program has failed
+		return
+	}
+	now := n.env.Monotonic().Sub(n.started)
+	next := n.process.Step(now, n.epoch+time.Duration(c.Now), f)
+
+	n.mu.Lock()
+	actions, failure := n.actions, n.failure
+	n.actions = nil
+	n.mu.Unlock()
+	for _, act := range actions {
+		act(c)
+	}
+	switch {
+	case failure != "":
+		n.Kill()
+		c.Outbox().Halt(failure)
+	case next < n.due:
+		wait := min(max(next-now, 1), maxWait)
+		n.due, n.tag = now+wait, n.tag+1
+		c.Wake(wait, n.tag)
+	}
+}
+
+// queue adds an action for the end of the current step. The program's goroutines never use the
+// Context themselves, so that the simulator's code runs outside their process.
+func (n *node) queue(act func(*mesh.Context)) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.failure == "" { // the trace ends at the failure, although other goroutines finish the step
+		n.actions = append(n.actions, act)
+	}
+}
+
+// send queues a packet of the network stack.
+func (n *node) send(to sim.NodeID, protocol string, packet []byte) {
+	packet = slices.Clone(packet)
+	n.queue(func(c *mesh.Context) {
+		if to != n.env.Self {
+			c.Send(protocol, mesh.NewBytes(packet), to)
+			return
+		}
+		n.loopback = append(n.loopback, n.delivery(to, protocol, packet))
+		c.Wake(loopbackDelay, loopbackTag)
+	})
+}
+
+// fail ends the run after the current step. The first failure counts.
+func (n *node) fail(cause string, stack []byte) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.failure == "" {
+		n.failure, n.stack = cause, stack
+	}
+}
+
+// Failure implements build.Host.
+func (n *node) Failure() (cause string, stack []byte) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.failure, n.stack
+}
+
+// Kill implements build.Host.
+func (n *node) Kill() {
+	if n.process != nil {
+		n.process.Kill()
+	}
+	n.incarnation = incarnation{}
+}

@@ -1,0 +1,41 @@
+package host
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"runtime"
+	"slices"
+	"time"
+
+	"meshsim/host/internal/process"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/world"
+)
+
+// Programs maps names to host programs. Assign it to Options.Hosts of package scenarios, and
+// select a program with the key go under [node_defaults] or [[node]].
+//
+// A program is called when its node starts, and again after each crash. An error fails the run.
+// If the program returns nil, the goroutines that it started keep running.
+//
+// The methods implement [build.Hosts]; only the simulator calls them.
+type Programs map[string]func(*Host) error
+
+var errNoOverlay = errors.New("host programs need the runtime overlay, and this binary was built without it; use `meshsim go run . …` or `meshsim go test` in place of the go command")
+
+// Names returns the names of the programs, sorted.
+func (p Programs) Names() []string { return slices.Sorted(maps.Keys(p)) }
+
+// Runtime returns the versions of Go and of the overlay, or an error without the overlay.
+func (Programs) Runtime() (string, error) {
+	if !process.Available {
+		return "", errNoOverlay
+	}
+	return fmt.Sprintf("%s, overlay %s", runtime.Version(), process.Version), nil
+}
+
+// NewHost returns the protocol that runs a program on one node.
+func (p Programs) NewHost(program string, env world.NodeEnv, epoch time.Time) build.Host {
+	return &node{env: env, name: program, main: p[program], epoch: epoch.Sub(process.Epoch)}
+}
