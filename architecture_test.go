@@ -63,6 +63,7 @@ var layers = map[string][]string{
 	"internal/xmlout":   {},
 	"internal/msgtype":  {},
 	"internal/termtext": {},
+	"internal/overlay":  {"internal/overlay"},
 	"internal/outfile":  {"internal/termtext"},
 	"netmodel":          {"clock", "sim", "sim/planted"},
 	"netmodel/graph":    {"clock", "sim", "netmodel…", "internal/human", "internal/xmlout"},
@@ -103,7 +104,7 @@ var layers = map[string][]string{
 	// The front door, and what uses it.
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile", "internal/human", "internal/msgtype"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
-	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/cireport", "internal/outfile", "internal/termtext", "internal/human"},
+	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/cireport", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.

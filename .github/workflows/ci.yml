@@ -140,3 +140,21 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: go.sum
       - run: bash .ci/raft
+  hosts: # every night: simulated hosts under stress, and real libraries on them
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        go: ["1.26.0", "1.26.x"] # the first and the latest release of each supported version
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: ${{ matrix.go }}
+          check-latest: true
+          cache-dependency-path: go.sum
+      - run: bash .ci/hosts nightly

@@ -1,34 +1,114 @@
 package overlay
 
 import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
-	"runtime"
+	"syscall"
 )
 
-// Command returns the go command with the overlay.
-func Command(args []string) (*exec.Cmd, error) {
-	p, err := patchFor(runtime.Version())
+// Run runs the go command with the overlay, on the standard streams of this process, and
+// returns its exit status. args begins with run, test, build or vet.
+func Run(args []string) (status int, err error) {
+	line, err := parseArgs(args)
 	if err != nil {
-		return nil, err
+		return 0, err
 	}
-	out, err := exec.Command("go", "env", "GOROOT").Output()
+	env, err := readGoEnv(line.dir)
 	if err != nil {
-		return nil, err
-	}
-	root := string(out[:len(out)-1])
-	files, err := p.apply(os.DirFS(filepath.Join(root, "src")))
-	if err != nil {
-		return nil, err
+		return 0, err
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
+		return 0, fmt.Errorf("the overlay needs a cache directory: %w", err)
+	}
+	cmd, err := command(line, env, filepath.Join(cache, "meshsim", "overlay"))
+	if err != nil {
+		return 0, err
+	}
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	return runForwardingSignals(cmd)
+}
+
+// goEnv describes the toolchain that the go command selects.
+type goEnv struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS string }
+
+func readGoEnv(dir string) (env goEnv, err error) {
+	cmd := exec.Command("go", "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS")
+	cmd.Dir = dir // go.mod may select another toolchain
+	out, err := cmd.Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		return env, fmt.Errorf("go env failed: %s", bytes.TrimSpace(exit.Stderr))
+	} else if err != nil {
+		return env, fmt.Errorf("can't run the go command: %v", err)
+	}
+	err = json.Unmarshal(out, &env)
+	return env, err
+}
+
+// command stores the overlay for a toolchain in cache, and returns the go command that uses it.
+func command(line commandLine, env goEnv, cache string) (*exec.Cmd, error) {
+	if err := line.inherit(env.GOFLAGS); err != nil {
 		return nil, err
 	}
-	index, err := store(filepath.Join(cache, "meshsim", "overlay"), root, files)
+	p, err := patchFor(env.GOVERSION)
 	if err != nil {
 		return nil, err
 	}
-	return exec.Command("go", append([]string{args[0], "-overlay=" + index, "-tags=meshsim_host"}, args[1:]...)...), nil
+	files, err := p.apply(os.DirFS(filepath.Join(env.GOROOT, "src")))
+	if err != nil {
+		return nil, fmt.Errorf("the overlay does not fit the sources of %s in %s: %v", env.GOVERSION, env.GOROOT, err)
+	}
+	program, root, environ := "go", env.GOROOT, []string(nil)
+	if rel, err := filepath.Rel(env.GOMODCACHE, root); err == nil && filepath.IsLocal(rel) {
+		if root, err = linkRoot(cache, root); err != nil {
+			return nil, err
+		}
+		// Switching toolchains again would reset GOROOT.
+		program, environ = filepath.Join(root, "bin", "go"), []string{"GOROOT=" + root, "GOTOOLCHAIN=local"}
+	}
+	index, err := store(cache, root, files)
+	if err != nil {
+		return nil, err
+	}
+	cmd := exec.Command(program, line.withOverlay(index)...)
+	cmd.Env = append(cmd.Environ(), environ...)
+	return cmd, nil
+}
+
+// runForwardingSignals runs cmd and returns its exit status. Like a shell, it returns 128
+// plus the signal's number if a signal ended the command.
+func runForwardingSignals(cmd *exec.Cmd) (int, error) {
+	signals := make(chan os.Signal, 1)
+	for _, s := range []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT} {
+		if !signal.Ignored(s) { // as under nohup, which the command must inherit
+			signal.Notify(signals, s)
+		}
+	}
+	defer signal.Stop(signals)
+	if err := cmd.Start(); err != nil {
+		return 0, err
+	}
+	done := make(chan error, 1)
+	go func() { done <- cmd.Wait() }()
+	for {
+		select {
+		case s := <-signals:
+			_ = cmd.Process.Signal(s) // fails if the command has just ended
+		case err := <-done:
+			exit, ok := errors.AsType[*exec.ExitError](err)
+			if !ok {
+				return 0, err
+			}
+			if status, ok := exit.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+				return 128 + int(status.Signal()), nil
+			}
+			return exit.ExitCode(), nil
+		}
+	}
 }

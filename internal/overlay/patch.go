@@ -39,8 +39,8 @@ func patchFor(goVersion string) (patch, error) {
 	p, ok := patches[version.Lang(release)]
 	if !ok {
 		supported := slices.SortedFunc(maps.Keys(patches), version.Compare)
-		return patch{}, fmt.Errorf("simulated hosts do not support %s, only %s; select a supported version, for example with GOTOOLCHAIN=%s.8",
-			goVersion, strings.Join(supported, ", "), supported[0])
+		return patch{}, fmt.Errorf("simulated hosts do not support %s, only %s; install a supported version, or select one with GOTOOLCHAIN",
+			goVersion, strings.Join(supported, ", "))
 	}
 	return p, nil
 }

@@ -39,6 +39,7 @@ func (a *app) addCommands(root *cobra.Command) {
 
 		{author, a.scenarioCommand()},
 		{author, a.externalCommand()},
+		{author, a.goCommand()},
 	} {
 		row.command.GroupID = row.group.ID
 		root.AddCommand(row.command)

@@ -25,7 +25,7 @@ func TestHelpGroupsCommands(t *testing.T) {
 		Run run sweep fuzz demo
 		Debug explain inspect shrink blame fork replay diff check
 		Analyse report export topology
-		Author scenario external
+		Author scenario external go
 		Additional version help completion`), got)
 }
 

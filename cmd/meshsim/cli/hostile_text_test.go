@@ -84,7 +84,7 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 		{"fuzz s.toml --faults=" + odd, 2}, {"explain dies.toml", 0}, {"explain p.toml --event 20", 0},
 		{"topology s.toml -v", 0}, {"topology s.toml --rank --suggest 2", 0}, {"export p.jsonl --out " + odd + ".csv", 0}, {"report p.jsonl --out " + odd + ".html", 0},
 		{"scenario validate s.toml", 0}, {"scenario import net.csv --out " + odd + ".toml", 0}, {"scenario new " + odd + "2.toml", 0},
-		{"scenario list " + odd, 2}, {"scenario show " + odd, 2}, {"demo " + odd, 2}, {"help " + odd, 2},
+		{"scenario list " + odd, 2}, {"scenario show " + odd, 2}, {"demo " + odd, 2}, {"help " + odd, 2}, {"go " + odd, 2},
 		{"external new " + odd + " --lang python", 0}, {"external check -- perl p.pl die", 1},
 	} {
 		args := strings.Split(c.line, " ")

@@ -2,6 +2,7 @@ package process
 
 import (
 	"math"
+	"sync/atomic"
 	"time"
 )
 
@@ -22,7 +23,12 @@ type scheduler interface {
 // A Process is a set of goroutines with their own clock and random number generators.
 // Its methods must be called from outside every process, and not concurrently.
 type Process struct {
-	scheduler scheduler // nil after Kill
+	// Label names the process in the watchdog's message. Set it before the first step.
+	Label string
+
+	scheduler scheduler     // nil after Kill
+	phase     atomic.Uint64 // incremented before and after each step, so odd during one
+	killed    chan struct{} // stops the watchdog
 }
 
 // New returns a process without goroutines. It panics unless [Available] is true.
@@ -30,7 +36,7 @@ type Process struct {
 // Package net finds value through the runtime and uses it as the network. onPanic receives
 // each unrecovered panic. It runs on the panicking goroutine, which then blocks forever.
 func New(seed uint64, value any, onPanic func(any)) *Process {
-	return &Process{scheduler: newScheduler(seed, value, onPanic)}
+	return &Process{Label: "a simulated host", scheduler: newScheduler(seed, value, onPanic), killed: make(chan struct{})}
 }
 
 // Step sets the monotonic clock and the wall clock, both relative to [Epoch], starts f in a
@@ -40,6 +46,10 @@ func (p *Process) Step(mono, wall time.Duration, f func()) (next time.Duration) 
 	if p.scheduler == nil {
 		return Never
 	}
+	if p.phase.Add(1) == 1 {
+		go p.watch(p.scheduler)
+	}
+	defer p.phase.Add(1)
 	epoch := Epoch.UnixNano()
 	when := p.scheduler.Step(epoch+int64(mono), epoch+int64(wall), f)
 	if when == 0 || when == math.MaxInt64 { // the runtime clamps a timer that overflows
@@ -54,5 +64,6 @@ func (p *Process) Kill() {
 	if p.scheduler != nil {
 		p.scheduler.Kill()
 		p.scheduler = nil
+		close(p.killed)
 	}
 }

@@ -4,19 +4,17 @@
 package main
 
 import (
-	"log"
+	"fmt"
 	"os"
 
 	"meshsim/internal/overlay"
 )
 
 func main() {
-	cmd, err := overlay.Command(os.Args[1:])
+	status, err := overlay.Run(os.Args[1:])
 	if err != nil {
-		log.Fatal(err)
+		fmt.Fprintln(os.Stderr, "gohost:", err)
+		status = 2
 	}
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
-	if err := cmd.Run(); err != nil {
-		log.Fatal(err)
-	}
+	os.Exit(status)
 }

@@ -1,0 +1,28 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"meshsim/internal/overlay"
+)
+
+func (a *app) goCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "go run|test|build|vet [ARG...]",
+		Short: "Run the go command with the runtime that simulated hosts need",
+		Long: `Run the go command with an overlay that makes the goroutines, timers and sockets of
+simulated hosts deterministic. The overlay is generated from the installed Go into the
+user's cache directory. Never ship a binary built with it: its hash seeds are fixed.
+
+All arguments go to the go command, and meshsim returns its exit status.`,
+		Example:            "  meshsim go test ./...\n  meshsim go run . fuzz web.toml",
+		DisableFlagParsing: true,
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if len(args) == 1 && (args[0] == "--help" || args[0] == "-h") {
+				return cmd.Help()
+			}
+			a.status, err = overlay.Run(args)
+			return err
+		},
+	}
+}
