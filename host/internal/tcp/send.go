@@ -37,7 +37,7 @@ func (c *Conn) flush(now time.Duration) {
 	out := &c.out
 	for k := c.nextChunk(); k != nil; k = c.nextChunk() {
 		if len(out.flight) == 0 {
-			c.retransmitAt = now + c.rtt.RTO
+			c.retransmitAt, c.probeInterval = now+c.rtt.RTO, 0
 		}
 		out.number++
 		k.Number, k.sentAt, k.lost = out.number, now, false
@@ -176,9 +176,11 @@ func (c *Conn) loseFlight(now time.Duration) {
 		case k.arrived:
 		case k.lost:
 			out.lost = append(out.lost, k)
+		case c.window.Size == MSS: // a repeated time-out keeps the slow-start threshold
+			k.lost, out.lost = true, append(out.lost, k)
 		default:
 			c.markLost(now-1, k) // recovery ends before the retransmission, so that it grows the window
 		}
 	}
-	c.window.Size = MSS
+	c.window.Size, c.window.InFlight = MSS, 0
 }

@@ -34,6 +34,8 @@ type timers struct {
 	lossAt       time.Duration // when an overtaken chunk counts as lost
 	orphanAt     time.Duration // when a closed end stops waiting for the peer's FIN
 
+	probeInterval time.Duration // between the probes of a closed window; 0 before the first
+
 	keepAlive   KeepAlive
 	keepAliveAt time.Duration
 	probes      int // unanswered keep-alive probes
@@ -103,15 +105,19 @@ func (c *Conn) tickIdle(now time.Duration) {
 }
 
 func (c *Conn) retransmit(now time.Duration) {
-	c.rtt.BackOff()
-	c.retransmitAt = now + c.rtt.RTO
 	switch {
 	case c.state != open:
-		c.synRepeated = true
+		c.rtt.BackOff()
+		c.synRepeated, c.retransmitAt = true, now+c.rtt.RTO
 		c.sendSYN()
-	case len(c.out.unacked) == 0: // the window is closed, and its update may have been lost
+	case len(c.out.unacked) == 0:
+		// The window is closed, and its update may have been lost. Probes have their own
+		// back-off, because a slow reader says nothing about the path.
+		c.probeInterval = min(2*max(c.probeInterval, c.rtt.RTO), rtoLimits.Max)
+		c.retransmitAt = now + c.probeInterval
 		c.send(Segment{Flags: ACK | Probe})
 	default:
+		c.rtt.BackOff()
 		c.loseFlight(now)
 		c.flush(now)
 	}
