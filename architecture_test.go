@@ -60,6 +60,7 @@ var layers = map[string][]string{
 	"internal/cireport": {"scenarios", "internal/outfile", "internal/termtext"},
 	"internal/delivery": {"clock", "sim", "trace"},
 	"internal/human":    {},
+	"internal/logline":  {"trace"},
 	"internal/xmlout":   {},
 	"internal/msgtype":  {},
 	"internal/termtext": {},
@@ -98,11 +99,11 @@ var layers = map[string][]string{
 	"scenarios/campaign/internal/traits":  {"scenarios/topology"},
 	"scenarios/campaign/internal/nemesis": {"sim", "scenarios", "scenarios/internal/validate", "scenarios/schema", "scenarios/topology"},
 	"scenarios/campaign/internal/swarm":   {"sim", "scenarios", "scenarios/campaign/internal/traits", "scenarios/internal/validate", "scenarios/schema"},
-	"scenarios/campaign/internal/oracle": {"clock", "mesh", "netmodel", "sim", "trace", "trace/analysis", "trust", "scenarios", "scenarios/build",
+	"scenarios/campaign/internal/oracle": {"clock", "mesh", "netmodel", "sim", "trace", "trace/analysis", "trust", "scenarios", "scenarios/build", "internal/logline",
 		"scenarios/campaign/internal/oracle…", "scenarios/campaign/internal/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology"},
 
 	// The front door, and what uses it.
-	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/outfile", "internal/human", "internal/msgtype"},
+	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
 	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/cireport", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
 }

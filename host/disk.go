@@ -62,6 +62,12 @@ type Disk struct {
 	used         int // the sum of all inodes' footprints
 }
 
+// Disk returns the node's disk, which keeps synced data through crashes.
+func (h *Host) Disk() *Disk {
+	h.mount.Do(func() { h.disk = mountDisk(h.node.env.Store, time.Sleep) })
+	return h.disk
+}
+
 // inode is a file's content, independent of its name.
 type inode struct {
 	number      int

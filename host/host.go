@@ -7,6 +7,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"meshsim/host/internal/sockets"
@@ -27,6 +28,9 @@ type Host struct {
 	node   *node
 	lost   trace.StateLoss // in the crash before this incarnation; NoLose at the first start
 	lastOp atomic.Uint64
+
+	mount sync.Once
+	disk  *Disk
 }
 
 // Addr returns the IP address of a node. An unknown name fails the run.

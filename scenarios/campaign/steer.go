@@ -66,7 +66,7 @@ func (m *moment) set(c *Case, e *trace.Event, peer sim.NodeID) {
 // eachSituation calls visit for the situations of a run, in order. If nodes emit custom events,
 // only those count, since their author chose them as the steps that matter.
 func eachSituation(c *Case, visit func(now situation, e *trace.Event, peer sim.NodeID)) {
-	each, custom := oracle.EachHappening, oracle.HasEvent(c, trace.ProgramEvent)
+	each, custom := oracle.EachHappening, oracle.HasCustomEvent(c)
 	if custom {
 		each = oracle.EachCustomEvent
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"meshsim/clock"
+	"meshsim/internal/logline"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -43,6 +44,22 @@ func happeningOf(e *trace.Event) (Happening, sim.NodeID) {
 	return Happening{e.Kind, cmp.Or(e.Why, e.By, e.State)}, e.Peer
 }
 
+// isCustomEvent excludes log lines, so that adding one does not change where faults are aimed.
+func isCustomEvent(e *trace.Event) bool { return e.Kind == trace.ProgramEvent && !logline.Is(e) }
+
+// HasCustomEvent reports whether EachCustomEvent has anything to visit.
+func HasCustomEvent(c *Case) bool {
+	if !HasEvent(c, trace.ProgramEvent) {
+		return false
+	}
+	for i := range c.Events {
+		if isCustomEvent(&c.Events[i]) {
+			return true
+		}
+	}
+	return false
+}
+
 // EachCustomEvent is like EachHappening for the events that programs and Go nodes emit. The peer is
 // the sender of the last message that the node received, or the node itself if there was none.
 func EachCustomEvent(c *Case, visit func(e *trace.Event, h Happening, peer sim.NodeID)) {
@@ -51,7 +68,7 @@ func EachCustomEvent(c *Case, visit func(e *trace.Event, h Happening, peer sim.N
 		e := &c.Events[i]
 		if from, ok := heard(e); ok {
 			senders[e.Node] = from
-		} else if e.Kind == trace.ProgramEvent {
+		} else if isCustomEvent(e) {
 			peer, ok := senders[e.Node]
 			if !ok {
 				peer = e.Node

@@ -1,0 +1,56 @@
+package host
+
+import (
+	"log/slog"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"meshsim/internal/human"
+	"meshsim/internal/logline"
+)
+
+// maxLogBytes limits a log line's message, and also its attributes.
+const maxLogBytes = 4096
+
+// heapAddress matches a pointer as package fmt prints it. Log lines are part of the digest, and
+// addresses differ between runs.
+var heapAddress = regexp.MustCompile(`\b0x[0-9a-f]{9,12}\b`)
+
+// Logger returns a logger whose lines, of all levels, appear in "meshsim logs" and "meshsim explain"
+// with the simulated time. Messages and attributes are each cut after 4 KiB.
+//
+// A line is a program event of the type host.log. It is part of the digest, so it must be the
+// same in every run. Pointers are not, so 0x followed by 9 to 12 hexadecimal digits is logged as
+// "0x…". Don't log stack traces, whose goroutine numbers also vary. "fuzz --faults" aims at
+// the events of Host.Event, but never at log lines.
+func (h *Host) Logger() *slog.Logger {
+	return newLogger(func(line logline.Line) { h.Event(logline.EventType, line) })
+}
+
+// newLogger returns a logger that passes its lines of all levels to emit.
+func newLogger(emit func(logline.Line)) *slog.Logger {
+	return slog.New(slog.NewTextHandler(logWriter(emit), &slog.HandlerOptions{Level: slog.Level(math.MinInt)}))
+}
+
+// logWriter splits the records of a slog.TextHandler, which arrive in one Write each, as
+// `time=… level=… msg=… key=value…`. It drops the time, because the event has its own.
+type logWriter func(logline.Line)
+
+func (emit logWriter) Write(record []byte) (int, error) {
+	_, text, _ := strings.Cut(strings.TrimSuffix(string(record), "\n"), slog.LevelKey+"=")
+	level, text, _ := strings.Cut(text, " "+slog.MessageKey+"=")
+	message, attrs, _ := strings.Cut(text, " ")
+	if strings.HasPrefix(text, `"`) {
+		quoted, _ := strconv.QuotedPrefix(text) // the handler quotes with package strconv
+		message, _ = strconv.Unquote(quoted)
+		attrs = strings.TrimPrefix(text[len(quoted):], " ")
+	}
+	emit(logline.Line{Level: level, Message: stableText(message), Attrs: stableText(attrs)})
+	return len(record), nil
+}
+
+func stableText(s string) string {
+	return human.ClipBytes(heapAddress.ReplaceAllLiteralString(s, "0x…"), maxLogBytes)
+}

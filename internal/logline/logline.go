@@ -1,0 +1,34 @@
+package logline
+
+import (
+	"encoding/json"
+	"strings"
+
+	"meshsim/trace"
+)
+
+// EventType is the event type of the program events whose payload is a Line.
+const EventType = "host.log"
+
+// Line is one record of a logger.
+type Line struct {
+	Level   string `json:"level"`
+	Message string `json:"message"`
+	Attrs   string `json:"attrs,omitempty"` // key=value pairs, as slog.TextHandler writes them
+}
+
+// Is reports whether e is a log line.
+func Is(e *trace.Event) bool { return e.Kind == trace.ProgramEvent && e.What == EventType }
+
+// Of returns the line in a log event. Any node can emit an event of this type, so a payload of
+// another form becomes the message.
+func Of(e *trace.Event) Line {
+	var line Line
+	if json.Unmarshal([]byte(e.Detail), &line) != nil || line.Level == "" {
+		return Line{Level: "INFO", Message: e.Detail}
+	}
+	return line
+}
+
+// Text returns the message and its attributes.
+func (l Line) Text() string { return strings.TrimSpace(l.Message + " " + l.Attrs) }
