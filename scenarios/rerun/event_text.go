@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/human"
+	"meshsim/internal/logline"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -87,6 +88,9 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 		return fmt.Sprintf("%s receives it, %v after it was sent, over %s", node, e.Latency, linkCount(len(e.Path)-1)) + attackText(e)
 	case trace.EnvelopeDropped:
 		return s.dropped(e)
+	}
+	if logline.Is(e) {
+		return s.logText(e)
 	}
 	place := ""
 	if e.Node != sim.NoNode {

@@ -239,7 +239,7 @@ func (q *failureExplainer) noRoute(e *trace.Event) error {
 }
 
 // circumstances describes what led up to a failure that has no more specific explanation:
-// the faults, and the numbers that programs reported.
+// the faults, the numbers that programs reported, and the log.
 func (q *failureExplainer) circumstances(f expect.Failure) error {
 	if err := q.faultsBefore(f.At); err != nil {
 		return err
@@ -249,7 +249,10 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 			return err
 		}
 	}
-	return nil
+	if q.run.Scenario.Code().IsZero() && q.run.options.Code().IsZero() {
+		return nil // only Go code logs, so save a rerun
+	}
+	return q.logsBefore(f.At, f.Value)
 }
 
 // lastEvents lists the last events before the failure.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/logline"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -28,6 +29,7 @@ const (
 //
 //   - the target's nearest triggers, such as the messages that led directly to it
 //   - the nodes' own events in its causal past, preferring recent events and rare types
+//   - the latest log lines in that past
 //   - the latest faults, crashes and restarts, even outside that past, because a fault that
 //     prevents a message leaves no causal link
 type history struct {
@@ -58,6 +60,7 @@ type pastEvents struct {
 	limit  int
 	latest map[nodeType][]*trace.Event
 	counts map[string]int // by category
+	logs   logTail
 }
 
 type nodeType struct {
@@ -72,7 +75,7 @@ func newHistory(names []string, order *analysis.Causality, target *trace.Event, 
 	}
 	limit := maxNodeEvents
 	for _, e := range append([]*trace.Event{target}, related...) {
-		h.pasts = append(h.pasts, &pastEvents{order.Past(e.Seq), e, limit, map[nodeType][]*trace.Event{}, map[string]int{}})
+		h.pasts = append(h.pasts, &pastEvents{order.Past(e.Seq), e, limit, map[nodeType][]*trace.Event{}, map[string]int{}, logTail{}})
 		h.required, limit = append(h.required, e.Seq), maxNodeEvents/2
 	}
 	return h
@@ -81,6 +84,8 @@ func newHistory(names []string, order *analysis.Causality, target *trace.Event, 
 // category groups events for selection, and names them in the list of omissions.
 func category(e *trace.Event) string {
 	switch {
+	case logline.Is(e):
+		return "log"
 	case e.Kind == trace.ProgramEvent:
 		return fmt.Sprintf("%q", e.What)
 	case e.Kind.OfEnvelope() || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes:
@@ -143,6 +148,10 @@ func (p *pastEvents) add(e *trace.Event) {
 	if category(e) == "packet" || e.Kind.OfMessage() || e.Kind == trace.ProgramAnswer || e.Kind == trace.NodeUp || e.Seq == p.of.Seq {
 		return
 	}
+	if logline.Is(e) {
+		p.logs.add(e)
+		return
+	}
 	key := nodeType{e.Node, category(e)}
 	p.latest[key] = lastOf(append(p.latest[key], new(e.Clone())), maxOfNodeType)
 	p.counts[key.category]++
@@ -199,7 +208,7 @@ func lastOf[T any](list []T, n int) []T { return list[max(0, len(list)-n):] }
 func (h *history) chain() CausalChain {
 	chosen := h.selectedFaults()
 	for _, p := range h.pasts {
-		chosen = append(chosen, p.selected()...)
+		chosen = slices.Concat(chosen, p.selected(), p.logs.latest(maxLogLines*p.limit/maxNodeEvents, p.of.Node))
 	}
 	for _, e := range chosen {
 		h.shown[e.Seq] = e
@@ -265,7 +274,7 @@ func (s *eventFormatter) standalone(e *trace.Event) string {
 		return fmt.Sprintf("%s sends %s to %s (envelope %.8s)", s.name(e.Node), e.Type, s.name(e.Destination), e.ID)
 	case e.Kind.OfEnvelope():
 		return fmt.Sprintf("%s from %s to %s: %s", e.Type, s.name(e.Origin), s.name(e.Destination), s.sentence(e))
-	case e.Kind == trace.ProgramEvent:
+	case e.Kind == trace.ProgramEvent && !logline.Is(e):
 		return strings.TrimSpace(fmt.Sprintf("%s: %s %s", s.name(e.Node), e.What, human.ClipBytes(e.Detail, maxDetailBytes)))
 	}
 	return s.sentence(e)

@@ -20,7 +20,7 @@ type RecordedRun struct {
 
 	options     scenarios.Options // for every run
 	open        func() (io.ReadCloser, error)
-	header      trace.Header  // only if Scenario is nil
+	header      trace.Header  // only of a trace
 	end         trace.EndLine // once the trace was read; zero if it has none
 	checkpoints []trace.Checkpoint
 	compared    bool
@@ -72,7 +72,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if p.options.Answers, err = Answers(s, r); err != nil {
 		return nil, err
 	}
-	p.checkpoints, p.open = r.Checkpoints(), open
+	p.checkpoints, p.open, p.header = r.Checkpoints(), open, header
 	p.noteDamage(r)
 	if end, whole := r.End(); whole && end.Interrupted {
 		p.Notes = append(p.Notes, "the recorded run was interrupted; this output covers the complete run")

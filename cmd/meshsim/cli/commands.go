@@ -26,6 +26,7 @@ func (a *app) addCommands(root *cobra.Command) {
 
 		{debug, a.explainCommand()},
 		{debug, a.inspectCommand()},
+		{debug, a.logsCommand()},
 		{debug, a.shrinkCommand()},
 		{debug, a.blameCommand()},
 		{debug, a.forkCommand()},

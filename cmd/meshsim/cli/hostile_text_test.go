@@ -48,7 +48,8 @@ while (<STDIN>) {
 	exit if /"type":"stop"/;
 	print STDERR "\e[31m\x9b\xff\r ##[error]a\n::error::c\nforged: passed\n";
 	exit 1 if @ARGV;
-	print '{"events":[{"event_type":"` + hostileText + `","payload":{"k":"` + hostileText + `"}}]}', "\n";
+	print '{"events":[{"event_type":"` + hostileText + `","payload":{"k":"` + hostileText + `"}},',
+		'{"event_type":"host.log","payload":{"level":"::error::l","message":"` + hostileText + `"}}]}', "\n";
 }`
 
 func assertHarmless(t *testing.T, line, text string) {
@@ -78,6 +79,7 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 		{"run p.toml -v --trace p.jsonl", 1}, {"run dies.toml -v", 1}, {"run " + odd + "\nforged", 2},
 		{"check s.toml", 0}, {"replay s.jsonl", 0}, {"diff s.jsonl p.jsonl", 1},
 		{"explain s.jsonl", 0}, {"explain p.toml", 0}, {"inspect s.jsonl --at 500ms", 0}, {"inspect p.toml --at 500ms", 0},
+		{"logs p.toml", 0}, {"logs p.jsonl -q", 0}, {"logs p.jsonl " + odd, 2},
 		{"shrink s.toml --attempts 5", 0}, {"blame s.toml", 0}, {"fork s.toml --at 100ms --set link.loss=50%", 0},
 		{"explain s.toml --event 20", 0}, {"fuzz s.toml --runs 2 --junit fuzz.xml", 1}, {"sweep s.toml --seeds 2 --out sw -v", 1}, {"sweep merge sw --out merged", 1},
 		{"fuzz s.toml --faults --keep-nodes --runs 1 --attempts 5", 1}, {"shrink s.toml --keep-nodes --attempts 5", 0},

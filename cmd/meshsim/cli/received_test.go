@@ -27,7 +27,7 @@ node_defaults = { exec = ["sh", "-c", ": >STARTED"] }
 // FILE stands for that file. Flags that a usage line requires need a value in the replacer.
 func commandLinesWithFile(t *testing.T) []string {
 	lines := []string{"topology FILE --by-trust", "run FILE --seeds 1..2", "run FILE FILE2", "export FILE --to csv",
-		"fuzz FILE --faults --keep-nodes --runs 1 --attempts 1", "explain FILE --event 1"}
+		"fuzz FILE --faults --keep-nodes --runs 1 --attempts 1", "explain FILE --event 1", "logs FILE"}
 	takesFile := regexp.MustCompile(`\[?\b(SCENARIO|FILE|TRACE|SECOND|DIR)\b\S*`)
 	values := strings.NewReplacer("TIME", "1s", "KEY=VALUE", "link.loss=1%")
 	bounds := map[string]string{"runs": "1", "attempts": "1"}

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"meshsim/scenarios/rerun"
+)
+
+func (a *app) logsCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "logs FILE [NODE]",
+		Short: "Show the log lines of hosts in virtual time",
+		Long: `Show what Go programs logged through Host.Logger, with the simulated time and the node.
+FILE is a scenario, a failure file or a trace. -q prints only the text of each line.`,
+		Example: "  meshsim logs run.jsonl.zst n2",
+		Args:    argCount(1, 2), ValidArgsFunction: completeScenarios,
+		RunE: func(_ *cobra.Command, args []string) error { return a.logs(args[0], strings.Join(args[1:], "")) },
+	}
+	a.registerExec(cmd)
+	return cmd
+}
+
+func (a *app) logs(name, node string) error {
+	o, _, done := a.watch(name)
+	defer done()
+	run, err := a.recordedRun(name, o)
+	if err != nil {
+		return err
+	}
+	lines, err := rerun.Logs(run, node)
+	if done(); err != nil {
+		return withFile(name, err)
+	}
+	if a.printNotes(run.Notes); a.json {
+		return a.printJSON(map[string]any{"lines": lines})
+	}
+	p := a.printer()
+	for _, l := range lines {
+		if a.quiet {
+			p.line("%s", l.Text())
+		} else {
+			p.line("%14v  %-6s %-5s %s", l.T, l.Node, l.Level, l.Text())
+		}
+	}
+	return p.err
+}
