@@ -122,17 +122,22 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 		}
 		return text.String()
 	}
-	p, err := rerun.OfScenario(s, c.options)
+	explainFailure(&text, s, c.options)
+	return text.String()
+}
+
+// explainFailure writes why a scenario fails, unless its run passes.
+func explainFailure(text *strings.Builder, s *scenarios.Scenario, o scenarios.Options) {
+	p, err := rerun.OfScenario(s, o)
 	if err == nil {
 		var x *rerun.Explanation
 		if x, err = rerun.ExplainFailure(p); err == nil {
-			explain(&text, x)
+			explain(text, x)
 		}
 	}
 	if err != nil && !errors.Is(err, rerun.ErrNothingFailed) {
-		fmt.Fprintf(&text, "can't explain the failure: %v\n", err)
+		fmt.Fprintf(text, "can't explain the failure: %v\n", err)
 	}
-	return text.String()
 }
 
 // callsInTheNode returns the stack of a crash from the panic outwards, up to the world that

@@ -15,5 +15,6 @@
 //	}
 //
 // Scenarios puts together what Topologies, Links and Faults draw; each also stands alone.
-// SameTwice finds nodes that are not deterministic.
+// SameTwice finds nodes that are not deterministic. Fuzz searches the seeds and faults of one
+// scenario file.
 package meshtest

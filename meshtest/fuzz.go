@@ -1,0 +1,92 @@
+package meshtest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"meshsim/internal/termtext"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+)
+
+// Fuzz runs a scenario file with consecutive seeds, starting at its own, as `meshsim fuzz` does.
+// If the file has a [fuzz] table, even an empty one, each seed also gets generated faults. The
+// options may set only Go code: hosts, nodes, protocols, policies and checks.
+//
+// Fuzz stops at the first failure. It shrinks and explains it, and writes it to the folder
+// testdata/NAME OF THE TEST. Shrinking keeps all nodes, so quorums don't change. To repeat
+// the failure, pass that file and 1 run.
+//
+// The test also fails if it tested nothing, because every run was vacuous or no generated fault
+// had an effect.
+func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
+	t.Helper()
+	c, err := newCampaign(file, runs, o)
+	if err != nil {
+		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
+	}
+	r, err := c.Run()
+	switch {
+	case err != nil:
+		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
+	case r.Failed > 0:
+		t.Error(termtext.Escape(reportFailures(c, r, o, filepath.Join("testdata", filepath.FromSlash(t.Name())))))
+	case r.Undecided() && (r.Faults == nil || r.Vacuous == r.Faults.Runs):
+		t.Error(termtext.Sprintf("%s: nothing was tested, because every run was vacuous; `run` names the untested checks", file))
+	case r.Undecided():
+		t.Error(termtext.Sprintf("%s: nothing was tested, because each run was vacuous or unaffected by the generated faults", file))
+	case r.Faults == nil:
+		t.Log(termtext.Sprintf("%s: %d seeds without generated faults, %d vacuous", file, r.Runs, r.Vacuous))
+	default:
+		t.Log(termtext.Sprintf("%s: %d seeds, %d runs with generated faults, %d vacuous", file, r.Runs, r.Faults.Runs, r.Vacuous))
+	}
+}
+
+func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign, error) {
+	if runs < 1 {
+		return nil, fmt.Errorf("runs is %d; allowed: at least 1", runs)
+	}
+	for field, value := range reflect.ValueOf(o.With(scenarios.Code{})).Fields() {
+		if !value.IsZero() {
+			return nil, fmt.Errorf("Options.%s would have no effect; allowed: the options that set Go code", field.Name)
+		}
+	}
+	s, err := scenarios.Load(nil, file, scenarios.WithNodes(o))
+	if err != nil {
+		return nil, err
+	}
+	return &campaign.Campaign{
+		Scenario: s, Seed: s.Seed, Runs: runs, FailFast: true, KeepNodes: true, Attempts: attempts,
+		Faults: s.Fuzz != nil && s.Record == nil, // a failure file already has its faults
+	}, nil
+}
+
+// reportFailures shrinks, saves and explains the failure with the lowest seed. Other workers
+// may have found more, but those depend on timing.
+func reportFailures(c *campaign.Campaign, r *campaign.Report, o scenarios.Options, folder string) string {
+	r.Signatures = r.Signatures[:1]
+	f := &r.Signatures[0]
+	var text strings.Builder
+	fmt.Fprint(&text, termtext.Sprintf("seed %d fails: %s\n", f.Seeds[0], f.Title()))
+	for line := range strings.Lines(f.Detail) {
+		fmt.Fprint(&text, termtext.Sprintf("  %s\n", strings.TrimSuffix(line, "\n")))
+	}
+	err := os.MkdirAll(folder, 0o777)
+	if err == nil {
+		err = c.Save(r, folder)
+	}
+	if err != nil {
+		return text.String() + "can't write the failure file: " + err.Error()
+	}
+	fmt.Fprint(&text, termtext.Sprintf("wrote %s\n", f.File))
+	shrunk, err := scenarios.Load(nil, f.File, scenarios.WithNodes(o))
+	if err != nil {
+		return text.String() + "can't explain the failure: " + err.Error()
+	}
+	explainFailure(&text, shrunk, scenarios.Options{})
+	return text.String()
+}
