@@ -32,11 +32,14 @@ func (a *app) externalNewCommand() *cobra.Command {
 		names = append(names, l.Name)
 	}
 	var lang, example string
+	examples := strings.Join(append(starter.Examples(), "host"), " ")
 	cmd := &cobra.Command{
 		Use:   "new DIR",
 		Short: "Create a starter node and a scenario that runs it",
 		Long: `Create a starter node and a scenario that runs it. DIR may contain other files.
-Existing files are kept, with a warning if they differ from the starter's.`,
+Existing files are kept, with a warning if they differ from the starter's.
+
+--example host creates a Go module that runs net/http on simulated hosts, with a test.`,
 		Example: "  meshsim external new notes\n  meshsim external new notes --lang go\n  meshsim external new gossip --example gossip",
 		Args:    argCount(1, 1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -45,17 +48,22 @@ Existing files are kept, with a warning if they differ from the starter's.`,
 			case i < 0:
 				return fmt.Errorf("--lang %s: unknown language; allowed: %s", lang, strings.Join(names, " "))
 			case example == "":
-				return a.newExternal(args[0], starter.Languages[i].Files(), starter.Languages[i].Build)
+				return a.newExternal(args[0], starter.Languages[i].Files(), starter.Languages[i].Build, a.program)
+			case example == "host" && lang != "go" && cmd.Flags().Changed("lang"):
+				return fmt.Errorf("--example host: available only in go, not in %s", lang)
+			case example == "host":
+				files, setup := starter.Host()
+				return a.newExternal(args[0], files, setup, defaultProgram+" go run .")
 			case !slices.Contains(starter.Examples(), example):
-				return fmt.Errorf("--example %s: unknown example; allowed: %s", example, strings.Join(starter.Examples(), " "))
+				return fmt.Errorf("--example %s: unknown example; allowed: %s", example, examples)
 			case i > 0:
 				return fmt.Errorf("--example %s: available only in %s, not in %s", example, names[0], lang)
 			}
-			return a.newExternal(args[0], starter.Example(example), "")
+			return a.newExternal(args[0], starter.Example(example), "", a.program)
 		},
 	}
 	cmd.Flags().StringVar(&lang, "lang", names[0], "`LANGUAGE` of the node: "+strings.Join(names, " "))
-	cmd.Flags().StringVar(&example, "example", "", "create the example `NAME` instead of the starter: "+strings.Join(starter.Examples(), " "))
+	cmd.Flags().StringVar(&example, "example", "", "create the example `NAME` instead of the starter: "+examples)
 	return cmd
 }
 

@@ -20,9 +20,9 @@ type starterFolder struct {
 	Warnings []string `json:"warnings"`
 }
 
-// newExternal writes the files that a folder lacks. The first one is the scenario to run, after
-// the command build, if there is one.
-func (a *app) newExternal(dir string, files []starter.File, build string) error {
+// newExternal writes the files that a folder lacks. The first one is the scenario that program
+// runs, after the command build, if there is one.
+func (a *app) newExternal(dir string, files []starter.File, build, program string) error {
 	got, err := writeStarter(dir, files)
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func (a *app) newExternal(dir string, files []starter.File, build string) error 
 	if build != "" {
 		p.line("  %s", build)
 	}
-	p.line("  %s run %s", a.program, files[0].Name)
+	p.line("  %s run %s", program, files[0].Name)
 	return p.err
 }
 

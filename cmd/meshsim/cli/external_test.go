@@ -37,11 +37,12 @@ func TestExternalNew(t *testing.T) {
 	}
 	write(t, "file", "")
 	for line, want := range map[string]string{
-		"file":                         "file",
-		"x --lang cobol":               "--lang cobol: unknown language; allowed: python go",
-		"x --example nothing":          "--example nothing: unknown example; allowed: datagrams echo frames gossip latecomer",
-		"x --lang go --example gossip": "--example gossip: available only in python, not in go",
-		"":                             "usage: meshsim external new DIR",
+		"file":                           "file",
+		"x --lang cobol":                 "--lang cobol: unknown language; allowed: python go",
+		"x --example nothing":            "--example nothing: unknown example; allowed: datagrams echo frames gossip latecomer host",
+		"x --lang python --example host": "--example host: available only in go, not in python",
+		"x --lang go --example gossip":   "--example gossip: available only in python, not in go",
+		"":                               "usage: meshsim external new DIR",
 	} {
 		got := meshsim(append([]string{"external", "new"}, strings.Fields(line)...)...)
 		assert.Equal(t, 2, got.status, line)

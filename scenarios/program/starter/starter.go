@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-//go:embed node.toml python/*.py python/*.toml golang/node.go
+//go:embed node.toml python/*.py python/*.toml golang/node.go host
 var files embed.FS
 
 // File is a file to write.
