@@ -2,18 +2,103 @@ package overlay
 
 import _ "embed"
 
-//go:embed net.go.txt
-var netSource string
+var (
+	//go:embed net.go.txt
+	netSource string
+	//go:embed net_fd.go.txt
+	netFDSource string
+	//go:embed net_raw.go.txt
+	netRawSource string
+	//go:embed net_syscall.go.txt
+	syscallSource string
+	//go:embed net_http.go.txt
+	httpSource string
+)
 
 // netFiles are the files that the overlay adds for networking, by path below GOROOT/src.
-var netFiles = map[string]string{"net/sim.go": netSource}
+var netFiles = map[string]string{
+	"net/sim.go":      netSource,
+	"net/sim_fd.go":   netFDSource,
+	"net/http/sim.go": httpSource,
+
+	// The system calls of SyscallConn's callbacks are simulated on two platforms.
+	"net/sim_raw.go": netRawSource,
+	"syscall/sim.go": syscallSource,
+	"net/sim_raw_other.go": `//go:build !(linux && (amd64 || arm64))
+
+package net
+
+func (fd *simFD) callback(func(uintptr)) bool { return false }
+`,
+	"syscall/sim_other.go": `//go:build linux && !(amd64 || arm64)
+
+package syscall
+
+const SimDescriptor = 0
+
+func simSyscall(_, _, _, _, _ uintptr) (r uintptr, err Errno, handled bool) { return }
+`,
+	"net/sim_unsupported.go": `//go:build !linux && !darwin
+
+package net
+
+var _ int = "simulated hosts need Linux or macOS"
+`,
+}
+
+// inHost returns an edit that makes a function of package net return results in a host, whose network is n.
+func inHost(files string, count int, signature, results string) edit {
+	return edit{files, count, signature + " {", "$0\nif n := simNet(); n != nil { return " + results + " }"}
+}
 
 // netEdits connect package net of Go 1.26 to the simulated network, and to nothing else.
 var netEdits = []edit{
-	{"net/dial.go", 1, "func (d *Dialer) DialContext(ctx context.Context, network, address string) (Conn, error) {", "$0\nif n := simNet(); n != nil { return simDial(ctx, n, d, network, address) }"},
-	{"net/dial.go", 1, "func (lc *ListenConfig) Listen(ctx context.Context, network, address string) (Listener, error) {", "$0\nif n := simNet(); n != nil { return n.Listen(network, address) }"},
-	{"net/dial.go", 1, "func (lc *ListenConfig) ListenPacket(ctx context.Context, network, address string) (PacketConn, error) {", "$0\nif n := simNet(); n != nil { return n.ListenPacket(network, address) }"},
-	{"net/sock_posix.go", 1, "\ts, err := sysSocket(family, sotype, proto)\n", "if simNet() != nil { return nil, errSimulated }\n$0"},
-	{"net/lookup.go", 1, "func (r *Resolver) LookupHost(ctx context.Context, host string) (addrs []string, err error) {", "$0\nif simNet() != nil { return nil, errSimulated }"},
-	{"net/lookup.go", 1, "\tif trace != nil && trace.DNSStart != nil {", "if simNet() != nil { return nil, errSimulated }\n$0"},
+	// Every socket has a simFD, which is either simulated or real.
+	{"net/fd_posix.go", 1, "\tpfd poll.FD\n", "\tpfd simFD\n"},
+	{"net/fd_posix.go", 1, "\t\"internal/poll\"\n", ""},
+	{"net/fd_unix.go", 1, "pfd: poll.FD{", "pfd: simFD{FD: poll.FD{"},
+	{"net/fd_unix.go", 1, "\t\t},\n\t\tfamily: family,", "\t\t}},\n\t\tfamily: family,"},
+	{"net/fd_unix.go", 1, "func (fd *netFD) accept() (netfd *netFD, err error) {", "$0\nif !fd.pfd.isReal() { return fd.simAccept() }"},
+	{"net/rawconn.go", 1, "return &c.fd.pfd", "if !c.fd.pfd.isReal() { return nil }\n$0.FD"},
+	{"net/ipsock_posix.go", 1, "\tfamily, ipv6only := favoriteAddrFamily(", "if n := simNet(); n != nil { return simOpen(ctx, n, net, sotype, laddr, raddr, ctrlCtxFn) }\n$0"},
+	{"syscall/syscall_linux.go", 1, "func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {",
+		"$0\nif a1 == SimDescriptor { if r, err, handled := simSyscall(trap, a2, a3, a4, a5); handled { return r, 0, err } }"},
+
+	// The kernel cannot copy from or to a simulated socket.
+	{"net/sendfile.go", 1, "if !supportsSendfile() {", "if !supportsSendfile() || !c.pfd.isReal() {"},
+	{"net/sendfile.go", 1, "&c.pfd,", "&c.pfd.FD,"},
+	{"net/splice_linux.go", 1, "written, handled, err = pollSplice(&c.pfd, &s.pfd,", "if !c.pfd.isReal() || !s.pfd.isReal() { return }\nwritten, handled, err = pollSplice(&c.pfd.FD, &s.pfd.FD,"},
+	{"net/splice_linux.go", 1, "written, handled, err = pollSplice(&uc.fd.pfd, &c.pfd,", "if !c.pfd.isReal() { return }\nwritten, handled, err = pollSplice(&uc.fd.pfd.FD, &c.pfd.FD,"},
+
+	// A host opens no real socket.
+	{"net/sock_posix.go", 1, "\ts, err := sysSocket(family, sotype, proto)\n", "if simNet() != nil { return nil, errSimNetwork }\n$0"},
+	inHost("net/file_unix.go", 1, "func dupFileSocket(f *os.File) (int, error)", "-1, errSimFile"),
+	inHost("net/mptcpsock_linux.go", 1, "func supportsMultipathTCP() bool", "false"),
+
+	// Names. lookupIPAddr returns before it can join another host's query.
+	{"net/lookup.go", 1, "\tresolverFunc := r.lookupIP\n", "if n := simNet(); n != nil { return simLookupIP(ctx, n, host, trace) }\n$0"},
+	inHost("net/lookup_unix.go", 1, "lookupHost(ctx context.Context, host string) (addrs []string, err error)", "simLookupHost(ctx, n, host)"),
+	inHost("net/lookup_unix.go", 1, "lookupPort(ctx context.Context, network, service string) (int, error)", "lookupPortMap(network, service)"),
+	inHost("net/lookup_unix.go", 1, "lookupCNAME(ctx context.Context, name string) (string, error)", "simLookupCNAME(n, name)"),
+	inHost("net/lookup_unix.go", 1, "lookupAddr(ctx context.Context, addr string) ([]string, error)", "simLookupAddr(n, addr)"),
+	inHost("net/lookup_unix.go", 1, "name string) (string, []*SRV, error)", `"", nil, simNotFound(name)`),
+	inHost("net/lookup_unix.go", 1, "name string) ([]*MX, error)", "nil, simNotFound(name)"),
+	inHost("net/lookup_unix.go", 1, "name string) ([]*NS, error)", "nil, simNotFound(name)"),
+	inHost("net/lookup_unix.go", 1, "lookupTXT(ctx context.Context, name string) ([]string, error)", "nil, simNotFound(name)"),
+
+	// Interfaces. A host leaves the cache of the machine's IPv6 zones alone.
+	{"net/interface.go", 4, "= interfaceTable(", "= simInterfaceTable("},
+	{"net/interface.go", 2, "= interfaceAddrTable(", "= simInterfaceAddrTable("},
+	{"net/interface.go", 1, "\tifat, err := interfaceMulticastAddrTable(", "if simNet() != nil { return nil, nil }\n$0"},
+	inHost("net/interface.go", 1, "update(ift []Interface, force bool) (updated bool)", "false"),
+
+	// Each host has its own default transport and default ServeMux, and no proxy.
+	{"net/http/transport.go", 1, "func (t *Transport) roundTrip(req *Request) (_ *Response, err error) {", "$0\nt = t.simOwn()"},
+	{"net/http/transport.go", 1, "func (t *Transport) RegisterProtocol(scheme string, rt RoundTripper) {", "$0\nt = t.simOwn()"},
+	{"net/http/transport.go", 1, "func (t *Transport) CloseIdleConnections() {", "$0\nt = t.simOwn()"},
+	{"net/http/transport.go", 1, "func (t *Transport) CancelRequest(req *Request) {", "$0\nt = t.simOwn()"},
+	{"net/http/transport.go", 1, "\treturn envProxyFunc()(req.URL)", "if simLocals() != nil { return nil, nil }\n$0"},
+	{"net/http/server.go", 1, "func (mux *ServeMux) registerErr(patstr string, handler Handler) error {", "$0\nmux = mux.simOwn()"},
+	{"net/http/server.go", 1, "func (mux *ServeMux) findHandler(r *Request) (h Handler, patStr string, _ *pattern, matches []string) {", "$0\nmux = mux.simOwn()"},
+	{"net/http/server.go", 6, ".mux121.", ".simOwn().mux121."},
 }

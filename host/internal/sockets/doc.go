@@ -19,8 +19,9 @@
 //   - A listener holds 4,096 connections that were not accepted yet, including incomplete handshakes.
 //     It ignores further requests, which their senders repeat.
 //   - Ephemeral ports are 32768 to 60999.
-//   - Socket options succeed and do nothing, so there are no keep-alive probes and buffer sizes are fixed.
-//     The exception is SetLinger(0), after which Close resets the connection.
+//   - Socket options succeed and do nothing, so buffer sizes are fixed: 1 MiB in each direction for TCP.
+//     The exceptions are package net's keep-alive settings, and SetLinger(0), after which Close resets
+//     the connection.
 //   - Control messages (ECN, packet information) are neither sent nor received. File is refused.
 //   - On linux/amd64 and linux/arm64, SyscallConn offers setsockopt, getsockopt for the buffer sizes, and
 //     recvmmsg for UDP, which is what quic-go needs. Elsewhere Control does nothing and Read is refused;

@@ -29,23 +29,24 @@ func (h ipHeader) label() string {
 
 func (h ipHeader) reply(protocol byte) ipHeader { return ipHeader{protocol, h.dst, h.src} }
 
-// start returns the encoded header, with capacity for n more bytes. Stack.send fills in the length.
+// start returns the encoded header of a packet with n more bytes, and has capacity for them.
 func (h ipHeader) start(n int) []byte {
 	b := make([]byte, ipHeaderLen, ipHeaderLen+n)
 	b[0], b[8], b[9] = 0x45, 64, h.protocol // version and header length, time to live
+	binary.BigEndian.PutUint16(b[2:], uint16(ipHeaderLen+n))
 	*(*[4]byte)(b[12:]), *(*[4]byte)(b[16:]) = h.src.As4(), h.dst.As4()
 	return b
 }
 
-func parseIP(packet []byte) (h ipHeader, payload []byte, ok bool) {
+func parseIP(packet []byte) (h ipHeader, ok bool) {
 	if len(packet) < ipHeaderLen || int(binary.BigEndian.Uint16(packet[2:])) != len(packet) {
-		return h, nil, false
+		return h, false
 	}
 	h = ipHeader{packet[9], netip.AddrFrom4([4]byte(packet[12:])), netip.AddrFrom4([4]byte(packet[16:]))}
-	return h, packet[ipHeaderLen:], true
+	return h, true
 }
 
-// endpoints adds the ports, with which the headers of UDP and TCP begin, to the addresses.
-func (h ipHeader) endpoints(transport []byte) (src, dst netip.AddrPort) {
-	return netip.AddrPortFrom(h.src, binary.BigEndian.Uint16(transport)), netip.AddrPortFrom(h.dst, binary.BigEndian.Uint16(transport[2:]))
+// endpoints adds the ports, with which a UDP header begins, to the addresses.
+func (h ipHeader) endpoints(udp []byte) (src, dst netip.AddrPort) {
+	return netip.AddrPortFrom(h.src, binary.BigEndian.Uint16(udp)), netip.AddrPortFrom(h.dst, binary.BigEndian.Uint16(udp[2:]))
 }

@@ -1,7 +1,6 @@
 package sockets
 
 import (
-	"encoding/binary"
 	"net/netip"
 	"sync"
 	"time"
@@ -26,10 +25,14 @@ type Stack struct {
 	addr   netip.Addr
 	locals sync.Map
 
-	mu       sync.Mutex // guards the fields below and all sockets
-	lastPort int        // offset of the last ephemeral port
-	loopback [][]byte   // packets on their way to this host
-	udp      portTable[*udpSocket]
+	mu        sync.Mutex       // guards the fields below and all sockets
+	lastPort  int              // offset of the last ephemeral port
+	loopback  []loopbackPacket // packets on their way to this host
+	udp       portTable[*udpSocket]
+	listeners portTable[*listener]
+	streams   map[streamKey]*stream
+	serial    uint64    // of the last stream
+	start     time.Time // origin of now
 }
 
 // New returns a stack without sockets. It may be called outside the host's process.
@@ -38,8 +41,10 @@ func New(config Config) *Stack {
 		config: config,
 		addr:   Addr(config.Self),
 		// Peers may still hold connections to the ports of the previous incarnation.
-		lastPort: int(config.Incarnation * 4099 % numEphemeral),
-		udp:      portTable[*udpSocket]{},
+		lastPort:  int(config.Incarnation * 4099 % numEphemeral),
+		udp:       portTable[*udpSocket]{},
+		listeners: portTable[*listener]{},
+		streams:   map[streamKey]*stream{},
 	}
 }
 
@@ -51,33 +56,48 @@ func (s *Stack) Locals() *sync.Map { return &s.locals }
 func (s *Stack) Receive(from sim.NodeID, protocol string, packet []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if h, _, ok := parseIP(packet); ok && h.src == Addr(from) && h.dst == s.addr && h.label() == protocol {
-		s.deliver(packet)
+	if protocol == "TCP" {
+		s.deliver(ipHeader{protocolTCP, Addr(from), s.addr}, packet)
+	} else if h, ok := parseIP(packet); ok && h.src == Addr(from) && h.dst == s.addr && h.label() == protocol {
+		s.deliver(h, packet)
 	}
 }
 
-func (s *Stack) deliver(packet []byte) {
-	switch h, payload, _ := parseIP(packet); h.protocol {
+func (s *Stack) deliver(h ipHeader, packet []byte) {
+	switch h.protocol {
+	case protocolTCP: // package tcp uses the space of the IP header for its own fields
+		s.receiveTCP(h, packet)
 	case protocolUDP:
-		s.receiveUDP(h, payload)
+		s.receiveUDP(h, packet[ipHeaderLen:])
 	case protocolICMP:
-		s.receiveICMP(h, payload)
+		s.receiveICMP(h, packet[ipHeaderLen:])
 	}
+}
+
+// now reads the host's monotonic clock.
+func (s *Stack) now() time.Duration {
+	if s.start.IsZero() { // New may run outside the process, on the real clock
+		s.start = time.Now()
+	}
+	return time.Since(s.start)
+}
+
+type loopbackPacket struct {
+	header ipHeader
+	packet []byte
 }
 
 // loopbackDelay is not zero, so that time advances while a host talks to itself.
 const loopbackDelay = 50 * time.Microsecond
 
-// send completes a packet that began with h.start, and transmits it.
 func (s *Stack) send(h ipHeader, packet []byte) {
-	binary.BigEndian.PutUint16(packet[2:], uint16(len(packet)))
 	if !s.isLocal(h.dst) {
 		node, _ := s.nodeAt(h.dst)
 		s.config.Send(node, h.label(), packet)
 		return
 	}
 	// A timer for each packet would reorder them.
-	if s.loopback = append(s.loopback, packet); len(s.loopback) == 1 {
+	if s.loopback = append(s.loopback, loopbackPacket{h, packet}); len(s.loopback) == 1 {
 		time.AfterFunc(loopbackDelay, s.deliverLoopback)
 	}
 }
@@ -87,7 +107,7 @@ func (s *Stack) deliverLoopback() {
 	defer s.mu.Unlock()
 	packets := s.loopback
 	s.loopback = nil
-	for _, packet := range packets {
-		s.deliver(packet)
+	for _, p := range packets {
+		s.deliver(p.header, p.packet)
 	}
 }

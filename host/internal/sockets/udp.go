@@ -138,7 +138,7 @@ func (s *Stack) receiveUDP(h ipHeader, payload []byte) {
 func (s *Stack) sendPortUnreachable(h ipHeader, udpHeader []byte) {
 	reply := h.reply(protocolICMP)
 	packet := append(reply.start(icmpHeaderLen+ipHeaderLen+udpHeaderLen), 3, 3, 0, 0, 0, 0, 0, 0)
-	s.send(reply, append(append(packet, h.start(0)...), udpHeader...))
+	s.send(reply, append(append(packet, h.start(udpHeaderLen)...), udpHeader...))
 }
 
 func (s *Stack) receiveICMP(h ipHeader, payload []byte) {

@@ -1,0 +1,73 @@
+package sockets
+
+import (
+	"io"
+	"net/netip"
+	"os"
+	"slices"
+
+	"meshsim/host/internal/tcp"
+)
+
+// backlog limits a listener's connections that were not accepted yet. It is Linux's default.
+const backlog = 4096
+
+type listener struct {
+	socket
+	handshakes []*stream
+	ready      []*stream // established, in the order in which Accept returns them
+}
+
+// ListenTCP returns a listening socket. As with SO_REUSEADDR, existing connections do not occupy the port.
+func (s *Stack) ListenTCP(local netip.AddrPort) (io.Closer, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	local, err := s.bind(local, s.listeners.inUse)
+	if err != nil {
+		return nil, os.NewSyscallError("bind", err)
+	}
+	l := &listener{}
+	l.init(s, local, netip.AddrPort{})
+	s.listeners.add(l)
+	return l, nil
+}
+
+// Accept blocks until a connection is established.
+func (l *listener) Accept() (io.Closer, error) {
+	l.stack.mu.Lock()
+	defer l.stack.mu.Unlock()
+	if err := l.wait(&l.read, func() bool { return len(l.ready) > 0 }); err != nil {
+		return nil, err
+	}
+	return pop(&l.ready), nil
+}
+
+// Close resets the connections that were not accepted, and frees the port.
+func (l *listener) Close() error {
+	return l.close(func() {
+		l.stack.listeners.remove(l)
+		for _, c := range slices.Concat(l.ready, l.handshakes) {
+			c.abort()
+		}
+		l.ready = nil
+	})
+}
+
+func (l *listener) answer(local, remote netip.AddrPort, syn tcp.Segment) {
+	if len(l.handshakes)+len(l.ready) >= backlog {
+		return
+	}
+	c, config := l.stack.newStream(local, remote)
+	c.conn, c.listener = tcp.Accept(l.stack.now(), config, syn), l
+	l.handshakes = append(l.handshakes, c)
+	c.update()
+}
+
+func (l *listener) endHandshake(c *stream) {
+	c.listener = nil
+	l.handshakes = slices.DeleteFunc(l.handshakes, func(other *stream) bool { return other == c })
+	if c.conn.Established() {
+		l.ready = append(l.ready, c)
+		l.changed.Broadcast()
+	}
+}
