@@ -10,11 +10,12 @@ func (a *app) goCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "go run|test|build|vet [ARG...]",
 		Short: "Run the go command with the runtime that simulated hosts need",
-		Long: `Run the go command with an overlay that makes the goroutines, timers and sockets of
+		Long: `Run the go command with an overlay that makes the scheduling, timers and sockets of
 simulated hosts deterministic. The overlay is generated from the installed Go into the
 user's cache directory. Never ship a binary built with it: its hash seeds are fixed.
 
-All arguments go to the go command, and meshsim returns its exit status.`,
+All arguments go to the go command, and meshsim returns its exit status. Note that go run
+returns 1 for every failure; for the program's own status, build it first.`,
 		Example:            "  meshsim go test ./...\n  meshsim go run . fuzz web.toml",
 		DisableFlagParsing: true,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
