@@ -94,7 +94,8 @@ var netEdits = []edit{
 
 	// Each host has its own default transport and default ServeMux, and no proxy.
 	{"net/http/transport.go", 1, "func (t *Transport) roundTrip(req *Request) (_ *Response, err error) {", "$0\nt = t.simOwn()"},
-	{"net/http/transport.go", 1, "func (t *Transport) RegisterProtocol(scheme string, rt RoundTripper) {", "$0\nt = t.simOwn()"},
+	{"net/http/transport.go", 1, "func (t *Transport) RegisterProtocol(scheme string, rt RoundTripper) {",
+		"$0\nif scheme != \"https\" { t = t.simOwn() }"}, // HTTP/2 registers https while simOwn clones the transport
 	{"net/http/transport.go", 1, "func (t *Transport) CloseIdleConnections() {", "$0\nt = t.simOwn()"},
 	{"net/http/transport.go", 1, "func (t *Transport) CancelRequest(req *Request) {", "$0\nt = t.simOwn()"},
 	{"net/http/transport.go", 1, "\treturn envProxyFunc()(req.URL)", "if simLocals() != nil { return nil, nil }\n$0"},
