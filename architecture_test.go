@@ -74,8 +74,9 @@ var layers = map[string][]string{
 	"scenarios/world":   {"clock", "sim", "sim/planted", "trace", "netmodel", "trust", "rtt", "mesh"},
 
 	// The transports share their congestion control.
-	"internal/congestion": {"clock", "sim/planted"},
-	"host/internal/tcp":   {"clock", "internal/congestion"},
+	"internal/congestion":   {"clock", "sim/planted"},
+	"host/internal/sockets": {"sim", "host/internal/tcp"},
+	"host/internal/tcp":     {"clock", "internal/congestion"},
 
 	// From the text of a scenario to its result. Each may use those above it.
 	"scenarios/library":           {},

@@ -34,5 +34,6 @@
 // Each incarnation gets its own copy of http.DefaultTransport and http.DefaultServeMux when it first uses
 // them, with the settings and handlers that they have then. The variables themselves and their fields,
 // such as http.DefaultClient.Timeout, are shared by all hosts, so set them in main only.
-// Proxy settings in the environment are ignored.
+// Proxy settings in the environment are ignored. Other clients and transports belong inside the program:
+// one in a package-level variable would share its connections between hosts.
 package sockets
