@@ -139,7 +139,7 @@ func TestPanicIsReported(t *testing.T) {
 func TestGoroutineExitsWhileLockedToThread(t *testing.T) {
 	done := false
 	finish(start(t, 1), func() {
-		go runtime.LockOSThread()
+		go func() { runtime.LockOSThread() }() // without the closure it would be a system goroutine
 		time.Sleep(time.Second)
 		done = true
 	})
