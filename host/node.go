@@ -16,15 +16,8 @@ import (
 	"meshsim/trace"
 )
 
-const (
-	// maxWait bounds the simulator's timers, so that a very long sleep can't overflow the clock.
-	maxWait = 1000 * time.Hour
-	// loopbackDelay is the latency of a packet from a node to itself. It is not zero, so that time
-	// passes for a program that talks only to itself.
-	loopbackDelay = 10 * time.Microsecond
-	// loopbackTag marks the timer of such a packet. The tags of the program's timers start at 1.
-	loopbackTag = 0
-)
+// maxWait bounds the simulator's timers, so that a very long sleep can't overflow the clock.
+const maxWait = 1000 * time.Hour
 
 // node is the protocol that steps a host's goroutines. The built-in router carries their packets.
 // A node lasts for the whole run, while each incarnation has a new Host and process.
@@ -44,12 +37,11 @@ type node struct {
 
 // incarnation is the state that a crash destroys.
 type incarnation struct {
-	process  *process.Process // nil while the node is down
-	network  *sockets.Stack
-	started  clock.Time    // on the node's monotonic clock
-	due      time.Duration // when the current timer fires, since started
-	tag      uint64        // of the current timer; timers with older tags are ignored
-	loopback []func()      // deliveries of packets to the node itself, oldest first
+	process *process.Process // nil while the node is down
+	network *sockets.Stack
+	started clock.Time    // on the node's monotonic clock
+	due     time.Duration // when the current timer fires, since started
+	tag     uint64        // of the current timer; timers with older tags are ignored
 }
 
 // Types implements mesh.Protocol.
@@ -61,13 +53,9 @@ func (n *node) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reaso
 	if !ok {
 		return trace.UnknownType
 	}
-	n.step(c, n.delivery(e.Origin, e.Type, packet))
+	network, from, protocol := n.network, e.Origin, e.Type
+	n.step(c, func() { network.Receive(from, protocol, packet) })
 	return trace.NoReason
-}
-
-func (n *node) delivery(from sim.NodeID, protocol string, packet []byte) func() {
-	network := n.network
-	return func() { network.Receive(from, protocol, packet) }
 }
 
 // Tell implements mesh.Protocol.
@@ -75,12 +63,7 @@ func (n *node) Tell(c *mesh.Context, in *mesh.Input) {
 	switch {
 	case in.Kind == mesh.Start:
 		n.start(c, in.Tag, in.Lose)
-	case in.Kind != mesh.Timer || n.process == nil:
-	case in.Tag == loopbackTag:
-		deliver := n.loopback[0]
-		n.loopback[0], n.loopback = nil, n.loopback[1:]
-		n.step(c, deliver)
-	case in.Tag == n.tag:
+	case in.Kind == mesh.Timer && in.Tag == n.tag:
 		n.due = process.Never
 		n.step(c, nil)
 	}
@@ -142,15 +125,7 @@ func (n *node) queue(act func(*mesh.Context)) {
 
 // send queues a packet of the network stack.
 func (n *node) send(to sim.NodeID, protocol string, packet []byte) {
-	packet = slices.Clone(packet)
-	n.queue(func(c *mesh.Context) {
-		if to != n.env.Self {
-			c.Send(protocol, mesh.NewBytes(packet), to)
-			return
-		}
-		n.loopback = append(n.loopback, n.delivery(to, protocol, packet))
-		c.Wake(loopbackDelay, loopbackTag)
-	})
+	n.queue(func(c *mesh.Context) { c.Send(protocol, mesh.NewBytes(packet), to) })
 }
 
 // fail ends the run after the current step. The first failure counts.
