@@ -105,6 +105,7 @@ var layers = map[string][]string{
 
 	// The front door, and what uses it.
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype"},
+	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/human", "internal/logline"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
 	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli", "internal/cireport", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
 }

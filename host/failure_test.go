@@ -119,7 +119,6 @@ func TestFuzzFindsShrinksAndExplains(t *testing.T) {
 			require.Len(t, files, 1)
 			text, err := os.ReadFile(files[0])
 			require.NoError(t, err)
-			t.Logf("%s", text)
 			shrunk := loadText(t, string(text), host.Programs{"p": c.program})
 			require.Len(t, shrunk.Faults, 1)
 			require.Contains(t, shrunk.Record.Code, "hosts p ["+runtime.Version())

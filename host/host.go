@@ -14,7 +14,6 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/trace"
 )
 
 // Host is a program's view of its node, from a start to the next crash. Its methods may be called
@@ -26,7 +25,6 @@ type Host struct {
 	Params      world.Params // from the scenario; read them with Params.Decode
 
 	node   *node
-	lost   trace.StateLoss // in the crash before this incarnation; NoLose at the first start
 	lastOp atomic.Uint64
 
 	mount sync.Once

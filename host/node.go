@@ -62,7 +62,7 @@ func (n *node) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reaso
 func (n *node) Tell(c *mesh.Context, in *mesh.Input) {
 	switch {
 	case in.Kind == mesh.Start:
-		n.start(c, in.Tag, in.Lose)
+		n.start(c, in.Tag)
 	case in.Kind == mesh.Timer && in.Tag == n.tag:
 		n.due = process.Never
 		n.step(c, nil)
@@ -70,7 +70,7 @@ func (n *node) Tell(c *mesh.Context, in *mesh.Input) {
 }
 
 // start calls the program in a new process.
-func (n *node) start(c *mesh.Context, number uint64, lost trace.StateLoss) {
+func (n *node) start(c *mesh.Context, number uint64) {
 	n.Kill()
 	env := &n.env
 	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, Send: n.send})
@@ -78,7 +78,7 @@ func (n *node) start(c *mesh.Context, number uint64, lost trace.StateLoss) {
 	n.process = process.New(env.Draws.Draw(sim.Key{N: number}, 0), n.network, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
 	})
-	h := &Host{Name: env.Names[env.Self], Incarnation: int(number), Nodes: slices.Clone(env.Names), Params: env.Params, node: n, lost: lost}
+	h := &Host{Name: env.Names[env.Self], Incarnation: int(number), Nodes: slices.Clone(env.Names), Params: env.Params, node: n}
 	n.step(c, func() {
 		if err := n.main(h); err != nil {
 			n.fail(fmt.Sprintf("the program %s returned an error: %v", n.name, err), nil)
