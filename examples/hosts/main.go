@@ -1,0 +1,32 @@
+// Command hosts is meshsim with unmodified network libraries as nodes. Each has a scenario:
+//
+//	meshsim go run . run memberlist.toml
+//	meshsim go run . run http2.toml
+//	meshsim go run . run quic.toml
+//	meshsim go run . run raft.toml
+//	meshsim go run . fuzz raft.toml --fail-fast --set node_defaults.params.store=volatile
+//
+// See docs/hosts.md.
+package main
+
+import (
+	"os"
+
+	"meshsim/cmd/meshsim/cli"
+	"meshsim/host"
+	"meshsim/scenarios"
+)
+
+var options = scenarios.Options{
+	Hosts: host.Programs{
+		"memberlist":   member,
+		"raft":         replica,
+		"http2_server": http2Server,
+		"http2_client": http2Client,
+		"quic_server":  quicServer,
+		"quic_client":  quicClient,
+	},
+	NewChecks: newChecks,
+}
+
+func main() { os.Exit(cli.MainWith(options)) }
