@@ -73,7 +73,7 @@ func TestRunsAreIdentical(t *testing.T) {
 func TestVolatileStoreIsFound(t *testing.T) {
 	dir := t.TempDir()
 	command(t, 1, nil, "fuzz", "raft.toml", "--set", "node_defaults.params.store=volatile",
-		"--runs", "20", "--fail-fast", "--workers", "1", "--out", dir)
+		"--runs", "50", "--fail-fast", "--workers", "1", "--out", dir)
 	files, err := filepath.Glob(filepath.Join(dir, "*.fail.toml"))
 	if err != nil || len(files) != 1 {
 		t.Fatalf("got the failure files %v (%v), want one", files, err)
@@ -82,12 +82,12 @@ func TestVolatileStoreIsFound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if bytes.Contains(failure, []byte(`kind = "churn"`)) {
-		t.Errorf("the churn was not shrunk to single crashes:\n%s", failure)
+	if !bytes.Contains(failure, []byte("outages = [")) || bytes.Contains(failure, []byte(`duration = "40s"`)) {
+		t.Errorf("the failure was not shrunk to a shorter run with a list of crashes:\n%s", failure)
 	}
 	command(t, 0, nil, "replay", files[0])
 	explanation := command(t, 0, nil, "explain", files[0])
-	for _, want := range []string{"state_machine_safety", "crash", "applied"} {
+	for _, want := range []string{"state_machine_safety", "node down", "applied", "logs INFO"} {
 		if !strings.Contains(explanation, want) {
 			t.Errorf("the explanation lacks %q:\n%s", want, explanation)
 		}

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"meshsim/host"
@@ -26,13 +27,16 @@ func replica(h *host.Host) error {
 	if err != nil {
 		return err
 	}
-	logs := slog.NewLogLogger(h.Logger().Handler(), slog.LevelInfo).Writer()
-	transport, err := raft.NewTCPTransport(":8300", self, 3, 2*time.Second, logs)
+	logger := hclog.New(&hclog.LoggerOptions{
+		Output:      slog.NewLogLogger(h.Logger().Handler(), slog.LevelInfo).Writer(),
+		DisableTime: true, // meshsim records the time of each line
+	})
+	transport, err := raft.NewTCPTransportWithLogger(":8300", self, 3, 2*time.Second, logger)
 	if err != nil {
 		return err
 	}
 	config := raft.DefaultConfig()
-	config.LocalID, config.LogOutput, config.LogLevel = raft.ServerID(h.Name), logs, "INFO"
+	config.LocalID, config.Logger = raft.ServerID(h.Name), logger
 	machine := &stateMachine{host: h}
 	r, err := raft.NewRaft(config, machine, store, store, raft.NewDiscardSnapshotStore(), transport)
 	if err != nil {
