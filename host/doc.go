@@ -33,9 +33,14 @@
 // goroutine. Run then returns a *scenarios.Crash. Package net/http recovers from panics in handlers,
 // so use Failf for assertions there.
 //
+// A deadlock does not fail the run, because it looks like an idle server. The node's reports keep
+// their last values, as they do after a crash. To check that a program still works at the end,
+// report the time of its last success as well as a count.
+//
 // # Package-level state
 //
 // All hosts and runs in a process share package-level variables, and a crash does not reset them.
+// A mutex that a killed host held stays locked, and the watchdog stops the next host that needs it.
 // Create state inside the program. "meshsim check" repeats the run in one process, and reports
 // shared state if the second run differs. It can't see shared state that leaves both runs the same.
 package host

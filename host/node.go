@@ -78,6 +78,7 @@ func (n *node) start(c *mesh.Context, number uint64) {
 	n.process = process.New(env.Draws.Draw(sim.Key{N: number}, 0), n.network, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
 	})
+	n.process.Label = fmt.Sprintf("the program %s on node %s", n.name, env.Names[env.Self])
 	h := &Host{Name: env.Names[env.Self], Incarnation: int(number), Nodes: slices.Clone(env.Names), Params: env.Params, node: n}
 	n.step(c, func() {
 		if err := n.main(h); err != nil {
