@@ -27,9 +27,9 @@ node_defaults = { exec = ["sh", "-c", ": >STARTED"] }
 // FILE stands for that file. Flags that a usage line requires need a value in the replacer.
 func commandLinesWithFile(t *testing.T) []string {
 	lines := []string{"topology FILE --by-trust", "run FILE --seeds 1..2", "run FILE FILE2", "export FILE --to csv",
-		"fuzz FILE --faults --keep-nodes --runs 1 --attempts 1", "explain FILE --event 1", "logs FILE"}
+		"fuzz FILE --faults --keep-nodes --runs 1 --attempts 1", "explain FILE --event 1"}
 	takesFile := regexp.MustCompile(`\[?\b(SCENARIO|FILE|TRACE|SECOND|DIR)\b\S*`)
-	values := strings.NewReplacer("TIME", "1s", "KEY=VALUE", "link.loss=1%")
+	values := strings.NewReplacer("TIME", "1s", "KEY=VALUE", "link.loss=1%", "[NODE]", "n0")
 	bounds := map[string]string{"runs": "1", "attempts": "1"}
 	visit((&app{}).root(), func(c *cobra.Command) {
 		if !takesFile.MatchString(c.Use) || c.Name() == "new" { // new only writes
