@@ -31,6 +31,7 @@ func TestFailures(t *testing.T) {
 		{"error", func(*host.Host) error { return errors.New("no luck") }, "the program p returned an error: no luck", false},
 		{"panic", func(*host.Host) error { panic("boom") }, "panic: boom", true},
 		{"panic in a timer", func(*host.Host) error { time.AfterFunc(0, func() { panic("boom") }); return nil }, "panic: boom", true},
+		{"exit", func(*host.Host) error { os.Exit(0); return nil }, "the host called os.Exit", true},
 		{"Failf", func(h *host.Host) error { h.Failf("%d leaders", 2); return nil }, "2 leaders", true},
 		{"Failf without a message", func(h *host.Host) error { h.Failf(""); return nil }, "Host.Failf was called", true},
 		{"unknown node", func(h *host.Host) error { h.Addr("n9"); return nil }, `there is no node "n9"`, true},

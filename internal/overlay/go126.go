@@ -29,7 +29,8 @@ var runtimeEdits = []edit{
 	// is a preemption point, at which the garbage collector's workers crash.
 	{"runtime/proc.go", 1, "\tmcall(park_m)\n", "$0if gp.bubble != nil { simWoken(gp) }\n"},
 
-	// An unrecovered panic is reported to the process instead of ending the program.
+	// An unrecovered panic or an exit is reported to the process instead of ending the program.
+	{"os/proc.go", 1, "func Exit(code int) {", "$0\nruntime.SimExit()"},
 	{"runtime/panic.go", 1, "\tpreprintpanics(&p)\n", "simPanicked(p.arg)\n$0"},
 
 	// A process tracks its mutexes, to tell its own contention from that of concurrent runs.
@@ -51,6 +52,11 @@ var runtimeEdits = []edit{
 	{"runtime/time.go", 1, "\t\tsec = bubble.now / ", "if s := bubble.sim; s != nil { t := bubble.now + s.wall; return t / 1e9, int32(t % 1e9), bubble.now }\n$0"},
 	{"runtime/time.go", 2, "\tif wake {\n", "if wake && !t.isFake {\n"},
 	{"runtime/sema.go", 1, "func internal_sync_nanotime() int64 {", "$0\nif s := simOf(getg()); s != nil { return s.bubble.now }"},
+
+	// A formatted or encoded time reveals neither the program's start nor the machine's time zone.
+	{"time/time.go", 1, "var startNano int64 = runtimeNano() - 1", "var startNano int64"},
+	{"time/zoneinfo.go", 1, "\t\tlocalOnce.Do(initLocal)\n", "if simInside() { return &utcLoc }\n$0"},
+	{"time/time.go", 1, "", "//go:linkname simInside runtime.simInside\nfunc simInside() bool"},
 
 	// Inside a process, all randomness comes from the seed.
 	{"runtime/select.go", 1, "cheaprandn(uint32(norder + 1))", "simOrderRand() % uint32(norder+1)"},

@@ -72,6 +72,13 @@ func TestClocks(t *testing.T) {
 	assert.Equal(t, time.Minute, wall)
 }
 
+// .ci/hosts runs this test in a time zone other than UTC.
+func TestFormattedTimeDoesNotDependOnTheMachine(t *testing.T) {
+	var text string
+	start(t, 1).Step(time.Second, time.Hour, func() { text = time.Now().String() })
+	assert.Equal(t, "2000-01-01 01:00:00 +0000 UTC m=+946684801.000000000", text)
+}
+
 var sharedChannel = make(chan int)
 
 func TestKill(t *testing.T) {
