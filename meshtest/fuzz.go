@@ -52,7 +52,7 @@ func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign
 	}
 	for field, value := range reflect.ValueOf(o.With(scenarios.Code{})).Fields() {
 		if !value.IsZero() {
-			return nil, fmt.Errorf("Options.%s would have no effect; allowed: the options that set Go code", field.Name)
+			return nil, fmt.Errorf("the field Options.%s would have no effect; allowed: the options that set Go code", field.Name)
 		}
 	}
 	s, err := scenarios.Load(nil, file, scenarios.WithNodes(o))

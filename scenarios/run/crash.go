@@ -74,11 +74,12 @@ func (c *Crash) Where() string {
 
 // frames iterates over the calls from the panic outwards, without those of the runtime.
 func (c *Crash) frames(yield func(function, place string) bool) {
-	top := "\npanic("
-	if !c.Panicked() {
-		top = "\nmeshsim/host.(*Host).Failf("
+	var stack string
+	for _, top := range []string{"\npanic(", "\nmeshsim/host.(*Host).Failf(", "\nos.Exit("} {
+		if _, stack, _ = strings.Cut(string(c.Stack), top); stack != "" {
+			break
+		}
 	}
-	_, stack, _ := strings.Cut(string(c.Stack), top)
 	stack, _, _ = strings.Cut(stack, "\ncreated by ")
 	lines := strings.Split(stack, "\n")
 	for i := 2; i+1 < len(lines); i += 2 { // a line for the function, one for the place
