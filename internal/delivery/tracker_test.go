@@ -46,8 +46,8 @@ func agree(t require.TestingT, s *scenarios.Scenario) outcome {
 		},
 		OnEnded: func(m *message) {
 			require.Len(t, slices.Collect(m.Missing()), int(m.Expected-m.Delivered))
+			inSessions = inSessions || m.InSession // a message of the warm-up may have later segments
 			if measured(m) {
-				inSessions = inSessions || m.InSession
 				got.Sent++
 				got.Expected += m.Expected
 				got.Delivered += m.Delivered
