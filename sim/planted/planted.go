@@ -99,7 +99,7 @@ var rows = [count]Row{
 	HoldLoses:          {"hold_loses", "netmodel", "a hold fault never releases its packets", ""},
 	RoutesKeepCrashed:  {"routes_keep_crashed", "netmodel", "least-latency routes pass through crashed nodes", ""},
 
-	RttvarOrder:    {"rttvar_order", "rtt", "RTTVAR is updated after SRTT", ""},
+	RttvarOrder:    {"rttvar_order", "internal/congestion", "RTTVAR is updated after SRTT", ""},
 	KarnOff:        {"karn_off", "rtt", "the RTT of a retransmitted segment is measured from its last transmission", ""},
 	ResumeLoses:    {"resume_loses", "rtt", "a resumed session loses the last unacknowledged message", ""},
 	CreditLost:     {"credit_lost", "rtt", "credit is ignored after a reconnect", ""},
