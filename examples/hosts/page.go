@@ -20,11 +20,12 @@ const serverName = "n0"
 // page has 99 kB. Nodes may share it, because none of them changes it.
 var page = bytes.Repeat([]byte("0123456789abcdefghijklmnopqrstuvw"), 3000)
 
-// poll fetches the page again and again, and reports the numbers of pages and errors.
+// poll fetches the page again and again, and reports the number of errors and the time since
+// the last success.
 func poll(h *host.Host, fetch func(context.Context) ([]byte, error)) error {
-	var pages, failures float64
+	failures, lastPage := 0.0, time.Now()
 	for {
-		h.Report("pages", pages)
+		h.Report("idle_seconds", time.Since(lastPage).Seconds())
 		h.Report("errors", failures)
 		time.Sleep(time.Second)
 		ctx, cancel := context.WithTimeout(context.Background(), 4*time.Second)
@@ -37,7 +38,7 @@ func poll(h *host.Host, fetch func(context.Context) ([]byte, error)) error {
 		case !bytes.Equal(body, page):
 			return fmt.Errorf("received %d bytes that differ from the page", len(body))
 		default:
-			pages++
+			lastPage = time.Now()
 		}
 	}
 }
