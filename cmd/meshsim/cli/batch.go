@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/cireport"
 	"meshsim/internal/human"
 	"meshsim/internal/termtext"
@@ -88,7 +89,7 @@ func (a *app) fail(o *fileOutcome, err error) {
 		o.note = key + ": " + o.note
 	}
 	if more := len(o.errors) - 1; more > 0 {
-		o.note += fmt.Sprintf(" (and %s)", plural(int64(more), "other problem"))
+		o.note += fmt.Sprintf(" (and %s)", console.Plural(int64(more), "other problem"))
 	}
 }
 
@@ -188,19 +189,19 @@ func (a *app) reportBatch(b *batch, all []*fileOutcome) error {
 	var total termtext.Trusted
 	for _, o := range all {
 		if n := counts[o.word(b.good)]; n > 0 {
-			total += termtext.Sprintf(", %s %s", human.Count(n), p.paint(o.word(b.good)))
+			total += termtext.Sprintf(", %s %s", human.Count(n), p.Paint(o.word(b.good)))
 			delete(counts, o.word(b.good))
 		}
 	}
 	for _, o := range all {
 		if o.note == "" || a.quiet {
-			p.row(o.word(b.good), "  %s", o.file)
+			p.Row(o.word(b.good), "  %s", o.file)
 		} else {
-			p.row(o.word(b.good), "  %-*s  %s", width, o.file, o.note)
+			p.Row(o.word(b.good), "  %-*s  %s", width, o.file, o.note)
 		}
 	}
-	p.line("%s: %s", plural(int64(len(all)), "scenario"), total[2:])
-	return p.err
+	p.Line("%s: %s", console.Plural(int64(len(all)), "scenario"), total[2:])
+	return p.Err
 }
 
 // entry is the JSON document for the scenario, with the name of its file.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
@@ -67,15 +68,15 @@ func (a *app) blame(name string, attempts int) error {
 	}
 	p := a.printer()
 	p.blame(s, found)
-	return p.err
+	return p.Err
 }
 
 func (p *printer) blame(s *scenarios.Scenario, b *campaign.Blame) {
-	p.line("%s: %s", p.paint("failed"), failureText(s, b.Title()))
+	p.Line("%s: %s", p.Paint("failed"), failureText(s, b.Title()))
 	if len(b.Needed) == 0 {
-		p.line("No fault, adversary or setting causes the failure. The run also fails without them.")
+		p.Line("No fault, adversary or setting causes the failure. The run also fails without them.")
 	} else {
-		p.line("Causes:")
+		p.Line("Causes:")
 		for _, c := range b.Needed {
 			why := "without it, the run passes"
 			switch {
@@ -92,16 +93,16 @@ func (p *printer) blame(s *scenarios.Scenario, b *campaign.Blame) {
 			if c.Kind == "fault" { // named by the user
 				name = strconv.Quote(name)
 			}
-			p.row(c.Kind, "%s: %s", name, why)
+			p.Row(c.Kind, "%s: %s", name, why)
 		}
 	}
 	switch {
 	case !b.Done:
-		p.line("The search stopped after %s, so some of these may not be causes.", plural(int64(b.Runs), "run"))
+		p.Line("The search stopped after %s, so some of these may not be causes.", console.Plural(int64(b.Runs), "run"))
 	case b.InevitableFrom == 0:
-		p.line("The failure was inevitable from the start. Healing the network at 0s does not prevent it.")
+		p.Line("The failure was inevitable from the start. Healing the network at 0s does not prevent it.")
 	default:
-		p.line("The failure became inevitable at %v. Healing the network %v earlier prevents it.", b.InevitableFrom, time.Millisecond)
+		p.Line("The failure became inevitable at %v. Healing the network %v earlier prevents it.", b.InevitableFrom, time.Millisecond)
 	}
 }
 

@@ -267,20 +267,20 @@ func (a *app) reportCheck(name string, out *checked) error {
 	}
 	p := a.printer()
 	word := map[bool]string{true: "same", false: "different"}[out.OK]
-	p.line("%s: %s  (digest %s)", name, p.paint(word), out.Digest)
+	p.Line("%s: %s  (digest %s)", name, p.Paint(word), out.Digest)
 	for _, r := range out.Runs {
 		if !a.quiet || r.Digest != out.Digest {
-			p.line("  %s  %s", r.Digest, r.How)
+			p.Line("  %s  %s", r.Digest, r.How)
 		}
 	}
 	switch {
 	case out.LikelyCause != "":
-		p.line("  %s", out.LikelyCause)
+		p.Line("  %s", out.LikelyCause)
 	case out.FirstDifference != nil:
-		p.line("  %s", p.wording("a is the run of a new process, b that of this one", "a is the run in a new process, b is the run in this process"))
+		p.Line("  %s", p.Wording("a is the run of a new process, b that of this one", "a is the run in a new process, b is the run in this process"))
 		p.difference(out.FirstDifference)
 	case !out.OK:
-		p.line("  %s", p.wording("run again and traced, no event differs: it does not happen each time", "the difference is intermittent: no event differed in a traced rerun"))
+		p.Line("  %s", p.Wording("run again and traced, no event differs: it does not happen each time", "the difference is intermittent: no event differed in a traced rerun"))
 	}
-	return p.err
+	return p.Err
 }

@@ -53,7 +53,7 @@ func (p *printer) deliveries(d *deliveries) {
 	if most == 0 {
 		return
 	}
-	p.line("")
-	p.line("  deliveries per %v (peak %s):", (d.duration / deliverySlices).Round(time.Microsecond), human.Count(most))
-	p.line("  0s %s %v", blocks, d.duration)
+	p.Line("")
+	p.Line("  deliveries per %v (peak %s):", (d.duration / deliverySlices).Round(time.Microsecond), human.Count(most))
+	p.Line("  0s %s %v", blocks, d.duration)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -44,7 +45,7 @@ func (a *app) demo(name string) error {
 	}
 	p := a.printer()
 	p.timeline(timeline)
-	return p.err
+	return p.Err
 }
 
 // demos describes several scenarios. The exit status is the most serious one; an
@@ -60,18 +61,18 @@ func (a *app) demos(names []string) error {
 		results = append(results, timeline.Result)
 		if !a.json {
 			if i > 0 {
-				p.line("\n%s\n", strings.Repeat("─", 78))
+				p.Line("\n%s\n", strings.Repeat("─", 78))
 			}
 			p.timeline(timeline)
 		}
-		if p.err != nil || timeline.Result.Interrupted {
+		if p.Err != nil || timeline.Result.Interrupted {
 			break
 		}
 	}
 	if a.json {
 		return a.printJSON(map[string]any{"stories": results})
 	}
-	return p.err
+	return p.Err
 }
 
 // timeline runs a scenario and divides the run into phases.
@@ -93,23 +94,23 @@ func (a *app) timeline(name string) (*rerun.Timeline, error) {
 }
 
 func (p *printer) timeline(s *rerun.Timeline) {
-	p.line("%s", s.Result.Scenario)
-	p.line("")
+	p.Line("%s", s.Result.Scenario)
+	p.Line("")
 	for _, line := range s.About {
-		p.line("  %s", line)
+		p.Line("  %s", line)
 	}
-	p.line("")
-	p.line("%s: %s.", plural(int64(len(s.Nodes)), "node"), strings.Join(abridged(s.Nodes, 12), ", "))
+	p.Line("")
+	p.Line("%s: %s.", console.Plural(int64(len(s.Nodes)), "node"), strings.Join(console.Abridged(s.Nodes, 12), ", "))
 	for i := range s.Phases {
-		p.line("")
+		p.Line("")
 		p.phase(&s.Phases[i])
 	}
-	p.line("")
-	p.line("Expectations:")
+	p.Line("")
+	p.Line("Expectations:")
 	p.checks(s.Result)
-	p.line("")
+	p.Line("")
 	p.verdict(s.Result)
-	p.line("For all metrics: %s", s.Result.Reproduce)
+	p.Line("For all metrics: %s", s.Result.Reproduce)
 }
 
 func (p *printer) phase(phase *rerun.Phase) {
@@ -117,12 +118,12 @@ func (p *printer) phase(phase *rerun.Phase) {
 	if all := slices.Concat(phase.Faults, phase.Misdeeds); len(all) > 0 {
 		active = strings.Join(all, " and ")
 	}
-	p.line("From %v to %v: %s.", phase.From, phase.To, active)
-	for _, e := range abridged(phase.Events, 6) {
-		p.line("  %s", e)
+	p.Line("From %v to %v: %s.", phase.From, phase.To, active)
+	for _, e := range console.Abridged(phase.Events, 6) {
+		p.Line("  %s", e)
 	}
 	if len(phase.Peers) > 0 {
-		p.line("  Protocol events: %s.", counts(phase.Peers))
+		p.Line("  Protocol events: %s.", counts(phase.Peers))
 	}
 	p.trustStats(&phase.Trust)
 	p.claimsStats(&phase.Claims)
@@ -134,27 +135,27 @@ func (p *printer) phase(phase *rerun.Phase) {
 func (p *printer) traffic(phase *rerun.Phase) {
 	if phase.Sent == 0 {
 		if len(phase.Events) == 0 && len(phase.Peers) == 0 && len(phase.Claims.Turns) == 0 {
-			p.line("  No application traffic.")
+			p.Line("  No application traffic.")
 		}
 		return
 	}
 	switch {
 	case phase.Sessions.Offered == phase.Sent:
-		p.line("  %s sent through sessions, %s read%s.", plural(phase.Sent, "message"), human.Count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.Line("  %s sent through sessions, %s read%s.", console.Plural(phase.Sent, "message"), human.Count(phase.Delivered), console.Percent(phase.Delivered, phase.Expected))
 	case phase.Expected == phase.Sent:
-		p.line("  %s sent, %s delivered%s.", plural(phase.Sent, "message"), human.Count(phase.Delivered), percent(phase.Delivered, phase.Expected))
+		p.Line("  %s sent, %s delivered%s.", console.Plural(phase.Sent, "message"), human.Count(phase.Delivered), console.Percent(phase.Delivered, phase.Expected))
 	default:
-		p.line("  %s sent, including broadcasts; %s of %s expected deliveries made%s.", plural(phase.Sent, "message"), human.Count(phase.Delivered), human.Count(phase.Expected), percent(phase.Delivered, phase.Expected))
+		p.Line("  %s sent, including broadcasts; %s of %s expected deliveries made%s.", console.Plural(phase.Sent, "message"), human.Count(phase.Delivered), human.Count(phase.Expected), console.Percent(phase.Delivered, phase.Expected))
 	}
 	switch {
 	case phase.Delivered == 0:
 	case phase.Sessions.Offered == phase.Sent:
-		p.line("  Latency until read: %v mean, %v max.", short(int64(phase.Latency)), short(int64(phase.Slowest)))
+		p.Line("  Latency until read: %v mean, %v max.", console.Short(int64(phase.Latency)), console.Short(int64(phase.Slowest)))
 	default:
-		p.line("  Mean latency %v, mean path %.2f hops.", short(int64(phase.Latency)), phase.Hops)
+		p.Line("  Mean latency %v, mean path %.2f hops.", console.Short(int64(phase.Latency)), phase.Hops)
 	}
 	if len(phase.Drops) > 0 {
-		p.line("  Packets dropped: %s.", counts(phase.Drops))
+		p.Line("  Packets dropped: %s.", counts(phase.Drops))
 	}
 }
 
@@ -165,12 +166,4 @@ func counts(all []rerun.Count) string {
 		words = append(words, fmt.Sprintf("%s × %s", human.Count(c.N), c.What))
 	}
 	return strings.Join(words, ", ")
-}
-
-// abridged returns the first few of a long list.
-func abridged(all []string, most int) []string {
-	if len(all) <= most {
-		return all
-	}
-	return append(all[:most:most], fmt.Sprintf("… and %d more", len(all)-most))
 }

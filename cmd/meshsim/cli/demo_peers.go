@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios/rerun"
 )
@@ -17,20 +18,20 @@ const maxSuspects = 3
 // trustStats describes who began to trust whom, and who was found out.
 func (p *printer) trustStats(t *rerun.TrustStats) {
 	if t.Gained > 0 {
-		p.line("  %s is the first node to trust a peer (%s), at %v: %s.", t.First.Node, t.First.Peer, at(t.First.T), t.First.Why)
+		p.Line("  %s is the first node to trust a peer (%s), at %v: %s.", t.First.Node, t.First.Peer, at(t.First.T), t.First.Why)
 		if t.Gained > 1 {
-			p.line("  Trust is established %s, most recently by %s in %s at %v.", times(t.Gained), t.Last.Node, t.Last.Peer, at(t.Last.T))
+			p.Line("  Trust is established %s, most recently by %s in %s at %v.", times(t.Gained), t.Last.Node, t.Last.Peer, at(t.Last.T))
 		}
-		p.line("  %s", trustSummary(t))
+		p.Line("  %s", trustSummary(t))
 	}
 	if t.Faded > 0 {
-		p.line("  Trust in a silent peer decays %s.", times(t.Faded))
+		p.Line("  Trust in a silent peer decays %s.", times(t.Faded))
 	}
 	for i := range t.Suspects[:min(maxSuspects, len(t.Suspects))] {
 		p.suspect(&t.Suspects[i])
 	}
 	if more := len(t.Suspects) - maxSuspects; more > 0 {
-		p.line("  … and %d more suspects.", more)
+		p.Line("  … and %d more suspects.", more)
 	}
 }
 
@@ -64,7 +65,7 @@ func (p *printer) suspect(s *rerun.Suspect) {
 	}
 	if w := &s.FirstWarning; s.Warnings > 0 {
 		all = append(all, sentence{int64(w.T), func(who string) string {
-			return fmt.Sprintf("%s about %s: the first of %s reaches %s from %s at %v.", warners(s.Warners), who, plural(s.Warnings, "warning"), w.Node, w.Peer, at(w.T))
+			return fmt.Sprintf("%s about %s: the first of %s reaches %s from %s at %v.", warners(s.Warners), who, console.Plural(s.Warnings, "warning"), w.Node, w.Peer, at(w.T))
 		}})
 	}
 	if l := &s.Last; s.Blocks > 1 {
@@ -78,28 +79,28 @@ func (p *printer) suspect(s *rerun.Suspect) {
 		who = s.Name + " (an honest node)"
 	}
 	for _, next := range all {
-		p.line("  %s", next.words(who))
+		p.Line("  %s", next.words(who))
 		who = s.Name
 	}
 	if s.Blocks > 0 {
-		p.line("  %s is blocked %s (%s). At the end of the phase, %d of %d honest nodes block it.", who, times(s.Blocks), counts(s.By), s.Blockers, s.Of)
+		p.Line("  %s is blocked %s (%s). At the end of the phase, %d of %d honest nodes block it.", who, times(s.Blocks), counts(s.By), s.Blockers, s.Of)
 	}
 }
 
 // at rounds a time of the run like a duration.
-func at[T ~int64](t T) time.Duration { return short(int64(t)) }
+func at[T ~int64](t T) time.Duration { return console.Short(int64(t)) }
 
 func warners(names []string) string {
 	if len(names) == 1 {
 		return names[0] + " warns"
 	}
-	return strings.Join(abridged(names, 4), ", ") + " warn"
+	return strings.Join(console.Abridged(names, 4), ", ") + " warn"
 }
 
 // claimsStats describes what happened to claims.
 func (p *printer) claimsStats(t *rerun.ClaimsStats) {
-	for _, turn := range abridged(t.Turns, 4) {
-		p.line("  %s", turn)
+	for _, turn := range console.Abridged(t.Turns, 4) {
+		p.Line("  %s", turn)
 	}
 	if len(t.Turns) == 0 && len(t.Decided) == 0 && t.Waiting == 0 {
 		return
@@ -112,7 +113,7 @@ func (p *printer) claimsStats(t *rerun.ClaimsStats) {
 		words = append(words, human.Count(d.N)+" "+d.What)
 	}
 	words = append(words, human.Count(t.Waiting)+" undecided at the end of the phase")
-	p.line("  Claims: %s.", strings.Join(words, ", "))
+	p.Line("  Claims: %s.", strings.Join(words, ", "))
 }
 
 func times(n int64) string {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios/rerun"
 )
@@ -17,30 +18,30 @@ var overflowEffects = map[string]string{
 // loss.
 func (p *printer) sessionsStats(t *rerun.SessionsStats) {
 	if words := sessionChanges(t); words != "" {
-		p.line("  Sessions: %s.", words)
+		p.Line("  Sessions: %s.", words)
 	}
 	if t.Full > 0 {
-		p.line("  A send queue is full %s between %v and %v, so %s.", times(t.Full), at(t.FullFrom), at(t.FullTo), overflowEffects[t.Policy])
+		p.Line("  A send queue is full %s between %v and %v, so %s.", times(t.Full), at(t.FullFrom), at(t.FullTo), overflowEffects[t.Policy])
 	}
 	if t.Offered > 0 {
-		p.line("  Peak backlog in sessions: %s, at %v.", plural(t.Most, "message"), at(t.MostAt))
+		p.Line("  Peak backlog in sessions: %s, at %v.", console.Plural(t.Most, "message"), at(t.MostAt))
 	}
 	if goodput := t.Goodput(); goodput > 0 {
-		p.line("  %s read between %v and %v, a goodput of %s kbit/s.", plural(t.Read, "message"), at(t.ReadFrom), at(t.ReadTo), human.Count(goodput/1000))
+		p.Line("  %s read between %v and %v, a goodput of %s kbit/s.", console.Plural(t.Read, "message"), at(t.ReadFrom), at(t.ReadTo), human.Count(goodput/1000))
 	}
 	if len(t.Dropped) > 0 {
-		p.line("  Dropped by sessions: %s.", counts(t.Dropped))
+		p.Line("  Dropped by sessions: %s.", counts(t.Dropped))
 	}
 	if len(t.Refused) > 0 {
-		p.line("  Segments rejected by the receiver: %s.", counts(t.Refused))
+		p.Line("  Segments rejected by the receiver: %s.", counts(t.Refused))
 	}
 	switch {
 	case len(t.Segments) > 0:
-		p.line("  Segments lost: %s; %s retransmitted.", counts(t.Segments), plural(t.Retransmits, "segment"))
+		p.Line("  Segments lost: %s; %s retransmitted.", counts(t.Segments), console.Plural(t.Retransmits, "segment"))
 	case t.Retransmits > 0:
-		p.line("  No segments lost; %s retransmitted.", plural(t.Retransmits, "segment"))
+		p.Line("  No segments lost; %s retransmitted.", console.Plural(t.Retransmits, "segment"))
 	case t.Read > 0:
-		p.line("  No segments lost or retransmitted.")
+		p.Line("  No segments lost or retransmitted.")
 	}
 }
 
@@ -48,14 +49,14 @@ func (p *printer) sessionsStats(t *rerun.SessionsStats) {
 func sessionChanges(t *rerun.SessionsStats) string {
 	var words []string
 	if t.Opened > 0 {
-		opened := plural(t.Opened, "endpoint") + " opened"
+		opened := console.Plural(t.Opened, "endpoint") + " opened"
 		if t.Reopened > 0 {
 			opened += fmt.Sprintf(" (%s reopened)", human.Count(t.Reopened))
 		}
 		words = append(words, opened)
 	}
 	if t.Silent > 0 {
-		words = append(words, plural(t.Silent, "heartbeat timeout"))
+		words = append(words, console.Plural(t.Silent, "heartbeat timeout"))
 	}
 	if len(t.Closed) > 0 {
 		words = append(words, "closed: "+counts(t.Closed))

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/testsize"
 	"meshsim/scenarios/rerun"
 )
@@ -89,7 +90,7 @@ func TestStatusOfDefaultDemos(t *testing.T) {
 // phaseText is what is said of a phase.
 func phaseText(phase *rerun.Phase) string {
 	var text strings.Builder
-	(&printer{w: &text}).phase(phase)
+	(&printer{Printer: console.Printer{W: &text}}).phase(phase)
 	return text.String()
 }
 

@@ -62,7 +62,7 @@ func (a *app) diff(pathA, pathB string) error {
 	p.stateBefore("a", before, err)
 	before, err = a.stateBefore(pathB, traceB.Header(), d.B)
 	p.stateBefore("b", before, err)
-	return p.err
+	return p.Err
 }
 
 // stateBefore returns the state of the nodes of an event, just before it. The run needs

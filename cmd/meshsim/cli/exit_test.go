@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -97,8 +98,8 @@ func (fullDisk) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 func TestColourChangesNothingElse(t *testing.T) {
 	r := &scenarios.Result{Scenario: "s", Verdict: scenarios.Failed, Interrupted: true}
 	var plain, coloured strings.Builder
-	(&printer{w: &plain}).result(r, false, true)
-	(&printer{w: &coloured, colour: true}).result(r, false, true)
+	(&printer{Printer: console.Printer{W: &plain}}).result(r, false, true)
+	(&printer{Printer: console.Printer{W: &coloured, Colour: true}}).result(r, false, true)
 	assert.NotContains(t, plain.String(), "\x1b")
 	assert.Contains(t, coloured.String(), "\x1b[31mfailed\x1b[0m")
 	stripped := strings.NewReplacer("\x1b[31m", "", "\x1b[33m", "", "\x1b[32m", "", "\x1b[0m", "").Replace(coloured.String())
@@ -108,25 +109,25 @@ func TestColourChangesNothingElse(t *testing.T) {
 func TestColourIsRefused(t *testing.T) {
 	t.Setenv("TERM", "xterm")
 	t.Setenv("NO_COLOR", "")
-	assert.True(t, (&app{colour: true}).printer().colour)
-	assert.False(t, (&app{}).printer().colour, "no terminal")
-	assert.False(t, (&app{colour: true, noColor: true}).printer().colour)
+	assert.True(t, (&app{colour: true}).printer().Colour)
+	assert.False(t, (&app{}).printer().Colour, "no terminal")
+	assert.False(t, (&app{colour: true, noColor: true}).printer().Colour)
 	t.Setenv("TERM", "dumb")
-	assert.False(t, (&app{colour: true}).printer().colour)
+	assert.False(t, (&app{colour: true}).printer().Colour)
 	t.Setenv("TERM", "xterm")
 	t.Setenv("NO_COLOR", "1")
-	assert.False(t, (&app{colour: true}).printer().colour)
+	assert.False(t, (&app{colour: true}).printer().Colour)
 }
 
 func TestWordsAndNumbers(t *testing.T) {
 	for ns, want := range map[int64]string{0: "0s", 123: "123ns", 12345: "12.35µs", 16427093: "16.43ms", 1e9: "1s", 999_999_999_999: "16m40s"} {
-		assert.Equal(t, want, short(ns).String())
+		assert.Equal(t, want, console.Short(ns).String())
 	}
 	for word, want := range map[string]string{"a-b_c.d/e": "a-b_c.d/e", "": "''", "a b": "'a b'", "it's": `'it'\''s'`, "fault[0].at=3s": "'fault[0].at=3s'", "$x": "'$x'", "ü": "'ü'"} {
 		assert.Equal(t, want, shellQuote(word))
 	}
-	assert.Equal(t, "1 node", plural(1, "node"))
-	assert.Equal(t, "1,000 nodes", plural(1000, "node"))
-	assert.Empty(t, percent(0, 0))
+	assert.Equal(t, "1 node", console.Plural(1, "node"))
+	assert.Equal(t, "1,000 nodes", console.Plural(1000, "node"))
+	assert.Empty(t, console.Percent(0, 0))
 	assert.Equal(t, []string{"a", " b"}, dedented([]string{"  a", "   b"}))
 }

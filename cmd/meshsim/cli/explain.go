@@ -97,7 +97,7 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 	}
 	out := a.printer()
 	out.explanation(x, a.quiet)
-	return out.err
+	return out.Err
 }
 
 func explanation(cmd *cobra.Command, p *rerun.RecordedRun, o scenarios.Options, f explainFlags) (*rerun.Explanation, error) {
@@ -145,25 +145,25 @@ func explainPair(flag, pair, when string, explain func(a, b string, at time.Dura
 }
 
 func (p *printer) explanation(x *rerun.Explanation, quiet bool) {
-	p.line("%s", x.Question)
+	p.Line("%s", x.Question)
 	for _, l := range x.Answer {
-		p.line("  %s", l)
+		p.Line("  %s", l)
 	}
 	if quiet {
 		return
 	}
 	for _, l := range x.Related {
-		p.line("  %s", l)
+		p.Line("  %s", l)
 	}
 	for _, account := range x.Accounts {
-		p.line("")
-		p.line("%s:", account.Title)
+		p.Line("")
+		p.Line("%s:", account.Title)
 		if len(account.Steps) == 0 {
-			p.line("  no events")
+			p.Line("  no events")
 		}
 		for i, s := range account.Steps {
 			if account.Left > 0 && i == len(account.Steps)/2 {
-				p.line("  %14s  %d events omitted", "…", account.Left)
+				p.Line("  %14s  %d events omitted", "…", account.Left)
 			}
 			p.step(&s, "")
 		}
@@ -177,7 +177,7 @@ const maxOmittedTypes = 6
 // historyLegend says what a causal history omits, and how to see that.
 func (p *printer) historyLegend(c *rerun.CausalChain) {
 	if slices.ContainsFunc(c.Steps, func(s rerun.Step) bool { return s.Concurrent }) {
-		p.line("  ∥ marks concurrent events: no chain of messages leads from them to the explained event")
+		p.Line("  ∥ marks concurrent events: no chain of messages leads from them to the explained event")
 	}
 	var types []string
 	for _, o := range c.Omitted {
@@ -187,8 +187,8 @@ func (p *printer) historyLegend(c *rerun.CausalChain) {
 		types = append(types[:maxOmittedTypes], "…")
 	}
 	if len(types) > 0 {
-		p.line("  omitted events: %s", strings.Join(types, ", "))
-		p.line("  --event SEQ continues from an event; `export FILE --to csv --table events` lists all events")
+		p.Line("  omitted events: %s", strings.Join(types, ", "))
+		p.Line("  --event SEQ continues from an event; `export FILE --to csv --table events` lists all events")
 	}
 }
 
@@ -201,9 +201,9 @@ func (p *printer) step(s *rerun.Step, indent string) {
 	if s.Concurrent {
 		number += " ∥"
 	}
-	p.line("  %14s  %-8s %s%s", at, number, indent, s.Text)
+	p.Line("  %14s  %-8s %s%s", at, number, indent, s.Text)
 	for _, b := range s.Because {
-		p.line("  %14s  %8s %sbecause of %s", "", "", indent, b)
+		p.Line("  %14s  %8s %sbecause of %s", "", "", indent, b)
 	}
 	for i := range s.Grounds {
 		p.step(&s.Grounds[i], indent+"    ")

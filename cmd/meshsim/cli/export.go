@@ -360,7 +360,7 @@ func (a *app) exportScenario(name string) (*exportSource, error) {
 		}
 		done(1)
 		p := a.printer()
-		p.w, p.colour = a.err, false
+		p.W, p.Colour = a.err, false
 		p.result(r, true, false)
 		return nil
 	}

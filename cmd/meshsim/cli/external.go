@@ -127,16 +127,16 @@ func (a *app) reportFindings(findings []nodeprogram.Finding) error {
 	for _, f := range findings {
 		switch {
 		case !f.OK:
-			p.line("%s  %s", p.paint("failed"), f.Name)
-			p.lines("        ", f.Detail)
+			p.Line("%s  %s", p.Paint("failed"), f.Name)
+			p.Lines("        ", f.Detail)
 		case !a.quiet:
-			p.line("%s  %s", p.paint("passed"), f.Name)
+			p.Line("%s  %s", p.Paint("passed"), f.Name)
 		}
 	}
 	if wrong == 0 {
-		p.line(p.wording("%d of %d hold: it can be a node", "%d of %d checks passed"), len(findings), len(findings))
+		p.Line(p.Wording("%d of %d hold: it can be a node", "%d of %d checks passed"), len(findings), len(findings))
 	} else {
-		p.line(p.wording("%d of %d are wrong", "%d of %d checks failed"), wrong, len(findings))
+		p.Line(p.Wording("%d of %d are wrong", "%d of %d checks failed"), wrong, len(findings))
 	}
-	return p.err
+	return p.Err
 }

@@ -32,26 +32,26 @@ func (a *app) newExternal(dir string, files []starter.File, build, program strin
 	}
 	p := a.printer()
 	if !a.quiet && len(got.Written) > 0 {
-		p.line("wrote %s in %s", strings.Join(got.Written, " "), dir)
+		p.Line("wrote %s in %s", strings.Join(got.Written, " "), dir)
 	}
 	if !a.quiet && len(got.Kept) > 0 {
-		p.line("kept the existing %s", strings.Join(got.Kept, " "))
+		p.Line("kept the existing %s", strings.Join(got.Kept, " "))
 	}
 	for _, warning := range got.Warnings {
 		fmt.Fprintln(a.err, "warning:", warning)
 	}
 	if a.quiet || len(got.Warnings) > 0 {
-		return p.err
+		return p.Err
 	}
-	p.line("next:")
+	p.Line("next:")
 	if filepath.Clean(dir) != "." {
-		p.line("  cd %s", shellQuote(dir))
+		p.Line("  cd %s", shellQuote(dir))
 	}
 	if build != "" {
-		p.line("  %s", build)
+		p.Line("  %s", build)
 	}
-	p.line("  %s run %s", program, files[0].Name)
-	return p.err
+	p.Line("  %s run %s", program, files[0].Name)
+	return p.Err
 }
 
 func writeStarter(dir string, files []starter.File) (*starterFolder, error) {

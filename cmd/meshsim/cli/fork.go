@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -51,24 +52,24 @@ func (a *app) fork(name string, at time.Duration) error {
 		return a.printJSON(f)
 	}
 	p := a.printer()
-	p.quiet = false // -q does not affect this command
+	p.Quiet = false // -q does not affect this command
 	p.forked(f)
-	return p.err
+	return p.Err
 }
 
 func (p *printer) forked(f *rerun.Forked) {
 	if f.FirstDifference == nil {
-		p.line("%s: the change takes effect at %v, but no event differs.", p.paint("same"), time.Duration(f.CouldDiffer))
+		p.Line("%s: the change takes effect at %v, but no event differs.", p.Paint("same"), time.Duration(f.CouldDiffer))
 	} else {
-		p.line("%s from %v onwards; the change takes effect at %v.", p.paint("different"), time.Duration(f.SameUntil), time.Duration(f.CouldDiffer))
+		p.Line("%s from %v onwards; the change takes effect at %v.", p.Paint("different"), time.Duration(f.SameUntil), time.Duration(f.CouldDiffer))
 		p.difference(f.FirstDifference)
 	}
 	for i, row := range changedRows(f.A, f.B) {
 		if i == 0 {
-			p.line("")
-			p.row("", "%-24s %s", "original", "changed")
+			p.Line("")
+			p.Row("", "%-24s %s", "original", "changed")
 		}
-		p.row(row[0], "%-24s %s", row[1], row[2])
+		p.Row(row[0], "%-24s %s", row[1], row[2])
 	}
 }
 
@@ -87,11 +88,11 @@ func changedRows(a, b *scenarios.Result) [][3]string {
 		}
 	}
 	x, y := &a.Metrics, &b.Metrics
-	add("delivered", human.Count(x.Traffic.Delivered)+percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), human.Count(y.Traffic.Delivered)+percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
-	add("latency", short(x.Traffic.LatencyNS.Mean).String()+" mean", short(y.Traffic.LatencyNS.Mean).String()+" mean")
-	add("dropped", plural(x.Copies.Dropped, "packet"), plural(y.Copies.Dropped, "packet"))
-	add("links", plural(x.Links.Transmissions, "transmission"), plural(y.Links.Transmissions, "transmission"))
-	add("sessions", plural(x.Sessions.Retransmits, "retransmit"), plural(y.Sessions.Retransmits, "retransmit"))
-	add("trust", plural(x.Trust.Transitions, "transition"), plural(y.Trust.Transitions, "transition"))
+	add("delivered", human.Count(x.Traffic.Delivered)+console.Percent(x.Traffic.Delivered, x.Traffic.Expected-x.Traffic.Undecided), human.Count(y.Traffic.Delivered)+console.Percent(y.Traffic.Delivered, y.Traffic.Expected-y.Traffic.Undecided))
+	add("latency", console.Short(x.Traffic.LatencyNS.Mean).String()+" mean", console.Short(y.Traffic.LatencyNS.Mean).String()+" mean")
+	add("dropped", console.Plural(x.Copies.Dropped, "packet"), console.Plural(y.Copies.Dropped, "packet"))
+	add("links", console.Plural(x.Links.Transmissions, "transmission"), console.Plural(y.Links.Transmissions, "transmission"))
+	add("sessions", console.Plural(x.Sessions.Retransmits, "retransmit"), console.Plural(y.Sessions.Retransmits, "retransmit"))
+	add("trust", console.Plural(x.Trust.Transitions, "transition"), console.Plural(y.Trust.Transitions, "transition"))
 	return rows
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -231,20 +232,20 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	if r.Faults != nil {
 		unit = "seed" // each has several runs
 	}
-	p.line("fuzz: %s  (%s)", p.paint(word), p.wording(
+	p.Line("fuzz: %s  (%s)", p.Paint(word), p.Wording(
 		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
-		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f %ss/s", plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), r.PerSecond, unit)))
+		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f %ss/s", console.Plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), r.PerSecond, unit)))
 	for _, f := range r.Signatures {
-		p.line("  %s: %s, first with seed %d", f.Title(), p.wording(fmt.Sprintf("%d times", f.Count), plural(int64(f.Count), unit)), f.Seeds[0])
+		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
 		if !a.quiet {
-			p.line("    %s", firstSentence(f.Detail))
+			p.Line("    %s", firstSentence(f.Detail))
 		}
 		if f.File != "" {
-			p.line(p.wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
+			p.Line(p.Wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
 				f.File, a.program, shellQuote(f.File), execFor(s, f.File))
 		}
 		if f.Compared != "" {
-			p.line(p.wording("    left %s, with which it was compared", "    wrote %s, the run that the oracle compared it with"), f.Compared)
+			p.Line(p.Wording("    left %s, with which it was compared", "    wrote %s, the run that the oracle compared it with"), f.Compared)
 		}
 	}
 	if s == nil {
@@ -252,28 +253,28 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	} else {
 		a.reportFaults(p, s, r)
 	}
-	return p.err
+	return p.Err
 }
 
 // reportCoverage names what never occurred if that is worth a look: a few runs can't show
 // everything.
 func (a *app) reportCoverage(p *printer, r *campaign.Report) {
 	c := &r.Coverage
-	p.line(p.wording("  coverage: %d seen, %d never", "  coverage: %d features exercised, %d not exercised"), len(c.Seen), len(c.Never))
+	p.Line(p.Wording("  coverage: %d seen, %d never", "  coverage: %d features exercised, %d not exercised"), len(c.Seen), len(c.Never))
 	if a.quiet {
 		return
 	}
 	if a.verbose || r.Gaps() {
 		for _, what := range c.Never {
-			p.line("    not exercised: %s", what)
+			p.Line("    not exercised: %s", what)
 		}
 	}
 	for _, what := range c.Strange {
-		p.line("    %s occurred, but is listed as unreachable", what)
+		p.Line("    %s occurred, but is listed as unreachable", what)
 	}
 	if a.verbose {
 		for _, what := range sortedKeys(c.Seen) {
-			p.line("    %6d runs  %s", c.Seen[what], what)
+			p.Line("    %6d runs  %s", c.Seen[what], what)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -61,21 +62,21 @@ func (a *app) reportFaults(p *printer, s *scenarios.Scenario, r *campaign.Report
 			total += f.Injected[kind]
 			kinds = append(kinds, human.Count(int64(f.Injected[kind]))+" "+kind)
 		}
-		p.line("  injected %s in %s, %s aimed at events", plural(int64(total), "fault"), plural(int64(f.Runs), "run"), human.Count(int64(f.Aimed)))
+		p.Line("  injected %s in %s, %s aimed at events", console.Plural(int64(total), "fault"), console.Plural(int64(f.Runs), "run"), human.Count(int64(f.Aimed)))
 		if total > 0 {
-			p.line("    %s", strings.Join(kinds, ", "))
+			p.Line("    %s", strings.Join(kinds, ", "))
 		}
 	case s.Record != nil: // a failure file is fuzzed to repeat one run
 	case len(s.Faults) == 0:
-		p.line("  the scenario has no faults, so only the seed varies; add --faults to generate some")
+		p.Line("  the scenario has no faults, so only the seed varies; add --faults to generate some")
 	case s.Fuzz != nil:
-		p.line("  the fault model in [fuzz] generates no faults without --faults")
+		p.Line("  the fault model in [fuzz] generates no faults without --faults")
 	}
 	if r.Vacuous > 0 {
-		p.line("  %s left an expectation or invariant untested (vacuous)", plural(int64(r.Vacuous), "run"))
+		p.Line("  %s left an expectation or invariant untested (vacuous)", console.Plural(int64(r.Vacuous), "run"))
 	}
 	if r.Undecided() && !r.Interrupted {
-		p.line("  nothing was tested: %s", whyUndecided(r))
+		p.Line("  nothing was tested: %s", whyUndecided(r))
 	}
 }
 

@@ -9,10 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 )
 
@@ -76,29 +77,29 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 		return a.printJSON(m)
 	}
 	out := a.printer()
-	out.quiet = false // -q does not affect this command
+	out.Quiet = false // -q does not affect this command
 	if p.Scenario != nil {
 		if mesh, err := p.Scenario.Mesh(); err == nil {
 			out.called = func(id string) string { return called(mesh, id) }
 		}
 	}
 	out.snapshot(m, len(nodes) > 0 || a.verbose)
-	return out.err
+	return out.Err
 }
 
 func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 	if slices.Contains(m.Missing, "metrics") {
-		p.line("at %v", time.Duration(m.TNS))
+		p.Line("at %v", time.Duration(m.TNS))
 	} else {
 		p.totals(m)
 	}
 	if len(m.Faults) > 0 {
-		p.row("faults", "%s", strings.Join(m.Faults, ", "))
+		p.Row("faults", "%s", strings.Join(m.Faults, ", "))
 	}
 	if m.Trust != nil {
-		p.trust(m.Trust)
+		graphview.PrintTrust(&p.Printer, m.Trust)
 	}
-	p.line("")
+	p.Line("")
 	if len(m.Missing) > 0 {
 		p.tracedNodes(m.Nodes, full)
 		return
@@ -109,38 +110,23 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 		}
 		return
 	}
-	p.line("  %-16s %-6s %9s %6s %7s %8s %7s  %s", "node", "state", "arriving", "held", "waiting", "at links", "timers", "unavailable links")
+	p.Line("  %-16s %-6s %9s %6s %7s %8s %7s  %s", "node", "state", "arriving", "held", "waiting", "at links", "timers", "unavailable links")
 	for i := range m.Nodes {
 		n := &m.Nodes[i]
-		p.line("  %-16s %-6s %9d %6d %7d %8d %7d  %s", n.ID, upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers, notUp(n))
+		p.Line("  %-16s %-6s %9d %6d %7d %8d %7d  %s", n.ID, upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers, notUp(n))
 	}
 }
 
 // totals prints what has happened up to the time of a snapshot.
 func (p *printer) totals(m *scenarios.Snapshot) {
-	p.line("at %v, after %s events (digest so far %s)", time.Duration(m.TNS), human.Count(int64(m.Events)), m.Digest)
+	p.Line("at %v, after %s events (digest so far %s)", time.Duration(m.TNS), human.Count(int64(m.Events)), m.Digest)
 	if t := &m.Metrics.Traffic; t.Sent > 0 {
-		p.row("traffic", "%s sent, %s of %s expected deliveries made, %s in flight", plural(t.Sent, "message"), human.Count(t.Delivered), human.Count(t.Expected), human.Count(t.InFlight))
+		p.Row("traffic", "%s sent, %s of %s expected deliveries made, %s in flight", console.Plural(t.Sent, "message"), human.Count(t.Delivered), human.Count(t.Expected), human.Count(t.InFlight))
 	}
 	p.packets(&m.Metrics.Copies)
 	p.drops(&m.Metrics)
 	p.sessions(&m.Metrics.Sessions)
 	p.peers(&m.Metrics)
-}
-
-// trust prints how nodes are ranked by trust: the highest and the lowest.
-func (p *printer) trust(t *run.TrustRanks) {
-	l := &t.Levels
-	p.row("levels", "%s unknown, %s probing, %s trusted, %s blocked"+p.wording(", of all %s", " (%s, including adversaries)"),
-		human.Count(l.Unknown), human.Count(l.Probing), human.Count(l.Trusted), human.Count(l.Blocked), plural(l.Unknown+l.Probing+l.Trusted+l.Blocked, "ordered pair"))
-	const most = 5
-	p.row("EigenTrust", "%s", ranksText(t.EigenTrust, most, most))
-	if slices.Equal(t.EigenTrust, t.PageRank) { // without anchors
-		p.row("PageRank", "same as EigenTrust")
-	} else {
-		p.row("PageRank", "%s", ranksText(t.PageRank, most, most))
-	}
-	p.row("reputation", "%s", ranksText(t.Reputation, most, most))
 }
 
 func upOrDown(n *world.State) string {
@@ -173,12 +159,12 @@ func linkStateText(now string) string {
 
 // node prints everything about a node.
 func (p *printer) node(n *world.State) {
-	p.line("  %s: %s, %d packets arriving, %d held, %d waiting, %d at links, %d timers", p.name(n.ID), upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers)
+	p.Line("  %s: %s, %d packets arriving, %d held, %d waiting, %d at links, %d timers", p.name(n.ID), upOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers)
 	for _, l := range n.Links {
-		p.line("    link to %-14s %-12s %s sent, %s dropped, busy %v, longest wait %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), short(l.BusyNS), short(l.WaitMaxNS))
+		p.Line("    link to %-14s %-12s %s sent, %s dropped, busy %v, longest wait %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), console.Short(l.BusyNS), console.Short(l.WaitMaxNS))
 	}
 	for _, r := range byNext(n.Routes) {
-		p.line("    %s", r)
+		p.Line("    %s", r)
 	}
 	if n.Knows != nil {
 		p.learntRoutes(n.Knows)
@@ -190,15 +176,15 @@ func (p *printer) node(n *world.State) {
 // learntRoutes prints what a node has learnt about routes.
 func (p *printer) learntRoutes(k *world.Knowledge) {
 	for _, f := range k.Flows {
-		p.line("    estimates for the flow from %s to %s:", f.Origin, f.Destination)
+		p.Line("    estimates for the flow from %s to %s:", f.Origin, f.Destination)
 		for _, s := range f.Estimates {
-			p.line("      neighbour %-12s reliability %.2f, %s acknowledged, %s not", s.Neighbour, s.Reliability, plural(s.Acknowledged, "packet"), human.Count(s.Unacknowledged))
+			p.Line("      neighbour %-12s reliability %.2f, %s acknowledged, %s not", s.Neighbour, s.Reliability, console.Plural(s.Acknowledged, "packet"), human.Count(s.Unacknowledged))
 		}
 	}
 	if len(k.Flows) > 0 {
 		return // adaptive routing has no other state
 	}
-	p.line("    routing state, local sequence number %d:", k.Seqno)
+	p.Line("    routing state, local sequence number %d:", k.Seqno)
 	for _, a := range k.Adjacencies {
 		state := "adjacent"
 		if !a.Adjacent {
@@ -206,42 +192,42 @@ func (p *printer) learntRoutes(k *world.Knowledge) {
 				state = "heard, not adjacent"
 			}
 		}
-		p.line("      neighbour %-12s %s, cost %v", a.Neighbour, state, time.Duration(a.CostNS))
+		p.Line("      neighbour %-12s %s, cost %v", a.Neighbour, state, time.Duration(a.CostNS))
 	}
 	for _, a := range k.Adverts {
 		var links []string
 		for _, l := range a.Links {
 			links = append(links, fmt.Sprintf("%s (%v)", l.To, time.Duration(l.CostNS)))
 		}
-		p.line("      advertisement %d from %s, %v old: %s", a.Seqno, a.Origin, time.Duration(a.AgeNS), strings.Join(links, ", "))
+		p.Line("      advertisement %d from %s, %v old: %s", a.Seqno, a.Origin, time.Duration(a.AgeNS), strings.Join(links, ", "))
 	}
 	for _, r := range k.Routes {
 		route := "none"
 		if r.Next != "" {
 			route = fmt.Sprintf("via %s, metric %v, sequence number %d", r.Next, time.Duration(r.MetricNS), r.Seqno)
 		}
-		p.line("      route to %s: %s; feasibility distance %v at sequence number %d", r.Destination, route, time.Duration(r.Feasible.MetricNS), r.Feasible.Seqno)
+		p.Line("      route to %s: %s; feasibility distance %v at sequence number %d", r.Destination, route, time.Duration(r.Feasible.MetricNS), r.Feasible.Seqno)
 	}
 }
 
 // peerStates prints the handshakes and sessions of a node.
 func (p *printer) peerStates(n *world.State) {
-	p.line("    knows %s", plural(int64(n.Peers), "peer"))
+	p.Line("    knows %s", console.Plural(int64(n.Peers), "peer"))
 	for _, m := range n.Meetings {
-		p.line("    handshake with %-10s %s", m.Peer, meetingText(&m))
+		p.Line("    handshake with %-10s %s", m.Peer, meetingText(&m))
 	}
 	for i := range n.Sessions {
-		p.line("    session with %-12s %s", n.Sessions[i].Peer, sessionText(&n.Sessions[i]))
+		p.Line("    session with %-12s %s", n.Sessions[i].Peer, sessionText(&n.Sessions[i]))
 	}
 }
 
 func sessionText(s *world.Session) string {
 	text := fmt.Sprintf("%s, %d queued, %d in flight, %s sent, %s delivered", s.State, s.Queue, s.UnderWay, human.Count(int64(s.Sent)), human.Count(int64(s.Delivered)))
 	if s.SRTTNS > 0 {
-		text += fmt.Sprintf(", round trip %v", short(s.SRTTNS))
+		text += fmt.Sprintf(", round trip %v", console.Short(s.SRTTNS))
 	}
-	return text + fmt.Sprintf(", timeout %v, %s, %s, %s lost", short(s.RTONS),
-		plural(int64(s.Reconnects), "reconnect"), plural(int64(s.Retransmits), "retransmission"), human.Count(int64(s.Lost)))
+	return text + fmt.Sprintf(", timeout %v, %s, %s, %s lost", console.Short(s.RTONS),
+		console.Plural(int64(s.Reconnects), "reconnect"), console.Plural(int64(s.Retransmits), "retransmission"), human.Count(int64(s.Lost)))
 }
 
 func meetingText(m *world.HandshakeStatus) string {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios/world"
 )
 
@@ -12,13 +13,13 @@ import (
 // claims.
 func (p *printer) peerRecords(n *world.State) {
 	if len(n.FirstHand) > 0 {
-		p.line("    first-hand facts: %s", strings.Join(n.FirstHand, ", "))
+		p.Line("    first-hand facts: %s", strings.Join(n.FirstHand, ", "))
 	}
 	for i := range n.Dossiers {
 		p.peerRecord(&n.Dossiers[i])
 	}
 	for _, c := range n.Claims {
-		p.line("    claim %s from %s: %s, source %s (tier %s): %s; needs %d confirmations, confirmed by: %s, contradicted by: %s, no answer from: %s",
+		p.Line("    claim %s from %s: %s, source %s (tier %s): %s; needs %d confirmations, confirmed by: %s, contradicted by: %s, no answer from: %s",
 			c.Claim, c.From, c.Statement, cmp.Or(c.Source, "none"), c.Tier, c.State, c.Needs, orNobody(c.Agree), orNobody(c.Contradict), orNobody(c.NotAnswered))
 	}
 }
@@ -34,15 +35,15 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 	if d.Caught {
 		text += ", caught misbehaving by this node"
 	}
-	p.line("    peer %-12s %s", d.Peer, text)
+	p.Line("    peer %-12s %s", d.Peer, text)
 	for _, s := range d.Said {
-		p.line("      stated %s (version %d)", s.Statement, s.Version)
+		p.Line("      stated %s (version %d)", s.Statement, s.Version)
 	}
 	for _, proof := range d.Proofs {
-		p.line("      earned trust with %s (version %d)", proof.Fact, proof.Version)
+		p.Line("      earned trust with %s (version %d)", proof.Fact, proof.Version)
 	}
 	for _, k := range d.Kept {
-		p.line("      %s (version %d) is being verified: %d of %d confirmations (%s), %d contradictions (%s), asked: %s",
+		p.Line("      %s (version %d) is being verified: %d of %d confirmations (%s), %d contradictions (%s), asked: %s",
 			k.Statement, k.Version, len(k.Confirmed), k.Needs, orNobody(k.Confirmed), len(k.Challenged), orNobody(k.Challenged), orNobody(k.Asked))
 	}
 	for _, w := range d.Warnings {
@@ -53,13 +54,13 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 		case w.Trusted:
 			counts = "counts as a vote"
 		}
-		p.line("      warning from %s (%s)", w.By, counts)
+		p.Line("      warning from %s (%s)", w.By, counts)
 	}
 	for _, i := range d.Introductions {
-		p.line("      introduced %s: pending until %s is trusted, expires at %v", i.Subject, d.Peer, time.Duration(i.ExpiresNS))
+		p.Line("      introduced %s: pending until %s is trusted, expires at %v", i.Subject, d.Peer, time.Duration(i.ExpiresNS))
 	}
 	if d.Unanswered > 0 {
-		p.line("      has not answered %s", plural(int64(d.Unanswered), "message"))
+		p.Line("      has not answered %s", console.Plural(int64(d.Unanswered), "message"))
 	}
 }
 

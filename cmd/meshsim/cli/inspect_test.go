@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
@@ -53,13 +55,13 @@ func TestRanksInWords(t *testing.T) {
 		ranks = append(ranks, graph.Rank{Node: fmt.Sprint("n", i), Value: float64(20-i) / 100})
 	}
 	var text strings.Builder
-	p := &printer{w: &text}
-	p.trust(&run.TrustRanks{Levels: trace.TrustLevels{Unknown: 1000, Probing: 2, Trusted: 3, Blocked: 4}, EigenTrust: ranks, PageRank: ranks[:10], Reputation: ranks[:1]})
-	assert.NoError(t, p.err)
+	p := &printer{Printer: console.Printer{W: &text}}
+	graphview.PrintTrust(&p.Printer, &run.TrustRanks{Levels: trace.TrustLevels{Unknown: 1000, Probing: 2, Trusted: 3, Blocked: 4}, EigenTrust: ranks, PageRank: ranks[:10], Reputation: ranks[:1]})
+	assert.NoError(t, p.Err)
 	assert.Equal(t, `  levels      1,000 unknown, 2 probing, 3 trusted, 4 blocked (1,009 ordered pairs, including adversaries)
   EigenTrust  n0 0.2000, n1 0.1900, n2 0.1800, n3 0.1700, n4 0.1600 … n6 0.1400, n7 0.1300, n8 0.1200, n9 0.1100, n10 0.1000
   PageRank    n0 0.2000, n1 0.1900, n2 0.1800, n3 0.1700, n4 0.1600, n5 0.1500, n6 0.1400, n7 0.1300, n8 0.1200, n9 0.1100
   reputation  all equal
 `, text.String())
-	assert.Equal(t, "all equal", ranksText(nil, 5, 5))
+	assert.Equal(t, "all equal", graphview.RanksText(nil, 5, 5))
 }

@@ -12,26 +12,26 @@ import (
 // not contain, where a zero would look like a measurement.
 func (p *printer) tracedNodes(nodes []world.State, full bool) {
 	if !full {
-		p.line("  %-16s %-6s  %s", "node", "state", "unavailable links")
+		p.Line("  %-16s %-6s  %s", "node", "state", "unavailable links")
 	}
 	for i := range nodes {
 		n := &nodes[i]
 		if !full {
-			p.line("%s", strings.TrimRight(fmt.Sprintf("  %-16s %-6s  %s", n.ID, upOrDown(n), notUp(n)), " "))
+			p.Line("%s", strings.TrimRight(fmt.Sprintf("  %-16s %-6s  %s", n.ID, upOrDown(n), notUp(n)), " "))
 			continue
 		}
-		p.line("  %s: %s", n.ID, upOrDown(n))
+		p.Line("  %s: %s", n.ID, upOrDown(n))
 		for _, l := range n.Links {
-			p.line("    link to %-14s %s", l.To, linkStateText(l.Now))
+			p.Line("    link to %-14s %s", l.To, linkStateText(l.Now))
 		}
 		for _, r := range n.Routes {
-			p.line("    route to %-13s last changed to %s", r.Destination, cmp.Or(strings.Join(r.Next, ", "), "none"))
+			p.Line("    route to %-13s last changed to %s", r.Destination, cmp.Or(strings.Join(r.Next, ", "), "none"))
 		}
 		for _, m := range n.Meetings {
-			p.line("    handshake with %-10s %s", m.Peer, meetingText(&m))
+			p.Line("    handshake with %-10s %s", m.Peer, meetingText(&m))
 		}
 		for _, s := range n.Sessions {
-			p.line("    session with %-12s %s", s.Peer, s.State)
+			p.Line("    session with %-12s %s", s.Peer, s.State)
 		}
 	}
 }

@@ -39,10 +39,10 @@ func (a *app) logs(name, node string) error {
 	p := a.printer()
 	for _, l := range lines {
 		if a.quiet {
-			p.line("%s", l.Text())
+			p.Line("%s", l.Text())
 		} else {
-			p.line("%14v  %-6s %-5s %s", l.T, l.Node, l.Level, l.Text())
+			p.Line("%14v  %-6s %-5s %s", l.T, l.Node, l.Level, l.Text())
 		}
 	}
-	return p.err
+	return p.Err
 }

@@ -40,15 +40,15 @@ func (c *nodeCounts) Emit(e *trace.Event) {
 
 // nodeCounts prints a table of the nodes that handled any message.
 func (p *printer) nodeCounts(c *nodeCounts) {
-	if c == nil || p.err != nil || !slices.ContainsFunc(c.of, func(n nodeCount) bool { return n.sent > 0 }) {
+	if c == nil || p.Err != nil || !slices.ContainsFunc(c.of, func(n nodeCount) bool { return n.sent > 0 }) {
 		return
 	}
-	w := p.columns(0)
+	w := p.Columns(0)
 	fmt.Fprint(w, "\n  node\tsent\treceived\tforwarded\tpackets dropped\n")
 	for i, n := range c.of {
 		if n != (nodeCount{}) {
 			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", p.name(c.names[i]), human.Count(n.sent), human.Count(n.received), human.Count(n.forwarded), human.Count(n.dropped))
 		}
 	}
-	p.err = w.Flush()
+	p.Err = w.Flush()
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	nodeprogram "meshsim/scenarios/program"
@@ -21,8 +22,8 @@ type checkResult struct {
 // checks prints the verdicts of a run: failures, then vacuous expectations, then the rest.
 func (p *printer) checks(r *scenarios.Result) {
 	for i, c := range checkResults(r) {
-		p.rows(c.verdict, c.lines...)
-		if i == 0 && c.verdict == scenarios.Failed && p.analyse != nil && p.err == nil {
+		p.Rows(c.verdict, c.lines...)
+		if i == 0 && c.verdict == scenarios.Failed && p.analyse != nil && p.Err == nil {
 			p.failureAnalysis(p.analyse())
 		}
 	}
@@ -32,11 +33,11 @@ func (p *printer) checks(r *scenarios.Result) {
 			held++
 		}
 	}
-	p.row("invariants", "%d of %d held", held, len(r.Invariants))
+	p.Row("invariants", "%d of %d held", held, len(r.Invariants))
 	if len(r.Expectations) == 0 {
-		p.row("note", "the scenario has no [[expect]], so only invariants were checked")
+		p.Row("note", "the scenario has no [[expect]], so only invariants were checked")
 	} else if r.Interrupted || r.Program != "" || r.Stuck != "" {
-		p.row("note", "the run ended early, so these verdicts cover only the first %v", short(r.SimNS))
+		p.Row("note", "the run ended early, so these verdicts cover only the first %v", console.Short(r.SimNS))
 	}
 }
 
@@ -86,7 +87,7 @@ func expectationLines(e *expect.Result) []string {
 		found = fmt.Sprintf("found %s at %v", e.Value, time.Duration(e.AtNS))
 	}
 	if e.Evaluations > 1 {
-		found += ", after " + plural(e.Evaluations, "evaluation")
+		found += ", after " + console.Plural(e.Evaluations, "evaluation")
 	}
 	return []string{e.Name, expected, joinParts("; ", found, e.Note)}
 }

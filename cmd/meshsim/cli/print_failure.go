@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -25,24 +26,24 @@ func (p *printer) failureAnalysis(a *rerun.FailureReport) {
 		return
 	}
 	if a.Cause != nil {
-		p.rows("cause", causeLines(a.Cause)...)
+		p.Rows("cause", causeLines(a.Cause)...)
 	}
-	p.rows("rerun", rerunText("its faults", a.WithoutFaults), rerunText("its adversaries", a.WithoutAdversaries), rerunText("both", a.WithoutBoth))
+	p.Rows("rerun", rerunText("its faults", a.WithoutFaults), rerunText("its adversaries", a.WithoutAdversaries), rerunText("both", a.WithoutBoth))
 }
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
 func causeLines(x *rerun.Explanation) []string {
-	lines := slices.Clone(abridged(slices.Concat(x.Answer, x.Related), maxCauseFindings))
+	lines := slices.Clone(console.Abridged(slices.Concat(x.Answer, x.Related), maxCauseFindings))
 	for _, chain := range x.Accounts[:min(maxCauseChains, len(x.Accounts))] {
 		lines = append(lines, chain.Title+":")
 		steps := chain.Steps[max(0, len(chain.Steps)-maxCauseEvents):]
 		if omitted := chain.Left + len(chain.Steps) - len(steps); len(chain.Omitted) > 0 {
 			lines = append(lines, "  … explain shows more")
 		} else if omitted > 0 {
-			lines = append(lines, "  … "+plural(int64(omitted), "earlier event"))
+			lines = append(lines, "  … "+console.Plural(int64(omitted), "earlier event"))
 		}
 		for _, s := range steps {
-			lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", short(int64(s.T)), fmt.Sprintf("#%d", s.Seq), s.Text))
+			lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", console.Short(int64(s.T)), fmt.Sprintf("#%d", s.Seq), s.Text))
 		}
 	}
 	return lines
@@ -82,57 +83,57 @@ func (p *printer) nextSteps(left string, commands []string) {
 	if len(commands) == 0 {
 		return
 	}
-	p.line("")
+	p.Line("")
 	if left == "" {
-		p.line("Next:")
+		p.Line("Next:")
 	} else {
-		p.line("Wrote %s, which reproduces this run. Next:", left)
+		p.Line("Wrote %s, which reproduces this run. Next:", left)
 	}
 	for _, c := range commands {
-		p.line("  %s", c)
+		p.Line("  %s", c)
 	}
 }
 
 func (p *printer) comparison(out *rerun.Replayed) {
 	switch {
 	case out.Same:
-		p.line("%s", p.paint("same"))
+		p.Line("%s", p.Paint("same"))
 	default:
-		p.line("%s", p.paint("different"))
+		p.Line("%s", p.Paint("different"))
 		p.difference(out.FirstDifference)
 	}
 	if out.Note != "" {
-		p.line("  %s", p.comparisonWording(out.Note))
+		p.Line("  %s", p.comparisonWording(out.Note))
 	}
 }
 
 func (p *printer) difference(d *trace.Difference) {
 	if d.Seq == 0 {
-		p.line("  a %s\n  b %s", d.A, d.B)
+		p.Line("  a %s\n  b %s", d.A, d.B)
 		return
 	}
 	if d.Unseen {
-		p.line("  first different digest: after #%d at %v", d.Seq-1, d.T)
+		p.Line("  first different digest: after #%d at %v", d.Seq-1, d.T)
 	} else {
-		p.line("  first different event: #%d at %v", d.Seq, d.T)
+		p.Line("  first different event: #%d at %v", d.Seq, d.T)
 	}
 	for _, side := range []struct{ name, event string }{{"a", d.A}, {"b", d.B}} {
 		if side.event == "" {
 			side.event = "(no further event)"
 		}
-		p.line("  %s %s", side.name, side.event)
+		p.Line("  %s %s", side.name, side.event)
 	}
 	p.causes("caused by", d.Causes)
-	p.causes(p.wording("in b caused by", "caused in run b by"), d.CausesB)
+	p.causes(p.Wording("in b caused by", "caused in run b by"), d.CausesB)
 }
 
 func (p *printer) causes(title string, causes []string) {
 	if len(causes) == 0 {
 		return
 	}
-	p.line("  %s:", title)
+	p.Line("  %s:", title)
 	for _, c := range causes {
-		p.line("    %s", p.comparisonWording(c))
+		p.Line("    %s", p.comparisonWording(c))
 	}
 }
 
@@ -140,16 +141,16 @@ func (p *printer) causes(title string, causes []string) {
 func (p *printer) stateBefore(side string, b *rerun.Before, err error) {
 	switch {
 	case err != nil:
-		p.line("  the state in run %s before that event is unknown: %v", side, err)
+		p.Line("  the state in run %s before that event is unknown: %v", side, err)
 		return
 	case b == nil:
 		return
 	}
-	p.line("  state in run %s just before event #%d:", side, b.Seq)
+	p.Line("  state in run %s just before event #%d:", side, b.Seq)
 	for _, n := range b.Nodes {
-		p.line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
+		p.Line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
 		for _, l := range n.Links {
-			p.line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), short(l.BusyNS))
+			p.Line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), console.Short(l.BusyNS))
 		}
 	}
 }

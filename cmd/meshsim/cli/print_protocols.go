@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/human"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
@@ -15,15 +17,15 @@ func (p *printer) peers(m *trace.Summary) {
 	p.exposure(&m.Trust)
 	p.claims(&m.Claims)
 	if s := &m.Memory; s.Records > 0 {
-		p.rows("memory", fmt.Sprintf("%s, %s %% replicated, %s behind", plural(s.Records, "record"), human.Percent(s.Completeness, 'f', 2), plural(s.Behind, "node")),
+		p.Rows("memory", fmt.Sprintf("%s, %s %% replicated, %s behind", console.Plural(s.Records, "record"), human.Percent(s.Completeness, 'f', 2), console.Plural(s.Behind, "node")),
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
 	if h := &m.Handshakes; *h != (trace.HandshakeSummary{}) {
-		p.rows("handshakes", joinParts(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
+		p.Rows("handshakes", joinParts(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
 			unlessZero("%s deferred", h.Deferred), unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))+unlessZero(" (%s overdue)", h.Overdue))
 	}
 	v := &m.Trust.Evicted
-	p.rows("evicted", joinParts(", ", unlessZero("%s waiting introductions (raise trust.introductions_max)", v.Introductions),
+	p.Rows("evicted", joinParts(", ", unlessZero("%s waiting introductions (raise trust.introductions_max)", v.Introductions),
 		unlessZero("%s introductions to forward (raise trust.introductions_max)", v.Relays), unlessZero("%s unanswered requests", v.Requests),
 		unlessZero("%s unverified statements", v.Polls), unlessZero("%s unanswered claims", v.Claims)))
 }
@@ -37,7 +39,7 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 	if t.Converged && t.ConvergedAtNS == 0 {
 		state = "unchanged between honest nodes"
 	} else if t.Converged {
-		state = fmt.Sprintf("converged at %v", short(t.ConvergedAtNS))
+		state = fmt.Sprintf("converged at %v", console.Short(t.ConvergedAtNS))
 	}
 	l := &t.Levels
 	levels := joinParts(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
@@ -46,9 +48,9 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 	}
 	var falseBlocks string
 	if t.FalseBlocked > 0 {
-		falseBlocks = fmt.Sprintf("%s (false-positive rate %s %%)", plural(t.FalseBlocked, "false block"), human.Percent(t.FalsePositiveRatio, 'f', 2))
+		falseBlocks = fmt.Sprintf("%s (false-positive rate %s %%)", console.Plural(t.FalseBlocked, "false block"), human.Percent(t.FalsePositiveRatio, 'f', 2))
 	}
-	p.rows("trust", joinParts(", ", state, plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
+	p.Rows("trust", joinParts(", ", state, console.Plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
 		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), falseBlocks), levels)
 }
 
@@ -56,12 +58,12 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 func (p *printer) liars(t *trace.TrustSummary) {
 	var blocked, delay string
 	if t.MetLiars > 0 {
-		blocked = fmt.Sprintf("blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), plural(t.MetLiars, "(honest node, liar) pair"))
+		blocked = fmt.Sprintf("blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), console.Plural(t.MetLiars, "(honest node, liar) pair"))
 	}
 	if d := &t.DistrustNS; d.Count > 0 || d.Censored != t.MissedLiars { // otherwise it repeats that none is blocked
 		delay = waitingTime("time to block", d)
 	}
-	p.rows("liars", blocked, delay)
+	p.Rows("liars", blocked, delay)
 }
 
 // exposure prints how honest nodes rate adversaries of any behaviour. It prints nothing if that
@@ -74,8 +76,8 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 	if t.TrustedLiars > 0 {
 		eclipse = fmt.Sprintf("adversaries are up to %s %% of one node's trusted peers", human.Percent(t.EclipseRatio, 'f', 2))
 	}
-	p.rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", plural(t.AttackerPairs, "(honest node, adversary) pair"),
-		human.Count(t.BlockedAttackers), percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)
+	p.Rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", console.Plural(t.AttackerPairs, "(honest node, adversary) pair"),
+		human.Count(t.BlockedAttackers), console.Percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)
 }
 
 // claims prints the decisions about claims, and the messages that carried them.
@@ -87,11 +89,11 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 		unlessZero("%s disputed", c.Disputed), unlessZero("%s pending", c.Pending), unlessZero("%s dropped", c.Dropped))
 	falseClaims := ""
 	if c.FalseReceived > 0 || c.FalseAccepted > 0 {
-		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), plural(c.FalseReceived, "false claim"))
+		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), console.Plural(c.FalseReceived, "false claim"))
 	}
-	p.rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
+	p.Rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
 		waitingTime("time to decide", &c.DecisionNS),
-		joinParts(", ", plural(c.Sent, "message")+" sent (including retries)", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
+		joinParts(", ", console.Plural(c.Sent, "message")+" sent (including retries)", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
 }
 
 // waitingTime formats a distribution of durations, with the cases that have not finished. It
@@ -99,10 +101,10 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 func waitingTime(name string, l *trace.LatencySummary) string {
 	var finished, waiting string
 	if l.Count > 0 {
-		finished = fmt.Sprintf("%v mean, %s max", short(l.Mean), percentileText(l, 100, l.Max))
+		finished = fmt.Sprintf("%v mean, %s max", console.Short(l.Mean), percentileText(l, 100, l.Max))
 	}
 	if l.Censored > 0 {
-		waiting = fmt.Sprintf("%s of %s still waiting after %v on average", human.Count(l.Censored), human.Count(l.Count+l.Censored), short(l.CensoredMean))
+		waiting = fmt.Sprintf("%s of %s still waiting after %v on average", human.Count(l.Censored), human.Count(l.Count+l.Censored), console.Short(l.CensoredMean))
 	}
 	if finished+waiting == "" {
 		return ""
@@ -113,25 +115,25 @@ func waitingTime(name string, l *trace.LatencySummary) string {
 // adversary prints the nodes of an [[adversary]], how many honest nodes block them, and their harm.
 func (p *printer) adversary(a *run.AdversaryResult) {
 	if len(a.Nodes) == 0 {
-		p.row("adversary", "no nodes (%s)", a.Behaviour)
+		p.Row("adversary", "no nodes (%s)", a.Behaviour)
 		return
 	}
-	blocked := fmt.Sprintf("blocked by %s of %s%s", human.Count(a.BlockedBy), plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
+	blocked := fmt.Sprintf("blocked by %s of %s%s", human.Count(a.BlockedBy), console.Plural(a.HonestNodes, "honest node"), unlessZero(", and partly by %s more", a.PartlyBlockedBy))
 	var accepted, neverLied string
 	if a.FalseAccepted > 0 {
-		accepted = plural(a.FalseAcceptedTotal, "false claim") + " accepted" + unlessZero(", %s of them from other nodes", a.FalseAcceptedTotal-a.FalseAccepted)
+		accepted = console.Plural(a.FalseAcceptedTotal, "false claim") + " accepted" + unlessZero(", %s of them from other nodes", a.FalseAcceptedTotal-a.FalseAccepted)
 	}
 	if len(a.NeverLied) > 0 {
-		neverLied = shortList(a.NeverLied) + " never lied"
+		neverLied = graphview.ShortList(a.NeverLied) + " never lied"
 	}
-	p.row("adversary", "%s (%s): %s", shortList(a.Nodes), a.Behaviour, joinParts("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
+	p.Row("adversary", "%s (%s): %s", graphview.ShortList(a.Nodes), a.Behaviour, joinParts("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
 }
 
 // harmToPackets lists the effects of adversaries on packets; "" if there were none.
 func harmToPackets(h *trace.AttackImpact) string {
 	delayed := ""
 	if h.Delayed > 0 {
-		delayed = fmt.Sprintf("%s delayed by %v on average", plural(h.Delayed, "packet"), short(int64(h.Delay)/h.Delayed))
+		delayed = fmt.Sprintf("%s delayed by %v on average", console.Plural(h.Delayed, "packet"), console.Short(int64(h.Delay)/h.Delayed))
 	}
 	return joinParts(", ", pluralUnlessZero("%s dropped", h.Dropped, "packet"), pluralUnlessZero("%s altered", h.Altered, "packet"),
 		pluralUnlessZero("%s injected", h.Injected, "packet"), delayed)

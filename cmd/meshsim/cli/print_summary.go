@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -38,7 +39,7 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 		p.assumptions(p.scenario, r.Code)
 		p.tiesNote(p.scenario)
 	}
-	p.row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), short(r.WallNS), speedText(r.SimNS, r.WallNS), plural(int64(r.Events), "event"))
+	p.Row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), console.Short(r.WallNS), speedText(r.SimNS, r.WallNS), console.Plural(int64(r.Events), "event"))
 }
 
 // subjectName matches the metrics and calls about traffic, and in its group those about peers.
@@ -80,9 +81,9 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 		case bytes == l.Bytes:
 			control = ", all control traffic"
 		default:
-			control = fmt.Sprintf(", of which %s%s are control traffic", human.Count(bytes), percent(bytes, l.Bytes))
+			control = fmt.Sprintf(", of which %s%s are control traffic", human.Count(bytes), console.Percent(bytes, l.Bytes))
 		}
-		p.row("links", "%s, %s%s", plural(l.Transmissions, "transmission"), plural(l.Bytes, "byte"), control)
+		p.Row("links", "%s, %s%s", console.Plural(l.Transmissions, "transmission"), console.Plural(l.Bytes, "byte"), control)
 	}
 	if c := &m.Control; verbose && c.Envelopes > 0 {
 		var bytes []string
@@ -93,7 +94,7 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 		if byProtocol != "" {
 			byProtocol = "bytes: " + byProtocol
 		}
-		p.rows("control", joinParts(", ", plural(c.Envelopes, "envelope"), plural(c.Transmissions, "transmission"), plural(c.Drops, "drop")), byProtocol)
+		p.Rows("control", joinParts(", ", console.Plural(c.Envelopes, "envelope"), console.Plural(c.Transmissions, "transmission"), console.Plural(c.Drops, "drop")), byProtocol)
 	}
 	if verbose {
 		p.packets(&m.Copies)
@@ -105,13 +106,13 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 
 func (p *printer) packets(c *trace.CopySummary) {
 	if c.Created > 0 {
-		p.row("packets", "%s created = %s delivered + %s dropped + %s in flight", human.Count(c.Created), human.Count(c.Delivered), human.Count(c.Dropped), human.Count(c.InFlight))
+		p.Row("packets", "%s created = %s delivered + %s dropped + %s in flight", human.Count(c.Created), human.Count(c.Delivered), human.Count(c.Dropped), human.Count(c.InFlight))
 	}
 }
 
 func (p *printer) drops(m *trace.Summary) {
 	if drops := dropsText(m.Drops); drops != "" {
-		p.row("drops", "%s: %s", plural(m.Copies.Dropped, "packet"), drops)
+		p.Row("drops", "%s: %s", console.Plural(m.Copies.Dropped, "packet"), drops)
 	}
 }
 
@@ -144,21 +145,21 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 		if f.AtNS > endNS {
 			why = "the run ended before it began"
 		}
-		p.row("fault", "%s %q, %s: %s, %s", f.Kind, f.Name, when, p.paint(scenarios.Vacuous), why)
+		p.Row("fault", "%s %q, %s: %s, %s", f.Kind, f.Name, when, p.Paint(scenarios.Vacuous), why)
 		return
 	}
 	e := &f.Effect
 	effect := joinParts(", ", pluralUnlessZero("%s affected", e.Envelopes, "packet"), pluralUnlessZero("%s changed", e.Routes, "route"),
 		pluralUnlessZero("%s", e.Sessions, "session event"), pluralUnlessZero("%s", e.Trust, "trust change"),
 		pluralUnlessZero("%s lost or delayed", e.Inputs, "input"))
-	p.row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
+	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
 
 // assumptions prints the defaults that users tend not to expect.
 func (p *printer) assumptions(s *scenarios.Scenario, code string) {
-	p.rows("code", code)
+	p.Rows("code", code)
 	if s.Routing.Strategy == "shortest_path" && !strings.Contains(code, "policy ") {
-		p.row("routing", "shortest_path (idealised: every node knows the whole topology)")
+		p.Row("routing", "shortest_path (idealised: every node knows the whole topology)")
 	}
 	var random []*schema.Traffic
 	for i := range s.Traffic {
@@ -170,8 +171,8 @@ func (p *printer) assumptions(s *scenarios.Scenario, code string) {
 	switch len(random) {
 	case 0:
 	case 1:
-		p.row("arrivals", "%q sends at random times (poisson), every %v on average", random[0].Name, random[0].Interval)
+		p.Row("arrivals", "%q sends at random times (poisson), every %v on average", random[0].Name, random[0].Interval)
 	default:
-		p.row("arrivals", "%q and %d more send at random times (poisson); their intervals are averages", random[0].Name, len(random)-1)
+		p.Row("arrivals", "%q and %d more send at random times (poisson); their intervals are averages", random[0].Name, len(random)-1)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
@@ -65,7 +66,7 @@ func TestSummaryOfUnfinishedRun(t *testing.T) {
 		Faults:       []run.FaultResult{{Name: "early", AtNS: 1e9, UntilNS: 2e9, Vacuous: true}, {Name: "late", AtNS: 5e9, UntilNS: 6e9, Vacuous: true}},
 	}
 	var out strings.Builder
-	(&printer{w: &out}).result(r, false, false)
+	(&printer{Printer: console.Printer{W: &out}}).result(r, false, false)
 	assert.Contains(t, out.String(), "the run ended early, so these verdicts cover only the first 3s")
 	assert.Contains(t, out.String(), `"early", 1s – 2s: vacuous, it had no effect`)
 	assert.Contains(t, out.String(), `"late", 5s – 6s: vacuous, the run ended before it began`)

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/trace"
 )
@@ -20,12 +21,12 @@ func (p *printer) applicationTraffic(m *trace.Summary) {
 func (p *printer) messages(all *trace.TrafficSummary) {
 	t := &all.ClassSummary
 	if t.Expected == 0 {
-		p.rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"))
+		p.Rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"))
 		return
 	}
 	var broadcasts, lost, honest, connected string
 	if t.Expected != t.Sent {
-		broadcasts = plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
+		broadcasts = console.Plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
 	}
 	if t.Lost > 0 {
 		lost = human.Count(t.Lost) + " lost: " + lossesText(&t.LostBy)
@@ -33,19 +34,19 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 	if h := all.Honest; h != nil && h.Expected > 0 {
 		honest = "between honest nodes: " + deliveredText(h)
 		if c := &all.Connected; c.Expected < h.Expected {
-			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), percent(c.Delivered, c.Expected-c.Undecided))
+			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), console.Percent(c.Delivered, c.Expected-c.Undecided))
 		}
 	}
-	p.rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t), honest, connected)
+	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t), honest, connected)
 }
 
 // deliveredText returns the deliveries with their ratio, which excludes undecided ones.
 func deliveredText(t *trace.ClassSummary) string {
 	decided := t.Expected - t.Undecided
 	if t.Expected != t.Sent {
-		return fmt.Sprintf("%s of %s expected deliveries made%s", human.Count(t.Delivered), human.Count(decided), percent(t.Delivered, decided))
+		return fmt.Sprintf("%s of %s expected deliveries made%s", human.Count(t.Delivered), human.Count(decided), console.Percent(t.Delivered, decided))
 	}
-	return fmt.Sprintf("%s of %s delivered%s", human.Count(t.Delivered), plural(decided, "message"), percent(t.Delivered, decided))
+	return fmt.Sprintf("%s of %s delivered%s", human.Count(t.Delivered), console.Plural(decided, "message"), console.Percent(t.Delivered, decided))
 }
 
 // inFlightText says where unfinished deliveries are and how they count; "" if there are none.
@@ -71,18 +72,18 @@ func (p *printer) latency(t *trace.ClassSummary) {
 	if l.Count == 0 {
 		return
 	}
-	p.row("latency", "%v mean, %s p50, %s p95, %s p99, %s max%s", short(l.Mean),
+	p.Row("latency", "%v mean, %s p50, %s p95, %s p99, %s max%s", console.Short(l.Mean),
 		percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 99, l.P99), percentileText(l, 100, l.Max),
 		coverageText(l.Count, t.Expected-t.Undecided, "arrived"))
-	p.row("hops", "%.2f mean, %d max", t.Hops.Mean, t.Hops.Max)
+	p.Row("hops", "%.2f mean, %d max", t.Hops.Mean, t.Hops.Max)
 }
 
 // percentileText formats a percentile, and marks it if it is only a lower bound.
 func percentileText(l *trace.LatencySummary, percent, ns int64) string {
 	if l.Known(percent) {
-		return short(ns).String()
+		return console.Short(ns).String()
 	}
-	return "≥ " + short(ns).String()
+	return "≥ " + console.Short(ns).String()
 }
 
 // coverageText says how many cases finished, unless all did.
@@ -96,16 +97,16 @@ func coverageText(finished, all int64, verb string) string {
 // requests prints the outcome of requests, and how many messages missed their deadline.
 func (p *printer) requests(t *trace.ClassSummary) {
 	if t.Late > 0 {
-		p.row("deadlines", "%s missed", human.Count(t.Late))
+		p.Row("deadlines", "%s missed", human.Count(t.Late))
 	}
 	q := &t.Requests
 	if q.Sent == 0 {
 		return
 	}
-	p.row("requests", "%s of %s answered%s", human.Count(q.Answered), human.Count(q.Sent),
+	p.Row("requests", "%s of %s answered%s", human.Count(q.Answered), human.Count(q.Sent),
 		unlessZero(", %s unanswered", q.Unanswered)+unlessZero(", %s still in flight", q.Undecided)+unlessZero("; %s timed out", q.TimedOut))
 	if l := &q.RoundTripNS; l.Count > 0 {
-		p.row("round trip", "%s p50, %s p95, %s max%s", percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 100, l.Max),
+		p.Row("round trip", "%s p50, %s p95, %s max%s", percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 100, l.Max),
 			coverageText(l.Count, q.Sent-q.Undecided, "answered"))
 	}
 }
@@ -115,7 +116,7 @@ func (p *printer) sessions(s *trace.SessionSummary) {
 	if *s == (trace.SessionSummary{}) {
 		return
 	}
-	p.rows("sessions", joinParts(", ", human.Count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
-		pluralUnlessZero("%s", s.Reconnects, "reconnect"), plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
+	p.Rows("sessions", joinParts(", ", human.Count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
+		pluralUnlessZero("%s", s.Reconnects, "reconnect"), console.Plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
 		pluralUnlessZero("%s lost when a session ended", s.Lost, "message"), pluralUnlessZero("%s stalled", s.Stalled, "message")))
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/internal/termtext"
 )
@@ -59,7 +60,7 @@ func (p *progressLine) runs(done, total, failed int, share float64) {
 	if total > 0 {
 		rest := time.Duration(float64(total-done) / float64(now) * float64(time.Since(p.started)))
 		parts[0] = fmt.Sprintf("%.0f %%, %v left", 100*float64(done)/float64(total), rest.Round(time.Second))
-		parts[1] = fmt.Sprintf("%s of %s", human.Count(int64(done)), plural(int64(total), "run"))
+		parts[1] = fmt.Sprintf("%s of %s", human.Count(int64(done)), console.Plural(int64(total), "run"))
 	}
 	p.text(append(parts, p.rate(now), fmt.Sprintf("%d failed", failed))...)
 }

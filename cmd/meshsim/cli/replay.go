@@ -95,7 +95,7 @@ func (a *app) comparison(out *rerun.Replayed, different int) error {
 	}
 	p := a.printer()
 	p.comparison(out)
-	return p.err
+	return p.Err
 }
 
 // openFile opens a file, or - for stdin, and returns its name for messages.

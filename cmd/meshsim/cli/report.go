@@ -137,8 +137,8 @@ func (a *app) tell(d *reported, subjects []*subject) error {
 		return a.printJSON(d)
 	case d.Page != "-":
 		p := a.printer()
-		p.line("%s", d.Page)
-		return p.err
+		p.Line("%s", d.Page)
+		return p.Err
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/netfile"
@@ -164,7 +165,7 @@ func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done
 // printer returns a printer to stdout.
 func (a *app) printer() *printer {
 	refused := os.Getenv("NO_COLOR") != "" || isDumb()
-	return &printer{w: a.out, colour: a.colour && !a.noColor && !refused, quiet: a.quiet}
+	return &printer{Printer: console.Printer{W: a.out, Colour: a.colour && !a.noColor && !refused, Quiet: a.quiet}}
 }
 
 // stderrLine prints a line to stderr, as a printer does.

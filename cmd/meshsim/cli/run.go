@@ -168,7 +168,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	p := a.printer()
 	p.scenario, p.arrived, p.nodes = run.scenario, run.arrived, run.nodes
 	if run.trace.toStdout() {
-		p.w, p.colour = a.err, false
+		p.W, p.Colour = a.err, false
 	}
 	if failed && !run.noRerun {
 		p.analyse = func() *rerun.FailureReport {
@@ -180,11 +180,11 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	p.result(r, a.quiet, a.verbose)
 	switch {
 	case a.quiet && left != "":
-		p.row("left", "%s", left)
+		p.Row("left", "%s", left)
 	case failed && !a.quiet:
 		p.nextSteps(left, a.nextCommands(run, r, left))
 	}
-	return errors.Join(err, p.err)
+	return errors.Join(err, p.Err)
 }
 
 // analyseFailure reruns a failed scenario to find the causes.

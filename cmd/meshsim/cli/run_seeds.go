@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
 )
@@ -144,7 +145,7 @@ func (a *app) printSeeds(outcomes []*fileOutcome, found *sweep.Results) error {
 func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	p := a.printer()
 	runs, _ := found.Count()
-	p.line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.paint(a.verdictOfAll()), found.Points[0].PassedShare(), plural(int64(runs), "run"), q.plan.Seeds)
+	p.Line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.Paint(a.verdictOfAll()), found.Points[0].PassedShare(), console.Plural(int64(runs), "run"), q.plan.Seeds)
 	var seeds []string
 	for _, r := range q.results {
 		if !r.OK {
@@ -155,17 +156,17 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		seeds = append(seeds[:most], "…")
 	}
 	if len(seeds) > 0 {
-		p.line("  did not pass: seed %s", strings.Join(seeds, ", "))
+		p.Line("  did not pass: seed %s", strings.Join(seeds, ", "))
 	}
 	if !a.quiet && runs > 0 {
-		p.lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
+		p.Lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
 	}
 	switch {
 	case q.left == "":
 	case a.quiet:
-		p.row("left", "%s", q.left)
+		p.Row("left", "%s", q.left)
 	default:
 		p.nextSteps(q.left, a.nextCommands(&runRequest{scenario: q.scenario}, nil, q.left))
 	}
-	return p.err
+	return p.Err
 }

@@ -45,9 +45,9 @@ func (a *app) scenarioList() *cobra.Command {
 			case a.quiet:
 				p := a.printer()
 				for _, e := range entries {
-					p.line("%s", e.Name)
+					p.Line("%s", e.Name)
 				}
-				return p.err
+				return p.Err
 			}
 			return a.printGroups(entries)
 		},
@@ -78,19 +78,19 @@ func (a *app) printGroups(entries []scenarios.Entry) error {
 			continue
 		}
 		if !first {
-			p.line("")
+			p.Line("")
 		}
 		first = false
-		p.line("%s: %s", g.Name, g.About)
+		p.Line("%s: %s", g.Name, g.About)
 		width := 0 // per group, so that one long name doesn't push every line past 80 columns
 		for _, name := range listed {
 			width = max(width, len(name))
 		}
 		for _, name := range listed {
-			p.line("  %-*s  %s", width, name, described[name])
+			p.Line("  %-*s  %s", width, name, described[name])
 		}
 	}
-	return p.err
+	return p.Err
 }
 
 func (a *app) scenarioShow() *cobra.Command {
@@ -187,8 +187,8 @@ func (a *app) scenarioResolve() *cobra.Command {
 // printWritten says how to run a scenario that was just written.
 func (a *app) printWritten(path string) error {
 	p := a.printer()
-	p.line("wrote %s; run it with: %s run %s", path, a.program, shellQuote(path))
-	return p.err
+	p.Line("wrote %s; run it with: %s run %s", path, a.program, shellQuote(path))
+	return p.Err
 }
 
 // printTOML prints a scenario, as TOML or in a JSON document.

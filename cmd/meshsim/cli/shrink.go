@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
@@ -73,7 +74,7 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 			err = cmp.Or(err, saver.Keep(&now))
 		}
 		line.text(line.left(float64(now.Attempts)/float64(attempts)), fmt.Sprintf("%d of at most %d attempts", now.Attempts, attempts),
-			line.rate(now.Attempts), plural(int64(len(now.Kept)), "step"), p.scenarioSize(&now))
+			line.rate(now.Attempts), console.Plural(int64(len(now.Kept)), "step"), p.scenarioSize(&now))
 	}
 	got, failure := c.Shrink(s)
 	line.clear()
@@ -95,19 +96,19 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 		kept := append([]string{}, got.Kept...)
 		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(got.Scenario.TOML())})
 	}
-	p.line("%s: %s", p.paint("failed"), got.Title())
-	p.line("  %s: %s", p.wording(
+	p.Line("%s: %s", p.Paint("failed"), got.Title())
+	p.Line("  %s: %s", p.Wording(
 		fmt.Sprintf("%d attempts, %d steps", got.Attempts, len(got.Kept)),
-		fmt.Sprintf("%s, %s kept; result", plural(int64(got.Attempts), "attempt"), plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
+		fmt.Sprintf("%s, %s kept; result", console.Plural(int64(got.Attempts), "attempt"), console.Plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
 	if !got.Done {
-		p.line(p.wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shellQuote(file), execFor(got.Scenario, file))
+		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shellQuote(file), execFor(got.Scenario, file))
 	}
 	if !a.quiet {
-		p.line("")
-		p.lines("", string(got.Scenario.TOML()))
+		p.Line("")
+		p.Lines("", string(got.Scenario.TOML()))
 	}
-	p.line(p.wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file, a.program, shellQuote(file))
-	return p.err
+	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file, a.program, shellQuote(file))
+	return p.Err
 }
 
 // withAdvice adds what to try to the error for a recorded failure that no longer occurs.
@@ -127,10 +128,10 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 
 // scenarioSize describes how large a scenario is.
 func (p *printer) scenarioSize(s *campaign.Shrunk) string {
-	nodes := p.wording("no mesh", "invalid topology")
+	nodes := p.Wording("no mesh", "invalid topology")
 	if m, err := s.Scenario.Mesh(); err == nil {
-		nodes = p.wording(fmt.Sprintf("%d nodes", len(m.Nodes)), plural(int64(len(m.Nodes)), "node"))
+		nodes = p.Wording(fmt.Sprintf("%d nodes", len(m.Nodes)), console.Plural(int64(len(m.Nodes)), "node"))
 	}
 	faults, traffic := int64(len(s.Scenario.Faults)), int64(len(s.Scenario.Traffic))
-	return nodes + ", " + p.wording(fmt.Sprintf("%d faults, %d traffic entries", faults, traffic), plural(faults, "fault")+", "+plural(traffic, "traffic source"))
+	return nodes + ", " + p.Wording(fmt.Sprintf("%d faults, %d traffic entries", faults, traffic), console.Plural(faults, "fault")+", "+console.Plural(traffic, "traffic source"))
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
@@ -243,7 +244,7 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 		return a.printJSON(d)
 	}
 	p := a.printer()
-	p.line("shard %v: %s in %s, %d did not pass, %d missing", part, plural(int64(d.Runs), "run"), f.out, d.Failed, d.Missing)
+	p.Line("shard %v: %s in %s, %d did not pass, %d missing", part, console.Plural(int64(d.Runs), "run"), f.out, d.Failed, d.Missing)
 	flags := ""
 	if compared != "" {
 		flags = " --compare " + shellQuote(compared)
@@ -255,9 +256,9 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 		flags += " --sort " + shellQuote(f.sort)
 	}
 	if !a.quiet {
-		p.line("  when all shards are done: meshsim sweep merge DIR… --out DIR%s", flags)
+		p.Line("  when all shards are done: meshsim sweep merge DIR… --out DIR%s", flags)
 	}
-	return p.err
+	return p.Err
 }
 
 func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
@@ -278,16 +279,16 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	a.printNotes(notes)
 	p := a.printer()
 	runs, failed := r.Count()
-	p.line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.paint(a.verdictOfAll()), plural(int64(runs), "run"), plural(int64(len(r.Points)), "point"), failed)
+	p.Line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.Paint(a.verdictOfAll()), console.Plural(int64(runs), "run"), console.Plural(int64(len(r.Points)), "point"), failed)
 	if !a.quiet {
-		p.lines("", r.Text(differences, a.verbose))
+		p.Lines("", r.Text(differences, a.verbose))
 	}
 	if n := len(r.Plan.Skipped); n > 0 && a.quiet {
-		p.line("  skipped %s", plural(int64(n), "invalid point"))
+		p.Line("  skipped %s", console.Plural(int64(n), "invalid point"))
 	}
 	if r.Missing > 0 {
-		p.line("  up to %s missing; %s", plural(int64(r.Missing), "run"), p.wording("the same command goes on", "repeat the command to resume"))
+		p.Line("  up to %s missing; %s", console.Plural(int64(r.Missing), "run"), p.Wording("the same command goes on", "repeat the command to resume"))
 	}
-	p.line("  %s %s", p.wording("left", "wrote"), filepath.Join(folder, sweep.ReportName))
-	return p.err
+	p.Line("  %s %s", p.Wording("left", "wrote"), filepath.Join(folder, sweep.ReportName))
+	return p.Err
 }

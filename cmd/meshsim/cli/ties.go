@@ -39,7 +39,7 @@ func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) {
 // tiesNote tells the reader of a single run that it may favour or hinder adversaries by their names.
 func (p *printer) tiesNote(s *scenarios.Scenario) {
 	if len(s.Adversaries) > 0 && !(*schema.Scenario)(s).RandomTies() {
-		p.row("note", `simultaneous events are ordered by node name, which may favour or hinder the adversaries;`)
-		p.row("", `set ties = "random" to order them by the seed`)
+		p.Row("note", `simultaneous events are ordered by node name, which may favour or hinder the adversaries;`)
+		p.Row("", `set ties = "random" to order them by the seed`)
 	}
 }

@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
 )
 
 // topologyFlags are the flags of `topology`.
@@ -157,26 +157,6 @@ func (f *topologyFlags) check(paths, suggest bool) error {
 	return nil
 }
 
-// topologyView is the result of the command, and its JSON document.
-type topologyView struct {
-	Scenario string `json:"scenario"`
-	Seed     uint64 `json:"seed"`
-	At       *int64 `json:"at_ns,omitempty"` // with --at
-	*graph.Summary
-	Pair *graph.Pair `json:"pair,omitempty"` // with --from and --to
-	Cut  *graph.Loss `json:"cut,omitempty"`  // with --cut
-
-	Added       []topology.AddedLink `json:"added,omitempty"`                 // with --add
-	Failures    []graph.Failure      `json:"failures,omitzero"`               // with --rank
-	Suggestions []graph.Suggestion   `json:"suggestions,omitzero"`            // with --suggest
-	NoLinkHelps bool                 `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
-
-	Trust *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
-
-	graph  *graph.Graph
-	random bool // the seed decides on the links
-}
-
 func (a *app) topology(name string, f topologyFlags) error {
 	format, err := f.formatOf()
 	if err != nil {
@@ -207,7 +187,7 @@ func (a *app) topology(name string, f topologyFlags) error {
 	if err != nil {
 		return err
 	}
-	v := &topologyView{Scenario: s.Name, Seed: uint64(s.Seed), Added: added, graph: g, random: s.Topology.Random()}
+	v := &graphview.View{Scenario: s.Name, Seed: uint64(s.Seed), Added: added, Graph: g, Random: s.Topology.Random()}
 	if scenarios.IsNetworkFile(name) {
 		v.Scenario = filepath.Base(name)
 	}
@@ -215,7 +195,7 @@ func (a *app) topology(name string, f topologyFlags) error {
 		at := f.at.Nanoseconds()
 		v.At = &at
 	}
-	if err := v.answerFlags(mesh, f); err != nil {
+	if err := f.answer(v, mesh); err != nil {
 		return err
 	}
 	if f.trust {
@@ -232,9 +212,8 @@ func (a *app) topology(name string, f topologyFlags) error {
 		return a.printJSON(v)
 	}
 	p := a.printer()
-	p.called = func(id string) string { return called(mesh, id) }
-	p.topology(v, a.quiet, a.verbose)
-	return p.err
+	v.Print(&p.Printer, func(id string) string { return called(mesh, id) }, a.verbose)
+	return p.Err
 }
 
 // trustRanks runs a scenario until a time, or to its end if the time is negative, and
@@ -265,23 +244,23 @@ func (f *topologyFlags) mesh(s *scenarios.Scenario) (*scenarios.Mesh, error) {
 	return m, nil
 }
 
-// answerFlags computes what --cut, --rank, --suggest, --from and --to ask for.
-func (v *topologyView) answerFlags(mesh *scenarios.Mesh, f topologyFlags) error {
+// answer computes what --cut, --rank, --suggest, --from and --to ask for.
+func (f *topologyFlags) answer(v *graphview.View, mesh *scenarios.Mesh) error {
 	nodes, links, err := mesh.ResolveParts(f.cut)
 	if err != nil {
 		return flagProblems("--cut", err)
 	}
 	if len(f.cut) > 0 {
-		if why := v.graph.AllPairsCost(); why != "" && !f.all {
+		if why := v.Graph.AllPairsCost(); why != "" && !f.all {
 			return fmt.Errorf("--cut compares the routes of all pairs, which %s; use --all to run it anyway", why)
 		}
-		v.Cut = v.graph.Lose(nodes, links)
+		v.Cut = v.Graph.Lose(nodes, links)
 	}
 	if f.from == "" && !f.rank && f.suggest == 0 {
 		return nil
 	}
-	left, now := v.graph.Without(nodes, links)
-	if err := v.findWeakPoints(mesh, left, f); err != nil || f.from == "" {
+	left, now := v.Graph.Without(nodes, links)
+	if err := f.findWeakPoints(v, mesh, left); err != nil || f.from == "" {
 		return err
 	}
 	from, err := mesh.ResolveNode(f.from)

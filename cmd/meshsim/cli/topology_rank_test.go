@@ -7,9 +7,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 )
 
-func topologyJSON(t *testing.T, args ...string) (v topologyView) {
+func topologyJSON(t *testing.T, args ...string) (v graphview.View) {
 	t.Helper()
 	got := meshsim(append([]string{"topology", "--json"}, args...)...)
 	require.NoError(t, json.Unmarshal([]byte(got.stdout), &v), got.stderr)

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/trace"
 )
@@ -15,17 +16,17 @@ func (p *printer) trafficParts(t *trace.TrafficSummary) {
 		name string
 		by   map[string]trace.ClassSummary
 	}{{"class", t.Classes}, {"flow", t.Flows}} {
-		if len(part.by) < 2 || p.err != nil {
+		if len(part.by) < 2 || p.Err != nil {
 			continue
 		}
-		p.line("")
-		w := p.columns(0)
+		p.Line("")
+		w := p.Columns(0)
 		fmt.Fprintf(w, "  %s\tsent\tdelivered\tlost\tp50 latency\tp95\n", part.name)
 		for _, name := range slices.Sorted(maps.Keys(part.by)) {
 			c := part.by[name]
-			fmt.Fprintf(w, "  %s\t%s\t%s%s\t%s\t%v\t%v\n", name, human.Count(c.Sent), human.Count(c.Delivered), percent(c.Delivered, c.Expected-c.Undecided), human.Count(c.Lost),
+			fmt.Fprintf(w, "  %s\t%s\t%s%s\t%s\t%v\t%v\n", name, human.Count(c.Sent), human.Count(c.Delivered), console.Percent(c.Delivered, c.Expected-c.Undecided), human.Count(c.Lost),
 				percentileText(&c.LatencyNS, 50, c.LatencyNS.P50), percentileText(&c.LatencyNS, 95, c.LatencyNS.P95))
 		}
-		p.err = w.Flush()
+		p.Err = w.Flush()
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/cireport"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
@@ -56,8 +57,8 @@ func (a *app) validate(name string) error {
 	}
 	a.warn(s)
 	p := a.printer()
-	p.line("%s: %s", name, p.paint("ok"))
-	return p.err
+	p.Line("%s: %s", name, p.Paint("ok"))
+	return p.Err
 }
 
 // validated checks one scenario; s is nil if it can't be used.
@@ -76,7 +77,7 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 	}
 	v.Warnings = append(v.Warnings, s.Warnings()...)
 	if n := len(v.Warnings); n > 0 {
-		o.note = plural(int64(n), "warning")
+		o.note = console.Plural(int64(n), "warning")
 	}
 	o.document, o.cases = v, []cireport.Case{{Name: cireport.ValidCase}}
 	return o, s

@@ -1,4 +1,4 @@
-package cli
+package graphview
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/netmodel/graph"
 	"meshsim/netmodel/graph/draw"
@@ -17,12 +18,13 @@ import (
 // maxNames is how many names of a list are shown.
 const maxNames = 8
 
-func shortList(names []string) string {
+// ShortList lists names in natural order, and abridges a long list.
+func ShortList(names []string) string {
 	if len(names) == 0 {
 		return "none"
 	}
 	names = slices.SortedFunc(slices.Values(names), draw.Natural)
-	return strings.Join(abridged(names, maxNames), ", ")
+	return strings.Join(console.Abridged(names, maxNames), ", ")
 }
 
 // pathText formats a path; of a long one only both ends.
@@ -66,14 +68,20 @@ func sizes(groups []int) string {
 		words[i] = strconv.Itoa(n)
 	}
 	if len(groups) == 1 {
-		return plural(int64(groups[0]), "node")
+		return console.Plural(int64(groups[0]), "node")
 	}
-	return strings.Join(abridged(words, maxNames), " + ") + " nodes"
+	return strings.Join(console.Abridged(words, maxNames), " + ") + " nodes"
 }
 
-// topology prints the measures of a graph: only the first line if quiet, with tables if
-// verbose.
-func (p *printer) topology(v *topologyView, quiet, verbose bool) {
+type printer struct {
+	*console.Printer
+	name func(id string) string
+}
+
+// Print prints the measures of a graph: only the first line if out is quiet, with tables if
+// verbose. name describes the node with an id.
+func (v *View) Print(out *console.Printer, name func(id string) string, verbose bool) {
+	p, quiet := &printer{out, name}, out.Quiet
 	whole := "connected"
 	if v.Components > 1 {
 		whole = fmt.Sprintf("%d components (%s)", v.Components, sizes(v.ComponentSizes))
@@ -82,25 +90,25 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 	if v.OneWayLinks > 0 {
 		oneWay = fmt.Sprintf(" (%s one way)", human.Count(int64(v.OneWayLinks)))
 	}
-	name := v.Scenario
+	title := v.Scenario
 	if v.At != nil {
-		name += " at " + time.Duration(*v.At).String()
+		title += " at " + time.Duration(*v.At).String()
 	}
-	p.line("%s: %s, %s%s, %s", name, plural(int64(v.Nodes), "node"), plural(int64(v.Links), "link"), oneWay, whole)
+	p.Line("%s: %s, %s%s, %s", title, console.Plural(int64(v.Nodes), "node"), console.Plural(int64(v.Links), "link"), oneWay, whole)
 	if !quiet {
 		for _, l := range v.Added {
-			p.row("added", "%s, latency %v", l, short(l.LatencyNS))
+			p.Row("added", "%s, latency %v", l, console.Short(l.LatencyNS))
 		}
 		p.distances(v)
 		p.weakPoints(v)
 		p.centrality(v)
 		for _, s := range v.Skipped {
-			p.row("omitted", "%s: %s; --all computes it", s.Measure, s.Why)
+			p.Row("omitted", "%s: %s; --all computes it", s.Measure, s.Why)
 		}
 	}
 	if v.Trust != nil {
-		p.line("\n  %s:", p.wording("by who trusts whom", "ranked by trust"))
-		p.trust(v.Trust)
+		p.Line("\n  %s:", p.Wording("by who trusts whom", "ranked by trust"))
+		PrintTrust(out, v.Trust)
 	}
 	if v.Pair != nil {
 		p.pair(v.Pair, v.Cut, quiet)
@@ -120,26 +128,26 @@ func (p *printer) topology(v *topologyView, quiet, verbose bool) {
 }
 
 // distances prints how far apart nodes are.
-func (p *printer) distances(v *topologyView) {
-	p.row("degree", "min %d, mean %.2f, max %d", v.Degree.Min, v.Degree.Mean, v.Degree.Max)
+func (p *printer) distances(v *View) {
+	p.Row("degree", "min %d, mean %.2f, max %d", v.Degree.Min, v.Degree.Mean, v.Degree.Max)
 	if v.MeanHops != nil {
-		p.row("hops", "mean %.2f, diameter %d", *v.MeanHops, *v.Diameter)
+		p.Row("hops", "mean %.2f, diameter %d", *v.MeanHops, *v.Diameter)
 	}
 	if r := v.SlowestRoute; r != nil {
-		p.row("latency", "mean %v, max %v: %s", short(*v.MeanLatencyNS), short(r.LatencyNS), pathText(r.Path))
+		p.Row("latency", "mean %v, max %v: %s", console.Short(*v.MeanLatencyNS), console.Short(r.LatencyNS), pathText(r.Path))
 	}
 	if v.PairsWithoutRoute != nil && *v.PairsWithoutRoute > 0 {
 		all := int64(v.Nodes) * int64(v.Nodes-1)
-		p.row("no route", "%s of %s ordered pairs%s", human.Count(*v.PairsWithoutRoute), human.Count(all), percent(*v.PairsWithoutRoute, all))
+		p.Row("no route", "%s of %s ordered pairs%s", human.Count(*v.PairsWithoutRoute), human.Count(all), console.Percent(*v.PairsWithoutRoute, all))
 	}
 }
 
 // weakPoints prints the nodes and links that hold the graph together.
-func (p *printer) weakPoints(v *topologyView) {
-	p.row("cut points", "%s", failurePoints(v.ArticulationPoints))
-	p.row("bridges", "%s", failurePoints(linkPairs(v.Bridges)))
+func (p *printer) weakPoints(v *View) {
+	p.Row("cut points", "%s", failurePoints(v.ArticulationPoints))
+	p.Row("bridges", "%s", failurePoints(linkPairs(v.Bridges)))
 	if v.AlgebraicConnectivity != nil {
-		p.row("robustness", "algebraic connectivity %.4g", *v.AlgebraicConnectivity)
+		p.Row("robustness", "algebraic connectivity %.4g", *v.AlgebraicConnectivity)
 	}
 }
 
@@ -151,11 +159,11 @@ func failurePoints(names []string) string {
 	case 1:
 		return names[0] + " (single point of failure)"
 	}
-	return shortList(names) + " (single points of failure)"
+	return ShortList(names) + " (single points of failure)"
 }
 
 // centrality prints central nodes, the busiest link and communities.
-func (p *printer) centrality(v *topologyView) {
+func (p *printer) centrality(v *View) {
 	if len(v.Centrality) > 2 && v.Centrality[0].Betweenness != nil {
 		others := float64(v.Nodes-1) * float64(v.Nodes-2)
 		central := slices.Clone(v.Centrality)
@@ -167,28 +175,28 @@ func (p *printer) centrality(v *topologyView) {
 			}
 		}
 		if len(names) > 0 {
-			p.row("betweenness", "%s of shortest paths between other nodes", strings.Join(names, ", "))
+			p.Row("betweenness", "%s of shortest paths between other nodes", strings.Join(names, ", "))
 		}
 	}
 	if len(v.PageRanks) > 2 {
-		p.row("PageRank", "%s", ranksText(v.PageRanks, 3, 0))
+		p.Row("PageRank", "%s", RanksText(v.PageRanks, 3, 0))
 	}
 	if len(v.LinkLoads) > 0 {
 		busiest := v.LinkLoads[0]
 		routes := int64(v.Nodes)*int64(v.Nodes-1) - *v.PairsWithoutRoute
-		p.row("busiest", "%s, on %s of %s routes%s", strings.Join(busiest.Link, "–"), human.Count(int64(busiest.Routes)), human.Count(routes), percent(int64(busiest.Routes), routes))
+		p.Row("busiest", "%s, on %s of %s routes%s", strings.Join(busiest.Link, "–"), human.Count(int64(busiest.Routes)), human.Count(routes), console.Percent(int64(busiest.Routes), routes))
 	}
 	if c := v.Communities; c != nil {
 		var groups []int
 		for _, g := range c.Groups {
 			groups = append(groups, len(g))
 		}
-		p.row("communities", "%d (%s), modularity %.2f", len(groups), sizes(groups), c.Modularity)
+		p.Row("communities", "%d (%s), modularity %.2f", len(groups), sizes(groups), c.Modularity)
 	}
 }
 
-// ranksText lists the highest and the lowest ranks.
-func ranksText(ranks []graph.Rank, highest, lowest int) string {
+// RanksText lists the highest and the lowest ranks.
+func RanksText(ranks []graph.Rank, highest, lowest int) string {
 	if len(ranks) == 0 || ranks[0].Value == ranks[len(ranks)-1].Value {
 		return "all equal"
 	}
@@ -209,7 +217,7 @@ func ranksText(ranks []graph.Rank, highest, lowest int) string {
 // pair prints the paths between two nodes; only the best one if quiet.
 func (p *printer) pair(x *graph.Pair, cut *graph.Loss, quiet bool) {
 	if !quiet {
-		p.line("")
+		p.Line("")
 	}
 	ends := "from " + x.Source + " to " + x.Destination
 	if !quiet {
@@ -219,64 +227,64 @@ func (p *printer) pair(x *graph.Pair, cut *graph.Loss, quiet bool) {
 		ends += " without " + lostParts(cut)
 	}
 	if len(x.Paths) == 0 {
-		p.line("%s there is no path", ends)
+		p.Line("%s there is no path", ends)
 		return
 	}
 	best := &x.Paths[0]
 	if quiet {
-		p.line("%s: %v, %s", ends, short(best.LatencyNS), plural(int64(len(best.Path)-1), "hop"))
+		p.Line("%s: %v, %s", ends, console.Short(best.LatencyNS), console.Plural(int64(len(best.Path)-1), "hop"))
 		return
 	}
-	p.line("%s:", ends)
+	p.Line("%s:", ends)
 	for i, r := range x.Paths {
-		p.row(fmt.Sprintf("%d.", i+1), "%v, %s: %s", short(r.LatencyNS), plural(int64(len(r.Path)-1), "hop"), strings.Join(r.Path, " → "))
+		p.Row(fmt.Sprintf("%d.", i+1), "%v, %s: %s", console.Short(r.LatencyNS), console.Plural(int64(len(r.Path)-1), "hop"), strings.Join(r.Path, " → "))
 	}
 	if x.LeftOut != "" {
-		p.row("omitted", "%s; --all finds them", x.LeftOut)
+		p.Row("omitted", "%s; --all finds them", x.LeftOut)
 	}
-	p.row("disjoint", "%s; minimum cut: %s", plural(x.Disjoint, "link-disjoint path"), shortList(linkNames(x.MinCut)))
+	p.Row("disjoint", "%s; minimum cut: %s", console.Plural(x.Disjoint, "link-disjoint path"), ShortList(linkNames(x.MinCut)))
 	if x.Bandwidth == nil {
-		p.row("bandwidth", "unlimited")
+		p.Row("bandwidth", "unlimited")
 	} else {
-		p.row("bandwidth", "%s over all paths combined, limited by %s", bitRate(*x.Bandwidth), shortList(linkNames(x.Bottleneck)))
+		p.Row("bandwidth", "%s over all paths combined, limited by %s", bitRate(*x.Bandwidth), ShortList(linkNames(x.Bottleneck)))
 	}
 }
 
 // lostParts names the nodes and links that are removed.
 func lostParts(l *graph.Loss) string {
-	return shortList(append(slices.Clone(l.LostNodes), linkNames(l.LostLinks)...))
+	return ShortList(append(slices.Clone(l.LostNodes), linkNames(l.LostLinks)...))
 }
 
 // loss prints the effect of a loss; one line if quiet.
 func (p *printer) loss(l *graph.Loss, quiet bool) {
 	if quiet {
-		p.line("without %s: %s, %s cut", lostParts(l), plural(int64(l.Components), "component"), plural(int64(l.PairsCut), "pair"))
+		p.Line("without %s: %s, %s cut", lostParts(l), console.Plural(int64(l.Components), "component"), console.Plural(int64(l.PairsCut), "pair"))
 		return
 	}
-	p.line("")
-	p.line("without %s:", lostParts(l))
+	p.Line("")
+	p.Line("without %s:", lostParts(l))
 	var parts []int
 	for _, part := range l.Parts {
 		parts = append(parts, len(part))
 	}
 	if len(parts) == 0 {
-		p.row("components", "0 (was %d): no nodes remain", l.ComponentsBefore)
+		p.Row("components", "0 (was %d): no nodes remain", l.ComponentsBefore)
 		return
 	}
-	p.row("components", "%d (was %d): %s", l.Components, l.ComponentsBefore, sizes(parts))
+	p.Row("components", "%d (was %d): %s", l.Components, l.ComponentsBefore, sizes(parts))
 	for _, part := range l.Parts[min(1, len(l.Parts)):min(maxNames, len(l.Parts))] {
-		p.row("", "separated: %s", shortList(part))
+		p.Row("", "separated: %s", ShortList(part))
 	}
-	p.row("pairs", "%s disconnected, %s rerouted, %s unchanged", human.Count(int64(l.PairsCut)), human.Count(int64(l.PairsRerouted)), human.Count(int64(l.PairsKept-l.PairsRerouted)))
+	p.Row("pairs", "%s disconnected, %s rerouted, %s unchanged", human.Count(int64(l.PairsCut)), human.Count(int64(l.PairsRerouted)), human.Count(int64(l.PairsKept-l.PairsRerouted)))
 	if len(l.LostNodes) > 0 {
-		p.row("", "%s more start or end at a removed node", human.Count(int64(l.PairsOfLost)))
+		p.Row("", "%s more start or end at a removed node", human.Count(int64(l.PairsOfLost)))
 	}
 	if l.PairsKept > 0 {
-		p.row("route hops", "mean %.2f (was %.2f) for pairs that still have a route", l.MeanHops, l.MeanHopsBefore)
-		p.row("latency", "mean %v (was %v)", short(l.MeanLatencyNS), short(l.MeanLatencyNSBefore))
+		p.Row("route hops", "mean %.2f (was %.2f) for pairs that still have a route", l.MeanHops, l.MeanHopsBefore)
+		p.Row("latency", "mean %v (was %v)", console.Short(l.MeanLatencyNS), console.Short(l.MeanLatencyNSBefore))
 	}
 	if d := l.WorstDetour; d != nil {
-		p.row("worst case", "%v (was %v): %s", short(d.LatencyNS), short(d.LatencyNSBefore), pathText(d.Path))
+		p.Row("worst case", "%v (was %v): %s", console.Short(d.LatencyNS), console.Short(d.LatencyNSBefore), pathText(d.Path))
 	}
 	p.loadChanges(l.Loads)
 }
@@ -285,14 +293,14 @@ func (p *printer) loss(l *graph.Loss, quiet bool) {
 func (p *printer) loadChanges(loads []graph.Load) {
 	label := "load"
 	for _, l := range loads[:min(3, len(loads))] {
-		p.row(label, "%s carries %s (was %s)", strings.Join(l.Link, "–"), plural(int64(l.Routes), "route"), human.Count(int64(l.Before)))
+		p.Row(label, "%s carries %s (was %s)", strings.Join(l.Link, "–"), console.Plural(int64(l.Routes), "route"), human.Count(int64(l.Before)))
 		label = ""
 	}
 }
 
 // topologyTables prints the tables of -v.
-func (p *printer) topologyTables(v *topologyView) {
-	if p.err != nil {
+func (p *printer) topologyTables(v *View) {
+	if p.Err != nil {
 		return
 	}
 	group := map[string]int{}
@@ -303,21 +311,21 @@ func (p *printer) topologyTables(v *topologyView) {
 			}
 		}
 	}
-	t := p.columns(tabwriter.AlignRight)
+	t := p.Columns(tabwriter.AlignRight)
 	fmt.Fprintf(t, "\n  node\tdegree\tbetweenness\tcloseness\tPageRank\tcommunity\t\n")
 	for _, c := range v.Centrality {
 		fmt.Fprintf(t, "  %s\t%d\t%s\t%s\t%.5f\t%s\t\n", c.Node, c.Degree, cell(c.Betweenness, 2), cell(c.Closeness, 4), c.PageRank, groupCell(group[c.Node]))
 	}
 	p.linkTable(t, v)
-	p.err = t.Flush()
+	p.Err = t.Flush()
 	if len(v.Routes) > 0 {
-		p.line("\n  %10s  %4s  route", "latency", "hops")
+		p.Line("\n  %10s  %4s  route", "latency", "hops")
 	}
 	for _, r := range v.Routes[:min(maxRouteLines, len(v.Routes))] {
-		p.line("  %10v  %4d  %s", short(r.LatencyNS), len(r.Path)-1, pathText(r.Path))
+		p.Line("  %10v  %4d  %s", console.Short(r.LatencyNS), len(r.Path)-1, pathText(r.Path))
 	}
 	if more := len(v.Routes) - maxRouteLines; more > 0 {
-		p.line("  … and %s; --json %s", plural(int64(more), "more route"), p.wording("has all", "lists them all"))
+		p.Line("  … and %s; --json %s", console.Plural(int64(more), "more route"), p.Wording("has all", "lists them all"))
 	}
 }
 
@@ -325,22 +333,22 @@ func (p *printer) topologyTables(v *topologyView) {
 const maxRouteLines = 1000
 
 // linkTable prints a line for each direction of a link.
-func (p *printer) linkTable(t *tabwriter.Writer, v *topologyView) {
+func (p *printer) linkTable(t *tabwriter.Writer, v *View) {
 	loads := map[[2]string]int{}
 	for _, l := range v.LinkLoads {
 		loads[[2]string(l.Link)] = l.Routes
 	}
-	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes %s\t\n", p.wording("either way", "(both directions)"))
-	for _, l := range v.graph.Links() {
+	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes %s\t\n", p.Wording("either way", "(both directions)"))
+	for _, l := range v.Graph.Links() {
 		routes := "–"
 		if v.LinkLoads != nil {
-			routes = human.Count(int64(loads[[2]string{v.graph.Name(min(l.From, l.To)), v.graph.Name(max(l.From, l.To))}]))
+			routes = human.Count(int64(loads[[2]string{v.Graph.Name(min(l.From, l.To)), v.Graph.Name(max(l.From, l.To))}]))
 		}
 		bandwidth := "unlimited"
 		if l.Bandwidth > 0 {
 			bandwidth = bitRate(l.Bandwidth)
 		}
-		fmt.Fprintf(t, "  %s → %s\t%v\t%s\t%s\t\n", v.graph.Name(l.From), v.graph.Name(l.To), short(int64(l.Latency)), bandwidth, routes)
+		fmt.Fprintf(t, "  %s → %s\t%v\t%s\t%s\t\n", v.Graph.Name(l.From), v.Graph.Name(l.To), console.Short(int64(l.Latency)), bandwidth, routes)
 	}
 }
 

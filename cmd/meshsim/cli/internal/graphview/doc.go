@@ -1,0 +1,3 @@
+// Package graphview presents the measures of a graph for "meshsim topology": as text, as a JSON
+// document or as a picture.
+package graphview

@@ -1,0 +1,57 @@
+package graphview
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/human"
+	"meshsim/netmodel/graph"
+)
+
+const maxFailureRows = 10 // without -v
+
+// failures prints the worst single failures; only the first if quiet, and all if verbose.
+func (p *printer) failures(all []graph.Failure, quiet, verbose bool) {
+	if quiet {
+		p.Line("worst failure: %s %s, %s cut", all[0].Kind, all[0].Name, console.Plural(int64(all[0].PairsCut), "pair"))
+		return
+	}
+	shown := all
+	if !verbose {
+		shown = all[:min(len(all), maxFailureRows)]
+	}
+	p.Line("\nsingle failures, worst first:")
+	t := p.Columns(0)
+	fmt.Fprintf(t, "  failure\tpairs cut\tpairs slower\tmean added latency\tmax\n")
+	for _, f := range shown {
+		fmt.Fprintf(t, "  %s %s\t%s\t%s\t%v\t%v\n", f.Kind, f.Name, human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)), console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS))
+	}
+	p.Err = errors.Join(p.Err, t.Flush())
+	if more := len(all) - len(shown); more > 0 {
+		p.Line("  … and %s more; -v lists them all", human.Count(int64(more)))
+	}
+}
+
+// suggestions prints the suggested links.
+func (p *printer) suggestions(v *View, quiet bool) {
+	if !quiet {
+		p.Line("\nnew links, with the pairs cut by all single failures in total:")
+	}
+	for i, s := range v.Suggestions {
+		length := ""
+		if s.LengthKM != nil {
+			length = fmt.Sprintf(", %.5g km", *s.LengthKM)
+		} else if s.Length != nil {
+			length = fmt.Sprintf(", length %.3g", *s.Length)
+		}
+		p.Line("  %d. %s%s: %s (was %s)", i+1, strings.Join(s.Between, "–"), length, console.Plural(s.Total, "pair"), human.Count(s.TotalBefore))
+	}
+	if v.NoLinkHelps {
+		p.Line("  no further link reduces the pairs cut")
+	}
+	if v.Components > 1 || v.Cut != nil && v.Cut.Components > 1 {
+		p.Line("  pairs that already have no route are not counted; use --add to join the components")
+	}
+}

@@ -1,0 +1,27 @@
+package graphview
+
+import (
+	"meshsim/netmodel/graph"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
+)
+
+// View is the result of the command, and its JSON document.
+type View struct {
+	Scenario string `json:"scenario"`
+	Seed     uint64 `json:"seed"`
+	At       *int64 `json:"at_ns,omitempty"` // with --at
+	*graph.Summary
+	Pair *graph.Pair `json:"pair,omitempty"` // with --from and --to
+	Cut  *graph.Loss `json:"cut,omitempty"`  // with --cut
+
+	Added       []topology.AddedLink `json:"added,omitempty"`                 // with --add
+	Failures    []graph.Failure      `json:"failures,omitzero"`               // with --rank
+	Suggestions []graph.Suggestion   `json:"suggestions,omitzero"`            // with --suggest
+	NoLinkHelps bool                 `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
+
+	Trust *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
+
+	Graph  *graph.Graph `json:"-"`
+	Random bool         `json:"-"` // the seed decides on the links
+}
