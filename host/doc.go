@@ -30,8 +30,8 @@
 // # Failures
 //
 // A run fails if a program returns an error, calls [Host.Failf], or has an unrecovered panic in any
-// goroutine. Run then returns a *scenarios.Crash. Package net/http recovers from panics in handlers,
-// so use Failf for assertions there.
+// goroutine. The run ends there and violates the invariant host_programs; Result.HostFailure has the
+// stack. Package net/http recovers from panics in handlers, so use Failf for assertions there.
 //
 // A deadlock does not fail the run, because it looks like an idle server. The node's reports keep
 // their last values, as they do after a crash. To check that a program still works at the end,

@@ -49,9 +49,11 @@ func TestFailures(t *testing.T) {
 				h.Event("last_words", nil)
 				return c.fail(h)
 			})
-			_, err := s.Run(scenarios.Options{})
-			var crash *scenarios.Crash
-			require.ErrorAs(t, err, &crash)
+			r := mustRun(t, s)
+			require.Equal(t, scenarios.Failed, r.Verdict)
+			require.Empty(t, r.Program)
+			crash := r.HostFailure
+			require.NotNil(t, crash)
 			require.Contains(t, crash.Cause, c.cause)
 			require.Contains(t, crash.Error(), "at 2s")
 			require.Equal(t, "n1", crash.Node)
@@ -59,6 +61,41 @@ func TestFailures(t *testing.T) {
 			require.Equal(t, c.stack, crash.Where() != "")
 			require.Contains(t, explanationOf(t, s), "last_words")
 		})
+	}
+}
+
+// The failure is the last thing that happens here, so no later event changes the digest.
+func TestReplayNoticesAFixedFailure(t *testing.T) {
+	broken := true
+	s := lineOf(t, "3s", "", func(h *host.Host) error {
+		if time.Sleep(2 * time.Second); broken && h.Name == "n1" {
+			panic(fmt.Sprintf("bad pointer %p", new([64]byte)))
+		}
+		return nil
+	})
+	s.Record = mustRun(t, s).Record("none")
+	for _, broken = range []bool{true, false} {
+		replayed, err := rerun.Record(s, scenarios.Options{})
+		require.NoError(t, err)
+		require.Equal(t, broken, replayed.Same)
+	}
+}
+
+func TestExplainsWhatARestartLoses(t *testing.T) {
+	for _, c := range []struct{ lose, want string }{
+		{"nothing", "its memory and unsynced files"},
+		{"state", "its memory and unsynced files"},
+		{"identity", "its memory, files and identity"},
+	} {
+		tables := "[[node]]\nid = 'n0'\ngo = ''\n[[fault]]\nkind = 'crash'\nnodes = ['n0', 'n1']\nat = '1s'\nuntil = '2s'\nlose = '" + c.lose + "'"
+		explanation := explanationOf(t, lineOf(t, "3s", tables, func(h *host.Host) error {
+			if h.Incarnation > 1 {
+				return errors.New("restarted")
+			}
+			return nil
+		}))
+		require.Contains(t, explanation, "n1: host restarted (incarnation 2), lost "+c.want)
+		require.Contains(t, explanation, "n0: node restarted", "n0 is not a host")
 	}
 }
 
@@ -160,17 +197,17 @@ func TestReplayExplainsAnotherRuntime(t *testing.T) {
 func TestSharedStateIsDetected(t *testing.T) {
 	var shared int
 	for name, c := range map[string]struct {
-		use     func(*host.Host)
-		differs bool
+		use  func(*host.Host)
+		want string
 	}{
-		"unused":      {func(*host.Host) {}, false},
-		"in an event": {func(h *host.Host) { h.Event("id", shared) }, true},
-		"in a report": {func(h *host.Host) { h.Report("id", float64(shared)) }, true},
+		"unused":      {func(*host.Host) {}, ""},
+		"in an event": {func(h *host.Host) { h.Event("id", shared) }, "a second run in the same process differs"},
+		"in a report": {func(h *host.Host) { h.Report("id", float64(shared)) }, "same digest, but program('n0').id is 4 instead of 1"},
 		"in a panic": {func(*host.Host) {
 			if shared > 3 {
 				panic("registered twice")
 			}
-		}, true},
+		}, "only the second run in this process failed: panic: registered twice"},
 	} {
 		shared = 0
 		s := lineOf(t, "1s", "", func(h *host.Host) error {
@@ -180,6 +217,7 @@ func TestSharedStateIsDetected(t *testing.T) {
 		})
 		again, err := rerun.RepeatHosts(s, scenarios.Options{}, mustRun(t, s))
 		require.NoError(t, err, name)
-		require.Equal(t, c.differs, strings.Contains(again.Cause, "package-level state"), name)
+		require.Contains(t, again.Cause, c.want, name)
+		require.Equal(t, c.want != "", strings.Contains(again.Cause, "package-level state"), name)
 	}
 }

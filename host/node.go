@@ -2,15 +2,19 @@ package host
 
 import (
 	"fmt"
+	"log/slog"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"meshsim/clock"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
+	"meshsim/internal/logline"
 	"meshsim/mesh"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -23,6 +27,7 @@ const maxWait = 1000 * time.Hour
 // A node lasts for the whole run, while each incarnation has a new Host and process.
 type node struct {
 	env   world.NodeEnv
+	run   build.HostRun
 	name  string // of the program
 	main  func(*Host) error
 	epoch time.Duration // the date at time 0, relative to process.Epoch
@@ -78,7 +83,7 @@ func (n *node) start(c *mesh.Context, number uint64) {
 	n.process = process.New(env.Draws.Draw(sim.Key{N: number}, 0), n.network, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
 	})
-	n.process.Label = fmt.Sprintf("the program %s on node %s", n.name, env.Names[env.Self])
+	n.process.Label = fmt.Sprintf("the program %s on node %s (scenario %q, seed %d)", n.name, env.Names[env.Self], n.run.Scenario, n.run.Seed)
 	h := &Host{Name: env.Names[env.Self], Incarnation: int(number), Nodes: slices.Clone(env.Names), Params: env.Params, node: n}
 	n.step(c, func() {
 		if err := n.main(h); err != nil {
@@ -106,6 +111,9 @@ func (n *node) step(c *mesh.Context, f func()) {
 	switch {
 	case failure != "":
 		n.Kill()
+		// The log line puts the failure into the digest, so that a replay notices when it is gone.
+		summary, _, _ := strings.Cut(failure, "\n")
+		c.Outbox().Event(logline.EventType, logline.Line{Level: slog.LevelError.String(), Message: stableText(summary)})
 		c.Outbox().Halt(failure)
 	case next < n.due:
 		wait := min(max(next-now, 1), maxWait)

@@ -7,7 +7,11 @@ import (
 	"math"
 	"math/rand/v2"
 	"net"
+	"os"
+	"path/filepath"
+	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +21,7 @@ import (
 	"meshsim/host"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -60,15 +65,40 @@ func pingEcho(h *host.Host) error {
 
 func TestPacketsFollowRoutingAndFaults(t *testing.T) {
 	const crash = "[[fault]]\nkind = 'crash'\nnodes = ['n1']\nat = '7.5s'\n"
-	for _, strategy := range []string{"shortest_path", "flood", "gossip", "link_state", "distance_vector", "adaptive"} {
-		t.Run(strategy, func(t *testing.T) {
-			routing := fmt.Sprintf("[routing]\nstrategy = %q\n", strategy)
-			all := mustRun(t, lineOf(t, "10.5s", routing, pingEcho)).Metrics.Programs["n2"]["received"]
-			cut := mustRun(t, lineOf(t, "10.5s", routing+crash, pingEcho)).Metrics.Programs["n2"]["received"]
-			require.Positive(t, cut)
-			require.Equal(t, all-3, cut, "the relay misses the last three requests")
+	const shortcut = "[[links]]\nbetween = ['n0', 'n2']\n"
+	static := func(rows string) string {
+		path := filepath.Join(t.TempDir(), "routes.csv")
+		require.NoError(t, os.WriteFile(path, []byte("node,destination,next\n"+rows), 0o666))
+		return fmt.Sprintf("file = %q\n", path)
+	}
+	const there, back = "n2,n0,n1\nn1,n0,n0\n", "n0,n2,n1\nn1,n2,n2\n"
+	var tested []string
+	for _, c := range []struct {
+		strategy, more string
+		all, cut       float64 // responses to ten requests, without and with the crash of the relay
+	}{
+		{"direct", "", 0, 0},
+		{"direct", shortcut, 10, 10},
+		{"flood", "", 10, 7},
+		{"gossip", "", 10, 7},
+		{"shortest_path", "", 10, 7},
+		{"shortest_path", shortcut, 10, 10},
+		{"static", static(there + back), 10, 7},
+		{"static", static(there+back) + shortcut, 10, 7},
+		{"static", static(there), 0, 0},
+		{"link_state", "hello_interval = '100ms'\n", 10, 7},
+		{"distance_vector", "hello_interval = '100ms'\n", 10, 7},
+		{"adaptive", "", 10, 7},
+	} {
+		tested = append(tested, c.strategy)
+		t.Run(c.strategy, func(t *testing.T) {
+			routing := fmt.Sprintf("[routing]\nstrategy = %q\n%s", c.strategy, c.more)
+			require.Equal(t, c.all, mustRun(t, lineOf(t, "10.5s", routing, pingEcho)).Metrics.Programs["n2"]["received"])
+			require.Equal(t, c.cut, mustRun(t, lineOf(t, "10.5s", routing+crash, pingEcho)).Metrics.Programs["n2"]["received"])
 		})
 	}
+	key, _ := reflect.TypeFor[schema.Routing]().FieldByName("Strategy")
+	require.ElementsMatch(t, strings.Fields(key.Tag.Get("enum")), slices.Compact(tested))
 }
 
 func TestPacketBytesEnterTheDigest(t *testing.T) {

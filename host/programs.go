@@ -6,7 +6,6 @@ import (
 	"maps"
 	"runtime"
 	"slices"
-	"time"
 
 	"meshsim/host/internal/process"
 	"meshsim/scenarios/build"
@@ -36,6 +35,6 @@ func (Programs) Runtime() (string, error) {
 }
 
 // NewHost returns the protocol that runs a program on one node.
-func (p Programs) NewHost(program string, env world.NodeEnv, epoch time.Time) build.Host {
-	return &node{env: env, name: program, main: p[program], epoch: epoch.Sub(process.Epoch)}
+func (p Programs) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
+	return &node{env: env, name: program, main: p[program], run: run, epoch: run.Epoch.Sub(process.Epoch)}
 }

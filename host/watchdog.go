@@ -11,6 +11,6 @@ import (
 // from main or TestMain: the limit applies to every host in the program.
 //
 // Virtual time stands still while a host runs, so a busy loop would never end. When a host
-// exceeds the limit, the program prints the running goroutine's stack and exits with status
-// 1. The run has no result, so the limit never affects a digest.
+// exceeds the limit, the program prints the scenario, the seed and the running goroutine's
+// stack, and exits with status 1. The run has no result, so the limit never affects a digest.
 func SetWatchdog(limit time.Duration) { process.SetWatchdog(limit) }

@@ -30,7 +30,7 @@ func TestWatchdogExplainsAnAbandonedMutex(t *testing.T) {
 			return nil
 		})
 		for range 2 {
-			_, err := s.Run(scenarios.Options{})
+			_, err := s.WithSeed(7).Run(scenarios.Options{})
 			require.NoError(t, err)
 		}
 		return
@@ -39,7 +39,7 @@ func TestWatchdogExplainsAnAbandonedMutex(t *testing.T) {
 	child.Env = append(os.Environ(), childVariable+"=1")
 	out, err := child.CombinedOutput()
 	require.Error(t, err)
-	require.Contains(t, string(out), "watchdog: the program p on node n1 has run")
+	require.Contains(t, string(out), `watchdog: the program p on node n1 (scenario "hosts", seed 7) has run`)
 	require.Contains(t, string(out), "package-level mutex")
 	require.Contains(t, string(out), "sync.(*Mutex).Lock")
 }

@@ -52,3 +52,11 @@ func (m *Metrics) fillControlBytes(s *Summary) {
 	}
 	s.ControlBytes[otherControl] = rest
 }
+
+// ControlBytesOf returns the part of Summary.Control.Bytes that has one of the message types.
+func (m *Metrics) ControlBytesOf(types []string) (bytes int64) {
+	for _, name := range types {
+		bytes += m.bytesByType[name]
+	}
+	return bytes
+}

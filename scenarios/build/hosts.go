@@ -22,8 +22,15 @@ type Hosts interface {
 	// Runtime returns the versions of Go and of the runtime overlay, as in "go1.26.8, overlay 1".
 	// It returns an error if this binary can't run hosts.
 	Runtime() (string, error)
-	// NewHost returns the host of one node for a whole run. epoch is the date at time 0.
-	NewHost(program string, env world.NodeEnv, epoch time.Time) Host
+	// NewHost returns the host of one node for a whole run.
+	NewHost(program string, env world.NodeEnv, run HostRun) Host
+}
+
+// HostRun describes the run that a host belongs to.
+type HostRun struct {
+	Scenario string
+	Seed     sim.Seed
+	Epoch    time.Time // the date at time 0
 }
 
 // Host is the protocol that runs a node's host program. It starts the program at each Start input.
@@ -166,7 +173,7 @@ func (b *Builder) isHost(id sim.NodeID) bool { return b.hosts != nil && b.hosts[
 func (b *Builder) hostOf(env world.NodeEnv) Host {
 	h := &b.hosts[env.Self]
 	if h.host == nil {
-		h.host = b.Options.Hosts.NewHost(h.program, env, b.Scenario.Epoch)
+		h.host = b.Options.Hosts.NewHost(h.program, env, HostRun{b.Scenario.Name, b.Scenario.Seed, b.Scenario.Epoch})
 	}
 	return h.host
 }
@@ -202,6 +209,16 @@ func (b *Builder) HostFailure() (node, cause string, stack []byte) {
 		}
 	}
 	return "", "", nil
+}
+
+// HostTypes returns the message types of the hosts' packets.
+func (b *Builder) HostTypes() []string {
+	for _, h := range b.hosts {
+		if h.host != nil {
+			return h.host.Types()
+		}
+	}
+	return nil
 }
 
 // HostNotes returns the notes that are known only at the end of a run with hosts, since a host

@@ -200,6 +200,9 @@ func (t *target) run(s *scenarios.Scenario, o scenarios.Options) (f oracle.Failu
 	if all := oracle.FatalFailures(r); slices.ContainsFunc(all, t.is) {
 		return all[slices.IndexFunc(all, t.is)], true
 	}
+	if r.HostFailure != nil { // expectations were cut short
+		return main, false
+	}
 	if i := slices.IndexFunc(r.Expectations, t.isExpectation); i >= 0 {
 		t.expr = r.Expectations[i].Expr
 		if r.Stuck != "" { // only as good as the original if that was stuck, too

@@ -66,7 +66,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		return nil, err
 	}
 	s := q.scenario()
-	d := &deliveries{eventFormatter: newEventFormatter(q.run.Names), read: r, at: at, owners: build.FlowOwners(s, mesh), deadlines: map[string]time.Duration{}}
+	d := &deliveries{eventFormatter: q.run.formatter(), read: r, at: at, owners: build.FlowOwners(s, mesh), deadlines: map[string]time.Duration{}}
 	for _, t := range s.Traffic {
 		d.deadlines[t.Name] = t.Deadline
 	}

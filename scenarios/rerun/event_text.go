@@ -8,6 +8,8 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/human"
 	"meshsim/internal/logline"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -28,10 +30,21 @@ type Step struct {
 type eventFormatter struct {
 	names  []string
 	faults map[uint64]string // by number of their fault_begin
+
+	hostOf func(id string) (program, table string) // nil if the scenario is unknown
 }
 
 func newEventFormatter(names []string) *eventFormatter {
 	return &eventFormatter{names: names, faults: map[uint64]string{}}
+}
+
+// formatter returns an eventFormatter that knows which nodes are hosts.
+func (p *RecordedRun) formatter() *eventFormatter {
+	s := newEventFormatter(p.Names)
+	if p.Scenario != nil {
+		s.hostOf = build.HostIndex((*schema.Scenario)(p.Scenario))
+	}
+	return s
 }
 
 func (s *eventFormatter) observe(e *trace.Event) {
@@ -99,7 +112,28 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 		}
 		place += ": "
 	}
-	return place + trace.Words(s.names, e)
+	return place + s.words(e)
+}
+
+// words is trace.Words, except for the restart of a host. Its event tells only what the built-in
+// node lost, but the program always loses its memory.
+func (s *eventFormatter) words(e *trace.Event) string {
+	if e.Kind != trace.NodeUp || e.Lose == trace.NoLose || !s.isHost(e.Node) {
+		return trace.Words(s.names, e)
+	}
+	lost := "its memory and unsynced files"
+	if e.Lose == trace.LoseIdentity {
+		lost = "its memory, files and identity"
+	}
+	return fmt.Sprintf("host restarted (incarnation %d), lost %s", e.Incarnation, lost)
+}
+
+func (s *eventFormatter) isHost(id sim.NodeID) bool {
+	if s.hostOf == nil {
+		return false
+	}
+	program, _ := s.hostOf(s.names[id])
+	return program != ""
 }
 
 // attackText describes what an adversary does to the message.

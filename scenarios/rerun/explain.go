@@ -45,7 +45,7 @@ const maxSteps = 40
 // ExplainEnvelope says what happened to the envelope whose id is id, or is the only one
 // that begins with it.
 func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
-	w := &eventRecorder{eventFormatter: newEventFormatter(p.Names), match: func(e *trace.Event) bool {
+	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
 		return e.Kind.OfMessage() && strings.HasPrefix(e.ID.String(), strings.ToLower(id))
 	}}
 	var sent json.RawMessage
@@ -89,7 +89,7 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 	case drop.Kind != trace.EnvelopeDropped:
 		return nil, fmt.Errorf("event #%d is not a drop: it is %s", seq, drop.Kind)
 	}
-	w := &eventRecorder{eventFormatter: newEventFormatter(p.Names), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == drop.ID }}
+	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == drop.ID }}
 	if _, err := p.play(w); err != nil {
 		return nil, err
 	}

@@ -35,7 +35,7 @@ func (q *failureExplainer) drops(r expect.Read, at clock.Time) error {
 func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) bool) error {
 	first := uint64(0)
 	groups := newDropGroups()
-	w := newEventFormatter(q.run.Names)
+	w := q.run.formatter()
 	look := eventSink(func(e *trace.Event) {
 		w.observe(e)
 		if e.Kind != trace.EnvelopeDropped || !match(e) {

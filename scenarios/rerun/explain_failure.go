@@ -33,6 +33,9 @@ func ExplainFailure(p *RecordedRun) (*Explanation, error) {
 		return nil, err
 	}
 	for _, i := range r.Invariants {
+		if crash := r.CrashBehind(i); crash != nil {
+			return why.panicked(crash)
+		}
 		if i.Verdict == scenarios.Failed {
 			return why.invariant(i)
 		}
@@ -163,7 +166,7 @@ func (q *failureExplainer) causesOf(at *trace.Event) error {
 	case at.Kind == trace.ProgramEvent:
 		return q.causalHistory(at, "")
 	}
-	s := newEventFormatter(q.run.Names)
+	s := q.run.formatter()
 	q.Accounts = append(q.Accounts, CausalChain{Title: "the triggering event", Steps: []Step{s.step(at)}})
 	segments, err := q.run.segmentsOf(at)
 	q.Accounts = append(q.Accounts, segments...)
@@ -172,7 +175,7 @@ func (q *failureExplainer) causesOf(at *trace.Event) error {
 
 // packetPath adds the path of a packet up to one of its events.
 func (q *failureExplainer) packetPath(at *trace.Event) error {
-	w := &eventRecorder{eventFormatter: newEventFormatter(q.run.Names), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == at.ID && e.Seq <= at.Seq }}
+	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == at.ID && e.Seq <= at.Seq }}
 	if err := q.run.playUntilPanic(w); err != nil {
 		return err
 	}
@@ -207,7 +210,7 @@ func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 }
 
 func (q *failureExplainer) history(title string, of func(*trace.Event) bool) error {
-	w := &eventRecorder{eventFormatter: newEventFormatter(q.run.Names), match: of}
+	w := &eventRecorder{eventFormatter: q.run.formatter(), match: of}
 	if _, err := q.run.play(w); err != nil {
 		return err
 	}
@@ -217,7 +220,7 @@ func (q *failureExplainer) history(title string, of func(*trace.Event) bool) err
 
 // messageChain describes all events of one message.
 func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error {
-	w := &eventRecorder{eventFormatter: newEventFormatter(q.run.Names), match: func(e *trace.Event) bool { return e.Kind.OfMessage() && e.ID == id }}
+	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return e.Kind.OfMessage() && e.ID == id }}
 	if _, err := q.run.play(w); err != nil || len(w.events) == 0 {
 		return err
 	}
@@ -230,7 +233,7 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 
 // noRoute explains why a node had no route.
 func (q *failureExplainer) noRoute(e *trace.Event) error {
-	node, destination := q.run.Names[e.Node], newEventFormatter(q.run.Names).name(e.Destination)
+	node, destination := q.run.Names[e.Node], q.run.formatter().name(e.Destination)
 	before, err := q.run.routeChanges(fmt.Sprintf("earlier changes on the route from %s to %s", node, destination), node, destination, e.T)
 	if err == nil && len(before.Steps) > 0 {
 		q.Accounts = append(q.Accounts, before)
@@ -265,7 +268,7 @@ func (q *failureExplainer) lastEvents(f expect.Failure) error {
 			}
 		}
 	}
-	s := newEventFormatter(q.run.Names)
+	s := q.run.formatter()
 	both := eventSink(func(e *trace.Event) { s.observe(e); t.Emit(e) })
 	if _, err := q.run.play(both); err != nil {
 		return err

@@ -29,7 +29,7 @@ func ExplainEvent(p *RecordedRun, seq uint64) (*Explanation, error) {
 	}
 	q := &failureExplainer{run: p, Explanation: Explanation{Accounts: []CausalChain{}}}
 	q.Question = fmt.Sprintf("why event #%d happened, at %v", seq, e.T)
-	q.addAnswer("%s", newEventFormatter(p.Names).standalone(e))
+	q.addAnswer("%s", p.formatter().standalone(e))
 	if err := q.causalHistory(e, ""); err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (p *RecordedRun) playUntilPanic(sink trace.Sink) error {
 // maxCalls is the number of stack frames in the explanation of a panic.
 const maxCalls = 8
 
-// panicked explains a panic in custom Go code.
+// panicked explains a panic in custom Go code, or the failure of a host program.
 func (q *failureExplainer) panicked(crash *scenarios.Crash) (*Explanation, error) {
 	at := &trace.Event{T: crash.At, Seq: crash.Event + 1, Cause: crash.Trigger, Node: sim.NoNode, Peer: sim.NoNode}
 	who := cmp.Or(crash.Node, "the run")
@@ -121,7 +121,7 @@ func (q *failureExplainer) causalHistory(target *trace.Event, violation string) 
 	if target.Kind == 0 {
 		order.Emit(target)
 	}
-	h := newHistory(q.run.Names, order, target, related.events())
+	h := newHistory(q.run.formatter(), order, target, related.events())
 	if h.faultKeys, err = q.run.faultKeys(); err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 
 // watchRoute records events that may change the route from a to b, until a time.
 func (p *RecordedRun) watchRoute(a, b string, until clock.Time) *eventRecorder {
-	return &eventRecorder{eventFormatter: newEventFormatter(p.Names), match: func(e *trace.Event) bool {
+	return &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
 		switch e.Kind {
 		case trace.FaultBegin, trace.FaultEnd, trace.LinkDown, trace.LinkUp, trace.NodeDown:
 			return e.T <= until

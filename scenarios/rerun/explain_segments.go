@@ -130,7 +130,7 @@ func (p *RecordedRun) segmentsOf(e *trace.Event) ([]CausalChain, error) {
 	if e.Kind.OfEnvelope() || !e.Kind.OfMessage() || p.Scenario == nil {
 		return nil, nil
 	}
-	f := &segmentFollower{eventFormatter: newEventFormatter(p.Names), message: e.ID, from: e.Node, to: e.Peer, carried: map[trace.EnvelopeID]segmentPayload{}, answers: map[trace.EnvelopeID]segmentPayload{}}
+	f := &segmentFollower{eventFormatter: p.formatter(), message: e.ID, from: e.Node, to: e.Peer, carried: map[trace.EnvelopeID]segmentPayload{}, answers: map[trace.EnvelopeID]segmentPayload{}}
 	if e.Kind == trace.SessionDeliver {
 		f.from, f.to = e.Peer, e.Node
 	}

@@ -25,7 +25,7 @@ type state struct {
 
 // stateAt repeats the run up to a time.
 func (q *failureExplainer) stateAt(at clock.Time) (*state, error) {
-	s := &state{eventFormatter: newEventFormatter(q.run.Names), at: at, changed: map[subject]Step{}, started: make([]Step, len(q.run.Names))}
+	s := &state{eventFormatter: q.run.formatter(), at: at, changed: map[subject]Step{}, started: make([]Step, len(q.run.Names))}
 	return s, q.watch(at, func(m *trace.Metrics) { s.metrics = m }, func(e *trace.Event) {
 		switch s.observe(e); e.Kind {
 		case trace.TrustUpdated:

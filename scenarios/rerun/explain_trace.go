@@ -36,7 +36,7 @@ func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
 			return nil, err
 		}
 	}
-	before := &eventRecorder{eventFormatter: newEventFormatter(p.Names), match: func(e *trace.Event) bool {
+	before := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
 		return e.T <= first.T && (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd || e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate)
 	}}
 	if err := p.read(before); err != nil {
@@ -58,7 +58,7 @@ func (p *RecordedRun) explainTracedRoute(a, b string, at time.Duration) (*Explan
 		return nil, err
 	}
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
-	names, changes := newEventFormatter(p.Names), p.watchRoute(a, b, clock.Time(at))
+	names, changes := p.formatter(), p.watchRoute(a, b, clock.Time(at))
 	var last *trace.Event
 	err = p.read(eventSink(func(e *trace.Event) {
 		changes.Emit(e)

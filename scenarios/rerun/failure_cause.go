@@ -53,6 +53,9 @@ func (q *failureExplainer) causes() error {
 		return q.programCauses()
 	}
 	for _, i := range q.result.Invariants {
+		if crash := q.result.CrashBehind(i); crash != nil {
+			return q.faultsBefore(crash.At)
+		}
 		if i.Verdict == scenarios.Failed {
 			return q.invariantCauses(i)
 		}

@@ -68,9 +68,9 @@ type nodeType struct {
 	category string
 }
 
-func newHistory(names []string, order *analysis.Causality, target *trace.Event, related []*trace.Event) *history {
+func newHistory(f *eventFormatter, order *analysis.Causality, target *trace.Event, related []*trace.Event) *history {
 	h := &history{
-		eventFormatter: newEventFormatter(names), target: target, required: order.Triggers(target.Seq, maxTriggers),
+		eventFormatter: f, target: target, required: order.Triggers(target.Seq, maxTriggers),
 		shown: map[uint64]*trace.Event{}, crashed: map[sim.NodeID]bool{}, drops: map[uint64]*faultDrops{}, counts: map[string]int{},
 	}
 	limit := maxNodeEvents

@@ -108,7 +108,7 @@ func (q *failureExplainer) logsBefore(at clock.Time, text string) error {
 			named = append(named, sim.NodeID(id))
 		}
 	}
-	chain, s := CausalChain{Title: "the last log lines before the failure"}, newEventFormatter(q.run.Names)
+	chain, s := CausalChain{Title: "the last log lines before the failure"}, q.run.formatter()
 	for _, e := range tail.latest(maxLogLines, named...) {
 		chain.Steps = append(chain.Steps, s.step(e))
 	}

@@ -26,7 +26,7 @@ type nodeObserver struct {
 // observe records what nodes hear from the start of the run until a time.
 func (p *RecordedRun) observe(until clock.Time, nodes ...sim.NodeID) (*nodeObserver, *scenarios.Result, error) {
 	b := &nodeObserver{
-		eventFormatter: newEventFormatter(p.Names), nodes: nodes, until: until,
+		eventFormatter: p.formatter(), nodes: nodes, until: until,
 		payloads: map[trace.EnvelopeID]mesh.Payload{}, lastHeard: map[[2]sim.NodeID]clock.Time{}, silentSince: map[uint64]clock.Time{}, lost: map[[2]sim.NodeID]*dropGroups{},
 	}
 	r, err := p.playWithSent(b, func(e *mesh.Envelope) {

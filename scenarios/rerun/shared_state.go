@@ -1,8 +1,12 @@
 package rerun
 
 import (
+	"cmp"
 	"errors"
-	"reflect"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -29,8 +33,41 @@ func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Re
 	if err != nil {
 		return nil, err
 	}
-	if r.Digest != first.Digest || !reflect.DeepEqual(r.Metrics.Programs, first.Metrics.Programs) { // reports are not in the digest
-		return &Repeated{r.Digest, "a second run in the same process differs; " + build.SharedStateHint}, nil
+	what := ReportDifference(first, r)
+	switch {
+	case r.HostFailure != nil && first.HostFailure == nil:
+		what = "only the second run in this process failed: " + r.HostFailure.Error()
+	case r.Digest != first.Digest:
+		what = "a second run in the same process differs"
+	case what != "":
+		what = "a second run in the same process has the same digest, but " + what
+	default:
+		return &Repeated{Digest: r.Digest}, nil
 	}
-	return &Repeated{Digest: r.Digest}, nil
+	return &Repeated{r.Digest, what + "; " + build.SharedStateHint}, nil
+}
+
+// ReportDifference describes the first reported number that differs between two runs, or returns
+// "". Reports are not part of the digest.
+func ReportDifference(first, second *scenarios.Result) string {
+	a, b := reportsOf(first), reportsOf(second)
+	names := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
+	slices.Sort(names)
+	for _, name := range names {
+		if a[name] != b[name] {
+			return fmt.Sprintf("%s is %s instead of %s", name, cmp.Or(b[name], "missing"), cmp.Or(a[name], "missing"))
+		}
+	}
+	return ""
+}
+
+// reportsOf returns the reported numbers of a run, by their names in expectations.
+func reportsOf(r *scenarios.Result) map[string]string {
+	all := map[string]string{}
+	for node, reports := range r.Metrics.Programs {
+		for name, value := range reports {
+			all[fmt.Sprintf("program('%s').%s", node, name)] = strconv.FormatFloat(value, 'f', -1, 64)
+		}
+	}
+	return all
 }

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/delivery"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -63,6 +64,7 @@ func BuildTimeline(s *scenarios.Scenario, o scenarios.Options) (*Timeline, error
 		return nil, err
 	}
 	n := newPhaseCollector(m.IDs(), s.Anchors(m), s.Misconducts(m), clock.Time(s.Duration))
+	n.hostOf = build.HostIndex((*schema.Scenario)(s))
 	o.Sinks = []trace.Sink{n}
 	r, err := s.Run(o)
 	if err != nil {
@@ -223,10 +225,10 @@ func (n *phaseCollector) Emit(e *trace.Event) {
 		c.Faults = removeName(c.Faults, faultName(e))
 	case trace.NodeUp:
 		if e.T > 0 {
-			n.addEvent(n.names[e.Node] + ": " + trace.Words(n.names, e))
+			n.addEvent(n.names[e.Node] + ": " + n.words(e))
 		}
 	case trace.NodeDown:
-		n.addEvent(n.names[e.Node] + ": " + trace.Words(n.names, e))
+		n.addEvent(n.names[e.Node] + ": " + n.words(e))
 	case trace.LinkUp, trace.LinkDown:
 		n.addEvent(fmt.Sprintf("%s %s→%s", strings.ReplaceAll(e.Kind.String(), "_", " "), n.names[e.Node], n.names[e.Peer]))
 	case trace.Action:

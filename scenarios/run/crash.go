@@ -11,7 +11,7 @@ import (
 )
 
 // Crash is the error for a panic, which is a bug in meshsim or in a node that the user
-// wrote. It is also the error for a host program that fails its run.
+// wrote. It also describes the failure of a host program, in Result.HostFailure.
 type Crash struct {
 	Scenario string // "" if it was outside of a run; Seed, At and Event are then meaningless
 	Seed     uint64
@@ -119,33 +119,18 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 			crash.Node, crash.Trigger = r.world.LatestStep()
 		}
 	}
-	*result, *err = nil, crash
-}
-
-// hostCrash returns the failure of a host program, or nil. It also ends the trace.
-func (r *execution) hostCrash() *Crash {
-	node, cause, stack := r.HostFailure()
-	if node == "" {
-		return nil
-	}
-	crash := r.crash(cause, stack)
-	crash.Node, crash.Host = node, true
-	if latest, trigger := r.world.LatestStep(); latest == node {
-		crash.Trigger = trigger
-	}
-	return crash
-}
-
-// crash ends the trace, and returns a Crash at the current time.
-func (r *execution) crash(cause string, stack []byte) *Crash {
-	crash := &Crash{
-		Scenario: r.Scenario.Name, Seed: uint64(r.Scenario.Seed), At: r.world.Now(), Event: r.world.Events(),
-		Cause: cause, Stack: stack, Code: r.Code(),
-	}
 	if r.writer != nil {
 		if end := r.writer.End(crash.Event, r.world.Digest(), Failed, true); end != nil {
 			crash.Cause += fmt.Sprintf("; finishing the trace also failed: %v", end)
 		}
 	}
-	return crash
+	*result, *err = nil, crash
+}
+
+// crash returns a Crash at the current time.
+func (r *execution) crash(cause string, stack []byte) *Crash {
+	return &Crash{
+		Scenario: r.Scenario.Name, Seed: uint64(r.Scenario.Seed), At: r.world.Now(), Event: r.world.Events(),
+		Cause: cause, Stack: stack, Code: r.Code(),
+	}
 }

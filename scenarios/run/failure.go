@@ -63,6 +63,9 @@ func (r *Result) Failure() string {
 		return r.Program
 	}
 	for _, i := range r.Invariants {
+		if crash := r.CrashBehind(i); crash != nil {
+			return crash.Error()
+		}
 		if i.Verdict == Failed {
 			return "invariant " + i.Name + ": " + i.Detail
 		}

@@ -42,6 +42,9 @@ type Result struct {
 	Program  string           `json:"program,omitempty"` // the program that could not go on, which ended the run, and why
 	Failures []expect.Failure `json:"-"`                 // in the order in which they were found
 
+	HostFailure *Crash `json:"-"` // the failure of a host program, which ended the run and violated HostInvariant
+	HostBytes   int64  `json:"-"` // the part of Metrics.Control.Bytes that host programs sent
+
 	failFast bool // Options.FailFast
 	answers  *program.Recording
 	programs map[string]string // SHA-256 of the programs' files

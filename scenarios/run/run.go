@@ -189,9 +189,6 @@ func (r *execution) run() (result *Result, err error) {
 	started := time.Now()
 	end := clock.Time(r.Scenario.Duration)
 	reached := r.advance(end)
-	if crash := r.hostCrash(); crash != nil {
-		return nil, crash
-	}
 	if !r.stopped && reached == world.Reached {
 		r.tellNotes(r.HostNotes())
 	}
@@ -208,7 +205,7 @@ func (r *execution) run() (result *Result, err error) {
 	r.fill(result)
 	result.WallNS = int64(time.Since(started))
 	if r.writer != nil {
-		early := reached != world.Stuck && result.Program == "" && r.world.Now() < end
+		early := reached != world.Stuck && r.world.Failure() == "" && r.world.Now() < end
 		return result, r.writer.End(result.Events, result.Digest, result.Verdict, early)
 	}
 	return result, nil
@@ -282,6 +279,7 @@ func (r *execution) fill(res *Result) {
 	res.Metrics.Programs = r.reports()
 	res.Interrupted = r.stopped && res.Program == ""
 	res.Failures, res.failFast = r.failures, r.Options.FailFast
+	r.fillHosts(res)
 	res.setVerdict()
 }
 

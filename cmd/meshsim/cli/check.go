@@ -183,12 +183,18 @@ func (c *checker) check() (*checked, error) {
 		if c.finished != nil {
 			c.finished(1 + i)
 		}
-		digest, err := c.runInProcess(how)
+		other, err := c.resultInProcess(how)
 		if err != nil {
 			return nil, err
 		}
-		out.Runs = append(out.Runs, checkedRun{how.how, digest})
-		if digest != r.Digest && out.OK {
+		out.Runs = append(out.Runs, checkedRun{how.how, other.Digest})
+		if hasHosts := again != nil; hasHosts && other.Digest == r.Digest && out.OK {
+			if what := rerun.ReportDifference(r, other); what != "" {
+				out.OK = false
+				out.LikelyCause = fmt.Sprintf("another run (%s) has the same digest, but %s; the host program may depend on its process or machine", how.how, what)
+			}
+		}
+		if other.Digest != r.Digest && out.OK {
 			out.OK = false
 			if out.FirstDifference, err = c.difference(how); err != nil {
 				return nil, err
@@ -202,6 +208,15 @@ func (c *checker) tracePath() string { return filepath.Join(c.dir, "trace.jsonl"
 
 // runInProcess runs the scenario in a new process and returns the digest.
 func (c *checker) runInProcess(how runVariant) (string, error) {
+	r, err := c.resultInProcess(how)
+	if err != nil {
+		return "", err
+	}
+	return r.Digest, nil
+}
+
+// resultInProcess runs the scenario in a new process.
+func (c *checker) resultInProcess(how runVariant) (*scenarios.Result, error) {
 	args := append([]string{"run", "-", "--json", "--out", c.dir}, c.exec...)
 	if how.traced {
 		args = append(args, "--trace", c.tracePath())
@@ -218,13 +233,13 @@ func (c *checker) runInProcess(how runVariant) (string, error) {
 	var exit *exec.ExitError
 	switch {
 	case c.ctx.Err() != nil || result.Interrupted:
-		return "", rerun.ErrInterrupted
+		return nil, rerun.ErrInterrupted
 	case err != nil && !errors.As(err, &exit):
-		return "", fmt.Errorf("%s: %w", how.how, err)
+		return nil, fmt.Errorf("%s: %w", how.how, err)
 	case unread != nil || result.Digest == "":
-		return "", fmt.Errorf("%s: produced no result: %v: %s", how.how, cmd.ProcessState, bytes.TrimSpace(stderr.Bytes()))
+		return nil, fmt.Errorf("%s: produced no result: %v: %s", how.how, cmd.ProcessState, bytes.TrimSpace(stderr.Bytes()))
 	}
-	return result.Digest, nil
+	return &result, nil
 }
 
 // withoutFlags removes the variables that stand for flags from the environment: they

@@ -164,9 +164,7 @@ func (a *app) crashText(c *scenarios.Crash) string {
 	if c.Code != "" {
 		text = "the run crashed: " + c.Error() + "\nThe bug is probably in the custom Go nodes (" + c.Code + ")."
 		next = " Use -v to print the stack trace."
-		if !c.Panicked() {
-			text, next = "a host program failed the run: "+c.Error(), ""
-		} else if own := c.Own(); own != "" {
+		if own := c.Own(); own != "" {
 			text += "\nIt crashed in " + own
 			next = ""
 		}

@@ -26,14 +26,19 @@ func MainWith(o scenarios.Options) int {
 	if !o.Code().IsZero() {
 		a.program = calledAs(os.Args[0])
 	}
+	if o.Hosts != nil && a.program == goRun { // without the overlay, the command would be refused
+		a.program = defaultProgram + " " + goRun
+	}
 	return a.execute(os.Args[1:], isTerminal(os.Stdout))
 }
+
+const goRun = "go run ."
 
 // calledAs returns how the user calls this program, for the commands that it suggests.
 // `go run` builds it in a folder of its own.
 func calledAs(arg string) string {
 	if strings.Contains(filepath.ToSlash(arg), "/go-build") {
-		return "go run ."
+		return goRun
 	}
 	return arg
 }

@@ -60,6 +60,10 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		p.nodeCounts(p.nodes)
 		p.links(r.Metrics.Links.By)
 		p.checkpoints(r.Checkpoints)
+		if crash := r.HostFailure; crash != nil && crash.Stack != nil {
+			p.Line("")
+			p.Lines("  ", strings.ReplaceAll(strings.TrimSpace(string(crash.Stack)), "\t", "    "))
+		}
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	nodeprogram "meshsim/scenarios/program"
+	"meshsim/scenarios/run"
 )
 
 // checkResult is the verdict of an expectation, an invariant or a program, with its description.
@@ -36,7 +37,7 @@ func (p *printer) checks(r *scenarios.Result) {
 	p.Row("invariants", "%d of %d held", held, len(r.Invariants))
 	if len(r.Expectations) == 0 {
 		p.Row("note", "the scenario has no [[expect]], so only invariants were checked")
-	} else if r.Interrupted || r.Program != "" || r.Stuck != "" {
+	} else if r.Interrupted || r.Program != "" || r.HostFailure != nil || r.Stuck != "" {
 		p.Row("note", "the run ended early, so these verdicts cover only the first %v", console.Short(r.SimNS))
 	}
 }
@@ -52,7 +53,9 @@ func checkResults(r *scenarios.Result) (all []checkResult) {
 		all = append(all, checkResult{scenarios.Failed, strings.Split(programFailure(r), "\n")})
 	}
 	for _, i := range r.Invariants {
-		if i.Verdict == scenarios.Vacuous {
+		if crash := r.CrashBehind(i); crash != nil {
+			all = append(all, checkResult{i.Verdict, hostFailureLines(crash)})
+		} else if i.Verdict == scenarios.Vacuous {
 			all = append(all, checkResult{i.Verdict, []string{"invariant " + i.Name, i.Detail}})
 		} else if i.Verdict != scenarios.Passed {
 			all = append(all, checkResult{i.Verdict, append([]string{
@@ -72,6 +75,20 @@ func checkResults(r *scenarios.Result) (all []checkResult) {
 	rank := map[string]int{scenarios.Failed: -2, scenarios.Vacuous: -1}
 	slices.SortStableFunc(all, func(a, b checkResult) int { return cmp.Compare(rank[a.verdict], rank[b.verdict]) })
 	return all
+}
+
+// maxHostCalls is the number of stack frames that the summary prints for a host's failure.
+const maxHostCalls = 8
+
+// hostFailureLines describes the failure of a host program, with the top of its stack.
+func hostFailureLines(crash *scenarios.Crash) []string {
+	lines := []string{fmt.Sprintf("the host program of %s, at %v (invariant %s)", crash.Node, crash.At, run.HostInvariant)}
+	lines = append(lines, strings.Split(crash.Cause, "\n")...)
+	var calls []string
+	for _, call := range crash.OwnCalls() {
+		calls = append(calls, "in "+call)
+	}
+	return append(lines, console.Abridged(calls, maxHostCalls)...)
 }
 
 // expectationLines describes an expectation and, unless it passed, the values that it found.

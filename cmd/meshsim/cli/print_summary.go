@@ -34,7 +34,7 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 	for _, f := range r.Faults {
 		p.fault(&f, r.SimNS)
 	}
-	p.network(m, verbose)
+	p.network(m, r.HostBytes, verbose)
 	if p.scenario != nil {
 		p.assumptions(p.scenario, r.Code)
 		p.tiesNote(p.scenario)
@@ -71,21 +71,34 @@ func speedText(simNS, wallNS int64) string {
 	return fmt.Sprintf(" (×%.*f real time)", 1-int(math.Floor(math.Log10(speed))), speed)
 }
 
+// bytesByPurpose says how many of the links' bytes are host traffic and control traffic. The
+// metrics count both as control traffic.
+func bytesByPurpose(m *trace.Summary, hostBytes int64) string {
+	var parts []string
+	for _, part := range []struct {
+		name  string
+		bytes int64
+	}{{"host traffic", hostBytes}, {"control traffic", m.Control.Bytes - hostBytes}} {
+		if part.bytes == m.Links.Bytes && part.bytes > 0 {
+			return ", all " + part.name
+		}
+		if part.bytes > 0 {
+			parts = append(parts, fmt.Sprintf("%s%s are %s", human.Count(part.bytes), console.Percent(part.bytes, m.Links.Bytes), part.name))
+		}
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return ", of which " + strings.Join(parts, " and ")
+}
+
 // network prints the load on the links, and the dropped packets unless they only repeat the
 // lost messages.
-func (p *printer) network(m *trace.Summary, verbose bool) {
+func (p *printer) network(m *trace.Summary, hostBytes int64, verbose bool) {
 	if l := &m.Links; l.Transmissions > 0 {
-		control := ""
-		switch bytes := m.Control.Bytes; {
-		case bytes == 0:
-		case bytes == l.Bytes:
-			control = ", all control traffic"
-		default:
-			control = fmt.Sprintf(", of which %s%s are control traffic", human.Count(bytes), console.Percent(bytes, l.Bytes))
-		}
-		p.Row("links", "%s, %s%s", console.Plural(l.Transmissions, "transmission"), console.Plural(l.Bytes, "byte"), control)
+		p.Row("links", "%s, %s%s", console.Plural(l.Transmissions, "transmission"), console.Plural(l.Bytes, "byte"), bytesByPurpose(m, hostBytes))
 	}
-	if c := &m.Control; verbose && c.Envelopes > 0 {
+	if c := &m.Control; verbose && c.Envelopes > 0 && (hostBytes == 0 || c.Bytes > hostBytes) {
 		var bytes []string
 		for _, group := range trace.ControlGroups() {
 			bytes = append(bytes, unlessZero("%s "+group, m.ControlBytes[group]))
@@ -93,6 +106,9 @@ func (p *printer) network(m *trace.Summary, verbose bool) {
 		byProtocol := joinParts(", ", bytes...)
 		if byProtocol != "" {
 			byProtocol = "bytes: " + byProtocol
+		}
+		if hostBytes > 0 {
+			byProtocol += "; these counts include host traffic, as other"
 		}
 		p.Rows("control", joinParts(", ", console.Plural(c.Envelopes, "envelope"), console.Plural(c.Transmissions, "transmission"), console.Plural(c.Drops, "drop")), byProtocol)
 	}

@@ -152,6 +152,8 @@ func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenar
 		panic(Failure{signature, errorText(err)})
 	} else if err != nil {
 		panic(Failure{BadVariant, err.Error()})
+	} else if r.HostFailure != nil {
+		panic(crashFailure(r.HostFailure))
 	}
 	if stopped {
 		panic(interrupted{})

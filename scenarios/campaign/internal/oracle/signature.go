@@ -69,7 +69,9 @@ func FatalFailures(r *scenarios.Result) (all []Failure) {
 		return []Failure{{Signature(ProgramPrefix + run.MaskNumbers(ProgramError(r.Program))), r.Program}}
 	}
 	for _, i := range r.Invariants {
-		if i.Verdict == scenarios.Failed {
+		if crash := r.CrashBehind(i); crash != nil { // its message tells different bugs apart
+			all = append(all, crashFailure(crash))
+		} else if i.Verdict == scenarios.Failed {
 			all = append(all, Failure{Signature("invariant " + i.Name), "invariant " + i.Name + ": " + i.Detail})
 		}
 	}
@@ -99,6 +101,10 @@ func (f Failure) Title() string {
 	default:
 		return signature
 	}
+}
+
+func crashFailure(crash *scenarios.Crash) Failure {
+	return Failure{crashSignature(crash.Cause), errorText(crash)}
 }
 
 func crashSignature(cause string) Signature {

@@ -1,0 +1,114 @@
+//go:build meshsim_host
+
+package host_test
+
+import (
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/cmd/meshsim/cli"
+	"meshsim/host"
+	"meshsim/scenarios"
+)
+
+// asCommand makes the test binary act as a user's command with commandPrograms.
+const asCommand = "HOST_TEST_COMMAND"
+
+var commandPrograms = host.Programs{
+	"p": pingEcho,
+	"panics": func(h *host.Host) error {
+		if time.Sleep(time.Second); h.Incarnation > 1 {
+			regexp.MustCompile("(") // a summary omits frames of the module meshsim, such as this one
+		}
+		return nil
+	},
+	"flaky": func(h *host.Host) error {
+		if h.Name == "n1" && rand.N(3) == 0 {
+			h.Failf("bad luck")
+		}
+		return nil
+	},
+	"pid": func(h *host.Host) error {
+		h.Report("pid", float64(os.Getpid()))
+		return nil
+	},
+}
+
+func TestMain(m *testing.M) {
+	if os.Getenv(asCommand) != "" {
+		os.Exit(cli.MainWith(scenarios.Options{Hosts: commandPrograms}))
+	}
+	m.Run()
+}
+
+// commandFor saves a scenario as s.toml in a new folder. It returns a function that runs a command
+// line there, requires an exit status and returns the output.
+func commandFor(t *testing.T, program, tables string) func(status int, line string) string {
+	dir := t.TempDir()
+	text := strings.Replace(lineText("5s", tables), `"p"`, `"`+program+`"`, 1)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.toml"), []byte(text), 0o666))
+	self, err := os.Executable()
+	require.NoError(t, err)
+	return func(status int, line string) string {
+		t.Helper()
+		cmd := exec.Command(self, strings.Fields(line)...)
+		cmd.Args[0] = "/go-build1/exe/web" // as under go run
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), asCommand+"=1")
+		out, _ := cmd.CombinedOutput()
+		t.Logf("%s\n%s", line, out)
+		require.Equal(t, status, cmd.ProcessState.ExitCode())
+		return string(out)
+	}
+}
+
+func TestAPanicIsAFailedRun(t *testing.T) {
+	command := commandFor(t, "panics", "[[fault]]\nkind = 'crash'\nnodes = ['n1']\nat = '1.5s'\nuntil = '2s'")
+	out := command(1, "run s.toml --seed 7 --trace run.jsonl")
+	for _, want := range []string{
+		"failed  (seed 7", "the host program of n1, at 3s", "panic: regexp", "in regexp.MustCompile, ",
+		"without its faults: passed", "meshsim go run . explain hosts-7.fail.toml",
+	} {
+		require.Contains(t, out, want)
+	}
+	for _, file := range []string{"hosts-7.fail.toml", "run.jsonl"} {
+		require.Equal(t, "same\n", command(0, "replay "+file))
+		require.Contains(t, command(0, "explain "+file), "why n1 panicked at 3s")
+	}
+	require.Contains(t, command(0, "logs hosts-7.fail.toml"), "panic: regexp")
+	require.NotContains(t, command(0, "shrink hosts-7.fail.toml"), "did not reproduce")
+	require.Contains(t, command(1, "run s.toml -v"), "created by")
+	require.Contains(t, command(1, "run s.toml --json"), `"detail":"n1: panic: regexp`)
+	require.Contains(t, command(1, "run s.toml hosts-7.fail.toml"), "panic: regexp")
+	require.Contains(t, command(0, "check s.toml"), "same")
+	command(0, "report s.toml")
+	command(1, "sweep s.toml --seeds 1..2")
+}
+
+func TestSeedsNameTheFailingSeeds(t *testing.T) {
+	command := commandFor(t, "flaky", "")
+	out := command(1, "run s.toml --seeds 1..20")
+	match := regexp.MustCompile(`did not pass: seed (.*)`).FindStringSubmatch(out)
+	require.NotNil(t, match)
+	seeds := strings.Split(match[1], ", ")
+	require.Less(t, len(seeds), 20)
+	require.Contains(t, out, "Wrote hosts-"+seeds[0]+".fail.toml")
+	require.Contains(t, command(1, "run s.toml --seed "+seeds[0]), "bad luck")
+}
+
+func TestSummaryNamesHostTraffic(t *testing.T) {
+	command := commandFor(t, "p", "")
+	require.Contains(t, command(0, "run s.toml"), "bytes, all host traffic\n")
+	require.Regexp(t, `are host traffic and .* are control traffic`, command(0, "run s.toml -v --set routing.strategy=link_state"))
+}
+
+func TestCheckComparesReportsAcrossProcesses(t *testing.T) {
+	require.Regexp(t, `same digest, but program\('n0'\)\.pid is \d+ instead of \d+`, commandFor(t, "pid", "")(3, "check s.toml"))
+}
