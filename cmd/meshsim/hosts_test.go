@@ -1,9 +1,11 @@
 //go:build meshsim_host
 
-package host_test
+package main
 
 import (
+	"fmt"
 	"math/rand/v2"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,7 +25,13 @@ import (
 const asCommand = "HOST_TEST_COMMAND"
 
 var commandPrograms = host.Programs{
-	"p": pingEcho,
+	"sends": func(*host.Host) error {
+		conn, err := net.Dial("udp", "n0:7")
+		if time.Sleep(3 * time.Second); err == nil {
+			_, err = conn.Write([]byte("hello"))
+		}
+		return err
+	},
 	"panics": func(h *host.Host) error {
 		if time.Sleep(time.Second); h.Incarnation > 1 {
 			regexp.MustCompile("(") // a summary omits frames of the module meshsim, such as this one
@@ -53,7 +61,12 @@ func TestMain(m *testing.M) {
 // line there, requires an exit status and returns the output.
 func commandFor(t *testing.T, program, tables string) func(status int, line string) string {
 	dir := t.TempDir()
-	text := strings.Replace(lineText("5s", tables), `"p"`, `"`+program+`"`, 1)
+	text := fmt.Sprintf(`version = 2
+name = "hosts"
+duration = "5s"
+topology = { kind = "line", nodes = 3 }
+node_defaults.go = %q
+%s`, program, tables)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.toml"), []byte(text), 0o666))
 	self, err := os.Executable()
 	require.NoError(t, err)
@@ -104,7 +117,7 @@ func TestSeedsNameTheFailingSeeds(t *testing.T) {
 }
 
 func TestSummaryNamesHostTraffic(t *testing.T) {
-	command := commandFor(t, "p", "")
+	command := commandFor(t, "sends", "")
 	require.Contains(t, command(0, "run s.toml"), "bytes, all host traffic\n")
 	require.Regexp(t, `are host traffic and .* are control traffic`, command(0, "run s.toml -v --set routing.strategy=link_state"))
 }
