@@ -18,7 +18,8 @@ const bytesPrefix, bytesSuffix = `{"base64":"`, `"}`
 // NewBytes returns a payload with a copy of data.
 func NewBytes(data []byte) *Bytes {
 	p := &Bytes{data: bytes.Clone(data)}
-	p.computeSeal(p, make([]byte, 0, len(bytesPrefix)+base64.StdEncoding.EncodedLen(len(data))+len(bytesSuffix)))
+	var buf [2048]byte // stays on the stack, and holds the JSON of a 1,500-byte packet
+	p.seal = sealOf(p.AppendJSON(buf[:0]))
 	p.size = int64(len(data))
 	return p
 }

@@ -101,8 +101,8 @@ func (c *Conn) Write(now time.Duration, p []byte) (int, error) {
 	case c.out.closing:
 		return 0, syscall.EPIPE
 	}
-	n := min(len(p), c.cfg.Buffer-len(c.out.unsent)-int(c.out.next-c.out.acked))
-	c.out.unsent = append(c.out.unsent, p[:n]...)
+	n := min(len(p), c.cfg.Buffer-c.out.unsent.Len()-int(c.out.next-c.out.acked))
+	c.out.unsent.Write(p[:n])
 	c.flush(now)
 	return n, nil
 }
@@ -111,9 +111,8 @@ func (c *Conn) Write(now time.Duration, p []byte) (int, error) {
 // can be read even after a failure. Then follows io.EOF if the stream is complete, or Err.
 func (c *Conn) Read(_ time.Duration, p []byte) (int, error) {
 	switch {
-	case len(c.in.ready) > 0:
-		n := copy(p, c.in.ready)
-		c.in.ready = c.in.ready[n:]
+	case c.in.ready.Len() > 0:
+		n, _ := c.in.ready.Read(p)
 		c.updateWindow()
 		return n, nil
 	case c.in.ended:
@@ -133,7 +132,7 @@ func (c *Conn) CloseWrite(now time.Duration) {
 // (RFC 1122, section 4.2.2.13).
 func (c *Conn) Close(now time.Duration) {
 	c.closed = true
-	if c.state != open || len(c.in.ready) > 0 {
+	if c.state != open || c.in.ready.Len() > 0 {
 		c.Abort(now)
 		return
 	}

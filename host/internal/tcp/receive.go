@@ -8,7 +8,7 @@ import (
 
 // receiver is the state of the incoming stream.
 type receiver struct {
-	ready      []byte             // arrived in order, and not yet read
+	ready      bytes.Buffer       // arrived in order, and not yet read
 	early      map[uint64]Segment // arrived out of order, by Seq; retransmissions keep their boundaries
 	next       uint64             // first sequence number that is missing
 	advertised uint64             // end of the window that the peer was last told
@@ -98,14 +98,14 @@ func (c *Conn) receiveData(now time.Duration, s Segment) {
 	default:
 		for ok := true; ok; s, ok = in.early[in.next] {
 			delete(in.early, s.Seq)
-			in.ready = append(in.ready, s.Data...)
+			in.ready.Write(s.Data)
 			in.next, in.ended = s.end(), s.Flags&FIN != 0
 		}
 	}
 }
 
 // room returns the size of the receive window.
-func (c *Conn) room() int { return c.cfg.Buffer - len(c.in.ready) }
+func (c *Conn) room() int { return c.cfg.Buffer - c.in.ready.Len() }
 
 // updateWindow tells the peer when reading has at least doubled the window. Small gains
 // are not announced, to avoid the silly window syndrome (RFC 1122, section 4.2.3.3).

@@ -1,6 +1,7 @@
 package tcp
 
 import (
+	"bytes"
 	"time"
 
 	"meshsim/clock"
@@ -11,7 +12,7 @@ const packetThreshold = 3
 
 // sender is the state of the outgoing stream.
 type sender struct {
-	unsent  []byte
+	unsent  bytes.Buffer
 	unacked []*chunk // not cumulatively acknowledged, in the order of the stream
 	flight  []*chunk // in the order of transmission, with consecutive numbers
 	lost    []*chunk // to be retransmitted
@@ -49,7 +50,7 @@ func (c *Conn) flush(now time.Duration) {
 		c.send(Segment{Flags: ACK})
 	}
 	switch {
-	case len(out.unacked) > 0 || len(out.unsent) > 0:
+	case len(out.unacked) > 0 || out.unsent.Len() > 0:
 		if !c.waiting {
 			c.waiting, c.waitingSince = true, now
 		}
@@ -79,22 +80,22 @@ func (c *Conn) nextChunk() *chunk {
 			return k
 		}
 	}
-	size := min(len(out.unsent), MSS)
+	size := min(out.unsent.Len(), MSS)
 	if room := int(max(out.limit, out.next) - out.next); room < size {
 		if len(out.unacked) > 0 {
 			return nil // an acknowledgement may make room for a full segment
 		}
 		size = room
 	}
-	fin := out.closing && !out.finSent && size == len(out.unsent)
+	fin := out.closing && !out.finSent && size == out.unsent.Len()
 	if size == 0 && !fin || !c.fits(size) {
 		return nil
 	}
-	k := &chunk{Segment: Segment{Flags: ACK, Seq: out.next, Data: out.unsent[:size:size]}}
+	k := &chunk{Segment: Segment{Flags: ACK, Seq: out.next, Data: bytes.Clone(out.unsent.Next(size))}}
 	if fin {
 		k.Flags, out.finSent = ACK|FIN, true
 	}
-	out.unsent, out.next, out.unacked = out.unsent[size:], k.end(), append(out.unacked, k)
+	out.next, out.unacked = k.end(), append(out.unacked, k)
 	return k
 }
 

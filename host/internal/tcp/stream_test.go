@@ -79,7 +79,7 @@ func (a *application) step(n *network, c *Conn, random *rand.Rand) {
 	} else {
 		c.CloseWrite(n.now)
 	}
-	if len(c.in.ready) > n.buffer || c.out.next > c.out.limit+1 {
+	if c.in.ready.Len() > n.buffer || c.out.next > c.out.limit+1 {
 		require.Fail(n.t, "flow control was violated")
 	}
 	if n.now < a.readAt {
@@ -121,7 +121,7 @@ func TestMathisFormula(t *testing.T) {
 				return lossless(from, s)
 			}
 			n.app = func() {
-				if len(c.out.unsent) < len(buf) {
+				if c.out.unsent.Len() < len(buf) {
 					_, err := c.Write(n.now, buf)
 					require.NoError(t, err)
 				}
