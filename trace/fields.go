@@ -65,6 +65,8 @@ type Payload struct {
 	Policy      string // overflow policy of a full queue
 	Index       int64  // of a message in its session channel, from 0
 	SegmentHops int64  // links crossed by the segment that brought the message or made it deliverable
+
+	Used int64 // of a store, in the unit of its size
 }
 
 // The table of fields. Each row gives a field's type, its key in a trace, its member of
@@ -184,6 +186,12 @@ var (
 		"zero-based index of the message in its channel")
 	fieldSegmentHops = integerField("segment_hops", func(p *Payload) *int64 { return &p.SegmentHops },
 		"links crossed by the segment that allowed the message to be delivered")
+
+	// Stores.
+	fieldStoredCopies = integerField("copies", func(p *Payload) *int32 { return &p.Copies },
+		"under spray_and_wait, the number of copies that the stored message stands for")
+	fieldUsed = integerField("used", func(p *Payload) *int64 { return &p.Used },
+		"messages in the store, including this one; bytes if the store's size is in bytes")
 
 	// Programs.
 	fieldEventType = textField("event_type", func(p *Payload) *string { return &p.What },

@@ -42,6 +42,7 @@ const (
 	TransmissionRescheduled
 	Evicted
 	PayloadBytes
+	StorePut
 	kindCount
 )
 
@@ -106,6 +107,7 @@ var kinds = [kindCount]kindRow{
 
 	TransmissionRescheduled: {"transmission_rescheduled", LevelAll, []*field{fieldStart, fieldArrive}},
 	Evicted:                 {"evicted", LevelSummary, []*field{fieldName}},
+	StorePut:                {"store_put", LevelProtocol, []*field{fieldID, fieldStoredCopies, fieldUsed}},
 }
 
 func (k Kind) String() string {

@@ -23,7 +23,7 @@ const (
 // LossCause returns the cause of a message's loss if its last copy was dropped for the reason.
 // The length of Losses is part of the API, so a reason after Program shares an earlier cause.
 func (r Reason) LossCause() LossCause {
-	if r == RateLimited {
+	if r >= RateLimited {
 		return Overflow
 	}
 	return LossCause(r)

@@ -278,7 +278,9 @@ func (m *Metrics) FillDrops(s *Summary) {
 		s.Drops = make(map[string]int64, reasonCount)
 	}
 	for r := Loss; r < reasonCount; r++ {
-		s.Drops[r.String()] = m.ledger.reasons[r] - m.warmUp.reasons[r]
+		if n := m.ledger.reasons[r]; r <= RateLimited || n > 0 {
+			s.Drops[r.String()] = n - m.warmUp.reasons[r]
+		}
 	}
 }
 

@@ -124,7 +124,7 @@ func TestMetricsOfLinksControlAndDrops(t *testing.T) {
 	s := o.Metrics.Summary()
 	assert.Equal(t, LinkSummary{Transmissions: 2, Bytes: 101 + 112}, s.Links, "headers of 1 and 12 bytes; a duplicate takes no transmitter")
 	assert.Equal(t, ControlSummary{Envelopes: 1, Transmissions: 1, Bytes: 112, Drops: 2}, s.Control)
-	require.Len(t, s.Drops, len(Reasons()))
+	require.Len(t, s.Drops, int(RateLimited))
 	for _, r := range Reasons() {
 		want := int64(0)
 		if r == Loss || r == QueueFull || r == BadSignature {

@@ -30,6 +30,7 @@ const (
 	Adversary
 	Program
 	RateLimited // from here on, LossCause must map each reason to a cause
+	BufferFull
 	reasonCount
 )
 
@@ -66,11 +67,12 @@ var reasons = [reasonCount]struct {
 	Replay:           {"replay", byProtocol, "replay", "the packet reused a message id, nonce or segment"},
 	IdentityConflict: {"identity_conflict", byProtocol, "identity conflict", "the sender's id belongs to a different key"},
 	UnknownType:      {"unknown_type", byProtocol, "unknown type", "no protocol on the node handles the message type"},
-	Expired:          {"expired", byProtocol, "expired", "reserved; nothing expires in this version"},
+	Expired:          {"expired", onTheWay, "expired", "the message was older than `store.lifetime`"},
 	Session:          {"session", byProtocol, "no open session", "the packet belonged to no open session"},
 	Adversary:        {"adversary", onTheWay, "dropped by an adversary", "an adversary dropped the packet"},
 	Program:          {"program", byProtocol, "dropped by a program", "the node's program neither accepted nor forwarded the packet"},
 	RateLimited:      {"rate_limited", onTheWay, "rate limit", "the previous hop had exceeded `routing.rate_limit`"},
+	BufferFull:       {"buffer_full", onTheWay, "store full", "the node's store had no room for the message, or dropped it to make room (`store.size`)"},
 }
 
 // reasonNames are the names by number, for the decoder.

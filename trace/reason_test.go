@@ -16,7 +16,7 @@ func TestEveryReasonHasARow(t *testing.T) {
 func TestEveryReasonHasALossCause(t *testing.T) {
 	for _, r := range Reasons() {
 		want := r.String()
-		if r == RateLimited {
+		if r >= RateLimited {
 			want = "overflow"
 		}
 		assert.Equal(t, want, r.LossCause().String())

@@ -5,7 +5,7 @@ package trace
 type Summary struct {
 	Traffic TrafficSummary   `json:"traffic"`
 	Copies  CopySummary      `json:"copies"`
-	Drops   map[string]int64 `json:"drops"` // all reasons, including those that never occurred
+	Drops   map[string]int64 `json:"drops"` // by reason; those after RateLimited only if they occurred
 	Links   LinkSummary      `json:"links"`
 	Control ControlSummary   `json:"control"`
 

@@ -96,6 +96,12 @@ func Words(names []string, e *Event) string {
 		return sessionWords(names, e)
 	case PayloadBytes:
 		return fmt.Sprintf("payload of %d bytes, hash %s", e.Size, e.Record)
+	case StorePut:
+		words := "stores message " + e.ID.String()[:8]
+		if e.Copies > 1 {
+			words += fmt.Sprintf(" with %d copies", e.Copies)
+		}
+		return words + fmt.Sprintf(", %d used", e.Used)
 	case ProgramEvent:
 		return "program: " + e.What + " " + human.ClipBytes(e.Detail, quotedBytes)
 	case ProgramAnswer:
