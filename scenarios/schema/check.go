@@ -97,6 +97,8 @@ func checkQuantity(v any) string {
 		bad = q.Random < 0 || q.Random > 0 && len(q.IDs) > 0
 	case Target:
 		bad = q.How > ToNodes || (q.How == ToNodes) != (len(q.IDs) > 0)
+	case interface{ check() error }:
+		bad = q.check() != nil
 	case Params:
 		if _, err := q.Normalized(); err != nil {
 			return err.Error()

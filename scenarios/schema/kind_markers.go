@@ -16,6 +16,7 @@ func (Slander) isAdversaryKind()        {}
 func (SybilAttack) isAdversaryKind()    {}
 func (Tamper) isAdversaryKind()         {}
 func (ContactPlan) isTopologyKind()     {}
+func (FieldTopology) isTopologyKind()   {}
 func (Full) isTopologyKind()            {}
 func (Geometric) isTopologyKind()       {}
 func (Grid) isTopologyKind()            {}

@@ -33,6 +33,7 @@ type rowOf[K any] struct {
 // checks and the reference page are all driven by them.
 var Kinds = map[reflect.Type][]kindRow{
 	reflect.TypeFor[TopologyKind]():  topologyKinds,
+	reflect.TypeFor[MobilityKind]():  mobilityKinds,
 	reflect.TypeFor[FaultKind]():     faultKinds,
 	reflect.TypeFor[LatencyKind]():   latencyKinds,
 	reflect.TypeFor[SizeKind]():      sizeKinds,

@@ -16,6 +16,7 @@ var topologyKinds = tableOf([]rowOf[TopologyKind]{
 	{"links", "only the links listed in [[links]]", OwnLinks{}},
 	{"file", "nodes and links from a file: GML, GraphML, DOT, JSON, YAML, ping or mtr output, or CSV with the columns source and target and any of latency, loss, bandwidth, queue and direction", LinkFile{}},
 	{"contacts", "links that exist only during the contacts listed in a file: CSV with the columns source, target, start and end and any of latency, loss, bandwidth, queue and direction; `TIME CONN A B up|down` events of the ONE simulator; `t i j` lists of 20 s contacts; or an ION or HDTN contact plan", ContactPlan{}},
+	{"field", "nodes on a plane, which are linked while they are at most range apart; [[mobility]] moves them (see docs/mobility.md)", FieldTopology{}},
 })
 
 // Line links n0 to n1 to n2 and so on.
@@ -102,4 +103,11 @@ type LinkFile struct {
 type ContactPlan struct {
 	Path   string   `toml:"path" required:"true" doc:"path of the contact plan, relative to the scenario; at most 524,288 links. A numeric id, such as 7, -1 or 1.5, gets the prefix n"`
 	Assume []string `toml:"assume" doc:"as for kind = \"file\""`
+}
+
+// FieldTopology places nodes on a plane, and links each pair while it is within Range.
+type FieldTopology struct {
+	Nodes int64    `toml:"nodes" min:"1" max:"1000000" doc:"number of nodes, of which at most 10,000 may move; default: the nodes in [[node]] and in movement files"`
+	Area  Area     `toml:"area" doc:"the rectangle, with a corner at x = y = 0, that contains all random positions; required if a node has no position, and for random_waypoint"`
+	Range Distance `toml:"range" worse:"less" required:"true" min:"0.001m" max:"1000000km" doc:"maximum distance between linked nodes"`
 }

@@ -41,6 +41,7 @@ type Scenario struct {
 	Link         Link         `toml:"link" doc:"default parameters of every link; they apply to each direction separately"`
 	Links        []Links      `toml:"links" doc:"individual links; their keys override [link]"`
 	Nodes        []Node       `toml:"node" doc:"individual nodes; their keys override [node_defaults]"`
+	Mobility     []Mobility   `toml:"mobility" doc:"how the nodes of a field move; all other nodes stand still"`
 	NodeDefaults NodeDefaults `toml:"node_defaults" doc:"default settings of every node"`
 	Registry     Registry     `toml:"registry" doc:"peer discovery: the peers that each node knows"`
 	Routing      Routing      `toml:"routing" doc:"how envelopes are forwarded"`
@@ -137,6 +138,9 @@ type Node struct {
 	Anchors      []string `toml:"anchors" text:"nodes" zero:"kept" doc:"as in [node_defaults]; [] means none"`
 	Lat          *Degrees `toml:"lat" min:"-90" max:"90" doc:"latitude in degrees, positive north, rounded to 10⁻⁷; requires lon"`
 	Lon          *Degrees `toml:"lon" min:"-180" max:"180" doc:"longitude in degrees, positive east, rounded to 10⁻⁷; requires lat"`
+
+	X *Distance `toml:"x" min:"-1000000km" max:"1000000km" doc:"position on a plane, positive east; a moving node starts there. Requires y; default in a field: random. Other topologies use it only for diagrams"`
+	Y *Distance `toml:"y" min:"-1000000km" max:"1000000km" doc:"position on a plane, positive north; requires x"`
 
 	Uplink      *Access    `toml:"uplink" doc:"as in [node_defaults]"`
 	Downlink    *Access    `toml:"downlink" doc:"as in [node_defaults]"`

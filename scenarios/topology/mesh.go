@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/netmodel"
+	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -29,6 +30,10 @@ type Mesh struct {
 	// Contacts are the times at which the links of a contact plan are up, sorted by link,
 	// then time. A link without contacts is always up.
 	Contacts []world.Contact
+
+	// Tracks are the positions of a field's nodes over time, by NodeID. They are nil for other
+	// topologies, and for a field on Earth. Meshes share them, so they must not be changed.
+	Tracks []mobility.Track
 
 	scenario  *schema.Scenario                // to read the latencies that are in files
 	latencies map[latencyKey]netmodel.Latency // cache of LatencyModel
