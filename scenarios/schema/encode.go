@@ -87,7 +87,7 @@ func (e *encoder) values(v reflect.Value) {
 			e.pair(f.Key, FormatValue(fv.Elem()))
 			continue
 		}
-		if f.shape != plainValue || !f.Required && !f.always && f.IsDefault(fv) {
+		if f.shape != plainValue || !f.Required && !f.always && f.isDefaultIn(v) {
 			continue
 		}
 		if f.Type.Kind() == reflect.Slice && f.Type.Elem().Kind() == reflect.Struct && fv.Len() > 0 {

@@ -45,6 +45,7 @@ type Scenario struct {
 	NodeDefaults NodeDefaults `toml:"node_defaults" doc:"default settings of every node"`
 	Registry     Registry     `toml:"registry" doc:"peer discovery: the peers that each node knows"`
 	Routing      Routing      `toml:"routing" doc:"how envelopes are forwarded"`
+	Store        *Store       `toml:"store" doc:"message stores, for the strategies epidemic, spray_and_wait, prophet and contact_graph"`
 	Wire         Wire         `toml:"mesh" doc:"envelope settings"`
 	Handshake    Handshake    `toml:"handshake" doc:"how nodes authenticate each other"`
 	Trust        Trust        `toml:"trust" doc:"how nodes evaluate trust in each other"`
@@ -151,6 +152,8 @@ type Node struct {
 	Mode        *string    `toml:"mode" enum:"node app" doc:"as in [node_defaults]"`
 	Go          *string    `toml:"go" doc:"as in [node_defaults]; an empty string means no host program"`
 	Params      Params     `toml:"params" doc:"as in [node_defaults], whose params it overrides key by key"`
+
+	Store *QueueSize `toml:"store" doc:"capacity of this node's store; default: store.size"`
 }
 
 // NodeDefaults are the defaults of [[node]] entries, and the values of nodes without an
@@ -181,8 +184,8 @@ type Registry struct {
 
 // Routing configures forwarding.
 type Routing struct {
-	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector adaptive" doc:"how the next hop is chosen"`
-	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope"`
+	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector adaptive epidemic spray_and_wait prophet contact_graph" doc:"how the next hop is chosen; the last four strategies keep messages in a [store] until there is one"`
+	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope; the default is 255 for the strategies that use [store]"`
 	Fanout    int64    `toml:"fanout" min:"1" max:"100000" doc:"number of neighbours, chosen at random for each envelope, to which a node gossips, floods or broadcasts; default: 3 for gossip, otherwise all"`
 	File      string   `toml:"file" doc:"for static: the routing table, as CSV with the header node,destination,next"`
 	SeenMax   int64    `toml:"seen_max" default:"65536" min:"1" max:"16777216" doc:"number of envelope ids that a node remembers to detect duplicates; the oldest are evicted first"`

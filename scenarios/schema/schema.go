@@ -333,6 +333,9 @@ func (s *Scenario) WithDefaults() *Scenario {
 		return s
 	}
 	full := *s
+	if full.Routing.Stores() && full.Routing.MaxHops == 0 {
+		full.Routing.MaxHops = storeMaxHops
+	}
 	setDefaults(reflect.ValueOf(&full).Elem())
 	full.nameEntries()
 	return &full

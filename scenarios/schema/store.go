@@ -1,0 +1,59 @@
+package schema
+
+import "reflect"
+
+// Store configures the strategies that store, carry and forward messages.
+type Store struct {
+	Size     QueueSize `toml:"size" default:"unlimited" doc:"capacity of each node's store, in messages or bytes"`
+	Drop     string    `toml:"drop" default:"oldest" enum:"oldest newest" doc:"which message a full store drops: oldest drops the messages that entered this store first; newest drops the new message. The drop reason is buffer_full"`
+	Lifetime Duration  `toml:"lifetime" worse:"less" min:"1ms" max:"8760h" doc:"a node drops a message as expired this long after its created_at, by the node's own clock; default: no limit"`
+	Retry    Duration  `toml:"retry" default:"30s" min:"1ms" max:"24h" doc:"time before an unanswered offer or request is repeated; doubles with each try, until the contact ends"`
+	Copies   int64     `toml:"copies" default:"6" min:"1" max:"1000000" doc:"for spray_and_wait: the number of copies of each message; 1 means direct delivery"`
+	Prophet  Prophet   `toml:"prophet" doc:"for prophet: how nodes estimate their delivery predictability for each destination (RFC 6693)"`
+}
+
+// Prophet holds the parameters of the strategy prophet.
+type Prophet struct {
+	First     Probability `toml:"first" default:"50%" doc:"predictability after the first encounter"`
+	Encounter Probability `toml:"encounter" default:"70%" doc:"weight of each later encounter"`
+	Threshold Probability `toml:"threshold" default:"10%" doc:"an encounter counts as the first one if the predictability is below this value"`
+	Delta     Probability `toml:"delta" default:"1%" doc:"encounters raise the predictability to at most 1 − delta"`
+	Beta      Probability `toml:"beta" default:"90%" doc:"weight of the predictabilities that a neighbour reports"`
+	Gamma     Probability `toml:"gamma" default:"99.9%" doc:"factor by which predictabilities decay in each unit of time"`
+	Unit      Duration    `toml:"unit" default:"30s" min:"1ms" max:"8760h" doc:"unit of time for gamma"`
+	Typical   Duration    `toml:"typical" default:"30m" min:"1ms" max:"8760h" doc:"typical time between encounters; an earlier encounter has proportionally less weight"`
+}
+
+// Stores reports whether nodes store, carry and forward messages.
+func (r *Routing) Stores() bool {
+	switch r.Strategy {
+	case "epidemic", "spray_and_wait", "prophet", "contact_graph":
+		return true
+	}
+	return false
+}
+
+// StoreSettings returns [store], or its defaults if the table is missing. The scenario must have
+// its defaults; see WithDefaults.
+func (s *Scenario) StoreSettings() Store {
+	if s.Store != nil {
+		return *s.Store
+	}
+	var store Store
+	setDefaults(reflect.ValueOf(&store).Elem())
+	return store
+}
+
+// storeMaxHops replaces the default of routing.max_hops if nodes store messages, because paths in
+// time are much longer than shortest paths.
+const storeMaxHops = 255
+
+// isDefaultIn is IsDefault for the field of a table, whose other keys may decide the default.
+func (f *Field) isDefaultIn(table reflect.Value) bool {
+	if f.Key == "max_hops" {
+		if r, ok := table.Interface().(Routing); ok && r.Stores() {
+			return r.MaxHops == storeMaxHops
+		}
+	}
+	return f.IsDefault(table.Field(f.Index))
+}
