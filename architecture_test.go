@@ -82,7 +82,7 @@ var layers = map[string][]string{
 	"scenarios/library":           {},
 	"scenarios/outfile":           {"internal/outfile"},
 	"scenarios/internal/layout":   {},
-	"scenarios/netfile":           {"sim", "netmodel", "scenarios/internal/layout", "internal/human"},
+	"scenarios/netfile":           {"clock", "sim", "netmodel", "netmodel/mobility", "scenarios/internal/layout", "internal/human"},
 	"scenarios/expect":            {"clock", "sim", "trace"},
 	"scenarios/history":           {"clock", "sim", "trace", "scenarios/expect"},
 	"scenarios/schema":            {"clock", "sim", "netmodel", "internal/outfile", "scenarios/netfile", "internal/human"},

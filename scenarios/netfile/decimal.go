@@ -3,6 +3,7 @@ package netfile
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -68,7 +69,7 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 	for i, name := range t.Header {
 		_, measured := quantities[assume.of(ofLink, name).key]
 		moment, _ := momentOf(name)
-		other[i] = !measured && !moment
+		other[i] = !measured && !moment && !slices.Contains(t.numeric, i)
 	}
 	var points, commas bool
 	doubtful := map[byte]Row{} // by mark, the first number with two readings

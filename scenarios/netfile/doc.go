@@ -12,6 +12,7 @@
 //	gml.go, graphml.go, dot*.go      the formats of graph tools
 //	json*.go, yaml.go                JSON, by the shapes that programs write
 //	log.go, babel.go                 what network tools print
+//	movement*.go                     positions and movement: ns-2, BonnMotion, tables
 //	words.go, attributes.go          the names of attributes, and what they say
 //	quantity.go, canonical.go        numbers and their units
 //	assume.go, notes.go              readings of ambiguous numbers; what is told of them

@@ -71,7 +71,12 @@ func fuzz(f *testing.F, format Format, seeds []string) {
 // parse reads with the rules of scenarios, but for its bounds.
 func parse(format Format, data []byte, nodes, links int) (*Network, []Problem) {
 	var problems []Problem
-	network := Parse(format, data, Rules{
+	network := Parse(format, data, testRules(nodes, links, &problems))
+	return network, problems
+}
+
+func testRules(nodes, links int, problems *[]Problem) Rules {
+	return Rules{
 		CheckID: func(id string) string {
 			if id == "" || len(id) > 128 || strings.TrimSpace(id) != id {
 				return "is no id"
@@ -82,11 +87,10 @@ func parse(format Format, data []byte, nodes, links int) (*Network, []Problem) {
 		MaxNodes: nodes, MaxLinks: links / 2,
 		Latency: 1e6, ZeroLatency: true, MaxLatency: 24 * 3600 * 1e9, MaxBandwidth: 1e15,
 		Report: func(p Problem) bool {
-			problems = append(problems, p)
-			return len(problems) < 100
+			*problems = append(*problems, p)
+			return len(*problems) < 100
 		},
-	})
-	return network, problems
+	}
 }
 
 func requireSound(t *testing.T, n *Network, nodes, links int) {

@@ -7,7 +7,7 @@ import (
 )
 
 const tableLayouts = "links below a header such as source,target (none was found), a latency matrix, " +
-	"links without a header (--assume columns=source,target), and positions or movement (not supported yet)"
+	"links without a header (--assume columns=source,target), and positions or movement (name,x,y or time,node,x,y)"
 
 // plausible checks every layout that was guessed for a table, and reports whether to read
 // on. doubt is the reason to distrust the guess, or ""; assume would confirm the guess.
@@ -26,6 +26,9 @@ func (b *builder) plausible(text, doubt, assume string) bool {
 	b.stop(1, "%s", message)
 	return false
 }
+
+// refuseMovement is the reader of links for a movement file, which has none.
+func refuseMovement(b *builder, _ string) { b.stop(1, "%s", layout.NoLinks("a movement file")) }
 
 // plausibleLinks checks a table of links, unless its header or the user names the ends.
 func (b *builder) plausibleLinks(t *Table) bool {

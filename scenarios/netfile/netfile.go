@@ -24,6 +24,8 @@ const (
 
 	Rocketfuel Format = "intra"  // latencies.intra and weights.intra of the Rocketfuel project
 	SNDlib     Format = "sndlib" // the native format of sndlib.zib.de
+
+	Movements Format = "movements" // ns-2 or BonnMotion; read by ParseMovement, and refused by Parse
 )
 
 // format is a row of the table of formats: to add one is a row here and a file.
@@ -47,6 +49,7 @@ func init() { // the readers refer to the table
 		{YAML, "YAML", "yaml yml", parseYAML, "the same layouts as JSON, such as containerlab's"},
 		{Rocketfuel, "Rocketfuel", "intra", parseRocketfuel, "the ISP maps `latencies.intra` and `weights.intra`"},
 		{SNDlib, "SNDlib", "sndlib", parseSNDlib, "the native format of SNDlib, usually saved as `.txt`"},
+		{Movements, "a movement file", "movements ns_movements", refuseMovement, "BonnMotion, or ns-2's `setdest`"},
 		{Log, "a log of ping, mtr or babeld", "txt log", parseLog, "the output of ping, mtr or babeld, or any format above, detected from the contents"},
 	}
 }
@@ -213,21 +216,26 @@ const NoNodes = "has no nodes; allowed: at least one"
 // rest can be checked; problems come in the order in which they are found.
 func Parse(as Format, data []byte, rules Rules) *Network {
 	b := newBuilder(rules)
-	text, note, problem := Text(data, rules.Assume.Encoding)
+	if text, ok := b.decode(data); ok {
+		as.read(b, text)
+		b.finish()
+	}
+	network := b.network
+	return &network // not a part of b, which would stay
+}
+
+// decode returns the text of a file, or reports why it has none.
+func (b *builder) decode(data []byte) (text string, ok bool) {
+	text, note, problem := Text(data, b.rules.Assume.Encoding)
 	switch {
 	case problem != "":
 		b.problem(1, "", nil, "%s", problem)
-		return &b.network
 	case strings.TrimSpace(text) == "":
 		b.problem(1, "", nil, "is empty; allowed: a network with at least one node")
-		return &b.network
 	case note != "":
 		b.report(Problem{Line: 1, Message: note, Warning: true}) // at once: it may explain what is wrong further on
 	}
-	as.read(b, text)
-	b.finish()
-	network := b.network
-	return &network // not a part of b, which would stay
+	return text, !b.wrong
 }
 
 // read passes a text to the format's reader.

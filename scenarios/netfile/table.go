@@ -31,8 +31,9 @@ type Table struct {
 	suggest   func(string, []string) string
 	text      string
 	separator rune
-	from      int // line of the first row
-	width     int // cells of a row
+	from      int   // line of the first row
+	width     int   // cells of a row
+	numeric   []int // places of numbers that the header's words don't announce
 }
 
 // Row is a row of a table with its line; the cells are those of the next row later.

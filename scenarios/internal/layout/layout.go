@@ -17,7 +17,7 @@ import (
 // states the layout, such as "columns=source,target".
 func Refusal(doubt, considered, assume string) string {
 	settle := fmt.Sprintf("use --assume %s, or assume = [%q] in [topology]", assume, assume)
-	if strings.HasSuffix(doubt, notRead) {
+	if strings.HasSuffix(doubt, noLinks) {
 		return doubt + ". If that is a mistake, " + settle
 	}
 	return doubt + ". Layouts considered: " + considered + ". To confirm this layout, " + settle

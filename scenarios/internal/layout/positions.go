@@ -6,36 +6,51 @@ import (
 	"strings"
 )
 
+// Positions is the Kind of a file whose nodes don't move.
+const Positions = "a table of positions"
+
 const (
-	positions = "a table of positions"
-	movement  = "a table of movement"
-	notRead   = ", which meshsim doesn't read yet; list the links (source,target) or the contacts (source,target,start,end) instead"
+	movement = "a table of movement"
+	noLinks  = ", which has no links; convert it with scenario import FILE --set topology.range=DISTANCE"
 )
+
+// NoLinks returns the refusal of a file of some Kind where links are needed.
+func NoLinks(kind string) string { return "this is " + kind + noLinks }
 
 // Unsupported returns a refusal if a text lists positions or movements of nodes, or "".
 // Use it on files that have no header with the ends of links.
 func Unsupported(text string) string {
-	var kind string
-	switch rows := firstRows(text); {
-	case ns2.MatchString(text[:min(len(text), 1<<16)]):
-		kind = "an ns-2 movement file"
-	case len(rows) < 2:
-	case every(rows, isWaypoints):
-		kind = "a BonnMotion movement file"
-	case isTrack(rows):
-		kind = movement
-	case isPlaces(rows):
-		kind = positions
-	default:
-		kind = kindByHeader(rows)
+	if kind := Kind(text); kind != "" {
+		return NoLinks(kind)
 	}
-	if kind == "" {
-		return ""
-	}
-	return "this is " + kind + notRead
+	return ""
 }
 
-var ns2 = regexp.MustCompile(`(?m)^\s*(\$node_\(\d+\) set [XYZ]_|\$ns_ at \S+ "\\?\$node_\(\d+\) setdest) `)
+// Kind names the format of a text that lists positions or movements of nodes, or returns "".
+func Kind(text string) string {
+	switch rows := firstRows(text); {
+	case IsNS2(text):
+		return "an ns-2 movement file"
+	case len(rows) < 2:
+		return ""
+	case every(rows, func(row []string) bool { return len(row) > 3 && IsWaypoints(row, 3) }):
+		return "a BonnMotion movement file"
+	case isTrack(rows):
+		return movement
+	case isPlaces(rows):
+		return Positions
+	default:
+		return kindByHeader(rows)
+	}
+}
+
+var ns2 = regexp.MustCompile(`(?m)^\s*(\$node_\(\d+\)\s+set\s+[XYZ]_|\$ns_?\s+at\s+\S+\s+["{]\\?\$node_\(\d+\)\s+set(dest)?)\s`)
+
+// IsNS2 reports whether the beginning of a text has a movement command of ns-2.
+func IsNS2(text string) bool {
+	text = text[:min(len(text), 1<<16)]
+	return strings.Contains(text, "$node_(") && ns2.MatchString(text)
+}
 
 // firstRows splits the first lines of a text into cells, each line at the strongest
 // separator that it has.
@@ -89,20 +104,20 @@ func kindByHeader(rows [][]string) string {
 		if slices.ContainsFunc(header, timeHeader.MatchString) {
 			return movement
 		}
-		return positions
+		return Positions
 	}
 	return ""
 }
 
-// isWaypoints reports whether a row is a node of BonnMotion: triples of time, x and y,
-// from time 0 on.
-func isWaypoints(row []string) bool {
-	if len(row) < 6 || len(row)%3 != 0 || !every(row, isNumber) {
+// IsWaypoints reports whether a row is a node of BonnMotion: groups of size numbers, each
+// starting with a later time, from time 0 on.
+func IsWaypoints(row []string, size int) bool {
+	if len(row)%size != 0 || !every(row, isNumber) {
 		return false
 	}
 	last, _ := Number(row[0])
 	rising := last == 0
-	for i := 3; i < len(row); i += 3 {
+	for i := size; i < len(row); i += size {
 		t, _ := Number(row[i])
 		rising, last = rising && t > last, t
 	}
