@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"meshsim/netmodel"
+	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -37,6 +38,7 @@ type Builder struct {
 	hosts     map[int]string                 // by position of a sybil's further id: the id of its node
 	terms     map[int]term                   // by position; only ids of adversaries that rejoin
 	contacts  []contactDraft                 // contacts of a contact plan
+	tracks    []mobility.Track               // by position; nil unless the topology is a field on a plane
 	recorded  map[string]recording           // profiles of links that change in a contact plan, by file
 	closed    bool                           // all nodes are known, so a link to another one is an error
 	means     map[latencyKey]schema.Duration // mean latencies, for comparisons
@@ -197,6 +199,8 @@ func (g *Builder) Draw(kind schema.TopologyKind) {
 		g.drawLinkFile(k)
 	case schema.ContactPlan:
 		g.drawContactPlan(k)
+	case schema.FieldTopology:
+		g.drawField(k)
 	default:
 		panic(fmt.Sprintf("topology: nothing draws %T", kind))
 	}
@@ -333,6 +337,7 @@ func (g *Builder) finish() *Mesh {
 	m.adversaries = m.drawAdversaries(g.Scenario.Seed)
 	m.Links = g.sortedLinks(m)
 	m.Contacts = g.plan(m)
+	g.setTracks(m)
 	g.checkKeys(m)
 	return m
 }

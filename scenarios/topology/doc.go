@@ -7,6 +7,7 @@
 //	builder.go, random.go, geo.go          generated graphs, coordinates
 //	own_links.go, link.go, entries.go      [[links]] to links, and back
 //	contacts*.go, plan.go                  contact plans
+//	field*.go                              fields: positions, movement, and links by distance
 //	file.go, foreign.go                    graphs from files
 //	files.go, csv.go, flows.go, routes.go  files in general; tables of flows and routes
 //	latency.go, samples.go                 models of latency and size

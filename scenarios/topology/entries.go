@@ -9,6 +9,23 @@ import (
 // Sybil reports whether a link connects a sybil with one of its further ids.
 func (m *Mesh) Sybil(l *MeshLink) bool { return m.Nodes[l.From].Host != "" || m.Nodes[l.To].Host != "" }
 
+// NodeEntries returns an entry [[node]] for every node except the extra identities of
+// adversaries. It keeps the given entries.
+func (m *Mesh) NodeEntries(given []schema.Node) (entries []schema.Node) {
+	own := make(map[string]schema.Node, len(given))
+	for _, n := range given {
+		own[n.ID] = n
+	}
+	for _, n := range m.Nodes {
+		if entry, ok := own[n.ID]; ok && n.Host == "" {
+			entries = append(entries, entry)
+		} else if n.Host == "" {
+			entries = append(entries, schema.Node{ID: n.ID, Kind: n.Kind})
+		}
+	}
+	return entries
+}
+
 // Entries returns the links as entries of [[links]]. Directions with equal values share an
 // entry. Links that do not differ from standard are included only if bare returns true.
 func (m *Mesh) Entries(standard *schema.Link, bare func(*MeshLink) bool) []schema.Links {

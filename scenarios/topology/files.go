@@ -81,6 +81,11 @@ func FileReferences(s *schema.Scenario) []fileReference {
 	if kind, ok := s.Topology.Kind.(schema.FileKind); ok {
 		refs = append(refs, fileReference{"topology.path", kind.File()})
 	}
+	for i, entry := range s.Mobility {
+		if kind, ok := entry.Kind.(schema.MovementFile); ok {
+			refs = append(refs, fileReference{mobilityPath(i) + ".path", kind.Path})
+		}
+	}
 	refs = append(refs, fileReference{"routing.file", s.Routing.File})
 	for i := range s.Traffic {
 		refs = append(refs, fileReference{schema.ElementPath("traffic", i) + ".file", s.Traffic[i].File})

@@ -12,8 +12,8 @@ import (
 // their own get one that follows from the distance between their ends.
 func (g *Builder) placeNodes() {
 	for _, n := range g.Scenario.Nodes {
-		if i, known := g.positions[n.ID]; known && n.Lat != nil && n.Lon != nil {
-			g.Places[i] = netmodel.Place{Kind: netmodel.OnEarth, X: int64(*n.Lon), Y: int64(*n.Lat)}
+		if i, known := g.positions[n.ID]; known && placeOf(&n).Kind != netmodel.Nowhere {
+			g.Places[i] = placeOf(&n)
 		}
 	}
 	if !g.Scenario.Link.Geo || g.Touches("link.geo", "link.latency") {
@@ -34,6 +34,17 @@ func (g *Builder) placeNodes() {
 		d.Own().Latency = schema.Constant(netmodel.GeoLatency(g.Places[d.Ends[0]], g.Places[d.Ends[1]]))
 	}
 	g.reportMissingPlaces(nowhere)
+}
+
+// placeOf returns the place that an entry [[node]] gives, if any.
+func placeOf(n *schema.Node) netmodel.Place {
+	switch {
+	case n.Lat != nil && n.Lon != nil:
+		return netmodel.Place{Kind: netmodel.OnEarth, X: int64(*n.Lon), Y: int64(*n.Lat)}
+	case n.X != nil && n.Y != nil:
+		return netmodel.Place{Kind: netmodel.OnPlane, X: int64(*n.X), Y: int64(*n.Y)}
+	}
+	return netmodel.Place{}
 }
 
 // reportMissingPlaces reports all nodes without coordinates in a single problem, since

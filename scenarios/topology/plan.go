@@ -24,13 +24,14 @@ const planFile = "plan.csv"
 
 // ExplicitPlan returns a scenario with the same behaviour in which the contact plan is
 // written out, and the link values of the plan are in [[links]]. ok is false if the
-// topology is not a contact plan.
+// topology is neither a contact plan nor a field whose links change.
 func ExplicitPlan(s *schema.Scenario) (x *schema.Scenario, ok bool) {
-	if _, planned := s.Topology.Kind.(schema.ContactPlan); !planned {
+	_, planned := s.Topology.Kind.(schema.ContactPlan)
+	if !planned && len(s.Mobility) == 0 {
 		return nil, false
 	}
 	m, err := New(s)
-	if err != nil {
+	if err != nil || !planned && len(m.Contacts) == 0 {
 		return nil, false
 	}
 	inPlan := map[Ends]bool{}
@@ -39,6 +40,9 @@ func ExplicitPlan(s *schema.Scenario) (x *schema.Scenario, ok bool) {
 	}
 	x = s.WithDefaults().Clone()
 	x.Links = m.Entries(&x.Link, func(l *MeshLink) bool { return !inPlan[Ends{l.From, l.To}] })
+	if !planned {
+		x.Nodes, x.Mobility = m.NodeEntries(x.Nodes), nil // a plan has only the nodes that meet
+	}
 	SetPlan(x, m.planned())
 	for _, l := range x.Links {
 		if l.Latency == nil {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"meshsim/clock"
+	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -54,6 +55,8 @@ func (g *Builder) canRejoin(a *schema.Adversary, path string) bool {
 	case a.RejoinAfter == 0:
 	case contacts:
 		g.Report.Add(path+".rejoin_after", a.RejoinAfter, "can't be used with a contact plan, which has no contacts for new ids")
+	case slices.ContainsFunc(g.tracks, mobility.Track.Moves):
+		g.Report.Add(path+".rejoin_after", a.RejoinAfter, "can't be used with moving nodes")
 	default:
 		return true
 	}

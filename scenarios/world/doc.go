@@ -52,6 +52,9 @@
 //	fault/NAME/half           swizzle's half of the nodes: node
 //	fault/NAME/down, up       swizzle's times: pair
 //	topology/KEY/pos          geometric; upper halves of words 0 and 1: (0, attempt)
+//	                          field; words 0 and 1 are x and y: 0
+//	node/KEY/move             random_waypoint; words 0 to 3 are x, y, speed and pause: (0, leg number)
+//	mobility/nodes            random nodes of all [[mobility]] entries: node
 //	topology/KEY-KEY          random; whether linked: (hash of the greater key, attempt)
 //	topology/KEY/rewire       small_world; whether link j moves: (j, attempt)
 //	topology/KEY/target       small_world; rendezvous score: (candidate node, attempt), copy j

@@ -35,21 +35,8 @@ func Explicit(s *schema.Scenario) (*schema.Scenario, error) {
 	x.Links = m.Entries(&x.Link, func(*topology.MeshLink) bool { return true })
 	x.Nodes = nil
 	if len(s.Nodes) > 0 || slices.Contains(linked, false) {
-		own := make(map[string]schema.Node, len(s.Nodes))
-		for _, n := range s.Nodes {
-			own[n.ID] = n
-		}
-		for _, n := range m.Nodes { // if any node has an entry, nodes without one would not exist
-			if n.Host != "" {
-				continue
-			}
-			entry, ok := own[n.ID]
-			if !ok {
-				entry = schema.Node{ID: n.ID, Kind: n.Kind}
-			}
-			x.Nodes = append(x.Nodes, entry)
-		}
+		x.Nodes = m.NodeEntries(s.Nodes) // if any node has an entry, nodes without one would not exist
 	}
-	x.Topology.Kind = schema.OwnLinks{}
+	x.Topology.Kind, x.Mobility = schema.OwnLinks{}, nil
 	return x, nil
 }

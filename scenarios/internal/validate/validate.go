@@ -60,6 +60,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 	}
 	checkTimes(s, r)
 	checkGeo(s, r)
+	checkField(s, r)
 	topology.CheckSamples(s, r)
 	checkNodes(s, r)
 	checkRouting(s, r)

@@ -1,0 +1,111 @@
+package topology
+
+import (
+	"errors"
+	"math"
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/netmodel"
+	"meshsim/netmodel/mobility"
+	"meshsim/scenarios/schema"
+)
+
+// solvedField is the contacts of a field with all that they depend on. It is kept with the
+// scenario, because loading, validating and running each need it.
+type solvedField struct {
+	mobility.Field
+	contacts []mobility.Contact
+	err      error
+}
+
+// linkOnPlane links the pairs that are ever in range. A link that is up for the whole run gets no
+// contacts, so a field without movement is an ordinary static topology.
+func (f *fieldBuilder) linkOnPlane() {
+	field := mobility.Field{Tracks: f.tracks, End: clock.Time(f.Scenario.Duration), MaxRange: int64(f.Range), MaxLinks: 2 * netmodel.MaxDrawn, MaxContacts: 2 * netmodel.MaxDrawn}
+	if slices.ContainsFunc(f.tracks, mobility.Track.Moves) {
+		field.MaxLinks, field.MaxContacts = 2*maxPlanLinks, 2*maxContacts
+	}
+	last, ok := f.Src.Parsed.Load().(*solvedField)
+	if !ok || last.End != field.End || last.MaxRange != field.MaxRange || !slices.EqualFunc(last.Tracks, field.Tracks, slices.Equal) {
+		last = &solvedField{Field: field}
+		last.contacts, last.err = field.Contacts()
+		slices.SortStableFunc(last.contacts, func(a, b mobility.Contact) int {
+			if a.From != b.From {
+				return int(a.From - b.From)
+			}
+			return int(a.To - b.To)
+		})
+		f.Src.Parsed.Store(last)
+	}
+	switch {
+	case errors.Is(last.err, mobility.ErrLinks):
+		f.tooManyLinks(field.MaxLinks / 2)
+	case last.err != nil:
+		f.Add("topology.range", f.Range, "gives more than %d contacts; use a shorter duration, a shorter range or fewer nodes", field.MaxContacts/2)
+	}
+	f.Links, f.byEnds = slices.Grow(f.Links, len(last.contacts)), nil
+	for _, c := range last.contacts {
+		ends := [2]int{int(c.From), int(c.To)}
+		if len(f.Links) == 0 || f.Links[len(f.Links)-1].Ends != ends {
+			f.Links = append(f.Links, Draft{Ends: ends, Spec: &f.Scenario.Link, entry: -1, place: "link"})
+		}
+		if c.Start > 0 || c.End != clock.Never {
+			f.contacts = append(f.contacts, contactDraft{ends, schema.Duration(c.Start), schema.Duration(c.End)})
+		}
+	}
+}
+
+func (f *fieldBuilder) tooManyLinks(most int) {
+	f.Add("topology.range", f.Range, "links more than %d pairs of nodes; use a shorter range, a larger area or fewer nodes", most)
+}
+
+// linkOnEarth links the nodes of a field in which all have lat and lon, by their great-circle
+// distance.
+func (f *fieldBuilder) linkOnEarth() {
+	places := f.placesOnEarth()
+	if places == nil {
+		return
+	}
+	// The grid only proposes pairs. Its projection never lengthens a distance along either axis,
+	// and the margin covers the rounding, which may differ between machines.
+	const radius, radians = 6371 * float64(schema.Kilometre), math.Pi / 180 / float64(schema.Degree)
+	points := make([]mobility.Point, len(places))
+	for i, p := range places {
+		lat, lon := float64(p.Y)*radians, float64(p.X-places[0].X)*radians
+		points[i] = mobility.Point{X: int64(radius * math.Cos(lat) * math.Sin(lon)), Y: int64(radius * lat)}
+	}
+	var pairs []netmodel.Pair
+	for a, b := range mobility.Near(points, int64(f.Range+schema.Metre)) {
+		if km, _ := netmodel.Distance(places[a], places[b]); km <= float64(f.Range)/float64(schema.Kilometre) {
+			pairs = append(pairs, netmodel.Pair{A: a, B: b})
+		}
+		if len(pairs) > netmodel.MaxDrawn {
+			f.tooManyLinks(netmodel.MaxDrawn)
+			return
+		}
+	}
+	f.addLinks(pairs)
+}
+
+// placesOnEarth returns the places of all nodes by position, or reports an error and returns nil.
+func (f *fieldBuilder) placesOnEarth() []netmodel.Place {
+	places := make([]netmodel.Place, len(f.IDs))
+	for _, n := range f.Scenario.Nodes {
+		if n.Lat != nil && n.Lon != nil {
+			places[f.positions[n.ID]] = placeOf(&n)
+		}
+	}
+	switch at := slices.Index(places, netmodel.Place{}); {
+	case len(f.Scenario.Mobility) > 0:
+		f.Add("mobility", nil, "can't be combined with lat and lon, which are only for fields without movement; use x and y")
+	case at >= 0:
+		f.Add("node", nil, "gives lat and lon for some nodes, but not for %s; in a field, all nodes or none must have them", f.IDs[at])
+	default:
+		if f.Area != (schema.Area{}) {
+			f.Warn("topology.area", f.Area, "has no effect, because all nodes have lat and lon")
+		}
+		return places
+	}
+	return nil
+}
