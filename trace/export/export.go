@@ -75,6 +75,8 @@ type Run struct {
 	// a time; nil if they count all.
 	Unmeasured func(time.Duration) bool
 
+	Tracks *Tracks // for the table positions; nil without a field
+
 	chosen *chosen  // what the cut chooses
 	notes  []string // for readers of the output
 }

@@ -29,6 +29,7 @@ var Tables = []Table{
 	sessionsTable,
 	secondsTable,
 	deliveriesTable,
+	positionsTable,
 }
 
 // Column is a column of a table.

@@ -25,6 +25,7 @@ type Collector struct {
 	claims   claims
 	sessions sessions
 	outages  outages
+	up       *upLinks // nil without a field
 }
 
 // NewCollector returns a sink for the run of a mesh.
@@ -38,6 +39,9 @@ func NewCollector(m Mesh) *Collector {
 	c.claims = newClaims()
 	c.sessions = newSessions(c.axis, len(m.Names))
 	c.outages = newOutages(c.axis)
+	if m.Field != nil {
+		c.up = newUpLinks(c.axis, m.Field)
+	}
 	return c
 }
 
@@ -72,6 +76,9 @@ func (c *Collector) Emit(e *trace.Event) {
 		c.outages.emit(e)
 	case trace.LinkDown, trace.LinkUp:
 		c.outages.emit(e)
+		if c.up != nil {
+			c.up.emit(e)
+		}
 	case trace.SessionOpen, trace.SessionClose, trace.SessionRetransmit, trace.SessionDrop, trace.SessionDeliver:
 		c.sessions.emit(e)
 	}

@@ -17,6 +17,9 @@ type links struct {
 
 	dots     [][]dot // by step, copies that are under way at its end
 	underWay series  // how many there are
+
+	carried, gone series // by all links
+	timed         bool   // the series of all links are kept
 }
 
 type link struct {
@@ -38,6 +41,7 @@ const mostDots = 150
 
 func newLinks(a axis, m Mesh) links {
 	l := links{axis: a, ends: m.Links, of: make(map[pair]int32, len(m.Links)), all: make([]link, len(m.Links)), drawn: len(m.Links) <= mostDrawn, dots: make([][]dot, a.n), underWay: make(series, a.n)}
+	l.carried, l.gone, l.timed = make(series, a.n), make(series, a.n), l.drawn || m.Field != nil
 	for i, e := range m.Links {
 		l.of[either(sim.NodeID(e[0]), sim.NodeID(e[1]))] = int32(i)
 		if l.drawn {
@@ -57,11 +61,14 @@ func (l *links) transmitted(e *trace.Event) {
 	if e.Copy == 0 {
 		one.carried++
 	}
+	step := l.axis.at(e.T)
+	if l.timed {
+		l.carried[step]++
+		l.travels(i, e)
+	}
 	if l.drawn {
-		step := l.axis.at(e.T)
 		one.carry[step]++
 		one.offer[step]++
-		l.travels(i, e)
 	}
 }
 
@@ -94,6 +101,9 @@ func (l *links) dropped(e *trace.Event) {
 	one, step := &l.all[i], l.axis.at(e.T)
 	refused := e.Node == e.Path[len(e.Path)-1] && !e.ByReceiver() // it never left, and is no transmission
 	one.lost++
+	if l.timed {
+		l.gone[step]++
+	}
 	if refused {
 		one.offered++
 	}

@@ -92,13 +92,16 @@ func Write(w io.Writer, runs ...*Run) error {
 }
 
 func newPage(runs []*Run) *page {
-	p := &page{CSS: template.CSS(asset("style.css")), JS: template.JS(asset("script.js"))}
+	p := &page{CSS: template.CSS(asset("style.css")), JS: template.JS(asset("field.js") + asset("script.js"))}
 	var titles []string
 	var top scales
 	var within latencyRange
 	for _, r := range runs {
 		r.outages.finish(len(r.mesh.Names), r.mesh.Links)
 		r.messages.Finish()
+		if r.up != nil {
+			r.up.finish()
+		}
 		top.include(r)
 		within.include(r.traffic().LatencyNS)
 		titles = append(titles, strings.TrimSpace(r.Name+" "+r.Verdict))

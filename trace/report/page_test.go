@@ -154,7 +154,7 @@ func TestSliderData(t *testing.T) {
 	assert.Equal(t, "ABf", s.Dots[0], "on the second link, half way")
 	assert.Equal(t, int64(6+9), s.Way.sum(), "and nine that are sent just then")
 	assert.Equal(t, int64(16), s.Carried.sum())
-	assert.Equal(t, []acting{{"c", 50, 101}}, s.Faults)
+	assert.Equal(t, []acting{{Name: "c", From: 50, Until: 101}}, s.Faults)
 	assert.Equal(t, "AyACAAD", s.Trust, "at step 50 b blocks d, which comes first in the matrix")
 }
 

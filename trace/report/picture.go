@@ -20,6 +20,9 @@ type picture struct {
 	Marks        []pictureMark
 	Label        string
 	Liars        bool
+	Traffic      bool // links show what they carry and lose
+	Stores       bool
+	Ground       *ground // nil without a field
 }
 
 type pictureLink struct {
@@ -83,10 +86,15 @@ func median(values []float64) float64 {
 
 // picture draws the mesh; nil if it is too large to be read.
 func (r *Run) picture() *picture {
-	if !r.links.drawn || r.Arrange == nil || len(r.mesh.Names) == 0 {
+	field := r.mesh.Field
+	if field == nil && !r.links.drawn || field != nil && !r.nodes.drawn || r.Arrange == nil || len(r.mesh.Names) == 0 {
 		return nil
 	}
-	busiest, lossiest := r.notable()
+	var busiest, lossiest []int
+	plain := field != nil && (field.Moves || !r.links.drawn) // links have no traffic until a time is selected
+	if !plain {
+		busiest, lossiest = r.notable()
+	}
 	var marks []Mark
 	for _, i := range lossiest {
 		marks = append(marks, Mark{i, percent(r.links.all[i].lost, r.links.all[i].offered) + " lost"})
@@ -100,14 +108,19 @@ func (r *Run) picture() *picture {
 			marks = append(marks, Mark{i, human.Plural(n, "packet", "packets")})
 		}
 	}
-	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24}
+	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24 || field != nil, Traffic: r.links.drawn}
 	p.Crowded = p.Radius < 5
-	p.Inside = p.Names == nil
+	p.Inside = p.Names == nil && field == nil
 	for i, m := range p.Layout.Marks {
 		p.Marks = append(p.Marks, pictureMark{m, i < len(lossiest)})
 	}
 	p.Label = "Topology: " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links")
-	r.drawLinks(p, slices.Max(append(carried, 1)))
+	if field != nil {
+		p.Ground = r.ground(&p.Layout, plain)
+	}
+	if !plain {
+		r.drawLinks(p, slices.Max(append(carried, 1)))
+	}
 	r.drawNodes(p)
 	return p
 }

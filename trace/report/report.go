@@ -16,6 +16,13 @@ type Mesh struct {
 	Span     time.Duration  // of the page's time axis, at least Duration: two runs share one; 0: Duration
 	From, To time.Duration  // the window in which messages are measured
 	Anchors  [][]sim.NodeID // by node, whom it trusts from the start; nil: nobody any
+	Field    *Field         // nil unless the nodes have positions to scale
+}
+
+// Field describes a mesh whose links depend on the positions of its nodes.
+type Field struct {
+	Up    [][2]int // the links that are up at the start, one entry per direction
+	Moves bool     // at least one node moves
 }
 
 // Run is a run with all that the page says of it.
@@ -95,6 +102,15 @@ type Layout struct {
 	Nodes [][2]float64
 	Names []Label // nil: they stand inside the nodes
 	Marks []Label
+	Map   *Map // required if the mesh has a Field
+}
+
+// Map is the part of a layout that only a field has. Layout.Nodes are the positions at the start.
+type Map struct {
+	At      func(node int, t time.Duration) [2]float64
+	Paths   [][][2]float64 // the corners of the paths to draw
+	Bar     float64        // length of the scale bar
+	BarText string         // the distance that the bar stands for
 }
 
 // Label is a text and where it stands, as in SVG.

@@ -22,6 +22,8 @@ type slider struct {
 	Lost  []string     `json:"lost,omitempty"`
 	Dots  []string     `json:"dots,omitempty"` // by step, copies: link, place
 
+	Field *fieldSlider `json:"field,omitempty"`
+
 	Carried series   `json:"carried"`
 	Gone    series   `json:"gone"`
 	Way     series   `json:"way"`
@@ -35,9 +37,10 @@ type slider struct {
 
 // acting is a fault with the steps at whose ends it acts.
 type acting struct {
-	Name  string `json:"name"`
-	From  int    `json:"from"`
-	Until int    `json:"until"`
+	Name   string `json:"name"`
+	From   int    `json:"from"`
+	Until  int    `json:"until"`
+	Groups []int  `json:"groups,omitempty"` // in a field, as in Fault
 }
 
 // letters number things in 64 signs, which a page holds in least space.
@@ -58,19 +61,14 @@ func level(v float64) int { return min(63, int(math.Ceil(63*max(v, 0)))) }
 // slider gathers it. Of the picture it takes where nodes are.
 func (r *Run) slider(p *picture) *slider {
 	s := &slider{N: r.axis.n, Step: float64(r.axis.step) / 1e9, Nodes: len(r.mesh.Names), Way: r.links.underWay, Down: [][4]int{}, Faults: []acting{}}
-	s.Carried, s.Gone = make(series, r.axis.n), make(series, r.axis.n)
-	for i := range r.links.all {
-		if l := &r.links.all[i]; r.links.drawn {
-			s.Carried, s.Gone = s.Carried.plus(l.carry), s.Gone.plus(l.gone)
-		}
-	}
+	s.Carried, s.Gone = r.links.carried, r.links.gone
 	if p != nil {
 		r.sliderPicture(s, p)
 	}
 	for _, o := range r.outages.seen {
 		if o.b == sim.NoNode {
 			s.Down = append(s.Down, [4]int{-1, int(o.a), o.from, o.until})
-		} else if i, known := r.links.of[o.pair]; known {
+		} else if i, known := r.links.of[o.pair]; known && r.mesh.Field == nil {
 			s.Down = append(s.Down, [4]int{int(i), -1, o.from, o.until})
 		}
 	}
@@ -80,7 +78,11 @@ func (r *Run) slider(p *picture) *slider {
 		if f.Until >= r.mesh.Duration {
 			until = r.axis.n + 1
 		}
-		s.Faults = append(s.Faults, acting{f.Name, from, until})
+		s.Faults = append(s.Faults, acting{Name: f.Name, From: from, Until: until})
+		if r.mesh.Field != nil { // the script applies the groups to the links that are up
+			s.Faults[i].Groups = f.Groups
+			continue
+		}
 		for _, link := range r.cut(f) {
 			s.Down = append(s.Down, [4]int{link, -1, from, until})
 		}
@@ -106,10 +108,16 @@ func (r *Run) cut(f *Fault) []int {
 }
 
 func (r *Run) sliderPicture(s *slider, p *picture) {
-	s.Thick, s.Ends = r.thickness(), r.mesh.Links
 	for _, at := range p.Layout.Nodes {
 		s.At = append(s.At, [2]float64{round(at[0]), round(at[1])})
 	}
+	if p.Ground != nil {
+		s.Field = r.fieldSlider(p)
+	}
+	if !r.links.drawn {
+		return
+	}
+	s.Thick, s.Ends = r.thickness(), r.mesh.Links
 	var top int64 = 1
 	for i := range r.links.all {
 		top = max(top, r.links.all[i].carry.max())

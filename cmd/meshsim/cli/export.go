@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -129,8 +130,8 @@ func (a *app) export(name string, f exportFlags) error {
 		}
 	}
 	run := &export.Run{Envelope: source.text.JSON, Header: source.header, Classes: source.classes(), Table: f.table, Exact: f.exact}
-	if s := source.scenario; s != nil {
-		run.Unmeasured = func(t time.Duration) bool { return t < s.Measure.Warmup || t > s.Duration-s.Measure.Drain }
+	if err := source.describe(run); err != nil {
+		return err
 	}
 	f.nodes = nodesOf(source.scenario, f.nodes)
 	if run.Cut, err = f.cut(source.header.Names); err != nil {
@@ -365,6 +366,19 @@ func (a *app) exportScenario(name string) (*exportSource, error) {
 		return nil
 	}
 	return source, nil
+}
+
+// describe adds the facts that only the scenario has, if it is known.
+func (s *exportSource) describe(run *export.Run) (err error) {
+	x := s.scenario
+	if x == nil {
+		return nil
+	}
+	run.Unmeasured = func(t time.Duration) bool { return t < x.Measure.Warmup || t > x.Duration-x.Measure.Drain }
+	if run.Table == "positions" && s.header.Engine == scenarios.Engine { // another engine may move nodes differently
+		run.Tracks, err = graphview.Tracks(x)
+	}
+	return err
 }
 
 // classes are those of the scenario's traffic.

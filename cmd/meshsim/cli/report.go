@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/outfile"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
@@ -148,6 +149,7 @@ type subject struct {
 	name   string // the argument
 	past   *rerun.RecordedRun
 	mesh   *scenarios.Mesh // nil: only a trace is known
+	field  *draw.Field     // nil for other topologies
 	layout report.Mesh
 }
 
@@ -168,6 +170,8 @@ func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
 		Names: p.Names, Duration: x.Duration, Anchors: x.Anchors(s.mesh),
 		From: x.Measure.Warmup, To: x.Duration - x.Measure.Drain,
 	}
+	s.field = graphview.FieldOf(x, s.mesh)
+	s.layout.Field = graphview.ReportField(s.field, s.mesh)
 	for _, n := range s.mesh.Nodes {
 		s.layout.Labels = append(s.layout.Labels, n.Label)
 	}
@@ -198,7 +202,8 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &report.Run{Collector: c, Name: s.name, Notes: s.past.Notes, Arrange: s.arrange, Compare: draw.Natural}
+	r := &report.Run{Collector: c, Name: s.name, Notes: s.past.Notes, Compare: draw.Natural}
+	r.Arrange = func(marks []report.Mark) report.Layout { return graphview.Arrange(&s.layout, s.mesh, s.field, marks) }
 	if s.mesh != nil {
 		for _, m := range s.past.Scenario.Misconducts(s.mesh) {
 			r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From)})
@@ -295,45 +300,4 @@ func (s *subject) groups(kind schema.FaultKind) []int {
 		}
 	}
 	return of
-}
-
-// arrange finds places for nodes and texts as a drawing of the topology does.
-func (s *subject) arrange(marks []report.Mark) report.Layout {
-	p := &draw.Picture{}
-	for i, id := range s.layout.Names {
-		n := draw.Node{ID: id} // as the rest of the page calls it
-		if s.mesh != nil {
-			n.Place = s.mesh.Nodes[i].Place
-		}
-		p.Nodes = append(p.Nodes, n)
-	}
-	for _, l := range s.layout.Links {
-		p.Links = append(p.Links, draw.Link{From: l[0], To: l[1]}, draw.Link{From: l[1], To: l[0]})
-	}
-	frame := draw.Frame{Width: 440, Height: 400, Font: 11.5, Radius: 5, Room: 12}
-	switch n := len(p.Nodes); {
-	case n < 9:
-		frame.Height = 240
-	case n > 60:
-		frame = draw.Frame{Width: 580, Height: 580, Font: 10, Radius: 3.5}
-	case n > 24: // the page gives these a wider column
-		frame.Width, frame.Height = 580, 580
-	}
-	return s.placed(p, frame, marks)
-}
-
-// placed is the picture in the frame. Short names stand in larger nodes.
-func (s *subject) placed(p *draw.Picture, frame draw.Frame, marks []report.Mark) report.Layout {
-	var at []draw.Mark
-	for _, m := range marks {
-		at = append(at, draw.Mark{A: s.layout.Links[m.Link][0], B: s.layout.Links[m.Link][1], Text: m.Text})
-	}
-	drawn := p.Arrange(frame, at)
-	texts := func(all []draw.Text) (out []report.Label) {
-		for _, t := range all {
-			out = append(out, report.Label(t))
-		}
-		return out
-	}
-	return report.Layout{Width: drawn.Width, Height: drawn.Height, Radius: drawn.Radius, Nodes: drawn.Nodes, Names: texts(drawn.Names), Marks: texts(drawn.Marks)}
 }

@@ -52,8 +52,10 @@ link direction, with a damping factor of 0.85. -v adds tables, and --json includ
 routes and ranks. Measures that would be slow on a large graph are listed as omitted;
 --all computes them.
 
-Faults are ignored. For a contact plan all links are included, or with --at only those
-that are in contact at that time.
+Faults are ignored. For a contact plan or moving nodes, all links that are ever up are
+included, or with --at only those that are up at that time. The nodes of a field are
+shown where they are at that time, or at the start. Drawings of a field are to scale,
+and an SVG of moving nodes always shows one moment, by default the start.
 
 --cut shows the effect of removing the given nodes and links, all at once.
 
@@ -118,7 +120,7 @@ func (f *topologyFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.format, "format", "", "write the graph as `FORMAT`: "+strings.Join(sortedKeys(topologyFormats), " ")+" (default: from the extension of --out)")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the graph to `FILE` (default: stdout)")
 	_ = cmd.RegisterFlagCompletionFunc("format", cobra.FixedCompletions(sortedKeys(topologyFormats), cobra.ShellCompDirectiveNoFileComp))
-	cmd.Flags().StringVar(&f.time, "at", "", "analyse a contact plan, or trust, at this `TIME` of the run, such as 12s")
+	cmd.Flags().StringVar(&f.time, "at", "", "analyse a contact plan, moving nodes or trust at this `TIME` of the run, such as 12s")
 	cmd.Flags().BoolVar(&f.trust, "by-trust", false, "run the scenario and rank its nodes by trust")
 	cmd.Flags().BoolVar(&f.all, "all", false, "compute all measures, however long they take")
 }
@@ -175,6 +177,9 @@ func (a *app) topology(name string, f topologyFlags) error {
 		return err
 	}
 	a.warn(s)
+	if format == "svg" && len(s.Mobility) > 0 { // links of all times would not match any positions
+		f.at = max(f.at, 0)
+	}
 	mesh, err := f.mesh(s)
 	if err != nil {
 		return err
@@ -195,6 +200,7 @@ func (a *app) topology(name string, f topologyFlags) error {
 		at := f.at.Nanoseconds()
 		v.At = &at
 	}
+	v.Locate(s, mesh)
 	if err := f.answer(v, mesh); err != nil {
 		return err
 	}

@@ -28,8 +28,9 @@ type Arrangement struct {
 	Width, Height float64
 	Radius        float64 // of a node
 	Nodes         [][2]float64
-	Names         []Text // nil if names are inside the nodes; a crowded mesh has only those that fit
+	Names         []Text // nil if names are inside the nodes or omitted; a crowded mesh has only those that fit
 	Marks         []Text
+	Map           *Map // nil without a field
 }
 
 const (
@@ -44,6 +45,9 @@ func abbreviate(name string) string { return human.Shorten(name, maxNameRunes) }
 // Arrange positions the nodes, their names and the marks, for drawings that are not made
 // by SVG.
 func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
+	if p.Field != nil {
+		return p.arrangeField(f, marks)
+	}
 	inside := f.Room > 0
 	for i := range p.Nodes {
 		inside = inside && utf8.RuneCountInString(p.Nodes[i].displayName()) <= 3
@@ -55,11 +59,7 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 	l := labeller{at: layout(p, edges), radius: f.Radius, font: f.Font, edges: edges}
 	side := f.Radius + 4
 	if !inside {
-		longest := 0.0
-		for i := range p.Nodes {
-			longest = max(longest, l.width(abbreviate(p.Nodes[i].displayName())))
-		}
-		side += min(longest*0.7, f.Width/8)
+		side += min(l.widestName(p)*0.7, f.Width/8)
 	}
 	top := f.Radius + f.Font + 4
 	l.at = scaleToFit(l.at, f.Width-2*side, f.Height-2*top)
@@ -77,26 +77,62 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 	}
 	out := &Arrangement{Radius: f.Radius, Width: f.Width, Height: high.y - low.y + 2*top}
 	l.paper = box{1, 1, out.Width - 1, out.Height - 1}
+	l.fill(out, p, marks, !inside)
+	return out
+}
+
+// arrangeField arranges a field to scale, and leaves a line at the bottom for the scale bar.
+// Many moving nodes get no names, because the names would cover other nodes as they move.
+func (p *Picture) arrangeField(f Frame, marks []Mark) *Arrangement {
+	l := labeller{radius: f.Radius, font: f.Font, edges: p.edges()}
+	named := len(p.Nodes) <= maxAllNamed || p.Field.Movers == 0 && len(p.Nodes) <= maxRefined
+	top := f.Radius + f.Font + 2*clearance
+	side := top
+	if named {
+		side = max(top, f.Radius+clearance+min(l.widestName(p), f.Width/6))
+	}
+	m := p.Field.fit(box{side, top, f.Width - side, f.Height - top})
+	out := &Arrangement{Radius: f.Radius, Width: f.Width, Height: m.height + 2*top + 2*f.Font, Map: m}
+	l.at, l.paper = m.nodes(p.At), box{1, 1, out.Width - 1, m.height + 2*top}
+	l.fill(out, p, marks, named)
+	return out
+}
+
+func (l *labeller) widestName(p *Picture) (widest float64) {
+	for i := range p.Nodes {
+		widest = max(widest, l.width(abbreviate(p.Nodes[i].displayName())))
+	}
+	return widest
+}
+
+// fill adds the nodes and marks to an arrangement, and the names if named is set.
+func (l *labeller) fill(out *Arrangement, p *Picture, marks []Mark, named bool) {
 	var labels []label
 	for _, m := range marks {
 		labels = append(labels, l.markLabel(m))
 	}
 	for i := range p.Nodes {
 		out.Nodes = append(out.Nodes, [2]float64{l.at[i].x, l.at[i].y})
-		if !inside {
+		if named {
 			labels = append(labels, l.nodeLabel(i, abbreviate(p.Nodes[i].displayName())))
 		}
 	}
 	texts := l.placeAll(labels)
 	out.Marks = texts[:len(marks)]
-	for i := len(marks); i < len(labels); i++ {
-		if len(p.Nodes) <= maxAllNamed || l.legible(labels[:i+1], i) {
-			out.Names = append(out.Names, texts[i])
+	out.Names = append(out.Names, l.legibleNames(labels, texts, len(marks))...)
+}
+
+// legibleNames returns the texts from index first on, which are names. In a crowded mesh it
+// omits those that would cover a node or another text.
+func (l *labeller) legibleNames(labels []label, texts []Text, first int) (names []Text) {
+	for i := first; i < len(labels); i++ {
+		if len(l.at) <= maxAllNamed || l.legible(labels[:i+1], i) {
+			names = append(names, texts[i])
 		} else {
 			labels[i].places[labels[i].chosen].box = box{} // left out, so it covers nothing
 		}
 	}
-	return out
+	return names
 }
 
 // markLabel returns the label of a mark. It is beside its link, or further out if the link is so

@@ -20,9 +20,18 @@ func (p *Picture) DOT(w io.Writer) error {
 	if units := p.units(); units != nil {
 		fmt.Fprintf(out, "  edge%s;\n", dotAttributes(units))
 	}
+	var ground *Map
+	if p.Field != nil { // neato keeps nodes at their pos, which is in points, with y upwards
+		ground = p.Field.fit(box{0, 0, mapSide, mapSide})
+		fmt.Fprintln(out, `  graph [layout="neato" inputscale="72"];`)
+	}
 	for i := range p.Nodes {
-		n := &p.Nodes[i]
-		fmt.Fprintf(out, "  %s%s;\n", dotID(n.ID), dotAttributes(n.properties()))
+		properties := p.properties(i)
+		if ground != nil {
+			at := ground.At(i, p.At)
+			properties = append(properties, property{"pos", "string", fmt.Sprintf("%.2f,%.2f!", at[0], ground.height-at[1])})
+		}
+		fmt.Fprintf(out, "  %s%s;\n", dotID(p.Nodes[i].ID), dotAttributes(properties))
 	}
 	link := func(l *Link) {
 		if l != nil {

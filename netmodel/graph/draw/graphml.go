@@ -22,7 +22,7 @@ func (p *Picture) GraphML(w io.Writer) error {
 	}
 	for i := range p.Nodes {
 		g.Node(p.Nodes[i].ID)
-		data(p.Nodes[i].properties())
+		data(p.properties(i))
 	}
 	link := func(l *Link) {
 		if l != nil {
@@ -42,7 +42,7 @@ func (p *Picture) GraphML(w io.Writer) error {
 // declareKeys declares the attributes that at least one node or link has.
 func (p *Picture) declareKeys(g *xmlout.GraphML) {
 	for i := range p.Nodes {
-		for _, a := range p.Nodes[i].properties() {
+		for _, a := range p.properties(i) {
 			g.Key("node", a.name, a.kind, "")
 		}
 	}

@@ -14,6 +14,9 @@ type Picture struct {
 	Caption string // one line below the title
 	Nodes   []Node
 	Links   []Link // one per direction, sorted by From, then To
+
+	Field *Field        // nil if the nodes have no positions to scale
+	At    time.Duration // the time at which the nodes of a field are shown
 }
 
 // Node is one node.
@@ -93,13 +96,19 @@ func (e *edge) anyLink() *Link {
 // property is an attribute of a node or link in a file.
 type property struct{ name, kind, value string } // kind as in GraphML: string long double
 
-func (n *Node) properties() []property {
+// properties returns the attributes of a node.
+func (p *Picture) properties(node int) []property {
+	n := &p.Nodes[node]
 	var all []property
 	if n.Label != "" {
 		all = append(all, property{"label", "string", n.Label})
 	}
 	if n.Kind != "" {
 		all = append(all, property{"kind", "string", n.Kind})
+	}
+	if p.Field != nil && n.Place.Kind != netmodel.OnEarth {
+		x, y := p.Field.At(node, p.At)
+		return append(all, property{"x", "double", strconv.FormatFloat(x, 'f', -1, 64)}, property{"y", "double", strconv.FormatFloat(y, 'f', -1, 64)})
 	}
 	switch x, y := n.Place.X, n.Place.Y; n.Place.Kind {
 	case netmodel.OnEarth:

@@ -40,16 +40,24 @@ const (
 // them; cut points and bridges are red.
 func (p *Picture) SVG(w io.Writer) error {
 	edges := p.edges()
-	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, at: layout(p, edges), caption: p.Caption}
+	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, caption: p.Caption}
 	if len(p.Links) > 0 && s.sameLatency() {
 		s.caption += ", " + shortLatency(p.Links[0].Latency) + " per link"
 	}
-	s.fit()
+	if p.Field != nil {
+		s.fitField()
+	} else {
+		s.at = layout(p, edges)
+		s.fit()
+	}
 	fmt.Fprintf(s.out, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\" font-family=\"Liberation Sans, Arial, sans-serif\" font-size=\"%.0f\">\n",
 		s.width, s.height, s.width, s.height, fontSize)
 	fmt.Fprintf(s.out, "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n", xmlout.Escape(p.Title))
 	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"26\" font-size=\"17\" font-weight=\"bold\" fill=\"%s\">%s</text>\n", margin/2, ink, xmlout.Escape(p.Title))
 	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"46\" fill=\"#555555\">%s</text>\n", margin/2, xmlout.Escape(s.caption))
+	if p.Field != nil {
+		s.drawField()
+	}
 	s.drawEdges()
 	s.drawNodes()
 	s.drawLabels()
@@ -65,11 +73,14 @@ type sheet struct {
 	edges         []edge
 	at            []point // in pixels after fit
 	width, height float64
+	radius        float64 // of a node
 	caption       string
+	ground        *Map // nil without a field
 }
 
 // fit scales positions from edge lengths to pixels, and pushes apart nodes that overlap.
 func (s *sheet) fit() {
+	s.radius = radius
 	low, high := bounds(s.at)
 	scale := edgeLength
 	if wide := (high.x - low.x) * scale; wide > 0 && wide < minWidth-2*margin {
@@ -149,6 +160,9 @@ func (s *sheet) drawEdges() {
 func (s *sheet) drawLabels() {
 	l, names := s.nodeLabels()
 	placed := l.placeAll(names)
+	if s.ground != nil { // nodes of a field can't be pushed apart
+		placed = l.legibleNames(names, placed, 0)
+	}
 	if len(s.edges) <= maxLabelledEdges && !s.sameLatency() {
 		s.drawLatencies(l, names)
 	}
@@ -161,7 +175,7 @@ func (s *sheet) drawLabels() {
 
 // nodeLabels returns the labels of the nodes, not placed yet.
 func (s *sheet) nodeLabels() (*labeller, []label) {
-	l := &labeller{at: s.at, radius: radius, font: fontSize, edges: s.edges, paper: box{2, header, s.width - 2, s.height - footer}}
+	l := &labeller{at: s.at, radius: s.radius, font: fontSize, edges: s.edges, paper: box{2, header, s.width - 2, s.height - footer}}
 	var names []label
 	for i := range s.picture.Nodes {
 		names = append(names, l.nodeLabel(i, s.picture.Nodes[i].displayName()))
@@ -211,7 +225,7 @@ func (s *sheet) arrow(from, to point) {
 	along := to.sub(from)
 	d := max(along.length(), 1e-9)
 	u := point{along.x / d, along.y / d}
-	tip := point{to.x - u.x*(radius+2), to.y - u.y*(radius+2)}
+	tip := point{to.x - u.x*(s.radius+2), to.y - u.y*(s.radius+2)}
 	back := point{tip.x - u.x*8, tip.y - u.y*8}
 	fmt.Fprintf(s.out, "<path d=\"M%.1f %.1fL%.1f %.1fL%.1f %.1fZ\" fill=\"%s\" stroke=\"none\"/>\n",
 		tip.x, tip.y, back.x-u.y*4, back.y+u.x*4, back.x+u.y*4, back.y-u.x*4, lineColour)
@@ -267,7 +281,7 @@ func (s *sheet) drawNodes() {
 	for i := range s.picture.Nodes {
 		n, style := &s.picture.Nodes[i], ""
 		if n.Cut {
-			style = fmt.Sprintf(" stroke=\"%s\" stroke-width=\"3\"", warning)
+			style = fmt.Sprintf(" stroke=\"%s\" stroke-width=\"%g\"", warning, 3*s.radius/radius)
 		}
 		text := n.ID
 		if n.Label != "" && n.Label != n.ID {
@@ -278,7 +292,7 @@ func (s *sheet) drawNodes() {
 			links = "link"
 		}
 		fmt.Fprintf(s.out, "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\"%s><title>%s, %s, %d %s</title></circle>\n",
-			s.at[i].x, s.at[i].y, radius, palette[n.Group%len(palette)], style, xmlout.Escape(text), n.Kind, degree[i], links)
+			s.at[i].x, s.at[i].y, s.radius, palette[n.Group%len(palette)], style, xmlout.Escape(text), n.Kind, degree[i], links)
 	}
 	fmt.Fprintln(s.out, "</g>")
 }

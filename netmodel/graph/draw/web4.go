@@ -39,7 +39,7 @@ func (p *Picture) Web4(w io.Writer) error {
 	fmt.Fprintln(out, `{"nodes":[`)
 	for i := range p.Nodes {
 		n := &p.Nodes[i]
-		line(i, len(p.Nodes), web4Node{n.ID, n.Kind, n.Address, append([]string{}, n.Capabilities...), metadata(n.properties())})
+		line(i, len(p.Nodes), web4Node{n.ID, n.Kind, n.Address, append([]string{}, n.Capabilities...), metadata(p.properties(i))})
 	}
 	fmt.Fprintln(out, `],"edges":[`)
 	units := p.units()

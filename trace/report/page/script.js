@@ -1,4 +1,3 @@
-'use strict'
 const signs = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 const find = (query, within = document) => within.querySelector(query)
 const all = (query, within = document) => [...within.querySelectorAll(query)]
@@ -23,6 +22,9 @@ function view(run, id) {
   const nodes = picture ? all('.spots>g', picture) : []
   const cells = find('#trust-' + id + ' .cells'), end = cells && [...cells.childNodes]
 
+  const map = run.field && field(run, picture), showStores = picture && run.held && stores(run, picture)
+  let at = run.at // positions of the nodes at the selected step
+
   // What is down at the end of a step: links, nodes.
   function outages(k) {
     const links = new Set(), dead = new Set()
@@ -30,22 +32,32 @@ function view(run, id) {
     return [links, dead]
   }
 
+  // wire draws link i with its traffic in step k.
+  function wire(k, i, cut) {
+    const [[x, y], [X, Y]] = run.ends[i].map(node => at[node]), half = digit(run.lost[i], k - 1) / 126
+    const part = (from, to) => ({x1: x + (X - x) * from, y1: y + (Y - y) * from, x2: x + (X - x) * to, y2: y + (Y - y) * to})
+    return shape('g', {class: cut ? 'cut' : '', 'stroke-width': .7 + run.thick * digit(run.carry[i], k - 1) / 63},
+      shape('line', part(0, 1)), shape('line', {class: 'x', ...part(.5 - half, .5 + half)}))
+  }
+
   function drawLinks(k, links, dead) {
-    if (!k) return wires.replaceChildren(...whole)
-    wires.replaceChildren(...run.ends.map(([a, b], i) => {
-      const [x, y] = run.at[a], [X, Y] = run.at[b], half = digit(run.lost[i], k - 1) / 126
-      const part = (from, to) => ({x1: x + (X - x) * from, y1: y + (Y - y) * from, x2: x + (X - x) * to, y2: y + (Y - y) * to})
-      const cut = links.has(i) || dead.has(a) || dead.has(b)
-      return shape('g', {class: cut ? 'cut' : '', 'stroke-width': .7 + run.thick * digit(run.carry[i], k - 1) / 63},
-        shape('line', part(0, 1)), shape('line', {class: 'x', ...part(.5 - half, .5 + half)}))
-    }))
+    wires.replaceChildren(...run.ends.map(([a, b], i) => wire(k, i, links.has(i) || dead.has(a) || dead.has(b))))
+  }
+
+  // A field shows only the links that are up. Those that a partition or a crash cuts are dashed.
+  function drawField(k, up, dead, faults) {
+    const cut = ({a, b}) => dead.has(a) || dead.has(b) || faults.some(({groups: g}) => g && g[a] && g[b] && g[a] !== g[b])
+    const lines = run.ends ? up.map(link => wire(k, link.index, cut(link))) : [
+      shape('path', {class: 'plain', d: segments(up.filter(link => !cut(link)), at)}),
+      shape('path', {class: 'plain cut', d: segments(up.filter(cut), at)})]
+    wires.replaceChildren(...lines, shape('path', {class: 'arrows', d: arrowheads(up.filter(link => link.oneWay), at)}))
   }
 
   function drawCopies(k) {
-    const text = k ? run.dots[k - 1] : '', dots = []
+    const text = k && run.dots ? run.dots[k - 1] : '', dots = []
     for (let i = 0; i < text.length; i += 3) {
       const [a, b] = run.ends[two(text, i)], along = digit(text, i + 2) / 63
-      const [x, y] = run.at[a], [X, Y] = run.at[b]
+      const [x, y] = at[a], [X, Y] = at[b]
       dots.push(shape('circle', {cx: x + (X - x) * along, cy: y + (Y - y) * along, r: 2.6}))
     }
     find('.dots', picture).replaceChildren(...dots)
@@ -53,9 +65,9 @@ function view(run, id) {
 
   // Who holds whom as what, by place in the matrix.
   function trust(k) {
-    const held = new Map(), at = run.trust || '', anchors = run.anchors || ''
+    const held = new Map(), changes = run.trust || '', anchors = run.anchors || ''
     for (let i = 0; i < anchors.length; i += 4) held.set(two(anchors, i) * run.nodes + two(anchors, i + 2), 2)
-    for (let i = 0; i < at.length && two(at, i) <= k; i += 7) held.set(two(at, i + 2) * run.nodes + two(at, i + 4), digit(at, i + 6))
+    for (let i = 0; i < changes.length && two(changes, i) <= k; i += 7) held.set(two(changes, i + 2) * run.nodes + two(changes, i + 4), digit(changes, i + 6))
     return held
   }
 
@@ -69,8 +81,13 @@ function view(run, id) {
   return k => {
     k = Math.min(k, run.n)
     const [links, dead] = outages(k), held = k && run.trust ? trust(k) : new Map()
+    const faults = run.faults.filter(f => f.from <= k && k < f.until), up = map && map.links(k)
     if (picture) {
-      drawLinks(k, links, dead)
+      if (map) at = map.move(k)
+      if (!k) wires.replaceChildren(...whole)
+      else if (map) drawField(k, up || [], dead, faults)
+      else drawLinks(k, links, dead)
+      if (showStores) showStores(k, at)
       drawCopies(k)
       const blocked = new Set([...held].filter(([, level]) => level === 3).map(([cell]) => cell % run.nodes))
       nodes.forEach((node, i) => {
@@ -81,8 +98,9 @@ function view(run, id) {
     if (cells) drawTrust(k, held)
     const when = find('#when-' + id)
     if (when) when.textContent = k ? 'at ' + seconds(k) : ''
-    const acting = run.faults.filter(f => f.from <= k && k < f.until).map(f => f.name).join(', ')
+    const acting = faults.map(f => f.name).join(', ')
     now.textContent = !k ? '' : `${seconds(k)}${acting && ', during ' + acting}: ${many(run.way[k - 1], 'packet')} in flight` +
+      `${run.stored ? ', ' + run.stored[k - 1].toLocaleString('en') + ' in stores' : ''}${up ? ', ' + many(up.length, 'link') + ' up' : ''}` +
       `${links.size ? ', ' + many(links.size, 'link') + ' down' : ''}${dead.size ? ', ' + many(dead.size, 'node') + ' down' : ''}. ` +
       `In the last ${seconds(1)}, links carried ${many(run.carried[k - 1], 'packet')} and lost ${run.gone[k - 1].toLocaleString('en')}.`
     return k ? seconds(k) : '0 – ' + seconds(run.n)

@@ -12,7 +12,7 @@ import (
 
 // Picture returns the graph with cut points, bridges, and communities as colours.
 func (v *View) Picture(mesh *scenarios.Mesh) *draw.Picture {
-	p := &draw.Picture{Title: v.title(), Caption: v.caption()}
+	p := &draw.Picture{Title: v.title(), Caption: v.caption(), Field: v.Field, At: v.time()}
 	group := map[string]int{}
 	if v.Communities != nil {
 		for i, ids := range v.Communities.Groups {
@@ -45,6 +45,9 @@ func (v *View) title() string {
 	title := v.Scenario
 	if v.At != nil {
 		title += " at " + time.Duration(*v.At).String()
+	}
+	if v.mergesTimes() {
+		title += " (all links that are ever up, positions at 0s)"
 	}
 	for _, l := range v.Added {
 		title += " + " + l.String()

@@ -99,6 +99,9 @@ func (v *View) Print(out *console.Printer, name func(id string) string, verbose 
 		for _, l := range v.Added {
 			p.Row("added", "%s, latency %v", l, console.Short(l.LatencyNS))
 		}
+		if v.Field != nil {
+			p.field(v, verbose)
+		}
 		p.distances(v)
 		p.weakPoints(v)
 		p.centrality(v)
@@ -315,6 +318,9 @@ func (p *printer) topologyTables(v *View) {
 	fmt.Fprintf(t, "\n  node\tdegree\tbetweenness\tcloseness\tPageRank\tcommunity\t\n")
 	for _, c := range v.Centrality {
 		fmt.Fprintf(t, "  %s\t%d\t%s\t%s\t%.5f\t%s\t\n", c.Node, c.Degree, cell(c.Betweenness, 2), cell(c.Closeness, 4), c.PageRank, groupCell(group[c.Node]))
+	}
+	if v.Field != nil {
+		p.positionTable(t, v)
 	}
 	p.linkTable(t, v)
 	p.Err = t.Flush()

@@ -2,6 +2,7 @@ package graphview
 
 import (
 	"meshsim/netmodel/graph"
+	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/topology"
 )
@@ -12,6 +13,10 @@ type View struct {
 	Seed     uint64 `json:"seed"`
 	At       *int64 `json:"at_ns,omitempty"` // with --at
 	*graph.Summary
+
+	Moving    int        `json:"moving_nodes,omitempty"` // in a field
+	Positions []Position `json:"positions,omitempty"`    // in a field, at At or at the start
+
 	Pair *graph.Pair `json:"pair,omitempty"` // with --from and --to
 	Cut  *graph.Loss `json:"cut,omitempty"`  // with --cut
 
@@ -23,5 +28,6 @@ type View struct {
 	Trust *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
 
 	Graph  *graph.Graph `json:"-"`
+	Field  *draw.Field  `json:"-"` // nil for other topologies
 	Random bool         `json:"-"` // the seed decides on the links
 }

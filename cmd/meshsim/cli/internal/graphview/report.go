@@ -1,0 +1,102 @@
+package graphview
+
+import (
+	"time"
+
+	"meshsim/netmodel/graph/draw"
+	"meshsim/scenarios"
+	"meshsim/trace/report"
+)
+
+// A report draws the whole paths of moving nodes only if they are few and simple.
+const (
+	maxPaths   = 8
+	maxCorners = 2000
+)
+
+// maxAvoided is the number of links above which names in a field don't try to avoid them.
+const maxAvoided = 1500
+
+// ReportField describes a field for a report; nil if there is none.
+func ReportField(field *draw.Field, mesh *scenarios.Mesh) *report.Field {
+	if field == nil {
+		return nil
+	}
+	upAtStart := map[[2]int]bool{} // of the links with contacts; the others are always up
+	for _, c := range mesh.Contacts {
+		ends := [2]int{int(c.From), int(c.To)}
+		upAtStart[ends] = upAtStart[ends] || c.Start == 0
+	}
+	f := &report.Field{Moves: field.Movers > 0}
+	for i := range mesh.Links {
+		ends := [2]int{int(mesh.Links[i].From), int(mesh.Links[i].To)}
+		if up, planned := upAtStart[ends]; up || !planned {
+			f.Up = append(f.Up, ends)
+		}
+	}
+	return f
+}
+
+// Arrange places the nodes and texts of a report as a drawing of the topology does. mesh is nil
+// if only a trace is known, and field is nil unless the scenario has one.
+func Arrange(m *report.Mesh, mesh *scenarios.Mesh, field *draw.Field, marks []report.Mark) report.Layout {
+	p := &draw.Picture{Field: field}
+	for i, id := range m.Names {
+		n := draw.Node{ID: id} // without its label, as in the rest of the page
+		if mesh != nil {
+			n.Place = mesh.Nodes[i].Place
+		}
+		p.Nodes = append(p.Nodes, n)
+	}
+	if field == nil || field.Movers == 0 && len(m.Links) <= maxAvoided {
+		for _, l := range m.Links {
+			p.Links = append(p.Links, draw.Link{From: l[0], To: l[1]}, draw.Link{From: l[1], To: l[0]})
+		}
+	}
+	var at []draw.Mark
+	for _, mark := range marks {
+		at = append(at, draw.Mark{A: m.Links[mark.Link][0], B: m.Links[mark.Link][1], Text: mark.Text})
+	}
+	drawn := p.Arrange(frameOf(p), at)
+	l := report.Layout{Width: drawn.Width, Height: drawn.Height, Radius: drawn.Radius, Nodes: drawn.Nodes, Names: labels(drawn.Names), Marks: labels(drawn.Marks)}
+	if field != nil {
+		l.Map = &report.Map{At: drawn.Map.At, Bar: drawn.Map.Bar, BarText: drawn.Map.BarText, Paths: paths(field, drawn.Map, m.Duration)}
+	}
+	return l
+}
+
+// frameOf returns the frame for a picture. Short names are drawn inside larger nodes.
+func frameOf(p *draw.Picture) draw.Frame {
+	frame := draw.Frame{Width: 440, Height: 400, Font: 11.5, Radius: 5, Room: 12}
+	switch n := len(p.Nodes); {
+	case n > 60:
+		frame = draw.Frame{Width: 580, Height: 580, Font: 10, Radius: 3.5}
+	case n > 24 || p.Field != nil: // the page gives these a wider column
+		frame.Width, frame.Height = 580, 580
+	case n < 9:
+		frame.Height = 240
+	}
+	return frame
+}
+
+func labels(texts []draw.Text) (out []report.Label) {
+	for _, t := range texts {
+		out = append(out, report.Label(t))
+	}
+	return out
+}
+
+func paths(field *draw.Field, m *draw.Map, end time.Duration) (all [][][2]float64) {
+	if field.Movers > maxPaths {
+		return nil
+	}
+	corners := 0
+	for node := range field.Tracks {
+		path := m.Path(node, 0, end)
+		if corners += len(path); corners > maxCorners {
+			return nil
+		}
+		all = append(all, path)
+	}
+	return all
+}
