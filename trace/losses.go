@@ -13,32 +13,27 @@ type LossCause uint8
 
 const (
 	Unreached  = LossCause(Program) + 1 + iota // a broadcast that no copy took to the node
-	Overflow                                   // a full session queue, or an exceeded rate limit
+	Overflow                                   // a full session queue or an exceeded rate limit; in Losses, also a full store
 	SessionEnd                                 // held by a session that ended for good
 	causeCount
 
 	noCause = LossCause(NoReason)
 )
 
-// LossCause returns the cause of a message's loss if its last copy was dropped for the reason.
-// The length of Losses is part of the API, so a reason after Program shares an earlier cause.
-func (r Reason) LossCause() LossCause {
-	if r >= RateLimited {
-		return Overflow
-	}
-	return LossCause(r)
-}
+// LossCause returns the index in Losses of a message whose last copy was dropped for the reason.
+// It is the General cause of ExactCause.
+func (r Reason) LossCause() LossCause { return r.ExactCause().General() }
 
 var causeNames = [...]string{"unreached", "overflow", "session_end"}
 
 func (c LossCause) String() string {
-	if c < Unreached {
-		return Reason(c).String()
+	if r := c.Reason(); r != NoReason || c == noCause {
+		return r.String()
 	}
 	return causeNames[c-Unreached]
 }
 
-// LossCauses lists every cause in order.
+// LossCauses lists the indexes of Losses in order. ExactCauses lists the keys of traffic.lost_by.
 func LossCauses() []LossCause {
 	all := make([]LossCause, 0, causeCount-1)
 	for c := noCause + 1; c < causeCount; c++ {
@@ -62,23 +57,27 @@ func LostIn(why string) LossCause {
 // Losses counts lost messages by cause. In JSON it has the causes that occurred.
 type Losses [causeCount]int64
 
-// Of returns the number for a cause.
+// Of returns the number for one of LossCauses.
 func (l *Losses) Of(c LossCause) int64 { return l[c] }
 
 // MarshalJSON implements json.Marshaler.
-func (l Losses) MarshalJSON() ([]byte, error) {
+func (l Losses) MarshalJSON() ([]byte, error) { return lossesJSON(causeCount, l.Of), nil }
+
+// lossesJSON returns an object with the counts of the causes before end, without zeros.
+func lossesJSON(end LossCause, count func(LossCause) int64) []byte {
 	text := []byte{'{'}
-	for c, n := range l {
+	for c := range end {
+		n := count(c)
 		if n == 0 {
 			continue
 		}
 		if len(text) > 1 {
 			text = append(text, ',')
 		}
-		text = append(strconv.AppendQuote(text, LossCause(c).String()), ':')
+		text = append(strconv.AppendQuote(text, c.String()), ':')
 		text = strconv.AppendInt(text, n, 10)
 	}
-	return append(text, '}'), nil
+	return append(text, '}')
 }
 
 // UnmarshalJSON implements json.Unmarshaler.
@@ -88,8 +87,8 @@ func (l *Losses) UnmarshalJSON(text []byte) error {
 		return err
 	}
 	*l = Losses{}
-	for _, c := range LossCauses() {
-		l[c] = byName[c.String()]
+	for _, c := range ExactCauses() {
+		l[c.General()] += byName[c.String()]
 		delete(byName, c.String())
 	}
 	if len(byName) > 0 {

@@ -153,7 +153,7 @@ func (m *Metrics) settle(e *Event, r *record) {
 func (r *record) cause(e *Event) LossCause {
 	switch {
 	case r.dropped != NoReason:
-		return r.dropped.LossCause()
+		return r.dropped.ExactCause()
 	case e.Destination == sim.Everyone:
 		return Unreached
 	}

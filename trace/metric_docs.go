@@ -15,7 +15,7 @@ var MetricDocs = map[string]string{
 	"traffic.undecided":        "the part of in_flight that is too recent to count ([rule](../verdicts.md#unfinished-work)). The rest is overdue and counts as not delivered",
 	"traffic.waiting.links":    "the part of in_flight that is on a link or in a downlink at the end of the run. A message with several packets counts only in the first of these four groups that applies",
 	"traffic.waiting.queues":   "the part that is queued for a busy or held link",
-	"traffic.waiting.nodes":    "the part that is at a node that is paused or delays packets",
+	"traffic.waiting.nodes":    "the part that is at a node that is paused or delays packets, or in a store",
 	"traffic.waiting.sessions": "the part that is in a session, queued or unacknowledged",
 	"traffic.lost":             "deliveries that can no longer happen: expected − delivered − in_flight",
 	"traffic.loss":             "lost / (delivered + lost)",
@@ -49,7 +49,14 @@ var MetricDocs = map[string]string{
 	"copies.dropped":   "packets dropped, for any reason",
 	"copies.in_flight": "packets on links, in queues or held by nodes",
 
-	"drops": "Dropped packets by reason, including control traffic. A reason that never occurred is 0.",
+	"drops": "Dropped packets by reason, including control traffic. A reason that never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores.",
+
+	"store":                       "The [stores](../protocols.md#stores) in which nodes carry messages between contacts. The result has them only under a strategy with stores. Stored control messages count too, except in the transfers.",
+	"store.transfers":             "packets of application messages that arrived at a neighbour after the warm-up, including the destination",
+	"store.transfers_per_message": "transfers / application messages submitted after the warm-up",
+	"store.held":                  "messages in all stores; a message counts once for each store that holds it, even after it was delivered",
+	"store.peak":                  "most messages that one store held after the warm-up",
+	"store.peak_bytes":            "most bytes that one store held after the warm-up",
 
 	"links":               "Traffic that links accepted from nodes. Duplicates created by a link don't count.",
 	"links.transmissions": "packets accepted",

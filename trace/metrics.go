@@ -278,7 +278,7 @@ func (m *Metrics) FillDrops(s *Summary) {
 		s.Drops = make(map[string]int64, reasonCount)
 	}
 	for r := Loss; r < reasonCount; r++ {
-		if n := m.ledger.reasons[r]; r <= RateLimited || n > 0 {
+		if n := m.ledger.reasons[r]; r < BufferFull || n > 0 || r == BufferFull && m.cfg.Stores != nil {
 			s.Drops[r.String()] = n - m.warmUp.reasons[r]
 		}
 	}

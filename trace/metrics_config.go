@@ -46,10 +46,23 @@ type MetricsConfig struct {
 	// Records is the number of shared memory records that a node keeps.
 	Records int64
 
+	// Stores describes the nodes' stores. It is nil if they have none.
+	Stores *StoreConfig
+
 	// Header returns the number of bytes that the link between two nodes adds to an
 	// envelope.
 	Header func(from, to sim.NodeID) int64
 }
+
+// StoreConfig has the limits of the nodes' stores.
+type StoreConfig struct {
+	Sizes    []StoreSize   // by node
+	Lifetime time.Duration // of a message; 0: unlimited
+	Copies   int64         // of a message, under spray_and_wait; 0: unlimited
+}
+
+// StoreSize is the capacity of a store. A limit of 0 is no limit.
+type StoreSize struct{ Messages, Bytes int64 }
 
 // FlowClass assigns a flow to a class.
 type FlowClass struct {

@@ -29,8 +29,8 @@ const (
 	Session
 	Adversary
 	Program
-	RateLimited // from here on, LossCause must map each reason to a cause
-	BufferFull
+	RateLimited
+	BufferFull // from here on, each reason also has a row in generalCauses
 	reasonCount
 )
 

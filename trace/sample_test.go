@@ -188,18 +188,20 @@ var mutations = map[*field][]func(*Event){
 	fieldState:     {func(e *Event) { e.State = "rejected" }},
 	fieldRule:      {addTo(fieldRule)},
 
-	fieldReconnects:  {addTo(fieldReconnects)},
-	fieldWhy:         {func(e *Event) { e.Why = "peer" }, func(e *Event) { e.Why = "" }},
-	fieldChannel:     {func(e *Event) { e.Channel = "state" }},
-	fieldPolicy:      {func(e *Event) { e.Policy = "block" }},
-	fieldIndex:       {addTo(fieldIndex)},
-	fieldSegmentHops: {addTo(fieldSegmentHops)},
-	fieldEventType:   {func(e *Event) { e.What = "forgot" }},
-	fieldContent:     {func(e *Event) { e.Detail = `{"n":[1,2.50,null]}` }},
-	fieldQuestion:    {func(e *Event) { e.What = "timer" }},
-	fieldHash:        {func(e *Event) { e.Record = "" }},
-	fieldAnswer:      {func(e *Event) { e.Detail = "" }, func(e *Event) { e.Detail = "{}" }},
-	fieldError:       nil, // in words
+	fieldReconnects:   {addTo(fieldReconnects)},
+	fieldWhy:          {func(e *Event) { e.Why = "peer" }, func(e *Event) { e.Why = "" }},
+	fieldChannel:      {func(e *Event) { e.Channel = "state" }},
+	fieldPolicy:       {func(e *Event) { e.Policy = "block" }},
+	fieldIndex:        {addTo(fieldIndex)},
+	fieldSegmentHops:  {addTo(fieldSegmentHops)},
+	fieldStoredCopies: {addTo(fieldStoredCopies)},
+	fieldUsed:         {addTo(fieldUsed)},
+	fieldEventType:    {func(e *Event) { e.What = "forgot" }},
+	fieldContent:      {func(e *Event) { e.Detail = `{"n":[1,2.50,null]}` }},
+	fieldQuestion:     {func(e *Event) { e.What = "timer" }},
+	fieldHash:         {func(e *Event) { e.Record = "" }},
+	fieldAnswer:       {func(e *Event) { e.Detail = "" }, func(e *Event) { e.Detail = "{}" }},
+	fieldError:        nil, // in words
 }
 
 func addTo(f *field) func(*Event) {

@@ -18,6 +18,8 @@ type Summary struct {
 	Sessions   SessionSummary   `json:"sessions"`
 	Memory     MemorySummary    `json:"memory"`
 
+	Store *StoreSummary `json:"store,omitempty"` // nil if the nodes have no stores
+
 	Programs map[string]map[string]float64 `json:"programs,omitempty" expr:"-"` // numbers that programs reported, by node and name
 }
 
@@ -55,12 +57,17 @@ type ClassSummary struct {
 	Waiting        WaitingSummary `json:"waiting"`        // where those in flight are at the end of the run
 	Lost           int64          `json:"lost"`           // expected − delivered − in flight
 	Loss           float64        `json:"loss"`           // lost / (delivered + lost)
-	LostBy         Losses         `json:"lost_by"`        // lost ones by cause
+	LostBy         Losses         `json:"lost_by"`        // lost ones by general cause; LostTo and the JSON have the exact causes
 	Late           int64          `json:"late"`           // not delivered by the deadline of their traffic entry
 	Requests       RequestSummary `json:"requests"`
 	LastDeliveryNS int64          `json:"last_delivery_ns"`
 	LatencyNS      LatencySummary `json:"latency_ns"` // submission to first arrival
 	Hops           HopSummary     `json:"hops"`       // of first arrivals
+
+	// NotYetDue counts the overdue deliveries that may still miss their deadline. It is 0 without stores.
+	NotYetDue int64 `json:"-" expr:"-"`
+
+	specific specificLosses
 }
 
 // RequestSummary counts requests and their answers.
@@ -71,6 +78,8 @@ type RequestSummary struct {
 	Undecided   int64          `json:"undecided"`  // without an answer, but too young to judge
 	TimedOut    int64          `json:"timed_out"`  // without an answer at the deadline
 	RoundTripNS LatencySummary `json:"round_trip_ns"`
+
+	NotYetDue int64 `json:"-" expr:"-"` // as in ClassSummary
 }
 
 // WaitingSummary says where messages are that are still under way. One with several
@@ -78,8 +87,17 @@ type RequestSummary struct {
 type WaitingSummary struct {
 	Links    int64 `json:"links"`    // on their way
 	Queues   int64 `json:"queues"`   // for a link that is busy or held
-	Nodes    int64 `json:"nodes"`    // at a node that is paused, or keeps them
+	Nodes    int64 `json:"nodes"`    // at a node that is paused, or keeps or stores them
 	Sessions int64 `json:"sessions"` // in a session, waiting or not acknowledged
+}
+
+// StoreSummary describes the stores in which nodes carry messages between contacts.
+type StoreSummary struct {
+	Transfers           int64   `json:"transfers"`             // of application messages
+	TransfersPerMessage float64 `json:"transfers_per_message"` // 0 if no message was sent
+	Held                int64   `json:"held"`                  // in all stores together
+	Peak                int64   `json:"peak"`                  // most messages in one store
+	PeakBytes           int64   `json:"peak_bytes"`            // most bytes in one store
 }
 
 // HopSummary describes hop counts.

@@ -27,6 +27,7 @@ type counts struct {
 	hops, maxHops int64
 	lastDelivery  clock.Time
 	lostBy        Losses
+	specific      specificLosses
 	requests      RequestSummary // Sent, Answered and TimedOut
 	waiting       WaitingSummary // set by Metrics.End
 }
@@ -46,6 +47,9 @@ func (c *counts) add(o *counts) {
 	if o.lost != 0 {
 		for cause, n := range o.lostBy {
 			c.lostBy[cause] += n
+		}
+		for i, n := range o.specific {
+			c.specific[i] += n
 		}
 	}
 	c.requests.Sent += o.requests.Sent
@@ -175,7 +179,7 @@ func (m *Metrics) lose(of owner, sent, now clock.Time, n int64, why LossCause) {
 	hasDeadline := m.entries[of.entry].messageDeadline() != 0
 	m.each(of, func(t *tally, w *window) {
 		t.lost += n
-		t.lostBy[why] += n
+		t.specific.add(&t.lostBy, why, n)
 		if hasDeadline {
 			t.late += n
 		}

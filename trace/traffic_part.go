@@ -128,6 +128,7 @@ func (p *TrafficPart) fillCounts(s *ClassSummary) {
 	m := p.metrics
 	var sum counts
 	var undecided int64
+	s.NotYetDue = 0
 	for en, t := range p.all {
 		sum.add(&t.counts)
 		if t.moving.total > 0 {
@@ -140,10 +141,16 @@ func (p *TrafficPart) fillCounts(s *ClassSummary) {
 			due := m.now - clock.Time(deadline)
 			sum.late += t.moving.before(due).n + t.held.before(due).n
 		}
+		if m.cfg.Stores != nil && en.Deadline != 0 {
+			messages, requests := m.notYetDue(en, t)
+			s.NotYetDue += messages
+			sum.requests.NotYetDue += requests
+		}
 	}
 	s.Sent, s.Expected, s.Delivered, s.Lost = sum.sent, sum.expected, sum.delivered, sum.lost
 	s.InFlight, s.Undecided, s.Waiting = sum.inFlight, undecided, sum.waiting
 	s.Duplicates, s.LostBy, s.Late, s.LastDeliveryNS = sum.duplicates, sum.lostBy, sum.late, int64(sum.lastDelivery)
+	s.specific = sum.specific
 	s.Hops = HopSummary{Mean: ratio(sum.hops, sum.delivered), Max: sum.maxHops}
 	sum.requests.Unanswered = sum.requests.Sent - sum.requests.Answered - sum.requests.Undecided
 	sum.requests.RoundTripNS = s.Requests.RoundTripNS

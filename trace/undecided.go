@@ -24,14 +24,16 @@ const (
 	InSession                 // in a transport session, waiting or not acknowledged
 	AtHeldLink                // waiting for a link that a fault holds
 	AtPausedNode              // waiting until a node's pause ends
+	InStore                   // waiting for a contact
 )
 
-// held reports whether a fault keeps the copy from moving, so that it is overdue at any age.
+// held reports whether the copy waits for something that may never happen, so that it is overdue
+// at any age.
 func (p Place) held() bool { return p >= AtHeldLink }
 
 // count returns the counter of a place.
 func (w *WaitingSummary) count(at Place) *int64 {
-	return [...]*int64{&w.Links, &w.Queues, &w.Nodes, &w.Sessions, &w.Queues, &w.Nodes}[at]
+	return [...]*int64{&w.Links, &w.Queues, &w.Nodes, &w.Sessions, &w.Queues, &w.Nodes, &w.Nodes}[at]
 }
 
 // unloadedDelay returns how long a message of the entry can take if it never waits.
@@ -46,6 +48,9 @@ func (e *entry) unloadedDelay() time.Duration {
 // and the longest time that finished work took.
 func (m *Metrics) graceTimes(unloaded time.Duration, finished *Histogram) (grace, slowest time.Duration) {
 	grace, slowest = max(unloaded, time.Duration(finished.min)), time.Duration(finished.max)
+	if m.cfg.Stores != nil { // that one message waited an hour for a contact does not excuse the next
+		grace, slowest = unloaded, min(slowest, unloaded)
+	}
 	switch {
 	case !m.ended:
 	case finished.count == 0: // nothing shows that this work ever finishes
@@ -88,6 +93,16 @@ func (m *Metrics) requestCutoff(en *entry) clock.Time {
 		return clock.Never
 	}
 	return m.cutoff(&en.asking, 2*en.unloadedDelay(), en.roundTrip, en.requests.Sent)
+}
+
+// notYetDue returns the overdue messages or requests of a tally whose deadline has not passed.
+// Deadlines of stored messages are long, and often outlast the run.
+func (m *Metrics) notYetDue(en *entry, t *tally) (messages, requests int64) {
+	due := m.now - clock.Time(en.Deadline)
+	if en.Request != "" {
+		return 0, t.asking.since(due) - t.asking.since(max(due, m.requestCutoff(en)))
+	}
+	return t.held.since(due) + t.moving.since(due) - t.moving.since(max(due, m.messageCutoff(en, nil))), 0
 }
 
 // openMessage is a message with deliveries in flight.
@@ -171,6 +186,9 @@ func (m *Metrics) End(now clock.Time, copies func(func(EnvelopeID, sim.NodeID, P
 			return
 		}
 		lastID, lastAt = id, at
+		if at == AtNode && m.cfg.Stores != nil {
+			at = InStore
+		}
 		place := m.ledger.table.place(&id, uint32(id.Hash()))
 		if first, some := places[place]; !some || at < first {
 			places[place] = at

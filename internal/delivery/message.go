@@ -148,7 +148,7 @@ func (m *Message[T]) drop(e *trace.Event) {
 			m.Duplicates++
 		}
 	case e.Reason != trace.NoRoute || m.cause == 0:
-		m.cause, m.DropSeq = e.Reason.LossCause(), e.Seq
+		m.cause, m.DropSeq = e.Reason.ExactCause(), e.Seq
 	}
 }
 

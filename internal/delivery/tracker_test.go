@@ -54,7 +54,7 @@ func agree(t require.TestingT, s *scenarios.Scenario) outcome {
 				got.InFlight += m.InFlight()
 				got.Lost += m.Lost()
 				got.Duplicates += m.Duplicates
-				got.LostBy[m.Cause()] += m.Lost()
+				got.LostBy[m.Cause().General()] += m.Lost()
 			}
 		},
 	})

@@ -21,6 +21,7 @@ const (
 	FalseClaims Subject = "false claims"
 	Sessions    Subject = "sessions"
 	Records     Subject = "records"
+	Stores      Subject = "stores"
 )
 
 // chance says what a metric that counts mistakes or losses needs to be more than 0. A
@@ -57,7 +58,15 @@ var chances = []chance{
 	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
 	{"claims.lost claims.in_flight claims.overdue", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }, "no claim was sent"},
 	{"sessions.closed sessions.reconnects sessions.retransmits sessions.overflow sessions.lost sessions.stalled", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
+	{"store.transfers store.transfers_per_message store.held store.peak store.peak_bytes", Stores, storedMessages, "no message was stored"},
 	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was created"},
+}
+
+func storedMessages(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	if s.Store == nil {
+		return 0
+	}
+	return s.Store.Peak
 }
 
 // chanceOf returns what a metric needs to be more than 0, or nil.

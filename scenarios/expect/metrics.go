@@ -12,15 +12,16 @@ import (
 // metrics is the set's copy of the summary, with the names of its values. The names are
 // the JSON tags, so a new metric in the result is available in expressions, too.
 type metrics struct {
-	sum     trace.Summary
-	classes []*classCopy
-	settled int64    // 1 if trust has converged after at least one change, else 0
-	latency bool     // an expression reads a latency before the end
-	watched []string // top-level groups that expressions read before the end
-	ended   bool
-	fresh   bool // sum is up to date
-	byPath  map[string]*metric
-	inGroup map[string][]string // keys in each group by its path; "" is the top level
+	sum      trace.Summary
+	classes  []*classCopy
+	optional []optionalGroup
+	settled  int64    // 1 if trust has converged after at least one change, else 0
+	latency  bool     // an expression reads a latency before the end
+	watched  []string // top-level groups that expressions read before the end
+	ended    bool
+	fresh    bool // sum is up to date
+	byPath   map[string]*metric
+	inGroup  map[string][]string // keys in each group by its path; "" is the top level
 }
 
 // metric is a number of the summary.
@@ -53,6 +54,13 @@ type classCopy struct {
 	used bool
 }
 
+// optionalGroup is a part of the summary that only some scenarios have. Its metrics read a copy,
+// which has a fixed address, and is zero if the part is absent.
+type optionalGroup struct {
+	key           string
+	pointer, copy reflect.Value
+}
+
 // index registers all metrics of a run with these traffic classes and flows. The numbers
 // of flows are those of parts, see parts.go.
 func (m *metrics) index(classes, flows []string) {
@@ -64,6 +72,7 @@ func (m *metrics) index(classes, flows []string) {
 	m.guardLatency("memory.sync_latency_ns", &m.sum.Memory.SyncLatencyNS.Count, "no node had to catch up")
 	m.guardLatency("trust.distrust_ns", &m.sum.Trust.DistrustNS.Count, "no liar was blocked")
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
+	m.byPath["store.transfers_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
 	m.guardDefences()
 	m.boundProtocols()
 	m.byPath["trust.converged_at_ns"].over(&m.settled, "trust did not converge")
@@ -127,7 +136,7 @@ func (m *metrics) walk(path string, v reflect.Value, class *classCopy) {
 			m.walk(path, field, class)
 			continue
 		}
-		if t.Tag.Get("expr") == "-" {
+		if !t.IsExported() || t.Tag.Get("expr") == "-" {
 			continue // not available in expressions
 		}
 		key, _, _ := strings.Cut(t.Tag.Get("json"), ",")
@@ -146,6 +155,10 @@ func (m *metrics) walk(path string, v reflect.Value, class *classCopy) {
 				continue // see index
 			}
 			m.group(path, key)
+			if field.Kind() == reflect.Pointer {
+				g := optionalGroup{key, field, reflect.New(t.Type.Elem()).Elem()}
+				m.optional, field = append(m.optional, g), g.copy
+			}
 			if field.Kind() == reflect.Struct {
 				m.walk(below, field, class)
 			}
@@ -226,9 +239,9 @@ func (m *metrics) guardLatency(path string, count *int64, none string) {
 func (m *metrics) causes(path string, c *trace.ClassSummary, class *classCopy) {
 	m.group(path, inTime)
 	m.group(join(path, inTime), "…")
-	for _, cause := range trace.LossCauses() {
+	for _, cause := range trace.ExactCauses() {
 		last := new(box[float64])
-		m.leaf(join(path, "lost_by"), cause.String(), &metric{class: class, get: func() any { return last.of(float64(c.LostBy.Of(cause))) }})
+		m.leaf(join(path, "lost_by"), cause.String(), &metric{class: class, get: func() any { return last.of(float64(c.LostTo(cause))) }})
 	}
 	m.each(path, func(_ string, l *metric) { l.messages = c })
 }
@@ -257,7 +270,7 @@ func (m *metrics) use(l *metric, key string) {
 	if key != AtEnd {
 		group, _, _ := strings.Cut(l.path, ".")
 		m.watched = append(m.watched, group)
-		if l.denominator == &m.sum.Traffic.Delivered {
+		if l.denominator == &m.sum.Traffic.Delivered || group == "store" {
 			m.watched = append(m.watched, "traffic")
 		}
 		if group == "drops" { // for their chance
@@ -280,6 +293,15 @@ func (m *metrics) refresh() {
 	if m.ended || slices.Contains(m.watched, "traffic") {
 		for _, c := range m.classes {
 			c.sum = c.of(&m.sum.Traffic)
+		}
+	}
+	for _, g := range m.optional {
+		switch {
+		case !m.ended && !slices.Contains(m.watched, g.key):
+		case g.pointer.IsNil():
+			g.copy.SetZero()
+		default:
+			g.copy.Set(g.pointer.Elem())
 		}
 	}
 	m.settled = 0

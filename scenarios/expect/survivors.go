@@ -33,11 +33,13 @@ const (
 
 var survivorMetrics = []*survivors{
 	{"traffic.latency_ns", trafficLosses, "messages were lost", useInTime,
-		func(_ *Set, m *metric) (lost, of int64) { return m.messages.Lost, m.messages.Expected }},
+		func(s *Set, m *metric) (lost, of int64) {
+			return m.messages.Lost + s.omitsStored(m, &m.messages.LatencyNS), m.messages.Expected
+		}},
 	{"traffic.requests.round_trip_ns", trafficLosses, "requests were lost", useInTime,
-		func(_ *Set, m *metric) (lost, of int64) {
+		func(s *Set, m *metric) (lost, of int64) {
 			r := &m.messages.Requests
-			return r.Unanswered - r.RoundTripNS.Censored, r.Sent
+			return r.Unanswered - r.RoundTripNS.Censored + s.omitsStored(m, &r.RoundTripNS), r.Sent
 		}},
 	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.true_rejected claims.decision_ns",
 		"claims.lost claims.sent claims.overdue", "claims did not arrive", "add an expectation about claims.lost",
@@ -48,6 +50,15 @@ var survivorMetrics = []*survivors{
 			blocked := s.metrics.sum.Drops[trace.Blocked.String()]
 			return max(c.Overdue, c.Lost-blocked+overdueInFlight(c)), c.Sent
 		}},
+}
+
+// omitsStored returns the number of stored messages that a mean or sum of times leaves out as if
+// they were lost: unlike a message in a queue, they may never arrive. Percentiles rank them last.
+func (s *Set) omitsStored(m *metric, times *trace.LatencySummary) int64 {
+	if s.subjects[Stores] && (strings.HasSuffix(m.path, ".mean") || strings.HasSuffix(m.path, ".sum")) {
+		return times.Censored
+	}
+	return 0
 }
 
 // deliveredEnvelopes is the same for envelope.latency, which also misses overdue messages.
@@ -104,7 +115,11 @@ func (v *survivors) bias(s *Set, title string, m *metric, in scope) string {
 	if (lost-seenByCause(s, m, in))*100 <= of*maxUnseenLoss {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d %s, and %s does not include them; %s", lost, of, v.what, title, v.advice)
+	what := v.what
+	if s.subjects[Stores] && strings.HasSuffix(what, "lost") {
+		what += " or still wait in stores"
+	}
+	return fmt.Sprintf("%d of %d %s, and %s does not include them; %s", lost, of, what, title, v.advice)
 }
 
 // seenByCause returns how many of a metric's messages were lost for a cause that an
@@ -113,8 +128,8 @@ func seenByCause(s *Set, m *metric, in scope) (seen int64) {
 	if m.messages == nil {
 		return 0
 	}
-	for _, cause := range trace.LossCauses() {
-		n := m.messages.LostBy.Of(cause)
+	for _, cause := range trace.ExactCauses() {
+		n := m.messages.LostTo(cause)
 		if n > 0 && s.readsAbout(in, func(path string) bool { return coversCause(path, cause, &s.metrics.sum) }) {
 			seen += n
 		}

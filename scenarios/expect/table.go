@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"slices"
 	"strings"
 
 	"meshsim/trace"
@@ -10,6 +11,29 @@ import (
 type Table struct {
 	Names   []string // in the order of the result document, but flows before classes, and traffic.honest last
 	metrics metrics
+	omitted []string // optional metrics
+}
+
+// optionalMetrics are the metrics that a table has only on request, by their subject.
+var optionalMetrics = []struct {
+	of      Subject
+	metrics string // names separated by spaces; a group stands for all in it
+}{
+	{Stores, "store drops.buffer_full traffic.lost_by.buffer_full"},
+}
+
+// subjectOf returns the subject of an optional metric, or "".
+func subjectOf(l *metric) Subject {
+	path := l.path
+	if _, cause, ok := strings.Cut(path, ".lost_by."); ok { // of any part of the traffic
+		path = "traffic.lost_by." + cause
+	}
+	for _, row := range optionalMetrics {
+		if isAmong(path, row.metrics) {
+			return row.of
+		}
+	}
+	return ""
 }
 
 // Value is the value of a metric: an int64, a float64 or a bool; nil if the run gives it
@@ -25,7 +49,11 @@ func NewTable(classes []string, flows ...string) *Table {
 	}
 	list := func(name string, m *metric) {
 		t.metrics.use(m, AtEnd)
-		t.Names = append(t.Names, name)
+		if subjectOf(m) != "" {
+			t.omitted = append(t.omitted, name)
+		} else {
+			t.Names = append(t.Names, name)
+		}
 	}
 	t.metrics.each("", list)
 	t.metrics.addCopy("traffic", honest, func(t *trace.TrafficSummary) trace.ClassSummary {
@@ -36,6 +64,16 @@ func NewTable(classes []string, flows ...string) *Table {
 	})
 	t.metrics.each("traffic.honest", list)
 	return t
+}
+
+// Include appends to Names the metrics that only scenarios with some subject have, such as
+// store.held, if wanted returns true for them.
+func (t *Table) Include(wanted func(name string, of Subject) bool) {
+	for _, name := range t.omitted {
+		if wanted(name, subjectOf(t.metrics.byPath[name])) && !slices.Contains(t.Names, name) {
+			t.Names = append(t.Names, name)
+		}
+	}
 }
 
 // Zero returns a value of the type that a metric has.
@@ -75,7 +113,7 @@ func (t *Table) Bounded(s *trace.Summary) []string {
 }
 
 func (m *metrics) value(l *metric) Value {
-	if l.undefined() || l.hindsight && m.sum.Trust.Transitions == 0 || l.zeroIsNone() && l.get() == any(0.0) {
+	if l.undefined() || m.lacks(l) || l.hindsight && m.sum.Trust.Transitions == 0 || l.zeroIsNone() && l.get() == any(0.0) {
 		return nil
 	}
 	switch p := l.at.(type) {
@@ -87,6 +125,11 @@ func (m *metrics) value(l *metric) Value {
 		return *p
 	}
 	return int64(l.get().(float64))
+}
+
+// lacks reports whether a metric belongs to an optional group that the run does not have.
+func (m *metrics) lacks(l *metric) bool {
+	return slices.ContainsFunc(m.optional, func(g optionalGroup) bool { return g.pointer.IsNil() && isAmong(l.path, g.key) })
 }
 
 // zeroIsNone reports whether the metric is 0 if no message that it is about was delivered.

@@ -55,8 +55,8 @@ func mainLossOf(read expect.Read, t trace.ClassSummary) (what string, ofArrival 
 	default:
 		return "", false
 	}
-	for _, cause := range trace.LossCauses() {
-		if n := t.LostBy.Of(cause); n > max(most, 0) {
+	for _, cause := range trace.ExactCauses() {
+		if n := t.LostTo(cause); n > max(most, 0) {
 			what, most = cause.String(), n
 		}
 	}

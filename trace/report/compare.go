@@ -157,8 +157,8 @@ func measures(a, b *Run) []measure {
 		{"Expected deliveries", x.Expected, y.Expected, human.Count, false},
 		{"Delivery ratio (%)", hundredths(x), hundredths(y), func(v int64) string { return fmt.Sprintf("%.2f", float64(v)/100) }, true},
 	}
-	for _, why := range causesOf(x.LostBy, y.LostBy) {
-		all = append(all, measure{"Messages lost: " + inWords(why), x.LostBy[why], y.LostBy[why], human.Count, false})
+	for _, why := range causesOf(x, y) {
+		all = append(all, measure{"Messages lost: " + inWords(why), x.LostTo(why), y.LostTo(why), human.Count, false})
 	}
 	for _, m := range []struct {
 		name string

@@ -42,7 +42,7 @@ func (t *tally) add(m *message) {
 	t.counts.Expected += m.Expected
 	t.counts.Delivered += m.Delivered
 	t.counts.InFlight += m.InFlight()
-	t.counts.LostBy[m.Cause()] += m.Lost()
+	t.counts.CountLost(m.Cause(), m.Lost())
 }
 
 func (t *tally) summary() trace.ClassSummary {

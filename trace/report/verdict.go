@@ -131,8 +131,8 @@ func (r *Run) fate() *fate {
 	}
 	f := &fate{Share: percent(m.Delivered, decided(m)), Total: human.Plural(decided(m), "message", "messages")}
 	f.Parts = append(f.Parts, fatePart{m.Delivered, human.Count(m.Delivered), "delivered", "good"})
-	for i, why := range causesOf(m.LostBy) {
-		f.Parts = append(f.Parts, fatePart{m.LostBy[why], human.Count(m.LostBy[why]), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
+	for i, why := range causesOf(m) {
+		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
 		f.Parts = append(f.Parts, fatePart{overdue, human.Count(overdue), "overdue, counted as not delivered", "way"})

@@ -26,18 +26,18 @@ func inWords(cause trace.LossCause) string {
 	case trace.SessionEnd:
 		return "session ended"
 	}
-	return trace.Reason(cause).Brief()
+	return cause.Reason().Brief()
 }
 
 // causesOf lists the causes under which any of the counts has losses, most frequent first.
-func causesOf(counts ...trace.Losses) []trace.LossCause {
+func causesOf(counts ...trace.ClassSummary) []trace.LossCause {
 	total := func(c trace.LossCause) (n int64) {
 		for i := range counts {
-			n += counts[i].Of(c)
+			n += counts[i].LostTo(c)
 		}
 		return n
 	}
-	causes := slices.DeleteFunc(trace.LossCauses(), func(c trace.LossCause) bool { return total(c) == 0 })
+	causes := slices.DeleteFunc(trace.ExactCauses(), func(c trace.LossCause) bool { return total(c) == 0 })
 	slices.SortStableFunc(causes, func(a, b trace.LossCause) int { return cmp.Compare(total(b), total(a)) })
 	return causes
 }

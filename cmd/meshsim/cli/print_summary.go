@@ -115,7 +115,7 @@ func (p *printer) network(m *trace.Summary, hostBytes int64, verbose bool) {
 	if verbose {
 		p.packets(&m.Copies)
 	}
-	if drops := dropsText(m.Drops); verbose || drops != lossesText(&m.Traffic.LostBy) {
+	if drops := dropsText(m.Drops); verbose || drops != lossesText(&m.Traffic.ClassSummary) {
 		p.drops(m)
 	}
 }
@@ -138,7 +138,7 @@ func dropsText(drops map[string]int64) string {
 }
 
 // lossesText lists the causes of lost messages.
-func lossesText(lost *trace.Losses) string { return byFrequency(trace.LossCauses(), lost.Of) }
+func lossesText(t *trace.ClassSummary) string { return byFrequency(trace.ExactCauses(), t.LostTo) }
 
 // byFrequency lists the causes that occurred with their counts, the most frequent first.
 func byFrequency[T fmt.Stringer](causes []T, occurred func(T) int64) string {

@@ -29,7 +29,7 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 		broadcasts = console.Plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
 	}
 	if t.Lost > 0 {
-		lost = human.Count(t.Lost) + " lost: " + lossesText(&t.LostBy)
+		lost = human.Count(t.Lost) + " lost: " + lossesText(t)
 	}
 	if h := all.Honest; h != nil && h.Expected > 0 {
 		honest = "between honest nodes: " + deliveredText(h)

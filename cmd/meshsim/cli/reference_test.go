@@ -247,8 +247,11 @@ func (p *page) metrics(path string, of reflect.Type) {
 		key, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		name := strings.TrimPrefix(path+"."+key, ".")
 		switch {
+		case !f.IsExported() || key == "-":
 		case f.Anonymous:
 			p.metrics(path, f.Type)
+		case path == "" && f.Type.Kind() == reflect.Pointer:
+			p.summary(key, f.Type.Elem())
 		case path == "":
 			p.summary(key, f.Type)
 		case f.Type == reflect.TypeFor[trace.LatencySummary]():

@@ -91,6 +91,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	}
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, Skipped: f.Skipped, release: f.Release, recorded: f.Metrics}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
+	p.metrics.Include(func(name string, _ expect.Subject) bool { return slices.Contains(f.Metrics, name) })
 	used := slices.Clone(f.Metrics)
 	if f.Stop != nil && !slices.Contains(used, f.Stop.Metric) {
 		used = append(used, f.Stop.Metric)

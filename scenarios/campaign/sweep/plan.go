@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
 )
 
@@ -73,6 +74,7 @@ func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
 		p.Flows = nil
 	}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
+	p.metrics.Include(func(_ string, of expect.Subject) bool { return p.has(of) })
 	p.recorded = p.metrics.Names
 	if p.Stop != nil {
 		if err := p.checkMetric(p.Stop.Metric); err != nil {
@@ -83,6 +85,13 @@ func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
 		return nil, problems.all
 	}
 	return p, nil
+}
+
+// has reports whether the scenario of some point has a subject.
+func (p *Plan) has(subject expect.Subject) bool {
+	return slices.ContainsFunc(p.Points, func(point Point) bool {
+		return slices.Contains(validate.Subjects((*schema.Scenario)(point.scenario)), subject)
+	})
 }
 
 // valuesAt returns the values of combination i. The last key changes fastest.
