@@ -230,7 +230,7 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 		fieldSource: func() { text(e.Source) }, fieldTier: func() { text(e.Tier) }, fieldState: func() { text(e.State) },
 		fieldWhy: func() { text(e.Why) }, fieldChannel: func() { text(e.Channel) }, fieldPolicy: func() { text(e.Policy) },
 		fieldReconnects: func() { put(e.Reconnects) }, fieldIndex: func() { put(e.Index) }, fieldSegmentHops: func() { put(e.SegmentHops) },
-		fieldStoredCopies: func() { put(e.Copies) }, fieldUsed: func() { put(e.Used) },
+		fieldStoredCopies: func() { put(int64(e.Copies)) }, fieldUsed: func() { put(e.Used) },
 		fieldSession: func() { put(e.Session) }, fieldRecord: func() { text(e.Record) },
 		fieldFrom: func() { text(trustNames[e.From]) }, fieldTo: func() { text(trustNames[e.To]) }, fieldEvent: func() { text(evidenceNames[e.Evidence]) },
 		fieldMisdeed: func() {

@@ -50,6 +50,7 @@ type Metrics struct {
 
 	protocols
 	sessions *Sessions
+	stores   *Stores // nil if there are none
 
 	protocolEvents uint64
 }
@@ -246,6 +247,7 @@ var countGroups = []struct {
 	{"claims", (*Metrics).fillClaims},
 	{"sessions", (*Metrics).fillSessions},
 	{"memory", (*Metrics).fillMemory},
+	{"store", (*Metrics).fillStore},
 }
 
 // FillGroup updates one part of a summary by its JSON key, such as "trust", without latencies.

@@ -59,9 +59,10 @@ type StoreConfig struct {
 	Sizes    []StoreSize   // by node
 	Lifetime time.Duration // of a message; 0: unlimited
 	Copies   int64         // of a message, under spray_and_wait; 0: unlimited
+	Moves    bool          // a message leaves a store when it is sent, as under contact_graph
 }
 
-// StoreSize is the capacity of a store. A limit of 0 is no limit.
+// StoreSize is the capacity of a store, or the part of it that is used.
 type StoreSize struct{ Messages, Bytes int64 }
 
 // FlowClass assigns a flow to a class.

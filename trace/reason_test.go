@@ -16,9 +16,10 @@ func TestEveryReasonHasARow(t *testing.T) {
 func TestEveryReasonHasALossCause(t *testing.T) {
 	for _, r := range Reasons() {
 		want := r.String()
-		if r >= RateLimited {
+		if r == RateLimited {
 			want = "overflow"
 		}
-		assert.Equal(t, want, r.LossCause().String())
+		assert.Equal(t, want, r.ExactCause().String())
+		assert.Contains(t, LossCauses(), r.LossCause())
 	}
 }

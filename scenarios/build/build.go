@@ -167,6 +167,7 @@ func (b *Builder) Config() (world.Config, error) {
 		return c, err
 	}
 	c.Metrics.Liars = b.delayToFirstLie(b.liars()) // needs the clocks of the nodes
+	c.Metrics.Stores = b.storeLimits()             // likewise
 	c.Links = make([]netmodel.LinkSpec, len(b.Mesh.Links))
 	for i := range b.Mesh.Links {
 		if c.Links[i], err = b.Link(&b.Mesh.Links[i]); err != nil {

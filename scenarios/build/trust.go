@@ -108,11 +108,16 @@ func (b *Builder) judgement(env world.NodeEnv) mesh.JudgementConfig {
 // checkedMinAge returns the age of voters that the quorum invariant demands. Nodes measure it by
 // their own clocks and events have true times, so it is 0 if any clock may run at another speed.
 func (b *Builder) checkedMinAge() time.Duration {
-	drifts := slices.ContainsFunc(b.clocks, func(c clock.Clock) bool { return c.At(clock.Time(time.Hour)).Sub(c.At(0)) != time.Hour })
-	if drifts || slices.ContainsFunc(b.Scenario.Faults, func(f schema.Fault) bool { _, skews := f.Kind.(schema.ClockSkew); return skews }) {
+	if b.clocksDrift() {
 		return 0
 	}
 	return b.Scenario.Trust.MinAge
+}
+
+// clocksDrift reports whether any clock may drift or jump.
+func (b *Builder) clocksDrift() bool {
+	return slices.ContainsFunc(b.clocks, func(c clock.Clock) bool { return c.At(clock.Time(time.Hour)).Sub(c.At(0)) != time.Hour }) ||
+		slices.ContainsFunc(b.Scenario.Faults, func(f schema.Fault) bool { _, skews := f.Kind.(schema.ClockSkew); return skews })
 }
 
 // anchors returns the nodes that a node trusts from the start: those of [trust] and its

@@ -106,6 +106,7 @@ type tracedState struct {
 	header    *trace.Header
 	until     clock.Time
 	observers trace.Observers
+	stores    *trace.Stores // nil if there are none
 	digest    *trace.Digest
 	complete  bool       // no event is missing so far, which metrics and digest depend on
 	seq       uint64     // of the latest event that was counted
@@ -128,13 +129,17 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 	metrics.Nodes, metrics.Dishonest, metrics.Anchors = len(h.Names), c.Dishonest, c.Anchors
 	metrics.Header = func(_, _ sim.NodeID) int64 { return 0 }
 	ledger := trace.NewLedger(len(h.Names), c.SeenMax)
-	return &tracedState{
+	s := &tracedState{
 		header: h, until: until, digest: trace.NewDigest(h.Names), complete: h.Complete(), faults: []string{}, nodes: make([]tracedNode, len(h.Names)),
 		observers: trace.Observers{
 			Ledger: ledger, Metrics: trace.NewMetrics(ledger, metrics), Conservation: trace.NewConservation(ledger, h.Names), Effects: trace.NewEffects(),
 			HopLimit: trace.NewHopLimitCheck(c.MaxHops, h.Names), NoRevisit: trace.NewNoRevisit(ledger, h.Names, c.Dishonest...),
 		},
 	}
+	if metrics.Stores != nil {
+		s.stores = trace.NewStores(s.observers.Metrics, h.Names)
+	}
+	return s
 }
 
 // Emit implements trace.Sink.
@@ -146,7 +151,9 @@ func (s *tracedState) Emit(e *trace.Event) {
 	s.complete, s.seq = s.complete && usable && e.Seq == s.seq+1, e.Seq
 	if peers := s.observers.Metrics.Peers(); s.complete {
 		s.digest.Emit(e)
-		s.observers.Emit(e)
+		if s.observers.Emit(e); s.stores != nil {
+			s.stores.Emit(e)
+		}
 	} else if usable && peers.Reads(e.Kind) {
 		peers.Emit(e)
 	}

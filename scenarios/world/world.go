@@ -263,6 +263,9 @@ func (w *World) record() {
 	}
 	own = append(own, c.Checks...)
 	w.checkers = []trace.Checker{observers.Conservation, observers.HopLimit, observers.NoRevisit}
+	if c.Metrics.Stores != nil { // a node may store a message again, so "store" replaces "no_revisit"
+		w.checkers, own = w.checkers[:2], append([]trace.CheckingSink{trace.NewStores(w.metrics, w.names)}, own...)
+	}
 	var sinks []trace.Sink
 	for _, check := range own {
 		w.checkers, sinks = append(w.checkers, check), append(sinks, check)

@@ -105,7 +105,7 @@ func CompileExpects(s *schema.Scenario, m *topology.Mesh) (*expect.Set, []expect
 
 // expectEnv returns the names that expressions can use. s has its defaults.
 func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
-	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: schema.Nearest, Subjects: subjects(s)}
+	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: schema.Nearest, Subjects: Subjects(s)}
 	if !m.LinksOpen && !m.NodesOpen {
 		env.HasLink = func(a, b string) bool {
 			from, _ := m.Lookup(a)

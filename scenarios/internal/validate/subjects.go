@@ -8,9 +8,9 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// subjects returns what a scenario with its defaults has, for expectations that nothing
+// Subjects returns what a scenario with its defaults has, for expectations that nothing
 // of it went wrong.
-func subjects(s *schema.Scenario) []expect.Subject {
+func Subjects(s *schema.Scenario) []expect.Subject {
 	claims := schema.HasTraffic[schema.Claims](s) ||
 		slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
 	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 }) ||
@@ -29,6 +29,7 @@ func subjects(s *schema.Scenario) []expect.Subject {
 		{expect.FalseClaims, claims && mistaken},
 		{expect.Sessions, s.Session.Enabled},
 		{expect.Records, schema.HasTraffic[schema.Reflections](s)},
+		{expect.Stores, s.Routing.Stores()},
 	} {
 		if row.present {
 			all = append(all, row.subject)
