@@ -25,10 +25,14 @@ func (b *Builder) storeLimits() *trace.StoreConfig {
 	if !b.clocksDrift() && !slices.ContainsFunc(b.clocks, func(c clock.Clock) bool { return c.At(0) != b.clocks[0].At(0) }) {
 		c.Lifetime = time.Duration(settings.Lifetime)
 	}
-	for i := range b.Mesh.Nodes {
+	own := map[string]*schema.QueueSize{}
+	for i := range s.Nodes {
+		own[s.Nodes[i].ID] = s.Nodes[i].Store
+	}
+	for _, id := range b.Mesh.IDs() {
 		size, limit := settings.Size, trace.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
-		if own := b.Mesh.Nodes[i].Store; own != nil {
-			size = *own
+		if own[id] != nil {
+			size = *own[id]
 		}
 		switch size.Unit {
 		case schema.QueueCopies:
