@@ -26,6 +26,7 @@ const (
 type Located struct {
 	ID    string
 	Line  int            // where the file first names it
+	Last  clock.Time     // the latest time that the file gives for it
 	Track mobility.Track // nil if the file gives latitude and longitude
 	Place netmodel.Place // latitude and longitude, if the file gives them
 }
@@ -93,6 +94,7 @@ type waypoint struct {
 func (r *locator) follow(node int, points []waypoint) {
 	n := &r.nodes[node]
 	first := points[0]
+	n.Last = points[len(points)-1].T
 	if first.T > 0 {
 		r.notes.Add("late", 1, Problem{Line: first.line, Message: fmt.Sprintf("%s has no position before %s; it waits at its first position", n.ID, time.Duration(first.T))})
 	}

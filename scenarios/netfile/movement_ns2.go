@@ -49,7 +49,9 @@ func (l *locator) ns2(text string) {
 		if missing := slices.Index(c.lines[:], 0); missing >= 0 {
 			r.problem(n.Line, "", nil, "%s has no start position; add $node_(%s) set %c_ METRES", n.ID, n.ID[1:], "XY"[missing])
 		}
-		n.Track = c.track()
+		if n.Track = c.track(); len(c.moves) > 0 {
+			n.Last = c.moves[len(c.moves)-1].T
+		}
 	}
 }
 

@@ -55,8 +55,14 @@ const (
 )
 
 // ContentsOf guesses whether a file holds positions or movement. Some tables of links look
-// the same, so ask only about a file that Parse refuses.
-func ContentsOf(data []byte, assume Assumptions) Contents {
+// the same, so ask only about a file that Parse refuses. format is "" for an unknown extension.
+func ContentsOf(format Format, data []byte, assume Assumptions) Contents {
+	if format == Movements {
+		return Movement
+	}
+	if format != "" && format != CSV && format != Log {
+		return OtherContents
+	}
 	text, _, _ := Text(data, assume.Encoding)
 	noSuggestion := func(string, []string) string { return "" }
 	has := func(columns ...Column) bool {

@@ -200,7 +200,7 @@ func TestContentsOf(t *testing.T) {
 		"1,100,200\n2,150,300\n":          OtherContents,
 		"0 1 5\n0 2 7\n":                  OtherContents,
 	} {
-		assert.Equal(t, want, ContentsOf([]byte(text), Assumptions{}), text)
+		assert.Equal(t, want, ContentsOf(CSV, []byte(text), Assumptions{}), text)
 	}
 }
 
@@ -224,7 +224,7 @@ func fuzzLocated(f *testing.F, parse locatedParser, seeds ...string) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		var problems []Problem
 		nodes := parse(data, testRules(200, 0, &problems))
-		ContentsOf(data, Assumptions{})
+		ContentsOf(CSV, data, Assumptions{})
 		text, _, _ := Text(data, "")
 		bad := false
 		for _, p := range problems {
