@@ -28,10 +28,13 @@ type Envelope struct {
 	Key     sim.Key // for random draws
 	Flow    trace.Flow
 	N       int64
-	Control bool       // of a routing protocol: it crosses a single link
-	Flooded bool       // under adaptive routing, the previous hop flooded it; only a sinkhole reads this
-	Sent    clock.Time // true time of submission
-	Copy    int32      // 1: the duplicate that the last link made
+	Control bool // of a routing protocol: it crosses a single link
+	Flooded bool // under adaptive routing, the previous hop flooded it; only a sinkhole reads this
+
+	SprayCopies int32 // under spray_and_wait, the copies that the previous hop gave away with it
+
+	Sent clock.Time // true time of submission
+	Copy int32      // 1: the duplicate that the last link made
 
 	Hint int32  // see trace.Event
 	row  uint32 // index at which a SeenStore last found the id; may be stale

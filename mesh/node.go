@@ -102,8 +102,8 @@ type Act struct {
 	Envelope *Envelope
 	To       []sim.NodeID  // Send
 	After    time.Duration // Wake, WakeOwn, by the node's own clock
-	Tag      uint64        // Wake, WakeOwn; Tell, Offer, Hand: index in Facts
-	Mark     *trust.Mark   // Note
+	Tag      uint64        // Wake, WakeOwn; Tell, Offer, Hand, Store: index in Facts; SendStored: earlier transfers
+	Mark     *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
 	Because  []*trust.Mark // Tell
 	Kept     time.Duration // Send: how long an adversary delayed it, by its own clock
 }
@@ -122,6 +122,9 @@ const (
 	ActHand
 	ActHalt
 	ActWakeOwn
+	ActStore      // Envelope enters the node's store; see package dtn
+	ActSendStored // the stored Envelope goes to one neighbour
+	ActDropStored // the stored Envelope is dropped
 )
 
 // Send hands the envelope to the links to the given neighbours, one copy each. The

@@ -20,7 +20,7 @@ const MaxHopLimit = 255
 const controlHops = 1
 
 // Config configures a Router. All fields are required except Gate, Memory, Codec, Ranking,
-// SharedUplink and, without Protocols, Author.
+// SharedUplink, Carries and, without Protocols, Author.
 type Config struct {
 	Self       sim.NodeID
 	Neighbours []sim.NodeID     // in ascending order, each once, without Self; not modified
@@ -38,6 +38,7 @@ type Config struct {
 
 	Ranking      sim.Ranking // of the run; decides between peers that are equally good
 	SharedUplink bool        // the copies of an envelope wait for each other, so their order is a choice too
+	Carries      bool        // a store around the router detects duplicates, except those of control envelopes
 }
 
 // Router is the built-in node. It signs what its application submits, drops what it
@@ -48,6 +49,7 @@ type Router struct {
 	self         sim.NodeID
 	maxHops      int32
 	shuffles     bool // the copies of an envelope are sent in random order
+	carries      bool
 	gate         Gate
 	pins         map[sim.NodeID]*envelopeKey // keys that replaced those in the keyring
 	keyring      *Keyring
@@ -92,6 +94,7 @@ func NewRouter(c Config) (*Router, error) {
 		protocols:    protocols,
 		ranking:      c.Ranking.Of(c.Self),
 		shuffles:     c.SharedUplink && c.Ranking.Random(),
+		carries:      c.Carries,
 	}
 	c.Memory.assign(&r.seen, c.Self, c.SeenMax)
 	protocols.ctx.router = r
@@ -172,7 +175,13 @@ func (r *Router) submit(now clock.Time, e *Envelope, out *Outbox) {
 // arrive delivers or forwards an envelope, or both, unless it must be dropped.
 func (r *Router) arrive(now clock.Time, in *Input, out *Outbox) {
 	e := in.Envelope
-	if reason := r.admit(now, e, in.From); reason != trace.NoReason {
+	var reason trace.Reason
+	if r.carries && !e.Control {
+		reason = r.admitCarried(now, e, in.From)
+	} else {
+		reason = r.admit(now, e, in.From)
+	}
+	if reason != trace.NoReason {
 		out.Drop(e, reason)
 		return
 	}
@@ -216,6 +225,19 @@ func (r *Router) admit(now clock.Time, e *Envelope, from sim.NodeID) trace.Reaso
 	}
 	r.seen.insert(e)
 	if r.gate != nil {
+		r.gate.Hear(e.Origin, now)
+	}
+	return trace.NoReason
+}
+
+// admitCarried is admit without the seen set: a message that has left a store may enter it again.
+func (r *Router) admitCarried(now clock.Time, e *Envelope, from sim.NodeID) trace.Reason {
+	switch {
+	case r.Blocked(from), r.Blocked(e.Origin):
+		return trace.Blocked
+	case !r.verify(e):
+		return trace.BadSignature
+	case r.gate != nil:
 		r.gate.Hear(e.Origin, now)
 	}
 	return trace.NoReason

@@ -12,6 +12,7 @@ import "meshsim/sim"
 type Ledger struct {
 	table  recordTable
 	copies copySet
+	stored map[storedCopy]bool // nil until a node stores a copy
 
 	endedCopies
 	created, open int64
@@ -107,6 +108,8 @@ func (l *Ledger) onOther(e *Event) {
 	l.current = step{}
 	if e.Kind == NodeUp && e.Lose >= LoseState {
 		l.table.removeMark(processedAt(e.Node))
+	} else if e.Kind == StorePut {
+		l.onStorePut(e)
 	}
 }
 
@@ -166,6 +169,7 @@ func (l *Ledger) onForwarded(e *Event, r *record) {
 	handOver := copyHash(id, path, HandOver)
 	l.created += int64(e.Copies)
 	switch {
+	case (l.stored != nil || e.Copies == 0) && l.forwardsStored(e, r, held, handOver):
 	case e.Injected:
 		l.begin(r, handOver, e.Copies)
 	case r.consumed == held:
@@ -209,6 +213,9 @@ func (l *Ledger) onDropped(e *Event, r *record) {
 	}
 	hash := copyHash(e.ID.Hash(), path, copy)
 	l.end(r, hash, notOpen)
+	if e.Peer == sim.NoNode {
+		l.onDroppedAlone(e)
+	}
 	if e.Reason.ByHandler() { // like a delivery: a broadcast may be forwarded
 		l.visit(e, r)
 		r.consumed = hash

@@ -12,6 +12,7 @@ const (
 	HCP            = "HCP"
 	RTT            = "RTT"
 	SharedMemory   = "shared memory"
+	Store          = "store"
 )
 
 // All lists the message types of all protocols. It must not be modified.
@@ -67,6 +68,18 @@ var All = []Type{
 		"SYNC_GRAPH_CHUNK", SharedMemory,
 		`{"chunk":[{"author":"n1","id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","text":"xxxx"}],"chunk_size":1,"end":65,"log":1,"position":64,"since":64}`,
 		"carries the next batch of requested records",
+	),
+
+	message(
+		"STORE_OFFER", Store,
+		`{"first":true,"messages":[{"bytes":1000,"destination":"n2","id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","ppb":500000000},{"bytes":40,"destination":"*","id":"123e4567-e89b-42d3-a456-426614174000"}],"seqno":7}`,
+		"lists stored messages that the neighbour may ask for; under prophet, `ppb` is the sender's delivery predictability in billionths",
+	),
+	message("STORE_WANT", Store, `{"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","seqno":7}`, "asks for the message with this `id`, acknowledges the offer or table with this `seqno`, or both"),
+	message("STORE_GONE", Store, `{"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7"}`, "reports that a requested message is no longer available"),
+	message(
+		"STORE_TABLE", Store, `{"first":true,"predictabilities":[{"destination":"n2","ppb":500000000}],"seqno":7}`,
+		"under prophet, lists the sender's delivery predictabilities in billionths",
 	),
 }
 

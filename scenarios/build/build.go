@@ -44,6 +44,9 @@ type Builder struct {
 	hosts      []nodeHost    // by node; nil if there are none
 	params     nodeParams
 	ranking    sim.Ranking // decides ties between nodes
+
+	storeSizes map[string]*schema.QueueSize // by node id; nil until a store is built
+	linkMTUs   map[[2]sim.NodeID]int64      // likewise, by link
 }
 
 // NewBuilder returns the builder for a valid scenario and its graph.

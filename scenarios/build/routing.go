@@ -5,6 +5,7 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/mesh/adaptive"
+	"meshsim/mesh/dtn"
 	"meshsim/scenarios/world"
 )
 
@@ -41,8 +42,9 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 		return nil, err
 	}
 	running = append(running, further...)
+	carrier, carries := policy.(*dtn.Carrier)
 	node, err := mesh.NewRouter(mesh.Config{
-		Gate: parts.gate,
+		Gate: parts.gate, Carries: carries,
 		Self: env.Self, Neighbours: env.Neighbours, Registry: registry, Policy: policy, Protocols: running, Author: env.Author,
 		MaxHops: int(r.MaxHops), SeenMax: int(r.SeenMax), Memory: env.Memory, Identity: env.Identity, Keyring: env.Keyring,
 		Codec: b.wire, Ranking: b.ranking, SharedUplink: b.Mesh.Nodes[env.Self].Uplink.Bandwidth > 0,
@@ -57,12 +59,19 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	if learner, ok := policy.(*adaptive.Routing); ok {
 		wrapped = learner.Wrap(wrapped, node)
 	}
+	if carries {
+		wrapped = carrier.Wrap(wrapped, node)
+	}
 	return b.rateLimited(wrapped), nil
 }
 
 // routing returns the forwarding policy of a node, and its routing protocol, if any.
 func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Protocol) {
 	r := &b.Scenario.Routing
+	if r.Stores() {
+		carrier := b.carrier(env)
+		return carrier, []mesh.Protocol{carrier}
+	}
 	flood := mesh.Flood{Fanout: int(r.Fanout), Chance: env.Gossip}
 	single := func(p *mesh.SinglePath, protocols ...mesh.Protocol) (mesh.ForwardingPolicy, []mesh.Protocol) {
 		p.Flood = flood

@@ -66,7 +66,7 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"handshakes with everyone at once", scenariotest.Ring + "[[traffic]]\nkind = \"handshakes\"\nto = \"*\"\ninterval = \"1s\"\n", `x.toml:8: traffic[0].to = "*": is a broadcast; allowed with handshakes: ids, "random", "each"`},
 	{"handshakes from a file", scenariotest.Ring + "[[traffic]]\nkind = \"handshakes\"\nfile = \"flows.csv\"\n", `x.toml:8: traffic[0].file = "flows.csv": applies only to the kind messages; allowed with handshakes: from, to and arrivals`},
 	{"word not in the list", scenariotest.Ring + "[routing]\nstrategy = \"ospf\"\n", `x.toml:7: routing.strategy = "ospf": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector adaptive`},
-	{"near word", scenariotest.Ring + "[routing]\nstrategy = \"flod\"\n", `x.toml:7: routing.strategy = "flod": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector adaptive (did you mean "flood"?)`},
+	{"near word", scenariotest.Ring + "[routing]\nstrategy = \"flod\"\n", `x.toml:7: routing.strategy = "flod": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector adaptive epidemic spray_and_wait prophet contact_graph (did you mean "flood"?)`},
 	{"table for a value", scenariotest.Ring + "[link.loss]\na = 1\n", `x.toml:6: link.loss = {…}: is a table; allowed: a percentage such as "1.5%"`},
 	{"value for a table", "link = 3\n" + scenariotest.Ring, `x.toml:1: link = 3: is an integer; allowed: a table [link]`},
 	{"table for tables", scenariotest.Ring + "[traffic]\nkind = \"messages\"\n", `x.toml:6: traffic = {…}: is a table; allowed: tables [[traffic]]`},

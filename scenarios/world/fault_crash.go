@@ -48,6 +48,9 @@ func (c Crash) begin(w *World, id netmodel.FaultID, cause uint64) {
 	w.reportRoutes(cause)
 	if c.Lose >= trace.LoseState {
 		w.forgetBlocks(c.Nodes, cause)
+		for _, node := range c.Nodes { // also those that were down already
+			w.loseStore(node, id)
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"meshsim/sim"
 	"meshsim/sim/planted"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
 // Stop is the reason why Run returned.
@@ -153,6 +154,7 @@ func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int
 		for _, e := range w.nodes[i].kept {
 			f(e.ID, w.pathOf(e), e.Copy, trace.AtNode)
 		}
+		w.eachStored(sim.NodeID(i), func(e *mesh.Envelope, _ *trust.Mark) { f(e.ID, w.pathOf(e), e.Copy, trace.AtNode) })
 		w.nodes[i].eachWaiting(func(d *deferred) {
 			if d.in.Kind == mesh.Arrive {
 				f(d.in.Envelope.ID, w.pathOf(d.in.Envelope), d.in.Envelope.Copy, trace.AtPausedNode)

@@ -123,13 +123,9 @@ func (w *World) discardInput(id sim.NodeID, in *mesh.Input, why trace.Reason, fa
 // dropAtNode drops a packet that has reached a node, on behalf of a fault.
 func (w *World) dropAtNode(id sim.NodeID, e *mesh.Envelope, why trace.Reason, fault netmodel.FaultID, cause uint64) {
 	w.fill(e)
-	from := sim.NoNode
-	if n := len(w.path); n > 1 {
-		from = w.path[n-2]
-	}
 	w.event.Reason, w.event.Layer = why, trace.Node
 	w.addCause(fault)
-	w.emitEnvelope(trace.EnvelopeDropped, id, from, cause)
+	w.emitEnvelope(trace.EnvelopeDropped, id, w.previousHop(), cause)
 	w.recycle(e)
 }
 

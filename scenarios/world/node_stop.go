@@ -24,6 +24,7 @@ func (w *World) retired(id sim.NodeID) bool {
 // retire stops a node as a crash would, but for good.
 func (w *World) retire(id sim.NodeID) {
 	p := &w.nodes[id]
+	defer w.loseStore(id, netmodel.NoFault)
 	if p.started = false; !p.up { // the end of a crash restarts only nodes that have started
 		return
 	}

@@ -128,6 +128,12 @@ func (w *World) perform(id sim.NodeID, a *mesh.Act) {
 		w.engine.Halt()
 	case mesh.ActNote:
 		a.Mark.Set(w.current.causeOfActs())
+	case mesh.ActStore:
+		w.store(id, a)
+	case mesh.ActSendStored:
+		w.sendStored(id, a)
+	case mesh.ActDropStored:
+		w.dropStored(id, a)
 	}
 }
 

@@ -1,0 +1,29 @@
+// Package dtn implements the store-carry-forward strategies of delay-tolerant networks.
+// docs/protocols.md, "Stores", has the rules.
+//
+// Start with carrier.go, which connects a store and a strategy to a node. store.go has capacity
+// and lifetimes, and knows nothing of neighbours. exchange.go and exchange_wants.go are the two
+// sides of the protocol that epidemic, spray_and_wait and prophet share, messages.go has its
+// payloads, and prophet.go has the delivery predictabilities.
+//
+// # Events
+//
+// A stored message is one copy in flight, held by its node. These events describe every change
+// of a store:
+//
+//   - A message enters by store_put, with copies ≥ 1 (always 1, except under spray_and_wait). The
+//     cause is its envelope_sent or the envelope_transmitted that brought it. A broadcast that was
+//     delivered at the node, or a copy that an adversary altered or delayed, first has an
+//     envelope_forwarded with copies = 0, which is then the cause.
+//   - A transfer is an envelope_forwarded with copies = 1, also at the origin. Its cause is the
+//     message's first store_put at the node; the input that triggered it is in because. The
+//     stored copy stays, and the transmitted copy is a new one.
+//   - A transfer that takes copies along directly follows another store_put for the same id, with
+//     the copies that remain. If none remain, as under contact_graph, the message leaves the store
+//     with that transfer, and used no longer includes it.
+//   - Otherwise a message leaves by an envelope_dropped without a peer, with the reason
+//     buffer_full, expired or node_down. Evictions precede the store_put that they make room for.
+//
+// A copy that a store refuses has no store_put. It is dropped as duplicate, expired or
+// buffer_full, with the previous hop as peer, unless it is a broadcast that was just delivered.
+package dtn

@@ -1,0 +1,143 @@
+package dtn
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/sim"
+)
+
+// Prophet holds the parameters of PRoPHET (RFC 6693), as in the table [store.prophet].
+type Prophet struct {
+	First, Encounter, Threshold, Delta, Beta, Gamma sim.Ratio
+	Unit, Typical                                   time.Duration
+}
+
+// NewProphet returns a carrier that gives a message to each neighbour that is more likely to
+// deliver it.
+func NewProphet(c Config, p Prophet) *Carrier {
+	x := newExchange(c)
+	x.prophet = &predictabilities{Prophet: p, self: c.Self}
+	x.prophet.logGamma = sim.Log(uint64(max(p.Gamma, 1))) - sim.Log(uint64(sim.One))
+	return x.Carrier
+}
+
+// predictabilities estimates how likely a node is to deliver a message to each destination.
+type predictabilities struct {
+	Prophet
+	self     sim.NodeID
+	logGamma float64
+	table    []prediction // ordered by destination
+	aged     clock.Time   // time at which the table's values hold
+}
+
+// prediction is the delivery predictability of one destination.
+type prediction struct {
+	destination sim.NodeID
+	value       float64
+	met         bool // the node has met the destination itself
+	lastMet     clock.Time
+}
+
+func fraction(r sim.Ratio) float64 { return float64(r) / float64(sim.One) }
+func ratio(v float64) sim.Ratio    { return sim.Ratio(v * float64(sim.One)) }
+
+// decay returns the factor by which the table's values have aged.
+func (p *predictabilities) decay(now clock.Time) float64 {
+	if now <= p.aged { // the clock may have been set back
+		return 1
+	}
+	return sim.Exp(p.logGamma * float64(now.Sub(p.aged)) / float64(p.Unit))
+}
+
+func (p *predictabilities) age(now clock.Time) {
+	decay := p.decay(now)
+	for i := range p.table {
+		p.table[i].value = float64(p.table[i].value * decay)
+	}
+	p.aged = now
+}
+
+func (p *predictabilities) search(destination sim.NodeID) (int, bool) {
+	return slices.BinarySearchFunc(p.table, destination, func(e prediction, d sim.NodeID) int { return cmp.Compare(e.destination, d) })
+}
+
+// entry returns the prediction for a destination, which it adds if necessary.
+func (p *predictabilities) entry(destination sim.NodeID) *prediction {
+	i, found := p.search(destination)
+	if !found {
+		p.table = slices.Insert(p.table, i, prediction{destination: destination})
+	}
+	return &p.table[i]
+}
+
+// of returns the predictability of a destination.
+func (p *predictabilities) of(now clock.Time, destination sim.NodeID) sim.Ratio {
+	i, found := p.search(destination)
+	if !found {
+		return 0
+	}
+	return ratio(float64(p.table[i].value * p.decay(now)))
+}
+
+// annotate adds the node's predictabilities to an offer.
+func (p *predictabilities) annotate(now clock.Time, offer []offered) {
+	for i := range offer {
+		offer[i].predictability = p.of(now, offer[i].destination)
+	}
+}
+
+// meet counts an encounter with a peer. The table must be aged.
+func (p *predictabilities) meet(now clock.Time, peer sim.NodeID) {
+	e, weight := p.entry(peer), fraction(p.Encounter)
+	if since := max(0, now.Sub(e.lastMet)); e.met && since < p.Typical {
+		weight = float64(weight*float64(since)) / float64(p.Typical)
+	}
+	if e.value == 0 || e.value < fraction(p.Threshold) {
+		e.value = fraction(p.First)
+	} else {
+		e.value += float64(max(0, 1-fraction(p.Delta)-e.value) * weight)
+	}
+	e.met, e.lastMet = true, now
+}
+
+// learn applies the transitive rule to a peer's table. The node's table must be aged.
+func (p *predictabilities) learn(peer sim.NodeID, table []prediction) {
+	toPeer := p.entry(peer).value
+	for _, theirs := range table {
+		if theirs.destination != p.self {
+			e := p.entry(theirs.destination)
+			e.value = max(e.value, float64(toPeer*fraction(ratio(theirs.value)))*fraction(p.Beta))
+		}
+	}
+}
+
+// sendTable begins a contact under prophet. The offers follow when the peer's table has arrived.
+func (x *exchange) sendTable(c *mesh.Context, t *contact) {
+	x.prophet.age(c.Now)
+	table := slices.Clone(x.prophet.table)
+	for first := true; first || len(table) > 0; first = false {
+		n := fitting(t.mtu, table, func(e prediction) int { return len(x.config.Names[e.destination]) })
+		x.advertise(c, &advert{contact: t, first: first, isTable: true, table: table[:n]})
+		table = table[n:]
+	}
+}
+
+func (x *exchange) takeTable(c *mesh.Context, t *contact, p *payload) {
+	if x.prophet == nil {
+		return
+	}
+	x.prophet.age(c.Now)
+	if !t.met {
+		t.met = true
+		x.prophet.meet(c.Now, t.peer)
+	}
+	x.prophet.learn(t.peer, p.table)
+	x.ask(c, t, p.seqno)
+	if p.first {
+		x.offerStore(c, t, false)
+	}
+}

@@ -1,0 +1,128 @@
+package dtn
+
+import (
+	"container/heap"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// Limits bounds a store.
+type Limits struct {
+	Size       int64         // in messages, or in bytes if Bytes is set; negative means unlimited
+	Bytes      bool          // Size counts payload bytes
+	DropNewest bool          // a full store refuses new messages instead of evicting old ones
+	Lifetime   time.Duration // from a message's creation, by the node's clock; 0 means unlimited
+}
+
+// item is a stored message.
+type item struct {
+	envelope mesh.Envelope
+	copies   int32      // 0 after it has left the store
+	tries    uint64     // transfers so far
+	put      trust.Mark // its store_put event
+	summary  []byte     // its JSON in an offer; nil until it is first offered
+
+	older, newer *item
+	expiryIndex  int
+}
+
+// store holds a node's messages in order of entry.
+type store struct {
+	Limits
+	byID           map[trace.EnvelopeID]*item
+	oldest, newest *item
+	used           int64
+	expiry         expiryHeap // empty without a lifetime
+}
+
+// weight returns the part of the store's size that a message takes.
+func (s *store) weight(e *mesh.Envelope) int64 {
+	if s.Bytes {
+		return e.Size
+	}
+	return 1
+}
+
+func (s *store) hasRoom(e *mesh.Envelope) bool { return s.Size < 0 || s.used+s.weight(e) <= s.Size }
+
+// timeLeft returns the rest of a message's lifetime. The store must have a lifetime.
+func (s *store) timeLeft(now clock.Time, e *mesh.Envelope) time.Duration {
+	return s.Lifetime - now.Sub(e.Created)
+}
+
+func (s *store) expired(now clock.Time, e *mesh.Envelope) bool {
+	return s.Lifetime > 0 && s.timeLeft(now, e) <= 0
+}
+
+// refusal returns why the store can't take a message, even after evictions.
+func (s *store) refusal(now clock.Time, e *mesh.Envelope) trace.Reason {
+	switch {
+	case s.byID[e.ID] != nil:
+		return trace.Duplicate
+	case s.expired(now, e):
+		return trace.Expired
+	case !s.hasRoom(e) && (s.DropNewest || s.weight(e) > s.Size):
+		return trace.BufferFull
+	}
+	return trace.NoReason
+}
+
+func (s *store) add(it *item) {
+	s.byID[it.envelope.ID] = it
+	s.used += s.weight(&it.envelope)
+	if it.older = s.newest; it.older != nil {
+		it.older.newer = it
+	} else {
+		s.oldest = it
+	}
+	s.newest = it
+	if s.Lifetime > 0 {
+		heap.Push(&s.expiry, it)
+	}
+}
+
+func (s *store) remove(it *item) {
+	delete(s.byID, it.envelope.ID)
+	s.used -= s.weight(&it.envelope)
+	if it.older != nil {
+		it.older.newer = it.newer
+	} else {
+		s.oldest = it.newer
+	}
+	if it.newer != nil {
+		it.newer.older = it.older
+	} else {
+		s.newest = it.older
+	}
+	it.copies, it.older, it.newer = 0, nil, nil
+	if s.Lifetime > 0 {
+		heap.Remove(&s.expiry, it.expiryIndex)
+	}
+}
+
+// expiryHeap has the item that expires first on top.
+type expiryHeap []*item
+
+func (h expiryHeap) Len() int           { return len(h) }
+func (h expiryHeap) Less(i, j int) bool { return h[i].envelope.Created < h[j].envelope.Created }
+
+func (h expiryHeap) Swap(i, j int) {
+	h[i], h[j] = h[j], h[i]
+	h[i].expiryIndex, h[j].expiryIndex = i, j
+}
+
+func (h *expiryHeap) Push(v any) {
+	it := v.(*item)
+	it.expiryIndex, *h = len(*h), append(*h, it)
+}
+
+func (h *expiryHeap) Pop() any {
+	last := len(*h) - 1
+	it := (*h)[last]
+	(*h)[last], *h = nil, (*h)[:last]
+	return it
+}
