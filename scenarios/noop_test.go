@@ -82,7 +82,7 @@ func TestNothingIsANoOp(t *testing.T) {
 // does it does in [[links]] and in link_set too, and what a key of [node_defaults]
 // does, in [[node]].
 func allNoops() []noop {
-	table := slices.Concat(noops, trustNoops, sessionNoops)
+	table := slices.Concat(noops, trustNoops, sessionNoops, fieldNoops)
 	all := slices.Clone(table)
 	for _, row := range table {
 		key, ofLink := strings.CutPrefix(row.feature, "link.")
@@ -256,5 +256,6 @@ var noopFiles = fstest.MapFS{
 	"silence.csv":  {Data: []byte("source,destination,start,interval,size,count\na,b,0ms,10ms,77,1\n")},
 	"latency.csv":  {Data: []byte("latency,weight\n10ms,3\n30ms,1\n")},
 	"size.csv":     {Data: []byte("size,weight\n50,1\n250,1\n")},
+	"visit.csv":    {Data: []byte("time,node,x,y\n0,b,200,0\n1,b,0,0\n")},
 	"recorded.csv": {Data: []byte("time,latency\n0s,10ms\n200ms,30ms\n")},
 }

@@ -58,6 +58,11 @@ var MetricDocs = map[string]string{
 	"store.peak":                  "most messages that one store held after the warm-up",
 	"store.peak_bytes":            "most bytes that one store held after the warm-up",
 
+	"mobility":             "The contacts in a [field](../mobility.md) after the warm-up. They ignore faults and the extra identities of adversaries. The result has them only for a field, and expectations can read them only in `at_end`.",
+	"mobility.contacts":    "intervals in which a pair of nodes was linked, including those that began during the warm-up or outlasted the run",
+	"mobility.contact_ns":  "length of a contact, cut off at the warm-up and at the end of the run. None is censored",
+	"mobility.degree.mean": "number of neighbours, averaged over nodes and time",
+
 	"links":               "Traffic that links accepted from nodes. Duplicates created by a link don't count.",
 	"links.transmissions": "packets accepted",
 	"links.bytes":         "bytes accepted, including headers",

@@ -248,6 +248,7 @@ var countGroups = []struct {
 	{"sessions", (*Metrics).fillSessions},
 	{"memory", (*Metrics).fillMemory},
 	{"store", (*Metrics).fillStore},
+	{"mobility", (*Metrics).fillMobility},
 }
 
 // FillGroup updates one part of a summary by its JSON key, such as "trust", without latencies.

@@ -49,6 +49,9 @@ type MetricsConfig struct {
 	// Stores describes the nodes' stores. It is nil if they have none.
 	Stores *StoreConfig
 
+	// Field is nil unless the topology is a field.
+	Field *FieldConfig
+
 	// Header returns the number of bytes that the link between two nodes adds to an
 	// envelope.
 	Header func(from, to sim.NodeID) int64

@@ -20,6 +20,8 @@ type Summary struct {
 
 	Store *StoreSummary `json:"store,omitempty"` // nil if the nodes have no stores
 
+	Mobility *MobilitySummary `json:"mobility,omitempty"` // nil unless the topology is a field and the run has ended
+
 	Programs map[string]map[string]float64 `json:"programs,omitempty" expr:"-"` // numbers that programs reported, by node and name
 }
 

@@ -157,7 +157,7 @@ func (b *Builder) Config() (world.Config, error) {
 			From: clock.Time(s.Measure.Warmup), To: clock.Time(s.Duration - s.Measure.Drain), Classes: b.classes(), Entries: b.entries(),
 		},
 	}
-	c.Metrics.CutOff = cutOff(b.Mesh, c.Dishonest)
+	c.Metrics.CutOff, c.Metrics.Field = cutOff(b.Mesh, c.Dishonest), b.fieldContacts()
 	if s.Wire.Signatures == string(mesh.Ed25519) {
 		c.Signatures = b.wire
 	}

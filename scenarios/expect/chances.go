@@ -22,6 +22,7 @@ const (
 	Sessions    Subject = "sessions"
 	Records     Subject = "records"
 	Stores      Subject = "stores"
+	Field       Subject = "field"
 )
 
 // chance says what a metric that counts mistakes or losses needs to be more than 0. A

@@ -16,6 +16,7 @@ type metrics struct {
 	classes  []*classCopy
 	optional []optionalGroup
 	settled  int64    // 1 if trust has converged after at least one change, else 0
+	inField  int64    // 1 if the summary has the metrics of a field, else 0
 	latency  bool     // an expression reads a latency before the end
 	watched  []string // top-level groups that expressions read before the end
 	ended    bool
@@ -73,6 +74,7 @@ func (m *metrics) index(classes, flows []string) {
 	m.guardLatency("trust.distrust_ns", &m.sum.Trust.DistrustNS.Count, "no liar was blocked")
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
 	m.byPath["store.transfers_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
+	m.guardMobility()
 	m.guardDefences()
 	m.boundProtocols()
 	m.byPath["trust.converged_at_ns"].over(&m.settled, "trust did not converge")
@@ -105,6 +107,15 @@ func (m *metrics) index(classes, flows []string) {
 		last := new(box[float64])
 		m.leaf("control_bytes", group, &metric{get: func() any { return last.of(float64(m.sum.ControlBytes[group])) }})
 	}
+}
+
+// guardMobility leaves the mobility metrics undefined outside a field.
+func (m *metrics) guardMobility() {
+	m.each("mobility", func(_ string, l *metric) {
+		l.over(&m.inField, "the topology is not a field")
+		l.atEnd = true
+	})
+	m.guardLatency("mobility.contact_ns", m.byPath["mobility.contacts"].at.(*int64), "no two nodes of a field were in contact")
 }
 
 // guardDefences sets the denominators of the ratios that compare defences.
@@ -304,7 +315,10 @@ func (m *metrics) refresh() {
 			g.copy.Set(g.pointer.Elem())
 		}
 	}
-	m.settled = 0
+	m.settled, m.inField = 0, 0
+	if m.sum.Mobility != nil {
+		m.inField = 1
+	}
 	if t := &m.sum.Trust; t.Converged && t.Transitions > 0 {
 		m.settled = 1
 	}

@@ -20,6 +20,7 @@ var optionalMetrics = []struct {
 	metrics string // names separated by spaces; a group stands for all in it
 }{
 	{Stores, "store drops.buffer_full traffic.lost_by.buffer_full"},
+	{Field, "mobility"},
 }
 
 // subjectOf returns the subject of an optional metric, or "".

@@ -43,7 +43,13 @@ var metricExplainers = []struct {
 	{"trust.false_positive_ratio", pairsOf("trust.false_blocked")},
 	{"trust.converged trust.converged_at_ns", (*failureExplainer).convergence},
 	{"memory.behind memory.completeness", (*failureExplainer).memoryNodes},
+	{"mobility", (*failureExplainer).contacts},
 	{"handshakes trust claims sessions memory", (*failureExplainer).occurrences},
+}
+
+// contacts explains a mobility metric by the changes of the links.
+func (q *failureExplainer) contacts(expect.Read, clock.Time) error {
+	return q.history("changes of links", func(e *trace.Event) bool { return e.Kind == trace.LinkUp || e.Kind == trace.LinkDown })
 }
 
 // pairsOf explains a ratio by the pairs that some other metrics count.

@@ -28,6 +28,9 @@ var neverNonZero = map[string]string{
 	"drops.loop":    "a built-in node never passes on an envelope that is for itself",
 	"drops.program": "needs an external program; counted like every other reason",
 
+	"mobility.contact_ns.censored":      "contacts are cut off instead",
+	"mobility.contact_ns.censored_mean": "contacts are cut off instead",
+
 	"trust.evicted.polls": "needs more than maxEvents events; counted like every other list",
 }
 
@@ -91,6 +94,7 @@ func evaluate(r *run) metrics {
 	r.claims(m)
 	r.claimMessages(m, copies)
 	r.memory(m)
+	r.mobility(m)
 	return m
 }
 

@@ -15,6 +15,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
 	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 }) ||
 		slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.Lie); return is })
+	_, field := s.Topology.Kind.(schema.FieldTopology)
 	var all []expect.Subject
 	for _, row := range []struct {
 		subject expect.Subject
@@ -30,6 +31,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		{expect.Sessions, s.Session.Enabled},
 		{expect.Records, schema.HasTraffic[schema.Reflections](s)},
 		{expect.Stores, s.Routing.Stores()},
+		{expect.Field, field},
 	} {
 		if row.present {
 			all = append(all, row.subject)
