@@ -247,6 +247,7 @@ var volumes = []string{
 	"traffic.hops.mean", "traffic.waiting.links", "links.transmissions", "links.bytes", "control.envelopes", "control.transmissions",
 	"control.bytes", "handshakes.deferred", "trust.transitions", "trust.convinced", "claims.false_received", "memory.records",
 	"data.transmissions", "data.bytes", "control_bytes.",
+	"mobility.contacts", "mobility.contact_ns.", "mobility.degree.mean",
 }
 
 // judge runs a mesh with each expression in two forms, and returns the results of at_end
