@@ -189,9 +189,9 @@ var (
 
 	// Stores.
 	fieldStoredCopies = integerField("copies", func(p *Payload) *int32 { return &p.Copies },
-		"under spray_and_wait, the number of copies that the stored message stands for")
+		"copies that the node holds: 1, or more under spray_and_wait; 0 if the next transfer takes the last one")
 	fieldUsed = integerField("used", func(p *Payload) *int64 { return &p.Used },
-		"messages in the store, including this one; bytes if the store's size is in bytes")
+		"messages in the store afterwards; bytes if the store's size is in bytes")
 
 	// Programs.
 	fieldEventType = textField("event_type", func(p *Payload) *string { return &p.What },

@@ -41,7 +41,7 @@ var kindDocs = [kindCount]string{
 
 	TransmissionRescheduled: "a fault changes the rate of the link from node to peer, which reschedules a packet that is not yet fully transmitted; the cause is the packet's `envelope_transmitted`",
 	Evicted:                 "one of the node's bounded lists is full and evicts its oldest entry, which was unfinished work involving peer",
-	StorePut:                "the node puts a message into its store, where it waits for a contact",
+	StorePut:                "the node puts a message into its store, where it waits for a contact; also precedes a transfer that takes some of its copies",
 }
 
 // Doc describes events of this kind, in Markdown.

@@ -62,7 +62,6 @@ type StoreConfig struct {
 	Sizes    []StoreSize   // by node
 	Lifetime time.Duration // of a message; 0: unlimited
 	Copies   int64         // of a message, under spray_and_wait; 0: unlimited
-	Moves    bool          // a message leaves a store when it is sent, as under contact_graph
 }
 
 // StoreSize is the capacity of a store, or the part of it that is used.

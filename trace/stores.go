@@ -18,7 +18,7 @@ type Stores struct {
 	metrics *Metrics
 
 	used     []StoreSize // by node
-	losses   []int       // by node: crashes in which it lost its state
+	received []int       // by node: messages delivered to it; a loss of state counts as many as it can remember
 	messages map[EnvelopeID]*storedMessage
 	sweepAt  int // number of messages at which finished ones are forgotten
 
@@ -29,23 +29,17 @@ type Stores struct {
 
 // storedMessage is an envelope that stores may hold.
 type storedMessage struct {
-	size        int64
-	application bool
-	sent, last  clock.Time           // of its first and its latest event
-	holders     map[sim.NodeID]int64 // with their numbers of copies
-	copies      int64                // the sum of these
-	arriving    []arrivingCopy
-	receivers   map[sim.NodeID]int // with their Stores.losses at the delivery
+	size                   int64
+	origin                 sim.NodeID
+	application, broadcast bool
+	sent, last             clock.Time           // of its first and its latest event
+	holders                map[sim.NodeID]int64 // with their numbers of copies
+	copies                 int64                // the sum of these
+	receivers              map[sim.NodeID]int   // with their Stores.received at the delivery
 
 	// multiplied is true if an adversary sent a packet, or a link duplicated one. Honest nodes
 	// can then store more copies than the origin had.
 	multiplied bool
-}
-
-// arrivingCopy is a packet on a link.
-type arrivingCopy struct {
-	to   sim.NodeID
-	hash uint64 // see CopyHash
 }
 
 // NewStores returns the checker of "store", and makes it the source of m's store metrics. The
@@ -53,7 +47,7 @@ type arrivingCopy struct {
 func NewStores(m *Metrics, names []string) *Stores {
 	m.stores = &Stores{
 		violationLog: newViolationLog("store", names), cfg: m.cfg.Stores, metrics: m,
-		used: make([]StoreSize, len(names)), losses: make([]int, len(names)), messages: map[EnvelopeID]*storedMessage{},
+		used: make([]StoreSize, len(names)), received: make([]int, len(names)), messages: map[EnvelopeID]*storedMessage{},
 	}
 	return m.stores
 }
@@ -62,6 +56,14 @@ func NewStores(m *Metrics, names []string) *Stores {
 // neighbours compare their stores. These are never stored.
 func (e *Event) OfStoreProtocol() bool {
 	return e.Flow.Name == "" && strings.HasPrefix(e.Type, "STORE_")
+}
+
+// LeavesStore reports whether the event takes its message out of its node's store, if it is there.
+func (e *Event) LeavesStore() bool {
+	if e.Kind == EnvelopeDropped {
+		return e.Peer == sim.NoNode && (e.Reason == BufferFull || e.Reason == Expired || e.Reason == NodeIsDown)
+	}
+	return e.Kind == StorePut && e.Copies == 0
 }
 
 // Reads implements Selective.
@@ -74,7 +76,7 @@ func (s *Stores) Emit(e *Event) {
 	}
 	if e.Kind == NodeUp {
 		if e.Lose >= LoseState {
-			s.losses[e.Node]++
+			s.received[e.Node] += s.metrics.ledger.table.keep
 		}
 		return
 	}
@@ -88,22 +90,16 @@ func (s *Stores) Emit(e *Event) {
 	case StorePut:
 		s.put(e, m)
 	case EnvelopeForwarded:
-		s.checkLifetime(e, m)
-		if s.cfg.Moves {
-			s.remove(e.Node, m)
+		if e.Copies > 0 {
+			s.checkLifetime(e, m)
 		}
 	case EnvelopeTransmitted:
-		s.transmit(e, m)
+		m.multiplied = m.multiplied || e.Copy != 0 || s.metrics.isDishonest(e.Node)
 	case EnvelopeDelivered:
-		s.arrive(e, m)
+		s.countTransfer(e, m)
 		s.checkDelivery(e, m)
 	case EnvelopeDropped:
-		switch {
-		case e.Layer == Wire:
-			m.leaveLink(CopyHash(e.ID, e.Path, e.Copy))
-		case !s.arrive(e, m):
-			s.remove(e.Node, m)
-		}
+		s.drop(e, m)
 	}
 }
 
@@ -114,7 +110,8 @@ func (s *Stores) message(e *Event) *storedMessage {
 		if len(s.messages) >= s.sweepAt {
 			s.forgetFinished(e.T)
 		}
-		m = &storedMessage{size: e.Size, application: isApplication(e), sent: e.T, multiplied: e.Kind != EnvelopeSent}
+		m = &storedMessage{size: e.Size, origin: e.Origin, application: isApplication(e), broadcast: e.Destination == sim.Everyone, sent: e.T}
+		m.multiplied = e.Kind != EnvelopeSent // only an adversary revives a message
 		s.messages[e.ID] = m
 	}
 	m.last = e.T
@@ -131,16 +128,18 @@ func (s *Stores) forgetFinished(now clock.Time) {
 	s.sweepAt = max(2*len(s.messages), 1<<10)
 }
 
+// put follows a message into a store, or a change of its copies there.
 func (s *Stores) put(e *Event, m *storedMessage) {
-	if i := slices.IndexFunc(m.arriving, func(c arrivingCopy) bool { return c.to == e.Node }); i >= 0 {
-		m.arriving = slices.Delete(m.arriving, i, i+1)
-		s.countTransfer(m)
+	if _, held := m.holders[e.Node]; !held && !m.broadcast { // the delivery of a broadcast was counted
+		s.countTransfer(e, m)
 	}
-	s.remove(e.Node, m)
+	if s.remove(e.Node, m); e.LeavesStore() {
+		return
+	}
 	if m.holders == nil {
 		m.holders = map[sim.NodeID]int64{}
 	}
-	copies := max(int64(e.Copies), 1)
+	copies := int64(e.Copies)
 	m.holders[e.Node] = copies
 	m.copies += copies
 	used := &s.used[e.Node]
@@ -162,39 +161,21 @@ func (s *Stores) remove(node sim.NodeID, m *storedMessage) {
 	}
 }
 
-// transmit follows a packet onto a link. No event reports that a holder gives away half of its
-// copies, so the rule of spray_and_wait is applied here.
-func (s *Stores) transmit(e *Event, m *storedMessage) {
-	m.arriving = append(m.arriving, arrivingCopy{e.Peer, CopyHash(e.ID, e.Path, e.Copy)})
-	if e.Copy != 0 || s.metrics.isDishonest(e.Node) {
-		m.multiplied = true
-	} else if given := m.holders[e.Node] / 2; given > 0 && e.Peer != e.Destination {
-		m.holders[e.Node] -= given
-		m.copies -= given
+func (s *Stores) drop(e *Event, m *storedMessage) {
+	switch {
+	case e.LeavesStore():
+		s.remove(e.Node, m)
+	case e.Layer == Node && e.Reason != NodeIsDown:
+		s.countTransfer(e, m)
+	}
+	if e.Reason.ByHandler() { // the node remembers it as if it was delivered
+		s.received[e.Node]++
 	}
 }
 
-// arrive reports whether an event at a node is about a packet that has just arrived, rather
-// than about the node's stored copy. If so, it counts the transfer.
-func (s *Stores) arrive(e *Event, m *storedMessage) bool {
-	arrived := m.leaveLink(CopyHash(e.ID, e.Path, e.Copy))
-	if arrived && !(e.Kind == EnvelopeDropped && e.Reason == NodeIsDown) {
-		s.countTransfer(m)
-	}
-	return arrived
-}
-
-// leaveLink removes a packet from those on links, and reports whether it was among them.
-func (m *storedMessage) leaveLink(hash uint64) bool {
-	i := slices.IndexFunc(m.arriving, func(c arrivingCopy) bool { return c.hash == hash })
-	if i >= 0 {
-		m.arriving = slices.Delete(m.arriving, i, i+1)
-	}
-	return i >= 0
-}
-
-func (s *Stores) countTransfer(m *storedMessage) {
-	if m.application {
+// countTransfer counts the first event of a packet at a node that it has reached.
+func (s *Stores) countTransfer(e *Event, m *storedMessage) {
+	if m.application && e.Node != m.origin {
 		s.sum.Transfers++
 	}
 }

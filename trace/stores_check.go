@@ -41,14 +41,15 @@ func (s *Stores) checkLifetime(e *Event, m *storedMessage) {
 	}
 }
 
-// checkDelivery checks that a node has not received the message since it last lost its state.
+// checkDelivery checks that a node does not receive a message again while it should remember it.
 func (s *Stores) checkDelivery(e *Event, m *storedMessage) {
-	losses, received := m.receivers[e.Node]
-	s.check(e, !received || losses < s.losses[e.Node], func() string {
+	before, again := m.receivers[e.Node]
+	s.check(e, !again || s.received[e.Node]-before >= s.metrics.ledger.table.keep, func() string {
 		return fmt.Sprintf("%s receives envelope %s again (path %s)", s.names[e.Node], e.ID, s.route(e.Path))
 	})
 	if m.receivers == nil {
 		m.receivers = map[sim.NodeID]int{}
 	}
-	m.receivers[e.Node] = s.losses[e.Node]
+	s.received[e.Node]++
+	m.receivers[e.Node] = s.received[e.Node]
 }

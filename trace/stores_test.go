@@ -15,6 +15,13 @@ func (m envelopeEvents) stored(node sim.NodeID, copies int32) Event {
 	return Event{Kind: StorePut, Node: node, Peer: sim.NoNode, Payload: Payload{ID: EnvelopeID{15: m.id}, Copies: copies}}
 }
 
+// refusedFrom returns the event that a node drops a packet that has just arrived.
+func (m envelopeEvents) refusedFrom(r Reason, path ...sim.NodeID) Event {
+	e := m.refused(r, 0, path...)
+	e.Peer = path[len(path)-2]
+	return e
+}
+
 // created returns the events of a new message that enters its origin's store.
 func (m envelopeEvents) created(copies int32) []Event {
 	return []Event{m.sent(0), m.stored(m.from, copies)}
@@ -46,6 +53,10 @@ func TestStoreInvariant(t *testing.T) {
 	delivery := all(a.given(alfa, charlie), events{a.delivered(0, alfa, charlie)})
 	atBravo := all(a.created(1), a.given(alfa, bravo), events{a.stored(bravo, 1)})
 	other := envelopeEvents{3, bravo, charlie, "f"}
+	var others events
+	for i := range byte(8) {
+		others = append(others, envelopeEvents{10 + i, alfa, charlie, "f"}.delivered(0, alfa, charlie))
+	}
 	for name, c := range map[string]struct {
 		config StoreConfig
 		size   StoreSize
@@ -54,11 +65,11 @@ func TestStoreInvariant(t *testing.T) {
 	}{
 		"too many messages": {StoreConfig{}, one, all(a.created(1), b.created(1)), "alfa stores 2 messages; the limit is 1"},
 		"room was made":     {StoreConfig{}, one, all(a.created(1), events{b.sent(0), a.refused(BufferFull, 0, alfa), b.stored(alfa, 1)}), ""},
-		"a dropped duplicate makes no room": {StoreConfig{}, one,
-			all(atBravo, a.given(alfa, bravo), events{a.refused(Duplicate, 0, alfa, bravo)}, other.created(1)), "bravo stores 2 messages"},
+		"a refused packet makes no room": {StoreConfig{}, one,
+			all(atBravo, a.given(alfa, bravo), events{a.refusedFrom(Expired, alfa, bravo)}, other.created(1)), "bravo stores 2 messages"},
 		"a dropped stored copy does": {StoreConfig{}, one, all(atBravo, events{a.refused(Expired, 0, alfa, bravo)}, other.created(1)), ""},
 		"a holder keeps its copy":    {StoreConfig{}, one, all(a.created(1), delivery, b.created(1)), "alfa stores 2 messages"},
-		"unless the message moves":   {StoreConfig{Moves: true}, one, all(a.created(1), delivery, b.created(1)), ""},
+		"unless the message moves":   {StoreConfig{}, one, all(a.created(1), events{a.stored(alfa, 0)}, delivery, b.created(1)), ""},
 		"too many bytes":             {StoreConfig{}, StoreSize{9, 199}, all(a.created(1), b.created(1)), "alfa stores 200 bytes; the limit is 199"},
 		"exactly full":               {StoreConfig{}, StoreSize{2, 200}, all(a.created(1), b.created(1)), ""},
 
@@ -66,13 +77,15 @@ func TestStoreInvariant(t *testing.T) {
 		"just in time":    {StoreConfig{Lifetime: 20}, roomy, all(a.created(1), delivery), ""},
 		"by an adversary": {StoreConfig{Lifetime: 20}, roomy, all(a.created(1), a.given(alfa, delta), a.given(alfa, delta, bravo)), ""},
 
-		"delivered twice":          {StoreConfig{}, roomy, all(a.created(1), delivery, delivery), "charlie receives envelope"},
-		"again after a restart":    {StoreConfig{}, roomy, all(a.created(1), delivery, events{restart(charlie, LoseNothing)}, delivery), "charlie receives envelope"},
-		"again after a state loss": {StoreConfig{}, roomy, all(a.created(1), delivery, events{restart(charlie, LoseState)}, delivery), ""},
+		"delivered twice":             {StoreConfig{}, roomy, all(a.created(1), delivery, delivery), "charlie receives envelope"},
+		"again after 7 others":        {StoreConfig{}, roomy, all(a.created(1), delivery, others[:7], delivery), "charlie receives envelope"},
+		"again after seen_max others": {StoreConfig{}, roomy, all(a.created(1), delivery, others, delivery), ""},
+		"again after a restart":       {StoreConfig{}, roomy, all(a.created(1), delivery, events{restart(charlie, LoseNothing)}, delivery), "charlie receives envelope"},
+		"again after a state loss":    {StoreConfig{}, roomy, all(a.created(1), delivery, events{restart(charlie, LoseState)}, delivery), ""},
 
 		"too many copies at the origin": {spray, roomy, a.created(6), "brings its copies to 6; the limit is 5"},
-		"both halves rounded up":        {spray, roomy, all(a.created(5), a.given(alfa, bravo), events{a.stored(bravo, 3)}), "brings its copies to 6"},
-		"halved":                        {spray, roomy, all(a.created(5), a.given(alfa, bravo), events{a.stored(bravo, 2)}), ""},
+		"both halves rounded up":        {spray, roomy, all(a.created(5), events{a.stored(alfa, 3)}, a.given(alfa, bravo), events{a.stored(bravo, 3)}), "brings its copies to 6"},
+		"halved":                        {spray, roomy, all(a.created(5), events{a.stored(alfa, 3)}, a.given(alfa, bravo), events{a.stored(bravo, 2)}), ""},
 		"the last copy is given away":   {StoreConfig{Copies: 1}, roomy, atBravo, "brings its copies to 2"},
 		"replayed copies":               {spray, roomy, all(a.created(5), a.given(alfa, delta), a.given(alfa, delta, bravo), events{a.stored(bravo, 5)}), ""},
 	} {

@@ -97,6 +97,9 @@ func Words(names []string, e *Event) string {
 	case PayloadBytes:
 		return fmt.Sprintf("payload of %d bytes, hash %s", e.Size, e.Record)
 	case StorePut:
+		if e.LeavesStore() {
+			return fmt.Sprintf("takes message %.8s out of the store, %d used", e.ID, e.Used)
+		}
 		words := "stores message " + e.ID.String()[:8]
 		if e.Copies > 1 {
 			words += fmt.Sprintf(" with %d copies", e.Copies)

@@ -39,6 +39,7 @@ type Message[T any] struct {
 	retired  bool   // it is in Tracker.retired
 
 	awaited, reached nodeSet // of a broadcast; disjoint
+	stores           Holdings
 }
 
 // InFlight returns the number of missing deliveries if a copy is still under way, or else 0.
@@ -79,11 +80,16 @@ func (m *Message[T]) Missing() iter.Seq[sim.NodeID] {
 	}
 }
 
-func (m *Message[T]) open() bool { return m.Copies > m.ended }
+// Stored returns the number of stores that hold the message.
+func (m *Message[T]) Stored() int { return m.stores.Len() }
+
+// open also looks at the stores, because a trace below the level "all" has no event for a new copy.
+func (m *Message[T]) open() bool { return m.Copies > m.ended || m.Stored() > 0 }
 
 // follow counts the copies that an event creates and ends, as trace.Ledger does. It
 // reports whether the event is the first arrival at a receiver.
 func (m *Message[T]) follow(e *trace.Event) bool {
+	m.stores.Apply(e)
 	switch e.Kind {
 	case trace.SessionDeliver: // possibly after the sender gave up
 		m.ended = 1
@@ -97,7 +103,11 @@ func (m *Message[T]) follow(e *trace.Event) bool {
 	case trace.EnvelopeForwarded:
 		m.Copies += int64(e.Copies)
 		switch {
-		case e.Injected:
+		case e.Copies == 0: // to the node's store
+			if e.Injected || m.consumed == copyHash(e) { // its delivery had ended the copy
+				m.Copies, m.consumed = m.Copies+1, 0
+			}
+		case e.Injected, m.stores.Has(e):
 		case m.consumed != 0 && m.consumed == copyHash(e):
 			m.consumed = 0
 		default:

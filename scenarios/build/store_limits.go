@@ -17,7 +17,7 @@ func (b *Builder) storeLimits() *trace.StoreConfig {
 		return nil
 	}
 	settings := s.StoreSettings()
-	c := &trace.StoreConfig{Moves: s.Routing.Strategy == "contact_graph"}
+	c := new(trace.StoreConfig)
 	if s.Routing.Strategy == "spray_and_wait" {
 		c.Copies = settings.Copies
 	}

@@ -56,6 +56,7 @@ type deliveries struct {
 
 	owners    map[trace.Flow]build.FlowOwner
 	deadlines map[string]time.Duration // by traffic entry
+	plan      *contactPlan             // nil without stores
 	dishonest []sim.NodeID             // empty unless the metric leaves them out
 }
 
@@ -69,6 +70,9 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 	d := &deliveries{eventFormatter: q.run.formatter(), read: r, at: at, owners: build.FlowOwners(s, mesh), deadlines: map[string]time.Duration{}}
 	for _, t := range s.Traffic {
 		d.deadlines[t.Name] = t.Deadline
+	}
+	if d.plan, err = q.run.contactPlan(); err != nil {
+		return nil, err
 	}
 	if r.Of.Honest {
 		d.dishonest = build.Dishonest(s, mesh)

@@ -91,6 +91,9 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 	case trace.EnvelopeSent:
 		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), neighbours(" via", e.Copies))
 	case trace.EnvelopeForwarded:
+		if e.Copies == 0 {
+			return node + " keeps it" + attackText(e)
+		}
 		if e.Injected {
 			return node + " injects a copy of it" + neighbours(" to", e.Copies) + attackText(e)
 		}
@@ -101,6 +104,10 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 		return fmt.Sprintf("%s receives it, %v after it was sent, over %s", node, e.Latency, linkCount(len(e.Path)-1)) + attackText(e)
 	case trace.EnvelopeDropped:
 		return s.dropped(e)
+	case trace.StorePut:
+		if !e.LeavesStore() {
+			return node + " stores it"
+		}
 	}
 	if logline.Is(e) {
 		return s.logText(e)
@@ -205,6 +212,9 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 		if e.Layer == trace.Wire {
 			return "lost: " + node + " crashes before sending it to " + peer
 		}
+		if e.LeavesStore() && len(e.Path) > 1 {
+			return "lost: " + node + " crashes and loses its store"
+		}
 		return "lost: it arrives at " + node + ", which is down"
 	case trace.HopLimit:
 		return fmt.Sprintf("%s drops it: the hop limit is reached after %s", node, linkCount(hops))
@@ -222,6 +232,8 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 		return node + " drops it: the signature is invalid"
 	case trace.RateLimited:
 		return node + " drops it: " + peer + " has exceeded the rate limit"
+	case trace.BufferFull:
+		return node + " drops it: its store is full"
 	case trace.Adversary:
 		return node + ", an adversary, drops it"
 	}

@@ -68,10 +68,17 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
+	answer, accounts, err := p.tellJourney(first.ID, "journey")
+	if err != nil {
+		return nil, err
+	}
+	if accounts == nil {
+		answer, accounts = w.summary(), append([]CausalChain{w.describe("events", w.events)}, segments...)
+	}
 	return &Explanation{
 		Question: "what happened to " + w.messageName(first),
-		Answer:   w.summary(),
-		Accounts: append([]CausalChain{w.describe("events", w.events)}, segments...),
+		Answer:   answer,
+		Accounts: accounts,
 		Notes:    p.Notes,
 		Envelope: sent,
 	}, nil
@@ -89,7 +96,9 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 	case drop.Kind != trace.EnvelopeDropped:
 		return nil, fmt.Errorf("event #%d is not a drop: it is %s", seq, drop.Kind)
 	}
-	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == drop.ID }}
+	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
+		return (e.Kind.OfEnvelope() || e.Kind == trace.StorePut) && e.ID == drop.ID
+	}}
 	if _, err := p.play(w); err != nil {
 		return nil, err
 	}

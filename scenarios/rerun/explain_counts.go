@@ -25,6 +25,12 @@ func field(s *trace.Summary, metric string) reflect.Value {
 		if v.Kind() == reflect.Map { // the result is a copy, unlike a field
 			return reflect.ValueOf(v.Interface().(map[string]int64)[key])
 		}
+		if v.Kind() == reflect.Pointer { // an optional group; the metrics fill an existing one in place
+			if v.IsNil() {
+				v.Set(reflect.New(v.Type().Elem()))
+			}
+			v = v.Elem()
+		}
 		fields := reflect.VisibleFields(v.Type())
 		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Tag.Get("json") == key })
 		v = v.FieldByIndex(fields[i].Index)

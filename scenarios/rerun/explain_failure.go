@@ -224,7 +224,16 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 	if _, err := q.run.play(w); err != nil || len(w.events) == 0 {
 		return err
 	}
-	q.Accounts = append(q.Accounts, w.describe(title+w.messageName(&w.events[0]), w.events))
+	title += w.messageName(&w.events[0])
+	if answer, accounts, err := q.run.tellJourney(id, title); err != nil || accounts != nil {
+		q.addAnswer("%s:", title)
+		for _, line := range answer {
+			q.addAnswer("  %s", line)
+		}
+		q.Accounts = append(q.Accounts, accounts...)
+		return err
+	}
+	q.Accounts = append(q.Accounts, w.describe(title, w.events))
 	if last := &w.events[len(w.events)-1]; last.Kind == trace.EnvelopeDropped && last.Reason == trace.NoRoute {
 		return q.noRoute(last)
 	}

@@ -95,12 +95,18 @@ func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 	for _, x := range lost {
 		cause := "never forwarded to the receiver"
 		if drop := x.Data.lastDrop; drop != nil {
-			cause = d.dropCause(drop)
+			if cause = d.dropCause(drop); drop.Reason == trace.Expired && d.plan != nil {
+				cause = "expired" // at all its holders at once
+			}
 		}
-		groups.count(cause, int64(x.n), x.ID)
+		groups.count(cause+d.plan.pathText(x.message, d.at), int64(x.n), x.ID)
 	}
 	for _, x := range inFlight {
-		groups.count("still in flight", int64(x.n), x.ID)
+		what := "still in flight"
+		if x.Stored() > 0 {
+			what = "still in a store" + d.plan.pathText(x.message, d.at)
+		}
+		groups.count(what, int64(x.n), x.ID)
 	}
 	return groups
 }

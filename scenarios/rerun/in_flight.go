@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/clock"
+	"meshsim/internal/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -11,8 +12,9 @@ import (
 // InFlight is a sink that follows copies from event to event, as the invariant
 // conservation does. What remains should be in flight.
 type InFlight struct {
-	until uint64 // last event that counts; 0: all
-	open  map[string][]copyOrigin
+	until  uint64 // last event that counts; 0: all
+	stores delivery.Holdings
+	open   map[string][]copyOrigin
 }
 
 // copyOrigin is the event that created a copy.
@@ -23,7 +25,10 @@ type copyOrigin struct {
 
 // Emit implements trace.Sink.
 func (o *InFlight) Emit(e *trace.Event) {
-	if e.Seq == 0 || o.until > 0 && e.Seq > o.until || !e.Kind.OfEnvelope() {
+	if e.Seq == 0 || o.until > 0 && e.Seq > o.until {
+		return
+	}
+	if o.stores.Apply(e); !e.Kind.OfEnvelope() {
 		return
 	}
 	last := len(e.Path) - 1
@@ -35,7 +40,12 @@ func (o *InFlight) Emit(e *trace.Event) {
 		}
 		o.begin(handed, e, int(e.Copies))
 	case trace.EnvelopeForwarded:
-		o.end(arrived)
+		if !o.stores.Has(e) {
+			o.end(arrived)
+		}
+		if e.Copies == 0 { // it enters the node's store
+			o.begin(arrived, e, 1)
+		}
 		o.begin(handed, e, int(e.Copies))
 	case trace.EnvelopeTransmitted:
 		if e.Copy == 0 {

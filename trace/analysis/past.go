@@ -60,6 +60,10 @@ func ofNode(e *trace.Event) bool {
 	return e.Node >= 0
 }
 
+func movesPacket(e *trace.Event) bool {
+	return e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent || e.Kind == trace.StorePut
+}
+
 // Emit implements trace.Sink.
 func (c *Causality) Emit(e *trace.Event) {
 	last := uint64(0)
@@ -73,7 +77,7 @@ func (c *Causality) Emit(e *trace.Event) {
 	if len(c.log) == maxCausalEvents {
 		c.discardOldest()
 	}
-	v := vertex{seq: e.Seq, cause: c.causeOf(e), transit: e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent}
+	v := vertex{seq: e.Seq, cause: c.causeOf(e), transit: movesPacket(e)}
 	if ofNode(e) {
 		s := &c.step
 		if s.first == 0 || s.node != e.Node || s.at != e.T || s.cause != e.Cause {
@@ -93,7 +97,7 @@ func (c *Causality) causeOf(e *trace.Event) uint64 {
 	switch {
 	case e.Kind == trace.EnvelopeSent:
 		c.sent[e.ID] = e.Seq
-	case c.Filtered && e.Kind.OfEnvelope() && c.index(e.Cause) < 0:
+	case c.Filtered && movesPacket(e) && c.index(e.Cause) < 0:
 		return c.sent[e.ID]
 	}
 	return e.Cause

@@ -50,7 +50,7 @@ type arrow struct {
 // endsIn reports whether an event that the copy caused is what became of it. A timer that was
 // set on its arrival names it as the cause too.
 func (a *arrow) endsIn(e *trace.Event) bool {
-	return a.to < 0 && !a.lost && e.Kind.OfEnvelope() && e.ID == a.id
+	return a.to < 0 && !a.lost && (e.Kind.OfEnvelope() || e.Kind == trace.StorePut) && e.ID == a.id
 }
 
 func newLamport(w io.Writer, r *Run) (encoder, error) {

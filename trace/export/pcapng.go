@@ -52,6 +52,15 @@ type pcapng struct {
 	cut   *chosen
 	block []byte
 	data  []byte
+
+	// onLinks has the unicast packets that a store may receive, by their envelope_transmitted.
+	// It is nil until a node stores a message.
+	onLinks map[uint64]sentPacket
+}
+
+type sentPacket struct {
+	from        sim.NodeID
+	messageType string
 }
 
 func newPcapng(w io.Writer, r *Run) (encoder, error) {
@@ -92,6 +101,7 @@ func address(id sim.NodeID) []byte {
 
 // Emit writes an event if it is of a copy that a link carried, or that was dropped.
 func (p *pcapng) Emit(e *trace.Event) {
+	sent, stored := p.followStores(e)
 	if !p.cut.has(e) {
 		return
 	}
@@ -102,6 +112,12 @@ func (p *pcapng) Emit(e *trace.Event) {
 		if e.Copy != 0 {
 			comment = "DUPLICATE made by the link"
 		}
+	case stored:
+		arrival := *e
+		arrival.Peer, arrival.Type = sent.from, sent.messageType
+		e = &arrival
+	case e.Kind == trace.EnvelopeForwarded && p.onLinks != nil && e.Copies > 0: // from the store
+		return
 	case e.Kind == trace.EnvelopeDelivered && len(e.Path) > 1:
 	case e.Kind == trace.EnvelopeForwarded && len(e.Path) > 1 && e.Destination != sim.Everyone: // a broadcast was delivered here before
 	case e.Kind == trace.EnvelopeDropped:
@@ -116,6 +132,21 @@ func (p *pcapng) Emit(e *trace.Event) {
 		comment += " ADVERSARY " + e.Misdeed.String()
 	}
 	p.packet(e, direction, comment)
+}
+
+// followStores returns the packet that an event puts into a store, if any.
+func (p *pcapng) followStores(e *trace.Event) (sent sentPacket, stored bool) {
+	switch {
+	case p.onLinks == nil && e.Kind == trace.StorePut:
+		p.onLinks = map[uint64]sentPacket{}
+	case p.onLinks == nil || e.OfStoreProtocol():
+	case e.Kind == trace.EnvelopeTransmitted && e.Destination != sim.Everyone:
+		p.onLinks[e.Seq] = sentPacket{e.Node, e.Type}
+	case e.Kind == trace.StorePut || e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent && e.Kind != trace.EnvelopeTransmitted:
+		sent, stored = p.onLinks[e.Cause]
+		delete(p.onLinks, e.Cause)
+	}
+	return sent, stored && e.Kind == trace.StorePut
 }
 
 func (p *pcapng) packet(e *trace.Event, direction uint32, comment string) {

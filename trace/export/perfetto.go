@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"meshsim/clock"
+	"meshsim/internal/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -30,6 +31,7 @@ type perfetto struct {
 	started   bool              // the cut's first instant has been reached
 	active    []trace.Event     // fault_begin events of the faults that have not ended
 	lastTrack uint64
+	stores    delivery.Holdings
 }
 
 // timeline is what is known of a node.
@@ -37,6 +39,7 @@ type timeline struct {
 	track    uint64 // 0: it has none yet
 	lanes    []lane
 	waiting  []clock.Time // copies in its links' queues, by when they leave: soonest first
+	stored   int64        // messages in its store
 	counters [counterCount]uint64
 	peers    [counterCount]map[sim.NodeID]bool // those that a counter counts
 }
@@ -52,10 +55,11 @@ const (
 	counterQueue = iota
 	counterSessions
 	counterTrusted
+	counterStored
 	counterCount
 )
 
-var counterNames = [counterCount]string{"copies in queues", "open sessions", "trusted peers"}
+var counterNames = [counterCount]string{"copies in queues", "open sessions", "trusted peers", "stored messages"}
 
 // mostLanes is how many copies of a node can be seen on their way at once. Further ones
 // are marks.
@@ -95,6 +99,11 @@ func (p *perfetto) Emit(e *trace.Event) {
 	if e.T >= p.cut.from {
 		p.start()
 	}
+	if change := p.stores.Apply(e); change != 0 {
+		n := p.at(e.Node)
+		n.stored += change
+		p.counter(e.Node, counterStored, e.T, n.stored)
+	}
 	switch e.Kind {
 	case trace.EnvelopeTransmitted:
 		if p.started {
@@ -132,6 +141,9 @@ func (p *perfetto) start() {
 		p.beginFault(&p.active[i])
 	}
 	for id := range p.nodes {
+		if n := p.nodes[id].stored; n > 0 {
+			p.counter(sim.NodeID(id), counterStored, p.cut.from, n)
+		}
 		for which, peers := range p.nodes[id].peers {
 			if len(peers) > 0 {
 				p.counter(sim.NodeID(id), which, p.cut.from, int64(len(peers)))
@@ -143,7 +155,7 @@ func (p *perfetto) start() {
 // happened writes an event as a mark on its node's track.
 func (p *perfetto) happened(e *trace.Event) {
 	p.packets.event(e.T, typeInstant, p.at(e.Node).track, e.Kind.String(), p.notesOf(e))
-	if e.Kind.OfEnvelope() {
+	if e.Kind.OfEnvelope() || e.Kind == trace.StorePut {
 		p.packets.link(e.Seq, e.Cause)
 	}
 }

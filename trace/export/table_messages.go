@@ -52,7 +52,7 @@ var outcomeColumns = []column[messageRow]{
 }
 
 var reasonColumn = column[messageRow]{
-	Column{"reason", Text, "cause of loss, as in `traffic.lost_by`; empty if delivered or still in flight at the end"},
+	Column{"reason", Text, "cause of loss, as in `traffic.lost_by`; empty if delivered, or still in flight or in a store at the end"},
 	func(m *messageRow) cell {
 		return cell{text: m.Cause().String(), null: m.arrival.happened || m.Lost() == 0}
 	},
@@ -92,6 +92,9 @@ func openMessages(r *Run, out rowWriter) rows {
 			}
 			if m.Destination == sim.Everyone {
 				r.note("a broadcast is one row here, which shows only its first arrival; --table deliveries has a row for each receiver")
+			}
+			if m.Stored() > 0 && m.Delivered == 0 {
+				r.note("a row without delivered_ns and reason is a message that still waits in a store; it counts as not delivered")
 			}
 			writeRow(out, messageColumns, &messageRow{message: m, run: r, class: classes[m.Flow], arrival: m.Data.first})
 		},

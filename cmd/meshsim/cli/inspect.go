@@ -126,6 +126,7 @@ func (p *printer) totals(m *scenarios.Snapshot) {
 	p.packets(&m.Metrics.Copies)
 	p.drops(&m.Metrics)
 	p.sessions(&m.Metrics.Sessions)
+	p.stores(m.Metrics.Store)
 	p.peers(&m.Metrics)
 }
 

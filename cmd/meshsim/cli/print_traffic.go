@@ -11,14 +11,15 @@ import (
 // applicationTraffic prints the outcome of the applications' messages.
 func (p *printer) applicationTraffic(m *trace.Summary) {
 	t := &m.Traffic
-	p.messages(t)
+	p.messages(t, m.Store != nil)
 	p.latency(&t.ClassSummary)
 	p.requests(&t.ClassSummary)
 	p.sessions(&m.Sessions)
+	p.stores(m.Store)
 }
 
 // messages prints how many messages were delivered, lost and in flight.
-func (p *printer) messages(all *trace.TrafficSummary) {
+func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 	t := &all.ClassSummary
 	if t.Expected == 0 {
 		p.Rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"))
@@ -37,7 +38,7 @@ func (p *printer) messages(all *trace.TrafficSummary) {
 			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), console.Percent(c.Delivered, c.Expected-c.Undecided))
 		}
 	}
-	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t), honest, connected)
+	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t, stores), honest, connected)
 }
 
 // deliveredText returns the deliveries with their ratio, which excludes undecided ones.
@@ -50,9 +51,12 @@ func deliveredText(t *trace.ClassSummary) string {
 }
 
 // inFlightText says where unfinished deliveries are and how they count; "" if there are none.
-func inFlightText(t *trace.ClassSummary) string {
+func inFlightText(t *trace.ClassSummary, stores bool) string {
 	if t.InFlight == 0 {
 		return ""
+	}
+	if stores && t.Waiting.Nodes == t.InFlight {
+		return human.Count(t.InFlight) + " still in stores, counted as not delivered"
 	}
 	places := ""
 	if w := &t.Waiting; w.Links < t.InFlight || t.Undecided < t.InFlight {
@@ -119,4 +123,12 @@ func (p *printer) sessions(s *trace.SessionSummary) {
 	p.Rows("sessions", joinParts(", ", human.Count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
 		pluralUnlessZero("%s", s.Reconnects, "reconnect"), console.Plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
 		pluralUnlessZero("%s lost when a session ended", s.Lost, "message"), pluralUnlessZero("%s stalled", s.Stalled, "message")))
+}
+
+// stores prints the work and the load of the nodes' stores, if there are any.
+func (p *printer) stores(s *trace.StoreSummary) {
+	if s != nil {
+		p.Row("stores", "%s (%.1f per message), %s held, peak %s per node", console.Plural(s.Transfers, "transfer"),
+			s.TransfersPerMessage, human.Count(s.Held), human.Count(s.Peak))
+	}
 }
