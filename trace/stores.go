@@ -2,7 +2,6 @@ package trace
 
 import (
 	"maps"
-	"slices"
 	"strings"
 
 	"meshsim/clock"
