@@ -93,15 +93,15 @@ func firstChange(a, b *scenarios.Scenario) time.Duration {
 	if !bytes.Equal(timeless(a), timeless(b)) {
 		return 0
 	}
-	first := earliest(a.Faults, b.Faults, a.Duration, func(f *schema.Fault) (at, end *time.Duration) { return &f.At, &f.Until })
-	first = earliest(a.Adversaries, b.Adversaries, first, func(x *schema.Adversary) (at, end *time.Duration) {
+	first := firstTime(a.Faults, b.Faults, a.Duration, func(f *schema.Fault) (at, end *time.Duration) { return &f.At, &f.Until })
+	first = firstTime(a.Adversaries, b.Adversaries, first, func(x *schema.Adversary) (at, end *time.Duration) {
 		if x.ActsInTrueTime() {
 			return new(x.Begins()), &x.Until
 		}
 		return &x.Start, &x.Stop
 	})
-	first = earliest(a.Traffic, b.Traffic, first, func(t *schema.Traffic) (at, end *time.Duration) { return &t.Start, &t.Stop })
-	first = earliest(a.Actions, b.Actions, first, func(x *schema.Action) (at, end *time.Duration) { return &x.At, new(time.Duration) })
+	first = firstTime(a.Traffic, b.Traffic, first, func(t *schema.Traffic) (at, end *time.Duration) { return &t.Start, &t.Stop })
+	first = firstTime(a.Actions, b.Actions, first, func(x *schema.Action) (at, end *time.Duration) { return &x.At, new(time.Duration) })
 	if first == a.Duration {
 		return 0 // nothing within the run
 	}
@@ -115,9 +115,9 @@ func timeless(s *scenarios.Scenario) []byte {
 	return s.TOML()
 }
 
-// earliest is when two lists first have different effects, or latest. span returns when an
+// firstTime is when two lists first have different effects, or latest. span returns when an
 // entry begins and ends; an end of 0 is none.
-func earliest[T any](a, b []T, latest time.Duration, span func(*T) (at, end *time.Duration)) time.Duration {
+func firstTime[T any](a, b []T, latest time.Duration, span func(*T) (at, end *time.Duration)) time.Duration {
 	for i := range max(len(a), len(b)) {
 		var entries []T
 		for _, list := range [][]T{a, b} {
