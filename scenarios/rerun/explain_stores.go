@@ -130,7 +130,7 @@ func (c *contactPlan) pathText(m *message, at clock.Time) string {
 
 // tellJourney returns the answer and the account for a message that was stored, or nils.
 func (p *RecordedRun) tellJourney(id trace.EnvelopeID, title string) ([]string, []CausalChain, error) {
-	j, err := p.journeyOf(id, clock.Never)
+	j, err := p.journeyOf(id)
 	if j == nil {
 		return nil, nil, err
 	}
@@ -138,7 +138,7 @@ func (p *RecordedRun) tellJourney(id trace.EnvelopeID, title string) ([]string, 
 	if err != nil {
 		return nil, nil, err
 	}
-	return append(j.outcome(), plan.obstacles(j)...), []CausalChain{j.account(title)}, nil
+	return j.outcome(plan.obstacles(j)), []CausalChain{j.account(title)}, nil
 }
 
 // storeCounts says at which nodes a count of transfers or of stored messages arose.

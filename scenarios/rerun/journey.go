@@ -17,7 +17,7 @@ import (
 type journey struct {
 	*eventFormatter
 	id  trace.EnvelopeID
-	end clock.Time // of the part of the run that counts
+	end clock.Time // of the run, or of its trace
 
 	sent       *trace.Event
 	stays      []*stay // in the order in which they began
@@ -35,22 +35,18 @@ type stay struct {
 	copies, left int32      // at the start, and at the end
 }
 
-// journeyOf repeats the run, and returns the journey of a message until a time. It returns nil if
-// no node stored the message.
-func (p *RecordedRun) journeyOf(id trace.EnvelopeID, until clock.Time) (*journey, error) {
-	if p.Scenario != nil {
-		if !p.Scenario.Routing.Stores() {
-			return nil, nil
-		}
-		until = min(until, clock.Time(p.Scenario.Duration))
+// journeyOf repeats the run, and returns the journey of a message. It returns nil if no node
+// stored the message.
+func (p *RecordedRun) journeyOf(id trace.EnvelopeID) (*journey, error) {
+	if p.Scenario != nil && !p.Scenario.Routing.Stores() {
+		return nil, nil
 	}
-	j := &journey{eventFormatter: p.formatter(), id: id, end: until, holders: map[sim.NodeID]*stay{}, senders: map[sim.NodeID]sim.NodeID{}}
-	var last clock.Time
-	if err := p.playUntilPanic(eventSink(func(e *trace.Event) { last = e.T; j.Emit(e) })); err != nil || j.sent == nil || len(j.stays) == 0 {
+	j := &journey{eventFormatter: p.formatter(), id: id, holders: map[sim.NodeID]*stay{}, senders: map[sim.NodeID]sim.NodeID{}}
+	if err := p.playUntilPanic(j); err != nil || j.sent == nil || len(j.stays) == 0 {
 		return nil, err
 	}
-	if p.Scenario == nil {
-		j.end = min(j.end, last)
+	if p.Scenario != nil {
+		j.end = clock.Time(p.Scenario.Duration)
 	}
 	for _, s := range j.waiting() {
 		s.until = j.end
@@ -60,7 +56,8 @@ func (p *RecordedRun) journeyOf(id trace.EnvelopeID, until clock.Time) (*journey
 
 // Emit implements trace.Sink.
 func (j *journey) Emit(e *trace.Event) {
-	if j.observe(e); e.ID != j.id || e.T > j.end {
+	j.end = e.T
+	if j.observe(e); e.ID != j.id {
 		return
 	}
 	switch e.Kind {
@@ -124,8 +121,8 @@ func (j *journey) carriers(delivery *trace.Event) []*stay {
 // arrived reports whether a unicast message has reached its destination.
 func (j *journey) arrived() bool { return j.sent.Destination != sim.Everyone && len(j.deliveries) > 0 }
 
-// outcome says in a few lines what became of the message.
-func (j *journey) outcome() []string {
+// outcome says in a few lines what became of the message. The obstacles explain a missing delivery.
+func (j *journey) outcome(obstacles []string) []string {
 	var lines []string
 	switch last := len(j.deliveries) - 1; {
 	case j.arrived():
@@ -136,7 +133,7 @@ func (j *journey) outcome() []string {
 		d := &j.deliveries[last]
 		lines = append(lines, fmt.Sprintf("%s received it; the last was %s at %v", human.PlainPlural(last+1, "node", "nodes"), j.name(d.Node), d.T))
 	default:
-		lines = append(lines, "it was not delivered")
+		lines = append([]string{"it was not delivered"}, obstacles...)
 	}
 	waiting := j.waiting()
 	switch {
