@@ -77,6 +77,29 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
 }
 
 {
+  // The ferry takes 100 s from west to east, which is 400 m east and 300 m north. The range is 50 m.
+  const page = await open('field.html')
+  const node = name => page.locator('.spots>g', { hasText: name }), label = page.locator('text.name', { hasText: 'ferry' })
+  const centre = part => part.evaluate(e => { const b = e.getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2] })
+  const near = (got, want) => assert(Math.hypot(got[0] - want[0], got[1] - want[1]) < 1, `${got} is not ${want}`)
+  const metre = await page.locator('.scale').evaluate(e => e.getBoundingClientRect().width / parseFloat(e.nextSibling.textContent))
+  const fromWest = async part => { const [x, y] = await centre(node('west')), [X, Y] = await centre(part); return [(X - x) / metre, (y - Y) / metre] }
+  near(await fromWest(node('east')), [400, 300])
+  for (const [second, links] of [[9, 1], [50, 0], [95, 1]]) {
+    await page.locator('#time input').fill(String(second))
+    near(await fromWest(node('ferry')), [4 * second, 3 * second])
+    const [x, y] = await fromWest(label)
+    assert(Math.hypot(x - 4 * second, y - 3 * second) < 40, 'the name follows its node')
+    assert.equal(await page.locator('.wires>g').count(), links)
+    assert.equal(await label.locator('.count').textContent(), '4')
+    assert.equal(await page.locator('.held circle').count(), 2) // the destination stores nothing
+  }
+  await page.locator('#whole').click()
+  near(await fromWest(node('ferry')), [0, 0])
+  await close(page, 'a node moves, and carries messages')
+}
+
+{
   const page = await open('mesh.html')
   const links = page.locator('#links table'), column = i => links.locator(`tbody tr>:nth-child(${i})`).allInnerTexts()
   const numbers = async () => (await column(4)).map(t => +t.replaceAll(',', ''))

@@ -26,6 +26,7 @@ type Collector struct {
 	sessions sessions
 	outages  outages
 	up       *upLinks // nil without a field
+	stores   *stores  // nil until a node stores a message
 }
 
 // NewCollector returns a sink for the run of a mesh.
@@ -79,8 +80,15 @@ func (c *Collector) Emit(e *trace.Event) {
 		if c.up != nil {
 			c.up.emit(e)
 		}
+	case trace.StorePut:
+		if c.stores == nil {
+			c.stores = newStores(c.axis, len(c.mesh.Names))
+		}
 	case trace.SessionOpen, trace.SessionClose, trace.SessionRetransmit, trace.SessionDrop, trace.SessionDeliver:
 		c.sessions.emit(e)
+	}
+	if c.stores != nil {
+		c.stores.emit(e)
 	}
 	c.messages.Emit(e)
 }

@@ -109,6 +109,7 @@ func (r *Run) picture() *picture {
 		}
 	}
 	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24 || field != nil, Traffic: r.links.drawn}
+	p.Stores = r.stores != nil && r.nodes.drawn
 	p.Crowded = p.Radius < 5
 	p.Inside = p.Names == nil && field == nil
 	for i, m := range p.Layout.Marks {

@@ -23,10 +23,13 @@ type slider struct {
 	Dots  []string     `json:"dots,omitempty"` // by step, copies: link, place
 
 	Field *fieldSlider `json:"field,omitempty"`
+	Held  []string     `json:"held,omitempty"` // by step, the messages in each node's store
+	Peak  int32        `json:"peak,omitempty"` // the largest of these counts
 
 	Carried series   `json:"carried"`
 	Gone    series   `json:"gone"`
 	Way     series   `json:"way"`
+	Stored  series   `json:"stored,omitempty"`
 	Down    [][4]int `json:"down"` // link or −1, node or −1, first step, end
 	Faults  []acting `json:"faults"`
 
@@ -62,6 +65,9 @@ func level(v float64) int { return min(63, int(math.Ceil(63*max(v, 0)))) }
 func (r *Run) slider(p *picture) *slider {
 	s := &slider{N: r.axis.n, Step: float64(r.axis.step) / 1e9, Nodes: len(r.mesh.Names), Way: r.links.underWay, Down: [][4]int{}, Faults: []acting{}}
 	s.Carried, s.Gone = r.links.carried, r.links.gone
+	if r.stores != nil {
+		s.Stored = r.stores.total.running()
+	}
 	if p != nil {
 		r.sliderPicture(s, p)
 	}
@@ -113,6 +119,9 @@ func (r *Run) sliderPicture(s *slider, p *picture) {
 	}
 	if p.Ground != nil {
 		s.Field = r.fieldSlider(p)
+	}
+	if p.Stores {
+		s.Held, s.Peak = r.stores.coded()
 	}
 	if !r.links.drawn {
 		return

@@ -32,7 +32,7 @@ func (a axis) stretch(from, to time.Duration) stretch {
 // scales are the tops of the tracks, shared by runs that stand beside each other.
 type scales struct {
 	messages, sessions, again, pairs, drops int64
-	adversaryPairs, mistakes                int64
+	adversaryPairs, mistakes, stored        int64
 	fastest, slowest                        int64 // median and 95 % of latency
 }
 
@@ -42,6 +42,9 @@ func (s *scales) include(r *Run) {
 		s.adversaryPairs = max(s.adversaryPairs, pairsMet(&levels).max())
 	}
 	s.mistakes = max(s.mistakes, r.mistakesOverTime().sum())
+	if c.stores != nil {
+		s.stored = max(s.stored, c.stores.total.running().max())
+	}
 	due := c.dueOverTime()
 	s.messages = max(s.messages, due.max())
 	s.sessions = max(s.sessions, c.sessions.open.running().max())
@@ -92,6 +95,9 @@ func (r *Run) tracks(s *scales) []track {
 	}
 	if s.slowest > 0 {
 		all = append(all, r.latencyTrack(s))
+	}
+	if r.stores != nil && s.stored > 0 {
+		all = append(all, r.stores.track(s.stored))
 	}
 	if s.pairs > 0 {
 		all = append(all, track{Name: "Trust", Note: "(node, peer) pairs at each level", Plot: r.trustPlot(&r.trust.levels, s.pairs)})

@@ -135,7 +135,11 @@ func (r *Run) fate() *fate {
 		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
-		f.Parts = append(f.Parts, fatePart{overdue, human.Count(overdue), "overdue, counted as not delivered", "way"})
+		state := "overdue"
+		if r.stores != nil {
+			state = "still waiting at the end"
+		}
+		f.Parts = append(f.Parts, fatePart{overdue, human.Count(overdue), state + ", counted as not delivered", "way"})
 	}
 	if m.Undecided > 0 {
 		f.Parts = append(f.Parts, fatePart{0, human.Count(m.Undecided), "still in flight, too recent to count", "way"})

@@ -45,7 +45,8 @@ function arrowheads(links, at) {
 // stores shows how many messages each node holds at a step: as the area of a disc, in the
 // node's tooltip, and as a number if every node has a name.
 function stores(run, picture) {
-  const nodes = all('.spots>g', picture), names = all('text.name', picture), titles = nodes.map(node => find('title', node).textContent)
+  const nodes = all('.spots>g', picture), names = all('text.name', picture)
+  const tooltips = nodes.map(node => find('title', node).firstChild), titles = tooltips.map(text => text.data)
   const discs = shape('g', {class: 'held'}), inside = find('.spots text', picture), largest = inside ? 22 : nodes.length > 60 ? 9 : 16
   const numbers = (inside || names.length === nodes.length ? nodes : []).map((node, i) => inside
     ? node.appendChild(shape('text', {class: 'count', x: run.at[i][0] + 11, y: run.at[i][1] - 11}))
@@ -56,7 +57,7 @@ function stores(run, picture) {
     const counts = nodes.map((_, i) => k ? two(run.held[k - 1], 3 * i) * 64 + digit(run.held[k - 1], 3 * i + 2) : 0)
     discs.replaceChildren(...counts.flatMap((n, i) => !n ? [] :
       shape('circle', {cx: at[i][0], cy: at[i][1], r: Math.sqrt((radius + 1) ** 2 + (largest ** 2 - radius ** 2) * n / run.peak)})))
-    nodes.forEach((node, i) => { find('title', node).textContent = titles[i] + (k ? ', holds ' + many(counts[i], 'message') : '') })
+    tooltips.forEach((text, i) => { text.data = titles[i] + (k ? ', holds ' + many(counts[i], 'message') : '') })
     numbers.forEach((number, i) => { number.textContent = counts[i] || '' })
   }
 }

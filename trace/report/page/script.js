@@ -100,7 +100,7 @@ function view(run, id) {
     if (when) when.textContent = k ? 'at ' + seconds(k) : ''
     const acting = faults.map(f => f.name).join(', ')
     now.textContent = !k ? '' : `${seconds(k)}${acting && ', during ' + acting}: ${many(run.way[k - 1], 'packet')} in flight` +
-      `${run.stored ? ', ' + run.stored[k - 1].toLocaleString('en') + ' in stores' : ''}${up ? ', ' + many(up.length, 'link') + ' up' : ''}` +
+      `${run.stored ? ', ' + many(run.stored[k - 1], 'stored message') : ''}${up ? ', ' + many(up.length, 'link') + ' up' : ''}` +
       `${links.size ? ', ' + many(links.size, 'link') + ' down' : ''}${dead.size ? ', ' + many(dead.size, 'node') + ' down' : ''}. ` +
       `In the last ${seconds(1)}, links carried ${many(run.carried[k - 1], 'packet')} and lost ${run.gone[k - 1].toLocaleString('en')}.`
     return k ? seconds(k) : '0 – ' + seconds(run.n)

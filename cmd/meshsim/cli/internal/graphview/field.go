@@ -46,6 +46,7 @@ func (v *View) Locate(s *scenarios.Scenario, mesh *scenarios.Mesh) {
 		return
 	}
 	v.Moving = v.Field.Movers
+	v.Random = s.Topology.Kind.(schema.FieldTopology).Area != schema.Area{} // only random positions need an area
 	for i, n := range mesh.Nodes {
 		p := Position{Node: n.ID}
 		p.X, p.Y = v.Field.At(i, v.time())

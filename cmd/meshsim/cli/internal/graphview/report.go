@@ -8,10 +8,11 @@ import (
 	"meshsim/trace/report"
 )
 
-// A report draws the whole paths of moving nodes only if they are few and simple.
+// A report draws the whole paths of moving nodes only if they are few and simple, such as a bus route.
 const (
-	maxPaths   = 8
-	maxCorners = 2000
+	maxPaths           = 8
+	maxCorners         = 2000
+	maxDistinctCorners = 50
 )
 
 // maxAvoided is the number of links above which names in a field don't try to avoid them.
@@ -86,14 +87,18 @@ func labels(texts []draw.Text) (out []report.Label) {
 	return out
 }
 
+// paths returns the paths of the moving nodes; nil if they would clutter the map.
 func paths(field *draw.Field, m *draw.Map, end time.Duration) (all [][][2]float64) {
 	if field.Movers > maxPaths {
 		return nil
 	}
-	corners := 0
+	corners, distinct := 0, map[[2]float64]bool{}
 	for node := range field.Tracks {
 		path := m.Path(node, 0, end)
-		if corners += len(path); corners > maxCorners {
+		for _, c := range path {
+			distinct[c] = true
+		}
+		if corners += len(path); corners > maxCorners || len(distinct) > maxDistinctCorners {
 			return nil
 		}
 		all = append(all, path)
