@@ -118,11 +118,10 @@ func (k *Carrier) put(c *mesh.Context, send *mesh.Act) {
 	for !s.hasRoom(e) {
 		k.drop(s.oldest, trace.BufferFull)
 	}
-	it := &item{copies: min(max(1, e.SprayCopies), k.copies)}
+	it := newItem(e, min(max(1, e.SprayCopies), k.copies))
 	if own {
 		it.copies = k.copies
 	}
-	it.envelope.Become(e)
 	s.add(it)
 	k.out.Acts = append(k.out.Acts, mesh.Act{
 		Kind: mesh.ActStore, Envelope: &it.envelope, Mark: &it.put, Misdeed: send.Misdeed, Kept: send.Kept, Tag: uint64(len(k.out.Facts)),
@@ -161,9 +160,13 @@ func (k *Carrier) drop(it *item, why trace.Reason) {
 // mayGive reports whether the rules for all strategies let a message go to a neighbour. The router
 // has checked the hop limit before the message was stored.
 func (k *Carrier) mayGive(e *mesh.Envelope, to sim.NodeID) bool {
+	return to != e.Origin && !slices.Contains(e.Hops, to) && !k.blocks(e, to)
+}
+
+// blocks reports whether the node blocks a message's next hop, origin or destination.
+func (k *Carrier) blocks(e *mesh.Envelope, to sim.NodeID) bool {
 	r := k.router
-	return to != e.Origin && !slices.Contains(e.Hops, to) &&
-		!r.Blocked(to) && !r.Blocked(e.Origin) && (e.Broadcast() || !r.Blocked(e.Destination))
+	return r.Blocked(to) || r.Blocked(e.Origin) || !e.Broadcast() && r.Blocked(e.Destination)
 }
 
 // knows reports whether the node holds a message or has had it delivered.

@@ -51,10 +51,11 @@ type contact struct {
 	mtu   int64
 	ended bool
 
-	offering bool // the node has offered its store, and offers each new message
-	answered bool // the peer has answered an advert
-	withheld bool // a blocked peer kept a message from being offered
-	met      bool // prophet has counted this encounter
+	restarted bool // it began because the node started, which the peer can't notice
+	offering  bool // the node has offered its store, and offers each new message
+	answered  bool // the peer has answered an advert
+	withheld  bool // a blocked peer kept a message from being offered
+	met       bool // prophet has counted this encounter
 
 	wants
 }
@@ -85,7 +86,7 @@ func (x *exchange) Tell(c *mesh.Context, in *mesh.Input) {
 		x.starting = slices.Repeat([]bool{true}, len(x.config.Neighbours))
 		c.Wake(0, startTimer)
 	case mesh.NeighbourUp:
-		x.begin(c, in.From)
+		x.begin(c, in.From, false)
 	case mesh.NeighbourDown:
 		x.end(c, in.From)
 	case mesh.Timer:
@@ -105,7 +106,7 @@ func (x *exchange) finishStart(c *mesh.Context) {
 	x.starting = nil
 	for i, up := range starting {
 		if up {
-			x.begin(c, x.config.Neighbours[i])
+			x.begin(c, x.config.Neighbours[i], true)
 		}
 	}
 }
@@ -119,13 +120,13 @@ func (x *exchange) find(peer sim.NodeID) (*contact, int) {
 	return x.contacts[i], i
 }
 
-func (x *exchange) begin(c *mesh.Context, peer sim.NodeID) {
+func (x *exchange) begin(c *mesh.Context, peer sim.NodeID, restarted bool) {
 	t, place := x.find(peer)
 	if t != nil {
 		return
 	}
 	i, _ := slices.BinarySearch(x.config.Neighbours, peer)
-	t = &contact{peer: peer, mtu: x.config.MTUs[i], wants: wants{droppedBefore: x.dropped.added}}
+	t = &contact{peer: peer, mtu: x.config.MTUs[i], restarted: restarted, wants: wants{droppedBefore: x.dropped.added}}
 	x.contacts = slices.Insert(x.contacts, place, t)
 	if x.prophet != nil {
 		x.sendTable(c, t)
@@ -166,7 +167,7 @@ func (x *exchange) Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trac
 	switch e.Type {
 	case typeOffer:
 		x.takeOffer(c, t, p)
-		if p.first && t.answered { // the peer has begun a new contact, and forgotten the earlier offers
+		if p.restarted || p.first && t.answered { // the peer has missed or forgotten the earlier offers
 			x.offerStore(c, t, false)
 		}
 	case typeTable:
@@ -182,14 +183,14 @@ func (x *exchange) Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trac
 // offers reports whether the node may give a message to the peer of a contact.
 func (x *exchange) offers(t *contact, it *item) bool {
 	e := &it.envelope
-	if it.copies == 0 || x.sprays && it.copies == 1 && e.Destination != t.peer || t.mtu > 0 && e.Size > t.mtu {
+	if it.copies == 0 || x.sprays && it.copies == 1 && e.Destination != t.peer || t.mtu > 0 && e.Size > t.mtu || it.visited(t.peer) {
 		return false
 	}
-	if x.mayGive(e, t.peer) {
-		return true
+	if x.blocks(e, t.peer) {
+		t.withheld = true
+		return false
 	}
-	t.withheld = t.withheld || t.peer != e.Origin && !slices.Contains(e.Hops, t.peer)
-	return false
+	return true
 }
 
 // offerStore offers all that the peer may get. The first offer of a contact is sent even if it is
@@ -203,7 +204,7 @@ func (x *exchange) offerStore(c *mesh.Context, t *contact, first bool) {
 		}
 	}
 	for first || len(items) > 0 {
-		n := fitting(t.mtu, items, func(it *item) int { return len(x.summary(it)) })
+		n := fitting(t.mtu, items, func(it *item) int { return len(x.summarize(it)) })
 		x.advertise(c, &advert{contact: t, first: first, items: items[:n]})
 		first, items = false, items[n:]
 	}
@@ -234,6 +235,7 @@ func (x *exchange) advertise(c *mesh.Context, a *advert) {
 }
 
 func (x *exchange) repeatAdvert(c *mesh.Context, seqno uint64, a *advert) {
+	a.items = slices.Clone(a.items) // the earlier offer may still be on its way
 	a.items = slices.DeleteFunc(a.items, func(it *item) bool { return !x.offers(a.contact, it) })
 	if a.contact.ended || len(a.items) == 0 && !a.first && !a.isTable {
 		delete(x.unanswered, seqno)
@@ -244,17 +246,15 @@ func (x *exchange) repeatAdvert(c *mesh.Context, seqno uint64, a *advert) {
 }
 
 func (x *exchange) sendAdvert(c *mesh.Context, seqno uint64, a *advert) {
-	p := &payload{typ: typeOffer, seqno: seqno, first: a.first}
+	p := &payload{typ: typeOffer, seqno: seqno, first: a.first, restarted: a.first && a.contact.restarted, offered: a.items}
 	if a.isTable {
 		p.typ, p.table, p.names = typeTable, a.table, x.config.Names
 	}
-	p.offered = make([]offered, len(a.items))
-	for i, it := range a.items {
-		p.offered[i] = offered{id: it.envelope.ID, destination: it.envelope.Destination, summary: x.summary(it)}
-	}
-	if x.prophet != nil {
-		p.predicts = true
-		x.prophet.annotate(c.Now, p.offered)
+	for _, it := range a.items {
+		x.summarize(it)
+		if x.prophet != nil {
+			p.predicted = append(p.predicted, x.prophet.of(c.Now, it.envelope.Destination))
+		}
 	}
 	x.send(c, a.contact, p)
 	c.Wake(a.wait, seqno)

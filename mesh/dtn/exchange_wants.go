@@ -17,6 +17,8 @@ type wants struct {
 	// Offered messages that the node has yet to ask for: first those for itself, then the others.
 	waiting [2][]trace.EnvelopeID
 
+	declined []declined // under prophet, offered messages whose holder is at least as likely to deliver them
+
 	droppedBefore uint64 // messages that had left the store when the contact began
 
 	seqno uint64 // of the unanswered want; 0 if there is none
@@ -34,13 +36,15 @@ func (x *exchange) takeOffer(c *mesh.Context, t *contact, p *payload) {
 	if len(t.waiting[0])+len(t.waiting[1]) >= maxWaiting {
 		return
 	}
-	for i := range p.offered {
-		switch o := &p.offered[i]; {
-		case !x.lacks(t, o.id):
-		case o.destination == x.config.Self:
-			t.waiting[0] = append(t.waiting[0], o.id)
-		case x.prophet == nil || x.prophet.of(c.Now, o.destination) > o.predictability:
-			t.waiting[1] = append(t.waiting[1], o.id)
+	for i, it := range p.offered {
+		switch id, destination := it.envelope.ID, it.envelope.Destination; {
+		case !x.lacks(t, id):
+		case destination == x.config.Self:
+			t.waiting[0] = append(t.waiting[0], id)
+		case x.prophet == nil || x.prophet.of(c.Now, destination) > p.predicted[i]:
+			t.waiting[1] = append(t.waiting[1], id)
+		case len(t.declined) < maxWaiting:
+			t.declined = append(t.declined, declined{id, destination, p.predicted[i], c.Now})
 		}
 	}
 	x.ask(c, t, p.seqno)

@@ -22,11 +22,13 @@ type payload struct {
 	seqno uint64 // of an advert; in a want, of the advert that it answers, or 0
 	first bool   // the advert is the first one of its contact
 
+	restarted bool // the first advert after the sender started
+
 	id    trace.EnvelopeID // in a want or STORE_GONE
 	hasID bool
 
-	offered  []offered
-	predicts bool // the offered messages have predictabilities
+	offered   []*item     // only their summaries, ids and destinations may be read, which never change
+	predicted []sim.Ratio // under prophet, the holder's predictability for each offered message
 
 	table []prediction
 	names []string // node ids by number, for table
@@ -35,18 +37,10 @@ type payload struct {
 	code uint64
 }
 
-// offered is a message in an offer.
-type offered struct {
-	id             trace.EnvelopeID
-	destination    sim.NodeID
-	predictability sim.Ratio // the holder's, for the destination
-	summary        []byte
-}
-
 // Upper bounds of the bytes that an advert needs besides its entries, and that an entry needs
 // besides a message's summary or a node's name.
 const (
-	advertOverhead = len(`{"first":true,"predictabilities":[],"seqno":18446744073709551615}`)
+	advertOverhead = len(`{"first":true,"predictabilities":[],"restarted":true,"seqno":18446744073709551615}`)
 	entryOverhead  = len(`{"destination":"","ppb":1000000000},`)
 )
 
@@ -64,9 +58,9 @@ func fitting[E any](mtu int64, entries []E, size func(E) int) int {
 	return len(entries)
 }
 
-// summary returns a message's JSON in an offer, without the closing brace. Most messages are offered
+// summarize returns a message's JSON in an offer, without the closing brace. Most messages are offered
 // many times, so it is rendered once.
-func (x *exchange) summary(it *item) []byte {
+func (x *exchange) summarize(it *item) []byte {
 	if it.summary == nil {
 		e, destination := &it.envelope, "*"
 		if !e.Broadcast() {
@@ -97,8 +91,8 @@ func (p *payload) AppendJSON(b []byte) []byte {
 	case typeOffer:
 		b = append(b, `"messages":[`...)
 		for i := range p.offered {
-			if b = append(b, p.offered[i].summary...); p.predicts {
-				b = appendPPB(b, p.offered[i].predictability)
+			if b = append(b, p.offered[i].summary...); p.predicted != nil {
+				b = appendPPB(b, p.predicted[i])
 			}
 			b = append(b, '}', ',')
 		}
@@ -110,6 +104,9 @@ func (p *payload) AppendJSON(b []byte) []byte {
 			b = append(appendPPB(b, ratio(e.value)), '}', ',')
 		}
 		b = append(closeWith(b, ']'), ',')
+	}
+	if p.restarted {
+		b = append(b, `"restarted":true,`...)
 	}
 	if p.seqno != 0 {
 		b = strconv.AppendUint(append(b, `"seqno":`...), p.seqno, 10)

@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Prophet holds the parameters of PRoPHET (RFC 6693), as in the table [store.prophet].
@@ -45,16 +46,16 @@ type prediction struct {
 func fraction(r sim.Ratio) float64 { return float64(r) / float64(sim.One) }
 func ratio(v float64) sim.Ratio    { return sim.Ratio(v * float64(sim.One)) }
 
-// decay returns the factor by which the table's values have aged.
-func (p *predictabilities) decay(now clock.Time) float64 {
-	if now <= p.aged { // the clock may have been set back
+// decay returns the factor by which a predictability has aged.
+func (p *predictabilities) decay(since, now clock.Time) float64 {
+	if now <= since { // the clock may have been set back
 		return 1
 	}
-	return sim.Exp(p.logGamma * float64(now.Sub(p.aged)) / float64(p.Unit))
+	return sim.Exp(p.logGamma * float64(now.Sub(since)) / float64(p.Unit))
 }
 
 func (p *predictabilities) age(now clock.Time) {
-	decay := p.decay(now)
+	decay := p.decay(p.aged, now)
 	for i := range p.table {
 		p.table[i].value = float64(p.table[i].value * decay)
 	}
@@ -80,14 +81,7 @@ func (p *predictabilities) of(now clock.Time, destination sim.NodeID) sim.Ratio 
 	if !found {
 		return 0
 	}
-	return ratio(float64(p.table[i].value * p.decay(now)))
-}
-
-// annotate adds the node's predictabilities to an offer.
-func (p *predictabilities) annotate(now clock.Time, offer []offered) {
-	for i := range offer {
-		offer[i].predictability = p.of(now, offer[i].destination)
-	}
+	return ratio(float64(p.table[i].value * p.decay(p.aged, now)))
 }
 
 // meet counts an encounter with a peer. The table must be aged.
@@ -140,4 +134,28 @@ func (x *exchange) takeTable(c *mesh.Context, t *contact, p *payload) {
 	if p.first {
 		x.offerStore(c, t, false)
 	}
+	for _, other := range x.contacts {
+		x.reconsider(c, other)
+	}
+}
+
+// declined is an offer that the node may still accept, if its own predictability rises.
+type declined struct {
+	id          trace.EnvelopeID
+	destination sim.NodeID
+	holders     sim.Ratio // predictability, at the time of the offer
+	at          clock.Time
+}
+
+// reconsider asks for the declined messages that the node has become more likely to deliver.
+func (x *exchange) reconsider(c *mesh.Context, t *contact) {
+	t.declined = slices.DeleteFunc(t.declined, func(d declined) bool {
+		// The holder's value was rounded down. Without the 1, an equal predictability could seem greater.
+		better := x.prophet.of(c.Now, d.destination) > 1+ratio(fraction(d.holders)*x.prophet.decay(d.at, c.Now))
+		if better {
+			t.waiting[1] = append(t.waiting[1], d.id)
+		}
+		return better
+	})
+	x.ask(c, t, 0)
 }

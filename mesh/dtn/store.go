@@ -2,10 +2,12 @@ package dtn
 
 import (
 	"container/heap"
+	"slices"
 	"time"
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -20,14 +22,33 @@ type Limits struct {
 
 // item is a stored message.
 type item struct {
+	// Every contact reads these fields of every item, so they are side by side.
+	newer    *item
+	pathBits uint64 // a Bloom filter over the origin and the hops
+	summary  []byte // its JSON in an offer; nil until it is first offered
+	copies   int32  // 0 after it has left the store
 	envelope mesh.Envelope
-	copies   int32      // 0 after it has left the store
-	tries    uint64     // transfers so far
-	put      trust.Mark // its store_put event
-	summary  []byte     // its JSON in an offer; nil until it is first offered
 
-	older, newer *item
-	expiryIndex  int
+	tries       uint64     // transfers so far
+	put         trust.Mark // its store_put event
+	older       *item
+	expiryIndex int
+}
+
+func newItem(e *mesh.Envelope, copies int32) *item {
+	it := &item{copies: copies, pathBits: pathBit(e.Origin)}
+	it.envelope.Become(e)
+	for _, node := range e.Hops {
+		it.pathBits |= pathBit(node)
+	}
+	return it
+}
+
+func pathBit(node sim.NodeID) uint64 { return 1 << (uint(node) % 64) }
+
+// visited reports whether a node is on the message's path.
+func (it *item) visited(node sim.NodeID) bool {
+	return it.pathBits&pathBit(node) != 0 && (node == it.envelope.Origin || slices.Contains(it.envelope.Hops, node))
 }
 
 // store holds a node's messages in order of entry.

@@ -19,7 +19,8 @@
 // "message" for the message's key. "attempt" counts, from 0, the tries at a connected topology.
 //
 //	link/KEY->KEY/loss        also corrupt, duplicate, reorder, latency: message; copy 1 if
-//	                          the link made the duplicate
+//	                          the link made the duplicate. A store's repeated transfers of a
+//	                          message change the source of its key; see retryKey
 //	link/KEY->KEY/burst_loss  word 0 advances the chain, word 1 decides loss: (0, packet number)
 //	link/KEY->KEY/evict       victim of drop_random: (0, eviction number)
 //	traffic/NAME/gap          Poisson gaps: (the source's message key, arrival number)

@@ -66,7 +66,9 @@ func (w *World) run(until clock.Time) Stop {
 		case sim.StopUntil:
 			if boundary == w.nextCheckpoint {
 				w.hub.Checkpoint(boundary)
-				w.audit()
+				if w.hub.Events() >= w.storeAuditDue {
+					w.audit()
+				}
 				w.engine.Compact()
 				w.nextCheckpoint = boundary.Add(w.checkpointEvery)
 			}
@@ -114,7 +116,9 @@ func (w *World) do(e *event) {
 		w.serve(e.from, e.node)
 	}
 	if w.hub.Events() >= w.nextAudit {
-		w.audit()
+		if w.hub.Events() >= w.storeAuditDue {
+			w.audit()
+		}
 		rounds := 1 + auditShare*uint64(w.engine.Len()+len(w.nodes))/auditEvery
 		w.nextAudit = (w.hub.Events()/auditEvery + rounds) * auditEvery
 	}
@@ -138,6 +142,9 @@ func (w *World) audit() {
 		fingerprint += trace.CopyHash(id, path, copy)
 	})
 	w.hub.Audit(w.engine.Now(), count, fingerprint)
+	if w.config.Metrics.Stores != nil { // stored copies stay for long, so frequent audits would take most of the run
+		w.storeAuditDue = w.hub.Events() + uint64(count)
+	}
 }
 
 // eachCopy calls f for every copy in flight, with its path, its copy number and where it is.

@@ -1,0 +1,30 @@
+package dtn_test
+
+import (
+	"testing"
+
+	"meshsim/scenarios"
+)
+
+// walkers is the workload of docs/performance.md: about 120 messages and 5,000 transfers an hour.
+const walkers = `duration = "1h"
+topology = { kind = "field", nodes = 50, area = ["1km", "1km"], range = "50m" }
+mobility = [{ kind = "random_waypoint" }]
+link = { bandwidth = "80Mbit/s" }
+routing = { strategy = "epidemic" }
+traffic = [{ interval = "1463s", size = 10000 }]
+`
+
+func BenchmarkWalkers(b *testing.B) {
+	for _, set := range []string{"duration=1h", "duration=10h", "traffic[0].interval=146s", "routing.strategy=prophet"} {
+		b.Run(set, func(b *testing.B) {
+			s, err := scenarios.LoadBytes([]byte("version = 2\n"+walkers), "walkers.toml", scenarios.WithSet(set))
+			for err == nil && b.Loop() {
+				_, err = s.Run(scenarios.Options{})
+			}
+			if err != nil {
+				b.Fatal(err)
+			}
+		})
+	}
+}
