@@ -155,10 +155,12 @@ func distinctEvents(e *Event) int {
 }
 
 // BlockedCheck checks that honest nodes neither accept nor forward anything that a
-// blocked peer sent or forwarded.
+// blocked peer sent or forwarded. A node may forward what it stored before it blocked the previous hop.
 type BlockedCheck struct {
 	violationLog
 	levels *Peers
+
+	blockedAt map[[2]sim.NodeID]uint64 // by node and peer: number of the event that blocked it; nil without stores
 }
 
 // NewBlockedCheck returns the checker of "blocked". levels must get each event before
@@ -169,12 +171,31 @@ func NewBlockedCheck(levels *Peers, names []string) *BlockedCheck {
 
 // Reads implements Selective.
 func (c *BlockedCheck) Reads(k Kind) bool {
-	return k == EnvelopeDelivered || k == EnvelopeForwarded || k == SessionDeliver
+	return k == EnvelopeDelivered || k == EnvelopeForwarded || k == SessionDeliver || k == TrustUpdated || k == StorePut
+}
+
+// note records what storedBefore needs.
+func (c *BlockedCheck) note(e *Event) {
+	if e.Kind == StorePut && c.blockedAt == nil {
+		c.blockedAt = map[[2]sim.NodeID]uint64{}
+	} else if e.Kind == TrustUpdated && c.blockedAt != nil && c.levels.Level(e.Node, e.Peer) == blocked {
+		c.blockedAt[[2]sim.NodeID{e.Node, e.Peer}] = e.Seq
+	}
+}
+
+// storedBefore reports whether a node forwards an envelope that it stored before it blocked the
+// previous hop. The cause of such an event is the store_put.
+func (c *BlockedCheck) storedBefore(e *Event, peer sim.NodeID) bool {
+	return e.Kind == EnvelopeForwarded && peer != e.Origin && e.Cause < c.blockedAt[[2]sim.NodeID{e.Node, peer}]
 }
 
 // Emit checks what a node accepted.
 func (c *BlockedCheck) Emit(e *Event) {
 	if !c.Reads(e.Kind) || c.levels.dishonest[e.Node] {
+		return
+	}
+	if e.Kind == TrustUpdated || e.Kind == StorePut {
+		c.note(e)
 		return
 	}
 	if c.Evaluations++; !c.levels.blocks[e.Node] {
@@ -189,7 +210,7 @@ func (c *BlockedCheck) Emit(e *Event) {
 		return
 	}
 	for _, peer := range [...]sim.NodeID{e.Origin, e.Peer} {
-		if c.levels.Level(e.Node, peer) == blocked {
+		if c.levels.Level(e.Node, peer) == blocked && !c.storedBefore(e, peer) {
 			c.violated(e.T, e.Seq, func() string {
 				return fmt.Sprintf("%s accepts envelope %s (path %s) although it has blocked %s", c.names[e.Node], e.ID, c.route(e.Path), c.names[peer])
 			})

@@ -90,6 +90,14 @@ func TestBlocked(t *testing.T) {
 		}
 		return e
 	}
+	stores := Event{Kind: StorePut, Node: alfa}
+	blocksAt5 := blocks
+	blocksAt5.Seq = 5
+	sendsStored := func(put uint64, path ...sim.NodeID) Event {
+		e := takes(EnvelopeForwarded, alfa, path...)
+		e.Cause = put
+		return e
+	}
 	checks := func(levels *Peers) CheckingSink { return NewBlockedCheck(levels, fiveNames) }
 	const over = "alfa accepts envelope 00000000-0000-0000-0000-000000000000 (path "
 	for _, tt := range []struct {
@@ -103,6 +111,9 @@ func TestBlocked(t *testing.T) {
 		{"refused", []Event{blocks, takes(EnvelopeDropped, alfa, bravo)}, ""},
 		{"forgiven", []Event{blocks, trustMoves(blocked, probing, byOverride), takes(EnvelopeDelivered, alfa, bravo)}, ""},
 		{"forgotten in a crash", []Event{blocks, restarts(LoseState), takes(EnvelopeDelivered, alfa, bravo)}, ""},
+		{"stored before the block", []Event{stores, blocksAt5, sendsStored(1, charlie, bravo)}, ""},
+		{"stored after the block", []Event{stores, blocksAt5, sendsStored(6, charlie, bravo)}, over + "charlie → bravo → alfa) although it has blocked bravo"},
+		{"stored, but written by it", []Event{stores, blocksAt5, sendsStored(1, bravo)}, over + "bravo → alfa) although it has blocked bravo"},
 		{"its own", []Event{blocks, takes(EnvelopeDelivered, alfa, alfa)}, ""},
 		{"of it", []Event{blocks, takes(EnvelopeDelivered, alfa, bravo, charlie)}, over + "bravo → charlie → alfa) although it has blocked bravo"},
 		{"from it", []Event{blocks, takes(EnvelopeDelivered, alfa, charlie, bravo)}, over + "charlie → bravo → alfa) although it has blocked bravo"},
