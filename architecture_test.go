@@ -89,7 +89,7 @@ var layers = map[string][]string{
 	"scenarios/topology":          {"clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world", "internal/human"},
 	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world"},
 	"scenarios/program/starter":   {},
-	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "trust", "rtt", "mesh…", "scenarios/history", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/msgtype"},
+	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "netmodel/earliest", "trust", "rtt", "mesh…", "scenarios/history", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/msgtype"},
 	"scenarios/internal/validate": {"clock", "sim…", "netmodel…", "trust", "mesh", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/expect", "scenarios/world", "internal/msgtype"},
 	"scenarios/run": {"clock", "sim…", "trace", "netmodel…", "trust", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate",
 		"scenarios/expect", "scenarios/history", "internal/outfile", "internal/termtext", "scenarios/program", "scenarios/world"},

@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/netmodel"
+	"meshsim/netmodel/earliest"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -45,6 +46,7 @@ type Builder struct {
 	params     nodeParams
 	ranking    sim.Ranking // decides ties between nodes
 
+	plan       *earliest.Plan               // for contact_graph; nil until a node needs it
 	storeSizes map[string]*schema.QueueSize // by node id; nil until a store is built
 	linkMTUs   map[[2]sim.NodeID]int64      // likewise, by link
 }

@@ -19,6 +19,8 @@ func (b *Builder) carrier(env world.NodeEnv) *dtn.Carrier {
 		return dtn.NewEpidemic(c)
 	case "spray_and_wait":
 		return dtn.NewSprayAndWait(c, int32(s.Copies))
+	case "contact_graph":
+		return dtn.NewContactGraph(c, int(b.Scenario.Routing.MaxHops), b.planner(env))
 	case "prophet":
 		p := s.Prophet
 		return dtn.NewProphet(c, dtn.Prophet{
