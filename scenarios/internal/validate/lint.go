@@ -33,6 +33,8 @@ func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	lintActors(b, r)
 	lintTrust(b, r)
 	lintSession(s, r)
+	lintStale(b, r)
+	lintBroadcasts(s, r)
 	lintProfiles(b, r)
 	lintIsolated(b, r)
 	if survey := newSurvey(b); survey != nil {
@@ -147,14 +149,14 @@ func lintIsolated(b *build.Builder, r *schema.Report) {
 			alone = append(alone, b.Mesh.Nodes[i].ID)
 		}
 	}
-	if len(alone) == 0 || len(linked) < 2 || isIntended(b.Scenario, "drops.no_route") {
+	if len(alone) == 0 || len(linked) < 2 || isIntended(b.Scenario, noPathMetric(b.Scenario)) {
 		return
 	}
 	names := strings.Join(alone[:min(len(alone), shown)], " ")
 	if len(alone) > shown {
 		names += " …"
 	}
-	r.Warn("topology", nil, "%d of %d nodes have no links: %s %s", len(alone), len(linked), names, intendedHint("drops.no_route"))
+	r.Warn("topology", nil, "%d of %d nodes have no links: %s %s", len(alone), len(linked), names, intendedHint(noPathMetric(b.Scenario)))
 }
 
 // demands returns what the traffic sends, or all pairs of nodes if there is no traffic.

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -18,10 +20,10 @@ const contactWork = 1 << 24
 // contactSurvey records which pairs a contact plan can connect: for each destination and
 // demand, the senders that have a path at some time at which they send.
 //
-// No node stores a copy until a link comes up, so the whole path must exist at once: for
-// shortest_path when the message is sent, for direct only the link. Floods and static
-// tables need only the next link at a time, and the plan changes while a copy is on its
-// way. For them a contact counts from slack before its start.
+// Messages that wait in stores need only a path in time. For all others, the whole path must
+// exist at once: for shortest_path when the message is sent, for direct only the link. Floods
+// and static tables need only the next link at a time, and the plan changes while a copy is on
+// its way. For them a contact counts from slack before its start.
 //
 // The plan is examined in spans of time. Normally, a span lies between two changes of the
 // plan. In a long plan a span contains many changes, and every link that is up at any
@@ -48,6 +50,10 @@ func (v *survey) surveyContacts() *contactSurvey {
 		return nil
 	}
 	m := &contactSurvey{v: v, into: make([][]int, len(v.Mesh.Nodes)), connected: map[demandTo][]bool{}}
+	if v.Scenario.Routing.Stores() {
+		m.examineInTime()
+		return m
+	}
 	for i, l := range v.Mesh.Links {
 		m.into[l.To] = append(m.into[l.To], i)
 		m.slack = max(m.slack, l.Latency.Most())
@@ -58,6 +64,25 @@ func (v *survey) surveyContacts() *contactSurvey {
 	m.examine(0, func(d *build.Demand) bool { return !v.goesLinkByLink(d) })
 	m.examine(m.slack, v.goesLinkByLink)
 	return m
+}
+
+// examineInTime records the senders whose first message has a path in time, if transfers are instant.
+func (m *contactSurvey) examineInTime() {
+	v := m.v
+	asked, _ := m.demandsByDestination(func(*build.Demand) bool { return true })
+	plan := v.Mesh.Plan(func(*topology.MeshLink) time.Duration { return 0 }, sim.Ranking{})
+	for i, demands := range asked {
+		if demands == nil {
+			continue
+		}
+		last := plan.LastDepartures(v.sample[i], clock.Time(v.Scenario.Duration))
+		for _, k := range demands {
+			d, met := &v.demands[k], m.connected[demandTo{v.sample[i], k}]
+			for j, s := range d.From {
+				met[j] = clock.Time(d.At) <= last[s] || d.At > v.Scenario.Duration // a late start is reported already
+			}
+		}
+	}
 }
 
 // goesLinkByLink reports whether copies of a demand advance link by link, without a
@@ -223,13 +248,19 @@ func (m *contactSurvey) disconnected(k, i int, to sim.NodeID) bool {
 
 // warnDisconnected warns about pairs that the contact plan never connects.
 func (v *survey) warnDisconnected(r *schema.Report, t *tally, path string) {
-	if t.disconnected == 0 || isIntended(v.Scenario, "drops.no_route") {
+	metric := noPathMetric(v.Scenario)
+	if t.disconnected == 0 || isIntended(v.Scenario, metric) {
+		return
+	}
+	pairs, example := t.share(t.disconnected, v), v.Mesh.Nodes[t.disconnectedPair[0]].ID+" → "+v.Mesh.Nodes[t.disconnectedPair[1]].ID
+	if v.Scenario.Routing.Stores() {
+		r.Warn(path, nil, "%s have no path in time: no sequence of contacts connects them between the start of the traffic and the end of the run; for example, %s %s", pairs, example, intendedHint(metric))
 		return
 	}
 	note := ""
 	if v.contacts.of > 0 {
 		note = fmt.Sprintf("; there may be more, because the plan's %d intervals were merged into %d for this check", v.contacts.of, v.contacts.spans)
 	}
-	r.Warn(path, nil, "%s have no path at any time when they send, and nodes don't store messages until the next contact; for example, %s → %s%s %s",
-		t.share(t.disconnected, v), v.Mesh.Nodes[t.disconnectedPair[0]].ID, v.Mesh.Nodes[t.disconnectedPair[1]].ID, note, intendedHint("drops.no_route"))
+	r.Warn(path, nil, `%s have no path at any time when they send, and nodes don't store messages until the next contact; for example, %s%s; to store them, try routing.strategy = "epidemic" %s`,
+		pairs, example, note, intendedHint(metric))
 }

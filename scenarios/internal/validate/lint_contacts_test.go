@@ -22,7 +22,7 @@ func TestLintOfContactPlans(t *testing.T) {
 		return scenariotest.ContactsTopology + keys + "[[traffic]]\nfrom = \"a\"\nto = \"c\"\narrivals = \"periodic\"\nrate = \"1/s\"\n" + traffic
 	}
 	told := func(line int, pairs, example, why string) string {
-		return fmt.Sprintf("x.toml:%d: warning: traffic[0].to: %s%s%s%s", line, pairs, apartMean, example, why)
+		return fmt.Sprintf("x.toml:%d: warning: traffic[0].to: %s%s%s; to store them, try routing.strategy = \"epidemic\"%s", line, pairs, apartMean, example, why)
 	}
 	const one = "1 of the 1 ordered pairs (100 %)"
 	for _, c := range []struct{ name, text, plan, want string }{
@@ -57,5 +57,5 @@ func TestLintOfALongContactPlan(t *testing.T) {
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology+"[[traffic]]\nrate = \"0.001/s\"\n[[traffic]]\nfrom = \"x\"\nto = \"z\"\nrate = \"0.1/s\"\n", "plan", plan.String())
 	require.NoError(t, err)
 	s.Duration = 2200 * time.Second
-	assert.Contains(t, scenariotest.Warnings(s), `traffic[1].to: 1 of the 1 ordered pairs (100 %)`+apartMean+"x → z; there may be more, because the plan's 20002 intervals were merged into 45 for this check ")
+	assert.Contains(t, scenariotest.Warnings(s), `traffic[1].to: 1 of the 1 ordered pairs (100 %)`+apartMean+"x → z; there may be more, because the plan's 20002 intervals were merged into 45 for this check; ")
 }

@@ -31,7 +31,7 @@ func (v *survey) prepareLoads() {
 	v.paths, v.floods, v.spared = map[loadKey]float64{}, map[int]float64{}, map[loadKey]float64{}
 	v.origins = make([][]int, len(v.Mesh.Nodes))
 	for k := range v.demands {
-		if d := &v.demands[k]; v.floodsFor(d) && !v.gossips() && !d.Lone {
+		if d := &v.demands[k]; v.floodsFor(d) && !v.gossips() && !d.Lone && !v.Scenario.Routing.Stores() {
 			for _, s := range d.From {
 				v.origins[s] = append(v.origins[s], k)
 			}

@@ -345,10 +345,10 @@ func (v *survey) warnUnknownPeers(r *schema.Report, t *tally, of string) {
 }
 
 func (v *survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
-	if isIntended(v.Scenario, "drops.no_route") {
+	if isIntended(v.Scenario, noPathMetric(v.Scenario)) {
 		return
 	}
-	n, why := t.unreachable, intendedHint("drops.no_route")
+	n, why := t.unreachable, intendedHint(noPathMetric(v.Scenario))
 	switch {
 	case n > 0 && !t.broadcast && v.strategy == "direct":
 		r.Warn("routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)

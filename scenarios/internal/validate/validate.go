@@ -72,6 +72,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 		checkFault(s, r, i)
 	}
 	checkSession(s, r)
+	checkStore(s, r)
 	checkActors(s, r)
 	checkKnowledge(s, r)
 	for i := range s.Expects {

@@ -1,0 +1,84 @@
+package validate
+
+import (
+	"slices"
+
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+)
+
+// checkStore reports sessions over stores, and settings that the strategy ignores.
+func checkStore(s *schema.Scenario, r *schema.Report) {
+	strategy := s.Routing.Strategy
+	if r.Touches("routing.strategy") {
+		return
+	}
+	if !s.Routing.Stores() {
+		const ignored = "has no effect, because %s routing stores no messages; epidemic, spray_and_wait, prophet and contact_graph do"
+		if s.Store != nil {
+			r.Warn("store", nil, ignored, strategy)
+		}
+		if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Store != nil }); i >= 0 {
+			r.Warn(schema.ElementPath("node", i)+".store", nil, ignored, strategy)
+		}
+		return
+	}
+	if s.Session.Enabled {
+		r.Add("session.enabled", true, "can't be combined with %s routing, because a session needs a path that stays up; remove one of them", strategy)
+	}
+	store, defaults := s.StoreSettings(), new(schema.Scenario).StoreSettings()
+	for _, key := range []struct {
+		path            string
+		value, fallback any
+		used            bool
+	}{
+		{"routing.fanout", s.Routing.Fanout, int64(0), false},
+		{"store.retry", store.Retry, defaults.Retry, strategy != "contact_graph"},
+		{"store.copies", store.Copies, defaults.Copies, strategy == "spray_and_wait"},
+		{"store.prophet", store.Prophet, defaults.Prophet, strategy == "prophet"},
+	} {
+		if !key.used && key.value != key.fallback && !r.Touches(key.path) {
+			r.Warn(key.path, nil, "has no effect with %s routing", strategy)
+		}
+	}
+}
+
+// lintStale warns about protocol messages that may wait in a store until their receivers reject them.
+func lintStale(b *build.Builder, r *schema.Report) {
+	s := b.Scenario
+	wait := s.Duration
+	if lifetime := s.StoreSettings().Lifetime; lifetime > 0 {
+		wait = min(wait, lifetime)
+	}
+	interrupted := len(b.Mesh.Contacts) > 0 || len(s.Faults) > 0
+	if s.Routing.Stores() && b.Meets() && interrupted && wait > s.Trust.Window && !isIntended(s, "drops.stale") {
+		r.Warn("trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, so messages of handshakes, trust and claims may be rejected as stale %s",
+			schema.FormatDuration(wait), intendedHint("drops.stale"))
+	}
+}
+
+// noPathMetric returns the metric that counts messages without a path.
+func noPathMetric(s *schema.Scenario) string {
+	if s.Routing.Stores() {
+		return "store.held"
+	}
+	return "drops.no_route"
+}
+
+// lintBroadcasts warns about broadcasts under a store strategy that drops them.
+func lintBroadcasts(s *schema.Scenario, r *schema.Report) {
+	if !s.Routing.Stores() || s.Routing.Strategy == "epidemic" || isIntended(s, "drops.no_route") {
+		return
+	}
+	warn := func(path, what string) {
+		r.Warn(path, nil, "sends %s, which %s routing drops; only epidemic carries broadcasts %s", what, s.Routing.Strategy, intendedHint("drops.no_route"))
+	}
+	for i := range s.Traffic {
+		if t := &s.Traffic[i]; t.File == "" && t.Target().How == schema.ToAll {
+			warn(schema.ElementPath("traffic", i), "broadcasts")
+		}
+	}
+	if s.Registry.Announce > 0 {
+		warn("registry.announce_interval", "announcements to all nodes")
+	}
+}
