@@ -7,6 +7,7 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/sim"
+	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -212,6 +213,9 @@ func (x *exchange) offerStore(c *mesh.Context, t *contact, first bool) {
 
 // stored implements strategy.
 func (x *exchange) stored(c *mesh.Context, it *item) {
+	if planted.Bug == planted.NewcomerUnoffered {
+		return
+	}
 	for _, t := range x.contacts {
 		if t.offering && x.offers(t, it) {
 			x.advertise(c, &advert{contact: t, items: []*item{it}})
@@ -288,6 +292,9 @@ func (x *exchange) takeWant(c *mesh.Context, t *contact, p *payload) {
 	}
 	var copies int32
 	if x.sprays && it.envelope.Destination != t.peer {
+		if planted.Bug == planted.SprayRoundsUp {
+			it.copies += it.copies % 2
+		}
 		copies = it.copies / 2
 	}
 	x.transfer(it, t.peer, copies)

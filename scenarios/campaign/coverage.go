@@ -26,7 +26,6 @@ type Coverage struct {
 var notExpected = map[string]string{
 	"event/expectation_failed":       "not part of the record",
 	"drop/loop":                      "needs a node that forwards messages for itself",
-	"drop/expired":                   "needs introductions",
 	"drop/program":                   "needs programs",
 	"event/program":                  "as drop/program; also program_answer",
 	"scenario/action.kind=tell":      "as drop/program",

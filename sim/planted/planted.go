@@ -31,6 +31,7 @@ const (
 	OneWay
 	HoldLoses
 	RoutesKeepCrashed
+	PassingMissed
 
 	RttvarOrder
 	KarnOff
@@ -58,6 +59,9 @@ const (
 	IntroductionAuthenticates
 	ClaimReopened
 	TierFromWire
+
+	SprayRoundsUp
+	NewcomerUnoffered
 
 	CorruptSeen
 	LostDrop
@@ -98,6 +102,7 @@ var rows = [count]Row{
 	OneWay:             {"one_way", "netmodel", "a one-way partition cuts both directions", ""},
 	HoldLoses:          {"hold_loses", "netmodel", "a hold fault never releases its packets", ""},
 	RoutesKeepCrashed:  {"routes_keep_crashed", "netmodel", "least-latency routes pass through crashed nodes", ""},
+	PassingMissed:      {"passing_missed", "netmodel/mobility", "a contact that begins and ends between two waypoints is missed", ""},
 
 	RttvarOrder:    {"rttvar_order", "internal/congestion", "RTTVAR is updated after SRTT", ""},
 	KarnOff:        {"karn_off", "rtt", "the RTT of a retransmitted segment is measured from its last transmission", ""},
@@ -126,6 +131,9 @@ var rows = [count]Row{
 	ChunkBoundary:             {"chunk_boundary", "mesh", "a node omits the first record of every chunk after the first", ""},
 	ClaimReopened:             {"claim_reopened", "mesh", "an accepted claim is evaluated again when it is repeated", ""},
 	TierFromWire:              {"tier_from_wire", "mesh", "a node takes a source's tier from the claim instead of its own table", ""},
+
+	SprayRoundsUp:     {"spray_rounds_up", "mesh/dtn", "both halves of an odd number of copies are rounded up", ""},
+	NewcomerUnoffered: {"newcomer_unoffered", "mesh/dtn", "a message that enters a store is not offered to the current neighbours", ""},
 
 	CorruptSeen:    {"corrupt_seen", "scenarios/world", "a corrupt packet marks its id as seen", ""},
 	LostDrop:       {"lost_drop", "scenarios/world", "a drop at a full queue is not recorded", ""},

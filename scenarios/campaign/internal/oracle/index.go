@@ -98,9 +98,22 @@ func (x *eventIndex) abridge(b *brief, e *trace.Event, envelope int32) {
 	switch last := len(e.Path) - 1; {
 	case e.Kind == trace.EnvelopeTransmitted:
 		b.copy, b.arrive = trace.CopyHash(e.ID, e.Path, e.Copy), e.Arrive
+	case e.Kind == trace.StorePut: // it has no path, but it may be the arrival of a packet
+		if sent := x.causeOf(b); sent.kind == trace.EnvelopeTransmitted && sent.envelope == envelope {
+			b.copy, b.cameOver = sent.copy, sent.link
+		}
+	case x.causeOf(b).kind == trace.StorePut: // the packet arrived earlier
 	case last > 0 && e.Path[last] == e.Node:
 		b.copy, b.cameOver = trace.CopyHash(e.ID, e.Path, e.Copy), x.link(topology.Ends{From: e.Path[last-1], To: e.Node})
 	}
+}
+
+// causeOf returns the summary of an event's cause, or of the event itself if it has none.
+func (x *eventIndex) causeOf(b *brief) *brief {
+	if b.cause < 1 || int(b.cause) > len(x.briefs) {
+		return b
+	}
+	return &x.briefs[b.cause-1]
 }
 
 // envelope returns the number of an envelope id, and assigns one if the id is new.

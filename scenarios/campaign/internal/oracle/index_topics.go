@@ -70,7 +70,8 @@ func topicOfType(typ string) topics {
 	return 0
 }
 
-// isRouting reports whether typ is a routing message. Routing messages go to neighbours only.
+// isRouting reports whether typ is a message of routing or stores. These go to neighbours only.
 func isRouting(typ string) bool {
-	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK"
+	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK" ||
+		strings.HasPrefix(typ, "STORE_")
 }

@@ -89,7 +89,7 @@ func (c *Case) hasClosure() bool {
 func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
 	s, over := c.variant(), c.Scenario.Duration
 	cleanLinks(s)
-	evenLatencies(s)
+	setLatencies(s, evenLatency)
 	s.Expects, s.Registry, s.Measure, s.Memory, s.Adversaries = nil, fullRegistry, schema.Measure{}, nil, nil
 	s.Session.Enabled = false // facts are retried anyway
 	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536

@@ -18,8 +18,8 @@ const maxHealedCopies = 2500
 // healed reruns the scenario over clean links. Once the faults have ended and the traffic has
 // settled, a second phase begins, in which some nodes send a message to every other node. A message
 // must arrive if and only if the routing strategy can reach its destination within the hop limit.
-// Gossip is skipped, because it guarantees delivery to no particular node. Under adaptive routing, only
-// the first message of a flow must arrive: a later one may follow an estimate that a fault outdated.
+// Gossip is skipped, because it guarantees delivery to no particular node. Some other strategies
+// guarantee it only in part; see mayMiss.
 //
 // All latencies are made equal in three cases. If the hop limit may matter, this gives the fewest
 // hops to the least-latency path and to a flood's first packet. If nodes learn their routes, it
@@ -39,6 +39,9 @@ func healed(c *Case) string {
 	if c.learns() {
 		under = r.Metrics.Traffic.InFlight // hellos never stop
 	}
+	if r.Metrics.Store != nil {
+		under -= r.Metrics.Store.Held
+	}
 	if under > 0 {
 		copies := &rerun.InFlight{}
 		c.run(s, scenarios.Options{Sinks: []trace.Sink{copies}})
@@ -57,7 +60,7 @@ func healed(c *Case) string {
 			}
 			way := [2]sim.NodeID{from, to}
 			want, got := reaches(int(from), int(to)), h.arrived[way]
-			if want != got && (got || !h.usedBefore[way] || s.Routing.Strategy != "adaptive") {
+			if want != got && (got || !mayMiss(&s.Routing, h.usedBefore[way], slices.Contains(links[from], int(to)), len(links))) {
 				c.setEvidence(s, h.last[way])
 				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, %s reaches %s: %v; expected: %v; last event: %s",
 					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), got, want, c.describe(h.last[way]))
@@ -65,6 +68,19 @@ func healed(c *Case) string {
 		}
 	}
 	return ""
+}
+
+// mayMiss reports whether a strategy may fail to deliver a message although there is a path.
+func mayMiss(r *schema.Routing, usedBefore, neighbours bool, nodes int) bool {
+	switch r.Strategy {
+	case "adaptive": // a fault may have outdated its estimate
+		return usedBefore
+	case "spray_and_wait", "prophet": // they wait until a holder meets the destination
+		return !neighbours
+	case "epidemic": // a node keeps its first copy, which may have taken a detour
+		return !neighbours && r.MaxHops < int64(nodes-1)
+	}
+	return false
 }
 
 // probeRecorder is a sink that records which messages of the second phase arrived.
@@ -132,7 +148,7 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
 	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || floods(s.Routing.Strategy) && s.Link.ZeroLatency {
-		evenLatencies(s)
+		setLatencies(s, evenLatency)
 	}
 	sources := c.senders(s.Routing.Strategy)
 	var ids []string
@@ -196,6 +212,9 @@ func (c *Case) gossips() bool {
 // floods reports whether a strategy floods the first message between two nodes.
 func floods(strategy string) bool { return strategy == "flood" || strategy == "adaptive" }
 
+// offers reports whether nodes offer their stored messages to each other.
+func offers(r *schema.Routing) bool { return r.Stores() && r.Strategy != "contact_graph" }
+
 // learns reports whether nodes learn their routes from each other.
 func (c *Case) learns() bool { return c.Scenario.Routing.Learns() }
 
@@ -233,11 +252,11 @@ func (c *Case) drainTime() time.Duration {
 }
 
 // usableLinks lists, for each node, the nodes to which the strategy may use a link.
-// Nodes that learn their routes ignore one-way links, and links to nodes that lost
-// their key.
+// Nodes that learn their routes or offer their messages can't use one-way links, and links to
+// nodes that lost their key.
 func (c *Case) usableLinks(h *probeRecorder) [][]int {
 	links, _ := c.neighbours()
-	if !c.learns() {
+	if !c.learns() && !offers(&c.Scenario.Routing) {
 		return links
 	}
 	for from := range links {
@@ -253,7 +272,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 func (c *Case) senders(strategy string) []sim.NodeID {
 	n := len(c.Mesh.Nodes)
 	cost := 6 * (n - 1)
-	if floods(strategy) {
+	if floods(strategy) || offers(&c.Scenario.Routing) {
 		cost = (n - 1) * (len(c.Mesh.Links) + 1)
 	}
 	var nodes []sim.NodeID
@@ -264,14 +283,14 @@ func (c *Case) senders(strategy string) []sim.NodeID {
 	return nodes
 }
 
-// evenLatency is the latency that evenLatencies gives to all links.
+// evenLatency is the latency of all links in variants that need equal latencies.
 const evenLatency = time.Millisecond
 
-// evenLatencies gives all links the same constant latency.
-func evenLatencies(s *scenarios.Scenario) {
-	s.Link.Latency, s.Link.Geo, s.Link.Reorder = schema.Constant(evenLatency), false, 0
+// setLatencies gives all links the same constant latency.
+func setLatencies(s *scenarios.Scenario, latency time.Duration) {
+	s.Link.Latency, s.Link.Geo, s.Link.Reorder = schema.Constant(latency), false, 0
 	for i := range s.Links {
-		s.Links[i].Latency, s.Links[i].Reorder = new(schema.Constant(evenLatency)), nil
+		s.Links[i].Latency, s.Links[i].Reorder = new(schema.Constant(latency)), nil
 	}
 	if _, own := s.Topology.Kind.(schema.LinkFile); !own {
 		return

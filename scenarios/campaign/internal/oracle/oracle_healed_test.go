@@ -17,7 +17,7 @@ func TestEvenLatencies(t *testing.T) {
 			s := swarm.Draw(seed)
 			require.IsType(t, schema.LinkFile{}, s.Topology.Kind)
 			links := len(must(s.Mesh()).Links)
-			evenLatencies(s)
+			setLatencies(s, evenLatency)
 			m, err := s.Mesh()
 			require.NoError(t, err)
 			require.Len(t, m.Links, links)

@@ -59,7 +59,7 @@ func isStatement(kind schema.TrafficKind) bool {
 func (c *Case) judgedVariant() *scenarios.Scenario {
 	s := c.variant()
 	cleanLinks(s)
-	evenLatencies(s)
+	setLatencies(s, evenLatency)
 	s.Link.Loss = schema.Ratio(50_000_000)
 	s.Expects, s.Registry, s.Measure, s.Memory = nil, fullRegistry, schema.Measure{}, nil
 	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536

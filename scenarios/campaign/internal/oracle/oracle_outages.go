@@ -52,7 +52,7 @@ func outages(c *Case) string {
 	x, table := c.index(), c.outageTable()
 	m := &outageModel{Case: c, table: table, links: x.links, cuts: byLink(x, table.links), severed: byLink(x, table.severed), due: make([]clock.Time, 0, len(c.Events)/2)}
 	m.copies.reset(len(c.Events) / 3)
-	for i, b := range x.about(kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.TransmissionRescheduled, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+	for i, b := range x.about(kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.TransmissionRescheduled, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
 		e, what := &c.Events[i], ""
 		if b.kind == trace.EnvelopeTransmitted {
 			what = m.checkTransmission(b, e)

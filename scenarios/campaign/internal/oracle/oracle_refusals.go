@@ -12,7 +12,7 @@ func refusals(c *Case) string {
 	taken := newAcceptances(x)
 	forgot := make([]int32, len(c.Mesh.Nodes)) // by node: the event in which it last lost its state
 	delays := c.adversariesThat("delay")       // they accept a packet long before an event shows it
-	for i, b := range x.about(kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+	for i, b := range x.about(kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
 		switch e := &c.Events[i]; {
 		case b.kind == trace.NodeUp && e.Lose >= trace.LoseState:
 			forgot[b.node] = int32(i + 1)
@@ -78,11 +78,11 @@ func (c *Case) adversariesThat(misbehave string) map[sim.NodeID]bool {
 	return of
 }
 
-// accepts reports whether an event shows that a node accepted a packet. The node sends or delivers
-// it, or drops it for a reason that is checked after duplicates.
+// accepts reports whether an event shows that a node accepted a packet. The node sends, stores or
+// delivers it, or drops it for a reason that is checked after duplicates.
 func accepts(b *brief) bool {
 	switch b.kind {
-	case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered:
+	case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut:
 		return true
 	case trace.EnvelopeDropped:
 		return b.layer == trace.Node && b.reason != trace.Duplicate && b.reason != trace.BadSignature && b.reason != trace.RateLimited && b.reason != trace.NodeIsDown

@@ -36,7 +36,7 @@ func remembered(c *Case) string {
 	}
 	cleanLinks(s)
 	forwardingOnly(s)
-	evenLatencies(s)
+	setLatencies(s, evenLatency)
 	s.Expects, s.Registry, s.Measure = nil, fullRegistry, schema.Measure{}
 	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536
 	s.Memory = &schema.Memory{Sync: time.Second, ChunkSize: 3, Limit: 65536}

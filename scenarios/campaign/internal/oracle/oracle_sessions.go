@@ -133,7 +133,7 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 	bad := impairments(&s.Link)
 	cleanLinks(s)
 	forwardingOnly(s)
-	evenLatencies(s)
+	setLatencies(s, evenLatency)
 	s.Link.Duplicate = 0
 	for i := range s.Links {
 		s.Links[i].Duplicate = nil

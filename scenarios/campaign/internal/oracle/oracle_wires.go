@@ -44,7 +44,7 @@ func (c *Case) copyOutcomes(x *eventIndex) []linkmodel.Outcome {
 			end.Handled = b.t
 		}
 		switch {
-		case b.kind == trace.EnvelopeDelivered, b.kind == trace.EnvelopeForwarded,
+		case b.kind == trace.EnvelopeDelivered, b.kind == trace.EnvelopeForwarded, b.kind == trace.StorePut,
 			b.kind == trace.EnvelopeDropped && b.layer == trace.Node && b.reason != trace.NodeIsDown:
 			end.Intact = true
 		case b.kind != trace.EnvelopeDropped:

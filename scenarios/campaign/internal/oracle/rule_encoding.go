@@ -136,10 +136,13 @@ var members = sync.OnceValue(func() map[string][]string {
 		"FACT_REJECT":    "payload.fact_ref payload.decision payload.notes",
 		"RTT_DATA":       "channel index seq size message.id message.type message.payload",
 		"RTT_CLOSE":      "final reason",
+		"STORE_OFFER":    "messages seqno",
+		"STORE_WANT":     "",
+		"STORE_TABLE":    "predictabilities seqno",
 	}
 	all := map[string][]string{}
 	for _, t := range mesh.MessageTypes() {
-		if !strings.HasPrefix(t.Payload, "{") {
+		if _, listed := ofType[t.Name]; listed || !strings.HasPrefix(t.Payload, "{") {
 			all[t.Name] = strings.Fields(ofProtocol[t.Protocol] + " " + ofType[t.Name])
 			continue
 		}

@@ -134,6 +134,8 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 		return object(e, "%s forwards an envelope that has crossed %d links; the limit is %d", m.name(e.Node), hops, m.limit)
 	case !broadcast && m.blocked[[2]sim.NodeID{e.Node, e.Destination}]:
 		return object(e, "%s forwards an envelope for %s, which it blocks", m.name(e.Node), m.name(e.Destination))
+	case m.scenario.Routing.Stores():
+		return m.transfers(e)
 	case !broadcast && m.strategy == "adaptive":
 		return nil // the rule adaptive checks the next hops
 	case !broadcast && m.strategy != "flood" && m.strategy != "gossip":
@@ -155,6 +157,22 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 	}
 	if int(e.Copies) != want {
 		return object(e, "%s floods %d packets, but has %d eligible neighbours", m.name(e.Node), e.Copies, want)
+	}
+	return nil
+}
+
+// transfers checks an envelope that a node sends from its store.
+func (m *forwardingModel) transfers(e *trace.Event) *objection {
+	switch {
+	case !m.fromStore(e) || e.Copies != 1:
+		return object(e, "%s sends %d packets with %s routing; expected: one, from its store", m.name(e.Node), e.Copies, m.strategy)
+	case e.Destination == sim.Everyone && m.strategy != "epidemic":
+		return object(e, "%s carries a broadcast with %s routing", m.name(e.Node), m.strategy)
+	}
+	for sent := range m.causedBy(e) {
+		if sent.Kind == trace.EnvelopeTransmitted && sent.T == e.T && (slices.Contains(e.Path, sent.Peer) || m.blocked[pair{e.Node, sent.Peer}]) {
+			return object(sent, "%s gives an envelope to %s, which is on its path or blocked", m.name(e.Node), m.name(sent.Peer))
+		}
 	}
 	return nil
 }

@@ -17,11 +17,14 @@ func misdeeds(r *record) *objection {
 		return nil
 	}
 	var active []schema.AdversaryKind
-	for k, b := range r.index.about(kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)) {
+	for k, b := range r.index.about(kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
 		if b.layer == trace.Wire || b.node < 0 || r.honest(b.node) || !r.steady(b.node) {
 			continue
 		}
-		e := &r.Events[k]
+		e := r.asForwarded(&r.Events[k])
+		if r.fromStore(e) {
+			continue // an adversary acts when it stores an envelope
+		}
 		active = active[:0]
 		for i := range plans {
 			if slices.Contains(plans[i].Nodes, b.node) && plans[i].Active(e.T.Add(-e.Kept)) {
@@ -81,10 +84,23 @@ func (r *record) misdeed(e *trace.Event, active []schema.AdversaryKind) *objecti
 	if e.Misdeed != trace.Altered {
 		return nil
 	}
-	for copied := range r.causedBy(e) {
-		for end := range r.causedBy(copied) {
-			if end.ID == e.ID && (end.Kind == trace.EnvelopeDelivered || end.Kind == trace.EnvelopeForwarded) {
-				return object(end, "%s accepts a packet that %s altered", r.name(end.Node), who)
+	if end := r.acceptance(e); end != nil {
+		return object(end, "%s accepts a packet that %s altered", r.name(end.Node), who)
+	}
+	return nil
+}
+
+// acceptance returns an event in which a neighbour accepts the envelope that e forwards, at once or
+// by way of the node's store. It returns nil if there is none.
+func (r *record) acceptance(e *trace.Event) *trace.Event {
+	for next := range r.causedBy(e) {
+		switch {
+		case next.ID != e.ID, next.Kind == trace.EnvelopeDropped, next.Kind == trace.TransmissionRescheduled:
+		case e.Kind == trace.EnvelopeTransmitted:
+			return next
+		default:
+			if end := r.acceptance(next); end != nil {
+				return end
 			}
 		}
 	}

@@ -25,12 +25,12 @@ func rateLimit(r *record) *objection {
 	period, packets := routing.RateLimit.Gap()
 	interval, burst := time.Duration((period+packets-1)/packets), cmp.Or(routing.RateBurst, 20)
 	full, counted := map[pair]clock.Time{}, map[uint64]bool{}
-	about := kinds(trace.NodeUp, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped)
+	about := kinds(trace.NodeUp, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)
 	return r.followSteady(about, func(e *trace.Event) *objection {
 		if e.Kind == trace.NodeUp && e.Lose >= trace.LoseState {
 			forgetPeers(full, e.Node)
 		}
-		from := r.receivedFrom(e)
+		from := r.receivedFrom(r.asForwarded(e))
 		if from == sim.NoNode || counted[e.Cause] { // a broadcast is both delivered and forwarded
 			return nil
 		}

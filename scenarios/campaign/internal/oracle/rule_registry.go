@@ -14,7 +14,7 @@ func registry(r *record) *objection {
 		return nil
 	}
 	m := &registryModel{record: r, met: map[pair]clock.Time{}, introduced: map[pair]bool{}, announced: map[sim.NodeID]clock.Time{}}
-	about := kinds(trace.NodeUp, trace.Introduced, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered) | rejections
+	about := kinds(trace.NodeUp, trace.Introduced, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut) | rejections
 	return r.followSteady(about, m.take)
 }
 
@@ -26,7 +26,8 @@ type registryModel struct {
 }
 
 func (m *registryModel) take(e *trace.Event) *objection {
-	switch {
+	switch e := m.asForwarded(e); {
+	case m.fromStore(e): // the node consulted its registry when it stored the envelope
 	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
 		forgetPeers(m.met, e.Node)
 		forgetPeers(m.introduced, e.Node)

@@ -117,7 +117,7 @@ func TestEvenLatenciesOverrideThoseOfAFile(t *testing.T) {
 	t.Parallel()
 	s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: "net.csv"}}}
 	s.Embed("net.csv", []byte("source,target,latency\nx,y,7ms\n"))
-	evenLatencies(s)
+	setLatencies(s, evenLatency)
 	links := must(s.Mesh()).Links
 	require.Len(t, links, 2)
 	for _, l := range links {

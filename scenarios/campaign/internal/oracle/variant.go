@@ -47,7 +47,7 @@ var fullRegistry = schema.Registry{Start: "all"}
 // over clean links takes.
 const maxDrain = 5 * time.Minute
 
-// cleanLinks removes from links and nodes everything that may lose or delay a message,
+// cleanLinks removes from links, nodes and stores everything that may lose or delay a message,
 // except latency.
 func cleanLinks(s *scenarios.Scenario) {
 	l := &s.Link
@@ -62,7 +62,10 @@ func cleanLinks(s *scenarios.Scenario) {
 	s.NodeDefaults.Uplink, s.NodeDefaults.Downlink, s.NodeDefaults.Start = schema.Access{}, schema.Access{}, schema.StartTime{}
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
-		n.Uplink, n.Downlink, n.Start = nil, nil, nil
+		n.Uplink, n.Downlink, n.Start, n.Store = nil, nil, nil, nil
+	}
+	if s.Store != nil {
+		s.Store.Size, s.Store.Lifetime = schema.QueueSize{}, 0
 	}
 }
 

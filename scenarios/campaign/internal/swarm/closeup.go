@@ -15,6 +15,9 @@ import (
 // the large one.
 const CloseUps = 3
 
+// storeCloseUps is the percentage of small scenarios in which nodes store messages.
+const storeCloseUps = 12
+
 // CloseUp generates a small scenario: a few nodes exchange many messages over a few seconds, with
 // short timeouts, while some of them crash, lose their state and restart. It runs much faster than
 // a scenario from Draw, and reaches deeper protocol states. i selects one of the seed's small
@@ -29,6 +32,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.fewNodes(d)
 	w.mesh = must(w.s.Mesh())
 	w.shortRoutes()
+	w.store()
 	w.quickHandshakes()
 	w.failures()
 	w.fewMessages()
@@ -52,7 +56,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.collusion()
 	w.whitewashing()
 	w.rateLimit()
-	if w.on("session", 55) {
+	if w.on("session", 55) && !w.s.Routing.Stores() {
 		w.s.Session.Enabled = true
 		w.sessionQueue(&w.s.Session)
 		w.sessionTimes(&w.s.Session)
@@ -91,6 +95,9 @@ func (w *swarm) stream(d *draws) {
 func (w *swarm) fewNodes(d *draws) {
 	n := int64(d.between(2, 6))
 	w.s.Topology.Kind = pick[schema.TopologyKind](d, schema.Full{Nodes: n}, schema.Full{Nodes: n}, schema.Line{Nodes: n}, schema.Star{Nodes: n}, schema.Ring{Nodes: max(n, 3)})
+	if w.on("store", storeCloseUps) && w.on("field", 60) {
+		w.s.Topology.Kind = w.field(w.drawsFor("field"), n)
+	}
 	l := &w.s.Link
 	l.Latency = pick(d, schema.Constant(time.Duration(d.between(1, 20))*time.Millisecond), schema.Latency{Kind: schema.UniformLatency{Min: time.Millisecond, Max: time.Duration(d.between(2, 60)) * time.Millisecond}})
 	if d.chance(50) {
@@ -105,6 +112,9 @@ func (w *swarm) fewNodes(d *draws) {
 func (w *swarm) shortRoutes() {
 	r, d := &w.s.Routing, w.drawsFor("routing")
 	r.Strategy = pick(d, "shortest_path", "shortest_path", "flood", "link_state", "distance_vector", "adaptive")
+	if w.on("store", storeCloseUps) {
+		r.Strategy = w.drawsFor("store").word(storeStrategies())
+	}
 	r.MaxHops = int64(pick(d, 8, 8, d.between(1, 8)))
 	r.Hello = d.duration(50*time.Millisecond, 300*time.Millisecond)
 	r.Advertise = r.Hello * time.Duration(d.between(1, 5))

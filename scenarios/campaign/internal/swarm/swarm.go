@@ -32,6 +32,7 @@ func DraftLarge(seed sim.Seed) Draft {
 	w.nodes()
 	w.mesh = must(w.s.Mesh())
 	w.routing()
+	w.store()
 	w.handshakes()
 	w.faults()
 	w.traffic()

@@ -171,6 +171,11 @@ func (w *swarm) nodes() {
 		n.ClockDrift = schema.PPM(d.between(-100_000_000, 100_000_000))
 	}
 	geo := w.on("geo", 10)
+	if field, is := w.s.Topology.Kind.(schema.FieldTopology); is {
+		if geo = len(w.s.Mobility) == 0 && len(w.s.Nodes) == 0 && w.on("field/geo", 50); geo {
+			w.s.Topology.Kind = schema.FieldTopology{Nodes: field.Nodes, Range: field.Range * 200_000}
+		}
+	}
 	if geo { // latencies from coordinates replace the generated one
 		w.s.Link.Geo, w.s.Link.Latency = true, schema.Latency{}
 	}
@@ -195,9 +200,13 @@ func (w *swarm) nodeEntries() {
 	d := w.drawsFor("node")
 	bare := *w.s
 	bare.Link.Geo = false // it needs the coordinates that are generated below
+	if field, is := bare.Topology.Kind.(schema.FieldTopology); is && w.s.Link.Geo {
+		bare.Topology.Kind = schema.Line{Nodes: field.Nodes} // likewise
+	}
 	for _, seat := range must(bare.Mesh()).Nodes {
-		n := schema.Node{ID: seat.ID, Kind: d.word(words("node.kind"))}
-		if w.s.Link.Geo || d.chance(10) {
+		n := w.nodeEntry(seat.ID)
+		n.Kind = d.word(words("node.kind"))
+		if w.s.Link.Geo || d.chance(10) && !w.inField() {
 			n.Lat, n.Lon = new(schema.Degree*schema.Degrees(d.between(-60, 60))), new(schema.Degree*schema.Degrees(d.between(-180, 180)))
 		}
 		if d.chance(20) && !w.hasQueuePolicy() {
@@ -216,7 +225,6 @@ func (w *swarm) nodeEntries() {
 		if d.chance(20) {
 			n.Key = "k" + seat.ID
 		}
-		w.s.Nodes = append(w.s.Nodes, n)
 	}
 }
 

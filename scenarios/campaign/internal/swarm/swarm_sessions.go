@@ -9,7 +9,7 @@ import (
 // sessions may enable sessions, usually with settings that make them overflow, close and reopen
 // within the run. It also lets operators disconnect some.
 func (w *swarm) sessions() {
-	if len(w.mesh.Nodes) < 2 || w.sessionEnds() == 0 || !w.on("session", 35) {
+	if len(w.mesh.Nodes) < 2 || w.s.Routing.Stores() || w.sessionEnds() == 0 || !w.on("session", 35) {
 		return
 	}
 	s := &w.s.Session

@@ -15,6 +15,9 @@ func (w *swarm) topology() {
 	n := pick(size, size.between(2, 20), size.between(21, MaxNodes))
 	d := w.drawsFor("topology")
 	kind := d.word(words("topology.kind"))
+	if w.on("field", 8) { // it has more keys than the other kinds
+		kind = "field"
+	}
 	w.graph = w.connected(n)
 	if draw := topologies[kind]; draw != nil {
 		w.s.Topology.Kind = draw(w, d, int64(n))
@@ -68,6 +71,7 @@ var topologies = map[string]func(w *swarm, d *draws, n int64) schema.TopologyKin
 		w.s.Embed(name, []byte(w.graph.file(name)))
 		return schema.LinkFile{Path: name}
 	},
+	"field": (*swarm).field,
 	"contacts": func(w *swarm, d *draws, _ int64) schema.TopologyKind {
 		w.s.Embed("plan.csv", []byte(w.graph.plan(d, w.s.Duration)))
 		return schema.ContactPlan{Path: "plan.csv"}

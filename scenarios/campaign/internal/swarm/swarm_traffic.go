@@ -159,6 +159,9 @@ func (w *swarm) sources(d *draws, t *schema.Traffic) {
 		t.To = schema.Target{How: schema.ToAll}
 	case how == 1:
 		t.To = schema.Target{How: schema.ToEach}
+		if w.s.Routing.Stores() && n > 8 { // each message may be offered on every link
+			t.From = schema.NodeSet{Random: 1}
+		}
 	case how == 2 && t.From.All():
 		t.To = schema.Target{How: schema.ToNodes, IDs: w.someNodes(d, 3)}
 	}
@@ -171,7 +174,7 @@ func (w *swarm) pace(d *draws, t *schema.Traffic, copies int) {
 	if k := len(t.From.IDs) + int(t.From.Random); k > 0 {
 		sources = k
 	}
-	if floodsAll(w.s.Routing.Strategy) || t.To.How == schema.ToAll {
+	if floodsAll(w.s.Routing.Strategy) || w.s.Routing.Stores() || t.To.How == schema.ToAll {
 		each = len(w.mesh.Links) + n
 	}
 	if t.To.How == schema.ToEach {

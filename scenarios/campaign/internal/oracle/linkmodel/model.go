@@ -92,6 +92,7 @@ type referenceLinks struct {
 
 	control     []copyDraws // for routing messages, by envelope number
 	nextControl map[typeFrom]*sim.Key
+	tries       map[uint64]uint64 // see countTries; nil without stores
 }
 
 // typeFrom identifies the messages of one type from one node.
@@ -282,6 +283,9 @@ func newReferenceLinks(c Run) *referenceLinks {
 		if up := c.Mesh.Nodes[i].Uplink; up.Bandwidth > 0 {
 			w.uplinks[sim.NodeID(i)] = &transmitter{queue: up.Queue}
 		}
+	}
+	if c.Scenario.Routing.Stores() {
+		w.tries = countTries(c.Events)
 	}
 	changed := w.planChanges()
 	lost := map[sim.NodeID]bool{} // nodes whose uplink also serves links that are not modelled

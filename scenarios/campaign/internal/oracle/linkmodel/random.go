@@ -126,6 +126,7 @@ func (w *referenceLinks) drawsFor(e *trace.Event, envelope int32) copyDraws {
 	d := w.control[envelope]
 	if !d.plain && !e.Control {
 		d.key, d.plain = w.key(e)
+		d.key.Source += w.tries[e.Cause] * tryStep
 	}
 	d.copy = uint32(e.Copy)
 	return d

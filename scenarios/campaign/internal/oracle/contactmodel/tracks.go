@@ -1,0 +1,125 @@
+package contactmodel
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+const (
+	// aroundChange is how long before and after a link's change its state is checked.
+	aroundChange = clock.Time(time.Millisecond)
+	randomTimes  = 4 // for each pair
+	maxPairs     = 2000
+)
+
+// Field is a mesh whose nodes have tracks.
+type Field struct {
+	Mesh  *topology.Mesh
+	Range float64 // in micrometres
+	End   clock.Time
+	Seed  sim.Seed
+
+	// Exempt reports whether a link's state doesn't follow from the distance.
+	Exempt func(topology.Ends) bool
+}
+
+// Check describes a link that is up out of range or down in range, or returns "". It examines a
+// pair at random times, around each change of its link, and whenever the two are closest. In a large
+// field, it examines a random sample of the pairs.
+func (f Field) Check() string {
+	contacts := map[topology.Ends][]Contact{}
+	for _, c := range Contacts(f.Mesh, func(*topology.MeshLink) time.Duration { return 0 }) {
+		contacts[c.Ends] = append(contacts[c.Ends], c)
+	}
+	random, n := f.Seed.Stream("swarm/tracks"), uint64(len(f.Mesh.Tracks))
+	for i := range min(n*n, maxPairs) {
+		if n*n > maxPairs {
+			i = random.Draw(sim.Key{N: i}, randomTimes) % (n * n)
+		}
+		link := topology.Ends{From: sim.NodeID(i / n), To: sim.NodeID(i % n)}
+		if link.From == link.To || f.Exempt(link) {
+			continue
+		}
+		times := f.closest(link)
+		for k := range uint32(randomTimes) {
+			times = append(times, clock.Time(random.Draw(sim.Key{N: i}, k)%uint64(f.End)))
+		}
+		for _, c := range contacts[link] {
+			times = append(times, c.Start-aroundChange, c.Start+aroundChange, c.End-aroundChange, c.End.Add(time.Millisecond))
+		}
+		for _, t := range times {
+			up := slices.ContainsFunc(contacts[link], func(c Contact) bool { return c.Start <= t && t < c.End })
+			if what := f.CheckState(link, t, up); what != "" {
+				return what
+			}
+		}
+	}
+	return ""
+}
+
+// CheckState describes the contradiction if a link can't be in a state at a time, or returns "".
+// Since changes are rounded to nanoseconds, the state may be that of a neighbouring nanosecond.
+func (f Field) CheckState(link topology.Ends, t clock.Time, up bool) string {
+	if t < 0 || t >= f.End {
+		return ""
+	}
+	const rounding = 0.01 // micrometres
+	for _, near := range [...]clock.Time{t, t - 2, t + 2} {
+		if d := math.Hypot(f.offset(link, near)); up && d <= f.Range+rounding || !up && d >= f.Range-rounding {
+			return ""
+		}
+	}
+	state := "down"
+	if up {
+		state = "up"
+	}
+	return fmt.Sprintf("the link %s → %s is %s at %v, when the nodes are %.6f m apart; the range is %g m",
+		f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, state, t, math.Hypot(f.offset(link, t))/1e6, f.Range/1e6)
+}
+
+// closest returns the time of the closest approach between each turn of either node and the next.
+func (f Field) closest(link topology.Ends) (times []clock.Time) {
+	turns := []clock.Time{0, f.End}
+	for _, p := range slices.Concat(f.Mesh.Tracks[link.From], f.Mesh.Tracks[link.To]) {
+		turns = append(turns, min(p.T, f.End))
+	}
+	slices.Sort(turns)
+	for i, end := range turns[1:] {
+		x, y := f.offset(link, turns[i])
+		endX, endY := f.offset(link, end)
+		if dx, dy := endX-x, endY-y; dx != 0 || dy != 0 {
+			fraction := min(1, max(0, -(x*dx+y*dy)/(dx*dx+dy*dy)))
+			times = append(times, turns[i]+clock.Time(fraction*float64(end-turns[i])))
+		}
+	}
+	return times
+}
+
+// offset returns the position of a link's receiver relative to its sender.
+func (f Field) offset(link topology.Ends, t clock.Time) (x, y float64) {
+	fromX, fromY := f.position(link.From, t)
+	x, y = f.position(link.To, t)
+	return x - fromX, y - fromY
+}
+
+func (f Field) position(node sim.NodeID, t clock.Time) (x, y float64) {
+	track := f.Mesh.Tracks[node]
+	last := track[0]
+	for _, next := range track {
+		if last.T < t && t < next.T {
+			done := float64(t-last.T) / float64(next.T-last.T)
+			return float64(last.X) + done*float64(next.X-last.X), float64(last.Y) + done*float64(next.Y-last.Y)
+		}
+		if next.T > t {
+			break
+		}
+		last = next
+	}
+	return float64(last.X), float64(last.Y)
+}

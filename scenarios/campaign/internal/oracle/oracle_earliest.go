@@ -1,0 +1,161 @@
+package oracle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/contactmodel"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+const (
+	maxSearches  = 8 // messages of the first run whose earliest arrival is computed
+	timelyProbes = 4 // messages of the second run
+	probeLatency = time.Microsecond
+)
+
+// earliest compares deliveries with the earliest arrival over the contacts, from both sides.
+func earliest(c *Case) string {
+	if what := notTooEarly(c); what != "" {
+		return what
+	}
+	return notTooLate(c)
+}
+
+// notTooEarly checks that messages arrive no sooner than they would over links without latency.
+func notTooEarly(c *Case) string {
+	if len(c.Mesh.Contacts) == 0 {
+		return ""
+	}
+	contacts := contactmodel.Contacts(c.Mesh, func(*topology.MeshLink) time.Duration { return 0 })
+	sent, bounds := map[trace.EnvelopeID]*trace.Event{}, map[trace.EnvelopeID][]clock.Time{}
+	for e := range c.events([]trace.Kind{trace.EnvelopeSent, trace.EnvelopeDelivered}) {
+		first := sent[e.ID]
+		switch {
+		case e.Control:
+		case first == nil:
+			sent[e.ID] = e
+		case e.Kind == trace.EnvelopeDelivered:
+			if bounds[e.ID] == nil && len(bounds) < maxSearches {
+				bounds[e.ID] = contactmodel.Arrivals(len(c.Mesh.Nodes), contacts, first.Node, first.T)
+			}
+			if bound := bounds[e.ID]; bound != nil && e.T < bound[e.Node] {
+				return fmt.Sprintf("a message is delivered before its earliest arrival over the contacts (%s): %s", timeOrNever(bound[e.Node]), c.cite(e))
+			}
+		}
+	}
+	return ""
+}
+
+// notTooLate sends a few messages over the same contacts without faults or limits. contact_graph
+// must deliver each exactly at its earliest arrival. Every other store strategy is replaced by
+// epidemic, which may take longer on each hop, because nodes offer and request messages first.
+func notTooLate(c *Case) string {
+	n := len(c.Mesh.Nodes)
+	if !c.Scenario.Routing.Stores() || n < 2 || n > 255 || c.hasSybils() {
+		return ""
+	}
+	s := c.unlimitedVariant()
+	m := must(s.Mesh())
+	if slices.ContainsFunc(m.Links, func(l topology.MeshLink) bool { return !isIdeal(&l) }) {
+		return "" // a file sets values of links
+	}
+	probes := &deliveries{arrived: map[trace.EnvelopeID]*trace.Event{}}
+	c.run(s, scenarios.Options{Sinks: []trace.Sink{probes}})
+	return c.checkArrivals(s, m, probes)
+}
+
+// checkArrivals compares the deliveries in a run over ideal links with their bounds.
+func (c *Case) checkArrivals(s *scenarios.Scenario, m *scenarios.Mesh, probes *deliveries) string {
+	n, slowest := len(m.Nodes), time.Duration(0)
+	soonest := contactmodel.Contacts(m, func(l *topology.MeshLink) time.Duration {
+		slowest = max(slowest, l.Latency.Least())
+		return l.Latency.Least()
+	})
+	latest := soonest
+	if s.Routing.Strategy == "epidemic" {
+		// A round trip for the offer, one for each message ahead, and one for each neighbour that
+		// leaves without answering a request.
+		latest = contactmodel.Dialogues(soonest, 2*slowest*time.Duration(1+timelyProbes+n))
+	}
+	for _, sent := range probes.sent {
+		low := contactmodel.Arrivals(n, soonest, sent.Node, sent.T)[sent.Destination]
+		high := contactmodel.Arrivals(n, latest, sent.Node, sent.T)[sent.Destination]
+		at, e := clock.Never, probes.arrived[sent.ID]
+		if e != nil {
+			at = e.T
+		}
+		if at < low || at > high && high < clock.Time(s.Duration) {
+			c.setEvidence(s, cmp.Or(e, sent))
+			return fmt.Sprintf("with clean links and unlimited stores, %s routing delivers a message from %s to %s: %s; expected: %s … %s; it begins with %s",
+				s.Routing.Strategy, c.name(sent.Node), c.name(sent.Destination), timeOrNever(at), low, high, c.describe(sent))
+		}
+	}
+	return ""
+}
+
+// unlimitedVariant returns the scenario of notTooLate.
+func (c *Case) unlimitedVariant() *scenarios.Scenario {
+	s := c.variant()
+	cleanLinks(s)
+	forwardingOnly(s)
+	s.Faults, s.Expects, s.Measure, s.Registry, s.Memory, s.Traffic = nil, nil, schema.Measure{}, fullRegistry, nil, nil
+	s.Routing.MaxHops = 255
+	if s.Routing.Strategy != "contact_graph" {
+		s.Routing.Strategy = "epidemic"
+	}
+	varies := slices.ContainsFunc(c.Mesh.Links, func(l topology.MeshLink) bool { return !isConstant(&l) })
+	if varies || s.Routing.Strategy == "epidemic" {
+		setLatencies(s, probeLatency)
+	}
+	random, n := s.Seed.Stream("swarm/earliest"), uint64(len(c.Mesh.Nodes))
+	for i := range uint64(timelyProbes) {
+		below := func(limit uint64, draw uint32) uint64 { return sim.Below(random.Draw(sim.Key{N: i}, draw), limit) }
+		from := below(n, 0)
+		s.Traffic = append(s.Traffic, schema.Traffic{
+			Name: fmt.Sprint("earliest", i), Kind: schema.Messages{Type: "MESSAGE"}, Size: schema.Bytes(200), Arrivals: "periodic", Interval: time.Second, Count: 1,
+			From:  schema.NodeSet{IDs: []string{c.name(sim.NodeID(from))}},
+			To:    schema.Target{How: schema.ToNodes, IDs: []string{c.name(sim.NodeID((from + 1 + below(n-1, 1)) % n))}},
+			Start: time.Duration(below(uint64(s.Duration/2+1), 2) * min(i, 1)),
+		})
+	}
+	return s
+}
+
+func isConstant(l *topology.MeshLink) bool {
+	_, constant := l.Latency.Kind.(schema.ConstantLatency)
+	return constant && l.Reorder == 0
+}
+
+// isIdeal reports whether a link delivers every packet after the same time.
+func isIdeal(l *topology.MeshLink) bool { return isConstant(l) && l.Loss == 0 && l.Bandwidth == 0 }
+
+func timeOrNever(t clock.Time) string {
+	if t == clock.Never {
+		return "never"
+	}
+	return t.String()
+}
+
+// deliveries is a sink that keeps the submission and the delivery of each application message.
+type deliveries struct {
+	sent    []*trace.Event
+	arrived map[trace.EnvelopeID]*trace.Event
+}
+
+// Emit implements trace.Sink.
+func (d *deliveries) Emit(e *trace.Event) {
+	switch {
+	case submits(e):
+		d.sent = append(d.sent, cloneEvent(e))
+	case e.Kind == trace.EnvelopeDelivered && !e.Control:
+		d.arrived[e.ID] = cloneEvent(e)
+	}
+}

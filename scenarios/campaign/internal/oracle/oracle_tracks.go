@@ -1,0 +1,58 @@
+package oracle
+
+import (
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/contactmodel"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/trace"
+)
+
+// tracks checks the links of a field against the distances of its nodes: first the computed
+// contacts, then the run's events.
+func tracks(c *Case) string {
+	k, isField := c.Scenario.Topology.Kind.(schema.FieldTopology)
+	if !isField || c.Mesh.Tracks == nil {
+		return ""
+	}
+	added := c.addedLinks()
+	field := contactmodel.Field{
+		Mesh: c.Mesh, Range: float64(k.Range), End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed,
+		Exempt: func(l topology.Ends) bool {
+			return added[l] || c.Mesh.Nodes[l.From].Host != "" || c.Mesh.Nodes[l.To].Host != ""
+		},
+	}
+	if what := field.Check(); what != "" {
+		return what
+	}
+	for e := range c.events([]trace.Kind{trace.LinkUp, trace.EnvelopeTransmitted}) {
+		if link := (topology.Ends{From: e.Node, To: e.Peer}); !field.Exempt(link) {
+			if what := field.CheckState(link, e.T, true); what != "" {
+				return what + ": " + c.cite(e)
+			}
+		}
+	}
+	return ""
+}
+
+// addedLinks returns the links that [[links]] may have added to a field. They are always up.
+func (c *Case) addedLinks() map[topology.Ends]bool {
+	added := map[topology.Ends]bool{}
+	add := func(from, to string) {
+		a, _ := c.Mesh.Lookup(from)
+		b, _ := c.Mesh.Lookup(to)
+		added[topology.Ends{From: a, To: b}] = c.Mesh.Link(a, b) != nil
+	}
+	for _, l := range c.Scenario.Links {
+		if len(l.Between) == 2 {
+			add(l.Between[0], l.Between[1])
+			add(l.Between[1], l.Between[0])
+		} else {
+			add(l.From, l.To)
+		}
+	}
+	for _, contact := range c.Mesh.Contacts {
+		delete(added, topology.Ends{From: contact.From, To: contact.To})
+	}
+	return added
+}

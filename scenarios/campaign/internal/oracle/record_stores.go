@@ -1,0 +1,25 @@
+package oracle
+
+import "meshsim/trace"
+
+// A node with a store splits forwarding into two steps. It accepts an envelope by store_put, under
+// the usual rules for forwarding, and later transfers it any number of times. See package mesh/dtn.
+
+// fromStore reports whether an event transfers or drops a stored envelope.
+func (r *record) fromStore(e *trace.Event) bool {
+	return e.Cause > 0 && r.index.briefs[e.Cause-1].kind == trace.StorePut && r.Events[e.Cause-1].ID == e.ID
+}
+
+// asForwarded returns the envelope_forwarded that a store_put of a new or arriving envelope stands
+// for. It returns any other event as it is.
+func (r *record) asForwarded(e *trace.Event) *trace.Event {
+	if e.Kind != trace.StorePut || e.Cause == 0 {
+		return e
+	}
+	forwarded := r.Events[e.Cause-1]
+	if forwarded.ID != e.ID || forwarded.Kind != trace.EnvelopeSent && forwarded.Kind != trace.EnvelopeTransmitted {
+		return e
+	}
+	forwarded.Kind, forwarded.Seq, forwarded.Cause, forwarded.T, forwarded.Node, forwarded.Copies = trace.EnvelopeForwarded, e.Seq, e.Cause, e.T, e.Node, 1
+	return &forwarded
+}
