@@ -82,7 +82,7 @@ func TestNothingIsANoOp(t *testing.T) {
 // does it does in [[links]] and in link_set too, and what a key of [node_defaults]
 // does, in [[node]].
 func allNoops() []noop {
-	table := slices.Concat(noops, trustNoops, sessionNoops, fieldNoops)
+	table := slices.Concat(noops, trustNoops, sessionNoops, storeNoops, fieldNoops)
 	all := slices.Clone(table)
 	for _, row := range table {
 		key, ofLink := strings.CutPrefix(row.feature, "link.")
@@ -164,7 +164,7 @@ func features() (all []string) {
 		"knowledge.facts.": reflect.TypeFor[schema.Fact](), "knowledge.sources.": reflect.TypeFor[schema.Source](),
 		"mesh.": reflect.TypeFor[schema.Wire](), "handshake.": reflect.TypeFor[schema.Handshake](), "trust.": reflect.TypeFor[schema.Trust](), "session.": reflect.TypeFor[schema.Session](),
 		"measure.": reflect.TypeFor[schema.Measure](), "traffic.": reflect.TypeFor[schema.Traffic](), "fault.": reflect.TypeFor[schema.Fault](),
-		"adversary.": reflect.TypeFor[schema.Adversary](), "action.": reflect.TypeFor[schema.Action](),
+		"adversary.": reflect.TypeFor[schema.Adversary](), "action.": reflect.TypeFor[schema.Action](), "store.": reflect.TypeFor[schema.Store](),
 	} {
 		all = append(all, optional(prefix, t)...)
 	}
@@ -250,6 +250,7 @@ const programsAreTested = "needs a program: see the tests of scenarios/program"
 
 // noopFiles are what the scenarios of the table name.
 var noopFiles = fstest.MapFS{
+	"carried.csv":  carriedPlan(),
 	"routes.csv":   {Data: []byte("node,destination,next\nn0,n2,n1\nn1,n2,n2\n")},
 	"direct.csv":   {Data: []byte("node,destination,next\nn0,n2,n2\n")},
 	"flows.csv":    {Data: []byte("source,destination,start,interval,size,count\na,b,0ms,10ms,77,9\n")},

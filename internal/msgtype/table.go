@@ -70,17 +70,10 @@ var All = []Type{
 		"carries the next batch of requested records",
 	),
 
-	message(
-		"STORE_OFFER", Store,
-		`{"first":true,"messages":[{"bytes":1000,"destination":"n2","id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","ppb":500000000},{"bytes":40,"destination":"*","id":"123e4567-e89b-42d3-a456-426614174000"}],"seqno":7}`,
-		"lists stored messages that the neighbour may ask for; under prophet, `ppb` is the sender's delivery predictability in billionths",
-	),
-	message("STORE_WANT", Store, `{"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","seqno":7}`, "asks for the message with this `id`, acknowledges the offer or table with this `seqno`, or both"),
-	message("STORE_GONE", Store, `{"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7"}`, "reports that a requested message is no longer available"),
-	message(
-		"STORE_TABLE", Store, `{"first":true,"predictabilities":[{"destination":"n2","ppb":500000000}],"seqno":7}`,
-		"under prophet, lists the sender's delivery predictabilities in billionths",
-	),
+	message("STORE_OFFER", Store, "store.schema.json#/$defs/offer", "lists stored messages that the neighbour may ask for"),
+	message("STORE_WANT", Store, "store.schema.json#/$defs/want", "asks for one stored message, acknowledges an offer or a table, or both"),
+	message("STORE_GONE", Store, "store.schema.json#/$defs/gone", "reports that a requested message is no longer available"),
+	message("STORE_TABLE", Store, "store.schema.json#/$defs/table", "under prophet, lists the sender's delivery predictabilities"),
 }
 
 // message returns a type that only its protocol sends.

@@ -16,7 +16,7 @@ const (
 	typeTable = "STORE_TABLE"
 )
 
-// payload is the payload of any control message of the exchange. Package msgtype has examples.
+// payload is the payload of any control message of the exchange. See mesh/schema/store.schema.json.
 type payload struct {
 	typ   string
 	seqno uint64 // of an advert; in a want, of the advert that it answers, or 0
