@@ -33,7 +33,7 @@ func (w *swarm) collusion() {
 // whitewashing may make the nodes of one entry return under new ids.
 func (w *swarm) whitewashing() {
 	sybil := func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is }
-	if len(w.s.Adversaries) == 0 || len(w.mesh.Contacts) > 0 || slices.ContainsFunc(w.s.Adversaries, sybil) {
+	if len(w.s.Adversaries) == 0 || len(w.mesh.Contacts) > 0 || len(w.s.Mobility) > 0 || slices.ContainsFunc(w.s.Adversaries, sybil) {
 		return
 	}
 	d := w.drawsFor("rejoin")
