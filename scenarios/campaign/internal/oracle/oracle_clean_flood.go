@@ -16,7 +16,7 @@ import (
 // deliver a first packet carry it in one direction only.
 func cleanFlood(c *Case) string {
 	links, both := c.neighbours()
-	if len(c.Mesh.Contacts) > 0 || !both || c.hasSybils() {
+	if c.linksVary() || !both || c.hasSybils() {
 		return ""
 	}
 	source := int(c.Scenario.Seed.Stream("swarm/flood").Draw(sim.Key{}, 0) % uint64(len(links)))

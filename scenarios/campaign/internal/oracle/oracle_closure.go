@@ -75,7 +75,7 @@ func (c *Case) hasDeception() bool {
 func (c *Case) hasClosure() bool {
 	links, both := c.neighbours()
 	n := len(links)
-	if len(c.Mesh.Contacts) > 0 || c.hasSybils() || n < 2 || n > maxClosureNodes || !both || slices.Contains(distances(links, 0), -1) {
+	if c.linksVary() || c.hasSybils() || n < 2 || n > maxClosureNodes || !both || slices.Contains(distances(links, 0), -1) {
 		return false
 	}
 	return slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { _, is := t.Kind.(schema.Facts); return is })

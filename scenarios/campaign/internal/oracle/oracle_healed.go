@@ -26,7 +26,7 @@ const maxHealedCopies = 2500
 // bounds the convergence time. And a flood over links without latency would have too many events at
 // one instant.
 func healed(c *Case) string {
-	if len(c.Mesh.Contacts) > 0 || len(c.Mesh.Nodes) < 2 || c.gossips() || c.hasSybils() {
+	if c.linksVary() || len(c.Mesh.Nodes) < 2 || c.gossips() || c.hasSybils() {
 		return ""
 	}
 	s, sources := c.healedVariant()

@@ -46,7 +46,7 @@ func recovers(c *Case) string {
 
 // hasMessages reports whether the scenario sends plain messages.
 func (c *Case) hasMessages() bool {
-	return len(c.Mesh.Contacts) == 0 && slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { return t.File == "" && forwards(t.Kind) })
+	return !c.linksVary() && slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { return t.File == "" && forwards(t.Kind) })
 }
 
 // overCleanLinks returns the scenario with clean links and without handshakes, trust, adversaries

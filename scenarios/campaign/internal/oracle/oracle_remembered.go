@@ -15,7 +15,7 @@ import (
 func remembered(c *Case) string {
 	links, both := c.neighbours()
 	n := len(links)
-	if len(c.Mesh.Contacts) > 0 || !both || c.hasSybils() || n < 2 || n > 20 || slices.Contains(distances(links, 0), -1) {
+	if c.linksVary() || !both || c.hasSybils() || n < 2 || n > 20 || slices.Contains(distances(links, 0), -1) {
 		return ""
 	}
 	s := c.variant()

@@ -22,7 +22,7 @@ func sessions(c *Case) string {
 		return what
 	}
 	links, both := c.neighbours()
-	if !c.Scenario.Session.Enabled || len(c.Mesh.Contacts) > 0 || c.hasSybils() || !both || slices.Contains(distances(links, 0), -1) {
+	if !c.Scenario.Session.Enabled || c.linksVary() || c.hasSybils() || !both || slices.Contains(distances(links, 0), -1) {
 		return ""
 	}
 	s := c.sessionVariant()

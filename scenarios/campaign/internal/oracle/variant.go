@@ -78,6 +78,10 @@ func forwardingOnly(s *scenarios.Scenario) {
 	}
 }
 
+// linksVary reports whether links come and go without faults. Moving nodes may keep their links for
+// the whole run, but not for that of a longer variant.
+func (c *Case) linksVary() bool { return len(c.Mesh.Contacts) > 0 || len(c.Scenario.Mobility) > 0 }
+
 // hasSybils reports whether the mesh includes Sybil identities. If it does, removing the
 // adversaries would change the mesh.
 func (c *Case) hasSybils() bool {
