@@ -37,8 +37,8 @@ var storeNoops = []noop{
 
 	{"store.size", carried, sets(`store.size=2`), "traffic.delivered == 2", sets(`store.size=3`)},
 	{"node.store", carried, sets(`node[0].store=2`), "traffic.delivered == 2", sets(`node[0].store=3`)},
-	{"store.drop=oldest", carried, sets(`store={size=1,drop="oldest"}`), "traffic.delivered == 1 && traffic.latency_ns.max < '14s'", sets(`store.drop="newest"`)},
-	{"store.drop=newest", carried, sets(`store={size=1,drop="newest"}`), "traffic.delivered == 1 && traffic.latency_ns.min > '14s'", sets(`store.drop="oldest"`)},
+	{"store.drop=oldest", carried, sets(`store={size=1,lifetime="14500ms",drop="oldest"}`), "traffic.delivered == 1", sets(`store.drop="newest"`)},
+	{"store.drop=newest", carried, sets(`store={size=1,lifetime="14500ms",drop="newest"}`), "traffic.delivered == 0", sets(`store.drop="oldest"`)},
 	{"store.lifetime", carried, sets(`store.lifetime="14500ms"`), "traffic.delivered == 2", sets(`store.lifetime="1m"`)},
 	{
 		"store.retry", carried, sets(`store.retry="1s"`, `fault=[{kind="link_set",at="39s",until="40500ms",links=["a-b"],set={loss="100%"}}]`),
