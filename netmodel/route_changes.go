@@ -89,7 +89,7 @@ func (n *Network) CostChanges(yield func(e Ends, mean time.Duration)) {
 // shortest paths for the destinations that the change concerns.
 func (n *Network) RouteChanges(yield func(Route)) {
 	r, c := n.routes, &n.routes.change
-	if len(c.toggled)+len(c.oldMeans) == 0 {
+	if len(c.toggled)+len(c.oldMeans) == 0 || r.changesOnIsland(yield) {
 		return
 	}
 	r.swapWithPrevious()

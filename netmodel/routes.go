@@ -44,6 +44,9 @@ type routes struct {
 	// Large networks have cheaper ways to the same next hops.
 	masks *hopMasks // nil: they don't fit
 	paths paths
+
+	island     island
+	islandHops int // how many more next hops are worth a search of an island; see hopOnIsland
 }
 
 // nextHops is the next hop of every node towards a destination.
@@ -93,6 +96,11 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 	if t := &r.trees[0]; t.is(to, r.version) { // as for callers that ask about one destination after the other
 		next := t.entries[from].next
 		return next, next != sim.NoNode
+	}
+	if r.islandHops > 0 && r.arranged != r.version {
+		if next, ok := r.hopOnIsland(from, to); ok {
+			return next, next != sim.NoNode
+		}
 	}
 	if r.masks != nil && r.currentGraph().even() {
 		next := r.hopByMask(from, to)

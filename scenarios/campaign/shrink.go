@@ -190,6 +190,8 @@ func (h *shrinking) lists() {
 		func(s *scenarios.Scenario, from, to int) { s.Faults = slices.Delete(s.Faults, from, to) })
 	h.remove("adversary", func(s *scenarios.Scenario) int { return len(s.Adversaries) },
 		func(s *scenarios.Scenario, from, to int) { s.Adversaries = slices.Delete(s.Adversaries, from, to) })
+	h.remove("movement", func(s *scenarios.Scenario) int { return len(s.Mobility) },
+		func(s *scenarios.Scenario, from, to int) { s.Mobility = slices.Delete(s.Mobility, from, to) })
 	h.remove("action", func(s *scenarios.Scenario) int { return len(s.Actions) },
 		func(s *scenarios.Scenario, from, to int) { s.Actions = slices.Delete(s.Actions, from, to) })
 	h.remove("traffic", func(s *scenarios.Scenario) int { return len(s.Traffic) },
