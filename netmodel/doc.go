@@ -12,7 +12,8 @@
 //     burst loss.
 //   - fault*.go, contact.go: faults, one file for each kind, and contacts.
 //   - routes.go, dijkstra.go: shortest paths, with global knowledge; route_changes.go and
-//     tree_repair.go after a change, hop_*.go in large networks.
+//     tree_repair.go after a change, hop_*.go in large networks, route_island.go in
+//     small components.
 //   - topology*.go, place.go, geo.go: generators of graphs, places of nodes, and latency
 //     by distance.
 package netmodel
