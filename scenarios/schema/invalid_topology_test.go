@@ -19,7 +19,7 @@ func (c topologyCase) topology() string {
 var badTopology = []topologyCase{
 	{"star of none", "kind = \"star\"\nnodes = 0", `x.toml:5: topology.nodes = 0: is out of range; allowed: 1 … 1000000`},
 	{"grid without rows", "kind = \"grid\"\ncolumns = 3", `x.toml:3: topology.rows: is missing; allowed: an integer`},
-	{"grid with nodes", "kind = \"grid\"\nrows = 2\ncolumns = 3\nnodes = 6", `x.toml:7: topology.nodes = 6: applies only to kind line, ring, star, full, tree, random, geometric, small_world, scale_free, links; allowed: kind rows columns`},
+	{"grid with nodes", "kind = \"grid\"\nrows = 2\ncolumns = 3\nnodes = 6", `x.toml:7: topology.nodes = 6: applies only to kind line, ring, star, full, tree, random, geometric, small_world, scale_free, links, field; allowed: kind rows columns`},
 	{"grid too large", "kind = \"grid\"\nrows = 1000\ncolumns = 1001", `x.toml:6: topology.columns = 1001: gives 1001000 nodes with 1000 rows; allowed: at most 1000000 nodes`},
 	{"grid far too large", "kind = \"grid\"\nrows = 9223372036854775807\ncolumns = 9223372036854775807", `x.toml:5: topology.rows = 9223372036854775807: is out of range; allowed: 1 … 1000000
 x.toml:6: topology.columns = 9223372036854775807: is out of range; allowed: 1 … 1000000`},

@@ -107,7 +107,7 @@ at_end = "topology.nodes > 3 && node('a').up"
 at_end = "node('z').up && route('a', \"b\").up"
 [[expect]]
 at_end = "node('z').pu"
-`, `x.toml:4: topology.kind = "rnig": is not known; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts (did you mean "ring"?)
+`, `x.toml:4: topology.kind = "rnig": is not known; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field (did you mean "ring"?)
 x.toml:8: links[1]: has no ends; allowed: from and to for one direction, between = [a, b] for both
 x.toml:30: expect[2].at_end = "node('z').pu": column N: node(…) has no such field, only up, traffic`},
 	{"a misspelt table is not absent", scenariotest.Ring + `[[ndoe]]
@@ -122,8 +122,8 @@ form = "n0"
 to = "n1"
 [[expect]]
 at_end = "fault('split').active && node('a').up"
-`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links node node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
-x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links node node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
+`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links node mobility node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
+x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links node mobility node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
 x.toml:11: traffic[0].rtae = "1/s": is not a key; allowed: name kind type from to arrivals rate interval size start stop count class deadline file (did you mean "rate"?)
 x.toml:14: links[0].form = "n0": is not a key; allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency (did you mean "from"?)`},
 	{"names of a bad fault are unsure", scenariotest.Ring + `[[fault]]
@@ -196,7 +196,7 @@ func TestBadLinkFileHidesNoOther(t *testing.T) {
 
 func TestOverridesOfUnknownTables(t *testing.T) {
 	t.Parallel()
-	const top = "version name seed duration epoch ties include measure topology link links node node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
+	const top = "version name seed duration epoch ties include measure topology link links node mobility node_defaults registry routing mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
 	for _, c := range []struct {
 		set  []string
 		want string
