@@ -42,6 +42,7 @@ size = 1250
 deadline = "1s"
 `
 	withSessions = withMessages + "[session]\nenabled = true\nmax_queue = 1000\n"
+	withStores   = withMessages + "[routing]\nstrategy = \"spray_and_wait\"\n[store]\ncopies = 1\nlifetime = \"20s\"\n[measure]\ndrain = \"500ms\"\n"
 	withTrust    = `
 [handshake]
 auto = "all"
@@ -192,6 +193,8 @@ var naturalExpectations = []struct {
 	{withRequests, "traffic.requests.answered == traffic.requests.sent - traffic.requests.undecided", undelivered},
 	{withRequests, "traffic.requests.round_trip_ns.p95 < '100ms'", undelivered},
 
+	{withStores, "traffic.delivery_ratio >= '99%'", []breakage{nobodyMeets, halfCutOff}},
+
 	{withSessions, "traffic.delivery_ratio >= '99%'", append(undelivered, stalledSession)},
 	{withSessions, "traffic.latency_ns.max < '1s'", append(undelivered, stalledSession)},
 	{withSessions, "traffic.waiting.sessions < 50", append(undelivered, stalledSession)},
@@ -247,6 +250,7 @@ var volumes = []string{
 	"traffic.hops.mean", "traffic.waiting.links", "links.transmissions", "links.bytes", "control.envelopes", "control.transmissions",
 	"control.bytes", "handshakes.deferred", "trust.transitions", "trust.convinced", "claims.false_received", "memory.records",
 	"data.transmissions", "data.bytes", "control_bytes.",
+	"store.transfers", "store.transfers_per_message", "store.held", "store.peak", "store.peak_bytes",
 	"mobility.contacts", "mobility.contact_ns.", "mobility.degree.mean",
 }
 

@@ -120,6 +120,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 		}
 	}
 	checkCounts(t, scenariotest.MustParse(t, scenariotest.Evictions), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
 	if !testsize.Full {
 		return
 	}

@@ -16,6 +16,7 @@ func (p *printer) applicationTraffic(m *trace.Summary) {
 	p.requests(&t.ClassSummary)
 	p.sessions(&m.Sessions)
 	p.stores(m.Store)
+	p.mobility(m.Mobility)
 }
 
 // messages prints how many messages were delivered, lost and in flight.
@@ -131,4 +132,16 @@ func (p *printer) stores(s *trace.StoreSummary) {
 		p.Row("stores", "%s (%.1f per message), %s held, peak %s per node", console.Plural(s.Transfers, "transfer"),
 			s.TransfersPerMessage, human.Count(s.Held), human.Count(s.Peak))
 	}
+}
+
+// mobility prints the contacts in a field.
+func (p *printer) mobility(m *trace.MobilitySummary) {
+	if m == nil {
+		return
+	}
+	length := ""
+	if m.Contacts > 0 {
+		length = fmt.Sprintf(", %v p50", console.Short(m.ContactNS.P50))
+	}
+	p.Row("contacts", "%s%s; %.2f neighbours per node on average", human.Count(m.Contacts), length, m.Degree.Mean)
 }

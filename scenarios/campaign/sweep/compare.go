@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -64,9 +65,13 @@ func (r *Results) Compare(key string) []Difference {
 			}
 			d.measure(&r.Points[first], &r.Points[i])
 			if name, ok := lossesOmittedBy(m.name); ok {
+				sign := 1.
+				if part, ok := strings.CutSuffix(name, ".loss"); ok && slices.Contains(r.Metrics(), "store.held") {
+					name, sign = part+".delivery_ratio", -1 // loss omits the messages that wait in stores
+				}
 				losses := Difference{metric: r.Plan.metric(name)}
 				losses.measure(&r.Points[first], &r.Points[i])
-				d.fasterLosesMore = losses.significant() && losses.Change.Mean*d.Change.Mean < 0
+				d.fasterLosesMore = losses.significant() && sign*losses.Change.Mean*d.Change.Mean < 0
 			}
 			all = append(all, d)
 		}

@@ -68,6 +68,9 @@ func cases(t *testing.T) (all []testCase) {
 	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
 	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
 	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
+	for i, strategy := range scenariotest.StoreStrategies {
+		add(strategy, i, func() *scenarios.Scenario { return scenariotest.BusyFerry(t, strategy) })
+	}
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
 	return append(all, testCase{"rare-states", func() *scenarios.Scenario { return scenariotest.MustParse(t, rareStates) }})
 }

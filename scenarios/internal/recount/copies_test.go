@@ -30,6 +30,18 @@ func (v *envelope) take(e *event) {
 	}
 }
 
+// store moves a copy into a store, or out of it if the node gives away all its copies.
+func (v *envelope) store(e *event) {
+	i := slices.IndexFunc(v.live, func(last *event) bool { return last.Kind == "store_put" && last.Node == e.Node })
+	switch {
+	case i < 0:
+		v.take(e)
+		v.live = append(v.live, e)
+	case e.Copies == 0:
+		v.live = slices.Delete(v.live, i, i+1)
+	}
+}
+
 // followCopies follows each copy along the causes of events, and sets copies and drops.
 func (r *run) followCopies(m metrics) map[string]*envelope {
 	envelopes := map[string]*envelope{}
@@ -38,9 +50,13 @@ func (r *run) followCopies(m metrics) map[string]*envelope {
 		switch e.Kind {
 		case "envelope_sent":
 			envelopes[e.ID] = &envelope{sent: e, live: slices.Repeat([]*event{e}, int(max(e.Copies, 1)))}
+		case "store_put":
+			v.store(e)
 		case "envelope_forwarded":
-			v.take(e)
-			v.live = append(v.live, slices.Repeat([]*event{e}, int(e.Copies))...)
+			if r.bySeq[e.Cause].Kind != "store_put" {
+				v.take(e)
+			}
+			v.live = append(v.live, slices.Repeat([]*event{e}, int(max(e.Copies, 1)))...)
 		case "envelope_transmitted":
 			if e.Copy == 0 {
 				v.take(e)

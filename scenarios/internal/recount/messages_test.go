@@ -215,6 +215,8 @@ func lossCause(v *envelope) string {
 func (s *state) placeOf(last *event) (place string, stuck bool) {
 	times := cmp.Or(last.rescheduled, last)
 	switch {
+	case last.Kind == "store_put":
+		return "nodes", true
 	case last.Kind != "envelope_transmitted":
 		held := slices.ContainsFunc(s.heldLinks(), func(l pair) bool { return l[0] == last.Node })
 		if held && slices.ContainsFunc(s.mesh.Links, func(l topology.MeshLink) bool {
@@ -228,7 +230,7 @@ func (s *state) placeOf(last *event) (place string, stuck bool) {
 	case times.Arrive > s.end:
 		return "links", false
 	case s.node(last.Peer).Downlink.Bandwidth == 0:
-		return "nodes", s.paused(last.Peer)
+		return "nodes", s.paused(last.Peer) || s.Routing.Stores()
 	case s.paused(last.Peer) || !s.honest(last.Peer):
 		s.ambiguous = "no event says whether a copy has passed the downlink of a node that may keep it"
 	}

@@ -24,7 +24,6 @@ func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }
 
 // neverNonZero lists the metrics that the scenarios can't exercise, with the reason.
 var neverNonZero = map[string]string{
-	"drops.expired": "reserved",
 	"drops.loop":    "a built-in node never passes on an envelope that is for itself",
 	"drops.program": "needs an external program; counted like every other reason",
 
@@ -89,6 +88,7 @@ func evaluate(r *run) metrics {
 	m := metrics{}
 	copies := r.followCopies(m)
 	r.links(m)
+	r.stores(m, copies)
 	r.traffic(m, copies)
 	r.handshakesAndTrust(m)
 	r.claims(m)

@@ -67,11 +67,14 @@ func (r *run) reaches(ends pair, without map[string]bool) bool {
 
 // excused returns the age up to which unfinished work is undecided, by "Unfinished work" in
 // docs/verdicts.md. It is negative if all is overdue.
-func excused(unloaded int64, finished, ages []int64, total int) int64 {
+func (r *run) excused(unloaded int64, finished, ages []int64, total int) int64 {
 	if len(finished) == 0 {
 		return -1
 	}
 	slowest := slices.Max(finished)
+	if r.Routing.Stores() {
+		return min(unloaded, slowest)
+	}
 	grace := min(max(unloaded, slices.Min(finished)), slowest)
 	if countIf(ages, func(age int64) bool { return grace < age && age <= slowest }) <= (total+99)/100 {
 		return slowest
@@ -90,7 +93,7 @@ func (r *run) findUndecided(t *entry) {
 		}
 		stuck = stuck || d.stuck
 	}
-	limit := excused(t.longestPath*t.longest, finished, ages, len(t.deliveries))
+	limit := r.excused(t.longestPath*t.longest, finished, ages, len(t.deliveries))
 	for _, d := range t.deliveries {
 		d.undecided = d.waitsIn != "" && !d.stuck && r.end-d.T <= limit
 	}
@@ -103,7 +106,7 @@ func (r *run) findUndecided(t *entry) {
 			ages = append(ages, r.end-q.T)
 		}
 	}
-	limit = excused(2*t.longestPath*t.longest, finished, ages, len(t.requests))
+	limit = r.excused(2*t.longestPath*t.longest, finished, ages, len(t.requests))
 	for _, q := range t.requests {
 		_, answered := q.roundTrip()
 		q.undecided = !answered && !q.lost() && !stuck && r.end-q.T <= limit
