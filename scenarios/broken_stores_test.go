@@ -15,9 +15,9 @@ import (
 // Messages that wait in stores are not lost, so none of these expectations finds a loss.
 func TestWaitingMessagesAreNotDelivered(t *testing.T) {
 	const (
-		messages   = `{ from = "a", to = "%s", arrivals = "periodic", interval = "100ms", start = "1s", stop = "%s", deadline = "1h" }`
-		requests   = `{ kind = "requests", type = "ASK", from = "a", to = "%s", arrivals = "periodic", interval = "100ms", start = "1s", stop = "%s", deadline = "1h" }`
-		broadcasts = `{ from = "a", to = "*", arrivals = "periodic", interval = "100ms", start = "1s", stop = "2s" }`
+		messages   = `{ from = "a", to = "%s", arrivals = "periodic", interval = "500ms", start = "1s", stop = "%s", deadline = "1h" }`
+		requests   = `{ kind = "requests", type = "ASK", from = "a", to = "%s", arrivals = "periodic", interval = "500ms", start = "1s", stop = "%s", deadline = "1h" }`
+		broadcasts = `{ from = "a", to = "*", arrivals = "periodic", interval = "500ms", start = "1s", stop = "2s" }`
 	)
 	verdict := func(strategy, traffic, expr string) string {
 		s := scenariotest.Ferry(t, strategy, fmt.Sprintf("traffic = [%s]\nexpect = [{ at_end = %q }]", traffic, expr))
@@ -56,7 +56,7 @@ func TestWaitingMessagesAreNotDelivered(t *testing.T) {
 // Every delivery takes over three seconds, which would excuse younger messages without stores.
 func TestSlowDeliveriesExcuseNoStoredMessage(t *testing.T) {
 	s := scenariotest.Ferry(t, "epidemic", `traffic = [{ from = "a", to = "b", arrivals = "periodic", interval = "7s", start = "1s" }]
-expect = [{ always = "traffic.undecided == 0", from = "8.5s" }]`)
+expect = [{ stays = "traffic.undecided == 0", from = "8.5s" }]`)
 	r := run(t, s, scenarios.Options{})
 	m := r.Metrics.Traffic
 	assert.Equal(t, []int64{2, 1, 1, 0}, []int64{m.Sent, m.Delivered, m.Waiting.Nodes, m.Undecided})

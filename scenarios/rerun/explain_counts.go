@@ -32,7 +32,7 @@ func field(s *trace.Summary, metric string) reflect.Value {
 			v = v.Elem()
 		}
 		fields := reflect.VisibleFields(v.Type())
-		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Tag.Get("json") == key })
+		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return strings.TrimSuffix(f.Tag.Get("json"), ",omitempty") == key })
 		v = v.FieldByIndex(fields[i].Index)
 	}
 	return v
