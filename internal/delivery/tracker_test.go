@@ -98,6 +98,15 @@ func TestAgreesWithTheMetricsOfFuzzedScenarios(t *testing.T) {
 	}
 }
 
+func TestAgreesWithTheMetricsOfStores(t *testing.T) {
+	for seed, found := sim.Seed(0), 0; found < testsize.Pick(2, 40); seed++ {
+		if s := campaign.Draw(seed); s.Routing.Stores() {
+			agree(t, s)
+			found++
+		}
+	}
+}
+
 func TestDuplicatesOfAFloodAreNotTheCause(t *testing.T) {
 	s := builtIn(t, "abilene-partition")
 	s.Routing.Strategy = "flood"

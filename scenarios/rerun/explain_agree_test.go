@@ -120,10 +120,10 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 		}
 	}
 	checkCounts(t, scenariotest.MustParse(t, scenariotest.Evictions), trace.AllTraffic, seen)
-	checkCounts(t, scenariotest.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
 	if !testsize.Full {
 		return
 	}
+	checkCounts(t, scenariotest.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {

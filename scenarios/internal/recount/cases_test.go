@@ -68,6 +68,12 @@ func cases(t *testing.T) (all []testCase) {
 	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
 	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
 	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
+	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(0, 25); seed++ {
+		if campaign.Draw(seed).Routing.Stores() {
+			add(fmt.Sprint("stores-", seed), found, func() *scenarios.Scenario { return oneFlowFile(campaign.Draw(seed)) })
+			found++
+		}
+	}
 	for i, strategy := range scenariotest.StoreStrategies {
 		add(strategy, i, func() *scenarios.Scenario { return scenariotest.BusyFerry(t, strategy) })
 	}
