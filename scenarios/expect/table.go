@@ -19,7 +19,7 @@ var optionalMetrics = []struct {
 	of      Subject
 	metrics string // names separated by spaces; a group stands for all in it
 }{
-	{Stores, "store drops.buffer_full traffic.lost_by.buffer_full"},
+	{Stores, "store control_bytes.store drops.buffer_full traffic.lost_by.buffer_full"},
 	{Field, "mobility"},
 }
 

@@ -27,6 +27,12 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
 	if route.Up {
 		x.Answer = append(x.Answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
+	} else if p.Scenario.Routing.Stores() {
+		later, err := p.explainStoredRoute(a, b, clock.Time(at))
+		if err != nil {
+			return nil, err
+		}
+		x.Answer = append(x.Answer, "a message would not arrive now: "+route.Stop, later)
 	} else {
 		x.Answer = append(x.Answer, "a packet would not arrive: "+route.Stop)
 		if len(route.Path) > 1 {

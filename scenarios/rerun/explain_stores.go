@@ -128,6 +128,20 @@ func (c *contactPlan) pathText(m *message, at clock.Time) string {
 	return ", although the contacts offer a path in time"
 }
 
+// explainStoredRoute says when a message that has no route now could arrive through stores.
+func (p *RecordedRun) explainStoredRoute(a, b string, at clock.Time) (string, error) {
+	plan, err := p.contactPlan()
+	if err != nil {
+		return "", err
+	}
+	from, _ := plan.mesh.Lookup(a)
+	to, _ := plan.mesh.Lookup(b)
+	if best := plan.earliestArrival(from, to, at); best != clock.Never {
+		return fmt.Sprintf("without faults, the contacts allow an arrival at %v at the earliest", best), nil
+	}
+	return "no later sequence of contacts leads there either", nil
+}
+
 // tellJourney returns the answer and the account for a message that was stored, or nils.
 func (p *RecordedRun) tellJourney(id trace.EnvelopeID, title string) ([]string, []CausalChain, error) {
 	j, err := p.journeyOf(id)

@@ -3,6 +3,7 @@ package rerun_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -59,6 +60,15 @@ traffic = [{ from = "n0", to = "*", arrivals = "periodic", interval = "1s", coun
 	x := firstJourney(t, scenariotest.MustParse(t, text))
 	assert.Less(t, strings.Count(textOf(x), "\n"), 25)
 	assert.Equal(t, 1+60+59, len(x.Accounts[0].Steps)+x.Accounts[0].Left, "the submission, the stays and the deliveries")
+}
+
+func TestRouteThroughStores(t *testing.T) {
+	p := past(t, scenariotest.Ferry(t, "epidemic", ""))
+	for to, want := range map[string]string{"b": "an arrival at 5s at the earliest", "island": "no later sequence of contacts"} {
+		x, err := rerun.ExplainRoute(p, "a", to, time.Second)
+		require.NoError(t, err)
+		assert.Contains(t, textOf(x), want)
+	}
 }
 
 func TestFailedDeliveryWithStores(t *testing.T) {

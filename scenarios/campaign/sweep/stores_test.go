@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/expect"
+	"meshsim/sim"
 )
 
 // Node n2 is never reached. Its sender's store overflows, and ends up full.
@@ -33,16 +33,15 @@ func TestOnlySweepsWithStoresHaveTheirMetrics(t *testing.T) {
 }
 
 func TestFasterBecauseMessagesStillWait(t *testing.T) {
-	r := resultsOf(t, nil, nil)
-	r.Plan.metrics.Include(func(string, expect.Subject) bool { return true })
-	run := func(latency int64, delivered float64) *Run {
-		values := make([]expect.Value, len(r.Metrics()))
-		for name, v := range map[string]any{"traffic.latency_ns.mean": latency, "traffic.loss": 0., "traffic.delivery_ratio": delivered} {
-			values[slices.Index(r.Metrics(), name)] = v
-		}
-		return &Run{Values: values}
+	p := plan(t, stored)
+	r := &Results{Plan: p}
+	for i, values := range []cells{
+		{"traffic.latency_ns.mean": int64(30e6), "traffic.delivery_ratio": 1., "traffic.loss": 0.},
+		{"traffic.latency_ns.mean": int64(20e6), "traffic.delivery_ratio": 0.5, "traffic.loss": 0.},
+	} {
+		runs := slices.Repeat([]*Run{runWith(p, values)}, 6)
+		r.Points = append(r.Points, PointRuns{Values: p.Points[i].Values, Seeds: []sim.Seed{1, 2, 3, 4, 5, 6}, Runs: runs})
 	}
-	r.Points[0].Runs, r.Points[1].Runs = slices.Repeat([]*Run{run(30e6, 1)}, 6), slices.Repeat([]*Run{run(20e6, 0.5)}, 6)
-	d := r.Compare("routing.strategy")[slices.Index(r.Metrics(), "traffic.latency_ns.mean")]
+	d := r.Compare("link.latency")[slices.Index(r.Metrics(), "traffic.latency_ns.mean")]
 	assert.Contains(t, d.String(), "lower, but with more losses")
 }

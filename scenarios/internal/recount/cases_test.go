@@ -104,7 +104,9 @@ func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
 	}
 	s = s.Clone()
 	s.Expects, s.Measure = nil, schema.Measure{}
-	s.Duration = percent(30, 100)
+	if shorter := percent(30, 100); len(s.Mobility) == 0 { // moving nodes would lose the links that faults name
+		s.Duration = shorter
+	}
 	if sometimes() {
 		s.Measure.Warmup = percent(1, 60)
 	}
