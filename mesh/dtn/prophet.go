@@ -44,14 +44,14 @@ type prediction struct {
 }
 
 func fraction(r sim.Ratio) float64 { return float64(r) / float64(sim.One) }
-func ratio(v float64) sim.Ratio    { return sim.Ratio(v * float64(sim.One)) }
+func ratio(v float64) sim.Ratio    { return sim.Ratio(float64(v * float64(sim.One))) }
 
 // decay returns the factor by which a predictability has aged.
 func (p *predictabilities) decay(since, now clock.Time) float64 {
 	if now <= since { // the clock may have been set back
 		return 1
 	}
-	return sim.Exp(p.logGamma * float64(now.Sub(since)) / float64(p.Unit))
+	return sim.Exp(float64(p.logGamma*float64(now.Sub(since))) / float64(p.Unit))
 }
 
 func (p *predictabilities) age(now clock.Time) {
@@ -104,7 +104,7 @@ func (p *predictabilities) learn(peer sim.NodeID, table []prediction) {
 	for _, theirs := range table {
 		if theirs.destination != p.self {
 			e := p.entry(theirs.destination)
-			e.value = max(e.value, float64(toPeer*fraction(ratio(theirs.value)))*fraction(p.Beta))
+			e.value = max(e.value, float64(float64(toPeer*fraction(ratio(theirs.value)))*fraction(p.Beta)))
 		}
 	}
 }
@@ -151,7 +151,7 @@ type declined struct {
 func (x *exchange) reconsider(c *mesh.Context, t *contact) {
 	t.declined = slices.DeleteFunc(t.declined, func(d declined) bool {
 		// The holder's value was rounded down. Without the 1, an equal predictability could seem greater.
-		better := x.prophet.of(c.Now, d.destination) > 1+ratio(fraction(d.holders)*x.prophet.decay(d.at, c.Now))
+		better := x.prophet.of(c.Now, d.destination) > 1+ratio(float64(fraction(d.holders)*x.prophet.decay(d.at, c.Now)))
 		if better {
 			t.waiting[1] = append(t.waiting[1], d.id)
 		}

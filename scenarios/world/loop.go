@@ -10,7 +10,6 @@ import (
 	"meshsim/sim"
 	"meshsim/sim/planted"
 	"meshsim/trace"
-	"meshsim/trust"
 )
 
 // Stop is the reason why Run returned.
@@ -143,7 +142,7 @@ func (w *World) audit() {
 	})
 	w.hub.Audit(w.engine.Now(), count, fingerprint)
 	if w.config.Metrics.Stores != nil { // stored copies stay for long, so frequent audits would take most of the run
-		w.storeAuditDue = w.hub.Events() + uint64(count)
+		w.storeAuditDue = w.hub.Events() + auditShare*uint64(count)
 	}
 }
 
@@ -161,7 +160,9 @@ func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int
 		for _, e := range w.nodes[i].kept {
 			f(e.ID, w.pathOf(e), e.Copy, trace.AtNode)
 		}
-		w.eachStored(sim.NodeID(i), func(e *mesh.Envelope, _ *trust.Mark) { f(e.ID, w.pathOf(e), e.Copy, trace.AtNode) })
+		for _, e := range w.storedCopies(sim.NodeID(i)) {
+			f(e.ID, w.pathOf(e), e.Copy, trace.AtNode)
+		}
 		w.nodes[i].eachWaiting(func(d *deferred) {
 			if d.in.Kind == mesh.Arrive {
 				f(d.in.Envelope.ID, w.pathOf(d.in.Envelope), d.in.Envelope.Copy, trace.AtPausedNode)

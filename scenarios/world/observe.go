@@ -110,7 +110,7 @@ type State struct {
 	Paused   bool              `json:"paused"`   // up, but handling nothing
 	ClockNS  int64             `json:"clock_ns"` // time on the node's clock
 	Arriving int               `json:"arriving"` // copies on their way to the node
-	Kept     int               `json:"kept"`     // copies that it received and has neither sent on, delivered nor dropped
+	Kept     int               `json:"kept"`     // copies that it received and has neither sent on, delivered nor dropped, and stored ones
 	Waiting  int               `json:"waiting"`  // inputs that wait for the end of a pause
 	AtLinks  int               `json:"at_links"` // copies that it sent and that wait at a link, in a queue or because of a fault
 	Timers   int               `json:"timers"`
@@ -170,6 +170,7 @@ func (w *World) State(id sim.NodeID) State {
 		}
 	})
 	s.Uplink, s.Downlink = w.net.AccessStats(id)
+	s.Kept += len(w.storedCopies(id))
 	p.eachWaiting(func(*deferred) { s.Waiting++ })
 	for i := range w.waiting {
 		if c := &w.waiting[i]; c.envelope != nil && c.from == id {

@@ -19,14 +19,16 @@ type carrier interface {
 	ClearStore()
 }
 
-// eachStored calls f for each copy in a node's store.
-func (w *World) eachStored(id sim.NodeID, f func(e *mesh.Envelope, put *trust.Mark)) {
+// storedCopies returns the copies in a node's store, in a buffer that the next call overwrites.
+func (w *World) storedCopies(id sim.NodeID) []*mesh.Envelope {
 	if w.config.Metrics.Stores == nil {
-		return
+		return nil
 	}
+	w.stored = w.stored[:0]
 	if c, ok := ask[carrier](w, id); ok {
-		c.EachStored(f)
+		c.EachStored(func(e *mesh.Envelope, _ *trust.Mark) { w.stored = append(w.stored, e) })
 	}
+	return w.stored
 }
 
 // store records that a copy enters a node's store: the current copy, a kept one, a new envelope of

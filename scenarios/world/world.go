@@ -118,7 +118,8 @@ type World struct {
 	effects   *trace.Effects
 	nextAudit uint64
 
-	storeAuditDue uint64 // number of the event before which audits are skipped; 0 without stores
+	storeAuditDue uint64           // number of the event before which audits are skipped; 0 without stores
+	stored        []*mesh.Envelope // see storedCopies
 
 	checkpointEvery time.Duration
 	nextCheckpoint  clock.Time
