@@ -11,8 +11,7 @@ import (
 	"meshsim/trace"
 )
 
-// NewEpidemic returns a carrier that gives every message to every neighbour that lacks it (Vahdat
-// and Becker, 2000).
+// NewEpidemic returns a carrier that gives every message to every neighbour that lacks it.
 func NewEpidemic(c Config) *Carrier {
 	x := newExchange(c)
 	x.broadcasts = true
@@ -20,7 +19,7 @@ func NewEpidemic(c Config) *Carrier {
 }
 
 // NewSprayAndWait returns a carrier that gives half of a message's copies to each neighbour that
-// lacks it, and the last copy only to the destination (Spyropoulos, Psounis and Raghavendra, 2005).
+// lacks it, and the last copy only to the destination.
 func NewSprayAndWait(c Config, copies int32) *Carrier {
 	x := newExchange(c)
 	x.copies, x.sprays = copies, true
