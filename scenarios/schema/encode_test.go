@@ -108,6 +108,14 @@ func drawValue(t *rapid.T, f *Field, v reflect.Value) {
 		drawn = rapid.SampledFrom([]NodeList{{"a"}, {"*"}, {"a", "b"}, {Drawn(3)}}).Draw(t, f.Key)
 	case StartTime:
 		drawn = rapid.SampledFrom([]StartTime{{}, StartAt(time.Second), {Min: 0, Max: 0, Uniform: true}, {Min: 1, Max: time.Hour, Uniform: true}}).Draw(t, f.Key)
+	case Distance:
+		drawn = Distance(rapid.Int64Range(low, high).Draw(t, f.Key))
+	case Area:
+		drawn = rapid.SampledFrom([]Area{{Kilometre, Kilometre}, {maxDistance, Metre + 1}}).Draw(t, f.Key)
+	case SpeedRange:
+		drawn = rapid.SampledFrom([]SpeedRange{{minSpeed, maxSpeed}, {5*KilometrePerHour + 1, 5*KilometrePerHour + 1}}).Draw(t, f.Key)
+	case DurationRange:
+		drawn = rapid.SampledFrom([]DurationRange{{}, {0, 2 * time.Minute}, {1, maxStart}}).Draw(t, f.Key)
 	case Offset:
 		drawn = Offset(rapid.Int64Range(low, high).Draw(t, f.Key))
 	case PPM:
