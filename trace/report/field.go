@@ -163,7 +163,7 @@ func (r *Run) fieldSlider(p *picture) *fieldSlider {
 	for step := 1; r.mesh.Field.Moves && step <= r.axis.n; step++ {
 		var places strings.Builder
 		for node := range r.mesh.Names {
-			at := p.Map.At(node, time.Duration(step)*r.axis.step)
+			at := p.Map.At(node, min(time.Duration(step)*r.axis.step, r.reached()))
 			coded(&places, 2, int(math.Round(at[0]/s.Unit)), int(math.Round(at[1]/s.Unit)))
 		}
 		s.Places = append(s.Places, places.String())

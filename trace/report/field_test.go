@@ -55,8 +55,10 @@ func TestSliderMovesNodesAndLinks(t *testing.T) {
 		r.linkEvent(e.kind, e.ms, e.b, e.a)
 	}
 	r.linkEvent(trace.LinkUp, 49_500, 1, 0)
+	r.Reached = 60 * time.Second
 	s := newPage([]*Run{r}).Runs[0].Slider
 	assert.Equal(t, []int{100, 200, 400, 200, 100, 200}, decoded(s.Field.Places[29], 2), "at 30 s, in tenths of a pixel")
+	assert.Equal(t, s.Field.Places[59], s.Field.Places[99], "nodes stop with the run, as their links do")
 	spans := map[int][]int{}
 	for i, text := range s.Field.Up {
 		if text != "" {

@@ -37,6 +37,7 @@ const (
 	minFrameHeight = 100.0 // pixels
 	maxNameRunes   = 24    // characters of a name
 	maxAllNamed    = 60    // nodes; with more, names that do not fit are left out
+	maxNamedAtRest = 150   // nodes of a field; more names would hide its links
 )
 
 // abbreviate shortens a name so that it fits into a frame.
@@ -85,7 +86,7 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 // Many moving nodes get no names, because the names would cover other nodes as they move.
 func (p *Picture) arrangeField(f Frame, marks []Mark) *Arrangement {
 	l := labeller{radius: f.Radius, font: f.Font, edges: p.edges()}
-	named := len(p.Nodes) <= maxAllNamed || p.Field.Movers == 0 && len(p.Nodes) <= maxRefined
+	named := len(p.Nodes) <= maxAllNamed || p.Field.Movers == 0 && len(p.Nodes) <= maxNamedAtRest
 	top := f.Radius + f.Font + 2*clearance
 	side := top
 	if named {

@@ -158,6 +158,9 @@ func (s *sheet) drawEdges() {
 // drawLabels writes the names of the nodes and, in a small graph, the latencies of its
 // links, unless they are equal and in the caption.
 func (s *sheet) drawLabels() {
+	if s.ground != nil && len(s.at) > maxRefined { // too crowded for names
+		return
+	}
 	l, names := s.nodeLabels()
 	placed := l.placeAll(names)
 	if s.ground != nil { // nodes of a field can't be pushed apart
