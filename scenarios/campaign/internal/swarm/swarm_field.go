@@ -27,8 +27,8 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		w.s.Embed(name, []byte(w.movements(d, name, scripted)))
 		w.s.Mobility = append(w.s.Mobility, schema.Mobility{Kind: schema.MovementFile{Path: name}})
 	}
-	if scripted < n && w.on("mobility/random_waypoint", 65) {
-		w.s.Mobility = append(w.s.Mobility, schema.Mobility{Kind: w.waypoints(w.drawsFor("mobility/random_waypoint"), scripted, n)})
+	if w.on("mobility/random_waypoint", 70) {
+		w.walkers(w.drawsFor("mobility/random_waypoint"), scripted, n)
 	}
 	if d := w.drawsFor("positions"); w.on("positions", 60) {
 		for i := scripted; i < n; i++ {
@@ -48,19 +48,33 @@ func metres(n int) schema.Distance { return schema.Distance(n) * schema.Metre }
 // crossing returns the speed, in m/s, at which a node crosses the field once during the run.
 func (w *swarm) crossing() int { return int(fieldSide * time.Second / w.s.Duration) }
 
-// waypoints lets some or all of the nodes first … n−1 walk.
-func (w *swarm) waypoints(d *draws, first, n int) schema.RandomWaypoint {
-	slowest := schema.Speed(d.between(1, w.crossing())) * schema.MetrePerSecond
-	k := schema.RandomWaypoint{
-		Speed: schema.SpeedRange{Min: slowest, Max: slowest + schema.Speed(d.between(0, 3*w.crossing()))*schema.MetrePerSecond},
-		Pause: schema.DurationRange{Max: pick(d, 0, d.duration(0, w.s.Duration/4))},
+// walkers lets some or all of the nodes first … n−1 walk: named nodes, random nodes and the rest.
+func (w *swarm) walkers(d *draws, first, n int) {
+	walk := func(nodes schema.NodeSet) {
+		slowest := schema.Speed(d.between(1, w.crossing())) * schema.MetrePerSecond
+		w.s.Mobility = append(w.s.Mobility, schema.Mobility{Kind: schema.RandomWaypoint{
+			Nodes: nodes,
+			Speed: schema.SpeedRange{Min: slowest, Max: slowest + schema.Speed(d.between(0, 3*w.crossing()))*schema.MetrePerSecond},
+			Pause: schema.DurationRange{Max: pick(d, 0, d.duration(0, w.s.Duration/4))},
+		}})
 	}
-	if d.chance(65) {
-		for _, i := range d.subset(n-first, n) {
-			k.Nodes.IDs = append(k.Nodes.IDs, id(first+i))
+	left := n - first
+	if left > 0 && d.chance(50) {
+		var ids []string
+		for _, i := range d.subset(left, 3) {
+			ids = append(ids, id(first+i))
 		}
+		walk(schema.NodeSet{IDs: ids})
+		left -= len(ids)
 	}
-	return k
+	if left > 0 && d.chance(60) {
+		count := d.between(1, min(left, 3))
+		walk(schema.NodeSet{Random: int64(count)})
+		left -= count
+	}
+	if left > 0 && d.chance(70) {
+		walk(schema.NodeSet{})
+	}
 }
 
 // movements returns a movement file for the first n nodes, in the format that its name implies.

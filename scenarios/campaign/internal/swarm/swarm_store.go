@@ -43,7 +43,7 @@ func (w *swarm) store() {
 	}
 	if d := w.drawsFor("store/node"); w.on("store/node", 35) {
 		for _, id := range w.someNodes(d, 4) {
-			w.nodeEntry(id).Store = new(storeSize(d))
+			w.nodeEntry(id).Store = new(pick(d, schema.QueueSize{}, storeSize(d), storeSize(d)))
 		}
 	}
 }

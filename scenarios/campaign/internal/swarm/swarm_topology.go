@@ -79,7 +79,7 @@ var topologies = map[string]func(w *swarm, d *draws, n int64) schema.TopologyKin
 }
 
 func maybeConnected(d *draws) *bool {
-	return pick(d, nil, new(false), new(true))
+	return pick(d, nil, new(false), new(false), new(false), new(true), new(true), new(true))
 }
 
 // graph is a connected graph over nodes n0 to n(nodes−1).
