@@ -34,6 +34,7 @@ var storeNoops = []noop{
 	{"routing.strategy=epidemic", carried, nil, "traffic.delivered == 3", sets(`routing.strategy="flood"`)},
 	{"routing.strategy=spray_and_wait", carried, sets(`routing.strategy="spray_and_wait"`, `store.copies=1`), "store.held == 3", sets(`routing.strategy="epidemic"`)},
 	{"routing.strategy=prophet", carried, prophetKeeps, "store.held == 3", sets(`routing.strategy="epidemic"`)},
+	{"routing.strategy=contact_graph", carried, sets(`routing.strategy="contact_graph"`), "traffic.delivered == 3 && store.held == 0", sets(`routing.strategy="epidemic"`)},
 
 	{"store.size", carried, sets(`store.size=2`), "traffic.delivered == 2", sets(`store.size=3`)},
 	{"node.store", carried, sets(`node[0].store=2`), "traffic.delivered == 2", sets(`node[0].store=3`)},
