@@ -278,7 +278,7 @@ func TestMetricsCanBeExpected(t *testing.T) {
 		described++
 		switch {
 		case name == "trust.converged":
-		case strings.HasSuffix(name, "latency_ns") || strings.HasSuffix(name, "distrust_ns") || strings.HasSuffix(name, "decision_ns") || strings.HasSuffix(name, "round_trip_ns"):
+		case strings.HasSuffix(name, "latency_ns") || strings.HasSuffix(name, "distrust_ns") || strings.HasSuffix(name, "decision_ns") || strings.HasSuffix(name, "round_trip_ns") || name == "mobility.contact_ns":
 			name += ".p99 >= 0"
 		default:
 			name += " >= 0"
