@@ -115,8 +115,13 @@ var lengthUnits = map[string]int64{"mm": 1e3, "cm": 1e4, "m": metre, "meters": m
 
 // number returns the text of a value in the notation of programs.
 func (r *locator) number(a attribute) string {
+	return r.decimal.plain(ascii(a))
+}
+
+// ascii returns the text of a value with ASCII digits and minus signs.
+func ascii(a attribute) string {
 	text, _ := a.text()
-	return r.decimal.plain(width.Narrow.String(text))
+	return strings.Replace(width.Narrow.String(text), "−", "-", 1)
 }
 
 // length reads a coordinate in µm. unit applies to a number that has none.

@@ -54,8 +54,8 @@ const (
 	Movement               // for ParseMovement
 )
 
-// ContentsOf guesses whether a file holds positions or movement. Some tables of links look
-// the same, so ask only about a file that Parse refuses. format is "" for an unknown extension.
+// ContentsOf guesses whether a file holds positions or movement. Parse may read the same
+// file as links. format is "" for an unknown extension.
 func ContentsOf(format Format, data []byte, assume Assumptions) Contents {
 	if format == Movements {
 		return Movement
@@ -231,8 +231,7 @@ func (r *locator) positionTable(text string) {
 
 // angle reads a latitude or longitude, in units of 10⁻⁷ degrees.
 func (r *locator) angle(a attribute, limit float64) int64 {
-	text, _ := a.text()
-	text = strings.TrimSuffix(DecimalPoint(text), "°") // degrees have no thousands
+	text := strings.TrimSuffix(DecimalPoint(ascii(a)), "°") // degrees have no thousands
 	v, err := strconv.ParseFloat(text, 64)
 	if err != nil || !isNumber(text) || math.Abs(v) > limit {
 		r.problem(a.line, a.name, a.value, "is not a valid angle; allowed: decimal degrees within ±%v", limit)

@@ -167,10 +167,10 @@ func TestPositions(t *testing.T) {
 	const plane, earth = "oak: 0s 1500,-2.5; n7: 0s 0,3", "oak: 47.231N -8.5E"
 	for _, c := range []struct{ text, assume, nodes, problem string }{
 		{"name,x,y\noak,1500,-2.5\n7,0,3\n", "", plane, ""},
-		{"Y (m);X (km);Site\n-2,5;1,5;oak\n3;0;7\n", "", plane, ""},
+		{"Y (m);X (km);Site\n−2,5;1,5;oak\n3;0;7\n", "", plane, ""},
 		{"oak,1.5km,-2.5m\n7,0,3\n", "columns=name,x,y", plane, ""},
 		{"name,lat,lon,alt\noak,47.231,-8.5,900\n", "", earth, "1: ignored 1 unknown node attribute: alt"},
-		{"Longitude;Latitude;id\n-8,5°;47,231°;oak\n", "", earth, ""},
+		{"Longitude;Latitude;id\n−8,5°;４７,231°;oak\n", "", earth, ""},
 		{"oak,47.231,-8.5\n", "columns=name,lat,lon", earth, ""},
 		{"oak,47.231,-8.5\n", "", "", "1: has no header, so its numbers may be metres or degrees"},
 		{"oak,1,2,3\n", "columns=name,x,y", "", "1: has 4 cells"},

@@ -9,6 +9,8 @@ import (
 
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/topology"
 	"meshsim/trace/export"
 )
 
@@ -20,9 +22,13 @@ func (a *app) scenarioImport() *cobra.Command {
 expectation that passes. Anything that was ignored, added or assumed is reported on
 stderr and in a comment at the top of the scenario.
 
+A table of positions (name,x,y or name,lat,lon) or a movement file (ns-2, BonnMotion or
+time,node,x,y) becomes a field, and needs --set topology.range=DISTANCE. Moving nodes
+use epidemic routing, and the run lasts as long as the movements.
+
 FILE is ` + scenarios.NetworkFormats() + `.
 The extension or --format selects the format. Use - for stdin, which requires --format.`,
-		Example: "  meshsim scenario import Geant2001.graphml --out geant.toml\n  meshsim run geant.toml",
+		Example: "  meshsim scenario import Geant2001.graphml --out geant.toml\n  meshsim run geant.toml\n  meshsim scenario import hills.csv --set topology.range=12km",
 		Args:    argCount(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			if err := checkScenarioFile(out, args[0]); err != nil {
@@ -93,6 +99,15 @@ func (a *app) importNetwork(name, format string) (*scenarios.Scenario, error) {
 	}
 	defer in.Close()
 	return scenarios.ImportReader(in, shown, format, options...)
+}
+
+// hasPositions reports whether a network file that was refused has positions or movement
+// instead of links.
+func (a *app) hasPositions(name string) bool {
+	format, _ := netfile.FormatOf(filepath.Ext(name))
+	assume, _, _ := netfile.ParseAssumptions(a.assume)
+	data, err := topology.ReadLimited(scenarios.Disk, name, topology.MaxTableBytes)
+	return err == nil && netfile.ContentsOf(format, data, assume) != netfile.OtherContents
 }
 
 // importNotes prints what an import passed over, added and assumed.

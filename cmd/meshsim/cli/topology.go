@@ -90,7 +90,7 @@ the nodes with their addresses.`,
 		Args:              argCount(1, 1),
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := f.readAt(cmd.Flags().Changed("at"), args[0]); err != nil {
+			if err := f.readAt(cmd.Flags().Changed("at")); err != nil {
 				return err
 			}
 			if err := f.check(cmd.Flags().Changed("paths"), cmd.Flags().Changed("suggest")); err != nil {
@@ -126,15 +126,11 @@ func (f *topologyFlags) register(cmd *cobra.Command) {
 }
 
 // readAt reads --at.
-func (f *topologyFlags) readAt(given bool, name string) (err error) {
+func (f *topologyFlags) readAt(given bool) (err error) {
 	f.at = -1
-	switch {
-	case !given:
-		return nil
-	case scenarios.IsNetworkFile(name):
-		return fmt.Errorf("--at %s: %s is a network file, which does not change over time; use a scenario", f.time, name)
+	if given {
+		f.at, err = parseAt(f.time)
 	}
-	f.at, err = parseAt(f.time)
 	return err
 }
 
@@ -175,6 +171,9 @@ func (a *app) topology(name string, f topologyFlags) error {
 	s, err := a.loadTopology(name)
 	if err != nil {
 		return err
+	}
+	if f.at >= 0 && scenarios.IsNetworkFile(name) && len(s.Mobility) == 0 {
+		return fmt.Errorf("--at %s: %s is a network file, which does not change over time; use a scenario", f.time, name)
 	}
 	a.warn(s)
 	if format == "svg" && len(s.Mobility) > 0 { // links of all times would not match any positions
@@ -294,7 +293,7 @@ func flagProblems(flag string, err error) error {
 }
 
 // loadTopology reads the scenario or network file that an argument names. A network
-// file becomes a scenario with only a topology.
+// file becomes a scenario with only a topology; positions and movement are imported.
 func (a *app) loadTopology(name string) (*scenarios.Scenario, error) {
 	if !scenarios.IsNetworkFile(name) {
 		return a.load(name)
@@ -308,6 +307,12 @@ func (a *app) loadTopology(name string) (*scenarios.Scenario, error) {
 		Routing: schema.Routing{MaxHops: 255}, // avoids warnings about the hop limit
 	}
 	s, err := network.With(options...)
+	if err != nil && a.hasPositions(name) {
+		if s, err = a.importNetwork(name, ""); err == nil {
+			a.importNotes(s)
+		}
+		return s, err
+	}
 	var problems scenarios.Errors
 	if errors.As(err, &problems) {
 		for i := range problems { // name the file, not a key of the scenario made here

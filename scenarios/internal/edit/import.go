@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"meshsim/netmodel"
-	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/internal/load"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -39,10 +38,7 @@ func Import(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario
 		return nil, schema.Errors{{File: name, Message: err.Error()}}
 	}
 	format := strings.TrimPrefix(strings.ToLower(path.Ext(filepath.ToSlash(name))), ".")
-	if _, known := netfile.FormatOf(format); !known {
-		return nil, schema.Errors{{File: name, Message: cmp.Or(layout.Unsupported(string(data)), "has no known file extension; allowed: "+topology.NetworkExtensions)}}
-	}
-	return importNetwork(data, name, format, options)
+	return importFile(data, name, format, options)
 }
 
 // ImportReader is Import on a stream of the given format, one of ImportFormats.
@@ -56,11 +52,35 @@ func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*
 	if err != nil {
 		return nil, schema.Errors{{File: name, Message: err.Error()}}
 	}
-	return importNetwork(data, name, format, options)
+	return importFile(data, name, format, options)
 }
 
-// importNetwork makes the scenario of a network file.
-func importNetwork(data []byte, name, format string, options []schema.Option) (*schema.Scenario, error) {
+// importFile makes the scenario of a file with the given extension. Some files can be read
+// both as links and as positions or movement. They are links unless the user gives a range.
+func importFile(data []byte, name, extension string, options []schema.Option) (*schema.Scenario, error) {
+	format, known := netfile.FormatOf(extension)
+	assume, _, invalid := netfile.ParseAssumptions(schema.Assumed(options))
+	contents := netfile.ContentsOf(format, data, assume)
+	located := contents != netfile.OtherContents && invalid == ""
+	_, ranged := rangeOf(options)
+	if known && !(located && ranged) {
+		g, notes, err := readLinks(data, name, extension, options)
+		if err == nil {
+			return importLinks(g, name, notes, options)
+		}
+		if !located {
+			return nil, err
+		}
+	}
+	if located {
+		return importField(data, name, contents, assume, options)
+	}
+	_, _, problem := netfile.Text(data, "")
+	return nil, schema.Errors{{File: name, Message: cmp.Or(problem, "has no known file extension; allowed: "+topology.NetworkExtensions)}}
+}
+
+// readLinks reads a network file, and returns its graph and warnings.
+func readLinks(data []byte, name, format string, options []schema.Option) (*topology.Builder, []schema.Problem, error) {
 	file := "network." + format
 	if topology.NamedLatencies(name) {
 		file = "latencies." + format // the name gives the numbers their meaning
@@ -69,22 +89,35 @@ func importNetwork(data []byte, name, format string, options []schema.Option) (*
 		Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: file, Assume: schema.Assumed(options)}},
 		Files: map[string]string{file: schema.Pack(data)},
 	}).WithDefaults()
-	raw.Link.ZeroLatency = zeroLatency(options)
+	raw.Link.ZeroLatency, _ = overridden(options, "link", "zero_latency").(bool)
 	r := raw.NewReport()
 	g := topology.NewBuilder(r, raw)
 	g.Draw(raw.Topology.Kind)
 	notes, err := r.Result()
 	var problems schema.Errors
 	if errors.As(err, &problems) {
-		return nil, schema.Errors(renamed(problems, file, name))
+		return nil, nil, schema.Errors(renamed(problems, file, name))
 	}
+	return g, renamed(notes, file, name), nil
+}
+
+// importLinks makes the scenario of a graph.
+func importLinks(g *topology.Builder, name string, notes []schema.Problem, options []schema.Option) (*schema.Scenario, error) {
 	const node, link = len("\n[[node]]\nid = \"x\"\n"), len("\n[[links]]\nbetween = [\"x\", \"y\"]\n")
 	if least := len(g.IDs)*node + len(g.Links)/2*link; least > schema.MaxScenarioBytes {
 		return nil, tooLarge(name)
 	}
-	notes = renamed(notes, file, name)
 	i := &importer{Builder: g}
-	text := i.scenario(name, notes).TOML()
+	s := i.scenario(name, notes)
+	for _, assumed := range i.assumed() {
+		notes = append(notes, schema.Problem{File: name, Message: assumed, Warning: true})
+	}
+	return finishImport(s, name, notes, options)
+}
+
+// finishImport loads the text of an imported scenario, and applies the options.
+func finishImport(draft *schema.Scenario, name string, notes []schema.Problem, options []schema.Option) (*schema.Scenario, error) {
+	text := draft.TOML()
 	if len(text) > schema.MaxScenarioBytes {
 		return nil, tooLarge(name)
 	}
@@ -96,9 +129,6 @@ func importNetwork(data []byte, name, format string, options []schema.Option) (*
 		s, err = load.With(s, append(slices.Clone(options), schema.WithAssume())...)
 	}
 	if err == nil {
-		for _, assumed := range i.assumed() {
-			notes = append(notes, schema.Problem{File: name, Message: assumed, Warning: true})
-		}
 		s.Origin().Notes = notes
 	}
 	return s, err
@@ -108,14 +138,13 @@ func tooLarge(name string) error {
 	return schema.Errors{{File: name, Message: fmt.Sprintf("is too large for one scenario; allowed: %d MiB of TOML (a topology of kind \"file\" can be larger)", schema.MaxScenarioBytes>>20)}}
 }
 
-// zeroLatency is what options say of link.zero_latency. What is wrong with them is
-// found when they are applied to the scenario.
-func zeroLatency(options []schema.Option) bool {
+// overridden returns the value that options give to a key of a table, or nil. Their problems
+// are found when they are applied to the scenario.
+func overridden(options []schema.Option, tableName, key string) any {
 	table := map[string]any{}
 	schema.NewOverrides(options).Apply(&schema.Report{Src: &schema.Origin{Set: map[string]schema.SetValue{}}}, table)
-	link, _ := table["link"].(map[string]any)
-	zero, _ := link["zero_latency"].(bool)
-	return zero
+	inner, _ := table[tableName].(map[string]any)
+	return inner[key]
 }
 
 // renamed gives the problems of the file their name as the user knows it; what is
@@ -306,7 +335,7 @@ func (i *importer) assumed() (lines []string) {
 		lines = append(lines, fmt.Sprintf("no latency for %s; assuming %s", topology.Plural(i.untimed, "link direction"), schema.FormatDuration(i.Scenario.Link.Latency.Least())))
 	}
 	if i.inSquare > 0 {
-		lines = append(lines, fmt.Sprintf("ignored %s in x and y; [[node]] supports only latitude and longitude", topology.Plural(i.inSquare, "position")))
+		lines = append(lines, fmt.Sprintf("ignored %s in x and y, which have no unit", topology.Plural(i.inSquare, "position")))
 	}
 	return lines
 }

@@ -119,7 +119,7 @@ func TestImportOfPlaces(t *testing.T) {
 	v, _ := m.Lookup("v")
 	assert.Equal(t, schema.Constant(9*time.Microsecond), m.Link(d, v).Latency)
 
-	assert.Contains(t, importText(t, "plane.dot", `graph { a [pos="1,2"]; a -- b }`).Comment, "Note: ignored 1 position in x and y; [[node]] supports only latitude and longitude")
+	assert.Contains(t, importText(t, "plane.dot", `graph { a [pos="1,2"]; a -- b }`).Comment, "Note: ignored 1 position in x and y, which have no unit")
 }
 
 func TestImportErrors(t *testing.T) {

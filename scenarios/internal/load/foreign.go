@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios/internal/layout"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -32,10 +33,11 @@ func foreignFormatHint(text, name string) string {
 // networkFileProblem returns the message for a file that is named like a network, or "" if
 // its text is a scenario after all.
 func networkFileProblem(text, name string) string {
+	named, _ := netfile.FormatOf(path.Ext(name))
 	switch {
 	case hasScenarioKey.MatchString(text):
 		return ""
-	case topology.IsContactPlan(text):
+	case named != netfile.Movements && topology.IsContactPlan(text):
 		return "is not a scenario; it " + topology.ContactPlanHint
 	}
 	command := "scenario import " + schema.OneLine(schema.Shorten(name))

@@ -1,0 +1,179 @@
+package edit
+
+import (
+	"bytes"
+	"encoding/csv"
+	"fmt"
+	"path"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/netmodel"
+	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+// The traffic and the embedded file of an imported scenario with movement.
+const (
+	importFlows  = 10
+	importTracks = "imported-tracks.csv"
+
+	// importHop is the time that a path in time must leave for each hop. It covers the
+	// transfers of all messages, one after the other, at the default latency.
+	importHop = 250 * time.Millisecond
+)
+
+// importField makes the scenario of a table of positions or a movement file.
+func importField(data []byte, name string, contents netfile.Contents, assume netfile.Assumptions, options []schema.Option) (*schema.Scenario, error) {
+	base := path.Base(filepath.ToSlash(name))
+	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Duration: time.Second}
+	r := s.NewReport()
+	nodes := topology.ReadLocated(r, data, name, contents, assume)
+	reach, given := rangeOf(options)
+	if !given && nodes != nil {
+		r.Put(schema.Problem{File: name, Message: "has positions but no links; give the distance up to which nodes are linked with --set topology.range=…, such as --set topology.range=250m"})
+	}
+	notes, err := r.Result()
+	if err != nil {
+		return nil, err
+	}
+	s.Topology.Kind = schema.FieldTopology{Range: reach}
+	moving := slices.ContainsFunc(nodes, func(n netfile.Located) bool { return n.Track.Moves() })
+	if moving {
+		addMovement(s, nodes)
+	} else {
+		addPositions(s, nodes)
+	}
+	m, err := topology.New(s)
+	if err != nil {
+		return nil, schema.Errors(renamed(err.(schema.Errors), "", name))
+	}
+	if len(m.Links) == 0 {
+		notes = append(notes, schema.Problem{File: name, Warning: true, Message: "no two nodes are within " + schema.FormatDistance(reach) + " of each other"})
+	}
+	i := &importer{Builder: topology.NewBuilder(r, s.WithDefaults()), pairs: len(m.Links) / 2}
+	i.IDs = m.IDs()
+	s.Comment = i.comment(base, notes)
+	switch {
+	case !moving:
+		for _, l := range m.Links {
+			i.Links = append(i.Links, topology.Draft{Ends: [2]int{int(l.From), int(l.To)}, Spec: &i.Scenario.Link})
+		}
+		i.plan(s)
+	case planStores(s, m):
+		s.Comment[1] = "The embedded file has the movements. Every message has a path in time, so it must be delivered."
+	default:
+		return nil, schema.Errors{{File: name, Message: "has no contact that lasts long enough for a message; use a longer range than " + schema.FormatDistance(reach)}}
+	}
+	return finishImport(s, name, notes, options)
+}
+
+// rangeOf returns the topology.range that options set. An invalid value counts as 1 m here;
+// it is reported when the options are applied to the scenario.
+func rangeOf(options []schema.Option) (reach schema.Distance, given bool) {
+	raw := overridden(options, "topology", "range")
+	value, err := schema.Codecs[reflect.TypeFor[schema.Distance]()].Parse(raw)
+	if reach, _ = value.(schema.Distance); err != nil || reach <= 0 {
+		reach = schema.Metre
+	}
+	return reach, raw != nil
+}
+
+func addPositions(s *schema.Scenario, nodes []netfile.Located) {
+	for _, n := range nodes {
+		node := schema.Node{ID: n.ID}
+		if n.Place.Kind == netmodel.OnEarth {
+			node.Lat, node.Lon = new(schema.Degrees(n.Place.Y)), new(schema.Degrees(n.Place.X))
+		} else {
+			node.X, node.Y = new(schema.Distance(n.Track[0].X)), new(schema.Distance(n.Track[0].Y))
+		}
+		s.Nodes = append(s.Nodes, node)
+	}
+}
+
+// addMovement embeds the tracks as a plain table, which needs no assumptions and gives no
+// warnings, and sets the duration.
+func addMovement(s *schema.Scenario, nodes []netfile.Located) {
+	var table bytes.Buffer
+	w := csv.NewWriter(&table)
+	_ = w.Write([]string{"time", "node", "x", "y"}) // a buffer can't fail
+	metres := func(v int64) string { return strconv.FormatFloat(float64(v)/float64(schema.Metre), 'f', -1, 64) }
+	for _, n := range nodes {
+		track := n.Track
+		if first := track[0]; first.T > 0 {
+			first.T = 0
+			track = slices.Insert(track, 0, first)
+		}
+		for _, p := range track {
+			_ = w.Write([]string{fmt.Sprintf("%d.%09d", p.T/1e9, p.T%1e9), n.ID, metres(p.X), metres(p.Y)})
+		}
+	}
+	w.Flush()
+	s.Embed(importTracks, table.Bytes())
+	s.Mobility = []schema.Mobility{{Kind: schema.MovementFile{Path: importTracks}}}
+	s.Duration = (time.Duration(movementEnd(nodes)) + time.Second - 1).Truncate(time.Second)
+}
+
+// movementEnd returns the last time in a file, or the time at which half of the moving nodes
+// have arrived, if that is later. The last move of a slow node in an ns-2 file may take far
+// longer than the simulation for which the file was made.
+func movementEnd(nodes []netfile.Located) clock.Time {
+	var last clock.Time
+	var arrivals []clock.Time
+	for _, n := range nodes {
+		if last = max(last, n.Last); n.Track.Moves() {
+			arrivals = append(arrivals, n.Track[len(n.Track)-1].T)
+		}
+	}
+	slices.Sort(arrivals)
+	return max(last, arrivals[len(arrivals)/2])
+}
+
+// planStores gives a scenario epidemic routing, and flows that have a path in time. It reports
+// false if there is no such path.
+func planStores(s *schema.Scenario, m *topology.Mesh) bool {
+	// Messages are sent during the first quarter of the run, or at once if that is too late.
+	flows := flowsInTime(m, max(s.Duration/20, time.Millisecond).Truncate(time.Millisecond), s.Duration)
+	if len(flows) == 0 {
+		flows = flowsInTime(m, time.Millisecond, s.Duration)
+	}
+	if len(flows) == 0 {
+		return false
+	}
+	s.Routing.Strategy, s.Traffic = "epidemic", flows
+	s.Expects = []schema.Expect{{Name: "every message is delivered", AtEnd: fmt.Sprintf("traffic.sent == %d && traffic.delivered == traffic.sent", len(flows)*importMessages)}}
+	return true
+}
+
+// flowsInTime returns flows to some of the nodes. Each comes from a node whose last message
+// can still arrive by the end.
+func flowsInTime(m *topology.Mesh, interval, end time.Duration) (flows []schema.Traffic) {
+	plan := m.Plan(func(*topology.MeshLink) time.Duration { return importHop }, sim.Ranking{})
+	var linked []int
+	for _, l := range m.Links {
+		linked = append(linked, int(l.From))
+	}
+	for _, to := range spread(slices.Compact(linked), importFlows) {
+		var sources []string
+		for n, departure := range plan.LastDepartures(sim.NodeID(to), clock.Time(end)) {
+			if n != to && departure >= clock.Time(importMessages*interval) {
+				sources = append(sources, m.Nodes[n].ID)
+			}
+		}
+		if len(sources) > 0 {
+			flows = append(flows, schema.Traffic{
+				Name: fmt.Sprint("t", len(flows)+1), Kind: schema.Messages{},
+				From:     schema.NodeSet{IDs: []string{sources[(to+len(sources)/2)%len(sources)]}},
+				To:       schema.Target{How: schema.ToNodes, IDs: []string{m.Nodes[to].ID}},
+				Arrivals: "periodic", Interval: interval, Size: schema.Bytes(importSize), Count: importMessages,
+			})
+		}
+	}
+	return flows
+}
