@@ -25,6 +25,9 @@ var Groups = []Group{
 	{"networks", "generated topologies, real networks, contact plans", []string{
 		"nsfnet", "geant2001", "karate", "freifunk-cloud", "small-world", "geometric", "satellite-passes", "store-and-forward",
 	}},
+	{"delay-tolerant networks", "moving nodes, store-carry-forward", []string{
+		"village-bus", "moon-rovers", "forty-walkers",
+	}},
 	{"links and queues", "loss, latency, bandwidth, queues", []string{
 		"burst-loss", "long-tail", "bottleneck", "shared-uplink", "standing-queue", "stalled-link",
 	}},
