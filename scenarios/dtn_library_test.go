@@ -16,7 +16,7 @@ func TestBrokenDelayTolerantNetworksFail(t *testing.T) {
 		{"village-bus", "store.size=5"},
 		{"village-bus", "store.lifetime=4h"},
 		{"moon-rovers", `fault=[{ kind = "link_down", links = "rover-1-rover-2", at = "0s" }]`},
-		{"moon-rovers", `fault=[{ kind = "crash", nodes = "relay", at = "45m", until = "50m" }]`},
+		{"moon-rovers", `fault=[{ kind = "crash", nodes = "relay", at = "45m", until = "50m", lose = "state" }]`},
 		{"forty-walkers", "topology.range=10m"},
 	} {
 		s := scenariotest.Load(t, c.name, scenarios.WithSet(c.set))

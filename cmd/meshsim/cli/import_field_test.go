@@ -82,11 +82,10 @@ expect = [{ at_end = "traffic.delivered > 0" }]
 `), 0o666))
 	assert.Equal(t, 2, meshsim("run", "s.toml", "--trace", "ferry.csv").status)
 	assert.Equal(t, ferries["ferry.csv"], read(t, "ferry.csv"))
-	require.Equal(t, 1, meshsim("run", "s.toml", "--trace", "s.mtrace").status)
-	meshsim("shrink", "s.toml", "--out", "failures")
+	require.Equal(t, 1, meshsim("run", "s.toml", "--trace", "s.mtrace", "--out", "failures", "--no-file=false").status)
 	require.NoError(t, os.Remove("ferry.csv"))
 	replayed := meshsim("replay", "s.mtrace")
 	assert.Equal(t, 0, replayed.status, replayed.stdout+replayed.stderr)
-	again := meshsim("run", "failures")
+	again := meshsim("run", "failures/scenario-1.fail.toml")
 	assert.Equal(t, 1, again.status, again.stdout+again.stderr)
 }
