@@ -1,7 +1,7 @@
 package trace
 
 import (
-	"maps"
+	"slices"
 	"strings"
 
 	"meshsim/clock"
@@ -19,7 +19,8 @@ type Stores struct {
 	used     []StoreSize // by node
 	received []int       // by node: messages delivered to it; a loss of state counts as many as it can remember
 	messages map[EnvelopeID]*storedMessage
-	sweepAt  int // number of messages at which finished ones are forgotten
+	ids      []EnvelopeID // the keys of messages, oldest first
+	sweepAt  int          // number of messages at which finished ones are forgotten
 
 	sum      StoreSummary
 	sent     int64 // application messages since the warm-up
@@ -111,7 +112,7 @@ func (s *Stores) message(e *Event) *storedMessage {
 		}
 		m = &storedMessage{size: e.Size, origin: e.Origin, application: isApplication(e), broadcast: e.Destination == sim.Everyone, sent: e.T}
 		m.multiplied = e.Kind != EnvelopeSent // only an adversary revives a message
-		s.messages[e.ID] = m
+		s.messages[e.ID], s.ids = m, append(s.ids, e.ID)
 	}
 	m.last = e.T
 	return m
@@ -120,9 +121,13 @@ func (s *Stores) message(e *Event) *storedMessage {
 // forgetFinished removes the messages of which no copy is left.
 func (s *Stores) forgetFinished(now clock.Time) {
 	table := &s.metrics.ledger.table
-	maps.DeleteFunc(s.messages, func(id EnvelopeID, m *storedMessage) bool {
-		place := table.place(&id, uint32(id.Hash()))
-		return len(m.holders) == 0 && m.last < now && (place < 0 || table.pastAt(place).record < 0)
+	s.ids = slices.DeleteFunc(s.ids, func(id EnvelopeID) bool {
+		m, place := s.messages[id], table.place(&id, uint32(id.Hash()))
+		finished := len(m.holders) == 0 && m.last < now && (place < 0 || table.pastAt(place).record < 0)
+		if finished {
+			delete(s.messages, id)
+		}
+		return finished
 	})
 	s.sweepAt = max(2*len(s.messages), 1<<10)
 }

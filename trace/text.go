@@ -97,14 +97,7 @@ func Words(names []string, e *Event) string {
 	case PayloadBytes:
 		return fmt.Sprintf("payload of %d bytes, hash %s", e.Size, e.Record)
 	case StorePut:
-		if e.LeavesStore() {
-			return fmt.Sprintf("takes message %.8s out of the store, %d used", e.ID, e.Used)
-		}
-		words := "stores message " + e.ID.String()[:8]
-		if e.Copies > 1 {
-			words += fmt.Sprintf(" with %d copies", e.Copies)
-		}
-		return words + fmt.Sprintf(", %d used", e.Used)
+		return storeWords(e)
 	case ProgramEvent:
 		return "program: " + e.What + " " + human.ClipBytes(e.Detail, quotedBytes)
 	case ProgramAnswer:
@@ -131,6 +124,18 @@ func Words(names []string, e *Event) string {
 		what += fmt.Sprintf(": %s (%s)", e.Reason, e.Layer) + misdeedText(e)
 	}
 	return what
+}
+
+// storeWords describes a store_put.
+func storeWords(e *Event) string {
+	if e.LeavesStore() {
+		return fmt.Sprintf("takes message %.8s out of the store, %d used", e.ID, e.Used)
+	}
+	words := "stores message " + e.ID.String()[:8]
+	if e.Copies > 1 {
+		words += fmt.Sprintf(" with %d copies", e.Copies)
+	}
+	return words + fmt.Sprintf(", %d used", e.Used)
 }
 
 // misdeedText describes what an adversary did.
