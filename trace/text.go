@@ -51,9 +51,7 @@ func Words(names []string, e *Event) string {
 			return fmt.Sprintf("node restarted (incarnation %d), lost %s", e.Incarnation, lossText[e.Lose])
 		}
 		return "node up"
-	case NodeDown:
-		return "node down"
-	case LinkUp, LinkDown:
+	case NodeDown, LinkUp, LinkDown:
 		return strings.ReplaceAll(e.Kind.String(), "_", " ")
 	case TransmissionRescheduled:
 		return fmt.Sprintf("transmission rescheduled, arrives %v", e.Arrive)
