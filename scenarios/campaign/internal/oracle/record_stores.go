@@ -13,7 +13,7 @@ func (r *record) fromStore(e *trace.Event) bool {
 // asForwarded returns the envelope_forwarded that a store_put of a new or arriving envelope stands
 // for. It returns any other event as it is.
 func (r *record) asForwarded(e *trace.Event) *trace.Event {
-	if e.Kind != trace.StorePut || e.Cause == 0 {
+	if e.Kind != trace.StorePut || e.Cause == 0 || e.Copies == 0 { // without copies, the envelope leaves the store
 		return e
 	}
 	forwarded := r.Events[e.Cause-1]

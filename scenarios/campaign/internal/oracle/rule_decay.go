@@ -18,9 +18,11 @@ func decay(r *record) *objection {
 	}
 	heard, trusted, started := map[pair]clock.Time{}, map[pair]clock.Time{}, map[sim.NodeID]clock.Time{}
 	silence := func(of pair, now clock.Time) time.Duration { return now.Sub(max(heard[of], started[of[0]])) }
-	about := kinds(trace.NodeUp, trace.TrustUpdated, trace.Action, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped)
+	about := kinds(trace.NodeUp, trace.TrustUpdated, trace.Action, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped, trace.StorePut)
 	return r.followSteady(about, func(e *trace.Event) *objection {
+		e = r.asForwarded(e)
 		switch of := (pair{e.Node, e.Peer}); {
+		case r.fromStore(e): // the node heard from the origin when it stored the envelope
 		case e.Kind == trace.NodeUp:
 			started[e.Node] = e.T
 			forgetPeers(trusted, e.Node)
