@@ -27,6 +27,8 @@ func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer st
 		Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), At: at + 1, Until: at + lasts,
 		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}),
 	})
-	next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would mostly repeat the original run
+	if len(next.Mobility) == 0 { // a shorter run may lack links that faults name
+		next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would mostly repeat the original run
+	}
 	return next
 }
