@@ -147,7 +147,6 @@ func (b *Builder) Config() (world.Config, error) {
 		Claims:      b.hasClaims() || b.Programs != nil,
 		Warners:     int(s.Trust.Warners),
 		Strikes:     int(s.Trust.Strikes),
-		MinAge:      b.checkedMinAge(),
 		Sessions:    s.Session.Enabled,
 		LoopFree:    s.Routing.Strategy == "distance_vector",
 		Sinkholes:   b.sinkholes,
@@ -173,6 +172,7 @@ func (b *Builder) Config() (world.Config, error) {
 	}
 	c.Metrics.Liars = b.delayToFirstLie(b.liars()) // needs the clocks of the nodes
 	c.Metrics.Stores = b.storeLimits()             // likewise
+	c.MinAge = b.checkedMinAge()                   // likewise
 	c.Links = make([]netmodel.LinkSpec, len(b.Mesh.Links))
 	for i := range b.Mesh.Links {
 		if c.Links[i], err = b.Link(&b.Mesh.Links[i]); err != nil {
