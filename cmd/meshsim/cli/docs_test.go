@@ -43,6 +43,9 @@ func TestDocs(t *testing.T) {
 					testsize.FullOnly(t) // it starts hundreds of interpreters
 				}
 			}
+			if filepath.Base(file) == "howto-dtn.md" && !*update {
+				testsize.FullOnly(t) // its sweep simulates 160 hours
+			}
 			dir := t.TempDir()
 			now := runPage(t, dir, was)
 			for _, image := range imageLink.FindAllStringSubmatch(was, -1) {

@@ -129,7 +129,7 @@ func TestExportedPositionsGiveTheSameContacts(t *testing.T) {
 // The report and the metrics count stored messages independently.
 func TestReportCountsStoredMessages(t *testing.T) {
 	inWalkers(t)
-	for _, strategy := range []string{"epidemic", "spray_and_wait", "prophet"} {
+	for _, strategy := range []string{"epidemic", "spray_and_wait", "prophet", "contact_graph"} {
 		args := []string{"walkers.toml", "--set", "routing.strategy=" + strategy, "--set", "store.size=4", "--set", "store.lifetime=3m", "--set", "topology.range=30m"}
 		var slider struct{ Stored []int }
 		var result struct {
