@@ -3,6 +3,7 @@ package mobility
 import (
 	"errors"
 	"math"
+	"slices"
 
 	"meshsim/clock"
 )
@@ -37,7 +38,7 @@ var (
 // Contacts returns all contacts that start by the field's End. Those of one link are in order of
 // time, and neither overlap nor touch. Their times depend only on the link's range and two tracks.
 func (f *Field) Contacts() ([]Contact, error) {
-	s := &search{Field: f, latest: map[[2]int32]int{}}
+	s := &search{Field: f, latest: map[[2]int32][2]int32{}}
 	var moving, resting []int
 	for node, tr := range f.Tracks {
 		if tr.Moves() {
@@ -61,7 +62,7 @@ type search struct {
 	*Field
 	contacts []Contact
 	links    int
-	latest   map[[2]int32]int // index in contacts, for links with a moving end
+	latest   map[[2]int32][2]int32 // by pair with a moving end and by direction: 1 + index in contacts, or 0
 }
 
 func (s *search) err() error {
@@ -94,7 +95,8 @@ func (s *search) linkResting(nodes []int) {
 		apart := points[i].vector().minus(points[j].vector())
 		for _, ends := range [...][2]int{{nodes[i], nodes[j]}, {nodes[j], nodes[i]}} {
 			if r := s.rangeOf(ends[0], ends[1]); r >= 0 && within(apart, r) {
-				s.contacts, s.links = append(s.contacts, Contact{int32(ends[0]), int32(ends[1]), 0, clock.Never}), s.links+1
+				s.append(Contact{int32(ends[0]), int32(ends[1]), 0, clock.Never})
+				s.links++
 			}
 		}
 		if s.err() != nil {
@@ -104,12 +106,13 @@ func (s *search) linkResting(nodes []int) {
 }
 
 // follow finds the contacts of the moving nodes, which are the first of all nodes. It divides the
-// time into windows, and examines only the pairs whose bounding boxes are close in a window.
+// time into windows, and examines only the pairs whose bounding boxes are close in a window. The
+// first windows are short, so that a crowd exceeds the limits before its whole movement is examined.
 func (s *search) follow(nodes []int, moving int) {
 	side, window, settled := s.scale()
 	cells, boxes, next := newGrid(side), make([]box, len(nodes)), make([]int, len(nodes))
 	for from, until := clock.Time(0), clock.Time(-1); until < s.End && s.err() == nil; from = until + 1 {
-		if until = from + window; until >= settled {
+		if until = from + min(window, window>>12+8*from); until >= settled {
 			until = s.End
 		}
 		for i, node := range nodes {
@@ -124,15 +127,19 @@ func (s *search) follow(nodes []int, moving int) {
 			a, b := nodes[i], nodes[j]
 			forward, back := s.rangeOf(a, b), s.rangeOf(b, a)
 			eachPiece(s.Tracks[a], s.Tracks[b], next[i], next[j], until, func(p piece) {
+				var found [2]Contact
 				start, end := p.contact(forward)
 				if forward >= 0 && start < end && from <= start && start <= until {
-					s.add(a, b, start, end)
+					found[0] = Contact{int32(a), int32(b), start, end}
 				}
 				if back != forward {
 					start, end = p.contact(back)
 				}
 				if back >= 0 && start < end && from <= start && start <= until {
-					s.add(b, a, start, end)
+					found[1] = Contact{int32(b), int32(a), start, end}
+				}
+				if found[0].End > 0 || found[1].End > 0 {
+					s.add([2]int32{int32(a), int32(b)}, found)
 				}
 			})
 			if s.err() != nil {
@@ -142,22 +149,39 @@ func (s *search) follow(nodes []int, moving int) {
 	}
 }
 
-// add records a contact, or extends the link's latest one if they touch.
-func (s *search) add(from, to int, start, end clock.Time) {
-	if end > s.End {
-		end = clock.Never
+// add records a pair's contact in each direction, or extends the latest one if they touch. A
+// direction without a contact has the zero value.
+func (s *search) add(pair [2]int32, found [2]Contact) {
+	before := s.latest[pair]
+	latest := before
+	for direction, c := range found {
+		if c.End > s.End {
+			c.End = clock.Never
+		}
+		switch n := latest[direction]; {
+		case c.End == 0:
+		case n > 0 && s.contacts[n-1].End == c.Start:
+			s.contacts[n-1].End = c.End
+		default:
+			if n == 0 {
+				s.links++
+			}
+			s.append(c)
+			latest[direction] = int32(len(s.contacts))
+		}
 	}
-	link := [2]int32{int32(from), int32(to)}
-	at, known := s.latest[link]
-	if known && s.contacts[at].End == start {
-		s.contacts[at].End = end
-		return
+	if latest != before {
+		s.latest[pair] = latest
 	}
-	if !known {
-		s.links++
+}
+
+// append doubles the capacity when it runs out. The built-in grows by a quarter, and would copy
+// millions of contacts five times over.
+func (s *search) append(c Contact) {
+	if n := len(s.contacts); n == cap(s.contacts) {
+		s.contacts = slices.Grow(s.contacts, n)
 	}
-	s.latest[link] = len(s.contacts)
-	s.contacts = append(s.contacts, Contact{link[0], link[1], start, end})
+	s.contacts = append(s.contacts, c)
 }
 
 // scale chooses the side of the grid's cells and the length of a window, which affect only the

@@ -210,3 +210,20 @@ func BenchmarkContacts(b *testing.B) {
 		})
 	}
 }
+
+func TestCrowdExceedsTheLimitBeforeItsMovementIsExamined(t *testing.T) {
+	f := Field{End: 1000 * second, MaxRange: 100 * Metre, MaxLinks: 4, MaxContacts: math.MaxInt}
+	for range 3 {
+		var tr Track
+		for i := range 1001 {
+			tr = append(tr, Point{T: clock.Time(i) * second, X: int64(i % 2)})
+		}
+		f.Tracks = append(f.Tracks, tr)
+	}
+	s := &search{Field: &f, latest: map[[2]int32][2]int32{}}
+	s.follow([]int{0, 1, 2}, 3)
+	require.Equal(t, ErrLinks, s.err())
+	for _, c := range s.contacts {
+		require.Equal(t, second, c.End, "only the first of 1,000 legs")
+	}
+}
