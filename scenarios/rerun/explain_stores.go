@@ -93,7 +93,13 @@ func (c *contactPlan) obstacles(j *journey) []string {
 	for _, s := range j.stays {
 		met := c.meetings(s)
 		if at, ok := met[to]; ok {
-			return append(lines, fmt.Sprintf("%s held it during a planned contact with %s at %v, but did not deliver it", j.name(s.node), j.name(to), at))
+			lines = append(lines, fmt.Sprintf("%s held it during a planned contact with %s at %v, but did not deliver it", j.name(s.node), j.name(to), at))
+			for _, node := range []sim.NodeID{s.node, to} {
+				if since, down := j.downSince(node, at); down {
+					lines = append(lines, fmt.Sprintf("%s had been down since %v", j.name(node), since))
+				}
+			}
+			return lines
 		}
 		for node := range met {
 			others[node] = true

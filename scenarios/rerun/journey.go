@@ -24,7 +24,8 @@ type journey struct {
 	holders    map[sim.NodeID]*stay
 	senders    map[sim.NodeID]sim.NodeID // by node, the neighbour that last sent it the message
 	deliveries []trace.Event
-	drops      []trace.Event // except duplicates
+	drops      []trace.Event               // except duplicates
+	switches   map[sim.NodeID][]clock.Time // by node, the times at which it started and went down, in turn
 }
 
 // stay is the time that a message spent in one store.
@@ -41,7 +42,7 @@ func (p *RecordedRun) journeyOf(id trace.EnvelopeID) (*journey, error) {
 	if p.Scenario != nil && !p.Scenario.Routing.Stores() {
 		return nil, nil
 	}
-	j := &journey{eventFormatter: p.formatter(), id: id, holders: map[sim.NodeID]*stay{}, senders: map[sim.NodeID]sim.NodeID{}}
+	j := &journey{eventFormatter: p.formatter(), id: id, holders: map[sim.NodeID]*stay{}, senders: map[sim.NodeID]sim.NodeID{}, switches: map[sim.NodeID][]clock.Time{}}
 	if err := p.playUntilPanic(j); err != nil || j.sent == nil || len(j.stays) == 0 {
 		return nil, err
 	}
@@ -57,6 +58,9 @@ func (p *RecordedRun) journeyOf(id trace.EnvelopeID) (*journey, error) {
 // Emit implements trace.Sink.
 func (j *journey) Emit(e *trace.Event) {
 	j.end = e.T
+	if e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
+		j.switches[e.Node] = append(j.switches[e.Node], e.T)
+	}
 	if j.observe(e); e.ID != j.id {
 		return
 	}
@@ -98,6 +102,15 @@ func (j *journey) leave(e *trace.Event) {
 		s.until = e.T
 		delete(j.holders, e.Node)
 	}
+}
+
+// downSince returns the time of the crash, if a node was down after one at a given time.
+func (j *journey) downSince(node sim.NodeID, at clock.Time) (since clock.Time, down bool) {
+	n, _ := slices.BinarySearch(j.switches[node], at+1)
+	if n == 0 || n%2 == 1 {
+		return 0, false
+	}
+	return j.switches[node][n-1], true
 }
 
 // waiting returns the stays that have not ended.

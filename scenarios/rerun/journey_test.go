@@ -41,6 +41,8 @@ func TestJourneys(t *testing.T) {
 		{"epidemic", toB + `store.lifetime = "3s"`, []string{"no path within store.lifetime", "an arrival at 5s", "no store holds it", "2 expired", "a stores it for 3s"}},
 		{"epidemic", toB + `fault = [{ kind = "isolate", nodes = "b", at = "0s" }]`, []string{"ferry held it during a planned contact with b at 5s"}},
 		{"epidemic", toB + `fault = [{ kind = "crash", nodes = "ferry", at = "4s", lose = "state" }]`, []string{"ferry crashes and loses its store", "1 node_down"}},
+		{"epidemic", toB + `fault = [{ kind = "crash", nodes = "b", at = "4s" }]`, []string{"did not deliver it", "b had been down since 4s"}},
+		{"epidemic", toB + `fault = [{ kind = "crash", nodes = "ferry", at = "4s", lose = "nothing" }]`, []string{"ferry had been down since 4s"}},
 		{"epidemic", message("a", "*", "1s"), []string{"3 nodes received it; the last was c"}},
 		{"spray_and_wait", toB + "store.copies = 1", []string{"no node had a contact with b while", "each holder has one copy left"}},
 		{"prophet", message("a", "c", "1s") + `fault = [{ kind = "isolate", nodes = "a", at = "4s" }]`, []string{"met 1 other node that never stored it; under prophet"}},
