@@ -65,6 +65,9 @@ func importFile(data []byte, name, extension string, options []schema.Option) (*
 	_, ranged := rangeOf(options)
 	if known && !(located && ranged) {
 		g, notes, err := readLinks(data, name, extension, options)
+		if err == nil && ranged && overridden(options, "topology", "kind") == nil {
+			return nil, schema.Errors{{File: name, Message: "was read as links, but topology.range needs positions; add the header name,x,y or time,node,x,y, or name the columns with --assume columns=…"}}
+		}
 		if err == nil {
 			return importLinks(g, name, notes, options)
 		}

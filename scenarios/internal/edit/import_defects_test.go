@@ -184,3 +184,13 @@ func TestForeignText(t *testing.T) {
 		assert.NotContains(t, err.Error(), "looks like", text)
 	}
 }
+
+func TestImportOfMovementWithoutAHeader(t *testing.T) {
+	const text = "0,west,0,0\n0,ferry,0,20\n60,ferry,900,20\n"
+	reach := schema.WithSet("topology.range=50m")
+	_, err := importOf("ferry.csv", text, reach)
+	assert.ErrorContains(t, err, "ferry.csv: was read as links, but topology.range needs positions")
+	s, err := importOf("ferry.csv", text, reach, schema.WithAssume("columns=time,node,x,y"))
+	require.NoError(t, err)
+	assert.Len(t, s.Mobility, 1)
+}
