@@ -27,7 +27,7 @@ const strategiesPage = "STRATEGIES.md"
 const strategiesHeader = `# Strategies compared
 
 This page compares the routing strategies on the same networks, messages, failures and seeds. The
-networks come from three built-in scenarios: a ring, a mesh of fifty radio nodes and a real backbone.
+networks come from three built-in scenarios: a ring, a random mesh of fifty nodes and a real backbone.
 Each run lasts 60 s of simulated time and, from 10 s on, sends 200-byte messages between random
 pairs. Two links fail, for 10 s each, and the network always stays connected:
 
