@@ -34,6 +34,8 @@ type Input struct {
 	Command  *Command      // Do
 
 	Lose trace.StateLoss // Start: what the crash before it took
+
+	Signal Signal // Arrive
 }
 
 // Command is a request by an operator or an application.
@@ -91,6 +93,7 @@ type Outbox struct {
 
 	to        []sim.NodeID // backing array of the acts' To
 	envelopes []*Envelope  // for messages of protocols; reused in every step
+	airs      []Air        // backing array of the acts' Air
 	used      int          // number of envelopes in use
 }
 
@@ -99,6 +102,7 @@ type Act struct {
 	Kind     ActKind
 	Reason   trace.Reason       // Drop
 	Misdeed  trace.AttackAction // Deliver, Drop, Send: what an adversary did with the envelope, for the trace
+	AllWires bool               // Send with Air: the world fills in To, as Radiate describes
 	Envelope *Envelope
 	To       []sim.NodeID  // Send
 	After    time.Duration // Wake, WakeOwn, by the node's own clock
@@ -106,6 +110,10 @@ type Act struct {
 	Mark     *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
 	Because  []*trust.Mark // Tell
 	Kept     time.Duration // Send: how long an adversary delayed it, by its own clock
+
+	// Air, if not nil, makes a Send radiate: every node that hears the frame gets a copy, and To,
+	// which may be empty, only selects wired neighbours.
+	Air *Air
 }
 
 // ActKind is the kind of an Act.
@@ -125,6 +133,7 @@ const (
 	ActStore      // Envelope enters the node's store; see package dtn
 	ActSendStored // the stored Envelope goes to one neighbour
 	ActDropStored // the stored Envelope is dropped
+	ActCancel     // the radio gives up the envelope with the id of Envelope, whose other fields are not set
 )
 
 // Send hands the envelope to the links to the given neighbours, one copy each. The
@@ -210,6 +219,7 @@ func (o *Outbox) newEnvelope() *Envelope {
 // Reset empties the outbox and keeps its memory.
 func (o *Outbox) Reset() {
 	o.Acts, o.Facts, o.Reports, o.to, o.used = o.Acts[:0], o.Facts[:0], o.Reports[:0], o.to[:0], 0
+	o.airs = o.airs[:0]
 }
 
 // View is what a ForwardingPolicy can see of a node.

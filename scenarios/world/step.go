@@ -242,6 +242,9 @@ func (w *World) endCopy(id sim.NodeID, e *mesh.Envelope) {
 // send sends copies to neighbours. The current copy or a kept one is forwarded; a new
 // envelope of the node counts as submitted; any other one is injected.
 func (w *World) send(id sim.NodeID, a *mesh.Act) {
+	if a.AllWires {
+		a.To = w.floodRecipients(id, a.Envelope)
+	}
 	h, e, to := &w.current, a.Envelope, a.To
 	inHand := e == h.envelope
 	if len(to) == 0 {
