@@ -73,7 +73,7 @@ func (b *backlog) add(e *Event) {
 	var n *batchEntry
 	if e.Kind.OfEnvelope() && fitsEntry(e) {
 		n = b.addPlain(plainEvent, e)
-		n.start, n.arrive, n.latency = e.Start, e.Arrive, e.Latency
+		n.start, n.arrive, n.latency, n.rssi = e.Start, e.Arrive, e.Latency, e.RSSI
 	} else {
 		b.number(e)
 		n = b.next(wholeEvent)

@@ -40,6 +40,7 @@ type batchEntry struct {
 	node, peer, to      sim.NodeID
 	origin, destination sim.NodeID
 	copy, copies, hint  int32
+	rssi                int32
 	pathLen             uint16
 	form                entryForm
 	kind                Kind
@@ -104,10 +105,10 @@ func (f *follower) record(n *batchEntry, e *Event) {
 	f.header, e.Hint = n.header, *hint
 	switch n.form {
 	case plainHop:
-		e.Start, e.Arrive, e.Latency = 0, 0, 0
+		e.Start, e.Arrive, e.Latency, e.RSSI = 0, 0, 0, 0
 		f.recorder.EmitHop(e, Transmission{n.to, n.start, n.arrive, n.header})
 	case plainEvent:
-		e.Start, e.Arrive, e.Latency = n.start, n.arrive, n.latency
+		e.Start, e.Arrive, e.Latency, e.RSSI = n.start, n.arrive, n.latency, n.rssi
 		fallthrough
 	default:
 		f.recorder.Emit(e)

@@ -37,7 +37,7 @@ const digestBatch = 4 << 10
 // is empty, a boolean follows, true for the row of a flow file, and later n. Both are
 // absent for traffic that no entry asked for.
 //
-// Lose, misdeed and by (strings), skew (an integer) and voices (a path) come last in
+// Lose, misdeed and by (strings), skew and rssi (integers) and voices (a path) come last in
 // the records of their kinds and are absent when empty. Otherwise they follow a marker
 // byte that is not the number of any kind: 255 for voices, 0 for the others. Only
 // voices may follow another of these fields. After the misdeed delayed, and only there,

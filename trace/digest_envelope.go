@@ -83,7 +83,10 @@ func putRest(b *recordBuf, i uint16, e *Event) uint16 {
 	case EnvelopeTransmitted:
 		i = putInt(b, i, int64(e.Copy))
 		i = putInt(b, i, int64(e.Start))
-		i = putInt(b, i, int64(e.Arrive))
+		if i = putInt(b, i, int64(e.Arrive)); e.RSSI != 0 {
+			b[i] = markOptional
+			i = putInt(b, i+1, int64(e.RSSI))
+		}
 	case EnvelopeForwarded:
 		i = putInt(b, i, int64(e.Copy))
 		i = putInt(b, i, int64(e.Copies))

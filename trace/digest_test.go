@@ -60,6 +60,8 @@ func sharesMember(k Kind, f *field) bool {
 			return fieldDetail
 		case fieldHash:
 			return fieldRecord
+		case fieldEnd:
+			return fieldArrive
 		case fieldError:
 			return fieldWhy
 		}
@@ -244,6 +246,13 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 		fieldKept: func() {
 			if e.Misdeed == Delayed {
 				put(int64(e.Kept))
+			}
+		},
+		fieldEnd: func() { put(int64(e.Arrive)) }, fieldTry: func() { put(int64(e.Try)) }, fieldSenses: func() { put(int64(e.Senses)) }, fieldAck: func() { put(e.Ack) },
+		fieldRSSI: func() {
+			if e.RSSI != 0 {
+				put(uint8(0))
+				put(int64(e.RSSI))
 			}
 		},
 		fieldSkew: func() {

@@ -8,7 +8,8 @@ import (
 )
 
 // Payload holds the payload fields of all kinds. The table of kinds says which of them
-// an event has. Times are in ns of virtual time.
+// an event has. Times are in ns of virtual time. Its size costs time on every hop, so the
+// members for radios fill the gaps that alignment leaves.
 type Payload struct {
 	ID          EnvelopeID
 	Type        string // message type
@@ -25,6 +26,7 @@ type Payload struct {
 	Reason      Reason
 	Layer       Layer
 	Misdeed     AttackAction // of the adversary at Node
+	RSSI        int32        // of a transmission by radio, in thousandths of a dBm; see SetRSSI
 	Start       clock.Time
 	Arrive      clock.Time
 	Latency     time.Duration // from submission to this delivery
@@ -33,11 +35,14 @@ type Payload struct {
 
 	Incarnation int64     // of a node: 1 at its first start
 	Lose        StateLoss // of a node that restarts
+	Ack         bool      // the radio frame is an acknowledgement
+	Try         int32     // of a radio frame, from 0
 	Name        string    // of a fault or expectation
 	What        string    // kind of a fault, form of an expectation
 	Detail      string    // as text
 
 	Next   sim.NodeID // next hop of a route; NoNode: retracted
+	Senses int32      // busy senses before a radio frame
 	Metric int64      // of a route
 	Seqno  int64      // of a route
 
@@ -193,6 +198,18 @@ var (
 	fieldUsed = integerField("used", func(p *Payload) *int64 { return &p.Used },
 		"messages in the store afterwards; bytes if the store's size is in bytes")
 
+	// Radios.
+	fieldRSSI = integerField("rssi_mdb", func(p *Payload) *int32 { return &p.RSSI },
+		"signal level at the receiver, in thousandths of a dBm; only on radio links, where a level of 0 is written as −1").optional(markOptional)
+	fieldEnd = integerField("end_ns", func(p *Payload) *clock.Time { return &p.Arrive },
+		"virtual time at which the frame ends, ns")
+	fieldTry = integerField("try", func(p *Payload) *int32 { return &p.Try },
+		"number of earlier tries or repeats of the frame")
+	fieldSenses = integerField("senses", func(p *Payload) *int32 { return &p.Senses },
+		"number of times that the radio found the channel busy before this try")
+	fieldAck = booleanField("ack", func(p *Payload) *bool { return &p.Ack },
+		"true if the frame is an acknowledgement")
+
 	// Programs.
 	fieldEventType = textField("event_type", func(p *Payload) *string { return &p.What },
 		"the program's name for the event")
@@ -207,6 +224,17 @@ var (
 	fieldError = textField("error", func(p *Payload) *string { return &p.Why },
 		"why the program did not respond; not part of the digest").omitEmpty().stored(inLinks)
 )
+
+// SetRSSI marks a transmission as one by radio. An RSSI of 0 stands for a wire, so a level of
+// exactly 0 dBm is recorded as 0.001 dB less.
+func (p *Payload) SetRSSI(level int32) {
+	if p.RSSI = level; level == 0 {
+		p.RSSI = -1
+	}
+}
+
+// ByRadio reports whether the event is a transmission on a radio link.
+func (e *Event) ByRadio() bool { return e.Kind == EnvelopeTransmitted && e.RSSI != 0 }
 
 func hasFlow(p *Payload) bool    { return p.Flow.Name != "" }
 func wasDelayed(p *Payload) bool { return p.Misdeed == Delayed }

@@ -42,6 +42,8 @@ var kindDocs = [kindCount]string{
 	TransmissionRescheduled: "a fault changes the rate of the link from node to peer, which reschedules a packet that is not yet fully transmitted; the cause is the packet's `envelope_transmitted`",
 	Evicted:                 "one of the node's bounded lists is full and evicts its oldest entry, which was unfinished work involving peer",
 	StorePut:                "the node puts a message into its store, where it waits for a contact; also precedes a transfer that takes some of its copies",
+	RadioFrame:              "the node's radio commits to sending a frame; peer is the addressee, or * for all nodes in range",
+	RadioMissed:             "one try of a unicast frame, or an acknowledgement, from node fails to reach peer",
 }
 
 // Doc describes events of this kind, in Markdown.

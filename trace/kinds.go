@@ -43,6 +43,8 @@ const (
 	Evicted
 	PayloadBytes
 	StorePut
+	RadioFrame
+	RadioMissed
 	kindCount
 )
 
@@ -75,7 +77,7 @@ var kinds = [kindCount]kindRow{
 	FaultBegin:          {"fault_begin", LevelSummary, []*field{fieldName, fieldWhat}},
 	FaultEnd:            {"fault_end", LevelSummary, []*field{fieldName, fieldWhat}},
 	EnvelopeSent:        {"envelope_sent", LevelProtocol, ofEnvelope(fieldCopies, fieldSkew)},
-	EnvelopeTransmitted: {"envelope_transmitted", LevelAll, ofEnvelope(fieldCopy, fieldStart, fieldArrive)},
+	EnvelopeTransmitted: {"envelope_transmitted", LevelAll, ofEnvelope(fieldCopy, fieldStart, fieldArrive, fieldRSSI)},
 	EnvelopeForwarded:   {"envelope_forwarded", LevelAll, ofEnvelope(fieldCopy, fieldCopies, fieldInjected, fieldMisdeed, fieldKept)},
 	EnvelopeDelivered:   {"envelope_delivered", LevelProtocol, ofEnvelope(fieldCopy, fieldLatency, fieldMisdeed)},
 	EnvelopeDropped:     {"envelope_dropped", LevelProtocol, ofEnvelope(fieldCopy, fieldReason, fieldLayer, fieldMisdeed)},
@@ -108,6 +110,8 @@ var kinds = [kindCount]kindRow{
 	TransmissionRescheduled: {"transmission_rescheduled", LevelAll, []*field{fieldStart, fieldArrive}},
 	Evicted:                 {"evicted", LevelSummary, []*field{fieldName}},
 	StorePut:                {"store_put", LevelProtocol, []*field{fieldID, fieldStoredCopies, fieldUsed}},
+	RadioFrame:              {"radio_frame", LevelAll, []*field{fieldID, fieldSize, fieldStart, fieldEnd, fieldTry, fieldSenses, fieldAck}},
+	RadioMissed:             {"radio_missed", LevelAll, []*field{fieldID, fieldReason}},
 }
 
 func (k Kind) String() string {

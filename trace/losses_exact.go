@@ -16,7 +16,13 @@ const (
 
 // generalCauses has the index in Losses of each reason from BufferFull on.
 var generalCauses = [reasonCount]LossCause{
-	BufferFull: Overflow,
+	BufferFull:  Overflow,
+	Collision:   LossCause(Loss),
+	HalfDuplex:  LossCause(Loss),
+	ChannelBusy: Overflow,
+	DutyCycle:   Overflow,
+	Unheard:     LossCause(NoRoute),
+	Cancelled:   Unreached,
 }
 
 // ExactCause returns the key of traffic.lost_by for a message whose last copy was dropped for

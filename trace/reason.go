@@ -31,6 +31,12 @@ const (
 	Program
 	RateLimited
 	BufferFull // from here on, each reason also has a row in generalCauses
+	Collision
+	HalfDuplex
+	ChannelBusy
+	DutyCycle
+	Unheard
+	Cancelled
 	reasonCount
 )
 
@@ -73,6 +79,12 @@ var reasons = [reasonCount]struct {
 	Program:          {"program", byProtocol, "dropped by a program", "the node's program neither accepted nor forwarded the packet"},
 	RateLimited:      {"rate_limited", onTheWay, "rate limit", "the previous hop had exceeded `routing.rate_limit`"},
 	BufferFull:       {"buffer_full", onTheWay, "store full", "the node's store had no room for the message, or dropped it to make room (`store.size`)"},
+	Collision:        {"collision", onTheWay, "collision", "another frame overlapped the packet's frame at the receiver"},
+	HalfDuplex:       {"half_duplex", onTheWay, "receiver was sending", "the receiver's radio was sending during the packet's frame"},
+	ChannelBusy:      {"channel_busy", onTheWay, "channel busy", "the radio found the channel busy `radio.senses` times and gave up"},
+	DutyCycle:        {"duty_cycle", onTheWay, "duty cycle exceeded", "the packet's frame would have exceeded `radio.duty_cycle`"},
+	Unheard:          {"unheard", onTheWay, "no receiver in range", "no intended receiver was in range of the packet's frame"},
+	Cancelled:        {"cancelled", onTheWay, "cancelled", "the node took the packet out of its radio's queue, usually because it heard another node relay it"},
 }
 
 // reasonNames are the names by number, for the decoder.

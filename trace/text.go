@@ -96,6 +96,10 @@ func Words(names []string, e *Event) string {
 		return fmt.Sprintf("payload of %d bytes, hash %s", e.Size, e.Record)
 	case StorePut:
 		return storeWords(e)
+	case RadioFrame:
+		return frameWords(e)
+	case RadioMissed:
+		return fmt.Sprintf("frame %.8s misses %s: %s", e.ID, nameOf(names, e.Peer), e.Reason)
 	case ProgramEvent:
 		return "program: " + e.What + " " + human.ClipBytes(e.Detail, quotedBytes)
 	case ProgramAnswer:
@@ -116,6 +120,9 @@ func Words(names []string, e *Event) string {
 		what += misdeedText(e)
 	case EnvelopeTransmitted:
 		what += fmt.Sprintf(", arrives %v", e.Arrive)
+		if e.ByRadio() {
+			what += fmt.Sprintf(" at %.1f dBm", float64(e.RSSI)/1000)
+		}
 	case EnvelopeDelivered:
 		what += fmt.Sprintf(", after %v", e.Latency) + misdeedText(e)
 	case EnvelopeDropped:
@@ -134,6 +141,22 @@ func storeWords(e *Event) string {
 		words += fmt.Sprintf(" with %d copies", e.Copies)
 	}
 	return words + fmt.Sprintf(", %d used", e.Used)
+}
+
+// frameWords describes a radio_frame.
+func frameWords(e *Event) string {
+	what := "frame"
+	if e.Ack {
+		what = "acknowledgement of"
+	}
+	words := fmt.Sprintf("%s %.8s, %d bytes, on the air from %v to %v", what, e.ID, e.Size, e.Start, e.Arrive)
+	if e.Try > 0 {
+		words += fmt.Sprintf(", try %d", e.Try+1)
+	}
+	if e.Senses > 0 {
+		words += fmt.Sprintf(", channel busy %d×", e.Senses)
+	}
+	return words
 }
 
 // misdeedText describes what an adversary did.

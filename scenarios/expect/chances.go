@@ -23,6 +23,7 @@ const (
 	Records     Subject = "records"
 	Stores      Subject = "stores"
 	Field       Subject = "field"
+	Radios      Subject = "radios"
 )
 
 // chance says what a metric that counts mistakes or losses needs to be more than 0. A

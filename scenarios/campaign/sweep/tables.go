@@ -93,6 +93,7 @@ var addedMetrics = []*regexp.Regexp{
 	regexp.MustCompile(`^(traffic\.connected|data|control_bytes)\.|^claims\.true_rejected$|^drops\.rate_limited$|` +
 		`^trust\.(attacker_pairs|(met|blocked)_attackers|trusted_liars|(eclipse|detection|false_positive)_ratio)$`),
 	regexp.MustCompile(`^(store|mobility)\.|\.buffer_full$|^control_bytes\.store$`),
+	regexp.MustCompile(`^radio\.|\.(collision|half_duplex|channel_busy|duty_cycle|unheard|cancelled)$`),
 }
 
 // metricColumns returns the metrics in the order of their columns.
