@@ -131,7 +131,8 @@ func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
 	for _, kind := range []schema.FaultKind{
 		schema.Hold{Links: schema.LinkSet{schema.Drawn(1)}}, schema.Pause{Nodes: schema.NodeList{schema.Drawn(1)}},
 	} {
-		if sometimes() {
+		_, needsLink := kind.(schema.Hold) // the nodes of a field may never meet
+		if sometimes() && (!needsLink || len(must(s.Mesh()).Links) > 0) {
 			s.Faults = append(s.Faults, schema.Fault{Name: "added-" + schema.KindName(kind), Kind: kind, At: percent(70, 100)})
 		}
 	}
