@@ -6,6 +6,7 @@
 // the table Kinds, and its marker method.
 //
 //	scenario.go, session.go, knowledge.go     tables of the language
+//	radio.go                                  [radio] and its defaults, [routing.managed]
 //	sweep.go                                  the table of the command sweep
 //	kinds.go, kinds_*.go, kind_markers.go     kinds, and the keys of each
 //	latency.go, size.go, outage.go, drawn.go  values with a form of their own

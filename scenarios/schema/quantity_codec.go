@@ -33,6 +33,12 @@ var Codecs = codecTable(
 	codecOf("string array", `width and height such as ["2km", "500m"], or the side of a square`, parseArea, formatArea),
 	codecOf("string array", `a speed such as "5km/h", or a range such as ["0.5m/s", "1.5m/s"]`, parseSpeedRange, formatSpeedRange),
 	codecOf("string array", `a duration such as "30s", or a range such as ["0s", "2m"]`, parseDurationRange, formatDurationRange),
+	codecOf("string", `decibels such as "6dB"`, fromText(parseLevel[Decibels]("dB")), quoted(Decibels.String)),
+	codecOf("string", `a power such as "20dBm"`, fromText(parseLevel[Power]("dBm")), quoted(Power.String)),
+	codecOf("array", `a range such as ["-20dB", "10dB"]`, parseDecibelRange, formatDecibelRange),
+	codecOf("string", `"62.5kHz", "125kHz", "250kHz" or "500kHz"`, fromText(parseHertz), quoted(Hertz.String)),
+	codecOf("integer string", `a positive integer, or "unlimited"`, parseLimit, formatLimit),
+	codecOf("integer array", "a number of slots, or a range such as [8, 32]", parseWindow, formatWindow),
 	codecOf("number", "a number of degrees such as 52.52", fromNumber(parseDegrees), formatDegrees),
 	codecOf("string", "a bandwidth such as \"10Mbit/s\"", fromText(parseBitRate), quoted(formatBitRate)),
 	codecOf("string", "a bandwidth such as \"10Mbit/s\"", fromText(parseThroughput), quoted(formatThroughput)),
@@ -58,7 +64,7 @@ var Codecs = codecTable(
 	codecOf("number string", "a number such as 0.005, a percentage or a duration", parseWidth, formatWidth),
 	codecOf("object", wantParams, parseParams, formatParams),
 	codecOf("string", "a string", native[string], Quote),
-	codecOf("integer", "an integer", native[int64], func(v int64) string { return strconv.FormatInt(v, 10) }),
+	codecOf("integer", "an integer", native[int64], formatInt),
 	codecOf("boolean", "true or false", native[bool], strconv.FormatBool),
 )
 

@@ -127,9 +127,14 @@ func formatDurationRange(r DurationRange) string { return formatPair(r.Min, r.Ma
 
 // parsePair parses a list of two quantities, or one quantity that stands for both.
 func parsePair[T any](raw any, parse func(string) (T, error)) (first, second T, err error) {
+	return parsePairOf(raw, fromText(parse))
+}
+
+// parsePairOf is parsePair for values of any TOML type.
+func parsePairOf[T any](raw any, parse func(any) (T, error)) (first, second T, err error) {
 	list, isList := raw.([]any)
 	if !isList {
-		first, err = fromText(parse)(raw)
+		first, err = parse(raw)
 		return first, first, err
 	}
 	if len(list) != 2 {
@@ -137,7 +142,7 @@ func parsePair[T any](raw any, parse func(string) (T, error)) (first, second T, 
 	}
 	var both [2]T
 	for i, entry := range list {
-		if both[i], err = fromText(parse)(entry); err != nil {
+		if both[i], err = parse(entry); err != nil {
 			return first, second, fmt.Errorf("entry %d %w", i, err)
 		}
 	}

@@ -40,6 +40,7 @@ type Scenario struct {
 	Topology     Topology     `toml:"topology" required:"true" doc:"nodes and the links between them"`
 	Link         Link         `toml:"link" doc:"default parameters of every link; they apply to each direction separately"`
 	Links        []Links      `toml:"links" doc:"individual links; their keys override [link]"`
+	Radio        *Radio       `toml:"radio" doc:"a shared radio channel; with this table, every link is a radio link unless it is wired (see docs/radio.md)"`
 	Nodes        []Node       `toml:"node" doc:"individual nodes; their keys override [node_defaults]"`
 	Mobility     []Mobility   `toml:"mobility" doc:"how the nodes of a field move; all other nodes stand still"`
 	NodeDefaults NodeDefaults `toml:"node_defaults" doc:"default settings of every node"`
@@ -126,6 +127,9 @@ type Links struct {
 	Header      *int64     `toml:"header" unit:"bytes" min:"0" max:"65535" doc:"as in [link]"`
 	FIFO        *bool      `toml:"fifo" doc:"as in [link]"`
 	ZeroLatency *bool      `toml:"zero_latency" doc:"as in [link]"`
+
+	Wired    bool      `toml:"wired" default:"false" doc:"with [radio]: this link is a wire, and replaces the radio link"`
+	PathLoss *Decibels `toml:"path_loss" min:"0dB" max:"1000dB" doc:"with [radio]: the path loss, which replaces distance and shadowing; there is no link if the level is below radio.sensitivity. Default outside a field: 100dB"`
 }
 
 // Node is an entry [[node]].
@@ -154,6 +158,11 @@ type Node struct {
 	Params      Params     `toml:"params" doc:"as in [node_defaults], whose params it overrides key by key"`
 
 	Store *QueueSize `toml:"store" doc:"capacity of this node's store; default: store.size"`
+
+	Radio *bool     `toml:"radio" doc:"with [radio]: false means that the node has no radio, and only wired links; default: true"`
+	Power *Power    `toml:"power" min:"-100dBm" max:"100dBm" doc:"transmit power of this node; default: radio.power"`
+	Gain  *Decibels `toml:"gain" min:"-100dB" max:"100dB" doc:"antenna gain of this node, for sending and receiving; default: 0dB"`
+	Role  string    `toml:"role" enum:"client router mute" doc:"for managed_flood: a router relays before clients and never cancels a relay; a mute node never relays, also under flood and gossip. Default: client"`
 }
 
 // NodeDefaults are the defaults of [[node]] entries, and the values of nodes without an
@@ -184,7 +193,7 @@ type Registry struct {
 
 // Routing configures forwarding.
 type Routing struct {
-	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector adaptive epidemic spray_and_wait prophet contact_graph" doc:"how the next hop is chosen; the last four strategies keep messages in a [store] until there is one"`
+	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph" doc:"how the next hop is chosen; the last four strategies keep messages in a [store] until there is one"`
 	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope; the default is 255 for the strategies that use [store]"`
 	Fanout    int64    `toml:"fanout" min:"1" max:"100000" doc:"number of neighbours, chosen at random for each envelope, to which a node gossips, floods or broadcasts; default: 3 for gossip, otherwise all"`
 	File      string   `toml:"file" doc:"for static: the routing table, as CSV with the header node,destination,next"`
@@ -196,6 +205,9 @@ type Routing struct {
 
 	RateLimit Frequency `toml:"rate_limit" doc:"packets that a node accepts from each neighbour, on its local clock; it drops the excess as rate_limited. The unit is /s, /m or /min, /h or /d; default: no limit"`
 	RateBurst int64     `toml:"rate_burst" min:"1" max:"1000000" doc:"for rate_limit: packets that a node accepts from a neighbour at once, which is the size of the token bucket; default: 20"`
+
+	Jitter  Number   `toml:"jitter" default:"0" min:"0" max:"1000" doc:"with [radio]: a node holds a flooded envelope for a random time of up to this many air times before it relays it"`
+	Managed *Managed `toml:"managed" doc:"for managed_flood, which is Meshtastic's flooding and requires [radio]"`
 }
 
 // Wire configures envelopes.

@@ -40,6 +40,9 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 		}
 	}
 	f.addNodes(files)
+	if k.Range == 0 && (g.Scenario.Radio == nil || g.Scenario.Radio.Loss1m == nil) && !g.Touches("radio.loss_1m") {
+		g.Add("topology.range", nil, `is missing; allowed: a distance such as "120m" or "2.5km"`)
+	}
 	if g.ErrorCount() > before || f.uncertain() {
 		g.nodesOpen, g.linksOpen = k.Nodes == 0, true
 		return

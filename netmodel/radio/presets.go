@@ -1,0 +1,56 @@
+package radio
+
+import (
+	"time"
+
+	"meshsim/sim"
+)
+
+// loRaPresets are Meshtastic's modem presets.
+var loRaPresets = map[string]LoRa{
+	"short_turbo":   {7, 500_000, 5, 16},
+	"short_fast":    {7, 250_000, 5, 16},
+	"short_slow":    {8, 250_000, 5, 16},
+	"medium_fast":   {9, 250_000, 5, 16},
+	"medium_slow":   {10, 250_000, 5, 16},
+	"long_turbo":    {11, 500_000, 8, 16},
+	"long_fast":     {11, 250_000, 5, 16},
+	"long_moderate": {11, 125_000, 8, 16},
+	"long_slow":     {12, 125_000, 8, 16},
+}
+
+// Preset returns the named configuration, and whether it exists. Its PathLoss.At1m is 0.
+func Preset(name string) (Config, bool) {
+	if name == "ieee802154" {
+		return ieee802154(), true
+	}
+	if l, ok := loRaPresets[name]; ok {
+		return l.Config(), true
+	}
+	return Config{}, false
+}
+
+// Config returns the default configuration for the modulation.
+func (l LoRa) Config() Config {
+	const thermalNoise, noiseFigure = -174 * DB, 6 * DB // the first is per Hz
+	noise := thermalNoise + round(float64(float64(10*DB)*sim.Log(uint64(l.Bandwidth)))/ln10) + noiseFigure
+	leastSNR := -7500 - 2500*Level(l.SF-7)
+	slot := l.symbol()*5/2 + 7600*time.Microsecond
+	return Config{
+		LoRa: l, Frame: 255, Header: 16,
+		Power: 20 * DB, Noise: noise, Sensitivity: noise + leastSNR, PathLoss: PathLoss{Exponent: 3},
+		Collisions: true, Capture: 6 * DB,
+		Slot: slot, Turnaround: slot, Window: [2]int{8, 8}, Ack: 16, Queue: 16, DutyCycle: sim.One,
+	}
+}
+
+// ieee802154 is the 2.4 GHz band with unslotted CSMA/CA.
+func ieee802154() Config {
+	return Config{
+		Bitrate: 250_000, Preamble: 192 * time.Microsecond, Frame: 127, Header: 11,
+		Noise: -111 * DB, Sensitivity: -106_580, PathLoss: PathLoss{Exponent: 3},
+		Collisions: true, Capture: -1 * DB, Lock: true,
+		Slot: 320 * time.Microsecond, Turnaround: 192 * time.Microsecond, Window: [2]int{8, 32}, Senses: 5,
+		Retries: 3, Ack: 5, Queue: 16, DutyCycle: sim.One,
+	}
+}
