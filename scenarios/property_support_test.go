@@ -85,7 +85,7 @@ func appendEvent(b []byte, e *trace.Event) []byte {
 		int64(e.Copies), int64(e.Copy), int64(e.Start), int64(e.Arrive), int64(e.Latency), int64(e.Reason), int64(e.Layer),
 		e.Incarnation, int64(e.Next), e.Metric, e.Seqno, int64(e.Lose), int64(e.Skew), int64(e.Misdeed), int64(e.Kept), int64(len(e.Path)),
 		int64(e.Session), int64(e.From), int64(e.To), int64(e.Evidence), int64(e.Subject), e.HopsLeft, e.Rule, int64(len(e.Voices)),
-		e.Reconnects, e.Index, e.SegmentHops, e.Used,
+		e.Reconnects, e.Index, e.SegmentHops, e.Used, int64(e.RSSI), int64(e.Try), int64(e.Senses),
 	} {
 		number(v)
 	}
