@@ -11,6 +11,7 @@ import (
 
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
+	"meshsim/netmodel/radio"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -44,6 +45,10 @@ type Builder struct {
 	means     map[latencyKey]schema.Duration // mean latencies, for comparisons
 	met       map[string]metName             // names found in a CSV file or contact plan, by id
 
+	radio       *radio.Config // nil without a valid [radio]
+	hearing     *hearing      // nil unless the topology is a field of radios
+	ignoredFile bool          // a warning has said that values in the topology's file don't apply to radios
+
 	// Problems of the scenario leave it open whether there are more nodes or links.
 	nodesOpen, linksOpen bool
 }
@@ -55,6 +60,7 @@ type Draft struct {
 	Timed bool         // the link has its own latency, not that of [link]
 	entry int          // number of its [[links]] entry; −1: none
 	place string       // key that sets the latency; "" for a file, which is checked when it is read
+	path  RadioPath
 }
 
 // Own gives the link a specification that can be changed.
@@ -85,6 +91,7 @@ func build(s *schema.Scenario, r *schema.Report) *Mesh {
 func Sketch(s *schema.Scenario, r *schema.Report) *Mesh {
 	before := r.ErrorCount()
 	g := NewBuilder(r, s)
+	g.readRadio()
 	if g.drawable() {
 		g.Draw(s.Topology.Kind)
 		if _, fromFile := s.Topology.Kind.(schema.FileKind); fromFile && (r.ErrorCount() > before || r.Touches("files")) {
@@ -95,6 +102,7 @@ func Sketch(s *schema.Scenario, r *schema.Report) *Mesh {
 	}
 	g.closed = g.closed && !g.nodesOpen
 	g.ownLinks()
+	g.radioLinks()
 	g.sybils()
 	g.placeNodes()
 	if len(g.IDs) == 0 && r.ErrorCount() == before && !g.nodesOpen && !r.Touches("links", "link") {
@@ -344,7 +352,7 @@ func (g *Builder) finish() *Mesh {
 
 // numberNodes returns a mesh without links, whose nodes are numbered in the order of their keys.
 func (g *Builder) numberNodes() *Mesh {
-	m := &Mesh{scenario: g.Scenario, recorded: g.recorded, Nodes: make([]MeshNode, len(g.IDs)), byID: make(map[string]sim.NodeID, len(g.IDs)), NodesOpen: g.nodesOpen, LinksOpen: g.linksOpen}
+	m := &Mesh{Radio: g.radio, scenario: g.Scenario, recorded: g.recorded, Nodes: make([]MeshNode, len(g.IDs)), byID: make(map[string]sim.NodeID, len(g.IDs)), NodesOpen: g.nodesOpen, LinksOpen: g.linksOpen}
 	common := &g.Scenario.NodeDefaults
 	for i, id := range g.IDs {
 		common, role := *common, g.roles[i]
@@ -368,6 +376,9 @@ func (g *Builder) numberNodes() *Mesh {
 			m.Nodes[i].set(&n)
 		}
 	}
+	for i, t := range g.transceivers() {
+		m.Nodes[i].Transceiver = t
+	}
 	g.inherit(m.Nodes)
 	slices.SortFunc(m.Nodes, func(a, b MeshNode) int { return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.ID, b.ID)) })
 	for i, n := range m.Nodes {
@@ -389,7 +400,7 @@ func (m *MeshNode) set(n *schema.Node) {
 	if n.Anchors != nil {
 		m.Anchors = n.Anchors
 	}
-	m.Label = cmp.Or(n.Label, m.Label)
+	m.Label, m.Role = cmp.Or(n.Label, m.Label), n.Role
 	m.Uplink, m.Downlink = valueOr(n.Uplink, m.Uplink), valueOr(n.Downlink, m.Downlink)
 }
 
@@ -448,7 +459,7 @@ func (g *Builder) sortedLinks(m *Mesh) []MeshLink {
 	links := make([]MeshLink, len(order))
 	for i, at := range order {
 		l, d := &links[i], &g.Links[at]
-		l.From, l.To, l.Link = numbers[d.Ends[0]], numbers[d.Ends[1]], *d.Spec
+		l.From, l.To, l.Link, l.RadioPath = numbers[d.Ends[0]], numbers[d.Ends[1]], *d.Spec, d.path
 	}
 	return links
 }

@@ -36,18 +36,30 @@ func (m *Mesh) Entries(standard *schema.Link, bare func(*MeshLink) bool) []schem
 			continue
 		}
 		entry := schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID}
-		if back := m.Link(l.To, l.From); back != nil && reflect.DeepEqual(back.Link, l.Link) {
+		if back := m.Link(l.To, l.From); back != nil && back.RadioPath == l.RadioPath && reflect.DeepEqual(back.Link, l.Link) {
 			if l.From > l.To {
 				continue // listed with the other direction
 			}
 			entry = schema.Links{Between: []string{entry.From, entry.To}}
 		}
-		if !setDifferences(&entry, &l.Link, standard) && !bare(l) {
+		if !m.describe(&entry, l, standard) && !bare(l) {
 			continue
 		}
 		entries = append(entries, entry)
 	}
 	return entries
+}
+
+// describe sets the keys that a link needs in its entry, and reports whether there are any.
+func (m *Mesh) describe(entry *schema.Links, l *MeshLink, standard *schema.Link) bool {
+	if !l.Radio {
+		entry.Wired = m.Radio != nil
+		return setDifferences(entry, &l.Link, standard) || entry.Wired
+	}
+	if l.PathLoss != defaultPathLoss {
+		entry.PathLoss = new(schema.Decibels(l.PathLoss))
+	}
+	return setDifferences(entry, &l.Link, radioSpec(m.Radio, standard)) || entry.PathLoss != nil
 }
 
 // setDifferences sets the keys in which the link differs from the standard one, and

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -40,9 +39,7 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 		}
 	}
 	f.addNodes(files)
-	if k.Range == 0 && (g.Scenario.Radio == nil || g.Scenario.Radio.Loss1m == nil) && !g.Touches("radio.loss_1m") {
-		g.Add("topology.range", nil, `is missing; allowed: a distance such as "120m" or "2.5km"`)
-	}
+	f.checkRange()
 	if g.ErrorCount() > before || f.uncertain() {
 		g.nodesOpen, g.linksOpen = k.Nodes == 0, true
 		return
@@ -61,6 +58,20 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 	}
 	if g.ErrorCount() > before {
 		g.tracks, g.linksOpen = nil, true
+	}
+}
+
+// checkRange reports a field without a range, and one with two definitions of it.
+func (f *fieldBuilder) checkRange() {
+	const missing = `is missing; allowed: a distance such as "120m" or "2.5km"`
+	switch r := f.Scenario.Radio; {
+	case f.Touches("radio.loss_1m"):
+	case f.Range == 0 && r == nil:
+		f.Add("topology.range", nil, missing)
+	case f.Range == 0 && r.Loss1m == nil:
+		f.Add("topology.range", nil, missing+", unless radio.loss_1m is given")
+	case f.Range != 0 && r != nil && r.Loss1m != nil:
+		f.Add("radio.loss_1m", *r.Loss1m, "can't be combined with topology.range, because each follows from the other; remove one of them")
 	}
 }
 
@@ -88,7 +99,7 @@ func (f *fieldBuilder) uncertain() bool {
 			return true
 		}
 	}
-	return f.drawsUncertain() || f.Touches("mobility", "duration", "files")
+	return f.drawsUncertain() || f.radioUncertain() || f.Touches("mobility", "duration", "files")
 }
 
 // followFiles gives the nodes in movement files their tracks.
@@ -254,7 +265,6 @@ func (g *Builder) setTracks(m *Mesh) {
 	for i := range m.Nodes {
 		n := &m.Nodes[i]
 		m.Tracks[i] = g.tracks[g.positions[cmp.Or(n.Host, n.ID)]]
-		x, y := m.Tracks[i].At(0)
-		n.Place = netmodel.Place{Kind: netmodel.OnPlane, X: x, Y: y}
+		n.Place = onPlane(m.Tracks[i].At(0))
 	}
 }

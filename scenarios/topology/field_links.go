@@ -15,6 +15,7 @@ import (
 // scenario, because loading, validating and running each need it.
 type solvedField struct {
 	mobility.Field
+	hearing  *hearing
 	contacts []mobility.Contact
 	err      error
 }
@@ -22,13 +23,14 @@ type solvedField struct {
 // linkOnPlane links the pairs that are ever in range. A link that is up for the whole run gets no
 // contacts, so a field without movement is an ordinary static topology.
 func (f *fieldBuilder) linkOnPlane() {
-	field := mobility.Field{Tracks: f.tracks, End: clock.Time(f.Scenario.Duration), MaxRange: int64(f.Range), MaxLinks: 2 * netmodel.MaxDrawn, MaxContacts: 2 * netmodel.MaxDrawn}
+	field := mobility.Field{Tracks: f.tracks, End: clock.Time(f.Scenario.Duration), MaxLinks: 2 * netmodel.MaxDrawn, MaxContacts: 2 * netmodel.MaxDrawn}
+	field.MaxRange, field.Range = f.ranges()
 	if slices.ContainsFunc(f.tracks, mobility.Track.Moves) {
 		field.MaxLinks, field.MaxContacts = 2*maxPlanLinks, 2*maxContacts
 	}
 	last, ok := f.Src.Parsed.Load().(*solvedField)
-	if !ok || last.End != field.End || last.MaxRange != field.MaxRange || !slices.EqualFunc(last.Tracks, field.Tracks, slices.Equal) {
-		last = &solvedField{Field: field}
+	if !ok || last.End != field.End || last.MaxRange != field.MaxRange || !last.hearing.equal(f.hearing) || !slices.EqualFunc(last.Tracks, field.Tracks, slices.Equal) {
+		last = &solvedField{Field: field, hearing: f.hearing}
 		last.contacts, last.err = field.Contacts()
 		slices.SortStableFunc(last.contacts, func(a, b mobility.Contact) int {
 			if a.From != b.From {
@@ -42,7 +44,7 @@ func (f *fieldBuilder) linkOnPlane() {
 	case errors.Is(last.err, mobility.ErrLinks):
 		f.tooManyLinks(field.MaxLinks / 2)
 	case last.err != nil:
-		f.Add("topology.range", f.Range, "gives more than %d contacts; use a shorter duration, a shorter range or fewer nodes", field.MaxContacts/2)
+		f.refuseRange("gives more than %d contacts; use a shorter duration, a shorter range or fewer nodes", field.MaxContacts/2)
 	}
 	f.Links, f.byEnds = slices.Grow(f.Links, len(last.contacts)), nil
 	for _, c := range last.contacts {
@@ -57,7 +59,16 @@ func (f *fieldBuilder) linkOnPlane() {
 }
 
 func (f *fieldBuilder) tooManyLinks(most int) {
-	f.Add("topology.range", f.Range, "links more than %d pairs of nodes; use a shorter range, a larger area or fewer nodes", most)
+	f.refuseRange("links more than %d pairs of nodes; use a shorter range, a larger area or fewer nodes", most)
+}
+
+// refuseRange reports an error in the key that sets the range.
+func (f *fieldBuilder) refuseRange(format string, args ...any) {
+	if f.Range == 0 {
+		f.Add("radio.loss_1m", *f.Scenario.Radio.Loss1m, format, args...)
+	} else {
+		f.Add("topology.range", f.Range, format, args...)
+	}
 }
 
 // linkOnEarth links the nodes of a field in which all have lat and lon, by their great-circle
@@ -72,20 +83,27 @@ func (f *fieldBuilder) linkOnEarth() {
 	const radius, radians = 6371 * float64(schema.Kilometre), math.Pi / 180 / float64(schema.Degree)
 	points := make([]mobility.Point, len(places))
 	for i, p := range places {
+		f.Places[i] = p
 		lat, lon := float64(p.Y)*radians, float64(p.X-places[0].X)*radians
 		points[i] = mobility.Point{X: int64(radius * math.Cos(lat) * math.Sin(lon)), Y: int64(radius * lat)}
 	}
-	var pairs []netmodel.Pair
-	for a, b := range mobility.Near(points, int64(f.Range+schema.Metre)) {
-		if km, _ := netmodel.Distance(places[a], places[b]); km <= float64(f.Range)/float64(schema.Kilometre) {
-			pairs = append(pairs, netmodel.Pair{A: a, B: b})
+	most, rangeOf := f.ranges()
+	if rangeOf == nil {
+		rangeOf = func(int, int) int64 { return most }
+	}
+	for a, b := range mobility.Near(points, most+mobility.Metre) {
+		km, _ := netmodel.Distance(places[a], places[b])
+		for _, ends := range [...][2]int{{a, b}, {b, a}} {
+			if km <= float64(rangeOf(ends[0], ends[1]))/float64(schema.Kilometre) {
+				f.Links = append(f.Links, Draft{Ends: ends, Spec: &f.Scenario.Link, entry: -1, place: "link"})
+			}
 		}
-		if len(pairs) > netmodel.MaxDrawn {
+		if len(f.Links) > 2*netmodel.MaxDrawn {
+			f.Links = nil
 			f.tooManyLinks(netmodel.MaxDrawn)
 			return
 		}
 	}
-	f.addLinks(pairs)
 }
 
 // placesOnEarth returns the places of all nodes by position, or reports an error and returns nil.

@@ -11,6 +11,7 @@ import (
 	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
+	"meshsim/netmodel/radio"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -35,6 +36,8 @@ type Mesh struct {
 	// topologies, and for a field on Earth. Meshes share them, so they must not be changed.
 	Tracks []mobility.Track
 
+	Radio *radio.Config // the shared channel; nil without [radio]
+
 	scenario  *schema.Scenario                // to read the latencies that are in files
 	latencies map[latencyKey]netmodel.Latency // cache of LatencyModel
 	recorded  map[string]recording            // profiles of links that change in a contact plan
@@ -52,15 +55,19 @@ type MeshNode struct {
 	Capabilities, Anchors  []string
 	Uplink, Downlink       schema.Access
 	Place                  netmodel.Place // for drawings, and for latencies from coordinates
+	Role                   string         // client, router or mute; "" means client
+	Transceiver
 
 	// Joins and Leaves bound the time in which an adversary with rejoin_after uses this id. 0 means no bound.
 	Joins, Leaves clock.Time
 }
 
-// MeshLink is one direction of a link.
+// MeshLink is one direction of a link. A radio link has only the RadioKeys of Link, and the air time
+// of a full frame as its latency.
 type MeshLink struct {
 	From, To sim.NodeID
 	schema.Link
+	RadioPath
 }
 
 // New resolves the nodes and links of a scenario, from its topology (which may be a file),

@@ -24,14 +24,15 @@ const planFile = "plan.csv"
 
 // ExplicitPlan returns a scenario with the same behaviour in which the contact plan is
 // written out, and the link values of the plan are in [[links]]. ok is false if the
-// topology is neither a contact plan nor a field whose links change.
+// topology is neither a contact plan nor a field whose links change, or if radios move, since
+// a plan has no levels.
 func ExplicitPlan(s *schema.Scenario) (x *schema.Scenario, ok bool) {
 	_, planned := s.Topology.Kind.(schema.ContactPlan)
 	if !planned && len(s.Mobility) == 0 {
 		return nil, false
 	}
 	m, err := New(s)
-	if err != nil || !planned && len(m.Contacts) == 0 {
+	if err != nil || !planned && len(m.Contacts) == 0 || m.LevelsChange() {
 		return nil, false
 	}
 	inPlan := map[Ends]bool{}

@@ -19,7 +19,7 @@ func Explicit(s *schema.Scenario) (*schema.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(m.Contacts) > 0 {
+	if len(m.Contacts) > 0 || m.LevelsChange() {
 		return nil, ErrChanging
 	}
 	x := s.WithDefaults().Clone()
@@ -38,5 +38,8 @@ func Explicit(s *schema.Scenario) (*schema.Scenario, error) {
 		x.Nodes = m.NodeEntries(s.Nodes) // if any node has an entry, nodes without one would not exist
 	}
 	x.Topology.Kind, x.Mobility = schema.OwnLinks{}, nil
+	if r := x.Radio; r != nil {
+		r.Exponent, r.Loss1m, r.Shadowing = 0, nil, 0 // they are in the links' path_loss
+	}
 	return x, nil
 }
