@@ -99,6 +99,7 @@ func appendEvent(b []byte, e *trace.Event) []byte {
 		text(s)
 	}
 	flag(e.Holds)
+	flag(e.Ack)
 	flag(e.Control)
 	flag(e.Injected)
 	flag(e.Flow.IsRow)
