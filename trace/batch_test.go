@@ -31,7 +31,7 @@ func TestBatchEntryLosesNoField(t *testing.T) {
 			b := backlog{batch: new(Batch), header: func(_, _ sim.NodeID) int64 { return 0 }}
 			b.add(&e)
 			n := &b.batch.entries[0]
-			got := Event{Payload: Payload{Path: b.batch.paths, Start: n.start, Arrive: n.arrive, Latency: n.latency}}
+			got := Event{Payload: Payload{Path: b.batch.paths, Start: n.start, Arrive: n.arrive, Latency: n.latency, RSSI: n.rssi}}
 			n.unpack(&got)
 			assert.True(t, e.Payload.Equal(&got.Payload), "%v: pack %s in batch.go, or test it in fitsEntry", k, f.name)
 		}

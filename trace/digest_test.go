@@ -60,6 +60,10 @@ func sharesMember(k Kind, f *field) bool {
 			return fieldDetail
 		case fieldHash:
 			return fieldRecord
+		case fieldFrameCopies, fieldStoredCopies:
+			return fieldCopies
+		case fieldFramePath:
+			return fieldPath
 		case fieldEnd:
 			return fieldArrive
 		case fieldError:
@@ -262,6 +266,7 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 			}
 		},
 	}
+	values[fieldFrameCopies], values[fieldFramePath] = values[fieldCopies], values[fieldPath]
 	for _, f := range kinds[e.Kind].fields {
 		if values[f] == nil {
 			panic("referenceRecord has no entry for the field " + f.name)
@@ -381,7 +386,7 @@ func TestDigestOfHopAgreesWithTable(t *testing.T) {
 	hop := Transmission{To: 5, Start: 7, Arrive: 9}
 	for _, k := range []Kind{EnvelopeSent, EnvelopeForwarded} {
 		e := sampleEvent(EnvelopeTransmitted, 1)
-		e.Kind = k
+		e.Kind, e.RSSI = k, 0 // a hop is never by radio
 		for _, f := range kinds[k].fields {
 			setSample(&e, f)
 		}

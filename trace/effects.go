@@ -87,7 +87,7 @@ func (f *Effects) Emit(e *Event) {
 	if !f.anyFault() {
 		return
 	}
-	if len(e.Because) > 0 && e.Kind.OfEnvelope() {
+	if len(e.Because) > 0 && (e.Kind.OfEnvelope() || e.Kind == RadioMissed) {
 		f.countBlamed(e)
 	}
 	fault, ok := f.faultBehind(e)

@@ -209,6 +209,10 @@ var (
 		"number of times that the radio found the channel busy before this try")
 	fieldAck = booleanField("ack", func(p *Payload) *bool { return &p.Ack },
 		"true if the frame is an acknowledgement")
+	fieldFrameCopies = integerField("copies", func(p *Payload) *int32 { return &p.Copies },
+		"packets that replace the one with this path: one per receiver of a frame, and one that waits for a repeat or another try; 0 if nothing changes")
+	fieldFramePath = nodeListField("path", func(p *Payload) *[]sim.NodeID { return &p.Path },
+		"path of the frame's packet; absent for an acknowledgement").omitEmpty()
 
 	// Programs.
 	fieldEventType = textField("event_type", func(p *Payload) *string { return &p.What },

@@ -110,8 +110,8 @@ var kinds = [kindCount]kindRow{
 	TransmissionRescheduled: {"transmission_rescheduled", LevelAll, []*field{fieldStart, fieldArrive}},
 	Evicted:                 {"evicted", LevelSummary, []*field{fieldName}},
 	StorePut:                {"store_put", LevelProtocol, []*field{fieldID, fieldStoredCopies, fieldUsed}},
-	RadioFrame:              {"radio_frame", LevelAll, []*field{fieldID, fieldSize, fieldStart, fieldEnd, fieldTry, fieldSenses, fieldAck}},
-	RadioMissed:             {"radio_missed", LevelAll, []*field{fieldID, fieldReason}},
+	RadioFrame:              {"radio_frame", LevelAll, []*field{fieldID, fieldSize, fieldStart, fieldEnd, fieldTry, fieldSenses, fieldAck, fieldFrameCopies, fieldFramePath}},
+	RadioMissed:             {"radio_missed", LevelAll, []*field{fieldID, fieldReason, fieldAck, fieldFrameCopies, fieldFramePath}},
 }
 
 func (k Kind) String() string {

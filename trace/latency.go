@@ -113,6 +113,8 @@ func (s wideSum) mean(n int64) int64 {
 	return int64(q)
 }
 
+func (s wideSum) float() float64 { return float64(float64(s.hi)*0x1p64) + float64(s.lo) }
+
 func (s wideSum) saturated() int64 {
 	if s.hi > 0 || s.lo > math.MaxInt64 {
 		return math.MaxInt64

@@ -160,10 +160,9 @@ func (r *record) cause(e *Event) LossCause {
 	return LossCause(Duplicate)
 }
 
-// noteDrop remembers why a copy of a message was dropped. Duplicates are no loss. Neither
-// are the dead ends of a flood, if there is another reason.
+// noteDrop remembers why a copy of a message was dropped.
 func (r *record) noteDrop(why Reason) {
-	if why != Duplicate && (why != NoRoute || r.dropped == NoReason) {
+	if why.Outranks(r.dropped) {
 		r.dropped = why
 	}
 }

@@ -51,6 +51,7 @@ type Metrics struct {
 	protocols
 	sessions *Sessions
 	stores   *Stores // nil if there are none
+	radios   *Radios // likewise
 
 	protocolEvents uint64
 }
@@ -119,7 +120,11 @@ func (m *Metrics) within(t clock.Time) bool { return t >= m.cfg.From && t <= m.c
 
 func (m *Metrics) onTransmitted(e *Event, r *record) {
 	if r.measured && len(e.Because) == 0 && e.Arrive != clock.Never {
-		m.entries[r.entry].noteHop(len(e.Path)-1, e.Arrive.Sub(e.Start))
+		took := e.Arrive.Sub(e.Start)
+		if e.RSSI != 0 && m.cfg.Radio != nil {
+			took += m.cfg.Radio.Access
+		}
+		m.entries[r.entry].noteHop(len(e.Path)-1, took)
 	}
 	if e.Copy == 0 {
 		m.addTransmission(e, m.cfg.Header(e.Node, e.Peer))
@@ -249,6 +254,7 @@ var countGroups = []struct {
 	{"memory", (*Metrics).fillMemory},
 	{"store", (*Metrics).fillStore},
 	{"mobility", (*Metrics).fillMobility},
+	{"radio", (*Metrics).fillRadio},
 }
 
 // FillGroup updates one part of a summary by its JSON key, such as "trust", without latencies.
@@ -270,6 +276,7 @@ func (m *Metrics) FillGroup(s *Summary, key string) {
 func (m *Metrics) FillLatency(s *Summary) {
 	m.fillTraffic(&s.Traffic, (*TrafficPart).fillTimes)
 	m.fillProtocolTimes(s)
+	m.fillRadioWaits(s)
 }
 
 // FillDrops updates the drops per reason.
@@ -281,7 +288,7 @@ func (m *Metrics) FillDrops(s *Summary) {
 		s.Drops = make(map[string]int64, reasonCount)
 	}
 	for r := Loss; r < reasonCount; r++ {
-		if n := m.ledger.reasons[r]; r < BufferFull || n > 0 || r == BufferFull && m.cfg.Stores != nil {
+		if n := m.ledger.reasons[r]; r < BufferFull || n > 0 || r == BufferFull && m.cfg.Stores != nil || r.ofRadios() && m.cfg.Radio != nil {
 			s.Drops[r.String()] = n - m.warmUp.reasons[r]
 		}
 	}

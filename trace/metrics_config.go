@@ -49,6 +49,9 @@ type MetricsConfig struct {
 	// Stores describes the nodes' stores. It is nil if they have none.
 	Stores *StoreConfig
 
+	// Radio describes the shared channel. It is nil if no node has a radio.
+	Radio *RadioConfig
+
 	// Field is nil unless the topology is a field.
 	Field *FieldConfig
 

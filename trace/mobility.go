@@ -37,7 +37,6 @@ func (m *Metrics) fillMobility(s *Summary) {
 	}
 	s.Mobility = &MobilitySummary{Contacts: lengths.count, ContactNS: lengths.Summary()}
 	if m.now > m.cfg.From {
-		linked := float64(float64(lengths.sum.hi)*0x1p64) + float64(lengths.sum.lo)
-		s.Mobility.Degree.Mean = float64(2*linked) / float64(m.now-m.cfg.From) / float64(field.Nodes)
+		s.Mobility.Degree.Mean = float64(2*lengths.sum.float()) / float64(m.now-m.cfg.From) / float64(field.Nodes)
 	}
 }

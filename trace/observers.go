@@ -19,9 +19,7 @@ func (o *Observers) Emit(e *Event) {
 	o.Metrics.before(e.T)
 	kind := e.Kind
 	if !kind.OfEnvelope() {
-		o.Ledger.onOther(e)
-		o.Metrics.onOther(e)
-		o.Effects.Emit(e)
+		o.onOther(e)
 		return
 	}
 	l := o.Ledger
@@ -64,4 +62,17 @@ func (o *Observers) Emit(e *Event) {
 		o.Metrics.settle(e, r)
 		l.table.relocate(e.Hint)
 	}
+}
+
+// onOther handles an event that is not about an envelope.
+func (o *Observers) onOther(e *Event) {
+	o.Ledger.onOther(e)
+	if e.Kind != RadioFrame && e.Kind != RadioMissed {
+		o.Metrics.onOther(e)
+	} else if e.Copies > 0 {
+		if o.Ledger.onRadio(e); !o.Conservation.holds() {
+			o.Conservation.broken(e)
+		}
+	}
+	o.Effects.Emit(e)
 }

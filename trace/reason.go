@@ -107,6 +107,24 @@ func (r Reason) Doc() string { return reasons[r].doc }
 // message at its destination. A broadcast is still forwarded from there.
 func (r Reason) ByHandler() bool { return reasons[r].byHandler }
 
+func (r Reason) ofRadios() bool { return r >= Collision && r <= Cancelled }
+
+// Outranks reports whether a drop for this reason replaces an earlier one as the cause of a
+// message's loss. The earlier reason is NoReason if there is none. A duplicate is no loss. The
+// dead ends of a flood and its cancelled relays are normal too, so they count only if nothing
+// else does.
+func (r Reason) Outranks(earlier Reason) bool {
+	switch r {
+	case Duplicate:
+		return false
+	case Cancelled:
+		return earlier == NoReason
+	case NoRoute, Unheard:
+		return earlier == NoReason || earlier == Cancelled
+	}
+	return true
+}
+
 // Reasons lists every reason in order.
 func Reasons() []Reason {
 	all := make([]Reason, 0, reasonCount-1)

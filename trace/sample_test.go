@@ -197,6 +197,8 @@ var mutations = map[*field][]func(*Event){
 	fieldStoredCopies: {addTo(fieldStoredCopies)},
 	fieldUsed:         {addTo(fieldUsed)},
 	fieldRSSI:         {addTo(fieldRSSI), func(e *Event) { e.RSSI = 0 }},
+	fieldFrameCopies:  {addTo(fieldFrameCopies)},
+	fieldFramePath:    {func(e *Event) { e.Path = nil }},
 	fieldEnd:          {addTo(fieldEnd)},
 	fieldTry:          {addTo(fieldTry)},
 	fieldSenses:       {addTo(fieldSenses)},

@@ -22,6 +22,8 @@ type Summary struct {
 
 	Mobility *MobilitySummary `json:"mobility,omitempty"` // nil unless the topology is a field and the run has ended
 
+	Radio *RadioSummary `json:"radio,omitempty"` // nil if no node has a radio
+
 	Programs map[string]map[string]float64 `json:"programs,omitempty" expr:"-"` // numbers that programs reported, by node and name
 }
 

@@ -32,8 +32,9 @@ type Message[T any] struct {
 
 	Data T // for the user of the tracker
 
-	order    int   // of submission
-	ended    int64 // copies delivered or dropped
+	order    int          // of submission
+	ended    int64        // copies delivered or dropped
+	dropped  trace.Reason // of the drop at DropSeq
 	cause    trace.LossCause
 	consumed uint64 // hash of the copy that a node took last, and may still forward
 	retired  bool   // it is in Tracker.retired
@@ -113,6 +114,8 @@ func (m *Message[T]) follow(e *trace.Event) bool {
 		default:
 			m.Copies-- // the copy that arrived travels on
 		}
+	case trace.RadioFrame:
+		m.Copies += max(int64(e.Copies)-1, 0) // the waiting copy fans out
 	case trace.EnvelopeDelivered:
 		m.ended++
 		m.consumed = copyHash(e)
@@ -145,8 +148,7 @@ func (m *Message[T]) arrive(node sim.NodeID) bool {
 	return true
 }
 
-// drop ends a copy. Duplicates are never the cause of a loss, and the dead ends of a flood
-// only if there is no other.
+// drop ends a copy.
 func (m *Message[T]) drop(e *trace.Event) {
 	m.ended++
 	if e.Reason.ByHandler() {
@@ -157,8 +159,8 @@ func (m *Message[T]) drop(e *trace.Event) {
 		if m.Destination == e.Node || m.Destination == sim.Everyone {
 			m.Duplicates++
 		}
-	case e.Reason != trace.NoRoute || m.cause == 0:
-		m.cause, m.DropSeq = e.Reason.ExactCause(), e.Seq
+	case e.Reason.Outranks(m.dropped):
+		m.dropped, m.cause, m.DropSeq = e.Reason, e.Reason.ExactCause(), e.Seq
 	}
 }
 

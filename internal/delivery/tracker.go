@@ -54,7 +54,7 @@ func (t *Tracker[T]) Emit(e *trace.Event) {
 			m.giveUp(e, trace.LossCause(trace.NodeIsDown))
 			t.update(m, e)
 		}
-	case e.Kind != trace.StorePut && (e.Flow.Name == "" || !e.Kind.OfMessage() || e.Segment()): // sessions report the messages in their segments
+	case e.Kind != trace.StorePut && e.Kind != trace.RadioFrame && (e.Flow.Name == "" || !e.Kind.OfMessage() || e.Segment()): // sessions report the messages in their segments
 	default:
 		if m := t.known[e.ID]; m != nil {
 			if m.follow(e) && t.hooks.OnDelivered != nil {

@@ -61,6 +61,7 @@ var chances = []chance{
 	{"claims.lost claims.in_flight claims.overdue", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }, "no claim was sent"},
 	{"sessions.closed sessions.reconnects sessions.retransmits sessions.overflow sessions.lost sessions.stalled", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
 	{"store.transfers store.transfers_per_message store.held store.peak store.peak_bytes", Stores, storedMessages, "no message was stored"},
+	{"radio", Radios, framesSent, noFrame},
 	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was created"},
 }
 
@@ -69,6 +70,13 @@ func storedMessages(s *trace.Summary, _ *trace.ClassSummary) int64 {
 		return 0
 	}
 	return s.Store.Peak
+}
+
+func framesSent(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	if s.Radio == nil {
+		return 0
+	}
+	return s.Radio.Frames
 }
 
 // chanceOf returns what a metric needs to be more than 0, or nil.

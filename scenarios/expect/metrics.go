@@ -75,6 +75,7 @@ func (m *metrics) index(classes, flows []string) {
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
 	m.byPath["store.transfers_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
 	m.guardMobility()
+	m.guardRadio()
 	m.guardDefences()
 	m.boundProtocols()
 	m.byPath["trust.converged_at_ns"].over(&m.settled, "trust did not converge")
@@ -116,6 +117,17 @@ func (m *metrics) guardMobility() {
 		l.atEnd = true
 	})
 	m.guardLatency("mobility.contact_ns", m.byPath["mobility.contacts"].at.(*int64), "no two nodes of a field were in contact")
+}
+
+// guardRadio leaves the ratios of the channel undefined while it is silent.
+func (m *metrics) guardRadio() {
+	count := func(name string) *int64 { return m.byPath[join("radio", name)].at.(*int64) }
+	m.byPath["radio.frames_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
+	m.byPath["radio.collision_ratio"].over(count("heard"), "no radio heard a frame")
+	m.guardLatency("radio.wait_ns", count("wait_ns.count"), noFrame)
+	for _, group := range []string{"radio.duty", "radio.busy"} {
+		m.each(group, func(_ string, l *metric) { l.unit = ratio })
+	}
 }
 
 // guardDefences sets the denominators of the ratios that compare defences.
@@ -202,6 +214,7 @@ func (m *metrics) leaf(path, key string, l *metric) {
 // Why a ratio has no value.
 const (
 	noneExpected  = "no message was expected"
+	noFrame       = "no radio sent a frame"
 	noneDelivered = "no message was delivered"
 )
 
@@ -281,13 +294,13 @@ func (m *metrics) use(l *metric, key string) {
 	if key != AtEnd {
 		group, _, _ := strings.Cut(l.path, ".")
 		m.watched = append(m.watched, group)
-		if l.denominator == &m.sum.Traffic.Delivered || group == "store" {
+		if l.denominator == &m.sum.Traffic.Delivered || group == "store" || group == "radio" {
 			m.watched = append(m.watched, "traffic")
 		}
 		if group == "drops" { // for their chance
 			m.watched = append(m.watched, "copies")
 		}
-		if group == "claims" { // see survivorMetrics
+		if group == "claims" || group == "radio" { // see survivorMetrics
 			m.watched = append(m.watched, "drops")
 		}
 		slices.Sort(m.watched)

@@ -41,6 +41,17 @@ var survivorMetrics = []*survivors{
 			r := &m.messages.Requests
 			return r.Unanswered - r.RoundTripNS.Censored + s.omitsStored(m, &r.RoundTripNS), r.Sent
 		}},
+	{"radio.wait_ns", trafficLosses + " drops.queue_full drops.channel_busy drops.duty_cycle", "packets never got on the air", "add an expectation about loss",
+		func(s *Set, _ *metric) (lost, of int64) {
+			sum := &s.metrics.sum
+			if sum.Radio == nil {
+				return 0, 0
+			}
+			for _, why := range []trace.Reason{trace.QueueFull, trace.ChannelBusy, trace.DutyCycle} {
+				lost += sum.Drops[why.String()]
+			}
+			return lost, lost + sum.Radio.WaitNS.Count
+		}},
 	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.true_rejected claims.decision_ns",
 		"claims.lost claims.sent claims.overdue", "claims did not arrive", "add an expectation about claims.lost",
 		func(s *Set, _ *metric) (lost, of int64) {

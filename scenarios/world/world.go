@@ -116,6 +116,7 @@ type World struct {
 	metrics   *trace.Metrics
 	checkers  []trace.Checker
 	effects   *trace.Effects
+	radioUse  *trace.Radios // nil without Metrics.Radio; each commit must call its Occupy
 	nextAudit uint64
 
 	storeAuditDue uint64           // number of the event before which audits are skipped; 0 without stores
@@ -263,6 +264,10 @@ func (w *World) record() {
 	}
 	if c.Sessions {
 		own = append(own, trace.NewSessionOnce(w.names), trace.NewChannelOrder(w.names))
+	}
+	if c.Metrics.Radio != nil {
+		w.radioUse = trace.NewRadios(w.metrics, w.names)
+		own = append(own, w.radioUse)
 	}
 	own = append(own, c.Checks...)
 	w.checkers = []trace.Checker{observers.Conservation, observers.HopLimit, observers.NoRevisit}

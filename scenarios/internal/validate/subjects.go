@@ -32,6 +32,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		{expect.Records, schema.HasTraffic[schema.Reflections](s)},
 		{expect.Stores, s.Routing.Stores()},
 		{expect.Field, field},
+		{expect.Radios, s.Radio != nil},
 	} {
 		if row.present {
 			all = append(all, row.subject)

@@ -1,0 +1,46 @@
+package trace
+
+import (
+	"slices"
+
+	"meshsim/clock"
+)
+
+// airTime measures the union of frames, which are announced before they start and may overlap.
+type airTime struct {
+	past   int64      // ns before the intervals in recent
+	recent []Interval // disjoint and in order
+}
+
+// add adds a frame that does not start before now.
+func (a *airTime) add(now, start, end clock.Time) {
+	if start >= end {
+		return
+	}
+	kept, at := a.recent[:0], 0
+	for _, other := range a.recent {
+		switch {
+		case other.End <= now:
+			a.past += int64(other.End - other.Start)
+		case other.End < start:
+			kept = append(kept, other)
+			at = len(kept)
+		case other.Start > end:
+			kept = append(kept, other)
+		default:
+			start, end = min(start, other.Start), max(end, other.End)
+		}
+	}
+	if a.recent = append(kept, Interval{start, end}); at < len(kept) {
+		a.recent = slices.Insert(a.recent[:len(kept)], at, Interval{start, end})
+	}
+}
+
+// until returns the total before a time, which is not before that of the latest add.
+func (a *airTime) until(now clock.Time) int64 {
+	total := a.past
+	for _, i := range a.recent {
+		total += int64(min(i.End, now) - min(i.Start, now))
+	}
+	return total
+}

@@ -1,0 +1,72 @@
+package trace
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+)
+
+// reception is a copy on its way to a radio.
+type reception struct {
+	transmitted uint64 // number of the event
+	frame       Interval
+}
+
+func (i Interval) overlaps(other Interval) bool { return i.Start < other.End && other.Start < i.End }
+
+// expect notes a transmission to the node, and forgets those that have ended.
+func (n *radioNode) expect(e *Event) {
+	n.incoming = slices.DeleteFunc(n.incoming, func(in reception) bool { return in.frame.End < e.T })
+	n.incoming = append(n.incoming, reception{e.Seq, Interval{e.Start, e.Arrive}})
+}
+
+// checkFrame checks a frame against the earlier ones of its node.
+func (r *Radios) checkFrame(e *Event, n *radioNode, frame Interval) {
+	r.Evaluations++
+	if frame.Start < n.latest.End {
+		r.violated(e.T, e.Seq, func() string {
+			return fmt.Sprintf("%s starts a frame at %v, but its previous frame ends at %v", r.names[e.Node], frame.Start, n.latest.End)
+		})
+	}
+	if r.cfg.PerHour == 0 {
+		return
+	}
+	if used := n.spend(frame); used > r.cfg.PerHour {
+		r.violated(e.T, e.Seq, func() string {
+			return fmt.Sprintf("%s sends for %v in the hour before %v; the duty cycle allows %v", r.names[e.Node], used, frame.End, r.cfg.PerHour)
+		})
+	}
+}
+
+// spend adds a frame, and returns the node's air time in the hour that ends with it. If any hour
+// exceeds a limit, one that ends with a frame does.
+func (n *radioNode) spend(frame Interval) time.Duration {
+	n.lastHour = append(n.lastHour, frame)
+	n.used += frame.End.Sub(frame.Start)
+	since := frame.End - clock.Time(time.Hour)
+	for n.lastHour[0].End <= since {
+		n.used -= n.lastHour[0].End.Sub(n.lastHour[0].Start)
+		n.lastHour = n.lastHour[1:]
+	}
+	return n.used - max(since.Sub(n.lastHour[0].Start), 0)
+}
+
+// checkReception checks an event by which a node may be handling a copy from its radio. By then
+// the node can have committed one more frame, such as the acknowledgement.
+func (r *Radios) checkReception(e *Event) {
+	n := &r.nodes[e.Node]
+	i := slices.IndexFunc(n.incoming, func(in reception) bool { return in.transmitted == e.Cause })
+	if i < 0 {
+		return
+	}
+	frame := n.incoming[i].frame
+	n.incoming = slices.Delete(n.incoming, i, i+1)
+	r.Evaluations++
+	if frame.overlaps(n.latest) || frame.overlaps(n.previous) {
+		r.violated(e.T, e.Seq, func() string {
+			return fmt.Sprintf("%s receives envelope %s, although it was sending during its frame (%v to %v)", r.names[e.Node], e.ID, frame.Start, frame.End)
+		})
+	}
+}
