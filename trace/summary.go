@@ -27,6 +27,16 @@ type Summary struct {
 	Programs map[string]map[string]float64 `json:"programs,omitempty" expr:"-"` // numbers that programs reported, by node and name
 }
 
+// OmitDetails removes the metrics of single links and radios, which can be large.
+func (s *Summary) OmitDetails() {
+	s.Links.By = nil
+	if s.Radio != nil {
+		radio := *s.Radio // copies of the summary share it
+		radio.By = nil
+		s.Radio = &radio
+	}
+}
+
 // TrafficSummary counts application messages that were submitted within the measured
 // window, and their deliveries.
 type TrafficSummary struct {

@@ -121,10 +121,12 @@ func (m *metrics) guardMobility() {
 
 // guardRadio leaves the ratios of the channel undefined while it is silent.
 func (m *metrics) guardRadio() {
-	count := func(name string) *int64 { return m.byPath[join("radio", name)].at.(*int64) }
+	i := slices.IndexFunc(m.optional, func(g optionalGroup) bool { return g.key == "radio" })
+	r := m.optional[i].copy.Addr().Interface().(*trace.RadioSummary)
 	m.byPath["radio.frames_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
-	m.byPath["radio.collision_ratio"].over(count("heard"), "no radio heard a frame")
-	m.guardLatency("radio.wait_ns", count("wait_ns.count"), noFrame)
+	m.byPath["radio.collision_ratio"].over(&r.Heard, "no radio heard a frame")
+	m.guardLatency("radio.wait_ns", &r.WaitNS.Count, noFrame)
+	m.boundTimes("radio.wait_ns", "packets that still wait for a radio", &r.WaitNS, true)
 	for _, group := range []string{"radio.duty", "radio.busy"} {
 		m.each(group, func(_ string, l *metric) { l.unit = ratio })
 	}

@@ -266,6 +266,9 @@ func (r *execution) fill(res *Result) {
 	res.SimNS = int64(w.Now())
 	res.Metrics = w.Metrics().Summary()
 	res.Metrics.Links.By = r.linkDetails()
+	if radio := res.Metrics.Radio; radio != nil {
+		radio.By = w.Metrics().RadioDetails()
+	}
 	res.Faults, res.Adversaries = r.faultResults(), r.adversaryResults()
 	res.Expectations = r.expects.Results()
 	res.Invariants = append(w.Invariants(), r.unchecked.results()...)

@@ -88,7 +88,7 @@ func (a *app) timeline(name string) (*rerun.Timeline, error) {
 		return nil, err
 	}
 	a.setStatus(verdictStatus(timeline.Result, false))
-	timeline.Result.Metrics.Links.By = nil
+	timeline.Result.Metrics.OmitDetails()
 	timeline.Result.Reproduce = a.commandLine(&runRequest{name: name}, timeline.Result, "")
 	return timeline, nil
 }

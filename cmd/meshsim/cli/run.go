@@ -160,7 +160,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 			return err
 		}
 		if !a.verbose {
-			r.Metrics.Links.By = nil
+			r.Metrics.OmitDetails()
 		}
 		return a.printJSON(r)
 	}

@@ -53,7 +53,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	}
 	r.Reproduce = a.commandLine(&runRequest{runFlags: f, name: o.file}, r, left)
 	if !a.verbose {
-		r.Metrics.Links.By = nil
+		r.Metrics.OmitDetails()
 	}
 	o.document = r
 	return nil

@@ -57,7 +57,7 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 		if r == nil || r.Interrupted {
 			return
 		}
-		r.Metrics.Links.By = nil // large
+		r.Metrics.OmitDetails()
 		if !r.OK {
 			failed++
 		}
