@@ -134,7 +134,7 @@ func (d *faultSampler) resolveDrawn(kind schema.FaultKind) schema.FaultKind {
 			}
 		case *schema.LinkSet:
 			if random, at := schema.FindRandom(*list); at >= 0 {
-				*list = d.links(random)
+				*list = d.links(kind, random)
 			}
 		case *[][]string:
 			if n, ok := schema.DrawnGroups(*list); ok {
@@ -155,9 +155,9 @@ func (d *faultSampler) all() []sim.NodeID {
 	return firstIDs(d.mesh, d.list(schema.NodeList{schema.Everyone}))
 }
 
-// pairs is like all, for pairs of linked nodes.
-func (d *faultSampler) pairs() []topology.LinkPair {
-	return slices.DeleteFunc(d.mesh.Pairs(), func(p topology.LinkPair) bool { return firstEnds(d.mesh, p.Ends) != p.Ends })
+// pairs is like all, for the pairs of linked nodes to which a fault can be applied.
+func (d *faultSampler) pairs(kind schema.FaultKind) []topology.LinkPair {
+	return slices.DeleteFunc(d.mesh.PairsFor(kind), func(p topology.LinkPair) bool { return firstEnds(d.mesh, p.Ends) != p.Ends })
 }
 
 // list resolves a list of nodes that has no Drawn entry.
@@ -189,8 +189,8 @@ func (d *faultSampler) first(stream string, nodes []sim.NodeID, n int) []sim.Nod
 }
 
 // links returns the names of the pairs of linked nodes with the lowest draws.
-func (d *faultSampler) links(random schema.RandomNodes) schema.LinkSet {
-	pairs := d.pairs()
+func (d *faultSampler) links(kind schema.FaultKind, random schema.RandomNodes) schema.LinkSet {
+	pairs := d.pairs(kind)
 	draws := make(map[topology.Ends]uint64, len(pairs))
 	for _, p := range pairs {
 		draws[p.Ends] = d.draw("links", d.mesh.PairKey(p.Ends), 0)

@@ -86,7 +86,7 @@ func drawSwizzle(k schema.Swizzle, d *faultSampler) schema.FaultKind {
 	nodes := firstIDs(d.mesh, d.list(k.Nodes))
 	half := Marked(d.mesh, d.first("half", nodes, (len(nodes)+1)/2))
 	middle := d.from + (d.end-d.from)/2
-	for _, p := range d.pairs() {
+	for _, p := range d.pairs(k) {
 		if !half[p.From] && !half[p.To] {
 			continue
 		}

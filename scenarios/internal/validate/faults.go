@@ -9,6 +9,7 @@ import (
 // kind. Those that concern only its own keys are in its method Check.
 func checkFaultKind(kind schema.FaultKind, r *schema.Report, path string, m *topology.Mesh) {
 	on := m.CheckTargets(r, path, kind)
+	checkWiredFault(kind, r, path, m, on.Links)
 	if k, ok := kind.(schema.Checker); ok {
 		k.Check(r, path)
 	}

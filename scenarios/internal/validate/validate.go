@@ -61,6 +61,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 	checkTimes(s, r)
 	checkGeo(s, r)
 	checkField(s, r)
+	checkRadio(s, r)
 	topology.CheckSamples(s, r)
 	checkNodes(s, r)
 	checkRouting(s, r)
@@ -297,6 +298,7 @@ func checkReferences(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 			checkFaultKind(s.Faults[i].Kind, r, schema.ElementPath("fault", i), m)
 		}
 	}
+	checkWireKeys(s, r, m)
 	checkActorNodes(s, r, m)
 	checkFactNodes(s, r, m)
 	checkAnchors(s, r, m)
