@@ -41,3 +41,8 @@ func (l LoRa) frameTime(bytes int64) time.Duration {
 func (l LoRa) symbol() time.Duration { return time.Second << l.SF / time.Duration(l.Bandwidth) }
 
 func divideUp(a, b int64) int64 { return (a + b - 1) / b }
+
+// AirBytes returns the bytes on the air for an envelope of this size, with the header of each frame.
+func (c *Config) AirBytes(bytes int64) int64 {
+	return bytes + c.Header*max(1, divideUp(bytes, c.Frame-c.Header))
+}

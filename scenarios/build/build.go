@@ -166,6 +166,7 @@ func (b *Builder) Config() (world.Config, error) {
 		c.OnDown = b.nodeDown
 	}
 	b.readCustom(&c)
+	b.readRadios(&c)
 	var err error
 	if c.Nodes, err = b.nodeSpecs(); err != nil {
 		return c, err

@@ -92,7 +92,9 @@ func groupByTime(changes []contactChange) (turns []contactEvent) {
 // Do implements Source. The tag is the index of the event.
 func (c *Contacts) Do(s *Schedule, tag uint64) {
 	turn := &c.events[tag]
-	s.reportLinks(s.net.SetContact(turn.down, false), trace.LinkDown, mesh.NeighbourDown, 0)
+	down := s.net.SetContact(turn.down, false)
+	s.cutFrames(down)
+	s.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, 0)
 	s.reviseLinks(netmodel.NoFault, false)
 	s.reportLinks(s.net.SetContact(turn.up, true), trace.LinkUp, mesh.NeighbourUp, 0)
 }

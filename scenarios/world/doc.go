@@ -21,8 +21,12 @@
 //	link/KEY->KEY/loss        also corrupt, duplicate, reorder, latency: message; copy 1 if
 //	                          the link made the duplicate. A store's repeated transfers of a
 //	                          message change the source of its key; see retryKey
+//	                          On a radio link, copy is the number of earlier tries or repeats,
+//	                          and an acknowledgement uses block 1
 //	link/KEY->KEY/burst_loss  word 0 advances the chain, word 1 decides loss: (0, packet number)
 //	link/KEY->KEY/evict       victim of drop_random: (0, eviction number)
+//	radio/KEY/backoff         message; copy is the number of earlier tries or repeats, and the
+//	                          block that of busy senses
 //	traffic/NAME/gap          Poisson gaps: (the source's message key, arrival number)
 //	traffic/NAME/to, size     destination, size: message
 //	traffic/NAME/from         random sources: node

@@ -9,6 +9,7 @@ import (
 // Crash stops nodes, and restarts them when it ends.
 //
 // A crash loses what waits in the queues of the node's links and uplink, or is being sent.
+// A radio loses its queue too, but finishes a frame that it has committed.
 // While a node is down, the copies that it holds and those that arrive are dropped as
 // node_down, none of its timers fires, and its applications submit nothing. Its links
 // stay up and its neighbours are not informed: they have to notice the silence. Only the
@@ -74,6 +75,7 @@ func (w *World) stopNode(id sim.NodeID, fault netmodel.FaultID, cause uint64) ui
 	}
 	seq := w.emitFact(trace.Event{Kind: trace.NodeDown, Node: id, Peer: sim.NoNode, Payload: trace.Payload{Incarnation: int64(p.incarnation)}}, cause)
 	w.dropBacklogs(id, fault)
+	w.emptyRadio(p.radio, fault)
 	for _, e := range p.kept {
 		w.dropAtNode(id, e, trace.NodeIsDown, fault, seq)
 	}

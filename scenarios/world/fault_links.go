@@ -15,7 +15,9 @@ type LinkEffect struct{ netmodel.Fault }
 func (LinkEffect) nodes() []sim.NodeID { return nil }
 
 func (o LinkEffect) begin(w *World, id netmodel.FaultID, cause uint64) {
-	w.reportLinks(w.net.Begin(id, o.Fault), trace.LinkDown, mesh.NeighbourDown, cause)
+	down := w.net.Begin(id, o.Fault)
+	w.cutAllFrames()
+	w.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, cause)
 	w.reviseLinks(id, true)
 	w.reportCosts(cause)
 }

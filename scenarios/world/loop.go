@@ -113,6 +113,12 @@ func (w *World) do(e *event) {
 		w.retire(e.node)
 	case linkReady:
 		w.serve(e.from, e.node)
+	case radioQueue:
+		w.endRest(w.air.outgoing.at(e.source))
+	case radioSense:
+		w.sense(w.air.outgoing.at(e.source))
+	case frameEnd:
+		w.endFrame(w.air.frames.at(e.source))
 	}
 	if w.hub.Events() >= w.nextAudit {
 		if w.hub.Events() >= w.storeAuditDue {
@@ -163,6 +169,7 @@ func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int
 		for _, e := range w.storedCopies(sim.NodeID(i)) {
 			f(e.ID, w.pathOf(e), e.Copy, trace.AtNode)
 		}
+		w.eachRadioCopy(w.nodes[i].radio, f)
 		w.nodes[i].eachWaiting(func(d *deferred) {
 			if d.in.Kind == mesh.Arrive {
 				f(d.in.Envelope.ID, w.pathOf(d.in.Envelope), d.in.Envelope.Copy, trace.AtPausedNode)
@@ -248,6 +255,8 @@ func (w *World) describe(e *event) string {
 		return fmt.Sprintf("source %d", e.source)
 	case linkReady:
 		return fmt.Sprintf("link %s→%s", w.names[e.from], w.names[e.node])
+	case radioQueue, radioSense, frameEnd:
+		return "the radio of " + w.names[e.node]
 	}
 	return "start of " + w.names[e.node]
 }

@@ -27,6 +27,7 @@ type nodeState struct {
 	clock        *clock.Clock     // nil: true time
 	kept         []*mesh.Envelope // copies that it received and has neither sent on, delivered nor dropped
 	faults       *nodeFaults      // nil until a fault affects the node
+	radio        *transceiver     // nil if it has none
 	incarnation  int32            // number of starts; timers of earlier incarnations do not fire
 	started      bool             // the time of its first start has passed
 	costsChanged bool             // the cost of a link changed while it was down
@@ -97,11 +98,17 @@ func (w *World) createNode(id sim.NodeID) error {
 
 // updateFastPaths sets p.router, on which every fast path through a node depends. They skip
 // step, or assume that envelopes don't change, so only a built-in node without an active
-// fault may take them.
+// fault may take them. They also know only wires.
 func (p *nodeState) updateFastPaths() {
-	if p.router = nil; !p.hasActiveFault() {
-		p.router, _ = p.node.(*mesh.Router)
+	if p.router = nil; p.radio == nil && p.keepsEnvelopes() {
+		p.router = p.node.(*mesh.Router)
 	}
+}
+
+// keepsEnvelopes reports whether the node is known to send envelopes on unchanged.
+func (p *nodeState) keepsEnvelopes() bool {
+	_, builtIn := p.node.(*mesh.Router)
+	return builtIn && !p.hasActiveFault()
 }
 
 // scheduleStarts schedules the first start of all nodes. At time 0 each node starts on

@@ -177,6 +177,7 @@ func (w *World) State(id sim.NodeID) State {
 			s.AtLinks++
 		}
 	}
+	w.countRadioCopies(id, &s)
 	for _, to := range w.net.Neighbours(id) {
 		s.Links = append(s.Links, LinkState{To: w.names[to], Now: w.net.Stopped(id, to).String(), Stats: w.linkStats(id, to)})
 	}

@@ -134,6 +134,8 @@ func (w *World) perform(id sim.NodeID, a *mesh.Act) {
 		w.sendStored(id, a)
 	case mesh.ActDropStored:
 		w.dropStored(id, a)
+	case mesh.ActCancel:
+		w.cancel(w.nodes[id].radio, a.Envelope.ID)
 	}
 }
 
@@ -242,18 +244,21 @@ func (w *World) endCopy(id sim.NodeID, e *mesh.Envelope) {
 // send sends copies to neighbours. The current copy or a kept one is forwarded; a new
 // envelope of the node counts as submitted; any other one is injected.
 func (w *World) send(id sim.NodeID, a *mesh.Act) {
-	if a.AllWires {
-		a.To = w.floodRecipients(id, a.Envelope)
+	h, p, e := &w.current, &w.nodes[id], a.Envelope
+	if a.AllWires && (p.radio == nil || p.radio.wired) {
+		a.To = w.floodRecipients(id, e)
 	}
-	h, e, to := &w.current, a.Envelope, a.To
-	inHand := e == h.envelope
-	if len(to) == 0 {
+	inHand, copies := e == h.envelope, len(a.To)
+	if p.radio != nil {
+		copies = w.splitRecipients(p.radio, a)
+	}
+	if copies == 0 {
 		if !inHand || h.state == held { // otherwise it is a broadcast that ends here
 			w.drop(id, &mesh.Act{Kind: mesh.ActDrop, Envelope: e, Reason: trace.NoRoute})
 		}
 		return
 	}
-	if w.nodes[id].router == nil { // it may have changed the envelope
+	if p.router == nil && !p.keepsEnvelopes() { // it may have changed the envelope
 		e.Recheck()
 	}
 	own := e.Origin == id && len(e.Hops) == 0
@@ -261,17 +266,23 @@ func (w *World) send(id sim.NodeID, a *mesh.Act) {
 	submits := own && inHand && !h.recorded
 	switch {
 	case submits:
-		w.prepareSent(id, e, len(to))
+		w.prepareSent(id, e, copies)
 	case own && !inHand && !kept:
 		e.Sent = w.engine.Now()
-		w.prepareSent(id, e, len(to))
+		w.prepareSent(id, e, copies)
 	default:
 		w.fill(e)
-		w.event.Copies, w.event.Injected = int32(len(to)), !kept && (!inHand || h.state == gone)
+		w.event.Copies, w.event.Injected = int32(copies), !kept && (!inHand || h.state == gone)
 		w.event.Misdeed, w.event.Kept = a.Misdeed, a.Kept
 		w.prepare(trace.EnvelopeForwarded, id, w.in.From, h.cause)
 	}
-	cause, moved := w.handOverAll(id, to, e, inHand && h.last)
+	var cause uint64
+	var moved bool
+	if p.radio != nil {
+		cause = w.handOverWithRadio(p.radio, a)
+	} else {
+		cause, moved = w.handOverAll(id, a.To, e, inHand && h.last)
+	}
 	if inHand {
 		h.state, h.moved = gone, h.moved || moved
 	}

@@ -78,7 +78,12 @@ func (w *World) sendStored(id sim.NodeID, a *mesh.Act) {
 	w.addTrigger(a.Mark)
 	cause := w.emitEnvelope(trace.EnvelopeForwarded, id, w.previousHop(), a.Mark.Seq())
 	e.Hint = w.event.Hint
-	w.net.Carry(w.engine.Now(), id, to, e.Size, retryKey(e.Key, a.Tag), &w.verdict)
+	key := retryKey(e.Key, a.Tag)
+	if t := w.nodes[id].radio; t.linkTo(to) != nil {
+		w.offer(w.newOutgoing(t, e, key, a.To[:1], nil, cause))
+		return
+	}
+	w.net.Carry(w.engine.Now(), id, to, e.Size, key, &w.verdict)
 	w.obeyVerdict(id, to, e, cause, false)
 }
 

@@ -17,6 +17,7 @@ type Config struct {
 	Duration clock.Time // planned; determines how often there are checkpoints
 	Nodes    []NodeSpec // in byte order of their keys: the index is the sim.NodeID
 	Links    []netmodel.LinkSpec
+	Radios   *Radios  // nil if all links are wires
 	Sources  []Source // at equal times they act in this order, except traffic with RandomTies
 
 	RandomTies bool // the seed decides ties, instead of the order of keys and sources
@@ -145,6 +146,7 @@ type World struct {
 	search     *routeSearch    // nil until a route is asked for
 	reports    map[sim.NodeID]map[string]float64
 	keptBy     []uint64 // fault_begin events of the faults that held the copy that is sent
+	air        *channel // nil without radios
 }
 
 // event is an entry of the event queue. It is small, because the queue has many.
@@ -155,7 +157,7 @@ type event struct {
 	own      bool           // timer: set by WakeOwn
 	node     sim.NodeID     // the node; linkReady: receiving end of the link
 	from     sim.NodeID     // arrival, downlinkDone: previous hop; linkReady: sending end of the link
-	source   int32          // sourceAct: index of the source; timer: incarnation that set the timer; nodeStart: index in starts
+	source   int32          // sourceAct: index of the source; timer: incarnation that set the timer; nodeStart: index in starts; radio events: slot in World.air
 	tag      uint64         // timer, sourceAct; arrival: see arrivalTag
 	cause    uint64         // arrival, downlinkDone, timer: number of the event that caused it; sourceAct: its lane
 	envelope *mesh.Envelope // arrival, downlinkDone
@@ -185,6 +187,9 @@ const (
 	nodeStart                     // nodes start for the first time
 	linkReady                     // the transmitter of a link is free, and copies wait for it
 	nodeStop                      // a node stops for good
+	radioQueue                    // a delayed or repeated envelope joins the queue of a radio
+	radioSense                    // a radio's back-off ends
+	frameEnd                      // a radio frame ends
 )
 
 // New builds a world at time 0, with the first events of its nodes and sources scheduled.
@@ -224,6 +229,9 @@ func New(c Config) (*World, error) {
 	w.record()
 	if err := w.createNodes(keys); err != nil {
 		return nil, err
+	}
+	if c.Radios != nil {
+		w.createRadios(keys)
 	}
 	w.scheduleStarts()
 	w.scheduleStops()
