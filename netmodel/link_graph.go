@@ -56,6 +56,14 @@ func (t *linkTable) rank(ranking sim.Ranking) {
 	}
 }
 
+// find returns the link between two nodes, or noLink.
+func (t *linkTable) find(from, to sim.NodeID) int32 {
+	if at, ok := slices.BinarySearch(t.to[t.first[from]:t.first[from+1]], to); ok {
+		return t.first[from] + int32(at)
+	}
+	return noLink
+}
+
 // outOf returns the links that leave a node, the one that it prefers first.
 func (t *linkTable) outOf(id sim.NodeID) []int32 { return t.outgoing[t.first[id]:t.first[id+1]] }
 

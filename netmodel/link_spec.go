@@ -26,6 +26,7 @@ type LinkSpec struct {
 	Corrupt   sim.Ratio   // share of copies that arrive damaged
 	Reorder   sim.Ratio   // share of copies that skip their latency, as in netem
 	FIFO      bool        // copies arrive in the order of hand-over
+	TwoWay    bool        // routing uses the link only while the reverse link is up, as for a radio
 	Bandwidth int64       // bit/s; 0: unlimited, so no copy waits; or Stalled
 	Queue     Queue       // what may wait for the transmitter
 	Policy    QueuePolicy // which copies are dropped when the queue is full or slow

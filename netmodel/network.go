@@ -89,11 +89,12 @@ func New(seed sim.Seed, keys []string, links []LinkSpec) (*Network, error) {
 		n.links[i].updateSimple()
 	}
 	n.grid = newGrid(n)
-	mean := make([]time.Duration, len(links))
+	mean, twoWay := make([]time.Duration, len(links)), make([]bool, len(links))
 	for i := range links {
-		mean[i] = links[i].Latency.Mean()
+		mean[i], twoWay[i] = links[i].Latency.Mean(), links[i].TwoWay
 	}
 	n.routes = newRoutes(newLinkTable(n.first, n.from, n.to, mean))
+	n.routes.requireReverse(twoWay)
 	return n, nil
 }
 

@@ -47,6 +47,9 @@ func (r *routes) beginChange() {
 
 // apply updates the links in toggled.
 func (r *routes) apply() {
+	if r.twoWay != nil {
+		r.change.toggled = r.twoWay.toggle(r.change.toggled, r.links.up)
+	}
 	if len(r.change.toggled) > 0 {
 		r.toggle()
 		r.version++

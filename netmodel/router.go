@@ -3,7 +3,6 @@ package netmodel
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"meshsim/sim"
@@ -21,6 +20,7 @@ func NewRouter(keys []string, links int, link func(i int) LinkSpec) (*Router, er
 	}
 	first := make([]int32, len(keys)+1)
 	from, to, mean := make([]sim.NodeID, links), make([]sim.NodeID, links), make([]time.Duration, links)
+	twoWay := make([]bool, links)
 	var last Ends
 	for i := range links {
 		s := link(i)
@@ -37,12 +37,14 @@ func NewRouter(keys []string, links int, link func(i int) LinkSpec) (*Router, er
 		}
 		last = s.ends()
 		first[s.From+1]++
-		from[i], to[i], mean[i] = s.From, s.To, s.Latency.Mean()
+		from[i], to[i], mean[i], twoWay[i] = s.From, s.To, s.Latency.Mean(), s.TwoWay
 	}
 	for i := range keys {
 		first[i+1] += first[i]
 	}
-	return &Router{newRoutes(newLinkTable(first, from, to, mean))}, nil
+	r := newRoutes(newLinkTable(first, from, to, mean))
+	r.requireReverse(twoWay)
+	return &Router{r}, nil
 }
 
 // SetRanking decides between paths of equal cost, like Network.SetRanking.
@@ -60,12 +62,17 @@ func (r *Router) Distance(from, to sim.NodeID) (latency time.Duration, hops int,
 func (r *Router) Without(down []Ends, f func()) {
 	links := &r.routes.links
 	var taken []int32
-	for _, e := range down {
-		begin := links.first[e.From]
-		at, ok := slices.BinarySearch(links.to[begin:links.first[e.From+1]], e.To)
-		if i := begin + int32(at); ok && links.up[i] {
+	take := func(i int32) {
+		if i != noLink && links.up[i] {
 			links.up[i] = false
 			taken = append(taken, i)
+		}
+	}
+	for _, e := range down {
+		i := links.find(e.From, e.To)
+		take(i)
+		if w := r.routes.twoWay; w != nil && i != noLink && w.reverse[i] != noLink && w.needs[w.reverse[i]] == i {
+			take(w.reverse[i])
 		}
 	}
 	r.routes.version++

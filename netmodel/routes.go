@@ -28,6 +28,7 @@ type Route struct {
 type routes struct {
 	links  linkTable
 	change latestChange
+	twoWay *twoWayLinks // nil if no link needs its reverse
 
 	version  uint64    // of links: incremented at each change of up or mean
 	graph    linkGraph // of the links of version arranged
