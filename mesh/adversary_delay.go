@@ -26,6 +26,7 @@ type heldCopy struct {
 	envelope Envelope   // has its own Hops
 	from     sim.NodeID // the previous hop
 	since    clock.Time // by the node's own clock
+	signal   Signal
 }
 
 // maxHeld bounds the copies that wait; further ones are forwarded at once.
@@ -65,7 +66,7 @@ func (a *Delayer) hold(now clock.Time, in *Input, out *Outbox) {
 	a.free = a.free[:last]
 	h := &a.held[index]
 	hops := append(h.envelope.Hops[:0], in.Envelope.Hops...)
-	h.envelope, h.from, h.since = *in.Envelope, in.From, now
+	h.envelope, h.from, h.since, h.signal = *in.Envelope, in.From, now, in.Signal
 	h.envelope.Hops = hops
 	out.Wake(a.delay, a.tag|uint64(index))
 }
@@ -74,7 +75,10 @@ func (a *Delayer) hold(now clock.Time, in *Input, out *Outbox) {
 func (a *Delayer) release(now clock.Time, index int, out *Outbox) {
 	h := &a.held[index]
 	a.free = append(a.free, index)
-	if reason := a.forward(&h.envelope, h.from, out); reason == trace.NoReason {
+	a.signal = h.signal
+	reason := a.forward(&h.envelope, h.from, out)
+	a.signal = Signal{}
+	if reason == trace.NoReason {
 		act := &out.Acts[len(out.Acts)-1]
 		act.Misdeed, act.Kept = trace.Delayed, max(0, now.Sub(h.since)) // its clock may have been set back
 	} else if !h.envelope.Broadcast() {

@@ -1,6 +1,7 @@
 package mesh
 
 import (
+	"fmt"
 	"time"
 
 	"meshsim/trace"
@@ -19,6 +20,32 @@ type Air struct {
 	Delay time.Duration // until the frame first joins the queue; other frames pass it meanwhile
 }
 
+// Limits of an Air, which keep a radio's arithmetic from overflowing.
+const (
+	maxAirSlots   = 1 << 20
+	maxAirRepeats = 255
+	maxAirWait    = 365 * 24 * time.Hour
+)
+
+// Validate returns an error if a field is negative or too large.
+func (a Air) Validate() error {
+	switch {
+	case min(a.Offset, a.Window) < 0 || max(a.Offset, a.Window) > maxAirSlots:
+		return fmt.Errorf("an offset of %d and a window of %d slots; allowed: 0 … %d", a.Offset, a.Window, maxAirSlots)
+	case a.Repeats < 0 || a.Repeats > maxAirRepeats:
+		return fmt.Errorf("%d repeats; allowed: 0 … %d", a.Repeats, maxAirRepeats)
+	case min(a.Delay, a.RepeatAfter) < 0 || max(a.Delay, a.RepeatAfter) > maxAirWait:
+		return fmt.Errorf("a delay of %v and repeats after %v; allowed: 0s … %v", a.Delay, a.RepeatAfter, maxAirWait)
+	}
+	return nil
+}
+
+func (a Air) mustBeValid() {
+	if err := a.Validate(); err != nil {
+		panic("mesh: an envelope is radiated with " + err.Error())
+	}
+}
+
 // Signal describes how a radio received a frame. It is zero for a packet that came over a wire.
 type Signal struct {
 	Radio bool  // the packet came over the radio
@@ -29,8 +56,10 @@ type Signal struct {
 // Radiate sends the envelope in one unacknowledged frame to every node that hears it,
 // including the previous hop and blocked peers. It also floods the envelope over the node's
 // wires: to all wired neighbours except the previous hop and blocked peers. A node without a
-// radio does only that. As after Send, the node no longer holds the envelope.
+// radio does only that. As after Send, the node no longer holds the envelope. Radiate panics
+// if air is invalid.
 func (o *Outbox) Radiate(e *Envelope, air Air) {
+	air.mustBeValid()
 	a := o.nextAct(ActSend, e)
 	a.Air, a.AllWires = o.keepAir(air), true
 }

@@ -240,7 +240,7 @@ func (d *DistanceVector) takeRequest(c *Context, p *requestPayload, from sim.Nod
 	case d.routes[to].place >= 0 && d.routes[to].seqno >= p.seqno:
 		d.markChanged(c, to)
 	case d.isNewRequest(to, p.seqno):
-		c.SendControl(typeSeqnoRequest, p, d.adjacentExcept(from))
+		c.broadcastControl(typeSeqnoRequest, p, d.adjacentExcept(from))
 	}
 }
 
@@ -264,7 +264,7 @@ func (d *DistanceVector) requestSeqno(c *Context, to sim.NodeID) {
 	p := d.requests.take()
 	*p = requestPayload{names: d.Names, destination: to, seqno: seqno}
 	d.buf = p.computeSeal(p, d.buf)
-	c.SendControl(typeSeqnoRequest, p, d.adjacentExcept(sim.NoNode))
+	c.broadcastControl(typeSeqnoRequest, p, d.adjacentExcept(sim.NoNode))
 }
 
 // repeatRequests requests a new sequence number for every starved destination.

@@ -45,7 +45,11 @@ func (d *DistanceVector) advertise(c *Context, neighbours []sim.NodeID, include 
 		p := d.vectors.take()
 		*p = vectorPayload{names: d.Names, entries: d.entries[from:len(d.entries):len(d.entries)]}
 		d.buf = p.computeSeal(p, d.buf)
-		c.SendControl(typeDistanceVector, p, neighbours)
+		if len(neighbours) == 1 { // a radio retries a unicast frame
+			c.SendControl(typeDistanceVector, p, neighbours)
+		} else {
+			c.broadcastControl(typeDistanceVector, p, neighbours)
+		}
 	}
 }
 

@@ -131,7 +131,7 @@ func (l *LinkState) updateAdjacencies(c *Context) {
 			for _, origin := range c.rankedNodes(len(l.database)) {
 				if entry := &l.database[origin]; entry.advert != nil {
 					l.to = append(l.to[:0], link.to)
-					l.sendAdvert(c, entry, l.to)
+					c.SendControl(typeLinkState, l.agedAdvert(entry), l.to)
 				}
 			}
 		}
@@ -147,7 +147,7 @@ func (l *LinkState) advertise(c *Context) {
 	*a = advert{names: l.Names, origin: l.Self, seqno: l.seqno, links: l.adjacencies()}
 	l.advertStale, l.lastAdvertised = false, l.ticks
 	l.store(c, a, int64(l.ticks))
-	l.sendAdvert(c, &l.database[l.Self], l.adjacentExcept(sim.NoNode))
+	c.broadcastControl(typeLinkState, l.agedAdvert(&l.database[l.Self]), l.adjacentExcept(sim.NoNode))
 }
 
 // adjacencies returns what to advertise now. It returns the previous slice if nothing
@@ -177,7 +177,7 @@ func (l *LinkState) takeAdvert(c *Context, p *advertPayload, from sim.NodeID) {
 		return
 	}
 	l.store(c, a, int64(l.ticks)-age)
-	c.SendControl(typeLinkState, p, l.adjacentExcept(from))
+	c.broadcastControl(typeLinkState, p, l.adjacentExcept(from))
 }
 
 // store makes an advert the latest of its origin.
@@ -190,15 +190,15 @@ func (l *LinkState) store(c *Context, a *advert, born int64) {
 	*entry = advertEntry{a, a.seqno, born}
 }
 
-// sendAdvert sends an advert with its current age.
-func (l *LinkState) sendAdvert(c *Context, entry *advertEntry, to []sim.NodeID) {
+// agedAdvert returns the payload that carries an advert with its current age.
+func (l *LinkState) agedAdvert(entry *advertEntry) *advertPayload {
 	p := l.adverts.take()
 	*p = advertPayload{advert: entry.advert, age: time.Duration(int64(l.ticks)-entry.born) * l.Hello}
 	if l.forging && entry.advert.origin == l.Self {
 		p.advert = l.forge(entry.advert)
 	}
 	l.buf = p.computeSeal(p, l.buf)
-	c.SendControl(typeLinkState, p, to)
+	return p
 }
 
 // maxAge returns the age in ticks at which an advert is forgotten.

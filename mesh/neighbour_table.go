@@ -63,6 +63,7 @@ type neighbourTable struct {
 	settling bool         // the settle timer is set
 	heard    []sim.NodeID // as in the latest hello; payloads share it
 	payloads slab[helloPayload]
+	radiated trace.EnvelopeID // of the latest hello on the radio
 
 	listening []sim.NodeID // scratch: neighbours that are heard
 	to        []sim.NodeID // scratch: receivers of a message
@@ -177,7 +178,18 @@ func (h *neighbourTable) sendHello(c *Context, links ...neighbourLink) {
 	p := h.payloads.take()
 	*p = helloPayload{names: h.Names, seqno: h.seqno, heard: h.heard}
 	h.buf = p.computeSeal(p, h.buf)
-	c.SendControl(typeHello, p, h.to)
+	if id, radiated := c.broadcastControl(typeHello, p, h.to); radiated {
+		h.radiated = id
+	}
+}
+
+// greet sends an extra hello to a neighbour that has just appeared. On the radio it replaces a hello
+// that is still queued, because one frame answers all new neighbours.
+func (h *neighbourTable) greet(c *Context, l *neighbourLink) {
+	if h.radiated != (trace.EnvelopeID{}) && !l.down && !c.Blocked(l.to) && c.router.radio.reachesAny([]sim.NodeID{l.to}) {
+		c.Cancel(h.radiated)
+	}
+	h.sendHello(c, *l)
 }
 
 // takeHello handles a hello. A neighbour that is heard for the first time gets one at
@@ -195,7 +207,7 @@ func (h *neighbourTable) takeHello(c *Context, p *helloPayload, from sim.NodeID)
 	l.heard, l.heardAt, l.silentTicks, l.seqno = true, c.Now, 0, p.seqno
 	l.hearsUs = slices.Contains(p.heard, h.Self)
 	if isNew {
-		h.sendHello(c, *l)
+		h.greet(c, l)
 	}
 }
 
@@ -218,7 +230,7 @@ func (h *neighbourTable) updateLink(c *Context, in *Input) {
 		l.down, l.heard, l.hearsUs = true, false, false
 	case NeighbourUp:
 		l.down = false
-		h.sendHello(c, *l)
+		h.greet(c, l)
 	case LinkCost:
 		l.cost = in.Cost
 	}

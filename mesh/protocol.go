@@ -83,14 +83,20 @@ func (c *Context) SendControl(typ string, p SealedPayload, to []sim.NodeID) {
 	if len(to) == 0 {
 		return
 	}
-	e := c.out.newEnvelope()
-	*e = Envelope{Type: typ, Destination: sim.Everyone, Payload: p, Size: p.Size(), Control: true, Hops: e.Hops[:0]}
-	c.router.author.issue(e, c.Now)
-	c.router.seen.addOwn(e)
+	e := c.controlEnvelope(typ, p)
 	c.out.Send(e, to)
 	if c.router.shuffles {
 		c.router.shuffleCopies(e, c.out.Acts[len(c.out.Acts)-1].To) // the outbox's own list
 	}
+}
+
+// controlEnvelope returns a new, signed envelope that crosses a single link.
+func (c *Context) controlEnvelope(typ string, p SealedPayload) *Envelope {
+	e := c.out.newEnvelope()
+	*e = Envelope{Type: typ, Destination: sim.Everyone, Payload: p, Size: p.Size(), Control: true, Hops: e.Hops[:0]}
+	c.router.author.issue(e, c.Now)
+	c.router.seen.addOwn(e)
+	return e
 }
 
 // Send sends a message to a peer, or to everyone, over any number of hops.

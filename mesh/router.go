@@ -20,7 +20,7 @@ const MaxHopLimit = 255
 const controlHops = 1
 
 // Config configures a Router. All fields are required except Gate, Memory, Codec, Ranking,
-// SharedUplink, Carries and, without Protocols, Author.
+// SharedUplink, Carries, Radio and, without Protocols, Author.
 type Config struct {
 	Self       sim.NodeID
 	Neighbours []sim.NodeID     // in ascending order, each once, without Self; not modified
@@ -39,6 +39,7 @@ type Config struct {
 	Ranking      sim.Ranking // of the run; decides between peers that are equally good
 	SharedUplink bool        // the copies of an envelope wait for each other, so their order is a choice too
 	Carries      bool        // a store around the router detects duplicates, except those of control envelopes
+	Radio        *Radio      // nil if the node has only wires
 }
 
 // Router is the built-in node. It signs what its application submits, drops what it
@@ -67,6 +68,8 @@ type Router struct {
 	sessionsIndex uint64       // index of sessions among the protocols
 	ranking       sim.Ranking  // this node's own
 	ranked        []sim.NodeID // see Context.rankedNodes
+	radio         *Radio       // nil if the node has only wires
+	signal        Signal       // of the envelope that arrived in this step
 }
 
 // NewRouter returns the node for a configuration. The error lists everything that is
@@ -95,6 +98,7 @@ func NewRouter(c Config) (*Router, error) {
 		ranking:      c.Ranking.Of(c.Self),
 		shuffles:     c.SharedUplink && c.Ranking.Random(),
 		carries:      c.Carries,
+		radio:        c.Radio,
 	}
 	c.Memory.assign(&r.seen, c.Self, c.SeenMax)
 	protocols.ctx.router = r
@@ -125,6 +129,10 @@ func (c *Config) validate() error {
 	must(c.Identity.ID == c.Self && c.Identity.ring != nil, "the identity is not that of node %d", c.Self)
 	must(c.Keyring != nil, "no keyring")
 	must(len(c.Protocols) == 0 || c.Author != nil, "no author for the protocols")
+	if r := c.Radio; r != nil {
+		must(r.AirTime != nil, "the radio has no air time")
+		must(r.Jitter >= 0 && r.Jitter <= maxJitter*1e9, "jitter is %g; allowed: 0 … %d air times", r.Jitter.Float(), maxJitter)
+	}
 	return errors.Join(errs...)
 }
 
@@ -139,7 +147,11 @@ func (r *Router) Step(now clock.Time, in *Input, out *Outbox) {
 	case Submit:
 		r.submit(now, in.Envelope, out)
 	case Arrive:
-		r.arrive(now, in, out)
+		if in.Signal.Radio {
+			r.receiveFrame(now, in, out)
+		} else {
+			r.arrive(now, in, out)
+		}
 	case OwnTimer: // of a node around this one
 	default:
 		r.protocols.tell(now, in, out)
@@ -293,6 +305,9 @@ func (r *Router) pin(peer sim.NodeID, key *PublicKey) {
 
 // forward forwards the envelope, or returns why it can't.
 func (r *Router) forward(e *Envelope, from sim.NodeID, out *Outbox) trace.Reason {
+	if r.radio != nil && r.radiate(e, from, out) {
+		return trace.NoReason
+	}
 	to, reason := r.nextHops(e, from, out.recipientBuf(len(r.neighbours)))
 	if reason == trace.NoReason {
 		out.Send(e, to)

@@ -53,6 +53,12 @@ func (r *Routing) Next(v mesh.View, e *mesh.Envelope, from sim.NodeID, buf []sim
 	return buf
 }
 
+// Radiates implements mesh.RadiatingPolicy. A flooded unicast packet is not radiated, because only
+// the neighbours that Next chose are awaited.
+func (r *Routing) Radiates(_ mesh.View, e *mesh.Envelope, _ sim.NodeID) (mesh.Air, bool) {
+	return mesh.Air{}, e.Broadcast() && r.config.Broadcasts.Fanout == 0
+}
+
 // choose returns the candidate with the highest estimate, and the probability that the packet is
 // flooded instead.
 func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.NodeID, flood sim.Ratio) {
