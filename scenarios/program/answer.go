@@ -31,8 +31,10 @@ type answer struct {
 	Error  string              `json:"error"`
 
 	History []historyEntry `json:"history"`
+	Cancel  names          `json:"cancel"`
 
-	reason trace.Reason // of Drop
+	reason trace.Reason       // of Drop
+	cancel []trace.EnvelopeID // of Cancel
 }
 
 // sending sends an envelope: one that the program holds, by its id, or one of its own.
@@ -40,8 +42,10 @@ type sending struct {
 	To       *names  `json:"to"`
 	ID       string  `json:"id"`
 	Envelope *letter `json:"envelope"`
+	Air      *air    `json:"air"`
 
-	to []sim.NodeID // of To
+	to  []sim.NodeID // of To
+	air *mesh.Air    // of Air; nil unless To is inRange
 }
 
 // letter is an envelope of the program's own.

@@ -50,6 +50,7 @@ func (p *app) Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trace.Rea
 	p.begin("deliver", c.Now)
 	p.addName("from", from)
 	p.question = append(p.question, `,"verified":true`...) // the node below refuses all others
+	p.addSignal(c.Signal())
 	p.addEnvelope(e)
 	a := p.ask(c.Outbox(), noneHeld)
 	p.act(c, a)

@@ -56,6 +56,8 @@ type examiner struct {
 	sent     int // envelopes so far
 	last     *mesh.Envelope
 	held     map[string]bool
+	signal   mesh.Signal // of the envelopes that it delivers
+	radio    bool        // the program has radiated or cancelled an envelope
 	history  historyAudit
 	findings []Finding
 	answers  []string // one for each row of the table
@@ -165,6 +167,7 @@ func (x *examiner) again(out *mesh.Outbox, verified bool) *answer {
 	h.begin("deliver", x.now)
 	h.addName("from", 0)
 	h.question = fmt.Appendf(h.question, `,"verified":%t`, verified)
+	h.addSignal(x.signal)
 	h.addEnvelope(x.last)
 	x.held[x.last.ID.String()] = true
 	return x.note(h.ask(out, x.holds))
@@ -175,6 +178,7 @@ func (x *examiner) note(a *answer) *answer {
 	if a != nil {
 		x.host.timers.apply(a.Timers, x.host.mono, func(time.Duration, uint64) {})
 		x.history.add(a.History)
+		x.radio = x.radio || a.usesRadio()
 	}
 	return a
 }

@@ -40,6 +40,12 @@ var examination = [...]struct {
 		x.held[x.last.ID.String()] = true
 		return x.note(x.host.ask(out, x.holds))
 	}, nil},
+	{"handles a broadcast from the radio (rssi_mdb, snr_mdb)", ignoresRadio, func(x *examiner, out *mesh.Outbox) *answer {
+		x.signal = mesh.Signal{Radio: true, RSSI: -121_500, SNR: -7_480}
+		return x.deliver(out, "MESSAGE", sim.Everyone, "{}", true)
+	}, nil},
+	{"cancels nothing for an unverified copy", ignoresRadio, func(x *examiner, out *mesh.Outbox) *answer { return x.again(out, false) }, wantNoCancel},
+	{"drops a duplicate from the radio", ignoresRadio, func(x *examiner, out *mesh.Outbox) *answer { return x.again(out, true) }, wantDrop},
 	{"handles a link going down", nil, func(x *examiner, out *mesh.Outbox) *answer {
 		return x.tell(out, mesh.Input{Kind: mesh.NeighbourDown, From: 2})
 	}, nil},
@@ -71,6 +77,17 @@ var examination = [...]struct {
 
 func inModeApp(x *examiner) bool    { return x.host.App }
 func storeIsEmpty(x *examiner) bool { return x.host.env.Store.Size() == 0 }
+
+// ignoresRadio reports whether the program has shown no sign of using a radio. A program that was
+// written for wires never gets the radio's fields there, so it need not accept them.
+func ignoresRadio(x *examiner) bool { return !x.radio }
+
+func wantNoCancel(a *answer) string {
+	if len(a.cancel) > 0 {
+		return `the response has "cancel" although "verified" is false, so a tamperer could silence this node`
+	}
+	return ""
+}
 
 func wantDrop(a *answer) string {
 	if a.Drop == "" {

@@ -37,6 +37,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		if n.env.Keyring.Verify(e) {
 			n.question = append(n.question[:len(n.question)-len("false")], "true"...)
 		}
+		n.addSignal(in.Signal)
 		n.addEnvelope(e)
 		a = n.ask(out, holds)
 	case mesh.Start:
@@ -50,6 +51,9 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 	if e != nil {
 		n.settle(in, a, out)
+	}
+	for _, id := range a.cancel { // first, so that a response can replace a queued frame
+		out.Cancel(id)
 	}
 	n.sendOn(e, a, out)
 	n.sendOwn(now, a, out)
@@ -96,7 +100,7 @@ func (n *node) sendOn(e *mesh.Envelope, a *answer, out *mesh.Outbox) {
 	for i := range a.Send {
 		s := &a.Send[i]
 		if e != nil && e.ID.String() == s.ID {
-			out.Send(e, s.to)
+			s.send(e, out)
 			continue
 		}
 		held := n.kept[s.ID]
@@ -104,14 +108,13 @@ func (n *node) sendOn(e *mesh.Envelope, a *answer, out *mesh.Outbox) {
 			continue
 		}
 		delete(n.kept, s.ID)
-		to := s.to
 		for _, later := range a.Send[i+1:] {
 			if later.ID == s.ID {
-				to = append(to, later.to...)
+				s.to = append(s.to, later.to...)
 			}
 		}
-		if len(to) > 0 || held.inFlight {
-			out.Send(held.Envelope, to)
+		if len(s.to) > 0 || s.air != nil || held.inFlight {
+			s.send(held.Envelope, out)
 		}
 	}
 }
@@ -122,7 +125,7 @@ func (n *node) sendOwn(now clock.Time, a *answer, out *mesh.Outbox) {
 		if l := a.Send[i].Envelope; l != nil {
 			e := n.env.Author.Write(now, l.id, l.Type, l.destination, l.payload)
 			e.Flow, e.N = n.flowOf(l.Class)
-			out.Send(e, a.Send[i].to)
+			a.Send[i].send(e, out)
 		}
 	}
 }

@@ -24,16 +24,21 @@ func (h *Host) resolve(a *answer, holds func(id string) bool) error {
 	if err := a.Store.check(h.env.Store); err != nil {
 		return err
 	}
+	if err := h.resolveCancel(a); err != nil {
+		return err
+	}
 	for i := range a.Send {
 		s := &a.Send[i]
 		var err error
 		switch {
 		case (s.ID == "") == (s.Envelope == nil):
 			err = errors.New("sends something without id or envelope; allowed: one of them")
+		case s.Air != nil && (s.To == nil || !slices.Contains(*s.To, inRange)):
+			err = errors.New(`sends with air; allowed: in mode node, with "to": "*"`)
 		case h.App:
 			err = h.resolveApp(s)
 		default:
-			err = h.resolveNode(s, holds)
+			err = h.resolveNode(s, a.Send, holds)
 		}
 		if err == nil && s.Envelope != nil {
 			err = h.resolveLetter(s.Envelope)
@@ -98,13 +103,16 @@ func (h *Host) resolveApp(s *sending) error {
 	return nil
 }
 
-// resolveNode looks up the neighbours that an envelope is sent to.
-func (h *Host) resolveNode(s *sending, holds func(id string) bool) error {
+// resolveNode looks up the neighbours that an envelope is sent to. all is the list that s is in.
+func (h *Host) resolveNode(s *sending, all []sending, holds func(id string) bool) error {
 	if s.To == nil {
 		return errors.New("sends without to; allowed in mode node: a neighbour or a list of them")
 	}
 	if s.ID != "" && !holds(s.ID) {
 		return fmt.Errorf("sends on the envelope %q, which it does not hold", s.ID)
+	}
+	if slices.Contains(*s.To, inRange) {
+		return s.resolveAir(all)
 	}
 	for _, name := range *s.To {
 		id, known := h.set.numbers[name]

@@ -80,6 +80,8 @@ type Question struct {
 	From     string
 	Verified bool
 	Size     int64
+	RSSI     *int64 `json:"rssi_mdb"` // thousandths of a dBm; nil unless it came by radio
+	SNR      *int64 `json:"snr_mdb"`  // thousandths of a dB; likewise
 	Envelope struct {
 		ID, Type, Origin, Destination string
 		Hops                          []string
@@ -108,6 +110,7 @@ type Answer struct {
 	Drop   string             `json:"drop,omitempty"`
 	Keep   bool               `json:"keep,omitempty"`
 	Send   []Send             `json:"send,omitempty"`
+	Cancel []string           `json:"cancel,omitempty"` // ids of envelopes to remove from the radio's queue
 	Timers []Timer            `json:"timers,omitempty"`
 	Events []Event            `json:"events,omitempty"`
 	Report map[string]float64 `json:"report,omitempty"`
@@ -118,11 +121,22 @@ type Answer struct {
 	History []HistoryEntry `json:"history,omitempty"`
 }
 
-// Send forwards the envelope with the given ID, or sends a new one. Mode "node" requires To.
+// Send forwards the envelope with the given ID, or sends a new one. Mode "node" requires To:
+// neighbours, or "*" for all nodes in radio range and all wired neighbours.
 type Send struct {
 	To       []string  `json:"to,omitempty"`
 	ID       string    `json:"id,omitempty"`
 	Envelope *Envelope `json:"envelope,omitempty"`
+	Air      *Air      `json:"air,omitempty"` // only if To is "*"
+}
+
+// Air sets the timing of a frame on the radio.
+type Air struct {
+	Offset      int64 `json:"offset,omitempty"`       // slots before each carrier sense
+	Window      int64 `json:"window,omitempty"`       // plus a random 0 … Window − 1 slots
+	Repeats     int64 `json:"repeats,omitempty"`      // further transmissions
+	RepeatAfter int64 `json:"repeat_after,omitempty"` // ns after the end of each
+	Delay       int64 `json:"delay,omitempty"`        // ns until the frame joins the queue
 }
 
 // Envelope is a new message. With a class it counts in the traffic metrics.
@@ -132,6 +146,7 @@ type Envelope struct {
 	Payload     any    `json:"payload,omitempty"`
 	Size        int64  `json:"size,omitempty"` // bytes; default: the length of the payload's JSON
 	Class       string `json:"class,omitempty"`
+	ID          string `json:"id,omitempty"` // in mode "node": a UUID, to cancel it by; default: a new one
 }
 
 // Timer schedules a "timer" request. After is in ns; nil cancels the timer.

@@ -1,4 +1,5 @@
 import unittest
+from typing import Any
 
 from asked import Asked
 
@@ -28,6 +29,20 @@ class Recorder(Node):
         print("bye")
 
 run(Recorder)
+"""
+
+RELAY = """
+from meshnode import Air, Node, run
+
+class Relay(Node):
+    def on_message(self, m):
+        air = Air(-m.rssi_mdb // 1000, m.snr_mdb // 1000, delay=0.5)
+        self.forward(m, "*", air)
+
+    def on_duplicate(self, m):
+        self.cancel(m.id)
+
+run(Relay)
 """
 
 
@@ -131,6 +146,30 @@ class MeshnodeTest(unittest.TestCase):
         }.items():
             answer = p.ask("tell", message=code)
             self.assertEqual(answer["send"][0]["to"], send)
+        p.stop()
+
+    def test_radio(self) -> None:
+        p = Asked(RELAY, mode="node")
+
+        def hear(id: str, origin: str = "a", verified: bool = True) -> Any:
+            return p.ask(
+                "deliver", size=2, verified=verified,
+                rssi_mdb=-120000, snr_mdb=3000, envelope={
+                    "id": id, "type": "X", "origin": origin, "hops": [],
+                    "destination": "*", "payload": {}, "created_at": "",
+                },
+            )
+
+        self.assertEqual(hear("1"), {"send": [{
+            "id": "1", "to": ["*"], "air": {
+                "offset": 120, "window": 3, "repeats": 0,
+                "repeat_after": 0, "delay": 500000000,
+            },
+        }]})
+        self.assertEqual(hear("1", verified=False), {"drop": "bad_signature"})
+        self.assertEqual(hear("1"), {"drop": "duplicate", "cancel": ["1"]})
+        own = hear("2", origin="b")
+        self.assertEqual(own, {"drop": "duplicate", "cancel": ["2"]})
         p.stop()
 
 
