@@ -86,9 +86,6 @@ func (c *Context) broadcastControl(typ string, p SealedPayload, to []sim.NodeID)
 	return send.Envelope.ID, true
 }
 
-// HasRadio reports whether the node has a radio. Relay must not be used for such a node.
-func (r *Router) HasRadio() bool { return r.radio != nil }
-
 // receiveFrame is arrive for a copy that came over the radio.
 func (r *Router) receiveFrame(now clock.Time, in *Input, out *Outbox) {
 	e := in.Envelope

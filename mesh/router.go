@@ -212,7 +212,7 @@ func (r *Router) arrive(now clock.Time, in *Input, out *Outbox) {
 
 // Relay is Step for the arrival of a unicast envelope for another node, which is most of what
 // nodes do, and needs no outbox. It appends the neighbours that get it to buf, or returns why it
-// is dropped.
+// is dropped. It must not be used for a node with a radio.
 func (r *Router) Relay(now clock.Time, e *Envelope, from sim.NodeID, buf []sim.NodeID) ([]sim.NodeID, trace.Reason) {
 	if reason := r.admit(now, e, from); reason != trace.NoReason {
 		return nil, reason

@@ -224,7 +224,7 @@ func linkSpec(l *topology.MeshLink, latency netmodel.Latency) netmodel.LinkSpec 
 		From: l.From, To: l.To, Latency: latency,
 		Loss: l.Loss, BurstLoss: netmodel.GilbertElliott(l.BurstLoss), Corrupt: l.Corrupt, Duplicate: l.Duplicate, Reorder: l.Reorder,
 		FIFO: l.FIFO, Bandwidth: int64(l.Bandwidth), Queue: queueSpec(l.Queue), MTU: l.MTU, Header: l.Header,
-		Policy: policies[l.QueuePolicy],
+		Policy: policies[l.QueuePolicy], TwoWay: l.Radio,
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 // clock doesn't change a route.
 func (b *Builder) planner(env world.NodeEnv) dtn.Planner {
 	if b.plan == nil {
-		b.plan = b.Mesh.Plan(func(l *topology.MeshLink) time.Duration {
+		b.plan = b.Mesh.TwoWayPlan(func(l *topology.MeshLink) time.Duration {
 			latency, _ := b.Mesh.LatencyModel(l) // the links are built already
 			return latency.Mean()
 		}, b.ranking)

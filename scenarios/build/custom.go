@@ -38,7 +38,7 @@ func (b *Builder) readCustom(c *world.Config) {
 
 // node creates a node: the user's own, if Options.NewNode returns one, or the built-in one.
 func (b *Builder) node(env world.NodeEnv) (mesh.Node, error) {
-	env.Params = b.paramsOf(env.Self)
+	env.Params, env.Radio = b.paramsOf(env.Self), b.radioOf(env)
 	if node := b.programNode(env); node != nil {
 		return node, nil
 	}

@@ -44,7 +44,7 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	running = append(running, further...)
 	carrier, carries := policy.(*dtn.Carrier)
 	node, err := mesh.NewRouter(mesh.Config{
-		Gate: parts.gate, Carries: carries,
+		Gate: parts.gate, Carries: carries, Radio: env.Radio,
 		Self: env.Self, Neighbours: env.Neighbours, Registry: registry, Policy: policy, Protocols: running, Author: env.Author,
 		MaxHops: int(r.MaxHops), SeenMax: int(r.SeenMax), Memory: env.Memory, Identity: env.Identity, Keyring: env.Keyring,
 		Codec: b.wire, Ranking: b.ranking, SharedUplink: b.Mesh.Nodes[env.Self].Uplink.Bandwidth > 0,
@@ -81,15 +81,14 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 	case "direct":
 		return single(mesh.Direct())
 	case "flood":
-		if flood.Fanout == 0 {
-			return mesh.Flood{}, nil // one value for all nodes
-		}
-		return flood, nil
+		return b.flooding(env, flood), nil
+	case "managed_flood":
+		return b.managedFlood(env), nil
 	case "gossip":
 		if flood.Fanout == 0 {
 			flood.Fanout = gossipFanout
 		}
-		return flood, nil
+		return b.flooding(env, flood), nil
 	case "shortest_path":
 		if b.shortest == nil || flood.Fanout > 0 { // otherwise it is the same for all nodes
 			b.shortest = mesh.ShortestPath(env.Oracle)

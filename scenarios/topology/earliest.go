@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"meshsim/netmodel/earliest"
@@ -9,6 +11,51 @@ import (
 
 // Plan indexes the links and their contacts for searches of paths in time.
 func (m *Mesh) Plan(latency func(*MeshLink) time.Duration, ranking sim.Ranking) *earliest.Plan {
+	return earliest.NewPlan(len(m.Nodes), m.plannedLinks(latency), ranking)
+}
+
+// TwoWayPlan is Plan with radio links that are up only while their reverse links are up too.
+func (m *Mesh) TwoWayPlan(latency func(*MeshLink) time.Duration, ranking sim.Ranking) *earliest.Plan {
+	all := m.plannedLinks(latency)
+	usable := make([]earliest.Link, 0, len(all))
+	for i, l := range all {
+		if m.Links[i].Radio {
+			back, ok := slices.BinarySearchFunc(all, l, func(a, l earliest.Link) int {
+				return cmp.Or(cmp.Compare(a.From, l.To), cmp.Compare(a.To, l.From))
+			})
+			if ok {
+				l.Contacts, ok = commonContacts(l.Contacts, all[back].Contacts)
+			}
+			if !ok {
+				continue
+			}
+		}
+		usable = append(usable, l)
+	}
+	return earliest.NewPlan(len(m.Nodes), usable, ranking)
+}
+
+// commonContacts returns the intervals in which two links are both up, and whether there are any.
+// A link without contacts is always up.
+func commonContacts(a, b []earliest.Contact) (common []earliest.Contact, ok bool) {
+	if len(a) == 0 || len(b) == 0 {
+		return slices.Concat(a, b), true
+	}
+	for len(a) > 0 && len(b) > 0 {
+		if start, end := max(a[0].Start, b[0].Start), min(a[0].End, b[0].End); start < end {
+			common = append(common, earliest.Contact{Start: start, End: end})
+		}
+		if a[0].End < b[0].End {
+			a = a[1:]
+		} else {
+			b = b[1:]
+		}
+	}
+	return common, len(common) > 0
+}
+
+// plannedLinks returns the links of the mesh, in the same order, with their contacts.
+func (m *Mesh) plannedLinks(latency func(*MeshLink) time.Duration) []earliest.Link {
 	links, contacts := make([]earliest.Link, len(m.Links)), m.Contacts
 	for i := range m.Links {
 		l := &m.Links[i]
@@ -17,5 +64,5 @@ func (m *Mesh) Plan(latency func(*MeshLink) time.Duration, ranking sim.Ranking) 
 			links[i].Contacts = append(links[i].Contacts, earliest.Contact{Start: contacts[0].Start, End: contacts[0].End})
 		}
 	}
-	return earliest.NewPlan(len(m.Nodes), links, ranking)
+	return links
 }

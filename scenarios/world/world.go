@@ -85,6 +85,7 @@ type NodeEnv struct {
 
 	Store  *mesh.Store // the node's disk; survives every crash except one that loses the identity
 	Params Params      // from the scenario
+	Radio  *mesh.Radio // nil if the node has only wires
 
 	Now func() clock.Time // true time, which only programs may know: their monotonic clock follows it
 	// Monotonic returns the node's clock without the jumps that skews cause. It drifts with that clock.
