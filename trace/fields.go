@@ -240,5 +240,9 @@ func (p *Payload) SetRSSI(level int32) {
 // ByRadio reports whether the event is a transmission on a radio link.
 func (e *Event) ByRadio() bool { return e.Kind == EnvelopeTransmitted && e.RSSI != 0 }
 
+// LeavesLink reports whether the event is a failed try whose packet returns to its sender's radio
+// for another one. It takes the place of an envelope_dropped.
+func (e *Event) LeavesLink() bool { return e.Kind == RadioMissed && e.Copies > 0 }
+
 func hasFlow(p *Payload) bool    { return p.Flow.Name != "" }
 func wasDelayed(p *Payload) bool { return p.Misdeed == Delayed }

@@ -134,7 +134,7 @@ func (r *Radios) Emit(e *Event) {
 	case RadioFrame:
 		r.onFrame(e)
 	case RadioMissed:
-		if e.Copies > 0 { // otherwise a drop follows, or the frame carried no copy
+		if e.LeavesLink() { // otherwise a drop follows, or the frame carried no copy
 			r.countLoss(e)
 		}
 	}
@@ -167,7 +167,7 @@ func (r *Radios) onFrame(e *Event) {
 		delete(r.queued, e.Cause)
 		r.waits.open.remove(q.since)
 		if e.T >= r.from {
-			r.waits.finished.Add(int64(e.Start - q.since))
+			r.waits.finished.Add(int64(max(e.Start-q.since, 0)))
 		}
 	}
 	switch {

@@ -46,7 +46,7 @@ func (n *radioNode) spend(frame Interval) time.Duration {
 	n.lastHour = append(n.lastHour, frame)
 	n.used += frame.End.Sub(frame.Start)
 	since := frame.End - clock.Time(time.Hour)
-	for n.lastHour[0].End <= since {
+	for len(n.lastHour) > 1 && n.lastHour[0].End <= since {
 		n.used -= n.lastHour[0].End.Sub(n.lastHour[0].Start)
 		n.lastHour = n.lastHour[1:]
 	}

@@ -35,6 +35,8 @@ var metricExplainers = []struct {
 	{"traffic sessions.fairness", ofTraffic((*failureExplainer).undelivered)},
 	{"store.peak store.peak_bytes", (*failureExplainer).storePeak},
 	{"store", (*failureExplainer).storeCounts},
+	{"radio.collision_ratio", (*failureExplainer).collisions},
+	{"radio", (*failureExplainer).channelLoad},
 	{"drops copies.dropped control.drops", (*failureExplainer).drops},
 	{"copies links control data control_bytes", (*failureExplainer).volume},
 	{"trust.distrust_ns claims.decision_ns memory.sync_latency_ns", (*failureExplainer).protocolTimes},

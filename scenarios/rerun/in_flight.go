@@ -28,7 +28,8 @@ func (o *InFlight) Emit(e *trace.Event) {
 	if e.Seq == 0 || o.until > 0 && e.Seq > o.until {
 		return
 	}
-	if o.stores.Apply(e); !e.Kind.OfEnvelope() {
+	onRadio := (e.Kind == trace.RadioFrame || e.Kind == trace.RadioMissed) && e.Copies > 0 && len(e.Path) > 0
+	if o.stores.Apply(e); !e.Kind.OfEnvelope() && !onRadio {
 		return
 	}
 	last := len(e.Path) - 1
@@ -52,6 +53,12 @@ func (o *InFlight) Emit(e *trace.Event) {
 			o.end(o.copyName(e, e.Path[:last], trace.HandOver))
 		}
 		o.begin(arrived, e, 1)
+	case trace.RadioFrame:
+		o.end(handed)
+		o.begin(handed, e, int(e.Copies))
+	case trace.RadioMissed:
+		o.end(arrived)
+		o.begin(o.copyName(e, e.Path[:last], trace.HandOver), e, 1)
 	case trace.EnvelopeDelivered:
 		o.end(arrived)
 	case trace.EnvelopeDropped:

@@ -106,7 +106,7 @@ type tracedState struct {
 	header    *trace.Header
 	until     clock.Time
 	observers trace.Observers
-	stores    *trace.Stores // nil if there are none
+	monitors  []trace.Sink // of stores and radios, which have metrics of their own
 	digest    *trace.Digest
 	complete  bool       // no event is missing so far, which metrics and digest depend on
 	seq       uint64     // of the latest event that was counted
@@ -137,7 +137,10 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 		},
 	}
 	if metrics.Stores != nil {
-		s.stores = trace.NewStores(s.observers.Metrics, h.Names)
+		s.monitors = append(s.monitors, trace.NewStores(s.observers.Metrics, h.Names))
+	}
+	if metrics.Radio != nil {
+		s.monitors = append(s.monitors, trace.NewRadios(s.observers.Metrics, h.Names))
 	}
 	return s
 }
@@ -151,8 +154,9 @@ func (s *tracedState) Emit(e *trace.Event) {
 	s.complete, s.seq = s.complete && usable && e.Seq == s.seq+1, e.Seq
 	if peers := s.observers.Metrics.Peers(); s.complete {
 		s.digest.Emit(e)
-		if s.observers.Emit(e); s.stores != nil {
-			s.stores.Emit(e)
+		s.observers.Emit(e)
+		for _, m := range s.monitors {
+			m.Emit(e)
 		}
 	} else if usable && peers.Reads(e.Kind) {
 		peers.Emit(e)
@@ -223,6 +227,9 @@ func (s *tracedState) snapshot(nodes []sim.NodeID) *scenarios.Snapshot {
 		m.Events, m.Digest, m.Metrics = s.seq, s.digest.Sum(), s.observers.Metrics.Summary()
 		m.Metrics.Links.Bytes, m.Metrics.Control.Bytes, m.Metrics.Data.Bytes = 0, 0, 0 // events do not tell the headers that links add
 		clear(m.Metrics.ControlBytes)
+		if m.Metrics.Radio != nil { // nor who overhears a frame
+			m.Missing = append(m.Missing, "metrics.radio.busy")
+		}
 	} else {
 		m.Missing = append(m.Missing, "events", "digest", "metrics")
 	}

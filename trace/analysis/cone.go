@@ -59,7 +59,7 @@ func transmissions(events []trace.Event) []transmission {
 		switch e := &events[i]; {
 		case e.Kind == trace.EnvelopeTransmitted, e.Kind == trace.TransmissionRescheduled:
 			all = append(all, transmission{e.T, e.Arrive, e.Node, e.Peer})
-		case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.Reason == trace.NodeIsDown: // the receiver may miss it from now on
+		case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.Reason == trace.NodeIsDown && e.Peer >= 0: // the receiver may miss it from now on
 			all = append(all, transmission{e.T, e.T, e.Node, e.Peer})
 		}
 	}

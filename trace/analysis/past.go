@@ -52,7 +52,7 @@ func NewCausality(nodes int) *Causality {
 // ofNode reports whether an event is part of a step of its node.
 func ofNode(e *trace.Event) bool {
 	switch e.Kind {
-	case trace.EnvelopeTransmitted, trace.TransmissionRescheduled:
+	case trace.EnvelopeTransmitted, trace.TransmissionRescheduled, trace.RadioFrame, trace.RadioMissed:
 		return false
 	case trace.EnvelopeDropped:
 		return e.Layer != trace.Wire && e.Reason != trace.NodeIsDown
@@ -61,7 +61,7 @@ func ofNode(e *trace.Event) bool {
 }
 
 func movesPacket(e *trace.Event) bool {
-	return e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent || e.Kind == trace.StorePut
+	return e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent || e.Kind == trace.StorePut || e.Kind == trace.RadioFrame || e.Kind == trace.RadioMissed
 }
 
 // Emit implements trace.Sink.

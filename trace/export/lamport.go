@@ -78,6 +78,9 @@ func (l *lamport) Emit(e *trace.Event) {
 		l.arrows = append(l.arrows, arrow{id: e.ID, from: at, to: -1, receiver: e.Peer, control: e.Flow.Name == ""})
 		return
 	}
+	if i, sent := l.sentBy[e.Cause+1]; sent && e.LeavesLink() { // the transmission directly follows its frame
+		l.arrows[i].lost, s.drops = true, true
+	}
 	if i, sent := l.sentBy[e.Cause]; sent && l.arrows[i].endsIn(e) {
 		a := &l.arrows[i]
 		if a.lost = l.steps[a.from].node == e.Node; !a.lost {
@@ -105,6 +108,12 @@ func (l *lamport) words(e *trace.Event) string {
 	names := l.run.Header.Names
 	peer := nameOf(names, e.Peer)
 	if !e.Kind.OfEnvelope() {
+		if e.Kind == trace.RadioFrame && e.Ack {
+			return "acknowledges to " + peer
+		}
+		if e.Kind == trace.RadioFrame {
+			return fmt.Sprintf("frame to %s for %v", peer, e.Arrive.Sub(e.Start))
+		}
 		if e.Kind == trace.LinkUp || e.Kind == trace.LinkDown {
 			return trace.Words(names, e) + " to " + peer
 		}

@@ -112,6 +112,12 @@ func (p *pcapng) Emit(e *trace.Event) {
 		if e.Copy != 0 {
 			comment = "DUPLICATE made by the link"
 		}
+	case e.Kind == trace.RadioFrame && e.Ack, e.Kind == trace.RadioMissed: // other frames appear as their packets
+		frame := *e
+		if direction, frame.Type = outbound, "RADIO"; e.Kind == trace.RadioMissed {
+			comment = "MISSED " + e.Reason.String()
+		}
+		e = &frame
 	case stored:
 		arrival := *e
 		arrival.Peer, arrival.Type = sent.from, sent.messageType

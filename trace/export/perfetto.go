@@ -37,6 +37,7 @@ type perfetto struct {
 // timeline is what is known of a node.
 type timeline struct {
 	track    uint64 // 0: it has none yet
+	radio    uint64 // track of its frames; 0 if it has none yet
 	lanes    []lane
 	waiting  []clock.Time // copies in its links' queues, by when they leave: soonest first
 	stored   int64        // messages in its store
@@ -110,6 +111,11 @@ func (p *perfetto) Emit(e *trace.Event) {
 			p.transmitted(e)
 		}
 		return
+	case trace.RadioFrame:
+		if p.started && e.Node >= 0 {
+			p.frame(e)
+		}
+		return
 	case trace.FaultBegin, trace.FaultEnd:
 		p.fault(e)
 		return
@@ -155,13 +161,33 @@ func (p *perfetto) start() {
 // happened writes an event as a mark on its node's track.
 func (p *perfetto) happened(e *trace.Event) {
 	p.packets.event(e.T, typeInstant, p.at(e.Node).track, e.Kind.String(), p.notesOf(e))
-	if e.Kind.OfEnvelope() || e.Kind == trace.StorePut {
+	if e.Kind.OfEnvelope() || e.Kind == trace.StorePut || e.Kind == trace.RadioMissed {
 		p.packets.link(e.Seq, e.Cause)
 	}
 }
 
-// transmitted writes a copy as a slice, from when the link sends it until it arrives.
+// frame writes a radio frame as a slice, for as long as it is on the air.
+func (p *perfetto) frame(e *trace.Event) {
+	n := p.at(e.Node)
+	if n.radio == 0 {
+		n.radio = p.newTrack()
+		p.packets.track(n.radio, n.track, "radio")
+	}
+	what := "frame to "
+	if e.Ack {
+		what = "ack to "
+	}
+	p.packets.event(e.Start, typeBegin, n.radio, what+nameOf(p.names, e.Peer), p.notesOf(e))
+	p.packets.link(e.Seq, e.Cause)
+	p.packets.event(e.Arrive, typeEnd, n.radio, "", nil)
+}
+
+// transmitted writes a copy as a slice, from when the link sends it until it arrives. The copies
+// of a radio frame share the frame's slice.
 func (p *perfetto) transmitted(e *trace.Event) {
+	if e.ByRadio() && p.packets.alias(e.Seq, e.Cause) {
+		return
+	}
 	n := p.at(e.Node)
 	i := slices.IndexFunc(n.lanes, func(l lane) bool { return l.free <= e.Start })
 	if i < 0 && len(n.lanes) == mostLanes || e.Arrive == clock.Never {
@@ -178,7 +204,9 @@ func (p *perfetto) transmitted(e *trace.Event) {
 	p.packets.event(e.Start, typeBegin, n.lanes[i].track, name, p.notesOf(e))
 	p.packets.link(e.Seq, e.Cause)
 	p.packets.event(n.lanes[i].free, typeEnd, n.lanes[i].track, "", nil)
-	p.queue(e)
+	if !e.ByRadio() {
+		p.queue(e)
+	}
 }
 
 // queue counts a copy that waits for its link, and those that have left since.
@@ -271,7 +299,7 @@ func (p *perfetto) notesOf(e *trace.Event) [][2]string {
 	if e.Cause != 0 {
 		notes = append(notes, [2]string{"cause", strconv.FormatUint(e.Cause, 10)})
 	}
-	if e.Kind.OfMessage() {
+	if e.Kind.OfMessage() || e.Kind == trace.RadioFrame || e.Kind == trace.RadioMissed {
 		notes = append(notes, [2]string{"id", e.ID.String()})
 	}
 	return notes

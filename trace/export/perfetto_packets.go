@@ -72,7 +72,8 @@ type packets struct {
 // heldPacket is a packet with one message, to which fields can still be added.
 type heldPacket struct {
 	t       clock.Time
-	seq     uint64 // its key in bySeq, if any
+	seq     uint64   // its key in bySeq, if any
+	aliases []uint64 // its further keys
 	field   int
 	message protobuf
 }
@@ -89,6 +90,9 @@ func (p *packets) flush(keep int) {
 		h := p.held[0]
 		p.held[0] = nil
 		delete(p.bySeq, h.seq)
+		for _, seq := range h.aliases {
+			delete(p.bySeq, seq)
+		}
 		p.packet = p.packet[:0]
 		p.packet.number(packetTimestamp, uint64(h.t))
 		p.packet.number(packetSequence, 1)
@@ -111,6 +115,16 @@ func (p *packets) link(seq, cause uint64) {
 		effect.message.fixed(eventFlow, seq)
 	}
 	effect.seq, p.bySeq[seq] = seq, effect
+}
+
+// alias makes the arrows of event seq start from the packet of its cause, and reports whether that
+// is still held.
+func (p *packets) alias(seq, cause uint64) bool {
+	h := p.bySeq[cause]
+	if h != nil {
+		h.aliases, p.bySeq[seq] = append(h.aliases, seq), h
+	}
+	return h != nil
 }
 
 // process describes a process and its track.

@@ -30,6 +30,7 @@ var Tables = []Table{
 	secondsTable,
 	deliveriesTable,
 	positionsTable,
+	radiosTable,
 }
 
 // Column is a column of a table.

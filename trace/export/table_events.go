@@ -11,7 +11,10 @@ var eventsTable = Table{Name: "events", Doc: "an event of the trace", Columns: e
 
 // eventColumns begin with what every event has. Those of the payloads follow from the
 // table of kinds: fields of one key share a column.
-var eventColumns = slices.Concat(columns(envelopeColumns), payloadColumns, columns(lastColumns))
+var eventColumns = slices.Concat(columns(envelopeColumns), payloadColumns)
+
+// addedColumns follow "because" in this order, since programs may read columns by position.
+var addedColumns = []string{"used", "rssi_mdb", "end_ns", "try", "senses", "ack"}
 
 // eventRow is an event with what it takes to write it down.
 type eventRow struct {
@@ -29,31 +32,45 @@ var envelopeColumns = []column[eventRow]{
 	{Column{"cause", Integer, "seq of the event that triggered this one; 0 if none"}, func(r *eventRow) cell { return integer(r.Cause) }},
 }
 
-var lastColumns = []column[eventRow]{
+var becauseColumn = []column[eventRow]{
 	{Column{"because", Integers, "seq of other events that contributed to this one"}, func(r *eventRow) cell {
 		return cell{integers: r.Because, null: len(r.Because) == 0}
 	}},
 }
 
-// payloadColumns are a column for each key that a payload can have, and payloadCells say
-// by kind which fields go where.
-var payloadColumns, payloadCells = func() (all []Column, cells [][]payloadCell) {
-	cells = make([][]payloadCell, len(trace.Kinds())+1)
+// payloadColumns are a column for each key that a payload can have, and one for "because".
+var payloadColumns = func() (all []Column) {
 	for _, k := range trace.Kinds() {
 		for _, f := range k.Fields() {
 			name := columnOf(f)
-			i := slices.IndexFunc(all, func(c Column) bool { return c.Name == name })
-			if i < 0 {
-				i = len(all)
+			if i := columnIndex(all, name); i < 0 {
 				all = append(all, Column{name, typeOf(f), f.Doc()})
 			} else if !strings.Contains(all[i].Doc, f.Doc()) {
 				all[i].Doc += "; " + f.Doc()
 			}
-			cells[k] = append(cells[k], payloadCell{len(envelopeColumns) + i, f, f.Type()})
 		}
 	}
-	return all, cells
+	all = append(all, becauseColumn[0].Column)
+	slices.SortStableFunc(all, func(a, b Column) int { return slices.Index(addedColumns, a.Name) - slices.Index(addedColumns, b.Name) })
+	return all
 }()
+
+// payloadCells say by kind which fields go where.
+var payloadCells = func() [][]payloadCell {
+	cells := make([][]payloadCell, len(trace.Kinds())+1)
+	for _, k := range trace.Kinds() {
+		for _, f := range k.Fields() {
+			cells[k] = append(cells[k], payloadCell{columnIndex(eventColumns, columnOf(f)), f, f.Type()})
+		}
+	}
+	return cells
+}()
+
+var becauseIndex = columnIndex(eventColumns, "because")
+
+func columnIndex(all []Column, name string) int {
+	return slices.IndexFunc(all, func(c Column) bool { return c.Name == name })
+}
 
 // columnOf returns the name of the column for a field, which may not be that of another
 // column: the event_type in the payload of a program's event.
@@ -125,7 +142,7 @@ func (t *events) Emit(e *trace.Event) {
 		p := &payloadCells[e.Kind][i]
 		t.out.cell(p.column, t.row.payload(p))
 	}
-	writeCells(t.out, len(eventColumns)-len(lastColumns), lastColumns, &t.row)
+	writeCells(t.out, becauseIndex, becauseColumn, &t.row)
 	t.out.endRow()
 }
 

@@ -20,8 +20,8 @@ var linkColumns = []column[linkRow]{
 	{Column{"peer", Text, "receiving node"}, func(l *linkRow) cell { return text(l.peer) }},
 	{Column{"transmissions", Integer, "packets accepted"}, func(l *linkRow) cell { return integer(l.transmissions) }},
 	{Column{"bytes", Integer, "bytes accepted, without headers (the metric `links.bytes` includes headers)"}, func(l *linkRow) cell { return integer(l.bytes) }},
-	{Column{"dropped", Integer, "packets that the link dropped or refused"}, func(l *linkRow) cell { return integer(l.dropped) }},
-	{Column{"wait_mean_ns", Integer, "mean queueing delay before transmission, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.wait) }},
+	{Column{"dropped", Integer, "packets that the link dropped or refused; on a radio link, each failed try counts"}, func(l *linkRow) cell { return integer(l.dropped) }},
+	{Column{"wait_mean_ns", Integer, "mean queueing delay before transmission, ns, rounded down; empty for a radio link"}, func(l *linkRow) cell { return meanOf(&l.wait) }},
 	{Column{"wait_max_ns", Integer, "maximum queueing delay, ns"}, func(l *linkRow) cell { return maxOf(&l.wait) }},
 	{Column{"transit_mean_ns", Integer, "mean time from the start of transmission to arrival, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.transit) }},
 	{Column{"transit_max_ns", Integer, "maximum time from the start of transmission to arrival, ns"}, func(l *linkRow) cell { return maxOf(&l.transit) }},
@@ -48,7 +48,7 @@ func openLinks(r *Run, out rowWriter) rows {
 }
 
 func (t *links) Emit(e *trace.Event) {
-	if !t.cut.has(e) {
+	if !t.cut.has(e) || e.Peer == sim.Everyone { // a frame for all that is dropped from the queue belongs to no link
 		return
 	}
 	switch {
@@ -57,12 +57,14 @@ func (t *links) Emit(e *trace.Event) {
 		l.transmissions++
 		l.bytes += e.Size
 		if e.Arrive != clock.Never { // otherwise the link is stalled, and the times are not known yet
-			l.wait.Add(e.Start.Sub(e.T))
+			if !e.ByRadio() { // a radio's packets wait before they have a link
+				l.wait.Add(e.Start.Sub(e.T))
+			}
 			l.transit.Add(e.Arrive.Sub(e.Start))
 		}
 	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.ByReceiver():
 		t.link(e.Peer, e.Node).dropped++
-	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire:
+	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire, e.LeavesLink():
 		t.link(e.Node, e.Peer).dropped++
 	case e.Kind == trace.LinkDown:
 		t.link(e.Node, e.Peer).downs++

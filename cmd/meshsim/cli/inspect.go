@@ -127,6 +127,7 @@ func (p *printer) totals(m *scenarios.Snapshot) {
 	p.drops(&m.Metrics)
 	p.sessions(&m.Metrics.Sessions)
 	p.stores(m.Metrics.Store)
+	p.radio(m.Metrics.Radio)
 	p.peers(&m.Metrics)
 }
 

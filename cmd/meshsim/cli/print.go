@@ -58,6 +58,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		}
 		p.trafficParts(&r.Metrics.Traffic)
 		p.nodeCounts(p.nodes)
+		p.radios(r.Metrics.Radio)
 		p.links(r.Metrics.Links.By)
 		p.checkpoints(r.Checkpoints)
 		if crash := r.HostFailure; crash != nil && crash.Stack != nil {

@@ -34,6 +34,7 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 	for _, f := range r.Faults {
 		p.fault(&f, r.SimNS)
 	}
+	p.radio(m.Radio)
 	p.network(m, r.HostBytes, verbose)
 	if p.scenario != nil {
 		p.assumptions(p.scenario, r.Code)

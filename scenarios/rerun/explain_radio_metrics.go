@@ -1,0 +1,65 @@
+package rerun
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/internal/human"
+	"meshsim/scenarios/expect"
+	"meshsim/trace"
+)
+
+// busiestRadios is the number of nodes that an explanation of the channel's load lists.
+const busiestRadios = 5
+
+// channelLoad explains a radio metric by the nodes that send most, or whose channel is busiest.
+func (q *failureExplainer) channelLoad(r expect.Read, at clock.Time) error {
+	var metrics *trace.Metrics
+	if err := q.watch(at, func(m *trace.Metrics) { metrics = m }, func(*trace.Event) {}); err != nil {
+		return err
+	}
+	by, sum := metrics.RadioDetails(), metrics.Summary().Radio
+	if sum == nil {
+		q.addAnswer("no node has a radio")
+		return nil
+	}
+	load, which := func(node string) int64 { return by[node].TxNS }, "the nodes that sent longest"
+	if strings.HasPrefix(r.Metric, "radio.busy") || strings.HasPrefix(r.Metric, "radio.wait_ns") {
+		load, which = func(node string) int64 { return by[node].TxNS + by[node].RxNS }, "the nodes with the busiest channel"
+	}
+	nodes := slices.SortedFunc(maps.Keys(by), func(a, b string) int { return cmp.Or(cmp.Compare(load(b), load(a)), cmp.Compare(a, b)) })
+	q.addAnswer("%s (%d retried or repeated) and %s; %s:", human.PlainPlural(sum.Frames, "frame", "frames"), sum.Retries,
+		human.PlainPlural(sum.Acks, "acknowledgement", "acknowledgements"), which)
+	for _, node := range nodes[:min(len(nodes), busiestRadios)] {
+		n := by[node]
+		q.addAnswer("  %s: %s, sending for %v, hearing others for %v", node, human.PlainPlural(n.Frames, "frame", "frames"), time.Duration(n.TxNS), time.Duration(n.RxNS))
+	}
+	return nil
+}
+
+// collisions explains radio.collision_ratio by the receivers at which packets collided.
+func (q *failureExplainer) collisions(_ expect.Read, at clock.Time) error {
+	groups, warmUp := newDropGroups(), clock.Time(q.run.Scenario.Measure.Warmup)
+	collided := func(e *trace.Event) bool {
+		return e.Reason == trace.Collision && (e.Kind == trace.EnvelopeDropped || e.LeavesLink()) && e.T >= warmUp && e.T <= at
+	}
+	err := q.watch(at, func(*trace.Metrics) {}, func(e *trace.Event) {
+		if collided(e) {
+			groups.count("at "+q.run.Names[e.Peer], 1, e.ID)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	if groups.total == 0 {
+		q.addAnswer("no packet collided")
+		return nil
+	}
+	q.addAnswer("%s collided:", human.PlainPlural(groups.total, "packet", "packets"))
+	q.Answer = append(q.Answer, groups.lines("  ")...)
+	return q.history("collisions", collided)
+}
