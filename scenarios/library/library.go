@@ -28,6 +28,9 @@ var Groups = []Group{
 	{"delay-tolerant networks", "moving nodes, store-carry-forward", []string{
 		"village-bus", "moon-rovers", "forty-walkers",
 	}},
+	{"radios", "a shared channel: LoRa and IEEE 802.15.4", []string{
+		"hidden-terminal", "lora-town", "sensor-handshake",
+	}},
 	{"links and queues", "loss, latency, bandwidth, queues", []string{
 		"burst-loss", "long-tail", "bottleneck", "shared-uplink", "standing-queue", "stalled-link",
 	}},
