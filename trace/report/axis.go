@@ -9,7 +9,7 @@ import (
 // mostSteps bounds the steps that the time axis is cut into, whatever its length.
 const mostSteps = 120
 
-// axis cuts the time of a run into steps of 1, 2 or 5 · 10ⁿ ns.
+// axis cuts the time of a run into steps of a round length.
 type axis struct {
 	end  time.Duration
 	step time.Duration
@@ -18,7 +18,7 @@ type axis struct {
 
 func newAxis(end time.Duration) axis {
 	end = max(end, 1)
-	a := axis{end: end, step: time.Duration(roundUp(int64(end+mostSteps-1) / mostSteps))}
+	a := axis{end: end, step: roundTime((end + mostSteps - 1) / mostSteps)}
 	a.n = int((end + a.step - 1) / a.step)
 	return a
 }
@@ -45,6 +45,28 @@ func roundUp(v int64) int64 {
 			}
 		}
 	}
+}
+
+const day = 24 * time.Hour
+
+// roundTime is the least round time that is not below d. Above 20 s, it follows the clock's units.
+func roundTime(d time.Duration) time.Duration {
+	const m, h = time.Minute, time.Hour
+	if d <= 20*time.Second {
+		return time.Duration(roundUp(int64(d)))
+	}
+	for _, round := range []time.Duration{m / 2, m, 2 * m, 5 * m, 10 * m, 20 * m, 30 * m, h, 2 * h, 6 * h, 12 * h} {
+		if round >= d {
+			return round
+		}
+	}
+	return day * time.Duration(roundUp(int64((d-1)/day+1)))
+}
+
+// decades are the major ticks of a logarithmic time axis, about a factor of ten apart.
+var decades = []time.Duration{
+	1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, time.Second, 10 * time.Second,
+	time.Minute, 10 * time.Minute, time.Hour, 6 * time.Hour, day, 10 * day, 100 * day, 1000 * day,
 }
 
 // series is a count for each step.

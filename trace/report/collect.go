@@ -1,6 +1,8 @@
 package report
 
 import (
+	"cmp"
+
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -39,7 +41,7 @@ func NewCollector(m Mesh) *Collector {
 	c.trust = newTrust(c.axis, m)
 	c.claims = newClaims()
 	c.sessions = newSessions(c.axis, len(m.Names))
-	c.outages = newOutages(c.axis)
+	c.outages = newOutages(c.axis, m.Down)
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)
 	}
@@ -51,6 +53,8 @@ type pair struct{ a, b sim.NodeID }
 
 // either is the pair whichever comes first.
 func either(a, b sim.NodeID) pair { return pair{min(a, b), max(a, b)} }
+
+func comparePairs(x, y pair) int { return cmp.Or(cmp.Compare(x.a, y.a), cmp.Compare(x.b, y.b)) }
 
 // Emit implements trace.Sink.
 func (c *Collector) Emit(e *trace.Event) {

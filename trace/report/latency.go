@@ -2,6 +2,8 @@ package report
 
 import (
 	"math"
+	"slices"
+	"time"
 
 	"meshsim/internal/human"
 	"meshsim/trace"
@@ -91,17 +93,15 @@ func latencySentence(traffic trace.ClassSummary) string {
 	return text + "."
 }
 
-// ticks are at 1, 2 and 5 times powers of ten, or at those alone if that is enough.
+// ticks are at round times, or only at decades if that is enough.
 func (l latencyRange) ticks() []tick {
 	var fine, coarse []tick
-	for power := int64(1); power < 1e16; power *= 10 {
-		for _, digit := range []int64{1, 2, 5} {
-			if x := l.share(digit * power); x >= 0 && x <= 100 {
-				t := tick{x, lasting(digit * power)}
-				fine = append(fine, t)
-				if digit == 1 {
-					coarse = append(coarse, t)
-				}
+	for d := time.Duration(1); d <= slices.Max(decades); d = roundTime(d + d/2 + 1) {
+		if x := l.share(int64(d)); x >= 0 && x <= 100 {
+			t := tick{x, lasting(int64(d))}
+			fine = append(fine, t)
+			if slices.Contains(decades, d) {
+				coarse = append(coarse, t)
 			}
 		}
 	}

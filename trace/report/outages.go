@@ -31,8 +31,13 @@ type outage struct {
 	from, until int
 }
 
-func newOutages(a axis) outages {
-	return outages{axis: a, since: map[pair]time.Duration{}, nodes: make(series, a.n), links: make(series, a.n), falls: map[sim.NodeID]fall{}}
+// newOutages begins with the links that are down at the start, for which a run has no event.
+func newOutages(a axis, down [][2]int) outages {
+	o := outages{axis: a, since: map[pair]time.Duration{}, nodes: make(series, a.n), links: make(series, a.n), falls: map[sim.NodeID]fall{}}
+	for _, l := range down {
+		o.since[either(sim.NodeID(l[0]), sim.NodeID(l[1]))] = 0
+	}
+	return o
 }
 
 func (o *outages) emit(e *trace.Event) {

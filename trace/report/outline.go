@@ -1,12 +1,11 @@
 package report
 
 import (
-	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	"meshsim/clock"
-	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -14,7 +13,7 @@ import (
 // known of the scenario.
 type Outline struct {
 	names []string
-	links map[pair]bool
+	links map[pair]bool // whether the link was down at the start
 	end   time.Duration
 }
 
@@ -24,17 +23,23 @@ func NewOutline(names []string) *Outline { return &Outline{names: names, links: 
 // Emit implements trace.Sink.
 func (o *Outline) Emit(e *trace.Event) {
 	o.end = max(o.end, time.Duration(e.T))
-	if e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.Peer != sim.NoNode {
-		o.links[either(e.Node, e.Peer)] = true
+	onLink := e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.LinkUp || e.Kind == trace.LinkDown || e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire
+	if !onLink || e.Peer < 0 {
+		return
+	}
+	if _, seen := o.links[either(e.Node, e.Peer)]; !seen {
+		o.links[either(e.Node, e.Peer)] = e.Kind == trace.LinkUp || e.Kind == trace.EnvelopeDropped && e.Reason == trace.LinkIsDown
 	}
 }
 
 // Mesh is the mesh as far as it was seen.
 func (o *Outline) Mesh() Mesh {
 	m := Mesh{Names: o.names, Duration: max(o.end, 1), To: time.Duration(clock.Never)}
-	for p := range o.links {
+	for _, p := range slices.SortedFunc(maps.Keys(o.links), comparePairs) {
 		m.Links = append(m.Links, [2]int{int(p.a), int(p.b)})
+		if o.links[p] {
+			m.Down = append(m.Down, [2]int{int(p.a), int(p.b)})
+		}
 	}
-	slices.SortFunc(m.Links, func(a, b [2]int) int { return cmp.Or(a[0]-b[0], a[1]-b[1]) })
 	return m
 }

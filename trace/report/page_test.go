@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"encoding/json"
+	"math"
 	"regexp"
 	"strings"
 	"testing"
@@ -245,10 +246,16 @@ func TestSettings(t *testing.T) {
 }
 
 func TestWords(t *testing.T) {
-	for ns, want := range map[int64]string{0: "0 ns", 999: "999 ns", 1500: "1.5 µs", 26_771_400: "26.8 ms", 3_325_448_946: "3.33 s", 3_600_000_000_000: "3600 s"} {
+	for ns, want := range map[int64]string{
+		0: "0 ns", 999: "999 ns", 1500: "1.5 µs", 26_771_400: "26.8 ms", 3_325_448_946: "3.33 s",
+		119e9: "119 s", 200e9: "3 min 20 s", 3599_6e8: "1 h", 17061e9: "4 h 44 min", 100_000e9: "1 d 4 h",
+	} {
 		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), lasting(ns))
 	}
 	assert.Equal(t, "38.59"+nbsp+"s", moment(38_590_123_456))
+	for d, want := range map[time.Duration]string{123_440e6: "2 min 3.4 s", 17061e9: "4 h 44 min 21 s", day + time.Second: "1 d 1 s"} {
+		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), moment(d))
+	}
 	for want, p := range map[string][2]int64{"0 %": {0, 0}, "100 %": {5, 5}, "0.01 %": {1, 10000}, "99.99 %": {9999, 10000}, "33.3 %": {1, 3}} {
 		assert.Equal(t, want, strings.ReplaceAll(percent(p[0], p[1]), nbsp, " "))
 	}
@@ -257,6 +264,30 @@ func TestWords(t *testing.T) {
 	for _, cause := range trace.LossCauses() {
 		assert.NotEmpty(t, inWords(cause))
 	}
+}
+
+func TestLongAxesFollowTheClock(t *testing.T) {
+	texts := func(ticks []tick) (all string) {
+		for _, t := range ticks {
+			all += "|" + strings.ReplaceAll(t.Text, nbsp, " ")
+		}
+		return all
+	}
+	a := newAxis(5 * time.Hour)
+	assert.Equal(t, 5*time.Minute, a.step)
+	assert.Equal(t, "|0 s|1 h|2 h|3 h|4 h|5 h", texts(a.ticks()))
+	assert.Equal(t, "|0 s|2 d|4 d|6 d", texts(newAxis(7*day).ticks()))
+	assert.Equal(t, "|5 s|10 s|20 s|60 s|2 min|5 min", texts(latencyRange{math.Log(4e9), math.Log(4e11)}.ticks()))
+	assert.Equal(t, "|1 ms|2 ms|5 ms|10 ms", texts(latencyRange{math.Log(9e5), math.Log(11e6)}.ticks()))
+}
+
+// The run has no event for the initial state of a link, but a trace alone shows it by the first change.
+func TestOutlineFindsLinksThatStartDown(t *testing.T) {
+	o := NewOutline([]string{"a", "b", "c"})
+	o.Emit(&trace.Event{Kind: trace.LinkUp, T: 5, Node: 1, Peer: 0})
+	o.Emit(&trace.Event{Kind: trace.LinkDown, T: 6, Node: 1, Peer: 2})
+	o.Emit(&trace.Event{Kind: trace.LinkUp, T: 7, Node: 1, Peer: 2})
+	assert.Equal(t, [][2]int{{0, 1}}, o.Mesh().Down)
 }
 
 func TestUnfinishedWorkIsShown(t *testing.T) {

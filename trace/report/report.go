@@ -12,6 +12,7 @@ type Mesh struct {
 	Names    []string       // node ids by number
 	Labels   []string       // of the nodes, for people; nil: none has any
 	Links    [][2]int       // linked pairs of nodes, each once
+	Down     [][2]int       // those of the Links that are down until their first contact
 	Duration time.Duration  // of the run
 	Span     time.Duration  // of the page's time axis, at least Duration: two runs share one; 0: Duration
 	From, To time.Duration  // the window in which messages are measured

@@ -224,14 +224,17 @@ const bandHeight = 76
 // ticks that it has.
 func (s *scales) latencyScale() (y func(float64) float64, ticks []float64, logarithmic bool) {
 	if s.slowest > 12*s.fastest {
-		low, high := math.Pow(10, math.Floor(math.Log10(float64(max(s.fastest, 1))))), float64(roundUp(s.slowest))
-		for v := low; v <= high; v *= 10 {
-			ticks = append(ticks, v)
+		above, _ := slices.BinarySearch(decades, time.Duration(max(s.fastest, 1))+1)
+		low, high := float64(decades[above-1]), float64(roundTime(time.Duration(s.slowest)))
+		for _, d := range decades[above-1:] {
+			if float64(d) <= high {
+				ticks = append(ticks, float64(d))
+			}
 		}
 		return func(v float64) float64 { return bandHeight - bandHeight*math.Log(max(v, low)/low)/math.Log(high/low) }, ticks, true
 	}
 	high := float64(s.slowest) * 1.2
-	step := float64(roundUp(int64(high / 2.5)))
+	step := float64(roundTime(time.Duration(high / 2.5)))
 	for v := 0.0; v < high; v += step {
 		ticks = append(ticks, v)
 	}
@@ -353,7 +356,7 @@ type tick struct {
 }
 
 func (a axis) ticks() []tick {
-	every := time.Duration(roundUp(int64(a.end) / 6))
+	every := roundTime(a.end / 6)
 	var all []tick
 	for t := time.Duration(0); t <= a.end; t += every {
 		all = append(all, tick{a.share(t), moment(t)})

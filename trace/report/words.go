@@ -71,15 +71,51 @@ func percent(part, of int64) string {
 	return human.Percent(float64(part)/max(float64(of), 1), 'f', decimals) + nbsp + "%"
 }
 
-// lasting is a time in three significant digits.
-func lasting(ns int64) string { return inUnits(ns, 3) }
+// longTime is the shortest time that is written in minutes, hours and days.
+const longTime = 2 * time.Minute
+
+// lasting is a time in three significant digits, or in its two largest units if it is long.
+func lasting(ns int64) string {
+	switch d := time.Duration(ns); {
+	case d < longTime:
+		return inUnits(ns, 3)
+	case d < time.Hour:
+		return inClockUnits(d.Round(time.Second))
+	case d < day:
+		return inClockUnits(d.Round(time.Minute))
+	default:
+		return inClockUnits(d.Round(time.Hour))
+	}
+}
 
 // moment is an instant; it keeps more digits, as moments are told apart by them.
 func moment(t time.Duration) string {
-	if t == 0 {
+	switch {
+	case t == 0:
 		return "0" + nbsp + "s"
+	case t < longTime:
+		return inUnits(int64(t), 4)
+	case t < 1000*time.Second:
+		return inClockUnits(t.Round(time.Second / 10))
 	}
-	return inUnits(int64(t), 4)
+	return inClockUnits(t.Round(time.Second))
+}
+
+// inClockUnits writes a time as "4 h 44 min 21 s", without the units that are zero.
+func inClockUnits(d time.Duration) string {
+	var parts []string
+	for _, unit := range []struct {
+		size time.Duration
+		name string
+	}{{day, "d"}, {time.Hour, "h"}, {time.Minute, "min"}} {
+		if d >= unit.size {
+			parts, d = append(parts, human.Count(int64(d/unit.size)), unit.name), d%unit.size
+		}
+	}
+	if d > 0 {
+		parts = append(parts, short(d.Seconds()), "s")
+	}
+	return strings.Join(parts, nbsp)
 }
 
 func inUnits(ns int64, digits int) string {

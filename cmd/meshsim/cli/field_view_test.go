@@ -81,6 +81,16 @@ func TestFieldAtATime(t *testing.T) {
 	assert.Greater(t, len(counts), 1, "the links must change")
 }
 
+func TestPlannedLinkIsDownBeforeItsFirstContact(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "plan.txt", "a contact +30 +40 1 2 1000\na contact +30 +40 2 1 1000\na contact +0 +100 2 3 1000\n")
+	write(t, "plan.toml", "version = 2\nname = \"plan\"\nduration = \"100s\"\ntopology = { kind = \"contacts\", path = \"plan.txt\" }")
+	var slider struct{ Down [][4]int }
+	decodeInto(t, &slider, sliderData, "report", "plan.toml", "--out", "-")
+	assert.Subset(t, slider.Down, [][4]int{{0, -1, 1, 30}, {0, -1, 40, 101}})
+	assert.NotContains(t, slider.Down, [4]int{1, -1, 1, 101})
+}
+
 func TestFieldWithoutATime(t *testing.T) {
 	inWalkers(t)
 	assert.Contains(t, meshsim("topology", "walkers.toml").stdout, "all links that are ever up, and the positions at 0s")

@@ -165,21 +165,8 @@ func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
 	if s.mesh, err = p.Scenario.Mesh(); err != nil {
 		return nil, err
 	}
-	x := p.Scenario
-	s.layout = report.Mesh{
-		Names: p.Names, Duration: x.Duration, Anchors: x.Anchors(s.mesh),
-		From: x.Measure.Warmup, To: x.Duration - x.Measure.Drain,
-	}
-	s.field = graphview.FieldOf(x, s.mesh)
-	s.layout.Field = graphview.ReportField(s.field, s.mesh)
-	for _, n := range s.mesh.Nodes {
-		s.layout.Labels = append(s.layout.Labels, n.Label)
-	}
-	for _, l := range s.mesh.Links {
-		if _, back := s.mesh.Find(l.To, l.From); l.From < l.To || !back {
-			s.layout.Links = append(s.layout.Links, [2]int{int(l.From), int(l.To)})
-		}
-	}
+	s.field = graphview.FieldOf(p.Scenario, s.mesh)
+	s.layout = graphview.ReportMesh(p.Scenario, s.mesh, s.field)
 	return s, nil
 }
 

@@ -6,6 +6,12 @@ const two = (text, i) => digit(text, i) * 64 + digit(text, i + 1)
 const many = (n, noun) => n.toLocaleString('en') + ' ' + noun + (n === 1 ? '' : 's')
 const levels = ['', 'probing', 'trusted', 'blocked']
 
+// duration writes seconds as the rest of the page does: from two minutes on, in the clock's units.
+function duration(s) {
+  const parts = s < 120 ? [[s, 's']] : [[Math.floor(s / 86400), 'd'], [Math.floor(s / 3600) % 24, 'h'], [Math.floor(s / 60) % 60, 'min'], [s % 60, 's']]
+  return parts.filter(([n]) => n).flat().join('\u00a0')
+}
+
 // shape is an element of SVG. Texts never become markup.
 function shape(name, attributes, ...children) {
   const element = document.createElementNS('http://www.w3.org/2000/svg', name)
@@ -16,7 +22,7 @@ function shape(name, attributes, ...children) {
 
 // A run, as it was at the end of a step; step 0 is the whole run.
 function view(run, id) {
-  const seconds = k => +(k * run.step).toPrecision(6) + '\u00a0s'
+  const seconds = k => duration(+(k * run.step).toPrecision(12))
   const now = find('#now-' + id), picture = now.parentNode.querySelector('.net')
   const wires = picture && find('.wires', picture), whole = wires && [...wires.childNodes]
   const nodes = picture ? all('.spots>g', picture) : []
@@ -120,7 +126,7 @@ function show(k) {
   out.textContent = views.map(v => v(k))[0]
   range.setAttribute('aria-valuetext', k ? out.textContent : 'whole run')
   try {
-    history.replaceState(null, '', k ? '#at=' + +(k * step).toPrecision(6) + 's' : location.pathname + location.search)
+    history.replaceState(null, '', k ? '#at=' + +(k * step).toPrecision(12) + 's' : location.pathname + location.search)
   } catch { /* a file that is shown in a frame has no history */ }
 }
 

@@ -18,24 +18,47 @@ const (
 // maxAvoided is the number of links above which names in a field don't try to avoid them.
 const maxAvoided = 1500
 
-// ReportField describes a field for a report; nil if there is none.
-func ReportField(field *draw.Field, mesh *scenarios.Mesh) *report.Field {
-	if field == nil {
-		return nil
+// ReportMesh describes the mesh of a scenario for a report. field is nil unless the scenario has one.
+func ReportMesh(s *scenarios.Scenario, mesh *scenarios.Mesh, field *draw.Field) report.Mesh {
+	m := report.Mesh{Names: mesh.IDs(), Duration: s.Duration, Anchors: s.Anchors(mesh), From: s.Measure.Warmup, To: s.Duration - s.Measure.Drain}
+	for _, n := range mesh.Nodes {
+		m.Labels = append(m.Labels, n.Label)
 	}
-	upAtStart := map[[2]int]bool{} // of the links with contacts; the others are always up
-	for _, c := range mesh.Contacts {
-		ends := [2]int{int(c.From), int(c.To)}
-		upAtStart[ends] = upAtStart[ends] || c.Start == 0
+	if field != nil {
+		m.Field = &report.Field{Moves: field.Movers > 0}
 	}
-	f := &report.Field{Moves: field.Movers > 0}
+	up := upAtStart(mesh)
 	for i := range mesh.Links {
 		ends := [2]int{int(mesh.Links[i].From), int(mesh.Links[i].To)}
-		if up, planned := upAtStart[ends]; up || !planned {
-			f.Up = append(f.Up, ends)
+		back := [2]int{ends[1], ends[0]}
+		if field != nil && up[ends] {
+			m.Field.Up = append(m.Field.Up, ends)
+		}
+		if _, twoWay := up[back]; twoWay && ends[0] > ends[1] {
+			continue
+		}
+		m.Links = append(m.Links, ends)
+		if field == nil && !up[ends] && !up[back] {
+			m.Down = append(m.Down, ends)
 		}
 	}
-	return f
+	return m
+}
+
+// upAtStart says for each direction of each link whether it is up at time 0.
+func upAtStart(mesh *scenarios.Mesh) map[[2]int]bool {
+	up := make(map[[2]int]bool, len(mesh.Links))
+	for _, c := range mesh.Contacts {
+		ends := [2]int{int(c.From), int(c.To)}
+		up[ends] = up[ends] || c.Start == 0
+	}
+	for i := range mesh.Links {
+		ends := [2]int{int(mesh.Links[i].From), int(mesh.Links[i].To)}
+		if _, planned := up[ends]; !planned {
+			up[ends] = true
+		}
+	}
+	return up
 }
 
 // Arrange places the nodes and texts of a report as a drawing of the topology does. mesh is nil
