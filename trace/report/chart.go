@@ -45,13 +45,33 @@ func (p *plot) gridLine(y float64, label string) {
 	p.Texts = append(p.Texts, note{0, int(math.Round(y)) + 4, "tick", "end", label})
 }
 
+const minGap = 14 // pixels between the labels of a y axis
+
 // linearAxis adds a y axis for counts from 0 to top. Each label is the count times factor.
 func (p *plot) linearAxis(top, factor float64) {
-	const minGap = 14 // pixels between labels
 	height := float64(p.Height)
 	step := float64(roundUp(int64(math.Ceil(top * max(minGap/height, 0.2)))))
 	for v := 0.0; v <= top; v += step {
 		p.gridLine(height-height*v/max(top, 1), amount(v*factor))
+	}
+}
+
+// rateAxis adds a y axis for counts per step from 0 to top, labelled per second.
+func (p *plot) rateAxis(top int64, a axis) {
+	if a.step%3 != 0 { // round counts are round rates
+		p.linearAxis(float64(top), a.perSecond(1))
+		return
+	}
+	p.fractionalAxis(a.perSecond(float64(top)), "")
+}
+
+// fractionalAxis adds a y axis from 0 to a top that may be below 1.
+func (p *plot) fractionalAxis(top float64, unit string) {
+	const resolution = 1e9
+	height := float64(p.Height)
+	step := float64(roundUp(int64(resolution*top*max(minGap/height, 0.2)))) / resolution
+	for i := 0.0; top > 0 && i*step <= top; i++ {
+		p.gridLine(height-height*i*step/top, amount(i*step)+unit)
 	}
 }
 

@@ -28,6 +28,7 @@ type Collector struct {
 	sessions sessions
 	outages  outages
 	up       *upLinks // nil without a field
+	channel  *channel // nil without radios
 	stores   *stores  // nil until a node stores a message
 }
 
@@ -44,6 +45,9 @@ func NewCollector(m Mesh) *Collector {
 	c.outages = newOutages(c.axis, m.Down)
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)
+	}
+	if m.Radio != nil {
+		c.channel = newChannel(c.axis, m)
 	}
 	return c
 }
@@ -63,6 +67,8 @@ func (c *Collector) Emit(e *trace.Event) {
 		c.links.transmitted(e)
 	case trace.EnvelopeForwarded:
 		c.nodes.forwarded(e)
+	case trace.RadioMissed:
+		c.links.missed(e)
 	case trace.EnvelopeDropped:
 		c.links.dropped(e)
 		c.nodes.dropped(e)
@@ -93,6 +99,9 @@ func (c *Collector) Emit(e *trace.Event) {
 	}
 	if c.stores != nil {
 		c.stores.emit(e)
+	}
+	if c.channel != nil {
+		c.channel.emit(e)
 	}
 	c.messages.Emit(e)
 }

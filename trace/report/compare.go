@@ -165,6 +165,8 @@ func measures(a, b *Run) []measure {
 		of   func(*Run) int64
 	}{
 		{"Messages in flight at the end", func(r *Run) int64 { return r.traffic().InFlight }},
+		{"Radio frames", func(r *Run) int64 { return r.channel.sentFrames() }},
+		{"Collisions", func(r *Run) int64 { return r.channel.collisions() }},
 		{"Packets carried by links", (*Run).carried},
 		{"Packets lost on links", (*Run).gone},
 		{"Packets dropped at nodes", func(r *Run) int64 { return r.dropsAtNodes() - r.gone() }},

@@ -95,6 +95,7 @@ func (u *upLinks) coded() []string {
 // ground is the part of a picture that only a field has.
 type ground struct {
 	Paths, Links string // SVG paths: of the moving nodes, and of links without their traffic
+	Wires        string // the same for wires in a mesh with radios
 	Bar          string
 	BarLabel     Label
 	Key          string // the caption
@@ -105,7 +106,7 @@ type ground struct {
 func (r *Run) ground(l *Layout, plain bool) *ground {
 	f := r.mesh.Field
 	g := &ground{linkless: len(r.up.spans) > maxSpans || len(f.Up) > 2*maxStartLinks}
-	var bar, paths, links path
+	var bar, paths, links, wires path
 	bar.to("M", 1, l.Height-12)
 	bar.to("v", 5)
 	bar.to("h", l.Map.Bar)
@@ -121,11 +122,15 @@ func (r *Run) ground(l *Layout, plain bool) *ground {
 	for _, ends := range f.Up {
 		if link := either(sim.NodeID(ends[0]), sim.NodeID(ends[1])); plain && !g.linkless && !drawn[link] {
 			drawn[link] = true
-			links.to("M", l.Nodes[link.a][0], l.Nodes[link.a][1])
-			links.to("L", l.Nodes[link.b][0], l.Nodes[link.b][1])
+			lines := &links
+			if r.channel.isWire(ends) {
+				lines = &wires
+			}
+			lines.to("M", l.Nodes[link.a][0], l.Nodes[link.a][1])
+			lines.to("L", l.Nodes[link.b][0], l.Nodes[link.b][1])
 		}
 	}
-	g.Bar, g.Paths, g.Links = bar.String(), paths.String(), links.String()
+	g.Bar, g.Paths, g.Links, g.Wires = bar.String(), paths.String(), links.String(), wires.String()
 	g.BarLabel = Label{round(l.Map.Bar + 8), round(l.Height - 6), "start", l.Map.BarText + ", north is up"}
 	g.Key = r.groundKey(g)
 	return g

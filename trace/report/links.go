@@ -90,16 +90,26 @@ func (l *links) travels(i int32, e *trace.Event) {
 	}
 }
 
-func (l *links) dropped(e *trace.Event) {
-	if e.Layer != trace.Wire {
-		return
+// missed counts a failed try of a radio frame that will be tried again. The last try ends in a drop.
+func (l *links) missed(e *trace.Event) {
+	if e.Copies > 0 {
+		l.lose(e, false)
 	}
+}
+
+func (l *links) dropped(e *trace.Event) {
+	if e.Layer == trace.Wire {
+		l.lose(e, e.Node == e.Path[len(e.Path)-1] && !e.ByReceiver())
+	}
+}
+
+// lose counts a loss. A refused copy never left its node, and has no transmission.
+func (l *links) lose(e *trace.Event, refused bool) {
 	i, known := l.of[either(e.Node, e.Peer)]
 	if !known {
 		return
 	}
 	one, step := &l.all[i], l.axis.at(e.T)
-	refused := e.Node == e.Path[len(e.Path)-1] && !e.ByReceiver() // it never left, and is no transmission
 	one.lost++
 	if l.timed {
 		l.gone[step]++

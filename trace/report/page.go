@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"embed"
 	"html/template"
 	"io"
@@ -135,6 +136,7 @@ func newPage(runs []*Run) *page {
 func sectionOrder(trustFirst bool) []section {
 	first := []section{
 		{ID: "mesh", Title: "Topology and timeline"},
+		{ID: "air", Title: "Air time"},
 		{ID: "latency", Title: "Latency", Half: true},
 		{ID: "reach", Title: "Delivery matrix", Half: true},
 		{ID: "protocols", Title: "Protocols"},
@@ -197,7 +199,10 @@ func (r *Run) meshSide(top *scales) *meshSide {
 
 // sides are the parts of the page that have something to say of the run, by section.
 func (r *Run) sides(mesh *meshSide, within latencyRange) map[string]side {
-	all := map[string]side{"mesh": {Find: r.linkSentence(), Mesh: mesh}}
+	all := map[string]side{"mesh": {Find: cmp.Or(r.channelSentence(), r.linkSentence()), Mesh: mesh}}
+	if s, ok := r.airSide(); ok {
+		all["air"] = s
+	}
 	if l := r.latency(within); l != nil {
 		all["latency"] = side{Find: l.Said, Latency: l}
 	}

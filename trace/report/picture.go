@@ -23,6 +23,7 @@ type picture struct {
 	Traffic      bool // links show what they carry and lose
 	Stores       bool
 	Ground       *ground // nil without a field
+	Air          *airKey // nil without radios
 }
 
 type pictureLink struct {
@@ -30,6 +31,7 @@ type pictureLink struct {
 	X1, Y1, X2, Y2 float64
 	Lost           [4]float64 // the middle part that is lost
 	Title          string
+	Wire           bool // in a mesh with radios
 }
 
 type pictureNode struct {
@@ -37,7 +39,9 @@ type pictureNode struct {
 	X, Y, TextY float64
 	Liar        bool
 	Caught      bool   // a liar whom somebody blocks at the end
-	Shape       string // of a liar
+	Shape       string // of a liar or a router
+	Role        string // of a radio
+	Levels      string // the rest of a radio's tooltip
 }
 
 type pictureMark struct {
@@ -123,12 +127,19 @@ func (r *Run) picture() *picture {
 		r.drawLinks(p, slices.Max(append(carried, 1)))
 	}
 	r.drawNodes(p)
+	if r.channel != nil {
+		r.drawRadios(p)
+	}
 	return p
 }
 
 // thickness is the width of the busiest link: thinner where there are many.
 func (r *Run) thickness() float64 {
-	return min(8, max(1.5, 40/math.Sqrt(max(1, float64(len(r.mesh.Links))))))
+	width := min(8, max(1.5, 40/math.Sqrt(max(1, float64(len(r.mesh.Links))))))
+	if r.channel != nil { // a frame uses all links of its sender, so most links are busy
+		return width / 3
+	}
+	return width
 }
 
 func (r *Run) drawLinks(p *picture, top float64) {

@@ -18,6 +18,27 @@ type Mesh struct {
 	From, To time.Duration  // the window in which messages are measured
 	Anchors  [][]sim.NodeID // by node, whom it trusts from the start; nil: nobody any
 	Field    *Field         // nil unless the nodes have positions to scale
+	Radio    *Radio         // nil without radios
+}
+
+// Radio describes the radios of a mesh. Levels are in thousandths of a dBm, and 0 if they are unknown.
+type Radio struct {
+	Description string           // of the channel
+	Links       []RadioLink      // one entry per direction; the other links of the mesh are wires
+	Roles       map[int]string   // by node, unless it is a client
+	Without     []int            // the nodes that have no radio
+	Partitions  map[string][]int // Fault.Groups by the fault's name; no frame is heard through a partition
+	FullFrame   time.Duration    // air time
+	Sensitivity int32
+	DutyCycle   float64 // 0 means no limit
+	Observed    bool    // only a trace is known, so Links has only the directions that were used
+}
+
+// RadioLink says that one node hears another.
+type RadioLink struct {
+	From, To int
+	Level    int32 // unknown if it changes
+	Down     bool  // at the start
 }
 
 // Field describes a mesh whose links depend on the positions of its nodes.

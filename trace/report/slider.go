@@ -22,6 +22,10 @@ type slider struct {
 	Lost  []string     `json:"lost,omitempty"`
 	Dots  []string     `json:"dots,omitempty"` // by step, copies: link, place
 
+	Wires [][2]int `json:"wires,omitempty"` // in a mesh with radios
+	Tips  []string `json:"tips,omitempty"`  // by link, its levels
+	Arrow float64  `json:"arrow,omitempty"` // size of the arrowheads on radio links
+
 	Field *fieldSlider `json:"field,omitempty"`
 	Held  []string     `json:"held,omitempty"` // by step, the messages in each node's store
 	Peak  int32        `json:"peak,omitempty"` // the largest of these counts
@@ -106,11 +110,16 @@ func (r *Run) cut(f *Fault) []int {
 	}
 	var cut []int
 	for i, l := range r.mesh.Links {
-		if a, b := f.Groups[l[0]], f.Groups[l[1]]; a != b && a > 0 && b > 0 {
+		if separates(f.Groups, l[0], l[1]) {
 			cut = append(cut, i)
 		}
 	}
 	return cut
+}
+
+// separates reports whether two nodes are in different groups of a partition.
+func separates(groups []int, a, b int) bool {
+	return groups[a] != groups[b] && groups[a] > 0 && groups[b] > 0
 }
 
 func (r *Run) sliderPicture(s *slider, p *picture) {
@@ -122,6 +131,9 @@ func (r *Run) sliderPicture(s *slider, p *picture) {
 	}
 	if p.Stores {
 		s.Held, s.Peak = r.stores.coded()
+	}
+	if p.Air != nil {
+		r.sliderRadios(s, p)
 	}
 	if !r.links.drawn {
 		return
@@ -148,6 +160,18 @@ func (r *Run) sliderPicture(s *slider, p *picture) {
 			coded(&b, 1, int(d.place*63))
 		}
 		s.Dots = append(s.Dots, b.String())
+	}
+}
+
+func (r *Run) sliderRadios(s *slider, p *picture) {
+	s.Arrow = min(p.Radius, maxArrow)
+	for i, ends := range r.mesh.Links {
+		if r.channel.isWire(ends) {
+			s.Wires = append(s.Wires, ends)
+		}
+		if r.links.drawn {
+			s.Tips = append(s.Tips, r.levelTip(i))
+		}
 	}
 }
 

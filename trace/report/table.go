@@ -145,7 +145,10 @@ func (r *Run) linkTable() *table {
 	for _, i := range r.byLoss()[:min(len(r.links.all), mostRows+1)] {
 		one := &r.links.all[i]
 		busy, wait := r.details(i)
-		cells := []cell{number(one.lost), share(one.lost, one.offered), number(one.carried), valued(float64(busy), "–"), span(wait)}
+		cells := []cell{number(one.lost), share(one.lost, one.offered), number(one.carried), valued(float64(busy), "–"), span(wait), valued(0, "")}
+		if r.channel != nil {
+			cells[5] = r.weakestLevel(i)
+		}
 		if busy > 0 {
 			cells[3].Text = percent(busy, int64(r.mesh.Duration-r.mesh.From))
 		}
@@ -164,7 +167,7 @@ func (r *Run) linkTable() *table {
 		caption += fmt.Sprintf("; %s links in total", human.Count(int64(len(r.links.all))))
 		rows = rows[:mostRows]
 	}
-	return newTable("links", caption, []string{"Link", "Lost", "Loss ratio", "Carried", "Utilisation", "Max queueing delay", "Over time"}, rows).without(3)
+	return newTable("links", caption, []string{"Link", "Lost", "Loss ratio", "Carried", "Utilisation", "Max queueing delay", "Weakest level", "Over time"}, rows).without(3)
 }
 
 // details are how long a link was busy, in its busier direction, and its longest wait.

@@ -34,6 +34,9 @@ type scales struct {
 	messages, sessions, again, pairs, drops int64
 	adversaryPairs, mistakes, stored        int64
 	fastest, slowest                        int64 // median and 95 % of latency
+
+	frames int64
+	busy   float64 // fraction of the time in which a radio sends or hears
 }
 
 func (s *scales) include(r *Run) {
@@ -44,6 +47,10 @@ func (s *scales) include(r *Run) {
 	s.mistakes = max(s.mistakes, r.mistakesOverTime().sum())
 	if c.stores != nil {
 		s.stored = max(s.stored, c.stores.total.running().max())
+	}
+	if c.channel != nil {
+		peak, _ := c.channel.use()
+		s.frames, s.busy = max(s.frames, c.channel.frames.max()), max(s.busy, slices.Max(peak))
 	}
 	due := c.dueOverTime()
 	s.messages = max(s.messages, due.max())
@@ -95,6 +102,9 @@ func (r *Run) tracks(s *scales) []track {
 	}
 	if s.slowest > 0 {
 		all = append(all, r.latencyTrack(s))
+	}
+	if r.channel != nil && s.busy > 0 {
+		all = append(all, r.channelTracks(s)...)
 	}
 	if r.stores != nil && s.stored > 0 {
 		all = append(all, r.stores.track(s.stored))
@@ -186,7 +196,7 @@ func (r *Run) messageTrack(s *scales) track {
 		y := height - int((float64(got[at])+gap/2)/float64(s.messages)*height) + 4
 		p.Texts = append(p.Texts, note{100 * (float64(at) + 0.5) / float64(r.axis.n), y, "on mid", "middle", "not delivered"})
 	}
-	p.linearAxis(float64(s.messages), r.axis.perSecond(1))
+	p.rateAxis(s.messages, r.axis)
 	return track{Name: "Messages", Note: "expected deliveries/s, by send time", Plot: p}
 }
 
@@ -357,6 +367,9 @@ type tick struct {
 
 func (a axis) ticks() []tick {
 	every := roundTime(a.end / 6)
+	if every >= 30*time.Second { // labels with two units are wider
+		every = roundTime(a.end / 5)
+	}
 	var all []tick
 	for t := time.Duration(0); t <= a.end; t += every {
 		all = append(all, tick{a.share(t), moment(t)})

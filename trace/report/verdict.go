@@ -176,6 +176,9 @@ func (r *Run) hints() []string {
 	default:
 		said = append(said, "The run also fails without its faults.")
 	}
+	if r.channel.collisions() > 0 {
+		said = append(said, r.channelSentence())
+	}
 	var lost, most int64
 	worst := 0
 	for i := range r.links.all {

@@ -167,6 +167,17 @@ func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
 	}
 	s.field = graphview.FieldOf(p.Scenario, s.mesh)
 	s.layout = graphview.ReportMesh(p.Scenario, s.mesh, s.field)
+	if s.layout.Radio == nil || len(p.Scenario.Faults) == 0 {
+		return s, nil
+	}
+	concrete, err := p.Scenario.SelfContained()
+	if err != nil {
+		return nil, err
+	}
+	s.layout.Radio.Partitions = map[string][]int{}
+	for _, f := range (*schema.Scenario)(concrete).WithDefaults().Faults {
+		s.layout.Radio.Partitions[f.Name] = s.groups(f.Kind)
+	}
 	return s, nil
 }
 

@@ -34,11 +34,13 @@ function field(run, picture) {
 // segments is one path for many links, which is much faster than an element for each.
 const segments = (links, at) => links.map(({a, b}) => `M${at[a]}L${at[b]}`).join('')
 
-// arrowheads is a path that points from a to b on each link.
-function arrowheads(links, at) {
+// arrowheads is a path that points from a to b on each link. Those of radios have their own size,
+// and are closer to b, clear of the link's orange middle.
+function arrowheads(links, at, radioSize) {
+  const size = radioSize || 4, along = radioSize ? .7 : .5
   return links.map(({a, b}) => {
-    const [x, y] = at[a], [X, Y] = at[b], length = Math.hypot(X - x, Y - y) || 1, u = 4 * (X - x) / length, v = 4 * (Y - y) / length
-    return `M${(x + X) / 2 + u} ${(y + Y) / 2 + v}l${-2 * u - v} ${u - 2 * v}l${2 * v} ${-2 * u}z`
+    const [x, y] = at[a], [X, Y] = at[b], length = Math.hypot(X - x, Y - y) || 1, u = size * (X - x) / length, v = size * (Y - y) / length
+    return `M${x + (X - x) * along + u} ${y + (Y - y) * along + v}l${-2 * u - v} ${u - 2 * v}l${2 * v} ${-2 * u}z`
   }).join('')
 }
 
@@ -57,7 +59,7 @@ function stores(run, picture) {
     const counts = nodes.map((_, i) => k ? two(run.held[k - 1], 3 * i) * 64 + digit(run.held[k - 1], 3 * i + 2) : 0)
     discs.replaceChildren(...counts.flatMap((n, i) => !n ? [] :
       shape('circle', {cx: at[i][0], cy: at[i][1], r: Math.sqrt((radius + 1) ** 2 + (largest ** 2 - radius ** 2) * n / run.peak)})))
-    tooltips.forEach((text, i) => { text.data = titles[i] + (k ? ', holds ' + many(counts[i], 'message') : '') })
+    tooltips.forEach((text, i) => { text.data = titles[i].replace(/$/m, k ? ', holds ' + many(counts[i], 'message') : '') })
     numbers.forEach((number, i) => { number.textContent = counts[i] || '' })
   }
 }

@@ -29,6 +29,8 @@ function view(run, id) {
   const cells = find('#trust-' + id + ' .cells'), end = cells && [...cells.childNodes]
 
   const map = run.field && field(run, picture), showStores = picture && run.held && stores(run, picture)
+  const wired = new Set((run.wires || []).flatMap(([a, b]) => [a * run.nodes + b, b * run.nodes + a]))
+  const isWire = (a, b) => wired.has(a * run.nodes + b) // in a mesh with radios
   let at = run.at // positions of the nodes at the selected step
 
   // What is down at the end of a step: links, nodes.
@@ -42,21 +44,21 @@ function view(run, id) {
   function wire(k, i, cut) {
     const [[x, y], [X, Y]] = run.ends[i].map(node => at[node]), half = digit(run.lost[i], k - 1) / 126
     const part = (from, to) => ({x1: x + (X - x) * from, y1: y + (Y - y) * from, x2: x + (X - x) * to, y2: y + (Y - y) * to})
-    return shape('g', {class: cut ? 'cut' : '', 'stroke-width': .7 + run.thick * digit(run.carry[i], k - 1) / 63},
-      shape('line', part(0, 1)), shape('line', {class: 'x', ...part(.5 - half, .5 + half)}))
+    return shape('g', {class: (cut ? 'cut' : '') + (isWire(...run.ends[i]) ? ' wired' : ''), 'stroke-width': .7 + run.thick * digit(run.carry[i], k - 1) / 63},
+      ...run.tips ? [shape('title', {}, run.tips[i])] : [], shape('line', part(0, 1)), shape('line', {class: 'x', ...part(.5 - half, .5 + half)}))
   }
 
   function drawLinks(k, links, dead) {
-    wires.replaceChildren(...run.ends.map(([a, b], i) => wire(k, i, links.has(i) || dead.has(a) || dead.has(b))))
+    wires.replaceChildren(...run.ends.map(([a, b], i) => wire(k, i, links.has(i) || dead.has(a) || dead.has(b))), ...whole.filter(part => part.matches('.arrows')))
   }
 
   // A field shows only the links that are up. Those that a partition or a crash cuts are dashed.
   function drawField(k, up, dead, faults) {
     const cut = ({a, b}) => dead.has(a) || dead.has(b) || faults.some(({groups: g}) => g && g[a] && g[b] && g[a] !== g[b])
-    const lines = run.ends ? up.map(link => wire(k, link.index, cut(link))) : [
-      shape('path', {class: 'plain', d: segments(up.filter(link => !cut(link)), at)}),
-      shape('path', {class: 'plain cut', d: segments(up.filter(cut), at)})]
-    wires.replaceChildren(...lines, shape('path', {class: 'arrows', d: arrowheads(up.filter(link => link.oneWay), at)}))
+    const style = link => 'plain' + (cut(link) ? ' cut' : '') + (isWire(link.a, link.b) ? ' wired' : '')
+    const lines = run.ends ? up.map(link => wire(k, link.index, cut(link)))
+      : [...new Set(up.map(style))].map(name => shape('path', {class: name, d: segments(up.filter(link => style(link) === name), at)}))
+    wires.replaceChildren(...lines, shape('path', {class: 'arrows', d: arrowheads(up.filter(link => link.oneWay), at, run.arrow)}))
   }
 
   function drawCopies(k) {
