@@ -104,6 +104,10 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 		return fmt.Sprintf("%s receives it, %v after it was sent, over %s", node, e.Latency, linkCount(len(e.Path)-1)) + attackText(e)
 	case trace.EnvelopeDropped:
 		return s.dropped(e)
+	case trace.RadioFrame:
+		return s.frameSentence(e)
+	case trace.RadioMissed:
+		return s.missedSentence(e)
 	case trace.StorePut:
 		if !e.LeavesStore() {
 			return node + " stores it"
@@ -168,6 +172,9 @@ func linkCount(n int) string { return human.PlainPlural(n, "hop", "hops") }
 
 // transmitted says how long a copy waits for a link and how long it takes.
 func (s *eventFormatter) transmitted(e *trace.Event) string {
+	if e.ByRadio() {
+		return fmt.Sprintf("%s's frame has %s dBm at %s", s.name(e.Node), decibels(e.RSSI), s.name(e.Peer))
+	}
 	text := fmt.Sprintf("%s transmits it to %s: ", s.name(e.Node), s.name(e.Peer))
 	wait := time.Duration(e.Start - e.T)
 	if e.Copy != 0 {
@@ -187,6 +194,9 @@ func (s *eventFormatter) transmitted(e *trace.Event) string {
 
 // dropped says why a copy was dropped.
 func (s *eventFormatter) dropped(e *trace.Event) string {
+	if text := s.radioLoss(e); text != "" {
+		return text
+	}
 	node, peer := s.name(e.Node), s.name(e.Peer)
 	link := node + " → " + peer
 	hops := len(e.Path) - 1

@@ -46,7 +46,7 @@ const maxSteps = 40
 // that begins with it.
 func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
-		return e.Kind.OfMessage() && strings.HasPrefix(e.ID.String(), strings.ToLower(id))
+		return (e.Kind.OfMessage() || onAir(e)) && strings.HasPrefix(e.ID.String(), strings.ToLower(id))
 	}}
 	var sent json.RawMessage
 	keep := func(e *mesh.Envelope) {
@@ -74,6 +74,14 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	}
 	if accounts == nil {
 		answer, accounts = w.summary(), append([]CausalChain{w.describe("events", w.events)}, segments...)
+		unreached, err := p.unreached(first.ID)
+		if err != nil {
+			return nil, err
+		}
+		answer = slices.Concat(answer, w.frameSummary(), unreached)
+	}
+	if err := p.addRadioCauses(accounts); err != nil {
+		return nil, err
 	}
 	return &Explanation{
 		Question: "what happened to " + w.messageName(first),
@@ -97,20 +105,25 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 		return nil, fmt.Errorf("event #%d is not a drop: it is %s", seq, drop.Kind)
 	}
 	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
-		return (e.Kind.OfEnvelope() || e.Kind == trace.StorePut) && e.ID == drop.ID
+		return (e.Kind.OfEnvelope() || e.Kind == trace.StorePut || onAir(e)) && e.ID == drop.ID
 	}}
 	if _, err := p.play(w); err != nil {
 		return nil, err
 	}
-	last := w.step(drop)
-	answer := []string{last.Text}
-	for _, b := range last.Because {
-		answer = append(answer, "because of "+b)
-	}
 	x := &Explanation{
 		Question: fmt.Sprintf("why %s was dropped in event #%d, at %v", w.messageName(drop), seq, drop.T),
-		Answer:   answer,
 		Accounts: []CausalChain{w.describe("path of this packet", w.causeChain(seq))},
+	}
+	if tries := w.tries(drop); tries != nil {
+		x.Accounts = append(x.Accounts, w.describe("all tries of this hop", tries))
+	}
+	last := []Step{w.step(drop)}
+	if err := p.addRadioCauses(append([]CausalChain{{Steps: last}}, x.Accounts...)); err != nil {
+		return nil, err
+	}
+	x.Answer = []string{last[0].Text}
+	for _, b := range last[0].Because {
+		x.Answer = append(x.Answer, "because of "+b)
 	}
 	if drop.Reason == trace.NoRoute && drop.Destination != sim.Everyone {
 		node, destination := w.name(drop.Node), w.name(drop.Destination)
@@ -204,10 +217,15 @@ func (w *eventRecorder) causeChain(seq uint64) []trace.Event {
 
 // describe puts events into words; of a long list only the first and the last.
 func (w *eventRecorder) describe(title string, events []trace.Event) CausalChain {
+	events, levels := w.foldReceivers(events)
 	a := CausalChain{Title: title, Steps: []Step{}, Left: max(0, len(events)-maxSteps)}
 	for i := range events {
 		if a.Left == 0 || i < maxSteps/2 || i >= len(events)-maxSteps/2 {
-			a.Steps = append(a.Steps, w.step(&events[i]))
+			step := w.step(&events[i])
+			if heard := levels[step.Seq]; heard != nil {
+				step.Text += "; " + abbreviated(heard)
+			}
+			a.Steps = append(a.Steps, step)
 		}
 	}
 	return a
@@ -252,7 +270,7 @@ func (s *eventFormatter) location(e *trace.Event) string {
 	switch {
 	case e.ByReceiver():
 		return s.name(e.Peer) + " → " + s.name(e.Node)
-	case e.Layer == trace.Wire && e.Peer != sim.NoNode:
+	case e.Layer == trace.Wire && e.Peer >= 0:
 		return s.name(e.Node) + " → " + s.name(e.Peer)
 	}
 	return s.name(e.Node)

@@ -63,6 +63,9 @@ type failureExplainer struct {
 }
 
 func (q *failureExplainer) done() (*Explanation, error) {
+	if err := q.run.addRadioCauses(q.Accounts); err != nil {
+		return nil, err
+	}
 	q.Notes = q.run.Notes
 	return &q.Explanation, nil
 }
@@ -143,8 +146,10 @@ func (q *failureExplainer) oldestOpenCopy(seq uint64) error {
 // AccountsOf explains how event seq came about.
 func AccountsOf(p *RecordedRun, seq uint64) ([]CausalChain, error) {
 	why := &failureExplainer{run: p}
-	err := why.event(seq)
-	return why.Accounts, err
+	if err := why.event(seq); err != nil {
+		return why.Accounts, err
+	}
+	return why.Accounts, p.addRadioCauses(why.Accounts)
 }
 
 // event adds the causes of one event, and the path of its envelope if it has one.
@@ -175,7 +180,9 @@ func (q *failureExplainer) causesOf(at *trace.Event) error {
 
 // packetPath adds the path of a packet up to one of its events.
 func (q *failureExplainer) packetPath(at *trace.Event) error {
-	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return e.Kind.OfEnvelope() && e.ID == at.ID && e.Seq <= at.Seq }}
+	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool {
+		return (e.Kind.OfEnvelope() || onAir(e)) && e.ID == at.ID && e.Seq <= at.Seq
+	}}
 	if err := q.run.playUntilPanic(w); err != nil {
 		return err
 	}
@@ -220,24 +227,35 @@ func (q *failureExplainer) history(title string, of func(*trace.Event) bool) err
 
 // messageChain describes all events of one message.
 func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error {
-	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return e.Kind.OfMessage() && e.ID == id }}
+	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return (e.Kind.OfMessage() || onAir(e)) && e.ID == id }}
 	if _, err := q.run.play(w); err != nil || len(w.events) == 0 {
 		return err
 	}
 	title += w.messageName(&w.events[0])
 	if answer, accounts, err := q.run.tellJourney(id, title); err != nil || accounts != nil {
-		q.addAnswer("%s:", title)
-		for _, line := range answer {
-			q.addAnswer("  %s", line)
-		}
+		q.addSection(title, answer)
 		q.Accounts = append(q.Accounts, accounts...)
 		return err
 	}
 	q.Accounts = append(q.Accounts, w.describe(title, w.events))
 	if last := &w.events[len(w.events)-1]; last.Kind == trace.EnvelopeDropped && last.Reason == trace.NoRoute {
-		return q.noRoute(last)
+		if err := q.noRoute(last); err != nil {
+			return err
+		}
 	}
-	return nil
+	unreached, err := q.run.unreached(id)
+	if unreached != nil {
+		q.addSection(title, unreached)
+	}
+	return err
+}
+
+// addSection adds indented lines under a title to the answer.
+func (q *failureExplainer) addSection(title string, lines []string) {
+	q.addAnswer("%s:", title)
+	for _, line := range lines {
+		q.addAnswer("  %s", line)
+	}
 }
 
 // noRoute explains why a node had no route.

@@ -11,6 +11,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/human"
 	"meshsim/scenarios/expect"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -79,7 +80,10 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 	groups := d.groupMissing(lost, overdue)
 	switch {
 	case groups.total > 0:
-		return q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are")))
+		if err := q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are"))); err != nil {
+			return err
+		}
+		return q.channelLoad(d, lost, overdue)
 	case len(d.lost)+len(d.overdue) > 0:
 		q.addAnswer("no message is missing for that reason")
 	case len(d.undecided) > 0:
@@ -97,6 +101,8 @@ func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 		if drop := x.Data.lastDrop; drop != nil {
 			if cause = d.dropCause(drop); drop.Reason == trace.Expired && d.plan != nil {
 				cause = "expired" // at all its holders at once
+			} else if drop.Reason != trace.QueueFull && lostOnChannel(drop) && (x.Destination == sim.Everyone || x.Copies > int64(len(drop.Path))) {
+				cause = drop.Reason.String() + " as the last drop of a flood" // it loses copies in many places
 			}
 		}
 		groups.count(cause+d.plan.pathText(x.message, d.at), int64(x.n), x.ID)

@@ -88,7 +88,7 @@ func category(e *trace.Event) string {
 		return "log"
 	case e.Kind == trace.ProgramEvent:
 		return fmt.Sprintf("%q", e.What)
-	case e.Kind.OfEnvelope() || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes || e.Kind == trace.StorePut:
+	case e.Kind.OfEnvelope() || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes || e.Kind == trace.StorePut || onAir(e):
 		return "packet"
 	case e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd:
 		return "fault"
@@ -274,6 +274,8 @@ func (s *eventFormatter) standalone(e *trace.Event) string {
 		return fmt.Sprintf("%s sends %s to %s (envelope %.8s)", s.name(e.Node), e.Type, s.name(e.Destination), e.ID)
 	case e.Kind.OfEnvelope():
 		return fmt.Sprintf("%s from %s to %s: %s", e.Type, s.name(e.Origin), s.name(e.Destination), s.sentence(e))
+	case onAir(e):
+		return fmt.Sprintf("envelope %.8s: %s", e.ID, s.sentence(e))
 	case e.Kind == trace.ProgramEvent && !logline.Is(e):
 		return strings.TrimSpace(fmt.Sprintf("%s: %s %s", s.name(e.Node), e.What, human.ClipBytes(e.Detail, maxDetailBytes)))
 	}
