@@ -108,7 +108,7 @@ var layers = map[string][]string{
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype"},
 	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/human", "internal/logline"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
-	"cmd":       {"scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
+	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.

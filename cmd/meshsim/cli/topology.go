@@ -57,9 +57,15 @@ included, or with --at only those that are up at that time. The nodes of a field
 shown where they are at that time, or at the start. Drawings of a field are to scale,
 and an SVG of moving nodes always shows one moment, by default the start.
 
+For radios, it also prints the channel, the levels of links and their margins above the
+sensitivity, one-way links, and the number of hidden pairs: two radios with a common
+receiver, of which at least one can't hear the other. The latency of a radio link is the
+air time of a full frame.
+
 --cut shows the effect of removing the given nodes and links, all at once.
 
 --add adds links with the values of [link] before anything else is computed or drawn.
+Between radios, they are wires.
 
 --rank lists all single node and link failures, worst first: by ordered pairs that lose
 their route, then by the mean latency added to the remaining pairs.
@@ -200,6 +206,7 @@ func (a *app) topology(name string, f topologyFlags) error {
 		v.At = &at
 	}
 	v.Locate(s, mesh)
+	v.Listen(s, mesh)
 	if err := f.answer(v, mesh); err != nil {
 		return err
 	}

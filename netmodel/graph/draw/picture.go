@@ -24,6 +24,7 @@ type Node struct {
 	ID    string
 	Label string // shown instead of the id; "" for none
 	Kind  string
+	Role  string // of a radio; "" for none
 	Place netmodel.Place
 
 	Address      string
@@ -40,6 +41,9 @@ type Link struct {
 	Bandwidth int64  // bit/s; 0: unlimited
 	Loss      string // as in a scenario; "" for none
 	Bridge    bool   // its loss splits the graph
+
+	Radio bool     // a radio link, to which Latency and Bandwidth don't apply
+	Level *float64 // of a radio link, in dBm; nil if it is unknown
 }
 
 // edge is the link between two nodes, in one direction or both.
@@ -72,11 +76,17 @@ func (p *Picture) edges() []edge {
 	for i := range all {
 		e := &all[i]
 		if e.forward != nil && e.backward != nil {
-			e.symmetric = e.forward.Latency == e.backward.Latency && e.forward.Bandwidth == e.backward.Bandwidth && e.forward.Loss == e.backward.Loss
+			e.symmetric = e.forward.equal(e.backward)
 		}
 	}
 	slices.SortFunc(all, func(x, y edge) int { return slices.Compare([]int{x.a, x.b}, []int{y.a, y.b}) })
 	return all
+}
+
+// equal reports whether two links have the same properties.
+func (l *Link) equal(other *Link) bool {
+	sameLevel := l.Level == other.Level || l.Level != nil && other.Level != nil && *l.Level == *other.Level
+	return l.Latency == other.Latency && l.Bandwidth == other.Bandwidth && l.Loss == other.Loss && l.Radio == other.Radio && sameLevel
 }
 
 // undirected reports whether every link is the same in both directions, so that the graph
@@ -121,6 +131,12 @@ func (p *Picture) properties(node int) []property {
 
 func (l *Link) properties() []property {
 	all := []property{{"latency_ns", "long", strconv.FormatInt(int64(l.Latency), 10)}}
+	if l.Radio {
+		all = []property{{"medium", "string", "radio"}}
+	}
+	if l.Level != nil {
+		all = append(all, property{"level_dbm", "double", strconv.FormatFloat(*l.Level, 'f', -1, 64)})
+	}
 	if l.Bandwidth > 0 {
 		all = append(all, property{"bandwidth", "long", strconv.FormatInt(l.Bandwidth, 10)})
 	}

@@ -18,6 +18,7 @@ const (
 	margin           = 60.0
 	header           = 56.0 // title and caption
 	footer           = 34.0 // legend
+	legendRow        = 22.0 // a further row, for radios
 	radius           = 8.0  // of a node
 	fontSize         = 12.0
 	minWidth         = 420.0  // of the picture
@@ -40,8 +41,8 @@ const (
 // them; cut points and bridges are red.
 func (p *Picture) SVG(w io.Writer) error {
 	edges := p.edges()
-	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, caption: p.Caption}
-	if len(p.Links) > 0 && s.sameLatency() {
+	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, caption: p.Caption, radios: p.hasRadios()}
+	if len(p.Links) > 0 && s.sameLatency() && !s.radios {
 		s.caption += ", " + shortLatency(p.Links[0].Latency) + " per link"
 	}
 	if p.Field != nil {
@@ -50,8 +51,12 @@ func (p *Picture) SVG(w io.Writer) error {
 		s.at = layout(p, edges)
 		s.fit()
 	}
+	height := s.height
+	if s.radios {
+		height += legendRow
+	}
 	fmt.Fprintf(s.out, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\" font-family=\"Liberation Sans, Arial, sans-serif\" font-size=\"%.0f\">\n",
-		s.width, s.height, s.width, s.height, fontSize)
+		s.width, height, s.width, height, fontSize)
 	fmt.Fprintf(s.out, "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n", xmlout.Escape(p.Title))
 	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"26\" font-size=\"17\" font-weight=\"bold\" fill=\"%s\">%s</text>\n", margin/2, ink, xmlout.Escape(p.Title))
 	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"46\" fill=\"#555555\">%s</text>\n", margin/2, xmlout.Escape(s.caption))
@@ -62,6 +67,9 @@ func (p *Picture) SVG(w io.Writer) error {
 	s.drawNodes()
 	s.drawLabels()
 	s.legend()
+	if s.radios {
+		s.radioLegend()
+	}
 	fmt.Fprintln(s.out, "</svg>")
 	return s.out.Flush()
 }
@@ -76,6 +84,7 @@ type sheet struct {
 	radius        float64 // of a node
 	caption       string
 	ground        *Map // nil without a field
+	radios        bool // the picture has radio links
 }
 
 // fit scales positions from edge lengths to pixels, and pushes apart nodes that overlap.
@@ -145,6 +154,11 @@ func (s *sheet) drawEdges() {
 		style := ""
 		if e.anyLink().Bridge {
 			style = fmt.Sprintf(" stroke=\"%s\" stroke-width=\"2.4\"", warning)
+		} else if s.radios && !e.anyLink().Radio {
+			style = wireStyle
+		}
+		if e.anyLink().Radio {
+			style += radioStyle
 		}
 		fmt.Fprintf(s.out, "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"%s><title>%s</title></line>\n", a.x, a.y, b.x, b.y, style, xmlout.Escape(s.describe(e)))
 		if e.forward == nil || e.backward == nil {
@@ -166,7 +180,7 @@ func (s *sheet) drawLabels() {
 	if s.ground != nil { // nodes of a field can't be pushed apart
 		placed = l.legibleNames(names, placed, 0)
 	}
-	if len(s.edges) <= maxLabelledEdges && !s.sameLatency() {
+	if len(s.edges) <= maxLabelledEdges && (s.radios || !s.sameLatency()) {
 		s.drawLatencies(l, names)
 	}
 	fmt.Fprintf(s.out, "<g fill=\"%s\" stroke=\"white\" stroke-width=\"2.5\" paint-order=\"stroke\">\n", ink)
@@ -230,11 +244,19 @@ func (s *sheet) arrow(from, to point) {
 	u := point{along.x / d, along.y / d}
 	tip := point{to.x - u.x*(s.radius+2), to.y - u.y*(s.radius+2)}
 	back := point{tip.x - u.x*8, tip.y - u.y*8}
+	colour := lineColour
+	if s.radios { // among dashes, a grey arrow is hard to see
+		colour = ink
+	}
 	fmt.Fprintf(s.out, "<path d=\"M%.1f %.1fL%.1f %.1fL%.1f %.1fZ\" fill=\"%s\" stroke=\"none\"/>\n",
-		tip.x, tip.y, back.x-u.y*4, back.y+u.x*4, back.x+u.y*4, back.y-u.x*4, lineColour)
+		tip.x, tip.y, back.x-u.y*4, back.y+u.x*4, back.x+u.y*4, back.y-u.x*4, colour)
 }
 
+// latency is the label of a link. A radio link has its levels instead.
 func (s *sheet) latency(e *edge) string {
+	if e.anyLink().Radio {
+		return e.levels()
+	}
 	if e.forward != nil && e.backward != nil && e.forward.Latency != e.backward.Latency {
 		return shortLatency(e.forward.Latency) + "/" + shortLatency(e.backward.Latency)
 	}
@@ -262,7 +284,15 @@ func (s *sheet) describe(e *edge) string {
 		if l == nil {
 			continue
 		}
-		text := s.picture.Nodes[l.From].ID + " → " + s.picture.Nodes[l.To].ID + ": " + l.Latency.String()
+		text := s.picture.Nodes[l.From].ID + " → " + s.picture.Nodes[l.To].ID + ": "
+		switch {
+		case l.Level != nil:
+			text += fmt.Sprintf("radio, %.1f dBm", *l.Level)
+		case l.Radio:
+			text += "radio"
+		default:
+			text += l.Latency.String()
+		}
 		if l.Bandwidth > 0 {
 			text += fmt.Sprintf(", %d bit/s", l.Bandwidth)
 		}
@@ -289,6 +319,9 @@ func (s *sheet) drawNodes() {
 		text := n.ID
 		if n.Label != "" && n.Label != n.ID {
 			text += " (" + n.Label + ")"
+		}
+		if n.Role != "" {
+			text += ", " + n.Role
 		}
 		links := "links"
 		if degree[i] == 1 {

@@ -28,14 +28,17 @@ func (v *View) Picture(mesh *scenarios.Mesh) *draw.Picture {
 	for _, n := range mesh.Nodes {
 		p.Nodes = append(p.Nodes, draw.Node{
 			ID: n.ID, Label: n.Label, Kind: n.Kind, Place: n.Place, Group: group[n.ID], Cut: slices.Contains(v.ArticulationPoints, n.ID),
-			Address: n.Address, Capabilities: n.Capabilities,
+			Address: n.Address, Capabilities: n.Capabilities, Role: n.Role,
 		})
 	}
+	radios := v.Radio.byEnds()
 	for i, l := range v.Graph.Links() {
-		p.Links = append(p.Links, draw.Link{
-			From: l.From, To: l.To, Latency: l.Latency, Bandwidth: l.Bandwidth, Loss: mesh.Links[i].LossText(),
-			Bridge: bridge[[2]string{p.Nodes[l.From].ID, p.Nodes[l.To].ID}],
-		})
+		ends := [2]string{p.Nodes[l.From].ID, p.Nodes[l.To].ID}
+		link := draw.Link{From: l.From, To: l.To, Latency: l.Latency, Bandwidth: l.Bandwidth, Loss: mesh.Links[i].LossText(), Bridge: bridge[ends]}
+		if heard := radios[ends]; heard != nil {
+			link.Radio, link.Level = true, heard.Level
+		}
+		p.Links = append(p.Links, link)
 	}
 	return p
 }
@@ -65,6 +68,9 @@ func (v *View) caption() string {
 	}
 	if v.Diameter != nil && v.MeanHops != nil && v.Links > 0 {
 		text += fmt.Sprintf(", diameter %d, %.2f hops on average", *v.Diameter, *v.MeanHops)
+	}
+	if v.Radio != nil && v.Radio.Range != nil {
+		text += ", range " + draw.Distance(*v.Radio.Range)
 	}
 	return text
 }

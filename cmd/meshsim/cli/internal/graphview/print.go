@@ -75,13 +75,14 @@ func sizes(groups []int) string {
 
 type printer struct {
 	*console.Printer
-	name func(id string) string
+	name   func(id string) string
+	radios bool // the mesh has radio links
 }
 
 // Print prints the measures of a graph: only the first line if out is quiet, with tables if
 // verbose. name describes the node with an id.
 func (v *View) Print(out *console.Printer, name func(id string) string, verbose bool) {
-	p, quiet := &printer{out, name}, out.Quiet
+	p, quiet := &printer{out, name, v.Radio != nil && len(v.Radio.Links) > 0}, out.Quiet
 	whole := "connected"
 	if v.Components > 1 {
 		whole = fmt.Sprintf("%d components (%s)", v.Components, sizes(v.ComponentSizes))
@@ -97,10 +98,17 @@ func (v *View) Print(out *console.Printer, name func(id string) string, verbose 
 	p.Line("%s: %s, %s%s, %s", title, console.Plural(int64(v.Nodes), "node"), console.Plural(int64(v.Links), "link"), oneWay, whole)
 	if !quiet {
 		for _, l := range v.Added {
-			p.Row("added", "%s, latency %v", l, console.Short(l.LatencyNS))
+			what := l.String()
+			if v.Radio != nil {
+				what += " as a wire"
+			}
+			p.Row("added", "%s, latency %v", what, console.Short(l.LatencyNS))
 		}
 		if v.Field != nil {
 			p.field(v, verbose)
+		}
+		if v.Radio != nil {
+			p.channel(v.Radio)
 		}
 		p.distances(v)
 		p.weakPoints(v)
@@ -138,6 +146,9 @@ func (p *printer) distances(v *View) {
 	}
 	if r := v.SlowestRoute; r != nil {
 		p.Row("latency", "mean %v, max %v: %s", console.Short(*v.MeanLatencyNS), console.Short(r.LatencyNS), pathText(r.Path))
+		if p.radios {
+			p.Row("", "a radio link counts as the air time of a full frame, without back-off or queueing")
+		}
 	}
 	if v.PairsWithoutRoute != nil && *v.PairsWithoutRoute > 0 {
 		all := int64(v.Nodes) * int64(v.Nodes-1)
@@ -246,9 +257,14 @@ func (p *printer) pair(x *graph.Pair, cut *graph.Loss, quiet bool) {
 		p.Row("omitted", "%s; --all finds them", x.LeftOut)
 	}
 	p.Row("disjoint", "%s; minimum cut: %s", console.Plural(x.Disjoint, "link-disjoint path"), ShortList(linkNames(x.MinCut)))
-	if x.Bandwidth == nil {
+	switch {
+	case p.radios && x.Bandwidth == nil:
+		p.Row("bandwidth", "not computed for radio links, which share one channel")
+	case p.radios:
+		p.Row("bandwidth", "at most %s, the limit of %s; radio links may allow less", bitRate(*x.Bandwidth), ShortList(linkNames(x.Bottleneck)))
+	case x.Bandwidth == nil:
 		p.Row("bandwidth", "unlimited")
-	} else {
+	default:
 		p.Row("bandwidth", "%s over all paths combined, limited by %s", bitRate(*x.Bandwidth), ShortList(linkNames(x.Bottleneck)))
 	}
 }
@@ -344,17 +360,29 @@ func (p *printer) linkTable(t *tabwriter.Writer, v *View) {
 	for _, l := range v.LinkLoads {
 		loads[[2]string(l.Link)] = l.Routes
 	}
+	routes := func(from, to string) string {
+		if v.LinkLoads == nil {
+			return "–"
+		}
+		return human.Count(int64(loads[[2]string{from, to}] + loads[[2]string{to, from}])) // only one of them is a key
+	}
+	if p.radios {
+		if p.radioTable(t, v.Radio, routes); len(v.Radio.Wires) == 0 {
+			return
+		}
+	}
+	radios := v.Radio.byEnds()
 	fmt.Fprintf(t, "\n  link\tlatency\tbandwidth\troutes %s\t\n", p.Wording("either way", "(both directions)"))
 	for _, l := range v.Graph.Links() {
-		routes := "–"
-		if v.LinkLoads != nil {
-			routes = human.Count(int64(loads[[2]string{v.Graph.Name(min(l.From, l.To)), v.Graph.Name(max(l.From, l.To))}]))
+		from, to := v.Graph.Name(l.From), v.Graph.Name(l.To)
+		if radios[[2]string{from, to}] != nil {
+			continue
 		}
 		bandwidth := "unlimited"
 		if l.Bandwidth > 0 {
 			bandwidth = bitRate(l.Bandwidth)
 		}
-		fmt.Fprintf(t, "  %s → %s\t%v\t%s\t%s\t\n", v.Graph.Name(l.From), v.Graph.Name(l.To), console.Short(int64(l.Latency)), bandwidth, routes)
+		fmt.Fprintf(t, "  %s → %s\t%v\t%s\t%s\t\n", from, to, console.Short(int64(l.Latency)), bandwidth, routes(from, to))
 	}
 }
 

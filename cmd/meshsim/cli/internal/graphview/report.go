@@ -28,6 +28,7 @@ func ReportMesh(s *scenarios.Scenario, mesh *scenarios.Mesh, field *draw.Field) 
 		m.Field = &report.Field{Moves: field.Movers > 0}
 	}
 	up := upAtStart(mesh)
+	m.Radio = reportRadio(s, mesh, up)
 	for i := range mesh.Links {
 		ends := [2]int{int(mesh.Links[i].From), int(mesh.Links[i].To)}
 		back := [2]int{ends[1], ends[0]}

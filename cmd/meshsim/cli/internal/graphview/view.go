@@ -16,6 +16,7 @@ type View struct {
 
 	Moving    int        `json:"moving_nodes,omitempty"` // in a field
 	Positions []Position `json:"positions,omitempty"`    // in a field, at At or at the start
+	Radio     *Channel   `json:"radio,omitempty"`
 
 	Pair *graph.Pair `json:"pair,omitempty"` // with --from and --to
 	Cut  *graph.Loss `json:"cut,omitempty"`  // with --cut
