@@ -32,7 +32,7 @@ func (c *crowding) Emit(e *trace.Event) {
 		c.air["acknowledgements"] += e.Arrive.Sub(e.Start)
 	case e.Kind == trace.RadioFrame:
 		c.air[cmp.Or(c.types.get(e.ID), "other")] += e.Arrive.Sub(e.Start)
-	case e.Reason == trace.Collision && (e.Kind == trace.EnvelopeDropped || e.Kind == trace.RadioMissed && e.Copies > 0):
+	case e.Reason == trace.Collision && (e.Kind == trace.EnvelopeDropped || e.LeavesLink()):
 		lost, other := c.endingAt(e.Node, e.T), c.other(e)
 		if lost == nil || other == nil {
 			return
@@ -46,8 +46,8 @@ func (c *crowding) Emit(e *trace.Event) {
 	}
 }
 
-// channelLoad describes the load of the radio channel, if it may have caused any of the losses or delays.
-func (q *failureExplainer) channelLoad(d *deliveries, lost, overdue []missing) error {
+// congestion describes the load of the radio channel, if it may have caused any of the losses or delays.
+func (q *failureExplainer) congestion(d *deliveries, lost, overdue []missing) error {
 	summary := d.metrics.Summary().Radio
 	if summary == nil || len(overdue) == 0 && !slices.ContainsFunc(lost, func(x missing) bool { return x.Data.lastDrop == nil || lostOnChannel(x.Data.lastDrop) }) {
 		return nil

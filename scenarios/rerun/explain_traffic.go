@@ -83,7 +83,7 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 		if err := q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are"))); err != nil {
 			return err
 		}
-		return q.channelLoad(d, lost, overdue)
+		return q.congestion(d, lost, overdue)
 	case len(d.lost)+len(d.overdue) > 0:
 		q.addAnswer("no message is missing for that reason")
 	case len(d.undecided) > 0:
