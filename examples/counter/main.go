@@ -1,0 +1,14 @@
+// Command counter is meshsim with a custom relay rule for radios. One sweep compares that rule
+// with managed flooding:
+//
+//	go run . sweep town.toml --metric traffic.delivery_ratio --metric radio.frames_per_message
+package main
+
+import (
+	"os"
+
+	"meshsim/cmd/meshsim/cli"
+	"meshsim/scenarios"
+)
+
+func main() { os.Exit(cli.MainWith(scenarios.Options{NewPolicy: newCounter})) }
