@@ -33,6 +33,8 @@ type question struct {
 	Message              json.RawMessage
 	Neighbours           []struct{ ID string }
 	Verified             bool
+	RSSI                 int `json:"rssi_mdb"`
+	SNR                  int `json:"snr_mdb"`
 	Envelope             struct {
 		ID, Type, Origin, Destination string
 		Hops                          []string
@@ -156,6 +158,17 @@ var behaviours = map[string]behaviour{
 	"later-to-each": keeping(`[]`, `[{"id":ID,"to":"n0"},{"id":ID,"to":"n2"}]`),
 	"back-then-on":  keeping(`[{"id":ID,"to":"n0"}]`, `[{"id":ID,"to":"n2"}]`),
 	"gives-up":      keeping(`[]`, `[{"id":ID,"to":[]}]`),
+
+	"radiates":            relaying(`{"window":4,"repeats":2,"repeat_after":100000000,"delay":200000000}`, false),
+	"radiates-carelessly": relaying(`{}`, true),
+	"radiates-later":      keeping(`[]`, `[{"id":ID,"to":["*"]}]`),
+	"listens":             onDeliver(func(q *question) string { return fmt.Sprintf(`{"report":{"rssi":%d}}`, q.RSSI) }),
+	"air-negative":        relaying(`{"repeats":-1}`, false),
+	"air-typo":            relaying(`{"windw":1}`, false),
+	"air-unicast":         keeping(`[{"id":ID,"to":"n2","air":{}}]`, `[]`),
+	"star-and-more":       keeping(`[{"id":ID,"to":["n2","*"]}]`, `[]`),
+	"star-twice":          keeping(`[{"id":ID,"to":"n2"},{"id":ID,"to":"*"}]`, `[]`),
+	"cancels-junk":        always(`{"cancel":["x"]}`),
 
 	"says-cip":    says("HELLO", `{"cip":"1.0","type":"HELLO",`+head+`,"payload":{"session_nonce":"AAAA","challenge":"BBBB"}}`),
 	"says-hcp":    says("HCP_HELLO", `{"hcp":"1.0","type":"HCP_HELLO",`+head+`,"payload":{"consent_scope":[]},"state":{"human":{"presence":"focused","affect":"calm","clarity":80,"pressure":5,"intent":"","consent":"granted"}}}`),
