@@ -64,6 +64,10 @@ func (s *markSet) remove(m mark, pool *SetPool) {
 	}
 }
 
+func (s *markSet) has(m mark, pool *SetPool) bool {
+	return s.listed(m) || s.more != 0 && pool.Has(s.more-1, uint32(m))
+}
+
 func (s *markSet) listed(m mark) bool {
 	for _, has := range s.few[:s.n] {
 		if has == m {

@@ -3,6 +3,8 @@ package trace
 import (
 	"bytes"
 	"encoding/json"
+
+	"meshsim/sim"
 )
 
 // The length of Losses is part of the API, so the reasons from BufferFull on have no index in
@@ -35,6 +37,18 @@ func (r Reason) ExactCause() LossCause {
 		return Overflow
 	}
 	return LossCause(r)
+}
+
+// CauseOfLoss is ExactCause for a message to a destination. r is NoReason if no drop explains the
+// loss. Nor does a cancelled relay explain why a broadcast missed a node.
+func (r Reason) CauseOfLoss(destination sim.NodeID) LossCause {
+	switch {
+	case destination == sim.Everyone && (r == NoReason || r == Cancelled):
+		return Unreached
+	case r == NoReason:
+		return LossCause(Duplicate)
+	}
+	return r.ExactCause()
 }
 
 // Reason returns the drop reason that has the cause's name, or NoReason.

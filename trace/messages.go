@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"slices"
 
 	"meshsim/clock"
@@ -113,8 +114,8 @@ func (m *Metrics) messageOf(r *record) *message { return &m.ledger.table.pastAt(
 // While no copy of it is open, the missing deliveries count as lost.
 func (m *Metrics) settle(e *Event, r *record) {
 	now, why := r.missing, noCause
-	if r.open == 0 && r.missing > 0 {
-		now, why = -r.missing, r.cause(e)
+	if r.open == 0 && (r.missing > 0 || m.misses.of != nil) {
+		now, why = -r.missing, m.cause(e, r)
 	}
 	was, before := r.contributes, r.lostBy
 	if now == was && why == before {
@@ -150,14 +151,15 @@ func (m *Metrics) settle(e *Event, r *record) {
 }
 
 // cause returns why the deliveries that are missing after the last event are lost.
-func (r *record) cause(e *Event) LossCause {
-	switch {
-	case r.dropped != NoReason:
-		return r.dropped.ExactCause()
-	case e.Destination == sim.Everyone:
-		return Unreached
+func (m *Metrics) cause(e *Event, r *record) LossCause {
+	why := r.dropped
+	if m.misses.of != nil {
+		why = cmp.Or(m.lastMiss(e, r), why)
 	}
-	return LossCause(Duplicate)
+	if r.missing <= 0 {
+		return noCause
+	}
+	return why.CauseOfLoss(e.Destination)
 }
 
 // noteDrop remembers why a copy of a message was dropped.

@@ -48,6 +48,8 @@ type Metrics struct {
 
 	bytesByType map[string]int64 // of control traffic
 
+	misses missLog
+
 	protocols
 	sessions *Sessions
 	stores   *Stores // nil if there are none
@@ -121,8 +123,8 @@ func (m *Metrics) within(t clock.Time) bool { return t >= m.cfg.From && t <= m.c
 func (m *Metrics) onTransmitted(e *Event, r *record) {
 	if r.measured && len(e.Because) == 0 && e.Arrive != clock.Never {
 		took := e.Arrive.Sub(e.Start)
-		if e.RSSI != 0 && m.cfg.Radio != nil {
-			took += m.cfg.Radio.Access
+		if e.RSSI != 0 && m.radios != nil {
+			took += m.radios.nodes[e.Node].access
 		}
 		m.entries[r.entry].noteHop(len(e.Path)-1, took)
 	}
@@ -164,6 +166,10 @@ func (m *Metrics) onDropped(e *Event, r *record) {
 	}
 	if !r.measured {
 		m.onDrainEnvelope(e, r)
+		return
+	}
+	if e.MissesReceiver() {
+		m.noteMiss(e, r)
 		return
 	}
 	r.noteDrop(e.Reason)

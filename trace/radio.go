@@ -13,8 +13,8 @@ type RadioConfig struct {
 	HalfDuplex bool          // a radio can't receive while it sends
 	PerHour    time.Duration // air time that a node may use in any hour; 0: unlimited
 
-	// Access is the longest time from queueing a frame to its start on an idle channel. It is part
-	// of the unloaded delay.
+	// Access is the longest time from queueing a frame to its start on an idle channel, unless
+	// the node asks for a longer back-off. It is part of the unloaded delay.
 	Access time.Duration
 }
 
@@ -60,8 +60,9 @@ type Radios struct {
 	busy []airTime
 	from clock.Time // end of the warm-up
 
-	queued map[uint64]queuedCopies // by the number of their envelope_sent or envelope_forwarded
 	waits  durations
+	access time.Duration           // the longest of all radioNode.access so far
+	misses map[[2]sim.NodeID]int64 // failed tries after which the copy waited again, by link
 
 	sum        RadioSummary
 	messages   int64 // of applications
@@ -71,20 +72,15 @@ type Radios struct {
 type radioNode struct {
 	sending airTime
 	frames  int64
+	queue   radioQueue
 
-	latest, previous Interval // frames
-	receivers        int64    // of the latest frame, as far as they count as heard
+	access           time.Duration // how long the latest frame would have waited on an idle channel
+	latest, previous Interval      // frames
+	receivers        int64         // of the latest frame, as far as they count as heard
 
 	incoming []reception
 	lastHour []Interval    // frames; only kept under a duty cycle
 	used     time.Duration // their total length
-}
-
-// queuedCopies are the copies of one act that no link or frame has taken yet. Those for wires
-// usually leave at once.
-type queuedCopies struct {
-	since clock.Time
-	n     int32
 }
 
 // NewRadios returns the checker of "radio", and makes it the source of m's radio metrics. The
@@ -92,7 +88,7 @@ type queuedCopies struct {
 func NewRadios(m *Metrics, names []string) *Radios {
 	m.radios = &Radios{
 		violationLog: newViolationLog("radio", names), cfg: m.cfg.Radio, metrics: m, from: m.cfg.From,
-		nodes: make([]radioNode, len(names)), busy: make([]airTime, len(names)), queued: map[uint64]queuedCopies{},
+		nodes: make([]radioNode, len(names)), busy: make([]airTime, len(names)), access: m.cfg.Radio.Access, misses: map[[2]sim.NodeID]int64{},
 	}
 	return m.radios
 }
@@ -127,7 +123,7 @@ func (r *Radios) Emit(e *Event) {
 		if e.ByRadio() {
 			r.onTransmitted(e)
 		} else if e.Copy == 0 {
-			r.dequeue(e.Cause)
+			r.dequeue(e)
 		}
 	case EnvelopeDropped:
 		r.onDropped(e)
@@ -136,40 +132,19 @@ func (r *Radios) Emit(e *Event) {
 	case RadioMissed:
 		if e.LeavesLink() { // otherwise a drop follows, or the frame carried no copy
 			r.countLoss(e)
+			if e.T >= r.from {
+				r.misses[[2]sim.NodeID{e.Node, e.Peer}]++
+			}
 		}
-	}
-}
-
-func (r *Radios) enqueue(e *Event) {
-	if e.Copies > 0 && r.cfg.Nodes[e.Node] {
-		r.queued[e.Seq] = queuedCopies{e.T, e.Copies}
-		r.waits.open.add(e.T)
-	}
-}
-
-// dequeue follows a copy that leaves without a frame.
-func (r *Radios) dequeue(act uint64) {
-	switch q := r.queued[act]; {
-	case q.n > 1:
-		r.queued[act] = queuedCopies{q.since, q.n - 1}
-	case q.n == 1:
-		delete(r.queued, act)
-		r.waits.open.remove(q.since)
 	}
 }
 
 func (r *Radios) onFrame(e *Event) {
 	n, frame := &r.nodes[e.Node], Interval{e.Start, e.Arrive}
 	r.checkFrame(e, n, frame)
+	r.dequeueFrame(e, n)
 	n.previous, n.latest, n.receivers = n.latest, frame, 0
 	n.sending.add(e.T, max(frame.Start, r.from), frame.End)
-	if q, first := r.queued[e.Cause]; first {
-		delete(r.queued, e.Cause)
-		r.waits.open.remove(q.since)
-		if e.T >= r.from {
-			r.waits.finished.Add(int64(max(e.Start-q.since, 0)))
-		}
-	}
 	switch {
 	case e.T < r.from:
 	case e.Ack:
@@ -202,7 +177,10 @@ func (r *Radios) onDropped(e *Event) {
 			r.checkReception(e)
 		}
 	case e.Node == e.Path[len(e.Path)-1]: // no link had taken it
-		r.dequeue(e.Cause)
+		r.dequeue(e)
+		if e.Peer == sim.Everyone && e.Reason != Cancelled && e.Reason != Unheard && e.T >= r.from {
+			r.nodes[e.Node].queue.refused++
+		}
 	default:
 		r.countLoss(e)
 	}
@@ -285,5 +263,5 @@ func (m *Metrics) fillRadioWaits(sum *Summary) {
 	if sum.Radio == nil {
 		sum.Radio = new(RadioSummary)
 	}
-	sum.Radio.WaitNS = m.radios.waits.summary(m.cfg.Radio.Access, m.now)
+	sum.Radio.WaitNS = m.radios.waits.summary(m.radios.access, m.now)
 }

@@ -3,6 +3,7 @@ package delivery
 import (
 	"iter"
 	"math/bits"
+	"slices"
 
 	"meshsim/clock"
 	"meshsim/sim"
@@ -32,12 +33,13 @@ type Message[T any] struct {
 
 	Data T // for the user of the tracker
 
-	order    int          // of submission
-	ended    int64        // copies delivered or dropped
-	dropped  trace.Reason // of the drop at DropSeq
-	cause    trace.LossCause
-	consumed uint64 // hash of the copy that a node took last, and may still forward
-	retired  bool   // it is in Tracker.retired
+	order    int             // of submission
+	ended    int64           // copies delivered or dropped
+	dropped  drop            // the last one that outranked those before it
+	misses   []drop          // of a broadcast by radio, at nodes that still lack it
+	givenUp  trace.LossCause // by a session
+	consumed uint64          // hash of the copy that a node took last, and may still forward
+	retired  bool            // it is in Tracker.retired
 
 	awaited, reached nodeSet // of a broadcast; disjoint
 	stores           Holdings
@@ -56,13 +58,32 @@ func (m *Message[T]) Lost() int64 { return m.Expected - m.Delivered - m.InFlight
 
 // Cause returns the key of traffic.lost_by under which the lost deliveries count.
 func (m *Message[T]) Cause() trace.LossCause {
-	switch {
-	case m.cause != 0:
-		return m.cause
-	case m.Destination == sim.Everyone:
-		return trace.Unreached
+	if m.givenUp != 0 {
+		return m.givenUp
 	}
-	return trace.LossCause(trace.Duplicate)
+	return m.decisive().reason.CauseOfLoss(m.Destination)
+}
+
+// HasMisses reports whether a frame with the broadcast was lost at a node that still lacks it. If
+// that node gets it after all, DropSeq may return to an earlier event.
+func (m *Message[T]) HasMisses() bool { return len(m.misses) > 0 }
+
+// drop is an envelope_dropped event.
+type drop struct {
+	seq    uint64
+	reason trace.Reason
+	peer   sim.NodeID
+}
+
+// decisive returns the drop that explains a loss best.
+func (m *Message[T]) decisive() drop {
+	if n := len(m.misses); n > 0 {
+		return m.misses[n-1]
+	}
+	if m.Destination == sim.Everyone && m.dropped.reason == trace.Cancelled {
+		return drop{}
+	}
+	return m.dropped
 }
 
 // Missing yields the expected receivers that the message has not reached, in order.
@@ -143,6 +164,8 @@ func (m *Message[T]) arrive(node sim.NodeID) bool {
 		}
 		m.awaited.remove(node)
 		m.reached.add(node)
+		m.misses = slices.DeleteFunc(m.misses, func(d drop) bool { return d.peer == node })
+		m.DropSeq = m.decisive().seq
 	}
 	m.Delivered++
 	return true
@@ -159,15 +182,20 @@ func (m *Message[T]) drop(e *trace.Event) {
 		if m.Destination == e.Node || m.Destination == sim.Everyone {
 			m.Duplicates++
 		}
-	case e.Reason.Outranks(m.dropped):
-		m.dropped, m.cause, m.DropSeq = e.Reason, e.Reason.ExactCause(), e.Seq
+	case e.MissesReceiver() && m.reached != nil:
+		if e.Peer >= 0 && e.Peer != m.Origin && !m.reached.has(e.Peer) {
+			m.misses = append(m.misses, drop{e.Seq, e.Reason, e.Peer})
+		}
+	case e.Reason.Outranks(m.dropped.reason):
+		m.dropped = drop{e.Seq, e.Reason, e.Peer}
 	}
+	m.DropSeq = m.decisive().seq
 }
 
 // giveUp takes a message out of its session, unless it has left already.
 func (m *Message[T]) giveUp(e *trace.Event, cause trace.LossCause) {
 	if m.open() {
-		m.ended, m.cause, m.DropSeq = 1, cause, e.Seq
+		m.ended, m.givenUp, m.DropSeq = 1, cause, e.Seq
 	}
 }
 

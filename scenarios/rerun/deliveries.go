@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -19,8 +20,9 @@ type message = delivery.Message[messageHistory]
 
 type messageHistory struct {
 	arrivals []arrival
-	lastDrop *trace.Event // that gave it its cause of loss; nil if there is none
-	lostAt   clock.Time   // when its last copy ended
+	lastDrop *trace.Event   // that gave it its cause of loss; nil if there is none
+	drops    []*trace.Event // candidates for lastDrop: a later delivery of a broadcast can make an earlier one decisive
+	lostAt   clock.Time     // when its last copy ended
 	open     bool
 }
 
@@ -104,8 +106,16 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 
 // noteLoss remembers why and when a message may have been lost.
 func noteLoss(m *message, e *trace.Event) {
-	if m.DropSeq == e.Seq {
-		m.Data.lastDrop = new(e.Clone())
+	h := &m.Data
+	if m.DropSeq == e.Seq || e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate && m.HasMisses() {
+		if !m.HasMisses() {
+			h.drops = nil
+		}
+		h.drops = append(h.drops, new(e.Clone()))
+	}
+	h.lastDrop = nil
+	if i, found := slices.BinarySearchFunc(h.drops, m.DropSeq, func(d *trace.Event, seq uint64) int { return cmp.Compare(d.Seq, seq) }); found {
+		h.lastDrop = h.drops[i]
 	}
 	if m.Data.open {
 		m.Data.lostAt = e.T

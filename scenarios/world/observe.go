@@ -45,6 +45,9 @@ func (w *World) LinkStats(from, to sim.NodeID) netmodel.Stats {
 
 func (w *World) linkStats(from, to sim.NodeID) netmodel.Stats {
 	s := w.net.Stats(from, to)
+	if w.radioUse != nil && w.nodes[from].radio.linkTo(to) != nil {
+		return netmodel.Stats(w.radioUse.CompleteLink(trace.LinkDetail(s), from, to, w.engine.Now()))
+	}
 	s.WaitMaxNS = max(s.WaitMaxNS, int64(w.net.StalledWait(w.engine.Now(), from, to)))
 	return s
 }

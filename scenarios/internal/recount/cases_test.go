@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -77,6 +78,11 @@ func cases(t *testing.T) (all []testCase) {
 	for i, strategy := range scenariotest.StoreStrategies {
 		add(strategy, i, func() *scenarios.Scenario { return scenariotest.BusyFerry(t, strategy) })
 	}
+	for i, strategy := range []string{"flood", "managed_flood", "shortest_path", "epidemic"} {
+		add("radio-"+strategy, i, func() *scenarios.Scenario {
+			return scenariotest.MustParse(t, busyAir+fmt.Sprintf("routing.strategy = %q", strategy))
+		})
+	}
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
 	return append(all, testCase{"rare-states", func() *scenarios.Scenario { return scenariotest.MustParse(t, rareStates) }})
 }
@@ -125,14 +131,14 @@ func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
 			t.Class, t.Deadline = "added", schema.Duration(time.Millisecond<<random.IntN(9))
 		}
 	}
-	if sometimes() {
+	if sometimes() && s.Radio == nil {
 		s.Link.Bandwidth = schema.BitRate(8<<random.IntN(6)) * schema.KbitPerSecond
 	}
 	for _, kind := range []schema.FaultKind{
 		schema.Hold{Links: schema.LinkSet{schema.Drawn(1)}}, schema.Pause{Nodes: schema.NodeList{schema.Drawn(1)}},
 	} {
-		_, needsLink := kind.(schema.Hold) // the nodes of a field may never meet
-		if sometimes() && (!needsLink || len(must(s.Mesh()).Links) > 0) {
+		_, needsWire := kind.(schema.Hold) // the nodes of a field may never meet
+		if sometimes() && (!needsWire || slices.ContainsFunc(must(s.Mesh()).Links, func(l topology.MeshLink) bool { return !l.Radio })) {
 			s.Faults = append(s.Faults, schema.Fault{Name: "added-" + schema.KindName(kind), Kind: kind, At: percent(70, 100)})
 		}
 	}

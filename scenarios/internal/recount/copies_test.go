@@ -13,15 +13,19 @@ type envelope struct {
 	sent *event
 	// live has the last event of each copy in flight: its transmission, or else the event by
 	// which a node handed it to a link.
-	live  []*event
-	drops []*event
-	ended *event // the last event that ended a copy
+	live    []*event
+	drops   []*event
+	reached []string // the nodes to which it was delivered
+	ended   *event   // the last event that ended a copy
 }
 
 // take removes the copy that an event continues. There is none if a node passes on a broadcast
 // that it has delivered.
 func (v *envelope) take(e *event) {
 	i := slices.IndexFunc(v.live, func(last *event) bool { return last.Seq == e.Cause })
+	if i < 0 && e.Layer == "wire" { // it waited for another try or a repeat
+		i = slices.IndexFunc(v.live, func(last *event) bool { return last.waitsAt(e.Node, e.Path) })
+	}
 	if i < 0 && e.Kind != "envelope_forwarded" { // it never left its origin, or a crash ends it
 		i = slices.IndexFunc(v.live, func(last *event) bool { return last.Copy == e.Copy && slices.Equal(last.Path, e.Path) })
 	}
@@ -52,6 +56,14 @@ func (r *run) followCopies(m metrics) map[string]*envelope {
 			envelopes[e.ID] = &envelope{sent: e, live: slices.Repeat([]*event{e}, int(max(e.Copies, 1)))}
 		case "store_put":
 			v.store(e)
+		case "radio_frame":
+			if e.Copies > 0 {
+				v.fanOut(e)
+			}
+		case "radio_missed":
+			if e.Copies > 0 {
+				v.miss(e)
+			}
 		case "envelope_forwarded":
 			if r.bySeq[e.Cause].Kind != "store_put" {
 				v.take(e)
@@ -68,6 +80,9 @@ func (r *run) followCopies(m metrics) map[string]*envelope {
 		case "envelope_delivered":
 			v.take(e)
 			v.ended = e
+			if e.Kind == "envelope_delivered" {
+				v.reached = append(v.reached, e.Node)
+			}
 		}
 	}
 	inFlight := 0

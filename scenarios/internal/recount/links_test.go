@@ -37,7 +37,9 @@ func (r *run) links(m metrics) {
 		l, cause := stats[e.pair()], r.bySeq[e.Cause]
 		queued, took := e, int64(0)
 		var settings schema.Link
-		if e.Kind == "envelope_transmitted" && e.Copy == 0 {
+		if e.RSSI != 0 { // radio sets its times
+			settings.Header = cause.Size - e.Size
+		} else if e.Kind == "envelope_transmitted" && e.Copy == 0 {
 			if l.QueuePolicy != "drop_tail" { // the event comes only when the copy leaves the queue
 				queued = cause
 			}
@@ -55,6 +57,14 @@ func (r *run) links(m metrics) {
 		case e.T < r.warmup:
 		case e.Layer == "wire" && cause.Kind == "envelope_transmitted":
 			stats[cause.pair()].drops++
+		case e.Kind == "radio_missed" && e.Copies == 1:
+			l.drops++
+		case e.Layer == "wire" && e.Peer == "*":
+			for _, link := range r.mesh.Links {
+				if l := stats[pair{e.Node, r.nodes[link.To]}]; link.Radio && r.nodes[link.From] == e.Node && e.Reason != "cancelled" && e.Reason != "unheard" {
+					l.copies, l.drops = l.copies+1, l.drops+1
+				}
+			}
 		case e.Layer == "wire":
 			l.copies, l.drops = l.copies+1, l.drops+1
 		case e.Kind == "envelope_transmitted" && e.Copy == 1:

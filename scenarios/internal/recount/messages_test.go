@@ -91,7 +91,7 @@ func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 			l.submit(e)
 		case e.Kind == "envelope_transmitted" && len(e.Because) == 0 && e.Arrive != math.MaxInt64 && l.measured(envelopes[e.ID].sent):
 			t := l.entryOf(e)
-			t.longestPath, t.longest = max(t.longestPath, e.Hops), max(t.longest, e.Arrive-e.Start)
+			t.longestPath, t.longest = max(t.longestPath, e.Hops), max(t.longest, e.Arrive-e.Start+r.idleAccess(r.bySeq[e.Cause]))
 		case e.Reason == "duplicate" && (e.Destination == e.Node || e.Destination == "*") && l.measured(envelopes[e.ID].sent):
 			l.duplicates = append(l.duplicates, e)
 		case m == nil:
@@ -195,14 +195,24 @@ func lossCause(v *envelope) string {
 	if v.sent.Destination == "*" {
 		cause = "unreached"
 	}
+	broadcast := v.sent.Destination == "*"
+	best := 0
 	for _, e := range v.drops {
-		if e.Reason == "no_route" {
-			cause = e.Reason
+		rank := 3
+		switch {
+		case e.Reason == "duplicate", broadcast && e.Reason == "cancelled":
+			continue
+		case broadcast && (e.Reason == "collision" || e.Reason == "half_duplex"):
+			if rank = 4; e.Peer == e.Origin || slices.Contains(v.reached, e.Peer) {
+				continue
+			}
+		case e.Reason == "cancelled":
+			rank = 1
+		case e.Reason == "no_route", e.Reason == "unheard":
+			rank = 2
 		}
-	}
-	for _, e := range v.drops {
-		if e.Reason != "no_route" && e.Reason != "duplicate" {
-			cause = e.Reason
+		if rank > best || rank == best && rank > 2 {
+			best, cause = rank, e.Reason
 		}
 	}
 	if cause == "rate_limited" {

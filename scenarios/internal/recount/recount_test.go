@@ -88,6 +88,7 @@ func evaluate(r *run) metrics {
 	m := metrics{}
 	copies := r.followCopies(m)
 	r.links(m)
+	r.radio(m)
 	r.stores(m, copies)
 	r.traffic(m, copies)
 	r.handshakesAndTrust(m)
@@ -132,7 +133,7 @@ func flatten(prefix string, object gjson.Result, into map[string]gjson.Result) {
 	}
 }
 
-var named = regexp.MustCompile(`^(traffic\.classes|traffic\.flows|links\.by)\.[^.]+`)
+var named = regexp.MustCompile(`^(traffic\.classes|traffic\.flows|links\.by|radio\.by)\.[^.]+`)
 
 // generic replaces the name of a class, flow or link in a key.
 func generic(key string) string { return named.ReplaceAllString(key, "$1.*") }

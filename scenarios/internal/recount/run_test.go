@@ -27,17 +27,19 @@ type event struct {
 }
 
 type payload struct {
-	ID, Type, Origin, Destination, Reason, Layer string
-	Name, Lose, From, To, Claim, State, Record   string
-	Evidence                                     string `json:"event"`
-	What                                         string `json:"kind"`
-	Flow                                         any
-	Path, Voices                                 []string
-	Control, Injected, Holds                     bool
-	N, Size, Hops, Copy, Copies, Reconnects      int64
-	SegmentHops                                  int64 `json:"segment_hops"`
-	Start                                        int64 `json:"start_ns"`
-	Arrive                                       int64 `json:"arrive_ns"`
+	ID, Type, Origin, Destination, Reason, Layer         string
+	Name, Lose, From, To, Claim, State, Record           string
+	Evidence                                             string `json:"event"`
+	What                                                 string `json:"kind"`
+	Flow                                                 any
+	Path, Voices                                         []string
+	Control, Injected, Holds, Ack                        bool
+	N, Size, Hops, Copy, Copies, Reconnects, Try, Senses int64
+	SegmentHops                                          int64 `json:"segment_hops"`
+	Start                                                int64 `json:"start_ns"`
+	End                                                  int64 `json:"end_ns"`
+	RSSI                                                 int64 `json:"rssi_mdb"`
+	Arrive                                               int64 `json:"arrive_ns"`
 }
 
 // pair is a node and its peer, or a link.
@@ -61,7 +63,8 @@ type run struct {
 	dishonest        map[string]bool
 	events           []*event
 	bySeq            map[int64]*event
-	ambiguous        string // why the trace does not tell where a message is at the end
+	ambiguous        string       // why the trace does not tell where a message is at the end
+	waits            []*radioWait // see radioWaits
 	warmup, end      int64
 }
 
