@@ -118,6 +118,27 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
 }
 
 {
+  // The valley hears the router on the top, but is too weak to be heard there.
+  const page = await open('radio.html')
+  const [top, valley] = await Promise.all(['.router path', '.mute circle'].map(part => page.locator(part).boundingBox()))
+  for (const step of ['0', '45']) {
+    await page.locator('#time input').fill(step)
+    const { x, width } = await page.locator('.arrows').boundingBox()
+    assert(x > (top.x + valley.x) / 2 && x < valley.x && width < 20, 'one arrow, near the radio that hears')
+    assert.equal(await page.locator('.wires .wired').count(), 1)
+    const tips = (await page.locator('.wires title').allTextContents()).join('\n')
+    assert.match(tips, /valley hears top: −128\.4\sdBm, margin 3\.1\sdB/)
+    assert.match(tips, /top does not hear valley/)
+    assert.match(tips, /<b>farm hears top/)
+  }
+  assert.equal(await page.locator('#time output').innerText(), '1\u00a0h\u00a030\u00a0min')
+  assert.equal(await page.locator('.track', { hasText: 'Channel use' }).count(), 1)
+  await page.locator('#air').getByRole('button', { name: 'Duty cycle used' }).click()
+  assert.deepEqual(await page.locator('#air tbody th').allInnerTexts(), ['top router', '<b>farm', 'valley mute'])
+  await close(page, 'a map of radios shows who hears whom')
+}
+
+{
   const page = await open('hostile.html')
   await page.locator('#time input').press('End')
   for (const name of ['<script>alert(1)</script>', '=1+1', '"; --', '</script><img src=x onerror=alert(1)>']) {

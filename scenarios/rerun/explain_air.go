@@ -245,7 +245,11 @@ func (s *eventFormatter) radioLoss(e *trace.Event) string {
 
 // missedSentence describes a radio_missed.
 func (s *eventFormatter) missedSentence(e *trace.Event) string {
-	return fmt.Sprintf("%s's frame does not reach %s (%s)", s.name(e.Node), s.name(e.Peer), e.Reason.Brief())
+	what := "frame"
+	if e.Ack {
+		what = "acknowledgement"
+	}
+	return fmt.Sprintf("%s's %s does not reach %s (%s)", s.name(e.Node), what, s.name(e.Peer), e.Reason.Brief())
 }
 
 // onAir reports whether an event is a frame, or its failure. Both have the id of their envelope.

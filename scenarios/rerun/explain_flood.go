@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/internal/human"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -17,12 +19,18 @@ type spread struct {
 	maxHops int // 0 if unknown
 
 	sent     *trace.Event
-	radiated bool                    // a frame of it was for all hearers
-	hops     map[sim.NodeID]int      // the nodes that had it, with the hops that it took
-	queued   map[sim.NodeID]bool     // the nodes that sent or forwarded it
-	onAir    map[sim.NodeID]bool     // those that committed a frame
-	kept     map[sim.NodeID]string   // why a node sent no frame
-	lost     map[sim.NodeID][]string // by receiver, why its packets were lost
+	radiated bool // a frame of it was for all hearers
+	holders  map[sim.NodeID]*holder
+	underWay map[topology.Ends]bool  // by each link that took a copy, whether the copy is still on it
+	lost     map[sim.NodeID][]string // by receiver, why its copies were lost
+}
+
+// holder is a node that had the envelope.
+type holder struct {
+	since         clock.Time
+	hops          int
+	queued, onAir bool   // it passed the envelope on, and its radio committed a frame
+	dropped       string // why it sent no frame
 }
 
 // Limits of the nodes that are explained, and of the neighbours of each.
@@ -35,7 +43,7 @@ func (p *RecordedRun) unreached(id trace.EnvelopeID) ([]string, error) {
 	if a == nil || err != nil {
 		return nil, err
 	}
-	s := &spread{airLog: a, id: id, hops: map[sim.NodeID]int{}, queued: map[sim.NodeID]bool{}, onAir: map[sim.NodeID]bool{}, kept: map[sim.NodeID]string{}, lost: map[sim.NodeID][]string{}}
+	s := &spread{airLog: a, id: id, holders: map[sim.NodeID]*holder{}, underWay: map[topology.Ends]bool{}, lost: map[sim.NodeID][]string{}}
 	if p.Scenario != nil {
 		s.maxHops = int((*schema.Scenario)(p.Scenario).WithDefaults().Routing.MaxHops)
 	}
@@ -53,50 +61,52 @@ func (s *spread) Emit(e *trace.Event) {
 	switch e.Kind {
 	case trace.EnvelopeSent:
 		s.sent = new(e.Clone())
-		fallthrough
+		s.holder(e).queued = true
 	case trace.EnvelopeForwarded:
-		s.queued[e.Node] = s.queued[e.Node] || e.Copies > 0
-		fallthrough
+		s.holder(e).queued = e.Copies > 0
 	case trace.EnvelopeDelivered:
-		s.reach(e)
+		s.holder(e)
 	case trace.RadioFrame:
-		s.onAir[e.Node], s.radiated = true, s.radiated || e.Peer == sim.Everyone
+		if e.Peer == sim.Everyone {
+			s.holder(e).onAir, s.radiated = true, true
+		}
+	case trace.EnvelopeTransmitted:
+		s.underWay[topology.Ends{From: e.Node, To: e.Peer}] = true
 	case trace.EnvelopeDropped:
-		s.drop(e)
+		if e.Reason != trace.Duplicate {
+			s.drop(e)
+		}
 	}
 }
 
-func (s *spread) reach(e *trace.Event) {
-	if _, had := s.hops[e.Node]; !had {
-		s.hops[e.Node] = len(e.Path) - 1
+// holder notes that the node of an event has the envelope.
+func (s *spread) holder(e *trace.Event) *holder {
+	if s.holders[e.Node] == nil {
+		s.holders[e.Node] = &holder{since: e.T, hops: len(e.Path) - 1}
 	}
+	return s.holders[e.Node]
 }
 
 func (s *spread) drop(e *trace.Event) {
-	if e.Reason == trace.Duplicate {
-		return
-	}
 	text := fmt.Sprintf("%s (#%d)", s.dropped(e), e.Seq)
 	if cause := s.cause(e); cause != "" {
 		text += ", because of " + cause
 	}
+	link := topology.Ends{From: e.Peer, To: e.Node}
 	switch {
-	case e.Layer == trace.Wire && e.Peer == sim.Everyone:
-		s.kept[e.Node] = text
-	case e.Reason == trace.HopLimit || e.Reason == trace.NoRoute || e.Reason == trace.Adversary:
-		s.reach(e)
-		s.kept[e.Node] = text
+	case e.Layer == trace.Wire && e.Peer == sim.Everyone, e.Reason == trace.HopLimit, e.Reason == trace.NoRoute, e.Reason == trace.Adversary:
+		s.holder(e).dropped = text
+		return
 	case e.Layer == trace.Wire && !e.ByReceiver():
-		s.lost[e.Peer] = append(s.lost[e.Peer], text)
-	default:
-		s.lost[e.Node] = append(s.lost[e.Node], text)
+		link = topology.Ends{From: e.Node, To: e.Peer}
 	}
+	s.underWay[link], s.lost[link.To] = false, append(s.lost[link.To], text)
 }
 
 // lines explains the unreached nodes next to those that had the envelope. A destination comes first.
 func (s *spread) lines() []string {
 	to := s.sent.Destination
-	if _, arrived := s.hops[to]; arrived {
+	if s.holders[to] != nil {
 		return nil
 	}
 	var missed []string
@@ -104,7 +114,7 @@ func (s *spread) lines() []string {
 	relays := s.failedRelays()
 	for i := range s.names {
 		node := sim.NodeID(i)
-		if _, had := s.hops[node]; had {
+		if s.holders[node] != nil {
 			continue
 		}
 		if missed = append(missed, s.name(node)); node == to && relays[node] != nil {
@@ -132,7 +142,7 @@ func (s *spread) lines() []string {
 	return lines
 }
 
-// failedRelays returns, by node, the lost packets and the neighbours that had the envelope but sent no frame.
+// failedRelays returns, by node, what happened on the links from the nodes that had the envelope.
 func (s *spread) failedRelays() map[sim.NodeID][]string {
 	relays := s.lost
 	if s.mesh == nil {
@@ -140,25 +150,31 @@ func (s *spread) failedRelays() map[sim.NodeID][]string {
 	}
 	for i := range s.mesh.Links {
 		l := &s.mesh.Links[i]
-		_, had := s.hops[l.From]
-		if had && !s.onAir[l.From] && s.radioLink(l.From, l.To, s.sent.T) != nil {
-			relays[l.To] = append(relays[l.To], s.silence(l.From))
+		h, from, to := s.holders[l.From], s.name(l.From), s.name(l.To)
+		switch underWay, taken := s.underWay[topology.Ends{From: l.From, To: l.To}]; {
+		case underWay:
+			relays[l.To] = append(relays[l.To], "the copy from "+from+" is still under way at the end")
+		case taken || h == nil || s.link(l.From, l.To, h.since) == nil:
+		case h.onAir || h.queued && !l.Radio:
+			relays[l.To] = append(relays[l.To], from+" passed it on without a copy for "+to+": their link was down or cut, or "+to+" was not selected")
+		default:
+			relays[l.To] = append(relays[l.To], s.silence(l.From, h))
 		}
 	}
 	return relays
 }
 
 // silence says why a node that had the envelope sent no frame.
-func (s *spread) silence(node sim.NodeID) string {
+func (s *spread) silence(node sim.NodeID, h *holder) string {
 	switch name := s.name(node); {
 	case s.mesh.Nodes[node].Role == "mute" && node != s.sent.Origin:
 		return name + " is mute, so it never relays"
-	case s.kept[node] != "":
-		return s.kept[node]
-	case s.queued[node]:
+	case h.dropped != "":
+		return h.dropped
+	case h.queued:
 		return name + " still has it in its radio queue at the end"
-	case s.hops[node] >= s.maxHops:
-		return fmt.Sprintf("%s does not relay it: it got it after %s, which is routing.max_hops", name, linkCount(s.hops[node]))
+	case h.hops >= s.maxHops:
+		return fmt.Sprintf("%s does not relay it: it got it after %s, which is routing.max_hops", name, linkCount(h.hops))
 	default:
 		return name + " does not relay it"
 	}

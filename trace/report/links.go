@@ -92,7 +92,7 @@ func (l *links) travels(i int32, e *trace.Event) {
 
 // missed counts a failed try of a radio frame that will be tried again. The last try ends in a drop.
 func (l *links) missed(e *trace.Event) {
-	if e.Copies > 0 {
+	if e.LeavesLink() {
 		l.lose(e, false)
 	}
 }
