@@ -63,12 +63,17 @@ func importFile(data []byte, name, extension string, options []schema.Option) (*
 	contents := netfile.ContentsOf(format, data, assume)
 	located := contents != netfile.OtherContents && invalid == ""
 	_, ranged := rangeOf(options)
+	radio, err := importRadio(options)
+	if err != nil {
+		return nil, err
+	}
 	if known && !(located && ranged) {
 		g, notes, err := readLinks(data, name, extension, options)
 		if err == nil && ranged && overridden(options, "topology", "kind") == nil {
 			return nil, schema.Errors{{File: name, Message: "was read as links, but topology.range needs positions; add the header name,x,y or time,node,x,y, or name the columns with --assume columns=…"}}
 		}
 		if err == nil {
+			g.Scenario.Radio = radio
 			return importLinks(g, name, notes, options)
 		}
 		if !located {
@@ -76,7 +81,7 @@ func importFile(data []byte, name, extension string, options []schema.Option) (*
 		}
 	}
 	if located {
-		return importField(data, name, contents, assume, options)
+		return importField(data, name, contents, assume, radio, options)
 	}
 	_, _, problem := netfile.Text(data, "")
 	return nil, schema.Errors{{File: name, Message: cmp.Or(problem, "has no known file extension; allowed: "+topology.NetworkExtensions)}}
@@ -141,12 +146,17 @@ func tooLarge(name string) error {
 	return schema.Errors{{File: name, Message: fmt.Sprintf("is too large for one scenario; allowed: %d MiB of TOML (a topology of kind \"file\" can be larger)", schema.MaxScenarioBytes>>20)}}
 }
 
-// overridden returns the value that options give to a key of a table, or nil. Their problems
-// are found when they are applied to the scenario.
-func overridden(options []schema.Option, tableName, key string) any {
+// overrides returns the keys that options set. Their problems are found when they are applied to
+// the scenario.
+func overrides(options []schema.Option) map[string]any {
 	table := map[string]any{}
 	schema.NewOverrides(options).Apply(&schema.Report{Src: &schema.Origin{Set: map[string]schema.SetValue{}}}, table)
-	inner, _ := table[tableName].(map[string]any)
+	return table
+}
+
+// overridden returns the value that options give to a key of a table, or nil.
+func overridden(options []schema.Option, tableName, key string) any {
+	inner, _ := overrides(options)[tableName].(map[string]any)
 	return inner[key]
 }
 
@@ -183,7 +193,7 @@ type importer struct {
 // scenario is the graph as [[node]] and [[links]], with something to do.
 func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scenario {
 	base := path.Base(filepath.ToSlash(name))
-	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}}
+	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio}
 	i.nameNodes()
 	for n, id := range i.IDs {
 		s.Nodes = append(s.Nodes, i.node(n, id))
@@ -198,9 +208,9 @@ func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scen
 		}
 	}
 	s.Link.ZeroLatency = i.Scenario.Link.ZeroLatency
-	s.Link.Geo = i.located > 0 && i.untimed == 0
+	s.Link.Geo = i.located > 0 && i.untimed == 0 && s.Radio == nil
 	for k := range i.Links {
-		if d := &i.Links[k]; !d.Timed && i.onEarthBoth(*d) {
+		if d := &i.Links[k]; !d.Timed && i.onEarthBoth(*d) && s.Radio == nil {
 			d.Own().Latency = schema.Constant(netmodel.GeoLatency(i.Places[d.Ends[0]], i.Places[d.Ends[1]]))
 			d.Timed = !s.Link.Geo // else geo gives it
 		}
@@ -331,10 +341,10 @@ func (i *importer) assumed() (lines []string) {
 	if i.labelled {
 		lines = append(lines, "using labels as node ids, since the file's ids are only numbers")
 	}
-	if i.located > 0 {
+	if i.located > 0 && i.Scenario.Radio == nil {
 		lines = append(lines, fmt.Sprintf("no latency for %s; computed from coordinates, as with geo in [link]", topology.Plural(i.located, "link direction")))
 	}
-	if i.untimed > 0 {
+	if i.untimed > 0 && i.Scenario.Radio == nil {
 		lines = append(lines, fmt.Sprintf("no latency for %s; assuming %s", topology.Plural(i.untimed, "link direction"), schema.FormatDuration(i.Scenario.Link.Latency.Least())))
 	}
 	if i.inSquare > 0 {
@@ -351,6 +361,9 @@ func (i *importer) comment(base string, warnings []schema.Problem) []string {
 		fmt.Sprintf("Imported from %s: %s.", schema.OneLine(schema.Shorten(base)), size),
 		"Every message between connected nodes must be delivered, unless a link drops it.",
 		"Use this as a starting point: edit the traffic and expectations, and add faults.",
+	}
+	if i.Scenario.Radio != nil {
+		lines[1] = "Radios share one channel and may lose any message. The traffic is light, and only connected nodes take part."
 	}
 	for _, assumed := range i.assumed() {
 		lines = append(lines, "Note: "+assumed)

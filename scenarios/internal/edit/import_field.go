@@ -30,9 +30,9 @@ const (
 )
 
 // importField makes the scenario of a table of positions or a movement file.
-func importField(data []byte, name string, contents netfile.Contents, assume netfile.Assumptions, options []schema.Option) (*schema.Scenario, error) {
+func importField(data []byte, name string, contents netfile.Contents, assume netfile.Assumptions, radio *schema.Radio, options []schema.Option) (*schema.Scenario, error) {
 	base := path.Base(filepath.ToSlash(name))
-	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Duration: time.Second}
+	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Duration: time.Second, Radio: radio}
 	r := s.NewReport()
 	nodes := topology.ReadLocated(r, data, name, contents, assume)
 	reach, given := rangeOf(options)
@@ -54,10 +54,14 @@ func importField(data []byte, name string, contents netfile.Contents, assume net
 	if err != nil {
 		return nil, schema.Errors(renamed(err.(schema.Errors), "", name))
 	}
-	if len(m.Links) == 0 {
-		notes = append(notes, schema.Problem{File: name, Warning: true, Message: "no two nodes are within " + schema.FormatDistance(reach) + " of each other"})
+	within := "the range of the radios"
+	if reach > 0 {
+		within = schema.FormatDistance(reach)
 	}
-	i := &importer{Builder: topology.NewBuilder(r, s.WithDefaults()), pairs: len(m.Links) / 2}
+	if len(m.Links) == 0 {
+		notes = append(notes, schema.Problem{File: name, Warning: true, Message: "no two nodes are within " + within + " of each other"})
+	}
+	i := &importer{Builder: topology.NewBuilder(r, s.WithDefaults()), pairs: len(m.Pairs())}
 	i.IDs = m.IDs()
 	s.Comment = i.comment(base, notes)
 	switch {
@@ -68,16 +72,23 @@ func importField(data []byte, name string, contents netfile.Contents, assume net
 		i.plan(s)
 	case planStores(s, m):
 		s.Comment[1] = "The embedded file has the movements. Every message has a path in time, so it must be delivered."
+		if radio != nil {
+			s.Comment[1] = "The embedded file has the movements. Every message has a path in time, but radios may lose it."
+		}
 	default:
-		return nil, schema.Errors{{File: name, Message: "has no contact that lasts long enough for a message; use a longer range than " + schema.FormatDistance(reach)}}
+		return nil, schema.Errors{{File: name, Message: "has no contact that lasts long enough for a message; use a longer range than " + within}}
 	}
 	return finishImport(s, name, notes, options)
 }
 
 // rangeOf returns the topology.range that options set. An invalid value counts as 1 m here;
-// it is reported when the options are applied to the scenario.
+// it is reported when the options are applied to the scenario. The range is 0 if radio.loss_1m
+// replaces it.
 func rangeOf(options []schema.Option) (reach schema.Distance, given bool) {
 	raw := overridden(options, "topology", "range")
+	if raw == nil && overridden(options, "radio", "loss_1m") != nil {
+		return 0, true
+	}
 	value, err := schema.Codecs[reflect.TypeFor[schema.Distance]()].Parse(raw)
 	if reach, _ = value.(schema.Distance); err != nil || reach <= 0 {
 		reach = schema.Metre
@@ -148,13 +159,23 @@ func planStores(s *schema.Scenario, m *topology.Mesh) bool {
 	}
 	s.Routing.Strategy, s.Traffic = "epidemic", flows
 	s.Expects = []schema.Expect{{Name: "every message is delivered", AtEnd: fmt.Sprintf("traffic.sent == %d && traffic.delivered == traffic.sent", len(flows)*importMessages)}}
+	if m.Radio != nil {
+		for i := range flows {
+			flows[i].Size, flows[i].Count = schema.Bytes(radioSize), 1
+		}
+		s.Expects = []schema.Expect{{Name: "half of the messages are delivered", AtEnd: "traffic.sent > 0 && traffic.delivery_ratio >= 0.5"}}
+	}
 	return true
 }
 
 // flowsInTime returns flows to some of the nodes. Each comes from a node whose last message
 // can still arrive by the end.
 func flowsInTime(m *topology.Mesh, interval, end time.Duration) (flows []schema.Traffic) {
-	plan := m.Plan(func(*topology.MeshLink) time.Duration { return importHop }, sim.Ranking{})
+	hop := importHop
+	if m.Radio != nil { // each flow has an offer, a request and a transfer
+		hop = max(hop, 3*importFlows*m.Radio.AirTime(radioSize))
+	}
+	plan := m.Plan(func(*topology.MeshLink) time.Duration { return hop }, sim.Ranking{})
 	var linked []int
 	for _, l := range m.Links {
 		linked = append(linked, int(l.From))

@@ -46,6 +46,10 @@ func (i *importer) plan(s *schema.Scenario) {
 		t.To = schema.Target{How: schema.ToNodes, IDs: i.named(targets)}
 	}
 	s.Traffic = []schema.Traffic{t}
+	if c := s.RadioConfig(); c != nil {
+		i.planRadio(s, c, len(sources), hops)
+		return
+	}
 	sent := len(sources) * importMessages
 	needed := importMessages*importInterval + slowest + schema.Duration(hops*sent)*i.slowestSend()
 	const longest = time.Hour

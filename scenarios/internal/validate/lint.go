@@ -43,6 +43,7 @@ func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		survey.warnLoads(r)
 		lintSizes(b, r, survey.demands)
 		lintLearning(b, r)
+		lintRadio(b, r, survey.demands)
 	}
 }
 

@@ -292,7 +292,7 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 // countLateAck counts a pair whose acknowledgements take ack_timeout or longer. It assumes that the
 // return path takes as long, because only the routes to the sampled destinations are cheap to find.
 func (v *survey) countLateAck(t *tally, d *build.Demand, s, to sim.NodeID) {
-	if v.strategy != "adaptive" || d.To == nil {
+	if v.strategy != "adaptive" || d.To == nil || v.Mesh.Radio != nil { // for radios, see warnTimeouts
 		return
 	}
 	if latency, _, ok := v.net.Distance(s, to); ok && latency >= (v.Scenario.Routing.AckWait()+1)/2 {
@@ -368,7 +368,7 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 	}
 	note := ""
 	switch {
-	case v.strategy == "flood" || v.strategy == "gossip" || t.broadcast:
+	case v.strategy == "flood" || v.strategy == "managed_flood" || v.strategy == "gossip" || t.broadcast:
 		note = "; a flood may need more, because the first packet to arrive may not have taken the fewest hops"
 	case v.strategy == "contacts":
 		note = "; they may need more as contacts change"

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -111,6 +112,15 @@ func onLinks(fault func(*Generator, schema.LinkSet) schema.FaultKind) func(*Gene
 		if g.IntN(2) == 0 {
 			links = schema.LinkSet{pick(g, links)}
 		}
-		return fault(g, links)
+		f := fault(g, links)
+		if what, _ := topology.WiredOnly(f); what != "" && g.hasRadioLink(links) {
+			return nil
+		}
+		return f
 	}
+}
+
+func (g *Generator) hasRadioLink(links schema.LinkSet) bool {
+	ends, _ := g.mesh.Resolve(links) // they are links of the mesh
+	return slices.ContainsFunc(ends, func(e topology.Ends) bool { return g.mesh.Link(e.From, e.To).Radio })
 }

@@ -1,0 +1,143 @@
+package validate
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// maxBusy is the channel utilization above which collisions lose many frames. Meshtastic holds back
+// its optional messages from this value on.
+const maxBusy = 0.25
+
+// lintRadio warns about traffic and timers that don't fit the channel.
+func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
+	if b.Mesh.Radio == nil {
+		return
+	}
+	c := newChannel(b, demands)
+	intended := func(metrics ...string) bool {
+		return slices.ContainsFunc(metrics, func(metric string) bool { return isIntended(b.Scenario, metric) })
+	}
+	if !intended("radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full") {
+		c.warnAbove(r, maxBusy, c.busy, "radio.busy.max", "the channel at %s is offered frames for %s of the time; frames collide often above %s")
+	}
+	if duty := b.Mesh.Radio.DutyCycle; duty < sim.One && !intended("drops.duty_cycle") {
+		c.warnAbove(r, float64(duty)/float64(sim.One), hourly, "drops.duty_cycle", "%s would send for %s of an hour, but radio.duty_cycle is %s")
+	}
+	c.warnTimeouts(r, demands)
+}
+
+// hourly returns, by node, the fraction of an hour that it spends on sending the frames of a use.
+func hourly(u *airUse) []float64 {
+	load := slices.Clone(u.sending)
+	for node := range load {
+		load[node] *= min(1, (u.until - u.at).Hours())
+	}
+	return load
+}
+
+// peak returns the highest sum of the loads of simultaneous uses at any node. loads has them by use
+// and node; active lists the uses in the sum.
+func (c *channel) peak(loads [][]float64) (most float64, node int, active []int) {
+	var starts []schema.Duration
+	for _, u := range c.uses {
+		starts = append(starts, u.at)
+	}
+	slices.Sort(starts)
+	starts = slices.Compact(starts)
+	for i := 0; i < len(starts); i += 1 + len(starts)*len(c.uses)*len(c.out)/(16*surveyWork) {
+		sums, now := make([]float64, len(c.out)), []int(nil)
+		for k, u := range c.uses {
+			if u.at <= starts[i] && starts[i] < u.until {
+				now = append(now, k)
+				for n, load := range loads[k] {
+					sums[n] += load
+				}
+			}
+		}
+		if top := slices.Max(sums); top > most {
+			most, node, active = top, slices.Index(sums, top), now
+		}
+	}
+	return most, node, active
+}
+
+// warnAbove warns if the load of a node exceeds a limit. Each use gets an equal part of the limit,
+// and those above their part get a warning with an interval that fits it.
+func (c *channel) warnAbove(r *schema.Report, limit float64, loadOf func(*airUse) []float64, metric, format string) {
+	const shown = 4
+	loads := make([][]float64, len(c.uses))
+	for k, u := range c.uses {
+		loads[k] = loadOf(u)
+	}
+	most, node, active := c.peak(loads)
+	if most <= limit {
+		return
+	}
+	part := limit / float64(len(active))
+	active = slices.DeleteFunc(active, func(k int) bool { return slices.Max(loads[k]) <= part })
+	for _, k := range active[:min(len(active), shown)] {
+		u, advice := c.uses[k], "send fewer messages"
+		if seconds := u.interval.Seconds() * slices.Max(loads[k]) / part; seconds > 0 && seconds < (8760*time.Hour).Seconds() {
+			advice = "an interval of " + roundUp(seconds) + " would fit"
+		}
+		problem := fmt.Sprintf(format, c.Mesh.Nodes[node].ID, percent(most), percent(limit))
+		r.Warn(u.key, u.value, "%s; %s %s", problem, advice, intendedHint(metric))
+	}
+}
+
+func percent(fraction float64) string {
+	if fraction >= 1 {
+		return fmt.Sprintf("%.0f %%", 100*fraction)
+	}
+	return fmt.Sprintf("%.3g %%", 100*fraction)
+}
+
+// roundUp formats a time as a quoted duration, rounded up to two digits.
+func roundUp(seconds float64) string {
+	d, unit := schema.Duration(math.Ceil(seconds*1e9)), schema.Duration(1)
+	for d/unit >= 100 {
+		unit *= 10
+	}
+	return schema.Quote(schema.FormatDuration((d + unit - 1) / unit * unit))
+}
+
+// warnTimeouts warns about timers that expire before a question and its answer have been sent.
+func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
+	s, size := c.Scenario, 0.0
+	if !slices.ContainsFunc(c.All(), c.onAir) {
+		return
+	}
+	for _, d := range demands {
+		size = max(size, d.Size)
+	}
+	hops, sessions := float64(max(c.hops, 1)), s.Session.Enabled
+	polls := schema.HasTraffic[schema.Facts](s) && s.Trust.Verify != "local"
+	for _, t := range []struct {
+		key     string
+		value   schema.Duration
+		applies bool
+		what    string
+		needs   float64
+	}{
+		{"handshake.retry", s.Handshake.Retry, build.Handshaking(s), "a handshake message and its answer", 2 * c.air(handshakeBytes)},
+		{"trust.verify_timeout", s.Trust.VerifyTimeout, polls, "a poll and its answer", 2 * c.air(handshakeBytes)},
+		{"trust.timestamp_window", s.Trust.Window, c.Meets(), "a handshake message", c.air(handshakeBytes)},
+		{"session.heartbeat_timeout", s.Session.HeartbeatTimeout, sessions, "a heartbeat in each direction", 2 * hops * c.air(heartbeatBytes)},
+		{"session.reconnect_min", s.Session.ReconnectMin, sessions, "a connection request and its answer", 2 * hops * c.air(heartbeatBytes)},
+		{"session.rto_min", s.Session.RTOMin, sessions, "a segment and its acknowledgement", hops * (c.air(size+segmentBytes) + c.air(heartbeatBytes))},
+		{"routing.ack_timeout", s.Routing.AckWait(), s.Routing.Strategy == "adaptive" && c.hops > 0, "a message and its acknowledgement", hops * (c.air(size) + c.air(routeAckBytes))},
+		{"store.retry", s.StoreSettings().Retry, s.Routing.Stores() && s.Routing.Strategy != "contact_graph", "a request and the stored message", c.air(routeAckBytes) + c.air(size)},
+	} {
+		if t.applies && t.value.Seconds() < t.needs {
+			r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %s would leave time for back-offs and queues",
+				t.what, roundUp(t.needs), roundUp(2*t.needs))
+		}
+	}
+}
