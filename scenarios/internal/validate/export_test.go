@@ -44,3 +44,15 @@ func (v *survey) Offers() (all []Offer) {
 }
 
 func Lint(s *schema.Scenario, m *topology.Mesh) { lint(s, s.NewReport(), m) }
+
+// ChannelPeaks returns the predicted values of radio.busy.max and radio.duty.max.
+func (v *survey) ChannelPeaks() (busy, duty float64) {
+	c := newChannel(v.Builder, v.demands)
+	var heard, sent [][]float64
+	for _, u := range c.uses {
+		heard, sent = append(heard, c.busy(u)), append(sent, u.sending)
+	}
+	busy, _, _ = c.peak(heard)
+	duty, _, _ = c.peak(sent)
+	return busy, duty
+}

@@ -58,7 +58,7 @@ func (v *survey) surveyContacts() *contactSurvey {
 		m.into[l.To] = append(m.into[l.To], i)
 		m.slack = max(m.slack, l.Latency.Most())
 	}
-	if m.slack *= schema.Duration(v.Scenario.Routing.MaxHops); v.hasBandwidth() || m.slack > v.Scenario.Duration {
+	if m.slack *= schema.Duration(v.Scenario.Routing.MaxHops); v.hasBandwidth() || v.Mesh.Radio != nil || m.slack > v.Scenario.Duration {
 		m.slack = v.Scenario.Duration // a copy may wait for a transmitter for any time
 	}
 	m.examine(0, func(d *build.Demand) bool { return !v.goesLinkByLink(d) })

@@ -11,8 +11,7 @@ import (
 	"meshsim/sim"
 )
 
-// maxBusy is the channel utilization above which collisions lose many frames. Meshtastic holds back
-// its optional messages from this value on.
+// maxBusy is the channel utilization above which collisions lose many frames.
 const maxBusy = 0.25
 
 // lintRadio warns about traffic and timers that don't fit the channel.
@@ -85,7 +84,7 @@ func (c *channel) warnAbove(r *schema.Report, limit float64, loadOf func(*airUse
 	for _, k := range active[:min(len(active), shown)] {
 		u, advice := c.uses[k], "send fewer messages"
 		if seconds := u.interval.Seconds() * slices.Max(loads[k]) / part; seconds > 0 && seconds < (8760*time.Hour).Seconds() {
-			advice = "an interval of " + roundUp(seconds) + " would fit"
+			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
 		}
 		problem := fmt.Sprintf(format, c.Mesh.Nodes[node].ID, percent(most), percent(limit))
 		r.Warn(u.key, u.value, "%s; %s %s", problem, advice, intendedHint(metric))
@@ -99,13 +98,13 @@ func percent(fraction float64) string {
 	return fmt.Sprintf("%.3g %%", 100*fraction)
 }
 
-// roundUp formats a time as a quoted duration, rounded up to two digits.
+// roundUp formats a time, rounded up to two digits.
 func roundUp(seconds float64) string {
 	d, unit := schema.Duration(math.Ceil(seconds*1e9)), schema.Duration(1)
 	for d/unit >= 100 {
 		unit *= 10
 	}
-	return schema.Quote(schema.FormatDuration((d + unit - 1) / unit * unit))
+	return schema.FormatDuration((d + unit - 1) / unit * unit)
 }
 
 // warnTimeouts warns about timers that expire before a question and its answer have been sent.
@@ -136,7 +135,7 @@ func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
 		{"store.retry", s.StoreSettings().Retry, s.Routing.Stores() && s.Routing.Strategy != "contact_graph", "a request and the stored message", c.air(routeAckBytes) + c.air(size)},
 	} {
 		if t.applies && t.value.Seconds() < t.needs {
-			r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %s would leave time for back-offs and queues",
+			r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %q would leave time for back-offs and queues",
 				t.what, roundUp(t.needs), roundUp(2*t.needs))
 		}
 	}
