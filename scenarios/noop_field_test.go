@@ -31,6 +31,7 @@ const approach = `mobility=[{kind="random_waypoint",nodes="b",speed="198m/s"}]`
 
 var fieldNoops = []noop{
 	{"topology.field", apart, sets(`topology.range="200m"`), "traffic.delivered == 100", sets(`topology.range="199m"`)},
+	{"topology.field.range", apart, sets(`topology.range="0.2km"`), "traffic.delivered == 100", sets(`topology.range="199.999m"`)},
 	{"topology.field.nodes", apart, sets(`node=[]`, `topology.nodes=3`, `traffic[0].from="n0"`, `traffic[0].to="each"`), "traffic.delivered == 200", sets(`topology.nodes=2`)},
 	{"topology.field.area", apart, sets(`node=[{id="a"},{id="b"}]`), "traffic.delivered == 100", sets(`topology.area="100km"`)},
 	{"node.x", apart, sets(`node[1].x="100m"`), "traffic.delivered == 100", sets(`node[1].x="101m"`)},

@@ -82,7 +82,7 @@ func TestNothingIsANoOp(t *testing.T) {
 // does it does in [[links]] and in link_set too, and what a key of [node_defaults]
 // does, in [[node]].
 func allNoops() []noop {
-	table := slices.Concat(noops, trustNoops, sessionNoops, storeNoops, fieldNoops)
+	table := slices.Concat(noops, trustNoops, sessionNoops, storeNoops, fieldNoops, radioKeyNoops)
 	all := slices.Clone(table)
 	for _, row := range table {
 		key, ofLink := strings.CutPrefix(row.feature, "link.")
@@ -165,6 +165,7 @@ func features() (all []string) {
 		"mesh.": reflect.TypeFor[schema.Wire](), "handshake.": reflect.TypeFor[schema.Handshake](), "trust.": reflect.TypeFor[schema.Trust](), "session.": reflect.TypeFor[schema.Session](),
 		"measure.": reflect.TypeFor[schema.Measure](), "traffic.": reflect.TypeFor[schema.Traffic](), "fault.": reflect.TypeFor[schema.Fault](),
 		"adversary.": reflect.TypeFor[schema.Adversary](), "action.": reflect.TypeFor[schema.Action](), "store.": reflect.TypeFor[schema.Store](),
+		"radio.": reflect.TypeFor[schema.Radio](),
 	} {
 		all = append(all, optional(prefix, t)...)
 	}

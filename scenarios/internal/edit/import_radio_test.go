@@ -21,7 +21,7 @@ func TestImportRadios(t *testing.T) {
 	const ferry = "time,node,x,y\n0,a,0,0\n0,b,9000,0\n0,c,0,0\n1000,c,0,0\n2000,c,9000,0\n3600,c,9000,1\n"
 	for _, c := range []struct{ file, set, warning string }{
 		{town, "radio.preset=long_fast topology.range=5km", ""},
-		{town, "radio.preset=long_slow radio.duty_cycle=0.1% topology.range=4km", ""},
+		{town, "radio.preset=long_slow radio.duty_cycle=1% topology.range=4km", ""},
 		{town, "radio.preset=long_fast radio.loss_1m=40dB routing.strategy=flood", ""},
 		{town + "far,48,9\n", "radio.preset=ieee802154 topology.range=5km", "the largest connected group has only 12 of the 13 nodes"},
 		{"source,target\na,b\nb,c\nc,d\n", "radio.preset=long_fast", ""},

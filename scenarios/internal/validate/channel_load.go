@@ -14,11 +14,11 @@ import (
 // Typical payload sizes of the protocols, in bytes. The real ones vary with the length of ids.
 const (
 	helloBytes        = 22 // without the names of the neighbours
-	announcementBytes = 110
+	announcementBytes = 74
 	heartbeatBytes    = 274
 	segmentBytes      = 490 // added to a message in a session
 	handshakeBytes    = 700 // also of the messages about trust
-	routeAckBytes     = 100
+	routeAckBytes     = 148
 )
 
 // burstFrames is the time, in full frames, over which shorter traffic is averaged, since the
@@ -32,6 +32,7 @@ type airUse struct {
 	interval  schema.Duration // between messages; 0 if a file gives it
 	at, until schema.Duration
 	sending   []float64 // by node: the fraction of the time from at to until
+	bothWays  bool      // destinations send as much as sources
 }
 
 // channel estimates the air time that a scenario offers, without collisions, retries and faults.
@@ -86,7 +87,7 @@ func (c *channel) air(bytes float64) float64 { return c.Mesh.Radio.AirTime(int64
 
 // periodic adds a use that lasts for the whole run.
 func (c *channel) periodic(key string, every schema.Duration) *airUse {
-	u := &airUse{key, every, every, 0, c.Scenario.Duration, make([]float64, len(c.out))}
+	u := &airUse{key: key, value: every, interval: every, until: c.Scenario.Duration, sending: make([]float64, len(c.out))}
 	c.uses = append(c.uses, u)
 	return u
 }
@@ -129,14 +130,13 @@ func (c *channel) addHeartbeats(traffic []build.Demand) {
 		if !d.Each {
 			sessions = min(float64(len(d.To)), max(1, d.Rate*(d.Until-d.At).Seconds()))
 		}
-		if len(d.From) < len(c.out) { // otherwise the other end is counted as a source
-			sessions *= 2
-		}
 		d.Rate, d.Size = sessions/session.Heartbeat.Seconds(), heartbeatBytes
 		beats = append(beats, d)
 	}
 	if beats != nil {
-		c.send(c.periodic("session.heartbeat", session.Heartbeat), beats)
+		u := c.periodic("session.heartbeat", session.Heartbeat)
+		u.bothWays = true
+		c.send(u, beats)
 	}
 }
 
@@ -271,6 +271,9 @@ func (c *channel) route(u *airUse, d *build.Demand, source sim.NodeID, scale flo
 	}
 	if radio.Retries > 0 {
 		ack = radio.FrameTime(radio.Ack).Seconds()
+	}
+	if u.bothWays && len(d.From) < len(c.out) { // otherwise the destination is counted as a source
+		frame, ack = frame+ack, frame+ack
 	}
 	reached := c.search(source, hops, r.Strategy == "shortest_path" || r.Learns(), func(sim.NodeID) bool { return true })
 	clear(c.behind)

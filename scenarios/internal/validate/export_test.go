@@ -45,14 +45,13 @@ func (v *survey) Offers() (all []Offer) {
 
 func Lint(s *schema.Scenario, m *topology.Mesh) { lint(s, s.NewReport(), m) }
 
-// ChannelPeaks returns the predicted values of radio.busy.max and radio.duty.max.
-func (v *survey) ChannelPeaks() (busy, duty float64) {
+// ChannelPeak returns the highest load that is offered to the channel at any node.
+func (v *survey) ChannelPeak() float64 {
 	c := newChannel(v.Builder, v.demands)
-	var heard, sent [][]float64
+	var loads [][]float64
 	for _, u := range c.uses {
-		heard, sent = append(heard, c.busy(u)), append(sent, u.sending)
+		loads = append(loads, c.busy(u))
 	}
-	busy, _, _ = c.peak(heard)
-	duty, _, _ = c.peak(sent)
-	return busy, duty
+	most, _, _ := c.peak(loads)
+	return most
 }

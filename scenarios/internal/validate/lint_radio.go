@@ -26,10 +26,24 @@ func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	if !intended("radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full") {
 		c.warnAbove(r, maxBusy, c.busy, "radio.busy.max", "the channel at %s is offered frames for %s of the time; frames collide often above %s")
 	}
-	if duty := b.Mesh.Radio.DutyCycle; duty < sim.One && !intended("drops.duty_cycle") {
-		c.warnAbove(r, float64(duty)/float64(sim.One), hourly, "drops.duty_cycle", "%s would send for %s of an hour, but radio.duty_cycle is %s")
+	if b.Mesh.Radio.DutyCycle < sim.One && !intended("drops.duty_cycle") {
+		c.warnDutyCycle(r, demands)
 	}
 	c.warnTimeouts(r, demands)
+}
+
+// warnDutyCycle warns about messages that the duty cycle never allows, or else about too many.
+func (c *channel) warnDutyCycle(r *schema.Report, demands []build.Demand) {
+	duty := c.Mesh.Radio.DutyCycle
+	fraction := float64(duty) / float64(sim.One)
+	for _, d := range demands {
+		if air := c.air(d.Size); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.onAir) {
+			r.Warn("radio.duty_cycle", duty, "allows less air time per hour than the %s of one message of traffic %s, which is never sent %s",
+				roundUp(air), schema.Quote(c.Scenario.Traffic[d.Entry].Name), intendedHint("drops.duty_cycle"))
+			return
+		}
+	}
+	c.warnAbove(r, fraction, hourly, "drops.duty_cycle", "%s would send for %s of an hour, but radio.duty_cycle is %s")
 }
 
 // hourly returns, by node, the fraction of an hour that it spends on sending the frames of a use.

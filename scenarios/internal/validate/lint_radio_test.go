@@ -2,6 +2,7 @@ package validate_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ import (
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
 const (
@@ -81,6 +83,7 @@ func TestRadioProblems(t *testing.T) {
 		{chat(`interval="68s"`) + ` & radio.duty_cycle=1%`, `n0 would send for 1 % of an hour, but radio.duty_cycle is 1 %; an interval of "69s" would fit`},
 		{chat(`interval="69s"`) + ` & radio.duty_cycle=1%`, ``},
 		{chat(`interval="10s",stop="8m"`) + ` & radio.duty_cycle=1%`, ``},
+		{chat(`interval="1h"`) + ` & radio.duty_cycle=0.01%`, `less air time per hour than the 690ms of one message`},
 		{`handshake.auto=neighbours`, `warning: handshake.retry = "1s": is shorter than the air time of a handshake message and its answer, which is about 13s; "26s" would`},
 		{`handshake.auto=neighbours & handshake.retry=13s`, ``},
 		{`handshake.auto=neighbours & radio.preset=ieee802154`, ``},
@@ -126,7 +129,7 @@ func TestRadioAdviceFits(t *testing.T) {
 	assert.Empty(t, scenariotest.Warnings(s))
 }
 
-// At a light load, where few frames overlap, the estimate is near the result of a run.
+// At a light load, the estimate is near the air time that the busiest node sends or hears in a run.
 func TestChannelLoadAgainstRuns(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
@@ -146,9 +149,16 @@ func TestChannelLoadAgainstRuns(t *testing.T) {
 	} {
 		s, err := loadWith(radioTown, strings.Split(c.set, " & ")...)
 		require.NoError(t, err)
-		busy, duty := validate.Surveyed((*schema.Scenario)(s)).ChannelPeaks()
-		measured := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Radio
-		t.Logf("busy %.5f %.5f duty %.5f %.5f: %s", busy, measured.Busy.Max, duty, measured.Duty.Max, c.set)
-		assert.InEpsilon(t, measured.Busy.Max, busy, c.tolerance, c.set)
+		survey := validate.Surveyed((*schema.Scenario)(s))
+		by, offered := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Radio.By, make([]float64, len(survey.Mesh.Nodes))
+		sending := func(n sim.NodeID) float64 { return float64(by[survey.Mesh.Nodes[n].ID].TxNS) / float64(s.Duration) }
+		for n := range offered {
+			offered[n] = sending(sim.NodeID(n))
+		}
+		for _, l := range survey.Mesh.Links {
+			offered[l.To] += sending(l.From)
+		}
+		t.Logf("estimate / run = %.2f: %s", survey.ChannelPeak()/slices.Max(offered), c.set)
+		assert.InEpsilon(t, slices.Max(offered), survey.ChannelPeak(), c.tolerance, c.set)
 	}
 }
