@@ -17,7 +17,8 @@ const (
 	announcementBytes = 74
 	heartbeatBytes    = 274
 	segmentBytes      = 490 // added to a message in a session
-	handshakeBytes    = 700 // also of the messages about trust
+	handshakeBytes    = 700 // also of the answer to a poll
+	pollBytes         = 1500
 	routeAckBytes     = 148
 )
 
@@ -33,6 +34,7 @@ type airUse struct {
 	at, until schema.Duration
 	sending   []float64 // by node: the fraction of the time from at to until
 	bothWays  bool      // destinations send as much as sources
+	triggers  *airUse   // for hellos: the advertisements, which lost hellos also cause
 }
 
 // channel estimates the air time that a scenario offers, without collisions, retries and faults.
@@ -147,6 +149,7 @@ func (c *channel) addRouting() {
 		return
 	}
 	hellos, adverts := c.periodic("routing.hello_interval", r.Hello), c.periodic("routing.advertise_interval", r.Advertise)
+	hellos.triggers = adverts
 	config := mesh.RoutingConfig{Names: c.Mesh.IDs()}
 	advertised := 0.0 // air time that one node spends on a round of advertisements
 	for node, links := range c.out {

@@ -94,10 +94,20 @@ func (c *channel) warnAbove(r *schema.Report, limit float64, loadOf func(*airUse
 		return
 	}
 	part := limit / float64(len(active))
-	active = slices.DeleteFunc(active, func(k int) bool { return slices.Max(loads[k]) <= part })
+	fitting := func(u *airUse) float64 { // the least interval, in seconds
+		seconds := u.interval.Seconds() * slices.Max(loadOf(u)) / part
+		if adverts := u.triggers; adverts != nil {
+			// With more frequent hellos, collisions and triggered advertisements feed each other.
+			seconds = max(seconds, adverts.interval.Seconds()*slices.Max(loadOf(adverts))/part/2)
+		}
+		return seconds
+	}
+	active = slices.DeleteFunc(active, func(k int) bool {
+		return slices.Max(loads[k]) <= part && fitting(c.uses[k]) <= c.uses[k].interval.Seconds()
+	})
 	for _, k := range active[:min(len(active), shown)] {
 		u, advice := c.uses[k], "send fewer messages"
-		if seconds := u.interval.Seconds() * slices.Max(loads[k]) / part; seconds > 0 && seconds < (8760*time.Hour).Seconds() {
+		if seconds := fitting(u); seconds > 0 && seconds < (8760*time.Hour).Seconds() {
 			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
 		}
 		problem := fmt.Sprintf(format, c.Mesh.Nodes[node].ID, percent(most), percent(limit))
@@ -140,7 +150,7 @@ func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
 		needs   float64
 	}{
 		{"handshake.retry", s.Handshake.Retry, build.Handshaking(s), "a handshake message and its answer", 2 * c.air(handshakeBytes)},
-		{"trust.verify_timeout", s.Trust.VerifyTimeout, polls, "a poll and its answer", 2 * c.air(handshakeBytes)},
+		{"trust.verify_timeout", s.Trust.VerifyTimeout, polls, "a poll and its answer", c.air(pollBytes) + c.air(handshakeBytes)},
 		{"trust.timestamp_window", s.Trust.Window, c.Meets(), "a handshake message", c.air(handshakeBytes)},
 		{"session.heartbeat_timeout", s.Session.HeartbeatTimeout, sessions, "a heartbeat in each direction", 2 * hops * c.air(heartbeatBytes)},
 		{"session.reconnect_min", s.Session.ReconnectMin, sessions, "a connection request and its answer", 2 * hops * c.air(heartbeatBytes)},

@@ -116,17 +116,20 @@ var advice = regexp.MustCompile(`warning: (\S+) = .*"(\S+)" would`)
 // Setting the values that the warnings name removes all warnings, and the run stays below the limit.
 func TestRadioAdviceFits(t *testing.T) {
 	t.Parallel()
-	set := []string{"routing.strategy=link_state", `traffic=[{to="*",size=40,interval="5s"}]`, "registry.announce_interval=5s", "duration=1h"}
-	s, err := loadWith(radioTown, set...)
-	require.NoError(t, err)
-	found := advice.FindAllStringSubmatch(scenariotest.Warnings(s), -1)
-	require.Len(t, found, 4)
-	for _, match := range found {
-		set = append(set, match[1]+"="+match[2])
+	for _, strategy := range testsize.Pick([]string{"distance_vector"}, []string{"distance_vector", "link_state"}) {
+		set := []string{"routing.strategy=" + strategy, `traffic=[{to="*",size=40,interval="5s"}]`, "registry.announce_interval=5s", "duration=1h"}
+		s, err := loadWith(radioTown, set...)
+		require.NoError(t, err)
+		found := advice.FindAllStringSubmatch(scenariotest.Warnings(s), -1)
+		require.Len(t, found, 4)
+		for _, match := range found {
+			set = append(set, match[1]+"="+match[2])
+		}
+		s, err = loadWith(radioTown, set...)
+		require.NoError(t, err)
+		assert.Empty(t, scenariotest.Warnings(s))
+		assert.Less(t, scenariotest.Run(t, s, scenarios.Options{}).Metrics.Radio.Busy.Max, 0.25, strategy)
 	}
-	s, err = loadWith(radioTown, set...)
-	require.NoError(t, err)
-	assert.Empty(t, scenariotest.Warnings(s))
 }
 
 // At a light load, the estimate is near the air time that the busiest node sends or hears in a run.
@@ -137,13 +140,13 @@ func TestChannelLoadAgainstRuns(t *testing.T) {
 		set       string
 		tolerance float64
 	}{
-		{`routing.strategy=flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.1},
+		{`duration=24h & routing.strategy=flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.1},
 		{`routing.strategy=flood & routing.max_hops=2 & traffic=[{size=600,interval="20m"}]`, 0.15},
 		{`routing.strategy=managed_flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.3},
 		{`traffic=[{size=40,interval="1m"}]`, 0.15},
 		{`radio.preset=ieee802154 & traffic=[{from={all_but=["n0"]},to="n0",size=40,interval="1m"}]`, 0.15},
 		{`routing.strategy=flood & registry.announce_interval=10m`, 0.15},
-		{`routing={strategy="link_state",hello_interval="1m",advertise_interval="1h"}`, 0.4},
+		{`radio.collisions=false & routing={strategy="link_state",hello_interval="1m",advertise_interval="1h"}`, 0.4}, // collisions trigger more advertisements
 		{`routing={strategy="distance_vector",hello_interval="1m",advertise_interval="10m"}`, 0.4},
 		{`session={enabled=true,heartbeat="1m",heartbeat_timeout="10m",rto_min="10s",reconnect_min="10s"} & traffic=[{from="n0",to="n1",interval="10m"}]`, 0.4},
 	} {
