@@ -59,6 +59,7 @@ func (c *Contacts) Start(s *Schedule) {
 		}
 	}
 	s.net.SetContact(away, false)
+	s.setInRange(away, false)
 	slices.SortStableFunc(changes, func(a, b contactChange) int { return cmp.Compare(a.at, b.at) })
 	c.events = groupByTime(changes)
 	for k := range c.events {
@@ -93,8 +94,9 @@ func groupByTime(changes []contactChange) (turns []contactEvent) {
 func (c *Contacts) Do(s *Schedule, tag uint64) {
 	turn := &c.events[tag]
 	down := s.net.SetContact(turn.down, false)
-	s.cutFrames(down)
+	s.setInRange(turn.down, false)
 	s.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, 0)
 	s.reviseLinks(netmodel.NoFault, false)
+	s.setInRange(turn.up, true)
 	s.reportLinks(s.net.SetContact(turn.up, true), trace.LinkUp, mesh.NeighbourUp, 0)
 }

@@ -65,7 +65,7 @@ func (w *World) run(until clock.Time) Stop {
 		case sim.StopUntil:
 			if boundary == w.nextCheckpoint {
 				w.hub.Checkpoint(boundary)
-				if w.hub.Events() >= w.storeAuditDue {
+				if w.hub.Events() >= w.auditDue {
 					w.audit()
 				}
 				w.engine.Compact()
@@ -121,7 +121,7 @@ func (w *World) do(e *event) {
 		w.endFrame(w.air.frames.at(e.source))
 	}
 	if w.hub.Events() >= w.nextAudit {
-		if w.hub.Events() >= w.storeAuditDue {
+		if w.hub.Events() >= w.auditDue {
 			w.audit()
 		}
 		rounds := 1 + auditShare*uint64(w.engine.Len()+len(w.nodes))/auditEvery
@@ -147,8 +147,8 @@ func (w *World) audit() {
 		fingerprint += trace.CopyHash(id, path, copy)
 	})
 	w.hub.Audit(w.engine.Now(), count, fingerprint)
-	if w.config.Metrics.Stores != nil { // stored copies stay for long, so frequent audits would take most of the run
-		w.storeAuditDue = w.hub.Events() + auditShare*uint64(count)
+	if w.config.Metrics.Stores != nil || w.air != nil { // their copies may wait for long, so frequent audits would take most of the run
+		w.auditDue = w.hub.Events() + auditShare*uint64(count)
 	}
 }
 

@@ -94,14 +94,16 @@ type channel struct {
 // transceiver is the radio of a node.
 type transceiver struct {
 	node    sim.NodeID
-	wired   bool        // the node has wires too
-	links   []radioLink // by ascending receiver
+	wired   bool         // the node has wires too
+	links   []radioLink  // by ascending receiver
+	inRange []*radioLink // those that are in contact; a moving node has far more links than that
 	backoff sim.Stream
 
-	queue   []*outgoing // the radio works on the first one
-	resting []*outgoing // they join the queue after a delay
-	frames  []*frame    // committed and not ended; two only at the instant at which one ends
-	idleAt  clock.Time  // the end of the latest wait for an acknowledgement that did not come
+	queue   outgoingList                   // the radio works on the first one
+	resting outgoingList                   // they join the queue after a delay
+	byID    map[trace.EnvelopeID]*outgoing // the latest of either list with each id
+	frames  []*frame                       // committed and not ended; two only at the instant at which one ends
+	idleAt  clock.Time                     // the end of the latest wait for an acknowledgement that did not come
 }
 
 // radioLink is a link of a transceiver.
@@ -118,7 +120,7 @@ func (w *World) createRadios(keys []string) {
 	w.air = &channel{Config: &c.Config, medium: radio.NewMedium(&c.Config, len(keys))}
 	for _, id := range c.Nodes {
 		p := &w.nodes[id]
-		p.radio = &transceiver{node: id, backoff: w.config.Seed.Stream("radio/" + keys[id] + "/backoff")}
+		p.radio = &transceiver{node: id, backoff: w.config.Seed.Stream("radio/" + keys[id] + "/backoff"), byID: map[trace.EnvelopeID]*outgoing{}}
 		p.updateFastPaths()
 	}
 	for _, l := range c.Links {
@@ -128,6 +130,9 @@ func (w *World) createRadios(keys []string) {
 	for _, id := range c.Nodes {
 		t := w.nodes[id].radio
 		slices.SortFunc(t.links, func(a, b radioLink) int { return cmp.Compare(a.to, b.to) })
+		for i := range t.links {
+			t.inRange = append(t.inRange, &t.links[i])
+		}
 		t.wired = len(t.links) < len(w.net.Neighbours(id))
 	}
 }
@@ -142,6 +147,24 @@ func (t *transceiver) linkTo(to sim.NodeID) *radioLink {
 		return nil
 	}
 	return &t.links[i]
+}
+
+// setInRange tells the radios that links have come into contact, or have left it.
+func (w *World) setInRange(links []netmodel.Ends, in bool) {
+	for _, ends := range links {
+		t := w.nodes[ends.From].radio
+		l := t.linkTo(ends.To)
+		if l == nil {
+			continue
+		}
+		i, found := slices.BinarySearchFunc(t.inRange, l, func(a, b *radioLink) int { return cmp.Compare(a.to, b.to) })
+		if in && !found {
+			t.inRange = slices.Insert(t.inRange, i, l)
+		} else if !in && found {
+			t.inRange = slices.Delete(t.inRange, i, i+1)
+			w.cutFrames(t)
+		}
+	}
 }
 
 // splitRecipients divides the recipients of a send into wires and addressees of a frame. It
@@ -183,13 +206,11 @@ func (w *World) eachRadioCopy(t *transceiver, f func(trace.EnvelopeID, []sim.Nod
 	if t == nil {
 		return
 	}
-	for _, list := range [...][]*outgoing{t.queue, t.resting} {
-		for _, o := range list {
-			if o.waits {
-				f(o.envelope.ID, w.pathOf(o.envelope), trace.HandOver, trace.InQueue)
-			}
+	t.eachOutgoing(func(o *outgoing) {
+		if o.waits {
+			f(o.envelope.ID, w.pathOf(o.envelope), trace.HandOver, trace.InQueue)
 		}
-	}
+	})
 	for _, frame := range t.frames {
 		for i := range frame.hearers {
 			if h, e := &frame.hearers[i], frame.of.envelope; h.transmitted != 0 {

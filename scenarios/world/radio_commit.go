@@ -48,8 +48,7 @@ func (w *World) newFrame(t *transceiver, of *outgoing, start, end clock.Time) *f
 	slot := w.air.frames.take()
 	f := w.air.frames.at(slot)
 	*f = frame{Frame: radio.Frame{From: t.node, Start: start, End: end, Receptions: f.Receptions[:0]}, slot: slot, of: of, hearers: f.hearers[:0]}
-	for i := range t.links {
-		l := &t.links[i]
+	for _, l := range t.inRange {
 		if fate, _ := l.Cut(); fate != netmodel.Arrives {
 			continue
 		}
@@ -168,8 +167,7 @@ func (w *World) transmitFrame(f *frame, size int64) {
 // waiting copy is dropped, with these faults as causes.
 func (w *World) blameWalls(f *frame, unheard bool) {
 	o := f.of
-	for i := 0; len(f.hearers) < len(o.radio.links) && i < len(o.radio.links); i++ {
-		l := &o.radio.links[i]
+	for _, l := range o.radio.inRange {
 		switch _, fault := l.Cut(); {
 		case fault == netmodel.NoFault || !o.addresses(l.to):
 		case !unheard:
@@ -204,21 +202,15 @@ func (w *World) acknowledge(data *frame) bool {
 	return true
 }
 
-// cutFrames marks the frames on these links, which have gone down, as lost.
-func (w *World) cutFrames(links []netmodel.Ends) {
-	for _, l := range links {
-		w.cutFramesOf(w.nodes[l.From].radio)
-	}
-}
-
 // cutAllFrames marks the frames on links that a new fault has cut as lost.
 func (w *World) cutAllFrames() {
 	for i := 0; w.air != nil && i < len(w.nodes); i++ {
-		w.cutFramesOf(w.nodes[i].radio)
+		w.cutFrames(w.nodes[i].radio)
 	}
 }
 
-func (w *World) cutFramesOf(t *transceiver) {
+// cutFrames marks the frames of a radio as lost on the links that are down or cut now. t may be nil.
+func (w *World) cutFrames(t *transceiver) {
 	if t == nil {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 // endFrame decides the outcome of a frame at its receivers.
 func (w *World) endFrame(f *frame) {
 	t := w.nodes[f.From].radio
-	t.frames = without(t.frames, f)
+	t.frames = slices.DeleteFunc(t.frames, func(other *frame) bool { return other == f })
 	w.air.medium.Finish(&f.Frame)
 	switch {
 	case f.ack:
@@ -41,7 +41,7 @@ func (w *World) endBroadcast(f *frame) {
 		w.finish(o)
 		return
 	}
-	w.advance(o.radio)
+	w.dequeue(o)
 	o.try, o.senses, o.committed = o.try+1, 0, false
 	w.rest(o, o.air.RepeatAfter)
 }

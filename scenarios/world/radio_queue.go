@@ -21,8 +21,12 @@ type outgoing struct {
 	to       []sim.NodeID // the addressees, ascending; empty if it is radiated
 	air      mesh.Air
 
+	list       *outgoingList // the radio's queue, or its resting envelopes
+	prev, next *outgoing     // in list
+	sameID     *outgoing     // the next one in the radio's byID
+
 	try, senses int
-	next        sim.Ref // its radioQueue or radioSense event
+	pending     sim.Ref // its radioQueue or radioSense event
 	waits       bool    // a copy waits at the sender
 	committed   bool    // its frame, or the acknowledgement of that, has not ended
 	arrived     bool    // unicast: the addressee has the copy
@@ -57,6 +61,7 @@ func (w *World) newOutgoing(t *transceiver, e *mesh.Envelope, key sim.Key, to []
 	if air != nil {
 		o.air = *air
 	}
+	t.index(o)
 	return o
 }
 
@@ -64,8 +69,7 @@ func (w *World) newOutgoing(t *transceiver, e *mesh.Envelope, key sim.Key, to []
 func (w *World) offer(o *outgoing) {
 	switch {
 	case w.tooLarge(o):
-		w.dropWaiting(o, trace.MTU)
-		w.release(o)
+		w.giveUp(o, trace.MTU)
 	case o.air.Delay > 0:
 		w.rest(o, o.air.Delay)
 	default:
@@ -76,41 +80,45 @@ func (w *World) offer(o *outgoing) {
 // tooLarge reports whether o has addressees, and exceeds the MTU of the links to all of them. In
 // that case it adds the faults that set these MTUs to the causes of the next event.
 func (w *World) tooLarge(o *outgoing) bool {
+	t := o.radio
 	var faults []netmodel.FaultID
-	for i := range o.radio.links {
-		if l := &o.radio.links[i]; o.addresses(l.to) {
-			if l.Fits(o.envelope.Size) {
-				return false
-			}
-			faults = append(faults, l.Faults().TooLarge...)
+	fits := func(l *radioLink) bool {
+		if l.Fits(o.envelope.Size) {
+			return true
 		}
+		faults = append(faults, l.Faults().TooLarge...)
+		return false
+	}
+	switch {
+	case len(o.to) == 0 && (len(t.inRange) == 0 || slices.ContainsFunc(t.inRange, fits)),
+		slices.ContainsFunc(o.to, func(to sim.NodeID) bool { return fits(t.linkTo(to)) }):
+		return false
 	}
 	slices.Sort(faults)
 	w.addCauses(slices.Compact(faults))
-	return len(o.radio.links) > 0
+	return true
 }
 
 // rest makes o join the queue after a while.
 func (w *World) rest(o *outgoing, d time.Duration) {
 	t := o.radio
-	t.resting = append(t.resting, o)
-	o.next = w.engine.At(w.engine.Now().Add(max(d, 0)), event{kind: radioQueue, node: t.node, source: o.slot})
+	t.resting.push(o)
+	o.pending = w.engine.At(w.engine.Now().Add(max(d, 0)), event{kind: radioQueue, node: t.node, source: o.slot})
 }
 
 func (w *World) endRest(o *outgoing) {
-	o.radio.resting = without(o.radio.resting, o)
+	o.unlink()
 	w.enqueue(o)
 }
 
 // enqueue adds o to its queue. As on a wire, the limit doesn't count the envelope that is being sent.
 func (w *World) enqueue(o *outgoing) {
 	t := o.radio
-	if limit := w.air.Queue; limit != 0 && len(t.queue) > limit {
-		w.dropWaiting(o, trace.QueueFull)
-		w.release(o)
+	if limit := w.air.Queue; limit != 0 && t.queue.len > limit {
+		w.giveUp(o, trace.QueueFull)
 		return
 	}
-	if t.queue = append(t.queue, o); len(t.queue) == 1 {
+	if t.queue.push(o); t.queue.len == 1 {
 		w.backOff(o)
 	}
 }
@@ -127,7 +135,7 @@ func (w *World) backOff(o *outgoing) {
 			wait = c.Backoff(o.senses, draw)
 		}
 	}
-	o.next = w.engine.At(max(w.engine.Now(), t.idleAt).Add(wait), event{kind: radioSense, node: t.node, source: o.slot})
+	o.pending = w.engine.At(max(w.engine.Now(), t.idleAt).Add(wait), event{kind: radioSense, node: t.node, source: o.slot})
 }
 
 // sense ends the back-off of the head of a queue.
@@ -135,7 +143,7 @@ func (w *World) sense(o *outgoing) {
 	c, node, now := w.air, o.radio.node, w.engine.Now()
 	switch until := c.medium.SendsUntil(node); {
 	case c.Access != radio.CSMA && now < until: // it is acknowledging a frame
-		o.next = w.engine.At(until, event{kind: radioSense, node: node, source: o.slot})
+		o.pending = w.engine.At(until, event{kind: radioSense, node: node, source: o.slot})
 	case c.Access != radio.CSMA || !c.medium.Busy(node, now):
 		w.commit(o)
 	case o.senses+1 == c.Senses:
@@ -146,31 +154,28 @@ func (w *World) sense(o *outgoing) {
 	}
 }
 
-// giveUp ends the head of a queue without a further frame.
+// giveUp ends an envelope without a further frame.
 func (w *World) giveUp(o *outgoing, why trace.Reason) {
 	w.dropWaiting(o, why)
 	w.finish(o)
 }
 
-// finish ends the head of a queue, which has no copy any more.
+// finish ends an envelope that has no copy any more.
 func (w *World) finish(o *outgoing) {
-	w.advance(o.radio)
-	w.release(o)
-}
-
-// advance removes the head of a queue, and starts on the next envelope.
-func (w *World) advance(t *transceiver) {
-	if len(t.queue) == 1 {
-		t.queue = t.queue[:0] // keeps its memory
-		return
-	}
-	t.queue = t.queue[1:]
-	w.backOff(t.queue[0])
-}
-
-func (w *World) release(o *outgoing) {
+	w.dequeue(o)
+	o.radio.unindex(o)
 	w.recycle(o.envelope)
 	w.air.outgoing.release(o.slot)
+}
+
+// dequeue removes o from its list, if any. If it was the head of the queue, the radio starts on the
+// next envelope.
+func (w *World) dequeue(o *outgoing) {
+	queue := &o.radio.queue
+	head := queue.first == o
+	if o.unlink(); head && queue.first != nil {
+		w.backOff(queue.first)
+	}
 }
 
 // dropWaiting drops the copy of o that waits at its sender, if there is one. The caller may have
@@ -195,57 +200,34 @@ func (w *World) dropByRadio(at, other sim.NodeID, why trace.Reason, cause uint64
 
 // cancel performs a node's Cancel. t may be nil.
 func (w *World) cancel(t *transceiver, id trace.EnvelopeID) {
-	w.withdraw(t, func(o *outgoing) bool {
-		if o.envelope.ID != id {
-			return false
-		}
+	if t == nil {
+		return
+	}
+	for o := t.byID[id]; o != nil; o = o.sameID {
 		if trigger := w.current.causeOfActs(); trigger != 0 && trigger != o.cause {
 			w.event.Because = append(w.event.Because, trigger)
 		}
-		w.dropWaiting(o, trace.Cancelled)
-		return true
-	})
+		w.withdraw(o, trace.Cancelled)
+	}
 }
 
 // emptyRadio drops all that waits at the radio of a node that goes down. t may be nil.
 func (w *World) emptyRadio(t *transceiver, crash netmodel.FaultID) {
-	w.withdraw(t, func(o *outgoing) bool {
+	if t == nil {
+		return
+	}
+	t.eachOutgoing(func(o *outgoing) {
 		w.addCause(crash)
-		w.dropWaiting(o, trace.NodeIsDown)
-		return true
+		w.withdraw(o, trace.NodeIsDown)
 	})
 }
 
-// withdraw removes the envelopes whose waiting copy drop has ended. A committed one stays until
-// its frame ends, but gets no further try or repeat.
-func (w *World) withdraw(t *transceiver, drop func(*outgoing) bool) {
-	if t == nil || len(t.queue)+len(t.resting) == 0 {
-		return
+// withdraw drops the waiting copy of o. A committed envelope stays until its frame ends, but gets
+// no further try or repeat.
+func (w *World) withdraw(o *outgoing, why trace.Reason) {
+	w.dropWaiting(o, why)
+	if o.abandoned = true; !o.committed {
+		w.engine.Cancel(o.pending)
+		w.finish(o)
 	}
-	headGone := false
-	remove := func(o *outgoing) bool {
-		if !drop(o) {
-			return false
-		}
-		if o.abandoned = true; o.committed {
-			return false
-		}
-		w.engine.Cancel(o.next)
-		w.release(o)
-		return true
-	}
-	if len(t.queue) > 0 {
-		head := t.queue[0]
-		t.queue = slices.DeleteFunc(t.queue, remove)
-		headGone = len(t.queue) > 0 && t.queue[0] != head
-	}
-	if t.resting = slices.DeleteFunc(t.resting, remove); headGone {
-		w.backOff(t.queue[0])
-	}
-}
-
-// without removes the first x from a list.
-func without[T comparable](list []T, x T) []T {
-	i := slices.Index(list, x)
-	return slices.Delete(list, i, i+1)
 }

@@ -313,6 +313,28 @@ func TestReceiversLearnTheSignal(t *testing.T) {
 	assert.Equal(t, map[sim.NodeID]mesh.Signal{1: {Radio: true, RSSI: -95_500, SNR: 14_500}, 2: {}}, signals)
 }
 
+func TestCancelFindsEveryEntryOfAnEnvelope(t *testing.T) {
+	c, log := rig{links: "a-b", moves: []move{does(0, "a>*"), does(30, "a!")}}.config()
+	c.Nodes[0].New = func(NodeEnv) (mesh.Node, error) {
+		var id trace.EnvelopeID
+		return stepper(func(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
+			switch in.Kind {
+			case mesh.Submit:
+				id = in.Envelope.ID
+				for _, air := range []mesh.Air{{Delay: time.Second}, {}, {Offset: 100}, {}} {
+					out.Radiate(in.Envelope, air)
+				}
+			case mesh.Timer:
+				out.Cancel(id)
+			}
+		}), nil
+	}
+	w := build(t, c)
+	runToEnd(t, w)
+	assert.Equal(t, []string{"0 frame a>* 1-11", "11 got a>b", "30 cancelled a>*", "30 cancelled a>*", "30 cancelled a>*"}, log.lines())
+	assert.Empty(t, w.nodes[0].radio.byID)
+}
+
 func TestRandomTiesOrderReceivers(t *testing.T) {
 	first := map[sim.NodeID]bool{}
 	for seed := range sim.Seed(20) {

@@ -121,8 +121,8 @@ type World struct {
 	radioUse  *trace.Radios // nil without Metrics.Radio; each commit must call its Occupy
 	nextAudit uint64
 
-	storeAuditDue uint64           // number of the event before which audits are skipped; 0 without stores
-	stored        []*mesh.Envelope // see storedCopies
+	auditDue uint64           // number of the event before which audits are skipped; 0 without stores or radios
+	stored   []*mesh.Envelope // see storedCopies
 
 	checkpointEvery time.Duration
 	nextCheckpoint  clock.Time
