@@ -13,7 +13,7 @@ type LossCause uint8
 
 const (
 	Unreached  = LossCause(Program) + 1 + iota // a broadcast that no copy took to the node
-	Overflow                                   // a full session queue or an exceeded rate limit; in Losses, also a full store
+	Overflow                                   // a full session queue or an exceeded rate limit; in Losses, also a full store or channel
 	SessionEnd                                 // held by a session that ended for good
 	causeCount
 

@@ -121,7 +121,7 @@ var MetricDocs = map[string]string{
 	"latency.p99":           "99th percentile",
 	"latency.max":           "maximum of all cases",
 
-	"link":               "Metrics for one direction of a link. A packet delayed by a `hold` counts from its release. Time in an uplink or downlink does not count as transmission time.",
+	"link":               "Metrics for one direction of a link. On a radio link, the times and the queue are those of the sender's radio. A packet delayed by a `hold` counts from its release. Time in an uplink or downlink does not count as transmission time.",
 	"link.copies":        "packets offered to the link, plus duplicates that it created",
 	"link.transmissions": "packets accepted",
 	"link.bytes":         "bytes accepted, including headers",

@@ -45,6 +45,7 @@ var chances = []chance{
 		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Traffic.Connected.Expected }, noneExpected},
 	{"traffic.delivered", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }, "no message was sent"},
 	{"traffic.duplicates traffic.last_delivery_ns", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }, noneDelivered},
+	{"drops.collision drops.half_duplex", Radios, framesHeard, noneHeard},
 	{"drops copies.dropped copies.in_flight", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
 	{"handshakes.completed handshakes.failed handshakes.deferred handshakes.pending handshakes.overdue", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
 	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, "no honest node completed a handshake with a liar"},
@@ -77,6 +78,13 @@ func framesSent(s *trace.Summary, _ *trace.ClassSummary) int64 {
 		return 0
 	}
 	return s.Radio.Frames
+}
+
+func framesHeard(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	if s.Radio == nil {
+		return 0
+	}
+	return s.Radio.Heard + s.Drops[trace.HalfDuplex.String()]
 }
 
 // chanceOf returns what a metric needs to be more than 0, or nil.

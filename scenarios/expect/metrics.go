@@ -124,7 +124,7 @@ func (m *metrics) guardRadio() {
 	i := slices.IndexFunc(m.optional, func(g optionalGroup) bool { return g.key == "radio" })
 	r := m.optional[i].copy.Addr().Interface().(*trace.RadioSummary)
 	m.byPath["radio.frames_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
-	m.byPath["radio.collision_ratio"].over(&r.Heard, "no radio heard a frame")
+	m.byPath["radio.collision_ratio"].over(&r.Heard, noneHeard)
 	m.guardLatency("radio.wait_ns", &r.WaitNS.Count, noFrame)
 	m.boundTimes("radio.wait_ns", "packets that still wait for a radio", &r.WaitNS, true)
 	for _, group := range []string{"radio.duty", "radio.busy"} {
@@ -216,6 +216,7 @@ func (m *metrics) leaf(path, key string, l *metric) {
 // Why a ratio has no value.
 const (
 	noneExpected  = "no message was expected"
+	noneHeard     = "no radio heard a frame"
 	noFrame       = "no radio sent a frame"
 	noneDelivered = "no message was delivered"
 )
@@ -301,6 +302,9 @@ func (m *metrics) use(l *metric, key string) {
 		}
 		if group == "drops" { // for their chance
 			m.watched = append(m.watched, "copies")
+		}
+		if c := chanceOf(l.path); c != nil && c.of == Radios {
+			m.watched = append(m.watched, "radio")
 		}
 		if group == "claims" || group == "radio" { // see survivorMetrics
 			m.watched = append(m.watched, "drops")
