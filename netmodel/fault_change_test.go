@@ -33,7 +33,7 @@ func TestEveryValueCanBeSet(t *testing.T) {
 	set := 0
 	for i := range other.NumField() {
 		name := other.Type().Field(i).Name
-		if slices.Contains([]string{"From", "To", "clog", "ownLoss", "ownRate", "Policy"}, name) {
+		if slices.Contains([]string{"From", "To", "clog", "ownLoss", "ownRate", "Policy", "TwoWay"}, name) {
 			continue
 		}
 		set++

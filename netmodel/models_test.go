@@ -109,7 +109,7 @@ func TestModelsAreComplete(t *testing.T) {
 	spec := reflect.TypeFor[LinkSpec]()
 	for i := range spec.NumField() {
 		field := spec.Field(i)
-		if !field.IsExported() || field.Name == "From" || field.Name == "To" {
+		if !field.IsExported() || field.Name == "From" || field.Name == "To" || field.Name == "TwoWay" { // only routing reads TwoWay
 			continue
 		}
 		assert.True(t, slices.ContainsFunc(slices.Collect(maps.Values(models())), func(m model) bool {

@@ -68,7 +68,7 @@ func TestBareLinkAgainstGeneralPath(t *testing.T) {
 // TestWhichLinksAreSimple: anything that can delay or refuse a copy, or is random, makes
 // a link not simple.
 func TestWhichLinksAreSimple(t *testing.T) {
-	require.Equal(t, 17, reflect.TypeFor[LinkSpec]().NumField(), "consider a new field in updateSimple, and add a row here")
+	require.Equal(t, 18, reflect.TypeFor[LinkSpec]().NumField(), "consider a new field in updateSimple, and add a row here")
 	jitter, err := Uniform(1, 2)
 	require.NoError(t, err)
 	recorded, err := Recorded(Profile{Rows: []ProfileRow{{}}})
@@ -81,6 +81,7 @@ func TestWhichLinksAreSimple(t *testing.T) {
 		"nothing":             {want: true},
 		"latency and header":  {spec: LinkSpec{Latency: Constant(5), Header: 5}, want: true},
 		"bandwidth and queue": {spec: LinkSpec{Bandwidth: 8, Queue: Packets(1)}, want: true},
+		"two-way":             {spec: LinkSpec{TwoWay: true}, want: true},
 		"MTU":                 {spec: LinkSpec{MTU: 1}},
 		"policy":              {spec: LinkSpec{Bandwidth: 8, Policy: CoDel}},
 		"jitter":              {spec: LinkSpec{Latency: jitter}},
