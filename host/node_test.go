@@ -89,6 +89,11 @@ func TestPacketsFollowRoutingAndFaults(t *testing.T) {
 		{"link_state", "hello_interval = '100ms'\n", 10, 7},
 		{"distance_vector", "hello_interval = '100ms'\n", 10, 7},
 		{"adaptive", "", 10, 7},
+		{"managed_flood", "[radio]\npreset = 'ieee802154'\n", 10, 7},
+		{"epidemic", "", 10, 7},
+		{"spray_and_wait", "", 10, 7},
+		{"prophet", "", 10, 7},
+		{"contact_graph", "", 10, 7},
 	} {
 		tested = append(tested, c.strategy)
 		t.Run(c.strategy, func(t *testing.T) {
