@@ -158,7 +158,7 @@ func TestRadioTrains(t *testing.T) {
 	})
 	w, log := rig{links: "a-b", moves: []move{train(41)}}.run(t)
 	assert.EqualValues(t, 47, log.of(trace.RadioFrame)[0].Size)
-	assert.Equal(t, netmodel.Stats{Copies: 1, Transmissions: 1, Bytes: 47}, w.LinkStats(0, 1))
+	assert.Equal(t, netmodel.Stats{Copies: 1, Transmissions: 1, Bytes: 47, BusyNS: 47e6, WaitNS: 1e6, WaitMaxNS: 1e6}, w.LinkStats(0, 1))
 	assert.EqualValues(t, 47, w.Summary().Links.Bytes)
 }
 
