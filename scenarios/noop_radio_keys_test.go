@@ -34,6 +34,10 @@ func onAir(feature, airTime string, on []string, off string) noop {
 	return noop{feature, hiddenPair, on, "radio.air_ns == '" + airTime + "'", sets(off)}
 }
 
+func managedFlood(more ...string) []string {
+	return append(sets(`routing.strategy="managed_flood"`, `traffic[0].to="*"`, `topology.range="10km"`), more...)
+}
+
 func presetNoop(name, airTime string) noop {
 	return onAir("radio.preset="+name, airTime, sets("radio.preset="+name), plainRadio)
 }
@@ -76,4 +80,12 @@ var radioKeyNoops = []noop{
 	{"radio.senses", hiddenPair, sets(bothEnds, `topology.range="1km"`, `radio.window=1000`, `radio.slot="100us"`, `radio.senses=1`), "drops.channel_busy == 1", sets(`radio.senses="unlimited"`)},
 	{"radio.queue", hiddenPair, sets(`traffic[0].count=30`, `radio.queue="unlimited"`), "traffic.delivered == 30", sets(`radio.queue=16`)},
 	{"radio.duty_cycle", hiddenPair, sets(`traffic[0].count=10`, `radio.duty_cycle="0.1%"`), "drops.duty_cycle == 5", sets(`radio.duty_cycle="100%"`)},
+
+	// With all three in range, one relay of a broadcast cancels the other.
+	{"routing.strategy=managed_flood", hiddenPair, managedFlood(), "radio.frames == 2", sets(`routing.strategy="flood"`)},
+	{"node.role=client", hiddenPair, managedFlood(`node[1].role="router"`, `node[2].role="client"`), "radio.frames == 2", sets(`node[2].role="router"`)},
+	{"node.role=router", hiddenPair, managedFlood(`node[1].role="router"`, `node[2].role="router"`, `radio.collisions=false`), "radio.frames == 3", sets(`node[2].role="client"`)},
+	{"node.role=mute", hiddenPair, managedFlood(`topology.range="100m"`, `node[1].role="mute"`), oneArrives, sets(`node[1].role="client"`)},
+	{"routing.managed", hiddenPair, managedFlood(`topology.range="100m"`, `node[1].role="mute"`, `routing.managed.repeats=4`), "radio.frames == 5", sets(`routing.managed={}`)},
+	{"routing.jitter", hiddenPair, sets(`routing.strategy="flood"`, `traffic[0].to="c"`, `routing.jitter=60`), "traffic.latency_ns.max > '2s'", sets(`routing.jitter=0`)},
 }

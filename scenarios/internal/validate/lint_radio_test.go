@@ -142,13 +142,13 @@ func TestChannelLoadAgainstRuns(t *testing.T) {
 	}{
 		{`duration=24h & routing.strategy=flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.1},
 		{`routing.strategy=flood & routing.max_hops=2 & traffic=[{size=600,interval="20m"}]`, 0.15},
-		{`routing.strategy=managed_flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.3},
+		{`routing.strategy=managed_flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.2},
 		{`traffic=[{size=40,interval="1m"}]`, 0.15},
 		{`radio.preset=ieee802154 & traffic=[{from={all_but=["n0"]},to="n0",size=40,interval="1m"}]`, 0.15},
 		{`routing.strategy=flood & registry.announce_interval=10m`, 0.15},
-		{`radio.collisions=false & routing={strategy="link_state",hello_interval="1m",advertise_interval="1h"}`, 0.4}, // collisions trigger more advertisements
-		{`routing={strategy="distance_vector",hello_interval="1m",advertise_interval="10m"}`, 0.4},
-		{`session={enabled=true,heartbeat="1m",heartbeat_timeout="10m",rto_min="10s",reconnect_min="10s"} & traffic=[{from="n0",to="n1",interval="10m"}]`, 0.4},
+		{`radio.collisions=false & routing={strategy="link_state",hello_interval="1m",advertise_interval="1h"}`, 0.2}, // collisions trigger more advertisements
+		{`routing={strategy="distance_vector",hello_interval="1m",advertise_interval="10m"}`, 0.2},
+		{`session={enabled=true,heartbeat="1m",heartbeat_timeout="10m",rto_min="10s",reconnect_min="10s"} & traffic=[{from="n0",to="n1",interval="10m"}]`, 0.2},
 	} {
 		s, err := loadWith(radioTown, strings.Split(c.set, " & ")...)
 		require.NoError(t, err)
