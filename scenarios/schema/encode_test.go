@@ -85,7 +85,7 @@ func drawValue(t *rapid.T, f *Field, v reflect.Value) {
 	case Degrees:
 		drawn = Degrees(rapid.Int64Range(low, high).Draw(t, f.Key))
 	case BitRate:
-		drawn = BitRate(rapid.Int64Range(0, int64(MaxBitRate)).Draw(t, f.Key))
+		drawn = BitRate(rapid.Int64Range(low, min(high, int64(MaxBitRate))).Draw(t, f.Key))
 	case Frequency:
 		drawn = Frequency(rapid.Int64Range(int64(minFrequency), int64(maxFrequency)).Draw(t, f.Key))
 	case sim.Seed:
@@ -110,6 +110,18 @@ func drawValue(t *rapid.T, f *Field, v reflect.Value) {
 		drawn = rapid.SampledFrom([]StartTime{{}, StartAt(time.Second), {Min: 0, Max: 0, Uniform: true}, {Min: 1, Max: time.Hour, Uniform: true}}).Draw(t, f.Key)
 	case Distance:
 		drawn = Distance(rapid.Int64Range(low, high).Draw(t, f.Key))
+	case Decibels:
+		drawn = Decibels(rapid.Int64Range(low, high).Draw(t, f.Key))
+	case Power:
+		drawn = Power(rapid.Int64Range(low, high).Draw(t, f.Key))
+	case Hertz:
+		drawn = rapid.SampledFrom([]Hertz{62_500, 500 * KHz}).Draw(t, f.Key)
+	case Limit:
+		drawn = Limit(rapid.Int64Range(0, maxLimit).Draw(t, f.Key))
+	case Window:
+		drawn = rapid.SampledFrom([]Window{{1, 1}, {8, maxWindow}}).Draw(t, f.Key)
+	case DecibelRange:
+		drawn = rapid.SampledFrom([]DecibelRange{{-1, 0}, {-maxDecibels, maxDecibels}}).Draw(t, f.Key)
 	case Area:
 		drawn = rapid.SampledFrom([]Area{{Kilometre, Kilometre}, {maxDistance, Metre + 1}}).Draw(t, f.Key)
 	case SpeedRange:

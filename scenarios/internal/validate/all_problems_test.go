@@ -53,7 +53,7 @@ x.toml:8: links[0]: has no ends; allowed: from and to for one direction, between
 x.toml:11: links[1].between = ["n0", "n1", "n2"]: has 3 entries; allowed: 2
 x.toml:14: links[2].between = ["n0", "n1"]: can't be combined with from and to; allowed: from and to for one direction, between for both
 x.toml:17: routing.file = "no.csv": there is no such file
-x.toml:18: routing.max_hop = 3: is not a key; allowed: strategy max_hops fanout file seen_max hello_interval advertise_interval ack_timeout rate_limit rate_burst (did you mean "max_hops"?)
+x.toml:18: routing.max_hop = 3: is not a key; allowed: strategy max_hops fanout file seen_max hello_interval advertise_interval ack_timeout rate_limit rate_burst jitter managed (did you mean "max_hops"?)
 x.toml:21: traffic[0].from = "x9": is not a node
 x.toml:23: traffic[1].file = "no.csv": there is no such file
 x.toml:24: traffic[1].colour = "red": is not a key; allowed: name kind type from to arrivals rate interval size start stop count class deadline file
@@ -122,10 +122,10 @@ form = "n0"
 to = "n1"
 [[expect]]
 at_end = "fault('split').active && node('a').up"
-`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
-x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
+`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
+x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
 x.toml:11: traffic[0].rtae = "1/s": is not a key; allowed: name kind type from to arrivals rate interval size start stop count class deadline file (did you mean "rate"?)
-x.toml:14: links[0].form = "n0": is not a key; allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency (did you mean "from"?)`},
+x.toml:14: links[0].form = "n0": is not a key; allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency wired path_loss (did you mean "from"?)`},
 	{"names of a bad fault are unsure", scenariotest.Ring + `[[fault]]
 nmae = "split"
 kind = "link_down"
@@ -196,12 +196,12 @@ func TestBadLinkFileHidesNoOther(t *testing.T) {
 
 func TestOverridesOfUnknownTables(t *testing.T) {
 	t.Parallel()
-	const top = "version name seed duration epoch ties include measure topology link links node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
+	const top = "version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
 	for _, c := range []struct {
 		set  []string
 		want string
 	}{
-		{[]string{"radio.power=3"}, `--set: radio.power = 3: is not a key; allowed: ` + top},
+		{[]string{"laser.power=3"}, `--set: laser.power = 3: is not a key; allowed: ` + top},
 		{[]string{"wisdom.warners=3", "wisdom.quorum=2"}, "--set: wisdom.quorum = 2: is not a key; allowed: " + top + "\n--set: wisdom.warners = 3: is not a key; allowed: " + top},
 		{[]string{"Link.latency=7ms"}, `--set: Link.latency = "7ms": is not a key; allowed: ` + top + ` (did you mean "link.latency"?)`},
 		{[]string{"link.latency.mean=7ms"}, `--set: link.latency = {…}: has the unknown kind "mean"; allowed: ` + scenariotest.LatencyKinds},
@@ -209,8 +209,8 @@ func TestOverridesOfUnknownTables(t *testing.T) {
 		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml", scenarios.WithSet(c.set...))
 		assert.EqualError(t, err, c.want)
 	}
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[radio]\nx = 1\n"), "x.toml", scenarios.WithSet("radio.power=3"))
-	assert.EqualError(t, err, `x.toml:6: radio = {…}: is not a key; allowed: `+top)
+	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[laser]\nx = 1\n"), "x.toml", scenarios.WithSet("laser.power=3"))
+	assert.EqualError(t, err, `x.toml:6: laser = {…}: is not a key; allowed: `+top)
 }
 
 func TestTrafficIsMessages(t *testing.T) {
