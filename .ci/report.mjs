@@ -133,8 +133,8 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   }
   assert.equal(await page.locator('#time output').innerText(), '1\u00a0h\u00a030\u00a0min')
   assert.equal(await page.locator('.track', { hasText: 'Channel use' }).count(), 1)
-  await page.locator('#air').getByRole('button', { name: 'Duty cycle used' }).click()
-  assert.deepEqual(await page.locator('#air tbody th').allInnerTexts(), ['top router', '<b>farm', 'valley mute'])
+  await page.locator('#air').getByRole('button', { name: 'Node' }).click()
+  assert.deepEqual(await page.locator('#air tbody th').allInnerTexts(), ['<b>farm', 'top router', 'valley mute'])
   await close(page, 'a map of radios shows who hears whom')
 }
 

@@ -105,7 +105,7 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 		return nil, fmt.Errorf("event #%d is not a drop: it is %s", seq, drop.Kind)
 	}
 	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
-		return (e.Kind.OfEnvelope() || e.Kind == trace.StorePut || onAir(e)) && e.ID == drop.ID
+		return (ofPacket(e) || e.Kind == trace.StorePut) && e.ID == drop.ID
 	}}
 	if _, err := p.play(w); err != nil {
 		return nil, err

@@ -255,6 +255,9 @@ func (s *eventFormatter) missedSentence(e *trace.Event) string {
 // onAir reports whether an event is a frame, or its failure. Both have the id of their envelope.
 func onAir(e *trace.Event) bool { return e.Kind == trace.RadioFrame || e.Kind == trace.RadioMissed }
 
+// ofPacket reports whether an event is a step in the life of a packet, on a wire or on the air.
+func ofPacket(e *trace.Event) bool { return e.Kind.OfEnvelope() || onAir(e) }
+
 // tries returns the frames, acknowledgements and failures of the unicast hop that ends in a drop.
 // It returns nil if there was no retry.
 func (w *eventRecorder) tries(drop *trace.Event) []trace.Event {

@@ -181,7 +181,7 @@ func (q *failureExplainer) causesOf(at *trace.Event) error {
 // packetPath adds the path of a packet up to one of its events.
 func (q *failureExplainer) packetPath(at *trace.Event) error {
 	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool {
-		return (e.Kind.OfEnvelope() || onAir(e)) && e.ID == at.ID && e.Seq <= at.Seq
+		return ofPacket(e) && e.ID == at.ID && e.Seq <= at.Seq
 	}}
 	if err := q.run.playUntilPanic(w); err != nil {
 		return err

@@ -111,7 +111,7 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 		}
 	case "node":
 		return q.history("events at "+a, func(e *trace.Event) bool {
-			return e.Node != sim.NoNode && q.run.Names[e.Node] == a && !e.Kind.OfEnvelope() && e.Kind != trace.RouteChanged && e.T <= at
+			return e.Node != sim.NoNode && q.run.Names[e.Node] == a && !ofPacket(e) && e.Kind != trace.RouteChanged && e.T <= at
 		})
 	case "session":
 		return q.history("events of "+a+"'s session with "+b, func(e *trace.Event) bool {

@@ -157,7 +157,7 @@ func (t *recentEvents) isRelevant(e *trace.Event) bool {
 		return false
 	}
 	if len(t.nodes) == 0 {
-		return e.Kind == trace.EnvelopeDropped || !e.Kind.OfEnvelope()
+		return e.Kind == trace.EnvelopeDropped || !ofPacket(e)
 	}
 	return slices.Contains(t.nodes, e.Node) || e.Peer != sim.NoNode && slices.Contains(t.nodes, e.Peer)
 }

@@ -88,7 +88,7 @@ func category(e *trace.Event) string {
 		return "log"
 	case e.Kind == trace.ProgramEvent:
 		return fmt.Sprintf("%q", e.What)
-	case e.Kind.OfEnvelope() || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes || e.Kind == trace.StorePut || onAir(e):
+	case ofPacket(e) || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes || e.Kind == trace.StorePut:
 		return "packet"
 	case e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd:
 		return "fault"

@@ -68,7 +68,7 @@ func (b *nodeObserver) Emit(e *trace.Event) {
 			b.silentSince[e.Seq] = b.lastHeard[[2]sim.NodeID{e.Node, e.Peer}]
 		}
 	default:
-		if e.Kind.OfEnvelope() || e.Kind == trace.RouteChanged {
+		if ofPacket(e) || e.Kind == trace.RouteChanged {
 			return
 		}
 	}

@@ -113,10 +113,15 @@ func TestHiddenPairsAtATime(t *testing.T) {
 func TestAirTimeAgreesWithTheMetrics(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "moving.toml", movingRadios)
+	checkAirTimes(t)
+	checkAirTimes(t, "--set", "radio.access=slotted", "--set", "radio.slot=200ms") // frames don't start in the order of their commits
+}
+
+func checkAirTimes(t *testing.T, flags ...string) {
 	var result struct {
 		Metrics struct{ Radio trace.RadioSummary }
 	}
-	decodeInto(t, &result, wholeOutput, "run", "moving.toml", "--json", "-v", "--trace", "run.jsonl", "--trace-level", "summary")
+	decodeInto(t, &result, wholeOutput, append(flags, "run", "moving.toml", "--json", "-v", "--trace", "run.jsonl", "--trace-level", "summary")...)
 	table := regexp.MustCompile(`(?s)<section id="air">.*?</section>`).FindString(meshsim("report", "run.jsonl", "--out", "-").stdout)
 	rows := regexp.MustCompile(`<th scope="row">(\w+)</th><td[^>]*>[^<]*</td><td class="n" data-v="([^"]+)">[^<]*</td><td class="n" data-v="([^"]+)"`).FindAllStringSubmatch(table, -1)
 	require.Len(t, rows, 7)
