@@ -103,6 +103,9 @@ func newPage(runs []*Run) *page {
 		if r.up != nil {
 			r.up.finish()
 		}
+		if r.channel != nil {
+			r.channel.finish()
+		}
 		top.include(r)
 		within.include(r.traffic().LatencyNS)
 		titles = append(titles, strings.TrimSpace(r.Name+" "+r.Verdict))

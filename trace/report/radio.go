@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -46,6 +47,7 @@ type radioUse struct {
 	sending                  time.Duration
 	busy                     []time.Duration // by step, the time spent sending or hearing
 	busyUntil                time.Duration
+	coming                   []onAir // committed frames that are not in busy yet, by start
 
 	lastHour   []onAir // its own frames; kept only under a duty cycle
 	inLastHour time.Duration
@@ -110,10 +112,10 @@ func (c *channel) frame(e *trace.Event) {
 	if c.DutyCycle > 0 {
 		sender.spend(f)
 	}
-	c.occupy(sender, f)
+	c.expect(sender, f, time.Duration(e.T))
 	for _, l := range sender.hearers {
 		if !l.down && !c.separated(e.Node, l.to) {
-			c.occupy(&c.radios[l.to], f)
+			c.expect(&c.radios[l.to], f, time.Duration(e.T))
 		}
 	}
 }
@@ -130,6 +132,30 @@ func (c *channel) lost(e *trace.Event) {
 		c.radios[e.Peer].collisions++
 	case e.Reason == trace.HalfDuplex:
 		c.radios[e.Peer].deaf++
+	}
+}
+
+// expect notes a frame that is committed now. Frames are added to the busy time in the order of
+// their starts, which differs from that of their commits under slotted access.
+func (c *channel) expect(u *radioUse, f onAir, now time.Duration) {
+	c.settle(u, now)
+	at, _ := slices.BinarySearchFunc(u.coming, f, func(a, b onAir) int { return cmp.Compare(a.start, b.start) })
+	u.coming = slices.Insert(u.coming, at, f)
+}
+
+// settle adds the frames that have started by a time.
+func (c *channel) settle(u *radioUse, now time.Duration) {
+	started := 0
+	for ; started < len(u.coming) && u.coming[started].start <= now; started++ {
+		c.occupy(u, u.coming[started])
+	}
+	u.coming = slices.Delete(u.coming, 0, started)
+}
+
+// finish adds the remaining frames. No event may follow.
+func (c *channel) finish() {
+	for node := range c.radios {
+		c.settle(&c.radios[node], c.end)
 	}
 }
 

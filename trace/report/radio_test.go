@@ -28,6 +28,7 @@ func TestChannelUse(t *testing.T) {
 	r.Emit(frameEvent(0, 700*ms, 1300*ms))
 	r.Emit(frameEvent(2, 1000*ms, 1600*ms))
 	r.Emit(frameEvent(2, 99_700*ms, 101*time.Second))
+	r.channel.finish()
 	peak, mean := r.channel.use()
 	assert.InDeltaSlice(t, []float64{0.3, 0.6, 0, 0.3}, append(peak[:3:3], peak[99]), 1e-9, "overlapping frames count once, and the run cuts the last one")
 	assert.InDeltaSlice(t, []float64{0.2, 0.5, 0}, mean[:3], 1e-9)
@@ -39,6 +40,7 @@ func TestDutyCycleIsThatOfTheBusiestHour(t *testing.T) {
 		r.Emit(frameEvent(0, start, start+10*time.Second))
 	}
 	assert.Equal(t, 24*time.Second, r.channel.radios[0].peakHour)
+	r.channel.finish()
 	s, _ := r.airSide()
 	assert.Equal(t, []string{"a", "66.7" + nbsp + "%"}, []string{s.Table.Rows[0].Name, s.Table.Rows[0].Cells[4].Text})
 	assert.Len(t, s.Table.Rows, 3, "d has no radio")
