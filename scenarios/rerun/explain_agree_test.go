@@ -21,7 +21,7 @@ import (
 )
 
 // notACount matches the metrics that are times, ratios and the like.
-var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|_ratio$|_per_message$|^mobility\.|^traffic\.(loss|hops)|\.(fairness|completeness|converged)$`)
+var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|_ratio$|_per_message$|^mobility\.|^radio\.(duty|busy)|^traffic\.(loss|hops)|\.(fairness|completeness|converged)$`)
 
 // number matches the count in an answer, which is at the start of a line or follows "counts" or "totals".
 var number = regexp.MustCompile(`(?m)(?:^| counts | totals )(\d+) `)
@@ -124,6 +124,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 		return
 	}
 	checkCounts(t, scenariotest.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
+	checkRadioCounts(t, seen)
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {

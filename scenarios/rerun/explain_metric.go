@@ -36,6 +36,7 @@ var metricExplainers = []struct {
 	{"store.peak store.peak_bytes", (*failureExplainer).storePeak},
 	{"store", (*failureExplainer).storeCounts},
 	{"radio.collision_ratio", (*failureExplainer).collisions},
+	{"radio.frames radio.acks radio.retries", (*failureExplainer).framesBySender},
 	{"radio", (*failureExplainer).channelLoad},
 	{"drops copies.dropped control.drops", (*failureExplainer).drops},
 	{"copies links control data control_bytes", (*failureExplainer).volume},

@@ -27,6 +27,14 @@ func (q *failureExplainer) channelLoad(r expect.Read, at clock.Time) error {
 		q.addAnswer("no node has a radio")
 		return nil
 	}
+	switch w := &sum.WaitNS; {
+	case r.Metric == "radio.heard":
+		q.addAnswer("%s reached a radio that was not sending", human.PlainPlural(sum.Heard, "packet", "packets"))
+	case strings.HasPrefix(r.Metric, "radio.wait_ns.censored"):
+		q.addAnswer("%s overdue in the radios' queues", human.PlainPlural(w.Censored, "packet is", "packets are"))
+	case strings.HasPrefix(r.Metric, "radio.wait_ns"):
+		q.addAnswer("%s got on the air; overdue in the radios' queues: %d", human.PlainPlural(w.Count, "packet", "packets"), w.Censored)
+	}
 	load, which := func(node string) int64 { return by[node].TxNS }, "the nodes that sent longest"
 	if strings.HasPrefix(r.Metric, "radio.busy") || strings.HasPrefix(r.Metric, "radio.wait_ns") {
 		load, which = func(node string) int64 { return by[node].TxNS + by[node].RxNS }, "the nodes with the busiest channel"
@@ -36,8 +44,24 @@ func (q *failureExplainer) channelLoad(r expect.Read, at clock.Time) error {
 		human.PlainPlural(sum.Acks, "acknowledgement", "acknowledgements"), which)
 	for _, node := range nodes[:min(len(nodes), busiestRadios)] {
 		n := by[node]
-		q.addAnswer("  %s: %s, sending for %v, hearing others for %v", node, human.PlainPlural(n.Frames, "frame", "frames"), time.Duration(n.TxNS), time.Duration(n.RxNS))
+		q.addAnswer("  %s: %s, sending for %v, hearing others for %v", node, human.PlainPlural(n.Frames, "frame", "frames"), time.Duration(n.TxNS).Round(time.Microsecond), time.Duration(n.RxNS).Round(time.Microsecond))
 	}
+	return nil
+}
+
+// framesBySender explains a count of frames.
+func (q *failureExplainer) framesBySender(r expect.Read, at clock.Time) error {
+	groups := newDropGroups()
+	_, err := q.changes(r.Metric, at, func(e *trace.Event) bool { return e.Kind == trace.RadioFrame }, func(e *trace.Event, by int64) {
+		if by != 0 {
+			groups.count("from "+q.run.Names[e.Node], by, e.ID)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	q.addAnswer("%s, by sender:", human.PlainPlural(groups.total, "frame", "frames"))
+	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return nil
 }
 
