@@ -78,7 +78,7 @@ func cases(t *testing.T) (all []testCase) {
 	for i, strategy := range scenariotest.StoreStrategies {
 		add(strategy, i, func() *scenarios.Scenario { return scenariotest.BusyFerry(t, strategy) })
 	}
-	for i, strategy := range []string{"flood", "managed_flood", "shortest_path", "epidemic"} {
+	for i, strategy := range []string{"flood", "managed_flood", "shortest_path", "distance_vector", "epidemic"} {
 		add("radio-"+strategy, i, func() *scenarios.Scenario {
 			return scenariotest.MustParse(t, busyAir+fmt.Sprintf("routing.strategy = %q", strategy))
 		})
