@@ -1,6 +1,7 @@
 package dtn
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -19,6 +20,10 @@ type PlannedContact struct {
 	Peer   sim.NodeID
 	Open   bool          // it has begun
 	EndsIn time.Duration // 0 if it never ends
+
+	// BeginsIn is set if the contact may begin without a NeighbourUp, and is otherwise 0. A contact
+	// between radios begins with the later of its two directions.
+	BeginsIn time.Duration
 }
 
 // NewContactGraph returns a carrier that passes the only copy of each message along the path of
@@ -44,7 +49,7 @@ type contactGraph struct {
 type plannedLink struct {
 	down    bool
 	waiting []*item // may include messages that have left the store
-	timer   uint64  // tag of the timer for the end of that contact
+	timer   uint64  // tag of the timer for the start or the end of that contact
 }
 
 // Tell implements strategy.
@@ -65,7 +70,7 @@ func (g *contactGraph) Tell(c *mesh.Context, in *mesh.Input) {
 		if in.Tag == startTimer {
 			g.routeAll(c)
 		} else if i := slices.IndexFunc(g.links, func(l plannedLink) bool { return l.timer == in.Tag }); i >= 0 {
-			g.routeWaiting(c, &g.links[i]) // a fault kept the link down
+			g.routeWaiting(c, &g.links[i]) // the contact begins, or a fault kept the link down
 		}
 	}
 }
@@ -89,10 +94,10 @@ func (g *contactGraph) stored(c *mesh.Context, it *item) {
 		g.transfer(it, contact.Peer, 1)
 		return
 	}
-	if len(l.waiting) == 0 && contact.EndsIn > 0 {
+	if wait := cmp.Or(contact.BeginsIn, contact.EndsIn); len(l.waiting) == 0 && wait > 0 {
 		g.timers++
 		l.timer = g.timers
-		c.Wake(contact.EndsIn, l.timer)
+		c.Wake(wait, l.timer)
 	}
 	if len(l.waiting) > 2*len(g.store.byID) {
 		l.waiting = slices.DeleteFunc(l.waiting, func(it *item) bool { return it.copies == 0 })

@@ -27,6 +27,9 @@ func (b *Builder) planner(env world.NodeEnv) dtn.Planner {
 		if path.Contact.End != clock.Never {
 			contact.EndsIn = path.Contact.End.Sub(now)
 		}
+		if l := b.Mesh.Link(env.Self, path.Next); ok && !contact.Open && l != nil && l.Radio {
+			contact.BeginsIn = path.Contact.Start.Sub(now)
+		}
 		return contact, ok
 	}
 }
