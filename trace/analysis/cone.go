@@ -21,7 +21,16 @@ type Cone []clock.Time
 
 // LightCone follows the changes along the transmissions of both runs: a node that was
 // reached reaches the receivers of what it sends, when the copy arrives there.
+// For runs with radios, use RadioCone.
 func LightCone(nodes int, changes []Change, a, b []trace.Event) Cone {
+	return RadioCone(make([][]sim.NodeID, nodes), changes, a, b)
+}
+
+// RadioCone is LightCone for runs with radios. hearers lists, for every node, the nodes that can
+// hear its radio. A frame reaches all of them when it starts, whether or not it is meant for them.
+// When it ends, its addressees reach the sender, whose events record the outcome.
+func RadioCone(hearers [][]sim.NodeID, changes []Change, a, b []trace.Event) Cone {
+	nodes := len(hearers)
 	cone := Cone(slices.Repeat([]clock.Time{clock.Never}, nodes))
 	for _, c := range changes {
 		reached := c.Nodes
@@ -34,7 +43,7 @@ func LightCone(nodes int, changes []Change, a, b []trace.Event) Cone {
 			cone[id] = min(cone[id], c.At)
 		}
 	}
-	sent := merge(transmissions(a), transmissions(b))
+	sent := merge(transmissions(a, hearers), transmissions(b, hearers))
 	for spreads := true; spreads; { // repeat for links of latency 0, which pass a change on at the same instant
 		spreads = false
 		for _, s := range sent {
@@ -52,11 +61,20 @@ type transmission struct {
 	from, to   sim.NodeID
 }
 
-// transmissions lists the transmissions of a run, which are in the order of time.
-func transmissions(events []trace.Event) []transmission {
+// transmissions lists the transmissions of a run, which on wires are in the order of time.
+func transmissions(events []trace.Event, hearers [][]sim.NodeID) []transmission {
 	all := make([]transmission, 0, len(events)/2)
 	for i := range events {
 		switch e := &events[i]; {
+		case e.Kind == trace.RadioFrame:
+			for _, to := range hearers[e.Node] {
+				all = append(all, transmission{e.T, e.Start, e.Node, to})
+			}
+			if e.Peer >= 0 {
+				all = append(all, transmission{e.Arrive, e.Arrive, e.Peer, e.Node})
+			}
+		case e.ByRadio():
+			all = append(all, transmission{e.T, e.Start, e.Node, e.Peer}, transmission{e.Arrive, e.Arrive, e.Peer, e.Node})
 		case e.Kind == trace.EnvelopeTransmitted, e.Kind == trace.TransmissionRescheduled:
 			all = append(all, transmission{e.T, e.Arrive, e.Node, e.Peer})
 		case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.Reason == trace.NodeIsDown && e.Peer >= 0: // the receiver may miss it from now on

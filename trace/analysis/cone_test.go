@@ -109,3 +109,17 @@ func TestRecordingClonesEvents(t *testing.T) {
 	assert.Equal(t, []sim.NodeID{1, 2}, r.Events[0].Path)
 	assert.Equal(t, []uint64{5}, r.Events[0].Because)
 }
+
+// A frame reaches all hearers when it starts, and its addressee reaches the sender when it ends.
+func TestRadioCone(t *testing.T) {
+	hearers := [][]sim.NodeID{{1, 2}, {0}, nil, nil}
+	frame := []trace.Event{{Kind: trace.RadioFrame, T: 5, Node: 0, Peer: 1, Payload: trace.Payload{Start: 6, Arrive: 9}}}
+	from := func(node sim.NodeID, at clock.Time) Cone {
+		return RadioCone(hearers, []Change{{at, []sim.NodeID{node}}}, frame, nil)
+	}
+	const never = clock.Never
+	assert.Equal(t, Cone{5, 6, 6, never}, from(0, 5))
+	assert.Equal(t, Cone{6, never, never, never}, from(0, 6), "the frame is committed")
+	assert.Equal(t, Cone{9, 8, never, never}, from(1, 8))
+	assert.Equal(t, Cone{never, never, 8, never}, from(2, 8), "it only overhears the frame")
+}
