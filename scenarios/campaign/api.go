@@ -3,6 +3,7 @@ package campaign
 import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/oracle/watched"
 	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
 )
@@ -50,15 +51,16 @@ type Signature = oracle.Signature
 // a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
 
-// Watch names the oracles and invariants that check one rule of docs/protocols.md. Its fields are:
+// Watch names the oracles and invariants that check one rule of docs/protocols.md or docs/radio.md.
+// Its fields are:
 //
 //	Section string // the heading above the rule
 //	Rule    string // the rule's id in brackets, then a summary
 //	By      string // names separated by spaces; empty if nothing checks the rule during a run
-type Watch = oracle.Watch
+type Watch = watched.Watch
 
 // Watched lists the rules, grouped by section in the order of the page.
-var Watched = oracle.Watched
+var Watched = watched.Rules
 
 // Draw generates a scenario of up to 50 nodes: topology, links, nodes, routing, traffic, faults,
 // actions and adversaries, each feature independently. The result depends only on the seed, which

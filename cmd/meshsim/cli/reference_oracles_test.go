@@ -11,7 +11,7 @@ import (
 // oraclePage lists what `fuzz` asks of each run, and which rules of the protocols that is
 // about.
 func oraclePage(t *testing.T) string {
-	p := newPage(t, "Oracles", "An oracle is a rule that holds for any scenario. `meshsim fuzz` checks each run against these oracles as well as the [invariants](invariants.md). A clean link has no loss, corruption, MTU or bandwidth limit.")
+	p := newPage(t, "Oracles", "An oracle is a rule that holds for any scenario. `meshsim fuzz` checks each run against these oracles as well as the [invariants](invariants.md). A clean link has no loss, corruption, MTU or bandwidth limit, and a clean radio has no collisions or limits either.")
 	for _, group := range []struct {
 		judges       campaign.Judged
 		title, about string
@@ -28,7 +28,7 @@ func oraclePage(t *testing.T) string {
 			}
 		}
 	}
-	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in [Protocols](../protocols.md), by rule id. A dash means that no check runs during a simulation.")
+	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in [Protocols](../protocols.md) and [Radios](../radio.md), by rule id. A dash means that no check runs during a simulation.")
 	section := ""
 	for _, w := range campaign.Watched {
 		if w.Section != section {

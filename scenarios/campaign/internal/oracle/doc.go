@@ -7,7 +7,7 @@
 //	defer oracle.Release(c)
 //
 // Some oracles only read the events: they compare links with a reference model, or recompute what
-// each node should have done under the rules of docs/protocols.md ([Watched] maps rules to
+// each node should have done under the rules of docs/protocols.md (package watched maps rules to
 // oracles). Others repeat the run or derive a variant with a known outcome, such as one with all
 // faults healed. [Cost] describes these further runs, so that the caller can ration them.
 //
@@ -16,6 +16,6 @@
 // specification rather than from the code that they check, and the package does not import the
 // generator, so it cannot depend on how a scenario was made.
 //
-// Package campaign exports aliases of Case, Oracle, Judged, Signature and Watch. An exported field
+// Package campaign exports aliases of Case, Oracle, Judged and Signature. An exported field
 // or method of these types is therefore public API; give the driver a function instead.
 package oracle

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/watched"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 )
@@ -55,10 +56,14 @@ func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun
 	return x, nil
 }
 
-// sections lists the sections of docs/protocols.md whose rules the oracle checks.
+// sections lists the sections of the docs whose rules the oracle checks.
 func (o *Oracle) sections() string {
 	var all []string
-	for _, w := range Watched {
+	page := "protocols"
+	if o.Name == "air" {
+		page = "radio"
+	}
+	for _, w := range watched.Rules {
 		if slices.Contains(strings.Fields(w.By), o.Name) && !slices.Contains(all, w.Section) {
 			all = append(all, w.Section)
 		}
@@ -66,7 +71,7 @@ func (o *Oracle) sections() string {
 	if len(all) == 0 {
 		return ""
 	}
-	return "; see docs/protocols.md: " + strings.Join(all, ", ")
+	return "; see docs/" + page + ".md: " + strings.Join(all, ", ")
 }
 
 // NextQuestion returns a command to run on the saved file. It shows the violating envelope if that

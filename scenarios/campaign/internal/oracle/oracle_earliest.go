@@ -77,10 +77,16 @@ func (c *Case) checkArrivals(s *scenarios.Scenario, m *scenarios.Mesh, probes *d
 	n, slowest := len(m.Nodes), time.Duration(0)
 	soonest := contactmodel.Contacts(m, func(l *topology.MeshLink) time.Duration {
 		slowest = max(slowest, l.Latency.Least())
+		if l.Radio {
+			return 0 // a probe is shorter than a full frame
+		}
 		return l.Latency.Least()
 	})
 	latest := soonest
-	if s.Routing.Strategy == "epidemic" {
+	if s.Radio != nil { // a frame may wait for the frames of all other nodes to all their neighbours
+		slowest *= time.Duration(4 * (1 + timelyProbes) * len(m.Links))
+	}
+	if s.Routing.Strategy == "epidemic" || s.Radio != nil {
 		// A round trip for the offer, one for each message ahead, and one for each neighbour that
 		// leaves without answering a request.
 		latest = contactmodel.Dialogues(soonest, 2*slowest*time.Duration(1+timelyProbes+n))
@@ -112,7 +118,7 @@ func (c *Case) unlimitedVariant() *scenarios.Scenario {
 		s.Routing.Strategy = "epidemic"
 	}
 	varies := slices.ContainsFunc(c.Mesh.Links, func(l topology.MeshLink) bool { return !isConstant(&l) })
-	if varies || s.Routing.Strategy == "epidemic" {
+	if varies || s.Routing.Strategy == "epidemic" || s.Radio != nil {
 		setLatencies(s, probeLatency)
 	}
 	random, n := s.Seed.Stream("swarm/earliest"), uint64(len(c.Mesh.Nodes))

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -21,10 +22,10 @@ const maxHealedCopies = 2500
 // Gossip is skipped, because it guarantees delivery to no particular node. Some other strategies
 // guarantee it only in part; see mayMiss.
 //
-// All latencies are made equal in three cases. If the hop limit may matter, this gives the fewest
+// All latencies are made equal in four cases. If the hop limit may matter, this gives the fewest
 // hops to the least-latency path and to a flood's first packet. If nodes learn their routes, it
-// bounds the convergence time. And a flood over links without latency would have too many events at
-// one instant.
+// bounds the convergence time. A flood over links without latency would have too many events at
+// one instant. And a slow radio could need hours.
 func healed(c *Case) string {
 	if c.linksVary() || len(c.Mesh.Nodes) < 2 || c.gossips() || c.hasSybils() {
 		return ""
@@ -60,7 +61,7 @@ func healed(c *Case) string {
 			}
 			way := [2]sim.NodeID{from, to}
 			want, got := reaches(int(from), int(to)), h.arrived[way]
-			if want != got && (got || !mayMiss(&s.Routing, h.usedBefore[way], slices.Contains(links[from], int(to)), len(links))) {
+			if want != got && (got || !mayMiss(s, h.usedBefore[way], slices.Contains(links[from], int(to)), len(links))) {
 				c.setEvidence(s, h.last[way])
 				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, %s reaches %s: %v; expected: %v; last event: %s",
 					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), got, want, c.describe(h.last[way]))
@@ -71,14 +72,20 @@ func healed(c *Case) string {
 }
 
 // mayMiss reports whether a strategy may fail to deliver a message although there is a path.
-func mayMiss(r *schema.Routing, usedBefore, neighbours bool, nodes int) bool {
+func mayMiss(s *scenarios.Scenario, usedBefore, neighbours bool, nodes int) bool {
+	r := &s.Routing
+	detours := !neighbours && r.MaxHops < int64(nodes-1) // a node keeps its first copy, which may have taken one
 	switch r.Strategy {
 	case "adaptive": // a fault may have outdated its estimate
-		return usedBefore
+		return usedBefore || detours && s.Radio != nil
+	case "flood":
+		return detours && s.Radio != nil
+	case "managed_flood": // a cancelled relay may have been the only path
+		return !neighbours
 	case "spray_and_wait", "prophet": // they wait until a holder meets the destination
 		return !neighbours
-	case "epidemic": // a node keeps its first copy, which may have taken a detour
-		return !neighbours && r.MaxHops < int64(nodes-1)
+	case "epidemic":
+		return detours
 	}
 	return false
 }
@@ -147,7 +154,7 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	again := over + c.settleTime()
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
-	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || floods(s.Routing.Strategy) && s.Link.ZeroLatency {
+	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || floods(s.Routing.Strategy) && s.Link.ZeroLatency || s.Radio != nil {
 		setLatencies(s, evenLatency)
 	}
 	sources := c.senders(s.Routing.Strategy)
@@ -210,7 +217,9 @@ func (c *Case) gossips() bool {
 }
 
 // floods reports whether a strategy floods the first message between two nodes.
-func floods(strategy string) bool { return strategy == "flood" || strategy == "adaptive" }
+func floods(strategy string) bool {
+	return strategy == "flood" || strategy == "managed_flood" || strategy == "adaptive"
+}
 
 // offers reports whether nodes offer their stored messages to each other.
 func offers(r *schema.Routing) bool { return r.Stores() && r.Strategy != "contact_graph" }
@@ -253,15 +262,16 @@ func (c *Case) drainTime() time.Duration {
 
 // usableLinks lists, for each node, the nodes to which the strategy may use a link.
 // Nodes that learn their routes or offer their messages can't use one-way links, and links to
-// nodes that lost their key.
+// nodes that lost their key. shortest_path can't use one-way radio links.
 func (c *Case) usableLinks(h *probeRecorder) [][]int {
 	links, _ := c.neighbours()
-	if !c.learns() && !offers(&c.Scenario.Routing) {
-		return links
-	}
+	converse := c.learns() || offers(&c.Scenario.Routing)
 	for from := range links {
 		links[from] = slices.DeleteFunc(links[from], func(to int) bool {
 			_, back := c.Mesh.Find(sim.NodeID(to), sim.NodeID(from))
+			if !converse {
+				return !back && c.Scenario.Routing.Strategy == "shortest_path" && c.record.isRadio(sim.NodeID(from), sim.NodeID(to))
+			}
 			return !back || h.newIdentity[sim.NodeID(from)] || h.newIdentity[sim.NodeID(to)]
 		})
 	}
@@ -286,8 +296,16 @@ func (c *Case) senders(strategy string) []sim.NodeID {
 // evenLatency is the latency of all links in variants that need equal latencies.
 const evenLatency = time.Millisecond
 
-// setLatencies gives all links the same constant latency.
+// radioLatency replaces longer latencies in variants with radios. A radio sends one frame at a time
+// and shares the channel, so it needs far shorter frames to keep up with wires of evenLatency.
+const radioLatency = 4 * time.Microsecond
+
+// setLatencies gives all links the same constant latency. For radios, that is a full frame's air time.
 func setLatencies(s *scenarios.Scenario, latency time.Duration) {
+	if s.Radio != nil {
+		latency = min(latency, radioLatency)
+		s.Radio, s.Routing.Jitter = airmodel.Timed(*s.Radio, latency), 0
+	}
 	s.Link.Latency, s.Link.Geo, s.Link.Reorder = schema.Constant(latency), false, 0
 	for i := range s.Links {
 		s.Links[i].Latency, s.Links[i].Reorder = new(schema.Constant(latency)), nil
@@ -297,7 +315,7 @@ func setLatencies(s *scenarios.Scenario, latency time.Duration) {
 	}
 	m := must(s.Mesh())
 	for _, l := range m.Links { // latencies from a file take precedence over [link]
-		if l.Latency != s.Link.Latency && !m.Sybil(&l) {
+		if l.Latency != s.Link.Latency && !m.Sybil(&l) && s.Radio == nil {
 			s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID, Latency: new(s.Link.Latency)})
 		}
 	}

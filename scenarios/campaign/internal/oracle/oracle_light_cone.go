@@ -91,12 +91,17 @@ func (c *Case) without(gone *trace.Event) string {
 // variant's events inside that cone are discarded, and the run stops once that cone covers all
 // nodes.
 func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []analysis.Change) *analysis.Leak {
-	nodes := len(c.Mesh.Nodes)
-	variant := &outsideOf{cone: analysis.LightCone(nodes, changes, c.Events, nil)}
+	hearers := make([][]sim.NodeID, len(c.Mesh.Nodes))
+	for i := range c.Mesh.Links {
+		if l := &c.Mesh.Links[i]; l.Radio {
+			hearers[l.From] = append(hearers[l.From], l.To)
+		}
+	}
+	variant := &outsideOf{cone: analysis.RadioCone(hearers, changes, c.Events, nil)}
 	last := slices.Max(variant.cone)
 	o.Sinks, o.Stop = []trace.Sink{variant}, func() bool { return variant.now >= last }
 	c.run(s, o)
-	return analysis.LightCone(nodes, changes, c.Events, variant.Events).Outside(c.Events, variant.Events)
+	return analysis.RadioCone(hearers, changes, c.Events, variant.Events).Outside(c.Events, variant.Events)
 }
 
 // outsideOf is a sink that keeps the events outside a cone, and the transmissions that may widen it.
@@ -109,7 +114,8 @@ type outsideOf struct {
 // Emit implements trace.Sink.
 func (o *outsideOf) Emit(e *trace.Event) {
 	o.now = e.T
-	if e.Node >= 0 && e.T < o.cone[e.Node] || (e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.TransmissionRescheduled) && e.Arrive < o.cone[e.Peer] {
+	if e.Node >= 0 && e.T < o.cone[e.Node] || (e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.TransmissionRescheduled) && e.Arrive < o.cone[e.Peer] ||
+		e.Kind == trace.RadioFrame || e.ByRadio() {
 		o.Recording.Emit(e)
 	}
 }

@@ -206,7 +206,7 @@ func (c *Case) newOutageTable() *outageTable {
 		o.queues[i] = n.Downlink.Bandwidth != 0
 	}
 	for _, l := range c.Mesh.Links {
-		if l.QueuePolicy != "drop_tail" {
+		if l.QueuePolicy != "drop_tail" || l.Radio {
 			o.reportsLate[topology.Ends{From: l.From, To: l.To}] = true
 		}
 	}

@@ -6,7 +6,8 @@ import (
 )
 
 // refusals checks that drops are justified. A link that reports an outage must be down or cut, and
-// a node that reports a duplicate must have accepted that id before.
+// a node that reports a duplicate must have accepted that id before. A radio link
+// reports an outage at the end of a frame, which the oracle air checks.
 func refusals(c *Case) string {
 	x, table := c.index(), c.outageTable()
 	taken := newAcceptances(x)
@@ -21,7 +22,7 @@ func refusals(c *Case) string {
 		case b.kind != trace.EnvelopeDropped:
 		case b.reason == trace.Duplicate && taken.last(b) <= forgot[b.node] && !delays[b.node]:
 			return "a node drops a packet as a duplicate, but it never accepted the original or should have forgotten it: " + c.cite(e)
-		case (b.reason == trace.Partition || b.reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.links[b.link]].touch(b.t):
+		case (b.reason == trace.Partition || b.reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.links[b.link]].touch(b.t) && !c.record.isRadio(e.Node, e.Peer):
 			return "a link drops a packet as if it were down or cut, but it is up: " + c.cite(e)
 		}
 	}

@@ -131,6 +131,9 @@ func (m *entry) problem(resumes bool) string {
 func (c *Case) sessionVariant() *scenarios.Scenario {
 	s, over := c.variant(), c.Scenario.Duration
 	bad := impairments(&s.Link)
+	if s.Radio != nil {
+		bad = schema.LinkValues{Loss: bad.Loss, BurstLoss: bad.BurstLoss, Corrupt: bad.Corrupt}
+	}
 	cleanLinks(s)
 	forwardingOnly(s)
 	setLatencies(s, evenLatency)

@@ -14,7 +14,7 @@ func shape(c *Case) string {
 		return ""
 	}
 	m := c.Mesh
-	if len(c.Scenario.Links) > 0 || c.hasSybils() { // both add links
+	if len(c.Scenario.Links) > 0 || c.hasSybils() || c.Scenario.Radio != nil { // these add or remove links
 		m = must((&scenarios.Scenario{Seed: c.Scenario.Seed, Duration: c.Scenario.Duration, Topology: c.Scenario.Topology, Nodes: keysOf(c.Scenario.Nodes)}).Mesh())
 	}
 	kind := schema.KindName(c.Scenario.Topology.Kind)

@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/campaign/internal/oracle/contactmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -17,10 +18,16 @@ func tracks(c *Case) string {
 	}
 	added := c.addedLinks()
 	field := contactmodel.Field{
-		Mesh: c.Mesh, Range: float64(k.Range), End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed,
+		Mesh: c.Mesh, End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed,
+		Range: func(topology.Ends) float64 { return float64(k.Range) },
 		Exempt: func(l topology.Ends) bool {
 			return added[l] || c.Mesh.Nodes[l.From].Host != "" || c.Mesh.Nodes[l.To].Host != ""
 		},
+	}
+	if exempt := field.Exempt; c.Scenario.Radio != nil {
+		levels := airmodel.NewLevels(c.Scenario, c.Mesh)
+		field.Range, field.Slack, added = levels.Range, airmodel.RangeSlack, nil
+		field.Exempt = func(l topology.Ends) bool { return exempt(l) || levels.IsFixed(l) }
 	}
 	if what := field.Check(); what != "" {
 		return what

@@ -58,13 +58,14 @@ func Oracles() []Oracle {
 		{"tracks", "in a field, a link is up exactly while its nodes are in range", tracks, AnyNodes, Cost{}},
 		{"outages", "no packet crosses a link that is down or cut, nodes that are down or paused do nothing, and packets are handled on arrival", outages, AnyNodes, Cost{}},
 		{"refusals", "links report an outage drop only while they are down or cut, and nodes drop a duplicate only after accepting the original", refusals, AnyNodes, Cost{}},
-		{"order", "a link transmits packets in the order in which they were enqueued", order, AnyNodes, Cost{}},
-		{"wires", "transmission times, losses and arrival times match an independent reference model", wires, AnyNodes, Cost{}},
+		{"order", "a wire transmits packets in the order in which they were enqueued", order, AnyNodes, Cost{}},
+		{"wires", "on wires, transmission times, losses and arrival times match an independent reference model", wires, AnyNodes, Cost{}},
+		{"air", "radios send when they may and must, and each frame is received or lost as an independent reference model says", air, AnyNodes, Cost{}},
 		{"light_cone", "removing a message or fault changes only events that it could have caused", lightCone, AnyNodes, Cost{Repeats: true, Expensive: true}},
 	}, ruleOracles(), []Oracle{ // rules come first: they identify the faulty event, while a derived run only shows a wrong final state
 		{"recovers", "messages that arrive in a fault-free run also arrive after all faults have ended", recovers, OwnNodes, Cost{Derives: true}},
 		{"rests", "with clean links, no message triggers an endless chain of messages", rests, OwnNodes, Cost{Derives: true, IgnoresFaults: true}},
-		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 packets, for E links and n nodes", cleanFlood, BuiltInNodes, Cost{Derives: true}},
+		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 packets, for E links and n nodes; over radios, with n frames and 2E packets", cleanFlood, BuiltInNodes, Cost{Derives: true}},
 		{"healed", "after all faults have ended, with clean links, messages reach exactly the nodes that the routing strategy can reach", healed, BuiltInNodes, Cost{Derives: true}},
 		{"earliest", "no message arrives before its earliest arrival over the contacts; without faults and limits, epidemic and contact_graph miss that time only by latencies", earliest, BuiltInNodes, Cost{Derives: true, WithoutRun: notTooEarly}},
 		{"remembered", "with clean links, every node eventually has every record, even if it was disconnected when they were sent", remembered, BuiltInNodes, Cost{Derives: true}},
@@ -267,9 +268,9 @@ func sameSeed(c *Case) string {
 }
 
 // writtenOut checks that listing the topology explicitly doesn't change the digest. It checks only
-// one seed in four, unless the case is thorough.
+// one seed in four, unless the case is thorough. The levels of moving radios can't be listed.
 func writtenOut(c *Case) string {
-	if c.Scenario.Seed%4 != 0 && !c.options.Thorough {
+	if c.Scenario.Seed%4 != 0 && !c.options.Thorough || c.Mesh.LevelsChange() {
 		return ""
 	}
 	s, planned := c.Scenario.ExplicitPlan()

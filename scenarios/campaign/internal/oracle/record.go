@@ -147,6 +147,15 @@ func (r *record) name(id sim.NodeID) string {
 	return r.mesh.Nodes[id].ID
 }
 
+// isRadio reports whether there is a radio link from one node to another.
+func (r *record) isRadio(from, to sim.NodeID) bool {
+	if r.mesh.Radio == nil {
+		return false
+	}
+	l := r.mesh.Link(from, to)
+	return l != nil && l.Radio
+}
+
 // objection is a violation of a rule: the violating event and a description.
 type objection struct {
 	event *trace.Event

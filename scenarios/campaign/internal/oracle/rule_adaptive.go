@@ -184,9 +184,10 @@ func (m *adaptiveModel) track(e *trace.Event, n *adaptiveNode) (*trackedPacket, 
 // sends checks the next hops of a packet.
 func (m *adaptiveModel) sends(e *trace.Event, n *adaptiveNode) *objection {
 	p, isNew := m.track(e, n)
-	f, next := p.flow, m.recipients(e)
 	usable := slices.DeleteFunc(slices.Clone(m.links[e.Node]), func(to sim.NodeID) bool { return !m.reaches(e.Node, to) || slices.Contains(e.Path, to) })
-	if len(next) < int(e.Copies) { // some packets wait at their links
+	next, copies := m.recipients(e, usable)
+	f := p.flow
+	if len(next) < copies || copies != int(e.Copies) && e.T == m.changed { // some packets wait at their links, or a frame's addressees are unknown
 		p.unsure, f.unsure = true, true
 	}
 	if isNew {
@@ -199,8 +200,11 @@ func (m *adaptiveModel) sends(e *trace.Event, n *adaptiveNode) *objection {
 	if i := slices.IndexFunc(next, func(to sim.NodeID) bool { return !slices.Contains(usable, to) }); i >= 0 {
 		return object(e, "%s sends a packet to %s, which is not a usable next hop", m.name(e.Node), m.name(next[i]))
 	}
-	if e.Copies > 1 && int(e.Copies) != len(usable) {
-		return object(e, "%s floods %d packets, but has %d usable neighbours", m.name(e.Node), e.Copies, len(usable))
+	if len(next) < copies && m.mesh.Nodes[e.Node].Radio {
+		return nil // a packet that still waits at the radio may be for several neighbours
+	}
+	if copies > 1 && copies != len(usable) {
+		return object(e, "%s floods %d packets, but has %d usable neighbours", m.name(e.Node), copies, len(usable))
 	}
 	if f.unsure || n.timesOut(f, e.T) || len(n.flows) > maxFlows || len(usable) < 2 {
 		return nil
@@ -210,11 +214,11 @@ func (m *adaptiveModel) sends(e *trace.Event, n *adaptiveNode) *objection {
 		best = max(best, f.estimate(to))
 	}
 	switch {
-	case e.Copies > 1 && best > neverFloods+rounding:
+	case copies > 1 && best > neverFloods+rounding:
 		return object(e, "%s floods a packet, although its best estimate is %.3f", m.name(e.Node), best)
-	case e.Copies == 1 && best == 0:
+	case copies == 1 && best == 0:
 		return object(e, "%s sends a packet to %s alone, although no usable neighbour has acknowledged the flow", m.name(e.Node), m.name(next[0]))
-	case e.Copies == 1 && f.estimate(next[0]) < best-rounding:
+	case copies == 1 && f.estimate(next[0]) < best-rounding:
 		return object(e, "%s sends a packet to %s, whose estimate is %.3f; the best is %.3f", m.name(e.Node), m.name(next[0]), f.estimate(next[0]), best)
 	}
 	return nil
@@ -225,14 +229,21 @@ func (m *adaptiveModel) reaches(node, to sim.NodeID) bool {
 	return slices.Contains(m.links[node], to) && !m.down[topology.Ends{From: node, To: to}] && !m.blocked[pair{node, to}]
 }
 
-// recipients returns the neighbours whose links transmitted or refused the packets of a send.
-func (m *adaptiveModel) recipients(e *trace.Event) (all []sim.NodeID) {
+// recipients returns the neighbours whose links transmitted or refused the packets of a send, and
+// the number of neighbours that it was meant for. A frame for several neighbours doesn't name them,
+// so it is taken to be for those of the expected ones that are on the radio, which must be several.
+func (m *adaptiveModel) recipients(e *trace.Event, expected []sim.NodeID) (all []sim.NodeID, meant int) {
 	for c := range m.causedBy(e) {
-		if (c.Kind == trace.EnvelopeTransmitted || c.Layer == trace.Wire) && c.ID == e.ID && c.Node == e.Node && !slices.Contains(all, c.Peer) {
+		if (c.Kind == trace.EnvelopeTransmitted || c.Kind == trace.RadioFrame || c.Layer == trace.Wire) && c.ID == e.ID && c.Node == e.Node && !slices.Contains(all, c.Peer) {
 			all = append(all, c.Peer)
 		}
 	}
-	return all
+	i := slices.Index(all, sim.Everyone)
+	if i < 0 {
+		return all, int(e.Copies)
+	}
+	several := slices.DeleteFunc(slices.Clone(expected), func(to sim.NodeID) bool { return !m.isRadio(e.Node, to) })
+	return slices.Replace(all, i, i+1, several...), int(e.Copies) - 1 + max(2, len(several))
 }
 
 // receives notes the previous hop of a packet.
@@ -284,7 +295,11 @@ func (m *adaptiveModel) sendsAck(e *trace.Event, p *trackedPacket) *objection {
 	}
 	due := p.due
 	p.due = nil
-	if !p.unsure && (int(e.Copies) != len(due) || slices.ContainsFunc(m.recipients(e), func(to sim.NodeID) bool { return !slices.Contains(due, to) })) {
+	next, copies := m.recipients(e, due)
+	if len(next) < copies && copies < len(due) && m.mesh.Nodes[e.Node].Radio {
+		copies = len(due) // the packet that still waits at the radio may be for all the others
+	}
+	if !p.unsure && (copies != len(due) || slices.ContainsFunc(next, func(to sim.NodeID) bool { return !slices.Contains(due, to) })) {
 		return object(e, "%s sends an acknowledgement to other neighbours than the %d that are due", m.name(e.Node), len(due))
 	}
 	return nil

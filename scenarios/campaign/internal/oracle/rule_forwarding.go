@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -138,25 +139,39 @@ func (m *forwardingModel) passes(e *trace.Event) *objection {
 		return m.transfers(e)
 	case !broadcast && m.strategy == "adaptive":
 		return nil // the rule adaptive checks the next hops
-	case !broadcast && m.strategy != "flood" && m.strategy != "gossip":
+	case !broadcast && !floods(m.strategy) && m.strategy != "gossip":
 		if e.Copies != 1 {
 			return object(e, "%s sends %d packets with %s routing; expected: 1", m.name(e.Node), e.Copies, m.strategy)
 		}
 		return m.isNearest(e)
 	}
-	want, from := 0, m.previous(e)
+	return m.floods(e)
+}
+
+// floods checks the number of packets in a flood. One packet serves all neighbours on the radio.
+func (m *forwardingModel) floods(e *trace.Event) *objection {
+	wires, radios, from := 0, 0, m.previous(e)
 	for _, to := range m.links[e.Node] {
-		if to != from && !m.blocked[[2]sim.NodeID{e.Node, to}] {
-			want++
+		if to == from || m.blocked[[2]sim.NodeID{e.Node, to}] {
+			continue
+		} else if m.isRadio(e.Node, to) {
+			radios++
+		} else {
+			wires++
 		}
 	}
-	if fanout := int(m.scenario.Routing.Fanout); fanout > 0 {
-		want = min(want, fanout)
-	} else if m.strategy == "gossip" {
+	least, most := wires+min(radios, 1), wires+min(radios, 1)
+	switch fanout := int(m.scenario.Routing.Fanout); {
+	case m.mesh.Nodes[e.Node].Radio && airmodel.Radiates(&m.scenario.Routing, e):
+		least, most = wires+1, wires+1
+	case fanout > 0 && m.strategy != "managed_flood":
+		chosen := min(wires+radios, fanout)
+		least, most = chosen-max(0, min(radios, chosen)-1), min(most, chosen)
+	case m.strategy == "gossip":
 		return nil
 	}
-	if int(e.Copies) != want {
-		return object(e, "%s floods %d packets, but has %d eligible neighbours", m.name(e.Node), e.Copies, want)
+	if int(e.Copies) < least || int(e.Copies) > most {
+		return object(e, "%s floods %d packets, but has %d eligible neighbours, %d of them on the radio", m.name(e.Node), e.Copies, wires+radios, radios)
 	}
 	return nil
 }
@@ -170,7 +185,7 @@ func (m *forwardingModel) transfers(e *trace.Event) *objection {
 		return object(e, "%s carries a broadcast with %s routing", m.name(e.Node), m.strategy)
 	}
 	for sent := range m.causedBy(e) {
-		if sent.Kind == trace.EnvelopeTransmitted && sent.T == e.T && (slices.Contains(e.Path, sent.Peer) || m.blocked[pair{e.Node, sent.Peer}]) {
+		if (sent.Kind == trace.EnvelopeTransmitted && sent.T == e.T || sent.Kind == trace.RadioFrame) && (slices.Contains(e.Path, sent.Peer) || m.blocked[pair{e.Node, sent.Peer}]) {
 			return object(sent, "%s gives an envelope to %s, which is on its path or blocked", m.name(e.Node), m.name(sent.Peer))
 		}
 	}
@@ -231,7 +246,7 @@ func (m *forwardingModel) isNearest(e *trace.Event) *objection {
 	}
 	costs := m.costsTo(e.Destination)
 	for copied := range m.causedBy(e) {
-		if copied.Kind != trace.EnvelopeTransmitted && copied.Kind != trace.EnvelopeDropped || copied.Peer < 0 || copied.Node != e.Node {
+		if copied.Kind != trace.EnvelopeTransmitted && copied.Kind != trace.EnvelopeDropped && copied.Kind != trace.RadioFrame || copied.Peer < 0 || copied.Node != e.Node {
 			continue
 		}
 		if whole := costs[copied.Peer] + m.means[topology.Ends{From: e.Node, To: copied.Peer}]; costs[copied.Peer] < 0 || whole != costs[e.Node] {
@@ -257,6 +272,9 @@ func (m *forwardingModel) isPreferred(sent *trace.Event, costs []time.Duration) 
 
 // omits reports whether shortest_path must not use a link.
 func (m *forwardingModel) omits(l topology.Ends) bool {
+	if back := (topology.Ends{From: l.To, To: l.From}); m.isRadio(l.From, l.To) && (m.down[back] || m.mesh.Link(l.To, l.From) == nil) {
+		return true
+	}
 	return m.down[l] || m.ordered[pair{l.From, l.To}] || m.ordered[pair{l.To, l.From}]
 }
 

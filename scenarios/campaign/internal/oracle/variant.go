@@ -8,6 +8,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace"
@@ -47,8 +48,8 @@ var fullRegistry = schema.Registry{Start: "all"}
 // over clean links takes.
 const maxDrain = 5 * time.Minute
 
-// cleanLinks removes from links, nodes and stores everything that may lose or delay a message,
-// except latency.
+// cleanLinks removes from links, radios, nodes and stores everything that may lose or delay a message,
+// except latency and medium access.
 func cleanLinks(s *scenarios.Scenario) {
 	l := &s.Link
 	l.Loss, l.BurstLoss, l.Corrupt, l.MTU, l.Bandwidth, l.Queue, l.QueuePolicy = 0, schema.BurstLoss{}, 0, 0, 0, schema.QueueSize{}, "drop_tail"
@@ -64,17 +65,20 @@ func cleanLinks(s *scenarios.Scenario) {
 		n := &s.Nodes[i]
 		n.Uplink, n.Downlink, n.Start, n.Store = nil, nil, nil, nil
 	}
+	if s.Radio != nil {
+		s.Radio = airmodel.Lossless(*s.Radio)
+	}
 	if s.Store != nil {
 		s.Store.Size, s.Store.Lifetime = schema.QueueSize{}, 0
 	}
 }
 
-// forwardingOnly removes handshakes, trust anchors, actions, adversaries and sessions.
+// forwardingOnly removes handshakes, trust anchors, actions, adversaries, sessions and roles.
 func forwardingOnly(s *scenarios.Scenario) {
 	s.Handshake.Auto, s.Actions, s.Adversaries = "none", nil, nil
 	s.Trust.Anchors, s.NodeDefaults.Anchors, s.Session.Enabled = nil, nil, false
 	for i := range s.Nodes {
-		s.Nodes[i].Anchors = nil
+		s.Nodes[i].Anchors, s.Nodes[i].Role = nil, ""
 	}
 }
 

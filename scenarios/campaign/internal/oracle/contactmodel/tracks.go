@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
@@ -21,7 +22,8 @@ const (
 // Field is a mesh whose nodes have tracks.
 type Field struct {
 	Mesh  *topology.Mesh
-	Range float64 // in micrometres
+	Range func(topology.Ends) float64 // in micrometres
+	Slack float64                     // the fraction by which a range may be off
 	End   clock.Time
 	Seed  sim.Seed
 
@@ -69,9 +71,10 @@ func (f Field) CheckState(link topology.Ends, t clock.Time, up bool) string {
 	if t < 0 || t >= f.End {
 		return ""
 	}
-	const rounding = 0.01 // micrometres
+	reach := f.Range(link)
+	rounding := 0.01 + f.Slack*reach // micrometres
 	for _, near := range [...]clock.Time{t, t - 2, t + 2} {
-		if d := math.Hypot(f.offset(link, near)); up && d <= f.Range+rounding || !up && d >= f.Range-rounding {
+		if d := math.Hypot(f.offset(link, near)); up && d <= reach+rounding || !up && d >= reach-rounding {
 			return ""
 		}
 	}
@@ -80,7 +83,7 @@ func (f Field) CheckState(link topology.Ends, t clock.Time, up bool) string {
 		state = "up"
 	}
 	return fmt.Sprintf("the link %s → %s is %s at %v, when the nodes are %.6f m apart; the range is %g m",
-		f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, state, t, math.Hypot(f.offset(link, t))/1e6, f.Range/1e6)
+		f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, state, t, math.Hypot(f.offset(link, t))/1e6, reach/1e6)
 }
 
 // closest returns the time of the closest approach between each turn of either node and the next.
@@ -99,6 +102,17 @@ func (f Field) closest(link topology.Ends) (times []clock.Time) {
 		}
 	}
 	return times
+}
+
+// Distance returns the length of a link of a field at a time, in micrometres.
+func Distance(m *topology.Mesh, link topology.Ends, t clock.Time) float64 {
+	if m.Tracks != nil {
+		return math.Hypot(Field{Mesh: m}.offset(link, t))
+	}
+	const radius, radians = 6371e9, math.Pi / 180 / float64(schema.Degree)
+	a, b := m.Nodes[link.From].Place, m.Nodes[link.To].Place
+	north, east := math.Sin(float64(a.Y-b.Y)*radians/2), math.Sin(float64(a.X-b.X)*radians/2)
+	return 2 * radius * math.Asin(min(1, math.Sqrt(north*north+math.Cos(float64(a.Y)*radians)*math.Cos(float64(b.Y)*radians)*east*east)))
 }
 
 // offset returns the position of a link's receiver relative to its sender.

@@ -290,6 +290,9 @@ func newReferenceLinks(c Run) *referenceLinks {
 	changed := w.planChanges()
 	lost := map[sim.NodeID]bool{} // nodes whose uplink also serves links that are not modelled
 	for _, spec := range c.Mesh.Links {
+		if spec.Radio {
+			continue
+		}
 		l := &referenceLink{MeshLink: spec, base: spec.Link, uplink: w.uplinks[spec.From], transmitter: transmitter{queue: spec.Queue}, choosesLate: spec.QueuePolicy != "drop_tail"}
 		l.streams = streamsOf(c.Scenario.Seed, c.Mesh.Nodes[l.From].Key, c.Mesh.Nodes[l.To].Key)
 		ends := topology.Ends{From: l.From, To: l.To}

@@ -1,14 +1,14 @@
-package oracle
+package watched
 
-// Watch names the oracles and invariants that check one rule of docs/protocols.md.
+// Watch names the oracles and invariants that check one rule of docs/protocols.md or docs/radio.md.
 type Watch struct {
 	Section string // the heading above the rule
 	Rule    string // the rule's id in brackets, then a summary. Ids are never renumbered
 	By      string // names separated by spaces; empty if nothing checks the rule during a run
 }
 
-// Watched lists the rules, grouped by section in the order of the page.
-var Watched = []Watch{
+// Rules lists the rules, grouped by section in the order of the pages.
+var Rules = []Watch{
 	{"Envelope", "[E1] every message and retry gets a new envelope id", "closure sessions"},
 	{"Envelope", "[E2] `hops` lists the path so far", "outages"},
 	{"Envelope", "[E3] altered and forged envelopes fail verification", "misdeeds validity"},
@@ -165,4 +165,21 @@ var Watched = []Watch{
 	{"Adversaries", "[A2] liars invert the facts that they know", "statements"},
 	{"Adversaries", "[A10] colluding liars back each other", "collusion"},
 	{"Adversaries", "[A11] an adversary rejoins under new ids", "rejoins"},
+
+	{"Air time", "[U2] a frame's size determines its air time", "air"},
+	{"Who hears whom", "[U1] a frame is heard where its level reaches the sensitivity", "air tracks light_cone"},
+	{"Medium access", "[U10] a radio serves its bounded queue in order and without delay", "air"},
+	{"Medium access", "[U4] a radio backs off, and commits only on an idle channel", "air radio"},
+	{"Medium access", "[U5] a frame starts after the turnaround, or with a slot", "air"},
+	{"Medium access", "[U9] frames above the duty cycle are dropped", "air radio"},
+	{"Collisions", "[U6] overlapping frames collide, unless one captures the receiver", "air radio"},
+	{"Collisions", "[U7] a radio link loses frames only as its settings allow", "air"},
+	{"Unicast and broadcast", "[U3] every addressee that hears a frame gets a packet", "air clean_flood"},
+	{"Unicast and broadcast", "[U8] unicast frames are acknowledged and retried", "air"},
+	{"Strategies", "[V5] a flood costs at most n frames", "clean_flood forwarding"},
+	{"Strategies", "[V4] all nodes except mute ones relay a flood", "air"},
+	{"Managed flooding", "[V1] a relay's back-off follows its role and the SNR", "air"},
+	{"Managed flooding", "[V3] the origin repeats its frame", "air"},
+	{"Managed flooding", "[V2] only a valid duplicate cancels a frame", "air"},
+	{"Faults", "[U11] outages interrupt frames, and a crash empties the queue", "air outages"},
 }

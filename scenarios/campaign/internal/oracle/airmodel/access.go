@@ -1,0 +1,169 @@
+package airmodel
+
+import (
+	"fmt"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/trace"
+)
+
+// begins returns when a radio starts to work on an envelope.
+func (r *radio) begins(w *entry) interval {
+	return interval{max(w.joins.from, r.free.from), max(w.joins.to, r.free.to)}
+}
+
+// backoff returns the shortest and the longest wait after a number of busy senses.
+func (m *model) backoff(w *entry, senses int) (least, most time.Duration) {
+	switch {
+	case w.offset != 0 || w.window != 0:
+		least, most = time.Duration(w.offset)*m.slot, time.Duration(w.offset+max(w.window, 1)-1)*m.slot
+	case m.access == "csma":
+		most = time.Duration(min(m.window.Min<<min(senses, 32), m.window.Max)-1) * m.slot
+	}
+	if senses > 0 {
+		return least + m.turnaround, most + m.turnaround
+	}
+	return least, most
+}
+
+// busy returns the first and the last time at which the frames that keep a radio from sending
+// during an interval do so. Both may lie outside the interval. ok is false if there are none.
+func (m *model) busy(r *radio, during interval, before uint64) (all interval, ok bool) {
+	all = interval{clock.Never, 0}
+	for s := range m.around(r.node, during.from+1, during.to) {
+		from := s.frame.Start
+		if s.own() {
+			from = s.frame.T
+		}
+		if s.frame.Seq < before && from <= during.to && (s.own() || m.access == "csma") {
+			all, ok = interval{min(all.from, from), max(all.to, s.frame.Arrive-1)}, true
+		}
+	}
+	return all, ok
+}
+
+// checkBackoff checks that a radio can sense the channel at the time of e, after finding it busy a
+// number of times.
+func (m *model) checkBackoff(r *radio, w *entry, e *trace.Event, senses int) *Finding {
+	if !w.known {
+		return nil
+	}
+	begins := r.begins(w)
+	at := begins
+	for n := 0; ; n++ {
+		least, most := m.backoff(w, n)
+		if at = (interval{at.from.Add(least), at.to.Add(most)}); n == senses {
+			break
+		}
+		busy, ok := m.busy(r, at, e.Seq)
+		if !ok || m.access != "csma" {
+			return m.found(e, "U4", "counts %d busy senses, but sense %d, in %v … %v, finds the channel idle under radio.access = %s", senses, n+1, at.from, at.to, m.access)
+		}
+		at = interval{max(at.from, busy.from), min(at.to, busy.to)}
+	}
+	if m.access != "csma" && e.T >= at.from && e.T <= m.deadline(r, w, e.T) {
+		if _, acknowledged := m.busy(r, exactly(e.T-1), e.Seq); acknowledged {
+			return nil
+		}
+	}
+	waited := e.T.Sub(begins.from) - time.Duration(senses)*m.turnaround
+	switch {
+	case e.T < at.from || e.T > at.to:
+		return m.found(e, m.ruleOf(w), "ends its back-off at %v after %d busy senses; expected: %v … %v, %s", e.T, senses, at.from, at.to, m.basis(w, begins))
+	case begins.from == begins.to && waited%m.slot != 0:
+		return m.found(e, "U4", "backs off for %v, which is not a multiple of radio.slot, %s", waited, m.basis(w, begins))
+	}
+	return nil
+}
+
+// ruleOf returns the id of the rule that sets an envelope's timing.
+func (m *model) ruleOf(w *entry) string {
+	switch {
+	case w.window != 0:
+		return "V1"
+	case w.repeats > 0 && w.tries > 0:
+		return "V3"
+	}
+	return "U4"
+}
+
+// basis names the event and the settings from which an envelope's timing follows.
+func (m *model) basis(w *entry, begins interval) string {
+	setting := "radio.access = " + m.access
+	if w.window != 0 {
+		setting = fmt.Sprintf("an offset of %d and a window of %d slots by routing.managed", w.offset, w.window)
+	} else if m.access == "csma" {
+		setting = fmt.Sprintf("radio.window = [%d, %d]", m.window.Min, m.window.Max)
+	}
+	return fmt.Sprintf("since the turn of event #%d begins in %v … %v, with %s and radio.slot = %v", w.queued.Seq, begins.from, begins.to, setting, m.slot)
+}
+
+// deadline returns the time by which a radio has found the channel idle for an envelope at the head
+// of its queue. It may return any time from now on instead of a later one.
+func (m *model) deadline(r *radio, w *entry, now clock.Time) clock.Time {
+	if !w.known {
+		return clock.Never
+	}
+	begins := r.begins(w)
+	_, first := m.backoff(w, 0)
+	_, again := m.backoff(w, 32)
+	if m.access != "csma" {
+		again = 1
+	}
+	at := interval{begins.from, begins.to.Add(first)}
+	for at.to < now {
+		busy, ok := m.busy(r, at, ^uint64(0))
+		if !ok || busy.to.Add(again) <= at.to {
+			break
+		}
+		at = interval{at.to, busy.to.Add(again)}
+	}
+	return at.to
+}
+
+// checkOverdue checks that a radio has no envelope that it should have sent before now.
+func (m *model) checkOverdue(r *radio, now clock.Time) *Finding {
+	for _, w := range r.waiting {
+		if w.doubtful || m.mayEndUnseen(w) {
+			return nil
+		}
+	}
+	var head *entry // any entry that no other is certainly ahead of may be the head
+	latest := clock.Time(0)
+	for _, w := range r.waiting {
+		if r.trying != nil && w != r.trying || head != nil && head.before(w) {
+			continue
+		}
+		if due := m.deadline(r, w, now); due >= latest {
+			head, latest = w, due
+		}
+	}
+	if head == nil || latest >= now {
+		return nil
+	}
+	return m.found(head.queued, "U10", "has not sent an envelope by %v, although the channel was idle; it was due by %v, %s", now, latest, m.basis(head, r.begins(head)))
+}
+
+// checkGivenUp checks a drop as channel_busy or duty_cycle.
+func (m *model) checkGivenUp(r *radio, w *entry, e *trace.Event) *Finding {
+	if found := m.checkHead(r, w, e); found != nil {
+		return found
+	}
+	_, busy := m.busy(r, exactly(e.T), e.Seq)
+	if e.Reason == trace.ChannelBusy {
+		if !busy || m.access != "csma" || m.senses == 0 {
+			return m.found(e, "U4", "gives up on a busy channel; it is busy: %v, with radio.access = %s and radio.senses = %d", busy, m.access, m.senses)
+		}
+		return m.checkBackoff(r, w, e, int(m.senses)-1)
+	}
+	_, air := m.train(e.Size)
+	start := m.startOf(e.T)
+	if used := m.used(r.node, e.Seq, start, start.Add(air)); used <= m.budget() {
+		return m.found(e, "U9", "drops a frame that would make %v within an hour; radio.duty_cycle allows %v", used, m.budget())
+	}
+	if begins := r.begins(w); busy || w.known && e.T < begins.from || e.T > m.deadline(r, w, e.T) {
+		return m.found(e, "U9", "applies the duty cycle when it would not commit, %s", m.basis(w, begins))
+	}
+	return nil
+}

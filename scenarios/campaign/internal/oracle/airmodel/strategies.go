@@ -1,0 +1,180 @@
+package airmodel
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// plan is the timing that a node asks of its radio for an envelope.
+type plan struct {
+	known          bool  // false for adversaries and custom nodes, which may ask for any
+	offset, window int64 // in slots; both 0 for the channel's own back-off
+	jitter         time.Duration
+	repeats        int32
+	repeatAfter    time.Duration
+}
+
+// Radiates reports whether a built-in node's radio sends an envelope to all nodes in range. It is
+// false for messages that go only to neighbours, since their protocols decide.
+func Radiates(r *schema.Routing, e *trace.Event) bool {
+	switch {
+	case e.Destination == sim.Everyone && e.Control && slices.Contains(oneHop, e.Type), r.Stores():
+		return false
+	case r.Strategy == "managed_flood":
+		return true
+	}
+	return r.Fanout == 0 && r.Strategy != "gossip" && (r.Strategy == "flood" || e.Destination == sim.Everyone)
+}
+
+var oneHop = []string{"ROUTE_HELLO", "LINK_STATE", "DISTANCE_VECTOR", "SEQNO_REQUEST", "ROUTE_ACK"}
+
+func (m *model) radiates(queued *trace.Event) bool {
+	return m.BuiltIn(queued.Node) && (Radiates(&m.Scenario.Routing, queued) || isHello(queued))
+}
+
+func isHello(e *trace.Event) bool { return e.Control && e.Type == "ROUTE_HELLO" }
+
+func (m *model) managed(node sim.NodeID) bool {
+	return m.Scenario.Routing.Strategy == "managed_flood" && m.BuiltIn(node)
+}
+
+// planOf returns the plan for an envelope that a node sends or forwards.
+func (m *model) planOf(e *trace.Event) plan {
+	p, relays := plan{known: m.BuiltIn(e.Node)}, e.Kind == trace.EnvelopeForwarded
+	if !p.known || !Radiates(&m.Scenario.Routing, e) {
+		return p
+	}
+	_, air := m.train(e.Size)
+	if relays {
+		p.jitter = time.Duration(math.Ceil(float64(air) * float64(m.Scenario.Routing.Jitter) / 1e9))
+	}
+	if !m.managed(e.Node) {
+		return p
+	}
+	set := m.Scenario.Routing.ManagedSettings()
+	switch arrival := m.cause(e); {
+	case !relays:
+		p.repeats, p.repeatAfter = int32(set.Repeats), cmp.Or(set.RepeatAfter, air+56*m.slot+4500*time.Millisecond)
+	case !arrival.ByRadio():
+	case m.Mesh.Nodes[e.Node].Role == "router":
+		p.window = 2 * m.exponent(&set, arrival)
+	default:
+		p.offset, p.window = set.Offset, 1<<m.exponent(&set, arrival)
+	}
+	return p
+}
+
+// exponent returns the binary logarithm of a client's window after a reception.
+func (m *model) exponent(set *schema.Managed, arrival *trace.Event) int64 {
+	snr := int64(m.frames[arrival.Cause].at(arrival.Peer).level) - int64(m.noise)
+	w, widest := int64(math.Log2(float64(set.Window.Min))), int64(math.Log2(float64(set.Window.Max)))
+	steps, low, span := widest-w, int64(set.SNR.Min), int64(set.SNR.Max-set.SNR.Min)
+	for step := int64(1); step <= steps && (snr-low)*steps >= step*span; step++ {
+		w++
+	}
+	return w
+}
+
+// isMute reports whether a node must not relay.
+func (m *model) isMute(node sim.NodeID) bool {
+	strategy := m.Scenario.Routing.Strategy
+	return m.Mesh.Nodes[node].Role == "mute" && (strategy == "managed_flood" || strategy == "flood" || strategy == "gossip")
+}
+
+// checkRelay checks who relays a flood. e shows a node's handling of a packet.
+func (m *model) checkRelay(e *trace.Event) *Finding {
+	routing := &m.Scenario.Routing
+	if !m.BuiltIn(e.Node) || len(e.Path) < 2 {
+		return nil
+	}
+	switch relays := e.Kind == trace.EnvelopeForwarded; {
+	case relays && m.isMute(e.Node):
+		return m.found(e, "V4", "relays an envelope, but its role is mute")
+	case relays, m.isMute(e.Node), !m.Mesh.Nodes[e.Node].Radio, !Radiates(routing, e), int64(len(e.Path)) > routing.MaxHops:
+		return nil
+	case e.Kind == trace.EnvelopeDelivered && e.Destination != sim.Everyone, slices.Contains(e.Path[:len(e.Path)-1], e.Node):
+		return nil
+	}
+	forwards := func(next *trace.Event) bool { return next.Kind == trace.EnvelopeForwarded && next.ID == e.ID }
+	if m.effect(e, forwards) == nil && m.effect(m.cause(e), forwards) == nil {
+		return m.found(e, "V4", "doesn't relay a new envelope under routing.strategy = %s, although it is not mute and routing.max_hops = %d", routing.Strategy, routing.MaxHops)
+	}
+	return nil
+}
+
+// noteTrust follows the blocklists and identities, which decide whose packets may cancel a frame.
+func (m *model) noteTrust(e *trace.Event) {
+	if e.Kind == trace.TrustUpdated {
+		m.blocked[topology.Ends{From: e.Node, To: e.Peer}] = trust.Level(e.To) == trust.Blocked
+		return
+	}
+	m.rekeyed[e.Node] = m.rekeyed[e.Node] || e.Lose == trace.LoseIdentity
+	for ends := range m.blocked {
+		if ends.From == e.Node && e.Lose >= trace.LoseState {
+			delete(m.blocked, ends)
+		}
+	}
+}
+
+// checkDuplicate checks whether a node cancels its own frame when it receives the envelope again.
+func (m *model) checkDuplicate(e *trace.Event) *Finding {
+	r := &m.radios[e.Node]
+	i := slices.IndexFunc(r.waiting, func(w *entry) bool { return w.queued.ID == e.ID })
+	if i < 0 || !m.managed(e.Node) {
+		return nil
+	}
+	w := r.waiting[i]
+	w.keeps = m.whyKeep(e)
+	if w.keeps != "" {
+		return nil
+	}
+	w.cancellable = e
+	cancelled := m.effect(w.queued, func(d *trace.Event) bool { return d.Reason == trace.Cancelled && d.T == e.T })
+	if cancelled == nil && !w.doubtful && !m.rekeyed[e.Origin] && m.source(e).Kind == trace.EnvelopeSent {
+		return m.found(e, "V2", "hears a valid relay, but doesn't cancel the frame that it queued in event #%d", w.queued.Seq)
+	}
+	return nil
+}
+
+// whyKeep returns the reason why a duplicate must not cancel a frame, or "".
+func (m *model) whyKeep(duplicate *trace.Event) string {
+	switch arrival, node := m.cause(duplicate), duplicate.Node; {
+	case !arrival.ByRadio():
+		return "the duplicate came over a wire"
+	case m.Mesh.Nodes[node].Role == "router" && duplicate.Origin != node:
+		return "its role is router"
+	case m.blocked[topology.Ends{From: node, To: arrival.Node}], m.blocked[topology.Ends{From: node, To: duplicate.Origin}]:
+		return "it blocks the duplicate's origin or previous hop"
+	case m.source(duplicate).Misdeed == trace.Altered:
+		return m.name(m.source(duplicate).Node) + " altered the duplicate"
+	}
+	return ""
+}
+
+// source follows a packet back to the event that created or last altered it.
+func (m *model) source(e *trace.Event) *trace.Event {
+	for e.Misdeed != trace.Altered && !e.Injected && m.cause(e).ID == e.ID {
+		e = m.cause(e)
+	}
+	return e
+}
+
+// checkCancel checks that a built-in node had a reason to cancel a frame.
+func (m *model) checkCancel(e *trace.Event, w *entry) *Finding {
+	switch {
+	case !w.known || isHello(w.queued): // a newer hello replaces it
+	case !m.managed(e.Node):
+		return m.found(e, "V2", "cancels a frame under routing.strategy = %s", m.Scenario.Routing.Strategy)
+	case w.cancellable == nil || w.cancellable.T != e.T:
+		return m.found(e, "V2", "cancels the frame that it queued in event #%d, although %s", w.queued.Seq, cmp.Or(w.keeps, "it hears no relay now"))
+	}
+	return nil
+}
