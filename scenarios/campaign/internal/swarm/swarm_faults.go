@@ -48,6 +48,12 @@ func (w *swarm) faults() {
 
 // fault generates a fault of the given kind. It returns nil if the mesh has no suitable links.
 func (w *swarm) fault(d *draws, kind string) schema.FaultKind {
+	if w.s.Radio != nil && kind == "link_set" && w.on("radio/link_set", 70) {
+		return w.radioChange(d)
+	}
+	if w.s.Radio != nil && (kind == "link_set" || kind == "clog" || kind == "hold") {
+		w = w.onlyWires()
+	}
 	if draw := faultKinds[kind]; draw != nil {
 		return draw(w, d)
 	}
@@ -94,6 +100,9 @@ var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 		override(d, reflect.ValueOf(&change.Set).Elem(), &other)
 		if w.on("link_set/throttle", 40) { // slow enough for a backlog when the fault ends
 			change.Set.Bandwidth = new(pick(w.drawsFor("link_set/throttle"), schema.ZeroBitRate, 7*schema.KbitPerSecond))
+		}
+		if w.on("link_set/queue", 15) {
+			change.Set.Queue = &schema.QueueSize{Unit: schema.QueueCopies, Max: int64(w.drawsFor("link_set/queue").between(0, 3))}
 		}
 		if change.Set == (schema.LinkValues{}) {
 			change.Set.Loss = new(d.share(1, 1000))

@@ -53,6 +53,7 @@ const maxHeartbeats = 2 * maxCopies
 func (w *swarm) sessionTimes(s *schema.Session) {
 	d := w.drawsFor("session/times")
 	s.Heartbeat = max(d.duration(20*time.Millisecond, 500*time.Millisecond), w.s.Duration*time.Duration(w.sessionEnds()*w.copiesPerMessage())/maxHeartbeats)
+	s.Heartbeat = min(s.Heartbeat, time.Hour/4) // for long runs with radios
 	s.HeartbeatTimeout = 2*s.Heartbeat + d.duration(200*time.Millisecond, 2*time.Second)
 	s.ReconnectMin, s.ReconnectMax = d.duration(10*time.Millisecond, 200*time.Millisecond), d.duration(200*time.Millisecond, 2*time.Second)
 	s.Jitter, s.OnReconnect = d.share(0, 30), d.word(words("session.on_reconnect"))

@@ -10,12 +10,12 @@ import (
 
 // topology generates the graph. Half of the scenarios have more than 20 nodes: bugs in small graphs
 // are easier to understand, but many appear only in larger ones.
-func (w *swarm) topology() {
+func (w *swarm) topology(radios bool) {
 	size := w.drawsFor("nodes")
 	n := pick(size, size.between(2, 20), size.between(21, MaxNodes))
 	d := w.drawsFor("topology")
 	kind := d.word(words("topology.kind"))
-	if w.on("field", 8) { // it has more keys than the other kinds
+	if w.on("field", 8) || radios && w.on("radio/field", 40) { // it has more keys than the other kinds
 		kind = "field"
 	}
 	w.graph = w.connected(n)

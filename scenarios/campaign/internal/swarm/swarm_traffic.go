@@ -16,7 +16,7 @@ const maxAdverts = 5000
 // the announcement interval.
 func (w *swarm) routing() {
 	r, d, n := &w.s.Routing, w.drawsFor("routing"), len(w.mesh.Nodes)
-	r.Strategy = d.word(words("routing.strategy"))
+	r.Strategy = d.word(wiredStrategies())
 	r.MaxHops = int64(pick(d, d.between(1, 8), max(1, n-1), 255))
 	if r.Strategy == "static" {
 		r.File = "routes.csv"
@@ -142,7 +142,7 @@ func (w *swarm) floods() bool {
 
 // floodsAll reports whether a strategy sends unicasts to several neighbours.
 func floodsAll(strategy string) bool {
-	return strategy == "flood" || strategy == "gossip" || strategy == "adaptive"
+	return strategy == "flood" || strategy == "managed_flood" || strategy == "gossip" || strategy == "adaptive"
 }
 
 // sources picks the senders and destinations.
