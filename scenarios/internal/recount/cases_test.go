@@ -53,6 +53,14 @@ adversary = [{ nodes = "n2", behaviour = "grayhole", share = "50%" }]
 traffic = [{ to = "each", arrivals = "periodic", interval = "3300ms" }, { to = "*", rate = "0.2/s" }]
 `
 
+// vectors has distance vectors, and messages of a protocol that no node runs.
+const vectors = `version = 1
+duration = "3s"
+topology = { kind = "line", nodes = 3 }
+routing = { strategy = "distance_vector", hello_interval = "200ms" }
+traffic = [{ to = "each", type = "LIP_FETCH", interval = "1s" }]
+`
+
 func cases(t *testing.T) (all []testCase) {
 	add := func(name string, seed int, scenario func() *scenarios.Scenario) {
 		all = append(all, testCase{name, scenario},
@@ -68,6 +76,7 @@ func cases(t *testing.T) (all []testCase) {
 	add("evictions", 0, func() *scenarios.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
 	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
 	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
+	add("vectors", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, vectors) })
 	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
 	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(0, 25); seed++ {
 		if campaign.Draw(seed).Routing.Stores() {
