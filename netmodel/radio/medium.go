@@ -5,6 +5,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/sim/planted"
 )
 
 // Medium tracks the frames on the channel, and decides which of them collide. A frame is
@@ -26,7 +27,12 @@ type station struct {
 // span is the half-open interval in which a frame is on the air.
 type span struct{ start, end clock.Time }
 
-func (s span) overlaps(o span) bool { return s.start < o.end && o.start < s.end }
+func (s span) overlaps(o span) bool {
+	if planted.Bug == planted.ClosedIntervals {
+		return s.start <= o.end && o.start <= s.end
+	}
+	return s.start < o.end && o.start < s.end
+}
 
 // heard is a frame at one of its hearers.
 type heard struct {
@@ -110,6 +116,9 @@ func (m *Medium) Commit(f *Frame) {
 			r.own = s.ownID
 		}
 		for _, h := range s.heard {
+			if planted.Bug == planted.CollidedSilent && h.reception.strongest.id != 0 {
+				continue
+			}
 			if h.overlaps(air) {
 				h.reception.strongest.raise(f.ID, r.Level)
 				r.earlier.raise(h.id, h.reception.Level)

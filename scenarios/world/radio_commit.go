@@ -8,6 +8,7 @@ import (
 	"meshsim/netmodel"
 	"meshsim/netmodel/radio"
 	"meshsim/sim"
+	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -190,7 +191,8 @@ func (w *World) acknowledge(data *frame) bool {
 	t := w.nodes[o.peer()].radio
 	start := now.Add(c.Turnaround)
 	end := start.Add(c.FrameTime(c.Ack))
-	if now < c.medium.SendsUntil(t.node) || !c.medium.WithinDutyCycle(t.node, start, end) {
+	sending := now < c.medium.SendsUntil(t.node) && planted.Bug != planted.AckWhileSending
+	if sending || !c.medium.WithinDutyCycle(t.node, start, end) {
 		return false
 	}
 	f := w.newFrame(t, o, start, end)

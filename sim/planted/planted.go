@@ -32,6 +32,8 @@ const (
 	HoldLoses
 	RoutesKeepCrashed
 	PassingMissed
+	ClosedIntervals
+	CollidedSilent
 
 	RttvarOrder
 	KarnOff
@@ -72,6 +74,11 @@ const (
 	StateKept
 	StaleTimer
 
+	CancelUndropped
+	AckWhileSending
+	PreviousHopDeaf
+	BackoffCounter
+
 	count
 )
 
@@ -103,6 +110,8 @@ var rows = [count]Row{
 	HoldLoses:          {"hold_loses", "netmodel", "a hold fault never releases its packets", ""},
 	RoutesKeepCrashed:  {"routes_keep_crashed", "netmodel", "least-latency routes pass through crashed nodes", ""},
 	PassingMissed:      {"passing_missed", "netmodel/mobility", "a contact that begins and ends between two waypoints is missed", ""},
+	ClosedIntervals:    {"closed_intervals", "netmodel/radio", "a frame that starts just as another ends collides with it", ""},
+	CollidedSilent:     {"collided_silent", "netmodel/radio", "a frame that has overlapped another no longer interferes with later ones", ""},
 
 	RttvarOrder:    {"rttvar_order", "internal/congestion", "RTTVAR is updated after SRTT", ""},
 	KarnOff:        {"karn_off", "rtt", "the RTT of a retransmitted segment is measured from its last transmission", ""},
@@ -143,6 +152,11 @@ var rows = [count]Row{
 	PauseLoses:     {"pause_loses", "scenarios/world", "messages queued at a paused node are lost", ""},
 	StateKept:      {"state_kept", "scenarios/world", "a node keeps state that a crash should erase", ""},
 	StaleTimer:     {"stale_timer", "scenarios/world", "a timer set before a crash fires after the restart", ""},
+
+	CancelUndropped: {"cancel_undropped", "scenarios/world", "a cancelled packet leaves the radio's queue without a drop", ""},
+	AckWhileSending: {"ack_while_sending", "scenarios/world", "a radio acknowledges a frame although it has committed one of its own", ""},
+	PreviousHopDeaf: {"previous_hop_deaf", "scenarios/world", "a radiated frame has no packet for the previous hop", ""},
+	BackoffCounter:  {"backoff_counter", "scenarios/world", "a radio adds a global counter to the random number of its back-off", ""},
 }
 
 // Rows returns all bugs.
