@@ -43,8 +43,8 @@ func TestDocs(t *testing.T) {
 					testsize.FullOnly(t) // it starts hundreds of interpreters
 				}
 			}
-			if filepath.Base(file) == "howto-dtn.md" && !*update {
-				testsize.FullOnly(t) // its sweep simulates 160 hours
+			if page := filepath.Base(file); (page == "howto-dtn.md" || page == "howto-radio.md") && !*update {
+				testsize.FullOnly(t) // their sweeps simulate 160 and 90 hours
 			}
 			dir := t.TempDir()
 			now := runPage(t, dir, was)
