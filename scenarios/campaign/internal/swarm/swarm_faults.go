@@ -101,7 +101,7 @@ var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 		if w.on("link_set/throttle", 40) { // slow enough for a backlog when the fault ends
 			change.Set.Bandwidth = new(pick(w.drawsFor("link_set/throttle"), schema.ZeroBitRate, 7*schema.KbitPerSecond))
 		}
-		if w.on("link_set/queue", 15) {
+		if change.Set.Queue == nil && w.on("link_set/queue", 15) {
 			change.Set.Queue = &schema.QueueSize{Unit: schema.QueueCopies, Max: int64(w.drawsFor("link_set/queue").between(0, 3))}
 		}
 		if change.Set == (schema.LinkValues{}) {
