@@ -110,6 +110,11 @@ func Words(names []string, e *Event) string {
 	case Action:
 		return strings.TrimSpace("operator: " + e.What + " " + e.Detail)
 	}
+	return envelopeWords(names, e)
+}
+
+// envelopeWords describes an event of a packet.
+func envelopeWords(names []string, e *Event) string {
 	what := fmt.Sprintf("%-11s %s %s→%s path %s", strings.TrimPrefix(e.Kind.String(), "envelope_"), messageName(e), nameOf(names, e.Origin), nameOf(names, e.Destination), pathText(names, e.Path))
 	switch e.Kind {
 	case EnvelopeSent, EnvelopeForwarded:
