@@ -95,7 +95,7 @@ var layers = map[string][]string{
 	"scenarios/run": {"clock", "sim…", "trace", "netmodel…", "trust", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate",
 		"scenarios/expect", "scenarios/history", "internal/outfile", "internal/termtext", "scenarios/program", "scenarios/world"},
 	"scenarios/internal/load": {"trace", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/internal/validate", "scenarios/library"},
-	"scenarios/internal/edit": {"clock", "sim", "netmodel", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
+	"scenarios/internal/edit": {"clock", "sim", "netmodel", "netmodel/radio", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
 
 	// Below the fuzzer's driver. The generator and the oracles must not import each other.
 	"scenarios/campaign/internal/traits":  {"scenarios/topology"},
