@@ -17,10 +17,11 @@ import (
 // gives a packet to every node that hears it, including the previous hop.
 func cleanFlood(c *Case) string {
 	links, both := c.neighbours()
-	if c.linksVary() || !both && c.Scenario.Radio == nil || c.hasSybils() {
+	if len(c.Mesh.Links) == 0 || c.linksVary() || !both && c.Scenario.Radio == nil || c.hasSybils() {
 		return ""
 	}
-	source := int(c.Scenario.Seed.Stream("swarm/flood").Draw(sim.Key{}, 0) % uint64(len(links)))
+	// The source is the sender of a link, so that shrinking can remove isolated nodes without moving it.
+	source := int(c.Mesh.Links[c.Scenario.Seed.Stream("swarm/flood").Draw(sim.Key{}, 0)%uint64(len(c.Mesh.Links))].From)
 	reach := distances(links, source)
 	nodes, directed, frames := 0, 0, int64(0)
 	for i, d := range reach {
@@ -31,9 +32,6 @@ func cleanFlood(c *Case) string {
 				frames++
 			}
 		}
-	}
-	if nodes < 2 {
-		return ""
 	}
 	s := c.variant()
 	cleanLinks(s)
