@@ -363,7 +363,7 @@ func (i *importer) comment(base string, warnings []schema.Problem) []string {
 		"Use this as a starting point: edit the traffic and expectations, and add faults.",
 	}
 	if i.Scenario.Radio != nil {
-		lines[1] = "Radios share one channel and may lose any message. The traffic is light, and only connected nodes take part."
+		lines[1] = "Radios share one channel and may lose any message. The traffic is light, so that few frames collide."
 	}
 	for _, assumed := range i.assumed() {
 		lines = append(lines, "Note: "+assumed)

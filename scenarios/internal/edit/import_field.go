@@ -70,9 +70,9 @@ func importField(data []byte, name string, contents netfile.Contents, assume net
 			i.Links = append(i.Links, topology.Draft{Ends: [2]int{int(l.From), int(l.To)}, Spec: &i.Scenario.Link})
 		}
 		i.plan(s)
-		if _, part := i.hub(); radio != nil && part != nil && len(part) < len(i.IDs) {
-			notes = append(notes, schema.Problem{File: name, Warning: true, Message: fmt.Sprintf(
-				"the largest connected group has only %d of the %d nodes, and the traffic stays within it; the others need a longer range or relays", len(part), len(i.IDs))})
+		if _, part := i.hub(); radio != nil && max(len(part), 1) < len(i.IDs) {
+			i.planIslands(s)
+			notes = append(notes, schema.Problem{File: name, Warning: true, Message: islandsNote(nodes, max(len(part), 1))})
 		}
 	case planStores(s, m):
 		s.Comment[1] = "The embedded file has the movements. Every message has a path in time, so it must be delivered."

@@ -2,10 +2,14 @@ package edit
 
 import (
 	"fmt"
+	"math"
+	"slices"
 	"time"
 
+	"meshsim/netmodel"
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios/internal/validate"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -43,13 +47,59 @@ func (i *importer) planRadio(s *schema.Scenario, c *radio.Config, sources, hops 
 		degree = max(degree, len(links))
 	}
 	frames := max(10*(degree+1), 100*hops, 2*int(sim.One/max(c.DutyCycle, 1)))
-	const longest = 8760 * time.Hour / (radioMessages + 1)
+	const year = 8760 * time.Hour
+	const longest = year / (radioMessages + 1)
 	gap := time.Duration(min(c.AirTime(radioSize).Seconds()*float64(frames), longest.Seconds())+1) * time.Second // between any two messages
 	t := &s.Traffic[0]
-	t.Arrivals, t.Interval, t.Size, t.Count, t.Stop = "poisson", gap*time.Duration(sources), schema.Bytes(radioSize), 0, radioMessages*gap
+	t.Arrivals, t.Interval, t.Size, t.Count, t.Stop = "poisson", gap*min(time.Duration(sources), year/gap), schema.Bytes(radioSize), 0, radioMessages*gap
 	s.Duration = t.Stop + gap
-	s.Expects = []schema.Expect{{
-		Name:  fmt.Sprintf("90 %% of the messages from %d of the %d nodes are delivered", sources, len(i.IDs)),
-		AtEnd: "traffic.sent > 0 && traffic.delivery_ratio >= 0.9",
-	}}
+	name := "90 % of the messages are delivered"
+	if sources < len(i.IDs) {
+		name = fmt.Sprintf("90 %% of the messages from %d of the %d nodes are delivered", sources, len(i.IDs))
+	}
+	s.Expects = []schema.Expect{{Name: name, AtEnd: "traffic.sent > 0 && traffic.delivery_ratio >= 0.9"}}
+}
+
+// planIslands makes all nodes of a disconnected field send and receive. Traffic within one group
+// would pass at any range, and hide what a longer range or a relay gains.
+func (i *importer) planIslands(s *schema.Scenario) {
+	const hops = 4 // a guess, since the paths don't exist yet
+	s.Traffic[0].From, s.Traffic[0].To = schema.NodeSet{}, schema.Target{}
+	i.planRadio(s, s.RadioConfig(), len(i.IDs), hops)
+}
+
+// islandsNote describes a disconnected field, and the range that would connect it.
+func islandsNote(nodes []netfile.Located, largest int) string {
+	const maxMeasured = 2000 // widestGap takes quadratic time
+	advice := "a longer range"
+	if len(nodes) <= maxMeasured {
+		gap, unit := schema.Distance(widestGap(nodes)*float64(schema.Kilometre)), schema.Distance(1)
+		for gap/unit >= 100 {
+			unit *= 10
+		}
+		advice = "links of up to " + schema.FormatDistance((gap/unit+1)*unit)
+	}
+	return fmt.Sprintf("the largest connected group has only %d of the %d nodes, and messages between groups are lost; connecting all nodes takes relays, or %s",
+		largest, len(nodes), advice)
+}
+
+// widestGap returns the longest edge of the minimum spanning tree, in km, by Prim's algorithm.
+func widestGap(nodes []netfile.Located) (widest float64) {
+	places, toTree := make([]netmodel.Place, len(nodes)), make([]float64, len(nodes))
+	for k, n := range nodes {
+		if places[k], toTree[k] = n.Place, math.Inf(1); n.Place.Kind != netmodel.OnEarth {
+			places[k] = netmodel.Place{Kind: netmodel.OnPlane, X: n.Track[0].X, Y: n.Track[0].Y}
+		}
+	}
+	for toTree[0] = 0; len(places) > 0; {
+		next := slices.Index(toTree, slices.Min(toTree))
+		joined := places[next]
+		widest = max(widest, toTree[next])
+		places, toTree = slices.Delete(places, next, next+1), slices.Delete(toTree, next, next+1)
+		for k, p := range places {
+			km, _ := netmodel.Distance(joined, p)
+			toTree[k] = min(toTree[k], km)
+		}
+	}
+	return widest
 }

@@ -19,25 +19,36 @@ func TestImportRadios(t *testing.T) {
 		town += fmt.Sprintf("hill%d,%.2f,%.2f\n", i, 47+0.03*float64(i/4), 8+0.05*float64(i%4))
 	}
 	const ferry = "time,node,x,y\n0,a,0,0\n0,b,9000,0\n0,c,0,0\n1000,c,0,0\n2000,c,9000,0\n3600,c,9000,1\n"
-	for _, c := range []struct{ file, set, warning string }{
-		{town, "radio.preset=long_fast topology.range=5km", ""},
-		{town, "radio.preset=long_slow radio.duty_cycle=1% topology.range=4km", ""},
-		{town, "radio.preset=long_fast radio.loss_1m=40dB routing.strategy=flood", ""},
-		{town + "far,48,9\n", "radio.preset=ieee802154 topology.range=5km", "the largest connected group has only 12 of the 13 nodes"},
-		{"source,target\na,b\nb,c\nc,d\n", "radio.preset=long_fast", ""},
-		{ferry, "radio.preset=long_fast topology.range=2km", ""},
+	for _, c := range []struct{ file, set string }{
+		{town, "radio.preset=long_fast topology.range=5km"},
+		{town, "radio.preset=long_slow radio.duty_cycle=1% topology.range=4km"},
+		{town, "radio.preset=long_fast radio.loss_1m=40dB routing.strategy=flood"},
+		{"source,target\na,b\nb,c\nc,d\n", "radio.preset=long_fast"},
+		{ferry, "radio.preset=long_fast topology.range=2km"},
 	} {
 		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err, c.set)
-		if c.warning == "" {
-			assert.Empty(t, scenariotest.Warnings(s), c.set)
-		} else {
-			assert.Contains(t, (*schema.Scenario)(s).Origin().Notes[0].Message, c.warning)
-		}
+		assert.Empty(t, scenariotest.Warnings(s), c.set)
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		assert.Equal(t, scenarios.Passed, result.Verdict, c.set)
 		assert.Less(t, result.Metrics.Radio.Busy.Max, 0.1, c.set)
 	}
 	_, err := scenarios.ImportReader(strings.NewReader(town), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "radio.header=255", "topology.range=5km"))
 	assert.ErrorContains(t, err, "--set: radio.header = 255")
+}
+
+func TestImportedIslandsFailUntilTheyAreConnected(t *testing.T) {
+	for _, c := range []struct{ file, group, needs string }{
+		{"name,x,y\na,0,0\nb,1000,0\nc,2000,0\nd,2000,7250\ne,2000,8000\n", "3 of the 5", "7.3km"},
+		{"name,lat,lon\na,47,8\nb,47.1,8\nc,47.2,8\n", "1 of the 3", "12km"},
+	} {
+		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "topology.range=5km"))
+		require.NoError(t, err)
+		notes := (*schema.Scenario)(s).Origin().Notes
+		assert.Regexp(t, "has only "+c.group+" nodes.* links of up to "+c.needs+"$", notes[len(notes)-1].Message)
+		assert.Equal(t, scenarios.Failed, scenariotest.Run(t, s, scenarios.Options{}).Verdict)
+		s, err = s.With(scenarios.WithSet("topology.range=" + c.needs))
+		require.NoError(t, err)
+		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{}).Verdict)
+	}
 }
