@@ -30,6 +30,13 @@ func (f *fieldBuilder) linkOnPlane() {
 	}
 	last, ok := f.Src.Parsed.Load().(*solvedField)
 	if !ok || last.End != field.End || last.MaxRange != field.MaxRange || !last.hearing.equal(f.hearing) || !slices.EqualFunc(last.Tracks, field.Tracks, slices.Equal) {
+		starts := make([]mobility.Point, len(f.tracks))
+		for i, tr := range f.tracks {
+			starts[i] = tr[0]
+		}
+		if f.refuseSearch(starts, field.MaxRange) {
+			return
+		}
 		last = &solvedField{Field: field, hearing: f.hearing}
 		last.contacts, last.err = field.Contacts()
 		slices.SortStableFunc(last.contacts, func(a, b mobility.Contact) int {
@@ -88,6 +95,9 @@ func (f *fieldBuilder) linkOnEarth() {
 		points[i] = mobility.Point{X: int64(radius * math.Cos(lat) * math.Sin(lon)), Y: int64(radius * lat)}
 	}
 	most, rangeOf := f.ranges()
+	if f.refuseSearch(points, most) {
+		return
+	}
 	if rangeOf == nil {
 		rangeOf = func(int, int) int64 { return most }
 	}

@@ -3,7 +3,9 @@ package topology
 import (
 	"slices"
 
+	"meshsim/netmodel/mobility"
 	"meshsim/netmodel/radio"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -71,4 +73,25 @@ func (f *fieldBuilder) ranges() (most int64, of func(from, to int) int64) {
 	}
 	f.hearing = &hearing{*f.radio, int64(f.Range), f.Scenario.Seed, f.Keys(), f.transceivers()}
 	return f.hearing.maxRange(), f.hearing.rangeOf
+}
+
+// maxCandidates limits the pairs of radios that the search for links examines.
+const maxCandidates = 50_000_000
+
+// refuseSearch reports an error if too many pairs are within the greatest range. The limit on links
+// doesn't cover this, because one strong radio widens the search around all the others.
+func (f *fieldBuilder) refuseSearch(points []mobility.Point, most int64) bool {
+	if n := int64(len(points)); f.radio == nil || most == int64(f.Range) || n*(n-1)/2 <= maxCandidates {
+		return false
+	}
+	pairs := 0
+	for range mobility.Near(points, most) {
+		if pairs++; pairs > maxCandidates {
+			f.Add("radio", nil, "reaches %s with the highest power, gain and shadowing, and more than %d pairs of nodes are about that close; "+
+				"reduce these, use fewer nodes, or give a strong radio its links with path_loss in [[links]]",
+				schema.FormatDistance(schema.Distance(most-most%mobility.Metre)), maxCandidates)
+			return true
+		}
+	}
+	return false
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
@@ -130,4 +131,12 @@ func BenchmarkRadioField(b *testing.B) {
 		_, err := scenarios.LoadBytes([]byte(text), "x.toml")
 		require.NoError(b, err)
 	}
+}
+
+func TestOneStrongRadioInALargeFieldIsRefused(t *testing.T) {
+	testsize.FullOnly(t)
+	_, err := scenariotest.Parse(`topology = { kind = "field", nodes = 11000, area = "200km", range = "1km" }
+node = [{ id = "n0", power = "80dBm" }]
+` + wpan)
+	assert.ErrorContains(t, err, "more than 50000000 pairs of nodes are about that close")
 }
