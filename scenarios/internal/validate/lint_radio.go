@@ -29,7 +29,27 @@ func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	if b.Mesh.Radio.DutyCycle < sim.One && !intended("drops.duty_cycle") {
 		c.warnDutyCycle(r, demands)
 	}
+	c.warnShortRun(r)
 	c.warnTimeouts(r, demands)
+}
+
+// warnShortRun warns if lasting traffic exceeds the duty cycle, but the run has less than the hour
+// in which that shows. No expectation silences it, since one on drops.duty_cycle would pass.
+func (c *channel) warnShortRun(r *schema.Report) {
+	duration, limit := c.Scenario.Duration, float64(c.Mesh.Radio.DutyCycle)/float64(sim.One)
+	if duration >= time.Hour || limit == 1 {
+		return
+	}
+	loads := make([][]float64, len(c.uses))
+	for k, u := range c.uses {
+		if u.until >= duration {
+			loads[k] = u.sending
+		}
+	}
+	if most, node, _ := c.peak(loads); most > limit && most*duration.Hours() <= limit {
+		r.Warn("duration", duration, "is too short to reach radio.duty_cycle, which is %s of an hour, although %s sends for %s of the time; run for more than an hour",
+			percent(limit), c.Mesh.Nodes[node].ID, percent(most))
+	}
 }
 
 // warnDutyCycle warns about messages that the duty cycle never allows, or else about too many.

@@ -83,6 +83,8 @@ func TestRadioProblems(t *testing.T) {
 		{chat(`interval="68s"`) + ` & radio.duty_cycle=1%`, `n0 would send for 1 % of an hour, but radio.duty_cycle is 1 %; an interval of "69s" would fit`},
 		{chat(`interval="69s"`) + ` & radio.duty_cycle=1%`, ``},
 		{chat(`interval="10s",stop="8m"`) + ` & radio.duty_cycle=1%`, ``},
+		{chat(`interval="20s"`) + ` & radio.duty_cycle=1% & duration=10m`, `is too short to reach radio.duty_cycle, which is 1 % of an hour, although n0 sends for 3.41 %`},
+		{chat(`interval="69s"`) + ` & radio.duty_cycle=1% & duration=10m`, ``},
 		{chat(`interval="1h"`) + ` & radio.duty_cycle=0.01%`, `less air time per hour than the 690ms of one message`},
 		{`handshake.auto=neighbours`, `warning: handshake.retry = "1s": is shorter than the air time of a handshake message and its answer, which is about 13s; "26s" would`},
 		{`handshake.auto=neighbours & handshake.retry=13s`, ``},
@@ -163,5 +165,25 @@ func TestChannelLoadAgainstRuns(t *testing.T) {
 		}
 		t.Logf("estimate / run = %.2f: %s", survey.ChannelPeak()/slices.Max(offered), c.set)
 		assert.InEpsilon(t, slices.Max(offered), survey.ChannelPeak(), c.tolerance, c.set)
+	}
+}
+
+func TestRadioKeysThatSeemToMatter(t *testing.T) {
+	t.Parallel()
+	const mute, powers = `node=[{id="n1",role="mute"}]`, `sweep.vary={"radio.power"=["0dBm","20dBm"]}`
+	for set, want := range map[string]string{
+		mute:                             `node[0].role = "mute": has no effect with shortest_path routing`,
+		mute + " routing.strategy=flood": "",
+		powers:                           `radio.power in the sweep, so none reaches further than another; to compare ranges, replace it with radio.loss_1m = "42.49dB"`,
+		powers + ` topology={kind="field",nodes=16,area="4km"} radio.loss_1m=42.49dB`: "",
+		`sweep.vary={"radio.power"=["0dBm"],"topology.range"=["3km"]}`:                "",
+	} {
+		s, err := loadWith(radioTown, strings.Fields(set)...)
+		require.NoError(t, err, set)
+		if want == "" {
+			assert.Empty(t, scenariotest.Warnings(s), set)
+		} else {
+			assert.Contains(t, scenariotest.Warnings(s), want)
+		}
 	}
 }

@@ -15,12 +15,14 @@ const maxLoRaFrame = 255
 // checkRadio reports keys of radios that contradict each other or have no effect.
 func checkRadio(s *schema.Scenario, r *schema.Report) {
 	checkManaged(s, r)
+	warnOfRoles(s, r)
 	switch {
 	case r.Touches("radio"):
 	case s.Radio == nil:
 		warnWithoutRadio(s, r)
 	case checkModulation(s.Radio, r):
 		checkChannel(s, r, s.RadioConfig())
+		warnOfFixedRange(s, r)
 	}
 }
 
@@ -67,6 +69,35 @@ func checkChannel(s *schema.Scenario, r *schema.Report, c *radio.Config) {
 	ignored(c.Access == radio.CSMA, "with access = "+schema.Quote(t.Access), "window", "senses")
 	ignored(c.Collisions, "with collisions = false", "capture", "lock")
 	ignored(c.Retries > 0, "with retries = 0", "ack")
+}
+
+// budgetKeys are the keys that change the range of a real radio.
+var budgetKeys = []string{"radio.preset", "radio.power", "radio.sensitivity", "radio.noise", "radio.exponent", "radio.lora.sf", "radio.lora.bandwidth"}
+
+// warnOfFixedRange warns about a sweep that seems to compare ranges, while topology.range fixes them.
+func warnOfFixedRange(s *schema.Scenario, r *schema.Report) {
+	field, _ := s.Topology.Kind.(schema.FieldTopology)
+	if s.Sweep == nil || field.Range == 0 || s.Radio.Loss1m != nil {
+		return
+	}
+	varied := s.Sweep.Vary.Keys
+	i := slices.IndexFunc(varied, func(v schema.Variation) bool { return slices.Contains(budgetKeys, v.Key) })
+	if i >= 0 && !slices.ContainsFunc(varied, func(v schema.Variation) bool { return v.Key == "topology.range" }) {
+		r.Warn("topology.range", field.Range, "holds for every value of %s in the sweep, so none reaches further than another; to compare ranges, replace it with radio.loss_1m = %q",
+			varied[i].Key, schema.Decibels(s.RadioConfig().PathLoss.At1m).String())
+	}
+}
+
+// warnOfRoles warns about a role under a strategy in which all nodes relay alike.
+func warnOfRoles(s *schema.Scenario, r *schema.Report) {
+	strategy := s.Routing.Strategy
+	if r.Touches("routing.strategy") || strategy == "flood" || strategy == "gossip" || strategy == "managed_flood" {
+		return
+	}
+	if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Role == "mute" || n.Role == "router" }); i >= 0 {
+		r.Warn(schema.ElementPath("node", i)+".role", s.Nodes[i].Role,
+			`has no effect with %s routing, so the node relays like any other, broadcasts included; use strategy = "managed_flood"`, strategy)
+	}
 }
 
 // givenKeys returns the keys of a table that differ from their defaults.
