@@ -69,7 +69,7 @@ var MetricDocs = map[string]string{
 	"radio.retries":            "frames that retry or repeat an earlier one",
 	"radio.frames_per_message": "frames / application messages submitted after the warm-up",
 	"radio.air_ns":             "time that the radios spent sending, in total, including acknowledgements",
-	"radio.heard":              "packets whose frame has ended at an intended receiver that was in range at the commit and not sending. Each try counts",
+	"radio.heard":              "packets whose frame has ended at an intended receiver that was in range at the commit and not sending. Each try counts, until the packet has arrived",
 	"radio.collision_ratio":    "fraction of `heard` that was lost to a collision",
 	"radio.wait_ns":            "time from queueing a packet to the start of its first frame. Packets that are dropped from the queue don't count",
 	"radio.duty":               "Fraction of the time that a node sends.",
