@@ -262,15 +262,16 @@ func (c *Case) drainTime() time.Duration {
 
 // usableLinks lists, for each node, the nodes to which the strategy may use a link.
 // Nodes that learn their routes or offer their messages can't use one-way links, and links to
-// nodes that lost their key. shortest_path can't use one-way radio links.
+// nodes that lost their key. shortest_path and contact_graph can't use one-way radio links.
 func (c *Case) usableLinks(h *probeRecorder) [][]int {
 	links, _ := c.neighbours()
+	plans := c.Scenario.Routing.Strategy == "shortest_path" || c.Scenario.Routing.Strategy == "contact_graph"
 	converse := c.learns() || offers(&c.Scenario.Routing)
 	for from := range links {
 		links[from] = slices.DeleteFunc(links[from], func(to int) bool {
 			_, back := c.Mesh.Find(sim.NodeID(to), sim.NodeID(from))
 			if !converse {
-				return !back && c.Scenario.Routing.Strategy == "shortest_path" && c.record.isRadio(sim.NodeID(from), sim.NodeID(to))
+				return !back && plans && c.record.isRadio(sim.NodeID(from), sim.NodeID(to))
 			}
 			return !back || h.newIdentity[sim.NodeID(from)] || h.newIdentity[sim.NodeID(to)]
 		})
