@@ -272,14 +272,16 @@ func TestMetricsCanBeExpected(t *testing.T) {
 	described := 0
 	for name := range trace.MetricDocs {
 		group, _, dotted := strings.Cut(name, ".")
-		if !dotted || group == "latency" || group == "link" || slices.Contains([]string{"links.by", "traffic.classes", "traffic.flows", "traffic.honest", "traffic.lost_by"}, name) {
+		if !dotted || group == "latency" || group == "link" || slices.Contains([]string{"links.by", "radio.by", "traffic.classes", "traffic.flows", "traffic.honest", "traffic.lost_by"}, name) {
 			continue
 		}
 		described++
 		switch {
 		case name == "trust.converged":
-		case strings.HasSuffix(name, "latency_ns") || strings.HasSuffix(name, "distrust_ns") || strings.HasSuffix(name, "decision_ns") || strings.HasSuffix(name, "round_trip_ns") || name == "mobility.contact_ns":
+		case strings.HasSuffix(name, "latency_ns") || strings.HasSuffix(name, "distrust_ns") || strings.HasSuffix(name, "decision_ns") || strings.HasSuffix(name, "round_trip_ns") || name == "mobility.contact_ns" || name == "radio.wait_ns":
 			name += ".p99 >= 0"
+		case name == "radio.duty" || name == "radio.busy":
+			name += ".max >= 0"
 		default:
 			name += " >= 0"
 		}
