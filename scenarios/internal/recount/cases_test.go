@@ -55,7 +55,6 @@ traffic = [{ to = "each", arrivals = "periodic", interval = "3300ms" }, { to = "
 
 // vectors has distance vectors, and messages of a protocol that no node runs.
 const vectors = `
-duration = "3s"
 topology = { kind = "line", nodes = 3 }
 routing = { strategy = "distance_vector", hello_interval = "200ms" }
 traffic = [{ to = "each", type = "LIP_FETCH", interval = "1s" }]
