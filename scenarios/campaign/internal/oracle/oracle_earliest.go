@@ -89,7 +89,7 @@ func (c *Case) checkArrivals(s *scenarios.Scenario, m *scenarios.Mesh, probes *d
 	if s.Routing.Strategy == "epidemic" || s.Radio != nil {
 		// A round trip for the offer, one for each message ahead, and one for each neighbour that
 		// leaves without answering a request.
-		latest = contactmodel.Dialogues(soonest, 2*slowest*time.Duration(1+timelyProbes+n))
+		latest = contactmodel.Dialogues(soonest, 2*slowest*time.Duration(1+timelyProbes+n), offers(&s.Routing))
 	}
 	for _, sent := range probes.sent {
 		low := contactmodel.Arrivals(n, soonest, sent.Node, sent.T)[sent.Destination]

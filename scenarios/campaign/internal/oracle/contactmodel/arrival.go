@@ -33,14 +33,18 @@ func Contacts(m *topology.Mesh, delay func(*topology.MeshLink) time.Duration) (a
 }
 
 // Dialogues returns the contacts in which two nodes can complete an exchange of some length. Both
-// directions must stay up until it ends.
-func Dialogues(contacts []Contact, length time.Duration) (all []Contact) {
+// directions must stay up until it ends. If the sender speaks only when its own link comes up, the
+// reverse link must be up by then.
+func Dialogues(contacts []Contact, length time.Duration, onLinkUp bool) (all []Contact) {
 	byLink := map[topology.Ends][]Contact{}
 	for _, c := range contacts {
 		byLink[c.Ends] = append(byLink[c.Ends], c)
 	}
 	for _, c := range contacts {
 		for _, back := range byLink[topology.Ends{From: c.To, To: c.From}] {
+			if onLinkUp && back.Start > c.Start {
+				continue
+			}
 			all = append(all, Contact{c.Ends, max(c.Start, back.Start), min(c.End, back.End).Add(-length), length})
 		}
 	}
