@@ -98,8 +98,8 @@ func (x *eventIndex) abridge(b *brief, e *trace.Event, envelope int32) {
 	switch last := len(e.Path) - 1; {
 	case e.Kind == trace.EnvelopeTransmitted:
 		b.copy, b.arrive = trace.CopyHash(e.ID, e.Path, e.Copy), e.Arrive
-	case e.Kind == trace.StorePut: // it has no path, but it may be the arrival of a packet
-		if sent := x.causeOf(b); sent.kind == trace.EnvelopeTransmitted && sent.envelope == envelope {
+	case e.Kind == trace.StorePut: // it has no path, but it may be the arrival of a packet, unless no copy is left
+		if sent := x.causeOf(b); sent.kind == trace.EnvelopeTransmitted && sent.envelope == envelope && e.Copies > 0 {
 			b.copy, b.cameOver = sent.copy, sent.link
 		}
 	case x.causeOf(b).kind == trace.StorePut: // the packet arrived earlier
