@@ -13,6 +13,7 @@ import (
 // fault holds it. Until then it is accounted to its sender.
 type waitingCopy struct {
 	envelope *mesh.Envelope // nil: the entry is free
+	key      sim.Key        // for random draws; see retryKey
 	from, to sim.NodeID
 	cause    uint64                // number of its envelope_sent or envelope_forwarded event
 	keptBy   []uint64              // fault_begin events of the faults that held it
@@ -20,19 +21,19 @@ type waitingCopy struct {
 }
 
 // handleRefusal handles a copy that the link did not accept, for now or for good.
-func (w *World) handleRefusal(from, to sim.NodeID, e *mesh.Envelope, cause uint64, unneeded bool) (moved bool) {
+func (w *World) handleRefusal(from, to sim.NodeID, e *mesh.Envelope, key sim.Key, cause uint64, unneeded bool) (moved bool) {
 	v := &w.verdict
 	if v.Fate == netmodel.Due {
 		w.serve(from, to)
 		w.fill(e)
-		return w.handOver(from, to, e, cause, unneeded)
+		return w.handOver(from, to, e, key, cause, unneeded)
 	}
 	if len(v.Evicted) > 0 {
 		w.dropEvicted()
 		w.fill(e)
 	}
 	if v.Fate == netmodel.Queued || v.Fate == netmodel.Kept {
-		w.storeWaiting(from, to, e, cause, unneeded)
+		w.storeWaiting(from, to, e, key, cause, unneeded)
 		return unneeded
 	}
 	w.setCauses(w.keptBy, nil)
@@ -51,7 +52,7 @@ func (w *World) handleRefusal(from, to sim.NodeID, e *mesh.Envelope, cause uint6
 }
 
 // storeWaiting stores a copy until the link accepts it, under the ticket of the verdict.
-func (w *World) storeWaiting(from, to sim.NodeID, e *mesh.Envelope, cause uint64, unneeded bool) {
+func (w *World) storeWaiting(from, to sim.NodeID, e *mesh.Envelope, key sim.Key, cause uint64, unneeded bool) {
 	v := &w.verdict
 	if !unneeded {
 		next := w.newEnvelope()
@@ -62,7 +63,7 @@ func (w *World) storeWaiting(from, to sim.NodeID, e *mesh.Envelope, cause uint64
 		w.waiting = append(w.waiting, waitingCopy{})
 	}
 	c := &w.waiting[v.Ticket]
-	c.envelope, c.from, c.to, c.cause, c.blame = e, from, to, cause, v.Blame
+	c.envelope, c.key, c.from, c.to, c.cause, c.blame = e, key, from, to, cause, v.Blame
 	c.keptBy = append(c.keptBy[:0], w.keptBy...)
 	if v.Fate == netmodel.Kept {
 		c.keptBy = append(c.keptBy, w.faultBegin(v.Fault))
@@ -97,7 +98,7 @@ func (w *World) releaseHeld(ticket netmodel.Ticket) {
 	c := w.removeWaiting(ticket)
 	w.keptBy = c.keptBy
 	w.fill(c.envelope)
-	if !w.handOver(c.from, c.to, c.envelope, c.cause, true) {
+	if !w.handOver(c.from, c.to, c.envelope, c.key, c.cause, true) {
 		w.recycle(c.envelope)
 	}
 	w.keptBy = nil

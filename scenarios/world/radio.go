@@ -193,7 +193,7 @@ func (w *World) handOverWithRadio(t *transceiver, a *mesh.Act) (cause uint64) {
 	cause = w.emit()
 	w.event.Skew, e.Hint = 0, w.event.Hint
 	for _, to := range c.wires {
-		w.handOver(t.node, to, e, cause, false)
+		w.handOver(t.node, to, e, e.Key, cause, false)
 	}
 	if a.Air != nil || len(c.addressees) > 0 {
 		w.offer(w.newOutgoing(t, e, e.Key, c.addressees, a.Air, cause))

@@ -84,7 +84,7 @@ func (w *World) sendStored(id sim.NodeID, a *mesh.Act) {
 		return
 	}
 	w.net.Carry(w.engine.Now(), id, to, e.Size, key, &w.verdict)
-	w.obeyVerdict(id, to, e, cause, false)
+	w.obeyVerdict(id, to, e, key, cause, false)
 }
 
 // retryKey returns the key for a link's random draws after earlier transfers of a message by the same

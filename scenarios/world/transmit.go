@@ -20,7 +20,7 @@ func (w *World) handOverAll(from sim.NodeID, to []sim.NodeID, e *mesh.Envelope, 
 	w.event.Skew, e.Hint = 0, w.event.Hint
 	w.shares.sent = e
 	for _, neighbour := range to {
-		w.handOver(from, neighbour, e, cause, false)
+		w.handOver(from, neighbour, e, e.Key, cause, false)
 	}
 	w.shares.sent, w.shares.fan, w.shares.first = nil, nil, nil
 	return cause, false
@@ -34,7 +34,7 @@ func (w *World) handOverOnly(from, to sim.NodeID, e *mesh.Envelope, unneeded boo
 	if v.Fate != netmodel.Arrives || v.Duplicated || v.Blame != nil || v.Transmission != 0 {
 		cause = w.emit()
 		w.event.Skew, e.Hint = 0, w.event.Hint
-		return cause, w.obeyVerdict(from, to, e, cause, unneeded)
+		return cause, w.obeyVerdict(from, to, e, e.Key, cause, unneeded)
 	}
 	arrives := w.hub.EmitHop(&w.event, trace.Transmission{To: to, Start: v.Start, Arrive: v.Arrive, Header: v.Header})
 	e.Hint = w.event.Hint
@@ -45,17 +45,17 @@ func (w *World) handOverOnly(from, to sim.NodeID, e *mesh.Envelope, unneeded boo
 // handOver sends a copy over a link and schedules what follows. w.event must describe the
 // envelope at its sender. If the caller does not need the envelope any more, handOver may
 // send the envelope itself instead of a copy; it reports whether it did.
-func (w *World) handOver(from, to sim.NodeID, e *mesh.Envelope, cause uint64, unneeded bool) (moved bool) {
-	w.net.Carry(w.engine.Now(), from, to, e.Size, e.Key, &w.verdict)
-	return w.obeyVerdict(from, to, e, cause, unneeded)
+func (w *World) handOver(from, to sim.NodeID, e *mesh.Envelope, key sim.Key, cause uint64, unneeded bool) (moved bool) {
+	w.net.Carry(w.engine.Now(), from, to, e.Size, key, &w.verdict)
+	return w.obeyVerdict(from, to, e, key, cause, unneeded)
 }
 
 // obeyVerdict is the part of handOver after the link has judged the copy.
-func (w *World) obeyVerdict(from, to sim.NodeID, e *mesh.Envelope, cause uint64, unneeded bool) (moved bool) {
+func (w *World) obeyVerdict(from, to sim.NodeID, e *mesh.Envelope, key sim.Key, cause uint64, unneeded bool) (moved bool) {
 	w.event.Copies, w.event.Injected = 0, false
 	w.event.Reason, w.event.Layer = trace.NoReason, trace.NoLayer
 	if !w.verdict.Fate.Taken() {
-		return w.handleRefusal(from, to, e, cause, unneeded)
+		return w.handleRefusal(from, to, e, key, cause, unneeded)
 	}
 	return w.transmitCopies(from, to, e, cause, unneeded)
 }
