@@ -247,6 +247,7 @@ var naturalExpectations = []struct {
 
 // volumes are the metrics that count activity or cost. No value of theirs says that a mesh works.
 var volumes = []string{
+	"radio.frames", "radio.acks", "radio.heard", "radio.air_ns",
 	"traffic.hops.mean", "traffic.waiting.links", "links.transmissions", "links.bytes", "control.envelopes", "control.transmissions",
 	"control.bytes", "handshakes.deferred", "trust.transitions", "trust.convinced", "claims.false_received", "memory.records",
 	"data.transmissions", "data.bytes", "control_bytes.",
@@ -298,8 +299,15 @@ func TestEveryMetricMeetsABrokenMesh(t *testing.T) {
 	// The statistics of a time, and the counts by cause, each share one definition.
 	family := regexp.MustCompile(`^(.*_ns\.|.*lost_by\.|drops\.|control_bytes\.)\w+$`)
 	named := map[string]bool{}
+	var exprs []string
 	for _, row := range naturalExpectations {
-		for _, name := range regexp.MustCompile(`[\w.]+`).FindAllString(row.expr, -1) {
+		exprs = append(exprs, row.expr)
+	}
+	for _, row := range channelExpectations {
+		exprs = append(exprs, row.exprs)
+	}
+	for _, expr := range exprs {
+		for _, name := range regexp.MustCompile(`[\w.]+`).FindAllString(expr, -1) {
 			named[family.ReplaceAllString(name, "$1")] = true
 		}
 	}

@@ -68,6 +68,27 @@ func TestBrokenChannelsDoNotPass(t *testing.T) {
 	}
 }
 
+// channelExpectations has an expectation for each radio metric that is not a volume, and a channel
+// that violates it.
+var channelExpectations = []struct {
+	exprs  string
+	broken radioRoom
+}{
+	{"radio.wait_ns.p95 < '600ms'; radio.busy.mean < 0.5; radio.busy.max < 0.5; radio.duty.mean < 0.1; radio.duty.max < 0.1", radioRoom{interval: "40ms"}},
+	{"radio.collision_ratio < 0.2", radioRoom{radio: `, access = "aloha"`, interval: "100ms"}},
+	{"radio.retries < 15; radio.frames_per_message < 1.5", radioRoom{radio: ", retries = 3", interval: "1s", more: `link = { loss = "50%" }`}},
+}
+
+func TestRadioMetricsShowABrokenChannel(t *testing.T) {
+	healthy := radioRoom{radio: ", retries = 3", interval: "3s"}
+	for _, row := range channelExpectations {
+		for expr := range strings.SplitSeq(row.exprs, "; ") {
+			assert.Equal(t, scenarios.Passed, healthy.run(t, "shortest_path", expr).Expectations[0].Verdict, "healthy: %s", expr)
+			assert.NotEqual(t, scenarios.Passed, row.broken.run(t, "shortest_path", expr).Expectations[0].Verdict, "broken: %s", expr)
+		}
+	}
+}
+
 func TestSilentChannelsProveNothing(t *testing.T) {
 	down := radioRoom{interval: "1s", more: `fault = [{ kind = "crash", nodes = "*", at = "0s" }]`}
 	for expr := range strings.SplitSeq("radio.collision_ratio < 0.1; radio.duty.max < 0.01; radio.busy.mean < 0.25; radio.frames < 9; "+
