@@ -75,6 +75,18 @@ func TestContactGraph(t *testing.T) {
 }
 
 // The search finds the given earliest arrivals exactly, and contact_graph adds only latencies.
+// A node that forwarded each duplicate would double the packets at every hop.
+func TestContactGraphForwardsAMessageOnce(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, `topology = { kind = "line", nodes = 8 }
+link = { duplicate = "100%" }
+routing = { strategy = "contact_graph" }
+traffic = [{ from = "n0", to = "n7", arrivals = "periodic", interval = "1s", count = 1 }]`)
+	m := run(t, s, scenarios.Options{}).Metrics
+	assert.EqualValues(t, 1, m.Traffic.Delivered)
+	assert.EqualValues(t, 7, m.Links.Transmissions, "one for each hop")
+}
+
 func TestContactGraphAgainstGivenArrivals(t *testing.T) {
 	t.Parallel()
 	type message struct {

@@ -18,7 +18,7 @@ type Config struct {
 	Neighbours []sim.NodeID // in ascending order
 	MTUs       []int64      // of the links to Neighbours; 0 means no limit
 	Limits     Limits
-	SeenMax    int           // ids of delivered messages that the node remembers, and likewise of evicted ones
+	SeenMax    int           // ids of finished messages that the node remembers, and likewise of evicted ones
 	Retry      time.Duration // until an unanswered offer or want is first repeated
 }
 
@@ -48,9 +48,9 @@ type Carrier struct {
 	copies     int32 // of a new message
 	broadcasts bool  // the strategy carries broadcasts
 
-	store     store
-	delivered history
-	dropped   history // messages that left the store
+	store    store
+	finished history // messages that were delivered here, or whose last copy was passed on
+	dropped  history // messages that the store dropped
 
 	wakeAt clock.Time // of the current expiry timer, or clock.Never
 	wakes  uint64     // number of that timer
@@ -67,8 +67,8 @@ const expiryTimer = 1 << 55
 func newCarrier(c Config) *Carrier {
 	return &Carrier{
 		config: c, copies: 1, wakeAt: clock.Never,
-		store:     store{Limits: c.Limits, byID: map[trace.EnvelopeID]*item{}},
-		delivered: newHistory(c.SeenMax), dropped: newHistory(c.SeenMax),
+		store:    store{Limits: c.Limits, byID: map[trace.EnvelopeID]*item{}},
+		finished: newHistory(c.SeenMax), dropped: newHistory(c.SeenMax),
 	}
 }
 
@@ -140,6 +140,7 @@ func (k *Carrier) transfer(it *item, to sim.NodeID, copies int32) {
 	if copies > 0 {
 		if it.copies -= copies; it.copies == 0 {
 			k.store.remove(it)
+			k.finished.add(it.envelope.ID) // or a link's duplicate would be forwarded too
 		}
 		k.out.Tell(k.putEvent(it))
 	}
@@ -169,9 +170,9 @@ func (k *Carrier) blocks(e *mesh.Envelope, to sim.NodeID) bool {
 	return r.Blocked(to) || r.Blocked(e.Origin) || !e.Broadcast() && r.Blocked(e.Destination)
 }
 
-// knows reports whether the node holds a message or has had it delivered.
+// knows reports whether the node holds a message or has finished with it.
 func (k *Carrier) knows(id trace.EnvelopeID) bool {
-	return k.store.byID[id] != nil || k.delivered.has(id)
+	return k.store.byID[id] != nil || k.finished.has(id)
 }
 
 // expire drops the messages whose lifetime is over.

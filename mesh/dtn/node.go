@@ -41,7 +41,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	if message && slices.ContainsFunc(out.Acts[first:], func(a mesh.Act) bool {
 		return a.Envelope == e && (a.Kind == mesh.ActDeliver || a.Reason.ByHandler())
 	}) {
-		k.delivered.add(e.ID)
+		k.finished.add(e.ID)
 	}
 	c := k.router.ContextOf(k, now, out)
 	for _, send := range k.takeSendsToSelf(first) {
