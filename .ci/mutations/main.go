@@ -1,9 +1,12 @@
 // Command mutations measures how many mistakes `meshsim fuzz` finds that nobody planted
 // for it. It draws small changes of the protocol code, keeps those that build and change
-// the digest of a drawn run, and lets a campaign look for each.
+// the digest of a drawn run, and lets a campaign look for each. Mutations that crash are
+// counted separately, since finding them takes no oracle.
 //
-//	go run ./.ci/mutations                                # 20 of each package
+//	go run ./.ci/mutations                                # 40 of each package
 //	go run ./.ci/mutations --seed 7 --count 5 mesh rtt
+//	go run ./.ci/mutations --files 'dtn/|claims' mesh
+//	go run ./.ci/mutations --only rtt/ack.go:89,rtt/send.go:119:5d0c3a
 //
 // The files of the module stay as they are: mutations are built with go build -overlay.
 // Exit status: 0, whatever is found; 1 if something could not be built or run.
@@ -11,35 +14,47 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"hash/fnv"
+	"math"
 	"math/rand/v2"
 	"os"
-	"os/exec"
-	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 )
 
 // packagesByDefault are those whose code decides what happens in a run.
 var packagesByDefault = []string{"mesh", "trust", "rtt", "netmodel"}
 
-const (
-	drawnRuns    = 100 // of a mutation, which are compared with those of the code as it is
-	judgePackage = "./.ci/mutations/judge"
-	candidates   = 4 // times as many mutations are built as are looked for, since not all make a difference
-)
+// parts are the packages on the run path that are measured with another one.
+var parts = map[string][]string{
+	"mesh":     {"mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit"},
+	"rtt":      {"internal/congestion"},
+	"netmodel": {"netmodel/earliest", "netmodel/mobility", "netmodel/radio"},
+}
 
 func main() {
 	b := &benchmark{}
 	flag.Uint64Var(&b.seed, "seed", 1, "draw the mutations, and the scenarios of the campaigns, by `N`")
-	flag.IntVar(&b.count, "count", 20, "look for `N` mutations of each package")
-	flag.DurationVar(&b.cpu, "cpu", 90*time.Second, "give each campaign so much CPU `TIME`")
+	flag.IntVar(&b.count, "count", 40, "look for `N` mutations of each package that don't crash")
+	flag.IntVar(&b.runs, "runs", 100, "give each campaign `N` runs")
+	flag.DurationVar(&b.cpu, "cpu", 90*time.Second, "end a campaign early after so much CPU `TIME`")
+	flag.IntVar(&b.workers, "workers", runtime.GOMAXPROCS(0), "try `N` mutations at a time")
+	flag.StringVar(&b.jsonFile, "json", "", "write one line of JSON per mutation to `FILE`")
+	flag.Func("files", "mutate only files whose path matches `REGEXP`", func(s string) (err error) {
+		b.files, err = regexp.Compile(s)
+		return err
+	})
+	flag.Func("only", "try just these mutations, whatever --count says: `FILE:LINE[:HASH],…`", func(s string) error {
+		b.only = append(b.only, strings.Split(s, ",")...)
+		return nil
+	})
 	flag.Parse()
 	names := flag.Args()
 	if len(names) == 0 {
@@ -53,15 +68,25 @@ func main() {
 
 // benchmark is one run of the command.
 type benchmark struct {
-	seed  uint64
-	count int
-	cpu   time.Duration
+	seed                 uint64
+	count, runs, workers int
+	cpu                  time.Duration
+	jsonFile             string
+	files                *regexp.Regexp
+	only                 []string
 
-	root, dir string // of the module; for the program and mutated files
-	executed  map[sourceLine]bool
+	root, dir string // of the module; for the judge and mutated files
+	records   *json.Encoder
+	matched   map[string]bool // entries of only
 }
 
 func (b *benchmark) run(names []string) (err error) {
+	if b.seed == 0 || b.count < 1 || b.runs < 1 || b.workers < 1 { // seed 0 would fuzz the runs that chose the mutations
+		return errors.New("--seed, --count, --runs and --workers must be at least 1")
+	}
+	if b.only != nil {
+		b.count, b.matched = math.MaxInt, map[string]bool{}
+	}
 	if b.root, err = os.Getwd(); err != nil {
 		return err
 	}
@@ -69,176 +94,121 @@ func (b *benchmark) run(names []string) (err error) {
 		return err
 	}
 	defer os.RemoveAll(b.dir)
-	if err := b.baseline(names); err != nil {
-		return err
+	if b.jsonFile != "" {
+		f, err := os.Create(b.jsonFile)
+		if err != nil {
+			return err
+		}
+		defer f.Close()
+		b.records = json.NewEncoder(f)
+		b.records.SetEscapeHTML(false)
 	}
 	for _, name := range names {
 		if err := b.measure(name); err != nil {
 			return err
 		}
 	}
+	for _, entry := range b.only {
+		if !b.matched[entry] {
+			return fmt.Errorf("--only: there is no mutation %s", entry)
+		}
+	}
 	return nil
 }
 
-// measure looks for mutations of one package, until enough of them made a difference.
+// wanted reports whether --files and --only allow a mutation.
+func (b *benchmark) wanted(m *mutation) bool {
+	if b.files != nil && !b.files.MatchString(m.file) {
+		return false
+	}
+	wanted := b.only == nil
+	for _, entry := range b.only {
+		if strings.HasPrefix(m.id()+":", entry+":") {
+			b.matched[entry], wanted = true, true
+		}
+	}
+	return wanted
+}
+
+// measure looks for mutations of one package, until enough of them made a difference without a crash.
 func (b *benchmark) measure(name string) error {
-	pkg, err := load(b.root, name)
+	all, err := mutationsOf(b.root, append([]string{name}, parts[name]...))
 	if err != nil {
 		return err
 	}
-	all, err := mutationsOf(pkg)
-	if err != nil {
-		return err
+	if all = slices.DeleteFunc(all, func(m *mutation) bool { return !b.wanted(m) }); len(all) == 0 {
+		if b.only == nil {
+			fmt.Printf("%s: no mutations\n", name)
+		}
+		return nil
 	}
 	h := fnv.New64()
 	h.Write([]byte(name))
-	random := rand.New(rand.NewPCG(b.seed, h.Sum64()))
-	for kind, list := range all {
-		all[kind] = slices.DeleteFunc(list, func(m mutation) bool { return !b.executed[sourceLine{m.file, m.line}] })
-	}
-	var s score
-	for s.looked < b.count {
-		drawn := draw(pkg, all, random, candidates*b.count)
-		if len(drawn) == 0 {
+	supply := newPool(all, rand.New(rand.NewPCG(b.seed, h.Sum64())))
+	s := &score{name: name, count: map[verdict]int{}, cpu: map[verdict]time.Duration{}}
+	for s.looked() < b.count {
+		batch := supply.batch()
+		if len(batch) == 0 {
 			break
 		}
-		if err := b.build(pkg.Name, name, drawn); err != nil {
+		j, err := b.newJudge(batch)
+		if err != nil {
 			return err
 		}
-		b.lookFor(drawn, b.effective(len(drawn), b.count-s.looked), &s)
+		if b.only == nil {
+			batch = supply.order(batch, j.reaches)
+		}
+		if err := b.tryAll(j, batch, s); err != nil {
+			return err
+		}
 	}
-	fmt.Printf("%s: found %d of %d mutations, %d of them by a crash\n", name, s.found, s.looked, s.crashes)
+	fmt.Println(s)
+	if b.only == nil && s.looked() < b.count {
+		fmt.Printf("%s: there are only %d eligible mutations that don't crash, not %d\n", name, s.looked(), b.count)
+	}
 	return nil
 }
 
-type score struct{ looked, found, crashes int }
-
-// effective returns the numbers of the first mutations that change a digest. One that makes
-// a run endless has no digest.
-func (b *benchmark) effective(built, wanted int) (numbers []int) {
-	differs := make([]bool, built)
-	var have atomic.Int64
-	inParallel(built, func(i int) bool {
-		answer, err := b.judge(i+1, 20*time.Second, "differs", b.digests())
-		if differs[i] = err == nil && string(answer) == "true\n"; differs[i] {
-			have.Add(1)
-		}
-		return have.Load() < int64(wanted)
-	})
-	for i := range differs {
-		if differs[i] && len(numbers) < wanted {
-			numbers = append(numbers, i+1)
-		}
-	}
-	return numbers
-}
-
-// lookFor runs a campaign for each of some mutations, and prints what it says.
-func (b *benchmark) lookFor(drawn []mutation, numbers []int, s *score) {
-	verdicts := make([]verdict, len(numbers))
-	inParallel(len(numbers), func(i int) bool {
-		verdicts[i] = b.fuzz(numbers[i])
-		return true
-	})
-	for i, v := range verdicts {
-		word := "missed"
-		if s.looked++; v.Signature != "" {
-			s.found++
-			word = "found "
-		}
-		if strings.HasPrefix(v.Signature, "crash") {
-			s.crashes++
-		}
-		fmt.Printf("%s %2d  %s\n           %s after %d runs, %.0f s: %s\n", word, s.looked, drawn[numbers[i]-1].describe(b.root), v.Signature, v.Runs, v.CPU.Seconds(), v.Detail)
-	}
-}
-
-// inParallel calls do for 0 … n − 1 in order, on all cores, as long as it returns true.
-func inParallel(n int, do func(i int) bool) {
-	var next atomic.Int64
-	var all sync.WaitGroup
-	for range runtime.GOMAXPROCS(0) {
-		all.Go(func() {
-			for {
-				if i := int(next.Add(1) - 1); i >= n || !do(i) {
-					return
+// tryAll tries mutations until there are enough. It reports them in the order of the list, so the
+// number of workers changes nothing.
+func (b *benchmark) tryAll(j *judge, list []*mutation, s *score) (err error) {
+	var mu sync.Mutex
+	var workers sync.WaitGroup
+	results := make([]*result, len(list))
+	taken, reported, looked := 0, 0, s.looked()
+	for range b.workers {
+		workers.Go(func() {
+			mu.Lock()
+			defer mu.Unlock()
+			for taken < len(list) && looked < b.count && err == nil {
+				i := taken
+				taken++
+				mu.Unlock()
+				r := b.try(j, list[i])
+				mu.Lock()
+				if results[i] = r; r.Verdict == found || r.Verdict == missed {
+					looked++
+				}
+				for ; reported < taken && results[reported] != nil && s.looked() < b.count; reported++ {
+					err = errors.Join(err, b.report(results[reported], s))
 				}
 			}
 		})
 	}
-	all.Wait()
+	workers.Wait()
+	return err
 }
 
-func (b *benchmark) program() string { return filepath.Join(b.dir, "judge") }
-func (b *benchmark) digests() string { return filepath.Join(b.dir, "digests") }
-
-// build builds the judge with mutations of a package, each behind its number.
-func (b *benchmark) build(pkg, name string, with []mutation) error {
-	replaced, number := map[string]string{}, 0
-	put := func(file, text string) error {
-		number++
-		path := filepath.Join(b.dir, fmt.Sprintf("%s-%d.go", pkg, number))
-		replaced[file] = path
-		return os.WriteFile(path, []byte(text), 0o666)
+func (b *benchmark) report(r *result, s *score) error {
+	s.count[r.Verdict]++
+	s.cpu[r.Verdict] += r.cpu
+	if r.Verdict == noEffect && b.only == nil {
+		return nil
 	}
-	folder := filepath.Join(b.root, name)
-	if err := put(filepath.Join(folder, "mutation_switches.go"), fmt.Sprintf(switches, pkg)); err != nil {
-		return err
+	fmt.Println(r)
+	if b.records == nil {
+		return nil
 	}
-	if err := put(filepath.Join(folder, "mutation_on.go"), fmt.Sprintf(switchedByUser, pkg)); err != nil {
-		return err
-	}
-	for _, m := range with {
-		if replaced[m.file] != "" {
-			continue
-		}
-		text, err := os.ReadFile(m.file)
-		if err != nil {
-			return err
-		}
-		if err := put(m.file, mutated(string(text), m.file, with)); err != nil {
-			return err
-		}
-	}
-	list, err := json.Marshal(map[string]any{"Replace": replaced})
-	if err != nil {
-		return err
-	}
-	overlay := filepath.Join(b.dir, "overlay.json")
-	if err := os.WriteFile(overlay, list, 0o666); err != nil {
-		return err
-	}
-	return goTool("build", "-overlay", overlay, "-o", b.program(), judgePackage)
-}
-
-// verdict is what a campaign found.
-type verdict struct {
-	Signature, Detail string
-	Runs              int
-	Seed              uint64
-	CPU               time.Duration `json:"cpu_ns"`
-}
-
-// fuzz looks for a mutation. A campaign that does not end has found nothing, and neither
-// has one whose failure needs no mutation.
-func (b *benchmark) fuzz(mutation int) (v verdict) {
-	text, err := b.judge(mutation, b.cpu+30*time.Second, "fuzz", b.cpu.String(), fmt.Sprint(1_000_000*b.seed))
-	if err != nil || json.Unmarshal(text, &v) != nil {
-		return verdict{Detail: "the campaign did not end by itself"}
-	}
-	if v.Signature != "" {
-		if _, err := b.judge(0, time.Minute, "passes", fmt.Sprint(v.Seed)); err != nil {
-			v.Signature, v.Detail = "", fmt.Sprintf("seed %d also fails without the mutation: %s", v.Seed, v.Detail)
-		}
-	}
-	return v
-}
-
-// judge runs the judge with a mutation, 0 for none, on one core, with limits for its CPU
-// time and its memory.
-func (b *benchmark) judge(mutation int, limit time.Duration, args ...string) ([]byte, error) {
-	shell := fmt.Sprintf(`ulimit -t %d && ulimit -v %d && exec "$0" "$@"`, int(limit.Seconds()), 8<<20)
-	c := exec.Command("sh", slices.Concat([]string{"-c", shell, b.program()}, args)...)
-	c.Env = append(os.Environ(), "GOMAXPROCS=1", "GOCOVERDIR="+b.dir, fmt.Sprint("MUTATION=", mutation))
-	return c.Output()
+	r.Package = s.name
+	return b.records.Encode(r)
 }

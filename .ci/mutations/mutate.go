@@ -1,12 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"go/types"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,154 +14,126 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// mutation is a small mistake. All that are looked for are in one program, each behind a
-// condition, so that the program is built once.
-type mutation struct {
-	kind     string
-	file     string
-	line     int
-	from, to int    // bytes of the file that are replaced
-	old, new string // as one reads them
-	text     string // what is written instead; %d is the number of the mutation
-}
-
-func (m *mutation) describe(root string) string {
-	name, err := filepath.Rel(root, m.file)
-	if err != nil {
-		name = m.file
-	}
-	return fmt.Sprintf("%s:%d: %s: `%s` → `%s`", filepath.ToSlash(name), m.line, m.kind, oneLine(m.old), oneLine(m.new))
-}
-
-// kinds are the mistakes, each as likely as the others.
-var kinds = []string{"negated", "moved by one", "left out", "swapped", "wrong variable"}
-
-// switches is the file that is added to each package. What says which mutation is on comes
-// after it, since only a program can ask for that.
 const (
-	switches = `package %s
-
-type mutationOrdered interface {
-	~int | ~int8 | ~int16 | ~int32 | ~int64 | ~uint | ~uint8 | ~uint16 | ~uint32 | ~uint64 | ~float64 | ~string
-}
-
-func mutationPicks[T any](n int, right, wrong T) T {
-	if mutationOn == n {
-		return wrong
-	}
-	return right
-}
-
-func mutationLess[T mutationOrdered](n int, x, y T) bool        { return x < y || mutationOn == n && x == y }
-func mutationLessOrEqual[T mutationOrdered](n int, x, y T) bool { return x < y || mutationOn != n && x == y }
-`
-	switchedByNobody = "\nvar mutationOn int\n"
-	switchedByUser   = `package %s
-
-import (
-	"os"
-	"strconv"
+	negated        = "negated"
+	movedByOne     = "moved by one"
+	leftOut        = "left out"
+	swapped        = "swapped"
+	wrongVariable  = "wrong variable"
+	restartLeftOut = "left out of a restart"
+	restartState   = "kept or lost in a restart"
+	timerLeftOut   = "timer not set or not cancelled"
+	wrongDelay     = "wrong delay"
 )
 
-var mutationOn, _ = strconv.Atoi(os.Getenv("MUTATION"))
-`
-)
+// kinds are the mistakes, each as likely as the others. No mutation is of two kinds.
+var kinds = []string{negated, movedByOne, leftOut, swapped, wrongVariable, restartLeftOut, restartState, timerLeftOut, wrongDelay}
 
 // mutator lists the possible mutations of a package.
 type mutator struct {
-	pkg  *packages.Package
-	text string // of the current file
-	file string
-	all  map[string][]mutation
+	*source               // the current file
+	decl    *ast.FuncDecl // the current function
+	*survey
+	all []*mutation
 }
 
-// load reads a package with its types.
-func load(root, path string) (*packages.Package, error) {
-	mode := packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps
-	loaded, err := packages.Load(&packages.Config{Dir: root, Mode: mode}, "./"+path)
+// mutationsOf returns the possible mutations of some packages. Not all of them build.
+func mutationsOf(root string, paths []string) ([]*mutation, error) {
+	var patterns []string
+	for _, path := range paths {
+		patterns = append(patterns, "./"+path)
+	}
+	loaded, err := packages.Load(&packages.Config{Dir: root, Mode: packages.LoadSyntax}, patterns...)
 	if err != nil {
 		return nil, err
 	}
-	if len(loaded) != 1 || len(loaded[0].Errors) > 0 {
-		return nil, fmt.Errorf("%s: not one package without errors", path)
-	}
-	return loaded[0], nil
-}
-
-// mutationsOf returns the possible mutations of a package by kind.
-func mutationsOf(pkg *packages.Package) (map[string][]mutation, error) {
-	m := &mutator{pkg: pkg, all: map[string][]mutation{}}
-	for _, file := range pkg.Syntax {
-		m.file = pkg.Fset.Position(file.Pos()).Filename
-		text, err := os.ReadFile(m.file)
-		if err != nil {
+	slices.SortFunc(loaded, func(a, b *packages.Package) int { return cmp.Compare(a.PkgPath, b.PkgPath) })
+	m := &mutator{}
+	for _, pkg := range loaded {
+		if len(pkg.Errors) > 0 {
+			return nil, pkg.Errors[0]
+		}
+		if err := declareHelpers(pkg); err != nil {
 			return nil, err
 		}
-		m.text = string(text)
-		for _, d := range file.Decls {
-			if f, ok := d.(*ast.FuncDecl); ok && f.Body != nil {
-				m.function(f)
+		m.survey = newSurvey(pkg)
+		for _, file := range pkg.Syntax {
+			path := pkg.Fset.Position(file.Pos()).Filename
+			text, err := os.ReadFile(path)
+			if err != nil {
+				return nil, err
+			}
+			if path, err = filepath.Rel(root, path); err != nil {
+				return nil, err
+			}
+			m.source = &source{pkg, filepath.ToSlash(path), string(text)}
+			for _, m.decl = range functions(file) {
+				ast.Inspect(m.decl.Body, m.visit)
 			}
 		}
 	}
 	return m.all, nil
 }
 
-// add adds a mutation of a node. Hooks of planted bugs are left alone, and so are panics:
-// they are there for mistakes.
-func (m *mutator) add(kind string, at ast.Node, replacement, text string) {
-	from, to := m.offset(at.Pos()), m.offset(at.End())
-	old := m.text[from:to]
+// functions returns those of the files that have a body.
+func functions(files ...*ast.File) (list []*ast.FuncDecl) {
+	for _, file := range files {
+		for _, d := range file.Decls {
+			if f, ok := d.(*ast.FuncDecl); ok && f.Body != nil {
+				list = append(list, f)
+			}
+		}
+	}
+	return list
+}
+
+// add adds a mutation of the code that the wraps span. Hooks of planted bugs are left alone, and
+// so are panics: they are there for mistakes.
+func (m *mutator) add(kind, replacement string, wraps ...wrap) {
+	from := wraps[0].node.Pos()
+	old := m.between(from, wraps[len(wraps)-1].node.End())
 	if strings.Contains(old, "planted.") || strings.HasPrefix(old, "panic(") {
 		return
 	}
-	m.all[kind] = append(m.all[kind], mutation{
-		kind: kind, file: m.file, line: m.pkg.Fset.Position(at.Pos()).Line, from: from, to: to, old: old, new: replacement, text: text,
-	})
+	function := m.decl.Name.Name
+	if m.decl.Recv != nil {
+		receiver, _, _ := strings.Cut(strings.TrimPrefix(m.of(m.decl.Recv.List[0].Type), "*"), "[")
+		function = receiver + "." + function
+	}
+	m.all = append(m.all, &mutation{m.source, kind, m.decl, function, m.position(from).Line, old, replacement, wraps})
 }
 
-func (m *mutator) offset(p token.Pos) int { return m.pkg.Fset.Position(p).Offset }
-
-// source is the text of a node, in which no percent sign is a verb.
-func (m *mutator) source(n ast.Node) string {
-	return strings.ReplaceAll(m.text[m.offset(n.Pos()):m.offset(n.End())], "%", "%%")
-}
-
-func (m *mutator) function(f *ast.FuncDecl) {
-	ast.Inspect(f, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.IfStmt:
-			m.negate(n.Cond)
-		case *ast.BinaryExpr:
-			m.comparison(n)
-		case *ast.BlockStmt:
-			m.statements(n.List)
-		case *ast.CaseClause:
-			m.statements(n.Body)
-		case *ast.SelectorExpr:
-			m.field(n)
-		case *ast.Ident:
-			m.variable(n)
-		}
-		return true
-	})
+func (m *mutator) visit(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.IfStmt:
+		m.negate(n.Cond)
+	case *ast.BinaryExpr:
+		m.comparison(n)
+	case *ast.BlockStmt:
+		m.statements(n, n.List)
+	case *ast.CaseClause:
+		m.statements(n, n.Body)
+	case *ast.SelectorExpr:
+		m.field(n)
+	case *ast.Ident:
+		m.variable(n)
+	case *ast.CallExpr:
+		m.delay(n)
+	}
+	return true
 }
 
 func (m *mutator) negate(condition ast.Expr) {
-	m.add("negated", condition, "!("+m.source(condition)+")", "((mutationOn == %d) != ("+m.source(condition)+"))")
+	m.add(negated, "!("+m.of(condition)+")", wrap{condition, "(" + on + " != (", "))"})
 }
+
+var movedOperators = map[token.Token]string{token.LSS: "<=", token.GTR: ">=", token.LEQ: "<", token.GEQ: ">"}
 
 // comparison moves a limit by one, and negates one of several conditions.
 func (m *mutator) comparison(n *ast.BinaryExpr) {
-	x, y := m.source(n.X), m.source(n.Y)
-	moved := map[token.Token]struct{ to, text string }{
-		token.LSS: {"<=", "mutationLess(%d, " + x + ", " + y + ")"},
-		token.GTR: {">=", "mutationLess(%d, " + y + ", " + x + ")"},
-		token.LEQ: {"<", "mutationLessOrEqual(%d, " + x + ", " + y + ")"},
-		token.GEQ: {">", "mutationLessOrEqual(%d, " + y + ", " + x + ")"},
-	}
-	if other, ok := moved[n.Op]; ok {
-		m.add("moved by one", n, x+" "+other.to+" "+y, other.text)
+	if op, ok := movedOperators[n.Op]; ok {
+		moved := m.of(n.X) + " " + op + " " + m.of(n.Y)
+		m.add(movedByOne, moved, wrap{n, fmt.Sprintf("(%s && %s || !%[1]s && ", on, moved), ")"})
 	}
 	if n.Op == token.LAND || n.Op == token.LOR {
 		m.negate(n.X)
@@ -171,17 +142,36 @@ func (m *mutator) comparison(n *ast.BinaryExpr) {
 }
 
 // statements leaves one out, or swaps it with the next.
-func (m *mutator) statements(list []ast.Stmt) {
+func (m *mutator) statements(block ast.Node, list []ast.Stmt) {
+	if len(list) > 0 && slices.Contains(m.restartCode, block) {
+		m.loseState(list[0])
+	}
 	for i, s := range list {
-		text := m.source(s)
-		if isPlain(s) {
-			m.add("left out", s, "", "if mutationOn != %d {\n"+text+"\n}")
+		if !isPlain(s) {
+			continue
 		}
-		if i > 0 && isPlain(s) && isPlain(list[i-1]) {
-			before := m.source(list[i-1])
-			m.add("swapped", &pair{list[i-1], s}, text+"; "+before, "if mutationOn != %d {\n"+before+"\n"+text+"\n} else {\n"+text+"\n"+before+"\n}")
+		kind := leftOut
+		if m.changesTimer(s) {
+			kind = timerLeftOut
+		} else if m.inRestart(s) {
+			kind = restartLeftOut
+		}
+		m.add(kind, "", skipped(s))
+		if assignment, ok := s.(*ast.AssignStmt); ok {
+			m.assignment(assignment)
+		}
+		if i > 0 && isPlain(list[i-1]) {
+			first := m.of(list[i-1])
+			m.add(swapped, m.of(s)+"; "+first, skipped(list[i-1]), wrap{s, "{", "; if " + on + " {" + first + "}}"})
 		}
 	}
+}
+
+func skipped(s ast.Stmt) wrap { return wrap{s, "if !" + on + " {", "}"} }
+
+// replaced evaluates both expressions, so wrong must have no side effects.
+func replaced(right ast.Expr, wrong string) wrap {
+	return wrap{right, "mutationPicks(" + on + ", ", ", " + wrong + ")"}
 }
 
 // isPlain reports whether the code still builds without a statement, as a rule.
@@ -197,23 +187,36 @@ func isPlain(s ast.Stmt) bool {
 	return false
 }
 
-// pair is two statements in a row.
-type pair struct{ first, second ast.Stmt }
+// contains reports whether any node of a tree satisfies a condition.
+func contains(tree ast.Node, condition func(ast.Node) bool) bool {
+	for n := range ast.Preorder(tree) {
+		if condition(n) {
+			return true
+		}
+	}
+	return false
+}
 
-func (p *pair) Pos() token.Pos { return p.first.Pos() }
-func (p *pair) End() token.Pos { return p.second.End() }
+// hasCall reports whether evaluating an expression twice could change a run.
+func hasCall(e ast.Expr) bool {
+	return contains(e, func(n ast.Node) bool { _, ok := n.(*ast.CallExpr); return ok })
+}
 
 // variable uses another variable of the same type that is in scope.
 func (m *mutator) variable(n *ast.Ident) {
-	used, ok := m.pkg.TypesInfo.Uses[n].(*types.Var)
+	used, ok := m.info.Uses[n].(*types.Var)
 	if !ok || used.IsField() || used.Parent() == nil || used.Parent() == m.pkg.Types.Scope() {
 		return
 	}
-	for scope := m.pkg.Types.Scope().Innermost(n.Pos()); scope != nil && scope != m.pkg.Types.Scope(); scope = scope.Parent() {
+	innermost := m.pkg.Types.Scope().Innermost(n.Pos())
+	for scope := innermost; scope != nil && scope != m.pkg.Types.Scope(); scope = scope.Parent() {
 		for _, name := range scope.Names() {
 			other, ok := scope.Lookup(name).(*types.Var)
-			if ok && other != used && name != "_" && other.Pos() < n.Pos() && types.Identical(other.Type(), used.Type()) {
-				m.add("wrong variable", n, name, "mutationPicks(%d, "+n.Name+", "+name+")")
+			if !ok || other == used || !types.Identical(other.Type(), used.Type()) {
+				continue
+			}
+			if _, visible := innermost.LookupParent(name, n.Pos()); visible == other {
+				m.add(wrongVariable, name, replaced(n, name))
 			}
 		}
 	}
@@ -221,118 +224,25 @@ func (m *mutator) variable(n *ast.Ident) {
 
 // field uses another field of the same type.
 func (m *mutator) field(n *ast.SelectorExpr) {
-	chosen := m.pkg.TypesInfo.Selections[n]
-	if chosen == nil || chosen.Kind() != types.FieldVal || len(chosen.Index()) != 1 {
+	chosen := m.info.Selections[n]
+	if chosen == nil || chosen.Kind() != types.FieldVal || len(chosen.Index()) != 1 || hasCall(n.X) {
 		return
 	}
-	of := chosen.Recv()
-	if p, ok := of.Underlying().(*types.Pointer); ok {
-		of = p.Elem()
-	}
-	fields, ok := of.Underlying().(*types.Struct)
-	if !ok {
-		return
-	}
-	whole := m.source(n.X)
-	for other := range fields.Fields() {
-		if other != chosen.Obj() && other.Name() != "_" && types.Identical(other.Type(), chosen.Type()) {
-			wrong := whole + "." + other.Name()
-			m.add("wrong variable", n, wrong, "mutationPicks(%d, "+m.source(n)+", "+wrong+")")
+	for _, other := range fieldsOf(chosen.Recv()) {
+		if other.Name() != n.Sel.Name && types.Identical(other.Type(), chosen.Type()) {
+			wrong := m.of(n.X) + "." + other.Name()
+			m.add(wrongVariable, wrong, replaced(n, wrong))
 		}
 	}
 }
 
-// draw returns so many mutations that build and do not overlap, in a random order in which
-// each kind is as likely as the others.
-func draw(pkg *packages.Package, all map[string][]mutation, random *rand.Rand, count int) (chosen []mutation) {
-	for _, kind := range kinds {
-		list := all[kind]
-		random.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
+// fieldsOf returns the fields of a struct, or of the struct that t points to.
+func fieldsOf(t types.Type) []*types.Var {
+	if p, ok := t.Underlying().(*types.Pointer); ok {
+		t = p.Elem()
 	}
-	left := slices.Clone(kinds)
-	var later []mutation // left for the next draw
-	for len(left) > 0 && len(chosen) < count {
-		i := random.IntN(len(left))
-		list := all[left[i]]
-		if len(list) == 0 {
-			left = slices.Delete(left, i, i+1)
-			continue
-		}
-		m := list[0]
-		all[left[i]] = list[1:]
-		overlaps := slices.ContainsFunc(chosen, func(o mutation) bool { return o.file == m.file && o.from < m.to && m.from < o.to })
-		if overlaps {
-			later = append(later, m)
-		} else if builds(pkg, []mutation{m}) {
-			chosen = append(chosen, m)
-		}
+	if s, ok := t.Underlying().(*types.Struct); ok {
+		return slices.Collect(s.Fields())
 	}
-	for _, m := range later {
-		all[m.kind] = append(all[m.kind], m)
-	}
-	return chosen
-}
-
-// builds reports whether the package is still correct Go.
-func builds(pkg *packages.Package, with []mutation) bool {
-	parsed := func(name string, text any) *ast.File {
-		f, err := parser.ParseFile(pkg.Fset, name, text, parser.SkipObjectResolution)
-		if err != nil {
-			return nil
-		}
-		return f
-	}
-	files := []*ast.File{parsed("switches.go", fmt.Sprintf(switches, pkg.Name)+switchedByNobody)}
-	for _, f := range pkg.Syntax {
-		name := pkg.Fset.Position(f.Pos()).Filename
-		if with[0].file == name {
-			text, err := os.ReadFile(name)
-			if err != nil {
-				return false
-			}
-			if f = parsed(name, mutated(string(text), name, with)); f == nil {
-				return false
-			}
-		}
-		files = append(files, f)
-	}
-	check := types.Config{Importer: importer{pkg}, Error: func(error) {}}
-	_, err := check.Check(pkg.PkgPath, pkg.Fset, files, nil)
-	return err == nil
-}
-
-// importer finds the packages that a loaded one imports.
-type importer struct{ *packages.Package }
-
-func (i importer) Import(path string) (*types.Package, error) {
-	if p := i.Imports[path]; p != nil {
-		return p.Types, nil
-	}
-	return types.NewPackage(path, path[strings.LastIndex(path, "/")+1:]), nil
-}
-
-// mutated returns the text of a file with its mutations, which are numbered from 1 in the
-// list.
-func mutated(text, file string, all []mutation) string {
-	var numbers []int
-	for i := range all {
-		if all[i].file == file {
-			numbers = append(numbers, i)
-		}
-	}
-	slices.SortFunc(numbers, func(a, b int) int { return all[b].from - all[a].from }) // from the end on
-	for _, i := range numbers {
-		m := &all[i]
-		text = text[:m.from] + fmt.Sprintf(m.text, i+1) + text[m.to:]
-	}
-	return text
-}
-
-// oneLine shortens a text to one line.
-func oneLine(text string) string {
-	text = strings.Join(strings.Fields(text), " ")
-	if r := []rune(text); len(r) > 90 {
-		return string(r[:90]) + "…"
-	}
-	return text
+	return nil
 }

@@ -68,7 +68,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go run ./.ci/mutations --seed "$GITHUB_RUN_NUMBER" --count 5 | tee -a "$GITHUB_STEP_SUMMARY"
+      - run: go run ./.ci/mutations --seed "$GITHUB_RUN_NUMBER" | tee -a "$GITHUB_STEP_SUMMARY"
   architectures: # every night: the same digests under emulation, with FMA and without
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

@@ -1,131 +1,114 @@
-// Command judge is built with a mutation in the code. It says whether any drawn run
-// differs from that of the code as it is, and whether a campaign finds the mutation.
-//
-//	judge digests N          prints the digests of the first N drawn runs
-//	judge differs FILE       prints "true" if a run has another digest than FILE says
-//	judge passes SEED        ends with status 0 if a campaign of this one seed finds nothing
-//	judge fuzz CPU SEED      runs a campaign from SEED on, until a failure or for so much CPU time
+// Command judge is built with mutations in the code, of which $MUTATION turns one on. It says
+// whether a drawn run differs from that of the unchanged code, and whether a campaign finds the
+// mutation. It reads a protocol.Request from standard input and prints a protocol.Answer.
 package main
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
-	"strconv"
+	"runtime/debug"
 	"strings"
 	"syscall"
 	"time"
 
+	"meshsim/.ci/mutations/protocol"
+	"meshsim/.ci/mutations/toggle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/sim"
 )
 
-// Verdict is what a campaign found.
-type Verdict struct {
-	Signature string        `json:"signature"` // "": nothing
-	Detail    string        `json:"detail"`
-	Seed      uint64        `json:"seed"`
-	Runs      int           `json:"runs"`
-	CPU       time.Duration `json:"cpu_ns"`
-}
-
 func main() {
-	if err := judge(os.Args[1:]); err != nil {
+	debug.SetGCPercent(400)
+	if err := judge(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func judge(args []string) error {
-	switch {
-	case len(args) == 2 && args[0] == "digests":
-		n, err := strconv.Atoi(args[1])
-		for seed := range n {
-			fmt.Println(digest(sim.Seed(seed + 1)))
-		}
+func judge() (err error) {
+	var r protocol.Request
+	if err := json.NewDecoder(os.Stdin).Decode(&r); err != nil {
 		return err
-	case len(args) == 2 && args[0] == "differs":
-		return differs(args[1])
-	case len(args) == 2 && args[0] == "passes":
-		return passes(args[1])
-	case len(args) == 3 && args[0] == "fuzz":
-		limit, err := time.ParseDuration(args[1])
-		if err != nil {
-			return err
-		}
-		seed, err := strconv.ParseUint(args[2], 10, 64)
-		if err != nil {
-			return err
-		}
-		return fuzz(limit, sim.Seed(seed))
 	}
-	return fmt.Errorf("usage: judge digests N, judge differs FILE, judge passes SEED, or judge fuzz CPU SEED")
+	var a protocol.Answer
+	switch {
+	case r.Record > 0:
+		a.Recorded = record(r.Record)
+	case r.Compare != nil:
+		a = compare(r.Compare)
+	default:
+		if a, err = fuzz(r); err != nil {
+			return err
+		}
+	}
+	a.CPU = cpu()
+	return json.NewEncoder(os.Stdout).Encode(a)
 }
 
-// digest returns that of a drawn run: of a close-up, for three seeds in four. A run that
-// fails has none that a run of the code as it is could have.
-func digest(seed sim.Seed) (d string) {
+func record(n int) (runs []protocol.Run) {
+	atInit := toggle.Reached() // may affect any run
+	for seed := uint64(1); seed <= uint64(n); seed++ {
+		d, _ := digest(sim.Seed(seed))
+		runs = append(runs, protocol.Run{Seed: seed, Digest: d, Reached: append(toggle.Reached(), atInit...)})
+	}
+	return runs
+}
+
+// compare stops at the first run that differs.
+func compare(runs []protocol.Run) protocol.Answer {
+	for _, r := range runs {
+		d, crash := digest(sim.Seed(r.Seed))
+		switch {
+		case d == r.Digest:
+		case crash != "":
+			return protocol.Answer{Differs: true, Signature: "crash", Detail: crash, Seed: r.Seed}
+		default:
+			return protocol.Answer{Differs: true}
+		}
+	}
+	return protocol.Answer{}
+}
+
+// digest returns that of a drawn run: of a close-up, for three seeds in four. A run that fails has none.
+func digest(seed sim.Seed) (d, crash string) {
 	defer func() {
 		if p := recover(); p != nil {
-			d = "crash"
+			d, crash = "", fmt.Sprint("panic: ", p)
 		}
 	}()
-	s := campaign.CloseUp(seed, 0)
+	var s *scenarios.Scenario
 	if seed%4 == 0 {
 		s = campaign.Draw(seed)
+	} else {
+		s = campaign.CloseUp(seed, 0)
 	}
 	r, err := s.Run(scenarios.Options{})
-	if err != nil {
-		return "error"
+	if c, ok := errors.AsType[*scenarios.Crash](err); ok {
+		return "", fmt.Sprintf("in %s: %s", c.Where(), c.Cause)
+	} else if err != nil {
+		return "", ""
 	}
-	return r.Digest
+	return r.Digest, ""
 }
 
-func differs(file string) error {
-	f, err := os.Open(file)
+func fuzz(r protocol.Request) (protocol.Answer, error) {
+	c := &campaign.Campaign{Seed: sim.Seed(r.Seed), Runs: r.Runs, Workers: 1, FailFast: true, Stop: func() bool { return cpu() > r.CPU }}
+	report, err := c.Run()
 	if err != nil {
-		return err
+		return protocol.Answer{}, err
 	}
-	defer f.Close()
-	lines := bufio.NewScanner(f)
-	for seed := sim.Seed(1); lines.Scan(); seed++ {
-		if digest(seed) != lines.Text() {
-			fmt.Println(true)
-			return nil
-		}
+	a := protocol.Answer{Runs: report.Runs}
+	if len(report.Signatures) > 0 {
+		f := &report.Signatures[0]
+		a.Signature, a.Seed = string(f.Signature), f.Seeds[0]
+		a.Detail, _, _ = strings.Cut(f.Detail, "\ngoroutine ") // without the stack
+	} else if report.Runs < r.Runs {
+		a.Detail = "the campaign reached its CPU limit"
 	}
-	fmt.Println(false)
-	return lines.Err()
-}
-
-func passes(text string) error {
-	seed, err := strconv.ParseUint(text, 10, 64)
-	if err != nil {
-		return err
-	}
-	r, err := (&campaign.Campaign{Seed: sim.Seed(seed), Runs: 1}).Run()
-	if err == nil && r.Failed > 0 {
-		return errors.New(r.Signatures[0].Detail)
-	}
-	return err
-}
-
-func fuzz(limit time.Duration, seed sim.Seed) error {
-	c := &campaign.Campaign{Seed: seed, Workers: 1, FailFast: true, Stop: func() bool { return cpu() > limit }}
-	r, err := c.Run()
-	if err != nil {
-		return err
-	}
-	v := Verdict{Runs: r.Runs, CPU: cpu()}
-	if len(r.Signatures) > 0 {
-		f := &r.Signatures[0]
-		v.Signature, v.Seed = string(f.Signature), f.Seeds[0]
-		v.Detail, _, _ = strings.Cut(f.Detail, "\n")
-	}
-	return json.NewEncoder(os.Stdout).Encode(v)
+	return a, nil
 }
 
 // cpu returns the CPU time that the process has used.
