@@ -26,30 +26,40 @@ type judge struct {
 	baseline protocol.Answer
 }
 
-// newJudge builds the judge, and records the drawn runs with all mutations off.
-func (b *benchmark) newJudge(batch []*mutation) (*judge, error) {
+// build builds a command with a batch of mutations, and returns its path.
+func (b *benchmark) build(command string, batch []*mutation) (string, error) {
 	replaced := map[string]string{}
 	for file, text := range instrument(batch) {
 		path := filepath.Join(b.dir, fmt.Sprintf("%d.go", len(replaced)))
 		replaced[filepath.Join(b.root, file)] = path
 		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
-			return nil, err
+			return "", err
 		}
 	}
 	list, err := json.Marshal(map[string]any{"Replace": replaced})
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	overlay := filepath.Join(b.dir, "overlay.json")
 	if err := os.WriteFile(overlay, list, 0o666); err != nil {
+		return "", err
+	}
+	program := filepath.Join(b.dir, "program")
+	build := exec.Command("go", "build", "-p", fmt.Sprint(b.workers), "-ldflags=-s -w", "-overlay", overlay, "-o", program, command)
+	build.Dir, build.Env = b.root, append(os.Environ(), "GOGC=400")
+	if text, err := build.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("%s%w", text, err)
+	}
+	return program, nil
+}
+
+// newJudge builds the judge, and records the drawn runs with all mutations off.
+func (b *benchmark) newJudge(batch []*mutation) (*judge, error) {
+	program, err := b.build("./.ci/mutations/judge", batch)
+	if err != nil {
 		return nil, err
 	}
-	j := &judge{program: filepath.Join(b.dir, "judge"), batch: batch}
-	build := exec.Command("go", "build", "-p", fmt.Sprint(b.workers), "-ldflags=-s -w", "-overlay", overlay, "-o", j.program, "./.ci/mutations/judge")
-	build.Env = append(os.Environ(), "GOGC=400")
-	if text, err := build.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("%s%w", text, err)
-	}
+	j := &judge{program: program, batch: batch}
 	if j.baseline, err = j.ask(nil, 5*time.Minute, protocol.Request{Record: drawnRuns}); err != nil {
 		return nil, fmt.Errorf("without a mutation: %w", err)
 	}
