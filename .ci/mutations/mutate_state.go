@@ -62,7 +62,7 @@ func (m *mutator) replacement(s ast.Stmt, target, value ast.Expr) {
 	}
 	for _, f := range fields {
 		restore := fmt.Sprintf("; if %s {(%s).%s = mutationOld.%[3]s}}", kept, m.of(target), f.Name())
-		m.add(restartState, "keep "+f.Name()+" in "+m.of(s), wrap{s, "{mutationOld := " + m.of(target) + "; ", restore})
+		m.add(restartState, "keep "+m.of(target)+"."+f.Name(), wrap{s, "{mutationOld := " + m.of(target) + "; ", restore})
 	}
 }
 

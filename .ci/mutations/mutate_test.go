@@ -55,7 +55,7 @@ func TestKinds(t *testing.T) {
 		{restartLeftOut, "n.replacePeer()", "", "{1 3} 6 true [4s] 15"},
 		{restartLeftOut, "n.peer = &peer{id: 7}", "", "{1 3} 6 true [4s] 15"},
 		{restartState, "7", "zero id", "{0 0} 6 true [4s] 15"},
-		{restartState, "n.peer = &peer{id: 7}", "keep tries in n.peer = &peer{id: 7}", "{7 3} 6 true [4s] 15"},
+		{restartState, "n.peer = &peer{id: 7}", "keep n.peer.tries", "{7 3} 6 true [4s] 15"},
 		{restartState, "n.replacePeer()", "reset n.timer; n.replacePeer()", "{7 0} 1 true [4s] 15"},
 		{timerLeftOut, "n.Wake(n.delay, n.timer)", "", "{7 0} 6 true [] 15"},
 		{timerLeftOut, "n.timer++", "", "{7 0} 5 true [4s] 15"},
