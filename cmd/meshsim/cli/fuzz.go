@@ -239,6 +239,9 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
 		if !a.quiet {
 			p.Line("    %s", firstSentence(f.Detail))
+			if _, details, ok := strings.Cut(f.Detail, "\n"); ok && byOracle(&f) {
+				p.Lines("      ", details)
+			}
 		}
 		if f.File != "" {
 			p.Line(p.Wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
@@ -255,6 +258,10 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	}
 	return p.Err
 }
+
+// byOracle reports whether an oracle found a failure. Its detail is then a summary line, followed by
+// the evidence.
+func byOracle(f *campaign.Failure) bool { return strings.HasPrefix(string(f.Signature), "oracle ") }
 
 // reportCoverage names what never occurred if that is worth a look: a few runs can't show
 // everything.

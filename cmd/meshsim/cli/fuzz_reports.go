@@ -27,6 +27,9 @@ func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration
 			lines = append(lines, "failure file: "+f.File)
 		}
 		problem := &cireport.Problem{Type: scenarios.Failed, Message: trace.Brief(f.Detail), Text: strings.Join(lines, "\n")}
+		if byOracle(&f) {
+			problem.Message = firstSentence(f.Detail)
+		}
 		o.cases = append(o.cases, cireport.Case{Name: string(f.Signature), Failure: problem})
 		o.failures = append(o.failures, scenarios.Problem{Key: string(f.Signature), Message: problem.Message + "; " + strings.Join(lines[1:], "; ")})
 	}

@@ -29,7 +29,7 @@ func Named(signature Signature) (Oracle, bool) {
 func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun.Explanation, error) {
 	x := &rerun.Explanation{
 		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
-		Answer:   []string{WithRootCause(c, found).Detail, "rule: " + oracle.Doc + oracle.sections()},
+		Answer:   slices.Insert(strings.Split(WithRootCause(c, found).Detail, "\n"), 1, "oracle: "+oracle.Doc+oracle.sections()),
 		Accounts: []rerun.CausalChain{}, Notes: []string{},
 	}
 	if c.evidence.scenario == nil {

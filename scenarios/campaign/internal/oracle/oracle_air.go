@@ -13,9 +13,9 @@ func air(c *Case) string {
 	}
 	r, table, custom := c.record, c.outageTable(), HasOwnNodes(c.Scenario)
 	found := airmodel.Check(airmodel.Run{
-		Scenario: r.scenario, Faults: c.resolved().Faults, Mesh: c.Mesh, Events: c.Events,
-		Partitions: c.partitionedLinks(), Effects: r.causedBy,
-		BuiltIn: func(node sim.NodeID) bool { return !custom && r.honest(node) },
+		Scenario: r.Scenario, Faults: c.resolved().Faults, Mesh: c.Mesh, Events: c.Events,
+		Partitions: c.partitionedLinks(), Effects: r.CausedBy,
+		BuiltIn: func(node sim.NodeID) bool { return !custom && r.Honest(node) },
 		Defers: func(node sim.NodeID, t clock.Time) bool {
 			return custom || table.delays[node] || table.paused[node].touch(t)
 		},

@@ -99,7 +99,7 @@ func TestAirRejectsOtherSettings(t *testing.T) {
 	} {
 		t.Run(row.ran+" as "+row.claimed, func(t *testing.T) {
 			c := ranRadios(t, row.text, strings.Fields(row.ran)...)
-			c.record.scenario = must(c.Scenario.With(scenarios.WithSet(row.claimed)))
+			c.record.Scenario = must(c.Scenario.With(scenarios.WithSet(row.claimed)))
 			assert.Contains(t, air(c), row.says)
 		})
 	}
@@ -165,8 +165,7 @@ func TestAirSeesDoctoredRuns(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			c := ranRadios(t, row.text)
 			row.change(c)
-			c.record.reindex()
-			c.record.findEffects()
+			c.record.Reindex()
 			assert.Contains(t, air(c), row.says)
 			assert.Positive(t, c.evidence.seq)
 		})

@@ -54,9 +54,6 @@ func firstAt(t *testing.T, c *Case, kind trace.Kind, node string) *trace.Event {
 
 func TestOraclesSeeDoctoredFerries(t *testing.T) {
 	t.Parallel()
-	byRule := func(broken func(*record) *objection) func(*Case) string {
-		return func(c *Case) string { return c.ask(rule{broken: broken}) }
-	}
 	for _, row := range []struct {
 		name   string
 		oracle func(*Case) string
@@ -74,13 +71,13 @@ func TestOraclesSeeDoctoredFerries(t *testing.T) {
 			firstAt(t, c, trace.EnvelopeDelivered, "n2").T = 6*second - 1
 		}},
 		{"a packet enters a store early", outages, "is handled before it arrives", func(c *Case) { firstAt(t, c, trace.StorePut, "n1").T-- }},
-		{"a node sends what it doesn't hold", byRule(forwarding), "from its store", func(c *Case) { firstAt(t, c, trace.EnvelopeForwarded, "n1").Cause = 1 }},
+		{"a node sends what it doesn't hold", named(t, "forwarding").Check, "from its store", func(c *Case) { firstAt(t, c, trace.EnvelopeForwarded, "n1").Cause = 1 }},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			c := ranFerry(t)
 			require.Empty(t, row.oracle(c))
 			row.change(c)
-			c.record.reindex()
+			c.record.Reindex()
 			assert.Contains(t, row.oracle(c), row.says)
 		})
 	}

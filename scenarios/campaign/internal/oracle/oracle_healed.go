@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/airmodel"
+	"meshsim/scenarios/campaign/internal/oracle/rules"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -154,7 +155,7 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	again := over + c.settleTime()
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
-	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || floods(s.Routing.Strategy) && s.Link.ZeroLatency || s.Radio != nil {
+	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || rules.Floods(s.Routing.Strategy) && s.Link.ZeroLatency || s.Radio != nil {
 		setLatencies(s, evenLatency)
 	}
 	sources := c.senders(s.Routing.Strategy)
@@ -216,11 +217,6 @@ func (c *Case) gossips() bool {
 	return r.Strategy == "gossip" || r.Strategy == "flood" && r.Fanout > 0
 }
 
-// floods reports whether a strategy floods the first message between two nodes.
-func floods(strategy string) bool {
-	return strategy == "flood" || strategy == "managed_flood" || strategy == "adaptive"
-}
-
 // offers reports whether nodes offer their stored messages to each other.
 func offers(r *schema.Routing) bool { return r.Stores() && r.Strategy != "contact_graph" }
 
@@ -271,7 +267,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 		links[from] = slices.DeleteFunc(links[from], func(to int) bool {
 			_, back := c.Mesh.Find(sim.NodeID(to), sim.NodeID(from))
 			if !converse {
-				return !back && plans && c.record.isRadio(sim.NodeID(from), sim.NodeID(to))
+				return !back && plans && c.record.IsRadio(sim.NodeID(from), sim.NodeID(to))
 			}
 			return !back || h.newIdentity[sim.NodeID(from)] || h.newIdentity[sim.NodeID(to)]
 		})
@@ -283,7 +279,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 func (c *Case) senders(strategy string) []sim.NodeID {
 	n := len(c.Mesh.Nodes)
 	cost := 6 * (n - 1)
-	if floods(strategy) || offers(&c.Scenario.Routing) {
+	if rules.Floods(strategy) || offers(&c.Scenario.Routing) {
 		cost = (n - 1) * (len(c.Mesh.Links) + 1)
 	}
 	var nodes []sim.NodeID

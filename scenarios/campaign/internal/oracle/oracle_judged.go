@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/campaign/internal/oracle/rules"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -78,14 +80,14 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event]) string {
 	cite := func(e *trace.Event) string { c.setEvidence(s, e); return c.describe(e) }
 	var most *trust.Closure // computed at the first trust change
-	caught, actions := map[[2]sim.NodeID]bool{}, actionsOf(s)
+	caught, actions := map[[2]sim.NodeID]bool{}, record.ActionsOf(s)
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
 	for e := range events {
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
 		case trace.TrustUpdated:
 			to := trust.Level(e.To)
 			if to == trust.Blocked {
-				caught[pair] = caught[pair] || trust.Event(e.Evidence) == trust.Malicious || ownEvidence[e.By]
+				caught[pair] = caught[pair] || trust.Event(e.Evidence) == trust.Malicious || rules.OwnEvidence[e.By]
 				continue
 			}
 			if most == nil {
@@ -95,7 +97,7 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 				return fmt.Sprintf("the trust of %s in %s is %s, but the evidence supports at most %s: %s", c.name(e.Node), c.name(e.Peer), to, most.Level(e.Node, e.Peer), cite(e))
 			}
 		case trace.Action:
-			if warn, ok := actions.next().(schema.Warn); ok {
+			if warn, ok := actions.Next().(schema.Warn); ok {
 				subject, _ := c.Mesh.Lookup(warn.Subject) // validated
 				caught[[2]sim.NodeID{e.Node, subject}] = true
 			}
@@ -111,11 +113,6 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 	}
 	return ""
 }
-
-// ownEvidence lists the first-hand evidence that lets a node warn others about a peer that it
-// blocked for a conflict. A node may always warn about malicious behaviour, which it witnessed
-// itself.
-var ownEvidence = map[string]bool{"contradiction": true, "citation": true, "strikes": true}
 
 // isHonest returns a function that reports whether a node is not an adversary.
 func (c *Case) isHonest() func(sim.NodeID) bool {

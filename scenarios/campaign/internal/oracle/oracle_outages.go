@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -50,13 +51,13 @@ type outageTable struct {
 // outages checks the run's events against the outage table.
 func outages(c *Case) string {
 	x, table := c.index(), c.outageTable()
-	m := &outageModel{Case: c, table: table, links: x.links, cuts: byLink(x, table.links), severed: byLink(x, table.severed), due: make([]clock.Time, 0, len(c.Events)/2)}
-	m.copies.reset(len(c.Events) / 3)
-	for i, b := range x.about(kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.TransmissionRescheduled, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
+	m := &outageModel{Case: c, table: table, links: x.Links, cuts: record.ByLink(x, table.links), severed: record.ByLink(x, table.severed), due: make([]clock.Time, 0, len(c.Events)/2)}
+	m.copies.Reset(len(c.Events) / 3)
+	for i, b := range x.About(record.Kinds(trace.EnvelopeSent, trace.EnvelopeTransmitted, trace.TransmissionRescheduled, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
 		e, what := &c.Events[i], ""
-		if b.kind == trace.EnvelopeTransmitted {
+		if b.Kind == trace.EnvelopeTransmitted {
 			what = m.checkTransmission(b, e)
-		} else if b.kind == trace.TransmissionRescheduled {
+		} else if b.Kind == trace.TransmissionRescheduled {
 			m.reschedule(e)
 		} else if what = m.checkNode(b); what == "" {
 			what = m.checkArrival(b, e)
@@ -75,8 +76,8 @@ type outageModel struct {
 	links   []topology.Ends // by link number
 	cuts    []spans         // by link number
 	severed []spans
-	copies  numbering    // the packets transmitted so far
-	due     []clock.Time // arrival times, by packet number
+	copies  record.Numbering // the packets transmitted so far
+	due     []clock.Time     // arrival times, by packet number
 }
 
 // ambiguous is the arrival time of packets that can't be told apart. A node that has forgotten an
@@ -84,19 +85,19 @@ type outageModel struct {
 const ambiguous clock.Time = -1
 
 // checkTransmission checks that a link may accept a packet, and records its arrival time.
-func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
-	link := m.links[b.link]
-	if m.cuts[b.link].hold(b.t) {
+func (m *outageModel) checkTransmission(b *record.Brief, e *trace.Event) string {
+	link := m.links[b.Link]
+	if m.cuts[b.Link].hold(b.T) {
 		return "a link accepts a packet while it is down or cut"
 	}
-	if m.table.nodes[link.From].hold(b.t) && !m.table.mayHold[link] {
+	if m.table.nodes[link.From].hold(b.T) && !m.table.mayHold[link] {
 		return m.name(link.From) + " is down, but its link accepts a packet"
 	}
-	if m.table.nodes[link.To].hold(b.t) && m.knowsOfCrash(e, link) {
+	if m.table.nodes[link.To].hold(b.T) && m.knowsOfCrash(e, link) {
 		return fmt.Sprintf("the least-latency path passes through %s, which is down", m.name(link.To))
 	}
-	if n, isNew := m.copies.number(b.copy); isNew {
-		m.due = append(m.due, b.arrive)
+	if n, isNew := m.copies.Number(b.Copy); isNew {
+		m.due = append(m.due, b.Arrive)
 	} else {
 		m.due[n] = ambiguous
 	}
@@ -106,7 +107,7 @@ func (m *outageModel) checkTransmission(b *brief, e *trace.Event) string {
 // reschedule records a packet's new arrival time.
 func (m *outageModel) reschedule(e *trace.Event) {
 	sent := &m.Events[e.Cause-1]
-	if n, crossed := m.copies.find(trace.CopyHash(sent.ID, sent.Path, sent.Copy)); crossed && m.due[n] != ambiguous {
+	if n, crossed := m.copies.Find(trace.CopyHash(sent.ID, sent.Path, sent.Copy)); crossed && m.due[n] != ambiguous {
 		m.due[n] = e.Arrive
 	}
 }
@@ -122,34 +123,34 @@ func (m *outageModel) knowsOfCrash(e *trace.Event, link topology.Ends) bool {
 }
 
 // checkNode checks that a node that is down or paused does nothing.
-func (m *outageModel) checkNode(b *brief) string {
-	switch acts := b.kind != trace.EnvelopeDropped || b.layer == trace.Node && b.reason != trace.NodeIsDown; {
+func (m *outageModel) checkNode(b *record.Brief) string {
+	switch acts := b.Kind != trace.EnvelopeDropped || b.Layer == trace.Node && b.Reason != trace.NodeIsDown; {
 	case !acts:
-	case m.table.nodes[b.node].hold(b.t):
-		return m.name(b.node) + " is active while it is down"
-	case m.table.paused[b.node].hold(b.t):
-		return m.name(b.node) + " is active while it is paused"
+	case m.table.nodes[b.Node].hold(b.T):
+		return m.name(b.Node) + " is active while it is down"
+	case m.table.paused[b.Node].hold(b.T):
+		return m.name(b.Node) + " is active while it is paused"
 	}
 	return ""
 }
 
 // checkArrival checks what happens to a packet at the end of a link.
-func (m *outageModel) checkArrival(b *brief, e *trace.Event) string {
-	if b.cameOver == noLink || b.kind == trace.EnvelopeDropped && b.reason == trace.NodeIsDown {
+func (m *outageModel) checkArrival(b *record.Brief, e *trace.Event) string {
+	if b.CameOver == record.NoLink || b.Kind == trace.EnvelopeDropped && b.Reason == trace.NodeIsDown {
 		return ""
 	}
-	n, crossed := m.copies.find(b.copy)
+	n, crossed := m.copies.Find(b.Copy)
 	if !crossed {
 		return ""
 	}
 	switch o, due := m.table, m.due[n]; {
 	case due == ambiguous:
-	case b.layer == trace.Wire && !e.ByReceiver(): // it was forwarded, and the next link refused it
-	case m.severed[b.cameOver].hold(due):
+	case b.Layer == trace.Wire && !e.ByReceiver(): // it was forwarded, and the next link refused it
+	case m.severed[b.CameOver].hold(due):
 		return fmt.Sprintf("a link delivers a packet while it is down or cut, at %v", due)
-	case b.t < due:
+	case b.T < due:
 		return fmt.Sprintf("a packet is handled before it arrives at %v", due)
-	case b.t > due && !o.queues[b.node] && !o.paused[b.node].touch(due) && (!o.delays[b.node] || b.kind == trace.EnvelopeDelivered): // otherwise a downlink, a pause or an adversary may have delayed it
+	case b.T > due && !o.queues[b.Node] && !o.paused[b.Node].touch(due) && (!o.delays[b.Node] || b.Kind == trace.EnvelopeDelivered): // otherwise a downlink, a pause or an adversary may have delayed it
 		return fmt.Sprintf("a packet that arrives at %v is handled late", due)
 	}
 	return ""
@@ -174,7 +175,7 @@ func (c *Case) newOutageTable() *outageTable {
 	for i := range c.Mesh.Nodes {
 		down[sim.NodeID(i)] = -1
 	}
-	for i := range c.index().about(kinds(trace.FaultBegin, trace.FaultEnd, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp)) {
+	for i := range c.index().About(record.Kinds(trace.FaultBegin, trace.FaultEnd, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp)) {
 		e := &c.Events[i]
 		link := topology.Ends{From: e.Node, To: e.Peer}
 		switch e.Kind {

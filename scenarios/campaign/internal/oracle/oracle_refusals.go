@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -13,16 +14,16 @@ func refusals(c *Case) string {
 	taken := newAcceptances(x)
 	forgot := make([]int32, len(c.Mesh.Nodes)) // by node: the event in which it last lost its state
 	delays := c.adversariesThat("delay")       // they accept a packet long before an event shows it
-	for i, b := range x.about(kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
+	for i, b := range x.About(record.Kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
 		switch e := &c.Events[i]; {
-		case b.kind == trace.NodeUp && e.Lose >= trace.LoseState:
-			forgot[b.node] = int32(i + 1)
+		case b.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+			forgot[b.Node] = int32(i + 1)
 		case accepts(b):
 			taken.note(b, int32(i+1))
-		case b.kind != trace.EnvelopeDropped:
-		case b.reason == trace.Duplicate && taken.last(b) <= forgot[b.node] && !delays[b.node]:
+		case b.Kind != trace.EnvelopeDropped:
+		case b.Reason == trace.Duplicate && taken.last(b) <= forgot[b.Node] && !delays[b.Node]:
 			return "a node drops a packet as a duplicate, but it never accepted the original or should have forgotten it: " + c.cite(e)
-		case (b.reason == trace.Partition || b.reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.links[b.link]].touch(b.t) && !c.record.isRadio(e.Node, e.Peer):
+		case (b.Reason == trace.Partition || b.Reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.Links[b.Link]].touch(b.T) && !c.record.IsRadio(e.Node, e.Peer):
 			return "a link drops a packet as if it were down or cut, but it is up: " + c.cite(e)
 		}
 	}
@@ -32,37 +33,39 @@ func refusals(c *Case) string {
 // acceptances records the event, numbered from 1, in which a node last accepted an id. It tracks
 // only the ids and nodes that appear in a duplicate drop.
 type acceptances struct {
-	refused []bool    // by envelope number
-	places  numbering // maps envelope and node to an index into events
+	refused []bool           // by envelope number
+	places  record.Numbering // maps envelope and node to an index into events
 	events  []int32
 }
 
-func newAcceptances(x *eventIndex) *acceptances {
-	a := &acceptances{refused: make([]bool, x.envelopes())}
-	a.places.reset(len(x.briefs) / 16)
-	for _, b := range x.about(kinds(trace.EnvelopeDropped)) {
-		if b.reason == trace.Duplicate {
-			a.refused[b.envelope] = true
-			a.places.number(b.envelopeAtNode())
+func newAcceptances(x *record.Index) *acceptances {
+	a := &acceptances{refused: make([]bool, x.Envelopes())}
+	a.places.Reset(len(x.Briefs) / 16)
+	for _, b := range x.About(record.Kinds(trace.EnvelopeDropped)) {
+		if b.Reason == trace.Duplicate {
+			a.refused[b.Envelope] = true
+			a.places.Number(envelopeAtNode(b))
 		}
 	}
-	a.events = make([]int32, a.places.count)
+	a.events = make([]int32, a.places.Count)
 	return a
 }
 
-func (b *brief) envelopeAtNode() uint64 { return uint64(b.envelope)<<32 | uint64(uint32(b.node)) }
+func envelopeAtNode(b *record.Brief) uint64 {
+	return uint64(b.Envelope)<<32 | uint64(uint32(b.Node))
+}
 
-func (a *acceptances) note(accepted *brief, event int32) {
-	if !a.refused[accepted.envelope] {
+func (a *acceptances) note(accepted *record.Brief, event int32) {
+	if !a.refused[accepted.Envelope] {
 		return
 	}
-	if n, found := a.places.find(accepted.envelopeAtNode()); found {
+	if n, found := a.places.Find(envelopeAtNode(accepted)); found {
 		a.events[n] = event
 	}
 }
 
-func (a *acceptances) last(duplicate *brief) int32 {
-	n, _ := a.places.find(duplicate.envelopeAtNode())
+func (a *acceptances) last(duplicate *record.Brief) int32 {
+	n, _ := a.places.Find(envelopeAtNode(duplicate))
 	return a.events[n]
 }
 
@@ -81,12 +84,12 @@ func (c *Case) adversariesThat(misbehave string) map[sim.NodeID]bool {
 
 // accepts reports whether an event shows that a node accepted a packet. The node sends, stores or
 // delivers it, or drops it for a reason that is checked after duplicates.
-func accepts(b *brief) bool {
-	switch b.kind {
+func accepts(b *record.Brief) bool {
+	switch b.Kind {
 	case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut:
 		return true
 	case trace.EnvelopeDropped:
-		return b.layer == trace.Node && b.reason != trace.Duplicate && b.reason != trace.BadSignature && b.reason != trace.RateLimited && b.reason != trace.NodeIsDown
+		return b.Layer == trace.Node && b.Reason != trace.Duplicate && b.Reason != trace.BadSignature && b.Reason != trace.RateLimited && b.Reason != trace.NodeIsDown
 	}
 	return false
 }

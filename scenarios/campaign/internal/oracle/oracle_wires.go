@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace"
@@ -11,48 +12,48 @@ import (
 func wires(c *Case) string {
 	x := c.index()
 	steps := func(yield func(linkmodel.Step) bool) {
-		for i, b := range x.about(kinds(trace.FaultBegin, trace.FaultEnd, trace.LinkDown, trace.NodeDown, trace.EnvelopeTransmitted, trace.EnvelopeDropped) | routingMessages) {
-			if !yield(linkmodel.Step{Position: i, Envelope: b.envelope, Link: b.link}) {
+		for i, b := range x.About(record.Kinds(trace.FaultBegin, trace.FaultEnd, trace.LinkDown, trace.NodeDown, trace.EnvelopeTransmitted, trace.EnvelopeDropped) | record.RoutingMessages) {
+			if !yield(linkmodel.Step{Position: i, Envelope: b.Envelope, Link: b.Link}) {
 				return
 			}
 		}
 	}
 	return linkmodel.Check(linkmodel.Run{
 		Scenario: c.Scenario, Faults: c.resolved().Faults, Mesh: c.Mesh, Events: c.Events,
-		Steps: steps, Envelopes: x.envelopes(), Links: x.links, Outcomes: c.copyOutcomes(x),
+		Steps: steps, Envelopes: x.Envelopes(), Links: x.Links, Outcomes: c.copyOutcomes(x),
 		Partitions: c.partitionedLinks(), Cite: c.cite,
 	})
 }
 
 // copyOutcomes returns the outcomes indexed by the number of the transmission event, which later
 // events give as their cause.
-func (c *Case) copyOutcomes(x *eventIndex) []linkmodel.Outcome {
+func (c *Case) copyOutcomes(x *record.Index) []linkmodel.Outcome {
 	of := make([]linkmodel.Outcome, c.Result.Events+1)
-	for i := range x.briefs {
-		b := &x.briefs[i]
-		if b.kind == trace.EnvelopeTransmitted {
-			of[b.seq].Crossed, of[b.seq].Due = true, b.arrive
+	for i := range x.Briefs {
+		b := &x.Briefs[i]
+		if b.Kind == trace.EnvelopeTransmitted {
+			of[b.Seq].Crossed, of[b.Seq].Due = true, b.Arrive
 			continue
 		}
-		end := &of[b.cause]
+		end := &of[b.Cause]
 		if !end.Crossed {
 			continue
 		}
-		if b.kind == trace.TransmissionRescheduled {
+		if b.Kind == trace.TransmissionRescheduled {
 			end.Due = c.Events[i].Arrive
 		} else if end.Handled == 0 {
-			end.Handled = b.t
+			end.Handled = b.T
 		}
 		switch {
-		case b.kind == trace.EnvelopeDelivered, b.kind == trace.EnvelopeForwarded, b.kind == trace.StorePut,
-			b.kind == trace.EnvelopeDropped && b.layer == trace.Node && b.reason != trace.NodeIsDown:
+		case b.Kind == trace.EnvelopeDelivered, b.Kind == trace.EnvelopeForwarded, b.Kind == trace.StorePut,
+			b.Kind == trace.EnvelopeDropped && b.Layer == trace.Node && b.Reason != trace.NodeIsDown:
 			end.Intact = true
-		case b.kind != trace.EnvelopeDropped:
-		case b.reason == trace.Loss, b.reason == trace.BurstLoss:
-			end.Lost = b.reason
-		case b.reason == trace.Corrupt:
+		case b.Kind != trace.EnvelopeDropped:
+		case b.Reason == trace.Loss, b.Reason == trace.BurstLoss:
+			end.Lost = b.Reason
+		case b.Reason == trace.Corrupt:
 			end.Corrupt = true
-		case b.layer == trace.Wire && b.reason != trace.QueueFull:
+		case b.Layer == trace.Wire && b.Reason != trace.QueueFull:
 			end.Cut = true
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -75,9 +76,6 @@ func Oracles() []Oracle {
 	})
 }
 
-// maxEvents is the most events that are kept for oracles. Longer runs are not checked.
-const maxEvents = 300_000
-
 // Case is a scenario, its run, and what oracles need to know about it.
 type Case struct {
 	Scenario *scenarios.Scenario
@@ -85,7 +83,7 @@ type Case struct {
 	Mesh     *scenarios.Mesh
 	Events   []trace.Event // valid only while an oracle runs
 
-	record           *record
+	record           *record.Run
 	resolvedScenario *scenarios.Scenario // set when first needed
 	outages          *outageTable        // set when first needed
 	options          Options
@@ -102,7 +100,7 @@ func (c *Case) resolved() *scenarios.Scenario {
 }
 
 // WasCut reports whether the run was cut off by Options.CutAfter.
-func WasCut(c *Case) bool { return c.record != nil && c.record.cut }
+func WasCut(c *Case) bool { return c.record != nil && c.record.Cut }
 
 // Compared returns the scenario of the last run that an oracle derived from the case, or nil.
 func Compared(c *Case) *scenarios.Scenario { return c.compared }
@@ -110,7 +108,7 @@ func Compared(c *Case) *scenarios.Scenario { return c.compared }
 // Release returns the events of a case to a pool. They must not be used afterwards.
 func Release(c *Case) {
 	if c.record != nil {
-		c.record.release()
+		c.record.Release()
 	}
 	c.record, c.Events = nil, nil
 }
@@ -150,7 +148,7 @@ func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenar
 		return stopped || enough != nil && enough()
 	}, s
 	o.OutcomeOnly = o.OutcomeOnly || c.options.OutcomeOnly
-	r, err := s.Run(o)
+	r, err := c.simulate(s, o)
 	if signature := SignatureOf(r, err); signature != "" && r == nil {
 		panic(Failure{signature, errorText(err)})
 	} else if err != nil {
@@ -164,6 +162,13 @@ func (c *Case) runWithDigest(s *scenarios.Scenario, o scenarios.Options) *scenar
 	return r
 }
 
+func (c *Case) simulate(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+	if c.options.simulate != nil {
+		return c.options.simulate(s, o)
+	}
+	return s.Run(o)
+}
+
 // interrupted is the panic value that abandons a case when the caller stops it.
 type interrupted struct{}
 
@@ -174,6 +179,9 @@ type Options struct {
 	CutAfter    int         // ends the first run after this many events; 0 for no limit
 	OutcomeOnly bool        // the oracles read only the outcome of a result, so runs may omit the rest
 	InFull      bool        // the first run has a complete result even with OutcomeOnly
+
+	// simulate replaces Scenario.Run, so that tests can give the oracles faulty runs.
+	simulate func(*scenarios.Scenario, scenarios.Options) (*scenarios.Result, error)
 }
 
 // Examine runs a scenario and checks the oracles in order, up to the first failure. finished is
@@ -201,21 +209,21 @@ func (c *Case) examine(oracles []Oracle) (found Failure, finished bool) {
 	if c.Mesh, err = s.Mesh(); err != nil {
 		return Failure{"bad scenario", err.Error()}, true
 	}
-	c.record = newRecord(s, c.Mesh)
-	c.record.cutAfter = c.options.CutAfter
+	c.record = record.New(s, c.Mesh)
+	c.record.CutAfter = c.options.CutAfter
 	brief := c.options.OutcomeOnly && !c.options.InFull
 	needsDigest := slices.ContainsFunc(oracles, func(o Oracle) bool { return o.cost.ComparesDigests })
-	r, err := s.Run(c.record.options(scenarios.Options{Stop: c.options.Stop, OutcomeOnly: brief, NoDigest: brief && !needsDigest}))
-	if r != nil && r.Interrupted && !c.record.cut {
+	r, err := c.simulate(s, c.record.Options(scenarios.Options{Stop: c.options.Stop, OutcomeOnly: brief, NoDigest: brief && !needsDigest}))
+	if r != nil && r.Interrupted && !c.record.Cut {
 		return Failure{}, false
 	}
-	c.Result, c.record.result, c.Events = r, r, c.record.Events
+	c.Result, c.record.Result, c.Events = r, r, c.record.Events
 	if f := MainFailure(r, err); f.Signature != "" {
 		return f, true
 	} else if err != nil {
 		return Failure{DoesNotRun, err.Error()}, true
 	}
-	if c.record.full {
+	if c.record.Full {
 		return Failure{}, true
 	}
 	for _, o := range oracles {

@@ -117,7 +117,7 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 			c := ranCase(t, row)
 			require.Empty(t, oracle[doctor.by](c))
 			doctor.change(c)
-			c.record.reindex()
+			c.record.Reindex()
 			assert.Contains(t, oracle[doctor.by](c), doctor.says)
 			assert.Equal(t, c.Scenario, c.evidence.scenario)
 			assert.Positive(t, c.evidence.seq)
@@ -145,7 +145,7 @@ advertise_interval = "100ms"`, 1)
 
 		c = ranCase(t, learnt)
 		control(c, trace.EnvelopeDelivered).T++
-		c.record.reindex()
+		c.record.Reindex()
 		assert.Contains(t, outages(c), "is handled late")
 
 		c = ranCase(t, learnt)
@@ -289,4 +289,24 @@ func TestMessageLeftOutIsRecorded(t *testing.T) {
 	again.Record.Without = []string{"t1"}
 	_, err = again.Run(scenarios.Options{})
 	assert.ErrorContains(t, err, "record.without")
+}
+
+func TestShapeSeesAMissingLink(t *testing.T) {
+	t.Parallel()
+	c := ranCase(t, "version = 1\nduration = \"1s\"\n[topology]\nkind = \"grid\"\nrows = 2\ncolumns = 3\n")
+	require.Empty(t, shape(c))
+	c.Mesh.Links = c.Mesh.Links[2:]
+	assert.Contains(t, shape(c), "has 6 links; expected: 7")
+}
+
+func TestEvenLatenciesOverrideThoseOfAFile(t *testing.T) {
+	t.Parallel()
+	s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: "net.csv"}}}
+	s.Embed("net.csv", []byte("source,target,latency\nx,y,7ms\n"))
+	setLatencies(s, evenLatency)
+	links := must(s.Mesh()).Links
+	require.Len(t, links, 2)
+	for _, l := range links {
+		assert.Equal(t, schema.Constant(evenLatency), l.Latency)
+	}
 }

@@ -1,59 +1,32 @@
 package oracle
 
-// rule is an oracle that only reads a run's events and payloads, so it needs no extra run.
-type rule struct {
-	name, doc string
-	broken    func(*record) *objection // returns nil if the rule holds
-}
+import (
+	"strings"
 
-// rules are written from docs/protocols.md. Each one recomputes what should have happened.
-var rules = []rule{
-	{"encoding", "messages are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
-	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
-	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
-	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
-	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
-	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", adaptive},
-	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
-	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
-	{"validity", "nodes reject stale, replayed and forged CIP messages, and no others", validity},
-	{"handshakes", "nodes answer and retry handshake messages according to the handshake state table", handshakes},
-	{"retries", "nodes retry unanswered messages with exponential backoff, and stop after a response or the last attempt", retries},
-	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
-	{"collusion", "colluding liars confirm each other's proposals and claims, and hold no evidence against each other", collusion},
-	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},
-	{"polls", "nodes request votes only from trusted peers, and from at most twice the quorum at a time", polls},
-	{"decay", "trust decays after the configured period of silence, and no earlier", decay},
-	{"blocks", "nodes block a peer immediately when an action tells them to", blocks},
-	{"strikes", "nodes block a peer at the configured number of unexpired strikes, and no earlier", strikes},
-	{"vote_age", "nodes count only the votes of peers that they have trusted for the minimum age", voteAge},
-	{"recommendations", "nodes immediately warn about peers that they catch, introduce peers that they trust, and count the warnings and introductions that they receive", recommendations},
-	{"claim_rules", "after every event, each claim is in the state that the claim rules require", claims},
-	{"rounds", "nodes query at most twice the quorum at a time about a claim, and wait for the verification timeout before asking again", rounds},
-	{"consent", "nodes answer consent requests according to their human's state", consent},
-	{"records", "nodes store every record that they receive, and answer a sync request with the next records in their log", records},
-	{"replies", "applications answer each request exactly once", replies},
-	{"forgeries", "sinkholes advertise false routes while they are active, and only then", forgeries},
-	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
-	{"rejoins", "an adversary's ids run one after another, on schedule and with the links of the first", rejoins},
-}
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/campaign/internal/oracle/rules"
+)
 
-// ask checks a rule on the case's run.
-func (c *Case) ask(r rule) string {
-	if c.record.full || c.record.result == nil {
-		return ""
-	}
-	o := r.broken(c.record)
-	if o == nil {
-		return ""
-	}
-	c.setEvidence(c.Scenario, o.event)
-	return o.what + ": " + c.describe(o.event)
-}
-
+// ruleOracles returns an oracle for each model of a built-in protocol.
 func ruleOracles() (all []Oracle) {
-	for _, r := range rules {
-		all = append(all, Oracle{r.name, r.doc, func(c *Case) string { return c.ask(r) }, BuiltInNodes, Cost{}})
+	for _, r := range rules.All {
+		check := func(c *Case) string {
+			if c.record.Full || c.record.Result == nil {
+				return ""
+			}
+			return c.report(r.Check(c.record))
+		}
+		all = append(all, Oracle{r.Name, r.Doc, check, BuiltInNodes, Cost{}})
 	}
 	return all
+}
+
+// report describes a finding about the case's run, and records its event as evidence. The first line
+// is a summary. It returns "" for nil.
+func (c *Case) report(f *record.Finding) string {
+	if f == nil {
+		return ""
+	}
+	c.setEvidence(c.Scenario, f.Event)
+	return strings.Join(append([]string{f.What}, c.record.Details(f)...), "\n")
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/scenarios/campaign/internal/oracle/rules"
 	"meshsim/scenarios/campaign/internal/oracle/watched"
 	"meshsim/trace"
 )
@@ -27,7 +28,7 @@ func TestWatchersExist(t *testing.T) {
 			assert.Contains(t, names, by, w.Rule)
 		}
 	}
-	for _, r := range rules {
-		assert.True(t, slices.ContainsFunc(watched.Rules, func(w watched.Watch) bool { return slices.Contains(strings.Fields(w.By), r.name) }), "%s watches nothing", r.name)
+	for _, r := range rules.All {
+		assert.True(t, slices.ContainsFunc(watched.Rules, func(w watched.Watch) bool { return slices.Contains(strings.Fields(w.By), r.Name) }), "%s watches nothing", r.Name)
 	}
 }

@@ -1,5 +1,7 @@
 package watched
 
+import "strings"
+
 // Watch names the oracles and invariants that check one rule of docs/protocols.md or docs/radio.md.
 type Watch struct {
 	Section string // the heading above the rule
@@ -182,4 +184,14 @@ var Rules = []Watch{
 	{"Managed flooding", "[V3] the origin repeats its frame", "air"},
 	{"Managed flooding", "[V2] only a valid duplicate cancels a frame", "air"},
 	{"Faults", "[U11] outages interrupt frames, and a crash empties the queue", "air outages"},
+}
+
+// Text returns the rule with an id such as "H8", or "" if there is none.
+func Text(id string) string {
+	for _, w := range Rules {
+		if strings.HasPrefix(w.Rule, "["+id+"]") {
+			return w.Rule
+		}
+	}
+	return ""
 }

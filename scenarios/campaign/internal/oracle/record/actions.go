@@ -1,0 +1,56 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// actionQueue holds a scenario's actions in the order of their events. An event describes its
+// action only in prose, so oracles take the typed values from here.
+type actionQueue []schema.Action
+
+func ActionsOf(s *scenarios.Scenario) actionQueue {
+	return slices.SortedStableFunc(slices.Values(s.Actions), func(a, b schema.Action) int { return cmp.Compare(a.At, b.At) })
+}
+
+// Next returns the action of the next trace.Action event.
+func (q *actionQueue) Next() schema.ActionKind {
+	kind := (*q)[0].Kind
+	*q = (*q)[1:]
+	return kind
+}
+
+// Obeyed returns the action that a node carries out in an event. It returns nil if the event
+// is not an action, or if the node is down.
+func (r *Run) Obeyed(e *trace.Event) schema.ActionKind {
+	if e.Kind != trace.Action {
+		return nil
+	}
+	if r.actions == nil {
+		r.findActions()
+	}
+	return r.actions[e.Seq]
+}
+
+func (r *Run) findActions() {
+	r.actions = map[uint64]schema.ActionKind{}
+	queue, up := ActionsOf(r.Scenario), map[sim.NodeID]bool{}
+	for i := range r.Index.About(Kinds(trace.NodeUp, trace.NodeDown, trace.Action)) {
+		if e := &r.Events[i]; e.Kind != trace.Action {
+			up[e.Node] = e.Kind == trace.NodeUp
+		} else if action := queue.Next(); up[e.Node] {
+			r.actions[e.Seq] = action
+		}
+	}
+}
+
+// Overrides reports whether a node carries out an override action in an event.
+func (r *Run) Overrides(e *trace.Event) bool {
+	_, ok := r.Obeyed(e).(schema.Override)
+	return ok
+}

@@ -1,0 +1,3 @@
+// Package record captures a run for the oracles: its events, an index of them, and the payloads of
+// its protocol messages. It also defines the [Finding] in which an oracle reports a violation.
+package record

@@ -1,0 +1,77 @@
+package record
+
+import (
+	"strings"
+
+	"meshsim/trace"
+)
+
+// Topics is a set of event categories. An oracle sees only the events in the topics that it
+// requests, so a check on another kind of event must also request that kind.
+type Topics uint64
+
+// The low bits stand for event kinds. A message topic covers the events that send or offer such a
+// message, and those that deliver it, directly or through a session.
+const (
+	SaidCIP Topics = 1 << (kindTopics + iota)
+	HeardCIP
+	RTTMessages
+	RoutingMessages
+	LIPMessages
+	HCPMessages
+	MemoryMessages
+	Rejections // drops by a node, except duplicates
+
+	kindTopics        = 56
+	EveryKind  Topics = 1<<kindTopics - 1
+)
+
+// Kinds returns the topics for the given event kinds.
+func Kinds(all ...trace.Kind) (t Topics) {
+	for _, k := range all {
+		t |= 1 << k
+	}
+	return t
+}
+
+// topicsOf returns the topics of an event whose message has the payload p.
+func topicsOf(e *trace.Event, p *Payload) Topics {
+	t := Kinds(e.Kind)
+	switch e.Kind {
+	case trace.EnvelopeSent, trace.SessionOffer:
+		if t |= topicOfType(e.Type); p.IsCIP {
+			t |= SaidCIP
+		}
+	case trace.EnvelopeDelivered, trace.SessionDeliver:
+		if t |= topicOfType(e.Type); p.IsCIP {
+			t |= HeardCIP
+		}
+	case trace.EnvelopeDropped:
+		if e.Layer == trace.Node && e.Reason != trace.Duplicate || e.Reason.ByHandler() || e.Reason == trace.BadSignature {
+			t |= Rejections
+		}
+	}
+	return t
+}
+
+func topicOfType(typ string) Topics {
+	switch {
+	case strings.HasPrefix(typ, "RTT_"):
+		return RTTMessages
+	case IsRouting(typ):
+		return RoutingMessages
+	case strings.HasPrefix(typ, "LIP_"):
+		return LIPMessages
+	case strings.HasPrefix(typ, "HCP_"):
+		return HCPMessages
+	case typ == "PUSH_REFLECTION", strings.HasPrefix(typ, "SYNC_GRAPH_"):
+		return MemoryMessages
+	}
+	return 0
+}
+
+// IsRouting reports whether typ is a message of routing or stores. These go to neighbours only.
+func IsRouting(typ string) bool {
+	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK" ||
+		strings.HasPrefix(typ, "STORE_")
+}

@@ -1,0 +1,67 @@
+package record
+
+import (
+	"slices"
+	"sync"
+	"weak"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+// released holds records whose memory can be reused. Allocating memory for a run's events costs
+// more than the run itself. A sync.Pool would keep one record for each processor that a worker has
+// run on, and each would grow to the size of the largest run.
+var released struct {
+	sync.Mutex
+	records []weak.Pointer[Run]
+}
+
+func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
+	r := takeReleased()
+	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
+	r.Index.reset()
+	return r
+}
+
+// takeReleased returns a released record, or else a new one.
+func takeReleased() *Run {
+	released.Lock()
+	defer released.Unlock()
+	for last := len(released.records) - 1; last >= 0; last-- {
+		r := released.records[last].Value()
+		if released.records = released.records[:last]; r != nil {
+			return r
+		}
+	}
+	return new(Run)
+}
+
+// Release makes a record's memory available to a later run. Its events must not be used afterwards.
+func (r *Run) Release() {
+	clear(r.payloads)
+	r.Events = r.Events[:0]
+	*r = Run{
+		Recording: r.Recording, Index: r.Index,
+		payloads: r.payloads[:0], payloadByEnvelope: r.payloadByEnvelope[:0], buffer: r.buffer,
+		effects: effects{r.effects.first[:0], r.effects.next[:0]},
+	}
+	released.Lock()
+	defer released.Unlock()
+	released.records = append(released.records, weak.Make(r))
+}
+
+// grow makes room for more events, up to maxEvents. It grows in a few large steps, because each
+// step copies all events and leaves the old array as garbage.
+func (r *Run) grow() {
+	room := min(max(4*cap(r.Events), maxEvents>>6+1), maxEvents)
+	r.Events = append(make([]trace.Event, 0, room), r.Events...)
+}
+
+// zeroed returns n zero values, reusing the memory of empty if it is large enough.
+func zeroed[T any](empty []T, n int) []T {
+	s := slices.Grow(empty, n)[:n]
+	clear(s)
+	return s
+}

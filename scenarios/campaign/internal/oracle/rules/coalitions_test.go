@@ -1,0 +1,73 @@
+package rules
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// Each rule accepts the run of a built-in scenario, and reports a doctored one.
+func TestCollusionRejoinsAndRateLimitAreChecked(t *testing.T) {
+	t.Parallel()
+	events := func(change func(*trace.Event)) func(*replay) {
+		return func(r *replay) {
+			for i := range r.Events {
+				change(&r.Events[i])
+			}
+		}
+	}
+	retype := func(from, to string) func(*replay) {
+		return events(func(e *trace.Event) {
+			if e.Type == from {
+				e.Type = to
+			}
+		})
+	}
+	delay := func(kind trace.Kind, by time.Duration) func(*replay) {
+		return events(func(e *trace.Event) {
+			if e.Kind == kind && e.T > 0 {
+				e.T = e.T.Add(by)
+			}
+		})
+	}
+	runs := map[string][]string{
+		"collusion":    {`traffic[0].domain=""`, `traffic[0].count=2`},
+		"whitewashing": {`duration="16s"`},
+		"rate-limit":   {`duration="3s"`},
+	}
+	for name, c := range map[string]struct {
+		scenario string
+		rule     func(*replay) *finding
+		says     string
+		doctor   func(*replay)
+	}{
+		"proposal not backed": {"collusion", collusion, "does not back", retype("FACT_CONFIRM", "FACT_CHALLENGE")},
+		"claim not backed":    {"collusion", collusion, "does not back", retype("LIP_EVIDENCE", "LIP_REJECT")},
+		"accomplice accused":  {"collusion", collusion, "holds evidence", events(func(e *trace.Event) { e.Evidence = trace.Evidence(trust.Conflict) })},
+		"early start":         {"whitewashing", rejoins, "starts before", delay(trace.NodeUp, -1)},
+		"late start":          {"whitewashing", rejoins, "does not start", delay(trace.NodeUp, 1)},
+		"late stop":           {"whitewashing", rejoins, "still runs", delay(trace.NodeDown, 1)},
+		"counted as honest":   {"whitewashing", rejoins, "not among the adversaries", func(r *replay) { r.Result.Adversaries[0].Nodes = []string{"n5"} }},
+		"limit too strict":    {"rate-limit", rateLimit, "is within its rate limit", func(r *replay) { r.Scenario.Routing.RateBurst = 21 }},
+		"limit too lax":       {"rate-limit", rateLimit, "exceeds its rate limit", func(r *replay) { r.Scenario.Routing.RateBurst = 19 }},
+		"no limit":            {"rate-limit", rateLimit, "there is no limit", func(r *replay) { r.Scenario.Routing.RateLimit = 0 }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := scenariotest.Load(t, c.scenario, scenarios.WithSet(append(runs[c.scenario], `expect=[]`)...))
+			ran := replayOf(t, s)
+			require.Nil(t, c.rule(ran))
+			c.doctor(ran)
+			ran.Reindex()
+			o := c.rule(ran)
+			require.NotNil(t, o)
+			assert.Contains(t, o.What, c.says)
+		})
+	}
+}

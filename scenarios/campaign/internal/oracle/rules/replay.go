@@ -1,0 +1,56 @@
+package rules
+
+import (
+	"maps"
+	"time"
+
+	"meshsim/scenarios/campaign/internal/oracle/machine"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// replay is a run and the machine that replays it for one rule.
+type replay struct {
+	*record.Run
+	*machine.Machine
+	reader jsonReader
+}
+
+func newReplay(r *record.Run) *replay { return &replay{Run: r, Machine: machine.New(r)} }
+
+type finding = record.Finding
+
+// object returns a finding without a rule id.
+func object(e *trace.Event, format string, args ...any) *finding {
+	return record.Violation("", e, format, args...)
+}
+
+// followAll passes the events in the given topics to take, until it or a deadline has a finding.
+func (r *replay) followAll(about record.Topics, take func(*trace.Event) *finding) *finding {
+	return r.Replay(about, nil, take)
+}
+
+// followHonest is like followAll, but only for the events of honest nodes.
+func (r *replay) followHonest(about record.Topics, take func(*trace.Event) *finding) *finding {
+	return r.Replay(about, r.Honest, take)
+}
+
+// followSteady is like followHonest, but also skips nodes with clock skew or pauses.
+func (r *replay) followSteady(about record.Topics, take func(*trace.Event) *finding) *finding {
+	return r.Replay(about, func(node sim.NodeID) bool { return r.Honest(node) && r.Steady(node) }, take)
+}
+
+// pair is a node and one of its peers.
+type pair = [2]sim.NodeID
+
+// forgetPeers deletes a node's entries for all its peers from a table.
+func forgetPeers[V any](table map[pair]V, node sim.NodeID) {
+	maps.DeleteFunc(table, func(p pair, _ V) bool { return p[0] == node })
+}
+
+// jitterOf returns the most by which jitter and rounding can change a wait.
+func jitterOf(wait time.Duration, share schema.Ratio) time.Duration {
+	return time.Duration(sim.ScaleHalfUp(uint64(wait), uint64(share), uint64(sim.One))) + 2
+}

@@ -1,0 +1,44 @@
+package rules
+
+import "meshsim/scenarios/campaign/internal/oracle/record"
+
+// Rule is an oracle that only reads a run's events and payloads.
+type Rule struct {
+	Name, Doc string
+	model     func(*replay) *finding
+}
+
+// Check returns the first violation in a run, or nil.
+func (r Rule) Check(run *record.Run) *record.Finding { return r.model(newReplay(run)) }
+
+// All lists the rules in the order in which they are checked.
+var All = []Rule{
+	{"encoding", "messages are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
+	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
+	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
+	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
+	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
+	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", adaptive},
+	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
+	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
+	{"validity", "nodes reject stale, replayed and forged CIP messages, and no others", validity},
+	{"handshakes", "nodes answer and retry handshake messages according to the handshake state table", handshakes},
+	{"retries", "nodes retry unanswered messages with exponential backoff, and stop after a response or the last attempt", retries},
+	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
+	{"collusion", "colluding liars confirm each other's proposals and claims, and hold no evidence against each other", collusion},
+	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},
+	{"polls", "nodes request votes only from trusted peers, and from at most twice the quorum at a time", polls},
+	{"decay", "trust decays after the configured period of silence, and no earlier", decay},
+	{"blocks", "nodes block a peer immediately when an action tells them to", blocks},
+	{"strikes", "nodes block a peer at the configured number of unexpired strikes, and no earlier", strikes},
+	{"vote_age", "nodes count only the votes of peers that they have trusted for the minimum age", voteAge},
+	{"recommendations", "nodes immediately warn about peers that they catch, introduce peers that they trust, and count the warnings and introductions that they receive", recommendations},
+	{"claim_rules", "after every event, each claim is in the state that the claim rules require", claims},
+	{"rounds", "nodes query at most twice the quorum at a time about a claim, and wait for the verification timeout before asking again", rounds},
+	{"consent", "nodes answer consent requests according to their human's state", consent},
+	{"records", "nodes store every record that they receive, and answer a sync request with the next records in their log", records},
+	{"replies", "applications answer each request exactly once", replies},
+	{"forgeries", "sinkholes advertise false routes while they are active, and only then", forgeries},
+	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
+	{"rejoins", "an adversary's ids run one after another, on schedule and with the links of the first", rejoins},
+}

@@ -1,0 +1,117 @@
+package rules
+
+import (
+	"time"
+
+	"meshsim/clock"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// cipText is a CIP message.
+type cipText struct {
+	id          string
+	sender      sim.NodeID // NoNode if it isn't a node of this run
+	fingerprint string
+	timestamp   clock.Time
+
+	nonce, inReplyTo, answer, goal, choice string
+	incarnation                            int64
+	retryAfter                             time.Duration
+	request                                string // identifies a proposal or recommendation across retries
+
+	topic   string     // of an INTENT: the node that it is about
+	expires clock.Time // of an introduction
+
+	fact    string // of a proposal
+	holds   bool
+	version int64
+	relayed *cipText // the proposal that this one relays, or nil
+	reason  string   // of a challenge
+}
+
+// cip returns the CIP message that an event is about, or nil.
+func (r *replay) cip(e *trace.Event) *cipText {
+	p := r.PayloadOf(e)
+	if p.Parsed == nil && p.IsCIP {
+		p.Parsed = r.readCIP(r.readerOf(p))
+	}
+	t, _ := p.Parsed.(*cipText)
+	return t
+}
+
+func (r *replay) readCIP(j *jsonReader) *cipText {
+	t := &cipText{sender: sim.NoNode}
+	for key := range j.members {
+		switch key {
+		case "msg_id":
+			t.id = j.string()
+		case "payload":
+			t.readPayload(r, j)
+		case "sender":
+			t.readSender(r, j)
+		case "timestamp":
+			t.timestamp = r.readTime(j)
+		}
+	}
+	return t
+}
+
+func (t *cipText) readSender(r *replay, j *jsonReader) {
+	var name, fingerprint string
+	for key := range j.members {
+		switch key {
+		case "agent_id":
+			name = j.string()
+		case "fingerprint":
+			fingerprint = j.string()
+		}
+	}
+	if node, ok := r.Mesh.Lookup(name); ok {
+		t.sender, t.fingerprint = node, fingerprint
+	}
+}
+
+func (t *cipText) readPayload(r *replay, j *jsonReader) {
+	for key := range j.members {
+		switch key {
+		case "session_nonce":
+			t.nonce = j.string()
+		case "in_reply_to", "fact_ref":
+			t.inReplyTo = j.string()
+		case "answer":
+			t.answer = j.string()
+		case "goal":
+			t.goal = j.string()
+		case "decision":
+			t.choice = readMember(j, "choice", (*jsonReader).string)
+		case "incarnation":
+			t.incarnation = j.int()
+		case "retry_after":
+			t.retryAfter = time.Duration(j.int()) * time.Millisecond
+		case "proposal", "nonce":
+			t.request = j.string()
+		case "topic":
+			t.topic = j.string()
+		case "expires":
+			t.expires = r.readTime(j)
+		case "fact":
+			t.fact = readMember(j, "statement", (*jsonReader).string)
+		case "holds":
+			t.holds = j.bool()
+		case "version":
+			t.version = j.int()
+		case "relay_of":
+			t.relayed = r.readCIP(j)
+		case "reason":
+			t.reason = j.string()
+		}
+	}
+}
+
+// readTime reads a date and converts it to simulated time. An invalid date yields a time long
+// before the run.
+func (r *replay) readTime(j *jsonReader) clock.Time {
+	date, _ := time.Parse(time.RFC3339, j.string())
+	return clock.Time(date.Sub(r.Scenario.Epoch))
+}

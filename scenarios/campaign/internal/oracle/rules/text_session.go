@@ -1,0 +1,93 @@
+package rules
+
+import (
+	"github.com/tidwall/gjson"
+
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/trace"
+)
+
+// segmentText is a segment of a session.
+type segmentText struct {
+	Ack, Attempt, Credit, Number, Seq, Size, Retry, RetryEcho uint64
+
+	Sack     [][2]uint64
+	From, To uint64 // incarnations
+	Message  string // its id
+
+	Channel       string
+	Index, Offset uint64
+	More          bool
+}
+
+// segment is like anySegment, but returns nil for all fragments of a message except the first.
+func (r *replay) segment(e *trace.Event) *segmentText {
+	if g := r.anySegment(e); g != nil && g.Offset == 0 {
+		return g
+	}
+	return nil
+}
+
+// anySegment returns the segment that an event is about, or nil.
+func (r *replay) anySegment(e *trace.Event) *segmentText {
+	if e == nil || !record.IsSegment(e) || !r.PayloadOf(e).BuiltIn {
+		return nil
+	}
+	return textOf[segmentText](r, e)
+}
+
+func (g *segmentText) read(j *jsonReader) {
+	for key := range j.members {
+		switch key {
+		case "ack":
+			g.Ack = j.uint()
+		case "attempt":
+			g.Attempt = j.uint()
+		case "credit":
+			g.Credit = j.uint()
+		case "number":
+			g.Number = j.uint()
+		case "seq":
+			g.Seq = j.uint()
+		case "size":
+			g.Size = j.uint()
+		case "channel":
+			g.Channel = j.string()
+		case "index":
+			g.Index = j.uint()
+		case "offset":
+			g.Offset = j.uint()
+		case "more":
+			g.More = j.value.Type == gjson.True
+		case "retry":
+			g.Retry = j.uint()
+		case "retry_echo":
+			g.RetryEcho = j.uint()
+		case "from":
+			g.From = readMember(j, "incarnation", (*jsonReader).uint)
+		case "to":
+			g.To = readMember(j, "incarnation", (*jsonReader).uint)
+		case "message":
+			g.Message = readID(j)
+		case "sack":
+			g.Sack = readList(j, readRange)
+		}
+	}
+}
+
+// readID reads the id of a message or record.
+func readID(j *jsonReader) string {
+	return readMember(j, "id", (*jsonReader).string)
+}
+
+// readRange reads the ends of a range of sequence numbers.
+func readRange(j *jsonReader) (ends [2]uint64) {
+	i := 0
+	for range j.elements {
+		if i < len(ends) {
+			ends[i] = j.uint()
+		}
+		i++
+	}
+	return ends
+}
