@@ -63,7 +63,7 @@ type Watch = watched.Watch
 var Watched = watched.Rules
 
 // Draw generates a scenario of up to 50 nodes: topology, links, nodes, routing, traffic, faults,
-// actions and adversaries, each feature independently. The result depends only on the seed, which
+// actions and adversaries. The result depends only on the seed, which
 // is also the seed of the run, and on this version of meshsim.
 func Draw(seed sim.Seed) *scenarios.Scenario { return swarm.Draw(seed) }
 

@@ -48,11 +48,7 @@ func TestDraw(t *testing.T) {
 	}
 	for _, c := range expectedCoverage() { // a key or kind that is new has to be drawn: see CONTRIBUTING.md
 		if f, ok := strings.CutPrefix(c, "scenario/"); ok {
-			least := seeds / 33
-			if strings.HasPrefix(f, "radio.preset=") { // ten rows of one table share the scenarios with radios
-				least = 1
-			}
-			assert.GreaterOrEqual(t, used[f], least, "%s is drawn too rarely", f)
+			assert.GreaterOrEqual(t, used[f], seeds/33, "%s is drawn too rarely", f)
 		}
 	}
 }

@@ -15,9 +15,6 @@ import (
 // the large one.
 const CloseUps = 3
 
-// storeCloseUps is the percentage of small scenarios in which nodes store messages.
-const storeCloseUps = 12
-
 // CloseUp generates a small scenario: a few nodes exchange many messages over a few seconds, with
 // short timeouts, while some of them crash, lose their state and restart. It runs much faster than
 // a scenario from Draw, and reaches deeper protocol states. i selects one of the seed's small
@@ -26,66 +23,49 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return DraftCloseUp(of, i
 
 func DraftCloseUp(of sim.Seed, i int) Draft {
 	seed := sim.Seed(of.Stream("swarm/close-up").Draw(sim.Key{N: uint64(i)}, 0) % uint64(sim.MaxSeed))
-	w := newSwarm("close-up", seed, of)
-	d := w.drawsFor("close-up")
-	w.s.Duration = d.duration(2*time.Second, 8*time.Second)
-	w.fewNodes(d)
-	w.radios(w.channel(closeUpRadios, true))
+	w := newSwarm("close-up", seed, of, 1+int(uint(i)%CloseUps))
+	w.s.Duration = w.drawsFor("duration").duration(2*time.Second, 8*time.Second)
+	channel := w.channel()
+	w.fewNodes()
+	w.links()
+	w.nodes()
+	w.radios(channel)
 	w.mesh = must(w.s.Mesh())
-	w.shortRoutes()
+	w.routing()
 	w.relays()
 	w.store()
 	w.quickHandshakes()
 	w.failures()
 	w.fewMessages()
-	if w.on("memory", 40) {
-		w.s.Memory = &schema.Memory{Sync: w.drawsFor("memory").duration(100*time.Millisecond, time.Second), ChunkSize: int64(w.drawsFor("chunk").between(1, 4)), Limit: int64(pick(w.drawsFor("limit"), 3, 8, 65536))}
-	}
-	if w.on("knowledge", 70) {
-		w.facts()
-		w.statements(w.drawsFor("facts"), schema.Facts{Domain: w.domain(w.drawsFor("facts/domain"))})
-		if w.on("claims", 60) {
-			w.statements(w.drawsFor("claims"), schema.Claims{Source: w.sourceToCite(w.drawsFor("claims/source"))})
-		}
-		w.trustRules()
-		w.defences()
-		w.anchors()
-		w.deceivers()
-	}
-	if len(w.s.Adversaries) == 0 && w.on("adversary", 20) {
-		w.adversary(w.drawsFor("adversary"), true)
-	}
-	w.collusion()
-	w.whitewashing()
+	w.memory()
+	w.knowledge()
+	w.actionsAndAdversaries()
 	w.rateLimit()
-	if w.on("session", 55) && !w.s.Routing.Stores() {
-		w.s.Session.Enabled = true
-		w.sessionQueue(&w.s.Session)
-		w.sessionTimes(&w.s.Session)
-		if r := w.drawsFor("session/recovery"); r.chance(70) {
-			s := &w.s.Session
-			s.RTOMin, s.RTOMax = r.duration(5*time.Millisecond, 300*time.Millisecond), r.duration(300*time.Millisecond, 3*time.Second)
-			s.FastRetransmit, s.Congestion = new(r.chance(50)), r.word(words("session.congestion"))
-		}
-		if w.on("session/stream", 60) {
-			w.stream(w.drawsFor("session/stream"))
-		}
-	}
+	w.sessions()
 	w.manyOrders()
-	w.blockActions()
+	w.trafficAfterFaults()
+	w.seenMax()
 	return Draft{w.s, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
 
-// stream generates enough messages from one node to another to fill their session's queue and windows.
-func (w *swarm) stream(d *draws) {
-	ends := d.choose(len(w.mesh.Nodes), 2)
-	from, to := w.mesh.Nodes[ends[0]].ID, w.mesh.Nodes[ends[1]].ID
+// ends returns the two nodes on which a close-up concentrates its traffic and its crashes.
+func (w *swarm) ends() (from, to string) {
+	d := w.drawsFor("ends")
+	ends, turn := d.choose(len(w.mesh.Nodes), 2), d.below(2)
+	return w.mesh.Nodes[ends[turn]].ID, w.mesh.Nodes[ends[1-turn]].ID
+}
+
+// stream generates enough messages from one node to another to fill the queues and windows of
+// their session and of the links between them.
+func (w *swarm) stream() {
+	d := w.drawsFor("stream")
+	from, to := w.ends()
 	t := schema.Traffic{
 		Name: "stream", Kind: schema.Messages{}, From: schema.NodeSet{IDs: []string{from}}, To: schema.Target{How: schema.ToNodes, IDs: []string{to}},
 		Count: int64(d.between(10, 80)), Size: schema.Bytes(int64(d.between(1, 3000))), Interval: d.duration(100*time.Microsecond, 20*time.Millisecond), Start: d.duration(0, w.s.Duration/2),
 	}
 	w.s.Traffic = append(w.s.Traffic, t)
-	if d.chance(40) {
+	if w.has("session.enabled") && d.chance(40) {
 		at := t.Start + d.duration(0, time.Duration(t.Count)*t.Interval)
 		w.s.Actions = append(w.s.Actions,
 			schema.Action{At: min(at, w.s.Duration), Node: from, Kind: schema.Disconnect{Peer: to}},
@@ -93,42 +73,15 @@ func (w *swarm) stream(d *draws) {
 	}
 }
 
-// fewNodes generates two to six nodes, with links that may lose or duplicate packets.
-func (w *swarm) fewNodes(d *draws) {
-	n := int64(d.between(2, 6))
-	w.s.Topology.Kind = pick[schema.TopologyKind](d, schema.Full{Nodes: n}, schema.Full{Nodes: n}, schema.Line{Nodes: n}, schema.Star{Nodes: n}, schema.Ring{Nodes: max(n, 3)})
-	if w.on("store", storeCloseUps) && w.on("field", 60) {
-		w.s.Topology.Kind = w.field(w.drawsFor("field"), n)
+// fewNodes generates two to six nodes. Nodes that learn their routes usually get a graph with
+// detours, so that faults change routes.
+func (w *swarm) fewNodes() {
+	d := w.drawsFor("close-up")
+	kind, n := pick(d, "full", "full", "line", "star", "ring", "links"), d.between(2, 6)
+	if routing := (schema.Routing{Strategy: w.wordOf("routing.strategy")}); routing.Learns() && d.chance(70) {
+		kind, n = pick(d, "ring", "ring", "links"), d.between(4, 6)
 	}
-	l := &w.s.Link
-	l.Latency = pick(d, schema.Constant(time.Duration(d.between(1, 20))*time.Millisecond), schema.Latency{Kind: schema.UniformLatency{Min: time.Millisecond, Max: time.Duration(d.between(2, 60)) * time.Millisecond}})
-	if d.chance(50) {
-		l.Loss = d.share(5, 250)
-	}
-	if d.chance(15) {
-		l.Duplicate = d.share(5, 200)
-	}
-}
-
-// shortRoutes generates routing and discovery settings with short intervals.
-func (w *swarm) shortRoutes() {
-	r, d := &w.s.Routing, w.drawsFor("routing")
-	r.Strategy = pick(d, "shortest_path", "shortest_path", "flood", "link_state", "distance_vector", "adaptive")
-	if w.on("store", storeCloseUps) {
-		r.Strategy = w.drawsFor("store").word(storeStrategies())
-	}
-	r.MaxHops = int64(pick(d, 8, 8, d.between(1, 8)))
-	r.Hello = d.duration(50*time.Millisecond, 300*time.Millisecond)
-	r.Advertise = r.Hello * time.Duration(d.between(1, 5))
-	if d.chance(20) {
-		w.s.Registry.Start = d.word(words("registry.start"))
-	}
-	if d.chance(20) {
-		w.s.Registry.Announce = d.duration(w.s.Duration/20, w.s.Duration/4)
-	}
-	if d.chance(10) {
-		w.s.Registry.Expire = d.duration(w.s.Duration/20, w.s.Duration)
-	}
+	w.shape(cmp.Or(w.wordOf("topology.kind"), kind), n)
 }
 
 // quickHandshakes picks timeouts so short that handshakes can complete, fail and be retried within the run.
@@ -140,47 +93,110 @@ func (w *swarm) quickHandshakes() {
 	h.Retry, h.Backoff, h.RetryAfter = d.duration(30*time.Millisecond, 400*time.Millisecond), d.duration(50*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second)
 	h.Tries, h.Rounds, h.Jitter = int64(d.between(1, 5)), int64(d.between(1, 4)), d.share(0, 30)
 	w.s.Trust.Window = pick(d, 30*time.Second, 30*time.Second, d.duration(5*time.Millisecond, pick(d, 60*time.Millisecond, time.Second)))
-	w.s.Trust.OnReplay = d.word(words("trust.on_replay"))
 }
 
-// failures generates up to five faults. Each starts either right after the previous one starts, or
-// at a random later time.
+// failures generates faults in the first two thirds of the run, which leaves the protocols time to
+// recover. Each starts either right after the previous one starts, or at a random time.
 func (w *swarm) failures() {
-	d := w.drawsFor("failures")
-	at := d.duration(0, w.s.Duration/2)
-	for i := range d.below(6) {
-		kind := pick(d, "crash", "crash", "crash", "partition", "isolate", "link_down")
-		if d.chance(4) {
-			kind = pick(d, "pause", "clock_skew", "hold", "clog")
+	w.factor("fault.kind=crash", w.restarts)
+	for _, kind := range words("fault.kind") {
+		if kind == "crash" || !w.has("fault.kind="+kind) {
+			continue
 		}
-		f := schema.Fault{Name: fmt.Sprintf("%s%d", kind, i+1), Kind: w.fault(d, kind), At: at, Until: at + d.duration(time.Millisecond, w.s.Duration/4)}
-		if f.Kind == nil || at >= w.s.Duration {
-			return
+		d := w.drawsFor("fault/" + kind)
+		for i := range pick(d, 1, 1, 2) {
+			at := d.duration(0, w.s.Duration*2/5)
+			if n := len(w.s.Faults); n > 0 && d.chance(40) {
+				at = min(w.s.Faults[n-1].At+d.duration(0, 100*time.Millisecond), w.s.Duration*2/5)
+			}
+			if k := w.fault(d, kind); k != nil {
+				w.s.Faults = append(w.s.Faults, schema.Fault{Name: fmt.Sprintf("%s%d", kind, i+1), Kind: k, At: at, Until: at + d.duration(time.Millisecond, w.s.Duration/4)})
+			}
 		}
-		w.s.Faults = append(w.s.Faults, f)
-		at += pick(d, d.duration(0, 100*time.Millisecond), d.duration(0, w.s.Duration/3))
 	}
 	slices.SortStableFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.At, b.At) })
 }
 
-// fewMessages generates a little traffic of each kind.
-func (w *swarm) fewMessages() {
-	for i, kind := range []schema.TrafficKind{schema.Messages{}, schema.Requests{Type: "ASK"}, schema.Reflections{}, schema.Handshakes{}} {
-		d := w.drawsFor(fmt.Sprintf("few/%d", i))
-		if !d.chance(45) {
-			continue
+// restarts crashes one end up to four times, each time with another loss than before. In between or
+// meanwhile, the other end or any nodes may crash too.
+func (w *swarm) restarts(d *draws) {
+	victim, peer := w.ends()
+	if d.chance(50) {
+		victim, peer = peer, victim
+	}
+	crash := func(nodes schema.NodeList, lose string, from, slot time.Duration) {
+		at := from + d.duration(0, slot/2)
+		w.s.Faults = append(w.s.Faults, schema.Fault{
+			Name: fmt.Sprintf("crash%d", len(w.s.Faults)+1), Kind: schema.NodeCrash{Nodes: nodes, Lose: lose},
+			At: at, Until: at + d.duration(time.Millisecond, pick(d, slot/10, slot/2)),
+		})
+	}
+	times := pick(d, 1, 2, 2, 3, 3, 4)
+	start := d.duration(0, w.s.Duration/4)
+	slot := (w.s.Duration*2/3 - start) / time.Duration(times)
+	losses := make([]string, times)
+	for i, lose := 0, w.wordOf("fault.crash.lose"); i < times; i++ {
+		losses[i], lose = lose, anotherLoss(d, lose)
+	}
+	if losses[0] == "identity" { // peers reject the new key, which would hide the later restarts
+		slices.Reverse(losses)
+	}
+	for i, lose := range losses {
+		from := start + time.Duration(i)*slot
+		crash(schema.NodeList{victim}, lose, from, slot)
+		if d.chance(30) {
+			crash(pick(d, schema.NodeList{peer}, schema.NodeList{peer}, w.faultNodes(d)), anotherLoss(d, ""), from, slot)
 		}
-		t := schema.Traffic{Name: fmt.Sprintf("t%d", i+1), Kind: kind, Arrivals: d.word(words("traffic.arrivals")), Count: int64(d.between(1, 12)), Size: schema.Bytes(int64(d.between(0, 1500)))}
+	}
+}
+
+// anotherLoss picks what a crash loses, other than last. A lost identity is the least likely, since
+// it ends most exchanges for good.
+func anotherLoss(d *draws, last string) string {
+	for {
+		if lose := d.word(words("fault.crash.lose")); lose != last && (lose != "identity" || d.chance(40)) {
+			return lose
+		}
+	}
+}
+
+// trafficAfterFaults repeats a part of each traffic entry that ends before the faults do, so that
+// every protocol has to work again afterwards.
+func (w *swarm) trafficAfterFaults() {
+	var calm time.Duration
+	for _, f := range w.s.Faults {
+		calm = max(calm, f.Until)
+	}
+	d := w.drawsFor("again")
+	for _, t := range w.s.Traffic {
+		if t.Start+time.Duration(t.Count)*t.Interval < calm {
+			t.Name, t.Start, t.Count = t.Name+"_again", calm+d.duration(0, (w.s.Duration-calm)/2), (t.Count+2)/3
+			w.s.Traffic = append(w.s.Traffic, t)
+		}
+	}
+}
+
+// fewMessages generates a little traffic of each kind, and a stream if something can congest.
+func (w *swarm) fewMessages() {
+	entries := w.optionalTraffic()
+	if w.on("messages", 50) || len(entries) == 0 {
+		entries = append(entries, schema.Traffic{Name: "messages", Kind: schema.Messages{}})
+	}
+	for _, t := range entries {
+		d := w.drawsFor("traffic/" + t.Name)
+		t.Arrivals, t.Count, t.Size = d.word(words("traffic.arrivals")), int64(d.between(1, 12)), schema.Bytes(int64(d.between(0, 1500)))
 		t.Interval = w.s.Duration / time.Duration(t.Count+1)
 		if d.chance(40) {
 			t.Interval = d.duration(time.Millisecond, 20*time.Millisecond) // a burst
 			t.Start = d.duration(0, w.s.Duration/2)
 		}
-		if _, thoughts := kind.(schema.Reflections); thoughts {
-			t.To = schema.Target{How: schema.ToAll}
+		if t.To.How == schema.ToAll {
 			t.Size = schema.Bytes(int64(d.between(0, 100)))
 		}
 		w.s.Traffic = append(w.s.Traffic, t)
+	}
+	if slices.ContainsFunc([]string{"session.enabled", "link.bandwidth", "routing.rate_limit", "store.size"}, w.has) && w.on("stream", 65) {
+		w.stream()
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 // outside the regular traffic. Each involves up to three nodes.
 func (w *swarm) peerActions() {
 	circle := w.circle()
-	if len(circle) < 3 || !w.on("orders", 40) {
+	if len(circle) < 3 || !w.on("orders", bySize(w, 40, 0)) {
 		return
 	}
 	for i := range w.drawsFor("orders").between(2, 6) {

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -12,17 +13,15 @@ import (
 // actionsAndAdversaries generates operator actions and adversaries. Actions have no effect unless
 // nodes complete handshakes, so it turns handshakes on if needed.
 func (w *swarm) actionsAndAdversaries() {
-	if w.on("action", 35) {
-		w.presenceActions(w.drawsFor("action"))
-	}
-	if w.on("adversary", 45) {
-		w.adversaries(w.drawsFor("adversary"))
-	}
-	w.deceivers()
+	w.factor("action.kind=set_presence", w.presenceActions)
+	w.factor("adversary.behaviour/deception", w.deceivers)
+	w.factor("adversary.behaviour", w.adversaries)
 	w.furtherBehaviours()
 	w.onOff()
 	w.percentages()
 	w.trueTimes()
+	w.collusion()
+	w.factor("adversary.rejoin_after", w.whitewashing)
 	if len(w.s.Knowledge.Facts) > 0 {
 		w.ensureHandshakes()
 	}
@@ -35,13 +34,13 @@ func (w *swarm) actionsAndAdversaries() {
 
 // furtherBehaviours may give adversaries more behaviours, unless these contradict an entry.
 func (w *swarm) furtherBehaviours() {
-	if len(w.s.Adversaries) == 0 || !w.on("adversary/combined", 40) {
+	if len(w.s.Adversaries) == 0 || !w.on("adversary/combined", bySize(w, 40, 15)) {
 		return
 	}
 	d := w.drawsFor("adversary/combined")
 	for range d.between(1, 3) {
 		a := schema.Adversary{Nodes: w.s.Adversaries[0].Nodes}
-		a.Behaviour = w.behaviour(d, &a)
+		a.Behaviour = w.behaviour(d, &a, "")
 		if a.Nodes.Random > 0 || d.chance(50) {
 			a.Nodes = schema.NodeSet{IDs: []string{schema.Adversaries}}
 		}
@@ -105,7 +104,7 @@ func (w *swarm) presenceActions(d *draws) {
 			Kind: schema.SetPresence{Presence: d.word(words("action.set_presence.presence")), LRI: int64(d.between(0, 100))},
 		})
 	}
-	if d.chance(75) { // requests that peers make right after the handshake are deferred
+	if d.chance(bySize(w, 75, 40)) { // requests that peers make right after the handshake are deferred
 		for _, n := range w.mesh.Nodes[:min(12, len(w.mesh.Nodes))] {
 			w.s.Actions = append(w.s.Actions, schema.Action{Node: n.ID, Kind: schema.SetPresence{Presence: "overloaded"}})
 		}
@@ -115,11 +114,11 @@ func (w *swarm) presenceActions(d *draws) {
 // adversaries generates either one entry for arbitrary nodes, or several entries for a few named
 // nodes each.
 func (w *swarm) adversaries(d *draws) {
-	several := d.chance(50)
-	w.adversary(d, several)
+	form := w.wordOf("adversary.nodes")
+	w.adversary(d, form, w.wordOf("adversary.behaviour"))
 	for range 2 {
-		if several && len(w.honest()) > 0 {
-			w.adversary(d, true)
+		if form == "" && len(w.honest()) > 0 && d.chance(bySize(w, 60, 0)) {
+			w.adversary(d, "", "")
 		}
 	}
 }
@@ -135,15 +134,16 @@ func (w *swarm) honest() []string {
 	return ids
 }
 
-func (w *swarm) adversary(d *draws, named bool) {
+// adversary generates an entry. form is "*", "random", or "" for named nodes.
+func (w *swarm) adversary(d *draws, form, behaviour string) {
 	var a schema.Adversary
-	switch how := d.below(3); {
-	case named || how == 0:
+	switch form {
+	case "":
 		honest := w.honest()
-		for _, i := range d.subset(len(honest), 4) {
+		for _, i := range d.subset(len(honest), bySize(w, 4, 2)) {
 			a.Nodes.IDs = append(a.Nodes.IDs, honest[i])
 		}
-	case how == 1:
+	case "random":
 		a.Nodes.Random = int64(d.between(1, min(4, len(w.mesh.Nodes))))
 	}
 	if d.chance(50) {
@@ -152,13 +152,14 @@ func (w *swarm) adversary(d *draws, named bool) {
 	if d.chance(50) {
 		a.Stop = a.Start + d.duration(w.s.Duration/4, w.s.Duration)
 	}
-	a.Behaviour = w.behaviour(d, &a)
+	a.Behaviour = w.behaviour(d, &a, behaviour)
 	w.s.Adversaries = append(w.s.Adversaries, a)
 }
 
-func (w *swarm) behaviour(d *draws, a *schema.Adversary) schema.AdversaryKind {
+// behaviour generates a behaviour of the given kind, or with "" of any kind but a deception.
+func (w *swarm) behaviour(d *draws, a *schema.Adversary, kind string) schema.AdversaryKind {
 	kinds := slices.DeleteFunc(slices.Clone(words("adversary.behaviour")), func(k string) bool { return slices.Contains(traits.Deceptions, k) })
-	switch kind := d.word(kinds); kind {
+	switch kind = cmp.Or(kind, d.word(kinds)); kind {
 	case "blackhole":
 		return schema.Blackhole{}
 	case "sinkhole":
@@ -170,7 +171,7 @@ func (w *swarm) behaviour(d *draws, a *schema.Adversary) schema.AdversaryKind {
 	case "delay":
 		return schema.Delay{By: d.duration(time.Millisecond, w.s.Duration/4)}
 	case "flood":
-		few := 4 // messages per node
+		few := bySize(w, 4, 40) // messages per node
 		if a.Nodes.All() {
 			few = 1
 		}

@@ -23,30 +23,29 @@ func (w *swarm) collusion() {
 			shares := func(other schema.Adversary) bool {
 				return other.Behaviour != schema.IntroduceLiars{} && slices.ContainsFunc(other.Nodes.IDs, func(id string) bool { return slices.Contains(a.Nodes.IDs, id) })
 			}
-			if !slices.ContainsFunc(w.s.Adversaries, shares) { // a second behaviour may contradict lie
+			// The design chose the first behaviour, and a second one on the same node may contradict lie.
+			if i > 0 && !slices.ContainsFunc(w.s.Adversaries, shares) {
 				a.Behaviour = schema.Lie{Collude: true}
 			}
 		}
 	}
 }
 
-// whitewashing may make the nodes of one entry return under new ids.
-func (w *swarm) whitewashing() {
-	sybil := func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is }
-	if len(w.s.Adversaries) == 0 || len(w.mesh.Contacts) > 0 || len(w.s.Mobility) > 0 || slices.ContainsFunc(w.s.Adversaries, sybil) {
-		return
+// whitewashing makes the nodes of one entry return under new ids.
+func (w *swarm) whitewashing(d *draws) {
+	if len(w.s.Adversaries) == 0 {
+		w.adversary(d, "", "")
 	}
-	d := w.drawsFor("rejoin")
 	a := &w.s.Adversaries[d.below(len(w.s.Adversaries))]
-	if a.Nodes.All() || w.mesh.ReusesAdversaries(a.Nodes) || !w.on("rejoin", 20) {
-		return
+	if w.mesh.ReusesAdversaries(a.Nodes) {
+		a = &w.s.Adversaries[0]
 	}
 	a.RejoinAfter, a.Rejoins = d.duration(w.s.Duration/8, w.s.Duration/2), int64(d.between(0, 3))
 }
 
 // rateLimit may limit the packets that nodes accept from each neighbour.
 func (w *swarm) rateLimit() {
-	if !w.on("rate_limit", 12) {
+	if !w.has("routing.rate_limit") {
 		return
 	}
 	d := w.drawsFor("rate_limit")

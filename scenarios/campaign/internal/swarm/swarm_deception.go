@@ -4,36 +4,25 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/scenarios/campaign/internal/traits"
 	"meshsim/scenarios/schema"
 )
 
-// deceivers generates adversaries that lie about facts or peers. They don't misbehave in other ways.
-func (w *swarm) deceivers() {
-	if !w.on("deceit", 30) {
-		return
-	}
-	for _, a := range w.s.Adversaries {
-		if a.Nodes.All() || a.Nodes.Random > 0 {
-			return // the honest nodes aren't known until the run
-		}
-	}
-	if len(w.s.Knowledge.Facts) == 0 {
-		w.s.Duration += time.Second
-		w.facts()
-		w.statements(w.drawsFor("deceit/facts"), schema.Facts{})
-	}
-	d := w.drawsFor("deceit")
+// deceivers generates the first adversaries, which lie about facts or peers. They leave a node for
+// another behaviour.
+func (w *swarm) deceivers(d *draws) {
+	kind := w.wordOf("adversary.behaviour/deception")
 	for range d.between(1, 3) {
 		circle, honest := w.circle(), w.honest()
 		honest = slices.DeleteFunc(honest, func(id string) bool { return !slices.Contains(circle, id) })
-		if len(honest) == 0 {
+		if len(honest) < 2 {
 			return
 		}
 		var a schema.Adversary
-		for _, i := range d.subset(len(honest), 2) {
+		for _, i := range d.subset(len(honest), min(2, len(honest)-1)) {
 			a.Nodes.IDs = append(a.Nodes.IDs, honest[i])
 		}
-		a.Behaviour = w.deception(d, &a)
+		a.Behaviour = w.deception(d, &a, kind)
 		if d.chance(30) {
 			a.Start = d.duration(1, w.s.Duration/4)
 		}
@@ -41,20 +30,23 @@ func (w *swarm) deceivers() {
 			a.Stop = a.Start + d.duration(w.s.Duration/4, w.s.Duration)
 		}
 		w.s.Adversaries = append(w.s.Adversaries, a)
+		if kind = d.word(traits.Deceptions); kind == "sybil" && w.has("adversary.rejoin_after") {
+			kind = "lie"
+		}
 	}
 }
 
-// deception picks an adversary's deceptive behaviour.
-func (w *swarm) deception(d *draws, a *schema.Adversary) schema.AdversaryKind {
-	switch d.below(5) {
-	case 0:
+// deception generates a deceptive behaviour of the given kind.
+func (w *swarm) deception(d *draws, a *schema.Adversary, kind string) schema.AdversaryKind {
+	switch kind {
+	case "lie":
 		return schema.Lie{Domain: w.domain(d)}
-	case 1:
+	case "equivocate":
 		return schema.Equivocate{}
-	case 2:
+	case "slander":
 		a.Start = d.duration(0, w.s.Duration/2) // after the first handshakes, since it acts only once a second
 		return schema.Slander{Targets: w.slanderTargets(d)}
-	case 3:
+	case "introduce_liars":
 		a.Start = d.duration(0, w.s.Duration/2)
 		return schema.IntroduceLiars{}
 	}

@@ -10,20 +10,15 @@ import (
 // defences generates strikes and the minimum age of voters.
 func (w *swarm) defences() {
 	t := &w.s.Trust
-	if d := w.drawsFor("strikes"); w.on("strikes", 40) {
-		if t.Strikes = int64(pick(d, 1, 1, 2, 2, 3)); d.chance(40) {
-			t.StrikeExpire = d.duration(time.Millisecond, w.s.Duration)
-		}
-	}
-	if w.on("min_age", 30) {
-		t.MinAge = w.drawsFor("min_age").duration(time.Millisecond, w.s.Duration/2)
-	}
+	w.factor("trust.strikes", func(d *draws) { t.Strikes = int64(pick(d, 1, 1, 2, 2, 3)) })
+	w.factor("trust.strike_expire", func(d *draws) { t.StrikeExpire = d.duration(time.Millisecond, pick(d, w.s.Duration/4, w.s.Duration)) })
+	w.factor("trust.min_age", func(d *draws) { t.MinAge = d.duration(time.Millisecond, w.s.Duration/2) })
 }
 
 // blockActions generates blocks within the circle, some at time 0 and some with a later override.
 func (w *swarm) blockActions() {
 	circle := w.circle()
-	if len(circle) < 2 || !w.on("blocks", 15) {
+	if len(circle) < 2 || !w.has("action.kind=block") {
 		return
 	}
 	for i := range w.drawsFor("blocks").between(1, 4) {

@@ -14,11 +14,8 @@ import (
 // duration and a minimum gap before the next of its kind, so that the mesh can settle in each
 // state. Faults of different kinds may overlap.
 func (w *swarm) faults() {
-	if !w.on("faults", 80) {
-		return
-	}
 	for _, kind := range words("fault.kind") {
-		if !w.on("fault/"+kind, 35) {
+		if !w.has("fault.kind=" + kind) {
 			continue
 		}
 		d := w.drawsFor("fault/" + kind)
@@ -28,6 +25,10 @@ func (w *swarm) faults() {
 			f := schema.Fault{Name: fmt.Sprintf("%s%d", kind, i+1), Kind: w.fault(d, kind), At: at, Until: at + stable + d.duration(1, w.s.Duration/3)}
 			if f.Kind == nil || f.At >= w.s.Duration {
 				break
+			}
+			if crash, is := f.Kind.(schema.NodeCrash); is && i == 0 {
+				crash.Lose = w.wordOf("fault.crash.lose")
+				f.Kind = crash
 			}
 			at = f.Until + stable + d.duration(0, w.s.Duration/10)
 			if last := i == 0 && kind != "swizzle" && d.chance(15); last {
@@ -48,7 +49,7 @@ func (w *swarm) faults() {
 
 // fault generates a fault of the given kind. It returns nil if the mesh has no suitable links.
 func (w *swarm) fault(d *draws, kind string) schema.FaultKind {
-	if w.s.Radio != nil && kind == "link_set" && w.on("radio/link_set", 70) {
+	if w.s.Radio != nil && kind == "link_set" && (w.on("radio/link_set", 70) || len(w.onlyWires().mesh.Links) == 0) {
 		return w.radioChange(d)
 	}
 	if w.s.Radio != nil && (kind == "link_set" || kind == "clog" || kind == "hold") {
@@ -101,8 +102,8 @@ var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 		if w.on("link_set/throttle", 40) { // slow enough for a backlog when the fault ends
 			change.Set.Bandwidth = new(pick(w.drawsFor("link_set/throttle"), schema.ZeroBitRate, 7*schema.KbitPerSecond))
 		}
-		if change.Set.Queue == nil && w.on("link_set/queue", 15) {
-			change.Set.Queue = &schema.QueueSize{Unit: schema.QueueCopies, Max: int64(w.drawsFor("link_set/queue").between(0, 3))}
+		if change.Set.Queue == nil && w.on("link_set/queue", 50) {
+			change.Set.Queue = pick(d, &schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(0, 3))}, &schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(0, 2000))})
 		}
 		if change.Set == (schema.LinkValues{}) {
 			change.Set.Loss = new(d.share(1, 1000))

@@ -21,13 +21,16 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		reach /= 2
 	}
 	scripted := 0
-	if d := w.drawsFor("mobility/file"); w.on("mobility/file", 50) {
+	if d := w.drawsFor("mobility/file"); w.has("mobility.kind=file") {
 		scripted = d.between(1, n)
+		if w.has("mobility.kind=random_waypoint") {
+			scripted = min(scripted, n-1)
+		}
 		name := pick(d, "moves.csv", "moves.ns_movements", "moves.movements")
 		w.s.Embed(name, []byte(w.movements(d, name, scripted)))
 		w.s.Mobility = append(w.s.Mobility, schema.Mobility{Kind: schema.MovementFile{Path: name}})
 	}
-	if w.on("mobility/random_waypoint", 70) {
+	if w.has("mobility.kind=random_waypoint") {
 		w.walkers(w.drawsFor("mobility/random_waypoint"), scripted, n)
 	}
 	if d := w.drawsFor("positions"); w.on("positions", 60) {
@@ -37,10 +40,14 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 			}
 		}
 	}
-	return schema.FieldTopology{
+	field := schema.FieldTopology{
 		Nodes: int64(n), Range: metres(pick(d, reach, reach/10*10)),
 		Area: schema.Area{Width: metres(fieldSide), Height: metres(pick(d, fieldSide, fieldSide/2))},
 	}
+	for w.s.Topology.Kind = field; n <= 10 && len(must(w.s.Mesh()).Links) == 0; w.s.Topology.Kind = field {
+		field.Range *= 2 // faults of links need a link
+	}
+	return field
 }
 
 func metres(n int) schema.Distance { return schema.Distance(n) * schema.Metre }
@@ -72,7 +79,7 @@ func (w *swarm) walkers(d *draws, first, n int) {
 		walk(schema.NodeSet{Random: int64(count)})
 		left -= count
 	}
-	if left > 0 && d.chance(70) {
+	if left == n-first || left > 0 && d.chance(70) {
 		walk(schema.NodeSet{})
 	}
 }

@@ -2,8 +2,6 @@ package swarm
 
 import (
 	"time"
-
-	"meshsim/scenarios/schema"
 )
 
 // handshakes generates the handshake, signature and replay settings. Only small meshes get
@@ -20,7 +18,7 @@ func (w *swarm) handshakes() {
 		h.Retry, h.Backoff, h.RetryAfter = d.duration(10*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second)
 		h.Tries, h.Rounds, h.Jitter = int64(d.between(1, 6)), int64(d.between(1, 4)), d.share(0, 50)
 	}
-	if w.on("ed25519", 50) && len(w.mesh.Nodes) <= 10 { // costs 80 µs per hop
+	if w.has("mesh.signatures=ed25519") {
 		w.s.Wire.Signatures = "ed25519"
 	}
 	if w.on("trust", 40) {
@@ -28,6 +26,6 @@ func (w *swarm) handshakes() {
 		if d.chance(50) { // generated clocks are rarely far off
 			widest = time.Second
 		}
-		w.s.Trust = schema.Trust{Window: d.duration(100*time.Millisecond, widest), OnReplay: d.word(words("trust.on_replay"))}
+		w.s.Trust.Window = d.duration(100*time.Millisecond, widest)
 	}
 }

@@ -19,6 +19,7 @@ func NewInjector(seed sim.Seed) Injector { return Injector{generator{seed}.draws
 func (in Injector) Choose(n int) int { return in.draws.below(n) }
 
 // Inject returns a copy of s in which the node or its peer crashes or is isolated right after at.
+// A crash may be followed by a second one that loses something else.
 func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer string) *scenarios.Scenario {
 	d := in.draws
 	next, nodes := s.Clone(), schema.NodeList{pick(d, node, peer)}
@@ -27,7 +28,12 @@ func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer st
 		Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), At: at + 1, Until: at + lasts,
 		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}),
 	})
-	if len(next.Mobility) == 0 { // a shorter run may lack links that faults name
+	if crash, is := next.Faults[len(next.Faults)-1].Kind.(schema.NodeCrash); is && d.chance(40) { // again, while the protocols recover
+		at += lasts + d.duration(time.Millisecond, pick(d, 60*time.Millisecond, next.Duration/8))
+		lasts, crash.Lose = d.duration(time.Millisecond, 60*time.Millisecond), anotherLoss(d, crash.Lose)
+		next.Faults = append(next.Faults, schema.Fault{Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), Kind: crash, At: at, Until: at + lasts})
+	}
+	if len(next.Mobility) == 0 && len(next.Planned()) == 0 { // a shorter run may lack links that faults name
 		next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would mostly repeat the original run
 	}
 	return next

@@ -19,7 +19,7 @@ import (
 // TestLatenciesFollowTheirFormulas: each kind of latency is read from a file, or samples
 // what its formula says, within its bounds.
 func TestLatenciesFollowTheirFormulas(t *testing.T) {
-	w := &swarm{generator: generator{7}, s: &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}}
+	w := &swarm{generator: generator{7}, choices: theDesign().choose(generator{7}, 1, 0), s: &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}}
 	w.mesh = must(w.s.Mesh())
 	limits := func(least, most time.Duration) netmodel.Bounds { // 0 stands for no bound
 		return netmodel.Bounds{Min: cmp.Or(least, 1), Max: cmp.Or(most, 24*time.Hour)}
@@ -50,7 +50,7 @@ func TestLatenciesFollowTheirFormulas(t *testing.T) {
 
 // TestEveryFaultRuns: each kind of fault is built, whatever its keys say.
 func TestEveryFaultRuns(t *testing.T) {
-	w := &swarm{generator: generator{7}, s: &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}}}
+	w := &swarm{generator: generator{7}, choices: theDesign().choose(generator{7}, 1, 0), s: &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}}}
 	w.s.Traffic = []schema.Traffic{{Rate: 20 * schema.PerSecond}}
 	w.mesh = must(w.s.Mesh())
 	for _, kind := range words("fault.kind") {

@@ -22,7 +22,7 @@ func (w *swarm) links() {
 				override(d, reflect.ValueOf(&w.s.Links[i]).Elem(), &other)
 			}
 		}
-	case w.on("links", 70):
+	case w.on("links", bySize(w, 70, 10)):
 		w.mesh = must(w.s.Mesh())
 		other := w.link("links")
 		for _, l := range w.mesh.Links {
@@ -36,38 +36,50 @@ func (w *swarm) links() {
 	}
 }
 
-// link generates a link's settings, feature by feature.
+// link generates a link's settings, feature by feature. The design decides the features of the
+// default link. Close-ups get milder values, so that their protocols still make progress.
 func (w *swarm) link(of string) schema.Link {
-	l := schema.Link{Latency: w.latency(of + "/latency")}
-	feature := func(name string, percent int, draw func(d *draws)) {
-		if w.on(of+"/"+name, percent) {
+	l := schema.Link{Latency: w.latency(of)}
+	feature := func(name string, draw func(d *draws)) {
+		if of == "link" && w.has("link."+name) || of != "link" && w.on(of+"/"+name, 45) {
 			draw(w.drawsFor(of + "/" + name))
 		}
 	}
-	feature("loss", 40, func(d *draws) { l.Loss = pick(d, d.share(1, 50), d.share(50, 500)) })
-	feature("burst_loss", 30, func(d *draws) {
-		l.BurstLoss = schema.BurstLoss{P: d.share(5, 200), R: d.share(100, 900), Good: d.share(0, 20), Bad: d.share(300, 1000)}
+	word := func(d *draws, name string) string {
+		if of == "link" {
+			return w.wordOf("link." + name)
+		}
+		return d.word(words("link." + name))
+	}
+	feature("loss", func(d *draws) { l.Loss = pick(d, d.share(1, 50), d.share(50, bySize(w, 500, 250))) })
+	feature("burst_loss", func(d *draws) {
+		l.BurstLoss = schema.BurstLoss{P: d.share(5, bySize(w, 200, 60)), R: d.share(100, 900), Good: d.share(0, 20), Bad: d.share(300, 1000)}
 	})
-	feature("bandwidth", 40, func(d *draws) {
-		l.Bandwidth = pick[schema.BitRate](d, 20, 100, 777, 1000, 10_000) * schema.KbitPerSecond
+	feature("bandwidth", func(d *draws) {
+		l.Bandwidth = pick(d, bySize(w, []schema.BitRate{20, 100, 777, 1000, 10_000}, []schema.BitRate{100, 250, 777, 2000})...) * schema.KbitPerSecond
 	})
-	feature("queue", 40, func(d *draws) {
-		l.Queue = pick(d, schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(0, 6))},
-			schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(0, 2000))})
+	feature("queue", func(d *draws) {
+		slots := int64(bySize(w, d.between(0, 6), pick(d, d.between(1, 6), d.between(6, 30))))
+		if l.Queue = (schema.QueueSize{Unit: schema.QueueCopies, Max: slots}); word(d, "queue") == "bytes" {
+			l.Queue = schema.QueueSize{Unit: schema.QueueBytes, Max: slots*500 + int64(d.below(500))}
+		}
 	})
-	feature("queue_policy", 40, func(d *draws) {
-		if l.QueuePolicy = d.word(words("link.queue_policy")); l.Bandwidth == 0 {
+	feature("queue_policy", func(d *draws) {
+		if w.has("node_defaults.uplink") { // not allowed behind one
+			return
+		}
+		if l.QueuePolicy = word(d, "queue_policy"); l.Bandwidth == 0 {
 			l.Bandwidth = 100 * schema.KbitPerSecond
 		}
 	})
-	feature("duplicate", 35, func(d *draws) { l.Duplicate = pick(d, d.share(1, 300), 1_000_000_000) })
-	feature("reorder", 35, func(d *draws) { l.Reorder = d.share(1, 500) })
-	feature("corrupt", 35, func(d *draws) { l.Corrupt = d.share(1, 300) })
-	feature("mtu", 35, func(d *draws) { l.MTU = int64(pick(d, 199, 200, 1000)) })
-	feature("header", 35, func(d *draws) { l.Header = int64(d.between(1, 60)) })
-	feature("fifo", 35, func(*draws) { l.FIFO = true })
-	feature("zero_latency", 20, func(d *draws) {
-		if l.ZeroLatency = true; d.chance(50) {
+	feature("duplicate", func(d *draws) { l.Duplicate = pick(d, d.share(1, 300), bySize(w, 1_000_000_000, d.share(5, 200))) })
+	feature("reorder", func(d *draws) { l.Reorder = d.share(1, 500) })
+	feature("corrupt", func(d *draws) { l.Corrupt = d.share(1, bySize(w, 300, 60)) })
+	feature("mtu", func(d *draws) { l.MTU = int64(bySize(w, pick(d, 199, 200, 1000), pick(d, 1000, 1500))) })
+	feature("header", func(d *draws) { l.Header = int64(d.between(1, 60)) })
+	feature("fifo", func(*draws) { l.FIFO = true })
+	feature("zero_latency", func(d *draws) {
+		if l.ZeroLatency = true; d.chance(50) && (of != "link" || !w.has("latency")) {
 			l.Latency = schema.Constant(0)
 		}
 	})
@@ -76,15 +88,18 @@ func (w *swarm) link(of string) schema.Link {
 
 // latency generates a constant or a distribution. Its base is either one of a few round values, so
 // that many paths tie, or an arbitrary value.
-func (w *swarm) latency(feature string) schema.Latency {
-	d := w.drawsFor(feature)
+func (w *swarm) latency(of string) schema.Latency {
+	d := w.drawsFor(of + "/latency")
 	base := time.Duration(d.between(1, 4)) * time.Millisecond
 	if d.chance(50) {
 		base = time.Duration(d.between(1, 30_000_000))
 	}
-	spread := time.Duration(d.between(1, 20_000_000))
+	spread := time.Duration(d.between(1, bySize(w, 20_000_000, 50_000_000)))
 	kind := d.word(words("latency"))
-	if d.chance(25) {
+	if of == "link" {
+		kind = w.wordOf("latency")
+	}
+	if kind == "" {
 		return schema.Constant(base)
 	}
 	if draw := latencyKinds[kind]; draw != nil {
@@ -144,7 +159,7 @@ func override(d *draws, entry reflect.Value, from *schema.Link) {
 		value.Elem().Set(wire.Field(i))
 		key.Set(value)
 	}
-	if d.chance(10) { // unbounded, in case the default queue is bounded
+	if d.chance(20) { // unbounded, in case the default queue is bounded
 		entry.FieldByName("Queue").Set(reflect.ValueOf(new(schema.QueueSize{})))
 	}
 	if from.Latency == schema.Constant(0) { // latency 0 needs zero_latency
@@ -155,31 +170,32 @@ func override(d *draws, entry reflect.Value, from *schema.Link) {
 // nodes generates the node settings.
 func (w *swarm) nodes() {
 	n := &w.s.NodeDefaults
-	if w.on("uplink", 25) && !w.hasQueuePolicy() {
+	if w.has("node_defaults.uplink") {
 		n.Uplink = access(w.drawsFor("uplink"))
 	}
-	if w.on("downlink", 25) {
+	if w.has("node_defaults.downlink") {
 		n.Downlink = access(w.drawsFor("downlink"))
 	}
-	if w.on("start", 30) {
-		d := w.drawsFor("start")
-		n.Start = pick(d, schema.StartAt(d.duration(1, w.s.Duration/10)), schema.StartTime{Max: w.s.Duration / 5, Uniform: true})
+	if w.has("node_defaults.start=uniform") {
+		n.Start = schema.StartTime{Max: w.s.Duration / 5, Uniform: true}
+	} else if w.on("start", bySize(w, 15, 3)) {
+		n.Start = schema.StartAt(w.drawsFor("start").duration(1, w.s.Duration/10))
 	}
-	if w.on("clock", 25) {
+	if w.has("node_defaults.clock_drift_ppm") {
 		d := w.drawsFor("clock")
 		n.ClockOffset = schema.Offset(d.duration(-time.Second, time.Second))
 		n.ClockDrift = schema.PPM(d.between(-100_000_000, 100_000_000))
 	}
-	geo := w.on("geo", 10)
+	geo := w.has("link.geo")
 	if field, is := w.s.Topology.Kind.(schema.FieldTopology); is {
-		if geo = len(w.s.Mobility) == 0 && len(w.s.Nodes) == 0 && w.on("field/geo", 50); geo {
+		if geo = len(w.s.Mobility) == 0 && len(w.s.Nodes) == 0 && w.has("large") && !w.has("latency") && w.on("field/geo", 80); geo {
 			w.s.Topology.Kind = schema.FieldTopology{Nodes: field.Nodes, Range: field.Range * 200_000}
 		}
 	}
 	if geo { // latencies from coordinates replace the generated one
 		w.s.Link.Geo, w.s.Link.Latency = true, schema.Latency{}
 	}
-	if w.on("node", 25) || geo {
+	if w.on("node", bySize(w, 25, 0)) || geo {
 		w.nodeEntries()
 	}
 }
@@ -218,7 +234,7 @@ func (w *swarm) nodeEntries() {
 		if d.chance(20) {
 			n.Start = new(pick(d, schema.StartAt(d.duration(0, w.s.Duration/10)), schema.StartTime{Max: w.s.Duration / 5, Uniform: true}))
 		}
-		if d.chance(20) {
+		if d.chance(bySize(w, 20, 0)) {
 			n.ClockOffset = new(schema.Offset(d.duration(-time.Second, time.Second)))
 			n.ClockDrift = new(schema.PPM(d.between(-100_000, 100_000)))
 		}

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -9,22 +10,16 @@ import (
 	"meshsim/sim"
 )
 
-// Percentages of scenarios with radios.
-const (
-	largeRadios   = 22
-	closeUpRadios = 10
-)
-
 // maxStretch limits how much longer a run with a slow radio is than a wired one.
 const maxStretch = 10
 
 // channel may generate [radio], without the keys that depend on the topology. A slow channel
-// lengthens the run. If fast is set, the channel suits the short timeouts of a close-up.
-func (w *swarm) channel(percent int, fast bool) *schema.Radio {
-	if !w.on("radio", percent) {
+// lengthens the run. Close-ups have fast ones, to suit their short timeouts.
+func (w *swarm) channel() *schema.Radio {
+	if !w.has("radio") {
 		return nil
 	}
-	r := w.modulation(fast)
+	r := w.modulation()
 	w.radioFeature("frame", 35, func(d *draws) { r.Frame = int64(pick(d, 64, 211, 216, 255)) })
 	w.radioFeature("header", 35, func(d *draws) { r.Header = new(int64(d.between(1, 30))) })
 	w.radioFeature("power", 35, func(d *draws) { r.Power = new(schema.Power(d.between(0, 30)) * schema.DBm) })
@@ -33,15 +28,15 @@ func (w *swarm) channel(percent int, fast bool) *schema.Radio {
 	w.radioFeature("collisions", 30, func(d *draws) { r.Collisions = new(d.chance(30)) })
 	w.radioFeature("capture", 40, func(d *draws) { r.Capture = new(pick[schema.Decibels](d, -3, 0, 3, 10) * schema.DB) })
 	w.radioFeature("lock", 40, func(d *draws) { r.Lock = new(d.chance(50)) })
-	w.radioFeature("queue", 40, func(d *draws) { r.Queue = new(pick[schema.Limit](d, 0, 1, 2, 5)) })
+	w.factor("radio.queue", func(d *draws) { r.Queue = new(pick[schema.Limit](d, 0, 1, 2, 5)) })
 
 	config := (&schema.Scenario{Radio: r}).RadioConfig()
 	air := config.AirTime(100)
-	if !fast {
+	if w.has("large") {
 		w.s.Duration = min(max(w.s.Duration, 200*air), maxStretch*w.s.Duration)
 	}
 	w.mediumAccess(r, air, config.FrameTime(61)-config.FrameTime(60))
-	w.radioFeature("duty_cycle", 30, func(d *draws) { // runs are far shorter than the hour that it limits
+	w.factor("radio.duty_cycle", func(d *draws) { // runs are far shorter than the hour that it limits
 		r.DutyCycle = new(schema.Ratio(pick(d, 3*air, 20*air, w.s.Duration/20) / (time.Hour / time.Duration(sim.One))))
 	})
 	return r
@@ -53,23 +48,20 @@ func (w *swarm) radioFeature(name string, percent int, draw func(d *draws)) {
 	}
 }
 
-// modulation generates a preset, a LoRa modulation or a bit rate.
-func (w *swarm) modulation(fast bool) *schema.Radio {
-	r, d := &schema.Radio{}, w.drawsFor("radio/modulation")
+// modulation generates a preset, a LoRa modulation or a bit rate. The last two may override a preset.
+func (w *swarm) modulation() *schema.Radio {
+	r, d := &schema.Radio{Preset: w.wordOf("radio.preset")}, w.drawsFor("radio/modulation")
 	switch {
-	case fast || d.chance(30):
-		r.Preset, r.Bitrate = pick(d, "", "ieee802154"), pick[schema.BitRate](d, 250, 1000, 7777)*schema.KbitPerSecond
-		if d.chance(75) {
+	case w.has("radio.bitrate"):
+		r.Preset, r.Bitrate = cmp.Or(r.Preset, pick(d, "", "ieee802154")), pick[schema.BitRate](d, 250, 1000, 7777)*schema.KbitPerSecond
+		if w.has("radio.preamble") {
 			r.Preamble = new(time.Duration(pick(d, 0, 64_000, d.between(1, 500_000))))
 		}
-	case d.chance(35):
-		r.Preset = pick(d, "", "long_slow")
+	case w.has("radio.lora.sf") || r.Preset == "":
 		r.LoRa = &schema.LoRa{
 			SF: int64(pick(d, 7, 7, d.between(7, 12))), Bandwidth: pick[schema.Hertz](d, 62_500, 125_000, 250_000, 500_000, 500_000),
 			CodingRate: int64(d.between(5, 8)), Preamble: int64(d.between(6, 20)),
 		}
-	default:
-		r.Preset = d.word(words("radio.preset"))
 	}
 	return r
 }
@@ -80,7 +72,7 @@ func (w *swarm) mediumAccess(r *schema.Radio, air, perByte time.Duration) {
 	short := func(d *draws) time.Duration {
 		return pick(d, max(perByte, air/100)*time.Duration(d.between(1, 8)), d.duration(air/50, air))
 	}
-	w.radioFeature("access", 75, func(d *draws) { r.Access = d.word(words("radio.access")) })
+	r.Access = w.wordOf("radio.access")
 	w.radioFeature("slot", 50, func(d *draws) { r.Slot = short(d) })
 	w.radioFeature("turnaround", 40, func(d *draws) { r.Turnaround = pick(d, air/100, short(d)) })
 	w.radioFeature("window", 40, func(d *draws) {
@@ -88,7 +80,7 @@ func (w *swarm) mediumAccess(r *schema.Radio, air, perByte time.Duration) {
 		r.Window = schema.Window{Min: first, Max: max(2, first*int64(d.between(1, 5)))}
 	})
 	w.radioFeature("senses", 40, func(d *draws) { r.Senses = new(pick[schema.Limit](d, 0, 1, 2, 6)) })
-	w.radioFeature("retries", 50, func(d *draws) { r.Retries = new(int64(d.between(0, 4))) })
+	w.factor("radio.retries", func(d *draws) { r.Retries = new(int64(d.between(0, 4))) })
 	w.radioFeature("ack", 35, func(d *draws) { r.Ack = int64(d.between(1, 40)) })
 }
 
@@ -130,6 +122,10 @@ func (w *swarm) radios(r *schema.Radio) {
 		w.radioNode(id).Radio = new(false)
 		w.eachPair(wire, func(a, b string) bool { return a == id || b == id })
 	})
+	if w.has("fault.kind=clog") || w.has("fault.kind=hold") { // these faults need a wire
+		p := pick(w.drawsFor("radio/one wire"), w.mesh.Pairs()...)
+		wire(w.mesh.Nodes[p.From].ID, w.mesh.Nodes[p.To].ID)
+	}
 }
 
 // propagation generates the path loss in a field.
@@ -177,20 +173,12 @@ func (w *swarm) linkEntries(a, b string) []*schema.Links {
 	return []*schema.Links{&w.s.Links[there], &w.s.Links[back]}
 }
 
-// wiredStrategies returns the routing strategies that don't need radios.
-func wiredStrategies() []string {
-	return slices.DeleteFunc(slices.Clone(words("routing.strategy")), func(s string) bool { return s == "managed_flood" })
-}
-
-// relays generates the settings of floods over radios. It may replace the routing strategy.
+// relays generates the settings of floods over radios.
 func (w *swarm) relays() {
 	if w.s.Radio == nil {
 		return
 	}
 	r := &w.s.Routing
-	w.radioFeature("strategy", 45, func(d *draws) {
-		r.Strategy, r.File, r.AckTimeout = pick(d, "flood", "managed_flood", "managed_flood", "managed_flood"), "", 0
-	})
 	if r.Strategy == "managed_flood" {
 		w.radioFeature("managed", 90, func(d *draws) {
 			narrow, low := int64(1)<<d.below(4), schema.Decibels(d.between(-20, 10))*schema.DB

@@ -9,38 +9,39 @@ import (
 // sessions may enable sessions, usually with settings that make them overflow, close and reopen
 // within the run. It also lets operators disconnect some.
 func (w *swarm) sessions() {
-	if len(w.mesh.Nodes) < 2 || w.s.Routing.Stores() || w.sessionEnds() == 0 || !w.on("session", 35) {
+	if !w.has("session.enabled") {
 		return
+	}
+	if w.sessionEnds() == 0 {
+		w.stream()
 	}
 	s := &w.s.Session
 	s.Enabled = true
 	w.sessionQueue(s)
 	w.sessionTimes(s)
-	if w.on("session/recovery", 60) {
-		d := w.drawsFor("session/recovery")
-		s.RTOMin, s.RTOMax = d.duration(5*time.Millisecond, 500*time.Millisecond), d.duration(500*time.Millisecond, 5*time.Second)
-		s.FastRetransmit, s.Congestion = new(d.chance(50)), d.word(words("session.congestion"))
-	}
-	if w.on("session/actions", 60) {
-		w.disconnections(w.drawsFor("session/actions"))
-	}
+	w.factor("session.congestion", func(d *draws) {
+		middle := bySize(w, 500*time.Millisecond, 300*time.Millisecond)
+		s.RTOMin, s.RTOMax = d.duration(5*time.Millisecond, middle), d.duration(middle, 10*middle)
+		s.FastRetransmit, s.Congestion = new(d.chance(50)), w.wordOf("session.congestion")
+	})
+	w.factor("action.kind=disconnect", w.disconnections)
 }
 
 // sessionQueue generates the queue, window and segment sizes, and the overflow policy.
 func (w *swarm) sessionQueue(s *schema.Session) {
-	if w.on("session/queue", 75) {
+	if w.has("session.overflow") {
 		d := w.drawsFor("session/queue")
-		s.MaxQueue, s.Overflow = int64(pick(d, 1, 2, d.between(1, 40))), d.word(words("session.overflow"))
+		s.MaxQueue, s.Overflow = int64(pick(d, 1, 2, d.between(1, 40))), w.wordOf("session.overflow")
 		s.BlockTimeout = d.duration(time.Millisecond, w.s.Duration/4)
 	}
-	if w.on("session/window", 50) {
+	if w.has("session.window") {
 		d := w.drawsFor("session/window")
 		s.Window = int64(pick(d, 1, 2, 3, d.between(1, 64)))
 	}
-	if w.on("session/mtu", 35) {
+	if w.has("session.mtu") {
 		s.MTU = int64(w.drawsFor("session/mtu").between(600, 1000))
 	}
-	if w.on("session/read", 40) {
+	if w.has("session.read_interval") {
 		s.ReadInterval = w.drawsFor("session/read").duration(time.Microsecond, 20*time.Millisecond)
 	}
 }
@@ -56,7 +57,7 @@ func (w *swarm) sessionTimes(s *schema.Session) {
 	s.Heartbeat = min(s.Heartbeat, time.Hour/4) // for long runs with radios
 	s.HeartbeatTimeout = 2*s.Heartbeat + d.duration(200*time.Millisecond, 2*time.Second)
 	s.ReconnectMin, s.ReconnectMax = d.duration(10*time.Millisecond, 200*time.Millisecond), d.duration(200*time.Millisecond, 2*time.Second)
-	s.Jitter, s.OnReconnect = d.share(0, 30), d.word(words("session.on_reconnect"))
+	s.Jitter, s.OnReconnect = d.share(0, 30), w.wordOf("session.on_reconnect")
 }
 
 // sessionEnds returns an upper bound on the number of session endpoints.

@@ -21,10 +21,8 @@ func (w *swarm) store() {
 	}
 	s := &schema.Store{}
 	w.s.Store = s
-	if d := w.drawsFor("store/size"); w.on("store/size", 55) {
-		s.Size, s.Drop = storeSize(d), d.word(words("store.drop"))
-	}
-	if w.on("store/lifetime", 40) {
+	w.factor("store.size", func(d *draws) { s.Size, s.Drop = storeSize(d, w.wordOf("store.size")), w.wordOf("store.drop") })
+	if w.has("store.lifetime") {
 		s.Lifetime = w.drawsFor("store/lifetime").duration(w.s.Duration/50, w.s.Duration)
 	}
 	if w.s.Routing.Strategy != "contact_graph" && w.on("store/retry", 80) {
@@ -43,14 +41,16 @@ func (w *swarm) store() {
 	}
 	if d := w.drawsFor("store/node"); w.on("store/node", 35) {
 		for _, id := range w.someNodes(d, 4) {
-			w.nodeEntry(id).Store = new(pick(d, schema.QueueSize{}, storeSize(d), storeSize(d)))
+			w.nodeEntry(id).Store = new(pick(d, schema.QueueSize{}, storeSize(d, "copies"), storeSize(d, "bytes")))
 		}
 	}
 }
 
-func storeSize(d *draws) schema.QueueSize {
-	return pick(d, schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(1, 8))},
-		schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(1, 5000))})
+func storeSize(d *draws, unit string) schema.QueueSize {
+	if unit == "bytes" {
+		return schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(1, 5000))}
+	}
+	return schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(1, 8))}
 }
 
 // nodeEntry returns a node's entry in [[node]], which it adds if necessary.

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -10,14 +11,20 @@ import (
 
 // topology generates the graph. Half of the scenarios have more than 20 nodes: bugs in small graphs
 // are easier to understand, but many appear only in larger ones.
-func (w *swarm) topology(radios bool) {
+func (w *swarm) topology() {
 	size := w.drawsFor("nodes")
-	n := pick(size, size.between(2, 20), size.between(21, MaxNodes))
-	d := w.drawsFor("topology")
-	kind := d.word(words("topology.kind"))
-	if w.on("field", 8) || radios && w.on("radio/field", 40) { // it has more keys than the other kinds
-		kind = "field"
+	n := size.between(2, 20)
+	if w.has("mesh.signatures=ed25519") {
+		n = size.between(2, 10)
+	} else if size.chance(60) {
+		n = size.between(21, MaxNodes)
 	}
+	w.shape(cmp.Or(w.wordOf("topology.kind"), w.wordOf("topology.kind/static")), n)
+}
+
+// shape generates a topology of the given kind with about n nodes.
+func (w *swarm) shape(kind string, n int) {
+	d := w.drawsFor("topology")
 	w.graph = w.connected(n)
 	if draw := topologies[kind]; draw != nil {
 		w.s.Topology.Kind = draw(w, d, int64(n))

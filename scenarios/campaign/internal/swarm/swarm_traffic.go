@@ -16,8 +16,8 @@ const maxAdverts = 5000
 // the announcement interval.
 func (w *swarm) routing() {
 	r, d, n := &w.s.Routing, w.drawsFor("routing"), len(w.mesh.Nodes)
-	r.Strategy = d.word(wiredStrategies())
-	r.MaxHops = int64(pick(d, d.between(1, 8), max(1, n-1), 255))
+	r.Strategy = w.wordOf("routing.strategy")
+	r.MaxHops = int64(bySize(w, pick(d, d.between(1, 8), max(1, n-1), 255), pick(d, 8, 8, d.between(1, 8))))
 	if r.Strategy == "static" {
 		r.File = "routes.csv"
 		w.s.Embed(r.File, []byte(w.routes()))
@@ -25,27 +25,32 @@ func (w *swarm) routing() {
 	if r.Strategy == "adaptive" && w.on("ack_timeout", 70) {
 		r.AckTimeout = w.drawsFor("ack_timeout").duration(max(w.s.Duration/200, time.Millisecond), w.s.Duration/2)
 	}
-	if w.on("registry", 25) {
-		w.s.Registry.Start = w.drawsFor("registry").word(words("registry.start"))
-	}
-	if w.on("announce", 15) {
-		w.s.Registry.Announce = w.drawsFor("announce").duration(w.s.Duration/8, w.s.Duration)
-	}
-	if w.on("expire", 10) {
-		w.s.Registry.Expire = w.drawsFor("expire").duration(w.s.Duration/8, 2*w.s.Duration)
-	}
-	if w.on("seen_max", 30) {
-		r.SeenMax = int64(w.drawsFor("seen_max").between(1, 32))
-	}
+	w.s.Registry.Start = w.wordOf("registry.start")
+	longest := bySize(w, w.s.Duration, w.s.Duration/3)
+	w.factor("registry.announce_interval", func(d *draws) { w.s.Registry.Announce = d.duration(longest/8, longest) })
+	w.factor("registry.expire", func(d *draws) { w.s.Registry.Expire = d.duration(longest/8, 2*longest) })
 	if w.on("fanout", 25) {
 		r.Fanout = int64(w.drawsFor("fanout").between(1, 5))
 	}
-	if w.on("hello_interval", 80) {
-		d := w.drawsFor("hello_interval")
+	if d := w.drawsFor("hello_interval"); !w.has("large") {
+		r.Hello = d.duration(50*time.Millisecond, 300*time.Millisecond)
+		r.Advertise = r.Hello * time.Duration(d.between(1, 5))
+	} else if w.on("hello_interval", 80) {
 		r.Hello = d.duration(w.s.Duration/40, w.s.Duration/8)
 		flooded := time.Duration(n * len(w.mesh.Links))
 		r.Advertise = max(r.Hello*time.Duration(d.between(1, 6)), w.s.Duration*flooded/maxAdverts)
 	}
+}
+
+// seenMax may make nodes forget messages early. A forgotten message is flooded again as far as the
+// hop limit allows, so floods get a low one.
+func (w *swarm) seenMax() {
+	w.factor("routing.seen_max", func(d *draws) {
+		r := &w.s.Routing
+		if r.SeenMax = int64(pick(d, d.between(1, 4), d.between(1, 32))); w.floods() {
+			r.MaxHops = min(r.MaxHops, bySize[int64](w, 2, 3))
+		}
+	})
 }
 
 // routes returns a table of next hops with the fewest hops to each destination, by a
@@ -92,7 +97,7 @@ func (w *swarm) traffic() {
 		if e.chance(25) {
 			t.Kind = schema.Messages{Type: pick(e, "REPORT", "ROUTE_HELLO", "LIP_FETCH")} // includes protocol types, which nodes without that protocol refuse
 		} else if e.chance(30) && t.To.How != schema.ToAll { // otherwise every node would answer
-			t.Kind = schema.Requests{Type: pick(e, "REQUEST", "ASK"), ReplySize: int64(pick(e, 0, 200, e.between(0, 3000)))}
+			t.Kind = schema.Requests{Type: pick(e, "REQUEST", "ASK"), ReplySize: int64(pick(e, 0, 200, e.between(0, 3000), e.between(0, 3000)))}
 		}
 		if t.File == "" && t.To.How != schema.ToAll && e.chance(20) {
 			t.Kind = schema.Handshakes{}
@@ -102,31 +107,37 @@ func (w *swarm) traffic() {
 		}
 		w.s.Traffic = append(w.s.Traffic, t)
 	}
-	if w.on("reflections", 20) {
-		e := w.drawsFor("reflections")
-		t := schema.Traffic{Name: "thoughts", Kind: schema.Reflections{}, To: schema.Target{How: schema.ToAll}}
+	for _, t := range w.optionalTraffic() {
+		e := w.drawsFor("traffic/" + t.Name)
 		t.From = schema.NodeSet{IDs: w.someNodes(e, 5)}
-		w.pace(e, &t, maxCopies/2)
+		w.pace(e, &t, maxCopies/4)
 		w.s.Traffic = append(w.s.Traffic, t)
 	}
 }
 
-// memory generates the shared-memory settings.
+// optionalTraffic returns an unfinished entry for each kind of traffic whose factor is on.
+func (w *swarm) optionalTraffic() []schema.Traffic {
+	all := []schema.Traffic{
+		{Name: "requests", Kind: schema.Requests{Type: "ASK"}},
+		{Name: "handshakes", Kind: schema.Handshakes{}},
+		{Name: "reflections", Kind: schema.Reflections{}, To: schema.Target{How: schema.ToAll}},
+	}
+	return slices.DeleteFunc(all, func(t schema.Traffic) bool { return !w.has("traffic.kind=" + t.Name) })
+}
+
+// memory generates the shared-memory settings. Large meshes synchronise rarely.
 func (w *swarm) memory() {
-	if !w.on("memory", 25) {
-		return
+	m := schema.Memory{}
+	w.factor("memory.sync_interval", func(d *draws) {
+		m.Sync = bySize(w, d.duration(w.s.Duration/6, w.s.Duration), d.duration(100*time.Millisecond, time.Second))
+		if d.chance(bySize(w, 60, 90)) {
+			m.ChunkSize = int64(d.between(1, bySize(w, 8, 4)))
+		}
+	})
+	w.factor("memory.limit", func(d *draws) { m.Limit = int64(pick(d, 3, 8, d.between(1, 20))) })
+	if m != (schema.Memory{}) || w.on("memory", 10) {
+		w.s.Memory = &m
 	}
-	d, m := w.drawsFor("memory"), &schema.Memory{}
-	if d.chance(70) { // infrequent enough for large meshes
-		m.Sync = d.duration(w.s.Duration/6, w.s.Duration)
-	}
-	if d.chance(50) {
-		m.ChunkSize = int64(d.between(1, 8))
-	}
-	if d.chance(40) {
-		m.Limit = int64(d.between(1, 20))
-	}
-	w.s.Memory = m
 }
 
 // floods reports whether any message is sent to all neighbours.

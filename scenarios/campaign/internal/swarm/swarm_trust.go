@@ -33,15 +33,15 @@ func (w *swarm) someOfCircle(d *draws, most int) (ids []string) {
 
 // knowledge generates facts, the statements and claims about them, and the trust settings.
 func (w *swarm) knowledge() {
-	if !w.on("knowledge", 50) {
+	if !w.has("knowledge") {
 		return
 	}
-	w.s.Duration += time.Second // trust takes a few round trips
+	w.s.Duration += bySize(w, time.Second, 0) // trust takes a few round trips
 	w.facts()
-	if w.on("facts", 85) {
+	if w.has("traffic.kind=facts") {
 		w.statements(w.drawsFor("facts"), schema.Facts{Domain: w.domain(w.drawsFor("facts/domain"))})
 	}
-	if w.on("claims", 60) {
+	if w.has("traffic.kind=claims") {
 		d := w.drawsFor("claims")
 		w.statements(d, schema.Claims{Domain: w.domain(d), Source: w.sourceToCite(d)})
 	}
@@ -137,40 +137,35 @@ func (w *swarm) statements(d *draws, kind schema.TrafficKind) {
 	case how == 2 && len(ids) > 2:
 		t.From.IDs = ids[:2] // two nodes send the same statements to all others
 	}
-	t.Interval = max(time.Millisecond, w.s.Duration/2/time.Duration(t.Count))
+	t.Interval = max(time.Millisecond, bySize(w, w.s.Duration/2, pick(d, w.s.Duration/10, w.s.Duration/2, w.s.Duration*3/4))/time.Duration(t.Count))
 	w.s.Traffic = append(w.s.Traffic, t)
 }
 
+// trustRules generates the settings for claims, warnings, introductions and decay.
 func (w *swarm) trustRules() {
-	if !w.on("judgement", 75) {
-		return
+	t := &w.s.Trust
+	t.Verify, t.Warnings, t.Introductions = w.wordOf("trust.verify"), w.wordOf("trust.warnings"), w.wordOf("trust.introductions")
+	if d := w.drawsFor("judgement"); w.on("judgement", 80) {
+		t.Quorum, t.Warners = int64(d.between(1, 3)), int64(d.between(1, 3))
+		t.VerifyTimeout = d.duration(20*time.Millisecond, w.s.Duration/bySize[time.Duration](w, 2, 4))
+		t.Settle = d.duration(time.Millisecond, pick(d, w.s.Duration/4, w.s.Duration))
+		if d.chance(50) {
+			t.IntroductionHops = int64(d.between(2, 4))
+		}
 	}
-	d, t := w.drawsFor("judgement"), &w.s.Trust
-	t.Verify, t.Quorum, t.Warners = d.word(words("trust.verify")), int64(d.between(1, 3)), int64(d.between(1, 3))
-	t.Warnings = d.word(words("trust.warnings"))
-	t.VerifyTimeout = d.duration(20*time.Millisecond, w.s.Duration/2)
-	t.Settle = d.duration(time.Millisecond, w.s.Duration)
-	if d.chance(25) {
-		t.Decay = d.duration(w.s.Duration/8, w.s.Duration)
-	}
-	t.Introductions = d.word(words("trust.introductions"))
-	if d.chance(50) {
-		t.IntroductionHops = int64(d.between(2, 4))
-	}
-	if d.chance(50) {
-		t.IntroductionExpire = d.duration(w.s.Duration/50, w.s.Duration)
-	}
-	if d = w.drawsFor("introductions_max"); d.chance(40) {
-		t.IntroductionsMax = int64(d.between(1, 3))
-	}
-	if d = w.drawsFor("claims_max"); d.chance(60) {
-		t.ClaimsMax, t.ClaimsOverflow = int64(d.between(1, 3)), d.word(words("trust.claims_overflow"))
-	}
+	w.factor("trust.decay", func(d *draws) { t.Decay = d.duration(w.s.Duration/8, pick(d, w.s.Duration/3, w.s.Duration)) })
+	w.factor("trust.introduction_expire", func(d *draws) {
+		t.IntroductionExpire = d.duration(w.s.Duration/50, pick(d, w.s.Duration/4, w.s.Duration))
+	})
+	w.factor("trust.introductions_max", func(d *draws) { t.IntroductionsMax = int64(d.between(1, 3)) })
+	w.factor("trust.claims_overflow", func(d *draws) {
+		t.ClaimsMax, t.ClaimsOverflow = int64(d.between(1, 3)), w.wordOf("trust.claims_overflow")
+	})
 }
 
 // anchors generates the trust anchors, either the same for all nodes or different for some.
 func (w *swarm) anchors() {
-	if w.on("anchors", 35) {
+	if w.has("trust.anchors") {
 		w.s.Trust.Anchors = w.someOfCircle(w.drawsFor("anchors"), 3)
 	}
 	if w.on("default anchors", 20) {

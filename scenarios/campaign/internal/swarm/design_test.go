@@ -1,0 +1,99 @@
+package swarm
+
+import (
+	"math/big"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/testsize"
+	"meshsim/scenarios"
+	"meshsim/sim"
+)
+
+// window returns the scenarios of a default campaign.
+func window(first sim.Seed) (all []*scenarios.Scenario) {
+	for seed := first; seed < first+period; seed++ {
+		all = append(all, DraftLarge(seed).FilledIn())
+		for i := range CloseUps {
+			all = append(all, DraftCloseUp(seed, i).FilledIn())
+		}
+	}
+	return all
+}
+
+// inEffect returns the features of a scenario. It omits the default words of protocols that are
+// off, and adds the names of two tables.
+func inEffect(s *scenarios.Scenario) []string {
+	knowledge := len(s.Knowledge.Facts) > 0
+	idle := map[string]bool{
+		"session.": !s.Session.Enabled, "store.drop": s.Store == nil || s.Store.Size.Max == 0, "trust.claims_overflow": s.Trust.ClaimsMax > 3,
+		"trust.verify": !knowledge, "trust.warnings": !knowledge,
+	}
+	all := slices.DeleteFunc(s.Features(), func(f string) bool {
+		for prefix, is := range idle {
+			if is && strings.HasPrefix(f, prefix) {
+				return true
+			}
+		}
+		return false
+	})
+	if s.Radio != nil {
+		all = append(all, "radio")
+	}
+	if knowledge {
+		all = append(all, "knowledge")
+	}
+	return all
+}
+
+// pairCount counts pairs with no, one and two words.
+type pairCount struct{ feasible, covered [3]int }
+
+// countPairs looks for each feasible pair of paired values in the scenarios.
+func countPairs(all []*scenarios.Scenario) (n pairCount, missing [][2]string) {
+	has := map[string]*big.Int{} // the set of scenarios with a feature
+	for i, s := range all {
+		for _, f := range inEffect(s) {
+			if has[f] == nil {
+				has[f] = new(big.Int)
+			}
+			has[f].SetBit(has[f], i, 1)
+		}
+	}
+	d := theDesign()
+	values := slices.DeleteFunc(slices.Concat(d.values...), func(v value) bool { return d.factors[v.factor].detail })
+	name := func(v value) (string, int) {
+		if f := d.factors[v.factor]; f.words != nil {
+			return keyOf(f.name) + "=" + f.words[v.levels.word()], 1
+		}
+		return d.factors[v.factor].name, 0
+	}
+	for i, v := range values {
+		for _, w := range values[:i] {
+			if merged(slices.Concat(v.pins, w.pins)) == nil {
+				continue
+			}
+			a, aIsWord := name(v)
+			b, bIsWord := name(w)
+			n.feasible[aIsWord+bIsWord]++
+			if has[a] != nil && has[b] != nil && new(big.Int).And(has[a], has[b]).Sign() != 0 {
+				n.covered[aIsWord+bIsWord]++
+			} else if aIsWord+bIsWord < 2 || !strings.Contains(a+b, "radio.preset=") { // a preset has too few scenarios for all words
+				missing = append(missing, [2]string{a, b})
+			}
+		}
+	}
+	return n, missing
+}
+
+func TestDefaultCampaignCoversAllPairs(t *testing.T) {
+	t.Parallel()
+	for _, first := range testsize.Pick([]sim.Seed{1}, []sim.Seed{1, 137, 5050, 123_456_789, sim.MaxSeed - period}) {
+		n, missing := countPairs(window(first))
+		t.Logf("from seed %d: %v of %v pairs with no, one and two words", first, n.covered, n.feasible)
+		assert.Empty(t, missing, "from seed %d", first)
+	}
+}

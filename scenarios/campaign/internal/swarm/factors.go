@@ -1,0 +1,184 @@
+package swarm
+
+import (
+	"slices"
+
+	"meshsim/scenarios/campaign/internal/traits"
+)
+
+// factor is an optional feature whose presence the covering design decides. It is either on or off,
+// or it is a key that is off or has one of several words.
+type factor struct {
+	// name is the feature or key as scenarios.Features spells it. A suffix after "/" tells factors
+	// of the same key apart.
+	name         string
+	words        []string
+	large, small int // percentage of large scenarios and close-ups in which it is on, unless pinned
+	needs        []condition
+
+	// A detail is pinned in a few large scenarios, but not paired with other factors.
+	detail bool
+}
+
+// condition restricts an earlier factor to some words, or without words to being on.
+type condition struct {
+	factor  string
+	words   []string
+	negated bool
+}
+
+func with(factor string, words ...string) condition    { return condition{factor, words, false} }
+func without(factor string, words ...string) condition { return condition{factor, words, true} }
+
+func feature(name string, large, small int, needs ...condition) factor {
+	return factor{name: name, large: large, small: small, needs: needs}
+}
+
+// key returns a factor with all words of a key.
+func key(name string, large, small int, needs ...condition) factor {
+	return feature(name, large, small, needs...).of(words(keyOf(name))...)
+}
+
+func (f factor) of(words ...string) factor { f.words = words; return f }
+
+func (f factor) except(words ...string) factor {
+	return f.of(slices.DeleteFunc(slices.Clone(f.words), func(w string) bool { return slices.Contains(words, w) })...)
+}
+
+// first moves a word to the front, where its pairs take precedence.
+func (f factor) first(word string) factor {
+	return f.of(append([]string{word}, f.except(word).words...)...)
+}
+
+func detail(f factor) factor { f.detail = true; return f }
+
+// wordNeeds holds the conditions of single words.
+var wordNeeds = map[string][]condition{"routing.strategy=managed_flood": {with("radio")}}
+
+// favourites are words that are more likely than the others of their key, in large scenarios and in
+// close-ups. The close-ups' strategies have the most state.
+var favourites = map[string][2][]string{
+	"routing.strategy": {{"managed_flood"}, {"shortest_path", "flood", "link_state", "distance_vector", "adaptive", "managed_flood"}},
+	"topology.kind":    {{"field"}, {"field"}},
+	"latency":          {nil, {"uniform"}},
+}
+
+// factors lists the factors, each after those that it needs. Two features are never paired if
+// their conditions contradict each other.
+func factors() []factor {
+	return slices.Concat(networkFactors(), protocolFactors(), trustFactors(), faultFactors())
+}
+
+func networkFactors() []factor {
+	large, radio, field := with("large"), with("radio"), with("topology.kind", "field")
+	return []factor{
+		detail(feature("large", 100, 0)),
+		feature("radio", 0, 0), // see newDesign
+		key("routing.strategy", 100, 100).first("managed_flood"), // which then gets every preset
+		key("ties", 50, 50),
+
+		key("topology.kind", 20, 4).of("field", "contacts"),
+		detail(key("topology.kind/static", 100, 0, large, without("topology.kind")).except("field", "contacts")),
+		feature("mobility.kind=file", 50, 50, field),
+		feature("mobility.kind=random_waypoint", 70, 70, field),
+
+		feature("link.geo", 2, 0, without("topology.kind", "field")),
+		key("latency", 70, 40, without("link.geo")).except("constant"),
+		feature("link.loss", 35, 35),
+		feature("link.burst_loss", 20, 0),
+		feature("link.duplicate", 25, 8),
+		feature("link.reorder", 25, 3),
+		feature("link.corrupt", 20, 0),
+		feature("link.mtu", 20, 0),
+		feature("link.header", 25, 3),
+		feature("link.fifo", 25, 3),
+		feature("link.zero_latency", 15, 0),
+		feature("link.bandwidth", 40, 10),
+		key("link.queue", 45, 60, with("link.bandwidth")).except("unlimited"),
+		feature("node_defaults.uplink", 15, 0),
+		feature("node_defaults.downlink", 15, 0),
+		key("link.queue_policy", 45, 50, with("link.bandwidth"), without("node_defaults.uplink")).except("drop_tail"),
+		feature("node_defaults.start=uniform", 10, 2),
+		feature("node_defaults.clock_drift_ppm", 12, 0),
+
+		key("radio.access", 75, 75, radio),
+		feature("radio.duty_cycle", 20, 15, radio),
+		feature("radio.retries", 40, 40, radio),
+		feature("radio.queue", 30, 30, radio),
+		key("radio.preset", 0, 0, radio, large),
+		detail(feature("radio.bitrate", 60, 100, radio, without("radio.preset", loRaPresets()...))),
+		detail(feature("radio.preamble", 75, 75, with("radio.bitrate"))),
+		detail(feature("radio.lora.sf", 20, 0, radio, without("radio.bitrate"), without("radio.preset", "ieee802154"))),
+	}
+}
+
+func loRaPresets() []string { return key("radio.preset", 0, 0).except("ieee802154").words }
+
+func protocolFactors() []factor {
+	stores, session := with("routing.strategy", storeStrategies()...), with("session.enabled")
+	return []factor{
+		key("registry.start", 15, 8).except("all"),
+		feature("registry.announce_interval", 10, 15),
+		feature("registry.expire", 8, 8),
+		feature("routing.seen_max", 3, 6),
+		feature("routing.rate_limit", 8, 8),
+		feature("mesh.signatures=ed25519", 0, 0, with("large")), // costs 80 µs per hop
+		feature("trust.on_replay=malicious", 20, 45),
+
+		key("store.size", 55, 55, stores).except("unlimited"),
+		key("store.drop", 100, 100, with("store.size")),
+		feature("store.lifetime", 40, 40, stores),
+
+		feature("session.enabled", 30, 40, without("routing.strategy", storeStrategies()...)),
+		key("session.overflow", 70, 70, session),
+		key("session.congestion", 60, 70, session),
+		key("session.on_reconnect", 100, 100, session),
+		feature("session.window", 45, 45, session),
+		feature("session.mtu", 30, 30, session),
+		feature("session.read_interval", 35, 35, session),
+		feature("action.kind=disconnect", 50, 25, session),
+
+		feature("traffic.kind=requests", 0, 40),
+		feature("traffic.kind=handshakes", 0, 35),
+		feature("traffic.kind=reflections", 20, 35),
+		feature("memory.sync_interval", 60, 70, with("traffic.kind=reflections")),
+		feature("memory.limit", 35, 45, with("traffic.kind=reflections")),
+		feature("action.kind=set_presence", 30, 8),
+		feature("action.kind=block", 10, 10),
+	}
+}
+
+func trustFactors() []factor {
+	knowledge, deception := with("knowledge"), "adversary.behaviour/deception"
+	return []factor{
+		feature("knowledge", 25, 40),
+		feature("traffic.kind=facts", 85, 95, knowledge),
+		feature("traffic.kind=claims", 55, 55, knowledge),
+		key("trust.verify", 75, 75, knowledge),
+		key("trust.warnings", 75, 75, knowledge),
+		key("trust.introductions", 50, 55, knowledge).except("none"),
+		key("trust.claims_overflow", 55, 55, with("traffic.kind=claims")),
+		feature("trust.introduction_expire", 35, 35, knowledge),
+		feature("trust.introductions_max", 25, 30, knowledge),
+		feature("trust.decay", 15, 15, knowledge),
+		feature("trust.strikes", 30, 30, knowledge),
+		feature("trust.strike_expire", 35, 35, with("trust.strikes")),
+		feature("trust.min_age", 20, 20, knowledge),
+		feature("trust.anchors", 30, 30, knowledge),
+
+		key("adversary.behaviour", 20, 2).except(traits.Deceptions...),
+		key(deception, 30, 20, knowledge).of(traits.Deceptions...),
+		feature("adversary.rejoin_after", 8, 2, without("topology.kind"), without(deception, "sybil")),
+		detail(key("adversary.nodes", 50, 0, with("adversary.behaviour"), without(deception), without("adversary.rejoin_after")).except("nodes")),
+	}
+}
+
+// faultFactors has a factor for each kind of fault. Close-ups have few pauses and skewed clocks,
+// which exempt a node from the rules about timing.
+func faultFactors() (all []factor) {
+	inCloseUps := map[string]int{"crash": 65, "partition": 20, "isolate": 20, "link_down": 25}
+	for _, kind := range words("fault.kind") {
+		all = append(all, feature("fault.kind="+kind, 18, inCloseUps[kind]))
+	}
+	return append(all, key("fault.crash.lose", 100, 100, with("fault.kind=crash")))
+}
