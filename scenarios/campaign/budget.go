@@ -5,6 +5,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
 )
 
@@ -15,10 +16,10 @@ import (
 const (
 	// enoughEvents is after how many events the run of a large scenario is cut off. The oracles
 	// that need no further run judge it up to there.
-	enoughEvents = 20_000
+	enoughEvents = 40_000
 	// usualEvents is up to how many events a run gets its full share of further runs. One with
 	// twice as many gets half.
-	usualEvents = 5_000
+	usualEvents = 10_000
 )
 
 // unlimited reports whether a seed is spared all limits, so that long runs get examined too.
@@ -40,7 +41,7 @@ func largeOracles(seed sim.Seed) []Oracle {
 	if unlimited(seed) {
 		return drawnOracles()
 	}
-	inTurn := [...]string{"written_out", "light_cone", "same_seed", "light_cone"}[seed%4]
+	inTurn := [...]string{"written_out", "light_cone", "same_seed", "light_cone"}[(seed+seed/swarm.Period)%4] // a row of the design takes all turns
 	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats && o.Name != inTurn })
 	return runsIf(all, func(c *Case, o Oracle) bool {
 		cost := uint64(max(len(c.Events), usualEvents))
@@ -51,15 +52,12 @@ func largeOracles(seed sim.Seed) []Oracle {
 	})
 }
 
-// closeUpOracles returns the oracles for a close-up, of which one in turn gets a further run. So
-// does healed where nodes learn their routes: it is cheap here, and nothing else sees that they
-// fail to.
+// closeUpOracles returns the oracles for the i-th small run of a seed. Their derived runs are cheap
+// here, and show whether the protocols recover from faults. Only the expensive ones take turns.
 func closeUpOracles(of sim.Seed, i int) []Oracle {
 	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
-	further := slices.DeleteFunc(slices.Clone(all), func(o Oracle) bool { return !oracle.CostOf(o).Derives })
-	inTurn := further[(uint64(of)+uint64(i))%uint64(len(further))].Name
-	return runsIf(all, func(c *Case, o Oracle) bool {
-		return o.Name == inTurn || o.Name == "healed" && c.Scenario.Routing.Learns()
+	return runsIf(all, func(_ *Case, o Oracle) bool {
+		return !oracle.CostOf(o).Expensive || sim.Below(of.Stream("swarm/budget/"+o.Name).Draw(sim.Key{N: uint64(i) + 1}, 0), 2) == 0
 	})
 }
 

@@ -10,12 +10,13 @@ import (
 )
 
 // The design is a covering array of strength two, built greedily with unassigned cells as in IPOG
-// (Lei, Kacker, Kuhn, Okun, Lawrence, ECBS 2007). It has a row for each scenario of period
+// (Lei, Kacker, Kuhn, Okun, Lawrence, ECBS 2007). It has a row for each scenario of Period
 // consecutive seeds. A row pins only the few factors that it needs for its pairs. The seed decides
 // the others, so that longer campaigns keep reaching new combinations of three and more features.
 
 const (
-	period = 100 // the default number of seeds in a campaign
+	// Period is the number of seeds after which the design repeats: the default length of a campaign.
+	Period = 100
 
 	// minLarge is the minimum number of large scenarios in a period that have a given feature or word.
 	minLarge = 3
@@ -68,7 +69,7 @@ func newDesign() *design {
 		}
 		free = append(free, d.all(i))
 	}
-	for i := range period * (1 + CloseUps) {
+	for i := range Period * (1 + CloseUps) {
 		r, seed, large := row{cells: slices.Clone(free)}, i/(1+CloseUps), i%(1+CloseUps) == 0
 		radio := (i-seed)*closeUpRadios%100 < closeUpRadios
 		if large {
@@ -241,7 +242,7 @@ type choices []levels
 // choose completes a row at random. column is 0 for the large scenario of the campaign seed of, and
 // i+1 for its close-up i.
 func (d *design) choose(g generator, of sim.Seed, column int) choices {
-	cells := d.rows[int(of%period)*(1+CloseUps)+column].cells
+	cells := d.rows[int(of%Period)*(1+CloseUps)+column].cells
 	chosen := make(choices, len(cells))
 	for i, f := range d.factors {
 		var possible levels

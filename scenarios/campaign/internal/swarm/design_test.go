@@ -15,7 +15,7 @@ import (
 
 // window returns the scenarios of a default campaign.
 func window(first sim.Seed) (all []*scenarios.Scenario) {
-	for seed := first; seed < first+period; seed++ {
+	for seed := first; seed < first+Period; seed++ {
 		all = append(all, DraftLarge(seed).FilledIn())
 		for i := range CloseUps {
 			all = append(all, DraftCloseUp(seed, i).FilledIn())
@@ -91,7 +91,7 @@ func countPairs(all []*scenarios.Scenario) (n pairCount, missing [][2]string) {
 
 func TestDefaultCampaignCoversAllPairs(t *testing.T) {
 	t.Parallel()
-	for _, first := range testsize.Pick([]sim.Seed{1}, []sim.Seed{1, 137, 5050, 123_456_789, sim.MaxSeed - period}) {
+	for _, first := range testsize.Pick([]sim.Seed{1}, []sim.Seed{1, 137, 5050, 123_456_789, sim.MaxSeed - Period}) {
 		n, missing := countPairs(window(first))
 		t.Logf("from seed %d: %v of %v pairs with no, one and two words", first, n.covered, n.feasible)
 		assert.Empty(t, missing, "from seed %d", first)

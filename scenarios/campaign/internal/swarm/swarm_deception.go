@@ -52,7 +52,7 @@ func (w *swarm) deception(d *draws, a *schema.Adversary, kind string) schema.Adv
 	}
 	a.Nodes.IDs = a.Nodes.IDs[:1]
 	w.s.Duration += time.Second // it makes its statements once a second
-	return schema.SybilAttack{Count: int64(d.between(1, 2))}
+	return schema.SybilAttack{Count: int64(d.between(1, max(1, 2-len(w.s.Adversaries))))}
 }
 
 // slanderTargets picks the nodes that an adversary warns others about.
