@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testsize"
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -35,12 +37,16 @@ func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
 
 func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	t.Parallel()
-	const long = 6 // has twice enoughEvents
-	campaign, s := &Campaign{}, Draw(long)
+	long := func() *scenarios.Scenario { // has more than twice enoughEvents
+		s := &scenarios.Scenario{Seed: 1, Duration: 10 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 4}}}
+		s.Traffic = []schema.Traffic{{Interval: 2 * time.Millisecond}}
+		return must(scenarios.LoadBytes(s.TOML(), "long.toml"))
+	}
+	campaign, s := &Campaign{}, long()
 	ran, found, _ := campaign.examineLarge(s)
 	require.Empty(t, found.Signature)
 	assert.True(t, ran.Result.Interrupted)
-	assert.Equal(t, Draw(long).Duration, s.Duration)
+	assert.Equal(t, long().Duration, s.Duration)
 
 	// The run notices that it was cut off a little later. What fails until then counts too.
 	s.Expects = []schema.Expect{{Name: "early", Always: fmt.Sprintf("links.transmissions < %d", ran.Result.Metrics.Links.Transmissions-100)}}
@@ -48,7 +54,7 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	assert.Equal(t, Signature("expectation early"), found.Signature)
 	assert.False(t, ran.Result.Interrupted)
 
-	ran, _, _ = (&Campaign{Oracles: []Oracle{{Name: "order", Check: func(*Case) string { return "" }}}}).examineLarge(Draw(long))
+	ran, _, _ = (&Campaign{Oracles: []Oracle{{Name: "order", Check: func(*Case) string { return "" }}}}).examineLarge(long())
 	assert.False(t, ran.Result.Interrupted, "oracles of the user's own see whole runs")
 	assert.NotEmpty(t, ran.Result.ScenarioSHA256, "and whole results, whatever their names")
 }

@@ -2,18 +2,24 @@ package oracle
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 // Latencies become even without a change of the links, also if they come from a file and the mesh
 // has Sybil identities.
 func TestEvenLatencies(t *testing.T) {
-	s := swarm.Draw(2512000054)
-	require.IsType(t, schema.LinkFile{}, s.Topology.Kind)
+	s := &scenarios.Scenario{
+		Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: "mesh.json"}},
+		Knowledge:   schema.Knowledge{Facts: []schema.Fact{{ID: "f", KnownBy: schema.NodeList{"*"}}}},
+		Adversaries: []schema.Adversary{{Nodes: schema.NodeSet{IDs: []string{"b"}}, Behaviour: schema.SybilAttack{Count: 2}}},
+	}
+	s.Embed("mesh.json", []byte(`{"nodes":[{"id":"a"},{"id":"b"}],"links":[{"a":"a","b":"b","latency_us":1500}]}`))
+	s = must(scenarios.LoadBytes(s.TOML(), "sybils.toml"))
 	before := &Case{Mesh: must(s.Mesh())}
 	require.True(t, before.hasSybils())
 	setLatencies(s, evenLatency)

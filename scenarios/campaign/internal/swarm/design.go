@@ -229,8 +229,10 @@ func (d *design) cost(i int, pins []pin) (cost int, fits bool) {
 		}
 		lost := cell &^ p.levels
 		cost += 4 * bits.OnesCount32(uint32(lost))
-		if lost&off != 0 {
-			cost += (100 - d.factors[p.factor].small) / 3
+		if f := &d.factors[p.factor]; lost&off != 0 && f.large+f.small == 0 {
+			cost += 100
+		} else if lost&off != 0 {
+			cost += (100 - f.small) / 3
 		}
 	}
 	return cost + r.pinned, true

@@ -19,6 +19,9 @@ func (w *swarm) topology() {
 	} else if size.chance(60) {
 		n = size.between(21, MaxNodes)
 	}
+	if w.has("adversary.rejoin_after") {
+		n = min(n, MaxNodes-12) // each new identity is a node
+	}
 	w.shape(cmp.Or(w.wordOf("topology.kind"), w.wordOf("topology.kind/static")), n)
 }
 

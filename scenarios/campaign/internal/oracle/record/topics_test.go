@@ -19,7 +19,7 @@ import (
 func TestRulesMissNoEvent(t *testing.T) {
 	t.Parallel()
 	objections := 0
-	for seed := range sim.Seed(12) {
+	for seed := range sim.Seed(16) {
 		s := swarm.CloseUp(seed, 0)
 		m, err := s.Mesh()
 		require.NoError(t, err)
