@@ -73,7 +73,7 @@ func networkFactors() []factor {
 	large, radio, field := with("large"), with("radio"), with("topology.kind", "field")
 	return []factor{
 		detail(feature("large", 100, 0)),
-		feature("radio", 0, 0), // see newDesign
+		feature("radio", 0, 0),                                   // see newDesign
 		key("routing.strategy", 100, 100).first("managed_flood"), // which then gets every preset
 		key("ties", 50, 50),
 
