@@ -27,6 +27,7 @@
 //	link/KEY->KEY/evict       victim of drop_random: (0, eviction number)
 //	radio/KEY/backoff         message; copy is the number of earlier tries or repeats, and the
 //	                          block that of busy senses
+//	radio/KEY/jitter          delay of a radiated relay: message
 //	traffic/NAME/gap          Poisson gaps: (the source's message key, arrival number)
 //	traffic/NAME/to, size     destination, size: message
 //	traffic/NAME/from         random sources: node

@@ -37,6 +37,7 @@ type tape struct {
 	result   *scenarios.Result
 	events   []trace.Event
 	payloads map[trace.EnvelopeID]record.Payload
+	keys     map[trace.EnvelopeID]sim.Key
 	settings []string // see ranWith
 }
 
@@ -135,8 +136,12 @@ func (p *tape) run() {
 	r := record.New(p.scenario, p.mesh)
 	p.result = must(p.simulate(p.scenario, r.Options(scenarios.Options{})))
 	p.events, p.payloads = r.Events, map[trace.EnvelopeID]record.Payload{}
+	p.keys = map[trace.EnvelopeID]sim.Key{}
 	for i := range r.Events {
 		p.payloads[r.Events[i].ID] = *r.PayloadOf(&r.Events[i])
+		if key, known := r.KeyOf(&r.Events[i]); known {
+			p.keys[r.Events[i].ID] = key
+		}
 	}
 }
 
@@ -155,6 +160,9 @@ func (p *tape) record() *record.Run {
 		numbers[e.Seq], e.Seq = uint64(i+1), uint64(i+1)
 		if payload := p.payloads[e.ID]; payload.Text != "" {
 			r.SetPayload(e.ID, payload.Text, payload.BuiltIn)
+		}
+		if key, known := p.keys[e.ID]; known {
+			r.SetKey(e.ID, key)
 		}
 		r.Emit(&e)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -111,7 +112,11 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 	}
 	s, anchors := r.Scenario, r.Scenario.Anchors(r.Mesh)
 	ledger := trace.NewLedger(len(names), int(s.Routing.SeenMax))
-	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors})
+	radios := &trace.RadioConfig{Nodes: slices.Repeat([]bool{true}, len(names)), HalfDuplex: true}
+	if s.Radio != nil && s.Radio.DutyCycle != nil {
+		radios.PerHour = time.Hour / 1e9 * time.Duration(*s.Radio.DutyCycle)
+	}
+	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios})
 	o := &trace.Observers{
 		Ledger: ledger, Metrics: metrics, Effects: trace.NewEffects(), Conservation: trace.NewConservation(ledger, names),
 		HopLimit: trace.NewHopLimitCheck(int(s.Routing.MaxHops), names), NoRevisit: trace.NewNoRevisit(ledger, names),
@@ -122,6 +127,7 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 		trace.NewLoopFree(names), trace.NewTrustTransitions(names, anchors), trace.NewTrustHandshake(names, anchors),
 		trace.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners)), trace.NewBlockedCheck(metrics.Peers(), names),
 		trace.NewClaimCheck(metrics.Peers(), names, int(s.Trust.Quorum)), trace.NewSessionOnce(names), trace.NewChannelOrder(names),
+		trace.NewRadios(metrics, names),
 	} {
 		checkers, sinks = append(checkers, c), append(sinks, c)
 	}

@@ -64,8 +64,8 @@ func TestOraclesSeeDoctoredFerries(t *testing.T) {
 			c.Mesh.Links = c.Mesh.Links[1:]
 			c.Mesh.Contacts = slices.DeleteFunc(slices.Clone(c.Mesh.Contacts), func(k world.Contact) bool { return k.From == 0 })
 		}},
-		{"a contact begins late", tracks, "is down at 1.001s", func(c *Case) { c.Mesh.Contacts[0].Start += second / 500 }},
-		{"a contact ends late", tracks, "is up at 3.001s", func(c *Case) { c.Mesh.Contacts[0].End += second / 500 }},
+		{"a contact begins late", tracks, "is down at 1.001999", func(c *Case) { c.Mesh.Contacts[0].Start += second / 500 }},
+		{"a contact ends late", tracks, "is up at 3.001999", func(c *Case) { c.Mesh.Contacts[0].End += second / 500 }},
 		{"a link comes up early", tracks, "n0 → n1 is up", func(c *Case) { firstAt(t, c, trace.LinkUp, "n0").T -= 10 }},
 		{"a message outruns its carrier", earliest, "before its earliest arrival over the contacts (6s)", func(c *Case) {
 			firstAt(t, c, trace.EnvelopeDelivered, "n2").T = 6*second - 1

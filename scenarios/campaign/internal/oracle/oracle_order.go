@@ -5,17 +5,17 @@ import (
 	"meshsim/trace"
 )
 
-// order checks that packets leave a wire in the order in which they were enqueued, whatever its
-// queue policy.
+// order checks that packets leave a wire in the order in which they were sent, whatever its queue
+// policy and its holds.
 func order(c *Case) string {
 	x := c.index()
-	mayHold := record.ByLink(x, c.outageTable().mayHold)
-	handed := make([]int32, len(x.Links)) // by link: the event that enqueued its last packet
+	last := make([]*record.Brief, len(x.Links)) // by link: its last transmission
 	for i, b := range x.About(record.Kinds(trace.EnvelopeTransmitted)) {
-		if b.Cause < handed[b.Link] && !mayHold[b.Link] && !c.Events[i].ByRadio() {
-			return "a link transmits a packet after one that was enqueued later: " + c.cite(&c.Events[i])
+		if before, e := last[b.Link], &c.Events[i]; before != nil && b.Cause < before.Cause && !e.ByRadio() {
+			return c.report(record.Violation("N7", e, "the link %s → %s transmits a packet after one that was enqueued later", c.name(e.Node), c.name(e.Peer)).
+				Since(&c.Events[before.Seq-1]))
 		}
-		handed[b.Link] = b.Cause
+		last[b.Link] = b
 	}
 	return ""
 }

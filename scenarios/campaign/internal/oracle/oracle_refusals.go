@@ -10,7 +10,7 @@ import (
 // a node that reports a duplicate must have accepted that id before. A radio link
 // reports an outage at the end of a frame, which the oracle air checks.
 func refusals(c *Case) string {
-	x, table := c.index(), c.outageTable()
+	x := c.index()
 	taken := newAcceptances(x)
 	forgot := make([]int32, len(c.Mesh.Nodes)) // by node: the event in which it last lost its state
 	delays := c.adversariesThat("delay")       // they accept a packet long before an event shows it
@@ -23,8 +23,10 @@ func refusals(c *Case) string {
 		case b.Kind != trace.EnvelopeDropped:
 		case b.Reason == trace.Duplicate && taken.last(b) <= forgot[b.Node] && !delays[b.Node]:
 			return "a node drops a packet as a duplicate, but it never accepted the original or should have forgotten it: " + c.cite(e)
-		case (b.Reason == trace.Partition || b.Reason == trace.LinkIsDown) && len(c.Mesh.Contacts) == 0 && !table.links[x.Links[b.Link]].touch(b.T) && !c.record.IsRadio(e.Node, e.Peer):
-			return "a link drops a packet as if it were down or cut, but it is up: " + c.cite(e)
+		case b.Reason == trace.Partition || b.Reason == trace.LinkIsDown:
+			if f := c.checkOutageDrop(e); f != nil {
+				return c.report(f)
+			}
 		}
 	}
 	return ""

@@ -4,13 +4,20 @@ import (
 	"fmt"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/graphmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
-// shape checks that a generated topology has the expected number of links and no self-loops.
+// maxModelled is the most nodes for which the reference model builds an adjacency matrix.
+const maxModelled = 500
+
+// shape checks that a generated topology has the links that its definition implies. For a large one,
+// it checks only their number.
 func shape(c *Case) string {
-	want, known := linksOf(c.Scenario.Topology.Kind)
-	if !known {
+	switch c.Scenario.Topology.Kind.(type) {
+	case nil, schema.OwnLinks, schema.LinkFile, schema.ContactPlan, schema.FieldTopology:
 		return ""
 	}
 	m := c.Mesh
@@ -20,13 +27,39 @@ func shape(c *Case) string {
 	kind := schema.KindName(c.Scenario.Topology.Kind)
 	for _, l := range m.Links {
 		if l.From == l.To {
-			return fmt.Sprintf("the %s topology links %s to itself", kind, m.Nodes[l.From].ID)
+			return c.report(record.Violation("N15", nil, "the %s topology links %s to itself", kind, m.Nodes[l.From].ID))
 		}
 	}
-	if got := int64(len(m.Links) / 2); got != want {
-		return fmt.Sprintf("the %s topology with %d nodes has %d links; expected: %d", kind, len(m.Nodes), got, want)
+	if want, known := linksOf(c.Scenario.Topology.Kind); known && int64(len(m.Links)/2) != want {
+		return c.report(record.Violation("N15", nil, "the %s topology with %d nodes has %d links; expected: %d", kind, len(m.Nodes), len(m.Links)/2, want))
 	}
-	return ""
+	if len(m.Nodes) > maxModelled {
+		return ""
+	}
+	return c.report(compareGraph(c.Scenario, m))
+}
+
+// compareGraph compares the links of a generated topology with the reference model.
+func compareGraph(s *scenarios.Scenario, m *scenarios.Mesh) *record.Finding {
+	var nodes []sim.NodeID
+	var keys []string
+	for {
+		node, ok := m.Lookup(fmt.Sprint("n", len(nodes)))
+		if !ok {
+			break
+		}
+		nodes, keys = append(nodes, node), append(keys, m.Nodes[node].Key)
+	}
+	for a, row := range graphmodel.New(s.Topology.Kind, s.Seed, keys) {
+		for b, linked := range row {
+			if has := m.Link(nodes[a], nodes[b]) != nil; has != linked {
+				verb := map[bool]string{true: "has", false: "lacks"}[has]
+				return record.Violation("N15", nil, "the %s topology %s the link n%d → n%d, contrary to its definition", schema.KindName(s.Topology.Kind), verb, a, b).
+					Because(fmt.Sprintf("it has %d nodes, and the seed is %d", len(nodes), s.Seed))
+			}
+		}
+	}
+	return nil
 }
 
 // keysOf returns the nodes with only the fields that topology generators use.

@@ -4,19 +4,23 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/campaign/internal/oracle/contactmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
-// tracks checks the links of a field against the distances of its nodes: first the computed
-// contacts, then the run's events.
+// tracks checks the links of a field against the distances of its nodes: first their tracks, then
+// the computed contacts, and then the run's events.
 func tracks(c *Case) string {
 	k, isField := c.Scenario.Topology.Kind.(schema.FieldTopology)
 	if !isField || c.Mesh.Tracks == nil {
 		return ""
 	}
-	added := c.addedLinks()
+	if what := contactmodel.CheckTracks(c.record.Scenario, c.Mesh, k.Area); what != "" {
+		return c.report(record.Violation("N16", nil, "%s", what).Given("mobility"))
+	}
+	added, rule := c.addedLinks(), "N17"
 	field := contactmodel.Field{
 		Mesh: c.Mesh, End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed,
 		Range: func(topology.Ends) float64 { return float64(k.Range) },
@@ -26,16 +30,16 @@ func tracks(c *Case) string {
 	}
 	if exempt := field.Exempt; c.Scenario.Radio != nil {
 		levels := airmodel.NewLevels(c.Scenario, c.Mesh)
-		field.Range, field.Slack, added = levels.Range, airmodel.RangeSlack, nil
+		field.Range, field.Slack, added, rule = levels.Range, airmodel.RangeSlack, nil, "U1"
 		field.Exempt = func(l topology.Ends) bool { return exempt(l) || levels.IsFixed(l) }
 	}
 	if what := field.Check(); what != "" {
-		return what
+		return c.report(record.Violation(rule, nil, "%s", what))
 	}
 	for e := range c.events([]trace.Kind{trace.LinkUp, trace.EnvelopeTransmitted}) {
 		if link := (topology.Ends{From: e.Node, To: e.Peer}); !field.Exempt(link) {
 			if what := field.CheckState(link, e.T, true); what != "" {
-				return what + ": " + c.cite(e)
+				return c.report(record.Violation(rule, e, "%s", what))
 			}
 		}
 	}

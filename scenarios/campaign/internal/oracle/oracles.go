@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -55,12 +56,12 @@ func Oracles() []Oracle {
 	return slices.Concat([]Oracle{
 		{"same_seed", "rerunning the resolved, self-contained scenario with the same seed produces the same digest", sameSeed, AnyNodes, Cost{Repeats: true, ComparesDigests: true}},
 		{"written_out", "listing every node and link, or every contact, explicitly does not change the digest", writtenOut, AnyNodes, Cost{Repeats: true, ComparesDigests: true}},
-		{"shape", "a generated topology has the number of links that its definition implies, and no self-loops", shape, AnyNodes, Cost{}},
-		{"tracks", "in a field, a link is up exactly while its nodes are in range", tracks, AnyNodes, Cost{}},
-		{"outages", "no packet crosses a link that is down or cut, nodes that are down or paused do nothing, and packets are handled on arrival", outages, AnyNodes, Cost{}},
+		{"shape", "a generated topology has exactly the links that its definition implies", shape, AnyNodes, Cost{}},
+		{"tracks", "in a field, nodes move as the scenario says, and a link is up exactly while its nodes are in range", tracks, AnyNodes, Cost{}},
+		{"outages", "starts, contacts and faults take effect on time, no packet crosses a link that is down or cut, nodes that are down or paused do nothing, and packets are handled on arrival", outages, AnyNodes, Cost{}},
 		{"refusals", "links report an outage drop only while they are down or cut, and nodes drop a duplicate only after accepting the original", refusals, AnyNodes, Cost{}},
 		{"order", "a wire transmits packets in the order in which they were enqueued", order, AnyNodes, Cost{}},
-		{"wires", "on wires, transmission times, losses and arrival times match an independent reference model", wires, AnyNodes, Cost{}},
+		{"wires", "on wires, each packet is queued, transmitted, dropped and delivered as an independent reference model says", wires, AnyNodes, Cost{}},
 		{"air", "radios send when they may and must, and each frame is received or lost as an independent reference model says", air, AnyNodes, Cost{}},
 		{"light_cone", "removing a message or fault changes only events that it could have caused", lightCone, AnyNodes, Cost{Repeats: true, Expensive: true}},
 	}, ruleOracles(), []Oracle{ // rules come first: they identify the faulty event, while a derived run only shows a wrong final state
@@ -84,8 +85,8 @@ type Case struct {
 	Events   []trace.Event // valid only while an oracle runs
 
 	record           *record.Run
-	resolvedScenario *scenarios.Scenario // set when first needed
-	outages          *outageTable        // set when first needed
+	resolvedScenario *scenarios.Scenario  // set when first needed
+	outages          *faultmodel.Schedule // set when first needed
 	options          Options
 	evidence         evidence
 	compared         *scenarios.Scenario // the last run that an oracle derived from this one

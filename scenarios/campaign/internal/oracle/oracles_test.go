@@ -67,7 +67,7 @@ func ranCase(t *testing.T, text string) *Case {
 // Oracles that read events see each event that can't be.
 func TestOraclesSeeDoctoredEvents(t *testing.T) {
 	t.Parallel()
-	oracle := map[string]func(*Case) string{"outages": outages, "wires": wires, "refusals": refusals, "order": order}
+	oracle := map[string]func(*Case) string{"refusals": refusals}
 	at := func(ms int) clock.Time { return clock.Time(ms) * clock.Time(time.Millisecond) }
 	find := func(c *Case, kind trace.Kind, after clock.Time) *trace.Event {
 		for i := range c.Events {
@@ -82,15 +82,6 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 		by, says string
 		change   func(c *Case)
 	}{
-		"a node that is down sends":        {"outages", "n1 is active while it is down", func(c *Case) { e := find(c, trace.EnvelopeForwarded, 0); e.T = at(300) }},
-		"a node that stands still accepts": {"outages", "n2 is active while it is paused", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T = at(520) }},
-		"a cut link takes a copy":          {"outages", "accepts a packet while it is down or cut", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, 0); e.T = at(620) }},
-		"a copy crosses a link that is down": {"outages", "delivers a packet while", func(c *Case) {
-			find(c, trace.EnvelopeTransmitted, at(701)).Arrive, find(c, trace.EnvelopeDelivered, at(701)).T = at(820), at(820)
-		}},
-		"a copy is early":             {"outages", "is handled before", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T-- }},
-		"a copy is late":              {"outages", "is handled late", func(c *Case) { e := find(c, trace.EnvelopeDelivered, 0); e.T++ }},
-		"a link cuts without a fault": {"refusals", "as if it were down or cut", func(c *Case) { find(c, trace.EnvelopeDropped, at(600)).T = at(700) }},
 		"a node refuses what it does not know": {"refusals", "as a duplicate", func(c *Case) {
 			e := find(c, trace.EnvelopeDelivered, 0)
 			e.Kind, e.Reason, e.Layer = trace.EnvelopeDropped, trace.Duplicate, trace.Node
@@ -99,17 +90,6 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 			e := *find(c, trace.EnvelopeForwarded, 0)
 			e.Kind, e.Reason, e.Layer = trace.EnvelopeDropped, trace.Duplicate, trace.Node
 			find(c, trace.NodeUp, at(1)).Lose = trace.LoseState
-			c.Events = append(c.Events, e)
-		}},
-		"a copy leaves before an earlier one": {"order", "was enqueued later", func(c *Case) {
-			first := find(c, trace.EnvelopeTransmitted, 0)
-			find(c, trace.EnvelopeTransmitted, at(90)).Cause = first.Cause - 1
-		}},
-		"a transmitter begins early": {"wires", "starts transmitting", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, at(701)); e.Start -= 5 }},
-		"a wire is slow":             {"wires", "arrives at", func(c *Case) { e := find(c, trace.EnvelopeTransmitted, at(701)); e.Arrive++ }},
-		"a copy is lost for no reason": {"wires", `has the drop reason "loss"; expected: ""`, func(c *Case) {
-			e := *find(c, trace.EnvelopeTransmitted, 0)
-			e.Kind, e.Reason, e.Layer, e.Cause = trace.EnvelopeDropped, trace.Loss, trace.Wire, e.Seq
 			c.Events = append(c.Events, e)
 		}},
 	} {
@@ -132,23 +112,7 @@ func TestOraclesSeeDoctoredControl(t *testing.T) {
 		learnt := strings.Replace(row, `"flood"`, `"`+strategy+`"
 hello_interval = "30ms"
 advertise_interval = "100ms"`, 1)
-		control := func(c *Case, kind trace.Kind) *trace.Event {
-			i := slices.IndexFunc(c.Events, func(e trace.Event) bool { return e.Kind == kind && e.Control && e.Copy == 0 })
-			require.Positive(t, i)
-			return &c.Events[i]
-		}
 		c := ranCase(t, learnt)
-		e := *control(c, trace.EnvelopeTransmitted)
-		e.Kind, e.Reason, e.Layer, e.Cause = trace.EnvelopeDropped, trace.Loss, trace.Wire, e.Seq
-		c.Events = append(c.Events, e)
-		assert.Contains(t, wires(c), `has the drop reason "loss"; expected: ""`)
-
-		c = ranCase(t, learnt)
-		control(c, trace.EnvelopeDelivered).T++
-		c.record.Reindex()
-		assert.Contains(t, outages(c), "is handled late")
-
-		c = ranCase(t, learnt)
 		c.Mesh.Links = c.Mesh.Links[:2] // n0 – n1 alone
 		assert.Contains(t, healed(c), "n2: true; expected: false")
 

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -27,6 +29,16 @@ func (m *model) backoff(w *entry, senses int) (least, most time.Duration) {
 	return least, most
 }
 
+// drawnBackoff is like backoff, but exact if the envelope's key is known.
+func (m *model) drawnBackoff(r *radio, w *entry, senses int) (least, most time.Duration) {
+	if least, most = m.backoff(w, senses); !w.keyed {
+		return least, most
+	}
+	draw := schema.Draw(r.backoff.Block(w.key, uint32(w.tries), uint32(senses))[0])
+	least += time.Duration(draw.Below(uint64((most-least)/m.slot)+1)) * m.slot
+	return least, least
+}
+
 // busy returns the first and the last time at which the frames that keep a radio from sending
 // during an interval do so. Both may lie outside the interval. ok is false if there are none.
 func (m *model) busy(r *radio, during interval, before uint64) (all interval, ok bool) {
@@ -45,14 +57,14 @@ func (m *model) busy(r *radio, during interval, before uint64) (all interval, ok
 
 // checkBackoff checks that a radio can sense the channel at the time of e, after finding it busy a
 // number of times.
-func (m *model) checkBackoff(r *radio, w *entry, e *trace.Event, senses int) *Finding {
+func (m *model) checkBackoff(r *radio, w *entry, e *trace.Event, senses int) *record.Finding {
 	if !w.known {
 		return nil
 	}
 	begins := r.begins(w)
 	at := begins
 	for n := 0; ; n++ {
-		least, most := m.backoff(w, n)
+		least, most := m.drawnBackoff(r, w, n)
 		if at = (interval{at.from.Add(least), at.to.Add(most)}); n == senses {
 			break
 		}
@@ -123,7 +135,7 @@ func (m *model) deadline(r *radio, w *entry, now clock.Time) clock.Time {
 }
 
 // checkOverdue checks that a radio has no envelope that it should have sent before now.
-func (m *model) checkOverdue(r *radio, now clock.Time) *Finding {
+func (m *model) checkOverdue(r *radio, now clock.Time) *record.Finding {
 	for _, w := range r.waiting {
 		if w.doubtful || m.mayEndUnseen(w) {
 			return nil
@@ -146,7 +158,7 @@ func (m *model) checkOverdue(r *radio, now clock.Time) *Finding {
 }
 
 // checkGivenUp checks a drop as channel_busy or duty_cycle.
-func (m *model) checkGivenUp(r *radio, w *entry, e *trace.Event) *Finding {
+func (m *model) checkGivenUp(r *radio, w *entry, e *trace.Event) *record.Finding {
 	if found := m.checkHead(r, w, e); found != nil {
 		return found
 	}

@@ -1,9 +1,9 @@
-// Package airmodel is the reference model of the radio channel. From a run's frames, its links and
-// their levels, it recomputes the outcome of every frame at every receiver, and the times at which
+// Package airmodel is the reference model of the radio channel. From a run's frames and the scenario's
+// links and faults, it recomputes the outcome of every frame at every receiver, and the times at which
 // each radio may send.
 //
 // The model is written from docs/radio.md and uses none of the code in netmodel/radio. It has its
 // own defaults and air times (channel.go), compares frames in pairs (outcomes.go), and replays each
-// radio's queue (queue.go, access.go). It bounds back-offs and jitter instead of repeating their
-// random draws. Begin with Check in model.go.
+// radio's queue (queue.go, access.go). It repeats the random draws of back-offs, jitter and losses.
+// Begin with Check in model.go.
 package airmodel

@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 // checkFrame checks a frame's commit, and then what becomes of it.
-func (m *model) checkFrame(f *frame) *Finding {
+func (m *model) checkFrame(f *frame) *record.Finding {
 	if found := cmp.Or(m.checkTimes(f), m.checkAlone(f)); found != nil {
 		return found
 	}
@@ -29,13 +30,13 @@ func (m *model) checkFrame(f *frame) *Finding {
 	case f.Ack:
 		return cmp.Or(m.checkAck(f), m.checkTry(f))
 	case f.Peer == sim.Everyone:
-		return cmp.Or(m.dequeue(f), m.checkBroadcast(f))
+		return cmp.Or(m.dequeue(f), m.checkBroadcast(f), m.checkRepeat(f))
 	}
 	return cmp.Or(m.dequeue(f), m.checkTry(f))
 }
 
 // checkTimes checks a frame's size, its start and its end.
-func (m *model) checkTimes(f *frame) *Finding {
+func (m *model) checkTimes(f *frame) *record.Finding {
 	bytes, air := m.ack, m.frameTime(m.ack)
 	if !f.Ack {
 		bytes, air = m.train(m.cause(f.Event).Size)
@@ -64,7 +65,7 @@ func (c *channel) startOf(t clock.Time) clock.Time {
 }
 
 // checkAlone checks that the sender has no other frame, and that it senses none under CSMA.
-func (m *model) checkAlone(f *frame) *Finding {
+func (m *model) checkAlone(f *frame) *record.Finding {
 	for s := range m.around(f.Node, f.T+1, f.T) {
 		switch other := s.frame; {
 		case other.Seq >= f.Seq:
@@ -96,7 +97,7 @@ func (m *model) used(node sim.NodeID, seq uint64, start, end clock.Time) time.Du
 }
 
 // checkBroadcast checks who gets a packet from a frame without an addressee, and the outcome of each.
-func (m *model) checkBroadcast(f *frame) *Finding {
+func (m *model) checkBroadcast(f *frame) *record.Finding {
 	var served []sim.NodeID
 	for e := range m.Effects(f.Event) {
 		if e.Kind != trace.EnvelopeTransmitted && e.Reason != trace.MTU {
@@ -127,12 +128,12 @@ func (m *model) checkBroadcast(f *frame) *Finding {
 }
 
 // checkPacket checks the transmission of a frame's packet to one receiver, or its drop by the MTU.
-func (m *model) checkPacket(f *frame, e *trace.Event) *Finding {
+func (m *model) checkPacket(f *frame, e *trace.Event) *record.Finding {
 	switch s := f.at(e.Peer); {
 	case s == nil:
 		return m.found(e, "U1", "reaches %s with %v, but had no radio link to it at the commit", m.name(e.Peer), f)
-	case s.link.fits(e.Size) == (e.Reason == trace.MTU):
-		return m.found(e, "U7", "sends %d bytes to %s: %v; the link's mtu is %d", e.Size, m.name(e.Peer), e.Reason != trace.MTU, s.link.mtu)
+	case s.limits().fits(e.Size) == (e.Reason == trace.MTU):
+		return m.found(e, "U7", "sends %d bytes to %s: %v; the link's mtu is %d", e.Size, m.name(e.Peer), e.Reason != trace.MTU, s.limits().mtu)
 	case e.Reason == trace.MTU:
 	case e.Start != f.Start || e.Arrive != f.Arrive:
 		return m.found(e, "U2", "transmits to %s from %v to %v in %v", m.name(e.Peer), e.Start, e.Arrive, f)
@@ -143,7 +144,7 @@ func (m *model) checkPacket(f *frame, e *trace.Event) *Finding {
 }
 
 // checkTry checks a frame with an addressee: one try of a unicast, or an acknowledgement.
-func (m *model) checkTry(f *frame) *Finding {
+func (m *model) checkTry(f *frame) *record.Finding {
 	var packet *trace.Event
 	for e := range m.Effects(f.Event) {
 		if e.Kind != trace.EnvelopeTransmitted {
@@ -157,7 +158,7 @@ func (m *model) checkTry(f *frame) *Finding {
 			return found
 		}
 	}
-	if s := f.at(f.Peer); packet == nil && s != nil && !f.Ack && !m.hasArrived(f) && s.link.fits(m.cause(f.Event).Size) {
+	if s := f.at(f.Peer); packet == nil && s != nil && !f.Ack && !m.hasArrived(f) && s.limits().fits(m.cause(f.Event).Size) {
 		return m.found(f.Event, "U3", "sends a frame that its addressee %s hears at %s, but %[1]s gets no packet", m.name(s.at), dBm(s.level))
 	}
 	if found := m.checkOutcome(f, f.Peer, packet); found != nil || f.Ack {
@@ -187,23 +188,25 @@ func (m *model) answer(f *frame) *frame {
 }
 
 // checkAck checks that an acknowledgement answers a frame that its sender has just received.
-func (m *model) checkAck(ack *frame) *Finding {
+func (m *model) checkAck(ack *frame) *record.Finding {
 	switch f := m.frames[ack.Cause]; {
 	case m.retries == 0:
 		return m.found(ack.Event, "U8", "sends an acknowledgement, but radio.retries = 0")
 	case f == nil || f.Ack || f.Peer != ack.Node || f.Node != ack.Peer || f.Arrive != ack.T || m.answer(f) != ack:
 		return m.found(ack.Event, "U8", "acknowledges event #%d, which is not an unanswered frame for it that ends now", ack.Cause)
+	case ack.Try != f.Try || ack.ID != f.ID:
+		return m.found(ack.Event, "U8", "acknowledges try %d of %v, but %v is try %d of %v", ack.Try, ack.ID, f, f.Try, f.ID)
 	case m.missed(f) != nil:
 		return m.found(ack.Event, "U8", "acknowledges %v, which it missed (%s)", f, m.missed(f).Reason)
-	case !m.radios[ack.Node].mayBe(trace.NodeUp, ack.T):
+	case m.isDown(ack.Node, ack.T):
 		return m.found(ack.Event, "U11", "acknowledges %v while it is down", f)
 	}
 	return nil
 }
 
 // checkAnswered checks that the addressee of a received frame acknowledges it if it can.
-func (m *model) checkAnswered(f *frame) *Finding {
-	if m.retries == 0 || f.Arrive >= m.end || m.missed(f) != nil || m.answer(f) != nil || m.radios[f.Peer].mayBe(trace.NodeDown, f.Arrive) {
+func (m *model) checkAnswered(f *frame) *record.Finding {
+	if m.retries == 0 || f.Arrive >= m.End || m.missed(f) != nil || m.answer(f) != nil || m.isDown(f.Peer, f.Arrive) {
 		return nil
 	}
 	for s := range m.around(f.Peer, f.Arrive+1, f.Arrive) {

@@ -3,6 +3,9 @@ package airmodel
 import (
 	"slices"
 
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
+	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -11,78 +14,84 @@ import (
 
 // links follows the state of the radio links through contacts and faults.
 type links struct {
-	byRadio   [][]*topology.MeshLink // by sender
-	lateWires []bool                 // by node: one of its wires may record a packet some time after taking it
-	down      map[topology.Ends]bool
-	cuts      map[topology.Ends]int // active partitions
-	walls     map[string][]topology.Ends
-	changes   map[string]*linkChange // by fault name
-	active    []*linkChange          // in order of start time
+	byRadio   [][]link // by sender
+	lateWires []bool   // by node: one of its wires may record a packet some time after taking it
 }
 
-// linkChange is a link_set fault.
-type linkChange struct {
-	links []topology.Ends
-	set   schema.LinkValues
+// link is one direction of a radio link.
+type link struct {
+	*topology.MeshLink
+	outages [faultmodel.Cut + 1]int // active ones, by effect
+	sets    []linkSet               // in order of start time, for the whole run
+	burst   linkmodel.BurstChain
+}
+
+// linkSet is a link_set fault on one link.
+type linkSet struct {
+	outage   *faultmodel.Outage
+	from, to clock.Time
 }
 
 func newLinks(r Run) links {
 	n := len(r.Mesh.Nodes)
-	k := links{
-		byRadio: make([][]*topology.MeshLink, n), lateWires: make([]bool, n), walls: r.Partitions,
-		down: map[topology.Ends]bool{}, cuts: map[topology.Ends]int{}, changes: map[string]*linkChange{},
-	}
-	holds := slices.ContainsFunc(r.Faults, func(f schema.Fault) bool { return schema.ImpactOf(f.Kind) == schema.LinksHeld })
+	k := links{byRadio: make([][]link, n), lateWires: make([]bool, n)}
 	for i := range r.Mesh.Links {
 		if l := &r.Mesh.Links[i]; l.Radio {
-			k.byRadio[l.From] = append(k.byRadio[l.From], l)
-		} else if holds || l.QueuePolicy != "drop_tail" {
+			k.byRadio[l.From] = append(k.byRadio[l.From], link{MeshLink: l})
+		} else if l.QueuePolicy != "drop_tail" {
 			k.lateWires[l.From] = true
-		}
-	}
-	for _, c := range slices.Backward(r.Mesh.Contacts) { // the first contact decides
-		k.down[topology.Ends{From: c.From, To: c.To}] = c.Start > 0
-	}
-	for _, f := range r.Faults {
-		if change, is := f.Kind.(schema.LinkChange); is {
-			targets, err := r.Mesh.Targets(change)
-			if err != nil {
-				panic("airmodel: a fault of a finished run is invalid: " + err.Error())
-			}
-			k.changes[f.Name] = &linkChange{targets.Links, change.Set}
 		}
 	}
 	return k
 }
 
-// change applies the event of a link or a fault, and returns the links that it interrupts.
-func (k *links) change(e *trace.Event) []topology.Ends {
-	switch link := (topology.Ends{From: e.Node, To: e.Peer}); e.Kind {
-	case trace.LinkUp:
-		k.down[link] = false
-	case trace.LinkDown:
-		k.down[link] = true
-		return []topology.Ends{link}
-	case trace.FaultBegin:
-		for _, l := range k.walls[e.Name] {
-			k.cuts[l]++
-		}
-		if c := k.changes[e.Name]; c != nil {
-			k.active = append(k.active, c)
-		}
-		return k.walls[e.Name]
-	case trace.FaultEnd:
-		for _, l := range k.walls[e.Name] {
-			k.cuts[l]--
-		}
-		k.active = slices.DeleteFunc(k.active, func(c *linkChange) bool { return c == k.changes[e.Name] })
+// link returns the radio link from one node to another, or nil if there is none.
+func (k *links) link(from, to sim.NodeID) *link {
+	if i := slices.IndexFunc(k.byRadio[from], func(l link) bool { return l.To == to }); i >= 0 {
+		return &k.byRadio[from][i]
 	}
 	return nil
 }
 
-func endsOf(l *topology.MeshLink) topology.Ends { return topology.Ends{From: l.From, To: l.To} }
+// change applies a change of the scenario, and marks the frames that it interrupts.
+func (m *model) change(c *faultmodel.Change) {
+	for _, o := range c.Outages {
+		for _, ends := range o.Links {
+			switch l := m.link(ends.From, ends.To); {
+			case l == nil:
+				m.lateWires[ends.From] = m.lateWires[ends.From] || o.Effect == faultmodel.Held
+			case o.Effect == faultmodel.Set && c.Begins:
+				l.sets = append(l.sets, linkSet{o, c.At, clock.Never})
+			case o.Effect == faultmodel.Set:
+				l.sets[slices.IndexFunc(l.sets, func(s linkSet) bool { return s.outage == o })].to = c.At
+			case c.Begins:
+				l.outages[o.Effect]++
+				m.interrupt(l, c)
+			default:
+				l.outages[o.Effect]--
+			}
+		}
+	}
+}
 
-func (k *links) isUp(l *topology.MeshLink) bool { return !k.down[endsOf(l)] && k.cuts[endsOf(l)] == 0 }
+func (m *model) interrupt(l *link, c *faultmodel.Change) {
+	for s := range m.around(l.To, c.At, c.At) {
+		if s.link == l && c.At < s.frame.Arrive && s.cut == nil {
+			s.cut, s.cutAs = c, l.blocked()
+		}
+	}
+}
+
+// blocked returns why a link carries no frames, or NoReason.
+func (l *link) blocked() trace.Reason {
+	switch {
+	case l.outages[faultmodel.OutOfContact]+l.outages[faultmodel.Down] > 0:
+		return trace.LinkIsDown
+	case l.outages[faultmodel.Cut] > 0:
+		return trace.Partition
+	}
+	return trace.NoReason
+}
 
 // impairments are the keys of [link] that apply to radios.
 type impairments struct {
@@ -91,32 +100,26 @@ type impairments struct {
 	mtu           int64
 }
 
-func (v impairments) fits(size int64) bool { return v.mtu == 0 || size <= v.mtu }
-
-// hasSmallMTU reports whether any radio link of a node may refuse an envelope of a size.
-func (k *links) hasSmallMTU(node sim.NodeID, size int64) bool {
-	return slices.ContainsFunc(k.byRadio[node], func(l *topology.MeshLink) bool {
-		return l.MTU > 0 && size > l.MTU || k.isChanged(endsOf(l))
-	})
-}
-
-// values returns the current impairments of a link. The fault that started last wins.
-func (k *links) values(l *topology.MeshLink) impairments {
+// at returns the impairments of a link once the changes of an instant are made. The fault that
+// started last wins.
+func (l *link) at(t clock.Time) impairments {
 	v := impairments{l.Loss, l.Corrupt, l.BurstLoss, l.MTU}
-	for _, c := range k.active {
-		if set := &c.set; slices.Contains(c.links, endsOf(l)) {
+	for _, s := range l.sets {
+		if s.from <= t && t < s.to {
+			set := s.outage.Fault.Kind.(schema.LinkChange).Set
 			v = impairments{valueOr(set.Loss, v.loss), valueOr(set.Corrupt, v.corrupt), valueOr(set.BurstLoss, v.burst), valueOr(set.MTU, v.mtu)}
 		}
 	}
 	return v
 }
 
-// isChanged reports whether any fault sets values of a link.
-func (k *links) isChanged(link topology.Ends) bool {
-	for _, c := range k.changes {
-		if slices.Contains(c.links, link) {
-			return true
-		}
-	}
-	return false
+func (v impairments) fits(size int64) bool { return v.mtu == 0 || size <= v.mtu }
+
+// hasSmallMTU reports whether the radio link to a peer, or any if the peer is sim.Everyone, may refuse
+// an envelope at a time.
+func (k *links) hasSmallMTU(e *trace.Event) bool {
+	return slices.ContainsFunc(k.byRadio[e.Node], func(l link) bool {
+		changes := slices.ContainsFunc(l.sets, func(s linkSet) bool { return s.from == e.T || s.to == e.T })
+		return (e.Peer == sim.Everyone || e.Peer == l.To) && (changes || !l.at(e.T).fits(e.Size))
+	})
 }

@@ -10,7 +10,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
+	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -18,30 +20,33 @@ import (
 
 // Run is a captured run of a scenario with [radio].
 type Run struct {
-	Scenario *scenarios.Scenario // its Duration is the time up to which events were captured
-	Faults   []schema.Fault      // with all random choices resolved
+	Scenario *scenarios.Scenario
 	Mesh     *scenarios.Mesh
 	Events   []trace.Event
-
-	// Partitions lists, by fault name, the links that a fault cuts without link events.
-	Partitions map[string][]topology.Ends
+	End      clock.Time // the run may have stopped in the middle of this instant
+	Schedule *faultmodel.Schedule
+	Keys     *linkmodel.Keys
 
 	Effects func(*trace.Event) iter.Seq[*trace.Event] // the events that an event caused directly
 	BuiltIn func(sim.NodeID) bool                     // the node is honest and runs the built-in protocols
-	Defers  func(sim.NodeID, clock.Time) bool         // the node may handle a packet later than this arrival
-}
-
-// Finding is a violation of a rule.
-type Finding struct {
-	Event *trace.Event // the step that broke the rule
-	What  string       // the rule's id, the violation, and the setting or event that it contradicts
+	Keeps   func(sim.NodeID) bool                     // the node may take a packet without an event
 }
 
 // Check returns the first violation in a run, or nil.
-func Check(r Run) *Finding {
+func Check(r Run) *record.Finding {
 	m := newModel(r)
+	m.change(&faultmodel.Change{Begins: true, Outages: r.Schedule.Initial})
+	changes := r.Schedule.Changes
 	for i := range r.Events {
-		m.collect(&r.Events[i])
+		if e := &r.Events[i]; e.Kind == trace.RadioFrame {
+			for ; len(changes) > 0 && changes[0].At <= e.T; changes = changes[1:] { // changes come first in their instant
+				m.change(changes[0])
+			}
+			m.addFrame(e)
+		}
+	}
+	for _, c := range changes {
+		m.change(c)
 	}
 	for i := range r.Events {
 		if f := m.check(&r.Events[i]); f != nil {
@@ -49,7 +54,7 @@ func Check(r Run) *Finding {
 		}
 	}
 	for i := range m.radios {
-		if f := m.checkOverdue(&m.radios[i], m.end); f != nil {
+		if f := m.checkOverdue(&m.radios[i], m.End); f != nil {
 			return f
 		}
 	}
@@ -63,7 +68,6 @@ type model struct {
 	*channel
 	links
 	levels  *Levels
-	end     clock.Time
 	radios  []radio           // by node
 	frames  map[uint64]*frame // by number of the radio_frame event
 	longest time.Duration     // from the commit of a frame to its end
@@ -74,17 +78,18 @@ type model struct {
 
 // radio is the state of one node's radio.
 type radio struct {
-	node    sim.NodeID
-	signals []*signal      // the frames that it sends or hears, in order of commit
-	sent    []*frame       // likewise, only its own
-	power   []*trace.Event // its node_up and node_down events
+	node            sim.NodeID
+	signals         []*signal // the frames that it sends or hears, in order of commit
+	sent            []*frame  // likewise, only its own
+	backoff, jitter sim.Stream
 	queue
 }
 
 // frame is a radio_frame event. The time on the air is [Start, Arrive).
 type frame struct {
 	*trace.Event
-	signals []*signal // at the nodes that hear it
+	signals []*signal    // at the nodes that hear it
+	absence trace.Reason // why its addressee doesn't, if it has one
 }
 
 // signal is a frame at one node.
@@ -92,11 +97,15 @@ type signal struct {
 	frame *frame
 	at    sim.NodeID
 	level int32
-	link  impairments  // at the commit
-	cut   *trace.Event // the outage that interrupted it, or nil
+	link  *link              // nil for the sender's own
+	cut   *faultmodel.Change // the outage that interrupted it, or nil
+	cutAs trace.Reason
 }
 
 func (s *signal) own() bool { return s.at == s.frame.Node }
+
+// limits returns the values of the signal's link at the commit.
+func (s *signal) limits() impairments { return s.link.at(s.frame.T) }
 
 // at returns the frame's signal at a node, or nil if the node doesn't hear it.
 func (f *frame) at(node sim.NodeID) *signal {
@@ -113,40 +122,27 @@ func (f *frame) String() string {
 func newModel(r Run) *model {
 	m := &model{
 		Run: r, channel: newChannel(r.Scenario.Radio), links: newLinks(r), levels: NewLevels(r.Scenario, r.Mesh),
-		end:    clock.Time(r.Scenario.Duration),
 		radios: make([]radio, len(r.Mesh.Nodes)), frames: map[uint64]*frame{},
 		blocked: map[topology.Ends]bool{}, rekeyed: map[sim.NodeID]bool{},
 	}
 	for i := range m.radios {
-		m.radios[i].node = sim.NodeID(i)
+		path := "radio/" + r.Mesh.Nodes[i].Key
+		m.radios[i] = radio{node: sim.NodeID(i), backoff: r.Scenario.Seed.Stream(path + "/backoff"), jitter: r.Scenario.Seed.Stream(path + "/jitter")}
 	}
 	return m
 }
 
-func (m *model) collect(e *trace.Event) {
-	switch e.Kind {
-	case trace.NodeUp, trace.NodeDown:
-		m.radios[e.Node].power = append(m.radios[e.Node].power, e)
-	case trace.RadioFrame:
-		m.addFrame(e)
-	case trace.LinkDown, trace.LinkUp, trace.FaultBegin, trace.FaultEnd:
-		for _, l := range m.change(e) {
-			for s := range m.around(l.To, e.T, e.T) {
-				if s.frame.Node == l.From && e.T < s.frame.Arrive && s.cut == nil {
-					s.cut = e
-				}
-			}
-		}
-	}
-}
-
 func (m *model) addFrame(e *trace.Event) {
-	f, sender := &frame{Event: e}, &m.radios[e.Node]
+	f, sender := &frame{Event: e, absence: trace.Unheard}, &m.radios[e.Node]
 	m.frames[e.Seq], m.longest = f, max(m.longest, e.Arrive.Sub(e.T))
 	sender.sent, sender.signals = append(sender.sent, f), append(sender.signals, &signal{frame: f, at: e.Node})
-	for _, l := range m.byRadio[e.Node] {
-		if m.isUp(l) {
-			s := &signal{frame: f, at: l.To, level: int32(m.Mesh.Level(l, e.T)), link: m.values(l)}
+	for i := range m.byRadio[e.Node] {
+		l := &m.byRadio[e.Node][i]
+		if l.To == e.Peer {
+			f.absence = l.blocked()
+		}
+		if l.blocked() == trace.NoReason {
+			s := &signal{frame: f, at: l.To, level: int32(m.Mesh.Level(l.MeshLink, e.T)), link: l}
 			f.signals, m.radios[l.To].signals = append(f.signals, s), append(m.radios[l.To].signals, s)
 		}
 	}
@@ -165,21 +161,7 @@ func (m *model) around(node sim.NodeID, from, to clock.Time) iter.Seq[*signal] {
 	}
 }
 
-// mayBe reports whether a node may be in a state at a time. In the instant of a change, it may be
-// in either.
-func (r *radio) mayBe(state trace.Kind, t clock.Time) bool {
-	now := trace.NodeDown
-	for _, e := range r.power {
-		if e.T == t {
-			return true
-		} else if e.T < t {
-			now = e.Kind
-		}
-	}
-	return now == state
-}
-
-func (m *model) check(e *trace.Event) *Finding {
+func (m *model) check(e *trace.Event) *record.Finding {
 	switch e.Kind {
 	case trace.EnvelopeSent:
 		return m.enqueue(e)
@@ -227,9 +209,23 @@ func (m *model) effect(e *trace.Event, matches func(*trace.Event) bool) *trace.E
 	return nil
 }
 
-// found returns a finding whose text begins with the rule's id and the event's node.
-func (m *model) found(e *trace.Event, rule, format string, args ...any) *Finding {
-	return &Finding{e, "[" + rule + "] " + m.name(e.Node) + " " + fmt.Sprintf(format, args...)}
+// found returns a finding about the radio of the event's node, with the latest frames that it sent or
+// heard.
+func (m *model) found(e *trace.Event, rule, format string, args ...any) *record.Finding {
+	f, at := record.Violation(rule, e, "%s %s", m.name(e.Node), fmt.Sprintf(format, args...)), e.Node
+	if cause := m.cause(e); cause.ByRadio() { // what becomes of a frame depends on its receiver
+		at = cause.Peer
+	} else if e.Kind == trace.RadioMissed {
+		at = e.Peer
+	}
+	f.Subject = "the channel at " + m.name(at)
+	for _, s := range m.radios[at].signals {
+		if s.frame.Seq < e.Seq {
+			f.History = append(f.History, s.frame.Event)
+		}
+	}
+	f.History = f.History[max(0, len(f.History)-record.HistoryLength):]
+	return f
 }
 
 func (m *model) name(node sim.NodeID) string { return m.Mesh.Nodes[node].ID }

@@ -4,34 +4,35 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// outcome is what the channel does to a frame at a receiver, before the link's random losses.
+// outcome is what becomes of a frame at a receiver.
 type outcome struct {
-	reasons []trace.Reason // any of these is right; nil if the frame gets through
-	blamed  []uint64       // the frames of which the drop must name one; nil if it names none
-	rule    string
-	basis   func() string // the setting or event that decides
+	reason   trace.Reason   // NoReason if the frame gets through
+	possible []trace.Reason // random losses that the model can't decide, since the message's key is unknown
+	blamed   []uint64       // the frames of which the drop must name one; nil if it names none
+	rule     string
+	basis    func() string // the setting or event that decides
+	draws    func() string // for a frame that gets through: the link's values
 }
-
-var outages = []trace.Reason{trace.LinkIsDown, trace.Partition}
 
 // outcomeOf compares a frame with every other frame at a receiver.
 func (m *model) outcomeOf(f *frame, to sim.NodeID) outcome {
 	s := f.at(to)
 	switch {
 	case s == nil:
-		return outcome{append(outages[:2:2], trace.Unheard), nil, "U1", func() string { return "there was no link at the commit" }}
-	case !f.Ack && !s.link.fits(m.cause(f.Event).Size):
-		return outcome{[]trace.Reason{trace.MTU}, nil, "U7", func() string { return fmt.Sprint("the link's mtu is ", s.link.mtu) }}
+		return outcome{reason: f.absence, rule: "U1", basis: func() string { return "there was no link at the commit" }}
+	case !f.Ack && !s.limits().fits(m.cause(f.Event).Size):
+		return outcome{reason: trace.MTU, rule: "U7", basis: func() string { return fmt.Sprint("the link's mtu is ", s.limits().mtu) }}
 	case s.cut != nil:
-		return outcome{outages, nil, "U11", func() string { return fmt.Sprintf("event #%d interrupted the link at %v", s.cut.Seq, s.cut.T) }}
+		return outcome{reason: s.cutAs, rule: "U11", basis: s.cut.String}
 	case !m.collisions:
-		return outcome{nil, nil, "U6", func() string { return "radio.collisions = false" }}
+		return m.impair(s, outcome{rule: "U6", basis: func() string { return "radio.collisions = false" }})
 	}
 	var own, strong, earlier []*signal
 	for other := range m.around(to, f.Start+1, f.Arrive) {
@@ -53,15 +54,15 @@ func (m *model) outcomeOf(f *frame, to sim.NodeID) outcome {
 	case earlier != nil:
 		return m.lostTo(trace.Collision, s, earlier, "radio.lock = true")
 	}
-	return outcome{nil, nil, "U6", func() string {
+	return m.impair(s, outcome{rule: "U6", basis: func() string {
 		return fmt.Sprintf("no overlapping frame disturbs it at %s, with radio.capture = %s and radio.lock = %v", dBm(s.level), m.capture, m.lock)
-	}}
+	}})
 }
 
 // lostTo returns the outcome of a signal that loses to others. The strongest of them are to blame.
 func (m *model) lostTo(reason trace.Reason, s *signal, others []*signal, setting string) outcome {
 	worst := slices.MaxFunc(others, func(a, b *signal) int { return int(a.level - b.level) })
-	o := outcome{reasons: []trace.Reason{reason}, rule: "U6", basis: func() string {
+	o := outcome{reason: reason, rule: "U6", basis: func() string {
 		text := fmt.Sprintf("it overlaps %v of %s", worst.frame, m.name(worst.frame.Node))
 		if !worst.own() {
 			text += fmt.Sprintf(", at %s against %s", dBm(s.level), dBm(worst.level))
@@ -80,8 +81,8 @@ func dBm(level int32) string { return schema.Power(level).String() }
 
 // checkOutcome compares the recorded outcome of a frame at a receiver with the model. packet is the
 // frame's transmission to that receiver, or nil.
-func (m *model) checkOutcome(f *frame, to sim.NodeID, packet *trace.Event) *Finding {
-	if f.Arrive >= m.end {
+func (m *model) checkOutcome(f *frame, to sim.NodeID, packet *trace.Event) *record.Finding {
+	if f.Arrive >= m.End {
 		return nil
 	}
 	var handled *trace.Event // the packet's first event after the frame
@@ -102,13 +103,11 @@ func (m *model) checkOutcome(f *frame, to sim.NodeID, packet *trace.Event) *Find
 		return m.found(lost, "U8", "misses %s with %v as %s, but event #%d says otherwise", m.name(to), f, lost.Reason, handled.Seq)
 	case lost != nil:
 		return m.checkLoss(f, to, lost, want)
-	case want.reasons != nil:
-		return m.found(f.Event, want.rule, "reaches %s with %v; expected: %s, because %s", m.name(to), f, want.reasons[0], want.basis())
-	case packet != nil && handled == nil && !m.Defers(to, f.Arrive):
+	case want.reason == trace.NodeIsDown && handled != nil && handled.Reason == want.reason:
+	case want.reason != trace.NoReason:
+		return m.found(f.Event, want.rule, "reaches %s with %v; expected: %s, because %s", m.name(to), f, want.reason, want.basis())
+	case packet != nil && handled == nil && !m.Keeps(to) && m.Schedule.Nodes[to].Paused.At(f.Arrive) == nil:
 		return m.found(packet, "U3", "sends %v to %s, which neither receives nor loses it", f, m.name(to))
-	}
-	if l := f.at(to).link; (l.loss == sim.One || l.corrupt == sim.One) && !m.isChanged(topology.Ends{From: f.Node, To: to}) {
-		return m.found(f.Event, "U7", "reaches %s with %v over a link whose loss or corrupt is 100%%", m.name(to), f)
 	}
 	return nil
 }
@@ -119,34 +118,64 @@ func isLoss(e *trace.Event) bool {
 }
 
 // checkLoss checks the event that says that a frame didn't reach a receiver.
-func (m *model) checkLoss(f *frame, to sim.NodeID, lost *trace.Event, want outcome) *Finding {
+func (m *model) checkLoss(f *frame, to sim.NodeID, lost *trace.Event, want outcome) *record.Finding {
 	switch {
 	case lost.T != f.Arrive:
 		return m.found(lost, "U6", "loses %v at %v rather than at its end", f, lost.T)
-	case want.reasons == nil && lost.Reason == trace.NodeIsDown && m.radios[to].mayBe(trace.NodeDown, f.Arrive):
-	case want.reasons == nil && m.mayLose(f, to, lost.Reason):
-	case want.reasons == nil && slices.Contains([]trace.Reason{trace.Loss, trace.BurstLoss, trace.Corrupt, trace.MTU}, lost.Reason):
-		return m.found(lost, "U7", "loses %v to %s, which the link to %s doesn't have", f, lost.Reason, m.name(to))
-	case want.reasons == nil:
+	case slices.Contains(want.possible, lost.Reason):
+	case want.reason == trace.NoReason && slices.Contains([]trace.Reason{trace.Loss, trace.BurstLoss, trace.Corrupt, trace.MTU}, lost.Reason):
+		return m.found(lost, "U7", "loses %v at %s to %s; expected: a reception, because %s", f, m.name(to), lost.Reason, want.draws())
+	case want.reason == trace.NoReason:
 		return m.found(lost, want.rule, "loses %v at %s to %s; expected: a reception, because %s", f, m.name(to), lost.Reason, want.basis())
-	case !slices.Contains(want.reasons, lost.Reason):
-		return m.found(lost, want.rule, "loses %v at %s to %s; expected: %s, because %s", f, m.name(to), lost.Reason, want.reasons[0], want.basis())
+	case lost.Reason != want.reason:
+		return m.found(lost, want.rule, "loses %v at %s to %s; expected: %s, because %s", f, m.name(to), lost.Reason, want.reason, want.basis())
 	case want.blamed != nil && !slices.ContainsFunc(lost.Because, func(seq uint64) bool { return slices.Contains(want.blamed, seq) }):
 		return m.found(lost, want.rule, "blames the events %v for the loss of %v at %s, but %s", lost.Because, f, m.name(to), want.basis())
 	}
 	return nil
 }
 
-// mayLose reports whether a link's own impairments can drop a frame for a reason.
-func (m *model) mayLose(f *frame, to sim.NodeID, reason trace.Reason) bool {
-	l, changed := f.at(to).link, m.isChanged(topology.Ends{From: f.Node, To: to})
-	switch reason {
-	case trace.Loss:
-		return changed || l.loss > 0
-	case trace.BurstLoss:
-		return changed || l.burst != schema.BurstLoss{}
-	case trace.Corrupt:
-		return changed || l.corrupt > 0
+// isDown reports whether a node is down for the frames of an instant, which follow its changes.
+func (m *model) isDown(node sim.NodeID, t clock.Time) bool {
+	return m.Schedule.Nodes[node].Down.At(t) != nil
+}
+
+// impair repeats the link's random draws for a frame that the channel lets through. It moves the
+// burst-loss chain, so call it once for each signal, in order.
+func (m *model) impair(s *signal, through outcome) outcome {
+	f, l := s.frame, s.link
+	send, block := m.cause(f.Event), uint32(0)
+	if f.Ack {
+		send, block = m.cause(send), 1
 	}
-	return false
+	key, keyed := m.Keys.Of(send)
+	stream := func(name string) *sim.Stream {
+		return new(m.Scenario.Seed.Stream("link/" + m.Mesh.Nodes[l.From].Key + "->" + m.Mesh.Nodes[l.To].Key + "/" + name))
+	}
+	v := l.at(f.Arrive)
+	burst := l.burst.Loses(v.burst, func() *sim.Stream { return stream("burst_loss") })
+	o := outcome{rule: "U7", basis: func() string {
+		return fmt.Sprintf("the random values of try %d decide, with loss = %s and corrupt = %s; %v", f.Try, schema.FormatRatio(v.loss), schema.FormatRatio(v.corrupt), l.burst)
+	}}
+	hit := func(chance schema.Ratio, reason trace.Reason) bool {
+		if !keyed && chance > 0 && chance < sim.One {
+			o.possible = append(o.possible, reason)
+			return false
+		}
+		return chance > 0 && chance.Hit(stream(reason.String()).Block(key, uint32(f.Try), block)[0])
+	}
+	switch {
+	case hit(v.loss, trace.Loss):
+		o.reason = trace.Loss
+	case burst:
+		o.reason = trace.BurstLoss
+	case hit(v.corrupt, trace.Corrupt):
+		o.reason = trace.Corrupt
+	case f.Peer != sim.Everyone && !f.Ack && m.isDown(s.at, f.Arrive):
+		o.reason, o.rule, o.basis = trace.NodeIsDown, "U11", func() string { return m.name(s.at) + " is down" }
+	default:
+		through.possible, through.draws = o.possible, o.basis
+		return through
+	}
+	return o
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -25,9 +27,12 @@ func exactly(t clock.Time) interval { return interval{t, t} }
 type entry struct {
 	queued *trace.Event // its envelope_sent or envelope_forwarded
 	plan
-	joins   interval // when it enters the queue
-	tries   int32    // its frames so far
-	arrived bool     // the addressee has the packet, so no event shows if the sender gives up
+	key     sim.Key
+	keyed   bool       // the key is known
+	joins   interval   // when it enters the queue
+	tries   int32      // its frames so far
+	aired   clock.Time // the end of the last one
+	arrived bool       // the addressee has the packet, so no event shows if the sender gives up
 
 	// doubtful is set if the packet may be waiting somewhere else, such as at a wire.
 	doubtful bool
@@ -89,7 +94,7 @@ func (m *model) byChannel(e *trace.Event) bool {
 }
 
 // enqueue adds the packet that a node gives to its radio, if there is one.
-func (m *model) enqueue(e *trace.Event) *Finding {
+func (m *model) enqueue(e *trace.Event) *record.Finding {
 	if !m.Mesh.Nodes[e.Node].Radio {
 		return nil
 	}
@@ -108,9 +113,12 @@ func (m *model) enqueue(e *trace.Event) *Finding {
 		return nil
 	}
 	r, w := &m.radios[e.Node], &entry{queued: e, plan: m.planOf(e)}
+	w.key, w.keyed = m.Keys.Of(e)
 	w.joins, w.doubtful = interval{e.T, e.T.Add(w.jitter)}, first == nil && (m.lateWires[e.Node] || !w.known)
 	if !w.known {
 		w.joins.to = clock.Never
+	} else if w.keyed {
+		w.joins = exactly(e.T + clock.Time(schema.Draw(r.jitter.Draw(w.key, 0)).Below(uint64(w.jitter)+1)))
 	}
 	r.waiting = append(r.waiting, w)
 	refused := first != nil && first.T == e.T && (first.Reason == trace.QueueFull || first.Reason == trace.MTU)
@@ -121,7 +129,7 @@ func (m *model) enqueue(e *trace.Event) *Finding {
 }
 
 // dequeue checks that a frame is the next of its radio, and on time.
-func (m *model) dequeue(f *frame) *Finding {
+func (m *model) dequeue(f *frame) *record.Finding {
 	r := &m.radios[f.Node]
 	w := r.find(f.Cause)
 	switch {
@@ -138,7 +146,7 @@ func (m *model) dequeue(f *frame) *Finding {
 	if found := m.checkBackoff(r, w, f.Event, int(f.Senses)); found != nil {
 		return found
 	}
-	w.tries++
+	w.tries, w.aired = w.tries+1, f.Arrive
 	r.free, r.sends = exactly(f.Arrive), f.Arrive
 	switch {
 	case f.Peer != sim.Everyone && m.retries > 0:
@@ -180,7 +188,7 @@ func (m *model) awaitAck(r *radio, w *entry, f *frame) {
 }
 
 // checkHead checks that the envelope on which a radio acts in e is the first in its queue.
-func (m *model) checkHead(r *radio, w *entry, e *trace.Event) *Finding {
+func (m *model) checkHead(r *radio, w *entry, e *trace.Event) *record.Finding {
 	if first := r.trying; first != nil && first != w {
 		if !m.mayEndUnseen(first) {
 			return m.found(e, "U8", "gives up event #%d after %d tries without an acknowledgement; radio.retries = %d", first.queued.Seq, first.tries, m.retries)
@@ -202,7 +210,7 @@ func (m *model) mayEndUnseen(w *entry) bool {
 }
 
 // checkDrop checks the reason for which a radio drops a waiting packet.
-func (m *model) checkDrop(e *trace.Event) (found *Finding) {
+func (m *model) checkDrop(e *trace.Event) (found *record.Finding) {
 	r := &m.radios[e.Node]
 	w := r.find(e.Cause)
 	if w == nil || !m.byChannel(e) {
@@ -220,11 +228,11 @@ func (m *model) checkDrop(e *trace.Event) (found *Finding) {
 		found = m.checkCancel(e, w)
 		r.free.to = max(r.free.to, e.T)
 	case trace.MTU:
-		if !m.hasSmallMTU(e.Node, e.Size) {
+		if !m.hasSmallMTU(e) {
 			found = m.found(e, "U7", "drops %d bytes as too large, but none of its radio links has a smaller mtu", e.Size)
 		}
 	case trace.NodeIsDown:
-		if !r.mayBe(trace.NodeDown, e.T) {
+		if !m.Schedule.Nodes[e.Node].Down.Touch(e.T) {
 			found = m.found(e, "U11", "empties its queue while it is up")
 		}
 	default:
@@ -235,14 +243,14 @@ func (m *model) checkDrop(e *trace.Event) (found *Finding) {
 }
 
 // crash empties the queue of a node that goes down.
-func (m *model) crash(e *trace.Event) *Finding {
+func (m *model) crash(e *trace.Event) *record.Finding {
 	r := &m.radios[e.Node]
 	if found := m.checkOverdue(r, e.T); found != nil {
 		return found
 	}
 	for _, w := range r.waiting {
 		dropped := m.effect(w.queued, func(d *trace.Event) bool { return d.Reason == trace.NodeIsDown && d.T == e.T })
-		if dropped == nil && !w.doubtful && w != r.trying {
+		if dropped == nil && !w.doubtful && (w != r.trying || !w.arrived && w.aired < e.T) {
 			return m.found(e, "U11", "goes down, but doesn't drop the packet that it queued in event #%d", w.queued.Seq)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -15,9 +16,9 @@ import (
 
 // plan is the timing that a node asks of its radio for an envelope.
 type plan struct {
-	known          bool  // false for adversaries and custom nodes, which may ask for any
-	offset, window int64 // in slots; both 0 for the channel's own back-off
-	jitter         time.Duration
+	known          bool          // false for adversaries and custom nodes, which may ask for any
+	offset, window int64         // in slots; both 0 for the channel's own back-off
+	jitter         time.Duration // the most
 	repeats        int32
 	repeatAfter    time.Duration
 }
@@ -54,7 +55,7 @@ func (m *model) planOf(e *trace.Event) plan {
 	}
 	_, air := m.train(e.Size)
 	if relays {
-		p.jitter = time.Duration(math.Ceil(float64(air) * float64(m.Scenario.Routing.Jitter) / 1e9))
+		p.jitter = time.Duration(sim.ScaleHalfUp(uint64(air), uint64(m.Scenario.Routing.Jitter), 1e9))
 	}
 	if !m.managed(e.Node) {
 		return p
@@ -70,6 +71,18 @@ func (m *model) planOf(e *trace.Event) plan {
 		p.offset, p.window = set.Offset, 1<<m.exponent(&set, arrival)
 	}
 	return p
+}
+
+// checkRepeat checks that a built-in node keeps an envelope after a frame exactly if a repeat is due.
+func (m *model) checkRepeat(f *frame) *record.Finding {
+	switch p := m.planOf(m.cause(f.Event)); {
+	case !p.known || m.isRepeated(f) == (f.Try < p.repeats):
+		return nil
+	case f.Try < p.repeats:
+		return m.found(f.Event, "V3", "plans no repeat after frame %d of its own envelope; routing.managed.repeats = %d", f.Try+1, p.repeats)
+	default:
+		return m.found(f.Event, "V3", "plans a further repeat after frame %d of an envelope; expected: %d repeats", f.Try+1, p.repeats)
+	}
 }
 
 // exponent returns the binary logarithm of a client's window after a reception.
@@ -90,7 +103,7 @@ func (m *model) isMute(node sim.NodeID) bool {
 }
 
 // checkRelay checks who relays a flood. e shows a node's handling of a packet.
-func (m *model) checkRelay(e *trace.Event) *Finding {
+func (m *model) checkRelay(e *trace.Event) *record.Finding {
 	routing := &m.Scenario.Routing
 	if !m.BuiltIn(e.Node) || len(e.Path) < 2 {
 		return nil
@@ -125,7 +138,7 @@ func (m *model) noteTrust(e *trace.Event) {
 }
 
 // checkDuplicate checks whether a node cancels its own frame when it receives the envelope again.
-func (m *model) checkDuplicate(e *trace.Event) *Finding {
+func (m *model) checkDuplicate(e *trace.Event) *record.Finding {
 	r := &m.radios[e.Node]
 	i := slices.IndexFunc(r.waiting, func(w *entry) bool { return w.queued.ID == e.ID })
 	if i < 0 || !m.managed(e.Node) {
@@ -168,7 +181,7 @@ func (m *model) source(e *trace.Event) *trace.Event {
 }
 
 // checkCancel checks that a built-in node had a reason to cancel a frame.
-func (m *model) checkCancel(e *trace.Event, w *entry) *Finding {
+func (m *model) checkCancel(e *trace.Event, w *entry) *record.Finding {
 	switch {
 	case !w.known || isHello(w.queued): // a newer hello replaces it
 	case !m.managed(e.Node):

@@ -7,17 +7,20 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
 const (
-	// aroundChange is how long before and after a link's change its state is checked.
-	aroundChange = clock.Time(time.Millisecond)
-	randomTimes  = 4 // for each pair
-	maxPairs     = 2000
+	randomTimes = 4 // for each pair
+	maxPairs    = 2000
 )
+
+// aroundChange lists how long before and after a link's change its state is checked. The nearest
+// times show a small error only if the nodes are fast enough.
+var aroundChange = [...]time.Duration{4, time.Microsecond, time.Millisecond}
 
 // Field is a mesh whose nodes have tracks.
 type Field struct {
@@ -53,7 +56,9 @@ func (f Field) Check() string {
 			times = append(times, clock.Time(random.Draw(sim.Key{N: i}, k)%uint64(f.End)))
 		}
 		for _, c := range contacts[link] {
-			times = append(times, c.Start-aroundChange, c.Start+aroundChange, c.End-aroundChange, c.End.Add(time.Millisecond))
+			for _, d := range aroundChange {
+				times = append(times, c.Start-clock.Time(d), c.Start.Add(d), c.End-clock.Time(d), c.End.Add(d))
+			}
 		}
 		for _, t := range times {
 			up := slices.ContainsFunc(contacts[link], func(c Contact) bool { return c.Start <= t && t < c.End })
@@ -109,8 +114,12 @@ func Distance(m *topology.Mesh, link topology.Ends, t clock.Time) float64 {
 	if m.Tracks != nil {
 		return math.Hypot(Field{Mesh: m}.offset(link, t))
 	}
+	return GreatCircle(m.Nodes[link.From].Place, m.Nodes[link.To].Place)
+}
+
+// GreatCircle returns the distance between two places on Earth, in micrometres.
+func GreatCircle(a, b netmodel.Place) float64 {
 	const radius, radians = 6371e9, math.Pi / 180 / float64(schema.Degree)
-	a, b := m.Nodes[link.From].Place, m.Nodes[link.To].Place
 	north, east := math.Sin(float64(a.Y-b.Y)*radians/2), math.Sin(float64(a.X-b.X)*radians/2)
 	return 2 * radius * math.Asin(min(1, math.Sqrt(north*north+math.Cos(float64(a.Y)*radians)*math.Cos(float64(b.Y)*radians)*east*east)))
 }

@@ -1,10 +1,8 @@
-// Package linkmodel recomputes what happens to each packet on a link: whether the uplink and the link
-// have room for it, when its transmission starts, whether it is lost, corrupted or duplicated, and
-// when it arrives. It also recomputes how a rate change, an outage or a crash affects packets that
-// are not yet sent.
+// Package linkmodel is the reference model of wires. From the scenario and the packets that nodes
+// send, it recomputes every packet's way through the uplink, the queue, the link and the downlink, up
+// to the instant at which the receiver handles it. Each event of a wire must be one that the model
+// predicts, and each one that it predicts must happen.
 //
-// This is an independent reference model. It uses the seed, the message keys and the earlier
-// packets, but none of netmodel's link logic, and only the random streams and ratios of sim. It
-// models most links (see planChanges), and checks random outcomes only for messages whose key is
-// known.
+// The model is written from docs/links.md. It uses none
+// of netmodel's code, and only the random streams and ratios of sim. Begin with Check in model.go.
 package linkmodel

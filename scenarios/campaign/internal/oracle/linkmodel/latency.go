@@ -2,44 +2,138 @@ package linkmodel
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/csv"
+	"math"
+	"reflect"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"meshsim/clock"
 	"meshsim/netmodel"
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
-// latency computes bounds on a packet's latency from the formula of its distribution. known is
-// false if that needs a random value whose key is unknown.
-func (l *referenceLink) latency(handed clock.Time, d copyDraws) (low, high time.Duration, known bool) {
-	switch k := l.Latency.Kind.(type) {
-	case schema.ConstantLatency:
-		return k.Value, k.Value, true
+// latencyKey is a link's latency and its zero_latency.
+type latencyKey struct {
+	kind schema.LatencyKind
+	zero bool
+}
+
+// latency is a distribution or a profile.
+type latency struct {
+	latencyKey
+	rows             []latencyRow // of its file; nil if it has none, or the model can't read it
+	hasLoss, hasRate bool         // columns of a profile
+}
+
+// latencyRow is a row of a latency file: either a weighted value, or the settings that apply from a
+// given time.
+type latencyRow struct {
+	latency, from time.Duration
+	weight        uint64
+	loss          schema.Ratio
+	rate          schema.Throughput
+}
+
+func (m *model) latencyOf(of schema.Latency, zero bool) *latency {
+	key := latencyKey{of.Kind, zero}
+	if l := m.latencies[key]; l != nil {
+		return l
+	}
+	l, file := &latency{latencyKey: key}, ""
+	switch k := of.Kind.(type) {
+	case schema.EmpiricalLatency:
+		file = k.File
 	case schema.ProfileLatency:
-		row, _ := l.rowAt(handed)
-		return row.latency, row.latency, true
+		file = k.File
 	}
-	if !d.plain {
-		return 0, 0, false
+	if file != "" {
+		if data, err := m.Scenario.ReadFile(file); err != nil || !l.read(data) {
+			*l = latency{latencyKey: key}
+		}
 	}
-	u := schema.Draw(d.from(l.streams.latency))
-	if k, ok := l.Latency.Kind.(schema.Distribution); ok {
-		low, high = k.Formula(u, l.limits)
-		return low, high, true
+	m.latencies[key] = l
+	return l
+}
+
+// isOpaque reports whether the latency is a profile that the model can't read.
+func (l *latency) isOpaque() bool {
+	_, profile := l.kind.(schema.ProfileLatency)
+	return profile && l.rows == nil
+}
+
+// read parses a latency file. It knows only plain CSV with a unit in each cell.
+func (l *latency) read(data []byte) (ok bool) {
+	table, err := csv.NewReader(bytes.NewReader(data)).ReadAll()
+	if err != nil || len(table) < 2 || !slices.Contains(table[0], "latency") {
+		return false
 	}
-	exact := l.empirical(u)
-	return exact, exact, true
+	row := latencyRow{}
+	for _, cells := range table[1:] {
+		row.weight = 1
+		for i, cell := range cells { // an empty cell keeps the value of the previous row
+			if cell != "" && !row.set(table[0][i], cell) {
+				return false
+			}
+		}
+		l.rows = append(l.rows, row)
+	}
+	l.hasLoss, l.hasRate = slices.Contains(table[0], "loss"), slices.Contains(table[0], "bandwidth")
+	sends := func(row latencyRow) bool { return row.rate > 0 }
+	return !l.hasRate || slices.ContainsFunc(l.rows, sends) // integrating a loop that never sends would not end
+}
+
+func (r *latencyRow) set(column, cell string) (ok bool) {
+	switch column {
+	case "latency":
+		return parse(cell, &r.latency)
+	case "time":
+		return parse(cell, &r.from)
+	case "loss":
+		return parse(cell, &r.loss)
+	case "bandwidth":
+		return parse(cell, &r.rate)
+	case "weight":
+		weight, err := strconv.ParseUint(cell, 10, 32)
+		r.weight = weight
+		return err == nil
+	}
+	return false
+}
+
+// parse reads a quantity as a scenario writes it.
+func parse[T any](text string, into *T) (ok bool) {
+	value, err := schema.Codecs[reflect.TypeFor[T]()].Parse(text)
+	if err == nil {
+		*into = value.(T)
+	}
+	return err == nil
+}
+
+// sample returns bounds on the latency of a packet that the link takes at a time. draw returns its
+// random value, if its key is known.
+func (l *latency) sample(taken clock.Time, draw func() (uint64, bool)) (low, high time.Duration) {
+	switch k := l.kind.(type) {
+	case schema.ConstantLatency:
+		return k.Value, k.Value
+	case schema.ProfileLatency:
+		row, _ := l.rowAt(taken)
+		return row.latency, row.latency
+	}
+	u, known := draw()
+	if k, ok := l.kind.(schema.Distribution); ok && known {
+		return k.Formula(schema.Draw(u), l.limits)
+	} else if known && l.rows != nil {
+		exact := l.empirical(schema.Draw(u))
+		return exact, exact
+	}
+	return 0, math.MaxInt64 / 2
 }
 
 // limits returns the bounds of a latency, given its min and max keys. 0 means that a key is not set.
-func (l *referenceLink) limits(least, most time.Duration) netmodel.Bounds {
-	if least == 0 && !l.ZeroLatency {
+func (l *latency) limits(least, most time.Duration) netmodel.Bounds {
+	if least == 0 && !l.zero {
 		least = 1
 	}
 	if most == 0 {
@@ -48,117 +142,36 @@ func (l *referenceLink) limits(least, most time.Duration) netmodel.Bounds {
 	return netmodel.Bounds{Min: least, Max: most}
 }
 
-// latencyRow is a row of a latency file: either a weighted value, or the settings that apply from a
-// given time.
-type latencyRow struct {
-	latency, from time.Duration
-	weight        uint64
-	loss          *schema.Ratio // nil to use the link's
-	rate          *schema.BitRate
-}
-
-// isProfile reports whether the latency is a recorded profile.
-func (l *referenceLink) isProfile() bool {
-	_, profile := l.Latency.Kind.(schema.ProfileLatency)
-	return profile
-}
-
-// readLatencyFile reads the link's latency file, if it has one. It returns false for formats that
-// the generator never writes.
-func (l *referenceLink) readLatencyFile(s *scenarios.Scenario) bool {
-	file := ""
-	switch k := l.Latency.Kind.(type) {
-	case schema.EmpiricalLatency:
-		file = k.File
-	case schema.ProfileLatency:
-		file = k.File
-	default:
-		return true
-	}
-	data, err := s.ReadFile(file)
-	if err != nil {
-		return false
-	}
-	rows, err := csv.NewReader(bytes.NewReader(data)).ReadAll()
-	if err != nil {
-		return false
-	}
-	now := latencyRow{}
-	for _, row := range rows[1:] {
-		now.weight = 1
-		for i, cell := range row {
-			if cell != "" && !now.set(rows[0][i], cell) {
-				return false
-			}
-		}
-		l.rows = append(l.rows, now)
-	}
-	sends := func(row latencyRow) bool { return row.rate == nil || *row.rate != schema.ZeroBitRate }
-	return slices.ContainsFunc(l.rows, sends) // integrating a looped profile that never sends would not terminate
-}
-
-// set parses one cell. The caller skips empty cells, which keep the previous row's value.
-func (s *latencyRow) set(column, cell string) (ok bool) {
-	var err error
-	switch column {
-	case "latency":
-		s.latency, err = time.ParseDuration(cell)
-	case "time":
-		s.from, err = time.ParseDuration(cell)
-	case "weight":
-		s.weight, err = strconv.ParseUint(cell, 10, 32)
-	case "loss":
-		percent, bad := strconv.ParseUint(strings.TrimSuffix(cell, "%"), 10, 7)
-		s.loss, err = new(schema.Ratio(percent*10_000_000)), bad
-	case "bandwidth":
-		megabits, bad := strconv.ParseInt(strings.TrimSuffix(cell, "Mbit/s"), 10, 32)
-		s.rate, err = new(cmp.Or(schema.BitRate(megabits*1_000_000), schema.ZeroBitRate)), bad
-	default:
-		return false
-	}
-	return err == nil
-}
-
 // empirical returns the latency that a random value selects by weight.
-func (l *referenceLink) empirical(draw schema.Draw) time.Duration {
+func (l *latency) empirical(draw schema.Draw) time.Duration {
 	total := uint64(0)
-	for _, s := range l.rows {
-		total += s.weight
+	for _, row := range l.rows {
+		total += row.weight
 	}
 	at := draw.Below(total)
-	for _, s := range l.rows {
-		if at < s.weight {
-			return s.latency
+	for _, row := range l.rows {
+		if at < row.weight {
+			return row.latency
 		}
-		at -= s.weight
+		at -= row.weight
 	}
 	return -1
 }
 
 // rowAt returns the profile row that applies at a time, and when it ends.
-func (l *referenceLink) rowAt(at clock.Time) (row latencyRow, until clock.Time) {
+func (l *latency) rowAt(at clock.Time) (row latencyRow, until clock.Time) {
 	t, last := time.Duration(at), len(l.rows)-1
 	until = clock.Never
-	if k := l.Latency.Kind.(schema.ProfileLatency); k.Loop && last > 0 {
+	if l.kind.(schema.ProfileLatency).Loop && last > 0 {
 		period := 2*l.rows[last].from - l.rows[last-1].from
 		t %= period
 		until = at.Add(period - t)
 	}
-	for _, s := range l.rows {
-		if s.from > t {
-			return row, at.Add(s.from - t)
+	for _, next := range l.rows {
+		if next.from > t {
+			return row, at.Add(next.from - t)
 		}
-		row = s
+		row = next
 	}
 	return row, until
-}
-
-// lossAt returns the loss probability for a packet enqueued at the given time.
-func (l *referenceLink) lossAt(handed clock.Time) schema.Ratio {
-	if l.isProfile() {
-		if row, _ := l.rowAt(handed); row.loss != nil {
-			return *row.loss
-		}
-	}
-	return l.Loss
 }

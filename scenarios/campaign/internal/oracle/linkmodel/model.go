@@ -1,312 +1,214 @@
 package linkmodel
 
 import (
-	"cmp"
-	"fmt"
 	"iter"
-	"math/big"
-	"time"
+	"sort"
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// Run is a captured run, with the index that the caller has built for it.
+// Run is a captured run. Its events are numbered from 1, without gaps.
 type Run struct {
 	Scenario *scenarios.Scenario
-	Faults   []schema.Fault // with all random choices resolved
 	Mesh     *scenarios.Mesh
 	Events   []trace.Event
+	End      clock.Time // the run may have stopped in the middle of this instant
+	Schedule *faultmodel.Schedule
+	Keys     *Keys
 
-	// Steps yields, in order, the events of faults, outages, transmissions, drops and routing messages.
-	Steps     iter.Seq[Step]
-	Envelopes int             // number of distinct envelopes
-	Links     []topology.Ends // by link number
-	Outcomes  []Outcome       // by number of the envelope_transmitted event
-
-	// Partitions lists, by fault name, the links that a fault cuts without link events.
-	Partitions map[string][]topology.Ends
-
-	// Cite describes an event and records it as evidence of a violation.
-	Cite func(*trace.Event) string
+	BuiltIn func(sim.NodeID) bool // the node is honest and runs the built-in protocols
+	Keeps   func(sim.NodeID) bool // the node may take a packet without an event
 }
 
-// Step is an event's position in Run.Events, with the numbers of its envelope and link.
-type Step struct {
-	Position       int
-	Envelope, Link int32
+// Check returns the first violation in a run, or nil.
+func Check(r Run) *record.Finding {
+	m := newModel(r)
+	changes := r.Schedule.Changes
+	for _, seq := range m.index() {
+		e := m.event(seq)
+		for ; len(changes) > 0 && precedes(changes[0], e); changes = changes[1:] {
+			m.change(changes[0])
+		}
+		if m.now, m.step = e.T, e; e.Kind == trace.NodeDown {
+			m.crash(e)
+		} else {
+			m.send(e)
+		}
+		if m.found != nil {
+			return m.found
+		}
+	}
+	for _, c := range changes {
+		m.change(c)
+	}
+	for _, check := range []func(){m.checkWaiting, m.checkUnplaced, m.checkArrivals, m.checkUnexplained, m.checkValues, m.checkMeans} {
+		if m.found == nil {
+			check()
+		}
+	}
+	return m.found
 }
 
-// Check describes the first event that contradicts the model, or returns "".
-func Check(c Run) string {
-	w := newReferenceLinks(c)
-	links := make([]*referenceLink, len(c.Links))
-	for n, ends := range c.Links {
-		links[n] = w.links[ends]
-	}
-	for b := range c.Steps {
-		e, after, what := &c.Events[b.Position], c.Events[b.Position+1:], ""
-		switch e.Kind {
-		case trace.FaultBegin, trace.FaultEnd:
-			what = cmp.Or(w.change(e, after), w.interrupt(e))
-		case trace.LinkDown, trace.NodeDown:
-			what = w.interrupt(e)
-		case trace.EnvelopeSent:
-			w.numberControl(e, b.Envelope)
-		case trace.EnvelopeTransmitted:
-			if l := links[b.Link]; l != nil && e.Copy == 0 {
-				what = w.checkTaken(l, e, w.drawsFor(e, b.Envelope), after)
-			} else if l != nil {
-				what = w.checkPropagation(l, e, w.drawsFor(e, b.Envelope), false)
-			}
-		case trace.EnvelopeDropped:
-			if l := links[b.Link]; l != nil && e.Layer == trace.Wire {
-				what = cmp.Or(w.checkRefused(l, e), w.checkCut(e))
-			}
-		}
-		if what != "" {
-			return fmt.Sprintf("%s: %s", what, c.Cite(e))
-		}
-	}
-	for _, l := range links {
-		if l != nil {
-			if what := w.checkCapacity(l); what != "" {
-				return what
-			}
-		}
-	}
-	return ""
+// precedes reports whether a change takes effect before an event.
+func precedes(c *faultmodel.Change, e *trace.Event) bool {
+	return c.At < e.T || c.At == e.T && (c.Event == nil || c.Event.Seq <= e.Seq)
 }
 
-// referenceLinks is the reference model's state of all links.
-type referenceLinks struct {
+// model follows the nodes' sends and the scenario's changes in order. It looks ahead for the event
+// that tells what became of a packet, and compares that with its own result.
+type model struct {
 	Run
-	changes map[string]*linkChange // by fault name
-	links   map[topology.Ends]*referenceLink
-	uplinks map[sim.NodeID]*transmitter
-	leaving map[sim.NodeID][]topology.Ends
+	now   clock.Time
+	step  *trace.Event // the send, or the report of the change, that it is working on
+	found *record.Finding
 
-	control     []copyDraws // for routing messages, by envelope number
-	nextControl map[typeFrom]*sim.Key
-	tries       map[uint64]uint64 // see countTries; nil without stores
+	leaving   [][]link // by sender, in order of receiver
+	uplinks   []transmitter
+	latencies map[latencyKey]*latency
+	sources   map[series]*source
+	held      []heldPacket // in the order in which the links took them
+	unplaced  []unplaced
+	flights   []flight // never grows beyond its capacity, so pointers stay valid
+
+	// By event number: the linked lists of effects, and the wire events that are not explained yet.
+	first, next []int32
+	open        []bool
 }
 
-// typeFrom identifies the messages of one type from one node.
-type typeFrom struct {
-	origin sim.NodeID
-	typ    string
+// link is one direction of a wire.
+type link struct {
+	*topology.MeshLink
+	*settings             // the current ones
+	history   []*settings // from the start of the run
+	active    []*faultmodel.Outage
+	streams   [streamCount]*sim.Stream
+
+	// opaque is set if the model can't read a profile that the link uses, or that another link behind
+	// the same uplink uses.
+	opaque bool
+
+	uplink *transmitter // nil if there is none
+	line   transmitter
+	queue  lateQueue
+
+	burst       BurstChain
+	lastArrival clock.Time // of the packets that it carried in order
+	lastSend    uint64     // the latest send of the whole run whose packet it transmits
 }
 
-// numberControl assigns a routing message's key. Messages are numbered from 0 for each node and
-// type, and the count survives crashes. Other control messages are keyed differently.
-func (w *referenceLinks) numberControl(e *trace.Event, envelope int32) {
-	if !e.Control {
-		return
-	}
-	next := w.nextControl[typeFrom{e.Origin, e.Type}]
-	if next == nil {
-		next = &sim.Key{Source: sim.Hash("message/" + w.Mesh.Nodes[e.Origin].Key + "/type/" + e.Type + "/*")}
-		w.nextControl[typeFrom{e.Origin, e.Type}] = next
-	}
-	w.control[envelope] = copyDraws{key: *next, plain: true}
-	next.N++
-}
-
-// referenceLink is the model of one link.
-type referenceLink struct {
-	topology.MeshLink
-	base        schema.Link   // without faults
-	active      []*linkChange // in order of start time
-	clog        time.Duration
-	streams     linkStreams
-	uplink      *transmitter // nil if there is none
-	transmitter transmitter
-	choosesLate bool // the queue policy picks the next packet when a transmission starts
-	inBurst     bool // state of the burst-loss chain
-	copies      uint64
-	rates       []rateStep // rate changes so far
-	carried     []carried
-	last        *transmission // of the last packet
-	lastArrival clock.Time    // latest arrival so far
-	rows        []latencyRow  // from the latency file
-}
-
-// transmitter models a queue and the line that it feeds. It keeps all transmissions since it was
-// last idle or interrupted.
-type transmitter struct {
-	queue schema.QueueSize
-	sent  []*transmission
-}
-
-type transmission struct {
-	ready, start, end clock.Time // ready: when it joined the queue
-	wire              int64      // bytes, including the header
-	credit, excess    int64      // nanobits of this packet sent before start, and of the next one before end
-	flights           []flight
-}
-
-// follow schedules a transmission after another. If it has to wait, it uses the rest of the other's
-// last nanosecond.
-func (s *transmission) follow(before *transmission) {
-	if s.start, s.credit = s.ready, 0; before.end > s.ready {
-		s.start, s.credit = before.end, before.excess
-	}
-}
-
-// finish computes when a transmission ends.
-func (s *transmission) finish(rate rateCurve) {
-	need := nanobits(s.wire)
-	s.end, s.excess = rate.finish(s.start, need.Sub(need, big.NewInt(s.credit)))
-}
-
-// free returns the time at which all accepted packets have been sent.
-func (l *transmitter) free() clock.Time {
-	if len(l.sent) == 0 {
-		return 0
-	}
-	return l.sent[len(l.sent)-1].end
-}
-
-// room reports whether a packet of this size can be sent immediately or fits in the queue.
-func (l *transmitter) room(t clock.Time, wire int64) bool {
-	if l.free() <= t {
-		return true
-	}
-	var copies, bytes int64
-	for i := len(l.sent) - 1; i >= 0 && l.sent[i].start > t; i-- {
-		copies, bytes = copies+1, bytes+l.sent[i].wire
-	}
-	switch l.queue.Unit {
-	case schema.QueueCopies:
-		return copies+1 <= l.queue.Max
-	case schema.QueueBytes:
-		return bytes+wire <= l.queue.Max
-	}
-	return true
-}
-
-// send transmits a packet as early as possible. The packet is recorded at t and joins the queue at ready.
-func (l *transmitter) send(t, ready clock.Time, wire int64, rate rateCurve) *transmission {
-	s := &transmission{ready: ready, start: ready, wire: wire}
-	if len(l.sent) > 0 {
-		s.follow(l.sent[len(l.sent)-1])
-	}
-	s.finish(rate)
-	if l.free() <= t { // all earlier transmissions are complete
-		l.sent = l.sent[:0]
-	}
-	l.sent = append(l.sent, s)
-	return s
-}
-
-// checkRefused checks that a link was right to refuse a packet.
-func (w *referenceLinks) checkRefused(l *referenceLink, e *trace.Event) string {
-	wire := e.Size + l.Header
-	switch {
-	case e.Reason == trace.MTU && (l.MTU == 0 || e.Size <= l.MTU):
-		return fmt.Sprintf("a link with an MTU of %d drops a packet of %d bytes", l.MTU, e.Size)
-	case e.Reason != trace.QueueFull || l.choosesLate || w.atDownlink(e):
-	case l.uplink != nil && !l.uplink.room(e.T, wire):
-	default:
-		at := e.T
-		if l.uplink != nil { // the packet used the uplink before it was dropped
-			at = l.uplink.send(e.T, e.T, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth)).end
-		}
-		if l.transmitter.room(at, wire) {
-			return "a link drops a packet although its queue is not full"
-		}
-	}
-	return ""
-}
-
-// atDownlink reports whether a drop happened at the receiver's downlink, rather than on the link
-// that was to carry the packet back.
-func (w *referenceLinks) atDownlink(e *trace.Event) bool {
-	return w.Outcomes[e.Cause].Crossed && e.ByReceiver()
-}
-
-// checkTaken checks that a link was right to accept a packet, and handled it correctly. after holds
-// the events that follow e.
-func (w *referenceLinks) checkTaken(l *referenceLink, e *trace.Event, d copyDraws, after []trace.Event) string {
-	if l.MTU > 0 && e.Size > l.MTU {
-		return fmt.Sprintf("a link with an MTU of %d accepts a packet of %d bytes", l.MTU, e.Size)
-	}
-	wire := e.Size + l.Header
-	if l.choosesLate {
-		ready := w.Events[e.Cause-1].T
-		if len(e.Because) > 0 && e.Start != l.transmitter.free() { // a fault held it
-			ready = e.T
-		}
-		if l.last = l.transmitter.send(e.T, ready, wire, l.rateAt); e.Start != l.last.start {
-			return fmt.Sprintf("a link with the policy %s starts transmitting at %v; expected: %v", l.QueuePolicy, e.Start, l.last.start)
-		}
-	} else {
-		at, start := e.T, clock.Time(-1)
-		if l.uplink != nil {
-			if !l.uplink.room(at, wire) {
-				return "an uplink enqueues a packet although its queue is full"
-			}
-			up := l.uplink.send(at, at, wire, constantRate(w.Mesh.Nodes[l.From].Uplink.Bandwidth))
-			at, start = up.end, up.start
-		}
-		if !l.transmitter.room(at, wire) {
-			return "a link enqueues a packet although its queue is full"
-		}
-		l.last = l.transmitter.send(e.T, at, wire, l.rateAt)
-		if start < 0 {
-			start = l.last.start
-		}
-		if e.Start != start {
-			return fmt.Sprintf("a link starts transmitting at %v; expected: %v", e.Start, start)
-		}
-	}
-	l.carried = append(l.carried, carried{e, min(e.T, l.last.ready), wire})
-	burst := l.stepBurst()
-	if what := w.checkPropagation(l, e, d, burst); what != "" {
-		return what
-	}
-	return l.checkDuplicate(e, d, after)
-}
-
-// newReferenceLinks returns the model of the run's links before the first event.
-func newReferenceLinks(c Run) *referenceLinks {
-	w := &referenceLinks{
-		Run: c, links: map[topology.Ends]*referenceLink{},
-		control: make([]copyDraws, c.Envelopes), nextControl: map[typeFrom]*sim.Key{},
-	}
-	w.uplinks, w.leaving = map[sim.NodeID]*transmitter{}, map[sim.NodeID][]topology.Ends{}
-	for i := range c.Mesh.Nodes {
-		if up := c.Mesh.Nodes[i].Uplink; up.Bandwidth > 0 {
-			w.uplinks[sim.NodeID(i)] = &transmitter{queue: up.Queue}
-		}
-	}
-	if c.Scenario.Routing.Stores() {
-		w.tries = countTries(c.Events)
-	}
-	changed := w.planChanges()
-	lost := map[sim.NodeID]bool{} // nodes whose uplink also serves links that are not modelled
-	for _, spec := range c.Mesh.Links {
+func newModel(r Run) *model {
+	n := len(r.Mesh.Nodes)
+	m := &model{Run: r, leaving: make([][]link, n), uplinks: make([]transmitter, n), latencies: map[latencyKey]*latency{}, sources: map[series]*source{}}
+	all := make([]link, 0, len(r.Mesh.Links))
+	for i := range r.Mesh.Links {
+		spec := &r.Mesh.Links[i]
 		if spec.Radio {
 			continue
 		}
-		l := &referenceLink{MeshLink: spec, base: spec.Link, uplink: w.uplinks[spec.From], transmitter: transmitter{queue: spec.Queue}, choosesLate: spec.QueuePolicy != "drop_tail"}
-		l.streams = streamsOf(c.Scenario.Seed, c.Mesh.Nodes[l.From].Key, c.Mesh.Nodes[l.To].Key)
-		ends := topology.Ends{From: l.From, To: l.To}
-		l.rates, w.leaving[l.From] = []rateStep{{0, l.Bandwidth}}, append(w.leaving[l.From], ends)
-		if changed[ends] || !l.readLatencyFile(c.Scenario) {
-			lost[l.From] = l.uplink != nil
+		all = append(all, link{MeshLink: spec})
+		m.leaving[spec.From] = all[len(all)-len(m.leaving[spec.From])-1:]
+		l := &all[len(all)-1]
+		if r.Mesh.Nodes[l.From].Uplink.Bandwidth > 0 {
+			l.uplink = &m.uplinks[l.From]
+		}
+		m.update(l)
+	}
+	m.change(&faultmodel.Change{Begins: true, Outages: r.Schedule.Initial})
+	m.findOpaque()
+	return m
+}
+
+// wire returns the wire from one node to another, or nil if there is none.
+func (m *model) wire(from, to sim.NodeID) *link {
+	links := m.leaving[from]
+	if i := sort.Search(len(links), func(i int) bool { return links[i].To >= to }); i < len(links) && links[i].To == to {
+		return &links[i]
+	}
+	return nil
+}
+
+// wires iterates over all wires.
+func (m *model) wires() iter.Seq[*link] {
+	return func(yield func(*link) bool) {
+		for _, links := range m.leaving {
+			for i := range links {
+				if !yield(&links[i]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (m *model) event(seq int32) *trace.Event { return &m.Events[seq-1] }
+
+// index builds the lists of effects that the model needs: for a send, the packets' events at their
+// wires, and for a transmission, all effects. It returns the sends and crashes in order.
+func (m *model) index() (steps []int32) {
+	n := len(m.Events)
+	m.first, m.next, m.open = make([]int32, n+1), make([]int32, n+1), make([]bool, n+1)
+	last, crossed, flights := make([]int32, n+1), make([]bool, n+1), 0
+	for i := range m.Events {
+		e, seq := &m.Events[i], int32(i+1)
+		linked := crossed[e.Cause]
+		switch e.Kind {
+		case trace.EnvelopeSent, trace.EnvelopeForwarded, trace.NodeDown:
+			steps = append(steps, seq)
+		case trace.EnvelopeTransmitted:
+			if l := m.wire(e.Node, e.Peer); l != nil {
+				l.lastSend, linked, m.open[seq], crossed[seq] = max(l.lastSend, e.Cause), true, true, true
+				flights++
+			}
+		case trace.EnvelopeDropped:
+			m.open[seq] = e.Layer == trace.Wire && (linked || m.isSend(e.Cause) && m.wire(e.Node, e.Peer) != nil)
+			linked = linked || m.open[seq]
+		case trace.TransmissionRescheduled:
+			m.open[seq] = true
+		}
+		if !linked {
 			continue
 		}
-		w.links[ends] = l
+		if before := last[e.Cause]; before == 0 {
+			m.first[e.Cause] = seq
+		} else {
+			m.next[before] = seq
+		}
+		last[e.Cause] = seq
 	}
-	for ends := range w.links {
-		if lost[ends.From] {
-			delete(w.links, ends)
+	m.flights = make([]flight, 0, flights)
+	return steps
+}
+
+func (m *model) isSend(seq uint64) bool {
+	return seq > 0 && (m.Events[seq-1].Kind == trace.EnvelopeSent || m.Events[seq-1].Kind == trace.EnvelopeForwarded)
+}
+
+// linkOf returns the wire on which an event happens, or nil.
+func (m *model) linkOf(e *trace.Event) *link {
+	if e.Cause > 0 && m.Events[e.Cause-1].Kind == trace.EnvelopeTransmitted {
+		e = &m.Events[e.Cause-1]
+	} else if e.Kind != trace.EnvelopeTransmitted && (e.Kind != trace.EnvelopeDropped || e.Layer != trace.Wire) {
+		return nil
+	}
+	return m.wire(e.Node, e.Peer)
+}
+
+// checkUnexplained checks that the model has predicted every event of a wire.
+func (m *model) checkUnexplained() {
+	for seq, open := range m.open {
+		if !open {
+			continue
+		}
+		e := m.event(int32(seq))
+		if l := m.linkOf(e); l != nil && !l.opaque && e.T < m.End {
+			m.fail(l, e, ruleAccounted, "no send, arrival or fault calls for this event", "%s", deed(e))
+			return
 		}
 	}
-	return w
 }

@@ -17,12 +17,13 @@ const HistoryLength = 6
 // Finding is a violation of a rule.
 type Finding struct {
 	Rule  string       // an id in watched.Rules
-	Event *trace.Event // the faulty step or, if a step is missing, the event that made it due
+	Event *trace.Event // the faulty step or, if a step is missing, the event that made it due; may be nil
 	What  string
 
 	// The expectation rests on these scenario keys and earlier events.
 	Settings []string
 	Earlier  []*trace.Event
+	Basis    string // what else it rests on, in words
 
 	// Subject names the state that the rule is about, and History lists its latest events. Without
 	// a subject, the report lists the events that precede Event at its node.
@@ -51,15 +52,29 @@ func (f *Finding) Since(events ...*trace.Event) *Finding {
 	return f
 }
 
+// Because adds a description of the state on which the expectation rests.
+func (f *Finding) Because(basis string) *Finding {
+	f.Basis = basis
+	return f
+}
+
 // Details returns the lines that follow a finding's summary: the rule, the step, the basis of the
 // expectation and the history.
 func (r *Run) Details(f *Finding) (lines []string) {
 	if rule := watched.Text(f.Rule); rule != "" {
 		lines = append(lines, "rule: "+rule)
 	}
-	lines = append(lines, "event: "+r.describe(f.Event))
+	if f.Event != nil {
+		lines = append(lines, "event: "+r.describe(f.Event))
+	}
 	for _, key := range f.Settings {
 		lines = append(lines, "setting: "+r.setting(key))
+	}
+	if f.Basis != "" {
+		lines = append(lines, "basis: "+f.Basis)
+	}
+	if f.Event == nil {
+		return lines
 	}
 	earlier := f.Earlier
 	if len(earlier) == 0 && f.Event.Cause > 0 {

@@ -134,15 +134,6 @@ func (b *topicBlock) union(wanted Topics) (set uint64) {
 	return set
 }
 
-// ByLink converts a map into a slice indexed by link number.
-func ByLink[V any](x *Index, values map[topology.Ends]V) []V {
-	all := make([]V, len(x.Links))
-	for n, ends := range x.Links {
-		all[n] = values[ends]
-	}
-	return all
-}
-
 // IndexOf indexes events without their payloads.
 func IndexOf(events []trace.Event) *Index {
 	x := &Index{}

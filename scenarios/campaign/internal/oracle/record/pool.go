@@ -44,7 +44,7 @@ func (r *Run) Release() {
 	r.Events = r.Events[:0]
 	*r = Run{
 		Recording: r.Recording, Index: r.Index,
-		payloads: r.payloads[:0], payloadByEnvelope: r.payloadByEnvelope[:0], buffer: r.buffer,
+		payloads: r.payloads[:0], payloadByEnvelope: r.payloadByEnvelope[:0], keys: r.keys[:0], buffer: r.buffer,
 		effects: effects{r.effects.first[:0], r.effects.next[:0]},
 	}
 	released.Lock()

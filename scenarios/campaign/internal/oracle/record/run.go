@@ -29,7 +29,8 @@ type Run struct {
 	Cut      bool // the run was stopped by cutAfter
 
 	payloads          []Payload
-	payloadByEnvelope []int32 // index into payloads + 1, or 0 if there is none
+	payloadByEnvelope []int32   // index into payloads + 1, or 0 if there is none
+	keys              []sentKey // by envelope number
 	buffer            []byte
 	texts             strings.Builder
 
@@ -106,7 +107,7 @@ func (r *Run) Replies(e *trace.Event, to sim.NodeID, typ string) (all []*trace.E
 // Options extends o so that the record captures the run.
 func (r *Run) Options(o scenarios.Options) scenarios.Options {
 	o.Sinks = append(o.Sinks, r)
-	o.OnSent, o.OnOffered = r.hear, r.hear
+	o.OnSent, o.OnOffered = r.hearSent, r.hear
 	stop := o.Stop
 	o.Stop = func() bool { return r.Cut || stop != nil && stop() }
 	return o

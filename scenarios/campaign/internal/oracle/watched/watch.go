@@ -2,7 +2,8 @@ package watched
 
 import "strings"
 
-// Watch names the oracles and invariants that check one rule of docs/protocols.md or docs/radio.md.
+// Watch names the oracles and invariants that check one rule of docs/protocols.md, docs/links.md or
+// docs/radio.md.
 type Watch struct {
 	Section string // the heading above the rule
 	Rule    string // the rule's id in brackets, then a summary. Ids are never renumbered
@@ -168,22 +169,40 @@ var Rules = []Watch{
 	{"Adversaries", "[A10] colluding liars back each other", "collusion"},
 	{"Adversaries", "[A11] an adversary rejoins under new ids", "rejoins"},
 
+	{"Topology and settings", "[N15] a generated topology follows its definition", "shape"},
+	{"Topology and settings", "[N13] a link has the scenario's values, and costs its mean latency", "wires"},
+	{"Topology and settings", "[N16] the nodes of a field start and move as the scenario says", "tracks"},
+	{"Topology and settings", "[N17] a link of a field is up while its nodes are in range", "tracks"},
+	{"Accepting a packet", "[N12] each packet is transmitted or dropped once, with its size", "wires"},
+	{"Accepting a packet", "[N2] a link drops packets exactly while it is down or cut", "outages refusals wires"},
+	{"Accepting a packet", "[N3] a link drops the packets that exceed its MTU", "wires"},
+	{"Accepting a packet", "[N4] a hold keeps packets until it ends", "wires"},
+	{"Accepting a packet", "[N5] a full queue drops the new packet", "wires"},
+	{"Accepting a packet", "[N6] `drop_random` and `codel` choose which packets to drop", "wires"},
+	{"Transmission and propagation", "[N7] a link transmits in order, at its current rate", "order wires"},
+	{"Transmission and propagation", "[N8] losses and duplicates follow the link's settings", "wires"},
+	{"Transmission and propagation", "[N9] a packet arrives one latency after its transmission", "wires"},
+	{"Arrival", "[N11] a node handles a packet as soon as it has passed the downlink", "outages wires"},
+	{"Faults", "[N1] starts, contacts and faults take effect on time", "outages"},
+	{"Faults", "[N14] a node that is down or paused does nothing", "outages"},
+	{"Faults", "[N10] an outage or a crash drops what is not fully transmitted", "wires"},
+
 	{"Air time", "[U2] a frame's size determines its air time", "air"},
-	{"Who hears whom", "[U1] a frame is heard where its level reaches the sensitivity", "air tracks light_cone"},
+	{"Who hears whom", "[U1] a frame is heard where its level reaches the sensitivity", "air tracks"},
 	{"Medium access", "[U10] a radio serves its bounded queue in order and without delay", "air"},
 	{"Medium access", "[U4] a radio backs off, and commits only on an idle channel", "air radio"},
 	{"Medium access", "[U5] a frame starts after the turnaround, or with a slot", "air"},
 	{"Medium access", "[U9] frames above the duty cycle are dropped", "air radio"},
 	{"Collisions", "[U6] overlapping frames collide, unless one captures the receiver", "air radio"},
 	{"Collisions", "[U7] a radio link loses frames only as its settings allow", "air"},
-	{"Unicast and broadcast", "[U3] every addressee that hears a frame gets a packet", "air clean_flood"},
+	{"Unicast and broadcast", "[U3] every addressee that hears a frame gets a packet", "air"},
 	{"Unicast and broadcast", "[U8] unicast frames are acknowledged and retried", "air"},
-	{"Strategies", "[V5] a flood costs at most n frames", "clean_flood forwarding"},
+	{"Strategies", "[V5] a flood costs at most n frames", "clean_flood"},
 	{"Strategies", "[V4] all nodes except mute ones relay a flood", "air"},
 	{"Managed flooding", "[V1] a relay's back-off follows its role and the SNR", "air"},
 	{"Managed flooding", "[V3] the origin repeats its frame", "air"},
 	{"Managed flooding", "[V2] only a valid duplicate cancels a frame", "air"},
-	{"Faults", "[U11] outages interrupt frames, and a crash empties the queue", "air outages"},
+	{"Faults", "[U11] outages interrupt frames, and a crash empties the queue", "air"},
 }
 
 // Text returns the rule with an id such as "H8", or "" if there is none.

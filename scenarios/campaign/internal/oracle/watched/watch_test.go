@@ -16,7 +16,7 @@ var ruleID = regexp.MustCompile(`\[[A-Z]\d+\]`)
 func TestWatchedRulesAreThoseOfThePage(t *testing.T) {
 	t.Parallel()
 	var inPage, inTable []string
-	for _, page := range []string{"protocols", "radio"} {
+	for _, page := range []string{"protocols", "links", "radio"} {
 		text, err := os.ReadFile("../../../../../docs/" + page + ".md")
 		require.NoError(t, err)
 		for _, section := range strings.Split("\n"+string(text), "\n#")[2:] { // without the title
