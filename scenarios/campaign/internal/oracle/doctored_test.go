@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/watched"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -116,7 +117,7 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 	if s.Radio != nil && s.Radio.DutyCycle != nil {
 		radios.PerHour = time.Hour / 1e9 * time.Duration(*s.Radio.DutyCycle)
 	}
-	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios})
+	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios, Header: func(_, _ sim.NodeID) int64 { return 0 }})
 	o := &trace.Observers{
 		Ledger: ledger, Metrics: metrics, Effects: trace.NewEffects(), Conservation: trace.NewConservation(ledger, names),
 		HopLimit: trace.NewHopLimitCheck(int(s.Routing.MaxHops), names), NoRevisit: trace.NewNoRevisit(ledger, names),

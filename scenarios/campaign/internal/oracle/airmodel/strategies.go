@@ -139,20 +139,18 @@ func (m *model) noteTrust(e *trace.Event) {
 
 // checkDuplicate checks whether a node cancels its own frame when it receives the envelope again.
 func (m *model) checkDuplicate(e *trace.Event) *record.Finding {
-	r := &m.radios[e.Node]
-	i := slices.IndexFunc(r.waiting, func(w *entry) bool { return w.queued.ID == e.ID })
-	if i < 0 || !m.managed(e.Node) {
-		return nil
-	}
-	w := r.waiting[i]
-	w.keeps = m.whyKeep(e)
-	if w.keeps != "" {
-		return nil
-	}
-	w.cancellable = e
-	cancelled := m.effect(w.queued, func(d *trace.Event) bool { return d.Reason == trace.Cancelled && d.T == e.T })
-	if cancelled == nil && !w.doubtful && !m.rekeyed[e.Origin] && m.source(e).Kind == trace.EnvelopeSent {
-		return m.found(e, "V2", "hears a valid relay, but doesn't cancel the frame that it queued in event #%d", w.queued.Seq)
+	for _, w := range m.radios[e.Node].waiting { // a node that forgets an id may queue it twice
+		if w.queued.ID != e.ID || !m.managed(e.Node) {
+			continue
+		}
+		if w.keeps = m.whyKeep(e); w.keeps != "" {
+			return nil
+		}
+		w.cancellable = e
+		cancelled := m.effect(w.queued, func(d *trace.Event) bool { return d.Reason == trace.Cancelled && d.T == e.T })
+		if cancelled == nil && !w.doubtful && !m.rekeyed[e.Origin] && m.source(e).Kind == trace.EnvelopeSent {
+			return m.found(e, "V2", "hears a valid relay, but doesn't cancel the frame that it queued in event #%d", w.queued.Seq)
+		}
 	}
 	return nil
 }

@@ -168,18 +168,12 @@ func (p *planner) addFault(f *schema.Fault, shift schema.Duration) {
 		end.At = clock.Time(f.Until + shift)
 	}
 	p.changes = append(p.changes, begin, end)
-	join := func(c *Change, at clock.Time, o *Outage) {
-		if at != c.At {
-			c = &Change{At: at, Begins: c.Begins, phase: c.phase}
-			p.changes = append(p.changes, c)
-		}
-		c.Outages = append(c.Outages, o)
-	}
+	// The outages of an intermittent fault change one by one, and nodes may send in between.
 	add := func(kind schema.FaultKind, at, until schema.Duration) {
-		o := outageOf(p.Mesh, kind)
-		o.Fault = f
-		join(begin, clock.Time(at), o)
-		join(end, cmp.Or(clock.Time(until), end.At), o)
+		o := []*Outage{outageOf(p.Mesh, f, kind)}
+		p.changes = append(p.changes,
+			&Change{At: clock.Time(at), Begins: true, Outages: o, phase: faultStarts},
+			&Change{At: cmp.Or(clock.Time(until), end.At), Outages: o, phase: faultEnds})
 	}
 	var links []schema.LinkOutage
 	switch k := f.Kind.(type) {
@@ -192,7 +186,8 @@ func (p *planner) addFault(f *schema.Fault, shift schema.Duration) {
 	case schema.Swizzle:
 		links = k.Outages
 	default:
-		add(k, f.At+shift, 0)
+		begin.Outages = []*Outage{outageOf(p.Mesh, f, k)}
+		end.Outages = begin.Outages
 	}
 	for _, o := range links {
 		add(schema.LinkDown{Links: schema.LinkSet{o.Link}}, o.At, o.Until)
@@ -205,7 +200,7 @@ var effects = map[schema.Impact]Effect{
 }
 
 // outageOf returns the effect and the targets of a fault that acts from its beginning to its end.
-func outageOf(m *scenarios.Mesh, kind schema.FaultKind) *Outage {
+func outageOf(m *scenarios.Mesh, f *schema.Fault, kind schema.FaultKind) *Outage {
 	on, err := m.Targets(kind)
 	if err != nil {
 		panic("faultmodel: a fault of a finished run is invalid: " + err.Error())
@@ -224,9 +219,9 @@ func outageOf(m *scenarios.Mesh, kind schema.FaultKind) *Outage {
 		}
 	default:
 		slices.SortFunc(on.Links, topology.CompareEnds)
-		return &Outage{Effect: effects[schema.ImpactOf(kind)], Nodes: on.Nodes, Links: slices.Compact(on.Links)}
+		return &Outage{Fault: f, Effect: effects[schema.ImpactOf(kind)], Nodes: on.Nodes, Links: slices.Compact(on.Links)}
 	}
-	o := &Outage{Effect: Cut}
+	o := &Outage{Fault: f, Effect: Cut}
 	for i := range m.Links {
 		if l := &m.Links[i]; cuts(l.From, l.To) {
 			o.Links = append(o.Links, topology.Ends{From: l.From, To: l.To})
