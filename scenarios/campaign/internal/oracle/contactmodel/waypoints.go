@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/netmodel/mobility"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -31,14 +30,18 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 	}
 	walkers := make([]int64, len(walks)) // by entry: the nodes whose tracks agree with it
 	for i := range m.Nodes {
-		n, track := &m.Nodes[i], m.Tracks[i]
+		n := &m.Nodes[i]
 		if n.Host != "" {
 			continue
+		}
+		var track []point
+		for _, p := range m.Tracks[i] {
+			track = append(track, point(p))
 		}
 		w := walker{area: area, end: clock.Time(s.Duration), random: s.Seed.Stream("node/" + n.Key + "/move")}
 		w.start = w.place(s.Seed.Stream("topology/"+n.Key+"/pos").Block(sim.Key{}, 0, 0))
 		if own := given[n.ID]; own != nil && own.X != nil {
-			w.start = mobility.Point{X: int64(*own.X), Y: int64(*own.Y)}
+			w.start = point{X: int64(*own.X), Y: int64(*own.Y)}
 		}
 		named := slices.IndexFunc(walks, func(walk schema.RandomWaypoint) bool { return slices.Contains(walk.Nodes.IDs, n.ID) })
 		problem, agrees := w.check(track, nil), false
@@ -64,10 +67,16 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 	return ""
 }
 
+// point is a position at a time, in micrometres.
+type point struct {
+	T    clock.Time
+	X, Y int64
+}
+
 // walker repeats the random choices of a node.
 type walker struct {
 	area   schema.Area
-	start  mobility.Point
+	start  point
 	end    clock.Time
 	random sim.Stream
 }
@@ -76,14 +85,14 @@ func between(word uint64, low, high int64) int64 {
 	return low + int64(schema.Draw(word).Below(uint64(high-low)+1))
 }
 
-func (w *walker) place(words [4]uint64) mobility.Point {
-	return mobility.Point{X: between(words[0], 0, int64(w.area.Width)), Y: between(words[1], 0, int64(w.area.Height))}
+func (w *walker) place(words [4]uint64) point {
+	return point{X: between(words[0], 0, int64(w.area.Width)), Y: between(words[1], 0, int64(w.area.Height))}
 }
 
 // check describes the first point of a track that isn't the expected one, or returns "". walk is nil
 // for a node that stands still.
-func (w *walker) check(track mobility.Track, walk *schema.RandomWaypoint) string {
-	text := func(p mobility.Point) string {
+func (w *walker) check(track []point, walk *schema.RandomWaypoint) string {
+	text := func(p point) string {
 		return fmt.Sprintf("(%.6f m, %.6f m) at %v", float64(p.X)/1e6, float64(p.Y)/1e6, p.T)
 	}
 	from := track[0]
