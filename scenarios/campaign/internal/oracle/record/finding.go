@@ -58,6 +58,19 @@ func (f *Finding) Because(basis string) *Finding {
 	return f
 }
 
+// Shared returns the finding of a model that serves several oracles, and runs the model only once.
+func (r *Run) Shared(model string, check func() *Finding) *Finding {
+	f, done := r.shared[model]
+	if !done {
+		if r.shared == nil {
+			r.shared = map[string]*Finding{}
+		}
+		f = check()
+		r.shared[model] = f
+	}
+	return f
+}
+
 // Details returns the lines that follow a finding's summary: the rule, the step, the basis of the
 // expectation and the history.
 func (r *Run) Details(f *Finding) (lines []string) {

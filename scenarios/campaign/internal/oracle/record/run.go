@@ -40,6 +40,7 @@ type Run struct {
 	dishonest []bool
 
 	actions map[uint64]schema.ActionKind // by event number (see obeyed); nil until first needed
+	shared  map[string]*Finding          // see Shared
 }
 
 // effects holds a linked list of each event's direct effects, indexed by event number.
@@ -241,6 +242,7 @@ func IsSegment(e *trace.Event) bool { return strings.HasPrefix(e.Type, "RTT_") }
 // Reindex rebuilds the index after a test has changed the events. Envelopes keep their numbers, and
 // therefore their payloads.
 func (r *Run) Reindex() {
+	r.shared = nil
 	r.Index.Briefs, r.Index.byTopic, r.Index.present, r.effects, r.actions = nil, nil, 0, effects{}, nil
 	for i := range r.Events {
 		r.addToIndex(&r.Events[i])

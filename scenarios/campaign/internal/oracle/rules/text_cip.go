@@ -20,14 +20,16 @@ type cipText struct {
 	retryAfter                             time.Duration
 	request                                string // identifies a proposal or recommendation across retries
 
-	topic   string     // of an INTENT: the node that it is about
-	expires clock.Time // of an introduction
+	topic    string     // of an INTENT: the node that it is about
+	expires  clock.Time // of an introduction
+	hops     int64
+	topicKey string // the fingerprint that the sender has pinned for the topic
 
-	fact    string // of a proposal
+	fact    string // of a proposal or its answer
 	holds   bool
 	version int64
 	relayed *cipText // the proposal that this one relays, or nil
-	reason  string   // of a challenge
+	reason  string   // of a challenge or rejection
 }
 
 // cip returns the CIP message that an event is about, or nil.
@@ -97,13 +99,19 @@ func (t *cipText) readPayload(r *replay, j *jsonReader) {
 			t.expires = r.readTime(j)
 		case "fact":
 			t.fact = readMember(j, "statement", (*jsonReader).string)
+		case "statement":
+			t.fact = j.string()
+		case "hops":
+			t.hops = j.int()
+		case "fingerprint":
+			t.topicKey = j.string()
 		case "holds":
 			t.holds = j.bool()
 		case "version":
 			t.version = j.int()
 		case "relay_of":
 			t.relayed = r.readCIP(j)
-		case "reason":
+		case "reason", "notes":
 			t.reason = j.string()
 		}
 	}
