@@ -52,3 +52,22 @@ func TestDraw(t *testing.T) {
 		}
 	}
 }
+
+func TestDefaultCampaignGeneratesEveryFeature(t *testing.T) {
+	t.Parallel()
+	for _, first := range testsize.Pick([]sim.Seed{1}, []sim.Seed{1, 137, 5050, 123_456_789}) {
+		used := map[string]bool{}
+		for seed := first; seed < first+swarm.Period; seed++ {
+			drafts := []swarm.Draft{swarm.DraftLarge(seed)}
+			for i := range swarm.CloseUps {
+				drafts = append(drafts, swarm.DraftCloseUp(seed, i))
+			}
+			for _, d := range drafts {
+				for _, f := range d.FilledIn().Features() {
+					used["scenario/"+f] = true
+				}
+			}
+		}
+		assert.Empty(t, slices.DeleteFunc(expectedCoverage(), func(c string) bool { return used[c] || !strings.HasPrefix(c, "scenario/") }), "from seed %d", first)
+	}
+}

@@ -43,7 +43,10 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.rateLimit()
 	w.sessions()
 	w.manyOrders()
-	w.trafficAfterFaults()
+	if len(w.s.Faults) > 0 {
+		last := slices.MaxFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.Until, b.Until) })
+		repeatTraffic(w.s, w.drawsFor("again"), last.Until)
+	}
 	w.seenMax()
 	return Draft{w.s, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
@@ -65,11 +68,28 @@ func (w *swarm) stream() {
 		Count: int64(d.between(10, 80)), Size: schema.Bytes(int64(d.between(1, 3000))), Interval: d.duration(100*time.Microsecond, 20*time.Millisecond), Start: d.duration(0, w.s.Duration/2),
 	}
 	w.s.Traffic = append(w.s.Traffic, t)
-	if w.has("session.enabled") && d.chance(40) {
-		at := t.Start + d.duration(0, time.Duration(t.Count)*t.Interval)
-		w.s.Actions = append(w.s.Actions,
-			schema.Action{At: min(at, w.s.Duration), Node: from, Kind: schema.Disconnect{Peer: to}},
-			schema.Action{At: min(at+d.duration(1, w.s.Duration/4), w.s.Duration), Node: from, Kind: schema.Reconnect{Peer: to}})
+}
+
+// hangUps makes the ends disconnect and reconnect their session. Each time is close to a time when
+// the session is busy, to the start of a fault, or to the previous disconnection, so that the Close
+// segments of both ends may cross.
+func (w *swarm) hangUps(d *draws) {
+	node, peer := w.ends()
+	busy := w.s.Traffic[len(w.s.Traffic)-1] // the stream, if there is one
+	at := busy.Start + d.duration(0, time.Duration(busy.Count)*busy.Interval/2)
+	for range d.between(1, 4) {
+		if d.chance(50) {
+			node, peer = peer, node
+		}
+		if len(w.s.Faults) > 0 && d.chance(25) {
+			at = max(0, pick(d, w.s.Faults...).At+d.duration(-50*time.Millisecond, 50*time.Millisecond))
+		}
+		at = min(at, w.s.Duration*2/3)
+		w.s.Actions = append(w.s.Actions, schema.Action{At: at, Node: node, Kind: schema.Disconnect{Peer: peer}})
+		if d.chance(90) {
+			w.s.Actions = append(w.s.Actions, schema.Action{At: at + d.duration(1, pick(d, 30*time.Millisecond, w.s.Duration/4)), Node: node, Kind: schema.Reconnect{Peer: peer}})
+		}
+		at += d.duration(0, pick(d, 30*time.Millisecond, w.s.Duration/4))
 	}
 }
 
@@ -80,6 +100,9 @@ func (w *swarm) fewNodes() {
 	kind, n := pick(d, "full", "full", "line", "star", "ring", "links"), d.between(2, 6)
 	if routing := (schema.Routing{Strategy: w.wordOf("routing.strategy")}); routing.Learns() && d.chance(70) {
 		kind, n = pick(d, "ring", "ring", "links"), d.between(4, 6)
+	}
+	if w.has("trust.introductions") || w.has("adversary.behaviour/deception") { // for relays and quorums
+		n = max(n, d.between(3, 6))
 	}
 	w.shape(cmp.Or(w.wordOf("topology.kind"), kind), n)
 }
@@ -92,7 +115,9 @@ func (w *swarm) quickHandshakes() {
 	}
 	h.Retry, h.Backoff, h.RetryAfter = d.duration(30*time.Millisecond, 400*time.Millisecond), d.duration(50*time.Millisecond, time.Second), d.duration(10*time.Millisecond, time.Second)
 	h.Tries, h.Rounds, h.Jitter = int64(d.between(1, 5)), int64(d.between(1, 4)), d.share(0, 30)
-	w.s.Trust.Window = pick(d, 30*time.Second, 30*time.Second, d.duration(5*time.Millisecond, pick(d, 60*time.Millisecond, time.Second)))
+	if d.chance(20) {
+		w.s.Trust.Window = d.duration(5*time.Millisecond, pick(d, 60*time.Millisecond, time.Second))
+	}
 }
 
 // failures generates faults in the first two thirds of the run, which leaves the protocols time to
@@ -154,24 +179,24 @@ func (w *swarm) restarts(d *draws) {
 // it ends most exchanges for good.
 func anotherLoss(d *draws, last string) string {
 	for {
-		if lose := d.word(words("fault.crash.lose")); lose != last && (lose != "identity" || d.chance(40)) {
+		if lose := d.word(words("fault.crash.lose")); lose != last && (lose != "identity" || d.chance(15)) {
 			return lose
 		}
 	}
 }
 
-// trafficAfterFaults repeats a part of each traffic entry that ends before the faults do, so that
-// every protocol has to work again afterwards.
-func (w *swarm) trafficAfterFaults() {
-	var calm time.Duration
-	for _, f := range w.s.Faults {
-		calm = max(calm, f.Until)
+// repeatTraffic repeats a part of each traffic entry that is over by calm, when faults end, so
+// that every protocol has to work again afterwards.
+func repeatTraffic(s *scenarios.Scenario, d *draws, calm time.Duration) {
+	if calm >= s.Duration {
+		return
 	}
-	d := w.drawsFor("again")
-	for _, t := range w.s.Traffic {
-		if t.Start+time.Duration(t.Count)*t.Interval < calm {
-			t.Name, t.Start, t.Count = t.Name+"_again", calm+d.duration(0, (w.s.Duration-calm)/2), (t.Count+2)/3
-			w.s.Traffic = append(w.s.Traffic, t)
+	for _, t := range s.Traffic {
+		t.Name += "_again"
+		repeated := slices.ContainsFunc(s.Traffic, func(other schema.Traffic) bool { return other.Name == t.Name })
+		if !repeated && t.Start+time.Duration(t.Count)*t.Interval < calm {
+			t.Start, t.Count = calm+d.duration(0, (s.Duration-calm)/2), (t.Count+2)/3
+			s.Traffic = append(s.Traffic, t)
 		}
 	}
 }
@@ -223,8 +248,6 @@ func (w *swarm) manyOrders() {
 			}
 		case how < 7:
 			kind = schema.SetPresence{Presence: d.word(words("action.set_presence.presence")), LRI: int64(d.between(0, 100))}
-		case how == 7 && w.s.Session.Enabled:
-			kind = schema.Disconnect{Peer: peer}
 		default:
 			kind = schema.Override{Peer: peer}
 			if subject != peer {

@@ -60,6 +60,7 @@ var wordNeeds = map[string][]condition{"routing.strategy=managed_flood": {with("
 var favourites = map[string][2][]string{
 	"routing.strategy": {{"managed_flood"}, {"shortest_path", "flood", "link_state", "distance_vector", "adaptive", "managed_flood"}},
 	"topology.kind":    {{"field"}, {"field"}},
+	"fault.crash.lose": {nil, {"nothing", "state"}},
 	"latency":          {nil, {"uniform"}},
 }
 
@@ -84,7 +85,7 @@ func networkFactors() []factor {
 
 		feature("link.geo", 2, 0, without("topology.kind", "field")),
 		key("latency", 70, 40, without("link.geo")).except("constant"),
-		feature("link.loss", 35, 35),
+		feature("link.loss", 35, 30),
 		feature("link.burst_loss", 20, 0),
 		feature("link.duplicate", 25, 8),
 		feature("link.reorder", 25, 3),
@@ -123,7 +124,7 @@ func protocolFactors() []factor {
 		feature("routing.seen_max", 3, 6),
 		feature("routing.rate_limit", 8, 8),
 		feature("mesh.signatures=ed25519", 0, 0, with("large")), // costs 80 µs per hop
-		feature("trust.on_replay=malicious", 20, 45),
+		feature("trust.on_replay=malicious", 20, 30),
 
 		key("store.size", 55, 55, stores).except("unlimited"),
 		key("store.drop", 100, 100, with("store.size")),
@@ -136,7 +137,7 @@ func protocolFactors() []factor {
 		feature("session.window", 45, 45, session),
 		feature("session.mtu", 30, 30, session),
 		feature("session.read_interval", 35, 35, session),
-		feature("action.kind=disconnect", 50, 25, session),
+		feature("action.kind=disconnect", 50, 40, session),
 
 		feature("traffic.kind=requests", 0, 40),
 		feature("traffic.kind=handshakes", 0, 35),
@@ -151,20 +152,20 @@ func protocolFactors() []factor {
 func trustFactors() []factor {
 	knowledge, deception := with("knowledge"), "adversary.behaviour/deception"
 	return []factor{
-		feature("knowledge", 25, 40),
+		feature("knowledge", 25, 50),
 		feature("traffic.kind=facts", 85, 95, knowledge),
 		feature("traffic.kind=claims", 55, 55, knowledge),
 		key("trust.verify", 75, 75, knowledge),
 		key("trust.warnings", 75, 75, knowledge),
-		key("trust.introductions", 50, 55, knowledge).except("none"),
+		key("trust.introductions", 55, 65, knowledge).except("none"),
 		key("trust.claims_overflow", 55, 55, with("traffic.kind=claims")),
-		feature("trust.introduction_expire", 35, 35, knowledge),
-		feature("trust.introductions_max", 25, 30, knowledge),
+		feature("trust.introduction_expire", 45, 45, with("trust.introductions")),
+		feature("trust.introductions_max", 45, 55, with("trust.introductions")),
 		feature("trust.decay", 15, 15, knowledge),
 		feature("trust.strikes", 30, 30, knowledge),
 		feature("trust.strike_expire", 35, 35, with("trust.strikes")),
 		feature("trust.min_age", 20, 20, knowledge),
-		feature("trust.anchors", 30, 30, knowledge),
+		feature("trust.anchors", 30, 40, knowledge),
 
 		key("adversary.behaviour", 20, 2).except(traits.Deceptions...),
 		key(deception, 30, 20, knowledge).of(traits.Deceptions...),

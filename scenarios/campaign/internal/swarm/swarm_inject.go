@@ -26,7 +26,7 @@ func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer st
 	lasts := pick(d, d.duration(time.Millisecond, 60*time.Millisecond), d.duration(time.Millisecond, next.Duration/2)) // a lost response, or a long silence
 	next.Faults = append(next.Faults, schema.Fault{
 		Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), At: at + 1, Until: at + lasts,
-		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}),
+		Kind: pick[schema.FaultKind](d, schema.Isolate{Nodes: nodes}, schema.NodeCrash{Nodes: nodes, Lose: d.word(words("fault.crash.lose"))}, schema.NodeCrash{Nodes: nodes, Lose: anotherLoss(d, "")}),
 	})
 	if crash, is := next.Faults[len(next.Faults)-1].Kind.(schema.NodeCrash); is && d.chance(40) { // again, while the protocols recover
 		at += lasts + d.duration(time.Millisecond, pick(d, 60*time.Millisecond, next.Duration/8))
@@ -34,7 +34,8 @@ func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer st
 		next.Faults = append(next.Faults, schema.Fault{Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), Kind: crash, At: at, Until: at + lasts})
 	}
 	if len(next.Mobility) == 0 && len(next.Planned()) == 0 { // a shorter run may lack links that faults name
-		next.Duration = min(next.Duration, at+lasts+next.Duration/4) // the rest would mostly repeat the original run
+		next.Duration = at + lasts + next.Duration/3 // time to recover; the rest would mostly repeat the original run
 	}
+	repeatTraffic(next, d, at+lasts)
 	return next
 }

@@ -24,7 +24,7 @@ func (w *swarm) sessions() {
 		s.RTOMin, s.RTOMax = d.duration(5*time.Millisecond, middle), d.duration(middle, 10*middle)
 		s.FastRetransmit, s.Congestion = new(d.chance(50)), w.wordOf("session.congestion")
 	})
-	w.factor("action.kind=disconnect", w.disconnections)
+	w.factor("action.kind=disconnect", bySize(w, w.disconnections, w.hangUps))
 }
 
 // sessionQueue generates the queue, window and segment sizes, and the overflow policy.

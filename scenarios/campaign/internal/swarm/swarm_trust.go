@@ -149,15 +149,15 @@ func (w *swarm) trustRules() {
 		t.Quorum, t.Warners = int64(d.between(1, 3)), int64(d.between(1, 3))
 		t.VerifyTimeout = d.duration(20*time.Millisecond, w.s.Duration/bySize[time.Duration](w, 2, 4))
 		t.Settle = d.duration(time.Millisecond, pick(d, w.s.Duration/4, w.s.Duration))
-		if d.chance(50) {
-			t.IntroductionHops = int64(d.between(2, 4))
-		}
+	}
+	if w.on("introduction_hops", 65) {
+		t.IntroductionHops = int64(w.drawsFor("introduction_hops").between(2, 4))
 	}
 	w.factor("trust.decay", func(d *draws) { t.Decay = d.duration(w.s.Duration/8, pick(d, w.s.Duration/3, w.s.Duration)) })
 	w.factor("trust.introduction_expire", func(d *draws) {
 		t.IntroductionExpire = d.duration(w.s.Duration/50, pick(d, w.s.Duration/4, w.s.Duration))
 	})
-	w.factor("trust.introductions_max", func(d *draws) { t.IntroductionsMax = int64(d.between(1, 3)) })
+	w.factor("trust.introductions_max", func(d *draws) { t.IntroductionsMax = int64(pick(d, 1, 1, 2, 3)) })
 	w.factor("trust.claims_overflow", func(d *draws) {
 		t.ClaimsMax, t.ClaimsOverflow = int64(d.between(1, 3)), w.wordOf("trust.claims_overflow")
 	})
