@@ -72,6 +72,9 @@ func factors() []factor {
 
 func networkFactors() []factor {
 	large, radio, field := with("large"), with("radio"), with("topology.kind", "field")
+	connected := func(kind string) factor {
+		return detail(feature("topology."+kind+".connected", 60, 0, with("topology.kind/static", kind)))
+	}
 	return []factor{
 		detail(feature("large", 100, 0)),
 		feature("radio", 0, 0),                                   // see newDesign
@@ -80,6 +83,7 @@ func networkFactors() []factor {
 
 		key("topology.kind", 20, 4).of("field", "contacts"),
 		detail(key("topology.kind/static", 100, 0, large, without("topology.kind")).except("field", "contacts")),
+		connected("random"), connected("geometric"), connected("small_world"), connected("scale_free"),
 		feature("mobility.kind=file", 50, 50, field),
 		feature("mobility.kind=random_waypoint", 70, 70, field),
 
@@ -181,5 +185,7 @@ func faultFactors() (all []factor) {
 	for _, kind := range words("fault.kind") {
 		all = append(all, feature("fault.kind="+kind, 18, inCloseUps[kind]))
 	}
-	return append(all, key("fault.crash.lose", 100, 100, with("fault.kind=crash")))
+	return append(all,
+		key("fault.crash.lose", 100, 100, with("fault.kind=crash")),
+		detail(key("fault.link_set.set.queue", 40, 40, with("fault.kind=link_set"), without("radio"))))
 }

@@ -102,8 +102,13 @@ var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 		if w.on("link_set/throttle", 40) { // slow enough for a backlog when the fault ends
 			change.Set.Bandwidth = new(pick(w.drawsFor("link_set/throttle"), schema.ZeroBitRate, 7*schema.KbitPerSecond))
 		}
-		if change.Set.Queue == nil && w.on("link_set/queue", 50) {
-			change.Set.Queue = pick(d, &schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(0, 3))}, &schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(0, 2000))})
+		switch w.wordOf("fault.link_set.set.queue") {
+		case "unlimited":
+			change.Set.Queue = &schema.QueueSize{}
+		case "copies":
+			change.Set.Queue = &schema.QueueSize{Unit: schema.QueueCopies, Max: int64(d.between(0, 3))}
+		case "bytes":
+			change.Set.Queue = &schema.QueueSize{Unit: schema.QueueBytes, Max: int64(d.between(0, 2000))}
 		}
 		if change.Set == (schema.LinkValues{}) {
 			change.Set.Loss = new(d.share(1, 1000))

@@ -44,7 +44,7 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		Nodes: int64(n), Range: metres(pick(d, reach, reach/10*10)),
 		Area: schema.Area{Width: metres(fieldSide), Height: metres(pick(d, fieldSide, fieldSide/2))},
 	}
-	for w.s.Topology.Kind = field; n <= 10 && len(must(w.s.Mesh()).Links) == 0; w.s.Topology.Kind = field {
+	for w.s.Topology.Kind = field; len(must(w.s.Mesh()).Links) == 0; w.s.Topology.Kind = field {
 		field.Range *= 2 // faults of links need a link
 	}
 	return field

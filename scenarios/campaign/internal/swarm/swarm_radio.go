@@ -122,7 +122,7 @@ func (w *swarm) radios(r *schema.Radio) {
 		w.radioNode(id).Radio = new(false)
 		w.eachPair(wire, func(a, b string) bool { return a == id || b == id })
 	})
-	if w.has("fault.kind=clog") || w.has("fault.kind=hold") { // these faults need a wire
+	if len(w.mesh.Links) > 0 && (w.has("fault.kind=clog") || w.has("fault.kind=hold")) { // these faults need a wire
 		p := pick(w.drawsFor("radio/one wire"), w.mesh.Pairs()...)
 		wire(w.mesh.Nodes[p.From].ID, w.mesh.Nodes[p.To].ID)
 	}

@@ -53,22 +53,22 @@ var topologies = map[string]func(w *swarm, d *draws, n int64) schema.TopologyKin
 	"tree": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
 		return schema.Tree{Nodes: n, Branching: int64(d.between(1, 4))}
 	},
-	"random": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
+	"random": func(w *swarm, d *draws, n int64) schema.TopologyKind {
 		// 6/n exceeds the threshold ln(n)/n for up to 50 nodes, so a few attempts yield a connected graph.
-		return schema.Random{Nodes: n, P: schema.Probability(min(1_000_000_000, 6_000_000_000/n)), Connected: maybeConnected(d)}
+		return schema.Random{Nodes: n, P: schema.Probability(min(1_000_000_000, 6_000_000_000/n)), Connected: w.maybeConnected(d, "random")}
 	},
-	"geometric": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
+	"geometric": func(w *swarm, d *draws, n int64) schema.TopologyKind {
 		radius := schema.Side * schema.Length(d.between(30, 50)) / 100
 		if n <= 20 {
 			radius = schema.Side * schema.Length(d.between(50, 80)) / 100
 		}
-		return schema.Geometric{Nodes: n, Radius: radius, Connected: maybeConnected(d)}
+		return schema.Geometric{Nodes: n, Radius: radius, Connected: w.maybeConnected(d, "geometric")}
 	},
-	"small_world": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
-		return schema.SmallWorld{Nodes: max(n, 7), K: int64(pick(d, 2, 4, 6)), Rewire: schema.Probability(d.share(0, 300)), Connected: maybeConnected(d)}
+	"small_world": func(w *swarm, d *draws, n int64) schema.TopologyKind {
+		return schema.SmallWorld{Nodes: max(n, 7), K: int64(pick(d, 2, 4, 6)), Rewire: schema.Probability(d.share(0, 300)), Connected: w.maybeConnected(d, "small_world")}
 	},
-	"scale_free": func(_ *swarm, d *draws, n int64) schema.TopologyKind {
-		return schema.ScaleFree{Nodes: n, Attach: int64(d.between(1, min(3, int(n)-1))), Connected: maybeConnected(d)}
+	"scale_free": func(w *swarm, d *draws, n int64) schema.TopologyKind {
+		return schema.ScaleFree{Nodes: n, Attach: int64(d.between(1, min(3, int(n)-1))), Connected: w.maybeConnected(d, "scale_free")}
 	},
 	"links": func(w *swarm, _ *draws, n int64) schema.TopologyKind {
 		for _, p := range w.graph.pairs {
@@ -88,8 +88,11 @@ var topologies = map[string]func(w *swarm, d *draws, n int64) schema.TopologyKin
 	},
 }
 
-func maybeConnected(d *draws) *bool {
-	return pick(d, nil, new(false), new(false), new(false), new(true), new(true), new(true))
+func (w *swarm) maybeConnected(d *draws, kind string) *bool {
+	if !w.has("topology." + kind + ".connected") {
+		return nil
+	}
+	return new(d.chance(50))
 }
 
 // graph is a connected graph over nodes n0 to n(nodes−1).
