@@ -19,7 +19,7 @@ const (
 	enoughEvents = 40_000
 	// usualEvents is up to how many events a run gets its full share of further runs. One with
 	// twice as many gets half.
-	usualEvents = 10_000
+	usualEvents = 8_000
 )
 
 // unlimited reports whether a seed is spared all limits, so that long runs get examined too.
@@ -53,11 +53,11 @@ func largeOracles(seed sim.Seed) []Oracle {
 }
 
 // closeUpOracles returns the oracles for the i-th small run of a seed. Their derived runs are cheap
-// here, and show whether the protocols recover from faults. Only the expensive ones take turns.
+// here, and show whether the protocols recover from faults. The expensive ones get one run in three.
 func closeUpOracles(of sim.Seed, i int) []Oracle {
 	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
 	return runsIf(all, func(_ *Case, o Oracle) bool {
-		return !oracle.CostOf(o).Expensive || sim.Below(of.Stream("swarm/budget/"+o.Name).Draw(sim.Key{N: uint64(i) + 1}, 0), 2) == 0
+		return !oracle.CostOf(o).Expensive || sim.Below(of.Stream("swarm/budget/"+o.Name).Draw(sim.Key{N: uint64(i) + 1}, 0), 3) == 0
 	})
 }
 

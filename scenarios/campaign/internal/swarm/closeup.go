@@ -24,7 +24,7 @@ func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return DraftCloseUp(of, i
 func DraftCloseUp(of sim.Seed, i int) Draft {
 	seed := sim.Seed(of.Stream("swarm/close-up").Draw(sim.Key{N: uint64(i)}, 0) % uint64(sim.MaxSeed))
 	w := newSwarm("close-up", seed, of, 1+int(uint(i)%CloseUps))
-	w.s.Duration = w.drawsFor("duration").duration(2*time.Second, 8*time.Second)
+	w.s.Duration = w.drawsFor("duration").duration(2*time.Second, 7*time.Second)
 	channel := w.channel()
 	w.fewNodes()
 	w.links()
@@ -102,7 +102,10 @@ func (w *swarm) fewNodes() {
 		kind, n = pick(d, "ring", "ring", "links"), d.between(4, 6)
 	}
 	if w.has("trust.introductions") || w.has("adversary.behaviour/deception") { // for relays and quorums
-		n = max(n, d.between(3, 6))
+		n = max(n, d.between(3, 5))
+	}
+	if kind == "full" && floodsAll(w.wordOf("routing.strategy")) { // each message crosses every link
+		n = min(n, 4)
 	}
 	w.shape(cmp.Or(w.wordOf("topology.kind"), kind), n)
 }

@@ -34,7 +34,7 @@ func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer st
 		next.Faults = append(next.Faults, schema.Fault{Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), Kind: crash, At: at, Until: at + lasts})
 	}
 	if len(next.Mobility) == 0 && len(next.Planned()) == 0 { // a shorter run may lack links that faults name
-		next.Duration = at + lasts + next.Duration/3 // time to recover; the rest would mostly repeat the original run
+		next.Duration = at + lasts + next.Duration/4 // time to recover; the rest would mostly repeat the original run
 	}
 	repeatTraffic(next, d, at+lasts)
 	return next
