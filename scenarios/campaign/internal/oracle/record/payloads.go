@@ -48,7 +48,8 @@ func (r *Run) addPayload(id *trace.EnvelopeID, builtIn bool) {
 	if last := len(r.payloads) - 1; last < 0 || r.payloads[last].Text != string(r.buffer) || r.payloads[last].BuiltIn != builtIn {
 		text := r.keep(r.buffer)
 		r.payloads = append(r.payloads, Payload{
-			Text: text, Commas: int32(bytes.Count(r.buffer, []byte{','})), BuiltIn: builtIn, IsCIP: strings.HasPrefix(text, `{"cip":`),
+			Text: text, Commas: int32(bytes.Count(r.buffer, []byte{','})), BuiltIn: builtIn,
+			IsCIP: strings.HasPrefix(text, `{"cip":`) || !builtIn && strings.Contains(text, `,"cip":`), // external messages may have more members
 		})
 	}
 	envelope := int(r.Index.envelope(id))

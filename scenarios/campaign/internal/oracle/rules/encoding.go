@@ -17,10 +17,10 @@ import (
 )
 
 // form distinguishes messages of one type that have different members or list lengths. The encoding
-// rule parses only the first message of each form in a run.
+// rule examines the members of only the first message of each form in a run.
 type form struct {
-	typ    string
-	commas int32
+	typ, variant string
+	commas       int32
 }
 
 // mostCommas exceeds the number of commas in any message without a long list.
@@ -28,32 +28,70 @@ const mostCommas = 32
 
 // encoding checks the wire format of messages. See docs/protocols.md, "Envelope" and "Handshake".
 func encoding(r *replay) *finding {
-	read, outline := map[form]bool{}, outline{}
+	read, sent := map[form]bool{}, make([]*trace.Event, r.Index.Envelopes())
 	return r.followHonest(record.Kinds(trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *finding {
-		if e.ID[6]>>4 != 4 || e.ID[8]>>6 != 2 {
-			return object(e, "a message id is not a version 4 UUID")
+		object := func(rule, format string, args ...any) *finding {
+			return record.Violation(rule, e, "the %s from %s %s", e.Type, r.Name(e.Node), fmt.Sprintf(format, args...))
 		}
-		p := r.PayloadOf(e)
-		if !p.BuiltIn {
+		first, p := &sent[r.Index.Briefs[e.Seq-1].Envelope], r.PayloadOf(e)
+		switch {
+		case e.ID[6]>>4 != 4 || e.ID[8]>>6 != 2:
+			return object("E1", "has an id that is not a version 4 UUID")
+		case *first != nil:
+			return object("E1", "has the id of an earlier message").Since(*first)
+		}
+		if *first = e; !p.BuiltIn {
 			return nil
+		}
+		f := form{typ: e.Type, commas: min(p.Commas, mostCommas)}
+		if said := r.cip(e); said != nil {
+			f.variant = cmp.Or(said.goal, said.reason)
+			if to, _ := record.Says(e); said.sender != e.Node || said.receiver != to {
+				return object("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.sender), r.Name(said.receiver))
+			} else if said.timestamp != e.T && r.Steady(e.Node) {
+				return object("H21", "has the timestamp %v; expected: %v", said.timestamp, e.T)
+			}
+		}
+		if !read[f] {
+			read[f] = true
+			if rule, flaw := r.malformed(e, f); flaw != "" {
+				return object(rule, "%s", flaw)
+			}
 		}
 		if e.Size != int64(len(p.Text)) && e.Flow.Name == "" && e.Type != "RTT_DATA" && !mesh.ForApplications(e.Type) {
-			return object(e, "a %s from %s has size %d, but its payload has %d bytes", e.Type, r.Name(e.Node), e.Size, len(p.Text))
-		}
-		f := form{e.Type, min(p.Commas, mostCommas)}
-		if read[f] {
-			return nil
-		}
-		read[f] = true
-		if !gjson.Valid(p.Text) {
-			return object(e, "the payload of a %s from %s is not valid JSON: %s", e.Type, r.Name(e.Node), p.Text)
-		}
-		outline = outline[:0].add(r.readerOf(p), topLevel)
-		if what := cmp.Or(outline.unsorted(), outline.missing(e.Type), r.untrueHead(e, outline)); what != "" {
-			return object(e, "a %s from %s %s", e.Type, r.Name(e.Node), what)
+			return object("E5", "has size %d, but its payload has %d bytes", e.Size, len(p.Text))
 		}
 		return nil
 	})
+}
+
+// malformed describes a flaw in the members of a message, or returns "".
+func (r *replay) malformed(e *trace.Event, f form) (rule, flaw string) {
+	p := r.PayloadOf(e)
+	if !gjson.Valid(p.Text) || gjson.Get(p.Text, "@ugly").Raw != p.Text {
+		return "E4", "is not JSON without white space: " + p.Text
+	}
+	o := outline{}.add(r.readerOf(p), topLevel)
+	if flaw = o.unsorted(); flaw != "" {
+		return "E4", flaw
+	}
+	if flaw = o.misfit(f); flaw != "" || !p.IsCIP {
+		return "W2", flaw
+	}
+	key, _ := base64.StdEncoding.DecodeString(gjson.Get(p.Text, "sender.pubkey").Str)
+	capabilities := fmt.Sprint(r.Mesh.Nodes[e.Node].Capabilities)
+	for _, m := range [][2]string{
+		{"cip", "1.0"}, {"type", strings.TrimSuffix(e.Type, "_ACK")}, {"sign.algo", r.Scenario.Wire.Signatures}, {"payload.protocols", "[cip/1.0]"},
+		{"sender.fingerprint", fmt.Sprintf("%x", sha256.Sum256(key))}, {"sender.capabilities", capabilities}, {"payload.capabilities", capabilities},
+	} {
+		if v := gjson.Get(p.Text, m[0]); v.Exists() && fmt.Sprint(v.Value()) != m[1] {
+			return "H21", fmt.Sprintf("has %s = %s; expected: %s", m[0], v.Raw, m[1])
+		}
+	}
+	if unsigned, forged, _ := cipSignature(p.Text); unsigned || forged {
+		return "H14", "has a wrong signature"
+	}
+	return "", ""
 }
 
 // outline lists the members of all objects in a message, in source order.
@@ -62,7 +100,6 @@ type outline []member
 type member struct {
 	key    string
 	before string // the previous key in the same object
-	value  string // if it is a string
 	within int    // index of the parent member
 }
 
@@ -85,14 +122,12 @@ func (o outline) add(j *jsonReader, within int) outline {
 		for range j.elements {
 			o = o.add(j, inList)
 		}
-	case within >= 0:
-		o[within].value = j.string()
 	}
 	return o
 }
 
-// find returns the member at a path such as sender.pubkey.
-func (o outline) find(path string) (m member, found bool) {
+// find returns the index of the member at a path such as sender.pubkey, or -1.
+func (o outline) find(path string) int {
 	at := topLevel
 	for key := range strings.SplitSeq(path, ".") {
 		within := at
@@ -100,10 +135,10 @@ func (o outline) find(path string) (m member, found bool) {
 			at++
 		}
 		if at == len(o) {
-			return member{}, false
+			return -1
 		}
 	}
-	return o[at], true
+	return at
 }
 
 // unsorted describes a member that violates the key order of canonical JSON, or returns "".
@@ -120,21 +155,22 @@ func (o outline) unsorted() string {
 // payload if it has one, and otherwise from the tables for its protocol and type.
 var members = sync.OnceValue(func() map[string][]string {
 	ofProtocol := map[string]string{
-		"CIP": "cip msg_id type timestamp sender.capabilities receiver.fingerprint trust.sender_view state.presence state.lri payload sign.algo sign.signature",
+		"CIP": "cip msg_id type timestamp sender.pubkey sender.fingerprint sender.capabilities receiver.fingerprint trust.sender_view state.presence state.lri payload sign.algo sign.signature",
 		"RTT": "ack attempt credit echo number sack from.fingerprint from.incarnation to.fingerprint to.incarnation",
 		"LIP": "lip msg_id type timestamp sender receiver source payload",
 		"HCP": "hcp msg_id type timestamp sender receiver state payload",
 	}
+	const answer = "payload.fact_ref payload.statement payload.version payload.incarnation "
 	ofType := map[string]string{
 		"HELLO":          "payload.session_nonce payload.challenge payload.protocols payload.capabilities payload.incarnation",
 		"HELLO_ACK":      "payload.answer payload.in_reply_to payload.session_nonce payload.challenge payload.incarnation",
 		"STATE_UPDATE":   "payload.in_reply_to payload.presence payload.lri",
 		"INTENT":         "payload.goal payload.topic payload.priority",
 		"DECISION_SHARE": "payload.decision.choice payload.in_reply_to payload.retry_after",
-		"FACT_PROPOSE":   "payload.fact.statement payload.fact.domain payload.fact.confidence payload.holds payload.version payload.incarnation",
-		"FACT_CONFIRM":   "payload.fact_ref payload.decision payload.holds payload.incarnation",
-		"FACT_CHALLENGE": "payload.fact_ref payload.reason payload.incarnation",
-		"FACT_REJECT":    "payload.fact_ref payload.decision payload.notes",
+		"FACT_PROPOSE":   "payload.fact.statement payload.fact.domain payload.fact.confidence payload.holds payload.proposal payload.version payload.incarnation",
+		"FACT_CONFIRM":   answer + "payload.decision payload.holds",
+		"FACT_CHALLENGE": answer + "payload.reason",
+		"FACT_REJECT":    answer + "payload.decision payload.notes",
 		"RTT_DATA":       "channel index seq size message.id message.type message.payload",
 		"RTT_CLOSE":      "final reason",
 		"STORE_OFFER":    "messages seqno",
@@ -154,37 +190,33 @@ var members = sync.OnceValue(func() map[string][]string {
 	return all
 })
 
-// missing describes a required member that the message lacks, or returns "".
-func (o outline) missing(typ string) string {
-	required := members()[typ]
-	if _, fragment := o.find("offset"); fragment && typ == "RTT_DATA" {
+// variantMembers lists the further members of the forms whose variant is a goal or a reason.
+var variantMembers = map[string]string{
+	"introduce": "payload.fingerprint payload.nonce payload.expires payload.hops",
+	"warn":      "payload.fingerprint payload.nonce",
+	"conflict":  "payload.holds",
+}
+
+// misfit describes a member that the message lacks, or one that a CIP payload must not have, or returns "".
+func (o outline) misfit(f form) string {
+	required := slices.Concat(members()[f.typ], strings.Fields(variantMembers[f.variant]))
+	if o.find("offset") >= 0 && f.typ == "RTT_DATA" {
 		required = slices.Concat(members()["RTT_ACK"], strings.Fields("channel index seq size message.id more"))
 	}
 	for _, path := range required {
-		if _, found := o.find(path); !found {
+		if o.find(path) < 0 {
 			return "lacks the member " + path
 		}
 	}
-	return ""
-}
-
-// untrueHead checks the header of a CIP message against the event that sends it.
-func (r *replay) untrueHead(e *trace.Event, o outline) string {
-	said := r.cip(e)
-	if said == nil {
+	if o.find("cip") < 0 {
 		return ""
 	}
-	to, _ := record.Says(e)
-	pubkey, _ := o.find("sender.pubkey")
-	receiver, _ := o.find("receiver.agent_id")
-	key, _ := base64.StdEncoding.DecodeString(pubkey.value)
-	switch {
-	case said.sender != e.Node || receiver.value != r.Name(to):
-		return "names the wrong sender or receiver"
-	case said.fingerprint != fmt.Sprintf("%x", sha256.Sum256(key)):
-		return "has a fingerprint that is not the SHA-256 of its key"
-	case said.timestamp != e.T && r.Steady(e.Node):
-		return fmt.Sprintf("has the timestamp %v", said.timestamp)
+	payload, optional := o.find("payload"), map[string]string{"STATE_UPDATE": "answer", "FACT_PROPOSE": "relay_of"}[f.typ]
+	for _, m := range o {
+		covers := func(path string) bool { return strings.HasPrefix(path+".", "payload."+m.key+".") }
+		if m.within == payload && m.key != optional && !slices.ContainsFunc(required, covers) {
+			return "has the extra member payload." + m.key
+		}
 	}
 	return ""
 }

@@ -11,14 +11,11 @@ func TestOutline(t *testing.T) {
 	of := func(text string) outline { return outline{}.add(new(newjsonReader(text)), topLevel) }
 	o := of(`{"a":{"b":"1","c":[{"d":"2"}]},"b":{"a":"3"},"d":null}`)
 	assert.Empty(t, o.unsorted())
-	for path, value := range map[string]string{"a.b": "1", "b.a": "3", "d": ""} {
-		m, found := o.find(path)
-		assert.True(t, found, path)
-		assert.Equal(t, value, m.value, path)
+	for path, index := range map[string]int{"a.b": 1, "b.a": 5, "d": 6} {
+		assert.Equal(t, index, o.find(path), path)
 	}
 	for _, path := range []string{"c", "a.a", "a.c.d", "a.d", "d.d"} {
-		_, found := o.find(path)
-		assert.False(t, found, path)
+		assert.Equal(t, -1, o.find(path), path)
 	}
 	assert.Equal(t, `has the member "c" after "d"`, of(`{"b":[{"d":1,"c":2}],"a":3}`).unsorted())
 	assert.Equal(t, `has the member "a" after "a"`, of(`{"a":1,"a":2}`).unsorted())

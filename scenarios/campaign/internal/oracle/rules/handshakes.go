@@ -1,229 +1,380 @@
 package rules
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"meshsim/clock"
-	"meshsim/mesh"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
-// handshakes checks the responses and retries in a handshake against the state table in
-// docs/protocols.md, "Handshake states".
+// handshakes replays the state table of docs/protocols.md, "Handshake states", and requires exactly
+// the messages and events that it gives.
+//
+// Two inputs can leave no event: a timer that leads to backoff, and a local start during a handshake.
+// So the model keeps every state that is consistent with the trace, and objects when none is left.
 func handshakes(r *replay) *finding {
-	m := &handshakeModel{replay: r, ends: map[[2]sim.NodeID]*handshakeEnd{}, overloaded: map[sim.NodeID]bool{}}
-	about := record.Kinds(trace.NodeUp, trace.HandshakeStarted, trace.HandshakeCompleted, trace.HandshakeFailed, trace.SessionOpen, trace.Action)
-	return r.followSteady(about|record.SaidCIP|record.HeardCIP, m.take)
-}
-
-// handshakeEnd is the state of one end of a handshake.
-type handshakeEnd struct {
-	state       string
-	hellos      map[string]bool // nonces sent in this attempt: true for a HELLO, false for a HELLO_ACK
-	fingerprint string          // of the node
-	last        *trace.Event    // the unanswered HELLO
-	tries       int             // in this round; 0 if unknown
-	rounds      int
-	spoke       clock.Time // when it last sent a message of this handshake
-	unproven    bool       // its proof is unanswered
-	incarnation int64      // the peer's newest known incarnation
+	m := &handshakeModel{replay: r, peers: newCIPPeers(r), fingerprints: make([]string, len(r.Mesh.Nodes)), numbers: map[[2]handshakeParty]*trace.Event{}}
+	m.ends = machine.NewTable(r.Machine, "handshake with", machine.UntilStateLost, func(h *handshakeEnd, peer sim.NodeID) {
+		h.peer, h.askedFrom = peer, m.firstRequest(h.Node(), peer)
+		h.states = []handshakeState{{handshakePhase: handshakePhase{name: "idle"}, cell: handshakeCell{rule: "H19"}}}
+	})
+	m.sources = machine.NewTable[string, handshakeSource](r.Machine, "traffic", machine.UntilCrash, nil)
+	m.findRequests()
+	m.peers.introduced = m.introduced
+	about := record.Kinds(trace.HandshakeCompleted, trace.HandshakeFailed, trace.HandshakeDeferred, trace.SessionOpen)
+	return r.followAll(about|cipTopics, func(e *trace.Event) (f *finding) {
+		if r.Honest(e.Node) {
+			f = m.take(e)
+		}
+		m.peers.update(e)
+		return f
+	})
 }
 
 type handshakeModel struct {
 	*replay
-	ends       map[[2]sim.NodeID]*handshakeEnd // by node and peer
-	overloaded map[sim.NodeID]bool
+	peers        *cipPeers
+	ends         *machine.Table[sim.NodeID, handshakeEnd]
+	fingerprints []string // by node, from its latest message
+	requests     []handshakeTraffic
+	sources      *machine.Table[string, handshakeSource]
+	numbers      map[[2]handshakeParty]*trace.Event // the latest completion between two parties
+	jitter       jitterWatch
 }
 
-func (m *handshakeModel) end(node, peer sim.NodeID) *handshakeEnd {
-	h := m.ends[pair{node, peer}]
-	if h == nil {
-		h = &handshakeEnd{state: "idle", hellos: map[string]bool{}}
-		m.ends[pair{node, peer}] = h
-	}
-	return h
+// handshakeEnd is a node's handshake with a peer.
+type handshakeEnd struct {
+	machine.State
+	peer      sim.NodeID
+	states    []handshakeState // the possible ones
+	askedFrom clock.Time       // from then on, traffic may start the handshake
+	next      machine.Timer    // the earliest time at which a state may become impossible
+}
+
+const handshakeSettings = "handshake.retry handshake.tries handshake.backoff handshake.rounds handshake.jitter"
+
+func (m *handshakeModel) timing() handshakeTiming {
+	return handshakeTiming{&m.Scenario.Handshake, m.Now(), m.Now()}
 }
 
 func (m *handshakeModel) take(e *trace.Event) *finding {
 	switch e.Kind {
 	case trace.NodeUp:
-		for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-			delete(m.ends, [2]sim.NodeID{e.Node, peer})
-		}
-		m.overloaded[e.Node] = m.overloaded[e.Node] && e.Lose < trace.LoseState
-	case trace.HandshakeStarted:
-		m.end(e.Node, e.Peer).begin(e.Incarnation)
-	case trace.HandshakeCompleted:
-		m.end(e.Node, e.Peer).state = "established"
-	case trace.HandshakeFailed:
-		delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
-	case trace.SessionOpen: // a newer incarnation voids the handshake with the older one
-		h := m.end(e.Node, e.Peer)
-		if g := m.anySegment(m.Prompt(e)); g != nil && int64(g.From) > max(h.incarnation, 1) && (h.state == "ack_sent" || h.state == "established") {
-			delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
-		}
+		m.restarts(e)
 	case trace.Action:
-		if m.Overrides(e) {
-			delete(m.ends, [2]sim.NodeID{e.Node, e.Peer})
-		} else if set, ok := m.Obeyed(e).(schema.SetPresence); ok {
-			m.overloaded[e.Node] = mesh.Presence(set.Presence) == mesh.Overloaded
+		if m.Overrides(e) && m.Steady(e.Node) && !m.Causes(e, trace.HandshakeStarted) {
+			return m.ends.At(e.Node, e.Peer).Violation("H19", e, "%s does not start a handshake with %s after an override", m.Name(e.Node), m.Name(e.Peer))
 		}
+	case trace.TrustUpdated:
+		if trust.Event(e.Evidence) == trust.Handshake && !m.isAnswered(e) {
+			return m.ends.At(e.Node, e.Peer).Violation("H1", e, "%s authenticates %s without an answer to its challenge", m.Name(e.Node), m.Name(e.Peer))
+		}
+	case trace.SessionOpen:
+		if m.ends.Find(e.Node, e.Peer) != nil {
+			p, incarnation := m.peers.Peek(e.Node, e.Peer), m.peers.sessionIncarnation(e)
+			return m.input(e, e.Peer, "H9", "a new session", func(s *handshakeState) { s.onSession(m.timing(), incarnation, p.key(p.envelopeKey)) })
+		}
+	case trace.HandshakeStarted:
+		if m.peers.startsOverride(e) {
+			m.start(&m.Events[e.Cause-1], e.Peer, "an override", true, func(s *handshakeState) { s.end("idle") })
+		}
+		return m.output(e, e.Peer, handshakeStep{what: stepStart, incarnation: e.Incarnation})
+	case trace.HandshakeCompleted:
+		return cmp.Or(m.output(e, e.Peer, handshakeStep{what: stepComplete, incarnation: e.Incarnation}), m.completes(e))
+	case trace.HandshakeFailed:
+		return m.output(e, e.Peer, handshakeStep{what: stepFail, refers: e.Detail})
+	case trace.HandshakeDeferred:
+		return m.output(e, e.Peer, handshakeStep{what: stepDefer})
 	case trace.EnvelopeSent:
-		return m.sends(e)
+		if said := m.peers.written(e); said != nil {
+			m.fingerprints[e.Node] = said.fingerprint
+			return m.sends(e, said)
+		}
 	case trace.EnvelopeDelivered:
-		return m.gets(e)
+		if said := m.peers.accepted(e); said != nil && m.PayloadOf(e).BuiltIn {
+			return m.gets(e, said)
+		}
 	}
 	return nil
 }
 
-// begin starts an attempt. If the peer is a newer incarnation, the messages sent to the older one
-// are void, except for HELLOs.
-func (h *handshakeEnd) begin(peer int64) {
-	fresh := h.state == "idle"
-	for nonce, hello := range h.hellos {
-		if fresh || !hello {
-			delete(h.hellos, nonce)
-		}
-	}
-	h.last, h.tries, h.rounds, h.incarnation = nil, 1, 0, max(h.incarnation, peer)
-	if h.state == "established" {
-		h.state = "renewed"
-	}
-}
-
-// sends records a handshake message that a node sends, and checks the timing of retries.
-func (m *handshakeModel) sends(e *trace.Event) *finding {
-	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" {
-		return nil
-	}
-	said := m.cip(e)
-	if said == nil {
-		return nil
-	}
-	h := m.end(e.Node, e.Destination)
-	h.fingerprint = said.fingerprint
-	switch {
+func (m *handshakeModel) gets(e *trace.Event, said *cipText) *finding {
+	t, known := m.timing(), m.peers.Peek(e.Node, said.sender).key(m.peers.keyNumbers[said.fingerprint])
+	switch from := said.sender; {
 	case e.Type == "HELLO":
-		if o := m.retries(e, h); o != nil {
-			return o
-		}
-		h.hellos[said.nonce], h.state, h.last, h.spoke = true, "hello_sent", e, e.T
+		return m.input(e, from, "H5", "a HELLO", func(s *handshakeState) { s.onHello(t, said, known, m.fingerprints[e.Node] < said.fingerprint) })
 	case e.Type == "HELLO_ACK":
-		h.hellos[said.nonce], h.last, h.tries = false, nil, 0
-		if h.state != "established" {
-			h.state, h.spoke = "ack_sent", e.T
-		}
-	case said.answer != "":
-		if !h.unproven { // a proof for another HELLO_ACK doesn't restart the timer
-			h.spoke = e.T
-		}
-		h.state, h.last, h.tries, h.unproven = "established", nil, 0, true
-	}
-	return nil
-}
-
-// mayPause reports whether a node may have started to back off for the next round since its last HELLO.
-func (m *handshakeModel) mayPause(e *trace.Event, h *handshakeEnd) bool {
-	c := &m.Scenario.Handshake
-	if h.last == nil || h.tries == 0 {
-		return true
-	}
-	wait := c.Retry << (h.tries - 1)
-	return h.tries >= int(c.Tries) && e.T.Sub(h.last.T) > wait-jitterOf(wait, c.Jitter)
-}
-
-// retries checks the time since the last HELLO, if the peer has not responded.
-func (m *handshakeModel) retries(e *trace.Event, h *handshakeEnd) *finding {
-	c := &m.Scenario.Handshake
-	if h.last == nil || h.tries == 0 {
-		return nil
-	}
-	wait := c.Retry << (h.tries - 1)
-	if h.tries++; h.tries > int(c.Tries) {
-		wait += c.Backoff << h.rounds
-		h.tries = 1
-		h.rounds++
-	}
-	waited := e.T.Sub(h.last.T)
-	jitter := jitterOf(wait, c.Jitter)
-	if waited < wait-jitter || waited > wait+jitter {
-		return object(e, "%s resends HELLO to %s after %v; expected: %v ± %v", m.Name(e.Node), m.Name(e.Destination), waited, wait, jitter)
-	}
-	return nil
-}
-
-// gets checks the response to a message that a node accepted.
-func (m *handshakeModel) gets(e *trace.Event) *finding {
-	said := m.cip(e)
-	if e.Type != "HELLO" && e.Type != "HELLO_ACK" && e.Type != "STATE_UPDATE" && e.Type != "INTENT" || said == nil {
-		return nil
-	}
-	from := said.sender // the author, even if another node replays the message
-	if from < 0 {
-		return nil
-	}
-	h := m.end(e.Node, from)
-	h.incarnation = max(h.incarnation, said.incarnation)
-	isHello, sent := h.hellos[said.inReplyTo]
-	want, typ := false, ""
-	switch {
-	case e.Type == "HELLO":
-		if h.state == "hello_sent" && m.mayPause(e, h) {
-			h.tries = 0
-			return nil
-		}
-		want, typ = h.state != "hello_sent" || said.fingerprint < h.fingerprint, "HELLO_ACK"
-	case e.Type == "HELLO_ACK":
-		want, typ = sent && isHello && h.state != "idle", "STATE_UPDATE"
-	case m.mayHaveGivenUp(e, h):
-		return nil
+		return m.answers(e, from, m.input(e, from, "H6", "a HELLO_ACK", func(s *handshakeState) { s.onAck(t, said, known) }))
 	case e.Type == "STATE_UPDATE" && said.answer != "":
-		want, typ = sent && !isHello && (h.state == "ack_sent" || h.state == "established"), "STATE_UPDATE"
-	case e.Type == "INTENT" && said.goal == "ask":
-		want, typ = h.state == "established", "DECISION_SHARE"
+		return m.answers(e, from, m.input(e, from, "H7", "a proof", func(s *handshakeState) { s.onProof(said, known) }))
 	case e.Type == "STATE_UPDATE":
-		h.unproven = false
-		return nil
+		return m.input(e, from, "H20", "the reply to a proof", func(s *handshakeState) { s.onReply(t, said) })
+	case e.Type == "INTENT" && said.goal == "ask":
+		return m.input(e, from, "H2", "an INTENT", func(s *handshakeState) { s.onIntent(said) })
+	case e.Type == "DECISION_SHARE":
+		return m.input(e, from, "H3", "a DECISION_SHARE", func(s *handshakeState) { s.onDecision(t, said) })
+	}
+	return nil
+}
+
+// isAnswered reports whether an event follows a valid answer to the node's challenge.
+func (m *handshakeModel) isAnswered(e *trace.Event) bool {
+	prompt := m.Prompt(e)
+	if prompt == nil || m.cip(prompt) == nil || m.cip(prompt).answer == "" {
+		return false
+	}
+	return m.peers.Peek(e.Node, e.Peer).external || slices.ContainsFunc(m.ends.Peek(e.Node, e.Peer).states, func(s handshakeState) bool { return len(s.owed) > 0 })
+}
+
+// answers checks that the answer to a challenge makes an unknown peer probing, unless there is an earlier finding.
+func (m *handshakeModel) answers(e *trace.Event, from sim.NodeID, earlier *finding) *finding {
+	p := m.peers.Peek(e.Node, from)
+	renewed := p.released != 0 && p.released != m.peers.keyNumbers[m.cip(e).fingerprint]
+	if earlier != nil || p.level != trust.Unknown && !renewed || p.external || m.Causes(e, trace.TrustUpdated) || !m.peers.authenticates(e) {
+		return earlier
+	}
+	return p.Violation("H1", e, "%s does not raise its trust in %s from unknown to probing, although it accepts the answer to its challenge", m.Name(e.Node), m.Name(from))
+}
+
+func (m *handshakeModel) sends(e *trace.Event, said *cipText) *finding {
+	step := handshakeStep{refers: said.inReplyTo}
+	switch prompt := m.Prompt(e); {
+	case e.Type == "HELLO":
+		step.what = stepHello
+	case e.Type == "HELLO_ACK":
+		step.what = stepAck
+	case e.Type == "STATE_UPDATE" && said.answer != "":
+		step.what = stepProof
+	case e.Type == "STATE_UPDATE":
+		step.what = stepReply
+	case e.Type == "INTENT" && said.goal == "ask":
+		step.what = stepIntent
+	case e.Type == "DECISION_SHARE" && (prompt == nil || m.cip(prompt) == nil || m.cip(prompt).request == "" && m.PayloadOf(prompt).BuiltIn):
+		step.what = stepDecision
+		if f := m.decides(e, said); f != nil {
+			return f
+		}
 	default:
 		return nil
 	}
-	answers := m.Replies(e, from, typ)
-	if got := len(answers) > 0; got != want {
-		return object(e, "%s answers the %s from %s with %s: %v; expected in state %s: %v", m.Name(e.Node), e.Type, m.Name(from), typ, got, h.state, want)
-	}
-	if want && e.Type == "STATE_UPDATE" {
-		h.state, h.unproven = "established", false
-	}
-	if want && e.Type == "INTENT" {
-		return m.decides(answers[0])
+	return m.output(e, e.Destination, step)
+}
+
+// handshakeParty is an incarnation of a node, with its key.
+type handshakeParty struct {
+	node        sim.NodeID
+	key         int
+	incarnation int64
+}
+
+// completes checks that both ends give a handshake the same number.
+func (m *handshakeModel) completes(e *trace.Event) *finding {
+	life, p := &m.peers.lives[e.Node], m.peers.Peek(e.Node, e.Peer)
+	own, other := handshakeParty{e.Node, life.key, life.incarnation}, handshakeParty{e.Peer, p.pinned, e.Incarnation}
+	m.numbers[[2]handshakeParty{own, other}] = e
+	if first := m.numbers[[2]handshakeParty{other, own}]; first != nil && first.Session != e.Session && !p.external {
+		return p.Violation("H1", e, "%s gives its handshake with %s the number %d, but the peer has %d", m.Name(e.Node), m.Name(e.Peer), e.Session, first.Session).Since(first)
 	}
 	return nil
 }
 
 // decides checks that a node defers a peer's intent if and only if the node is overloaded.
-func (m *handshakeModel) decides(e *trace.Event) *finding {
-	want, wait := "accepted", time.Duration(0)
-	if m.overloaded[e.Node] {
-		want, wait = "deferred", m.Scenario.Handshake.RetryAfter.Truncate(time.Millisecond)
+func (m *handshakeModel) decides(e *trace.Event, said *cipText) *finding {
+	presence := m.peers.lives[e.Node].agent.Presence
+	if !m.Steady(e.Node) { // a pause may have delayed the action
+		presence = said.presence
 	}
-	said := m.cip(e)
-	if said == nil {
+	choice, wait := "accepted", time.Duration(0)
+	if presence == "overloaded" {
+		choice, wait = "deferred", m.Scenario.Handshake.RetryAfter.Truncate(time.Millisecond)
+	}
+	if said.choice == choice && said.retryAfter == wait {
 		return nil
 	}
-	got, after := said.choice, said.retryAfter
-	if got != want || after != wait {
-		return object(e, "%s answers %s with %q and a retry delay of %v; expected: %q and %v", m.Name(e.Node), m.Name(e.Destination), got, after, want, wait)
+	return m.ends.At(e.Node, e.Destination).Violation("H2", e, "%s, which is %s, answers the INTENT of %s with %q and retry_after %v; expected: %q and %v",
+		m.Name(e.Node), presence, m.Name(e.Destination), said.choice, said.retryAfter, choice, wait).Given("handshake.retry_after")
+}
+
+// due reports whether the timer of a state may fire at a time.
+func (m *handshakeModel) due(h *handshakeEnd, s *handshakeState, now clock.Time) bool {
+	return s.wait != 0 && len(s.owed) == 0 && (s.earliest <= now || !m.Steady(h.Node()))
+}
+
+// branch adds the states that inputs without an event may have led to by now.
+func (m *handshakeModel) branch(h *handshakeEnd, now clock.Time) {
+	for i := 0; i < len(h.states); i++ {
+		if s := h.states[i]; h.askedFrom <= now && !s.initiator && !s.is("idle", "failed") {
+			s.initiator = true
+			h.add(&s)
+		}
+		if s := h.states[i]; m.due(h, &s, now) && s.tries >= m.Scenario.Handshake.Tries && !s.is("backoff") {
+			if s.onTimer(handshakeTiming{&m.Scenario.Handshake, s.earliest, min(s.latest, now)}); len(s.owed) == 0 {
+				h.add(&s)
+			}
+		}
+	}
+}
+
+// add adds a possible state.
+func (h *handshakeEnd) add(s *handshakeState) {
+	for i := range h.states {
+		if o := &h.states[i]; o.sameAs(s) {
+			o.earliest, o.latest = min(o.earliest, s.earliest), max(o.latest, s.latest)
+			return
+		}
+	}
+	h.states = append(h.states, *s)
+}
+
+// keep replaces the states by those that step accepts, which may change them. If it accepts none, keep
+// returns the most recently added state.
+func (m *handshakeModel) keep(h *handshakeEnd, now clock.Time, step func(*handshakeState) bool) *handshakeState {
+	m.branch(h, now)
+	before := h.states
+	h.states = h.states[:0]
+	last := before[len(before)-1]
+	for i := range before {
+		if step(&before[i]) {
+			h.add(&before[i])
+		}
+	}
+	switch {
+	case len(h.states) > 0:
+		m.watch(h)
+	case m.peers.Peek(h.Node(), h.peer).external:
+		h.states = append(h.states, last)
+	default:
+		return new(last)
 	}
 	return nil
 }
 
-// mayHaveGivenUp reports whether a node may have stopped waiting for a proof, or for the response
-// to its own proof. No event records that.
-func (m *handshakeModel) mayHaveGivenUp(e *trace.Event, h *handshakeEnd) bool {
-	retry := m.Scenario.Handshake.Retry
-	waits := h.state == "ack_sent" || h.state == "established" && h.unproven
-	return waits && e.T.Sub(h.spoke) >= retry-jitterOf(retry, m.Scenario.Handshake.Jitter)
+// deadline returns when a state's next step is overdue.
+func (m *handshakeModel) deadline(h *handshakeEnd, s *handshakeState) clock.Time {
+	switch steady := m.Steady(h.Node()); {
+	case len(s.owed) > 0 && (steady || s.cell.event != nil && s.cell.event.Kind != trace.NodeUp): // a paused node starts later
+		return m.Now()
+	case s.wait != 0 && steady:
+		return s.latest
+	}
+	return clock.Never
+}
+
+// watch sets a deadline that removes the states whose next step is overdue.
+func (m *handshakeModel) watch(h *handshakeEnd) {
+	first := clock.Never
+	for i := range h.states {
+		first = min(first, m.deadline(h, &h.states[i]))
+	}
+	if h.next.Cancel(); first == clock.Never {
+		return
+	}
+	h.Expect(&h.next, machine.Deadline{Latest: first, Then: func() *finding {
+		return m.omission(h, m.keep(h, first, func(s *handshakeState) bool { return m.deadline(h, s) > first }))
+	}})
+}
+
+// omission reports that a node skips the next step of a state. It returns nil for nil.
+func (m *handshakeModel) omission(h *handshakeEnd, s *handshakeState) *finding {
+	if s == nil {
+		return nil
+	}
+	node, peer := m.Name(h.Node()), m.Name(h.peer)
+	if len(s.owed) > 0 {
+		return h.Violation(s.cell.rule, s.cell.event, "%s does not %s %s %s", node, s.owed[0].what, peer, s.cell.text())
+	}
+	fired := *s
+	fired.onTimer(m.timing())
+	return h.Violation(s.timerRule(), s.cell.event, "%s does not %s %s in state %v, although its timer is due %s",
+		node, fired.owed[0].what, peer, s, s.window()).Given(handshakeSettings)
+}
+
+func (c handshakeCell) text() string { return fmt.Sprintf("after %s in state %s", c.input, c.from) }
+
+// input applies a row of the table.
+func (m *handshakeModel) input(e *trace.Event, peer sim.NodeID, rule, input string, row func(*handshakeState)) *finding {
+	h := m.ends.At(e.Node, peer)
+	return m.omission(h, m.keep(h, e.T, func(s *handshakeState) bool {
+		if len(s.owed) > 0 {
+			return false
+		}
+		s.cell, s.earliest = handshakeCell{rule, input, s.name, e}, max(s.earliest, e.T)
+		row(s)
+		return true
+	}))
+}
+
+// output checks a step that a node takes. Unless it is owed, the timer or traffic must have caused it.
+func (m *handshakeModel) output(e *trace.Event, peer sim.NodeID, step handshakeStep) *finding {
+	h, prompt := m.ends.At(e.Node, peer), m.Prompt(e)
+	unprompted := prompt == nil || prompt.Kind != trace.EnvelopeDelivered
+	var middle, width clock.Time
+	s := m.keep(h, e.T, func(s *handshakeState) bool {
+		switch {
+		case unprompted && m.due(h, s, e.T):
+			middle, width = (s.earliest+s.latest)/2, s.latest-s.earliest
+			s.cell = handshakeCell{s.timerRule(), "its retry timer", s.name, e}
+			s.onTimer(m.timing())
+		case e.Cause == 0 && len(s.owed) == 0 && h.askedFrom <= e.T && s.is("idle", "failed"):
+			s.cell = handshakeCell{"H19", "a request by traffic", s.name, e}
+			s.onStart(m.timing())
+		}
+		if len(s.owed) == 0 || s.owed[0] != step {
+			return false
+		}
+		s.pay(m.cip(e))
+		return true
+	})
+	if s != nil {
+		return m.wrongStep(e, h, s, step, unprompted)
+	}
+	if m.Steady(e.Node) && m.jitter.constant(e.T-middle, width) {
+		return h.Violation("H12", e, "%s retries its handshake with %s without random jitter", m.Name(e.Node), m.Name(peer)).Given("handshake.jitter")
+	}
+	return nil
+}
+
+// wrongStep reports a step that a state doesn't allow.
+func (m *handshakeModel) wrongStep(e *trace.Event, h *handshakeEnd, s *handshakeState, step handshakeStep, unprompted bool) *finding {
+	did := fmt.Sprintf("%s %s %s", m.Name(e.Node), strings.Replace(step.what, " ", "s ", 1), m.Name(h.peer))
+	if unprompted && len(s.owed) == 0 && s.wait != 0 {
+		fired, rule := *s, s.timerRule()
+		fired.onTimer(m.timing())
+		if !m.due(h, s, e.T) || len(fired.owed) == 0 {
+			if rule == "H8" && slices.Contains(fired.owed, step) {
+				rule = "H12"
+			}
+			return h.Violation(rule, e, "%s too early, at %v: in state %v, its timer is due %s", did, e.T, s, s.window()).Given(handshakeSettings).Since(s.cell.event)
+		}
+		fired.cell = handshakeCell{rule, "its retry timer", s.String(), s.cell.event}
+		s = &fired
+	}
+	rule, why := s.cell.rule, ""
+	switch {
+	case len(s.owed) == 0 && unprompted:
+		if why = "in state " + s.name + ", in which no timer is set"; step.what == stepStart {
+			rule = "H19"
+		} else if s.intentSent {
+			rule = "H4"
+		}
+	case len(s.owed) == 0:
+		why = s.cell.text() + ", which is more than the state table allows"
+	case s.owed[0].what != step.what:
+		why = fmt.Sprintf("%s, but must %s %s", s.cell.text(), s.owed[0].what, m.Name(h.peer))
+	case s.owed[0].refers != step.refers:
+		why = fmt.Sprintf("%s, and refers to %q; expected: %q", s.cell.text(), step.refers, s.owed[0].refers)
+	default:
+		if why = fmt.Sprintf("as incarnation %d, but the newest that it knows is %d", step.incarnation, s.owed[0].incarnation); s.cell.event.Kind == trace.NodeUp {
+			rule = "X1"
+		}
+	}
+	return h.Violation(rule, e, "%s %s", did, why).Since(s.cell.event)
 }

@@ -1,7 +1,12 @@
 package rules
 
 import (
+	"slices"
+
+	"github.com/tidwall/gjson"
+
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -10,71 +15,124 @@ import (
 // registry checks that nodes forward envelopes only to peers in their registry, drop none for such
 // peers as unknown, and announce themselves on schedule. See docs/protocols.md, "Peers".
 func registry(r *replay) *finding {
-	noDrops := r.Result.Metrics.Drops["unknown_peer"] == 0 && r.Scenario.Measure.Warmup == 0 // metrics omit the warm-up
-	if g := r.Scenario.Registry; g.Start == "all" && g.Announce == 0 && noDrops {
-		return nil
+	m := &registryModel{replay: r}
+	m.entries = machine.NewTable[sim.NodeID, registryEntry](r.Machine, "registry entry for", machine.UntilStateLost, nil)
+	m.announcers = machine.NewTable[struct{}, announcer](r.Machine, "announcements", machine.UntilCrash, nil)
+	about := record.Kinds(trace.NodeUp, trace.EnvelopeSent) | record.Rejections
+	if r.Scenario.Registry.Start != "all" {
+		about |= record.Kinds(trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut)
+		if r.Index.Has(record.Kinds(trace.Introduced)) {
+			about, m.peers = about|cipTopics, newCIPPeers(r)
+			m.peers.introduced = m.learns
+		}
 	}
-	m := &registryModel{replay: r, met: map[pair]clock.Time{}, introduced: map[pair]bool{}, announced: map[sim.NodeID]clock.Time{}}
-	about := record.Kinds(trace.NodeUp, trace.Introduced, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut) | record.Rejections
-	return r.followSteady(about, m.take)
+	return r.followAll(about, func(e *trace.Event) (f *finding) {
+		if e.Node >= 0 && r.Honest(e.Node) {
+			f = m.take(e)
+		}
+		if m.peers != nil {
+			m.peers.update(e)
+		}
+		return f
+	})
 }
 
 type registryModel struct {
 	*replay
-	met        map[pair]clock.Time // when the node last heard from the peer
-	introduced map[pair]bool       // takes effect once the introducer is trusted
-	announced  map[sim.NodeID]clock.Time
+	peers      *cipPeers // nil if introductions don't matter
+	entries    *machine.Table[sim.NodeID, registryEntry]
+	announcers *machine.Table[struct{}, announcer]
+}
+
+// registryEntry holds the latest events that certainly, and possibly, refreshed a learnt peer.
+type registryEntry struct {
+	machine.State
+	certain, possible *trace.Event
+}
+
+type announcer struct {
+	machine.State
+	next   machine.Timer
+	last   clock.Time
+	jitter jitterWatch
 }
 
 func (m *registryModel) take(e *trace.Event) *finding {
-	switch e := m.AsForwarded(e); {
-	case m.FromStore(e): // the node consulted its registry when it stored the envelope
-	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
-		forgetPeers(m.met, e.Node)
-		forgetPeers(m.introduced, e.Node)
-	case e.Kind == trace.Introduced:
-		m.introduced[pair{e.Node, e.Subject}] = true
+	switch {
+	case e.Kind == trace.NodeUp && m.Scenario.Registry.Announce != 0:
+		a, latest := m.announcers.At(e.Node, struct{}{}), e.T
+		if !m.Steady(e.Node) {
+			latest++ // a paused node starts later
+		}
+		a.Expect(&a.next, machine.Deadline{Rule: "P3", Action: "announce itself at startup", Earliest: e.T, Latest: latest, Settings: "registry.announce_interval"})
+	case e.Kind == trace.EnvelopeSent && e.Type == "ANNOUNCE" && m.PayloadOf(e).BuiltIn:
+		return m.announces(e, m.announcers.At(e.Node, struct{}{}))
 	case e.Kind == trace.EnvelopeDelivered && (e.Type == "ANNOUNCE" || e.Type == "RTT_OPEN"):
-		m.met[pair{e.Node, e.Origin}] = e.T
+		m.learns(e, e.Origin, true)
 	case e.Kind == trace.EnvelopeDelivered && e.Type == "HELLO" && m.cip(e) != nil:
-		m.met[pair{e.Node, m.cip(e).sender}] = e.T
+		m.learns(e, m.cip(e).sender, m.PayloadOf(e).BuiltIn)
+	case m.FromStore(e): // the node consulted its registry when it stored the envelope
 	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.UnknownPeer:
-		if surely, _ := m.knows(e); surely {
-			return object(e, "%s drops an envelope for %s, which is in its registry", m.Name(e.Node), m.Name(e.Destination))
-		}
-	case (e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded) && e.Copies > 0 && e.Destination >= 0 && !isControl(e):
-		if _, maybe := m.knows(e); !maybe {
-			return object(e, "%s forwards an envelope for %s, which is not in its registry", m.Name(e.Node), m.Name(e.Destination))
+		return m.consults(e, false)
+	case e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded || e.Kind == trace.StorePut:
+		if e := m.AsForwarded(e); e.Kind != trace.StorePut && e.Copies > 0 && e.Destination >= 0 && !record.IsRouting(e.Type) {
+			return m.consults(e, true)
 		}
 	}
-	return m.announces(e)
+	return nil
 }
 
-// knows reports whether an envelope's destination is certainly, or possibly, in the node's registry.
-func (m *registryModel) knows(e *trace.Event) (surely, maybe bool) {
-	g, of := &m.Scenario.Registry, pair{e.Node, e.Destination}
-	if _, linked := m.Mesh.Find(e.Node, e.Destination); g.Start == "all" || g.Start == "neighbours" && linked {
-		return true, true
+func (m *registryModel) learns(e *trace.Event, peer sim.NodeID, certain bool) {
+	entry := m.entries.At(e.Node, peer)
+	if entry.possible = e; certain {
+		entry.certain = e
 	}
-	at, met := m.met[of]
-	silence := e.T.Sub(at)
-	return met && (g.Expire == 0 || silence < g.Expire), met && (g.Expire == 0 || silence <= g.Expire) || m.introduced[of]
 }
 
-// announces checks the time since a node's last announcement whenever it sends anything.
-func (m *registryModel) announces(e *trace.Event) *finding {
-	every := m.Scenario.Registry.Announce
-	switch since := e.T.Sub(m.announced[e.Node]); {
-	case every == 0:
-	case e.Kind == trace.NodeUp:
-		if m.announced[e.Node] = e.T; len(m.Replies(e, sim.Everyone, "ANNOUNCE")) == 0 {
-			return object(e, "%s does not announce itself at startup", m.Name(e.Node))
+// consults checks whether a node is right to treat an envelope's destination as known, or as unknown.
+func (m *registryModel) consults(e *trace.Event, known bool) *finding {
+	g := &m.Scenario.Registry
+	if g.Start == "all" || g.Start == "neighbours" && m.Mesh.Link(e.Node, e.Destination) != nil {
+		if known {
+			return nil
 		}
-	case e.Kind != trace.EnvelopeSent || m.Prompt(e) != nil:
-	case since > every+every/10+1, e.Type == "ANNOUNCE" && since < every-every/10-1:
-		return object(e, "%s last announced itself %v ago; expected: every %v ± 10 %%", m.Name(e.Node), since, every)
-	case e.Type == "ANNOUNCE":
-		m.announced[e.Node] = e.T
+		return record.Violation("P1", e, "%s drops an envelope for %s as unknown, although it starts with that peer", m.Name(e.Node), m.Name(e.Destination)).Given("registry.start")
 	}
+	entry, node, peer := m.entries.Peek(e.Node, e.Destination), m.Name(e.Node), m.Name(e.Destination)
+	expires := g.Expire != 0
+	switch timed := expires && m.Steady(e.Node); { // in the instant of the expiry, either may come first
+	case known && entry.possible == nil:
+		return entry.Violation("P1", e, "%s forwards an envelope for %s, a peer that it has not learnt", node, peer).Given("registry.start")
+	case known && timed && e.T.Sub(entry.possible.T) > g.Expire:
+		return entry.Violation("P2", e, "%s forwards an envelope for %s, whose entry expired at %v", node, peer, entry.possible.T.Add(g.Expire)).Given("registry.expire").Since(entry.possible)
+	case known || entry.certain == nil:
+	case !expires || e.T == entry.certain.T:
+		return entry.Violation("P1", e, "%s drops an envelope for %s as unknown, although it has learnt that peer", node, peer).Since(entry.certain)
+	case timed && e.T.Sub(entry.certain.T) < g.Expire:
+		return entry.Violation("P2", e, "%s drops an envelope for %s as unknown, although its entry lasts until %v", node, peer, entry.certain.T.Add(g.Expire)).Given("registry.expire").Since(entry.certain)
+	}
+	return nil
+}
+
+func (m *registryModel) announces(e *trace.Event, a *announcer) *finding {
+	n, every := &m.Mesh.Nodes[e.Node], m.Scenario.Registry.Announce
+	said := gjson.GetMany(m.PayloadOf(e).Text, "peer_id", "address", "kind", "capabilities")
+	switch {
+	case !a.next.Pending():
+		return a.Violation("P3", e, "%s announces itself, although announcements are off", n.ID).Given("registry.announce_interval")
+	case e.Destination != sim.Everyone || said[0].Str != n.ID || said[1].Str != n.Address || said[2].Str != n.Kind ||
+		!slices.EqualFunc(said[3].Array(), n.Capabilities, func(r gjson.Result, c string) bool { return r.Str == c }):
+		return a.Violation("P3", e, "%s announces %s; expected: a broadcast of its id, %s, %s and %v", n.ID, m.PayloadOf(e).Text, n.Address, n.Kind, n.Capabilities)
+	case m.Steady(e.Node) && a.jitter.constant(e.T-a.last, clock.Time(every/5)):
+		return a.Violation("P3", e, "%s announces itself every %v, without random jitter", n.ID, e.T.Sub(a.last)).Given("registry.announce_interval")
+	}
+	if f := a.next.Meet(e); f != nil {
+		return f
+	}
+	a.last = e.T
+	a.Expect(&a.next, machine.Deadline{
+		Rule: "P3", Action: "announce itself again", Settings: "registry.announce_interval",
+		Earliest: e.T.Add(every - every/10 - 1), Latest: e.T.Add(every + every/10 + 1),
+	})
 	return nil
 }

@@ -2,176 +2,181 @@ package rules
 
 import (
 	"slices"
-	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// retries checks when nodes resend unanswered messages: later handshake messages, proposals,
-// introductions and warnings. See docs/protocols.md, "Handshake states" and "Facts".
+// retries checks when nodes resend proposals, introductions and warnings. See docs/protocols.md,
+// "Facts". Relayed proposals are left out, because their polls decide when they stop.
 func retries(r *replay) *finding {
-	m := &retryModel{replay: r, requests: map[pair]int{}, waiting: map[pair]map[string]*unanswered{}, blocked: map[pair]bool{}}
-	changes := record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.TrustUpdated, trace.HandshakeStarted, trace.HandshakeFailed, trace.SessionOpen, trace.SessionClose)
-	if o := r.followSteady(changes|record.SaidCIP|record.HeardCIP, m.take); o != nil {
-		return o
-	}
-	for _, u := range m.all {
-		if o := m.overdue(u); o != nil {
-			return o
-		}
-	}
-	return nil
+	m := &retryModel{replay: r}
+	m.peers = machine.NewTable[sim.NodeID, retryPeer](r.Machine, "requests to", machine.UntilStateLost, nil)
+	return r.followHonest(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted)|record.SaidCIP|record.HeardCIP, m.take)
 }
 
 type retryModel struct {
 	*replay
-	waiting  map[pair]map[string]*unanswered // by request name; "" for the handshake
-	all      []*unanswered
-	requests map[pair]int // sent so far
-	blocked  map[pair]bool
+	peers  *machine.Table[sim.NodeID, retryPeer]
+	jitter jitterWatch
 }
 
-// surelyPending is how many requests to a peer a node keeps before it forgets the oldest.
-const surelyPending = 256
+type retryPeer struct {
+	machine.State
+	blocked  bool
+	requests map[retryKey]*retryRequest
+	pending  []*retryRequest // those with a retry left, oldest first
+}
 
-// unanswered tracks a message and its retries.
-type unanswered struct {
-	last     *trace.Event
-	ids      []string
-	answered bool
-	due      clock.Time // of the next retry; Never if there is none
-	jitter   time.Duration
-	until    clock.Time // when the wait may have been cancelled, or else the end of the run
+// retryKey identifies a request. A node can relay one introduction to a peer several times, but
+// only the retries of one request share the step that caused them.
+type retryKey struct {
+	token string
+	hops  int64
+	step  uint64
+}
+
+type retryRequest struct {
+	ids   []string // of the messages so far
+	retry machine.Timer
+	due   clock.Time // without jitter
+	width clock.Time // of the interval that jitter allows
+
+	ended   string       // why there is no further retry
+	since   *trace.Event // the latest try, or what ended the request
+	doubted bool         // the node may have dropped it
+	merged  bool         // several requests have its key, so none is checked
 }
 
 func (m *retryModel) take(e *trace.Event) *finding {
-	if e.Kind == trace.TrustUpdated {
-		m.blocked[pair{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
-	}
-	switch {
-	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
-		forgetPeers(m.blocked, e.Node)
-	case e.Kind == trace.NodeDown:
-		for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-			m.endAll(pair{e.Node, peer}, e.T)
+	switch said := m.cip(e); {
+	case e.Kind == trace.NodeUp:
+		for _, p := range m.peers.Of(e.Node) {
+			p.end(e, "a restart", func(*retryRequest) bool { return true })
 		}
-	case e.Kind == trace.Action, e.Kind == trace.TrustUpdated && trust.Level(e.To) == trust.Blocked:
-		m.endAll(pair{e.Node, e.Peer}, e.T)
-	case e.Kind == trace.HandshakeStarted, e.Kind == trace.HandshakeFailed, e.Kind == trace.SessionOpen, e.Kind == trace.SessionClose:
-		m.end(pair{e.Node, e.Peer}, "", e.T)
-	}
-	if to, ok := record.Says(e); ok && m.cip(e) != nil && m.PayloadOf(e).BuiltIn {
-		return m.sends(e, pair{e.Node, to}, m.cip(e))
-	}
-	if _, ok := record.Heard(e); ok && m.cip(e) != nil {
-		m.gets(e, m.cip(e))
+	case e.Kind == trace.TrustUpdated:
+		p := m.peers.At(e.Node, e.Peer)
+		p.blocked = trust.Level(e.To) == trust.Blocked
+		p.end(e, "blocking it", func(*retryRequest) bool { return p.blocked })
+	case e.Kind == trace.Evicted:
+		p := m.peers.At(e.Node, e.Peer)
+		if i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted }); i >= 0 && e.Name == trace.EvictedRequests {
+			p.pending[i].doubted = true // the oldest request may be a relayed proposal
+		}
+	case said == nil || said.sender < 0:
+	case e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver:
+		m.gets(e, said)
+	case said.request != "" && said.relayed == nil && said.sender == e.Node && m.PayloadOf(e).BuiltIn:
+		to, _ := record.Says(e)
+		return m.sends(e, said, to)
 	}
 	return nil
-}
-
-// end stops tracking a message.
-func (m *retryModel) end(of pair, name string, now clock.Time) {
-	if u := m.waiting[of][name]; u != nil {
-		u.until = min(u.until, now)
-	}
-}
-
-func (m *retryModel) endAll(of pair, now clock.Time) {
-	for name := range m.waiting[of] {
-		m.end(of, name, now)
-	}
 }
 
 func (m *retryModel) gets(e *trace.Event, said *cipText) {
-	of := pair{e.Node, said.sender}
-	for name, u := range m.waiting[of] {
-		switch answers := slices.Contains(u.ids, said.inReplyTo); {
-		case e.T > u.due.Add(u.jitter): // the retry was already overdue
-		case answers && said.choice == "deferred":
-			u.ids, u.due, u.jitter = nil, e.T.Add(said.retryAfter), 0
-		case answers:
-			u.ids, u.answered, u.due = nil, true, clock.Never
-		case name == "" && (e.Type == "HELLO" || e.Type == "HELLO_ACK" || e.Type == "STATE_UPDATE"):
-			m.end(of, name, e.T)
+	p := m.peers.Find(e.Node, said.sender)
+	switch {
+	case p == nil:
+	case !m.PayloadOf(e).BuiltIn: // an external answer need not name its request
+		for _, q := range p.pending {
+			q.doubted = true
 		}
+	case said.inReplyTo != "":
+		p.end(e, "the answer", func(q *retryRequest) bool { return slices.Contains(q.ids, said.inReplyTo) })
 	}
 }
 
-// begins reports whether a message is certainly a first attempt.
-func (m *retryModel) begins(e *trace.Event, said *cipText) bool {
-	switch prompt := m.Prompt(e); {
-	case prompt == nil:
-		return false
-	case e.Type == "HELLO_ACK":
-		return m.Causes(prompt, trace.HandshakeStarted)
-	case e.Type == "STATE_UPDATE":
-		return said.answer != "" && m.Causes(prompt, trace.HandshakeCompleted)
-	}
-	return said.goal == "ask"
+// end stops the retries of some pending requests.
+func (p *retryPeer) end(e *trace.Event, why string, which func(*retryRequest) bool) {
+	p.pending = slices.DeleteFunc(p.pending, func(q *retryRequest) bool {
+		if !which(q) {
+			return false
+		}
+		p.Note(e)
+		q.retry.Cancel()
+		q.ended, q.since = why, e
+		return true
+	})
 }
 
-func (m *retryModel) sends(e *trace.Event, of pair, said *cipText) *finding {
-	if said.request != "" {
-		if m.requests[of]++; m.requests[of] > surelyPending {
-			m.endAll(of, e.T)
-			delete(m.waiting, of)
+// stepOf returns the number of the event that caused the step in which a node emits e. A timer has
+// the cause of the step that set it.
+func (m *retryModel) stepOf(e *trace.Event) uint64 {
+	for e.Cause > 0 {
+		if k := m.Index.Briefs[e.Cause-1].Kind; k != trace.EnvelopeDelivered && k != trace.SessionDeliver && k != trace.SessionDrop {
+			break
+		}
+		e = &m.Events[e.Cause-1]
+	}
+	return e.Cause
+}
+
+func (m *retryModel) sends(e *trace.Event, said *cipText, to sim.NodeID) *finding {
+	p, key := m.peers.At(e.Node, to), retryKey{said.request, said.hops, m.stepOf(e)}
+	q := p.requests[key]
+	switch {
+	case q == nil:
+		// A step that blocks the peer may still send to it before it drops the requests.
+		q = &retryRequest{doubted: p.blocked && (e.Cause == 0 || m.Events[e.Cause-1].Kind != trace.Action)}
+		if p.requests == nil {
+			p.requests = map[retryKey]*retryRequest{}
+		}
+		p.requests[key], p.pending = q, append(p.pending, q)
+	case q.merged, !q.retry.Due() && m.Scenario.Trust.MinAge > 0 && said.hops > 0 && said.hops < m.Scenario.Trust.IntroductionHops:
+		// The end of a probation can relay an introduction again, and has the cause of an earlier step.
+		p.end(e, "", func(o *retryRequest) bool { return o == q })
+		q.merged = true
+		return nil
+	case q.ended != "":
+		return p.Violation("K6", e, "%s resends its %s to %s after %s", m.Name(e.Node), e.Type, m.Name(to), q.ended).Given("handshake.tries handshake.rounds").Since(q.since)
+	case q.retry.Pending() && !q.retry.Due():
+		return q.retry.Meet(e)
+	case m.Steady(e.Node) && m.jitter.constant(e.T-q.due, q.width):
+		return p.Violation("K6", e, "%s resends its %s to %s without random jitter", m.Name(e.Node), e.Type, m.Name(to)).Given("handshake.jitter")
+	}
+	c, before := &m.Scenario.Handshake, int64(len(q.ids))
+	q.ids, q.since = append(q.ids, said.id), e
+	if before+1 == c.Tries*c.Rounds {
+		p.end(e, "the last try", func(o *retryRequest) bool { return o == q })
+		return nil
+	}
+	wait := c.Retry << (before % c.Tries)
+	if (before+1)%c.Tries == 0 {
+		wait += c.Backoff << (before / c.Tries)
+	}
+	jitter := jitterOf(wait, c.Jitter)
+	q.due, q.width = e.T.Add(wait), clock.Time(2*jitter)
+	d := machine.Deadline{Rule: "K6", Action: "resend an unanswered request", Earliest: q.due.Add(-jitter), Latest: q.due.Add(jitter), Settings: handshakeSettings}
+	d.Then = func() *finding {
+		if q.doubted {
+			p.end(e, "omitting a retry", func(o *retryRequest) bool { return o == q })
 			return nil
 		}
+		return p.Violation("K6", e, "%s does not resend its unanswered %s to %s, which is due between %v and %v after message %d",
+			m.Name(e.Node), e.Type, m.Name(to), d.Earliest, d.Latest, len(q.ids)).Given(handshakeSettings)
 	}
-	if said.relayed != nil || said.request == "" && said.answer == "" && said.goal != "ask" {
-		return nil
-	}
-	if m.waiting[of] == nil {
-		m.waiting[of] = map[string]*unanswered{}
-	}
-	u := m.waiting[of][said.request]
-	switch {
-	case m.begins(e, said), u == nil && said.request != "":
-		m.end(of, said.request, e.T)
-		u = &unanswered{until: clock.Time(m.Scenario.Duration)}
-		if m.blocked[of] { // it was still trusted earlier in the same step
-			u.until = e.T
-		}
-		m.waiting[of][said.request], m.all = u, append(m.all, u)
-	case u == nil || u.until <= e.T || u.last.Type != e.Type || m.Prompt(e) != nil:
-		m.end(of, said.request, e.T)
-		return nil
-	case u.answered:
-		return object(e, "%s resends a %s that %s has already answered", m.Name(e.Node), e.Type, m.Name(of[1]))
-	case u.due == clock.Never:
-		return object(e, "%s resends a %s to %s after its last attempt", m.Name(e.Node), e.Type, m.Name(of[1]))
-	case e.T.Sub(u.due).Abs() > u.jitter:
-		return object(e, "%s resends a %s to %s after %v; expected: %v ± %v", m.Name(e.Node), e.Type, m.Name(of[1]), e.T.Sub(u.last.T), u.due.Sub(u.last.T), u.jitter)
-	}
-	u.last, u.ids = e, append(u.ids, said.id)
-	m.schedule(u, said.request != "")
+	p.Expect(&q.retry, d)
 	return nil
 }
 
-// schedule computes when the next retry is due. Later rounds of a handshake start with a HELLO,
-// which the handshakes rule checks.
-func (m *retryModel) schedule(u *unanswered, inRounds bool) {
-	c, before := &m.Scenario.Handshake, int64(len(u.ids)-1)
-	try, round := before%c.Tries, before/c.Tries
-	wait := c.Retry << try
-	if try+1 == c.Tries {
-		if !inRounds || round+1 == c.Rounds {
-			u.due = clock.Never
-			return
-		}
-		wait += c.Backoff << round
-	}
-	u.due, u.jitter = u.last.T.Add(wait), jitterOf(wait, c.Jitter)
+// jitterWatch detects jitter that isn't random.
+type jitterWatch struct {
+	offset  clock.Time
+	repeats int
 }
 
-// overdue reports a retry that was never sent.
-func (m *retryModel) overdue(u *unanswered) *finding {
-	if u.until <= u.due.Add(u.jitter) {
-		return nil
+// constant takes the offset of a timer from the middle of its interval, and reports whether four in
+// a row were equal. It ignores narrow intervals, so the chance of that is at most 10⁻¹⁵.
+func (w *jitterWatch) constant(offset, width clock.Time) bool {
+	if width < 1e5 {
+		return false
 	}
-	return object(u.last, "%s does not resend a %s; the retry was due at %v", m.Name(u.last.Node), u.last.Type, u.due)
+	if w.repeats++; offset != w.offset {
+		w.offset, w.repeats = offset, 1
+	}
+	return w.repeats >= 4
 }

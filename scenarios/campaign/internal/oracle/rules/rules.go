@@ -13,7 +13,7 @@ func (r Rule) Check(run *record.Run) *record.Finding { return r.model(newReplay(
 
 // All lists the rules in the order in which they are checked.
 var All = []Rule{
-	{"encoding", "messages are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
+	{"encoding", "messages have new ids, are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
 	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
 	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
 	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
@@ -21,9 +21,9 @@ var All = []Rule{
 	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", adaptive},
 	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
-	{"validity", "nodes reject stale, replayed and forged CIP messages, and no others", validity},
-	{"handshakes", "nodes answer and retry handshake messages according to the handshake state table", handshakes},
-	{"retries", "nodes retry unanswered messages with exponential backoff, and stop after a response or the last attempt", retries},
+	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", validity},
+	{"handshakes", "nodes start handshakes when they must, and send exactly the messages that the state table gives, on time", handshakes},
+	{"retries", "nodes retry unanswered proposals, introductions and warnings with exponential backoff, and stop after a response or the last attempt", retries},
 	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
 	{"collusion", "colluding liars confirm each other's proposals and claims, and hold no evidence against each other", collusion},
 	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},

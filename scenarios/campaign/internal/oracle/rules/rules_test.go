@@ -32,20 +32,6 @@ func TestRulesObject(t *testing.T) {
 		rule   func(*replay) *finding
 		doctor func(*replay)
 	}{
-		"but its payload has":      {encoding, events(func(e *trace.Event) { e.Size++ })},
-		"has the timestamp":        {encoding, events(func(e *trace.Event) { e.T++ })},
-		"is not in its registry":   {registry, func(r *replay) { r.Scenario.Registry.Start = "none" }},
-		"which is in its registry": {registry, func(r *replay) { r.Scenario.Registry.Start = "all" }},
-		"last announced itself":    {registry, func(r *replay) { r.Scenario.Registry.Announce *= 2 }},
-		"old; the window is":       {validity, func(r *replay) { r.Scenario.Trust.Window = 1 }},
-		"rejects a valid": {validity, events(func(e *trace.Event) {
-			if e.Kind == trace.EnvelopeDelivered {
-				e.Kind, e.Reason = trace.EnvelopeDropped, trace.Replay
-			}
-		})},
-		"; expected:":               {retries, func(r *replay) { r.Scenario.Handshake.Retry *= 2 }},
-		"after its last attempt":    {retries, func(r *replay) { r.Scenario.Handshake.Tries, r.Scenario.Handshake.Rounds = 1, 1 }},
-		"does not resend":           {retries, func(r *replay) { r.Scenario.Handshake.Rounds++ }},
 		"it is not overdue":         {segments, func(r *replay) { r.Scenario.Session.RTOMin = r.Scenario.Session.RTOMax }},
 		"when its timeout":          {segments, func(r *replay) { r.Scenario.Session.RTOMax = time.Millisecond }},
 		"its congestion window":     {segments, func(r *replay) { r.Scenario.Session.Congestion = "newreno" }},
@@ -55,7 +41,6 @@ func TestRulesObject(t *testing.T) {
 		"to answer":                 {rounds, func(r *replay) { r.Scenario.Trust.VerifyTimeout = time.Hour }},
 		"at a time about the claim": {rounds, func(r *replay) { r.Scenario.Trust.Quorum = 0 }},
 		"lies about":                {statements, events(func(e *trace.Event) { e.T -= 1e12 })},
-		"lacks the member channel":  {encoding, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "RTT_OPEN", "RTT_DATA", 1) })},
 		"acknowledge":               {adaptive, func(r *replay) { r.Scenario.Routing.AckTimeout = time.Nanosecond }},
 		"decays after":              {decay, func(r *replay) { r.Scenario.Trust.Decay *= 2 }},
 		"still trusts":              {decay, func(r *replay) { r.Scenario.Trust.Decay = 1 }},

@@ -15,6 +15,12 @@ type cipText struct {
 	fingerprint string
 	timestamp   clock.Time
 
+	receiver          sim.NodeID // likewise
+	receiverKey, view string     // the fingerprint that the sender has pinned, and its trust level
+	presence          string
+	lri               int64
+	challenge         string
+
 	nonce, inReplyTo, answer, goal, choice string
 	incarnation                            int64
 	retryAfter                             time.Duration
@@ -43,7 +49,7 @@ func (r *replay) cip(e *trace.Event) *cipText {
 }
 
 func (r *replay) readCIP(j *jsonReader) *cipText {
-	t := &cipText{sender: sim.NoNode}
+	t := &cipText{sender: sim.NoNode, receiver: sim.NoNode}
 	for key := range j.members {
 		switch key {
 		case "msg_id":
@@ -51,7 +57,13 @@ func (r *replay) readCIP(j *jsonReader) *cipText {
 		case "payload":
 			t.readPayload(r, j)
 		case "sender":
-			t.readSender(r, j)
+			t.sender, t.fingerprint = r.readAgent(j)
+		case "receiver":
+			t.receiver, t.receiverKey = r.readAgent(j)
+		case "state":
+			t.presence, t.lri = j.value.Get("presence").Str, j.value.Get("lri").Int()
+		case "trust":
+			t.view = j.value.Get("sender_view").Str
 		case "timestamp":
 			t.timestamp = r.readTime(j)
 		}
@@ -59,8 +71,8 @@ func (r *replay) readCIP(j *jsonReader) *cipText {
 	return t
 }
 
-func (t *cipText) readSender(r *replay, j *jsonReader) {
-	var name, fingerprint string
+func (r *replay) readAgent(j *jsonReader) (node sim.NodeID, fingerprint string) {
+	var name string
 	for key := range j.members {
 		switch key {
 		case "agent_id":
@@ -70,8 +82,9 @@ func (t *cipText) readSender(r *replay, j *jsonReader) {
 		}
 	}
 	if node, ok := r.Mesh.Lookup(name); ok {
-		t.sender, t.fingerprint = node, fingerprint
+		return node, fingerprint
 	}
+	return sim.NoNode, ""
 }
 
 func (t *cipText) readPayload(r *replay, j *jsonReader) {
@@ -79,6 +92,8 @@ func (t *cipText) readPayload(r *replay, j *jsonReader) {
 		switch key {
 		case "session_nonce":
 			t.nonce = j.string()
+		case "challenge":
+			t.challenge = j.string()
 		case "in_reply_to", "fact_ref":
 			t.inReplyTo = j.string()
 		case "answer":
@@ -95,14 +110,14 @@ func (t *cipText) readPayload(r *replay, j *jsonReader) {
 			t.request = j.string()
 		case "topic":
 			t.topic = j.string()
+		case "hops":
+			t.hops = j.int()
 		case "expires":
 			t.expires = r.readTime(j)
 		case "fact":
 			t.fact = readMember(j, "statement", (*jsonReader).string)
 		case "statement":
 			t.fact = j.string()
-		case "hops":
-			t.hops = j.int()
 		case "fingerprint":
 			t.topicKey = j.string()
 		case "holds":
