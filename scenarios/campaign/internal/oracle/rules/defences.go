@@ -5,72 +5,84 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// blocks checks that a block action takes effect at once, and that nothing else is recorded as one.
-// See docs/protocols.md, "Trust".
-func blocks(r *replay) *finding {
-	m := newJudgementModel(r)
-	return r.followHonest(trustTopics, func(e *trace.Event) *finding {
-		m.followLevels(e)
-		if _, ordered := r.Obeyed(e).(schema.Block); ordered && !r.HasFault("pause") && m.levels[pair{e.Node, e.Peer}] != trust.Blocked && !m.concludes(e, e.Peer, trust.Block) {
-			return object(e, "%s ignores the action that blocks %s", r.Name(e.Node), r.Name(e.Peer))
+// strike is a conflict that a node saw itself.
+type strike struct {
+	at       clock.Time
+	delivery *trace.Event // of the false statement
+}
+
+// strike counts a conflict, and expects the Nth strike to block the peer.
+func (m *trustModel) strike(p *trustPeer, conflict *trace.Event) {
+	expire, delivery := m.rules.StrikeExpire, append(slices.Clone(conflict.Because), conflict.Cause)[0]
+	if m.Steady(p.Node()) {
+		p.strikes = slices.DeleteFunc(p.strikes, func(s strike) bool { return expire > 0 && m.Now().Sub(s.at) >= expire })
+	}
+	p.strikes = append(p.strikes, strike{m.Now(), &m.Events[max(delivery, 1)-1]})
+	if len(p.strikes) < int(m.rules.Strikes) {
+		return
+	}
+	if expire > 0 && !m.Steady(p.Node()) { // some may have expired by the node's own clock
+		if s := m.next(); s != nil && s.trustMove == changeOf(p.id, trust.Conflict, "strikes") {
+			m.record(p, m.consume().event)
 		}
-		if e.Kind != trace.TrustUpdated || trust.Event(e.Evidence) != trust.Block {
-			return nil
+		return
+	}
+	var deliveries []*trace.Event
+	for _, s := range p.strikes {
+		deliveries = append(deliveries, s.delivery)
+	}
+	m.weigh(p, evidence{rule: "T20", kind: trust.Conflict, by: "strikes"}, deliveries...)
+}
+
+// awaitAge sets the timer for a young peer's votes to count.
+func (m *trustModel) awaitAge(p *trustPeer) {
+	due := max(p.since.T.Add(m.rules.MinAge), m.Now())
+	p.Expect(&p.ofAge, m.after(due, due, func() {
+		m.n.inDoubt = m.n.inDoubt || m.ranking.Random() && len(m.agesDue()) > 0 && m.storesVotes()
+		m.comesOfAge(p)
+	}))
+	m.timers++
+	p.aging = m.timers
+}
+
+// comesOfAge has the same consequences as a gain of trust.
+func (m *trustModel) comesOfAge(p *trustPeer) {
+	if !p.young {
+		return
+	}
+	p.young = false
+	p.ofAge.Cancel()
+	m.changed, m.aged = append(m.changed, trustChange{p, trust.Trusted}), p
+	m.applyConsequences()
+}
+
+// agesDue returns the peers that may come of age now, in the order in which their timers were set.
+func (m *trustModel) agesDue() (due []*trustPeer) {
+	if m.rules.MinAge == 0 {
+		return nil
+	}
+	for _, p := range m.n.ranked {
+		if p.ofAge.Due() {
+			due = append(due, p)
 		}
-		if e.Cause != 0 {
-			action := &r.Events[e.Cause-1]
-			if _, ordered := r.Obeyed(action).(schema.Block); ordered && action.Node == e.Node && action.Peer == e.Peer {
-				return nil
-			}
-		}
-		return object(e, "%s blocks %s without an action", r.Name(e.Node), r.Name(e.Peer))
+	}
+	slices.SortFunc(due, func(a, b *trustPeer) int { return a.aging - b.aging })
+	return due
+}
+
+// storesVotes reports whether the current node has open polls or warnings that have yet to count.
+func (m *trustModel) storesVotes() bool {
+	return len(m.n.polls) > 0 || slices.ContainsFunc(m.n.ranked, func(p *trustPeer) bool {
+		return slices.ContainsFunc(p.warnings, func(v *vote) bool { return !v.spent })
 	})
 }
 
-// strikes checks that a node blocks a peer at the configured number of strikes, and no earlier. The
-// judgements rule checks that each false proposal is one conflict. See docs/protocols.md, "Defences".
-func strikes(r *replay) *finding {
-	t := &r.Scenario.Trust
-	if t.Strikes == 0 {
-		return nil
-	}
-	times := map[pair][]clock.Time{}
-	return r.followSteady(trustTopics, func(e *trace.Event) *finding {
-		switch of := (pair{e.Node, e.Peer}); {
-		case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
-			forgetPeers(times, e.Node)
-		case r.Overrides(e):
-			delete(times, of)
-		case e.Kind != trace.TrustUpdated:
-		case e.By == "strikes" && len(times[of]) < int(t.Strikes):
-			return object(e, "%s blocks %s after %d of %d strikes", r.Name(e.Node), r.Name(e.Peer), len(times[of]), t.Strikes)
-		case e.By == "contradiction", e.By == "citation":
-			expired := func(at clock.Time) bool { return t.StrikeExpire > 0 && e.T.Sub(at) >= t.StrikeExpire }
-			times[of] = append(slices.DeleteFunc(times[of], expired), e.T)
-			if len(times[of]) >= int(t.Strikes) && trust.Level(e.To) != trust.Blocked && !r.blocksNext(e) {
-				return object(e, "%s does not block %s after %d strikes", r.Name(e.Node), r.Name(e.Peer), len(times[of]))
-			}
-		}
-		return nil
-	})
-}
-
-// blocksNext reports whether the event after a trust change blocks the same peer.
-func (r *replay) blocksNext(e *trace.Event) bool {
-	if int(e.Seq) == len(r.Events) {
-		return false
-	}
-	next := &r.Events[e.Seq]
-	return next.Kind == trace.TrustUpdated && next.Node == e.Node && next.Peer == e.Peer && trust.Level(next.To) == trust.Blocked
-}
-
-// voteAge checks that no decision counts a voter that is younger than min_age. The claim_rules and
-// closure oracles check that its vote counts later. See docs/protocols.md, "Defences".
+// voteAge checks that no decision counts a voter that is younger than min_age. See docs/protocols.md,
+// "Defences".
 func voteAge(r *replay) *finding {
 	if r.Scenario.Trust.MinAge == 0 {
 		return nil
@@ -79,10 +91,9 @@ func voteAge(r *replay) *finding {
 	return r.followSteady(trustTopics|record.Kinds(trace.ClaimResolved), func(e *trace.Event) *finding {
 		for _, voter := range e.Voices {
 			if of := (pair{e.Node, voter}); !m.mayVote(of, e.T) {
-				return object(e, "%s counts the vote of %s, which is too young until %v", r.Name(e.Node), r.Name(voter), m.ofAge[of])
+				return record.Violation("T21", e, "%s counts the vote of %s, which is too young until %v", r.Name(e.Node), r.Name(voter), m.ofAge[of]).Given("trust.min_age")
 			}
 		}
-		m.followLevels(e)
-		return nil
+		return m.take(e)
 	})
 }

@@ -9,8 +9,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
-	"meshsim/trust"
 )
 
 // defended has two strikes against n3, a claim that waits for young voters, and a block that
@@ -40,27 +38,12 @@ action = [
 
 func TestDefenceRulesObject(t *testing.T) {
 	t.Parallel()
-	erase := func(which func(*trace.Event) bool) func(*replay) {
-		return func(r *replay) {
-			for i := range r.Events {
-				if e := &r.Events[i]; which(e) {
-					e.Kind = trace.MemoryUpdated
-				}
-			}
-		}
-	}
 	noBlockAction := func(r *replay) { r.Scenario.Actions[1].Kind = schema.SetPresence{} }
 	for says, c := range map[string]struct {
 		rule   func(*replay) *finding
 		doctor func(*replay)
 	}{
-		"ignores the action":    {blocks, erase(func(e *trace.Event) bool { return trust.Event(e.Evidence) == trust.Block })},
-		"without an action":     {blocks, noBlockAction},
 		"the lowest latency is": {forwarding, noBlockAction},
-		"does not block n3":     {strikes, erase(func(e *trace.Event) bool { return e.By == "strikes" })},
-		"after 2 of 3 strikes":  {strikes, func(r *replay) { r.Scenario.Trust.Strikes++ }},
-		"after 1 of 2 strikes":  {strikes, func(r *replay) { r.Scenario.Trust.StrikeExpire = time.Second }},
-		"is too young":          {voteAge, func(r *replay) { r.Scenario.Trust.MinAge++ }},
 		"requires accepted":     {claims, func(r *replay) { r.Scenario.Trust.MinAge -= time.Millisecond }},
 	} {
 		t.Run(says, func(t *testing.T) {

@@ -1,291 +1,270 @@
 package rules
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
-	"meshsim/clock"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// judgements recomputes how nodes answer statements, and how they immediately update their trust in
-// the authors. See docs/protocols.md, "Facts" and "Trust".
-func judgements(r *replay) *finding {
-	if len(r.Scenario.Knowledge.Facts) == 0 {
-		return nil
+// peerEvidence is what an override discards.
+type peerEvidence struct {
+	said     map[string]*heardStatement // by fact: its newest statement
+	verified map[string]int64           // by fact: the newest version that verified it
+	refuted  map[string]bool            // proposals that counted against it
+	strikes  []strike
+
+	warnings           []*vote // about it
+	caught, denounced  bool    // by the node itself; by trusted peers, whose warnings the node relays
+	introductionNonces map[string]bool
+}
+
+// heardStatement is a statement and its delivery.
+type heardStatement struct {
+	*cipText
+	delivery *trace.Event
+}
+
+// evidence is a reason to change a trust level.
+type evidence struct {
+	rule     string
+	kind     trust.Event
+	by       string
+	votes    []*vote
+	delivery *trace.Event // of the statement or introduction, if that is not the current input
+}
+
+// trustChange is a new level whose consequences are due.
+type trustChange struct {
+	peer  *trustPeer
+	level trust.Level
+}
+
+// levelAfter is the table in docs/protocols.md, "Trust".
+func levelAfter(level trust.Level, kind trust.Event) trust.Level {
+	switch {
+	case kind == trust.Malicious, kind == trust.Block, level == trust.Probing && kind == trust.Conflict:
+		return trust.Blocked
+	case level == trust.Probing && kind == trust.Verified:
+		return trust.Trusted
+	case level == trust.Unknown && (kind == trust.Handshake || kind == trust.Introduction),
+		level == trust.Trusted && (kind == trust.Conflict || kind == trust.Decay),
+		level == trust.Blocked && kind == trust.Override:
+		return trust.Probing
 	}
-	m := newJudgementModel(r)
-	return r.followHonest(trustTopics|record.HeardCIP, m.take)
+	return level
 }
 
-// trustTopics are the topics from which judgementModel learns trust levels and which peers are
-// authenticated.
-var trustTopics = record.Kinds(trace.NodeUp, trace.HandshakeCompleted, trace.Action, trace.TrustUpdated)
-
-// belief is a node's first-hand knowledge of a fact.
-type belief struct{ knows, holds bool }
-
-type assertion struct {
-	version, incarnation int64
-	holds                bool
-}
-
-// peerFact is a fact that a node hears of from a peer.
-type peerFact struct {
-	node, peer sim.NodeID
-	fact       string
-}
-
-// knowledge holds the nodes' beliefs and trust anchors at the start of the scenario.
-type knowledge struct {
-	anchors trace.Anchors
-	domains map[string]string // by fact
-	beliefs map[string][]belief
-}
-
-// knowledgeAtStart returns the run's initial knowledge. The caller must not modify it.
-func (r *replay) knowledgeAtStart() *knowledge {
-	k := &knowledge{anchors: r.Scenario.Anchors(r.Mesh), domains: map[string]string{}, beliefs: map[string][]belief{}}
-	b := &build.Builder{Scenario: (*schema.Scenario)(r.Scenario), Mesh: r.Mesh}
-	for i := range r.Scenario.Knowledge.Facts {
-		f := &r.Scenario.Knowledge.Facts[i]
-		k.domains[f.ID] = f.Domain
-		for _, known := range b.Beliefs(f) {
-			k.beliefs[f.ID] = append(k.beliefs[f.ID], belief{known != 0, known == 1})
+// weigh expects the change of level that a piece of evidence calls for, if any, and its consequences.
+func (m *trustModel) weigh(p *trustPeer, v evidence, strikes ...*trace.Event) {
+	to := levelAfter(p.level, v.kind)
+	if to == p.level {
+		return
+	}
+	grounds, voters := strikes, []sim.NodeID(nil)
+	for _, vote := range v.votes {
+		grounds, voters = append(grounds, vote.delivery), append(voters, vote.by.id)
+	}
+	if v.delivery != nil {
+		grounds = append(grounds, v.delivery)
+	}
+	s := m.expect(v.rule, changeOf(p.id, v.kind, v.by), grounds...)
+	if s == nil {
+		return
+	}
+	e := s.event
+	carries(m, v.rule, s, "event", trust.Event(e.Evidence), v.kind)
+	carries(m, "T1", s, "from", trust.Level(e.From), p.level)
+	carries(m, "T1", s, "to", trust.Level(e.To), to)
+	if !slices.Equal(e.Voices, voters) {
+		carries(m, v.rule, s, "the voters", m.voterNames(e.Voices), m.voterNames(voters))
+	}
+	var because []uint64
+	for _, g := range grounds {
+		if g.Seq != e.Cause {
+			because = append(because, g.Seq)
 		}
 	}
-	return k
-}
-
-type judgementModel struct {
-	*replay
-	*knowledge
-	levels   map[[2]sim.NodeID]trust.Level // by node and peer
-	proven   map[[2]sim.NodeID]bool        // the peer has answered a challenge
-	ofAge    map[pair]clock.Time           // when a trusted peer may vote; anchors have no entry at first
-	renewed  map[sim.NodeID]bool           // nodes that restarted with a new key
-	said     map[peerFact]assertion
-	refuted  map[[2]sim.NodeID][]string   // proposals that counted against the peer
-	perhaps  map[string]bool              // early proposals that may have counted; a node keeps only some
-	verified map[peerFact]int64           // newest version that verified the peer
-	early    map[[2]sim.NodeID][]*cipText // statements from before the peer answered a challenge
-}
-
-func newJudgementModel(r *replay) *judgementModel {
-	m := &judgementModel{
-		replay: r, knowledge: r.knowledgeAtStart(), levels: map[[2]sim.NodeID]trust.Level{}, proven: map[[2]sim.NodeID]bool{},
-		renewed: map[sim.NodeID]bool{}, said: map[peerFact]assertion{}, refuted: map[[2]sim.NodeID][]string{}, verified: map[peerFact]int64{}, early: map[[2]sim.NodeID][]*cipText{},
-		perhaps: map[string]bool{}, ofAge: map[pair]clock.Time{},
+	if !slices.Equal(e.Because, because) {
+		carries(m, "T1", s, "the numbers of the deliveries that carried it", fmt.Sprint(e.Because), fmt.Sprint(because))
 	}
-	for node := range sim.NodeID(len(r.Mesh.Nodes)) {
-		m.trustAnchors(node)
-	}
-	return m
+	m.record(p, e)
 }
 
-// forget resets a node to its initial state.
-func (m *judgementModel) forget(node sim.NodeID) {
-	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		delete(m.proven, pair{node, peer})
-		delete(m.levels, pair{node, peer})
-		delete(m.ofAge, pair{node, peer})
-		delete(m.refuted, pair{node, peer})
-		m.forgetPeer(node, peer)
+func (m *trustModel) voterNames(ids []sim.NodeID) string {
+	var names []string
+	for _, id := range ids {
+		names = append(names, m.Name(id))
 	}
-	m.trustAnchors(node)
+	return fmt.Sprint(names)
 }
 
-func (m *judgementModel) trustAnchors(node sim.NodeID) {
-	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if m.anchors.Has(node, peer) {
-			m.levels[pair{node, peer}], m.proven[pair{node, peer}] = trust.Trusted, true
-		}
+// OwnEvidence lists the first-hand evidence that lets a node warn others about a peer that it
+// blocked for a conflict. A node may always warn about malicious behaviour, which it witnessed
+// itself.
+var OwnEvidence = map[string]bool{"contradiction": true, "citation": true, "strikes": true}
+
+// record applies a change of level from the trace, and expects its consequences.
+func (m *trustModel) record(p *trustPeer, e *trace.Event) {
+	m.setLevel(p, trust.Level(e.To), e)
+	switch kind := trust.Event(e.Evidence); {
+	case kind == trust.Decay: // the next true statement verifies the peer again
+		p.verified = nil
+	case p.level == trust.Blocked && (kind == trust.Malicious || OwnEvidence[e.By]):
+		p.caught = true
+	}
+	m.changed = append(m.changed, trustChange{p, p.level})
+	if m.rules.Strikes > 0 && (e.By == "contradiction" || e.By == "citation") {
+		m.strike(p, e)
+	}
+	m.applyConsequences()
+}
+
+func (m *trustModel) setLevel(p *trustPeer, level trust.Level, e *trace.Event) {
+	if p.level == trust.Trusted && !m.Steady(p.Node()) && slices.ContainsFunc(m.n.polls, func(q *factPoll) bool { return slices.Contains(q.asked, p) }) {
+		m.n.inDoubt = true // the poll may now time out without asking anyone
+	}
+	p.level, p.since, p.young = level, e, level == trust.Trusted && m.rules.MinAge > 0
+	if p.ofAge.Cancel(); p.young {
+		m.awaitAge(p)
 	}
 }
 
-// forgetPeer discards a peer's statements.
-func (m *judgementModel) forgetPeer(node, peer sim.NodeID) {
-	delete(m.early, [2]sim.NodeID{node, peer})
-	if m.Scenario.Trust.Strikes == 0 { // with strikes, a forgiven lie never counts again
-		delete(m.refuted, pair{node, peer})
+// applyConsequences expects the consequences of changed levels, one change after the other.
+func (m *trustModel) applyConsequences() {
+	if m.busy {
+		return
 	}
-	for fact := range m.domains {
-		delete(m.said, peerFact{node, peer, fact})
-		delete(m.verified, peerFact{node, peer, fact})
-	}
-}
-
-// proves records that a peer answered a challenge. Its earlier statements count from now on.
-func (m *judgementModel) proves(pair [2]sim.NodeID) {
-	m.proven[pair] = true
-	for _, p := range m.early[pair] {
-		if own := m.beliefs[p.fact][pair[0]]; own.knows && own.holds != p.holds {
-			m.perhaps[p.request] = true
-		} else if own.knows {
-			fact := peerFact{pair[0], pair[1], p.fact}
-			m.verified[fact] = max(m.verified[fact], p.version)
-		}
-	}
-	delete(m.early, pair)
-}
-
-func (m *judgementModel) take(e *trace.Event) *finding {
-	pair := [2]sim.NodeID{e.Node, e.Peer}
-	switch e.Kind {
-	case trace.NodeUp:
-		if m.renewed[e.Node] = m.renewed[e.Node] || e.Lose == trace.LoseIdentity; e.Lose >= trace.LoseState {
-			m.forget(e.Node)
-		}
-		return nil
-	case trace.HandshakeCompleted:
-		m.proves(pair)
-	case trace.Action:
-		if m.Overrides(e) {
-			m.proven[pair] = false
-			m.forgetPeer(e.Node, e.Peer)
-		}
-	case trace.TrustUpdated:
-		if m.levels[pair] = trust.Level(e.To); m.levels[pair] == trust.Trusted {
-			m.ofAge[pair] = e.T.Add(m.Scenario.Trust.MinAge)
-		}
-		if trust.Event(e.Evidence) == trust.Handshake {
-			m.proves(pair)
-		}
-		for fact := range m.domains {
-			if trust.Event(e.Evidence) == trust.Decay { // the next true statement verifies the peer again
-				delete(m.verified, peerFact{e.Node, e.Peer, fact})
+	m.busy = true
+	for i := 0; i < len(m.changed); i++ {
+		switch c := m.changed[i]; c.level {
+		case trust.Trusted:
+			m.applyIntroductions(c.peer)
+			m.countWarnings()
+			for _, q := range slices.Clone(m.n.polls) {
+				m.review(q)
 			}
+			m.brief(c.peer)
+			m.spread(c.peer)
+		case trust.Blocked:
+			m.closePolls(c.peer)
+			m.dropRequests(c.peer)
+			m.spread(c.peer)
+		}
+		// A change may expose false citations, which the claims rule checks.
+		for s := m.next(); s != nil && s.event.By == "citation" && m.latest != nil && s.event.Cause == m.latest.event.Cause; s = m.next() {
+			m.record(m.peer(s.peer), m.consume().event)
 		}
 	}
-	if _, ok := record.Heard(e); ok && e.Type == "FACT_PROPOSE" {
-		return m.judges(e)
-	}
-	return nil
+	m.changed, m.busy = m.changed[:0], false
 }
 
-// mayVote reports whether a node trusts a peer, and has done so for long enough at a time.
-func (m *judgementModel) mayVote(of pair, now clock.Time) bool {
-	return m.levels[of] == trust.Trusted && now >= m.ofAge[of]
+// overrides handles an override.
+func (m *trustModel) overrides(p *trustPeer) {
+	forgiven := p.refuted
+	if p.peerEvidence = (peerEvidence{}); m.rules.Strikes > 0 {
+		p.refuted = forgiven
+	}
+	p.key, p.releasedKey, p.announced, p.incarnation = "", cmp.Or(p.key, p.releasedKey), nil, 0
+	m.closePolls(p)
+	for _, other := range m.n.ranked {
+		delete(other.told, notice{p.id, warns})
+	}
+	m.weigh(p, evidence{rule: "T14", kind: trust.Override})
 }
 
-// judges checks the response to a statement, and the resulting trust changes.
-func (m *judgementModel) judges(e *trace.Event) *finding {
-	p := m.cip(e)
-	if p == nil || m.beliefs[p.fact] == nil {
-		return nil
+// getsProposal handles a peer's own statement, or one that it relays for a vote.
+func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
+	author, s := from, &heardStatement{cmp.Or(said.relayed, said), m.input}
+	if said.relayed != nil {
+		author = m.touch(s.sender)
 	}
-	from := p.sender // the author, even if another node replays the message
-	if from < 0 || m.renewed[from] || !m.Honest(from) && m.concludes(e, from, trust.Malicious) {
-		return nil
-	}
-	own := m.beliefs[p.fact][e.Node]
-	if p.relayed != nil {
-		return m.answersRelayed(e, from, own, p)
-	}
-	pair, fact := [2]sim.NodeID{e.Node, from}, peerFact{e.Node, from, p.fact}
-	if before, ok := m.said[fact]; ok && m.proven[pair] && before.version == p.version && before.incarnation == p.incarnation && before.holds != p.holds {
-		if !m.concludes(e, from, trust.Malicious) && m.levels[pair] != trust.Blocked {
-			return object(e, "%s does not block %s, which contradicted its earlier statement about %s", m.Name(e.Node), m.Name(from), p.fact)
+	if author.level == trust.Blocked || m.equivocates(author, s) {
+		if author != from {
+			m.answer(from, said, "K5", "FACT_REJECT", "blocked")
 		}
-		return nil
+		return
 	}
-	if o := m.answers(e, from, own, p.fact, p.holds); o != nil {
-		return o
-	}
-	if !m.proven[pair] {
-		m.early[pair] = append(m.early[pair], p)
-		return nil
-	}
-	if before, ok := m.said[fact]; !ok || p.incarnation > before.incarnation || p.incarnation == before.incarnation && p.version > before.version {
-		m.said[fact] = assertion{p.version, p.incarnation, p.holds}
-	}
-	return m.concludesFromOwn(e, from, own, p)
-}
-
-// concludesFromOwn checks how a node updates trust after a statement about a fact that it knows at
-// first hand.
-func (m *judgementModel) concludesFromOwn(e *trace.Event, from sim.NodeID, own belief, p *cipText) *finding {
-	pair := [2]sim.NodeID{e.Node, from}
-	fact, level := peerFact{e.Node, from, p.fact}, m.levels[pair]
-	switch {
-	case own.knows && own.holds != p.holds:
-		again := slices.Contains(m.refuted[pair], p.request)
-		m.refuted[pair] = append(m.refuted[pair], p.request)
-		if want := !again && (level == trust.Probing || level == trust.Trusted); want != m.concludes(e, from, trust.Conflict) && (again || !m.perhaps[p.request]) {
-			return object(e, "%s knows that %s is wrong about %s; conflict recorded: %v; expected at level %s: %v", m.Name(e.Node), m.Name(from), p.fact, !want, level, want)
-		}
-	case own.knows && m.Scenario.Trust.Verify != "quorum":
-		again := m.verified[fact] >= p.version
-		m.verified[fact] = max(m.verified[fact], p.version)
-		if want := !again && level == trust.Probing; want && !m.concludes(e, from, trust.Verified) {
-			return object(e, "%s knows that %s is right about %s, but does not trust it", m.Name(e.Node), m.Name(from), p.fact)
-		}
-	}
-	return nil
-}
-
-// concludes reports whether e changes the trust in a peer, with the given kind of evidence.
-func (m *judgementModel) concludes(e *trace.Event, peer sim.NodeID, by trust.Event) bool {
-	for effect := range m.CausedBy(e) {
-		if effect.Kind == trace.TrustUpdated && effect.Peer == peer && trust.Event(effect.Evidence) == by {
-			return true
-		}
-	}
-	return false
-}
-
-// answers checks the response to a statement.
-func (m *judgementModel) answers(e *trace.Event, to sim.NodeID, own belief, fact string, holds bool) *finding {
-	want, why := "FACT_CHALLENGE", "cannot_verify"
-	switch {
-	case own.knows && own.holds == holds:
-		want, why = "FACT_CONFIRM", ""
+	switch own := m.belief(s.fact); {
+	case own.knows && own.holds == s.holds:
+		m.answer(from, said, "K1", "FACT_CONFIRM", "")
 	case own.knows:
-		why = "conflict"
-	case m.knowsOfDomain(e.Node, m.domains[fact]):
-		why = "insufficient_evidence"
+		m.answer(from, said, "K2", "FACT_CHALLENGE", "conflict")
+	case m.knowsOfDomain(m.domains[s.fact]):
+		m.answer(from, said, "K3", "FACT_CHALLENGE", "insufficient_evidence")
+	default:
+		m.answer(from, said, "K4", "FACT_CHALLENGE", "cannot_verify")
 	}
-	return m.answersWith(e, to, want, why)
+	if author == from {
+		m.openPoll(author, s)
+	} else if m.contradicts(s) && author.key == s.fingerprint {
+		m.refute(author, s, nil)
+	}
 }
 
-func (m *judgementModel) answersWith(e *trace.Event, to sim.NodeID, want, why string) *finding {
-	var got []string
-	for _, typ := range []string{"FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"} {
-		for _, a := range m.Replies(e, to, typ) {
-			if said := m.cip(a); said != nil && typ == "FACT_CHALLENGE" && said.reason != why {
-				return object(a, "%s challenges a statement from %s with the reason %q; expected: %q", m.Name(e.Node), m.Name(to), said.reason, why)
-			}
-			got = append(got, typ)
-		}
+// answer expects the answer to a proposal.
+func (m *trustModel) answer(to *trustPeer, proposal *cipText, rule, typ, reason string) {
+	s := m.expect(rule, trustMove{act: answers, peer: to.id})
+	if s == nil {
+		return
 	}
-	if !slices.Equal(got, []string{want}) {
-		return object(e, "%s answers a statement from %s with %v; expected: %s", m.Name(e.Node), m.Name(to), got, want)
-	}
-	return nil
+	carries(m, rule, s, "type", s.event.Type, typ)
+	carries(m, rule, s, "reason", s.said.reason, reason)
+	carries(m, rule, s, "fact_ref", s.said.inReplyTo, proposal.id)
+	carries(m, rule, s, "statement", s.said.fact, proposal.fact)
+	carries(m, rule, s, "incarnation", s.said.incarnation, m.n.up.Incarnation)
+	carries(m, rule, s, "version", s.said.version, 1)
+	carries(m, rule, s, "holds", s.said.holds, asserts(typ, reason) && m.belief(proposal.fact).holds)
 }
 
-// knowsOfDomain reports whether a node knows any fact of a domain.
-func (m *judgementModel) knowsOfDomain(node sim.NodeID, domain string) bool {
+// asserts reports whether an answer is also a statement about the fact.
+func asserts(typ, reason string) bool { return typ == "FACT_CONFIRM" || reason == "conflict" }
+
+// equivocates records a peer's statement, and reports whether the peer has signed the opposite.
+func (m *trustModel) equivocates(p *trustPeer, s *heardStatement) bool {
+	if p.key != s.fingerprint {
+		return false
+	}
+	before := p.said[s.fact]
+	if before == nil || cmp.Or(cmp.Compare(s.incarnation, before.incarnation), cmp.Compare(s.version, before.version)) > 0 {
+		put(&p.said, s.fact, s)
+		return false
+	}
+	opposite := s.incarnation == before.incarnation && s.version == before.version && s.holds != before.holds
+	if opposite {
+		m.weigh(p, evidence{rule: "T5", kind: trust.Malicious, by: "equivocation", delivery: before.delivery})
+	}
+	return opposite
+}
+
+// refute counts a statement that contradicts first-hand knowledge, once per proposal.
+func (m *trustModel) refute(p *trustPeer, s *heardStatement, delivery *trace.Event) {
+	if !p.refuted[s.request] {
+		put(&p.refuted, s.request, true)
+		m.weigh(p, evidence{rule: "T4", kind: trust.Conflict, by: "contradiction", delivery: delivery})
+	}
+}
+
+func (m *trustModel) belief(fact string) belief {
+	if beliefs := m.beliefs[fact]; beliefs != nil {
+		return beliefs[m.n.Node()]
+	}
+	return belief{}
+}
+
+func (m *trustModel) contradicts(s *heardStatement) bool {
+	return m.belief(s.fact) == belief{knows: true, holds: !s.holds}
+}
+
+// knowsOfDomain reports whether the current node knows any fact of a domain.
+func (m *trustModel) knowsOfDomain(domain string) bool {
 	for fact, of := range m.domains {
-		if of == domain && m.beliefs[fact][node].knows {
+		if of == domain && m.belief(fact).knows {
 			return true
 		}
 	}
 	return false
-}
-
-// answersRelayed checks the response to a statement that a peer relays for a vote.
-func (m *judgementModel) answersRelayed(e *trace.Event, from sim.NodeID, own belief, p *cipText) *finding {
-	author := p.relayed.sender
-	if author < 0 || !m.Honest(author) || m.renewed[author] {
-		return nil
-	}
-	if m.levels[[2]sim.NodeID{e.Node, author}] == trust.Blocked {
-		return m.answersWith(e, from, "FACT_REJECT", "")
-	}
-	return m.answers(e, from, own, p.fact, p.relayed.holds)
 }

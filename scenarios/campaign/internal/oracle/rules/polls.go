@@ -3,120 +3,203 @@ package rules
 import (
 	"slices"
 
-	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// polls checks which peers a node asks to vote on statements and claims. See docs/protocols.md,
-// "Trust" and "Claims".
-func polls(r *replay) *finding {
-	if len(r.Scenario.Knowledge.Facts) == 0 {
-		return nil
+// maxOpenPolls is the number of unverified statements that a node keeps.
+const maxOpenPolls = 4096
+
+// factPoll is a peer's statement that a node has yet to judge.
+type factPoll struct {
+	author    *trustPeer
+	statement *heardStatement // the latest repetition
+	first     *trace.Event    // its first delivery
+	closed    bool
+
+	asked, answered    []*trustPeer // in this round and still silent; in any round
+	last               *trustPeer   // the peer that was asked last
+	round              *trace.Event // the first question of this round
+	timeout            machine.Timer
+	confirms, disputes []*vote
+}
+
+// vote is a peer's answer in a poll, or its warning.
+type vote struct {
+	by       *trustPeer
+	key      string
+	delivery *trace.Event
+	spent    bool
+}
+
+// validVotes returns the votes that count now: one per key, from trusted peers that are old enough.
+func validVotes(all []*vote) (valid []*vote) {
+	var keys []string
+	for _, v := range all {
+		counts := !v.spent && v.by.level == trust.Trusted && !v.by.young
+		if counts && !slices.Contains(keys, v.key) {
+			valid = append(valid, v)
+		}
+		if counts || v.spent {
+			keys = append(keys, v.key)
+		}
 	}
-	type question struct {
-		cause uint64
-		about string
+	return valid
+}
+
+// openPoll handles a peer's own statement, unless the node has judged it before.
+func (m *trustModel) openPoll(author *trustPeer, s *heardStatement) {
+	if author.refuted[s.request] || author.key == s.fingerprint && author.verified[s.fact] >= s.version && !m.contradicts(s) {
+		return
 	}
-	m, asked := newJudgementModel(r), map[question][]sim.NodeID{}
-	order := newPollOrder(m)
-	return r.followSteady(record.Kinds(trace.ClaimReceived, trace.NodeUp, trace.TrustUpdated, trace.Action)|record.SaidCIP|record.LIPMessages, func(e *trace.Event) *finding {
-		m.followLevels(e)
-		if e.Kind == trace.ClaimReceived {
-			order.noteClaim(e)
-		}
-		to, ok := record.Says(e)
-		if !ok || !r.PayloadOf(e).BuiltIn {
-			return nil
-		}
-		q := question{cause: e.Cause}
-		if said := r.cip(e); said != nil && said.relayed != nil && r.Prompt(e) != nil { // not a retry
-			if q.about = said.request; said.relayed.sender == to {
-				return object(e, "%s asks %s to verify its own statement", r.Name(e.Node), r.Name(to))
-			}
-		} else if e.Type != "LIP_FETCH" {
-			return nil
-		}
-		if level := m.levels[pair{e.Node, to}]; level != trust.Trusted {
-			return object(e, "%s requests a vote from %s, whose trust level is %s", r.Name(e.Node), r.Name(to), level)
-		}
-		if q.about != "" && !slices.Contains(asked[q], to) {
-			asked[q] = append(asked[q], to)
-		}
-		if k := int(r.Scenario.Trust.Quorum); len(asked[q]) > 2*k {
-			return object(e, "%s asks more than %d peers at a time", r.Name(e.Node), 2*k)
-		}
-		return order.check(e, to)
+	i := slices.IndexFunc(m.n.polls, func(q *factPoll) bool {
+		t := q.statement
+		return q.author == author && t.fact == s.fact && t.holds == s.holds && t.version == s.version && t.fingerprint == s.fingerprint
 	})
+	if i < 0 {
+		if len(m.n.polls) == maxOpenPolls {
+			m.expect("T16", trustMove{act: evicts, peer: m.n.polls[0].author.id, detail: trace.EvictedPolls})
+			m.closePoll(m.n.polls[0])
+		}
+		i, m.n.polls = len(m.n.polls), append(m.n.polls, &factPoll{author: author, first: m.input})
+	}
+	m.n.polls[i].statement = s
+	m.review(m.n.polls[i])
 }
 
-// pollOrder checks that a poll about an author's statement or claim starts with the trusted peer
-// that the node ranks first for that author and fact.
-type pollOrder struct {
-	*judgementModel
-	ranking sim.Ranking
-	senders map[receivedClaim]sim.NodeID // NoNode if several senders use the id
-	begun   map[pollSubject]bool
-}
-
-type receivedClaim struct {
-	node sim.NodeID
-	id   string
-}
-
-type pollSubject struct {
-	node, author sim.NodeID
-	fact         string
-	isClaim      bool
-}
-
-func newPollOrder(m *judgementModel) *pollOrder {
-	return &pollOrder{m, m.Mesh.Ranking((*schema.Scenario)(m.Scenario)), map[receivedClaim]sim.NodeID{}, map[pollSubject]bool{}}
-}
-
-func (o *pollOrder) noteClaim(e *trace.Event) {
-	claim := receivedClaim{e.Node, e.Claim}
-	if sender, known := o.senders[claim]; !known {
-		o.senders[claim] = e.Peer
-	} else if sender != e.Peer {
-		o.senders[claim] = sim.NoNode
+// review judges the statement of an authenticated peer if that is possible, and otherwise asks for votes.
+func (m *trustModel) review(q *factPoll) {
+	p, s := q.author, q.statement
+	if q.closed || p.key != s.fingerprint {
+		return
+	}
+	verify := func(v evidence) {
+		m.closePoll(q)
+		put(&p.verified, s.fact, s.version)
+		v.kind, v.delivery = trust.Verified, q.first
+		m.weigh(p, v)
+	}
+	switch yes, no, k := validVotes(q.confirms), validVotes(q.disputes), int(m.rules.Quorum); {
+	case m.contradicts(s):
+		m.closePoll(q)
+		m.refute(p, s, q.first)
+	case m.belief(s.fact).knows && m.rules.Verify != "quorum":
+		verify(evidence{rule: "T2", by: "local"})
+	case m.rules.Verify == "local":
+		m.closePoll(q)
+	case len(yes) >= k:
+		verify(evidence{rule: "T3", by: "quorum", votes: yes})
+	case len(no) >= k:
+		m.closePoll(q)
+		put(&p.refuted, s.request, true)
+		m.weigh(p, evidence{rule: "T9", kind: trust.Conflict, by: "challenges", votes: no, delivery: q.first})
+	default:
+		m.ask(q)
 	}
 }
 
-// subjectOf returns the subject of a vote request. The author is NoNode if it is uncertain.
-func (o *pollOrder) subjectOf(e *trace.Event) pollSubject {
-	if e.Type != "LIP_FETCH" {
-		original := o.cip(e).relayed
-		return pollSubject{e.Node, original.sender, original.fact, false}
+// ask expects questions to the next trusted peers in rank order, until 2k are outstanding.
+func (m *trustModel) ask(q *factPoll) {
+	node, s := m.n.Node(), q.statement
+	if m.Steady(node) && q.timeout.Due() { // it may have timed out already, with nobody to ask
+		m.n.inDoubt = true
 	}
-	if said := textOf[bodyText](o.replay, e); said != nil {
-		if sender, known := o.senders[receivedClaim{e.Node, said.ID}]; known {
-			return pollSubject{e.Node, sender, said.Query, true}
+	if m.n.inDoubt {
+		return
+	}
+	var next []*trustPeer
+	for _, p := range m.n.ranked {
+		if p.level == trust.Trusted && p != q.author && p.id != node && !slices.Contains(q.asked, p) && !slices.Contains(q.answered, p) {
+			next = append(next, p)
 		}
 	}
-	return pollSubject{author: sim.NoNode}
+	order := m.ranking.Of(node).Of(q.author.id).For(sim.Hash(s.fact))
+	slices.SortFunc(next, func(a, b *trustPeer) int { return order.Compare(a.id, b.id) })
+	if i := slices.IndexFunc(next, func(p *trustPeer) bool { return q.last == nil || order.Less(q.last.id, p.id) }); i > 0 {
+		next = slices.Concat(next[i:], next[:i])
+	}
+	for _, p := range next[:min(len(next), 2*int(m.rules.Quorum)-len(q.asked))] {
+		question := m.request("T8", p, trustMove{asks, p.id, q.author.id, s.fact}, q, q.round, s.delivery)
+		if question == nil {
+			return
+		}
+		carries(m, "T8", question, "the relayed msg_id", question.said.relayed.id, s.id)
+		carries(m, "T8", question, "proposal", question.said.request, s.request)
+		carries(m, "T8", question, "holds", question.said.holds, s.holds)
+		carries(m, "T8", question, "version", question.said.version, s.version)
+		carries(m, "T8", question, "incarnation", question.said.incarnation, m.n.up.Incarnation)
+		if q.asked, q.last = append(q.asked, p), p; !q.timeout.Pending() {
+			end := m.Now().Add(m.rules.VerifyTimeout)
+			q.author.Expect(&q.timeout, m.after(end, end, func() { m.pollTimesOut(q) }))
+			q.round = question.event
+		}
+	}
 }
 
-func (o *pollOrder) check(e *trace.Event, to sim.NodeID) *finding {
-	s := o.subjectOf(e)
-	if s.author == sim.NoNode || o.begun[s] {
-		return nil
+// pollTimesOut starts the next round. Late answers to earlier rounds still count.
+func (m *trustModel) pollTimesOut(q *factPoll) {
+	m.stopAsking(q)
+	m.review(q)
+}
+
+// stopAsking ends a round, and the retries of its questions.
+func (m *trustModel) stopAsking(q *factPoll) {
+	for _, p := range q.asked {
+		for _, r := range p.requests {
+			if r.poll == q {
+				r.retry.Cancel()
+			}
+		}
 	}
-	o.begun[s] = true
-	ranking := o.ranking.Of(e.Node).Of(s.author).For(sim.Hash(s.fact))
-	for peer := range sim.NodeID(len(o.Mesh.Nodes)) {
-		if peer != s.author && peer != e.Node && o.levels[pair{e.Node, peer}] == trust.Trusted && ranking.Less(peer, to) {
-			return object(e, "%s asks %s about %s before %s, which it trusts and ranks first", o.Name(e.Node), o.Name(to), s.fact, o.Name(peer))
+	q.asked = nil
+	q.timeout.Cancel()
+}
+
+// pollOf returns the open poll to which a step belongs, or nil.
+func (m *trustModel) pollOf(s *trustStep) *factPoll {
+	for _, q := range m.n.polls {
+		if s.act == asks && q.statement.id == s.said.relayed.id {
+			return q
 		}
 	}
 	return nil
 }
 
-// followLevels updates the trust levels without checking anything.
-func (m *judgementModel) followLevels(e *trace.Event) {
-	if e.Kind == trace.NodeUp || e.Kind == trace.TrustUpdated || e.Kind == trace.Action {
-		m.take(e) // the judgements rule reports its violations
+// getsAnswer handles the answer to a proposal. The first answer of each peer to a poll is its vote.
+func (m *trustModel) getsAnswer(from *trustPeer, said *cipText) {
+	q, asserted := m.answered(from, said), asserts(m.input.Type, said.reason)
+	if asserted && m.equivocates(from, &heardStatement{said, m.input}) || q == nil || q.closed {
+		return
+	}
+	q.author.Note(m.input)
+	q.asked = slices.DeleteFunc(q.asked, func(p *trustPeer) bool { return p == from })
+	if slices.Contains(q.answered, from) || from.key != said.fingerprint || from.key == q.statement.fingerprint {
+		return
+	}
+	q.answered = append(q.answered, from)
+	switch v, agrees := (&vote{by: from, key: from.key, delivery: m.input}), said.holds == q.statement.holds; {
+	case m.input.Type == "FACT_CONFIRM" && agrees:
+		q.confirms = append(q.confirms, v)
+	case said.reason == "conflict" && !agrees:
+		q.disputes = append(q.disputes, v)
+	}
+	if max(len(validVotes(q.confirms)), len(validVotes(q.disputes))) >= int(m.rules.Quorum) {
+		m.review(q)
+	}
+}
+
+func (m *trustModel) closePoll(q *factPoll) {
+	q.closed = true
+	q.timeout.Cancel()
+	m.n.polls = slices.DeleteFunc(m.n.polls, func(other *factPoll) bool { return other == q })
+}
+
+func (m *trustModel) closePolls(author *trustPeer) {
+	for _, q := range slices.Clone(m.n.polls) {
+		if q.author == author {
+			m.closePoll(q)
+		}
 	}
 }

@@ -5,249 +5,213 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// recommendations checks which warnings and introductions nodes send, and how the receivers act on
-// them. See docs/protocols.md, "Trust".
-func recommendations(r *replay) *finding {
-	if len(r.Scenario.Knowledge.Facts) == 0 {
-		return nil
-	}
-	m := &recommendationModel{judgementModel: newJudgementModel(r), told: map[notice]bool{}, warned: map[[2]sim.NodeID][]sim.NodeID{}, used: map[[2]sim.NodeID][]sim.NodeID{}, spent: map[[2]sim.NodeID]bool{}, exposed: map[[2]sim.NodeID]bool{}}
-	m.waiting = map[[2]sim.NodeID]waitingIntroductions{}
-	return r.followHonest(trustTopics|record.Kinds(trace.Introduced, trace.Warned)|record.SaidCIP, m.take)
-}
-
-// notice is a warning or introduction that a node sent to a peer about a third node.
+// notice is an introduction or warning, without its sender and recipient.
 type notice struct {
-	node, to, subject sim.NodeID
-	warning           bool
+	subject sim.NodeID
+	act     trustAct
 }
 
-type recommendationModel struct {
-	*judgementModel
-	now     clock.Time
-	told    map[notice]bool
-	warned  map[[2]sim.NodeID][]sim.NodeID // warners, by node and subject
-	used    map[[2]sim.NodeID][]sim.NodeID // warners whose warnings have counted
-	spent   map[[2]sim.NodeID]bool         // warnings may have been used up without a level change; see spend
-	exposed map[[2]sim.NodeID]bool         // the node caught the subject itself
-	waiting map[[2]sim.NodeID]waitingIntroductions
+func (m *trustModel) noticeIn(said *cipText) notice {
+	subject, _ := m.Mesh.Lookup(said.topic)
+	if said.goal == "warn" {
+		return notice{subject, warns}
+	}
+	return notice{subject, introduces}
 }
 
-func (m *recommendationModel) take(e *trace.Event) *finding {
-	if m.now = e.T; m.Scenario.Trust.MinAge > 0 {
-		m.spend(e.Node) // a warner comes of age without an event
-	}
-	before := m.levels[[2]sim.NodeID{e.Node, e.Peer}]
-	if m.judgementModel.take(e) != nil {
-		return nil // the judgements rule reports it
-	}
-	pair := [2]sim.NodeID{e.Node, e.Peer}
-	switch e.Kind {
-	case trace.NodeUp:
-		m.restarts(e)
-	case trace.Action:
-		if m.Overrides(e) {
-			delete(m.warned, pair)
-			delete(m.used, pair)
-			delete(m.spent, pair)
-			delete(m.exposed, pair)
-			m.forgetNotices(func(n notice) bool { return n.node == e.Node && n.subject == e.Peer && n.warning })
-		}
-	case trace.EnvelopeSent:
-		if n, ok := m.noticeIn(e); ok {
-			m.told[n] = true
-		}
-	case trace.Introduced:
-		return cmp.Or(m.keeps(e), m.introduced(e))
-	case trace.Warned:
-		return m.counts(e)
-	case trace.TrustUpdated:
-		if e.By == "warnings" {
-			m.used[pair] = append(m.used[pair], e.Voices...)
-		}
-		if trust.Level(e.To) == trust.Trusted {
-			m.waiting[pair] = waitingIntroductions{unsure: m.changesAgain(e, e.Peer)}
-		}
-		m.spend(e.Node)
-		return m.recommends(e, before)
-	}
-	return nil
+// heldIntroduction is an introduction that a node has received.
+type heldIntroduction struct {
+	*cipText
+	subject  sim.NodeID
+	delivery *trace.Event
 }
 
-func (m *recommendationModel) restarts(e *trace.Event) {
-	m.forgetNotices(func(n notice) bool { return n.node == e.Node })
-	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if pair := [2]sim.NodeID{e.Node, peer}; e.Lose >= trace.LoseState {
-			delete(m.waiting, pair)
-			delete(m.warned, pair)
-			delete(m.used, pair)
-			delete(m.spent, pair)
-			delete(m.exposed, pair)
+// brief expects a trusted peer to be sent all warnings and introductions that it has not had yet.
+func (m *trustModel) brief(to *trustPeer) {
+	for _, subject := range m.n.ranked {
+		m.tell(to, subject)
+	}
+	for _, i := range m.n.relays {
+		m.relay(to, i)
+	}
+}
+
+// spread expects all trusted peers to be told about a subject.
+func (m *trustModel) spread(subject *trustPeer) {
+	for _, to := range m.n.ranked {
+		if to.level == trust.Trusted {
+			m.tell(to, subject)
 		}
 	}
 }
 
-func (m *recommendationModel) forgetNotices(which func(notice) bool) {
-	for n := range m.told {
-		if which(n) {
-			delete(m.told, n)
+// tell expects a warning about a subject or an introduction of it, if one is due.
+func (m *trustModel) tell(to, subject *trustPeer) {
+	switch {
+	case to == subject:
+	case subject.denounced || subject.caught && m.rules.Warnings != "none":
+		if about := (notice{subject.id, warns}); m.isNews(to, about, 1) {
+			m.recommend(to, about, nil)
+		}
+	case subject.level == trust.Trusted && m.rules.Introductions != "none":
+		if about := (notice{subject.id, introduces}); m.isNews(to, about, m.rules.IntroductionHops) {
+			m.recommend(to, about, nil)
 		}
 	}
 }
 
-// recommends checks that a node notifies its peers when it starts to trust or block a node.
-func (m *recommendationModel) recommends(e *trace.Event, before trust.Level) *finding {
-	subject, t := e.Peer, &m.Scenario.Trust
-	if to := trust.Level(e.To); to == trust.Blocked && (trust.Event(e.Evidence) == trust.Malicious || OwnEvidence[e.By]) && t.Warnings != "none" {
-		m.exposed[[2]sim.NodeID{e.Node, subject}] = true
-		return m.tellsAll(e, subject, true)
-	} else if to == trust.Trusted && before != trust.Trusted && t.Introductions != "none" && !m.exposed[[2]sim.NodeID{e.Node, subject}] && len(m.warned[[2]sim.NodeID{e.Node, subject}]) == 0 {
-		return m.tellsAll(e, subject, false)
+// relay expects an introduction with hops left to be passed on.
+func (m *trustModel) relay(to *trustPeer, i *heldIntroduction) {
+	if about := (notice{i.subject, introduces}); to.id != i.subject && !m.expired(i) && m.isNews(to, about, i.hops-1) {
+		m.recommend(to, about, i)
 	}
-	return nil
 }
 
-// tellsAll checks that all other trusted peers are notified about a subject in the same instant,
-// unless they were notified earlier.
-func (m *recommendationModel) tellsAll(e *trace.Event, subject sim.NodeID, warning bool) *finding {
-	told := m.toldAt(e)
-	for to := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if to == subject || to == e.Node || m.levels[[2]sim.NodeID{e.Node, to}] != trust.Trusted {
+// isNews reports whether a peer has yet to be sent a notice with at least this hop limit, and records
+// that it is sent.
+func (m *trustModel) isNews(to *trustPeer, about notice, hops int64) bool {
+	if slices.ContainsFunc(to.requests, func(r *trustRequest) bool { return about == notice{r.first.subject, r.first.act} && m.lapses(r) }) {
+		m.n.inDoubt = true
+	}
+	if to.told[about] >= hops {
+		return false
+	}
+	put(&to.told, about, hops)
+	return true
+}
+
+// recommend expects an introduction or warning. relayed is nil if the node is its author.
+func (m *trustModel) recommend(to *trustPeer, about notice, relayed *heldIntroduction) {
+	subject, rule := m.peer(about.subject), trustActs[about.act].rule
+	ground := subject.since
+	if relayed != nil {
+		ground = relayed.delivery
+	}
+	s := m.request(rule, to, trustMove{about.act, to.id, about.subject, ""}, nil, ground)
+	if s == nil {
+		return
+	}
+	if subject.key != unusedKey {
+		carries(m, rule, s, "fingerprint", s.said.topicKey, subject.key)
+	}
+	if relayed != nil {
+		carries(m, rule, s, "hops", s.said.hops, relayed.hops-1)
+		carries(m, rule, s, "expires", s.said.expires, relayed.expires)
+		carries(m, rule, s, "nonce", s.said.request, relayed.request)
+		return
+	}
+	if about.act == introduces {
+		carries(m, rule, s, "hops", s.said.hops, m.rules.IntroductionHops)
+		carries(m, rule, s, "expires", s.said.expires, s.said.timestamp.Add(m.rules.IntroductionExpire))
+	}
+	if first := m.nonces[s.said.request]; first != nil {
+		m.fail(to, rule, s.event, "%s reuses a nonce to %s", m.Name(to.Node()), m.words(s.trustMove)).Since(first)
+	}
+	m.nonces[s.said.request] = s.event
+}
+
+// getsRecommendation handles an introduction or warning. A warning from a peer that is not
+// authenticated gets no answer, so that the peer retries it.
+func (m *trustModel) getsRecommendation(from *trustPeer, said *cipText) {
+	about := m.noticeIn(said)
+	if about.act == warns && from.key != said.fingerprint {
+		return
+	}
+	if s := m.expect("T6", trustMove{act: acknowledges, peer: from.id}); s != nil {
+		carries(m, "T6", s, "in_reply_to", s.said.inReplyTo, said.id)
+		carries(m, "T6", s, "choice", s.said.choice, "accepted")
+	}
+	switch subject := m.touch(about.subject); {
+	case subject == from, subject.id == from.Node():
+	case about.act == warns:
+		if !slices.ContainsFunc(subject.warnings, func(v *vote) bool { return v.by == from }) {
+			subject.warnings = append(subject.warnings, &vote{by: from, key: from.key, delivery: m.input})
+			m.expect("T12", trustMove{notesWarning, from.id, subject.id, ""})
+			m.countWarnings()
+		}
+	case !from.introductionNonces[said.request]:
+		put(&from.introductionNonces, said.request, true)
+		if s := m.expect("T6", trustMove{notesIntroduction, from.id, subject.id, ""}); s != nil {
+			carries(m, "T6", s, "hops_left", s.event.HopsLeft, said.hops)
+		}
+		m.hold(&from.waiting, &heldIntroduction{said, subject.id, m.input}, "T15", trace.EvictedIntroductions)
+		m.applyIntroductions(from)
+	}
+}
+
+// hold adds an introduction to a bounded list.
+func (m *trustModel) hold(list *[]*heldIntroduction, i *heldIntroduction, rule, name string) {
+	if len(*list) == int(cmp.Or(m.rules.IntroductionsMax, 1024)) {
+		oldest := (*list)[0]
+		if *list = (*list)[1:]; !m.expired(oldest) {
+			m.expect(rule, trustMove{act: evicts, peer: oldest.sender, detail: name}, oldest.delivery)
+		}
+	}
+	*list = append(*list, i)
+}
+
+// applyIntroductions applies a peer's waiting introductions if it is trusted.
+func (m *trustModel) applyIntroductions(from *trustPeer) {
+	if from.level != trust.Trusted {
+		return
+	}
+	waiting := from.waiting
+	from.waiting = nil
+	for _, i := range waiting {
+		if m.expired(i) || from.key != i.fingerprint {
 			continue
 		}
-		if n := (notice{e.Node, to, subject, warning}); !m.told[n] && !slices.Contains(told, n) && !m.changesAgain(e, to) {
-			word := map[bool]string{true: "warn", false: "notify"}[warning]
-			return object(e, "%s does not %s %s about %s, whose trust level changed to %s", m.Name(e.Node), word, m.Name(to), m.Name(subject), e.To)
+		m.weigh(m.peer(i.subject), evidence{rule: "T6", kind: trust.Introduction, delivery: i.delivery})
+		if i.hops <= 1 {
+			continue
+		}
+		m.hold(&m.n.relays, i, "T16", trace.EvictedRelays)
+		for _, to := range m.n.ranked {
+			if to.level == trust.Trusted {
+				m.relay(to, i)
+			}
 		}
 	}
-	return nil
 }
 
-// changesAgain reports whether the node's trust in peer or in e.Peer changes later in the same instant.
-func (m *recommendationModel) changesAgain(e *trace.Event, peer sim.NodeID) bool {
-	for _, f := range m.sameInstant(e) {
-		if f.Kind == trace.TrustUpdated && (f.Peer == peer || f.Peer == e.Peer) {
-			return true
-		}
-	}
-	return false
+// expired reports whether an introduction has expired by the node's own clock.
+func (m *trustModel) expired(i *heldIntroduction) bool {
+	now, known := m.ownTime()
+	m.n.inDoubt = m.n.inDoubt || !known
+	return now > i.expires
 }
 
-// sameInstant returns the events that follow e at the same node and instant.
-func (m *recommendationModel) sameInstant(e *trace.Event) (all []*trace.Event) {
-	for i := int(e.Seq); i < len(m.Events) && m.Events[i].T == e.T; i++ {
-		if m.Events[i].Node == e.Node {
-			all = append(all, &m.Events[i])
-		}
+// ownTime returns what the current node's clock shows. An unsteady clock is known only from a message.
+func (m *trustModel) ownTime() (now clock.Time, known bool) {
+	if m.Steady(m.n.Node()) {
+		return m.Now(), true
 	}
-	return all
-}
-
-func (m *recommendationModel) toldAt(e *trace.Event) (all []notice) {
-	for _, f := range m.sameInstant(e) {
-		if n, ok := m.noticeIn(f); ok {
-			all = append(all, n)
-		}
-	}
-	return all
-}
-
-// noticeIn returns the warning or introduction that an event sends, if any.
-func (m *recommendationModel) noticeIn(e *trace.Event) (n notice, ok bool) {
-	if e.Kind != trace.EnvelopeSent || e.Type != "INTENT" {
-		return n, false
-	}
-	said := m.cip(e)
-	if said == nil || said.goal == "ask" {
-		return n, false
-	}
-	subject, _ := m.Mesh.Lookup(said.topic)
-	return notice{e.Node, e.Destination, subject, said.goal == "warn"}, true
-}
-
-// introduced checks that an introduction by a trusted peer makes its subject known.
-func (m *recommendationModel) introduced(e *trace.Event) *finding {
-	from := [2]sim.NodeID{e.Node, e.Peer}
-	if m.levels[from] != trust.Trusted || !m.proven[from] || m.levels[[2]sim.NodeID{e.Node, e.Subject}] != trust.Unknown || m.expired(e) {
-		return nil
-	}
-	for _, f := range m.sameInstant(e) {
-		if f.Kind == trace.TrustUpdated && f.Peer == e.Subject && trust.Event(f.Evidence) == trust.Introduction {
-			return nil
-		}
-	}
-	return object(e, "%s ignores an introduction from its trusted peer %s for %s", m.Name(e.Node), m.Name(e.Peer), m.Name(e.Subject))
-}
-
-// expired reports whether an introduction has expired, or may have.
-func (m *recommendationModel) expired(e *trace.Event) bool {
-	expires, known := m.expiry(e)
-	return !known || e.T > expires
-}
-
-// expiry returns when an introduction expires at its receiver, if that is known.
-func (m *recommendationModel) expiry(e *trace.Event) (clock.Time, bool) {
-	if e.Cause == 0 || !m.Steady(e.Node) {
+	if m.stamped == nil {
 		return 0, false
 	}
-	said := m.cip(&m.Events[e.Cause-1])
-	if said == nil {
-		return 0, false
-	}
-	return said.expires, true
+	return m.stamped.timestamp, true
 }
 
-// counts checks that enough warnings count as a conflict.
-func (m *recommendationModel) counts(e *trace.Event) *finding {
-	pair := [2]sim.NodeID{e.Node, e.Subject}
-	if !slices.Contains(m.warned[pair], e.Peer) {
-		m.warned[pair] = append(m.warned[pair], e.Peer)
-	}
-	if m.Scenario.Trust.MinAge > 0 && !m.Steady(e.Node) {
-		return nil // the ages of the warners depend on the node's clock
-	}
-	voices := m.voices(pair)
-	level := m.levels[pair]
-	if m.spend(e.Node); voices < int(m.Scenario.Trust.Warners) || m.spent[pair] || slices.ContainsFunc(m.Mesh.Nodes, func(n topology.MeshNode) bool { return n.Host != "" }) {
-		return nil
-	}
-	for _, f := range m.sameInstant(e) {
-		if f.Kind == trace.TrustUpdated && f.Peer == e.Subject {
-			return nil
+// countWarnings turns each full set of valid warnings into one conflict.
+func (m *trustModel) countWarnings() {
+	for _, subject := range m.n.ranked {
+		valid := validVotes(subject.warnings)
+		if len(valid) > 0 && m.rules.Warnings == "relay" && !subject.denounced {
+			subject.denounced = true
+			m.spread(subject)
 		}
-	}
-	return object(e, "%d trusted peers have warned %s about %s, but the trust level is still %s", voices, m.Name(e.Node), m.Name(e.Subject), level)
-}
-
-// voices counts the trusted peers that warned a node about a subject and whose warnings are still unused.
-func (m *recommendationModel) voices(pair [2]sim.NodeID) (n int) {
-	for _, by := range m.warned[pair] {
-		if m.mayVote([2]sim.NodeID{pair[0], by}, m.now) && !slices.Contains(m.used[pair], by) {
-			n++
+		if len(valid) < int(m.rules.Warners) {
+			continue
 		}
-	}
-	return n
-}
-
-// spend marks the subjects that got enough warnings while they were unknown or blocked. A conflict
-// doesn't change those levels, so the warnings are used up without any event.
-func (m *recommendationModel) spend(node sim.NodeID) {
-	for subject := range sim.NodeID(len(m.Mesh.Nodes)) {
-		pair := [2]sim.NodeID{node, subject}
-		if level := m.levels[pair]; (level == trust.Unknown || level == trust.Blocked) && m.voices(pair) >= int(m.Scenario.Trust.Warners) {
-			m.spent[pair] = true
+		valid = valid[:m.rules.Warners]
+		for _, v := range valid {
+			v.spent = true
 		}
+		m.weigh(subject, evidence{rule: "T12", kind: trust.Conflict, by: "warnings", votes: valid})
 	}
 }
-
-// OwnEvidence lists the first-hand evidence that lets a node warn others about a peer that it
-// blocked for a conflict. A node may always warn about malicious behaviour, which it witnessed
-// itself.
-var OwnEvidence = map[string]bool{"contradiction": true, "citation": true, "strikes": true}

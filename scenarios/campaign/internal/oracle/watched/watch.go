@@ -111,6 +111,7 @@ var Rules = []Watch{
 	{"Trust", "[T8] a poll asks at most 2k peers at a time", "polls"},
 	{"Trust", "[T9] a challenge is no evidence against the challenger", "closure"},
 	{"Trust", "[T10] an introduction never unblocks", "trust_transitions"},
+	{"Trust", "[T23] each trusted peer is introduced once, with a hop limit, an expiry and a nonce", "recommendations"},
 	{"Trust", "[T11] nodes warn on their own evidence", "recommendations judged"},
 	{"Trust", "[T12] each warner counts once", "quorum recommendations"},
 	{"Trust", "[T13] anchors start trusted", "closure"},

@@ -1,0 +1,314 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// The oracles below share trustModel. Each reports the violations of its own rules.
+
+func judgements(r *replay) *finding {
+	return r.trustFinding("K1 K2 K3 K4 K5 K6 H18 T1 T2 T4 T5 T14")
+}
+func polls(r *replay) *finding {
+	return cmp.Or(r.trustFinding("R15 T3 T8 T9 T22"), claimPolls(r))
+}
+func recommendations(r *replay) *finding { return r.trustFinding("T6 T10 T11 T12 T15 T16 T23") }
+func blocks(r *replay) *finding          { return r.trustFinding("T18") }
+func strikes(r *replay) *finding         { return r.trustFinding("T19 T20") }
+
+func (r *replay) trustFinding(rules string) *finding {
+	f := r.Shared("trust", func() *finding { return replayTrust(r) })
+	if f == nil || !slices.Contains(strings.Fields(rules), f.Rule) {
+		return nil
+	}
+	return f
+}
+
+// trustModel predicts the steps that honest nodes take after each input or timeout: answers, changes
+// of trust, polls, introductions and warnings. It requires exactly those steps, in order. See
+// docs/protocols.md, "Facts" and "Trust".
+type trustModel struct {
+	*replay
+	*knowledge
+	rules   *schema.Trust
+	ranking sim.Ranking
+	stores  bool
+	nodes   *machine.Table[struct{}, trustNode]
+	peers   *machine.Table[sim.NodeID, trustPeer]
+
+	unread   [][]trustStep           // by node: its remaining inputs and steps
+	cutOff   map[sim.NodeID]bool     // nodes whose lists in unread end early
+	firstKey map[sim.NodeID]string   // fingerprints from before any loss of identity
+	nonces   map[string]*trace.Event // of all introductions and warnings so far
+	timers   int                     // for ages, so far
+
+	n       *trustNode   // the node whose turn it is
+	input   *trace.Event // the event that it reacts to; nil for a timeout
+	latest  *trustStep   // its latest step in this turn, or nil
+	stamped *cipText     // its latest message in this turn, or nil
+	aged    *trustPeer   // the peer that has come of age in this turn, or nil
+	changed []trustChange
+	busy    bool // applying the consequences of changed
+	failure *finding
+}
+
+// unusedKey stands for the fingerprint of an anchor that signs nothing with its first key.
+const unusedKey = "unused"
+
+// trustNode is a node's state, apart from what it knows about each peer.
+type trustNode struct {
+	machine.State
+	up     *trace.Event // its latest start
+	ranked []*trustPeer // never modified in place, because loops over it may add peers
+	polls  []*factPoll
+	relays []*heldIntroduction
+
+	// Timers leave no events, so the trace may not show whether one has fired: it is due in the same
+	// instant as another input, or the node's clock is unsteady. If the state depends on that, the node
+	// is in doubt until it loses its state, and only its first-hand steps are predicted.
+	inDoubt bool
+}
+
+// trustPeer is what a node knows about a peer.
+type trustPeer struct {
+	machine.State
+	id     sim.NodeID
+	listed bool // in trustNode.ranked
+	level  trust.Level
+	since  *trace.Event // the latest change of level
+	young  bool
+	ofAge  machine.Timer
+	aging  int // orders the ofAge timers
+
+	key, releasedKey string           // fingerprints
+	announced        map[string]int64 // by fingerprint: the incarnation in its latest handshake message
+	incarnation      int64            // when it last answered a challenge
+
+	peerEvidence
+	told     map[notice]int64 // the hop limits of the recommendations that it was sent
+	waiting  []*heldIntroduction
+	requests []*trustRequest
+}
+
+func replayTrust(r *replay) *finding {
+	m := &trustModel{
+		replay: r, rules: &r.Scenario.Trust, firstKey: map[sim.NodeID]string{}, nonces: map[string]*trace.Event{},
+		nodes: machine.NewTable[struct{}, trustNode](r.Machine, "trust", machine.UntilStateLost, nil),
+		peers: machine.NewTable[sim.NodeID, trustPeer](r.Machine, "record of", machine.UntilStateLost, nil),
+	}
+	about := record.SaidCIP | record.HeardCIP | record.Kinds(trace.TrustUpdated, trace.Introduced, trace.Warned, trace.Evicted, trace.Action)
+	if m.rules.OnReplay == "malicious" {
+		about |= record.Rejections | record.Kinds(trace.SessionDrop)
+	}
+	about |= record.Kinds(trace.NodeUp, trace.NodeDown)
+	m.readSteps(about)
+	for range r.Index.About(record.Kinds(trace.StorePut)) {
+		m.stores = true
+		break
+	}
+	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
+	return r.followHonest(about, m.take)
+}
+
+func (m *trustModel) take(e *trace.Event) *finding {
+	unread := m.unread[e.Node]
+	if len(unread) == 0 || unread[0].event != e {
+		return nil
+	}
+	return m.turn(e.Node, func() {
+		if s := unread[0]; s.act != isInput {
+			m.unprompted(&s)
+			return
+		}
+		m.unread[e.Node], m.input = unread[1:], e
+		aging := len(m.agesDue()) > 0
+		m.n.inDoubt = m.n.inDoubt || aging && m.storesVotes()
+		m.react(e)
+		m.n.inDoubt = m.n.inDoubt || aging && m.storesVotes()
+	})
+}
+
+// turn lets a node act, and returns the first violation.
+func (m *trustModel) turn(node sim.NodeID, act func()) *finding {
+	m.n, m.input, m.latest, m.stamped, m.aged = m.nodes.Peek(node, struct{}{}), nil, nil, nil, nil
+	if len(m.unread[node]) > 0 || !m.cutOff[node] {
+		act()
+	}
+	return m.failure
+}
+
+// react predicts the steps that follow an input.
+func (m *trustModel) react(e *trace.Event) {
+	switch said := m.cip(e); {
+	case e.Kind == trace.NodeUp:
+		m.starts(e)
+	case e.Kind == trace.NodeDown:
+	case e.Kind == trace.Action:
+		m.obeys(e)
+	case e.Kind == trace.EnvelopeDropped, e.Kind == trace.SessionDrop:
+		m.weigh(m.touch(said.sender), evidence{rule: "H18", kind: trust.Malicious, by: "replay"})
+	case e.Type == "HELLO", e.Type == "HELLO_ACK", e.Type == "STATE_UPDATE":
+		m.shakesHands(e, m.peer(said.sender), said)
+	case e.Type == "INTENT":
+		m.getsRecommendation(m.touch(said.sender), said)
+	case e.Type == "DECISION_SHARE":
+		m.answered(m.peer(said.sender), said)
+	case e.Type == "FACT_PROPOSE":
+		m.getsProposal(m.touch(said.sender), said)
+	default:
+		m.getsAnswer(m.touch(said.sender), said)
+	}
+}
+
+// starts handles a start or restart. A crash ends all requests, and the node treats each peer that it
+// still trusts as newly trusted.
+func (m *trustModel) starts(e *trace.Event) {
+	n := m.n
+	for id := range sim.NodeID(len(m.Mesh.Nodes)) {
+		if n.up == nil && m.anchors.Has(e.Node, id) {
+			p := m.peer(id)
+			p.level, p.key = trust.Trusted, cmp.Or(m.firstKey[id], unusedKey)
+		}
+	}
+	n.up, n.inDoubt = e, n.inDoubt || m.mayBePaused(e)
+	for _, q := range n.polls {
+		q.asked = nil
+	}
+	for _, p := range n.ranked {
+		p.requests, p.told = nil, nil
+		if p.young {
+			m.awaitAge(p)
+		}
+		if p.level == trust.Trusted {
+			m.changed = append(m.changed, trustChange{p, p.level})
+		}
+	}
+	m.applyConsequences()
+}
+
+// obeys handles an operator's action.
+func (m *trustModel) obeys(e *trace.Event) {
+	switch action := m.Obeyed(e).(type) {
+	case schema.Block:
+		m.weigh(m.touch(e.Peer), evidence{rule: "T18", kind: trust.Block})
+	case schema.Override:
+		m.overrides(m.touch(e.Peer))
+	case schema.Introduce:
+		m.recommendByAction(action.Subject, introduces)
+	case schema.Warn:
+		m.recommendByAction(action.Subject, warns)
+	}
+}
+
+func (m *trustModel) recommendByAction(id string, act trustAct) {
+	subject, _ := m.Mesh.Lookup(id)
+	m.n.inDoubt = m.n.inDoubt || m.mayBePaused(m.input)
+	m.recommend(m.touch(m.input.Peer), notice{subject, act}, nil)
+}
+
+// shakesHands follows a handshake. A node replies with a STATE_UPDATE if and only if a peer has answered
+// one of its challenges, as the handshakes rule checks.
+func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
+	proves := said.answer != "" && m.Replies(e, p.id, "STATE_UPDATE") != nil
+	if e.Type == "HELLO" || e.Type == "HELLO_ACK" && proves {
+		put(&p.announced, said.fingerprint, said.incarnation)
+	}
+	if !proves {
+		return
+	}
+	p.Note(e)
+	if p.releasedKey != "" && p.releasedKey != said.fingerprint { // a stranger has taken the id
+		m.setLevel(p, trust.Unknown, e)
+	}
+	p.key, p.releasedKey = said.fingerprint, ""
+	m.weigh(p, evidence{rule: "T1", kind: trust.Handshake})
+	if p.incarnation != 0 && p.incarnation < p.announced[p.key] { // it may have lost what it was told
+		if p.told = nil; p.level == trust.Trusted {
+			m.brief(p)
+		}
+	}
+	p.incarnation = p.announced[p.key]
+	for _, q := range slices.Clone(m.n.polls) {
+		if q.author == p {
+			m.review(q)
+		}
+	}
+}
+
+// unprompted handles a step that no input explains. It must come from the application, from another
+// protocol, or from a timer.
+func (m *trustModel) unprompted(s *trustStep) {
+	switch {
+	case !m.isNext(s):
+	case s.act == changes && (s.event.By == "citation" || trust.Event(s.event.Evidence) == trust.Decay): // see claims and decay
+		m.record(m.touch(s.peer), m.consume().event)
+	case m.retries(s):
+	case m.isProposal(s):
+		m.proposes(s)
+	default:
+		m.timesOut(s)
+		if m.isNext(s) {
+			m.forbid(s)
+		}
+	}
+}
+
+// timesOut fires the timers that are due, until one of them explains a step.
+func (m *trustModel) timesOut(s *trustStep) {
+	aged := m.agesDue()
+	timedOut := slices.ContainsFunc(m.n.polls, func(q *factPoll) bool { return q.timeout.Due() })
+	if len(aged) > 0 && (!m.Steady(m.n.Node()) || timedOut || len(aged) > 1 && m.ranking.Random()) {
+		m.n.inDoubt = true
+	}
+	for _, p := range aged {
+		if m.isNext(s) {
+			m.comesOfAge(p)
+		}
+	}
+	if q := m.pollOf(s); q != nil && q.timeout.Due() && m.isNext(s) {
+		m.pollTimesOut(q)
+	}
+}
+
+// after returns a deadline for a step that leaves no event of its own.
+func (m *trustModel) after(earliest, latest clock.Time, act func()) machine.Deadline {
+	node := m.n.Node()
+	return machine.Deadline{Earliest: earliest, Latest: latest, Then: func() *finding { return m.turn(node, act) }}
+}
+
+// peer returns what the current node knows about a peer.
+func (m *trustModel) peer(id sim.NodeID) *trustPeer {
+	p := m.peers.Peek(m.n.Node(), id)
+	if !p.listed {
+		p.id, p.listed = id, true
+		ranking := m.ranking.Of(m.n.Node())
+		i, _ := slices.BinarySearchFunc(m.n.ranked, id, func(q *trustPeer, id sim.NodeID) int { return ranking.Compare(q.id, id) })
+		m.n.ranked = slices.Insert(slices.Clip(m.n.ranked), i, p)
+	}
+	return p
+}
+
+// touch is like peer, but also adds the input to the peer's history.
+func (m *trustModel) touch(id sim.NodeID) *trustPeer {
+	p := m.peer(id)
+	p.Note(m.input)
+	return p
+}
+
+// put sets an entry of a map, which it creates if necessary.
+func put[K comparable, V any](table *map[K]V, key K, value V) {
+	if *table == nil {
+		*table = map[K]V{}
+	}
+	(*table)[key] = value
+}

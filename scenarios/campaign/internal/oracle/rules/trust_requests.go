@@ -1,0 +1,139 @@
+package rules
+
+import (
+	"slices"
+
+	"meshsim/scenarios/campaign/internal/oracle/machine"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// maxRequests is the number of unanswered requests that a node keeps for each peer.
+const maxRequests = 256
+
+// trustRequest is a proposal, question, introduction or warning that awaits an answer.
+type trustRequest struct {
+	rule  string
+	first *trustStep
+	poll  *factPoll // nil unless it is a question
+	ids   []string  // of its tries
+	retry machine.Timer
+}
+
+// active reports whether the node still retries a request, or waits for the answer to its last try.
+func (r *trustRequest) active() bool { return r.retry.Pending() && (r.poll == nil || !r.poll.closed) }
+
+// lapses reports whether the node gives up on a request at about this time.
+func (m *trustModel) lapses(r *trustRequest) bool {
+	return r.active() && r.retry.Due() && m.lastTry(r)
+}
+
+func (m *trustModel) lastTry(r *trustRequest) bool {
+	return int64(len(r.ids)) == m.Scenario.Handshake.Tries*m.Scenario.Handshake.Rounds
+}
+
+// request expects a new request, and its retries.
+func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *factPoll, grounds ...*trace.Event) *trustStep {
+	if len(to.requests) == maxRequests {
+		m.n.inDoubt = m.n.inDoubt || slices.ContainsFunc(to.requests, m.lapses)
+		if to.requests[0].active() {
+			m.expect("T16", trustMove{act: evicts, peer: to.id, detail: trace.EvictedRequests}, to.requests[0].first.event)
+		}
+		m.forget(to, to.requests[0])
+	}
+	s := m.expect(rule, want, grounds...)
+	if s != nil {
+		r := &trustRequest{rule: rule, first: s, poll: q}
+		to.requests = append(to.requests, r)
+		m.tries(to, r, s)
+	}
+	return s
+}
+
+// proposes handles a proposal of the node's application, which s either sends or makes room for.
+func (m *trustModel) proposes(s *trustStep) {
+	if unread := m.unread[m.n.Node()]; s.act == evicts {
+		s = &unread[1]
+	}
+	if p := m.peer(s.peer); p.level == trust.Blocked {
+		m.forbid(s)
+	} else {
+		m.request("K6", p, s.trustMove, nil)
+	}
+}
+
+// isProposal reports whether the next step is a proposal, or the eviction that precedes one.
+func (m *trustModel) isProposal(s *trustStep) bool {
+	unread := m.unread[m.n.Node()]
+	return s.act == proposes || s.act == evicts && len(unread) > 1 && unread[1].act == proposes
+}
+
+// tries records one try of a request, and expects the next. After the last one, the node gives up.
+func (m *trustModel) tries(to *trustPeer, r *trustRequest, s *trustStep) {
+	c, before := &m.Scenario.Handshake, int64(len(r.ids))
+	r.ids = append(r.ids, s.said.id)
+	wait := c.Retry << (before % c.Tries)
+	jitter := jitterOf(wait, c.Jitter)
+	if pause := c.Backoff << (before / c.Tries); (before+1)%c.Tries == 0 && !m.lastTry(r) {
+		wait, jitter = wait+pause, jitter+jitterOf(pause, c.Jitter)
+	}
+	due := m.Now().Add(wait)
+	to.Expect(&r.retry, m.after(due.Add(-jitter), due.Add(jitter), func() {
+		switch {
+		case m.n.inDoubt, r.poll != nil && r.poll.closed:
+		case m.lastTry(r):
+			m.forget(to, r)
+			delete(to.told, notice{s.subject, s.act}) // it may be sent again
+		default:
+			m.fail(to, r.rule, s.event, "%s does not retry to %s; try %d is due at %v ± %v", m.Name(to.Node()), m.words(s.trustMove), len(r.ids)+1, due, jitter).
+				Given("handshake.retry handshake.tries handshake.backoff handshake.rounds").Since(r.first.event)
+		}
+	}))
+}
+
+// retries accepts a step if it is a retry that is due.
+func (m *trustModel) retries(s *trustStep) bool {
+	if s.said == nil {
+		return false
+	}
+	to := m.peer(s.peer)
+	i := slices.IndexFunc(to.requests, func(r *trustRequest) bool {
+		a, b := r.first.said, s.said
+		return r.first.trustMove == s.trustMove && r.active() && r.retry.Due() && !m.lastTry(r) &&
+			a.request == b.request && a.hops == b.hops && a.expires == b.expires && a.holds == b.holds && a.version == b.version &&
+			(a.relayed == nil || a.relayed.id == b.relayed.id)
+	})
+	if i < 0 {
+		return false
+	}
+	if q := m.pollOf(s); q != nil && q.timeout.Due() { // the next round may ask the same peer
+		m.n.inDoubt = true
+	}
+	m.tries(to, to.requests[i], m.consume())
+	return true
+}
+
+// answered ends the request that a message answers, and returns its poll, if any.
+func (m *trustModel) answered(from *trustPeer, said *cipText) *factPoll {
+	for _, r := range from.requests {
+		if slices.Contains(r.ids, said.inReplyTo) {
+			m.n.inDoubt = m.n.inDoubt || r.first.act != proposes && m.lapses(r)
+			from.Note(m.input)
+			m.forget(from, r)
+			return r.poll
+		}
+	}
+	return nil
+}
+
+func (m *trustModel) forget(p *trustPeer, r *trustRequest) {
+	r.retry.Cancel()
+	p.requests = slices.DeleteFunc(p.requests, func(other *trustRequest) bool { return other == r })
+}
+
+func (m *trustModel) dropRequests(p *trustPeer) {
+	for _, r := range p.requests {
+		r.retry.Cancel()
+	}
+	p.requests = nil
+}

@@ -1,0 +1,313 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// trustAct is a kind of step that trustModel predicts.
+type trustAct uint8
+
+const (
+	isInput trustAct = iota
+	changes
+	answers
+	proposes
+	asks
+	introduces
+	warns
+	acknowledges
+	notesIntroduction
+	notesWarning
+	evicts
+)
+
+// trustActs holds the rule that forbids each act by default, and its description. The arguments are
+// the peer, the subject and the detail.
+var trustActs = [...]struct{ rule, words string }{
+	changes:           {"T1", "change its trust in %[1]s because of %[3]s"},
+	answers:           {"K1", "answer a proposal from %[1]s"},
+	proposes:          {"K6", "propose %[3]s to %[1]s"},
+	asks:              {"T8", "poll %[1]s about %[2]s's statement on %[3]s"},
+	introduces:        {"T23", "introduce %[2]s to %[1]s"},
+	warns:             {"T11", "warn %[1]s about %[2]s"},
+	acknowledges:      {"T6", "acknowledge an introduction or warning from %[1]s"},
+	notesIntroduction: {"T6", "record %[1]s's introduction of %[2]s"},
+	notesWarning:      {"T12", "record %[1]s's warning about %[2]s"},
+	evicts:            {"T16", "evict an entry for %[1]s from its list of %[3]s"},
+}
+
+// evidenceRules holds the rule for each kind of evidence, by the detail of its step.
+var evidenceRules = map[string]string{
+	"local": "T2", "quorum": "T3", "contradiction": "T4", "challenges": "T9", "equivocation": "T5", "replay": "H18",
+	"introduction": "T6", "warnings": "T12", "override": "T14", "block": "T18", "strikes": "T20",
+}
+
+// trustMove identifies a step.
+type trustMove struct {
+	act           trustAct
+	peer, subject sim.NodeID
+	detail        string
+}
+
+// trustStep is an input or step in the trace.
+type trustStep struct {
+	trustMove
+	event *trace.Event
+	said  *cipText // nil unless the step is a message
+}
+
+// firstHand reports whether a step depends on no timer, given the trust levels.
+func (s trustMove) firstHand() bool {
+	if s.act == changes {
+		return !slices.Contains([]string{"quorum", "challenges", "warnings", "introduction"}, s.detail)
+	}
+	return s.act == answers || s.act == acknowledges || s.act == notesIntroduction || s.act == notesWarning
+}
+
+// readSteps lists the inputs and steps of each honest node. A node's list ends at an input whose
+// effect the model can't place: an external message, or a block or override that may wait for a pause to end.
+func (m *trustModel) readSteps(about record.Topics) {
+	m.unread = make([][]trustStep, len(m.Mesh.Nodes))
+	m.cutOff = map[sim.NodeID]bool{}
+	renewed := map[sim.NodeID]bool{}
+	for i, b := range m.Index.About(about) {
+		e := &m.Events[i]
+		_, sends := record.Says(e)
+		if b.Kind == trace.NodeUp && e.Lose == trace.LoseIdentity {
+			renewed[e.Node] = true
+		} else if sends && m.firstKey[e.Node] == "" && !renewed[e.Node] && m.cip(e) != nil && m.cip(e).sender == e.Node && m.PayloadOf(e).BuiltIn {
+			m.firstKey[e.Node] = m.cip(e).fingerprint
+		}
+		if b.Node < 0 || !m.Honest(b.Node) || m.cutOff[b.Node] {
+			continue
+		}
+		_, hears := record.Heard(e)
+		_, blocks := m.Obeyed(e).(schema.Block)
+		if hears && !m.PayloadOf(e).BuiltIn || (blocks || m.Overrides(e)) && m.mayBePaused(e) {
+			m.cutOff[b.Node] = true
+		} else if move, ok := m.moveOf(e); ok {
+			m.unread[b.Node] = append(m.unread[b.Node], trustStep{move, e, m.cip(e)})
+		}
+	}
+}
+
+// mayBePaused reports whether the node of a start or action may react only when a pause ends.
+func (m *trustModel) mayBePaused(e *trace.Event) bool {
+	if m.Steady(e.Node) {
+		return false
+	}
+	pauses := 0
+	for i, b := range m.Index.About(record.Kinds(trace.FaultBegin, trace.FaultEnd)) {
+		switch fault := &m.Events[i]; {
+		case fault.What != "pause":
+		case b.Kind == trace.FaultBegin && b.T <= e.T:
+			pauses++
+		case b.Kind == trace.FaultEnd && b.T < e.T:
+			pauses--
+		}
+	}
+	return pauses > 0
+}
+
+// moveOf classifies an event. It returns false if the event has no bearing on trust.
+func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
+	switch e.Kind {
+	case trace.NodeUp, trace.NodeDown, trace.Action:
+		return move, true
+	case trace.TrustUpdated:
+		return changeOf(e.Peer, trust.Event(e.Evidence), e.By), true
+	case trace.Introduced:
+		return trustMove{notesIntroduction, e.Peer, e.Subject, ""}, true
+	case trace.Warned:
+		return trustMove{notesWarning, e.Peer, e.Subject, ""}, true
+	case trace.Evicted:
+		return trustMove{act: evicts, peer: e.Peer, detail: e.Name}, e.Name != trace.EvictedClaims
+	}
+	said := m.cip(e)
+	to, sends := record.Says(e)
+	_, hears := record.Heard(e)
+	switch {
+	case said == nil || said.sender < 0 || !m.PayloadOf(e).BuiltIn:
+		return move, false
+	case !sends && !hears:
+		return move, e.Reason == trace.Replay || e.Why == "replay"
+	case hears, said.goal == "ask":
+		return move, said.goal != "ask"
+	case e.Type == "INTENT":
+		about := m.noticeIn(said)
+		return trustMove{about.act, to, about.subject, ""}, true
+	case e.Type == "DECISION_SHARE":
+		prompt := m.Prompt(e)
+		return trustMove{act: acknowledges, peer: to}, prompt == nil || m.cip(prompt) == nil || m.cip(prompt).goal != "ask"
+	case said.relayed != nil:
+		return trustMove{asks, to, said.relayed.sender, said.fact}, true
+	case e.Type == "FACT_PROPOSE":
+		return trustMove{act: proposes, peer: to, detail: said.fact}, true
+	}
+	return trustMove{act: answers, peer: to}, strings.HasPrefix(e.Type, "FACT_")
+}
+
+func changeOf(peer sim.NodeID, kind trust.Event, by string) trustMove {
+	if by == "" {
+		by = kind.String()
+	}
+	return trustMove{act: changes, peer: peer, detail: by}
+}
+
+// next returns the current node's next step, if it takes one before its next input and in this
+// instant. It accepts and skips the steps that it can't predict.
+func (m *trustModel) next() *trustStep {
+	for m.failure == nil {
+		unread := m.unread[m.n.Node()]
+		if len(unread) == 0 || unread[0].act == isInput || unread[0].event.T != m.Now() {
+			break
+		}
+		s := &unread[0]
+		if !m.n.inDoubt || s.firstHand() {
+			return s
+		}
+		switch p := m.peer(m.consume().peer); {
+		case s.act == changes:
+			m.record(p, s.event)
+		case s.act == asks && m.Prompt(s.event) != nil && (p.level != trust.Trusted || s.peer == s.subject):
+			m.forbid(s)
+		}
+	}
+	return nil
+}
+
+func (m *trustModel) isNext(s *trustStep) bool {
+	next := m.next()
+	return next != nil && next.event == s.event
+}
+
+// consume accepts the next step.
+func (m *trustModel) consume() *trustStep {
+	unread := &m.unread[m.n.Node()]
+	m.latest, *unread = &(*unread)[0], (*unread)[1:]
+	m.stamped = cmp.Or(m.latest.said, m.stamped)
+	m.peer(m.latest.peer).Note(m.latest.event)
+	return m.latest
+}
+
+// expect requires a step, and returns it. It returns nil if the step is missing or can't be predicted.
+// grounds are the earlier events that make the step due.
+func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event) *trustStep {
+	if m.n.inDoubt && !want.firstHand() {
+		return nil
+	}
+	unread, later := m.unread[m.n.Node()], m.indexOf(want)
+	if later > 0 && m.stores && unread[later].said != nil { // a message that enters a store is recorded last
+		s := unread[later]
+		copy(unread[1:], unread[:later])
+		unread[0] = s
+	}
+	s := m.next()
+	if s != nil && s.trustMove == want {
+		return m.consume()
+	}
+	p := m.peer(want.peer)
+	grounds = slices.DeleteFunc(append([]*trace.Event{m.input}, append(grounds, p.since)...), func(e *trace.Event) bool { return e == nil })
+	switch {
+	case s != nil && s.act == asks && want.act == asks && s.subject == want.subject && s.detail == want.detail:
+		m.fail(p, "R15", s.event, "%s polls %s about %s's statement on %s, but the next peer in rank order is %s",
+			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(grounds...)
+	case s != nil && later > 0:
+		m.fail(m.peer(s.peer), ruleAgainst(s), s.event, "%s must %s next, but chooses to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
+	default:
+		if m.aged != nil {
+			rule, grounds = "T22", append(grounds, m.aged.since)
+		}
+		at := append(grounds, m.n.up)[0]
+		m.fail(p, rule, at, "%s does not %s at %v", m.Name(p.Node()), m.words(want), m.Now()).Given(trustSettings[rule]).Since(grounds...)
+	}
+	return nil
+}
+
+// trustSettings holds the scenario keys on which each rule depends.
+var trustSettings = map[string]string{
+	"T2": "trust.verify", "T3": "trust.verify trust.quorum", "T8": "trust.quorum trust.verify_timeout", "T9": "trust.quorum",
+	"T6": "trust.introduction_expire", "T11": "trust.warnings", "T12": "trust.warners", "T15": "trust.introductions_max",
+	"T16": "trust.introductions_max", "T20": "trust.strikes trust.strike_expire", "T22": "trust.min_age", "H18": "trust.on_replay",
+	"T23": "trust.introductions trust.introduction_hops trust.introduction_expire",
+}
+
+// indexOf returns the position of a step that the current node takes before its next input and in this
+// instant, or -1.
+func (m *trustModel) indexOf(want trustMove) int {
+	for i := range m.unread[m.n.Node()] {
+		switch s := &m.unread[m.n.Node()][i]; {
+		case s.act == isInput, s.event.T != m.Now():
+			return -1
+		case s.trustMove == want:
+			return i
+		}
+	}
+	return -1
+}
+
+func ruleAgainst(s *trustStep) string {
+	if rule := evidenceRules[s.detail]; s.act == changes && rule != "" {
+		return rule
+	}
+	return trustActs[s.act].rule
+}
+
+// forbid reports a step that nothing calls for.
+func (m *trustModel) forbid(s *trustStep) {
+	p, rule := m.peer(s.peer), ruleAgainst(s)
+	m.fail(p, rule, s.event, "%s has no reason to %s, %s", m.Name(p.Node()), m.words(s.trustMove), m.whyNot(p, s)).Given(trustSettings[rule]).Since(m.Prompt(s.event), p.since)
+}
+
+// whyNot describes the state that rules out a step.
+func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
+	q, told := m.pollOf(s), p.told[notice{s.subject, s.act}] > 0
+	switch {
+	case s.act == asks && q == nil:
+		return "since that poll is not open"
+	case s.act == asks && slices.Contains(q.answered, p):
+		return "since that peer has answered"
+	case s.act == asks && p.level == trust.Trusted:
+		return fmt.Sprintf("since neither a retry nor a round is due; the poll waits for %d peers", len(q.asked))
+	case told:
+		return "since it has done so and no retry is due"
+	case s.act == warns, s.act == introduces:
+		return fmt.Sprintf("whose levels are %s (%s) and %s (%s)", p.level, m.Name(p.id), m.peer(s.subject).level, m.Name(s.subject))
+	case s.detail == "strikes":
+		return fmt.Sprintf("after %d of %d strikes", len(p.strikes), m.rules.Strikes)
+	}
+	return fmt.Sprintf("while the level of %s is %s", m.Name(p.id), p.level)
+}
+
+func (m *trustModel) words(s trustMove) string {
+	if s.act == changes {
+		s.detail = fmt.Sprintf("the evidence %q", s.detail)
+	}
+	return fmt.Sprintf(trustActs[s.act].words, m.Name(s.peer), m.Name(s.subject), s.detail)
+}
+
+// fail records the first violation, and returns the finding so that the caller can complete it.
+func (m *trustModel) fail(p *trustPeer, rule string, e *trace.Event, format string, args ...any) *finding {
+	f := p.Violation(rule, e, format, args...)
+	if m.failure == nil {
+		m.failure = f
+	}
+	return f
+}
+
+// carries checks a value in a step.
+func carries[T comparable](m *trustModel, rule string, s *trustStep, name string, got, want T) {
+	if got != want {
+		m.fail(m.peer(s.peer), rule, s.event, "%s must %s with %s = %v, but uses %v", m.Name(s.event.Node), m.words(s.trustMove), name, want, got).
+			Given(trustSettings[rule]).Since(m.input)
+	}
+}
