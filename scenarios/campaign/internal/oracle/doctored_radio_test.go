@@ -106,6 +106,15 @@ var _ = doctored(strings.Replace(relayed, `"managed_flood", managed = { repeat_a
 	breach{"V5", "clean_flood", tooMuch, ranWith("routing.strategy=managed_flood", "routing.managed.repeat_after=1ms")},
 )
 
+// Relays with jitter join a full queue.
+var _ = doctored(`duration = "100ms"
+topology = { kind = "line", nodes = 3 }
+radio = { preset = "ieee802154", queue = 1, collisions = false }
+routing = { strategy = "flood", jitter = 5 }
+traffic = [{ from = ["n0", "n2"], to = "*", arrivals = "periodic", interval = "9ms", size = 60 }]`,
+	breach{"U10", "air", tooMuch, ranWith("radio.queue=2")},
+)
+
 // silence removes all packets and frames after an event.
 func silence(query string) doctor {
 	return func(p *tape) {

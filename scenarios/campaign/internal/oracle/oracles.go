@@ -236,13 +236,14 @@ func (c *Case) examine(oracles []Oracle) (found Failure, finished bool) {
 	return Failure{}, true
 }
 
-// WithRootCause checks the protocol rules on the oracle's derived run, and appends the first
+// WithRootCause checks the links and the protocol rules on the oracle's derived run, and appends the first
 // violation to f.
 func WithRootCause(c *Case, f Failure) Failure {
 	if o, ok := Named(f.Signature); !ok || !o.cost.Derives || o.Judges != BuiltInNodes || c.compared == nil {
 		return f
 	}
-	ran, found, _ := Examine(c.compared, ruleOracles(), Options{Stop: c.options.Stop})
+	stepwise := slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.cost.Derives || o.cost.Repeats })
+	ran, found, _ := Examine(c.compared, stepwise, Options{Stop: c.options.Stop})
 	Release(ran)
 	if _, byRule := Named(found.Signature); byRule {
 		f.Detail += "; in that run, " + found.Detail

@@ -113,13 +113,17 @@ func (l *link) at(t clock.Time) impairments {
 	return v
 }
 
+// changesAt reports whether a node that sends in an instant may see other impairments than at returns.
+func (l *link) changesAt(t clock.Time) bool {
+	return slices.ContainsFunc(l.sets, func(s linkSet) bool { return s.from == t || s.to == t })
+}
+
 func (v impairments) fits(size int64) bool { return v.mtu == 0 || size <= v.mtu }
 
-// hasSmallMTU reports whether the radio link to a peer, or any if the peer is sim.Everyone, may refuse
-// an envelope at a time.
+// hasSmallMTU reports whether the radio link to the peer of a drop, or any if that is sim.Everyone,
+// may refuse the envelope.
 func (k *links) hasSmallMTU(e *trace.Event) bool {
 	return slices.ContainsFunc(k.byRadio[e.Node], func(l link) bool {
-		changes := slices.ContainsFunc(l.sets, func(s linkSet) bool { return s.from == e.T || s.to == e.T })
-		return (e.Peer == sim.Everyone || e.Peer == l.To) && (changes || !l.at(e.T).fits(e.Size))
+		return (e.Peer == sim.Everyone || e.Peer == l.To) && (l.changesAt(e.T) || !l.at(e.T).fits(e.Size))
 	})
 }

@@ -162,6 +162,11 @@ func (m *model) around(node sim.NodeID, from, to clock.Time) iter.Seq[*signal] {
 }
 
 func (m *model) check(e *trace.Event) *record.Finding {
+	if e.Node >= 0 && m.queue > 0 {
+		if found := m.checkJoined(&m.radios[e.Node], e.T); found != nil {
+			return found
+		}
+	}
 	switch e.Kind {
 	case trace.EnvelopeSent:
 		return m.enqueue(e)

@@ -1,6 +1,7 @@
 package airmodel
 
 import (
+	"cmp"
 	"slices"
 
 	"meshsim/clock"
@@ -30,6 +31,7 @@ type entry struct {
 	key     sim.Key
 	keyed   bool       // the key is known
 	joins   interval   // when it enters the queue
+	resting bool       // that is after a delay, and the model has not checked it yet
 	tries   int32      // its frames so far
 	aired   clock.Time // the end of the last one
 	arrived bool       // the addressee has the packet, so no event shows if the sender gives up
@@ -74,7 +76,7 @@ func (q *queue) ahead(w *entry, t clock.Time) (least, most int64) {
 		if other != w && other.joins.from <= t {
 			most++
 		}
-		if other != w && !other.doubtful && !other.arrived && (other.immediate() || other.joins.to < t) {
+		if other != w && !other.doubtful && !other.arrived && (other.immediate() && other.queued.Seq < w.queued.Seq || other.joins.to < t) {
 			least++
 		}
 	}
@@ -121,11 +123,35 @@ func (m *model) enqueue(e *trace.Event) *record.Finding {
 		w.joins = exactly(e.T + clock.Time(schema.Draw(r.jitter.Draw(w.key, 0)).Below(uint64(w.jitter)+1)))
 	}
 	r.waiting = append(r.waiting, w)
+	if first != nil && first.Peer != sim.Everyone && first.Reason != trace.MTU {
+		if l := m.link(e.Node, first.Peer); l != nil && !l.at(e.T).fits(e.Size) && !l.changesAt(e.T) {
+			return m.found(e, "U7", "queues %d bytes for %s; the link's mtu is %d", e.Size, m.name(l.To), l.at(e.T).mtu)
+		}
+	}
 	refused := first != nil && first.T == e.T && (first.Reason == trace.QueueFull || first.Reason == trace.MTU)
-	if least, _ := r.ahead(w, e.T); m.queue > 0 && least > int64(m.queue) && w.immediate() && !w.doubtful && !refused {
-		return m.found(e, "U10", "queues an envelope behind one that is being sent and %d that wait; radio.queue = %d", least-1, m.queue)
+	if w.resting = !w.immediate(); w.resting || refused {
+		return nil
+	}
+	return m.checkRoom(r, w)
+}
+
+// checkRoom checks that the queue has room for an envelope that joins it.
+func (m *model) checkRoom(r *radio, w *entry) *record.Finding {
+	if least, _ := r.ahead(w, w.joins.from); m.queue > 0 && least > int64(m.queue) && w.joins.from == w.joins.to && !w.doubtful {
+		return m.found(w.queued, "U10", "queues an envelope at %v behind one that is being sent and %d that wait; radio.queue = %d", w.joins.from, least-1, m.queue)
 	}
 	return nil
+}
+
+// checkJoined is checkRoom for the delayed relays and repeats that have joined a queue since the
+// radio's last event.
+func (m *model) checkJoined(r *radio, now clock.Time) (found *record.Finding) {
+	for _, w := range r.waiting {
+		if w.resting && w.joins.to < now {
+			w.resting, found = false, cmp.Or(found, m.checkRoom(r, w))
+		}
+	}
+	return found
 }
 
 // dequeue checks that a frame is the next of its radio, and on time.
@@ -146,13 +172,13 @@ func (m *model) dequeue(f *frame) *record.Finding {
 	if found := m.checkBackoff(r, w, f.Event, int(f.Senses)); found != nil {
 		return found
 	}
-	w.tries, w.aired = w.tries+1, f.Arrive
+	w.tries, w.aired, w.resting = w.tries+1, f.Arrive, false
 	r.free, r.sends = exactly(f.Arrive), f.Arrive
 	switch {
 	case f.Peer != sim.Everyone && m.retries > 0:
 		m.awaitAck(r, w, f)
 	case w.tries <= w.repeats:
-		w.joins = exactly(f.Arrive.Add(w.repeatAfter))
+		w.joins, w.resting = exactly(f.Arrive.Add(w.repeatAfter)), true
 	case !w.known && m.isRepeated(f):
 		w.joins = interval{f.Arrive, clock.Never}
 	default:

@@ -40,6 +40,7 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 		}
 		w := walker{area: area, end: clock.Time(s.Duration), random: s.Seed.Stream("node/" + n.Key + "/move")}
 		w.start = w.place(s.Seed.Stream("topology/"+n.Key+"/pos").Block(sim.Key{}, 0, 0))
+		fromFile := hasFile && (track[0] != w.start || area == schema.Area{})
 		if own := given[n.ID]; own != nil && own.X != nil {
 			w.start = point{X: int64(*own.X), Y: int64(*own.Y)}
 		}
@@ -55,7 +56,7 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 				problem = what
 			}
 		}
-		if !agrees && problem != "" && (!hasFile || named >= 0) {
+		if !agrees && problem != "" && (!fromFile || named >= 0) {
 			return n.ID + " " + problem
 		}
 	}

@@ -108,6 +108,9 @@ func (m *model) checkEntry(f *flight, earliest, latest clock.Time, downlink func
 	if pause := node.Paused.At(due); pause != nil {
 		if crash := node.Down.Next(due); crash != nil && crash.From <= pause.To && e == nil {
 			return // the drop names the crash as its cause
+		} else if crash != nil && crash.From < pause.To {
+			m.failEnd(f, ruleArrival, basis()+"; its receiver is paused", "the crash at %v drops it", crash.From)
+			return
 		}
 		due = pause.To
 	}
@@ -138,7 +141,7 @@ func (m *model) checkDownlink(node sim.NodeID, flights []*flight) {
 	})
 	spec, line := &m.Mesh.Nodes[node].Downlink, transmitter{}
 	uncertain := false // the order of some packets since the downlink was last idle is unknown
-	blind := m.hasOpaqueLinkTo(node)
+	blind := m.behindOpaque[node]
 	for i, f := range flights {
 		at := f.arrive
 		if i == 0 || flights[i-1].arrive != at {
@@ -187,13 +190,4 @@ func (m *model) isAmbiguous(node sim.NodeID, flights []*flight) bool {
 	}
 	pause := m.Schedule.Nodes[node].Paused.Next(at)
 	return m.Keeps(node) || pause != nil && pause.From <= last
-}
-
-func (m *model) hasOpaqueLinkTo(node sim.NodeID) bool {
-	for from := range sim.NodeID(len(m.leaving)) {
-		if l := m.wire(from, node); l != nil && l.opaque {
-			return true
-		}
-	}
-	return false
 }

@@ -77,7 +77,7 @@ func (m *model) checkMessage(e *trace.Event) {
 	}
 	s.sent++
 	got, known := m.Keys.Of(e)
-	if s.hash == 0 || !known || !m.BuiltIn(e.Node) {
+	if s.hash == 0 || !known || m.Custom {
 		return
 	}
 	if got != want {

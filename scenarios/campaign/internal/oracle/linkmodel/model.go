@@ -22,6 +22,7 @@ type Run struct {
 	Schedule *faultmodel.Schedule
 	Keys     *Keys
 
+	Custom  bool                  // the run has custom nodes
 	BuiltIn func(sim.NodeID) bool // the node is honest and runs the built-in protocols
 	Keeps   func(sim.NodeID) bool // the node may take a packet without an event
 }
@@ -75,6 +76,8 @@ type model struct {
 	held      []heldPacket // in the order in which the links took them
 	unplaced  []unplaced
 	flights   []flight // never grows beyond its capacity, so pointers stay valid
+
+	behindOpaque map[sim.NodeID]bool // the receivers of opaque links
 
 	// By event number: the linked lists of effects, and the wire events that are not explained yet.
 	first, next []int32

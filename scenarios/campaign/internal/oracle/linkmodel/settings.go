@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -101,6 +102,7 @@ func (m *model) latencySetBy(set *schema.LinkValues) *latency {
 
 // findOpaque marks the links whose rate or loss the model can't know at some time.
 func (m *model) findOpaque() {
+	m.behindOpaque = map[sim.NodeID]bool{}
 	for _, c := range m.Schedule.Changes {
 		for _, o := range c.Outages {
 			if o.Effect != faultmodel.Set {
@@ -122,7 +124,9 @@ func (m *model) findOpaque() {
 			shared = shared || l.opaque && l.uplink != nil
 		}
 		for i := range links {
-			links[i].opaque = links[i].opaque || shared
+			if l := &links[i]; l.opaque || shared {
+				l.opaque, m.behindOpaque[l.To] = true, true
+			}
 		}
 	}
 }
