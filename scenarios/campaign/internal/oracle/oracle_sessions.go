@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle/rules"
+	"meshsim/scenarios/campaign/internal/oracle/sessionmodel"
 	"meshsim/scenarios/campaign/internal/traits"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -173,7 +173,7 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 	if t.MTU > 0 { // a session takes longer to drain if messages have more fragments
 		fragments = maxFragments
 		for e := range c.events([]trace.Kind{trace.SessionOffer}) {
-			t.MTU = max(t.MTU, rules.FragmentOverhead+e.Size/maxFragments+1)
+			t.MTU = max(t.MTU, sessionmodel.FragmentOverhead+e.Size/maxFragments+1)
 		}
 	}
 	s.Duration = over + c.resumeTime(t, fragments)

@@ -19,7 +19,7 @@ var All = []Rule{
 	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
 	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
 	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", adaptive},
-	{"segments", "session segments acknowledge exactly the data received; messages are sent in order, and retransmitted when overdue or after a timeout", segments},
+	{"segments", "sessions send, acknowledge, retransmit and deliver exactly as a reference model says, within their credit, congestion window and pacing", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
 	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", validity},
 	{"handshakes", "nodes start handshakes when they must, and send exactly the messages that the state table gives, on time", handshakes},

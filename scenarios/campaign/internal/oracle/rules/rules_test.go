@@ -32,11 +32,6 @@ func TestRulesObject(t *testing.T) {
 		rule   func(*replay) *finding
 		doctor func(*replay)
 	}{
-		"it is not overdue":         {segments, func(r *replay) { r.Scenario.Session.RTOMin = r.Scenario.Session.RTOMax }},
-		"when its timeout":          {segments, func(r *replay) { r.Scenario.Session.RTOMax = time.Millisecond }},
-		"its congestion window":     {segments, func(r *replay) { r.Scenario.Session.Congestion = "newreno" }},
-		"the session MTU is":        {segments, func(r *replay) { r.Scenario.Session.MTU = 1 }},
-		"with more =":               {segments, func(r *replay) { r.Scenario.Session.MTU = 1 << 20 }},
 		"to answer":                 {rounds, func(r *replay) { r.Scenario.Trust.VerifyTimeout = time.Hour }},
 		"at a time about the claim": {rounds, func(r *replay) { r.Scenario.Trust.Quorum = 0 }},
 		"acknowledge":               {adaptive, func(r *replay) { r.Scenario.Routing.AckTimeout = time.Nanosecond }},

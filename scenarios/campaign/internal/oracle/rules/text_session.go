@@ -4,29 +4,12 @@ import (
 	"github.com/tidwall/gjson"
 
 	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/campaign/internal/oracle/sessionmodel"
 	"meshsim/trace"
 )
 
 // segmentText is a segment of a session.
-type segmentText struct {
-	Ack, Attempt, Credit, Number, Seq, Size, Retry, RetryEcho uint64
-
-	Sack     [][2]uint64
-	From, To uint64 // incarnations
-	Message  string // its id
-
-	Channel       string
-	Index, Offset uint64
-	More          bool
-}
-
-// segment is like anySegment, but returns nil for all fragments of a message except the first.
-func (r *replay) segment(e *trace.Event) *segmentText {
-	if g := r.anySegment(e); g != nil && g.Offset == 0 {
-		return g
-	}
-	return nil
-}
+type segmentText sessionmodel.Segment
 
 // anySegment returns the segment that an event is about, or nil.
 func (r *replay) anySegment(e *trace.Event) *segmentText {
@@ -43,6 +26,12 @@ func (g *segmentText) read(j *jsonReader) {
 			g.Ack = j.uint()
 		case "attempt":
 			g.Attempt = j.uint()
+		case "echo":
+			g.Echo = j.uint()
+		case "reason":
+			g.Reason = j.string()
+		case "final":
+			g.Final = j.bool()
 		case "credit":
 			g.Credit = j.uint()
 		case "number":
