@@ -7,7 +7,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/airmodel"
-	"meshsim/scenarios/campaign/internal/oracle/rules"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -155,7 +154,7 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 	again := over + c.settleTime()
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
-	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || rules.Floods(s.Routing.Strategy) && s.Link.ZeroLatency || s.Radio != nil {
+	if s.Routing.MaxHops < int64(len(c.Mesh.Nodes)-1) || c.learns() || floods(s.Routing.Strategy) && s.Link.ZeroLatency || s.Radio != nil {
 		setLatencies(s, evenLatency)
 	}
 	sources := c.senders(s.Routing.Strategy)
@@ -215,6 +214,11 @@ func cutOff[O any](outages []O, shorten func(*O) bool) []O {
 func (c *Case) gossips() bool {
 	r := &c.Scenario.Routing
 	return r.Strategy == "gossip" || r.Strategy == "flood" && r.Fanout > 0
+}
+
+// floods reports whether a strategy floods the first message between two nodes.
+func floods(strategy string) bool {
+	return strategy == "flood" || strategy == "managed_flood" || strategy == "adaptive"
 }
 
 // offers reports whether nodes offer their stored messages to each other.
@@ -279,7 +283,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 func (c *Case) senders(strategy string) []sim.NodeID {
 	n := len(c.Mesh.Nodes)
 	cost := 6 * (n - 1)
-	if rules.Floods(strategy) || offers(&c.Scenario.Routing) {
+	if floods(strategy) || offers(&c.Scenario.Routing) {
 		cost = (n - 1) * (len(c.Mesh.Links) + 1)
 	}
 	var nodes []sim.NodeID

@@ -22,7 +22,7 @@ func refusals(c *Case) string {
 			taken.note(b, int32(i+1))
 		case b.Kind != trace.EnvelopeDropped:
 		case b.Reason == trace.Duplicate && taken.last(b) <= forgot[b.Node] && !delays[b.Node]:
-			return "a node drops a packet as a duplicate, but it never accepted the original or should have forgotten it: " + c.cite(e)
+			return c.report(record.Violation("F10", e, "%s drops a packet as a duplicate, but has not accepted its id since it last lost its state", c.name(e.Node)))
 		case b.Reason == trace.Partition || b.Reason == trace.LinkIsDown:
 			if f := c.checkOutageDrop(e); f != nil {
 				return c.report(f)

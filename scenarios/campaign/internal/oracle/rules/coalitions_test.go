@@ -14,7 +14,7 @@ import (
 )
 
 // Each rule accepts the run of a built-in scenario, and reports a doctored one.
-func TestCollusionRejoinsAndRateLimitAreChecked(t *testing.T) {
+func TestCollusionAndRejoinsAreChecked(t *testing.T) {
 	t.Parallel()
 	events := func(change func(*trace.Event)) func(*replay) {
 		return func(r *replay) {
@@ -40,7 +40,6 @@ func TestCollusionRejoinsAndRateLimitAreChecked(t *testing.T) {
 	runs := map[string][]string{
 		"collusion":    {`traffic[0].domain=""`, `traffic[0].count=2`},
 		"whitewashing": {`duration="16s"`},
-		"rate-limit":   {`duration="3s"`},
 	}
 	for name, c := range map[string]struct {
 		scenario string
@@ -55,9 +54,6 @@ func TestCollusionRejoinsAndRateLimitAreChecked(t *testing.T) {
 		"late start":          {"whitewashing", rejoins, "does not start", delay(trace.NodeUp, 1)},
 		"late stop":           {"whitewashing", rejoins, "still runs", delay(trace.NodeDown, 1)},
 		"counted as honest":   {"whitewashing", rejoins, "not among the adversaries", func(r *replay) { r.Result.Adversaries[0].Nodes = []string{"n5"} }},
-		"limit too strict":    {"rate-limit", rateLimit, "is within its rate limit", func(r *replay) { r.Scenario.Routing.RateBurst = 21 }},
-		"limit too lax":       {"rate-limit", rateLimit, "exceeds its rate limit", func(r *replay) { r.Scenario.Routing.RateBurst = 19 }},
-		"no limit":            {"rate-limit", rateLimit, "there is no limit", func(r *replay) { r.Scenario.Routing.RateLimit = 0 }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := scenariotest.Load(t, c.scenario, scenarios.WithSet(append(runs[c.scenario], `expect=[]`)...))

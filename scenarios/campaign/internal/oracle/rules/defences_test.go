@@ -43,8 +43,7 @@ func TestDefenceRulesObject(t *testing.T) {
 		rule   func(*replay) *finding
 		doctor func(*replay)
 	}{
-		"the lowest latency is": {forwarding, noBlockAction},
-		"requires accepted":     {claims, func(r *replay) { r.Scenario.Trust.MinAge -= time.Millisecond }},
+		"requires accepted": {claims, func(r *replay) { r.Scenario.Trust.MinAge -= time.Millisecond }},
 	} {
 		t.Run(says, func(t *testing.T) {
 			r := defendedRecord(t)

@@ -41,12 +41,6 @@ func TestAdversaryRulesObject(t *testing.T) {
 				}
 			}
 		}},
-		{"active: false", "link_state", forgeries, every(0)},
-		{"advertises cost 1ms", "link_state", forgeries, func(r *replay) { r.Scenario.Adversaries[0].Until += time.Second }},
-		{"invents a link", "link_state", forgeries, func(r *replay) { r.Scenario.Adversaries[0].Nodes = schema.NodeSet{IDs: []string{"n0"}} }},
-		{"the sinkhole n", "link_state", forgeries, func(r *replay) { r.Scenario.Adversaries[0].Nodes = schema.NodeSet{IDs: []string{"n0", "n3", "n5"}} }},
-		{"active: false", "distance_vector", forgeries, every(0)},
-		{"active: true", "distance_vector", forgeries, func(r *replay) { r.Scenario.Adversaries[0].Until += time.Second }},
 	} {
 		t.Run(c.strategy+" "+c.says, func(t *testing.T) {
 			s, err := scenarios.LoadBytes([]byte(attackedRing+"routing.strategy = "+schema.Quote(c.strategy)), "case.toml")

@@ -1,6 +1,9 @@
 package rules
 
-import "meshsim/scenarios/campaign/internal/oracle/record"
+import (
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/campaign/internal/oracle/routemodel"
+)
 
 // Rule is an oracle that only reads a run's events and payloads.
 type Rule struct {
@@ -11,14 +14,19 @@ type Rule struct {
 // Check returns the first violation in a run, or nil.
 func (r Rule) Check(run *record.Run) *record.Finding { return r.model(newReplay(run)) }
 
+// ofRun adapts a model from another package.
+func ofRun(model func(*record.Run) *finding) func(*replay) *finding {
+	return func(r *replay) *finding { return model(r.Run) }
+}
+
 // All lists the rules in the order in which they are checked.
 var All = []Rule{
 	{"encoding", "messages have new ids, are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
 	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
-	{"forwarding", "nodes forward or drop envelopes according to the forwarding rules, and use the best route that their strategy knows", forwarding},
-	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", rateLimit},
-	{"routes", "nodes advertise the neighbours that they hear, and compute shortest paths over links that both ends advertise", routes},
-	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", adaptive},
+	{"forwarding", "nodes deliver, forward or drop each packet according to the forwarding rules, and send it to the next hops that their strategy selects", ofRun(routemodel.Forwarding)},
+	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", ofRun(routemodel.RateLimit)},
+	{"routes", "under link_state and distance_vector, nodes send exactly the hellos, adverts and requests that are due, and select the routes that these imply", ofRun(routemodel.Routes)},
+	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", ofRun(routemodel.Adaptive)},
 	{"segments", "sessions send, acknowledge, retransmit and deliver exactly as a reference model says, within their credit, congestion window and pacing", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
 	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", validity},
@@ -38,7 +46,7 @@ var All = []Rule{
 	{"consent", "nodes answer consent requests according to their human's state", consent},
 	{"records", "nodes store every record that they receive, and answer a sync request with the next records in their log", records},
 	{"replies", "applications answer each request exactly once", replies},
-	{"forgeries", "sinkholes advertise false routes while they are active, and only then", forgeries},
+	{"forgeries", "sinkholes advertise false routes while they are active, and only then", ofRun(routemodel.Forgeries)},
 	{"misdeeds", "adversaries misbehave only as and when the scenario specifies, and no node accepts a packet that they altered", misdeeds},
 	{"rejoins", "an adversary's ids run one after another, on schedule and with the links of the first", rejoins},
 }

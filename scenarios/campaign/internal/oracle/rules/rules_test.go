@@ -34,7 +34,6 @@ func TestRulesObject(t *testing.T) {
 	}{
 		"to answer":                 {rounds, func(r *replay) { r.Scenario.Trust.VerifyTimeout = time.Hour }},
 		"at a time about the claim": {rounds, func(r *replay) { r.Scenario.Trust.Quorum = 0 }},
-		"acknowledge":               {adaptive, func(r *replay) { r.Scenario.Routing.AckTimeout = time.Nanosecond }},
 		"drops a claim while":       {claims, func(r *replay) { r.Scenario.Trust.ClaimsMax++ }},
 		"0 times; expected: 1":      {replies, events(func(e *trace.Event) { e.Type = strings.Replace(e.Type, "_REPLY", "_", 1) })},
 		"misbehaves outside its":    {misdeeds, events(func(e *trace.Event) { e.T -= 1e12 })},

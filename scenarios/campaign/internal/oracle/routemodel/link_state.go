@@ -1,0 +1,154 @@
+package routemodel
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// linkStateModel is the model of link_state.
+type linkStateModel struct {
+	*learner
+	adverts []storedAdvert // by origin
+	paths   []pathLabel    // by destination
+	seqno   uint64
+
+	// Why the node must advertise or compute routes at the end of the batch; empty if it need not.
+	stale, outdated routingReason
+}
+
+type routingReason struct{ rule, why string }
+
+type storedAdvert struct {
+	seqno uint64 // 0 if there is none
+	born  int64  // in ticks
+	links []routingEntry
+}
+
+func (m *linkStateModel) forbids(s *routingStep) (rule, why string) {
+	switch {
+	case s.typ == "" && s.route.next == sim.NoNode && m.outdated.rule == "":
+		return "R13", "the adverts on its route have neither changed nor expired"
+	case s.typ == "":
+		return "R6", "its adverts imply the route " + m.routeText(m.paths[s.node])
+	case s.node == m.self:
+		return "R18", "its links have not changed, and no periodic advert is due"
+	}
+	return "R18", "it has received no new advert to relay, and has no new neighbour"
+}
+
+func (m *linkStateModel) start(incarnation uint64) {
+	m.adverts, m.paths = make([]storedAdvert, len(m.byRank)), slices.Repeat([]pathLabel{{next: sim.NoNode}}, len(m.byRank))
+	m.seqno, m.stale, m.outdated = incarnation<<32, routingReason{"R18", "it has started"}, routingReason{}
+	m.batch()
+}
+
+func (m *linkStateModel) adjacencyChanged(link int, rule, why string) {
+	m.stale = routingReason{rule, why}
+	m.batch()
+	for _, origin := range m.byRank {
+		if m.neighbours[link].adjacent && m.adverts[origin].seqno > 0 {
+			m.send(routingStep{rule: "R18", why: why, typ: "LINK_STATE", routingText: m.text(origin), to: []sim.NodeID{m.links[link].to}})
+		}
+	}
+}
+
+func (m *linkStateModel) costChanged() {
+	m.stale = routingReason{"R18", "a link's mean latency has changed"}
+	m.batch()
+}
+
+func (m *linkStateModel) receive(e *trace.Event, advert *routingText) {
+	age := int64((advert.age + m.routing.Hello - 1) / m.routing.Hello)
+	if advert.node == m.self || advert.seqno <= m.adverts[advert.node].seqno || age >= advertLifetime*m.refresh {
+		return
+	}
+	m.store(advert.node, storedAdvert{advert.seqno, m.ticks - age, advert.entries})
+	m.send(routingStep{rule: "R18", why: "that advert is new to it", typ: "LINK_STATE", routingText: *advert, to: m.adjacent(e.Peer), radiated: true})
+}
+
+func (m *linkStateModel) store(origin sim.NodeID, advert storedAdvert) {
+	if old := m.adverts[origin]; old.seqno == 0 || !slices.Equal(old.links, advert.links) {
+		m.outdated = routingReason{"R6", "that is the best path over the links that both ends advertise"}
+		m.batch()
+	}
+	m.adverts[origin] = advert
+}
+
+func (m *linkStateModel) expire() {
+	for origin, advert := range m.adverts {
+		if advert.seqno > 0 && sim.NodeID(origin) != m.self && m.ticks-advert.born >= advertLifetime*m.refresh {
+			m.adverts[origin], m.outdated = storedAdvert{}, routingReason{"R13", m.Name(sim.NodeID(origin)) + "'s advert has expired"}
+			m.batch()
+		}
+	}
+}
+
+func (m *linkStateModel) tick() {
+	if m.ticks-m.advertised >= m.refresh {
+		m.advertiseAll("R18", "its advertisement interval is over")
+	}
+}
+
+func (m *linkStateModel) endBatch() {
+	if m.stale.rule != "" {
+		m.advertiseAll(m.stale.rule, m.stale.why)
+	}
+	if m.outdated.rule == "" {
+		return
+	}
+	old := m.paths
+	m.paths = m.shortestPaths()
+	for to, p := range m.paths {
+		if !p.sameRoute(old[to]) {
+			m.changeRoute(m.outdated.rule, m.outdated.why, sim.NodeID(to), p, 0)
+		}
+	}
+	m.outdated = routingReason{}
+}
+
+func (m *linkStateModel) advertiseAll(rule, why string) {
+	m.seqno++
+	m.stale, m.advertised = routingReason{}, m.ticks
+	var links []routingEntry
+	for i, l := range m.links {
+		if m.neighbours[i].adjacent {
+			links = append(links, routingEntry{node: l.to, cost: l.cost})
+		}
+	}
+	m.store(m.self, storedAdvert{m.seqno, m.ticks, links})
+	m.send(routingStep{rule: rule, why: why, typ: "LINK_STATE", routingText: m.text(m.self), to: m.adjacent(sim.NoNode), radiated: true})
+}
+
+// text returns a stored advert as the node sends it now.
+func (m *linkStateModel) text(origin sim.NodeID) routingText {
+	advert := m.adverts[origin]
+	if m.forging && origin == m.self {
+		advert.links = m.forgedLinks(advert.links)
+	}
+	return routingText{origin, advert.seqno, time.Duration(m.ticks-advert.born) * m.routing.Hello, advert.links}
+}
+
+// shortestPaths returns the path to each node with the least cost, then the fewest hops, then the
+// best-ranked next hop. It uses the Bellman–Ford algorithm with a queue.
+func (m *linkStateModel) shortestPaths() []pathLabel {
+	paths := slices.Repeat([]pathLabel{{next: sim.NoNode}}, len(m.adverts))
+	for queue := []sim.NodeID{m.self}; len(queue) > 0; queue = queue[1:] {
+		from := queue[0]
+		for _, link := range m.adverts[from].links {
+			p, known := pathLabel{paths[from].cost + link.cost, paths[from].hops + 1, paths[from].next}, paths[link.node]
+			if from == m.self {
+				p.next = link.node
+			}
+			order := cmp.Or(cmp.Compare(p.cost, known.cost), p.hops-known.hops)
+			better := known.next == sim.NoNode || order < 0 || order == 0 && m.ranking.Less(p.next, known.next)
+			if better && link.node != m.self && listsNode(m.adverts[link.node].links, from) {
+				paths[link.node], queue = p, append(queue, link.node)
+			}
+		}
+	}
+	return paths
+}

@@ -1,0 +1,71 @@
+package routemodel
+
+import (
+	"cmp"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// tokenBucket counts no tokens, but uses the equivalent virtual scheduling algorithm: each accepted
+// packet postpones the time at which the bucket is full.
+type tokenBucket struct {
+	machine.State
+	full clock.Time
+}
+
+// RateLimit checks that nodes drop exactly the packets that exceed a neighbour's rate limit. See
+// docs/protocols.md, "Rate limit".
+func RateLimit(run *record.Run) *record.Finding {
+	r := newReplay(run)
+	const settings = "routing.rate_limit routing.rate_burst"
+	routing := &r.Scenario.Routing
+	if routing.RateLimit == 0 {
+		return r.Replay(record.Rejections, nil, func(e *trace.Event) *finding {
+			if e.Reason == trace.RateLimited {
+				return record.Violation("Q1", e, "%s drops a packet as rate_limited, but there is no limit", r.Name(e.Node)).Given(settings)
+			}
+			return nil
+		})
+	}
+	period, packets := routing.RateLimit.Gap()
+	interval, burst := time.Duration((period+packets-1)/packets), cmp.Or(routing.RateBurst, 20)
+	buckets := machine.NewTable[sim.NodeID, tokenBucket](r.Machine, "token bucket for", machine.UntilStateLost, nil)
+	delays := delayers(r)
+	judged := func(node sim.NodeID) bool { return r.Steady(node) && !delays[node] }
+	var arrival uint64
+	return r.Replay(record.Kinds(trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut), judged, func(e *trace.Event) *finding {
+		from := r.receivedFrom(r.AsForwarded(e))
+		if from == sim.NoNode || e.Cause == arrival { // a broadcast is both delivered and forwarded
+			return nil
+		}
+		arrival = e.Cause
+		b := buckets.At(e.Node, from)
+		tokens := burst - int64((max(b.full, e.T).Sub(e.T)+interval-1)/interval)
+		switch dropped := e.Reason == trace.RateLimited; {
+		case dropped && tokens > 0:
+			return b.Violation("Q1", e, "%s drops a packet from %s as rate_limited, but has %d of %d tokens for that neighbour", r.Name(e.Node), r.Name(from), tokens, burst).Given(settings)
+		case !dropped && tokens <= 0:
+			return b.Violation("Q1", e, "%s accepts a packet from %s, but has no token for that neighbour until %v", r.Name(e.Node), r.Name(from), b.full.Add(-time.Duration(burst-1)*interval)).Given(settings)
+		case !dropped:
+			b.full = max(b.full, e.T).Add(interval)
+		}
+		return nil
+	})
+}
+
+// receivedFrom returns the previous hop if the event shows a running node handling a packet from a
+// link, and NoNode otherwise.
+func (r *replay) receivedFrom(e *trace.Event) sim.NodeID {
+	if !e.Kind.OfEnvelope() || e.Cause == 0 || e.Layer == trace.Wire || e.Reason == trace.NodeIsDown {
+		return sim.NoNode
+	}
+	if sent := &r.Index.Briefs[e.Cause-1]; sent.Kind == trace.EnvelopeTransmitted && sent.Envelope == r.Index.Briefs[e.Seq-1].Envelope {
+		return sent.Node
+	}
+	return sim.NoNode
+}
