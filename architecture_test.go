@@ -121,7 +121,7 @@ var confined = map[string][]string{
 	"github.com/santhosh-tekuri/": {},
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},
 	"github.com/stretchr/testify": {},
-	"github.com/tidwall/gjson":    {"scenarios/netfile/json.go", "scenarios/campaign/internal/oracle/rules/*.go"},
+	"github.com/tidwall/gjson":    {"scenarios/netfile/json.go", "scenarios/campaign/internal/oracle/rules/*.go", "scenarios/campaign/internal/oracle/routemodel/messages.go"},
 	"golang.org/x/tools":          {},
 	"pgregory.net/rapid":          {"scenarios/gen/*.go", "meshtest/*.go"},
 }

@@ -72,7 +72,13 @@ traffic = [{ from = "n0", to = "each", start = "100ms", rate = "1/s", count = 1 
 	breach{"R1", "forwarding", tooMuch, misroutes("envelope_transmitted", 2)},
 	breach{"R1", "healed", tooMuch, ranWith("routing.strategy=flood")},
 	breach{"R1", "healed", tooLittle, ranWith("link.loss=100%")},
+	breach{"F5", "forwarding", tooLittle, ranWith("registry.start=none")},
 	breach{"F6", "forwarding", tooMuch, handlesInstead("envelope_dropped reason=no_route", trace.EnvelopeForwarded)},
+)
+
+var _ = doctored(routingRing+`registry = { start = "neighbours" }
+traffic = [{ from = "n0", to = "n2", start = "100ms", rate = "1/s", count = 1, arrivals = "periodic" }]`,
+	breach{"F5", "forwarding", tooMuch, ranWith("registry.start=all")},
 )
 
 var _ = doctored(routingRing+`routing = { strategy = "static", file = "testdata/routes.csv" }

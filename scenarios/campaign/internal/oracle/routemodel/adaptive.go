@@ -254,7 +254,7 @@ func (m *adaptiveModel) sends(e *trace.Event) *finding {
 }
 
 func (m *adaptiveModel) checkSinkhole(e *trace.Event, unicasts bool) *finding {
-	if flooded, known := m.flooded[m.sendOf(e)]; known && !flooded {
+	if flooded, known := m.flooded[m.sendOf(e)]; known && !flooded && e.Kept == 0 { // a delayed packet may predate the attack
 		return record.Violation("A4", e, "the sinkhole %s forwards a packet that %s did not flood", m.Name(e.Node), m.Name(previousHop(e))).Since(m.sendOf(e))
 	}
 	if m.flooded[e] = true; unicasts {

@@ -69,8 +69,9 @@ func delayers(r *replay) []bool {
 }
 
 type forwarder struct {
-	ids     idCount
-	rekeyed bool // it lost its identity, so other nodes may refuse its signatures
+	ids          idCount
+	mayKnowPeers bool // it has received a message that may have added to its registry
+	rekeyed      bool // it lost its identity, so other nodes may refuse its signatures
 }
 
 // idCount is the number of ids that a node has marked as seen. It is a range, because a few drops
@@ -140,6 +141,7 @@ func (m *forwardingModel) handles(e *trace.Event) *finding {
 	case delivers && !mine:
 		return record.Violation("F1", e, "%s delivers a packet that is not for it", m.Name(e.Node))
 	case delivers:
+		m.nodes[e.Node].mayKnowPeers = m.nodes[e.Node].mayKnowPeers || !isControl(e) && m.PayloadOf(e).Text != ""
 		return m.delivers(e)
 	case mine && e.Reason == trace.Blocked:
 		return record.Violation("F8", e, "%s drops a packet as blocked, but blocks neither its origin nor its previous hop", m.Name(e.Node))
@@ -320,11 +322,16 @@ func (m *forwardingModel) forwards(e *trace.Event) *finding {
 	if refused, f := m.checkRefusal(e); refused {
 		return f
 	}
-	who, unicast := m.Name(e.Node), e.Destination != sim.Everyone
-	switch {
+	who, unicast, start := m.Name(e.Node), e.Destination != sim.Everyone, m.Scenario.Registry.Start
+	known := !unicast || start == "all" || start == "neighbours" && m.views[e.Node].link(e.Destination) != nil
+	switch dropped := e.Reason == trace.UnknownPeer; { // the rule registry follows the peers that a node learns
+	case dropped && known:
+		return record.Violation("F5", e, "%s drops a packet for %s as unknown_peer, but starts with that destination in its registry", who, m.addressee(e.Destination)).Given("registry.start")
+	case !dropped && !known && !m.nodes[e.Node].mayKnowPeers:
+		return record.Violation("F5", e, "%s %s a packet for %s, but has learnt no peers and must drop it as unknown_peer", who, verbOf(e), m.Name(e.Destination)).Given("registry.start")
 	case m.routing.Stores() && m.Events[e.Seq-1].Kind != trace.StorePut && e.Copies > 0:
 		return record.Violation("F6", e, "%s sends a packet that is not from its store", who).Given("routing.strategy")
-	case m.routing.Stores(), e.Reason == trace.Adversary, e.Reason == trace.UnknownPeer && unicast: // see misdeeds and registry
+	case m.routing.Stores(), dropped, e.Reason == trace.Adversary: // see misdeeds
 		return nil
 	case e.Kind == trace.EnvelopeDropped && e.Reason != trace.NoRoute:
 		return record.Violation("F6", e, "%s drops a packet for %s as %v, which no forwarding step allows", who, m.addressee(e.Destination), e.Reason)

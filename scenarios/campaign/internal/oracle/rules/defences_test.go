@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
 )
 
 // defended has two strikes against n3, a claim that waits for young voters, and a block that
@@ -38,7 +37,6 @@ action = [
 
 func TestDefenceRulesObject(t *testing.T) {
 	t.Parallel()
-	noBlockAction := func(r *replay) { r.Scenario.Actions[1].Kind = schema.SetPresence{} }
 	for says, c := range map[string]struct {
 		rule   func(*replay) *finding
 		doctor func(*replay)

@@ -27,7 +27,7 @@ var Rules = []Watch{
 	{"Forwarding", "[F2] loops are dropped", "forwarding"},
 	{"Forwarding", "[F3] the hop limit applies", "hop_limit forwarding healed"},
 	{"Forwarding", "[F4] packets to blocked nodes are dropped", "forwarding"},
-	{"Forwarding", "[F5] packets to unknown peers are dropped", "registry"},
+	{"Forwarding", "[F5] packets to unknown peers are dropped", "forwarding"},
 	{"Forwarding", "[F6] packets without a route are dropped", "forwarding"},
 	{"Forwarding", "[F7] every receiver delivers and forwards a broadcast", "forwarding clean_flood"},
 	{"Forwarding", "[F8] packets from blocked nodes are dropped", "blocked forwarding"},
