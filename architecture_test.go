@@ -121,9 +121,10 @@ var confined = map[string][]string{
 	"github.com/santhosh-tekuri/": {},
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},
 	"github.com/stretchr/testify": {},
-	"github.com/tidwall/gjson":    {"scenarios/netfile/json.go", "scenarios/campaign/internal/oracle/rules/*.go", "scenarios/campaign/internal/oracle/routemodel/messages.go"},
-	"golang.org/x/tools":          {},
-	"pgregory.net/rapid":          {"scenarios/gen/*.go", "meshtest/*.go"},
+	"github.com/tidwall/gjson": {"scenarios/netfile/json.go", "scenarios/campaign/internal/oracle/rules/*.go", "scenarios/campaign/internal/oracle/routemodel/messages.go",
+		"scenarios/campaign/internal/oracle/cipmodel/*.go"},
+	"golang.org/x/tools": {},
+	"pgregory.net/rapid": {"scenarios/gen/*.go", "meshtest/*.go"},
 }
 
 // source is a Go file, with type information if it is on the run path.

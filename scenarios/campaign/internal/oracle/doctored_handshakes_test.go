@@ -200,6 +200,7 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", start = "100ms", int
 fault = [{ kind = "crash", nodes = ["n0"], at = "200ms", until = "300ms", lose = "nothing" }, { kind = "crash", nodes = ["n0"], at = "2300ms", until = "2400ms", lose = "state" }]`,
 	breach{"P2", "registry", tooLittle, change("node_up incarnation=3", func(e *trace.Event) { e.Lose = trace.LoseNothing })},
 	breach{"P1", "registry", tooMuch, change("node_up incarnation=2", func(e *trace.Event) { e.Lose = trace.LoseState })},
+	breach{"P1", "registry", tooLittle, asRefused("envelope_delivered type=ANNOUNCE", trace.UnknownType)},
 	breach{"P2", "registry", tooLittle, ranWith("registry.expire=800ms")},
 	breach{"P2", "registry", tooMuch, ranWith("registry.expire=1500ms")},
 	breach{"P3", "registry", tooLittle, removeEffectsOf("node_up incarnation=2")},
@@ -221,4 +222,6 @@ action = [{ at = "500ms", node = "n0", kind = "introduce", peer = "n1", subject 
 	})},
 	breach{"P1", "registry", tooMuch, removeOnly("introduction")},
 	breach{"H19", "handshakes", tooLittle, ranWith("trust.introductions=tell")},
+	breach{"H19", "handshakes", tooMuch, both(removeOnly("handshake_started node=n0 #2"), change("handshake_started node=n0", func(e *trace.Event) { e.Peer++ }),
+		repeat("handshake_started node=n0", 0, func(e *trace.Event) { e.Peer-- }))},
 )

@@ -12,6 +12,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"meshsim/mesh"
+	"meshsim/scenarios/campaign/internal/oracle/cipmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/trace"
 )
@@ -46,8 +47,8 @@ func encoding(r *replay) *finding {
 		f := form{typ: e.Type, commas: min(p.Commas, mostCommas)}
 		if said := r.cip(e); said != nil {
 			f.variant = cmp.Or(said.goal, said.reason)
-			if to, _ := record.Says(e); said.sender != e.Node || said.receiver != to {
-				return object("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.sender), r.Name(said.receiver))
+			if to, _ := record.Says(e); said.sender != e.Node || said.model.Receiver != to {
+				return object("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.sender), r.Name(said.model.Receiver))
 			} else if said.timestamp != e.T && r.Steady(e.Node) {
 				return object("H21", "has the timestamp %v; expected: %v", said.timestamp, e.T)
 			}
@@ -88,7 +89,7 @@ func (r *replay) malformed(e *trace.Event, f form) (rule, flaw string) {
 			return "H21", fmt.Sprintf("has %s = %s; expected: %s", m[0], v.Raw, m[1])
 		}
 	}
-	if unsigned, forged, _ := cipSignature(p.Text); unsigned || forged {
+	if unsigned, forged, _ := cipmodel.ExamineSignature(p.Text); unsigned || forged {
 		return "H14", "has a wrong signature"
 	}
 	return "", ""

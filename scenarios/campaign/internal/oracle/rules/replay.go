@@ -2,11 +2,10 @@ package rules
 
 import (
 	"maps"
-	"time"
 
+	"meshsim/scenarios/campaign/internal/oracle/cipmodel"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -51,6 +50,4 @@ func forgetPeers[V any](table map[pair]V, node sim.NodeID) {
 }
 
 // jitterOf returns the most by which jitter and rounding can change a wait.
-func jitterOf(wait time.Duration, share schema.Ratio) time.Duration {
-	return time.Duration(sim.ScaleHalfUp(uint64(wait), uint64(share), uint64(sim.One))) + 2
-}
+var jitterOf = cipmodel.JitterOf

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"meshsim/scenarios/campaign/internal/oracle/cipmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/routemodel"
 )
@@ -22,16 +23,16 @@ func ofRun(model func(*record.Run) *finding) func(*replay) *finding {
 // All lists the rules in the order in which they are checked.
 var All = []Rule{
 	{"encoding", "messages have new ids, are canonical JSON, have the members that their type requires, and state the correct sender, time and size", encoding},
-	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", registry},
+	{"registry", "nodes keep initial and discovered peers until the entries expire, and announce themselves on schedule", cipRule(cipmodel.Registry)},
 	{"forwarding", "nodes deliver, forward or drop each packet according to the forwarding rules, and send it to the next hops that their strategy selects", ofRun(routemodel.Forwarding)},
 	{"rate_limit", "nodes drop exactly the packets that exceed a neighbour's rate limit", ofRun(routemodel.RateLimit)},
 	{"routes", "under link_state and distance_vector, nodes send exactly the hellos, adverts and requests that are due, and select the routes that these imply", ofRun(routemodel.Routes)},
 	{"adaptive", "under adaptive routing, nodes send to the neighbour with the best estimate or flood, and acknowledge exactly the packets that they can prove to have arrived", ofRun(routemodel.Adaptive)},
 	{"segments", "sessions send, acknowledge, retransmit and deliver exactly as a reference model says, within their credit, congestion window and pacing", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
-	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", validity},
-	{"handshakes", "nodes start handshakes when they must, and send exactly the messages that the state table gives, on time", handshakes},
-	{"retries", "nodes retry unanswered proposals, introductions and warnings with exponential backoff, and stop after a response or the last attempt", retries},
+	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", cipRule(cipmodel.Validity)},
+	{"handshakes", "nodes start handshakes when they must, and send exactly the messages that the state table gives, on time", cipRule(cipmodel.Handshakes)},
+	{"retries", "nodes retry unanswered proposals, introductions and warnings with exponential backoff, and stop after a response or the last attempt", cipRule(cipmodel.Retries)},
 	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
 	{"collusion", "colluding liars confirm each other's proposals and claims, and hold no evidence against each other", collusion},
 	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},

@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/cipmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -15,16 +17,11 @@ type cipText struct {
 	fingerprint string
 	timestamp   clock.Time
 
-	receiver          sim.NodeID // likewise
-	receiverKey, view string     // the fingerprint that the sender has pinned, and its trust level
-	presence          string
-	lri               int64
-	challenge         string
+	model cipmodel.Message // what package cipmodel reads
 
-	nonce, inReplyTo, answer, goal, choice string
-	incarnation                            int64
-	retryAfter                             time.Duration
-	request                                string // identifies a proposal or recommendation across retries
+	inReplyTo, answer, goal, choice string
+	incarnation                     int64
+	request                         string // identifies a proposal or recommendation across retries
 
 	topic    string     // of an INTENT: the node that it is about
 	expires  clock.Time // of an introduction
@@ -49,7 +46,7 @@ func (r *replay) cip(e *trace.Event) *cipText {
 }
 
 func (r *replay) readCIP(j *jsonReader) *cipText {
-	t := &cipText{sender: sim.NoNode, receiver: sim.NoNode}
+	t := &cipText{sender: sim.NoNode, model: cipmodel.Message{Receiver: sim.NoNode}}
 	for key := range j.members {
 		switch key {
 		case "msg_id":
@@ -59,16 +56,32 @@ func (r *replay) readCIP(j *jsonReader) *cipText {
 		case "sender":
 			t.sender, t.fingerprint = r.readAgent(j)
 		case "receiver":
-			t.receiver, t.receiverKey = r.readAgent(j)
+			t.model.Receiver, t.model.ReceiverKey = r.readAgent(j)
 		case "state":
-			t.presence, t.lri = j.value.Get("presence").Str, j.value.Get("lri").Int()
+			t.model.Presence, t.model.LRI = j.value.Get("presence").Str, j.value.Get("lri").Int()
 		case "trust":
-			t.view = j.value.Get("sender_view").Str
+			t.model.View = j.value.Get("sender_view").Str
 		case "timestamp":
 			t.timestamp = r.readTime(j)
 		}
 	}
+	m := &t.model
+	m.ID, m.Sender, m.Fingerprint, m.Timestamp, m.Incarnation = t.id, t.sender, t.fingerprint, t.timestamp, t.incarnation
+	m.InReplyTo, m.Answer, m.Goal, m.Choice = t.inReplyTo, t.answer, t.goal, t.choice
+	m.Request, m.Relays, m.Expires, m.Hops = t.request, t.relayed != nil, t.expires, t.hops
 	return t
+}
+
+// cipRule adapts a check of package cipmodel, so that it shares the parsed messages.
+func cipRule(check func(*record.Run, cipmodel.Reader) *finding) func(*replay) *finding {
+	return func(r *replay) *finding {
+		return check(r.Run, func(e *trace.Event) *cipmodel.Message {
+			if t := r.cip(e); t != nil {
+				return &t.model
+			}
+			return nil
+		})
+	}
 }
 
 func (r *replay) readAgent(j *jsonReader) (node sim.NodeID, fingerprint string) {
@@ -91,9 +104,9 @@ func (t *cipText) readPayload(r *replay, j *jsonReader) {
 	for key := range j.members {
 		switch key {
 		case "session_nonce":
-			t.nonce = j.string()
+			t.model.Nonce = j.string()
 		case "challenge":
-			t.challenge = j.string()
+			t.model.Challenge = j.string()
 		case "in_reply_to", "fact_ref":
 			t.inReplyTo = j.string()
 		case "answer":
@@ -105,7 +118,7 @@ func (t *cipText) readPayload(r *replay, j *jsonReader) {
 		case "incarnation":
 			t.incarnation = j.int()
 		case "retry_after":
-			t.retryAfter = time.Duration(j.int()) * time.Millisecond
+			t.model.RetryAfter = time.Duration(j.int()) * time.Millisecond
 		case "proposal", "nonce":
 			t.request = j.string()
 		case "topic":
@@ -138,3 +151,6 @@ func (r *replay) readTime(j *jsonReader) clock.Time {
 	date, _ := time.Parse(time.RFC3339, j.string())
 	return clock.Time(date.Sub(r.Scenario.Epoch))
 }
+
+// surelyRemembered is the minimum number of message ids that a node remembers.
+const surelyRemembered = 2048

@@ -1,4 +1,4 @@
-package rules
+package cipmodel
 
 import (
 	"slices"
@@ -12,9 +12,10 @@ import (
 	"meshsim/trace"
 )
 
-// registry checks that nodes forward envelopes only to peers in their registry, drop none for such
+// Registry checks that nodes forward envelopes only to peers in their registry, drop none for such
 // peers as unknown, and announce themselves on schedule. See docs/protocols.md, "Peers".
-func registry(r *replay) *finding {
+func Registry(run *record.Run, read Reader) *record.Finding {
+	r := newReplay(run, read)
 	m := &registryModel{replay: r}
 	m.entries = machine.NewTable[sim.NodeID, registryEntry](r.Machine, "registry entry for", machine.UntilStateLost, nil)
 	m.announcers = machine.NewTable[struct{}, announcer](r.Machine, "announcements", machine.UntilCrash, nil)
@@ -22,11 +23,11 @@ func registry(r *replay) *finding {
 	if r.Scenario.Registry.Start != "all" {
 		about |= record.Kinds(trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut)
 		if r.Index.Has(record.Kinds(trace.Introduced)) {
-			about, m.peers = about|cipTopics, newCIPPeers(r)
+			about, m.peers = about|peerTopics, newPeerTable(r)
 			m.peers.introduced = m.learns
 		}
 	}
-	return r.followAll(about, func(e *trace.Event) (f *finding) {
+	return r.Replay(about, nil, func(e *trace.Event) (f *finding) {
 		if e.Node >= 0 && r.Honest(e.Node) {
 			f = m.take(e)
 		}
@@ -39,7 +40,7 @@ func registry(r *replay) *finding {
 
 type registryModel struct {
 	*replay
-	peers      *cipPeers // nil if introductions don't matter
+	peers      *peerTable // nil if introductions don't matter
 	entries    *machine.Table[sim.NodeID, registryEntry]
 	announcers *machine.Table[struct{}, announcer]
 }
@@ -69,8 +70,10 @@ func (m *registryModel) take(e *trace.Event) *finding {
 		return m.announces(e, m.announcers.At(e.Node, struct{}{}))
 	case e.Kind == trace.EnvelopeDelivered && (e.Type == "ANNOUNCE" || e.Type == "RTT_OPEN"):
 		m.learns(e, e.Origin, true)
+	case e.Kind == trace.EnvelopeDropped && e.Type == "ANNOUNCE" && e.Reason.ByHandler() && m.PayloadOf(e).BuiltIn:
+		return record.Violation("P1", e, "%s refuses a valid ANNOUNCE from %s as %s", m.Name(e.Node), m.Name(e.Origin), e.Reason)
 	case e.Kind == trace.EnvelopeDelivered && e.Type == "HELLO" && m.cip(e) != nil:
-		m.learns(e, m.cip(e).sender, m.PayloadOf(e).BuiltIn)
+		m.learns(e, m.cip(e).Sender, m.PayloadOf(e).BuiltIn)
 	case m.FromStore(e): // the node consulted its registry when it stored the envelope
 	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.UnknownPeer:
 		return m.consults(e, false)

@@ -1,4 +1,4 @@
-package rules
+package cipmodel
 
 import (
 	"cmp"
@@ -10,27 +10,30 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// handshakes replays the state table of docs/protocols.md, "Handshake states", and requires exactly
+// Handshakes replays the state table of docs/protocols.md, "Handshake states", and requires exactly
 // the messages and events that it gives.
 //
 // Two inputs can leave no event: a timer that leads to backoff, and a local start during a handshake.
 // So the model keeps every state that is consistent with the trace, and objects when none is left.
-func handshakes(r *replay) *finding {
-	m := &handshakeModel{replay: r, peers: newCIPPeers(r), fingerprints: make([]string, len(r.Mesh.Nodes)), numbers: map[[2]handshakeParty]*trace.Event{}}
+func Handshakes(run *record.Run, read Reader) *record.Finding {
+	r := newReplay(run, read)
+	m := &handshakeModel{replay: r, peers: newPeerTable(r), fingerprints: make([]string, len(r.Mesh.Nodes)), numbers: map[[2]handshakeParty]*trace.Event{}}
 	m.ends = machine.NewTable(r.Machine, "handshake with", machine.UntilStateLost, func(h *handshakeEnd, peer sim.NodeID) {
 		h.peer, h.askedFrom = peer, m.firstRequest(h.Node(), peer)
 		h.states = []handshakeState{{handshakePhase: handshakePhase{name: "idle"}, cell: handshakeCell{rule: "H19"}}}
 	})
 	m.sources = machine.NewTable[string, handshakeSource](r.Machine, "traffic", machine.UntilCrash, nil)
+	m.ranking = r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
 	m.findRequests()
 	m.peers.introduced = m.introduced
 	about := record.Kinds(trace.HandshakeCompleted, trace.HandshakeFailed, trace.HandshakeDeferred, trace.SessionOpen)
-	return r.followAll(about|cipTopics, func(e *trace.Event) (f *finding) {
+	return r.Replay(about|peerTopics, nil, func(e *trace.Event) (f *finding) {
 		if r.Honest(e.Node) {
 			f = m.take(e)
 		}
@@ -41,12 +44,14 @@ func handshakes(r *replay) *finding {
 
 type handshakeModel struct {
 	*replay
-	peers        *cipPeers
+	peers        *peerTable
 	ends         *machine.Table[sim.NodeID, handshakeEnd]
 	fingerprints []string // by node, from its latest message
 	requests     []handshakeTraffic
 	sources      *machine.Table[string, handshakeSource]
 	numbers      map[[2]handshakeParty]*trace.Event // the latest completion between two parties
+	ranking      sim.Ranking
+	lastAuto     *trace.Event // the latest handshake that a startup began
 	jitter       jitterWatch
 }
 
@@ -86,7 +91,7 @@ func (m *handshakeModel) take(e *trace.Event) *finding {
 		if m.peers.startsOverride(e) {
 			m.start(&m.Events[e.Cause-1], e.Peer, "an override", true, func(s *handshakeState) { s.end("idle") })
 		}
-		return m.output(e, e.Peer, handshakeStep{what: stepStart, incarnation: e.Incarnation})
+		return cmp.Or(m.output(e, e.Peer, handshakeStep{what: stepStart, incarnation: e.Incarnation}), m.inRankOrder(e))
 	case trace.HandshakeCompleted:
 		return cmp.Or(m.output(e, e.Peer, handshakeStep{what: stepComplete, incarnation: e.Incarnation}), m.completes(e))
 	case trace.HandshakeFailed:
@@ -95,7 +100,7 @@ func (m *handshakeModel) take(e *trace.Event) *finding {
 		return m.output(e, e.Peer, handshakeStep{what: stepDefer})
 	case trace.EnvelopeSent:
 		if said := m.peers.written(e); said != nil {
-			m.fingerprints[e.Node] = said.fingerprint
+			m.fingerprints[e.Node] = said.Fingerprint
 			return m.sends(e, said)
 		}
 	case trace.EnvelopeDelivered:
@@ -106,18 +111,18 @@ func (m *handshakeModel) take(e *trace.Event) *finding {
 	return nil
 }
 
-func (m *handshakeModel) gets(e *trace.Event, said *cipText) *finding {
-	t, known := m.timing(), m.peers.Peek(e.Node, said.sender).key(m.peers.keyNumbers[said.fingerprint])
-	switch from := said.sender; {
+func (m *handshakeModel) gets(e *trace.Event, said *Message) *finding {
+	t, known := m.timing(), m.peers.Peek(e.Node, said.Sender).key(m.peers.keyNumbers[said.Fingerprint])
+	switch from := said.Sender; {
 	case e.Type == "HELLO":
-		return m.input(e, from, "H5", "a HELLO", func(s *handshakeState) { s.onHello(t, said, known, m.fingerprints[e.Node] < said.fingerprint) })
+		return m.input(e, from, "H5", "a HELLO", func(s *handshakeState) { s.onHello(t, said, known, m.fingerprints[e.Node] < said.Fingerprint) })
 	case e.Type == "HELLO_ACK":
 		return m.answers(e, from, m.input(e, from, "H6", "a HELLO_ACK", func(s *handshakeState) { s.onAck(t, said, known) }))
-	case e.Type == "STATE_UPDATE" && said.answer != "":
+	case e.Type == "STATE_UPDATE" && said.Answer != "":
 		return m.answers(e, from, m.input(e, from, "H7", "a proof", func(s *handshakeState) { s.onProof(said, known) }))
 	case e.Type == "STATE_UPDATE":
 		return m.input(e, from, "H20", "the reply to a proof", func(s *handshakeState) { s.onReply(t, said) })
-	case e.Type == "INTENT" && said.goal == "ask":
+	case e.Type == "INTENT" && said.Goal == "ask":
 		return m.input(e, from, "H2", "an INTENT", func(s *handshakeState) { s.onIntent(said) })
 	case e.Type == "DECISION_SHARE":
 		return m.input(e, from, "H3", "a DECISION_SHARE", func(s *handshakeState) { s.onDecision(t, said) })
@@ -128,7 +133,7 @@ func (m *handshakeModel) gets(e *trace.Event, said *cipText) *finding {
 // isAnswered reports whether an event follows a valid answer to the node's challenge.
 func (m *handshakeModel) isAnswered(e *trace.Event) bool {
 	prompt := m.Prompt(e)
-	if prompt == nil || m.cip(prompt) == nil || m.cip(prompt).answer == "" {
+	if prompt == nil || m.cip(prompt) == nil || m.cip(prompt).Answer == "" {
 		return false
 	}
 	return m.peers.Peek(e.Node, e.Peer).external || slices.ContainsFunc(m.ends.Peek(e.Node, e.Peer).states, func(s handshakeState) bool { return len(s.owed) > 0 })
@@ -137,27 +142,27 @@ func (m *handshakeModel) isAnswered(e *trace.Event) bool {
 // answers checks that the answer to a challenge makes an unknown peer probing, unless there is an earlier finding.
 func (m *handshakeModel) answers(e *trace.Event, from sim.NodeID, earlier *finding) *finding {
 	p := m.peers.Peek(e.Node, from)
-	renewed := p.released != 0 && p.released != m.peers.keyNumbers[m.cip(e).fingerprint]
+	renewed := p.released != 0 && p.released != m.peers.keyNumbers[m.cip(e).Fingerprint]
 	if earlier != nil || p.level != trust.Unknown && !renewed || p.external || m.Causes(e, trace.TrustUpdated) || !m.peers.authenticates(e) {
 		return earlier
 	}
 	return p.Violation("H1", e, "%s does not raise its trust in %s from unknown to probing, although it accepts the answer to its challenge", m.Name(e.Node), m.Name(from))
 }
 
-func (m *handshakeModel) sends(e *trace.Event, said *cipText) *finding {
-	step := handshakeStep{refers: said.inReplyTo}
+func (m *handshakeModel) sends(e *trace.Event, said *Message) *finding {
+	step := handshakeStep{refers: said.InReplyTo}
 	switch prompt := m.Prompt(e); {
 	case e.Type == "HELLO":
 		step.what = stepHello
 	case e.Type == "HELLO_ACK":
 		step.what = stepAck
-	case e.Type == "STATE_UPDATE" && said.answer != "":
+	case e.Type == "STATE_UPDATE" && said.Answer != "":
 		step.what = stepProof
 	case e.Type == "STATE_UPDATE":
 		step.what = stepReply
-	case e.Type == "INTENT" && said.goal == "ask":
+	case e.Type == "INTENT" && said.Goal == "ask":
 		step.what = stepIntent
-	case e.Type == "DECISION_SHARE" && (prompt == nil || m.cip(prompt) == nil || m.cip(prompt).request == "" && m.PayloadOf(prompt).BuiltIn):
+	case e.Type == "DECISION_SHARE" && (prompt == nil || m.cip(prompt) == nil || m.cip(prompt).Request == "" && m.PayloadOf(prompt).BuiltIn):
 		step.what = stepDecision
 		if f := m.decides(e, said); f != nil {
 			return f
@@ -187,20 +192,20 @@ func (m *handshakeModel) completes(e *trace.Event) *finding {
 }
 
 // decides checks that a node defers a peer's intent if and only if the node is overloaded.
-func (m *handshakeModel) decides(e *trace.Event, said *cipText) *finding {
+func (m *handshakeModel) decides(e *trace.Event, said *Message) *finding {
 	presence := m.peers.lives[e.Node].agent.Presence
 	if !m.Steady(e.Node) { // a pause may have delayed the action
-		presence = said.presence
+		presence = said.Presence
 	}
 	choice, wait := "accepted", time.Duration(0)
 	if presence == "overloaded" {
 		choice, wait = "deferred", m.Scenario.Handshake.RetryAfter.Truncate(time.Millisecond)
 	}
-	if said.choice == choice && said.retryAfter == wait {
+	if said.Choice == choice && said.RetryAfter == wait {
 		return nil
 	}
 	return m.ends.At(e.Node, e.Destination).Violation("H2", e, "%s, which is %s, answers the INTENT of %s with %q and retry_after %v; expected: %q and %v",
-		m.Name(e.Node), presence, m.Name(e.Destination), said.choice, said.retryAfter, choice, wait).Given("handshake.retry_after")
+		m.Name(e.Node), presence, m.Name(e.Destination), said.Choice, said.RetryAfter, choice, wait).Given("handshake.retry_after")
 }
 
 // due reports whether the timer of a state may fire at a time.

@@ -1,10 +1,11 @@
-package rules
+package cipmodel
 
 import (
 	"slices"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -24,9 +25,11 @@ func (m *handshakeModel) restarts(e *trace.Event) {
 		m.sources.At(e.Node, m.requests[i].Name).up = e
 		m.expectRequest(e.Node, &m.requests[i])
 	}
-	auto := m.Scenario.Handshake.Auto
-	for i := 0; auto != "none" && i < len(m.Mesh.Nodes); i++ {
-		if peer := sim.NodeID(i); peer != e.Node && m.Mesh.Nodes[i].Joins == 0 && (auto == "all" || m.Mesh.Link(e.Node, peer) != nil) {
+	if m.Scenario.Handshake.Auto == "none" {
+		return
+	}
+	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
+		if m.isAuto(e.Node, peer) {
 			m.start(e, peer, "its startup with handshake.auto", true, nil)
 		}
 	}
@@ -57,6 +60,23 @@ func (m *handshakeModel) start(e *trace.Event, peer sim.NodeID, input string, ce
 		s.onStart(m.timing())
 	}
 	m.watch(h)
+}
+
+// inRankOrder checks the order of the handshakes that a node starts with.
+func (m *handshakeModel) inRankOrder(e *trace.Event) *finding {
+	if e.Cause == 0 || m.Events[e.Cause-1].Kind != trace.NodeUp {
+		return nil
+	}
+	before := m.lastAuto
+	if m.lastAuto = e; before == nil || before.Cause != e.Cause || before.T != e.T || !m.isAuto(e.Node, e.Peer) || m.ranking.Of(e.Node).Less(before.Peer, e.Peer) {
+		return nil
+	}
+	return record.Violation("H19", e, "%s starts its handshake with %s after that with %s, against its ranking", m.Name(e.Node), m.Name(e.Peer), m.Name(before.Peer)).Given("ties").Since(before)
+}
+
+func (m *handshakeModel) isAuto(node, peer sim.NodeID) bool {
+	auto := m.Scenario.Handshake.Auto
+	return peer != node && m.Mesh.Nodes[peer].Joins == 0 && (auto == "all" || auto == "neighbours" && m.Mesh.Link(node, peer) != nil)
 }
 
 // handshakeTraffic is a traffic entry of the kind handshakes. With a flow file, its lists are nil.

@@ -1,9 +1,11 @@
-package rules
+package cipmodel
 
 import (
 	"cmp"
 	"slices"
 	"sync"
+
+	"github.com/tidwall/gjson"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
@@ -14,44 +16,44 @@ import (
 	"meshsim/trust"
 )
 
-// cipPeers tracks what each node knows about its peers until it loses its state. It judges nothing.
-// A model passes it every event in cipTopics, at any node, after judging that event.
+// peerTable tracks what each node knows about its peers until it loses its state. It judges nothing.
+// A model passes it every event in peerTopics, at any node, after judging that event.
 //
 // A node's keys are numbered from 1, in the order in which it has them. 0 stands for no key.
-type cipPeers struct {
+type peerTable struct {
 	*replay
-	*machine.Table[sim.NodeID, cipPeer]
-	lives      []cipLife      // by node
+	*machine.Table[sim.NodeID, peerRecord]
+	lives      []life         // by node
 	keyNumbers map[string]int // by fingerprint
 
 	// introduced, if not nil, is called when an introduction takes effect, or may do so.
 	introduced func(e *trace.Event, subject sim.NodeID, certain bool)
 }
 
-var cipTopics = record.SaidCIP | record.HeardCIP |
+var peerTopics = record.SaidCIP | record.HeardCIP |
 	record.Kinds(trace.NodeUp, trace.Action, trace.HandshakeStarted, trace.TrustUpdated, trace.Introduced)
 
-// cipLife is what a node is at the moment.
-type cipLife struct {
+// life is what a node is at the moment.
+type life struct {
 	incarnation int64
 	key         int
 	agent       schema.SetPresence
 }
 
-type cipPeer struct {
+type peerRecord struct {
 	machine.State
 	level       trust.Level
 	changed     clock.Time // when the level last did
 	pinned      int
 	released    int // the key that was pinned before an override
 	envelopeKey int // verifies the peer's envelopes, even while no key is pinned
-	keys        []*cipKey
-	waiting     []cipIntroduction // until the peer is trusted
-	external    bool              // the node accepted an external message in its name, so the other fields may be wrong
+	keys        []*keyRecord
+	waiting     []introduction // until the peer is trusted
+	external    bool           // the node accepted an external message in its name, so the other fields may be wrong
 }
 
-// cipKey is what a node has accepted under one of a peer's keys.
-type cipKey struct {
+// keyRecord is what a node has accepted under one of a peer's keys.
+type keyRecord struct {
 	number      int
 	incarnation int64
 	inSession   int64          // the newest incarnation that a session saw; it counts only in some handshake states
@@ -59,7 +61,7 @@ type cipKey struct {
 	count       int
 }
 
-type cipIntroduction struct {
+type introduction struct {
 	subject sim.NodeID
 	key     int
 	expires clock.Time
@@ -68,16 +70,16 @@ type cipIntroduction struct {
 
 // Bounds of docs/protocols.md, "Bounds".
 const (
-	cipMaxKeys          = 4
-	cipMaxSeen          = 4096
-	cipMaxAnswerable    = 64
-	cipMaxIntroductions = 1024
+	maxKeys          = 4
+	maxSeen          = 4096
+	maxAnswerable    = 64
+	maxIntroductions = 1024
 )
 
-func newCIPPeers(r *replay) *cipPeers {
+func newPeerTable(r *replay) *peerTable {
 	anchors := sync.OnceValue(func() trace.Anchors { return r.Scenario.Anchors(r.Mesh) })
-	c := &cipPeers{replay: r, lives: make([]cipLife, len(r.Mesh.Nodes)), keyNumbers: map[string]int{}}
-	c.Table = machine.NewTable(r.Machine, "record of", machine.UntilStateLost, func(p *cipPeer, peer sim.NodeID) {
+	c := &peerTable{replay: r, lives: make([]life, len(r.Mesh.Nodes)), keyNumbers: map[string]int{}}
+	c.Table = machine.NewTable(r.Machine, "record of", machine.UntilStateLost, func(p *peerRecord, peer sim.NodeID) {
 		if p.envelopeKey = 1; anchors().Has(p.Node(), peer) {
 			p.level, p.pinned = trust.Trusted, 1
 		}
@@ -86,8 +88,8 @@ func newCIPPeers(r *replay) *cipPeers {
 }
 
 // key returns what the node has accepted under a key, or nil.
-func (p *cipPeer) key(number int) *cipKey {
-	if i := slices.IndexFunc(p.keys, func(k *cipKey) bool { return k.number == number }); i >= 0 {
+func (p *peerRecord) key(number int) *keyRecord {
+	if i := slices.IndexFunc(p.keys, func(k *keyRecord) bool { return k.number == number }); i >= 0 {
 		return p.keys[i]
 	}
 	return nil
@@ -99,44 +101,44 @@ func latest[T any](list []T, x T, most int) []T {
 }
 
 // accepted returns the CIP message that a node accepts in an event, or nil.
-func (c *cipPeers) accepted(e *trace.Event) *cipText {
-	if _, ok := record.Heard(e); ok && c.cip(e) != nil && c.cip(e).sender >= 0 {
+func (c *peerTable) accepted(e *trace.Event) *Message {
+	if _, ok := record.Heard(e); ok && c.cip(e) != nil && c.cip(e).Sender >= 0 {
 		return c.cip(e)
 	}
 	return nil
 }
 
 // written returns the CIP message that a node writes and sends in an event, or nil.
-func (c *cipPeers) written(e *trace.Event) *cipText {
-	if _, ok := record.Says(e); ok && c.PayloadOf(e).BuiltIn && c.cip(e) != nil && c.cip(e).sender == e.Node {
+func (c *peerTable) written(e *trace.Event) *Message {
+	if _, ok := record.Says(e); ok && c.PayloadOf(e).BuiltIn && c.cip(e) != nil && c.cip(e).Sender == e.Node {
 		return c.cip(e)
 	}
 	return nil
 }
 
 // authenticates reports whether a node takes the message of an event as the answer to its challenge.
-func (c *cipPeers) authenticates(e *trace.Event) bool {
+func (c *peerTable) authenticates(e *trace.Event) bool {
 	said := c.accepted(e)
-	return said != nil && said.answer != "" && len(c.Replies(e, said.sender, "STATE_UPDATE")) > 0
+	return said != nil && said.Answer != "" && len(c.Replies(e, said.Sender, "STATE_UPDATE")) > 0
 }
 
 // startsOverride reports whether an event shows a node carrying out an override. A paused node does
 // that later than the action's own event.
-func (c *cipPeers) startsOverride(e *trace.Event) bool {
+func (c *peerTable) startsOverride(e *trace.Event) bool {
 	return e.Kind == trace.HandshakeStarted && e.Cause > 0 && c.Overrides(&c.Events[e.Cause-1])
 }
 
 // sessionIncarnation returns the peer's incarnation in a session that opens, or 0.
-func (c *cipPeers) sessionIncarnation(open *trace.Event) int64 {
+func (c *peerTable) sessionIncarnation(open *trace.Event) int64 {
 	for i := int(open.Seq) - 2; i >= 0 && c.Events[i].Node == open.Node; i-- {
-		if e := &c.Events[i]; e.Origin == open.Peer && c.anySegment(e) != nil {
-			return int64(c.anySegment(e).From)
+		if e := &c.Events[i]; e.Origin == open.Peer && record.IsSegment(e) && c.PayloadOf(e).Text != "" {
+			return gjson.Get(c.PayloadOf(e).Text, "from.incarnation").Int()
 		}
 	}
 	return 0
 }
 
-func (c *cipPeers) update(e *trace.Event) {
+func (c *peerTable) update(e *trace.Event) {
 	switch e.Kind {
 	case trace.NodeUp:
 		life := &c.lives[e.Node]
@@ -165,30 +167,30 @@ func (c *cipPeers) update(e *trace.Event) {
 	case trace.Introduced:
 		if prompt := c.Prompt(e); prompt != nil && c.cip(prompt) != nil {
 			p, said := c.At(e.Node, e.Peer), c.cip(prompt)
-			most := cmp.Or(int(c.Scenario.Trust.IntroductionsMax), cipMaxIntroductions)
-			p.waiting = latest(p.waiting, cipIntroduction{subject: e.Subject, key: c.keyNumbers[said.fingerprint], expires: said.expires}, most)
+			most := cmp.Or(int(c.Scenario.Trust.IntroductionsMax), maxIntroductions)
+			p.waiting = latest(p.waiting, introduction{subject: e.Subject, key: c.keyNumbers[said.Fingerprint], expires: said.Expires}, most)
 			c.applyIntroductions(e)
 		}
 	case trace.EnvelopeSent, trace.SessionOffer:
-		if said := c.written(e); said != nil && c.keyNumbers[said.fingerprint] == 0 {
-			c.keyNumbers[said.fingerprint] = c.lives[e.Node].key
+		if said := c.written(e); said != nil && c.keyNumbers[said.Fingerprint] == 0 {
+			c.keyNumbers[said.Fingerprint] = c.lives[e.Node].key
 		}
 	case trace.EnvelopeDelivered, trace.SessionDeliver:
 		if said := c.accepted(e); said != nil {
-			c.accept(e, said, c.At(e.Node, said.sender))
+			c.accept(e, said, c.At(e.Node, said.Sender))
 		}
 	}
 }
 
-func (c *cipPeers) accept(e *trace.Event, said *cipText, p *cipPeer) {
+func (c *peerTable) accept(e *trace.Event, said *Message, p *peerRecord) {
 	p.external = p.external || !c.PayloadOf(e).BuiltIn
-	number := c.keyNumbers[said.fingerprint]
+	number := c.keyNumbers[said.Fingerprint]
 	k := p.key(number)
 	if k == nil {
-		k = &cipKey{number: number, seen: map[string]int{}}
-		p.keys = latest(p.keys, k, cipMaxKeys)
+		k = &keyRecord{number: number, seen: map[string]int{}}
+		p.keys = latest(p.keys, k, maxKeys)
 	}
-	for _, token := range [...]string{said.id, said.nonce} {
+	for _, token := range [...]string{said.ID, said.Nonce} {
 		if token != "" {
 			k.count++
 			k.seen[token] = k.count
@@ -196,18 +198,18 @@ func (c *cipPeers) accept(e *trace.Event, said *cipText, p *cipPeer) {
 	}
 	proven := c.authenticates(e)
 	if proven || e.Type == "HELLO" {
-		k.incarnation = max(k.incarnation, said.incarnation)
+		k.incarnation = max(k.incarnation, said.Incarnation)
 	}
 	if proven {
 		if p.released != 0 && p.released != number {
 			p.level = trust.Unknown
 		}
-		p.pinned, p.envelopeKey, p.released, p.keys = number, number, 0, []*cipKey{k}
+		p.pinned, p.envelopeKey, p.released, p.keys = number, number, 0, []*keyRecord{k}
 	}
 }
 
 // applyIntroductions applies the waiting introductions of an event's peer, if that is trusted.
-func (c *cipPeers) applyIntroductions(e *trace.Event) {
+func (c *peerTable) applyIntroductions(e *trace.Event) {
 	p := c.Peek(e.Node, e.Peer)
 	if p.level != trust.Trusted || len(p.waiting) == 0 || c.introduced == nil {
 		return
@@ -226,7 +228,7 @@ func (c *cipPeers) applyIntroductions(e *trace.Event) {
 
 // losesTrust reports whether a node lowers any trust level later in the instant of e. The trace
 // doesn't show whether it applies introductions before or after that.
-func (c *cipPeers) losesTrust(e *trace.Event) bool {
+func (c *peerTable) losesTrust(e *trace.Event) bool {
 	for i := int(e.Seq); i < len(c.Events) && c.Index.Briefs[i].T == e.T; i++ {
 		if b := &c.Index.Briefs[i]; b.Kind == trace.TrustUpdated && b.Node == e.Node {
 			if u := &c.Events[i]; trust.Level(u.From) == trust.Trusted || trust.Level(u.To) == trust.Blocked {

@@ -1,4 +1,4 @@
-package rules
+package cipmodel
 
 import (
 	"slices"
@@ -11,12 +11,13 @@ import (
 	"meshsim/trust"
 )
 
-// retries checks when nodes resend proposals, introductions and warnings. See docs/protocols.md,
+// Retries checks when nodes resend proposals, introductions and warnings. See docs/protocols.md,
 // "Facts". Relayed proposals are left out, because their polls decide when they stop.
-func retries(r *replay) *finding {
+func Retries(run *record.Run, read Reader) *record.Finding {
+	r := newReplay(run, read)
 	m := &retryModel{replay: r}
 	m.peers = machine.NewTable[sim.NodeID, retryPeer](r.Machine, "requests to", machine.UntilStateLost, nil)
-	return r.followHonest(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted)|record.SaidCIP|record.HeardCIP, m.take)
+	return r.Replay(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted)|record.SaidCIP|record.HeardCIP, r.Honest, m.take)
 }
 
 type retryModel struct {
@@ -67,26 +68,26 @@ func (m *retryModel) take(e *trace.Event) *finding {
 		if i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted }); i >= 0 && e.Name == trace.EvictedRequests {
 			p.pending[i].doubted = true // the oldest request may be a relayed proposal
 		}
-	case said == nil || said.sender < 0:
+	case said == nil || said.Sender < 0:
 	case e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver:
 		m.gets(e, said)
-	case said.request != "" && said.relayed == nil && said.sender == e.Node && m.PayloadOf(e).BuiltIn:
+	case said.Request != "" && !said.Relays && said.Sender == e.Node && m.PayloadOf(e).BuiltIn:
 		to, _ := record.Says(e)
 		return m.sends(e, said, to)
 	}
 	return nil
 }
 
-func (m *retryModel) gets(e *trace.Event, said *cipText) {
-	p := m.peers.Find(e.Node, said.sender)
+func (m *retryModel) gets(e *trace.Event, said *Message) {
+	p := m.peers.Find(e.Node, said.Sender)
 	switch {
 	case p == nil:
 	case !m.PayloadOf(e).BuiltIn: // an external answer need not name its request
 		for _, q := range p.pending {
 			q.doubted = true
 		}
-	case said.inReplyTo != "":
-		p.end(e, "the answer", func(q *retryRequest) bool { return slices.Contains(q.ids, said.inReplyTo) })
+	case said.InReplyTo != "":
+		p.end(e, "the answer", func(q *retryRequest) bool { return slices.Contains(q.ids, said.InReplyTo) })
 	}
 }
 
@@ -115,8 +116,8 @@ func (m *retryModel) stepOf(e *trace.Event) uint64 {
 	return e.Cause
 }
 
-func (m *retryModel) sends(e *trace.Event, said *cipText, to sim.NodeID) *finding {
-	p, key := m.peers.At(e.Node, to), retryKey{said.request, said.hops, m.stepOf(e)}
+func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *finding {
+	p, key := m.peers.At(e.Node, to), retryKey{said.Request, said.Hops, m.stepOf(e)}
 	q := p.requests[key]
 	switch {
 	case q == nil:
@@ -126,7 +127,7 @@ func (m *retryModel) sends(e *trace.Event, said *cipText, to sim.NodeID) *findin
 			p.requests = map[retryKey]*retryRequest{}
 		}
 		p.requests[key], p.pending = q, append(p.pending, q)
-	case q.merged, !q.retry.Due() && m.Scenario.Trust.MinAge > 0 && said.hops > 0 && said.hops < m.Scenario.Trust.IntroductionHops:
+	case q.merged, !q.retry.Due() && m.Scenario.Trust.MinAge > 0 && said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops:
 		// The end of a probation can relay an introduction again, and has the cause of an earlier step.
 		p.end(e, "", func(o *retryRequest) bool { return o == q })
 		q.merged = true
@@ -139,7 +140,7 @@ func (m *retryModel) sends(e *trace.Event, said *cipText, to sim.NodeID) *findin
 		return p.Violation("K6", e, "%s resends its %s to %s without random jitter", m.Name(e.Node), e.Type, m.Name(to)).Given("handshake.jitter")
 	}
 	c, before := &m.Scenario.Handshake, int64(len(q.ids))
-	q.ids, q.since = append(q.ids, said.id), e
+	q.ids, q.since = append(q.ids, said.ID), e
 	if before+1 == c.Tries*c.Rounds {
 		p.end(e, "the last try", func(o *retryRequest) bool { return o == q })
 		return nil
@@ -148,7 +149,7 @@ func (m *retryModel) sends(e *trace.Event, said *cipText, to sim.NodeID) *findin
 	if (before+1)%c.Tries == 0 {
 		wait += c.Backoff << (before / c.Tries)
 	}
-	jitter := jitterOf(wait, c.Jitter)
+	jitter := JitterOf(wait, c.Jitter)
 	q.due, q.width = e.T.Add(wait), clock.Time(2*jitter)
 	d := machine.Deadline{Rule: "K6", Action: "resend an unanswered request", Earliest: q.due.Add(-jitter), Latest: q.due.Add(jitter), Settings: handshakeSettings}
 	d.Then = func() *finding {
@@ -161,22 +162,4 @@ func (m *retryModel) sends(e *trace.Event, said *cipText, to sim.NodeID) *findin
 	}
 	p.Expect(&q.retry, d)
 	return nil
-}
-
-// jitterWatch detects jitter that isn't random.
-type jitterWatch struct {
-	offset  clock.Time
-	repeats int
-}
-
-// constant takes the offset of a timer from the middle of its interval, and reports whether four in
-// a row were equal. It ignores narrow intervals, so the chance of that is at most 10⁻¹⁵.
-func (w *jitterWatch) constant(offset, width clock.Time) bool {
-	if width < 1e5 {
-		return false
-	}
-	if w.repeats++; offset != w.offset {
-		w.offset, w.repeats = offset, 1
-	}
-	return w.repeats >= 4
 }

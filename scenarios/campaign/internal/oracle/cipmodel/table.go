@@ -1,4 +1,4 @@
-package rules
+package cipmodel
 
 import (
 	"fmt"
@@ -33,9 +33,9 @@ type handshakePhase struct {
 	wait          time.Duration // of the retry timer, without jitter; 0 if it isn't set
 	hello, ack    string        // the nonces that the node's HELLO_ACK and proof answer
 
-	incarnation int64   // of the peer
-	sessionKey  *cipKey // the key under which a session last reported a newer incarnation
-	inSession   int64   // that incarnation
+	incarnation int64      // of the peer
+	sessionKey  *keyRecord // the key under which a session last reported a newer incarnation
+	inSession   int64      // that incarnation
 }
 
 // handshakeCell identifies the latest transition.
@@ -96,7 +96,7 @@ type handshakeTiming struct {
 }
 
 func (s *handshakeState) setTimer(t handshakeTiming, wait time.Duration) {
-	jitter := jitterOf(wait, t.Jitter)
+	jitter := JitterOf(wait, t.Jitter)
 	s.wait, s.earliest, s.latest = wait, t.earliest.Add(wait-jitter), t.latest.Add(wait+jitter)
 }
 
@@ -130,14 +130,14 @@ func (s *handshakeState) onStart(t handshakeTiming) {
 }
 
 // learn notes the incarnation in a message. known is what the node has under the message's key, or nil.
-func (s *handshakeState) learn(said *cipText, known *cipKey) {
+func (s *handshakeState) learn(said *Message, known *keyRecord) {
 	var before int64
 	if known != nil {
 		if before = known.incarnation; known == s.sessionKey {
 			before = max(before, s.inSession)
 		}
 	}
-	if s.incarnation = max(before, said.incarnation); before != 0 && s.incarnation > before && !s.is("idle", "failed") {
+	if s.incarnation = max(before, said.Incarnation); before != 0 && s.incarnation > before && !s.is("idle", "failed") {
 		hellos := slices.DeleteFunc(slices.Clone(s.challenges), func(c handshakeStep) bool { return c.what != stepHello })
 		s.begin()
 		s.challenges = hellos
@@ -145,14 +145,14 @@ func (s *handshakeState) learn(said *cipText, known *cipKey) {
 }
 
 // onHello takes a HELLO. wins says whether the node has the smaller fingerprint.
-func (s *handshakeState) onHello(t handshakeTiming, said *cipText, known *cipKey, wins bool) {
+func (s *handshakeState) onHello(t handshakeTiming, said *Message, known *keyRecord, wins bool) {
 	s.learn(said, known)
 	if s.is("hello_sent") {
 		if s.cell.rule = "H10"; wins {
 			return
 		}
 	}
-	if s.hello = said.nonce; s.is("established") && s.completed {
+	if s.hello = said.Nonce; s.is("established") && s.completed {
 		s.owe(stepAck, s.hello)
 		return
 	}
@@ -163,12 +163,12 @@ func (s *handshakeState) onHello(t handshakeTiming, said *cipText, known *cipKey
 	s.try(t, stepAck, s.hello)
 }
 
-func (s *handshakeState) onAck(t handshakeTiming, said *cipText, known *cipKey) {
-	if !slices.Contains(s.challenges, handshakeStep{what: stepHello, refers: said.inReplyTo}) {
+func (s *handshakeState) onAck(t handshakeTiming, said *Message, known *keyRecord) {
+	if !slices.Contains(s.challenges, handshakeStep{what: stepHello, refers: said.InReplyTo}) {
 		return
 	}
 	s.learn(said, known)
-	if s.ack = said.nonce; s.is("established") && s.completed {
+	if s.ack = said.Nonce; s.is("established") && s.completed {
 		s.owe(stepProof, s.ack)
 		return
 	}
@@ -190,19 +190,19 @@ func (s *handshakeState) confirm() {
 	}
 }
 
-func (s *handshakeState) onProof(said *cipText, known *cipKey) {
-	if !s.is("ack_sent", "established") || !slices.Contains(s.challenges, handshakeStep{what: stepAck, refers: said.inReplyTo}) {
+func (s *handshakeState) onProof(said *Message, known *keyRecord) {
+	if !s.is("ack_sent", "established") || !slices.Contains(s.challenges, handshakeStep{what: stepAck, refers: said.InReplyTo}) {
 		return
 	}
 	if s.learn(said, known); s.is("ack_sent") {
 		s.establish()
 	}
 	s.confirm()
-	s.owe(stepReply, said.id)
+	s.owe(stepReply, said.ID)
 }
 
-func (s *handshakeState) onReply(t handshakeTiming, said *cipText) {
-	if !s.is("established") || !slices.Contains(s.proofs, said.inReplyTo) {
+func (s *handshakeState) onReply(t handshakeTiming, said *Message) {
+	if !s.is("established") || !slices.Contains(s.proofs, said.InReplyTo) {
 		return
 	}
 	if s.confirm(); s.initiator && !s.intentSent {
@@ -217,19 +217,19 @@ func (s *handshakeState) askIntent(t handshakeTiming) {
 	}
 }
 
-func (s *handshakeState) onIntent(said *cipText) {
+func (s *handshakeState) onIntent(said *Message) {
 	if s.is("established") {
-		s.owe(stepDecision, said.id)
+		s.owe(stepDecision, said.ID)
 	}
 }
 
-func (s *handshakeState) onDecision(t handshakeTiming, said *cipText) {
-	if !slices.Contains(s.intents, said.inReplyTo) {
+func (s *handshakeState) onDecision(t handshakeTiming, said *Message) {
+	if !slices.Contains(s.intents, said.InReplyTo) {
 		return
 	}
-	if s.intents, s.tries, s.wait = nil, 0, 0; said.choice == "deferred" {
+	if s.intents, s.tries, s.wait = nil, 0, 0; said.Choice == "deferred" {
 		s.owe(stepDefer, "")
-		s.wait, s.earliest, s.latest = said.retryAfter, t.earliest.Add(said.retryAfter), t.latest.Add(said.retryAfter)
+		s.wait, s.earliest, s.latest = said.RetryAfter, t.earliest.Add(said.RetryAfter), t.latest.Add(said.RetryAfter)
 	}
 }
 
@@ -271,7 +271,7 @@ func (s *handshakeState) onTimer(t handshakeTiming) {
 }
 
 // onSession takes the incarnation that a session saw under a key.
-func (s *handshakeState) onSession(t handshakeTiming, incarnation int64, key *cipKey) {
+func (s *handshakeState) onSession(t handshakeTiming, incarnation int64, key *keyRecord) {
 	if !s.is("ack_sent", "established") || incarnation <= s.incarnation {
 		return
 	}
@@ -284,14 +284,14 @@ func (s *handshakeState) onSession(t handshakeTiming, incarnation int64, key *ci
 }
 
 // pay takes the first owed step off the list. said is its message, or nil.
-func (s *handshakeState) pay(said *cipText) {
+func (s *handshakeState) pay(said *Message) {
 	switch what := s.owed[0].what; what {
 	case stepHello, stepAck:
-		s.challenges = latest(s.challenges, handshakeStep{what: what, refers: said.nonce}, cipMaxAnswerable)
+		s.challenges = latest(s.challenges, handshakeStep{what: what, refers: said.Nonce}, maxAnswerable)
 	case stepProof:
-		s.proofs = latest(s.proofs, said.id, cipMaxAnswerable)
+		s.proofs = latest(s.proofs, said.ID, maxAnswerable)
 	case stepIntent:
-		s.intents = latest(s.intents, said.id, cipMaxAnswerable)
+		s.intents = latest(s.intents, said.ID, maxAnswerable)
 	}
 	s.owed = s.owed[1:]
 }

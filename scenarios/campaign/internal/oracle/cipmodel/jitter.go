@@ -1,0 +1,32 @@
+package cipmodel
+
+import (
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// JitterOf returns the most by which jitter and rounding can change a wait.
+func JitterOf(wait time.Duration, share schema.Ratio) time.Duration {
+	return time.Duration(sim.ScaleHalfUp(uint64(wait), uint64(share), uint64(sim.One))) + 2
+}
+
+// jitterWatch detects jitter that isn't random.
+type jitterWatch struct {
+	offset  clock.Time
+	repeats int
+}
+
+// constant takes the offset of a timer from the middle of its interval, and reports whether four in
+// a row were equal. It ignores narrow intervals, so the chance of that is at most 10⁻¹⁵.
+func (w *jitterWatch) constant(offset, width clock.Time) bool {
+	if width < 1e5 {
+		return false
+	}
+	if w.repeats++; offset != w.offset {
+		w.offset, w.repeats = offset, 1
+	}
+	return w.repeats >= 4
+}
