@@ -17,7 +17,7 @@ type Stores struct {
 	metrics *Metrics
 
 	used     []StoreSize // by node
-	received []int       // by node: messages delivered to it; a loss of state counts as many as it can remember
+	received []int       // by node: messages that it has finished with; a loss of state counts as many as it can remember
 	messages map[EnvelopeID]*storedMessage
 	ids      []EnvelopeID // the keys of messages, oldest first
 	sweepAt  int          // number of messages at which finished ones are forgotten
@@ -138,6 +138,7 @@ func (s *Stores) put(e *Event, m *storedMessage) {
 		s.countTransfer(e, m)
 	}
 	if s.remove(e.Node, m); e.LeavesStore() {
+		s.received[e.Node]++ // the node remembers it as if it was delivered
 		return
 	}
 	if m.holders == nil {

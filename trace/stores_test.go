@@ -80,6 +80,7 @@ func TestStoreInvariant(t *testing.T) {
 		"delivered twice":             {StoreConfig{}, roomy, all(a.created(1), delivery, delivery), "charlie receives envelope"},
 		"again after 7 others":        {StoreConfig{}, roomy, all(a.created(1), delivery, others[:7], delivery), "charlie receives envelope"},
 		"again after seen_max others": {StoreConfig{}, roomy, all(a.created(1), delivery, others, delivery), ""},
+		"again after a last copy":     {StoreConfig{}, roomy, all(a.created(1), delivery, others[:7], events{b.stored(charlie, 0)}, delivery), ""},
 		"again after a restart":       {StoreConfig{}, roomy, all(a.created(1), delivery, events{restart(charlie, LoseNothing)}, delivery), "charlie receives envelope"},
 		"again after a state loss":    {StoreConfig{}, roomy, all(a.created(1), delivery, events{restart(charlie, LoseState)}, delivery), ""},
 
