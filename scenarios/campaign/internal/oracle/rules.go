@@ -18,7 +18,7 @@ func ruleOracles() (all []Oracle) {
 		}
 		all = append(all, Oracle{r.Name, r.Doc, check, BuiltInNodes, Cost{}})
 	}
-	return all
+	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
 }
 
 // report describes a finding about the case's run, and records its event as evidence. The first line

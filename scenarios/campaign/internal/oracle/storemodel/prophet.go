@@ -1,0 +1,121 @@
+package storemodel
+
+import (
+	"maps"
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// predictabilities holds prophet's values. Nodes compare them to the billionth, so the model rounds
+// where a node does. The conversions to float64 prevent fused operations.
+type predictabilities struct {
+	values  map[sim.NodeID]float64 // by destination
+	agedAt  clock.Time
+	lastMet map[sim.NodeID]clock.Time
+}
+
+// declined is an offered message whose holder was at least as likely to deliver it.
+type declined struct {
+	*message
+	ppb int64
+	at  clock.Time
+}
+
+const billion = 1e9
+
+func fraction[T schema.Probability | int64](ppb T) float64 { return float64(ppb) / billion }
+
+// aged returns a value after its decay since a time, in billionths.
+func (n *node) aged(value float64, since clock.Time) int64 {
+	return int64(float64(float64(value*n.decay(since)) * billion))
+}
+
+func (n *node) decay(since clock.Time) float64 {
+	elapsed := n.local().Sub(since)
+	if elapsed <= 0 {
+		return 1
+	}
+	logGamma := sim.Log(uint64(max(n.Prophet.Gamma, 1))) - sim.Log(billion)
+	return sim.Exp(float64(logGamma*float64(elapsed)) / float64(n.Prophet.Unit))
+}
+
+// predictability returns the node's value for a destination in billionths, and 0 under other strategies.
+func (n *node) predictability(destination sim.NodeID) int64 {
+	if value := n.values[destination]; value != 0 {
+		return n.aged(value, n.agedAt)
+	}
+	return 0
+}
+
+func (n *node) age() {
+	if n.values == nil {
+		n.values, n.lastMet = map[sim.NodeID]float64{}, map[sim.NodeID]clock.Time{}
+	}
+	decay := n.decay(n.agedAt)
+	for destination := range n.values {
+		n.values[destination] *= decay
+	}
+	n.agedAt = n.local()
+}
+
+// sendTable predicts the tables that begin a contact. A repeat has the same values.
+func (x *exchange) sendTable(t *contact) {
+	x.age()
+	var rest []entry
+	for _, destination := range slices.Sorted(maps.Keys(x.values)) {
+		rest = append(rest, entry{destination: destination, ppb: x.predictability(destination)})
+	}
+	for first := true; first || len(rest) > 0; first = false {
+		part := rest[:x.fitting(t, len(rest), func(i int) int { return len(x.Name(rest[i].destination)) })]
+		x.advertise(t, table, first, "B12", func() []entry { return part })
+		rest = rest[len(part):]
+	}
+}
+
+func (x *exchange) takeTable(t *contact, c *control) {
+	if x.age(); !t.met {
+		t.met = true
+		x.meet(t.peer)
+	}
+	for _, e := range c.entries {
+		if e.destination != x.id {
+			x.values[e.destination] = max(x.values[e.destination], float64(x.values[t.peer]*fraction(e.ppb))*fraction(x.Prophet.Beta))
+		}
+	}
+	if x.ask(t, c.seqno); c.first {
+		x.offerAll(t, false, "B6")
+	}
+	for _, other := range x.open {
+		other.declined = slices.DeleteFunc(other.declined, func(d declined) bool {
+			better := x.predictability(d.destination) > x.aged(fraction(d.ppb), d.at)+1 // the offer's value was rounded down
+			if better {
+				other.queues[1] = append(other.queues[1], d.message)
+			}
+			return better
+		})
+		x.ask(other, 0)
+	}
+}
+
+// meet counts an encounter.
+func (n *node) meet(peer sim.NodeID) {
+	p, value, weight := &n.Prophet, n.values[peer], fraction(n.Prophet.Encounter)
+	if last, met := n.lastMet[peer]; met && n.local().Sub(last) < p.Typical {
+		weight = float64(weight*float64(max(0, n.local().Sub(last)))) / float64(p.Typical)
+	}
+	if value == 0 || value < fraction(p.Threshold) {
+		value = fraction(p.First)
+	} else {
+		value += float64(max(0, 1-fraction(p.Delta)-value) * weight)
+	}
+	n.values[peer], n.lastMet[peer] = value, n.local()
+}
+
+// declines reports whether the node must leave an offered message with a neighbour.
+func (n *node) declines(peer sim.NodeID, id string) bool {
+	t := n.contacts.Find(n.id, peer)
+	return t != nil && slices.ContainsFunc(t.declined, func(d declined) bool { return d.id == id })
+}
