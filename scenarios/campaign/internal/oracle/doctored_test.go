@@ -117,7 +117,7 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 	if s.Radio != nil && s.Radio.DutyCycle != nil {
 		radios.PerHour = time.Hour / 1e9 * time.Duration(*s.Radio.DutyCycle)
 	}
-	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios, Header: func(_, _ sim.NodeID) int64 { return 0 }})
+	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios, Stores: storeLimits(r), Header: func(_, _ sim.NodeID) int64 { return 0 }})
 	o := &trace.Observers{
 		Ledger: ledger, Metrics: metrics, Effects: trace.NewEffects(), Conservation: trace.NewConservation(ledger, names),
 		HopLimit: trace.NewHopLimitCheck(int(s.Routing.MaxHops), names), NoRevisit: trace.NewNoRevisit(ledger, names),
@@ -128,7 +128,7 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 		trace.NewLoopFree(names), trace.NewTrustTransitions(names, anchors), trace.NewTrustHandshake(names, anchors),
 		trace.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners)), trace.NewBlockedCheck(metrics.Peers(), names),
 		trace.NewClaimCheck(metrics.Peers(), names, int(s.Trust.Quorum)), trace.NewSessionOnce(names), trace.NewChannelOrder(names),
-		trace.NewRadios(metrics, names),
+		trace.NewRadios(metrics, names), trace.NewStores(metrics, names),
 	} {
 		checkers, sinks = append(checkers, c), append(sinks, c)
 	}

@@ -20,7 +20,7 @@ type step struct {
 	control *control     // nil otherwise
 	to      sim.NodeID   // for sends; NoNode if the trace doesn't show it
 	reason  trace.Reason // for drops
-	copies  int32        // for stores
+	copies  int32        // those in the store afterwards; for sends, those that go along
 	used    int64
 
 	// The basis of a prediction.
@@ -29,8 +29,8 @@ type step struct {
 	state          *machine.State
 }
 
-// The verbs of steps.
-const sends, stores, drops = "send", "store", "drop"
+// The verbs of steps. A node forwards copies of a message just before it sends that message.
+const sends, stores, forwards, drops = "send", "store", "forward", "drop"
 
 // The types of control messages.
 const offer, want, gone, table = "STORE_OFFER", "STORE_WANT", "STORE_GONE", "STORE_TABLE"
@@ -204,16 +204,18 @@ func (n *node) blame(got, due *step) (rule, why string) {
 		return "B12", ""
 	case due.rule != "":
 		return due.rule, ""
+	case got.reason == trace.BufferFull:
+		return "B1", "no message needs the room"
 	case got.verb == drops:
-		return map[trace.Reason]string{trace.BufferFull: "B1", trace.NodeIsDown: "B5"}[got.reason], ""
+		return "B5", "no crash has lost its state"
 	case n.strategy == "contact_graph":
 		return "B13", n.route(n.held[got.message])
-	case got.verb == stores:
+	case got.verb == forwards:
 		return n.ruleOfCopies(), ""
 	case c != nil && n.repeats(got.to, c):
 		return "B9", "no repeat is due"
 	case c != nil:
-		return map[string]string{offer: "B6", want: "B7", gone: "B8", table: "B12"}[c.typ], ""
+		return map[string]string{offer: "B6", want: "B7", gone: "B8", table: "B12"}[c.typ], "no such message is due"
 	}
 	return "B8", "no want asks for it"
 }
@@ -240,6 +242,8 @@ func (n *node) object(s *step, from int) string {
 		return fmt.Sprintf("%s from its store as %v", s.message, s.reason)
 	case s.verb == stores:
 		return fmt.Sprintf("%s with copies = %d and used = %d", s.message, s.copies, s.used)
+	case s.verb == forwards:
+		return fmt.Sprintf("%s (which leaves copies = %d and used = %d)", s.message, s.copies, s.used)
 	case c == nil:
 		return fmt.Sprintf("%s %s", to, s.message)
 	}
@@ -254,7 +258,7 @@ func (n *node) object(s *step, from int) string {
 	add(c.seqno != 0, "seqno %d", c.seqno)
 	add(c.id != "", "message %.8s", c.id)
 	from = max(0, min(from, len(c.entries)-shownEntries))
-	add(from > 0, "%d entries", from)
+	add(from > 0, "…")
 	for _, e := range c.entries[from:min(from+shownEntries, len(c.entries))] {
 		text := "for " + n.address(e.destination)
 		if c.typ == offer {

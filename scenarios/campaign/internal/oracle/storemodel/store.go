@@ -190,8 +190,9 @@ func (n *node) condition(m *message) string {
 
 // put handles a store_put, which either adds a message or reduces its copies.
 func (n *node) put(e *trace.Event) {
-	m := n.messageOf(e)
+	m, verb := n.messageOf(e), stores
 	if e.Copies == 0 || n.cause(e).ID != e.ID {
+		verb = forwards
 		if it := n.held[m]; it != nil && n.opaque() {
 			n.carried[e.Seq+1], it.copies = it.copies-e.Copies, e.Copies
 			return
@@ -199,7 +200,7 @@ func (n *node) put(e *trace.Event) {
 	} else if len(n.expected) == 0 || n.expected[0].verb == sends {
 		n.admit(e)
 	}
-	n.observe(e, step{verb: stores, message: m, copies: e.Copies, used: e.Used})
+	n.observe(e, step{verb: verb, message: m, copies: e.Copies, used: e.Used})
 }
 
 // admit predicts the steps by which the message of a store_put enters the store.
@@ -239,7 +240,7 @@ func (n *node) admit(put *trace.Event) {
 	i := sort.Search(len(n.byExpiry), func(i int) bool { return n.byExpiry[i].expires > it.expires })
 	n.held[m], n.byEntry, n.byExpiry, n.used = it, append(n.byEntry, it), slices.Insert(n.byExpiry, i, it), n.used+n.weight(m)
 	n.expect(step{verb: stores, message: m, copies: it.copies, used: n.used, rule: "B1", settings: "store.size store.copies"})
-	if n.router != nil { // otherwise the node starts after a pause, and the guess is wrong
+	if n.router != nil { // otherwise the node has yet to start after a pause, and the guess is wrong
 		n.router.stored(it)
 	}
 	n.awaitExpiry()
@@ -273,7 +274,7 @@ func (n *node) transfer(it *item, copies int32, s step) {
 			n.remove(it)
 			n.finished.add(it.message)
 		}
-		n.expect(step{verb: stores, message: it.message, copies: it.copies, used: n.used, rule: n.ruleOfCopies(), settings: "routing.strategy"})
+		n.expect(step{verb: forwards, message: it.message, copies: it.copies, used: n.used, rule: n.ruleOfCopies(), settings: "routing.strategy"})
 	}
 	s.verb, s.message, s.copies = sends, it.message, copies
 	n.expect(s)
