@@ -2,6 +2,7 @@ package machine
 
 import (
 	"container/heap"
+	"slices"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/record"
@@ -18,6 +19,7 @@ type Machine struct {
 	deadlines agenda
 	set       int                // number of deadlines so far
 	crashes   map[sim.NodeID]int // so far
+	abandoned []sim.NodeID
 }
 
 // New returns a machine without tables.
@@ -30,7 +32,7 @@ func New(r *record.Run) *Machine { return &Machine{run: r, crashes: map[sim.Node
 func (m *Machine) Replay(about record.Topics, judged func(sim.NodeID) bool, step func(*trace.Event) *record.Finding) *record.Finding {
 	restarts := record.Kinds(trace.NodeDown, trace.NodeUp)
 	for i, b := range m.run.Index.About(about | restarts) {
-		if judged != nil && (b.Node < 0 || !judged(b.Node)) {
+		if judged != nil && (b.Node < 0 || !judged(b.Node)) || slices.Contains(m.abandoned, b.Node) {
 			continue
 		}
 		if f := m.advance(b.T); f != nil {
@@ -54,6 +56,13 @@ func (m *Machine) Replay(about record.Topics, judged func(sim.NodeID) bool, step
 		}
 	}
 	return m.advance(clock.Time(m.run.Scenario.Duration))
+}
+
+// Abandon cancels a node's timers and skips its further events. It is for a node whose state the trace
+// no longer determines.
+func (m *Machine) Abandon(node sim.NodeID) {
+	m.crashes[node]++
+	m.abandoned = append(m.abandoned, node)
 }
 
 // Now returns the time of the current event, or of the deadline whose Then is running.

@@ -54,13 +54,16 @@ func topicsOf(e *trace.Event, p *Payload) Topics {
 	return t
 }
 
+// Concerns reports whether an event sends or delivers a message of one of the topics, other than CIP.
+func Concerns(e *trace.Event, t Topics) bool { return topicsOf(e, noPayload)&t != 0 }
+
 func topicOfType(typ string) Topics {
 	switch {
 	case strings.HasPrefix(typ, "RTT_"):
 		return RTTMessages
 	case IsRouting(typ):
 		return RoutingMessages
-	case strings.HasPrefix(typ, "LIP_"):
+	case strings.HasPrefix(typ, "LIP_"), typ == "CLAIM_PENDING":
 		return LIPMessages
 	case strings.HasPrefix(typ, "HCP_"):
 		return HCPMessages

@@ -1,244 +1,298 @@
 package rules
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
-	"strings"
 
 	"meshsim/clock"
-	"meshsim/mesh"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// claims applies the claim rules to all undecided claims after every instant, and checks how nodes
-// answer queries about claims. See docs/protocols.md, "Claims".
+// claims predicts every decision about a claim, and every LIP message except polls, which rounds
+// checks. See docs/protocols.md, "Claims".
 func claims(r *replay) *finding {
-	if len(r.Scenario.Knowledge.Facts) == 0 {
+	if len(r.Scenario.Knowledge.Facts) == 0 || !r.Index.Has(record.LIPMessages) && len(r.Scenario.Actions) == 0 {
 		return nil
 	}
-	m := &claimsModel{judgementModel: newJudgementModel(r), waiting: map[sim.NodeID][]*claim{}, accepted: map[sim.NodeID]map[string]bool{}, overloaded: map[sim.NodeID]bool{}, down: map[sim.NodeID]bool{}}
-	o := r.followHonest(trustTopics|record.Kinds(trace.NodeDown, trace.ClaimReceived, trace.ClaimResolved)|record.LIPMessages, func(e *trace.Event) *finding {
-		if o := m.settle(e.T); o != nil {
-			return o
+	m := &claimsModel{claimState: newClaimState(r), duties: newDuties(r, false), knowledge: r.knowledgeAtStart(), renewed: map[sim.NodeID]bool{}, made: map[pair]int{}}
+	m.own = machine.NewTable[string, ownClaim](r.Machine, "own claim", machine.UntilStateLost, nil)
+	for i := range r.Index.About(record.Kinds(trace.NodeUp)) {
+		if e := &r.Events[i]; e.Lose == trace.LoseIdentity {
+			m.renewed[e.Node] = true
 		}
-		return m.take(e)
+	}
+	return r.followResponsive(claimTopics|record.Kinds(trace.NodeDown, trace.Evicted), func(e *trace.Event) *finding {
+		if f := cmp.Or(m.check(e), m.checkOwn(e)); f != nil {
+			return f
+		}
+		m.reviewAfter(e, m.track(e))
+		return nil
 	})
-	if o != nil {
-		return o
-	}
-	for _, last := range slices.Backward(r.Index.Briefs) {
-		if last.Node >= 0 && r.Honest(last.Node) {
-			return m.settle(last.T)
-		}
-	}
-	return nil
-}
-
-// claim is a claim that a node has not yet decided.
-type claim struct {
-	received *trace.Event
-	proven   bool // the cited source confirms it
-	state    string
-	votes    map[sim.NodeID]bool // by peer: whether it agrees
 }
 
 type claimsModel struct {
-	*judgementModel
-	now        clock.Time
-	touched    []sim.NodeID   // nodes at which something may have changed in this instant
-	maturing   []*trace.Event // changes to trusted whose peers are still too young to vote, oldest first
-	waiting    map[sim.NodeID][]*claim
-	accepted   map[sim.NodeID]map[string]bool // values accepted from claims, by node and fact
-	overloaded map[sim.NodeID]bool
-	down       map[sim.NodeID]bool
+	*claimState
+	*duties
+	knowledge *knowledge
+	own       *machine.Table[string, ownClaim]
+	made      map[pair]int        // claims by sender and receiver; the numbers survive every crash
+	renewed   map[sim.NodeID]bool // nodes that replace their key during the run
 }
 
-// settle checks the claims of all instants before now, including those in which a voter came of age.
-func (m *claimsModel) settle(now clock.Time) *finding {
-	for ; len(m.maturing) > 0; m.maturing = m.maturing[1:] {
-		ofAge := m.maturing[0].T.Add(m.Scenario.Trust.MinAge)
-		if ofAge > now {
-			break
-		}
-		if o := m.advance(ofAge); o != nil {
-			return o
-		}
-		m.touched = append(m.touched, m.maturing[0].Node)
+const (
+	claimRuleSettings  = "trust.quorum trust.min_age"
+	claimQueueSettings = "trust.claims_max trust.claims_overflow"
+)
+
+func (m *claimsModel) check(e *trace.Event) *finding {
+	from, heard := record.Heard(e)
+	to, says := record.Says(e)
+	switch said := m.lip(e); {
+	case e.Kind == trace.ClaimReceived:
+		got := bodyText{ID: e.Claim, Fact: e.Statement, Holds: e.Holds, citedSource: citedSource{Source: e.Source, Tier: e.Tier}}
+		return m.perform("C6", e, reaction{"claim_received", e.Peer, got})
+	case e.Kind == trace.ClaimResolved:
+		return m.decides(e)
+	case e.Kind == trace.TrustUpdated && e.By == "citation":
+		return m.accuses(e)
+	case said == nil:
+	case heard && e.Type == "LIP_FETCH":
+		m.oweVote(e, from, said)
+	case heard && e.Type == "LIP_EVIDENCE" && said.InReplyTo == "":
+		m.receives(e, from, said)
+	case says && said.InReplyTo == "LIP_FETCH":
+		return m.perform("C8", e, reaction{e.Type, to, *said})
+	case says && (said.InReplyTo != "" || e.Type == "CLAIM_PENDING"):
+		return m.perform("C9", e, reaction{e.Type, to, *said})
 	}
-	return m.advance(now)
+	return nil
 }
 
-// advance checks the claims of the previous instant, once time has advanced.
-func (m *claimsModel) advance(now clock.Time) *finding {
-	if now == m.now {
-		return nil
+// receives predicts how a node treats a claim that arrives.
+func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) {
+	c, t := m.claims.At(e.Node, said.ID), &m.Scenario.Trust
+	if c.received != nil {
+		m.oweAnswer(e, c, c.state)
+		return
 	}
-	for _, node := range m.touched {
-		if m.down[node] || !m.Steady(node) {
-			continue
+	c.cited = m.citation(said.Source, said.Fact, said.Holds)
+	if len(m.node(e.Node).waiting) >= int(t.ClaimsMax) && t.ClaimsOverflow == "block" && m.verdictOn(c, from, 0, 0).state == "" {
+		return
+	}
+	want := bodyText{ID: said.ID, Fact: said.Fact, Holds: said.Holds, citedSource: citedSource{Source: said.Source, Tier: cmp.Or(c.cited.Tier, "unknown")}}
+	m.owe(&c.State, "C1", claimQueueSettings, e, reaction{"claim_received", from, want})
+	for effect := range m.CausedBy(e) {
+		if effect.Kind == trace.ClaimResolved && effect.Claim == said.ID {
+			return // the decision is the answer
 		}
-		if list := m.waiting[node]; len(list) > int(m.Scenario.Trust.ClaimsMax) {
-			return object(list[len(list)-1].received, "%d claims are pending at %s; the limit is %d", len(list), m.Name(node), m.Scenario.Trust.ClaimsMax)
+	}
+	m.owe(&c.State, "C9", "", e, reaction{"CLAIM_PENDING", from, bodyText{ID: said.ID}})
+}
+
+// oweAnswer predicts what a node tells the sender of a claim in a state.
+func (m *claimsModel) oweAnswer(e *trace.Event, c *claim, state string) {
+	first := c.received
+	typ, want := "LIP_REJECT", bodyText{ID: first.Claim, Fact: first.Statement, Holds: first.Holds, InReplyTo: "LIP_EVIDENCE", Decision: "reject", Reason: state}
+	switch {
+	case m.voter(e.Node, first.Peer).level == trust.Blocked, state == "dropped" && m.Scenario.Trust.ClaimsOverflow != "error":
+		return
+	case state == "accepted":
+		typ, want.Decision, want.Reason = "LIP_ACCEPT", "accept", ""
+	case state == "pending", state == "disputed":
+		typ, want = "CLAIM_PENDING", bodyText{ID: first.Claim}
+	}
+	m.owe(&c.State, "C9", "", e, reaction{typ, first.Peer, want})
+}
+
+// believes returns what a node knows about a fact at first hand, or else from an accepted claim.
+func (m *claimsModel) believes(node sim.NodeID, fact string) (knows, holds bool, cited citedSource) {
+	if own := m.knowledge.beliefs[fact]; own != nil && own[node].knows {
+		return true, own[node].holds, cited
+	}
+	if c := m.node(node).accepted[fact]; c != nil {
+		return true, c.received.Holds, c.cited
+	}
+	return false, false, cited
+}
+
+func (m *claimsModel) oweVote(e *trace.Event, to sim.NodeID, query *bodyText) {
+	typ, want := "LIP_EVIDENCE", bodyText{ID: query.ID, Fact: query.Query, Holds: query.Holds, InReplyTo: "LIP_FETCH"}
+	switch knows, holds, cited := m.believes(e.Node, query.Query); {
+	case !knows:
+		typ, want.Decision, want.Reason = "LIP_REJECT", "reject", "unknown"
+	case holds != query.Holds:
+		typ, want.Holds = "LIP_CONFLICT", holds
+	default:
+		want.citedSource = cited
+	}
+	m.owe(&m.nodes.At(e.Node, struct{}{}).State, "C8", "knowledge.facts", e, reaction{typ, to, want})
+}
+
+// claimVerdict is the outcome of the claim rules. It is zero if the claim keeps its state.
+type claimVerdict struct {
+	rule  int64
+	state string
+}
+
+func (v claimVerdict) String() string {
+	if v.state == "" {
+		return "no rule changes its state"
+	}
+	return fmt.Sprintf("rule %d makes it %s", v.rule, v.state)
+}
+
+// verdictOn applies the first matching rule, given the votes for and against a claim.
+func (m *claimsModel) verdictOn(c *claim, sender sim.NodeID, same, other int) claimVerdict {
+	level, k := m.voter(c.Node(), sender).level, int(m.Scenario.Trust.Quorum)
+	switch disputed := c.state == "disputed"; {
+	case c.cited.Tier == "blocked" || level == trust.Blocked:
+		return claimVerdict{1, "rejected"}
+	case m.node(c.Node()).overloaded:
+	case disputed && same >= k && other < k:
+		return claimVerdict{7, "accepted"}
+	case disputed && other >= k && same < k:
+		return claimVerdict{7, "rejected"}
+	case other > 0 && !disputed:
+		return claimVerdict{3, "disputed"}
+	case other > 0, level != trust.Trusted:
+	case c.cited.credible() && c.cited.Evidence:
+		return claimVerdict{5, "accepted"}
+	case same >= k:
+		return claimVerdict{6, "accepted"}
+	}
+	return claimVerdict{}
+}
+
+func (s citedSource) credible() bool { return s.Tier == "medium" || s.Tier == "high" }
+
+// voices returns the peers whose votes for one side count, and those that may or may not be old enough:
+// they come of age in this instant, unless it is over, or the node's clock is unsteady.
+func (m *claimsModel) voices(c *claim, agree, over bool) (sure, maybe []sim.NodeID) {
+	for peer, vote := range c.votes {
+		switch v := m.voter(c.Node(), peer); {
+		case !vote.knows || vote.agrees != agree || v.level != trust.Trusted || !v.authenticated:
+		case v.ofAge != 0 && (!m.Steady(c.Node()) || v.ofAge == m.Now() && !over):
+			maybe = append(maybe, peer)
+		case v.ofAge <= m.Now():
+			sure = append(sure, peer)
 		}
-		for _, c := range m.waiting[node] {
-			if rule, state := m.ruleOf(node, c); state != "" && state != c.state {
-				return object(c.received, "the claim %q is %s at %s after %v; rule %d requires %s", c.received.Claim, c.state, m.Name(node), m.now, rule, state)
+	}
+	slices.Sort(sure)
+	return sure, maybe
+}
+
+// allows reports whether the rules can have an outcome, and otherwise says what they require.
+func (m *claimsModel) allows(c *claim, got claimVerdict, over bool) (bool, string) {
+	same, maybeSame := m.voices(c, true, over)
+	other, maybeOther := m.voices(c, false, over)
+	for i := range len(maybeSame) + 1 {
+		for j := range len(maybeOther) + 1 {
+			if m.verdictOn(c, c.received.Peer, len(same)+i, len(other)+j) == got {
+				return true, ""
 			}
 		}
 	}
-	m.now, m.touched = now, m.touched[:0]
-	return nil
+	return false, fmt.Sprintf("%v (votes that count: %d for, %d against; the sender is %v)",
+		m.verdictOn(c, c.received.Peer, len(same), len(other)), len(same), len(other), m.voter(c.Node(), c.received.Peer).level)
 }
 
-// ruleOf returns the first rule that matches, and the resulting state. The state is "" if the claim
-// must wait.
-func (m *claimsModel) ruleOf(node sim.NodeID, c *claim) (int, string) {
-	e := c.received
-	sender := m.levels[[2]sim.NodeID{node, e.Peer}]
-	same, other, k := m.voices(node, c, true), m.voices(node, c, false), int(m.Scenario.Trust.Quorum)
-	switch disputed := c.state == "disputed"; {
-	case e.Tier == "blocked" || sender == trust.Blocked:
-		return 1, "rejected"
-	case m.overloaded[node]:
-		return 2, ""
-	case disputed && same >= k && other < k:
-		return 7, "accepted"
-	case disputed && other >= k && same < k:
-		return 7, "rejected"
-	case other > 0:
-		return 3, "disputed"
-	case sender != trust.Trusted:
-		return 4, ""
-	case (e.Tier == "medium" || e.Tier == "high") && c.proven:
-		return 5, "accepted"
-	case same >= k:
-		return 6, "accepted"
+// decides checks a change of a claim's state, and predicts the answer to its sender.
+func (m *claimsModel) decides(e *trace.Event) *finding {
+	c, t, who := m.waiting(e.Node, e.Claim), &m.Scenario.Trust, m.Name(e.Node)
+	if c == nil {
+		return m.claims.At(e.Node, e.Claim).Violation("C2", e, "%s makes the claim %s %s, although it isn't waiting", who, e.Claim, e.State)
 	}
-	return 0, ""
-}
-
-// voices counts the votes for or against a claim from trusted, authenticated peers.
-func (m *claimsModel) voices(node sim.NodeID, c *claim, agree bool) (n int) {
-	for peer, agrees := range c.votes {
-		pair := [2]sim.NodeID{node, peer}
-		if agrees == agree && m.mayVote(pair, m.now) && m.proven[pair] { // an override unpins the key
-			n++
-		}
+	if e.State != "disputed" {
+		m.oweAnswer(e, c, e.State)
 	}
-	return n
-}
-
-func (m *claimsModel) take(e *trace.Event) *finding {
-	if o := m.judgementModel.take(e); o != nil {
-		return nil // the judgements rule reports it
+	if e.State == "dropped" {
+		queue := m.node(e.Node).waiting
+		victim := queue[len(queue)-1]
+		if t.ClaimsOverflow == "drop_oldest" {
+			victim = queue[0]
+		}
+		if len(queue) <= int(t.ClaimsMax) {
+			return c.Violation("C7", e, "%s drops the claim %s, although only %d are waiting", who, e.Claim, len(queue)).Given(claimQueueSettings)
+		} else if c != victim {
+			return c.Violation("C7", e, "%s drops the claim %s, but its policy selects %s", who, e.Claim, victim.received.Claim).Given(claimQueueSettings)
+		}
+		return nil
 	}
-	if !slices.Contains(m.touched, e.Node) {
-		m.touched = append(m.touched, e.Node)
+	if ok, why := m.allows(c, claimVerdict{e.Rule, e.State}, false); !ok {
+		return c.Violation("C3", e, "%s makes the claim %s %s by rule %d, but %s", who, e.Claim, e.State, e.Rule, why).Given(claimRuleSettings).Since(c.received)
 	}
-	switch e.Kind {
-	case trace.NodeDown:
-		m.down[e.Node] = true
-	case trace.NodeUp:
-		if m.down[e.Node] = false; e.Lose >= trace.LoseState {
-			delete(m.waiting, e.Node)
-			delete(m.accepted, e.Node)
-			delete(m.overloaded, e.Node)
-		}
-	case trace.Action:
-		if set, ok := m.Obeyed(e).(schema.SetPresence); ok {
-			m.overloaded[e.Node] = mesh.Presence(set.Presence) == mesh.Overloaded
-		}
-	case trace.TrustUpdated:
-		if trust.Level(e.To) == trust.Trusted && m.Scenario.Trust.MinAge > 0 {
-			m.maturing = append(m.maturing, e)
-		}
-	case trace.ClaimReceived:
-		m.waiting[e.Node] = append(m.waiting[e.Node], &claim{received: e, proven: m.sourceSays(e), state: "pending", votes: map[sim.NodeID]bool{}})
-	case trace.ClaimResolved:
-		if n := len(m.waiting[e.Node]); e.State == "dropped" && n > 0 && n <= int(m.Scenario.Trust.ClaimsMax) && !m.down[e.Node] {
-			return object(e, "%s drops a claim while %d are pending; the limit is %d", m.Name(e.Node), n, m.Scenario.Trust.ClaimsMax)
-		}
-		m.resolved(e)
-	default:
-		if from, ok := record.Heard(e); ok && from >= 0 {
-			return m.hears(e, from)
-		}
+	var sure, maybe []sim.NodeID
+	if e.Rule != 1 && e.Rule != 5 {
+		sure, maybe = m.voices(c, e.State == "accepted", false)
+	}
+	if got := slices.DeleteFunc(slices.Clone(e.Voices), func(p sim.NodeID) bool { return slices.Contains(maybe, p) }); !slices.Equal(got, sure) {
+		return c.Violation("C3", e, "%s bases its decision about the claim %s on other voters than the %d whose votes count", who, e.Claim, len(sure)).Given(claimRuleSettings)
 	}
 	return nil
 }
 
-// sourceSays reports whether the source that a claim cites confirms the claim.
-func (m *claimsModel) sourceSays(e *trace.Event) bool {
-	return e.Holds && slices.ContainsFunc(m.Scenario.Knowledge.Sources, func(s schema.Source) bool { return s.URI == e.Source && slices.Contains(s.Says, e.Statement) })
+// miscited reports whether a claim's citation is evidence that the node has yet to use.
+func (c *claim) miscited() bool { return !c.accused && c.cited.credible() && !c.cited.Evidence }
+
+func (m *claimsModel) accuses(e *trace.Event) *finding {
+	for _, c := range m.node(e.Node).waiting {
+		if c.received.Peer == e.Peer && c.miscited() && m.voter(e.Node, e.Peer).authenticated {
+			c.accused = true
+			return nil
+		}
+	}
+	return record.Violation("C1", e, "%s holds a citation against %s, although no waiting claim has a new false citation by an authenticated sender", m.Name(e.Node), m.Name(e.Peer)).Given("knowledge.sources")
 }
 
-func (m *claimsModel) resolved(e *trace.Event) {
-	list := m.waiting[e.Node]
-	i := slices.IndexFunc(list, func(c *claim) bool { return c.received.Claim == e.Claim && c.received.Peer == e.Peer })
-	if i < 0 {
-		return // the claims invariant reports it
-	}
-	c := list[i]
-	if c.state = e.State; c.state == "disputed" {
+// reviewAfter schedules a review of the claim that an event is about, or of all claims if it changes
+// the node's trust or presence.
+func (m *claimsModel) reviewAfter(e *trace.Event, about *claim) {
+	affected := m.node(e.Node).waiting
+	switch {
+	case about != nil && about.state != "pending" && about.state != "disputed":
+		return
+	case about != nil:
+		affected = []*claim{about}
+	case record.Kinds(e.Kind)&claimTopics == 0:
 		return
 	}
-	m.waiting[e.Node] = slices.Delete(list, i, i+1)
-	if e.State != "accepted" {
-		return
-	}
-	if m.accepted[e.Node] == nil {
-		m.accepted[e.Node] = map[string]bool{}
-	}
-	if _, known := m.accepted[e.Node][c.received.Statement]; !known {
-		m.accepted[e.Node][c.received.Statement] = c.received.Holds
+	for _, c := range affected {
+		m.reviewAt(c, e, e.T)
 	}
 }
 
-// hears records a vote on a claim, or checks the response to a query.
-func (m *claimsModel) hears(e *trace.Event, from sim.NodeID) *finding {
-	if !strings.HasPrefix(e.Type, "LIP_") {
-		return nil
-	}
-	p := textOf[bodyText](m.replay, e)
-	if p == nil {
-		return nil
-	}
-	if e.Type == "LIP_FETCH" && m.beliefs[p.Query] != nil {
-		return m.answersQuestion(e, from, p.Query, p.Holds)
-	}
-	if p.InReplyTo != "LIP_FETCH" {
-		return nil
-	}
-	for _, c := range m.waiting[e.Node] {
-		if c.received.Claim != p.ID || c.received.Statement != p.Fact {
-			continue
+// reviewAt checks at the end of an instant that nothing is left to do about a claim, and again when
+// the next voter comes of age.
+func (m *claimsModel) reviewAt(c *claim, e *trace.Event, at clock.Time) {
+	c.Expect(&c.review, machine.Deadline{Latest: at, Then: func() *finding {
+		who, id, sender := m.Name(e.Node), c.received.Claim, c.received.Peer
+		if ok, why := m.allows(c, claimVerdict{}, true); !ok {
+			rule := "C3"
+			if at > e.T {
+				rule = "T22"
+			}
+			return c.Violation(rule, e, "%s leaves the claim %s %s at %v, but %s", who, id, c.state, at, why).Given(claimRuleSettings).Since(c.received)
 		}
-		if delete(c.votes, from); e.Type != "LIP_REJECT" {
-			c.votes[from] = p.Holds == c.received.Holds
+		if c.miscited() && m.voter(e.Node, sender).authenticated && !m.renewed[sender] {
+			return c.Violation("C1", e, "%s holds no conflict against %s, whose claim %s cites %s for something that it doesn't say", who, m.Name(sender), id, c.cited.Source).Given("knowledge.sources").Since(c.received)
 		}
-	}
-	return nil
-}
-
-// answersQuestion checks a node's response to a query about a fact. First-hand knowledge takes
-// precedence over accepted claims.
-func (m *claimsModel) answersQuestion(e *trace.Event, to sim.NodeID, fact string, holds bool) *finding {
-	own := m.beliefs[fact][e.Node]
-	if !own.knows {
-		own.holds, own.knows = m.accepted[e.Node][fact], false
-		_, own.knows = m.accepted[e.Node][fact]
-	}
-	want := "LIP_REJECT"
-	if own.knows {
-		if want = "LIP_EVIDENCE"; own.holds != holds {
-			want = "LIP_CONFLICT"
+		if queue := m.node(e.Node).waiting; len(queue) > int(m.Scenario.Trust.ClaimsMax) {
+			return c.Violation("C7", e, "%s lets %d claims wait, which exceeds the limit", who, len(queue)).Given(claimQueueSettings)
 		}
-	}
-	if len(m.Replies(e, to, want)) == 0 {
-		return object(e, "%s does not answer the query from %s about %s with %s", m.Name(e.Node), m.Name(to), fact, want)
-	}
-	return nil
+		next := clock.Never
+		for peer := range c.votes {
+			if ofAge := m.voter(e.Node, peer).ofAge; ofAge > at {
+				next = min(next, ofAge)
+			}
+		}
+		if next != clock.Never {
+			m.reviewAt(c, e, next)
+		}
+		return nil
+	}})
 }

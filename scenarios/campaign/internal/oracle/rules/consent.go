@@ -1,6 +1,10 @@
 package rules
 
 import (
+	"cmp"
+	"slices"
+
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -8,133 +12,144 @@ import (
 	"meshsim/trust"
 )
 
-// consent checks that nodes answer consent requests according to the state that operators set for
-// their humans. See docs/protocols.md, "Consent".
+// consent predicts every HCP message of a node from the state that operators set for its human. See
+// docs/protocols.md, "Consent".
 func consent(r *replay) *finding {
-	m := &consentModel{r, map[sim.NodeID]human{}, map[[2]sim.NodeID]*request{}, map[[2]sim.NodeID]bool{}, map[sim.NodeID]bool{}}
-	return r.followHonest(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Action)|record.HCPMessages, m.take)
+	if !r.Index.Has(record.HCPMessages) {
+		return nil
+	}
+	m := &consentModel{replay: r, duties: newDuties(r, true)}
+	m.humans = machine.NewTable(r.Machine, "human", machine.UntilStateLost, func(h *humanState, _ struct{}) { h.human = atEase })
+	m.requests = machine.NewTable[sim.NodeID, consentRequest](r.Machine, "requester", machine.UntilStateLost, nil)
+	return r.followResponsive(record.Kinds(trace.TrustUpdated, trace.Action)|record.HCPMessages, m.take)
 }
 
-// human is the state of a node's human.
-type human schema.SetHuman
+type human struct {
+	Presence string `json:"presence"`
+	Affect   string `json:"affect"`
+	Clarity  int64  `json:"clarity"`
+	Pressure int64  `json:"pressure"`
+	Consent  string `json:"consent"`
+}
 
 var atEase = human{Presence: "focused", Affect: "neutral", Clarity: 100, Consent: "granted"}
 
-// request is a peer's request to a node's human.
-type request struct {
-	typ        string
-	id         string // of its message
-	mustCheck  bool   // the peer was asked to check in first
+type humanState struct {
+	machine.State
+	human
+}
+
+// consentRequest is a peer's latest request to a node's human.
+type consentRequest struct {
+	machine.State
+	typ, id    string
+	mustCheck  bool // the peer was asked to check in first
 	subscribed bool
+	blocked    bool
 }
 
 type consentModel struct {
 	*replay
-	humans   map[sim.NodeID]human
-	requests map[[2]sim.NodeID]*request // by node and peer
-	blocked  map[[2]sim.NodeID]bool     // by node and peer; blocked peers get no responses
-	unsure   map[sim.NodeID]bool        // the node may have been paused, and so applied a change after its event
-}
-
-func (m *consentModel) human(node sim.NodeID) human {
-	if h, ok := m.humans[node]; ok {
-		return h
-	}
-	return atEase
+	*duties
+	humans   *machine.Table[struct{}, humanState]
+	requests *machine.Table[sim.NodeID, consentRequest]
 }
 
 func (m *consentModel) take(e *trace.Event) *finding {
-	switch {
-	case m.unsure[e.Node]:
+	h := m.humans.Peek(e.Node, struct{}{})
+	if set, ok := m.Obeyed(e).(schema.SetHuman); ok && human(set) != h.human {
+		h.human = human(set)
+		m.notifies(e, h.human)
+	} else if e.Kind == trace.TrustUpdated {
+		m.requests.Peek(e.Node, e.Peer).blocked = trust.Level(e.To) == trust.Blocked
+	}
+	if !record.Concerns(e, record.HCPMessages) {
 		return nil
-	case e.Kind == trace.NodeUp:
-		if e.Lose >= trace.LoseState {
-			delete(m.humans, e.Node)
-			for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-				delete(m.requests, [2]sim.NodeID{e.Node, peer})
-				delete(m.blocked, [2]sim.NodeID{e.Node, peer})
+	}
+	said, builtIn := textOf[hcpText](m.replay, e), m.PayloadOf(e).BuiltIn
+	if from, heard := record.Heard(e); heard {
+		switch q := m.requests.At(e.Node, from); {
+		case e.Type == "HCP_HELLO", e.Type == "HCP_INTENT":
+			q.typ, q.id = e.Type, e.ID.String()
+			m.decides(e, from, h.human, false)
+		case e.Type == "HCP_FEEDBACK" && q.mustCheck:
+			m.decides(e, from, h.human, true)
+		case e.Type == "HCP_DECISION" && said != nil && said.Decision == "check_in":
+			if m.tell(e, from, "HCP_FEEDBACK", hcpText{InReplyTo: said.InReplyTo}); !builtIn {
+				m.Abandon(e.Node) // the reference may be any text
 			}
 		}
-		return nil
-	case e.Kind == trace.TrustUpdated:
-		m.blocked[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To) == trust.Blocked
-		return nil
-	case e.Kind == trace.Action && e.What == "set_human":
-		m.unsure[e.Node] = m.HasFault("pause")
-		return m.changes(e)
-	}
-	from, ok := record.Heard(e)
-	if !ok || from < 0 || from == e.Node {
-		return nil
-	}
-	pair := [2]sim.NodeID{e.Node, from}
-	switch e.Type {
-	case "HCP_HELLO", "HCP_INTENT":
-		if m.requests[pair] == nil {
-			m.requests[pair] = &request{}
+	} else if to, _ := record.Says(e); builtIn {
+		rule, got := cmp.Or(consentRules[e.Type], "G5"), *said
+		if rule == "G5" { // an application's request, which only the human's state is added to
+			got = hcpText{human: said.human}
+			m.owe(&h.State, rule, "action", e, reaction{e.Type, to, hcpText{human: h.shown()}})
 		}
-		q := m.requests[pair]
-		q.typ, q.id = e.Type, e.ID.String()
-		return m.decides(e, from, q, false)
-	case "HCP_FEEDBACK":
-		if q := m.requests[pair]; q != nil && q.mustCheck {
-			return m.decides(e, from, q, true)
-		}
+		return m.perform(rule, e, reaction{e.Type, to, got})
 	}
 	return nil
+}
+
+// consentRules maps the types that the protocol sends to their rules.
+var consentRules = map[string]string{"HCP_DECISION": "G1", "HCP_CONTEXT": "G2", "HCP_STATE_UPDATE": "G3", "HCP_FEEDBACK": "G4"}
+
+// shown returns the state with placeholders for what the consent doesn't cover.
+func (h human) shown() human {
+	shown := atEase
+	switch shown.Consent = h.Consent; h.Consent {
+	case "granted":
+		return h
+	case "limited":
+		shown.Presence = h.Presence
+	}
+	return shown
 }
 
 // decision returns the outcome of the first consent rule that matches.
-func (h human) decision(checkedIn bool) string {
+func (h human) decision(checkedIn bool) (decision, rationale string) {
 	switch {
 	case h.Consent == "revoked":
-		return "refused"
-	case h.Pressure >= 80, h.Clarity <= 30:
-		return "deferred"
+		return "refused", "consent is revoked"
+	case h.Pressure >= 80:
+		return "deferred", "under pressure"
+	case h.Clarity <= 30:
+		return "deferred", "not clear enough to decide"
 	case (h.Affect == "anxious" || h.Affect == "tense") && !checkedIn:
-		return "check_in"
+		return "check_in", "not at ease"
 	}
-	return "accepted"
+	return "accepted", "consent is given"
 }
 
-// decides checks the response to a request.
-func (m *consentModel) decides(e *trace.Event, from sim.NodeID, q *request, checkedIn bool) *finding {
-	h := m.human(e.Node)
-	want := h.decision(checkedIn)
-	q.mustCheck = want == "check_in"
-	answers := m.Replies(e, from, "HCP_DECISION")
-	if len(answers) != 1 {
-		return object(e, "%s answers a request from %s with %d decisions", m.Name(e.Node), m.Name(from), len(answers))
+// tell predicts a message, unless the node blocks the peer.
+func (m *consentModel) tell(e *trace.Event, peer sim.NodeID, typ string, want hcpText) {
+	if q := m.requests.At(e.Node, peer); !q.blocked {
+		want.human = m.humans.Peek(e.Node, struct{}{}).shown()
+		m.owe(&q.State, consentRules[typ], "action", e, reaction{typ, peer, want})
 	}
-	if said := textOf[bodyText](m.replay, answers[0]); said != nil && (said.Decision != want || said.InReplyTo != q.id) {
-		return object(answers[0], "%s answers message %s from %s with the decision %q, in reply to %s; expected: %q", m.Name(e.Node), q.id, m.Name(from), said.Decision, said.InReplyTo, want)
-	}
-	accepted := q.typ == "HCP_HELLO" && want == "accepted"
-	q.subscribed = q.subscribed || accepted
-	if shown := len(m.Replies(e, from, "HCP_CONTEXT")) > 0; shown != (accepted && h.Consent == "granted") {
-		return object(e, "%s sends %s its human's state: %v, although consent is %s", m.Name(e.Node), m.Name(from), shown, h.Consent)
-	}
-	return nil
 }
 
-// changes checks which peers are notified when a human's state changes.
-func (m *consentModel) changes(e *trace.Event) *finding {
-	set, ok := m.Obeyed(e).(schema.SetHuman)
-	if !ok {
-		return nil
-	}
-	h, before := human(set), m.human(e.Node)
-	m.humans[e.Node] = h
-	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		q := m.requests[[2]sim.NodeID{e.Node, peer}]
-		if q == nil {
-			continue
+func (m *consentModel) decides(e *trace.Event, from sim.NodeID, h human, checkedIn bool) {
+	q := m.requests.At(e.Node, from)
+	decision, rationale := h.decision(checkedIn)
+	q.mustCheck = decision == "check_in"
+	m.tell(e, from, "HCP_DECISION", hcpText{Decision: decision, Rationale: rationale, Alternatives: decision != "accepted", InReplyTo: q.id})
+	if q.typ == "HCP_HELLO" && decision == "accepted" {
+		if q.subscribed = true; h.Consent == "granted" {
+			m.tell(e, from, "HCP_CONTEXT", hcpText{})
 		}
-		told := len(m.Replies(e, peer, "HCP_STATE_UPDATE")) > 0
-		if want := q.subscribed && h != before && !m.blocked[[2]sim.NodeID{e.Node, peer}]; told != want && m.Steady(e.Node) {
-			return object(e, "%s notifies %s of the change: %v; expected: %v", m.Name(e.Node), m.Name(peer), told, want)
-		}
-		q.subscribed = q.subscribed && h.Consent != "revoked"
 	}
-	return nil
+}
+
+// notifies predicts the updates for a node's subscribers, in rank order.
+func (m *consentModel) notifies(e *trace.Event, h human) {
+	var subscribers []sim.NodeID
+	for peer, q := range m.requests.Of(e.Node) {
+		if q.subscribed {
+			subscribers, q.subscribed = append(subscribers, peer), h.Consent != "revoked"
+		}
+	}
+	slices.SortFunc(subscribers, m.Mesh.Ranking((*schema.Scenario)(m.Scenario)).Of(e.Node).Compare)
+	for _, peer := range subscribers {
+		m.tell(e, peer, "HCP_STATE_UPDATE", hcpText{Update: h.shown()})
+	}
 }

@@ -1,42 +1,111 @@
 package rules
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"strings"
 
-	"meshsim/mesh"
+	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// misdeeds checks that adversaries behave as the scenario specifies, only while they are active,
+// misdeeds checks that adversaries behave as the scenario specifies, exactly while they are active,
 // and that nodes refuse the packets that they alter. See docs/protocols.md, "Adversaries".
 func misdeeds(r *replay) *finding {
-	plans := r.Scenario.Misconducts(r.Mesh)
-	if len(plans) == 0 {
+	if len(r.Scenario.Adversaries) == 0 {
 		return nil
 	}
-	var active []schema.AdversaryKind
-	for k, b := range r.Index.About(record.Kinds(trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)) {
-		if b.Layer == trace.Wire || b.Node < 0 || r.Honest(b.Node) || !r.Steady(b.Node) {
-			continue
+	m := &misdeedsModel{replay: r, entries: make([][]*schema.Adversary, len(r.Mesh.Nodes))}
+	m.nodes = machine.NewTable[struct{}, adversaryState](r.Machine, "misbehaviour", machine.UntilStateLost, nil)
+	m.shares = machine.NewTable[string, harmedShare](r.Machine, "behaviour", machine.Forever, nil)
+	for i := range r.Scenario.Adversaries {
+		a := &r.Scenario.Adversaries[i]
+		for _, node := range r.Mesh.AdversaryNodes(r.Scenario.Seed, i, a.Nodes) {
+			m.entries[node] = append(m.entries[node], a)
 		}
-		e := r.AsForwarded(&r.Events[k])
-		if r.FromStore(e) {
-			continue // an adversary acts when it stores an envelope
-		}
-		active = active[:0]
-		for i := range plans {
-			if slices.Contains(plans[i].Nodes, b.Node) && plans[i].Active(e.T.Add(-e.Kept)) {
-				active = append(active, r.Scenario.Adversaries[i].Behaviour)
-			}
-		}
-		if o := r.misdeed(e, active); o != nil {
-			return o
+	}
+	about := record.Kinds(trace.NodeUp, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)
+	return cmp.Or(r.Replay(about, func(node sim.NodeID) bool { return !r.Honest(node) && r.Steady(node) }, m.take), m.neverReleased())
+}
+
+type misdeedsModel struct {
+	*replay
+	entries [][]*schema.Adversary // by node
+	nodes   *machine.Table[struct{}, adversaryState]
+	shares  *machine.Table[string, harmedShare]
+}
+
+// harmedShare counts the messages that a behaviour could harm, and those that it did.
+type harmedShare struct {
+	machine.State
+	seen   map[trace.EnvelopeID]bool
+	harmed int
+}
+
+// misbehaves reports whether a time is in one of an entry's intervals.
+func misbehaves(a *schema.Adversary, t clock.Time) bool {
+	since := t.Sub(clock.Time(a.Begins()))
+	if a.Every > 0 && since > 0 {
+		since %= a.Every
+	}
+	return since >= 0 && (a.Ends() == 0 || since < a.Ends()-a.Begins())
+}
+
+// entry returns the entry that gives a node one of the behaviours, or nil.
+func (m *misdeedsModel) entry(node sim.NodeID, behaviours ...string) *schema.Adversary {
+	for _, a := range m.entries[node] {
+		if slices.Contains(behaviours, schema.KindName(a.Behaviour)) {
+			return a
 		}
 	}
 	return nil
+}
+
+func (m *misdeedsModel) take(e *trace.Event) *finding {
+	if e = m.AsForwarded(e); e.Layer == trace.Wire || m.FromStore(e) { // an adversary acts when it stores an envelope
+		return nil
+	}
+	arrived := e.T.Add(-e.Kept)
+	if needed := neededFor(e); needed != nil {
+		if a := m.entry(e.Node, needed...); a == nil || !misbehaves(a, arrived) {
+			return record.Violation(intervalRule(a, arrived), e, "%s misbehaves outside its active period as %s", m.Name(e.Node), strings.Join(needed, " or ")).Given("adversary")
+		}
+	}
+	for _, a := range m.entries[e.Node] {
+		var f *finding
+		switch b := a.Behaviour.(type) {
+		case schema.Flood:
+			f = m.floods(e, a, b)
+		case schema.Replay:
+			f = m.replays(e, a)
+		default:
+			if misbehaves(a, arrived) && e.Origin != e.Node {
+				f = m.harms(e, a)
+			}
+		}
+		if f != nil {
+			return f
+		}
+	}
+	if e.Kind == trace.EnvelopeForwarded && e.Misdeed == trace.Altered {
+		if end := m.acceptance(e); end != nil {
+			return record.Violation("E3", end, "%s accepts a packet that %s altered", m.Name(end.Node), m.Name(e.Node)).Since(e)
+		}
+	}
+	return nil
+}
+
+// intervalRule returns the rule that says whether an entry is active at a time.
+func intervalRule(a *schema.Adversary, t clock.Time) string {
+	if a != nil && a.Every > 0 && t >= clock.Time(a.Ends()) {
+		return "A3"
+	}
+	return "A1"
 }
 
 // neededFor returns the behaviours of which one must be active for an event; nil if the event is
@@ -49,46 +118,104 @@ func neededFor(e *trace.Event) []string {
 		return []string{"tamper"}
 	case e.Misdeed == trace.Delayed:
 		return []string{"delay"}
-	case e.Kind == trace.EnvelopeSent && e.Type == mesh.TypeFlood && e.Flow == (trace.Flow{}):
+	case isJunk(e):
 		return []string{"flood"}
 	}
 	return nil
 }
 
-// misdeed checks an event of an adversary against the behaviours that were active when the packet
-// arrived.
-func (r *replay) misdeed(e *trace.Event, active []schema.AdversaryKind) *finding {
-	who, needed := r.Name(e.Node), neededFor(e)
-	if needed != nil && !slices.ContainsFunc(active, func(k schema.AdversaryKind) bool { return slices.Contains(needed, schema.KindName(k)) }) {
-		return object(e, "%s misbehaves outside its active period as %s", who, strings.Join(needed, " or "))
+// harms checks what an active behaviour does to another node's packet.
+func (m *misdeedsModel) harms(e *trace.Event, a *schema.Adversary) *finding {
+	who, rule, forwards := m.Name(e.Node), intervalRule(a, e.T.Add(-e.Kept)), e.Kind == trace.EnvelopeForwarded
+	switch b := a.Behaviour.(type) {
+	case schema.Blackhole, schema.Sinkhole:
+		// An adaptive sinkhole forwards floods, and the trace can't tell a flood to one neighbour from a unicast.
+		if forwards && (b != schema.Sinkhole{} || m.Scenario.Routing.Strategy != "adaptive" || e.Destination < 0) {
+			return record.Violation(rule, e, "the %s %s forwards an envelope", schema.KindName(b), who).Given("adversary")
+		}
+	case schema.Grayhole:
+		if drops := e.Reason == trace.Adversary || e.Misdeed == trace.Withheld; drops || forwards {
+			return m.countShare(e, a, "drops", b.Share, drops)
+		}
+	case schema.Tamper:
+		if forwards {
+			return m.countShare(e, a, "alters", b.Share, e.Misdeed == trace.Altered)
+		}
+	case schema.Delay:
+		want := b.By
+		if e.Misdeed == trace.Altered {
+			want = 0
+		}
+		if len(m.entries[e.Node]) > 1 && e.Misdeed != trace.NoMisdeed {
+			rule = "A5"
+		}
+		if forwards && e.Kept != want {
+			return record.Violation(rule, e, "%s delays an envelope by %v instead of %v", who, e.Kept, want).Given("adversary.by")
+		}
 	}
-	if e.Kind != trace.EnvelopeForwarded || e.Origin == e.Node {
+	return nil
+}
+
+// countShare compares the share of harmed messages with its probability. By Bernstein's inequality, chance
+// exceeds the tolerance less than once in 10¹⁰ comparisons.
+func (m *misdeedsModel) countShare(e *trace.Event, a *schema.Adversary, verb string, share schema.Ratio, harmed bool) *finding {
+	s, p := m.shares.At(e.Node, schema.KindName(a.Behaviour)), float64(share)/float64(sim.One)
+	certain := p == 0 || p == 1
+	if s.seen == nil {
+		s.seen = map[trace.EnvelopeID]bool{}
+	}
+	if !certain && (s.seen[e.ID] || m.entry(e.Node, "delay") != nil) { // copies share their fate, and a delay hides unharmed ones
 		return nil
 	}
-	for _, behaviour := range active {
-		switch b := behaviour.(type) {
-		case schema.Blackhole, schema.Sinkhole:
-			if b == (schema.Sinkhole{}) && r.Scenario.Routing.Strategy == "adaptive" && e.Destination >= 0 {
-				continue // it forwards floods, and the trace can't tell a flood to one neighbour from a unicast
-			}
-			return object(e, "the %s %s forwards an envelope", schema.KindName(b), who)
-		case schema.Delay:
-			want := b.By
-			if e.Misdeed == trace.Altered {
-				want = 0
-			}
-			if e.Kept != want {
-				return object(e, "%s delays an envelope by %v; expected: %v", who, e.Kept, want)
+	if s.seen[e.ID] = true; harmed {
+		s.harmed++
+	}
+	n := float64(len(s.seen))
+	switch {
+	case certain && harmed != (p == 1):
+		return s.Violation(intervalRule(a, e.T), e, "%s %s a share of the packets other than %g %%", m.Name(e.Node), verb, 100*p).Given("adversary.share")
+	case !certain && math.Abs(float64(s.harmed)-n*p) > 7*math.Sqrt(n*p*(1-p))+16:
+		return s.Violation("A1", e, "%s %s %d of %d messages, which is too far from %g %%", m.Name(e.Node), verb, s.harmed, len(s.seen), 100*p).Given("adversary.share")
+	}
+	return nil
+}
+
+// neverReleased finds a packet that reaches a delayer, and of which nothing is heard again.
+func (m *misdeedsModel) neverReleased() *finding {
+	delays := func(a schema.Adversary) bool { return schema.KindName(a.Behaviour) == "delay" }
+	if !slices.ContainsFunc(m.Scenario.Adversaries, delays) || m.HasFault("hold") {
+		return nil
+	}
+	delayers := make([]*schema.Adversary, len(m.Mesh.Nodes))
+	for node, n := range m.Mesh.Nodes {
+		if m.Steady(sim.NodeID(node)) && n.Downlink.Bandwidth == 0 {
+			delayers[node] = m.entry(sim.NodeID(node), "delay")
+		}
+	}
+	type held struct {
+		envelope int32
+		node     sim.NodeID
+	}
+	var missing *trace.Event
+	settled := map[held]bool{} // by a later event
+	for i, b := range slices.Backward(m.Index.Briefs) {
+		switch e := &m.Events[i]; {
+		case b.Kind == trace.TransmissionRescheduled:
+			settled[held{m.Index.Briefs[b.Cause-1].Envelope, e.Peer}] = true
+		case b.Kind == trace.EnvelopeDropped && b.Layer == trace.Wire, b.Kind == trace.RadioMissed:
+			settled[held{b.Envelope, e.Peer}], settled[held{b.Envelope, b.Node}] = true, true
+		case b.Node >= 0 && delayers[b.Node] != nil && b.Kind != trace.EnvelopeTransmitted:
+			settled[held{b.Envelope, b.Node}] = true
+		case b.Kind == trace.EnvelopeTransmitted && delayers[e.Peer] != nil && !settled[held{b.Envelope, e.Peer}]:
+			if b.Arrive < clock.Time(m.Scenario.Duration-delayers[e.Peer].Behaviour.(schema.Delay).By) {
+				missing = e
 			}
 		}
 	}
-	if e.Misdeed != trace.Altered {
+	if missing == nil {
 		return nil
 	}
-	if end := r.acceptance(e); end != nil {
-		return object(end, "%s accepts a packet that %s altered", r.Name(end.Node), who)
-	}
-	return nil
+	return record.Violation("A1", missing, "%s never forwards a packet that it delays", m.Name(missing.Peer)).Given("adversary.by")
 }
 
 // acceptance returns an event in which a neighbour accepts the envelope that e forwards, at once or

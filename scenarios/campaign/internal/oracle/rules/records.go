@@ -1,152 +1,280 @@
 package rules
 
 import (
-	"slices"
+	"cmp"
+	"strings"
 
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
-// records checks the sync messages of nodes against the contents of their logs. See
-// docs/protocols.md, "Shared memory".
+// records predicts the log of each node and its sync messages. See docs/protocols.md, "Shared memory".
 func records(r *replay) *finding {
-	if r.Scenario.Memory == nil && !r.Index.Has(record.Kinds(trace.MemoryUpdated)) {
+	m := &recordsModel{replay: r, duties: newDuties(r, true), settings: (*schema.Scenario)(r.Scenario).SharedMemory(), sizes: map[string]int{}}
+	if m.settings == (schema.Memory{}) {
 		return nil
 	}
-	m := &recordsModel{r, map[sim.NodeID]*nodeLog{}, map[[2]sim.NodeID]cursor{}}
-	return r.followSteady(record.Kinds(trace.NodeUp, trace.MemoryUpdated)|record.MemoryMessages, m.take)
+	m.logs = machine.NewTable(r.Machine, "log", machine.UntilStateLost, func(l *memoryLog, _ struct{}) { l.places = map[string]int{} })
+	m.peers = machine.NewTable[sim.NodeID, memoryPeer](r.Machine, "position in the log of", machine.UntilStateLost, nil)
+	return r.followResponsive(record.Kinds(trace.NodeUp, trace.LinkUp, trace.NodeDown, trace.TrustUpdated, trace.MemoryUpdated)|record.MemoryMessages, m.take)
 }
-
-type nodeLog struct {
-	id      uint64 // the incarnation in which it began
-	records []string
-	known   map[string]bool
-}
-
-// cursor is how far a node has read the log of a peer.
-type cursor struct{ log, next uint64 }
 
 type recordsModel struct {
 	*replay
-	logs    map[sim.NodeID]*nodeLog
-	cursors map[[2]sim.NodeID]cursor // by reader and peer
+	*duties
+	settings schema.Memory
+	logs     *machine.Table[struct{}, memoryLog]
+	peers    *machine.Table[sim.NodeID, memoryPeer]
+	sizes    map[string]int // by record
 }
+
+// memoryLog is a node's log, and its schedule of requests.
+type memoryLog struct {
+	machine.State
+	id       uint64 // the incarnation in which it began
+	records  []string
+	places   map[string]int // by record: the length of the log after it was added
+	unpushed string         // a new record of its own
+
+	up         bool
+	hasRecords bool // the node knows that records exist
+	answered   bool // a peer has sent its whole log since the start, or since a link came up
+	reading    *memoryPeer
+	progress   bool // that peer has answered since the last scheduled request
+	turns      int
+	alone      bool // the node may have had nobody to ask, so that its timer fired without a trace
+
+	prompted, timer machine.Timer
+}
+
+// memoryPeer is what a node knows about a peer's log.
+type memoryPeer struct {
+	machine.State
+	log, next uint64
+	blocked   bool
+	turn      int // number of its latest turn, from 1
+	waitsFrom int // number of turns when the node unblocked it
+}
+
+const memorySettings = "memory.sync_interval memory.chunk_size memory.limit"
 
 func (m *recordsModel) take(e *trace.Event) *finding {
-	log := m.logs[e.Node]
+	l := m.logs.At(e.Node, struct{}{})
+	switch e.Kind {
+	case trace.NodeUp:
+		if l.id == 0 {
+			l.id = uint64(e.Incarnation)
+		}
+		l.up, l.reading, l.alone = true, nil, false
+		m.prompt(e, l)
+	case trace.NodeDown:
+		l.up = false
+	case trace.LinkUp:
+		if l.up {
+			m.prompt(e, l)
+		}
+	case trace.TrustUpdated:
+		if p := m.peers.Peek(e.Node, e.Peer); p.blocked != (trust.Level(e.To) == trust.Blocked) {
+			p.blocked, p.waitsFrom = !p.blocked, l.turns
+			l.alone = l.alone || m.isAlone(l)
+		}
+	case trace.MemoryUpdated:
+		if e.Peer == sim.NoNode && l.places[e.Record] == 0 { // a store delays the push until the end of the step
+			l.unpushed = e.Record
+			m.learns(e, l, e.Peer, &memoryText{syncText{Records: e.Record}, []int{0}})
+			m.owe(&l.State, "M1", "traffic", e, reaction{"PUSH_REFLECTION", sim.Everyone, syncText{Records: e.Record}})
+		}
+		return m.perform("M4", e, reaction{"memory_updated", e.Peer, syncText{Records: e.Record}})
+	default:
+		return m.message(e, l)
+	}
+	return nil
+}
+
+func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
+	if !record.Concerns(e, record.MemoryMessages) {
+		return nil
+	}
+	from, heard := record.Heard(e)
+	to, _ := record.Says(e)
+	said := textOf[memoryText](m.replay, e)
 	switch {
-	case e.Kind == trace.NodeUp:
-		if log == nil || e.Lose >= trace.LoseState {
-			m.logs[e.Node] = &nodeLog{id: uint64(e.Incarnation), known: map[string]bool{}}
-			for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-				delete(m.cursors, [2]sim.NodeID{e.Node, peer})
-			}
+	case said == nil:
+	case !m.PayloadOf(e).BuiltIn: // programs have their own conventions
+		m.Abandon(e.Node)
+	case e.Type == "PUSH_REFLECTION" && !heard && said.Records == l.unpushed:
+		l.unpushed, m.sizes[said.Records] = "", said.sizes[0]
+		return m.perform("M1", e, reaction{e.Type, to, said.syncText})
+	case e.Type == "PUSH_REFLECTION":
+		if !heard && (l.places[said.Records] > 0 || to != sim.Everyone) {
+			return l.Violation("M1", e, "%s pushes the record %s to %s, but only broadcasts a new record, once", m.Name(e.Node), said.Records, m.Name(to))
 		}
-	case log == nil:
-	case e.Kind == trace.MemoryUpdated:
-		if log.known[e.Record] && len(log.records) < int(m.limit()) {
-			return object(e, "%s appends record %s to its log twice", m.Name(e.Node), e.Record)
-		}
-		log.known[e.Record] = true
-		log.records = append(log.records, e.Record)
-	case e.Kind == trace.EnvelopeSent && e.Type == "SYNC_GRAPH_REQUEST":
-		at := m.cursors[[2]sim.NodeID{e.Node, e.Destination}]
-		if said := textOf[syncText](m.replay, e); said != nil && (said.Log != at.log || said.Position != at.next || said.End != uint64(len(log.records))) {
-			return object(e, "%s asks %s for log %d from position %d, reporting %d local records; expected: log %d, position %d, %d records", m.Name(e.Node), m.Name(e.Destination), said.Log, said.Position, said.End, at.log, at.next, len(log.records))
-		}
-	case e.Kind == trace.EnvelopeDelivered:
-		return m.gets(e, log)
+		m.learns(e, l, from, said)
+	case e.Type == "SYNC_GRAPH_REQUEST" && heard:
+		m.answers(e, l, said)
+	case e.Type == "SYNC_GRAPH_REQUEST":
+		return m.requests(e, l, to, said)
+	case heard:
+		m.learns(e, l, from, said)
+		m.readsOn(e, l, said)
+	default:
+		return m.perform("M3", e, reaction{e.Type, to, said.syncText})
 	}
 	return nil
 }
 
-func (m *recordsModel) limit() uint64 {
-	if m.Scenario.Memory == nil {
-		return 65536
+// learns appends the records of a message that the node doesn't remember.
+func (m *recordsModel) learns(e *trace.Event, l *memoryLog, from sim.NodeID, said *memoryText) {
+	for i, id := range strings.Fields(said.Records) {
+		if place := l.places[id]; place == 0 || len(l.records)-place >= 2*int(m.settings.Limit) {
+			l.records = append(l.records, id)
+			l.places[id], m.sizes[id], l.hasRecords = len(l.records), said.sizes[i], true
+			m.owe(&l.State, "M4", memorySettings, e, reaction{"memory_updated", from, syncText{Records: id}})
+			m.arm(e, l)
+		}
 	}
-	return uint64(m.Scenario.Memory.Limit)
 }
 
-func (m *recordsModel) gets(e *trace.Event, log *nodeLog) *finding {
-	switch e.Type {
-	case "PUSH_REFLECTION":
-		return m.learns(e, log, e.ID.String())
-	case "SYNC_GRAPH_REQUEST":
-		if said := textOf[syncText](m.replay, e); said != nil {
-			return m.answers(e, log, said)
+// answers predicts the chunk that a request gets.
+func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *memoryText) {
+	want := syncText{Log: l.id, End: uint64(len(l.records))}
+	if asked.Log == l.id {
+		want.Since = asked.Position
+	}
+	want.Position = min(max(want.Since, want.End-min(want.End, uint64(m.settings.Limit))), want.End)
+	chunk, size := l.records[want.Position:min(want.End, want.Position+uint64(m.settings.ChunkSize))], 1<<10
+	for i, id := range chunk {
+		if size += m.sizes[id] + 1; size > 1<<20 && i > 0 {
+			chunk = chunk[:i]
+			break
 		}
-	case "SYNC_GRAPH_CHUNK":
-		said := textOf[syncText](m.replay, e)
-		if said == nil {
+	}
+	want.Count, want.Records = uint64(len(chunk)), strings.Join(chunk, " ")
+	m.owe(&l.State, "M3", memorySettings, e, reaction{"SYNC_GRAPH_CHUNK", e.Origin, want})
+	if asked.End > 0 {
+		l.hasRecords = true
+		m.arm(e, l)
+	}
+}
+
+// readsOn advances a node's position in a peer's log, and predicts a request for the rest.
+func (m *recordsModel) readsOn(e *trace.Event, l *memoryLog, chunk *memoryText) {
+	p := m.peers.At(e.Node, e.Origin)
+	log, next := p.log, p.next
+	if chunk.Log > log {
+		log, next = chunk.Log, 0
+	}
+	if chunk.Log != log || chunk.Since != next {
+		return // the answer to an earlier request
+	}
+	p.log, p.next, l.progress = log, chunk.Position+chunk.Count, l.progress || l.reading == p
+	if p.next < chunk.End {
+		m.oweRequest(e, l, e.Origin)
+		return
+	}
+	if l.answered = true; l.reading == p {
+		l.reading = nil
+	}
+}
+
+func (m *recordsModel) oweRequest(e *trace.Event, l *memoryLog, to sim.NodeID) {
+	p := m.peers.At(e.Node, to)
+	want := syncText{Log: p.log, Position: p.next, End: uint64(len(l.records)), Limit: uint64(m.settings.ChunkSize)}
+	m.owe(&p.State, "M2", memorySettings, e, reaction{"SYNC_GRAPH_REQUEST", to, want})
+}
+
+// prompt expects a request at once, after a start or a link that comes up.
+func (m *recordsModel) prompt(e *trace.Event, l *memoryLog) {
+	l.answered, l.alone = false, l.alone || m.isAlone(l)
+	if !m.isAlone(l) {
+		l.Expect(&l.prompted, machine.Deadline{Rule: "M2", Action: "ask a peer for records", Earliest: e.T, Latest: e.T})
+	}
+	m.arm(e, l)
+}
+
+// arm expects the next scheduled request, unless one is expected already or there is no need.
+func (m *recordsModel) arm(e *trace.Event, l *memoryLog) {
+	if l.timer.Pending() || l.answered && !l.hasRecords {
+		return
+	}
+	every := m.settings.Sync
+	earliest, latest := e.T.Add(every-every/10-1), e.T.Add(every+every/10+1)
+	l.Expect(&l.timer, machine.Deadline{Rule: "M2", Action: "ask a peer for records", Settings: memorySettings, Earliest: earliest, Latest: latest, Then: func() *finding {
+		if l.alone {
 			return nil
 		}
-		for _, id := range said.Chunk {
-			if o := m.learns(e, log, id); o != nil {
-				return o
-			}
+		return l.Violation("M2", e, "%s does not ask a peer for records, which is due between %v and %v", m.Name(e.Node), earliest, latest).Given(memorySettings)
+	}})
+}
+
+// surelyAsks reports whether a peer certainly takes part in a node's turns.
+func (m *recordsModel) surelyAsks(node, peer sim.NodeID) bool {
+	g, p := &m.Scenario.Registry, m.peers.Peek(node, peer)
+	if peer == node || p.blocked {
+		return false
+	}
+	if g.Start == "all" || p.turn > 0 && g.Expire == 0 {
+		return true
+	}
+	_, linked := m.Mesh.Find(node, peer)
+	return g.Start == "neighbours" && linked
+}
+
+func (m *recordsModel) isAlone(l *memoryLog) bool {
+	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
+		if m.surelyAsks(l.Node(), peer) {
+			return false
 		}
-		return m.goesOn(e, said)
 	}
-	return nil
+	return true
 }
 
-// learns checks that a node appends a new record to its log.
-func (m *recordsModel) learns(e *trace.Event, log *nodeLog, id string) *finding {
-	if log.known[id] {
-		return nil
+// requests checks the time, the peer and the position of a request.
+func (m *recordsModel) requests(e *trace.Event, l *memoryLog, to sim.NodeID, said *memoryText) *finding {
+	got, prompt := reaction{e.Type, to, said.syncText}, m.Prompt(e)
+	if prompt != nil && prompt.Kind == trace.EnvelopeDelivered {
+		return m.perform("M2", e, got)
 	}
-	for effect := range m.CausedBy(e) {
-		if effect.Kind == trace.MemoryUpdated && effect.Record == id {
-			return nil
+	f := m.takesTurn(e, l, to)
+	switch {
+	case prompt != nil && (l.prompted.Pending() || l.alone):
+		l.prompted.Cancel()
+	case l.alone:
+		l.timer.Cancel()
+		l.alone = m.isAlone(l)
+	case l.timer.Pending():
+		f = cmp.Or(l.timer.Meet(e), f)
+	default:
+		f = l.Violation("M2", e, "%s asks %s for records, although a peer has answered and it knows of none", m.Name(e.Node), m.Name(to))
+	}
+	m.arm(e, l)
+	m.oweRequest(e, l, to)
+	return cmp.Or(f, m.perform("M2", e, got))
+}
+
+// takesTurn checks that a node stays with a peer while it makes progress, and otherwise asks every other
+// peer before it returns to one.
+func (m *recordsModel) takesTurn(e *trace.Event, l *memoryLog, to sim.NodeID) *finding {
+	who, p, last, stays := m.Name(e.Node), m.peers.At(e.Node, to), l.reading, l.reading != nil && l.progress
+	l.reading, l.progress = p, false
+	switch {
+	case stays && last == p:
+		return nil
+	case stays && !l.alone:
+		return last.Violation("M2", e, "%s turns to %s, although the peer whose log it is reading has answered since the last turn", who, m.Name(to))
+	case p.blocked || to == e.Node:
+		return p.Violation("M2", e, "%s asks %s for records, which is itself or a peer that it blocks", who, m.Name(to))
+	}
+	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
+		if other := m.peers.Peek(e.Node, peer); max(other.turn, other.waitsFrom) < p.turn && m.surelyAsks(e.Node, peer) {
+			return p.Violation("M2", e, "%s asks %s for records again before %s has had its turn", who, m.Name(to), m.Name(peer))
 		}
 	}
-	return object(e, "%s receives the new record %s, but does not store it", m.Name(e.Node), id)
-}
-
-// answers checks the records in the response to a sync request.
-func (m *recordsModel) answers(e *trace.Event, log *nodeLog, asked *syncText) *finding {
-	answers := m.Replies(e, e.Origin, "SYNC_GRAPH_CHUNK")
-	if len(answers) != 1 {
-		return object(e, "%s answers the sync request from %s %d times", m.Name(e.Node), m.Name(e.Origin), len(answers))
-	}
-	said := textOf[syncText](m.replay, answers[0])
-	if said == nil {
-		return nil
-	}
-	chunk := uint64(32)
-	if m.Scenario.Memory != nil {
-		chunk = uint64(m.Scenario.Memory.ChunkSize)
-	}
-	since, end := asked.Position, uint64(len(log.records))
-	if asked.Log != log.id {
-		since = 0
-	}
-	if kept := m.limit(); end > kept {
-		since = max(since, end-kept)
-	}
-	since = min(since, end)
-	want := log.records[since:min(end, since+min(chunk, max(asked.Limit, 1)))]
-	if !slices.Equal(said.Chunk, want) || said.Log != log.id || said.End != end || said.Position != since {
-		return object(answers[0], "%s sends %s %d records from %d to %d of log %d; expected: %d from %d to %d of log %d", m.Name(e.Node), m.Name(e.Origin), len(said.Chunk), said.Position, said.End, said.Log, len(want), since, end, log.id)
-	}
-	return nil
-}
-
-// goesOn checks that a node keeps requesting until it has a peer's whole log.
-func (m *recordsModel) goesOn(e *trace.Event, said *syncText) *finding {
-	pair := [2]sim.NodeID{e.Node, e.Origin}
-	at := m.cursors[pair]
-	if said.Log > at.log {
-		at = cursor{log: said.Log}
-	}
-	if said.Log != at.log || said.Since != at.next {
-		return nil // the response to an earlier request
-	}
-	at.next = said.Position + uint64(len(said.Chunk))
-	m.cursors[pair] = at
-	if want := at.next < said.End; want != (len(m.Replies(e, e.Origin, "SYNC_GRAPH_REQUEST")) > 0) {
-		return object(e, "%s has read %d of %d records in the log of %s; requests more immediately: %v", m.Name(e.Node), at.next, said.End, m.Name(e.Origin), !want)
-	}
+	l.turns++
+	p.turn = l.turns
 	return nil
 }

@@ -30,7 +30,7 @@ func rejoins(r *replay) *finding {
 					term.to = clock.Never
 				}
 				if !slices.Contains(r.Result.Adversaries[i].Nodes, id) {
-					return object(nil, "%s is not among the adversaries", id)
+					return record.Violation("A11", &r.Events[0], "%s is not among the adversaries", id).Given(rejoinSettings)
 				}
 				if o := r.checkTerm(host, id, term); o != nil {
 					return o
@@ -44,13 +44,15 @@ func rejoins(r *replay) *finding {
 	return nil
 }
 
+const rejoinSettings = "adversary.rejoin_after adversary.rejoins"
+
 // checkTerm checks one id of an adversary.
 func (r *replay) checkTerm(host, id string, term span) *finding {
 	first, _ := r.Mesh.Lookup(host)
 	node, _ := r.Mesh.Lookup(id)
 	for _, l := range r.Mesh.Links {
 		if _, linked := r.Mesh.Find(node, l.To); l.From == first && r.Honest(l.To) && !linked {
-			return object(nil, "%s has no link to %s, unlike %s", id, r.Name(l.To), host)
+			return record.Violation("A11", &r.Events[0], "%s has no link to %s, unlike %s", id, r.Name(l.To), host).Given(rejoinSettings)
 		}
 	}
 	var started, last *trace.Event
@@ -60,14 +62,17 @@ func (r *replay) checkTerm(host, id string, term span) *finding {
 			started = cmp.Or(started, last)
 		}
 	}
-	mayBeLate := id == host || r.HasFault("crash") || r.HasFault("churn") || r.Scenario.NodeDefaults.Start.Max != 0
-	switch end := r.Index.Briefs[len(r.Index.Briefs)-1].T; {
+	crashes := r.HasFault("crash") || r.HasFault("churn")
+	mayBeLate := id == host || crashes || r.Scenario.NodeDefaults.Start.Max != 0
+	switch end := clock.Time(r.Scenario.Duration); {
 	case started != nil && started.T < term.from:
-		return object(started, "%s starts before %v", id, term.from)
+		return record.Violation("A11", started, "%s starts before %v", id, term.from).Given(rejoinSettings)
 	case !mayBeLate && term.from < end && (started == nil || started.T != term.from):
-		return object(started, "%s does not start at %v", id, term.from)
+		return record.Violation("A11", cmp.Or(started, &r.Events[0]), "%s does not start at %v", id, term.from).Given(rejoinSettings)
 	case last != nil && (last.T > term.to || last.Kind == trace.NodeUp && term.to < end):
-		return object(last, "%s still runs after %v", id, term.to)
+		return record.Violation("A11", last, "%s still runs after %v", id, term.to).Given(rejoinSettings)
+	case !crashes && last != nil && last.Kind == trace.NodeDown && last.T < term.to:
+		return record.Violation("A11", last, "%s stops before %v", id, term.to).Given(rejoinSettings)
 	}
 	return nil
 }

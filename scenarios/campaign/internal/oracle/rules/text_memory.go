@@ -1,12 +1,26 @@
 package rules
 
-// syncText is a sync request or its response.
+import "strings"
+
+// syncText is a message of the shared memory.
 type syncText struct {
-	End, Limit, Log, Position, Since uint64
-	Chunk                            []string // ids of the records
+	Log      uint64 `json:"log"`
+	Position uint64 `json:"position"`
+	Since    uint64 `json:"since"`
+	End      uint64 `json:"end"`
+	Limit    uint64 `json:"limit"`
+	Count    uint64 `json:"chunk_size"`
+	Records  string `json:"records"` // their ids, separated by spaces
 }
 
-func (t *syncText) read(j *jsonReader) {
+// memoryText adds the size of each record, in bytes.
+type memoryText struct {
+	syncText
+	sizes []int
+}
+
+func (t *memoryText) read(j *jsonReader) {
+	size := len(j.value.Raw)
 	for key := range j.members {
 		switch key {
 		case "end":
@@ -19,8 +33,15 @@ func (t *syncText) read(j *jsonReader) {
 			t.Position = j.uint()
 		case "since":
 			t.Since = j.uint()
+		case "chunk_size":
+			t.Count = j.uint()
+		case "id":
+			t.Records, t.sizes = j.string(), []int{size}
 		case "chunk":
-			t.Chunk = readList(j, readID)
+			t.Records = strings.Join(readList(j, func(j *jsonReader) string {
+				t.sizes = append(t.sizes, len(j.value.Raw))
+				return readMember(j, "id", (*jsonReader).string)
+			}), " ")
 		}
 	}
 }

@@ -20,7 +20,7 @@ func judgements(r *replay) *finding {
 	return r.trustFinding("K1 K2 K3 K4 K5 K6 H18 T1 T2 T4 T5 T14")
 }
 func polls(r *replay) *finding {
-	return cmp.Or(r.trustFinding("R15 T3 T8 T9 T22"), claimPolls(r))
+	return r.trustFinding("R15 T3 T8 T9 T22")
 }
 func recommendations(r *replay) *finding { return r.trustFinding("T6 T10 T11 T12 T15 T16 T23") }
 func blocks(r *replay) *finding          { return r.trustFinding("T18") }
