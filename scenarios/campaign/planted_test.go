@@ -24,10 +24,10 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		by   Signature
 		says string
 	}{
-		planted.FloodBack:        {8, "oracle forwarding", "sends a packet for"},
+		planted.FloodBack:        {8, "oracle forwarding", "has no usable next hop"},
 		planted.RttvarOrder:      {1, "oracle segments", "timeout"},
 		planted.LinkDownDelivers: {1, "oracle outages", "delivers a packet while it is down"},
-		planted.DuplicateDraw:    {10, "oracle wires", "packet"}, // lost, late or corrupt as its original
+		planted.DuplicateDraw:    {10, "oracle wires", "plans an arrival"}, // as late as its original
 		planted.MapRange:         {1, "oracle same_seed", "digest "},
 	} {
 		planted.Bug = bug
