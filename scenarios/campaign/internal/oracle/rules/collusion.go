@@ -1,10 +1,10 @@
 package rules
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 
-	"meshsim/clock"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -12,55 +12,36 @@ import (
 	"meshsim/trust"
 )
 
-// collusion checks that colluding liars confirm each other's proposals and claims, and hold no
-// evidence against each other. See docs/protocols.md, "Adversaries".
+// collusion checks that colluding liars confirm each other's claims, and hold no evidence against each
+// other. trustModel checks their votes on proposals. See docs/protocols.md, "Adversaries".
 func collusion(r *replay) *finding {
-	active := map[sim.NodeID]func(clock.Time) bool{} // by colluder
-	for i, plan := range r.Scenario.Misconducts(r.Mesh) {
+	plans, colluders := r.Scenario.Misconducts(r.Mesh), map[sim.NodeID]*build.AdversarySchedule{}
+	for i := range plans {
 		if lie, _ := r.Scenario.Adversaries[i].Behaviour.(schema.Lie); lie.Collude {
-			for _, node := range plan.Nodes {
-				active[node] = plan.Active
+			for _, node := range plans[i].Nodes {
+				colluders[node] = &plans[i]
 			}
 		}
 	}
-	if len(active) == 0 {
+	if len(colluders) == 0 {
 		return nil
 	}
-	return r.followAll(record.SaidCIP|record.LIPMessages|record.Kinds(trace.TrustUpdated), func(e *trace.Event) *finding {
-		if active[e.Node] == nil || !r.Steady(e.Node) || !active[e.Node](e.T) {
+	isColluder := func(node sim.NodeID) bool { return colluders[node] != nil && r.Steady(node) }
+	return cmp.Or(r.Replay(record.LIPMessages|record.Kinds(trace.TrustUpdated), isColluder, func(e *trace.Event) *finding {
+		if switchesUntil(colluders[e.Node], e.T)%2 == 0 {
 			return nil
 		}
-		if e.Kind == trace.TrustUpdated {
-			if active[e.Peer] != nil && slices.Contains([]trust.Event{trust.Conflict, trust.Malicious}, trust.Event(e.Evidence)) {
-				return object(e, "%s holds evidence against its accomplice %s", r.Name(e.Node), r.Name(e.Peer))
-			}
+		if kind := trust.Event(e.Evidence); e.Kind == trace.TrustUpdated && colluders[e.Peer] != nil && (kind == trust.Conflict || kind == trust.Malicious) {
+			return record.Violation("A10", e, "%s holds %s evidence against its accomplice %s", r.Name(e.Node), kind, r.Name(e.Peer)).Given("adversary")
+		}
+		poll := r.Prompt(e)
+		if _, sends := record.Says(e); !sends || poll == nil || poll.Type != "LIP_FETCH" || !r.PayloadOf(poll).BuiltIn {
 			return nil
 		}
-		if author, confirms := r.voteIn(e); active[author] != nil && !confirms {
-			return object(e, "%s does not back its accomplice %s", r.Name(e.Node), r.Name(author))
+		id, _, _ := strings.Cut(textOf[bodyText](r, poll).ID, "/")
+		if sender, ok := r.Mesh.Lookup(id); ok && colluders[sender] != nil && e.Type != "LIP_EVIDENCE" {
+			return record.Violation("A10", e, "%s answers a poll about a claim of its accomplice %s with %s; expected: LIP_EVIDENCE", r.Name(e.Node), id, e.Type).Given("adversary").Since(poll)
 		}
 		return nil
-	})
-}
-
-// voteIn returns the author of the proposal or claim on which an event sends a vote, and whether the
-// vote confirms it. The author is NoNode if the event sends no vote.
-func (r *replay) voteIn(e *trace.Event) (author sim.NodeID, confirms bool) {
-	_, sends := record.Says(e)
-	poll := r.Prompt(e)
-	if !sends || poll == nil || !r.PayloadOf(poll).BuiltIn {
-		return sim.NoNode, false
-	}
-	switch poll.Type {
-	case "FACT_PROPOSE":
-		if asked, said := r.cip(poll), r.cip(e); asked.relayed != nil && said != nil && said.inReplyTo == asked.id {
-			return asked.relayed.sender, e.Type == "FACT_CONFIRM" && said.holds == asked.relayed.holds
-		}
-	case "LIP_FETCH":
-		sender, _, _ := strings.Cut(textOf[bodyText](r, poll).ID, "/")
-		if node, ok := r.Mesh.Lookup(sender); ok && strings.HasPrefix(e.Type, "LIP_") {
-			return node, e.Type == "LIP_EVIDENCE"
-		}
-	}
-	return sim.NoNode, false
+	}), r.trustFinding("A10"))
 }

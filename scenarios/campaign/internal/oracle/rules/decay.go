@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"slices"
+
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
@@ -14,16 +16,16 @@ func decay(r *replay) *finding {
 	if r.Scenario.Trust.Decay == 0 {
 		return nil
 	}
-	m := &decayModel{replay: r, started: map[sim.NodeID]clock.Time{}}
+	m := &decayModel{replay: r, anchors: r.Scenario.Anchors(r.Mesh)}
 	m.peers = machine.NewTable[sim.NodeID, silentPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
-	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Action, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped, trace.StorePut)
-	return r.followSteady(about, m.take)
+	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped, trace.StorePut)
+	return r.followHonest(about, m.take)
 }
 
 type decayModel struct {
 	*replay
 	peers   *machine.Table[sim.NodeID, silentPeer]
-	started map[sim.NodeID]clock.Time
+	anchors trace.Anchors
 }
 
 // silentPeer tracks how long a node has heard nothing from a peer.
@@ -34,21 +36,27 @@ type silentPeer struct {
 	decay   machine.Timer
 }
 
+// dropsAfterAdmission are the reasons for which a node drops only packets that have passed its first checks.
+var dropsAfterAdmission = []trace.Reason{trace.Loop, trace.HopLimit, trace.UnknownPeer, trace.NoRoute, trace.UnknownType, trace.Stale, trace.Replay}
+
 func (m *decayModel) take(e *trace.Event) *finding {
 	switch e := m.AsForwarded(e); {
 	case m.FromStore(e): // the node heard from the origin when it stored the envelope
 	case e.Kind == trace.NodeUp:
-		m.started[e.Node] = e.T
-		for _, p := range m.peers.Of(e.Node) {
+		for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
+			p := m.peers.At(e.Node, peer)
+			p.trusted = p.trusted || e.Lose != trace.LoseNothing && m.anchors.Has(e.Node, peer)
+			p.heard = e.T // the silence starts anew
 			m.wait(p)
 		}
 	case e.Kind == trace.TrustUpdated:
 		return m.changes(e, m.peers.At(e.Node, e.Peer))
-	case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.EnvelopeForwarded:
+	case e.Kind == trace.EnvelopeDropped && (e.Layer != trace.Node || e.Reason == trace.Duplicate):
+	case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.EnvelopeForwarded, e.Kind == trace.EnvelopeDropped && slices.Contains(dropsAfterAdmission, e.Reason):
 		p := m.peers.At(e.Node, e.Origin)
 		p.heard = e.T
 		m.wait(p)
-	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Node: // a dropped packet may or may not count as a sign of life
+	case e.Kind == trace.EnvelopeDropped: // before or after the packet counted as a sign of life
 		m.wait(m.peers.At(e.Node, e.Origin))
 	}
 	return nil
@@ -63,15 +71,14 @@ func (m *decayModel) wait(p *silentPeer) {
 	limit := m.Scenario.Trust.Decay
 	p.Expect(&p.decay, machine.Deadline{
 		Rule: "T7", Action: "let its trust in a silent peer decay", Settings: "trust.decay",
-		Earliest: max(p.heard, m.started[p.Node()]).Add(limit), Latest: m.Now().Add(limit),
+		Earliest: p.heard.Add(limit), Latest: m.Now().Add(limit),
 	})
 }
 
 func (m *decayModel) changes(e *trace.Event, p *silentPeer) *finding {
 	if trust.Event(e.Evidence) == trust.Decay {
-		if !p.trusted { // an anchor
-			p.trusted = true
-			m.wait(p)
+		if !p.decay.Pending() {
+			return p.Violation("T7", e, "%s lets its trust in %s decay, although it does not trust that peer", m.Name(e.Node), m.Name(e.Peer))
 		}
 		if f := p.decay.Meet(e); f != nil {
 			return f

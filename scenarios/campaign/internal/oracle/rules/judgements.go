@@ -61,7 +61,7 @@ func levelAfter(level trust.Level, kind trust.Event) trust.Level {
 // weigh expects the change of level that a piece of evidence calls for, if any, and its consequences.
 func (m *trustModel) weigh(p *trustPeer, v evidence, strikes ...*trace.Event) {
 	to := levelAfter(p.level, v.kind)
-	if to == p.level {
+	if to == p.level || (v.kind == trust.Conflict || v.kind == trust.Malicious) && m.backs(p.id) {
 		return
 	}
 	grounds, voters := strikes, []sim.NodeID(nil)
@@ -169,6 +169,7 @@ func (m *trustModel) overrides(p *trustPeer) {
 		p.refuted = forgiven
 	}
 	p.key, p.releasedKey, p.announced, p.incarnation = "", cmp.Or(p.key, p.releasedKey), nil, 0
+	p.proof = nil
 	m.closePolls(p)
 	for _, other := range m.n.ranked {
 		delete(other.told, notice{p.id, warns})
@@ -182,22 +183,17 @@ func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
 	if said.relayed != nil {
 		author = m.touch(s.sender)
 	}
+	if author != from && m.backs(author.id) {
+		m.backProposal(from, said)
+		return
+	}
 	if author.level == trust.Blocked || m.equivocates(author, s) {
-		if author != from {
-			m.answer(from, said, "K5", "FACT_REJECT", "blocked")
+		if _, version := m.says(from, s.fact, trustMove{}); author != from {
+			m.answer(from, said, factAnswer{"K5", "FACT_REJECT", "blocked", false, version})
 		}
 		return
 	}
-	switch own := m.belief(s.fact); {
-	case own.knows && own.holds == s.holds:
-		m.answer(from, said, "K1", "FACT_CONFIRM", "")
-	case own.knows:
-		m.answer(from, said, "K2", "FACT_CHALLENGE", "conflict")
-	case m.knowsOfDomain(m.domains[s.fact]):
-		m.answer(from, said, "K3", "FACT_CHALLENGE", "insufficient_evidence")
-	default:
-		m.answer(from, said, "K4", "FACT_CHALLENGE", "cannot_verify")
-	}
+	m.answer(from, said, m.opinion(from, s))
 	if author == from {
 		m.openPoll(author, s)
 	} else if m.contradicts(s) && author.key == s.fingerprint {
@@ -205,19 +201,44 @@ func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
 	}
 }
 
+// factAnswer is the answer to a proposal.
+type factAnswer struct {
+	rule, typ, reason string
+	holds             bool // false unless the answer asserts something
+	version           int64
+}
+
+// opinion returns the current node's answer to a valid statement.
+func (m *trustModel) opinion(to *trustPeer, s *heardStatement) (a factAnswer) {
+	switch own, version := m.says(to, s.fact, trustMove{act: answers, peer: to.id}); {
+	case own.knows && own.holds == s.holds:
+		a = factAnswer{"K1", "FACT_CONFIRM", "", own.holds, version}
+	case own.knows:
+		a = factAnswer{"K2", "FACT_CHALLENGE", "conflict", own.holds, version}
+	case m.knowsOfDomain(m.domains[s.fact]):
+		a = factAnswer{"K3", "FACT_CHALLENGE", "insufficient_evidence", false, version}
+	default:
+		a = factAnswer{"K4", "FACT_CHALLENGE", "cannot_verify", false, version}
+	}
+	if m.deceivers[to.Node()].lying != nil {
+		a.rule = "A2"
+	}
+	return a
+}
+
 // answer expects the answer to a proposal.
-func (m *trustModel) answer(to *trustPeer, proposal *cipText, rule, typ, reason string) {
-	s := m.expect(rule, trustMove{act: answers, peer: to.id})
+func (m *trustModel) answer(to *trustPeer, proposal *cipText, want factAnswer) {
+	s := m.expect(want.rule, trustMove{act: answers, peer: to.id})
 	if s == nil {
 		return
 	}
-	carries(m, rule, s, "type", s.event.Type, typ)
-	carries(m, rule, s, "reason", s.said.reason, reason)
-	carries(m, rule, s, "fact_ref", s.said.inReplyTo, proposal.id)
-	carries(m, rule, s, "statement", s.said.fact, proposal.fact)
-	carries(m, rule, s, "incarnation", s.said.incarnation, m.n.up.Incarnation)
-	carries(m, rule, s, "version", s.said.version, 1)
-	carries(m, rule, s, "holds", s.said.holds, asserts(typ, reason) && m.belief(proposal.fact).holds)
+	carries(m, want.rule, s, "type", s.event.Type, want.typ)
+	carries(m, want.rule, s, "reason", s.said.reason, want.reason)
+	carries(m, want.rule, s, "fact_ref", s.said.inReplyTo, proposal.id)
+	carries(m, want.rule, s, "statement", s.said.fact, proposal.fact)
+	carries(m, want.rule, s, "incarnation", s.said.incarnation, m.n.up.Incarnation)
+	carries(m, want.rule, s, "version", s.said.version, want.version)
+	carries(m, want.rule, s, "holds", s.said.holds, want.holds)
 }
 
 // asserts reports whether an answer is also a statement about the fact.
@@ -244,7 +265,11 @@ func (m *trustModel) equivocates(p *trustPeer, s *heardStatement) bool {
 func (m *trustModel) refute(p *trustPeer, s *heardStatement, delivery *trace.Event) {
 	if !p.refuted[s.request] {
 		put(&p.refuted, s.request, true)
-		m.weigh(p, evidence{rule: "T4", kind: trust.Conflict, by: "contradiction", delivery: delivery})
+		rule := "T4"
+		if m.rules.Strikes > 0 {
+			rule = "T19"
+		}
+		m.weigh(p, evidence{rule: rule, kind: trust.Conflict, by: "contradiction", delivery: delivery})
 	}
 }
 

@@ -56,11 +56,11 @@ func (m *trustModel) tell(to, subject *trustPeer) {
 	case to == subject:
 	case subject.denounced || subject.caught && m.rules.Warnings != "none":
 		if about := (notice{subject.id, warns}); m.isNews(to, about, 1) {
-			m.recommend(to, about, nil)
+			m.recommend("T11", to, about, nil)
 		}
 	case subject.level == trust.Trusted && m.rules.Introductions != "none":
 		if about := (notice{subject.id, introduces}); m.isNews(to, about, m.rules.IntroductionHops) {
-			m.recommend(to, about, nil)
+			m.recommend("T23", to, about, nil)
 		}
 	}
 }
@@ -68,7 +68,7 @@ func (m *trustModel) tell(to, subject *trustPeer) {
 // relay expects an introduction with hops left to be passed on.
 func (m *trustModel) relay(to *trustPeer, i *heldIntroduction) {
 	if about := (notice{i.subject, introduces}); to.id != i.subject && !m.expired(i) && m.isNews(to, about, i.hops-1) {
-		m.recommend(to, about, i)
+		m.recommend("T23", to, about, i)
 	}
 }
 
@@ -86,8 +86,8 @@ func (m *trustModel) isNews(to *trustPeer, about notice, hops int64) bool {
 }
 
 // recommend expects an introduction or warning. relayed is nil if the node is its author.
-func (m *trustModel) recommend(to *trustPeer, about notice, relayed *heldIntroduction) {
-	subject, rule := m.peer(about.subject), trustActs[about.act].rule
+func (m *trustModel) recommend(rule string, to *trustPeer, about notice, relayed *heldIntroduction) {
+	subject := m.peer(about.subject)
 	ground := subject.since
 	if relayed != nil {
 		ground = relayed.delivery

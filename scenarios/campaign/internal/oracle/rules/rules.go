@@ -33,7 +33,7 @@ var All = []Rule{
 	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", cipRule(cipmodel.Validity)},
 	{"handshakes", "nodes start handshakes when they must, and send exactly the messages that the state table gives, on time", cipRule(cipmodel.Handshakes)},
 	{"retries", "nodes retry unanswered proposals, introductions and warnings with exponential backoff, and stop after a response or the last attempt", cipRule(cipmodel.Retries)},
-	{"statements", "nodes propose only facts that they know, and liars propose the opposite while they are active", statements},
+	{"statements", "nodes propose only facts that they know, liars say the opposite while they are active, and slanderers, introducers and sybils approach each peer once", statements},
 	{"collusion", "colluding liars confirm each other's proposals and claims, and hold no evidence against each other", collusion},
 	{"judgements", "nodes answer statements according to their knowledge, and update trust immediately", judgements},
 	{"polls", "nodes poll their trusted peers in rank order, twice the quorum per round, and decide as soon as a quorum agrees", polls},

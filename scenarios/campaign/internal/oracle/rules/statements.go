@@ -2,41 +2,247 @@ package rules
 
 import (
 	"slices"
+	"time"
 
-	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/clock"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
 )
 
-// statements checks that nodes propose only facts that they know, and that active liars propose the
-// opposite. See docs/protocols.md, "Facts" and "Adversaries".
-func statements(r *replay) *finding {
-	if len(r.Scenario.Knowledge.Facts) == 0 {
-		return nil
-	}
-	m, plans, proposed := newJudgementModel(r), r.Scenario.Misconducts(r.Mesh), map[string]bool{}
-	for i := range r.Index.About(record.SaidCIP) {
-		e := &r.Events[i]
-		if _, ok := record.Says(e); !ok || e.Type != "FACT_PROPOSE" || !r.PayloadOf(e).BuiltIn {
-			continue
-		}
-		said := r.cip(e)
-		if said == nil || said.sender != e.Node || said.relayed != nil || proposed[said.request] {
-			continue
-		}
-		proposed[said.request] = true
-		fact, understood, lies := said.fact, r.Honest(e.Node), false
-		for k, plan := range plans {
-			if lie, ok := r.Scenario.Adversaries[k].Behaviour.(schema.Lie); ok && slices.Contains(plan.Nodes, e.Node) {
-				understood, lies = r.Steady(e.Node), plan.Active(e.T) && (lie.Domain == "" || lie.Domain == m.domains[fact])
+// deceiver holds the behaviours of a node that concern trust. See docs/protocols.md, "Adversaries".
+type deceiver struct {
+	lying     *build.AdversarySchedule // nil unless it lies, equivocates or is a sybil
+	lies      map[string]bool          // by fact
+	colludes  bool
+	flips     map[peerFact]bool // of an equivocator, as far as the trace has shown them
+	campaigns []deception
+}
+
+type peerFact struct {
+	peer sim.NodeID
+	fact string
+}
+
+// deception is what an adversary tells each peer that it has authenticated, once.
+type deception struct {
+	*build.AdversarySchedule
+	act      trustAct
+	subjects []sim.NodeID // nil if they are random, or for proposals
+}
+
+// deceptionState is the progress of a deception.
+type deceptionState struct {
+	*deception
+	told map[*trustPeer]bool
+	next machine.Timer
+}
+
+// deceptionInterval is how often an adversary looks for new peers to deceive.
+const deceptionInterval = time.Second
+
+// readDeceivers returns the behaviours of each node.
+func (m *trustModel) readDeceivers() []deceiver {
+	all, plans := make([]deceiver, len(m.Mesh.Nodes)), m.Scenario.Misconducts(m.Mesh)
+	for i := range plans {
+		for _, node := range plans[i].Nodes {
+			switch d, plan := &all[node], &plans[i]; kind := m.Scenario.Adversaries[i].Behaviour.(type) {
+			case schema.Lie:
+				d.lying, d.colludes = plan, kind.Collude
+				for fact, domain := range m.domains {
+					put(&d.lies, fact, kind.Domain == "" || kind.Domain == domain)
+				}
+			case schema.Equivocate:
+				d.lying, d.flips = plan, map[peerFact]bool{}
+			case schema.SybilAttack:
+				d.lying, d.campaigns = plan, append(d.campaigns, deception{plan, proposes, nil})
+				for fact := range m.domains {
+					put(&d.lies, fact, !slices.ContainsFunc(m.nodesWhere(m.Honest), func(id sim.NodeID) bool { return m.beliefs[fact][id].knows }))
+				}
+			case schema.Slander:
+				targets, _ := m.Mesh.ResolveNodes(kind.Targets)
+				if schema.HasRandom(kind.Targets) {
+					targets = nil
+				}
+				d.campaigns = append(d.campaigns, deception{plan, warns, targets})
+			case schema.IntroduceLiars:
+				d.campaigns = append(d.campaigns, deception{plan, introduces, m.nodesWhere(func(id sim.NodeID) bool { return !m.Honest(id) })})
 			}
 		}
-		switch beliefs := m.beliefs[fact]; {
-		case !understood:
-		case beliefs == nil || !beliefs[e.Node].knows:
-			return object(e, "%s proposes the fact %s, which it does not know", r.Name(e.Node), fact)
-		case (beliefs[e.Node].holds != said.holds) != lies:
-			return object(e, "%s lies about %s: %v; expected: %v", r.Name(e.Node), fact, !lies, lies)
+	}
+	return all
+}
+
+func (m *trustModel) nodesWhere(is func(sim.NodeID) bool) (all []sim.NodeID) {
+	for id := range sim.NodeID(len(m.Mesh.Nodes)) {
+		if is(id) {
+			all = append(all, id)
 		}
 	}
-	return nil
+	return all
+}
+
+// switchesUntil returns how often an adversary has begun or ceased to misbehave, including a beginning
+// at time 0. The number is odd while it misbehaves.
+func switchesUntil(plan *build.AdversarySchedule, t clock.Time) (n int64) {
+	for _, first := range []clock.Time{plan.From, plan.To} {
+		if t >= first {
+			n++
+		}
+		if t >= first && plan.Every > 0 {
+			n += int64(t.Sub(first) / plan.Every)
+		}
+	}
+	return n
+}
+
+func (m *trustModel) misbehaves(plan *build.AdversarySchedule) bool {
+	return plan != nil && switchesUntil(plan, m.Now())%2 == 1
+}
+
+// says returns what the current node tells a peer about a fact, and in which version. An equivocator's
+// first statement to each peer is random, so it is taken from the step that makes it.
+func (m *trustModel) says(to *trustPeer, fact string, step trustMove) (b belief, version int64) {
+	d, key := &m.deceivers[m.n.Node()], peerFact{to.id, fact}
+	b, version = m.belief(fact), 1+m.n.raised[fact]
+	if d.lies[fact] {
+		b.holds, version = b.holds != m.misbehaves(d.lying), version+switchesUntil(d.lying, m.Now())
+		if d.lying.From == 0 { // it was never honest, so its first statement is no change
+			version--
+		}
+	}
+	if d.flips != nil && b.knows && m.misbehaves(d.lying) {
+		_, known := d.flips[key]
+		if i := m.indexOf(step); !known && i >= 0 {
+			d.flips[key] = m.unread[m.n.Node()][i].said.holds != b.holds
+		}
+		b.holds = b.holds != d.flips[key]
+	}
+	return b, version
+}
+
+// backs reports whether the current node colludes with a peer at this time.
+func (m *trustModel) backs(peer sim.NodeID) bool {
+	d := &m.deceivers[m.n.Node()]
+	return d.colludes && m.deceivers[peer].colludes && m.misbehaves(d.lying)
+}
+
+// backProposal expects a colluder to confirm an accomplice's proposal. If that departs from its other
+// statements, the vote has a version of its own.
+func (m *trustModel) backProposal(to *trustPeer, said *cipText) {
+	b, version := m.says(to, said.fact, trustMove{})
+	if !b.knows || b.holds != said.relayed.holds {
+		version++
+		put(&m.n.raised, said.fact, m.n.raised[said.fact]+2)
+	}
+	m.answer(to, said, factAnswer{"A10", "FACT_CONFIRM", "", said.relayed.holds, version})
+}
+
+// checkProposal checks the content of the next step, a new proposal.
+func (m *trustModel) checkProposal(s *trustStep) {
+	b, version := m.says(m.peer(s.peer), s.detail, s.trustMove)
+	if !b.knows {
+		m.fail(m.peer(s.peer), "A2", s.event, "%s proposes the fact %s, which it does not know", m.Name(s.event.Node), s.detail).Given("knowledge.facts")
+	}
+	carries(m, "A2", s, "holds", s.said.holds, b.holds)
+	carries(m, "A2", s, "version", s.said.version, version)
+	carries(m, "A2", s, "incarnation", s.said.incarnation, m.n.up.Incarnation)
+	m.nonces[s.said.request] = s.event
+}
+
+// startDeceptions sets the timers of an adversary that has started.
+func (m *trustModel) startDeceptions() {
+	all := m.deceivers[m.n.Node()].campaigns
+	if m.n.deceptions == nil {
+		m.n.deceptions = make([]deceptionState, len(all))
+	}
+	for i := range all {
+		d := &m.n.deceptions[i]
+		switch d.deception = &all[i]; {
+		case d.act == proposes:
+			m.scheduleDeception(d, m.Now().Add(deceptionInterval))
+		case d.subjects == nil:
+			m.n.inDoubt = true
+		case m.misbehaves(d.AdversarySchedule):
+			m.scheduleDeception(d, m.Now())
+		default:
+			m.scheduleDeception(d, m.nextBeginning(d))
+		}
+	}
+}
+
+// nextBeginning returns when an adversary next begins to misbehave.
+func (m *trustModel) nextBeginning(d *deceptionState) clock.Time {
+	switch {
+	case m.Now() < d.From:
+		return d.From
+	case d.Every > 0:
+		return d.From.Add((m.Now().Sub(d.From)/d.Every + 1) * d.Every)
+	}
+	return clock.Never
+}
+
+func (m *trustModel) scheduleDeception(d *deceptionState, at clock.Time) {
+	m.n.Expect(&d.next, m.after(at, at, func() { m.deceive(d, false) }))
+}
+
+// deceive expects an adversary's messages to the peers that it has authenticated since its last
+// round. Unless the trace shows the round, it may have preceded the inputs of this instant.
+func (m *trustModel) deceive(d *deceptionState, visible bool) {
+	active := d.act == proposes || m.misbehaves(d.AdversarySchedule)
+	for _, p := range m.n.ranked {
+		if active && p.proof != nil && !d.told[p] && (visible || p.proof.T < m.Now()) {
+			put(&d.told, p, true)
+			m.deceivePeer(d, p)
+		}
+	}
+	switch next := m.Now().Add(deceptionInterval); {
+	case d.act == proposes:
+		m.scheduleDeception(d, next)
+	case active:
+		m.scheduleDeception(d, min(next, m.nextBeginning(d)))
+	default:
+		m.scheduleDeception(d, m.nextBeginning(d))
+	}
+}
+
+// deceivePeer expects a recommendation about each subject. A sybil instead makes as many proposals as
+// there are facts, of those that it knows in turn.
+func (m *trustModel) deceivePeer(d *deceptionState, p *trustPeer) {
+	subjects := slices.SortedFunc(slices.Values(d.subjects), m.ranking.Of(p.Node()).Compare)
+	for _, subject := range subjects {
+		if subject != p.id && subject != p.Node() {
+			m.recommend("A20", p, notice{subject, d.act}, nil)
+		}
+	}
+	if d.act != proposes || p.level == trust.Blocked {
+		return
+	}
+	var known []string
+	for _, f := range m.Scenario.Knowledge.Sorted() {
+		if m.belief(f.ID).knows {
+			known = append(known, f.ID)
+		}
+	}
+	for i := 0; i < len(m.domains) && known != nil; i++ {
+		if s := m.request("A20", p, trustMove{act: proposes, peer: p.id, detail: known[i%len(known)]}, nil, p.proof); s != nil {
+			m.checkProposal(s)
+		}
+	}
+}
+
+// deceives runs the round of an adversary that explains a step, and reports whether there is one.
+func (m *trustModel) deceives(s *trustStep) bool {
+	for i := range m.n.deceptions {
+		d, p := &m.n.deceptions[i], m.peer(s.peer)
+		// The timer of a round has a cause, unlike the application's traffic.
+		if d.next.Due() && (d.act == s.act || s.detail == trace.EvictedRequests) && p.proof != nil && !d.told[p] && s.event.Cause != 0 {
+			m.deceive(d, true)
+			return true
+		}
+	}
+	return false
 }

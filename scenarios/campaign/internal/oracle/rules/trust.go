@@ -22,7 +22,8 @@ func judgements(r *replay) *finding {
 func polls(r *replay) *finding {
 	return r.trustFinding("R15 T3 T8 T9 T22")
 }
-func recommendations(r *replay) *finding { return r.trustFinding("T6 T10 T11 T12 T15 T16 T23") }
+func recommendations(r *replay) *finding { return r.trustFinding("T6 T10 T11 T12 T15 T16 T21 T23") }
+func statements(r *replay) *finding      { return r.trustFinding("A2 A20") }
 func blocks(r *replay) *finding          { return r.trustFinding("T18") }
 func strikes(r *replay) *finding         { return r.trustFinding("T19 T20") }
 
@@ -34,17 +35,18 @@ func (r *replay) trustFinding(rules string) *finding {
 	return f
 }
 
-// trustModel predicts the steps that honest nodes take after each input or timeout: answers, changes
+// trustModel predicts the steps that nodes take after each input or timeout: answers, changes
 // of trust, polls, introductions and warnings. It requires exactly those steps, in order. See
 // docs/protocols.md, "Facts" and "Trust".
 type trustModel struct {
 	*replay
 	*knowledge
-	rules   *schema.Trust
-	ranking sim.Ranking
-	stores  bool
-	nodes   *machine.Table[struct{}, trustNode]
-	peers   *machine.Table[sim.NodeID, trustPeer]
+	rules     *schema.Trust
+	ranking   sim.Ranking
+	stores    bool
+	deceivers []deceiver // by node
+	nodes     *machine.Table[struct{}, trustNode]
+	peers     *machine.Table[sim.NodeID, trustPeer]
 
 	unread   [][]trustStep           // by node: its remaining inputs and steps
 	cutOff   map[sim.NodeID]bool     // nodes whose lists in unread end early
@@ -73,6 +75,9 @@ type trustNode struct {
 	polls  []*factPoll
 	relays []*heldIntroduction
 
+	deceptions []deceptionState
+	raised     map[string]int64 // by fact: how far a colluder's votes have raised its version
+
 	// Timers leave no events, so the trace may not show whether one has fired: it is due in the same
 	// instant as another input, or the node's clock is unsteady. If the state depends on that, the node
 	// is in doubt until it loses its state, and only its first-hand steps are predicted.
@@ -91,6 +96,7 @@ type trustPeer struct {
 	aging  int // orders the ofAge timers
 
 	key, releasedKey string           // fingerprints
+	proof            *trace.Event     // its first answer to a challenge; nil if it must authenticate
 	announced        map[string]int64 // by fingerprint: the incarnation in its latest handshake message
 	incarnation      int64            // when it last answered a challenge
 
@@ -111,18 +117,19 @@ func replayTrust(r *replay) *finding {
 		about |= record.Rejections | record.Kinds(trace.SessionDrop)
 	}
 	about |= record.Kinds(trace.NodeUp, trace.NodeDown)
+	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
+	m.deceivers = m.readDeceivers()
 	m.readSteps(about)
 	for range r.Index.About(record.Kinds(trace.StorePut)) {
 		m.stores = true
 		break
 	}
-	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
-	return r.followHonest(about, m.take)
+	return r.Replay(about, func(node sim.NodeID) bool { return len(m.unread[node]) > 0 }, m.take)
 }
 
 func (m *trustModel) take(e *trace.Event) *finding {
 	unread := m.unread[e.Node]
-	if len(unread) == 0 || unread[0].event != e {
+	if unread[0].event != e {
 		return nil
 	}
 	return m.turn(e.Node, func() {
@@ -194,6 +201,7 @@ func (m *trustModel) starts(e *trace.Event) {
 		}
 	}
 	m.applyConsequences()
+	m.startDeceptions()
 }
 
 // obeys handles an operator's action.
@@ -213,7 +221,7 @@ func (m *trustModel) obeys(e *trace.Event) {
 func (m *trustModel) recommendByAction(id string, act trustAct) {
 	subject, _ := m.Mesh.Lookup(id)
 	m.n.inDoubt = m.n.inDoubt || m.mayBePaused(m.input)
-	m.recommend(m.touch(m.input.Peer), notice{subject, act}, nil)
+	m.recommend(trustActs[act].rule, m.touch(m.input.Peer), notice{subject, act}, nil)
 }
 
 // shakesHands follows a handshake. A node replies with a STATE_UPDATE if and only if a peer has answered
@@ -230,7 +238,7 @@ func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
 	if p.releasedKey != "" && p.releasedKey != said.fingerprint { // a stranger has taken the id
 		m.setLevel(p, trust.Unknown, e)
 	}
-	p.key, p.releasedKey = said.fingerprint, ""
+	p.key, p.releasedKey, p.proof = said.fingerprint, "", cmp.Or(p.proof, e)
 	m.weigh(p, evidence{rule: "T1", kind: trust.Handshake})
 	if p.incarnation != 0 && p.incarnation < p.announced[p.key] { // it may have lost what it was told
 		if p.told = nil; p.level == trust.Trusted {
@@ -252,7 +260,7 @@ func (m *trustModel) unprompted(s *trustStep) {
 	case !m.isNext(s):
 	case s.act == changes && (s.event.By == "citation" || trust.Event(s.event.Evidence) == trust.Decay): // see claims and decay
 		m.record(m.touch(s.peer), m.consume().event)
-	case m.retries(s):
+	case m.retries(s), m.deceives(s):
 	case m.isProposal(s):
 		m.proposes(s)
 	default:

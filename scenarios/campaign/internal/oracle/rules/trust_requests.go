@@ -55,9 +55,10 @@ func (m *trustModel) proposes(s *trustStep) {
 	if unread := m.unread[m.n.Node()]; s.act == evicts {
 		s = &unread[1]
 	}
-	if p := m.peer(s.peer); p.level == trust.Blocked {
+	if p := m.peer(s.peer); p.level == trust.Blocked || m.nonces[s.said.request] != nil {
 		m.forbid(s)
 	} else {
+		m.checkProposal(s)
 		m.request("K6", p, s.trustMove, nil)
 	}
 }

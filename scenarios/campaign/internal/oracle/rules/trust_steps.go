@@ -45,10 +45,38 @@ var trustActs = [...]struct{ rule, words string }{
 	evicts:            {"T16", "evict an entry for %[1]s from its list of %[3]s"},
 }
 
-// evidenceRules holds the rule for each kind of evidence, by the detail of its step.
-var evidenceRules = map[string]string{
+// rulesByDetail holds the rule for each kind of evidence, reason in an answer, and bounded list.
+var rulesByDetail = map[string]string{
 	"local": "T2", "quorum": "T3", "contradiction": "T4", "challenges": "T9", "equivocation": "T5", "replay": "H18",
 	"introduction": "T6", "warnings": "T12", "override": "T14", "block": "T18", "strikes": "T20",
+	"conflict": "K2", "insufficient_evidence": "K3", "cannot_verify": "K4", "blocked": "K5", trace.EvictedIntroductions: "T15",
+}
+
+// trustRules holds what makes a step due under each rule, and the scenario keys that it depends on.
+var trustRules = map[string]struct{ although, settings string }{
+	"A2":  {"", "knowledge.facts adversary"},
+	"A10": {"the author is its accomplice", "adversary"},
+	"A20": {"it misbehaves and has authenticated that peer", "adversary"},
+	"H18": {"a message in that peer's name was replayed", "trust.on_replay"},
+	"T1":  {"that peer has answered its challenge", ""},
+	"T2":  {"it knows that the peer's statement is true", "trust.verify"},
+	"T3":  {"a quorum has confirmed the peer's statement", "trust.verify trust.quorum"},
+	"T4":  {"it knows that the peer's statement is false", "knowledge.facts"},
+	"T5":  {"the peer has signed opposite statements", ""},
+	"T6":  {"the message is valid", "trust.introduction_expire"},
+	"T8":  {"the statement is unverified and this trusted peer is next in the round", "trust.quorum trust.verify_timeout"},
+	"T9":  {"a quorum has challenged the peer's statement", "trust.quorum"},
+	"T11": {"it has a warning that this trusted peer has not been sent", "trust.warnings"},
+	"T12": {"each warning from an authenticated peer counts once", "trust.warners"},
+	"T14": {"an operator has forgiven that peer", "action"},
+	"T15": {"the list is full", "trust.introductions_max"},
+	"T16": {"the list is full", "trust.introductions_max"},
+	"T18": {"an operator has blocked that peer", "action"},
+	"T19": {"it knows that the peer's new proposal is false", "trust.strikes"},
+	"T20": {"the peer has reached the limit", "trust.strikes trust.strike_expire"},
+	"T21": {"enough warners are now old enough", "trust.min_age trust.warners"},
+	"T22": {"a voter has just come of age", "trust.min_age"},
+	"T23": {"this trusted peer has not been sent that introduction", "trust.introductions trust.introduction_hops trust.introduction_expire"},
 }
 
 // trustMove identifies a step.
@@ -73,11 +101,14 @@ func (s trustMove) firstHand() bool {
 	return s.act == answers || s.act == acknowledges || s.act == notesIntroduction || s.act == notesWarning
 }
 
-// readSteps lists the inputs and steps of each honest node. A node's list ends at an input whose
+// readSteps lists the inputs and steps of each node. A node's list ends at an input whose
 // effect the model can't place: an external message, or a block or override that may wait for a pause to end.
 func (m *trustModel) readSteps(about record.Topics) {
 	m.unread = make([][]trustStep, len(m.Mesh.Nodes))
 	m.cutOff = map[sim.NodeID]bool{}
+	for node, d := range m.deceivers { // what they do depends on their own clocks
+		m.cutOff[sim.NodeID(node)] = (d.lying != nil || d.campaigns != nil) && !m.Steady(sim.NodeID(node))
+	}
 	renewed := map[sim.NodeID]bool{}
 	for i, b := range m.Index.About(about) {
 		e := &m.Events[i]
@@ -87,7 +118,7 @@ func (m *trustModel) readSteps(about record.Topics) {
 		} else if sends && m.firstKey[e.Node] == "" && !renewed[e.Node] && m.cip(e) != nil && m.cip(e).sender == e.Node && m.PayloadOf(e).BuiltIn {
 			m.firstKey[e.Node] = m.cip(e).fingerprint
 		}
-		if b.Node < 0 || !m.Honest(b.Node) || m.cutOff[b.Node] {
+		if b.Node < 0 || m.cutOff[b.Node] {
 			continue
 		}
 		_, hears := record.Heard(e)
@@ -136,7 +167,7 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 	to, sends := record.Says(e)
 	_, hears := record.Heard(e)
 	switch {
-	case said == nil || said.sender < 0 || !m.PayloadOf(e).BuiltIn:
+	case said == nil || said.sender < 0 || sends && said.sender != e.Node || !m.PayloadOf(e).BuiltIn:
 		return move, false
 	case !sends && !hears:
 		return move, e.Reason == trace.Replay || e.Why == "replay"
@@ -174,6 +205,9 @@ func (m *trustModel) next() *trustStep {
 		s := &unread[0]
 		if !m.n.inDoubt || s.firstHand() {
 			return s
+		}
+		if s.act == proposes && m.nonces[s.said.request] == nil {
+			m.checkProposal(s)
 		}
 		switch p := m.peer(m.consume().peer); {
 		case s.act == changes:
@@ -222,23 +256,18 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 		m.fail(p, "R15", s.event, "%s polls %s about %s's statement on %s, but the next peer in rank order is %s",
 			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(grounds...)
 	case s != nil && later > 0:
-		m.fail(m.peer(s.peer), ruleAgainst(s), s.event, "%s must %s next, but chooses to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
+		m.fail(m.peer(s.peer), m.ruleAgainst(s), s.event, "%s must %s next, but chooses to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
 	default:
-		if m.aged != nil {
+		if m.aged != nil && want.act == changes {
 			rule, grounds = "T22", append(grounds, m.aged.since)
+			if want.detail == "warnings" {
+				rule = "T21"
+			}
 		}
-		at := append(grounds, m.n.up)[0]
-		m.fail(p, rule, at, "%s does not %s at %v", m.Name(p.Node()), m.words(want), m.Now()).Given(trustSettings[rule]).Since(grounds...)
+		m.fail(p, rule, append(grounds, m.n.up)[0], "%s does not %s at %v, although %s", m.Name(p.Node()), m.words(want), m.Now(),
+			cmp.Or(trustRules[rule].although, "it has accepted the proposal")).Given(trustRules[rule].settings).Since(grounds...)
 	}
 	return nil
-}
-
-// trustSettings holds the scenario keys on which each rule depends.
-var trustSettings = map[string]string{
-	"T2": "trust.verify", "T3": "trust.verify trust.quorum", "T8": "trust.quorum trust.verify_timeout", "T9": "trust.quorum",
-	"T6": "trust.introduction_expire", "T11": "trust.warnings", "T12": "trust.warners", "T15": "trust.introductions_max",
-	"T16": "trust.introductions_max", "T20": "trust.strikes trust.strike_expire", "T22": "trust.min_age", "H18": "trust.on_replay",
-	"T23": "trust.introductions trust.introduction_hops trust.introduction_expire",
 }
 
 // indexOf returns the position of a step that the current node takes before its next input and in this
@@ -255,23 +284,37 @@ func (m *trustModel) indexOf(want trustMove) int {
 	return -1
 }
 
-func ruleAgainst(s *trustStep) string {
-	if rule := evidenceRules[s.detail]; s.act == changes && rule != "" {
-		return rule
+// ruleAgainst returns the rule that a step breaks if nothing calls for it.
+func (m *trustModel) ruleAgainst(s *trustStep) string {
+	switch q := slices.IndexFunc(m.n.polls, func(q *factPoll) bool { return q.author.id == s.peer }); {
+	case s.act == answers:
+		return cmp.Or(rulesByDetail[s.said.reason], "K1")
+	case s.detail == "introduction" && m.peer(s.peer).level == trust.Blocked:
+		return "T10"
+	case s.detail == "contradiction" && m.rules.Strikes > 0:
+		return "T19"
+	case s.act == changes && q >= 0 && slices.ContainsFunc(s.event.Voices, func(id sim.NodeID) bool { return m.peer(id).young }):
+		return "T22"
+	case s.act == changes, s.act == evicts:
+		return cmp.Or(rulesByDetail[s.detail], trustActs[s.act].rule)
+	case slices.ContainsFunc(m.n.deceptions, func(d deceptionState) bool { return d.act == s.act }):
+		return "A20"
 	}
 	return trustActs[s.act].rule
 }
 
 // forbid reports a step that nothing calls for.
 func (m *trustModel) forbid(s *trustStep) {
-	p, rule := m.peer(s.peer), ruleAgainst(s)
-	m.fail(p, rule, s.event, "%s has no reason to %s, %s", m.Name(p.Node()), m.words(s.trustMove), m.whyNot(p, s)).Given(trustSettings[rule]).Since(m.Prompt(s.event), p.since)
+	p, rule := m.peer(s.peer), m.ruleAgainst(s)
+	m.fail(p, rule, s.event, "%s has no reason to %s, %s", m.Name(p.Node()), m.words(s.trustMove), m.whyNot(p, s)).Given(trustRules[rule].settings).Since(m.Prompt(s.event), p.since)
 }
 
 // whyNot describes the state that rules out a step.
 func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
 	q, told := m.pollOf(s), p.told[notice{s.subject, s.act}] > 0
 	switch {
+	case s.act == proposes && p.level != trust.Blocked:
+		return "since no retry of that proposal is due"
 	case s.act == asks && q == nil:
 		return "since that poll is not open"
 	case s.act == asks && slices.Contains(q.answered, p):
@@ -308,6 +351,6 @@ func (m *trustModel) fail(p *trustPeer, rule string, e *trace.Event, format stri
 func carries[T comparable](m *trustModel, rule string, s *trustStep, name string, got, want T) {
 	if got != want {
 		m.fail(m.peer(s.peer), rule, s.event, "%s must %s with %s = %v, but uses %v", m.Name(s.event.Node), m.words(s.trustMove), name, want, got).
-			Given(trustSettings[rule]).Since(m.input)
+			Given(trustRules[rule].settings).Since(m.input)
 	}
 }
