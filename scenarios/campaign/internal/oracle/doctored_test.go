@@ -125,9 +125,11 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 	}
 	checkers := []trace.Checker{o.Conservation, o.HopLimit, o.NoRevisit}
 	var sinks []trace.Sink
+	quorum := trace.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners))
+	quorum.Strikes, quorum.MinAge = int(s.Trust.Strikes), s.Trust.MinAge
 	for _, c := range []trace.CheckingSink{
 		trace.NewLoopFree(names), trace.NewTrustTransitions(names, anchors), trace.NewTrustHandshake(names, anchors),
-		trace.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners)), trace.NewBlockedCheck(metrics.Peers(), names),
+		quorum, trace.NewBlockedCheck(metrics.Peers(), names),
 		trace.NewClaimCheck(metrics.Peers(), names, int(s.Trust.Quorum)), trace.NewSessionOnce(names), trace.NewChannelOrder(names),
 		trace.NewRadios(metrics, names), trace.NewStores(metrics, names),
 	} {

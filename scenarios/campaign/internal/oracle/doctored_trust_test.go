@@ -7,7 +7,7 @@ import (
 	"meshsim/trust"
 )
 
-// fullMesh starts the scenarios of this file, whose nodes all shake hands at once.
+// fullMesh starts most scenarios of this file, whose nodes all shake hands at once.
 const fullMesh = `link = { latency = "10ms" }
 handshake = { auto = "all", retry = "300ms" }
 `
@@ -17,6 +17,11 @@ func asChange(from, to trust.Level, kind trust.Event, by string) func(*trace.Eve
 	return func(e *trace.Event) {
 		e.From, e.To, e.Evidence, e.By = trace.Trust(from), trace.Trust(to), trace.Evidence(kind), by
 	}
+}
+
+// losing changes what the trace says that a node lost in its first crash.
+func losing(node string, lose trace.StateLoss) doctor {
+	return change("node_up node="+node+" #2", func(e *trace.Event) { e.Lose = lose })
 }
 
 // n0 proposes three facts to each peer. n2 is mistaken about the first, blocks n0, and forgives it.
@@ -75,13 +80,14 @@ fault = [
 	breach{"T3", "closure", tooLittle, ranWith("trust.quorum=3")},
 	breach{"T8", "polls", tooLittle, ranWith("trust.verify_timeout=1001ms")},
 	breach{"T8", "polls", tooLittle, remove("envelope_sent node=n0 peer=n2 has=relay_of #2")},
-	breach{"T8", "polls", tooLittle, ranWith("fault[1].lose=state")},
+	breach{"T8", "polls", tooLittle, both(ranWith("fault[1].lose=state"), losing("n0", trace.LoseNothing))},
 	breach{"T8", "polls", tooMuch, ranWith("trust.verify_timeout=999ms")},
 	breach{"T8", "polls", tooMuch, ranWith("trust.quorum=2")},
+	breach{"T8", "polls", tooMuch, losing("n0", trace.LoseState)},
 	breach{"T9", "polls", tooLittle, remove("trust_updated by=challenges")},
 	breach{"T9", "polls", tooMuch, repeat("trust_updated by=challenges", 0, func(e *trace.Event) { e.Peer = 3 })},
 	breach{"T13", "closure", tooLittle, ranWith(`trust.anchors=["n1", "n2", "n3"]`)},
-	breach{"T13", "closure", tooMuch, ranWith(`trust.anchors="*"`)},
+	breach{"T13", "closure", tooMuch, ranWith(`trust.anchors="n0..n4"`)},
 	breach{"T18", "blocks", tooLittle, remove("trust_updated event=block")},
 	breach{"T18", "blocks", tooMuch, repeat("trust_updated event=block", 0, func(e *trace.Event) { e.Peer = 4 })},
 )
@@ -116,6 +122,15 @@ fault = [
 	breach{"T16", "recommendations", tooMuch, repeat("evicted name=relays", 0)},
 )
 
+// n1 introduces its neighbours, which then shake hands.
+var _ = doctored(`duration = "1s"
+topology = { kind = "line", nodes = 3 }
+handshake = { auto = "neighbours" }
+trust = { introductions = "meet", anchors = "n1" }
+node = [{ id = "n1", anchors = ["n0", "n2"] }]`,
+	breach{"T6", "recommendations", tooLittle, ranWith("trust.introductions=tell")},
+)
+
 // n3 lies twice, between true statements. n1 and n2 block it at the second strike, and warn n0, where
 // their warnings count once they are old enough.
 var _ = doctored(fullMesh+`duration = "5s"
@@ -141,6 +156,8 @@ fault = [{ kind = "crash", nodes = ["n1"], at = "1700ms", until = "1800ms", lose
 	breach{"T20", "strikes", tooLittle, remove("trust_updated node=n1 by=strikes")},
 	breach{"T20", "strikes", tooLittle, ranWith("trust.strike_expire=1s")},
 	breach{"T20", "strikes", tooMuch, ranWith("trust.strikes=1")},
+	breach{"T20", "quorum", tooMuch, ranWith("trust.strikes=1")},
+	breach{"T21", "quorum", tooMuch, ranWith("trust.min_age=2999ms")},
 	breach{"T21", "vote_age", tooMuch, ranWith("trust.min_age=2999ms")},
 	breach{"T21", "recommendations", tooLittle, ranWith("trust.min_age=3001ms")},
 )
@@ -174,7 +191,7 @@ adversary = [{ nodes = ["n1", "n2"], behaviour = "lie", collude = true }, { node
 // n3 equivocates, and its peers see each other's versions of its statement when they poll.
 var _ = doctored(fullMesh+`duration = "1s"
 topology = { kind = "full", nodes = 7 }
-trust = { verify = "quorum", quorum = 3, anchors = "*" }
+trust = { verify = "quorum", quorum = 3, anchors = "n0..n6" }
 knowledge.facts = [{ id = "a", known_by = ["n3"] }]
 traffic = [{ kind = "facts", from = "n3", to = "each", arrivals = "periodic", interval = "1s", start = "500ms", count = 1 }]
 adversary = [{ nodes = "n3", behaviour = "equivocate" }]`,

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -167,6 +168,7 @@ func (m *trustModel) applyIntroductions(from *trustPeer) {
 			continue
 		}
 		m.weigh(m.peer(i.subject), evidence{rule: "T6", kind: trust.Introduction, delivery: i.delivery})
+		m.meet(m.peer(i.subject), i)
 		if i.hops <= 1 {
 			continue
 		}
@@ -177,6 +179,21 @@ func (m *trustModel) applyIntroductions(from *trustPeer) {
 			}
 		}
 	}
+}
+
+// meet requires a handshake with an introduced peer to have started by now.
+func (m *trustModel) meet(p *trustPeer, i *heldIntroduction) {
+	if m.rules.Introductions != "meet" || p.level == trust.Blocked || m.n.inDoubt || p.greeted != nil && p.greeted.Seq > m.n.up.Seq {
+		return
+	}
+	for k, b := range m.Index.About(record.Kinds(trace.HandshakeStarted)) {
+		if e := &m.Events[k]; b.Node == p.Node() && b.T <= m.Now() && e.Peer == p.id && e.Seq > m.n.up.Seq {
+			p.greeted = e
+			return
+		}
+	}
+	m.fail(p, "T6", i.delivery, "%s does not start a handshake with %s at %v, although its trusted peer %s has introduced it",
+		m.Name(p.Node()), m.Name(p.id), m.Now(), m.Name(i.sender)).Given("trust.introductions")
 }
 
 // expired reports whether an introduction has expired by the node's own clock.

@@ -255,8 +255,8 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 	case s != nil && s.act == asks && want.act == asks && s.subject == want.subject && s.detail == want.detail:
 		m.fail(p, "R15", s.event, "%s polls %s about %s's statement on %s, but the next peer in rank order is %s",
 			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(grounds...)
-	case s != nil && later > 0:
-		m.fail(m.peer(s.peer), m.ruleAgainst(s), s.event, "%s must %s next, but chooses to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
+	case s != nil && (later > 0 || s.act == want.act):
+		m.fail(m.peer(s.peer), m.ruleAgainst(s), s.event, "%s must %s, but its next step is to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
 	default:
 		if m.aged != nil && want.act == changes {
 			rule, grounds = "T22", append(grounds, m.aged.since)
@@ -320,11 +320,19 @@ func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
 	case s.act == asks && slices.Contains(q.answered, p):
 		return "since that peer has answered"
 	case s.act == asks && p.level == trust.Trusted:
-		return fmt.Sprintf("since neither a retry nor a round is due; the poll waits for %d peers", len(q.asked))
+		return fmt.Sprintf("since neither a retry nor a round is due; unanswered questions: %d", len(q.asked))
 	case told:
 		return "since it has done so and no retry is due"
 	case s.act == warns, s.act == introduces:
-		return fmt.Sprintf("whose levels are %s (%s) and %s (%s)", p.level, m.Name(p.id), m.peer(s.subject).level, m.Name(s.subject))
+		return fmt.Sprintf("while the level of %s is %s and that of %s is %s", m.Name(p.id), p.level, m.Name(s.subject), m.peer(s.subject).level)
+	case s.act == answers, s.act == acknowledges, s.act == notesIntroduction, s.act == notesWarning:
+		return "since no new, valid message calls for that"
+	case s.act == evicts:
+		return "since no entry that is still needed has to make room"
+	case s.detail == "warnings":
+		return fmt.Sprintf("with %d of %d unused warnings from trusted peers of age", len(validVotes(p.warnings)), m.rules.Warners)
+	case s.detail == "quorum", s.detail == "challenges":
+		return fmt.Sprintf("since no open poll has %d such votes from trusted peers of age; it counts %s", m.rules.Quorum, m.voterNames(s.event.Voices))
 	case s.detail == "strikes":
 		return fmt.Sprintf("after %d of %d strikes", len(p.strikes), m.rules.Strikes)
 	}

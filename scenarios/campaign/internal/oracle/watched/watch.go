@@ -124,8 +124,8 @@ var Rules = []Watch{
 	{"Bounds", "[T15] waiting introductions are bounded", "recommendations"},
 	{"Bounds", "[T16] evictions are recorded", "recommendations"},
 	{"Defences", "[T19] each false proposal or citation is one strike", "strikes"},
-	{"Defences", "[T20] the Nth strike blocks a peer", "strikes"},
-	{"Defences", "[T21] a young peer's vote doesn't count", "vote_age recommendations"},
+	{"Defences", "[T20] the Nth strike blocks a peer", "strikes quorum"},
+	{"Defences", "[T21] a young peer's vote doesn't count", "vote_age quorum recommendations"},
 	{"Defences", "[T22] stored votes count when the voter comes of age", "polls"},
 	{"Convergence", "[T17] levels reach the closure", "closure"},
 
