@@ -225,3 +225,13 @@ fault = [{ kind = "crash", nodes = ["n0"], at = "3010ms", until = "3020ms", lose
 	breach{"D5", "adaptive", tooLittle, ranLosing("state", trace.LoseNothing)},
 	breach{"D5", "adaptive", tooMuch, change("node_up incarnation=2", func(e *trace.Event) { e.Lose = trace.LoseState })},
 )
+
+var _ = doctored(`duration = "1s"
+ties = "random"
+topology = { kind = "full", nodes = 5 }
+routing = { strategy = "flood", max_hops = 1 }
+node = [{ id = "n0", uplink = { bandwidth = "1Gbit/s" } }]
+traffic = [{ from = "n0", to = "*", rate = "100/s" }, { from = "n1", to = "*", rate = "10/s" }]`,
+	breach{"R21", "forwarding", tooLittle, ranWith("ties=ordered")},
+	breach{"R21", "forwarding", tooMuch, misroutes("envelope_transmitted node=n1", 4)},
+)

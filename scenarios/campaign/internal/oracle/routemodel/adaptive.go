@@ -206,9 +206,13 @@ func (m *adaptiveModel) track(e *trace.Event) (*adaptivePacket, bool) {
 // usable lists the neighbours to which a node may send a packet.
 func (m *adaptiveModel) usable(e *trace.Event) (all []sim.NodeID) {
 	v, up := &m.views[e.Node], m.nodes[e.Node].start
-	starting := e.Cause == up.Seq && e.T == up.T // it has not yet been told which links are down
 	for _, l := range v.links {
-		if l.down = l.down && !starting; v.open(&l) && !slices.Contains(e.Path, l.to) {
+		if l.down && e.Cause == up.Seq && e.T == up.T { // a node that starts is told about such links one by one
+			l.down = !slices.ContainsFunc(slices.Collect(m.handedTo(e)), func(to sim.NodeID) bool {
+				return to == l.to || to == sim.Everyone && m.IsRadio(e.Node, l.to)
+			})
+		}
+		if v.open(&l) && !slices.Contains(e.Path, l.to) {
 			all = append(all, l.to)
 		}
 	}
@@ -233,7 +237,7 @@ func (m *adaptiveModel) sends(e *trace.Event) *finding {
 	if isNew {
 		p.awaited = slices.Clone(next)
 	}
-	if len(next) == 0 { // the packet never left its queue
+	if up := m.nodes[e.Node].start; len(next) == 0 || e.T == up.T && up.T > 0 && m.Mesh.Nodes[e.Node].Radio { // its next hops are unknown
 		p.unsure, p.flow.unsure = true, true
 	}
 	m.receives(e, p)

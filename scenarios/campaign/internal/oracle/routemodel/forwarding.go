@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
@@ -19,6 +18,7 @@ func Forwarding(run *record.Run) *record.Finding {
 	m := &forwardingModel{replay: r, routing: &r.Scenario.Routing, views: r.linkViews(), nodes: make([]forwarder, len(r.Mesh.Nodes))}
 	m.learnt = machine.NewTable[sim.NodeID, learntRoute](r.Machine, "route to", machine.UntilCrash, nil)
 	m.delays = delayers(r)
+	m.randomTies = r.Mesh.Ranking((*schema.Scenario)(r.Scenario)).Random()
 	m.seenIndex.Reset(len(r.Events) / 4)
 	about := linkViewTopics | record.Kinds(trace.RouteChanged, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)
 	switch m.routing.Strategy {
@@ -40,10 +40,11 @@ func Forwarding(run *record.Run) *record.Finding {
 
 type forwardingModel struct {
 	*replay
-	routing *schema.Routing
-	views   []linkView
-	nodes   []forwarder
-	delays  []bool
+	routing    *schema.Routing
+	views      []linkView
+	nodes      []forwarder
+	delays     []bool
+	randomTies bool
 
 	static map[pair]sim.NodeID
 	paths  *globalPaths
@@ -54,6 +55,7 @@ type forwardingModel struct {
 	arrival   uint64       // the transmission of the latest packet that arrived
 	repeated  bool         // the node has accepted the current envelope before
 	gossip    [2]oddsTest  // of choosing the first and the last candidate
+	shuffles  oddsTest     // of sending to the first neighbour first
 	buffer    []sim.NodeID // for next hops
 }
 
@@ -125,7 +127,7 @@ func (m *forwardingModel) handles(e *trace.Event) *finding {
 		return m.transfers(e)
 	case e.Kind == trace.EnvelopeSent:
 		if m.markSeen(e, true); isControl(e) || e.Copies == 0 {
-			return nil
+			return m.checkOrder(e)
 		}
 	case e.Cause != m.arrival && m.receivedFrom(e) != sim.NoNode: // a broadcast is both delivered and forwarded
 		m.arrival = e.Cause
@@ -152,7 +154,7 @@ func (m *forwardingModel) handles(e *trace.Event) *finding {
 	case mine && e.Kind == trace.EnvelopeDropped && !m.routing.Stores():
 		return record.Violation("F7", e, "%s drops a broadcast as %v, but must deliver it", m.Name(e.Node), e.Reason)
 	}
-	return m.forwards(e)
+	return cmp.Or(m.forwards(e), m.checkOrder(e))
 }
 
 // isFor reports whether a packet is for the node that handles it.
@@ -341,104 +343,6 @@ func (m *forwardingModel) forwards(e *trace.Event) *finding {
 	next := m.nextHops(e)
 	if f := m.checkNextHops(e, next); f != nil {
 		return f.Given("routing.strategy").Since(next.basis)
-	}
-	return nil
-}
-
-// nextHops is a strategy's choice of neighbours for a packet.
-type nextHops struct {
-	rule     string
-	among    []sim.NodeID
-	count    int  // how many of them get the packet
-	radiated bool // one frame goes to all nodes in range
-	unsure   bool // there may be no route
-	basis    *trace.Event
-}
-
-func (m *forwardingModel) nextHops(e *trace.Event) nextHops {
-	v, strategy, role := &m.views[e.Node], m.routing.Strategy, m.Mesh.Nodes[e.Node].Role
-	if floods := strategy == "flood" || strategy == "gossip" || strategy == "managed_flood"; floods && role == "mute" && len(e.Path) > 1 {
-		return nextHops{rule: "R2"}
-	} else if !floods && e.Destination != sim.Everyone {
-		return m.singleHop(e)
-	}
-	next := nextHops{rule: "R2", among: m.buffer[:0], radiated: m.Mesh.Nodes[e.Node].Radio && airmodel.Radiates(m.routing, e)}
-	for _, l := range v.links {
-		if l.to != previousHop(e) && !v.blocked(l.to) {
-			next.among = append(next.among, l.to)
-		}
-	}
-	m.buffer, next.count = next.among, len(next.among)
-	if strategy == "gossip" || m.routing.Fanout > 0 && strategy != "managed_flood" {
-		next.rule, next.count = "R3", min(next.count, int(cmp.Or(m.routing.Fanout, 3)))
-	}
-	return next
-}
-
-// singleHop returns the next hop of a single-path strategy, if it is usable.
-func (m *forwardingModel) singleHop(e *trace.Event) nextHops {
-	v, to, next := &m.views[e.Node], sim.NoNode, nextHops{among: m.buffer[:0]}
-	switch m.routing.Strategy {
-	case "direct":
-		next.rule, to = "R1", e.Destination
-	case "static":
-		next.rule = "R5"
-		if hop, ok := m.static[pair{e.Node, e.Destination}]; ok {
-			to = hop
-		}
-	case "shortest_path":
-		next.rule, next.basis, next.unsure = "R4", m.paths.change, m.paths.changing(e)
-		to = m.paths.to(e.Destination)[e.Node].next
-	default:
-		if next.rule = "R6"; m.routing.Strategy == "distance_vector" {
-			next.rule = "R7"
-		}
-		if route := m.learnt.Find(e.Node, e.Destination); route != nil && route.change != nil {
-			to, next.basis = route.change.Next, route.change
-		}
-	}
-	for _, l := range v.links {
-		if (l.to == to || next.unsure) && !v.blocked(l.to) && !slices.Contains(e.Path, l.to) {
-			next.among, next.count = append(next.among, l.to), 1
-		}
-	}
-	m.buffer = next.among
-	return next
-}
-
-func (m *forwardingModel) checkNextHops(e *trace.Event, next nextHops) *finding {
-	who, most := m.Name(e.Node), m.packetsFor(e.Node, next.among, next.radiated)
-	switch {
-	case e.Reason == trace.NoRoute && most > 0 && !next.unsure:
-		return record.Violation("F6", e, "%s drops a packet for %s as no_route, but can send it to %s", who, m.addressee(e.Destination), m.nodeList(next.among))
-	case e.Reason == trace.NoRoute:
-		return nil
-	case most == 0:
-		return record.Violation("F6", e, "%s sends on a packet for %s, but has no usable next hop", who, m.addressee(e.Destination))
-	}
-	if to := m.strayPacket(e, next.among); to != sim.NoNode {
-		return record.Violation(next.rule, e, "%s sends a packet for %s to %s; expected: %s", who, m.addressee(e.Destination), m.Name(to), m.nodeList(next.among))
-	}
-	least := most
-	if next.count < len(next.among) { // the chosen neighbours on the radio share a frame
-		least, most = max(1, next.count-(len(next.among)-most)), min(most, next.count)
-	}
-	if int(e.Copies) < least || int(e.Copies) > most {
-		return record.Violation(next.rule, e, "%s sends a message for %s with a fan-out of %d, but must reach %d of %s", who, m.addressee(e.Destination), e.Copies, next.count, m.nodeList(next.among)).Given("routing.fanout")
-	}
-	if next.rule == "R3" && next.count < len(next.among) && !m.repeated && !m.Mesh.Nodes[e.Node].Radio {
-		return m.checkGossip(e, next)
-	}
-	return nil
-}
-
-// checkGossip tests that gossip favours neither the first nor the last of its candidates.
-func (m *forwardingModel) checkGossip(e *trace.Event, next nextHops) *finding {
-	chosen := slices.Compact(slices.Sorted(m.handedTo(e)))
-	for i, to := range [2]sim.NodeID{next.among[0], next.among[len(next.among)-1]} {
-		if t := &m.gossip[i]; len(chosen) == next.count && t.add(float64(next.count)/float64(len(next.among)), slices.Contains(chosen, to)) {
-			return record.Violation("R3", e, "nodes gossip to their %s eligible neighbour in %d of %d choices; expected: about %.0f", [2]string{"first", "last"}[i], t.hits, t.trials, t.expectedCount)
-		}
 	}
 	return nil
 }

@@ -74,6 +74,7 @@ var Rules = []Watch{
 	{"Stores", "[B12] `prophet` updates its predictabilities, and follows greater ones", "stores"},
 	{"Stores", "[B13] `contact_graph` takes the path of earliest arrival", "stores earliest"},
 	{"Ties", "[R15] polls follow rank order", "polls"},
+	{"Ties", "[R21] the packets of an envelope leave in key order, or in random order through an uplink", "forwarding"},
 	{"Ties", "[R16] rank breaks ties between next hops", "forwarding routes"},
 
 	{"Handshake", "[H1] a valid answer authenticates the peer", "trust_handshake handshakes"},
