@@ -256,7 +256,10 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 		m.fail(p, "R15", s.event, "%s polls %s about %s's statement on %s, but the next peer in rank order is %s",
 			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(grounds...)
 	case s != nil && (later > 0 || s.act == want.act):
-		m.fail(m.peer(s.peer), m.ruleAgainst(s), s.event, "%s must %s, but its next step is to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
+		if later > 0 { // it is not missing, so the other step is wrong
+			p, rule = m.peer(s.peer), m.ruleAgainst(s)
+		}
+		m.fail(p, rule, s.event, "%s must %s, but its next step is to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
 	default:
 		if m.aged != nil && want.act == changes {
 			rule, grounds = "T22", append(grounds, m.aged.since)
