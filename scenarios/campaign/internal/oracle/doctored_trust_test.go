@@ -174,14 +174,16 @@ fault = [{ kind = "crash", nodes = ["n0"], at = "1s", until = "1100ms", lose = "
 	breach{"T22", "polls", tooMuch, shift("trust_updated by=quorum", -time.Millisecond)},
 )
 
-// n1 and n2 collude, and n3 slanders n1 from 1 s. n0 polls n2 about n1's lie.
+// n1 and n2 collude, and n3 slanders n1 from 1 s. n0 polls n2 about n1's proposal and claim.
 var _ = doctored(fullMesh+`duration = "3s"
 topology = { kind = "full", nodes = 5 }
 trust = { quorum = 1, anchors = ["n2"] }
 knowledge.facts = [{ id = "a", known_by = ["n1"] }]
 traffic = [{ kind = "facts", from = "n1", to = "n0", arrivals = "periodic", interval = "1s", start = "500ms", count = 1 }]
+action = [{ at = "700ms", node = "n1", kind = "claim", peer = "n0", fact = "a" }]
 adversary = [{ nodes = ["n1", "n2"], behaviour = "lie", collude = true }, { nodes = "n3", behaviour = "slander", targets = "n1", start = "1s" }]`,
 	breach{"A10", "collusion", tooLittle, ranWith("adversary[0].collude=false")},
+	breach{"A10", "collusion", tooLittle, change("envelope_sent node=n2 type=LIP_EVIDENCE", func(e *trace.Event) { e.Type = "LIP_REJECT" })},
 	breach{"A10", "collusion", tooMuch, repeat("trust_updated node=n2 peer=n1", time.Second, asChange(trust.Probing, trust.Blocked, trust.Conflict, "warnings"))},
 	breach{"A20", "statements", tooLittle, ranWith("adversary[1].start=1001ms")},
 	breach{"A20", "statements", tooMuch, ranWith("adversary[1].start=999ms")},

@@ -10,11 +10,10 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/trace"
-	"meshsim/trust"
 )
 
 // Each rule accepts the run of a built-in scenario, and reports a doctored one.
-func TestCollusionAndRejoinsAreChecked(t *testing.T) {
+func TestRejoinsAreChecked(t *testing.T) {
 	t.Parallel()
 	events := func(change func(*trace.Event)) func(*replay) {
 		return func(r *replay) {
@@ -22,13 +21,6 @@ func TestCollusionAndRejoinsAreChecked(t *testing.T) {
 				change(&r.Events[i])
 			}
 		}
-	}
-	retype := func(from, to string) func(*replay) {
-		return events(func(e *trace.Event) {
-			if e.Type == from {
-				e.Type = to
-			}
-		})
 	}
 	delay := func(kind trace.Kind, by time.Duration) func(*replay) {
 		return events(func(e *trace.Event) {
@@ -38,7 +30,6 @@ func TestCollusionAndRejoinsAreChecked(t *testing.T) {
 		})
 	}
 	runs := map[string][]string{
-		"collusion":    {`traffic[0].domain=""`, `traffic[0].count=2`},
 		"whitewashing": {`duration="16s"`},
 	}
 	for name, c := range map[string]struct {
@@ -47,13 +38,10 @@ func TestCollusionAndRejoinsAreChecked(t *testing.T) {
 		says     string
 		doctor   func(*replay)
 	}{
-		"proposal not backed": {"collusion", collusion, "does not back", retype("FACT_CONFIRM", "FACT_CHALLENGE")},
-		"claim not backed":    {"collusion", collusion, "does not back", retype("LIP_EVIDENCE", "LIP_REJECT")},
-		"accomplice accused":  {"collusion", collusion, "holds evidence", events(func(e *trace.Event) { e.Evidence = trace.Evidence(trust.Conflict) })},
-		"early start":         {"whitewashing", rejoins, "starts before", delay(trace.NodeUp, -1)},
-		"late start":          {"whitewashing", rejoins, "does not start", delay(trace.NodeUp, 1)},
-		"late stop":           {"whitewashing", rejoins, "still runs", delay(trace.NodeDown, 1)},
-		"counted as honest":   {"whitewashing", rejoins, "not among the adversaries", func(r *replay) { r.Result.Adversaries[0].Nodes = []string{"n5"} }},
+		"early start":       {"whitewashing", rejoins, "starts before", delay(trace.NodeUp, -1)},
+		"late start":        {"whitewashing", rejoins, "does not start", delay(trace.NodeUp, 1)},
+		"late stop":         {"whitewashing", rejoins, "still runs", delay(trace.NodeDown, 1)},
+		"counted as honest": {"whitewashing", rejoins, "not among the adversaries", func(r *replay) { r.Result.Adversaries[0].Nodes = []string{"n5"} }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := scenariotest.Load(t, c.scenario, scenarios.WithSet(append(runs[c.scenario], `expect=[]`)...))

@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -81,19 +83,27 @@ func (m *trustModel) storesVotes() bool {
 	})
 }
 
-// voteAge checks that no decision counts a voter that is younger than min_age. See docs/protocols.md,
-// "Defences".
+// voteAge checks that no decision counts a voter that is younger than min_age. The quorum invariant
+// checks that each voter is trusted. See docs/protocols.md, "Defences".
 func voteAge(r *replay) *finding {
 	if r.Scenario.Trust.MinAge == 0 {
 		return nil
 	}
-	m := newJudgementModel(r)
-	return r.followSteady(trustTopics|record.Kinds(trace.ClaimResolved), func(e *trace.Event) *finding {
-		for _, voter := range e.Voices {
-			if of := (pair{e.Node, voter}); !m.mayVote(of, e.T) {
-				return record.Violation("T21", e, "%s counts the vote of %s, which is too young until %v", r.Name(e.Node), r.Name(voter), m.ofAge[of]).Given("trust.min_age")
+	type voter struct {
+		machine.State
+		changed *trace.Event // the latest change of level; nil for an anchor that has always been trusted
+	}
+	voters := machine.NewTable[sim.NodeID, voter](r.Machine, "trust in", machine.UntilStateLost, nil)
+	return r.followSteady(record.Kinds(trace.TrustUpdated, trace.ClaimResolved), func(e *trace.Event) *finding {
+		for _, id := range e.Voices {
+			if v := voters.At(e.Node, id); v.changed != nil && e.T.Sub(v.changed.T) < r.Scenario.Trust.MinAge {
+				return v.Violation("T21", e, "%s counts the vote of %s, which it has trusted for only %v", r.Name(e.Node), r.Name(id), e.T.Sub(v.changed.T)).
+					Given("trust.min_age").Since(v.changed)
 			}
 		}
-		return m.take(e)
+		if e.Kind == trace.TrustUpdated {
+			voters.At(e.Node, e.Peer).changed = e
+		}
+		return nil
 	})
 }

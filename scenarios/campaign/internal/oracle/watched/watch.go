@@ -127,7 +127,7 @@ var Rules = []Watch{
 	{"Defences", "[T19] each false proposal or citation is one strike", "strikes"},
 	{"Defences", "[T20] the Nth strike blocks a peer", "strikes quorum"},
 	{"Defences", "[T21] a young peer's vote doesn't count", "vote_age quorum recommendations"},
-	{"Defences", "[T22] stored votes count when the voter comes of age", "polls"},
+	{"Defences", "[T22] stored votes count when the voter comes of age", "polls claim_rules"},
 	{"Convergence", "[T17] levels reach the closure", "closure"},
 
 	{"Claims", "[C1] the receiver's table gives a source's tier, and a false citation is a conflict", "claim_rules"},
