@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -97,4 +98,19 @@ peer = "n2"
 	require.Len(t, s.Actions, 2)
 	assert.Equal(t, schema.Action{At: c.Scenario.Duration, Node: "n0", Kind: schema.Reconnect{Peer: "n2"}}, s.Actions[1])
 	assert.Empty(t, sessions(c))
+}
+
+// A stuck run's report names the step that was due when it got stuck.
+func TestStuckRunNamesTheMissingStep(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p.run()
+	due := *p.find("envelope_sent type=RTT_HEARTBEAT")
+	p.events = p.events[:due.Seq-1]
+	p.result.SimNS, p.result.Stuck = int64(due.T), "a timer"
+	r := p.record()
+	c := &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+	f := c.withFirstViolation(MainFailure(p.result, nil), []Oracle{named(t, "queues")})
+	assert.Equal(t, Signature("stuck"), f.Signature)
+	assert.Regexp(t, `^a timer; in that run, n\d does not send RTT_HEARTBEAT`, f.Detail)
 }

@@ -220,7 +220,7 @@ func (c *Case) examine(oracles []Oracle) (found Failure, finished bool) {
 	}
 	c.Result, c.record.Result, c.Events = r, r, c.record.Events
 	if f := MainFailure(r, err); f.Signature != "" {
-		return f, true
+		return c.withFirstViolation(f, oracles), true
 	} else if err != nil {
 		return Failure{DoesNotRun, err.Error()}, true
 	}

@@ -1,7 +1,9 @@
 package oracle
 
 import (
+	"slices"
 	"strings"
+	"time"
 
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/rules"
@@ -19,6 +21,29 @@ func ruleOracles() (all []Oracle) {
 		all = append(all, Oracle{r.Name, r.Doc, check, BuiltInNodes, Cost{}})
 	}
 	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
+}
+
+// withFirstViolation appends a protocol rule's finding to the failure of a run that is stuck or violates an
+// invariant, since those show only a consequence.
+func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
+	if c.Result == nil || f.Signature != "stuck" && !strings.HasPrefix(string(f.Signature), "invariant ") {
+		return f
+	}
+	ran := *c.record.Scenario
+	if ran.Duration = min(ran.Duration, time.Duration(c.Result.SimNS)); c.Result.Stuck != "" {
+		ran.Duration++ // a timer that fires again and again has missed the step that was due then
+	}
+	c.record.Scenario = &ran
+	for _, o := range oracles {
+		if !slices.ContainsFunc(rules.All, func(r rules.Rule) bool { return r.Name == o.Name }) {
+			continue
+		}
+		if what := o.Check(c); what != "" {
+			f.Detail += "; in that run, " + what
+			break
+		}
+	}
+	return f
 }
 
 // report describes a finding about the case's run, and records its event as evidence. The first line

@@ -16,6 +16,7 @@ type Deadline struct {
 	Action           string // completes "n0 does not …"
 	Earliest, Latest clock.Time
 	Settings         string // the scenario keys that determine the interval
+	Adjusted         bool   // the interval allows for the node's clock, so it holds even if that is not steady
 
 	// Then is for steps that leave no event, such as an expiry. It runs after Latest, in place of
 	// the finding that the step is missing.
@@ -44,7 +45,7 @@ func (s *State) Expect(t *Timer, d Deadline) {
 	m.set++
 	t.p = &pending{
 		Deadline: d, state: s, since: m.current, number: m.set, resets: s.resets, crashes: m.crashes[s.node],
-		timed: d.Latest == m.now || m.run.Steady(s.node),
+		timed: d.Adjusted || d.Latest == m.now || m.run.Steady(s.node),
 	}
 	if t.p.timed {
 		heap.Push(&m.deadlines, t.p)

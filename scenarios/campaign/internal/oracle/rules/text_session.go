@@ -57,7 +57,13 @@ func (g *segmentText) read(j *jsonReader) {
 		case "to":
 			g.To = readMember(j, "incarnation", (*jsonReader).uint)
 		case "message":
-			g.Message = readID(j)
+			for key := range j.members {
+				if key == "id" {
+					g.Message = j.string()
+				} else if key == "payload" {
+					g.Content = int64(len(j.value.Raw))
+				}
+			}
 		case "sack":
 			g.Sack = readList(j, readRange)
 		}

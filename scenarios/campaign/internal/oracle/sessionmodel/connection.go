@@ -167,11 +167,14 @@ var verdicts = map[trace.Reason]string{
 func (s *end) arrive(e *trace.Event, g *Segment) *finding {
 	m := s.model
 	want, why := trace.IdentityConflict, because("S16", "it is addressed to a key that the node has lost")
-	key, known := m.toKey[g] // it is unknown for an adversary, which may also relay the segments of others
-	if known = known && m.Honest(s.peer); known && key == m.key(s.Node(), m.incarnation(s.Node())) || !known && e.Reason != want {
+	key, known := m.toKey[g] // it is unknown if the peer is not modelled
+	if known = known && !m.exempt[s.peer]; known && key == m.key(s.Node(), m.incarnation(s.Node())) || !known && e.Reason != want {
 		want, why = s.identify(e, g)
 	}
 	if e.Reason != want {
+		if want == trace.NoReason && (e.Reason != trace.Replay || e.Type != "RTT_DATA") {
+			why = because("S15", "its attempt %d, echo %d, session number %d and incarnations %d → %d are current", g.Attempt, g.Echo, g.Number, g.From, g.To)
+		}
 		return s.violation(why, e, "%s receives %s from %s and must %s, because %v, but its step is to %s", s.who(), segmentName(e.Type, g), s.whom(), verdicts[want], why, verdicts[e.Reason])
 	}
 	return nil
@@ -264,5 +267,5 @@ func (s *end) accept(e *trace.Event, g *Segment) (trace.Reason, reason) {
 	} else if e.Type == "RTT_DATA" {
 		return s.store(e, g)
 	}
-	return trace.NoReason, because("S15", "it belongs to the current session and attempt")
+	return trace.NoReason, reason{}
 }

@@ -5,6 +5,6 @@
 // From those and its own timers it predicts every step: each segment with all its counters, each
 // delivery, drop and session event. A step that differs, is missing or was not predicted is a finding.
 //
-// If a node's clock is skewed or paused, the trace also decides when its timers fire and when it
-// sends data. The model then checks only what these steps do.
+// Once a fault has paused a node or skewed its clock, the trace decides when its timers fire and when
+// it sends data. The model then checks only what these steps do.
 package sessionmodel

@@ -17,13 +17,17 @@ type end struct {
 
 	timed   bool // the model knows when timers fire
 	unknown bool // the model has lost track
-	now     clock.Time
+	clock   clock.Clock
+	now     clock.Time   // by that clock, as are all times of the end but armed
 	cause   *trace.Event // the latest input
 	timer   machine.Timer
 	armed   clock.Time
 
 	// The steps that are predicted and not yet seen. A node records each kind in order.
 	notices, segments, deliveries, drops []step
+
+	// orphans waited for the reader when the peer's key was replaced. They may still be delivered.
+	orphans []step
 
 	connection
 	queue
@@ -42,9 +46,10 @@ func (s *end) forget() {
 
 // take handles an input, or compares a step with the prediction.
 func (s *end) take(e *trace.Event, g *Segment) (f *finding) {
-	s.now = e.T
+	s.now = s.clock.At(e.T)
 	switch e.Kind {
 	case trace.SessionOffer:
+		s.model.offers[e.ID] = e
 		if want := channelOf(e.Type); e.Channel != want {
 			return s.violation(because("S2", ""), e, "%s offers %s to its session with %s on the channel %s; expected: %q", s.who(), e.Type, s.whom(), e.Channel, want)
 		}
@@ -57,7 +62,7 @@ func (s *end) take(e *trace.Event, g *Segment) (f *finding) {
 	default:
 		return s.observe(e, g)
 	}
-	if s.timed && s.phase == open && s.lossAt == s.now && s.order.choose() {
+	if s.timed && s.phase == open && s.lossAt <= s.now && s.order.choose() {
 		s.expire()
 	}
 	if f = s.missing(false); f != nil {
@@ -66,6 +71,7 @@ func (s *end) take(e *trace.Event, g *Segment) (f *finding) {
 	s.cause = e
 	if m := s.memory; m.key != m.pinned && e.Kind != trace.TrustUpdated {
 		s.terminate("override", because("S16", "it has pinned a new key for the peer"))
+		s.orphans, s.deliveries = append(s.orphans, s.deliveries...), nil
 		m.key, m.incarnation = m.pinned, 0
 		s.forget()
 	}
@@ -112,7 +118,7 @@ func (s *end) deadline() clock.Time {
 		t = s.retryAt
 	}
 	if len(s.waiting) > 0 {
-		t = min(t, s.waiting[0].T.Add(c.BlockTimeout))
+		t = min(t, s.clock.At(s.waiting[0].T).Add(c.BlockTimeout))
 	}
 	if s.readable("") != nil {
 		t = min(t, s.nextRead)
@@ -123,21 +129,21 @@ func (s *end) deadline() clock.Time {
 // arm makes sure that the end is examined after this instant if it owes a step, and otherwise no
 // later than its next deadline.
 func (s *end) arm() {
-	at := clock.Never
+	now, at := s.model.Now(), clock.Never
 	if len(s.notices)+len(s.segments)+len(s.drops) > 0 || s.owesAck() || s.timed && len(s.deliveries) > 0 {
-		at = s.now
-	} else if s.timed {
-		at = s.deadline()
+		at = now
+	} else if due := s.deadline(); s.timed && due != clock.Never {
+		at = now.Add(s.clock.Until(now, due.Sub(s.now)))
 	}
 	if at != clock.Never && (at < s.armed || !s.timer.Pending()) {
 		s.armed = at
-		s.Expect(&s.timer, machine.Deadline{Latest: at, Then: s.lapse})
+		s.Expect(&s.timer, machine.Deadline{Latest: at, Adjusted: true, Then: s.lapse})
 	}
 }
 
 // lapse runs when an instant is over. A timer that is still due has had no visible effect.
 func (s *end) lapse() *finding {
-	s.now = s.model.Now()
+	s.now = s.clock.At(s.model.Now())
 	if f := s.missing(s.timed); f != nil {
 		return f
 	}
@@ -152,7 +158,7 @@ func (s *end) lapse() *finding {
 // expire fires the timers that are due.
 func (s *end) expire() {
 	c := s.model.config
-	for len(s.waiting) > 0 && s.now >= s.waiting[0].T.Add(c.BlockTimeout) {
+	for len(s.waiting) > 0 && s.now >= s.clock.At(s.waiting[0].T).Add(c.BlockTimeout) {
 		s.failOffer()
 	}
 	if s.phase == open && s.now >= s.heard.Add(c.HeartbeatTimeout) {

@@ -9,6 +9,7 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -29,6 +30,7 @@ type Segment struct {
 	Seq, Index, Offset, Size uint64
 	Message, Channel         string
 	More                     bool
+	Content                  int64 // the length of the message's payload in the text
 
 	// These belong to RTT_CLOSE.
 	Reason string
@@ -56,7 +58,7 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 			return f
 		}
 		o := m.failed.order
-		if at := m.failed.now; !m.failed.timed || at >= o.furthestAt {
+		if at := m.Now(); !m.failed.timed || at >= o.furthestAt {
 			o.furthest, o.furthestAt = f, at
 		}
 		if !o.next() {
@@ -110,11 +112,14 @@ type model struct {
 
 	peers  *machine.Table[sim.NodeID, peerMemory]
 	ends   *machine.Table[sim.NodeID, end]
-	keys   [][]int          // by node and incarnation: how often the node has lost its key
+	keys   [][]int // by node and incarnation: how often the node has lost its key
+	exempt []bool  // by node: it sends the segments of others, or shares a node with other ids
+	offers map[trace.EnvelopeID]*trace.Event
 	toKey  map[*Segment]int // the receiver's key as the sender knows it
 	ids    map[name]uint64  // the field "session" of events
 	named  map[uint64]bool
-	pauses int // active pause faults
+
+	pauses, skews []int // active faults, by node
 }
 
 // peerMemory is what a node knows about a peer beyond a session.
@@ -136,7 +141,14 @@ func newModel(r *record.Run, parse func(*trace.Event) *Segment, orders map[[2]si
 	m := &model{
 		Run: r, Machine: machine.New(r), config: &r.Scenario.Session, mtu: build.SessionMTU((*schema.Scenario)(r.Scenario), r.Mesh),
 		parse: parse, orders: orders, keys: make([][]int, len(r.Mesh.Nodes)),
+		pauses: make([]int, len(r.Mesh.Nodes)), skews: make([]int, len(r.Mesh.Nodes)),
+		exempt: make([]bool, len(r.Mesh.Nodes)), offers: map[trace.EnvelopeID]*trace.Event{},
 		toKey: map[*Segment]int{}, ids: map[name]uint64{}, named: map[uint64]bool{},
+	}
+	for node, n := range r.Mesh.Nodes {
+		m.exempt[node] = n.Host != "" || slices.ContainsFunc(r.Result.Adversaries, func(a run.AdversaryResult) bool {
+			return (a.Behaviour == "replay" || a.Behaviour == "sybil") && slices.Contains(a.Nodes, n.ID)
+		})
 	}
 	for _, o := range orders {
 		o.used = 0
@@ -153,7 +165,8 @@ func (m *model) start(s *end, peer sim.NodeID) {
 		m.orders[pair] = &order{}
 	}
 	s.model, s.peer, s.memory, s.order = m, peer, m.peers.Peek(s.Node(), peer), m.orders[pair]
-	s.timed = m.Steady(s.Node()) && s.order.replays < maxReplays
+	s.timed = m.pauses[s.Node()]+m.skews[s.Node()] == 0 && s.order.replays < maxReplays
+	s.clock = m.clockOf(s.Node())
 	s.forget()
 }
 
@@ -170,17 +183,17 @@ func (m *model) incarnation(node sim.NodeID) uint64 { return uint64(len(m.keys[n
 
 func (m *model) take(e *trace.Event) *finding {
 	switch {
-	case e.Kind == trace.FaultBegin && e.What == "pause":
-		m.pauses++
-	case e.Kind == trace.FaultEnd && e.What == "pause":
-		m.pauses--
+	case e.Kind == trace.FaultBegin:
+		m.disturb(e.Name, 1)
+	case e.Kind == trace.FaultEnd:
+		m.disturb(e.Name, -1)
 	case e.Kind == trace.NodeUp:
 		key := m.key(e.Node, m.incarnation(e.Node))
 		if e.Lose == trace.LoseIdentity {
 			key++
 		}
 		m.keys[e.Node] = append(m.keys[e.Node], key)
-	case e.Kind == trace.FaultBegin, e.Kind == trace.FaultEnd, !m.Honest(e.Node):
+	case m.exempt[e.Node]:
 	case e.Kind == trace.HandshakeCompleted:
 		m.pin(e)
 	case e.Kind == trace.TrustUpdated:
@@ -202,7 +215,7 @@ func (m *model) take(e *trace.Event) *finding {
 		if g := m.parse(e); g != nil {
 			return m.at(e, e.Destination, g)
 		}
-		if e.Destination >= 0 && e.Destination != e.Node && m.needsSession(e) {
+		if e.Destination >= 0 && e.Destination != e.Node && m.Honest(e.Node) && m.needsSession(e) {
 			return record.Violation("S1", e, "%s sends %s to %s outside their session", m.Name(e.Node), e.Type, m.Name(e.Destination)).Given("session.enabled")
 		}
 	case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.EnvelopeDropped:
@@ -228,7 +241,7 @@ func (m *model) pin(e *trace.Event) {
 func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 	s := m.ends.At(e.Node, peer)
 	// A paused node obeys later, and no event shows when.
-	if s.unknown = s.unknown || e.Kind == trace.Action && m.pauses > 0 && !m.Steady(e.Node); s.unknown {
+	if s.unknown = s.unknown || e.Kind == trace.Action && m.pauses[e.Node] > 0; s.unknown {
 		s.timer.Cancel()
 		return nil
 	}

@@ -65,7 +65,7 @@ func (s *end) offer(e *trace.Event) {
 
 // failOffer drops the offer that has waited longest for room.
 func (s *end) failOffer() {
-	s.drop(s.waiting[0], "timeout", because("S6", "the message has waited for room since %v", s.waiting[0].T))
+	s.drop(s.waiting[0], "timeout", because("S6", "the message has waited for room since %v", s.clock.At(s.waiting[0].T)))
 	s.waiting = s.waiting[1:]
 }
 

@@ -188,6 +188,7 @@ func (s *end) transmit(seq uint64, why reason) {
 		s.restartTimeout("a segment was sent")
 	}
 	g := s.send("RTT_DATA", why)
+	s.segments[len(s.segments)-1].offer = f.offer
 	g.Seq, g.Channel, g.Message = seq, f.offer.Channel, f.offer.ID.String()
 	g.Index, g.Offset, g.Size, g.More = f.index, f.offset, f.size, f.more
 	if f.tries > 1 {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/trace"
 )
 
@@ -16,7 +17,8 @@ type step struct {
 	n           uint64 // a sequence number, a message's index or the number of reconnects
 	session     name
 	segment     Segment
-	key         int // to which the segment is addressed
+	offer       *trace.Event // of the message in the segment
+	key         int          // to which the segment is addressed
 	reason      reason
 	cause       *trace.Event
 }
@@ -42,6 +44,9 @@ var settings = map[string]string{
 
 func (s *end) violation(why reason, e *trace.Event, format string, args ...any) *finding {
 	s.model.failed = s
+	if s.clock != (clock.Clock{}) {
+		format += " (times are by its drifting clock)"
+	}
 	return s.Violation(why.rule, e, format, args...).Given(settings[why.rule]).Since(s.cause)
 }
 
@@ -101,6 +106,10 @@ func (s *end) predicted(e *trace.Event, got *step) (list *[]step, i int) {
 // observe compares an event with the prediction. If there is none, a timer must explain the event.
 func (s *end) observe(e *trace.Event, g *Segment) *finding {
 	got := stepOf(e, g)
+	if i := slices.IndexFunc(s.orphans, func(p step) bool { return p.id == got.id }); i >= 0 {
+		s.orphans = slices.Delete(s.orphans, i, i+1)
+		return nil
+	}
 	list, i := s.predicted(e, &got)
 	if i < 0 {
 		if s.timed {
@@ -110,12 +119,15 @@ func (s *end) observe(e *trace.Event, g *Segment) *finding {
 		}
 		list, i = s.predicted(e, &got)
 	}
+	if i < 0 && list == &s.drops && len(s.drops) > 0 { // it drops the wrong message
+		i = 0
+	}
 	if g != nil && len(s.notices) > 0 && (i < 0 || s.segments[0].word != got.word) { // events precede the segments of their step
 		return s.missing(false)
 	}
 	if i < 0 || got.word == "RTT_DATA" && (*list)[i].word != got.word {
 		why := s.forbidden(e, &got)
-		return s.violation(why, e, "%s must not %s at %v, because %v", s.who(), s.describe(&got), e.T, why)
+		return s.violation(why, e, "%s must not %s at %v, because %v", s.who(), s.describe(&got), s.now, why)
 	}
 	want := (*list)[i]
 	*list = slices.Delete(*list, i, i+1)
@@ -206,70 +218,4 @@ func segmentName(typ string, g *Segment) string {
 		return fmt.Sprintf("RTT_DATA with sequence number %d", g.Seq)
 	}
 	return typ
-}
-
-// checkFields checks the session that an event names, and the hops of a delivery.
-func (s *end) checkFields(e *trace.Event, want *step) *finding {
-	if e.Kind == trace.SessionDrop || e.Kind == trace.SessionOverflow {
-		return nil
-	}
-	m := s.model
-	id, known := m.ids[want.session]
-	switch {
-	case known && id != e.Session:
-		return s.violation(because("S11", ""), e, "%s reports %v for its session with %s under the id %d, but that session's id is %d", s.who(), e.Kind, s.whom(), e.Session, id)
-	case !known && m.named[e.Session]:
-		return s.violation(because("S11", ""), e, "%s opens a new session with %s under the id %d of an earlier one", s.who(), s.whom(), e.Session)
-	case e.Kind == trace.SessionDeliver && int(e.SegmentHops) != s.hops:
-		return s.violation(because("S1", ""), e, "%s reads a message from %s with segment_hops = %d; the latest new segment crossed %d links", s.who(), s.whom(), e.SegmentHops, s.hops)
-	case !known:
-		m.ids[want.session], m.named[e.Session] = e.Session, true
-	}
-	return nil
-}
-
-// compare checks the fields and the size of a segment.
-func (s *end) compare(e *trace.Event, g *Segment, p *step) *finding {
-	want, mtu := &p.segment, s.model.mtu
-	if s.readsUnseen() && g.Credit > want.Credit && g.Credit <= want.Ack+uint64(s.model.config.Window) {
-		want.Credit = g.Credit
-	}
-	if n := len(g.Sack); mtu > 0 && n < len(want.Sack) && e.Size+int64(len(fmt.Sprintf("[%d,%d]", want.Sack[n][0], want.Sack[n][1]))+min(n, 1)) > mtu {
-		want.Sack = want.Sack[:n] // the next range and its comma don't fit
-	}
-	var wrong reason
-	differs(&wrong, "S16", "its own incarnation", g.From, want.From)
-	differs(&wrong, "S16", "the peer's incarnation", g.To, want.To)
-	differs(&wrong, "S15", "the session number", g.Number, want.Number)
-	differs(&wrong, "S15", "the attempt (which grows at each close)", g.Attempt, want.Attempt)
-	differs(&wrong, "S15", "the echo of the peer's newest attempt", g.Echo, want.Echo)
-	differs(&wrong, p.reason.rule, "the reason", g.Reason, want.Reason)
-	differs(&wrong, p.reason.rule, "the flag final", g.Final, want.Final)
-	differs(&wrong, "S3", "the cumulative acknowledgement", g.Ack, want.Ack)
-	if !slices.Equal(g.Sack, want.Sack) {
-		differs(&wrong, "S3", "the selective acknowledgement", fmt.Sprint(g.Sack), fmt.Sprint(want.Sack))
-	}
-	differs(&wrong, "S4", "the credit (first unread segment plus window)", g.Credit, want.Credit)
-	differs(&wrong, "L1", "the transmission number retry", g.Retry, want.Retry)
-	differs(&wrong, "L1", "the retry_echo", g.RetryEcho, want.RetryEcho)
-	differs(&wrong, "S2", "the channel (by priority and turns)", g.Channel, want.Channel)
-	differs(&wrong, "S2", "the message (oldest of its channel)", g.Message, want.Message)
-	differs(&wrong, "S2", "the message index", g.Index, want.Index)
-	differs(&wrong, "S13", "the fragment offset", g.Offset, want.Offset)
-	differs(&wrong, "S13", "the data size", g.Size, want.Size)
-	differs(&wrong, "S13", "the flag more", g.More, want.More)
-	if wrong.rule == "" && mtu > 0 && e.Size > mtu && e.Type == "RTT_DATA" {
-		wrong = because("S13", "%d bytes; the session's MTU is %d", e.Size, mtu)
-	}
-	if wrong.rule != "" {
-		return s.violation(wrong, e, "%s sends %s %s with %v", s.who(), s.whom(), segmentName(e.Type, g), wrong).Since(p.cause)
-	}
-	return nil
-}
-
-// differs records the first field that is wrong.
-func differs[T comparable](wrong *reason, rule, field string, got, want T) {
-	if got != want && wrong.rule == "" {
-		*wrong = because(rule, "%s %v; expected: %v", field, got, want)
-	}
 }
