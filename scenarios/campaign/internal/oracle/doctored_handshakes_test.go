@@ -76,6 +76,7 @@ var _ = doctored(handshakePair+quickRetries+n0Initiates+`action = [
 	breach{"H13", "validity", tooLittle, rewrite("envelope_sent type=HELLO", `"session_nonce":"[^"]*"`, `"session_nonce":""`)},
 	breach{"H13", "validity", tooMuch, copyPayload("envelope_sent type=INTENT", "envelope_sent type=INTENT #2")},
 	breach{"H14", "encoding", tooMuch, rewrite("envelope_sent type=HELLO", `"signature":"`, `${0}AAAA`)},
+	breach{"H14", "validity", tooLittle, asRefused("envelope_delivered type=HELLO_ACK", trace.BadSignature)},
 	breach{"H15", "validity", tooLittle, ranWith("trust.timestamp_window=5ms")},
 	breach{"H15", "validity", tooMuch, rewrite("envelope_sent type=HELLO", `"timestamp":"2`, `"timestamp":"1`)},
 	breach{"H16", "validity", tooLittle, asRefused("envelope_delivered type=INTENT #2", trace.Replay)},
@@ -101,7 +102,7 @@ var _ = doctored(handshakePair+quickRetries+n0Initiates+`action = [
 var _ = doctored(handshakePair+quickRetries+n0Initiates+`fault = [{ kind = "crash", nodes = ["n1"], at = "1ms" }]`,
 	breach{"H8", "handshakes", tooLittle, ranWith("handshake.tries=1")},
 	breach{"H8", "handshakes", tooLittle, remove("handshake_failed")},
-	breach{"H12", "handshakes", tooMuch, ranWith("handshake.tries=3")},
+	breach{"H8", "handshakes", tooMuch, ranWith("handshake.tries=3")},
 	breach{"H8", "handshakes", tooMuch, ranWith("handshake.rounds=3")},
 	breach{"H12", "handshakes", tooMuch, ranWith("handshake.backoff=299ms")},
 	breach{"H12", "handshakes", tooMuch, shift("envelope_sent type=HELLO #4", -time.Millisecond)},
@@ -156,14 +157,13 @@ action = [{ at = "2s", node = "n0", kind = "override", peer = "n1" }]`,
 	breach{"H19", "handshakes", tooLittle, removeEffectsOf("action")},
 )
 
-// n1 replays and alters what it forwards.
+// n1 replays what it forwards.
 var _ = doctored(`duration = "3s"
 topology = { kind = "line", nodes = 3 }
 link = { latency = "10ms" }
 trust = { on_replay = "malicious" }
-traffic = [{ kind = "handshakes", from = "n0", to = "n2", arrivals = "periodic", interval = "1s", count = 1 },
-	{ from = "n0", to = "n2", arrivals = "periodic", start = "500ms", interval = "1s", count = 1 }]
-adversary = [{ nodes = ["n1"], behaviour = "replay" }, { nodes = ["n1"], behaviour = "tamper", share = "100%", at = "400ms", until = "600ms" }]`,
+traffic = [{ kind = "handshakes", from = "n0", to = "n2", arrivals = "periodic", interval = "1s", count = 1 }]
+adversary = [{ nodes = ["n1"], behaviour = "replay" }]`,
 	breach{"H18", "validity", tooLittle, ranWith("trust.on_replay=drop")},
 )
 

@@ -322,12 +322,15 @@ func (m *handshakeModel) output(e *trace.Event, peer sim.NodeID, step handshakeS
 	h, prompt := m.ends.At(e.Node, peer), m.Prompt(e)
 	unprompted := prompt == nil || prompt.Kind != trace.EnvelopeDelivered
 	var middle, width clock.Time
+	exhausted := "" // the state, if the timer ends a round
 	s := m.keep(h, e.T, func(s *handshakeState) bool {
 		switch {
 		case unprompted && m.due(h, s, e.T):
 			middle, width = (s.earliest+s.latest)/2, s.latest-s.earliest
 			s.cell = handshakeCell{s.timerRule(), "its retry timer", s.name, e}
-			s.onTimer(m.timing())
+			if s.onTimer(m.timing()); s.is("backoff") {
+				exhausted = s.cell.from
+			}
 		case e.Cause == 0 && len(s.owed) == 0 && h.askedFrom <= e.T && s.is("idle", "failed"):
 			s.cell = handshakeCell{"H19", "a request by traffic", s.name, e}
 			s.onStart(m.timing())
@@ -338,18 +341,25 @@ func (m *handshakeModel) output(e *trace.Event, peer sim.NodeID, step handshakeS
 		s.pay(m.cip(e))
 		return true
 	})
-	if s != nil {
+	switch {
+	case s != nil && exhausted != "":
+		return h.Violation("H8", e, "%s after its last try in state %s, but must back off", m.describe(h, step), exhausted).Given(handshakeSettings).Since(s.cell.event)
+	case s != nil:
 		return m.wrongStep(e, h, s, step, unprompted)
-	}
-	if m.Steady(e.Node) && m.jitter.constant(e.T-middle, width) {
+	case m.Steady(e.Node) && m.jitter.constant(e.T-middle, width):
 		return h.Violation("H12", e, "%s retries its handshake with %s without random jitter", m.Name(e.Node), m.Name(peer)).Given("handshake.jitter")
 	}
 	return nil
 }
 
+// describe returns a clause such as "n0 sends HELLO to n1".
+func (m *handshakeModel) describe(h *handshakeEnd, step handshakeStep) string {
+	return fmt.Sprintf("%s %s %s", m.Name(h.Node()), strings.Replace(step.what, " ", "s ", 1), m.Name(h.peer))
+}
+
 // wrongStep reports a step that a state doesn't allow.
 func (m *handshakeModel) wrongStep(e *trace.Event, h *handshakeEnd, s *handshakeState, step handshakeStep, unprompted bool) *finding {
-	did := fmt.Sprintf("%s %s %s", m.Name(e.Node), strings.Replace(step.what, " ", "s ", 1), m.Name(h.peer))
+	did := m.describe(h, step)
 	if unprompted && len(s.owed) == 0 && s.wait != 0 {
 		fired, rule := *s, s.timerRule()
 		fired.onTimer(m.timing())

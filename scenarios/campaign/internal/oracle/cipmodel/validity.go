@@ -91,6 +91,9 @@ func (m *validityModel) verifies(e *trace.Event) *finding {
 	case accepts && !known:
 		return p.Violation("X3", e, "%s accepts an envelope signed with key %d of %s, although it has pinned key %d", m.Name(e.Node), key, m.Name(e.Origin), p.envelopeKey)
 	case refuses && known && !m.wasAltered(envelope):
+		if said != nil && said.Answer != "" && e.Node == e.Destination {
+			return p.Violation("H14", e, "%s refuses the %s from %s as bad_signature, although its signature and its answer to the challenge are genuine", m.Name(e.Node), e.Type, m.Name(said.Sender))
+		}
 		rule := "E3"
 		if key > 1 {
 			rule = "X3"
@@ -192,7 +195,7 @@ func (m *validityModel) tests(e *trace.Event, said *Message, p *peerRecord) [7]v
 func (m *validityModel) judges(e *trace.Event, said *Message, verdict string) *finding {
 	p := m.peers.At(e.Node, said.Sender)
 	tests := m.tests(e, said, p)
-	object := func(rule, format string, args ...any) *finding {
+	report := func(rule, format string, args ...any) *finding {
 		did := "accepts"
 		if verdict != "" {
 			did = "refuses as " + verdict
@@ -208,14 +211,14 @@ func (m *validityModel) judges(e *trace.Event, said *Message, verdict string) *f
 		case t.reason == verdict && (t.must || t.may):
 			return m.blames(e, said, p, verdict)
 		case t.must:
-			return object(t.rule, "%s; expected: a refusal as %s", t.flaw, t.reason)
+			return report(t.rule, "%s; expected: a refusal as %s", t.flaw, t.reason)
 		}
 	}
 	if verdict == "" {
 		return nil
 	}
 	i := max(0, slices.IndexFunc(tests[:], func(t validityTest) bool { return t.reason == verdict }))
-	return object(tests[i].rule, "is valid and %v old", e.T.Sub(said.Timestamp))
+	return report(tests[i].rule, "is valid and %v old", e.T.Sub(said.Timestamp))
 }
 
 // blames checks that a refusal changes the trust in the apparent sender only as on_replay says.

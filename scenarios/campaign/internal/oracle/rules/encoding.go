@@ -31,15 +31,15 @@ const mostCommas = 32
 func encoding(r *replay) *finding {
 	read, sent := map[form]bool{}, make([]*trace.Event, r.Index.Envelopes())
 	return r.followHonest(record.Kinds(trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *finding {
-		object := func(rule, format string, args ...any) *finding {
+		report := func(rule, format string, args ...any) *finding {
 			return record.Violation(rule, e, "the %s from %s %s", e.Type, r.Name(e.Node), fmt.Sprintf(format, args...))
 		}
 		first, p := &sent[r.Index.Briefs[e.Seq-1].Envelope], r.PayloadOf(e)
 		switch {
 		case e.ID[6]>>4 != 4 || e.ID[8]>>6 != 2:
-			return object("E1", "has an id that is not a version 4 UUID")
+			return report("E1", "has an id that is not a version 4 UUID")
 		case *first != nil:
-			return object("E1", "has the id of an earlier message").Since(*first)
+			return report("E1", "has the id of an earlier message").Since(*first)
 		}
 		if *first = e; !p.BuiltIn {
 			return nil
@@ -48,19 +48,19 @@ func encoding(r *replay) *finding {
 		if said := r.cip(e); said != nil {
 			f.variant = cmp.Or(said.goal, said.reason)
 			if to, _ := record.Says(e); said.sender != e.Node || said.model.Receiver != to {
-				return object("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.sender), r.Name(said.model.Receiver))
+				return report("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.sender), r.Name(said.model.Receiver))
 			} else if said.timestamp != e.T && r.Steady(e.Node) {
-				return object("H21", "has the timestamp %v; expected: %v", said.timestamp, e.T)
+				return report("H21", "has the timestamp %v; expected: %v", said.timestamp, e.T)
 			}
 		}
 		if !read[f] {
 			read[f] = true
 			if rule, flaw := r.malformed(e, f); flaw != "" {
-				return object(rule, "%s", flaw)
+				return report(rule, "%s", flaw)
 			}
 		}
 		if e.Size != int64(len(p.Text)) && e.Flow.Name == "" && e.Type != "RTT_DATA" && !mesh.ForApplications(e.Type) {
-			return object("E5", "has size %d, but its payload has %d bytes", e.Size, len(p.Text))
+			return report("E5", "has size %d, but its payload has %d bytes", e.Size, len(p.Text))
 		}
 		return nil
 	})

@@ -151,6 +151,3 @@ func (r *replay) readTime(j *jsonReader) clock.Time {
 	date, _ := time.Parse(time.RFC3339, j.string())
 	return clock.Time(date.Sub(r.Scenario.Epoch))
 }
-
-// surelyRemembered is the minimum number of message ids that a node remembers.
-const surelyRemembered = 2048
