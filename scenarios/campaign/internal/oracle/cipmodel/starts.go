@@ -126,7 +126,7 @@ func (m *handshakeModel) expectRequest(node sim.NodeID, t *handshakeTraffic) {
 		m.expectRequest(node, t)
 		idle := slices.DeleteFunc(slices.Clone(t.to), func(peer sim.NodeID) bool {
 			h := m.ends.Find(node, peer)
-			return peer == node || h != nil && slices.ContainsFunc(h.states, func(s handshakeState) bool {
+			return peer == node || m.peers.Peek(node, peer).external || h != nil && slices.ContainsFunc(h.states, func(s handshakeState) bool {
 				return !s.is("idle", "failed") || s.cell.event != nil && s.cell.event.T == at
 			})
 		})
