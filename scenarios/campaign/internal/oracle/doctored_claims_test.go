@@ -58,6 +58,13 @@ fault = [{ kind = "crash", nodes = ["n1"], at = "5800ms", until = "6s", lose = "
 	breach{"X2", "rounds", tooLittle, recordedLoss("n1", trace.LoseState)},
 )
 
+var _ = doctored(`duration = "1s"
+topology = { kind = "line", nodes = 2 }
+knowledge.facts = [{ id = "f1", known_by = "n0" }, { id = "f2", known_by = "n0" }]
+traffic = [{ kind = "claims", from = "n0", to = "n1", arrivals = "periodic", rate = "3/s" }]`,
+	breach{"C10", "claim_rules", tooMuch, rewrite("envelope_sent type=LIP_EVIDENCE #2", "f2", "f1")},
+)
+
 // n1 is down, so n0 retries its claim, and starts over after its own crash.
 var _ = doctored(`duration = "8s"
 topology = { kind = "line", nodes = 2 }
@@ -78,7 +85,7 @@ action = [
   { at = "100ms", node = "n1", kind = "set_human", affect = "tense" },
   { at = "200ms", node = "n0", kind = "submit", peer = "n1", type = "HCP_HELLO" },
   { at = "2s", node = "n1", kind = "set_human", pressure = 90, consent = "limited" },
-  { at = "2500ms", node = "n1", kind = "submit", peer = "n0", type = "HCP_INTENT" },
+  { at = "2500ms", node = "n1", kind = "submit", peer = "n0", type = "HCP_INTENT", payload = '{"goal":"talk"}' },
   { at = "3s", node = "n1", kind = "set_human", consent = "revoked" },
   { at = "4s", node = "n1", kind = "set_human", clarity = 50 },
 ]
@@ -93,6 +100,7 @@ fault = [{ kind = "crash", nodes = ["n1"], at = "1s", until = "1500ms", lose = "
 	breach{"G4", "consent", tooMuch, repeat("envelope_sent type=HCP_FEEDBACK", 0)},
 	breach{"G5", "consent", tooLittle, rewrite("envelope_sent type=HCP_HELLO", "granted", "limited")},
 	breach{"G5", "consent", tooMuch, rewrite("envelope_sent type=HCP_INTENT", `"pressure":0`, `"pressure":90`)},
+	breach{"G5", "consent", tooLittle, rewrite("envelope_sent type=HCP_INTENT", "talk", "")},
 	breach{"X2", "consent", tooLittle, recordedLoss("n1", trace.LoseState)},
 )
 

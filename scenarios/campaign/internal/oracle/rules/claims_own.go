@@ -102,12 +102,11 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 // makesClaim checks the first transmission of a claim against the action or traffic that asks for it.
 func (m *claimsModel) makesClaim(e *trace.Event, o *ownClaim, got reaction, said *bodyText) *finding {
 	if prompt := m.Prompt(e); prompt == nil || prompt.Kind != trace.Action {
-		facts := m.Scenario.Knowledge.Facts
-		fact := slices.IndexFunc(facts, func(f schema.Fact) bool { return f.ID == said.Fact })
 		var want reaction
-		for _, t := range m.Scenario.Traffic {
-			if k, ok := t.Kind.(schema.Claims); ok && want != got && fact >= 0 && (k.Domain == "" || k.Domain == facts[fact].Domain) {
-				if next, knows := m.newClaim(e.Node, got.peer, said.Fact, k.Source); knows {
+		for i := range m.Scenario.Traffic {
+			t := &m.Scenario.Traffic[i]
+			if k, ok := t.Kind.(schema.Claims); ok && want != got {
+				if next, knows := m.newClaim(e.Node, got.peer, m.factInTurn(e, t, k.Domain, said.Fact), k.Source); knows {
 					want = next
 				}
 			}
@@ -118,6 +117,29 @@ func (m *claimsModel) makesClaim(e *trace.Event, o *ownClaim, got reaction, said
 	}
 	m.made[pair{e.Node, got.peer}]++
 	return m.perform("C10", e, got)
+}
+
+// factInTurn returns the fact that an arrival of traffic is about, or "" if the node knows none. If the
+// number of the arrival is unknown, the claimed fact is as good as any.
+func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, claimed string) string {
+	var known []string
+	for _, f := range m.Scenario.Knowledge.Facts {
+		if knows, _, _ := m.believes(e.Node, f.ID); knows && (domain == "" || f.Domain == domain) {
+			known = append(known, f.ID)
+		}
+	}
+	slices.Sort(known)
+	since := e.T.Sub(clock.Time(t.Start))
+	switch {
+	case known == nil:
+		return ""
+	case t.Arrivals == "poisson" || t.File != "" || !m.Steady(e.Node) || since < 0:
+		return known[max(slices.Index(known, claimed), 0)]
+	case t.Interval != 0:
+		return known[int(since/t.Interval)%len(known)]
+	}
+	period, arrivals := t.Rate.Gap()
+	return known[sim.ScaleHalfUp(uint64(since), arrivals, period)%uint64(len(known))]
 }
 
 func (m *claimsModel) expectRetry(e *trace.Event, o *ownClaim, earliest, latest clock.Time) {

@@ -2,7 +2,10 @@ package rules
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
+
+	"github.com/tidwall/gjson"
 
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
@@ -82,12 +85,23 @@ func (m *consentModel) take(e *trace.Event) *finding {
 	} else if to, _ := record.Says(e); builtIn {
 		rule, got := cmp.Or(consentRules[e.Type], "G5"), *said
 		if rule == "G5" { // an application's request, which only the human's state is added to
-			got = hcpText{human: said.human}
+			if got = (hcpText{human: said.human}); !m.keepsContent(e) {
+				return h.Violation(rule, e, "%s sends %s with another payload than its application submitted", m.Name(e.Node), e.Type).Given("action.payload")
+			}
 			m.owe(&h.State, rule, "action", e, reaction{e.Type, to, hcpText{human: h.shown()}})
 		}
 		return m.perform(rule, e, reaction{e.Type, to, got})
 	}
 	return nil
+}
+
+// keepsContent reports whether a request has the payload that its action gives, if there is one.
+func (m *consentModel) keepsContent(e *trace.Event) bool {
+	if e.Cause == 0 {
+		return true
+	}
+	a, _ := m.Obeyed(&m.Events[e.Cause-1]).(schema.Submit)
+	return a.Payload == "" || reflect.DeepEqual(gjson.Parse(a.Payload).Value(), gjson.Get(m.PayloadOf(e).Text, "payload").Value())
 }
 
 // consentRules maps the types that the protocol sends to their rules.
