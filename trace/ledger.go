@@ -190,7 +190,7 @@ func (l *Ledger) onDelivered(e *Event, r *record) {
 	l.delivered++
 	l.end(r, hash, notOpen)
 	l.visit(e, r)
-	r.consumed = hash
+	l.consume(e, r, hash)
 	switch e.Destination {
 	case e.Node:
 		l.current.firstDelivery, r.arrived = !r.arrived, true
@@ -218,7 +218,14 @@ func (l *Ledger) onDropped(e *Event, r *record) {
 	}
 	if e.Reason.ByHandler() { // like a delivery: a broadcast may be forwarded
 		l.visit(e, r)
-		r.consumed = hash
+		l.consume(e, r, hash)
+	}
+}
+
+// consume notes a copy that has ended at a node, which may still forward it if it is a broadcast.
+func (l *Ledger) consume(e *Event, r *record, hash uint64) {
+	if r.consumed = hash; e.Destination == sim.Everyone {
+		l.table.relayed = r.place
 	}
 }
 

@@ -61,6 +61,10 @@ type recordTable struct {
 
 	revived bool // the current event's envelope had no open copy and is still in the list
 
+	// relayed is the place of the latest broadcast that reached a node, or −1. It stays in the list as an
+	// extra entry, because other envelopes may end before the node forwards it.
+	relayed int32
+
 	oldest, newest int32   // ends of the list of past records, −1 if it is empty
 	pastCount      int     // length of that list
 	births         uint64  // ids that appeared, or returned after newer ones
@@ -70,7 +74,7 @@ type recordTable struct {
 const pastChunk = 1 << 7
 
 func newRecordTable(nodes, keep int) recordTable {
-	return recordTable{known: NewIDIndex(), keep: keep, oldest: -1, newest: -1, sets: NewSetPool(2 * nodes)}
+	return recordTable{known: NewIDIndex(), keep: keep, relayed: -1, oldest: -1, newest: -1, sets: NewSetPool(2 * nodes)}
 }
 
 func (t *recordTable) pastAt(place int32) *pastRecord {
@@ -214,8 +218,15 @@ func (t *recordTable) close(a *account) {
 		t.oldest = a.place
 	}
 	t.newest = a.place
-	if t.pastCount++; t.pastCount > t.keep {
-		t.forget(t.oldest)
+	for t.pastCount++; t.pastCount > t.keep; {
+		switch {
+		case t.oldest != t.relayed:
+			t.forget(t.oldest)
+		case t.pastCount > t.keep+1:
+			t.forget(t.pastAt(t.oldest).next)
+		default:
+			return
+		}
 	}
 }
 
