@@ -113,7 +113,7 @@ func (c *Case) unlimitedVariant() *scenarios.Scenario {
 	cleanLinks(s)
 	forwardingOnly(s)
 	s.Faults, s.Expects, s.Measure, s.Registry, s.Memory, s.Traffic = nil, nil, schema.Measure{}, fullRegistry, nil, nil
-	s.Routing.MaxHops = 255
+	s.Routing.MaxHops, s.Routing.SeenMax = 255, max(s.Routing.SeenMax, timelyProbes) // a node that forgets a probe asks for it again
 	if s.Routing.Strategy != "contact_graph" {
 		s.Routing.Strategy = "epidemic"
 	}
@@ -150,7 +150,7 @@ func timeOrNever(t clock.Time) string {
 	return t.String()
 }
 
-// deliveries is a sink that keeps the submission and the delivery of each application message.
+// deliveries is a sink that keeps the submission and the first delivery of each application message.
 type deliveries struct {
 	sent    []*trace.Event
 	arrived map[trace.EnvelopeID]*trace.Event
@@ -161,7 +161,7 @@ func (d *deliveries) Emit(e *trace.Event) {
 	switch {
 	case submits(e):
 		d.sent = append(d.sent, cloneEvent(e))
-	case e.Kind == trace.EnvelopeDelivered && !e.Control:
+	case e.Kind == trace.EnvelopeDelivered && !e.Control && d.arrived[e.ID] == nil:
 		d.arrived[e.ID] = cloneEvent(e)
 	}
 }
