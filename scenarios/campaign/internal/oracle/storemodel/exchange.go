@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -17,16 +16,15 @@ type exchange struct {
 	starting []sim.NodeID          // neighbours whose contacts begin once the node has started
 	open     []*contact            // by peer
 	asking   map[*message]*contact // the contact for whose want the others wait
-	reviewAt clock.Time            // see mayReview
 }
 
 // contact is the state of the exchange with one neighbour.
 type contact struct {
 	machine.State
-	peer                    sim.NodeID
-	restarted, offering     bool
-	acknowledged, withholds bool
-	unanswered              map[uint64]*timer // offers and tables, by seqno
+	peer                              sim.NodeID
+	restarted, offering, acknowledged bool
+	withheld                          *item             // the latest message that a block kept from being offered
+	unanswered                        map[uint64]*timer // offers and tables, by seqno
 
 	queues        [2][]*message // offered messages for this node, and for others
 	droppedBefore int64
@@ -40,7 +38,7 @@ type contact struct {
 const maxQueued = 65536
 
 func newExchange(n *node) *exchange {
-	x := &exchange{node: n, starting: slices.Clone(n.links), asking: map[*message]*contact{}, reviewAt: -1}
+	x := &exchange{node: n, starting: slices.Clone(n.links), asking: map[*message]*contact{}}
 	n.after(0, x.finishStart)
 	return x
 }
@@ -128,7 +126,9 @@ func (x *exchange) mayOffer(t *contact, it *item) bool {
 		return false
 	}
 	o := x.obstacle(it, t.peer)
-	t.withholds = t.withholds || o == heldBack
+	if o == heldBack {
+		t.withheld = it
+	}
 	return o == nil
 }
 
@@ -138,7 +138,7 @@ func (x *exchange) offerable(t *contact, items []*item) []*item {
 
 // offerAll offers the whole store. Only the first offer of a contact may be empty.
 func (x *exchange) offerAll(t *contact, first bool, rule string) {
-	t.offering, t.withholds = true, false
+	t.offering, t.withheld = true, nil
 	for items := x.offerable(t, x.byEntry); first || len(items) > 0; first = false {
 		count := x.fitting(t, len(items), func(i int) int {
 			return len(fmt.Sprintf(`{"bytes":%d,"destination":%s,"id":"%s"`, items[i].size, trace.AppendJSONString(nil, x.address(items[i].destination)), items[i].id))
@@ -208,32 +208,30 @@ func (x *exchange) stored(it *item) {
 	}
 }
 
+// trustChanged offers everything again where a message was held back. If that message is no longer a
+// candidate, an earlier change without an event may have closed the matter with nothing to offer.
 func (x *exchange) trustChanged(peer sim.NodeID) {
 	for _, t := range x.open {
-		if t.withholds && !x.blocked[peer] {
+		if t.withheld == nil || x.blocked[peer] {
+			continue
+		}
+		if (t.withheld.copies == 0 || x.obstacle(t.withheld, t.peer) == lastCopy) && x.guess(x.trigger, t.peer, 1) == 1 {
+			t.withheld = nil
+		} else {
 			x.offerAll(t, false, "B4")
 		}
 	}
 }
 
 // mayReview notes an override or a CIP message. Either may release or prove a peer's key, which counts
-// as a change of trust but leaves no event. If that would lead to no offer, the model has to guess.
-func (n *node) mayReview(e *trace.Event) {
-	x, ok := n.router.(*exchange)
-	if !ok {
-		return
-	}
-	x.reviewAt = n.now
-	for _, t := range x.open {
-		if t.withholds && !slices.ContainsFunc(n.byEntry, func(it *item) bool { o := n.obstacle(it, t.peer); return o == nil || o == heldBack }) {
-			t.withholds = n.guess(e, t.peer, 1) == 0
-		}
-	}
-}
+// as a change of trust but leaves no event.
+func (n *node) mayReview() { n.reviewAt = n.now }
 
-// offersAgain reports whether a control message results from such a change, and then predicts the offers.
-func (x *exchange) offersAgain(c *control) bool {
-	if x.reviewAt == x.now && c != nil && c.typ == offer && !c.first && c.seqno > x.seqno {
+// offersAgain reports whether a control message may result from such a change, or from a peer that
+// reaches min_age. It then predicts the offers.
+func (x *exchange) offersAgain(e *trace.Event, c *control) bool {
+	if (x.reviewAt == x.now || x.Scenario.Trust.MinAge > 0) && c != nil && c.typ == offer && !c.first && c.seqno > x.seqno {
+		x.trigger = e
 		x.trustChanged(x.id)
 	}
 	return len(x.expected) > 0

@@ -62,7 +62,7 @@ type model struct {
 }
 
 // guess identifies an open question about an event: how many timers preceded it or, if peer is set,
-// whether it made the node review the contact with that peer.
+// whether the node had already reviewed the messages that it held back from that peer.
 type guess struct {
 	seq  uint64
 	peer sim.NodeID
@@ -141,6 +141,7 @@ type node struct {
 	trigger   *trace.Event // of the current step
 	expected  []step
 	reviews   []sim.NodeID // peers whose trust changed in the current step
+	reviewAt  clock.Time   // see mayReview
 	arrival   *trace.Event // of a message in the current step
 	admitted  bool         // that message has entered the store
 	questions []question
@@ -164,7 +165,7 @@ func (m *model) addNodes(stores *machine.Table[struct{}, store]) {
 		n := &node{model: m, store: stores.Peek(id, struct{}{}), id: id, size: valueOr(entry.Store, m.Size), linksDown: map[sim.NodeID]bool{}}
 		offset, drift := valueOr(entry.ClockOffset, s.NodeDefaults.ClockOffset), valueOr(entry.ClockDrift, s.NodeDefaults.ClockDrift)
 		n.clocks = []skewedClock{{Clock: skew(clock.Clock{}, 0, offset, drift)}}
-		n.resumed = -1
+		n.resumed, n.reviewAt = -1, -1
 		m.nodes = append(m.nodes, n)
 	}
 	for _, l := range m.Mesh.Links {
@@ -227,7 +228,7 @@ func (n *node) take(e *trace.Event) {
 		n.inform(e, func() { n.router.linkChanged(e.Peer, e.Kind == trace.LinkUp) })
 	case trace.Action:
 		if n.Overrides(e) {
-			n.inform(e, func() { n.mayReview(e) })
+			n.inform(e, n.mayReview)
 		}
 	case trace.TrustUpdated:
 		n.input(e)

@@ -133,7 +133,7 @@ func (n *node) observe(e *trace.Event, got step) {
 		switch x, _ := n.router.(*exchange); {
 		case len(n.reviews) > 0:
 			n.review()
-		case x != nil && x.offersAgain(got.control):
+		case x != nil && x.offersAgain(e, got.control):
 		case n.arrival != nil:
 			n.finishArrival()
 		case n.next(n.now) != nil:

@@ -140,7 +140,7 @@ func (n *node) arrive(e, packet *trace.Event) {
 		n.finished.add(m)
 		n.store.Note(e)
 		if n.PayloadOf(e).IsCIP {
-			n.mayReview(e)
+			n.mayReview()
 		}
 	}
 }
