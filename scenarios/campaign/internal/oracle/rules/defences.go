@@ -43,6 +43,9 @@ func (m *trustModel) strike(p *trustPeer, conflict *trace.Event) {
 // awaitAge sets the timer for a young peer's votes to count.
 func (m *trustModel) awaitAge(p *trustPeer) {
 	due := max(p.since.T.Add(m.rules.MinAge), m.Now())
+	if !m.Steady(p.Node()) { // a deadline that is due at once would bind even an unsteady node
+		due = clock.Never
+	}
 	p.Expect(&p.ofAge, m.after(due, due, func() {
 		m.n.inDoubt = m.n.inDoubt || m.ranking.Random() && len(m.agesDue()) > 0 && m.storesVotes()
 		m.comesOfAge(p)

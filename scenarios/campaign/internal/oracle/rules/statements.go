@@ -189,10 +189,15 @@ func (m *trustModel) scheduleDeception(d *deceptionState, at clock.Time) {
 	m.n.Expect(&d.next, m.after(at, at, func() { m.deceive(d, false) }))
 }
 
+// inProgress reports whether an adversary approaches peers now. A sybil always does.
+func (m *trustModel) inProgress(d *deceptionState) bool {
+	return d.act == proposes || m.misbehaves(d.AdversarySchedule)
+}
+
 // deceive expects an adversary's messages to the peers that it has authenticated since its last
 // round. Unless the trace shows the round, it may have preceded the inputs of this instant.
 func (m *trustModel) deceive(d *deceptionState, visible bool) {
-	active := d.act == proposes || m.misbehaves(d.AdversarySchedule)
+	active := m.inProgress(d)
 	for _, p := range m.n.ranked {
 		if active && p.proof != nil && !d.told[p] && (visible || p.proof.T < m.Now()) {
 			put(&d.told, p, true)
@@ -239,7 +244,7 @@ func (m *trustModel) deceives(s *trustStep) bool {
 	for i := range m.n.deceptions {
 		d, p := &m.n.deceptions[i], m.peer(s.peer)
 		// The timer of a round has a cause, unlike the application's traffic.
-		if d.next.Due() && (d.act == s.act || s.detail == trace.EvictedRequests) && p.proof != nil && !d.told[p] && s.event.Cause != 0 {
+		if d.next.Due() && m.inProgress(d) && (d.act == s.act || s.detail == trace.EvictedRequests) && p.proof != nil && !d.told[p] && s.event.Cause != 0 {
 			m.deceive(d, true)
 			return true
 		}

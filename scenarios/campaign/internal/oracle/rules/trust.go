@@ -139,11 +139,17 @@ func (m *trustModel) take(e *trace.Event) *finding {
 			return
 		}
 		m.unread[e.Node], m.input = unread[1:], e
-		aging := len(m.agesDue()) > 0
-		m.n.inDoubt = m.n.inDoubt || aging && m.storesVotes()
-		m.react(e)
-		m.n.inDoubt = m.n.inDoubt || aging && m.storesVotes()
+		m.amidAging(func() { m.react(e) })
 	})
+}
+
+// amidAging runs react. If a peer comes of age in the same instant and that matters to a vote, it puts
+// the node in doubt.
+func (m *trustModel) amidAging(react func()) {
+	aging := len(m.agesDue()) > 0
+	m.n.inDoubt = m.n.inDoubt || aging && m.storesVotes()
+	react()
+	m.n.inDoubt = m.n.inDoubt || aging && m.storesVotes()
 }
 
 // turn lets a node act, and returns the first violation.
@@ -260,15 +266,15 @@ func (m *trustModel) unprompted(s *trustStep) {
 	switch {
 	case !m.isNext(s):
 	case s.act == changes && (s.event.By == "citation" || trust.Event(s.event.Evidence) == trust.Decay): // see claims and decay
-		m.record(m.touch(s.peer), m.consume().event)
+		m.amidAging(func() { m.record(m.touch(s.peer), m.consume().event) })
 	case m.retries(s), m.deceives(s):
 	case m.isProposal(s):
 		m.proposes(s)
 	default:
 		m.timesOut(s)
-		if m.isNext(s) {
-			m.forbid(s)
-		}
+	}
+	if m.isNext(s) {
+		m.forbid(s)
 	}
 }
 

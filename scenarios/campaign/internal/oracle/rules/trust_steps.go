@@ -240,7 +240,7 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 		return nil
 	}
 	unread, later := m.unread[m.n.Node()], m.indexOf(want)
-	if later > 0 && m.stores && unread[later].said != nil { // a message that enters a store is recorded last
+	if later > 0 && m.stores && unread[later].event.Kind == trace.EnvelopeSent { // a message that enters a store is recorded last
 		s := unread[later]
 		copy(unread[1:], unread[:later])
 		unread[0] = s
@@ -274,11 +274,13 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 }
 
 // indexOf returns the position of a step that the current node takes before its next input and in this
-// instant, or -1.
+// instant, or -1. Messages enter a store only after a segment has delivered all of its own.
 func (m *trustModel) indexOf(want trustMove) int {
 	for i := range m.unread[m.n.Node()] {
 		switch s := &m.unread[m.n.Node()][i]; {
-		case s.act == isInput, s.event.T != m.Now():
+		case s.event.T != m.Now():
+			return -1
+		case s.act == isInput && !(m.stores && (s.event.Kind == trace.SessionDeliver || s.event.Kind == trace.SessionDrop)):
 			return -1
 		case s.trustMove == want:
 			return i
