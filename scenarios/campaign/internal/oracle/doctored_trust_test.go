@@ -122,6 +122,15 @@ fault = [
 	breach{"T16", "recommendations", tooMuch, repeat("evicted name=relays", 0)},
 )
 
+// n0 makes more proposals to a stopped peer than it can keep.
+var _ = doctored(`duration = "300ms"
+topology = { kind = "line", nodes = 2 }
+knowledge.facts = [{ id = "a", known_by = "*" }]
+traffic = [{ kind = "facts", from = "n0", to = "n1", arrivals = "periodic", interval = "1ms", start = "2ms", count = 257 }]
+fault = [{ kind = "crash", nodes = ["n1"], at = "1ms" }]`,
+	breach{"T16", "recommendations", tooLittle, remove("evicted name=requests")},
+)
+
 // n1 introduces its neighbours, which then shake hands.
 var _ = doctored(`duration = "1s"
 topology = { kind = "line", nodes = 3 }

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"maps"
-
 	"meshsim/scenarios/campaign/internal/oracle/cipmodel"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
@@ -43,11 +41,6 @@ func (r *replay) followSteady(about record.Topics, take func(*trace.Event) *find
 
 // pair is a node and one of its peers.
 type pair = [2]sim.NodeID
-
-// forgetPeers deletes a node's entries for all its peers from a table.
-func forgetPeers[V any](table map[pair]V, node sim.NodeID) {
-	maps.DeleteFunc(table, func(p pair, _ V) bool { return p[0] == node })
-}
 
 // jitterOf returns the most by which jitter and rounding can change a wait.
 var jitterOf = cipmodel.JitterOf

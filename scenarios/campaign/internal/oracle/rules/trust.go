@@ -109,7 +109,7 @@ type trustPeer struct {
 
 func replayTrust(r *replay) *finding {
 	m := &trustModel{
-		replay: r, rules: &r.Scenario.Trust, firstKey: map[sim.NodeID]string{}, nonces: map[string]*trace.Event{},
+		replay: r, rules: &r.Scenario.Trust, stores: r.Scenario.Routing.Stores(), firstKey: map[sim.NodeID]string{}, nonces: map[string]*trace.Event{},
 		nodes: machine.NewTable[struct{}, trustNode](r.Machine, "trust", machine.UntilStateLost, nil),
 		peers: machine.NewTable[sim.NodeID, trustPeer](r.Machine, "record of", machine.UntilStateLost, nil),
 	}
@@ -121,10 +121,6 @@ func replayTrust(r *replay) *finding {
 	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
 	m.deceivers = m.readDeceivers()
 	m.readSteps(about)
-	for range r.Index.About(record.Kinds(trace.StorePut)) {
-		m.stores = true
-		break
-	}
 	return r.Replay(about, func(node sim.NodeID) bool { return len(m.unread[node]) > 0 }, m.take)
 }
 
