@@ -235,3 +235,11 @@ traffic = [{ from = "n0", to = "*", rate = "100/s" }, { from = "n1", to = "*", r
 	breach{"R21", "forwarding", tooLittle, ranWith("ties=ordered")},
 	breach{"R21", "forwarding", tooMuch, misroutes("envelope_transmitted node=n1", 4)},
 )
+
+var _ = doctored(`duration = "20s"
+topology = { kind = "field", nodes = 5, area = "1km", range = "5km" }
+radio = { preset = "long_fast" }
+routing = { strategy = "link_state", hello_interval = "10s", advertise_interval = "30s" }
+node_defaults = { start = { uniform = ["0s", "5s"] } }`,
+	breach{"R17", "routes", tooLittle, remove("envelope_dropped reason=cancelled")},
+)

@@ -203,14 +203,18 @@ func (m *adaptiveModel) track(e *trace.Event) (*adaptivePacket, bool) {
 	return p, true
 }
 
+// starting reports whether a node has just started, and may not yet know about all its links that are down.
+func (m *adaptiveModel) starting(e *trace.Event) bool {
+	up := m.nodes[e.Node].start
+	return e.Cause == up.Seq && e.T == up.T && slices.ContainsFunc(m.views[e.Node].links, func(l outLink) bool { return l.down })
+}
+
 // usable lists the neighbours to which a node may send a packet.
 func (m *adaptiveModel) usable(e *trace.Event) (all []sim.NodeID) {
-	v, up := &m.views[e.Node], m.nodes[e.Node].start
+	v := &m.views[e.Node]
 	for _, l := range v.links {
-		if l.down && e.Cause == up.Seq && e.T == up.T { // a node that starts is told about such links one by one
-			l.down = !slices.ContainsFunc(slices.Collect(m.handedTo(e)), func(to sim.NodeID) bool {
-				return to == l.to || to == sim.Everyone && m.IsRadio(e.Node, l.to)
-			})
+		if l.down && m.starting(e) {
+			l.down = !slices.Contains(slices.Collect(m.handedTo(e)), l.to)
 		}
 		if v.open(&l) && !slices.Contains(e.Path, l.to) {
 			all = append(all, l.to)
@@ -228,6 +232,10 @@ func (m *adaptiveModel) sends(e *trace.Event) *finding {
 	}
 	next := slices.Compact(slices.Sorted(m.handedTo(e)))
 	flooded := e.Copies > 1 || slices.Contains(next, sim.Everyone)
+	if m.starting(e) && (len(next) < int(e.Copies) || slices.Contains(next, sim.Everyone)) { // the next hops are unknown
+		p.unsure, p.flow.unsure = true, true
+		return nil
+	}
 	if flooded && (int(e.Copies) != m.packetsFor(e.Node, usable, false) || len(usable) < 2) {
 		return record.Violation("D1", e, "%s floods %d packets, but its usable neighbours are %s", who, e.Copies, m.nodeList(usable))
 	}
@@ -237,7 +245,7 @@ func (m *adaptiveModel) sends(e *trace.Event) *finding {
 	if isNew {
 		p.awaited = slices.Clone(next)
 	}
-	if up := m.nodes[e.Node].start; len(next) == 0 || e.T == up.T && up.T > 0 && m.Mesh.Nodes[e.Node].Radio { // its next hops are unknown
+	if len(next) == 0 { // the packet never left its queue
 		p.unsure, p.flow.unsure = true, true
 	}
 	m.receives(e, p)

@@ -2,8 +2,6 @@ package routemodel
 
 import (
 	"fmt"
-	"maps"
-	"math"
 	"slices"
 	"time"
 
@@ -24,7 +22,7 @@ func Forgeries(r *record.Run) *record.Finding { return checkLearners(newReplay(r
 // checkLearners replays either the sinkholes or the other nodes, and returns the earliest finding.
 //
 // Each node is replayed on its own, rather than by a machine, because it may take several attempts:
-// see learnerRun.search.
+// see guesses.go.
 func checkLearners(r *replay, sinkholes bool) (first *finding) {
 	if !r.Scenario.Routing.Learns() {
 		return nil
@@ -88,52 +86,6 @@ const (
 	batchTimer
 	deadTimer // plus the index of the link
 )
-
-// guess says when a step without an event happened: at a time, and before the event with a number.
-type guess struct {
-	at     clock.Time
-	before uint64
-}
-
-type alternative struct {
-	timer timerID
-	guess guess
-}
-
-// search returns the replay that gets farthest.
-//
-// A step that sends nothing leaves no event. The trace therefore doesn't show whether such a timer
-// fired before or after the packets of its instant, or when a command made the node notice a block.
-// If a replay fails, search revises one or two of its latest guesses, as long as that gets farther.
-func (run *learnerRun) search() *learner {
-	const singles, pairs = 400, 16
-	best := run.attempt(nil)
-	revise := func(changes ...alternative) bool {
-		guesses := map[timerID]guess{}
-		maps.Copy(guesses, best.guesses)
-		for _, a := range changes {
-			guesses[a.timer] = a.guess
-		}
-		l := run.attempt(guesses)
-		if l.finding != nil && (l.next < best.next || l.next == best.next && l.now <= best.now) {
-			return false
-		}
-		best = l
-		return true
-	}
-	for best.finding != nil {
-		open := slices.DeleteFunc(best.alternatives, func(a alternative) bool { return a.guess.at > best.horizon })
-		slices.Reverse(open)
-		single := func(a alternative) bool { return revise(a) }
-		double := func(a alternative) bool {
-			return slices.ContainsFunc(open[:min(len(open), pairs)], func(b alternative) bool { return a.timer.at < b.timer.at && revise(a, b) })
-		}
-		if !slices.ContainsFunc(open[:min(len(open), singles)], single) && !slices.ContainsFunc(open[:min(len(open), pairs)], double) {
-			break
-		}
-	}
-	return best
-}
 
 // attempt replays the node until the first finding.
 func (run *learnerRun) attempt(guesses map[timerID]guess) *learner {
@@ -213,65 +165,6 @@ func (l *learner) stepsNode(e *trace.Event) bool {
 	return e.Kind == trace.LinkUp || e.Kind == trace.LinkDown || e.Node < 0 || l.Obeyed(e) != nil
 }
 
-// firesBefore decides whether the next timer fires before an input of the same instant. Faults and
-// actions precede timers. Otherwise it has fired, unless its steps are still to come.
-func (l *learner) firesBefore(e *trace.Event) bool {
-	t := l.timers[0].timerID
-	switch {
-	case e.Kind != trace.EnvelopeDelivered && e.Kind != trace.TrustUpdated:
-		return false
-	case t.kind == attackTimer:
-		return true
-	}
-	fires, first := true, len(l.alternatives) == 0 || l.alternatives[len(l.alternatives)-1].timer != t
-	for _, later := range l.events[l.next:] {
-		if later.T > e.T {
-			break
-		}
-		if !isRoutingStep(later) && first {
-			l.alternatives = append(l.alternatives, alternative{t, guess{e.T, later.Seq}})
-		}
-		fires = fires && !(isRoutingStep(later) && (later.Cause == 0 || l.Index.Briefs[later.Cause-1].T < e.T))
-	}
-	if first {
-		l.alternatives = append(l.alternatives, alternative{t, guess{e.T, math.MaxUint64}})
-	}
-	if g, ok := l.guesses[t]; ok {
-		return e.Seq >= g.before
-	}
-	return fires
-}
-
-// guessCommand allows for a command from a traffic entry after a block or its end. Only its order
-// among the node's events matters, unless it starts a batch.
-func (l *learner) guessCommand() {
-	if !slices.ContainsFunc(l.Scenario.Traffic, func(t schema.Traffic) bool { _, plain := t.Kind.(schema.Messages); return !plain }) {
-		return
-	}
-	id := timerID{l.now, commandTimer}
-	if g, ok := l.guesses[id]; ok {
-		l.set(commandTimer, g.at)
-	}
-	times, end := []clock.Time{l.now}, l.nextHello // by then it has noticed anyway
-	for _, e := range l.events[l.next+1:] {
-		if e.T > end.Add(batchDelay) {
-			break
-		}
-		if e.Kind == trace.EnvelopeDelivered && e.Type == "ROUTE_HELLO" {
-			end = min(end, e.T)
-		}
-		if times = append(times, e.T); isRoutingStep(e) {
-			times = append(times, e.T.Add(-batchDelay))
-		}
-	}
-	slices.Sort(times)
-	for _, at := range slices.Compact(times) {
-		if l.now <= at && at <= end {
-			l.alternatives = append(l.alternatives, alternative{id, guess{at: at}})
-		}
-	}
-}
-
 // routingStep is a message or a route change that the model predicts.
 type routingStep struct {
 	rule, why string
@@ -279,6 +172,7 @@ type routingStep struct {
 	routingText
 	to       []sim.NodeID
 	radiated bool // on a radio, the frame is for all nodes in range
+	replaces bool // it is an extra hello
 	route    pathLabel
 	since    *trace.Event
 }
@@ -339,7 +233,10 @@ func (l *learner) match(e *trace.Event) *finding {
 		}
 		return l.violation(want.rule, e, want.since, "must %s, because %s, but %s", l.stepText(want), want.why, what)
 	}
-	l.steps = slices.Delete(l.steps, 0, 1)
+	onRadio, extra := slices.ContainsFunc(want.to, func(to sim.NodeID) bool { return l.IsRadio(l.self, to) }), want.replaces
+	if l.steps = slices.Delete(l.steps, 0, 1); onRadio && got.typ == "ROUTE_HELLO" {
+		return l.checkReplacement(e, extra)
+	}
 	return nil
 }
 

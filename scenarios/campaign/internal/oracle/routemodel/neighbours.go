@@ -33,6 +33,7 @@ type learner struct {
 	advertised       int64 // the tick of the latest full advertisement
 	helloNumber      uint64
 	nextHello        clock.Time
+	radiatedHello    *trace.Event // the latest
 
 	// The progress of the replay.
 	next         int // index of the current event
@@ -110,7 +111,7 @@ func (l *learner) input(e *trace.Event) {
 		l.neighbours[i].hello = nil
 		l.review()
 	case trace.LinkUp:
-		l.sendHello("its link has come up", l.links[i:i+1])
+		l.greet("its link has come up", i)
 		l.review()
 	case trace.TrustUpdated:
 		if i >= 0 && l.neighbours[i].adjacent == l.blocked(e.Peer) {
@@ -210,6 +211,33 @@ func (l *learner) sendHello(why string, over []outLink) {
 	l.send(s)
 }
 
+// greet predicts an extra hello over link i.
+func (l *learner) greet(why string, i int) {
+	if l.sendHello(why, l.links[i:i+1]); l.open(&l.links[i]) {
+		l.steps[len(l.steps)-1].replaces = true
+	}
+}
+
+// checkReplacement checks that an extra hello on the radio, and no other, cancels one that is still queued.
+func (l *learner) checkReplacement(hello *trace.Event, extra bool) *finding {
+	previous := l.radiatedHello
+	if l.radiatedHello = hello; previous == nil {
+		return nil
+	}
+	for end := range l.CausedBy(previous) {
+		switch {
+		case end.Reason == trace.Cancelled && end.Seq < hello.Seq && (!extra || end.T < hello.T):
+			return l.violation("R17", end, previous, "cancels a hello, but sends none to a new neighbour")
+		case end.Seq < hello.Seq && (end.Kind == trace.RadioFrame || end.Kind == trace.EnvelopeDropped):
+			return nil
+		}
+	}
+	if extra {
+		return l.violation("R17", hello, previous, "sends a hello to a new neighbour, but does not cancel the one that is still queued")
+	}
+	return nil
+}
+
 // hear handles a hello over the reverse of link i. It ignores one that a later hello has overtaken.
 func (l *learner) hear(e *trace.Event, i int, hello *routingText) {
 	if i >= 0 && (l.neighbours[i].hello == nil || hello.seqno > l.neighbours[i].seqno) {
@@ -217,7 +245,7 @@ func (l *learner) hear(e *trace.Event, i int, hello *routingText) {
 		isNew := n.hello == nil
 		n.hello, n.tick, n.seqno = e, l.ticks, hello.seqno
 		if n.listsUs = listsNode(hello.entries, l.self); isNew {
-			l.sendHello("it hears a new neighbour", l.links[i:i+1])
+			l.greet("it hears a new neighbour", i)
 		}
 	}
 	l.review()
