@@ -12,6 +12,6 @@ func air(c *Case) string {
 	}
 	return c.report(airmodel.Check(airmodel.Run{
 		Scenario: c.record.Scenario, Mesh: c.Mesh, Events: c.Events, End: c.end(), Effects: c.record.CausedBy,
-		Schedule: c.schedule(), Keys: c.packetKeys(), BuiltIn: c.builtIn(), Keeps: c.keeps(),
+		Schedule: c.schedule(), Keys: c.packetKeys(), Custom: HasOwnNodes(c.Scenario), BuiltIn: c.builtIn(), Keeps: c.keeps(),
 	}))
 }

@@ -27,6 +27,7 @@ type Run struct {
 	Schedule *faultmodel.Schedule
 	Keys     *linkmodel.Keys
 
+	Custom  bool                                      // the run has custom nodes
 	Effects func(*trace.Event) iter.Seq[*trace.Event] // the events that an event caused directly
 	BuiltIn func(sim.NodeID) bool                     // the node is honest and runs the built-in protocols
 	Keeps   func(sim.NodeID) bool                     // the node may take a packet without an event

@@ -2,6 +2,7 @@ package airmodel
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"meshsim/clock"
@@ -138,7 +139,13 @@ func (m *model) enqueue(e *trace.Event) *record.Finding {
 // checkRoom checks that the queue has room for an envelope that joins it.
 func (m *model) checkRoom(r *radio, w *entry) *record.Finding {
 	if least, _ := r.ahead(w, w.joins.from); m.queue > 0 && least > int64(m.queue) && w.joins.from == w.joins.to && !w.doubtful {
-		return m.found(w.queued, "U10", "queues an envelope at %v behind one that is being sent and %d that wait; radio.queue = %d", w.joins.from, least-1, m.queue)
+		f := m.found(w.queued, "U10", "queues an envelope at %v behind one that is being sent and %d that wait; radio.queue = %d", w.joins.from, least-1, m.queue)
+		if w.tries > 0 {
+			f.What += fmt.Sprintf("; or its repeat doesn't join the queue %v after its frame", w.repeatAfter)
+		} else if !w.immediate() {
+			f.What += fmt.Sprintf("; or its jitter is not %v", w.joins.from.Sub(w.queued.T))
+		}
+		return f
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 
 // plan is the timing that a node asks of its radio for an envelope.
 type plan struct {
-	known          bool          // false for adversaries and custom nodes, which may ask for any
+	known          bool          // false for custom nodes, and for an adversary's own envelopes and misdeeds
 	offset, window int64         // in slots; both 0 for the channel's own back-off
 	jitter         time.Duration // the most
 	repeats        int32
@@ -49,7 +49,7 @@ func (m *model) managed(node sim.NodeID) bool {
 
 // planOf returns the plan for an envelope that a node sends or forwards.
 func (m *model) planOf(e *trace.Event) plan {
-	p, relays := plan{known: m.BuiltIn(e.Node)}, e.Kind == trace.EnvelopeForwarded
+	p, relays := plan{known: m.BuiltIn(e.Node) || !m.Custom && !e.Injected && e.Misdeed == trace.NoMisdeed && e.Kind == trace.EnvelopeForwarded}, e.Kind == trace.EnvelopeForwarded
 	if !p.known || !Radiates(&m.Scenario.Routing, e) {
 		return p
 	}
@@ -57,7 +57,7 @@ func (m *model) planOf(e *trace.Event) plan {
 	if relays {
 		p.jitter = time.Duration(sim.ScaleHalfUp(uint64(air), uint64(m.Scenario.Routing.Jitter), 1e9))
 	}
-	if !m.managed(e.Node) {
+	if m.Scenario.Routing.Strategy != "managed_flood" {
 		return p
 	}
 	set := m.Scenario.Routing.ManagedSettings()
@@ -181,7 +181,7 @@ func (m *model) source(e *trace.Event) *trace.Event {
 // checkCancel checks that a built-in node had a reason to cancel a frame.
 func (m *model) checkCancel(e *trace.Event, w *entry) *record.Finding {
 	switch {
-	case !w.known || isHello(w.queued): // a newer hello replaces it
+	case !m.BuiltIn(e.Node) || isHello(w.queued): // a newer hello replaces it
 	case !m.managed(e.Node):
 		return m.found(e, "V2", "cancels a frame under routing.strategy = %s", m.Scenario.Routing.Strategy)
 	case w.cancellable == nil || w.cancellable.T != e.T:
