@@ -2,7 +2,10 @@ package oracle
 
 import (
 	"slices"
+	"testing"
 	"time"
+
+	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
 	"meshsim/scenarios"
@@ -185,3 +188,16 @@ mobility = [{ kind = "random_waypoint", speed = ["5m/s", "9m/s"], pause = ["0s",
 	breach{"N17", "tracks", tooLittle, moveContact(2000, 0)},
 	breach{"N17", "tracks", tooMuch, moveContact(0, 2000)},
 )
+
+// A run may be cut off in its first instant, while packets wait without an event.
+func TestWiresAcceptARunOfOneInstant(t *testing.T) {
+	t.Parallel()
+	s := must(scenarios.LoadBytes([]byte(`version = 1
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
+fault = [{ kind = "hold", links = ["n0->n1"], at = "0s" }]`), "instant.toml"))
+	c, found, _ := Examine(s, []Oracle{named(t, "wires")}, Options{CutAfter: 1})
+	assert.Zero(t, c.end())
+	assert.Zero(t, found)
+}

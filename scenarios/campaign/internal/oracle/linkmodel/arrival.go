@@ -77,7 +77,7 @@ func (m *model) failEnd(f *flight, rule, basis, want string, args ...any) {
 func (m *model) checkEntry(f *flight, earliest, latest clock.Time, downlink func() string) {
 	e, node := m.peek(f), &m.Schedule.Nodes[f.link.To]
 	basis := func() string {
-		text := fmt.Sprintf("the packet of event #%d arrives at %v, when %s", f.event.Seq, f.arrive, m.holdsAt(f.link, f.arrive))
+		text := fmt.Sprintf("the packet of event #%d arrives at %v, when %s", f.event.Seq, f.arrive, f.link.faultsAt(f.arrive))
 		if downlink != nil {
 			text += "; " + downlink()
 		}

@@ -170,12 +170,13 @@ func (m *model) ruleAgainst(l *link, p *packet, at clock.Time) (rule, basis stri
 		s, _ := l.settingsAt(min(e.T, m.now))
 		return ruleOutage, s.describe()
 	case p.held || !l.queue.exists:
-		return ruleHold, fmt.Sprintf("event #%d sends the packet at %v, when %s", p.send.Seq, p.send.T, m.holdsAt(l, p.send.T))
+		return ruleHold, fmt.Sprintf("event #%d sends the packet at %v, when %s", p.send.Seq, p.send.T, l.faultsAt(p.send.T))
 	}
 	return ruleRate, fmt.Sprintf("event #%d sends the packet at %v; %s", p.send.Seq, p.send.T, m.describeQueue(l, at))
 }
 
-func (m *model) holdsAt(l *link, t clock.Time) string {
+// faultsAt lists the faults that are in effect on a link at a time.
+func (l *link) faultsAt(t clock.Time) string {
 	s, _ := l.settingsAt(t)
 	return s.describe()
 }
@@ -263,11 +264,14 @@ func (m *model) hasEventAt(send *trace.Event, l *link) bool {
 // checkUnplaced checks that each packet without an event has a link at which it can still wait.
 func (m *model) checkUnplaced() {
 	for _, u := range m.unplaced {
+		if u.send.T >= m.End {
+			return
+		}
 		waiting := slices.DeleteFunc(u.links, func(l *link) bool {
 			s, _ := l.settingsAt(m.End - 1)
 			return s.hold == nil && l.hold == nil && !(l.queue.exists && l.line.free() >= m.End)
 		})
-		if int32(len(waiting)) < u.packets && u.send.T < m.End {
+		if int32(len(waiting)) < u.packets {
 			m.found = record.Violation(ruleAccounted, u.send, "a packet that %s sends is never transmitted or dropped", m.name(u.send.Node)).
 				Because(fmt.Sprintf("packets without an event: %d of %d; links that may hold one until %v: %d", u.packets, u.send.Copies, m.End, len(waiting)))
 			return
