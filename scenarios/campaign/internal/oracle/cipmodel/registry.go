@@ -109,6 +109,7 @@ func (m *registryModel) consults(e *trace.Event, known bool) *finding {
 	case known && timed && e.T.Sub(entry.possible.T) > g.Expire:
 		return entry.Violation("P2", e, "%s forwards an envelope for %s, whose entry expired at %v", node, peer, entry.possible.T.Add(g.Expire)).Given("registry.expire").Since(entry.possible)
 	case known || entry.certain == nil:
+	case e.T == entry.certain.T && entry.certain.Kind == trace.TrustUpdated: // it relays each waiting introduction before it applies the next
 	case !expires || e.T == entry.certain.T:
 		return entry.Violation("P1", e, "%s drops an envelope for %s as unknown, although it has learnt that peer", node, peer).Since(entry.certain)
 	case timed && e.T.Sub(entry.certain.T) < g.Expire:
