@@ -68,6 +68,13 @@ func (w *swarm) stream() {
 		Count: int64(d.between(10, 80)), Size: schema.Bytes(int64(d.between(1, 3000))), Interval: d.duration(100*time.Microsecond, 20*time.Millisecond), Start: d.duration(0, w.s.Duration/2),
 	}
 	w.s.Traffic = append(w.s.Traffic, t)
+	if w.has("node_defaults.uplink") && d.chance(75) { // the sender is back before its backlog would have drained
+		at := t.Start + min(time.Duration(t.Count)*t.Interval, w.s.Duration/8)
+		w.s.Faults = append(w.s.Faults, schema.Fault{
+			Name: "backlog", Kind: schema.NodeCrash{Nodes: schema.NodeList{from}, Lose: anotherLoss(d, "")},
+			At: at, Until: at + d.duration(time.Millisecond, 20*time.Millisecond),
+		})
+	}
 }
 
 // hangUps makes the ends disconnect and reconnect their session. Each time is close to a time when
@@ -145,8 +152,8 @@ func (w *swarm) failures() {
 	slices.SortStableFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.At, b.At) })
 }
 
-// restarts crashes one end up to four times, each time with another loss than before. In between or
-// meanwhile, the other end or any nodes may crash too.
+// restarts crashes one end up to four times, each time with another loss than before, or each time
+// with a new identity. In between or meanwhile, the other end or any nodes may crash too.
 func (w *swarm) restarts(d *draws) {
 	victim, peer := w.ends()
 	if d.chance(50) {
@@ -160,15 +167,17 @@ func (w *swarm) restarts(d *draws) {
 		})
 	}
 	times := pick(d, 1, 2, 2, 3, 3, 4)
-	start := d.duration(0, w.s.Duration/4)
-	slot := (w.s.Duration*2/3 - start) / time.Duration(times)
 	losses := make([]string, times)
 	for i, lose := 0, w.wordOf("fault.crash.lose"); i < times; i++ {
 		losses[i], lose = lose, anotherLoss(d, lose)
 	}
-	if losses[0] == "identity" { // peers reject the new key, which would hide the later restarts
+	if losses[0] == "identity" && d.chance(35) {
+		losses = slices.Repeat(losses[:1], d.between(3, 4))
+	} else if losses[0] == "identity" { // peers reject the new key, which would hide the later restarts
 		slices.Reverse(losses)
 	}
+	start := d.duration(0, w.s.Duration/4)
+	slot := (w.s.Duration*2/3 - start) / time.Duration(len(losses))
 	for i, lose := range losses {
 		from := start + time.Duration(i)*slot
 		crash(schema.NodeList{victim}, lose, from, slot)
@@ -223,7 +232,7 @@ func (w *swarm) fewMessages() {
 		}
 		w.s.Traffic = append(w.s.Traffic, t)
 	}
-	if slices.ContainsFunc([]string{"session.enabled", "link.bandwidth", "routing.rate_limit", "store.size"}, w.has) && w.on("stream", 65) {
+	if slices.ContainsFunc([]string{"session.enabled", "link.bandwidth", "node_defaults.uplink", "routing.rate_limit", "store.size"}, w.has) && w.on("stream", 65) {
 		w.stream()
 	}
 }

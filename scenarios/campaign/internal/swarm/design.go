@@ -23,6 +23,10 @@ const (
 
 	// Percentages of scenarios with radios. The large ones must have room for every preset.
 	largeRadios, closeUpRadios = 36, 12
+
+	// plainEvery is the number of wired scenarios per plain one, whose links have a constant latency,
+	// perhaps a bandwidth, and no faults. Such links take the fast paths of netmodel, as most users' do.
+	plainEvery = 7
 )
 
 // levels is a set of a factor's levels. Bit 0 means off, and bit i+1 means word i, or on.
@@ -69,12 +73,17 @@ func newDesign() *design {
 		}
 		free = append(free, d.all(i))
 	}
+	wired := map[bool]int{} // by size
 	for i := range Period * (1 + CloseUps) {
 		r, seed, large := row{cells: slices.Clone(free)}, i/(1+CloseUps), i%(1+CloseUps) == 0
 		radio := (i-seed)*closeUpRadios%100 < closeUpRadios
 		if large {
 			radio = seed*largeRadios%100 < largeRadios
 		}
+		if !radio {
+			wired[large]++
+		}
+		r.cells[d.index["plain"]] = onIf(!radio && wired[large]%plainEvery == 0)
 		r.cells[d.index["large"]], r.cells[d.index["radio"]] = onIf(large), onIf(radio)
 		d.rows = append(d.rows, r)
 	}
@@ -254,7 +263,11 @@ func (d *design) choose(g generator, of sim.Seed, column int) choices {
 			}
 		}
 		draws, size := g.drawsFor("factor/"+f.name), min(column, 1)
-		switch on := draws.chance([...]int{f.large, f.small}[size]); {
+		percent := [...]int{f.large, f.small}[size]
+		if slices.ContainsFunc(f.likelyWith, func(c condition) bool { p := d.pinFor(c); return chosen[p.factor]&p.levels != 0 }) {
+			percent = max(percent, likely)
+		}
+		switch on := draws.chance(percent); {
 		case possible == 0 || !on && cells[i]&off != 0:
 			chosen[i] = off
 		case f.words == nil:

@@ -1,6 +1,8 @@
 package swarm
 
 import (
+	"cmp"
+	"maps"
 	"math/big"
 	"slices"
 	"strings"
@@ -10,6 +12,7 @@ import (
 
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -87,6 +90,47 @@ func countPairs(all []*scenarios.Scenario) (n pairCount, missing [][2]string) {
 		}
 	}
 	return n, missing
+}
+
+// Pairs of features don't imply these cases.
+func TestDefaultCampaignHasSpecialCases(t *testing.T) {
+	t.Parallel()
+	count := map[string]int{}
+	for _, s := range window(1) {
+		features := s.Features()
+		uses := func(prefixes ...string) bool {
+			return slices.ContainsFunc(features, func(f string) bool {
+				return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(f, p) })
+			})
+		}
+		identities, plain := map[string]int{}, s.Radio == nil && !uses("topology.kind=field", "topology.kind=contacts", "node_defaults.uplink", "node.uplink")
+		for _, f := range s.Faults {
+			if crash, is := f.Kind.(schema.NodeCrash); is && crash.Lose == "identity" {
+				identities[crash.Nodes[0]]++
+			}
+			plain = plain && slices.Contains([]string{"pause", "clock_skew"}, schema.KindName(f.Kind))
+		}
+		_, constant := s.Link.Latency.Kind.(schema.ConstantLatency)
+		for name, is := range map[string]bool{
+			"plain links":      plain && constant && !uses("link.loss", "link.burst_loss", "link.duplicate", "link.reorder", "link.corrupt", "link.mtu", "link.fifo"),
+			"crash in backlog": slices.ContainsFunc(s.Faults, func(f schema.Fault) bool { return f.Name == "backlog" }),
+			"changed policy":   uses("fault.kind=link_set") && uses("link.queue_policy=codel", "link.queue_policy=drop_random"),
+			"changed profile":  uses("fault.kind=link_set") && uses("latency=profile"),
+			"expiry":           uses("registry.start=n") && s.Registry.Expire > 0 && s.Registry.Expire < cmp.Or(s.Registry.Announce, s.Duration/2),
+			"three identities": slices.ContainsFunc(slices.Collect(maps.Values(identities)), func(n int) bool { return n >= 3 }),
+			"replay and crash": uses("adversary.behaviour=replay") && uses("trust.on_replay=malicious") && uses("fault.kind=crash"),
+		} {
+			if is {
+				count[name]++
+			}
+		}
+	}
+	t.Log(count)
+	for name, least := range map[string]int{
+		"plain links": 40, "crash in backlog": 5, "changed policy": 40, "changed profile": 15, "expiry": 50, "three identities": 5, "replay and crash": 20,
+	} {
+		assert.GreaterOrEqual(t, count[name], least, name)
+	}
 }
 
 func TestDefaultCampaignCoversAllPairs(t *testing.T) {

@@ -15,10 +15,14 @@ type factor struct {
 	words        []string
 	large, small int // percentage of large scenarios and close-ups in which it is on, unless pinned
 	needs        []condition
+	likelyWith   []condition // if any of these holds, the percentage is at least likely
 
 	// A detail is pinned in a few large scenarios, but not paired with other factors.
 	detail bool
 }
+
+// likely is the percentage for a factor that interacts with an earlier one that is on.
+const likely = 50
 
 // condition restricts an earlier factor to some words, or without words to being on.
 type condition struct {
@@ -58,10 +62,11 @@ var wordNeeds = map[string][]condition{"routing.strategy=managed_flood": {with("
 // favourites are words that are more likely than the others of their key, in large scenarios and in
 // close-ups. The close-ups' strategies have the most state.
 var favourites = map[string][2][]string{
-	"routing.strategy": {{"managed_flood"}, {"shortest_path", "flood", "link_state", "distance_vector", "adaptive", "managed_flood"}},
-	"topology.kind":    {{"field"}, {"field"}},
-	"fault.crash.lose": {nil, {"nothing", "state"}},
-	"latency":          {nil, {"uniform"}},
+	"routing.strategy":    {{"managed_flood"}, {"shortest_path", "flood", "link_state", "distance_vector", "adaptive", "managed_flood"}},
+	"topology.kind":       {{"field"}, {"field"}},
+	"fault.crash.lose":    {nil, {"nothing", "state"}},
+	"adversary.behaviour": {nil, {"replay"}},
+	"latency":             {nil, {"uniform"}},
 }
 
 // factors lists the factors, each after those that it needs. Two features are never paired if
@@ -72,37 +77,39 @@ func factors() []factor {
 
 func networkFactors() []factor {
 	large, radio, field := with("large"), with("radio"), with("topology.kind", "field")
+	notPlain := without("plain")
 	connected := func(kind string) factor {
 		return detail(feature("topology."+kind+".connected", 60, 0, with("topology.kind/static", kind)))
 	}
 	return []factor{
 		detail(feature("large", 100, 0)),
 		feature("radio", 0, 0),                                   // see newDesign
+		detail(feature("plain", 0, 0)),                           // likewise
 		key("routing.strategy", 100, 100).first("managed_flood"), // which then gets every preset
 		key("ties", 50, 50),
 
-		key("topology.kind", 20, 4).of("field", "contacts"),
+		key("topology.kind", 20, 4, notPlain).of("field", "contacts"),
 		detail(key("topology.kind/static", 100, 0, large, without("topology.kind")).except("field", "contacts")),
 		connected("random"), connected("geometric"), connected("small_world"), connected("scale_free"),
 		feature("mobility.kind=file", 50, 50, field),
 		feature("mobility.kind=random_waypoint", 70, 70, field),
 
 		feature("link.geo", 2, 0, without("topology.kind", "field")),
-		key("latency", 70, 40, without("link.geo")).except("constant"),
-		feature("link.loss", 35, 30),
-		feature("link.burst_loss", 20, 0),
-		feature("link.duplicate", 25, 8),
-		feature("link.reorder", 25, 3),
-		feature("link.corrupt", 20, 0),
-		feature("link.mtu", 20, 0),
+		key("latency", 70, 40, notPlain, without("link.geo")).except("constant"),
+		feature("link.loss", 35, 30, notPlain),
+		feature("link.burst_loss", 20, 0, notPlain),
+		feature("link.duplicate", 25, 8, notPlain),
+		feature("link.reorder", 25, 3, notPlain),
+		feature("link.corrupt", 20, 0, notPlain),
+		feature("link.mtu", 20, 0, notPlain),
 		feature("link.header", 25, 3),
-		feature("link.fifo", 25, 3),
+		feature("link.fifo", 25, 3, notPlain),
 		feature("link.zero_latency", 15, 0),
 		feature("link.bandwidth", 40, 10),
 		key("link.queue", 45, 60, with("link.bandwidth")).except("unlimited"),
-		feature("node_defaults.uplink", 15, 0),
-		feature("node_defaults.downlink", 15, 0),
-		key("link.queue_policy", 45, 50, with("link.bandwidth"), without("node_defaults.uplink")).except("drop_tail"),
+		feature("node_defaults.uplink", 15, 3, notPlain),
+		feature("node_defaults.downlink", 15, 0, notPlain),
+		key("link.queue_policy", 45, 50, notPlain, with("link.bandwidth"), without("node_defaults.uplink")).except("drop_tail"),
 		feature("node_defaults.start=uniform", 10, 2),
 		feature("node_defaults.clock_drift_ppm", 12, 0),
 
@@ -124,7 +131,7 @@ func protocolFactors() []factor {
 	return []factor{
 		key("registry.start", 15, 8).except("all"),
 		feature("registry.announce_interval", 10, 15),
-		feature("registry.expire", 8, 8),
+		feature("registry.expire", 60, 60, with("registry.start")),
 		feature("routing.seen_max", 3, 6),
 		feature("routing.rate_limit", 8, 8),
 		feature("mesh.signatures=ed25519", 0, 0, with("large")), // costs 80 µs per hop
@@ -171,7 +178,7 @@ func trustFactors() []factor {
 		feature("trust.min_age", 20, 20, knowledge),
 		feature("trust.anchors", 30, 40, knowledge),
 
-		key("adversary.behaviour", 20, 2).except(traits.Deceptions...),
+		key("adversary.behaviour", 20, 3).except(traits.Deceptions...),
 		key(deception, 30, 20, knowledge).of(traits.Deceptions...),
 		feature("adversary.rejoin_after", 8, 2, without("topology.kind"), without(deception, "sybil")),
 		detail(key("adversary.nodes", 50, 0, with("adversary.behaviour"), without(deception), without("adversary.rejoin_after")).except("nodes")),
@@ -182,8 +189,16 @@ func trustFactors() []factor {
 // which exempt a node from the rules about timing.
 func faultFactors() (all []factor) {
 	inCloseUps := map[string]int{"crash": 65, "partition": 20, "isolate": 20, "link_down": 25}
+	likelyWith := map[string][]condition{
+		"crash":    {with("adversary.behaviour", "replay")},
+		"link_set": {with("link.queue_policy"), with("latency", "profile")},
+	}
 	for _, kind := range words("fault.kind") {
-		all = append(all, feature("fault.kind="+kind, 18, inCloseUps[kind]))
+		f := feature("fault.kind="+kind, 18, inCloseUps[kind])
+		if f.likelyWith = likelyWith[kind]; kind != "pause" && kind != "clock_skew" { // all others affect links
+			f.needs = []condition{without("plain")}
+		}
+		all = append(all, f)
 	}
 	return append(all,
 		key("fault.crash.lose", 100, 100, with("fault.kind=crash")),

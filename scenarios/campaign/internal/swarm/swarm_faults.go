@@ -66,7 +66,7 @@ var faultKinds = map[string]func(w *swarm, d *draws) schema.FaultKind{
 	"partition": func(w *swarm, d *draws) schema.FaultKind {
 		p := schema.Partition{OneWay: d.chance(30)}
 		switch n := len(w.mesh.Nodes); {
-		case n > 1 && d.chance(40):
+		case n > 1 && d.chance(55):
 			p.Mode = d.word(words("fault.partition.mode"))
 		case n > 2 && d.chance(20):
 			p.Groups = [][]string{{schema.Drawn(int64(d.between(2, 3)))}}

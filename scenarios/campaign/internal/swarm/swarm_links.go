@@ -14,7 +14,7 @@ func (w *swarm) links() {
 	w.s.Link = w.link("link")
 	d := w.drawsFor("links")
 	switch {
-	case w.s.Topology.Kind == nil:
+	case w.s.Topology.Kind == nil || w.has("plain"):
 	case len(w.s.Links) > 0:
 		other := w.link("links")
 		for i := range w.s.Links {
@@ -225,10 +225,10 @@ func (w *swarm) nodeEntries() {
 		if w.s.Link.Geo || d.chance(10) && !w.inField() {
 			n.Lat, n.Lon = new(schema.Degree*schema.Degrees(d.between(-60, 60))), new(schema.Degree*schema.Degrees(d.between(-180, 180)))
 		}
-		if d.chance(20) && !w.hasQueuePolicy() {
+		if d.chance(20) && !w.hasQueuePolicy() && !w.has("plain") {
 			n.Uplink = new(access(d))
 		}
-		if d.chance(20) {
+		if d.chance(20) && !w.has("plain") {
 			n.Downlink = new(access(d))
 		}
 		if d.chance(20) {

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,7 +29,10 @@ func (w *swarm) routing() {
 	w.s.Registry.Start = w.wordOf("registry.start")
 	longest := bySize(w, w.s.Duration, w.s.Duration/3)
 	w.factor("registry.announce_interval", func(d *draws) { w.s.Registry.Announce = d.duration(longest/8, longest) })
-	w.factor("registry.expire", func(d *draws) { w.s.Registry.Expire = d.duration(longest/8, 2*longest) })
+	w.factor("registry.expire", func(d *draws) { // mostly before the next announcement, with traffic still to come
+		soon := cmp.Or(w.s.Registry.Announce, longest) / 2
+		w.s.Registry.Expire = d.duration(soon/4, pick(d, soon, soon, 2*longest))
+	})
 	if w.on("fanout", 25) {
 		r.Fanout = int64(w.drawsFor("fanout").between(1, 5))
 	}
