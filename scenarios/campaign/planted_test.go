@@ -24,7 +24,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		by   Signature
 		says string
 	}{
-		planted.FloodBack:        {8, "oracle forwarding", "has no usable next hop"},
+		planted.FloodBack:        {1, "oracle forwarding", "has no usable next hop"},
 		planted.RttvarOrder:      {1, "oracle segments", "timeout"},
 		planted.LinkDownDelivers: {1, "oracle outages", "delivers a packet while it is down"},
 		planted.DuplicateDraw:    {10, "oracle wires", "plans an arrival"}, // as late as its original
@@ -36,6 +36,9 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		require.NotEmpty(t, r.Signatures, want.by)
 		first := r.Signatures[0]
 		require.Equal(t, want.by, first.Signature, first.Detail)
+		if bug == planted.FloodBack {
+			require.Greater(t, len(nodeIDs(first.first)), 20, "one failure must be large, to test the shrinker")
+		}
 		small, err := Shrinker{Attempts: 300, Failing: Failing(first.Signature, nil)}.Shrink(first.first)
 		require.NoError(t, err)
 		mesh, err := small.Scenario.Mesh()

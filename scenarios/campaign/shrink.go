@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 
 	"meshsim/scenarios"
@@ -46,7 +47,7 @@ func (s *Shrunk) Title() string {
 // ErrPasses is returned for a scenario that does not fail.
 var ErrPasses = errors.New("the scenario does not fail, so there is nothing to shrink")
 
-// Shrink searches greedily: it removes faults, traffic, links and nodes, shortens the
+// Shrink searches greedily: it removes faults, traffic, nodes and links, shortens the
 // run, then simplifies numbers. It keeps each step after which the scenario still fails
 // with the same signature and, if the original does, passes without its faults, and with
 // built-in nodes instead of those in Go: otherwise the smallest mesh would be one on which
@@ -171,7 +172,7 @@ func (h *shrinking) run() bool {
 		h.duration() // first, since it makes all further attempts cheaper
 		h.expectations()
 		h.lists()
-		h.nodes()
+		h.topology()
 		h.values()
 	}
 	h.restoreKind()
@@ -184,7 +185,7 @@ func (h *shrinking) expectations() {
 		func(s *scenarios.Scenario, from, to int) { s.Expects = slices.Delete(s.Expects, from, to) })
 }
 
-// lists removes faults, adversaries, actions, traffic, knowledge and links.
+// lists removes faults, adversaries, actions, traffic and knowledge.
 func (h *shrinking) lists() {
 	h.remove("fault", func(s *scenarios.Scenario) int { return len(s.Faults) },
 		func(s *scenarios.Scenario, from, to int) { s.Faults = slices.Delete(s.Faults, from, to) })
@@ -204,6 +205,11 @@ func (h *shrinking) lists() {
 		func(s *scenarios.Scenario, from, to int) {
 			s.Knowledge.Facts = slices.Delete(s.Knowledge.Facts, from, to)
 		})
+}
+
+// topology removes nodes, links and contacts. Nodes go first: they are fewer than links, and take
+// their links with them.
+func (h *shrinking) topology() {
 	if h.limits.nodes > 0 {
 		return
 	}
@@ -211,6 +217,7 @@ func (h *shrinking) lists() {
 		h.writeOut()
 	}
 	if h.separable() {
+		h.nodes()
 		h.remove("link", func(s *scenarios.Scenario) int { return len(s.Links) },
 			func(s *scenarios.Scenario, from, to int) { s.Links = slices.Delete(s.Links, from, to) })
 		h.remove("contact", func(s *scenarios.Scenario) int { return len(s.Planned()) },
@@ -241,34 +248,55 @@ func (h *shrinking) writeOut() {
 	}
 }
 
-// remove removes entries of a list, many at once first (Zeller, Hildebrandt:
-// "Simplifying and isolating failure-inducing input", IEEE TSE 2002).
-func (h *shrinking) remove(what string, size func(*scenarios.Scenario) int, cut func(s *scenarios.Scenario, from, to int)) {
-	for chunk := size(h.Scenario); chunk >= 1; chunk /= 2 {
-		for end := size(h.Scenario); end > 0; {
-			from, to := max(0, end-chunk), min(end, size(h.Scenario))
-			if to > from {
-				h.try(fmt.Sprintf("%s %d to %d removed", what, from, to-1), func(s *scenarios.Scenario) { cut(s, from, to) })
+// chunks returns the ranges of a list to try to remove, the longest first (Zeller, Hildebrandt:
+// "Simplifying and isolating failure-inducing input", IEEE TSE 2002). The list may get shorter
+// meanwhile.
+func chunks(size func() int) iter.Seq2[int, int] {
+	return func(yield func(from, to int) bool) {
+		for chunk := size(); chunk >= 1; chunk /= 2 {
+			for end := size(); end > 0; {
+				from, to := max(0, end-chunk), min(end, size())
+				if to > from && !yield(from, to) {
+					return
+				}
+				end = from
 			}
-			end = from
 		}
 	}
 }
 
-// nodes removes single nodes, with their links and every mention of them.
+// remove removes entries of a list.
+func (h *shrinking) remove(what string, size func(*scenarios.Scenario) int, cut func(s *scenarios.Scenario, from, to int)) {
+	for from, to := range chunks(func() int { return size(h.Scenario) }) {
+		h.try(fmt.Sprintf("%s %d to %d removed", what, from, to-1), func(s *scenarios.Scenario) { cut(s, from, to) })
+	}
+}
+
+// nodes removes nodes, with their links and every mention of them.
 func (h *shrinking) nodes() {
-	m, err := h.Scenario.Mesh()
+	ids := nodeIDs(h.Scenario)
+	for from, to := range chunks(func() int { return len(ids) }) {
+		what := "node " + ids[from] + " removed"
+		if to-from > 1 {
+			what = fmt.Sprintf("%d nodes removed, %s to %s", to-from, ids[from], ids[to-1])
+		}
+		if h.try(what, func(s *scenarios.Scenario) {
+			for _, id := range ids[from:to] {
+				s.RemoveNode(id)
+			}
+		}) {
+			ids = nodeIDs(h.Scenario) // nodes that lost their last link may be gone too
+		}
+	}
+}
+
+// nodeIDs returns the nodes of a scenario, or nil if its topology is invalid.
+func nodeIDs(s *scenarios.Scenario) []string {
+	m, err := s.Mesh()
 	if err != nil {
-		return
+		return nil
 	}
-	if !h.separable() || h.limits.nodes > 0 {
-		return
-	}
-	ids := m.IDs()
-	slices.Reverse(ids)
-	for _, id := range ids {
-		h.try("node "+id+" removed", func(s *scenarios.Scenario) { s.RemoveNode(id) })
-	}
+	return m.IDs()
 }
 
 // duration halves the run as long as it still fails.

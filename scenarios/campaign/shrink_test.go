@@ -99,6 +99,23 @@ func TestShrink(t *testing.T) {
 	assert.Equal(t, string(s.TOML()), string(again.Scenario.TOML()), "the same each time")
 }
 
+// The failure needs most links of the nodes that remain, so removing links first would use up the attempts.
+func TestShrinkADenseMesh(t *testing.T) {
+	t.Parallel()
+	got, err := campaign.Shrinker{Attempts: 40}.Shrink(load(t, `version = 2
+duration = "10ms"
+topology = { kind = "full", nodes = 24 }
+link = { latency = "1ms" }
+routing = { strategy = "direct" }
+traffic = [{ to = "each", arrivals = "periodic", interval = "1ms", count = 1 }]
+expect = [{ at_end = "traffic.delivered < 12 || traffic.delivered < traffic.sent" }]
+`))
+	require.NoError(t, err)
+	m, err := got.Scenario.Mesh()
+	require.NoError(t, err)
+	assert.Len(t, m.Nodes, 4, "%s", got.Kept)
+}
+
 func TestShrinkOfAPass(t *testing.T) {
 	t.Parallel()
 	_, err := campaign.Shrinker{}.Shrink(load(t, strings.Replace(sprawling, "drops.partition == 0", "drops.partition >= 0", 1)))
