@@ -61,7 +61,7 @@ func (m *trustModel) openPoll(author *trustPeer, s *heardStatement) {
 	if i < 0 {
 		if len(m.n.polls) == maxOpenPolls {
 			m.expect("T16", trustMove{act: evicts, peer: m.n.polls[0].author.id, detail: trace.EvictedPolls})
-			m.closePoll(m.n.polls[0])
+			m.closePoll(m.n.polls[0], "was evicted")
 		}
 		i, m.n.polls = len(m.n.polls), append(m.n.polls, &factPoll{author: author, first: m.input})
 	}
@@ -76,23 +76,23 @@ func (m *trustModel) review(q *factPoll) {
 		return
 	}
 	verify := func(v evidence) {
-		m.closePoll(q)
+		m.closePoll(q, "has verified the statement ("+v.by+")")
 		put(&p.verified, s.fact, s.version)
 		v.kind, v.delivery = trust.Verified, q.first
 		m.weigh(p, v)
 	}
 	switch yes, no, k := validVotes(q.confirms), validVotes(q.disputes), int(m.rules.Quorum); {
 	case m.contradicts(s):
-		m.closePoll(q)
+		m.closePoll(q, "is needless: the node knows that the statement is false")
 		m.refute(p, s, q.first)
 	case m.belief(s.fact).knows && m.rules.Verify != "quorum":
 		verify(evidence{rule: "T2", by: "local"})
 	case m.rules.Verify == "local":
-		m.closePoll(q)
+		m.closePoll(q, "is ruled out by trust.verify")
 	case len(yes) >= k:
 		verify(evidence{rule: "T3", by: "quorum", votes: yes})
 	case len(no) >= k:
-		m.closePoll(q)
+		m.closePoll(q, "has refuted the statement")
 		put(&p.refuted, s.request, true)
 		m.weigh(p, evidence{rule: "T9", kind: trust.Conflict, by: "challenges", votes: no, delivery: q.first})
 	default:
@@ -190,8 +190,10 @@ func (m *trustModel) getsAnswer(from *trustPeer, said *cipText) {
 	}
 }
 
-func (m *trustModel) closePoll(q *factPoll) {
+// closePoll ends a poll. outcome completes "the poll …" in findings.
+func (m *trustModel) closePoll(q *factPoll, outcome string) {
 	q.closed = true
+	put(&q.author.outcomes, q.statement.fact, outcome)
 	q.timeout.Cancel()
 	m.n.polls = slices.DeleteFunc(m.n.polls, func(other *factPoll) bool { return other == q })
 }
@@ -199,7 +201,7 @@ func (m *trustModel) closePoll(q *factPoll) {
 func (m *trustModel) closePolls(author *trustPeer) {
 	for _, q := range slices.Clone(m.n.polls) {
 		if q.author == author {
-			m.closePoll(q)
+			m.closePoll(q, "ended with a block or override of the author")
 		}
 	}
 }

@@ -105,6 +105,7 @@ type trustPeer struct {
 	told     map[notice]int64 // the hop limits of the recommendations that it was sent
 	waiting  []*heldIntroduction
 	requests []*trustRequest
+	outcomes map[string]string // by fact: how the latest poll about its statement ended
 }
 
 func replayTrust(r *replay) *finding {

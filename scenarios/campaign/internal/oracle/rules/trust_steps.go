@@ -321,7 +321,7 @@ func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
 	case s.act == proposes && p.level != trust.Blocked:
 		return "since no retry of that proposal is due"
 	case s.act == asks && q == nil:
-		return "since that poll is not open"
+		return "since that poll " + cmp.Or(m.peer(s.subject).outcomes[s.detail], "is not open")
 	case s.act == asks && slices.Contains(q.answered, p):
 		return "since that peer has answered"
 	case s.act == asks && p.level == trust.Trusted:
@@ -340,6 +340,8 @@ func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
 		return fmt.Sprintf("since no open poll has %d such votes from trusted peers of age; it counts %s", m.rules.Quorum, m.voterNames(s.event.Voices))
 	case s.detail == "strikes":
 		return fmt.Sprintf("after %d of %d strikes", len(p.strikes), m.rules.Strikes)
+	case s.act == changes && trust.Level(s.event.From) != p.level:
+		return fmt.Sprintf("and has changed the level from %s to %s without an event", p.level, s.event.From)
 	}
 	return fmt.Sprintf("while the level of %s is %s", m.Name(p.id), p.level)
 }
