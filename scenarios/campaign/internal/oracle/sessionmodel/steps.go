@@ -44,10 +44,11 @@ var settings = map[string]string{
 
 func (s *end) violation(why reason, e *trace.Event, format string, args ...any) *finding {
 	s.model.failed = s
+	f := s.Violation(why.rule, e, format, args...).Given(settings[why.rule]).Since(s.cause)
 	if s.clock != (clock.Clock{}) {
-		format += " (times are by its drifting clock)"
+		return f.Because("the summary gives times by the node's drifting clock")
 	}
-	return s.Violation(why.rule, e, format, args...).Given(settings[why.rule]).Since(s.cause)
+	return f
 }
 
 func (s *end) notice(p step) {
