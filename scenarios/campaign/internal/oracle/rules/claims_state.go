@@ -29,6 +29,7 @@ type claimNode struct {
 	waiting    []*claim // oldest first
 	overloaded bool
 	accepted   map[string]*claim // the first one about each fact
+	downAt     clock.Time
 	decided    int
 }
 
@@ -104,7 +105,14 @@ func (m *claimState) lip(e *trace.Event) *bodyText {
 func (m *claimState) track(e *trace.Event) (c *claim) {
 	n := m.node(e.Node)
 	switch e.Kind {
+	case trace.NodeDown:
+		n.downAt = e.T
 	case trace.NodeUp:
+		for p, v := range m.voters {
+			if p[0] == e.Node && v.ofAge > 0 && v.ofAge >= n.downAt { // it comes of age after the restart
+				v.ofAge = max(v.ofAge, e.T)
+			}
+		}
 		if e.Lose >= trace.LoseState {
 			maps.DeleteFunc(m.voters, func(p pair, _ *claimVoter) bool { return p[0] == e.Node })
 		}

@@ -159,7 +159,7 @@ func (m *roundsModel) restarts(e *trace.Event) {
 		renews = renews || v.level == trust.Trusted && v.authenticated
 		if v.level == trust.Trusted && v.ofAge > e.T {
 			m.awaitAge(e, peer)
-		} else if v.level == trust.Trusted && v.ofAge > 0 { // it may have come of age during the crash
+		} else if v.level == trust.Trusted && v.ofAge == e.T {
 			m.peers.Peek(e.Node, peer).renewedAt = e.T
 		}
 	}
