@@ -1,11 +1,13 @@
 package rules
 
 import (
+	"strings"
+
 	"meshsim/mesh"
-	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
@@ -18,13 +20,23 @@ type applicationReply struct {
 
 // replies checks that applications answer each request once. See docs/protocols.md, "Other message types".
 func replies(r *replay) *finding {
-	entries := map[string]schema.Requests{} // by name
-	for _, t := range r.Scenario.Traffic {
+	type request struct {
+		typ  string
+		flow trace.Flow // the rows of different files share their numbers
+	}
+	sizes := map[request]int64{} // of the replies
+	for i, t := range r.Scenario.Traffic {
 		if kind, ok := t.Kind.(schema.Requests); ok && !mesh.IsProtocolType(kind.Type) {
-			entries[t.Name] = kind
+			sizes[request{kind.Type, trace.Flow{Name: t.Name}}] = kind.ReplySize
+			if t.File != "" {
+				rows, _ := topology.Flows((*schema.Scenario)(r.Scenario), r.Mesh, i) // validated
+				for row := range rows {
+					sizes[request{kind.Type, trace.RowFlow(row)}] = kind.ReplySize
+				}
+			}
 		}
 	}
-	if len(entries) == 0 {
+	if len(sizes) == 0 {
 		return nil
 	}
 	type application struct {
@@ -32,20 +44,26 @@ func replies(r *replay) *finding {
 		answers  int
 		answered map[trace.EnvelopeID]int // the number of each request's answer, from 1
 	}
-	d, owners := newDuties(r, true), build.FlowOwners((*schema.Scenario)(r.Scenario), r.Mesh)
+	d := newDuties(r, true)
 	nodes := machine.NewTable(r.Machine, "application", machine.UntilStateLost, func(a *application, _ struct{}) {
 		a.answered = map[trace.EnvelopeID]int{}
 	})
 	return r.followHonest(record.Kinds(trace.EnvelopeDelivered, trace.SessionDeliver, trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *finding {
-		entry, asks := entries[owners[e.Flow].Entry]
-		if to, says := record.Says(e); says && asks && e.Type != entry.Type {
-			return d.perform("O1", e, reaction{e.Type, to, applicationReply{e.Flow.Name, e.N, e.Size}})
+		if e.Flow.Name == "" {
+			return nil
 		}
-		if from, heard := record.Heard(e); heard && asks && e.Type == entry.Type {
+		to, says := record.Says(e)
+		if typ, isReply := strings.CutSuffix(e.Type, "_REPLY"); says && isReply {
+			if _, asked := sizes[request{typ, e.Flow}]; asked {
+				return d.perform("O1", e, reaction{e.Type, to, applicationReply{e.Flow.Name, e.N, e.Size}})
+			}
+		}
+		from, heard := record.Heard(e)
+		if size, asks := sizes[request{e.Type, e.Flow}]; heard && asks {
 			if a := nodes.At(e.Node, struct{}{}); a.answered[e.ID] == 0 || a.answers-a.answered[e.ID] >= 4096 {
 				a.answers++
 				a.answered[e.ID] = a.answers
-				d.owe(&a.State, "O1", "traffic", e, reaction{e.Type + "_REPLY", from, applicationReply{e.Flow.Name, e.N, entry.ReplySize}})
+				d.owe(&a.State, "O1", "traffic", e, reaction{e.Type + "_REPLY", from, applicationReply{e.Flow.Name, e.N, size}})
 			}
 		}
 		return nil
