@@ -63,8 +63,12 @@ func healed(c *Case) string {
 			want, got := reaches(int(from), int(to)), h.arrived[way]
 			if want != got && (got || !mayMiss(s, h.usedBefore[way], slices.Contains(links[from], int(to)), len(links))) {
 				c.setEvidence(s, h.last[way])
-				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, %s reaches %s: %v; expected: %v; last event: %s",
-					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), got, want, c.describe(h.last[way]))
+				what := "%s does not reach %s, although there is a path"
+				if got {
+					what = "%s reaches %s, although there is no path that the strategy may use"
+				}
+				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, "+what+"; last event: %s",
+					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), c.describe(h.last[way]))
 			}
 		}
 	}
