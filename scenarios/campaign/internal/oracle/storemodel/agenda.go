@@ -128,6 +128,9 @@ func (n *node) interrupt(e *trace.Event) {
 
 // input prepares the node for an event that may begin a step.
 func (n *node) input(e *trace.Event) {
+	if n.router == nil && n.next(n.now) != nil { // the start precedes all inputs that waited for a pause to end
+		n.fireNext()
+	}
 	n.catchUp(n.dueSince(e))
 	if n.next(n.now) != nil {
 		due := sort.Search(len(n.timers), func(i int) bool { return n.timers[i].at > n.now })

@@ -103,8 +103,9 @@ func (n *node) expect(s step) {
 // review lets the router react to the next change of trust.
 func (n *node) review() {
 	peer := n.reviews[0]
-	n.reviews = n.reviews[1:]
-	n.router.trustChanged(peer)
+	if n.reviews = n.reviews[1:]; n.router != nil {
+		n.router.trustChanged(peer)
+	}
 }
 
 // endStep checks that the node has done all that the current step requires.

@@ -240,7 +240,7 @@ func (n *node) admit(put *trace.Event) {
 	i := sort.Search(len(n.byExpiry), func(i int) bool { return n.byExpiry[i].expires > it.expires })
 	n.held[m], n.byEntry, n.byExpiry, n.used = it, append(n.byEntry, it), slices.Insert(n.byExpiry, i, it), n.used+n.weight(m)
 	n.expect(step{verb: stores, message: m, copies: it.copies, used: n.used, rule: "B1", settings: "store.size store.copies"})
-	if n.router != nil { // otherwise the node has yet to start after a pause, and the guess is wrong
+	if n.router != nil { // otherwise the node is down, which the oracle outages reports
 		n.router.stored(it)
 	}
 	n.awaitExpiry()
