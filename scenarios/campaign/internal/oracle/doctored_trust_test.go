@@ -199,6 +199,15 @@ adversary = [{ nodes = ["n1", "n2"], behaviour = "lie", collude = true }, { node
 	breach{"A20", "statements", tooMuch, repeat("envelope_sent node=n3 has=warn", time.Second)},
 )
 
+// n1 and its second id shake hands with n0 and propose a fact.
+var _ = doctored(`duration = "2s"
+topology = { kind = "line", nodes = 2 }
+knowledge.facts = [{ id = "a", known_by = "*" }]
+adversary = [{ nodes = "n1", behaviour = "sybil", count = 1 }]`,
+	breach{"A20", "statements", tooLittle, removeOnly("handshake_started node=n1 peer=n0")},
+	breach{"A20", "statements", tooLittle, remove("envelope_sent node=n1 type=FACT_PROPOSE")},
+)
+
 // n3 equivocates, and its peers see each other's versions of its statement when they poll.
 var _ = doctored(fullMesh+`duration = "1s"
 topology = { kind = "full", nodes = 7 }

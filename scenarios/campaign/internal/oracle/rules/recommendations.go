@@ -181,19 +181,26 @@ func (m *trustModel) applyIntroductions(from *trustPeer) {
 	}
 }
 
-// meet requires a handshake with an introduced peer to have started by now.
+// meet requires a handshake with an introduced peer.
 func (m *trustModel) meet(p *trustPeer, i *heldIntroduction) {
-	if m.rules.Introductions != "meet" || p.level == trust.Blocked || m.n.inDoubt || p.greeted != nil && p.greeted.Seq > m.n.up.Seq {
-		return
+	if m.rules.Introductions == "meet" && p.level != trust.Blocked && !m.n.inDoubt && !m.hasGreeted(p) {
+		m.fail(p, "T6", i.delivery, "%s does not start a handshake with %s at %v, although its trusted peer %s has introduced it",
+			m.Name(p.Node()), m.Name(p.id), m.Now(), m.Name(i.sender)).Given("trust.introductions")
+	}
+}
+
+// hasGreeted reports whether a handshake with a peer has started between the node's latest start and now.
+func (m *trustModel) hasGreeted(p *trustPeer) bool {
+	if p.greeted != nil && p.greeted.Seq > m.n.up.Seq {
+		return true
 	}
 	for k, b := range m.Index.About(record.Kinds(trace.HandshakeStarted)) {
 		if e := &m.Events[k]; b.Node == p.Node() && b.T <= m.Now() && e.Peer == p.id && e.Seq > m.n.up.Seq {
 			p.greeted = e
-			return
+			return true
 		}
 	}
-	m.fail(p, "T6", i.delivery, "%s does not start a handshake with %s at %v, although its trusted peer %s has introduced it",
-		m.Name(p.Node()), m.Name(p.id), m.Now(), m.Name(i.sender)).Given("trust.introductions")
+	return false
 }
 
 // expired reports whether an introduction has expired by the node's own clock.

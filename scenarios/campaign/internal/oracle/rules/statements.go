@@ -163,6 +163,7 @@ func (m *trustModel) startDeceptions() {
 		d := &m.n.deceptions[i]
 		switch d.deception = &all[i]; {
 		case d.act == proposes:
+			m.sybilGreets()
 			m.scheduleDeception(d, m.Now().Add(deceptionInterval))
 		case d.subjects == nil:
 			m.n.inDoubt = true
@@ -170,6 +171,15 @@ func (m *trustModel) startDeceptions() {
 			m.scheduleDeception(d, m.Now())
 		default:
 			m.scheduleDeception(d, m.nextBeginning(d))
+		}
+	}
+}
+
+// sybilGreets requires a sybil that starts to shake hands with all honest nodes, if its registry lists them.
+func (m *trustModel) sybilGreets() {
+	for _, id := range m.nodesWhere(m.Honest) {
+		if m.Scenario.Registry.Start == "all" && !m.hasGreeted(m.peer(id)) {
+			m.fail(m.peer(id), "A20", m.n.up, "the sybil %s does not start a handshake with %s, which is in its registry", m.Name(m.n.Node()), m.Name(id)).Given("registry.start")
 		}
 	}
 }

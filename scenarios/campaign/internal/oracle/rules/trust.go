@@ -97,7 +97,7 @@ type trustPeer struct {
 
 	key, releasedKey string           // fingerprints
 	proof            *trace.Event     // its first answer to a challenge; nil if it must authenticate
-	greeted          *trace.Event     // the start of a handshake with it, once an introduction has called for one
+	greeted          *trace.Event     // caches the result of hasGreeted
 	announced        map[string]int64 // by fingerprint: the incarnation in its latest handshake message
 	incarnation      int64            // when it last answered a challenge
 
