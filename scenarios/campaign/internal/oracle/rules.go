@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/rules"
 )
@@ -30,7 +31,11 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 		return f
 	}
 	ran := *c.record.Scenario
-	if ran.Duration = min(ran.Duration, time.Duration(c.Result.SimNS)); c.Result.Stuck != "" {
+	ran.Duration = min(ran.Duration, time.Duration(c.Result.SimNS))
+	switch stuck := c.Result.Stuck != ""; {
+	case stuck && c.record.Full:
+		c.recordUntilStuck()
+	case stuck:
 		ran.Duration++ // a timer that fires again and again has missed the step that was due then
 	}
 	c.record.Scenario = &ran
@@ -44,6 +49,19 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 		}
 	}
 	return f
+}
+
+// recordUntilStuck replaces a record that an endless loop has filled by one that ends early in that loop.
+func (c *Case) recordUntilStuck() {
+	const loopEvents = 1000
+	r := record.New(c.Scenario, c.Mesh)
+	inLoop := func() bool {
+		n := len(r.Events)
+		return r.Full || n > loopEvents && int64(r.Events[n-loopEvents].T) == c.Result.SimNS
+	}
+	if _, err := c.simulate(c.Scenario, r.Options(scenarios.Options{Stop: inLoop, OutcomeOnly: true})); err == nil {
+		r.Result, c.record, c.Events = c.Result, r, r.Events
+	}
 }
 
 // report describes a finding about the case's run, and records its event as evidence. The first line

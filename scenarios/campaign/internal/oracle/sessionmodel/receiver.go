@@ -35,7 +35,7 @@ func (s *end) readsUnseen() bool { return !s.timed && s.model.config.ReadInterva
 // store handles the data in a segment.
 func (s *end) store(e *trace.Event, g *Segment) (trace.Reason, reason) {
 	window, unread := uint64(s.model.config.Window), s.unread
-	if s.readsUnseen() && e.Reason == trace.Replay {
+	if s.readsUnseen() && (e.Reason == trace.Replay || g.Seq >= unread+window) { // it may have read all that has arrived
 		unread = s.next
 	}
 	why := because("S10", "its receive window covers %d sequence numbers on either side of %d", window, unread)

@@ -95,7 +95,9 @@ func (s *end) predicted(e *trace.Event, got *step) (list *[]step, i int) {
 	case e.Kind == trace.EnvelopeSent:
 		list = &s.segments
 	case e.Kind == trace.SessionDrop && (!isDelivery(e) || slices.ContainsFunc(s.drops, sameMessage)):
-		return &s.drops, slices.IndexFunc(s.drops, sameMessage)
+		if list = &s.drops; e.Why == "blocked" { // an offer may come between a block and the close
+			return list, slices.IndexFunc(s.drops, sameMessage)
+		}
 	case isDelivery(e) && s.readsUnseen():
 		return &s.deliveries, slices.IndexFunc(s.deliveries, func(p step) bool { return p.channel == got.channel })
 	case isDelivery(e):
@@ -119,9 +121,6 @@ func (s *end) observe(e *trace.Event, g *Segment) *finding {
 			s.follow(e, g)
 		}
 		list, i = s.predicted(e, &got)
-	}
-	if i < 0 && list == &s.drops && len(s.drops) > 0 { // it drops the wrong message
-		i = 0
 	}
 	if g != nil && len(s.notices) > 0 && (i < 0 || s.segments[0].word != got.word) { // events precede the segments of their step
 		return s.missing(false)
