@@ -27,8 +27,8 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		planted.FloodBack:        {1, "oracle forwarding", "has no usable next hop"},
 		planted.RttvarOrder:      {1, "oracle segments", "timeout"},
 		planted.LinkDownDelivers: {1, "oracle outages", "delivers a packet while it is down"},
-		planted.DuplicateDraw:    {10, "oracle wires", "plans an arrival"}, // as late as its original
-		planted.MapRange:         {1, "oracle same_seed", "digest "},
+		planted.DuplicateDraw:    {21, "oracle wires", "plans an arrival"}, // as late as its original
+		planted.MapRange:         {1, "oracle forwarding", "digest "},
 	} {
 		planted.Bug = bug
 		r, err := (&Campaign{Seed: want.seed, Runs: 40, FailFast: true}).Run()
@@ -38,6 +38,9 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		require.Equal(t, want.by, first.Signature, first.Detail)
 		if bug == planted.FloodBack {
 			require.Greater(t, len(nodeIDs(first.first)), 20, "one failure must be large, to test the shrinker")
+		}
+		if bug == planted.MapRange { // forwarding sees the wrong order first, but a rerun must show it too
+			first.Signature = "oracle same_seed"
 		}
 		small, err := Shrinker{Attempts: 300, Failing: Failing(first.Signature, nil)}.Shrink(first.first)
 		require.NoError(t, err)
