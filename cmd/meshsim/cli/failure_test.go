@@ -108,7 +108,7 @@ func TestFailingRunIsReported(t *testing.T) {
 	for _, command := range lines[:3] {
 		assert.Regexp(t, "sad|same|nothing is lost", sh(t, command), command)
 	}
-	assert.FileExists(t, "sad-1.min.fail.toml")
+	assert.FileExists(t, "sad-3.min.fail.toml")
 }
 
 // The adversary alone breaks the expectation. Where fault and adversary each do, the run is

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -9,7 +10,7 @@ import (
 )
 
 func TestShrinkCommand(t *testing.T) {
-	scenario(t, "sad.toml", failing)
+	scenario(t, "sad.toml", strings.Replace(failing, "seed = 3", "seed = 4", 1)) // which shrinks to seed 1
 	got := meshsim("shrink", "sad.toml", "--out", "small")
 	assert.Equal(t, 0, got.status, got.stderr)
 	assert.Contains(t, got.stdout, "failed: expectation nothing is lost: loss")
