@@ -132,15 +132,17 @@ func (n *node) input(e *trace.Event) {
 		n.fireNext()
 	}
 	n.catchUp(n.dueSince(e))
-	if n.next(n.now) != nil {
+	if n.checkOmission(); n.finding == nil && n.next(n.now) != nil {
 		due := sort.Search(len(n.timers), func(i int) bool { return n.timers[i].at > n.now })
 		for range n.guess(e, sim.NoNode, due) {
 			if n.endStep(); n.next(n.now) != nil {
 				n.fireNext()
 			}
 		}
+		if n.checkOmission(); n.finding != nil {
+			n.overshot = guess{e.Seq, sim.NoNode}
+		}
 	}
-	n.checkOmission()
 	n.trigger = e
 	n.checkExpiry()
 }

@@ -1,9 +1,9 @@
 package storemodel
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"meshsim/clock"
@@ -141,33 +141,33 @@ func overlaps(contacts, back []contactmodel.Contact) (all []contactmodel.Contact
 
 // cross returns the contact by which a message that is ready at t crosses a link, and its arrival.
 func cross(link []contactmodel.Contact, t clock.Time) (*contactmodel.Contact, clock.Time) {
-	i := slices.IndexFunc(link, func(c contactmodel.Contact) bool { return c.End > t })
-	if i < 0 {
+	i := sort.Search(len(link), func(i int) bool { return link[i].End > t })
+	if i == len(link) {
 		return nil, clock.Never
 	}
 	return &link[i], max(t, link[i].Start).Add(link[i].Delay)
 }
 
 // firstContact returns the beginning of a message's best path, or nil, and the arrival by that path.
-// It tries each next hop in order of rank.
-func (n *node) firstContact(it *item) (first *contactmodel.Contact, arrival clock.Time) {
+// It takes the first next hop in order of rank that is as good as the best path.
+func (n *node) firstContact(it *item) (*contactmodel.Contact, clock.Time) {
 	if n.plan == nil {
 		n.plan = n.newPlan()
 	}
-	arrival, hops := clock.Never, 0
+	arrival, hops := n.search(it, n.id, n.now, clock.Never, int(n.Scenario.Routing.MaxHops)-len(it.path)+1)
 	for _, link := range n.plan.links[n.id] {
-		if c, at := cross(link, n.now); c != nil && n.obstacle(it, c.To) == nil {
-			if t, h := n.search(it, c.To, at, arrival); t != clock.Never && cmp.Or(cmp.Compare(t, arrival), h-hops) < 0 {
-				first, arrival, hops = c, t, h
+		if c, at := cross(link, n.now); c != nil && arrival != clock.Never && at <= arrival && n.obstacle(it, c.To) == nil {
+			if t, _ := n.search(it, c.To, at, arrival, hops-1); t == arrival {
+				return c, arrival
 			}
 		}
 	}
-	return first, arrival
+	return nil, clock.Never
 }
 
-// search returns the earliest arrival of a message that reaches a neighbour at a time, and the fewest
-// hops for it. It extends all paths by one hop per round, and ignores those that end after the deadline.
-func (n *node) search(it *item, neighbour sim.NodeID, at, deadline clock.Time) (arrival clock.Time, hops int) {
+// search returns the earliest arrival of a message that is at a node at a time, and the fewest hops
+// for it. It extends all paths by one hop per round, and ignores those that end after the deadline.
+func (n *node) search(it *item, from sim.NodeID, at, deadline clock.Time, maxHops int) (arrival clock.Time, hops int) {
 	type visit struct {
 		node sim.NodeID
 		at   clock.Time
@@ -176,14 +176,17 @@ func (n *node) search(it *item, neighbour sim.NodeID, at, deadline clock.Time) (
 	for i := range reached {
 		reached[i] = clock.Never
 	}
-	arrival, reached[neighbour] = clock.Never, at
-	for round, h := []visit{{neighbour, at}}, len(it.path); len(round) > 0 && int64(h) <= n.Scenario.Routing.MaxHops; h++ {
+	arrival, reached[from] = clock.Never, at
+	for round, h := []visit{{from, at}}, 0; len(round) > 0 && h <= maxHops; h++ {
 		var next []visit
 		for _, v := range round {
 			if v.node == it.destination {
 				if v.at < arrival {
 					arrival, hops, deadline = v.at, h, min(deadline, v.at)
 				}
+				continue
+			}
+			if h == maxHops || v.at > deadline || v.at >= arrival {
 				continue
 			}
 			for _, link := range n.plan.links[v.node] {

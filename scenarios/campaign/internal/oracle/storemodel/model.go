@@ -55,10 +55,11 @@ type model struct {
 	controls []*control          // by envelope number
 	carried  map[uint64]int32    // copies that a transfer takes along, by event number
 
-	guesses map[guess]int // 0 if absent
-	finding *record.Finding
-	culprit *node
-	reached int // calls of advance before the finding, which measure how far the replay got
+	guesses  map[guess]int // 0 if absent
+	finding  *record.Finding
+	culprit  *node
+	overshot guess // it fires a timer whose steps are missing, as any higher value would
+	reached  int   // calls of advance before the finding, which measure how far the replay got
 }
 
 // guess identifies an open question about an event: how many timers preceded it or, if peer is set,
@@ -87,8 +88,11 @@ func (m *model) revise() *model {
 			}
 			guesses := maps.Clone(m.guesses)
 			guesses[q.guess] = value
-			if again := m.replay(guesses); again.finding == nil {
+			again := m.replay(guesses)
+			if again.finding == nil {
 				return again
+			} else if again.overshot == q.guess {
+				break
 			} else if cmp.Or(again.reached-best.reached, cmp.Compare(again.culprit.now, best.culprit.now)) > 0 {
 				best = again
 			}
