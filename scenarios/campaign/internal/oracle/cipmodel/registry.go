@@ -49,6 +49,7 @@ type registryModel struct {
 type registryEntry struct {
 	machine.State
 	certain, possible *trace.Event
+	earlier           *trace.Event // the previous value of certain
 }
 
 type announcer struct {
@@ -88,7 +89,7 @@ func (m *registryModel) take(e *trace.Event) *finding {
 func (m *registryModel) learns(e *trace.Event, peer sim.NodeID, certain bool) {
 	entry := m.entries.At(e.Node, peer)
 	if entry.possible = e; certain {
-		entry.certain = e
+		entry.earlier, entry.certain = entry.certain, e
 	}
 }
 
@@ -102,18 +103,21 @@ func (m *registryModel) consults(e *trace.Event, known bool) *finding {
 		return record.Violation("P1", e, "%s drops an envelope for %s as unknown, although it starts with that peer", m.Name(e.Node), m.Name(e.Destination)).Given("registry.start")
 	}
 	entry, node, peer := m.entries.Peek(e.Node, e.Destination), m.Name(e.Node), m.Name(e.Destination)
-	expires := g.Expire != 0
+	expires, learnt := g.Expire != 0, entry.certain
+	if e.Type == "RTT_CLOSE" && learnt != nil && learnt.Type == "RTT_OPEN" && learnt.T == e.T {
+		learnt = entry.earlier // a node closes the session with a replaced key before it accepts the new one
+	}
 	switch timed := expires && m.Steady(e.Node); { // in the instant of the expiry, either may come first
 	case known && entry.possible == nil:
 		return entry.Violation("P1", e, "%s forwards an envelope for %s, a peer that it has not learnt", node, peer).Given("registry.start")
 	case known && timed && e.T.Sub(entry.possible.T) > g.Expire:
 		return entry.Violation("P2", e, "%s forwards an envelope for %s, whose entry expired at %v", node, peer, entry.possible.T.Add(g.Expire)).Given("registry.expire").Since(entry.possible)
-	case known || entry.certain == nil:
-	case e.T == entry.certain.T && entry.certain.Kind == trace.TrustUpdated: // it relays each waiting introduction before it applies the next
-	case !expires || e.T == entry.certain.T:
-		return entry.Violation("P1", e, "%s drops an envelope for %s as unknown, although it has learnt that peer", node, peer).Since(entry.certain)
-	case timed && e.T.Sub(entry.certain.T) < g.Expire:
-		return entry.Violation("P2", e, "%s drops an envelope for %s as unknown, although its entry lasts until %v", node, peer, entry.certain.T.Add(g.Expire)).Given("registry.expire").Since(entry.certain)
+	case known || learnt == nil:
+	case e.T == learnt.T && learnt.Kind == trace.TrustUpdated: // it relays each waiting introduction before it applies the next
+	case !expires || e.T == learnt.T:
+		return entry.Violation("P1", e, "%s drops an envelope for %s as unknown, although it has learnt that peer", node, peer).Since(learnt)
+	case timed && e.T.Sub(learnt.T) < g.Expire:
+		return entry.Violation("P2", e, "%s drops an envelope for %s as unknown, although its entry lasts until %v", node, peer, learnt.T.Add(g.Expire)).Given("registry.expire").Since(learnt)
 	}
 	return nil
 }

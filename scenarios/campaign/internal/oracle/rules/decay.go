@@ -16,16 +16,18 @@ func decay(r *replay) *finding {
 	if r.Scenario.Trust.Decay == 0 {
 		return nil
 	}
-	m := &decayModel{replay: r, anchors: r.Scenario.Anchors(r.Mesh)}
-	m.peers = machine.NewTable[sim.NodeID, silentPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
-	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped, trace.StorePut)
+	m, anchors := &decayModel{replay: r, up: make([]bool, len(r.Mesh.Nodes))}, r.Scenario.Anchors(r.Mesh)
+	m.peers = machine.NewTable(r.Machine, "trust in", machine.UntilStateLost, func(p *silentPeer, peer sim.NodeID) {
+		p.trusted = anchors.Has(p.Node(), peer)
+	})
+	about := record.Kinds(trace.NodeUp, trace.NodeDown, trace.TrustUpdated, trace.EnvelopeDelivered, trace.EnvelopeForwarded, trace.EnvelopeDropped, trace.StorePut)
 	return r.followHonest(about, m.take)
 }
 
 type decayModel struct {
 	*replay
-	peers   *machine.Table[sim.NodeID, silentPeer]
-	anchors trace.Anchors
+	peers *machine.Table[sim.NodeID, silentPeer]
+	up    []bool // by node
 }
 
 // silentPeer tracks how long a node has heard nothing from a peer.
@@ -43,12 +45,14 @@ func (m *decayModel) take(e *trace.Event) *finding {
 	switch e := m.AsForwarded(e); {
 	case m.FromStore(e): // the node heard from the origin when it stored the envelope
 	case e.Kind == trace.NodeUp:
+		m.up[e.Node] = true
 		for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
 			p := m.peers.At(e.Node, peer)
-			p.trusted = p.trusted || e.Lose != trace.LoseNothing && m.anchors.Has(e.Node, peer)
 			p.heard = e.T // the silence starts anew
 			m.wait(p)
 		}
+	case e.Kind == trace.NodeDown, !m.up[e.Node]: // it hears nothing and has no timers
+		m.up[e.Node] = false
 	case e.Kind == trace.TrustUpdated:
 		return m.changes(e, m.peers.At(e.Node, e.Peer))
 	case e.Kind == trace.EnvelopeDropped && (e.Layer != trace.Node || e.Reason == trace.Duplicate):
