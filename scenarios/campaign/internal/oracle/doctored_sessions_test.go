@@ -110,3 +110,29 @@ action = [
 	breach{"L5", "segments", tooLittle, remove("session_retransmit from_time=1s")},
 	breach{"L5", "segments", tooMuch, repeat("envelope_delivered type=RTT_DATA #3", 1200*time.Millisecond)},
 )
+
+// Operators disconnect and reconnect sessions while the nodes are paused. The second disconnect finds
+// no open session, and so leaves no event between the inputs that have waited with it.
+var _ = doctored(sessionPair+`duration = "2s"
+link = { latency = "10ms" }
+session = { enabled = true, reconnect_min = "40ms" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "30ms" }]
+fault = [
+  { kind = "pause", nodes = ["n1"], at = "200ms", until = "300ms" },
+  { kind = "pause", nodes = ["n0"], at = "400ms", until = "700ms" },
+  { kind = "pause", nodes = ["n0", "n1"], at = "900ms", until = "1s" },
+]
+action = [
+  { at = "250ms", node = "n1", kind = "disconnect", peer = "n0" },
+  { at = "600ms", node = "n0", kind = "disconnect", peer = "n1" },
+  { at = "920ms", node = "n0", kind = "reconnect", peer = "n1" },
+  { at = "930ms", node = "n0", kind = "disconnect", peer = "n1" },
+  { at = "950ms", node = "n0", kind = "reconnect", peer = "n1" },
+  { at = "950ms", node = "n1", kind = "reconnect", peer = "n0" },
+]`,
+	breach{"S15", "queues", tooLittle, removeOnly("session_close node=n1 reason=disconnect")},
+	breach{"S15", "queues", tooLittle, remove("envelope_sent node=n0 type=RTT_OPEN from_time=1s")},
+	breach{"S15", "queues", tooMuch, repeat("envelope_sent node=n0 type=RTT_OPEN from_time=700ms", 100*time.Millisecond)},
+	breach{"S3", "segments", tooLittle, remove("envelope_sent node=n1 type=RTT_ACK from_time=1500ms")},
+	breach{"S3", "segments", tooMuch, rewrite("envelope_sent node=n1 type=RTT_ACK from_time=1500ms", `"ack":`, `"ack":1`)},
+)

@@ -7,6 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // clockOf returns a node's clock, without its offset, which doesn't affect sessions.
@@ -28,7 +29,9 @@ func (m *model) disturb(fault string, step int) {
 	var active []int
 	switch k := m.Scenario.Faults[i].Kind.(type) {
 	case schema.Pause:
-		nodes, active = k.Nodes, m.pauses
+		if nodes, active = k.Nodes, m.pauses; step < 0 {
+			m.pauseEnded = m.Now()
+		}
 	case schema.ClockSkew:
 		nodes, active = k.Nodes, m.skews
 	}
@@ -41,6 +44,46 @@ func (m *model) disturb(fault string, step int) {
 		for _, s := range m.ends.Of(node) {
 			s.timed, s.paceAt = false, clock.Never
 			s.window, s.progress, s.threshold, s.recovery = s.window+s.progress, 0, math.MaxUint64, -1 // an upper bound from now on
+			if m.pauses[node] == 0 && len(s.deferred) > 0 {
+				s.released = len(s.deferred)
+				s.arm()
+			}
 		}
 	}
+}
+
+// catchUp applies the deferred actions that precede an event.
+func (s *end) catchUp(e *trace.Event) *finding {
+	for len(s.deferred) > 0 && !s.midStep() && s.precedes(s.deferred[0], e) {
+		if f := s.obey(); f != nil {
+			return f
+		}
+	}
+	return nil
+}
+
+// precedes reports whether the node carries out its oldest deferred action before an event. When a
+// pause ends, the action takes its turn among the other inputs that have waited.
+func (s *end) precedes(action, e *trace.Event) bool {
+	if e.T != s.model.pauseEnded || e.Kind == trace.Action || slices.ContainsFunc(s.deferred, func(a *trace.Event) bool { return a.Seq == e.Cause }) {
+		return true
+	}
+	for effect := range s.model.CausedBy(action) {
+		if effect.T == e.T {
+			return false
+		}
+	}
+	if action.What == "reconnect" { // without an effect, it must find the session open or opening
+		return (s.phase == open || s.phase == opening) && s.memory.key == s.memory.pinned
+	}
+	return s.phase != open && s.order.choose()
+}
+
+// obey applies the oldest deferred action.
+func (s *end) obey() *finding {
+	action := s.deferred[0]
+	s.deferred, s.released = s.deferred[1:], max(s.released-1, 0)
+	f := s.take(action, nil)
+	s.arm()
+	return f
 }

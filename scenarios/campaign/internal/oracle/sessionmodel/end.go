@@ -15,19 +15,22 @@ type end struct {
 	memory *peerMemory
 	order  *order
 
-	timed   bool // the model knows when timers fire
-	unknown bool // the model has lost track
-	clock   clock.Clock
-	now     clock.Time   // by that clock, as are all times of the end but armed
-	cause   *trace.Event // the latest input
-	timer   machine.Timer
-	armed   clock.Time
+	timed bool // the model knows when timers fire
+	clock clock.Clock
+	now   clock.Time   // by that clock, as are all times of the end but armed
+	cause *trace.Event // the latest input
+	timer machine.Timer
+	armed clock.Time
 
 	// The steps that are predicted and not yet seen. A node records each kind in order.
 	notices, segments, deliveries, drops []step
 
 	// orphans waited for the reader when the peer's key was replaced. They may still be delivered.
 	orphans []step
+
+	// deferred holds the actions that wait for a pause to end. released counts those whose pause has ended.
+	deferred []*trace.Event
+	released int
 
 	connection
 	queue
@@ -46,7 +49,10 @@ func (s *end) forget() {
 
 // take handles an input, or compares a step with the prediction.
 func (s *end) take(e *trace.Event, g *Segment) (f *finding) {
-	s.now = s.clock.At(e.T)
+	s.now = s.clock.At(s.model.Now())
+	if !s.timed {
+		s.followRound()
+	}
 	switch e.Kind {
 	case trace.SessionOffer:
 		s.model.offers[e.ID] = e
@@ -126,11 +132,14 @@ func (s *end) deadline() clock.Time {
 	return t
 }
 
+// midStep reports whether events of the latest input or timer are still to come.
+func (s *end) midStep() bool { return len(s.notices)+len(s.segments)+len(s.drops) > 0 }
+
 // arm makes sure that the end is examined after this instant if it owes a step, and otherwise no
 // later than its next deadline.
 func (s *end) arm() {
 	now, at := s.model.Now(), clock.Never
-	if len(s.notices)+len(s.segments)+len(s.drops) > 0 || s.owesAck() || s.timed && len(s.deliveries) > 0 {
+	if s.midStep() || s.owesAck() || s.released > 0 || s.timed && len(s.deliveries) > 0 {
 		at = now
 	} else if due := s.deadline(); s.timed && due != clock.Never {
 		at = now.Add(s.clock.Until(now, due.Sub(s.now)))
@@ -144,6 +153,11 @@ func (s *end) arm() {
 // lapse runs when an instant is over. A timer that is still due has had no visible effect.
 func (s *end) lapse() *finding {
 	s.now = s.clock.At(s.model.Now())
+	for s.released > 0 {
+		if f := s.obey(); f != nil {
+			return f
+		}
+	}
 	if f := s.missing(s.timed); f != nil {
 		return f
 	}
@@ -200,7 +214,7 @@ func (s *end) follow(e *trace.Event, g *Segment) {
 			s.transmit(seq, anyTime)
 		}
 	case e.Type == "RTT_DATA":
-		s.followData()
+		s.followData(g.Channel)
 	case e.Type == "RTT_ACK" && (s.owesAck() || s.readsUnseen() || 2*(g.Credit-s.granted) >= uint64(s.model.config.Window)),
 		e.Type == "RTT_HEARTBEAT" && !s.owesAck():
 		s.send(e.Type, anyTime)

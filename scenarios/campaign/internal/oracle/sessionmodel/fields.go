@@ -40,40 +40,40 @@ func (s *end) compare(e *trace.Event, g *Segment, p *step) *finding {
 		want.Sack = want.Sack[:n] // the next range and its comma don't fit
 	}
 	var wrong reason
-	differs(&wrong, "S16", "its own incarnation", g.From, want.From)
-	differs(&wrong, "S16", "the peer's incarnation", g.To, want.To)
-	differs(&wrong, "S15", "the session number", g.Number, want.Number)
-	differs(&wrong, "S15", "the attempt (which grows at each close)", g.Attempt, want.Attempt)
-	differs(&wrong, "S15", "the echo of the peer's newest attempt", g.Echo, want.Echo)
-	differs(&wrong, p.reason.rule, "the reason", g.Reason, want.Reason)
-	differs(&wrong, p.reason.rule, "the flag final", g.Final, want.Final)
-	differs(&wrong, "S3", "the cumulative acknowledgement", g.Ack, want.Ack)
+	differs(&wrong, "S16", "sender's incarnation", g.From, want.From)
+	differs(&wrong, "S16", "receiver's incarnation", g.To, want.To)
+	differs(&wrong, "S15", "session number", g.Number, want.Number)
+	differs(&wrong, "S15", "attempt, which grows at each close,", g.Attempt, want.Attempt)
+	differs(&wrong, "S15", "echo of the peer's newest attempt", g.Echo, want.Echo)
+	differs(&wrong, p.reason.rule, "reason", g.Reason, want.Reason)
+	differs(&wrong, p.reason.rule, "final flag", g.Final, want.Final)
+	differs(&wrong, "S3", "cumulative acknowledgement", g.Ack, want.Ack)
 	if !slices.Equal(g.Sack, want.Sack) {
-		differs(&wrong, "S3", "the selective acknowledgement", fmt.Sprint(g.Sack), fmt.Sprint(want.Sack))
+		differs(&wrong, "S3", "selective acknowledgement", fmt.Sprint(g.Sack), fmt.Sprint(want.Sack))
 	}
-	differs(&wrong, "S4", "the credit (first unread segment plus window)", g.Credit, want.Credit)
-	differs(&wrong, "L1", "the transmission number retry", g.Retry, want.Retry)
-	differs(&wrong, "L1", "the retry_echo", g.RetryEcho, want.RetryEcho)
-	differs(&wrong, "S2", "the channel (by priority and turns)", g.Channel, want.Channel)
-	differs(&wrong, "S2", "the message (oldest of its channel)", g.Message, want.Message)
-	differs(&wrong, "S2", "the message index", g.Index, want.Index)
-	differs(&wrong, "S13", "the fragment offset", g.Offset, want.Offset)
-	differs(&wrong, "S13", "the data size", g.Size, want.Size)
-	differs(&wrong, "S13", "the flag more", g.More, want.More)
+	differs(&wrong, "S4", "credit, which is the first unread segment plus the window,", g.Credit, want.Credit)
+	differs(&wrong, "L1", "retry number", g.Retry, want.Retry)
+	differs(&wrong, "L1", "retry_echo", g.RetryEcho, want.RetryEcho)
+	differs(&wrong, "S2", "channel, which priority and turns determine,", g.Channel, want.Channel)
+	differs(&wrong, "S2", "message, which must be the oldest of its channel,", g.Message, want.Message)
+	differs(&wrong, "S2", "message index", g.Index, want.Index)
+	differs(&wrong, "S13", "fragment offset", g.Offset, want.Offset)
+	differs(&wrong, "S13", "data size", g.Size, want.Size)
+	differs(&wrong, "S13", "more flag", g.More, want.More)
 	if e.Type == "RTT_DATA" {
 		offer := p.offer
-		differs(&wrong, "S1", "the flow", e.Flow, offer.Flow)
-		differs(&wrong, "S1", "the number in its flow", e.N, offer.N)
+		differs(&wrong, "S1", "flow", e.Flow, offer.Flow)
+		differs(&wrong, "S1", "number within the flow", e.N, offer.N)
 		// The text holds no data of a fragment, and just {} for a message without content.
 		if text := int64(len(s.model.PayloadOf(e).Text)); g.Content != 2 || e.Size != text+offer.Size {
-			differs(&wrong, "S13", "the envelope size", e.Size, text+max(0, int64(g.Size)-g.Content))
+			differs(&wrong, "S13", "envelope size", e.Size, text+max(0, int64(g.Size)-g.Content))
 		}
 	}
 	if wrong.rule == "" && mtu > 0 && e.Size > mtu && e.Type == "RTT_DATA" {
-		wrong = because("S13", "%d bytes; the session's MTU is %d", e.Size, mtu)
+		wrong = because("S13", "its %d bytes exceed the session's MTU of %d", e.Size, mtu)
 	}
 	if wrong.rule != "" {
-		return s.violation(wrong, e, "%s sends %s %s with %v", s.who(), s.whom(), segmentName(e.Type, g), wrong).Since(p.cause)
+		return s.violation(wrong, e, "%s sends %s to %s, but %v", s.who(), segmentName(e.Type, g), s.whom(), wrong).Since(p.cause)
 	}
 	return nil
 }
@@ -81,6 +81,6 @@ func (s *end) compare(e *trace.Event, g *Segment, p *step) *finding {
 // differs records the first field that is wrong.
 func differs[T comparable](wrong *reason, rule, field string, got, want T) {
 	if got != want && wrong.rule == "" {
-		*wrong = because(rule, "%s %v; expected: %v", field, got, want)
+		*wrong = because(rule, "its %s is %v instead of %v", field, got, want)
 	}
 }

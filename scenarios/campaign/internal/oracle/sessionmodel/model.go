@@ -44,8 +44,9 @@ const maxReplays = 64
 // Check returns the first violation in a run, or nil. parse returns the segment that an event is
 // about, or nil.
 //
-// Declaring a segment lost may leave no event. If that is due in the same instant as an input, the
-// trace doesn't show which came first, so Check reports a violation only if no order explains the run.
+// Declaring a segment lost may leave no event, and so may a disconnect action after a pause. If such
+// a step is due in the same instant as an input, the trace doesn't show which came first, so Check
+// reports a violation only if no order explains the run.
 func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 	if !r.Scenario.Session.Enabled {
 		return nil
@@ -58,8 +59,8 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 			return f
 		}
 		o := m.failed.order
-		if at := m.Now(); !m.failed.timed || at >= o.furthestAt {
-			o.furthest, o.furthestAt = f, at
+		if m.taken >= o.furthestAt {
+			o.furthest, o.furthestAt = f, m.taken
 		}
 		if !o.next() {
 			return o.furthest
@@ -67,29 +68,31 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 	}
 }
 
-// order is a guess at how an end's ties between the loss timer and an input were resolved.
+// order is a guess at how an end's ties between a step without an event and an input were resolved.
 type order struct {
-	timerFirst []bool
+	stepFirst  []bool
 	used       int
 	replays    int
 	furthest   *finding // of the guess that explained the most
-	furthestAt clock.Time
+	furthestAt int
 }
 
-// choose reports whether the timer came first in the next tie.
+// choose reports whether the step came first in the next tie.
 func (o *order) choose() bool {
-	if o.used++; o.used > len(o.timerFirst) {
-		o.timerFirst = append(o.timerFirst, false)
+	if o.used++; o.used > len(o.stepFirst) {
+		o.stepFirst = append(o.stepFirst, false)
 	}
-	return o.timerFirst[o.used-1]
+	return o.stepFirst[o.used-1]
 }
 
 // next backtracks after a wrong guess, and reports whether another one is left.
 func (o *order) next() bool {
-	for i, first := range slices.Backward(o.timerFirst[:o.used]) {
+	for i, first := range slices.Backward(o.stepFirst[:o.used]) {
 		if !first {
-			o.timerFirst = append(o.timerFirst[:i], true)
-			o.replays++
+			o.stepFirst = append(o.stepFirst[:i], true)
+			if o.replays++; o.replays == maxReplays { // start over, without the ties of timers
+				*o = order{replays: maxReplays}
+			}
 			return true
 		}
 	}
@@ -97,7 +100,7 @@ func (o *order) next() bool {
 }
 
 var topics = record.RTTMessages | record.Rejections | record.Kinds(
-	trace.NodeUp, trace.FaultBegin, trace.FaultEnd, trace.Action, trace.TrustUpdated, trace.HandshakeCompleted, trace.EnvelopeSent,
+	trace.NodeUp, trace.NodeDown, trace.FaultBegin, trace.FaultEnd, trace.Action, trace.TrustUpdated, trace.HandshakeCompleted, trace.EnvelopeSent,
 	trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop, trace.SessionOpen, trace.SessionClose, trace.HeartbeatTimeout,
 	trace.SessionRetransmit, trace.SessionOverflow)
 
@@ -109,6 +112,7 @@ type model struct {
 	parse  func(*trace.Event) *Segment
 	orders map[[2]sim.NodeID]*order
 	failed *end // the end that has a finding
+	taken  int  // events so far
 
 	peers  *machine.Table[sim.NodeID, peerMemory]
 	ends   *machine.Table[sim.NodeID, end]
@@ -119,7 +123,8 @@ type model struct {
 	ids    map[name]uint64  // the field "session" of events
 	named  map[uint64]bool
 
-	pauses, skews []int // active faults, by node
+	pauses, skews []int      // active faults, by node
+	pauseEnded    clock.Time // most recently
 }
 
 // peerMemory is what a node knows about a peer beyond a session.
@@ -144,6 +149,7 @@ func newModel(r *record.Run, parse func(*trace.Event) *Segment, orders map[[2]si
 		pauses: make([]int, len(r.Mesh.Nodes)), skews: make([]int, len(r.Mesh.Nodes)),
 		exempt: make([]bool, len(r.Mesh.Nodes)), offers: map[trace.EnvelopeID]*trace.Event{},
 		toKey: map[*Segment]int{}, ids: map[name]uint64{}, named: map[uint64]bool{},
+		pauseEnded: clock.Never,
 	}
 	for node, n := range r.Mesh.Nodes {
 		m.exempt[node] = n.Host != "" || slices.ContainsFunc(r.Result.Adversaries, func(a run.AdversaryResult) bool {
@@ -182,11 +188,23 @@ func (m *model) key(node sim.NodeID, incarnation uint64) int {
 func (m *model) incarnation(node sim.NodeID) uint64 { return uint64(len(m.keys[node])) }
 
 func (m *model) take(e *trace.Event) *finding {
+	m.taken++
+	if e.Kind == trace.HandshakeCompleted || e.Kind == trace.TrustUpdated { // a new key changes what an action does
+		if s := m.ends.Find(e.Node, e.Peer); s != nil {
+			if f := s.catchUp(e); f != nil {
+				return f
+			}
+		}
+	}
 	switch {
 	case e.Kind == trace.FaultBegin:
 		m.disturb(e.Name, 1)
 	case e.Kind == trace.FaultEnd:
 		m.disturb(e.Name, -1)
+	case e.Kind == trace.NodeDown:
+		for _, s := range m.ends.Of(e.Node) {
+			s.deferred, s.released = nil, 0
+		}
 	case e.Kind == trace.NodeUp:
 		key := m.key(e.Node, m.incarnation(e.Node))
 		if e.Lose == trace.LoseIdentity {
@@ -240,10 +258,12 @@ func (m *model) pin(e *trace.Event) {
 // at passes an event to the node's end of its session with a peer.
 func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 	s := m.ends.At(e.Node, peer)
-	// A paused node obeys later, and no event shows when.
-	if s.unknown = s.unknown || e.Kind == trace.Action && m.pauses[e.Node] > 0; s.unknown {
-		s.timer.Cancel()
+	if e.Kind == trace.Action && m.pauses[e.Node] > 0 {
+		s.deferred = append(s.deferred, e)
 		return nil
+	}
+	if f := s.catchUp(e); f != nil {
+		return f
 	}
 	f := s.take(e, g)
 	s.arm()

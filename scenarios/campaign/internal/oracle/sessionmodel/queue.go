@@ -27,6 +27,7 @@ type queue struct {
 	waiting []*trace.Event // for room
 	started [3]fragment    // by channel: the latest fragment
 	left    [3]int         // turns in this round
+	others  [][3]int       // what left may be instead, if the end's timers are unknown
 }
 
 // fragment is the content of a data segment.
@@ -108,6 +109,37 @@ func (s *end) peek() fragment {
 	return s.peek()
 }
 
+// followRound notes that the round may have ended. An end looks for its next fragment only if it has
+// credit and no segment to resend, and the latter depends on its timers.
+func (s *end) followRound() {
+	if s.phase != open || !s.mayAdd() || slices.Contains(s.others, turns) {
+		return
+	}
+	own := s.left
+	for _, left := range append(s.others, own) {
+		s.left = left
+		if s.peek(); s.left != left {
+			s.others = append(s.others, turns)
+			break
+		}
+	}
+	s.left = own
+}
+
+// followTurn keeps the possible rounds in which a channel goes next, if there are any.
+func (s *end) followTurn(channel string) {
+	own := s.left
+	var possible [][3]int
+	for _, s.left = range append(s.others, own) {
+		if s.peek().offer.Channel == channel && !slices.Contains(possible, s.left) {
+			possible = append(possible, s.left)
+		}
+	}
+	if s.left, s.others = own, nil; len(possible) > 0 {
+		s.left, s.others = possible[0], possible[1:]
+	}
+}
+
 // cut returns as much of a message from an offset as fits in a segment.
 func (s *end) cut(offer *trace.Event, index, offset uint64) fragment {
 	total := uint64(max(offer.Size, 1))
@@ -123,6 +155,9 @@ func (q *queue) dequeue(f fragment) {
 	ch := slices.Index(channels, f.offer.Channel)
 	q.started[ch] = f
 	q.left[ch]--
+	for i := range q.others {
+		q.others[i][ch]--
+	}
 	if i := slices.Index(q.queued, f.offer); i >= 0 {
 		q.queued = slices.Delete(q.queued, i, i+1)
 		if len(q.waiting) > 0 {

@@ -91,10 +91,15 @@ func (s *end) candidate() (seq uint64, next fragment, ok bool) {
 		}
 	}
 	seq = uint64(len(s.sent))
-	if !s.hasData() || seq >= min(s.credit, s.base+uint64(s.model.config.Window)) {
+	if !s.mayAdd() {
 		return seq, fragment{}, false
 	}
 	return seq, s.peek(), true
+}
+
+// mayAdd reports whether the end has both data and credit for a new segment.
+func (s *end) mayAdd() bool {
+	return s.hasData() && uint64(len(s.sent)) < min(s.credit, s.base+uint64(s.model.config.Window))
 }
 
 func (s *end) newReno() bool { return s.model.config.Congestion == "newreno" }
@@ -136,7 +141,10 @@ func (s *end) sendData() {
 
 // followData predicts a new segment of an end whose timers are unknown. No loss shrinks its window
 // in the model, and overtaken segments may have left it.
-func (s *end) followData() {
+func (s *end) followData(channel string) {
+	if s.mayAdd() {
+		s.followTurn(channel)
+	}
 	seq, next, ok := s.candidate()
 	if bytes := s.inFlight(s.arrived); ok && seq == uint64(len(s.sent)) && (!s.newReno() || bytes == 0 || bytes+next.size <= s.window) {
 		s.sendNew(next, because("S2", "the message is next in its send queue"))
