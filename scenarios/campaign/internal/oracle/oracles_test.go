@@ -114,11 +114,11 @@ hello_interval = "30ms"
 advertise_interval = "100ms"`, 1)
 		c := ranCase(t, learnt)
 		c.Mesh.Links = c.Mesh.Links[:2] // n0 – n1 alone
-		assert.Contains(t, healed(c), "n2: true; expected: false")
+		assert.Contains(t, healed(c), "n0 reaches n2, although there is no path")
 
 		c = ranCase(t, learnt)
 		c.Mesh.Links = slices.DeleteFunc(c.Mesh.Links, func(l topology.MeshLink) bool { return l.From == 2 }) // n1 → n2 leads one way
-		assert.Contains(t, healed(c), "n2: true; expected: false")
+		assert.Contains(t, healed(c), "n0 reaches n2, although there is no path")
 	}
 }
 
