@@ -2,7 +2,6 @@ package oracle
 
 import (
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -75,9 +74,6 @@ func TestDoctored(t *testing.T) {
 // Every watched rule is breached in both directions, and each of its watchers objects to a breach.
 func TestEveryWatchedRuleIsDoctored(t *testing.T) {
 	t.Parallel()
-	if os.Getenv("ALL_RULES") == "" {
-		t.Skip("not all rules have breaches yet")
-	}
 	all := slices.Concat(slices.Collect(maps.Values(breaches))...)
 	for _, w := range watched.Rules {
 		id := w.Rule[1:strings.Index(w.Rule, "]")]

@@ -19,11 +19,6 @@ func newReplay(r *record.Run) *replay { return &replay{Run: r, Machine: machine.
 
 type finding = record.Finding
 
-// object returns a finding without a rule id.
-func object(e *trace.Event, format string, args ...any) *finding {
-	return record.Violation("", e, format, args...)
-}
-
 // followAll passes the events in the given topics to take, until it or a deadline has a finding.
 func (r *replay) followAll(about record.Topics, take func(*trace.Event) *finding) *finding {
 	return r.Replay(about, nil, take)
