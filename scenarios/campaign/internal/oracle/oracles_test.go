@@ -147,7 +147,7 @@ func TestOraclesSeeOtherRuns(t *testing.T) {
 	c.Mesh.Links = c.Mesh.Links[:2] // n0 – n1 alone: the flood does more
 	assert.Contains(t, cleanFlood(c), "expected: ")
 	assert.Nil(t, c.evidence.scenario, "no copy goes back")
-	assert.Contains(t, healed(c), "n2: true; expected: false; last event: envelope_delivered")
+	assert.Contains(t, healed(c), "n0 reaches n2, although there is no path that the strategy may use; last event: envelope_delivered")
 	assert.NotEqual(t, c.Scenario, c.evidence.scenario, "it is of another run")
 }
 

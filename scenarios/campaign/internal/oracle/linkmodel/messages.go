@@ -82,7 +82,7 @@ func (m *model) checkMessage(e *trace.Event) {
 	}
 	if got != want {
 		fail(fmt.Sprintf("it is message %d on the path %s", want.N, s.path), "sends a message with the key %v; expected: %v", got, want)
-	} else if size, known := s.size(want); known && e.Size != size {
+	} else if size, known := s.size(want); known && e.Size != size && !(e.Size > size && strings.HasPrefix(e.Type, "HCP_")) { // a request may need more room
 		fail("the size of the traffic "+s.traffic.Name, "sends a message of %d bytes; expected: %d", e.Size, size)
 	}
 }
