@@ -43,6 +43,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.rateLimit()
 	w.sessions()
 	w.manyOrders()
+	w.consent()
 	if len(w.s.Faults) > 0 {
 		last := slices.MaxFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.Until, b.Until) })
 		repeatTraffic(w.s, w.drawsFor("again"), last.Until)
@@ -110,6 +111,9 @@ func (w *swarm) fewNodes() {
 	}
 	if w.has("trust.introductions") || w.has("adversary.behaviour/deception") { // for relays and quorums
 		n = max(n, d.between(3, 5))
+	}
+	if w.pollsClaims() {
+		n = max(n, 5)
 	}
 	if kind == "full" && floodsAll(w.wordOf("routing.strategy")) { // each message crosses every link
 		n = min(n, 4)
@@ -213,7 +217,8 @@ func repeatTraffic(s *scenarios.Scenario, d *draws, calm time.Duration) {
 	}
 }
 
-// fewMessages generates a little traffic of each kind, and a stream if something can congest.
+// fewMessages generates a little traffic of each kind, and a stream if something can congest or
+// an adversary acts on a fraction of the messages.
 func (w *swarm) fewMessages() {
 	entries := w.optionalTraffic()
 	if w.on("messages", 50) || len(entries) == 0 {
@@ -232,7 +237,8 @@ func (w *swarm) fewMessages() {
 		}
 		w.s.Traffic = append(w.s.Traffic, t)
 	}
-	if slices.ContainsFunc([]string{"session.enabled", "link.bandwidth", "node_defaults.uplink", "routing.rate_limit", "store.size"}, w.has) && w.on("stream", 65) {
+	congests := slices.ContainsFunc([]string{"session.enabled", "link.bandwidth", "node_defaults.uplink", "routing.rate_limit", "store.size"}, w.has)
+	if samples := slices.Contains([]string{"grayhole", "tamper"}, w.wordOf("adversary.behaviour")); (congests || samples) && w.on("stream", 65) {
 		w.stream()
 	}
 }

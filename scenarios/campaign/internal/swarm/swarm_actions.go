@@ -2,6 +2,8 @@ package swarm
 
 import (
 	"fmt"
+	"strings"
+	"time"
 
 	"meshsim/scenarios/schema"
 )
@@ -46,4 +48,33 @@ func (w *swarm) peerAction(d *draws, peer, subject string) schema.ActionKind {
 		k.Payload = `{"wants":"a talk"}`
 	}
 	return k
+}
+
+// consent may give one node a human whose state changes between values at the thresholds of the
+// consent rules, while other nodes keep sending it requests.
+func (w *swarm) consent() {
+	if !w.on("consent", 12) {
+		return
+	}
+	d := w.drawsFor("consent")
+	peer, node := w.ends()
+	askers := []string{peer}
+	if other := pick(d, w.mesh.Nodes...).ID; other != node && other != peer {
+		askers = append(askers, other)
+	}
+	changes := d.between(3, 5)
+	for i := range changes {
+		w.s.Actions = append(w.s.Actions, schema.Action{At: w.s.Duration * time.Duration(i) / time.Duration(changes), Node: node, Kind: schema.SetHuman{
+			Presence: d.word(words("action.set_human.presence")), Affect: d.word(words("action.set_human.affect")),
+			Consent: pick(d, "granted", d.word(words("action.set_human.consent"))),
+			Clarity: pick[int64](d, 30, 31, 31, 100), Pressure: pick[int64](d, 0, 79, 79, 80),
+		}})
+	}
+	for _, request := range []string{"HCP_HELLO", "HCP_INTENT"} {
+		w.s.Traffic = append(w.s.Traffic, schema.Traffic{
+			Name: strings.ToLower(request), Kind: schema.Messages{Type: request}, From: schema.NodeSet{IDs: askers}, To: schema.Target{How: schema.ToNodes, IDs: []string{node}},
+			Arrivals: "periodic", Start: d.duration(0, w.s.Duration/6), Interval: w.s.Duration / 6, Count: 5,
+			Size: schema.Bytes(int64(d.between(0, 800))),
+		})
+	}
 }

@@ -34,13 +34,17 @@ func (w *swarm) actionsAndAdversaries() {
 
 // furtherBehaviours may give adversaries more behaviours, unless these contradict an entry.
 func (w *swarm) furtherBehaviours() {
-	if len(w.s.Adversaries) == 0 || !w.on("adversary/combined", bySize(w, 40, 15)) {
+	kind, percent := "", bySize(w, 40, 15)
+	if w.wordOf("adversary.behaviour") == "tamper" { // both behaviours act on the same envelope
+		kind, percent = "delay", 50
+	}
+	if len(w.s.Adversaries) == 0 || !w.on("adversary/combined", percent) {
 		return
 	}
 	d := w.drawsFor("adversary/combined")
 	for range d.between(1, 3) {
 		a := schema.Adversary{Nodes: w.s.Adversaries[0].Nodes}
-		a.Behaviour = w.behaviour(d, &a, "")
+		a.Behaviour, kind = w.behaviour(d, &a, kind), ""
 		if a.Nodes.Random > 0 || d.chance(50) {
 			a.Nodes = schema.NodeSet{IDs: []string{schema.Adversaries}}
 		}
@@ -165,9 +169,9 @@ func (w *swarm) behaviour(d *draws, a *schema.Adversary, kind string) schema.Adv
 	case "sinkhole":
 		return schema.Sinkhole{}
 	case "grayhole":
-		return schema.Grayhole{Share: d.share(50, 1000)}
+		return schema.Grayhole{Share: fraction(d)}
 	case "tamper":
-		return schema.Tamper{Share: d.share(50, 1000)}
+		return schema.Tamper{Share: fraction(d)}
 	case "delay":
 		return schema.Delay{By: d.duration(time.Millisecond, w.s.Duration/4)}
 	case "flood":
@@ -182,6 +186,12 @@ func (w *swarm) behaviour(d *draws, a *schema.Adversary, kind string) schema.Adv
 	default:
 		panic("campaign: there is no generator for adversary " + kind)
 	}
+}
+
+// fraction picks the fraction of messages that an adversary acts on. It is often far from one half,
+// so that a few messages tell it from its complement.
+func fraction(d *draws) schema.Ratio {
+	return pick(d, d.share(50, 1000), d.share(50, 150), d.share(850, 950))
 }
 
 // prepareReplay makes sure that replaying adversaries have messages to replay, and time

@@ -187,6 +187,12 @@ func (w *swarm) relays() {
 				Window: schema.Window{Min: narrow, Max: narrow << d.below(5)}, Offset: int64(d.between(0, 8)),
 				Repeats: int64(pick(d, 0, 1, 1, 3, 4)), RepeatAfter: d.duration(w.s.Duration/100, w.s.Duration/5),
 			}
+			if d.chance(50) { // around the SNR at the default path loss, where the window is interpolated
+				config := (*schema.Scenario)(w.s).RadioConfig()
+				snr := schema.Decibels(config.Power) - schema.Decibels(config.Noise) - 100*schema.DB
+				r.Managed.SNR = schema.DecibelRange{Min: snr - schema.Decibels(d.between(1, 15))*schema.DB, Max: snr + schema.Decibels(d.between(1, 15))*schema.DB}
+				r.Managed.Window.Max = narrow << d.between(2, 4)
+			}
 		})
 	}
 	w.radioFeature("jitter", 35, func(d *draws) { r.Jitter = schema.Num(0.5 * float64(d.between(1, 8))) })

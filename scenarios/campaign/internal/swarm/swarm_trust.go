@@ -48,6 +48,26 @@ func (w *swarm) knowledge() {
 	w.trustRules()
 	w.defences()
 	w.anchors()
+	if w.pollsClaims() {
+		w.claimPolls(w.drawsFor("claim polls"))
+	}
+}
+
+func (w *swarm) pollsClaims() bool {
+	return !w.has("large") && w.has("traffic.kind=claims") && w.on("claim polls", 20)
+}
+
+// claimPolls makes polls about claims take several rounds: all nodes trust each other, and either
+// only one node knows a fact, or only one is wrong about it.
+func (w *swarm) claimPolls(d *draws) {
+	t, one := &w.s.Trust, schema.NodeList(w.circle()[:1])
+	t.Anchors, t.Quorum, t.VerifyTimeout = []string{"honest"}, int64(d.between(1, 2)), w.s.Duration/40
+	for i := range w.s.Knowledge.Facts {
+		f := &w.s.Knowledge.Facts[i]
+		if f.KnownBy, f.WrongAt = one, nil; t.Quorum == 2 {
+			f.KnownBy, f.WrongAt = schema.NodeList{"*"}, one
+		}
+	}
 }
 
 // ensureHandshakes makes the nodes of the circle start handshakes with each other. Statements from
