@@ -233,3 +233,39 @@ fault = [{ kind = "crash", nodes = ["n1"], at = "2500ms", until = "2600ms", lose
 	breach{"T7", "decay", tooLittle, ranWith("trust.decay=3s")},
 	breach{"T7", "decay", tooMuch, shift("trust_updated node=n1 event=decay", -time.Millisecond)},
 )
+
+// n0's clock drifts and it restarts during a pause, so it is in doubt. It then verifies n3, blocks n4, and
+// is warned about n5 and introduced to n6. n5 introduces two peers too early, and n0 blocks n6 in a pause.
+var _ = doctored(`duration = "2s"
+topology = { kind = "full", nodes = 8 }
+handshake = { auto = "none" }
+trust = { verify = "local", introductions = "tell", introductions_max = 1 }
+node = [{ id = "n0", anchors = ["n1", "n2"], clock_drift_ppm = 100 }]
+knowledge.facts = [{ id = "a", known_by = ["n0", "n3"], wrong_at = ["n4"] }]
+traffic = [
+  { kind = "handshakes", from = "n3..n5", to = "n0", arrivals = "periodic", interval = "1s", start = "400ms", count = 1 },
+  { kind = "facts", from = ["n3", "n4"], to = "n0", arrivals = "periodic", interval = "1s", start = "500ms", count = 1 },
+]
+action = [
+  { at = "600ms", node = "n5", kind = "introduce", peer = "n0", subject = "n6" },
+  { at = "610ms", node = "n5", kind = "introduce", peer = "n0", subject = "n7" },
+  { at = "700ms", node = "n1", kind = "warn", peer = "n0", subject = "n5" },
+  { at = "710ms", node = "n2", kind = "warn", peer = "n0", subject = "n5" },
+  { at = "800ms", node = "n1", kind = "introduce", peer = "n0", subject = "n6" },
+  { at = "1050ms", node = "n0", kind = "block", peer = "n6" },
+  { at = "1060ms", node = "n0", kind = "override", peer = "n4" },
+]
+fault = [
+  { kind = "pause", nodes = ["n0"], at = "100ms", until = "300ms" },
+  { kind = "crash", nodes = ["n0"], at = "150ms", until = "200ms" },
+  { kind = "pause", nodes = ["n0"], at = "1s", until = "1100ms" },
+]`,
+	breach{"T6", "recommendations", tooLittle, remove("trust_updated node=n0 event=introduction")},
+	breach{"T11", "recommendations", tooLittle, remove("envelope_sent node=n0 has=warn")},
+	breach{"T12", "recommendations", tooLittle, remove("trust_updated node=n0 by=warnings")},
+	breach{"T14", "judgements", tooLittle, remove("trust_updated node=n0 event=override")},
+	breach{"T15", "recommendations", tooLittle, remove("evicted node=n0 name=introductions")},
+	breach{"T15", "recommendations", tooMuch, repeat("evicted node=n0 name=introductions", 0)},
+	breach{"T18", "blocks", tooMuch, repeat("trust_updated node=n0 event=block", 0, func(e *trace.Event) { e.Peer = 7 })},
+	breach{"T23", "recommendations", tooLittle, remove("envelope_sent node=n0 peer=n1 has=introduce from_time=500ms")},
+)

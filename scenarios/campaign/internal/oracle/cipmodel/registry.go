@@ -16,10 +16,10 @@ import (
 // peers as unknown, and announce themselves on schedule. See docs/protocols.md, "Peers".
 func Registry(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
-	m := &registryModel{replay: r}
+	m := &registryModel{replay: r, down: make([]clock.Time, len(r.Mesh.Nodes))}
 	m.entries = machine.NewTable[sim.NodeID, registryEntry](r.Machine, "registry entry for", machine.UntilStateLost, nil)
 	m.announcers = machine.NewTable[struct{}, announcer](r.Machine, "announcements", machine.UntilCrash, nil)
-	about := record.Kinds(trace.NodeUp, trace.EnvelopeSent) | record.Rejections
+	about := record.Kinds(trace.NodeUp, trace.NodeDown, trace.EnvelopeSent) | record.Rejections
 	if r.Scenario.Registry.Start != "all" {
 		about |= record.Kinds(trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.StorePut)
 		if r.Index.Has(record.Kinds(trace.Introduced)) {
@@ -43,6 +43,7 @@ type registryModel struct {
 	peers      *peerTable // nil if introductions don't matter
 	entries    *machine.Table[sim.NodeID, registryEntry]
 	announcers *machine.Table[struct{}, announcer]
+	down       []clock.Time // by node: when it last crashed
 }
 
 // registryEntry holds the latest events that certainly, and possibly, refreshed a learnt peer.
@@ -61,6 +62,8 @@ type announcer struct {
 
 func (m *registryModel) take(e *trace.Event) *finding {
 	switch {
+	case e.Kind == trace.NodeDown:
+		m.down[e.Node] = e.T
 	case e.Kind == trace.NodeUp && m.Scenario.Registry.Announce != 0:
 		a, latest := m.announcers.At(e.Node, struct{}{}), e.T
 		if !m.Steady(e.Node) {
@@ -110,7 +113,7 @@ func (m *registryModel) consults(e *trace.Event, known bool) *finding {
 	switch timed := expires && m.Steady(e.Node); { // in the instant of the expiry, either may come first
 	case known && entry.possible == nil:
 		return entry.Violation("P1", e, "%s forwards an envelope for %s, a peer that it has not learnt", node, peer).Given("registry.start")
-	case known && timed && e.T.Sub(entry.possible.T) > g.Expire:
+	case known && timed && m.lastAwake(e).Sub(entry.possible.T) > g.Expire:
 		return entry.Violation("P2", e, "%s forwards an envelope for %s, whose entry expired at %v", node, peer, entry.possible.T.Add(g.Expire)).Given("registry.expire").Since(entry.possible)
 	case known || learnt == nil:
 	case e.T == learnt.T && learnt.Kind == trace.TrustUpdated: // it relays each waiting introduction before it applies the next
@@ -120,6 +123,17 @@ func (m *registryModel) consults(e *trace.Event, known bool) *finding {
 		return entry.Violation("P2", e, "%s drops an envelope for %s as unknown, although its entry lasts until %v", node, peer, learnt.T.Add(g.Expire)).Given("registry.expire").Since(learnt)
 	}
 	return nil
+}
+
+// lastAwake returns the time until which a node has removed expired entries when it sends an envelope.
+// At a restart, it removes them only after its first messages.
+func (m *registryModel) lastAwake(e *trace.Event) clock.Time {
+	for prompt := m.Prompt(e); prompt != nil; prompt = m.Prompt(prompt) {
+		if prompt.Kind == trace.NodeUp {
+			return m.down[e.Node]
+		}
+	}
+	return e.T
 }
 
 func (m *registryModel) announces(e *trace.Event, a *announcer) *finding {

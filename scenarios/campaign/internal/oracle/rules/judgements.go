@@ -19,6 +19,7 @@ type peerEvidence struct {
 
 	warnings           []*vote // about it
 	caught, denounced  bool    // by the node itself; by trusted peers, whose warnings the node relays
+	spentInDoubt       bool    // the node may have used up other warnings than the model
 	introductionNonces map[string]bool
 }
 
@@ -35,6 +36,7 @@ type evidence struct {
 	by       string
 	votes    []*vote
 	delivery *trace.Event // of the statement or introduction, if that is not the current input
+	certain  bool         // it counts even at a node in doubt
 }
 
 // trustChange is a new level whose consequences are due.
@@ -71,8 +73,12 @@ func (m *trustModel) weigh(p *trustPeer, v evidence, strikes ...*trace.Event) {
 	if v.delivery != nil {
 		grounds = append(grounds, v.delivery)
 	}
-	s := m.expect(v.rule, changeOf(p.id, v.kind, v.by), grounds...)
+	want := changeOf(p.id, v.kind, v.by)
+	s := m.expect(v.rule, want, grounds...)
 	if s == nil {
+		if v.certain && m.changesNow(func(s *trustStep) bool { return s.peer == p.id }) == 0 {
+			m.omits(v.rule, want, grounds...)
+		}
 		return
 	}
 	e := s.event
@@ -88,8 +94,9 @@ func (m *trustModel) weigh(p *trustPeer, v evidence, strikes ...*trace.Event) {
 			because = append(because, g.Seq)
 		}
 	}
-	if !slices.Equal(e.Because, because) {
-		carries(m, "T1", s, "the numbers of the deliveries that carried it", fmt.Sprint(e.Because), fmt.Sprint(because))
+	got := slices.DeleteFunc(slices.Clone(e.Because), func(seq uint64) bool { return seq > 0 && m.Events[seq-1].Kind == trace.FaultBegin }) // a pause
+	if !slices.Equal(got, because) {
+		carries(m, "T1", s, "the numbers of the deliveries that carried it", fmt.Sprint(got), fmt.Sprint(because))
 	}
 	m.record(p, e)
 }

@@ -149,6 +149,7 @@ func (m *trustModel) stopAsking(q *factPoll) {
 	for _, p := range q.asked {
 		for _, r := range p.requests {
 			if r.poll == q {
+				r.mayHaveLapsed = m.lapses(r)
 				r.retry.Cancel()
 			}
 		}

@@ -57,11 +57,15 @@ func (m *trustModel) tell(to, subject *trustPeer) {
 	case to == subject:
 	case subject.denounced || subject.caught && m.rules.Warnings != "none":
 		if about := (notice{subject.id, warns}); m.isNews(to, about, 1) {
-			m.recommend("T11", to, about, nil)
+			if m.recommend("T11", to, about, nil); subject.caught {
+				m.requireNotice("T11", to, subject, warns)
+			}
 		}
 	case subject.level == trust.Trusted && m.rules.Introductions != "none":
 		if about := (notice{subject.id, introduces}); m.isNews(to, about, m.rules.IntroductionHops) {
-			m.recommend("T23", to, about, nil)
+			if m.recommend("T23", to, about, nil); m.rules.Warnings != "relay" || len(subject.warnings) == 0 {
+				m.requireNotice("T23", to, subject, introduces)
+			}
 		}
 	}
 }
@@ -158,16 +162,18 @@ func (m *trustModel) hold(list *[]*heldIntroduction, i *heldIntroduction, rule, 
 
 // applyIntroductions applies a peer's waiting introductions if it is trusted.
 func (m *trustModel) applyIntroductions(from *trustPeer) {
-	if from.level != trust.Trusted {
+	wavers := m.n.inDoubt && m.changesNow(func(s *trustStep) bool { return s.peer == from.id }) > 1
+	if from.waitingInDoubt = from.waitingInDoubt || wavers; from.level != trust.Trusted {
 		return
 	}
-	waiting := from.waiting
-	from.waiting = nil
+	waiting, certain := from.waiting, !from.waitingInDoubt
+	from.waiting, from.waitingInDoubt = nil, wavers
 	for _, i := range waiting {
 		if m.expired(i) || from.key != i.fingerprint {
 			continue
 		}
-		m.weigh(m.peer(i.subject), evidence{rule: "T6", kind: trust.Introduction, delivery: i.delivery})
+		_, timed := m.ownTime()
+		m.weigh(m.peer(i.subject), evidence{rule: "T6", kind: trust.Introduction, delivery: i.delivery, certain: certain && timed})
 		m.meet(m.peer(i.subject), i)
 		if i.hops <= 1 {
 			continue
@@ -225,6 +231,7 @@ func (m *trustModel) ownTime() (now clock.Time, known bool) {
 func (m *trustModel) countWarnings() {
 	for _, subject := range m.n.ranked {
 		valid := validVotes(subject.warnings)
+		subject.spentInDoubt = subject.spentInDoubt || m.warningsInDoubt(subject)
 		if len(valid) > 0 && m.rules.Warnings == "relay" && !subject.denounced {
 			subject.denounced = true
 			m.spread(subject)
@@ -236,6 +243,6 @@ func (m *trustModel) countWarnings() {
 		for _, v := range valid {
 			v.spent = true
 		}
-		m.weigh(subject, evidence{rule: "T12", kind: trust.Conflict, by: "warnings", votes: valid})
+		m.weigh(subject, evidence{rule: "T12", kind: trust.Conflict, by: "warnings", votes: valid, certain: !subject.spentInDoubt})
 	}
 }

@@ -48,7 +48,8 @@ type trustModel struct {
 	nodes     *machine.Table[struct{}, trustNode]
 	peers     *machine.Table[sim.NodeID, trustPeer]
 
-	unread   [][]trustStep           // by node: its remaining inputs and steps
+	steps    [][]trustStep           // by node: its inputs and steps
+	unread   [][]trustStep           // the remaining ones
 	cutOff   map[sim.NodeID]bool     // nodes whose lists in unread end early
 	firstKey map[sim.NodeID]string   // fingerprints from before any loss of identity
 	nonces   map[string]*trace.Event // of all introductions and warnings so far
@@ -78,10 +79,7 @@ type trustNode struct {
 	deceptions []deceptionState
 	raised     map[string]int64 // by fact: how far a colluder's votes have raised its version
 
-	// Timers leave no events, so the trace may not show whether one has fired: it is due in the same
-	// instant as another input, or the node's clock is unsteady. If the state depends on that, the node
-	// is in doubt until it loses its state, and only its first-hand steps are predicted.
-	inDoubt bool
+	inDoubt bool // see trust_doubt.go
 }
 
 // trustPeer is what a node knows about a peer.
@@ -106,6 +104,8 @@ type trustPeer struct {
 	waiting  []*heldIntroduction
 	requests []*trustRequest
 	outcomes map[string]string // by fact: how the latest poll about its statement ended
+
+	waitingInDoubt bool // the node may have applied those introductions
 }
 
 func replayTrust(r *replay) *finding {
@@ -118,7 +118,9 @@ func replayTrust(r *replay) *finding {
 	if m.rules.OnReplay == "malicious" {
 		about |= record.Rejections | record.Kinds(trace.SessionDrop)
 	}
-	about |= record.Kinds(trace.NodeUp, trace.NodeDown)
+	if about |= record.Kinds(trace.NodeUp, trace.NodeDown); r.Index.Has(record.Kinds(trace.Action)) {
+		about |= record.Kinds(trace.HandshakeStarted) // may be the only sign of an override after a pause
+	}
 	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
 	m.deceivers = m.readDeceivers()
 	m.readSteps(about)
@@ -126,18 +128,18 @@ func replayTrust(r *replay) *finding {
 }
 
 func (m *trustModel) take(e *trace.Event) *finding {
-	unread := m.unread[e.Node]
-	if unread[0].event != e {
-		return nil
+	for unread := &m.unread[e.Node]; m.failure == nil && len(*unread) > 0 && (*unread)[0].event == e; {
+		m.turn(e.Node, func() {
+			s := (*unread)[0]
+			if s.act != isInput {
+				m.unprompted(&s)
+				return
+			}
+			*unread, m.input = (*unread)[1:], s.input
+			m.amidAging(func() { m.react(s.input) })
+		})
 	}
-	return m.turn(e.Node, func() {
-		if s := unread[0]; s.act != isInput {
-			m.unprompted(&s)
-			return
-		}
-		m.unread[e.Node], m.input = unread[1:], e
-		m.amidAging(func() { m.react(e) })
-	})
+	return m.failure
 }
 
 // amidAging runs react. If a peer comes of age in the same instant and that matters to a vote, it puts
@@ -224,7 +226,6 @@ func (m *trustModel) obeys(e *trace.Event) {
 
 func (m *trustModel) recommendByAction(id string, act trustAct) {
 	subject, _ := m.Mesh.Lookup(id)
-	m.n.inDoubt = m.n.inDoubt || m.mayBePaused(m.input)
 	m.recommend(trustActs[act].rule, m.touch(m.input.Peer), notice{subject, act}, nil)
 }
 
@@ -265,8 +266,8 @@ func (m *trustModel) unprompted(s *trustStep) {
 	case s.act == changes && (s.event.By == "citation" || trust.Event(s.event.Evidence) == trust.Decay): // see claims and decay
 		m.amidAging(func() { m.record(m.touch(s.peer), m.consume().event) })
 	case m.retries(s), m.deceives(s):
-	case m.isProposal(s):
-		m.proposes(s)
+	case m.nextRequest().act == proposes:
+		m.proposes(m.nextRequest())
 	default:
 		m.timesOut(s)
 	}
@@ -287,7 +288,10 @@ func (m *trustModel) timesOut(s *trustStep) {
 			m.comesOfAge(p)
 		}
 	}
-	if q := m.pollOf(s); q != nil && q.timeout.Due() && m.isNext(s) {
+	if !m.isNext(s) {
+		return
+	}
+	if q := m.pollOf(m.nextRequest()); q != nil && q.timeout.Due() {
 		m.pollTimesOut(q)
 	}
 }

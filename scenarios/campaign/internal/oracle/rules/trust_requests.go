@@ -18,14 +18,16 @@ type trustRequest struct {
 	poll  *factPoll // nil unless it is a question
 	ids   []string  // of its tries
 	retry machine.Timer
+
+	mayHaveLapsed bool // its poll or round ended at about the time when the node gave up on it
 }
 
 // active reports whether the node still retries a request, or waits for the answer to its last try.
 func (r *trustRequest) active() bool { return r.retry.Pending() && (r.poll == nil || !r.poll.closed) }
 
-// lapses reports whether the node gives up on a request at about this time.
+// lapses reports whether the trace leaves open that the node has given up on a request.
 func (m *trustModel) lapses(r *trustRequest) bool {
-	return r.active() && r.retry.Due() && m.lastTry(r)
+	return r.mayHaveLapsed || r.retry.Due() && m.lastTry(r)
 }
 
 func (m *trustModel) lastTry(r *trustRequest) bool {
@@ -50,11 +52,8 @@ func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *fact
 	return s
 }
 
-// proposes handles a proposal of the node's application, which s either sends or makes room for.
+// proposes handles a proposal of the node's application.
 func (m *trustModel) proposes(s *trustStep) {
-	if unread := m.unread[m.n.Node()]; s.act == evicts {
-		s = &unread[1]
-	}
 	if p := m.peer(s.peer); p.level == trust.Blocked || m.nonces[s.said.request] != nil {
 		m.forbid(s)
 	} else {
@@ -63,10 +62,18 @@ func (m *trustModel) proposes(s *trustStep) {
 	}
 }
 
-// isProposal reports whether the next step is a proposal, or the eviction that precedes one.
-func (m *trustModel) isProposal(s *trustStep) bool {
+// nextRequest returns the next step or, if that evicts a request, the step for which it makes room.
+func (m *trustModel) nextRequest() *trustStep {
 	unread := m.unread[m.n.Node()]
-	return s.act == proposes || s.act == evicts && len(unread) > 1 && unread[1].act == proposes
+	for i := range unread {
+		if s := &unread[i]; s.act != evicts || s.detail != trace.EvictedRequests {
+			if s.event.T == m.Now() {
+				return s
+			}
+			break
+		}
+	}
+	return &unread[0]
 }
 
 // tries records one try of a request, and expects the next. After the last one, the node gives up.
@@ -82,6 +89,7 @@ func (m *trustModel) tries(to *trustPeer, r *trustRequest, s *trustStep) {
 	to.Expect(&r.retry, m.after(due.Add(-jitter), due.Add(jitter), func() {
 		switch {
 		case m.n.inDoubt, r.poll != nil && r.poll.closed:
+			r.mayHaveLapsed = m.lastTry(r)
 		case m.lastTry(r):
 			m.forget(to, r)
 			delete(to.told, notice{s.subject, s.act}) // it may be sent again
@@ -118,7 +126,7 @@ func (m *trustModel) retries(s *trustStep) bool {
 func (m *trustModel) answered(from *trustPeer, said *cipText) *factPoll {
 	for _, r := range from.requests {
 		if slices.Contains(r.ids, said.inReplyTo) {
-			m.n.inDoubt = m.n.inDoubt || r.first.act != proposes && m.lapses(r)
+			m.n.inDoubt = m.n.inDoubt || r.first.act != proposes && m.lapses(r) && (r.poll == nil || !r.poll.closed)
 			from.Note(m.input)
 			m.forget(from, r)
 			return r.poll

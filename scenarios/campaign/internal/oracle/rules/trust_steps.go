@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -90,26 +89,19 @@ type trustMove struct {
 type trustStep struct {
 	trustMove
 	event *trace.Event
-	said  *cipText // nil unless the step is a message
+	said  *cipText     // nil unless the step is a message
+	input *trace.Event // of an input: the same as event, or an action whose first effect is event
 }
 
-// firstHand reports whether a step depends on no timer, given the trust levels.
-func (s trustMove) firstHand() bool {
-	if s.act == changes {
-		return !slices.Contains([]string{"quorum", "challenges", "warnings", "introduction"}, s.detail)
-	}
-	return s.act == answers || s.act == acknowledges || s.act == notesIntroduction || s.act == notesWarning
-}
-
-// readSteps lists the inputs and steps of each node. A node's list ends at an input whose
-// effect the model can't place: an external message, or a block or override that may wait for a pause to end.
+// readSteps lists the inputs and steps of each node. An action that may have to wait for the end of a
+// pause is placed at its first effect. A node's list ends at an external message.
 func (m *trustModel) readSteps(about record.Topics) {
-	m.unread = make([][]trustStep, len(m.Mesh.Nodes))
+	m.steps = make([][]trustStep, len(m.Mesh.Nodes))
 	m.cutOff = map[sim.NodeID]bool{}
 	for node, d := range m.deceivers { // what they do depends on their own clocks
 		m.cutOff[sim.NodeID(node)] = (d.lying != nil || d.campaigns != nil) && !m.Steady(sim.NodeID(node))
 	}
-	renewed := map[sim.NodeID]bool{}
+	renewed, deferred := map[sim.NodeID]bool{}, map[uint64]bool{}
 	for i, b := range m.Index.About(about) {
 		e := &m.Events[i]
 		_, sends := record.Says(e)
@@ -121,14 +113,24 @@ func (m *trustModel) readSteps(about record.Topics) {
 		if b.Node < 0 || m.cutOff[b.Node] {
 			continue
 		}
+		steps := &m.steps[b.Node]
+		if deferred[e.Cause] {
+			delete(deferred, e.Cause)
+			*steps = append(*steps, trustStep{event: e, input: &m.Events[e.Cause-1]})
+		}
 		_, hears := record.Heard(e)
-		_, blocks := m.Obeyed(e).(schema.Block)
-		if hears && !m.PayloadOf(e).BuiltIn || (blocks || m.Overrides(e)) && m.mayBePaused(e) {
+		switch move, ok := m.moveOf(e); {
+		case hears && !m.PayloadOf(e).BuiltIn:
 			m.cutOff[b.Node] = true
-		} else if move, ok := m.moveOf(e); ok {
-			m.unread[b.Node] = append(m.unread[b.Node], trustStep{move, e, m.cip(e)})
+		case b.Kind == trace.Action && m.mayBePaused(e):
+			deferred[e.Seq] = true
+		case ok && move.act == isInput:
+			*steps = append(*steps, trustStep{move, e, m.cip(e), e})
+		case ok:
+			*steps = append(*steps, trustStep{move, e, m.cip(e), nil})
 		}
 	}
+	m.unread = slices.Clone(m.steps)
 }
 
 // mayBePaused reports whether the node of a start or action may react only when a pause ends.
@@ -154,6 +156,8 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 	switch e.Kind {
 	case trace.NodeUp, trace.NodeDown, trace.Action:
 		return move, true
+	case trace.HandshakeStarted:
+		return move, false
 	case trace.TrustUpdated:
 		return changeOf(e.Peer, trust.Event(e.Evidence), e.By), true
 	case trace.Introduced:
@@ -203,7 +207,7 @@ func (m *trustModel) next() *trustStep {
 			break
 		}
 		s := &unread[0]
-		if !m.n.inDoubt || s.firstHand() {
+		if m.predicts(s.trustMove) {
 			return s
 		}
 		if s.act == proposes && m.nonces[s.said.request] == nil {
@@ -236,7 +240,7 @@ func (m *trustModel) consume() *trustStep {
 // expect requires a step, and returns it. It returns nil if the step is missing or can't be predicted.
 // grounds are the earlier events that make the step due.
 func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event) *trustStep {
-	if m.n.inDoubt && !want.firstHand() {
+	if !m.predicts(want) {
 		return nil
 	}
 	unread, later := m.unread[m.n.Node()], m.indexOf(want)
@@ -250,27 +254,37 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 		return m.consume()
 	}
 	p := m.peer(want.peer)
-	grounds = slices.DeleteFunc(append([]*trace.Event{m.input}, append(grounds, p.since)...), func(e *trace.Event) bool { return e == nil })
 	switch {
 	case s != nil && s.act == asks && want.act == asks && s.subject == want.subject && s.detail == want.detail:
 		m.fail(p, "R15", s.event, "%s polls %s about %s's statement on %s, but the next peer in rank order is %s",
-			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(grounds...)
+			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(m.groundsFor(want, grounds)...)
 	case s != nil && (later > 0 || s.act == want.act):
 		if later > 0 { // it is not missing, so the other step is wrong
 			p, rule = m.peer(s.peer), m.ruleAgainst(s)
 		}
-		m.fail(p, rule, s.event, "%s must %s, but its next step is to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(grounds...)
+		m.fail(p, rule, s.event, "%s must %s, but its next step is to %s", m.Name(p.Node()), m.words(want), m.words(s.trustMove)).Since(m.groundsFor(want, grounds)...)
 	default:
-		if m.aged != nil && want.act == changes {
-			rule, grounds = "T22", append(grounds, m.aged.since)
-			if want.detail == "warnings" {
-				rule = "T21"
-			}
-		}
-		m.fail(p, rule, append(grounds, m.n.up)[0], "%s does not %s at %v, although %s", m.Name(p.Node()), m.words(want), m.Now(),
-			cmp.Or(trustRules[rule].although, "it has accepted the proposal")).Given(trustRules[rule].settings).Since(grounds...)
+		m.omits(rule, want, grounds...)
 	}
 	return nil
+}
+
+// groundsFor completes the earlier events that make a step due.
+func (m *trustModel) groundsFor(want trustMove, given []*trace.Event) []*trace.Event {
+	all := slices.Concat([]*trace.Event{m.input}, given, []*trace.Event{m.peer(want.peer).since})
+	return slices.DeleteFunc(all, func(e *trace.Event) bool { return e == nil })
+}
+
+// omits reports a missing step.
+func (m *trustModel) omits(rule string, want trustMove, grounds ...*trace.Event) {
+	if grounds = m.groundsFor(want, grounds); m.aged != nil && want.act == changes {
+		rule, grounds = "T22", append(grounds, m.aged.since)
+		if want.detail == "warnings" {
+			rule = "T21"
+		}
+	}
+	m.fail(m.peer(want.peer), rule, append(grounds, m.n.up)[0], "%s does not %s at %v, although %s", m.Name(m.n.Node()), m.words(want), m.Now(),
+		cmp.Or(trustRules[rule].although, "it has accepted the proposal")).Given(trustRules[rule].settings).Since(grounds...)
 }
 
 // indexOf returns the position of a step that the current node takes before its next input and in this
