@@ -13,7 +13,8 @@ func wires(c *Case) string {
 	}
 	return c.report(linkmodel.Check(linkmodel.Run{
 		Scenario: c.record.Scenario, Mesh: c.Mesh, Events: c.Events, End: c.end(),
-		Schedule: c.schedule(), Keys: c.packetKeys(), Custom: HasOwnNodes(c.Scenario), BuiltIn: c.builtIn(), Keeps: c.keeps(),
+		Schedule: c.schedule(), Keys: c.packetKeys(), Payload: c.record.PayloadOf,
+		Custom: HasOwnNodes(c.Scenario), BuiltIn: c.builtIn(), Keeps: c.keeps(),
 	}))
 }
 

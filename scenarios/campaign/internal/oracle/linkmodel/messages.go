@@ -80,9 +80,13 @@ func (m *model) checkMessage(e *trace.Event) {
 	if s.hash == 0 || !known || m.Custom {
 		return
 	}
+	size, sized := s.size(want)
+	if strings.HasPrefix(e.Type, "HCP_") { // the node completes the request
+		size = max(size, int64(len(m.Payload(e).Text)))
+	}
 	if got != want {
 		fail(fmt.Sprintf("it is message %d on the path %s", want.N, s.path), "sends a message with the key %v; expected: %v", got, want)
-	} else if size, known := s.size(want); known && e.Size != size && !(e.Size > size && strings.HasPrefix(e.Type, "HCP_")) { // a request may need more room
+	} else if sized && e.Size != size {
 		fail("the size of the traffic "+s.traffic.Name, "sends a message of %d bytes; expected: %d", e.Size, size)
 	}
 }

@@ -21,6 +21,7 @@ type Run struct {
 	End      clock.Time // the run may have stopped in the middle of this instant
 	Schedule *faultmodel.Schedule
 	Keys     *Keys
+	Payload  func(*trace.Event) *record.Payload
 
 	Custom  bool                  // the run has custom nodes
 	BuiltIn func(sim.NodeID) bool // the node is honest and runs the built-in protocols

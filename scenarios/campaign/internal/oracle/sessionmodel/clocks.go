@@ -69,7 +69,7 @@ func (s *end) precedes(action, e *trace.Event) bool {
 		return true
 	}
 	for effect := range s.model.CausedBy(action) {
-		if effect.T == e.T {
+		if effect.T == e.T && s.isStep(effect) {
 			return false
 		}
 	}
@@ -77,6 +77,14 @@ func (s *end) precedes(action, e *trace.Event) bool {
 		return (s.phase == open || s.phase == opening) && s.memory.key == s.memory.pinned
 	}
 	return s.phase != open && s.order.choose()
+}
+
+// isStep reports whether an event is a step of this end.
+func (s *end) isStep(e *trace.Event) bool {
+	if e.Kind == trace.EnvelopeSent {
+		return e.Destination == s.peer && s.model.parse(e) != nil
+	}
+	return e.Peer == s.peer && (e.Kind == trace.SessionClose || e.Kind == trace.SessionDrop)
 }
 
 // obey applies the oldest deferred action.
