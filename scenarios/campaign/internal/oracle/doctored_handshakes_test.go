@@ -177,6 +177,8 @@ var _ = doctored(`duration = "3s"
 topology = { kind = "line", nodes = 3 }
 handshake = { auto = "neighbours" }
 action = [`+externalHello("1s", "n0", "1", "")+externalHello("1500ms", "n2", "2", "")+externalHello("2s", "n0", "3", `"sign":{"signature":"AAAA"},`)+`]`,
+	breach{"H5", "handshakes", tooLittle, remove("envelope_sent type=HELLO_ACK from_time=1s")},
+	breach{"H5", "handshakes", tooMuch, repeat("envelope_sent type=HELLO_ACK from_time=1s", 0)},
 	breach{"W1", "validity", tooLittle, asRefused("envelope_delivered type=HELLO from_time=1s", trace.UnknownType)},
 	breach{"W1", "validity", tooMuch, asAccepted("envelope_dropped reason=unknown_type")},
 	breach{"H14", "validity", tooLittle, asRefused("envelope_delivered type=HELLO from_time=1s", trace.BadSignature)},

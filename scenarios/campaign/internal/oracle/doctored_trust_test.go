@@ -269,3 +269,16 @@ fault = [
 	breach{"T18", "blocks", tooMuch, repeat("trust_updated node=n0 event=block", 0, func(e *trace.Event) { e.Peer = 7 })},
 	breach{"T23", "recommendations", tooLittle, remove("envelope_sent node=n0 peer=n1 has=introduce from_time=500ms")},
 )
+
+// A program at n0 makes a false proposal, which omits all that it may. n0 itself then makes a true one.
+var _ = doctored(fullMesh+`duration = "1s"
+topology = { kind = "line", nodes = 2 }
+trust = { anchors = ["n0"] }
+knowledge.facts = [{ id = "a", wrong_at = ["n1"], known_by = ["n0"] }, { id = "b", domain = "news", known_by = "*" }]
+traffic = [{ kind = "facts", domain = "news", from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "600ms", count = 1 }]
+action = [{ at = "500ms", node = "n0", kind = "submit", peer = "n1", type = "FACT_PROPOSE", payload = '''{"cip":"1.0","type":"FACT_PROPOSE",
+  "msg_id":"00000000-0000-4000-8000-000000000001","timestamp":"2025-01-01T00:00:00Z",
+  "sender":{"agent_id":"n0"},"receiver":{"agent_id":"n1"},"payload":{"fact":{"statement":"a"}}}''' }]`,
+	breach{"T4", "judgements", tooLittle, remove("trust_updated by=contradiction")},
+	breach{"T2", "judgements", tooLittle, remove("trust_updated by=local")},
+)

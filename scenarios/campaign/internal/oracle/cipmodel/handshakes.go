@@ -23,7 +23,7 @@ import (
 // So the model keeps every state that is consistent with the trace, and objects when none is left.
 func Handshakes(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
-	m := &handshakeModel{replay: r, peers: newPeerTable(r), fingerprints: make([]string, len(r.Mesh.Nodes)), numbers: map[[2]handshakeParty]*trace.Event{}}
+	m := &handshakeModel{replay: r, peers: newPeerTable(r), fingerprints: map[handshakeParty]string{}, numbers: map[[2]handshakeParty]*trace.Event{}}
 	m.ends = machine.NewTable(r.Machine, "handshake with", machine.UntilStateLost, func(h *handshakeEnd, peer sim.NodeID) {
 		h.peer, h.askedFrom = peer, m.firstRequest(h.Node(), peer)
 		h.states = []handshakeState{{handshakePhase: handshakePhase{name: "idle"}, cell: handshakeCell{rule: "H19"}}}
@@ -46,7 +46,7 @@ type handshakeModel struct {
 	*replay
 	peers        *peerTable
 	ends         *machine.Table[sim.NodeID, handshakeEnd]
-	fingerprints []string // by node, from its latest message
+	fingerprints map[handshakeParty]string // by node and key
 	requests     []handshakeTraffic
 	sources      *machine.Table[string, handshakeSource]
 	numbers      map[[2]handshakeParty]*trace.Event // the latest completion between two parties
@@ -100,11 +100,11 @@ func (m *handshakeModel) take(e *trace.Event) *finding {
 		return m.output(e, e.Peer, handshakeStep{what: stepDefer})
 	case trace.EnvelopeSent:
 		if said := m.peers.written(e); said != nil {
-			m.fingerprints[e.Node] = said.Fingerprint
+			m.fingerprints[handshakeParty{node: e.Node, key: m.peers.lives[e.Node].key}] = said.Fingerprint
 			return m.sends(e, said)
 		}
 	case trace.EnvelopeDelivered:
-		if said := m.peers.accepted(e); said != nil && m.PayloadOf(e).BuiltIn {
+		if said := m.peers.accepted(e); said != nil && m.peers.follows(e, said) {
 			return m.gets(e, said)
 		}
 	}
@@ -112,10 +112,15 @@ func (m *handshakeModel) take(e *trace.Event) *finding {
 }
 
 func (m *handshakeModel) gets(e *trace.Event, said *Message) *finding {
-	t, known := m.timing(), m.peers.Peek(e.Node, said.Sender).key(m.peers.keyNumbers[said.Fingerprint])
+	t, known := m.timing(), m.peers.Peek(e.Node, said.Sender).key(m.peers.keyOf(e.Node, said))
 	switch from := said.Sender; {
 	case e.Type == "HELLO":
-		return m.input(e, from, "H5", "a HELLO", func(s *handshakeState) { s.onHello(t, said, known, m.fingerprints[e.Node] < said.Fingerprint) })
+		own, other := m.fingerprints[handshakeParty{node: e.Node, key: m.peers.lives[e.Node].key}], said.Fingerprint
+		if other == "" {
+			other = m.fingerprints[handshakeParty{node: from, key: m.peers.keyOf(e.Node, said)}]
+		}
+		wins := own < other || other == "" && len(m.Replies(e, from, "HELLO_ACK")) == 0 // only the answer shows the order of an unused key
+		return m.input(e, from, "H5", "a HELLO", func(s *handshakeState) { s.onHello(t, said, known, wins) })
 	case e.Type == "HELLO_ACK":
 		return m.answers(e, from, m.input(e, from, "H6", "a HELLO_ACK", func(s *handshakeState) { s.onAck(t, said, known) }))
 	case e.Type == "STATE_UPDATE" && said.Answer != "":
@@ -142,7 +147,7 @@ func (m *handshakeModel) isAnswered(e *trace.Event) bool {
 // answers checks that the answer to a challenge makes an unknown peer probing, unless there is an earlier finding.
 func (m *handshakeModel) answers(e *trace.Event, from sim.NodeID, earlier *finding) *finding {
 	p := m.peers.Peek(e.Node, from)
-	renewed := p.released != 0 && p.released != m.peers.keyNumbers[m.cip(e).Fingerprint]
+	renewed := p.released != 0 && p.released != m.peers.keyOf(e.Node, m.cip(e))
 	if earlier != nil || p.level != trust.Unknown && !renewed || p.external || m.Causes(e, trace.TrustUpdated) || !m.peers.authenticates(e) {
 		return earlier
 	}
@@ -162,7 +167,7 @@ func (m *handshakeModel) sends(e *trace.Event, said *Message) *finding {
 		step.what = stepReply
 	case e.Type == "INTENT" && said.Goal == "ask":
 		step.what = stepIntent
-	case e.Type == "DECISION_SHARE" && (prompt == nil || m.cip(prompt) == nil || m.cip(prompt).Request == "" && m.PayloadOf(prompt).BuiltIn):
+	case e.Type == "DECISION_SHARE" && (prompt == nil || m.cip(prompt) == nil || m.cip(prompt).Request == "" && m.peers.follows(prompt, m.cip(prompt))):
 		step.what = stepDecision
 		if f := m.decides(e, said); f != nil {
 			return f

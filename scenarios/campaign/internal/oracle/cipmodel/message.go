@@ -28,6 +28,16 @@ type Message struct {
 	Relays  bool       // it is a proposal that relays another
 	Expires clock.Time // of an introduction
 	Hops    int64      // likewise
+
+	// An external message has a fingerprint only if it carries its own key. It is opaque if its effect
+	// depends on a relayed text or on a request that it doesn't name.
+	Type   string // of an external message: how nodes read it
+	Opaque bool
+}
+
+// Predictable reports whether the models can predict the effects of delivering a message.
+func (m *Message) Predictable(e *trace.Event) bool {
+	return !m.Opaque && (m.Type == "" || m.Type == e.Type)
 }
 
 // Reader returns the CIP message that an event is about, or nil.

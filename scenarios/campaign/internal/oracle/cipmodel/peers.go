@@ -49,7 +49,7 @@ type peerRecord struct {
 	envelopeKey int // verifies the peer's envelopes, even while no key is pinned
 	keys        []*keyRecord
 	waiting     []introduction // until the peer is trusted
-	external    bool           // the node accepted an external message in its name, so the other fields may be wrong
+	external    bool           // the node accepted an unpredictable message or a foreign key in its name, so the other fields may be wrong
 }
 
 // keyRecord is what a node has accepted under one of a peer's keys.
@@ -93,6 +93,19 @@ func (p *peerRecord) key(number int) *keyRecord {
 		return p.keys[i]
 	}
 	return nil
+}
+
+// keyOf returns the number of the key under which a node takes a message.
+func (c *peerTable) keyOf(node sim.NodeID, said *Message) int {
+	if said.Fingerprint == "" {
+		return c.Peek(node, said.Sender).envelopeKey
+	}
+	return c.keyNumbers[said.Fingerprint]
+}
+
+// follows reports whether the table stays exact when a node accepts a message.
+func (c *peerTable) follows(e *trace.Event, said *Message) bool {
+	return c.PayloadOf(e).BuiltIn || said.Predictable(e) && said.Fingerprint == ""
 }
 
 // latest returns the last entries of a list with x appended. The list itself stays unchanged.
@@ -168,7 +181,7 @@ func (c *peerTable) update(e *trace.Event) {
 		if prompt := c.Prompt(e); prompt != nil && c.cip(prompt) != nil {
 			p, said := c.At(e.Node, e.Peer), c.cip(prompt)
 			most := cmp.Or(int(c.Scenario.Trust.IntroductionsMax), maxIntroductions)
-			p.waiting = latest(p.waiting, introduction{subject: e.Subject, key: c.keyNumbers[said.Fingerprint], expires: said.Expires}, most)
+			p.waiting = latest(p.waiting, introduction{subject: e.Subject, key: c.keyOf(e.Node, said), expires: said.Expires}, most)
 			c.applyIntroductions(e)
 		}
 	case trace.EnvelopeSent, trace.SessionOffer:
@@ -183,8 +196,8 @@ func (c *peerTable) update(e *trace.Event) {
 }
 
 func (c *peerTable) accept(e *trace.Event, said *Message, p *peerRecord) {
-	p.external = p.external || !c.PayloadOf(e).BuiltIn
-	number := c.keyNumbers[said.Fingerprint]
+	number := c.keyOf(e.Node, said)
+	p.external = p.external || !c.follows(e, said)
 	k := p.key(number)
 	if k == nil {
 		k = &keyRecord{number: number, seen: map[string]int{}}

@@ -1,6 +1,7 @@
 package cipmodel
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -144,6 +145,9 @@ func (s *handshakeState) learn(said *Message, known *keyRecord) {
 	}
 }
 
+// noNonce is how a node refers to an external HELLO without a nonce: 16 zero bytes.
+const noNonce = "AAAAAAAAAAAAAAAAAAAAAA=="
+
 // onHello takes a HELLO. wins says whether the node has the smaller fingerprint.
 func (s *handshakeState) onHello(t handshakeTiming, said *Message, known *keyRecord, wins bool) {
 	s.learn(said, known)
@@ -152,7 +156,7 @@ func (s *handshakeState) onHello(t handshakeTiming, said *Message, known *keyRec
 			return
 		}
 	}
-	if s.hello = said.Nonce; s.is("established") && s.completed {
+	if s.hello = cmp.Or(said.Nonce, noNonce); s.is("established") && s.completed {
 		s.owe(stepAck, s.hello)
 		return
 	}

@@ -166,13 +166,16 @@ type validityTest struct {
 
 // tests returns the reasons to refuse a message, in the order in which they apply.
 func (m *validityModel) tests(e *trace.Event, said *Message, p *peerRecord) [7]validityTest {
-	external, key := !m.PayloadOf(e).BuiltIn, m.peers.keyNumbers[said.Fingerprint]
+	external, key := !m.PayloadOf(e).BuiltIn, m.peers.keyOf(e.Node, said)
 	unsure := external || p.external
 	known := cmp.Or(p.key(key), &keyRecord{})
 	seen := func(token string) bool { return known.seen[token] > max(0, known.count-maxSeen) }
 	var unsigned, forged, unverified bool
 	if external {
 		unsigned, forged, unverified = ExamineSignature(m.PayloadOf(e).Text)
+		// It may lack the key that would verify the envelope of an origin with a new identity.
+		unverified = unverified || e.Kind == trace.EnvelopeDropped && m.signedWith != nil &&
+			m.signedWith[m.Index.Briefs[e.Seq-1].Envelope] != m.peers.Peek(e.Node, e.Origin).envelopeKey
 	}
 	from, _ := record.Heard(e)
 	if e.Kind == trace.EnvelopeDropped {

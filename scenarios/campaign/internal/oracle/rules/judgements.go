@@ -190,13 +190,21 @@ func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
 	if said.relayed != nil {
 		author = m.touch(s.sender)
 	}
+	if _, known := m.domains[s.fact]; !known {
+		m.answer(from, said, m.ignorance(s.domain, s.version))
+		return
+	}
 	if author != from && m.backs(author.id) {
 		m.backProposal(from, said)
 		return
 	}
-	if author.level == trust.Blocked || m.equivocates(author, s) {
+	if forged := author != from && s.unsigned; author.level == trust.Blocked || forged || m.equivocates(author, s) {
+		reason := "blocked"
+		if forged && author.level != trust.Blocked {
+			reason = "bad_signature"
+		}
 		if _, version := m.says(from, s.fact, trustMove{}); author != from {
-			m.answer(from, said, factAnswer{"K5", "FACT_REJECT", "blocked", false, version})
+			m.answer(from, said, factAnswer{"K5", "FACT_REJECT", reason, false, version})
 		}
 		return
 	}
@@ -222,15 +230,21 @@ func (m *trustModel) opinion(to *trustPeer, s *heardStatement) (a factAnswer) {
 		a = factAnswer{"K1", "FACT_CONFIRM", "", own.holds, version}
 	case own.knows:
 		a = factAnswer{"K2", "FACT_CHALLENGE", "conflict", own.holds, version}
-	case m.knowsOfDomain(m.domains[s.fact]):
-		a = factAnswer{"K3", "FACT_CHALLENGE", "insufficient_evidence", false, version}
 	default:
-		a = factAnswer{"K4", "FACT_CHALLENGE", "cannot_verify", false, version}
+		a = m.ignorance(m.domains[s.fact], version)
 	}
 	if m.deceivers[to.Node()].lying != nil {
 		a.rule = "A2"
 	}
 	return a
+}
+
+// ignorance returns the current node's answer to a statement about a fact that it doesn't know.
+func (m *trustModel) ignorance(domain string, version int64) factAnswer {
+	if m.knowsOfDomain(domain) {
+		return factAnswer{"K3", "FACT_CHALLENGE", "insufficient_evidence", false, version}
+	}
+	return factAnswer{"K4", "FACT_CHALLENGE", "cannot_verify", false, version}
 }
 
 // answer expects the answer to a proposal.

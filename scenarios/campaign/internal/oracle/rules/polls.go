@@ -126,7 +126,9 @@ func (m *trustModel) ask(q *factPoll) {
 			return
 		}
 		carries(m, "T8", question, "the relayed msg_id", question.said.relayed.id, s.id)
-		carries(m, "T8", question, "proposal", question.said.request, s.request)
+		if !s.external {
+			carries(m, "T8", question, "proposal", question.said.request, s.request)
+		}
 		carries(m, "T8", question, "holds", question.said.holds, s.holds)
 		carries(m, "T8", question, "version", question.said.version, s.version)
 		carries(m, "T8", question, "incarnation", question.said.incarnation, m.n.up.Incarnation)
@@ -181,6 +183,7 @@ func (m *trustModel) getsAnswer(from *trustPeer, said *cipText) {
 	}
 	q.answered = append(q.answered, from)
 	switch v, agrees := (&vote{by: from, key: from.key, delivery: m.input}), said.holds == q.statement.holds; {
+	case said.fact != q.statement.fact:
 	case m.input.Type == "FACT_CONFIRM" && agrees:
 		q.confirms = append(q.confirms, v)
 	case said.reason == "conflict" && !agrees:

@@ -96,7 +96,7 @@ type trustPeer struct {
 	key, releasedKey string           // fingerprints
 	proof            *trace.Event     // its first answer to a challenge; nil if it must authenticate
 	greeted          *trace.Event     // caches the result of hasGreeted
-	announced        map[string]int64 // by fingerprint: the incarnation in its latest handshake message
+	announced        map[string]int64 // by fingerprint: the newest incarnation in its handshake messages
 	incarnation      int64            // when it last answered a challenge
 
 	peerEvidence
@@ -162,7 +162,13 @@ func (m *trustModel) turn(node sim.NodeID, act func()) *finding {
 
 // react predicts the steps that follow an input.
 func (m *trustModel) react(e *trace.Event) {
-	switch said := m.cip(e); {
+	said := m.cip(e)
+	if said != nil && said.fingerprint == "" { // an external message counts as signed with the key for its sender's envelopes
+		p := m.peer(said.sender)
+		said = new(*said)
+		said.fingerprint = cmp.Or(p.key, p.releasedKey, m.firstKey[p.id], unusedKey)
+	}
+	switch {
 	case e.Kind == trace.NodeUp:
 		m.starts(e)
 	case e.Kind == trace.NodeDown:
@@ -234,7 +240,7 @@ func (m *trustModel) recommendByAction(id string, act trustAct) {
 func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
 	proves := said.answer != "" && m.Replies(e, p.id, "STATE_UPDATE") != nil
 	if e.Type == "HELLO" || e.Type == "HELLO_ACK" && proves {
-		put(&p.announced, said.fingerprint, said.incarnation)
+		put(&p.announced, said.fingerprint, max(p.announced[said.fingerprint], said.incarnation))
 	}
 	if !proves {
 		return

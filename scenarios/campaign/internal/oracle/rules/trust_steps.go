@@ -94,7 +94,7 @@ type trustStep struct {
 }
 
 // readSteps lists the inputs and steps of each node. An action that may have to wait for the end of a
-// pause is placed at its first effect. A node's list ends at an external message.
+// pause is placed at its first effect. A node's list ends at an unpredictable external message.
 func (m *trustModel) readSteps(about record.Topics) {
 	m.steps = make([][]trustStep, len(m.Mesh.Nodes))
 	m.cutOff = map[sim.NodeID]bool{}
@@ -120,7 +120,7 @@ func (m *trustModel) readSteps(about record.Topics) {
 		}
 		_, hears := record.Heard(e)
 		switch move, ok := m.moveOf(e); {
-		case hears && !m.PayloadOf(e).BuiltIn:
+		case hears && m.cip(e) != nil && !m.cip(e).model.Predictable(e):
 			m.cutOff[b.Node] = true
 		case b.Kind == trace.Action && m.mayBePaused(e):
 			deferred[e.Seq] = true
@@ -171,7 +171,7 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 	to, sends := record.Says(e)
 	_, hears := record.Heard(e)
 	switch {
-	case said == nil || said.sender < 0 || sends && said.sender != e.Node || !m.PayloadOf(e).BuiltIn:
+	case said == nil || said.sender < 0 || sends && (said.sender != e.Node || said.external):
 		return move, false
 	case !sends && !hears:
 		return move, e.Reason == trace.Replay || e.Why == "replay"
