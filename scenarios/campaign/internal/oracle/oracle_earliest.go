@@ -116,6 +116,13 @@ func (c *Case) unlimitedVariant() *scenarios.Scenario {
 	s.Routing.MaxHops, s.Routing.SeenMax = 255, max(s.Routing.SeenMax, timelyProbes) // a node that forgets a probe asks for it again
 	if s.Routing.Strategy != "contact_graph" {
 		s.Routing.Strategy = "epidemic"
+	} else if s.Radio != nil { // a node may have to time the start of a contact, so a slow clock makes it late
+		s.NodeDefaults.ClockDrift = max(s.NodeDefaults.ClockDrift, 0)
+		for i, n := range s.Nodes {
+			if n.ClockDrift != nil {
+				s.Nodes[i].ClockDrift = new(max(*n.ClockDrift, 0))
+			}
+		}
 	}
 	varies := slices.ContainsFunc(c.Mesh.Links, func(l topology.MeshLink) bool { return !isConstant(&l) })
 	if varies || s.Routing.Strategy == "epidemic" || s.Radio != nil {
