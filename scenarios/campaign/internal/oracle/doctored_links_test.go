@@ -164,6 +164,13 @@ topology = { kind = "random", nodes = 12, p = "30%", connected = false }`,
 	breach{"N15", "shape", tooMuch, builtWith("topology.p=35%")},
 )
 
+// The entries name the nodes in order, although two of them have default ids.
+var _ = doctored(`duration = "1s"
+topology = { kind = "random", nodes = 5, p = "60%" }
+node = [{ id = "z" }, { id = "n0", key = "y" }, { id = "a", label = "n2" }, { id = "n1" }, { id = "m" }]`,
+	breach{"N15", "shape", tooMuch, builtWith("topology.p=100%")},
+)
+
 var _ = doctored(`duration = "1s"
 topology = { kind = "small_world", nodes = 12, k = 4, rewire = "20%" }`,
 	breach{"N15", "shape", tooMuch, builtWith("topology.rewire=40%")},

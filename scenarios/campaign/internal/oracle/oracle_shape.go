@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"fmt"
+	"slices"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/graphmodel"
@@ -43,23 +44,39 @@ func shape(c *Case) string {
 func compareGraph(s *scenarios.Scenario, m *scenarios.Mesh) *record.Finding {
 	var nodes []sim.NodeID
 	var keys []string
-	for {
-		node, ok := m.Lookup(fmt.Sprint("n", len(nodes)))
-		if !ok {
-			break
-		}
+	ids := generatedIDs(s, m)
+	for _, id := range ids {
+		node, _ := m.Lookup(id)
 		nodes, keys = append(nodes, node), append(keys, m.Nodes[node].Key)
 	}
 	for a, row := range graphmodel.New(s.Topology.Kind, s.Seed, keys) {
 		for b, linked := range row {
 			if has := m.Link(nodes[a], nodes[b]) != nil; has != linked {
 				verb := map[bool]string{true: "has", false: "lacks"}[has]
-				return record.Violation("N15", nil, "the %s topology %s the link n%d → n%d, contrary to its definition", schema.KindName(s.Topology.Kind), verb, a, b).
+				return record.Violation("N15", nil, "the %s topology %s the link %s → %s, contrary to its definition", schema.KindName(s.Topology.Kind), verb, ids[a], ids[b]).
 					Because(fmt.Sprintf("it has %d nodes, and the seed is %d", len(nodes), s.Seed))
 			}
 		}
 	}
 	return nil
+}
+
+// generatedIDs returns the ids of a generated topology's nodes by position. These are n0, n1, …,
+// unless [[node]] has any other id: then its entries name the nodes in order.
+func generatedIDs(s *scenarios.Scenario, m *scenarios.Mesh) []string {
+	var defaults, listed []string
+	for _, n := range m.Nodes {
+		if n.Host == "" {
+			defaults = append(defaults, fmt.Sprint("n", len(defaults)))
+		}
+	}
+	for _, n := range s.Nodes {
+		listed = append(listed, n.ID)
+	}
+	if slices.ContainsFunc(listed, func(id string) bool { return !slices.Contains(defaults, id) }) {
+		return listed
+	}
+	return defaults
 }
 
 // keysOf returns the nodes with only the fields that topology generators use.

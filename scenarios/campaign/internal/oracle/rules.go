@@ -8,6 +8,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/rules"
+	"meshsim/scenarios/schema"
 )
 
 // ruleOracles returns an oracle for each model of a built-in protocol.
@@ -65,11 +66,15 @@ func (c *Case) recordUntilStuck() {
 }
 
 // report describes a finding about the case's run, and records its event as evidence. The first line
-// is a summary. It returns "" for nil.
+// is a summary. Control characters from the scenario or a program are escaped. It returns "" for nil.
 func (c *Case) report(f *record.Finding) string {
 	if f == nil {
 		return ""
 	}
 	c.setEvidence(c.Scenario, f.Event)
-	return strings.Join(append([]string{f.What}, c.record.Details(f)...), "\n")
+	lines := append([]string{f.What}, c.record.Details(f)...)
+	for i, line := range lines {
+		lines[i] = schema.OneLine(line)
+	}
+	return strings.Join(lines, "\n")
 }

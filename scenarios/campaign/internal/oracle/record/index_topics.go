@@ -76,5 +76,5 @@ func topicOfType(typ string) Topics {
 // IsRouting reports whether typ is a message of routing or stores. These go to neighbours only.
 func IsRouting(typ string) bool {
 	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK" ||
-		strings.HasPrefix(typ, "STORE_")
+		typ == "STORE_OFFER" || typ == "STORE_WANT" || typ == "STORE_GONE" || typ == "STORE_TABLE"
 }

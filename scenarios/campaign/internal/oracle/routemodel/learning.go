@@ -281,7 +281,10 @@ func (l *learner) stepText(s *routingStep) string {
 	text := "send a " + s.typ
 	switch s.typ {
 	case "":
-		return fmt.Sprintf("change its route to %s (%s)", l.Name(s.node), l.routeText(s.route))
+		if s.route.next == sim.NoNode {
+			return "remove its route to " + l.Name(s.node)
+		}
+		return fmt.Sprintf("route to %s %s", l.Name(s.node), l.routeText(s.route))
 	case "LINK_STATE", "SEQNO_REQUEST":
 		text += fmt.Sprintf(" about %s (number %s)", l.Name(s.node), seqnoText(s.seqno))
 	}
