@@ -99,7 +99,7 @@ func (m *model) sourceOf(e *trace.Event) *source {
 	}
 	s, prefix, matches := &source{}, "message/"+m.Mesh.Nodes[e.Origin].Key, 0
 	m.sources[id] = s
-	if e.Control && isRouting(e.Type) {
+	if e.Control && record.IsRouting(e.Type) { // their keys name no peer
 		s.path, matches = prefix+"/type/"+e.Type+"/*", 1
 	}
 	for i := range m.Scenario.Traffic {
@@ -123,15 +123,6 @@ func (m *model) sourceOf(e *trace.Event) *source {
 		s.hash = sim.Hash(s.path)
 	}
 	return s
-}
-
-// isRouting reports whether a type belongs to routing or stores, whose messages have no peer in their key.
-func isRouting(typ string) bool {
-	switch typ {
-	case "ROUTE_HELLO", "LINK_STATE", "DISTANCE_VECTOR", "SEQNO_REQUEST", "ROUTE_ACK":
-		return true
-	}
-	return strings.HasPrefix(typ, "STORE_")
 }
 
 // size returns the size of a message, if its traffic entry has a fixed or a uniform one.
