@@ -273,12 +273,14 @@ func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 // channelOf returns the channel of a message type, and "" for protocols that don't use sessions.
 func channelOf(typ string) string {
 	switch {
-	case !mesh.IsProtocolType(typ):
+	case strings.HasSuffix(typ, "_REPLY"):
 		return "state"
 	case strings.HasPrefix(typ, "HCP_"):
 		return "control"
 	case strings.HasPrefix(typ, "FACT_"), strings.HasPrefix(typ, "LIP_"), typ == "CLAIM_PENDING":
 		return "knowledge"
+	case !mesh.IsProtocolType(typ):
+		return "state"
 	}
 	return ""
 }
