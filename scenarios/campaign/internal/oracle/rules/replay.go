@@ -19,12 +19,7 @@ func newReplay(r *record.Run) *replay { return &replay{Run: r, Machine: machine.
 
 type finding = record.Finding
 
-// followAll passes the events in the given topics to take, until it or a deadline has a finding.
-func (r *replay) followAll(about record.Topics, take func(*trace.Event) *finding) *finding {
-	return r.Replay(about, nil, take)
-}
-
-// followHonest is like followAll, but only for the events of honest nodes.
+// followHonest passes honest nodes' events in the given topics to take, until it or a deadline has a finding.
 func (r *replay) followHonest(about record.Topics, take func(*trace.Event) *finding) *finding {
 	return r.Replay(about, r.Honest, take)
 }

@@ -70,11 +70,6 @@ func (g *segmentText) read(j *jsonReader) {
 	}
 }
 
-// readID reads the id of a message or record.
-func readID(j *jsonReader) string {
-	return readMember(j, "id", (*jsonReader).string)
-}
-
 // readRange reads the ends of a range of sequence numbers.
 func readRange(j *jsonReader) (ends [2]uint64) {
 	i := 0
