@@ -99,10 +99,13 @@ func (d *duties) words(r, other reaction) (verb, rest string) {
 }
 
 // followResponsive is like followHonest, but abandons a node at an input that may wait for the end of
-// a pause, because no event shows when the node handles it.
+// a pause, because no event shows when the node handles it. It skips the actions that a node misses.
 func (r *replay) followResponsive(about record.Topics, take func(*trace.Event) *finding) *finding {
 	inputs := about & record.Kinds(trace.Action, trace.NodeUp, trace.LinkUp)
 	return r.followHonest(about, func(e *trace.Event) *finding {
+		if e.Kind == trace.Action && r.Obeyed(e) == nil { // the node is down
+			return nil
+		}
 		if inputs&record.Kinds(e.Kind) != 0 && !r.Steady(e.Node) && r.duringPause(e.T) {
 			r.Abandon(e.Node)
 			return nil

@@ -108,12 +108,18 @@ func (m *misdeedsModel) repeats(e *trace.Event, s *adversaryState, a *schema.Adv
 	copies := func(of *trace.Event) bool {
 		return of.Type == e.Type && of.Destination == e.Destination && m.PayloadOf(of).Text == m.PayloadOf(e).Text
 	}
+	// The node may capture one of its own segments from another replayer, and then send the same text twice.
+	// The timer of the repetition has the cause of the capture: the arrival of a packet for another node.
+	var arrival *trace.Event
+	if e.Cause > 0 && m.Events[e.Cause-1].Kind == trace.EnvelopeTransmitted && m.Events[e.Cause-1].Destination != e.Node {
+		arrival = &m.Events[e.Cause-1]
+	}
 	for _, c := range s.captured {
-		if c.timer.Due() && misbehaves(a, e.T) && copies(c.seen) {
+		if c.timer.Due() && misbehaves(a, e.T) && copies(c.seen) && (arrival != nil || author != e.Node) {
 			return c.timer.Meet(e)
 		}
 	}
-	if author != e.Node || e.Cause > 0 && m.Events[e.Cause-1].Peer == e.Node && copies(&m.Events[e.Cause-1]) {
+	if author != e.Node || arrival != nil && copies(arrival) {
 		return s.Violation("A13", e, "%s repeats a %s that isn't due: it repeats each message once, 1s after it saw it, and only while it is active", m.Name(e.Node), e.Type).Given("adversary")
 	}
 	return nil
