@@ -81,7 +81,7 @@ arrivals = "periodic"
 [[fault]]
 kind = "crash"
 nodes = ["n1", "n3"]
-at = "50ms"
+at = "45ms" # n0 goes on sending to them
 until = "60ms"
 `
 

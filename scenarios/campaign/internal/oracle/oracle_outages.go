@@ -108,7 +108,25 @@ func (m *outageModel) knowsOfCrash(e *trace.Event) bool {
 		return false
 	}
 	own := m.Scenario.Code()
-	return own.NewPolicy == nil && own.NewNode == nil && own.PerRun == nil
+	return own.NewPolicy == nil && own.NewNode == nil && own.PerRun == nil && !m.replacedByProgram(e.Node)
+}
+
+// replacedByProgram reports whether a node runs a program in mode "node", which chooses its own links.
+func (c *Case) replacedByProgram(node sim.NodeID) bool {
+	s := c.record.Scenario
+	exec, mode := s.NodeDefaults.Exec, s.NodeDefaults.Mode
+	for _, n := range s.Nodes {
+		if n.ID != c.name(node) {
+			continue
+		}
+		if n.Exec != nil {
+			exec = n.Exec
+		}
+		if n.Mode != nil {
+			mode = *n.Mode
+		}
+	}
+	return len(exec) > 0 && mode != "app"
 }
 
 // checkNode checks that a node that is down or paused does nothing, and that no other is taken to be down.
