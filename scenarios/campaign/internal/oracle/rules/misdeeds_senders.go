@@ -82,7 +82,8 @@ func (m *misdeedsModel) replays(e *trace.Event, a *schema.Adversary) *finding {
 	if id == "" {
 		id = e.ID.String()
 	}
-	arrives := e.Cause > 0 && m.Events[e.Cause-1].Kind == trace.EnvelopeTransmitted && e.Reason != trace.RateLimited && e.Reason != trace.NodeIsDown
+	arrives := e.Cause > 0 && m.Events[e.Cause-1].Kind == trace.EnvelopeTransmitted && e.Reason != trace.RateLimited && e.Reason != trace.NodeIsDown &&
+		(e.Reason != trace.Duplicate || !m.Scenario.Routing.Stores()) // a store hides duplicates from its node
 	if !arrives || !misbehaves(a, e.T) || e.Destination == e.Node || author == e.Node || s.repeated[id] || len(s.captured) == 1024 {
 		return nil
 	}

@@ -106,18 +106,20 @@ func (m *trustModel) retries(s *trustStep) bool {
 		return false
 	}
 	to := m.peer(s.peer)
-	i := slices.IndexFunc(to.requests, func(r *trustRequest) bool {
+	repeats := func(r *trustRequest) bool {
 		a, b := r.first.said, s.said
 		return r.first.trustMove == s.trustMove && r.active() && r.retry.Due() && !m.lastTry(r) &&
 			a.request == b.request && a.hops == b.hops && a.expires == b.expires && a.holds == b.holds && a.version == b.version &&
 			(a.relayed == nil || a.relayed.id == b.relayed.id)
-	})
+	}
+	i := slices.IndexFunc(to.requests, repeats)
 	if i < 0 {
 		return false
 	}
-	if q := m.pollOf(s); q != nil && q.timeout.Due() { // the next round may ask the same peer
-		m.n.inDoubt = true
-	}
+	// The same text may also be the retry of another request, or a new question that a timer calls for.
+	q := m.pollOf(s)
+	m.n.inDoubt = m.n.inDoubt || slices.ContainsFunc(to.requests[i+1:], repeats) ||
+		q != nil && (q.timeout.Due() || !slices.Contains(q.asked, to) && len(m.agesDue()) > 0)
 	m.tries(to, to.requests[i], m.consume())
 	return true
 }

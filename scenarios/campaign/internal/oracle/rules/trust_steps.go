@@ -296,11 +296,21 @@ func (m *trustModel) indexOf(want trustMove) int {
 			return -1
 		case s.act == isInput && !(m.stores && (s.event.Kind == trace.SessionDeliver || s.event.Kind == trace.SessionDrop)):
 			return -1
-		case s.trustMove == want:
+		case s.trustMove == want && !(m.stores && m.followsBlock(s)):
 			return i
 		}
 	}
 	return -1
+}
+
+// followsBlock reports whether a step is a message that the node drops for a block that is yet to come.
+// It is recorded before the earlier messages that entered the store.
+func (m *trustModel) followsBlock(s *trustStep) bool {
+	if s.event.Kind != trace.EnvelopeSent || m.peer(s.peer).level == trust.Blocked || int(s.event.Seq) == len(m.Events) {
+		return false
+	}
+	next := &m.Events[s.event.Seq]
+	return next.ID == s.event.ID && next.Reason == trace.Blocked
 }
 
 // ruleAgainst returns the rule that a step breaks if nothing calls for it.
