@@ -59,6 +59,7 @@ func Oracles() []Oracle {
 		{"shape", "a generated topology has exactly the links that its definition implies", shape, AnyNodes, Cost{}},
 		{"tracks", "in a field, nodes move as the scenario says, and a link is up exactly while its nodes are in range", tracks, AnyNodes, Cost{}},
 		{"outages", "starts, contacts and faults take effect on time, no packet crosses a link that is down or cut, nodes that are down or paused do nothing, and packets are handled on arrival", outages, AnyNodes, Cost{}},
+		{"clocks", "each node's clock has the offset and drift that the scenario gives it", clocks, BuiltInNodes, Cost{}},
 		{"refusals", "links report an outage drop only while they are down or cut, and nodes drop a duplicate only after accepting the original", refusals, AnyNodes, Cost{}},
 		{"order", "a wire transmits packets in the order in which they were enqueued", order, AnyNodes, Cost{}},
 		{"wires", "on wires, each packet is queued, transmitted, dropped and delivered as an independent reference model says", wires, AnyNodes, Cost{}},

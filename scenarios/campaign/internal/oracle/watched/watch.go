@@ -206,6 +206,7 @@ var Rules = []Watch{
 	{"Arrival", "[N11] a node handles a packet as soon as it has passed the downlink", "outages wires"},
 	{"Faults", "[N1] starts, contacts and faults take effect on time", "outages"},
 	{"Faults", "[N14] a node that is down or paused does nothing", "outages"},
+	{"Faults", "[N18] a clock has its own offset and drift, plus those of the latest active skew", "clocks"},
 	{"Faults", "[N10] an outage or a crash drops what is not fully transmitted", "wires"},
 
 	{"Air time", "[U2] a frame's size determines its air time", "air"},
