@@ -32,7 +32,7 @@ const (
 // trustActs holds the rule that forbids each act by default, and its description. The arguments are
 // the peer, the subject and the detail.
 var trustActs = [...]struct{ rule, words string }{
-	changes:           {"T1", "change its trust in %[1]s because of %[3]s"},
+	changes:           {"T1", "apply %[3]s to its trust in %[1]s"},
 	answers:           {"K1", "answer a proposal from %[1]s"},
 	proposes:          {"K6", "propose %[3]s to %[1]s"},
 	asks:              {"T8", "poll %[1]s about %[2]s's statement on %[3]s"},
