@@ -2,6 +2,7 @@ package linkmodel
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -131,7 +132,7 @@ func (m *model) propagate(l *link, p *packet, e *trace.Event, s *transmission, f
 	m.flights = append(m.flights, flight{link: l, settings: p.settings, event: e, ahead: m.first[e.Seq], start: e.Start, arrive: e.Arrive})
 	f := &m.flights[len(m.flights)-1]
 	if e.Start != first {
-		m.fail(l, e, ruleRate, m.describeQueue(l, s.ready), "starts transmitting at %v; expected: %v", e.Start, first)
+		m.fail(l, e, ruleRate, m.describeQueue(l, s.ready), "starts transmitting%s at %v; expected: %v%s", either(l.uplink != nil, " on its sender's uplink", ""), e.Start, first, m.lastFlush(l))
 	}
 	seen, want := trace.NoReason, trace.NoReason
 	if drop := m.peek(f); drop != nil && drop.T == e.T && (drop.Reason == trace.Loss || drop.Reason == trace.BurstLoss) {
@@ -159,7 +160,11 @@ func (m *model) propagate(l *link, p *packet, e *trace.Event, s *transmission, f
 	}
 	f.low, f.high = f.low+p.settings.clog, f.high+p.settings.clog
 	if want := f.check(s.end); want != "" {
-		m.fail(l, e, ruleLatency, f.describe(s), "plans an arrival at %v; expected: %s", f.arrive, want)
+		basis := f.describe(s)
+		if l.uplink != nil {
+			basis += fmt.Sprintf("; before that, its sender's uplink transmits it from %v to %v", first, s.ready)
+		}
+		m.fail(l, e, ruleLatency, basis, "plans an arrival at %v; expected: %s", f.arrive, want)
 	}
 }
 
@@ -213,6 +218,25 @@ func (f *flight) describe(s *transmission) string {
 		text += fmt.Sprintf("; the packet before it arrives at %v", f.latest)
 	}
 	return text
+}
+
+// lastFlush names the latest crash or link change, if that should have emptied or rescheduled the backlog
+// of a link or its uplink since the link's previous packet.
+func (m *model) lastFlush(l *link) string {
+	if m.found != nil {
+		return ""
+	}
+	for _, e := range slices.Backward(m.history(l, m.flights[len(m.flights)-1].event)) {
+		switch {
+		case e.Kind == trace.EnvelopeTransmitted:
+			return ""
+		case e.Kind == trace.NodeDown || e.Reason == trace.NodeIsDown:
+			return fmt.Sprintf(", since the crash at %v has emptied the sender's backlog", e.T)
+		case e.Kind == trace.TransmissionRescheduled:
+			return fmt.Sprintf(", since the link change at %v has rescheduled the backlog", e.T)
+		}
+	}
+	return ""
 }
 
 // crash drops what a node has not fully sent.

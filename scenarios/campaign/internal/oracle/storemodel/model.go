@@ -260,7 +260,6 @@ func (n *node) start(e *trace.Event) {
 		} else {
 			n.router = newExchange(n)
 		}
-		n.awaitExpiry()
 	})
 	down := maps.Clone(n.linksDown)
 	n.inform(e, func() {

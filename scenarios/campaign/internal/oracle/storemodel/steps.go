@@ -115,6 +115,7 @@ func (n *node) endStep() {
 	}
 	n.finishArrival()
 	n.checkOmission()
+	n.awaitExpiry() // only now, because the step may have evicted the message that expires first
 }
 
 func (n *node) checkOmission() {

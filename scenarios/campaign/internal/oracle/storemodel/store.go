@@ -243,7 +243,6 @@ func (n *node) admit(put *trace.Event) {
 	if n.router != nil { // otherwise the node is down, which the oracle outages reports
 		n.router.stored(it)
 	}
-	n.awaitExpiry()
 }
 
 // copiesOf returns the copies that a new message has, or that a packet brings.
@@ -364,15 +363,12 @@ func (n *node) checkExpiry() {
 
 // awaitExpiry sets the deadline for the next expiry, unless an earlier one is set.
 func (n *node) awaitExpiry() {
-	if n.Lifetime == 0 || len(n.byExpiry) == 0 || n.expiry != nil && n.expiryAt <= n.byExpiry[0].expires {
+	if n.router == nil || n.Lifetime == 0 || len(n.byExpiry) == 0 || n.expiry != nil && n.expiryAt <= n.byExpiry[0].expires {
 		return
 	}
 	n.expiry.cancel()
 	n.expiryAt = n.byExpiry[0].expires
-	n.expiry = n.after(n.expiryAt.Sub(n.local()), func() {
-		n.expiry = nil
-		n.awaitExpiry()
-	})
+	n.expiry = n.after(n.expiryAt.Sub(n.local()), func() { n.expiry = nil })
 }
 
 // obstacle is a reason not to give a message to a neighbour.
