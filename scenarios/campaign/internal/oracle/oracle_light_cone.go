@@ -6,6 +6,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -53,7 +55,8 @@ func (c *Case) withoutFault(gone int) string {
 	s := c.Scenario.Clone()
 	fault := s.Faults[gone]
 	s.Faults = slices.Delete(s.Faults, gone, gone+1)
-	s.Expects = nil // they may refer to the fault
+	s.Expects = nil                                                          // they may refer to the fault
+	s.Session.MTU = build.SessionMTU((*schema.Scenario)(c.Scenario), c.Mesh) // its default depends on the faults
 	at := clock.Time(fault.At)
 	if leak := c.outside(s, scenarios.Options{}, []analysis.Change{{At: at}}); leak != nil {
 		return fmt.Sprintf("removing the fault %s, which starts at %v, changes an earlier event at %s: %s with the fault, %s without",
