@@ -82,6 +82,15 @@ func (r *Router) Dossiers() []PeerRecord {
 	return all
 }
 
+// TrustTable returns the node's trust table, which callers must not change; nil if the
+// node never shakes hands.
+func (r *Router) TrustTable() *trust.Table {
+	if h := r.handshakes(); h != nil {
+		return h.Trust
+	}
+	return nil
+}
+
 // FirstHand lists the facts that the node knows at first hand: their ids, with "not "
 // before those about which it is mistaken.
 func (r *Router) FirstHand() []string {

@@ -6,6 +6,7 @@ import (
 	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
 // NodeUp reports whether the node is up.
@@ -200,6 +201,15 @@ func (w *World) State(id sim.NodeID) State {
 	}
 	s.Sessions = w.sessionsOf(id)
 	return s
+}
+
+// TrustTable returns the trust table of a built-in node, which callers must not change; nil if
+// it has none.
+func (w *World) TrustTable(id sim.NodeID) *trust.Table {
+	if r, ok := ask[interface{ TrustTable() *trust.Table }](w, id); ok {
+		return r.TrustTable()
+	}
+	return nil
 }
 
 func (w *World) nextHops(id sim.NodeID) []NextHops {

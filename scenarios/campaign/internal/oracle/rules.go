@@ -72,7 +72,11 @@ func (c *Case) report(f *record.Finding) string {
 		return ""
 	}
 	c.setEvidence(c.Scenario, f.Event)
-	lines := append([]string{f.What}, c.record.Details(f)...)
+	lines := []string{f.What}
+	if cause := trustCause(c.record, f.Event); cause != "" {
+		lines = append(lines, "cause: "+cause)
+	}
+	lines = append(lines, c.record.Details(f)...)
 	for i, line := range lines {
 		lines[i] = schema.OneLine(line)
 	}
