@@ -138,7 +138,7 @@ func (m *impliedTrust) compare(table *trust.Table, e *trace.Event) string {
 		case level != p.level && len(m.recent) > 0 && m.recent[0].Kind == trace.NodeUp && m.Scenario.Anchors(m.Mesh).Has(m.node, id):
 			wrong = fmt.Sprintf("has its anchor %s as %v, not %v", m.Name(id), level, p.level)
 		case level != p.level:
-			wrong = fmt.Sprintf("has %s as %v, not %v", m.Name(id), level, p.level)
+			wrong = fmt.Sprintf("has %s as %v, but the recorded changes leave that peer %v", m.Name(id), level, p.level)
 		case table.Blocked(id) != (level == trust.Blocked):
 			wrong = m.counts(table.Blocked(id), id, "blocked, although that peer's level is "+level.String())
 		case table.Authenticated(id) != p.authenticated && !p.inDoubt:

@@ -22,7 +22,7 @@ func TestReportNamesTheStepThatCorruptsATrustTable(t *testing.T) {
 topology = { kind = "full", nodes = 3 }
 action = [{ at = "1s", node = "n0", kind = "override", peer = "n1" }]`), "cause.toml"))
 	for want, d := range map[string]doctor{
-		`\(n1 goes from unknown to blocked by handshake\), n0's trust table has n1 as probing, not blocked`: change("trust_updated node=n0 peer=n1",
+		`\(n1 goes from unknown to blocked by handshake\), n0's trust table has n1 as probing, but .* blocked`: change("trust_updated node=n0 peer=n1",
 			asChange(trust.Unknown, trust.Blocked, trust.Handshake, "")),
 		`\(override of n2\), n0's trust table does not count n1 as authenticated`: change("action", func(e *trace.Event) { e.Peer = 2 }),
 	} {
