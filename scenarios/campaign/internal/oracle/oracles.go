@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -248,6 +249,8 @@ func WithRootCause(c *Case, f Failure) Failure {
 	Release(ran)
 	if _, byRule := Named(found.Signature); byRule {
 		f.Detail += "; in that run, " + found.Detail
+	} else if strings.HasPrefix(string(found.Signature), "invariant ") { // keep what withFirstViolation added
+		f.Detail += strings.TrimPrefix(found.Detail, FatalFailures(ran.Result)[0].Detail)
 	}
 	return f
 }
