@@ -19,6 +19,7 @@ type Finding struct {
 	Rule  string       // an id in watched.Rules
 	Event *trace.Event // the faulty step or, if a step is missing, the event that made it due; may be nil
 	What  string
+	Cause string // an earlier step that left a wrong value in the node; see Probe
 
 	// The expectation rests on these scenario keys and earlier events.
 	Settings []string
@@ -71,9 +72,12 @@ func (r *Run) Shared(model string, check func() *Finding) *Finding {
 	return f
 }
 
-// Details returns the lines that follow a finding's summary: the rule, the step, the basis of the
-// expectation and the history.
+// Details returns the lines that follow a finding's summary: the cause, the rule, the step, the basis of
+// the expectation and the history.
 func (r *Run) Details(f *Finding) (lines []string) {
+	if f.Cause != "" {
+		lines = append(lines, "cause: "+f.Cause)
+	}
 	if rule := watched.Text(f.Rule); rule != "" {
 		lines = append(lines, "rule: "+rule)
 	}

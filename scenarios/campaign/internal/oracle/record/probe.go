@@ -5,11 +5,13 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
 // Probe repeats the run until the instant of an event has ended. It calls look at each event of that
-// event's node, until look returns false. A node's state then includes the whole step that the event is part of.
+// event's node, or of any node for sim.NoNode, until look returns false. A node's state then includes
+// the whole step that the event is part of.
 //
 // A wrong value that leaves no event, such as a congestion window, shows only in a later step. Models
 // use Probe to trace such a finding back to the step that set the value. A verdict never depends on it.
@@ -37,7 +39,7 @@ func (p *probe) Emit(e *trace.Event) {
 	if p.done || p.world == nil || e.Seq == 0 {
 		return
 	}
-	if p.done = int(e.Seq) > len(p.run.Events) || p.run.Events[e.Seq-1].Kind != e.Kind || p.run.Events[e.Seq-1].T != e.T; !p.done && e.Node == p.until.Node {
+	if p.done = int(e.Seq) > len(p.run.Events) || p.run.Events[e.Seq-1].Kind != e.Kind || p.run.Events[e.Seq-1].T != e.T; !p.done && (e.Node == p.until.Node || p.until.Node == sim.NoNode) {
 		p.done = !p.look(&p.run.Events[e.Seq-1], p.world)
 	}
 	if p.done {

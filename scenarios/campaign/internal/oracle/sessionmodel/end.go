@@ -21,6 +21,7 @@ type end struct {
 	cause *trace.Event // the latest input
 	timer machine.Timer
 	armed clock.Time
+	step  *sample // the latest, if the model is sampling
 
 	// The steps that are predicted and not yet seen. A node records each kind in order.
 	notices, segments, deliveries, drops []step

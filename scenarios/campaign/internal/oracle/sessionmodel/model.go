@@ -1,6 +1,7 @@
 package sessionmodel
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -55,6 +56,11 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 	for {
 		m := newModel(r, parse, orders)
 		f := m.Replay(topics, nil, m.take)
+		if f == nil && strings.Contains(r.Result.Stuck, "mesh.Sessions") {
+			if cause, spin := m.diagnose(); cause+spin != "" {
+				return &finding{What: cmp.Or(spin, "a session's state goes wrong"), Cause: cause}
+			}
+		}
 		if f == nil || m.failed == nil {
 			return f
 		}
@@ -63,6 +69,7 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 			o.furthest, o.furthestAt = f, m.taken
 		}
 		if !o.next() {
+			o.furthest.Cause, _ = m.diagnose()
 			return o.furthest
 		}
 	}
@@ -113,6 +120,9 @@ type model struct {
 	orders map[[2]sim.NodeID]*order
 	failed *end // the end that has a finding
 	taken  int  // events so far
+
+	sampling bool // for diagnose
+	samples  []*sample
 
 	peers  *machine.Table[sim.NodeID, peerMemory]
 	ends   *machine.Table[sim.NodeID, end]
@@ -266,6 +276,9 @@ func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 		return f
 	}
 	f := s.take(e, g)
+	if m.sampling && f == nil {
+		s.sample(e)
+	}
 	s.arm()
 	return f
 }

@@ -205,8 +205,8 @@ func (s *end) transmit(seq uint64, why reason) {
 	}
 }
 
-// restartTimeout restarts the retransmission timer, or stops it if nothing is in flight.
-func (s *end) restartTimeout(start string) {
+// rto returns the retransmission timeout, with its back-off.
+func (s *end) rto() time.Duration {
 	c, timeout := s.model.config, time.Second
 	if s.sampled {
 		timeout = s.usual()
@@ -215,9 +215,14 @@ func (s *end) restartTimeout(start string) {
 	for i := 0; i < s.backOffs && timeout < c.RTOMax; i++ {
 		timeout *= 2
 	}
+	return min(timeout, c.RTOMax)
+}
+
+// restartTimeout restarts the retransmission timer, or stops it if nothing is in flight.
+func (s *end) restartTimeout(start string) {
 	s.timeoutAt, s.timerStart, s.timerStartAt = clock.Never, start, s.now
 	if s.inFlight(0) > 0 {
-		s.timeoutAt = s.now.Add(min(timeout, c.RTOMax))
+		s.timeoutAt = s.now.Add(s.rto())
 	}
 }
 

@@ -1,0 +1,47 @@
+package oracle
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+func TestSessionDiagnosisIsSilentOnCorrectRuns(t *testing.T) {
+	t.Parallel()
+	segments := named(t, "segments")
+	examined := 0
+	for seed := sim.Seed(1); examined < testsize.Pick(6, 60); seed++ {
+		for i := range swarm.CloseUps {
+			s := swarm.DraftCloseUp(seed, i).FilledIn()
+			if !s.Session.Enabled {
+				continue
+			}
+			examined++
+			c, f, _ := Examine(s, nil, Options{OutcomeOnly: true})
+			require.Empty(t, f.Detail)
+			c.Result.Stuck = "mesh.Sessions" // makes the model compare the state of every end
+			require.Empty(t, segments.Check(c), "seed %d, close-up %d", seed, i)
+			Release(c)
+		}
+	}
+}
+
+// The model is shown an old acknowledgement in place of a new one, so the two states part silently.
+// Every variable has been read by then, so a renamed field fails this test too.
+func TestSessionDiagnosisNamesTheFirstWrongState(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 1\n"+sessionPair+`duration = "2s"
+link = { latency = "10ms" }
+session = { enabled = true, rto_min = "50ms" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", count = 4 }]`), "acks.toml"))}
+	p.run()
+	old := p.find("envelope_delivered node=n0 type=RTT_ACK #3").ID
+	change("envelope_delivered node=n0 type=RTT_ACK #5", func(e *trace.Event) { e.ID = old })(p)
+	require.Regexp(t, `^n0 does not retransmit .*\ncause: after #\d+ at .*RTT_ACK.*, n0's credit from the peer \(send.credit\) for n1 is \d+; expected: \d+\n`, p.objection("segments"))
+}

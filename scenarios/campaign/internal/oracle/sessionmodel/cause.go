@@ -1,0 +1,189 @@
+package sessionmodel
+
+import (
+	"fmt"
+	"math"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// variable is a value that the model expects in a field of rtt.Session.
+type variable struct {
+	name, field string
+	value       any // a clock.Time is a reading of the end's clock
+}
+
+// variables lists the end's state, with causes before their consequences. If the step is not
+// complete, it omits what sending changes.
+func (s *end) variables(complete bool) []variable {
+	x := &s.expected
+	all := []variable{
+		{"number of messages read", "receive.nextIndex", x[0].index + x[1].index + x[2].index},
+		{"number of bytes reassembled", "receive.assembled", x[0].offset + x[1].offset + x[2].offset},
+		{"credit from the peer", "send.credit", s.credit}, {"newest acknowledged transmission", "send.newestAcked", s.arrived},
+		{"latest RTT sample", "rtt.Latest", s.latest}, {"SRTT", "rtt.SRTT", s.srtt}, {"RTTVAR", "rtt.RTTVar", s.rttvar}, {"RTO", "rtt.RTO", s.rto()},
+		{"first unanswered timeout's transmission", "send.timeouts.first", s.episode.first},
+		{"last unanswered timeout's transmission", "send.timeouts.last", s.episode.last},
+		{"congestion window", "window.Size", s.window}, {"slow-start threshold", "window.threshold", min(s.threshold, math.MaxInt)},
+		{"start of recovery", "window.recoveryStart", s.recovery}, {"earliest loss since an acknowledgement", "window.firstLost", s.firstLost},
+		{"byte count of congestion avoidance", "window.ackedBytes", s.progress},
+	}
+	if complete {
+		all = append(all, variable{"number of offers that wait for room", "waiters", len(s.waiting)},
+			variable{"number of queued messages", "queue.len", len(s.queued)}, variable{"number of bytes in flight", "window.InFlight", s.inFlight(0)})
+	}
+	if complete && s.phase == open {
+		all = append(all, s.timers()...)
+	}
+	return all
+}
+
+func (s *end) timers() []variable {
+	return []variable{{"loss timer", "send.lossAt", s.lossAt}, {"retransmission timer", "send.retransmitAt", s.timeoutAt}, {"pacing timer", "send.paceAt", s.paceAt}}
+}
+
+// sample is the expected state of an end after a step, which spans the events from first to last.
+type sample struct {
+	end         *end
+	first, last *trace.Event
+	now         clock.Time
+	effect      string
+	want        []variable // nil if the model is unsure
+}
+
+// sample records the end's state after an event.
+func (s *end) sample(e *trace.Event) {
+	p := s.step
+	if p == nil || p.last.T != e.T || e.Kind == trace.EnvelopeDelivered || e.Kind == trace.EnvelopeDropped {
+		p = &sample{end: s, first: e, now: s.now}
+		s.step, s.model.samples = p, append(s.model.samples, p)
+	}
+	if e.Kind == trace.SessionOpen || e.Kind == trace.SessionClose {
+		p.effect = fmt.Sprintf(" and the %v #%d", e.Kind, e.Seq)
+	}
+	// An action is recorded before it is carried out, and a timer that is due may have fired unseen.
+	if p.last, p.want = e, nil; s.timed && s.order.used == 0 && e.Kind != trace.Action && s.deadline() > s.now {
+		p.want = s.variables(!s.midStep() && len(s.deliveries) == 0)
+	}
+}
+
+// diagnose repeats the run, and describes the first step after which a real session's state differs
+// from the model's. Without a failed end, it examines all ends, and also names a timer that spins.
+func (m *model) diagnose() (cause, spin string) {
+	again := newModel(m.Run, m.parse, m.orders)
+	again.sampling = true
+	_ = again.Replay(topics, nil, again.take)
+	samples, until := map[uint64]*sample{}, &trace.Event{Node: sim.NoNode, T: clock.Time(m.Result.SimNS)}
+	for _, p := range again.samples {
+		if m.failed == nil || p.end == again.failed && p.end.order == m.failed.order {
+			samples[p.last.Seq] = p
+		}
+	}
+	if m.failed != nil {
+		until.T = m.Now()
+	}
+	var ended *world.World
+	m.Probe(until, func(e *trace.Event, w *world.World) bool {
+		if p := samples[e.Seq]; p != nil && cause == "" {
+			cause = p.difference(w, m.failed != nil && e.T == until.T)
+		}
+		ended = w
+		return cause == "" || m.failed == nil
+	})
+	if m.failed != nil || ended == nil {
+		return cause, ""
+	}
+	for _, p := range slices.Backward(again.samples) {
+		s := p.end
+		if session, now := s.actual(ended); session.IsValid() && s.phase == open && strings.HasSuffix(m.Result.Stuck, "Sessions at "+s.who()) {
+			for _, v := range s.timers() {
+				if number(session, v.field) <= now {
+					return cause, fmt.Sprintf("%s's %s for %s (%s) is due, but is neither stopped nor restarted when it fires", s.who(), v.name, s.whom(), v.field)
+				}
+			}
+		}
+	}
+	return cause, ""
+}
+
+// difference describes the first variable that is wrong. In the instant of a finding, the model has
+// not seen all offers of the step.
+func (p *sample) difference(w *world.World, cutShort bool) string {
+	s := p.end
+	session, now := s.actual(w)
+	for _, v := range p.want {
+		if !session.IsValid() || cutShort && v.field == "waiters" {
+			break
+		}
+		n := number(session, v.field)
+		if _, isTime := v.value.(clock.Time); isTime && n != -1 && clock.Time(n) != clock.Never {
+			n += int64(p.now) - now
+		}
+		if got := reflect.ValueOf(n).Convert(reflect.TypeOf(v.value)).Interface(); got != v.value {
+			what := p.first.Kind.String()
+			if g := s.model.parse(p.first); g != nil {
+				what += fmt.Sprintf(": %s, acknowledging up to %d", segmentName(p.first.Type, g), g.Ack)
+			}
+			return fmt.Sprintf("after #%d at %v (%s)%s, %s's %s (%s) for %s is %v; expected: %v",
+				p.first.Seq, p.first.T, what, p.effect, s.who(), v.name, v.field, s.whom(), shown(got), shown(v.value))
+		}
+	}
+	return ""
+}
+
+func shown(value any) any {
+	switch value {
+	case clock.Never, clock.Time(-1), uint64(math.MaxInt):
+		return "not set"
+	}
+	if t, isTime := value.(clock.Time); isTime {
+		return fmt.Sprint("set to ", time.Duration(t))
+	}
+	return value
+}
+
+// actual returns the node's rtt.Session, if it has one, and the time of its latest step. Reflection
+// keeps these internals out of the public API.
+func (s *end) actual(w *world.World) (session reflect.Value, now int64) {
+	sessions := field(field(reflect.ValueOf(w), "nodes").Index(int(s.Node())), "node.sessions")
+	if peers := field(sessions, "peers"); peers.IsValid() {
+		for _, p := range peers.Seq2() {
+			if number(p, "id") == int64(s.peer) {
+				return field(p, "session"), number(sessions, "now")
+			}
+		}
+	}
+	return session, 0
+}
+
+// field follows a dotted path. The result is invalid if the path doesn't exist or leads to nil.
+func field(v reflect.Value, path string) reflect.Value {
+	for name := range strings.SplitSeq(path, ".") {
+		if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
+			return reflect.Value{}
+		}
+		if v = v.FieldByName(name); v.Kind() == reflect.Interface || v.Kind() == reflect.Pointer {
+			v = v.Elem()
+		}
+	}
+	return v
+}
+
+// number reads an integer, the sum of an array by channel, or the length of a ring.
+func number(v reflect.Value, path string) (n int64) {
+	integer := func(v reflect.Value) int64 { return v.Convert(reflect.TypeFor[int64]()).Int() }
+	switch v = field(v, path); v.Kind() {
+	case reflect.Struct:
+		return number(v, "end") - number(v, "base")
+	case reflect.Array:
+		return integer(v.Index(0)) + integer(v.Index(1)) + integer(v.Index(2))
+	}
+	return integer(v)
+}
