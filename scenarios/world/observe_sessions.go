@@ -42,9 +42,14 @@ type Session struct {
 	Connected bool   `json:"connected"` // the state is open
 }
 
+// SessionReporter returns the part of a node that has its sessions, inside any wrappers.
+func (w *World) SessionReporter(id sim.NodeID) (node SessionReporter, ok bool) {
+	return ask[SessionReporter](w, id)
+}
+
 func (w *World) sessionsOf(id sim.NodeID) []Session {
 	all := []Session{}
-	node, ok := ask[SessionReporter](w, id)
+	node, ok := w.SessionReporter(id)
 	if !ok || !w.nodes[id].up {
 		return all
 	}

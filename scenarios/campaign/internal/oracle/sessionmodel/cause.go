@@ -152,7 +152,8 @@ func shown(value any) any {
 // actual returns the node's rtt.Session, if it has one, and the time of its latest step. Reflection
 // keeps these internals out of the public API.
 func (s *end) actual(w *world.World) (session reflect.Value, now int64) {
-	sessions := field(field(reflect.ValueOf(w), "nodes").Index(int(s.Node())), "node.sessions")
+	router, _ := w.SessionReporter(s.Node())
+	sessions := field(reflect.ValueOf(router), "sessions")
 	if peers := field(sessions, "peers"); peers.IsValid() {
 		for _, p := range peers.Seq2() {
 			if number(p, "id") == int64(s.peer) {
@@ -169,7 +170,7 @@ func field(v reflect.Value, path string) reflect.Value {
 		if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
 			return reflect.Value{}
 		}
-		if v = v.FieldByName(name); v.Kind() == reflect.Interface || v.Kind() == reflect.Pointer {
+		if v = v.FieldByName(name); v.Kind() == reflect.Pointer {
 			v = v.Elem()
 		}
 	}
