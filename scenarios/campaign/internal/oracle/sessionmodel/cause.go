@@ -31,8 +31,8 @@ func (s *end) variables(complete bool) []variable {
 		{"latest RTT sample", "rtt.Latest", s.latest}, {"SRTT", "rtt.SRTT", s.srtt}, {"RTTVAR", "rtt.RTTVar", s.rttvar}, {"RTO", "rtt.RTO", s.rto()},
 		{"first unanswered timeout's transmission", "send.timeouts.first", s.episode.first},
 		{"last unanswered timeout's transmission", "send.timeouts.last", s.episode.last},
-		{"congestion window", "window.Size", s.window}, {"slow-start threshold", "window.threshold", min(s.threshold, math.MaxInt)},
 		{"start of recovery", "window.recoveryStart", s.recovery}, {"earliest loss since an acknowledgement", "window.firstLost", s.firstLost},
+		{"congestion window", "window.Size", s.window}, {"slow-start threshold", "window.threshold", min(s.threshold, math.MaxInt)},
 		{"byte count of congestion avoidance", "window.ackedBytes", s.progress},
 	}
 	if complete {
