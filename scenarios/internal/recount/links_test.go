@@ -158,7 +158,8 @@ func (l *linkStats) transmit(settings schema.Link, size, wait, took int64) {
 	l.wait, l.waitMax, l.queueMax = l.wait+wait, max(l.waitMax, wait), max(l.queueMax, int64(len(l.starts)))
 	l.busy, l.revised = l.busy+took, l.revised || settings.Bandwidth == schema.ZeroBitRate
 	_, profile := settings.Latency.Kind.(schema.ProfileLatency)
-	l.profiled = l.profiled || profile
+	_, ownProfile := l.Latency.Kind.(schema.ProfileLatency) // its rates outlast a fault that sets only the latency
+	l.profiled = l.profiled || profile || ownProfile
 }
 
 func (r *run) link(m metrics, ends pair, l *linkStats) {

@@ -176,7 +176,8 @@ func (r *run) mayLie(e *event) bool {
 			(a.Every == 0 || (e.T-int64(a.From))%int64(a.Every) < int64(a.To-a.From)) {
 			lie, _ := r.Adversaries[i].Behaviour.(schema.Lie)
 			return slices.ContainsFunc(r.Knowledge.Facts, func(f schema.Fact) bool {
-				return inDomain(f, lie.Domain) && (r.lists(f.KnownBy, e.Node) || r.lists(f.WrongAt, e.Node)) && r.comesUp(f) <= e.T
+				knows := inDomain(f, lie.Domain) && (r.lists(f.KnownBy, e.Node) || r.lists(f.WrongAt, e.Node))
+				return (knows || lie.Collude) && r.comesUp(f) <= e.T // a colluder may repeat an accomplice's lie
 			})
 		}
 	}
