@@ -150,7 +150,9 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 		rerun.Explanation
 		Errors []struct{ Message string } // only for a crash
 	}
-	if err := h.run(row, &why, "explain", shrunk.File); err != nil {
+	if err := h.run(row, &why, "explain", shrunk.File); err != nil && strings.Contains(err.Error(), "nothing failed in this run") {
+		why.Question, why.Answer = "no explanation", []string{"the shrunk scenario passes in a new process"} // the bug is not deterministic
+	} else if err != nil {
 		return "", false, err
 	}
 	if len(why.Errors) > 0 {
