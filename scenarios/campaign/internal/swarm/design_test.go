@@ -118,6 +118,8 @@ func TestDefaultCampaignHasSpecialCases(t *testing.T) {
 			"changed profile":  uses("fault.kind=link_set") && uses("latency=profile"),
 			"expiry":           uses("registry.start=n") && s.Registry.Expire > 0 && s.Registry.Expire < cmp.Or(s.Registry.Announce, s.Duration/2),
 			"three identities": slices.ContainsFunc(slices.Collect(maps.Values(identities)), func(n int) bool { return n >= 3 }),
+			"short byte queue": s.Link.Queue.Unit == schema.QueueBytes && s.Link.Queue.Max < 1000,
+			"radio in step":    s.Radio != nil && s.Radio.Slot > 0 && s.Radio.Turnaround > 0 && frameStep(s.Radio) > 100 && s.Radio.Turnaround%frameStep(s.Radio) == 0,
 			"replay and crash": uses("adversary.behaviour=replay") && uses("trust.on_replay=malicious") && uses("fault.kind=crash"),
 		} {
 			if is {
@@ -128,6 +130,7 @@ func TestDefaultCampaignHasSpecialCases(t *testing.T) {
 	t.Log(count)
 	for name, least := range map[string]int{
 		"plain links": 40, "crash in backlog": 5, "changed policy": 40, "changed profile": 15, "expiry": 50, "three identities": 5, "replay and crash": 20,
+		"short byte queue": 15, "radio in step": 20,
 	} {
 		assert.GreaterOrEqual(t, count[name], least, name)
 	}

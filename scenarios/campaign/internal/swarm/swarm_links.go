@@ -62,6 +62,9 @@ func (w *swarm) link(of string) schema.Link {
 		slots := int64(bySize(w, d.between(0, 6), pick(d, d.between(1, 6), d.between(6, 30))))
 		if l.Queue = (schema.QueueSize{Unit: schema.QueueCopies, Max: slots}); word(d, "queue") == "bytes" {
 			l.Queue = schema.QueueSize{Unit: schema.QueueBytes, Max: slots*500 + int64(d.below(500))}
+			if d.chance(60) { // room for a small packet, but not for a large one
+				l.Queue.Max = int64(d.between(300, 900))
+			}
 		}
 	})
 	feature("queue_policy", func(d *draws) {

@@ -35,7 +35,7 @@ func (w *swarm) channel() *schema.Radio {
 	if w.has("large") {
 		w.s.Duration = min(max(w.s.Duration, 200*air), maxStretch*w.s.Duration)
 	}
-	w.mediumAccess(r, air, config.FrameTime(61)-config.FrameTime(60))
+	w.mediumAccess(r, air)
 	w.factor("radio.duty_cycle", func(d *draws) { // runs are far shorter than the hour that it limits
 		r.DutyCycle = new(schema.Ratio(pick(d, 3*air, 20*air, w.s.Duration/20) / (time.Hour / time.Duration(sim.One))))
 	})
@@ -55,7 +55,7 @@ func (w *swarm) modulation() *schema.Radio {
 	case w.has("radio.bitrate"):
 		r.Preset, r.Bitrate = cmp.Or(r.Preset, pick(d, "", "ieee802154")), pick[schema.BitRate](d, 250, 1000, 7777)*schema.KbitPerSecond
 		if w.has("radio.preamble") {
-			r.Preamble = new(time.Duration(pick(d, 0, 64_000, d.between(1, 500_000))))
+			r.Preamble = new(time.Duration(pick(d, 0, 64_000, 32_000*d.between(1, 15), d.between(1, 500_000))))
 		}
 	case w.has("radio.lora.sf") || r.Preset == "":
 		r.LoRa = &schema.LoRa{
@@ -67,14 +67,19 @@ func (w *swarm) modulation() *schema.Radio {
 }
 
 // mediumAccess generates back-offs and retries for frames that take about the time air. Slots are
-// often whole multiples of the time for a byte, so that one frame starts just as another ends.
-func (w *swarm) mediumAccess(r *schema.Radio, air, perByte time.Duration) {
+// often in step with the lengths of frames, so that one frame starts just as another ends.
+func (w *swarm) mediumAccess(r *schema.Radio, air time.Duration) {
 	short := func(d *draws) time.Duration {
-		return pick(d, max(perByte, air/100)*time.Duration(d.between(1, 8)), d.duration(air/50, air))
+		return pick(d, air/100*time.Duration(d.between(1, 8)), d.duration(air/50, air))
 	}
 	r.Access = w.wordOf("radio.access")
 	w.radioFeature("slot", 50, func(d *draws) { r.Slot = short(d) })
 	w.radioFeature("turnaround", 40, func(d *draws) { r.Turnaround = pick(d, air/100, short(d)) })
+	w.radioFeature("in step", 60, func(d *draws) {
+		if step := frameStep(r); step > air/2000 {
+			r.Slot, r.Turnaround = step*time.Duration(d.between(1, 16)), step*time.Duration(d.between(1, 4))
+		}
+	})
 	w.radioFeature("window", 40, func(d *draws) {
 		first := int64(pick(d, 1, 3, 8, 32))
 		r.Window = schema.Window{Min: first, Max: max(2, first*int64(d.between(1, 5)))}
@@ -82,6 +87,17 @@ func (w *swarm) mediumAccess(r *schema.Radio, air, perByte time.Duration) {
 	w.radioFeature("senses", 40, func(d *draws) { r.Senses = new(pick[schema.Limit](d, 0, 1, 2, 6)) })
 	w.factor("radio.retries", func(d *draws) { r.Retries = new(int64(d.between(0, 4))) })
 	w.radioFeature("ack", 35, func(d *draws) { r.Ack = int64(d.between(1, 40)) })
+}
+
+// frameStep returns the greatest common divisor of the air times of frames.
+func frameStep(r *schema.Radio) (step time.Duration) {
+	config := (&schema.Scenario{Radio: r}).RadioConfig()
+	for size := range int64(16) {
+		for rest := config.FrameTime(size); rest > 0; {
+			step, rest = rest, step%rest
+		}
+	}
+	return step
 }
 
 // radios puts the nodes on a channel, if there is one. Some links may stay wires.
