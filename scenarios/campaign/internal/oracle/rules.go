@@ -1,7 +1,6 @@
 package oracle
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -25,8 +24,14 @@ func ruleOracles() (all []Oracle) {
 	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
 }
 
-// withFirstViolation appends a protocol rule's finding to the failure of a run that is stuck or violates an
-// invariant, since those show only a consequence.
+// stepwise reports whether o is a built-in oracle that checks only the run itself.
+func (o Oracle) stepwise() bool {
+	builtIn, ok := Named(SignatureFor(o))
+	return ok && !builtIn.cost.Derives && !builtIn.cost.Repeats
+}
+
+// withFirstViolation appends a stepwise oracle's finding to the failure of a run that is stuck or violates
+// an invariant, since those show only a consequence.
 func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 	if c.Result == nil || f.Signature != "stuck" && !strings.HasPrefix(string(f.Signature), "invariant ") {
 		return f
@@ -41,15 +46,22 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 	}
 	c.record.Scenario = &ran
 	for _, o := range oracles {
-		if !slices.ContainsFunc(rules.All, func(r rules.Rule) bool { return r.Name == o.Name }) {
+		if c.record.Full || !o.stepwise() {
 			continue
 		}
-		if what := o.Check(c); what != "" {
+		if what := orNothing(func() string { return o.Check(c) }); what != "" {
 			f.Detail += "; in that run, " + what
 			break
 		}
 	}
 	return f
+}
+
+// orNothing returns the result of a diagnosis, or the zero value if it panics. A model may fail on a trace
+// that no correct run has, and that must not change the verdict.
+func orNothing[T any](diagnose func() T) T {
+	defer func() { _ = recover() }()
+	return diagnose()
 }
 
 // recordUntilStuck replaces a record that an endless loop has filled by one that ends early in that loop.

@@ -3,6 +3,7 @@ package machine
 import (
 	"container/heap"
 	"slices"
+	"strings"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/record"
@@ -72,7 +73,7 @@ func (m *Machine) Now() clock.Time { return m.now }
 func (m *Machine) advance(t clock.Time) *record.Finding {
 	for len(m.deadlines) > 0 && m.deadlines[0].Latest < t {
 		p := heap.Pop(&m.deadlines).(*pending)
-		if !p.live() {
+		if !p.live() || m.starved(p) {
 			continue
 		}
 		p.done, m.now, m.current = true, p.Latest, p.since
@@ -84,4 +85,14 @@ func (m *Machine) advance(t clock.Time) *record.Finding {
 		}
 	}
 	return nil
+}
+
+// starved reports whether a deadline is in the instant in which another node's timer got the run stuck.
+func (m *Machine) starved(p *pending) bool {
+	r := m.run.Result
+	if r == nil || r.Stuck == "" || int64(p.Latest) < r.SimNS {
+		return false
+	}
+	spinning, named := m.run.Mesh.Lookup(r.Stuck[strings.LastIndexByte(r.Stuck, ' ')+1:])
+	return named && spinning != p.state.node
 }

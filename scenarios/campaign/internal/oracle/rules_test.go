@@ -1,0 +1,67 @@
+package oracle
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/testsize"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+func TestViolatedInvariantNamesTheFaultyStepOfALink(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p.run()
+	change("envelope_transmitted", func(e *trace.Event) { e.Arrive += 1e9 })(p)
+	r := p.record()
+	c := &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+	custom := Oracle{Name: "custom", Check: func(*Case) string { return "a custom finding" }}
+	f := c.withFirstViolation(Failure{"invariant conservation", "a copy is missing"}, []Oracle{custom, named(t, "wires")})
+	assert.Regexp(t, `^a copy is missing; in that run, .*\nrule: \[N`, f.Detail)
+}
+
+// spinner is a protocol whose timer fires for ever, from some time after each start.
+type spinner time.Duration
+
+func (spinner) Types() []string                                             { return nil }
+func (spinner) Take(*mesh.Context, *mesh.Envelope, sim.NodeID) trace.Reason { return trace.NoReason }
+
+func (s spinner) Tell(c *mesh.Context, in *mesh.Input) {
+	switch in.Kind {
+	case mesh.Start:
+		c.Wake(time.Duration(s), 0)
+	case mesh.Timer:
+		c.Wake(0, 0)
+	}
+}
+
+func TestRunThatEndsEarlyViolatesNoRule(t *testing.T) {
+	t.Parallel()
+	flooded := must(scenarios.LoadBytes([]byte(`version = 1
+duration = "2s"
+ties = "random"
+topology = { kind = "full", nodes = 8 }
+adversary = [{ behaviour = "flood", nodes = ["n1", "n2", "n3", "n4", "n5", "n6"], rate = "1/s" }]`), "flooded.toml"))
+	all := []*scenarios.Scenario{flooded} // its floods are due in the instant that never ends
+	for seed := range sim.Seed(testsize.Pick(2, 20)) {
+		all = append(all, swarm.DraftCloseUp(seed+1, 0).FilledIn())
+	}
+	for i, s := range all {
+		spin := func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+			o.NewProtocols = func(world.NodeEnv) ([]mesh.Protocol, error) {
+				return []mesh.Protocol{spinner(s.Duration / 2)}, nil
+			}
+			return s.Run(o)
+		}
+		c, f, _ := Examine(s, Oracles(), Options{OutcomeOnly: true, simulate: spin})
+		assert.Equal(t, Failure{"stuck", c.Result.Stuck}, f, "scenario %d", i)
+		Release(c)
+	}
+}
