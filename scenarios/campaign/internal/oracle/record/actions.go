@@ -14,6 +14,7 @@ import (
 // action only in prose, so oracles take the typed values from here.
 type actionQueue []schema.Action
 
+// ActionsOf returns the queue of all actions of a scenario.
 func ActionsOf(s *scenarios.Scenario) actionQueue {
 	return slices.SortedStableFunc(slices.Values(s.Actions), func(a, b schema.Action) int { return cmp.Compare(a.At, b.At) })
 }

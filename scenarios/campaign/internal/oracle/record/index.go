@@ -32,12 +32,13 @@ type Brief struct {
 	Node       sim.NodeID
 	Envelope   int32 // envelope number
 	Link       int32 // number of the link from node to peer; set for transmissions and drops
-	CameOver   int32 // number of the link over which the packet reached the node, or noLink
+	CameOver   int32 // number of the link over which the packet reached the node, or NoLink
 	Kind       trace.Kind
 	Reason     trace.Reason
 	Layer      trace.Layer
 }
 
+// NoLink is the link number of an event without a link.
 const NoLink = -1
 
 // topicBlock holds a bitmap for each topic, with one bit for each of 64 events.
@@ -92,13 +93,13 @@ func (x *Index) causeOf(b *Brief) *Brief {
 	return &x.Briefs[b.Cause-1]
 }
 
-// Envelope returns the number of an envelope id, and assigns one if the id is new.
+// envelope returns the number of an envelope id, and assigns one if the id is new.
 func (x *Index) envelope(id *trace.EnvelopeID) int32 {
 	n, _ := x.envelopeNumbers.Number(id.Hash())
 	return n
 }
 
-// Link returns the number of a link, and assigns one if the link is new.
+// link returns the number of a link, and assigns one if the link is new.
 func (x *Index) link(ends topology.Ends) int32 {
 	n, isNew := x.linkNumbers.Number(uint64(uint32(ends.From))<<32 | uint64(uint32(ends.To)))
 	if isNew {

@@ -18,9 +18,11 @@ var released struct {
 	records []weak.Pointer[Run]
 }
 
+// New returns an empty record for a run of a scenario.
 func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
 	r := takeReleased()
 	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
+	r.original = s
 	r.Index.reset()
 	return r
 }

@@ -26,7 +26,7 @@ type Run struct {
 	Full bool
 
 	CutAfter int  // after this many events, finish the current instant and stop; 0 for no limit
-	Cut      bool // the run was stopped by cutAfter
+	Cut      bool // the run was stopped by CutAfter
 
 	payloads          []Payload
 	payloadByEnvelope []int32   // index into payloads + 1, or 0 if there is none
@@ -36,10 +36,11 @@ type Run struct {
 
 	Index     Index
 	effects   effects
-	unsteady  []bool // by node; nil until first needed
-	dishonest []bool
+	original  *scenarios.Scenario // before any cut
+	clocks    *clocks             // nil until first needed
+	dishonest []bool              // by node; likewise
 
-	actions map[uint64]schema.ActionKind // by event number (see obeyed); nil until first needed
+	actions map[uint64]schema.ActionKind // by event number (see Obeyed); nil until first needed
 	shared  map[string]*Finding          // see Shared
 }
 
@@ -141,6 +142,7 @@ func (r *Run) findEffects() {
 	r.effects = f
 }
 
+// Name returns the id of a node.
 func (r *Run) Name(id sim.NodeID) string {
 	if id < 0 {
 		return "the mesh"
@@ -176,39 +178,6 @@ func (r *Run) Causes(e *trace.Event, k trace.Kind) bool {
 	return false
 }
 
-// Steady reports whether a node's clock always shows the run's time, without skew or pauses.
-func (r *Run) Steady(node sim.NodeID) bool {
-	if r.unsteady == nil {
-		r.findUnsteady()
-	}
-	return !r.unsteady[node]
-}
-
-func (r *Run) findUnsteady() {
-	s := r.Scenario
-	all := s.NodeDefaults.ClockOffset != 0 || s.NodeDefaults.ClockDrift != 0
-	own := map[string]bool{}
-	for _, n := range s.Nodes {
-		own[n.ID] = n.ClockOffset != nil || n.ClockDrift != nil
-	}
-	for _, f := range s.Faults {
-		var nodes schema.NodeList
-		switch kind := f.Kind.(type) {
-		case schema.Pause:
-			nodes = kind.Nodes
-		case schema.ClockSkew:
-			nodes = kind.Nodes
-		}
-		for _, id := range nodes {
-			_, named := r.Mesh.Lookup(id)
-			own[id], all = true, all || !named // a pattern or a random choice may stand for any node
-		}
-	}
-	for _, n := range r.Mesh.Nodes {
-		r.unsteady = append(r.unsteady, all || own[n.ID] || own[n.Host])
-	}
-}
-
 // HasFault reports whether the scenario has a fault of the given kind.
 func (r *Run) HasFault(kind string) bool {
 	return slices.ContainsFunc(r.Scenario.Faults, func(f schema.Fault) bool { return schema.KindName(f.Kind) == kind })
@@ -242,7 +211,7 @@ func IsSegment(e *trace.Event) bool { return strings.HasPrefix(e.Type, "RTT_") }
 // Reindex rebuilds the index after a test has changed the events. Envelopes keep their numbers, and
 // therefore their payloads.
 func (r *Run) Reindex() {
-	r.shared = nil
+	r.shared, r.clocks = nil, nil
 	r.Index.Briefs, r.Index.byTopic, r.Index.present, r.effects, r.actions = nil, nil, 0, effects{}, nil
 	for i := range r.Events {
 		r.addToIndex(&r.Events[i])

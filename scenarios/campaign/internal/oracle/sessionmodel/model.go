@@ -64,46 +64,26 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 		if f == nil || m.failed == nil {
 			return f
 		}
-		o := m.failed.order
-		if m.taken >= o.furthestAt {
-			o.furthest, o.furthestAt = f, m.taken
-		}
-		if !o.next() {
-			o.furthest.Cause, _ = m.diagnose()
-			return o.furthest
+		switch o := m.failed.order; {
+		case !o.Revise(f, m.taken):
+			o.Furthest.Cause, _ = m.diagnose()
+			return o.Furthest
+		case o.Replays == maxReplays: // start over, without the ties of timers
+			o.Guesses = machine.Guesses{Replays: maxReplays}
 		}
 	}
 }
 
 // order is a guess at how an end's ties between a step without an event and an input were resolved.
 type order struct {
-	stepFirst  []bool
-	used       int
-	replays    int
-	furthest   *finding // of the guess that explained the most
-	furthestAt int
+	machine.Guesses
+	used int // ties in the current replay
 }
 
 // choose reports whether the step came first in the next tie.
 func (o *order) choose() bool {
-	if o.used++; o.used > len(o.stepFirst) {
-		o.stepFirst = append(o.stepFirst, false)
-	}
-	return o.stepFirst[o.used-1]
-}
-
-// next backtracks after a wrong guess, and reports whether another one is left.
-func (o *order) next() bool {
-	for i, first := range slices.Backward(o.stepFirst[:o.used]) {
-		if !first {
-			o.stepFirst = append(o.stepFirst[:i], true)
-			if o.replays++; o.replays == maxReplays { // start over, without the ties of timers
-				*o = order{replays: maxReplays}
-			}
-			return true
-		}
-	}
-	return false
+	o.used++
+	return o.Guess()
 }
 
 var topics = record.RTTMessages | record.Rejections | record.Kinds(
@@ -133,8 +113,7 @@ type model struct {
 	ids    map[name]uint64  // the field "session" of events
 	named  map[uint64]bool
 
-	pauses, skews []int      // active faults, by node
-	pauseEnded    clock.Time // most recently
+	lastFault *trace.Event // nil before the first
 }
 
 // peerMemory is what a node knows about a peer beyond a session.
@@ -156,10 +135,8 @@ func newModel(r *record.Run, parse func(*trace.Event) *Segment, orders map[[2]si
 	m := &model{
 		Run: r, Machine: machine.New(r), config: &r.Scenario.Session, mtu: build.SessionMTU((*schema.Scenario)(r.Scenario), r.Mesh),
 		parse: parse, orders: orders, keys: make([][]int, len(r.Mesh.Nodes)),
-		pauses: make([]int, len(r.Mesh.Nodes)), skews: make([]int, len(r.Mesh.Nodes)),
 		exempt: make([]bool, len(r.Mesh.Nodes)), offers: map[trace.EnvelopeID]*trace.Event{},
 		toKey: map[*Segment]int{}, ids: map[name]uint64{}, named: map[uint64]bool{},
-		pauseEnded: clock.Never,
 	}
 	for node, n := range r.Mesh.Nodes {
 		m.exempt[node] = n.Host != "" || slices.ContainsFunc(r.Result.Adversaries, func(a run.AdversaryResult) bool {
@@ -167,6 +144,7 @@ func newModel(r *record.Run, parse func(*trace.Event) *Segment, orders map[[2]si
 		})
 	}
 	for _, o := range orders {
+		o.Rewind()
 		o.used = 0
 	}
 	m.peers = machine.NewTable[sim.NodeID, peerMemory](m.Machine, "memory of", machine.UntilStateLost, nil)
@@ -181,8 +159,9 @@ func (m *model) start(s *end, peer sim.NodeID) {
 		m.orders[pair] = &order{}
 	}
 	s.model, s.peer, s.memory, s.order = m, peer, m.peers.Peek(s.Node(), peer), m.orders[pair]
-	s.timed = m.pauses[s.Node()]+m.skews[s.Node()] == 0 && s.order.replays < maxReplays
-	s.clock = m.clockOf(s.Node())
+	c := m.Clock(s.Node(), m.lastFault)
+	s.timed = !c.Paused && c.Skew.Since == nil && s.order.Replays < maxReplays
+	s.clock = clock.Clock{}.Skewed(0, 0, c.Own.Drift) // an offset doesn't affect sessions
 	s.forget()
 }
 
@@ -207,10 +186,8 @@ func (m *model) take(e *trace.Event) *finding {
 		}
 	}
 	switch {
-	case e.Kind == trace.FaultBegin:
-		m.disturb(e.Name, 1)
-	case e.Kind == trace.FaultEnd:
-		m.disturb(e.Name, -1)
+	case e.Kind == trace.FaultBegin, e.Kind == trace.FaultEnd:
+		m.disturb(e)
 	case e.Kind == trace.NodeDown:
 		for _, s := range m.ends.Of(e.Node) {
 			s.deferred, s.released = nil, 0
@@ -268,7 +245,7 @@ func (m *model) pin(e *trace.Event) {
 // at passes an event to the node's end of its session with a peer.
 func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 	s := m.ends.At(e.Node, peer)
-	if e.Kind == trace.Action && m.pauses[e.Node] > 0 {
+	if e.Kind == trace.Action && m.Clock(e.Node, e).Paused {
 		s.deferred = append(s.deferred, e)
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -14,16 +14,9 @@ import (
 // agenda holds a node's clock, and the inputs that leave no event when the node handles them. It
 // follows skews and pauses, so that its deadlines are exact for every node.
 type agenda struct {
-	now     clock.Time    // true time of the current step
-	clocks  []skewedClock // the node's own, then one for each active skew
-	pauses  int
-	resumed clock.Time // when the last pause ended
-	timers  []*timer   // in the order in which they fire
-}
-
-type skewedClock struct {
-	clock.Clock
-	fault *trace.Event
+	now    clock.Time // true time of the current step
+	clock  *record.Clock
+	timers []*timer // in the order in which they fire
 }
 
 // timer is a timer of the node, or news from outside such as a change of a link.
@@ -42,16 +35,12 @@ func (t *timer) cancel() {
 	}
 }
 
-func skew(c clock.Clock, at clock.Time, offset schema.Offset, drift schema.PPM) clock.Clock {
-	return c.Skewed(at, time.Duration(offset), clock.Drift(drift))
-}
-
 // local returns the time on the node's clock.
-func (a *agenda) local() clock.Time { return a.clocks[len(a.clocks)-1].At(a.now) }
+func (a *agenda) local() clock.Time { return a.clock.Local.At(a.now) }
 
 // after sets a timer by the node's clock. Later skews don't move it.
 func (n *node) after(wait time.Duration, fire func()) *timer {
-	return n.schedule(&timer{at: n.now.Add(n.clocks[len(n.clocks)-1].Until(n.now, wait)), since: n.trigger, fire: fire})
+	return n.schedule(&timer{at: n.now.Add(n.clock.Local.Until(n.now, wait)), since: n.trigger, fire: fire})
 }
 
 // inform gives news to a node that is up.
@@ -76,7 +65,7 @@ func (a *agenda) next(t clock.Time) *timer {
 	for len(a.timers) > 0 && a.timers[0].cancelled {
 		a.timers = a.timers[1:]
 	}
-	if a.pauses > 0 || len(a.timers) == 0 || max(a.timers[0].at, a.resumed) > t {
+	if a.clock.Paused || len(a.timers) == 0 || max(a.timers[0].at, a.clock.Resumed) > t {
 		return nil
 	}
 	return a.timers[0]
@@ -85,7 +74,7 @@ func (a *agenda) next(t clock.Time) *timer {
 // fireNext ends the current step, and begins that of the next timer.
 func (n *node) fireNext() {
 	t := n.timers[0]
-	n.timers, n.now, n.trigger = n.timers[1:], max(t.at, n.resumed), t.since
+	n.timers, n.now, n.trigger = n.timers[1:], max(t.at, n.clock.Resumed), t.since
 	n.checkExpiry()
 	t.fire()
 }
@@ -131,7 +120,7 @@ func (n *node) input(e *trace.Event) {
 	if n.router == nil && n.next(n.now) != nil { // the start precedes all inputs that waited for a pause to end
 		n.fireNext()
 	}
-	n.catchUp(n.dueSince(e))
+	n.catchUp(n.DueSince(e))
 	if n.checkOmission(); n.finding == nil && n.next(n.now) != nil {
 		due := sort.Search(len(n.timers), func(i int) bool { return n.timers[i].at > n.now })
 		for range n.guess(e, sim.NoNode, due) {
@@ -154,51 +143,10 @@ func (n *node) guess(e *trace.Event, peer sim.NodeID, most int) int {
 	return n.guesses[q.guess]
 }
 
-// dueSince returns the earliest time and event at which the input behind e can have become due. If a
-// pause has just ended, that may be long ago.
-func (n *node) dueSince(e *trace.Event) (clock.Time, *trace.Event) {
-	if c := n.cause(e); c.Kind == trace.NodeUp && c.T == e.T {
-		return c.T, c
-	} else if n.resumed != e.T {
-		return e.T, e
-	}
-	for c := n.cause(e); c != &noEvent; c = n.cause(c) {
-		if c.Kind == trace.EnvelopeTransmitted {
-			arrival := c.Arrive
-			for change := range n.CausedBy(c) {
-				if change.Kind == trace.TransmissionRescheduled {
-					arrival = change.Arrive
-				}
-			}
-			return min(arrival, e.T), e
-		}
-		if c.T < e.T || c.Kind == trace.NodeUp || c.Kind == trace.LinkUp || c.Kind == trace.LinkDown {
-			return c.T, c
-		}
-	}
-	return -1, e
-}
-
 // fault applies the beginning or end of a pause or a clock skew.
 func (m *model) fault(e *trace.Event) {
-	kind := m.faults[e.Name]
-	skewed, skews := kind.(schema.ClockSkew)
-	if _, pauses := kind.(schema.Pause); !pauses && !skews {
-		return
-	}
-	targets, _ := m.Mesh.Targets(kind) // the run has validated them
-	for _, id := range targets.Nodes {
-		n := m.nodes[id]
-		n.interrupt(e)
-		switch begins := e.Kind == trace.FaultBegin; {
-		case skews && begins:
-			n.clocks = append(n.clocks, skewedClock{skew(n.clocks[0].Clock, e.T, skewed.Offset, skewed.Drift), e})
-		case skews:
-			n.clocks = slices.DeleteFunc(n.clocks, func(c skewedClock) bool { return c.fault == m.cause(e) })
-		case begins:
-			n.pauses++
-		default:
-			n.pauses, n.resumed = n.pauses-1, e.T
-		}
+	for _, id := range m.Disturbed(e) {
+		m.nodes[id].interrupt(e)
+		m.nodes[id].clock = m.Clock(id, e)
 	}
 }

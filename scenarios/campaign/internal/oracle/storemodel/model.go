@@ -160,16 +160,14 @@ type router interface {
 
 func (m *model) addNodes(stores *machine.Table[struct{}, store]) {
 	s := m.Scenario
-	entries := map[string]schema.Node{}
+	sizes := map[string]*schema.QueueSize{}
 	for _, entry := range s.Nodes {
-		entries[entry.ID] = entry
+		sizes[entry.ID] = entry.Store
 	}
 	for i, spec := range m.Mesh.Nodes {
-		id, entry := sim.NodeID(i), entries[spec.ID]
-		n := &node{model: m, store: stores.Peek(id, struct{}{}), id: id, size: valueOr(entry.Store, m.Size), linksDown: map[sim.NodeID]bool{}}
-		offset, drift := valueOr(entry.ClockOffset, s.NodeDefaults.ClockOffset), valueOr(entry.ClockDrift, s.NodeDefaults.ClockDrift)
-		n.clocks = []skewedClock{{Clock: skew(clock.Clock{}, 0, offset, drift)}}
-		n.resumed, n.reviewAt = -1, -1
+		id := sim.NodeID(i)
+		n := &node{model: m, store: stores.Peek(id, struct{}{}), id: id, size: *cmp.Or(sizes[spec.ID], &m.Size), linksDown: map[sim.NodeID]bool{}}
+		n.clock, n.reviewAt = m.Clock(id, nil), -1
 		m.nodes = append(m.nodes, n)
 	}
 	for _, l := range m.Mesh.Links {
@@ -185,13 +183,6 @@ func (m *model) addNodes(stores *machine.Table[struct{}, store]) {
 			}
 		}
 	}
-}
-
-func valueOr[T any](p *T, otherwise T) T {
-	if p != nil {
-		return *p
-	}
-	return otherwise
 }
 
 // fail records a finding, unless there is an earlier one.
