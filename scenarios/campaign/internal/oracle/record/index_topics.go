@@ -57,6 +57,9 @@ func topicsOf(e *trace.Event, p *Payload) Topics {
 // Concerns reports whether an event sends or delivers a message of one of the topics, other than CIP.
 func Concerns(e *trace.Event, t Topics) bool { return topicsOf(e, noPayload)&t != 0 }
 
+// IsAbout reports whether an event is in one of the topics.
+func (r *Run) IsAbout(e *trace.Event, t Topics) bool { return topicsOf(e, r.PayloadOf(e))&t != 0 }
+
 func topicOfType(typ string) Topics {
 	switch {
 	case strings.HasPrefix(typ, "RTT_"):

@@ -19,19 +19,15 @@ func claims(r *replay) *finding {
 	if len(r.Scenario.Knowledge.Facts) == 0 || !r.Index.Has(record.LIPMessages) && len(r.Scenario.Actions) == 0 {
 		return nil
 	}
-	m := &claimsModel{claimState: newClaimState(r), duties: newDuties(r, false), knowledge: r.knowledgeAtStart(), renewed: map[sim.NodeID]bool{}, made: map[pair]int{}}
-	m.own = machine.NewTable[string, ownClaim](r.Machine, "own claim", machine.UntilStateLost, nil)
-	for i := range r.Index.About(record.Kinds(trace.NodeUp)) {
-		if e := &r.Events[i]; e.Lose == trace.LoseIdentity {
-			m.renewed[e.Node] = true
+	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown, trace.Evicted), func(r *replay) stepFunc {
+		m := &claimsModel{claimState: newClaimState(r), duties: newDuties(r, false), knowledge: r.knowledgeAtStart(), renewed: map[sim.NodeID]bool{}, made: map[pair]int{}}
+		m.own = machine.NewTable[string, ownClaim](r.Machine, "own claim", machine.UntilStateLost, nil)
+		for i := range r.Index.About(record.Kinds(trace.NodeUp)) {
+			if e := &r.Events[i]; e.Lose == trace.LoseIdentity {
+				m.renewed[e.Node] = true
+			}
 		}
-	}
-	return r.followResponsive(claimTopics|record.Kinds(trace.NodeDown, trace.Evicted), func(e *trace.Event) *finding {
-		if f := cmp.Or(m.check(e), m.checkOwn(e)); f != nil {
-			return f
-		}
-		m.reviewAfter(e, m.track(e))
-		return nil
+		return m.take
 	})
 }
 
@@ -49,6 +45,17 @@ const (
 	claimQueueSettings = "trust.claims_max trust.claims_overflow"
 )
 
+// decidedClaimsKept is how many decided claims a node remembers at least.
+const decidedClaimsKept = 4096
+
+func (m *claimsModel) take(e *trace.Event) *finding {
+	if f := cmp.Or(m.check(e), m.checkOwn(e)); f != nil {
+		return f
+	}
+	m.reviewAfter(e, m.track(e))
+	return nil
+}
+
 func (m *claimsModel) check(e *trace.Event) *finding {
 	from, heard := record.Heard(e)
 	to, says := record.Says(e)
@@ -61,7 +68,7 @@ func (m *claimsModel) check(e *trace.Event) *finding {
 	case e.Kind == trace.TrustUpdated && e.By == "citation":
 		return m.accuses(e)
 	case said == nil:
-	case heard && e.Type == "LIP_FETCH":
+	case heard && e.Type == "LIP_FETCH" && said.InReplyTo == "":
 		m.oweVote(e, from, said)
 	case heard && e.Type == "LIP_EVIDENCE" && said.InReplyTo == "":
 		m.receives(e, from, said)
@@ -75,12 +82,21 @@ func (m *claimsModel) check(e *trace.Event) *finding {
 
 // receives predicts how a node treats a claim that arrives.
 func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) {
-	c, t := m.claims.At(e.Node, said.ID), &m.Scenario.Trust
-	if c.received != nil {
-		m.oweAnswer(e, c, c.state)
+	c, t := m.claims.At(e.Node, claimKey{from, said.ID}), &m.Scenario.Trust
+	if !m.isFact(said.Fact) {
+		want := bodyText{ID: said.ID, Fact: said.Fact, Holds: said.Holds, InReplyTo: e.Type, Decision: "reject", Reason: "unknown"}
+		m.owe(&c.State, "C9", "knowledge.facts", e, reaction{"LIP_REJECT", from, want})
+		return
+	}
+	forgotten := !c.undecided() && m.node(e.Node).decided > decidedClaimsKept && m.Causes(e, trace.ClaimReceived)
+	if c.received != nil && !forgotten {
+		m.oweAnswer(e, c, c.state, said.Fact, said.Holds)
 		return
 	}
 	c.cited = m.citation(said.Source, said.Fact, said.Holds)
+	if c.proven = c.cited.Evidence; !m.PayloadOf(e).BuiltIn { // its evidence may be a copy of the source's signature
+		c.cited.Evidence, c.proven = said.Evidence, c.proven && said.Evidence && m.guess(e.Node)
+	}
 	if len(m.node(e.Node).waiting) >= int(t.ClaimsMax) && t.ClaimsOverflow == "block" && m.verdictOn(c, from, 0, 0).state == "" {
 		return
 	}
@@ -94,10 +110,10 @@ func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) 
 	m.owe(&c.State, "C9", "", e, reaction{"CLAIM_PENDING", from, bodyText{ID: said.ID}})
 }
 
-// oweAnswer predicts what a node tells the sender of a claim in a state.
-func (m *claimsModel) oweAnswer(e *trace.Event, c *claim, state string) {
+// oweAnswer predicts what a node tells the sender of a claim in a state. It repeats the given statement.
+func (m *claimsModel) oweAnswer(e *trace.Event, c *claim, state, fact string, holds bool) {
 	first := c.received
-	typ, want := "LIP_REJECT", bodyText{ID: first.Claim, Fact: first.Statement, Holds: first.Holds, InReplyTo: "LIP_EVIDENCE", Decision: "reject", Reason: state}
+	typ, want := "LIP_REJECT", bodyText{ID: first.Claim, Fact: fact, Holds: holds, InReplyTo: "LIP_EVIDENCE", Decision: "reject", Reason: state}
 	switch {
 	case m.voter(e.Node, first.Peer).level == trust.Blocked, state == "dropped" && m.Scenario.Trust.ClaimsOverflow != "error":
 		return
@@ -160,7 +176,7 @@ func (m *claimsModel) verdictOn(c *claim, sender sim.NodeID, same, other int) cl
 	case other > 0 && !disputed:
 		return claimVerdict{3, "disputed"}
 	case other > 0, level != trust.Trusted:
-	case c.cited.credible() && c.cited.Evidence:
+	case c.cited.credible() && c.proven:
 		return claimVerdict{5, "accepted"}
 	case same >= k:
 		return claimVerdict{6, "accepted"}
@@ -170,13 +186,13 @@ func (m *claimsModel) verdictOn(c *claim, sender sim.NodeID, same, other int) cl
 
 func (s citedSource) credible() bool { return s.Tier == "medium" || s.Tier == "high" }
 
-// voices returns the peers whose votes for one side count, and those that may or may not be old enough:
-// they come of age in this instant, unless it is over, or the node's clock is unsteady.
-func (m *claimsModel) voices(c *claim, agree, over bool) (sure, maybe []sim.NodeID) {
+// countVotes returns the peers whose votes for one side count, and those whose votes may count: they
+// come of age in this instant, unless it is over, or by an unsteady clock, or the claim has a twin.
+func (m *claimsModel) countVotes(c *claim, agree, over bool) (sure, maybe []sim.NodeID) {
 	for peer, vote := range c.votes {
 		switch v := m.voter(c.Node(), peer); {
 		case !vote.knows || vote.agrees != agree || v.level != trust.Trusted || !v.authenticated:
-		case v.ofAge != 0 && (!m.Steady(c.Node()) || v.ofAge == m.Now() && !over):
+		case c.twin, v.ofAge != 0 && (!m.Steady(c.Node()) || v.ofAge == m.Now() && !over):
 			maybe = append(maybe, peer)
 		case v.ofAge <= m.Now():
 			sure = append(sure, peer)
@@ -188,8 +204,8 @@ func (m *claimsModel) voices(c *claim, agree, over bool) (sure, maybe []sim.Node
 
 // allows reports whether the rules can have an outcome, and otherwise says what they require.
 func (m *claimsModel) allows(c *claim, got claimVerdict, over bool) (bool, string) {
-	same, maybeSame := m.voices(c, true, over)
-	other, maybeOther := m.voices(c, false, over)
+	same, maybeSame := m.countVotes(c, true, over)
+	other, maybeOther := m.countVotes(c, false, over)
 	for i := range len(maybeSame) + 1 {
 		for j := range len(maybeOther) + 1 {
 			if m.verdictOn(c, c.received.Peer, len(same)+i, len(other)+j) == got {
@@ -203,12 +219,12 @@ func (m *claimsModel) allows(c *claim, got claimVerdict, over bool) (bool, strin
 
 // decides checks a change of a claim's state, and predicts the answer to its sender.
 func (m *claimsModel) decides(e *trace.Event) *finding {
-	c, t, who := m.waiting(e.Node, e.Claim), &m.Scenario.Trust, m.Name(e.Node)
-	if c == nil {
-		return m.claims.At(e.Node, e.Claim).Violation("C2", e, "%s makes the claim %s %s, although it isn't waiting", who, e.Claim, e.State)
+	c, t, who := m.claimOf(e), &m.Scenario.Trust, m.Name(e.Node)
+	if !c.undecided() {
+		return c.Violation("C2", e, "%s makes the claim %s %s, although it isn't waiting", who, e.Claim, e.State)
 	}
 	if e.State != "disputed" {
-		m.oweAnswer(e, c, e.State)
+		m.oweAnswer(e, c, e.State, c.received.Statement, c.received.Holds)
 	}
 	if e.State == "dropped" {
 		queue := m.node(e.Node).waiting
@@ -228,7 +244,7 @@ func (m *claimsModel) decides(e *trace.Event) *finding {
 	}
 	var sure, maybe []sim.NodeID
 	if e.Rule != 1 && e.Rule != 5 {
-		sure, maybe = m.voices(c, e.State == "accepted", false)
+		sure, maybe = m.countVotes(c, e.State == "accepted", false)
 	}
 	if got := slices.DeleteFunc(slices.Clone(e.Voices), func(p sim.NodeID) bool { return slices.Contains(maybe, p) }); !slices.Equal(got, sure) {
 		return c.Violation("C3", e, "%s bases its decision about the claim %s on other voters than the %d whose votes count", who, e.Claim, len(sure)).Given(claimRuleSettings)
@@ -237,7 +253,7 @@ func (m *claimsModel) decides(e *trace.Event) *finding {
 }
 
 // miscited reports whether a claim's citation is evidence that the node has yet to use.
-func (c *claim) miscited() bool { return !c.accused && c.cited.credible() && !c.cited.Evidence }
+func (c *claim) miscited() bool { return !c.accused && c.cited.credible() && !c.proven }
 
 func (m *claimsModel) accuses(e *trace.Event) *finding {
 	for _, c := range m.node(e.Node).waiting {
@@ -254,7 +270,7 @@ func (m *claimsModel) accuses(e *trace.Event) *finding {
 func (m *claimsModel) reviewAfter(e *trace.Event, about *claim) {
 	affected := m.node(e.Node).waiting
 	switch {
-	case about != nil && about.state != "pending" && about.state != "disputed":
+	case about != nil && !about.undecided():
 		return
 	case about != nil:
 		affected = []*claim{about}

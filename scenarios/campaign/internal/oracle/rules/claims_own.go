@@ -47,9 +47,24 @@ func (m *claimsModel) checkOwn(e *trace.Event) *finding {
 	case says && e.Type == "LIP_EVIDENCE":
 		return m.sendsOwn(e, reaction{e.Type, to, *said}, said)
 	case heard && e.Type != "LIP_EVIDENCE":
-		if o := m.own.At(e.Node, said.ID); o.peer == from {
+		if o := m.answered(e, from, said); o != nil && o.peer == from {
 			o.open = false
 			o.retry.Cancel()
+		}
+	}
+	return nil
+}
+
+// answered returns the node's own claim that a message answers, or nil.
+func (m *claimsModel) answered(e *trace.Event, from sim.NodeID, said *bodyText) *ownClaim {
+	switch {
+	case e.Type == "CLAIM_PENDING", said.ID != "" && m.isFact(said.Fact):
+		return m.own.At(e.Node, said.ID)
+	case said.ID == "":
+		for _, o := range m.own.Of(e.Node) {
+			if o.open && o.peer == from && (e.T < o.keptUntil || m.guess(e.Node)) {
+				return o
+			}
 		}
 	}
 	return nil
@@ -64,7 +79,7 @@ func (m *claimsModel) newClaim(node, to sim.NodeID, fact, source string) (reacti
 
 func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *finding {
 	o, h := m.own.At(e.Node, said.ID), &m.Scenario.Handshake
-	blocked, prompt := m.voter(e.Node, got.peer).level == trust.Blocked, m.Prompt(e)
+	blocked, prompt := m.voter(e.Node, got.peer).level == trust.Blocked, m.trigger(e)
 	switch {
 	case o.fields == nil:
 		if f := m.makesClaim(e, o, got, said); f != nil {
@@ -101,7 +116,7 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 
 // makesClaim checks the first transmission of a claim against the action or traffic that asks for it.
 func (m *claimsModel) makesClaim(e *trace.Event, o *ownClaim, got reaction, said *bodyText) *finding {
-	if prompt := m.Prompt(e); prompt == nil || prompt.Kind != trace.Action {
+	if prompt := m.trigger(e); prompt == nil || prompt.Kind != trace.Action {
 		var want reaction
 		for i := range m.Scenario.Traffic {
 			t := &m.Scenario.Traffic[i]

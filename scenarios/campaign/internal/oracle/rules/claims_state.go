@@ -2,7 +2,6 @@ package rules
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"meshsim/clock"
@@ -19,9 +18,16 @@ import (
 type claimState struct {
 	*replay
 	nodes  *machine.Table[struct{}, claimNode]
-	claims *machine.Table[string, claim]
-	voters map[pair]*claimVoter
-	anchor trace.Anchors
+	claims *machine.Table[claimKey, claim]
+	voters *machine.Table[sim.NodeID, claimVoter]
+
+	external map[uint64]*bodyText // interpreted messages, by the number of their delivery
+}
+
+// claimKey identifies a claim at its receiver.
+type claimKey struct {
+	sender sim.NodeID
+	id     string
 }
 
 type claimNode struct {
@@ -39,7 +45,9 @@ type claim struct {
 	received *trace.Event
 	cited    citedSource
 	state    string
+	proven   bool // by the source's signature
 	accused  bool // of a false citation
+	twin     bool // another sender's claim has the same id and statement, so a poll may be about either
 	votes    map[sim.NodeID]*claimVote
 	review   machine.Timer // runs at the end of an instant in which something changed
 	claimPoll
@@ -54,6 +62,7 @@ type claimVote struct {
 
 // claimVoter is a node's view of a peer.
 type claimVoter struct {
+	machine.State
 	level         trust.Level
 	authenticated bool
 	ofAge         clock.Time // 0 if it needn't wait
@@ -63,9 +72,15 @@ const claimTopics = record.LIPMessages | 1<<trace.NodeUp | 1<<trace.Action | 1<<
 	1<<trace.ClaimReceived | 1<<trace.ClaimResolved
 
 func newClaimState(r *replay) *claimState {
+	anchors := r.Scenario.Anchors(r.Mesh)
 	return &claimState{
-		replay: r, voters: map[pair]*claimVoter{}, anchor: r.Scenario.Anchors(r.Mesh),
-		claims: machine.NewTable[string, claim](r.Machine, "claim", machine.UntilStateLost, nil),
+		replay: r, external: map[uint64]*bodyText{},
+		claims: machine.NewTable[claimKey, claim](r.Machine, "claim from", machine.UntilStateLost, nil),
+		voters: machine.NewTable(r.Machine, "trust in", machine.UntilStateLost, func(v *claimVoter, peer sim.NodeID) {
+			if anchors.Has(v.Node(), peer) {
+				v.level, v.authenticated = trust.Trusted, true
+			}
+		}),
 		nodes: machine.NewTable(r.Machine, "claims", machine.UntilStateLost, func(n *claimNode, _ struct{}) {
 			n.accepted = map[string]*claim{}
 		}),
@@ -74,31 +89,35 @@ func newClaimState(r *replay) *claimState {
 
 func (m *claimState) node(id sim.NodeID) *claimNode { return m.nodes.Peek(id, struct{}{}) }
 
-func (m *claimState) voter(node, peer sim.NodeID) *claimVoter {
-	v := m.voters[pair{node, peer}]
-	if v == nil {
-		if v = new(claimVoter); m.anchor.Has(node, peer) {
-			v.level, v.authenticated = trust.Trusted, true
-		}
-		m.voters[pair{node, peer}] = v
-	}
-	return v
+func (m *claimState) voter(node, peer sim.NodeID) *claimVoter { return m.voters.Peek(node, peer) }
+
+func (m *claimState) isFact(id string) bool {
+	return slices.ContainsFunc(m.Scenario.Knowledge.Facts, func(f schema.Fact) bool { return f.ID == id })
 }
 
-// waiting returns an undecided claim, or nil.
-func (m *claimState) waiting(node sim.NodeID, id string) *claim {
-	if c := m.claims.Find(node, id); c != nil && (c.state == "pending" || c.state == "disputed") {
-		return m.claims.At(node, id)
-	}
-	return nil
+// claimOf returns the claim that a claim_received or claim_resolved event is about.
+func (m *claimState) claimOf(e *trace.Event) *claim {
+	return m.claims.At(e.Node, claimKey{e.Peer, e.Claim})
 }
 
-// lip returns the LIP message of an event, or nil unless a built-in node wrote one.
+func (c *claim) undecided() bool { return c.state == "pending" || c.state == "disputed" }
+
+// isAskedBy reports whether a LIP_FETCH is the question about the claim.
+func (c *claim) isAskedBy(query *bodyText) bool {
+	return *query == bodyText{ID: c.received.Claim, Query: c.received.Statement, Holds: c.received.Holds}
+}
+
+// lip returns the LIP message that a node receives, or that its protocol sends. Otherwise it returns nil.
 func (m *claimState) lip(e *trace.Event) *bodyText {
-	if !record.Concerns(e, record.LIPMessages) || !m.PayloadOf(e).BuiltIn {
+	switch from, heard := record.Heard(e); {
+	case !record.Concerns(e, record.LIPMessages):
 		return nil
+	case m.PayloadOf(e).BuiltIn:
+		return textOf[bodyText](m.replay, e)
+	case heard && m.external[e.Seq] == nil:
+		m.external[e.Seq] = m.interpret(e, from)
 	}
-	return textOf[bodyText](m.replay, e)
+	return m.external[e.Seq]
 }
 
 // track updates the state. It returns the claim that e is about, if any.
@@ -108,13 +127,10 @@ func (m *claimState) track(e *trace.Event) (c *claim) {
 	case trace.NodeDown:
 		n.downAt = e.T
 	case trace.NodeUp:
-		for p, v := range m.voters {
-			if p[0] == e.Node && v.ofAge > 0 && v.ofAge >= n.downAt { // it comes of age after the restart
+		for _, v := range m.voters.Of(e.Node) {
+			if v.ofAge > 0 && v.ofAge >= n.downAt { // it comes of age after the restart
 				v.ofAge = max(v.ofAge, e.T)
 			}
-		}
-		if e.Lose >= trace.LoseState {
-			maps.DeleteFunc(m.voters, func(p pair, _ *claimVoter) bool { return p[0] == e.Node })
 		}
 	case trace.Action:
 		switch a := m.Obeyed(e).(type) {
@@ -132,11 +148,16 @@ func (m *claimState) track(e *trace.Event) (c *claim) {
 			v.ofAge = e.T.Add(age)
 		}
 	case trace.ClaimReceived:
-		c = m.claims.At(e.Node, e.Claim)
-		c.received, c.state, c.votes = e, "pending", map[sim.NodeID]*claimVote{}
-		c.cited, n.waiting = m.citation(e.Source, e.Statement, e.Holds), append(n.waiting, c)
+		c = m.claimOf(e)
+		c.received, c.state, c.votes, c.accused, c.claimPoll = e, "pending", map[sim.NodeID]*claimVote{}, false, claimPoll{}
+		for _, other := range n.waiting {
+			if other.isAskedBy(&bodyText{ID: e.Claim, Query: e.Statement, Holds: e.Holds}) {
+				c.twin, c.uncertain, other.twin, other.uncertain = true, true, true, true
+			}
+		}
+		n.waiting = append(n.waiting, c)
 	case trace.ClaimResolved:
-		if c = m.waiting(e.Node, e.Claim); c != nil {
+		if c = m.claimOf(e); c.undecided() {
 			m.resolve(n, c, e.State)
 		}
 	default:
@@ -152,6 +173,9 @@ func (m *claimState) citation(uri, fact string, holds bool) citedSource {
 			return citedSource{uri, s.Tier, holds && slices.Contains(s.Says, fact)}
 		}
 	}
+	if uri != "" {
+		return citedSource{Source: uri, Tier: "unknown"}
+	}
 	return citedSource{}
 }
 
@@ -165,31 +189,28 @@ func (m *claimState) resolve(n *claimNode, c *claim, state string) {
 	if fact := c.received.Statement; state == "accepted" && n.accepted[fact] == nil {
 		n.accepted[fact] = c
 	}
-	if n.decided++; n.decided > 4096 { // the node may forget claims from here on
-		m.Abandon(n.Node())
-	}
+	n.decided++
 }
 
-func (m *claimState) trackVote(e *trace.Event) *claim {
-	from, heard := record.Heard(e)
+// trackVote applies a poll or a vote, and returns the last claim that it is about.
+func (m *claimState) trackVote(e *trace.Event) (about *claim) {
 	said := m.lip(e)
 	if said == nil {
-		if heard && record.Concerns(e, record.LIPMessages) { // a message in the wire format may leave open which claim it means
-			m.Abandon(e.Node)
+		return nil
+	}
+	from, _ := record.Heard(e)
+	to, says := record.Says(e)
+	for _, c := range m.node(e.Node).waiting {
+		switch v := c.votes[from]; {
+		case says && c.isAskedBy(said):
+			c.votes[to] = cmp.Or(c.votes[to], &claimVote{})
+		case v != nil && said.InReplyTo == "LIP_FETCH" && said.ID == c.received.Claim && said.Fact == c.received.Statement:
+			v.answered, v.knows, v.agrees = true, e.Type != "LIP_REJECT", said.Holds == c.received.Holds
+		default:
+			continue
 		}
-		return nil
+		about = c
+		c.Note(e)
 	}
-	c := m.waiting(e.Node, said.ID)
-	if c == nil {
-		return nil
-	}
-	if to, says := record.Says(e); says && e.Type == "LIP_FETCH" {
-		c.votes[to] = cmp.Or(c.votes[to], &claimVote{})
-		return c
-	}
-	if v := c.votes[from]; v != nil && said.InReplyTo == "LIP_FETCH" {
-		v.answered, v.knows, v.agrees = true, e.Type != "LIP_REJECT", said.Holds == c.received.Holds
-		return c
-	}
-	return nil
+	return about
 }

@@ -21,10 +21,12 @@ func consent(r *replay) *finding {
 	if !r.Index.Has(record.HCPMessages) {
 		return nil
 	}
-	m := &consentModel{replay: r, duties: newDuties(r, true)}
-	m.humans = machine.NewTable(r.Machine, "human", machine.UntilStateLost, func(h *humanState, _ struct{}) { h.human = atEase })
-	m.requests = machine.NewTable[sim.NodeID, consentRequest](r.Machine, "requester", machine.UntilStateLost, nil)
-	return r.followResponsive(record.Kinds(trace.TrustUpdated, trace.Action)|record.HCPMessages, m.take)
+	return r.followExactly(record.Kinds(trace.TrustUpdated, trace.Action)|record.HCPMessages, func(r *replay) stepFunc {
+		m := &consentModel{replay: r, duties: newDuties(r, true)}
+		m.humans = machine.NewTable(r.Machine, "human", machine.UntilStateLost, func(h *humanState, _ struct{}) { h.human = atEase })
+		m.requests = machine.NewTable[sim.NodeID, consentRequest](r.Machine, "requester", machine.UntilStateLost, nil)
+		return m.take
+	})
 }
 
 type human struct {
@@ -78,9 +80,11 @@ func (m *consentModel) take(e *trace.Event) *finding {
 		case e.Type == "HCP_FEEDBACK" && q.mustCheck:
 			m.decides(e, from, h.human, true)
 		case e.Type == "HCP_DECISION" && said != nil && said.Decision == "check_in":
-			if m.tell(e, from, "HCP_FEEDBACK", hcpText{InReplyTo: said.InReplyTo}); !builtIn {
-				m.Abandon(e.Node) // the reference may be any text
+			reference := said.InReplyTo
+			if replies := m.Replies(e, from, "HCP_FEEDBACK"); !builtIn && replies != nil { // the node turns any text into an id
+				reference = textOf[hcpText](m.replay, replies[0]).InReplyTo
 			}
+			m.tell(e, from, "HCP_FEEDBACK", hcpText{InReplyTo: reference})
 		}
 	} else if to, _ := record.Says(e); builtIn {
 		rule, got := cmp.Or(consentRules[e.Type], "G5"), *said

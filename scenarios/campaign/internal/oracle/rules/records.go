@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
@@ -14,13 +16,17 @@ import (
 
 // records predicts the log of each node and its sync messages. See docs/protocols.md, "Shared memory".
 func records(r *replay) *finding {
-	m := &recordsModel{replay: r, duties: newDuties(r, true), settings: (*schema.Scenario)(r.Scenario).SharedMemory(), sizes: map[string]int{}}
-	if m.settings == (schema.Memory{}) {
+	settings := (*schema.Scenario)(r.Scenario).SharedMemory()
+	if settings == (schema.Memory{}) {
 		return nil
 	}
-	m.logs = machine.NewTable(r.Machine, "log", machine.UntilStateLost, func(l *memoryLog, _ struct{}) { l.places = map[string]int{} })
-	m.peers = machine.NewTable[sim.NodeID, memoryPeer](r.Machine, "position in the log of", machine.UntilStateLost, nil)
-	return r.followResponsive(record.Kinds(trace.NodeUp, trace.LinkUp, trace.NodeDown, trace.TrustUpdated, trace.MemoryUpdated)|record.MemoryMessages, m.take)
+	about := record.Kinds(trace.NodeUp, trace.LinkUp, trace.NodeDown, trace.TrustUpdated, trace.MemoryUpdated) | record.MemoryMessages
+	return r.followExactly(about, func(r *replay) stepFunc {
+		m := &recordsModel{replay: r, duties: newDuties(r, true), settings: settings, sizes: map[string]int{}}
+		m.logs = machine.NewTable(r.Machine, "log", machine.UntilStateLost, func(l *memoryLog, _ struct{}) { l.places = map[string]int{} })
+		m.peers = machine.NewTable[sim.NodeID, memoryPeer](r.Machine, "position in the log of", machine.UntilStateLost, nil)
+		return m.take
+	})
 }
 
 type recordsModel struct {
@@ -56,11 +62,15 @@ type memoryPeer struct {
 	machine.State
 	log, next uint64
 	blocked   bool
-	turn      int // number of its latest turn, from 1
-	waitsFrom int // number of turns when the node unblocked it
+	external  bool // it has sent a full chunk without a position
+	turn      int  // number of its latest turn, from 1
+	waitsFrom int  // number of turns when the node unblocked it
 }
 
 const memorySettings = "memory.sync_interval memory.chunk_size memory.limit"
+
+// externalChunkSize replaces memory.chunk_size towards a peer that keeps no positions.
+const externalChunkSize = 256
 
 func (m *recordsModel) take(e *trace.Event) *finding {
 	l := m.logs.At(e.Node, struct{}{})
@@ -85,7 +95,7 @@ func (m *recordsModel) take(e *trace.Event) *finding {
 	case trace.MemoryUpdated:
 		if e.Peer == sim.NoNode && l.places[e.Record] == 0 { // a store delays the push until the end of the step
 			l.unpushed = e.Record
-			m.learns(e, l, e.Peer, &memoryText{syncText{Records: e.Record}, []int{0}})
+			m.learns(e, l, e.Peer, e.Record, 0)
 			m.owe(&l.State, "M1", "traffic", e, reaction{"PUSH_REFLECTION", sim.Everyone, syncText{Records: e.Record}})
 		}
 		return m.perform("M4", e, reaction{"memory_updated", e.Peer, syncText{Records: e.Record}})
@@ -103,9 +113,7 @@ func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
 	to, _ := record.Says(e)
 	said := textOf[memoryText](m.replay, e)
 	switch {
-	case said == nil:
-	case !m.PayloadOf(e).BuiltIn: // programs have their own conventions
-		m.Abandon(e.Node)
+	case said == nil, !heard && !m.PayloadOf(e).BuiltIn: // an operator may submit anything
 	case e.Type == "PUSH_REFLECTION" && !heard && said.Records == l.unpushed:
 		l.unpushed, m.sizes[said.Records] = "", said.sizes[0]
 		return m.perform("M1", e, reaction{e.Type, to, said.syncText})
@@ -113,29 +121,26 @@ func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
 		if !heard && (l.places[said.Records] > 0 || to != sim.Everyone) {
 			return l.Violation("M1", e, "%s pushes the record %s to %s, but only broadcasts a new record, once", m.Name(e.Node), said.Records, m.Name(to))
 		}
-		m.learns(e, l, from, said)
+		m.learns(e, l, from, gjson.Get(m.PayloadOf(e).Text, "id").Str, len(m.PayloadOf(e).Text))
 	case e.Type == "SYNC_GRAPH_REQUEST" && heard:
 		m.answers(e, l, said)
 	case e.Type == "SYNC_GRAPH_REQUEST":
 		return m.requests(e, l, to, said)
 	case heard:
-		m.learns(e, l, from, said)
-		m.readsOn(e, l, said)
+		m.readsChunk(e, l, said)
 	default:
 		return m.perform("M3", e, reaction{e.Type, to, said.syncText})
 	}
 	return nil
 }
 
-// learns appends the records of a message that the node doesn't remember.
-func (m *recordsModel) learns(e *trace.Event, l *memoryLog, from sim.NodeID, said *memoryText) {
-	for i, id := range strings.Fields(said.Records) {
-		if place := l.places[id]; place == 0 || len(l.records)-place >= 2*int(m.settings.Limit) {
-			l.records = append(l.records, id)
-			l.places[id], m.sizes[id], l.hasRecords = len(l.records), said.sizes[i], true
-			m.owe(&l.State, "M4", memorySettings, e, reaction{"memory_updated", from, syncText{Records: id}})
-			m.arm(e, l)
-		}
+// learns appends a record, unless the node remembers it.
+func (m *recordsModel) learns(e *trace.Event, l *memoryLog, from sim.NodeID, id string, size int) {
+	if place := l.places[id]; place == 0 || len(l.records)-place >= 2*int(m.settings.Limit) {
+		l.records = append(l.records, id)
+		l.places[id], m.sizes[id], l.hasRecords = len(l.records), size, true
+		m.owe(&l.State, "M4", memorySettings, e, reaction{"memory_updated", from, syncText{Records: id}})
+		m.arm(e, l)
 	}
 }
 
@@ -146,7 +151,11 @@ func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *memoryText) 
 		want.Since = asked.Position
 	}
 	want.Position = min(max(want.Since, want.End-min(want.End, uint64(m.settings.Limit))), want.End)
-	chunk, size := l.records[want.Position:min(want.End, want.Position+uint64(m.settings.ChunkSize))], 1<<10
+	most := uint64(m.settings.ChunkSize)
+	if p := m.PayloadOf(e); !p.BuiltIn && gjson.Get(p.Text, "log").Type == gjson.Null {
+		most = externalChunkSize
+	}
+	chunk, size := l.records[want.Position:min(want.End, want.Position+min(most, max(asked.Limit, 1)))], 1<<10
 	for i, id := range chunk {
 		if size += m.sizes[id] + 1; size > 1<<20 && i > 0 {
 			chunk = chunk[:i]
@@ -161,20 +170,30 @@ func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *memoryText) 
 	}
 }
 
-// readsOn advances a node's position in a peer's log, and predicts a request for the rest.
-func (m *recordsModel) readsOn(e *trace.Event, l *memoryLog, chunk *memoryText) {
-	p := m.peers.At(e.Node, e.Origin)
-	log, next := p.log, p.next
-	if chunk.Log > log {
-		log, next = chunk.Log, 0
+// readsChunk stores a chunk's records, advances the node's position in the peer's log, and predicts a
+// request for the rest.
+func (m *recordsModel) readsChunk(e *trace.Event, l *memoryLog, chunk *memoryText) {
+	p, count := m.peers.At(e.Node, e.Origin), int64(0)
+	for _, r := range gjson.Get(m.PayloadOf(e).Text, "chunk").Array() {
+		if id := r.Get("id").Str; id != "" {
+			m.learns(e, l, e.Origin, id, len(r.Raw))
+			count++
+		}
 	}
-	if chunk.Log != log || chunk.Since != next {
-		return // the answer to an earlier request
-	}
-	p.log, p.next, l.progress = log, chunk.Position+chunk.Count, l.progress || l.reading == p
-	if p.next < chunk.End {
+	switch {
+	case chunk.Log == 0 && !p.external && count >= m.settings.ChunkSize && m.settings.ChunkSize < externalChunkSize:
+		p.log, p.next, p.external = 0, 0, true
 		m.oweRequest(e, l, e.Origin)
 		return
+	case chunk.Log == 0:
+	case chunk.Log > p.log && chunk.Since == 0, chunk.Log == p.log && chunk.Since == p.next:
+		p.log, p.next, p.external, l.progress = chunk.Log, chunk.Position+uint64(count), false, l.progress || l.reading == p
+		if p.next < chunk.End {
+			m.oweRequest(e, l, e.Origin)
+			return
+		}
+	default:
+		return // the answer to an earlier request
 	}
 	if l.answered = true; l.reading == p {
 		l.reading = nil
@@ -184,6 +203,9 @@ func (m *recordsModel) readsOn(e *trace.Event, l *memoryLog, chunk *memoryText) 
 func (m *recordsModel) oweRequest(e *trace.Event, l *memoryLog, to sim.NodeID) {
 	p := m.peers.At(e.Node, to)
 	want := syncText{Log: p.log, Position: p.next, End: uint64(len(l.records)), Limit: uint64(m.settings.ChunkSize)}
+	if p.external {
+		want.Limit = externalChunkSize
+	}
 	m.owe(&p.State, "M2", memorySettings, e, reaction{"SYNC_GRAPH_REQUEST", to, want})
 }
 
@@ -191,7 +213,9 @@ func (m *recordsModel) oweRequest(e *trace.Event, l *memoryLog, to sim.NodeID) {
 func (m *recordsModel) prompt(e *trace.Event, l *memoryLog) {
 	l.answered, l.alone = false, l.alone || m.isAlone(l)
 	if !m.isAlone(l) {
-		l.Expect(&l.prompted, machine.Deadline{Rule: "M2", Action: "ask a peer for records", Earliest: e.T, Latest: e.T})
+		l.Expect(&l.prompted, machine.Deadline{Latest: e.T, Then: func() *finding {
+			return l.Violation("M2", e, "%s does not ask a peer for records, which is due at %v", m.Name(e.Node), m.Now())
+		}})
 	}
 	m.arm(e, l)
 }
@@ -235,7 +259,7 @@ func (m *recordsModel) isAlone(l *memoryLog) bool {
 
 // requests checks the time, the peer and the position of a request.
 func (m *recordsModel) requests(e *trace.Event, l *memoryLog, to sim.NodeID, said *memoryText) *finding {
-	got, prompt := reaction{e.Type, to, said.syncText}, m.Prompt(e)
+	got, prompt := reaction{e.Type, to, said.syncText}, m.trigger(e)
 	if prompt != nil && prompt.Kind == trace.EnvelopeDelivered {
 		return m.perform("M2", e, got)
 	}

@@ -13,6 +13,10 @@ type replay struct {
 	*record.Run
 	*machine.Machine
 	reader jsonReader
+
+	// These are set by followExactly.
+	guesses []machine.Guesses       // by node
+	late    map[uint64]*trace.Event // inputs after a pause, by number, with the time when the node handles them
 }
 
 func newReplay(r *record.Run) *replay { return &replay{Run: r, Machine: machine.New(r)} }

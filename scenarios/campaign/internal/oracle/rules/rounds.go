@@ -19,9 +19,11 @@ func rounds(r *replay) *finding {
 	if !r.Index.Has(record.Kinds(trace.ClaimReceived)) {
 		return nil
 	}
-	m := &roundsModel{claimState: newClaimState(r), changedAt: map[sim.NodeID]clock.Time{}, ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario))}
-	m.peers = machine.NewTable[sim.NodeID, polledPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
-	return r.followResponsive(claimTopics|record.Kinds(trace.NodeDown)|record.HeardCIP, m.take)
+	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown)|record.HeardCIP, func(r *replay) stepFunc {
+		m := &roundsModel{claimState: newClaimState(r), changedAt: map[sim.NodeID]clock.Time{}, ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario))}
+		m.peers = machine.NewTable[sim.NodeID, polledPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
+		return m.take
+	})
 }
 
 type roundsModel struct {
@@ -71,7 +73,7 @@ func (m *roundsModel) take(e *trace.Event) *finding {
 	}
 	switch c := m.track(e); {
 	case e.Kind == trace.ClaimReceived:
-		c.uncertain = !m.Steady(e.Node)
+		c.uncertain = c.uncertain || !m.Steady(e.Node)
 		for _, p := range m.peers.Of(e.Node) {
 			c.unordered = c.unordered || p.renewedAt == e.T
 		}
@@ -91,7 +93,7 @@ func (m *roundsModel) take(e *trace.Event) *finding {
 		m.trustChanges(e)
 	case m.Overrides(e):
 		m.stirAll(e, e.T, false)
-	case e.Kind == trace.Action && e.What == "set_presence" && m.Obeyed(e) != nil:
+	case e.Kind == trace.Action && e.What == "set_presence":
 		m.stirAll(e, e.T, true)
 	}
 	return nil
@@ -267,21 +269,37 @@ func (m *roundsModel) rank(c *claim) sim.Ranking {
 	return m.ranking.Of(c.Node()).Of(c.received.Peer).For(sim.Hash(c.received.Statement))
 }
 
+// strayPoll describes a question that belongs to no waiting claim.
+func (m *roundsModel) strayPoll(e *trace.Event, to sim.NodeID, said *bodyText) *finding {
+	state, why := &m.node(e.Node).State, "that claim isn't waiting"
+	for key, c := range m.claims.Of(e.Node) {
+		if key.id != said.ID {
+			continue
+		}
+		if state = &c.State; c.undecided() {
+			why = "the question doesn't repeat the claim's statement"
+		}
+	}
+	return state.Violation("C4", e, "%s polls %s about the claim %s, but %s", m.Name(e.Node), m.Name(to), said.ID, why)
+}
+
 // asks checks one question of a round.
 func (m *roundsModel) asks(e *trace.Event, c *claim) *finding {
 	to, _ := record.Says(e)
 	who, said, t := m.Name(e.Node), m.lip(e), &m.Scenario.Trust
 	// A store sends at the end of the step, after any further changes and after the questions that it can't take.
 	late := m.Scenario.Routing.Stores() && (m.changedAt[e.Node] == e.T || m.Scenario.Registry.Start != "all")
-	if late && m.changedAt[e.Node] == e.T && (c == nil || m.voter(e.Node, to).level != trust.Trusted) {
-		m.Abandon(e.Node)
+	changed := late && m.changedAt[e.Node] == e.T
+	switch {
+	case c == nil && changed, c != nil && c.twin:
 		return nil
-	} else if late && c != nil {
+	case c == nil:
+		return m.strayPoll(e, to, said)
+	case late:
 		c.unordered, c.uncertain = true, c.uncertain || c.inputAt == e.T && c.inputs > 1
 	}
-	if c == nil {
-		return m.claims.At(e.Node, said.ID).Violation("C4", e, "%s polls %s about the claim %s, which isn't waiting", who, m.Name(to), said.ID)
-	}
+	distrusted := changed && m.voter(e.Node, to).level != trust.Trusted // perhaps only after the node had chosen it
+	c.uncertain = c.uncertain || distrusted
 	wrong := func(rule, why string, args ...any) *finding {
 		return c.Violation(rule, e, "%s polls %s about the claim %s, but %s", who, m.Name(to), said.ID, fmt.Sprintf(why, args...)).Given(roundSettings)
 	}
@@ -301,12 +319,12 @@ func (m *roundsModel) asks(e *trace.Event, c *claim) *finding {
 		return !c.unordered || p == to || c.votes[p] == nil && !late && m.rank(c).Less(p, to)
 	})
 	switch i := slices.Index(c.next, to); {
-	case *said != bodyText{ID: said.ID, Query: c.received.Statement, Holds: c.received.Holds}:
-		return wrong("C4", "the question doesn't repeat the claim's statement")
 	case m.node(e.Node).overloaded:
 		return wrong("C4", "it is overloaded")
 	case len(c.asked) >= 2*int(t.Quorum):
 		return wrong("C4", "it has already asked %d peers in this round", len(c.asked))
+	case distrusted:
+		c.asked = append(c.asked, to)
 	case i < 0 && c.votes[to].asked > 0:
 		return wrong("C4", "that peer has answered, or isn't trusted any more")
 	case i < 0:
