@@ -17,6 +17,7 @@ type Deadline struct {
 	Earliest, Latest clock.Time
 	Settings         string // the scenario keys that determine the interval
 	Adjusted         bool   // the interval allows for the node's clock, so it holds even if that is not steady
+	SetNow           bool   // the node sets its timer in this step, so Expect can allow for its drift and pauses
 
 	// Then is for steps that leave no event, such as an expiry. It runs after Latest, in place of
 	// the finding that the step is missing.
@@ -26,7 +27,7 @@ type Deadline struct {
 // Timer holds at most one deadline. The zero value holds none.
 //
 // Times are those of the run. If a node's clock is skewed or paused, its timers may therefore fire
-// at any time or never, except for deadlines that are due at once.
+// at any time or never, except for deadlines that are due at once, Adjusted or SetNow.
 type Timer struct{ p *pending }
 
 type pending struct {
@@ -43,11 +44,13 @@ func (s *State) Expect(t *Timer, d Deadline) {
 	m := s.machine
 	t.Cancel()
 	m.set++
-	t.p = &pending{
-		Deadline: d, state: s, since: m.current, number: m.set, resets: s.resets, crashes: m.crashes[s.node],
-		timed: d.Adjusted || d.Latest == m.now || m.run.Steady(s.node),
+	timed := d.Adjusted || d.Latest == m.now || m.run.Steady(s.node)
+	if c := m.run.Clock(s.node, m.current); !timed && d.SetNow && !c.Paused {
+		after := func(t clock.Time) clock.Time { return m.now.Add(c.Local.Until(m.now, t.Sub(m.now))) }
+		d.Earliest, d.Latest, timed = after(d.Earliest), m.run.Unpaused(s.node, after(d.Latest)), true
 	}
-	if t.p.timed {
+	t.p = &pending{Deadline: d, state: s, since: m.current, number: m.set, resets: s.resets, crashes: m.crashes[s.node], timed: timed}
+	if timed {
 		heap.Push(&m.deadlines, t.p)
 	}
 }
@@ -89,6 +92,8 @@ func (p *pending) window() string {
 	switch {
 	case p.Earliest == p.Latest:
 		return fmt.Sprintf("at %v", p.Latest)
+	case p.Latest == clock.Never:
+		return fmt.Sprintf("at %v or later", p.Earliest)
 	case p.Earliest <= p.since.T:
 		return fmt.Sprintf("by %v", p.Latest)
 	}

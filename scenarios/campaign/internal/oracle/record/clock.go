@@ -54,6 +54,17 @@ func (r *Run) Steady(node sim.NodeID) bool {
 	return len(states) == 1 && states[0].Own == ClockError{}
 }
 
+// Unpaused returns the first time from t on at which a node can handle a timer, or clock.Never.
+func (r *Run) Unpaused(node sim.NodeID, t clock.Time) clock.Time {
+	states := r.allClocks().states[node]
+	for _, c := range states[sort.Search(len(states)-1, func(i int) bool { return states[i+1].since.T > t }):] {
+		if !c.Paused {
+			return max(t, c.Resumed)
+		}
+	}
+	return clock.Never
+}
+
 // Disturbed returns the nodes whose pause or skew begins or ends with a fault event.
 func (r *Run) Disturbed(e *trace.Event) []sim.NodeID { return r.allClocks().faults[e.Name].nodes }
 

@@ -125,6 +125,11 @@ func (x *Index) About(wanted Topics) iter.Seq2[int, *Brief] {
 	}
 }
 
+// IsAbout reports whether an event is in one of the wanted topics.
+func (x *Index) IsAbout(e *trace.Event, wanted Topics) bool {
+	return x.byTopic[(e.Seq-1)/64].union(wanted)>>((e.Seq-1)%64)&1 != 0
+}
+
 // Has reports whether any event is in one of the wanted topics.
 func (x *Index) Has(wanted Topics) bool { return x.present&wanted != 0 }
 

@@ -54,11 +54,8 @@ func topicsOf(e *trace.Event, p *Payload) Topics {
 	return t
 }
 
-// Concerns reports whether an event sends or delivers a message of one of the topics, other than CIP.
+// Concerns reports whether an event is in one of the topics, other than those of CIP.
 func Concerns(e *trace.Event, t Topics) bool { return topicsOf(e, noPayload)&t != 0 }
-
-// IsAbout reports whether an event is in one of the topics.
-func (r *Run) IsAbout(e *trace.Event, t Topics) bool { return topicsOf(e, r.PayloadOf(e))&t != 0 }
 
 func topicOfType(typ string) Topics {
 	switch {

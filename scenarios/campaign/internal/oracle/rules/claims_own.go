@@ -159,12 +159,12 @@ func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, clai
 
 func (m *claimsModel) expectRetry(e *trace.Event, o *ownClaim, earliest, latest clock.Time) {
 	o.Expect(&o.retry, machine.Deadline{
-		Rule: "C11", Action: "retry an unanswered claim", Settings: claimRetrySettings, Earliest: earliest, Latest: latest,
+		Rule: "C11", Action: "retry an unanswered claim", Settings: claimRetrySettings, Earliest: earliest, Latest: latest, SetNow: true,
 		Then: func() *finding {
-			if o.open = false; o.keptUntil <= latest {
+			if o.open = false; o.keptUntil <= m.Now() {
 				return nil
 			}
-			return o.Violation("C11", e, "%s does not retry its unanswered claim %s by %v", m.Name(e.Node), o.fields.(bodyText).ID, latest).Given(claimRetrySettings)
+			return o.Violation("C11", e, "%s does not retry its unanswered claim %s by %v", m.Name(e.Node), o.fields.(bodyText).ID, m.Now()).Given(claimRetrySettings)
 		},
 	})
 }

@@ -76,7 +76,7 @@ func (b *backlog) step(e *trace.Event) *finding {
 		b.waiting[e.Node] = nil
 	}
 	switch {
-	case !b.IsAbout(e, b.about):
+	case !b.Index.IsAbout(e, b.about):
 		return nil
 	case record.Concerns(e, record.Kinds(trace.NodeUp, trace.Action, trace.LinkUp)) && b.Clock(e.Node, e).Paused:
 		b.waiting[e.Node] = append(b.waiting[e.Node], e)
@@ -103,8 +103,8 @@ func (b *backlog) catchUp(node sim.NodeID, e *trace.Event) *finding {
 // next returns the model's next event at a node that is resuming, or nil if the node has caught up by then.
 func (b *backlog) next(node sim.NodeID, e *trace.Event) *trace.Event {
 	changes := record.Kinds(trace.FaultBegin, trace.FaultEnd, trace.NodeDown, trace.NodeUp, trace.LinkDown, trace.LinkUp, trace.Action)
-	for i := int(e.Seq); i < len(b.Events) && b.Events[i].T == e.T && !b.IsAbout(&b.Events[i], changes); i++ {
-		if next := &b.Events[i]; next.Node == node && b.IsAbout(next, b.about) {
+	for i := int(e.Seq); i < len(b.Events) && b.Events[i].T == e.T && !record.Concerns(&b.Events[i], changes); i++ {
+		if next := &b.Events[i]; next.Node == node && b.Index.IsAbout(next, b.about) {
 			return next
 		}
 	}

@@ -227,11 +227,11 @@ func (m *recordsModel) arm(e *trace.Event, l *memoryLog) {
 	}
 	every := m.settings.Sync
 	earliest, latest := e.T.Add(every-every/10-1), e.T.Add(every+every/10+1)
-	l.Expect(&l.timer, machine.Deadline{Rule: "M2", Action: "ask a peer for records", Settings: memorySettings, Earliest: earliest, Latest: latest, Then: func() *finding {
+	l.Expect(&l.timer, machine.Deadline{Rule: "M2", Action: "ask a peer for records", Settings: memorySettings, Earliest: earliest, Latest: latest, SetNow: true, Then: func() *finding {
 		if l.alone {
 			return nil
 		}
-		return l.Violation("M2", e, "%s does not ask a peer for records, which is due between %v and %v", m.Name(e.Node), earliest, latest).Given(memorySettings)
+		return l.Violation("M2", e, "%s does not ask a peer for records, which is due by %v", m.Name(e.Node), m.Now()).Given(memorySettings)
 	}})
 }
 
