@@ -159,7 +159,8 @@ func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, clai
 
 func (m *claimsModel) expectRetry(e *trace.Event, o *ownClaim, earliest, latest clock.Time) {
 	o.Expect(&o.retry, machine.Deadline{
-		Rule: "C11", Action: "retry an unanswered claim", Settings: claimRetrySettings, Earliest: earliest, Latest: latest, SetNow: true,
+		Rule: "C11", Action: "retry an unanswered claim", Settings: claimRetrySettings, Earliest: earliest, Latest: latest,
+		SetNow: o.sent%int(m.Scenario.Handshake.Tries) != 0, // a backoff begins only when the last try has timed out
 		Then: func() *finding {
 			if o.open = false; o.keptUntil <= m.Now() {
 				return nil
