@@ -45,3 +45,15 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", 
 	change("envelope_delivered node=n0 type=RTT_ACK #5", func(e *trace.Event) { e.ID = old })(p)
 	require.Regexp(t, `^n0 does not retransmit .*\ncause: after #\d+ at .*RTT_ACK.*, n0's credit from the peer \(send.credit\) for n1 is \d+; expected: \d+\n`, p.objection("segments"))
 }
+
+// The run ends with a step just before a deadline, as one does whose timer is always set too short.
+func TestStuckSessionNamesItsTimer(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 1\n"+sessionPair+`duration = "999999900ns"
+link = { latency = "2s" }
+session = { enabled = true, reconnect_min = "1s", jitter = "0%" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "999999500ns", count = 2 }]`), "spin.toml"))}
+	p.run()
+	p.result.Stuck = "a timer of *mesh.Sessions at n0"
+	require.Regexp(t, `^n0 keeps setting the timer of its session with n1 for less than`, p.objection("segments"))
+}

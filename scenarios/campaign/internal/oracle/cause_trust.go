@@ -16,9 +16,6 @@ import (
 //
 // A wrong entry leaves no event, so a finding shows only its consequence.
 func trustCause(r *record.Run, until *trace.Event) string {
-	if until == nil || until.Node < 0 || r.Result == nil {
-		return ""
-	}
 	m := &impliedTrust{Run: r, node: until.Node}
 	var (
 		cause string // holds only if no further event of the step follows

@@ -1,11 +1,9 @@
 package oracle
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
@@ -30,9 +28,8 @@ action = [{ at = "1s", node = "n0", kind = "override", peer = "n1" }]`), "cause.
 		p.run()
 		d(p)
 		c := &Case{Scenario: s, record: p.record()}
-		lines := strings.Split(c.report(record.Violation("T1", lastEvents(c.record)[0], "summary")), "\n")
-		require.Equal(t, "summary", lines[0])
-		assert.Regexp(t, `^cause: after #\d+ `+want+`$`, lines[1])
+		report := c.report(record.Violation("T1", lastEvents(c.record)[0], "summary"))
+		assert.Regexp(t, `\ncause: after #\d+ `+want+`\n`, report)
 	}
 }
 
@@ -41,7 +38,7 @@ func TestCorrectTrustTablesAreNoCause(t *testing.T) {
 		for i := range swarm.CloseUps {
 			c, _, _ := Examine(swarm.DraftCloseUp(seed+1, i).FilledIn(), nil, Options{OutcomeOnly: true})
 			for _, e := range lastEvents(c.record) {
-				assert.Empty(t, trustCause(c.record, e), "seed %d, close-up %d", seed+1, i)
+				assert.True(t, e == nil || trustCause(c.record, e) == "", "seed %d, close-up %d", seed+1, i)
 			}
 			Release(c)
 		}

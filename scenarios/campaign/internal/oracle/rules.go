@@ -84,13 +84,26 @@ func (c *Case) report(f *record.Finding) string {
 		return ""
 	}
 	c.setEvidence(c.Scenario, f.Event)
-	lines := []string{f.What}
-	if cause := trustCause(c.record, f.Event); cause != "" {
-		lines = append(lines, "cause: "+cause)
+	lines := foldSummary(f.What)
+	if !c.options.Thorough {
+		lines = append(lines, orNothing(func() []string { return c.diagnose(f) })...)
 	}
 	lines = append(lines, c.record.Details(f)...)
 	for i, line := range lines {
 		lines[i] = schema.OneLine(line)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// foldSummary moves the last clauses of a long summary to a second line.
+func foldSummary(text string) []string {
+	const most = 200
+	cut := 0
+	for _, joint := range []string{", and ", ", because ", "; ", ": "} {
+		cut = max(cut, strings.LastIndex(text[:min(len(text), most)], joint))
+	}
+	if len(text) <= most || cut == 0 {
+		return []string{text}
+	}
+	return []string{text[:cut] + " …", "  " + strings.TrimLeft(text[cut:], ",;: ")}
 }

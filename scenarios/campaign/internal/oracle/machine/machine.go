@@ -77,10 +77,14 @@ func (m *Machine) advance(t clock.Time) *record.Finding {
 			continue
 		}
 		p.done, m.now, m.current = true, p.Latest, p.since
-		if p.Then == nil {
-			return p.finding(p.since, "%s does not %s, which is due %s", m.run.Name(p.state.node), p.Action, p.window())
+		var f *record.Finding
+		if p.Then != nil {
+			f = p.Then()
+		} else {
+			f = p.finding(p.since, "%s does not %s, which is due %s", m.run.Name(p.state.node), p.Action, p.window())
 		}
-		if f := p.Then(); f != nil {
+		if f != nil {
+			f.Missed = &record.Missed{Since: p.since, Earliest: p.Earliest, Latest: p.Latest}
 			return f
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/watched"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -30,6 +31,22 @@ type Finding struct {
 	// a subject, the report lists the events that precede Event at its node.
 	Subject string
 	History []*trace.Event
+
+	Missed *Missed // nil unless a deadline has passed
+}
+
+// Missed is an interval that ended without the step that an event made due.
+type Missed struct {
+	Since            *trace.Event
+	Earliest, Latest clock.Time
+}
+
+// Time returns when the violation happened. The finding must have an event.
+func (f *Finding) Time() clock.Time {
+	if f.Missed != nil {
+		return f.Missed.Latest
+	}
+	return f.Event.T
 }
 
 // Violation returns a finding that e violates a rule.

@@ -16,14 +16,7 @@ import (
 // A wrong value that leaves no event, such as a congestion window, shows only in a later step. Models
 // use Probe to trace such a finding back to the step that set the value. A verdict never depends on it.
 func (r *Run) Probe(until *trace.Event, look func(*trace.Event, *world.World) bool) {
-	p := &probe{run: r, until: until, look: look}
-	w, err := run.World((*schema.Scenario)(r.Scenario), build.Options{Sinks: []trace.Sink{p}, NoDigest: true})
-	if err != nil {
-		return
-	}
-	defer func() { _ = recover() }() // the faulty code may also panic, and the finding stands without the probe
-	p.world = w
-	w.Run(until.T)
+	(&probe{run: r, until: until, look: look}).repeat(build.Options{})
 }
 
 type probe struct {
@@ -34,13 +27,28 @@ type probe struct {
 	done  bool
 }
 
-// Emit implements trace.Sink.
+// repeat runs the scenario, and reports whether it got to the end.
+func (p *probe) repeat(o build.Options) bool {
+	o.Sinks, o.NoDigest = []trace.Sink{p}, true
+	w, err := run.World((*schema.Scenario)(p.run.Scenario), o)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = recover() }() // the faulty code may also panic, and the finding stands without the probe
+	p.world = w
+	return w.Run(p.until.T) == world.Reached
+}
+
+// Emit implements trace.Sink. It ends the probe at an event that the recorded run doesn't have.
 func (p *probe) Emit(e *trace.Event) {
 	if p.done || p.world == nil || e.Seq == 0 {
 		return
 	}
-	if p.done = int(e.Seq) > len(p.run.Events) || p.run.Events[e.Seq-1].Kind != e.Kind || p.run.Events[e.Seq-1].T != e.T; !p.done && (e.Node == p.until.Node || p.until.Node == sim.NoNode) {
-		p.done = !p.look(&p.run.Events[e.Seq-1], p.world)
+	switch events := p.run.Events; {
+	case int(e.Seq) > len(events) || events[e.Seq-1].Kind != e.Kind || events[e.Seq-1].T != e.T:
+		p.done = true
+	case e.Node == p.until.Node || p.until.Node == sim.NoNode:
+		p.done = !p.look(&events[e.Seq-1], p.world)
 	}
 	if p.done {
 		p.world.Halt()

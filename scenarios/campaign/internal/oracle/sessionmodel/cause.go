@@ -100,17 +100,36 @@ func (m *model) diagnose() (cause, spin string) {
 	if m.failed != nil || ended == nil {
 		return cause, ""
 	}
-	for _, p := range slices.Backward(again.samples) {
-		s := p.end
-		if session, now := s.actual(ended); session.IsValid() && s.phase == open && strings.HasSuffix(m.Result.Stuck, "Sessions at "+s.who()) {
-			for _, v := range s.timers() {
-				if number(session, v.field) <= now {
-					return cause, fmt.Sprintf("%s's %s for %s (%s) is due, but is neither stopped nor restarted when it fires", s.who(), v.name, s.whom(), v.field)
-				}
+	return cause, m.spin(ended)
+}
+
+// spin says why the timer of a session fires again and again at the end of a stuck run, or returns "".
+func (m *model) spin(w *world.World) string {
+	_, name, _ := strings.Cut(m.Result.Stuck, "mesh.Sessions at ")
+	name, _, _ = strings.Cut(name, ",")
+	node, ok := m.Mesh.Lookup(name)
+	if !ok {
+		return ""
+	}
+	peers, now := actualPeers(w, node)
+	for _, p := range peers {
+		session, left := field(p, "session"), time.Duration(number(p, "due")-now)
+		if !session.IsValid() || left > time.Microsecond {
+			continue
+		}
+		whom := m.Name(sim.NodeID(number(p, "id")))
+		if left > 0 {
+			return fmt.Sprintf("%s keeps setting the timer of its session with %s for less than the time to the session's deadline, which is now %v", name, whom, left)
+		}
+		for _, v := range new(end).timers() {
+			if number(session, v.field) <= now {
+				return fmt.Sprintf("%s's %s for %s (%s) is due, but is neither stopped nor restarted when it fires", name, v.name, whom, v.field)
 			}
 		}
+		return fmt.Sprintf("%s's session with %s gives a deadline at which it has nothing to do, %v after it last sent (session.heartbeat = %v) and %v after it last heard (session.heartbeat_timeout = %v)",
+			name, whom, time.Duration(now-number(session, "lastSent")), m.config.Heartbeat, time.Duration(now-number(session, "lastReceived")), m.config.HeartbeatTimeout)
 	}
-	return cause, ""
+	return ""
 }
 
 // difference describes the first variable that is wrong. In the instant of a finding, the model has
@@ -149,19 +168,27 @@ func shown(value any) any {
 	return value
 }
 
-// actual returns the node's rtt.Session, if it has one, and the time of its latest step. Reflection
-// keeps these internals out of the public API.
+// actual returns the node's rtt.Session, if it has one, and the time of its latest step.
 func (s *end) actual(w *world.World) (session reflect.Value, now int64) {
-	router, _ := w.SessionReporter(s.Node())
-	sessions := field(reflect.ValueOf(router), "sessions")
-	if peers := field(sessions, "peers"); peers.IsValid() {
-		for _, p := range peers.Seq2() {
-			if number(p, "id") == int64(s.peer) {
-				return field(p, "session"), number(sessions, "now")
-			}
-		}
+	peers, now := actualPeers(w, s.Node())
+	if i := slices.IndexFunc(peers, func(p reflect.Value) bool { return number(p, "id") == int64(s.peer) }); i >= 0 {
+		session = field(peers[i], "session")
 	}
-	return session, 0
+	return session, now
+}
+
+// actualPeers returns the peers in a node's mesh.Sessions, and the time of its latest step. Reflection keeps
+// these internals out of the public API.
+func actualPeers(w *world.World, node sim.NodeID) (peers []reflect.Value, now int64) {
+	router, _ := w.SessionReporter(node)
+	sessions := field(reflect.ValueOf(router), "sessions")
+	if !sessions.IsValid() {
+		return nil, 0
+	}
+	for _, p := range field(sessions, "peers").Seq2() {
+		peers = append(peers, p)
+	}
+	return peers, number(sessions, "now")
 }
 
 // field follows a dotted path. The result is invalid if the path doesn't exist or leads to nil.

@@ -1,0 +1,47 @@
+package oracle
+
+import (
+	"cmp"
+
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/campaign/internal/oracle/rules"
+	"meshsim/scenarios/campaign/internal/oracle/watched"
+)
+
+// diagnose returns the lines of a report that trace a finding back to an earlier step. They take further
+// runs, so shrinking does without them.
+func (c *Case) diagnose(f *record.Finding) (lines []string) {
+	if f.Event == nil || f.Event.Node < 0 || c.record.Result == nil || HasOwnNodes(c.Scenario) {
+		return nil
+	}
+	add := func(label, text string) {
+		if text != "" {
+			lines = append(lines, label+": "+text)
+		}
+	}
+	if first := firstViolation(c.record, f); first != f {
+		add("first violation", first.What)
+		add("its rule", watched.Text(first.Rule))
+		add("cause", first.Cause)
+		f = first
+	}
+	steps := c.record.Steps(f.Event.Node, f.Time())
+	add("cause", cmp.Or(trustCause(c.record, f.Event), restartCause(steps)))
+	add("restart", restartFact(c.record, f.Event))
+	for _, fact := range timerFacts(steps, f) {
+		add("timer", fact)
+	}
+	return lines
+}
+
+// firstViolation returns the earliest among f and the findings of all rules. Oracles run in a fixed order,
+// so the one that reports may see only the consequence of another's finding.
+func firstViolation(r *record.Run, f *record.Finding) *record.Finding {
+	for _, rule := range rules.All {
+		other := rule.Check(r)
+		if other != nil && other.Event != nil && other.Event.Node >= 0 && cmp.Or(cmp.Compare(other.Time(), f.Time()), cmp.Compare(other.Event.Seq, f.Event.Seq)) < 0 {
+			f = other
+		}
+	}
+	return f
+}

@@ -1,0 +1,84 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/world"
+	"meshsim/trace"
+)
+
+// restartCause describes the first start of a node that erases something which only a loss of state may
+// erase (X1). It returns "" if there is none.
+func restartCause(steps []*record.Step) string {
+	for _, s := range steps {
+		// A node may also settle polls and claims as it starts.
+		if s.After == nil || slices.ContainsFunc(s.Events, func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated || e.Kind == trace.ClaimResolved }) {
+			continue
+		}
+		kept := durableState(s.After)
+		if lost := slices.DeleteFunc(durableState(s.Before), func(item string) bool { return slices.Contains(kept, item) }); len(lost) > 0 {
+			text := fmt.Sprintf("as it starts at #%d, %s erases %s", s.Events[0].Seq, s.After.ID, lost[0])
+			if len(lost) > 1 {
+				text += fmt.Sprintf(" (%d such items in all)", len(lost))
+			}
+			return text + ", which a restart must keep"
+		}
+	}
+	return ""
+}
+
+// durableState lists what a node keeps across a crash that loses nothing.
+func durableState(s *world.State) (items []string) {
+	add := func(has bool, format string, args ...any) {
+		if has {
+			items = append(items, fmt.Sprintf(format, args...))
+		}
+	}
+	for _, p := range s.Dossiers {
+		add(p.Fingerprint != "", "the pinned key of %s", p.Peer)
+		add(len(p.Warnings) > 0, "the warnings about %s", p.Peer)
+		add(len(p.Said) > 0, "the statements of %s", p.Peer)
+		add(len(p.Proofs) > 0, "the verified facts of %s", p.Peer)
+		add(len(p.Kept) > 0, "the open polls about %s", p.Peer)
+		add(len(p.Introductions) > 0, "the waiting introductions by %s", p.Peer)
+		add(len(p.StrikesNS) > 0, "the strikes of %s", p.Peer)
+		add(p.Caught, "its evidence against %s", p.Peer)
+	}
+	for _, h := range s.Meetings {
+		add(h.Incarnation > 0, "the newest incarnation of %s", h.Peer)
+	}
+	for _, c := range s.Claims {
+		add(true, "the waiting claim %s", c.Claim)
+		add(len(c.Agree)+len(c.Contradict) > 0, "the votes on the claim %s", c.Claim)
+	}
+	if s.Knows != nil {
+		add(len(s.Knows.Flows) > 0, "the estimates of adaptive routing")
+	}
+	return items
+}
+
+// restartFact says whether an event is the first of its kind since its node restarted. State that a restart
+// wrongly keeps or erases shows when it is first used.
+func restartFact(r *record.Run, e *trace.Event) string {
+	var restart *trace.Event
+	right := 0
+	for i := range int(e.Seq) - 1 {
+		switch past := &r.Events[i]; {
+		case past.Node != e.Node:
+		case past.Kind == trace.NodeUp && past.Lose != trace.NoLose:
+			restart = past
+		case past.Kind == e.Kind && past.Type == e.Type && past.Peer == e.Peer && past.Origin == e.Origin:
+			restart, right = nil, right+1
+		}
+	}
+	if restart == nil || e.Kind == trace.NodeUp {
+		return ""
+	}
+	text := fmt.Sprintf("#%d is %s's first such event since it restarted at #%d (lose = %v)", e.Seq, r.Name(e.Node), restart.Seq, restart.Lose)
+	if right > 0 {
+		text += fmt.Sprintf("; correct ones before that: %d", right)
+	}
+	return text
+}

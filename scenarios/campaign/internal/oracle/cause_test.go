@@ -1,0 +1,111 @@
+package oracle
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/internal/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// announcing returns a correct run in which n0 restarts at 2.6s.
+func announcing(t *testing.T) *tape {
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 1
+duration = "4s"
+topology = { kind = "full", nodes = 2 }
+handshake = { auto = "all" }
+registry = { announce_interval = "1s" }
+fault = [{ kind = "crash", nodes = ["n0"], at = "2.5s", until = "2.6s", lose = "nothing" }]`), "announcing.toml"))}
+	p.run()
+	return p
+}
+
+func (p *tape) asCase() *Case {
+	r := p.record()
+	return &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+}
+
+// The run is correct, so the findings are made up.
+func TestReportDescribesRealTimersAndRestarts(t *testing.T) {
+	t.Parallel()
+	p := announcing(t)
+	c := p.asCase()
+	announcement := func(n string) *trace.Event { return &c.Events[p.find("envelope_sent node=n0 type=ANNOUNCE #"+n).Seq-1] }
+	missing := func(since *trace.Event, due clock.Time) *record.Finding {
+		return &record.Finding{Event: since, Missed: &record.Missed{Since: since, Latest: due}}
+	}
+	second, third := announcement("2"), announcement("3")
+	ack := &c.Events[p.find("envelope_delivered node=n0 type=ANNOUNCE #2").Seq-1]
+	for want, f := range map[string]*record.Finding{
+		`timer: #\d+ comes from a timer of mesh.Announcer, which the step at #\d+ set for ` + third.T.Sub(second.T).String() + `\n`: {Event: third},
+		`timer: 500ms before the deadline, the step at #\d+ sets a timer of mesh.Announcer for \S+ \(still pending\)\n`:             missing(second, second.T.Add(500*time.Millisecond)),
+		`sets no timer\ntimer: a timer of mesh.Announcer, which the step at #\d+ set, is due at the deadline \(it causes #\d+\)`:    missing(ack, third.T),
+		`restart: #\d+ is n0's first such event since it restarted at #\d+ \(lose = nothing\); correct ones before that: 3`:         {Event: announcement("4")},
+	} {
+		assert.Regexp(t, want, c.report(f))
+	}
+	assert.NotContains(t, c.report(&record.Finding{Event: announcement("5")}), "restart:")
+	c.options.Thorough = true
+	assert.NotContains(t, c.report(&record.Finding{Event: third}), "timer:", "shrinking must stay fast")
+}
+
+func TestReportNamesAnEarlierViolationOfAnotherOracle(t *testing.T) {
+	t.Parallel()
+	p := announcing(t)
+	remove("envelope_sent node=n1 type=ANNOUNCE #2")(p)
+	rewrite("envelope_sent node=n0 type=HELLO from_time=2.6s", `"cip":"1.0"`, `"cip":"1.0" `)(p)
+	change("envelope_sent node=n0 type=HELLO from_time=2.6s", func(e *trace.Event) { e.Size += 7 })(p)
+	c, encoding := p.asCase(), named(t, "encoding")
+	want := `^the HELLO from n0 .*\nfirst violation: n1 does not announce itself again.*\nits rule: \[P3\]`
+	assert.Regexp(t, want, encoding.Check(c))
+
+	c = p.asCase()
+	c.options.Thorough = true
+	x := must(Explain(c, encoding, Failure{SignatureFor(encoding), encoding.Check(c)}, scenarios.Options{}))
+	assert.Contains(t, strings.Join(x.Answer, "\n"), "\nfirst violation: ")
+}
+
+func TestReportNamesWhatARestartErases(t *testing.T) {
+	t.Parallel()
+	steps := announcing(t).record().Steps(0, clock.Time(2600*time.Millisecond))
+	require.Empty(t, restartCause(steps))
+	for _, s := range steps {
+		if s.After != nil && s.T > 0 {
+			s.After.Dossiers = nil
+		}
+	}
+	assert.Regexp(t, `^as it starts at #\d+, n0 erases the pinned key of n1, which a restart must keep$`, restartCause(steps))
+}
+
+func TestCorrectRestartsAreNoCause(t *testing.T) {
+	t.Parallel()
+	for seed := range sim.Seed(testsize.Pick(3, 30)) {
+		for i := range swarm.CloseUps {
+			c, _, _ := Examine(swarm.DraftCloseUp(seed+1, i).FilledIn(), nil, Options{OutcomeOnly: true})
+			for e := range c.events([]trace.Kind{trace.NodeUp}) {
+				if e.Lose == trace.LoseNothing && c.record.Steady(e.Node) {
+					steps := c.record.Steps(e.Node, e.T)
+					require.NotEmpty(t, steps, "seed %d, close-up %d", seed+1, i)
+					assert.Empty(t, restartCause(steps), "seed %d, close-up %d", seed+1, i)
+				}
+			}
+			Release(c)
+		}
+	}
+}
+
+func TestLongSummaryIsFolded(t *testing.T) {
+	t.Parallel()
+	clause := strings.Repeat("x", 90)
+	assert.Equal(t, []string{clause + ", and " + clause}, foldSummary(clause+", and "+clause))
+	assert.Equal(t, []string{clause + ", and " + clause + " …", "  because " + clause}, foldSummary(clause+", and "+clause+", because "+clause))
+}

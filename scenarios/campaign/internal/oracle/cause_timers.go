@@ -1,0 +1,88 @@
+package oracle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/trace"
+)
+
+// timerFacts describes the real timers behind a finding: for a missing step, those that could have taken
+// it, and otherwise the one that did.
+func timerFacts(steps []*record.Step, f *record.Finding) []string {
+	if f.Missed == nil {
+		if step := stepOf(steps, f.Event); step != nil && step.Fired != nil {
+			return []string{firedTimer(steps, step.Fired, f.Event)}
+		}
+		return nil
+	}
+	setter := stepOf(steps, f.Missed.Since)
+	if setter == nil || setter.T == f.Missed.Latest {
+		return nil
+	}
+	facts := []string{timersSet(setter, f.Missed)}
+	for _, s := range steps {
+		if t := s.Fired; t != nil && s.T == f.Missed.Latest && t.SetIn != setter {
+			return append(facts, fmt.Sprintf("a timer of %s, which %s set, is due at the deadline (%s)", t.Owner, stepName(t.SetIn), fate(t)))
+		}
+	}
+	return facts
+}
+
+func stepOf(steps []*record.Step, e *trace.Event) *record.Step {
+	if i := slices.IndexFunc(steps, func(s *record.Step) bool { return slices.Contains(s.Events, e) }); i >= 0 {
+		return steps[i]
+	}
+	return nil
+}
+
+func stepName(s *record.Step) string {
+	if len(s.Events) == 0 {
+		return fmt.Sprintf("a step without events at %v", s.T)
+	}
+	return fmt.Sprintf("the step at #%d", s.Events[0].Seq)
+}
+
+// firedTimer describes the timer that caused an event. Protocols cancel a timer by no longer expecting its
+// tag, so a later timer with the same tag leaves it in force.
+func firedTimer(steps []*record.Step, t *record.Timer, e *trace.Event) string {
+	text := fmt.Sprintf("#%d comes from a timer of %s, which %s set for %v", e.Seq, t.Owner, stepName(t.SetIn), t.Delay)
+	for _, s := range steps[slices.Index(steps, t.SetIn):slices.Index(steps, t.FiredIn)] {
+		if slices.ContainsFunc(s.Set, func(u *record.Timer) bool { return u != t && u.Tag == t.Tag }) {
+			return text + "; " + stepName(s) + " set another one with the same tag, which doesn't cancel it"
+		}
+	}
+	return text
+}
+
+// timersSet lists the timers of the step that made another one due, the nearest to the deadline first.
+func timersSet(s *record.Step, m *record.Missed) string {
+	const most = 2
+	wait := m.Latest.Sub(s.T)
+	factor := func(t *record.Timer) float64 { return float64(max(t.Delay, wait)) / float64(min(t.Delay, wait)) }
+	var all []string
+	for _, t := range slices.SortedStableFunc(slices.Values(s.Set), func(a, b *record.Timer) int { return cmp.Compare(factor(a), factor(b)) }) {
+		all = append(all, fmt.Sprintf("a timer of %s for %v (%s)", t.Owner, t.Delay, fate(t)))
+	}
+	if len(all) > most {
+		all = append(all[:most], fmt.Sprintf("and %d more", len(all)-most))
+	}
+	return fmt.Sprintf("%v before the deadline, the step at #%d sets %s", wait, m.Since.Seq, cmp.Or(strings.Join(all, ", "), "no timer"))
+}
+
+// fate says what becomes of a timer by the time of the finding.
+func fate(t *record.Timer) string {
+	s := t.FiredIn
+	switch {
+	case s == nil:
+		return "still pending"
+	case len(s.Events) > 0:
+		return fmt.Sprintf("it causes #%d", s.Events[0].Seq)
+	case len(s.Set) == 0:
+		return fmt.Sprintf("it fires at %v, and %s does nothing", s.T, t.Owner)
+	}
+	return fmt.Sprintf("it fires at %v, and only sets a timer of %s for %v", s.T, s.Set[0].Owner, s.Set[0].Delay)
+}

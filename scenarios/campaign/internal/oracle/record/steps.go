@@ -1,0 +1,116 @@
+package record
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// Step is what a node does with one input, including what the trace doesn't show.
+type Step struct {
+	T      clock.Time
+	Events []*trace.Event
+	Fired  *Timer // the input, if it is a timer
+	Set    []*Timer
+
+	Before, After *world.State // only if the input is a start
+}
+
+// Timer is a timer that a node has set.
+type Timer struct {
+	Owner          string // the type of the protocol that gets it, or "the node"
+	Tag            uint64
+	Delay          time.Duration // by the node's clock
+	SetIn, FiredIn *Step
+
+	due clock.Time // by the node's clock
+}
+
+// Steps repeats the run until an instant has ended, and returns the steps of a built-in node. It returns
+// nil if the run doesn't repeat. As with Probe, a verdict never depends on it.
+func (r *Run) Steps(node sim.NodeID, until clock.Time) []*Step {
+	s := &spy{id: node}
+	s.probe = probe{run: r, until: &trace.Event{Node: node, T: until}, look: s.look}
+	if !s.repeat(build.Options{NewNode: s.wrap, OnNote: func(string) {}}) {
+		return nil
+	}
+	return s.steps
+}
+
+// spy wraps a node and records its steps.
+type spy struct {
+	probe
+	id      sim.NodeID
+	node    mesh.Node
+	steps   []*Step
+	turn    uint64              // the world's step in which the node took its latest one
+	pending map[uint64][]*Timer // by tag, the earliest first
+}
+
+func (s *spy) wrap(env world.NodeEnv) (_ mesh.Node, err error) {
+	if env.Self != s.id {
+		return nil, nil
+	}
+	s.node, err = env.BuiltIn()
+	return s, err
+}
+
+// Unwrap implements mesh.Wrapper.
+func (s *spy) Unwrap() mesh.Node { return s.node }
+
+// Step implements mesh.Node.
+func (s *spy) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	step := &Step{T: s.world.Now()}
+	s.steps, s.turn = append(s.steps, step), s.world.Steps()
+	if _, cause := s.world.LatestStep(); cause > 0 && (in.Kind == mesh.Start || in.Kind == mesh.Do) { // recorded before the step
+		step.Events = append(step.Events, &s.run.Events[cause-1])
+	}
+	switch in.Kind {
+	case mesh.Start:
+		s.pending, step.Before = map[uint64][]*Timer{}, new(s.world.State(s.id))
+		defer func() { step.After = new(s.world.State(s.id)) }()
+	case mesh.Timer, mesh.OwnTimer:
+		step.Fired, s.pending[in.Tag] = s.pending[in.Tag][0], s.pending[in.Tag][1:]
+		step.Fired.FiredIn = step
+	}
+	s.node.Step(now, in, out)
+	for i := range out.Acts {
+		if a := &out.Acts[i]; a.Kind == mesh.ActWake || a.Kind == mesh.ActWakeOwn {
+			s.set(&Timer{Owner: s.owner(a), Tag: a.Tag, Delay: a.After, SetIn: step, due: now.Add(a.After)})
+		}
+	}
+}
+
+func (s *spy) set(t *Timer) {
+	t.SetIn.Set = append(t.SetIn.Set, t)
+	alike := s.pending[t.Tag]
+	i := len(alike)
+	for i > 0 && alike[i-1].due > t.due {
+		i--
+	}
+	s.pending[t.Tag] = slices.Insert(alike, i, t)
+}
+
+func (s *spy) owner(wake *mesh.Act) string {
+	router, ok := mesh.As[interface{ TimerOwner(uint64) mesh.Protocol }](s.node)
+	if !ok || wake.Kind == mesh.ActWakeOwn || router.TimerOwner(wake.Tag) == nil {
+		return "the node"
+	}
+	return strings.TrimPrefix(fmt.Sprintf("%T", router.TimerOwner(wake.Tag)), "*")
+}
+
+func (s *spy) look(e *trace.Event, w *world.World) bool {
+	if len(s.steps) > 0 && w.Steps() == s.turn && e.Kind != trace.NodeUp && e.Kind != trace.Action {
+		step := s.steps[len(s.steps)-1]
+		step.Events = append(step.Events, e)
+	}
+	return true
+}
