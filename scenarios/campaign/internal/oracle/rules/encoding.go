@@ -46,11 +46,11 @@ func encoding(r *replay) *finding {
 		}
 		f := form{typ: e.Type, commas: min(p.Commas, mostCommas)}
 		if said := r.cip(e); said != nil {
-			f.variant = cmp.Or(said.goal, said.reason)
-			if to, _ := record.Says(e); said.sender != e.Node || said.model.Receiver != to {
-				return report("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.sender), r.Name(said.model.Receiver))
-			} else if said.timestamp != e.T && r.Steady(e.Node) {
-				return report("H21", "has the timestamp %v; expected: %v", said.timestamp, e.T)
+			f.variant = cmp.Or(said.Goal, said.reason)
+			if to, _ := record.Says(e); said.Sender != e.Node || said.Receiver != to {
+				return report("H21", "to %s names %s as its sender and %s as its receiver", r.Name(to), r.Name(said.Sender), r.Name(said.Receiver))
+			} else if said.Timestamp != e.T && r.Steady(e.Node) {
+				return report("H21", "has the timestamp %v; expected: %v", said.Timestamp, e.T)
 			}
 		}
 		if !read[f] {
@@ -72,20 +72,20 @@ func (r *replay) malformed(e *trace.Event, f form) (rule, flaw string) {
 	if !gjson.Valid(p.Text) || gjson.Get(p.Text, "@ugly").Raw != p.Text {
 		return "E4", "is not JSON without white space: " + p.Text
 	}
-	o := outline{}.add(r.readerOf(p), topLevel)
-	if flaw = o.unsorted(); flaw != "" {
+	text := gjson.Parse(p.Text)
+	if flaw = unsorted(text); flaw != "" {
 		return "E4", flaw
 	}
-	if flaw = o.misfit(f); flaw != "" || !p.IsCIP {
+	if flaw = misfit(text, f); flaw != "" || !p.IsCIP {
 		return "W2", flaw
 	}
-	key, _ := base64.StdEncoding.DecodeString(gjson.Get(p.Text, "sender.pubkey").Str)
+	key, _ := base64.StdEncoding.DecodeString(text.Get("sender.pubkey").Str)
 	capabilities := fmt.Sprint(r.Mesh.Nodes[e.Node].Capabilities)
 	for _, m := range [][2]string{
 		{"cip", "1.0"}, {"type", strings.TrimSuffix(e.Type, "_ACK")}, {"sign.algo", r.Scenario.Wire.Signatures}, {"payload.protocols", "[cip/1.0]"},
 		{"sender.fingerprint", fmt.Sprintf("%x", sha256.Sum256(key))}, {"sender.capabilities", capabilities}, {"payload.capabilities", capabilities},
 	} {
-		if v := gjson.Get(p.Text, m[0]); v.Exists() && fmt.Sprint(v.Value()) != m[1] {
+		if v := text.Get(m[0]); v.Exists() && fmt.Sprint(v.Value()) != m[1] {
 			return "H21", fmt.Sprintf("has %s = %s; expected: %s", m[0], v.Raw, m[1])
 		}
 	}
@@ -95,59 +95,20 @@ func (r *replay) malformed(e *trace.Event, f form) (rule, flaw string) {
 	return "", ""
 }
 
-// outline lists the members of all objects in a message, in source order.
-type outline []member
-
-type member struct {
-	key    string
-	before string // the previous key in the same object
-	within int    // index of the parent member
-}
-
-// Values of member.within for objects that have no parent member.
-const (
-	topLevel = -1
-	inList   = -2
-)
-
-// add appends all members within the next value.
-func (o outline) add(j *jsonReader, within int) outline {
-	switch {
-	case j.value.IsObject():
-		before := ""
-		for key := range j.members {
-			o = append(o, member{key: key, before: before, within: within})
-			o, before = o.add(j, len(o)-1), key
-		}
-	case j.value.IsArray():
-		for range j.elements {
-			o = o.add(j, inList)
-		}
-	}
-	return o
-}
-
-// find returns the index of the member at a path such as sender.pubkey, or -1.
-func (o outline) find(path string) int {
-	at := topLevel
-	for key := range strings.SplitSeq(path, ".") {
-		within := at
-		for at++; at < len(o) && (o[at].within != within || o[at].key != key); {
-			at++
-		}
-		if at == len(o) {
-			return -1
-		}
-	}
-	return at
-}
-
 // unsorted describes a member that violates the key order of canonical JSON, or returns "".
-func (o outline) unsorted() string {
-	for _, m := range o {
-		if m.before != "" && m.key <= m.before {
-			return fmt.Sprintf("has the member %q after %q", m.key, m.before)
+func unsorted(v gjson.Result) string {
+	if v.Type != gjson.JSON {
+		return ""
+	}
+	before := ""
+	for key, value := range v.ForEach {
+		if before != "" && key.Str <= before {
+			return fmt.Sprintf("has the member %q after %q", key.Str, before)
 		}
+		if flaw := unsorted(value); flaw != "" {
+			return flaw
+		}
+		before = key.Str
 	}
 	return ""
 }
@@ -199,24 +160,24 @@ var variantMembers = map[string]string{
 }
 
 // misfit describes a member that the message lacks, or one that a CIP payload must not have, or returns "".
-func (o outline) misfit(f form) string {
+func misfit(text gjson.Result, f form) string {
 	required := slices.Concat(members()[f.typ], strings.Fields(variantMembers[f.variant]))
-	if o.find("offset") >= 0 && f.typ == "RTT_DATA" {
+	if text.Get("offset").Exists() && f.typ == "RTT_DATA" {
 		required = slices.Concat(members()["RTT_ACK"], strings.Fields("channel index seq size message.id more"))
 	}
 	for _, path := range required {
-		if o.find(path) < 0 {
+		if !text.Get(path).Exists() {
 			return "lacks the member " + path
 		}
 	}
-	if o.find("cip") < 0 {
+	if !text.Get("cip").Exists() {
 		return ""
 	}
-	payload, optional := o.find("payload"), map[string]string{"STATE_UPDATE": "answer", "FACT_PROPOSE": "relay_of"}[f.typ]
-	for _, m := range o {
-		covers := func(path string) bool { return strings.HasPrefix(path+".", "payload."+m.key+".") }
-		if m.within == payload && m.key != optional && !slices.ContainsFunc(required, covers) {
-			return "has the extra member payload." + m.key
+	optional := map[string]string{"STATE_UPDATE": "answer", "FACT_PROPOSE": "relay_of"}[f.typ]
+	for key := range text.Get("payload").ForEach {
+		covers := func(path string) bool { return strings.HasPrefix(path+".", "payload."+key.Str+".") }
+		if key.Str != optional && !slices.ContainsFunc(required, covers) {
+			return "has the extra member payload." + key.Str
 		}
 	}
 	return ""

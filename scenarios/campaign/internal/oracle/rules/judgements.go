@@ -188,7 +188,7 @@ func (m *trustModel) overrides(p *trustPeer) {
 func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
 	author, s := from, &heardStatement{cmp.Or(said.relayed, said), m.input}
 	if said.relayed != nil {
-		author = m.touch(s.sender)
+		author = m.touch(s.Sender)
 	}
 	if _, known := m.domains[s.fact]; !known {
 		m.answer(from, said, m.ignorance(s.domain, s.version))
@@ -211,7 +211,7 @@ func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
 	m.answer(from, said, m.opinion(from, s))
 	if author == from {
 		m.openPoll(author, s)
-	} else if m.contradicts(s) && author.key == s.fingerprint {
+	} else if m.contradicts(s) && author.key == s.Fingerprint {
 		m.refute(author, s, nil)
 	}
 }
@@ -255,9 +255,9 @@ func (m *trustModel) answer(to *trustPeer, proposal *cipText, want factAnswer) {
 	}
 	carries(m, want.rule, s, "type", s.event.Type, want.typ)
 	carries(m, want.rule, s, "reason", s.said.reason, want.reason)
-	carries(m, want.rule, s, "fact_ref", s.said.inReplyTo, proposal.id)
+	carries(m, want.rule, s, "fact_ref", s.said.InReplyTo, proposal.ID)
 	carries(m, want.rule, s, "statement", s.said.fact, proposal.fact)
-	carries(m, want.rule, s, "incarnation", s.said.incarnation, m.n.up.Incarnation)
+	carries(m, want.rule, s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
 	carries(m, want.rule, s, "version", s.said.version, want.version)
 	carries(m, want.rule, s, "holds", s.said.holds, want.holds)
 }
@@ -267,15 +267,15 @@ func asserts(typ, reason string) bool { return typ == "FACT_CONFIRM" || reason =
 
 // equivocates records a peer's statement, and reports whether the peer has signed the opposite.
 func (m *trustModel) equivocates(p *trustPeer, s *heardStatement) bool {
-	if p.key != s.fingerprint {
+	if p.key != s.Fingerprint {
 		return false
 	}
 	before := p.said[s.fact]
-	if before == nil || cmp.Or(cmp.Compare(s.incarnation, before.incarnation), cmp.Compare(s.version, before.version)) > 0 {
+	if before == nil || cmp.Or(cmp.Compare(s.Incarnation, before.Incarnation), cmp.Compare(s.version, before.version)) > 0 {
 		put(&p.said, s.fact, s)
 		return false
 	}
-	opposite := s.incarnation == before.incarnation && s.version == before.version && s.holds != before.holds
+	opposite := s.Incarnation == before.Incarnation && s.version == before.version && s.holds != before.holds
 	if opposite {
 		m.weigh(p, evidence{rule: "T5", kind: trust.Malicious, by: "equivocation", delivery: before.delivery})
 	}
@@ -284,8 +284,8 @@ func (m *trustModel) equivocates(p *trustPeer, s *heardStatement) bool {
 
 // refute counts a statement that contradicts first-hand knowledge, once per proposal.
 func (m *trustModel) refute(p *trustPeer, s *heardStatement, delivery *trace.Event) {
-	if !p.refuted[s.request] {
-		put(&p.refuted, s.request, true)
+	if !p.refuted[s.Request] {
+		put(&p.refuted, s.Request, true)
 		rule := "T4"
 		if m.rules.Strikes > 0 {
 			rule = "T19"

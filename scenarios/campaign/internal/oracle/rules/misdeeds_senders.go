@@ -73,7 +73,7 @@ func (m *misdeedsModel) replays(e *trace.Event, a *schema.Adversary) *finding {
 	}
 	s, id, author := m.nodes.At(e.Node, struct{}{}), "", e.Origin
 	if said := m.cip(e); p.IsCIP {
-		id, author = said.id, said.sender
+		id, author = said.ID, said.Sender
 	}
 	s.captured = slices.DeleteFunc(s.captured, func(c *capture) bool { return !c.timer.Pending() })
 	if e.Kind == trace.EnvelopeSent {

@@ -51,12 +51,12 @@ func validVotes(all []*vote) (valid []*vote) {
 
 // openPoll handles a peer's own statement, unless the node has judged it before.
 func (m *trustModel) openPoll(author *trustPeer, s *heardStatement) {
-	if author.refuted[s.request] || author.key == s.fingerprint && author.verified[s.fact] >= s.version && !m.contradicts(s) {
+	if author.refuted[s.Request] || author.key == s.Fingerprint && author.verified[s.fact] >= s.version && !m.contradicts(s) {
 		return
 	}
 	i := slices.IndexFunc(m.n.polls, func(q *factPoll) bool {
 		t := q.statement
-		return q.author == author && t.fact == s.fact && t.holds == s.holds && t.version == s.version && t.fingerprint == s.fingerprint
+		return q.author == author && t.fact == s.fact && t.holds == s.holds && t.version == s.version && t.Fingerprint == s.Fingerprint
 	})
 	if i < 0 {
 		if len(m.n.polls) == maxOpenPolls {
@@ -72,7 +72,7 @@ func (m *trustModel) openPoll(author *trustPeer, s *heardStatement) {
 // review judges the statement of an authenticated peer if that is possible, and otherwise asks for votes.
 func (m *trustModel) review(q *factPoll) {
 	p, s := q.author, q.statement
-	if q.closed || p.key != s.fingerprint {
+	if q.closed || p.key != s.Fingerprint {
 		return
 	}
 	verify := func(v evidence) {
@@ -93,7 +93,7 @@ func (m *trustModel) review(q *factPoll) {
 		verify(evidence{rule: "T3", by: "quorum", votes: yes})
 	case len(no) >= k:
 		m.closePoll(q, "has refuted the statement")
-		put(&p.refuted, s.request, true)
+		put(&p.refuted, s.Request, true)
 		m.weigh(p, evidence{rule: "T9", kind: trust.Conflict, by: "challenges", votes: no, delivery: q.first})
 	default:
 		m.ask(q)
@@ -125,13 +125,13 @@ func (m *trustModel) ask(q *factPoll) {
 		if question == nil {
 			return
 		}
-		carries(m, "T8", question, "the relayed msg_id", question.said.relayed.id, s.id)
+		carries(m, "T8", question, "the relayed msg_id", question.said.relayed.ID, s.ID)
 		if !s.external {
-			carries(m, "T8", question, "proposal", question.said.request, s.request)
+			carries(m, "T8", question, "proposal", question.said.Request, s.Request)
 		}
 		carries(m, "T8", question, "holds", question.said.holds, s.holds)
 		carries(m, "T8", question, "version", question.said.version, s.version)
-		carries(m, "T8", question, "incarnation", question.said.incarnation, m.n.up.Incarnation)
+		carries(m, "T8", question, "incarnation", question.said.Incarnation, m.n.up.Incarnation)
 		if q.asked, q.last = append(q.asked, p), p; !q.timeout.Pending() {
 			end := m.Now().Add(m.rules.VerifyTimeout)
 			q.author.Expect(&q.timeout, m.after(end, end, func() { m.pollTimesOut(q) }))
@@ -163,7 +163,7 @@ func (m *trustModel) stopAsking(q *factPoll) {
 // pollOf returns the open poll to which a step belongs, or nil.
 func (m *trustModel) pollOf(s *trustStep) *factPoll {
 	for _, q := range m.n.polls {
-		if s.act == asks && q.statement.id == s.said.relayed.id {
+		if s.act == asks && q.statement.ID == s.said.relayed.ID {
 			return q
 		}
 	}
@@ -178,7 +178,7 @@ func (m *trustModel) getsAnswer(from *trustPeer, said *cipText) {
 	}
 	q.author.Note(m.input)
 	q.asked = slices.DeleteFunc(q.asked, func(p *trustPeer) bool { return p == from })
-	if slices.Contains(q.answered, from) || from.key != said.fingerprint || from.key == q.statement.fingerprint {
+	if slices.Contains(q.answered, from) || from.key != said.Fingerprint || from.key == q.statement.Fingerprint {
 		return
 	}
 	q.answered = append(q.answered, from)

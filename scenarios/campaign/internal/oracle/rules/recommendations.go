@@ -19,7 +19,7 @@ type notice struct {
 
 func (m *trustModel) noticeIn(said *cipText) notice {
 	subject, _ := m.Mesh.Lookup(said.topic)
-	if said.goal == "warn" {
+	if said.Goal == "warn" {
 		return notice{subject, warns}
 	}
 	return notice{subject, introduces}
@@ -72,7 +72,7 @@ func (m *trustModel) tell(to, subject *trustPeer) {
 
 // relay expects an introduction with hops left to be passed on.
 func (m *trustModel) relay(to *trustPeer, i *heldIntroduction) {
-	if about := (notice{i.subject, introduces}); to.id != i.subject && !m.expired(i) && m.isNews(to, about, i.hops-1) {
+	if about := (notice{i.subject, introduces}); to.id != i.subject && !m.expired(i) && m.isNews(to, about, i.Hops-1) {
 		m.recommend("T23", to, about, i)
 	}
 }
@@ -105,31 +105,31 @@ func (m *trustModel) recommend(rule string, to *trustPeer, about notice, relayed
 		carries(m, rule, s, "fingerprint", s.said.topicKey, subject.key)
 	}
 	if relayed != nil {
-		carries(m, rule, s, "hops", s.said.hops, relayed.hops-1)
-		carries(m, rule, s, "expires", s.said.expires, relayed.expires)
-		carries(m, rule, s, "nonce", s.said.request, relayed.request)
+		carries(m, rule, s, "hops", s.said.Hops, relayed.Hops-1)
+		carries(m, rule, s, "expires", s.said.Expires, relayed.Expires)
+		carries(m, rule, s, "nonce", s.said.Request, relayed.Request)
 		return
 	}
 	if about.act == introduces {
-		carries(m, rule, s, "hops", s.said.hops, m.rules.IntroductionHops)
-		carries(m, rule, s, "expires", s.said.expires, s.said.timestamp.Add(m.rules.IntroductionExpire))
+		carries(m, rule, s, "hops", s.said.Hops, m.rules.IntroductionHops)
+		carries(m, rule, s, "expires", s.said.Expires, s.said.Timestamp.Add(m.rules.IntroductionExpire))
 	}
-	if first := m.nonces[s.said.request]; first != nil {
+	if first := m.nonces[s.said.Request]; first != nil {
 		m.fail(to, rule, s.event, "%s reuses a nonce to %s", m.Name(to.Node()), m.words(s.trustMove)).Since(first)
 	}
-	m.nonces[s.said.request] = s.event
+	m.nonces[s.said.Request] = s.event
 }
 
 // getsRecommendation handles an introduction or warning. A warning from a peer that is not
 // authenticated gets no answer, so that the peer retries it.
 func (m *trustModel) getsRecommendation(from *trustPeer, said *cipText) {
 	about := m.noticeIn(said)
-	if about.act == warns && from.key != said.fingerprint {
+	if about.act == warns && from.key != said.Fingerprint {
 		return
 	}
 	if s := m.expect("T6", trustMove{act: acknowledges, peer: from.id}); s != nil {
-		carries(m, "T6", s, "in_reply_to", s.said.inReplyTo, said.id)
-		carries(m, "T6", s, "choice", s.said.choice, "accepted")
+		carries(m, "T6", s, "in_reply_to", s.said.InReplyTo, said.ID)
+		carries(m, "T6", s, "choice", s.said.Choice, "accepted")
 	}
 	switch subject := m.touch(about.subject); {
 	case subject == from, subject.id == from.Node():
@@ -139,10 +139,10 @@ func (m *trustModel) getsRecommendation(from *trustPeer, said *cipText) {
 			m.expect("T12", trustMove{notesWarning, from.id, subject.id, ""})
 			m.countWarnings()
 		}
-	case !from.introductionNonces[said.request]:
-		put(&from.introductionNonces, said.request, true)
+	case !from.introductionNonces[said.Request]:
+		put(&from.introductionNonces, said.Request, true)
 		if s := m.expect("T6", trustMove{notesIntroduction, from.id, subject.id, ""}); s != nil {
-			carries(m, "T6", s, "hops_left", s.event.HopsLeft, said.hops)
+			carries(m, "T6", s, "hops_left", s.event.HopsLeft, said.Hops)
 		}
 		m.hold(&from.waiting, &heldIntroduction{said, subject.id, m.input}, "T15", trace.EvictedIntroductions)
 		m.applyIntroductions(from)
@@ -154,7 +154,7 @@ func (m *trustModel) hold(list *[]*heldIntroduction, i *heldIntroduction, rule, 
 	if len(*list) == int(cmp.Or(m.rules.IntroductionsMax, 1024)) {
 		oldest := (*list)[0]
 		if *list = (*list)[1:]; !m.expired(oldest) {
-			m.expect(rule, trustMove{act: evicts, peer: oldest.sender, detail: name}, oldest.delivery)
+			m.expect(rule, trustMove{act: evicts, peer: oldest.Sender, detail: name}, oldest.delivery)
 		}
 	}
 	*list = append(*list, i)
@@ -169,13 +169,13 @@ func (m *trustModel) applyIntroductions(from *trustPeer) {
 	waiting, certain := from.waiting, !from.waitingInDoubt
 	from.waiting, from.waitingInDoubt = nil, wavers
 	for _, i := range waiting {
-		if m.expired(i) || from.key != i.fingerprint {
+		if m.expired(i) || from.key != i.Fingerprint {
 			continue
 		}
 		_, timed := m.ownTime()
 		m.weigh(m.peer(i.subject), evidence{rule: "T6", kind: trust.Introduction, delivery: i.delivery, certain: certain && timed})
 		m.meet(m.peer(i.subject), i)
-		if i.hops <= 1 {
+		if i.Hops <= 1 {
 			continue
 		}
 		m.hold(&m.n.relays, i, "T16", trace.EvictedRelays)
@@ -191,7 +191,7 @@ func (m *trustModel) applyIntroductions(from *trustPeer) {
 func (m *trustModel) meet(p *trustPeer, i *heldIntroduction) {
 	if m.rules.Introductions == "meet" && p.level != trust.Blocked && !m.n.inDoubt && !m.hasGreeted(p) {
 		m.fail(p, "T6", i.delivery, "%s does not start a handshake with %s at %v, although its trusted peer %s has introduced it",
-			m.Name(p.Node()), m.Name(p.id), m.Now(), m.Name(i.sender)).Given("trust.introductions")
+			m.Name(p.Node()), m.Name(p.id), m.Now(), m.Name(i.Sender)).Given("trust.introductions")
 	}
 }
 
@@ -213,7 +213,7 @@ func (m *trustModel) hasGreeted(p *trustPeer) bool {
 func (m *trustModel) expired(i *heldIntroduction) bool {
 	now, known := m.ownTime()
 	m.n.inDoubt = m.n.inDoubt || !known
-	return now > i.expires
+	return now > i.Expires
 }
 
 // ownTime returns what the current node's clock shows. An unsteady clock is known only from a message.
@@ -224,7 +224,7 @@ func (m *trustModel) ownTime() (now clock.Time, known bool) {
 	if m.stamped == nil {
 		return 0, false
 	}
-	return m.stamped.timestamp, true
+	return m.stamped.Timestamp, true
 }
 
 // countWarnings turns each full set of valid warnings into one conflict.

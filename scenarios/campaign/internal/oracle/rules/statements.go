@@ -149,8 +149,8 @@ func (m *trustModel) checkProposal(s *trustStep) {
 	}
 	carries(m, "A2", s, "holds", s.said.holds, b.holds)
 	carries(m, "A2", s, "version", s.said.version, version)
-	carries(m, "A2", s, "incarnation", s.said.incarnation, m.n.up.Incarnation)
-	m.nonces[s.said.request] = s.event
+	carries(m, "A2", s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
+	m.nonces[s.said.Request] = s.event
 }
 
 // startDeceptions sets the timers of an adversary that has started.

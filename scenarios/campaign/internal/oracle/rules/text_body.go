@@ -1,5 +1,7 @@
 package rules
 
+import "github.com/tidwall/gjson"
+
 // bodyText is a LIP message or a CLAIM_PENDING.
 type bodyText struct {
 	ID        string `json:"id"` // of the claim
@@ -19,37 +21,37 @@ type citedSource struct {
 	Evidence bool   `json:"evidence"`
 }
 
-func (t *bodyText) read(j *jsonReader) {
-	for key := range j.members {
-		switch key {
+func (t *bodyText) read(object gjson.Result) {
+	for key, v := range object.ForEach {
+		switch key.Str {
 		case "payload":
-			t.read(j)
+			t.read(v)
 		case "source":
-			if t.read(j); t.Source == "" {
+			if t.read(v); t.Source == "" {
 				t.Tier = ""
 			}
 		case "claims", "conflicts", "statement":
-			for range j.elements {
-				t.Fact += j.string()
+			for _, fact := range v.Array() {
+				t.Fact += fact.Str
 			}
 		case "evidence":
-			t.Evidence = readList(j, (*jsonReader).string) != nil
+			t.Evidence = len(v.Array()) > 0
 		case "query":
-			t.Query = j.string()
+			t.Query = v.Str
 		case "holds":
-			t.Holds = j.bool()
+			t.Holds = v.Bool()
 		case "id":
-			t.ID = j.string()
+			t.ID = v.Str
 		case "in_reply_to":
-			t.InReplyTo = j.string()
+			t.InReplyTo = v.Str
 		case "decision":
-			t.Decision = j.string()
+			t.Decision = v.Str
 		case "reason":
-			t.Reason = j.string()
+			t.Reason = v.Str
 		case "uri":
-			t.Source = j.string()
+			t.Source = v.Str
 		case "trust_tier":
-			t.Tier = j.string()
+			t.Tier = v.Str
 		}
 	}
 }
@@ -64,14 +66,13 @@ type hcpText struct {
 	Update human `json:"payload"` // of an HCP_STATE_UPDATE
 }
 
-func (t *hcpText) read(j *jsonReader) {
-	payload := j.value.Get("payload")
+func (t *hcpText) read(object gjson.Result) {
+	payload := object.Get("payload")
 	t.Decision, t.Rationale, t.InReplyTo = payload.Get("decision").Str, payload.Get("rationale").Str, payload.Get("in_reply_to").Str
 	t.Alternatives = payload.Get("alternatives.0").Exists()
-	t.human, t.Update = readHuman(j, "state.human."), readHuman(j, "payload.")
+	t.human, t.Update = readHuman(object.Get("state.human")), readHuman(payload)
 }
 
-func readHuman(j *jsonReader, path string) human {
-	v := j.value
-	return human{v.Get(path + "presence").Str, v.Get(path + "affect").Str, v.Get(path + "clarity").Int(), v.Get(path + "pressure").Int(), v.Get(path + "consent").Str}
+func readHuman(v gjson.Result) human {
+	return human{v.Get("presence").Str, v.Get("affect").Str, v.Get("clarity").Int(), v.Get("pressure").Int(), v.Get("consent").Str}
 }

@@ -20,22 +20,11 @@ import (
 	"meshsim/trace"
 )
 
-// cipText is a CIP message.
+// cipText is a CIP message, with what the trust model needs beyond package cipmodel.
 type cipText struct {
-	id          string
-	sender      sim.NodeID // NoNode if it isn't a node of this run
-	fingerprint string
-	timestamp   clock.Time
+	cipmodel.Message
 
-	model cipmodel.Message // what package cipmodel reads
-
-	inReplyTo, answer, goal, choice string
-	incarnation                     int64
-	request                         string // identifies a proposal or recommendation across retries
-
-	topic    string     // of an INTENT: the node that it is about
-	expires  clock.Time // of an introduction
-	hops     int64
+	topic    string // of an INTENT: the node that it is about
 	topicKey string // the fingerprint that the sender has pinned for the topic
 
 	fact    string // of a proposal or its answer
@@ -53,39 +42,36 @@ type cipText struct {
 func (r *replay) cip(e *trace.Event) *cipText {
 	p := r.PayloadOf(e)
 	if p.Parsed == nil && p.IsCIP {
-		p.Parsed = r.readCIP(r.readerOf(p), p.BuiltIn)
+		p.Parsed = r.readCIP(gjson.Parse(p.Text), p.BuiltIn)
 	}
 	t, _ := p.Parsed.(*cipText)
 	return t
 }
 
-func (r *replay) readCIP(j *jsonReader, builtIn bool) *cipText {
-	t, whole := &cipText{sender: sim.NoNode, model: cipmodel.Message{Receiver: sim.NoNode}}, j.value
-	for key := range j.members {
-		switch key {
+func (r *replay) readCIP(object gjson.Result, builtIn bool) *cipText {
+	t := &cipText{Message: cipmodel.Message{Sender: sim.NoNode, Receiver: sim.NoNode}}
+	for key, v := range object.ForEach {
+		switch key.Str {
 		case "msg_id":
-			t.id = j.string()
+			t.ID = v.Str
 		case "payload":
-			t.readPayload(r, j)
+			t.readPayload(r, v)
 		case "sender":
-			t.sender, t.fingerprint = r.readAgent(j)
+			t.Sender, t.Fingerprint = r.readAgent(v)
 		case "receiver":
-			t.model.Receiver, t.model.ReceiverKey = r.readAgent(j)
+			t.Receiver, t.ReceiverKey = r.readAgent(v)
 		case "state":
-			t.model.Presence, t.model.LRI = j.value.Get("presence").Str, j.value.Get("lri").Int()
+			t.Presence, t.LRI = v.Get("presence").Str, v.Get("lri").Int()
 		case "trust":
-			t.model.View = j.value.Get("sender_view").Str
+			t.View = v.Get("sender_view").Str
 		case "timestamp":
-			t.timestamp = r.readTime(j)
+			t.Timestamp = r.readTime(v)
 		}
 	}
 	if !builtIn {
-		t.readExternal(r, whole)
+		t.readExternal(r, object)
 	}
-	m := &t.model
-	m.ID, m.Sender, m.Fingerprint, m.Timestamp, m.Incarnation = t.id, t.sender, t.fingerprint, t.timestamp, t.incarnation
-	m.InReplyTo, m.Answer, m.Goal, m.Choice = t.inReplyTo, t.answer, t.goal, t.choice
-	m.Request, m.Relays, m.Expires, m.Hops = t.request, t.relayed != nil, t.expires, t.hops
+	t.Relays = t.relayed != nil
 	return t
 }
 
@@ -103,36 +89,36 @@ func (t *cipText) readExternal(r *replay, text gjson.Result) {
 		n, _ := strconv.ParseInt(payload.Get(member).Raw, 10, 64)
 		return max(n, 0)
 	}
-	t.external, t.unsigned, t.id, t.fingerprint = true, text.Get("sign.signature").Type != gjson.String, strings.ToLower(t.id), ""
+	t.external, t.unsigned, t.ID, t.Fingerprint = true, text.Get("sign.signature").Type != gjson.String, strings.ToLower(t.ID), ""
 	if key, _ := base64.StdEncoding.DecodeString(text.Get("sender.pubkey").Str); len(key) > 0 {
-		t.fingerprint = fmt.Sprintf("%x", sha256.Sum256(key))
+		t.Fingerprint = fmt.Sprintf("%x", sha256.Sum256(key))
 	}
-	t.incarnation, t.version, t.holds = number("incarnation"), max(number("version"), 1), payload.Get("holds").Type != gjson.False
-	t.model.Type = typ
+	t.Incarnation, t.version, t.holds = number("incarnation"), max(number("version"), 1), payload.Get("holds").Type != gjson.False
+	t.Type = typ
 	switch typ {
 	case "HELLO", "HELLO_ACK":
-		if t.model.Type = "HELLO"; has("answer") || has("in_reply_to") || payload.Get("handshake").Str == "ack" {
-			t.model.Type = "HELLO_ACK"
+		if t.Type = "HELLO"; has("answer") || has("in_reply_to") || payload.Get("handshake").Str == "ack" {
+			t.Type = "HELLO_ACK"
 		}
 	case "INTENT":
-		if t.goal != "introduce" && t.goal != "warn" {
-			t.goal, t.request = "ask", ""
+		if t.Goal != "introduce" && t.Goal != "warn" {
+			t.Goal, t.Request = "ask", ""
 			break
 		}
-		id, _ := trace.ParseEnvelopeID(t.id)
-		t.request, t.hops = cmp.Or(t.request, base64.StdEncoding.EncodeToString(id[:])), min(max(number("hops"), 1), 255)
-		nonce, _ := base64.StdEncoding.DecodeString(t.request)
-		t.model.Opaque = t.hops > 1 && len(nonce) != len(id) // it is relayed with another nonce
+		id, _ := trace.ParseEnvelopeID(t.ID)
+		t.Request, t.Hops = cmp.Or(t.Request, base64.StdEncoding.EncodeToString(id[:])), min(max(number("hops"), 1), 255)
+		nonce, _ := base64.StdEncoding.DecodeString(t.Request)
+		t.Opaque = t.Hops > 1 && len(nonce) != len(id) // it is relayed with another nonce
 		if _, err := time.Parse(time.RFC3339, payload.Get("expires").Str); err != nil {
-			t.expires = t.timestamp.Add(r.Scenario.Trust.IntroductionExpire)
+			t.Expires = t.Timestamp.Add(r.Scenario.Trust.IntroductionExpire)
 		}
 	case "FACT_PROPOSE":
-		t.request, t.domain = cmp.Or(t.request, t.id), payload.Get("fact.domain").Str
-		t.model.Opaque = has("relay_of")
+		t.Request, t.domain = cmp.Or(t.Request, t.ID), payload.Get("fact.domain").Str
+		t.Opaque = has("relay_of")
 	case "DECISION_SHARE":
-		t.model.Opaque = !has("in_reply_to")
+		t.Opaque = !has("in_reply_to")
 	case "FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT":
-		t.model.Opaque = !slices.ContainsFunc(r.Scenario.Knowledge.Facts, func(f schema.Fact) bool { return f.ID == t.fact })
+		t.Opaque = !slices.ContainsFunc(r.Scenario.Knowledge.Facts, func(f schema.Fact) bool { return f.ID == t.fact })
 	}
 }
 
@@ -141,77 +127,68 @@ func cipRule(check func(*record.Run, cipmodel.Reader) *finding) func(*replay) *f
 	return func(r *replay) *finding {
 		return check(r.Run, func(e *trace.Event) *cipmodel.Message {
 			if t := r.cip(e); t != nil {
-				return &t.model
+				return &t.Message
 			}
 			return nil
 		})
 	}
 }
 
-func (r *replay) readAgent(j *jsonReader) (node sim.NodeID, fingerprint string) {
-	var name string
-	for key := range j.members {
-		switch key {
-		case "agent_id":
-			name = j.string()
-		case "fingerprint":
-			fingerprint = j.string()
-		}
-	}
-	if node, ok := r.Mesh.Lookup(name); ok {
-		return node, fingerprint
+func (r *replay) readAgent(object gjson.Result) (node sim.NodeID, fingerprint string) {
+	if node, ok := r.Mesh.Lookup(object.Get("agent_id").Str); ok {
+		return node, object.Get("fingerprint").Str
 	}
 	return sim.NoNode, ""
 }
 
-func (t *cipText) readPayload(r *replay, j *jsonReader) {
-	for key := range j.members {
-		switch key {
+func (t *cipText) readPayload(r *replay, object gjson.Result) {
+	for key, v := range object.ForEach {
+		switch key.Str {
 		case "session_nonce":
-			t.model.Nonce = j.string()
+			t.Nonce = v.Str
 		case "challenge":
-			t.model.Challenge = j.string()
+			t.Challenge = v.Str
 		case "in_reply_to", "fact_ref":
-			t.inReplyTo = j.string()
+			t.InReplyTo = v.Str
 		case "answer":
-			t.answer = j.string()
+			t.Answer = v.Str
 		case "goal":
-			t.goal = j.string()
+			t.Goal = v.Str
 		case "decision":
-			t.choice = readMember(j, "choice", (*jsonReader).string)
+			t.Choice = v.Get("choice").Str
 		case "incarnation":
-			t.incarnation = j.int()
+			t.Incarnation = v.Int()
 		case "retry_after":
-			t.model.RetryAfter = time.Duration(j.int()) * time.Millisecond
+			t.RetryAfter = time.Duration(v.Int()) * time.Millisecond
 		case "proposal", "nonce":
-			t.request = j.string()
+			t.Request = v.Str
 		case "topic":
-			t.topic = j.string()
+			t.topic = v.Str
 		case "hops":
-			t.hops = j.int()
+			t.Hops = v.Int()
 		case "expires":
-			t.expires = r.readTime(j)
+			t.Expires = r.readTime(v)
 		case "fact":
-			t.fact = readMember(j, "statement", (*jsonReader).string)
+			t.fact = v.Get("statement").Str
 		case "statement":
-			t.fact = j.string()
+			t.fact = v.Str
 		case "fingerprint":
-			t.topicKey = j.string()
+			t.topicKey = v.Str
 		case "holds":
-			t.holds = j.bool()
+			t.holds = v.Bool()
 		case "version":
-			t.version = j.int()
+			t.version = v.Int()
 		case "relay_of":
-			t.relayed = r.readCIP(j, isBuiltInProposal(j.value))
+			t.relayed = r.readCIP(v, isBuiltInProposal(v))
 		case "reason", "notes":
-			t.reason = j.string()
+			t.reason = v.Str
 		}
 	}
 }
 
 // readTime reads a date and converts it to simulated time. An invalid date yields a time long
 // before the run.
-func (r *replay) readTime(j *jsonReader) clock.Time {
-	date, _ := time.Parse(time.RFC3339, j.string())
+func (r *replay) readTime(v gjson.Result) clock.Time {
+	date, _ := time.Parse(time.RFC3339, v.Str)
 	return clock.Time(date.Sub(r.Scenario.Epoch))
 }

@@ -1,6 +1,10 @@
 package rules
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/tidwall/gjson"
+)
 
 // syncText is a message of the shared memory.
 type syncText struct {
@@ -19,29 +23,29 @@ type memoryText struct {
 	sizes []int
 }
 
-func (t *memoryText) read(j *jsonReader) {
-	size := len(j.value.Raw)
-	for key := range j.members {
-		switch key {
+func (t *memoryText) read(object gjson.Result) {
+	for key, v := range object.ForEach {
+		switch key.Str {
 		case "end":
-			t.End = j.uint()
+			t.End = v.Uint()
 		case "limit":
-			t.Limit = j.uint()
+			t.Limit = v.Uint()
 		case "log":
-			t.Log = j.uint()
+			t.Log = v.Uint()
 		case "position":
-			t.Position = j.uint()
+			t.Position = v.Uint()
 		case "since":
-			t.Since = j.uint()
+			t.Since = v.Uint()
 		case "chunk_size":
-			t.Count = j.uint()
+			t.Count = v.Uint()
 		case "id":
-			t.Records, t.sizes = j.string(), []int{size}
+			t.Records, t.sizes = v.Str, []int{len(object.Raw)}
 		case "chunk":
-			t.Records = strings.Join(readList(j, func(j *jsonReader) string {
-				t.sizes = append(t.sizes, len(j.value.Raw))
-				return readMember(j, "id", (*jsonReader).string)
-			}), " ")
+			var ids []string
+			for _, record := range v.Array() {
+				ids, t.sizes = append(ids, record.Get("id").Str), append(t.sizes, len(record.Raw))
+			}
+			t.Records = strings.Join(ids, " ")
 		}
 	}
 }

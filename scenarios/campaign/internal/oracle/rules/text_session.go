@@ -19,65 +19,49 @@ func (r *replay) anySegment(e *trace.Event) *segmentText {
 	return textOf[segmentText](r, e)
 }
 
-func (g *segmentText) read(j *jsonReader) {
-	for key := range j.members {
-		switch key {
+func (g *segmentText) read(object gjson.Result) {
+	for key, v := range object.ForEach {
+		switch key.Str {
 		case "ack":
-			g.Ack = j.uint()
+			g.Ack = v.Uint()
 		case "attempt":
-			g.Attempt = j.uint()
+			g.Attempt = v.Uint()
 		case "echo":
-			g.Echo = j.uint()
+			g.Echo = v.Uint()
 		case "reason":
-			g.Reason = j.string()
+			g.Reason = v.Str
 		case "final":
-			g.Final = j.bool()
+			g.Final = v.Bool()
 		case "credit":
-			g.Credit = j.uint()
+			g.Credit = v.Uint()
 		case "number":
-			g.Number = j.uint()
+			g.Number = v.Uint()
 		case "seq":
-			g.Seq = j.uint()
+			g.Seq = v.Uint()
 		case "size":
-			g.Size = j.uint()
+			g.Size = v.Uint()
 		case "channel":
-			g.Channel = j.string()
+			g.Channel = v.Str
 		case "index":
-			g.Index = j.uint()
+			g.Index = v.Uint()
 		case "offset":
-			g.Offset = j.uint()
+			g.Offset = v.Uint()
 		case "more":
-			g.More = j.value.Type == gjson.True
+			g.More = v.Type == gjson.True
 		case "retry":
-			g.Retry = j.uint()
+			g.Retry = v.Uint()
 		case "retry_echo":
-			g.RetryEcho = j.uint()
+			g.RetryEcho = v.Uint()
 		case "from":
-			g.From = readMember(j, "incarnation", (*jsonReader).uint)
+			g.From = v.Get("incarnation").Uint()
 		case "to":
-			g.To = readMember(j, "incarnation", (*jsonReader).uint)
+			g.To = v.Get("incarnation").Uint()
 		case "message":
-			for key := range j.members {
-				if key == "id" {
-					g.Message = j.string()
-				} else if key == "payload" {
-					g.Content = int64(len(j.value.Raw))
-				}
-			}
+			g.Message, g.Content = v.Get("id").Str, int64(len(v.Get("payload").Raw))
 		case "sack":
-			g.Sack = readList(j, readRange)
+			for _, ends := range v.ForEach {
+				g.Sack = append(g.Sack, [2]uint64{ends.Get("0").Uint(), ends.Get("1").Uint()})
+			}
 		}
 	}
-}
-
-// readRange reads the ends of a range of sequence numbers.
-func readRange(j *jsonReader) (ends [2]uint64) {
-	i := 0
-	for range j.elements {
-		if i < len(ends) {
-			ends[i] = j.uint()
-		}
-		i++
-	}
-	return ends
 }

@@ -163,10 +163,10 @@ func (m *trustModel) turn(node sim.NodeID, act func()) *finding {
 // react predicts the steps that follow an input.
 func (m *trustModel) react(e *trace.Event) {
 	said := m.cip(e)
-	if said != nil && said.fingerprint == "" { // an external message counts as signed with the key for its sender's envelopes
-		p := m.peer(said.sender)
+	if said != nil && said.Fingerprint == "" { // an external message counts as signed with the key for its sender's envelopes
+		p := m.peer(said.Sender)
 		said = new(*said)
-		said.fingerprint = cmp.Or(p.key, p.releasedKey, m.firstKey[p.id], unusedKey)
+		said.Fingerprint = cmp.Or(p.key, p.releasedKey, m.firstKey[p.id], unusedKey)
 	}
 	switch {
 	case e.Kind == trace.NodeUp:
@@ -175,17 +175,17 @@ func (m *trustModel) react(e *trace.Event) {
 	case e.Kind == trace.Action:
 		m.obeys(e)
 	case e.Kind == trace.EnvelopeDropped, e.Kind == trace.SessionDrop:
-		m.weigh(m.touch(said.sender), evidence{rule: "H18", kind: trust.Malicious, by: "replay"})
+		m.weigh(m.touch(said.Sender), evidence{rule: "H18", kind: trust.Malicious, by: "replay"})
 	case e.Type == "HELLO", e.Type == "HELLO_ACK", e.Type == "STATE_UPDATE":
-		m.shakesHands(e, m.peer(said.sender), said)
+		m.shakesHands(e, m.peer(said.Sender), said)
 	case e.Type == "INTENT":
-		m.getsRecommendation(m.touch(said.sender), said)
+		m.getsRecommendation(m.touch(said.Sender), said)
 	case e.Type == "DECISION_SHARE":
-		m.answered(m.peer(said.sender), said)
+		m.answered(m.peer(said.Sender), said)
 	case e.Type == "FACT_PROPOSE":
-		m.getsProposal(m.touch(said.sender), said)
+		m.getsProposal(m.touch(said.Sender), said)
 	default:
-		m.getsAnswer(m.touch(said.sender), said)
+		m.getsAnswer(m.touch(said.Sender), said)
 	}
 }
 
@@ -238,18 +238,18 @@ func (m *trustModel) recommendByAction(id string, act trustAct) {
 // shakesHands follows a handshake. A node replies with a STATE_UPDATE if and only if a peer has answered
 // one of its challenges, as the handshakes rule checks.
 func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
-	proves := said.answer != "" && m.Replies(e, p.id, "STATE_UPDATE") != nil
+	proves := said.Answer != "" && m.Replies(e, p.id, "STATE_UPDATE") != nil
 	if e.Type == "HELLO" || e.Type == "HELLO_ACK" && proves {
-		put(&p.announced, said.fingerprint, max(p.announced[said.fingerprint], said.incarnation))
+		put(&p.announced, said.Fingerprint, max(p.announced[said.Fingerprint], said.Incarnation))
 	}
 	if !proves {
 		return
 	}
 	p.Note(e)
-	if p.releasedKey != "" && p.releasedKey != said.fingerprint { // a stranger has taken the id
+	if p.releasedKey != "" && p.releasedKey != said.Fingerprint { // a stranger has taken the id
 		m.setLevel(p, trust.Unknown, e)
 	}
-	p.key, p.releasedKey, p.proof = said.fingerprint, "", cmp.Or(p.proof, e)
+	p.key, p.releasedKey, p.proof = said.Fingerprint, "", cmp.Or(p.proof, e)
 	m.weigh(p, evidence{rule: "T1", kind: trust.Handshake})
 	if p.incarnation != 0 && p.incarnation < p.announced[p.key] { // it may have lost what it was told
 		if p.told = nil; p.level == trust.Trusted {

@@ -54,7 +54,7 @@ func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *fact
 
 // proposes handles a proposal of the node's application.
 func (m *trustModel) proposes(s *trustStep) {
-	if p := m.peer(s.peer); p.level == trust.Blocked || m.nonces[s.said.request] != nil {
+	if p := m.peer(s.peer); p.level == trust.Blocked || m.nonces[s.said.Request] != nil {
 		m.forbid(s)
 	} else {
 		m.checkProposal(s)
@@ -79,7 +79,7 @@ func (m *trustModel) nextRequest() *trustStep {
 // tries records one try of a request, and expects the next. After the last one, the node gives up.
 func (m *trustModel) tries(to *trustPeer, r *trustRequest, s *trustStep) {
 	c, before := &m.Scenario.Handshake, int64(len(r.ids))
-	r.ids = append(r.ids, s.said.id)
+	r.ids = append(r.ids, s.said.ID)
 	wait := c.Retry << (before % c.Tries)
 	jitter := jitterOf(wait, c.Jitter)
 	if pause := c.Backoff << (before / c.Tries); (before+1)%c.Tries == 0 && !m.lastTry(r) {
@@ -109,8 +109,8 @@ func (m *trustModel) retries(s *trustStep) bool {
 	repeats := func(r *trustRequest) bool {
 		a, b := r.first.said, s.said
 		return r.first.trustMove == s.trustMove && r.active() && r.retry.Due() && !m.lastTry(r) &&
-			a.request == b.request && a.hops == b.hops && a.expires == b.expires && a.holds == b.holds && a.version == b.version &&
-			(a.relayed == nil || a.relayed.id == b.relayed.id)
+			a.Request == b.Request && a.Hops == b.Hops && a.Expires == b.Expires && a.holds == b.holds && a.version == b.version &&
+			(a.relayed == nil || a.relayed.ID == b.relayed.ID)
 	}
 	i := slices.IndexFunc(to.requests, repeats)
 	if i < 0 {
@@ -127,7 +127,7 @@ func (m *trustModel) retries(s *trustStep) bool {
 // answered ends the request that a message answers, and returns its poll, if any.
 func (m *trustModel) answered(from *trustPeer, said *cipText) *factPoll {
 	for _, r := range from.requests {
-		if slices.Contains(r.ids, said.inReplyTo) {
+		if slices.Contains(r.ids, said.InReplyTo) {
 			m.n.inDoubt = m.n.inDoubt || r.first.act != proposes && m.lapses(r) && (r.poll == nil || !r.poll.closed)
 			from.Note(m.input)
 			m.forget(from, r)

@@ -107,8 +107,8 @@ func (m *trustModel) readSteps(about record.Topics) {
 		_, sends := record.Says(e)
 		if b.Kind == trace.NodeUp && e.Lose == trace.LoseIdentity {
 			renewed[e.Node] = true
-		} else if sends && m.firstKey[e.Node] == "" && !renewed[e.Node] && m.cip(e) != nil && m.cip(e).sender == e.Node && m.PayloadOf(e).BuiltIn {
-			m.firstKey[e.Node] = m.cip(e).fingerprint
+		} else if sends && m.firstKey[e.Node] == "" && !renewed[e.Node] && m.cip(e) != nil && m.cip(e).Sender == e.Node && m.PayloadOf(e).BuiltIn {
+			m.firstKey[e.Node] = m.cip(e).Fingerprint
 		}
 		if b.Node < 0 || m.cutOff[b.Node] {
 			continue
@@ -120,7 +120,7 @@ func (m *trustModel) readSteps(about record.Topics) {
 		}
 		_, hears := record.Heard(e)
 		switch move, ok := m.moveOf(e); {
-		case hears && m.cip(e) != nil && !m.cip(e).model.Predictable(e):
+		case hears && m.cip(e) != nil && !m.cip(e).Predictable(e):
 			m.cutOff[b.Node] = true
 		case b.Kind == trace.Action && m.mayBePaused(e):
 			deferred[e.Seq] = true
@@ -171,20 +171,20 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 	to, sends := record.Says(e)
 	_, hears := record.Heard(e)
 	switch {
-	case said == nil || said.sender < 0 || sends && (said.sender != e.Node || said.external):
+	case said == nil || said.Sender < 0 || sends && (said.Sender != e.Node || said.external):
 		return move, false
 	case !sends && !hears:
 		return move, e.Reason == trace.Replay || e.Why == "replay"
-	case hears, said.goal == "ask":
-		return move, said.goal != "ask"
+	case hears, said.Goal == "ask":
+		return move, said.Goal != "ask"
 	case e.Type == "INTENT":
 		about := m.noticeIn(said)
 		return trustMove{about.act, to, about.subject, ""}, true
 	case e.Type == "DECISION_SHARE":
 		prompt := m.Prompt(e)
-		return trustMove{act: acknowledges, peer: to}, prompt == nil || m.cip(prompt) == nil || m.cip(prompt).goal != "ask"
+		return trustMove{act: acknowledges, peer: to}, prompt == nil || m.cip(prompt) == nil || m.cip(prompt).Goal != "ask"
 	case said.relayed != nil:
-		return trustMove{asks, to, said.relayed.sender, said.fact}, true
+		return trustMove{asks, to, said.relayed.Sender, said.fact}, true
 	case e.Type == "FACT_PROPOSE":
 		return trustMove{act: proposes, peer: to, detail: said.fact}, true
 	}
@@ -210,7 +210,7 @@ func (m *trustModel) next() *trustStep {
 		if m.predicts(s.trustMove) {
 			return s
 		}
-		if s.act == proposes && m.nonces[s.said.request] == nil {
+		if s.act == proposes && m.nonces[s.said.Request] == nil {
 			m.checkProposal(s)
 		}
 		switch p := m.peer(m.consume().peer); {
@@ -255,6 +255,8 @@ func (m *trustModel) expect(rule string, want trustMove, grounds ...*trace.Event
 	}
 	p := m.peer(want.peer)
 	switch {
+	case s != nil && m.pollOf(s) != nil && slices.Contains(m.pollOf(s).answered, m.peer(s.peer)):
+		m.forbid(s)
 	case s != nil && s.act == asks && want.act == asks && s.subject == want.subject && s.detail == want.detail:
 		m.fail(p, "R15", s.event, "%s polls %s about %s's statement on %s, but the next peer in rank order is %s",
 			m.Name(p.Node()), m.Name(s.peer), m.Name(s.subject), s.detail, m.Name(want.peer)).Given("ties trust.quorum").Since(m.groundsFor(want, grounds)...)
@@ -347,7 +349,7 @@ func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
 	case s.act == asks && q == nil:
 		return "since that poll " + cmp.Or(m.peer(s.subject).outcomes[s.detail], "is not open")
 	case s.act == asks && slices.Contains(q.answered, p):
-		return "since that peer has answered"
+		return "since that peer has answered this poll, which the node must record"
 	case s.act == asks && p.level == trust.Trusted:
 		return fmt.Sprintf("since neither a retry nor a round is due; unanswered questions: %d", len(q.asked))
 	case told:
