@@ -331,7 +331,7 @@ func (m *forwardingModel) forwards(e *trace.Event) *finding {
 		return record.Violation("F5", e, "%s drops a packet for %s as unknown_peer, but starts with that destination in its registry", who, m.addressee(e.Destination)).Given("registry.start")
 	case !dropped && !known && !m.nodes[e.Node].mayKnowPeers:
 		return record.Violation("F5", e, "%s %s a packet for %s, but has learnt no peers and must drop it as unknown_peer", who, verbOf(e), m.Name(e.Destination)).Given("registry.start")
-	case m.routing.Stores() && m.Events[e.Seq-1].Kind != trace.StorePut && e.Copies > 0:
+	case m.routing.Stores() && m.Events[e.Seq-1].Kind != trace.StorePut && e.Copies > 0: // e may stand for a store_put
 		return record.Violation("F6", e, "%s sends a packet that is not from its store", who).Given("routing.strategy")
 	case m.routing.Stores(), dropped, e.Reason == trace.Adversary: // see misdeeds
 		return nil
@@ -341,10 +341,14 @@ func (m *forwardingModel) forwards(e *trace.Event) *finding {
 		return nil
 	}
 	next := m.nextHops(e)
-	if f := m.checkNextHops(e, next); f != nil {
-		return f.Given("routing.strategy").Since(next.basis)
+	f := m.checkNextHops(e, next)
+	if f == nil {
+		return nil
 	}
-	return nil
+	if m.paths != nil && unicast {
+		f.Cause = m.routeCause(e, e.Destination, "the route table is right, so the router goes wrong when it asks for the next hop or checks that it is usable")
+	}
+	return f.Given("routing.strategy").Since(next.basis)
 }
 
 // transfers checks a packet that a node sends from its store.

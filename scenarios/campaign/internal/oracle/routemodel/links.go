@@ -37,12 +37,8 @@ func (r *replay) linkViews() []linkView {
 		l := &r.Mesh.Links[i]
 		views[l.From].links = append(views[l.From].links, outLink{to: l.To, cost: r.meanLatency(l)})
 	}
-	for _, initial := range []bool{false, true} { // a link's state at time 0 has no event
-		for _, c := range r.Mesh.Contacts {
-			if !initial || c.Start == 0 {
-				views[c.From].link(c.To).down = !initial
-			}
-		}
+	for _, c := range slices.Backward(r.Mesh.Contacts) { // a link's first contact decides its state at time 0, which has no event
+		views[c.From].link(c.To).down = c.Start > 0
 	}
 	return views
 }

@@ -22,9 +22,10 @@ type nextHops struct {
 
 func (m *forwardingModel) nextHops(e *trace.Event) nextHops {
 	v, strategy, role := &m.views[e.Node], m.routing.Strategy, m.Mesh.Nodes[e.Node].Role
-	if floods := strategy == "flood" || strategy == "gossip" || strategy == "managed_flood"; floods && role == "mute" && len(e.Path) > 1 {
+	switch floods := strategy == "flood" || strategy == "gossip" || strategy == "managed_flood"; {
+	case floods && role == "mute" && len(e.Path) > 1:
 		return nextHops{rule: "R2"}
-	} else if !floods && e.Destination != sim.Everyone {
+	case !floods && e.Destination != sim.Everyone:
 		return m.singleHop(e)
 	}
 	next := nextHops{rule: "R2", among: m.buffer[:0], radiated: m.Mesh.Nodes[e.Node].Radio && airmodel.Radiates(m.routing, e)}

@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sort"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -62,6 +64,15 @@ func (g *globalPaths) take(e *trace.Event) *finding {
 			return f
 		}
 	}
+	if e.Kind == trace.RouteChanged {
+		return g.report(e)
+	}
+	g.follow(e)
+	return nil
+}
+
+// follow applies an event that changes nodes, links or blocks.
+func (g *globalPaths) follow(e *trace.Event) {
 	switch e.Kind {
 	case trace.NodeUp, trace.NodeDown:
 		if g.running[e.Node] = e.Kind == trace.NodeUp; e.Lose >= trace.LoseState {
@@ -69,26 +80,28 @@ func (g *globalPaths) take(e *trace.Event) *finding {
 		}
 	case trace.LinkUp, trace.LinkDown:
 	case trace.Action:
-		_, blocks := g.Obeyed(e).(schema.Block)
-		if !blocks && !g.Overrides(e) {
-			return nil
+		if !g.changesBlock(e) {
+			return
 		}
-		g.operator[pair{e.Node, e.Peer}] = blocks
+		g.operator[pair{e.Node, e.Peer}] = !g.Overrides(e)
 	case trace.FaultBegin, trace.FaultEnd:
 		if len(g.costs[e.Seq]) == 0 {
-			return nil
+			return
 		}
 		for _, c := range g.costs[e.Seq] {
 			g.views[c.From].link(c.To).cost = c.cost
 		}
-	case trace.RouteChanged:
-		return g.report(e)
 	default:
-		return nil
+		return
 	}
 	g.change, g.pending, g.usable = e, true, nil
 	clear(g.routes)
-	return nil
+}
+
+// changesBlock reports whether an event is an action that begins or ends a block.
+func (r *replay) changesBlock(e *trace.Event) bool {
+	_, blocks := r.Obeyed(e).(schema.Block)
+	return blocks || r.Overrides(e)
 }
 
 // changing reports whether a packet is sent in the middle of a change, whose further events the
@@ -97,19 +110,14 @@ func (g *globalPaths) changing(e *trace.Event) bool {
 	if g.change == nil || g.change.T != e.T {
 		return false
 	}
-	return slices.ContainsFunc(g.Index.Briefs[e.Seq:g.endOfInstant(e)], func(b record.Brief) bool {
+	return slices.ContainsFunc(g.Index.Briefs[e.Seq:g.eventsUntil(e.T)], func(b record.Brief) bool {
 		return b.Kind == trace.NodeUp || b.Kind == trace.LinkUp || b.Kind == trace.LinkDown
 	})
 }
 
-func (g *globalPaths) endOfInstant(e *trace.Event) int {
-	n, _ := slices.BinarySearchFunc(g.Index.Briefs, e, func(b record.Brief, e *trace.Event) int {
-		if b.T <= e.T {
-			return -1
-		}
-		return 1
-	})
-	return n
+// eventsUntil returns the number of events up to the end of an instant.
+func (r *replay) eventsUntil(t clock.Time) int {
+	return sort.Search(len(r.Events), func(i int) bool { return r.Index.Briefs[i].T > t })
 }
 
 func (g *globalPaths) report(e *trace.Event) *finding {
@@ -117,14 +125,17 @@ func (g *globalPaths) report(e *trace.Event) *finding {
 		return nil
 	}
 	was, now := &g.reported[e.Destination][e.Node], pathLabel{cost: time.Duration(e.Metric), next: e.Next}
-	if was.sameRoute(now) || !g.changedAt(e) {
-		return record.Violation("R8", e, "%s's route to %s is reported as changed, but it stays %s", g.Name(e.Node), g.Name(e.Destination), g.routeText(*was))
+	if was.sameRoute(now) || !g.pending || g.change.T != e.T {
+		f := record.Violation("R8", e, "%s's route to %s is reported as changed, but it stays %s", g.Name(e.Node), g.Name(e.Destination), g.routeText(*was))
+		f.Cause = g.routeCause(e, e.Destination, misreported)
+		return f
 	}
 	*was = now
 	return nil
 }
 
-func (g *globalPaths) changedAt(e *trace.Event) bool { return g.pending && g.change.T == e.T }
+// misreported is the cause of a wrong route_changed event if the route itself is right.
+const misreported = "the route table is right, so the comparison of the routes before and after the change, which yields route_changed, is wrong"
 
 // checkReports checks that the events of the last instant reported exactly the routes that changed.
 func (g *globalPaths) checkReports() *finding {
@@ -132,21 +143,25 @@ func (g *globalPaths) checkReports() *finding {
 	if g.pending = false; first {
 		g.reported = [][]pathLabel{}
 	}
+	if len(g.views) > maxComparedNodes {
+		return nil
+	}
 	for to := range sim.NodeID(len(g.views)) {
-		switch {
-		case len(g.views) > maxComparedNodes:
-			return nil
-		case first:
-			g.reported = append(g.reported, slices.Clone(g.to(to)))
+		routes := g.to(to)
+		if first {
+			g.reported = append(g.reported, slices.Clone(routes))
 		}
-		for from, want := range g.to(to) {
-			if got := g.reported[to][from]; !got.sameRoute(want) {
-				rule := "R8"
-				if slices.ContainsFunc(g.usable[from], func(l outLink) bool { return l.to == got.next && l.cost+g.to(to)[l.to].cost == want.cost }) && got.cost == want.cost {
-					rule = "R16"
-				}
-				return record.Violation(rule, g.change, "after a change, the shortest path from %s to %s is reported as %s; expected: %s", g.Name(sim.NodeID(from)), g.Name(to), g.routeText(got), g.routeText(want))
+		for from, want := range routes {
+			got, rule := g.reported[to][from], "R8"
+			if got.sameRoute(want) {
+				continue
 			}
+			if got.cost == want.cost && slices.ContainsFunc(g.usable[from], func(l outLink) bool { return l.to == got.next && l.cost+routes[l.to].cost == want.cost }) {
+				rule = "R16"
+			}
+			f := record.Violation(rule, g.change, "after a change, the shortest path from %s to %s is reported as %s; expected: %s", g.Name(sim.NodeID(from)), g.Name(to), g.routeText(got), g.routeText(want))
+			f.Cause = g.routeCause(g.change, to, misreported)
+			return f
 		}
 	}
 	return nil
