@@ -20,9 +20,9 @@ func tracks(c *Case) string {
 	if what := contactmodel.CheckTracks(c.record.Scenario, c.Mesh, k.Area); what != "" {
 		return c.report(record.Violation("N16", nil, "%s", what).Given("mobility"))
 	}
-	added, rule := c.addedLinks(), "N17"
+	added := c.addedLinks()
 	field := contactmodel.Field{
-		Mesh: c.Mesh, End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed,
+		Mesh: c.Mesh, End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed, Rule: "N17",
 		Range: func(topology.Ends) float64 { return float64(k.Range) },
 		Exempt: func(l topology.Ends) bool {
 			return added[l] || c.Mesh.Nodes[l.From].Host != "" || c.Mesh.Nodes[l.To].Host != ""
@@ -30,16 +30,17 @@ func tracks(c *Case) string {
 	}
 	if exempt := field.Exempt; c.Scenario.Radio != nil {
 		levels := airmodel.NewLevels(c.Scenario, c.Mesh)
-		field.Range, field.Slack, added, rule = levels.Range, airmodel.RangeSlack, nil, "U1"
+		field.Range, field.Slack, field.Rule, added = levels.Range, airmodel.RangeSlack, "U1", nil
 		field.Exempt = func(l topology.Ends) bool { return exempt(l) || levels.IsFixed(l) }
 	}
-	if what := field.Check(); what != "" {
-		return c.report(record.Violation(rule, nil, "%s", what))
+	if f := field.Check(); f != nil {
+		return c.report(f)
 	}
 	for e := range c.events([]trace.Kind{trace.LinkUp, trace.EnvelopeTransmitted}) {
 		if link := (topology.Ends{From: e.Node, To: e.Peer}); !field.Exempt(link) {
-			if what := field.CheckState(link, e.T, true); what != "" {
-				return c.report(record.Violation(rule, e, "%s", what))
+			if f := field.CheckState(link, e.T, true); f != nil {
+				f.Event = e
+				return c.report(f)
 			}
 		}
 	}

@@ -1,13 +1,13 @@
 package contactmodel
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"time"
 
 	"meshsim/clock"
 	"meshsim/netmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -29,15 +29,16 @@ type Field struct {
 	Slack float64                     // the fraction by which a range may be off
 	End   clock.Time
 	Seed  sim.Seed
+	Rule  string // that gives the range
 
 	// Exempt reports whether a link's state doesn't follow from the distance.
 	Exempt func(topology.Ends) bool
 }
 
-// Check describes a link that is up out of range or down in range, or returns "". It examines a
+// Check finds a link that is up out of range or down in range, or returns nil. It examines a
 // pair at random times, around each change of its link, and whenever the two are closest. In a large
 // field, it examines a random sample of the pairs.
-func (f Field) Check() string {
+func (f Field) Check() *record.Finding {
 	contacts := map[topology.Ends][]Contact{}
 	for _, c := range Contacts(f.Mesh, func(*topology.MeshLink) time.Duration { return 0 }) {
 		contacts[c.Ends] = append(contacts[c.Ends], c)
@@ -62,32 +63,33 @@ func (f Field) Check() string {
 		}
 		for _, t := range times {
 			up := slices.ContainsFunc(contacts[link], func(c Contact) bool { return c.Start <= t && t < c.End })
-			if what := f.CheckState(link, t, up); what != "" {
-				return what
+			if wrong := f.CheckState(link, t, up); wrong != nil {
+				wrong.Cause = f.cause(link, t)
+				return wrong
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
-// CheckState describes the contradiction if a link can't be in a state at a time, or returns "".
-// Since changes are rounded to nanoseconds, the state may be that of a neighbouring nanosecond.
-func (f Field) CheckState(link topology.Ends, t clock.Time, up bool) string {
+// CheckState returns a finding if a link can't be in a state at a time. Since changes are rounded to
+// nanoseconds, the state may be that of a neighbouring nanosecond.
+func (f Field) CheckState(link topology.Ends, t clock.Time, up bool) *record.Finding {
 	if t < 0 || t >= f.End {
-		return ""
+		return nil
 	}
 	reach := f.Range(link)
 	rounding := 0.01 + f.Slack*reach // micrometres
 	for _, near := range [...]clock.Time{t, t - 2, t + 2} {
 		if d := math.Hypot(f.offset(link, near)); up && d <= reach+rounding || !up && d >= reach-rounding {
-			return ""
+			return nil
 		}
 	}
 	state := "down"
 	if up {
 		state = "up"
 	}
-	return fmt.Sprintf("the link %s → %s is %s at %v, when the nodes are %.6f m apart; the range is %g m",
+	return record.Violation(f.Rule, nil, "the link %s → %s is %s at %v, when the nodes are %.6f m apart; the range is %.6f m",
 		f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, state, t, math.Hypot(f.offset(link, t))/1e6, reach/1e6)
 }
 

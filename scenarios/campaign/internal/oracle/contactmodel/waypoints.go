@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/netmodel/mobility"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -34,10 +35,7 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 		if n.Host != "" {
 			continue
 		}
-		var track []point
-		for _, p := range m.Tracks[i] {
-			track = append(track, point(p))
-		}
+		track := m.Tracks[i]
 		w := walker{area: area, end: clock.Time(s.Duration), random: s.Seed.Stream("node/" + n.Key + "/move")}
 		w.start = w.place(s.Seed.Stream("topology/"+n.Key+"/pos").Block(sim.Key{}, 0, 0))
 		fromFile := hasFile && (track[0] != w.start || area == schema.Area{})
@@ -47,12 +45,13 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 		named := slices.IndexFunc(walks, func(walk schema.RandomWaypoint) bool { return slices.Contains(walk.Nodes.IDs, n.ID) })
 		problem, agrees := w.check(track, nil), false
 		for k := range walks {
-			if set := walks[k].Nodes; named >= 0 && k != named {
+			if named >= 0 && k != named {
 				continue
-			} else if what := w.check(track, &walks[k]); what == "" {
+			}
+			if what := w.check(track, &walks[k]); what == "" {
 				walkers[k]++
 				agrees = true
-			} else if k == named || set.All() || problem != "" && len(track) > 1 {
+			} else if k == named || walks[k].Nodes.All() || problem != "" && len(track) > 1 {
 				problem = what
 			}
 		}
@@ -68,10 +67,10 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 	return ""
 }
 
-// point is a position at a time, in micrometres.
-type point struct {
-	T    clock.Time
-	X, Y int64
+type point = mobility.Point
+
+func pointText(p point) string {
+	return fmt.Sprintf("(%.6f m, %.6f m) at %v", float64(p.X)/1e6, float64(p.Y)/1e6, p.T)
 }
 
 // walker repeats the random choices of a node.
@@ -93,12 +92,9 @@ func (w *walker) place(words [4]uint64) point {
 // check describes the first point of a track that isn't the expected one, or returns "". walk is nil
 // for a node that stands still.
 func (w *walker) check(track []point, walk *schema.RandomWaypoint) string {
-	text := func(p point) string {
-		return fmt.Sprintf("(%.6f m, %.6f m) at %v", float64(p.X)/1e6, float64(p.Y)/1e6, p.T)
-	}
 	from := track[0]
 	if from != w.start {
-		return fmt.Sprintf("starts at %s; expected: %s", text(from), text(w.start))
+		return fmt.Sprintf("starts at %s; expected: %s", pointText(from), pointText(w.start))
 	}
 	if track = track[1:]; walk == nil && len(track) > 0 {
 		return "moves, although no [[mobility]] entry selects it"
@@ -113,9 +109,9 @@ func (w *walker) check(track []point, walk *schema.RandomWaypoint) string {
 		ns := max(1, hours*float64(time.Hour))
 		to.T = from.T + clock.Time(math.Round(ns))
 		if len(track) == 0 {
-			return fmt.Sprintf("stops at %s; expected: leg %d, to %s", text(from), leg, text(to))
+			return fmt.Sprintf("stops at %s; expected: leg %d, to %s", pointText(from), leg, pointText(to))
 		} else if got := track[0]; got.X != to.X || got.Y != to.Y || math.Abs(float64(got.T-from.T)-ns) > 0.501+ns*1e-14 {
-			return fmt.Sprintf("ends leg %d at %s; expected: %s", leg, text(got), text(to))
+			return fmt.Sprintf("ends leg %d at %s; expected: %s", leg, pointText(got), pointText(to))
 		}
 		from, track = track[0], track[1:]
 		if pause := between(words[3], int64(walk.Pause.Min), int64(walk.Pause.Max)); pause > 0 {

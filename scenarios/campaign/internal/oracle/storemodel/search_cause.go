@@ -1,0 +1,78 @@
+package storemodel
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/netmodel/earliest"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// maxRepeatedSearches bounds the messages whose paths WithSearchCause compares.
+const maxRepeatedSearches = 64
+
+// WithSearchCause adds a cause to a finding about contact_graph if the simulator's search finds a wrong
+// path for one of the latest messages of the node, when it stored that message or now. f may be nil.
+func WithSearchCause(r *record.Run, f *record.Finding) (same *record.Finding) {
+	if same = f; f == nil || f.Rule != "B13" || f.Event == nil || f.Event.Node < 0 {
+		return f
+	}
+	defer func() { _ = recover() }() // the faulty code may also panic, and the finding stands without a cause
+	f.Cause = searchCause(r, f.Event, r.Mesh.TwoWayPlan(func(l *topology.MeshLink) time.Duration {
+		latency, _ := r.Mesh.LatencyModel(l) // the run has validated it
+		return latency.Mean()
+	}, r.Mesh.Ranking((*schema.Scenario)(r.Scenario))))
+	return f
+}
+
+func searchCause(r *record.Run, until *trace.Event, plan *earliest.Plan) string {
+	n := &node{model: &model{setting: &setting{Run: r, strategy: "contact_graph"}}, store: &store{}, id: until.Node}
+	for i, left := len(r.Events)-1, maxRepeatedSearches; i >= 0 && left > 0; i-- {
+		if e := &r.Events[i]; e.Node == n.id && e.T <= until.T && r.AsForwarded(e) != e {
+			left--
+			for _, n.now = range [...]clock.Time{e.T, until.T} {
+				if cause := n.compareSearch(plan, r.AsForwarded(e)); cause != "" {
+					return cause
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// compareSearch describes how the simulator's path for a message is wrong, or returns "".
+func (n *node) compareSearch(plan *earliest.Plan, e *trace.Event) string {
+	it := &item{message: &message{origin: e.Origin, destination: e.Destination}, path: e.Path}
+	got, found := plan.Find(earliest.Query{
+		From: n.id, To: e.Destination, At: n.now, MaxHops: int(n.Scenario.Routing.MaxHops) - len(e.Path) + 1,
+		Avoid: func(id sim.NodeID) bool { return slices.Contains(e.Path, id) },
+	})
+	want, arrival := n.firstContact(it)
+	var how string
+	switch {
+	case !found && want == nil:
+		return ""
+	case !found:
+		how = "it never reaches the destination"
+	case got.Arrival < arrival:
+		how = "it takes a hop that isn't allowed, or computes too early an arrival over one"
+	case got.Arrival > arrival:
+		how = "it discards the earliest path, orders it after a later one, or computes too late an arrival over a hop"
+	case got.Next != want.To:
+		how = "it breaks a tie by hops or rank wrongly"
+	case got.Contact.Start != want.Start || got.Contact.End != want.End:
+		how = "it returns the wrong contact with the next hop"
+	default:
+		return ""
+	}
+	if found {
+		how += fmt.Sprintf(" (it leads to %s in the contact from %v, and arrives at %v)", n.Name(got.Next), got.Contact.Start, got.Arrival)
+	}
+	return fmt.Sprintf("the earliest-arrival search from %s to %s at %v is wrong: %s; expected: %s", n.name(), n.Name(e.Destination), n.now, how, n.route(it))
+}
