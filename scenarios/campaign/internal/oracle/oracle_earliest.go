@@ -9,6 +9,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/contactmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -94,6 +95,9 @@ func (c *Case) checkArrivals(s *scenarios.Scenario, m *scenarios.Mesh, probes *d
 	for _, sent := range probes.sent {
 		low := contactmodel.Arrivals(n, soonest, sent.Node, sent.T)[sent.Destination]
 		high := contactmodel.Arrivals(n, latest, sent.Node, sent.T)[sent.Destination]
+		if s.Routing.Strategy == "contact_graph" {
+			high = probes.allowForSlowClocks(c.record, soonest, latest, sent, high)
+		}
 		at, e := clock.Never, probes.arrived[sent.ID]
 		if e != nil {
 			at = e.T
@@ -107,6 +111,31 @@ func (c *Case) checkArrivals(s *scenarios.Scenario, m *scenarios.Mesh, probes *d
 	return ""
 }
 
+// allowForSlowClocks extends the latest arrival of a message. If a contact between radios begins with the
+// link back, the holder times that moment by its own clock. A slow clock makes it late, and it then
+// plans again, without the nodes that the message has visited.
+func (d *deliveries) allowForSlowClocks(r *record.Run, contacts, usable []contactmodel.Contact, sent *trace.Event, high clock.Time) clock.Time {
+	contacts = slices.SortedStableFunc(slices.Values(contacts), func(a, b contactmodel.Contact) int { return cmp.Compare(a.Start, b.Start) })
+	stored := slices.DeleteFunc(slices.Clone(d.stored), func(e *trace.Event) bool { return e.ID != sent.ID })
+	for i, put := range stored {
+		usable = slices.DeleteFunc(slices.Clone(usable), func(c contactmodel.Contact) bool { return c.To == put.Node })
+		drift, leaves := r.Clock(put.Node, nil).Own.Drift, clock.Never
+		if k := slices.IndexFunc(stored[i:], func(e *trace.Event) bool { return e.Node == put.Node && e.Copies == 0 }); k >= 0 {
+			leaves = stored[i+k].T
+		}
+		for _, back := range contacts {
+			completes := func(c contactmodel.Contact) bool {
+				return c.From == back.To && c.To == back.From && c.Start < back.Start && back.Start < c.End && r.IsRadio(c.From, c.To)
+			}
+			if drift < 0 && back.To == put.Node && put.T < back.Start && back.Start <= min(leaves, high) && slices.ContainsFunc(contacts, completes) {
+				wakes := clock.Time(float64(back.Start)/(1+float64(drift)/1e9)) + 2 // another message may have set the timer at time 0
+				high = max(high, contactmodel.Arrivals(len(r.Mesh.Nodes), usable, put.Node, wakes)[sent.Destination])
+			}
+		}
+	}
+	return high
+}
+
 // unlimitedVariant returns the scenario of notTooLate.
 func (c *Case) unlimitedVariant() *scenarios.Scenario {
 	s := c.variant()
@@ -116,13 +145,6 @@ func (c *Case) unlimitedVariant() *scenarios.Scenario {
 	s.Routing.MaxHops, s.Routing.SeenMax = 255, max(s.Routing.SeenMax, timelyProbes) // a node that forgets a probe asks for it again
 	if s.Routing.Strategy != "contact_graph" {
 		s.Routing.Strategy = "epidemic"
-	} else if s.Radio != nil { // a node may have to time the start of a contact, so a slow clock makes it late
-		s.NodeDefaults.ClockDrift = max(s.NodeDefaults.ClockDrift, 0)
-		for i, n := range s.Nodes {
-			if n.ClockDrift != nil {
-				s.Nodes[i].ClockDrift = new(max(*n.ClockDrift, 0))
-			}
-		}
 	}
 	varies := slices.ContainsFunc(c.Mesh.Links, func(l topology.MeshLink) bool { return !isConstant(&l) })
 	if varies || s.Routing.Strategy == "epidemic" || s.Radio != nil {
@@ -157,9 +179,10 @@ func timeOrNever(t clock.Time) string {
 	return t.String()
 }
 
-// deliveries is a sink that keeps the submission and the first delivery of each application message.
+// deliveries is a sink that keeps the submission, the store events and the first delivery of each application message.
 type deliveries struct {
 	sent    []*trace.Event
+	stored  []*trace.Event
 	arrived map[trace.EnvelopeID]*trace.Event
 }
 
@@ -168,6 +191,8 @@ func (d *deliveries) Emit(e *trace.Event) {
 	switch {
 	case submits(e):
 		d.sent = append(d.sent, cloneEvent(e))
+	case e.Kind == trace.StorePut:
+		d.stored = append(d.stored, cloneEvent(e))
 	case e.Kind == trace.EnvelopeDelivered && !e.Control && d.arrived[e.ID] == nil:
 		d.arrived[e.ID] = cloneEvent(e)
 	}

@@ -12,7 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/contactmodel"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -81,6 +84,31 @@ func TestOraclesSeeDoctoredFerries(t *testing.T) {
 			assert.Contains(t, row.oracle(c), row.says)
 		})
 	}
+}
+
+// n0 hears n1 only from 5 s on, and its clock is 10 % slow, so it may wake as late as 5.56 s.
+func TestEarliestAllowsForASlowClockAndNoMore(t *testing.T) {
+	t.Parallel()
+	r := ranCase(t, `version = 2
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+radio = { bitrate = "1Mbit/s" }
+node = [{ id = "n0", clock_drift_ppm = -100000 }]`).record
+	latest := func(holder sim.NodeID, forward, leaves clock.Time) clock.Time {
+		there, back := topology.Ends{From: holder, To: 1 - holder}, topology.Ends{From: 1 - holder, To: holder}
+		contacts := []contactmodel.Contact{{Ends: there, Start: forward, End: 9 * second}, {Ends: back, Start: 5 * second, End: 9 * second}}
+		put, out := &trace.Event{Node: holder}, &trace.Event{Node: holder, T: leaves}
+		put.Destination, put.Copies = 1-holder, 1
+		d := &deliveries{stored: []*trace.Event{put, out}}
+		return d.allowForSlowClocks(r, contacts, contacts, put, 5*second)
+	}
+	assert.InDelta(t, 5e9/0.9, float64(latest(0, second, 6*second)), 3)
+	assert.Equal(t, 5*second, latest(1, second, 6*second), "the clock is right")
+	assert.Equal(t, 5*second, latest(0, 5*second, 6*second), "the holder sees its own link come up")
+	assert.Equal(t, 5*second, latest(0, second, 4*second), "the message has left")
+
+	c := ranCase(t, string(must(os.ReadFile("testdata/allowed/slow-clock-awaits-a-contact.toml"))))
+	assert.Negative(t, c.unlimitedVariant().NodeDefaults.ClockDrift)
 }
 
 func TestEarliestSeesDoctoredArrivals(t *testing.T) {
