@@ -1,10 +1,10 @@
 package oracle
 
 import (
-	"fmt"
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -48,18 +48,18 @@ func cleanFlood(c *Case) string {
 		To: schema.Target{How: schema.ToAll}, Arrivals: "periodic", Interval: time.Second, Count: 1}}
 	back := &floodRecorder{Case: c}
 	m := c.run(s, scenarios.Options{Sinks: []trace.Sink{back}}).Metrics
+	const settings = "routing.strategy routing.max_hops"
 	want := int64(directed - nodes + 1 + back.unsaved)
 	if m.Links.Transmissions != want || m.Traffic.Duplicates != want-int64(nodes-1) || m.Copies.Delivered != int64(nodes-1) {
-		what := fmt.Sprintf("a flood from %s, covering %d nodes and %d links, sent %d packets (%d delivered, %d duplicates); expected: %d (%d, %d)",
+		f := record.Violation("R2", back.first, "a flood from %s, covering %d nodes and %d links, sent %d packets (%d delivered, %d duplicates); expected: %d (%d, %d)",
 			c.Mesh.Nodes[source].ID, nodes, directed/2, m.Links.Transmissions, m.Copies.Delivered, m.Traffic.Duplicates, want, nodes-1, want-int64(nodes-1))
 		if back.first != nil {
-			c.setEvidence(s, back.first)
-			what += "; a node sent it back to the previous hop: " + c.describe(back.first)
+			f.What += "; a node sent it back to the previous hop: " + c.describe(back.first)
 		}
-		return what
+		return c.reportIn(s, f.Given(settings))
 	}
 	if back.frames != frames {
-		return fmt.Sprintf("a flood from %s, covering %d nodes with a radio, sent %d frames; expected: one each", c.Mesh.Nodes[source].ID, frames, back.frames)
+		return c.reportIn(s, record.Violation("V5", nil, "a flood from %s, covering %d nodes with a radio, sent %d frames; expected: one each", c.Mesh.Nodes[source].ID, frames, back.frames).Given(settings))
 	}
 	return ""
 }

@@ -1,12 +1,12 @@
 package oracle
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/airmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -31,28 +31,24 @@ func healed(c *Case) string {
 		return ""
 	}
 	s, sources := c.healedVariant()
-	h := &probeRecorder{
-		senders: map[sim.NodeID]bool{}, arrived: map[[2]sim.NodeID]bool{}, usedBefore: map[[2]sim.NodeID]bool{},
-		newIdentity: map[sim.NodeID]bool{}, last: map[[2]sim.NodeID]*trace.Event{},
-	}
-	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{h}})
-	under, links := r.Metrics.Copies.InFlight, c.usableLinks(h)
+	probes := &probeRecorder{usedBefore: map[[2]sim.NodeID]bool{}, newIdentity: map[sim.NodeID]bool{}, last: map[[2]sim.NodeID]*trace.Event{}}
+	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{probes}})
+	inFlight, links := r.Metrics.Copies.InFlight, c.usableLinks(probes)
 	if c.learns() {
-		under = r.Metrics.Traffic.InFlight // hellos never stop
+		inFlight = r.Metrics.Traffic.InFlight // hellos never stop
 	}
 	if r.Metrics.Store != nil {
-		under -= r.Metrics.Store.Held
+		inFlight -= r.Metrics.Store.Held
 	}
-	if under > 0 {
+	if inFlight > 0 {
 		copies := &rerun.InFlight{}
 		c.run(s, scenarios.Options{Sinks: []trace.Sink{copies}})
 		seq, at := copies.Oldest()
-		c.setEvidence(s, &trace.Event{Seq: seq})
-		return fmt.Sprintf("with clean links, %d packets are still in flight %v after the last message; the oldest is from event #%d at %v", under, c.drainTime(), seq, at)
+		return c.reportIn(s, record.Violation("N11", &trace.Event{Seq: seq}, "with clean links, %d packets are still in flight %v after the last message; the oldest is from event #%d at %v", inFlight, c.drainTime(), seq, at))
 	}
 	reaches := c.reach(s, links)
 	for _, from := range sources {
-		if !h.senders[from] || h.newIdentity[from] {
+		if !slices.Contains(probes.senders, from) || probes.newIdentity[from] {
 			continue // it never started, or has a new key that the others don't know
 		}
 		for to := range sim.NodeID(len(links)) {
@@ -60,19 +56,38 @@ func healed(c *Case) string {
 				continue
 			}
 			way := [2]sim.NodeID{from, to}
-			want, got := reaches(int(from), int(to)), h.arrived[way]
-			if want != got && (got || !mayMiss(s, h.usedBefore[way], slices.Contains(links[from], int(to)), len(links))) {
-				c.setEvidence(s, h.last[way])
+			last := probes.last[way]
+			want, got := reaches(int(from), int(to)), last != nil && last.Kind == trace.EnvelopeDelivered && last.Node == to
+			if want != got && (got || !mayMiss(s, probes.usedBefore[way], slices.Contains(links[from], int(to)), len(links))) {
 				what := "%s does not reach %s, although there is a path"
 				if got {
 					what = "%s reaches %s, although there is no path that the strategy may use"
 				}
-				return fmt.Sprintf("after all faults ended, with clean links, %s routing and a hop limit of %d, "+what+"; last event: %s",
-					s.Routing.Strategy, s.Routing.MaxHops, c.name(from), c.name(to), c.describe(h.last[way]))
+				return c.reportIn(s, record.Violation(strategyRules[s.Routing.Strategy], last, "after all faults ended, with clean links, "+what+"; last event: %s",
+					c.name(from), c.name(to), c.describe(last)).Given("routing.strategy routing.max_hops"))
 			}
 		}
 	}
 	return ""
+}
+
+// strategyRules has the rule by which each routing strategy reaches a destination.
+var strategyRules = map[string]string{
+	"direct": "R1", "flood": "R2", "shortest_path": "R4", "static": "R5", "link_state": "R6", "distance_vector": "R7", "adaptive": "D1",
+	"managed_flood": "V4", "epidemic": "B10", "spray_and_wait": "B11", "prophet": "B12", "contact_graph": "B13",
+}
+
+// reportIn is report for a finding about the run of a variant, which it records for the event's history.
+func (c *Case) reportIn(s *scenarios.Scenario, f *record.Finding) string {
+	c.setEvidence(s, f.Event)
+	variant, _, _ := Examine(s, nil, Options{Stop: c.options.Stop, OutcomeOnly: true, simulate: c.options.simulate})
+	defer Release(variant)
+	if e := f.Event; e != nil {
+		if f.Event = nil; e.Seq-1 < uint64(len(variant.Events)) { // a very long run isn't recorded
+			f.Event = &variant.Events[e.Seq-1]
+		}
+	}
+	return variant.report(f)
 }
 
 // mayMiss reports whether a strategy may fail to deliver a message although there is a path.
@@ -96,32 +111,25 @@ func mayMiss(s *scenarios.Scenario, usedBefore, neighbours bool, nodes int) bool
 
 // probeRecorder is a sink that records which messages of the second phase arrived.
 type probeRecorder struct {
-	senders     map[sim.NodeID]bool
-	arrived     map[[2]sim.NodeID]bool
+	senders     []sim.NodeID
 	usedBefore  map[[2]sim.NodeID]bool // the origin sent other envelopes to the destination
 	newIdentity map[sim.NodeID]bool
 	last        map[[2]sim.NodeID]*trace.Event // the message's delivery, or else its last event
 }
 
 // Emit implements trace.Sink.
-func (h *probeRecorder) Emit(e *trace.Event) {
-	switch {
+func (p *probeRecorder) Emit(e *trace.Event) {
+	way := [2]sim.NodeID{e.Origin, e.Destination}
+	switch before := p.last[way]; {
 	case e.Kind == trace.NodeUp && e.Lose == trace.LoseIdentity:
-		h.newIdentity[e.Node] = true
+		p.newIdentity[e.Node] = true
 	case e.Flow.Name != probeFlow:
 		if e.Kind == trace.EnvelopeSent {
-			h.usedBefore[[2]sim.NodeID{e.Origin, e.Destination}] = true
+			p.usedBefore[way] = true
 		}
-		return
-	case e.Kind == trace.EnvelopeSent:
-		h.senders[e.Node] = true
-	case e.Kind == trace.EnvelopeDelivered:
-		h.arrived[[2]sim.NodeID{e.Origin, e.Node}] = true
-	}
-	way := [2]sim.NodeID{e.Origin, e.Destination}
-	if before := h.last[way]; before == nil {
-		h.last[way] = cloneEvent(e)
-	} else if before.Kind != trace.EnvelopeDelivered {
+	case before == nil:
+		p.last[way], p.senders = cloneEvent(e), append(p.senders, e.Origin)
+	case before.Kind != trace.EnvelopeDelivered:
 		*before = e.Clone()
 	}
 }
@@ -267,7 +275,7 @@ func (c *Case) drainTime() time.Duration {
 // usableLinks lists, for each node, the nodes to which the strategy may use a link.
 // Nodes that learn their routes or offer their messages can't use one-way links, and links to
 // nodes that lost their key. shortest_path and contact_graph can't use one-way radio links.
-func (c *Case) usableLinks(h *probeRecorder) [][]int {
+func (c *Case) usableLinks(probes *probeRecorder) [][]int {
 	links, _ := c.neighbours()
 	plans := c.Scenario.Routing.Strategy == "shortest_path" || c.Scenario.Routing.Strategy == "contact_graph"
 	converse := c.learns() || offers(&c.Scenario.Routing)
@@ -277,7 +285,7 @@ func (c *Case) usableLinks(h *probeRecorder) [][]int {
 			if !converse {
 				return !back && plans && c.record.IsRadio(sim.NodeID(from), sim.NodeID(to))
 			}
-			return !back || h.newIdentity[sim.NodeID(from)] || h.newIdentity[sim.NodeID(to)]
+			return !back || probes.newIdentity[sim.NodeID(from)] || probes.newIdentity[sim.NodeID(to)]
 		})
 	}
 	return links

@@ -64,10 +64,11 @@ func New(kind schema.TopologyKind, seed sim.Seed, keys []string) Graph {
 
 func lattice(rows, columns int, wraps bool) Graph {
 	steps := func(a, b, side int) int {
-		if d := max(a-b, b-a); !wraps || d <= side-d {
-			return d
+		d := max(a-b, b-a)
+		if wraps {
+			return min(d, side-d)
 		}
-		return side - max(a-b, b-a)
+		return d
 	}
 	return where(rows*columns, func(a, b int) bool {
 		return steps(a/columns, b/columns, rows)+steps(a%columns, b%columns, columns) == 1
