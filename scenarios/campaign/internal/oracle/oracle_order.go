@@ -12,7 +12,7 @@ func order(c *Case) string {
 	last := make([]*record.Brief, len(x.Links)) // by link: its last transmission
 	for i, b := range x.About(record.Kinds(trace.EnvelopeTransmitted)) {
 		if before, e := last[b.Link], &c.Events[i]; before != nil && b.Cause < before.Cause && !e.ByRadio() {
-			return c.report(record.Violation("N7", e, "the link %s → %s transmits a packet after one that was enqueued later", c.name(e.Node), c.name(e.Peer)).
+			return c.reportOnLink(record.Violation("N7", e, "the link %s → %s transmits a packet after one that was enqueued later", c.name(e.Node), c.name(e.Peer)).
 				Since(&c.Events[before.Seq-1]))
 		}
 		last[b.Link] = b

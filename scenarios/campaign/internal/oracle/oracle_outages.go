@@ -48,7 +48,7 @@ func outages(c *Case) string {
 			f = cmp.Or(m.checkNode(b, e), m.checkArrival(b, e))
 		}
 		if f != nil {
-			return c.report(f)
+			return c.reportOnLink(f)
 		}
 	}
 	return ""
@@ -163,14 +163,4 @@ func (m *outageModel) checkArrival(b *record.Brief, e *trace.Event) *record.Find
 		return record.Violation("N11", e, "a packet that arrives at %v is handled late", due).Because("no downlink, pause or adversary delays it")
 	}
 	return nil
-}
-
-// checkOutageDrop checks that a wire which reports an outage has one.
-func (c *Case) checkOutageDrop(e *trace.Event) *record.Finding {
-	link := c.schedule().Link(topology.Ends{From: e.Node, To: e.Peer})
-	if link.Blocked.Touch(e.T) || c.record.IsRadio(e.Node, e.Peer) {
-		return nil
-	}
-	return record.Violation("N2", e, "the link %s → %s drops a packet as if it were down or cut, but it is up", c.name(e.Node), c.name(e.Peer)).
-		Because("no fault cuts the link now, and it is in contact")
 }

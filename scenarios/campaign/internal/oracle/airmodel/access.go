@@ -70,7 +70,7 @@ func (m *model) checkBackoff(r *radio, w *entry, e *trace.Event, senses int) *re
 		}
 		busy, ok := m.busy(r, at, e.Seq)
 		if !ok || m.access != "csma" {
-			return m.found(e, "U4", "counts %d busy senses, but sense %d, in %v … %v, finds the channel idle under radio.access = %s", senses, n+1, at.from, at.to, m.access)
+			return m.found(e, "U4", "backs off or senses wrongly: it counts %d busy senses, but back-off %d ends in %v … %v on an idle channel, %s", senses, n+1, at.from, at.to, m.basis(w, begins))
 		}
 		at = interval{max(at.from, busy.from), min(at.to, busy.to)}
 	}

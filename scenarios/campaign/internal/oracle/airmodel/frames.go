@@ -20,7 +20,7 @@ func (m *model) checkFrame(f *frame) *record.Finding {
 	}
 	for _, s := range f.signals {
 		if want := m.levels.at(topology.Ends{From: f.Node, To: s.at}, f.T); math.Abs(want-float64(s.level)) > levelSlack {
-			return m.found(f.Event, "U1", "is heard by %s at %s; powers, gains and path loss give %.3fdBm", m.name(s.at), dBm(s.level), want/1000)
+			return m.found(f.Event, "U1", "is heard by %s at %s; powers, gains and path loss give %.3fdBm", m.Name(s.at), dBm(s.level), want/1000)
 		}
 	}
 	if used := m.used(f.Node, f.Seq, f.Start, f.Arrive); used > m.budget() {
@@ -72,7 +72,7 @@ func (m *model) checkAlone(f *frame) *record.Finding {
 		case s.own():
 			return m.found(f.Event, "U4", "commits a frame before the end of its own %v", other)
 		case !f.Ack && m.access == "csma" && other.Start <= f.T:
-			return m.found(f.Event, "U4", "commits a frame under CSMA while it hears %v of %s", other, m.name(other.Node))
+			return m.found(f.Event, "U4", "commits a frame under CSMA while it hears %v of %s", other, m.Name(other.Node))
 		}
 	}
 	return nil
@@ -99,12 +99,12 @@ func (m *model) used(node sim.NodeID, seq uint64, start, end clock.Time) time.Du
 // checkBroadcast checks who gets a packet from a frame without an addressee, and the outcome of each.
 func (m *model) checkBroadcast(f *frame) *record.Finding {
 	var served []sim.NodeID
-	for e := range m.Effects(f.Event) {
+	for e := range m.CausedBy(f.Event) {
 		if e.Kind != trace.EnvelopeTransmitted && e.Reason != trace.MTU {
 			continue
 		}
 		if slices.Contains(served, e.Peer) {
-			return m.found(e, "U3", "gives %s two packets from %v", m.name(e.Peer), f)
+			return m.found(e, "U3", "gives %s two packets from %v", m.Name(e.Peer), f)
 		}
 		served = append(served, e.Peer)
 		if found := m.checkPacket(f, e); found != nil {
@@ -121,7 +121,7 @@ func (m *model) checkBroadcast(f *frame) *record.Finding {
 	}
 	for _, s := range f.signals {
 		if !slices.Contains(served, s.at) {
-			return m.found(f.Event, "U3", "radiates a frame that %s hears at %s, but %[1]s gets no packet", m.name(s.at), dBm(s.level))
+			return m.found(f.Event, "U3", "radiates a frame that %s hears at %s, but %[1]s gets no packet", m.Name(s.at), dBm(s.level))
 		}
 	}
 	return nil
@@ -131,14 +131,14 @@ func (m *model) checkBroadcast(f *frame) *record.Finding {
 func (m *model) checkPacket(f *frame, e *trace.Event) *record.Finding {
 	switch s := f.at(e.Peer); {
 	case s == nil:
-		return m.found(e, "U1", "reaches %s with %v, but had no radio link to it at the commit", m.name(e.Peer), f)
+		return m.found(e, "U1", "reaches %s with %v, but had no radio link to it at the commit", m.Name(e.Peer), f)
 	case s.limits().fits(e.Size) == (e.Reason == trace.MTU):
-		return m.found(e, "U7", "sends %d bytes to %s: %v; the link's mtu is %d", e.Size, m.name(e.Peer), e.Reason != trace.MTU, s.limits().mtu)
+		return m.found(e, "U7", "sends %d bytes to %s: %v; the link's mtu is %d", e.Size, m.Name(e.Peer), e.Reason != trace.MTU, s.limits().mtu)
 	case e.Reason == trace.MTU:
 	case e.Start != f.Start || e.Arrive != f.Arrive:
-		return m.found(e, "U2", "transmits to %s from %v to %v in %v", m.name(e.Peer), e.Start, e.Arrive, f)
+		return m.found(e, "U2", "transmits to %s from %v to %v in %v", m.Name(e.Peer), e.Start, e.Arrive, f)
 	case e.RSSI != cmp.Or(s.level, -1):
-		return m.found(e, "U1", "reaches %s at %s; the link's level at the commit is %s", m.name(e.Peer), dBm(e.RSSI), dBm(s.level))
+		return m.found(e, "U1", "reaches %s at %s; the link's level at the commit is %s", m.Name(e.Peer), dBm(e.RSSI), dBm(s.level))
 	}
 	return nil
 }
@@ -146,12 +146,12 @@ func (m *model) checkPacket(f *frame, e *trace.Event) *record.Finding {
 // checkTry checks a frame with an addressee: one try of a unicast, or an acknowledgement.
 func (m *model) checkTry(f *frame) *record.Finding {
 	var packet *trace.Event
-	for e := range m.Effects(f.Event) {
+	for e := range m.CausedBy(f.Event) {
 		if e.Kind != trace.EnvelopeTransmitted {
 			continue
 		}
 		if packet != nil || e.Peer != f.Peer || f.Ack || m.hasArrived(f) {
-			return m.found(e, "U8", "gives %s a packet from %v, which has none for it", m.name(e.Peer), f)
+			return m.found(e, "U8", "gives %s a packet from %v, which has none for it", m.Name(e.Peer), f)
 		}
 		packet = e
 		if found := m.checkPacket(f, e); found != nil {
@@ -159,7 +159,7 @@ func (m *model) checkTry(f *frame) *record.Finding {
 		}
 	}
 	if s := f.at(f.Peer); packet == nil && s != nil && !f.Ack && !m.hasArrived(f) && s.limits().fits(m.cause(f.Event).Size) {
-		return m.found(f.Event, "U3", "sends a frame that its addressee %s hears at %s, but %[1]s gets no packet", m.name(s.at), dBm(s.level))
+		return m.found(f.Event, "U3", "sends a frame that its addressee %s hears at %s, but %[1]s gets no packet", m.Name(s.at), dBm(s.level))
 	}
 	if found := m.checkOutcome(f, f.Peer, packet); found != nil || f.Ack {
 		return found
@@ -218,7 +218,7 @@ func (m *model) checkAnswered(f *frame) *record.Finding {
 	if m.used(f.Peer, m.seqAfter(f.Arrive), start, start.Add(m.frameTime(m.ack))) > m.budget() {
 		return nil
 	}
-	return m.found(f.Event, "U8", "gets no acknowledgement, although %s receives the frame, has none of its own, and radio.retries = %d", m.name(f.Peer), m.retries)
+	return m.found(f.Event, "U8", "gets no acknowledgement, although %s receives the frame, has none of its own, and radio.retries = %d", m.Name(f.Peer), m.retries)
 }
 
 // seqAfter returns the number of the first event after a time.

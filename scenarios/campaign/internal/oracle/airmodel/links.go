@@ -12,7 +12,7 @@ import (
 	"meshsim/trace"
 )
 
-// links follows the state of the radio links through contacts and faults.
+// links are the radio links, with their contacts and faults.
 type links struct {
 	byRadio   [][]link // by sender
 	lateWires []bool   // by node: one of its wires may record a packet some time after taking it
@@ -21,24 +21,18 @@ type links struct {
 // link is one direction of a radio link.
 type link struct {
 	*topology.MeshLink
-	outages [faultmodel.Cut + 1]int // active ones, by effect
-	sets    []linkSet               // in order of start time, for the whole run
-	burst   linkmodel.BurstChain
+	schedule *faultmodel.Link
+	burst    linkmodel.BurstChain
 }
 
-// linkSet is a link_set fault on one link.
-type linkSet struct {
-	outage   *faultmodel.Outage
-	from, to clock.Time
-}
-
-func newLinks(r Run) links {
+func newLinks(r linkmodel.Run) links {
 	n := len(r.Mesh.Nodes)
 	k := links{byRadio: make([][]link, n), lateWires: make([]bool, n)}
 	for i := range r.Mesh.Links {
-		if l := &r.Mesh.Links[i]; l.Radio {
-			k.byRadio[l.From] = append(k.byRadio[l.From], link{MeshLink: l})
-		} else if l.QueuePolicy != "drop_tail" {
+		l := &r.Mesh.Links[i]
+		if schedule := r.Schedule.Link(topology.Ends{From: l.From, To: l.To}); l.Radio {
+			k.byRadio[l.From] = append(k.byRadio[l.From], link{MeshLink: l, schedule: schedule})
+		} else if l.QueuePolicy != "drop_tail" || len(schedule.Held) > 0 {
 			k.lateWires[l.From] = true
 		}
 	}
@@ -53,41 +47,12 @@ func (k *links) link(from, to sim.NodeID) *link {
 	return nil
 }
 
-// change applies a change of the scenario, and marks the frames that it interrupts.
-func (m *model) change(c *faultmodel.Change) {
-	for _, o := range c.Outages {
-		for _, ends := range o.Links {
-			switch l := m.link(ends.From, ends.To); {
-			case l == nil:
-				m.lateWires[ends.From] = m.lateWires[ends.From] || o.Effect == faultmodel.Held
-			case o.Effect == faultmodel.Set && c.Begins:
-				l.sets = append(l.sets, linkSet{o, c.At, clock.Never})
-			case o.Effect == faultmodel.Set:
-				l.sets[slices.IndexFunc(l.sets, func(s linkSet) bool { return s.outage == o })].to = c.At
-			case c.Begins:
-				l.outages[o.Effect]++
-				m.interrupt(l, c)
-			default:
-				l.outages[o.Effect]--
-			}
-		}
-	}
-}
-
-func (m *model) interrupt(l *link, c *faultmodel.Change) {
-	for s := range m.around(l.To, c.At, c.At) {
-		if s.link == l && c.At < s.frame.Arrive && s.cut == nil {
-			s.cut, s.cutAs = c, l.blocked()
-		}
-	}
-}
-
-// blocked returns why a link carries no frames, or NoReason.
-func (l *link) blocked() trace.Reason {
+// blocked returns why a link carries no frames once the changes of an instant are made, or NoReason.
+func (l *link) blocked(t clock.Time) trace.Reason {
 	switch {
-	case l.outages[faultmodel.OutOfContact]+l.outages[faultmodel.Down] > 0:
+	case l.schedule.Down.At(t) != nil:
 		return trace.LinkIsDown
-	case l.outages[faultmodel.Cut] > 0:
+	case l.schedule.Blocked.At(t) != nil:
 		return trace.Partition
 	}
 	return trace.NoReason
@@ -104,9 +69,9 @@ type impairments struct {
 // started last wins.
 func (l *link) at(t clock.Time) impairments {
 	v := impairments{l.Loss, l.Corrupt, l.BurstLoss, l.MTU}
-	for _, s := range l.sets {
-		if s.from <= t && t < s.to {
-			set := s.outage.Fault.Kind.(schema.LinkChange).Set
+	for _, s := range l.schedule.Changed {
+		if s.From <= t && t < s.To {
+			set := s.By.Outages[0].Fault.Kind.(schema.LinkChange).Set
 			v = impairments{valueOr(set.Loss, v.loss), valueOr(set.Corrupt, v.corrupt), valueOr(set.BurstLoss, v.burst), valueOr(set.MTU, v.mtu)}
 		}
 	}
@@ -115,7 +80,7 @@ func (l *link) at(t clock.Time) impairments {
 
 // changesAt reports whether a node that sends in an instant may see other impairments than at returns.
 func (l *link) changesAt(t clock.Time) bool {
-	return slices.ContainsFunc(l.sets, func(s linkSet) bool { return s.from == t || s.to == t })
+	return slices.ContainsFunc(l.schedule.Changed, func(s faultmodel.Span) bool { return s.From == t || s.To == t })
 }
 
 func (v impairments) fits(size int64) bool { return v.mtu == 0 || size <= v.mtu }

@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/topology"
@@ -18,36 +16,13 @@ import (
 	"meshsim/trace"
 )
 
-// Run is a captured run of a scenario with [radio].
-type Run struct {
-	Scenario *scenarios.Scenario
-	Mesh     *scenarios.Mesh
-	Events   []trace.Event
-	End      clock.Time // the run may have stopped in the middle of this instant
-	Schedule *faultmodel.Schedule
-	Keys     *linkmodel.Keys
-
-	Custom  bool                                      // the run has custom nodes
-	Effects func(*trace.Event) iter.Seq[*trace.Event] // the events that an event caused directly
-	BuiltIn func(sim.NodeID) bool                     // the node is honest and runs the built-in protocols
-	Keeps   func(sim.NodeID) bool                     // the node may take a packet without an event
-}
-
-// Check returns the first violation in a run, or nil.
-func Check(r Run) *record.Finding {
+// Check returns the first violation in a run of a scenario with [radio], or nil.
+func Check(r linkmodel.Run) *record.Finding {
 	m := newModel(r)
-	m.change(&faultmodel.Change{Begins: true, Outages: r.Schedule.Initial})
-	changes := r.Schedule.Changes
 	for i := range r.Events {
 		if e := &r.Events[i]; e.Kind == trace.RadioFrame {
-			for ; len(changes) > 0 && changes[0].At <= e.T; changes = changes[1:] { // changes come first in their instant
-				m.change(changes[0])
-			}
 			m.addFrame(e)
 		}
-	}
-	for _, c := range changes {
-		m.change(c)
 	}
 	for i := range r.Events {
 		if f := m.check(&r.Events[i]); f != nil {
@@ -65,7 +40,7 @@ func Check(r Run) *record.Finding {
 // model reads a run twice. The first pass collects the frames, because the outcome of a frame
 // depends on later ones. The second pass checks the events.
 type model struct {
-	Run
+	linkmodel.Run
 	*channel
 	links
 	levels  *Levels
@@ -98,9 +73,7 @@ type signal struct {
 	frame *frame
 	at    sim.NodeID
 	level int32
-	link  *link              // nil for the sender's own
-	cut   *faultmodel.Change // the outage that interrupted it, or nil
-	cutAs trace.Reason
+	link  *link // nil for the sender's own
 }
 
 func (s *signal) own() bool { return s.at == s.frame.Node }
@@ -120,7 +93,7 @@ func (f *frame) String() string {
 	return fmt.Sprintf("frame #%d (%v … %v)", f.Seq, f.Start, f.Arrive)
 }
 
-func newModel(r Run) *model {
+func newModel(r linkmodel.Run) *model {
 	m := &model{
 		Run: r, channel: newChannel(r.Scenario.Radio), links: newLinks(r), levels: NewLevels(r.Scenario, r.Mesh),
 		radios: make([]radio, len(r.Mesh.Nodes)), frames: map[uint64]*frame{},
@@ -140,9 +113,9 @@ func (m *model) addFrame(e *trace.Event) {
 	for i := range m.byRadio[e.Node] {
 		l := &m.byRadio[e.Node][i]
 		if l.To == e.Peer {
-			f.absence = l.blocked()
+			f.absence = l.blocked(e.T)
 		}
-		if l.blocked() == trace.NoReason {
+		if l.blocked(e.T) == trace.NoReason {
 			s := &signal{frame: f, at: l.To, level: int32(m.Mesh.Level(l.MeshLink, e.T)), link: l}
 			f.signals, m.radios[l.To].signals = append(f.signals, s), append(m.radios[l.To].signals, s)
 		}
@@ -179,7 +152,7 @@ func (m *model) check(e *trace.Event) *record.Finding {
 		return m.checkFrame(m.frames[e.Seq])
 	case trace.EnvelopeTransmitted:
 		if l := m.Mesh.Link(e.Node, e.Peer); l != nil && l.Radio != (m.frames[e.Cause] != nil) {
-			return m.found(e, "U1", "sends a packet to %s in a frame: %v; the link is a radio link: %v", m.name(e.Peer), !l.Radio, l.Radio)
+			return m.found(e, "U1", "sends a packet to %s in a frame: %v; the link is a radio link: %v", m.Name(e.Peer), !l.Radio, l.Radio)
 		}
 	case trace.EnvelopeDropped:
 		switch e.Reason {
@@ -207,7 +180,7 @@ func (m *model) cause(e *trace.Event) *trace.Event {
 
 // effect returns the first direct effect of e that matches, or nil.
 func (m *model) effect(e *trace.Event, matches func(*trace.Event) bool) *trace.Event {
-	for next := range m.Effects(e) {
+	for next := range m.CausedBy(e) {
 		if matches(next) {
 			return next
 		}
@@ -218,13 +191,13 @@ func (m *model) effect(e *trace.Event, matches func(*trace.Event) bool) *trace.E
 // found returns a finding about the radio of the event's node, with the latest frames that it sent or
 // heard.
 func (m *model) found(e *trace.Event, rule, format string, args ...any) *record.Finding {
-	f, at := record.Violation(rule, e, "%s %s", m.name(e.Node), fmt.Sprintf(format, args...)), e.Node
+	f, at := record.Violation(rule, e, "%s %s", m.Name(e.Node), fmt.Sprintf(format, args...)), e.Node
 	if cause := m.cause(e); cause.ByRadio() { // what becomes of a frame depends on its receiver
 		at = cause.Peer
 	} else if e.Kind == trace.RadioMissed {
 		at = e.Peer
 	}
-	f.Subject = "the channel at " + m.name(at)
+	f.Subject = "the channel at " + m.Name(at)
 	for _, s := range m.radios[at].signals {
 		if s.frame.Seq < e.Seq {
 			f.History = append(f.History, s.frame.Event)
@@ -233,5 +206,3 @@ func (m *model) found(e *trace.Event, rule, format string, args ...any) *record.
 	f.History = f.History[max(0, len(f.History)-record.HistoryLength):]
 	return f
 }
-
-func (m *model) name(node sim.NodeID) string { return m.Mesh.Nodes[node].ID }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -24,13 +25,16 @@ type outcome struct {
 // outcomeOf compares a frame with every other frame at a receiver.
 func (m *model) outcomeOf(f *frame, to sim.NodeID) outcome {
 	s := f.at(to)
-	switch {
-	case s == nil:
+	if s == nil {
 		return outcome{reason: f.absence, rule: "U1", basis: func() string { return "there was no link at the commit" }}
+	}
+	switch cut := s.link.schedule.Blocked.Next(f.T); {
 	case !f.Ack && !s.limits().fits(m.cause(f.Event).Size):
 		return outcome{reason: trace.MTU, rule: "U7", basis: func() string { return fmt.Sprint("the link's mtu is ", s.limits().mtu) }}
-	case s.cut != nil:
-		return outcome{reason: s.cutAs, rule: "U11", basis: s.cut.String}
+	case cut != nil && cut.From < f.Arrive && cut.By.Outages[0].Effect == faultmodel.Cut:
+		return outcome{reason: trace.Partition, rule: "U11", basis: cut.By.String}
+	case cut != nil && cut.From < f.Arrive:
+		return outcome{reason: trace.LinkIsDown, rule: "U11", basis: cut.By.String}
 	case !m.collisions:
 		return m.impair(s, outcome{rule: "U6", basis: func() string { return "radio.collisions = false" }})
 	}
@@ -63,7 +67,7 @@ func (m *model) outcomeOf(f *frame, to sim.NodeID) outcome {
 func (m *model) lostTo(reason trace.Reason, s *signal, others []*signal, setting string) outcome {
 	worst := slices.MaxFunc(others, func(a, b *signal) int { return int(a.level - b.level) })
 	o := outcome{reason: reason, rule: "U6", basis: func() string {
-		text := fmt.Sprintf("it overlaps %v of %s", worst.frame, m.name(worst.frame.Node))
+		text := fmt.Sprintf("it overlaps %v of %s", worst.frame, m.Name(worst.frame.Node))
 		if !worst.own() {
 			text += fmt.Sprintf(", at %s against %s", dBm(s.level), dBm(worst.level))
 		}
@@ -100,14 +104,14 @@ func (m *model) checkOutcome(f *frame, to sim.NodeID, packet *trace.Event) *reco
 	}
 	switch {
 	case lost != nil && handled != nil && handled.Reason != lost.Reason:
-		return m.found(lost, "U8", "misses %s with %v as %s, but event #%d says otherwise", m.name(to), f, lost.Reason, handled.Seq)
+		return m.found(lost, "U8", "misses %s with %v as %s, but event #%d says otherwise", m.Name(to), f, lost.Reason, handled.Seq)
 	case lost != nil:
 		return m.checkLoss(f, to, lost, want)
 	case want.reason == trace.NodeIsDown && handled != nil && handled.Reason == want.reason:
 	case want.reason != trace.NoReason:
-		return m.found(f.Event, want.rule, "reaches %s with %v; expected: %s, because %s", m.name(to), f, want.reason, want.basis())
+		return m.found(f.Event, want.rule, "reaches %s with %v; expected: %s, because %s", m.Name(to), f, want.reason, want.basis())
 	case packet != nil && handled == nil && !m.Keeps(to) && m.Schedule.Nodes[to].Paused.At(f.Arrive) == nil:
-		return m.found(packet, "U3", "sends %v to %s, which neither receives nor loses it", f, m.name(to))
+		return m.found(packet, "U3", "sends %v to %s, which neither receives nor loses it", f, m.Name(to))
 	}
 	return nil
 }
@@ -124,13 +128,13 @@ func (m *model) checkLoss(f *frame, to sim.NodeID, lost *trace.Event, want outco
 		return m.found(lost, "U6", "loses %v at %v rather than at its end", f, lost.T)
 	case slices.Contains(want.possible, lost.Reason):
 	case want.reason == trace.NoReason && slices.Contains([]trace.Reason{trace.Loss, trace.BurstLoss, trace.Corrupt, trace.MTU}, lost.Reason):
-		return m.found(lost, "U7", "loses %v at %s to %s; expected: a reception, because %s", f, m.name(to), lost.Reason, want.draws())
+		return m.found(lost, "U7", "loses %v at %s to %s; expected: a reception, because %s", f, m.Name(to), lost.Reason, want.draws())
 	case want.reason == trace.NoReason:
-		return m.found(lost, want.rule, "loses %v at %s to %s; expected: a reception, because %s", f, m.name(to), lost.Reason, want.basis())
+		return m.found(lost, want.rule, "loses %v at %s to %s; expected: a reception, because %s", f, m.Name(to), lost.Reason, want.basis())
 	case lost.Reason != want.reason:
-		return m.found(lost, want.rule, "loses %v at %s to %s; expected: %s, because %s", f, m.name(to), lost.Reason, want.reason, want.basis())
+		return m.found(lost, want.rule, "loses %v at %s to %s; expected: %s, because %s", f, m.Name(to), lost.Reason, want.reason, want.basis())
 	case want.blamed != nil && !slices.ContainsFunc(lost.Because, func(seq uint64) bool { return slices.Contains(want.blamed, seq) }):
-		return m.found(lost, want.rule, "blames the events %v for the loss of %v at %s, but %s", lost.Because, f, m.name(to), want.basis())
+		return m.found(lost, want.rule, "blames the events %v for the loss of %v at %s, but %s", lost.Because, f, m.Name(to), want.basis())
 	}
 	return nil
 }
@@ -148,12 +152,9 @@ func (m *model) impair(s *signal, through outcome) outcome {
 	if f.Ack {
 		send, block = m.cause(send), 1
 	}
-	key, keyed := m.Keys.Of(send)
-	stream := func(name string) *sim.Stream {
-		return new(m.Scenario.Seed.Stream("link/" + m.Mesh.Nodes[l.From].Key + "->" + m.Mesh.Nodes[l.To].Key + "/" + name))
-	}
+	key, keyed := m.PacketKey(send)
 	v := l.at(f.Arrive)
-	burst := l.burst.Loses(v.burst, func() *sim.Stream { return stream("burst_loss") })
+	burst := l.burst.Loses(v.burst, func() *sim.Stream { return m.Stream(l.MeshLink, "burst_loss") })
 	o := outcome{rule: "U7", basis: func() string {
 		return fmt.Sprintf("the random values of try %d decide, with loss = %s and corrupt = %s; %v", f.Try, schema.FormatRatio(v.loss), schema.FormatRatio(v.corrupt), l.burst)
 	}}
@@ -162,7 +163,7 @@ func (m *model) impair(s *signal, through outcome) outcome {
 			o.possible = append(o.possible, reason)
 			return false
 		}
-		return chance > 0 && chance.Hit(stream(reason.String()).Block(key, uint32(f.Try), block)[0])
+		return chance > 0 && chance.Hit(m.Stream(l.MeshLink, reason.String()).Block(key, uint32(f.Try), block)[0])
 	}
 	switch {
 	case hit(v.loss, trace.Loss):
@@ -172,7 +173,7 @@ func (m *model) impair(s *signal, through outcome) outcome {
 	case hit(v.corrupt, trace.Corrupt):
 		o.reason = trace.Corrupt
 	case f.Peer != sim.Everyone && !f.Ack && m.isDown(s.at, f.Arrive):
-		o.reason, o.rule, o.basis = trace.NodeIsDown, "U11", func() string { return m.name(s.at) + " is down" }
+		o.reason, o.rule, o.basis = trace.NodeIsDown, "U11", func() string { return m.Name(s.at) + " is down" }
 	default:
 		through.possible, through.draws = o.possible, o.basis
 		return through

@@ -103,7 +103,7 @@ func (m *model) enqueue(e *trace.Event) *record.Finding {
 	}
 	var first *trace.Event
 	elsewhere := int32(0)
-	for next := range m.Effects(e) {
+	for next := range m.CausedBy(e) {
 		if next.ID != e.ID || next.Node != e.Node {
 			continue
 		} else if !m.byChannel(next) {
@@ -116,7 +116,7 @@ func (m *model) enqueue(e *trace.Event) *record.Finding {
 		return nil
 	}
 	r, w := &m.radios[e.Node], &entry{queued: e, plan: m.planOf(e)}
-	w.key, w.keyed = m.Keys.Of(e)
+	w.key, w.keyed = m.PacketKey(e)
 	w.joins, w.doubtful = interval{e.T, e.T.Add(w.jitter)}, first == nil && (m.lateWires[e.Node] || !w.known)
 	if !w.known {
 		w.joins.to = clock.Never
@@ -126,7 +126,7 @@ func (m *model) enqueue(e *trace.Event) *record.Finding {
 	r.waiting = append(r.waiting, w)
 	if first != nil && first.Peer != sim.Everyone && first.Reason != trace.MTU {
 		if l := m.link(e.Node, first.Peer); l != nil && !l.at(e.T).fits(e.Size) && !l.changesAt(e.T) {
-			return m.found(e, "U7", "queues %d bytes for %s; the link's mtu is %d", e.Size, m.name(l.To), l.at(e.T).mtu)
+			return m.found(e, "U7", "queues %d bytes for %s; the link's mtu is %d", e.Size, m.Name(l.To), l.at(e.T).mtu)
 		}
 	}
 	refused := first != nil && first.T == e.T && (first.Reason == trace.QueueFull || first.Reason == trace.MTU)
@@ -197,7 +197,7 @@ func (m *model) dequeue(f *frame) *record.Finding {
 // isRepeated reports whether a frame leaves a packet waiting, beyond those for its receivers.
 func (m *model) isRepeated(f *frame) bool {
 	left := f.Copies
-	for e := range m.Effects(f.Event) {
+	for e := range m.CausedBy(f.Event) {
 		if e.Kind == trace.EnvelopeTransmitted || e.Reason == trace.MTU {
 			left--
 		}

@@ -165,7 +165,7 @@ func (m *model) whyKeep(duplicate *trace.Event) string {
 	case m.blocked[topology.Ends{From: node, To: arrival.Node}], m.blocked[topology.Ends{From: node, To: duplicate.Origin}]:
 		return "it blocks the duplicate's origin or previous hop"
 	case m.source(duplicate).Misdeed == trace.Altered:
-		return m.name(m.source(duplicate).Node) + " altered the duplicate"
+		return m.Name(m.source(duplicate).Node) + " altered the duplicate"
 	}
 	return ""
 }

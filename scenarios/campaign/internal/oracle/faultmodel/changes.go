@@ -60,7 +60,10 @@ const (
 )
 
 // String names the part of the scenario that a change follows from.
-func (c *Change) String() string {
+func (c *Change) String() string { return fmt.Sprintf("%s at %v", c.Step(), c.At) }
+
+// Step is like String, without the time.
+func (c *Change) Step() string {
 	f := c.fault
 	if f == nil {
 		f = c.Outages[0].Fault
@@ -71,13 +74,13 @@ func (c *Change) String() string {
 	}
 	switch {
 	case c.phase == starts:
-		return fmt.Sprintf("the scenario starts or retires the node at %v", c.At)
+		return "a node is due to start (at a fixed or uniformly sampled time) or to retire"
 	case f == nil:
-		return fmt.Sprintf("a contact %s at %v", verb, c.At)
+		return "a contact " + verb
 	case c.fault == nil:
-		return fmt.Sprintf("an outage of the fault %s (%s) %s at %v", f.Name, schema.KindName(f.Kind), verb, c.At)
+		return fmt.Sprintf("an outage of the fault %s (%s) %s", f.Name, schema.KindName(f.Kind), verb)
 	}
-	return fmt.Sprintf("the fault %s (%s) %s at %v", f.Name, schema.KindName(f.Kind), verb, c.At)
+	return fmt.Sprintf("the fault %s (%s) %s", f.Name, schema.KindName(f.Kind), verb)
 }
 
 // planner lists the changes of a scenario.
@@ -96,7 +99,7 @@ type instant struct {
 }
 
 // plan returns the outages at the start of a run, and its changes in order.
-func plan(r Run) (initial []*Outage, changes []*Change) {
+func plan(r Run) (initial *Change, changes []*Change) {
 	p := &planner{Run: r, shared: map[instant]*Change{}}
 	p.addStarts()
 	p.addContacts()
@@ -110,7 +113,7 @@ func plan(r Run) (initial []*Outage, changes []*Change) {
 	}
 	p.changes = slices.DeleteFunc(p.changes, func(c *Change) bool { return c.At > r.End })
 	slices.SortStableFunc(p.changes, func(a, b *Change) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.phase, b.phase)) })
-	return p.initial, p.changes
+	return &Change{At: -1, Begins: true, Outages: p.initial}, p.changes
 }
 
 func (p *planner) share(at instant, o *Outage) {

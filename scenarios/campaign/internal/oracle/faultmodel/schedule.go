@@ -2,6 +2,7 @@ package faultmodel
 
 import (
 	"iter"
+	"slices"
 
 	"meshsim/clock"
 	"meshsim/scenarios"
@@ -27,7 +28,7 @@ var ReportKinds = []trace.Kind{trace.FaultBegin, trace.FaultEnd, trace.NodeDown,
 
 // Schedule says when the nodes and links of a run are in which state.
 type Schedule struct {
-	Initial []*Outage // in effect before the first change
+	Initial *Change   // begins the outages that are in effect before the run, at −1
 	Changes []*Change // in the order in which they take effect
 	Nodes   []Node
 	links   map[topology.Ends]*Link
@@ -47,11 +48,12 @@ type Node struct {
 
 // Link is the schedule of a link.
 type Link struct {
+	Down    Spans // it is out of contact, or a fault has taken it down
 	Blocked Spans // it takes no packets, since it is out of contact, down or cut
 	Severed Spans // it delivers none either, since it is down or cut
 	Held    Spans
+	Changed []Span // by link_set or clog, in order of start time; they may overlap
 
-	down   Spans
 	active [Set + 1]int // outages by effect
 }
 
@@ -69,7 +71,7 @@ func (s *Schedule) Link(ends topology.Ends) *Link {
 func New(r Run) *Schedule {
 	s := &Schedule{Nodes: make([]Node, len(r.Mesh.Nodes)), links: map[topology.Ends]*Link{}}
 	s.Initial, s.Changes = plan(r)
-	s.apply(&Change{At: -1, Begins: true, Outages: s.Initial})
+	s.apply(s.Initial)
 	for _, c := range s.Changes {
 		s.apply(c)
 	}
@@ -96,14 +98,18 @@ func (s *Schedule) apply(c *Change) {
 				s.links[ends] = &Link{}
 			}
 			s.links[ends].active[o.Effect] += step
-			s.links[ends].update(ends, c)
+			s.links[ends].update(ends, o, c)
 		}
 	}
 }
 
+var losses = map[string]trace.StateLoss{"state": trace.LoseState, "identity": trace.LoseIdentity}
+
 func (n *Node) update(id sim.NodeID, o *Outage, c *Change) {
 	if o.Effect == Crashed && c.Begins {
-		n.lose = max(n.lose, lossOf(o.Fault.Kind))
+		crash, _ := o.Fault.Kind.(schema.NodeCrash)
+		churn, _ := o.Fault.Kind.(schema.Churn)
+		n.lose = max(n.lose, trace.LoseNothing, losses[crash.Lose], losses[churn.Lose])
 	}
 	n.Paused.set(n.active[Paused] > 0, c)
 	down := n.active[Absent]+n.active[Crashed] > 0
@@ -121,29 +127,17 @@ func (n *Node) update(id sim.NodeID, o *Outage, c *Change) {
 	c.expected = append(c.expected, r)
 }
 
-func lossOf(kind schema.FaultKind) trace.StateLoss {
-	lose := ""
-	switch k := kind.(type) {
-	case schema.NodeCrash:
-		lose = k.Lose
-	case schema.Churn:
-		lose = k.Lose
+func (l *Link) update(ends topology.Ends, o *Outage, c *Change) {
+	if o.Effect == Set && c.Begins {
+		l.Changed = append(l.Changed, Span{c.At, clock.Never, c})
+	} else if o.Effect == Set {
+		l.Changed[slices.IndexFunc(l.Changed, func(s Span) bool { return s.By.Outages[0] == o })].To = c.At
 	}
-	switch lose {
-	case "state":
-		return trace.LoseState
-	case "identity":
-		return trace.LoseIdentity
-	}
-	return trace.LoseNothing
-}
-
-func (l *Link) update(ends topology.Ends, c *Change) {
 	severed, down := l.active[Down]+l.active[Cut] > 0, l.active[Down]+l.active[OutOfContact] > 0
 	l.Held.set(l.active[Held] > 0, c)
 	l.Severed.set(severed, c)
 	l.Blocked.set(severed || down, c)
-	if l.down.set(down, c) {
+	if l.Down.set(down, c) {
 		r := report{kind: trace.LinkUp, at: c.At, node: ends.From, peer: ends.To}
 		if down {
 			r.kind = trace.LinkDown

@@ -1,7 +1,7 @@
 package faultmodel
 
 import (
-	"slices"
+	"sort"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/record"
@@ -18,29 +18,18 @@ type Spans []Span
 
 // At returns the span that contains t once all changes of that instant are made, or nil.
 func (s Spans) At(t clock.Time) *Span {
-	if i := s.search(t); i < len(s) && s[i].From <= t {
-		return &s[i]
+	if one := s.Next(t); one != nil && one.From <= t {
+		return one
 	}
 	return nil
 }
 
 // Next returns the first span that contains t or begins after it, or nil.
 func (s Spans) Next(t clock.Time) *Span {
-	if i := s.search(t); i < len(s) {
+	if i := sort.Search(len(s), func(i int) bool { return s[i].To > t }); i < len(s) {
 		return &s[i]
 	}
 	return nil
-}
-
-// search returns the index of the first span that ends after t.
-func (s Spans) search(t clock.Time) int {
-	i, _ := slices.BinarySearchFunc(s, t, func(one Span, t clock.Time) int {
-		if one.To <= t {
-			return -1
-		}
-		return 1
-	})
-	return i
 }
 
 // Hold reports whether the state lasts through the whole instant t. In the instant of a change, an

@@ -19,6 +19,7 @@ func (m *model) checkArrivals() {
 	for i := range m.flights {
 		f := &m.flights[i]
 		l := f.link
+		m.now = min(f.arrive, m.End)
 		if f.gone || f.arrive > m.End {
 			m.checkNotBefore(f, f.arrive)
 			continue
@@ -117,7 +118,7 @@ func (m *model) checkEntry(f *flight, earliest, latest clock.Time, downlink func
 	switch keeps := m.Keeps(f.link.To); {
 	case e == nil && (keeps || due >= m.End):
 	case e == nil, e.T < due, e.T > due && !keeps, e.Reason == trace.NodeIsDown:
-		m.failEnd(f, ruleArrival, basis(), "%s handles it at %v", m.name(f.link.To), due)
+		m.failEnd(f, ruleArrival, basis(), "%s handles it at %v", m.Name(f.link.To), due)
 	}
 }
 
@@ -144,13 +145,13 @@ func (m *model) checkDownlink(node sim.NodeID, flights []*flight) {
 	blind := m.behindOpaque[node]
 	for i, f := range flights {
 		at := f.arrive
-		if i == 0 || flights[i-1].arrive != at {
+		if m.now = at; i == 0 || flights[i-1].arrive != at {
 			uncertain = blind || uncertain && line.free() > at || m.isAmbiguous(node, flights[i:])
 		}
 		s, _ := f.link.settingsAt(at)
 		bytes := f.event.Size + s.keys.Header
 		basis := func() string {
-			return fmt.Sprintf("the downlink of %s, %s, %s", m.name(node), schema.FormatValue(reflect.ValueOf(*spec)), line.describe(at))
+			return fmt.Sprintf("the downlink of %s, %s, %s", m.Name(node), schema.FormatValue(reflect.ValueOf(*spec)), line.describe(at))
 		}
 		switch refused := isRefusal(m.peek(f)); {
 		case uncertain && refused, !uncertain && !line.room(at, bytes, spec.Queue):

@@ -9,7 +9,6 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -38,7 +37,7 @@ type heldPacket struct {
 // send gives the packets of a send to their wires.
 func (m *model) send(e *trace.Event) {
 	p := packet{send: e}
-	p.key, p.keyed = m.Keys.Of(e)
+	p.key, p.keyed = m.PacketKey(e)
 	m.checkMessage(e)
 	left := e.Copies
 	for seq := m.first[e.Seq]; seq != 0; seq = m.next[seq] {
@@ -62,7 +61,9 @@ func (m *model) send(e *trace.Event) {
 
 // offer makes the checks of a link, in the order of docs/links.md.
 func (m *model) offer(l *link, p packet) {
-	m.serve(l, m.now-1)
+	if m.serve(l, m.now-1); m.traces(l) {
+		m.sampler.step(m.now, fmt.Sprintf("a packet of %d bytes (#%d) is enqueued for %s", p.send.Size, p.event.Seq, m.Name(l.To)))
+	}
 	switch p.taken, p.settings = m.now, l.settings; {
 	case l.blocked != trace.NoReason:
 		m.expectDrop(l, &p, l.blocked, ruleOutage, func() string { return l.describe() })
@@ -118,8 +119,7 @@ func (m *model) enqueue(l *link, p *packet) {
 }
 
 func (m *model) describeUplink(l *link) string {
-	up := schema.FormatValue(reflect.ValueOf(m.Mesh.Nodes[l.From].Uplink))
-	return fmt.Sprintf("the uplink of %s, %s, %s", m.name(l.From), up, l.uplink.describe(m.now))
+	return fmt.Sprintf("the uplink of %s, %s, %s", m.Name(l.From), shown(reflect.ValueOf(m.Mesh.Nodes[l.From].Uplink)), l.uplink.describe(m.now))
 }
 
 func (m *model) describeQueue(l *link, at clock.Time) string {
@@ -167,8 +167,7 @@ func (m *model) ruleAgainst(l *link, p *packet, at clock.Time) (rule, basis stri
 	case e.Reason == trace.QueueFull:
 		return ruleQueue, m.describeQueue(l, at)
 	case e.Kind == trace.EnvelopeDropped:
-		s, _ := l.settingsAt(min(e.T, m.now))
-		return ruleOutage, s.describe()
+		return ruleOutage, l.faultsAt(min(e.T, m.now))
 	case p.held || !l.queue.exists:
 		return ruleHold, fmt.Sprintf("event #%d sends the packet at %v, when %s", p.send.Seq, p.send.T, l.faultsAt(p.send.T))
 	}
@@ -206,7 +205,8 @@ func (m *model) failWaiting(l *link, p *packet) {
 
 // checkWaiting checks that the packets that still wait at the end of the run have no event.
 func (m *model) checkWaiting() {
-	for l := range m.wires() {
+	for i := range m.wires {
+		l := &m.wires[i]
 		m.serve(l, m.End)
 		for _, p := range l.queue.waiting {
 			if l.queue.excuses(&p) {
@@ -247,6 +247,9 @@ func (m *model) place(e *trace.Event, packets int32) {
 			l.queue.uncertain, u.links = true, append(u.links, l)
 		}
 	}
+	if l := m.traced; l != nil && l.From == e.Node && (u.packets > 0 || l.queue.uncertain) {
+		m.traced = nil // the model no longer knows what the link holds
+	}
 	if u.packets > 0 {
 		m.unplaced = append(m.unplaced, u)
 	}
@@ -272,7 +275,7 @@ func (m *model) checkUnplaced() {
 			return s.hold == nil && l.hold == nil && !(l.queue.exists && l.line.free() >= m.End)
 		})
 		if int32(len(waiting)) < u.packets {
-			m.found = record.Violation(ruleAccounted, u.send, "a packet that %s sends is never transmitted or dropped", m.name(u.send.Node)).
+			m.found = record.Violation(ruleAccounted, u.send, "a packet that %s sends is never transmitted or dropped", m.Name(u.send.Node)).
 				Because(fmt.Sprintf("packets without an event: %d of %d; links that may hold one until %v: %d", u.packets, u.send.Copies, m.End, len(waiting)))
 			return
 		}

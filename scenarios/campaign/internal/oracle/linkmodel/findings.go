@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/sim"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
@@ -30,7 +30,8 @@ func (m *model) fail(l *link, e *trace.Event, rule, basis, format string, args .
 	if m.found != nil {
 		return
 	}
-	subject := "the link " + m.name(l.From) + " → " + m.name(l.To)
+	subject := m.linkName(l.MeshLink)
+	m.failed, m.failedAt = l, max(m.now, e.T)
 	m.found = record.Violation(rule, e, "%s %s", subject, fmt.Sprintf(format, args...)).Because(basis)
 	m.found.Subject, m.found.History = subject, m.history(l, e)
 }
@@ -65,7 +66,9 @@ func deed(e *trace.Event) string {
 	return fmt.Sprintf("delivers a packet at %v", e.T)
 }
 
-func (m *model) name(node sim.NodeID) string { return m.Mesh.Nodes[node].ID }
+func (r Run) linkName(l *topology.MeshLink) string {
+	return "the link " + r.Name(l.From) + " → " + r.Name(l.To)
+}
 
 func either(condition bool, then, otherwise string) string {
 	if condition {

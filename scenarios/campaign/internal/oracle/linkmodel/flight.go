@@ -2,12 +2,12 @@ package linkmodel
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -52,9 +52,14 @@ const (
 
 var streamNames = [streamCount]string{"loss", "burst_loss", "corrupt", "duplicate", "reorder", "latency", "evict"}
 
+// Stream returns one of a link's random streams.
+func (r Run) Stream(l *topology.MeshLink, name string) *sim.Stream {
+	return new(r.Scenario.Seed.Stream("link/" + r.Mesh.Nodes[l.From].Key + "->" + r.Mesh.Nodes[l.To].Key + "/" + name))
+}
+
 func (m *model) stream(l *link, which int) *sim.Stream {
 	if l.streams[which] == nil {
-		l.streams[which] = new(m.Scenario.Seed.Stream("link/" + m.Mesh.Nodes[l.From].Key + "->" + m.Mesh.Nodes[l.To].Key + "/" + streamNames[which]))
+		l.streams[which] = m.Stream(l.MeshLink, streamNames[which])
 	}
 	return l.streams[which]
 }
@@ -101,16 +106,12 @@ func (c *BurstChain) Loses(loss schema.BurstLoss, stream func() *sim.Stream) boo
 }
 
 func (c BurstChain) String() string {
-	state := "good"
-	if c.Bad {
-		state = "bad"
-	}
-	return fmt.Sprintf("the burst-loss chain is in the %s state after %d packets", state, c.Steps)
+	return fmt.Sprintf("the burst-loss chain is in the %s state after %d packets", either(c.Bad, "bad", "good"), c.Steps)
 }
 
 // transmit checks the events of a packet whose first transmitter starts on it at first.
 func (m *model) transmit(l *link, p *packet, s *transmission, first clock.Time) {
-	e, flights := p.event, len(m.flights)
+	e, flights, traced := p.event, len(m.flights), m.traces(l)
 	burst := l.burst.Loses(p.settings.keys.BurstLoss, func() *sim.Stream { return m.stream(l, burstStream) })
 	m.propagate(l, p, e, s, first, burst)
 	var twin *trace.Event
@@ -123,7 +124,9 @@ func (m *model) transmit(l *link, p *packet, s *transmission, first clock.Time) 
 		m.open[twin.Seq] = false
 		m.propagate(l, p, twin, s, first, false)
 	}
-	s.flights = m.flights[flights:]
+	if s.flights = m.flights[flights:]; traced && (m.found == nil || m.found.Rule != ruleImpairment) { // a wrong draw needs no cause
+		m.sampler.take(e.Seq)
+	}
 }
 
 // propagate checks the times and the loss of a packet or its duplicate.
@@ -132,7 +135,7 @@ func (m *model) propagate(l *link, p *packet, e *trace.Event, s *transmission, f
 	m.flights = append(m.flights, flight{link: l, settings: p.settings, event: e, ahead: m.first[e.Seq], start: e.Start, arrive: e.Arrive})
 	f := &m.flights[len(m.flights)-1]
 	if e.Start != first {
-		m.fail(l, e, ruleRate, m.describeQueue(l, s.ready), "starts transmitting%s at %v; expected: %v%s", either(l.uplink != nil, " on its sender's uplink", ""), e.Start, first, m.lastFlush(l))
+		m.fail(l, e, ruleRate, m.describeQueue(l, s.ready), "starts transmitting%s at %v; expected: %v", either(l.uplink != nil, " on its sender's uplink", ""), e.Start, first)
 	}
 	seen, want := trace.NoReason, trace.NoReason
 	if drop := m.peek(f); drop != nil && drop.T == e.T && (drop.Reason == trace.Loss || drop.Reason == trace.BurstLoss) {
@@ -164,7 +167,7 @@ func (m *model) propagate(l *link, p *packet, e *trace.Event, s *transmission, f
 		if l.uplink != nil {
 			basis += fmt.Sprintf("; before that, its sender's uplink transmits it from %v to %v", first, s.ready)
 		}
-		m.fail(l, e, ruleLatency, basis, "plans an arrival at %v; expected: %s", f.arrive, want)
+		m.fail(l, e, ruleLatency, basis, "plans an arrival at %v, which leaves %v for propagation; expected: %s", f.arrive, f.arrive.Sub(s.end), want)
 	}
 }
 
@@ -206,9 +209,9 @@ func (f *flight) check(end clock.Time) (want string) {
 		}
 		return ""
 	case lowest == highest:
-		return lowest.String()
+		return fmt.Sprintf("%v, after %v", lowest, lowest.Sub(end))
 	}
-	return fmt.Sprintf("%v … %v", lowest, highest)
+	return fmt.Sprintf("%v … %v, after %v … %v", lowest, highest, lowest.Sub(end), highest.Sub(end))
 }
 
 func (f *flight) describe(s *transmission) string {
@@ -220,27 +223,13 @@ func (f *flight) describe(s *transmission) string {
 	return text
 }
 
-// lastFlush names the latest crash or link change, if that should have emptied or rescheduled the backlog
-// of a link or its uplink since the link's previous packet.
-func (m *model) lastFlush(l *link) string {
-	if m.found != nil {
-		return ""
-	}
-	for _, e := range slices.Backward(m.history(l, m.flights[len(m.flights)-1].event)) {
-		switch {
-		case e.Kind == trace.EnvelopeTransmitted:
-			return ""
-		case e.Kind == trace.NodeDown || e.Reason == trace.NodeIsDown:
-			return fmt.Sprintf(", since the crash at %v has emptied the sender's backlog", e.T)
-		case e.Kind == trace.TransmissionRescheduled:
-			return fmt.Sprintf(", since the link change at %v has rescheduled the backlog", e.T)
-		}
-	}
-	return ""
-}
-
 // crash drops what a node has not fully sent.
 func (m *model) crash(e *trace.Event) {
+	if l := m.traced; l != nil && l.From == e.Node {
+		if m.serve(l, m.now-1); m.traces(l) {
+			m.sampler.step(m.now, fmt.Sprintf("%s crashes (#%d), which must empty its uplink and its links", m.Name(e.Node), e.Seq))
+		}
+	}
 	m.uplinks[e.Node].sent = nil
 	for i := range m.leaving[e.Node] {
 		l := &m.leaving[e.Node][i]

@@ -10,30 +10,28 @@ import (
 	"meshsim/trace"
 )
 
-// Keys gives the keys that select the random values of packets.
-type Keys struct {
-	ofMessage func(*trace.Event) (sim.Key, bool)
-	tries     map[uint64]uint64 // by number of an envelope_forwarded event: earlier transfers from the same store
-}
-
-// NewKeys returns the keys of a run. ofMessage returns the key with which the origin sent the envelope
-// of an event, if that is known. stored yields the sends of stored envelopes.
-func NewKeys(ofMessage func(*trace.Event) (sim.Key, bool), stored []*trace.Event) *Keys {
-	k, byPut := &Keys{ofMessage, map[uint64]uint64{}}, map[uint64]uint64{}
-	for _, e := range stored {
-		k.tries[e.Seq] = byPut[e.Cause]
-		byPut[e.Cause]++
+// Transfers counts, for each event that forwards a stored envelope, the earlier transfers from that store.
+func Transfers(r *record.Run) map[uint64]uint64 {
+	if !r.Scenario.Routing.Stores() {
+		return nil
 	}
-	return k
+	earlier, byPut := map[uint64]uint64{}, map[uint64]uint64{}
+	for i := range r.Index.About(record.Kinds(trace.EnvelopeForwarded)) {
+		if e := &r.Events[i]; e.Cause > 0 && r.Events[e.Cause-1].Kind == trace.StorePut {
+			earlier[e.Seq] = byPut[e.Cause]
+			byPut[e.Cause]++
+		}
+	}
+	return earlier
 }
 
 // tryStep is what each earlier transfer from a store adds to the source of a message's key.
 const tryStep = 0x9E3779B97F4A7C15
 
-// Of returns the key of the packets of an envelope_sent or envelope_forwarded event.
-func (k *Keys) Of(send *trace.Event) (key sim.Key, known bool) {
-	key, known = k.ofMessage(send)
-	key.Source += k.tries[send.Seq] * tryStep
+// PacketKey returns the key that selects the random values of the packets of a send.
+func (r Run) PacketKey(send *trace.Event) (key sim.Key, known bool) {
+	key, known = r.KeyOf(send)
+	key.Source += r.Transfers[send.Seq] * tryStep
 	return key, known
 }
 
@@ -58,7 +56,7 @@ type source struct {
 func (m *model) checkMessage(e *trace.Event) {
 	fail := func(basis, format string, args ...any) {
 		if m.found == nil {
-			m.found = record.Violation(ruleAccounted, e, "%s %s", m.name(e.Node), fmt.Sprintf(format, args...)).Because(basis)
+			m.found = record.Violation(ruleAccounted, e, "%s %s", m.Name(e.Node), fmt.Sprintf(format, args...)).Because(basis)
 		}
 	}
 	if e.Kind == trace.EnvelopeForwarded {
@@ -76,17 +74,20 @@ func (m *model) checkMessage(e *trace.Event) {
 		want.N = s.sent
 	}
 	s.sent++
-	got, known := m.Keys.Of(e)
+	got, known := m.PacketKey(e)
 	if s.hash == 0 || !known || m.Custom {
 		return
 	}
 	size, sized := s.size(want)
 	if strings.HasPrefix(e.Type, "HCP_") { // the node completes the request
-		size = max(size, int64(len(m.Payload(e).Text)))
+		size = max(size, int64(len(m.PayloadOf(e).Text)))
 	}
-	if got != want {
-		fail(fmt.Sprintf("it is message %d on the path %s", want.N, s.path), "sends a message with the key %v; expected: %v", got, want)
-	} else if sized && e.Size != size {
+	switch {
+	case got.Source != want.Source:
+		fail(fmt.Sprintf("that path hashes to %016x, but the key has %016x", want.Source, got.Source), "sends a message whose random values don't come from the path %s", s.path)
+	case got.N != want.N:
+		fail("the number selects the message's random values", "numbers a message on the path %s as %d; expected: %d", s.path, got.N, want.N)
+	case sized && e.Size != size:
 		fail("the size of the traffic "+s.traffic.Name, "sends a message of %d bytes; expected: %d", e.Size, size)
 	}
 }

@@ -1,7 +1,6 @@
 package linkmodel
 
 import (
-	"iter"
 	"sort"
 
 	"meshsim/clock"
@@ -13,15 +12,13 @@ import (
 	"meshsim/trace"
 )
 
-// Run is a captured run. Its events are numbered from 1, without gaps.
+// Run is a captured run, with what the models of wires and radios need to know about it.
 type Run struct {
-	Scenario *scenarios.Scenario
-	Mesh     *scenarios.Mesh
-	Events   []trace.Event
-	End      clock.Time // the run may have stopped in the middle of this instant
-	Schedule *faultmodel.Schedule
-	Keys     *Keys
-	Payload  func(*trace.Event) *record.Payload
+	*record.Run
+	Original  *scenarios.Scenario // as it ran; the record shortens the duration of a run that was cut off
+	End       clock.Time          // the run may have stopped in the middle of this instant
+	Schedule  *faultmodel.Schedule
+	Transfers map[uint64]uint64 // see the function
 
 	Custom  bool                  // the run has custom nodes
 	BuiltIn func(sim.NodeID) bool // the node is honest and runs the built-in protocols
@@ -29,9 +26,10 @@ type Run struct {
 }
 
 // Check returns the first violation in a run, or nil.
-func Check(r Run) *record.Finding {
-	m := newModel(r)
-	changes := r.Schedule.Changes
+func Check(r Run) *record.Finding { return newModel(r).check() }
+
+func (m *model) check() *record.Finding {
+	changes := m.Schedule.Changes
 	for _, seq := range m.index() {
 		e := m.event(seq)
 		for ; len(changes) > 0 && precedes(changes[0], e); changes = changes[1:] {
@@ -70,7 +68,13 @@ type model struct {
 	step  *trace.Event // the send, or the report of the change, that it is working on
 	found *record.Finding
 
-	leaving   [][]link // by sender, in order of receiver
+	// For Cause: the link and the time of the finding, and the link that is being sampled, if any.
+	failed, traced *link
+	failedAt       clock.Time
+	sampler        *sampler
+
+	wires     []link   // in order of sender and receiver
+	leaving   [][]link // the same, by sender
 	uplinks   []transmitter
 	latencies map[latencyKey]*latency
 	sources   map[series]*source
@@ -90,7 +94,6 @@ type link struct {
 	*topology.MeshLink
 	*settings             // the current ones
 	history   []*settings // from the start of the run
-	active    []*faultmodel.Outage
 	streams   [streamCount]*sim.Stream
 
 	// opaque is set if the model can't read a profile that the link uses, or that another link behind
@@ -109,21 +112,21 @@ type link struct {
 func newModel(r Run) *model {
 	n := len(r.Mesh.Nodes)
 	m := &model{Run: r, leaving: make([][]link, n), uplinks: make([]transmitter, n), latencies: map[latencyKey]*latency{}, sources: map[series]*source{}}
-	all := make([]link, 0, len(r.Mesh.Links))
+	m.wires = make([]link, 0, len(r.Mesh.Links))
 	for i := range r.Mesh.Links {
 		spec := &r.Mesh.Links[i]
 		if spec.Radio {
 			continue
 		}
-		all = append(all, link{MeshLink: spec})
-		m.leaving[spec.From] = all[len(all)-len(m.leaving[spec.From])-1:]
-		l := &all[len(all)-1]
+		m.wires = append(m.wires, link{MeshLink: spec})
+		m.leaving[spec.From] = m.wires[len(m.wires)-len(m.leaving[spec.From])-1:]
+		l := &m.wires[len(m.wires)-1]
 		if r.Mesh.Nodes[l.From].Uplink.Bandwidth > 0 {
 			l.uplink = &m.uplinks[l.From]
 		}
-		m.update(l)
+		m.update(l, nil)
 	}
-	m.change(&faultmodel.Change{Begins: true, Outages: r.Schedule.Initial})
+	m.change(r.Schedule.Initial)
 	m.findOpaque()
 	return m
 }
@@ -135,19 +138,6 @@ func (m *model) wire(from, to sim.NodeID) *link {
 		return &links[i]
 	}
 	return nil
-}
-
-// wires iterates over all wires.
-func (m *model) wires() iter.Seq[*link] {
-	return func(yield func(*link) bool) {
-		for _, links := range m.leaving {
-			for i := range links {
-				if !yield(&links[i]) {
-					return
-				}
-			}
-		}
-	}
 }
 
 func (m *model) event(seq int32) *trace.Event { return &m.Events[seq-1] }

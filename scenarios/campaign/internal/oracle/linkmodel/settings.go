@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -17,9 +18,10 @@ import (
 // settings are a link's keys and outages from a time on. They never change, since waiting packets
 // keep those under which the link took them.
 type settings struct {
-	from    clock.Time
-	since   *trace.Event // the report of the change, or nil
-	outages []*faultmodel.Outage
+	from     clock.Time
+	since    *trace.Event // the report of the change, or nil
+	outages  []*faultmodel.Outage
+	inEffect [faultmodel.Set + 1]bool // by effect
 
 	keys             *schema.Link
 	latency          *latency
@@ -33,7 +35,7 @@ type settings struct {
 
 // change applies a change of the scenario to the links that it concerns.
 func (m *model) change(c *faultmodel.Change) {
-	m.now, m.step = c.At, c.Event
+	m.now, m.step = max(0, c.At), c.Event
 	for _, o := range c.Outages {
 		for _, ends := range o.Links {
 			l := m.wire(ends.From, ends.To)
@@ -41,12 +43,10 @@ func (m *model) change(c *faultmodel.Change) {
 				continue
 			}
 			m.serve(l, c.At-1) // changes come first in their instant
-			if c.Begins {
-				l.active = append(slices.Clip(l.active), o)
-			} else {
-				l.active = slices.DeleteFunc(slices.Clone(l.active), func(other *faultmodel.Outage) bool { return other == o })
+			if l == m.traced && m.traces(l) {
+				m.sampler.step(c.At, c.Step())
 			}
-			if m.update(l); l.blocked != trace.NoReason {
+			if m.apply(l, o, c.Begins); l.blocked != trace.NoReason {
 				m.flush(l, l.blocked, c.String)
 			} else if o.Effect == faultmodel.Set {
 				m.reschedule(l, c)
@@ -58,24 +58,32 @@ func (m *model) change(c *faultmodel.Change) {
 	}
 }
 
+// apply begins or ends an outage on a link.
+func (m *model) apply(l *link, o *faultmodel.Outage, begins bool) {
+	outages := slices.DeleteFunc(slices.Clone(l.outages), func(other *faultmodel.Outage) bool { return other == o })
+	if begins {
+		outages = append(outages, o)
+	}
+	m.update(l, outages)
+}
+
 // update derives a link's settings from its active outages. Delays add up, and for other keys the
 // fault that began last wins.
-func (m *model) update(l *link) {
-	s := &settings{from: m.now, since: m.step, outages: l.active, keys: &l.Link, latency: m.latencyOf(l.Latency, l.ZeroLatency)}
-	var active [faultmodel.Set + 1]bool
-	for _, o := range l.active {
-		if active[o.Effect] = true; o.Effect == faultmodel.Held && s.hold == nil {
+func (m *model) update(l *link, outages []*faultmodel.Outage) {
+	s := &settings{from: m.now, since: m.step, outages: outages, keys: &l.Link, latency: m.latencyOf(l.Latency, l.ZeroLatency)}
+	for _, o := range outages {
+		if s.inEffect[o.Effect] = true; o.Effect == faultmodel.Held && s.hold == nil {
 			s.hold = o
 		} else if o.Effect == faultmodel.Set {
 			m.set(s, o.Fault.Kind)
 		}
 	}
-	if active[faultmodel.Down] {
+	if s.inEffect[faultmodel.Down] {
 		s.severed = trace.LinkIsDown
-	} else if active[faultmodel.Cut] {
+	} else if s.inEffect[faultmodel.Cut] {
 		s.severed = trace.Partition
 	}
-	if s.blocked = s.severed; active[faultmodel.OutOfContact] {
+	if s.blocked = s.severed; s.inEffect[faultmodel.OutOfContact] {
 		s.blocked = trace.LinkIsDown
 	}
 	l.settings, l.history = s, append(l.history, s)
@@ -137,12 +145,7 @@ func (l *link) settingsAt(t clock.Time) (s *settings, until clock.Time) {
 	if l.settings.from <= t {
 		return l.settings, clock.Never
 	}
-	i, _ := slices.BinarySearchFunc(l.history, t, func(s *settings, t clock.Time) int {
-		if s.from <= t {
-			return -1
-		}
-		return 1
-	})
+	i := sort.Search(len(l.history), func(i int) bool { return l.history[i].from > t })
 	return l.history[i-1], l.history[i].from
 }
 

@@ -29,7 +29,8 @@ func (m *model) checkValues() {
 			entries[pair] = append(entries[pair], entry)
 		}
 	}
-	for l := range m.wires() {
+	for i := range m.wires {
+		l := &m.wires[i]
 		if m.Mesh.Sybil(l.MeshLink) {
 			continue
 		}
@@ -37,7 +38,7 @@ func (m *model) checkValues() {
 		if want.Geo {
 			want.Latency = m.geoLatency(l)
 		}
-		for _, entry := range entries[[2]string{m.name(l.From), m.name(l.To)}] {
+		for _, entry := range entries[[2]string{m.Name(l.From), m.Name(l.To)}] {
 			want = overridden(want, reflect.ValueOf(entry).Elem())
 		}
 		if want.Geo = l.Geo; want != l.Link {
@@ -61,8 +62,8 @@ func (m *model) failValues(l *link, want schema.Link) {
 	got := reflect.ValueOf(l.Link)
 	for _, key := range schema.Schemas[got.Type()].Fields {
 		if own, wanted := got.Field(key.Index), reflect.ValueOf(want).Field(key.Index); !own.Equal(wanted) {
-			m.found = record.Violation(ruleValues, nil, "the link %s → %s has %s = %s; expected: %s",
-				m.name(l.From), m.name(l.To), key.Key, schema.FormatValue(own), schema.FormatValue(wanted)).Given("link." + key.Key)
+			m.found = record.Violation(ruleValues, nil, "%s has %s = %s; expected: %s",
+				m.linkName(l.MeshLink), key.Key, schema.FormatValue(own), schema.FormatValue(wanted)).Given("link." + key.Key)
 			if want.Geo {
 				m.found.Given("link.geo")
 			}
@@ -86,7 +87,8 @@ func (m *model) geoLatency(l *link) schema.Latency {
 // checkMeans checks the mean of each latency that a link has had, which is its cost for routing.
 func (m *model) checkMeans() {
 	checked := map[*latency]bool{}
-	for l := range m.wires() {
+	for i := range m.wires {
+		l := &m.wires[i]
 		for _, s := range l.history {
 			if checked[s.latency] {
 				continue
@@ -95,8 +97,8 @@ func (m *model) checkMeans() {
 			spec := schema.Link{Latency: schema.Latency{Kind: s.latency.kind}, ZeroLatency: s.latency.zero}
 			model, err := m.Mesh.LatencyModel(&topology.MeshLink{Link: spec})
 			if low, high := s.latency.mean(); err == nil && (float64(model.Mean()) < low || float64(model.Mean()) > high) {
-				m.found = record.Violation(ruleValues, s.since, "the link %s → %s has a mean latency of %v; expected: %v … %v",
-					m.name(l.From), m.name(l.To), model.Mean(), time.Duration(low), time.Duration(high)).Because(s.describe("latency"))
+				m.found = record.Violation(ruleValues, s.since, "%s has a mean latency of %v; expected: %v … %v",
+					m.linkName(l.MeshLink), model.Mean(), time.Duration(low), time.Duration(high)).Because(s.describe("latency"))
 				return
 			}
 		}

@@ -1,0 +1,44 @@
+package oracle
+
+import (
+	"meshsim/scenarios/campaign/internal/oracle/airmodel"
+	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
+	"meshsim/sim"
+)
+
+// wires compares the run's wires with an independent reference model.
+func wires(c *Case) string { return c.checkLinks(linkmodel.Check) }
+
+// air does the same for radios.
+func air(c *Case) string {
+	if c.Scenario.Radio == nil {
+		return ""
+	}
+	return c.checkLinks(airmodel.Check)
+}
+
+// checkLinks runs a model of links, which needs a schedule that the run has kept.
+func (c *Case) checkLinks(check func(linkmodel.Run) *record.Finding) string {
+	if f := c.schedule().Finding; f != nil {
+		return c.report(f)
+	}
+	return c.reportOnLink(check(c.linkRun()))
+}
+
+// reportOnLink is like report, but traces the finding back to the step that left a link in a wrong state.
+func (c *Case) reportOnLink(f *record.Finding) string {
+	if f != nil {
+		f.Cause = orNothing(func() string { return linkmodel.Cause(c.linkRun(), f) })
+	}
+	return c.report(f)
+}
+
+func (c *Case) linkRun() linkmodel.Run {
+	custom, delays := HasOwnNodes(c.Scenario), c.adversariesThat("delay")
+	return linkmodel.Run{
+		Run: c.record, Original: c.Scenario, End: c.end(), Schedule: c.schedule(), Transfers: linkmodel.Transfers(c.record), Custom: custom,
+		BuiltIn: func(node sim.NodeID) bool { return !custom && c.record.Honest(node) },
+		Keeps:   func(node sim.NodeID) bool { return custom || delays[node] },
+	}
+}
