@@ -82,7 +82,7 @@ func (m *claimsModel) check(e *trace.Event) *finding {
 
 // receives predicts how a node treats a claim that arrives.
 func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) {
-	c, t := m.claims.At(e.Node, claimKey{from, said.ID}), &m.Scenario.Trust
+	c, t := m.claims.At(e.Node, said.ID), &m.Scenario.Trust
 	if !m.isFact(said.Fact) {
 		want := bodyText{ID: said.ID, Fact: said.Fact, Holds: said.Holds, InReplyTo: e.Type, Decision: "reject", Reason: "unknown"}
 		m.owe(&c.State, "C9", "knowledge.facts", e, reaction{"LIP_REJECT", from, want})
@@ -187,12 +187,12 @@ func (m *claimsModel) verdictOn(c *claim, sender sim.NodeID, same, other int) cl
 func (s citedSource) credible() bool { return s.Tier == "medium" || s.Tier == "high" }
 
 // countVotes returns the peers whose votes for one side count, and those whose votes may count: they
-// come of age in this instant, unless it is over, or by an unsteady clock, or the claim has a twin.
+// come of age in this instant, unless it is over, or by an unsteady clock.
 func (m *claimsModel) countVotes(c *claim, agree, over bool) (sure, maybe []sim.NodeID) {
 	for peer, vote := range c.votes {
 		switch v := m.voter(c.Node(), peer); {
 		case !vote.knows || vote.agrees != agree || v.level != trust.Trusted || !v.authenticated:
-		case c.twin, v.ofAge != 0 && (!m.Steady(c.Node()) || v.ofAge == m.Now() && !over):
+		case v.ofAge != 0 && (!m.Steady(c.Node()) || v.ofAge == m.Now() && !over):
 			maybe = append(maybe, peer)
 		case v.ofAge <= m.Now():
 			sure = append(sure, peer)
@@ -219,7 +219,7 @@ func (m *claimsModel) allows(c *claim, got claimVerdict, over bool) (bool, strin
 
 // decides checks a change of a claim's state, and predicts the answer to its sender.
 func (m *claimsModel) decides(e *trace.Event) *finding {
-	c, t, who := m.claimOf(e), &m.Scenario.Trust, m.Name(e.Node)
+	c, t, who := m.claims.At(e.Node, e.Claim), &m.Scenario.Trust, m.Name(e.Node)
 	if !c.undecided() {
 		return c.Violation("C2", e, "%s makes the claim %s %s, although it isn't waiting", who, e.Claim, e.State)
 	}

@@ -47,7 +47,7 @@ func (m *claimState) oldestPoll(e *trace.Event, from sim.NodeID, fact string) *c
 	for _, c := range m.node(e.Node).waiting {
 		switch v := c.votes[from]; {
 		case e.Type == "LIP_FETCH", e.Type == "LIP_ACCEPT", v == nil, m.isFact(fact) && fact != c.received.Statement:
-		case !v.answered && !c.uncertain, (!v.knows || c.twin) && m.guess(e.Node):
+		case !v.answered && !c.uncertain, !v.knows && m.guess(e.Node):
 			return c
 		}
 	}

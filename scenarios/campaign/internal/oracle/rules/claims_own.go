@@ -97,8 +97,7 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 			return f
 		}
 	}
-	wait := h.Retry << (o.sent % int(h.Tries))
-	round := o.sent / int(h.Tries)
+	wait, round := h.Retry<<(o.sent%int(h.Tries)), o.sent/int(h.Tries)
 	o.reaction, o.open, o.sent, o.keptUntil = got, true, o.sent+1, clock.Never
 	last := o.sent == int(h.Tries*h.Rounds)
 	if o.sent%int(h.Tries) == 0 && !last {

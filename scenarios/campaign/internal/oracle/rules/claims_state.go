@@ -18,16 +18,10 @@ import (
 type claimState struct {
 	*replay
 	nodes  *machine.Table[struct{}, claimNode]
-	claims *machine.Table[claimKey, claim]
+	claims *machine.Table[string, claim]
 	voters *machine.Table[sim.NodeID, claimVoter]
 
 	external map[uint64]*bodyText // interpreted messages, by the number of their delivery
-}
-
-// claimKey identifies a claim at its receiver.
-type claimKey struct {
-	sender sim.NodeID
-	id     string
 }
 
 type claimNode struct {
@@ -47,7 +41,6 @@ type claim struct {
 	state    string
 	proven   bool // by the source's signature
 	accused  bool // of a false citation
-	twin     bool // another sender's claim has the same id and statement, so a poll may be about either
 	votes    map[sim.NodeID]*claimVote
 	review   machine.Timer // runs at the end of an instant in which something changed
 	claimPoll
@@ -75,7 +68,7 @@ func newClaimState(r *replay) *claimState {
 	anchors := r.Scenario.Anchors(r.Mesh)
 	return &claimState{
 		replay: r, external: map[uint64]*bodyText{},
-		claims: machine.NewTable[claimKey, claim](r.Machine, "claim from", machine.UntilStateLost, nil),
+		claims: machine.NewTable[string, claim](r.Machine, "claim", machine.UntilStateLost, nil),
 		voters: machine.NewTable(r.Machine, "trust in", machine.UntilStateLost, func(v *claimVoter, peer sim.NodeID) {
 			if anchors.Has(v.Node(), peer) {
 				v.level, v.authenticated = trust.Trusted, true
@@ -95,17 +88,7 @@ func (m *claimState) isFact(id string) bool {
 	return slices.ContainsFunc(m.Scenario.Knowledge.Facts, func(f schema.Fact) bool { return f.ID == id })
 }
 
-// claimOf returns the claim that a claim_received or claim_resolved event is about.
-func (m *claimState) claimOf(e *trace.Event) *claim {
-	return m.claims.At(e.Node, claimKey{e.Peer, e.Claim})
-}
-
 func (c *claim) undecided() bool { return c.state == "pending" || c.state == "disputed" }
-
-// isAskedBy reports whether a LIP_FETCH is the question about the claim.
-func (c *claim) isAskedBy(query *bodyText) bool {
-	return *query == bodyText{ID: c.received.Claim, Query: c.received.Statement, Holds: c.received.Holds}
-}
 
 // lip returns the LIP message that a node receives, or that its protocol sends. Otherwise it returns nil.
 func (m *claimState) lip(e *trace.Event) *bodyText {
@@ -148,16 +131,11 @@ func (m *claimState) track(e *trace.Event) (c *claim) {
 			v.ofAge = e.T.Add(age)
 		}
 	case trace.ClaimReceived:
-		c = m.claimOf(e)
+		c = m.claims.At(e.Node, e.Claim)
 		c.received, c.state, c.votes, c.accused, c.claimPoll = e, "pending", map[sim.NodeID]*claimVote{}, false, claimPoll{}
-		for _, other := range n.waiting {
-			if other.isAskedBy(&bodyText{ID: e.Claim, Query: e.Statement, Holds: e.Holds}) {
-				c.twin, c.uncertain, other.twin, other.uncertain = true, true, true, true
-			}
-		}
 		n.waiting = append(n.waiting, c)
 	case trace.ClaimResolved:
-		if c = m.claimOf(e); c.undecided() {
+		if c = m.claims.At(e.Node, e.Claim); c.undecided() {
 			m.resolve(n, c, e.State)
 		}
 	default:
@@ -192,25 +170,21 @@ func (m *claimState) resolve(n *claimNode, c *claim, state string) {
 	n.decided++
 }
 
-// trackVote applies a poll or a vote, and returns the last claim that it is about.
-func (m *claimState) trackVote(e *trace.Event) (about *claim) {
+// trackVote applies a poll or a vote, and returns the claim that it is about.
+func (m *claimState) trackVote(e *trace.Event) *claim {
 	said := m.lip(e)
-	if said == nil {
+	if said == nil || !m.claims.Peek(e.Node, said.ID).undecided() {
 		return nil
 	}
-	from, _ := record.Heard(e)
-	to, says := record.Says(e)
-	for _, c := range m.node(e.Node).waiting {
-		switch v := c.votes[from]; {
-		case says && c.isAskedBy(said):
-			c.votes[to] = cmp.Or(c.votes[to], &claimVote{})
-		case v != nil && said.InReplyTo == "LIP_FETCH" && said.ID == c.received.Claim && said.Fact == c.received.Statement:
-			v.answered, v.knows, v.agrees = true, e.Type != "LIP_REJECT", said.Holds == c.received.Holds
-		default:
-			continue
-		}
-		about = c
-		c.Note(e)
+	c := m.claims.At(e.Node, said.ID)
+	if to, says := record.Says(e); says && e.Type == "LIP_FETCH" {
+		c.votes[to] = cmp.Or(c.votes[to], &claimVote{})
+		return c
 	}
-	return about
+	from, _ := record.Heard(e)
+	if v := c.votes[from]; v != nil && said.InReplyTo == "LIP_FETCH" && said.Fact == c.received.Statement {
+		v.answered, v.knows, v.agrees = true, e.Type != "LIP_REJECT", said.Holds == c.received.Holds
+		return c
+	}
+	return nil
 }

@@ -115,7 +115,7 @@ func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
 	switch {
 	case said == nil, !heard && !m.PayloadOf(e).BuiltIn: // an operator may submit anything
 	case e.Type == "PUSH_REFLECTION" && !heard && said.Records == l.unpushed:
-		l.unpushed, m.sizes[said.Records] = "", said.sizes[0]
+		l.unpushed, m.sizes[said.Records] = "", len(m.PayloadOf(e).Text)
 		return m.perform("M1", e, reaction{e.Type, to, said.syncText})
 	case e.Type == "PUSH_REFLECTION":
 		if !heard && (l.places[said.Records] > 0 || to != sim.Everyone) {

@@ -73,7 +73,7 @@ func (m *roundsModel) take(e *trace.Event) *finding {
 	}
 	switch c := m.track(e); {
 	case e.Kind == trace.ClaimReceived:
-		c.uncertain = c.uncertain || !m.Steady(e.Node)
+		c.uncertain = !m.Steady(e.Node)
 		for _, p := range m.peers.Of(e.Node) {
 			c.unordered = c.unordered || p.renewedAt == e.T
 		}
@@ -269,20 +269,6 @@ func (m *roundsModel) rank(c *claim) sim.Ranking {
 	return m.ranking.Of(c.Node()).Of(c.received.Peer).For(sim.Hash(c.received.Statement))
 }
 
-// strayPoll describes a question that belongs to no waiting claim.
-func (m *roundsModel) strayPoll(e *trace.Event, to sim.NodeID, said *bodyText) *finding {
-	state, why := &m.node(e.Node).State, "that claim isn't waiting"
-	for key, c := range m.claims.Of(e.Node) {
-		if key.id != said.ID {
-			continue
-		}
-		if state = &c.State; c.undecided() {
-			why = "the question doesn't repeat the claim's statement"
-		}
-	}
-	return state.Violation("C4", e, "%s polls %s about the claim %s, but %s", m.Name(e.Node), m.Name(to), said.ID, why)
-}
-
 // asks checks one question of a round.
 func (m *roundsModel) asks(e *trace.Event, c *claim) *finding {
 	to, _ := record.Says(e)
@@ -291,10 +277,10 @@ func (m *roundsModel) asks(e *trace.Event, c *claim) *finding {
 	late := m.Scenario.Routing.Stores() && (m.changedAt[e.Node] == e.T || m.Scenario.Registry.Start != "all")
 	changed := late && m.changedAt[e.Node] == e.T
 	switch {
-	case c == nil && changed, c != nil && c.twin:
+	case c == nil && changed:
 		return nil
 	case c == nil:
-		return m.strayPoll(e, to, said)
+		return m.claims.At(e.Node, said.ID).Violation("C4", e, "%s polls %s about the claim %s, which isn't waiting", who, m.Name(to), said.ID)
 	case late:
 		c.unordered, c.uncertain = true, c.uncertain || c.inputAt == e.T && c.inputs > 1
 	}
@@ -319,6 +305,8 @@ func (m *roundsModel) asks(e *trace.Event, c *claim) *finding {
 		return !c.unordered || p == to || c.votes[p] == nil && !late && m.rank(c).Less(p, to)
 	})
 	switch i := slices.Index(c.next, to); {
+	case *said != bodyText{ID: said.ID, Query: c.received.Statement, Holds: c.received.Holds}:
+		return wrong("C4", "the question doesn't repeat the claim's statement")
 	case m.node(e.Node).overloaded:
 		return wrong("C4", "it is overloaded")
 	case len(c.asked) >= 2*int(t.Quorum):

@@ -92,7 +92,10 @@ func (x *exchange) linkChanged(peer sim.NodeID, up bool) {
 
 // send predicts a control message. A blocked neighbour gets none.
 func (x *exchange) send(t *contact, c *control, rule string) {
-	settings := map[bool]string{false: "routing.strategy", true: "store.retry"}[rule == "B9"]
+	settings := "routing.strategy"
+	if rule == "B9" {
+		settings = "store.retry"
+	}
 	if !x.blocked[t.peer] {
 		x.expect(step{verb: sends, control: c, to: t.peer, rule: rule, settings: settings, state: &t.State})
 	}
