@@ -3,7 +3,8 @@ package oracle
 import "time"
 
 // n1 gets actions and packets during a pause, and handles them in order at 1 s. It polls about the claim
-// before it is overloaded, and accepts only the first consent request.
+// before it is overloaded, and accepts only the first consent request. No event shows when its own request
+// was submitted.
 var _ = doctored(`duration = "3s"
 topology = { kind = "full", nodes = 3 }
 trust = { anchors = "honest", quorum = 1, claims_max = 2 }
@@ -19,11 +20,13 @@ action = [
   { at = "2s", node = "n0", kind = "claim", peer = "n2", fact = "f2" },
   { at = "2s", node = "n0", kind = "submit", peer = "n1", type = "HCP_INTENT" },
 ]
+traffic = [{ from = "n1", to = "n2", type = "HCP_INTENT", start = "550ms", arrivals = "periodic", rate = "1/s", count = 1 }]
 fault = [{ kind = "pause", nodes = ["n1"], at = "100ms", until = "1s" }]`,
 	breach{"C3", "claim_rules", tooLittle, both(remove("claim_resolved node=n1"), remove("envelope_sent node=n1 type=LIP_ACCEPT"))},
 	breach{"C4", "rounds", tooMuch, repeat("envelope_sent node=n1 type=LIP_FETCH", 0)},
 	breach{"C8", "claim_rules", tooLittle, remove("envelope_sent node=n1 type=LIP_EVIDENCE from_time=2s")},
 	breach{"C10", "claim_rules", tooLittle, remove("envelope_sent node=n1 type=LIP_EVIDENCE")},
+	breach{"G5", "consent", tooMuch, rewrite("envelope_sent node=n1 type=HCP_INTENT", `"pressure":90`, `"pressure":50`)},
 	breach{"G1", "consent", tooMuch, rewrite("envelope_sent type=HCP_DECISION #2", "deferred", "accepted")},
 	breach{"G1", "consent", tooLittle, remove("envelope_sent type=HCP_DECISION from_time=2s")},
 )
