@@ -83,6 +83,9 @@ func (m *claimsModel) check(e *trace.Event) *finding {
 // receives predicts how a node treats a claim that arrives.
 func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) {
 	c, t := m.claims.At(e.Node, said.ID), &m.Scenario.Trust
+	if c.received != nil && c.received.Peer != from { // another claim, which violates an invariant unless a full queue blocks it
+		c = m.claims.At(e.Node, said.ID+" from "+m.Name(from))
+	}
 	if !m.isFact(said.Fact) {
 		want := bodyText{ID: said.ID, Fact: said.Fact, Holds: said.Holds, InReplyTo: e.Type, Decision: "reject", Reason: "unknown"}
 		m.owe(&c.State, "C9", "knowledge.facts", e, reaction{"LIP_REJECT", from, want})
