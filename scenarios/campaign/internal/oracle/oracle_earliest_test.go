@@ -67,6 +67,7 @@ func TestOraclesSeeDoctoredFerries(t *testing.T) {
 			c.Mesh.Links = c.Mesh.Links[1:]
 			c.Mesh.Contacts = slices.DeleteFunc(slices.Clone(c.Mesh.Contacts), func(k world.Contact) bool { return k.From == 0 })
 		}},
+		{"a contact is found twice", tracks, "n0 → n1 has two contacts", func(c *Case) { c.Mesh.Contacts = slices.Insert(c.Mesh.Contacts, 0, c.Mesh.Contacts[0]) }},
 		{"a contact begins late", tracks, "is down at 1.001999", func(c *Case) { c.Mesh.Contacts[0].Start += second / 500 }},
 		{"a contact ends late", tracks, "is up at 3.001999", func(c *Case) { c.Mesh.Contacts[0].End += second / 500 }},
 		{"a link comes up early", tracks, "n0 → n1 is up", func(c *Case) { firstAt(t, c, trace.LinkUp, "n0").T -= 10 }},

@@ -43,13 +43,17 @@ func (f Field) cause(link topology.Ends, t clock.Time) (cause string) {
 	for _, l := range f.Mesh.Links {
 		longest = max(longest, f.Range(topology.Ends{From: l.From, To: l.To}))
 	}
+	first := "the positions are right, but even for the pair's current legs alone, the search solves for the wrong times or records them in no time window"
+	if !legs[0].Moves() && !legs[1].Moves() {
+		first = "the positions are right, but the search for contacts between resting nodes is wrong even for this pair alone"
+	}
 	for _, part := range []struct {
 		tracks   []mobility.Track
 		ends     topology.Ends
 		maxRange float64
 		fault    string
 	}{
-		{legs, ends, unlimited, "the positions are right, but the pair's contact is wrong even for its current legs alone"},
+		{legs, ends, unlimited, first},
 		{pair, ends, unlimited, "the contact is right for the pair's current legs alone, but wrong when the search steps through all legs and joins their contacts"},
 		{f.Mesh.Tracks, link, min(longest, mobility.MaxCoordinate), "the contact is right if the pair is examined at all times, so the choice of nearby pairs for each time window, by bounding boxes and grid, is wrong"},
 	} {
@@ -73,10 +77,13 @@ func (f Field) cause(link topology.Ends, t clock.Time) (cause string) {
 
 const maxGridPoints = 200
 
-// checkGrid describes a pair of close points that the simulator's grid omits, or returns "".
+// checkGrid describes a pair of close points that the simulator's grid omits or repeats, or returns "".
 func checkGrid(points []point, reach int64) string {
 	near := map[[2]int]bool{}
 	for i, j := range mobility.Near(points, max(reach, 1)) {
+		if near[[2]int{i, j}] {
+			return "the grid that finds overlapping boxes yields a pair twice"
+		}
 		near[[2]int{i, j}] = true
 	}
 	for j, q := range points {

@@ -35,7 +35,7 @@ type Field struct {
 	Exempt func(topology.Ends) bool
 }
 
-// Check finds a link that is up out of range or down in range, or returns nil. It examines a
+// Check finds a link that is up out of range or down in range, or whose contacts overlap. It examines a
 // pair at random times, around each change of its link, and whenever the two are closest. In a large
 // field, it examines a random sample of the pairs.
 func (f Field) Check() *record.Finding {
@@ -56,7 +56,12 @@ func (f Field) Check() *record.Finding {
 		for k := range uint32(randomTimes) {
 			times = append(times, clock.Time(random.Draw(sim.Key{N: i}, k)%uint64(f.End)))
 		}
-		for _, c := range contacts[link] {
+		for k, c := range contacts[link] {
+			if k > 0 && c.Start < contacts[link][k-1].End {
+				twice := record.Violation(f.Rule, nil, "the link %s → %s has two contacts at %v: the search has recorded one in several time windows or grid cells", f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, c.Start)
+				twice.Cause = f.cause(link, c.Start)
+				return twice
+			}
 			for _, d := range aroundChange {
 				times = append(times, c.Start-clock.Time(d), c.Start.Add(d), c.End-clock.Time(d), c.End.Add(d))
 			}

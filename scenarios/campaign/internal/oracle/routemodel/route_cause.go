@@ -69,37 +69,39 @@ func (r *replay) stateAfter(t clock.Time) (*globalPaths, routeTable) {
 	return g, table
 }
 
-// newTable returns a real table that knows only the model's usable links.
-func (g *globalPaths) newTable() routeTable {
+// newTable returns a real table that knows only the model's usable links. To make it search with its heap,
+// it gets a link without latency that leaves the destination, and so is on no route there.
+func (g *globalPaths) newTable(to sim.NodeID, heap bool) routeTable {
 	var links []netmodel.LinkSpec
 	for from, out := range g.usable {
+		if heap && from == int(to) {
+			out = []outLink{{to: (to + 1) % sim.NodeID(len(g.usable))}}
+		}
 		for _, l := range out {
 			links = append(links, netmodel.LinkSpec{From: sim.NodeID(from), To: l.to, Latency: netmodel.Constant(l.cost)})
 		}
 	}
-	router, _ := netmodel.NewRouter(make([]string, len(g.views)), len(links), func(i int) netmodel.LinkSpec { return links[i] })
+	router, _ := netmodel.NewRouter(make([]string, len(g.usable)), len(links), func(i int) netmodel.LinkSpec { return links[i] })
+	router.SetRanking(g.ranking)
 	return router
 }
 
 // diagnose returns "" if the table's routes to a destination are right. Otherwise it removes one suspect
-// at a time: first the routes that the table has kept, and then its knowledge of the links.
-func (g *globalPaths) diagnose(table routeTable, newTable func() routeTable, to sim.NodeID) string {
+// at a time: the searches, the routes that the table has kept, and its knowledge of the links.
+func (g *globalPaths) diagnose(table routeTable, newTable func(to sim.NodeID, heap bool) routeTable, to sim.NodeID) string {
 	_, _, kept := g.firstError(table, to)
 	if kept == "" {
 		return ""
+	}
+	for i, search := range [...]string{"the shortest-path search", "Dijkstra's search with the heap of labels, which updates use too,"} {
+		if _, _, what := g.firstError(newTable(to, i == 1), to); what != "" {
+			return search + " is wrong even in a new table with the right links: " + what
+		}
 	}
 	table.SetRanking(g.ranking)
 	node, got, searched := g.firstError(table, to)
 	if searched == "" {
 		return fmt.Sprintf("updating the route table after a change (the latest is %s) leaves a wrong route, where a full search finds the right one: %s", g.step(g.change), kept)
-	}
-	fresh := newTable()
-	fresh.SetRanking(g.ranking)
-	if _, _, what := g.firstError(fresh, to); what != "" {
-		if slices.ContainsFunc(slices.Concat(g.usable...), func(l outLink) bool { return l.cost == 0 }) {
-			what += "; some links have no latency, so it uses the heap"
-		}
-		return "the shortest-path search is wrong even in a new table with the right links: " + what
 	}
 	const stale = "the search is right, but routing has the wrong state of a link: "
 	want := g.to(to)
@@ -155,7 +157,7 @@ func (g *globalPaths) firstError(table routeTable, to sim.NodeID) (node sim.Node
 // linkState describes a link's state, and the latest change of the link, its reverse or its ends.
 func (g *globalPaths) linkState(from, to sim.NodeID, state string) string {
 	var since *trace.Event
-	for i := range g.Events[:g.change.Seq] {
+	for i := 0; g.change != nil && i < int(g.change.Seq); i++ {
 		e := &g.Events[i]
 		atEnd, between := e.Node == from || e.Node == to, pair{e.Node, e.Peer} == pair{from, to} || pair{e.Peer, e.Node} == pair{from, to}
 		if atEnd && (e.Kind == trace.NodeDown || e.Kind == trace.NodeUp && e.T > 0) ||

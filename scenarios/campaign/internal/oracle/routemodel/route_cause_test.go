@@ -57,7 +57,9 @@ func TestDiagnosisNamesTheFaultyPart(t *testing.T) {
 	assert.Empty(t, g.diagnose(table, g.newTable, 1))
 	assert.Regexp(t, `^updating .* link_down .*: a node that has a path is never reached \(n2 to n1`, g.diagnose(&noRoutes{routeTable: table, searches: true}, g.newTable, 1))
 	broken := &noRoutes{routeTable: table}
-	assert.Regexp(t, `^the shortest-path search is wrong`, g.diagnose(broken, func() routeTable { return broken }, 1))
+	assert.Regexp(t, `^the shortest-path search is wrong`, g.diagnose(broken, func(sim.NodeID, bool) routeTable { return broken }, 1))
+	brokenHeap := func(_ sim.NodeID, heap bool) routeTable { return map[bool]routeTable{false: table, true: broken}[heap] }
+	assert.Regexp(t, `^Dijkstra's search with the heap`, g.diagnose(broken, brokenHeap, 1))
 	assert.Regexp(t, `it still uses n0 → n1, which is unusable; its latest change is #\d+, link_down`, g.diagnose(before, g.newTable, 1))
 	table.(*netmodel.Network).SetExcluded(2, 3, true)
 	assert.Regexp(t, `it omits or overprices n3 → n2, which is usable`, g.diagnose(table, g.newTable, 1))

@@ -59,7 +59,7 @@ func (n *node) compareSearch(plan *earliest.Plan, e *trace.Event) string {
 	case !found && want == nil:
 		return ""
 	case !found:
-		how = "it never reaches the destination"
+		how = "it never reaches the destination, so it discards a path or its index of the plan lacks a link"
 	case got.Arrival < arrival:
 		how = "it takes a hop that isn't allowed, or computes too early an arrival over one"
 	case got.Arrival > arrival:
