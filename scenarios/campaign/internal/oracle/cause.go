@@ -3,6 +3,7 @@ package oracle
 import (
 	"cmp"
 
+	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/rules"
 	"meshsim/scenarios/campaign/internal/oracle/watched"
@@ -11,7 +12,7 @@ import (
 // diagnose returns the lines of a report that trace a finding back to an earlier step. They take further
 // runs, so shrinking does without them.
 func (c *Case) diagnose(f *record.Finding) (lines []string) {
-	if f.Event == nil || f.Event.Node < 0 || c.record.Result == nil || HasOwnNodes(c.Scenario) {
+	if c.options.Thorough || f.Event == nil || f.Event.Node < 0 || c.record.Result == nil || HasOwnNodes(c.Scenario) {
 		return nil
 	}
 	add := func(label, text string) {
@@ -25,8 +26,12 @@ func (c *Case) diagnose(f *record.Finding) (lines []string) {
 		add("cause", first.Cause)
 		f = first
 	}
-	steps := c.record.Steps(f.Event.Node, f.Time())
-	add("cause", cmp.Or(trustCause(c.record, f.Event), restartCause(steps)))
+	until := f.Time()
+	if r := c.record.Result; r.Stuck != "" { // that instant never ends
+		until = min(until, clock.Time(r.SimNS-1))
+	}
+	steps := c.record.Steps(f.Event.Node, until)
+	add("cause", cmp.Or(trustCause(c.record, f.Event), restartCause(steps), c.record.WrongState(f)))
 	add("restart", restartFact(c.record, f.Event))
 	for _, fact := range timerFacts(steps, f) {
 		add("timer", fact)

@@ -73,12 +73,8 @@ func restartFact(r *record.Run, e *trace.Event) string {
 			restart, right = nil, right+1
 		}
 	}
-	if restart == nil || e.Kind == trace.NodeUp {
+	if restart == nil || right == 0 || e.Kind == trace.NodeUp {
 		return ""
 	}
-	text := fmt.Sprintf("#%d is %s's first such event since it restarted at #%d (lose = %v)", e.Seq, r.Name(e.Node), restart.Seq, restart.Lose)
-	if right > 0 {
-		text += fmt.Sprintf("; correct ones before that: %d", right)
-	}
-	return text
+	return fmt.Sprintf("#%d is %s's first such event since it restarted at #%d (lose = %v); correct ones before that: %d", e.Seq, r.Name(e.Node), restart.Seq, restart.Lose, right)
 }

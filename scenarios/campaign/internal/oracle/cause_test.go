@@ -46,7 +46,7 @@ func TestReportDescribesRealTimersAndRestarts(t *testing.T) {
 	second, third := announcement("2"), announcement("3")
 	ack := &c.Events[p.find("envelope_delivered node=n0 type=ANNOUNCE #2").Seq-1]
 	for want, f := range map[string]*record.Finding{
-		`timer: #\d+ comes from a timer of mesh.Announcer, which the step at #\d+ set for ` + third.T.Sub(second.T).String() + `\n`: {Event: third},
+		`timer: #\d+ comes from a timer of mesh.Announcer, which the step at #\d+ set for ` + third.T.Sub(second.T).String() + `\n`: {Event: third, Subject: "a state"},
 		`timer: 500ms before the deadline, the step at #\d+ sets a timer of mesh.Announcer for \S+ \(still pending\)\n`:             missing(second, second.T.Add(500*time.Millisecond)),
 		`sets no timer\ntimer: a timer of mesh.Announcer, which the step at #\d+ set, is due at the deadline \(it causes #\d+\)`:    missing(ack, third.T),
 		`restart: #\d+ is n0's first such event since it restarted at #\d+ \(lose = nothing\); correct ones before that: 3`:         {Event: announcement("4")},
@@ -54,8 +54,9 @@ func TestReportDescribesRealTimersAndRestarts(t *testing.T) {
 		assert.Regexp(t, want, c.report(f))
 	}
 	assert.NotContains(t, c.report(&record.Finding{Event: announcement("5")}), "restart:")
+	assert.NotContains(t, c.report(&record.Finding{Event: third, Subject: "a state", What: "n0 does not act"}), "timer:")
 	c.options.Thorough = true
-	assert.NotContains(t, c.report(&record.Finding{Event: third}), "timer:", "shrinking must stay fast")
+	assert.NotContains(t, c.report(&record.Finding{Event: third, Subject: "a state"}), "timer:", "shrinking must stay fast")
 }
 
 func TestReportNamesAnEarlierViolationOfAnotherOracle(t *testing.T) {
@@ -108,4 +109,21 @@ func TestLongSummaryIsFolded(t *testing.T) {
 	clause := strings.Repeat("x", 90)
 	assert.Equal(t, []string{clause + ", and " + clause}, foldSummary(clause+", and "+clause))
 	assert.Equal(t, []string{clause + ", and " + clause + " …", "  because " + clause}, foldSummary(clause+", and "+clause+", because "+clause))
+}
+
+// The model is not shown some acknowledgements, so the real estimate is too high for it.
+func TestReportNamesAWrongEstimate(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 1
+duration = "2s"
+topology = { kind = "full", nodes = 3 }
+routing = { strategy = "adaptive" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "70ms" }]`), "estimates.toml"))}
+	p.run()
+	for i := range p.events {
+		if e := &p.events[i]; e.Kind == trace.EnvelopeDelivered && e.Node == 0 && e.Type == "ROUTE_ACK" && e.Origin == 1 {
+			e.Origin = 0
+		}
+	}
+	assert.Regexp(t, `\ncause: n0's real estimate for n1 is 0\.\d+, from \d+ acknowledgements and 0 timeouts; expected: 0.000`, p.objection("adaptive"))
 }

@@ -14,7 +14,8 @@ import (
 // it, and otherwise the one that did.
 func timerFacts(steps []*record.Step, f *record.Finding) []string {
 	if f.Missed == nil {
-		if step := stepOf(steps, f.Event); step != nil && step.Fired != nil {
+		// The event of an omission only made the step due, and a finding without a subject is about content.
+		if step := stepOf(steps, f.Event); step != nil && step.Fired != nil && f.Subject != "" && !strings.Contains(f.What, " does not ") {
 			return []string{firedTimer(steps, step.Fired, f.Event)}
 		}
 		return nil

@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -36,25 +37,38 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 	if c.Result == nil || f.Signature != "stuck" && !strings.HasPrefix(string(f.Signature), "invariant ") {
 		return f
 	}
+	spins := c.Result.Stuck != "" && !c.record.Full
+	if c.record.Full {
+		c.recordBeginning()
+	}
 	ran := *c.record.Scenario
 	ran.Duration = min(ran.Duration, time.Duration(c.Result.SimNS))
-	switch stuck := c.Result.Stuck != ""; {
-	case stuck && c.record.Full:
-		c.recordUntilStuck()
-	case stuck:
-		ran.Duration++ // a timer that fires again and again has missed the step that was due then
+	if c.record.Scenario = &ran; spins {
+		ran.Duration += time.Microsecond // a timer that fires again and again misses the step that is due then, or just after
 	}
-	c.record.Scenario = &ran
-	for _, o := range oracles {
-		if c.record.Full || !o.stepwise() {
-			continue
-		}
-		if what := orNothing(func() string { return o.Check(c) }); what != "" {
-			f.Detail += "; in that run, " + what
-			break
-		}
+	if !c.record.Full {
+		f.Detail += orNothing(func() string { return c.behindFailure(oracles) })
 	}
 	return f
+}
+
+// behindFailure returns the first finding of a stepwise oracle, or else the diagnosis of the event that
+// violates an invariant.
+func (c *Case) behindFailure(oracles []Oracle) string {
+	for _, o := range oracles {
+		if !o.stepwise() {
+			continue
+		}
+		if what := o.Check(c); what != "" {
+			return "; in that run, " + what
+		}
+	}
+	for _, i := range c.Result.Invariants {
+		if i.Verdict == scenarios.Failed && i.FirstSeq > 0 && i.FirstSeq <= uint64(len(c.Events)) {
+			return joinLines(append([]string{""}, c.diagnose(&record.Finding{Event: &c.Events[i.FirstSeq-1]})...))
+		}
+	}
+	return ""
 }
 
 // orNothing returns the result of a diagnosis, or the zero value if it panics. A model may fail on a trace
@@ -64,10 +78,11 @@ func orNothing[T any](diagnose func() T) T {
 	return diagnose()
 }
 
-// recordUntilStuck replaces a record that an endless loop has filled by one that ends early in that loop.
-func (c *Case) recordUntilStuck() {
+// recordBeginning replaces a record that has overflowed by a shorter one. That ends early in an endless loop.
+func (c *Case) recordBeginning() {
 	const loopEvents = 1000
 	r := record.New(c.Scenario, c.Mesh)
+	r.CutAfter = 200_000
 	inLoop := func() bool {
 		n := len(r.Events)
 		return r.Full || n > loopEvents && int64(r.Events[n-loopEvents].T) == c.Result.SimNS
@@ -78,17 +93,18 @@ func (c *Case) recordUntilStuck() {
 }
 
 // report describes a finding about the case's run, and records its event as evidence. The first line
-// is a summary. Control characters from the scenario or a program are escaped. It returns "" for nil.
+// is a summary. It returns "" for nil.
 func (c *Case) report(f *record.Finding) string {
 	if f == nil {
 		return ""
 	}
 	c.setEvidence(c.Scenario, f.Event)
-	lines := foldSummary(f.What)
-	if !c.options.Thorough {
-		lines = append(lines, orNothing(func() []string { return c.diagnose(f) })...)
-	}
-	lines = append(lines, c.record.Details(f)...)
+	diagnosis := orNothing(func() []string { return c.diagnose(f) })
+	return joinLines(slices.Concat(foldSummary(f.What), diagnosis, c.record.Details(f)))
+}
+
+// joinLines escapes the control characters that a scenario or a program may have put in the lines.
+func joinLines(lines []string) string {
 	for i, line := range lines {
 		lines[i] = schema.OneLine(line)
 	}

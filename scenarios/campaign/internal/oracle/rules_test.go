@@ -20,11 +20,32 @@ func TestViolatedInvariantNamesTheFaultyStepOfALink(t *testing.T) {
 	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
 	p.run()
 	change("envelope_transmitted", func(e *trace.Event) { e.Arrive += 1e9 })(p)
-	r := p.record()
-	c := &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+	c := p.asCase()
 	custom := Oracle{Name: "custom", Check: func(*Case) string { return "a custom finding" }}
 	f := c.withFirstViolation(Failure{"invariant conservation", "a copy is missing"}, []Oracle{custom, named(t, "wires")})
 	assert.Regexp(t, `^a copy is missing; in that run, .*\nrule: \[N`, f.Detail)
+}
+
+// A timer that is set for half of the remaining time gets the run stuck just before its deadline.
+func TestStuckRunNamesAStepThatIsNearlyDue(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p.run()
+	due := *p.find("envelope_sent type=RTT_HEARTBEAT")
+	p.events = p.events[:due.Seq-1]
+	p.result.SimNS, p.result.Stuck = int64(due.T)-1, "a timer"
+	f := p.asCase().withFirstViolation(MainFailure(p.result, nil), []Oracle{named(t, "queues")})
+	assert.Regexp(t, `^a timer; in that run, n\d does not send RTT_HEARTBEAT.*\ntimer: `, f.Detail)
+}
+
+// The record has overflowed, and no oracle is asked.
+func TestViolatedInvariantIsDiagnosed(t *testing.T) {
+	t.Parallel()
+	p := announcing(t)
+	p.result.Invariants[0].Verdict, p.result.Invariants[0].FirstSeq = scenarios.Failed, p.find("envelope_sent node=n0 type=ANNOUNCE #4").Seq
+	c := p.asCase()
+	c.record.Full, c.Events = true, nil
+	assert.Regexp(t, `^broken\nrestart: #\d+ is n0`, c.withFirstViolation(Failure{"invariant x", "broken"}, nil).Detail)
 }
 
 // spinner is a protocol whose timer fires for ever, from some time after each start.

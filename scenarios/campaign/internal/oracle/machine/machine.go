@@ -91,7 +91,7 @@ func (m *Machine) advance(t clock.Time) *record.Finding {
 	return nil
 }
 
-// starved reports whether a deadline is in the instant in which another node's timer got the run stuck.
+// starved reports whether a deadline is in or after the instant in which another node's timer got the run stuck.
 func (m *Machine) starved(p *pending) bool {
 	r := m.run.Result
 	if r == nil || r.Stuck == "" || int64(p.Latest) < r.SimNS {

@@ -27,6 +27,7 @@ type State struct {
 	node    sim.NodeID
 	table   string
 	key     any
+	entry   any // that embeds it
 	resets  int
 	history [record.HistoryLength]*trace.Event // the latest last
 }
@@ -38,6 +39,9 @@ func stateOf(entry any) *State { return entry.(interface{ state() *State }).stat
 
 // Node returns the node that has the state.
 func (s *State) Node() sim.NodeID { return s.node }
+
+// Key returns the key of the entry.
+func (s *State) Key() any { return s.key }
 
 // Note adds an event to the history.
 func (s *State) Note(e *trace.Event) {
@@ -51,6 +55,7 @@ func (s *State) Note(e *trace.Event) {
 func (s *State) Violation(rule string, e *trace.Event, format string, args ...any) *record.Finding {
 	f := record.Violation(rule, e, format, args...)
 	f.Subject = strings.TrimSpace(fmt.Sprintf("%s's %s %s", s.machine.run.Name(s.node), s.table, s.keyText(reflect.ValueOf(s.key))))
+	f.Model, _ = s.entry.(record.Comparable)
 	for _, past := range s.history {
 		if past != nil {
 			f.History = append(f.History, past)
@@ -113,7 +118,7 @@ func (t *Table[K, S]) Peek(node sim.NodeID, key K) *S {
 		entry = new(S)
 		t.entries[place[K]{node, key}], t.keys[node] = entry, append(t.keys[node], key)
 		s := stateOf(entry)
-		*s = State{machine: t.machine, node: node, table: t.name, key: key}
+		*s = State{machine: t.machine, node: node, table: t.name, key: key, entry: entry}
 		s.Note(t.started[node])
 		t.initialise(entry, key)
 	}

@@ -32,7 +32,8 @@ type Finding struct {
 	Subject string
 	History []*trace.Event
 
-	Missed *Missed // nil unless a deadline has passed
+	Missed *Missed    // nil unless a deadline has passed
+	Model  Comparable // the subject in the model, or nil
 }
 
 // Missed is an interval that ended without the step that an event made due.

@@ -19,6 +19,26 @@ func (r *Run) Probe(until *trace.Event, look func(*trace.Event, *world.World) bo
 	(&probe{run: r, until: until, look: look}).repeat(build.Options{})
 }
 
+// Comparable is a piece of a model's state that a node also reports for inspection.
+type Comparable interface {
+	// Difference describes a value that the real node has wrong, or returns "".
+	Difference(r *Run, actual *world.State) string
+}
+
+// WrongState compares the subject of a finding with the real node, after the step of the finding's event.
+func (r *Run) WrongState(f *Finding) (difference string) {
+	if f.Model == nil || f.Missed != nil {
+		return ""
+	}
+	r.Probe(f.Event, func(e *trace.Event, w *world.World) bool {
+		if e.Seq == f.Event.Seq {
+			difference = f.Model.Difference(r, new(w.State(e.Node)))
+		}
+		return e.Seq < f.Event.Seq
+	})
+	return difference
+}
+
 type probe struct {
 	run   *Run
 	world *world.World

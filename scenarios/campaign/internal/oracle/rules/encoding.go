@@ -162,8 +162,8 @@ var variantMembers = map[string]string{
 // misfit describes a member that the message lacks, or one that a CIP payload must not have, or returns "".
 func misfit(text gjson.Result, f form) string {
 	required := slices.Concat(members()[f.typ], strings.Fields(variantMembers[f.variant]))
-	if text.Get("offset").Exists() && f.typ == "RTT_DATA" {
-		required = slices.Concat(members()["RTT_ACK"], strings.Fields("channel index seq size message.id more"))
+	if f.typ == "RTT_DATA" && (text.Get("offset").Exists() || text.Get("more").Exists()) { // a fragment
+		required = slices.Concat(members()["RTT_ACK"], strings.Fields("channel index seq size message.id offset more"))
 	}
 	for _, path := range required {
 		if !text.Get(path).Exists() {

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"meshsim/clock"
@@ -97,8 +98,12 @@ func (m *trustModel) recommend(rule string, to *trustPeer, about notice, relayed
 	if relayed != nil {
 		ground = relayed.delivery
 	}
+	passing := m.failure == nil
 	s := m.request(rule, to, trustMove{about.act, to.id, about.subject, ""}, nil, ground)
 	if s == nil {
+		if passing && m.failure != nil && relayed != nil {
+			m.failure.Because(fmt.Sprintf("the node must keep %s's introduction for relaying until it expires or the node loses its state", m.Name(relayed.Sender)))
+		}
 		return
 	}
 	if subject.key != unusedKey {

@@ -31,16 +31,20 @@ func (s *end) variables(complete bool) []variable {
 		{"latest RTT sample", "rtt.Latest", s.latest}, {"SRTT", "rtt.SRTT", s.srtt}, {"RTTVAR", "rtt.RTTVar", s.rttvar}, {"RTO", "rtt.RTO", s.rto()},
 		{"first unanswered timeout's transmission", "send.timeouts.first", s.episode.first},
 		{"last unanswered timeout's transmission", "send.timeouts.last", s.episode.last},
+		{"transmission that answered the latest timeout", "send.answered", s.answered},
 		{"start of recovery", "window.recoveryStart", s.recovery}, {"earliest loss since an acknowledgement", "window.firstLost", s.firstLost},
 		{"congestion window", "window.Size", s.window}, {"slow-start threshold", "window.threshold", min(s.threshold, math.MaxInt)},
 		{"byte count of congestion avoidance", "window.ackedBytes", s.progress},
 	}
 	if complete {
 		all = append(all, variable{"number of offers that wait for room", "waiters", len(s.waiting)},
+			variable{"number of transmissions", "send.transmissions", s.transmissions},
 			variable{"number of queued messages", "queue.len", len(s.queued)}, variable{"number of bytes in flight", "window.InFlight", s.inFlight(0)})
 	}
-	if complete && s.phase == open {
-		all = append(all, s.timers()...)
+	if timers := s.timers(); complete && s.phase == open {
+		all = append(all, timers...)
+	} else if complete {
+		all = append(all, timers[:2]...)
 	}
 	return all
 }
