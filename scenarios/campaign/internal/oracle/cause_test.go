@@ -104,6 +104,19 @@ func TestCorrectRestartsAreNoCause(t *testing.T) {
 	}
 }
 
+func TestReportNamesTimersThatShareATag(t *testing.T) {
+	t.Parallel()
+	e := &trace.Event{Seq: 1}
+	set, fired := &record.Step{Events: []*trace.Event{e}}, &record.Step{Events: []*trace.Event{{Seq: 2}}}
+	fired.Fired = &record.Timer{Tag: 7, SetIn: set, FiredIn: fired}
+	steps := []*record.Step{set, fired}
+	for tag, shared := range map[uint64]bool{7: true, 8: false} {
+		set.Set = []*record.Timer{fired.Fired, {Tag: tag, SetIn: set}}
+		assert.Equal(t, shared, strings.Contains(timersSet(set, &record.Missed{Since: e, Latest: 5}), "same tag"))
+		assert.Equal(t, shared, strings.Contains(firedTimer(steps, fired.Fired, fired.Events[0]), "same tag"))
+	}
+}
+
 func TestLongSummaryIsFolded(t *testing.T) {
 	t.Parallel()
 	clause := strings.Repeat("x", 90)
@@ -111,7 +124,7 @@ func TestLongSummaryIsFolded(t *testing.T) {
 	assert.Equal(t, []string{clause + ", and " + clause + " …", "  because " + clause}, foldSummary(clause+", and "+clause+", because "+clause))
 }
 
-// The model is not shown some acknowledgements, so the real estimate is too high for it.
+// The model credits the acknowledgements of n1 to n2, so the real estimate is too high for it.
 func TestReportNamesAWrongEstimate(t *testing.T) {
 	t.Parallel()
 	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 1
@@ -122,8 +135,8 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "70ms" }]
 	p.run()
 	for i := range p.events {
 		if e := &p.events[i]; e.Kind == trace.EnvelopeDelivered && e.Node == 0 && e.Type == "ROUTE_ACK" && e.Origin == 1 {
-			e.Origin = 0
+			e.Origin = 2
 		}
 	}
-	assert.Regexp(t, `\ncause: n0's real estimate for n1 is 0\.\d+, from \d+ acknowledgements and 0 timeouts; expected: 0.000`, p.objection("adaptive"))
+	assert.Regexp(t, `\ncause: n0's real estimate for n1 is 0\.\d+, from \d+ acknowledgements and 0 timeouts; expected: 0.000`, named(t, "adaptive").Check(p.asCase()))
 }

@@ -64,14 +64,19 @@ func timersSet(s *record.Step, m *record.Missed) string {
 	const most = 2
 	wait := m.Latest.Sub(s.T)
 	factor := func(t *record.Timer) float64 { return float64(max(t.Delay, wait)) / float64(min(t.Delay, wait)) }
+	timers := slices.SortedStableFunc(slices.Values(s.Set), func(a, b *record.Timer) int { return cmp.Compare(factor(a), factor(b)) })
 	var all []string
-	for _, t := range slices.SortedStableFunc(slices.Values(s.Set), func(a, b *record.Timer) int { return cmp.Compare(factor(a), factor(b)) }) {
+	for _, t := range timers {
 		all = append(all, fmt.Sprintf("a timer of %s for %v (%s)", t.Owner, t.Delay, fate(t)))
 	}
 	if len(all) > most {
 		all = append(all[:most], fmt.Sprintf("and %d more", len(all)-most))
 	}
-	return fmt.Sprintf("%v before the deadline, the step at #%d sets %s", wait, m.Since.Seq, cmp.Or(strings.Join(all, ", "), "no timer"))
+	text := fmt.Sprintf("%v before the deadline, the step at #%d sets %s", wait, m.Since.Seq, cmp.Or(strings.Join(all, ", "), "no timer"))
+	if len(timers) > 1 && slices.ContainsFunc(timers[1:], func(t *record.Timer) bool { return t.Tag == timers[0].Tag }) {
+		text += "; several have the same tag, so their owner can't tell them apart"
+	}
+	return text
 }
 
 // fate says what becomes of a timer by the time of the finding.

@@ -114,12 +114,10 @@ func joinLines(lines []string) string {
 // foldSummary moves the last clauses of a long summary to a second line.
 func foldSummary(text string) []string {
 	const most = 200
-	cut := 0
-	for _, joint := range []string{", and ", ", because ", "; ", ": "} {
-		cut = max(cut, strings.LastIndex(text[:min(len(text), most)], joint))
-	}
-	if len(text) <= most || cut == 0 {
+	start := text[:min(len(text), most)]
+	cut := max(strings.LastIndex(start, ", and "), strings.LastIndex(start, ", because "))
+	if len(text) <= most || cut < 0 {
 		return []string{text}
 	}
-	return []string{text[:cut] + " …", "  " + strings.TrimLeft(text[cut:], ",;: ")}
+	return []string{text[:cut] + " …", "  " + text[cut+len(", "):]}
 }

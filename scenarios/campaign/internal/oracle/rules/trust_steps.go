@@ -350,6 +350,8 @@ func (m *trustModel) whyNot(p *trustPeer, s *trustStep) string {
 		return "since that poll " + cmp.Or(m.peer(s.subject).outcomes[s.detail], "is not open")
 	case s.act == asks && slices.Contains(q.answered, p):
 		return "since that peer has answered this poll, which the node must record"
+	case s.act == asks && !slices.Contains(q.asked, p) && slices.ContainsFunc(p.requests, func(r *trustRequest) bool { return r.poll == q }):
+		return "since the round in which it asked that peer is over, which stops the retries of that question"
 	case s.act == asks && p.level == trust.Trusted:
 		return fmt.Sprintf("since neither a retry nor a round is due; unanswered questions: %d", len(q.asked))
 	case told:
