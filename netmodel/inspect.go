@@ -17,6 +17,11 @@ func (n *Network) Inspect(now clock.Time, from, to sim.NodeID) map[string]any {
 		"fifo": s.FIFO, "mtu": s.MTU, "header": s.Header, "bandwidth": s.Bandwidth, "receiver's exclusion from routes": n.off[to],
 		"fast path": l.simple, "delay-only fast path": l.bare.delay != 0, "fast path's latency": l.delay, "fast path's header": l.header,
 	}
+	if p := s.Latency.profile; p != nil {
+		row, _ := p.at(now)
+		state["profile's current latency"] = p.Rows[row].Latency
+		state["profile's current rate"], state["end of the profile's current rate"] = p.rateAt(now)
+	}
 	ready := now // packets that are still in the uplink already have their places in the link's queue
 	if l.uplink != nil {
 		ready = max(now, l.uplink.free)

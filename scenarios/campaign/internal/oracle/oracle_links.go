@@ -5,6 +5,7 @@ import (
 	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // wires compares the run's wires with an independent reference model.
@@ -18,6 +19,21 @@ func air(c *Case) string {
 	return c.checkLinks(airmodel.Check)
 }
 
+// order checks that packets leave a wire in the order in which they were sent, whatever its queue
+// policy and its holds.
+func order(c *Case) string {
+	x := c.index()
+	last := make([]*record.Brief, len(x.Links)) // by link: its last transmission
+	for i, b := range x.About(record.Kinds(trace.EnvelopeTransmitted)) {
+		if before, e := last[b.Link], &c.Events[i]; before != nil && b.Cause < before.Cause && !e.ByRadio() {
+			return c.reportOnLink(record.Violation("N7", e, "the link %s → %s transmits a packet after one that was enqueued later", c.name(e.Node), c.name(e.Peer)).
+				Since(&c.Events[before.Seq-1]))
+		}
+		last[b.Link] = b
+	}
+	return ""
+}
+
 // checkLinks runs a model of links, which needs a schedule that the run has kept.
 func (c *Case) checkLinks(check func(linkmodel.Run) *record.Finding) string {
 	if f := c.schedule().Finding; f != nil {
@@ -28,7 +44,7 @@ func (c *Case) checkLinks(check func(linkmodel.Run) *record.Finding) string {
 
 // reportOnLink is like report, but traces the finding back to the step that left a link in a wrong state.
 func (c *Case) reportOnLink(f *record.Finding) string {
-	if f != nil {
+	if f != nil && !c.options.Thorough { // shrinking needs only the verdict
 		f.Cause = orNothing(func() string { return linkmodel.Cause(c.linkRun(), f) })
 	}
 	return c.report(f)

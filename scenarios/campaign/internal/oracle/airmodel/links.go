@@ -12,12 +12,6 @@ import (
 	"meshsim/trace"
 )
 
-// links are the radio links, with their contacts and faults.
-type links struct {
-	byRadio   [][]link // by sender
-	lateWires []bool   // by node: one of its wires may record a packet some time after taking it
-}
-
 // link is one direction of a radio link.
 type link struct {
 	*topology.MeshLink
@@ -25,24 +19,22 @@ type link struct {
 	burst    linkmodel.BurstChain
 }
 
-func newLinks(r linkmodel.Run) links {
-	n := len(r.Mesh.Nodes)
-	k := links{byRadio: make([][]link, n), lateWires: make([]bool, n)}
-	for i := range r.Mesh.Links {
-		l := &r.Mesh.Links[i]
-		if schedule := r.Schedule.Link(topology.Ends{From: l.From, To: l.To}); l.Radio {
-			k.byRadio[l.From] = append(k.byRadio[l.From], link{MeshLink: l, schedule: schedule})
+func (m *model) addLinks() {
+	m.byRadio, m.lateWires = make([][]link, len(m.Mesh.Nodes)), make([]bool, len(m.Mesh.Nodes))
+	for i := range m.Mesh.Links {
+		l := &m.Mesh.Links[i]
+		if schedule := m.Schedule.Link(topology.Ends{From: l.From, To: l.To}); l.Radio {
+			m.byRadio[l.From] = append(m.byRadio[l.From], link{MeshLink: l, schedule: schedule})
 		} else if l.QueuePolicy != "drop_tail" || len(schedule.Held) > 0 {
-			k.lateWires[l.From] = true
+			m.lateWires[l.From] = true
 		}
 	}
-	return k
 }
 
 // link returns the radio link from one node to another, or nil if there is none.
-func (k *links) link(from, to sim.NodeID) *link {
-	if i := slices.IndexFunc(k.byRadio[from], func(l link) bool { return l.To == to }); i >= 0 {
-		return &k.byRadio[from][i]
+func (m *model) link(from, to sim.NodeID) *link {
+	if i := slices.IndexFunc(m.byRadio[from], func(l link) bool { return l.To == to }); i >= 0 {
+		return &m.byRadio[from][i]
 	}
 	return nil
 }
@@ -87,8 +79,8 @@ func (v impairments) fits(size int64) bool { return v.mtu == 0 || size <= v.mtu 
 
 // hasSmallMTU reports whether the radio link to the peer of a drop, or any if that is sim.Everyone,
 // may refuse the envelope.
-func (k *links) hasSmallMTU(e *trace.Event) bool {
-	return slices.ContainsFunc(k.byRadio[e.Node], func(l link) bool {
+func (m *model) hasSmallMTU(e *trace.Event) bool {
+	return slices.ContainsFunc(m.byRadio[e.Node], func(l link) bool {
 		return (e.Peer == sim.Everyone || e.Peer == l.To) && (l.changesAt(e.T) || !l.at(e.T).fits(e.Size))
 	})
 }

@@ -42,11 +42,12 @@ func Check(r linkmodel.Run) *record.Finding {
 type model struct {
 	linkmodel.Run
 	*channel
-	links
-	levels  *Levels
-	radios  []radio           // by node
-	frames  map[uint64]*frame // by number of the radio_frame event
-	longest time.Duration     // from the commit of a frame to its end
+	byRadio   [][]link // the radio links, by sender
+	lateWires []bool   // by node: one of its wires may record a packet some time after taking it
+	levels    *Levels
+	radios    []radio           // by node
+	frames    map[uint64]*frame // by number of the radio_frame event
+	longest   time.Duration     // from the commit of a frame to its end
 
 	blocked map[topology.Ends]bool // From blocks To
 	rekeyed map[sim.NodeID]bool    // the node lost its identity, so its signatures may be refused
@@ -95,10 +96,11 @@ func (f *frame) String() string {
 
 func newModel(r linkmodel.Run) *model {
 	m := &model{
-		Run: r, channel: newChannel(r.Scenario.Radio), links: newLinks(r), levels: NewLevels(r.Scenario, r.Mesh),
+		Run: r, channel: newChannel(r.Scenario.Radio), levels: NewLevels(r.Scenario, r.Mesh),
 		radios: make([]radio, len(r.Mesh.Nodes)), frames: map[uint64]*frame{},
 		blocked: map[topology.Ends]bool{}, rekeyed: map[sim.NodeID]bool{},
 	}
+	m.addLinks()
 	for i := range m.radios {
 		path := "radio/" + r.Mesh.Nodes[i].Key
 		m.radios[i] = radio{node: sim.NodeID(i), backoff: r.Scenario.Seed.Stream(path + "/backoff"), jitter: r.Scenario.Seed.Stream(path + "/jitter")}

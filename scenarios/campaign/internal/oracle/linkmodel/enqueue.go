@@ -243,7 +243,10 @@ func (m *model) place(e *trace.Event, packets int32) {
 		}
 		m.serve(l, m.now-1)
 		waits := l.hold != nil || l.queue.exists && (l.line.free() > m.now || len(l.queue.waiting) > 0)
-		if waits && l.blocked == trace.NoReason && l.lastSend < e.Seq && !m.hasEventAt(e, l) {
+		for seq := m.first[e.Seq]; seq != 0 && waits; seq = m.next[seq] {
+			waits = m.event(seq).Peer != l.To // otherwise this link's packet has an event
+		}
+		if waits && l.blocked == trace.NoReason && l.lastSend < e.Seq {
 			l.queue.uncertain, u.links = true, append(u.links, l)
 		}
 	}
@@ -253,15 +256,6 @@ func (m *model) place(e *trace.Event, packets int32) {
 	if u.packets > 0 {
 		m.unplaced = append(m.unplaced, u)
 	}
-}
-
-func (m *model) hasEventAt(send *trace.Event, l *link) bool {
-	for seq := m.first[send.Seq]; seq != 0; seq = m.next[seq] {
-		if m.event(seq).Peer == l.To {
-			return true
-		}
-	}
-	return false
 }
 
 // checkUnplaced checks that each packet without an event has a link at which it can still wait.

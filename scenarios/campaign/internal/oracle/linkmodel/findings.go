@@ -41,16 +41,13 @@ func (m *model) history(l *link, e *trace.Event) (events []*trace.Event) {
 	for i := int(e.Seq) - 2; i >= 0 && len(events) < record.HistoryLength; i-- {
 		before := &m.Events[i]
 		changes := slices.ContainsFunc(l.history, func(s *settings) bool { return s.since == before })
-		if changes || before.Kind == trace.NodeDown && before.Node == l.From || isByWire(before) && m.linkOf(before) == l {
+		byWire := before.Kind == trace.EnvelopeTransmitted || before.Kind == trace.TransmissionRescheduled || before.Kind == trace.EnvelopeDropped && before.Layer == trace.Wire
+		if changes || before.Kind == trace.NodeDown && before.Node == l.From || byWire && m.linkOf(before) == l {
 			events = append(events, before)
 		}
 	}
 	slices.Reverse(events)
 	return events
-}
-
-func isByWire(e *trace.Event) bool {
-	return e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire
 }
 
 // deed describes what a link does to a packet in an event.

@@ -162,12 +162,12 @@ func (m *model) propagate(l *link, p *packet, e *trace.Event, s *transmission, f
 		f.low = 0
 	}
 	f.low, f.high = f.low+p.settings.clog, f.high+p.settings.clog
-	if want := f.check(s.end); want != "" {
+	if wrong := f.check(s.end); wrong != "" {
 		basis := f.describe(s)
 		if l.uplink != nil {
 			basis += fmt.Sprintf("; before that, its sender's uplink transmits it from %v to %v", first, s.ready)
 		}
-		m.fail(l, e, ruleLatency, basis, "plans an arrival at %v, which leaves %v for propagation; expected: %s", f.arrive, f.arrive.Sub(s.end), want)
+		m.fail(l, e, ruleLatency, basis, "plans %s", wrong)
 	}
 }
 
@@ -190,9 +190,9 @@ func (m *model) take(f *flight) *trace.Event {
 	return e
 }
 
-// check compares the recorded arrival of a flight with the end of its transmission. It returns the
-// expected time if the two disagree, and otherwise "".
-func (f *flight) check(end clock.Time) (want string) {
+// check compares the recorded arrival of a flight with the end of its transmission. It describes
+// the disagreement, or returns "".
+func (f *flight) check(end clock.Time) string {
 	l, lowest, highest := f.link, end.Add(f.low), end.Add(f.high)
 	f.latest = l.lastArrival
 	fifo := f.settings.keys.FIFO
@@ -202,16 +202,14 @@ func (f *flight) check(end clock.Time) (want string) {
 	if fifo && !f.gone {
 		l.lastArrival = f.arrive
 	}
-	switch {
-	case lowest <= f.arrive && f.arrive <= highest:
-		if (!fifo || f.arrive > f.latest) && f.arrive != clock.Never { // now its delay is known
-			f.low, f.high = f.arrive.Sub(end), f.arrive.Sub(end)
-		}
-		return ""
-	case lowest == highest:
-		return fmt.Sprintf("%v, after %v", lowest, lowest.Sub(end))
+	if f.arrive < lowest || f.arrive > highest {
+		return fmt.Sprintf("an arrival at %v, a delay of %v from the expected end of the transmission; expected: %v%s, a delay of %v",
+			f.arrive, f.arrive.Sub(end), lowest, either(lowest < highest, fmt.Sprint(" … ", highest), ""), lowest.Sub(end))
 	}
-	return fmt.Sprintf("%v … %v, after %v … %v", lowest, highest, lowest.Sub(end), highest.Sub(end))
+	if (!fifo || f.arrive > f.latest) && f.arrive != clock.Never { // now its delay is known
+		f.low, f.high = f.arrive.Sub(end), f.arrive.Sub(end)
+	}
+	return ""
 }
 
 func (f *flight) describe(s *transmission) string {
@@ -293,12 +291,12 @@ func (m *model) reschedule(l *link, c *faultmodel.Change) {
 			if l.uplink == nil {
 				start = s.start
 			}
-			switch want := f.check(s.end); {
+			switch wrong := f.check(s.end); {
 			case f.gone:
 			case f.start != start:
 				m.fail(l, e, ruleRate, c.String()+"; "+l.describe("bandwidth"), "starts transmitting at %v after a link change; expected: %v", f.start, start)
-			case want != "":
-				m.fail(l, e, ruleRate, c.String()+"; now "+l.describe("bandwidth")+"; "+f.describe(s), "plans an arrival at %v after a link change; expected: %s", f.arrive, want)
+			case wrong != "":
+				m.fail(l, e, ruleRate, c.String()+"; now "+l.describe("bandwidth")+"; "+f.describe(s), "reschedules %s at a link change, and plans %s", either(s.start < m.now, "the rest of a transmission", "a waiting packet"), wrong)
 			}
 		}
 	}

@@ -133,7 +133,7 @@ func (l *transmitter) room(t clock.Time, bytes int64, size schema.QueueSize) boo
 	return l.free() <= t || size == schema.QueueSize{} || l.waiting(t).admits(bytes, size)
 }
 
-// describe tells how full the queue is at t.
+// describe says how full the queue is at t.
 func (l *transmitter) describe(t clock.Time) string {
 	if l.free() <= t {
 		return fmt.Sprintf("is idle at %v", t)

@@ -44,15 +44,19 @@ func (m *model) settingVariables(l *link, at clock.Time) []variable {
 	expect(at >= 0, "receiver's exclusion from routes", m.Schedule.Nodes[l.To].Down.At(at) != nil)
 	// A link need not take a fast path, but must not take one that skips something that it has to do.
 	slow := k.Loss|k.Corrupt|k.Duplicate|k.Reorder|k.BurstLoss.P|k.BurstLoss.Good != 0 || k.FIFO || k.MTU > 0 || profile || len(l.outages) > 0 || up.Bandwidth > 0
-	expect(slow, "fast path", false)
+	expect(slow || k.Bandwidth != 0 && m.mustTrack(l), "fast path", false)
 	expect(slow || k.Bandwidth != 0 || k.Header > 0, "delay-only fast path", false)
 	return all
 }
 
 func (m *model) packetVariables(l *link, at clock.Time) (all []variable) {
+	if l.recordedRate() && at >= 0 {
+		row, until := l.latency.rowAt(at)
+		all = []variable{{"profile's current latency", row.latency}, {"profile's current rate", int64(row.rate)}, {"end of the profile's current rate", until}}
+	}
 	ready, q := at, &l.queue
 	if l.uplink != nil {
-		ready, all = max(at, l.uplink.free()), l.uplink.variables("uplink", at, l.uplink.waiting(at))
+		ready, all = max(at, l.uplink.free()), append(all, l.uplink.variables("uplink", at, l.uplink.waiting(at))...)
 	}
 	waiting := l.line.waiting(ready)
 	all = append(all, l.line.variables("transmitter", ready, backlog{waiting.packets + int64(len(q.waiting)), waiting.bytes + q.bytes})...)
@@ -62,12 +66,16 @@ func (m *model) packetVariables(l *link, at clock.Time) (all []variable) {
 			{"CoDel count", q.count}, {"CoDel lastcount", q.lastCount}, {"CoDel drop_next", q.dropNext},
 		}...)
 	}
-	// Only a link that is ever cut, or whose sender goes down, must track its transmissions.
-	if l.line.free() > max(at, 0) && (len(m.Schedule.Link(topology.Ends{From: l.From, To: l.To}).Blocked) > 0 || len(m.Schedule.Nodes[l.From].Down) > 1) {
+	if l.line.free() > max(at, 0) && m.mustTrack(l) {
 		all = append(all, variable{"end of the last transmission that is tracked for faults", l.line.free()})
 	}
 	return append(all, variable{"number of random evictions", q.evictions}, variable{"latest FIFO arrival", l.lastArrival},
 		variable{"burst-loss chain's length", l.burst.Steps}, variable{"burst-loss chain's bad state", l.burst.Bad})
+}
+
+// mustTrack reports whether a link needs a list of its transmissions, since it is cut or its sender goes down.
+func (m *model) mustTrack(l *link) bool {
+	return len(m.Schedule.Link(topology.Ends{From: l.From, To: l.To}).Blocked) > 0 || len(m.Schedule.Nodes[l.From].Down) > 1
 }
 
 func (l *transmitter) variables(name string, at clock.Time, waiting backlog) []variable {
