@@ -54,7 +54,7 @@ func (f Field) cause(link topology.Ends, t clock.Time) (cause string) {
 		fault    string
 	}{
 		{legs, ends, unlimited, first},
-		{pair, ends, unlimited, "the contact is right for the pair's current legs alone, but wrong when the search steps through all legs and joins their contacts"},
+		{pair, ends, unlimited, "the contact is right for the pair's current legs alone, but wrong when the search steps through all legs and time windows and joins their contacts"},
 		{f.Mesh.Tracks, link, min(longest, mobility.MaxCoordinate), "the contact is right if the pair is examined at all times, so the choice of nearby pairs for each time window, by bounding boxes and grid, is wrong"},
 	} {
 		contacts, examined := f.search(part.tracks, part.ends, part.maxRange, f.Range(link))
@@ -98,7 +98,7 @@ func checkGrid(points []point, reach int64) string {
 
 // search has the simulator find the contacts of one link, and reports whether it examined that pair.
 func (f Field) search(tracks []mobility.Track, link topology.Ends, maxRange, reach float64) (contacts []mobility.Contact, examined bool) {
-	field := mobility.Field{Tracks: tracks, End: f.End, MaxRange: int64(math.Ceil(maxRange)), MaxLinks: 2, MaxContacts: 1 << 20}
+	field := mobility.Field{Tracks: tracks, End: f.End, MaxRange: int64(math.Ceil(maxRange)), MaxLinks: 1 << 20, MaxContacts: 1 << 20}
 	field.Range = func(from, to int) int64 {
 		if from != int(link.From) || to != int(link.To) {
 			return -1
@@ -107,5 +107,5 @@ func (f Field) search(tracks []mobility.Track, link topology.Ends, maxRange, rea
 		return int64(math.Floor(reach))
 	}
 	contacts, _ = field.Contacts()
-	return contacts, examined
+	return slices.DeleteFunc(contacts, func(c mobility.Contact) bool { return c.From != int32(link.From) || c.To != int32(link.To) }), examined
 }
