@@ -48,8 +48,9 @@ func TestReportDescribesRealTimersAndRestarts(t *testing.T) {
 	for want, f := range map[string]*record.Finding{
 		`timer: #\d+ comes from a timer of mesh.Announcer, which the step at #\d+ set for ` + third.T.Sub(second.T).String() + `\n`: {Event: third, Subject: "a state"},
 		`timer: 500ms before the deadline, the step at #\d+ sets a timer of mesh.Announcer for \S+ \(still pending\)\n`:             missing(second, second.T.Add(500*time.Millisecond)),
-		`sets no timer\ntimer: a timer of mesh.Announcer, which the step at #\d+ set, is due at the deadline \(it causes #\d+\)`:    missing(ack, third.T),
-		`restart: #\d+ is n0's first such event since it restarted at #\d+ \(lose = nothing\); correct ones before that: 3`:         {Event: announcement("4")},
+		`sets no timer for about that time\n`: missing(second, second.T.Add(time.Millisecond)),
+		`sets no timer\ntimer: a timer of mesh.Announcer, which the step at #\d+ set, is due at the deadline \(it causes #\d+\)`: missing(ack, third.T),
+		`restart: #\d+ is n0's first such event since it restarted at #\d+ \(lose = nothing\); correct ones before that: 3`:      {Event: announcement("4")},
 	} {
 		assert.Regexp(t, want, c.report(f))
 	}
@@ -108,10 +109,10 @@ func TestReportNamesTimersThatShareATag(t *testing.T) {
 	t.Parallel()
 	e := &trace.Event{Seq: 1}
 	set, fired := &record.Step{Events: []*trace.Event{e}}, &record.Step{Events: []*trace.Event{{Seq: 2}}}
-	fired.Fired = &record.Timer{Tag: 7, SetIn: set, FiredIn: fired}
+	fired.Fired = &record.Timer{Tag: 7, Delay: 5, SetIn: set, FiredIn: fired}
 	steps := []*record.Step{set, fired}
 	for tag, shared := range map[uint64]bool{7: true, 8: false} {
-		set.Set = []*record.Timer{fired.Fired, {Tag: tag, SetIn: set}}
+		set.Set = []*record.Timer{fired.Fired, {Tag: tag, Delay: 5, SetIn: set}}
 		assert.Equal(t, shared, strings.Contains(timersSet(set, &record.Missed{Since: e, Latest: 5}), "same tag"))
 		assert.Equal(t, shared, strings.Contains(firedTimer(steps, fired.Fired, fired.Events[0]), "same tag"))
 	}

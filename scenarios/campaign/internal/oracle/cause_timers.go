@@ -65,6 +65,9 @@ func timersSet(s *record.Step, m *record.Missed) string {
 	wait := m.Latest.Sub(s.T)
 	factor := func(t *record.Timer) float64 { return float64(max(t.Delay, wait)) / float64(min(t.Delay, wait)) }
 	timers := slices.SortedStableFunc(slices.Values(s.Set), func(a, b *record.Timer) int { return cmp.Compare(factor(a), factor(b)) })
+	if len(timers) > 0 && factor(timers[0]) > 3 { // they are for other steps
+		return fmt.Sprintf("%v before the deadline, the step at #%d sets no timer for about that time", wait, m.Since.Seq)
+	}
 	var all []string
 	for _, t := range timers {
 		all = append(all, fmt.Sprintf("a timer of %s for %v (%s)", t.Owner, t.Delay, fate(t)))
