@@ -131,7 +131,7 @@ func (m *model) sampleSettings(spec *topology.MeshLink, until clock.Time) []samp
 	for _, c := range slices.Concat([]*faultmodel.Change{m.Schedule.Initial}, m.Schedule.Changes) {
 		for _, o := range c.Outages {
 			concerns := slices.Contains(o.Links, topology.Ends{From: l.From, To: l.To})
-			if c.At >= 0 && c.At <= until && (concerns || o.Effect == faultmodel.Crashed || slices.Contains(o.Nodes, l.To)) {
+			if c.At >= 0 && c.At <= until && (concerns || o.Effect == faultmodel.Crashed || o.Effect == faultmodel.Absent && o.Nodes[0] == l.To) {
 				s.step(c.At, c.Step())
 			}
 			if concerns && c.At <= until {
