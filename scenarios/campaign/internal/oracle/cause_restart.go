@@ -3,6 +3,7 @@ package oracle
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/world"
@@ -19,11 +20,7 @@ func restartCause(steps []*record.Step) string {
 		}
 		kept := durableState(s.After)
 		if lost := slices.DeleteFunc(durableState(s.Before), func(item string) bool { return slices.Contains(kept, item) }); len(lost) > 0 {
-			text := fmt.Sprintf("as it starts at #%d, %s erases %s", s.Events[0].Seq, s.After.ID, lost[0])
-			if len(lost) > 1 {
-				text += fmt.Sprintf(" (%d such items in all)", len(lost))
-			}
-			return text + ", which a restart must keep"
+			return fmt.Sprintf("as it starts at #%d, %s erases %s, which a restart must keep", s.Events[0].Seq, s.After.ID, strings.Join(lost[:min(len(lost), 2)], " and "))
 		}
 	}
 	return ""

@@ -99,6 +99,9 @@ type place[K comparable] struct {
 // NewTable adds a table to a machine. Findings put its name between the node and the key, as in "n0's
 // handshake with n1". init, if not nil, sets the initial values of a new or erased entry.
 func NewTable[K comparable, S any](m *Machine, name string, lifetime Lifetime, init func(*S, K)) *Table[K, S] {
+	if init == nil {
+		init = func(*S, K) {}
+	}
 	t := &Table[K, S]{m, name, lifetime, init, map[place[K]]*S{}, map[sim.NodeID][]K{}, map[sim.NodeID]*trace.Event{}}
 	m.tables = append(m.tables, t)
 	return t
@@ -120,7 +123,7 @@ func (t *Table[K, S]) Peek(node sim.NodeID, key K) *S {
 		s := stateOf(entry)
 		*s = State{machine: t.machine, node: node, table: t.name, key: key, entry: entry}
 		s.Note(t.started[node])
-		t.initialise(entry, key)
+		t.init(entry, key)
 	}
 	return entry
 }
@@ -147,13 +150,7 @@ func (t *Table[K, S]) Reset(node sim.NodeID, key K) {
 	var zero S
 	*entry = zero
 	*stateOf(entry) = kept
-	t.initialise(entry, key)
-}
-
-func (t *Table[K, S]) initialise(entry *S, key K) {
-	if t.init != nil {
-		t.init(entry, key)
-	}
+	t.init(entry, key)
 }
 
 func (t *Table[K, S]) restart(up *trace.Event) {

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -84,19 +85,11 @@ func (s *spy) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	s.node.Step(now, in, out)
 	for i := range out.Acts {
 		if a := &out.Acts[i]; a.Kind == mesh.ActWake || a.Kind == mesh.ActWakeOwn {
-			s.set(&Timer{Owner: s.owner(a), Tag: a.Tag, Delay: a.After, SetIn: step, due: now.Add(a.After)})
+			t := &Timer{Owner: s.owner(a), Tag: a.Tag, Delay: a.After, SetIn: step, due: now.Add(a.After)}
+			step.Set, s.pending[t.Tag] = append(step.Set, t), append(s.pending[t.Tag], t)
+			slices.SortStableFunc(s.pending[t.Tag], func(t, u *Timer) int { return cmp.Compare(t.due, u.due) })
 		}
 	}
-}
-
-func (s *spy) set(t *Timer) {
-	t.SetIn.Set = append(t.SetIn.Set, t)
-	alike := s.pending[t.Tag]
-	i := len(alike)
-	for i > 0 && alike[i-1].due > t.due {
-		i--
-	}
-	s.pending[t.Tag] = slices.Insert(alike, i, t)
 }
 
 func (s *spy) owner(wake *mesh.Act) string {

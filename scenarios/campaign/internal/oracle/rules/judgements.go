@@ -158,7 +158,10 @@ func (m *trustModel) applyConsequences() {
 			m.spread(c.peer)
 		case trust.Blocked:
 			m.closePolls(c.peer)
-			m.dropRequests(c.peer)
+			for _, r := range c.peer.requests {
+				r.retry.Cancel()
+			}
+			c.peer.requests = nil
 			m.spread(c.peer)
 		}
 		// A change may expose false citations, which the claims rule checks.

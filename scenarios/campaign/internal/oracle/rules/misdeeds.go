@@ -161,13 +161,10 @@ func (m *misdeedsModel) harms(e *trace.Event, a *schema.Adversary) *finding {
 func (m *misdeedsModel) countShare(e *trace.Event, a *schema.Adversary, verb string, share schema.Ratio, harmed bool) *finding {
 	s, p := m.shares.At(e.Node, schema.KindName(a.Behaviour)), float64(share)/float64(sim.One)
 	certain := p == 0 || p == 1
-	if s.seen == nil {
-		s.seen = map[trace.EnvelopeID]bool{}
-	}
 	if !certain && (s.seen[e.ID] || m.entry(e.Node, "delay") != nil) { // copies share their fate, and a delay hides unharmed ones
 		return nil
 	}
-	if s.seen[e.ID] = true; harmed {
+	if put(&s.seen, e.ID, true); harmed {
 		s.harmed++
 	}
 	n := float64(len(s.seen))

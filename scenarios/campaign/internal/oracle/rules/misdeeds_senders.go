@@ -87,10 +87,7 @@ func (m *misdeedsModel) replays(e *trace.Event, a *schema.Adversary) *finding {
 	if !arrives || !misbehaves(a, e.T) || e.Destination == e.Node || author == e.Node || s.repeated[id] || len(s.captured) == 1024 {
 		return nil
 	}
-	if s.repeated == nil {
-		s.repeated = map[string]bool{}
-	}
-	if s.repeated[id] = true; len(s.repeated) > 4096 { // it may forget ids from here on
+	if put(&s.repeated, id, true); len(s.repeated) > 4096 { // it may forget ids from here on
 		m.Abandon(e.Node)
 		return nil
 	}

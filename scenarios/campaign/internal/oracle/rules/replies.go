@@ -45,9 +45,7 @@ func replies(r *replay) *finding {
 		answered map[trace.EnvelopeID]int // the number of each request's answer, from 1
 	}
 	d := newDuties(r, true)
-	nodes := machine.NewTable(r.Machine, "application", machine.UntilStateLost, func(a *application, _ struct{}) {
-		a.answered = map[trace.EnvelopeID]int{}
-	})
+	nodes := machine.NewTable[struct{}, application](r.Machine, "application", machine.UntilStateLost, nil)
 	return r.followHonest(record.Kinds(trace.EnvelopeDelivered, trace.SessionDeliver, trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *finding {
 		if e.Flow.Name == "" {
 			return nil
@@ -62,7 +60,7 @@ func replies(r *replay) *finding {
 		if size, asks := sizes[request{e.Type, e.Flow}]; heard && asks {
 			if a := nodes.At(e.Node, struct{}{}); a.answered[e.ID] == 0 || a.answers-a.answered[e.ID] >= 4096 {
 				a.answers++
-				a.answered[e.ID] = a.answers
+				put(&a.answered, e.ID, a.answers)
 				d.owe(&a.State, "O1", "traffic", e, reaction{e.Type + "_REPLY", from, applicationReply{e.Flow.Name, e.N, size}})
 			}
 		}

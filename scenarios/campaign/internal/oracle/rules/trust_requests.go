@@ -141,10 +141,3 @@ func (m *trustModel) forget(p *trustPeer, r *trustRequest) {
 	r.retry.Cancel()
 	p.requests = slices.DeleteFunc(p.requests, func(other *trustRequest) bool { return other == r })
 }
-
-func (m *trustModel) dropRequests(p *trustPeer) {
-	for _, r := range p.requests {
-		r.retry.Cancel()
-	}
-	p.requests = nil
-}

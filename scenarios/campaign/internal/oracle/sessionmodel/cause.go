@@ -41,10 +41,8 @@ func (s *end) variables(complete bool) []variable {
 			variable{"number of transmissions", "send.transmissions", s.transmissions},
 			variable{"number of queued messages", "queue.len", len(s.queued)}, variable{"number of bytes in flight", "window.InFlight", s.inFlight(0)})
 	}
-	if timers := s.timers(); complete && s.phase == open {
-		all = append(all, timers...)
-	} else if complete {
-		all = append(all, timers[:2]...)
+	if complete { // only an open session is paced
+		all = append(all, slices.DeleteFunc(s.timers(), func(v variable) bool { return s.phase != open && v.field == "send.paceAt" })...)
 	}
 	return all
 }
@@ -140,12 +138,13 @@ func (m *model) spin(w *world.World) string {
 // not seen all offers of the step.
 func (p *sample) difference(w *world.World, cutShort bool) string {
 	s := p.end
-	session, now := s.actual(w)
+	peers, now := actualPeers(w, s.Node())
+	i := slices.IndexFunc(peers, func(p reflect.Value) bool { return number(p, "id") == int64(s.peer) })
 	for _, v := range p.want {
-		if !session.IsValid() || cutShort && v.field == "waiters" {
+		if i < 0 || !field(peers[i], "session").IsValid() || cutShort && v.field == "waiters" {
 			break
 		}
-		n := number(session, v.field)
+		n := number(peers[i], "session."+v.field)
 		if _, isTime := v.value.(clock.Time); isTime && n != -1 && clock.Time(n) != clock.Never {
 			n += int64(p.now) - now
 		}
@@ -170,15 +169,6 @@ func shown(value any) any {
 		return fmt.Sprint("set to ", time.Duration(t))
 	}
 	return value
-}
-
-// actual returns the node's rtt.Session, if it has one, and the time of its latest step.
-func (s *end) actual(w *world.World) (session reflect.Value, now int64) {
-	peers, now := actualPeers(w, s.Node())
-	if i := slices.IndexFunc(peers, func(p reflect.Value) bool { return number(p, "id") == int64(s.peer) }); i >= 0 {
-		session = field(peers[i], "session")
-	}
-	return session, now
 }
 
 // actualPeers returns the peers in a node's mesh.Sessions, and the time of its latest step. Reflection keeps
