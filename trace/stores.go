@@ -53,9 +53,10 @@ func NewStores(m *Metrics, names []string) *Stores {
 }
 
 // OfStoreProtocol reports whether the event is about one of the control messages with which
-// neighbours compare their stores. These are never stored.
+// neighbours compare their stores. These are never stored, unlike a message of the same type that an
+// application submits to a peer.
 func (e *Event) OfStoreProtocol() bool {
-	return e.Flow.Name == "" && strings.HasPrefix(e.Type, "STORE_")
+	return e.Flow.Name == "" && e.Destination == sim.Everyone && strings.HasPrefix(e.Type, "STORE_")
 }
 
 // LeavesStore reports whether the event takes its message out of its node's store, if it is there.

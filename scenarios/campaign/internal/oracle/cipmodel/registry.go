@@ -82,7 +82,7 @@ func (m *registryModel) take(e *trace.Event) *finding {
 	case e.Kind == trace.EnvelopeDropped && e.Reason == trace.UnknownPeer:
 		return m.consults(e, false)
 	case e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded || e.Kind == trace.StorePut:
-		if e := m.AsForwarded(e); e.Kind != trace.StorePut && e.Copies > 0 && e.Destination >= 0 && !record.IsRouting(e.Type) {
+		if e := m.AsForwarded(e); e.Kind != trace.StorePut && e.Copies > 0 && e.Destination >= 0 {
 			return m.consults(e, true)
 		}
 	}

@@ -37,9 +37,10 @@ func (r Run) PacketKey(send *trace.Event) (key sim.Key, known bool) {
 
 // series identifies the messages of one node that share a key's source.
 type series struct {
-	origin sim.NodeID
-	typ    string
-	flow   trace.Flow
+	origin  sim.NodeID
+	typ     string
+	flow    trace.Flow
+	routing bool
 }
 
 // source is what the scenario says about a series.
@@ -94,13 +95,13 @@ func (m *model) checkMessage(e *trace.Event) {
 
 // sourceOf returns the series of a routing message or an application message.
 func (m *model) sourceOf(e *trace.Event) *source {
-	id := series{e.Origin, e.Type, e.Flow}
+	id := series{e.Origin, e.Type, e.Flow, record.IsRouting(e)}
 	if s := m.sources[id]; s != nil {
 		return s
 	}
 	s, prefix, matches := &source{}, "message/"+m.Mesh.Nodes[e.Origin].Key, 0
 	m.sources[id] = s
-	if e.Control && record.IsRouting(e.Type) { // their keys name no peer
+	if id.routing { // their keys name no peer
 		s.path, matches = prefix+"/type/"+e.Type+"/*", 1
 	}
 	for i := range m.Scenario.Traffic {

@@ -3,6 +3,7 @@ package record
 import (
 	"strings"
 
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -39,11 +40,11 @@ func topicsOf(e *trace.Event, p *Payload) Topics {
 	t := Kinds(e.Kind)
 	switch e.Kind {
 	case trace.EnvelopeSent, trace.SessionOffer:
-		if t |= topicOfType(e.Type); p.IsCIP {
+		if t |= topicOfMessage(e); p.IsCIP {
 			t |= SaidCIP
 		}
 	case trace.EnvelopeDelivered, trace.SessionDeliver:
-		if t |= topicOfType(e.Type); p.IsCIP {
+		if t |= topicOfMessage(e); p.IsCIP {
 			t |= HeardCIP
 		}
 	case trace.EnvelopeDropped:
@@ -57,11 +58,11 @@ func topicsOf(e *trace.Event, p *Payload) Topics {
 // Concerns reports whether an event is in one of the topics, other than those of CIP.
 func Concerns(e *trace.Event, t Topics) bool { return topicsOf(e, noPayload)&t != 0 }
 
-func topicOfType(typ string) Topics {
-	switch {
+func topicOfMessage(e *trace.Event) Topics {
+	switch typ := e.Type; {
 	case strings.HasPrefix(typ, "RTT_"):
 		return RTTMessages
-	case IsRouting(typ):
+	case IsRouting(e):
 		return RoutingMessages
 	case strings.HasPrefix(typ, "LIP_"), typ == "CLAIM_PENDING":
 		return LIPMessages
@@ -73,8 +74,12 @@ func topicOfType(typ string) Topics {
 	return 0
 }
 
-// IsRouting reports whether typ is a message of routing or stores. These go to neighbours only.
-func IsRouting(typ string) bool {
-	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK" ||
-		typ == "STORE_OFFER" || typ == "STORE_WANT" || typ == "STORE_GONE" || typ == "STORE_TABLE"
+// IsRouting reports whether an event is about a message of routing or stores. These go to neighbours
+// only. An application may submit a message of the same type, but that has a flow or a destination.
+func IsRouting(e *trace.Event) bool {
+	if e.Destination != sim.Everyone || e.Flow != (trace.Flow{}) {
+		return false
+	}
+	typ := e.Type
+	return typ == "ROUTE_HELLO" || typ == "LINK_STATE" || typ == "DISTANCE_VECTOR" || typ == "SEQNO_REQUEST" || typ == "ROUTE_ACK" || e.OfStoreProtocol()
 }

@@ -137,7 +137,7 @@ func (r *replay) costChanges() map[uint64][]costChange {
 }
 
 // isControl reports whether an envelope is a routing message, which goes to neighbours only.
-func isControl(e *trace.Event) bool { return e.Flow == trace.Flow{} && record.IsRouting(e.Type) }
+func isControl(e *trace.Event) bool { return record.IsRouting(e) }
 
 // previousHop returns the node from which a packet came, or NoNode at its origin.
 func previousHop(e *trace.Event) sim.NodeID {
