@@ -88,12 +88,16 @@ var usualRequests = map[string]string{
 }
 
 // completeRequest turns what an application submits into a whole HCP message, unless it is
-// one already.
+// one already. The size is at least that of the encoded message.
 func (r *Router) completeRequest(e *Envelope) {
 	var content RawPayload
 	if e.Payload != nil {
 		raw, ok := e.Payload.(RawPayload)
-		if !ok || readObject(raw).has("hcp") {
+		if !ok {
+			return
+		}
+		if readObject(raw).has("hcp") {
+			e.Size = max(e.Size, int64(len(raw)))
 			return
 		}
 		content = raw

@@ -264,8 +264,9 @@ func TestApplicationsAskHumans(t *testing.T) {
 
 		whole := newHCPHarness(t)
 		again := *e
-		again.Payload = text
+		again.Payload, again.Size = text, 0
 		whole.step(Input{Kind: Submit, Envelope: &again, From: sim.NoNode})
+		assert.EqualValues(t, len(text), again.Size)
 		assert.Equal(t, text, again.Payload, "a whole message stays as it is")
 		whole.sent = nil
 		whole.receive(2, c.typ, text)
