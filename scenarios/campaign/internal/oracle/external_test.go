@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/msgtype"
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -21,16 +22,17 @@ import (
 func TestSubmittedMessagesRaiseNoAlarm(t *testing.T) {
 	t.Parallel()
 	stepwise := slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.cost.Derives || o.cost.Repeats })
-	for seed := range sim.Seed(testsize.Pick(10, 100)) {
-		s := withSubmits(swarm.DraftCloseUp(seed, 0).FilledIn())
+	for seed := range sim.Seed(testsize.Pick(10, 120)) {
+		s := swarm.DraftCloseUp(seed, 0).FilledIn()
+		s.Actions = slices.Concat(s.Actions, madeUpSubmits(s), copiedSubmits(s))
 		c, found, _ := Examine(s, stepwise, Options{OutcomeOnly: true})
 		Release(c)
 		assert.Empty(t, found.Signature, "seed %d: %s", seed, found.Detail)
 	}
 }
 
-// withSubmits adds a submit action for each protocol type, with a random time, sender and payload.
-func withSubmits(s *scenarios.Scenario) *scenarios.Scenario {
+// madeUpSubmits returns a submit action for each protocol type, with a random time, sender and payload.
+func madeUpSubmits(s *scenarios.Scenario) (actions []schema.Action) {
 	random, nodes := rand.New(rand.NewPCG(uint64(s.Seed), 0)), must(s.Mesh()).Nodes
 	for _, typ := range msgtype.All {
 		payloads := []string{"", `{"seqno":"x","links":3}`}
@@ -38,10 +40,29 @@ func withSubmits(s *scenarios.Scenario) *scenarios.Scenario {
 			payloads = append(payloads, typ.Payload)
 		}
 		ends := random.Perm(len(nodes))
-		s.Actions = append(s.Actions, schema.Action{
+		actions = append(actions, schema.Action{
 			At: time.Duration(random.Int64N(int64(s.Duration))), Node: nodes[ends[0]].ID,
 			Kind: schema.Submit{Peer: nodes[ends[len(ends)-1]].ID, Type: typ.Name, Payload: payloads[random.IntN(len(payloads))]},
 		})
 	}
-	return s
+	return actions
+}
+
+// copiedSubmits returns actions that submit some of the run's own protocol messages shortly before or
+// after their senders do. Unlike made-up messages, most of these are accepted.
+func copiedSubmits(s *scenarios.Scenario) (actions []schema.Action) {
+	c, _, _ := Examine(s, nil, Options{OutcomeOnly: true})
+	defer Release(c)
+	random, copied := rand.New(rand.NewPCG(uint64(s.Seed), 1)), map[string]bool{}
+	for _, i := range random.Perm(len(c.Events)) {
+		e := &c.Events[i]
+		if to, says := record.Says(e); says && to >= 0 && !copied[e.Type] && c.record.PayloadOf(e).BuiltIn {
+			copied[e.Type] = true
+			actions = append(actions, schema.Action{
+				At: min(max(time.Duration(e.T)+time.Duration(random.IntN(20)-10)*time.Millisecond, 0), s.Duration-1), Node: c.name(e.Node),
+				Kind: schema.Submit{Peer: c.name(to), Type: e.Type, Payload: strings.Clone(c.record.PayloadOf(e).Text)},
+			})
+		}
+	}
+	return actions
 }
