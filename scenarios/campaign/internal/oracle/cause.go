@@ -2,8 +2,10 @@ package oracle
 
 import (
 	"cmp"
+	"strings"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/linkmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/rules"
 	"meshsim/scenarios/campaign/internal/oracle/watched"
@@ -19,6 +21,10 @@ func (c *Case) diagnose(f *record.Finding) (lines []string) {
 		if text != "" {
 			lines = append(lines, label+": "+text)
 		}
+	}
+	if cause := linkmodel.Cause(c.linkRun(), f); cause != "" || strings.HasPrefix(f.Rule, "N") { // these rules are about links, not nodes
+		add("cause", cause)
+		return lines
 	}
 	if first := firstViolation(c.record, f); first != f {
 		add("first violation", first.What)

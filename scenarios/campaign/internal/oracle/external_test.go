@@ -21,7 +21,7 @@ import (
 // Users may submit a message of any type, which generated scenarios don't do.
 func TestSubmittedMessagesRaiseNoAlarm(t *testing.T) {
 	t.Parallel()
-	stepwise := slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.cost.Derives || o.cost.Repeats })
+	stepwise := stepwiseOracles()
 	for seed := range sim.Seed(testsize.Pick(10, 120)) {
 		s := swarm.DraftCloseUp(seed, 0).FilledIn()
 		s.Actions = slices.Concat(s.Actions, madeUpSubmits(s), copiedSubmits(s))

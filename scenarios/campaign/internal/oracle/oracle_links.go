@@ -26,7 +26,7 @@ func order(c *Case) string {
 	last := make([]*record.Brief, len(x.Links)) // by link: its last transmission
 	for i, b := range x.About(record.Kinds(trace.EnvelopeTransmitted)) {
 		if before, e := last[b.Link], &c.Events[i]; before != nil && b.Cause < before.Cause && !e.ByRadio() {
-			return c.reportOnLink(record.Violation("N7", e, "the link %s → %s transmits a packet after one that was enqueued later", c.name(e.Node), c.name(e.Peer)).
+			return c.report(record.Violation("N7", e, "the link %s → %s transmits a packet after one that was enqueued later", c.name(e.Node), c.name(e.Peer)).
 				Since(&c.Events[before.Seq-1]))
 		}
 		last[b.Link] = b
@@ -39,21 +39,13 @@ func (c *Case) checkLinks(check func(linkmodel.Run) *record.Finding) string {
 	if f := c.schedule().Finding; f != nil {
 		return c.report(f)
 	}
-	return c.reportOnLink(check(c.linkRun()))
-}
-
-// reportOnLink is like report, but traces the finding back to the step that left a link in a wrong state.
-func (c *Case) reportOnLink(f *record.Finding) string {
-	if f != nil && !c.options.Thorough { // shrinking needs only the verdict
-		f.Cause = orNothing(func() string { return linkmodel.Cause(c.linkRun(), f) })
-	}
-	return c.report(f)
+	return c.report(check(c.linkRun()))
 }
 
 func (c *Case) linkRun() linkmodel.Run {
 	custom, delays := HasOwnNodes(c.Scenario), c.adversariesThat("delay")
 	return linkmodel.Run{
-		Run: c.record, Original: c.Scenario, End: c.end(), Schedule: c.schedule(), Transfers: linkmodel.Transfers(c.record), Custom: custom,
+		Run: c.record, End: c.end(), Schedule: c.schedule(), Transfers: linkmodel.Transfers(c.record), Custom: custom,
 		BuiltIn: func(node sim.NodeID) bool { return !custom && c.record.Honest(node) },
 		Keeps:   func(node sim.NodeID) bool { return custom || delays[node] },
 	}

@@ -48,7 +48,7 @@ func outages(c *Case) string {
 			f = cmp.Or(m.checkNode(b, e), m.checkArrival(b, e))
 		}
 		if f != nil {
-			return c.reportOnLink(f)
+			return c.report(f)
 		}
 	}
 	return ""

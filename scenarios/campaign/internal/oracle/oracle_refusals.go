@@ -26,7 +26,7 @@ func refusals(c *Case) string {
 			return c.report(record.Violation("F10", e, "%s drops a packet as a duplicate, but has not accepted its id since it last lost its state", c.name(e.Node)))
 		case b.Reason == trace.Partition || b.Reason == trace.LinkIsDown:
 			if link := c.schedule().Link(topology.Ends{From: e.Node, To: e.Peer}); !link.Blocked.Touch(e.T) && !c.record.IsRadio(e.Node, e.Peer) {
-				return c.reportOnLink(record.Violation("N2", e, "the link %s → %s drops a packet as if it were down or cut, but it is up", c.name(e.Node), c.name(e.Peer)).
+				return c.report(record.Violation("N2", e, "the link %s → %s drops a packet as if it were down or cut, but it is up", c.name(e.Node), c.name(e.Peer)).
 					Because("no fault cuts the link now, and it is in contact"))
 			}
 		}

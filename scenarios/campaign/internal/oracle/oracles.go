@@ -244,11 +244,10 @@ func WithRootCause(c *Case, f Failure) Failure {
 	if o, ok := Named(f.Signature); !ok || !o.cost.Derives || o.Judges != BuiltInNodes || c.compared == nil {
 		return f
 	}
-	stepwise := slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.cost.Derives || o.cost.Repeats })
-	ran, found, _ := Examine(c.compared, stepwise, Options{Stop: c.options.Stop})
+	ran, found, _ := Examine(c.compared, stepwiseOracles(), Options{Stop: c.options.Stop, CutAfter: diagnosedEvents})
 	Release(ran)
 	if _, byRule := Named(found.Signature); byRule {
-		f.Detail += "; in that run, " + found.Detail
+		f.Detail = FirstLine(f.Detail) + "; in that run, " + found.Detail
 	} else if strings.HasPrefix(string(found.Signature), "invariant ") { // keep what withFirstViolation added
 		f.Detail += strings.TrimPrefix(found.Detail, FatalFailures(ran.Result)[0].Detail)
 	}

@@ -25,10 +25,9 @@ func ruleOracles() (all []Oracle) {
 	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
 }
 
-// stepwise reports whether o is a built-in oracle that checks only the run itself.
-func (o Oracle) stepwise() bool {
-	builtIn, ok := Named(SignatureFor(o))
-	return ok && !builtIn.cost.Derives && !builtIn.cost.Repeats
+// stepwiseOracles returns the built-in oracles that check only the run itself.
+func stepwiseOracles() []Oracle {
+	return slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.cost.Derives || o.cost.Repeats })
 }
 
 // withFirstViolation appends a stepwise oracle's finding to the failure of a run that is stuck or violates
@@ -55,8 +54,8 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 // behindFailure returns the first finding of a stepwise oracle, or else the diagnosis of the event that
 // violates an invariant.
 func (c *Case) behindFailure(oracles []Oracle) string {
-	for _, o := range oracles {
-		if !o.stepwise() {
+	for _, o := range stepwiseOracles() {
+		if !slices.ContainsFunc(oracles, func(enabled Oracle) bool { return enabled.Name == o.Name }) {
 			continue
 		}
 		if what := o.Check(c); what != "" {
@@ -78,11 +77,14 @@ func orNothing[T any](diagnose func() T) T {
 	return diagnose()
 }
 
+// diagnosedEvents is where a diagnosis cuts off a run, so that the run fits in a record.
+const diagnosedEvents = 200_000
+
 // recordBeginning replaces a record that has overflowed by a shorter one. That ends early in an endless loop.
 func (c *Case) recordBeginning() {
 	const loopEvents = 1000
 	r := record.New(c.Scenario, c.Mesh)
-	r.CutAfter = 200_000
+	r.CutAfter = diagnosedEvents
 	inLoop := func() bool {
 		n := len(r.Events)
 		return r.Full || n > loopEvents && int64(r.Events[n-loopEvents].T) == c.Result.SimNS

@@ -153,7 +153,7 @@ func (m *registryModel) announces(e *trace.Event, a *announcer) *finding {
 	}
 	a.last = e.T
 	a.Expect(&a.next, machine.Deadline{
-		Rule: "P3", Action: "announce itself again", Settings: "registry.announce_interval",
+		Rule: "P3", Action: "announce itself again", Settings: "registry.announce_interval", SetNow: true,
 		Earliest: e.T.Add(every - every/10 - 1), Latest: e.T.Add(every + every/10 + 1),
 	})
 	return nil

@@ -46,7 +46,7 @@ func capture(t *testing.T, text string) Run {
 	}
 	end := clock.Time(s.Duration)
 	return Run{
-		Run: r, Original: s, End: end,
+		Run: r, End: end,
 		Schedule: faultmodel.New(faultmodel.Run{Scenario: s, Faults: s.Faults, Mesh: mesh, End: end, Reports: slices.Values(reports)}),
 		BuiltIn:  func(sim.NodeID) bool { return true }, Keeps: func(sim.NodeID) bool { return false },
 	}

@@ -4,7 +4,6 @@ import (
 	"sort"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/topology"
@@ -15,8 +14,8 @@ import (
 // Run is a captured run, with what the models of wires and radios need to know about it.
 type Run struct {
 	*record.Run
-	Original  *scenarios.Scenario // as it ran; the record shortens the duration of a run that was cut off
-	End       clock.Time          // the run may have stopped in the middle of this instant
+
+	End       clock.Time // the run may have stopped in the middle of this instant
 	Schedule  *faultmodel.Schedule
 	Transfers map[uint64]uint64 // see the function
 

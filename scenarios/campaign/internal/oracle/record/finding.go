@@ -77,6 +77,14 @@ func (f *Finding) Because(basis string) *Finding {
 	return f
 }
 
+// DueAt marks the finding as an omission: its event made a step due at a time.
+func (f *Finding) DueAt(t clock.Time) *Finding {
+	if f.Event != nil {
+		f.Missed = &Missed{Since: f.Event, Earliest: t, Latest: t}
+	}
+	return f
+}
+
 // Shared returns the finding of a model that serves several oracles, and runs the model only once.
 func (r *Run) Shared(model string, check func() *Finding) *Finding {
 	f, done := r.shared[model]

@@ -23,6 +23,7 @@ func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
 	r := takeReleased()
 	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
 	r.original = s
+	r.Original = r.Scenario
 	r.Index.reset()
 	return r
 }

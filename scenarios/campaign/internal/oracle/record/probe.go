@@ -50,7 +50,7 @@ type probe struct {
 // repeat runs the scenario, and reports whether it got to the end.
 func (p *probe) repeat(o build.Options) bool {
 	o.Sinks, o.NoDigest = []trace.Sink{p}, true
-	w, err := run.World((*schema.Scenario)(p.run.Scenario), o)
+	w, err := run.World((*schema.Scenario)(p.run.Original), o)
 	if err != nil {
 		return false
 	}

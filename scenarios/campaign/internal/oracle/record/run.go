@@ -19,7 +19,8 @@ const maxEvents = 300_000
 // Run is a captured run, as the rules see it: its events and the payloads of its protocol
 // messages. It keeps nothing if the run has more than maxEvents events.
 type Run struct {
-	Scenario *scenarios.Scenario
+	Scenario *scenarios.Scenario // with its defaults, and a shorter duration if the run ended early
+	Original *scenarios.Scenario // for repeating the run; random movements depend on the duration
 	Mesh     *scenarios.Mesh
 	Result   *scenarios.Result
 	analysis.Recording

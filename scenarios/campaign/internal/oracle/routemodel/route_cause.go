@@ -49,7 +49,7 @@ func (r *replay) routeCause(e *trace.Event, to sim.NodeID, ifRight string) (caus
 // if the run doesn't repeat.
 func (r *replay) stateAfter(t clock.Time) (*globalPaths, routeTable) {
 	var table routeTable
-	again := record.Run{Recording: r.Recording, Scenario: r.Scenario.WithNodes(scenarios.Options{
+	again := record.Run{Recording: r.Recording, Original: r.Original.WithNodes(scenarios.Options{
 		NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
 			table, _ = env.Oracle.(routeTable)
 			return nil, nil

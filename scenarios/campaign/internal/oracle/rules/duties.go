@@ -7,10 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -96,28 +94,4 @@ func (d *duties) words(r, other reaction) (verb, rest string) {
 		rest += " (" + strings.Join(values, ", ") + ")"
 	}
 	return verb, rest
-}
-
-// followResponsive is like followHonest, but abandons a node at an input that may wait for the end of
-// a pause, because no event shows when the node handles it. It skips the actions that a node misses.
-func (r *replay) followResponsive(about record.Topics, take func(*trace.Event) *finding) *finding {
-	inputs := about & record.Kinds(trace.Action, trace.NodeUp, trace.LinkUp)
-	return r.followHonest(about, func(e *trace.Event) *finding {
-		if e.Kind == trace.Action && r.Obeyed(e) == nil { // the node is down
-			return nil
-		}
-		if inputs&record.Kinds(e.Kind) != 0 && !r.Steady(e.Node) && r.duringPause(e.T) {
-			r.Abandon(e.Node)
-			return nil
-		}
-		return take(e)
-	})
-}
-
-// duringPause reports whether any node may be paused at a time.
-func (r *replay) duringPause(t clock.Time) bool {
-	return slices.ContainsFunc(r.Scenario.Faults, func(f schema.Fault) bool {
-		_, pauses := f.Kind.(schema.Pause)
-		return pauses && clock.Time(f.At) <= t && (f.Every != 0 || t <= f.End())
-	})
 }

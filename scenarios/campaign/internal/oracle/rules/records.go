@@ -111,12 +111,12 @@ func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
 	}
 	from, heard := record.Heard(e)
 	to, _ := record.Says(e)
-	said := textOf[memoryText](m.replay, e)
+	said := textOf[syncText](m.replay, e)
 	switch {
 	case said == nil, !heard && !m.PayloadOf(e).BuiltIn: // an operator may submit anything
 	case e.Type == "PUSH_REFLECTION" && !heard && said.Records == l.unpushed:
 		l.unpushed, m.sizes[said.Records] = "", len(m.PayloadOf(e).Text)
-		return m.perform("M1", e, reaction{e.Type, to, said.syncText})
+		return m.perform("M1", e, reaction{e.Type, to, *said})
 	case e.Type == "PUSH_REFLECTION":
 		if !heard && (l.places[said.Records] > 0 || to != sim.Everyone) {
 			return l.Violation("M1", e, "%s pushes the record %s to %s, but only broadcasts a new record, once", m.Name(e.Node), said.Records, m.Name(to))
@@ -129,7 +129,7 @@ func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
 	case heard:
 		m.readsChunk(e, l, said)
 	default:
-		return m.perform("M3", e, reaction{e.Type, to, said.syncText})
+		return m.perform("M3", e, reaction{e.Type, to, *said})
 	}
 	return nil
 }
@@ -145,7 +145,7 @@ func (m *recordsModel) learns(e *trace.Event, l *memoryLog, from sim.NodeID, id 
 }
 
 // answers predicts the chunk that a request gets.
-func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *memoryText) {
+func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *syncText) {
 	want := syncText{Log: l.id, End: uint64(len(l.records))}
 	if asked.Log == l.id {
 		want.Since = asked.Position
@@ -172,7 +172,7 @@ func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *memoryText) 
 
 // readsChunk stores a chunk's records, advances the node's position in the peer's log, and predicts a
 // request for the rest.
-func (m *recordsModel) readsChunk(e *trace.Event, l *memoryLog, chunk *memoryText) {
+func (m *recordsModel) readsChunk(e *trace.Event, l *memoryLog, chunk *syncText) {
 	p, count := m.peers.At(e.Node, e.Origin), int64(0)
 	for _, r := range gjson.Get(m.PayloadOf(e).Text, "chunk").Array() {
 		if id := r.Get("id").Str; id != "" {
@@ -258,8 +258,8 @@ func (m *recordsModel) isAlone(l *memoryLog) bool {
 }
 
 // requests checks the time, the peer and the position of a request.
-func (m *recordsModel) requests(e *trace.Event, l *memoryLog, to sim.NodeID, said *memoryText) *finding {
-	got, prompt := reaction{e.Type, to, said.syncText}, m.trigger(e)
+func (m *recordsModel) requests(e *trace.Event, l *memoryLog, to sim.NodeID, said *syncText) *finding {
+	got, prompt := reaction{e.Type, to, *said}, m.trigger(e)
 	if prompt != nil && prompt.Kind == trace.EnvelopeDelivered {
 		return m.perform("M2", e, got)
 	}

@@ -12,7 +12,6 @@ import (
 type replay struct {
 	*record.Run
 	*machine.Machine
-	reader jsonReader
 
 	// These are set by followExactly.
 	guesses []machine.Guesses       // by node

@@ -25,5 +25,3 @@ func textOf[T any, P text[T]](r *replay, e *trace.Event) *T {
 	p.Parsed = t
 	return t
 }
-
-type jsonReader = gjson.Result

@@ -17,13 +17,7 @@ type syncText struct {
 	Records  string `json:"records"` // their ids, separated by spaces
 }
 
-// memoryText adds the size of each record, in bytes.
-type memoryText struct {
-	syncText
-	sizes []int
-}
-
-func (t *memoryText) read(object gjson.Result) {
+func (t *syncText) read(object gjson.Result) {
 	for key, v := range object.ForEach {
 		switch key.Str {
 		case "end":
@@ -39,11 +33,11 @@ func (t *memoryText) read(object gjson.Result) {
 		case "chunk_size":
 			t.Count = v.Uint()
 		case "id":
-			t.Records, t.sizes = v.Str, []int{len(object.Raw)}
+			t.Records = v.Str
 		case "chunk":
 			var ids []string
 			for _, record := range v.Array() {
-				ids, t.sizes = append(ids, record.Get("id").Str), append(t.sizes, len(record.Raw))
+				ids = append(ids, record.Get("id").Str)
 			}
 			t.Records = strings.Join(ids, " ")
 		}

@@ -121,7 +121,7 @@ func (n *node) endStep() {
 func (n *node) checkOmission() {
 	if len(n.expected) > 0 {
 		s := &n.expected[0]
-		n.fail(s.state.Violation(s.rule, s.since, "%s does not %s %s at %v", n.name(), s.verb, n.object(s, 0), n.now).Given(s.settings))
+		n.fail(s.state.Violation(s.rule, s.since, "%s does not %s %s at %v", n.name(), s.verb, n.object(s, 0), n.now).Given(s.settings).DueAt(n.now))
 	}
 }
 
