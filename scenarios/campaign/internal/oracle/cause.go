@@ -22,8 +22,9 @@ func (c *Case) diagnose(f *record.Finding) (lines []string) {
 			lines = append(lines, label+": "+text)
 		}
 	}
-	if cause := linkmodel.Cause(c.linkRun(), f); cause != "" || strings.HasPrefix(f.Rule, "N") { // these rules are about links, not nodes
-		add("cause", cause)
+	inLink := orNothing(func() string { return linkmodel.Cause(c.linkRun(), f) })
+	if inLink != "" || strings.HasPrefix(f.Rule, "N") { // these rules are about links, not nodes
+		add("cause", inLink)
 		return lines
 	}
 	if first := firstViolation(c.record, f); first != f {

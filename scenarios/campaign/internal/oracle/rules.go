@@ -25,9 +25,11 @@ func ruleOracles() (all []Oracle) {
 	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
 }
 
-// stepwiseOracles returns the built-in oracles that check only the run itself.
+// stepwise reports whether a built-in oracle checks only the run itself.
+func (o Oracle) stepwise() bool { return !o.cost.Derives && !o.cost.Repeats }
+
 func stepwiseOracles() []Oracle {
-	return slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.cost.Derives || o.cost.Repeats })
+	return slices.DeleteFunc(Oracles(), func(o Oracle) bool { return !o.stepwise() })
 }
 
 // withFirstViolation appends a stepwise oracle's finding to the failure of a run that is stuck or violates

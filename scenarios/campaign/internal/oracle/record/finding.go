@@ -36,10 +36,10 @@ type Finding struct {
 	Model  Comparable // the subject in the model, or nil
 }
 
-// Missed is an interval that ended without the step that an event made due.
+// Missed is a deadline that passed without the step that an event made due.
 type Missed struct {
-	Since            *trace.Event
-	Earliest, Latest clock.Time
+	Since  *trace.Event
+	Latest clock.Time
 }
 
 // Time returns when the violation happened. The finding must have an event.
@@ -80,7 +80,7 @@ func (f *Finding) Because(basis string) *Finding {
 // DueAt marks the finding as an omission: its event made a step due at a time.
 func (f *Finding) DueAt(t clock.Time) *Finding {
 	if f.Event != nil {
-		f.Missed = &Missed{Since: f.Event, Earliest: t, Latest: t}
+		f.Missed = &Missed{Since: f.Event, Latest: t}
 	}
 	return f
 }
