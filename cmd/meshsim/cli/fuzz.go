@@ -239,7 +239,7 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
 		if !a.quiet {
 			p.Line("    %s", firstSentence(f.Detail))
-			if _, details, ok := strings.Cut(f.Detail, "\n"); ok && byOracle(&f) {
+			if _, details, ok := strings.Cut(f.Detail, "\n"); ok && hasEvidence(&f) {
 				p.Lines("      ", details)
 			}
 		}
@@ -259,9 +259,12 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	return p.Err
 }
 
-// byOracle reports whether an oracle found a failure. Its detail is then a summary line, followed by
-// the evidence.
-func byOracle(f *campaign.Failure) bool { return strings.HasPrefix(string(f.Signature), "oracle ") }
+// hasEvidence reports whether a failure's detail is a summary line followed by evidence, rather than by
+// a stack or a program's output.
+func hasEvidence(f *campaign.Failure) bool {
+	kind, _, _ := strings.Cut(string(f.Signature), " ")
+	return kind == "oracle" || kind == "invariant" || kind == "stuck"
+}
 
 // reportCoverage names what never occurred if that is worth a look: a few runs can't show
 // everything.

@@ -27,7 +27,7 @@ func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration
 			lines = append(lines, "failure file: "+f.File)
 		}
 		problem := &cireport.Problem{Type: scenarios.Failed, Message: trace.Brief(f.Detail), Text: strings.Join(lines, "\n")}
-		if byOracle(&f) {
+		if hasEvidence(&f) {
 			problem.Message = firstSentence(f.Detail)
 		}
 		o.cases = append(o.cases, cireport.Case{Name: string(f.Signature), Failure: problem})

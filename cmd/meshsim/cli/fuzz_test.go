@@ -3,10 +3,12 @@ package cli
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 	"time"
 
 	"meshsim/internal/testsize"
+	"meshsim/scenarios/campaign"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -71,4 +73,15 @@ func interrupted(t *testing.T, after time.Duration, args ...string) int {
 	time.Sleep(after)
 	require.NoError(t, cmd.Process.Signal(os.Interrupt))
 	return exitStatus(t, cmd.Wait())
+}
+
+func TestFuzzPrintsEvidenceButNoStack(t *testing.T) {
+	for signature, printed := range map[campaign.Signature]bool{"oracle wires": true, "invariant quorum": true, "stuck": true, "crash: x": false} {
+		var out strings.Builder
+		a := &app{out: &out, err: &out}
+		require.NoError(t, a.reportFuzz(nil, &campaign.Report{Runs: 1, Failed: 1, Signatures: []campaign.Failure{
+			{Signature: signature, Count: 1, Seeds: []uint64{5}, Detail: "summary\ncause: an earlier step"},
+		}}))
+		assert.Equal(t, printed, strings.Contains(out.String(), "\n      cause: an earlier step\n"), signature)
+	}
 }
