@@ -246,10 +246,14 @@ func WithRootCause(c *Case, f Failure) Failure {
 	}
 	ran, found, _ := Examine(c.compared, stepwiseOracles(), Options{Stop: c.options.Stop, CutAfter: diagnosedEvents})
 	Release(ran)
+	var cause string
 	if _, byRule := Named(found.Signature); byRule {
-		f.Detail = FirstLine(f.Detail) + "; in that run, " + found.Detail
-	} else if strings.HasPrefix(string(found.Signature), "invariant ") { // keep what withFirstViolation added
-		f.Detail += strings.TrimPrefix(found.Detail, FatalFailures(ran.Result)[0].Detail)
+		cause = "; in that run, " + found.Detail
+	} else if found.Signature.isSymptom() { // keep what withFirstViolation added
+		cause = strings.TrimPrefix(found.Detail, FatalFailures(ran.Result)[0].Detail)
+	}
+	if cause != "" {
+		f.Detail = FirstLine(f.Detail) + cause
 	}
 	return f
 }

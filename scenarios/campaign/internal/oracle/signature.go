@@ -38,6 +38,11 @@ const (
 	ProgramPrefix = "program: "
 )
 
+// isSymptom reports whether a run is stuck or violates an invariant. An oracle may then find the faulty step.
+func (s Signature) isSymptom() bool {
+	return s == "stuck" || strings.HasPrefix(string(s), "invariant ")
+}
+
 // SignatureOf returns how a run failed: a violated invariant, a failed expectation, a stuck run, or
 // a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return MainFailure(r, err).Signature }

@@ -98,7 +98,7 @@ func (r *Run) clockFaults() map[string]clockFault {
 	if !r.HasFault("pause") && !r.HasFault("clock_skew") {
 		return nil
 	}
-	resolved, err := r.original.SelfContained()
+	resolved, err := r.Original.SelfContained()
 	if err != nil {
 		panic("record: the scenario of a run is invalid: " + err.Error())
 	}

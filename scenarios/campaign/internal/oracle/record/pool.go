@@ -22,8 +22,7 @@ var released struct {
 func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
 	r := takeReleased()
 	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
-	r.original = s
-	r.Original = r.Scenario
+	r.Original = s
 	r.Index.reset()
 	return r
 }

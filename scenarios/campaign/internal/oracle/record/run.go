@@ -37,9 +37,8 @@ type Run struct {
 
 	Index     Index
 	effects   effects
-	original  *scenarios.Scenario // before any cut
-	clocks    *clocks             // nil until first needed
-	dishonest []bool              // by node; likewise
+	clocks    *clocks // nil until first needed
+	dishonest []bool  // by node; likewise
 
 	actions map[uint64]schema.ActionKind // by event number (see Obeyed); nil until first needed
 	shared  map[string]*Finding          // see Shared
