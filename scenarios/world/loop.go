@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -247,8 +248,8 @@ func (w *World) describe(e *event) string {
 	case downlinkDone:
 		return fmt.Sprintf("%s through the downlink of %s", e.envelope.Type, w.names[e.node])
 	case timer:
-		if r, ok := ask[timerOwners](w, e.node); ok && !e.own && r.TimerOwner(e.tag) != nil { // its tags mean nothing to others
-			return fmt.Sprintf("a timer of %T at %s", r.TimerOwner(e.tag), w.names[e.node])
+		if r, ok := ask[timerOwners](w, e.node); ok && !e.own { // its tags mean nothing to others
+			return fmt.Sprintf("a timer of %T at %s", cmp.Or[any](r.TimerOwner(e.tag), w.nodes[e.node].node), w.names[e.node])
 		}
 		return fmt.Sprintf("timer %d of %s", e.tag, w.names[e.node])
 	case sourceAct:

@@ -264,14 +264,29 @@ func (m *model) checkUnplaced() {
 		if u.send.T >= m.End {
 			return
 		}
-		waiting := slices.DeleteFunc(u.links, func(l *link) bool {
+		waiting := slices.DeleteFunc(slices.Clone(u.links), func(l *link) bool {
 			s, _ := l.settingsAt(m.End - 1)
 			return s.hold == nil && l.hold == nil && !(l.queue.exists && l.line.free() >= m.End)
 		})
 		if int32(len(waiting)) < u.packets {
-			m.found = record.Violation(ruleAccounted, u.send, "a packet that %s sends is never transmitted or dropped", m.Name(u.send.Node)).
+			m.found = record.Violation(ruleAccounted, u.send, "a packet that %s sends is never transmitted or dropped%s", m.Name(u.send.Node), m.lastSeen(u)).
 				Because(fmt.Sprintf("packets without an event: %d of %d; links that may hold one until %v: %d", u.packets, u.send.Copies, m.End, len(waiting)))
 			return
 		}
 	}
+}
+
+// lastSeen says where a lost packet may have waited, and which step should have taken it from there.
+func (m *model) lastSeen(u unplaced) string {
+	if len(u.links) == 0 {
+		return ", although no link has a reason to keep it"
+	}
+	l := u.links[0]
+	place, step := "in the queue of", "the link must serve it"
+	if s, _ := l.settingsAt(u.send.T); s.hold != nil {
+		place, step = "under the hold fault "+s.hold.Fault.Name+" on", "the fault's end must release it"
+	} else if crash := m.Schedule.Nodes[l.From].Down.Next(u.send.T); crash != nil && crash.From < m.End {
+		step += fmt.Sprintf(", or the sender's crash at %v must drop it", crash.From)
+	}
+	return fmt.Sprintf("; it %s %s %s, and %s", either(len(u.links) == 1, "waits", "may wait"), place, m.linkName(l.MeshLink), step)
 }

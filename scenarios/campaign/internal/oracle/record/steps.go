@@ -27,7 +27,7 @@ type Step struct {
 
 // Timer is a timer that a node has set.
 type Timer struct {
-	Owner          string // the type of the protocol that gets it, or "the node"
+	Owner          string // the type of the protocol that gets it, or else of the node
 	Tag            uint64
 	Delay          time.Duration // by the node's clock
 	SetIn, FiredIn *Step
@@ -93,11 +93,11 @@ func (s *spy) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 }
 
 func (s *spy) owner(wake *mesh.Act) string {
-	router, ok := mesh.As[interface{ TimerOwner(uint64) mesh.Protocol }](s.node)
-	if !ok || wake.Kind == mesh.ActWakeOwn || router.TimerOwner(wake.Tag) == nil {
-		return "the node"
+	var owner any = s.node
+	if router, ok := mesh.As[interface{ TimerOwner(uint64) mesh.Protocol }](s.node); ok && wake.Kind == mesh.ActWake {
+		owner = cmp.Or[any](router.TimerOwner(wake.Tag), owner)
 	}
-	return strings.TrimPrefix(fmt.Sprintf("%T", router.TimerOwner(wake.Tag)), "*")
+	return strings.TrimPrefix(fmt.Sprintf("%T", owner), "*")
 }
 
 func (s *spy) look(e *trace.Event, w *world.World) bool {

@@ -223,12 +223,24 @@ func (m *adaptiveModel) usable(e *trace.Event) (all []sim.NodeID) {
 	return all
 }
 
+// whyUnusable returns the reason why a node must not send a packet to a neighbour, and the event behind it.
+func (m *adaptiveModel) whyUnusable(e *trace.Event, to sim.NodeID) (string, *trace.Event) {
+	switch v := &m.views[e.Node]; {
+	case v.link(to) != nil && v.link(to).down:
+		return "it was told that their link is down", v.link(to).changed
+	case v.blocked(to):
+		return "it blocks that neighbour", v.blocks[to]
+	}
+	return "the packet has been there", nil
+}
+
 // sends checks the next hops of a packet.
 func (m *adaptiveModel) sends(e *trace.Event) *finding {
 	p, isNew := m.track(e)
 	who, usable := m.Name(e.Node), m.usable(e)
 	if to := m.strayPacket(e, usable); to != sim.NoNode {
-		return record.Violation("D1", e, "%s sends a packet to %s, but its usable neighbours are %s", who, m.Name(to), m.nodeList(usable))
+		why, since := m.whyUnusable(e, to)
+		return record.Violation("D1", e, "%s sends a packet to %s, although %s; its usable neighbours are %s", who, m.Name(to), why, m.nodeList(usable)).Since(since)
 	}
 	next := slices.Compact(slices.Sorted(m.handedTo(e)))
 	flooded := e.Copies > 1 || slices.Contains(next, sim.Everyone)

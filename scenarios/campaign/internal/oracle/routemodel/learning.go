@@ -1,6 +1,7 @@
 package routemodel
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -252,6 +253,11 @@ func (l *learner) difference(e *trace.Event, got, want *routingStep) string {
 	case got.age != want.age:
 		return fmt.Sprintf("gives it the age %v instead of %v", got.age, want.age)
 	}
+	if want.typ == "ROUTE_HELLO" {
+		if what := l.wrongNeighbour(got.entries, want.entries); what != "" {
+			return what
+		}
+	}
 	for i := range max(len(got.entries), len(want.entries)) {
 		if i >= min(len(got.entries), len(want.entries)) || got.entries[i] != want.entries[i] {
 			return fmt.Sprintf("lists %s where it must list %s", l.entryText(got, i), l.entryText(want, i))
@@ -272,6 +278,20 @@ func (l *learner) difference(e *trace.Event, got, want *routingStep) string {
 	for frame := range l.CausedBy(e) {
 		if frame.Kind == trace.RadioFrame && frame.ID == e.ID && (frame.Peer == sim.Everyone) != want.radiated {
 			return "addresses its frame to " + l.addressee(frame.Peer)
+		}
+	}
+	return ""
+}
+
+// wrongNeighbour says why a hello must or must not list a neighbour, or returns "".
+func (l *learner) wrongNeighbour(got, want []routingEntry) string {
+	for i, link := range l.links {
+		switch listed, n := listsNode(got, link.to), l.neighbours[i]; {
+		case listed == listsNode(want, link.to):
+		case listed:
+			return fmt.Sprintf("still lists %s, which is down because %s", l.Name(link.to), cmp.Or(n.lost, "it has not been heard since the start"))
+		case n.hello != nil:
+			return fmt.Sprintf("omits %s, whose hello #%d keeps it up until %v", l.Name(link.to), n.hello.Seq, n.hello.T.Add(deadHellos*l.routing.Hello))
 		}
 	}
 	return ""

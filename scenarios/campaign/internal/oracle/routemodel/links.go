@@ -22,9 +22,10 @@ type linkView struct {
 }
 
 type outLink struct {
-	to   sim.NodeID
-	cost time.Duration // mean latency
-	down bool
+	to      sim.NodeID
+	cost    time.Duration // mean latency
+	down    bool
+	changed *trace.Event // the latest link_down or link_up
 }
 
 // linkViewTopics are the events that change a linkView, apart from its costs.
@@ -76,7 +77,8 @@ func (v *linkView) open(l *outLink) bool { return l != nil && !l.down && !v.bloc
 func (v *linkView) update(e *trace.Event) {
 	switch {
 	case e.Kind == trace.LinkDown, e.Kind == trace.LinkUp:
-		v.link(e.Peer).down = e.Kind == trace.LinkDown
+		l := v.link(e.Peer)
+		l.down, l.changed = e.Kind == trace.LinkDown, e
 	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
 		v.blocks = nil
 	case e.Kind != trace.TrustUpdated:

@@ -50,6 +50,7 @@ type learner struct {
 // heardNeighbour is the state of the neighbour at the end of a link.
 type heardNeighbour struct {
 	hello    *trace.Event // the latest; nil if the neighbour is down
+	lost     string       // why it last went down
 	tick     int64        // in which it arrived
 	seqno    uint64
 	listsUs  bool
@@ -108,7 +109,7 @@ func (l *learner) input(e *trace.Event) {
 	}
 	switch i := l.index(e.Peer); e.Kind {
 	case trace.LinkDown:
-		l.neighbours[i].hello = nil
+		l.neighbours[i].hello, l.neighbours[i].lost = nil, "its link failed"
 		l.review()
 	case trace.LinkUp:
 		l.greet("its link has come up", i)
@@ -175,7 +176,7 @@ func (l *learner) fire(timer int) {
 		l.protocol.tick()
 	default:
 		if n := &l.neighbours[timer-deadTimer]; n.hello != nil && l.now.Sub(n.hello.T) >= deadHellos*l.routing.Hello {
-			n.hello = nil
+			n.hello, n.lost = nil, "its timeout of four hello intervals has run out"
 		}
 		l.review()
 	}

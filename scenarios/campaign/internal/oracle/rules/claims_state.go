@@ -51,6 +51,7 @@ type claimVote struct {
 	knows, agrees bool
 	answered      bool
 	asked         int
+	dueAgain      string // why the peer is due again, although it knew nothing
 }
 
 // claimVoter is a node's view of a peer.

@@ -145,7 +145,7 @@ func (m *roundsModel) renew(e *trace.Event, peer sim.NodeID, at clock.Time) {
 	if renews {
 		m.peers.Peek(e.Node, peer).renewedAt = at
 		for _, c := range m.node(e.Node).waiting {
-			c.forgetIgnorance()
+			c.forgetIgnorance("news about a trusted peer")
 		}
 	}
 }
@@ -168,7 +168,7 @@ func (m *roundsModel) restarts(e *trace.Event) {
 	for _, c := range waiting {
 		c.Note(e)
 		if renews {
-			c.forgetIgnorance()
+			c.forgetIgnorance("the restart")
 		}
 		c.unordered = c.unordered || !c.asking || m.Scenario.Trust.MinAge > 0
 		c.uncertain = c.uncertain || !c.asking && !c.pausing && len(c.votes) > 0
@@ -177,12 +177,23 @@ func (m *roundsModel) restarts(e *trace.Event) {
 	}
 }
 
-func (c *claim) forgetIgnorance() {
+func (c *claim) forgetIgnorance(why string) {
 	for _, v := range c.votes {
 		if !v.knows {
-			v.answered, v.asked = false, 0
+			v.answered, v.asked, v.dueAgain = false, 0, why
 		}
 	}
+}
+
+// whyDue says why a peer that the node trusts is due for a poll.
+func (c *claim) whyDue(peer sim.NodeID) string {
+	switch v := c.votes[peer]; {
+	case v == nil:
+		return "which it trusts and has never asked"
+	case v.dueAgain != "" && v.asked == 0:
+		return "which has not voted and is due again after " + v.dueAgain
+	}
+	return "which has not answered"
 }
 
 // input counts the inputs of an instant, including the poll's timer.
@@ -220,7 +231,7 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 			return nil
 		}
 		if c.began == at && len(c.next) > 0 && len(c.asked) < 2*int(t.Quorum) {
-			return c.Violation(rule, e, "%s polls only %d peers about the claim %s, and omits %s", who, len(c.asked), c.received.Claim, m.Name(c.next[0])).Given(roundSettings)
+			return c.Violation(rule, e, "%s polls %d of up to %d peers about the claim %s, and omits %s, %s", who, len(c.asked), 2*t.Quorum, c.received.Claim, m.Name(c.next[0]), c.whyDue(c.next[0])).Given(roundSettings)
 		}
 		if c.pausing {
 			rule = "C5"
@@ -229,7 +240,7 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 			return nil
 		}
 		if due := m.candidates(c); len(due) > 0 {
-			return c.Violation(rule, e, "%s does not poll %s about the claim %s at %v, although it trusts that peer and no round is running", who, m.Name(due[0]), c.received.Claim, at).Given(roundSettings)
+			return c.Violation(rule, e, "no round is running at %v, but %s does not poll %s, %s, about the claim %s", at, who, m.Name(due[0]), c.whyDue(due[0]), c.received.Claim).Given(roundSettings)
 		}
 		for _, v := range c.votes {
 			if !v.knows && !c.pausing {
@@ -245,7 +256,7 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 func (c *claim) expire(now clock.Time) {
 	if now >= c.ends {
 		if c.pausing {
-			c.forgetIgnorance()
+			c.forgetIgnorance("the end of a pause between rounds")
 		}
 		c.asking, c.pausing = false, false
 	}
