@@ -241,6 +241,9 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 			p.Line("    %s", firstSentence(f.Detail))
 			if _, details, ok := strings.Cut(f.Detail, "\n"); ok && hasEvidence(&f) {
 				p.Lines("      ", details)
+				if f.File != "" {
+					p.Line("      These events are from seed %d. The file below is shrunk, so it has other events.", f.Seeds[0])
+				}
 			}
 		}
 		if f.File != "" {

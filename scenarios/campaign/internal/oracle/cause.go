@@ -11,8 +11,8 @@ import (
 	"meshsim/scenarios/campaign/internal/oracle/watched"
 )
 
-// diagnose returns the lines of a report that trace a finding back to an earlier step. They take further
-// runs, so shrinking does without them.
+// diagnose traces a finding back to an earlier step. It sets the finding's cause, and returns further lines
+// for the report. That takes more runs, so shrinking does without it.
 func (c *Case) diagnose(f *record.Finding) (lines []string) {
 	if c.options.Thorough || f.Event == nil || f.Event.Node < 0 || c.record.Result == nil || HasOwnNodes(c.Scenario) {
 		return nil
@@ -24,22 +24,23 @@ func (c *Case) diagnose(f *record.Finding) (lines []string) {
 	}
 	inLink := orNothing(func() string { return linkmodel.Cause(c.linkRun(), f) })
 	if inLink != "" || strings.HasPrefix(f.Rule, "N") { // these rules are about links, not nodes
-		add("cause", inLink)
-		return lines
+		f.Cause = cmp.Or(inLink, f.Cause)
+		return nil
 	}
-	if first := firstViolation(c.record, f); first != f {
-		add("first violation", first.What)
-		add("its rule", watched.Text(first.Rule))
-		add("cause", first.Cause)
-		f = first
+	reported := f
+	if f = firstViolation(c.record, f); f != reported {
+		add("first violation", f.What)
+		add("its rule", watched.Text(f.Rule))
 	}
 	until := f.Time()
 	if r := c.record.Result; r.Stuck != "" { // that instant never ends
 		until = min(until, clock.Time(r.SimNS-1))
 	}
 	steps := c.record.Steps(f.Event.Node, until)
-	add("cause", cmp.Or(trustCause(c.record, f.Event), restartCause(steps), c.record.WrongState(f)))
-	add("restart", restartFact(c.record, f.Event))
+	reported.Cause = cmp.Or(trustCause(c.record, f.Event), restartCause(steps), c.record.WrongState(f), f.Cause, reported.Cause)
+	if reported.Cause != "" { // timers would only show its consequences
+		return lines
+	}
 	for _, fact := range timerFacts(steps, f) {
 		add("timer", fact)
 	}

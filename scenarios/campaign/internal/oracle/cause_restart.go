@@ -55,23 +55,3 @@ func durableState(s *world.State) (items []string) {
 	}
 	return items
 }
-
-// restartFact says whether an event is the first of its kind since its node restarted. State that a restart
-// wrongly keeps or erases shows when it is first used.
-func restartFact(r *record.Run, e *trace.Event) string {
-	var restart *trace.Event
-	right := 0
-	for i := range int(e.Seq) - 1 {
-		switch past := &r.Events[i]; {
-		case past.Node != e.Node:
-		case past.Kind == trace.NodeUp && past.Lose != trace.NoLose:
-			restart = past
-		case past.Kind == e.Kind && past.Type == e.Type && past.Peer == e.Peer && past.Origin == e.Origin:
-			restart, right = nil, right+1
-		}
-	}
-	if restart == nil || right == 0 || e.Kind == trace.NodeUp {
-		return ""
-	}
-	return fmt.Sprintf("#%d is %s's first such event since it restarted at #%d (lose = %v); correct ones before that: %d", e.Seq, r.Name(e.Node), restart.Seq, restart.Lose, right)
-}

@@ -35,7 +35,7 @@ func (p *tape) asCase() *Case {
 }
 
 // The run is correct, so the findings are made up.
-func TestReportDescribesRealTimersAndRestarts(t *testing.T) {
+func TestReportDescribesRealTimers(t *testing.T) {
 	t.Parallel()
 	p := announcing(t)
 	c := p.asCase()
@@ -50,11 +50,10 @@ func TestReportDescribesRealTimersAndRestarts(t *testing.T) {
 		`timer: 500ms before the deadline, the step at #\d+ sets a timer of mesh.Announcer for \S+ \(still pending\)\n`:             missing(second, second.T.Add(500*time.Millisecond)),
 		`sets no timer for about that time\n`: missing(second, second.T.Add(time.Millisecond)),
 		`sets no timer\ntimer: a timer of mesh.Announcer, which the step at #\d+ set, is due at the deadline \(it causes #\d+\)`: missing(ack, third.T),
-		`restart: #\d+ is n0's first such event since it restarted at #\d+ \(lose = nothing\); correct ones before that: 3`:      {Event: announcement("4")},
 	} {
 		assert.Regexp(t, want, c.report(f))
 	}
-	assert.NotContains(t, c.report(&record.Finding{Event: announcement("5")}), "restart:")
+	assert.NotContains(t, c.report(&record.Finding{Rule: "H1", Event: third, Subject: "a state"}), "timer:", "the timer is another protocol's")
 	assert.NotContains(t, c.report(&record.Finding{Event: third, Subject: "a state", What: "n0 does not act"}), "timer:")
 	c.options.Thorough = true
 	assert.NotContains(t, c.report(&record.Finding{Event: third, Subject: "a state"}), "timer:", "shrinking must stay fast")

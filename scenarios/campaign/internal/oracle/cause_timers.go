@@ -5,17 +5,24 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/trace"
 )
 
+// timerOwners gives the protocol that takes the timed steps of a rule, by the rule's letter. For other
+// rules, any timer may matter.
+var timerOwners = map[string]string{"C": "mesh.Claims", "H": "mesh.Handshakes", "L": "mesh.Sessions", "M": "mesh.SharedMemory", "S": "mesh.Sessions"}
+
 // timerFacts describes the real timers behind a finding: for a missing step, those that could have taken
 // it, and otherwise the one that did.
 func timerFacts(steps []*record.Step, f *record.Finding) []string {
+	owner := timerOwners[strings.TrimRight(f.Rule, "0123456789")]
+	foreign := func(t *record.Timer) bool { return t == nil || owner != "" && t.Owner != owner }
 	if f.Missed == nil {
 		// The event of an omission only made the step due, and a finding without a subject is about content.
-		if step := stepOf(steps, f.Event); step != nil && step.Fired != nil && f.Subject != "" && !strings.Contains(f.What, " does not ") {
+		if step := stepOf(steps, f.Event); step != nil && !foreign(step.Fired) && f.Subject != "" && !strings.Contains(f.What, " does not ") {
 			return []string{firedTimer(steps, step.Fired, f.Event)}
 		}
 		return nil
@@ -24,11 +31,29 @@ func timerFacts(steps []*record.Step, f *record.Finding) []string {
 	if setter == nil || setter.T == f.Missed.Latest {
 		return nil
 	}
-	facts := []string{timersSet(setter, f.Missed)}
+	var facts []string
+	if owner != "mesh.Sessions" { // one timer serves all deadlines of a session, so any earlier step may have set it
+		own := *setter
+		own.Set = slices.DeleteFunc(slices.Clone(own.Set), foreign)
+		facts = append(facts, timersSet(&own, f.Missed))
+	}
+	var next *record.Timer // the first that is due at the deadline or later
 	for _, s := range steps {
-		if t := s.Fired; t != nil && s.T == f.Missed.Latest && t.SetIn != setter {
-			return append(facts, fmt.Sprintf("a timer of %s, which %s set, is due at the deadline (%s)", t.Owner, stepName(t.SetIn), fate(t)))
+		for _, t := range s.Set {
+			if !foreign(t) && t.Due() >= f.Missed.Latest && (next == nil || t.Due() < next.Due()) {
+				next = t
+			}
 		}
+	}
+	switch {
+	case next != nil && next.SetIn == setter && facts != nil:
+	case next != nil && next.Due() == f.Missed.Latest:
+		facts = append(facts, fmt.Sprintf("a timer of %s, which %s set, is due at the deadline (%s)", next.Owner, stepName(next.SetIn), fate(next)))
+	case facts != nil:
+	case next != nil:
+		facts = append(facts, fmt.Sprintf("the next timer of %s, which %s set, is due %v after the deadline", owner, stepName(next.SetIn), next.Due().Sub(f.Missed.Latest)))
+	default:
+		facts = append(facts, "no timer of "+owner+" is set for the deadline or later")
 	}
 	return facts
 }
@@ -66,7 +91,7 @@ func timersSet(s *record.Step, m *record.Missed) string {
 	factor := func(t *record.Timer) float64 { return float64(max(t.Delay, wait)) / float64(min(t.Delay, wait)) }
 	timers := slices.SortedStableFunc(slices.Values(s.Set), func(a, b *record.Timer) int { return cmp.Compare(factor(a), factor(b)) })
 	if len(timers) > 0 && factor(timers[0]) > 3 { // they are for other steps
-		return fmt.Sprintf("%v before the deadline, the step at #%d sets no timer for about that time", wait, m.Since.Seq)
+		return fmt.Sprintf("%v before the deadline, the step at #%d sets no timer for about that time", wait.Round(time.Microsecond), m.Since.Seq)
 	}
 	var all []string
 	for _, t := range timers {
@@ -75,7 +100,7 @@ func timersSet(s *record.Step, m *record.Missed) string {
 	if len(all) > most {
 		all = append(all[:most], fmt.Sprintf("and %d more", len(all)-most))
 	}
-	text := fmt.Sprintf("%v before the deadline, the step at #%d sets %s", wait, m.Since.Seq, cmp.Or(strings.Join(all, ", "), "no timer"))
+	text := fmt.Sprintf("%v before the deadline, the step at #%d sets %s", wait.Round(time.Microsecond), m.Since.Seq, cmp.Or(strings.Join(all, ", "), "no timer"))
 	if len(timers) > 1 && slices.ContainsFunc(timers[1:], func(t *record.Timer) bool { return t.Tag == timers[0].Tag }) {
 		text += "; several have the same tag, so their owner can't tell them apart"
 	}

@@ -66,7 +66,12 @@ func (c *Case) behindFailure(oracles []Oracle) string {
 	}
 	for _, i := range c.Result.Invariants {
 		if i.Verdict == scenarios.Failed && i.FirstSeq > 0 && i.FirstSeq <= uint64(len(c.Events)) {
-			return joinLines(append([]string{""}, c.diagnose(&record.Finding{Event: &c.Events[i.FirstSeq-1]})...))
+			f := &record.Finding{Event: &c.Events[i.FirstSeq-1]}
+			lines := append([]string{""}, c.diagnose(f)...)
+			if f.Cause != "" {
+				lines = append(lines, "cause: "+f.Cause)
+			}
+			return joinLines(lines)
 		}
 	}
 	return ""

@@ -44,8 +44,11 @@ func TestViolatedInvariantIsDiagnosed(t *testing.T) {
 	p := announcing(t)
 	p.result.Invariants[0].Verdict, p.result.Invariants[0].FirstSeq = scenarios.Failed, p.find("envelope_sent node=n0 type=ANNOUNCE #4").Seq
 	c := p.asCase()
+	c.options.simulate = func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+		return must(s.With(scenarios.WithSet("registry.announce_interval=700ms"))).Run(o)
+	}
 	c.record.Full, c.Events = true, nil
-	assert.Regexp(t, `^broken\nrestart: #\d+ is n0`, c.withFirstViolation(Failure{"invariant x", "broken"}, nil).Detail)
+	assert.Regexp(t, `^broken\nfirst violation: n\d must announce itself again`, c.withFirstViolation(Failure{"invariant x", "broken"}, nil).Detail)
 }
 
 // spinner is a protocol whose timer fires for ever, from some time after each start.

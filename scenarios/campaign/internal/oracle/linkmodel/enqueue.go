@@ -227,6 +227,7 @@ type unplaced struct {
 	send    *trace.Event
 	packets int32
 	links   []*link // those at which one may wait
+	keeper  *link   // the first at which one had to wait when it was sent, or nil
 }
 
 // place finds the links that may have the packets of a send that have no event.
@@ -246,7 +247,10 @@ func (m *model) place(e *trace.Event, packets int32) {
 		for seq := m.first[e.Seq]; seq != 0 && waits; seq = m.next[seq] {
 			waits = m.event(seq).Peer != l.To // otherwise this link's packet has an event
 		}
-		if waits && l.blocked == trace.NoReason && l.lastSend < e.Seq {
+		if !waits || l.blocked != trace.NoReason {
+			continue
+		}
+		if u.keeper = cmp.Or(u.keeper, l); l.lastSend < e.Seq {
 			l.queue.uncertain, u.links = true, append(u.links, l)
 		}
 	}
@@ -264,7 +268,7 @@ func (m *model) checkUnplaced() {
 		if u.send.T >= m.End {
 			return
 		}
-		waiting := slices.DeleteFunc(slices.Clone(u.links), func(l *link) bool {
+		waiting := slices.DeleteFunc(u.links, func(l *link) bool {
 			s, _ := l.settingsAt(m.End - 1)
 			return s.hold == nil && l.hold == nil && !(l.queue.exists && l.line.free() >= m.End)
 		})
@@ -278,15 +282,15 @@ func (m *model) checkUnplaced() {
 
 // lastSeen says where a lost packet may have waited, and which step should have taken it from there.
 func (m *model) lastSeen(u unplaced) string {
-	if len(u.links) == 0 {
+	l := u.keeper
+	if l == nil {
 		return ", although no link has a reason to keep it"
 	}
-	l := u.links[0]
 	place, step := "in the queue of", "the link must serve it"
 	if s, _ := l.settingsAt(u.send.T); s.hold != nil {
 		place, step = "under the hold fault "+s.hold.Fault.Name+" on", "the fault's end must release it"
 	} else if crash := m.Schedule.Nodes[l.From].Down.Next(u.send.T); crash != nil && crash.From < m.End {
 		step += fmt.Sprintf(", or the sender's crash at %v must drop it", crash.From)
 	}
-	return fmt.Sprintf("; it %s %s %s, and %s", either(len(u.links) == 1, "waits", "may wait"), place, m.linkName(l.MeshLink), step)
+	return fmt.Sprintf("; it had to wait %s %s, and %s", place, m.linkName(l.MeshLink), step)
 }

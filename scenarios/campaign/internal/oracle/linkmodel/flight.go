@@ -135,7 +135,7 @@ func (m *model) propagate(l *link, p *packet, e *trace.Event, s *transmission, f
 	m.flights = append(m.flights, flight{link: l, settings: p.settings, event: e, ahead: m.first[e.Seq], start: e.Start, arrive: e.Arrive})
 	f := &m.flights[len(m.flights)-1]
 	if e.Start != first {
-		m.fail(l, e, ruleRate, m.describeQueue(l, s.ready), "starts transmitting%s at %v; expected: %v", either(l.uplink != nil, " on its sender's uplink", ""), e.Start, first)
+		m.fail(l, e, ruleRate, "once the packet is enqueued: "+m.describeQueue(l, s.ready), "starts transmitting%s at %v; expected: %v", either(l.uplink != nil, " on its sender's uplink", ""), e.Start, first)
 	}
 	seen, want := trace.NoReason, trace.NoReason
 	if drop := m.peek(f); drop != nil && drop.T == e.T && (drop.Reason == trace.Loss || drop.Reason == trace.BurstLoss) {

@@ -32,7 +32,15 @@ type Timer struct {
 	Delay          time.Duration // by the node's clock
 	SetIn, FiredIn *Step
 
-	due clock.Time // by the node's clock
+	local clock.Time // when it is due by the node's clock
+}
+
+// Due returns when the timer fires. If it is still pending, the result ignores the node's drift.
+func (t *Timer) Due() clock.Time {
+	if t.FiredIn != nil {
+		return t.FiredIn.T
+	}
+	return t.SetIn.T.Add(t.Delay)
 }
 
 // Steps repeats the run until an instant has ended, and returns the steps of a built-in node. It returns
@@ -85,9 +93,9 @@ func (s *spy) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	s.node.Step(now, in, out)
 	for i := range out.Acts {
 		if a := &out.Acts[i]; a.Kind == mesh.ActWake || a.Kind == mesh.ActWakeOwn {
-			t := &Timer{Owner: s.owner(a), Tag: a.Tag, Delay: a.After, SetIn: step, due: now.Add(a.After)}
+			t := &Timer{Owner: s.owner(a), Tag: a.Tag, Delay: a.After, SetIn: step, local: now.Add(a.After)}
 			step.Set, s.pending[t.Tag] = append(step.Set, t), append(s.pending[t.Tag], t)
-			slices.SortStableFunc(s.pending[t.Tag], func(t, u *Timer) int { return cmp.Compare(t.due, u.due) })
+			slices.SortStableFunc(s.pending[t.Tag], func(t, u *Timer) int { return cmp.Compare(t.local, u.local) })
 		}
 	}
 }

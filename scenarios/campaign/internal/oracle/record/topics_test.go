@@ -17,7 +17,7 @@ import (
 )
 
 // selectByTopic lists the rules that take any event in their topics for a step, whatever its kind.
-var selectByTopic = []string{"adaptive", "encoding", "handshakes", "misdeeds", "queues", "retries", "routes", "segments"}
+var selectByTopic = []string{"adaptive", "encoding", "forgeries", "handshakes", "misdeeds", "queues", "retries", "routes", "segments"}
 
 // A rule that is shown all events finds the same, so its topics include every event that it reacts to.
 func TestRulesMissNoEvent(t *testing.T) {

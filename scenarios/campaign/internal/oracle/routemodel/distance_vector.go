@@ -1,6 +1,7 @@
 package routemodel
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -84,7 +85,7 @@ func (m *vectorModel) adjacencyChanged(link int, rule, why string) {
 			d.offers[link] = vectorOffer{}
 		}
 	}
-	m.chooseAll(rule, why)
+	m.chooseAll(cmp.Or(rule, "R7"), why)
 }
 
 func (m *vectorModel) costChanged() { m.chooseAll("R7", "a link's mean latency has changed") }

@@ -47,7 +47,7 @@ func (m *linkStateModel) start(incarnation uint64) {
 }
 
 func (m *linkStateModel) adjacencyChanged(link int, rule, why string) {
-	m.stale = routingReason{rule, why}
+	m.stale = routingReason{cmp.Or(rule, "R18"), why}
 	m.batch()
 	for _, origin := range m.byRank {
 		if m.neighbours[link].adjacent && m.adverts[origin].seqno > 0 {

@@ -62,7 +62,7 @@ type routingProtocol interface {
 	forbids(unexpected *routingStep) (rule, why string)
 	start(incarnation uint64)
 	receive(e *trace.Event, text *routingText)
-	adjacencyChanged(link int, rule, why string)
+	adjacencyChanged(link int, rule, why string) // rule is "" unless the change has one of its own
 	costChanged()
 	expire()
 	tick()
@@ -263,7 +263,7 @@ func (l *learner) review() {
 		if n.adjacent == (l.open(link) && n.hello != nil && n.listsUs) {
 			continue
 		}
-		rule, why := "R17", "has stopped listing it"
+		rule, why := "", "has stopped listing it"
 		switch n.adjacent = !n.adjacent; {
 		case n.adjacent:
 			why = "has become adjacent"

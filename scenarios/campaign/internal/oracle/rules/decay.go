@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"fmt"
 	"slices"
 
 	"meshsim/clock"
@@ -85,6 +86,7 @@ func (m *decayModel) changes(e *trace.Event, p *silentPeer) *finding {
 			return p.Violation("T7", e, "%s lets its trust in %s decay, although it does not trust that peer", m.Name(e.Node), m.Name(e.Peer))
 		}
 		if f := p.decay.Meet(e); f != nil {
+			f.What += fmt.Sprintf("; it must count the silence from %v, when it last heard %s or started", p.heard, m.Name(e.Peer))
 			return f
 		}
 	}

@@ -189,11 +189,11 @@ func (c *claim) forgetIgnorance(why string) {
 func (c *claim) whyDue(peer sim.NodeID) string {
 	switch v := c.votes[peer]; {
 	case v == nil:
-		return "which it trusts and has never asked"
+		return "it trusts that peer and has never asked it"
 	case v.dueAgain != "" && v.asked == 0:
-		return "which has not voted and is due again after " + v.dueAgain
+		return "that peer has not voted and is due again after " + v.dueAgain
 	}
-	return "which has not answered"
+	return "that trusted peer has not answered"
 }
 
 // input counts the inputs of an instant, including the poll's timer.
@@ -231,7 +231,7 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 			return nil
 		}
 		if c.began == at && len(c.next) > 0 && len(c.asked) < 2*int(t.Quorum) {
-			return c.Violation(rule, e, "%s polls %d of up to %d peers about the claim %s, and omits %s, %s", who, len(c.asked), 2*t.Quorum, c.received.Claim, m.Name(c.next[0]), c.whyDue(c.next[0])).Given(roundSettings)
+			return c.Violation(rule, e, "%s polls %d of up to %d peers about the claim %s, and omits %s, although %s", who, len(c.asked), 2*t.Quorum, c.received.Claim, m.Name(c.next[0]), c.whyDue(c.next[0])).Given(roundSettings)
 		}
 		if c.pausing {
 			rule = "C5"
@@ -240,7 +240,7 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 			return nil
 		}
 		if due := m.candidates(c); len(due) > 0 {
-			return c.Violation(rule, e, "no round is running at %v, but %s does not poll %s, %s, about the claim %s", at, who, m.Name(due[0]), c.whyDue(due[0]), c.received.Claim).Given(roundSettings)
+			return c.Violation(rule, e, "%s does not poll %s about the claim %s at %v, although no round is running and %s", who, m.Name(due[0]), c.received.Claim, at, c.whyDue(due[0])).Given(roundSettings)
 		}
 		for _, v := range c.votes {
 			if !v.knows && !c.pausing {

@@ -20,11 +20,17 @@ type variable struct {
 	value       any // a clock.Time is a reading of the end's clock
 }
 
+// realPhases lists the states of rtt.Session by number.
+var realPhases = [...]phase{idle, opening, open, suspended}
+
 // variables lists the end's state, with causes before their consequences. If the step is not
 // complete, it omits what sending changes.
 func (s *end) variables(complete bool) []variable {
 	x := &s.expected
 	all := []variable{
+		{"state", "state", s.phase}, {"session number", "name.Number", s.number}, {"attempt", "attempt", s.attempt}, {"record of the peer's attempt", "peerAttempt", s.peerAttempt},
+		{"number of times that the session has opened", "openCount", s.opens}, {"cumulative acknowledgement", "receive.next", s.next},
+		{"number of fragments that wait in the receiver", "receive.fragments", s.waitingFragments()},
 		{"number of messages read", "receive.nextIndex", x[0].index + x[1].index + x[2].index},
 		{"number of bytes reassembled", "receive.assembled", x[0].offset + x[1].offset + x[2].offset},
 		{"credit from the peer", "send.credit", s.credit}, {"newest acknowledged transmission", "send.newestAcked", s.arrived},
@@ -47,6 +53,22 @@ func (s *end) variables(complete bool) []variable {
 	return all
 }
 
+func (r *receiver) waitingFragments() (n int) {
+	for _, f := range r.slots[r.unread:] {
+		if f.Segment != nil && f.More && !f.read {
+			n++
+		}
+	}
+	return n
+}
+
+// must notes a part of the current step that may leave no event, so that a cause can name it.
+func (s *end) must(format string, args ...any) {
+	if s.model.sampling {
+		s.duties = append(s.duties, fmt.Sprintf(format, args...))
+	}
+}
+
 func (s *end) timers() []variable {
 	return []variable{{"loss timer", "send.lossAt", s.lossAt}, {"retransmission timer", "send.retransmitAt", s.timeoutAt}, {"pacing timer", "send.paceAt", s.paceAt}}
 }
@@ -57,6 +79,7 @@ type sample struct {
 	first, last *trace.Event
 	now         clock.Time
 	effect      string
+	duties      []string
 	want        []variable // nil if the model is unsure
 }
 
@@ -67,7 +90,7 @@ func (s *end) sample(e *trace.Event) {
 		p = &sample{end: s, first: e, now: s.now}
 		s.step, s.model.samples = p, append(s.model.samples, p)
 	}
-	if e.Kind == trace.SessionOpen || e.Kind == trace.SessionClose {
+	if p.duties, s.duties = append(p.duties, s.duties...), nil; e.Kind == trace.SessionOpen || e.Kind == trace.SessionClose {
 		p.effect = fmt.Sprintf(" and the %v #%d", e.Kind, e.Seq)
 	}
 	// An action is recorded before it is carried out, and a timer that is due may have fired unseen.
@@ -128,6 +151,18 @@ func (m *model) spin(w *world.World) string {
 				return fmt.Sprintf("%s's %s for %s (%s) is due, but is neither stopped nor restarted when it fires", name, v.name, whom, v.field)
 			}
 		}
+		if waiters := field(session, "waiters"); number(session, "waiters") > 0 {
+			slots := field(waiters, "slots")
+			if number(slots.Index(int(number(waiters, "base"))%slots.Len()), "until") <= now {
+				return fmt.Sprintf("%s's oldest offer to %s has waited for room until its time limit, but does not fail when the timer fires", name, whom)
+			}
+		}
+		if realPhases[number(session, "state")] == opening && number(session, "nextOpen") <= now {
+			return fmt.Sprintf("%s's time for the next RTT_OPEN to %s (nextOpen) is due, but does not move on when the timer fires", name, whom)
+		}
+		if field(session, "receive.ready").Bool() && m.config.ReadInterval > 0 && number(session, "receive.nextRead") <= now {
+			return fmt.Sprintf("%s's reader is due for a message from %s (receive.nextRead), but does not take it when the timer fires", name, whom)
+		}
 		return fmt.Sprintf("%s's session with %s gives a deadline at which it has nothing to do, %v after it last sent (session.heartbeat = %v) and %v after it last heard (session.heartbeat_timeout = %v)",
 			name, whom, time.Duration(now-number(session, "lastSent")), m.config.Heartbeat, time.Duration(now-number(session, "lastReceived")), m.config.HeartbeatTimeout)
 	}
@@ -148,13 +183,21 @@ func (p *sample) difference(w *world.World, cutShort bool) string {
 		if _, isTime := v.value.(clock.Time); isTime && n != -1 && clock.Time(n) != clock.Never {
 			n += int64(p.now) - now
 		}
-		if got := reflect.ValueOf(n).Convert(reflect.TypeOf(v.value)).Interface(); got != v.value {
+		got := reflect.ValueOf(n).Convert(reflect.TypeOf(v.value)).Interface()
+		if v.field == "state" {
+			got = realPhases[n]
+		}
+		if got != v.value {
 			what := p.first.Kind.String()
 			if g := s.model.parse(p.first); g != nil {
 				what += fmt.Sprintf(": %s, acknowledging up to %d", segmentName(p.first.Type, g), g.Ack)
 			}
-			return fmt.Sprintf("after #%d at %v (%s)%s, %s's %s (%s) for %s is %v; expected: %v",
+			cause := fmt.Sprintf("after #%d at %v (%s)%s, %s's %s (%s) for %s is %v; expected: %v",
 				p.first.Seq, p.first.T, what, p.effect, s.who(), v.name, v.field, s.whom(), shown(got), shown(v.value))
+			if len(p.duties) > 0 {
+				cause += "; that step must " + strings.Join(p.duties, ", then ")
+			}
+			return cause
 		}
 	}
 	return ""
@@ -164,6 +207,8 @@ func shown(value any) any {
 	switch value {
 	case clock.Never, clock.Time(-1), uint64(math.MaxInt):
 		return "not set"
+	case idle:
+		return "idle"
 	}
 	if t, isTime := value.(clock.Time); isTime {
 		return fmt.Sprint("set to ", time.Duration(t))

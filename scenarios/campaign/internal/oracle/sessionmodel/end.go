@@ -21,7 +21,10 @@ type end struct {
 	cause *trace.Event // the latest input
 	timer machine.Timer
 	armed clock.Time
-	step  *sample // the latest, if the model is sampling
+
+	// These are set only if the model is sampling.
+	step   *sample  // the latest
+	duties []string // of the current step, since its last sample
 
 	// The steps that are predicted and not yet seen. A node records each kind in order.
 	notices, segments, deliveries, drops []step

@@ -41,7 +41,7 @@ func (s *end) compare(e *trace.Event, g *Segment, p *step) *finding {
 	}
 	var wrong reason
 	differs(&wrong, "S16", "sender's incarnation", g.From, want.From)
-	differs(&wrong, "S16", "receiver's incarnation", g.To, want.To)
+	differs(&wrong, "S16", "field for the receiver's incarnation", g.To, want.To)
 	differs(&wrong, "S15", "session number", g.Number, want.Number)
 	differs(&wrong, "S15", "attempt, which grows at each close,", g.Attempt, want.Attempt)
 	differs(&wrong, "S15", "echo of the peer's newest attempt", g.Echo, want.Echo)

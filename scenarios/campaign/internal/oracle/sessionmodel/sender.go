@@ -281,7 +281,8 @@ func (s *end) acknowledge(g *Segment) {
 	if last != nil || s.arrived > before {
 		s.restartTimeout("a new acknowledgement arrived")
 	}
-	if g.Ack > s.base && s.arrived < s.episode.first { // the original was only late
+	if g.Ack > s.base && s.arrived < s.episode.first {
+		s.must("conclude that the segment which timed out was only late")
 		s.episode.replaced = nil
 	}
 	if s.base = max(s.base, g.Ack); s.timed {
@@ -308,6 +309,7 @@ func (s *end) overdue(f *flight) clock.Time {
 // detectLosses ends the timeouts that are answered, and declares overdue segments lost.
 func (s *end) detectLosses() {
 	if t := s.episode; t.first > 0 && s.arrived >= t.first {
+		s.must("end the timeouts, whose retransmission has arrived, and count the %d transmissions that they replaced as lost", len(t.replaced))
 		if n := len(t.replaced); n > 0 {
 			if s.shrink(s.now, t.replaced[0]); s.arrived >= t.last {
 				s.shrink(s.now, t.replaced[n-1])

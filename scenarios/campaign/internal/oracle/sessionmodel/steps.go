@@ -46,7 +46,7 @@ func (s *end) violation(why reason, e *trace.Event, format string, args ...any) 
 	s.model.failed = s
 	f := s.Violation(why.rule, e, format, args...).Given(settings[why.rule]).Since(s.cause)
 	if s.clock != (clock.Clock{}) {
-		return f.Because("the summary gives times by the node's drifting clock")
+		return f.Because("the summary gives times by the node's drifting clock, without its offset")
 	}
 	return f
 }
