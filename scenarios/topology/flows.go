@@ -69,6 +69,9 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 func (row *csvRow) node(column string, m *Mesh) sim.NodeID {
 	id := row.id(column)
 	n, ok := m.Lookup(id)
+	if !ok { // a scenario may give a node a number as its id
+		n, ok = m.Lookup(row.text(column))
+	}
 	switch {
 	case ok || CheckID(id) != "":
 	case m.NodesOpen:

@@ -149,6 +149,18 @@ func TestRoutesAndFlows(t *testing.T) {
 	}, flows)
 }
 
+func TestFlowsBetweenNodesWithNumericIDs(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, `topology = { kind = "links" }
+links = [{ between = ["10", "2"] }]
+traffic = [{ file = "f.csv" }]`, "f.csv", "source,destination\n2,10\n")
+	m, err := s.Mesh()
+	require.NoError(t, err)
+	flows, err := s.Flows(m, 0)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"2", "10"}, []string{m.Nodes[flows[0].Source].ID, m.Nodes[flows[0].Destination].ID})
+}
+
 func TestUnitsInHeaders(t *testing.T) {
 	t.Parallel()
 	for _, table := range []string{
