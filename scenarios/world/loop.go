@@ -1,7 +1,6 @@
 package world
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -249,7 +248,10 @@ func (w *World) describe(e *event) string {
 		return fmt.Sprintf("%s through the downlink of %s", e.envelope.Type, w.names[e.node])
 	case timer:
 		if r, ok := ask[timerOwners](w, e.node); ok && !e.own { // its tags mean nothing to others
-			return fmt.Sprintf("a timer of %T at %s", cmp.Or[any](r.TimerOwner(e.tag), w.nodes[e.node].node), w.names[e.node])
+			if owner := r.TimerOwner(e.tag); owner != nil {
+				return fmt.Sprintf("a timer of %T at %s", owner, w.names[e.node])
+			}
+			return "a timer of the adversary " + w.names[e.node]
 		}
 		return fmt.Sprintf("timer %d of %s", e.tag, w.names[e.node])
 	case sourceAct:

@@ -27,7 +27,7 @@ type Step struct {
 
 // Timer is a timer that a node has set.
 type Timer struct {
-	Owner          string // the type of the protocol that gets it, or else of the node
+	Owner          string // the type of the protocol that gets it, "the adversary" or "the node"
 	Tag            uint64
 	Delay          time.Duration // by the node's clock
 	SetIn, FiredIn *Step
@@ -101,11 +101,14 @@ func (s *spy) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 }
 
 func (s *spy) owner(wake *mesh.Act) string {
-	var owner any = s.node
-	if router, ok := mesh.As[interface{ TimerOwner(uint64) mesh.Protocol }](s.node); ok && wake.Kind == mesh.ActWake {
-		owner = cmp.Or[any](router.TimerOwner(wake.Tag), owner)
+	router, ok := mesh.As[interface{ TimerOwner(uint64) mesh.Protocol }](s.node)
+	switch {
+	case !ok || wake.Kind == mesh.ActWakeOwn:
+		return "the node"
+	case router.TimerOwner(wake.Tag) == nil:
+		return "the adversary"
 	}
-	return strings.TrimPrefix(fmt.Sprintf("%T", owner), "*")
+	return strings.TrimPrefix(fmt.Sprintf("%T", router.TimerOwner(wake.Tag)), "*")
 }
 
 func (s *spy) look(e *trace.Event, w *world.World) bool {

@@ -174,7 +174,7 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 	case said == nil || said.Sender < 0 || sends && (said.Sender != e.Node || said.external):
 		return move, false
 	case !sends && !hears:
-		return move, e.Reason == trace.Replay || e.Why == "replay"
+		return move, m.rules.OnReplay == "malicious" && (e.Reason == trace.Replay || e.Why == "replay")
 	case hears, said.Goal == "ask":
 		return move, said.Goal != "ask"
 	case e.Type == "INTENT":

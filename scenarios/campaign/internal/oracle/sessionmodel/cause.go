@@ -29,7 +29,8 @@ func (s *end) variables(complete bool) []variable {
 	x := &s.expected
 	all := []variable{
 		{"state", "state", s.phase}, {"session number", "name.Number", s.number}, {"attempt", "attempt", s.attempt}, {"record of the peer's attempt", "peerAttempt", s.peerAttempt},
-		{"number of times that the session has opened", "openCount", s.opens}, {"cumulative acknowledgement", "receive.next", s.next},
+		{"number of times that the session has opened", "openCount", s.opens},
+		{"cumulative acknowledgement", "receive.next", s.next}, {"first unread sequence number", "receive.slots.base", s.unread},
 		{"number of fragments that wait in the receiver", "receive.fragments", s.waitingFragments()},
 		{"number of messages read", "receive.nextIndex", x[0].index + x[1].index + x[2].index},
 		{"number of bytes reassembled", "receive.assembled", x[0].offset + x[1].offset + x[2].offset},
