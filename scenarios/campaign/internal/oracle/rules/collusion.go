@@ -23,9 +23,6 @@ func collusion(r *replay) *finding {
 			}
 		}
 	}
-	if len(colluders) == 0 {
-		return nil
-	}
 	isColluder := func(node sim.NodeID) bool { return colluders[node] != nil && r.Steady(node) }
 	return cmp.Or(r.Replay(record.LIPMessages|record.Kinds(trace.TrustUpdated), isColluder, func(e *trace.Event) *finding {
 		if switchesUntil(colluders[e.Node], e.T)%2 == 0 {
@@ -43,5 +40,5 @@ func collusion(r *replay) *finding {
 			return record.Violation("A10", e, "%s answers a poll about a claim of its accomplice %s with %s; expected: LIP_EVIDENCE", r.Name(e.Node), id, e.Type).Given("adversary").Since(poll)
 		}
 		return nil
-	}), r.trustFinding("A10"))
+	}), trustRule("collusion")(r))
 }

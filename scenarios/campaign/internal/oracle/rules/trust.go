@@ -3,7 +3,6 @@ package rules
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"meshsim/clock"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
@@ -14,25 +13,24 @@ import (
 	"meshsim/trust"
 )
 
-// The oracles below share trustModel. Each reports the violations of its own rules.
-
-func judgements(r *replay) *finding {
-	return r.trustFinding("K1 K2 K3 K4 K5 K6 H18 T1 T2 T4 T5 T14")
+// trustOracles names the oracle that reports each rule of trustModel. judgements reports all others, so
+// that no finding is lost.
+var trustOracles = map[string]string{
+	"R15": "polls", "T3": "polls", "T8": "polls", "T9": "polls", "T22": "polls",
+	"T6": "recommendations", "T10": "recommendations", "T11": "recommendations", "T12": "recommendations",
+	"T15": "recommendations", "T16": "recommendations", "T21": "recommendations", "T23": "recommendations",
+	"A2": "statements", "A20": "statements", "A10": "collusion", "T18": "blocks", "T19": "strikes", "T20": "strikes",
 }
-func polls(r *replay) *finding {
-	return r.trustFinding("R15 T3 T8 T9 T22")
-}
-func recommendations(r *replay) *finding { return r.trustFinding("T6 T10 T11 T12 T15 T16 T21 T23") }
-func statements(r *replay) *finding      { return r.trustFinding("A2 A20") }
-func blocks(r *replay) *finding          { return r.trustFinding("T18") }
-func strikes(r *replay) *finding         { return r.trustFinding("T19 T20") }
 
-func (r *replay) trustFinding(rules string) *finding {
-	f := r.Shared("trust", func() *finding { return replayTrust(r) })
-	if f == nil || !slices.Contains(strings.Fields(rules), f.Rule) {
-		return nil
+// trustRule returns one of the oracles that share trustModel.
+func trustRule(oracle string) func(*replay) *finding {
+	return func(r *replay) *finding {
+		f := r.Shared("trust", func() *finding { return replayTrust(r) })
+		if f == nil || cmp.Or(trustOracles[f.Rule], "judgements") != oracle {
+			return nil
+		}
+		return f
 	}
-	return f
 }
 
 // trustModel predicts the steps that nodes take after each input or timeout: answers, changes
