@@ -37,10 +37,12 @@ func (c *Case) diagnose(f *record.Finding) (lines []string) {
 		until = min(until, clock.Time(r.SimNS-1))
 	}
 	steps := c.record.Steps(f.Event.Node, until)
-	reported.Cause = cmp.Or(trustCause(c.record, f.Event), restartCause(steps), c.record.WrongState(f), f.Cause, reported.Cause)
-	if reported.Cause != "" { // timers would only show its consequences
+	reported.Cause = cmp.Or(trustCause(c.record, f.Event), trustCause(c.record, reported.Event), // other state depends on the trust table
+		restartCause(steps), c.record.WrongState(f), f.Cause, reported.Cause)
+	if reported.Cause != "" { // the lines below would only show its consequences
 		return lines
 	}
+	add("restart", firstUse(c.record, f))
 	for _, fact := range timerFacts(steps, f) {
 		add("timer", fact)
 	}

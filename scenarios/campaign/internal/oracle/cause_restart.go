@@ -55,3 +55,17 @@ func durableState(s *world.State) (items []string) {
 	}
 	return items
 }
+
+// firstUse says whether a finding is about the first use of a state since its node restarted. That is when
+// a value shows which the restart wrongly kept or erased.
+func firstUse(r *record.Run, f *record.Finding) string {
+	for _, e := range slices.Backward(f.History) {
+		if e.Kind == trace.NodeUp && e.Lose != trace.NoLose && e.Seq < f.Event.Seq {
+			return fmt.Sprintf("this is the first use of %s since the restart at #%d (lose = %v), which may have kept or erased the wrong state", f.Subject, e.Seq, e.Lose)
+		}
+		if e.T < f.Event.T {
+			break
+		}
+	}
+	return ""
+}

@@ -87,6 +87,16 @@ func TestReportNamesWhatARestartErases(t *testing.T) {
 	assert.Regexp(t, `^as it starts at #\d+, n0 erases the pinned key of n1, which a restart must keep$`, restartCause(steps))
 }
 
+func TestReportNamesTheFirstUseAfterARestart(t *testing.T) {
+	t.Parallel()
+	p := announcing(t)
+	c := p.asCase()
+	at := func(query string) *trace.Event { return &c.Events[p.find(query).Seq-1] }
+	restart, first, second := at("node_up node=n0 #2"), at("envelope_sent node=n0 type=ANNOUNCE #4"), at("envelope_sent node=n0 type=ANNOUNCE #5")
+	assert.Contains(t, c.report(&record.Finding{Event: first, Subject: "a state", History: []*trace.Event{restart, first}}), "\nrestart: this is the first use of a state")
+	assert.NotContains(t, c.report(&record.Finding{Event: second, Subject: "a state", History: []*trace.Event{restart, first, second}}), "restart:")
+}
+
 func TestCorrectRestartsAreNoCause(t *testing.T) {
 	t.Parallel()
 	for seed := range sim.Seed(testsize.Pick(3, 30)) {

@@ -382,8 +382,11 @@ func (m *handshakeModel) wrongStep(e *trace.Event, h *handshakeEnd, s *handshake
 	case len(s.owed) == 0 && unprompted:
 		if why = "in state " + s.name + ", in which no timer is set"; step.what == stepStart {
 			rule = "H19"
-		} else if s.intentSent {
+		} else if s.intentSent && step.what == stepIntent {
 			rule = "H4"
+		}
+		if step.what != stepStart && s.cell.event != nil {
+			why += "; the transition " + s.cell.text() + " must cancel its retries"
 		}
 	case len(s.owed) == 0:
 		why = s.cell.text() + ", which is more than the state table allows"

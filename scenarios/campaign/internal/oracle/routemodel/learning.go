@@ -219,7 +219,7 @@ func (l *learner) match(e *trace.Event) *finding {
 		since := l.cause
 		if i := slices.IndexFunc(l.timers, func(t learnerTimer) bool { return t.kind == batchTimer }); e.Type == "ROUTE_HELLO" {
 			rule, when = "R17", fmt.Sprintf("its next hello is due at %v", l.nextHello)
-		} else if i >= 0 && (got.typ != "" && rule != "R20" || rule == "R6") {
+		} else if i >= 0 && (got.typ != "" && rule != "R20" || rule == "R6" && l.batchEnded != e.T) {
 			rule, since, when = "R14", l.timers[i].since, fmt.Sprintf("it must batch changes until %v", l.timers[i].at)
 		}
 		if len(l.steps) > 0 {

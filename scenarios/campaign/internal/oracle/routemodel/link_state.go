@@ -33,7 +33,7 @@ func (m *linkStateModel) forbids(s *routingStep) (rule, why string) {
 	case s.typ == "" && s.route.next == sim.NoNode && m.outdated.rule == "":
 		return "R13", "the adverts on its route have neither changed nor expired"
 	case s.typ == "":
-		return "R6", "its adverts imply the route " + m.routeText(m.paths[s.node])
+		return "R6", "the path search over its adverts gives this route: " + m.routeText(m.paths[s.node])
 	case s.node == m.self:
 		return "R18", "its links have not changed, and no periodic advert is due"
 	}

@@ -33,6 +33,7 @@ type learner struct {
 	advertised       int64 // the tick of the latest full advertisement
 	helloNumber      uint64
 	nextHello        clock.Time
+	batchEnded       clock.Time   // when the latest batch ended
 	radiatedHello    *trace.Event // the latest
 
 	// The progress of the replay.
@@ -160,6 +161,7 @@ func (l *learner) fire(timer int) {
 	case commandTimer:
 		l.review()
 	case batchTimer:
+		l.batchEnded = l.now
 		l.protocol.endBatch()
 	case helloTimer:
 		l.ticks++

@@ -75,6 +75,8 @@ func (m *forwardingModel) singleHop(e *trace.Event) nextHops {
 func (m *forwardingModel) checkNextHops(e *trace.Event, next nextHops) *finding {
 	who, most := m.Name(e.Node), m.packetsFor(e.Node, next.among, next.radiated)
 	switch {
+	case e.Reason == trace.NoRoute && most > 0 && m.routing.Learns() && next.basis != nil:
+		return record.Violation("F6", e, "%s drops a packet for %s as no_route, although its route computation chose %s and has reported no change since", who, m.addressee(e.Destination), m.nodeList(next.among))
 	case e.Reason == trace.NoRoute && most > 0 && !next.unsure:
 		return record.Violation("F6", e, "%s drops a packet for %s as no_route, but can send it to %s", who, m.addressee(e.Destination), m.nodeList(next.among))
 	case e.Reason == trace.NoRoute:
