@@ -127,13 +127,6 @@ func TestReportNamesTimersThatShareATag(t *testing.T) {
 	}
 }
 
-func TestLongSummaryIsFolded(t *testing.T) {
-	t.Parallel()
-	clause := strings.Repeat("x", 90)
-	assert.Equal(t, []string{clause + ", and " + clause}, foldSummary(clause+", and "+clause))
-	assert.Equal(t, []string{clause + ", and " + clause + " …", "  because " + clause}, foldSummary(clause+", and "+clause+", because "+clause))
-}
-
 // The model credits the acknowledgements of n1 to n2, so the real estimate is too high for it.
 func TestReportNamesAWrongEstimate(t *testing.T) {
 	t.Parallel()

@@ -109,7 +109,7 @@ func (c *Case) report(f *record.Finding) string {
 	}
 	c.setEvidence(c.Scenario, f.Event)
 	diagnosis := orNothing(func() []string { return c.diagnose(f) })
-	return joinLines(slices.Concat(foldSummary(f.What), diagnosis, c.record.Details(f)))
+	return joinLines(slices.Concat([]string{f.What}, diagnosis, c.record.Details(f)))
 }
 
 // joinLines escapes the control characters that a scenario or a program may have put in the lines.
@@ -118,15 +118,4 @@ func joinLines(lines []string) string {
 		lines[i] = schema.OneLine(line)
 	}
 	return strings.Join(lines, "\n")
-}
-
-// foldSummary moves the last clauses of a long summary to a second line.
-func foldSummary(text string) []string {
-	const most = 200
-	start := text[:min(len(text), most)]
-	cut := max(strings.LastIndex(start, ", and "), strings.LastIndex(start, ", because "))
-	if len(text) <= most || cut < 0 {
-		return []string{text}
-	}
-	return []string{text[:cut] + " …", "  " + text[cut+len(", "):]}
 }
