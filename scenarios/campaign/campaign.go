@@ -136,9 +136,6 @@ func (c *Campaign) Run() (*Report, error) {
 	if err := c.runAll(r, started); err != nil {
 		return nil, err
 	}
-	for i := range r.Signatures {
-		slices.Sort(r.Signatures[i].Seeds)
-	}
 	slices.SortFunc(r.Signatures, func(a, b Failure) int { return cmp.Compare(a.Seeds[0], b.Seeds[0]) })
 	if took := time.Since(started).Seconds(); took > 0 {
 		r.PerSecond = float64(int(100*float64(r.Runs)/took)) / 100
@@ -323,8 +320,8 @@ func (r *Report) add(o *seedResult) {
 	}
 	f := &r.Signatures[i]
 	f.Count++
-	f.Seeds = append(f.Seeds, uint64(o.seed))
-	if f.first == nil || o.seed < f.first.Seed {
+	at, _ := slices.BinarySearch(f.Seeds, uint64(o.seed)) // not the scenario's seed, which differs in a small one
+	if f.Seeds = slices.Insert(f.Seeds, at, uint64(o.seed)); at == 0 {
 		f.Detail, f.first = o.failed.Detail, o.scenario
 	}
 }

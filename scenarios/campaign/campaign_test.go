@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 
 	"meshsim/internal/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -197,4 +199,17 @@ func must[T any](v T, err error) T {
 		panic(err)
 	}
 	return v
+}
+
+// Workers finish in any order, and a small scenario's seed is not that of the campaign.
+func TestReportDescribesTheLowestSeed(t *testing.T) {
+	t.Parallel()
+	for _, order := range [][]sim.Seed{{2, 3}, {3, 2}} {
+		r := &Report{}
+		for _, seed := range order {
+			r.add(&seedResult{seed: seed, scenario: CloseUp(seed, 1), failed: oracle.Failure{Signature: "oracle x", Detail: fmt.Sprint("seed ", uint64(seed))}})
+		}
+		assert.Equal(t, []uint64{2, 3}, r.Signatures[0].Seeds)
+		assert.Equal(t, "seed 2", r.Signatures[0].Detail)
+	}
 }
