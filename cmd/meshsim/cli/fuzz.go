@@ -242,7 +242,7 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 			if _, details, ok := strings.Cut(f.Detail, "\n"); ok && hasEvidence(&f) {
 				p.Lines("      ", details)
 				if f.File != "" {
-					p.Line("      These events are from seed %d. The file below is shrunk, so it has other events.", f.Seeds[0])
+					p.Line("      These events are from seed %d. If the file below was shrunk, its events differ.", f.Seeds[0])
 				}
 			}
 		}
