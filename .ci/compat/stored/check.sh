@@ -4,11 +4,11 @@
 #
 #	MESHSIM=/path/to/meshsim check.sh
 #
-# Of this engine: scenarios and .fail.toml run to the stored verdict and digest, traces
-# replay as "same", and results have the stored values (but for wall time and version).
-# Of an older one: scenarios run to the stored verdict, .fail.toml files are judged anew,
+# Scenarios and .fail.toml files run to the stored verdict and digest, traces replay as "same",
+# and results have the stored values (but for wall time and version). In a case of
+# ../corrections.tsv, scenarios run to the stored verdict, .fail.toml files are judged anew,
 # traces are read, and results have every stored key, with a value of the same type.
-# Of all: inspect and explain --trust answer from every trace.
+# inspect and explain --trust answer from every trace.
 # Exit status: 0 all works, 1 something does not, 2 this can't be checked. Needs jq.
 set -uo pipefail
 : "${MESHSIM:?usage: MESHSIM=/path/to/meshsim check.sh}"
@@ -19,6 +19,7 @@ tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 engine=$("$MESHSIM" version | sed -nE 's/.*engine ([0-9]+).*/\1/p')
 [ -n "$engine" ] || { echo "no engine in: $("$MESHSIM" version)" >&2; exit 2; }
+. ../corrections.sh
 failed=0
 bad() { echo "FAIL $*"; failed=1; }
 
@@ -31,28 +32,27 @@ flat() {
 		| {p: $p, t: ($v | type)} + if $values then {v: $v} else {} end] | .[]' "$2" | sort
 }
 
+# A scenario, its result and its traces are one case.
+case_of() { echo "stored/$dir/${1%%.*}"; }
+
 check_run() { # FILE VERDICT DIGEST
 	local file=$1 verdict=$2 digest=$3 rc want=0 found
 	"$MESHSIM" run "$file" --json --out "$tmp" >"$tmp/$file.json" 2>"$tmp/err"
 	rc=$?
 	[ "$verdict" = failed ] && want=1
 	found=$(jq -r '[.verdict, .digest] | @tsv' "$tmp/$file.json" 2>/dev/null)
-	if ! $current && [[ $file == *.fail.toml ]] && [ $rc -le 1 ] && [ -n "$found" ]; then
-		return # whether it still fails may depend on the chance of its engine
-	elif [ $rc != $want ] || [ "${found%%	*}" != "$verdict" ]; then
+	if [ -n "$found" ] && [ "${found##*	}" != "$digest" ]; then
+		changed "$(case_of "$file")" "run $file: digest ${found##*	}; stored: $digest"
+		[[ $file == *.fail.toml ]] && [ $rc -le 1 ] && return # another run need not fail
+	fi
+	if [ $rc != $want ] || [ "${found%%	*}" != "$verdict" ]; then
 		bad "$dir: run $file: exit $rc, ${found:-$(head -3 "$tmp/err")}; stored: $verdict"
-	elif $current && [ "${found##*	}" != "$digest" ]; then
-		bad "$dir: run $file: digest ${found##*	}; stored: $digest"
 	fi
 }
 
 check_trace() { # FILE
-	local said rc verb=(replay "$1")
-	$current || verb=(diff "$1" "$1") # an older engine's trace can be read, not replayed
-	if ! $current && [[ $1 == *.toml ]]; then return; fi
-	said=$("$MESHSIM" "${verb[@]}" 2>&1)
-	rc=$?
-	[ $rc = 0 ] && [[ $said == same* ]] || bad "$dir: ${verb[*]}: exit $rc: ${said:0:300}"
+	[ "$stored_engine" -lt 4 ] || check_replay "$(case_of "$1")" "$MESHSIM" "$1"
+	[[ $1 == *.toml ]] || "$MESHSIM" diff "$1" "$1" >"$tmp/err" 2>&1 || bad "$dir: diff $1 $1: $(head -3 "$tmp/err")"
 }
 
 check_questions() { # TRACE: of any engine, it tells the state of the mesh and why one node trusts another
@@ -76,11 +76,21 @@ check_trust() { # both commands find in trust.jsonl.zst what the stored result h
 		bad "$dir: explain trust.jsonl.zst does not say why $node blocks $peer"
 }
 
+lost_from() { comm -23 <(flat "$2" "$1") <(flat "$2" "$tmp/${1%.json}.toml.json") | head -5; } # RESULT WITH_VALUES
+
+check_result() { # RESULT
+	local lost
+	lost=$(lost_from "$1" false)
+	[ -z "$lost" ] || { bad "$dir: keys of $1 that are gone or changed: $lost"; return; }
+	[ "$stored_engine" -ge 4 ] || return # earlier results have metrics whose definitions were since corrected
+	lost=$(lost_from "$1" true)
+	[ -z "$lost" ] || changed "$(case_of "$1")" "values of $1 that have changed: $lost"
+}
+
 shopt -s nullglob
 for dir in engine-*; do
-	current=false
-	[ "$dir" = "engine-$engine" ] && current=true
-	before=$failed
+	stored_engine=${dir#engine-}
+	before=$failed failed=0
 	pushd "$dir" >/dev/null || exit 2
 	while IFS=$'\t' read -r file verdict digest; do
 		[[ $file == \#* ]] || check_run "$file" "$verdict" "$digest"
@@ -89,12 +99,11 @@ for dir in engine-*; do
 	for file in *.jsonl.zst *.jsonl *.mtrace; do check_questions "$file"; done
 	check_trust
 	for file in *.json; do
-		[ -f "${file%.json}.toml" ] || continue
-		lost=$(comm -23 <(flat $current "$file") <(flat $current "$tmp/${file%.json}.toml.json"))
-		[ -z "$lost" ] || bad "$dir: keys of $file that are gone or changed: $(head -5 <<<"$lost")"
+		[ ! -f "${file%.json}.toml" ] || check_result "$file"
 	done
 	popd >/dev/null || exit 2
-	[ "$failed" = "$before" ] && echo "ok   $dir"
+	[ $failed = 0 ] && echo "ok   $dir"
+	failed=$((failed || before))
 done
 [ -d "engine-$engine" ] || echo "note: nothing is stored of engine $engine yet; see ../README.md"
 
