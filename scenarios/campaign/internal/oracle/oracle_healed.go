@@ -7,7 +7,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/campaign/internal/oracle/record"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -20,7 +19,7 @@ const maxHealedCopies = 2500
 // settled, a second phase begins, in which some nodes send a message to every other node. A message
 // must arrive if and only if the routing strategy can reach its destination within the hop limit.
 // Gossip is skipped, because it guarantees delivery to no particular node. Some other strategies
-// guarantee it only in part; see mayMiss.
+// guarantee it only in part; see mayMiss. No packet may be stuck at the end; see stuckPackets.
 //
 // All latencies are made equal in four cases. If the hop limit may matter, this gives the fewest
 // hops to the least-latency path and to a flood's first packet. If nodes learn their routes, it
@@ -33,19 +32,10 @@ func healed(c *Case) string {
 	s, sources := c.healedVariant()
 	probes := &probeRecorder{usedBefore: map[[2]sim.NodeID]bool{}, newIdentity: map[sim.NodeID]bool{}, last: map[[2]sim.NodeID]*trace.Event{}}
 	r := c.run(s, scenarios.Options{Sinks: []trace.Sink{probes}})
-	inFlight, links := r.Metrics.Copies.InFlight, c.usableLinks(probes)
-	if c.learns() {
-		inFlight = r.Metrics.Traffic.InFlight // hellos never stop
+	if stuck := c.stuckPackets(s, r); stuck != "" {
+		return stuck
 	}
-	if r.Metrics.Store != nil {
-		inFlight -= r.Metrics.Store.Held
-	}
-	if inFlight > 0 {
-		copies := &rerun.InFlight{}
-		c.run(s, scenarios.Options{Sinks: []trace.Sink{copies}})
-		seq, at := copies.Oldest()
-		return c.reportIn(s, record.Violation("N11", &trace.Event{Seq: seq}, "with clean links, %d packets are still in flight %v after the last message; the oldest is from event #%d at %v", inFlight, c.drainTime(), seq, at))
-	}
+	links := c.usableLinks(probes)
 	reaches := c.reach(s, links)
 	for _, from := range sources {
 		if !slices.Contains(probes.senders, from) || probes.newIdentity[from] {

@@ -26,30 +26,20 @@ func rests(c *Case) string {
 // longestChain is a sink that looks for an overlong chain of envelopes, each sent immediately on
 // the arrival of the previous one.
 type longestChain struct {
-	most  time.Duration
-	links []chainLink // by event number
-	found *trace.Event
-	since clock.Time
+	most   time.Duration
+	chains chains
+	found  *trace.Event
+	since  clock.Time
 }
-
-// chainLink holds the times of an event and of the first event in its chain.
-type chainLink struct{ at, first clock.Time }
 
 // Emit implements trace.Sink.
 func (l *longestChain) Emit(e *trace.Event) {
 	if e.Seq == 0 || l.found != nil {
 		return
 	}
-	for uint64(len(l.links)) <= e.Seq {
-		l.links = append(l.links, chainLink{e.T, e.T})
-	}
-	cause := l.links[e.Cause]
 	onTheWay := e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent
-	if e.Cause == 0 || cause.at != e.T && !onTheWay {
-		return // a timer, an operator or an application started a new chain
-	}
-	l.links[e.Seq].first = cause.first
-	if e.Kind == trace.EnvelopeSent && e.T.Sub(cause.first) > l.most {
-		l.found, l.since = cloneEvent(e), cause.first
+	first := l.chains.add(e, e.Cause, onTheWay)
+	if e.Kind == trace.EnvelopeSent && e.T.Sub(first) > l.most {
+		l.found, l.since = cloneEvent(e), first
 	}
 }

@@ -70,7 +70,7 @@ func Oracles() []Oracle {
 		{"recovers", "messages that arrive in a fault-free run also arrive after all faults have ended", recovers, OwnNodes, Cost{Derives: true}},
 		{"rests", "with clean links, no message triggers an endless chain of messages", rests, OwnNodes, Cost{Derives: true, IgnoresFaults: true}},
 		{"clean_flood", "a flood over clean links reaches every connected node with 2E − n + 1 packets, for E links and n nodes; over radios, with n frames and 2E packets", cleanFlood, BuiltInNodes, Cost{Derives: true}},
-		{"healed", "after all faults have ended, with clean links, messages reach exactly the nodes that the routing strategy can reach", healed, BuiltInNodes, Cost{Derives: true}},
+		{"healed", "after all faults have ended, with clean links, messages reach exactly the nodes that the routing strategy can reach, and no packet is stuck", healed, BuiltInNodes, Cost{Derives: true}},
 		{"earliest", "no message arrives before its earliest arrival over the contacts; without faults and limits, epidemic and contact_graph miss that time only by latencies", earliest, BuiltInNodes, Cost{Derives: true, WithoutRun: notTooEarly}},
 		{"remembered", "with clean links, every node eventually has every record, even if it was disconnected when they were sent", remembered, BuiltInNodes, Cost{Derives: true}},
 		{"sessions", "once links are clean, nodes that never went down read each session message exactly once, unless the session's queue was full", sessions, BuiltInNodes, Cost{Derives: true, Expensive: true, WithoutRun: waitsOn}},
