@@ -53,6 +53,19 @@ adversary = [{ nodes = "n2", behaviour = "grayhole", share = "50%" }]
 traffic = [{ to = "each", arrivals = "periodic", interval = "3300ms" }, { to = "*", rate = "0.2/s" }]
 `
 
+// In outvotedClaim, n1 claims a true fact, and all the peers that n0 trusts deny it.
+const outvotedClaim = `topology = { kind = "full", nodes = 5 }
+handshake = { auto = "all" }
+trust = { anchors = ["n0", "n2", "n3", "n4"] }
+knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2", "n3", "n4"] }] }
+action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
+
+// In honestBacklog, messages between honest nodes still wait for a slow link at the end.
+const honestBacklog = `topology = { kind = "line", nodes = 3 }
+link = { bandwidth = "8kbit/s" }
+adversary = [{ nodes = "n2", behaviour = "blackhole" }]
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", size = 1000 }]`
+
 // vectors has distance vectors, and messages of a protocol that no node runs.
 const vectors = `
 topology = { kind = "line", nodes = 3 }
@@ -92,7 +105,10 @@ func cases(t *testing.T) (all []testCase) {
 		})
 	}
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
-	return append(all, testCase{"rare-states", func() *scenarios.Scenario { return scenariotest.MustParse(t, rareStates) }})
+	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}} {
+		all = append(all, testCase{c[0], func() *scenarios.Scenario { return scenariotest.MustParse(t, c[1]) }})
+	}
+	return all
 }
 
 // oneFlowFile removes all entries with a flow file but the first. Events name only the row, so
