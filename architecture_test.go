@@ -58,6 +58,7 @@ var layers = map[string][]string{
 	"trace/analysis":    {"clock", "sim", "trace", "trace/analysis…"},
 	"trace/report":      {"clock", "sim", "trace…", "internal/delivery", "internal/human"},
 	"internal/cireport": {"scenarios", "internal/outfile", "internal/termtext"},
+	"internal/cleanup":  {},
 	"internal/delivery": {"clock", "sim", "trace"},
 	"internal/human":    {},
 	"internal/logline":  {"trace"},
@@ -65,7 +66,7 @@ var layers = map[string][]string{
 	"internal/msgtype":  {},
 	"internal/termtext": {},
 	"internal/overlay":  {"internal/overlay"},
-	"internal/outfile":  {"internal/termtext"},
+	"internal/outfile":  {"internal/cleanup", "internal/termtext"},
 	"netmodel":          {"clock", "sim", "sim/planted"},
 	"netmodel/radio":    {"clock", "sim", "sim/planted", "netmodel", "netmodel/mobility"},
 	"netmodel/graph":    {"clock", "sim", "netmodel…", "internal/human", "internal/xmlout"},
@@ -88,7 +89,7 @@ var layers = map[string][]string{
 	"scenarios/history":           {"clock", "sim", "trace", "scenarios/expect"},
 	"scenarios/schema":            {"clock", "sim", "netmodel", "netmodel/radio", "internal/outfile", "scenarios/netfile", "internal/human"},
 	"scenarios/topology":          {"clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world", "internal/human"},
-	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world"},
+	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world", "internal/cleanup"},
 	"scenarios/program/starter":   {},
 	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "netmodel/earliest", "netmodel/radio", "trust", "rtt", "mesh…", "scenarios/history", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/msgtype"},
 	"scenarios/internal/validate": {"clock", "sim…", "netmodel…", "trust", "mesh", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/expect", "scenarios/world", "internal/msgtype"},
@@ -108,7 +109,7 @@ var layers = map[string][]string{
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype"},
 	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/human", "internal/logline"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext"},
-	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
+	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/cleanup", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.

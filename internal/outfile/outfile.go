@@ -17,6 +17,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"golang.org/x/term"
 
+	"meshsim/internal/cleanup"
 	"meshsim/internal/termtext"
 )
 
@@ -107,7 +108,24 @@ func isDescriptor(path string) bool {
 	return path == "/dev/stdout" || path == "/dev/stderr" || strings.HasPrefix(path, "/dev/fd/")
 }
 
-func (f *File) openPartial(path string) (err error) {
+// openPartial creates the unfinished file, and arranges its removal if the command is abandoned.
+func (f *File) openPartial(path string) error {
+	forget, err := cleanup.Acquire(func() error { return f.lockAndOpen(path) }, func() {
+		f.file.Close() // Windows can't remove an open file
+		os.Remove(path + partial)
+	})
+	if err != nil {
+		return err
+	}
+	unlock := f.unlock
+	f.unlock = func() {
+		forget() // first, since the name may then be another process's
+		unlock()
+	}
+	return nil
+}
+
+func (f *File) lockAndOpen(path string) (err error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"sync"
+	"time"
 
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
@@ -15,16 +17,17 @@ import (
 
 // Save shrinks each failure and writes it to the folder as NAME-SEED.fail.toml, named
 // by its first seed. One that can't be shrunk, for example because it does not always
-// happen, is written as it is.
+// happen, is written as it is. After Stop, each is written as far as it has been shrunk.
 func (c *Campaign) Save(r *Report, folder string) error {
 	var errs []error
+	stopRecording := delayed(c.Stop, recordingTime)
 	for i := range r.Signatures {
 		f := &r.Signatures[i]
 		if f.Signature == oracle.NotDrawn {
 			continue
 		}
 		var err error
-		if f.File, f.Compared, err = f.save(c, folder); err != nil {
+		if f.File, f.Compared, err = f.save(c, folder, stopRecording); err != nil {
 			errs = append(errs, err)
 		}
 	}
@@ -34,19 +37,48 @@ func (c *Campaign) Save(r *Report, folder string) error {
 // defaultAttempts is the value of Campaign.Attempts if that is 0.
 const defaultAttempts = 200
 
-func (f *Failure) save(c *Campaign, folder string) (path, compared string, err error) {
+// recordingTime is how long the runs for the records may go on after Stop. It lets short runs
+// finish, so that their files have a digest and the responses of programs.
+const recordingTime = 250 * time.Millisecond
+
+// delayed returns a function that becomes true some time after it first finds stop true.
+// stop may be nil.
+func delayed(stop func() bool, delay time.Duration) func() bool {
+	deadline := sync.OnceValue(func() time.Time { return time.Now().Add(delay) })
+	return func() bool { return stop != nil && stop() && time.Until(deadline()) < 0 }
+}
+
+// shrunk returns the smallest scenario with this failure, how that fails, and a sentence about
+// the shrinking.
+func (f *Failure) shrunk(c *Campaign) (*scenarios.Scenario, oracle.Failure, string) {
+	const resume = "Shrinking was interrupted; shrink this file to resume."
+	original := oracle.Failure{Signature: f.Signature, Detail: f.Detail}
+	if c.stopped() {
+		return f.first, original, resume
+	}
 	t := newTarget(f.first, f.Title(), append(Oracles(), c.Oracles...), c.Stop)
 	t.fullRuns = true
-	small, found, how := f.first, oracle.Failure{Signature: f.Signature, Detail: f.Detail}, "It could not be shrunk."
-	if shrunk, err := (Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop, KeepNodes: c.KeepNodes}).shrink(f.first, t); err == nil {
-		small, found = shrunk.Scenario, oracle.Failure{Signature: shrunk.Signature, Detail: shrunk.detail}
-		how = fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
+	shrunk, err := Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop, KeepNodes: c.KeepNodes}.shrink(f.first, t)
+	switch {
+	case err != nil && c.stopped():
+		return f.first, original, resume
+	case err != nil:
+		return f.first, original, "It could not be shrunk."
 	}
+	how := fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
+	if c.stopped() {
+		how += " " + resume
+	}
+	return shrunk.Scenario, oracle.Failure{Signature: shrunk.Signature, Detail: shrunk.detail}, how
+}
+
+func (f *Failure) save(c *Campaign, folder string, stopRecording func() bool) (path, compared string, err error) {
+	small, found, how := f.shrunk(c)
 	whole, err := small.SelfContained()
 	if err != nil {
 		return "", "", err
 	}
-	whole.Record = recordRun(small, found.Title(), nil)
+	whole.Record = recordRun(small, found.Title(), stopRecording)
 	path = run.FailurePath(folder, f.first.Name, f.first.Seed, ".fail.toml", whole.Record)
 	which := "the only seed that failed this way"
 	if f.Count > 1 {

@@ -53,6 +53,7 @@ type check struct {
 	open      map[operationID]*operation
 	lastCrash map[sim.NodeID]uint64
 	malformed *trace.Invariant // the first mistake in the recording
+	interrupt interrupt
 }
 
 type operationID struct {
@@ -131,11 +132,17 @@ func (c *check) Result() trace.Invariant {
 	}
 	ops, seq, err := c.findViolation()
 	switch {
+	case c.interrupt.happened && seq == 0:
+		r.Verdict, r.Detail = expect.Vacuous, "undecided: the check was interrupted"
 	case seq != 0:
 		last := ops[slices.IndexFunc(ops, func(o *operation) bool { return o.end.seq == seq })]
 		r.Verdict, r.Violations, r.FirstSeq, r.AtNS = expect.Failed, 1, seq, int64(last.end.t)
+		if c.interrupt.happened { // an earlier operation may be to blame
+			r.Detail = "the history up to this event is not linearizable; the search for the cause was interrupted"
+			break
+		}
 		r.Detail = fmt.Sprintf("%v, which no order of the operations explains", last.describe())
-		r.History = excerpt(c.model, ops, newSearcher(c.model, len(ops)).core(ops, seq))
+		r.History = excerpt(c.model, ops, c.newSearcher(len(ops)).core(ops, seq))
 	case err != nil:
 		r.Verdict, r.Detail = expect.Vacuous, err.Error()
 	case len(c.ops) == 0:
@@ -162,7 +169,7 @@ var errUndecided = errors.New("undecided: the search reached its limit; use more
 // partition at that time. seq is 0 if there is none. err is set if a partition is undecided.
 func (c *check) findViolation() (ops []*operation, seq uint64, err error) {
 	// Bisection has its own budget, so that it can't leave a later partition undecided.
-	whole, bisection := newSearcher(c.model, len(c.ops)), newSearcher(c.model, len(c.ops))
+	whole, bisection := c.newSearcher(len(c.ops)), c.newSearcher(len(c.ops))
 	for _, part := range c.model.partition(c.ops) {
 		if seq != 0 {
 			part = prefix(part, seq) // only an earlier violation matters

@@ -60,7 +60,7 @@ func (s *searcher) core(ops []*operation, seq uint64) []*operation {
 
 // forget makes as many of the indexed operations pending as leave the history illegal.
 func (s *searcher) forget(ops []*operation, indexes []int) {
-	if len(indexes) == 0 || s.budget <= 0 {
+	if len(indexes) == 0 || s.exhausted() {
 		return
 	}
 	trial := slices.Clone(ops)

@@ -17,17 +17,22 @@ const (
 
 // searcher decides whether histories are linearizable, within a budget that they share.
 type searcher struct {
-	model  model
-	budget int // remaining steps
+	model     model
+	budget    int // remaining steps
+	interrupt *interrupt
 }
 
 func newSearcher(m model, operations int) *searcher {
-	return &searcher{m, baseSteps + stepsPerOperation*operations}
+	return &searcher{m, baseSteps + stepsPerOperation*operations, &interrupt{}}
 }
 
-// decide checks one partition. It returns porcupine.Unknown if a search needs more than limit steps.
+// exhausted reports whether further searches would be undecided.
+func (s *searcher) exhausted() bool { return s.budget <= 0 || s.interrupt.happened }
+
+// decide checks one partition. It returns porcupine.Unknown if a search needs more than limit steps,
+// or is interrupted.
 func (s *searcher) decide(ops []*operation, limit int) porcupine.CheckResult {
-	if s.budget <= 0 {
+	if s.exhausted() {
 		return porcupine.Unknown
 	}
 	s.budget -= len(ops)
@@ -56,7 +61,7 @@ func (s *searcher) search(ops []*operation, limit int) porcupine.CheckResult {
 	for _, o := range ops {
 		history = append(history, porcupine.Operation{Input: o, Call: int64(o.call.seq), Return: returnTime(o)})
 	}
-	w := &walk{model: s.model, limit: min(limit, s.budget), cacheCost: len(ops) / 512}
+	w := &walk{model: s.model, interrupt: s.interrupt, limit: min(limit, s.budget), cacheCost: len(ops) / 512}
 	start := position{state: s.model.initial()}
 	ok := porcupine.CheckOperations(porcupine.Model{Init: func() any { return start }, Step: w.step, Equal: w.equal}, history)
 	s.budget -= w.steps
@@ -82,12 +87,13 @@ type position struct {
 // walk adapts a model for one search by porcupine. It aborts the search by rejecting every step.
 type walk struct {
 	model        model
+	interrupt    *interrupt
 	steps, limit int
 	cacheCost    int // extra steps for an accepted one, for which porcupine stores a bit per operation
 	panicked     any
 }
 
-func (w *walk) aborted() bool { return w.steps > w.limit || w.panicked != nil }
+func (w *walk) aborted() bool { return w.steps > w.limit || w.panicked != nil || w.interrupt.happened }
 
 // catch keeps a panic of the model, which would end the process from porcupine's goroutine.
 func (w *walk) catch() {
@@ -102,6 +108,7 @@ func (w *walk) step(state, input, _ any) (bool, any) {
 		return false, nil
 	}
 	w.steps++
+	w.interrupt.step()
 	at, o := state.(position), input.(*operation)
 	if at.ended || o == nil {
 		w.steps += w.cacheCost

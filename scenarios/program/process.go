@@ -11,12 +11,15 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"meshsim/internal/cleanup"
 )
 
 const (
-	startLimit = 30 * time.Second // wall time for the answer to start
-	stopLimit  = time.Second      // wall time from stop to the end by force
-	maxLine    = 16 << 20         // bytes
+	startLimit       = 30 * time.Second       // wall time for the answer to start
+	stopLimit        = time.Second            // wall time from stop to the end by force
+	hurriedStopLimit = 250 * time.Millisecond // replaces stopLimit in an interrupted run
+	maxLine          = 16 << 20               // bytes
 )
 
 // answerLimit is the wall time for answers to other questions. Tests shorten it.
@@ -36,6 +39,7 @@ type process struct {
 	stderr   *tail
 	silent   chan struct{} // closed when its stderr has ended
 	exited   chan struct{} // closed when the process has ended; its children may go on
+	forget   func()        // removes the process group from the cleanup registry
 	dog      watchdog
 	orphaned bool // the process had ended before the watchdog aborted it
 	echoes   bool // an answer has had a request number
@@ -67,10 +71,12 @@ func launch(command []string, dir, node string, print func(line string)) (*proce
 	p.cmd.Env = append(surroundings(p.cmd.Environ()), "TZ=UTC", "PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1", "MESHSIM_NODE="+node)
 	p.cmd.Stdin, p.cmd.Stdout, p.cmd.Stderr = pipes[0][0], pipes[1][1], pipes[2][1]
 	ownGroup(p.cmd)
-	if err := withFixedAddresses(p.cmd.Start); err != nil {
+	forget, err := cleanup.Acquire(func() error { return withFixedAddresses(p.cmd.Start) }, func() { killGroup(p.cmd.Process) })
+	if err != nil {
 		closeAll()
 		return nil, err
 	}
+	p.forget = forget
 	pipes[1][1].Close()
 	pipes[2][1].Close()
 	go func() {
@@ -172,6 +178,7 @@ func closedWithin(c <-chan struct{}, limit time.Duration) bool {
 // kill ends the process and everything that it started in its group.
 func (p *process) kill() {
 	killGroup(p.cmd.Process)
+	p.forget()
 	<-p.exited
 }
 

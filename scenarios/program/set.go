@@ -111,9 +111,13 @@ func (s *Set) Close() {
 			h.settle() // one by one, since Stop need not be safe for concurrent use
 		}
 	}
+	limit := stopLimit
+	if s.Stop != nil && s.Stop() {
+		limit = hurriedStopLimit
+	}
 	var all sync.WaitGroup
 	for _, id := range s.Nodes() {
-		all.Go(func() { s.hosts[id].stop(stopLimit) })
+		all.Go(func() { s.hosts[id].stop(limit) })
 	}
 	all.Wait()
 }

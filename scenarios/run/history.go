@@ -15,7 +15,15 @@ func (r *execution) watchHistory(config *world.Config) {
 	case !history.Checked(config.Checks) && (r.Programs != nil || r.Options.Code().String() != ""):
 		config.Sinks = append(config.Sinks, &r.unchecked)
 	}
+	for _, check := range config.Checks {
+		if c, ok := check.(interruptibleCheck); ok {
+			c.StopWhen(r.stopRequested)
+		}
+	}
 }
+
+// interruptibleCheck is a check whose Result may take long, such as that of a history.
+type interruptibleCheck interface{ StopWhen(stop func() bool) }
 
 // uncheckedHistory notices operations in a run without a model, which must not seem to pass.
 type uncheckedHistory struct{ recorded bool }

@@ -206,7 +206,7 @@ func (r *execution) run() (result *Result, err error) {
 	result.WallNS = int64(time.Since(started))
 	if r.writer != nil {
 		early := reached != world.Stuck && r.world.Failure() == "" && r.world.Now() < end
-		return result, r.writer.End(result.Events, result.Digest, result.Verdict, early)
+		return result, r.writer.End(result.Events, result.Digest, result.Verdict, early || result.Interrupted)
 	}
 	return result, nil
 }

@@ -103,9 +103,7 @@ type batch struct {
 
 // run handles all files, and reports on them. The worst comes first.
 func (a *app) runBatch(b *batch, files []string) error {
-	ctx, stop := interruptible()
-	defer stop()
-	context.AfterFunc(ctx, stop) // a second Ctrl-C kills the process
+	ctx := a.context()
 	line := a.progress(b.verb)
 	all := make([]*fileOutcome, len(files))
 	failed := 0

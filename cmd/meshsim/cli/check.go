@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/cireport"
+	"meshsim/internal/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"
@@ -121,11 +122,11 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 	if err != nil {
 		return nil, nil, err
 	}
-	dir, err := os.MkdirTemp("", "meshsim-check-")
+	dir, remove, err := cleanup.TempDir("meshsim-check-")
 	if err != nil {
 		return nil, nil, err
 	}
-	defer os.RemoveAll(dir)
+	defer remove()
 	out, err := (&checker{ctx: ctx, program: program, text: whole.TOML(), dir: dir, exec: execArguments(s), scenario: s, options: o, finished: finished}).check()
 	return s, out, err
 }
@@ -222,14 +223,13 @@ func (c *checker) resultInProcess(how runVariant) (*scenarios.Result, error) {
 		args = append(args, "--trace", c.tracePath())
 	}
 	cmd := exec.CommandContext(c.ctx, c.program, args...)
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.Env = append(withoutFlags(os.Environ()), how.env...)
 	cmd.Stdin = bytes.NewReader(c.text)
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	stdout, err := cmd.Output()
+	var stdout, stderr bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	err := runChild(cmd)
 	var result scenarios.Result
-	unread := json.Unmarshal(stdout, &result)
+	unread := json.Unmarshal(stdout.Bytes(), &result)
 	var exit *exec.ExitError
 	switch {
 	case c.ctx.Err() != nil || result.Interrupted:

@@ -4,6 +4,7 @@
 //
 //	root.go, usage.go   the commands, global flags, environment variables, errors of usage
 //	exit.go             exit statuses and how errors are reported
+//	interrupt.go        Ctrl-C and SIGTERM
 //	print*.go           text for people that several commands share
 //	recorded_run.go     the run that a scenario, a .fail.toml or a trace stands for
 package cli

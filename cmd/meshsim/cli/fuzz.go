@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/cleanup"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -153,6 +154,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 	c.Stop = o.Stop
 	line := a.progress("fuzz")
 	c.Progress = func(now campaign.Progress) {
+		a.unsaved.Store(now.Failed > 0) // finding them again may take hours
 		share := 0.
 		if f.time > 0 {
 			share = float64(time.Since(line.started)) / float64(f.time)
@@ -170,15 +172,17 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 		return err
 	}
 	line.clear()
-	if r.Interrupted {
-		a.setStatus(exitInterrupted)
-	}
 	if r.Failed > 0 {
 		a.setStatus(exitFailed)
 		if err := os.MkdirAll(f.out, 0o777); err != nil {
 			return err
 		}
 		err = c.Save(r, f.out)
+		a.unsaved.Store(false)
+	}
+	r.Interrupted = a.interrupted() // perhaps while shrinking
+	if r.Interrupted {
+		a.setStatus(exitInterrupted)
 	}
 	if name == "" && r.Gaps() || r.Undecided() && !r.Interrupted {
 		a.setStatus(exitVacuous)
@@ -195,7 +199,7 @@ func (a *app) compareInNewProcess(ctx context.Context, c *campaign.Campaign) (re
 	if err != nil {
 		return nil, err
 	}
-	dir, err := os.MkdirTemp("", "meshsim-fuzz-")
+	dir, remove, err := cleanup.TempDir("meshsim-fuzz-")
 	if err != nil {
 		return nil, err
 	}
@@ -207,7 +211,7 @@ func (a *app) compareInNewProcess(ctx context.Context, c *campaign.Campaign) (re
 		another := &checker{ctx: ctx, program: program, text: whole.TOML(), dir: dir, exec: execArguments(s)}
 		return another.runInProcess(runVariant{how: "new process"})
 	}
-	return func() { os.RemoveAll(dir) }, nil
+	return remove, nil
 }
 
 // reportFuzz prints the result for a scenario, or for random ones if it is nil.

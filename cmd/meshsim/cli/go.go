@@ -15,14 +15,19 @@ simulated hosts deterministic. The overlay is generated from the installed Go in
 user's cache directory. Never ship a binary built with it: its hash seeds are fixed.
 
 All arguments go to the go command, and meshsim returns its exit status. Note that go run
-returns 1 for every failure; for the program's own status, build it first.`,
+returns 1 for every failure; for the program's own status, build it first. After Ctrl-C or
+SIGTERM, meshsim waits for the go command to stop, and returns 130.`,
 		Example:            "  meshsim go test ./...\n  meshsim go run . fuzz web.toml",
 		DisableFlagParsing: true,
+		Annotations:        map[string]string{forwardsSignals: "true"},
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) == 1 && (args[0] == "--help" || args[0] == "-h") {
 				return cmd.Help()
 			}
 			a.status, err = overlay.Run(args)
+			if a.interrupted() {
+				a.status = exitInterrupted // setStatus can rank only the statuses of meshsim
+			}
 			return err
 		},
 	}

@@ -9,7 +9,8 @@ import (
 	"meshsim/scenarios"
 )
 
-// Main runs the command line of this process and returns its exit status.
+// Main runs the command line of this process and returns its exit status. See MainWith for
+// the handling of signals.
 func Main() int { return MainWith(scenarios.Options{}) }
 
 // defaultProgram is the name of the command in help texts and suggestions.
@@ -36,6 +37,7 @@ func (a *app) execute(args []string, colour bool) int {
 	root.SetOut(a.out)
 	root.SetErr(a.err)
 	err := recoverPanics(root.Execute)
+	a.noteInterrupt(err)
 	cmd, _, _ := root.Find(args) // an unknown command is already in err
 	return a.finish(a.writeCIReports(cmd, args, err))
 }

@@ -17,6 +17,11 @@ import (
 // NewPolicy, NewProtocols and NewNode. The whole program is
 //
 //	func main() { os.Exit(cli.MainWith(scenarios.Options{NewPolicy: mine.New})) }
+//
+// It handles SIGINT, SIGTERM and SIGHUP until it returns, and never exits the process. If a
+// command doesn't stop within a second of such a signal, MainWith returns 130 without waiting for
+// it. That command can no longer print, create output files or start programs. Until it ends,
+// neither can other users of meshsim's packages create files or start programs, so exit soon.
 func MainWith(o scenarios.Options) int {
 	// Without this, writing to a closed pipe would kill the process. We want to finish,
 	// and return the status of the run.
@@ -29,7 +34,7 @@ func MainWith(o scenarios.Options) int {
 	if o.Hosts != nil && a.program == goRun { // without the overlay, the command would be refused
 		a.program = defaultProgram + " " + goRun
 	}
-	return a.execute(os.Args[1:], isTerminal(os.Stdout))
+	return a.executeInterruptibly(os.Args[1:], isTerminal(os.Stdout))
 }
 
 const goRun = "go run ."

@@ -35,7 +35,7 @@ func (a *app) recordedRun(name string, o scenarios.Options) (*rerun.RecordedRun,
 		}
 		open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(text)), nil }
 	}
-	p, err := untilInterrupt(func() (*rerun.RecordedRun, error) {
+	p, err := untilInterrupt(a.context(), func() (*rerun.RecordedRun, error) {
 		return rerun.OfTrace(open, a.repeating(recordedCode(open), o))
 	})
 	if err != nil {
@@ -64,27 +64,6 @@ func (a *app) scenarioRun(name string, o scenarios.Options) (*rerun.RecordedRun,
 		return nil, err
 	}
 	return rerun.OfScenario(s, o)
-}
-
-// untilInterrupt returns the result of load, or rerun.ErrInterrupted as soon as the user
-// presses Ctrl-C. It then abandons load, which must therefore only read.
-func untilInterrupt[T any](load func() (*T, error)) (*T, error) {
-	ctx, stop := interruptible()
-	defer stop()
-	var result *T
-	done := make(chan error, 1)
-	go func() {
-		done <- recoverPanics(func() (err error) {
-			result, err = load()
-			return err
-		})
-	}()
-	select {
-	case err := <-done:
-		return result, err
-	case <-ctx.Done():
-		return nil, rerun.ErrInterrupted
-	}
 }
 
 // printNote prints a caveat about a run as a warning.

@@ -66,7 +66,7 @@ func (a *app) replay(path string) error {
 }
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {
-	s, err := untilInterrupt(func() (*scenarios.Scenario, error) {
+	s, err := untilInterrupt(a.context(), func() (*scenarios.Scenario, error) {
 		return scenarios.LoadReader(nil, in, name, scenarios.WithNodes(a.code))
 	})
 	if err != nil {

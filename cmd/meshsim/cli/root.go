@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
-	"syscall"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -35,6 +34,10 @@ type app struct {
 	code    scenarios.Options // Go code of the nodes; zero: built-in ones
 
 	line *progressLine // of the run that is watched; nil: none
+
+	ctx               context.Context // see the method context; nil if nothing can interrupt the command
+	unsaved           atomic.Bool     // the command has results that abandoning it would lose for good
+	reportedInterrupt bool            // the command's own output says that it was interrupted
 
 	seed    string
 	set     []string
@@ -123,7 +126,7 @@ func (a *app) load(name string) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	options = append(options, scenarios.WithNodes(a.code))
-	s, err := untilInterrupt(func() (*scenarios.Scenario, error) {
+	s, err := untilInterrupt(a.context(), func() (*scenarios.Scenario, error) {
 		if name == "-" {
 			return scenarios.LoadReader(nil, a.in, "<stdin>", options...)
 		}
@@ -147,19 +150,14 @@ func (a *app) refuseOverrides(verb string) error {
 }
 
 // watch returns options for a run that shows its progress on a terminal and that Ctrl-C
-// ends in an orderly way. A second Ctrl-C kills the process. done undoes both.
+// ends in an orderly way. done erases the progress line.
 func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done func()) {
-	ctx, stop := interruptible()
-	context.AfterFunc(ctx, stop)
-	o.Stop = func() bool { return ctx.Err() != nil }
+	o.Stop = a.interrupted
 	o.OnStderr = a.printProgram()
 	o.OnNote = a.printNote
 	a.line = a.progress(name)
 	o.Advance = a.line.simulated
-	return o, ctx, func() {
-		stop()
-		a.line.clear()
-	}
+	return o, a.context(), func() { a.line.clear() }
 }
 
 // printer returns a printer to stdout.
@@ -174,16 +172,9 @@ func (a *app) stderrLine(format string, args ...any) {
 }
 
 func isTerminal(w io.Writer) bool {
+	if s, ok := w.(*stream); ok {
+		w = s.w
+	}
 	f, ok := w.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
-}
-
-// interruptible returns a context that ends with Ctrl-C, a kill, or the loss of the terminal,
-// so that programs are stopped and files completed.
-func interruptible() (context.Context, context.CancelFunc) {
-	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
-	if !signal.Ignored(syscall.SIGHUP) { // as under nohup
-		signals = append(signals, syscall.SIGHUP)
-	}
-	return signal.NotifyContext(context.Background(), signals...)
 }

@@ -148,6 +148,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 // report prints the result of a run, and writes the file of a failed one. If something
 // can't be written, the rest is still printed.
 func (a *app) report(run *runRequest, r *scenarios.Result) error {
+	a.reportedInterrupt = r.Interrupted
 	failed := r.Verdict == scenarios.Failed && !r.Interrupted
 	var left string
 	var err error

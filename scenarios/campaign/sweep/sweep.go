@@ -153,7 +153,8 @@ func (s *Sweep) work() {
 		}
 		r, err := s.Plan.Points[point].run(key.seed, s.Stop)
 		s.mu.Lock()
-		if err == nil && !r.Interrupted {
+		// An interrupt may kill programs, which must not be recorded as their failure.
+		if err == nil && !r.Interrupted && (r.Program == "" || !s.stopped()) {
 			err = s.keep(key, r)
 		}
 		s.err = cmp.Or(s.err, err)
