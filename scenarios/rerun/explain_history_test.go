@@ -141,7 +141,7 @@ until = "2400ms"`)
 }
 
 func traceOfOlderEngine(t *testing.T, lines []string) *rerun.RecordedRun {
-	text := regexp.MustCompile(`"engine":\d+`).ReplaceAllString(strings.Join(lines, ""), `"engine":3`)
+	text := regexp.MustCompile(`"engine":\d+`).ReplaceAllString(strings.Join(lines, ""), `"engine":99`)
 	p, err := rerun.OfTrace(func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(text)), nil }, scenarios.Options{})
 	require.NoError(t, err)
 	require.Nil(t, p.Scenario)

@@ -9,7 +9,7 @@ import (
 
 // Inspect returns the state of the mesh at a time, with the nodes of the given ids, or
 // all. For a recorded run, a complete run first checks that it is still the same. A trace of
-// another engine version is answered from its events; see Snapshot.Missing.
+// a run that this engine can't repeat is answered from its events; see Snapshot.Missing.
 func Inspect(p *RecordedRun, at time.Duration, ids []string) (*scenarios.Snapshot, error) {
 	if p.Scenario == nil {
 		return p.inspectTrace(at, ids)

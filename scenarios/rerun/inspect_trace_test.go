@@ -18,10 +18,10 @@ import (
 	"meshsim/trace"
 )
 
-// ofOlderEngine returns the run of a trace as if the previous engine had recorded it.
+// ofOlderEngine returns the run of a trace as if this engine could not repeat it.
 func ofOlderEngine(t *testing.T, lines []string) *rerun.RecordedRun {
 	t.Helper()
-	text := strings.Replace(strings.Join(lines, ""), fmt.Sprintf(`"engine":%d`, scenarios.Engine), fmt.Sprintf(`"engine":%d`, scenarios.Engine-1), 1)
+	text := strings.Replace(strings.Join(lines, ""), fmt.Sprintf(`"engine":%d`, scenarios.Engine), fmt.Sprintf(`"engine":%d`, scenarios.Engine+1), 1)
 	p, err := rerun.OfTrace(func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(text)), nil }, scenarios.Options{})
 	require.NoError(t, err)
 	require.Nil(t, p.Scenario)

@@ -17,8 +17,8 @@ func TestEveryOlderEngineHasItsLastCommit(t *testing.T) {
 	page, err := os.ReadFile("../../docs/determinism.md")
 	require.NoError(t, err)
 	for engine := int64(1); engine < scenarios.Engine; engine++ {
-		commit := lastCommits[engine]
-		assert.Regexp(t, "^[0-9a-f]{7}$", commit, "engine %d", engine)
+		commit := engineCommits[engine]
+		assert.Regexp(t, "^[0-9a-f]{7,8}$", commit, "engine %d", engine)
 		assert.Regexp(t, fmt.Sprintf("(?m)^\\| %d \\| \\d+ \\| `%s` \\|", engine, commit), string(page))
 		assert.ErrorContains(t, EngineError{engine}, commit)
 	}

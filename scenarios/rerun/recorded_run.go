@@ -11,8 +11,8 @@ import (
 )
 
 // RecordedRun is a run that can be looked at as often as needed. Since a run is a
-// function of its scenario, each look runs it again; only a trace of another engine
-// version, or of a network that is now read differently, is taken as it is.
+// function of its scenario, each look runs it again; only a trace of a run that this
+// engine version does not repeat, or of a network that is now read differently, is taken as it is.
 type RecordedRun struct {
 	Scenario *scenarios.Scenario // nil: only the trace is known
 	Names    []string            // node ids, indexed by node number
@@ -54,8 +54,14 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	}
 	header := r.Header()
 	if header.Engine != scenarios.Engine {
-		note := fmt.Sprintf("recorded by engine %d, but this is engine %d: the run can't be repeated, so this output is based on the trace alone", header.Engine, scenarios.Engine)
-		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
+		repeats, err := repeatsWholeRun(open, o)
+		if err != nil {
+			return nil, err
+		}
+		if !repeats {
+			note := fmt.Sprintf("recorded by engine %d, but this is engine %d: the run can't be repeated, so this output is based on the trace alone", header.Engine, scenarios.Engine)
+			return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
+		}
 	}
 	s, err := scenarios.FromTrace(header)
 	if hasChangedNetwork(header, s, err) {
@@ -150,10 +156,10 @@ func (p *RecordedRun) checkDigests(r *scenarios.Result) {
 		return
 	}
 	switch record := p.Scenario.Record; {
-	case record == nil:
+	case record == nil, record.Digest == r.Digest:
 	case record.Engine != scenarios.Engine:
 		p.Notes = append(p.Notes, fmt.Sprintf("recorded by engine %d, but this is engine %d, whose digests differ; this output describes the new run", record.Engine, scenarios.Engine))
-	case record.Digest != "" && record.Digest != r.Digest: // a run that crashed or was interrupted has none
+	case record.Digest != "": // a run that crashed or was interrupted has none
 		p.Notes = append(p.Notes, "the rerun differs from the recorded run: its digest is "+r.Digest)
 	}
 }

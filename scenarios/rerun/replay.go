@@ -22,21 +22,31 @@ type Replayed struct {
 var errEmptyTrace = errors.New("contains no events")
 
 // Trace runs the scenario of a recorded trace again, and compares every event and every
-// digest that the trace contains.
+// digest that the trace contains. A trace of an older engine is either the same, or an
+// EngineError.
 func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	header := r.Header()
-	if header.Engine != scenarios.Engine {
+	switch {
+	case isOlder(header.Engine):
+		return olderTrace(r, o)
+	case header.Engine != scenarios.Engine:
 		return nil, EngineError{header.Engine}
 	}
+	out, _, err := repeatTrace(r, o)
+	return out.blameCode(header.Code, o.Code().String()), err
+}
+
+// repeatTrace compares a trace, of any engine, with a run of its scenario.
+func repeatTrace(r *trace.Reader, o scenarios.Options) (*Replayed, coverage, error) {
+	header := r.Header()
 	s, err := scenarios.FromTrace(header)
 	if hasChangedNetwork(header, s, err) {
-		return nil, errChangedNetwork
+		return nil, 0, errChangedNetwork
 	}
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	out, err := Compare(r, s, o)
-	return out.blameCode(header.Code, o.Code().String()), err
+	return compare(r, s, o)
 }
 
 // blameCode says that a difference may come from Go code that was changed after the run,
@@ -53,9 +63,14 @@ func (r *Replayed) blameCode(recorded, now string) *Replayed {
 // Compare runs a scenario and compares it with a trace. Damaged lines and a missing end
 // are no differences.
 func Compare(r *trace.Reader, s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
+	out, _, err := compare(r, s, o)
+	return out, err
+}
+
+func compare(r *trace.Reader, s *scenarios.Scenario, o scenarios.Options) (*Replayed, coverage, error) {
 	header, err := s.TraceHeader()
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	header.Level = trace.LevelAll
 	live := newLossyComparer(r, header)
@@ -73,23 +88,25 @@ func Compare(r *trace.Reader, s *scenarios.Scenario, o scenarios.Options) (*Repl
 	}
 	result, err := s.Run(o)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if stopped && !live.finished() {
-		return nil, ErrInterrupted
+		return nil, 0, ErrInterrupted
 	}
 	diff, err := live.Done()
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if live.recorded.empty() {
-		return nil, errEmptyTrace
+		return nil, 0, errEmptyTrace
 	}
 	early := live.recorded.cutOff()
 	if diff != nil && diff.A == "" && early {
 		diff = nil
 	}
-	return replayResult(diff, compareDigests(digestsOf(r), digestsOfRun(result)), early, live.recorded.last)
+	run := digestsOfRun(result)
+	out, err := replayResult(diff, compareDigests(digestsOf(r), run), early, live.recorded.last)
+	return out, coverageOf(live.recorded, run), err
 }
 
 // Traces compares two recorded traces. Damaged lines and missing ends are no
@@ -151,14 +168,25 @@ func replayResult(diff *trace.Difference, d *digestMismatch, early bool, last ui
 }
 
 // Record runs a .fail.toml again and compares the digest. The file records no events,
-// so a difference names none.
+// so a difference names none. A file of an older engine is either the same, or an
+// EngineError.
 func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	if s.Record == nil {
 		return nil, errors.New("has no [record] section, so there is no recorded run to compare with")
 	}
-	if s.Record.Engine != scenarios.Engine {
-		return nil, EngineError{s.Record.Engine}
+	switch engine := s.Record.Engine; {
+	case engine == scenarios.Engine:
+		return compareRecord(s, o)
+	case !isOlder(engine):
+		return nil, EngineError{engine}
+	case s.Record.Digest == "":
+		return nil, errTooLittle(engine)
 	}
+	out, err := compareRecord(s, o)
+	return refuseChanged(s.Record.Engine, s.Record.Code, out, err)
+}
+
+func compareRecord(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	o.FailFast = s.Record.FailFast
 	r, err := runToEnd(s, o)
 	if err != nil {

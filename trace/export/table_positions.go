@@ -49,7 +49,7 @@ func (*positions) Emit(*trace.Event) {}
 func (t *positions) finish() {
 	tracks, cut := t.run.Tracks, t.run.chosen
 	if tracks == nil {
-		t.run.note(`the table is empty: positions need a scenario with topology.kind = "field", or its trace from this engine version`)
+		t.run.note(`the table is empty: positions need a scenario with topology.kind = "field", or a trace of one that this engine version can repeat`)
 		return
 	}
 	if tracks.Projected {

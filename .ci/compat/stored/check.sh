@@ -51,7 +51,7 @@ check_run() { # FILE VERDICT DIGEST
 }
 
 check_trace() { # FILE
-	[ "$stored_engine" -lt 4 ] || check_replay "$(case_of "$1")" "$MESHSIM" "$1"
+	check_replay "$(case_of "$1")" "$MESHSIM" "$1"
 	[[ $1 == *.toml ]] || "$MESHSIM" diff "$1" "$1" >"$tmp/err" 2>&1 || bad "$dir: diff $1 $1: $(head -3 "$tmp/err")"
 }
 

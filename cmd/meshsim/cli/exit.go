@@ -37,7 +37,7 @@ var statuses = []exitMeaning{
 	{exitInterrupted, "interrupted by Ctrl-C or SIGTERM; finished results are kept"},
 	{exitInternal, "internal error: a bug in meshsim"},
 	{exitNotDeterministic, "`check` or `replay` found a difference: the run is not deterministic, or differs from the recording"},
-	{exitBadInput, "bad input or usage, the output can't be written, the file is from another engine version, or the trace has no events"},
+	{exitBadInput, "bad input or usage, the output can't be written, the file needs another engine version, or the trace has no events"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
 	{exitVacuous, "vacuous: an expectation was never evaluated, or depended on a ratio with a zero denominator; `--strict`: a fault had no effect; " +
 		"`fuzz`: every run of a scenario was vacuous or unaffected by `--faults`, or a feature never occurred in 200 or more generated scenarios"},

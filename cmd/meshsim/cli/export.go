@@ -124,6 +124,11 @@ func (a *app) export(name string, f exportFlags) error {
 		return err
 	}
 	defer source.close()
+	if format.Envelopes || f.table == "positions" { // neither is in the events
+		if err := a.tryOtherEngine(source); err != nil {
+			return withFile(source.name, err)
+		}
+	}
 	if format.Envelopes {
 		if err := source.repeat(); err != nil {
 			return withFile(source.name, err)
@@ -240,6 +245,8 @@ type exportSource struct {
 	options  scenarios.Options // of the run: what programs answered, if it was recorded
 	close    func()
 
+	refusal error // why a rerun can't stand in for the trace of another engine; see tryOtherEngine
+
 	// play hands every event to the writer. It says now and then which share of the run
 	// is done, and asks whether to stop.
 	play func(w *export.Writer, done func(share float64), stop func() bool) error
@@ -286,8 +293,8 @@ func (s *exportSource) repeat() error {
 	switch {
 	case s.recorded == nil:
 		return nil
-	case s.header.Engine != scenarios.Engine:
-		return rerun.EngineError{Recorded: s.header.Engine}
+	case s.refusal != nil:
+		return s.refusal
 	case s.scenario == nil:
 		return errors.New("this format requires a rerun, but the trace does not contain its scenario")
 	}
@@ -297,7 +304,7 @@ func (s *exportSource) repeat() error {
 	}
 	s.header.Level, s.header.From, s.header.To, s.header.Nodes = trace.LevelAll, 0, 0, nil
 	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
-		if len(programs) > 0 {
+		if len(programs) > 0 && s.options.Answers == nil {
 			var err error
 			if s.options.Answers, err = rerun.Answers(s.scenario, s.recorded); err != nil {
 				return withFile(s.name, err)
@@ -375,7 +382,7 @@ func (s *exportSource) describe(run *export.Run) (err error) {
 		return nil
 	}
 	run.Unmeasured = func(t time.Duration) bool { return t < x.Measure.Warmup || t > x.Duration-x.Measure.Drain }
-	if run.Table == "positions" && s.header.Engine == scenarios.Engine { // another engine may move nodes differently
+	if run.Table == "positions" && s.refusal == nil { // another engine may move nodes differently
 		run.Tracks, err = graphview.Tracks(x)
 	}
 	return err

@@ -130,10 +130,10 @@ func TestExportWire(t *testing.T) {
 	assert.Equal(t, first, document(t, meshsim("explain", "first-contact", "--envelope", first["id"].(string), "--json").stdout)["envelope"])
 	assert.Less(t, strings.Count(meshsim("export", "first-contact", "--to", "wire", "--nodes", "a").stdout, "\n"), len(lines))
 
-	write(t, "old.jsonl", strings.Replace(read(t, "t.jsonl"), fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":2`, 1))
+	write(t, "old.jsonl", strings.Replace(read(t, "t.jsonl"), fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":99`, 1))
 	old := meshsim("export", "old.jsonl", "--to", "wire")
 	assert.Equal(t, exitBadInput, old.status)
-	assert.Contains(t, old.stderr, "old.jsonl: was recorded by engine 2")
+	assert.Contains(t, old.stderr, "old.jsonl: was recorded by engine 99")
 }
 
 // TestExportWireWithPrograms checks that a recorded run is exported without its programs.

@@ -203,7 +203,7 @@ func TestReplayNamesWhatDiffers(t *testing.T) {
 	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":1`, 1)
 	write(t, "t.jsonl", strings.Join(lines, ""))
 	got = meshsim("replay", "t.jsonl")
-	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d, whose digests differ; the last meshsim commit that can replay it is ed8857b\n", scenarios.Engine)}, got)
+	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d, whose digests differ; meshsim at commit ed8857b can replay it\n", scenarios.Engine)}, got)
 }
 
 func TestDiffShowsTheStateBefore(t *testing.T) {

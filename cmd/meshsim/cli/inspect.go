@@ -28,7 +28,7 @@ unavailable links.
 
 FILE is a scenario, a failure file or a trace. meshsim reruns the scenario up to that time,
 so a filtered trace shows as much as a complete one. The trace's checkpoints confirm that
-the rerun is identical. A trace from another engine version can't be rerun, so the state
+the rerun is identical. If this engine version can't repeat a trace's run, the state
 is rebuilt from its events. Warnings (with --json, also "missing") list the gaps.
 
 --node shows a node in full: its links, routes, sessions and undecided claims, and its

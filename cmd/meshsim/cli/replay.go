@@ -27,7 +27,10 @@ file is needed.
 Checkpoints and the end line are compared too, so even a filtered trace shows whether
 the run is the same. A truncated trace is compared up to its last event, with a warning.
 
-Exit status: 0 same, 3 different, whatever the scenario's verdict; 2 the file is from
+A file from an older engine version is tried too. If its run has changed, the error names
+the commit that can repeat it.
+
+Exit status: 0 same, 3 different, whatever the scenario's verdict; 2 the file needs
 another engine version, or the trace has no events.`,
 		Example: "  meshsim replay run.jsonl.zst\n  meshsim replay starter-1.fail.toml --json",
 		Args:    argCount(1, 1),

@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"fmt"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+)
+
+// tryOtherEngine sets s.refusal unless this engine repeats the whole run of the trace. It
+// finds that out in a run of its own, since output to a pipe can't be taken back. It consumes
+// the events of a trace of another engine.
+func (a *app) tryOtherEngine(s *exportSource) (err error) {
+	if s.recorded == nil || s.header.Engine == scenarios.Engine {
+		return nil
+	}
+	s.refusal = rerun.EngineError{Recorded: s.header.Engine}
+	if s.scenario == nil || s.header.Engine < 1 || s.header.Engine > scenarios.Engine {
+		return nil
+	}
+	o, ctx, done := a.watch(s.name)
+	defer done()
+	if o.Answers, err = rerun.Answers(s.scenario, s.recorded); err != nil {
+		return err
+	}
+	end, whole := s.recorded.End()
+	if !whole || end.Interrupted {
+		s.refusal = fmt.Errorf("records too little to confirm a rerun, and %w", s.refusal)
+		return nil
+	}
+	r, err := s.scenario.Run(o)
+	switch {
+	case ctx.Err() != nil:
+		return rerun.ErrInterrupted
+	case err != nil:
+		s.refusal = fmt.Errorf("%w\nthe attempt to repeat it failed: %w", s.refusal, err)
+	case r.Digest == end.Digest:
+		s.refusal, s.options.Answers = nil, o.Answers
+	}
+	return nil
+}

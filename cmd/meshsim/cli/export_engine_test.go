@@ -1,0 +1,53 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+)
+
+func TestExportTriesAnOlderEngine(t *testing.T) {
+	ferry := read(t, storedFiles+"af0fe70e/stored/ferry.jsonl")
+	t.Chdir(t.TempDir())
+	require.Equal(t, exitPassed, meshsim("run", "first-contact", "--trace", "contact.jsonl").status)
+	contact := strings.Replace(read(t, "contact.jsonl"), fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":4`, 1)
+
+	for text, flags := range map[string][]string{contact: {"--to", "wire"}, ferry: {"--to", "csv", "--table", "positions"}} {
+		exportOf := func(text string) outcome {
+			write(t, "t.jsonl", text)
+			return meshsim(append([]string{"export", "t.jsonl"}, flags...)...)
+		}
+		want := exportOf(text)
+		require.Greater(t, strings.Count(want.stdout, "\n"), 2, want.stderr)
+		older := strings.Replace(text, `"engine":4`, `"engine":3`, 1)
+		assert.Equal(t, want, exportOf(older))
+
+		end := strings.LastIndex(older, `{"end":`)
+		changed := older[:end] + strings.Replace(older[end:], `"digest":"`, `"digest":"0`, 1)
+		for _, unconfirmed := range []string{changed, older[:end]} {
+			got := exportOf(unconfirmed)
+			if text == ferry {
+				assert.Contains(t, got.stderr, "the table is empty")
+				continue
+			}
+			assert.Equal(t, exitBadInput, got.status)
+			assert.Empty(t, got.stdout)
+			assert.Contains(t, got.stderr, "commit 6d117e0")
+		}
+	}
+}
+
+func TestStoredFilesOfOlderEngines(t *testing.T) {
+	const unchanged, changed = storedFiles + "6d117e0/stored/cut-1.fail.toml", storedFiles + "stored/engine-2/sessions.jsonl.zst"
+	assert.Equal(t, outcome{exitPassed, "same\n", ""}, meshsim("replay", unchanged, "--no-color"))
+	assert.NotContains(t, meshsim("explain", unchanged).stderr, "engine")
+
+	got := meshsim("replay", changed)
+	assert.Equal(t, exitBadInput, got.status)
+	assert.Contains(t, got.stderr, "commit bb0481a")
+}

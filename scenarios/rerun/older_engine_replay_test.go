@@ -1,0 +1,104 @@
+package rerun_test
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+const previousEngine = scenarios.Engine - 1
+
+// withHeaderValue returns a trace whose header has another number for key.
+func withHeaderValue(t *testing.T, lines []string, key string, from, to int) []string {
+	t.Helper()
+	old := fmt.Sprintf("%q:%d", key, from)
+	require.Contains(t, lines[0], old)
+	return append([]string{strings.Replace(lines[0], old, fmt.Sprintf("%q:%d", key, to), 1)}, lines[1:]...)
+}
+
+// A trace with the events of a run with more loss stands in for a run that an engine has changed.
+func TestTraceOfAnOlderEngineIsTried(t *testing.T) {
+	t.Parallel()
+	older := func(text string, filter trace.Filter) []string {
+		lines := record(t, load(t, text), scenarios.Options{}, filter)
+		return withHeaderValue(t, lines[:len(lines)-1], "engine", scenarios.Engine, previousEngine)
+	}
+	start := trace.Filter{Level: trace.LevelSummary, To: 1} // its events are the same at any loss
+	lossy := strings.Replace(cut, `"2%"`, `"30%"`, 1)
+	whole, filtered := older(cut, everything), older(cut, start)
+	changed := slices.Concat(whole[:1], older(lossy, everything)[1:])
+	changedFiltered := slices.Concat(filtered[:1], older(lossy, start)[1:])
+	firstEncoding := func(lines []string) []string { return withHeaderValue(t, lines, "record", trace.RecordVersion, 1) }
+	const interrupted = `{"end":true,"events":0,"digest":"","verdict":"passed","interrupted":true}` + "\n"
+
+	for name, c := range map[string]struct {
+		lines []string
+		same  bool // for Trace
+		rerun bool // for OfTrace
+	}{
+		"whole":                               {whole, true, true},
+		"filtered":                            {filtered, true, true},
+		"of another encoding":                 {firstEncoding(whole), true, true},
+		"cut off":                             {whole[:50], true, false},
+		"changed":                             {changed, false, false},
+		"changed and cut off":                 {changed[:len(changed)-5], false, false},
+		"changed and filtered":                {changedFiltered, false, false},
+		"changed, filtered and cut off":       {changedFiltered[:2], false, false},
+		"changed, filtered, another encoding": {firstEncoding(changedFiltered), false, false},
+		"interrupted before the first event":  {[]string{whole[0], interrupted}, false, false},
+		"of a newer engine":                   {withHeaderValue(t, whole, "engine", previousEngine, scenarios.Engine+1), false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			out, err := rerun.Trace(reader(t, c.lines), scenarios.Options{})
+			if c.same {
+				require.NoError(t, err)
+				assert.True(t, out.Same)
+				assert.Equal(t, c.rerun, out.Note == "", "a note says that only the beginning was compared")
+			} else {
+				assert.ErrorAs(t, err, new(rerun.EngineError))
+			}
+			open := func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(strings.Join(c.lines, ""))), nil }
+			p, err := rerun.OfTrace(open, scenarios.Options{})
+			require.NoError(t, err)
+			assert.Equal(t, c.rerun, p.Scenario != nil)
+		})
+	}
+
+	_, err := rerun.Trace(reader(t, whole[:1]), scenarios.Options{})
+	assert.EqualError(t, err, "contains no events")
+	_, err = rerun.Trace(reader(t, whole), scenarios.Options{Stop: stopAfter(0)})
+	assert.Equal(t, rerun.ErrInterrupted, err)
+}
+
+func TestFailureFileOfAnOlderEngineIsTried(t *testing.T) {
+	t.Parallel()
+	s := load(t, cut)
+	s.Record = &schema.Record{Engine: previousEngine, Digest: run(t, s, scenarios.Options{}).Digest}
+	out, err := rerun.Record(s, scenarios.Options{})
+	require.NoError(t, err)
+	assert.Equal(t, &rerun.Replayed{Same: true}, out)
+
+	s.Record.Engine = scenarios.Engine + 1
+	_, err = rerun.Record(s, scenarios.Options{})
+	assert.Equal(t, rerun.EngineError{Recorded: scenarios.Engine + 1}, err)
+
+	s.Record.Engine = previousEngine
+	s.Seed++
+	_, err = rerun.Record(s, scenarios.Options{})
+	assert.Equal(t, rerun.EngineError{Recorded: previousEngine}, err)
+
+	s.Record.Digest = ""
+	_, err = rerun.Record(s, scenarios.Options{})
+	assert.ErrorAs(t, err, new(rerun.EngineError))
+	assert.ErrorContains(t, err, "records too little")
+}
