@@ -72,7 +72,7 @@ const (
 )
 
 // Version is the version of meshsim. Engine is the version of everything that determines
-// what happens in a run; digests are comparable only within one engine version.
+// what happens in a run. A new engine version may change the digests of some runs.
 const (
 	Version = run.Version
 	Engine  = run.Engine

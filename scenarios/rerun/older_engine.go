@@ -9,21 +9,21 @@ import (
 	"meshsim/trace"
 )
 
-// engineCommits names, for each released engine, a commit that can repeat its records.
+// engineCommits names, for each engine, the last commit that can repeat its records.
 // docs/determinism.md says what changed after each of them.
-var engineCommits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "6d117e0", 4: "af0fe70e"}
+var engineCommits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e"}
 
 // EngineError is returned for a record whose run this engine version does not repeat: that
 // of a newer engine, or one that has changed since an older engine.
 type EngineError struct{ Recorded int64 }
 
 func (e EngineError) Error() string {
-	s := fmt.Sprintf("was recorded by engine %d, but this is engine %d, whose digests differ", e.Recorded, scenarios.Engine)
+	s := fmt.Sprintf("was recorded by engine %d, but this is engine %d", e.Recorded, scenarios.Engine)
 	switch commit, known := engineCommits[e.Recorded]; {
 	case e.Recorded > scenarios.Engine:
 		return s + "; a newer meshsim can replay it"
 	case known:
-		return s + "; meshsim at commit " + commit + " can replay it"
+		return s + "; to repeat the recorded run, use meshsim at commit " + commit
 	}
 	return s
 }
@@ -51,7 +51,7 @@ func refuseChanged(engine int64, code string, out *Replayed, err error) (*Replay
 
 // errTooLittle refuses an older engine's record that could match a run that has changed.
 func errTooLittle(engine int64) error {
-	return fmt.Errorf("records too little to confirm a rerun, and %w", EngineError{engine})
+	return fmt.Errorf("%w\nthe file records too little to confirm a rerun", EngineError{engine})
 }
 
 // coverage is the part of a run in which a comparison would have found any difference.

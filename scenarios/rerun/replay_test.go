@@ -106,7 +106,7 @@ func TestRecordsOfAnotherEngineAreRefused(t *testing.T) {
 	s.Record = &schema.Record{Engine: 7}
 	_, err = rerun.Record(s, scenarios.Options{})
 	assert.Equal(t, rerun.EngineError{Recorded: 7}, err)
-	assert.EqualError(t, err, fmt.Sprintf("was recorded by engine 7, but this is engine %d, whose digests differ; a newer meshsim can replay it", scenarios.Engine))
+	assert.EqualError(t, err, fmt.Sprintf("was recorded by engine 7, but this is engine %d; a newer meshsim can replay it", scenarios.Engine))
 }
 
 func TestRecordComparesTheDigest(t *testing.T) {

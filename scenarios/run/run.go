@@ -21,7 +21,7 @@ import (
 const Version = "0.1.0"
 
 // Engine is the version of everything that determines what happens in a run: draws, order
-// of events, protocols, recording. Digests are comparable only within one engine version.
+// of events, protocols, recording. A new version may change the digests of some runs.
 const Engine = 4
 
 // Run runs the scenario to its end and judges it. It returns an error if the scenario

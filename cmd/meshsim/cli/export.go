@@ -367,6 +367,7 @@ func (a *app) exportScenario(name string) (*exportSource, error) {
 			return err
 		}
 		done(1)
+		a.noteChangedRun(s, r)
 		p := a.printer()
 		p.W, p.Colour = a.err, false
 		p.result(r, true, false)

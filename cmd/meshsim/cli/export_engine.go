@@ -25,7 +25,7 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 	}
 	end, whole := s.recorded.End()
 	if !whole || end.Interrupted {
-		s.refusal = fmt.Errorf("records too little to confirm a rerun, and %w", s.refusal)
+		s.refusal = fmt.Errorf("%w\nthe file records too little to confirm a rerun", s.refusal)
 		return nil
 	}
 	r, err := s.scenario.Run(o)
@@ -38,4 +38,11 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 		s.refusal, s.options.Answers = nil, o.Answers
 	}
 	return nil
+}
+
+// noteChangedRun warns if s is a failure file of another engine, and r is not its recorded run.
+func (a *app) noteChangedRun(s *scenarios.Scenario, r *scenarios.Result) {
+	if record := s.Record; record != nil && record.Engine != scenarios.Engine && record.Digest != r.Digest {
+		a.printNotes([]string{"this export describes a new run: the file " + rerun.EngineError{Recorded: record.Engine}.Error()})
+	}
 }

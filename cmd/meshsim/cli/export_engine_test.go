@@ -37,7 +37,7 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 			}
 			assert.Equal(t, exitBadInput, got.status)
 			assert.Empty(t, got.stdout)
-			assert.Contains(t, got.stderr, "commit 6d117e0")
+			assert.Contains(t, got.stderr, "commit 8253161")
 		}
 	}
 }
@@ -50,4 +50,12 @@ func TestStoredFilesOfOlderEngines(t *testing.T) {
 	got := meshsim("replay", changed)
 	assert.Equal(t, exitBadInput, got.status)
 	assert.Contains(t, got.stderr, "commit bb0481a")
+}
+
+func TestExportWarnsOfAChangedFailureFile(t *testing.T) {
+	const warning = "this export describes a new run"
+	changed := meshsim("export", storedFiles+"stored/engine-2/fuzzed-sessions-103.fail.toml", "--to", "wire")
+	assert.Equal(t, 0, changed.status)
+	assert.Regexp(t, warning+".* commit bb0481a", changed.stderr)
+	assert.NotContains(t, meshsim("export", storedFiles+"6d117e0/stored/cut-1.fail.toml", "--to", "wire").stderr, warning)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
@@ -24,6 +25,7 @@ const linksCSV = "source,target,latency\nn0,n1,5ms\nn1,n2,5ms\nn2,n0,9ms\n"
 // Each failing run leaves a file that replays as same, and runs to the same
 // digest, in an empty folder; and its command to reproduce it does.
 func TestFailingRunIsKept(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, c := range map[string]struct {
 		args  []string
 		stdin string
@@ -203,10 +205,11 @@ func TestReplayNamesWhatDiffers(t *testing.T) {
 	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":1`, 1)
 	write(t, "t.jsonl", strings.Join(lines, ""))
 	got = meshsim("replay", "t.jsonl")
-	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d, whose digests differ; meshsim at commit ed8857b can replay it\n", scenarios.Engine)}, got)
+	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d; to repeat the recorded run, use meshsim at commit ed8857b\n", scenarios.Engine)}, got)
 }
 
 func TestDiffShowsTheStateBefore(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--trace", "a.jsonl").status)
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--set", "fault[0].at=3s", "--trace", "b.jsonl").status)

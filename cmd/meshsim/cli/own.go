@@ -21,7 +21,7 @@ import (
 // It handles SIGINT, SIGTERM and SIGHUP until it returns, and never exits the process. If a
 // command doesn't stop within a second of such a signal, MainWith returns 130 without waiting for
 // it. That command can no longer print, create output files or start programs. Until it ends,
-// neither can other users of meshsim's packages create files or start programs, so exit soon.
+// other code that uses meshsim's packages can't create files or start programs either, so exit soon.
 func MainWith(o scenarios.Options) int {
 	// Without this, writing to a closed pipe would kill the process. We want to finish,
 	// and return the status of the run.
