@@ -79,6 +79,9 @@ func (f *Failure) save(c *Campaign, folder string, stopRecording func() bool) (p
 		return "", "", err
 	}
 	whole.Record = recordRun(small, found.Title(), stopRecording)
+	if whole.Record.Digest == "" && c.stopped() {
+		how += " Until then, replay can't confirm the run, because the file has no digest."
+	}
 	path = run.FailurePath(folder, f.first.Name, f.first.Seed, ".fail.toml", whole.Record)
 	which := "the only seed that failed this way"
 	if f.Count > 1 {
