@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // codePages describe the code, so a lower-case word in code font must exist there too. On
@@ -33,6 +35,7 @@ var (
 
 // TestNamesInDocs checks that the files and Go identifiers named in the docs exist.
 func TestNamesInDocs(t *testing.T) {
+	testsize.FullOnly(t)
 	repo := readRepository(t)
 	pages := 0
 	for _, page := range repo.paths {

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
@@ -56,6 +57,7 @@ func try(t *testing.T, test func(*recorder)) *recorder {
 
 // Everything that is drawn is valid, and a node that keeps its promises passes.
 func TestDrawnScenariosRun(t *testing.T) {
+	testsize.FullOnly(t)
 	kinds := map[string]bool{}
 	meshtest.Check(t, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
 		s := meshtest.Scenarios(meshtest.Limits{Nodes: 8, Lossy: true, Faults: 3}).Draw(t, "scenario")
@@ -179,6 +181,7 @@ func TestSameTwice(t *testing.T) {
 
 // Code that a scenario brings is what is tested, also if the options have none, or other.
 func TestCodeOfTheScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	s, err := scenarios.Load(nil, "detour")
 	require.NoError(t, err)
 	s.Expects = []schema.Expect{{AtEnd: "traffic.hops.max > 1"}}

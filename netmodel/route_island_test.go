@@ -9,12 +9,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 )
 
 // The links of a ring with chords come and go, so that islands form, join the rest and leave it.
 // Routes must be those of a search of the whole network.
 func TestRoutesOnIslands(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ nodes, latencies int }{{96, 3}, {maxTreeNodes + 1, 3}, {minMaskNodes, 1}} {
 		t.Run(fmt.Sprint(c.nodes), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(1, 2))

@@ -72,6 +72,7 @@ func TestRandomConnectivityAgainstGilbert(t *testing.T) {
 // TestGeometricLinkCount: the expected number of links in the unit square is n(n−1)/2
 // (πr² − 8r³/3 + r⁴/2).
 func TestGeometricLinkCount(t *testing.T) {
+	testsize.FullOnly(t)
 	const n, r, graphs = 50, 0.2, 4000
 	want := n * (n - 1) / 2 * (math.Pi*r*r - 8*r*r*r/3 + r*r*r*r/2)
 	assert.InDelta(t, 128.785, want, 0.001)
@@ -99,6 +100,7 @@ func TestGeometricLinkCount(t *testing.T) {
 // are based on is unknown. The share in a single graph has a standard deviation of about
 // 0.2, so the test allows the error of a hundred graphs.
 func TestGeometricConnectedPairs(t *testing.T) {
+	testsize.FullOnly(t)
 	const n, graphs, published = 20, 5000, 100
 	for radius, want := range map[int64]float64{240_000_000: 0.4238, 320_000_000: 0.8789} {
 		talk := sample{}
@@ -157,6 +159,7 @@ func TestRedraw(t *testing.T) {
 // TestRandomTopologiesRefuse: topologies that would fill the memory are refused while
 // they are drawn.
 func TestRandomTopologiesRefuse(t *testing.T) {
+	testsize.FullOnly(t)
 	_, err := chance(1, 2100).Random(sim.One, 0)
 	assert.EqualError(t, err, "random of 2100 nodes: it has more than 2097152 links")
 	_, _, err = chance(1, 2100).Geometric(MaxRadius, 0)

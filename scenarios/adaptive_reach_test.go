@@ -24,6 +24,7 @@ var reachSeeds = flag.Int("reach-seeds", testsize.Pick(2, 8), "number of seeds f
 //
 //	go test ./scenarios -run AdaptiveReach -v -reach-seeds 30
 func TestAdaptiveReach(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const (
 		grayhole = `adversary[0].behaviour="grayhole"`

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 )
@@ -273,6 +274,7 @@ func judge(t *testing.T, workload string, b breakage, expr string) []expect.Resu
 }
 
 func TestNoBrokenMeshPasses(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, row := range naturalExpectations {
 		t.Run(row.expr, func(t *testing.T) {

@@ -34,6 +34,7 @@ expect = [{ at_end = %q }]
 
 // Each expectation stands alone, so that no other one can excuse it.
 func TestBrokenChannelsDoNotPass(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		delivery = "traffic.delivery_ratio > 0.85; traffic.loss < 0.15; traffic.lost < 10; traffic.in_time('2s') > 0.85; " +
 			"traffic.latency_ns.p95 < '2s'; traffic.latency_ns.mean < '1s'; last('5s').traffic.delivery_ratio > 0.85"
@@ -41,7 +42,7 @@ func TestBrokenChannelsDoNotPass(t *testing.T) {
 			"link('n0', 'n1').wait_max_ns < '1s'; link('n0', 'n1').queue_max < 4"
 		jammer = `adversary = [{ nodes = "n4", behaviour = "flood", rate = "500/s", start = "%s" }]`
 	)
-	for _, strategy := range []string{"managed_flood", "flood", "shortest_path"}[:testsize.Pick(1, 3)] {
+	for _, strategy := range []string{"managed_flood", "flood", "shortest_path"} {
 		healthy := radioRoom{interval: "3s"}
 		if strategy == "shortest_path" { // enough messages to use every link
 			healthy.interval = "700ms"

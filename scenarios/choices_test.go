@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/stat"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -41,6 +42,7 @@ func (c *symmetricCase) sample(t *testing.T, ties, subject string, seeds int) (m
 // With random ties, the mean over seeds is the same whichever node has the role. The control
 // shows that the same tolerance detects the bias of key order.
 func TestNamesDoNotDecideChoices(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []symmetricCase{
 		blackholeOnTorus("shortest_path"), blackholeOnTorus("link_state"), blackholeOnTorus("distance_vector"),

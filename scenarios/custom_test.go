@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -151,6 +152,7 @@ func (astray) Next(v mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID
 // Every look at a run honours its options, and a file of a run with Go code in its nodes
 // says so.
 func TestTheSameOptionsAreTheSameRun(t *testing.T) {
+	testsize.FullOnly(t)
 	lost := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return astray{}, nil }}
 	s := readText(t, busy)
 	route, err := s.RouteAt("n1", "n4", 12*time.Second, lost)

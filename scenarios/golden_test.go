@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -28,6 +29,10 @@ const goldenHeader = `# What every built-in scenario comes to: name, digest, num
 // version.
 func TestGolden(t *testing.T) {
 	t.Parallel()
+	if !testsize.Full && !*update {
+		checkShortGoldenRuns(t)
+		return
+	}
 	var got strings.Builder
 	got.WriteString(goldenHeader)
 	for _, entry := range scenarios.Library() {
@@ -36,6 +41,22 @@ func TestGolden(t *testing.T) {
 		fmt.Fprintf(&got, "%-18s %s %8d\n", entry.Name, result.Digest, result.Events)
 	}
 	requireGolden(t, golden, got.String())
+}
+
+// checkShortGoldenRuns compares the digests of the built-ins with few events, which are most of them.
+func checkShortGoldenRuns(t *testing.T) {
+	const maxEvents = 20_000
+	text, err := os.ReadFile(golden)
+	require.NoError(t, err)
+	for line := range strings.Lines(strings.TrimPrefix(string(text), goldenHeader)) {
+		var name, digest string
+		var events int
+		_, err := fmt.Sscan(line, &name, &digest, &events)
+		require.NoError(t, err)
+		if events <= maxEvents {
+			require.Equal(t, digest, run(t, load(t, name), scenarios.Options{}).Digest, name)
+		}
+	}
 }
 
 // requireGolden compares a text with the file that holds it, or writes the file.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -67,6 +68,7 @@ func (n *noop) verdict(t *testing.T, without bool) (red, all string) {
 // Every model and every fault is missed where it is not: replaced by a no-op, the
 // expectation named in its line of the table turns red, failed or vacuous.
 func TestNothingIsANoOp(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, row := range allNoops() {
 		t.Run(row.feature, func(t *testing.T) {

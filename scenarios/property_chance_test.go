@@ -83,6 +83,7 @@ func troubled(t *testing.T, seed int, fault string) *scenarios.Scenario {
 // Every kind, at several seeds: the concrete form runs the same; another seed strikes
 // others, but not where the faults have been made concrete.
 func TestConcreteFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range troubles {
 		different := map[string]bool{}

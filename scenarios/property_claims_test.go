@@ -192,6 +192,7 @@ func (c *claimants) overloaded(node sim.NodeID) bool {
 // was decided is decided again; and in the end each is accepted that can be: where its
 // sender is trusted, and a source says so, or a quorum of trusted peers.
 func TestClaimsEndAccepted(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	resolved := map[string]int{}

@@ -144,6 +144,7 @@ func coupled(t *testing.T, strategy, policy string) *scenarios.Scenario {
 // overtaken. A cone that comes 10 ms later, of which 2.7 ms are the way through the
 // downlink, misses something: so the comparison sees a leak, and the cone is not too wide.
 func TestOmittedMessageIsFeltInItsLightConeOnly(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, strategy := range []string{"shortest_path", "static", "flood"} {
 		for _, policy := range []string{"drop_tail", "drop_random", "codel"} {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -15,6 +16,7 @@ import (
 // To turn one model off moves no draw of another, all the way from the scenario to
 // its events: of each copy that both runs have, every other model decides alike.
 func TestTurningAModelOffMovesNoOtherDraw(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	all := busyMesh("shortest_path", 20)
 	all.Link.Loss, all.Link.Corrupt, all.Link.Duplicate, all.Link.Reorder = 50_000_000, 100_000_000, 200_000_000, 200_000_000

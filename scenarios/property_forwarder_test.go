@@ -58,6 +58,7 @@ func between(t *rapid.T, s *scenarios.Scenario, g gen.Graph) string {
 // Forwarders know nothing of sessions: what one loses in a crash changes nothing, not even
 // a time; that it was down delays messages, and that is all.
 func TestForwardersKeepNoSessions(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	delayed, read := 0, 0

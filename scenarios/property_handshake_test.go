@@ -120,6 +120,7 @@ func (h handshakeEnds) of(a, b sim.NodeID) *end {
 // and both name the same session of the same incarnations. What is invalid moves
 // nobody's level.
 func TestHandshakesComplete(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	completed, excused, refused := 0, 0, 0

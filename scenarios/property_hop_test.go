@@ -30,6 +30,7 @@ func (c *causes) Emit(e *trace.Event) {
 // A hop is recorded at once where no sink reads envelopes, and as two events where one
 // does. Both ways give the same digest, the same result, and the same events in a trace.
 func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	compare := func(t *rapid.T, s *scenarios.Scenario) {
 		var apart causes

@@ -184,6 +184,7 @@ func pathKey(e *trace.Event) string {
 // invariants of every run hold, and with them that no loop of next hops ever forms
 // under distance_vector.
 func TestLearnersInTrouble(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	delivered, refused, loopChecks := 0, 0, int64(0)

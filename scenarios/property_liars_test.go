@@ -108,6 +108,7 @@ func (b *believers) innocent(node sim.NodeID) bool {
 // convince no honest node of a false claim, and turn no node that neither lies nor is
 // mistaken against another; nor does who loses, alters, delays or repeats what others say.
 func TestFewLiarsHarmNobody(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	seen := map[string]int{}

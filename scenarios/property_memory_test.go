@@ -79,6 +79,7 @@ func sharing(t *rapid.T) *scenarios.Scenario {
 // Every node ends with every record that anybody still had when the faults ended, and
 // takes each exactly once, unless a crash took it away.
 func TestAllEndWithAllRecordsOnce(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	caughtUp, lost := 0, 0

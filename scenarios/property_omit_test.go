@@ -75,6 +75,7 @@ func changed(t *testing.T, s *scenarios.Scenario) (others, differ int) {
 // Chance belongs to the message: one of 10 000 more or less changes no other. Of
 // floods 2 000 do, since each of them is some 70 copies.
 func TestOmittedMessageChangesNoOther(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for strategy, each := range map[string]int64{"shortest_path": 200, "flood": 40} {
 		for _, duplicate := range []schema.Ratio{0, 100_000_000} {

@@ -35,8 +35,9 @@ func talking(t *testing.T, n, size int64, settings ...string) *scenarios.Scenari
 // takes 1/(1−p) tries on average, of which the variance is p/(1−p)². A time-out that is
 // shorter than the round trip takes more, as it sends again what has arrived.
 func TestMeanTriesOfASession(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
-	n := testsize.Pick(2_000., 20_000)
+	n := 20_000.
 	for _, p := range []float64{0.1, 0.3} {
 		tries := func(rto string) float64 {
 			s := talking(t, int64(n), 100, "session.window=1", "session.fast_retransmit=false", "session.heartbeat_timeout=1h",

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -33,6 +34,7 @@ func (s *spoken) Emit(e *trace.Event) {
 // TestModelledSignaturesDecideAsRealOnes runs the same scenarios both ways: on wires on
 // which size means nothing, all that happens is the same.
 func TestModelledSignaturesDecideAsRealOnes(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, lose := range []string{"nothing", "state", "identity"} {
 		var runs []*spoken

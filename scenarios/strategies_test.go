@@ -58,12 +58,12 @@ var strategies = []string{"shortest_path", "static", "direct", "flood", "gossip"
 
 // Every strategy does on each network what it must, and the page of figures is true.
 func TestStrategies(t *testing.T) {
+	if !*update {
+		testsize.FullOnly(t)
+	}
 	t.Parallel()
 	networks := []string{"routing-ring", "routing-geometric", "routing-geant"}
-	seeds, whole := sim.Seed(3), testsize.Full || *update
-	if !whole {
-		networks, seeds = networks[:1], 1
-	}
+	const seeds = 3
 	rows := make(map[string]*comparison)
 	for _, network := range networks {
 		for _, strategy := range strategies {
@@ -82,9 +82,6 @@ func TestStrategies(t *testing.T) {
 			}
 		}
 	})
-	if !whole {
-		return
-	}
 	var page strings.Builder
 	page.WriteString(strategiesHeader)
 	for _, network := range networks {

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
@@ -66,6 +67,7 @@ func deliveredFrom(node string) tieMeasure {
 // On a symmetric network, two variants that differ only in names or in the order of tables have
 // the same mean over seeds. With ordered ties they don't, which shows that the test can fail.
 func TestRandomTiesFavourNobody(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	passes := func(r *scenarios.Result, _ []trace.Event, _ []string) float64 {
 		if r.Verdict == scenarios.Passed {

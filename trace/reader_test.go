@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/sim"
 )
 
@@ -107,6 +108,7 @@ func (failingReader) Read([]byte) (int, error) { return 0, errDisk }
 // TestReaderOfATruncatedTrace checks that everything before the cut is read, wherever
 // that is.
 func TestReaderOfATruncatedTrace(t *testing.T) {
+	testsize.FullOnly(t)
 	events := sampleRun(RouteChanged)[:RouteChanged] // one of each kind
 	data := traceOf(t, sampleNames, Header{Epoch: sampleEpoch}, Filter{Level: LevelAll}, events)
 	header := bytes.IndexByte(data, '\n')

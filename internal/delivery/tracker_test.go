@@ -77,6 +77,7 @@ func builtIn(t *testing.T, name string) *scenarios.Scenario {
 }
 
 func TestAgreesWithTheMetricsOfBuiltIns(t *testing.T) {
+	testsize.FullOnly(t)
 	for i, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {
 			if i%8 != 3 {

@@ -18,7 +18,10 @@ const (
 // less often, and draws the same examples each time, as many as the size asks for, unless GOGC,
 // RAPID_CHECKS, RAPID_SEED or the flags of rapid say otherwise. Call it from TestMain,
 // with os.LookupEnv.
-func Main(m *testing.M, env func(string) (string, bool)) {
+func Main(m *testing.M, env func(string) (string, bool)) { os.Exit(Run(m, env)) }
+
+// Run is Main for a TestMain that must clean up. It returns the exit status.
+func Run(m *testing.M, env func(string) (string, bool)) int {
 	flag.Parse()
 	given := map[string]bool{}
 	flag.Visit(func(f *flag.Flag) { given[f.Name] = true })
@@ -31,7 +34,7 @@ func Main(m *testing.M, env func(string) (string, bool)) {
 	if seed := flag.Lookup("rapid.seed"); seed != nil && seed.Value.String() == "0" {
 		set(seed.Name, "1") // here, since tests that run side by side read it
 	}
-	os.Exit(m.Run())
+	return runWithLog(m)
 }
 
 // set sets a flag, if the package has it.

@@ -36,6 +36,7 @@ func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
 }
 
 func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	long := func() *scenarios.Scenario { // has more than twice enoughEvents
 		s := &scenarios.Scenario{Seed: 1, Duration: 10 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 4}}}
@@ -60,6 +61,7 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 }
 
 func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got := map[string]bool{}
 	for seed := range sim.Seed(2 * newProcessEvery) {

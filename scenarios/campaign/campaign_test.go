@@ -19,9 +19,10 @@ import (
 
 // The same seeds come to the same, whatever the number of workers.
 func TestCampaignIsTheSameForAnyWorkers(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var reports []*Report
-	runs := testsize.Pick(2, 12)
+	const runs = 12
 	for _, workers := range []int{1, 3} {
 		var last Progress
 		r, err := (&Campaign{Seed: 40, Runs: runs, Workers: workers, Progress: func(p Progress) { last = p }}).Run()
@@ -77,6 +78,7 @@ func TestFailuresAreMerged(t *testing.T) {
 
 // A campaign ends when it is told to, and keeps what is finished.
 func TestCampaignStops(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var finished atomic.Int64
 	c := &Campaign{Seed: 1, Workers: 2, Progress: func(p Progress) { finished.Store(int64(p.Finished)) }}
@@ -110,6 +112,7 @@ func TestCampaignFailsFast(t *testing.T) {
 }
 
 func TestRunsElsewhere(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	asked := 0
 	c := &Campaign{Seed: 50, Runs: 1, Elsewhere: func(s *scenarios.Scenario) (string, error) {

@@ -54,8 +54,9 @@ func TestDraw(t *testing.T) {
 }
 
 func TestDefaultCampaignGeneratesEveryFeature(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
-	for _, first := range testsize.Pick([]sim.Seed{1}, []sim.Seed{1, 137, 5050, 123_456_789}) {
+	for _, first := range []sim.Seed{1, 137, 5050, 123_456_789} {
 		used := map[string]bool{}
 		for seed := first; seed < first+swarm.Period; seed++ {
 			drafts := []swarm.Draft{swarm.DraftLarge(seed)}

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -76,6 +77,7 @@ expect = [{ name = "all are alive", at_end = "all(nodes, program(#).missing == 0
 }
 
 func TestGeneratedFaultsFindACrashRecoveryBug(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	c := campaign.Campaign{Scenario: members(t, false), Seed: 1, Runs: 20, Workers: 1}
 	r, err := c.Run()
@@ -111,6 +113,7 @@ func TestGeneratedFaultsFindACrashRecoveryBug(t *testing.T) {
 }
 
 func TestGeneratedFaultsSpareACorrectProtocol(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	r, err := (&campaign.Campaign{Scenario: members(t, true), Seed: 1, Runs: 60, Faults: true}).Run()
 	require.NoError(t, err)

@@ -88,11 +88,9 @@ until = "60ms"
 // Nodes of the user's own are judged without any knowledge of their protocol, also where
 // the scenario expects nothing: whether they come back after a fault, and come to rest.
 func TestOwnNodesAreJudged(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for fault, want := range map[string]campaign.Signature{"none": "", "deaf": "oracle recovers", "endless": "oracle rests"} {
-		if fault == "endless" && !testsize.Full {
-			continue
-		}
 		s, err := scenarios.LoadBytes(fmt.Appendf(nil, withPrograms, os.Args[0], fault), "own.toml")
 		require.NoError(t, err)
 		c := &campaign.Campaign{Scenario: s, Seed: 1, Runs: 1, Attempts: 1}

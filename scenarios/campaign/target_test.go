@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
@@ -80,6 +81,7 @@ func recording(t *testing.T, recorded string) *scenarios.Scenario {
 }
 
 func TestShrinkKeepsTheRecordedExpectation(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for recorded, want := range map[string]string{
 		"":                                 "traffic.sent < 2",

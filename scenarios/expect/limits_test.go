@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 func nested(open, inner, closing string, levels int) string {
@@ -47,6 +49,7 @@ func TestLimitsAtCompileTime(t *testing.T) {
 }
 
 func TestLimitsAtRunTime(t *testing.T) {
+	testsize.FullOnly(t)
 	const megabyte = "let s = repeat('x', 1000000); "
 	doubling := "let a0 = [1]; "
 	for i := range 60 {

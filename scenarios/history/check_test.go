@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/trace"
 )
@@ -116,6 +117,7 @@ func TestExcerptHasTheWritesThatWereRead(t *testing.T) {
 }
 
 func TestHardHistoryIsVacuous(t *testing.T) {
+	testsize.FullOnly(t)
 	var ops []refOp
 	for i := range 30 {
 		ops = append(ops, refOp{op: "put", new: i + 1, call: uint64(i + 1), end: uint64(i + 31)})

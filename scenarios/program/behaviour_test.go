@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"meshsim/internal/testsize"
 )
 
 // asProgram is the first argument by which the test binary becomes a program that is a
@@ -21,7 +23,7 @@ func TestMain(m *testing.M) {
 		behave(behaviours[os.Args[2]])
 		return
 	}
-	os.Exit(m.Run())
+	testsize.Main(m, os.LookupEnv)
 }
 
 type question struct {

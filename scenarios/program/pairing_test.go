@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/rerun"
@@ -17,6 +18,7 @@ import (
 // TestStrayLine checks that a stray line fails the run wherever it comes, and that the failure
 // file and the trace repeat that failure. In mode app, n1 is asked only start.
 func TestStrayLine(t *testing.T) {
+	testsize.FullOnly(t)
 	const crash = "[[fault]]\nkind = \"crash\"\nnodes = [\"n1\"]\nat = \"5s\"\n"
 	for _, c := range []struct{ name, node, behaviour, more, want string }{
 		{"shifts later answers", "n3", "stray", "", "debugging print"},

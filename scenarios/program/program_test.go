@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/rerun"
@@ -120,6 +121,7 @@ lose = "`+lose+`"`)
 // TestBadPrograms checks that each mistake ends the run with a message that names the node,
 // the question and the mistake, and that the record shows the same without the program.
 func TestBadPrograms(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ mode, behaviour, want string }{
 		{"app", "dies", "ended without an answer (exit status 3); its last words:\nfirst\nKeyError: 'n0'"},
 		{"app", "orphans", "ended without an answer (exit status 3)"},

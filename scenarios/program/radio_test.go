@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 )
@@ -56,6 +57,7 @@ func TestProgramRadiatesOverWires(t *testing.T) {
 }
 
 func TestBadRadioResponses(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ mode, behaviour, want string }{
 		{"node", "air-negative", "sends with air that has -1 repeats; allowed: 0 … 255"},
 		{"node", "air-typo", `unknown field "windw"`},
@@ -71,6 +73,7 @@ func TestBadRadioResponses(t *testing.T) {
 
 // Only a program that uses the radio is sent its fields.
 func TestRadioChecks(t *testing.T) {
+	testsize.FullOnly(t)
 	self, err := os.Executable()
 	require.NoError(t, err)
 	const name = "cancels nothing for an unverified copy"

@@ -104,12 +104,13 @@ traffic = [{ kind = "claims", source = "https://tabloid", from = "n0", to = "n1"
 `
 
 func TestExplanationsAccountForEveryCount(t *testing.T) {
+	testsize.FullOnly(t)
 	seen := map[string]bool{}
-	names, warmups := []string{"testdata/unfinished-traffic.toml", "testdata/unfinished-sessions.toml", "testdata/unfinished-protocols.toml"}, []time.Duration{5050 * time.Millisecond}
-	if testsize.Full {
-		names = append(names, "one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils")
-		warmups = append(warmups, 0)
+	names := []string{
+		"testdata/unfinished-traffic.toml", "testdata/unfinished-sessions.toml", "testdata/unfinished-protocols.toml",
+		"one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils",
 	}
+	warmups := []time.Duration{5050 * time.Millisecond, 0}
 	for _, name := range names {
 		for _, warmup := range warmups {
 			t.Run(name+"/"+warmup.String(), func(t *testing.T) {
@@ -120,9 +121,6 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 		}
 	}
 	checkCounts(t, scenariotest.MustParse(t, scenariotest.Evictions), trace.AllTraffic, seen)
-	if !testsize.Full {
-		return
-	}
 	checkCounts(t, scenariotest.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
 	checkRadioCounts(t, seen)
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
@@ -134,6 +132,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 }
 
 func TestExplanationsAccountForPartsOfTheTraffic(t *testing.T) {
+	testsize.FullOnly(t)
 	s := scenarioNamed(t, "testdata/unfinished-traffic.toml")
 	for _, part := range []trace.Part{
 		{Node: 1}, {Node: sim.NoNode, Flow: "ask"}, {Node: sim.NoNode, Honest: true},
@@ -174,6 +173,7 @@ func TestOnlyFalseAcceptancesAreListed(t *testing.T) {
 
 // Work that has ended must leave the list, and not other work in its place.
 func TestListedWorkIsStillOpen(t *testing.T) {
+	testsize.FullOnly(t)
 	for metric, ends := range map[string]func(begin, e *trace.Event) bool{
 		"claims.pending": func(begin, e *trace.Event) bool {
 			return e.Node == begin.Node && (e.Kind == trace.ClaimResolved && e.Claim == begin.Claim || e.Kind == trace.NodeUp)

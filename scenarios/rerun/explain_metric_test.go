@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/trace"
@@ -15,6 +16,7 @@ import (
 
 // Every metric that an expectation can name has an explanation, also when it is 0.
 func TestEveryMetricIsExplained(t *testing.T) {
+	testsize.FullOnly(t)
 	p, err := OfScenario(scenarioNamed(t, "three-nodes"), scenarios.Options{})
 	require.NoError(t, err)
 	result, err := p.play(eventSink(func(*trace.Event) {}))

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/world"
@@ -30,6 +31,7 @@ func ofOlderEngine(t *testing.T, lines []string) *rerun.RecordedRun {
 
 // The reference is the state of the running mesh.
 func TestInspectOfEventsAgreesWithTheRun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	all := []*scenarios.Scenario{load(t, cut), load(t, hearsay), load(t, strings.Replace(cut, "[topology]", "session = { enabled = true }\nmeasure = { warmup = \"500ms\" }\n[topology]", 1))}
 	for _, name := range []string{"crash-restart", "replay-framing", "first-contact", "pause-backlog"} {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -120,6 +121,7 @@ size = 2000
 `
 
 func TestLongBacklog(t *testing.T) {
+	testsize.FullOnly(t)
 	s, err := scenarios.LoadBytes([]byte(backlog), "backlog.toml")
 	require.NoError(t, err)
 	metrics, tables := exportRun(t, s, "flows", "links")

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/trace"
 )
 
@@ -52,6 +53,7 @@ func (f *full) Write(b []byte) (int, error) {
 
 // Whatever the format, a disk that is full is told, and nothing panics.
 func TestFullDisk(t *testing.T) {
+	testsize.FullOnly(t)
 	for i := range Formats {
 		for _, room := range []full{0, 100} {
 			w, err := NewWriter(&room, &Formats[i], sample(sampleNames))

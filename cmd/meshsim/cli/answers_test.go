@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // steady sends ten messages a second from n0 to n2, which take 400 ms.
@@ -65,6 +67,7 @@ func TestReportAgreesWithTheSummary(t *testing.T) {
 }
 
 func TestFailuresKeepTheirCause(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "b.toml", blackholed)
 	assert.Contains(t, meshsim("blame", "b.toml", "--set", "link.loss=50%").stdout, "link.loss: without it, the run has a different failure")
 

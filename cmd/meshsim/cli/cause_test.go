@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // parted sends a message from n0 to n3 every second. Five of them meet the partition, the
@@ -88,6 +90,7 @@ func TestBlameClaimsOnlyWhatItTried(t *testing.T) {
 }
 
 func TestCauseIsThatOfTheExpectationsOwnMessages(t *testing.T) {
+	testsize.FullOnly(t)
 	for expr, cause := range map[string]string{
 		"traffic.lost_by.partition == 0":          "",
 		"link('n1', 'n2').loss == 0":              "",

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/cireport"
+	"meshsim/internal/testsize"
 )
 
 var allReports = []string{"--junit", "r.xml", "--code-quality", "q.json", "--annotate"}
@@ -62,6 +63,7 @@ func assertReportsAgree(t *testing.T, status int, got outcome) {
 }
 
 func TestReportsAgreeWithTheExitStatus(t *testing.T) {
+	testsize.FullOnly(t)
 	for line, status := range map[string]int{
 		"run all/a-good.toml":                                          exitPassed,
 		"run all/a-good.toml detour":                                   exitPassed,
@@ -120,6 +122,7 @@ func TestReportThatCannotBeWrittenShowsInTheOther(t *testing.T) {
 }
 
 func TestReportsOfInterruptedRuns(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, line := range []string{"run a.toml", "run a.toml b.toml --workers 1", "run a.toml --seeds 1..3", "fuzz a.toml"} {
 		t.Run(line, func(t *testing.T) {
 			scenario(t, "a.toml", endless+"[[node]]\nid = \"n0\"\nexec = [\"sh\", \"node.sh\"]\nmode = \"app\"\n")

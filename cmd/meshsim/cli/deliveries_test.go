@@ -13,6 +13,7 @@ import (
 )
 
 func TestDeliveriesOverTime(t *testing.T) {
+	testsize.FullOnly(t)
 	d := &deliveries{duration: 50 * time.Second}
 	arrive := func(second, n int) {
 		for range n {
@@ -28,7 +29,7 @@ func TestDeliveriesOverTime(t *testing.T) {
 	assert.Equal(t, "█ ▁"+strings.Repeat(" ", 46)+"▄", blocks)
 	assert.EqualValues(t, 8, most)
 
-	got := meshsim("run", "full-stack", "-v", "--no-file", "--set", "duration="+testsize.Pick("14s", "60s"))
+	got := meshsim("run", "full-stack", "-v", "--no-file", "--set", "duration=60s")
 	assert.Contains(t, got.stdout, "deliveries per ")
 	assert.Regexp(t, `(?m)^  flow +sent +delivered +lost`, got.stdout)
 }

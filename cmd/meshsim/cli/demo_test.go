@@ -72,6 +72,7 @@ func TestDocumentOfDefaultDemos(t *testing.T) {
 
 // The status is the gravest of all stories, wherever it comes.
 func TestStatusOfDefaultDemos(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, args := range [][]string{
 		{"--set", "link.loss=100%"}, // Abilene fails to deliver, and nobody meets anybody
 		{"--set", "session.read_interval=1s"},

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // attacksPage has sweeps that are too long for TestDocs.
@@ -16,6 +18,9 @@ const attacksPage = repository + "docs/attacks.md"
 // TestDocsOfAttacks runs the page's sweeps with one seed, so that their files, keys and
 // metrics stay valid. With -update, it runs all seeds and rewrites the chart.
 func TestDocsOfAttacks(t *testing.T) {
+	if !*update {
+		testsize.FullOnly(t)
+	}
 	t.Parallel()
 	const (
 		seeds    = "--seeds 1..30"

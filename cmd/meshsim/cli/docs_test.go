@@ -35,16 +35,11 @@ func TestDocs(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			was := read(t, file)
-			if strings.Contains(was, "```python") {
-				if _, err := exec.LookPath("python3"); err != nil {
-					t.Skip("needs python3")
-				}
-				if !*update {
-					testsize.FullOnly(t) // it starts hundreds of interpreters
-				}
+			if _, err := exec.LookPath("python3"); err != nil && strings.Contains(was, "```python") {
+				t.Skip("needs python3")
 			}
-			if page := filepath.Base(file); (page == "howto-dtn.md" || page == "howto-radio.md") && !*update {
-				testsize.FullOnly(t) // their sweeps simulate 160 and 90 hours
+			if page := filepath.Base(file); page != "README.md" && page != "tutorial.md" && !*update {
+				testsize.FullOnly(t) // the guides run sweeps, and start hundreds of interpreters
 			}
 			dir := t.TempDir()
 			now := runPage(t, dir, was)

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 func TestExplainCommand(t *testing.T) {
@@ -60,6 +62,7 @@ func TestExplainCommand(t *testing.T) {
 }
 
 func TestExplainEvent(t *testing.T) {
+	testsize.FullOnly(t)
 	old := meshsim("explain", storedFiles+"stored/engine-2/trust.jsonl.zst", "--event", "300")
 	assert.Equal(t, exitPassed, old.status, old.stderr)
 	assert.Contains(t, old.stdout, "omitted events: ")

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace/export"
 )
@@ -59,6 +60,7 @@ func TestExportOfScenarioIsThatOfItsTrace(t *testing.T) {
 
 // What tables say adds up to what the result says.
 func TestTablesAgreeWithResult(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, name := range []string{"abilene-partition", "slow-reader", "shared-uplink", "torus-gossip"} {
 		result := document(t, meshsim("run", name, "--json", "-v").stdout)
 		metrics := result["metrics"].(map[string]any)

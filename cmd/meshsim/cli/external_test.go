@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 func TestExternalNew(t *testing.T) {
@@ -83,6 +85,7 @@ func TestExternalNewOverwritesNothing(t *testing.T) {
 
 // TestExternalCheck checks programs that consist of a line of Perl.
 func TestExternalCheck(t *testing.T) {
+	testsize.FullOnly(t)
 	if _, err := exec.LookPath("perl"); err != nil {
 		t.Skip("needs perl")
 	}

@@ -50,6 +50,7 @@ func TestFuzzOfAScenario(t *testing.T) {
 
 // Ctrl-C ends a campaign with what is finished.
 func TestFuzzInterrupted(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	status := -1 // a signal ended it: on a busy machine it had not begun to listen
 	for wait := 300 * time.Millisecond; status < 0; wait *= 2 {

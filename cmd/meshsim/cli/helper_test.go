@@ -9,11 +9,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // program is the real meshsim, for what only a process of its own shows.
@@ -25,7 +26,7 @@ func TestMain(m *testing.M) {
 		panic(err)
 	}
 	program = filepath.Join(dir, "meshsim")
-	build := exec.Command("go", "build", "-pgo=off", "-ldflags=-s -w", "-o", program, "..")
+	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "%s%v\n", out, err)
 		os.Exit(1)
@@ -35,8 +36,7 @@ func TestMain(m *testing.M) {
 			os.Unsetenv(name)
 		}
 	}
-	debug.SetGCPercent(400) // as with the ballast of Main
-	status := m.Run()
+	status := testsize.Run(m, os.LookupEnv)
 	os.RemoveAll(dir)
 	os.Exit(status)
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // forgetful writes a scenario whose program acknowledges a write, and reads null after a restart.
@@ -26,6 +28,7 @@ esac; done`)
 }
 
 func TestLostWriteFailsEveryCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	forgetful(t, `history = { model = "kv" }`)
 	const operations = `(?s)0s \(#\d+\) to 0s \(#\d+\) +n1: put\("k", 5\) returned null\n +1.5s \(#\d+\) to 1.5s \(#\d+\) +n1: get\("k"\) returned null`
 	got := meshsim("run", "s.toml", "--junit", "run.xml")

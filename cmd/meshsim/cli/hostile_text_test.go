@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // hostileText has, in escapes that both TOML and JSON read, everything that a terminal or a
@@ -59,6 +61,7 @@ func assertHarmless(t *testing.T, line, text string) {
 }
 
 func TestHostileTextInEveryCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	if _, err := exec.LookPath("perl"); err != nil {
 		t.Skip("needs perl")
 	}

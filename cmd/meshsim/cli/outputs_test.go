@@ -10,11 +10,14 @@ import (
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 const readsNetwork = "version = 1\ninclude = [\"part.toml\"]\n[topology]\nkind = \"file\"\npath = \"runs.csv\"\n"
 
 func TestEveryOutputFlag(t *testing.T) {
+	testsize.FullOnly(t)
 	formats := map[string]string{"export": " --to csv", "topology": " --format dot"}
 	var lines []string
 	visit((&app{}).root(), func(c *cobra.Command) {

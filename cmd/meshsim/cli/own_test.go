@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -37,6 +38,7 @@ func ownWith(policy mesh.ForwardingPolicy, args ...string) outcome {
 // Every command of a user's program runs his policy. meshsim itself, which lacks it, says
 // so instead of finding a difference, and what meshsim recorded stays what it was.
 func TestCommandsForOwnNodes(t *testing.T) {
+	testsize.FullOnly(t)
 	folder := t.TempDir()
 	recorded := filepath.Join(folder, "detour-7.fail.toml")
 	mine := own("run", "detour", "--out", folder, "--set", `expect=[{ name = "arrive", at_end = "traffic.delivery_ratio > 0.9" }]`)

@@ -5,10 +5,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // The summary of a broken mesh shows what is broken.
 func TestSummaryOfProtocols(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, tt := range []struct {
 		scenario string
 		set      []string

@@ -140,6 +140,7 @@ func TestKilledRunLeavesItsPartialTrace(t *testing.T) {
 }
 
 func TestClosedStdoutEndsQuietly(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	for line, status := range map[string]int{
 		"run detour": 0, "run detour -v": 0, "run sad.toml": 1, "run detour --json": 0, "scenario list": 0, "demo": 0,
@@ -215,6 +216,7 @@ func checking(t *testing.T, script string) *checker {
 }
 
 func TestCheckFindsWhatIsNotDeterministic(t *testing.T) {
+	testsize.FullOnly(t)
 	out, err := checking(t, `exec '`+program+`' "$@" --set fault[0].at=600ms`).check()
 	require.NoError(t, err)
 	assert.False(t, out.OK)

@@ -13,6 +13,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // startsProgram leaves the file STARTED if its program starts. The run then fails.
@@ -48,6 +50,7 @@ func commandLinesWithFile(t *testing.T) []string {
 }
 
 func TestReceivedFileStartsNoProgram(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "node.toml", startsProgram)
 	names := []string{"x.fail.toml", "Y.FAIL.toml", "x.mtrace", "x.jsonl.zst", "x.csv"}
 	for _, name := range names {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -49,6 +50,7 @@ func TestReportOfWhitewashing(t *testing.T) {
 
 // A failed run is a page that was written, made of its .fail.toml too; no further file is left.
 func TestReportOfAFailedRun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	lossy := []string{"abilene-partition", "--set", "link.loss=5%"}
 	got := meshsim(append([]string{"report", "--json"}, lossy...)...)
@@ -72,6 +74,7 @@ func TestReportOfAFailedRun(t *testing.T) {
 // The page names only files that are there: a replay leaves no .fail.toml. Both its parts
 // give one share of messages.
 func TestReportOfAFailedTrace(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Equal(t, 1, meshsim("run", "abilene-partition", "--set", "link.loss=5%", "--trace", "run.mtrace").status)
 	page := meshsim("report", "run.mtrace", "abilene-partition", "--out", "-").stdout

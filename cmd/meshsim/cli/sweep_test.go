@@ -56,6 +56,7 @@ func TestSweep(t *testing.T) {
 }
 
 func TestSweepLeadsWithTheMetricsAskedFor(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", swept)
 	asked := []string{"--metric", "links.bytes", "--metric", "traffic.lost"}
 	got := meshsim(append([]string{"sweep", "s.toml", "--shard", "0/1", "--out", "part"}, asked...)...)
@@ -121,6 +122,7 @@ func TestKilledSweepGoesOn(t *testing.T) {
 }
 
 func TestShardsOfSweep(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", swept)
 	require.Equal(t, 1, meshsim("sweep", "s.toml", "--out", "whole").status)
 	var parts []string

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/testsize"
 )
 
 // diamond has two equal paths from a to d. With ordered ties all traffic takes the one over b,
@@ -22,6 +24,7 @@ expect = [{ at_end = "traffic.delivery_ratio > 0.5" }]
 const blackhole = "adversary = [{ nodes = \"c\", behaviour = \"blackhole\" }]\n"
 
 func TestManyRunsWarnIfTiesMatter(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "biased.toml", diamond+blackhole)
 	write(t, "noisy.toml", diamond+"link = { loss = \"5%\" }\n")
 	write(t, "random.toml", strings.Replace(diamond, "version = 1", "version = 2", 1)+blackhole)

@@ -270,6 +270,7 @@ func TestTopologyOfALargeMesh(t *testing.T) {
 
 // Every built-in has a graph.
 func TestTopologyOfBuiltins(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, e := range scenarios.Library() {
 		got := meshsim("topology", e.Name, "--json")
 		require.Equal(t, 0, got.status, got.stderr)

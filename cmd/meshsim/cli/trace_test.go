@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 func TestSecondWriterOfATraceIsRefused(t *testing.T) {
@@ -21,6 +23,7 @@ func TestSecondWriterOfATraceIsRefused(t *testing.T) {
 }
 
 func TestTraceFormats(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	for path, want := range map[string]string{
 		"run.csv":        "meshsim export detour --to csv --out run.csv",

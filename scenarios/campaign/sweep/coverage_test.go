@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
@@ -22,6 +23,7 @@ const minCoverage = 0.9
 
 // Coverage jumps where p leaves an interval, so its minima lie just outside their ends.
 func TestCoverageOfPassRates(t *testing.T) {
+	testsize.FullOnly(t)
 	sizes := []int{300, 500, 1000}
 	for n := 1; n <= 200; n++ {
 		sizes = append(sizes, n)
@@ -94,6 +96,7 @@ func planOfFile(t *testing.T, name string, options ...scenarios.Option) *Plan {
 }
 
 func TestCoverageOfRareLosses(t *testing.T) {
+	testsize.FullOnly(t)
 	p, all := planOfFile(t, "rare.toml"), planOfFile(t, "rare.toml")
 	all.Stop = nil
 	r, err := (&Sweep{Plan: all, Folder: t.TempDir()}).Run()
@@ -128,6 +131,7 @@ func TestCoverageOfRareLosses(t *testing.T) {
 }
 
 func TestCoverageOfOtherDistributions(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		name, metric string
 		width        schema.Width

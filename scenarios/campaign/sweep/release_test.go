@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -30,6 +31,7 @@ func olderPlans(t *testing.T) map[string]*Plan {
 }
 
 func TestMergeOfAnOlderRelease(t *testing.T) {
+	testsize.FullOnly(t)
 	current := shards(t, plan(t, lossy), 2)
 	want, err := Merge(current, t.TempDir())
 	require.NoError(t, err)
@@ -65,6 +67,7 @@ func TestMergeRefusesUnknownMetrics(t *testing.T) {
 }
 
 func TestResumingAnOlderSweepRunsItAgain(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, old := range olderPlans(t) {
 		t.Run(name, func(t *testing.T) {
 			folder := shards(t, old, 1)[0]

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -31,6 +32,7 @@ func TestStopDoesNotMissARareOutage(t *testing.T) {
 }
 
 func TestStopIsIndependentOfWorkers(t *testing.T) {
+	testsize.FullOnly(t)
 	p := plan(t, lossy, scenarios.WithSet(`sweep.seeds="1..70"`, `sweep.vary={"link.loss"=["0%","20%"]}`, `sweep.stop_when={metric="traffic.delivery_ratio", half_width=0.0145}`))
 	var texts []map[string]string
 	for _, workers := range []int{1, 16} {
@@ -50,6 +52,7 @@ func TestStopIsIndependentOfWorkers(t *testing.T) {
 
 // Shards run all seeds. A failure beyond the seed where one machine stops still counts.
 func TestMergeCountsRunsBeyondTheStop(t *testing.T) {
+	testsize.FullOnly(t)
 	p := planOfFile(t, "rare.toml", scenarios.WithSet(`sweep.seeds="301..500"`, `sweep.stop_when={metric="traffic.sent", half_width=100}`))
 	alone, err := (&Sweep{Plan: p, Folder: t.TempDir()}).Run()
 	require.NoError(t, err)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -28,6 +29,7 @@ func tieCheckOf(p *Plan, noisy bool, values func(seed int) (ordered, random floa
 }
 
 func TestEffectsOfTiesAreToldFromNoise(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	p, rng := plan(t, lossy), rand.New(rand.NewPCG(1, 2))
 	exceptions := func(n int) func(int) (float64, float64) {

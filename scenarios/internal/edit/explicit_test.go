@@ -16,6 +16,7 @@ import (
 
 // A mesh written out runs as the one that was made by its kind: every built-in.
 func TestExplicitRunsTheSame(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for i, entry := range scenarios.Library() {
 		if entry.Name == "workload" {

@@ -8,12 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 )
 
 // However edits are followed, they come to an end: none leads back.
 func TestSimplerComesToAnEnd(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		s, err := scenarios.LoadBytes(gen.Troubled(t).TOML(), "drawn")

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/scenariotest"
@@ -77,6 +78,7 @@ x.toml:14: fault[0].outages[3] = { link = "n9-n2", at = "1s" }: names the unknow
 
 // Outages of all faults count together, so that what is written down can be read.
 func TestOutagesAreBounded(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	many := "[[fault]]\nkind = \"churn\"\nat = \"0s\"\nnodes = \"*\"\nmean_up = \"500us\"\nmean_down = \"500us\"\n" // 50 000
 	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+many), "x.toml")

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios/internal/scenariotest"
 )
 
@@ -49,6 +50,7 @@ func TestLintOfContactPlans(t *testing.T) {
 // A long plan is looked at in fewer spans, of which none is longer for the work of
 // one; then fewer pairs are told, and that is said.
 func TestLintOfALongContactPlan(t *testing.T) {
+	testsize.FullOnly(t)
 	var plan strings.Builder
 	plan.WriteString("source,target,start,end\nx,y,0s,100s\ny,z,2000s,2100s\n")
 	for i := range 20_000 { // the ends of a star never meet

@@ -8,11 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
 // Rare runs to which an oracle once objected, either wrongly or because of a bug that is fixed.
 func TestNoFalseAlarms(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	files, err := filepath.Glob("testdata/allowed/*.toml")
 	require.NoError(t, err)

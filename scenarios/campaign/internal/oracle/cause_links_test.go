@@ -55,7 +55,8 @@ func TestDoctoredTraceHasNoCauseInALink(t *testing.T) {
 }
 
 func TestCorrectLinksAreNoCause(t *testing.T) {
-	for seed := range sim.Seed(testsize.Pick(4, 30)) {
+	testsize.FullOnly(t)
+	for seed := range sim.Seed(30) {
 		for i := range swarm.CloseUps {
 			c, _, _ := Examine(swarm.DraftCloseUp(seed+1, i).FilledIn(), nil, Options{OutcomeOnly: true, CutAfter: 5000})
 			for _, l := range c.Mesh.Links[:min(2, len(c.Mesh.Links))] {

@@ -34,7 +34,8 @@ action = [{ at = "1s", node = "n0", kind = "override", peer = "n1" }]`), "cause.
 }
 
 func TestCorrectTrustTablesAreNoCause(t *testing.T) {
-	for seed := range sim.Seed(testsize.Pick(5, 40)) {
+	testsize.FullOnly(t)
+	for seed := range sim.Seed(40) {
 		for i := range swarm.CloseUps {
 			c, _, _ := Examine(swarm.DraftCloseUp(seed+1, i).FilledIn(), nil, Options{OutcomeOnly: true})
 			for _, e := range lastEvents(c.record) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/campaign/internal/oracle/watched"
@@ -42,6 +43,7 @@ func doctored(scenario string, rows ...breach) bool {
 }
 
 func TestDoctored(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, text := range slices.Sorted(maps.Keys(breaches)) {
 		var checked bool

@@ -67,6 +67,7 @@ func (s spinner) Tell(c *mesh.Context, in *mesh.Input) {
 }
 
 func TestRunThatEndsEarlyViolatesNoRule(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	flooded := must(scenarios.LoadBytes([]byte(`version = 1
 duration = "2s"
@@ -74,7 +75,7 @@ ties = "random"
 topology = { kind = "full", nodes = 8 }
 adversary = [{ behaviour = "flood", nodes = ["n1", "n2", "n3", "n4", "n5", "n6"], rate = "1/s" }]`), "flooded.toml"))
 	all := []*scenarios.Scenario{flooded} // its floods are due in the instant that never ends
-	for seed := range sim.Seed(testsize.Pick(2, 20)) {
+	for seed := range sim.Seed(20) {
 		all = append(all, swarm.DraftCloseUp(seed+1, 0).FilledIn())
 	}
 	for i, s := range all {

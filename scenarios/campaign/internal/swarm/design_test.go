@@ -94,6 +94,7 @@ func countPairs(all []*scenarios.Scenario) (n pairCount, missing [][2]string) {
 
 // Pairs of features don't imply these cases.
 func TestDefaultCampaignHasSpecialCases(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	count := map[string]int{}
 	for _, s := range window(1) {
@@ -137,8 +138,9 @@ func TestDefaultCampaignHasSpecialCases(t *testing.T) {
 }
 
 func TestDefaultCampaignCoversAllPairs(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
-	for _, first := range testsize.Pick([]sim.Seed{1}, []sim.Seed{1, 137, 5050, 123_456_789, sim.MaxSeed - Period}) {
+	for _, first := range []sim.Seed{1, 137, 5050, 123_456_789, sim.MaxSeed - Period} {
 		n, missing := countPairs(window(first))
 		t.Logf("from seed %d: %v of %v pairs with no, one and two words", first, n.covered, n.feasible)
 		assert.Empty(t, missing, "from seed %d", first)

@@ -4,12 +4,14 @@ import (
 	"reflect"
 	"testing"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 func TestDraftHasTheValuesThatItsTextHas(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for seed := range sim.Seed(300) {
 		for _, d := range []Draft{DraftLarge(seed), DraftCloseUp(seed, int(seed%CloseUps))} {
