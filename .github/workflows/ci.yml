@@ -17,8 +17,6 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12 # in which the scripts may install what they need
     timeout-minutes: 45
-    env:
-      GOFLAGS: -buildvcs=false # the checkout belongs to somebody else, whom git refuses
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
@@ -28,6 +26,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # it belongs to another user
       - run: bash .ci/run
       - name: fuzz on fresh seeds
         run: go run ./cmd/meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000))" --runs 200 --out failures
