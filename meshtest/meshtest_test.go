@@ -88,6 +88,7 @@ func lazy(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Direct(), 
 
 // A property that fails leaves a small scenario, and says why it fails.
 func TestFailureIsSmallAndExplained(t *testing.T) {
+	testsize.FullOnly(t)
 	r := try(t, func(r *recorder) {
 		meshtest.Check(r, scenarios.Options{NewPolicy: lazy}, func(t *rapid.T) *scenarios.Scenario {
 			s := meshtest.Scenarios(meshtest.Limits{Faults: 2}).Draw(t, "scenario")

@@ -8,11 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
 // Each scenario tempts an expectation into a wrong verdict; its first lines say how.
 func TestVerdictsOnBrokenMeshes(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		file     string
 		expect   string // replaces the expectations of the file

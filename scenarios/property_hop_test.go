@@ -71,6 +71,7 @@ type transparent struct{ mesh.Node }
 // With every short way and a second core, a run has the result and the trace that it has without
 // any: when each input goes through Step, each id is looked up, and each event is recorded at once.
 func TestFastAndPlainWayGiveTheSameRun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for seed := range testsize.Pick[sim.Seed](4, 100) {
 		requireSameOnBothWays(t, campaign.Draw(seed))

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/world"
@@ -32,6 +33,7 @@ func steady(tb testing.TB, strategy string) *world.World {
 // tables that grow with what has to be remembered, and payloads, of which one of their
 // chunks serves 64 messages or more.
 func TestStrategiesDoNotAllocate(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, strategy := range busyStrategies {
 		w := steady(t, strategy)
 		before := w.Events()

@@ -1,17 +1,18 @@
-package delivery
+package delivery_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 func TestPacketsOfAStoredMessage(t *testing.T) {
 	origin, link := []sim.NodeID{0}, []sim.NodeID{0, 1}
-	var p Packets
+	var p delivery.Packets
 	for i, e := range []trace.Event{
 		{Kind: trace.EnvelopeSent, Payload: trace.Payload{Path: origin}},
 		{Kind: trace.StorePut, Cause: 1, Payload: trace.Payload{Copies: 1}},
@@ -33,5 +34,5 @@ func TestPacketsOfAStoredMessage(t *testing.T) {
 		e.Seq = uint64(i + 1)
 		p.Apply(&e)
 	}
-	assert.Equal(t, []Packet{{Seq: 1, Stored: true}, {Seq: 6}, {Seq: 8, Stored: true}}, p.Open())
+	assert.Equal(t, []delivery.Packet{{Seq: 1, Stored: true}, {Seq: 6}, {Seq: 8, Stored: true}}, p.Open())
 }

@@ -94,6 +94,7 @@ func TestAgreesWithTheMetricsOfTroubledMeshes(t *testing.T) {
 
 // These scenarios also have sessions, adversaries and requests.
 func TestAgreesWithTheMetricsOfFuzzedScenarios(t *testing.T) {
+	testsize.FullOnly(t)
 	for seed := range sim.Seed(testsize.Pick(15, 150)) {
 		agree(t, campaign.Draw(seed))
 	}

@@ -19,6 +19,7 @@ import (
 
 // A campaign would hide such an alarm, and pay for it with a whole run.
 func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	cut := 0
 	for seed := range testsize.Pick[sim.Seed](12, 200) {

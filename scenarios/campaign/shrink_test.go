@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )
@@ -73,6 +74,7 @@ func load(t *testing.T, text string) *scenarios.Scenario {
 }
 
 func TestShrink(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got, err := campaign.Shrinker{}.Shrink(load(t, sprawling))
 	require.NoError(t, err)

@@ -1,3 +1,8 @@
+//go:build full
+
+// This is the only test inside the package. With it, Go compiles all packages between this one and
+// package scenarios a second time.
+
 package topology
 
 import (

@@ -11,6 +11,7 @@ import (
 )
 
 func TestExplainCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	require.Equal(t, 1, meshsim("run", "sad.toml", "--trace", "sad.jsonl").status)
 	for _, file := range []string{"sad.toml", "sad-3.fail.toml", "sad.jsonl"} {

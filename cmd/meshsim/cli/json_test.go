@@ -10,10 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
 func TestDocuments(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--trace", "a.jsonl").status)
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--seed", "8", "--trace", "b.jsonl").status)

@@ -32,6 +32,7 @@ vary = { "link.loss" = ["0%", "30%"] }
 `
 
 func TestSweep(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", swept)
 	got := meshsim("sweep", "s.toml")
 	assert.Equal(t, 1, got.status, got.stderr)

@@ -9,11 +9,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 )
 
 func TestSweepsDoNotMix(t *testing.T) {
+	testsize.FullOnly(t)
 	folder := t.TempDir()
 	run := func(options ...scenarios.Option) (*Results, error) {
 		return (&Sweep{Plan: plan(t, lossy, options...), Folder: folder}).Run()

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 )
@@ -91,6 +92,7 @@ func TestTablesOfRuns(t *testing.T) {
 // A sweep that was ended at any moment goes on, and comes to the same end. Further seeds
 // cost only themselves.
 func TestSweepGoesOn(t *testing.T) {
+	testsize.FullOnly(t)
 	whole, err := (&Sweep{Plan: plan(t, lossy), Folder: t.TempDir(), Workers: 1}).Run()
 	require.NoError(t, err)
 	folder := t.TempDir()
@@ -130,6 +132,7 @@ func shards(t *testing.T, p *Plan, n int) []string {
 }
 
 func TestMerge(t *testing.T) {
+	testsize.FullOnly(t)
 	whole, err := (&Sweep{Plan: plan(t, lossy), Folder: t.TempDir()}).Run()
 	require.NoError(t, err)
 	merged, err := Merge(shards(t, plan(t, lossy), 3), t.TempDir())
@@ -138,6 +141,7 @@ func TestMerge(t *testing.T) {
 }
 
 func TestMergeNamesWhatIsWrong(t *testing.T) {
+	testsize.FullOnly(t)
 	folders := shards(t, plan(t, lossy), 3) // 2, 1, 0
 	out := t.TempDir()
 	for _, c := range []struct {

@@ -1,3 +1,5 @@
+//go:build full
+
 package record
 
 // WidenTopics puts every event into every topic.

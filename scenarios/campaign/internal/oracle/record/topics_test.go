@@ -1,3 +1,7 @@
+//go:build full
+
+// This test makes Go compile all reference models a second time.
+
 package record_test
 
 import (

@@ -1,4 +1,4 @@
-package radio_test
+package integration
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package dtn_test
+package integration
 
 import (
 	"fmt"

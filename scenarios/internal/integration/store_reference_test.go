@@ -1,4 +1,4 @@
-package dtn_test
+package integration
 
 import (
 	"encoding/csv"
@@ -18,7 +18,7 @@ import (
 )
 
 // given holds the reference data. Its README has the settings and the tolerances.
-const given = "../../scenarios/testdata/given/store"
+const given = "../../testdata/given/store"
 
 var (
 	durations = map[string]string{"meetings": "7200s", "crowd": "3600s"}

@@ -1,4 +1,4 @@
-package radio_test
+package integration
 
 import (
 	"encoding/csv"
@@ -26,7 +26,7 @@ func (r givenRow) number(t testing.TB, column string) float64 {
 
 // givenRows reads a file of reference data. Their README has the settings and the tolerances.
 func givenRows(t testing.TB, name string) []givenRow {
-	text, err := os.ReadFile("../../scenarios/testdata/given/" + name)
+	text, err := os.ReadFile("../../testdata/given/" + name)
 	require.NoError(t, err)
 	records, err := csv.NewReader(strings.NewReader(string(text))).ReadAll()
 	require.NoError(t, err)
