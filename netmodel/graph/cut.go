@@ -19,13 +19,18 @@ func largestFirst(groups [][]int) {
 
 // CutPoints returns the nodes (articulation points), ascending, and the Edges (bridges)
 // whose removal splits a component: by low points (R. Tarjan, "Depth-First Search and
-// Linear Graph Algorithms", SIAM J. Comput. 1(2), 1972).
+// Linear Graph Algorithms", SIAM J. Comput. 1(2), 1972). It ignores refused links, and paths
+// through mute nodes.
 func (g *Graph) CutPoints() (articulation []int, bridges [][2]int) {
-	s := search{g: g, order: make([]int, len(g.names)), low: make([]int, len(g.names)), cut: make([]bool, len(g.names))}
-	for root := range g.names {
-		if s.order[root] == 0 {
+	n := len(g.names)
+	s := search{g: g, neighbours: g.usableNeighbours(), order: make([]int, n), low: make([]int, n), root: make([]int, n), cut: make([]bool, n)}
+	for root := range n {
+		if s.order[root] == 0 && g.relays(root) {
 			s.visitComponent(root)
 		}
+	}
+	for _, mute := range g.owner[n:] {
+		s.attach(mute)
 	}
 	for node, cut := range s.cut {
 		if cut {
@@ -36,16 +41,28 @@ func (g *Graph) CutPoints() (articulation []int, bridges [][2]int) {
 	return articulation, s.bridges
 }
 
-// search is a depth-first search. It has an explicit stack, because a line of 100 000
-// nodes is that deep.
+// usableNeighbours returns the neighbours of each node over usable links in either direction.
+func (g *Graph) usableNeighbours() [][]int {
+	if len(g.usable) == len(g.links) {
+		return g.neighbours
+	}
+	part := &Graph{names: g.names, links: g.usable}
+	part.index()
+	return part.neighbours
+}
+
+// search is a depth-first search among the nodes that relay. It has an explicit stack, because a
+// line of 100 000 nodes is that deep.
 type search struct {
-	g       *Graph
-	clock   int
-	order   []int // by node: when it was found, from 1; 0: not yet
-	low     []int // by node: least order that its subtree reaches by one edge outside the tree
-	cut     []bool
-	bridges [][2]int
-	stack   []visit
+	g          *Graph
+	neighbours [][]int
+	root       []int // by relay: the root of its tree, which identifies its component
+	clock      int
+	order      []int // by node: when it was found, from 1; 0: not yet
+	low        []int // by node: least order that its subtree reaches by one edge outside the tree
+	cut        []bool
+	bridges    [][2]int
+	stack      []visit
 }
 
 // visit is a node on the path from the root, and the index of the next neighbour to
@@ -63,11 +80,12 @@ func (s *search) visitComponent(root int) {
 	children := 0 // of the root
 	for len(s.stack) > 0 {
 		v := &s.stack[len(s.stack)-1]
-		if v.nextNeighbour < len(s.g.neighbours[v.node]) {
-			to := s.g.neighbours[v.node][v.nextNeighbour]
+		s.root[v.node] = root
+		if v.nextNeighbour < len(s.neighbours[v.node]) {
+			to := s.neighbours[v.node][v.nextNeighbour]
 			v.nextNeighbour++
 			switch {
-			case to == v.parent:
+			case to == v.parent, !s.g.relays(to):
 			case s.order[to] == 0:
 				s.push(to, v.node)
 			default:
@@ -91,4 +109,30 @@ func (s *search) visitComponent(root int) {
 		}
 	}
 	s.cut[root] = children > 1
+}
+
+// attach adds the bridges of a mute node, and the cut points at their other ends. A link is a
+// bridge if the mute node has no other path to that neighbour.
+func (s *search) attach(mute int) {
+	for _, via := range s.neighbours[mute] {
+		if via < mute && !s.g.relays(via) || s.sharesRelays(mute, via, via) {
+			continue
+		}
+		s.bridges = append(s.bridges, [2]int{min(mute, via), max(mute, via)})
+		s.cut[via] = s.cut[via] || s.g.relays(via) && slices.ContainsFunc(s.neighbours[via], func(other int) bool {
+			return other != mute && !slices.Contains(s.neighbours[mute], other) && !s.sharesRelays(mute, other, via)
+		})
+	}
+}
+
+// sharesRelays reports whether a mute node has a neighbour, other than except, in a component of
+// relays that contains another node or, if that is mute too, one of its neighbours.
+func (s *search) sharesRelays(mute, other, except int) bool {
+	entries := []int{other}
+	if !s.g.relays(other) {
+		entries = s.neighbours[other]
+	}
+	return slices.ContainsFunc(s.neighbours[mute], func(a int) bool {
+		return a != except && s.g.relays(a) && slices.ContainsFunc(entries, func(b int) bool { return s.g.relays(b) && s.root[a] == s.root[b] })
+	})
 }

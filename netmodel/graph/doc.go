@@ -11,6 +11,7 @@
 // Begin with Graph in graph.go, and Summarize in summary.go.
 //
 //   - routes.go, pair.go, flow.go: routes, k shortest paths, minimum cuts and bottlenecks.
+//   - relays.go: nodes that don't relay, and links that routes refuse.
 //   - hops.go, cut.go: distances, degrees, components, cut points and bridges.
 //   - centrality.go, community.go, reputation.go: betweenness, PageRank, communities,
 //     EigenTrust.

@@ -41,14 +41,17 @@ func (g *Graph) Bottleneck(source, destination int) Cut {
 
 func (g *Graph) cut(source, destination int, capacity func(Link) int64) Cut {
 	f := flow{arcsFrom: make([][]int32, len(g.names)), level: make([]int32, len(g.names)), nextArc: make([]int, len(g.names))}
-	for _, l := range g.links {
+	links := slices.DeleteFunc(slices.Clone(g.usable), func(l Link) bool {
+		return l.From != source && !g.relays(l.From) || l.To != destination && !g.relays(l.To)
+	})
+	for _, l := range links {
 		f.addArc(l.From, l.To, capacity(l))
 	}
 	c := Cut{Capacity: f.run(source, destination)}
 	if c.Capacity >= unbounded {
 		return c
 	}
-	for _, l := range g.links { // findLevels reached the source's side of the cut
+	for _, l := range links { // findLevels reached the source's side of the cut
 		if f.level[l.From] >= 0 && f.level[l.To] < 0 {
 			c.Links = append(c.Links, [2]int{l.From, l.To})
 		}

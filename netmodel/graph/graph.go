@@ -26,6 +26,12 @@ type Graph struct {
 	neighbours [][]int  // neighbours in either direction, ascending
 	edges      [][2]int // pairs that are linked in either direction, the smaller node first, ascending
 
+	// Routes run between vertices. Each node is the vertex of its number. A mute node has a
+	// second one, which takes its incoming links and has no outgoing ones.
+	sink   []int  // by node: the vertex at which its incoming links end
+	owner  []int  // by vertex: its node
+	usable []Link // the links that routes may use; see Restrict
+
 	// The simulator's routing, so that routes are the same as in a run. It is nil if
 	// there are no nodes.
 	router  *netmodel.Router
@@ -36,10 +42,7 @@ type Graph struct {
 // which decides ties, unless SetRanking is called. Like a network, it refuses unknown ends, links of a node
 // to itself, two links with the same ends, and values out of range.
 func New(names []string, links []Link) (*Graph, error) {
-	g := &Graph{
-		names: slices.Clone(names), links: slices.Clone(links),
-		first: make([]int, len(names)+1), neighbours: make([][]int, len(names)),
-	}
+	g := &Graph{names: slices.Clone(names), links: slices.Clone(links)}
 	if len(names) == 0 && len(links) > 0 {
 		return nil, fmt.Errorf("%d links but no nodes", len(links))
 	}
@@ -48,24 +51,29 @@ func New(names []string, links []Link) (*Graph, error) {
 			return nil, fmt.Errorf("link %d: no node %d or %d", i, l.From, l.To)
 		}
 	}
-	slices.SortFunc(g.links, func(a, b Link) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
-	if len(names) > 0 {
-		var err error
-		if g.router, err = netmodel.NewRouter(g.names, len(g.links), func(i int) netmodel.LinkSpec {
-			l := &g.links[i]
-			return netmodel.LinkSpec{From: sim.NodeID(l.From), To: sim.NodeID(l.To), Latency: netmodel.Constant(l.Latency), Bandwidth: l.Bandwidth}
-		}); err != nil {
+	slices.SortFunc(g.links, compareLinks)
+	for node := range names {
+		g.sink, g.owner = append(g.sink, node), append(g.owner, node)
+	}
+	if g.usable = g.links; len(names) > 0 {
+		if err := g.makeRouter(); err != nil {
 			return nil, err
 		}
 	}
+	g.index()
+	return g, nil
+}
+
+// index derives first, edges and neighbours from the links.
+func (g *Graph) index() {
+	g.first, g.neighbours = make([]int, len(g.names)+1), make([][]int, len(g.names))
 	for _, l := range g.links {
 		g.first[l.From+1]++
 	}
-	for i := range names {
+	for i := range g.names {
 		g.first[i+1] += g.first[i]
 	}
 	g.pairUp()
-	return g, nil
 }
 
 // pairUp finds the edges and neighbours. It counts first, as a graph may have millions.
@@ -95,6 +103,8 @@ func (g *Graph) pairUp() {
 		g.neighbours[e[1]] = append(g.neighbours[e[1]], e[0])
 	}
 }
+
+func compareLinks(a, b Link) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) }
 
 func comparePairs(a, b [2]int) int { return cmp.Or(cmp.Compare(a[0], b[0]), cmp.Compare(a[1], b[1])) }
 
@@ -145,7 +155,11 @@ func (g *Graph) edge(a, b int) int {
 // ranking does.
 func (g *Graph) SetRanking(ranking sim.Ranking) {
 	if g.ranking = ranking; g.router != nil {
-		g.router.SetRanking(ranking)
+		nodes := make([]sim.NodeID, len(g.owner))
+		for vertex, node := range g.owner {
+			nodes[vertex] = sim.NodeID(node)
+		}
+		g.router.SetRanking(ranking.Among(nodes))
 	}
 }
 
@@ -176,6 +190,9 @@ func (g *Graph) Without(nodes []int, links [][2]int) (left *Graph, now []int) {
 		}
 	}
 	left, err := New(names, rest)
+	if err == nil && len(names) > 0 {
+		err = left.Restrict(g.restrictions(now))
+	}
 	if err != nil {
 		panic(fmt.Sprintf("graph: a part of a valid graph is invalid: %v", err)) // fewer nodes only widen the limits
 	}

@@ -92,10 +92,10 @@ type arc struct {
 	latency int64
 }
 
-// adjacency returns the links that leave each node, and those that enter it.
+// adjacency returns the usable links that leave each node, and those that enter it.
 func (g *Graph) adjacency() (out, in [][]arc) {
 	out, in = make([][]arc, len(g.names)), make([][]arc, len(g.names))
-	for _, l := range g.links {
+	for _, l := range g.usable {
 		out[l.From] = append(out[l.From], arc{int32(l.To), int64(l.Latency)})
 		in[l.To] = append(in[l.To], arc{int32(l.From), int64(l.Latency)})
 	}
@@ -105,6 +105,8 @@ func (g *Graph) adjacency() (out, in [][]arc) {
 // pathTree is the shortest-path tree of one source at a time. Its slices are by node.
 type pathTree struct {
 	out, in  [][]arc
+	relays   []bool
+	source   int32
 	distance []int64
 	parent   []int32
 	order    []int32 // the reachable nodes in preorder, which makes each subtree a subslice
@@ -122,8 +124,14 @@ func newPathTree(g *Graph) *pathTree {
 		parent: make([]int32, n), index: make([]int32, n), size: make([]int32, n),
 	}
 	t.out, t.in = g.adjacency()
+	for v := range n {
+		t.relays = append(t.relays, g.relays(v))
+	}
 	return t
 }
+
+// forwards reports whether the routes of the current source may leave a node.
+func (t *pathTree) forwards(v int32) bool { return t.relays[v] || v == t.source }
 
 // estimate extrapolates the steps of RankFailures from the trees of a few sources.
 func (t *pathTree) estimate() (steps int64) {
@@ -150,7 +158,7 @@ func (t *pathTree) grow(source int32) {
 	for v := range t.detour {
 		t.detour[v] = infinite
 	}
-	t.detour[source] = 0
+	t.source, t.detour[source] = source, 0
 	t.queue.push(arc{source, 0})
 	var settled []int32 // parents precede their children
 	t.settle(func(v int32) { settled = append(settled, v) }, t.parent)
@@ -183,6 +191,9 @@ func (t *pathTree) settle(visit func(int32), parent []int32) {
 		if visit != nil {
 			visit(at.node)
 		}
+		if !t.forwards(at.node) {
+			continue
+		}
 		for _, a := range t.out[at.node] {
 			if d := at.latency + a.latency; d < detour[a.node] {
 				detour[a.node] = d
@@ -209,7 +220,7 @@ func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
 		}
 		best := int64(infinite)
 		for _, a := range t.in[v] {
-			if d := detour[a.node]; d != infinite && a.node != barred {
+			if d := detour[a.node]; d != infinite && a.node != barred && t.forwards(a.node) {
 				best = min(best, d+a.latency)
 			}
 		}

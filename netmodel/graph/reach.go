@@ -11,22 +11,44 @@ type outage struct{ node, a, b int32 }
 
 var noOutage = outage{none, none, none}
 
-// barred returns the neighbour that v can't use because their link has failed, or none.
-func (o outage) barred(v int32) int32 {
-	switch v {
-	case o.a:
-		return o.b
-	case o.b:
-		return o.a
-	}
-	return none
+// cuts reports whether the outage removes the link between two nodes.
+func (o outage) cuts(v, w int32) bool {
+	return v == o.node || w == o.node || v == o.a && w == o.b || v == o.b && w == o.a
 }
 
+// vertices is the directed graph of the vertices of a Graph. An arc from a mute node to its sink
+// makes it reach itself, like any other node.
+type vertices struct {
+	out, in     [][]int32
+	sink, owner []int // as in Graph
+}
+
+func (g *Graph) vertices() *vertices {
+	x := &vertices{make([][]int32, len(g.owner)), make([][]int32, len(g.owner)), g.sink, g.owner}
+	for _, l := range g.usable {
+		x.link(l.From, l.To)
+	}
+	for _, mute := range g.owner[len(g.names):] {
+		x.link(mute, mute)
+	}
+	return x
+}
+
+// link adds a directed link between two nodes.
+func (x *vertices) link(from, to int) {
+	to = x.sink[to]
+	x.out[from], x.in[to] = append(x.out[from], int32(to)), append(x.in[to], int32(from))
+}
+
+// ends returns the nodes of two vertices.
+func (x *vertices) ends(v, w int32) (int32, int32) { return int32(x.owner[v]), int32(x.owner[w]) }
+
 // reach says which nodes have a route to which during an outage, in terms of strongly
-// connected components. A failed node is a component of size 0 without links.
+// connected components. A failed node is a component without links that counts as empty.
 type reach struct {
-	component []int32 // by node; numbered in topological order
-	size      []int32 // by component
+	component []int32 // by vertex; numbered in topological order
+	sources   []int32 // by component: the nodes whose routes start in it
+	sinks     []int32 // by component: the nodes whose routes end in it
 	from, to  closure // the components that each one is reached from, and those that it reaches
 
 	// skeleton is a subset of the links with the same reachability: two spanning trees in each
@@ -36,18 +58,18 @@ type reach struct {
 
 // newReach finds the components with Kosaraju's algorithm. gonum's TarjanSCC uses maps, which is
 // too slow for one call per failure.
-func newReach(out, in [][]arc, o outage) *reach {
+func newReach(x *vertices, o outage) *reach {
+	out, in := x.out, x.in
 	r := &reach{component: make([]int32, len(out))}
 	seen := make([]bool, len(out))
 	var finished []int32
-	var search func(links [][]arc, v int32)
-	search = func(links [][]arc, v int32) {
+	var search func(links [][]int32, v int32)
+	search = func(links [][]int32, v int32) {
 		seen[v] = true
-		barred := o.barred(v)
-		for _, a := range links[v] {
-			if !seen[a.node] && a.node != barred && a.node != o.node && v != o.node {
-				r.skeleton = append(r.skeleton, [2]int32{v, a.node})
-				search(links, a.node)
+		for _, w := range links[v] {
+			if !seen[w] && !o.cuts(x.ends(v, w)) {
+				r.skeleton = append(r.skeleton, [2]int32{v, w})
+				search(links, w)
 			}
 		}
 		finished = append(finished, v)
@@ -65,28 +87,30 @@ func newReach(out, in [][]arc, o outage) *reach {
 		finished = finished[:0]
 		search(in, root)
 		for _, v := range finished {
-			r.component[v] = int32(len(r.size))
+			r.component[v] = int32(len(r.sources))
 		}
-		r.size = append(r.size, int32(len(finished)))
+		r.sources, r.sinks = append(r.sources, 0), append(r.sinks, 0)
 	}
-	if o.node != none {
-		r.size[r.component[o.node]] = 0
+	for node, sink := range x.sink {
+		if node != int(o.node) {
+			r.sources[r.component[node]]++
+			r.sinks[r.component[sink]]++
+		}
 	}
-	r.connect(out, o)
+	r.connect(x, o)
 	return r
 }
 
 // connect follows the links between components.
-func (r *reach) connect(out [][]arc, o outage) {
-	k := len(r.size)
+func (r *reach) connect(x *vertices, o outage) {
+	k := len(r.sources)
 	next, previous := make([][]int32, k), make([][]int32, k)
 	for v, c := range r.component {
 		v := int32(v)
-		barred := o.barred(v)
-		for _, a := range out[v] {
-			if d := r.component[a.node]; d != c && a.node != barred && a.node != o.node && v != o.node {
+		for _, w := range x.out[v] {
+			if d := r.component[w]; d != c && !o.cuts(x.ends(v, w)) {
 				next[c], previous[d] = append(next[c], d), append(previous[d], c)
-				r.skeleton = append(r.skeleton, [2]int32{v, a.node})
+				r.skeleton = append(r.skeleton, [2]int32{v, w})
 			}
 		}
 	}
@@ -166,15 +190,15 @@ func (sets closure) rows() (n int64) {
 
 // reached returns the number of nodes that each component reaches, including its own.
 func (r *reach) reached() []int32 {
-	counts := matrix{make([]int32, len(r.size)), 1}
-	r.to.sum(counts, matrix{r.size, 1})
+	counts := matrix{make([]int32, len(r.sinks)), 1}
+	r.to.sum(counts, matrix{r.sinks, 1})
 	return counts.cells
 }
 
 // pairs returns the number of ordered pairs of different nodes that have a route.
 func (r *reach) pairs() (n int64) {
 	for c, reached := range r.reached() {
-		n += int64(r.size[c]) * int64(reached-1)
+		n += int64(r.sources[c]) * int64(reached-1)
 	}
 	return n
 }
@@ -182,11 +206,11 @@ func (r *reach) pairs() (n int64) {
 // newPairs returns, for components a and b, the number of pairs that have no route but get one
 // from a one-way link from a to b. The result is stored in scratch.
 func (r *reach) newPairs(scratch *[2][]int32) matrix {
-	k := len(r.size)
+	k := len(r.sources)
 	x, y := matrix{scratch[0][:k*k], k}, matrix{scratch[1][:k*k], k}
 	clear(x.cells)
-	for _, s := range r.from { // x[t][b]: the size of t if b reaches t
-		row, size := x.row(s.owner), r.size[s.owner]
+	for _, s := range r.from { // x[t][b]: the sinks of t if b reaches t
+		row, size := x.row(s.owner), r.sinks[s.owner]
 		if s.base != none {
 			for b, reaches := range x.row(s.base) {
 				row[b] = min(reaches, 1) * size
@@ -198,7 +222,7 @@ func (r *reach) newPairs(scratch *[2][]int32) matrix {
 	}
 	r.to.sum(y, x) // y[s][b]: the nodes that both s and b reach
 	reached := r.reached()
-	for s, size := range r.size { // y[s][b]: the new pairs from s, if s gets a route to b
+	for s, size := range r.sources { // y[s][b]: the new pairs from s, if s gets a route to b
 		row := y.row(int32(s))
 		for b, both := range row {
 			row[b] = size * (reached[b] - both)

@@ -23,22 +23,30 @@ func (r *Route) Hops() int { return len(r.Path) - 1 }
 // SetRanking decides between them. The route of a node to itself has only that node. It
 // reports false if there is no path.
 func (g *Graph) Route(source, destination int) (Route, bool) {
-	latency, hops, ok := g.router.Distance(sim.NodeID(source), sim.NodeID(destination))
+	latency, hops, ok := g.Distance(source, destination)
 	if !ok {
 		return Route{}, false
 	}
 	path := make([]int, 1, hops+1)
 	path[0] = source
 	for at := source; at != destination; path = append(path, at) {
-		next, _ := g.router.NextHop(sim.NodeID(at), sim.NodeID(destination))
-		at = int(next)
+		at = g.nextHop(at, destination)
 	}
 	return Route{latency, path}, true
 }
 
 // Distance returns the latency and the number of links of a route, without its path.
 func (g *Graph) Distance(source, destination int) (latency time.Duration, hops int, ok bool) {
+	if source != destination {
+		destination = g.sink[destination]
+	}
 	return g.router.Distance(sim.NodeID(source), sim.NodeID(destination))
+}
+
+// nextHop returns the second node of a route, which must exist.
+func (g *Graph) nextHop(source, destination int) int {
+	next, _ := g.router.NextHop(sim.NodeID(source), sim.NodeID(g.sink[destination]))
+	return g.owner[next]
 }
 
 // eachPair calls f for all ordered pairs of different nodes, grouped by destination,
@@ -69,8 +77,8 @@ func (g *Graph) Loads() []int {
 		}
 		slices.SortFunc(byHops, func(a, b int) int { return cmp.Compare(hops[b], hops[a]) })
 		for _, from := range byHops { // farthest first, so that all routes through it are already counted
-			next, _ := g.router.NextHop(sim.NodeID(from), sim.NodeID(to))
-			loads[g.edge(from, int(next))] += through[from]
+			next := g.nextHop(from, to)
+			loads[g.edge(from, next)] += through[from]
 			through[next] += through[from]
 		}
 	}
@@ -115,7 +123,7 @@ func (g *Graph) spurPath(found []Route, root []int, destination int) (Route, boo
 	spur := root[len(root)-1]
 	var down []netmodel.Ends
 	takeDown := func(from, to int) {
-		down = append(down, netmodel.Ends{From: sim.NodeID(from), To: sim.NodeID(to)})
+		down = append(down, netmodel.Ends{From: sim.NodeID(from), To: sim.NodeID(g.sink[to])})
 	}
 	for _, r := range found {
 		if len(r.Path) > len(root) && slices.Equal(r.Path[:len(root)], root) {

@@ -39,13 +39,12 @@ func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]S
 	if n > maxSuggestNodes {
 		return nil, fmt.Errorf("the graph has %d nodes; allowed: at most %d", n, maxSuggestNodes)
 	}
-	p := &planner{}
-	p.out, p.in = g.adjacency()
+	p := &planner{vertices: g.vertices(), neighbours: slices.Clone(g.neighbours)}
 	suggestions := []Suggestion{}
 	for len(suggestions) < count {
-		intact := newReach(p.out, p.in, noOutage)
-		outages := relevantOutages(intact)
-		perOutage := int64(n*n+3*len(g.links)) + int64(len(intact.size))*(intact.from.rows()+intact.to.rows())
+		intact := newReach(p.vertices, noOutage)
+		outages := p.relevantOutages(intact)
+		perOutage := int64(n*n+3*len(g.links)) + int64(len(intact.sources))*(intact.from.rows()+intact.to.rows())
 		if steps := int64(len(outages)) * perOutage; steps > maxSuggestSteps && !unlimited && len(suggestions) == 0 {
 			return nil, &CostError{steps, maxSuggestSteps}
 		}
@@ -63,8 +62,9 @@ func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]S
 			s.Length = &length
 		}
 		suggestions = append(suggestions, s)
-		for _, lists := range [][][]arc{p.out, p.in} {
-			lists[a], lists[b] = append(lists[a], arc{node: int32(b)}), append(lists[b], arc{node: int32(a)})
+		for _, l := range [][2]int{{a, b}, {b, a}} {
+			p.link(l[0], l[1])
+			p.neighbours[l[0]] = append(slices.Clip(p.neighbours[l[0]]), l[1])
 		}
 	}
 	return suggestions, nil
@@ -72,13 +72,14 @@ func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]S
 
 // relevantOutages returns the failures of all nodes, and of the links in the skeleton. No other
 // link can cut a pair, even after a link is added.
-func relevantOutages(intact *reach) (all []outage) {
-	for v := range intact.component {
+func (p *planner) relevantOutages(intact *reach) (all []outage) {
+	for v := range p.sink {
 		all = append(all, outage{int32(v), none, none})
 	}
 	seen := map[outage]bool{}
 	for _, l := range intact.skeleton {
-		if o := (outage{none, min(l[0], l[1]), max(l[0], l[1])}); !seen[o] {
+		a, b := p.ends(l[0], l[1])
+		if o := (outage{none, min(a, b), max(a, b)}); a != b && !seen[o] {
 			seen[o], all = true, append(all, o)
 		}
 	}
@@ -87,7 +88,8 @@ func relevantOutages(intact *reach) (all []outage) {
 
 // planner evaluates all possible new links at once.
 type planner struct {
-	out, in [][]arc
+	*vertices
+	neighbours [][]int // by node, over all links, even refused ones
 
 	// A link between a and b reduces the total by saved[a*n+b] + saved[b*n+a]. The two directions
 	// add up, because no pair can gain a route from both.
@@ -102,15 +104,14 @@ type planner struct {
 // the intact graph. Each of the latter counts for all outages but those of its two ends, and for the
 // failure of the new link.
 func (p *planner) evaluate(intact *reach, outages []outage) (total int64) {
-	n := len(p.out)
-	if p.saved == nil {
-		p.saved, p.scratch = make([]int64, n*n), [2][]int32{make([]int32, n*n), make([]int32, n*n)}
+	if n, v := len(p.sink), len(p.owner); p.saved == nil {
+		p.saved, p.scratch = make([]int64, n*n), [2][]int32{make([]int32, v*v), make([]int32, v*v)}
 	}
 	clear(p.saved)
 	p.add(intact, -int64(len(outages)-2+1))
 	total = int64(len(outages)-2) * intact.pairs()
 	for _, o := range outages {
-		r := newReach(p.out, p.in, o)
+		r := newReach(p.vertices, o)
 		p.add(r, 1)
 		total -= r.pairs()
 	}
@@ -120,13 +121,17 @@ func (p *planner) evaluate(intact *reach, outages []outage) (total int64) {
 // add adds a multiple of the pairs that each link would connect to saved.
 func (p *planner) add(r *reach, factor int64) {
 	pairs := r.newPairs(&p.scratch)
-	n := len(r.component)
+	n := len(p.sink)
 	if !slices.ContainsFunc(pairs.cells, func(pairs int32) bool { return pairs > 0 }) {
 		return
 	}
-	for a, c := range r.component {
+	entered := make([]int32, n) // by node: the component that a link to it enters
+	for b, sink := range p.sink {
+		entered[b] = r.component[sink]
+	}
+	for a, c := range r.component[:n] {
 		row, saved := pairs.row(c), p.saved[a*n:][:n]
-		for b, d := range r.component {
+		for b, d := range entered {
 			saved[b] += factor * int64(row[d])
 		}
 	}
@@ -134,13 +139,13 @@ func (p *planner) add(r *reach, factor int64) {
 
 // best returns the link that reduces the total most; the reduction is 0 if no link helps.
 func (p *planner) best(places []netmodel.Place) (bestA, bestB int, reduction int64) {
-	n := len(p.out)
+	n := len(p.sink)
 	shortest := math.Inf(1)
 	linked := make([]bool, n)
 	for a := range n {
 		clear(linked)
-		for _, l := range slices.Concat(p.out[a], p.in[a]) {
-			linked[l.node] = true
+		for _, b := range p.neighbours[a] {
+			linked[b] = true
 		}
 		for b := a + 1; b < n; b++ {
 			saved := p.saved[a*n+b] + p.saved[b*n+a]

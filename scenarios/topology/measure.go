@@ -6,13 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/forwarding"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 // Graph returns the mesh in the form that package graph measures: nodes by NodeID, links
-// with their mean latencies. All links are up.
+// with their mean latencies. All links are up. Its routes follow the forwarding graph: they avoid
+// mute nodes, and the links that the strategy refuses for unicast messages.
 func (m *Mesh) Graph() (*graph.Graph, error) {
 	links := make([]graph.Link, len(m.Links))
 	for i := range m.Links {
@@ -24,10 +26,27 @@ func (m *Mesh) Graph() (*graph.Graph, error) {
 		links[i] = graph.Link{From: int(l.From), To: int(l.To), Latency: latency.Mean(), Bandwidth: int64(l.Bandwidth)}
 	}
 	g, err := graph.New(m.IDs(), links)
-	if err == nil && m.scenario != nil {
-		g.SetRanking(m.Ranking(m.scenario))
+	if err != nil || m.scenario == nil {
+		return g, err
 	}
-	return g, err
+	g.SetRanking(m.Ranking(m.scenario))
+	return g, g.Restrict(m.restrictions(Forwarding(m.scenario, m)))
+}
+
+// restrictions returns the nodes that don't relay in f, and the links that it refuses for unicast.
+func (m *Mesh) restrictions(f *forwarding.Graph) (mute []int, refused [][2]int) {
+	for n := range m.Nodes {
+		if !f.Relays(sim.NodeID(n)) {
+			mute = append(mute, n)
+		}
+	}
+	for i := range m.Links {
+		from, to := m.Links[i].From, m.Links[i].To
+		if l, ok := f.Link(from, to); !ok || l.BroadcastOnly {
+			refused = append(refused, [2]int{int(from), int(to)})
+		}
+	}
+	return mute, refused
 }
 
 // Ranking returns the ranking that decides ties between the nodes in a run of a scenario.

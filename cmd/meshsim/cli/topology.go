@@ -52,6 +52,10 @@ link direction, with a damping factor of 0.85. -v adds tables, and --json includ
 routes and ranks. Measures that would be slow on a large graph are listed as omitted;
 --all computes them.
 
+Routes, paths, cut points, bridges, --cut, --rank and --suggest follow the scenario's
+routing strategy. They never pass through a mute node, or use a one-way link that the
+strategy refuses for unicast messages. The other measures describe all links.
+
 Faults are ignored. For a contact plan or moving nodes, all links that are ever up are
 included, or with --at only those that are up at that time. The nodes of a field are
 shown where they are at that time, or at the start. Drawings of a field are to scale,
