@@ -3,7 +3,10 @@
 // independent of the code that they check.
 package strategy
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Strategy is a row of the table.
 type Strategy struct {
@@ -61,6 +64,20 @@ func Of(name string) Strategy {
 		return table[i]
 	}
 	return Strategy{}
+}
+
+// List names the strategies that have a property, as "a, b and c".
+func List(has func(Strategy) bool) string {
+	var names []string
+	for _, s := range table {
+		if has(s) {
+			names = append(names, s.Name)
+		}
+	}
+	if last := len(names) - 1; last > 0 {
+		return strings.Join(names[:last], ", ") + " and " + names[last]
+	}
+	return strings.Join(names, "")
 }
 
 // Reads reports whether a key is among the strategy's Keys.

@@ -1,6 +1,10 @@
 package schema
 
-import "reflect"
+import (
+	"reflect"
+
+	"meshsim/internal/strategy"
+)
 
 // Store configures the strategies that store, carry and forward messages.
 type Store struct {
@@ -25,13 +29,7 @@ type Prophet struct {
 }
 
 // Stores reports whether nodes store, carry and forward messages.
-func (r *Routing) Stores() bool {
-	switch r.Strategy {
-	case "epidemic", "spray_and_wait", "prophet", "contact_graph":
-		return true
-	}
-	return false
-}
+func (r *Routing) Stores() bool { return strategy.Of(r.Strategy).Stores }
 
 // StoreSettings returns [store], or its defaults if the table is missing. The scenario must have
 // its defaults; see WithDefaults.

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"slices"
 	"time"
+
+	"meshsim/internal/strategy"
 )
 
 // HasTraffic reports whether any traffic entry is of kind K.
@@ -34,9 +36,7 @@ func (s *Scenario) SharedMemory() Memory {
 }
 
 // Learns reports whether nodes learn routes from each other.
-func (r *Routing) Learns() bool {
-	return r.Strategy == "link_state" || r.Strategy == "distance_vector"
-}
+func (r *Routing) Learns() bool { return strategy.Of(r.Strategy).Learns }
 
 // AckWait returns ack_timeout or its default. The key has no default tag, which would change the
 // hash of every scenario.

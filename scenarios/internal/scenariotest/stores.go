@@ -1,9 +1,19 @@
 package scenariotest
 
-import "meshsim/scenarios"
+import (
+	"meshsim/internal/strategy"
+	"meshsim/scenarios"
+)
 
 // StoreStrategies are the strategies that store, carry and forward messages.
-var StoreStrategies = []string{"epidemic", "spray_and_wait", "prophet", "contact_graph"}
+var StoreStrategies = func() (names []string) {
+	for _, s := range strategy.All() {
+		if s.Stores {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}()
 
 // ferryContacts lets the ferry take messages from a to b. Later it meets a and c, and c meets b.
 // The island meets a only at the start.

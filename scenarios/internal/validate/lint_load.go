@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/strategy"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -46,9 +47,7 @@ func (v *survey) hasBandwidth() bool {
 }
 
 // hasSinglePath reports whether each message takes a single path that the survey knows.
-func (v *survey) hasSinglePath() bool {
-	return slices.Contains([]string{"direct", "static", "shortest_path"}, v.strategy)
-}
+func (v *survey) hasSinglePath() bool { return strategy.Of(v.strategy).SinglePath }
 
 func (v *survey) floodsFor(d *build.Demand) bool { return d.To == nil || v.strategy == "flood" }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/strategy"
 	"meshsim/netmodel"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -368,7 +369,7 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 	}
 	note := ""
 	switch {
-	case v.strategy == "flood" || v.strategy == "managed_flood" || v.strategy == "gossip" || t.broadcast:
+	case strategy.Of(v.strategy).Floods || t.broadcast:
 		note = "; a flood may need more, because the first packet to arrive may not have taken the fewest hops"
 	case v.strategy == "contacts":
 		note = "; they may need more as contacts change"

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"meshsim/internal/strategy"
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -90,13 +91,12 @@ func warnOfFixedRange(s *schema.Scenario, r *schema.Report) {
 
 // warnOfRoles warns about a role under a strategy in which all nodes relay alike.
 func warnOfRoles(s *schema.Scenario, r *schema.Report) {
-	strategy := s.Routing.Strategy
-	if r.Touches("routing.strategy") || strategy == "flood" || strategy == "gossip" || strategy == "managed_flood" {
+	if r.Touches("routing.strategy") || strategy.Of(s.Routing.Strategy).Floods {
 		return
 	}
 	if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Role == "mute" || n.Role == "router" }); i >= 0 {
 		r.Warn(schema.ElementPath("node", i)+".role", s.Nodes[i].Role,
-			`has no effect with %s routing, so the node relays like any other, broadcasts included; use strategy = "managed_flood"`, strategy)
+			`has no effect with %s routing, so the node relays like any other, broadcasts included; use strategy = "managed_flood"`, s.Routing.Strategy)
 	}
 }
 
@@ -140,14 +140,12 @@ func warnWithoutRadio(s *schema.Scenario, r *schema.Report) {
 
 func checkManaged(s *schema.Scenario, r *schema.Report) {
 	managed := s.Routing.Managed
-	switch strategy := s.Routing.Strategy; {
+	switch routing := strategy.Of(s.Routing.Strategy); {
 	case r.Touches("routing.strategy", "routing.managed", "radio"):
-	case strategy != "managed_flood":
-		if managed != nil {
-			r.Warn("routing.managed", nil, "has no effect with %s routing", strategy)
-		}
-	case s.Radio == nil:
-		r.Add("routing.strategy", strategy, `requires [radio], such as one with preset = "long_fast"`)
+	case routing.NeedsRadio && s.Radio == nil:
+		r.Add("routing.strategy", routing.Name, `requires [radio], such as one with preset = "long_fast"`)
+	case managed != nil && !routing.Reads("routing.managed"):
+		r.Warn("routing.managed", nil, "has no effect with %s routing", routing.Name)
 	case managed != nil && !(isPowerOfTwo(managed.Window.Min) && isPowerOfTwo(managed.Window.Max)):
 		r.Add("routing.managed.window", managed.Window, "must be powers of two, such as [8, 256]")
 	}

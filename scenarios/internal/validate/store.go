@@ -3,42 +3,43 @@ package validate
 import (
 	"slices"
 
+	"meshsim/internal/strategy"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
 
 // checkStore reports sessions over stores, and settings that the strategy ignores.
 func checkStore(s *schema.Scenario, r *schema.Report) {
-	strategy := s.Routing.Strategy
+	routing := strategy.Of(s.Routing.Strategy)
 	if r.Touches("routing.strategy") {
 		return
 	}
-	if !s.Routing.Stores() {
-		const ignored = "has no effect, because %s routing stores no messages; epidemic, spray_and_wait, prophet and contact_graph do"
+	if !routing.Stores {
+		const ignored = "has no effect, because %s routing stores no messages; %s do"
+		storing := strategy.List(func(s strategy.Strategy) bool { return s.Stores })
 		if s.Store != nil {
-			r.Warn("store", nil, ignored, strategy)
+			r.Warn("store", nil, ignored, routing.Name, storing)
 		}
 		if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Store != nil }); i >= 0 {
-			r.Warn(schema.ElementPath("node", i)+".store", nil, ignored, strategy)
+			r.Warn(schema.ElementPath("node", i)+".store", nil, ignored, routing.Name, storing)
 		}
 		return
 	}
 	if s.Session.Enabled {
-		r.Add("session.enabled", true, "can't be combined with %s routing, because a session needs a path that stays up; remove one of them", strategy)
+		r.Add("session.enabled", true, "can't be combined with %s routing, because a session needs a path that stays up; remove one of them", routing.Name)
 	}
 	store, defaults := s.StoreSettings(), new(schema.Scenario).StoreSettings()
 	for _, key := range []struct {
 		path            string
 		value, fallback any
-		used            bool
 	}{
-		{"routing.fanout", s.Routing.Fanout, int64(0), false},
-		{"store.retry", store.Retry, defaults.Retry, strategy != "contact_graph"},
-		{"store.copies", store.Copies, defaults.Copies, strategy == "spray_and_wait"},
-		{"store.prophet", store.Prophet, defaults.Prophet, strategy == "prophet"},
+		{"routing.fanout", s.Routing.Fanout, int64(0)},
+		{"store.retry", store.Retry, defaults.Retry},
+		{"store.copies", store.Copies, defaults.Copies},
+		{"store.prophet", store.Prophet, defaults.Prophet},
 	} {
-		if !key.used && key.value != key.fallback && !r.Touches(key.path) {
-			r.Warn(key.path, nil, "has no effect with %s routing", strategy)
+		if !routing.Reads(key.path) && key.value != key.fallback && !r.Touches(key.path) {
+			r.Warn(key.path, nil, "has no effect with %s routing", routing.Name)
 		}
 	}
 }
@@ -67,11 +68,12 @@ func noPathMetric(s *schema.Scenario) string {
 
 // lintBroadcasts warns about broadcasts under a store strategy that drops them.
 func lintBroadcasts(s *schema.Scenario, r *schema.Report) {
-	if !s.Routing.Stores() || s.Routing.Strategy == "epidemic" || isIntended(s, "drops.no_route") {
+	if routing := strategy.Of(s.Routing.Strategy); !routing.Stores || routing.Broadcasts || isIntended(s, "drops.no_route") {
 		return
 	}
+	carrying := strategy.List(func(s strategy.Strategy) bool { return s.Stores && s.Broadcasts })
 	warn := func(path, what string) {
-		r.Warn(path, nil, "sends %s, which %s routing drops; only epidemic carries broadcasts %s", what, s.Routing.Strategy, intendedHint("drops.no_route"))
+		r.Warn(path, nil, "sends %s, which %s routing drops; only %s carries broadcasts %s", what, s.Routing.Strategy, carrying, intendedHint("drops.no_route"))
 	}
 	for i := range s.Traffic {
 		if t := &s.Traffic[i]; t.File == "" && t.Target().How == schema.ToAll {

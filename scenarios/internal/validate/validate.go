@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/strategy"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -135,7 +136,8 @@ func checkStart(s *schema.Scenario, r *schema.Report, path string, start schema.
 }
 
 func checkRouting(s *schema.Scenario, r *schema.Report) {
-	static := s.Routing.Strategy == "static"
+	routing := strategy.Of(s.Routing.Strategy)
+	static := routing.Reads("routing.file")
 	switch {
 	case r.Touches("routing.strategy", "routing.file"):
 	case static && s.Routing.File == "":
@@ -143,7 +145,7 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 	case !static && s.Routing.File != "":
 		r.Add("routing.file", s.Routing.File, "applies only to the static strategy, not to %s", s.Routing.Strategy)
 	}
-	if s.Routing.AckTimeout != 0 && s.Routing.Strategy != "adaptive" && !r.Touches("routing.strategy", "routing.ack_timeout") {
+	if s.Routing.AckTimeout != 0 && !routing.Reads("routing.ack_timeout") && !r.Touches("routing.strategy", "routing.ack_timeout") {
 		r.Warn("routing.ack_timeout", s.Routing.AckTimeout, "applies only to the adaptive strategy, not to %s", s.Routing.Strategy)
 	}
 	if s.Routing.RateBurst != 0 && s.Routing.RateLimit == 0 && !r.Touches("routing.rate_limit", "routing.rate_burst") {
