@@ -122,6 +122,10 @@ type Result struct {
 	AtNS        int64  `json:"at_ns"`       // virtual time at which the verdict was certain
 
 	Note string `json:"note,omitempty"` // why it proves nothing, or what limits its meaning
+
+	// Unexercised means that a vacuous expectation had nothing to check. Otherwise its result is
+	// unknown, for example because too many messages were lost.
+	Unexercised bool `json:"unexercised,omitempty"`
 }
 
 // Set has the expectations of a run. It is an event sink, and has to get each event after
@@ -151,6 +155,8 @@ type Set struct {
 	changed   clock.Time     // last change of trust that hindsight takes into account
 	last      clock.Time     // last instant; −1: none yet
 	failed    bool
+
+	unexercised []bool // by expectation; set by End
 }
 
 // Watch connects the set to its run, before the first event.
@@ -275,11 +281,13 @@ func (s *Set) End(t clock.Time) {
 		p.latency = true
 	}
 	for i, x := range s.all {
-		if x.converged != nil {
+		readsTrust := x.converged != nil // a fault may be why trust never changed
+		if readsTrust {
 			x = s.chooseHindsight(x, t)
 			s.all[i] = x
 		}
 		x.finish(s, t)
+		s.unexercised = append(s.unexercised, x.verdict == Vacuous && !readsTrust && x.hadNothingToCheck(s))
 	}
 	s.undecided, s.perEvent = nil, nil
 }
@@ -327,6 +335,7 @@ func (s *Set) Results() []Result {
 	all := make([]Result, len(s.all))
 	for i, x := range s.all {
 		all[i] = x.result()
+		all[i].Unexercised = s.unexercised[i]
 	}
 	return all
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/trace"
 )
 
 // finish sets the verdict at the end of the run, and adds notes to one that passed.
@@ -94,6 +95,51 @@ func (x *expectation) finishWindows(s *Set, end clock.Time) {
 	default:
 		x.vacuous(end, whyOf(x.cond.doubt))
 	}
+}
+
+// hadNothingToCheck reports whether a vacuous expectation was merely not exercised. It lists the
+// cases that can't hide harm to the network; in all others the result counts as unknown.
+func (x *expectation) hadNothingToCheck(s *Set) bool {
+	switch {
+	case x.cond.cut != nil || x.guard != nil && x.guard.cut != nil:
+		return false
+	case x.perEvent: // its envelopes may have been lost
+		s.summary()
+		return s.metrics.sum.Copies.Created == 0
+	case x.cond.doubt == nil && x.evaluations == 0 && x.unproven == "" && x.spoiled == "":
+		// Its window never opened, or its guard never held. Harm may have kept a guard false.
+		return x.guard == nil || x.guard.readsOnlyFaults() || s.nothingIsMissing()
+	}
+	names := slices.Clone(x.cond.names)
+	if x.guard != nil {
+		names = append(names, x.guard.names...)
+	}
+	names = slices.DeleteFunc(names, func(n *name) bool { return n.constant })
+	return len(names) > 0 && !slices.ContainsFunc(names, func(n *name) bool { return !x.hadNoMessages(s, n) })
+}
+
+func (c *condition) readsOnlyFaults() bool {
+	return !slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && (n.call == nil || n.call.name != "fault") })
+}
+
+// nothingIsMissing reports whether no message is lost or overdue, and only duplicates were dropped.
+func (s *Set) nothingIsMissing() bool {
+	s.summary()
+	sum := &s.metrics.sum
+	return sum.Traffic.Lost == 0 && sum.Traffic.InFlight == sum.Traffic.Undecided && sum.Copies.Dropped == sum.Drops[trace.Duplicate.String()]
+}
+
+// hadNoMessages reports whether a name is a metric of traffic that had no message to count.
+func (x *expectation) hadNoMessages(s *Set, n *name) bool {
+	if n.call != nil || n.metric == nil {
+		return false
+	}
+	n.get() // updates the metric, which the last evaluation may have skipped
+	s.summary()
+	if t := &s.metrics.sum.Traffic; n.of.Last > 0 && (x.Form != AtEnd || t.InFlight > t.Undecided) {
+		return t.Expected == 0 // an empty window says nothing about earlier messages
+	}
+	return n.metric.messages != nil && n.metric.messages.Expected == 0
 }
 
 // flaw says why an expectation proves nothing although its evaluations held, or returns "".
