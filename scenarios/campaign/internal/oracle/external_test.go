@@ -21,7 +21,8 @@ import (
 // Users may submit a message of any type, which generated scenarios don't do.
 func TestSubmittedMessagesRaiseNoAlarm(t *testing.T) {
 	t.Parallel()
-	stepwise := stepwiseOracles()
+	laws, _ := Named("oracle metrics")
+	stepwise := append(stepwiseOracles(), laws)
 	for seed := range sim.Seed(testsize.Pick(10, 120)) {
 		s := swarm.DraftCloseUp(seed, 0).FilledIn()
 		s.Actions = slices.Concat(s.Actions, madeUpSubmits(s), copiedSubmits(s))

@@ -76,6 +76,7 @@ func Oracles() []Oracle {
 		{"sessions", "once links are clean, nodes that never went down read each session message exactly once, unless the session's queue was full", sessions, BuiltInNodes, Cost{Derives: true, Expensive: true, WithoutRun: waitsOn}},
 		{"judged", "nodes trust a peer only with evidence, warn only about peers that they caught misbehaving, and take source tiers from their own table", judged, BuiltInNodes, Cost{Derives: true, Expensive: true, WithoutRun: judgedInRun}},
 		{"closure", "with clean links and no conflicts, trust reaches the highest level that shared knowledge and handshakes allow", closure, BuiltInNodes, Cost{Derives: true}},
+		{metricsOracle, "no metric is negative, ratios are at most 1, parts add up to their totals, and counters exclude the warm-up", metricLaws, AnyNodes, Cost{}},
 	})
 }
 
@@ -226,10 +227,10 @@ func (c *Case) examine(oracles []Oracle) (found Failure, finished bool) {
 	} else if err != nil {
 		return Failure{DoesNotRun, err.Error()}, true
 	}
-	if c.record.Full {
-		return Failure{}, true
-	}
 	for _, o := range oracles {
+		if c.record.Full && o.Name != metricsOracle {
+			continue
+		}
 		c.compared = nil
 		if what := o.Check(c); what != "" {
 			return Failure{SignatureFor(o), what}, true

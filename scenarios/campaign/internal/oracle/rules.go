@@ -25,8 +25,8 @@ func ruleOracles() (all []Oracle) {
 	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
 }
 
-// stepwise reports whether a built-in oracle checks only the run itself.
-func (o Oracle) stepwise() bool { return !o.cost.Derives && !o.cost.Repeats }
+// stepwise reports whether a built-in oracle checks only the events of the run itself.
+func (o Oracle) stepwise() bool { return !o.cost.Derives && !o.cost.Repeats && o.Name != metricsOracle }
 
 func stepwiseOracles() []Oracle {
 	return slices.DeleteFunc(Oracles(), func(o Oracle) bool { return !o.stepwise() })

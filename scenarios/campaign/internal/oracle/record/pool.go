@@ -22,7 +22,7 @@ var released struct {
 func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
 	r := takeReleased()
 	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
-	r.Original = s
+	r.Original, r.SinceWarmUp = s, [256]int64{}
 	r.Index.reset()
 	return r
 }

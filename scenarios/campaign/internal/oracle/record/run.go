@@ -29,6 +29,8 @@ type Run struct {
 	CutAfter int  // after this many events, finish the current instant and stop; 0 for no limit
 	Cut      bool // the run was stopped by CutAfter
 
+	SinceWarmUp [256]int64 // numbered events by kind, including those that were not kept
+
 	payloads          []Payload
 	payloadByEnvelope []int32   // index into payloads + 1, or 0 if there is none
 	keys              []sentKey // by envelope number
@@ -49,6 +51,9 @@ type effects struct{ first, next []int32 }
 
 // Emit implements trace.Sink.
 func (r *Run) Emit(e *trace.Event) {
+	if e.Seq != 0 && time.Duration(e.T) >= r.Scenario.Measure.Warmup {
+		r.SinceWarmUp[e.Kind]++
+	}
 	switch {
 	case r.Full, r.Cut, e.Seq == 0:
 	case r.CutAfter > 0 && len(r.Events) >= r.CutAfter && e.T > r.Events[len(r.Events)-1].T:
