@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/internal/outfile"
+	"meshsim/internal/tally"
 	"meshsim/internal/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -28,20 +29,23 @@ const unmet campaign.Signature = "property"
 
 // Check draws scenarios with rapid and runs each with the options. A run must keep all
 // invariants and meet the scenario's expectations; holds, unless it is nil, says what else
-// is wrong with its result. The test also fails if an invariant is vacuous in every run.
+// is wrong with its result. The test also fails if a run leaves a check unknown, or if every run
+// leaves one unexercised.
 //
 // The smallest failing scenario is written to testdata/NAME OF THE TEST, and the log says
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
 func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario, holds func(*scenarios.Result) error) {
 	t.Helper()
 	c := check{options: o.With(scenarios.Code{}), holds: holds} // the code goes with the scenario
+	folder := filepath.Join("testdata", filepath.FromSlash(t.Name()))
 	var last *scenarios.Scenario
 	defer func() {
 		if t.Failed() && last != nil { // rapid runs the smallest draws last
-			t.Log(termtext.Escape(c.report(last, filepath.Join("testdata", filepath.FromSlash(t.Name())))))
+			t.Log(termtext.Escape(c.report(last, folder)))
 		}
 	}()
-	runs, vacuous := 0, []string(nil)
+	var verdicts tally.Tally
+	var unknown *scenarios.Scenario // of verdicts.Example
 	rapid.Check(t, func(t *rapid.T) {
 		last = nil
 		s := withCode(draw(t), o)
@@ -50,19 +54,32 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 		if signature != "" {
 			t.Fatal(termtext.Escape(why))
 		}
-		runs++
-		if i := slices.IndexFunc(r.Invariants, func(i trace.Invariant) bool { return i.Verdict == scenarios.Vacuous }); i >= 0 {
-			vacuous = append(vacuous, "invariant "+r.Invariants[i].Name+": "+r.Invariants[i].Detail)
+		before := verdicts.Example
+		if verdicts.Add(r.Seed, r.Verdict, tally.GapOf(r)); verdicts.Unknown > 0 && verdicts.Example != before {
+			unknown = s
 		}
 	})
-	if len(vacuous) > 0 && !t.Failed() {
-		last = nil // there is no failure to shrink
-		report := t.Logf
-		if len(vacuous) == runs {
-			report = t.Errorf
-		}
-		report("%d of %d runs were vacuous; the first: %s", len(vacuous), runs, termtext.Escape(vacuous[0]))
+	if t.Failed() {
+		return
 	}
+	last = nil // there is no failure to shrink
+	if text := termtext.Escape(verdicts.Describe()); verdicts.Verdict() == scenarios.Vacuous {
+		t.Errorf("%s", text)
+	} else if text != "" {
+		t.Log(text)
+	}
+	if unknown != nil {
+		t.Log(termtext.Escape(c.saveUnknown(unknown, folder, verdicts.Example.Gap)))
+	}
+}
+
+// saveUnknown writes a scenario that leaves a check unknown, and returns a line for the log.
+func (c *check) saveUnknown(s *scenarios.Scenario, folder string, gap tally.Gap) string {
+	path, err := c.save(s, folder, "A scenario that leaves a check unknown: ", gap.String())
+	if err != nil {
+		return "can't write the scenario: " + err.Error()
+	}
+	return "wrote " + path
 }
 
 // withCode returns the scenario with the code among the options added to its own.
@@ -110,7 +127,7 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 	}
 	r, _, why := c.run(s, false)
 	fmt.Fprint(&text, termtext.Sprintf("the shrunk scenario fails: %s\n", why))
-	if path, err := c.save(s, folder, why); err != nil {
+	if path, err := c.save(s, folder, "The smallest failing scenario found: ", why); err != nil {
 		fmt.Fprintf(&text, "can't write the failure file: %v\n", err)
 	} else {
 		fmt.Fprintf(&text, "wrote %s\n", path)
@@ -149,13 +166,13 @@ func callsInTheNode(crash *scenarios.Crash) string {
 	return calls
 }
 
-// save writes a scenario that fails into a folder.
-func (c *check) save(s *scenarios.Scenario, folder, why string) (path string, err error) {
+// save writes a scenario that does not pass into a folder.
+func (c *check) save(s *scenarios.Scenario, folder, title, why string) (path string, err error) {
 	whole, err := s.SelfContained()
 	if err != nil {
 		return "", err
 	}
-	whole.Comment = []string{"The smallest failing scenario found: " + trace.Brief(why)}
+	whole.Comment = []string{title + trace.Brief(why)}
 	whole.Record = run.RunForRecord((*schema.Scenario)(s), why, c.options)
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return "", err

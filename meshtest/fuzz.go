@@ -21,8 +21,8 @@ import (
 // testdata/NAME OF THE TEST. Shrinking keeps all nodes, so quorums don't change. To repeat
 // the failure, pass that file and 1 run.
 //
-// The test also fails if it tested nothing, because every run was vacuous or no generated fault
-// had an effect.
+// The test also fails if the campaign is vacuous: a run left a check unknown, or each run left one
+// unexercised or was unaffected by the generated faults.
 func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	t.Helper()
 	c, err := newCampaign(file, runs, o)
@@ -35,14 +35,15 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
 	case r.Failed > 0:
 		t.Error(termtext.Escape(reportFailures(c, r, o, filepath.Join("testdata", filepath.FromSlash(t.Name())))))
-	case r.Undecided() && (r.Faults == nil || r.Vacuous == r.Faults.Runs):
-		t.Error(termtext.Sprintf("%s: nothing was tested, because every run was vacuous; `run` names the untested checks", file))
 	case r.Undecided():
-		t.Error(termtext.Sprintf("%s: nothing was tested, because each run was vacuous or unaffected by the generated faults", file))
+		t.Error(termtext.Sprintf("%s: %s", file, r.Verdicts.Describe()))
 	case r.Faults == nil:
 		t.Log(termtext.Sprintf("%s: %d seeds without generated faults, %d vacuous", file, r.Runs, r.Vacuous))
 	default:
 		t.Log(termtext.Sprintf("%s: %d seeds, %d runs with generated faults, %d vacuous", file, r.Runs, r.Faults.Runs, r.Vacuous))
+		for _, line := range r.Faults.Untested() {
+			t.Log(line)
+		}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"meshsim/mesh"
 	"meshsim/meshtest"
@@ -106,8 +107,8 @@ func TestFuzzVerdicts(t *testing.T) {
 		{counters + crashes, 3, counting(true, "count"), false, "runs with generated faults"},
 		{counters + "[fuzz]\n", 3, counting(true, "count"), false, "runs with generated faults"},
 		{counters, 3, counting(false, "count"), false, "3 seeds without generated faults"},
-		{counters, 3, counting(true, "misspelt"), true, "every run was vacuous"},
-		{counters + crashes, 3, counting(true, "misspelt"), true, "every run was vacuous"},
+		{counters, 3, counting(true, "misspelt"), true, "no node emitted an event"},
+		{counters + crashes, 3, counting(true, "misspelt"), true, "no node emitted an event"},
 		{counters, 0, counting(true, "count"), true, "runs is 0"},
 		{counters, 1, withSink, true, "Options.Sinks would have no effect"},
 		{counters + "colour = 1\n", 1, counting(true, "count"), true, "colour"},
@@ -117,4 +118,32 @@ func TestFuzzVerdicts(t *testing.T) {
 		assert.Contains(t, r.log.String(), c.log)
 		assert.NoDirExists(t, "testdata")
 	}
+}
+
+func TestUnknownRunsFailTheTest(t *testing.T) {
+	const lossy = `version = 2
+name = "lossy"
+duration = "10s"
+topology = { kind = "line", nodes = 3 }
+link.loss = "5%"
+traffic = [{ from = "n0", to = "n2", rate = "2/s" }]
+expect = [{ at_end = "traffic.latency_ns.p99 < '10ms'" }]
+`
+	fuzzed := fuzzText(t, lossy, 8, scenarios.Options{})
+	assert.True(t, fuzzed.failed)
+	assert.Contains(t, fuzzed.log.String(), "of 8 runs left a check unknown")
+
+	s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml")
+	require.NoError(t, err)
+	checked := try(t, func(r *recorder) {
+		meshtest.Check(r, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
+			return s.WithSeed(sim.Seed(rapid.IntRange(1, 8).Draw(t, "seed")))
+		}, nil)
+	})
+	assert.True(t, checked.failed)
+	saved, err := scenarios.Load(nil, "testdata/recorded/lossy.fail.toml")
+	require.NoError(t, err, checked.log.String())
+	result, err := saved.Run(scenarios.Options{})
+	require.NoError(t, err)
+	assert.Equal(t, scenarios.Vacuous, result.Verdict)
 }

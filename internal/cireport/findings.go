@@ -24,8 +24,11 @@ func findings(all []Outcome) []finding {
 	var found []finding
 	seen := map[string]bool{}
 	for _, o := range all {
+		if o.Passed { // it may list checks that only other seeds exercised
+			continue
+		}
 		problems := append(append(scenarios.Errors{}, o.Errors...), o.Failures...)
-		if len(problems) == 0 && !o.Passed { // such as a broken invariant
+		if len(problems) == 0 { // such as a broken invariant
 			problems = scenarios.Errors{{Message: o.reason()}}
 		}
 		for _, p := range problems {

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"meshsim/internal/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/campaign/internal/swarm"
@@ -79,6 +80,9 @@ type Report struct {
 
 	Vacuous int          `json:"vacuous,omitempty"` // runs of Campaign.Scenario with that verdict
 	Faults  *FaultReport `json:"faults,omitempty"`  // nil without Campaign.Faults
+
+	// Verdicts counts the runs of Campaign.Scenario. A run that no generated fault affected is unexercised.
+	Verdicts tally.Tally `json:"verdicts,omitzero"`
 }
 
 // Failure is all failures of one signature.
@@ -111,7 +115,20 @@ type seedResult struct {
 	failed   oracle.Failure
 	shown    map[string]bool // see Coverage
 	vacuous  int             // runs
-	faults   *FaultReport    // nil if none were generated
+	verdicts tally.Tally
+	faults   *FaultReport // nil if none were generated
+}
+
+// count counts a finished run of the campaign's scenario, whose failure, if any, is o.failed.
+func (o *seedResult) count(r *scenarios.Result) {
+	if o.failed.Signature != "" {
+		o.verdicts.Failed++
+		return
+	}
+	if r.Verdict == scenarios.Vacuous {
+		o.vacuous++
+	}
+	o.verdicts.Add(uint64(o.seed), r.Verdict, tally.GapOf(r))
 }
 
 // Run runs the campaign. Failing runs are part of the report; the error is about a
@@ -125,16 +142,20 @@ func (c *Campaign) Run() (*Report, error) {
 			return nil, err
 		}
 	}
-	if err := c.checkFaults(); err != nil {
+	kinds, err := c.checkFaults()
+	if err != nil {
 		return nil, err
 	}
 	started := time.Now()
 	r := &Report{Seed: uint64(c.Seed), Signatures: []Failure{}}
 	if c.Faults {
-		r.Faults = &FaultReport{Injected: map[string]int{}}
+		r.Faults = newFaultReport()
 	}
 	if err := c.runAll(r, started); err != nil {
 		return nil, err
+	}
+	if c.Faults {
+		r.Faults.findUntested(kinds)
 	}
 	slices.SortFunc(r.Signatures, func(a, b Failure) int { return cmp.Compare(a.Seeds[0], b.Seeds[0]) })
 	if took := time.Since(started).Seconds(); took > 0 {
@@ -204,8 +225,8 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 		}
 	}
 	o = seedResult{seed: seed, scenario: ran.Scenario, failed: oracle.WithRootCause(ran, found), shown: map[string]bool{}}
-	if c.Scenario != nil && finished && found.Signature == "" && ran.Result.Verdict == scenarios.Vacuous {
-		o.vacuous++
+	if c.Scenario != nil && finished {
+		o.count(ran.Result)
 	}
 	addCoverage(o.shown, ran)
 	oracle.Release(ran)
@@ -305,6 +326,7 @@ func (c *Campaign) oracles() []Oracle {
 func (r *Report) add(o *seedResult) {
 	r.Runs++
 	r.Vacuous += o.vacuous
+	r.Verdicts.Merge(o.verdicts)
 	r.Coverage.add(o.shown)
 	if o.faults != nil {
 		r.Faults.add(o.faults)

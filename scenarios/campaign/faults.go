@@ -5,11 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
+	"meshsim/internal/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/nemesis"
 	"meshsim/scenarios/campaign/internal/oracle"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -21,6 +22,16 @@ type FaultReport struct {
 	Decided  int            `json:"decided"`  // runs that failed, or passed although a generated fault had an effect
 	Injected map[string]int `json:"injected"` // by kind; a fault that later runs inherit counts once
 	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event
+
+	// The requested kinds that were not tested.
+	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
+	NoEffect    []string `json:"no_effect"`    // they were injected, but never had an effect
+
+	effective map[string]bool // by kind
+}
+
+func newFaultReport() *FaultReport {
+	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}}
 }
 
 func (r *FaultReport) add(other *FaultReport) {
@@ -29,32 +40,63 @@ func (r *FaultReport) add(other *FaultReport) {
 	r.Aimed += other.Aimed
 	for kind, n := range other.Injected {
 		r.Injected[kind] += n
+		r.effective[kind] = r.effective[kind] || other.effective[kind]
 	}
 }
 
-// Undecided reports whether a campaign of one scenario proved nothing: each run was vacuous or,
-// with generated faults, none of them had an effect on it.
+// findUntested sets NotInjected and NoEffect after the last run.
+func (r *FaultReport) findUntested(requested []string) {
+	r.NotInjected = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] > 0 })
+	r.NoEffect = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
+}
+
+// Untested describes the requested kinds that were not tested, in up to two lines.
+func (r *FaultReport) Untested() (lines []string) {
+	if len(r.NotInjected) > 0 {
+		lines = append(lines, "never injected: "+strings.Join(r.NotInjected, ", ")+" (no node or link allows it, or there were too few seeds)")
+	}
+	if len(r.NoEffect) > 0 {
+		lines = append(lines, "never had an effect: "+strings.Join(r.NoEffect, ", "))
+	}
+	return lines
+}
+
+// Undecided reports whether a campaign of one scenario is vacuous: no run failed, but one left a
+// check unknown, or none passed. With generated faults, a run passes only if one had an effect.
 func (r *Report) Undecided() bool {
-	if r.Faults != nil {
-		return r.Faults.Decided == 0 && r.Failed == 0
-	}
-	return r.Runs > 0 && r.Vacuous == r.Runs
+	return r.Failed == 0 && (r.Verdicts.Verdict() == scenarios.Vacuous || r.Faults != nil && r.Faults.Runs == 0)
 }
 
-// checkFaults returns an error if the campaign's settings for generated faults are invalid.
-func (c *Campaign) checkFaults() error {
+// checkFaults checks the campaign's settings for generated faults, and returns the requested kinds.
+func (c *Campaign) checkFaults() (kinds []string, err error) {
 	switch _, err := schema.FuzzKinds(c.FaultKinds); {
 	case err != nil:
-		return fmt.Errorf("the list of fault kinds %w", err)
+		return nil, fmt.Errorf("the list of fault kinds %w", err)
 	case !c.Faults && len(c.FaultKinds) > 0:
-		return errors.New("FaultKinds has no effect unless Faults is set")
-	case c.Faults && c.Scenario == nil:
-		return errors.New("generating faults needs a scenario; generated scenarios already have faults")
-	case c.Faults:
-		_, err = c.Scenario.Validate()
-		return err
+		return nil, errors.New("FaultKinds has no effect unless Faults is set")
+	case !c.Faults:
+		return nil, nil
+	case c.Scenario == nil:
+		return nil, errors.New("generating faults needs a scenario; generated scenarios already have faults")
 	}
-	return nil
+	if _, err := c.Scenario.Validate(); err != nil {
+		return nil, err
+	}
+	model, err := nemesis.NewModel(c.withFaultKinds(c.Scenario))
+	if err != nil {
+		return nil, err
+	}
+	return model.Kinds(), model.CheckRoom()
+}
+
+// withFaultKinds returns the scenario with FaultKinds applied to its [fuzz] table.
+func (c *Campaign) withFaultKinds(s *scenarios.Scenario) *scenarios.Scenario {
+	if len(c.FaultKinds) > 0 {
+		s = s.Clone()
+		s.Fuzz = cmp.Or(s.Fuzz, &schema.Fuzz{})
+		s.Fuzz.Kinds = c.FaultKinds
+	}
+	return s
 }
 
 // aimedFaultRuns is the number of runs with aimed faults that follow a seed's random schedule.
@@ -71,18 +113,13 @@ type faultSearch struct {
 // searchFaults runs the scenario with a random fault schedule, and then with aimed faults, until a
 // run fails.
 func (c *Campaign) searchFaults(seed sim.Seed) (o seedResult, finished bool, err error) {
-	base := c.Scenario.WithSeed(seed)
-	if len(c.FaultKinds) > 0 {
-		base = base.Clone()
-		base.Fuzz = cmp.Or(base.Fuzz, &schema.Fuzz{})
-		base.Fuzz.Kinds = c.FaultKinds
-	}
+	base := c.withFaultKinds(c.Scenario.WithSeed(seed))
 	g, err := nemesis.NewGenerator(base)
 	if err != nil {
 		return seedResult{seed: seed, scenario: base, failed: oracle.Failure{Signature: "bad scenario", Detail: err.Error()}}, true, nil
 	}
 	h := &faultSearch{Campaign: c, generator: g, steering: newSteering(g.IntN)}
-	h.result = seedResult{seed: seed, shown: map[string]bool{}, faults: &FaultReport{Injected: map[string]int{}}}
+	h.result = seedResult{seed: seed, shown: map[string]bool{}, faults: newFaultReport()}
 	finished, err = h.run(base, g.Schedule())
 	for i := 0; i < aimedFaultRuns && finished && h.result.failed.Signature == ""; i++ {
 		if parent, s := h.aim(i%2 == 1); s != nil {
@@ -133,23 +170,23 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 	for _, f := range added {
 		count.Injected[h.generator.KindOf(f.Name)]++
 	}
+	if affected := h.noteEffects(ran.Result); !affected && found.Signature == "" && ran.Result.OK {
+		h.result.verdicts.Add(uint64(s.Seed), scenarios.Vacuous, unaffected)
+	} else {
+		h.result.count(ran.Result)
+	}
+	count.Decided = h.result.verdicts.Passed + h.result.verdicts.Failed
 	if found.Signature != "" {
-		count.Decided++
 		return true, nil
 	}
-	if ran.Result.Verdict == scenarios.Vacuous {
-		h.result.vacuous++
-	} else if slices.ContainsFunc(ran.Result.Faults, h.hadEffect) {
-		count.Decided++
-	}
-	from := h.generator.HealBy // what precedes the aimed faults was counted in the parent's run
+	from := h.generator.Until // what precedes the aimed faults was counted in the parent's run
 	for _, f := range added {
 		from = min(from, f.At)
 	}
 	if first {
-		from = 0
+		from = h.generator.From
 	}
-	h.steering.sample(ran, from, h.generator.HealBy)
+	h.steering.sample(ran, from, h.generator.Until)
 	return true, nil
 }
 
@@ -157,6 +194,19 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 // faults, which would otherwise take most of the time.
 const repeatEvery = 5
 
-func (h *faultSearch) hadEffect(f run.FaultResult) bool {
-	return !f.Vacuous && h.generator.KindOf(f.Name) != ""
+// unaffected is the gap of a run that passed without testing a generated fault.
+var unaffected = tally.Gap{Check: "generated faults", Note: "none had an effect", Unexercised: true}
+
+// noteEffects records the kinds of the generated faults that had an effect on a run, and reports
+// whether there are any. r is nil if the run crashed.
+func (h *faultSearch) noteEffects(r *scenarios.Result) (affected bool) {
+	if r == nil {
+		return false
+	}
+	for _, f := range r.Faults {
+		if kind := h.generator.KindOf(f.Name); kind != "" && !f.Vacuous {
+			h.result.faults.effective[kind], affected = true, true
+		}
+	}
+	return affected
 }

@@ -39,9 +39,20 @@ var statuses = []exitMeaning{
 	{exitNotDeterministic, "`check` or `replay` found a difference: the run is not deterministic, or differs from the recording"},
 	{exitBadInput, "bad input or usage, the output can't be written, the file needs another engine version, or the trace has no events"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
-	{exitVacuous, "vacuous: an expectation was never evaluated, or depended on a ratio with a zero denominator; `--strict`: a fault had no effect; " +
-		"`fuzz`: every run of a scenario was vacuous or unaffected by `--faults`, or a feature never occurred in 200 or more generated scenarios"},
+	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; `--strict`: a fault had no effect; " +
+		"`fuzz`: no run that passed was affected by `--faults`, or a feature never occurred in 200 or more generated scenarios"},
 	{exitPassed, "passed; `check`, `replay`, `diff`: no difference; `report`: the page was written, whatever the verdict"},
+}
+
+// statusOf returns the exit status for the verdict of a run, or of many.
+func statusOf(verdict string) int {
+	switch verdict {
+	case scenarios.Failed:
+		return exitFailed
+	case scenarios.Vacuous:
+		return exitVacuous
+	}
+	return exitPassed
 }
 
 // severity is the place of an exit status in statuses; 0 is the most serious.

@@ -45,8 +45,8 @@ checks its expectations.
 
 --faults adds generated faults to each seed of SCENARIO: crashes, pauses, partitions, link
 failures, delay and loss spikes, and clock jumps. A seed runs with a random schedule, then
-up to four more times with faults aimed at rare events. The scenario's [fuzz] table limits
-the faults; see docs/howto-faults.md.
+up to four more times with faults aimed at rare events. Faults fall inside the measured
+window, and the scenario's [fuzz] table limits them; see docs/howto-faults.md.
 
 Every run is checked by oracles, which are rules that hold for any scenario:
 
@@ -56,13 +56,15 @@ Every run is checked by oracles, which are rules that hold for any scenario:
 - no packet crosses a link that is down, and nodes that are down do nothing
 - a flood over clean links sends 2E − n + 1 packets, for E links and n nodes
 - after all faults end, messages reach every node within the hop limit
+- metrics add up, are not negative, and exclude the warm-up
 
 docs/reference/oracles.md has the full list. For each kind of failure, fuzz writes a
 failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
-Exit status: 0 no run failed; 1 a run failed; 4 coverage gap: an event kind, drop reason
+Exit status: 0 passed; 1 a run failed; 4 coverage gap: an event kind, drop reason
 or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios;
-also 4 if every run of SCENARIO was vacuous or unaffected by --faults; 130 interrupted.`,
+also 4 if a run of SCENARIO left a check unknown, or if each run left one unexercised or
+was unaffected by --faults; 130 interrupted.`,
 		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz --runs 8000 --shard 0/8",
 		Args:    cobra.MatchAll(f.checkDetachedKinds, argCount(0, 1)), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {

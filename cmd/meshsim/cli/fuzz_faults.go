@@ -66,23 +66,19 @@ func (a *app) reportFaults(p *printer, s *scenarios.Scenario, r *campaign.Report
 		if total > 0 {
 			p.Line("    %s", strings.Join(kinds, ", "))
 		}
+		for _, line := range f.Untested() {
+			p.Line("  %s", line)
+		}
 	case s.Record != nil: // a failure file is fuzzed to repeat one run
 	case len(s.Faults) == 0:
 		p.Line("  the scenario has no faults, so only the seed varies; add --faults to generate some")
 	case s.Fuzz != nil:
 		p.Line("  the fault model in [fuzz] generates no faults without --faults")
 	}
-	if r.Vacuous > 0 {
-		p.Line("  %s left an expectation or invariant untested (vacuous)", console.Plural(int64(r.Vacuous), "run"))
+	if text := r.Verdicts.Describe(); text != "" {
+		p.Line("  %s", text)
 	}
-	if r.Undecided() && !r.Interrupted {
-		p.Line("  nothing was tested: %s", whyUndecided(r))
+	if r.Verdicts.Unknown > 0 {
+		p.Line("    to reproduce, repeat the command with --seed %d --runs 1", r.Verdicts.Example.Seed)
 	}
-}
-
-func whyUndecided(r *campaign.Report) string {
-	if r.Faults == nil || r.Vacuous == r.Faults.Runs {
-		return "every run was vacuous; `run` names the untested checks"
-	}
-	return "each run was vacuous, or no generated fault had an effect on it"
 }

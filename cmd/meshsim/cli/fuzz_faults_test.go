@@ -27,7 +27,7 @@ func TestFuzzFaults(t *testing.T) {
 		{"ring.toml --faults", 0, "aimed at events"},
 		{`ring.toml --faults --set fuzz.spare=["n0","n1","n2","n3"]`, 4, "injected 0 faults"},
 		{"vacuous.toml --faults", 4, "fuzz: vacuous"},
-		{"vacuous.toml", 4, "2 runs left an expectation or invariant untested"},
+		{"vacuous.toml", 4, "every run was vacuous"},
 		{"vacuous.toml -q", 4, "fuzz: vacuous"},
 		{"vacuous.toml --json", 4, `"verdict":"vacuous"`},
 		{"ring.toml --json", 0, `"verdict":"passed"`},

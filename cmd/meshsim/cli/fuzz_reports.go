@@ -41,7 +41,7 @@ func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration
 	case exitInterrupted:
 		c.Skipped = &cireport.Skip{Message: "the campaign was interrupted"}
 	case exitVacuous:
-		if o.note = whyUndecided(r); !r.Undecided() {
+		if o.note = cmp.Or(r.Verdicts.Describe(), "no run finished"); !r.Undecided() {
 			o.note = "coverage gap: " + strings.Join(slices.Concat(r.Coverage.Never, r.Coverage.Strange), ", ")
 		}
 		c.Failure = &cireport.Problem{Type: scenarios.Vacuous, Message: o.note, Text: o.note}

@@ -55,7 +55,7 @@ func TestUncheckedHistoryIsVacuous(t *testing.T) {
 	got := meshsim("run", "s.toml", "--junit", "run.xml")
 	assert.Equal(t, exitVacuous, got.status, got.stderr)
 	assert.Contains(t, got.stdout, "no model checks them")
-	assert.Contains(t, process(t, nil, "fuzz", "s.toml", "--runs", "2").stdout, "(vacuous)")
+	assert.Contains(t, process(t, nil, "fuzz", "s.toml", "--runs", "2").stdout, "2 of 2 runs left a check unknown")
 	assert.Contains(t, read(t, "run.xml"), `<failure type="vacuous"`)
 }
 

@@ -70,7 +70,7 @@ Exit status:
   1    an expectation or invariant failed, or diff found a difference
   2    bad input or usage, or the output can't be written
   3    not deterministic
-  4    vacuous: a check was never exercised
+  4    vacuous: a check was never exercised, or stayed unknown
   5    internal error
   130  interrupted`,
 		Example: `  meshsim run abilene-partition          # run a built-in scenario

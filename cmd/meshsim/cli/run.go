@@ -45,10 +45,11 @@ The worst verdict sets the exit status. In a folder, meshsim runs the *.toml fil
 skips failure files and subfolders.
 
 --seeds runs one scenario with many seeds, and prints the pass rate and the spread of
-each metric.
+each metric. A seed that leaves a check unexercised is tolerated if another seed
+passes, except with --strict.
 
 Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
-4 vacuous (an expectation was never exercised), 130 interrupted.`,
+4 vacuous (a check was never exercised, or stayed unknown), 130 interrupted.`,
 		Example: `  meshsim run abilene-partition
   meshsim run my.toml --seed 0x2a --set link.loss=2% --trace run.jsonl.zst
   meshsim run detour --json | jq .metrics.traffic.delivery_ratio

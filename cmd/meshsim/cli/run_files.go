@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"meshsim/internal/cireport"
+	"meshsim/internal/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -93,6 +94,8 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 		o.note = programFailure(r)
 	case r.Verdict == scenarios.Failed:
 		o.note = r.Failure()
+	case r.Verdict == scenarios.Vacuous:
+		o.note = tally.GapOf(r).String()
 	case len(o.failures) > 0:
 		o.note = o.failures[0].Message
 	}
@@ -132,20 +135,26 @@ func (o *fileOutcome) skipUndecided() {
 	}
 }
 
+// tolerate turns the vacuous cases of an unexercised run into skipped ones, because other seeds
+// have exercised them.
+func (o *fileOutcome) tolerate() {
+	o.status = exitPassed
+	for i := range o.cases {
+		if c := &o.cases[i]; c.Failure != nil {
+			c.Failure, c.Skipped = nil, &cireport.Skip{Message: c.Failure.Message}
+		}
+	}
+}
+
 // verdictStatus returns the exit status for a result.
 func verdictStatus(r *scenarios.Result, strict bool) int {
 	switch {
 	case r.Interrupted:
 		return exitInterrupted
-	case r.Verdict == scenarios.Failed:
-		return exitFailed
-	case r.Verdict == scenarios.Vacuous:
+	case r.Verdict == scenarios.Passed && strict && slices.ContainsFunc(r.Faults, func(f run.FaultResult) bool { return f.Vacuous }):
 		return exitVacuous
 	}
-	if strict && slices.ContainsFunc(r.Faults, func(f run.FaultResult) bool { return f.Vacuous }) {
-		return exitVacuous
-	}
-	return exitPassed
+	return statusOf(r.Verdict)
 }
 
 // invariantCase is the test case for all that must hold in every run.

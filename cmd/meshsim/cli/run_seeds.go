@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
 )
@@ -16,6 +17,7 @@ type seedsDocument struct {
 	OK       bool              `json:"ok"`
 	Passed   int               `json:"passed"`
 	PassRate passRate          `json:"pass_rate"`
+	Verdicts tally.Tally       `json:"verdicts"`
 	Runs     []json.RawMessage `json:"runs"` // in the order of seeds; checkpoints only with -v
 	Metrics  []metricSpread    `json:"metrics"`
 }
@@ -100,7 +102,6 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 		s := q.scenario.WithSeed(q.plan.Seeds.At(i))
 		o := &fileOutcome{file: q.name}
 		o.judge(s, r, q.strict)
-		a.setStatus(o.status)
 		for i := range o.cases {
 			o.cases[i].Name += fmt.Sprintf(" (seed %d)", r.Seed)
 		}
@@ -118,6 +119,13 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 	}
 	a.outcomes = outcomes
 	found := q.plan.Collect(q.results)
+	verdict := found.Points[0].Verdicts().Verdict()
+	for i, o := range outcomes {
+		if r := q.results[i]; verdict == scenarios.Passed && r.Verdict == scenarios.Vacuous && !q.strict {
+			o.tolerate()
+		}
+		a.setStatus(o.status)
+	}
 	if a.json {
 		return a.printSeeds(outcomes, found)
 	}
@@ -126,7 +134,7 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 
 func (a *app) printSeeds(outcomes []*fileOutcome, found *sweep.Results) error {
 	runs, failed := found.Count()
-	d := seedsDocument{OK: a.status == exitPassed, Passed: runs - failed, PassRate: newPassRate(&found.Points[0]), Runs: []json.RawMessage{}}
+	d := seedsDocument{OK: a.status == exitPassed, Passed: runs - failed, PassRate: newPassRate(&found.Points[0]), Verdicts: found.Points[0].Verdicts(), Runs: []json.RawMessage{}}
 	for _, o := range outcomes {
 		entry, err := o.entry()
 		if err != nil {
@@ -159,6 +167,9 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		p.Line("  did not pass: seed %s", strings.Join(seeds, ", "))
 	}
 	if !a.quiet && runs > 0 {
+		if text := found.Points[0].Verdicts().Describe(); text != "" {
+			p.Line("  %s", text)
+		}
 		p.Lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
 	}
 	switch {

@@ -52,7 +52,8 @@ scenario invalid are listed as skipped. --sort ranks the points by a metric or b
 worst first: the lowest for measures of success, such as delivery_ratio, and otherwise the
 highest. METRIC:asc and METRIC:desc set the direction.
 
-Exit status: 0 all runs passed, 1 a run failed, 4 a run was vacuous, 130 interrupted.`,
+Exit status: 0 passed; 1 a run failed; 4 vacuous: a run left a check unknown, or no run of
+a point exercised all checks; 130 interrupted.`,
 		Example: `  meshsim sweep my.toml --out results
   meshsim sweep detour --vary link.loss=0%,1%,5% --seeds 1..100
   meshsim sweep my.toml --compare routing.strategy=flood,gossip --metric links.bytes
@@ -229,9 +230,23 @@ func (a *app) setSweepStatus(r *sweep.Results) {
 		a.setStatus(exitInterrupted)
 	}
 	for _, p := range r.Points {
-		for _, run := range p.Runs {
-			a.setStatus(map[string]int{scenarios.Failed: exitFailed, scenarios.Vacuous: exitVacuous}[run.Verdict])
+		a.setStatus(statusOf(p.Verdicts().Verdict()))
+	}
+}
+
+// printVacuousPoints describes the vacuous runs of the first points that they keep from passing.
+func printVacuousPoints(p *printer, r *sweep.Results) {
+	const maxPoints = 5
+	points := slices.DeleteFunc(slices.Clone(r.Points), func(at sweep.PointRuns) bool { return at.Verdicts().Verdict() != scenarios.Vacuous })
+	for _, point := range points[:min(len(points), maxPoints)] {
+		where := ""
+		for k, key := range r.Plan.Keys {
+			where += key + "=" + schema.FormatRaw(point.Values[k]) + ": "
 		}
+		p.Line("  %s%s", where, point.Verdicts().Describe())
+	}
+	if more := len(points) - maxPoints; more > 0 {
+		p.Line("  and %s; see --json", console.Plural(int64(more), "more vacuous point"))
 	}
 }
 
@@ -256,6 +271,7 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 		flags += " --sort " + shellQuote(f.sort)
 	}
 	if !a.quiet {
+		printVacuousPoints(p, r)
 		p.Line("  when all shards are done: meshsim sweep merge DIR… --out DIR%s", flags)
 	}
 	return p.Err
@@ -281,6 +297,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	runs, failed := r.Count()
 	p.Line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.Paint(a.verdictOfAll()), console.Plural(int64(runs), "run"), console.Plural(int64(len(r.Points)), "point"), failed)
 	if !a.quiet {
+		printVacuousPoints(p, r)
 		p.Lines("", r.Text(differences, a.verbose))
 	}
 	if n := len(r.Plan.Skipped); n > 0 && a.quiet {

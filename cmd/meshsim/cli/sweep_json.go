@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"meshsim/internal/tally"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
 )
@@ -29,17 +30,18 @@ type sweptPoint struct {
 	Runs     int            `json:"runs"`
 	Passed   int            `json:"passed"`
 	PassRate passRate       `json:"pass_rate"`
+	Verdicts tally.Tally    `json:"verdicts"`
 	Metrics  []metricSpread `json:"metrics"` // those that were asked about
 }
 
 func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 	d := &sweepDocument{Folder: folder, Release: r.Release(), Missing: r.Missing, Interrupted: r.Interrupted, Sort: r.Plan.Sorting, Skipped: r.Plan.Skipped}
 	d.Runs, d.Failed = r.Count()
-	d.OK = d.Failed == 0 && !r.Interrupted
+	d.OK = a.status == exitPassed
 	headline := r.Headline()
 	for _, i := range r.Order() {
 		p := &r.Points[i]
-		point := sweptPoint{Set: map[string]any{}, Runs: len(p.Runs), Passed: len(p.Runs) - p.Failed(), PassRate: newPassRate(p)}
+		point := sweptPoint{Set: map[string]any{}, Runs: len(p.Runs), Passed: len(p.Runs) - p.Failed(), PassRate: newPassRate(p), Verdicts: p.Verdicts()}
 		for k, key := range r.Plan.Keys {
 			point.Set[key] = p.Values[k]
 		}

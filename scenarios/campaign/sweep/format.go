@@ -122,7 +122,7 @@ func legend(tables ...table) []string {
 		{markUnreliable, "*: the interval is unreliable; this distribution needs more runs."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
 		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},
-		{markVacuous, "vacuous: runs in which an expectation was never exercised. The mean includes them."},
+		{markVacuous, "vacuous: runs in which an expectation was never exercised or stayed unknown. The mean includes them."},
 		{markSurvivors, "survivors only: some runs have no value or ended with unfinished work, which may explain the change."},
 		{markLosses, "losses: latency covers only delivered messages, so losing slow messages lowers it."},
 		{" pp", "pp: percentage points."},

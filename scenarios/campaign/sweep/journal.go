@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"meshsim/internal/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
@@ -29,10 +30,11 @@ type Run struct {
 	Values  []expect.Value // in the order of the plan's metrics
 
 	bounded []string // the metrics whose values unfinished work may still change
+	gap     tally.Gap
 }
 
 func (p *Plan) newRun(r *scenarios.Result) *Run {
-	return &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics)}
+	return &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r)}
 }
 
 // runKey identifies a run, whatever plan it was made for.
@@ -49,12 +51,13 @@ type journalHead struct {
 
 type journalLine struct {
 	journalHead
-	Point   string   `json:"point"`
-	Seed    sim.Seed `json:"seed"`
-	Verdict string   `json:"verdict"`
-	Digest  string   `json:"digest"`
-	Values  []any    `json:"values"`
-	Bounded []string `json:"bounded"`
+	Point   string    `json:"point"`
+	Seed    sim.Seed  `json:"seed"`
+	Verdict string    `json:"verdict"`
+	Digest  string    `json:"digest"`
+	Values  []any     `json:"values"`
+	Bounded []string  `json:"bounded"`
+	Gap     tally.Gap `json:"gap"`
 }
 
 // runLine is a journalLine as it is written.
@@ -65,6 +68,7 @@ type runLine struct {
 	Digest  string         `json:"digest"`
 	Values  []expect.Value `json:"values"`
 	Bounded []string       `json:"bounded,omitempty"`
+	Gap     tally.Gap      `json:"gap,omitzero"`
 }
 
 // readJournal returns the runs in a folder that the plan's release made and that have all its
@@ -99,7 +103,7 @@ func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runK
 			foreign[runKey{line.Point, line.Seed}] = true
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
-				runs[runKey{line.Point, line.Seed}] = &Run{line.Verdict, line.Digest, values, line.Bounded}
+				runs[runKey{line.Point, line.Seed}] = &Run{line.Verdict, line.Digest, values, line.Bounded, line.Gap}
 			}
 		}
 		if err == io.EOF {
@@ -180,7 +184,7 @@ func (j *journal) add(key runKey, r *Run) error {
 	for i, column := range j.columns {
 		values[i] = r.Values[column]
 	}
-	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded})
+	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap})
 }
 
 // write writes a line at once, so that lines of several processes don't mix.

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"meshsim/internal/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/sim"
@@ -79,6 +80,14 @@ func (p *PointRuns) Failed() (n int) {
 		}
 	}
 	return n
+}
+
+// Verdicts counts the runs by verdict, and combines their verdicts.
+func (p *PointRuns) Verdicts() (t tally.Tally) {
+	for i, run := range p.Runs {
+		t.Add(uint64(p.Seeds[i]), run.Verdict, run.gap)
+	}
+	return t
 }
 
 // Collect returns the results of runs that were made without a folder, all of the plan's

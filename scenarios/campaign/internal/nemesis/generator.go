@@ -44,6 +44,9 @@ func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := m.CheckRoom(); err != nil {
+		return nil, err
+	}
 	base := s.Clone()
 	base.Fuzz = cmp.Or(base.Fuzz, &schema.Fuzz{})
 	base.Fuzz.HealBy = m.HealBy // makes shrinking keep the model
@@ -65,7 +68,7 @@ func (g *Generator) KindOf(fault string) string { return g.generated[fault] }
 // Schedule returns the scenario with faults at random times.
 func (g *Generator) Schedule() *scenarios.Scenario {
 	return cmp.Or(g.extend(g.base, 1+g.IntN(maxScheduled), func(int) proposal {
-		return proposal{pick(g, g.enabled), pick(g, g.targets), time.Duration(g.Int64N(int64(g.HealBy))), g.duration()}
+		return proposal{pick(g, g.enabled), pick(g, g.targets), g.From + time.Duration(g.Int64N(int64(g.span()))), g.duration()}
 	}), g.base)
 }
 
@@ -80,7 +83,7 @@ func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.
 			target = pick(g, []sim.NodeID{peer, pick(g, g.targets)})
 		}
 		if g.IntN(2) == 0 { // lets the messages that the node just sent leave or arrive
-			delay = g.logUniform(g.HealBy>>14, g.HealBy>>7)
+			delay = g.logUniform(g.span()>>14, g.span()>>7)
 		}
 		return proposal{g.pickWeighted(g.enabled), target, at + delay, g.duration()}
 	})
@@ -114,10 +117,10 @@ func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) pro
 	for i := range n {
 		for range maxTries {
 			p := propose(i)
-			if p.at >= g.HealBy || !g.mayTarget(p.node) {
+			if p.at < g.From || p.at >= g.Until || !g.mayTarget(p.node) {
 				continue
 			}
-			f := schema.Fault{Kind: p.kind.at(g, p.node), At: p.at, Until: min(p.at+p.length, g.HealBy)}
+			f := schema.Fault{Kind: p.kind.at(g, p.node), At: p.at, Until: min(p.at+p.length, g.Until)}
 			if f.Kind == nil {
 				continue
 			}
@@ -157,9 +160,9 @@ func (g *Generator) newName() string {
 // messages, and the others long enough for timeouts to expire.
 func (g *Generator) duration() time.Duration {
 	if g.IntN(2) == 0 {
-		return g.logUniform(g.HealBy>>16, g.HealBy>>7)
+		return g.logUniform(g.span()>>16, g.span()>>7)
 	}
-	return g.logUniform(g.HealBy>>6, g.HealBy>>1)
+	return g.logUniform(g.span()>>6, g.span()>>1)
 }
 
 // logUniform returns a positive duration between about low and high. Every power of two is equally

@@ -145,3 +145,23 @@ func TestViolations(t *testing.T) {
 		assert.Equal(t, "["+want+"]", fmt.Sprint(m.Violations()), faults)
 	}
 }
+
+func TestFaultsFallInsideTheMeasuredWindow(t *testing.T) {
+	for settings, window := range map[string][2]time.Duration{
+		`measure.warmup = "7s"`:                                  {7 * time.Second, 8800 * time.Millisecond},
+		`measure = { warmup = "1s", drain = "4s" }`:              {time.Second, 4 * time.Second},
+		`measure.drain = "5s"` + "\n" + `fuzz.heal_by = "9s"`:    {0, 5 * time.Second},
+		`measure.warmup = "2s"` + "\n" + `fuzz.heal_by = "2.5s"`: {2 * time.Second, 2500 * time.Millisecond},
+	} {
+		base := load(t, `topology = { kind = "ring", nodes = 4 }`+"\n"+settings)
+		first, last := base.Duration, time.Duration(0)
+		for seed := range sim.Seed(20) {
+			_, s := generate(t, base.WithSeed(seed))
+			for _, f := range s.Faults {
+				first, last = min(first, f.At), max(last, f.Until)
+			}
+		}
+		assert.GreaterOrEqual(t, first, window[0], settings)
+		assert.Equal(t, window[1], last, settings)
+	}
+}

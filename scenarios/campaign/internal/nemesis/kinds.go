@@ -44,14 +44,14 @@ var kinds = []kind{
 		return schema.LinkDown{Links: links}
 	})},
 	{"delay", 1, is[schema.Clog], onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
-		return schema.Clog{Links: links, Delay: g.logUniform(g.HealBy>>10, g.HealBy>>3)}
+		return schema.Clog{Links: links, Delay: g.logUniform(g.span()>>10, g.span()>>3)}
 	})},
 	{"loss", 1, is[schema.LinkChange], onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
 		loss := sim.One / 10 * schema.Ratio(2+g.IntN(8))
 		return schema.LinkChange{Links: links, Set: schema.LinkValues{Loss: &loss}}
 	})},
 	{"clock_jump", 1, is[schema.ClockSkew], func(g *Generator, node sim.NodeID) schema.FaultKind {
-		offset := g.logUniform(g.HealBy>>10, g.HealBy) * time.Duration(1-2*g.IntN(2))
+		offset := g.logUniform(g.span()>>10, g.span()) * time.Duration(1-2*g.IntN(2))
 		return schema.ClockSkew{Nodes: g.ids(node), Offset: schema.Offset(offset)}
 	}},
 }

@@ -2,6 +2,7 @@ package nemesis
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -13,6 +14,9 @@ import (
 // Model is the fault model of a scenario, with its defaults applied.
 type Model struct {
 	HealBy time.Duration
+
+	// Generated faults lie between From and Until: in the measured window, and not after HealBy.
+	From, Until time.Duration
 
 	mesh    *scenarios.Mesh
 	kinds   []kind
@@ -45,8 +49,12 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
+	from, to := s.Measure.Warmup, s.Duration-s.Measure.Drain
+	healBy := cmp.Or(table.HealBy, from+max(1, (to-from)*3/5))
 	m := &Model{
-		HealBy:  cmp.Or(table.HealBy, max(1, s.Duration*3/5)),
+		HealBy:  healBy,
+		From:    from,
+		Until:   min(healBy, to),
 		mesh:    mesh,
 		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) }),
 		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-1)/2)),
@@ -65,6 +73,26 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	}
 	return m, nil
 }
+
+// CheckRoom returns an error if no generated fault can begin in the measured window.
+func (m *Model) CheckRoom() error {
+	if m.From < m.Until {
+		return nil
+	}
+	return fmt.Errorf("no time is left for generated faults: they must begin after measure.warmup (%s), and end by fuzz.heal_by and before measure.drain (%s)",
+		schema.FormatDuration(m.From), schema.FormatDuration(m.Until))
+}
+
+// Kinds returns the names of the kinds of faults that the model allows.
+func (m *Model) Kinds() (names []string) {
+	for _, k := range m.kinds {
+		names = append(names, k.name)
+	}
+	return names
+}
+
+// span is the time available for faults, which also scales their lengths.
+func (m *Model) span() time.Duration { return m.Until - m.From }
 
 // Violation is a fault that breaks the limit in one key of [fuzz].
 type Violation struct{ Fault, Key string }

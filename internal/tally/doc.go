@@ -1,0 +1,3 @@
+// Package tally combines the verdicts of many runs. Every command and test helper that repeats a
+// scenario uses its one rule, so that they agree about the same runs.
+package tally
