@@ -11,6 +11,9 @@ type linkChanger interface {
 	apply(*LinkSpec)
 	// touches returns which properties the fault changes.
 	touches() aspects
+	// actsUnseen reports whether applying the fault to this link may affect a copy that it neither
+	// drops, delays nor duplicates.
+	actsUnseen(*LinkSpec) bool
 }
 
 // aspects are the properties of a link that a fault can change.
@@ -95,6 +98,9 @@ func (n *Network) changeOf(link int32) *change {
 		if c == nil {
 			plain := *n.links[link].specOf(nil)
 			c = &change{base: plain, spec: plain}
+		}
+		if a.changer.actsUnseen(&c.spec) {
+			c.causes.Unseen = append(c.causes.Unseen, a.id)
 		}
 		a.changer.apply(&c.spec)
 		c.causes.add(a.id, a.changer.touches())

@@ -28,3 +28,5 @@ func (f ClogFault) apply(s *LinkSpec) {
 }
 
 func (f ClogFault) touches() aspects { return aspects{delay: f.Delay > 0} }
+
+func (ClogFault) actsUnseen(*LinkSpec) bool { return false }

@@ -1,6 +1,10 @@
 package netmodel
 
-import "fmt"
+import (
+	"fmt"
+
+	"meshsim/sim"
+)
 
 // LinkDownFault takes directed links down. Nodes notice.
 type LinkDownFault struct {
@@ -10,6 +14,14 @@ type LinkDownFault struct {
 func (LinkDownFault) outcome() Outcome { return LinkDown }
 
 func (f LinkDownFault) affectedLinks(n *Network) ([]int32, error) { return n.findAll(f.Links) }
+
+// DownBy returns the earliest fault that keeps a link down although it is in contact, or NoFault.
+func (n *Network) DownBy(from, to sim.NodeID) FaultID {
+	if l := n.link(from, to); !l.outOfContact {
+		return l.downBy
+	}
+	return NoFault
+}
 
 // findAll returns the numbers of links, given their ends.
 func (n *Network) findAll(ends []Ends) ([]int32, error) {

@@ -84,3 +84,15 @@ func (f LinkSetFault) touches() aspects {
 		duplicate: v.Duplicate != nil,
 	}
 }
+
+// actsUnseen is true if the fault replaces an impairment, or moves state that later copies meet: the
+// chain of burst loss, or the backlog.
+func (f LinkSetFault) actsUnseen(s *LinkSpec) bool {
+	v := &f.Set
+	return v.Loss != nil && (s.Loss != 0 || s.Latency.profile != nil) ||
+		v.Corrupt != nil && s.Corrupt != 0 ||
+		v.Duplicate != nil && s.Duplicate != 0 ||
+		v.Queue != nil && s.Queue != Queue{} ||
+		v.MTU != nil && s.MTU != 0 ||
+		v.BurstLoss != nil || f.touches().delay
+}

@@ -36,6 +36,14 @@ func (r RadioLink) Faults() FaultCauses {
 	return r.link.change.causes
 }
 
+// Changes is like Faults, but nil if no fault changes the link, which it finds out faster.
+func (r RadioLink) Changes() *FaultCauses {
+	if r.core.simple {
+		return nil
+	}
+	return r.link.change.faultCauses()
+}
+
 // Impair returns Lost, BurstLost, Corrupted or Arrives for a frame that no other frame destroyed.
 // try is the number of earlier tries or repeats, so that each has its own draws.
 func (r RadioLink) Impair(key sim.Key, try uint32, ack bool) Outcome {

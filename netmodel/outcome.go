@@ -73,4 +73,7 @@ type FaultCauses struct {
 	TooLarge  []FaultID // changed the MTU
 	Lose      []FaultID // changed how many copies are lost or corrupted, and are not in Delay
 	Duplicate []FaultID // changed how many copies are duplicated, and are not in Delay
+
+	// Unseen may change a copy's fate without any event that names them, for example by lowering the loss.
+	Unseen []FaultID
 }

@@ -12,14 +12,19 @@ type FaultEffect struct {
 	Sessions  int64 `json:"sessions"`  // session_* events likewise
 	Trust     int64 `json:"trust"`     // trust_updated events likewise
 	Inputs    int64 `json:"inputs"`    // submissions, commands and timers of nodes that it discarded or delayed
+
+	// Uncertain says that all counts are 0, but that the run used something that the fault had
+	// changed. The run might deliver other messages without the fault.
+	Uncertain bool `json:"uncertain,omitempty"`
 }
 
-// Vacuous reports whether the fault had no effect.
+// Vacuous reports whether the fault certainly had no effect on what the run delivered.
 func (f FaultEffect) Vacuous() bool { return f == FaultEffect{} }
 
 // Effects is a sink that finds the effect of each fault. A copy was affected by a fault
 // if an envelope_* event names its fault_begin in because. A route, session or trust
 // level was affected if its chain of causes leads to the beginning or end of the fault.
+// Any other event with such a chain makes the effect uncertain.
 //
 // The absence of a message is not an event, so no chain of causes begins there. If a
 // partition or crash silences a node, the dropped hellos count, but not the routes that
@@ -59,10 +64,13 @@ func NewEffects() *Effects { return &Effects{faults: make(map[string]int32)} }
 
 // Of returns the effect of a fault so far; it is zero if the fault never began.
 func (f *Effects) Of(fault string) FaultEffect {
-	if i, ok := f.faults[fault]; ok {
-		return f.effects[i]
+	i, ok := f.faults[fault]
+	if !ok {
+		return FaultEffect{}
 	}
-	return FaultEffect{}
+	effect := f.effects[i]
+	effect.Uncertain = effect == FaultEffect{Uncertain: true}
+	return effect
 }
 
 // Began reports whether seq is the fault_begin or fault_end event of a fault, or
@@ -104,6 +112,8 @@ func (f *Effects) Emit(e *Event) {
 		f.effects[fault].Sessions++
 	case TrustUpdated:
 		f.effects[fault].Trust++
+	default:
+		f.effects[fault].Uncertain = true
 	}
 	f.remember(e.Seq, fault)
 }
@@ -129,6 +139,7 @@ func (f *Effects) remember(seq uint64, fault int32) {
 // one follows from the first.
 func (f *Effects) attributeHop(e *Event) {
 	if fault, ok := f.faultBehind(e); ok {
+		f.effects[fault].Uncertain = true
 		for seq := e.Seq; seq <= e.Seq+1; seq++ {
 			f.remember(seq, fault)
 		}

@@ -67,7 +67,7 @@ type FaultResult struct {
 	UntilNS int64             `json:"until_ns"`           // its last end; the end of the run if the fault has none
 	EveryNS int64             `json:"every_ns,omitempty"` // from one beginning to the next, if it recurred
 	Effect  trace.FaultEffect `json:"effect"`
-	Vacuous bool              `json:"vacuous"` // it changed nothing
+	Vacuous bool              `json:"vacuous"` // the run would certainly deliver the same without it
 }
 
 // setVerdict sets the verdict. A failure outweighs a vacuous expectation.

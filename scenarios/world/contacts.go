@@ -99,4 +99,7 @@ func (c *Contacts) Do(s *Schedule, tag uint64) {
 	s.reviseLinks(netmodel.NoFault, false)
 	s.setInRange(turn.up, true)
 	s.reportLinks(s.net.SetContact(turn.up, true), trace.LinkUp, mesh.NeighbourUp, 0)
+	if len(s.faults) > 0 {
+		s.exposeHeldDown(turn.up)
+	}
 }

@@ -49,6 +49,9 @@ func (f Skew) begin(w *World, id netmodel.FaultID, _ uint64) {
 		own = own.Skewed(w.engine.Now(), f.Offset, f.Drift)
 		t.skews = append(t.skews, skew{id, &own})
 		p.setClock(&own, w.engine.Now())
+		if f.Drift != 0 && !p.passive() { // the monotonic clock keeps what it gains
+			w.mark(node, id)
+		}
 	}
 }
 

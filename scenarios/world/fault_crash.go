@@ -37,11 +37,15 @@ func (c Crash) begin(w *World, id netmodel.FaultID, cause uint64) {
 		if t := p.faults; c.Lose > t.lose {
 			t.lose, t.worstCrash = c.Lose, id
 		}
+		if c.Lose >= trace.LoseState || !p.passive() {
+			w.mark(node, id)
+		}
 		if p.up {
 			p.up, p.ready = false, false
 			fall = append(fall, node)
 		}
 	}
+	w.exposeTimers(fall, id)
 	w.net.SetOff(fall, true)
 	for _, node := range fall {
 		w.stopNode(node, id, cause)
@@ -75,6 +79,9 @@ func (w *World) stopNode(id sim.NodeID, fault netmodel.FaultID, cause uint64) ui
 	}
 	seq := w.emitFact(trace.Event{Kind: trace.NodeDown, Node: id, Peer: sim.NoNode, Payload: trace.Payload{Incarnation: int64(p.incarnation)}}, cause)
 	w.dropBacklogs(id, fault)
+	if p.radio != nil && p.radio.queue.len+p.radio.resting.len > 0 { // retries end, even if no copy waits
+		w.expose(fault)
+	}
 	w.emptyRadio(p.radio, fault)
 	for _, e := range p.kept {
 		w.dropAtNode(id, e, trace.NodeIsDown, fault, seq)

@@ -7,13 +7,15 @@ import (
 )
 
 // Effect returns what the fault has done so far. That includes what no event shows: inputs
-// that it discarded, and copies and inputs that it still delays or holds.
+// that it discarded, and copies and inputs that it still delays or holds. If nothing was counted
+// but the run was exposed to the fault, the effect is uncertain; see fault_exposure.go.
 func (w *World) Effect(fault string) trace.FaultEffect {
 	effect := w.effects.Of(fault)
 	for i := range w.faults {
 		if f := &w.faults[i]; f.name == fault {
 			effect.Envelopes += f.unrecorded.Envelopes
 			effect.Inputs += f.unrecorded.Inputs
+			effect.Uncertain = effect.Uncertain || f.exposed
 		}
 	}
 	for i := range w.waiting {
@@ -30,6 +32,7 @@ func (w *World) Effect(fault string) trace.FaultEffect {
 			}
 		})
 	}
+	effect.Uncertain = effect == trace.FaultEffect{Uncertain: true}
 	return effect
 }
 

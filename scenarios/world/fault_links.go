@@ -16,16 +16,24 @@ func (LinkEffect) nodes() []sim.NodeID { return nil }
 
 func (o LinkEffect) begin(w *World, id netmodel.FaultID, cause uint64) {
 	down := w.net.Begin(id, o.Fault)
+	for _, l := range down {
+		if w.nodes[l.From].heeds(mesh.NeighbourDown) {
+			w.mark(l.From, id)
+		}
+	}
 	w.cutAllFrames()
 	w.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, cause)
 	w.reviseLinks(id, true)
-	w.reportCosts(cause)
+	w.reportCosts(id, cause)
 }
 
 func (o LinkEffect) end(w *World, id netmodel.FaultID, cause uint64) {
 	w.reportLinks(w.net.End(id), trace.LinkUp, mesh.NeighbourUp, cause)
+	if down, ok := o.Fault.(netmodel.LinkDownFault); ok {
+		w.exposeHeldDown(down.Links)
+	}
 	w.reviseLinks(id, false)
-	w.reportCosts(cause)
+	w.reportCosts(id, cause)
 	w.net.Release(w.releaseHeld)
 }
 
@@ -40,8 +48,11 @@ func (w *World) reportLinks(links []netmodel.Ends, k trace.Kind, change mesh.Inp
 }
 
 // reportCosts informs the sending ends of links whose mean latency was changed by a fault.
-func (w *World) reportCosts(cause uint64) {
+func (w *World) reportCosts(id netmodel.FaultID, cause uint64) {
 	w.net.CostChanges(func(l netmodel.Ends, mean time.Duration) {
+		if w.nodes[l.From].heeds(mesh.LinkCost) {
+			w.mark(l.From, id)
+		}
 		w.input(l.From, mesh.Input{Kind: mesh.LinkCost, From: l.To, Cost: mean}, cause)
 	})
 }
@@ -52,6 +63,7 @@ func (w *World) reportRoutes(cause uint64) {
 	if !w.config.RouteEvents {
 		return
 	}
+	w.envs.oracle.use()
 	w.net.RouteChanges(func(r netmodel.Route) {
 		if w.config.OwnRoutes != nil && w.config.OwnRoutes(r.Node) {
 			return

@@ -29,8 +29,11 @@ func (f Pause) begin(w *World, _ netmodel.FaultID, _ uint64) {
 
 func (f Pause) end(w *World, _ netmodel.FaultID, _ uint64) {
 	for _, node := range f.Nodes {
-		if firstActive[Pause](&w.nodes[node]) == netmodel.NoFault {
+		p := &w.nodes[node]
+		if next := firstActive[Pause](p); next == netmodel.NoFault {
 			w.resume(node)
+		} else if len(p.faults.deferred) > 0 {
+			w.expose(next)
 		}
 	}
 }

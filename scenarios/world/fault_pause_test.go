@@ -152,8 +152,9 @@ func TestPauseThatEndsInACrash(t *testing.T) {
 	assert.EqualValues(t, 4, sum.Drops["node_down"])
 }
 
-// If a deferred timer has no consequence, the pause is not recorded as a cause of anything.
-func TestPauseWithoutEffect(t *testing.T) {
+// If a deferred timer causes no event, the pause is not recorded as a cause of anything. But the
+// node may behave differently from then on.
+func TestPauseWithoutDirectEffect(t *testing.T) {
 	var got []receivedInput
 	c, seen := line(2, time.Millisecond, map[int]func(NodeEnv) stepper{1: inputRecorder(&got)})
 	c.Metrics.To = msec(50)
@@ -161,7 +162,7 @@ func TestPauseWithoutEffect(t *testing.T) {
 	w := build(t, c)
 	runToEnd(t, w)
 	assert.Equal(t, receivedInput{msec(12), mesh.Timer, sim.NoNode, 1}, got[2])
-	assert.True(t, w.Effect("f0").Vacuous())
+	assert.Equal(t, trace.FaultEffect{Uncertain: true}, w.Effect("f0"))
 	for _, e := range *seen {
 		assert.Empty(t, e.Because)
 	}

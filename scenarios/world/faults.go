@@ -48,6 +48,8 @@ type faultState struct {
 	unrecorded trace.FaultEffect // effects that no event shows
 	beginEvent uint64            // number of its fault_begin event
 	active     bool
+	exposed    bool // the run has used something that it changed
+	switching  bool // one of its outages is beginning or ending
 	outages    []outageState
 }
 
@@ -74,6 +76,7 @@ func (f Faults) Start(s *Schedule) {
 		state.outages = make([]outageState, len(fault.Outages))
 		for k, o := range fault.Outages {
 			s.trackLinks(o.Effect)
+			state.exposed = state.exposed || s.config.Sessions && setsMTU(o.Effect)
 			state.outages[k].id = netmodel.FaultID(len(s.outageFaults))
 			s.outageFaults = append(s.outageFaults, i)
 			if o.At != fault.At {
@@ -134,11 +137,37 @@ func (w *World) switchOutage(f *Fault, state *faultState, k int, begins bool, ca
 	for _, node := range effect.nodes() {
 		w.nodes[node].setActive(activeFault{o.id, effect}, begins)
 	}
+	if oracleSees(effect) {
+		w.envs.oracle.watch(state, begins)
+	}
+	state.switching = true
 	if o.active = begins; begins {
 		effect.begin(w, o.id, cause)
 	} else {
 		effect.end(w, o.id, cause)
 	}
+	state.switching = false
+}
+
+// oracleSees reports whether an effect changes the links or nodes that the oracle knows.
+func oracleSees(effect Effect) bool {
+	switch e := effect.(type) {
+	case Crash:
+		return true
+	case LinkEffect:
+		_, down := e.Fault.(netmodel.LinkDownFault)
+		change, _ := e.Fault.(netmodel.LinkSetFault)
+		return down || change.Set.Latency != nil
+	}
+	return false
+}
+
+// setsMTU reports whether an effect changes the MTU of links. Sessions size their segments for the
+// smallest MTU of the whole run, so it affects them even before it begins.
+func setsMTU(effect Effect) bool {
+	e, _ := effect.(LinkEffect)
+	change, _ := e.Fault.(netmodel.LinkSetFault)
+	return change.Set.MTU != nil
 }
 
 // FaultActive reports whether the fault with this index has begun and not ended.

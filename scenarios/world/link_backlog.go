@@ -47,7 +47,7 @@ func (w *World) scheduleRevocable(at clock.Time, arrival event) {
 // completely. fault is the outage that began or ended, if any.
 func (w *World) reviseLinks(fault netmodel.FaultID, begins bool) {
 	w.net.Revise(w.engine.Now(), func(r netmodel.Revision) {
-		if r.Fate != netmodel.Arrives {
+		if w.expose(fault); r.Fate != netmodel.Arrives {
 			w.dropUnsent(r)
 		} else {
 			w.reschedule(r, fault, begins)
@@ -59,6 +59,7 @@ func (w *World) reviseLinks(fault netmodel.FaultID, begins bool) {
 func (w *World) dropBacklogs(node sim.NodeID, crash netmodel.FaultID) {
 	w.net.Crash(w.engine.Now(), node, func(r netmodel.Revision) {
 		r.Fault = crash
+		w.expose(crash)
 		w.dropUnsent(r)
 	})
 }

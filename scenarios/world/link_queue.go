@@ -23,6 +23,7 @@ type waitingCopy struct {
 // handleRefusal handles a copy that the link did not accept, for now or for good.
 func (w *World) handleRefusal(from, to sim.NodeID, e *mesh.Envelope, key sim.Key, cause uint64, unneeded bool) (moved bool) {
 	v := &w.verdict
+	w.exposeChanges(v.Blame)
 	if v.Fate == netmodel.Due {
 		w.serve(from, to)
 		w.fill(e)
@@ -144,6 +145,7 @@ func (w *World) addCauses(faults []netmodel.FaultID) {
 // they include the faults that changed the rate of corruption.
 func (w *World) setTransmissionCauses(copy int32, fate netmodel.Outcome) {
 	blame := w.verdict.Blame
+	w.exposeChanges(blame)
 	if blame == nil {
 		blame = &netmodel.FaultCauses{}
 	}

@@ -23,6 +23,7 @@ type inputFilter interface {
 // nodeFaults is the state of the faults that affect a node.
 type nodeFaults struct {
 	active []activeFault // in the order in which they began
+	marks  []*faultState // faults that may have changed the node's state since it was last used
 
 	lose         trace.StateLoss  // the greatest loss among the crashes since the node last ran
 	worstCrash   netmodel.FaultID // the first crash with that loss
@@ -62,7 +63,10 @@ func (p *nodeState) setActive(f activeFault, active bool) {
 	p.updateFastPaths()
 }
 
-func (p *nodeState) hasActiveFault() bool { return p.faults != nil && len(p.faults.active) > 0 }
+// hasActiveFault reports whether a fault acts on the node, or has left a mark on it.
+func (p *nodeState) hasActiveFault() bool {
+	return p.faults != nil && len(p.faults.active)+len(p.faults.marks) > 0
+}
 
 // firstActive returns the node's oldest active fault whose effect is an E, or NoFault.
 func firstActive[E Effect](p *nodeState) netmodel.FaultID {
@@ -81,6 +85,10 @@ func firstActive[E Effect](p *nodeState) netmodel.FaultID {
 // running node, the filters decide, oldest first.
 func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 	p, in := &w.nodes[id], &w.in
+	heeded := p.heeds(in.Kind)
+	if heeded {
+		w.useNode(id)
+	}
 	switch {
 	case planted.Bug == planted.CrashedHandles && !p.up,
 		planted.Bug == planted.PauseSubmits && p.up && in.Kind == mesh.Submit:
@@ -90,7 +98,13 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 		return true
 	case !p.ready:
 		p.faults.deferred = append(p.faults.deferred, deferred{*in, cause, firstActive[Pause](p)})
+		if heeded {
+			w.expose(firstActive[Pause](p))
+		}
 		return true
+	}
+	if heeded && !p.passive() {
+		w.expose(p.activeSkew())
 	}
 	for _, f := range p.faults.active {
 		if effect, ok := f.effect.(inputFilter); ok {

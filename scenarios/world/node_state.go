@@ -44,12 +44,13 @@ type nodeEnvs struct {
 	stores     []mesh.Store         // by node
 	keyring    *mesh.Keyring
 	memory     *mesh.SeenStore
+	oracle     watchedOracle
 }
 
 // createNodes creates all nodes.
 func (w *World) createNodes(keys []string) error {
 	s := &w.envs
-	s.keys = keys
+	s.keys, s.oracle.Network = keys, w.net
 	if w.config.RandomTies {
 		w.net.SetRanking(w.config.Seed.Ranking(keys))
 	}
@@ -80,7 +81,7 @@ func (w *World) createNode(id sim.NodeID) error {
 	spec, s := &w.config.Nodes[id], &w.envs
 	stream := func(name string) sim.Stream { return w.config.Seed.Stream("node/" + spec.Key + "/" + name) }
 	node, err := spec.New(NodeEnv{
-		Self: id, Names: w.names, Neighbours: w.net.Neighbours(id), Costs: w.net.Costs(id), Oracle: w.net,
+		Self: id, Names: w.names, Neighbours: w.net.Neighbours(id), Costs: w.net.Costs(id), Oracle: w.oracle(),
 		Identity: s.identities[id], Keyring: s.keyring, Author: s.authors[id], Memory: s.memory, Stable: &s.stable[id],
 		Now: w.engine.Now, Monotonic: func() clock.Time { return w.nodes[id].monotonic(w.engine.Now()) }, Store: &s.stores[id],
 		Draws: stream("draws"), Hello: stream("hello"), Gossip: stream("gossip"), Handshake: stream("handshake"), Claims: stream("claims"),
@@ -144,6 +145,8 @@ func (w *World) firstStart(nodes []sim.NodeID) {
 		p := &w.nodes[id]
 		if p.started = !w.retired(id); p.started && firstActive[Crash](p) == netmodel.NoFault {
 			free = append(free, id)
+		} else if p.heeds(mesh.Start) {
+			w.useNode(id)
 		}
 	}
 	w.startNodes(free, 0)

@@ -75,7 +75,9 @@ func (w *World) lossAt(f *frame, i int) loss {
 	case radio.Collision:
 		return loss{trace.Collision, other}
 	}
+	w.exposeChanges(h.link.Changes())
 	if fate := h.link.Impair(f.of.key, uint32(f.of.try), f.ack); fate != netmodel.Arrives {
+		w.expose(h.link.Faults().Lose...) // the event names only one of them
 		return loss{reasons[fate], w.latestFault(h.link.Faults().Lose)}
 	}
 	return loss{}
@@ -131,6 +133,9 @@ func (w *World) endUnicast(f *frame) {
 	}
 	carried := i >= 0 && f.hearers[i].transmitted != 0
 	if lost.reason == trace.NoReason {
+		if acked {
+			w.exposeRadio(w.nodes[o.peer()].radio, func(node sim.NodeID) bool { return node == f.From })
+		}
 		answered := acked && w.acknowledge(f)
 		if o.arrived = true; carried {
 			w.receive(f, i)

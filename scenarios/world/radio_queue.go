@@ -71,6 +71,7 @@ func (w *World) newOutgoing(t *transceiver, e *mesh.Envelope, key sim.Key, to []
 
 // offer gives a new envelope to its radio.
 func (w *World) offer(o *outgoing) {
+	w.exposeRadio(o.radio, o.addresses) // the MTU applies now
 	switch {
 	case w.tooLarge(o):
 		w.giveUp(o, trace.MTU)
@@ -152,6 +153,7 @@ func (w *World) sense(o *outgoing) {
 	case c.Access != radio.CSMA && now < until: // it is acknowledging a frame
 		o.pending = w.engine.At(until, event{kind: radioSense, node: node, source: o.slot})
 	case c.Access != radio.CSMA || !c.medium.Busy(node, now):
+		w.exposeRadio(o.radio, o.addresses)
 		w.commit(o)
 	case o.senses+1 == c.Senses:
 		w.giveUp(o, trace.ChannelBusy)

@@ -169,6 +169,9 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	effect := joinParts(", ", pluralUnlessZero("%s affected", e.Envelopes, "packet"), pluralUnlessZero("%s changed", e.Routes, "route"),
 		pluralUnlessZero("%s", e.Sessions, "session event"), pluralUnlessZero("%s", e.Trust, "trust change"),
 		pluralUnlessZero("%s lost or delayed", e.Inputs, "input"))
+	if e.Uncertain {
+		effect = "no direct effect, but it may have changed the run"
+	}
 	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
 

@@ -1,0 +1,18 @@
+package mesh
+
+import "slices"
+
+// HeedsLinks reports whether the router may react to NeighbourUp, NeighbourDown or LinkCost.
+func (r *Router) HeedsLinks() bool {
+	return slices.ContainsFunc(r.protocols.all, func(p Protocol) bool {
+		switch p.(type) {
+		case *Announcer, *Application, *Claims, *Handshakes, *HCP, *Sessions:
+			return false
+		}
+		return true // as any unknown protocol may
+	})
+}
+
+// Passive reports whether the router only forwards and delivers. It then has no timers, and
+// ignores both the time and a Start.
+func (r *Router) Passive() bool { return len(r.protocols.all) == 0 }
