@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/internal/scenariotest"
@@ -147,8 +148,9 @@ func obstructed(t *rapid.T) *scenarios.Scenario {
 	g := gen.Connected(7).Filter(func(g gen.Graph) bool { return g.Nodes > 2 }).Draw(t, "graph")
 	order := rapid.Permutation([]int{0, 1, 2}).Draw(t, "adversaries")
 	pick := func(label string, options ...string) string { return rapid.SampledFrom(options).Draw(t, label) }
-	text := fmt.Sprintf("routing = { strategy = %q, max_hops = %d }\nsession.enabled = %s\n",
-		pick("strategy", "shortest_path", "flood", "direct", "link_state", "distance_vector", "adaptive"), rapid.IntRange(1, 6).Draw(t, "hops"), pick("sessions", "false", "true"))
+	routing := strategy.Of(pick("strategy", append([]string{"shortest_path", "flood", "direct", "link_state", "distance_vector", "adaptive"}, scenariotest.StoreStrategies...)...))
+	text := fmt.Sprintf("routing = { strategy = %q, max_hops = %d }\nsession.enabled = %t\n",
+		routing.Name, rapid.IntRange(1, 6).Draw(t, "hops"), !routing.Stores && rapid.Bool().Draw(t, "sessions"))
 	if rapid.Bool().Draw(t, "liar") {
 		text += exposedLiar(gen.ID(order[0]))
 	}
@@ -202,7 +204,11 @@ func TestRouteAgreesWithProbes(t *testing.T) {
 			w.Run(clock.Time(at))
 			for i := range len(m.Nodes) * len(m.Nodes) {
 				pair := [2]sim.NodeID{sim.NodeID(i / len(m.Nodes)), sim.NodeID(i % len(m.Nodes))}
-				seen[pair] = append(seen[pair], w.RouteUp(pair[0], pair[1]))
+				if route := w.Route(pair[0], pair[1]); route.Unknown {
+					seen[pair] = append(seen[pair], true, false) // either may be right
+				} else {
+					seen[pair] = append(seen[pair], route.Up)
+				}
 			}
 		}
 		for pair, ups := range seen {

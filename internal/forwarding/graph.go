@@ -29,13 +29,17 @@ type Config struct {
 	Links  []Link       // in any order; the graph keeps and sorts the slice
 	Mute   []sim.NodeID // nodes that relay nothing
 	OneHop bool         // no node relays unicast messages
+
+	// Routers relay a frame before all other nodes that heard it. Those cancel their own relays if
+	// they hear a router's.
+	Routers []sim.NodeID
 }
 
 // Graph is a forwarding graph. It is immutable.
 type Graph struct {
-	out, in adjacency
-	mute    []bool
-	oneHop  bool
+	out, in      adjacency
+	mute, router []bool
+	oneHop       bool
 }
 
 // adjacency holds the links of node n in links[first[n]:first[n+1]].
@@ -50,7 +54,7 @@ func New(c Config) *Graph {
 	g := &Graph{
 		out:  adjacency{c.Links, make([]int32, c.Nodes+1)},
 		in:   adjacency{make([]Link, len(c.Links)), make([]int32, c.Nodes+1)},
-		mute: make([]bool, c.Nodes), oneHop: c.OneHop,
+		mute: make([]bool, c.Nodes), router: make([]bool, c.Nodes), oneHop: c.OneHop,
 	}
 	for _, l := range c.Links {
 		g.out.first[l.From+1]++
@@ -67,6 +71,9 @@ func New(c Config) *Graph {
 	}
 	for _, n := range c.Mute {
 		g.mute[n] = true
+	}
+	for _, n := range c.Routers {
+		g.router[n] = true
 	}
 	return g
 }
@@ -93,6 +100,9 @@ func (g *Graph) Link(from, to sim.NodeID) (Link, bool) {
 
 // Relays reports whether a node passes on any messages of other nodes.
 func (g *Graph) Relays(n sim.NodeID) bool { return !g.mute[n] }
+
+// RelaysFirst reports whether a node is among Config.Routers.
+func (g *Graph) RelaysFirst(n sim.NodeID) bool { return g.router[n] }
 
 // RelaysUnicast is Relays for unicast messages.
 func (g *Graph) RelaysUnicast(n sim.NodeID) bool { return !g.mute[n] && !g.oneHop }

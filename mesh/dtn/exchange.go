@@ -56,6 +56,7 @@ type contact struct {
 	answered  bool // the peer has answered an advert
 	withheld  bool // a blocked peer kept a message from being offered
 	met       bool // prophet has counted this encounter
+	tables    int  // unanswered parts of prophet's table
 
 	wants
 }
@@ -277,6 +278,9 @@ func doubled(wait time.Duration) time.Duration { return min(2*wait, 1<<60) }
 func (x *exchange) takeWant(c *mesh.Context, t *contact, p *payload) {
 	if a := x.unanswered[p.seqno]; a != nil && a.contact == t {
 		delete(x.unanswered, p.seqno)
+		if a.isTable {
+			t.tables--
+		}
 		if t.answered = true; !t.offering { // the peer's table is lost, or was sent before this node restarted
 			x.offerStore(c, t, false)
 		}

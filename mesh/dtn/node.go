@@ -5,7 +5,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
-	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -15,12 +14,14 @@ import (
 type node struct {
 	inner   mesh.Node
 	carrier *Carrier
+
+	latestSize int64 // of the latest message for the store
 }
 
 // Wrap returns the node to run in place of inner, which is the router or an adversary around it.
 func (k *Carrier) Wrap(inner mesh.Node, router *mesh.Router) mesh.Node {
 	k.router = router
-	return &node{inner, k}
+	return &node{inner: inner, carrier: k}
 }
 
 // Unwrap implements mesh.Wrapper.
@@ -45,6 +46,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 	c := k.router.ContextOf(k, now, out)
 	for _, send := range k.takeSendsToSelf(first) {
+		n.latestSize = send.Envelope.Size
 		k.put(c, &send)
 	}
 	if message {
@@ -64,14 +66,6 @@ func (k *Carrier) takeSendsToSelf(first int) []mesh.Act {
 		}
 	}
 	return k.sends
-}
-
-// Route returns the neighbours that could get a message now; see mesh.Router.Route.
-func (n *node) Route(e *mesh.Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
-	if len(n.carrier.router.Route(e, from, buf)) == len(buf) {
-		return buf
-	}
-	return n.carrier.strategy.route(e, buf)
 }
 
 // EachStored calls f for each stored message, oldest first, with the mark of its store_put event.

@@ -117,6 +117,7 @@ func (x *exchange) sendTable(c *mesh.Context, t *contact) {
 		n := fitting(t.mtu, table, func(e prediction) int { return len(x.config.Names[e.destination]) })
 		x.advertise(c, &advert{contact: t, first: first, isTable: true, table: table[:n]})
 		table = table[n:]
+		t.tables++
 	}
 }
 

@@ -37,7 +37,7 @@ const (
 var argumentNames = [...]string{"node", "fault", "claim", "node with a program or Go code", "report"}
 
 var calls = append([]call{
-	{"route", "up", []argument{nodeArgument, nodeArgument}, nil, new(func(a, b string) bool), new(func() bool), func(w World, a, b string) any { return w.RouteUp(a, b) }, plain},
+	{"route", "up", []argument{nodeArgument, nodeArgument}, nil, new(func(a, b string) bool), new(func() bool), readRoute, plain},
 	{"node", "up", []argument{nodeArgument}, nil, new(func(a string) bool), new(func() bool), func(w World, a, _ string) any { return w.NodeUp(a) }, plain},
 	{"fault", "active", []argument{faultArgument}, nil, new(func(a string) bool), new(func() bool), func(w World, a, _ string) any { return w.FaultActive(a) }, plain},
 	{"session", "up", []argument{nodeArgument, nodeArgument}, nil, new(func(a, b string) bool), new(func() bool), func(w World, a, b string) any { return w.SessionUp(a, b) }, plain},
@@ -70,6 +70,25 @@ func linkCalls() []call {
 		}, unit})
 	}
 	return all
+}
+
+// routeReader is implemented by a World whose routes may be unknown.
+type routeReader interface {
+	// RouteOrDoubt is World.RouteUp, or else says why the nodes can't tell.
+	RouteOrDoubt(a, b string) (up bool, doubt string)
+}
+
+// readRoute reads whether a route is up, unless that is unknown.
+func readRoute(w World, a, b string) any {
+	r, ok := w.(routeReader)
+	if !ok {
+		return w.RouteUp(a, b)
+	}
+	up, why := r.RouteOrDoubt(a, b)
+	if why != "" {
+		return &doubt{"the route from " + a + " to " + b + " is unknown: " + why, unfinished}
+	}
+	return up
 }
 
 // opinionOf returns what a node thinks, unless it is down.

@@ -25,7 +25,7 @@ var nameDocs = map[string]string{
 	"envelope.latency":     "time from submission to this delivery. An expectation that uses it is evaluated only at deliveries; with sessions, these are deliveries of messages, not of segments",
 	"envelope.skew":        "clock offset of the origin at submission; 0 at other events",
 
-	"route":   "an envelope sent now by node a could reach node b",
+	"route":   "an envelope sent now by node a could reach node b; unknown if the nodes can't tell",
 	"node":    "node a is running",
 	"fault":   "fault f is in effect",
 	"session": "the session between a and b is open at both ends",

@@ -27,6 +27,8 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
 	if route.Up {
 		x.Answer = append(x.Answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
+	} else if route.Unknown {
+		x.Answer = append(x.Answer, "it is unknown whether a message would arrive: "+route.Stop)
 	} else if p.Scenario.Routing.Stores() {
 		later, err := p.explainStoredRoute(a, b, clock.Time(at))
 		if err != nil {

@@ -39,8 +39,21 @@ func (o *observer) node(id string) sim.NodeID {
 
 // RouteUp implements expect.World.
 func (o *observer) RouteUp(a, b string) bool {
+	up, _ := o.RouteOrDoubt(a, b)
+	return up
+}
+
+// RouteOrDoubt is RouteUp for expectations, which also learn why a route is unknown.
+func (o *observer) RouteOrDoubt(a, b string) (up bool, doubt string) {
 	from, to := o.node(a), o.node(b)
-	return from != sim.NoNode && to != sim.NoNode && o.world.RouteUp(from, to)
+	if from == sim.NoNode || to == sim.NoNode {
+		return false, ""
+	}
+	r := o.world.Route(from, to)
+	if r.Unknown {
+		doubt = o.world.WhyNotUp(r, to)
+	}
+	return r.Up, doubt
 }
 
 // NodeUp implements expect.World.

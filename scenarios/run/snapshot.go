@@ -46,6 +46,8 @@ type RoutePath struct {
 	Up   bool     `json:"up"`
 	Path []string `json:"path"` // up to where it would stop
 	Stop string   `json:"stop"` // if it is not up: the reason why it ends there
+
+	Unknown bool `json:"unknown,omitempty"` // it is not up, but Stop is only a doubt
 }
 
 // RouteAt returns the path that an envelope from a to b would take at time t; see
@@ -61,7 +63,7 @@ func RouteAt(s *schema.Scenario, a, b string, t schema.Duration, o build.Options
 			ends[i] = n
 		}
 		found := r.world.Route(ends[0], ends[1])
-		route.Up = found.Up
+		route.Up, route.Unknown = found.Up, found.Unknown
 		for _, id := range found.Path {
 			route.Path = append(route.Path, r.Mesh.Nodes[id].ID)
 		}

@@ -21,9 +21,13 @@ func Forwarding(s *schema.Scenario, m *Mesh) *forwarding.Graph {
 		}
 		c.Links = append(c.Links, forwarding.Link{From: l.From, To: l.To, Radio: l.Radio, NeedsReverse: needsReverse, BroadcastOnly: refused})
 	}
+	routersLead := rules.Reads("routing.managed") && s.Routing.ManagedSettings().Offset > 0 && s.Routing.Jitter == 0
 	for i := range m.Nodes {
-		if rules.Floods && m.Nodes[i].Role == "mute" {
+		switch role := m.Nodes[i].Role; {
+		case role == "mute" && rules.Floods:
 			c.Mute = append(c.Mute, sim.NodeID(i))
+		case role == "router" && routersLead:
+			c.Routers = append(c.Routers, sim.NodeID(i))
 		}
 	}
 	return forwarding.New(c)

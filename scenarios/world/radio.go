@@ -104,6 +104,8 @@ type transceiver struct {
 	byID    map[trace.EnvelopeID]*outgoing // the latest of either list with each id
 	frames  []*frame                       // committed and not ended; two only at the instant at which one ends
 	idleAt  clock.Time                     // the end of the latest wait for an acknowledgement that did not come
+
+	latestSize [2]int64 // by packetKind: of the latest envelope that the node gave it
 }
 
 // radioLink is a link of a transceiver.

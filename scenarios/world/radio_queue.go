@@ -66,6 +66,7 @@ func (w *World) newOutgoing(t *transceiver, e *mesh.Envelope, key sim.Key, to []
 		o.air = *air
 	}
 	t.index(o)
+	t.latestSize[kindOf(e)] = e.Size
 	return o
 }
 
