@@ -53,7 +53,7 @@ var layers = map[string][]string{
 	"clock":             {},
 	"sim":               {"clock", "sim/planted"},
 	"sim/planted":       {},
-	"trace":             {"clock", "sim", "sim/planted", "internal/human", "internal/msgtype"},
+	"trace":             {"clock", "sim", "sim/planted", "internal/forwarding", "internal/human", "internal/msgtype"},
 	"trace/export":      {"clock", "sim", "trace", "trace/export…", "internal/delivery", "internal/human", "internal/xmlout"},
 	"trace/analysis":    {"clock", "sim", "trace", "trace/analysis…"},
 	"trace/report":      {"clock", "sim", "trace…", "internal/delivery", "internal/human"},

@@ -113,9 +113,7 @@ func (o *Outbox) discardSend(send int) {
 		o.Acts[send] = Act{Kind: ActDrop, Envelope: e, Reason: trace.Adversary}
 		return
 	}
-	delivered := slices.IndexFunc(o.Acts, func(a Act) bool {
-		return a.Envelope == e && (a.Kind == ActDeliver || a.Kind == ActDrop)
-	})
-	o.Acts[delivered].Misdeed = trace.Withheld
+	delivery := o.endOf(e)
+	delivery.Misdeed, delivery.Suppressed = trace.Withheld, trace.Adversary
 	o.Acts = slices.Delete(o.Acts, send, send+1)
 }

@@ -88,7 +88,7 @@ func TestBlackholeWithholdsRefusedBroadcast(t *testing.T) {
 	identity(4, 0).Sign(in.Envelope)
 	acts := actsOf(node, clock.Time(clock.Second), in)
 	require.Len(t, acts, 1)
-	assert.Equal(t, Act{Kind: ActDrop, Envelope: in.Envelope, Reason: trace.UnknownType, Misdeed: trace.Withheld}, acts[0])
+	assert.Equal(t, Act{Kind: ActDrop, Envelope: in.Envelope, Reason: trace.UnknownType, Misdeed: trace.Withheld, Suppressed: trace.Adversary}, acts[0])
 }
 
 // TestTampererBreaksTheSignature checks that an altered copy keeps id and size, and

@@ -99,17 +99,18 @@ type Outbox struct {
 
 // Act is one thing that a node does.
 type Act struct {
-	Kind     ActKind
-	Reason   trace.Reason       // Drop
-	Misdeed  trace.AttackAction // Deliver, Drop, Send: what an adversary did with the envelope, for the trace
-	AllWires bool               // Send with Air: the world fills in To, as Radiate describes
-	Envelope *Envelope
-	To       []sim.NodeID  // Send
-	After    time.Duration // Wake, WakeOwn, by the node's own clock
-	Tag      uint64        // Wake, WakeOwn; Tell, Offer, Hand, Store: index in Facts; SendStored: earlier transfers
-	Mark     *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
-	Because  []*trust.Mark // Tell
-	Kept     time.Duration // Send: how long an adversary delayed it, by its own clock
+	Kind       ActKind
+	Reason     trace.Reason       // Drop
+	Misdeed    trace.AttackAction // Deliver, Drop, Send: what an adversary did with the envelope, for the trace
+	Suppressed trace.Reason       // Deliver, Drop: why the node doesn't relay this broadcast, for the trace
+	AllWires   bool               // Send with Air: the world fills in To, as Radiate describes
+	Envelope   *Envelope
+	To         []sim.NodeID  // Send
+	After      time.Duration // Wake, WakeOwn, by the node's own clock
+	Tag        uint64        // Wake, WakeOwn; Tell, Offer, Hand, Store: index in Facts; SendStored: earlier transfers
+	Mark       *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
+	Because    []*trust.Mark // Tell
+	Kept       time.Duration // Send: how long an adversary delayed it, by its own clock
 
 	// Air, if not nil, makes a Send radiate: every node that hears the frame gets a copy, and To,
 	// which may be empty, only selects wired neighbours.
@@ -171,6 +172,24 @@ func (o *Outbox) Deliver(e *Envelope) { o.nextAct(ActDeliver, e) }
 
 // Drop drops the envelope.
 func (o *Outbox) Drop(e *Envelope, r trace.Reason) { o.nextAct(ActDrop, e).Reason = r }
+
+// Suppress notes why the node doesn't relay a broadcast that it has delivered, or whose handler
+// has refused it, in this step. It has no effect on the run.
+func (o *Outbox) Suppress(e *Envelope, why trace.Reason) {
+	if a := o.endOf(e); a != nil {
+		a.Suppressed = why
+	}
+}
+
+// endOf returns the act that delivers or drops an envelope, or nil.
+func (o *Outbox) endOf(e *Envelope) *Act {
+	for i := range o.Acts {
+		if a := &o.Acts[i]; a.Envelope == e && (a.Kind == ActDeliver || a.Kind == ActDrop) {
+			return a
+		}
+	}
+	return nil
+}
 
 // Wake sets a timer: an input of kind Timer with this tag comes after a span, 0 or
 // more, of the node's clock.

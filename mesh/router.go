@@ -204,9 +204,12 @@ func (r *Router) arrive(now clock.Time, in *Input, out *Outbox) {
 			return // its destination never forwards a unicast envelope, even if it floods
 		}
 	}
-	// A broadcast that can't go on is not lost: it was delivered here.
-	if reason := r.forward(e, in.From, out); reason != trace.NoReason && !mine {
+	switch reason := r.forward(e, in.From, out); {
+	case reason == trace.NoReason:
+	case !mine:
 		out.Drop(e, reason)
+	case !e.Control: // its delivery has ended this copy of a broadcast; a control envelope is never relayed
+		out.Suppress(e, reason)
 	}
 }
 

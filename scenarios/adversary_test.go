@@ -59,7 +59,7 @@ func TestNothingGetsPastABlackhole(t *testing.T) {
 	for way, n := range got {
 		assert.Equal(t, 8, n, way)
 	}
-	assert.Equal(t, int64(4*8), r.Metrics.Drops["adversary"])
+	assert.Equal(t, int64(4*8+4*4), r.Metrics.Drops["adversary"], "messages and broadcasts")
 	assert.Equal(t, []runner.AdversaryResult{{
 		Behaviour: "blackhole", Nodes: []string{"n2"}, Harm: trace.AttackImpact{Dropped: 4*8 + 4*4}, HonestNodes: 4, NeverLied: []string{},
 	}}, r.Adversaries)

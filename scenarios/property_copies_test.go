@@ -47,8 +47,13 @@ func (r *recount) end(e *trace.Event, copy string) {
 	}
 }
 
+func (r *recount) ReadsAnnotations() {}
+
 func (r *recount) Emit(e *trace.Event) {
 	switch e.Kind {
+	case trace.EnvelopeSuppressed:
+		r.created++
+		r.dropped++
 	case trace.EnvelopeSent:
 		if e.Copies == 0 {
 			r.begin(atNode(e, e.Path), 1)

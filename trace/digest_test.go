@@ -68,6 +68,10 @@ func sharesMember(k Kind, f *field) bool {
 			return fieldArrive
 		case fieldError:
 			return fieldWhy
+		case fieldReceivers:
+			return fieldVoices
+		case fieldMissReason:
+			return fieldReason
 		}
 		return f
 	}
@@ -257,6 +261,18 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 			if e.RSSI != 0 {
 				put(uint8(0))
 				put(int64(e.RSSI))
+			}
+		},
+		fieldReceivers: func() {
+			put(uint32(len(e.Voices)))
+			for _, id := range e.Voices {
+				node(id)
+			}
+		},
+		fieldMissReason: func() {
+			if e.Reason != NoReason {
+				put(uint8(0))
+				text(reasonNames[e.Reason])
 			}
 		},
 		fieldSkew: func() {

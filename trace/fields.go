@@ -52,7 +52,7 @@ type Payload struct {
 	Record   string // id of a record in the shared memory
 
 	By       string       // detail of the evidence, where its kind is ambiguous
-	Voices   []sim.NodeID // distinct peers that were counted
+	Voices   []sim.NodeID // distinct peers that were counted; the receivers of a delivery_missed
 	Subject  sim.NodeID   // of an introduction or warning
 	HopsLeft int64        // of an introduction, this one included
 
@@ -121,6 +121,10 @@ var (
 		"what an adversary did to the packet: altered, delayed or withheld").optional(markOptional)
 	fieldKept = integerField("kept_ns", func(p *Payload) *time.Duration { return &p.Kept },
 		"how long an adversary delayed the packet, by the adversary's clock, ns").onlyIf(wasDelayed, "kept_ns must be present if and only if misdeed is delayed")
+	fieldReceivers = nodeListField("receivers", func(p *Payload) *[]sim.NodeID { return &p.Voices },
+		"nodes that missed the message")
+	fieldMissReason = enumField("reason", func(p *Payload) *Reason { return &p.Reason }, reasonNames[:],
+		"why the receivers missed the message; absent if no node chose a link towards them").optional(markOptional)
 
 	// Nodes, faults and expectations.
 	fieldIncarnation = integerField("incarnation", func(p *Payload) *int64 { return &p.Incarnation },

@@ -30,6 +30,9 @@ func (h *Recorder) EmitHop(e *Event, t Transmission) uint64 {
 		h.seq += 2
 		return h.seq
 	}
+	if h.annotated != nil {
+		h.annotateBefore(e.T)
+	}
 	read := len(h.readers[EnvelopeTransmitted]) > 0
 	if read || h.seq%checkpointEvery == checkpointEvery-1 || len(e.Because) > 0 || !fits(e) {
 		return h.emitApart(e, t)

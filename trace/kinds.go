@@ -45,6 +45,8 @@ const (
 	StorePut
 	RadioFrame
 	RadioMissed
+	EnvelopeSuppressed
+	DeliveryMissed
 	kindCount
 )
 
@@ -112,6 +114,8 @@ var kinds = [kindCount]kindRow{
 	StorePut:                {"store_put", LevelProtocol, []*field{fieldID, fieldStoredCopies, fieldUsed}},
 	RadioFrame:              {"radio_frame", LevelAll, []*field{fieldID, fieldSize, fieldStart, fieldEnd, fieldTry, fieldSenses, fieldAck, fieldFrameCopies, fieldFramePath}},
 	RadioMissed:             {"radio_missed", LevelAll, []*field{fieldID, fieldReason, fieldAck, fieldFrameCopies, fieldFramePath}},
+	EnvelopeSuppressed:      {"envelope_suppressed", LevelProtocol, ofEnvelope(fieldReason, fieldLayer)},
+	DeliveryMissed:          {"delivery_missed", LevelProtocol, []*field{fieldID, fieldReceivers, fieldLayer, fieldMissReason}},
 }
 
 func (k Kind) String() string {

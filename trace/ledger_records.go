@@ -65,6 +65,10 @@ type recordTable struct {
 	// extra entry, because other envelopes may end before the node forwards it.
 	relayed int32
 
+	// onForget is called before the envelope in the place watched, or −1, is forgotten.
+	watched  int32
+	onForget func()
+
 	oldest, newest int32   // ends of the list of past records, −1 if it is empty
 	pastCount      int     // length of that list
 	births         uint64  // ids that appeared, or returned after newer ones
@@ -74,7 +78,7 @@ type recordTable struct {
 const pastChunk = 1 << 7
 
 func newRecordTable(nodes, keep int) recordTable {
-	return recordTable{known: NewIDIndex(), keep: keep, relayed: -1, oldest: -1, newest: -1, sets: NewSetPool(2 * nodes)}
+	return recordTable{known: NewIDIndex(), keep: keep, relayed: -1, watched: -1, oldest: -1, newest: -1, sets: NewSetPool(2 * nodes)}
 }
 
 func (t *recordTable) pastAt(place int32) *pastRecord {
@@ -264,6 +268,9 @@ func (t *recordTable) unlink(place int32) {
 
 // forget frees a past record.
 func (t *recordTable) forget(place int32) {
+	if place == t.watched {
+		t.onForget()
+	}
 	t.unlink(place)
 	r := t.pastAt(place)
 	r.marks.clear(&t.sets)

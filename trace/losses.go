@@ -12,7 +12,7 @@ import (
 type LossCause uint8
 
 const (
-	Unreached  = LossCause(Program) + 1 + iota // a broadcast that no copy took to the node
+	Unreached  = LossCause(Program) + 1 + iota // no node chose a link towards the receiver, or there is none
 	Overflow                                   // a full session queue or an exceeded rate limit; in Losses, also a full store or channel
 	SessionEnd                                 // held by a session that ended for good
 	causeCount

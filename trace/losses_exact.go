@@ -25,6 +25,7 @@ var generalCauses = [reasonCount]LossCause{
 	DutyCycle:   Overflow,
 	Unheard:     LossCause(NoRoute),
 	Cancelled:   Unreached,
+	Mute:        Unreached,
 }
 
 // ExactCause returns the key of traffic.lost_by for a message whose last copy was dropped for

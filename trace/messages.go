@@ -1,7 +1,6 @@
 package trace
 
 import (
-	"cmp"
 	"slices"
 
 	"meshsim/clock"
@@ -114,12 +113,16 @@ func (m *Metrics) messageOf(r *record) *message { return &m.ledger.table.pastAt(
 // While no copy of it is open, the missing deliveries count as lost.
 func (m *Metrics) settle(e *Event, r *record) {
 	now, why := r.missing, noCause
-	if r.open == 0 && (r.missing > 0 || m.misses.of != nil) {
-		now, why = -r.missing, m.cause(e, r)
+	if r.open == 0 && (r.missing > 0 || m.misses.active) {
+		now, why = -r.missing, r.lastDrop(e.Destination)
+		m.onLastCopy(e, r)
 	}
 	was, before := r.contributes, r.lostBy
 	if now == was && why == before {
 		return
+	}
+	if was < 0 {
+		m.undoAttribution(r.place, &r.account)
 	}
 	r.contributes, r.lostBy = now, why
 	if now|was >= 0 && m.parts == nil && !m.tracking { // as for most messages
@@ -150,16 +153,12 @@ func (m *Metrics) settle(e *Event, r *record) {
 	}
 }
 
-// cause returns why the deliveries that are missing after the last event are lost.
-func (m *Metrics) cause(e *Event, r *record) LossCause {
-	why := r.dropped
-	if m.misses.of != nil {
-		why = cmp.Or(m.lastMiss(e, r), why)
-	}
+// lastDrop returns the cause under which missing deliveries count until they are attributed.
+func (r *record) lastDrop(destination sim.NodeID) LossCause {
 	if r.missing <= 0 {
 		return noCause
 	}
-	return why.CauseOfLoss(e.Destination)
+	return r.dropped.CauseOfLoss(destination)
 }
 
 // noteDrop remembers why a copy of a message was dropped.

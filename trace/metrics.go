@@ -32,6 +32,7 @@ type Metrics struct {
 	limits      []time.Duration // for TrafficPart.InTime
 
 	now      clock.Time // of the latest event or call of Advance
+	alarm    clock.Time // from then on, an event ends the warm-up or the wait of misses.pending
 	warming  bool       // no event has happened since the end of the warm-up
 	tracking bool       // the lists of open work are up to date
 	ended    bool       // End was called
@@ -48,7 +49,7 @@ type Metrics struct {
 
 	bytesByType map[string]int64 // of control traffic
 
-	misses missLog
+	misses misses
 
 	protocols
 	sessions *Sessions
@@ -65,6 +66,7 @@ func NewMetrics(l *Ledger, cfg MetricsConfig) *Metrics {
 		roster: roster{up: make([]bool, cfg.Nodes)}, warming: cfg.From > 0,
 		protocols: newProtocols(cfg), sessions: NewSessions(cfg.Nodes), bytesByType: make(map[string]int64),
 	}
+	l.table.onForget = m.attributePending
 	for _, c := range cfg.Classes {
 		m.names = append(m.names, c.Class)
 	}
@@ -114,6 +116,9 @@ func (m *Metrics) onSent(e *Event, r *record) {
 		m.onControl(e, r)
 	} else if m.within(e.T) {
 		m.onMessageSent(e, r)
+	} else if e.Destination == sim.Everyone && m.misses.annotates { // its receivers are needed for delivery_missed
+		m.roster.receivers(e.Origin)
+		m.messageOf(r).seq = e.Seq
 	}
 }
 
@@ -164,12 +169,11 @@ func (m *Metrics) onDropped(e *Event, r *record) {
 		m.onControl(e, r)
 		return
 	}
+	if e.Reason != Duplicate && !r.arrived && (r.measured || m.misses.annotates) && m.attributes(e) {
+		m.noteStop(e, r.place)
+	}
 	if !r.measured {
 		m.onDrainEnvelope(e, r)
-		return
-	}
-	if e.MissesReceiver() {
-		m.noteMiss(e, r)
 		return
 	}
 	r.noteDrop(e.Reason)
@@ -186,6 +190,7 @@ func (m *Metrics) Advance(now clock.Time) { m.now = now }
 
 // catchUp prepares the traffic metrics for being read at the time of the latest Advance.
 func (m *Metrics) catchUp() {
+	m.attributePending()
 	m.track()
 	for i := range m.entries {
 		if m.entries[i].asked.due >= 0 {
@@ -204,10 +209,23 @@ func (m *Metrics) discardWarmUp() {
 
 // before prepares for an event at a time.
 func (m *Metrics) before(t clock.Time) {
-	m.now = t
-	if m.warming && t >= m.cfg.From {
+	if m.now = t; t >= m.alarm {
+		m.onAlarm()
+	}
+}
+
+// onAlarm does the work that waits for a later instant. One test in before covers it all, because
+// that runs for every event.
+func (m *Metrics) onAlarm() {
+	if m.now > m.misses.pending.at {
+		m.attributePending()
+	}
+	if m.warming && m.now >= m.cfg.From {
 		m.warming = false
 		m.discardWarmUp()
+	}
+	if m.alarm = clock.Never; m.warming {
+		m.alarm = m.cfg.From
 	}
 }
 
@@ -294,8 +312,10 @@ func (m *Metrics) FillDrops(s *Summary) {
 		s.Drops = make(map[string]int64, reasonCount)
 	}
 	for r := Loss; r < reasonCount; r++ {
-		if n := m.ledger.reasons[r]; r < BufferFull || n > 0 || r == BufferFull && m.cfg.Stores != nil || r.ofRadios() && m.cfg.Radio != nil {
-			s.Drops[r.String()] = n - m.warmUp.reasons[r]
+		if n := m.ledger.reasons[r] - m.warmUp.reasons[r]; r < BufferFull || n > 0 || r == BufferFull && m.cfg.Stores != nil || r.ofRadios() && m.cfg.Radio != nil {
+			s.Drops[r.String()] = n
+		} else {
+			delete(s.Drops, r.String()) // it may have occurred during the warm-up
 		}
 	}
 }

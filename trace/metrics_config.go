@@ -1,9 +1,11 @@
 package trace
 
 import (
+	"iter"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/forwarding"
 	"meshsim/sim"
 )
 
@@ -17,6 +19,16 @@ type MetricsConfig struct {
 	// CutOff reports whether two honest nodes are connected, but only through dishonest ones.
 	// It may be nil if none are.
 	CutOff func(a, b sim.NodeID) bool
+
+	// Graph returns the forwarding graph, which gives each missed delivery its own cause. If it is
+	// nil, all missed deliveries of a message are lost to its last drop.
+	Graph func() *forwarding.Graph
+
+	// Contacts yields the contacts of the links that are not always in contact, each with the
+	// link's sender and receiver. It is nil if there are none.
+	Contacts iter.Seq2[[2]sim.NodeID, Interval]
+
+	Floods bool // nodes flood unicast messages too
 
 	Anchors Anchors       // peers trusted from the start
 	Liars   []Liar        // the dishonest nodes whose discovery is measured

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/forwarding"
 	"meshsim/sim"
 )
 
@@ -168,6 +169,11 @@ func TestCauseOfLostBroadcast(t *testing.T) {
 	// alfa's frame reaches bravo and misses charlie. bravo queues a relay. delta is out of range.
 	begin := func() (*channel, uint64) {
 		c := newChannel(RadioConfig{}, 0)
+		c.Metrics.cfg.Graph = func() *forwarding.Graph {
+			return forwarding.New(forwarding.Config{Nodes: len(fourNames), Links: []forwarding.Link{
+				{From: alfa, To: bravo}, {From: alfa, To: charlie}, {From: bravo, To: alfa}, {From: bravo, To: charlie},
+			}})
+		}
 		c.send(m, Interval{10, 20}, bravo, charlie)
 		c.now = 20
 		c.emit(m.lostTo(Collision, alfa, charlie), 0)
@@ -186,7 +192,8 @@ func TestCauseOfLostBroadcast(t *testing.T) {
 	cancelled := m.notTaken(alfa, bravo)
 	cancelled.Reason = Cancelled
 	c.emit(cancelled, relay)
-	assert.EqualValues(t, 2, lostTo(c, Collision.ExactCause()), "a later cancelled relay does not hide the collision")
+	assert.EqualValues(t, 1, lostTo(c, Collision.ExactCause()), "a later cancelled relay does not hide the collision")
+	assert.EqualValues(t, 1, lostTo(c, Unreached), "no link leads to delta")
 
 	c, relay = begin()
 	c.frame(m, relay, Interval{50, 60}, []sim.NodeID{alfa, bravo}, alfa, charlie)
@@ -194,7 +201,6 @@ func TestCauseOfLostBroadcast(t *testing.T) {
 	c.emit(m.delivered(0, alfa, bravo, charlie), 0)
 	c.emit(m.lostTo(HalfDuplex, alfa, bravo, alfa), 0)
 	assert.EqualValues(t, 1, lostTo(c, Unreached), "the collisions were harmless")
-	assert.Empty(t, c.Metrics.misses.of)
 }
 
 func TestRadioMetrics(t *testing.T) {

@@ -38,6 +38,7 @@ type Recorder struct {
 	observers *Observers
 	sinks     []Sink
 	readers   [kindCount][]Sink // the sinks that read each kind
+	annotated []Sink            // the sinks that read annotations
 	seq       uint64
 	backlog   *backlog // nil: events are recorded at once
 }
@@ -56,6 +57,10 @@ func NewRecorderWithoutDigest(o *Observers, sinks ...Sink) *Recorder {
 func newRecorder(d *Digest, o *Observers, sinks []Sink) *Recorder {
 	h := &Recorder{digest: d, observers: o, sinks: sinks}
 	for _, s := range sinks {
+		if _, ok := s.(AnnotatedSink); ok {
+			h.annotated = append(h.annotated, s)
+			o.Metrics.misses.active, o.Metrics.misses.annotates = true, true
+		}
 		if w, ok := s.(*Writer); ok && d != nil && w.follow(d) {
 			continue
 		}
@@ -76,6 +81,9 @@ func (h *Recorder) Emit(e *Event) uint64 {
 	if h.backlog != nil {
 		h.backlog.add(e)
 		return h.seq
+	}
+	if h.annotated != nil {
+		h.annotateBefore(e.T)
 	}
 	if h.digest != nil {
 		h.digest.Emit(e)

@@ -38,7 +38,7 @@ func setSample(e *Event, f *field) {
 		e.Flow = Flow{Name: "t1"}
 	case fieldInjected:
 		e.Injected = true
-	case fieldReason:
+	case fieldReason, fieldMissReason:
 		e.Reason = QueueFull
 	case fieldLayer:
 		e.Layer = Wire
@@ -64,7 +64,7 @@ func setSample(e *Event, f *field) {
 		e.Record = "r1"
 	case fieldBy:
 		e.By = "quorum"
-	case fieldVoices:
+	case fieldVoices, fieldReceivers:
 		e.Voices = []sim.NodeID{0, 2}
 	case fieldSubject:
 		e.Subject = 4
@@ -173,6 +173,8 @@ var mutations = map[*field][]func(*Event){
 	fieldKept:        {addTo(fieldKept)},
 	fieldSkew:        {addTo(fieldSkew), func(e *Event) { e.Skew = 0 }, func(e *Event) { e.Skew = -e.Skew }},
 	fieldBy:          {func(e *Event) { e.By = "local" }, func(e *Event) { e.By = "" }},
+	fieldMissReason:  {func(e *Event) { e.Reason = Loss }, func(e *Event) { e.Reason = NoReason }},
+	fieldReceivers:   {func(e *Event) { e.Voices = e.Voices[1:] }},
 	fieldVoices: {
 		func(e *Event) { e.Voices = nil },
 		func(e *Event) { e.Voices = e.Voices[:1] },

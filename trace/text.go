@@ -100,6 +100,8 @@ func Words(names []string, e *Event) string {
 		return frameWords(e)
 	case RadioMissed:
 		return fmt.Sprintf("frame %.8s misses %s: %s", e.ID, nameOf(names, e.Peer), e.Reason)
+	case DeliveryMissed:
+		return fmt.Sprintf("message %.8s misses %s: %s", e.ID, pathText(names, e.Voices), e.MissCause())
 	case ProgramEvent:
 		return "program: " + e.What + " " + human.ClipBytes(e.Detail, quotedBytes)
 	case ProgramAnswer:
@@ -130,7 +132,7 @@ func envelopeWords(names []string, e *Event) string {
 		}
 	case EnvelopeDelivered:
 		what += fmt.Sprintf(", after %v", e.Latency) + misdeedText(e)
-	case EnvelopeDropped:
+	case EnvelopeDropped, EnvelopeSuppressed:
 		what += fmt.Sprintf(": %s (%s)", e.Reason, e.Layer) + misdeedText(e)
 	}
 	return what

@@ -28,7 +28,7 @@ type Message[T any] struct {
 	Copies     int64 // copies made
 	Duplicates int64 // copies that a receiver dropped as duplicates; those of session segments don't count
 
-	// DropSeq is the number of the event that gave the message its Cause, or 0.
+	// DropSeq is the number of the message's last drop that can explain a loss, or 0.
 	DropSeq uint64
 
 	Data T // for the user of the tracker
@@ -36,10 +36,12 @@ type Message[T any] struct {
 	order    int             // of submission
 	ended    int64           // copies delivered or dropped
 	dropped  drop            // the last one that outranked those before it
-	misses   []drop          // of a broadcast by radio, at nodes that still lack it
+	misses   []drop          // of a broadcast by radio, at nodes that still lack it; for older traces
 	givenUp  trace.LossCause // by a session
 	consumed uint64          // hash of the copy that a node took last, and may still forward
 	retired  bool            // it is in Tracker.retired
+
+	missed map[sim.NodeID]*trace.Event // the latest delivery_missed of each receiver
 
 	awaited, reached nodeSet // of a broadcast; disjoint
 	stores           Holdings
@@ -56,12 +58,46 @@ func (m *Message[T]) InFlight() int64 {
 // Lost returns the number of missing deliveries if no copy is under way, or else 0.
 func (m *Message[T]) Lost() int64 { return m.Expected - m.Delivered - m.InFlight() }
 
-// Cause returns the key of traffic.lost_by under which the lost deliveries count.
-func (m *Message[T]) Cause() trace.LossCause {
+// Cause returns the key of traffic.lost_by under which the lost delivery to a receiver counts.
+func (m *Message[T]) Cause(receiver sim.NodeID) trace.LossCause {
 	if m.givenUp != 0 {
 		return m.givenUp
 	}
+	if e := m.Miss(receiver); e != nil {
+		return e.MissCause()
+	}
 	return m.decisive().reason.CauseOfLoss(m.Destination)
+}
+
+// Miss returns the delivery_missed event of a receiver. It returns nil if the message took a single
+// path, or if the trace is older than these events. The cause is then the drop DropSeq.
+func (m *Message[T]) Miss(receiver sim.NodeID) *trace.Event { return m.missed[receiver] }
+
+// MainCause returns the cause of most of the lost deliveries.
+func (m *Message[T]) MainCause() trace.LossCause {
+	if m.missed == nil {
+		return m.Cause(m.Destination)
+	}
+	var main trace.LossCause
+	counts := map[trace.LossCause]int{}
+	for receiver := range m.Missing() {
+		cause := m.Cause(receiver)
+		if counts[cause]++; counts[cause] > counts[main] {
+			main = cause
+		}
+	}
+	return main
+}
+
+// noteMiss remembers a delivery_missed event.
+func (m *Message[T]) noteMiss(e *trace.Event) {
+	if m.missed == nil {
+		m.missed = map[sim.NodeID]*trace.Event{}
+	}
+	kept := e.Clone()
+	for _, receiver := range e.Voices {
+		m.missed[receiver] = &kept
+	}
 }
 
 // HasMisses reports whether a frame with the broadcast was lost at a node that still lacks it. If

@@ -54,6 +54,10 @@ func (t *Tracker[T]) Emit(e *trace.Event) {
 			m.giveUp(e, trace.LossCause(trace.NodeIsDown))
 			t.update(m, e)
 		}
+	case e.Kind == trace.DeliveryMissed:
+		if m := t.known[e.ID]; m != nil {
+			m.noteMiss(e)
+		}
 	case e.Kind != trace.StorePut && e.Kind != trace.RadioFrame && (e.Flow.Name == "" || !e.Kind.OfMessage() || e.Segment()): // sessions report the messages in their segments
 	default:
 		if m := t.known[e.ID]; m != nil {
@@ -66,6 +70,9 @@ func (t *Tracker[T]) Emit(e *trace.Event) {
 		}
 	}
 }
+
+// ReadsAnnotations implements trace.AnnotatedSink. A sink that feeds a tracker must implement it too.
+func (t *Tracker[T]) ReadsAnnotations() {}
 
 // submit begins to follow a message.
 func (t *Tracker[T]) submit(e *trace.Event) *Message[T] {

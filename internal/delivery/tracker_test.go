@@ -54,7 +54,11 @@ func agree(t require.TestingT, s *scenarios.Scenario) outcome {
 				got.InFlight += m.InFlight()
 				got.Lost += m.Lost()
 				got.Duplicates += m.Duplicates
-				got.LostBy[m.Cause().General()] += m.Lost()
+				if m.Lost() > 0 {
+					for receiver := range m.Missing() {
+						got.LostBy[m.Cause(receiver).General()]++
+					}
+				}
 			}
 		},
 	})
@@ -113,7 +117,7 @@ func TestDuplicatesOfAFloodAreNotTheCause(t *testing.T) {
 	s := builtIn(t, "abilene-partition")
 	s.Routing.Strategy = "flood"
 	got := agree(t, s)
-	assert.EqualValues(t, 1104, got.LostBy.Of(trace.LossCause(trace.Partition)))
+	assert.EqualValues(t, 1105, got.LostBy.Of(trace.LossCause(trace.Partition)))
 	assert.Zero(t, got.LostBy.Of(trace.LossCause(trace.Duplicate)))
 }
 
@@ -136,7 +140,7 @@ func TestReceiversOfABroadcast(t *testing.T) {
 	tracker.Emit(event(trace.EnvelopeDelivered, 1, 5, sim.Everyone))
 	assert.Equal(t, []int64{4, 2, 0, 2}, []int64{m.Expected, m.Delivered, m.InFlight(), m.Lost()}, "a late starter stands in for nobody")
 	assert.Equal(t, []sim.NodeID{2, 69}, slices.Collect(m.Missing()))
-	assert.Equal(t, trace.Unreached, m.Cause())
+	assert.Equal(t, trace.Unreached, m.MainCause())
 }
 
 func TestOnlyEndedMessagesAreForgotten(t *testing.T) {
@@ -182,6 +186,6 @@ func TestCauseOfLoss(t *testing.T) {
 			tracker.Emit(drop)
 		}
 		assert.EqualValues(t, 1, m.Lost())
-		assert.Equal(t, trace.LossCause(c.want), m.Cause(), c.drops)
+		assert.Equal(t, trace.LossCause(c.want), m.MainCause(), c.drops)
 	}
 }

@@ -110,8 +110,10 @@ func (k *Carrier) put(c *mesh.Context, send *mesh.Act) {
 	e, s := send.Envelope, &k.store
 	own := e.Origin == k.config.Self && len(e.Hops) == 0
 	if why := s.refusal(c.Now, e); why != trace.NoReason {
-		if own || !e.Broadcast() { // otherwise its delivery has ended the copy
+		if own || !e.Broadcast() {
 			k.out.Drop(e, why)
+		} else { // its delivery has ended the copy
+			k.out.Suppress(e, why)
 		}
 		return
 	}

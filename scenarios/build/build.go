@@ -159,6 +159,7 @@ func (b *Builder) Config() (world.Config, error) {
 		},
 	}
 	c.Metrics.CutOff, c.Metrics.Field = cutOff(b.Mesh, c.Dishonest), b.fieldContacts()
+	b.describePaths(&c.Metrics)
 	if s.Wire.Signatures == string(mesh.Ed25519) {
 		c.Signatures = b.wire
 	}

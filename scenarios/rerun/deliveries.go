@@ -20,7 +20,7 @@ type message = delivery.Message[messageHistory]
 
 type messageHistory struct {
 	arrivals []arrival
-	lastDrop *trace.Event   // that gave it its cause of loss; nil if there is none
+	lastDrop *trace.Event   // its cause of loss, unless it has a delivery_missed; nil if there is none
 	drops    []*trace.Event // candidates for lastDrop: a later delivery of a broadcast can make an earlier one decisive
 	lostAt   clock.Time     // when its last copy ended
 	open     bool
@@ -39,7 +39,8 @@ func (a arrival) latency() time.Duration { return a.at.Sub(a.message.Sent) }
 // missing is the deliveries of a message that have not happened.
 type missing struct {
 	*message
-	n int
+	n         int
+	receivers []sim.NodeID // of a lost message
 }
 
 // deliveries are those that a traffic metric counts, as of a time. Each list is in order of
@@ -154,6 +155,9 @@ func (d *deliveries) add(m *message) {
 	for node := range m.Missing() {
 		if d.counts(node) {
 			x.n++
+			if m.Lost() > 0 {
+				x.receivers = append(x.receivers, node)
+			}
 		}
 	}
 	switch {
@@ -170,7 +174,7 @@ func (d *deliveries) add(m *message) {
 func splitYoungest(all []missing, n int) (older, youngest []missing) {
 	for ; n > 0 && len(all) > 0; all = all[:len(all)-1] {
 		last := &all[len(all)-1]
-		youngest = append(youngest, missing{last.message, min(last.n, n)})
+		youngest = append(youngest, missing{message: last.message, n: min(last.n, n)})
 		if last.n > n {
 			last.n -= n
 			break

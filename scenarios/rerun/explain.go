@@ -74,18 +74,18 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	}
 	if accounts == nil {
 		answer, accounts = w.summary(), append([]CausalChain{w.describe("events", w.events)}, segments...)
-		unreached, err := p.unreached(first.ID)
-		if err != nil {
-			return nil, err
-		}
-		answer = slices.Concat(answer, w.frameSummary(), unreached)
+		answer = append(answer, w.frameSummary()...)
+	}
+	missed, err := p.missedReceivers(first.ID)
+	if err != nil {
+		return nil, err
 	}
 	if err := p.addRadioCauses(accounts); err != nil {
 		return nil, err
 	}
 	return &Explanation{
 		Question: "what happened to " + w.messageName(first),
-		Answer:   answer,
+		Answer:   append(answer, missed...),
 		Accounts: accounts,
 		Notes:    p.Notes,
 		Envelope: sent,

@@ -119,17 +119,17 @@ func TestExplainUnreachedNodes(t *testing.T) {
 		want  string
 	}{
 		"mute": {"*", []string{line5, managed, `node = [{ id = "n2", role = "mute" }]`},
-			`did not reach 2 nodes: n3, n4\nn3 did not get it from its neighbours:\n  n2 is mute, so it never relays\n1 unreached node has no link from a node that had it`},
-		"mute, unicast": {"n4", []string{line5, managed, `node = [{ id = "n2", role = "mute" }]`}, `n3 did not get it from its neighbours:\n  n2 is mute`},
-		"wall":          {"*", []string{line5, flooding, `fault = [{ kind = "link_down", at = "1ms", links = ["n2-n3"] }]`}, `n3 did not get it from its neighbours:\n  n2 passed it on without a copy for n3`},
-		"hop limit":     {"*", []string{line5, `routing = { strategy = "managed_flood", max_hops = 3 }`}, `n4 did not get it from its neighbours:\n  n3 .*3 hops`},
-		"destination":   {"n4", []string{line5, managed, `links = [{ from = "n3", to = "n4", loss = "100%" }]`}, `n4 did not get it from its neighbours:\n  lost on n3 → n4 \(random loss\)`},
+			`it missed 2 receivers:\n  n3, n4: mute at n2`},
+		"mute, unicast": {"n4", []string{line5, managed, `node = [{ id = "n2", role = "mute" }]`}, `n4: mute at n2`},
+		"wall":          {"*", []string{line5, flooding, `fault = [{ kind = "link_down", at = "1ms", links = ["n2-n3"] }]`}, `n3, n4: link_down at n2 → n3, because of link_down`},
+		"hop limit":     {"*", []string{line5, `routing = { strategy = "managed_flood", max_hops = 3 }`}, `n4: hop_limit at n3 \(#\d+\)`},
+		"destination":   {"n4", []string{line5, managed, `links = [{ from = "n3", to = "n4", loss = "100%" }]`}, `n4: loss at n3 → n4`},
 		"cancelled": {"*", []string{`topology = { kind = "line", nodes = 4 }`, managed, `links = [{ between = ["n0", "n2"] }]`, `node = [{ id = "n1", role = "router" }]`},
-			`n3 did not get it from its neighbours:\n  n2 cancels its queued frame \(#\d+\), because of the same envelope from n1,`},
+			`(?s)n3: cancelled at n2 .*the same envelope from n1`},
 	} {
 		assert.Regexp(t, c.want, explainFirstMessage(t, radios(t, noRetries, "n0 "+c.to+" 1s", c.parts...)), name)
 	}
-	assert.NotContains(t, explainFirstMessage(t, radios(t, noRetries, "n0 n1 1s", line5, flooding)), "did not reach")
+	assert.NotContains(t, explainFirstMessage(t, radios(t, noRetries, "n0 n1 1s", line5, flooding)), "it missed")
 }
 
 func TestExplainACrowdedChannel(t *testing.T) {

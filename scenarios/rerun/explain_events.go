@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -36,16 +37,16 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 	first := uint64(0)
 	groups := newDropGroups()
 	w := q.run.formatter()
-	look := eventSink(func(e *trace.Event) {
+	look := annotatedSink{func(e *trace.Event) {
 		w.observe(e)
-		if e.Kind != trace.EnvelopeDropped || !match(e) {
+		if !e.IsDrop() || !match(e) {
 			return
 		}
 		if first == 0 {
-			first = e.Seq
+			first = cmp.Or(e.Seq, e.Cause) // a suppression has no number
 		}
 		groups.add(w, e)
-	})
+	}}
 	if _, err := q.run.play(look); err != nil || first == 0 {
 		return err
 	}

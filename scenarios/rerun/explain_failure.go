@@ -83,7 +83,7 @@ func (q *failureExplainer) scenario() *schema.Scenario {
 // afterwards they are as an expectation saw them at that time.
 func (q *failureExplainer) watch(at clock.Time, attach func(*trace.Metrics), look eventSink) error {
 	o := q.run.options
-	o.Sinks = []trace.Sink{look}
+	o.Sinks = []trace.Sink{annotatedSink{look}}
 	w, err := run.Watch((*schema.Scenario)(q.run.Scenario), at, o, attach)
 	if err != nil {
 		return err
@@ -243,9 +243,9 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 			return err
 		}
 	}
-	unreached, err := q.run.unreached(id)
-	if unreached != nil {
-		q.addSection(title, unreached)
+	missed, err := q.run.missedReceivers(id)
+	if missed != nil {
+		q.addSection(title, missed)
 	}
 	return err
 }

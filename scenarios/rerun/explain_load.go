@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -49,7 +50,7 @@ func (c *crowding) Emit(e *trace.Event) {
 // congestion describes the load of the radio channel, if it may have caused any of the losses or delays.
 func (q *failureExplainer) congestion(d *deliveries, lost, overdue []missing) error {
 	summary := d.metrics.Summary().Radio
-	if summary == nil || len(overdue) == 0 && !slices.ContainsFunc(lost, func(x missing) bool { return x.Data.lastDrop == nil || lostOnChannel(x.Data.lastDrop) }) {
+	if summary == nil || len(overdue) == 0 && !slices.ContainsFunc(lost, lostOnChannel) {
 		return nil
 	}
 	a, err := q.run.airLog()
@@ -72,9 +73,10 @@ func (q *failureExplainer) congestion(d *deliveries, lost, overdue []missing) er
 	return nil
 }
 
-// lostOnChannel reports whether a drop has a reason that load on a radio channel causes.
-func lostOnChannel(e *trace.Event) bool {
-	return slices.Contains([]trace.Reason{trace.Collision, trace.HalfDuplex, trace.ChannelBusy, trace.DutyCycle, trace.Cancelled, trace.QueueFull}, e.Reason)
+// lostOnChannel reports whether a receiver missed a message for a reason that load on a radio channel causes.
+func lostOnChannel(x missing) bool {
+	load := []trace.Reason{trace.Collision, trace.HalfDuplex, trace.ChannelBusy, trace.DutyCycle, trace.Cancelled, trace.QueueFull}
+	return slices.ContainsFunc(x.receivers, func(receiver sim.NodeID) bool { return slices.Contains(load, x.Cause(receiver).Reason()) })
 }
 
 func percentText(fraction float64) string { return human.Percent(fraction, 'f', 1) + " %" }

@@ -72,7 +72,14 @@ func (q *failureExplainer) undelivered(d *deliveries) error {
 
 func (q *failureExplainer) lost(d *deliveries) error {
 	cause, byCause := strings.CutPrefix(d.read.Metric, "traffic.lost_by.")
-	return q.listMissing(d, where(d.lost, func(x missing) bool { return !byCause || x.Cause().String() == cause }), nil)
+	var lost []missing
+	for _, x := range d.lost {
+		x.receivers = where(x.receivers, func(receiver sim.NodeID) bool { return !byCause || x.Cause(receiver).String() == cause })
+		if x.n = len(x.receivers); x.n > 0 {
+			lost = append(lost, x)
+		}
+	}
+	return q.listMissing(d, lost, nil)
 }
 
 // listMissing says where lost deliveries were lost, and how many overdue ones there are.
@@ -97,15 +104,14 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 	groups := newDropGroups()
 	for _, x := range lost {
-		cause := "never forwarded to the receiver"
-		if drop := x.Data.lastDrop; drop != nil {
-			if cause = d.dropCause(drop); drop.Reason == trace.Expired && d.plan != nil {
+		path := d.plan.pathText(x.message, d.at)
+		for _, receiver := range x.receivers {
+			cause := d.lossCause(x.message, receiver)
+			if x.Cause(receiver) == trace.Expired.ExactCause() && d.plan != nil {
 				cause = "expired" // at all its holders at once
-			} else if drop.Reason != trace.QueueFull && lostOnChannel(drop) && (x.Destination == sim.Everyone || x.Copies > int64(len(drop.Path))) {
-				cause = drop.Reason.String() + " as the last drop of a flood" // it loses copies in many places
 			}
+			groups.count(cause+path, 1, x.ID)
 		}
-		groups.count(cause+d.plan.pathText(x.message, d.at), int64(x.n), x.ID)
 	}
 	for _, x := range inFlight {
 		what := "still in flight"

@@ -129,7 +129,9 @@ func (p *RecordedRun) read(sink trace.Sink) error {
 		if err != nil {
 			return err
 		}
-		sink.Emit(e)
+		if _, annotated := sink.(trace.AnnotatedSink); annotated || !e.Kind.IsAnnotation() {
+			sink.Emit(e)
+		}
 	}
 }
 

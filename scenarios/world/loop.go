@@ -63,6 +63,7 @@ func (w *World) run(until clock.Time) Stop {
 				return Interrupted
 			}
 		case sim.StopUntil:
+			w.hub.Flush()
 			if boundary == w.nextCheckpoint {
 				w.hub.Checkpoint(boundary)
 				if w.hub.Events() >= w.auditDue {
@@ -192,6 +193,7 @@ func (w *World) eachCopy(f func(id trace.EnvelopeID, path []sim.NodeID, copy int
 // Finish ends the run at the current time: it ends the last instant and audits once more.
 func (w *World) Finish() {
 	w.endInstant()
+	w.hub.Flush()
 	w.audit()
 	w.metrics.Peers().End(w.engine.Now())
 	w.endTraffic()

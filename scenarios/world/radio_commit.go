@@ -169,6 +169,11 @@ func (w *World) transmitFrame(f *frame, size int64) {
 func (w *World) blameWalls(f *frame, unheard bool) {
 	o := f.of
 	for _, l := range o.radio.inRange {
+		if _, fault := l.Cut(); fault != netmodel.NoFault && o.addresses(l.to) {
+			w.suppressFrame(f, l, o.envelope)
+		}
+	}
+	for _, l := range o.radio.inRange {
 		switch _, fault := l.Cut(); {
 		case fault == netmodel.NoFault || !o.addresses(l.to):
 		case !unheard:

@@ -147,6 +147,9 @@ func (w *World) deliver(id sim.NodeID, a *mesh.Act) {
 	if a.Envelope == w.current.envelope {
 		w.current.state, w.current.delivery = taken, delivery
 	}
+	if a.Suppressed != trace.NoReason {
+		w.suppressRelay(id, w.in.From, a.Suppressed, delivery)
+	}
 }
 
 // drop ends a copy that the node refuses.
@@ -157,6 +160,9 @@ func (w *World) drop(id sim.NodeID, a *mesh.Act) {
 	}
 	w.event.Misdeed = a.Misdeed
 	w.recordRefusal(id, w.in.From, a.Reason, w.current.cause)
+	if a.Suppressed != trace.NoReason {
+		w.suppressRelay(id, w.in.From, a.Suppressed, w.hub.Events())
+	}
 }
 
 // recordRefusal records that a node refuses the copy in w.event.
@@ -167,7 +173,9 @@ func (w *World) recordRefusal(id, from sim.NodeID, why trace.Reason, cause uint6
 	} else if why == trace.Stale {
 		w.blame(w.nodes[id].activeSkew(), mesh.Arrive)
 	}
-	w.emitEnvelope(trace.EnvelopeDropped, id, from, cause)
+	if drop := w.emitEnvelope(trace.EnvelopeDropped, id, from, cause); why == trace.NoRoute {
+		w.suppressRelay(id, from, why, drop) // the drop can't say that the node is mute, since it is part of the digest
+	}
 }
 
 // wake sets a timer by the node's clock.

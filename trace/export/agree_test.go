@@ -103,7 +103,7 @@ func TestReasonsAreThoseOfTheRun(t *testing.T) {
 	s.Routing.Strategy = "flood"
 	metrics, tables := exportRun(t, s, "messages")
 	m := metrics.Traffic
-	assert.Equal(t, map[string]int64{"": m.Delivered + m.InFlight, "partition": 1104, "loss": 1}, tables["messages"].counts("reason"))
+	assert.Equal(t, map[string]int64{"": m.Delivered + m.InFlight, "partition": 1105}, tables["messages"].counts("reason"))
 	assert.Empty(t, tables["messages"].notes)
 }
 

@@ -137,10 +137,13 @@ func lacking(h *trace.Header) (notes []string) {
 
 // Emit exports an event, if the run's cut leaves it in.
 func (w *Writer) Emit(e *trace.Event) {
-	if w.out.err == nil {
+	if _, table := w.encoder.(*tabular); w.out.err == nil && (table || !e.Kind.IsAnnotation()) { // other formats show packets
 		w.encoder.Emit(e)
 	}
 }
+
+// ReadsAnnotations implements trace.AnnotatedSink.
+func (w *Writer) ReadsAnnotations() {}
 
 // Err is the first error of the underlying writer: nothing is written after it.
 func (w *Writer) Err() error { return w.out.err }

@@ -14,7 +14,7 @@ var eventsTable = Table{Name: "events", Doc: "an event of the trace", Columns: e
 var eventColumns = slices.Concat(columns(envelopeColumns), payloadColumns)
 
 // addedColumns follow "because" in this order, since programs may read columns by position.
-var addedColumns = []string{"used", "rssi_mdb", "end_ns", "try", "senses", "ack"}
+var addedColumns = []string{"used", "rssi_mdb", "end_ns", "try", "senses", "ack", "receivers"}
 
 // eventRow is an event with what it takes to write it down.
 type eventRow struct {
@@ -24,7 +24,7 @@ type eventRow struct {
 }
 
 var envelopeColumns = []column[eventRow]{
-	{Column{"seq", Integer, "sequence number of the event, from 1; 0 for a failed expectation"}, func(r *eventRow) cell { return integer(r.Seq) }},
+	{Column{"seq", Integer, "sequence number of the event, from 1; 0 if it is not part of the digest"}, func(r *eventRow) cell { return integer(r.Seq) }},
 	{Column{"t_ns", Integer, "virtual time, ns since the scenario's epoch"}, func(r *eventRow) cell { return integer(r.T) }},
 	{Column{"event_type", Text, "kind of event"}, func(r *eventRow) cell { return text(r.Kind.String()) }},
 	{Column{"node", Text, "node at which the event happened; empty for network-wide events"}, func(r *eventRow) cell { return text(nameOf(r.names, r.Node)) }},

@@ -64,7 +64,7 @@ func (t *links) Emit(e *trace.Event) {
 		}
 	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.ByReceiver():
 		t.link(e.Peer, e.Node).dropped++
-	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire, e.LeavesLink():
+	case e.IsDrop() && e.Layer == trace.Wire, e.LeavesLink():
 		t.link(e.Node, e.Peer).dropped++
 	case e.Kind == trace.LinkDown:
 		t.link(e.Node, e.Peer).downs++

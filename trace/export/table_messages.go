@@ -29,7 +29,7 @@ type messageRow struct {
 	*message
 	run      *Run
 	class    string
-	receiver sim.NodeID // in deliveries
+	receiver sim.NodeID // in messages, the destination
 	arrival  receipt
 }
 
@@ -52,9 +52,15 @@ var outcomeColumns = []column[messageRow]{
 }
 
 var reasonColumn = column[messageRow]{
-	Column{"reason", Text, "cause of loss, as in `traffic.lost_by`; empty if delivered, or still in flight or in a store at the end"},
+	Column{"reason", Text, "cause of loss, as in `traffic.lost_by` (for a whole broadcast, the most frequent one); empty if delivered, or still in flight or in a store at the end"},
 	func(m *messageRow) cell {
-		return cell{text: m.Cause().String(), null: m.arrival.happened || m.Lost() == 0}
+		switch {
+		case m.arrival.happened || m.Lost() == 0:
+			return null
+		case m.receiver == sim.Everyone:
+			return text(m.MainCause().String())
+		}
+		return text(m.Cause(m.receiver).String())
 	},
 }
 
@@ -96,7 +102,7 @@ func openMessages(r *Run, out rowWriter) rows {
 			if m.Stored() > 0 && m.Delivered == 0 {
 				r.note("a row without delivered_ns and reason is a message that still waits in a store; it counts as not delivered")
 			}
-			writeRow(out, messageColumns, &messageRow{message: m, run: r, class: classes[m.Flow], arrival: m.Data.first})
+			writeRow(out, messageColumns, &messageRow{message: m, run: r, class: classes[m.Flow], receiver: m.Destination, arrival: m.Data.first})
 		},
 	})
 }

@@ -58,7 +58,7 @@ func (t *nodes) Emit(e *trace.Event) {
 			n.transmissions++
 			n.bytes += e.Size
 		}
-	case trace.EnvelopeDropped:
+	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
 		n.dropped++
 	case trace.NodeDown:
 		n.downs++

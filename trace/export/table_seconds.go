@@ -50,7 +50,9 @@ func (t *seconds) Emit(e *trace.Event) {
 		t.now = secondRow{number: number}
 	}
 	s := &t.now
-	s.events++
+	if !e.Kind.IsAnnotation() {
+		s.events++
+	}
 	switch {
 	case submits(e):
 		s.sent++
@@ -66,7 +68,7 @@ func (t *seconds) Emit(e *trace.Event) {
 				s.control += e.Size
 			}
 		}
-	case trace.EnvelopeDropped:
+	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
 		s.dropped++
 	case trace.RouteChanged:
 		s.routes++

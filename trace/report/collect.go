@@ -60,6 +60,9 @@ func either(a, b sim.NodeID) pair { return pair{min(a, b), max(a, b)} }
 
 func comparePairs(x, y pair) int { return cmp.Or(cmp.Compare(x.a, y.a), cmp.Compare(x.b, y.b)) }
 
+// ReadsAnnotations implements trace.AnnotatedSink.
+func (c *Collector) ReadsAnnotations() {}
+
 // Emit implements trace.Sink.
 func (c *Collector) Emit(e *trace.Event) {
 	switch e.Kind {
@@ -69,7 +72,7 @@ func (c *Collector) Emit(e *trace.Event) {
 		c.nodes.forwarded(e)
 	case trace.RadioMissed:
 		c.links.missed(e)
-	case trace.EnvelopeDropped:
+	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
 		c.links.dropped(e)
 		c.nodes.dropped(e)
 		c.drops.dropped(e)

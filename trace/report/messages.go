@@ -42,7 +42,11 @@ func (t *tally) add(m *message) {
 	t.counts.Expected += m.Expected
 	t.counts.Delivered += m.Delivered
 	t.counts.InFlight += m.InFlight()
-	t.counts.CountLost(m.Cause(), m.Lost())
+	if m.Lost() > 0 {
+		for receiver := range m.Missing() {
+			t.counts.CountLost(m.Cause(receiver), 1)
+		}
+	}
 }
 
 func (t *tally) summary() trace.ClassSummary {

@@ -20,7 +20,7 @@ const nbsp = "\u00a0"
 func inWords(cause trace.LossCause) string {
 	switch cause {
 	case trace.Unreached:
-		return "not reached by broadcast"
+		return "not reached by the flood"
 	case trace.Overflow:
 		return "session queue full or rate limit"
 	case trace.SessionEnd:

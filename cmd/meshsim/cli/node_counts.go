@@ -20,6 +20,9 @@ func newNodeCounts(names []string) *nodeCounts {
 	return &nodeCounts{names: names, of: make([]nodeCount, len(names))}
 }
 
+// ReadsAnnotations implements trace.AnnotatedSink.
+func (c *nodeCounts) ReadsAnnotations() {}
+
 // Emit implements trace.Sink.
 func (c *nodeCounts) Emit(e *trace.Event) {
 	if e.Flow.Name == "" {
@@ -28,7 +31,7 @@ func (c *nodeCounts) Emit(e *trace.Event) {
 	switch n := &c.of[e.Node]; {
 	case e.Kind == trace.EnvelopeForwarded:
 		n.forwarded++
-	case e.Kind == trace.EnvelopeDropped, e.Kind == trace.SessionDrop:
+	case e.IsDrop(), e.Kind == trace.SessionDrop:
 		n.dropped++
 	case e.Segment(): // its message counts where it enters and leaves the session
 	case e.Kind == trace.EnvelopeSent, e.Kind == trace.SessionOffer:

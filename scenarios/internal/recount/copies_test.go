@@ -13,10 +13,9 @@ type envelope struct {
 	sent *event
 	// live has the last event of each copy in flight: its transmission, or else the event by
 	// which a node handed it to a link.
-	live    []*event
-	drops   []*event
-	reached []string // the nodes to which it was delivered
-	ended   *event   // the last event that ended a copy
+	live  []*event
+	drops []*event
+	ended *event // the last event that ended a copy
 }
 
 // take removes the copy that an event continues. There is none if a node passes on a broadcast
@@ -80,19 +79,19 @@ func (r *run) followCopies(m metrics) map[string]*envelope {
 		case "envelope_delivered":
 			v.take(e)
 			v.ended = e
-			if e.Kind == "envelope_delivered" {
-				v.reached = append(v.reached, e.Node)
-			}
 		}
 	}
 	inFlight := 0
 	for _, v := range envelopes {
 		inFlight += len(v.live)
 	}
-	delivered, dropped := r.count("envelope_delivered"), r.count("envelope_dropped")
+	delivered, dropped := r.count("envelope_delivered"), r.countDrops()
 	m.set("copies", metrics{"created": delivered + dropped + inFlight, "delivered": delivered, "dropped": dropped, "in_flight": inFlight})
 	for _, reason := range dropReasons {
-		m["drops."+reason] = r.count("envelope_dropped", func(e *event) bool { return e.Reason == reason })
+		m["drops."+reason] = r.countDrops(func(e *event) bool { return e.Reason == reason })
+	}
+	if n := r.countDrops(func(e *event) bool { return e.Reason == "mute" }); n > 0 {
+		m["drops.mute"] = n
 	}
 	return envelopes
 }

@@ -86,7 +86,7 @@ func (r *run) links(m metrics) {
 	m.set("links", metrics{"transmissions": r.count("envelope_transmitted", original), "bytes": bytes})
 	m.set("control", metrics{
 		"envelopes": r.count("envelope_sent", control), "transmissions": r.count("envelope_transmitted", original, control),
-		"bytes": controlBytes, "drops": r.count("envelope_dropped", control),
+		"bytes": controlBytes, "drops": r.countDrops(control),
 	})
 	data := func(e *event) bool { return !e.Control }
 	m.set("data", metrics{"transmissions": r.count("envelope_transmitted", original, data), "bytes": bytes - controlBytes})

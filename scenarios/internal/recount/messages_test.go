@@ -173,7 +173,7 @@ func (l *ledger) locate(d *delivery, v *envelope) {
 	case d.Kind == "session_offer":
 		d.waitsIn = "sessions"
 	case len(v.live) == 0:
-		d.lostBy = lossCause(v)
+		d.lostBy = l.lossCause(v, d.to)
 	default:
 		var places []string
 		d.stuck = true
@@ -187,38 +187,6 @@ func (l *ledger) locate(d *delivery, v *envelope) {
 			}
 		}
 	}
-}
-
-// lossCause returns the cause in traffic.lost_by for an envelope whose copies have all ended.
-func lossCause(v *envelope) string {
-	cause := "duplicate"
-	if v.sent.Destination == "*" {
-		cause = "unreached"
-	}
-	broadcast := v.sent.Destination == "*"
-	best := 0
-	for _, e := range v.drops {
-		rank := 3
-		switch {
-		case e.Reason == "duplicate", broadcast && e.Reason == "cancelled":
-			continue
-		case broadcast && (e.Reason == "collision" || e.Reason == "half_duplex"):
-			if rank = 4; e.Peer == e.Origin || slices.Contains(v.reached, e.Peer) {
-				continue
-			}
-		case e.Reason == "cancelled":
-			rank = 1
-		case e.Reason == "no_route", e.Reason == "unheard":
-			rank = 2
-		}
-		if rank > best || rank == best && rank > 2 {
-			best, cause = rank, e.Reason
-		}
-	}
-	if cause == "rate_limited" {
-		return "overflow"
-	}
-	return cause
 }
 
 // placeOf tells from the last event of a copy where it is at the end of the run.

@@ -32,7 +32,7 @@ type payload struct {
 	Evidence                                             string `json:"event"`
 	What                                                 string `json:"kind"`
 	Flow                                                 any
-	Path, Voices                                         []string
+	Path, Voices, Receivers                              []string
 	Control, Injected, Holds, Ack                        bool
 	N, Size, Hops, Copy, Copies, Reconnects, Try, Senses int64
 	SegmentHops                                          int64 `json:"segment_hops"`
@@ -63,8 +63,9 @@ type run struct {
 	dishonest        map[string]bool
 	events           []*event
 	bySeq            map[int64]*event
-	ambiguous        string       // why the trace does not tell where a message is at the end
-	waits            []*radioWait // see radioWaits
+	misses           map[string][]*event // the delivery_missed events of each message, which are not in events
+	ambiguous        string              // why the trace does not tell where a message is at the end
+	waits            []*radioWait        // see radioWaits
 	warmup, end      int64
 }
 
@@ -85,6 +86,10 @@ func record(t *testing.T, s *scenarios.Scenario) *run {
 		if bytes.HasPrefix(line, []byte(`{"t":`)) {
 			e := new(event)
 			require.NoError(t, json.Unmarshal(line, e))
+			if e.Kind == "delivery_missed" {
+				r.misses[e.ID] = append(r.misses[e.ID], e)
+				continue
+			}
 			r.events, r.bySeq[e.Seq] = append(r.events, e), e
 			if e.Kind == "transmission_rescheduled" {
 				r.bySeq[e.Cause].rescheduled = e
@@ -102,7 +107,7 @@ func settings(t *testing.T, s *scenarios.Scenario) *run {
 	require.NoError(t, err)
 	r := &run{
 		Scenario: resolved.WithDefaults(), mesh: mesh, nodes: mesh.IDs(), adversaries: s.Misconducts(mesh),
-		dishonest: map[string]bool{}, bySeq: map[int64]*event{}, warmup: int64(s.Measure.Warmup), end: int64(s.Duration),
+		dishonest: map[string]bool{}, bySeq: map[int64]*event{}, misses: map[string][]*event{}, warmup: int64(s.Measure.Warmup), end: int64(s.Duration),
 	}
 	for _, a := range r.adversaries {
 		for _, n := range a.Nodes {
@@ -121,6 +126,11 @@ func (r *run) count(kind string, conditions ...func(*event) bool) int {
 	return countIf(r.events, func(e *event) bool {
 		return e.Kind == kind && e.T >= r.warmup && !slices.ContainsFunc(conditions, func(c func(*event) bool) bool { return !c(e) })
 	})
+}
+
+// countDrops is count for dropped packets and suppressed transmissions.
+func (r *run) countDrops(conditions ...func(*event) bool) int {
+	return r.count("envelope_dropped", conditions...) + r.count("envelope_suppressed", conditions...)
 }
 
 func countIf[T any](list []T, is func(T) bool) (n int) {

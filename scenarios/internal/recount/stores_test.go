@@ -45,5 +45,5 @@ func (r *run) stores(m metrics, envelopes map[string]*envelope) {
 	measure()
 	sent := r.count("envelope_sent", func(e *event) bool { return e.Flow != nil })
 	m.set("store", metrics{"transfers": transfers, "transfers_per_message": ratio(transfers, sent), "held": total, "peak": peak, "peak_bytes": peakBytes})
-	m["drops.buffer_full"] = r.count("envelope_dropped", func(e *event) bool { return e.Reason == "buffer_full" })
+	m["drops.buffer_full"] = r.countDrops(func(e *event) bool { return e.Reason == "buffer_full" })
 }

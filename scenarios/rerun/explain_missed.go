@@ -1,0 +1,77 @@
+package rerun
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/internal/delivery"
+	"meshsim/internal/human"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// annotatedSink is an eventSink that also gets annotations.
+type annotatedSink struct{ eventSink }
+
+// ReadsAnnotations implements trace.AnnotatedSink.
+func (annotatedSink) ReadsAnnotations() {}
+
+// missedReceivers names each receiver that missed a message, with its cause. It returns nil if
+// there is none, or if the message took a single path, since its last event then says it all.
+func (p *RecordedRun) missedReceivers(id trace.EnvelopeID) ([]string, error) {
+	var m *message
+	w := p.formatter()
+	tracker := delivery.NewTracker(len(p.Names), 1, delivery.Hooks[messageHistory]{
+		OnSent: func(sent *message, _ *trace.Event) { m = sent }, OnEvent: noteLoss,
+	})
+	err := p.playUntilPanic(annotatedSink{func(e *trace.Event) {
+		if w.observe(e); e.ID == id || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
+			tracker.Emit(e)
+		}
+	}})
+	if err != nil || m == nil || m.Destination != sim.Everyone && m.Miss(m.Destination) == nil {
+		return nil, err
+	}
+	missing := slices.Collect(m.Missing())
+	switch {
+	case len(missing) == 0:
+		return nil, nil
+	case m.InFlight() > 0:
+		return []string{"it is still in flight, and has not reached " + w.list(missing, ", ")}, nil
+	}
+	var causes []string
+	receivers := map[string][]sim.NodeID{}
+	for _, receiver := range missing {
+		cause := w.lossCause(m, receiver)
+		if miss := m.Miss(receiver); miss != nil && miss.Cause != 0 {
+			cause += fmt.Sprintf(" (#%d)", miss.Cause)
+		}
+		if receivers[cause] == nil {
+			causes = append(causes, cause)
+		}
+		receivers[cause] = append(receivers[cause], receiver)
+	}
+	lines := []string{"it missed " + human.PlainPlural(len(missing), "receiver", "receivers") + ":"}
+	for _, cause := range causes {
+		lines = append(lines, "  "+w.list(receivers[cause], ", ")+": "+cause)
+	}
+	return lines, nil
+}
+
+// lossCause says why and where a message was lost for a receiver.
+func (s *eventFormatter) lossCause(m *message, receiver sim.NodeID) string {
+	switch miss := m.Miss(receiver); {
+	case miss == nil && m.Data.lastDrop == nil:
+		return "never forwarded to the receiver"
+	case miss == nil:
+		return s.dropCause(m.Data.lastDrop)
+	case miss.Node == sim.NoNode:
+		return "unreached: no path leads there"
+	case miss.Reason == trace.NoReason:
+		return fmt.Sprintf("unreached: %s did not send it to %s", s.name(miss.Node), s.name(miss.Peer))
+	case miss.Cause == 0 && miss.Layer == trace.Wire:
+		return fmt.Sprintf("%s: %s has no contact with %s", miss.Reason, s.name(miss.Node), s.name(miss.Peer))
+	default:
+		return s.dropCause(miss)
+	}
+}

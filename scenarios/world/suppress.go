@@ -1,0 +1,40 @@
+package world
+
+import (
+	"meshsim/mesh"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// suppressRelay records that a node doesn't pass on the envelope in w.event, which it got from a
+// neighbour. cause is the number of the event that ended the node's copy.
+func (w *World) suppressRelay(id, from sim.NodeID, why trace.Reason, cause uint64) {
+	neighbours := w.net.Neighbours(id)
+	switch graph := w.config.Metrics.Graph; {
+	case len(neighbours) == 0, len(neighbours) == 1 && neighbours[0] == from: // it would have gone nowhere
+		return
+	case graph != nil && from != sim.NoNode && !graph().Relays(id):
+		why = trace.Mute
+	case why == trace.NoRoute: // a dead end
+		return
+	}
+	w.suppress(id, from, why, trace.Node, cause)
+}
+
+// suppressFrame records that a fault keeps a frame from a node in range.
+func (w *World) suppressFrame(f *frame, l *radioLink, e *mesh.Envelope) {
+	lost := w.cutLoss(l)
+	l.CountRefusal()
+	w.fill(e)
+	w.addLossCause(lost)
+	w.suppress(f.From, l.to, lost.reason, trace.Wire, f.ID)
+}
+
+// suppress records an envelope_suppressed for the envelope in w.event.
+func (w *World) suppress(node, peer sim.NodeID, why trace.Reason, layer trace.Layer, cause uint64) {
+	e := &w.event
+	e.Reason, e.Layer, e.Misdeed = why, layer, trace.NoMisdeed
+	w.prepare(trace.EnvelopeSuppressed, node, peer, cause)
+	w.hub.Suppress(e)
+	e.Because = e.Because[:0]
+}

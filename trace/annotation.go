@@ -1,0 +1,84 @@
+package trace
+
+import "meshsim/clock"
+
+// IsAnnotation reports whether events of this kind only explain a run. They have Seq 0 and are not
+// part of the digest, so adding or correcting them changes no run.
+func (k Kind) IsAnnotation() bool { return k == EnvelopeSuppressed || k == DeliveryMissed }
+
+// AnnotatedSink is a sink that also gets annotations. A Recorder passes them to no other sink.
+type AnnotatedSink interface {
+	Sink
+	ReadsAnnotations()
+}
+
+// ReadsAnnotations implements AnnotatedSink.
+func (w *Writer) ReadsAnnotations() {}
+
+// Suppress records an envelope_suppressed event.
+func (h *Recorder) Suppress(e *Event) {
+	e.Kind, e.Seq = EnvelopeSuppressed, 0
+	if h.backlog != nil {
+		kept := e.Clone()
+		h.backlog.call(func(later *Recorder) { later.Suppress(&kept) })
+		return
+	}
+	h.annotateBefore(e.T)
+	h.observers.suppress(e)
+	emitTo(e, h.annotated)
+}
+
+// Flush passes on the annotations of the latest instant, which must be over.
+func (h *Recorder) Flush() {
+	if h.backlog != nil {
+		h.backlog.call((*Recorder).Flush)
+		return
+	}
+	h.observers.Metrics.attributePending()
+	h.emitMisses()
+}
+
+// annotateBefore passes on the annotations that precede an event at time t.
+func (h *Recorder) annotateBefore(t clock.Time) {
+	m := h.observers.Metrics
+	m.before(t)
+	if events := m.misses.events; len(events) > 0 && events[0].T < t {
+		h.emitMisses()
+	}
+}
+
+func (h *Recorder) emitMisses() {
+	misses := &h.observers.Metrics.misses
+	for i := range misses.events {
+		emitTo(&misses.events[i], h.annotated)
+	}
+	misses.events = misses.events[:0]
+}
+
+// suppress counts a suppressed transmission as a packet that is created and dropped at once.
+func (o *Observers) suppress(e *Event) {
+	l, m := o.Ledger, o.Metrics
+	l.created++
+	l.dropped++
+	l.reasons[e.Reason]++
+	if !isApplication(e) {
+		m.control.Drops++
+	} else if place := l.table.place(&e.ID, uint32(e.ID.Hash())); place >= 0 && m.attributes(e) {
+		m.noteStop(e, place)
+		m.attributeLater(e, place)
+	}
+}
+
+// IsDrop reports whether the event counts in the metric drops: a packet is dropped, or a
+// transmission is suppressed.
+func (e *Event) IsDrop() bool { return e.Kind == EnvelopeDropped || e.Kind == EnvelopeSuppressed }
+
+// MissCause returns the key of traffic.lost_by for the receivers of a delivery_missed event.
+func (e *Event) MissCause() LossCause { return causeOfMiss(e.Reason) }
+
+func causeOfMiss(r Reason) LossCause {
+	if r == NoReason {
+		return Unreached
+	}
+	return r.ExactCause()
+}

@@ -1,0 +1,164 @@
+package trace
+
+import (
+	"meshsim/clock"
+	"meshsim/sim"
+)
+
+// When the last copy of a message ends, its missing deliveries count as lost to its last drop. That
+// is final only if the message took a single path. Otherwise the metrics attribute each delivery to
+// its own stop (see missSearch), and report the result in delivery_missed events, which exports,
+// reports and explanations use.
+//
+// A broadcast has no copy between its delivery and its forwarding. So the attribution waits until
+// the instant is over, or until somebody needs it.
+
+// misses is the part of Metrics that attributes missed deliveries.
+type misses struct {
+	lists   stopLists
+	search  missSearch
+	pending endedMessage // valid while recordTable.watched has its place
+
+	active    bool    // there are stops, or readers of events
+	annotates bool    // somebody reads events
+	events    []Event // until the recorder passes them on
+}
+
+// endedMessage is an application's message without an open copy.
+type endedMessage struct {
+	id                  EnvelopeID
+	origin, destination sim.NodeID
+	at                  clock.Time
+}
+
+// attributes reports whether the missed deliveries of an event's envelope get causes of their own.
+// Those of a message in a session don't, since the session says why it gave up.
+func (m *Metrics) attributes(e *Event) bool {
+	return m.cfg.Graph != nil && isApplication(e) && !e.Segment()
+}
+
+// noteStop remembers a dropped or suppressed packet of an application's envelope.
+func (m *Metrics) noteStop(e *Event, place int32) {
+	m.misses.active = true
+	m.misses.lists.add(m.misses.lists.head(place, e.ID), stopOf(e))
+}
+
+// onLastCopy handles an envelope whose copies have all ended with this event.
+func (m *Metrics) onLastCopy(e *Event, r *record) {
+	switch {
+	case !m.attributes(e):
+	case r.missing > 0, !r.measured && !r.arrived && m.misses.annotates:
+		m.attributeLater(e, r.place)
+	case m.misses.active:
+		m.undoAttribution(r.place, &r.account)
+		m.misses.lists.remove(m.misses.lists.head(r.place, e.ID), everyStop)
+	}
+}
+
+// attributeLater makes the event's message the one that waits for its attribution.
+func (m *Metrics) attributeLater(e *Event, place int32) {
+	t := &m.ledger.table
+	if t.watched != place {
+		m.attributePending()
+	}
+	t.watched, m.misses.pending = place, endedMessage{e.ID, e.Origin, e.Destination, e.T}
+	m.alarm = min(m.alarm, e.T+1)
+}
+
+// attributePending attributes the missed deliveries of the waiting message, unless it has copies again.
+func (m *Metrics) attributePending() {
+	t, ended := &m.ledger.table, m.misses.pending
+	place := t.watched
+	if t.watched = -1; place < 0 || t.pastAt(place).record >= 0 {
+		return
+	}
+	past, lists := t.pastAt(place), &m.misses.lists
+	m.undoAttribution(place, &past.account)
+	head := lists.head(place, ended.id)
+	wanted := past.missing > 0 || m.misses.annotates && !past.arrived
+	if !wanted || !m.spreads(ended) && (*head == 0 || lists.at(*head).next == 0) {
+		return
+	}
+	search := &m.misses.search
+	search.run(m, ended, past, head)
+	for _, receiver := range search.missed {
+		m.blame(lists.at(search.cause[receiver]), past, receiver)
+	}
+	for _, s := range lists.all(*head) {
+		m.reassign(past, s.blamed, past.lostBy, causeOfMiss(s.reason))
+	}
+	if m.misses.annotates {
+		m.misses.annotate(ended)
+	}
+	if ended.destination == sim.Everyone { // bounds the memory of old broadcasts
+		lists.remove(head, func(s *stop) bool { return s.to >= 0 && search.state[s.to] == delivered })
+	}
+}
+
+// spreads reports whether nodes send a message to several neighbours, wherever its destination is.
+func (m *Metrics) spreads(message endedMessage) bool {
+	return m.cfg.Floods || message.destination == sim.Everyone
+}
+
+// blame counts a receiver's missed delivery for a stop, if the message is measured.
+func (m *Metrics) blame(s *stop, past *pastRecord, receiver sim.NodeID) {
+	switch message := &past.message; {
+	case !past.measured:
+	case m.ownerOf(past.entry, message.origin, receiver).honest:
+		s.blamed.honest++
+	default:
+		s.blamed.others++
+	}
+}
+
+// undoAttribution counts all losses of a message under a.lostBy again.
+func (m *Metrics) undoAttribution(place int32, a *account) {
+	lists := &m.misses.lists
+	head := lists.head(place, a.id)
+	lists.remove(head, func(s *stop) bool {
+		m.reassign(m.ledger.table.pastAt(place), s.blamed, causeOfMiss(s.reason), a.lostBy)
+		s.blamed = blamedDeliveries{}
+		return s.derived
+	})
+}
+
+// reassign moves lost deliveries of a message from one cause to another.
+func (m *Metrics) reassign(past *pastRecord, n blamedDeliveries, from, to LossCause) {
+	move := func(of owner, n int32) {
+		if n != 0 && from != to {
+			m.each(of, func(t *tally, _ *window) {
+				t.specific.add(&t.lostBy, from, -int64(n))
+				t.specific.add(&t.lostBy, to, int64(n))
+			})
+		}
+	}
+	move(owner{past.entry, past.message.origin, true, past.message.cutOff}, n.honest)
+	move(owner{past.entry, past.message.origin, false, false}, n.others)
+}
+
+// annotate adds a delivery_missed event for each stop that the latest search blamed.
+func (x *misses) annotate(message endedMessage) {
+	eventOf := map[int32]int{}
+	for _, receiver := range x.search.missed {
+		cause := x.search.cause[receiver]
+		i, known := eventOf[cause]
+		if !known {
+			i, eventOf[cause] = len(x.events), len(x.events)
+			x.events = append(x.events, x.lists.at(cause).event(message))
+		}
+		x.events[i].Voices = append(x.events[i].Voices, receiver)
+	}
+}
+
+// event returns the stop's delivery_missed event, without receivers.
+func (s *stop) event(message endedMessage) Event {
+	e := Event{Kind: DeliveryMissed, T: message.at, Node: s.from, Peer: max(s.to, sim.NoNode), Cause: s.seq}
+	if s.layer == Node && s.to >= 0 {
+		e.Node, e.Peer = s.to, s.from
+	}
+	if s.fault != 0 {
+		e.Because = []uint64{s.fault}
+	}
+	e.ID, e.Layer, e.Reason = message.id, s.layer, s.reason
+	return e
+}
