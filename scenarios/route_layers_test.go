@@ -77,6 +77,7 @@ func TestRouteAsksEveryLayer(t *testing.T) {
 		"return link held":    {"spray_and_wait", line + fault(`kind = "hold", links = "b->a"`), noRequest + "b → a is held"},
 		"no return link":      {"epidemic", linked("a>b", "b-z"), noRequest + "there is no link b → a"},
 		"no offers to answer": {"contact_graph", line + fault(`kind = "link_down", links = "b->a"`), ""},
+		"link down":           {"epidemic", linked("a-b", "b-z", "a-c") + fault(`kind = "link_down", links = "a-b"`), "the link a → b is down"},
 		"requester's new key": {"epidemic", line + fault(`until = "6s", kind = "crash", lose = "identity", nodes = "b"`), noRequest + "a refuses the key that b signs with"},
 		"prophet knows":       {"prophet", line, ""},
 		"prophet declines":    {"prophet", linked("a-b", "b-c", "c-d", "d-z"), "b declines it, because its predictability for z is not above that of a"},
@@ -88,10 +89,13 @@ func TestRouteAsksEveryLayer(t *testing.T) {
 		"short lifetime":      {"contact_graph", line + "store.lifetime = \"1s\"\nlink.latency = \"2s\"", "its lifetime is over when it reaches b, by that node's clock"},
 		"spent duty cycle":    {"flood", line + dutyCycle + busy("b", "z"), "a has spent its duty cycle"},
 		"requester's duty":    {"epidemic", linked("a-z", "z-c") + dutyCycle + busy("z", "c"), "z can't request it, because z has spent its duty cycle"},
+		"only an empty frame": {"flood", line + lora + "radio.duty_cycle = \"0.011%\"\n" + busy("a", "z"), "a has spent its duty cycle"},
 		"ample duty cycle":    {"flood", line + dutyCycle, ""},
+		"mute relay":          {"managed_flood", line + lora + `node = [{ id = "a" }, { id = "b", role = "mute" }, { id = "z" }]`, "b is mute, so it never relays"},
 		"mute ends":           {"flood", line + lora + `node = [{ id = "a", role = "mute" }, { id = "b" }, { id = "z", role = "mute" }]`, ""},
 		"overtaken adversary": {"flood", "routing.max_hops = 2\n" + linked(`a-b, latency = "1s"`, "a-c", "c-b", "b-z") +
 			`adversary = [{ nodes = "a", behaviour = "blackhole" }]`, "it reaches the hop limit at b"},
+		"distant dead end": {"flood", linked("a-b", "b-z", "a-c", "c-d", "d-e") + `fault = [{ at = "5s", kind = "crash", nodes = ["b", "e"] }]`, "b is down"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -106,6 +110,8 @@ func TestRouteIsUnknownIfNodesCannotTell(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ routing, text, doubt string }{
 		{"spray_and_wait", linked(`a-b, latency = "1s"`, "b-c", "c-z", "a-d"), "b competes with other nodes for the copies"},
+		{"managed_flood", linked("a-b", "a-r", "b-r", "b-z") + "radio.preset = \"short_fast\"\nnode = [{ id = \"r\", role = \"router\" }, { id = \"a\" }, { id = \"b\" }, { id = \"z\" }]",
+			"b cancels its relay whenever it hears a router relay first"},
 		{"prophet", linked("a-b", `b-z, latency = "5m"`), "a and b are still learning their predictabilities"},
 	} {
 		route, verdict := routeCase(t, c.routing, c.text)

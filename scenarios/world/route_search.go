@@ -58,7 +58,11 @@ type visit struct {
 }
 
 func newRouteSearch(w *World) *routeSearch {
-	return &routeSearch{w: w, needsFewer: make([]int32, len(w.nodes))}
+	s := &routeSearch{w: w, needsFewer: make([]int32, len(w.nodes))}
+	if graph := w.config.Metrics.Graph; graph != nil {
+		s.graph = graph()
+	}
+	return s
 }
 
 // path returns the nodes from the origin to the visit, reusing a buffer.
