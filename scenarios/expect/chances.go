@@ -61,7 +61,7 @@ var chances = []chance{
 	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
 	{"claims.lost claims.in_flight claims.overdue", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }, "no claim was sent"},
 	{"sessions.closed sessions.reconnects sessions.retransmits sessions.overflow sessions.lost sessions.stalled", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
-	{"store.transfers store.transfers_per_message store.held store.peak store.peak_bytes", Stores, storedMessages, "no message was stored"},
+	{"store.transfers store.transfers_per_message store.overhead_ratio store.held store.peak store.peak_bytes", Stores, storedMessages, "no message was stored"},
 	{"radio", Radios, framesSent, noFrame},
 	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was created"},
 }
@@ -132,7 +132,7 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 func (n *name) question(v any) any {
 	s := n.set
 	if n.survivors != nil {
-		if why := n.survivors.bias(s, n.title(), n.metric, n.scope()); why != "" {
+		if why := n.survivors.bias(s, n.title(), n.metric, n.part()); why != "" {
 			return &doubt{why, missing}
 		}
 	}

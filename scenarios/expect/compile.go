@@ -196,17 +196,12 @@ func (c *compiler) compile(key, text string, converged bool) (*condition, readin
 		return nil, reading{}
 	}
 	for _, n := range r.names {
+		c.set.noteLossCheck(n, key)
 		switch {
-		case n.metric != nil:
-			c.set.read = append(c.set.read, reference{n.metric.path, n.scope()})
-			if !n.partial {
-				c.set.metrics.use(n.metric, key)
-			}
-		case n.call != nil:
-			c.set.read = append(c.set.read, reference{path: join(n.call.name, n.call.field)})
-			if n.call.name == "claim" {
-				c.set.claims = map[string]bool{}
-			}
+		case n.metric != nil && !n.partial:
+			c.set.metrics.use(n.metric, key)
+		case n.call != nil && n.call.name == "claim":
+			c.set.claims = map[string]bool{}
 		}
 	}
 	return cond, r.reads

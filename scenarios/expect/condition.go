@@ -186,6 +186,9 @@ type name struct {
 	survivors *survivors // the losses that it leaves out, or nil
 	computed  bool       // its arguments are computed, as in node(#)
 
+	lossPath string             // the count of losses that it reads, or ""; see loss_cover.go
+	checked  map[[2]string]bool // the arguments that such a count has had; nil unless they are computed
+
 	evaluated
 	previous evaluated // in the previous evaluation
 }
@@ -204,6 +207,10 @@ type evaluated struct {
 
 // record notes the value that an evaluation has read, and returns the value to go on with.
 func (n *name) record(v any) any {
+	if n.checked != nil && !n.checked[n.args] {
+		n.checked[n.args] = true
+		n.set.addLossCheck(n)
+	}
 	if n.set.machine.strict {
 		return n.question(v)
 	}

@@ -144,9 +144,10 @@ type Set struct {
 	event     *trace.Event
 	message   trace.Event      // the last delivery by a session, as if it were that of an envelope
 	latencies bool             // an expression reads envelope.latency
-	read      []reference      // the metrics and calls that any expression reads
 	claims    map[string]bool  // ids of the claims received so far; nil if no expression reads a claim
 	connected map[Subject]bool // a handshake has completed or a session has opened, during the warm-up too
+
+	lossChecks []lossCheck // of all expressions
 
 	all       []*expectation
 	perEvent  []*expectation // undecided, and reading envelope.*
@@ -163,11 +164,15 @@ type Set struct {
 func (s *Set) Watch(w World) {
 	s.world, s.connected = w, map[Subject]bool{}
 	s.groups, _ = w.(GroupReader)
-	reader, reads := w.(TrafficReader)
 	for _, p := range s.parts {
-		if p.source = unknownPart(struct{}{}); reads {
-			p.source = reader.Follow(p.of, p.limits...)
-		}
+		s.follow(p)
+	}
+}
+
+func (s *Set) follow(p *part) {
+	p.source = unknownPart{}
+	if reader, reads := s.world.(TrafficReader); reads {
+		p.source = reader.Follow(p.of, p.limits...)
 	}
 }
 
@@ -279,6 +284,11 @@ func (s *Set) End(t clock.Time) {
 	s.metrics.ended = true
 	for _, p := range s.parts {
 		p.latency = true
+	}
+	for _, x := range s.all {
+		if x.Form == AtEnd && slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.checked != nil }) {
+			x.cond.peek(s, false) // shows which losses it checks, which earlier expectations need to know
+		}
 	}
 	for i, x := range s.all {
 		readsTrust := x.converged != nil // a fault may be why trust never changed

@@ -150,7 +150,7 @@ func (x *expectation) flaw(s *Set) string {
 	}
 	if why == "" && !x.once && slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.path == "envelope.latency" }) {
 		s.summary()
-		return cmp.Or(deliveredEnvelopes.bias(s, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, scope{}), x.overdueEnvelopes(s))
+		return cmp.Or(deliveredEnvelopes.bias(s, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, trace.AllTraffic), x.overdueEnvelopes(s))
 	}
 	return why
 }

@@ -2,7 +2,6 @@ package expect
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -18,42 +17,38 @@ const maxUnseenLoss = 10
 
 // survivors describes metrics that leave out what was lost.
 type survivors struct {
-	metrics string // names separated by spaces; a group stands for all in it
-	losses  string // the metrics that measure those losses, whatever their cause
+	metrics string                // names separated by spaces; a group stands for all in it
+	checked func(lossCover) int64 // how many of those losses the scenario's expectations count
 	what    string
 	advice  string
 	count   func(*Set, *metric) (lost, of int64)
 }
 
-const (
-	trafficLosses = "traffic.delivery_ratio traffic.loss traffic.lost traffic.in_time traffic.late " +
-		"traffic.requests.unanswered traffic.requests.timed_out copies.dropped sessions.lost link.loss link.drops"
-	useInTime = "use traffic.in_time(…), or add an expectation about loss"
-)
+const useInTime = "use traffic.in_time(…), or add an expectation about loss"
 
 var survivorMetrics = []*survivors{
-	{"traffic.latency_ns", trafficLosses, "messages were lost", useInTime,
+	{"traffic.latency_ns", lossCover.ofMessages, "messages were lost", useInTime,
 		func(s *Set, m *metric) (lost, of int64) {
 			return m.messages.Lost + s.omitsStored(m, &m.messages.LatencyNS), m.messages.Expected
 		}},
-	{"traffic.requests.round_trip_ns", trafficLosses, "requests were lost", useInTime,
+	{"traffic.requests.round_trip_ns", lossCover.ofMessages, "requests were lost", useInTime,
 		func(s *Set, m *metric) (lost, of int64) {
 			r := &m.messages.Requests
 			return r.Unanswered - r.RoundTripNS.Censored + s.omitsStored(m, &r.RoundTripNS), r.Sent
 		}},
-	{"radio.wait_ns", trafficLosses + " drops.queue_full drops.channel_busy drops.duty_cycle", "packets never got on the air", "add an expectation about loss",
+	{"radio.wait_ns", lossCover.ofRadioQueues, "packets never got on the air", "add an expectation about loss",
 		func(s *Set, _ *metric) (lost, of int64) {
 			sum := &s.metrics.sum
 			if sum.Radio == nil {
 				return 0, 0
 			}
-			for _, why := range []trace.Reason{trace.QueueFull, trace.ChannelBusy, trace.DutyCycle} {
+			for _, why := range radioQueueDrops {
 				lost += sum.Drops[why.String()]
 			}
 			return lost, lost + sum.Radio.WaitNS.Count
 		}},
 	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.true_rejected claims.decision_ns",
-		"claims.lost claims.sent claims.overdue", "claims did not arrive", "add an expectation about claims.lost",
+		lossCover.ofClaims, "claims did not arrive", "add an expectation about claims.lost",
 		func(s *Set, _ *metric) (lost, of int64) {
 			c := &s.metrics.sum.Claims
 			// Dropping what a blocked liar sends is the defence at work. Only the claims of
@@ -73,9 +68,9 @@ func (s *Set) omitsStored(m *metric, times *trace.LatencySummary) int64 {
 }
 
 // deliveredEnvelopes is the same for envelope.latency, which also misses overdue messages.
-var deliveredEnvelopes = &survivors{"", trafficLosses, "messages did not arrive", useInTime,
-	func(s *Set, _ *metric) (lost, of int64) {
-		t := &s.metrics.sum.Traffic
+var deliveredEnvelopes = &survivors{"", lossCover.ofMessages, "messages did not arrive", useInTime,
+	func(_ *Set, m *metric) (lost, of int64) {
+		t := m.messages
 		return t.Lost + t.InFlight - t.Undecided, t.Expected
 	}}
 
@@ -92,38 +87,11 @@ func survivorsOf(path string) *survivors {
 	return nil
 }
 
-// scope is the class and the flow that a metric is limited to; "" stands for all.
-type scope struct{ class, flow string }
-
-func (n *name) scope() scope {
-	if n.metric.class != nil {
-		return scope{class: n.metric.class.name}
-	}
-	return scope{n.of.Class, n.of.Flow}
-}
-
-// reference is a metric or call that an expression reads.
-type reference struct {
-	path string
-	scope
-}
-
-// readsAbout reports whether an expression reads a matching metric that may concern the
-// messages of a scope.
-func (s *Set) readsAbout(in scope, matches func(path string) bool) bool {
-	overlap := func(a, b string) bool { return a == b || a == "" || b == "" }
-	return slices.ContainsFunc(s.read, func(r reference) bool {
-		return overlap(r.class, in.class) && overlap(r.flow, in.flow) && matches(r.path)
-	})
-}
-
-// bias says why a metric proves nothing, or returns "".
-func (v *survivors) bias(s *Set, title string, m *metric, in scope) string {
-	if s.readsAbout(in, func(path string) bool { return isAmong(path, v.losses) }) {
-		return ""
-	}
+// bias says why a metric of some messages proves nothing, or returns "".
+func (v *survivors) bias(s *Set, title string, m *metric, in trace.Part) string {
 	lost, of := v.count(s, m)
-	if (lost-seenByCause(s, m, in))*100 <= of*maxUnseenLoss {
+	tolerated := func(unseen int64) bool { return unseen*100 <= of*maxUnseenLoss }
+	if tolerated(lost) || tolerated(lost-v.checked(lossCover{s, v, m, in, lost})) {
 		return ""
 	}
 	what := v.what
@@ -131,33 +99,6 @@ func (v *survivors) bias(s *Set, title string, m *metric, in scope) string {
 		what += " or still wait in stores"
 	}
 	return fmt.Sprintf("%d of %d %s, and %s does not include them; %s", lost, of, what, title, v.advice)
-}
-
-// seenByCause returns how many of a metric's messages were lost for a cause that an
-// expectation looks at. One about drops.queue_full says nothing about a partition.
-func seenByCause(s *Set, m *metric, in scope) (seen int64) {
-	if m.messages == nil {
-		return 0
-	}
-	for _, cause := range trace.ExactCauses() {
-		n := m.messages.LostTo(cause)
-		if n > 0 && s.readsAbout(in, func(path string) bool { return coversCause(path, cause, &s.metrics.sum) }) {
-			seen += n
-		}
-	}
-	return seen
-}
-
-// coversCause reports whether a metric reflects every loss with a cause. Session queues and
-// the rate limit share a cause, so the counter of one covers it only if the other is zero.
-func coversCause(path string, cause trace.LossCause, sum *trace.Summary) bool {
-	switch path {
-	case "sessions.overflow":
-		return cause == trace.Overflow && sum.Drops[trace.RateLimited.String()] == 0
-	case "drops.rate_limited":
-		return cause == trace.Overflow && sum.Sessions.Overflow == 0
-	}
-	return path[strings.LastIndexByte(path, '.')+1:] == cause.String() && isAmong(path, "drops traffic.lost_by")
 }
 
 // overdueEnvelopes says why a condition on envelope.latency would fail if the overdue
