@@ -1,6 +1,8 @@
 package trace
 
 import (
+	"slices"
+
 	"meshsim/clock"
 	"meshsim/sim"
 )
@@ -65,7 +67,7 @@ type ClaimSummary struct {
 	DecisionNS LatencySummary `json:"decision_ns"` // from receipt to acceptance or rejection; undecided claims are censored
 }
 
-// Claims is a sink that follows claims. They are identified by receiving node and id.
+// Claims is a sink that follows claims. They are identified by receiving node, sender and id.
 type Claims struct {
 	nodes     []nodeClaims
 	dishonest []bool
@@ -82,8 +84,8 @@ type Claims struct {
 
 // nodeClaims is the state of one node's claims.
 type nodeClaims struct {
-	received []claim        // since the node last lost its state
-	byID     map[string]int // index in received
+	received []claim          // since the node last lost its state
+	byID     map[string][]int // indices in received; different senders may use the same id
 }
 
 // claim is a claim at one node.
@@ -113,17 +115,17 @@ func (c *Claims) Emit(e *Event) {
 	switch n := &c.nodes[e.Node]; e.Kind {
 	case ClaimReceived:
 		if n.byID == nil {
-			n.byID = make(map[string]int)
+			n.byID = make(map[string][]int)
 		}
-		n.byID[e.Claim] = len(n.received)
+		n.byID[e.Claim] = append(n.byID[e.Claim], len(n.received))
 		n.received = append(n.received, claim{e.Peer, ClaimPending, e.Holds, e.Tier, e.T})
 		if !c.dishonest[e.Node] {
 			c.count(&n.received[len(n.received)-1], +1)
 			c.decision.open.add(e.T)
 		}
 	case ClaimResolved:
-		if i, ok := n.byID[e.Claim]; ok {
-			c.move(&n.received[i], claimStateOf(e.State), e)
+		if cl := n.find(e.Claim, e.Peer); cl != nil {
+			c.move(cl, claimStateOf(e.State), e)
 		}
 	case NodeUp:
 		if e.Lose >= LoseState {
@@ -170,15 +172,31 @@ func (c *Claims) count(cl *claim, sign int64) {
 	}
 }
 
-// State returns the current state of a claim at a node.
-func (c *Claims) State(node sim.NodeID, id string) ClaimState { return c.claim(node, id).state }
+// State returns the current state of the latest claim with an id at a node.
+func (c *Claims) State(node sim.NodeID, id string) ClaimState {
+	return c.claim(node, id, sim.NoNode).state
+}
 
 // claim returns a node's claim, or the zero claim if it was never received.
-func (c *Claims) claim(node sim.NodeID, id string) claim {
-	if i, ok := c.nodes[node].byID[id]; ok {
-		return c.nodes[node].received[i]
+func (c *Claims) claim(node sim.NodeID, id string, sender sim.NodeID) claim {
+	if cl := c.nodes[node].find(id, sender); cl != nil {
+		return *cl
 	}
 	return claim{}
+}
+
+// find returns the latest claim with an id from a sender, or else from any sender, or nil.
+func (n *nodeClaims) find(id string, sender sim.NodeID) *claim {
+	same := n.byID[id]
+	for _, i := range slices.Backward(same) {
+		if n.received[i].sender == sender {
+			return &n.received[i]
+		}
+	}
+	if len(same) == 0 {
+		return nil
+	}
+	return &n.received[same[len(same)-1]]
 }
 
 // FalseAcceptedFrom returns how many false claims of a sender honest nodes have accepted.

@@ -58,10 +58,10 @@ func (c *ClaimCheck) Emit(e *Event) {
 
 // violation describes what is wrong with an event, or returns "".
 func (c *ClaimCheck) violation(e *Event) string {
-	known := c.claims.claim(e.Node, e.Claim)
+	known := c.claims.claim(e.Node, e.Claim, e.Peer)
 	to := claimStateOf(e.State)
 	switch {
-	case e.Kind == ClaimReceived && known.state != NoClaim:
+	case e.Kind == ClaimReceived && known.state != NoClaim && known.sender == e.Peer:
 		return "the claim was already received"
 	case e.Kind == ClaimReceived:
 		return ""

@@ -46,6 +46,7 @@ func TestClaimCheck(t *testing.T) {
 		{"disputed, then rejected", []Event{low, disputed, echoTrusted, resolvedClaim(ClaimRejected, 7, charlie, echo)}, ""},
 		{"dropped", []Event{low, resolvedClaim(ClaimDropped, 0)}, ""},
 		{"disputed, then dropped", []Event{low, disputed, resolvedClaim(ClaimDropped, 0)}, ""},
+		{"the same id from two senders", []Event{medium, echoSends, resolvedClaim(ClaimAccepted, 5), ofEcho(resolvedClaim(ClaimDropped, 0))}, ""},
 		{"again after it was forgotten", []Event{medium, resolvedClaim(ClaimAccepted, 5), lost, medium, resolvedClaim(ClaimAccepted, 5)}, ""},
 
 		{"received twice", []Event{low, low}, `claim_received at alfa for claim "c": the claim was already received`},

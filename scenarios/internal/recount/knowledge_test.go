@@ -20,9 +20,9 @@ func (r *run) claims(m metrics) {
 		since    int64
 	}
 	var all []*claim
-	open := map[pair]*claim{} // by node and id
+	open := map[[3]string]*claim{} // by node, sender and id
 	for _, e := range r.events {
-		key := pair{e.Node, e.Claim}
+		key := [3]string{e.Node, e.Peer, e.Claim}
 		switch {
 		case !r.honest(e.Node):
 		case e.Kind == "claim_received":
