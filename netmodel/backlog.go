@@ -1,7 +1,6 @@
 package netmodel
 
 import (
-	"sort"
 	"time"
 
 	"meshsim/clock"
@@ -22,6 +21,11 @@ type Revision struct {
 	Transmission Transmission // of the copy; 0 if it was Queued
 	Ticket       Ticket       // of a copy that was Queued
 
+	// Withdrawn is true if the link drops the copy before its transmission begins, and no longer
+	// counts it or its Bytes as transmitted.
+	Withdrawn bool
+	Bytes     int64
+
 	Start  clock.Time
 	Arrive [2]clock.Time // by copy number
 	Serve  clock.Time    // as in a Verdict
@@ -31,11 +35,12 @@ type Revision struct {
 // Their verdicts assume that the link stays as it is, so that nothing before a fault
 // depends on the fault. If the link changes, they are revised.
 type backlog struct {
-	copies []unsent // from head on, in order of transmission
-	head   int
-	rate   rate     // with which their times were computed
-	spare  uint64   // that the last one leaves; see rate.finish
-	ids    *tickets // of the network
+	copies  []unsent // from head on, in order of transmission
+	head    int
+	rate    rate     // with which their times were computed
+	spare   uint64   // that the last one leaves; see rate.finish
+	ids     *tickets // of the network
+	caveats *Caveats // likewise
 
 	sent, all lineTimes // of the copies that have left the backlog; including those in it
 }
@@ -74,24 +79,6 @@ func (t *lineTimes) add(c *unsent) {
 	}
 }
 
-// StalledWait returns how long the oldest copy has waited so far of those that a stalled link
-// may never begin to send. Stats has no times for them.
-func (n *Network) StalledWait(now clock.Time, from, to sim.NodeID) time.Duration {
-	l := n.link(from, to)
-	if q := l.queue; q != nil && q.free == clock.Never && q.waiting.n > 0 {
-		return now.Sub(q.waiting.at(0).since)
-	}
-	if l.backlog == nil {
-		return 0
-	}
-	copies := l.backlog.copies[l.backlog.head:]
-	i := sort.Search(len(copies), func(i int) bool { return copies[i].counted && copies[i].start == clock.Never })
-	if i == len(copies) {
-		return 0
-	}
-	return max(0, now.Sub(copies[i].ready))
-}
-
 // Track makes a link keep a backlog, which Revise and Crash need. It changes no verdict, but
 // takes the link off the fast path if its bandwidth is limited. Call it before the first Carry.
 func (n *Network) Track(from, to sim.NodeID) { n.track(n.link(from, to)) }
@@ -117,12 +104,15 @@ func (n *Network) track(l *link) {
 // ensureBacklog gives a tracked link a backlog as soon as copies can wait for it.
 func (n *Network) ensureBacklog(l *link) {
 	if l.tracked && l.backlog == nil && (l.line != nil || l.queue != nil || l.uplink != nil) {
-		l.backlog = &backlog{rate: l.spec.rate(), ids: &n.transmissions}
+		l.backlog = &backlog{rate: l.spec.rate(), ids: &n.transmissions, caveats: &n.caveats}
 	}
 }
 
 // add appends a copy, after removing those that are sent by now. spare is what it leaves.
 func (b *backlog) add(now clock.Time, c unsent, spare uint64) Transmission {
+	if b.rate.isZero(now) {
+		b.caveats.AtRateZero++
+	}
 	b.retire(now)
 	c.id, c.counted = Transmission(b.ids.take()+1), true
 	b.begin(&c)
@@ -196,6 +186,12 @@ func (n *Network) Crash(now clock.Time, node sim.NodeID, yield func(Revision)) {
 			l.flush(now, Revision{Ends: l.spec.ends(), Fate: SenderDown, Fault: NoFault}, yield)
 		}
 	}
+	for i := range n.held {
+		if c := &n.held[i]; c.from == node {
+			c.from = sim.NoNode
+			n.caveats.HeldThroughCrash++
+		}
+	}
 	if n.access != nil && n.access[node].uplink != nil {
 		n.access[node].uplink.clear(now)
 	}
@@ -208,6 +204,12 @@ func (l *link) flush(now clock.Time, r Revision, yield func(Revision)) {
 	l.rewindFIFO(copies)
 	for i := range copies {
 		c := &copies[i]
+		if r.Withdrawn, r.Bytes = c.counted && c.flights[0].reaches && l.startOf(c) > now, c.wire; r.Withdrawn {
+			l.transmissions, l.others, l.bytes = l.transmissions-1, l.others+1, l.bytes-c.wire
+		}
+		if c.ready > now && r.Fate != SenderDown {
+			b.caveats.UplinkWasted++
+		}
 		c.ready, c.start, c.end = min(c.ready, now), min(c.start, now), now
 		for _, f := range c.flights {
 			if f.reaches {
@@ -218,7 +220,7 @@ func (l *link) flush(now clock.Time, r Revision, yield func(Revision)) {
 		yield(r)
 	}
 	b.retire(now)
-	b.all, r.Transmission = b.sent, 0
+	b.all, r.Transmission, r.Withdrawn = b.sent, 0, false
 	if l.line != nil {
 		l.line.clear(now)
 	}
@@ -278,12 +280,17 @@ func (l *link) reschedule(now clock.Time, yield func(Revision)) {
 	}
 }
 
+// startOf returns when the sender begins to transmit a copy: in its uplink, if it has one.
+func (l *link) startOf(c *unsent) clock.Time {
+	if l.uplink != nil {
+		return c.first
+	}
+	return c.start
+}
+
 // revised returns the revision for a copy whose transmission has new times.
 func (l *link) revised(c *unsent) Revision {
-	r := Revision{Ends: l.spec.ends(), Fault: NoFault, Transmission: c.id, Start: c.start}
-	if l.uplink != nil {
-		r.Start = c.first
-	}
+	r := Revision{Ends: l.spec.ends(), Fault: NoFault, Transmission: c.id, Start: l.startOf(c)}
 	c.latest = l.latestArrival()
 	for k, f := range c.flights {
 		if r.Arrive[k] = c.end.Add(f.delay); c.fifo {

@@ -3,6 +3,7 @@ package netmodel
 import (
 	"slices"
 
+	"meshsim/sim"
 	"meshsim/sim/planted"
 )
 
@@ -20,6 +21,7 @@ func (f HoldFault) affectedLinks(n *Network) ([]int32, error) { return n.findAll
 type heldCopy struct {
 	fault  FaultID
 	ticket Ticket
+	from   sim.NodeID // sim.NoNode once that node has crashed
 }
 
 // release marks the copies of an ended hold for Release.

@@ -13,7 +13,7 @@ import (
 // the link, too.
 type Stats struct {
 	Copies        int64 `json:"copies"`        // copies handed to the link, and duplicates that it made
-	Transmissions int64 `json:"transmissions"` // copies taken, including lost ones, without duplicates made by the link
+	Transmissions int64 `json:"transmissions"` // copies taken, including lost ones, without duplicates and withdrawn ones
 	Bytes         int64 `json:"bytes"`         // of these copies, headers included
 	Drops         int64 `json:"drops"`         // copies that ended here: refused, lost, or cut off in flight
 	BusyNS        int64 `json:"busy_ns"`       // time needed to transmit these copies
@@ -54,7 +54,7 @@ type link struct {
 	// of another.
 	lossDraws, latencyDraws, duplicateDraws sim.Stream
 
-	uplinkWait, uplinkWaitMax time.Duration // time that copies of this link waited for the uplink
+	outsideWait, outsideWaitMax time.Duration // time that copies of this link waited for the uplink or in a hold
 }
 
 // optionalState is state that few links need. The others only pay for a nil check.
@@ -200,7 +200,7 @@ func (l *link) transmit(now clock.Time, wire int64, key sim.Key, s *LinkSpec, v 
 		c.first = c.start
 	} else {
 		wait := c.first.Sub(now)
-		l.uplinkWait, l.uplinkWaitMax = time.Duration(clock.Time(l.uplinkWait).Add(wait)), max(l.uplinkWaitMax, wait)
+		l.outsideWait, l.outsideWaitMax = time.Duration(clock.Time(l.outsideWait).Add(wait)), max(l.outsideWaitMax, wait)
 	}
 	l.sendQueued(now, &c, spare, key, s, v)
 	return true
@@ -330,14 +330,14 @@ func (l *link) stats() Stats {
 	if b := l.backlog; b != nil {
 		s.BusyNS, s.WaitNS, s.WaitMaxNS = int64(b.all.busy), int64(b.all.wait), int64(b.all.waitMax)
 	}
-	s.WaitNS = int64(clock.Time(s.WaitNS).Add(l.uplinkWait))
-	s.WaitMaxNS = max(s.WaitMaxNS, int64(l.uplinkWaitMax))
+	s.WaitNS = int64(clock.Time(s.WaitNS).Add(l.outsideWait))
+	s.WaitMaxNS = max(s.WaitMaxNS, int64(l.outsideWaitMax))
 	return s
 }
 
 func (l *link) resetStats() {
 	l.bare.settle(l.linkCore)
-	l.transmissions, l.others, l.bytes, l.drops, l.uplinkWait, l.uplinkWaitMax = 0, 0, 0, 0, 0, 0
+	l.transmissions, l.others, l.bytes, l.drops, l.outsideWait, l.outsideWaitMax = 0, 0, 0, 0, 0, 0
 	if q := l.queue; q != nil {
 		q.busy, q.wait, q.waitMax, q.queueMax = 0, 0, 0, 0
 	}

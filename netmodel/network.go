@@ -35,6 +35,7 @@ type Network struct {
 
 	transmissions tickets // of the copies in backlogs
 	disturbed     []int32 // links that Revise has to look at
+	caveats       Caveats
 }
 
 // New returns a network in which all links are up. keys are the nodes' keys by number.
@@ -160,7 +161,7 @@ func (n *Network) Carry(now clock.Time, from, to sim.NodeID, size int64, key sim
 	n.links[i].carry(now, size, key, v)
 	if v.Fate == Kept {
 		v.Ticket = n.tickets.take()
-		n.held = append(n.held, heldCopy{v.Fault, v.Ticket})
+		n.held = append(n.held, heldCopy{v.Fault, v.Ticket, from})
 	}
 }
 

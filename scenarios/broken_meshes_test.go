@@ -232,6 +232,8 @@ var naturalExpectations = []struct {
 	{withLiar, "trust.distrust_ns.max < '5s'", []breakage{nobodyMeets, halfCutOff}},
 	{withLiar, "trust.distrust_ns.mean < '5s'", []breakage{nobodyMeets, halfCutOff}},
 
+	{withStores, "store.overhead_ratio < 0.1", []breakage{nothingArrives}},
+
 	{withClaims, "claims.accepted == claims.received", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.accepted == claims.sent", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.lost == 0", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},

@@ -76,6 +76,7 @@ var channelExpectations = []struct {
 	broken radioRoom
 }{
 	{"radio.wait_ns.p95 < '600ms'; radio.busy.mean < 0.5; radio.busy.max < 0.5; radio.duty.mean < 0.1; radio.duty.max < 0.1", radioRoom{interval: "40ms"}},
+	{"radio.worst_hour_duty < 0.9975", radioRoom{interval: "40ms"}}, // the unmeasured rest of the hour is 0.9972
 	{"radio.collision_ratio < 0.2", radioRoom{radio: `, access = "aloha"`, interval: "100ms"}},
 	{"radio.retries < 15; radio.frames_per_message < 1.5", radioRoom{radio: ", retries = 3", interval: "1s", more: `link = { loss = "50%" }`}},
 }

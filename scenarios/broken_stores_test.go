@@ -74,7 +74,7 @@ traffic = [{ from = "a", to = "b", arrivals = "periodic", interval = "3s", start
 }
 
 func TestStoreMetricsNeedAStoredMessage(t *testing.T) {
-	for _, expr := range []string{"store.held == 0", "store.peak < 5", "store.peak_bytes < 5", "store.transfers < 5", "store.transfers_per_message < 5"} {
+	for _, expr := range []string{"store.held == 0", "store.peak < 5", "store.peak_bytes < 5", "store.transfers < 5", "store.transfers_per_message < 5", "store.overhead_ratio < 5"} {
 		s := scenariotest.Ferry(t, "epidemic", fmt.Sprintf(`store.size = 1
 fault = [{ kind = "crash", nodes = "a", at = "0s" }]
 traffic = [{ from = "a", to = "b", rate = "1/s" }]

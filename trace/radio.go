@@ -13,6 +13,10 @@ type RadioConfig struct {
 	HalfDuplex bool          // a radio can't receive while it sends
 	PerHour    time.Duration // air time that a node may use in any hour; 0: unlimited
 
+	// InUse has the time during which each node's id exists. A whitewasher's radio has several ids
+	// in turn. It may be nil if all ids exist throughout.
+	InUse []Interval
+
 	// Access is the longest time from queueing a frame to its start on an idle channel, unless
 	// the node asks for a longer back-off. It is part of the unloaded delay.
 	Access time.Duration
@@ -28,8 +32,12 @@ type RadioSummary struct {
 	Heard            int64           `json:"heard"`
 	CollisionRatio   float64         `json:"collision_ratio"` // 0 if nothing was heard
 	WaitNS           LatencySummary  `json:"wait_ns"`
-	Duty             FractionSummary `json:"duty"` // of the time that a node sends
-	Busy             FractionSummary `json:"busy"` // of the time that a node sends or hears a frame
+	Duty             FractionSummary `json:"duty"`            // of the time that a node sends
+	Busy             FractionSummary `json:"busy"`            // of the time that a node sends or hears a frame
+	WorstHourDuty    float64         `json:"worst_hour_duty"` // the largest fraction of any hour that one node sends
+
+	// HourLeft is the time until a whole hour has been measured. WorstHourDuty may rise by that much.
+	HourLeft time.Duration `json:"-" expr:"-"`
 
 	By map[string]RadioDetail `json:"by,omitempty" expr:"-"` // by node
 }
@@ -65,8 +73,12 @@ type Radios struct {
 	misses map[[2]sim.NodeID]int64 // failed tries after which the copy waited again, by link
 
 	sum        RadioSummary
-	messages   int64 // of applications
+	ofMessages int64 // the numerator of FramesPerMessage
 	collisions int64
+	worstHour  time.Duration
+	lockstep   lockstep
+
+	submissions []submission // by the envelope's place in the ledger
 }
 
 type radioNode struct {
@@ -78,9 +90,9 @@ type radioNode struct {
 	latest, previous Interval      // frames
 	receivers        int64         // of the latest frame, as far as they count as heard
 
-	incoming []reception
-	lastHour []Interval    // frames; only kept under a duty cycle
-	used     time.Duration // their total length
+	incoming  []reception
+	allowance slidingHour // of all frames; only kept under a duty cycle
+	lastHour  slidingHour // of the frames after the warm-up
 }
 
 // NewRadios returns the checker of "radio", and makes it the source of m's radio metrics. The
@@ -96,24 +108,35 @@ func NewRadios(m *Metrics, names []string) *Radios {
 // Occupy notes that a frame which is committed now will occupy the channel at a node. The run
 // calls it for the sender and for every node in range, addressed or not.
 func (r *Radios) Occupy(node sim.NodeID, now clock.Time, frame Interval) {
-	r.busy[node].add(now, max(frame.Start, r.from), frame.End)
+	frame = r.clip(node, frame)
+	r.busy[node].add(now, frame.Start, frame.End)
+}
+
+// clip returns the part of an interval that counts for a node. If there is none, its End is not after its Start.
+func (r *Radios) clip(node sim.NodeID, i Interval) Interval {
+	if r.cfg.InUse != nil {
+		i = Interval{max(i.Start, r.cfg.InUse[node].Start), min(i.End, r.cfg.InUse[node].End)}
+	}
+	return Interval{max(i.Start, r.from), i.End}
+}
+
+// measuredTime returns how long a node's id has been in use since the warm-up, in ns.
+func (r *Radios) measuredTime(node sim.NodeID, now clock.Time) int64 {
+	span := r.clip(node, Interval{0, now})
+	return int64(max(span.End-span.Start, 0))
 }
 
 // Reads implements Selective.
 func (r *Radios) Reads(k Kind) bool {
-	return k.OfEnvelope() || k == RadioFrame || k == RadioMissed || k == StorePut || k == SessionOffer
+	return k.OfEnvelope() || k == RadioFrame || k == RadioMissed || k == StorePut
 }
 
 // Emit implements Sink.
 func (r *Radios) Emit(e *Event) {
 	switch e.Kind {
-	case EnvelopeSent, SessionOffer:
-		if isApplication(e) && !e.Segment() && e.T >= r.from {
-			r.messages++
-		}
-		if e.Kind == EnvelopeSent {
-			r.enqueue(e)
-		}
+	case EnvelopeSent:
+		r.noteSubmission(e)
+		r.enqueue(e)
 	case EnvelopeForwarded:
 		r.checkReception(e)
 		r.enqueue(e)
@@ -144,7 +167,15 @@ func (r *Radios) onFrame(e *Event) {
 	r.checkFrame(e, n, frame)
 	r.dequeueFrame(e, n)
 	n.previous, n.latest, n.receivers = n.latest, frame, 0
-	n.sending.add(e.T, max(frame.Start, r.from), frame.End)
+	if part := r.clip(e.Node, frame); part.Start < part.End {
+		n.sending.add(e.T, part.Start, part.End)
+		r.worstHour = max(r.worstHour, n.lastHour.add(part))
+	}
+	sent := r.submissionOf(e)
+	r.lockstep.addFrame(e, sent)
+	if !e.Ack && (sent.measured || !sent.application && r.metrics.within(e.T)) {
+		r.ofMessages++
+	}
 	switch {
 	case e.T < r.from:
 	case e.Ack:
@@ -192,8 +223,10 @@ func (r *Radios) countLoss(e *Event) {
 	case e.T < r.from:
 	case e.Reason == Collision:
 		r.collisions++
+		r.lockstep.addLoss(e)
 	case e.Reason == HalfDuplex:
 		r.sum.Heard--
+		r.lockstep.addLoss(e)
 	}
 }
 
@@ -229,9 +262,7 @@ func (m *Metrics) fillRadio(sum *Summary) {
 	}
 	s := r.sum
 	s.WaitNS = sum.Radio.WaitNS
-	var radios int64
-	var sending, busy wideSum
-	var mostSending, mostBusy int64
+	var sending, busy, inUse wideSum
 	for node, has := range r.cfg.Nodes {
 		if !has {
 			continue
@@ -240,18 +271,19 @@ func (m *Metrics) fillRadio(sum *Summary) {
 			s.Heard -= n.receivers
 		}
 		d := r.detail(node, m.now)
-		radios++
+		measured := r.measuredTime(sim.NodeID(node), m.now)
+		inUse.add(measured)
 		sending.add(d.TxNS)
 		busy.add(d.TxNS + d.RxNS)
-		mostSending, mostBusy = max(mostSending, d.TxNS), max(mostBusy, d.TxNS+d.RxNS)
+		s.Duty.Max, s.Busy.Max = max(s.Duty.Max, ratio(d.TxNS, measured)), max(s.Busy.Max, ratio(d.TxNS+d.RxNS, measured))
 	}
 	s.AirNS = sending.saturated()
-	s.FramesPerMessage, s.CollisionRatio = ratio(s.Frames, r.messages), ratio(r.collisions, s.Heard)
-	if measured := int64(m.now - r.from); measured > 0 && radios > 0 {
-		all := float64(float64(measured) * float64(radios))
-		s.Duty = FractionSummary{sending.float() / all, ratio(mostSending, measured)}
-		s.Busy = FractionSummary{busy.float() / all, ratio(mostBusy, measured)}
+	sent, _ := m.messageTotals()
+	s.FramesPerMessage, s.CollisionRatio = ratio(r.ofMessages, sent), ratio(r.collisions, s.Heard)
+	if all := inUse.float(); all > 0 {
+		s.Duty.Mean, s.Busy.Mean = sending.float()/all, busy.float()/all
 	}
+	s.WorstHourDuty, s.HourLeft = ratio(int64(r.worstHour), int64(time.Hour)), max(time.Hour-max(m.now.Sub(r.from), 0), 0)
 	*sum.Radio = s
 }
 

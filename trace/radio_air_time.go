@@ -2,6 +2,7 @@ package trace
 
 import (
 	"slices"
+	"time"
 
 	"meshsim/clock"
 )
@@ -43,4 +44,23 @@ func (a *airTime) until(now clock.Time) int64 {
 		total += int64(min(i.End, now) - min(i.Start, now))
 	}
 	return total
+}
+
+// slidingHour has the frames that one radio sent in the last hour.
+type slidingHour struct {
+	frames []Interval
+	total  time.Duration
+}
+
+// add adds a frame, and returns the air time in the hour that ends with it. The hour with the most
+// air time is always one that ends with a frame.
+func (h *slidingHour) add(frame Interval) time.Duration {
+	h.frames = append(h.frames, frame)
+	h.total += frame.End.Sub(frame.Start)
+	since := frame.End - clock.Time(time.Hour)
+	for len(h.frames) > 1 && h.frames[0].End <= since {
+		h.total -= h.frames[0].End.Sub(h.frames[0].Start)
+		h.frames = h.frames[1:]
+	}
+	return h.total - max(since.Sub(h.frames[0].Start), 0)
 }

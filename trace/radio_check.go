@@ -3,9 +3,6 @@ package trace
 import (
 	"fmt"
 	"slices"
-	"time"
-
-	"meshsim/clock"
 )
 
 // reception is a copy on its way to a radio.
@@ -33,24 +30,11 @@ func (r *Radios) checkFrame(e *Event, n *radioNode, frame Interval) {
 	if r.cfg.PerHour == 0 {
 		return
 	}
-	if used := n.spend(frame); used > r.cfg.PerHour {
+	if used := n.allowance.add(frame); used > r.cfg.PerHour {
 		r.violated(e.T, e.Seq, func() string {
 			return fmt.Sprintf("%s sends for %v in the hour before %v; the duty cycle allows %v", r.names[e.Node], used, frame.End, r.cfg.PerHour)
 		})
 	}
-}
-
-// spend adds a frame, and returns the node's air time in the hour that ends with it. If any hour
-// exceeds a limit, one that ends with a frame does.
-func (n *radioNode) spend(frame Interval) time.Duration {
-	n.lastHour = append(n.lastHour, frame)
-	n.used += frame.End.Sub(frame.Start)
-	since := frame.End - clock.Time(time.Hour)
-	for len(n.lastHour) > 1 && n.lastHour[0].End <= since {
-		n.used -= n.lastHour[0].End.Sub(n.lastHour[0].Start)
-		n.lastHour = n.lastHour[1:]
-	}
-	return n.used - max(since.Sub(n.lastHour[0].Start), 0)
 }
 
 // checkReception checks an event by which a node may be handling a copy from its radio. By then

@@ -225,7 +225,7 @@ func TestRadioMetrics(t *testing.T) {
 	got.WaitNS = LatencySummary{}
 	assert.Equal(t, RadioSummary{
 		Frames: 3, Acks: 1, FramesPerMessage: 1, AirNS: 270, Heard: 2, CollisionRatio: 0.5,
-		Duty: FractionSummary{0.27, 0.64}, Busy: FractionSummary{0.47, 0.84},
+		Duty: FractionSummary{0.27, 0.64}, Busy: FractionSummary{0.47, 0.84}, WorstHourDuty: 200 / 3600e9, HourLeft: time.Hour - 250,
 	}, got)
 	assert.Equal(t, RadioDetail{TxNS: 10, RxNS: 200}, by["bravo"], "overlapping frames count once")
 

@@ -23,19 +23,18 @@ type Stores struct {
 	sweepAt  int          // number of messages at which finished ones are forgotten
 
 	sum      StoreSummary
-	sent     int64 // application messages since the warm-up
-	measures bool  // the warm-up is over
+	measures bool // the warm-up is over
 }
 
 // storedMessage is an envelope that stores may hold.
 type storedMessage struct {
-	size                   int64
-	origin                 sim.NodeID
-	application, broadcast bool
-	sent, last             clock.Time           // of its first and its latest event
-	holders                map[sim.NodeID]int64 // with their numbers of copies
-	copies                 int64                // the sum of these
-	receivers              map[sim.NodeID]int   // with their Stores.received at the delivery
+	size                int64
+	origin              sim.NodeID
+	measured, broadcast bool
+	sent, last          clock.Time           // of its first and its latest event
+	holders             map[sim.NodeID]int64 // with their numbers of copies
+	copies              int64                // the sum of these
+	receivers           map[sim.NodeID]int   // with their Stores.received at the delivery
 
 	// multiplied is true if an adversary sent a packet, or a link duplicated one. Honest nodes
 	// can then store more copies than the origin had.
@@ -84,10 +83,6 @@ func (s *Stores) Emit(e *Event) {
 	s.advance(e.T)
 	m := s.message(e)
 	switch e.Kind {
-	case EnvelopeSent:
-		if isApplication(e) {
-			s.sent++
-		}
 	case StorePut:
 		s.put(e, m)
 	case EnvelopeForwarded:
@@ -111,7 +106,8 @@ func (s *Stores) message(e *Event) *storedMessage {
 		if len(s.messages) >= s.sweepAt {
 			s.forgetFinished(e.T)
 		}
-		m = &storedMessage{size: e.Size, origin: e.Origin, application: isApplication(e), broadcast: e.Destination == sim.Everyone, sent: e.T}
+		m = &storedMessage{size: e.Size, origin: e.Origin, broadcast: e.Destination == sim.Everyone, sent: e.T}
+		m.measured = e.Kind == EnvelopeSent && isApplication(e) && s.metrics.within(e.T)
 		m.multiplied = e.Kind != EnvelopeSent // only an adversary revives a message
 		s.messages[e.ID], s.ids = m, append(s.ids, e.ID)
 	}
@@ -181,7 +177,7 @@ func (s *Stores) drop(e *Event, m *storedMessage) {
 
 // countTransfer counts the first event of a packet at a node that it has reached.
 func (s *Stores) countTransfer(e *Event, m *storedMessage) {
-	if m.application && e.Node != m.origin {
+	if m.measured && e.Node != m.origin {
 		s.sum.Transfers++
 	}
 }
@@ -199,7 +195,7 @@ func (s *Stores) advance(now clock.Time) {
 }
 
 func (s *Stores) discardWarmUp() {
-	s.sum, s.sent = StoreSummary{Held: s.sum.Held}, 0
+	s.sum = StoreSummary{Held: s.sum.Held}
 	for _, used := range s.used {
 		s.notePeak(used)
 	}
@@ -217,5 +213,7 @@ func (m *Metrics) fillStore(sum *Summary) {
 		sum.Store = new(StoreSummary)
 	}
 	*sum.Store = s.sum
-	sum.Store.TransfersPerMessage = ratio(s.sum.Transfers, s.sent)
+	sent, delivered := m.messageTotals()
+	sum.Store.TransfersPerMessage = ratio(s.sum.Transfers, sent)
+	sum.Store.OverheadRatio = ratio(max(s.sum.Transfers-delivered, 0), delivered) // a message to its own origin needs no transfer
 }

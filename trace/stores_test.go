@@ -35,10 +35,14 @@ func (m envelopeEvents) given(path ...sim.NodeID) []Event {
 // followStores passes events to a checker; event i happens at 10·(i + 1). Node delta is an adversary.
 func followStores(c StoreConfig, size StoreSize, warmUp clock.Time, story []Event) (Invariant, StoreSummary) {
 	c.Sizes = slices.Repeat([]StoreSize{size}, len(fourNames))
-	m := observe(8, MetricsConfig{Stores: &c, From: warmUp, To: clock.Never, Dishonest: []sim.NodeID{delta}}).Metrics
+	o := observe(8, MetricsConfig{Stores: &c, From: warmUp, To: clock.Never, Dishonest: []sim.NodeID{delta}})
+	m := o.Metrics
 	s := NewStores(m, fourNames)
 	for i, e := range story {
 		e.Seq, e.T = uint64(i+1), clock.Time(10*(i+1))
+		if e.Kind == EnvelopeSent || e.Kind == EnvelopeDelivered { // for the traffic metrics
+			o.Observers.Emit(&e)
+		}
 		s.Emit(&e)
 	}
 	return s.Result(), *m.Summary().Store
@@ -105,8 +109,8 @@ func TestStoreMetrics(t *testing.T) {
 		a.given(alfa, bravo, charlie), []Event{a.delivered(0, alfa, bravo, charlie)})
 	size := StoreSize{9, 999}
 	_, got := followStores(StoreConfig{}, size, 0, story)
-	assert.Equal(t, StoreSummary{Transfers: 2, TransfersPerMessage: 1, Held: 2, Peak: 2, PeakBytes: 200}, got)
+	assert.Equal(t, StoreSummary{Transfers: 2, TransfersPerMessage: 1, OverheadRatio: 1, Held: 2, Peak: 2, PeakBytes: 200}, got)
 	_, got = followStores(StoreConfig{}, size, 90, story)
-	assert.Equal(t, StoreSummary{Transfers: 1, Held: 2, Peak: 1, PeakBytes: 100}, got, "after a warm-up")
+	assert.Equal(t, StoreSummary{Held: 2, Peak: 1, PeakBytes: 100}, got, "messages of the warm-up don't count")
 	assert.Nil(t, observe(8, MetricsConfig{}).Metrics.Summary().Store)
 }

@@ -78,7 +78,7 @@ type ClassSummary struct {
 	LatencyNS      LatencySummary `json:"latency_ns"` // submission to first arrival
 	Hops           HopSummary     `json:"hops"`       // of first arrivals
 
-	// NotYetDue counts the overdue deliveries that may still miss their deadline. It is 0 without stores.
+	// NotYetDue counts the overdue deliveries that may still miss their deadline.
 	NotYetDue int64 `json:"-" expr:"-"`
 
 	specific specificLosses
@@ -107,11 +107,12 @@ type WaitingSummary struct {
 
 // StoreSummary describes the stores in which nodes carry messages between contacts.
 type StoreSummary struct {
-	Transfers           int64   `json:"transfers"`             // of application messages
+	Transfers           int64   `json:"transfers"`             // of measured messages
 	TransfersPerMessage float64 `json:"transfers_per_message"` // 0 if no message was sent
 	Held                int64   `json:"held"`                  // in all stores together
 	Peak                int64   `json:"peak"`                  // most messages in one store
 	PeakBytes           int64   `json:"peak_bytes"`            // most bytes in one store
+	OverheadRatio       float64 `json:"overhead_ratio"`        // (transfers − deliveries) / deliveries; 0 if nothing was delivered
 }
 
 // HopSummary describes hop counts.

@@ -18,6 +18,9 @@ type tally struct {
 	moving, held, asking ageList
 }
 
+// openBefore returns the deliveries in flight that were submitted before a time.
+func (t *tally) openBefore(at clock.Time) int64 { return t.moving.before(at).n + t.held.before(at).n }
+
 // counts is the part of a tally that can be added up. At any time, expected = delivered +
 // lost + inFlight.
 type counts struct {

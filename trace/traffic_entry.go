@@ -113,3 +113,11 @@ func (m *Metrics) addEntry(e TrafficEntry) int32 {
 	})
 	return at
 }
+
+// messageTotals returns traffic.sent and traffic.delivered.
+func (m *Metrics) messageTotals() (sent, delivered int64) {
+	for i := range m.entries {
+		sent, delivered = sent+m.entries[i].sent, delivered+m.entries[i].delivered
+	}
+	return sent, delivered
+}

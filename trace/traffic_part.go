@@ -137,14 +137,13 @@ func (p *TrafficPart) fillCounts(s *ClassSummary) {
 		if t.asking.total > 0 {
 			sum.requests.Undecided += t.asking.since(m.requestCutoff(en))
 		}
-		if deadline := en.messageDeadline(); deadline != 0 {
-			due := m.now - clock.Time(deadline)
-			sum.late += t.moving.before(due).n + t.held.before(due).n
-		}
-		if m.cfg.Stores != nil && en.Deadline != 0 {
-			messages, requests := m.notYetDue(en, t)
-			s.NotYetDue += messages
-			sum.requests.NotYetDue += requests
+		switch due := m.now - clock.Time(en.Deadline); {
+		case en.Deadline == 0:
+		case en.Request != "":
+			sum.requests.NotYetDue += t.asking.since(due) - t.asking.since(max(due, m.requestCutoff(en)))
+		default:
+			sum.late += t.openBefore(due)
+			s.NotYetDue += m.notYetDue(en, t, due, nil)
 		}
 	}
 	s.Sent, s.Expected, s.Delivered, s.Lost = sum.sent, sum.expected, sum.delivered, sum.lost
@@ -226,14 +225,20 @@ func (p *TrafficPart) merged(of func(*tally) *Histogram) *Histogram {
 var noTimes Histogram
 
 // InTime returns how many messages arrived within a time given to Follow, and of how many
-// that is known.
+// that is known or in doubt; see NotYetDue.
 func (p *TrafficPart) InTime(longest time.Duration) (n, of int64) {
 	m := p.metrics
 	m.catchUp()
 	since := m.now - clock.Time(longest)
 	if w := p.window; w != nil {
 		w.advance(m.now)
-		return w.sum.inTime[slices.Index(w.limits, longest)], w.sum.expected - p.undecidedSince(max(since, w.start(m.now)))
+		of = w.sum.expected - p.undecidedSince(max(since, w.start(m.now)))
+		if longest >= w.length { // a message leaves the window before it is due, and must not escape
+			for _, t := range p.all {
+				of += t.openBefore(since)
+			}
+		}
+		return w.sum.inTime[slices.Index(w.limits, longest)], of
 	}
 	at := slices.Index(m.limits, longest)
 	for _, t := range p.all {
@@ -241,4 +246,18 @@ func (p *TrafficPart) InTime(longest time.Duration) (n, of int64) {
 		of += t.expected
 	}
 	return n, of - p.undecidedSince(since)
+}
+
+// NotYetDue returns how many of the messages in InTime's denominator may still arrive in time.
+func (p *TrafficPart) NotYetDue(longest time.Duration) (n int64) {
+	m := p.metrics
+	m.catchUp()
+	since := m.now - clock.Time(longest)
+	if p.window != nil {
+		since = max(since, p.window.start(m.now))
+	}
+	for en, t := range p.all {
+		n += m.notYetDue(en, t, since, p.window)
+	}
+	return n
 }

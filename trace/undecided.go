@@ -95,14 +95,10 @@ func (m *Metrics) requestCutoff(en *entry) clock.Time {
 	return m.cutoff(&en.asking, 2*en.unloadedDelay(), en.roundTrip, en.requests.Sent)
 }
 
-// notYetDue returns the overdue messages or requests of a tally whose deadline has not passed.
-// Deadlines of stored messages are long, and often outlast the run.
-func (m *Metrics) notYetDue(en *entry, t *tally) (messages, requests int64) {
-	due := m.now - clock.Time(en.Deadline)
-	if en.Request != "" {
-		return 0, t.asking.since(due) - t.asking.since(max(due, m.requestCutoff(en)))
-	}
-	return t.held.since(due) + t.moving.since(due) - t.moving.since(max(due, m.messageCutoff(en, nil))), 0
+// notYetDue returns the overdue deliveries of a tally that were submitted at a time or later. With
+// now minus a deadline as that time, they are the ones that may or may not be late.
+func (m *Metrics) notYetDue(en *entry, t *tally, since clock.Time, w *window) int64 {
+	return t.held.since(since) + t.moving.since(since) - t.moving.since(max(since, m.messageCutoff(en, w)))
 }
 
 // openMessage is a message with deliveries in flight.

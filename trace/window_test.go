@@ -57,7 +57,7 @@ func (m *trafficModel) undecided(d *modelDelivery, length time.Duration) bool {
 	return age <= grace || age <= slowest && float64(len(older)) <= math.Ceil(float64(expected)/100)
 }
 
-func (m *trafficModel) summary(of func(owner) bool, length, limit time.Duration) (s ClassSummary, inTime, known int64) {
+func (m *trafficModel) summary(of func(owner) bool, length, limit time.Duration) (s ClassSummary, inTime, known, notYetDue int64) {
 	recent := func(t clock.Time) bool { return length == 0 || m.now.Sub(t) < length }
 	var finished, unfinished []int64
 	for _, d := range m.all {
@@ -75,6 +75,9 @@ func (m *trafficModel) summary(of func(owner) bool, length, limit time.Duration)
 		case lost && counts && length > 0:
 			unfinished = append(unfinished, math.MaxInt64)
 		}
+		if !counts && open && limit >= length && m.now.Sub(d.sent) > limit {
+			known++
+		}
 		if !counts {
 			continue
 		}
@@ -84,6 +87,7 @@ func (m *trafficModel) summary(of func(owner) bool, length, limit time.Duration)
 		}{
 			{&s.Sent, d.first && recent(d.sent)}, {&s.Expected, true}, {&s.Delivered, !open && !lost}, {&s.Lost, lost}, {&s.InFlight, open},
 			{&s.Undecided, undecided}, {&inTime, !open && !lost && took <= limit}, {&known, !undecided || m.now.Sub(d.sent) > limit},
+			{&notYetDue, open && !undecided && m.now.Sub(d.sent) <= limit},
 		} {
 			if c.is {
 				*c.n++
@@ -92,7 +96,7 @@ func (m *trafficModel) summary(of func(owner) bool, length, limit time.Duration)
 	}
 	s.DeliveryRatio, s.Loss = ratio(s.Delivered, s.Expected-s.Undecided), ratio(s.Lost, s.Delivered+s.Lost)
 	s.LatencyNS = modelLatency(finished, unfinished)
-	return s, inTime, known
+	return s, inTime, known, notYetDue
 }
 
 func modelLatency(finished, unfinished []int64) LatencySummary {
@@ -181,13 +185,13 @@ func TestTrafficPartsAgainstModel(t *testing.T) {
 			}
 			m.Advance(model.now)
 			for _, p := range parts {
-				want, inTime, known := model.summary(p.has, p.Last, limit)
+				want, inTime, known, notYetDue := model.summary(p.has, p.Last, limit)
 				var got ClassSummary
 				require.Equal(t, model.now >= clock.Time(p.Last), p.part.Fill(&got, true))
 				got.LostBy, got.LastDeliveryNS = Losses{}, 0
 				require.Equal(t, want, got, "%+v", p.Part)
 				n, of := p.part.InTime(limit)
-				require.Equal(t, [2]int64{inTime, known}, [2]int64{n, of}, "%+v", p.Part)
+				require.Equal(t, [3]int64{inTime, known, notYetDue}, [3]int64{n, of, p.part.NotYetDue(limit)}, "%+v", p.Part)
 			}
 		}
 	})

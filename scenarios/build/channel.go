@@ -1,6 +1,8 @@
 package build
 
 import (
+	"cmp"
+
 	"meshsim/clock"
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios/world"
@@ -20,6 +22,7 @@ func (b *Builder) readRadios(c *world.Config) {
 		c.Metrics.Radio.PerHour = m.Radio.PerHour()
 	}
 	for i := range m.Nodes {
+		c.Metrics.Radio.InUse = append(c.Metrics.Radio.InUse, trace.Interval{Start: m.Nodes[i].Joins, End: cmp.Or(m.Nodes[i].Leaves, clock.Never)})
 		if m.Nodes[i].Radio {
 			c.Radios.Nodes, c.Metrics.Radio.Nodes[i] = append(c.Radios.Nodes, sim.NodeID(i)), true
 		}

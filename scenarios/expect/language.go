@@ -50,6 +50,8 @@ var bounds = [][2]string{
 	{"p50, p95, p99, max", "a lower bound, if the percentile falls on an unfinished sample"},
 	{"mean", "for latencies and round trips, between the mean of the finished samples and the mean that also counts overdue samples at their current age; for other times, at least the latter"},
 	{"traffic.lost, traffic.loss", "may increase by the number of overdue messages: in_flight − undecided"},
+	{"traffic.in_time, traffic.late", "overdue messages that have not reached the time limit may or may not arrive in time; likewise requests.timed_out"},
+	{"radio.worst_hour_duty", "may increase by the part of an hour that has not been measured yet"},
 	{"handshakes.failed", "may increase by handshakes.overdue"},
 	{"sessions.lost", "may increase by sessions.stalled"},
 	{"claims.lost", "may increase by the number of overdue claims in flight"},
@@ -61,7 +63,7 @@ var vacuities = [][2]string{
 	{"untested", "the result depends on a count that could not have risen above 0, such as trust.missed_liars == 0 when no honest node completed a handshake with a liar"},
 	{"an empty list", "the result depends on all(…) or a similar function over an empty list"},
 	{"an unknown id", "the result depends on a claim that no node received, or on a message type that nothing sends"},
-	{"survivors only", "the result depends on whole-run latencies or counts of received claims, but more than 10 % of the messages or claims were lost and no expectation checks that loss. A metric for a single cause, such as drops.loss, covers only that cause"},
+	{"survivors only", "the result depends on whole-run latencies or counts of received claims, but more than 10 % of the messages or claims were lost and no expectation checks that loss. A check on one cause, flow, class, node or link covers only the losses that it counts"},
 }
 
 var forms = [][2]string{

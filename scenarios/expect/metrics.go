@@ -74,6 +74,9 @@ func (m *metrics) index(classes, flows []string) {
 	m.guardLatency("trust.distrust_ns", &m.sum.Trust.DistrustNS.Count, "no liar was blocked")
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
 	m.byPath["store.transfers_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
+	overhead := m.byPath["store.overhead_ratio"]
+	overhead.over(&m.sum.Traffic.Delivered, noneDelivered)
+	overhead.unit = plain // it is not a fraction
 	m.guardMobility()
 	m.guardRadio()
 	m.guardDefences()
@@ -127,6 +130,15 @@ func (m *metrics) guardRadio() {
 	m.byPath["radio.collision_ratio"].over(&r.Heard, noneHeard)
 	m.guardLatency("radio.wait_ns", &r.WaitNS.Count, noFrame)
 	m.boundTimes("radio.wait_ns", "packets that still wait for a radio", &r.WaitNS, true)
+	worstHour := m.byPath["radio.worst_hour_duty"]
+	worstHour.unit = ratio
+	worstHour.bound = &bound{
+		work:  "minutes missing from a full hour",
+		count: func() int64 { return int64((r.HourLeft + time.Minute - 1) / time.Minute) },
+		limits: func(float64) (lo, hi float64) {
+			return r.WorstHourDuty, r.WorstHourDuty + float64(r.HourLeft)/float64(time.Hour)
+		},
+	}
 	for _, group := range []string{"radio.duty", "radio.busy"} {
 		m.each(group, func(_ string, l *metric) { l.unit = ratio })
 	}

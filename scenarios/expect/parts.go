@@ -22,6 +22,11 @@ type TrafficPart interface {
 	InTime(longest time.Duration) (n, of int64)
 }
 
+// deadlinePart is a TrafficPart that can tell which messages may still arrive in time.
+type deadlinePart interface {
+	NotYetDue(longest time.Duration) int64
+}
+
 // unknownPart is a part of the traffic of which a World says nothing.
 type unknownPart struct{}
 
@@ -105,14 +110,27 @@ func (p *part) inTime(s *Set, longest time.Duration) func() any {
 	if p.of.Last > 0 {
 		none.weight = idle
 	}
+	var n, of int64
+	pending := &bound{work: notYetDue, limits: func(open float64) (lo, hi float64) {
+		return float64(n) / float64(of), (float64(n) + open) / float64(of)
+	}}
+	pending.count = func() int64 {
+		if source, ok := p.source.(deadlinePart); ok {
+			return source.NotYetDue(longest)
+		}
+		return 0
+	}
 	return func() any {
 		p.update(s)
-		n, of := p.source.InTime(longest)
+		n, of = p.source.InTime(longest)
 		switch {
 		case !p.says:
 			return p.tooShort
 		case of == 0:
 			return none
+		}
+		if bounds := pending.value(); bounds != nil {
+			return bounds
 		}
 		return last.of(float64(n) / float64(of))
 	}

@@ -49,6 +49,28 @@ func (q *failureExplainer) channelLoad(r expect.Read, at clock.Time) error {
 	return nil
 }
 
+// worstHour explains radio.worst_hour_duty by the frame that last raised it.
+func (q *failureExplainer) worstHour(_ expect.Read, at clock.Time) error {
+	var metrics *trace.Metrics
+	var sum trace.Summary
+	var last trace.Event
+	worst := 0.0
+	err := q.watch(at, func(m *trace.Metrics) { metrics = m }, func(e *trace.Event) {
+		if e.Kind != trace.RadioFrame {
+			return
+		}
+		if metrics.FillGroup(&sum, "radio"); sum.Radio.WorstHourDuty > worst {
+			worst, last = sum.Radio.WorstHourDuty, e.Clone()
+		}
+	})
+	if worst == 0 {
+		q.addAnswer("no radio sent a frame")
+	} else {
+		q.addAnswer("%s sent for %v in the hour before %v", q.run.Names[last.Node], rounded(time.Duration(worst*float64(time.Hour))), last.Arrive)
+	}
+	return err
+}
+
 // framesBySender explains a count of frames.
 func (q *failureExplainer) framesBySender(r expect.Read, at clock.Time) error {
 	groups := newDropGroups()

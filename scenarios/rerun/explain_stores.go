@@ -180,6 +180,16 @@ func (q *failureExplainer) storeCounts(r expect.Read, at clock.Time) error {
 	return err
 }
 
+// overhead explains store.overhead_ratio by its two counts.
+func (q *failureExplainer) overhead(r expect.Read, at clock.Time) error {
+	var metrics *trace.Metrics
+	if err := q.watch(at, func(m *trace.Metrics) { metrics = m }, func(*trace.Event) {}); err != nil {
+		return err
+	}
+	q.addAnswer("the ratio is (transfers − deliveries) / deliveries, with %s", human.PlainPlural(metrics.Summary().Traffic.Delivered, "delivery", "deliveries"))
+	return q.storeCounts(r, at)
+}
+
 // storePeak says which store was the fullest, and when.
 func (q *failureExplainer) storePeak(r expect.Read, at clock.Time) error {
 	var last trace.Event

@@ -226,11 +226,7 @@ func (q *failureExplainer) late(d *deliveries) error {
 		return 0
 	}
 	expired := func(x missing) bool { return limit(x.message) > 0 && d.at.Sub(x.Sent) > limit(x.message) }
-	overdue := d.overdue
-	if d.read.Metric == "traffic.late" {
-		overdue = where(overdue, expired)
-	}
-	groups := d.groupMissing(where(d.lost, func(x missing) bool { return limit(x.message) > 0 }), slices.Concat(overdue, where(d.undecided, expired)))
+	groups := d.groupMissing(where(d.lost, func(x missing) bool { return limit(x.message) > 0 }), where(slices.Concat(d.overdue, d.undecided), expired))
 	slow := where(d.arrived, func(a arrival) bool { return limit(a.message) > 0 && a.latency() > limit(a.message) })
 	q.addAnswer("%s late", human.PlainPlural(int(groups.total)+len(slow), "delivery is", "deliveries are"))
 	if groups.total > 0 {

@@ -75,6 +75,11 @@ func (w *World) dropUnsent(r netmodel.Revision) {
 		w.recycle(c.envelope)
 		return
 	}
+	if r.Withdrawn {
+		e := w.unsent[r.Transmission][0].arrival.envelope
+		messageType, flow := e.Type, e.Flow
+		w.hub.WithMetrics(func(m *trace.Metrics) { m.Withdraw(messageType, flow, r.Bytes) })
+	}
 	for i := range w.unsent[r.Transmission] {
 		if c := &w.unsent[r.Transmission][i]; c.arrival.envelope != nil {
 			w.engine.Cancel(c.ref)

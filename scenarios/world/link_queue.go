@@ -2,6 +2,7 @@ package world
 
 import (
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/mesh"
@@ -18,6 +19,10 @@ type waitingCopy struct {
 	cause    uint64                // number of its envelope_sent or envelope_forwarded event
 	keptBy   []uint64              // fault_begin events of the faults that held it
 	blame    *netmodel.FaultCauses // faults that had changed the link when it began to wait
+
+	since  clock.Time    // when it began to wait here
+	held   time.Duration // by earlier holds
+	inHold bool          // otherwise it is in the queue
 }
 
 // handleRefusal handles a copy that the link did not accept, for now or for good.
@@ -66,7 +71,8 @@ func (w *World) storeWaiting(from, to sim.NodeID, e *mesh.Envelope, key sim.Key,
 	c := &w.waiting[v.Ticket]
 	c.envelope, c.key, c.from, c.to, c.cause, c.blame = e, key, from, to, cause, v.Blame
 	c.keptBy = append(c.keptBy[:0], w.keptBy...)
-	if v.Fate == netmodel.Kept {
+	c.since, c.held, c.inHold = w.engine.Now(), 0, v.Fate == netmodel.Kept
+	if c.inHold {
 		c.keptBy = append(c.keptBy, w.faultBegin(v.Fault))
 	}
 	w.scheduleService(from, to, v.Serve)
@@ -84,6 +90,9 @@ func (w *World) serve(from, to sim.NodeID) {
 	for w.net.Serve(w.engine.Now(), from, to, &w.verdict) {
 		w.dropEvicted()
 		c := w.removeWaiting(w.verdict.Ticket)
+		if c.held > 0 {
+			w.net.CountHold(from, to, c.held, w.engine.Now().Sub(c.since))
+		}
 		w.keptBy = c.keptBy
 		w.fill(c.envelope)
 		if !w.transmitCopies(from, to, c.envelope, c.cause, true) {
@@ -103,6 +112,24 @@ func (w *World) releaseHeld(ticket netmodel.Ticket) {
 		w.recycle(c.envelope)
 	}
 	w.keptBy = nil
+	now := w.engine.Now()
+	switch v, held := &w.verdict, c.held+now.Sub(c.since); {
+	case v.Fate == netmodel.Queued || v.Fate == netmodel.Kept:
+		w.waiting[v.Ticket].held = held
+	case v.Fate.Taken() && v.Start == clock.Never:
+		w.net.CountHold(c.from, c.to, held, 0)
+	case v.Fate.Taken():
+		w.net.CountHold(c.from, c.to, held, v.Start.Sub(now))
+	}
+}
+
+// addHeld adds the waits so far of the copies that a hold keeps on a link.
+func (w *World) addHeld(from, to sim.NodeID, s *netmodel.Stats) {
+	for i := range w.waiting {
+		if c := &w.waiting[i]; c.envelope != nil && c.inHold && c.from == from && c.to == to {
+			s.AddWait(c.held + w.engine.Now().Sub(c.since))
+		}
+	}
 }
 
 // dropEvicted drops the waiting copies that the link evicted.

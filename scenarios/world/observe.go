@@ -45,13 +45,18 @@ func (w *World) LinkStats(from, to sim.NodeID) netmodel.Stats {
 }
 
 func (w *World) linkStats(from, to sim.NodeID) netmodel.Stats {
-	s := w.net.Stats(from, to)
+	s := w.net.StatsAt(w.engine.Now(), from, to)
 	if w.radioUse != nil && w.nodes[from].radio.linkTo(to) != nil {
 		return netmodel.Stats(w.radioUse.CompleteLink(trace.LinkDetail(s), from, to, w.engine.Now()))
 	}
-	s.WaitMaxNS = max(s.WaitMaxNS, int64(w.net.StalledWait(w.engine.Now(), from, to)))
+	if w.net.Holds(from, to) {
+		w.addHeld(from, to, &s)
+	}
 	return s
 }
+
+// Caveats counts the packets that met a known inaccuracy of the link model.
+func (w *World) Caveats() netmodel.Caveats { return w.net.Caveats() }
 
 // InspectLink returns the internal state of a link, for diagnostics. See netmodel.Network.Inspect.
 func (w *World) InspectLink(from, to sim.NodeID) map[string]any {

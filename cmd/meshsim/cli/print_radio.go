@@ -30,7 +30,11 @@ func (p *printer) radio(r *trace.RadioSummary) {
 	if r.Busy.Max > 0 { // a trace does not tell
 		load = fmt.Sprintf("channel busy %s mean, %s max", percent(r.Busy.Mean), percent(r.Busy.Max))
 	}
-	p.Rows("radio", frames+", "+collided, joinParts("; ", load, "duty cycle "+percent(r.Duty.Max)+" max"))
+	duty := "duty cycle " + percent(r.Duty.Max) + " max"
+	if r.HourLeft == 0 {
+		duty += ", " + percent(r.WorstHourDuty) + " in the worst hour"
+	}
+	p.Rows("radio", frames+", "+collided, joinParts("; ", load, duty))
 }
 
 // radios prints the details of the channel, and each node's radio.

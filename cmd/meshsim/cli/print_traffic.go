@@ -128,10 +128,14 @@ func (p *printer) sessions(s *trace.SessionSummary) {
 
 // stores prints the work and the load of the nodes' stores, if there are any.
 func (p *printer) stores(s *trace.StoreSummary) {
-	if s != nil {
-		p.Row("stores", "%s (%.1f per message), %s held, peak %s per node", console.Plural(s.Transfers, "transfer"),
-			s.TransfersPerMessage, human.Count(s.Held), human.Count(s.Peak))
+	if s == nil {
+		return
 	}
+	cost := fmt.Sprintf("%.1f per message", s.TransfersPerMessage)
+	if s.OverheadRatio > 0 {
+		cost += fmt.Sprintf(", overhead ratio %.1f", s.OverheadRatio)
+	}
+	p.Row("stores", "%s (%s), %s held, peak %s per node", console.Plural(s.Transfers, "transfer"), cost, human.Count(s.Held), human.Count(s.Peak))
 }
 
 // mobility prints the contacts in a field.

@@ -32,7 +32,7 @@ func percent(fraction float64) string { return human.Percent(fraction, 'g', 4) +
 // isShare reports whether a metric is a ratio of messages. Among causes, loss is a count.
 func isShare(name string) bool {
 	group, isLoss := strings.CutSuffix(name, ".loss")
-	return strings.HasSuffix(name, "_ratio") || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
+	return strings.HasSuffix(name, "_ratio") && name != "store.overhead_ratio" || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
 }
 
 // significant rounds a time to about four digits.

@@ -105,10 +105,12 @@ func cases(t *testing.T) (all []testCase) {
 		})
 	}
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
-	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}} {
+	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}, {"held-and-cut", heldAndCut}} {
 		all = append(all, testCase{c[0], func() *scenarios.Scenario { return scenariotest.MustParse(t, c[1]) }})
 	}
-	return all
+	return append(all, testCase{"long-whitewash", func() *scenarios.Scenario {
+		return must(scenarios.Load(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
+	}})
 }
 
 // oneFlowFile removes all entries with a flow file but the first. Events name only the row, so

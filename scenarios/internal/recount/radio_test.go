@@ -2,8 +2,10 @@ package recount
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"meshsim/scenarios/schema"
 )
@@ -18,6 +20,16 @@ radio = { preset = "short_fast", queue = 3, senses = 6, retries = 2, duty_cycle 
 fault = [{ kind = "isolate", nodes = "a", at = "2s", until = "3s" }, { kind = "crash", nodes = "c", at = "4s", until = "5s" }]
 traffic = [{ to = "*", interval = "1500ms", size = 20 }, { interval = "1s", size = 20 }]
 `
+
+// In longWhitewash, one radio has three ids in turn, and the second hour is the busiest.
+const longWhitewash = `version = 2
+duration = "3h"
+measure = { warmup = "10m", drain = "10m" }
+topology = { kind = "line", nodes = 3 }
+radio = { preset = "long_fast" }
+routing = { strategy = "flood" }
+adversary = [{ nodes = "n2", behaviour = "blackhole", rejoin_after = "1h" }]
+traffic = [{ to = "*", interval = "30m", size = 20 }, { from = "n0", to = "n1", interval = "2m", start = "70m", stop = "100m", size = 20 }]`
 
 // fanOut follows a waiting copy into a frame.
 func (v *envelope) fanOut(e *event) {
@@ -87,11 +99,11 @@ func (r *run) idleAccess(frame *event) int64 {
 	return access
 }
 
-// onAir returns the measured time during which at least one of the frames is on the air.
-func (r *run) onAir(frames []*event) (total int64) {
-	covered := r.warmup
+// onAir returns the time between two instants during which at least one of the frames is on the air.
+func onAir(frames []*event, from, to int64) (total int64) {
+	covered := from
 	for _, f := range slices.SortedFunc(slices.Values(frames), func(a, b *event) int { return cmp.Compare(a.Start, b.Start) }) {
-		total += max(min(f.End, r.end)-max(f.Start, covered), 0)
+		total += max(min(f.End, to)-max(f.Start, covered), 0)
 		covered = max(covered, f.End)
 	}
 	return total
@@ -126,7 +138,7 @@ func (r *run) framesAt() (sent, near map[string][]*event) {
 }
 
 // radio sets the metrics of the channel.
-func (r *run) radio(m metrics) {
+func (r *run) radio(m metrics, envelopes map[string]*envelope) {
 	if r.mesh.Radio == nil {
 		return
 	}
@@ -140,11 +152,15 @@ func (r *run) radio(m metrics) {
 	data := func(e *event) bool { return !e.Ack }
 	frames := r.count("radio_frame", data)
 	heard := countIf(r.events, func(e *event) bool { return e.RSSI != 0 && e.Arrive >= r.warmup && e.Arrive <= r.end }) - lostTo("half_duplex")
-	messages := r.count("session_offer", func(e *event) bool { return e.Flow != nil }) +
-		r.count("envelope_sent", func(e *event) bool { return e.Flow != nil && e.Type != "RTT_DATA" })
+	ofMessages := r.count("radio_frame", data, func(e *event) bool {
+		if sent := envelopes[e.ID].sent; sent.Flow != nil {
+			return r.inWindow(sent)
+		}
+		return r.inWindow(e)
+	})
 	m.set("radio", metrics{
 		"frames": frames, "acks": r.count("radio_frame") - frames, "retries": r.count("radio_frame", data, func(e *event) bool { return e.Try > 0 }),
-		"frames_per_message": ratio(frames, messages), "heard": heard, "collision_ratio": ratio(lostTo("collision"), heard),
+		"frames_per_message": ratio(ofMessages, m["traffic.sent"].(int)), "heard": heard, "collision_ratio": ratio(lostTo("collision"), heard),
 	})
 	r.airTimes(m)
 	r.airWaits(m)
@@ -152,13 +168,20 @@ func (r *run) radio(m metrics) {
 
 func (r *run) airTimes(m metrics) {
 	sent, near := r.framesAt()
-	var sending, busy []int64
+	var sending, busy, measured []int64
+	var worstHour int64
 	for _, n := range r.nodes {
 		if !r.node(n).Radio {
 			continue
 		}
-		tx, all := r.onAir(sent[n]), r.onAir(near[n])
-		sending, busy = append(sending, tx), append(busy, all)
+		from, leaves := max(r.warmup, int64(r.node(n).Joins)), cmp.Or(int64(r.node(n).Leaves), math.MaxInt64)
+		to := min(r.end, leaves)
+		tx, all := onAir(sent[n], from, to), onAir(near[n], from, to)
+		sending, busy, measured = append(sending, tx), append(busy, all), append(measured, max(to-from, 0))
+		for _, f := range sent[n] {
+			start := max(f.Start, from)
+			worstHour = max(worstHour, onAir(sent[n], start, min(start+int64(time.Hour), leaves)))
+		}
 		m.set("radio.by."+n, metrics{"tx_ns": tx, "rx_ns": all - tx, "frames": countIf(sent[n], func(e *event) bool { return !e.Ack && e.T >= r.warmup })})
 		if near == nil {
 			m["radio.by."+n+".rx_ns"] = unknown{}
@@ -166,9 +189,14 @@ func (r *run) airTimes(m metrics) {
 	}
 	for name, times := range map[string][]int64{"duty": sending, "busy": busy} {
 		sum, _ := sumAndMean(times)
-		measured := max(r.end-r.warmup, 0)
-		m.set("radio."+name, metrics{"mean": ratio(sum, measured*int64(len(times))), "max": ratio(slices.Max(append(times, 0)), measured)})
+		inUse, _ := sumAndMean(measured)
+		most := 0.0
+		for i := range times {
+			most = max(most, ratio(times[i], measured[i]))
+		}
+		m.set("radio."+name, metrics{"mean": ratio(sum, inUse), "max": most})
 	}
+	m["radio.worst_hour_duty"] = ratio(worstHour, int64(time.Hour))
 	if m["radio.air_ns"], _ = sumAndMean(sending); near == nil {
 		m.set("radio.busy", metrics{"mean": unknown{}, "max": unknown{}})
 	}

@@ -88,9 +88,10 @@ func evaluate(r *run) metrics {
 	m := metrics{}
 	copies := r.followCopies(m)
 	r.links(m)
-	r.radio(m)
-	r.stores(m, copies)
+	r.holdsAndWithdrawals(m, copies)
 	r.traffic(m, copies)
+	r.radio(m, copies)
+	r.stores(m, copies)
 	r.handshakesAndTrust(m)
 	r.claims(m)
 	r.claimMessages(m, copies)

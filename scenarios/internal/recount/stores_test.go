@@ -27,7 +27,7 @@ func (r *run) stores(m metrics, envelopes map[string]*envelope) {
 		}
 		reacts := e.is("store_put", "envelope_delivered") || e.Layer == "node" && e.Reason != "node_down"
 		if reacts && cause.Kind == "envelope_transmitted" && cause.ID == e.ID && cause.Flow != nil && !arrived[cause.Seq] {
-			if arrived[cause.Seq] = true; e.T >= r.warmup {
+			if arrived[cause.Seq] = true; r.inWindow(envelopes[e.ID].sent) {
 				transfers++
 			}
 		}
@@ -43,7 +43,11 @@ func (r *run) stores(m metrics, envelopes map[string]*envelope) {
 		}
 	}
 	measure()
-	sent := r.count("envelope_sent", func(e *event) bool { return e.Flow != nil })
+	sent, delivered := m["traffic.sent"].(int), m["traffic.delivered"].(int)
+	m["store.overhead_ratio"] = ratio(max(transfers-delivered, 0), delivered)
 	m.set("store", metrics{"transfers": transfers, "transfers_per_message": ratio(transfers, sent), "held": total, "peak": peak, "peak_bytes": peakBytes})
 	m["drops.buffer_full"] = r.countDrops(func(e *event) bool { return e.Reason == "buffer_full" })
 }
+
+// inWindow reports whether an event is between the warm-up and the drain.
+func (r *run) inWindow(e *event) bool { return e.T >= r.warmup && e.T <= r.end-int64(r.Measure.Drain) }

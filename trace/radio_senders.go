@@ -1,0 +1,101 @@
+package trace
+
+import (
+	"sort"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/sim"
+)
+
+// submission is what a radio_frame event doesn't say about its envelope.
+type submission struct {
+	id                    EnvelopeID
+	seq                   uint64 // of its envelope_sent
+	at                    clock.Time
+	application, measured bool
+}
+
+func (r *Radios) noteSubmission(e *Event) {
+	place := int(r.metrics.ledger.table.place(&e.ID, uint32(e.ID.Hash())))
+	for place >= len(r.submissions) {
+		r.submissions = append(r.submissions, submission{})
+	}
+	if place >= 0 {
+		r.submissions[place] = submission{e.ID, e.Seq, e.T, isApplication(e), isApplication(e) && r.metrics.within(e.T)}
+	}
+}
+
+// submissionOf returns the submission of a frame's envelope, or the zero value if the ledger has forgotten it.
+func (r *Radios) submissionOf(e *Event) submission {
+	place := int(r.metrics.ledger.table.place(&e.ID, uint32(e.ID.Hash())))
+	if place < 0 || place >= len(r.submissions) || r.submissions[place].id != e.ID {
+		return submission{}
+	}
+	return r.submissions[place]
+}
+
+// lockstep counts the receptions that were lost because two nodes submitted an envelope at the same
+// instant. Relays don't count: all that hear a frame forward it at the same instant, by design.
+type lockstep struct {
+	frames  []recentFrame // those that a frame on the air may have overlapped, oldest first
+	longest time.Duration // of all frames
+
+	lost, simultaneous int64
+}
+
+type recentFrame struct {
+	seq       uint64
+	end       clock.Time
+	submitted clock.Time // clock.Never unless the frame's sender is the envelope's origin
+}
+
+func (l *lockstep) addFrame(e *Event, sent submission) {
+	l.longest = max(l.longest, e.Arrive.Sub(e.Start))
+	for len(l.frames) > 0 && l.frames[0].end.Add(l.longest) < e.T {
+		l.frames = l.frames[1:]
+	}
+	f := recentFrame{e.Seq, e.Arrive, clock.Never}
+	if sent.seq != 0 && e.Cause == sent.seq {
+		f.submitted = sent.at
+	}
+	l.frames = append(l.frames, f)
+}
+
+// addLoss counts a reception that was lost to the frame in e.Because.
+func (l *lockstep) addLoss(e *Event) {
+	l.lost++
+	if at := l.submitted(e.Cause); at != clock.Never && len(e.Because) > 0 && at == l.submitted(e.Because[0]) {
+		l.simultaneous++
+	}
+}
+
+// submitted returns recentFrame.submitted for the number of a radio_frame, or of one of the
+// transmissions that directly follow it.
+func (l *lockstep) submitted(seq uint64) clock.Time {
+	next := sort.Search(len(l.frames), func(i int) bool { return l.frames[i].seq > seq })
+	if next == 0 {
+		return clock.Never
+	}
+	return l.frames[next-1].submitted
+}
+
+// ChannelUse has the measurements behind a run's warnings about its radios.
+type ChannelUse struct {
+	Busiest sim.NodeID // the node with the highest duty cycle
+
+	Overlapped   int64 // receptions lost to a collision, or because the receiver was sending
+	Simultaneous int64 // of these: the two senders submitted their envelopes at the same instant
+}
+
+// ChannelUse returns the measurements since the warm-up. The run must have radios.
+func (m *Metrics) ChannelUse() ChannelUse {
+	r := m.radios
+	use, highest := ChannelUse{Overlapped: r.lockstep.lost, Simultaneous: r.lockstep.simultaneous}, 0.0
+	for node := range sim.NodeID(len(r.nodes)) {
+		if duty := ratio(r.nodes[node].sending.until(m.now), r.measuredTime(node, m.now)); duty > highest {
+			use.Busiest, highest = node, duty
+		}
+	}
+	return use
+}
