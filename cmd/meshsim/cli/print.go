@@ -52,6 +52,9 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 	p.checks(r)
 	p.Line("")
 	p.summary(r, verbose)
+	for _, warning := range r.MeasuredWarnings {
+		p.Row("warning", "%s", warning)
+	}
 	if verbose {
 		if p.arrived != nil {
 			p.deliveries(p.arrived)

@@ -20,40 +20,29 @@ func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
 		return
 	}
 	c := newChannel(b, demands)
-	intended := func(metrics ...string) bool {
-		return slices.ContainsFunc(metrics, func(metric string) bool { return isIntended(b.Scenario, metric) })
+	if !slices.ContainsFunc(overloadMetrics, func(metric string) bool { return isIntended(b.Scenario, metric) }) {
+		c.warnBusy(r)
 	}
-	if !intended("radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full") {
-		c.warnAbove(r, maxBusy, c.busy, "radio.busy.max", "the channel at %s is offered frames for %s of the time; frames collide often above %s")
+	if b.Mesh.Radio.DutyCycle < sim.One && !isIntended(b.Scenario, "drops.duty_cycle") {
+		c.warnOversized(r, demands)
 	}
-	if b.Mesh.Radio.DutyCycle < sim.One && !intended("drops.duty_cycle") {
-		c.warnDutyCycle(r, demands)
-	}
-	c.warnShortRun(r)
 	c.warnTimeouts(r, demands)
 }
 
-// warnShortRun warns if lasting traffic exceeds the duty cycle, but the run has less than the hour
-// in which that shows. No expectation silences it, since one on drops.duty_cycle would pass.
-func (c *channel) warnShortRun(r *schema.Report) {
-	duration, limit := c.Scenario.Duration, float64(c.Mesh.Radio.DutyCycle)/float64(sim.One)
-	if duration >= time.Hour || limit == 1 {
-		return
+// overloadMetrics are the metrics on which an expectation marks a busy channel as intended.
+var overloadMetrics = []string{"radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full"}
+
+// UnlessIntended returns a warning with a hint on how to silence it, or nothing if an expectation on
+// one of the metrics shows that the scenario means it.
+func UnlessIntended(s *schema.Scenario, warning string, metrics ...string) []string {
+	if slices.ContainsFunc(metrics, func(metric string) bool { return isIntended(s, metric) }) {
+		return nil
 	}
-	loads := make([][]float64, len(c.uses))
-	for k, u := range c.uses {
-		if u.until >= duration {
-			loads[k] = u.sending
-		}
-	}
-	if most, node, _ := c.peak(loads); most > limit && most*duration.Hours() <= limit {
-		r.Warn("duration", duration, "is too short to reach radio.duty_cycle, which is %s of an hour, although %s sends for %s of the time; run for more than an hour",
-			percent(limit), c.Mesh.Nodes[node].ID, percent(most))
-	}
+	return []string{warning + " " + intendedHint(metrics[0])}
 }
 
-// warnDutyCycle warns about messages that the duty cycle never allows, or else about too many.
-func (c *channel) warnDutyCycle(r *schema.Report, demands []build.Demand) {
+// warnOversized warns about messages that the duty cycle never allows.
+func (c *channel) warnOversized(r *schema.Report, demands []build.Demand) {
 	duty := c.Mesh.Radio.DutyCycle
 	fraction := float64(duty) / float64(sim.One)
 	for _, d := range demands {
@@ -63,16 +52,6 @@ func (c *channel) warnDutyCycle(r *schema.Report, demands []build.Demand) {
 			return
 		}
 	}
-	c.warnAbove(r, fraction, hourly, "drops.duty_cycle", "%s would send for %s of an hour, but radio.duty_cycle is %s")
-}
-
-// hourly returns, by node, the fraction of an hour that it spends on sending the frames of a use.
-func hourly(u *airUse) []float64 {
-	load := slices.Clone(u.sending)
-	for node := range load {
-		load[node] *= min(1, (u.until - u.at).Hours())
-	}
-	return load
 }
 
 // peak returns the highest sum of the loads of simultaneous uses at any node. loads has them by use
@@ -101,24 +80,24 @@ func (c *channel) peak(loads [][]float64) (most float64, node int, active []int)
 	return most, node, active
 }
 
-// warnAbove warns if the load of a node exceeds a limit. Each use gets an equal part of the limit,
+// warnBusy warns if the channel at a node is busier than maxBusy. Each use gets an equal part of the limit,
 // and those above their part get a warning with an interval that fits it.
-func (c *channel) warnAbove(r *schema.Report, limit float64, loadOf func(*airUse) []float64, metric, format string) {
+func (c *channel) warnBusy(r *schema.Report) {
 	const shown = 4
 	loads := make([][]float64, len(c.uses))
 	for k, u := range c.uses {
-		loads[k] = loadOf(u)
+		loads[k] = c.busy(u)
 	}
 	most, node, active := c.peak(loads)
-	if most <= limit {
+	if most <= maxBusy {
 		return
 	}
-	part := limit / float64(len(active))
+	part := maxBusy / float64(len(active))
 	fitting := func(u *airUse) float64 { // the least interval, in seconds
-		seconds := u.interval.Seconds() * slices.Max(loadOf(u)) / part
+		seconds := u.interval.Seconds() * slices.Max(c.busy(u)) / part
 		if adverts := u.triggers; adverts != nil {
 			// With more frequent hellos, collisions and triggered advertisements feed each other.
-			seconds = max(seconds, adverts.interval.Seconds()*slices.Max(loadOf(adverts))/part/2)
+			seconds = max(seconds, adverts.interval.Seconds()*slices.Max(c.busy(adverts))/part/2)
 		}
 		return seconds
 	}
@@ -130,8 +109,8 @@ func (c *channel) warnAbove(r *schema.Report, limit float64, loadOf func(*airUse
 		if seconds := fitting(u); seconds > 0 && seconds < (8760*time.Hour).Seconds() {
 			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
 		}
-		problem := fmt.Sprintf(format, c.Mesh.Nodes[node].ID, percent(most), percent(limit))
-		r.Warn(u.key, u.value, "%s; %s %s", problem, advice, intendedHint(metric))
+		r.Warn(u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
+			c.Mesh.Nodes[node].ID, percent(most), percent(maxBusy), advice, intendedHint("radio.busy.max"))
 	}
 }
 

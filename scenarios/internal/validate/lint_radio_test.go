@@ -80,11 +80,7 @@ func TestRadioProblems(t *testing.T) {
 		{chat(`rate="1/s",count=10`), ``},
 		{`traffic=[{from="n0",size=40,interval="4s",stop="30m"},{from="n1",size=40,interval="4s",start="30m"}]`, ``},
 		{`traffic=[{from="n0",size=40,interval="4s",stop="30m"},{from="n1",size=40,interval="4s",start="20m"}]`, `for 34.1 % of the time`},
-		{chat(`interval="68s"`) + ` & radio.duty_cycle=1%`, `n0 would send for 1 % of an hour, but radio.duty_cycle is 1 %; an interval of "69s" would fit`},
-		{chat(`interval="69s"`) + ` & radio.duty_cycle=1%`, ``},
-		{chat(`interval="10s",stop="8m"`) + ` & radio.duty_cycle=1%`, ``},
-		{chat(`interval="20s"`) + ` & radio.duty_cycle=1% & duration=10m`, `is too short to reach radio.duty_cycle, which is 1 % of an hour, although n0 sends for 3.41 %`},
-		{chat(`interval="69s"`) + ` & radio.duty_cycle=1% & duration=10m`, ``},
+		{chat(`interval="20s"`) + ` & radio.duty_cycle=1% & duration=10m`, ``}, // the run measures that
 		{chat(`interval="1h"`) + ` & radio.duty_cycle=0.01%`, `less air time per hour than the 690ms of one message`},
 		{`handshake.auto=neighbours`, `warning: handshake.retry = "1s": is shorter than the air time of a handshake message and its answer, which is about 13s; "26s" would`},
 		{`handshake.auto=neighbours & handshake.retry=13s`, ``},
