@@ -37,11 +37,11 @@ var MetricDocs = map[string]string{
 	"traffic.honest":           "the same metrics for deliveries between honest nodes, such as `traffic.honest.delivery_ratio`; in the result only if there are adversaries",
 	"traffic.flows":            "the same metrics for each `[[traffic]]` entry, such as `traffic.flows.t1.sent`. Events identify a flow from a file only by its row, so with several flow files a row counts towards the last entry whose file has that row",
 
-	"traffic.connected.expected": "the part of `traffic.honest.expected` that a defence could deliver. It omits a unicast message if the topology connects its two ends only through adversaries. " +
-		"Faults, the hop limit and the direction of links play no part in this, and broadcasts count in full. Without adversaries, it equals `traffic.expected`",
+	"traffic.connected.expected": "the part of `traffic.honest.expected` that a defence could deliver. It omits a unicast message if every path that the strategy could use crosses an adversary that drops or alters messages. " +
+		"Faults play no part in this, and broadcasts count in full. Without adversaries, it equals `traffic.expected`",
 	"traffic.connected.delivered":      "first arrivals among these",
 	"traffic.connected.undecided":      "those that are in flight and too recent to count",
-	"traffic.connected.delivery_ratio": "delivered / (expected − undecided): the delivery ratio among honest nodes that are connected through honest nodes",
+	"traffic.connected.delivery_ratio": "delivered / (expected − undecided): the delivery ratio among honest nodes that have a path without such an adversary",
 
 	"copies":           "Packets, including control traffic. Each packet is one copy of an envelope. After every event, created = delivered + dropped + in_flight. Packets in flight at the end of the warm-up count as created.",
 	"copies.created":   "packets submitted by nodes, extra packets created by forwarding to several neighbours, and duplicates created by links",
