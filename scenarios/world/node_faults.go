@@ -108,6 +108,7 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 	}
 	for _, f := range p.faults.active {
 		if effect, ok := f.effect.(inputFilter); ok {
+			w.expose(f.id) // it may change the input
 			if why := effect.filter(w, id, in); why != trace.NoReason {
 				w.discardInput(id, in, why, f.id, cause)
 				return true

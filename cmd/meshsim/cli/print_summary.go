@@ -170,7 +170,7 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 		pluralUnlessZero("%s", e.Sessions, "session event"), pluralUnlessZero("%s", e.Trust, "trust change"),
 		pluralUnlessZero("%s lost or delayed", e.Inputs, "input"))
 	if e.Uncertain {
-		effect = "no direct effect, but it may have changed the run"
+		effect = "it dropped and delayed no packet, but the run may differ without it"
 	}
 	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
