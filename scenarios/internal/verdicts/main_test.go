@@ -1,0 +1,10 @@
+package verdicts
+
+import (
+	"os"
+	"testing"
+
+	"meshsim/internal/testsize"
+)
+
+func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }
