@@ -41,6 +41,7 @@ func (c *eventCheck) Result() Invariant {
 	result := c.Invariant
 	if result.Evaluations == 0 {
 		result.Verdict, result.Detail = "vacuous", fmt.Sprintf("no node emitted an event of type %q", c.eventType)
+		result.Unexercised = true
 	}
 	return result
 }

@@ -26,5 +26,6 @@ func TestEventCheck(t *testing.T) {
 		check.Emit(e)
 		assert.Equal(t, c.verdict, check.Result().Verdict, c)
 		assert.Equal(t, c.why, check.Result().Detail, c)
+		assert.Equal(t, c.verdict == "vacuous", check.Result().Unexercised, c)
 	}
 }

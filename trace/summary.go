@@ -174,5 +174,8 @@ type Invariant struct {
 	Verdict     string `json:"verdict"` // passed, failed, vacuous
 	Detail      string `json:"detail"`  // description of the first violation, or why it is vacuous
 
+	// Unexercised means that a vacuous invariant had nothing to check. Otherwise its result is unknown.
+	Unexercised bool `json:"unexercised,omitempty"`
+
 	History *History `json:"history,omitempty"` // the operations that violate linearizability
 }

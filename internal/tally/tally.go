@@ -36,7 +36,7 @@ func GapOf(r *scenarios.Result) (gap Gap) {
 		consider(e.Verdict, Gap{fmt.Sprintf("expectation %q", e.Name), e.Note, e.Unexercised})
 	}
 	for _, i := range r.Invariants {
-		consider(i.Verdict, Gap{"invariant " + i.Name, i.Detail, false})
+		consider(i.Verdict, Gap{"invariant " + i.Name, i.Detail, i.Unexercised})
 	}
 	return gap
 }

@@ -146,9 +146,10 @@ func (c *check) Result() trace.Invariant {
 	case err != nil:
 		r.Verdict, r.Detail = expect.Vacuous, err.Error()
 	case len(c.ops) == 0:
-		r.Verdict, r.Detail = expect.Vacuous, "no node recorded an operation"
+		r.Verdict, r.Detail, r.Unexercised = expect.Vacuous, "no node recorded an operation", true
 	case !slices.ContainsFunc(c.ops, c.dependsOnAnother):
 		r.Verdict, r.Detail = expect.Vacuous, fmt.Sprintf("no result depends on another operation, as a read of a written value does (%d called, %d returned)", len(c.ops), r.Evaluations)
+		r.Unexercised = r.Evaluations == int64(len(c.ops)) // otherwise the missing results might have shown a violation
 	}
 	return r
 }

@@ -174,3 +174,12 @@ func TestLongHistoryWithTimeouts(t *testing.T) {
 		assert.Len(t, r.History.Operations, 3, c.kinds)
 	}
 }
+
+func TestPendingOperationsMakeAVacuousHistoryUnknown(t *testing.T) {
+	const put, done = `call {"id":1,"op":"put","args":[1]}`, `return {"id":1}`
+	unexercised := func(lines ...string) bool { return script(BuiltIn("register", []string{"n0"}), lines...).Unexercised }
+	assert.True(t, unexercised())
+	assert.True(t, unexercised(put, done))
+	assert.False(t, unexercised(put))
+	assert.False(t, unexercised(put, done, `call {"id":2,"op":"get"}`))
+}
