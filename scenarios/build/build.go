@@ -158,7 +158,7 @@ func (b *Builder) Config() (world.Config, error) {
 			From: clock.Time(s.Measure.Warmup), To: clock.Time(s.Duration - s.Measure.Drain), Classes: b.classes(), Entries: b.entries(),
 		},
 	}
-	c.Metrics.CutOff, c.Metrics.Field = cutOff(b.Mesh, c.Dishonest), b.fieldContacts()
+	c.Metrics.CutOff, c.Metrics.Field = b.cutOff(), b.fieldContacts()
 	b.describePaths(&c.Metrics)
 	if s.Wire.Signatures == string(mesh.Ed25519) {
 		c.Signatures = b.wire

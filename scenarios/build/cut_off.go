@@ -3,41 +3,40 @@ package build
 import (
 	"slices"
 
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
-// cutOff returns trace.MetricsConfig.CutOff for a mesh with these adversaries.
-func cutOff(m *topology.Mesh, adversaries []sim.NodeID) func(a, b sim.NodeID) bool {
-	if len(adversaries) == 0 {
+// cutOff returns trace.MetricsConfig.CutOff. It ignores the adversaries that pass every message
+// on, because excusing the pairs behind them would hide other losses.
+func (b *Builder) cutOff() func(from, to sim.NodeID) bool {
+	var harmful []sim.NodeID
+	for id, entries := range b.behaviour {
+		if slices.ContainsFunc(entries, b.losesMessages) {
+			harmful = append(harmful, sim.NodeID(id))
+		}
+	}
+	if len(harmful) == 0 {
 		return nil
 	}
-	whole, honest := components(m, nil), components(m, adversaries)
-	return func(a, b sim.NodeID) bool { return whole[a] == whole[b] && honest[a] != honest[b] }
+	g := topology.Forwarding(b.Scenario, b.Mesh)
+	whole, safe := g.Reach(nil), g.Reach(harmful)
+	return func(from, to sim.NodeID) bool { return !safe.Connects(from, to) && whole.Connects(from, to) }
 }
 
-// components labels each node with a representative of its connected component, ignoring the
-// direction of links and all links of the removed nodes, which must be sorted.
-func components(m *topology.Mesh, removed []sim.NodeID) []sim.NodeID {
-	parent := make([]sim.NodeID, len(m.Nodes))
-	for i := range parent {
-		parent[i] = sim.NodeID(i)
+// losesMessages reports whether an adversary may drop or alter a measured message.
+func (b *Builder) losesMessages(a *schema.Adversary) bool {
+	if s := b.Scenario; a.Begins() >= s.Duration || a.Every == 0 && a.Ends() != 0 && a.Ends() <= s.Measure.Warmup {
+		return false
 	}
-	find := func(n sim.NodeID) sim.NodeID {
-		for parent[n] != n {
-			n, parent[n] = parent[n], parent[parent[n]]
-		}
-		return n
+	switch k := a.Behaviour.(type) {
+	case schema.Blackhole, schema.Sinkhole:
+		return true
+	case schema.Grayhole:
+		return k.Share > 0
+	case schema.Tamper:
+		return k.Share > 0
 	}
-	kept := func(n sim.NodeID) bool { _, found := slices.BinarySearch(removed, n); return !found }
-	for i := range m.Links {
-		if l := &m.Links[i]; kept(l.From) && kept(l.To) {
-			a, b := find(l.From), find(l.To)
-			parent[a] = b
-		}
-	}
-	for i := range parent {
-		parent[i] = find(sim.NodeID(i))
-	}
-	return parent
+	return false
 }

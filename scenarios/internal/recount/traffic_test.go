@@ -3,6 +3,8 @@ package recount
 import (
 	"maps"
 	"slices"
+
+	"meshsim/scenarios/schema"
 )
 
 // traffic sets the metrics of traffic and of sessions.
@@ -31,12 +33,12 @@ func (r *run) traffic(m metrics, envelopes map[string]*envelope) {
 // connected sets the metrics of the honest deliveries that adversaries don't cut off.
 func (l *ledger) connected(m metrics) {
 	expected, delivered, undecided := 0, 0, 0
-	cutOff := map[pair]bool{}
+	cutOff, harmful := map[pair]bool{}, l.harmful()
 	for _, t := range l.entries {
 		for _, d := range t.deliveries {
 			ends := pair{d.Node, d.to}
-			if _, known := cutOff[ends]; !known && len(l.dishonest) > 0 {
-				cutOff[ends] = l.reaches(ends, nil) && !l.reaches(ends, l.dishonest)
+			if _, known := cutOff[ends]; !known && len(harmful) > 0 {
+				cutOff[ends] = l.reaches(ends, nil) && !l.reaches(ends, harmful)
 			}
 			if !l.honest(d.Node, d.to) || d.Peer != "*" && cutOff[ends] {
 				continue
@@ -51,14 +53,33 @@ func (l *ledger) connected(m metrics) {
 	m.set("traffic.connected", metrics{"expected": expected, "delivered": delivered, "undecided": undecided, "delivery_ratio": ratio(delivered, expected-undecided)})
 }
 
-// reaches reports whether links, taken in either direction, join two nodes without using some others.
+// harmful returns the adversaries that may drop or alter a measured message.
+func (r *run) harmful() map[string]bool {
+	nodes := map[string]bool{}
+	for i, a := range r.adversaries {
+		kind := r.Adversaries[i].Behaviour
+		loses := slices.Contains([]string{"blackhole", "sinkhole", "grayhole", "tamper"}, a.Behaviour) && kind != schema.Grayhole{} && kind != schema.Tamper{}
+		if loses && int64(a.From) < r.end && (a.Every > 0 || int64(a.To) > r.warmup) {
+			for _, n := range a.Nodes {
+				nodes[r.nodes[n]] = true
+			}
+		}
+	}
+	return nodes
+}
+
+// reaches reports whether the strategy has a unicast path between two nodes on which some others don't relay.
 func (r *run) reaches(ends pair, without map[string]bool) bool {
+	among := func(strategies ...string) bool { return slices.Contains(strategies, r.Routing.Strategy) }
 	reached := map[string]bool{ends[0]: true}
 	for before := 0; before < len(reached); {
 		before = len(reached)
 		for _, l := range r.mesh.Links {
-			if a, b := r.nodes[l.From], r.nodes[l.To]; !without[a] && !without[b] && (reached[a] || reached[b]) {
-				reached[a], reached[b] = true, true
+			from := r.nodes[l.From]
+			mute := among("direct") || among("flood", "gossip", "managed_flood") && r.mesh.Nodes[l.From].Role == "mute"
+			needsReverse := among("link_state", "distance_vector", "epidemic", "spray_and_wait", "prophet") || l.Radio && among("shortest_path", "contact_graph")
+			if reached[from] && (from == ends[0] || !mute && !without[from]) && (!needsReverse || r.mesh.TwoWay(&l)) {
+				reached[r.nodes[l.To]] = true
 			}
 		}
 	}
