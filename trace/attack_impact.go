@@ -91,7 +91,7 @@ func (h *AttackImpacts) Emit(e *Event) {
 	case harm == HarmDrop:
 		impact.Dropped++
 	case harm == HarmAlter:
-		impact.Altered += int64(e.Copies)
+		impact.Altered += max(int64(e.Copies), 1) // a message that enters a store has no copies yet
 	case harm == HarmDelay:
 		impact.Delayed++
 		impact.Delay += e.Kept

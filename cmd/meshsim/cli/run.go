@@ -66,7 +66,7 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write failure files to `DIR`, which is created if needed")
 	cmd.Flags().BoolVar(&f.noFile, "no-file", false, "do not write a failure file")
 	cmd.Flags().BoolVar(&f.noRerun, "no-rerun", false, "do not rerun a failed scenario to find the cause")
-	cmd.Flags().BoolVar(&f.strict, "strict", false, "exit with status 4 if a fault has no effect")
+	cmd.Flags().BoolVar(&f.strict, "strict", false, "exit with status 4 if a fault certainly had no effect")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "end the run at the first failed expectation")
 	return cmd
 }
