@@ -277,6 +277,7 @@ func (r *execution) fill(res *Result) {
 		res.Warnings = append(res.Warnings, warning.String())
 	}
 	res.Warnings = append(res.Warnings, r.notes...)
+	res.warn(r.measuredWarnings(res)...)
 	res.Code = r.Code()
 	res.Program, res.answers, res.programs = r.programFailure(), r.answers, build.ProgramFiles(r.Scenario)
 	res.Metrics.Programs = r.reports()

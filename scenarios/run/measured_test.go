@@ -1,0 +1,69 @@
+package run_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/scenariotest"
+)
+
+func TestMeasuredWarnings(t *testing.T) {
+	const (
+		replies = `topology = { kind = "line", nodes = 2 }
+radio = { preset = "long_fast", duty_cycle = "1%" }
+traffic = [{ kind = "requests", from = "n0", to = "n1", arrivals = "periodic", interval = "60s", size = 10, reply_size = 220 }]
+`
+		sensors = `duration = "6h"
+topology = { kind = "full", nodes = 10 }
+radio.preset = "long_fast"
+routing = { strategy = "direct" }
+traffic = [{ from = { all_but = ["n0"] }, to = "n0", arrivals = "periodic", interval = "15m", size = 20 }]
+`
+		relays = `duration = "1h"
+topology = { kind = "full", nodes = 10 }
+radio = { preset = "long_fast", access = "aloha" }
+routing = { strategy = "flood" }
+traffic = [{ from = "n0", to = "*", arrivals = "periodic", interval = "15m", size = 20 }]
+`
+		wires = `duration = "10s"
+topology = { kind = "ring", nodes = 3 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", size = 1000 }]
+`
+		hold = `{ kind = "hold", links = ["n0-n1"], at = "1.5s", until = "5s" }`
+	)
+	for _, c := range []struct{ text, want string }{
+		{replies + `duration = "10m"`, "n1 sent for 3.32 % of the time, and at that rate would exceed radio.duty_cycle (1 % of an hour)"},
+		{replies + `duration = "1h"`, "radio.duty_cycle (1 % of an hour) dropped 42 packets"},
+		{replies + `duration = "1h"` + "\n" + `expect = [{ at_end = "drops.duty_cycle > 0" }]`, ""},
+		{strings.Replace(replies, "1%", "10%", 1) + `duration = "10m"`, ""},
+		{sensors, "came from nodes that sent at exactly the same instant"},
+		{strings.Replace(sensors, `"periodic", interval = "15m"`, `"poisson", interval = "2m"`, 1) + `radio.access = "aloha"`, ""},
+		{sensors + `expect = [{ at_end = "radio.collision_ratio > 0" }]`, ""},
+		{relays, ""},
+		{`duration = "6h"
+topology = { kind = "line", nodes = 2 }
+radio = { preset = "long_fast", access = "aloha" }
+routing.strategy = "prophet"
+traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, "20 of the 20 receptions lost to overlapping frames"},
+		{wires + `fault = [` + hold + `]`, ""},
+		{wires + `fault = [` + hold + `, { kind = "crash", nodes = "n0", at = "3.5s", until = "4.5s" }]`, "2 packets in a hold survived the sender's crash"},
+		{wires + `fault = [{ kind = "link_set", links = ["n0-n1"], set = { bandwidth = "0bit/s" }, at = "1.5s", until = "4.5s" }]`, "rate is 0, and sent 3 packets to one"},
+		{wires + `node_defaults.uplink = "8kbit/s"
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "1.5s", until = "2s" }]`, "1 packet that a link outage dropped still used the sender's uplink"},
+	} {
+		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text), "x.toml")
+		require.NoError(t, err)
+		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
+		got := res.MeasuredWarnings
+		assert.Subset(t, res.Warnings, got)
+		if c.want == "" {
+			assert.Empty(t, got, c.text)
+		} else if assert.Len(t, got, 1, c.text) {
+			assert.Contains(t, got[0], c.want)
+		}
+	}
+}
