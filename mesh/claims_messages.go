@@ -88,6 +88,15 @@ func (l *Claims) send(c *Context, peer sim.NodeID, m lipMessage) {
 	c.Send(m.typ, &m, peer)
 }
 
+// ClaimID returns the id of the claim that the message makes, or "". The metrics need it to
+// recognise retries.
+func (m *lipMessage) ClaimID() string {
+	if m.lipExchange != lipClaim {
+		return ""
+	}
+	return m.claim
+}
+
 // setHead implements headedPayload.
 func (m *lipMessage) setHead(h messageHead, buf []byte) []byte {
 	m.messageHead = h

@@ -241,6 +241,7 @@ var naturalExpectations = []struct {
 	{withClaims, "claims.pending + claims.disputed + claims.rejected + claims.dropped == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.true_rejected == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.decision_ns.max < '5s'", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
+	{withClaims, "claims.send_to_decision_ns.max < '5s'", []breakage{nothingArrives, nobodyMeets, halfCutOff, halfPaused, heldLinks}},
 	{withClaims, "claims.false_accepted == 0", []breakage{colluders}},
 
 	{withMemory, "memory.completeness == 1", []breakage{nothingArrives, halfCutOff, halfPaused, neverSyncs}},

@@ -177,3 +177,25 @@ fault = [%s]`
 		}
 	}
 }
+
+// The claim is sent during a partition, and only its sixth message arrives.
+func TestRetriedClaimCountsOnce(t *testing.T) {
+	const retried = `duration = %q
+topology = { kind = "full", nodes = 6 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "charter", domain = "mesh", known_by = "*" }, { id = "reserve", domain = "money", known_by = "n1..n5" }]
+traffic = [{ kind = "facts", domain = "mesh", to = "each", interval = "1s", start = "1s", count = 1 }]
+adversary = [{ nodes = "n5", behaviour = "lie", domain = "money" }]
+action = [{ at = "25s", node = "n5", kind = "claim", peer = "n0", fact = "reserve" }]
+fault = [{ kind = "partition", groups = [["n0..n2"], ["*"]], at = "20s", until = "50s" }]`
+	r := runAtEnd(t, fmt.Sprintf(retried, "90s"), "claims.false_accepted == 0")
+	c := r.Metrics.Claims
+	assert.Equal(t, scenarios.Passed, r.Verdict)
+	assert.Equal(t, []int64{1, 0, 1, 1}, []int64{c.Sent, c.Lost, c.Rejected, c.SendToDecisionNS.Count})
+	assert.Less(t, c.DecisionNS.Max, int64(time.Second))
+	assert.Greater(t, c.SendToDecisionNS.Max, int64(25*time.Second))
+
+	r = runAtEnd(t, fmt.Sprintf(retried, "50s"), "claims.false_accepted == 0")
+	assert.Equal(t, scenarios.Vacuous, r.Verdict)
+	assert.Equal(t, []int64{1, 1}, []int64{r.Metrics.Claims.Sent, r.Metrics.Claims.Lost})
+}

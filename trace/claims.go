@@ -46,8 +46,8 @@ func claimStateOf(name string) ClaimState {
 // undecided reports whether a claim in this state still waits for a decision.
 func (s ClaimState) undecided() bool { return s == ClaimPending || s == ClaimDisputed }
 
-// ClaimSummary counts the claims that honest nodes received, by state, and the messages that
-// carry claims to them. After every event, received = pending + accepted + rejected +
+// ClaimSummary counts the claims that honest nodes received, by state, and the claims that
+// were sent to them. After every event, received = pending + accepted + rejected +
 // disputed + dropped. A decision stays counted when its node forgets it.
 type ClaimSummary struct {
 	Received      int64 `json:"received"`
@@ -60,11 +60,13 @@ type ClaimSummary struct {
 	FalseAccepted int64 `json:"false_accepted"` // part of these: accepted
 	TrueRejected  int64 `json:"true_rejected"`  // rejected claims that hold
 
-	Sent       int64          `json:"sent"`        // messages with a claim, retries included
-	Lost       int64          `json:"lost"`        // of these: will never arrive
+	Sent       int64          `json:"sent"`        // each claim once, however often it is retried
+	Lost       int64          `json:"lost"`        // of these: every message so far was lost
 	InFlight   int64          `json:"in_flight"`   // of these: may still arrive
-	Overdue    int64          `json:"overdue"`     // old ones of honest senders: in flight, or lost with no later one arriving
+	Overdue    int64          `json:"overdue"`     // old ones of honest senders that are in flight or lost
 	DecisionNS LatencySummary `json:"decision_ns"` // from receipt to acceptance or rejection; undecided claims are censored
+
+	SendToDecisionNS LatencySummary `json:"send_to_decision_ns"` // likewise, but from the claim's first message
 }
 
 // Claims is a sink that follows claims. They are identified by receiving node, sender and id.
@@ -202,7 +204,7 @@ func (n *nodeClaims) find(id string, sender sim.NodeID) *claim {
 // FalseAcceptedFrom returns how many false claims of a sender honest nodes have accepted.
 func (c *Claims) FalseAcceptedFrom(sender sim.NodeID) int64 { return c.falseAcceptedFrom[sender] }
 
-// Summary returns the counts of received claims so far. Metrics adds the messages and times.
+// Summary returns the counts of received claims so far. Metrics adds the sent claims and the times.
 func (c *Claims) Summary() ClaimSummary {
 	n := &c.byState
 	s := ClaimSummary{

@@ -8,38 +8,75 @@ import (
 	"meshsim/sim"
 )
 
-// claimTransit follows the messages that carry claims to honest nodes. Events don't say which
-// claim a message carries until it is received, so every retry counts as a message of its own.
+// claimTransit follows claims from their first message to an honest node until their decision.
+// Events don't say which claim a message carries; Metrics.NameClaim does. A message without a name
+// counts as a claim of its own.
 type claimTransit struct {
 	from      clock.Time // end of the warm-up
 	dishonest []bool
 	lastFetch uint64 // number of the latest event that delivered a LIP_FETCH
 
-	arrived, lost int64
-	inFlight      map[EnvelopeID]claimMessage
-	offered       [][]EnvelopeID // by sender: messages offered to sessions, some of which have ended
-	routes        map[nodePair]*claimRoute
-	dropped       EnvelopeID // lost at droppedAt, unless a duplicate follows; zero if there is none
-	droppedAt     clock.Time
-	missing       openWork // messages of honest senders that are in flight, or lost and not superseded
+	claims    map[claimKey]*sentClaim
+	messages  map[EnvelopeID]*sentClaim // those in flight
+	offered   [][]EnvelopeID            // by sender: messages offered to sessions, some of which have ended
+	dropped   EnvelopeID                // lost at droppedAt, unless a duplicate follows; zero if there is none
+	droppedAt clock.Time
+
+	named       EnvelopeID // by the latest NameClaim
+	name        string
+	lastArrival uint64 // number of the latest event that delivered a message in flight
+	lastArrived *sentClaim
+
+	arrived, lost, inFlight int64
+	missing                 openWork // claims of honest senders that are in flight or lost
+	decision                durations
 }
 
-type claimMessage struct {
+type claimKey struct {
 	nodePair
-	sent clock.Time
+	id string
 }
 
-// claimRoute is the state of the claims from one honest node to another. A sender repeats a
-// claim until it is answered, so a message that arrives supersedes the lost ones before it.
-type claimRoute struct {
-	superseded clock.Time   // when the newest message that has arrived was sent
-	lost       []clock.Time // when the lost messages since then were sent
+// sentClaim is a claim with all its retries.
+type sentClaim struct {
+	honest           bool       // its sender is
+	sent             clock.Time // its first message
+	ended            clock.Time // when it arrived, or its last message was lost
+	open             int        // messages in flight
+	arrived, decided bool
 }
 
 func newClaimTransit(cfg MetricsConfig, dishonest []bool) *claimTransit {
 	return &claimTransit{
-		from: cfg.From, dishonest: dishonest, inFlight: make(map[EnvelopeID]claimMessage),
-		offered: make([][]EnvelopeID, cfg.Nodes), routes: make(map[nodePair]*claimRoute),
+		from: cfg.From, dishonest: dishonest, claims: make(map[claimKey]*sentClaim), messages: make(map[EnvelopeID]*sentClaim),
+		offered: make([][]EnvelopeID, cfg.Nodes),
+	}
+}
+
+// NameClaim says which claim a LIP_EVIDENCE carries, before the event that sends or offers it.
+func (m *Metrics) NameClaim(message EnvelopeID, claim string) {
+	m.transit.named, m.transit.name = message, claim
+}
+
+// count adds a claim to the counts, or subtracts it.
+func (c *claimTransit) count(cl *sentClaim, sign int64) {
+	measured := true
+	switch {
+	case !cl.arrived && cl.open > 0:
+		c.inFlight += sign
+	case cl.ended < c.from:
+		measured = false
+	case cl.arrived:
+		c.arrived += sign
+	default:
+		c.lost += sign
+	}
+	missing := measured && cl.honest && !cl.arrived
+	if missing {
+		c.missing.change(cl.sent, sign)
+	}
+	if !cl.decided && (missing || cl.arrived) { // no decision is due on a lie that was kept out
+		c.decision.open.change(cl.sent, sign)
 	}
 }
 
@@ -49,17 +86,27 @@ func (c *claimTransit) send(e *Event, to sim.NodeID) {
 	if e.Cause != 0 && e.Cause == c.lastFetch || to >= 0 && c.dishonest[to] {
 		return
 	}
-	c.inFlight[e.ID] = claimMessage{nodePair{e.Node, to}, e.T}
-	if !c.dishonest[e.Node] {
-		c.missing.add(e.T)
+	c.countDropped()
+	key, named := claimKey{nodePair{e.Node, to}, c.name}, c.named == e.ID
+	cl := c.claims[key]
+	if named && cl != nil {
+		c.count(cl, -1)
+	} else {
+		cl = &sentClaim{honest: !c.dishonest[e.Node], sent: e.T}
 	}
+	if named {
+		c.claims[key] = cl
+	}
+	cl.open++
+	c.count(cl, +1)
+	c.messages[e.ID] = cl
 	switch {
 	case to == sim.Everyone: // nodes refuse a claim that is not addressed to them
 		c.end(e.ID, e.T, false)
 	case e.Kind == SessionOffer:
 		ids := c.offered[e.Node]
 		if len(ids) == cap(ids) { // prune only before growing, for constant amortized time
-			ids = slices.DeleteFunc(ids, func(id EnvelopeID) bool { _, open := c.inFlight[id]; return !open })
+			ids = slices.DeleteFunc(ids, func(id EnvelopeID) bool { return c.messages[id] == nil })
 			ids = slices.Grow(ids, len(ids))
 		}
 		c.offered[e.Node] = append(ids, e.ID)
@@ -95,46 +142,51 @@ func (c *claimTransit) countDropped() {
 	}
 }
 
+// arrive handles the delivery of a message.
+func (c *claimTransit) arrive(e *Event) {
+	c.lastArrival, c.lastArrived = e.Seq, c.messages[e.ID]
+	c.end(e.ID, e.T, true)
+}
+
 // end counts a message as arrived or lost, if it is in flight.
 func (c *claimTransit) end(id EnvelopeID, t clock.Time, arrived bool) {
-	m, open := c.inFlight[id]
-	if !open {
+	cl := c.messages[id]
+	if cl == nil {
 		return
 	}
-	delete(c.inFlight, id)
+	delete(c.messages, id)
+	c.count(cl, -1)
+	if cl.open--; !cl.arrived {
+		cl.arrived, cl.ended = arrived, max(cl.ended, t)
+	}
+	c.count(cl, +1)
+}
+
+// onClaim handles a claim_received, which names the claim of a message that had no name, or a
+// claim_resolved.
+func (c *claimTransit) onClaim(e *Event) {
+	key := claimKey{nodePair{e.Peer, e.Node}, e.Claim}
+	cl, state := c.claims[key], claimStateOf(e.State)
 	switch {
-	case t < c.from:
-	case arrived:
-		c.arrived++
-	default:
-		c.lost++
-	}
-	if c.dishonest[m.from] {
-		return
-	}
-	r := c.routes[m.nodePair]
-	if r == nil {
-		r = new(claimRoute)
-		c.routes[m.nodePair] = r
-	}
-	if !arrived && t >= c.from && m.sent >= r.superseded {
-		r.lost = append(r.lost, m.sent)
-		return
-	}
-	c.missing.remove(m.sent)
-	if arrived {
-		r.superseded = max(r.superseded, m.sent)
-		r.lost = slices.DeleteFunc(r.lost, func(sent clock.Time) bool {
-			if sent < r.superseded {
-				c.missing.remove(sent)
-			}
-			return sent < r.superseded
-		})
+	case e.Kind == ClaimReceived && cl == nil && e.Cause == c.lastArrival:
+		c.claims[key] = c.lastArrived
+	case e.Kind == ClaimReceived || cl == nil || cl.decided:
+	case state == ClaimAccepted || state == ClaimRejected || state == ClaimDropped && e.T < c.from:
+		c.count(cl, -1)
+		if cl.decided = true; e.T >= c.from {
+			c.decision.finished.Add(int64(e.T.Sub(cl.sent)))
+		}
+		c.count(cl, +1)
 	}
 }
 
 func (c *claimTransit) fill(s *ClaimSummary, grace time.Duration, now clock.Time) {
 	c.countDropped()
-	s.Lost, s.InFlight, s.Overdue = c.lost, int64(len(c.inFlight)), c.missing.olderThan(grace, now)
+	s.Lost, s.InFlight, s.Overdue = c.lost, c.inFlight, c.missing.olderThan(grace, now)
 	s.Sent = c.arrived + s.Lost + s.InFlight
+}
+
+func (c *claimTransit) decisionTimes(grace time.Duration, now clock.Time) LatencySummary {
+	c.countDropped()
+	return c.decision.summary(grace, now)
 }

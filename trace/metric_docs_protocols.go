@@ -63,7 +63,7 @@ var protocolMetricDocs = map[string]string{
 
 	"claims": "Claims sent to honest nodes. A claim is `pending` from its `claim_received`, and then has the state of its last `claim_resolved`. " +
 		"`accepted`, `rejected` and `dropped` are final, and stay counted when the node forgets the claim. Claims that become final during the warm-up don't count, " +
-		"nor do messages that arrive or are lost during it.",
+		"and those that arrive or are lost during it don't count as sent.",
 	"claims.received":       "pending + accepted + rejected + disputed + dropped. A claim that is forgotten and received again counts twice",
 	"claims.pending":        "claims waiting for confirmation, including those at a crashed node",
 	"claims.accepted":       "claims accepted",
@@ -73,12 +73,13 @@ var protocolMetricDocs = map[string]string{
 	"claims.false_received": "received claims that are false: `holds` is false",
 	"claims.false_accepted": "accepted claims that are false, from any sender",
 	"claims.true_rejected":  "rejected claims that are true, from any sender",
-	"claims.sent": "messages that carry a claim, including retries: each `envelope_sent` or `session_offer` of a `LIP_EVIDENCE`. Messages to dishonest nodes don't count, " +
-		"nor do votes, whose `cause` is the delivery of a `LIP_FETCH`. Each message has arrived (`envelope_delivered`, `session_deliver`), is lost or is in flight. The first outcome is final",
-	"claims.lost":      "messages whose last packet was dropped, that their session dropped, or whose sender crashed while its session held them. A broadcast claim is lost immediately, because nodes reject it",
-	"claims.in_flight": "messages that have neither arrived nor been lost",
-	"claims.overdue": "messages from honest senders that are older than the grace period, and are in flight or lost. " +
-		"A lost message stops counting once a later message from the same sender reaches the same receiver",
+	"claims.sent": "claims sent to honest nodes, each counted once however often it is retried. A claim travels in a `LIP_EVIDENCE` whose `cause` is not the delivery of a `LIP_FETCH`. " +
+		"Each claim has arrived, is lost or is in flight. Events don't name the claim in a message, so a summary from a trace alone counts each message as a claim",
+	"claims.lost":      "claims whose messages have all been lost so far: dropped, or held by the session of a sender that crashed. A retry takes the loss back. A broadcast claim is lost immediately, because nodes reject it",
+	"claims.in_flight": "claims that have not arrived, and have a message in flight",
+	"claims.overdue":   "claims of honest senders that are older than the grace period, and are in flight or lost",
+	"claims.send_to_decision_ns": "time from a claim's first message until it is first accepted or rejected. Undecided claims are censored as in `claims.decision_ns`, " +
+		"including those of honest senders that have not arrived",
 	"claims.decision_ns": "time from the receipt of a claim until it is accepted or rejected. Pending, disputed and dropped claims are censored " +
 		"if the time since their receipt exceeds the grace period or the longest finished duration (0 if there is none)",
 

@@ -38,7 +38,7 @@ func OfProtocols(metric string) bool {
 // volatileMetrics are the metrics of protocols that change with time or with events of envelopes.
 var volatileMetrics = []string{
 	"handshakes.overdue", "trust.missed_liars", "trust.met_liars", "trust.distrust_ns",
-	"claims.sent", "claims.lost", "claims.in_flight", "claims.overdue", "claims.decision_ns",
+	"claims.sent", "claims.lost", "claims.in_flight", "claims.overdue", "claims.decision_ns", "claims.send_to_decision_ns",
 	"memory.behind", "memory.sync_latency_ns", "sessions.stalled",
 }
 
@@ -58,6 +58,8 @@ func (m *Metrics) onProtocol(e *Event) {
 		m.claims.Emit(e)
 	}
 	switch e.Kind {
+	case ClaimReceived, ClaimResolved:
+		m.transit.onClaim(e)
 	case SessionOffer:
 		m.onProtocolSent(e, e.Peer)
 	case SessionDeliver:
@@ -104,7 +106,7 @@ func (m *Metrics) onProtocolArrived(e *Event, from sim.NodeID) {
 	case "LIP_FETCH":
 		m.transit.lastFetch = e.Seq
 	case "LIP_EVIDENCE":
-		m.transit.end(e.ID, e.T, true)
+		m.transit.arrive(e)
 	}
 }
 
@@ -125,9 +127,9 @@ func (m *Metrics) fillHandshakes(s *Summary) {
 func (m *Metrics) fillTrust(s *Summary) { s.Trust = m.peers.counts(s.Trust) }
 
 func (m *Metrics) fillClaims(s *Summary) {
-	times := s.Claims.DecisionNS
+	fromReceipt, fromSending := s.Claims.DecisionNS, s.Claims.SendToDecisionNS
 	s.Claims = m.claims.Summary()
-	s.Claims.DecisionNS = times
+	s.Claims.DecisionNS, s.Claims.SendToDecisionNS = fromReceipt, fromSending
 	m.transit.fill(&s.Claims, m.cfg.Grace, m.readingTime())
 }
 
@@ -137,5 +139,6 @@ func (m *Metrics) fillProtocolTimes(s *Summary) {
 	now := m.readingTime()
 	s.Memory.SyncLatencyNS = m.memory.sync.summary(m.cfg.Grace, now)
 	s.Claims.DecisionNS = m.claims.decision.summary(m.cfg.Grace, now)
+	s.Claims.SendToDecisionNS = m.transit.decisionTimes(m.cfg.Grace, now)
 	s.Trust.DistrustNS = m.peers.distrustTimes(now)
 }

@@ -103,9 +103,8 @@ func TestMetricsOfClaimMessages(t *testing.T) {
 		{"arrived", 0, []Event{offer(1), arrives(1)}, ClaimSummary{Sent: 1}},
 		{"dropped by its session", 0, []Event{offer(1), dropped(1)}, ClaimSummary{Sent: 1, Lost: 1, Overdue: 1}},
 		{"its sender crashes", 0, []Event{offer(1), down(alfa)}, ClaimSummary{Sent: 1, Lost: 1, Overdue: 1}},
-		{"a retry arrives", 0, []Event{offer(1), dropped(1), offer(2), arrives(2)}, ClaimSummary{Sent: 2, Lost: 1}},
-		{"a retry overtakes it", 0, []Event{offer(1), offer(2), arrives(2), dropped(1)}, ClaimSummary{Sent: 2, Lost: 1}},
-		{"an earlier message arrives", 0, []Event{offer(1), offer(2), dropped(2), arrives(1)}, ClaimSummary{Sent: 2, Lost: 1, Overdue: 1}},
+		{"a later claim arrives", 0, []Event{offer(1), dropped(1), offer(2), arrives(2)}, ClaimSummary{Sent: 2, Lost: 1, Overdue: 1}},
+		{"an earlier claim arrives", 0, []Event{offer(1), offer(2), dropped(2), arrives(1)}, ClaimSummary{Sent: 2, Lost: 1, Overdue: 1}},
 		{"a vote", 0, []Event{inSession(SessionDeliver, 9, "LIP_FETCH"), vote}, ClaimSummary{}},
 		{"to a dishonest node", 0, []Event{between(alfa, delta, offer(1))}, ClaimSummary{}},
 		{"from a dishonest node", 0, []Event{between(delta, bravo, offer(1)), dropped(1)}, ClaimSummary{Sent: 1, Lost: 1}},
@@ -117,7 +116,9 @@ func TestMetricsOfClaimMessages(t *testing.T) {
 		{"a broadcast", 0, claims(all.sent(1)), ClaimSummary{Sent: 1, Lost: 1, Overdue: 1}},
 	} {
 		cfg := MetricsConfig{Grace: 20, From: tt.warmup, Dishonest: []sim.NodeID{delta}}
-		assert.Equal(t, tt.want, summaryAt(100, cfg, tt.events...).Claims, tt.rule)
+		got := summaryAt(100, cfg, tt.events...).Claims
+		got.SendToDecisionNS = LatencySummary{}
+		assert.Equal(t, tt.want, got, tt.rule)
 	}
 }
 

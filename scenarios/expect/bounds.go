@@ -40,6 +40,7 @@ func (m *metrics) boundProtocols() {
 	m.boundTimes("trust.distrust_ns", "honest nodes that have not blocked a liar yet", &s.Trust.DistrustNS, false)
 	m.boundTimes("memory.sync_latency_ns", "nodes that have not caught up yet", &s.Memory.SyncLatencyNS, false)
 	m.boundTimes("claims.decision_ns", "undecided claims", &s.Claims.DecisionNS, false)
+	m.boundTimes("claims.send_to_decision_ns", "undecided claims", &s.Claims.SendToDecisionNS, false)
 }
 
 // overdueInFlight returns how many overdue claims may be in flight. The others are lost.

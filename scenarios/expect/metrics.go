@@ -73,6 +73,7 @@ func (m *metrics) index(classes, flows []string) {
 	m.guardLatency("memory.sync_latency_ns", &m.sum.Memory.SyncLatencyNS.Count, "no node had to catch up")
 	m.guardLatency("trust.distrust_ns", &m.sum.Trust.DistrustNS.Count, "no liar was blocked")
 	m.guardLatency("claims.decision_ns", &m.sum.Claims.DecisionNS.Count, "no claim was decided")
+	m.guardLatency("claims.send_to_decision_ns", &m.sum.Claims.SendToDecisionNS.Count, "no claim was decided")
 	m.byPath["store.transfers_per_message"].over(&m.sum.Traffic.Sent, "no message was sent")
 	overhead := m.byPath["store.overhead_ratio"]
 	overhead.over(&m.sum.Traffic.Delivered, noneDelivered)

@@ -42,7 +42,7 @@ var metricExplainers = []struct {
 	{"radio", (*failureExplainer).channelLoad},
 	{"drops copies.dropped control.drops", (*failureExplainer).drops},
 	{"copies links control data control_bytes", (*failureExplainer).volume},
-	{"trust.distrust_ns claims.decision_ns memory.sync_latency_ns", (*failureExplainer).protocolTimes},
+	{"trust.distrust_ns claims.decision_ns claims.send_to_decision_ns memory.sync_latency_ns", (*failureExplainer).protocolTimes},
 	{"trust.levels trust.false_blocked trust.met trust.met_liars trust.missed_liars", (*failureExplainer).pairs},
 	{"trust.attacker_pairs trust.met_attackers trust.blocked_attackers trust.trusted_liars", (*failureExplainer).pairs},
 	{"trust.eclipse_ratio", pairsOf("trust.trusted_liars")},

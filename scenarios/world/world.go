@@ -218,6 +218,9 @@ func New(c Config) (*World, error) {
 	if c.HashBytes {
 		w.config.OnSent, w.config.OnOffered = w.recordingBytes(c.OnSent), w.recordingBytes(c.OnOffered)
 	}
+	if c.Claims {
+		w.config.OnSent, w.config.OnOffered = w.namingClaims(w.config.OnSent), w.namingClaims(w.config.OnOffered)
+	}
 	if c.OnInstant != nil {
 		w.engine.OnAdvance = w.endInstant
 	}

@@ -80,7 +80,7 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 		human.Count(t.BlockedAttackers), console.Percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)
 }
 
-// claims prints the decisions about claims, and the messages that carried them.
+// claims prints the decisions about claims, and what became of the claims that were sent.
 func (p *printer) claims(c *trace.ClaimSummary) {
 	if c.Sent == 0 && c.Received == 0 {
 		return
@@ -92,8 +92,8 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), console.Plural(c.FalseReceived, "false claim"))
 	}
 	p.Rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
-		waitingTime("time to decide", &c.DecisionNS),
-		joinParts(", ", console.Plural(c.Sent, "message")+" sent (including retries)", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
+		waitingTime("time to decide", &c.DecisionNS), waitingTime("from sending", &c.SendToDecisionNS),
+		joinParts(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
 }
 
 // waitingTime formats a distribution of durations, with the cases that have not finished. It

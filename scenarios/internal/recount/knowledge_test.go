@@ -66,9 +66,9 @@ func (r *run) claims(m metrics) {
 	m.times("claims.decision_ns", decisions, r.censored(decisions, ages))
 }
 
-// claimMessages sets the metrics of the messages that carry claims.
-func (r *run) claimMessages(m metrics, envelopes map[string]*envelope) {
-	sent, outcome := map[string]*event{}, map[string]*event{}
+// claimMessages returns the events that send the messages with claims, and those that end them, by id.
+func (r *run) claimMessages(envelopes map[string]*envelope) (sent, outcome map[string]*event) {
+	sent, outcome = map[string]*event{}, map[string]*event{}
 	end := func(id string, e *event) {
 		if sent[id] != nil && outcome[id] == nil {
 			outcome[id] = e
@@ -95,34 +95,69 @@ func (r *run) claimMessages(m metrics, envelopes map[string]*envelope) {
 			}
 		}
 	}
-	arrived := func(id string) bool {
-		return outcome[id] != nil && outcome[id].is("envelope_delivered", "session_deliver")
+	return sent, outcome
+}
+
+// sentClaims sets the metrics of the claims that were sent to honest nodes.
+func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map[string]content) {
+	sent, outcome := r.claimMessages(envelopes)
+	messages := map[[3]string][]*event{} // by sender, receiver and claim
+	for _, e := range r.events {
+		if sent[e.ID] == e {
+			key := [3]string{e.Node, e.Peer, cmp.Or(contents[e.ID].claim, e.ID)}
+			messages[key] = append(messages[key], e)
+		}
 	}
 	n := map[string]int{"sent": 0, "lost": 0, "in_flight": 0, "overdue": 0}
-	for id, e := range sent {
-		if outcome[id] != nil && outcome[id].T < r.warmup {
-			continue
-		}
-		n["sent"]++
-		superseded := false
-		switch {
-		case arrived(id):
-			continue
-		case outcome[id] == nil:
-			n["in_flight"]++
-		default:
-			n["lost"]++
-			for id, later := range sent {
-				superseded = superseded || later.T > e.T && later.pair() == e.pair() && arrived(id)
+	var decisions, ages []int64
+	for key, tries := range messages {
+		state, ended := "lost", int64(0)
+		for _, e := range tries {
+			switch end := outcome[e.ID]; {
+			case end != nil && end.is("envelope_delivered", "session_deliver") && (state != "arrived" || end.T < ended):
+				state, ended = "arrived", end.T
+			case state == "arrived":
+			case end == nil:
+				state, ended = "in_flight", r.end
+			default:
+				ended = max(ended, end.T)
 			}
 		}
-		if r.honest(e.Node) && r.end-e.T > r.grace() && !superseded {
+		age, missing := r.end-tries[0].T, state != "arrived" && ended >= r.warmup && r.honest(key[0])
+		if ended >= r.warmup {
+			n["sent"]++
+			n[state]++
+		}
+		if missing && age > r.grace() {
 			n["overdue"]++
 		}
+		switch decision := r.firstDecision(key, outcome[key[2]]); {
+		case decision == nil && (missing || state == "arrived"):
+			ages = append(ages, age)
+		case decision != nil && decision.T >= r.warmup:
+			decisions = append(decisions, decision.T-tries[0].T)
+		}
 	}
+	delete(n, "arrived")
 	for key, v := range n {
 		m["claims."+key] = v
 	}
+	m.times("claims.send_to_decision_ns", decisions, r.censored(decisions, ages))
+}
+
+// firstDecision returns the event that decides a claim, or drops it during the warm-up, or nil.
+// arrival is the delivery of an external claim, whose id only its receipt shows.
+func (r *run) firstDecision(key [3]string, arrival *event) *event {
+	for _, e := range r.events {
+		switch {
+		case e.Kind == "claim_received" && arrival != nil && e.Cause == arrival.Seq:
+			key[2] = e.Claim
+		case e.Kind == "claim_resolved" && key == [3]string{e.Peer, e.Node, e.Claim} &&
+			(e.State == "accepted" || e.State == "rejected" || e.State == "dropped" && e.T < r.warmup):
+			return e
+		}
+	}
+	return nil
 }
 
 // memory sets the metrics of the shared memory.

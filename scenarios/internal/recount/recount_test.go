@@ -48,7 +48,7 @@ func TestMetrics(t *testing.T) {
 				t.Skipf("%d events take too long to parse", result.Events)
 			}
 			r := record(t, s)
-			want, got := evaluate(r), map[string]gjson.Result{}
+			want, got := evaluate(r, overhear(t, s)), map[string]gjson.Result{}
 			if r.ambiguous != "" {
 				t.Skip(r.ambiguous)
 			}
@@ -84,7 +84,7 @@ func TestMetrics(t *testing.T) {
 // metrics maps the full name of each metric to a number, a bool, a percentile or unknown.
 type metrics map[string]any
 
-func evaluate(r *run) metrics {
+func evaluate(r *run, contents map[string]content) metrics {
 	m := metrics{}
 	copies := r.followCopies(m)
 	r.links(m)
@@ -94,7 +94,7 @@ func evaluate(r *run) metrics {
 	r.stores(m, copies)
 	r.handshakesAndTrust(m)
 	r.claims(m)
-	r.claimMessages(m, copies)
+	r.sentClaims(m, copies, contents)
 	r.memory(m)
 	r.mobility(m)
 	return m
