@@ -199,3 +199,16 @@ fault = [{ kind = "partition", groups = [["n0..n2"], ["*"]], at = "20s", until =
 	assert.Equal(t, scenarios.Vacuous, r.Verdict)
 	assert.Equal(t, []int64{1, 1}, []int64{r.Metrics.Claims.Sent, r.Metrics.Claims.Lost})
 }
+
+func TestFlowFilesAreCountedApart(t *testing.T) {
+	const head = "source,destination,start,interval,size,count\n"
+	s := scenariotest.MustParse(t, `topology = { kind = "line", nodes = 3 }
+links = [{ between = ["n1", "n2"], loss = "100%" }]
+traffic = [{ name = "alarm", class = "urgent", file = "alarm.csv" }, { name = "bulk", file = "bulk.csv" }]`,
+		"alarm.csv", head+"n0,n2,0s,1s,10,3\n", "bulk.csv", head+"n0,n1,0s,10ms,10,500\nn1,n0,0s,10ms,10,100\n")
+	for _, secondCore := range []bool{false, true} {
+		m := run(t, s, scenarios.Options{SecondCore: secondCore}).Metrics.Traffic
+		alarm, bulk := m.Flows["alarm"], m.Flows["bulk"]
+		assert.Equal(t, []int64{3, 3, 3, 600, 0}, []int64{alarm.Sent, alarm.Lost, m.Classes["urgent"].Sent, bulk.Sent, bulk.Lost})
+	}
+}

@@ -133,7 +133,7 @@ func TestComparisonSeesEveryField(t *testing.T) {
 			default:
 				f.SetInt(1)
 			}
-			outside := slices.Contains([]string{"Seq", "Cause", "Because", "Hint"}, name)
+			outside := slices.Contains([]string{"Seq", "Cause", "Because", "Hint", "File"}, name)
 			assert.Equal(t, outside, bytes.Equal(base, appendEvent(nil, e)), path+name)
 			f.Set(old)
 		}

@@ -40,7 +40,7 @@ type batchEntry struct {
 	node, peer, to      sim.NodeID
 	origin, destination sim.NodeID
 	copy, copies, hint  int32
-	rssi                int32
+	rssi, file          int32
 	pathLen             uint16
 	form                entryForm
 	kind                Kind
@@ -56,7 +56,7 @@ func fitsEntry(e *Event) bool {
 
 func (n *batchEntry) pack(e *Event) {
 	n.id = e.ID
-	n.typ, n.flow = e.Type, e.Flow.Name
+	n.typ, n.flow, n.file = e.Type, e.Flow.Name, e.Flow.File
 	n.t, n.cause, n.size, n.n = e.T, e.Cause, e.Size, e.N
 	n.node, n.peer, n.origin, n.destination = e.Node, e.Peer, e.Origin, e.Destination
 	n.copy, n.copies, n.hint, n.pathLen = e.Copy, e.Copies, e.Hint, uint16(len(e.Path))
@@ -65,7 +65,7 @@ func (n *batchEntry) pack(e *Event) {
 
 func (n *batchEntry) unpack(e *Event) {
 	e.ID = n.id
-	e.Type, e.Flow.Name = n.typ, n.flow
+	e.Type, e.Flow.Name, e.Flow.File = n.typ, n.flow, n.file
 	e.T, e.Cause, e.Size, e.N = n.t, n.cause, n.size, n.n
 	e.Node, e.Peer, e.Origin, e.Destination = n.node, n.peer, n.origin, n.destination
 	e.Copy, e.Copies, e.Hint = n.copy, n.copies, n.hint

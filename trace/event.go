@@ -60,7 +60,14 @@ func (id EnvelopeID) String() string {
 type Flow struct {
 	Name  string // of the entry, or the row number in decimal
 	IsRow bool
+
+	// File is the position of a row's file among the flow files of the entries that count in the
+	// metrics, from 0. It is in neither digests nor traces, so it is 0 in events that were read.
+	File int32
 }
+
+// Recorded returns the flow as a trace has it.
+func (f Flow) Recorded() Flow { return Flow{Name: f.Name, IsRow: f.IsRow} }
 
 // Layer is the layer that dropped a copy.
 type Layer uint8

@@ -113,7 +113,8 @@ func idField(name, doc string) *field {
 }
 
 func flowField(name, doc string) *field {
-	return newField(field{form: formFlow, present: hasFlow}, name, func(p *Payload) *Flow { return &p.Flow }, doc)
+	equal := func(p, q *Payload) bool { return p.Flow.Recorded() == q.Flow.Recorded() }
+	return (&field{form: formFlow, present: hasFlow, equal: equal}).named(name, doc)
 }
 
 func hopsField(name, doc string) *field {

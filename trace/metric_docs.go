@@ -35,7 +35,7 @@ var MetricDocs = map[string]string{
 	"traffic.hops.max":         "maximum hop count of first arrivals",
 	"traffic.classes":          "the same metrics for each traffic class, such as `traffic.classes.web.sent`",
 	"traffic.honest":           "the same metrics for deliveries between honest nodes, such as `traffic.honest.delivery_ratio`; in the result only if there are adversaries",
-	"traffic.flows":            "the same metrics for each `[[traffic]]` entry, such as `traffic.flows.t1.sent`. Events identify a flow from a file only by its row, so with several flow files a row counts towards the last entry whose file has that row",
+	"traffic.flows":            "the same metrics for each `[[traffic]]` entry, such as `traffic.flows.t1.sent`. A trace identifies a flow from a file only by its row, so a summary from a trace alone counts all rows towards the first file",
 
 	"traffic.connected.expected": "the part of `traffic.honest.expected` that a defence could deliver. It omits a unicast message if every path that the strategy could use crosses an adversary that drops or alters messages. " +
 		"Faults play no part in this, and broadcasts count in full. Without adversaries, it equals `traffic.expected`",

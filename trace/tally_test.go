@@ -19,12 +19,15 @@ func TestEntriesWithFlowFiles(t *testing.T) {
 		sent.Flow = RowFlow(row)
 		o.emit(sent)
 	}
+	ofSecond := envelopeEvents{8, alfa, bravo, ""}.sent(1)
+	ofSecond.Flow = Flow{Name: "0", IsRow: true, File: 1}
+	o.emit(ofSecond)
 	o.emit(envelopeEvents{9, alfa, bravo, "2"}.sent(1))
 	sent := map[string]int64{}
 	for name, c := range o.Metrics.Summary().Traffic.Flows {
 		sent[name] = c.Sent
 	}
-	assert.Equal(t, map[string]int64{"first": 2, "second": 1, "2": 1}, sent)
+	assert.Equal(t, map[string]int64{"first": 3, "second": 1, "2": 1}, sent)
 }
 
 // A broadcast that ends at one node and goes on from there is lost only in between.

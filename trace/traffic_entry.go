@@ -9,8 +9,7 @@ import (
 type TrafficEntry struct {
 	Name string
 
-	// Rows is the number of rows of its flow file; 0: it has none. If several files have a
-	// row, it counts for the last of them, since a Flow does not tell them apart.
+	// Rows is the number of rows of its flow file; 0: it has none. See Flow.File.
 	Rows int
 
 	Deadline        time.Duration // for the delivery of a message, or the answer to a request; 0: none
@@ -76,16 +75,16 @@ func (m *Metrics) entryOf(f Flow) int32 {
 // newEntry returns the index of the entry for a flow that has not occurred yet. Rows that
 // belong to no entry of the configuration share one without a name, per class.
 func (m *Metrics) newEntry(f Flow) int32 {
-	class, named, files := m.classOf[f], f, 0
+	class, named, files := m.classOf[f], f, int32(0)
 	if f.IsRow {
 		named.Name = "of class " + strconv.Itoa(int(class))
 		row, _ := strconv.Atoi(f.Name)
 		for i := range m.entries {
+			if files == f.File && row < m.entries[i].Rows {
+				named = Flow{Name: m.entries[i].Name}
+			}
 			if m.entries[i].Rows > 0 {
 				files++
-			}
-			if row < m.entries[i].Rows {
-				named = Flow{Name: m.entries[i].Name}
 			}
 		}
 	}

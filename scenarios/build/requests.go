@@ -17,7 +17,7 @@ const ReplySuffix = msgtype.ReplySuffix
 func (b *Builder) readRequests() {
 	type request struct {
 		typ  string
-		flow trace.Flow
+		flow trace.Flow // without its file, which would change the digests of released runs
 	}
 	answers := map[request]mesh.Answer{}
 	for i, t := range b.Scenario.Traffic {
@@ -27,14 +27,14 @@ func (b *Builder) readRequests() {
 		}
 		answer := mesh.Answer{Type: kind.Type + ReplySuffix, Size: kind.ReplySize}
 		for _, flow := range b.flowsOf(i) {
-			answers[request{kind.Type, flow}] = answer
+			answers[request{kind.Type, flow.Recorded()}] = answer
 		}
 		b.requests = append(b.requests, kind.Type)
 	}
 	slices.Sort(b.requests)
 	b.requests = slices.Compact(b.requests)
 	b.agent = func(m *mesh.Envelope) (mesh.Answer, bool) {
-		answer, ok := answers[request{m.Type, m.Flow}]
+		answer, ok := answers[request{m.Type, m.Flow.Recorded()}]
 		return answer, ok
 	}
 }
@@ -42,13 +42,15 @@ func (b *Builder) readRequests() {
 // flowsOf returns the flows of an entry [[traffic]]: one, or one per row of its file.
 func (b *Builder) flowsOf(i int) []trace.Flow {
 	t := &b.Scenario.Traffic[i]
-	if t.File == "" {
+	if t.File == "" || !t.Counts() { // no message has the rows of an entry that doesn't count
 		return []trace.Flow{{Name: t.Name}}
 	}
 	rows, _ := topology.Flows(b.Scenario, b.Mesh, i) // validated
 	flows := make([]trace.Flow, len(rows))
+	file := b.fileNumber(i)
 	for row := range rows {
 		flows[row] = trace.RowFlow(row)
+		flows[row].File = file
 	}
 	return flows
 }

@@ -38,7 +38,7 @@ func (b *Builder) Traffic(i int) (world.Source, error) {
 	}
 	if t.File != "" {
 		rows, err := topology.Flows(b.Scenario, b.Mesh, i)
-		return &world.Flows{Name: t.Name, Type: typ, Hand: hand, Rows: rows, Keys: keys, Omit: b.omitRow}, err
+		return &world.Flows{Name: t.Name, Type: typ, Hand: hand, Rows: rows, File: b.fileNumber(i), Keys: keys, Omit: b.omitRow}, err
 	}
 	stop := clock.Never
 	if t.Stop != 0 {
@@ -121,8 +121,7 @@ func (b *Builder) classes() []trace.FlowClass {
 // entries returns the traffic entries whose messages count in the metrics.
 func (b *Builder) entries() []trace.TrafficEntry {
 	var all []trace.TrafficEntry
-	files := 0
-	for i, t := range b.Scenario.Traffic {
+	for _, t := range b.Scenario.Traffic {
 		if !t.Counts() {
 			continue
 		}
@@ -131,15 +130,21 @@ func (b *Builder) entries() []trace.TrafficEntry {
 			e.Request, e.Answer = kind.Type, msgtype.AnswerTo(kind.Type)
 		}
 		if t.File != "" {
-			if files++; files == 1 { // all rows that no later file has
-				e.Rows = math.MaxInt
-			} else {
-				e.Rows = len(b.flowsOf(i))
-			}
+			e.Rows = math.MaxInt // saves reading the file again
 		}
 		all = append(all, e)
 	}
 	return all
+}
+
+// fileNumber returns trace.Flow.File for the rows of a traffic entry.
+func (b *Builder) fileNumber(i int) (n int32) {
+	for _, t := range b.Scenario.Traffic[:i] {
+		if t.File != "" && t.Counts() {
+			n++
+		}
+	}
+	return n
 }
 
 // FlowOwner is what a flow belongs to.

@@ -162,6 +162,7 @@ type Flows struct {
 	Name string
 	Type string
 	Rows []Flow
+	File int32    // see trace.Flow
 	Keys []string // node keys by number
 	Omit func(origin sim.NodeID, row int, n uint64) bool
 	Hand ArrivalFunc // as in Messages
@@ -180,6 +181,7 @@ func (f *Flows) Start(s *Schedule) {
 	f.rows = make([]flowState, len(f.Rows))
 	for i, row := range f.Rows {
 		name := trace.RowFlow(i)
+		name.File = f.File
 		f.rows[i] = flowState{key: sim.Hash("message/" + f.Keys[row.Source] + "/traffic/" + f.Name + "/row/" + name.Name), name: name}
 		f.schedule(s, i)
 	}

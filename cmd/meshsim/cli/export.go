@@ -395,6 +395,7 @@ func (s *exportSource) classes() []trace.FlowClass {
 	if s.scenario == nil {
 		return nil
 	}
+	var file int32
 	for i, t := range s.scenario.Traffic {
 		switch {
 		case t.Class == "":
@@ -407,8 +408,13 @@ func (s *exportSource) classes() []trace.FlowClass {
 			}
 			rows, _ := s.scenario.Flows(m, i)
 			for row := range rows {
-				classes = append(classes, trace.FlowClass{Flow: trace.RowFlow(row), Class: t.Class})
+				flow := trace.RowFlow(row)
+				flow.File = file
+				classes = append(classes, trace.FlowClass{Flow: flow, Class: t.Class})
 			}
+		}
+		if t.File != "" && t.Counts() {
+			file++
 		}
 	}
 	return classes

@@ -79,7 +79,7 @@ func cases(t *testing.T) (all []testCase) {
 			testCase{name + "-unfinished", func() *scenarios.Scenario { return unfinished(scenario(), seed) }})
 	}
 	for i := range testsize.Pick(16, 130) {
-		add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return oneFlowFile(campaign.Draw(sim.Seed(i))) })
+		add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return campaign.Draw(sim.Seed(i)) })
 		add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
 	}
 	for i, name := range builtins {
@@ -92,7 +92,7 @@ func cases(t *testing.T) (all []testCase) {
 	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
 	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(0, 25); seed++ {
 		if campaign.Draw(seed).Routing.Stores() {
-			add(fmt.Sprint("stores-", seed), found, func() *scenarios.Scenario { return oneFlowFile(campaign.Draw(seed)) })
+			add(fmt.Sprint("stores-", seed), found, func() *scenarios.Scenario { return campaign.Draw(seed) })
 			found++
 		}
 	}
@@ -111,19 +111,6 @@ func cases(t *testing.T) (all []testCase) {
 	return append(all, testCase{"long-whitewash", func() *scenarios.Scenario {
 		return must(scenarios.Load(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
 	}})
-}
-
-// oneFlowFile removes all entries with a flow file but the first. Events name only the row, so
-// that neither the evaluator nor meshsim can tell the messages of several files apart.
-func oneFlowFile(s *scenarios.Scenario) *scenarios.Scenario {
-	files := 0
-	s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool {
-		if t.File != "" {
-			files++
-		}
-		return t.File != "" && files > 1
-	})
-	return s
 }
 
 // unfinished cuts a scenario short, and adds what leaves work open at either end of the

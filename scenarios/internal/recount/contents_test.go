@@ -13,17 +13,34 @@ import (
 // content is what an envelope contains, and events omit.
 type content struct {
 	claim string // its id
+	file  int32  // trace.Flow.File
 }
 
 // overhear runs a scenario again, and returns the contents of its envelopes by id.
 func overhear(t *testing.T, s *scenarios.Scenario) map[string]content {
 	contents := map[string]content{}
 	hear := func(e *mesh.Envelope) {
+		c := content{file: e.Flow.File}
 		if _, external := e.Payload.(mesh.RawPayload); e.Type == "LIP_EVIDENCE" && e.Payload != nil && !external {
-			contents[e.ID.String()] = content{claim: gjson.GetBytes(e.Payload.AppendJSON(nil), "payload.id").Str}
+			c.claim = gjson.GetBytes(e.Payload.AppendJSON(nil), "payload.id").Str
 		}
+		contents[e.ID.String()] = c
 	}
 	_, err := s.Run(scenarios.Options{NoDigest: true, OnSent: hear, OnOffered: hear})
 	require.NoError(t, err)
 	return contents
+}
+
+// fileRow replaces the flow of an event if that is the number of a row.
+type fileRow struct {
+	file int32
+	row  float64
+}
+
+func (r *run) addFiles(contents map[string]content) {
+	for _, e := range r.events {
+		if row, is := e.Flow.(float64); is {
+			e.Flow = fileRow{contents[e.ID].file, row}
+		}
+	}
 }

@@ -123,8 +123,10 @@ func (r *run) measured(sent *event) bool {
 }
 
 func (l *ledger) entryOf(e *event) *entry {
-	name, named := e.Flow.(string) // otherwise the number of a row of the flow file
-	return l.entries[slices.IndexFunc(l.entries, func(t *entry) bool { return t.Name == name || !named && t.File != "" })]
+	if row, is := e.Flow.(fileRow); is {
+		return slices.DeleteFunc(slices.Clone(l.entries), func(t *entry) bool { return t.File == "" || !t.Counts() })[row.file]
+	}
+	return l.entries[slices.IndexFunc(l.entries, func(t *entry) bool { return t.Name == e.Flow })]
 }
 
 func (m *message) dueAt(node string) *delivery {

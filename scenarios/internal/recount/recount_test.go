@@ -86,6 +86,7 @@ type metrics map[string]any
 
 func evaluate(r *run, contents map[string]content) metrics {
 	m := metrics{}
+	r.addFiles(contents)
 	copies := r.followCopies(m)
 	r.links(m)
 	r.holdsAndWithdrawals(m, copies)

@@ -52,12 +52,12 @@ func replies(r *replay) *finding {
 		}
 		to, says := record.Says(e)
 		if typ, isReply := strings.CutSuffix(e.Type, "_REPLY"); says && isReply {
-			if _, asked := sizes[request{typ, e.Flow}]; asked {
+			if _, asked := sizes[request{typ, e.Flow.Recorded()}]; asked {
 				return d.perform("O1", e, reaction{e.Type, to, applicationReply{e.Flow.Name, e.N, e.Size}})
 			}
 		}
 		from, heard := record.Heard(e)
-		if size, asks := sizes[request{e.Type, e.Flow}]; heard && asks {
+		if size, asks := sizes[request{e.Type, e.Flow.Recorded()}]; heard && asks {
 			if a := nodes.At(e.Node, struct{}{}); a.answered[e.ID] == 0 || a.answers-a.answered[e.ID] >= 4096 {
 				a.answers++
 				put(&a.answered, e.ID, a.answers)
