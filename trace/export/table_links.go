@@ -18,7 +18,7 @@ var linksTable = Table{
 var linkColumns = []column[linkRow]{
 	{Column{"node", Text, "sending node"}, func(l *linkRow) cell { return text(l.node) }},
 	{Column{"peer", Text, "receiving node"}, func(l *linkRow) cell { return text(l.peer) }},
-	{Column{"transmissions", Integer, "packets accepted"}, func(l *linkRow) cell { return integer(l.transmissions) }},
+	{Column{"transmissions", Integer, "packets accepted, and not dropped before their transmission began"}, func(l *linkRow) cell { return integer(l.transmissions) }},
 	{Column{"bytes", Integer, "bytes accepted, without headers (the metric `links.bytes` includes headers)"}, func(l *linkRow) cell { return integer(l.bytes) }},
 	{Column{"dropped", Integer, "packets that the link dropped or refused; on a radio link, each failed try counts"}, func(l *linkRow) cell { return integer(l.dropped) }},
 	{Column{"wait_mean_ns", Integer, "mean queueing delay before transmission, ns, rounded down; empty for a radio link"}, func(l *linkRow) cell { return meanOf(&l.wait) }},
@@ -33,6 +33,43 @@ type linkRow struct {
 	node, peer                           string
 	transmissions, bytes, dropped, downs int64
 	wait, transit                        delivery.Durations
+
+	planned []plannedTransmission // not counted yet, since a fault may still change them; oldest first
+}
+
+type plannedTransmission struct {
+	seq                   uint64
+	size                  int64
+	byRadio               bool
+	queued, start, arrive clock.Time
+}
+
+// settle counts the transmissions that have arrived by a time.
+func (l *linkRow) settle(now clock.Time) {
+	for ; len(l.planned) > 0 && l.planned[0].arrive <= now; l.planned = l.planned[1:] {
+		p := &l.planned[0]
+		l.transmissions++
+		l.bytes += p.size
+		if p.arrive == clock.Never { // the link is stalled, and the times are not known
+			continue
+		}
+		if !p.byRadio { // a radio's packets wait before they have a link
+			l.wait.Add(p.start.Sub(p.queued))
+		}
+		l.transit.Add(p.arrive.Sub(p.start))
+	}
+}
+
+// revise applies a transmission_rescheduled or a drop to the transmission that caused it.
+func (l *linkRow) revise(e *trace.Event) {
+	i, found := slices.BinarySearchFunc(l.planned, e.Cause, func(p plannedTransmission, seq uint64) int { return cmp.Compare(p.seq, seq) })
+	switch {
+	case !found:
+	case e.Kind == trace.TransmissionRescheduled:
+		l.planned[i].start, l.planned[i].arrive = e.Start, e.Arrive
+	case l.planned[i].start > e.T && (e.Reason == trace.LinkIsDown || e.Reason == trace.Partition || e.Reason == trace.NodeIsDown):
+		l.planned = slices.Delete(l.planned, i, i+1)
+	}
 }
 
 // links adds up events by link.
@@ -48,20 +85,19 @@ func openLinks(r *Run, out rowWriter) rows {
 }
 
 func (t *links) Emit(e *trace.Event) {
+	if e.Kind == trace.TransmissionRescheduled || e.Kind == trace.EnvelopeDropped {
+		if l := t.all[[2]sim.NodeID{e.Node, e.Peer}]; l != nil {
+			l.revise(e)
+		}
+	}
 	if !t.cut.has(e) || e.Peer == sim.Everyone { // a frame for all that is dropped from the queue belongs to no link
 		return
 	}
 	switch {
 	case e.Kind == trace.EnvelopeTransmitted && e.Copy == 0:
 		l := t.link(e.Node, e.Peer)
-		l.transmissions++
-		l.bytes += e.Size
-		if e.Arrive != clock.Never { // otherwise the link is stalled, and the times are not known yet
-			if !e.ByRadio() { // a radio's packets wait before they have a link
-				l.wait.Add(e.Start.Sub(e.T))
-			}
-			l.transit.Add(e.Arrive.Sub(e.Start))
-		}
+		l.settle(e.T)
+		l.planned = append(l.planned, plannedTransmission{e.Seq, e.Size, e.ByRadio(), e.T, e.Start, e.Arrive})
 	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.ByReceiver():
 		t.link(e.Peer, e.Node).dropped++
 	case e.IsDrop() && e.Layer == trace.Wire, e.LeavesLink():
@@ -84,6 +120,7 @@ func (t *links) link(from, to sim.NodeID) *linkRow {
 func (t *links) finish() {
 	byEnds := func(a, b [2]sim.NodeID) int { return cmp.Or(cmp.Compare(a[0], b[0]), cmp.Compare(a[1], b[1])) }
 	for _, key := range slices.SortedFunc(maps.Keys(t.all), byEnds) {
+		t.all[key].settle(clock.Never)
 		writeRow(t.out, linkColumns, t.all[key])
 	}
 }
