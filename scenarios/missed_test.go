@@ -70,6 +70,7 @@ func TestEachMissedReceiverHasItsOwnCause(t *testing.T) {
 			for _, cause := range trace.ExactCauses() {
 				assert.Equal(t, want[cause.String()], traced.Metrics.Traffic.LostTo(cause), cause.String())
 			}
+			assert.Equal(t, want["hop_limit"] > 0, strings.Contains(strings.Join(traced.Warnings, "\n"), "routing.max_hops = 1 cost 2 of the 2 lost deliveries"))
 			if c.drops != "" {
 				assert.Positive(t, traced.Metrics.Drops[c.drops])
 			}

@@ -19,7 +19,7 @@ var MetricDocs = map[string]string{
 	"traffic.waiting.sessions": "the part that is in a session, queued or unacknowledged",
 	"traffic.lost":             "deliveries that can no longer happen: expected − delivered − in_flight",
 	"traffic.loss":             "lost / (delivered + lost)",
-	"traffic.lost_by":          "lost deliveries by cause, such as `traffic.lost_by.no_route`. The cause is the [reason](events.md#drop-reasons) for the message's last drop, and applies to all nodes that missed the message. `duplicate` is never a cause, and `no_route` only if there is no other. A `rate_limited` drop counts as `overflow`. A stored message is lost when its last copy is dropped. `unreached` means that a broadcast missed a node without such a drop. In a session, the first loss counts: `overflow` if the queue discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, and otherwise the reason why a node rejected it",
+	"traffic.lost_by":          "lost deliveries by cause, such as `traffic.lost_by.no_route`. Each missed receiver has [its own cause](../verdicts.md#cause-of-loss), usually the [reason](events.md#drop-reasons) for a drop. A `rate_limited` drop counts as `overflow`. `unreached` means that no node chose a link towards the receiver. In a session, the first loss counts: `overflow` if the queue discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, and otherwise the reason why a node rejected it",
 	"traffic.late":             "deliveries that missed the `deadline` of their `[[traffic]]` entry: delivered after it, lost, or still in flight past it. For requests, see `requests.timed_out` instead",
 
 	"traffic.requests.sent":          "requests submitted",
@@ -44,12 +44,12 @@ var MetricDocs = map[string]string{
 	"traffic.connected.delivery_ratio": "delivered / (expected − undecided): the delivery ratio among honest nodes that have a path without such an adversary",
 
 	"copies":           "Packets, including control traffic. Each packet is one copy of an envelope. After every event, created = delivered + dropped + in_flight. Packets in flight at the end of the warm-up count as created.",
-	"copies.created":   "packets submitted by nodes, extra packets created by forwarding to several neighbours, and duplicates created by links",
+	"copies.created":   "packets submitted by nodes, extra packets created by forwarding to several neighbours, duplicates created by links, and suppressed transmissions",
 	"copies.delivered": "packets accepted by a destination",
-	"copies.dropped":   "packets dropped, for any reason",
+	"copies.dropped":   "packets dropped for any reason, and suppressed transmissions",
 	"copies.in_flight": "packets on links, in queues or held by nodes",
 
-	"drops": "Dropped packets by reason, including control traffic. A reason that never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores, and likewise the reasons from `collision` to `cancelled` for radios.",
+	"drops": "Dropped packets by reason, including control traffic and suppressed transmissions. A reason that never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores, and likewise the reasons from `collision` to `cancelled` for radios. It has `mute` only if that occurred.",
 
 	"store":                       "The [stores](../protocols.md#stores) in which nodes carry messages between contacts. The result has them only under a strategy with stores. Stored control messages count too, except in the transfers.",
 	"store.transfers":             "packets that arrived at a neighbour, including the destination, of the messages in `traffic.sent`. Session segments count by their own send time",

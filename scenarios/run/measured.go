@@ -16,11 +16,23 @@ const minLockstepLoss = 0.05
 
 // measuredWarnings returns the warnings that follow from what the run measured. res must have its metrics.
 func (r *execution) measuredWarnings(res *Result) []string {
+	all := slices.Concat(r.hopLimitWarnings(&res.Metrics.Traffic), r.linkWarnings())
 	if res.Metrics.Radio == nil {
-		return r.linkWarnings()
+		return all
 	}
 	use := r.world.Metrics().ChannelUse()
-	return slices.Concat(r.dutyCycleWarnings(&res.Metrics, use), r.lockstepWarnings(res.Metrics.Radio, use), r.linkWarnings())
+	return slices.Concat(all, r.dutyCycleWarnings(&res.Metrics, use), r.lockstepWarnings(res.Metrics.Radio, use))
+}
+
+// hopLimitWarnings warns if the hop limit cost deliveries.
+func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
+	lost := t.LostTo(trace.HopLimit.ExactCause())
+	if lost == 0 {
+		return nil
+	}
+	warning := fmt.Sprintf("routing.max_hops = %d cost %s of the %s; raise it to reach more distant nodes",
+		r.Scenario.Routing.MaxHops, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"))
+	return validate.UnlessIntended(r.Scenario, warning, "drops.hop_limit", "traffic.lost_by.hop_limit")
 }
 
 // dutyCycleWarnings warns if a radio reached its duty cycle, or would in a longer run. No expectation

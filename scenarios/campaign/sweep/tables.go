@@ -94,7 +94,7 @@ var addedMetrics = []*regexp.Regexp{
 		`^trust\.(attacker_pairs|(met|blocked)_attackers|trusted_liars|(eclipse|detection|false_positive)_ratio)$`),
 	regexp.MustCompile(`^(store|mobility)\.|\.buffer_full$|^control_bytes\.store$`),
 	regexp.MustCompile(`^radio\.|\.(collision|half_duplex|channel_busy|duty_cycle|unheard|cancelled)$`),
-	regexp.MustCompile(`^(store\.overhead_ratio|radio\.worst_hour_duty|claims\.send_to_decision_ns\..*)$`),
+	regexp.MustCompile(`^(store\.overhead_ratio|radio\.worst_hour_duty|claims\.send_to_decision_ns\..*)$|\.mute$`),
 }
 
 // metricColumns returns the metrics in the order of their columns.
