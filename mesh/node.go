@@ -104,13 +104,16 @@ type Act struct {
 	Misdeed    trace.AttackAction // Deliver, Drop, Send: what an adversary did with the envelope, for the trace
 	Suppressed trace.Reason       // Deliver, Drop: why the node doesn't relay this broadcast, for the trace
 	AllWires   bool               // Send with Air: the world fills in To, as Radiate describes
-	Envelope   *Envelope
-	To         []sim.NodeID  // Send
-	After      time.Duration // Wake, WakeOwn, by the node's own clock
-	Tag        uint64        // Wake, WakeOwn; Tell, Offer, Hand, Store: index in Facts; SendStored: earlier transfers
-	Mark       *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
-	Because    []*trust.Mark // Tell
-	Kept       time.Duration // Send: how long an adversary delayed it, by its own clock
+
+	AvoidsDownLinks bool // Send, Drop: the node would have used a link that it knows to be down, for the trace
+
+	Envelope *Envelope
+	To       []sim.NodeID  // Send
+	After    time.Duration // Wake, WakeOwn, by the node's own clock
+	Tag      uint64        // Wake, WakeOwn; Tell, Offer, Hand, Store: index in Facts; SendStored: earlier transfers
+	Mark     *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
+	Because  []*trust.Mark // Tell
+	Kept     time.Duration // Send: how long an adversary delayed it, by its own clock
 
 	// Air, if not nil, makes a Send radiate: every node that hears the frame gets a copy, and To,
 	// which may be empty, only selects wired neighbours.

@@ -13,9 +13,10 @@ type Forecast struct {
 	Earliest time.Duration // none arrives sooner
 	Certain  bool          // all arrive, after exactly Earliest
 	Stalled  bool          // the rate is 0, so none arrives unless it changes
+	MTU      int64         // larger copies are dropped; 0: none is
 }
 
-// Forecast examines a link without changing it. It assumes that a copy fits the MTU.
+// Forecast examines a link without changing it. Fate is that of a copy that fits the MTU.
 func (n *Network) Forecast(now clock.Time, from, to sim.NodeID) Forecast {
 	if fate := n.Stopped(from, to); fate != Arrives {
 		return Forecast{Fate: fate}
@@ -33,7 +34,7 @@ func (n *Network) Forecast(now clock.Time, from, to sim.NodeID) Forecast {
 	if s.Latency.profile != nil {
 		s.Latency.profile.apply(&s, now)
 	}
-	f := Forecast{Earliest: s.clog}
+	f := Forecast{Earliest: s.clog, MTU: s.MTU}
 	switch {
 	case s.Loss == sim.One:
 		f.Fate = Lost

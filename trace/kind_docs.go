@@ -44,7 +44,7 @@ var kindDocs = [kindCount]string{
 	StorePut:                "the node puts a message into its store, where it waits for a contact; also precedes a transfer that takes some of its copies",
 	RadioFrame:              "the node's radio commits to sending a frame; peer is the addressee, or * for all nodes in range",
 	RadioMissed:             "one try of a unicast frame, or an acknowledgement, from node fails to reach peer",
-	EnvelopeSuppressed:      "the node doesn't relay an envelope that it got from peer (layer node), or a fault keeps its frame from peer (layer wire); counts as a drop, but is not part of the digest",
+	EnvelopeSuppressed:      "the node doesn't relay an envelope that it got from peer (layer node), or a fault keeps it from sending to peer (layer wire); counts as a drop, but is not part of the digest",
 	DeliveryMissed:          "the last packet of a message that took several paths has ended, and these receivers missed it because it was stopped at the node, or on its link to peer (layer wire); a later event for the same receiver replaces this one; not part of the digest",
 }
 

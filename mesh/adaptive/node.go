@@ -33,13 +33,16 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	n.inner.Step(now, in, out)
 	r := n.routing
 	c := n.router.ContextOf(r, now, out)
-	for _, a := range out.Acts[first:] {
+	for i, a := range out.Acts[first:] {
 		e := a.Envelope
 		switch {
 		case e == nil || e.Broadcast():
 		case a.Kind == mesh.ActSend:
 			e.Flooded = r.floods(e, n.FloodProbability(e, a.To))
+			out.Acts[first+i].AvoidsDownLinks = r.avoidsDownLinks(e, a.To)
 			r.sent(c, e, a.To)
+		case a.Kind == mesh.ActDrop && a.Reason == trace.NoRoute:
+			out.Acts[first+i].AvoidsDownLinks = slices.Contains(r.down, true)
 		case in.Kind != mesh.Arrive || e != in.Envelope:
 		case a.Kind == mesh.ActDeliver, a.Reason.ByHandler():
 			r.delivered(c, e)

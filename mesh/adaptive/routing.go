@@ -76,6 +76,20 @@ func (r *Routing) choose(e *mesh.Envelope, candidates []sim.NodeID) (best sim.No
 	return best, floodProbability(highest)
 }
 
+// avoidsDownLinks reports whether a packet that goes to the chosen neighbours would also, or instead,
+// take a link that is down.
+func (r *Routing) avoidsDownLinks(e *mesh.Envelope, chosen []sim.NodeID) bool {
+	for i, n := range r.config.Neighbours {
+		if !r.down[i] || n == e.Origin || slices.Contains(e.Hops, n) {
+			continue
+		}
+		if best, _ := r.choose(e, append([]sim.NodeID{n}, chosen...)); best == n || e.Flooded {
+			return true
+		}
+	}
+	return false
+}
+
 // floods decides with probability p to flood a packet. An envelope without an id is a probe, which
 // stands for all packets of its flow, so it is flooded if any of them may be.
 func (r *Routing) floods(e *mesh.Envelope, p sim.Ratio) bool {

@@ -3,6 +3,7 @@ package world
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -63,6 +64,7 @@ func (w *World) createNodes(keys []string) error {
 	s.stable = make([]mesh.StableStorage, len(keys))
 	s.stores = make([]mesh.Store, len(keys))
 	w.nodes = make([]nodeState, len(keys))
+	w.smallest = slices.Repeat([]int64{math.MaxInt64}, len(keys))
 	for i := range w.config.Nodes {
 		spec, p := &w.config.Nodes[i], &w.nodes[i]
 		s.authors[i] = mesh.NewAuthor(s.identities[i], w.ids, keys)

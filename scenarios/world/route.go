@@ -2,6 +2,7 @@ package world
 
 import (
 	"fmt"
+	"math"
 	"strings"
 
 	"meshsim/mesh"
@@ -72,6 +73,7 @@ var linkObstacles = [...]obstacle{
 	netmodel.Lost:        "the link %[1]s → %[2]s loses every packet",
 	netmodel.BurstLost:   "the link %[1]s → %[2]s loses every packet in an endless burst",
 	netmodel.Corrupted:   "the link %[1]s → %[2]s corrupts every packet",
+	netmodel.TooLarge:    "the mtu of the link %[1]s → %[2]s is below the size of every message that %[3]s has sent",
 	netmodel.LinkDown:    "the link %[1]s → %[2]s is down",
 	netmodel.Partitioned: "a partition cuts %[1]s → %[2]s",
 	netmodel.Kept:        "%[1]s → %[2]s is held",
@@ -111,6 +113,19 @@ func (w *World) Route(a, b sim.NodeID) Route {
 		r.Up = r.obstacle == ""
 	}
 	return r
+}
+
+// smallestMessage returns the size that an mtu must allow if any message of a node is to pass, judging
+// by those that it has submitted. It is 0 before the first.
+func (w *World) smallestMessage(origin sim.NodeID) int64 {
+	switch size := w.smallest[origin]; {
+	case size == math.MaxInt64:
+		return 0
+	case w.config.Sessions: // they split larger messages
+		return min(size, mesh.MinSessionMTU)
+	default:
+		return size
+	}
 }
 
 // WhyNotUp explains why a route to node b is not up.

@@ -196,6 +196,9 @@ func (s *routeSearch) hop(from, to sim.NodeID, kind packetKind) (netmodel.Foreca
 	if link.Stalled {
 		return link, linkStalled
 	}
+	if kind == messagePacket && link.MTU != 0 && link.MTU < s.w.smallestMessage(s.probe.Origin) {
+		link.Fate = netmodel.TooLarge
+	}
 	why := cmp.Or(linkObstacles[link.Fate], s.refusal(from, to, kind))
 	if why == "" && s.w.air != nil {
 		why = s.radioObstacle(from, to, kind)

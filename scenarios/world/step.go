@@ -57,6 +57,7 @@ func (w *World) Submit(m Message) {
 		p := m.Content(e.ID, m.Origin, m.Size)
 		e.Payload, e.Size = p, p.Size()
 	}
+	w.smallest[m.Origin] = min(w.smallest[m.Origin], e.Size)
 	w.input(m.Origin, mesh.Input{Kind: mesh.Submit, Envelope: e, From: sim.NoNode}, m.Cause)
 }
 
@@ -85,7 +86,11 @@ func (w *World) step(id sim.NodeID, cause uint64) {
 	p.node.Step(own, &w.in, &w.out)
 	for i := range w.out.Acts {
 		h.last = i == len(w.out.Acts)-1
-		w.perform(id, &w.out.Acts[i])
+		if a := &w.out.Acts[i]; a.AvoidsDownLinks {
+			w.performAvoiding(id, a)
+		} else {
+			w.perform(id, a)
+		}
 	}
 	if len(w.out.Reports) > 0 {
 		w.keepReports(id)

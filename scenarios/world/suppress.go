@@ -1,7 +1,10 @@
 package world
 
 import (
+	"slices"
+
 	"meshsim/mesh"
+	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -19,6 +22,21 @@ func (w *World) suppressRelay(id, from sim.NodeID, why trace.Reason, cause uint6
 		return
 	}
 	w.suppress(id, from, why, trace.Node, cause)
+}
+
+// performAvoiding performs an act, and records the transmissions that the node omits because faults
+// have taken its links down.
+func (w *World) performAvoiding(id sim.NodeID, a *mesh.Act) {
+	e := w.clone(a.Envelope) // the act may move the envelope itself to the next node
+	w.perform(id, a)
+	for _, to := range w.net.Neighbours(id) {
+		if fault := w.net.DownBy(id, to); fault != netmodel.NoFault && to != e.Origin && !slices.Contains(e.Hops, to) {
+			w.fill(e)
+			w.addCause(fault)
+			w.suppress(id, to, trace.LinkIsDown, trace.Wire, w.current.cause)
+		}
+	}
+	w.recycle(e)
 }
 
 // suppressFrame records that a fault keeps a frame from a node in range.

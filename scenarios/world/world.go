@@ -145,6 +145,7 @@ type World struct {
 	unsent     [][2]unsentCopy // by transmission and copy number
 	failure    string          // why a node could not go on; "": none
 	search     *routeSearch    // nil until a route is asked for
+	smallest   []int64         // by node: the size of the smallest message that it has submitted, or MaxInt64
 	reports    map[sim.NodeID]map[string]float64
 	keptBy     []uint64 // fault_begin events of the faults that held the copy that is sent
 	air        *channel // nil without radios
