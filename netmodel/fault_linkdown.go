@@ -23,6 +23,9 @@ func (n *Network) DownBy(from, to sim.NodeID) FaultID {
 	return NoFault
 }
 
+// CountRefusal counts a copy that a node doesn't hand to a link because it knows the link to be down.
+func (n *Network) CountRefusal(from, to sim.NodeID) { n.link(from, to).refuse() }
+
 // findAll returns the numbers of links, given their ends.
 func (n *Network) findAll(ends []Ends) ([]int32, error) {
 	links := make([]int32, len(ends))

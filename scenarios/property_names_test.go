@@ -143,9 +143,12 @@ func TestIdleNodeChangesNothing(t *testing.T) {
 		idle := schema.Node{Start: new(schema.StartTime), ID: rapid.SampledFrom([]string{"a", "n0a", "n10a", "z"}).Draw(t, "idle")}
 		at := rapid.IntRange(0, len(s.Nodes)).Draw(t, "place")
 		more.Nodes = slices.Insert(slices.Clone(s.Nodes), at, idle)
-		got := withoutOrder(written(t, &more))
+		events := func(s *scenarios.Scenario) []string { // except the misses, since it misses every broadcast
+			return slices.DeleteFunc(withoutOrder(written(t, s)), func(line string) bool { return strings.Contains(line, `"delivery_missed"`) })
+		}
+		got := events(&more)
 		others := slices.DeleteFunc(slices.Clone(got), func(line string) bool { return strings.Contains(line, `"node":"`+idle.ID+`"`) })
 		require.Len(t, others, len(got)-1, "its node_up is all there is of it")
-		require.Equal(t, withoutOrder(written(t, s)), others)
+		require.Equal(t, events(s), others)
 	})
 }

@@ -31,6 +31,7 @@ func (w *World) performAvoiding(id sim.NodeID, a *mesh.Act) {
 	w.perform(id, a)
 	for _, to := range w.net.Neighbours(id) {
 		if fault := w.net.DownBy(id, to); fault != netmodel.NoFault && to != e.Origin && !slices.Contains(e.Hops, to) {
+			w.net.CountRefusal(id, to)
 			w.fill(e)
 			w.addCause(fault)
 			w.suppress(id, to, trace.LinkIsDown, trace.Wire, w.current.cause)

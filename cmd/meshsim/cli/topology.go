@@ -36,12 +36,7 @@ type topologyFlags struct {
 // maxPaths bounds --paths: nobody reads more.
 const maxPaths = 1000
 
-func (a *app) topologyCommand() *cobra.Command {
-	var f topologyFlags
-	cmd := &cobra.Command{
-		Use:   "topology SCENARIO|FILE",
-		Short: "Analyse the graph of a scenario or a network file",
-		Long: `Print a graph's size, distances, single points of failure (cut points and bridges),
+var topologyHelp = `Print a graph's size, distances, single points of failure (cut points and bridges),
 central nodes and routes.
 
 FILE is a network file: ` + scenarios.NetworkFormats() + `.
@@ -87,7 +82,14 @@ they receive, as inspect does.
 
 --format draws the graph as SVG, or writes it as DOT, GraphML or Web4 JSON (web4). Cut
 points and bridges are red, and each community has its own colour. --format peers lists
-the nodes with their addresses.`,
+the nodes with their addresses.`
+
+func (a *app) topologyCommand() *cobra.Command {
+	var f topologyFlags
+	cmd := &cobra.Command{
+		Use:   "topology SCENARIO|FILE",
+		Short: "Analyse the graph of a scenario or a network file",
+		Long:  topologyHelp,
 		Example: `  meshsim topology abilene-partition
   meshsim topology network.csv --json | jq .articulation_points
   meshsim topology abilene-partition --cut Denver --cut Atlanta-Houston

@@ -40,7 +40,7 @@ func TestCommandLines(t *testing.T) {
 		{"run quiet.toml -q", 0, "passed", ""},
 		{"run quiet.toml", 0, "vacuous, it had no effect", ""},
 		{"run quiet.toml --strict -q", 4, "passed", ""},
-		{`run quiet.toml --strict --set routing.strategy="contact_graph" --set traffic=[{from="n0",to="n1",interval="1s",arrivals="periodic",start="300ms"}] --set fault[0].until="2s"`, 0, "the run may differ without it", ""},
+		{`run quiet.toml --strict --set routing.strategy="contact_graph" --set traffic=[{from="n0",to="n1",interval="1s",arrivals="periodic",start="300ms"}] --set fault[0].until="2s"`, 0, "the run may differ without it", "the fault never ends"},
 		{`run quiet.toml --strict -q --set fault[0]={kind="churn",nodes="n0",mean_up="8000h",mean_down="1s",at="0s"}`, 4, "passed", ""},
 		{`run quiet.toml --strict -q --set fault[0]={kind="churn",nodes="n0",mean_up="9ms",mean_down="1ms",at="0s",lose="state"} --set routing.strategy="shortest_path"`, 0, "passed", ""},
 		{"run sad.toml --strict -q --out out", 1, "sad-3.fail.toml", ""},

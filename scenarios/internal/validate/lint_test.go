@@ -154,7 +154,7 @@ func TestLintIsRemembered(t *testing.T) {
 	memory.Problems[0].Message = "remembered"
 	result, err := s.Run(scenarios.Options{})
 	require.NoError(t, err)
-	require.Len(t, result.Warnings, 1)
+	require.Len(t, result.Warnings, 1+len(result.MeasuredWarnings))
 	assert.Contains(t, result.Warnings[0], "remembered")
 	s.Routing.MaxHops = 9
 	assert.Empty(t, s.Warnings())

@@ -35,7 +35,7 @@ func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
 		d := DraftCloseUp(seed, 0)
 		got, want := must(d.FilledIn().Run(scenarios.Options{OutcomeOnly: true})), must(d.ReadBack().Run(scenarios.Options{}))
 		warned = warned || len(want.Warnings) > 0
-		want.ScenarioSHA256, want.Warnings, want.WallNS = "", []string{}, got.WallNS
+		want.ScenarioSHA256, want.Warnings, want.WallNS = "", append([]string{}, want.MeasuredWarnings...), got.WallNS
 		if !reflect.DeepEqual(got, want) {
 			t.Fatalf("%s: got\n%+v\nwant\n%+v", d.file, got, want)
 		}
