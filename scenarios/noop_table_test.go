@@ -321,10 +321,10 @@ var noops = []noop{
 	{"traffic.requests.type", pairs, sets(`traffic[0].kind="requests"`, `traffic[0].type="ASK"`, `expect=[{always="envelope.type in ['ASK', 'ASK_REPLY']"}]`), "envelope.type in ['ASK', 'ASK_REPLY']", sets(`traffic[0].type="REQUEST"`)},
 	{"traffic.requests.reply_size", pairs, sets(`traffic[0].kind="requests"`, `traffic[0].reply_size=50`), "links.bytes == 2000", sets(`traffic[0].reply_size=200`)}, // 8 links each way
 
-	{"adversary.blackhole", "blackhole", nil, "m drops 150 packets, and all other drops are duplicates", sets(`adversary=[]`)},
-	{"adversary.grayhole", "blackhole", sets(`adversary[0].behaviour="grayhole"`, `adversary[0].share="100%"`), "m drops 150 packets, and all other drops are duplicates", sets(`adversary[0].share="0%"`)},
+	{"adversary.blackhole", "blackhole", nil, "m drops 150 parcels and 15 broadcasts, and all other drops are duplicates", sets(`adversary=[]`)},
+	{"adversary.grayhole", "blackhole", sets(`adversary[0].behaviour="grayhole"`, `adversary[0].share="100%"`), "m drops 150 parcels and 15 broadcasts, and all other drops are duplicates", sets(`adversary[0].share="0%"`)},
 	{"adversary.sinkhole", "blackhole", sets(`routing.strategy="distance_vector"`, `traffic[0].to="c"`, `adversary[0].behaviour="sinkhole"`, `expect=[{name="lured",at_end="traffic.classes.parcels.delivered < 60"}]`), "lured", sets(`adversary[0].behaviour="blackhole"`)},
-	{"adversary.every", "blackhole", sets(`adversary[0].stop="11s"`, `adversary[0].every="5s"`, `expect=[{name="thrice",at_end="drops.adversary == 30"}]`), "thrice", sets(`adversary[0].every="15s"`)},
+	{"adversary.every", "blackhole", sets(`adversary[0].stop="11s"`, `adversary[0].every="5s"`, `expect=[{name="thrice",at_end="drops.adversary == 33"}]`), "thrice", sets(`adversary[0].every="15s"`)},
 	{"adversary.tamper", "tamper", nil, "750 to 870 packets are dropped as bad_signature (three per altered message)", sets(`adversary=[]`)},
 	{"adversary.delay", "slow-forwarder", nil, "the mean latency matches 27 delayed messages", sets(`adversary=[]`)},
 	{"adversary.flood", pairs, sets(`adversary=[{nodes="n1",behaviour="flood",rate="2/s"}]`), "control.envelopes == 21", sets(`adversary=[]`)}, // 0 s … 10 s

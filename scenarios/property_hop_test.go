@@ -27,6 +27,8 @@ func (c *causes) Emit(e *trace.Event) {
 	*c = append(append(*c, e.Seq, e.Cause), e.Because...)
 }
 
+func (*causes) ReadsAnnotations() {}
+
 // A hop is recorded at once where no sink reads envelopes, and as two events where one
 // does. Both ways give the same digest, the same result, and the same events in a trace.
 func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {

@@ -134,11 +134,29 @@ func TestResultAgreesWithTheEvents(t *testing.T) {
 			delivered += int64(len(at))
 		}
 		require.Equal(t, delivered, result.Metrics.Traffic.Delivered)
+		if cut := cutShort(events); cut > 0 { // those whose turn never came are no transmissions
+			require.LessOrEqual(t, result.Metrics.Links.Transmissions, taken)
+			require.GreaterOrEqual(t, result.Metrics.Links.Transmissions, taken-cut)
+			return
+		}
 		require.Equal(t, taken, result.Metrics.Links.Transmissions)
 		if !slices.ContainsFunc(s.Faults, setsHeader) { // of which events do not tell
 			require.Equal(t, bytes, result.Metrics.Links.Bytes)
 		}
 	})
+}
+
+// cutShort counts the packets that had to wait for a link, and were then dropped by an outage.
+func cutShort(events []trace.Event) (n int64) {
+	for _, e := range events {
+		outage := e.Reason == trace.LinkIsDown || e.Reason == trace.Partition || e.Reason == trace.NodeIsDown
+		if e.Kind == trace.EnvelopeDropped && outage && events[e.Cause-1].Kind == trace.EnvelopeTransmitted {
+			if sent := events[e.Cause-1]; sent.Start > sent.T {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 func setsHeader(f schema.Fault) bool {

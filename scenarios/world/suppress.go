@@ -27,14 +27,15 @@ func (w *World) suppressRelay(id, from sim.NodeID, why trace.Reason, cause uint6
 // performAvoiding performs an act, and records the transmissions that the node omits because faults
 // have taken its links down.
 func (w *World) performAvoiding(id sim.NodeID, a *mesh.Act) {
-	e := w.clone(a.Envelope) // the act may move the envelope itself to the next node
+	e := w.clone(a.Envelope)    // the act may move the envelope itself to the next node
+	cause := w.hub.Events() + 1 // the act's first event
 	w.perform(id, a)
 	for _, to := range w.net.Neighbours(id) {
 		if fault := w.net.DownBy(id, to); fault != netmodel.NoFault && to != e.Origin && !slices.Contains(e.Hops, to) {
 			w.net.CountRefusal(id, to)
 			w.fill(e)
 			w.addCause(fault)
-			w.suppress(id, to, trace.LinkIsDown, trace.Wire, w.current.cause)
+			w.suppress(id, to, trace.LinkIsDown, trace.Wire, cause)
 		}
 	}
 	w.recycle(e)
