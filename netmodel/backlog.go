@@ -43,6 +43,7 @@ type backlog struct {
 	caveats *Caveats // likewise
 
 	sent, all lineTimes // of the copies that have left the backlog; including those in it
+	stalled   stalledCopies
 }
 
 // unsent is a copy in a backlog.
@@ -140,13 +141,14 @@ func (b *backlog) retire(now clock.Time) []unsent {
 		b.ids.give(Ticket(b.copies[b.head].id - 1))
 	}
 	if 2*b.head > len(b.copies) {
+		b.stalled.next = max(b.stalled.next-b.head, 0)
 		b.copies, b.head = append(b.copies[:0], b.copies[b.head:]...), 0
 	}
 	return b.copies[b.head:]
 }
 
 func (b *backlog) resetStats() {
-	b.sent, b.all = lineTimes{}, lineTimes{}
+	b.sent, b.all, b.stalled = lineTimes{}, lineTimes{}, stalledCopies{}
 	for i := range b.copies {
 		b.copies[i].counted = false
 	}
@@ -201,6 +203,7 @@ func (n *Network) Crash(now clock.Time, node sim.NodeID, yield func(Revision)) {
 func (l *link) flush(now clock.Time, r Revision, yield func(Revision)) {
 	b := l.backlog
 	copies := b.retire(now)
+	b.stalled = stalledCopies{}
 	l.rewindFIFO(copies)
 	for i := range copies {
 		c := &copies[i]
@@ -246,6 +249,7 @@ func (l *link) rewindFIFO(copies []unsent) {
 func (l *link) reschedule(now clock.Time, yield func(Revision)) {
 	b, free := l.backlog, now
 	copies, before := b.retire(now), b.rate
+	b.stalled = stalledCopies{}
 	if b.rate = l.spec.rate(); len(copies) == 0 {
 		return
 	}

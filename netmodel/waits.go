@@ -4,12 +4,13 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/waitsum"
 	"meshsim/sim"
 )
 
-// AddWait counts a wait of one packet.
-func (s *Stats) AddWait(wait time.Duration) {
-	s.WaitNS, s.WaitMaxNS = int64(clock.Time(s.WaitNS).Add(wait)), max(s.WaitMaxNS, int64(wait))
+// AddWaits counts the waits of some packets.
+func (s *Stats) AddWaits(total, longest time.Duration) {
+	s.WaitNS, s.WaitMaxNS = int64(clock.Time(s.WaitNS).Add(total)), max(s.WaitMaxNS, int64(longest))
 }
 
 // StatsAt returns the counters of a link. Unlike Stats, it includes the time so far of the packets
@@ -23,6 +24,8 @@ func (n *Network) StatsAt(now clock.Time, from, to sim.NodeID) Stats {
 
 // StalledWait returns how long the oldest copy has waited so far of those that a stalled link
 // may never begin to send. Stats has no times for them.
+//
+// Deprecated: Use StatsAt.
 func (n *Network) StalledWait(now clock.Time, from, to sim.NodeID) time.Duration {
 	var s Stats
 	n.link(from, to).addStalled(now, &s)
@@ -33,20 +36,42 @@ func (n *Network) StalledWait(now clock.Time, from, to sim.NodeID) time.Duration
 func (l *link) addStalled(now clock.Time, s *Stats) {
 	if q := l.queue; q != nil && q.free == clock.Never {
 		for i := range q.waiting.n {
-			s.AddWait(now.Sub(q.waiting.at(i).since))
+			wait := now.Sub(q.waiting.at(i).since)
+			s.AddWaits(wait, wait)
 		}
 	}
-	b := l.backlog
-	if b == nil {
-		return
+	if b := l.backlog; b != nil {
+		b.addStalled(now, s)
 	}
-	for i := len(b.copies) - 1; i >= b.head && b.copies[i].counted && b.copies[i].end == clock.Never; i-- {
-		if c := &b.copies[i]; c.start == clock.Never {
-			s.AddWait(max(now.Sub(c.ready), 0))
-		} else {
-			s.BusyNS += int64(max(now.Sub(c.start), 0))
+}
+
+// stalledCopies summarises the start of a backlog, so that a read needs to look only at new copies.
+// It must be reset whenever copies are revised.
+type stalledCopies struct {
+	next    int         // index of the first copy that it doesn't include
+	waits   waitsum.Sum // of those whose turn never comes
+	sending waitsum.Sum // of the one whose transmission never ends
+}
+
+func (b *backlog) addStalled(now clock.Time, s *Stats) {
+	z := &b.stalled
+	for z.next = max(z.next, b.head); z.next < len(b.copies); z.next++ {
+		c := &b.copies[z.next]
+		if !c.counted || c.end != clock.Never {
+			continue
 		}
+		sum, since := &z.sending, c.start
+		if c.start == clock.Never {
+			sum, since = &z.waits, c.ready
+		}
+		if since > now { // it is still in its sender's uplink or behind another copy, as are the rest
+			break
+		}
+		sum.Begin(now, since)
 	}
+	s.AddWaits(z.waits.At(now))
+	busy, _ := z.sending.At(now)
+	s.BusyNS += int64(busy)
 }
 
 // CountHold counts the time for which holds kept a packet that the link has now taken. The link has

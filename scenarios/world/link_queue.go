@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/waitsum"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
@@ -73,6 +74,7 @@ func (w *World) storeWaiting(from, to sim.NodeID, e *mesh.Envelope, key sim.Key,
 	c.keptBy = append(c.keptBy[:0], w.keptBy...)
 	c.since, c.held, c.inHold = w.engine.Now(), 0, v.Fate == netmodel.Kept
 	if c.inHold {
+		w.heldOn(from, to).Begin(c.since, c.since)
 		c.keptBy = append(c.keptBy, w.faultBegin(v.Fault))
 	}
 	w.scheduleService(from, to, v.Serve)
@@ -115,7 +117,7 @@ func (w *World) releaseHeld(ticket netmodel.Ticket) {
 	now := w.engine.Now()
 	switch v, held := &w.verdict, c.held+now.Sub(c.since); {
 	case v.Fate == netmodel.Queued || v.Fate == netmodel.Kept:
-		w.waiting[v.Ticket].held = held
+		w.addEarlierHolds(&w.waiting[v.Ticket], held)
 	case v.Fate.Taken() && v.Start == clock.Never:
 		w.net.CountHold(c.from, c.to, held, 0)
 	case v.Fate.Taken():
@@ -123,12 +125,24 @@ func (w *World) releaseHeld(ticket netmodel.Ticket) {
 	}
 }
 
-// addHeld adds the waits so far of the copies that a hold keeps on a link.
-func (w *World) addHeld(from, to sim.NodeID, s *netmodel.Stats) {
-	for i := range w.waiting {
-		if c := &w.waiting[i]; c.envelope != nil && c.inHold && c.from == from && c.to == to {
-			s.AddWait(c.held + w.engine.Now().Sub(c.since))
+// heldOn returns the waits of the copies that holds keep on a link.
+func (w *World) heldOn(from, to sim.NodeID) *waitsum.Sum {
+	link := netmodel.Ends{From: from, To: to}
+	if w.held[link] == nil {
+		if w.held == nil {
+			w.held = map[netmodel.Ends]*waitsum.Sum{}
 		}
+		w.held[link] = new(waitsum.Sum)
+	}
+	return w.held[link]
+}
+
+// addEarlierHolds extends the wait of a copy that has just begun to wait again.
+func (w *World) addEarlierHolds(c *waitingCopy, held time.Duration) {
+	if c.held = held; c.inHold {
+		sum := w.heldOn(c.from, c.to)
+		sum.End(c.since, c.since)
+		sum.Begin(c.since, c.since.Add(-held))
 	}
 }
 
@@ -152,6 +166,9 @@ func (w *World) dropEvicted() {
 func (w *World) removeWaiting(ticket netmodel.Ticket) waitingCopy {
 	c := w.waiting[ticket]
 	w.waiting[ticket].envelope = nil
+	if c.inHold {
+		w.heldOn(c.from, c.to).End(w.engine.Now(), c.since.Add(-c.held))
+	}
 	return c
 }
 

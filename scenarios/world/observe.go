@@ -50,7 +50,7 @@ func (w *World) linkStats(from, to sim.NodeID) netmodel.Stats {
 		return netmodel.Stats(w.radioUse.CompleteLink(trace.LinkDetail(s), from, to, w.engine.Now()))
 	}
 	if w.net.Holds(from, to) {
-		w.addHeld(from, to, &s)
+		s.AddWaits(w.heldOn(from, to).At(w.engine.Now()))
 	}
 	return s
 }

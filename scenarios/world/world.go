@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/waitsum"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
@@ -141,11 +142,12 @@ type World struct {
 	path       []sim.NodeID // path of the envelope in w.event
 	pathBuffer [mesh.MaxHopLimit + 2]sim.NodeID
 	current    currentCopy
-	waiting    []waitingCopy   // by ticket
-	unsent     [][2]unsentCopy // by transmission and copy number
-	failure    string          // why a node could not go on; "": none
-	search     *routeSearch    // nil until a route is asked for
-	smallest   []int64         // by node: the size of the smallest message that it has submitted, or MaxInt64
+	waiting    []waitingCopy                  // by ticket
+	held       map[netmodel.Ends]*waitsum.Sum // see heldOn
+	unsent     [][2]unsentCopy                // by transmission and copy number
+	failure    string                         // why a node could not go on; "": none
+	search     *routeSearch                   // nil until a route is asked for
+	smallest   []int64                        // by node: the size of the smallest message that it has submitted, or MaxInt64
 	reports    map[sim.NodeID]map[string]float64
 	keptBy     []uint64 // fault_begin events of the faults that held the copy that is sent
 	air        *channel // nil without radios
