@@ -27,6 +27,21 @@ func runAtEnd(t *testing.T, text string, atEnd ...string) *scenarios.Result {
 	return run(t, s, scenarios.Options{NoDigest: true})
 }
 
+func TestALossCheckThatEndsEarlyExcusesNothing(t *testing.T) {
+	const fast = `{ at_end = "traffic.latency_ns.p99 < '1s'" }`
+	for check, want := range map[string]string{
+		`{ eventually = "traffic.delivery_ratio == 1" }`:            scenarios.Vacuous,
+		`{ always = "traffic.lost == 0", while = "node('n1').up" }`: scenarios.Vacuous,
+		`{ always = "traffic.lost >= 0" }`:                          scenarios.Passed,
+	} {
+		r := run(t, scenariotest.MustParse(t, `topology = { kind = "line", nodes = 3 }
+			traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
+			fault = [{ kind = "crash", nodes = "n1", at = "950ms" }]
+			expect = [`+fast+`, `+check+`]`), scenarios.Options{})
+		assert.Equal(t, want, r.Expectations[0].Verdict, check)
+	}
+}
+
 func TestLossChecksCoverOnlyTheirMessages(t *testing.T) {
 	const lossyEnd = `topology = { kind = "line", nodes = 4 }
 links = [{ between = ["n2", "n3"], loss = "90%" }]

@@ -24,6 +24,7 @@ const (
 	Stores      Subject = "stores"
 	Field       Subject = "field"
 	Radios      Subject = "radios"
+	MuteNodes   Subject = "mute nodes"
 )
 
 // chance says what a metric that counts mistakes or losses needs to be more than 0. A
@@ -132,7 +133,7 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 func (n *name) question(v any) any {
 	s := n.set
 	if n.survivors != nil {
-		if why := n.survivors.bias(s, n.title(), n.metric, n.part()); why != "" {
+		if why := n.survivors.bias(s, n.expectation, n.title(), n.metric, n.part()); why != "" {
 			return &doubt{why, missing}
 		}
 	}

@@ -118,11 +118,11 @@ func (c *compiler) add(spec Spec) {
 
 // expectation compiles a spec, assuming that trust has converged or that it has not.
 func (c *compiler) expectation(spec Spec, converged bool) (*expectation, reading) {
-	cond, reads := c.compile(spec.Form, spec.Expr, converged)
+	cond, reads := c.compile(spec, spec.Form, spec.Expr, converged)
 	var guard *condition
 	if spec.While != "" {
 		var more reading
-		guard, more = c.compile("while", spec.While, converged)
+		guard, more = c.compile(spec, "while", spec.While, converged)
 		reads.add(more)
 	}
 	x := newExpectation(spec, cond, guard)
@@ -184,7 +184,7 @@ func (r *reading) add(more reading) {
 }
 
 // compile compiles the expression of a key.
-func (c *compiler) compile(key, text string, converged bool) (*condition, reading) {
+func (c *compiler) compile(spec Spec, key, text string, converged bool) (*condition, reading) {
 	r := &resolver{set: c.set, env: c.env, converged: converged, byPath: map[string]*name{}}
 	cond, err := r.condition(text)
 	switch {
@@ -196,6 +196,7 @@ func (c *compiler) compile(key, text string, converged bool) (*condition, readin
 		return nil, reading{}
 	}
 	for _, n := range r.names {
+		n.owner = ownerOf(c.spec, spec, key)
 		c.set.noteLossCheck(n, key)
 		switch {
 		case n.metric != nil && !n.partial:

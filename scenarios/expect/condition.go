@@ -186,6 +186,7 @@ type name struct {
 	survivors *survivors // the losses that it leaves out, or nil
 	computed  bool       // its arguments are computed, as in node(#)
 
+	owner
 	lossPath string             // the count of losses that it reads, or ""; see loss_cover.go
 	checked  map[[2]string]bool // the arguments that such a count has had; nil unless they are computed
 

@@ -133,6 +133,10 @@ type Result struct {
 type Set struct {
 	OnFailure func(Failure) // called at once when an expectation fails; may be nil
 
+	// InputsLost reports whether faults have discarded or delayed inputs of nodes, such as their
+	// messages. It may be nil.
+	InputsLost func() bool
+
 	world     World
 	groups    GroupReader // the same, if it is one
 	machine   machine

@@ -105,7 +105,7 @@ func (x *expectation) hadNothingToCheck(s *Set) bool {
 		return false
 	case x.perEvent: // its envelopes may have been lost
 		s.summary()
-		return s.metrics.sum.Copies.Created == 0
+		return s.metrics.sum.Copies.Created == 0 && !s.inputsLost()
 	case x.cond.doubt == nil && x.evaluations == 0 && x.unproven == "" && x.spoiled == "":
 		// Its window never opened, or its guard never held. Harm may have kept a guard false.
 		return x.guard == nil || x.guard.readsOnlyFaults() || s.nothingIsMissing()
@@ -115,8 +115,10 @@ func (x *expectation) hadNothingToCheck(s *Set) bool {
 		names = append(names, x.guard.names...)
 	}
 	names = slices.DeleteFunc(names, func(n *name) bool { return n.constant })
-	return len(names) > 0 && !slices.ContainsFunc(names, func(n *name) bool { return !x.hadNoMessages(s, n) })
+	return len(names) > 0 && !s.inputsLost() && !slices.ContainsFunc(names, func(n *name) bool { return !x.hadNoMessages(s, n) })
 }
+
+func (s *Set) inputsLost() bool { return s.InputsLost != nil && s.InputsLost() }
 
 func (c *condition) readsOnlyFaults() bool {
 	return !slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && (n.call == nil || n.call.name != "fault") })
@@ -126,7 +128,7 @@ func (c *condition) readsOnlyFaults() bool {
 func (s *Set) nothingIsMissing() bool {
 	s.summary()
 	sum := &s.metrics.sum
-	return sum.Traffic.Lost == 0 && sum.Traffic.InFlight == sum.Traffic.Undecided && sum.Copies.Dropped == sum.Drops[trace.Duplicate.String()]
+	return !s.inputsLost() && sum.Traffic.Lost == 0 && sum.Traffic.InFlight == sum.Traffic.Undecided && sum.Copies.Dropped == sum.Drops[trace.Duplicate.String()]
 }
 
 // hadNoMessages reports whether a name is a metric of traffic that had no message to count.
@@ -150,7 +152,7 @@ func (x *expectation) flaw(s *Set) string {
 	}
 	if why == "" && !x.once && slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.path == "envelope.latency" }) {
 		s.summary()
-		return cmp.Or(deliveredEnvelopes.bias(s, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, trace.AllTraffic), x.overdueEnvelopes(s))
+		return cmp.Or(deliveredEnvelopes.bias(s, x.cond.names[0].expectation, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, trace.AllTraffic), x.overdueEnvelopes(s))
 	}
 	return why
 }

@@ -25,6 +25,23 @@ type lossCheck struct {
 	path string
 	of   trace.Part
 	link [2]string
+	owner
+}
+
+// owner is the expectation that a name belongs to.
+type owner struct {
+	expectation int  // its index
+	lasts       bool // it checks its condition at the end of the run, so it has seen every loss
+}
+
+// ownerOf returns the owner of the names under one of a spec's keys.
+func ownerOf(index int, spec Spec, key string) owner {
+	return owner{index, key == AtEnd || key == Stays || key == Settles || key == Always && spec.While == ""}
+}
+
+// lossChecksFor returns the checks that can excuse a name of an expectation.
+func (s *Set) lossChecksFor(expectation int) []lossCheck {
+	return slices.DeleteFunc(slices.Clone(s.lossChecks), func(c lossCheck) bool { return !c.lasts && c.expectation != expectation })
 }
 
 // part returns the messages that the name is about, with its latest arguments.
@@ -66,7 +83,7 @@ func (s *Set) noteLossCheck(n *name, key string) {
 
 // addLossCheck registers a name with its latest arguments.
 func (s *Set) addLossCheck(n *name) {
-	check := lossCheck{path: n.lossPath, of: n.part()}
+	check := lossCheck{path: n.lossPath, of: n.part(), owner: n.owner}
 	if check.of.Last = 0; n.metric == nil {
 		check.link = n.args
 	}
@@ -80,6 +97,7 @@ func (s *Set) addLossCheck(n *name) {
 // Where counts can't tell which messages they share, it assumes the fewest.
 type lossCover struct {
 	*Set
+	checks    []lossCheck
 	survivors *survivors
 	metric    *metric
 	in        trace.Part // the metric's messages
@@ -88,7 +106,7 @@ type lossCover struct {
 
 // reads reports whether an expectation reads one of some metrics, for all messages.
 func (c lossCover) reads(metrics string) bool {
-	return slices.ContainsFunc(c.lossChecks, func(x lossCheck) bool { return x.of == trace.AllTraffic && isAmong(x.path, metrics) })
+	return slices.ContainsFunc(c.checks, func(x lossCheck) bool { return x.of == trace.AllTraffic && isAmong(x.path, metrics) })
 }
 
 func (c lossCover) ofClaims() int64 {
@@ -114,7 +132,7 @@ func (c lossCover) ofMessages() int64 {
 	c.world.FillSummary(&c.metrics.sum, c.metrics.latency || c.metrics.ended)
 	var parts []trace.Part
 	checks := map[trace.Part][]string{}
-	for _, x := range c.lossChecks {
+	for _, x := range c.checks {
 		if checks[x.of] == nil {
 			parts = append(parts, x.of)
 		}
@@ -228,7 +246,7 @@ func intersection(a, b trace.Part) (trace.Part, bool) {
 // the drops that cost no message, and a radio's failed tries, may all be among its own.
 func (c lossCover) onLinks() (n int64) {
 	sum, seen := &c.metrics.sum, map[[2]string]bool{}
-	for _, x := range c.lossChecks {
+	for _, x := range c.checks {
 		if isAmong(x.path, linkLosses) && !seen[x.link] {
 			seen[x.link] = true
 			n += linkOf(c.world, x.link[0], x.link[1]).Drops

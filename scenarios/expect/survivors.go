@@ -87,11 +87,11 @@ func survivorsOf(path string) *survivors {
 	return nil
 }
 
-// bias says why a metric of some messages proves nothing, or returns "".
-func (v *survivors) bias(s *Set, title string, m *metric, in trace.Part) string {
+// bias says why an expectation's metric of some messages proves nothing, or returns "".
+func (v *survivors) bias(s *Set, expectation int, title string, m *metric, in trace.Part) string {
 	lost, of := v.count(s, m)
 	tolerated := func(unseen int64) bool { return unseen*100 <= of*maxUnseenLoss }
-	if tolerated(lost) || tolerated(lost-v.checked(lossCover{s, v, m, in, lost})) {
+	if tolerated(lost) || tolerated(lost-v.checked(lossCover{s, s.lossChecksFor(expectation), v, m, in, lost})) {
 		return ""
 	}
 	what := v.what

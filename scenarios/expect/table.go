@@ -23,7 +23,8 @@ var optionalMetrics = []struct {
 	{Field, "mobility"},
 	{Radios, "radio drops.collision drops.half_duplex drops.channel_busy drops.duty_cycle drops.unheard drops.cancelled " +
 		"traffic.lost_by.collision traffic.lost_by.half_duplex traffic.lost_by.channel_busy traffic.lost_by.duty_cycle " +
-		"traffic.lost_by.unheard traffic.lost_by.cancelled drops.mute traffic.lost_by.mute"},
+		"traffic.lost_by.unheard traffic.lost_by.cancelled"},
+	{MuteNodes, "drops.mute traffic.lost_by.mute"},
 }
 
 // subjectOf returns the subject of an optional metric, or "".

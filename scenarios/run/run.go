@@ -3,6 +3,7 @@ package run
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -122,7 +123,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		return nil, err
 	}
 	r.tellNotes(r.Notes())
-	r.expects.OnFailure = r.fail
+	r.expects.OnFailure, r.expects.InputsLost = r.fail, r.inputsLost
 	r.expects.StopWhen(r.stopRequested)
 	r.expects.Watch(newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder)))
 	return r, nil
@@ -272,6 +273,11 @@ func (r *execution) fill(res *Result) {
 	res.Faults, res.Adversaries = r.faultResults(), r.adversaryResults()
 	res.Expectations = r.expects.Results()
 	res.Invariants = append(w.Invariants(), r.unchecked.results()...)
+	if slices.ContainsFunc(res.Faults, func(f FaultResult) bool { return !f.Vacuous }) {
+		for i := range res.Invariants {
+			res.Invariants[i].Unexercised = false // the fault may be why it saw nothing
+		}
+	}
 	res.Warnings = []string{}
 	for _, warning := range r.Warnings {
 		res.Warnings = append(res.Warnings, warning.String())
@@ -285,6 +291,11 @@ func (r *execution) fill(res *Result) {
 	res.Failures, res.failFast = r.failures, r.Options.FailFast
 	r.fillHosts(res)
 	res.setVerdict()
+}
+
+// inputsLost reports whether a fault has discarded or delayed an input of a node.
+func (r *execution) inputsLost() bool {
+	return slices.ContainsFunc(r.Faults, func(f world.Fault) bool { return r.world.Effect(f.Name).Inputs > 0 })
 }
 
 // reports returns the numbers of programs and of nodes in Go, by node and name.

@@ -33,6 +33,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		{expect.Stores, s.Routing.Stores()},
 		{expect.Field, field},
 		{expect.Radios, s.Radio != nil},
+		{expect.MuteNodes, slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Role == "mute" })},
 	} {
 		if row.present {
 			all = append(all, row.subject)
