@@ -3,6 +3,7 @@ package campaign
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // The same seeds come to the same, whatever the number of workers.
@@ -137,6 +139,9 @@ func TestCoverage(t *testing.T) {
 		assert.Contains(t, all, what)
 	}
 	assert.NotContains(t, all, "drop/loop")
+	for _, k := range trace.Kinds() {
+		assert.False(t, k.IsAnnotation() && slices.Contains(all, "event/"+k.String()), "oracles never get %v", k)
+	}
 	var c Coverage
 	c.add(map[string]bool{"event/node_up": true, "drop/loop": true})
 	c.add(map[string]bool{"event/node_up": true})

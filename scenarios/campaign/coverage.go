@@ -25,6 +25,8 @@ type Coverage struct {
 // the reason.
 var notExpected = map[string]string{
 	"event/expectation_failed":       "not part of the record",
+	"event/envelope_suppressed":      "as expectation_failed",
+	"event/delivery_missed":          "as expectation_failed",
 	"drop/loop":                      "needs a node that forwards messages for itself",
 	"drop/program":                   "needs programs",
 	"event/program":                  "as drop/program; also program_answer",
