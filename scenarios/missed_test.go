@@ -89,3 +89,19 @@ func TestGossipThatSkipsANeighbourBlamesNoDrop(t *testing.T) {
 	require.Positive(t, r.Metrics.Drops["node_down"])
 	assert.Equal(t, r.Metrics.Traffic.Lost, r.Metrics.Traffic.LostTo(trace.Unreached))
 }
+
+func TestAStoppedPacketCountsOnce(t *testing.T) {
+	const down = `fault = [{ kind = "link_down", links = ["n1-n2"], at = "1s" }];`
+	for _, c := range []struct{ text, reason string }{
+		{`routing.strategy = "flood"; node = [{ id = "n1", role = "mute" }]`, "mute"},
+		{down + `routing.strategy = "adaptive"`, "link_down"},
+		{`fault = [{ kind = "isolate", nodes = "n0", at = "1s" }]; routing.strategy = "flood"; radio.preset = "short_fast"`, "partition"},
+	} {
+		m := runAtEnd(t, `topology = { kind = "line", nodes = 3 }
+			traffic = [{ from = "n0", to = "n2", arrivals = "periodic", start = "2s", interval = "1s", count = 3, size = 20 }]
+			`+strings.ReplaceAll(c.text, ";", "\n")).Metrics
+		assert.EqualValues(t, 3, m.Drops[c.reason], c.text)
+		assert.EqualValues(t, 3, m.Copies.Dropped, c.text)
+		assert.Equal(t, m.Copies.Created, m.Copies.Delivered+m.Copies.Dropped, c.text)
+	}
+}

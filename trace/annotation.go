@@ -58,6 +58,7 @@ func (h *Recorder) emitMisses() {
 // suppress counts a suppressed transmission as a packet that is created and dropped at once.
 func (o *Observers) suppress(e *Event) {
 	l, m := o.Ledger, o.Metrics
+	l.drops.Counts(e)
 	l.created++
 	l.dropped++
 	l.reasons[e.Reason]++
@@ -68,10 +69,6 @@ func (o *Observers) suppress(e *Event) {
 		m.attributeLater(e, place)
 	}
 }
-
-// IsDrop reports whether the event counts in the metric drops: a packet is dropped, or a
-// transmission is suppressed.
-func (e *Event) IsDrop() bool { return e.Kind == EnvelopeDropped || e.Kind == EnvelopeSuppressed }
 
 // MissCause returns the key of traffic.lost_by for the receivers of a delivery_missed event.
 func (e *Event) MissCause() LossCause { return causeOfMiss(e.Reason) }

@@ -124,7 +124,7 @@ var (
 	fieldReceivers = nodeListField("receivers", func(p *Payload) *[]sim.NodeID { return &p.Voices },
 		"nodes that missed the message")
 	fieldMissReason = enumField("reason", func(p *Payload) *Reason { return &p.Reason }, reasonNames[:],
-		"why the receivers missed the message; absent if no node chose a link towards them").optional(markOptional)
+		"why the receivers missed the message (omitted for `unreached`)").optional(markOptional)
 
 	// Nodes, faults and expectations.
 	fieldIncarnation = integerField("incarnation", func(p *Payload) *int64 { return &p.Incarnation },

@@ -18,6 +18,7 @@ type Ledger struct {
 	created, open int64
 	fingerprint   uint64
 	current       step
+	drops         DropFilter
 }
 
 // endedCopies counts the copies that have ended.
@@ -200,8 +201,12 @@ func (l *Ledger) onDelivered(e *Event, r *record) {
 }
 
 func (l *Ledger) onDropped(e *Event, r *record) {
-	l.dropped++
-	l.reasons[e.Reason]++
+	if l.drops.Counts(e) {
+		l.dropped++
+		l.reasons[e.Reason]++
+	} else {
+		l.created-- // the suppression has counted this packet again
+	}
 	path, copy := hashPath(e.Path), e.Copy
 	if e.Layer == Wire && e.Node == e.Path[len(e.Path)-1] {
 		switch {

@@ -8,6 +8,8 @@ type mark int32
 func processedAt(node sim.NodeID) mark { return mark(2 * node) }
 func deliveredAt(node sim.NodeID) mark { return mark(2*node + 1) }
 
+func (m mark) node() sim.NodeID { return sim.NodeID(m / 2) }
+
 // noMark replaces a removed mark in the list.
 const noMark mark = -1
 
@@ -66,6 +68,18 @@ func (s *markSet) remove(m mark, pool *SetPool) {
 
 func (s *markSet) has(m mark, pool *SetPool) bool {
 	return s.listed(m) || s.more != 0 && pool.Has(s.more-1, uint32(m))
+}
+
+// each calls f with the marks, in any order.
+func (s *markSet) each(pool *SetPool, f func(mark)) {
+	for _, m := range s.few[:s.n] {
+		if m != noMark {
+			f(m)
+		}
+	}
+	if s.more != 0 {
+		pool.each(s.more-1, func(m uint32) { f(mark(m)) })
+	}
 }
 
 func (s *markSet) listed(m mark) bool {

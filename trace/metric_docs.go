@@ -52,7 +52,7 @@ var MetricDocs = map[string]string{
 	"drops": "Dropped packets by reason, including control traffic and suppressed transmissions. A reason that never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores, and likewise the reasons from `collision` to `cancelled` for radios. It has `mute` only if that occurred.",
 
 	"store":                       "The [stores](../protocols.md#stores) in which nodes carry messages between contacts. The result has them only under a strategy with stores. Stored control messages count too, except in the transfers.",
-	"store.transfers":             "packets that arrived at a neighbour, including the destination, of the messages in `traffic.sent`. Session segments count by their own send time",
+	"store.transfers":             "packets that arrived at a neighbour, including the destination, of the messages in `traffic.sent`",
 	"store.transfers_per_message": "transfers / `traffic.sent`",
 	"store.overhead_ratio":        "(transfers − `traffic.delivered`) / `traffic.delivered`, as in The ONE's `MessageStatsReport`: the extra transfers for each delivery",
 	"store.held":                  "messages in all stores; a message counts once for each store that holds it, even after it was delivered",

@@ -165,7 +165,9 @@ func (m *Metrics) onDelivered(e *Event, r *record) {
 
 func (m *Metrics) onDropped(e *Event, r *record) {
 	if !isApplication(e) {
-		m.control.Drops++
+		if m.ledger.drops.Counts(e) {
+			m.control.Drops++
+		}
 		m.onControl(e, r)
 		return
 	}

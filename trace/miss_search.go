@@ -18,6 +18,7 @@ type missSearch struct {
 	metrics  *Metrics
 	graph    *forwarding.Graph
 	contacts contactPlan
+	open     bool // no barrier or gap lies between any two nodes
 
 	message endedMessage
 	head    *int32 // of its stops
@@ -48,20 +49,51 @@ const (
 	noContact
 )
 
-// run sets missed, and the cause of each of those nodes. It may add derived stops to the list.
-func (s *missSearch) run(m *Metrics, message endedMessage, past *pastRecord, head *int32) {
+// begin gives a cause to the nodes next to those that got the message. It may add derived stops to
+// the list.
+func (s *missSearch) begin(m *Metrics, message endedMessage, past *pastRecord, head *int32) {
 	if s.graph == nil {
 		n := m.cfg.Nodes
 		*s = missSearch{metrics: m, graph: m.cfg.Graph(), state: make([]nodeState, n), cause: make([]int32, n), exit: make([]int32, n)}
 		s.contacts = newContactPlan(s.graph, m.cfg.Contacts)
+		s.open = s.contacts == nil && s.graph.FloodsEverywhere()
 	}
 	s.message, s.head = message, head
-	if s.findHolders(past); len(s.missed) == 0 {
+	s.findHolders(past)
+	s.placeStops()
+	s.crossFromHolders()
+}
+
+// commonCause returns a stop whose reason all missed deliveries share, if that is certain without
+// visiting them, and otherwise nil. This keeps a local flood cheap in a large mesh.
+func (s *missSearch) commonCause() (common *stop) {
+	if !s.open || !s.isBoundByGraph() {
+		return nil
+	}
+	for _, from := range s.queue {
+		if s.state[from] != delivered && (s.message.destination == sim.Everyone || s.message.destination == from) {
+			return nil // it has a cause of its own
+		}
+		for _, link := range s.graph.Out(from) {
+			if s.state[link.To] != lacking {
+				continue
+			}
+			cause := s.stop(s.cause[link.To])
+			if cause == nil || common != nil && cause.reason != common.reason {
+				return nil
+			}
+			common = cause
+		}
+	}
+	return common
+}
+
+// finish sets missed, and the cause of each of those nodes.
+func (s *missSearch) finish(past *pastRecord) {
+	if s.findMissed(past); len(s.missed) == 0 {
 		return
 	}
 	holders := len(s.queue)
-	s.placeStops()
-	s.crossFromHolders()
 	for node, cause := range s.cause {
 		if cause != 0 && s.state[node] == lacking {
 			s.queue = append(s.queue, sim.NodeID(node))
@@ -89,27 +121,44 @@ func (s *missSearch) derive(from, to sim.NodeID, why Reason, layer Layer) int32 
 	return s.metrics.misses.lists.add(s.head, stop{from: from, to: to, reason: why, layer: layer, derived: true})
 }
 
-// findHolders sets state and missed, and starts the queue with the nodes that got the message.
+// findHolders sets state, and starts the queue with the nodes that got the message.
 func (s *missSearch) findHolders(past *pastRecord) {
 	clear(s.state)
 	clear(s.cause)
 	clear(s.exit)
-	for _, stop := range s.metrics.misses.lists.all(*s.head) {
-		s.state[stop.from] = holding // the ledger has no mark for a node that only stores or drops a message
-	}
-	s.queue, s.missed = s.queue[:0], s.missed[:0]
-	marks, sets, broadcast := &past.marks, &s.metrics.ledger.table.sets, s.message.destination == sim.Everyone
-	for node := range sim.NodeID(len(s.state)) {
-		switch {
-		case broadcast && (node == s.message.origin || marks.has(deliveredAt(node), sets)):
-			s.state[node] = delivered
-		case marks.has(processedAt(node), sets):
-			s.state[node] = holding
-		}
-		if s.state[node] != lacking {
+	s.queue = s.queue[:0]
+	raise := func(node sim.NodeID, to nodeState) {
+		if s.state[node] == lacking {
 			s.queue = append(s.queue, node)
 		}
-		if node == s.message.destination || broadcast && s.state[node] != delivered && s.metrics.roster.wasUp(node, past.message.seq) {
+		s.state[node] = max(s.state[node], to)
+	}
+	for _, stop := range s.metrics.misses.lists.all(*s.head) {
+		raise(stop.from, holding) // the ledger has no mark for a node that only stores or drops a message
+	}
+	broadcast := s.message.destination == sim.Everyone
+	if broadcast {
+		raise(s.message.origin, delivered)
+	}
+	past.marks.each(&s.metrics.ledger.table.sets, func(m mark) {
+		switch node := m.node(); {
+		case m == processedAt(node):
+			raise(node, holding)
+		case broadcast:
+			raise(node, delivered)
+		}
+	})
+	slices.Sort(s.queue)
+}
+
+func (s *missSearch) findMissed(past *pastRecord) {
+	s.missed = s.missed[:0]
+	if s.message.destination != sim.Everyone {
+		s.missed = append(s.missed, s.message.destination)
+		return
+	}
+	for node := range sim.NodeID(len(s.state)) {
+		if s.state[node] != delivered && s.metrics.roster.wasUp(node, past.message.seq) {
 			s.missed = append(s.missed, node)
 		}
 	}

@@ -80,9 +80,14 @@ func (m *Metrics) attributePending() {
 		return
 	}
 	search := &m.misses.search
-	search.run(m, ended, past, head)
-	for _, receiver := range search.missed {
-		m.blame(lists.at(search.cause[receiver]), past, receiver)
+	search.begin(m, ended, past, head)
+	if common := search.commonCause(); common != nil && !m.misses.annotates {
+		common.blamed = blamedDeliveries{past.message.honestMissing, past.missing - past.message.honestMissing}
+	} else {
+		search.finish(past)
+		for _, receiver := range search.missed {
+			m.blame(lists.at(search.cause[receiver]), past, receiver)
+		}
 	}
 	for _, s := range lists.all(*head) {
 		m.reassign(past, s.blamed, past.lostBy, causeOfMiss(s.reason))

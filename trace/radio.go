@@ -82,9 +82,10 @@ type Radios struct {
 }
 
 type radioNode struct {
-	sending airTime
-	frames  int64
-	queue   radioQueue
+	sending    airTime
+	frames     int64
+	firstFrame clock.Time // when the first of those began
+	queue      radioQueue
 
 	access           time.Duration // how long the latest frame would have waited on an idle channel
 	latest, previous Interval      // frames
@@ -182,7 +183,9 @@ func (r *Radios) onFrame(e *Event) {
 		r.sum.Acks++
 	default:
 		r.sum.Frames++
-		n.frames++
+		if n.frames++; n.frames == 1 {
+			n.firstFrame = e.Start
+		}
 		if e.Try > 0 {
 			r.sum.Retries++
 		}

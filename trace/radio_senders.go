@@ -82,7 +82,10 @@ func (l *lockstep) submitted(seq uint64) clock.Time {
 
 // ChannelUse has the measurements behind a run's warnings about its radios.
 type ChannelUse struct {
-	Busiest sim.NodeID // the node with the highest duty cycle
+	// Duty is the highest duty cycle of a node since its first frame, among those that began to send
+	// within the last hour and still do. No limit has applied to them yet.
+	Duty    float64
+	Busiest sim.NodeID // that node
 
 	Overlapped   int64 // receptions lost to a collision, or because the receiver was sending
 	Simultaneous int64 // of these: the two senders submitted their envelopes at the same instant
@@ -91,11 +94,22 @@ type ChannelUse struct {
 // ChannelUse returns the measurements since the warm-up. The run must have radios.
 func (m *Metrics) ChannelUse() ChannelUse {
 	r := m.radios
-	use, highest := ChannelUse{Overlapped: r.lockstep.lost, Simultaneous: r.lockstep.simultaneous}, 0.0
+	use := ChannelUse{Overlapped: r.lockstep.lost, Simultaneous: r.lockstep.simultaneous}
 	for node := range sim.NodeID(len(r.nodes)) {
-		if duty := ratio(r.nodes[node].sending.until(m.now), r.measuredTime(node, m.now)); duty > highest {
-			use.Busiest, highest = node, duty
+		if duty := r.nodes[node].recentDuty(m.now); duty > use.Duty {
+			use.Busiest, use.Duty = node, duty
 		}
 	}
 	return use
+}
+
+// recentDuty returns the node's value for ChannelUse.Duty, or 0 if it is not among those nodes.
+func (n *radioNode) recentDuty(now clock.Time) float64 {
+	const minFrames = 3 // fewer show no rate
+	active, idle := n.latest.Start.Sub(n.firstFrame), now.Sub(n.latest.Start)
+	if n.frames < minFrames || idle > active || active+idle >= time.Hour {
+		return 0
+	}
+	gap := active / time.Duration(n.frames-1) // the latest frame needs one too
+	return ratio(n.sending.until(now), int64(active+max(idle, gap)))
 }

@@ -1,6 +1,9 @@
 package trace
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 // SetPool lends numbered sets of small numbers, such as the nodes that have seen an
 // envelope. A set is a list while that is short, and then a bit for each number: in a large
@@ -48,6 +51,20 @@ func (p *SetPool) Lend() int32 {
 
 // Return takes a set back.
 func (p *SetPool) Return(set int32) { p.free = append(p.free, set) }
+
+// each calls f with the members of a set, in any order.
+func (p *SetPool) each(set int32, f func(uint32)) {
+	s := &p.sets[set]
+	for i, word := range s.words {
+		if !s.isBits {
+			f(word)
+			continue
+		}
+		for ; word != 0; word &= word - 1 {
+			f(uint32(32*i + bits.TrailingZeros32(word)))
+		}
+	}
+}
 
 // Has reports whether a set contains a number.
 func (p *SetPool) Has(set int32, n uint32) bool {

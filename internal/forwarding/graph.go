@@ -101,6 +101,26 @@ func (g *Graph) Link(from, to sim.NodeID) (Link, bool) {
 // Relays reports whether a node passes on any messages of other nodes.
 func (g *Graph) Relays(n sim.NodeID) bool { return !g.mute[n] }
 
+// FloodsEverywhere reports whether every node relays, and has a path to every other.
+func (g *Graph) FloodsEverywhere() bool {
+	return !slices.Contains(g.mute, true) &&
+		g.spans(&g.out, func(l Link) sim.NodeID { return l.To }) && g.spans(&g.in, func(l Link) sim.NodeID { return l.From })
+}
+
+// spans reports whether a search from the first node finds all nodes.
+func (g *Graph) spans(links *adjacency, farEnd func(Link) sim.NodeID) bool {
+	found, queue := make([]bool, g.Nodes()), []sim.NodeID{0}
+	found[0] = true
+	for i := 0; i < len(queue); i++ {
+		for _, l := range links.of(queue[i]) {
+			if n := farEnd(l); !found[n] {
+				found[n], queue = true, append(queue, n)
+			}
+		}
+	}
+	return len(queue) == g.Nodes()
+}
+
 // RelaysFirst reports whether a node is among Config.Routers.
 func (g *Graph) RelaysFirst(n sim.NodeID) bool { return g.router[n] }
 

@@ -29,3 +29,11 @@ func TestWhoRelays(t *testing.T) {
 	require.True(t, g.Relays(0), "broadcasts are still flooded")
 	require.False(t, g.RelaysUnicast(0))
 }
+
+func TestFloodsEverywhere(t *testing.T) {
+	ring := func() []Link { return []Link{{From: 0, To: 1}, {From: 1, To: 2}, {From: 2, To: 0}} }
+	require.True(t, New(Config{Nodes: 3, Links: ring()}).FloodsEverywhere())
+	require.False(t, New(Config{Nodes: 3, Links: ring()[:2]}).FloodsEverywhere(), "no path leads back")
+	require.False(t, New(Config{Nodes: 4, Links: ring()}).FloodsEverywhere(), "a node has no link")
+	require.False(t, New(Config{Nodes: 3, Links: ring(), Mute: []sim.NodeID{1}}).FloodsEverywhere())
+}

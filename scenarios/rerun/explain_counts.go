@@ -74,7 +74,7 @@ func (q *failureExplainer) changes(metric string, at clock.Time, filter func(*tr
 // volume says which types of messages a count of copies or bytes consists of.
 func (q *failureExplainer) volume(r expect.Read, at clock.Time) error {
 	groups := newDropGroups()
-	_, err := q.changes(r.Metric, at, func(e *trace.Event) bool { return e.Kind.OfEnvelope() || e.IsDrop() }, func(e *trace.Event, by int64) {
+	_, err := q.changes(r.Metric, at, func(e *trace.Event) bool { return e.Kind.OfEnvelope() || e.Kind == trace.EnvelopeSuppressed }, func(e *trace.Event, by int64) {
 		if by != 0 {
 			groups.count(e.Type, by, e.ID)
 		}

@@ -35,11 +35,12 @@ func (q *failureExplainer) drops(r expect.Read, at clock.Time) error {
 // dropsWhere says where the copies that match were dropped, and follows the first.
 func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) bool) error {
 	first := uint64(0)
+	var drops trace.DropFilter
 	groups := newDropGroups()
 	w := q.run.formatter()
 	look := annotatedSink{func(e *trace.Event) {
 		w.observe(e)
-		if !e.IsDrop() || !match(e) {
+		if !drops.Counts(e) || !match(e) {
 			return
 		}
 		if first == 0 {
@@ -76,10 +77,18 @@ func (q *failureExplainer) link(r expect.Read, at clock.Time) error {
 	groups := newDropGroups()
 	var longest time.Duration
 	var waited trace.EnvelopeID
+	handedOver := map[uint64]clock.Time{} // a held or queued packet is transmitted later
 	look := eventSink(func(e *trace.Event) {
+		if (e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded) && q.run.Names[e.Node] == a {
+			handedOver[e.Seq] = e.T
+		}
 		if e.Kind == trace.EnvelopeTransmitted && e.Copy == 0 && over(e, e.Node, e.Peer) {
+			since, known := handedOver[e.Cause]
+			if !known {
+				since = e.T
+			}
 			groups.count(e.Type, 1, e.ID)
-			if wait := e.Start.Sub(e.T); wait > longest {
+			if wait := e.Start.Sub(since); wait > longest {
 				longest, waited = wait, e.ID
 			}
 		}

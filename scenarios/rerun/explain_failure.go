@@ -245,7 +245,8 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 	}
 	missed, err := q.run.missedReceivers(id)
 	if missed != nil {
-		q.addSection(title, missed)
+		q.addAnswer("%s, %s", title, missed[0])
+		q.Answer = append(q.Answer, missed[1:]...)
 	}
 	return err
 }

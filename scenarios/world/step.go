@@ -86,11 +86,7 @@ func (w *World) step(id sim.NodeID, cause uint64) {
 	p.node.Step(own, &w.in, &w.out)
 	for i := range w.out.Acts {
 		h.last = i == len(w.out.Acts)-1
-		if a := &w.out.Acts[i]; a.AvoidsDownLinks {
-			w.performAvoiding(id, a)
-		} else {
-			w.perform(id, a)
-		}
+		w.perform(id, &w.out.Acts[i])
 	}
 	if len(w.out.Reports) > 0 {
 		w.keepReports(id)
@@ -113,7 +109,11 @@ func (w *World) LatestStep() (node string, cause uint64) {
 func (w *World) perform(id sim.NodeID, a *mesh.Act) {
 	switch a.Kind {
 	case mesh.ActSend:
-		w.send(id, a)
+		if a.AvoidsDownLinks {
+			w.sendAvoiding(id, a)
+		} else {
+			w.send(id, a)
+		}
 	case mesh.ActDeliver:
 		w.deliver(id, a)
 	case mesh.ActDrop:
@@ -163,6 +163,9 @@ func (w *World) drop(id sim.NodeID, a *mesh.Act) {
 	if a.Envelope == w.current.envelope && a.Reason.ByHandler() {
 		w.current.state = taken
 	}
+	if a.AvoidsDownLinks {
+		w.suppressDownLinks(id, a.Envelope, w.current.cause)
+	}
 	w.event.Misdeed = a.Misdeed
 	w.recordRefusal(id, w.in.From, a.Reason, w.current.cause)
 	if a.Suppressed != trace.NoReason {
@@ -172,15 +175,16 @@ func (w *World) drop(id sim.NodeID, a *mesh.Act) {
 
 // recordRefusal records that a node refuses the copy in w.event.
 func (w *World) recordRefusal(id, from sim.NodeID, why trace.Reason, cause uint64) {
+	if why == trace.NoRoute { // the node may be mute; see trace.DropFilter
+		w.suppressRelay(id, from, why, cause)
+	}
 	w.event.Reason, w.event.Layer = why, trace.Node
 	if why == trace.BadSignature || why == trace.IdentityConflict {
 		w.addCause(w.nodes[w.event.Origin].keyLossCause())
 	} else if why == trace.Stale {
 		w.blame(w.nodes[id].activeSkew(), mesh.Arrive)
 	}
-	if drop := w.emitEnvelope(trace.EnvelopeDropped, id, from, cause); why == trace.NoRoute {
-		w.suppressRelay(id, from, why, drop) // the drop can't say that the node is mute, since it is part of the digest
-	}
+	w.emitEnvelope(trace.EnvelopeDropped, id, from, cause)
 }
 
 // wake sets a timer by the node's clock.

@@ -10,7 +10,7 @@ import (
 )
 
 // suppressRelay records that a node doesn't pass on the envelope in w.event, which it got from a
-// neighbour. cause is the number of the event that ended the node's copy.
+// neighbour. cause is the number of the event that the suppression follows from.
 func (w *World) suppressRelay(id, from sim.NodeID, why trace.Reason, cause uint64) {
 	neighbours := w.net.Neighbours(id)
 	switch graph := w.config.Metrics.Graph; {
@@ -24,21 +24,26 @@ func (w *World) suppressRelay(id, from sim.NodeID, why trace.Reason, cause uint6
 	w.suppress(id, from, why, trace.Node, cause)
 }
 
-// performAvoiding performs an act, and records the transmissions that the node omits because faults
-// have taken its links down.
-func (w *World) performAvoiding(id sim.NodeID, a *mesh.Act) {
-	e := w.clone(a.Envelope)    // the act may move the envelope itself to the next node
-	cause := w.hub.Events() + 1 // the act's first event
-	w.perform(id, a)
+// sendAvoiding is send for a node that omits the links that it knows to be down.
+func (w *World) sendAvoiding(id sim.NodeID, a *mesh.Act) {
+	e := w.clone(a.Envelope)    // send may move the envelope itself to the next node
+	cause := w.hub.Events() + 1 // the event by which the node sends it
+	w.send(id, a)
+	w.suppressDownLinks(id, e, cause)
+	w.recycle(e)
+}
+
+// suppressDownLinks records the transmissions that a node omits because faults have taken its links
+// down. It leaves the envelope in w.event.
+func (w *World) suppressDownLinks(id sim.NodeID, e *mesh.Envelope, cause uint64) {
+	w.fill(e)
 	for _, to := range w.net.Neighbours(id) {
 		if fault := w.net.DownBy(id, to); fault != netmodel.NoFault && to != e.Origin && !slices.Contains(e.Hops, to) {
 			w.net.CountRefusal(id, to)
-			w.fill(e)
 			w.addCause(fault)
 			w.suppress(id, to, trace.LinkIsDown, trace.Wire, cause)
 		}
 	}
-	w.recycle(e)
 }
 
 // suppressFrame records that a fault keeps a frame from a node in range.

@@ -29,6 +29,8 @@ type nodes struct {
 	all []nodeRow
 	cut *chosen
 	out rowWriter
+
+	drops trace.DropFilter
 }
 
 func openNodes(r *Run, out rowWriter) rows {
@@ -59,7 +61,9 @@ func (t *nodes) Emit(e *trace.Event) {
 			n.bytes += e.Size
 		}
 	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
-		n.dropped++
+		if t.drops.Counts(e) {
+			n.dropped++
+		}
 	case trace.NodeDown:
 		n.downs++
 	}

@@ -39,6 +39,8 @@ type seconds struct {
 	now secondRow
 	cut *chosen
 	out rowWriter
+
+	drops trace.DropFilter
 }
 
 func (t *seconds) Emit(e *trace.Event) {
@@ -69,7 +71,9 @@ func (t *seconds) Emit(e *trace.Event) {
 			}
 		}
 	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
-		s.dropped++
+		if t.drops.Counts(e) {
+			s.dropped++
+		}
 	case trace.RouteChanged:
 		s.routes++
 	case trace.TrustUpdated:

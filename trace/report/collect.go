@@ -30,6 +30,8 @@ type Collector struct {
 	up       *upLinks // nil without a field
 	channel  *channel // nil without radios
 	stores   *stores  // nil until a node stores a message
+
+	dropFilter trace.DropFilter
 }
 
 // NewCollector returns a sink for the run of a mesh.
@@ -74,8 +76,10 @@ func (c *Collector) Emit(e *trace.Event) {
 		c.links.missed(e)
 	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
 		c.links.dropped(e)
-		c.nodes.dropped(e)
-		c.drops.dropped(e)
+		if c.dropFilter.Counts(e) {
+			c.nodes.dropped(e)
+			c.drops.dropped(e)
+		}
 	case trace.TrustUpdated, trace.Introduced:
 		c.trust.emit(e)
 	case trace.ClaimReceived, trace.ClaimResolved:

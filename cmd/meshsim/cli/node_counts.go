@@ -12,6 +12,7 @@ import (
 type nodeCounts struct {
 	names []string
 	of    []nodeCount
+	drops trace.DropFilter
 }
 
 type nodeCount struct{ sent, received, forwarded, dropped int64 }
@@ -31,7 +32,7 @@ func (c *nodeCounts) Emit(e *trace.Event) {
 	switch n := &c.of[e.Node]; {
 	case e.Kind == trace.EnvelopeForwarded:
 		n.forwarded++
-	case e.IsDrop(), e.Kind == trace.SessionDrop:
+	case c.drops.Counts(e), e.Kind == trace.SessionDrop:
 		n.dropped++
 	case e.Segment(): // its message counts where it enters and leaves the session
 	case e.Kind == trace.EnvelopeSent, e.Kind == trace.SessionOffer:

@@ -55,7 +55,7 @@ func (r *run) links(m metrics) {
 				stats[ends].held = true
 			}
 		case e.T < r.warmup:
-		case e.Layer == "wire" && cause.Kind == "envelope_transmitted":
+		case e.Layer == "wire" && e.Kind == "envelope_dropped" && cause.Kind == "envelope_transmitted":
 			stats[cause.pair()].drops++
 		case e.Kind == "radio_missed" && e.Copies == 1:
 			l.drops++

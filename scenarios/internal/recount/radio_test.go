@@ -143,7 +143,7 @@ func (r *run) radio(m metrics, envelopes map[string]*envelope) {
 		return
 	}
 	for _, reason := range radioReasons {
-		m["drops."+reason] = r.count("envelope_dropped", func(e *event) bool { return e.Reason == reason })
+		m["drops."+reason] = r.countDrops(func(e *event) bool { return e.Reason == reason })
 	}
 	lostTo := func(reason string) int {
 		is := func(e *event) bool { return e.Reason == reason }

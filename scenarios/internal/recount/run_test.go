@@ -3,6 +3,7 @@ package recount
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -128,9 +129,18 @@ func (r *run) count(kind string, conditions ...func(*event) bool) int {
 	})
 }
 
-// countDrops is count for dropped packets and suppressed transmissions.
+// countDrops is count for dropped packets and suppressed transmissions. A packet that is dropped
+// because its transmissions were suppressed counts only as those.
 func (r *run) countDrops(conditions ...func(*event) bool) int {
-	return r.count("envelope_dropped", conditions...) + r.count("envelope_suppressed", conditions...)
+	explained := map[string]bool{}
+	key := func(e *event) string { return fmt.Sprint(e.ID, e.Node, e.Cause) }
+	for _, e := range r.events {
+		if e.Kind == "envelope_suppressed" {
+			explained[key(e)] = true
+		}
+	}
+	unexplained := func(e *event) bool { return e.Reason != "no_route" && e.Reason != "unheard" || !explained[key(e)] }
+	return r.count("envelope_dropped", slices.Concat(conditions, []func(*event) bool{unexplained})...) + r.count("envelope_suppressed", conditions...)
 }
 
 func countIf[T any](list []T, is func(T) bool) (n int) {
