@@ -1,5 +1,5 @@
-// Package strategy declares the properties of the built-in routing strategies, so that no
-// other package infers them from a name. The oracles keep a table of their own, to stay
+// Package strategy declares the properties of the built-in routing strategies, so that other
+// packages need not infer them from a name. The oracles keep a table of their own, to stay
 // independent of the code that they check.
 package strategy
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/strategy"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -213,7 +214,7 @@ func (c *channel) send(u *airUse, demands []build.Demand) {
 }
 
 func (c *channel) floods(d *build.Demand) bool {
-	return d.To == nil || slices.Contains([]string{"flood", "gossip", "managed_flood"}, c.Scenario.Routing.Strategy)
+	return d.To == nil || strategy.Of(c.Scenario.Routing.Strategy).Floods
 }
 
 // search visits the nodes that a source reaches within a number of hops, nearest first, and returns
@@ -269,7 +270,7 @@ func destinationShare(d *build.Demand, source, node sim.NodeID) float64 {
 func (c *channel) route(u *airUse, d *build.Demand, source sim.NodeID, scale float64) {
 	r, radio := &c.Scenario.Routing, c.Mesh.Radio
 	hops, frame, ack := int(r.MaxHops), c.air(d.Size), 0.0
-	if r.Strategy == "direct" {
+	if strategy.Of(r.Strategy).OneHop {
 		hops = 1
 	}
 	if radio.Retries > 0 {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/strategy"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -88,7 +89,7 @@ func (m *contactSurvey) examineInTime() {
 // goesLinkByLink reports whether copies of a demand advance link by link, without a
 // complete path.
 func (v *survey) goesLinkByLink(d *build.Demand) bool {
-	return d.To == nil || v.strategy != "contacts" && v.strategy != "direct"
+	return d.To == nil || v.strategy != "contacts" && !strategy.Of(v.strategy).OneHop
 }
 
 // demandsByDestination returns the demands for which wanted is true, by destination of
@@ -224,7 +225,7 @@ func (m *contactSurvey) countHops(to sim.NodeID, up []int) {
 	v.queue = append(v.queue[:0], to)
 	for i := 0; i < len(v.queue); i++ {
 		at := v.queue[i]
-		if at != to && v.strategy == "direct" {
+		if at != to && strategy.Of(v.strategy).OneHop {
 			return
 		}
 		for _, l := range m.into[at] {

@@ -351,7 +351,7 @@ func (v *survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
 	}
 	n, why := t.unreachable, intendedHint(noPathMetric(v.Scenario))
 	switch {
-	case n > 0 && !t.broadcast && v.strategy == "direct":
+	case n > 0 && !t.broadcast && strategy.Of(v.strategy).OneHop:
 		r.Warn("routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)
 	case n > 0 && !t.broadcast && v.strategy == "static":
 		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s to a dead end, such as %s %s", t.share(n, v), of, v.example(t), why)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/strategy"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -154,8 +155,8 @@ func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
 		{"session.heartbeat_timeout", s.Session.HeartbeatTimeout, sessions, "a heartbeat in each direction", 2 * hops * c.air(heartbeatBytes)},
 		{"session.reconnect_min", s.Session.ReconnectMin, sessions, "a connection request and its answer", 2 * hops * c.air(heartbeatBytes)},
 		{"session.rto_min", s.Session.RTOMin, sessions, "a segment and its acknowledgement", hops * (c.air(size+segmentBytes) + c.air(heartbeatBytes))},
-		{"routing.ack_timeout", s.Routing.AckWait(), s.Routing.Strategy == "adaptive" && c.hops > 0, "a message and its acknowledgement", hops * (c.air(size) + c.air(routeAckBytes))},
-		{"store.retry", s.StoreSettings().Retry, s.Routing.Stores() && s.Routing.Strategy != "contact_graph", "a request and the stored message", c.air(routeAckBytes) + c.air(size)},
+		{"routing.ack_timeout", s.Routing.AckWait(), strategy.Of(s.Routing.Strategy).Reads("routing.ack_timeout") && c.hops > 0, "a message and its acknowledgement", hops * (c.air(size) + c.air(routeAckBytes))},
+		{"store.retry", s.StoreSettings().Retry, strategy.Of(s.Routing.Strategy).Reads("store.retry"), "a request and the stored message", c.air(routeAckBytes) + c.air(size)},
 	} {
 		if t.applies && t.value.Seconds() < t.needs {
 			r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %q would leave time for back-offs and queues",
