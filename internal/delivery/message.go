@@ -73,6 +73,11 @@ func (m *Message[T]) Cause(receiver sim.NodeID) trace.LossCause {
 // path, or if the trace is older than these events. The cause is then the drop DropSeq.
 func (m *Message[T]) Miss(receiver sim.NodeID) *trace.Event { return m.missed[receiver] }
 
+// LacksMisses reports whether a lost message took several paths, but has no delivery_missed event.
+func (m *Message[T]) LacksMisses() bool {
+	return m.missed == nil && !m.InSession && (m.Destination == sim.Everyone || m.ended-m.Duplicates > 1)
+}
+
 // MainCause returns the cause of most of the lost deliveries.
 func (m *Message[T]) MainCause() trace.LossCause {
 	if m.missed == nil {

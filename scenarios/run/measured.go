@@ -16,7 +16,7 @@ const minLockstepLoss = 0.05
 
 // measuredWarnings returns the warnings that follow from what the run measured. res must have its metrics.
 func (r *execution) measuredWarnings(res *Result) []string {
-	all := slices.Concat(r.hopLimitWarnings(&res.Metrics.Traffic), r.linkWarnings())
+	all := slices.Concat(r.hopLimitWarnings(&res.Metrics.Traffic), r.knownFaults())
 	if res.Metrics.Radio == nil {
 		return all
 	}
@@ -43,9 +43,9 @@ func (r *execution) dutyCycleWarnings(m *trace.Summary, use trace.ChannelUse) []
 		warning := fmt.Sprintf("radio.duty_cycle (%s of an hour) dropped %s; send less", percent(limit), human.Plural(dropped, "packet", "packets"))
 		return validate.UnlessIntended(r.Scenario, warning, "drops.duty_cycle", "traffic.lost_by.duty_cycle")
 	}
-	if duty := m.Radio.Duty.Max; duty > limit {
+	if use.Duty > limit {
 		return []string{fmt.Sprintf("%s sent for %s of the time, and at that rate would exceed radio.duty_cycle (%s of an hour); the run ended before the limit applied",
-			r.Mesh.Nodes[use.Busiest].ID, percent(duty), percent(limit))}
+			r.Mesh.Nodes[use.Busiest].ID, percent(use.Duty), percent(limit))}
 	}
 	return nil
 }
@@ -56,24 +56,8 @@ func (r *execution) lockstepWarnings(radio *trace.RadioSummary, use trace.Channe
 		return nil
 	}
 	warning := fmt.Sprintf("%s of the %s lost to overlapping frames came from nodes that sent at exactly the same instant, which real nodes rarely do; "+
-		`spread them out, for example with arrivals = "poisson" or access = "csma"`, human.Count(use.Simultaneous), human.Plural(use.Overlapped, "reception", "receptions"))
+		`spread them out, for example with arrivals = "poisson"`, human.Count(use.Simultaneous), human.Plural(use.Overlapped, "reception", "receptions"))
 	return validate.UnlessIntended(r.Scenario, warning, "radio.collision_ratio", "drops.collision", "drops.half_duplex")
-}
-
-// linkWarnings reports the known faults of the link model that the run met. docs/limits.md lists them.
-func (r *execution) linkWarnings() (all []string) {
-	add := func(packets int64, format string) {
-		if packets > 0 {
-			all = append(all, "known fault of meshsim: "+fmt.Sprintf(format, human.Plural(packets, "packet", "packets")))
-		}
-	}
-	met := r.world.Caveats()
-	add(met.UplinkWasted, "%s that a link outage dropped still used the sender's uplink")
-	add(met.HeldThroughCrash, "%s in a hold survived the sender's crash")
-	if len(r.Mesh.Links) > 2*(len(r.Mesh.Nodes)-1) { // a tree has no other route
-		add(met.AtRateZero, "routing doesn't avoid links whose rate is 0, and sent %s to one")
-	}
-	return all
 }
 
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 3) + " %" }

@@ -40,6 +40,16 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", siz
 		{replies + `duration = "1h"`, "radio.duty_cycle (1 % of an hour) dropped 42 packets"},
 		{replies + `duration = "1h"` + "\n" + `expect = [{ at_end = "drops.duty_cycle > 0" }]`, ""},
 		{strings.Replace(replies, "1%", "10%", 1) + `duration = "10m"`, ""},
+		{strings.Replace(replies, "size = 10,", `size = 10, start = "60m",`, 1) + `duration = "70m"`, "would exceed radio.duty_cycle"},
+		{strings.Replace(replies, "size = 10,", "size = 10, count = 1,", 1) + `duration = "10s"`, ""},
+		{strings.Replace(replies, "size = 10,", "size = 10, count = 4,", 1) + `duration = "10m"`, ""},
+		{wires + `session = { enabled = true, read_interval = "1s" }
+action = [{ at = "1s", node = "n1", kind = "override", peer = "n0" }]`, "an override may lose"},
+		{wires + `session.enabled = true
+action = [{ at = "1s", node = "n1", kind = "submit", peer = "n0", size = 1, payload = '{"a": 1}' }]`, "may exceed session.mtu"},
+		{`duration = "10s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ kind = "requests", file = "f.csv", reply_size = 1 }, { kind = "requests", file = "f.csv", reply_size = 2 }]`, "gets the reply_size of the last file"},
 		{sensors, "came from nodes that sent at exactly the same instant"},
 		{strings.Replace(sensors, `"periodic", interval = "15m"`, `"poisson", interval = "2m"`, 1) + `radio.access = "aloha"`, ""},
 		{sensors + `expect = [{ at_end = "radio.collision_ratio > 0" }]`, ""},
@@ -55,7 +65,7 @@ traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, "20 of the
 		{wires + `node_defaults.uplink = "8kbit/s"
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "1.5s", until = "2s" }]`, "1 packet that a link outage dropped still used the sender's uplink"},
 	} {
-		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text), "x.toml")
+		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text, "f.csv", "source,destination,start,interval,size,count\nn0,n1,0s,1s,10,1\n"), "x.toml")
 		require.NoError(t, err)
 		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		got := res.MeasuredWarnings

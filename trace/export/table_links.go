@@ -40,7 +40,7 @@ type linkRow struct {
 type plannedTransmission struct {
 	seq                   uint64
 	size                  int64
-	byRadio               bool
+	byRadio, withdrawn    bool
 	queued, start, arrive clock.Time
 }
 
@@ -48,6 +48,9 @@ type plannedTransmission struct {
 func (l *linkRow) settle(now clock.Time) {
 	for ; len(l.planned) > 0 && l.planned[0].arrive <= now; l.planned = l.planned[1:] {
 		p := &l.planned[0]
+		if p.withdrawn {
+			continue
+		}
 		l.transmissions++
 		l.bytes += p.size
 		if p.arrive == clock.Never { // the link is stalled, and the times are not known
@@ -67,8 +70,8 @@ func (l *linkRow) revise(e *trace.Event) {
 	case !found:
 	case e.Kind == trace.TransmissionRescheduled:
 		l.planned[i].start, l.planned[i].arrive = e.Start, e.Arrive
-	case l.planned[i].start > e.T && (e.Reason == trace.LinkIsDown || e.Reason == trace.Partition || e.Reason == trace.NodeIsDown):
-		l.planned = slices.Delete(l.planned, i, i+1)
+	case l.planned[i].start > e.T && isOutageDrop(e):
+		l.planned[i].withdrawn, l.planned[i].arrive = true, e.T
 	}
 }
 
@@ -78,13 +81,22 @@ type links struct {
 	all   map[[2]sim.NodeID]*linkRow
 	cut   *chosen
 	out   rowWriter
+	note  func(string)
+
+	instant struct {
+		at    clock.Time
+		first uint64 // the number of its first event
+	}
 }
 
 func openLinks(r *Run, out rowWriter) rows {
-	return &links{names: r.Header.Names, all: map[[2]sim.NodeID]*linkRow{}, cut: r.chosen, out: out}
+	return &links{names: r.Header.Names, all: map[[2]sim.NodeID]*linkRow{}, cut: r.chosen, out: out, note: r.note}
 }
 
 func (t *links) Emit(e *trace.Event) {
+	if e.T > t.instant.at && e.Seq != 0 {
+		t.instant.at, t.instant.first = e.T, e.Seq
+	}
 	if e.Kind == trace.TransmissionRescheduled || e.Kind == trace.EnvelopeDropped {
 		if l := t.all[[2]sim.NodeID{e.Node, e.Peer}]; l != nil {
 			l.revise(e)
@@ -97,10 +109,13 @@ func (t *links) Emit(e *trace.Event) {
 	case e.Kind == trace.EnvelopeTransmitted && e.Copy == 0:
 		l := t.link(e.Node, e.Peer)
 		l.settle(e.T)
-		l.planned = append(l.planned, plannedTransmission{e.Seq, e.Size, e.ByRadio(), e.T, e.Start, e.Arrive})
+		l.planned = append(l.planned, plannedTransmission{seq: e.Seq, size: e.Size, byRadio: e.ByRadio(), queued: e.T, start: e.Start, arrive: e.Arrive})
+		if !e.ByRadio() && e.Cause < t.instant.first {
+			t.note("the waits omit the time in holds, and in queues with a policy other than drop_tail; the metric links.by has it")
+		}
 	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.ByReceiver():
 		t.link(e.Peer, e.Node).dropped++
-	case e.IsDrop() && e.Layer == trace.Wire, e.LeavesLink():
+	case (e.Kind == trace.EnvelopeDropped || e.Kind == trace.EnvelopeSuppressed) && e.Layer == trace.Wire, e.LeavesLink():
 		t.link(e.Node, e.Peer).dropped++
 	case e.Kind == trace.LinkDown:
 		t.link(e.Node, e.Peer).downs++

@@ -17,7 +17,7 @@ func TestLinksFollowFaults(t *testing.T) {
 	}
 	row.revise(&trace.Event{Kind: trace.TransmissionRescheduled, T: 5, Cause: 2, Payload: trace.Payload{Start: 14, Arrive: 44}})
 	row.revise(&trace.Event{Kind: trace.TransmissionRescheduled, T: 5, Cause: 3, Payload: trace.Payload{Start: 44, Arrive: 74}})
-	row.revise(&trace.Event{Kind: trace.EnvelopeDropped, T: 30, Cause: 3, Payload: trace.Payload{Reason: trace.LinkIsDown}})
+	row.revise(&trace.Event{Kind: trace.EnvelopeDropped, T: 30, Cause: 3, Payload: trace.Payload{Reason: trace.LinkIsDown, Layer: trace.Wire}})
 	row.settle(clock.Never)
 	assert.Equal(t, []cell{integer(int64(2)), integer(int64(200)), integer(int64(14)), integer(int64(30))}, []cell{integer(row.transmissions), integer(row.bytes), maxOf(&row.wait), maxOf(&row.transit)})
 }

@@ -57,7 +57,10 @@ var reasonColumn = column[messageRow]{
 		switch {
 		case m.arrival.happened || m.Lost() == 0:
 			return null
-		case m.receiver == sim.Everyone:
+		case m.LacksMisses():
+			m.run.note("the trace has no delivery_missed events, so a flood's losses all get the reason of its last drop; export the scenario to get the causes")
+		}
+		if m.receiver == sim.Everyone {
 			return text(m.MainCause().String())
 		}
 		return text(m.Cause(m.receiver).String())

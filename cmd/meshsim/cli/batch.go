@@ -197,6 +197,9 @@ func (a *app) reportBatch(b *batch, all []*fileOutcome) error {
 		} else {
 			p.Row(o.word(b.good), "  %-*s  %s", width, o.file, o.note)
 		}
+		if r, ran := o.document.(*scenarios.Result); ran && !a.quiet {
+			p.measuredWarnings(r)
+		}
 	}
 	p.Line("%s: %s", console.Plural(int64(len(all)), "scenario"), total[2:])
 	return p.Err

@@ -135,6 +135,9 @@ func (a *app) export(name string, f exportFlags) error {
 		}
 	}
 	run := &export.Run{Envelope: source.text.JSON, Header: source.header, Classes: source.classes(), Table: f.table, Exact: f.exact}
+	if source.confusesFlowFiles() && format.Tables {
+		a.printNotes([]string{"a trace doesn't tell flow files apart, so their rows have no class; export the scenario to get it"})
+	}
 	if err := source.describe(run); err != nil {
 		return err
 	}
@@ -389,6 +392,20 @@ func (s *exportSource) describe(run *export.Run) (err error) {
 	return err
 }
 
+// confusesFlowFiles reports whether the source is a trace of a run with several flow files whose classes differ.
+func (s *exportSource) confusesFlowFiles() bool {
+	if s.recorded == nil || s.scenario == nil {
+		return false
+	}
+	classes := map[string]bool{}
+	for _, t := range s.scenario.Traffic {
+		if t.File != "" && t.Counts() {
+			classes[t.Class] = true
+		}
+	}
+	return len(classes) > 1
+}
+
 // classes are those of the scenario's traffic.
 func (s *exportSource) classes() []trace.FlowClass {
 	var classes []trace.FlowClass
@@ -401,7 +418,7 @@ func (s *exportSource) classes() []trace.FlowClass {
 		case t.Class == "":
 		case t.File == "":
 			classes = append(classes, trace.FlowClass{Flow: trace.Flow{Name: t.Name}, Class: t.Class})
-		default:
+		case !s.confusesFlowFiles():
 			m, err := s.scenario.Mesh()
 			if err != nil {
 				return nil

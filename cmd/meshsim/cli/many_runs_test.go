@@ -58,6 +58,22 @@ func TestCommandsCombineVerdictsAlike(t *testing.T) {
 	}
 }
 
+func TestAFaultThatSilencesTheSenderIsNotTolerated(t *testing.T) {
+	scenario(t, "s.toml", relayed+`fault = [{ kind = "crash", nodes = { random = 1 }, at = "0s" }]
+expect = [{ at_end = "traffic.loss <= 1" }]`)
+	got := meshsim("run", "s.toml", "--seeds", "1..8")
+	assert.Equal(t, exitVacuous, got.status)
+	assert.Contains(t, got.stdout, "left a check unknown")
+	assert.NotContains(t, got.stdout, "(0 % of")
+}
+
+func TestManyRunsPrintMeasuredWarnings(t *testing.T) {
+	scenario(t, "s.toml", relayed+"routing.max_hops = 1")
+	for _, command := range []string{"run s.toml --seeds 1..2", "run s.toml three-nodes"} {
+		assert.Contains(t, meshsim(strings.Fields(command)...).stdout, "routing.max_hops = 1 cost", command)
+	}
+}
+
 func TestUnexercisedSeedsAreSkippedInReports(t *testing.T) {
 	scenario(t, "s.toml", relayed+fastEnough)
 	args := strings.Fields("run s.toml --seeds 1..8 --set traffic[0].rate=0.1/s --junit r.xml --annotate")

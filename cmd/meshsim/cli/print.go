@@ -52,9 +52,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 	p.checks(r)
 	p.Line("")
 	p.summary(r, verbose)
-	for _, warning := range r.MeasuredWarnings {
-		p.Row("warning", "%s", warning)
-	}
+	p.measuredWarnings(r)
 	if verbose {
 		if p.arrived != nil {
 			p.deliveries(p.arrived)
@@ -68,6 +66,12 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 			p.Line("")
 			p.Lines("  ", strings.ReplaceAll(strings.TrimSpace(string(crash.Stack)), "\t", "    "))
 		}
+	}
+}
+
+func (p *printer) measuredWarnings(r *scenarios.Result) {
+	for _, warning := range r.MeasuredWarnings {
+		p.Row("warning", "%s", warning)
 	}
 }
 

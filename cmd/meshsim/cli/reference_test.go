@@ -161,7 +161,7 @@ func eventPage(t *testing.T) string {
 		p.row(code(k.String()), k.Level().String(), code(names(own)...), k.Doc())
 	}
 	p.fields()
-	p.text("\n## Drop reasons\n\nThese are the values of `reason` in an `envelope_dropped` event. The metric `drops.REASON` counts the drops for each.")
+	p.text("\n## Drop reasons\n\nThese are the values of `reason` in an `envelope_dropped` or `envelope_suppressed` event. The metric `drops.REASON` counts the drops for each.")
 	p.table("reason", "why the packet was dropped")
 	for _, r := range trace.Reasons() {
 		p.row(code(r.String()), r.Doc())

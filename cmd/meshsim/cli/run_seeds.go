@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
@@ -170,6 +171,7 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		if text := found.Points[0].Verdicts().Describe(); text != "" {
 			p.Line("  %s", text)
 		}
+		printFirstWarnings(p, q.results)
 		p.Lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
 	}
 	switch {
@@ -180,4 +182,14 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		p.nextSteps(q.left, a.nextCommands(&runRequest{scenario: q.scenario}, nil, q.left))
 	}
 	return p.Err
+}
+
+// printFirstWarnings prints the measured warnings of the first run that has any.
+func printFirstWarnings(p *printer, results []*scenarios.Result) {
+	warned := slices.DeleteFunc(slices.Clone(results), func(r *scenarios.Result) bool { return len(r.MeasuredWarnings) == 0 })
+	if len(warned) == 0 {
+		return
+	}
+	p.Line("  %d of %d runs have warnings; with seed %d:", len(warned), len(results), warned[0].Seed)
+	p.measuredWarnings(warned[0])
 }

@@ -237,7 +237,7 @@ func (a *app) setSweepStatus(r *sweep.Results) {
 // printVacuousPoints describes the vacuous runs of the first points that they keep from passing.
 func printVacuousPoints(p *printer, r *sweep.Results) {
 	const maxPoints = 5
-	points := slices.DeleteFunc(slices.Clone(r.Points), func(at sweep.PointRuns) bool { return at.Verdicts().Verdict() != scenarios.Vacuous })
+	points := slices.DeleteFunc(slices.Clone(r.Points), func(at sweep.PointRuns) bool { return at.Verdicts().Describe() == "" })
 	for _, point := range points[:min(len(points), maxPoints)] {
 		where := ""
 		for k, key := range r.Plan.Keys {
@@ -246,7 +246,7 @@ func printVacuousPoints(p *printer, r *sweep.Results) {
 		p.Line("  %s%s", where, point.Verdicts().Describe())
 	}
 	if more := len(points) - maxPoints; more > 0 {
-		p.Line("  and %s; see --json", console.Plural(int64(more), "more vacuous point"))
+		p.Line("  and %s; see --json", console.Plural(int64(more), "more point")+" with vacuous runs")
 	}
 }
 

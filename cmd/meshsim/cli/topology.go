@@ -49,7 +49,8 @@ routes and ranks. Measures that would be slow on a large graph are listed as omi
 
 Routes, paths, cut points, bridges, --cut, --rank and --suggest follow the scenario's
 routing strategy. They never pass through a mute node, or use a one-way link that the
-strategy refuses for unicast messages. The other measures describe all links.
+strategy refuses for unicast messages. The other measures describe all links. Cut points
+and bridges ignore the direction of the remaining links; --rank doesn't.
 
 Faults are ignored. For a contact plan or moving nodes, all links that are ever up are
 included, or with --at only those that are up at that time. The nodes of a field are
