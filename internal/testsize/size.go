@@ -1,6 +1,22 @@
 package testsize
 
-import "testing"
+import (
+	"runtime/debug"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Full reports whether tests are built with the tag full. It is read from the binary, because a
+// build constraint would make Go compile every test a second time.
+var Full = hasTag("full")
+
+func hasTag(tag string) bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-tags" && slices.Contains(strings.Split(s.Value, ","), tag)
+	})
+}
 
 // Pick returns the value for this size of tests.
 func Pick[T any](quick, full T) T {
