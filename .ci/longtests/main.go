@@ -1,6 +1,6 @@
 // Command longtests prints a pattern for "go test -run" that selects the tests whose work depends
-// on the build tag full. A plain "go test ./..." runs all other tests completely, so CI need not
-// repeat them.
+// on the build tag full, and then their directories, one per line. A plain "go test ./..." runs
+// all other tests completely, so CI need not repeat them.
 //
 //	go run ./.ci/longtests $(go list -tags full -f '{{.Dir}}' ./...)
 //
@@ -32,21 +32,23 @@ var (
 )
 
 func main() {
-	var names []string
+	var names, dirs []string
 	for _, dir := range os.Args[1:] {
 		long, err := longTests(dir)
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "longtests:", err)
 			os.Exit(1)
 		}
-		names = append(names, long...)
+		if names = append(names, long...); len(long) > 0 {
+			dirs = append(dirs, dir)
+		}
 	}
 	if len(names) == 0 { // go test would pass without running anything
 		fmt.Fprintln(os.Stderr, "longtests: found no long test")
 		os.Exit(1)
 	}
 	slices.Sort(names)
-	fmt.Printf("^(%s)$\n", strings.Join(slices.Compact(names), "|"))
+	fmt.Printf("^(%s)$\n%s\n", strings.Join(slices.Compact(names), "|"), strings.Join(dirs, "\n"))
 }
 
 // graph holds the references between the declarations of a package.
