@@ -108,7 +108,7 @@ func TestFuzzVerdicts(t *testing.T) {
 		{counters + "[fuzz]\n", 3, counting(true, "count"), false, "runs with generated faults"},
 		{counters, 3, counting(false, "count"), false, "3 seeds without generated faults"},
 		{counters, 3, counting(true, "misspelt"), true, "every run was vacuous"},
-		{counters + crashes, 3, counting(true, "misspelt"), true, "every run was vacuous"},
+		{counters + crashes, 3, counting(true, "misspelt"), true, "runs left a check unknown"},
 		{counters, 0, counting(true, "count"), true, "runs is 0"},
 		{counters, 1, withSink, true, "Options.Sinks would have no effect"},
 		{counters + "colour = 1\n", 1, counting(true, "count"), true, "colour"},
