@@ -66,10 +66,6 @@ func (s *markSet) remove(m mark, pool *SetPool) {
 	}
 }
 
-func (s *markSet) has(m mark, pool *SetPool) bool {
-	return s.listed(m) || s.more != 0 && pool.Has(s.more-1, uint32(m))
-}
-
 // each calls f with the marks, in any order.
 func (s *markSet) each(pool *SetPool, f func(mark)) {
 	for _, m := range s.few[:s.n] {
