@@ -2,46 +2,26 @@ package meshsim_test
 
 import (
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"meshsim/internal/testsize"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/tools/go/packages"
 )
 
 // TestDeprecatedNamesAreUnused covers a gap in staticcheck, which reports only the uses in
 // other modules. Files named deprecated.go and deprecated_test.go may use the old names.
 func TestDeprecatedNamesAreUnused(t *testing.T) {
 	testsize.FullOnly(t)
-	root, err := filepath.Abs(".")
-	require.NoError(t, err)
-	config := &packages.Config{Mode: packages.LoadAllSyntax, Tests: true, BuildFlags: []string{"-tags=full,planted"}, Fset: token.NewFileSet()}
-	config.ParseFile = func(fset *token.FileSet, name string, text []byte) (*ast.File, error) {
-		file, err := parser.ParseFile(fset, name, text, parser.ParseComments|parser.SkipObjectResolution)
-		if err == nil && !strings.HasPrefix(name, root) {
-			for _, decl := range file.Decls {
-				if f, ok := decl.(*ast.FuncDecl); ok {
-					f.Body = nil // checking the code of other modules would take most of the time
-				}
-			}
-		}
-		return file, err
-	}
-	loaded, err := packages.Load(config, "./...")
-	require.NoError(t, err)
-	loaded = slices.DeleteFunc(loaded, func(pkg *packages.Package) bool { return strings.HasSuffix(pkg.ID, ".test") }) // generated
+	loaded := loadPackages(t, nil, "./...")
 
 	deprecated := map[token.Pos]bool{}
 	for _, pkg := range loaded {
-		require.Empty(t, pkg.Errors, pkg.ID)
 		for _, file := range pkg.Syntax {
 			for _, name := range deprecatedNames(file) {
 				deprecated[name.Pos()] = true
@@ -59,7 +39,7 @@ func TestDeprecatedNamesAreUnused(t *testing.T) {
 		}
 	}
 	for _, pos := range slices.Sorted(maps.Keys(uses)) {
-		at := config.Fset.Position(pos)
+		at := loaded[0].Fset.Position(pos)
 		if file := filepath.Base(at.Filename); file != "deprecated.go" && file != "deprecated_test.go" {
 			t.Errorf("%s: %s is deprecated", at, uses[pos])
 		}
