@@ -1,5 +1,5 @@
-// Command digest runs a scenario, and prints its verdict and digest. It compiles in half the time
-// of the meshsim command, which matters because .ci/digests builds it for a second architecture.
+// Command digest runs a scenario, and prints its verdict and digest. It has far fewer dependencies
+// than the meshsim command, which matters because .ci/digests builds it for a second architecture.
 package main
 
 import (
