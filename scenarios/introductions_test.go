@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/trace"
@@ -19,6 +20,7 @@ traffic = [{ kind = "facts", from = "n1..n80", to = "n0", arrivals = "periodic",
   { kind = "facts", from = "n0", to = "each", arrivals = "periodic", interval = "1s", start = "5s", count = 1 }]`
 
 func TestWaitingIntroductions(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for room, lost := range map[int64]int64{0: 0, 79: 0, 64: 80 * (79 - 64)} { // 0: the default
 		s := scenariotest.MustParse(t, crowdedHub)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
@@ -18,6 +19,7 @@ import (
 // TestRunsEndAtTheClosure: whatever the seed, and so the order of messages, a run without
 // conflicts ends with the levels that the closure foretells.
 func TestRunsEndAtTheClosure(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const head = "[topology]\nkind = \"line\"\nnodes = 6\n[routing]\nstrategy = \"shortest_path\"\n[link]\nlatency = { uniform = [\"1ms\", \"90ms\"] }\n"
 	const facts = "[[traffic]]\nkind = \"facts\"\nto = \"each\"\nrate = \"2/s\"\nstop = \"20s\"\n"

@@ -190,6 +190,7 @@ func TestRulesKnowTheDefaultsOfALiteral(t *testing.T) {
 }
 
 func TestOwnOraclesGetTheWholeResult(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	own := Oracle{Name: "whole", Check: func(c *Case) string {
 		if c.Result.ScenarioSHA256 == "" || c.Run(c.Scenario, scenarios.Options{}).ScenarioSHA256 == "" || !c.Scenario.Gives("duration") {

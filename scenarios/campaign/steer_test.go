@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testsize"
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
@@ -15,6 +16,7 @@ import (
 )
 
 func TestAimedRunsReachNewSituations(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	before, after := 0, 0
 	for seed := range sim.Seed(5) {

@@ -158,6 +158,7 @@ func workload(n int, kinds ...string) (ops []refOp, seq uint64) {
 }
 
 func TestLongHistoryWithTimeouts(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		n     int
 		kinds []string

@@ -176,6 +176,7 @@ var customKV = porcupine.Model{
 }
 
 func TestAgreesWithBruteForce(t *testing.T) {
+	testsize.FullOnly(t)
 	names := []string{"n0"}
 	all := func(refOp) bool { return true }
 	rapid.Check(t, func(t *rapid.T) {

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testsize"
 )
 
 // relayed sends messages along a line, whose only relay is n1.
@@ -20,6 +22,7 @@ traffic = [{ name = "data", from = "n0", to = "n2", rate = "2/s" }]
 const fastEnough = `expect = [{ name = "fast", at_end = "traffic.latency_ns.p99 < '10ms'" }]` + "\n"
 
 func TestCommandsCombineVerdictsAlike(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		set    string
 		status int

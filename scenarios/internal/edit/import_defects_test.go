@@ -126,6 +126,7 @@ func TestLongLabels(t *testing.T) {
 
 // A network or plan beyond the bounds is refused by its size alone: nothing is built of it.
 func TestTooManyLinks(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	_, err := scenariotest.Parse(scenariotest.FileTopology, "l.csv", "source,target\na,b\n")
 	require.NoError(t, err)

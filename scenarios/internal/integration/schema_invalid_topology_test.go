@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testsize"
 	"meshsim/scenarios"
 )
 
@@ -69,6 +70,7 @@ x.toml:9: node[1].lat: is missing; required with lon`},
 }
 
 func TestBadTopology(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range badTopology {
 		t.Run(c.name, func(t *testing.T) {

@@ -26,6 +26,13 @@ type testCase struct {
 var builtins = strings.Fields(`claim-partition decay equivocation false-citation forgetful-claims handshake-crash heartbeat
 	identity-override line-hop-limit overflow-block overloaded-peer override replay replay-framing slander sybils`)
 
+// The quick tests generate scenarios from these seeds, which together exercise every metric
+// that the written cases don't. If the generator changes, TestMetrics names the missing metrics.
+var (
+	quickDraws    = []int{3, 8, 9, 13}
+	quickCloseUps = []int{0, 1, 2, 3, 4, 8, 10, 11}
+)
+
 // In rareStates, n0 trusts both a node that claims a fact and one that denies it. n3 starts
 // late and has to sync, and is paused when the last record reaches it.
 const rareStates = `topology = { kind = "full", nodes = 5 }
@@ -78,9 +85,13 @@ func cases(t *testing.T) (all []testCase) {
 		all = append(all, testCase{name, scenario},
 			testCase{name + "-unfinished", func() *scenarios.Scenario { return unfinished(scenario(), seed) }})
 	}
-	for i := range testsize.Pick(16, 130) {
-		add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return campaign.Draw(sim.Seed(i)) })
-		add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
+	for i := range 130 {
+		if testsize.Full || slices.Contains(quickDraws, i) {
+			add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return campaign.Draw(sim.Seed(i)) })
+		}
+		if testsize.Full || slices.Contains(quickCloseUps, i) {
+			add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
+		}
 	}
 	for i, name := range builtins {
 		add(name, i, func() *scenarios.Scenario { return scenariotest.Load(t, name) })
