@@ -81,6 +81,7 @@ var layers = map[string][]string{
 
 	// The transports share their congestion control.
 	"internal/congestion":   {"clock", "sim/planted"},
+	"host/internal/kernel":  {"host/internal/process"},
 	"host/internal/sockets": {"sim", "host/internal/tcp"},
 	"host/internal/tcp":     {"clock", "internal/congestion"},
 

@@ -1,41 +1,19 @@
 package host
 
 import (
-	"fmt"
+	"io"
 	"io/fs"
-	"maps"
 	"os"
-	"path"
-	"slices"
-	"strconv"
-	"strings"
-	"sync"
-	"syscall"
 	"time"
-
-	"meshsim/mesh"
-)
-
-const (
-	maxDiskBytes = 32 << 20 // half of mesh.MaxStoreSize, which leaves room for the keys
-	maxDiskFiles = 4096
-	maxNameBytes = 255
-
-	// syncTime lets a crash fall between a write and the end of its Sync. Without it, a program
-	// that responds before it syncs could never be caught.
-	syncTime = time.Millisecond
-
-	// Durable state lives in the node's mesh.Store: a key for each name, whose value is an
-	// inode number, and a key for each block of an inode.
-	nameKeys  = "host.disk/name/"
-	blockKeys = "host.disk/block/"
-	blockSize = 4096
 )
 
 // Disk is a host's file system. Its methods follow the functions of package os, return errors
 // of type *fs.PathError, and are safe for concurrent use.
 //
-// A crash keeps exactly the durable state, unless it has lose = "identity", which erases the disk:
+// With disk = "private", its files are those that package os shows in /data, and the rules of private
+// disks apply instead of the ones below; see docs/hosts.md.
+//
+// A power failure keeps exactly the durable state, unless it has lose = "identity", which erases the disk:
 //
 //   - A file's content and size become durable when File.Sync of that file returns. Close and
 //     WriteFile don't sync.
@@ -50,61 +28,32 @@ const (
 // Permissions are ignored. A disk holds 4,096 files and 32 MiB; beyond that, operations fail
 // with syscall.ENOSPC and change nothing. Durable content occupies space until its truncation
 // or removal is durable.
-type Disk struct {
-	store *mesh.Store
-	sleep func(time.Duration)
+type Disk struct{ files fileSystem }
 
-	mu           sync.Mutex
-	names        map[string]*inode
-	durableNames map[string]*inode
-	namesChanged bool // since the last sync
-	lastInode    int
-	used         int // the sum of all inodes' footprints
+// fileSystem is implemented by *storedFiles and privateFiles.
+type fileSystem interface {
+	OpenFile(name string, flag int, perm fs.FileMode) (*File, error)
+	ReadFile(name string) ([]byte, error)
+	Rename(oldName, newName string) error
+	Remove(name string) error
+	List() []string
+	SyncDir()
 }
 
 // Disk returns the node's disk, which keeps synced data through crashes.
 func (h *Host) Disk() *Disk {
-	h.mount.Do(func() { h.disk = mountDisk(h.node.env.Store, time.Sleep) })
-	return h.disk
-}
-
-// inode is a file's content, independent of its name.
-type inode struct {
-	number      int
-	data        []byte
-	dirty       map[int]bool // blocks that changed since the last sync
-	durableSize int
-	linked      bool // it has a name
-	handles     int  // open Files
-	footprint   int  // bytes counted against the disk's capacity
-}
-
-func (n *inode) blockKey(block int) string {
-	return blockKeys + strconv.Itoa(n.number) + "/" + strconv.Itoa(block)
-}
-
-func blockCount(size int) int { return (size + blockSize - 1) / blockSize }
-
-// mountDisk returns a disk with the durable state in store.
-func mountDisk(store *mesh.Store, sleep func(time.Duration)) *Disk {
-	d := &Disk{store: store, sleep: sleep, names: map[string]*inode{}}
-	for key, number := range store.Scan(nameKeys) {
-		n := &inode{linked: true, dirty: map[int]bool{}}
-		n.number, _ = strconv.Atoi(string(number)) // written by commitNames
-		for i := 0; ; i++ {
-			block, ok := store.Get(n.blockKey(i))
-			if !ok {
-				break
-			}
-			n.data = append(n.data, block...)
+	h.mount.Do(func() {
+		switch n := h.node; {
+		case n.run.PrivateDisk:
+			h.disk = &Disk{privateFiles{}}
+		case n.stored == nil:
+			n.stored = mountDisk(n.env.Store, time.Sleep)
+			fallthrough
+		default:
+			h.disk = &Disk{n.stored}
 		}
-		n.durableSize = len(n.data)
-		d.account(n)
-		d.names[strings.TrimPrefix(key, nameKeys)] = n
-		d.lastInode = max(d.lastInode, n.number)
-	}
-	d.durableNames = maps.Clone(d.names)
-	return d
+	})
+	return h.disk
 }
 
 // Open opens a file for reading.
@@ -116,61 +65,12 @@ func (d *Disk) Create(name string) (*File, error) {
 }
 
 // OpenFile opens a file with the flags of os.OpenFile. With os.O_SYNC, each write also syncs.
-func (d *Disk) OpenFile(name string, flag int, _ fs.FileMode) (*File, error) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	n, err := d.open(path.Clean(name), flag)
-	if err != nil {
-		return nil, pathError("open", name, err)
-	}
-	n.handles++
-	return &File{disk: d, inode: n, name: name, flag: flag}, nil
-}
-
-func (d *Disk) open(name string, flag int) (*inode, error) {
-	const known = accessModes | os.O_APPEND | os.O_CREATE | os.O_EXCL | os.O_SYNC | os.O_TRUNC
-	if mode := flag & accessModes; flag&^known != 0 || mode == accessModes || mode == os.O_RDONLY && flag&os.O_TRUNC != 0 {
-		return nil, fmt.Errorf("%w: unsupported flags %#x", fs.ErrInvalid, flag)
-	}
-	if err := checkFileName(name); err != nil {
-		return nil, err
-	}
-	n, exists := d.names[name]
-	switch {
-	case exists && flag&os.O_CREATE != 0 && flag&os.O_EXCL != 0:
-		return nil, fs.ErrExist
-	case exists && flag&os.O_TRUNC != 0:
-		return n, d.resize(n, 0)
-	case exists:
-		return n, nil
-	case flag&os.O_CREATE == 0:
-		return nil, fs.ErrNotExist
-	case len(d.names) == maxDiskFiles:
-		return nil, fmt.Errorf("%w: a simulated disk holds %d files", syscall.ENOSPC, maxDiskFiles)
-	}
-	d.lastInode++
-	n = &inode{number: d.lastInode, linked: true, dirty: map[int]bool{}}
-	d.names[name], d.namesChanged = n, true
-	return n, nil
-}
-
-func checkFileName(cleaned string) error {
-	if cleaned == "." || cleaned == "/" || len(cleaned) > maxNameBytes {
-		return fmt.Errorf("%w: expected a file name of 1 to %d bytes; use SyncDir to sync the directory", fs.ErrInvalid, maxNameBytes)
-	}
-	return nil
+func (d *Disk) OpenFile(name string, flag int, perm fs.FileMode) (*File, error) {
+	return d.files.OpenFile(name, flag, perm)
 }
 
 // ReadFile returns the content of a file.
-func (d *Disk) ReadFile(name string) ([]byte, error) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	n, exists := d.names[path.Clean(name)]
-	if !exists {
-		return nil, pathError("open", name, fs.ErrNotExist)
-	}
-	return append([]byte{}, n.data...), nil
-}
+func (d *Disk) ReadFile(name string) ([]byte, error) { return d.files.ReadFile(name) }
 
 // WriteFile creates or truncates a file, and writes data to it. Like os.WriteFile, it does not sync.
 func (d *Disk) WriteFile(name string, data []byte, perm fs.FileMode) error {
@@ -184,125 +84,55 @@ func (d *Disk) WriteFile(name string, data []byte, perm fs.FileMode) error {
 }
 
 // Rename renames a file, and replaces any file that has the new name. Open files stay usable.
-func (d *Disk) Rename(oldName, newName string) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	from, to := path.Clean(oldName), path.Clean(newName)
-	n, exists := d.names[from]
-	if !exists {
-		return pathError("rename", oldName, fs.ErrNotExist)
-	}
-	if err := checkFileName(to); err != nil {
-		return pathError("rename", newName, err)
-	}
-	delete(d.names, from)
-	d.unlink(to)
-	d.names[to], d.namesChanged = n, true
-	return nil
-}
+func (d *Disk) Rename(oldName, newName string) error { return d.files.Rename(oldName, newName) }
 
 // Remove removes a file. Open files stay usable.
-func (d *Disk) Remove(name string) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if !d.unlink(path.Clean(name)) {
-		return pathError("remove", name, fs.ErrNotExist)
-	}
-	return nil
-}
+func (d *Disk) Remove(name string) error { return d.files.Remove(name) }
 
 // List returns the names of all files, sorted.
-func (d *Disk) List() []string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return slices.Sorted(maps.Keys(d.names))
-}
+func (d *Disk) List() []string { return d.files.List() }
 
 // SyncDir makes all creations, renames and removals durable, but no file's content.
-func (d *Disk) SyncDir() {
-	d.sleep(syncTime)
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.commitNames()
-}
+func (d *Disk) SyncDir() { d.files.SyncDir() }
 
-func (d *Disk) unlink(name string) (existed bool) {
-	n, existed := d.names[name]
-	if existed {
-		delete(d.names, name)
-		n.linked, d.namesChanged = false, true
-		d.account(n)
-	}
-	return existed
-}
-
-// resize truncates a file, or extends it with zeros.
-func (d *Disk) resize(n *inode, size int64) error {
-	if size > int64(maxDiskBytes-d.used+n.footprint) {
-		return errDiskFull
-	}
-	old := len(n.data)
-	n.data = append(n.data[:min(old, int(size))], make([]byte, max(int(size)-old, 0))...)
-	n.markDirty(min(old, len(n.data)), max(old, len(n.data)))
-	d.account(n)
-	return nil
-}
-
-var errDiskFull = fmt.Errorf("%w: a simulated disk holds %d MiB", syscall.ENOSPC, maxDiskBytes>>20)
-
-func (n *inode) markDirty(from, to int) {
-	for block := from / blockSize; from < to && block < blockCount(to); block++ {
-		n.dirty[block] = true
+// File is an open file on a Disk. Its methods follow those of os.File.
+type File struct {
+	name string
+	file interface {
+		io.ReadWriteSeeker
+		io.ReaderAt
+		io.WriterAt
+		io.Closer
+		Truncate(size int64) error
+		Sync() error
 	}
 }
 
-// account updates the used space after a change to n.
-func (d *Disk) account(n *inode) {
-	if !n.linked && n.handles == 0 {
-		n.data = nil
-	}
-	footprint := max(len(n.data), n.durableSize)
-	d.used += footprint - n.footprint
-	n.footprint = footprint
+// Name returns the name with which the file was opened.
+func (f *File) Name() string { return f.name }
+
+// Read implements io.Reader.
+func (f *File) Read(p []byte) (n int, err error) { return f.file.Read(p) }
+
+// ReadAt implements io.ReaderAt.
+func (f *File) ReadAt(p []byte, offset int64) (n int, err error) { return f.file.ReadAt(p, offset) }
+
+// Write implements io.Writer. It writes all of p or nothing.
+func (f *File) Write(p []byte) (int, error) { return f.file.Write(p) }
+
+// WriteAt implements io.WriterAt. It writes all of p or nothing.
+func (f *File) WriteAt(p []byte, offset int64) (int, error) { return f.file.WriteAt(p, offset) }
+
+// Seek implements io.Seeker. Seek(0, io.SeekEnd) returns the file's size.
+func (f *File) Seek(offset int64, whence int) (position int64, err error) {
+	return f.file.Seek(offset, whence)
 }
 
-func (d *Disk) commitNames() {
-	if !d.namesChanged {
-		return
-	}
-	for name, n := range d.durableNames {
-		d.store.Delete(nameKeys + name)
-		if !n.linked {
-			for block := range blockCount(n.durableSize) {
-				d.store.Delete(n.blockKey(block))
-			}
-			n.durableSize = 0
-			d.account(n)
-		}
-	}
-	for name, n := range d.names {
-		d.store.Set(nameKeys+name, []byte(strconv.Itoa(n.number)))
-	}
-	d.durableNames, d.namesChanged = maps.Clone(d.names), false
-}
+// Truncate changes the file's size, and leaves the offset unchanged.
+func (f *File) Truncate(size int64) error { return f.file.Truncate(size) }
 
-// commitData stores only the changed blocks, so that appending to a long log stays cheap.
-func (d *Disk) commitData(n *inode) {
-	for block := range n.dirty {
-		if start := block * blockSize; start < len(n.data) {
-			d.store.Set(n.blockKey(block), n.data[start:min(start+blockSize, len(n.data))])
-		} else {
-			d.store.Delete(n.blockKey(block))
-		}
-	}
-	clear(n.dirty)
-	n.durableSize = len(n.data)
-	d.account(n)
-}
+// Sync makes the file's content durable, and also the names of all files, like Disk.SyncDir.
+func (f *File) Sync() error { return f.file.Sync() }
 
-func pathError(op, name string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return &fs.PathError{Op: op, Path: name, Err: err}
-}
+// Close closes the file. It does not sync.
+func (f *File) Close() error { return f.file.Close() }

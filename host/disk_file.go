@@ -15,9 +15,9 @@ var (
 	errAppendWriteAt  = errors.New("WriteAt on a file opened with O_APPEND")
 )
 
-// File is an open file on a Disk. Its methods follow those of os.File.
-type File struct {
-	disk  *Disk
+// storedFile is an open file of storedFiles.
+type storedFile struct {
+	disk  *storedFiles
 	inode *inode
 	name  string
 	flag  int
@@ -27,11 +27,8 @@ type File struct {
 	closed bool
 }
 
-// Name returns the name with which the file was opened.
-func (f *File) Name() string { return f.name }
-
 // do runs an operation on an open file under the disk's lock.
-func (f *File) do(op string, operation func() error) error {
+func (f *storedFile) do(op string, operation func() error) error {
 	f.disk.mu.Lock()
 	defer f.disk.mu.Unlock()
 	if f.closed {
@@ -44,8 +41,7 @@ func (f *File) do(op string, operation func() error) error {
 	return pathError(op, f.name, err)
 }
 
-// Read implements io.Reader.
-func (f *File) Read(p []byte) (n int, err error) {
+func (f *storedFile) Read(p []byte) (n int, err error) {
 	err = f.do("read", func() error {
 		n, err = f.readAt(p, f.offset)
 		if f.offset += int64(n); n > 0 {
@@ -56,8 +52,7 @@ func (f *File) Read(p []byte) (n int, err error) {
 	return n, err
 }
 
-// ReadAt implements io.ReaderAt.
-func (f *File) ReadAt(p []byte, offset int64) (n int, err error) {
+func (f *storedFile) ReadAt(p []byte, offset int64) (n int, err error) {
 	err = f.do("read", func() error {
 		n, err = f.readAt(p, offset)
 		return err
@@ -65,7 +60,7 @@ func (f *File) ReadAt(p []byte, offset int64) (n int, err error) {
 	return n, err
 }
 
-func (f *File) readAt(p []byte, offset int64) (int, error) {
+func (f *storedFile) readAt(p []byte, offset int64) (int, error) {
 	switch {
 	case offset < 0:
 		return 0, errNegativeOffset
@@ -80,8 +75,7 @@ func (f *File) readAt(p []byte, offset int64) (int, error) {
 	return n, nil
 }
 
-// Write implements io.Writer. It writes all of p or nothing.
-func (f *File) Write(p []byte) (int, error) {
+func (f *storedFile) Write(p []byte) (int, error) {
 	return f.write(p, func() error {
 		offset := f.offset
 		if f.flag&os.O_APPEND != 0 && len(p) > 0 {
@@ -95,8 +89,7 @@ func (f *File) Write(p []byte) (int, error) {
 	})
 }
 
-// WriteAt implements io.WriterAt. It writes all of p or nothing.
-func (f *File) WriteAt(p []byte, offset int64) (int, error) {
+func (f *storedFile) WriteAt(p []byte, offset int64) (int, error) {
 	return f.write(p, func() error {
 		if f.flag&os.O_APPEND != 0 {
 			return errAppendWriteAt
@@ -105,7 +98,7 @@ func (f *File) WriteAt(p []byte, offset int64) (int, error) {
 	})
 }
 
-func (f *File) write(p []byte, operation func() error) (int, error) {
+func (f *storedFile) write(p []byte, operation func() error) (int, error) {
 	if err := f.do("write", operation); err != nil {
 		return 0, err
 	}
@@ -115,7 +108,7 @@ func (f *File) write(p []byte, operation func() error) (int, error) {
 	return len(p), nil
 }
 
-func (f *File) writeAt(p []byte, offset int64) error {
+func (f *storedFile) writeAt(p []byte, offset int64) error {
 	switch {
 	case offset < 0:
 		return errNegativeOffset
@@ -135,8 +128,7 @@ func (f *File) writeAt(p []byte, offset int64) error {
 	return nil
 }
 
-// Seek implements io.Seeker. Seek(0, io.SeekEnd) returns the file's size.
-func (f *File) Seek(offset int64, whence int) (position int64, err error) {
+func (f *storedFile) Seek(offset int64, whence int) (position int64, err error) {
 	err = f.do("seek", func() error {
 		switch whence {
 		case io.SeekStart:
@@ -156,8 +148,7 @@ func (f *File) Seek(offset int64, whence int) (position int64, err error) {
 	return position, err
 }
 
-// Truncate changes the file's size, and leaves the offset unchanged.
-func (f *File) Truncate(size int64) error {
+func (f *storedFile) Truncate(size int64) error {
 	return f.do("truncate", func() error {
 		if size < 0 || f.flag&accessModes == os.O_RDONLY {
 			return syscall.EINVAL
@@ -166,8 +157,7 @@ func (f *File) Truncate(size int64) error {
 	})
 }
 
-// Sync makes the file's content durable, and also the names of all files, like Disk.SyncDir.
-func (f *File) Sync() error {
+func (f *storedFile) Sync() error {
 	if err := f.do("sync", func() error { return nil }); err != nil {
 		return err
 	}
@@ -182,8 +172,7 @@ func (f *File) Sync() error {
 	return nil
 }
 
-// Close closes the file. It does not sync.
-func (f *File) Close() error {
+func (f *storedFile) Close() error {
 	return f.do("close", func() error {
 		f.closed = true
 		f.inode.handles--

@@ -127,7 +127,7 @@ func (m *diskModel) useFile(t *rapid.T) {
 	}
 	want, wantN, wantErr := apply(f.want)
 	got, n, err := apply(f.got)
-	if op == "writeAt" && f.got.flag&os.O_APPEND != 0 { // os reports this misuse even for a closed file
+	if op == "writeAt" && f.got.file.(*storedFile).flag&os.O_APPEND != 0 { // os reports this misuse even for a closed file
 		require.Error(t, err)
 		return
 	}
@@ -179,7 +179,7 @@ func (m *diskModel) crash(t *rapid.T) {
 	for name, synced := range m.names {
 		require.NoError(t, os.WriteFile(m.path(name), *synced, 0o666))
 	}
-	m.disk = mountDisk(&m.store, noSleep)
+	m.disk = diskIn(&m.store, noSleep)
 }
 
 func (m *diskModel) check(t *rapid.T) {
@@ -191,7 +191,7 @@ func (m *diskModel) check(t *rapid.T) {
 		require.True(t, bytes.Equal(want, got), "%s: want %d bytes, got %d", name, len(want), len(got))
 	}
 	// A crash at this moment would leave exactly the durable state.
-	after := mountDisk(&m.store, noSleep)
+	after := diskIn(&m.store, noSleep)
 	require.Len(t, after.List(), len(m.durable))
 	for name, want := range m.durable {
 		got, err := after.ReadFile(name)
@@ -221,7 +221,7 @@ func TestDiskMatchesTheModel(t *testing.T) {
 			require.NoError(rt, m.disk.Remove(name))
 		}
 		m.disk.SyncDir()
-		require.Zero(rt, m.disk.used, "space leaked")
+		require.Zero(rt, m.disk.files.(*storedFiles).used, "space leaked")
 		require.Zero(rt, m.store.Size(), "keys leaked")
 	})
 }
@@ -229,7 +229,7 @@ func TestDiskMatchesTheModel(t *testing.T) {
 func TestDiskSyncIsDurableOnlyAtItsEnd(t *testing.T) {
 	var store mesh.Store
 	var slept time.Duration
-	d := mountDisk(&store, func(d time.Duration) {
+	d := diskIn(&store, func(d time.Duration) {
 		slept += d
 		require.Zero(t, store.Size())
 	})
@@ -238,13 +238,13 @@ func TestDiskSyncIsDurableOnlyAtItsEnd(t *testing.T) {
 	_, err = f.Write([]byte("entry"))
 	require.NoError(t, err)
 	require.Equal(t, time.Millisecond, slept)
-	got, err := mountDisk(&store, noSleep).ReadFile("log")
+	got, err := diskIn(&store, noSleep).ReadFile("log")
 	require.NoError(t, err)
 	require.Equal(t, "entry", string(got))
 }
 
 func TestDiskLimits(t *testing.T) {
-	d := mountDisk(new(mesh.Store), noSleep)
+	d := diskIn(new(mesh.Store), noSleep)
 	f, err := d.Create("large")
 	require.NoError(t, err)
 	_, err = f.WriteAt([]byte("x"), math.MaxInt64)
@@ -272,4 +272,8 @@ func TestDiskLimits(t *testing.T) {
 		_, err := d.OpenFile(small, flag, 0)
 		require.ErrorIs(t, err, fs.ErrInvalid)
 	}
+}
+
+func diskIn(store *mesh.Store, sleep func(time.Duration)) *Disk {
+	return &Disk{mountDisk(store, sleep)}
 }

@@ -22,6 +22,7 @@
 // strategies and faults apply. Their bytes are part of the digest.
 //
 // A crash kills the node's goroutines without running deferred calls, whatever its key lose says.
+// With how = "kill", the machine stays up and closes the program's connections.
 // The program is called again at the restart. A pause stops the goroutines while the clock goes on.
 //
 // Each node has its own clock, which starts at the scenario's epoch. An offset or a skew moves

@@ -1,15 +1,13 @@
 package host
 
 import (
-	"fmt"
 	"log/slog"
-	"runtime/debug"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
 	"meshsim/internal/logline"
@@ -24,7 +22,7 @@ import (
 const maxWait = 1000 * time.Hour
 
 // node is the protocol that steps a host's goroutines. The built-in router carries their packets.
-// A node lasts for the whole run, while each incarnation has a new Host and process.
+// A node lasts for the whole run, while each incarnation of its program has a new Host and process.
 type node struct {
 	env   world.NodeEnv
 	run   build.HostRun
@@ -32,7 +30,10 @@ type node struct {
 	main  func(*Host) error
 	epoch time.Duration // the date at time 0, relative to process.Epoch
 
-	incarnation
+	machine
+	incarnations uint64       // of the program so far
+	disk         *kernel.Disk // nil until the first start, and if the files are real
+	notes        kernel.Notes
 
 	mu      sync.Mutex // guards the fields below, which the program's goroutines write
 	actions []func(*mesh.Context)
@@ -40,10 +41,13 @@ type node struct {
 	stack   []byte // of the failure
 }
 
-// incarnation is the state that a crash destroys.
-type incarnation struct {
+// machine is the state that a power failure destroys.
+type machine struct {
 	process *process.Process // nil while the node is down
+	running bool             // the process runs the program; after a kill, it only serves the network
+	kernel  *kernel.Kernel
 	network *sockets.Stack
+	stored  *storedFiles  // nil until the program asks for it
 	started clock.Time    // on the node's monotonic clock
 	due     time.Duration // when the current timer fires, since started
 	tag     uint64        // of the current timer; timers with older tags are ignored
@@ -67,29 +71,15 @@ func (n *node) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reaso
 func (n *node) Tell(c *mesh.Context, in *mesh.Input) {
 	switch {
 	case in.Kind == mesh.Start:
-		n.start(c, in.Tag)
+		n.boot(c, in.Tag, in.Command == nil)
+	case in.Kind == mesh.Do && in.Command.Kind == mesh.KillProgram && n.running:
+		n.spawn(c, false)
+	case in.Kind == mesh.Do && in.Command.Kind == mesh.RestartProgram && !n.running && n.process != nil:
+		n.spawn(c, true)
 	case in.Kind == mesh.Timer && in.Tag == n.tag:
 		n.due = process.Never
 		n.step(c, nil)
 	}
-}
-
-// start calls the program in a new process.
-func (n *node) start(c *mesh.Context, number uint64) {
-	n.Kill()
-	env := &n.env
-	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, Send: n.send})
-	n.started, n.due = env.Monotonic(), process.Never
-	n.process = process.New(env.Draws.Draw(sim.Key{N: number}, 0), n.network, func(p any) {
-		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
-	})
-	n.process.Label = fmt.Sprintf("the program %s on node %s (scenario %q, seed %d)", n.name, env.Names[env.Self], n.run.Scenario, n.run.Seed)
-	h := &Host{Name: env.Names[env.Self], Incarnation: int(number), Nodes: slices.Clone(env.Names), Params: env.Params, node: n}
-	n.step(c, func() {
-		if err := n.main(h); err != nil {
-			n.fail(fmt.Sprintf("the program %s returned an error: %v", n.name, err), nil)
-		}
-	})
 }
 
 // step runs f, if it is not nil, and the goroutines until all are blocked. It then performs their
@@ -153,10 +143,5 @@ func (n *node) Failure() (cause string, stack []byte) {
 	return n.failure, n.stack
 }
 
-// Kill implements build.Host.
-func (n *node) Kill() {
-	if n.process != nil {
-		n.process.Kill()
-	}
-	n.incarnation = incarnation{}
-}
+// Notes implements build.NotingHost.
+func (n *node) Notes() map[string]string { return n.notes.All() }

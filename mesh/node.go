@@ -55,18 +55,20 @@ type Command struct {
 type CommandKind uint8
 
 const (
-	WantHandshake CommandKind = iota // shake hands with Peer
-	SetPresence                      // change the agent's state to State
-	SetHuman                         // change the state of the node's human to Human
-	Override                         // forgive Peer, and accept whatever key it has now
-	Introduce                        // introduce Subject to Peer
-	Warn                             // warn Peer of Subject
-	Propose                          // propose one of Facts to Peer
-	Claim                            // submit a claim of one of Facts to Peer
-	Disconnect                       // close the session with Peer, and keep it closed
-	Reconnect                        // open the session with Peer, if it is closed or was never open
-	TellProgram                      // pass Message to the program of the node
-	Block                            // block Peer without evidence
+	WantHandshake  CommandKind = iota // shake hands with Peer
+	SetPresence                       // change the agent's state to State
+	SetHuman                          // change the state of the node's human to Human
+	Override                          // forgive Peer, and accept whatever key it has now
+	Introduce                         // introduce Subject to Peer
+	Warn                              // warn Peer of Subject
+	Propose                           // propose one of Facts to Peer
+	Claim                             // submit a claim of one of Facts to Peer
+	Disconnect                        // close the session with Peer, and keep it closed
+	Reconnect                         // open the session with Peer, if it is closed or was never open
+	TellProgram                       // pass Message to the program of the node
+	Block                             // block Peer without evidence
+	KillProgram                       // end the host program; with Start, don't start it
+	RestartProgram                    // start the host program again
 )
 
 // InputKind is the kind of an Input.

@@ -3,6 +3,7 @@ package overlay
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,7 +12,7 @@ import (
 // buildTag selects the files that use the overlay's additions to the standard library.
 const buildTag = "meshsim_host"
 
-var verbs = []string{"run", "test", "build", "vet"}
+var verbs = []string{"run", "test", "build", "vet", "env"}
 
 // valueFlags are the go command's build flags whose value may be a separate argument.
 var valueFlags = strings.Fields(`C asmflags buildmode compiler covermode coverpkg exec gccgoflags
@@ -78,9 +79,9 @@ func cutFlag(arg string) (name, value string, hasValue bool) {
 // command would ignore them, because withOverlay always passes -tags.
 func (line *commandLine) inherit(goflags string) error {
 	overridden := line.tags != nil
-	for _, word := range regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`).FindAllStringSubmatch(goflags, -1) {
-		switch name, value, _ := cutFlag(word[1] + word[2] + word[3]); {
-		case name == "overlay" && value != "":
+	for _, word := range splitFlags(goflags) {
+		switch name, value, _ := cutFlag(word); {
+		case name == "overlay" && value != "" && filepath.Base(value) != indexName: // printEnv may have set ours
 			return fmt.Errorf("GOFLAGS: %w", errSecondOverlay)
 		case name == "tags" && !overridden:
 			line.tags = &value
@@ -89,16 +90,30 @@ func (line *commandLine) inherit(goflags string) error {
 	return nil
 }
 
+// splitFlags splits the value of GOFLAGS as the go command does.
+func splitFlags(goflags string) (words []string) {
+	for _, word := range regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`).FindAllStringSubmatch(goflags, -1) {
+		words = append(words, word[1]+word[2]+word[3])
+	}
+	return words
+}
+
 // withOverlay returns the arguments with the overlay's index and build tag added.
 func (line commandLine) withOverlay(index string) []string {
 	args := []string{line.verb}
 	if line.dir != "" {
 		args = append(args, "-C", line.dir) // must be the first flag
 	}
+	return slices.Concat(args, line.overlayFlags(index), line.rest)
+}
+
+func (line commandLine) overlayFlags(index string) []string {
 	var tags []string
 	if line.tags != nil { // separated by commas or, in the old syntax, by spaces
 		tags = strings.FieldsFunc(*line.tags, func(r rune) bool { return strings.ContainsRune(`, '"`, r) })
 	}
-	args = append(args, "-overlay="+index, "-tags="+strings.Join(append(tags, buildTag), ","))
-	return append(args, line.rest...)
+	if !slices.Contains(tags, buildTag) {
+		tags = append(tags, buildTag)
+	}
+	return []string{"-overlay=" + index, "-tags=" + strings.Join(tags, ",")}
 }

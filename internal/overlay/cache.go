@@ -11,6 +11,8 @@ import (
 	"strings"
 )
 
+const indexName = "meshsim-overlay.json"
+
 // store writes the files of an overlay for goroot below cache, unless they are there
 // already, and returns the path of the index that -overlay takes. The directory is named
 // after its content and appears atomically, so concurrent commands can share it.
@@ -26,7 +28,7 @@ func store(cache, goroot string, files map[string]string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	contents["overlay.json"] = string(index)
+	contents[indexName] = string(index)
 	if !holds(dir, contents) {
 		// The rename fails if another command was faster, which is fine.
 		if err := writeDir(dir, contents); err != nil && !holds(dir, contents) {
@@ -36,7 +38,7 @@ func store(cache, goroot string, files map[string]string) (string, error) {
 			return "", err
 		}
 	}
-	return filepath.Join(dir, "overlay.json"), nil
+	return filepath.Join(dir, indexName), nil
 }
 
 // holds reports whether dir has the given files with the given contents.

@@ -13,7 +13,8 @@ import (
 )
 
 // Run runs the go command with the overlay, on the standard streams of this process, and
-// returns its exit status. args begins with run, test, build or vet.
+// returns its exit status. args begins with run, test, build or vet. With env, it prints the settings
+// with which a plain go command does the same.
 func Run(args []string) (status int, err error) {
 	line, err := parseArgs(args)
 	if err != nil {
@@ -27,7 +28,11 @@ func Run(args []string) (status int, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("the overlay needs a cache directory: %w", err)
 	}
-	cmd, err := command(line, env, filepath.Join(cache, "meshsim", "overlay"))
+	cache = filepath.Join(cache, "meshsim", "overlay")
+	if line.verb == "env" {
+		return 0, printEnv(os.Stdout, line.rest, env, cache)
+	}
+	cmd, err := command(line, env, cache)
 	if err != nil {
 		return 0, err
 	}
@@ -56,29 +61,43 @@ func command(line commandLine, env goEnv, cache string) (*exec.Cmd, error) {
 	if err := line.inherit(env.GOFLAGS); err != nil {
 		return nil, err
 	}
-	p, err := patchFor(env.GOVERSION)
+	s, err := prepare(env, cache)
 	if err != nil {
 		return nil, err
+	}
+	cmd := exec.Command(s.program, line.withOverlay(s.index)...)
+	cmd.Env = append(cmd.Environ(), s.environ...)
+	return cmd, nil
+}
+
+// setup says how to call the go command with a stored overlay.
+type setup struct {
+	program string
+	environ []string // additional variables
+	index   string   // the value of -overlay
+}
+
+// prepare stores the overlay for a toolchain in cache.
+func prepare(env goEnv, cache string) (s setup, err error) {
+	p, err := patchFor(env.GOVERSION)
+	if err != nil {
+		return s, err
 	}
 	files, err := p.apply(os.DirFS(filepath.Join(env.GOROOT, "src")))
 	if err != nil {
-		return nil, fmt.Errorf("the overlay does not fit the sources of %s in %s: %v", env.GOVERSION, env.GOROOT, err)
+		return s, fmt.Errorf("the overlay does not fit the sources of %s in %s: %v", env.GOVERSION, env.GOROOT, err)
 	}
-	program, root, environ := "go", env.GOROOT, []string(nil)
+	s.program = "go"
+	root := env.GOROOT
 	if rel, err := filepath.Rel(env.GOMODCACHE, root); err == nil && filepath.IsLocal(rel) {
 		if root, err = linkRoot(cache, root); err != nil {
-			return nil, err
+			return s, err
 		}
 		// Switching toolchains again would reset GOROOT.
-		program, environ = filepath.Join(root, "bin", "go"), []string{"GOROOT=" + root, "GOTOOLCHAIN=local"}
+		s.program, s.environ = filepath.Join(root, "bin", "go"), []string{"GOROOT=" + root, "GOTOOLCHAIN=local"}
 	}
-	index, err := store(cache, root, files)
-	if err != nil {
-		return nil, err
-	}
-	cmd := exec.Command(program, line.withOverlay(index)...)
-	cmd.Env = append(cmd.Environ(), environ...)
-	return cmd, nil
+	s.index, err = store(cache, root, files)
+	return s, err
 }
 
 // runForwardingSignals runs cmd and returns its exit status. Like a shell, it returns 128

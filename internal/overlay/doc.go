@@ -5,8 +5,9 @@
 // applied to copies of the installed sources, which are kept in the user's cache directory
 // and passed to the go command with -overlay. The installed Go does not change.
 //
-// To support another minor version, add a table like the one in go126.go to patches, and run
-// ".ci/hosts nightly" with that version. Each edit states how often its text occurs, so a
+// To support another minor version, add a table like the one in go127.go to patches, and run
+// ".ci/hosts nightly" with that version. TestNewestPatchFits names the edits that need work.
+// Each edit states how often its text occurs, so a
 // change to that text in a Go release is an error instead of a silent loss of determinism.
 //
 // A binary built with the overlay has fixed hash seeds, so it is for simulation only.

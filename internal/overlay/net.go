@@ -7,36 +7,28 @@ var (
 	netSource string
 	//go:embed net_fd.go.txt
 	netFDSource string
+	//go:embed net_options.go.txt
+	netOptionsSource string
 	//go:embed net_raw.go.txt
 	netRawSource string
-	//go:embed net_syscall.go.txt
-	syscallSource string
 	//go:embed net_http.go.txt
 	httpSource string
 )
 
 // netFiles are the files that the overlay adds for networking, by path below GOROOT/src.
 var netFiles = map[string]string{
-	"net/sim.go":      netSource,
-	"net/sim_fd.go":   netFDSource,
-	"net/http/sim.go": httpSource,
+	"net/sim.go":         netSource,
+	"net/sim_fd.go":      netFDSource,
+	"net/sim_options.go": netOptionsSource,
+	"net/http/sim.go":    httpSource,
 
 	// The system calls of SyscallConn's callbacks are simulated on two platforms.
 	"net/sim_raw.go": netRawSource,
-	"syscall/sim.go": syscallSource,
 	"net/sim_raw_other.go": `//go:build !(linux && (amd64 || arm64))
 
 package net
 
 func (fd *simFD) callback(func(uintptr)) bool { return false }
-`,
-	"syscall/sim_other.go": `//go:build linux && !(amd64 || arm64)
-
-package syscall
-
-const SimDescriptor = 0
-
-func simSyscall(_, _, _, _, _ uintptr) (r uintptr, err Errno, handled bool) { return }
 `,
 	"net/sim_unsupported.go": `//go:build !linux && !darwin
 
@@ -51,7 +43,7 @@ func inHost(files string, count int, signature, results string) edit {
 	return edit{files, count, signature + " {", "$0\nif n := simNet(); n != nil { return " + results + " }"}
 }
 
-// netEdits connect package net of Go 1.26 to the simulated network, and to nothing else.
+// netEdits connect package net to the simulated network, and to nothing else.
 var netEdits = []edit{
 	// Every socket has a simFD, which is either simulated or real.
 	{"net/fd_posix.go", 1, "\tpfd poll.FD\n", "\tpfd simFD\n"},
@@ -61,8 +53,6 @@ var netEdits = []edit{
 	{"net/fd_unix.go", 1, "func (fd *netFD) accept() (netfd *netFD, err error) {", "$0\nif !fd.pfd.isReal() { return fd.simAccept() }"},
 	{"net/rawconn.go", 1, "return &c.fd.pfd", "if !c.fd.pfd.isReal() { return nil }\n$0.FD"},
 	{"net/ipsock_posix.go", 1, "\tfamily, ipv6only := favoriteAddrFamily(", "if n := simNet(); n != nil { return simOpen(ctx, n, net, sotype, laddr, raddr, ctrlCtxFn) }\n$0"},
-	{"syscall/syscall_linux.go", 1, "func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {",
-		"$0\nif a1 == SimDescriptor { if r, err, handled := simSyscall(trap, a2, a3, a4, a5); handled { return r, 0, err } }"},
 
 	// The kernel cannot copy from or to a simulated socket.
 	{"net/sendfile.go", 1, "if !supportsSendfile() {", "if !supportsSendfile() || !c.pfd.isReal() {"},
@@ -71,8 +61,8 @@ var netEdits = []edit{
 	{"net/splice_linux.go", 1, "written, handled, err = pollSplice(&uc.fd.pfd, &c.pfd,", "if !c.pfd.isReal() { return }\nwritten, handled, err = pollSplice(&uc.fd.pfd.FD, &c.pfd.FD,"},
 
 	// A host opens no real socket.
-	{"net/sock_posix.go", 1, "\ts, err := sysSocket(family, sotype, proto)\n", "if simNet() != nil { return nil, errSimNetwork }\n$0"},
-	inHost("net/file_unix.go", 1, "func dupFileSocket(f *os.File) (int, error)", "-1, errSimFile"),
+	{"net/sock_posix.go", 1, "\ts, err := sysSocket(family, sotype, proto)\n", "if simNet() != nil { return nil, errSimNetwork.refuse() }\n$0"},
+	inHost("net/file_unix.go", 1, "func dupFileSocket(f *os.File) (int, error)", "-1, errSimFile.refuse()"),
 	inHost("net/mptcpsock_linux.go", 1, "func supportsMultipathTCP() bool", "false"),
 
 	// Names. lookupIPAddr returns before it can join another host's query.

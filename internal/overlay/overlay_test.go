@@ -4,10 +4,13 @@ import (
 	"encoding/json"
 	"go/parser"
 	"go/token"
+	"go/version"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -33,8 +36,8 @@ func TestArguments(t *testing.T) {
 		{"build -tags=c", "-tags=a", "build " + added + "c,meshsim_host"},
 		{"build -tags=", "-tags=a", "build " + added + "meshsim_host"},
 
-		{"", "", "the go command's subcommand is missing; allowed: run test build vet"},
-		{"install .", "", `go "install" can't be run with the overlay; allowed: run test build vet`},
+		{"", "", "the go command's subcommand is missing; allowed: run test build vet env"},
+		{"install .", "", `go "install" can't be run with the overlay; allowed: run test build vet env`},
 		{"build -tags", "", "-tags needs a value"},
 		{"build -o out -overlay x", "", errSecondOverlay.Error()},
 		{"test . --overlay=x", "", errSecondOverlay.Error()},
@@ -53,7 +56,7 @@ func TestArguments(t *testing.T) {
 }
 
 func TestGoVersions(t *testing.T) {
-	for _, v := range []string{"go1.26.0", "go1.26.8", "go1.26.8-X:nodwarf5", "go1.26.8 X:nodwarf5"} {
+	for _, v := range []string{"go1.26.0", "go1.27.3", "go1.26.8", "go1.26.8-X:nodwarf5", "go1.26.8 X:nodwarf5"} {
 		_, err := patchFor(v)
 		assert.NoError(t, err, v)
 	}
@@ -193,4 +196,32 @@ func TestExitStatusAndSignals(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, want, status, script)
 	}
+}
+
+// A nightly job runs this test with the newest Go, to name the edits that need work.
+func TestNewestPatchFits(t *testing.T) {
+	env, err := readGoEnv("")
+	require.NoError(t, err)
+	p, err := patchFor(env.GOVERSION)
+	if err != nil {
+		p = patches[slices.MaxFunc(slices.Collect(maps.Keys(patches)), version.Compare)]
+	}
+	_, err = p.apply(os.DirFS(filepath.Join(env.GOROOT, "src")))
+	assert.NoError(t, err, env.GOVERSION)
+}
+
+func TestPrintedSettingsSelectTheOverlay(t *testing.T) {
+	env := installedGo(t)
+	env.GOFLAGS = "-trimpath -tags=mine"
+	var settings strings.Builder
+	require.NoError(t, printEnv(&settings, nil, env, filepath.Join(t.TempDir(), "a user's cache")))
+	out, err := exec.Command("sh", "-c", settings.String()+`go list -f '{{.GoFiles}} {{context.BuildTags}}' net && go env GOFLAGS`).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	assert.Contains(t, string(out), "sim_fd.go")
+	assert.Contains(t, string(out), "[mine meshsim_host]\n-trimpath ")
+
+	_, env.GOFLAGS, _ = strings.Cut(strings.TrimSpace(string(out)), "\n")
+	line := commandLine{verb: "build"}
+	require.NoError(t, line.inherit(env.GOFLAGS), "meshsim go still works with these settings")
+	assert.Contains(t, line.withOverlay("X"), "-tags=mine,meshsim_host")
 }

@@ -27,10 +27,16 @@ type patch struct {
 
 // patches has an entry for each supported minor version of Go.
 var patches = map[string]patch{
-	"go1.26": {
-		edits: slices.Concat(runtimeEdits, netEdits),
-		added: []map[string]string{{"runtime/sim.go": runtimeSource}, netFiles},
-	},
+	"go1.26": patchWith(go126Edits),
+	"go1.27": patchWith(go127Edits),
+}
+
+// patchWith returns the patch for a version of Go with its own edits.
+func patchWith(own []edit) patch {
+	return patch{
+		edits: slices.Concat(own, runtimeEdits, systemEdits, netEdits),
+		added: []map[string]string{{"runtime/sim.go": runtimeSource, "syscall/sim.go": syscallSource}, netFiles},
+	}
 }
 
 // patchFor returns the patch for a value of GOVERSION, such as "go1.26.8 X:nodwarf5".

@@ -53,6 +53,9 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	case schema.Hold:
 		return world.LinkEffect{Fault: netmodel.HoldFault{Links: links}}, nil
 	case schema.NodeCrash:
+		if k.Kills() {
+			return world.Kill{Nodes: on.Nodes}, nil
+		}
 		return world.Crash{Nodes: on.Nodes, Lose: losses[k.Lose]}, nil
 	case schema.Pause:
 		return world.Pause{Nodes: on.Nodes}, nil

@@ -1,8 +1,11 @@
 package build
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"io"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -31,6 +34,8 @@ type HostRun struct {
 	Scenario string
 	Seed     sim.Seed
 	Epoch    time.Time // the date at time 0
+
+	PrivateDisk bool // this host has its own files
 }
 
 // Host is the protocol that runs a node's host program. It starts the program at each Start input.
@@ -40,6 +45,12 @@ type Host interface {
 	Kill()
 	// Failure returns why the program failed the run, or "", and the stack trace if there is one.
 	Failure() (cause string, stack []byte)
+}
+
+// NotingHost is a Host that lists the calls of its program that the simulation doesn't cover.
+type NotingHost interface {
+	// Notes returns descriptions such as "refused X from F". Hosts use the same key for the same call.
+	Notes() map[string]string
 }
 
 // HasHosts reports whether the scenario selects a host program.
@@ -136,8 +147,9 @@ const SharedStateHint = "the likely cause is package-level state, which all host
 
 // nodeHost is a node's host program.
 type nodeHost struct {
-	program string // "" if the node has none
-	host    Host   // nil until the node is created
+	program     string // "" if the node has none
+	privateDisk bool
+	host        Host // nil until the node is created
 }
 
 // SelectHosts assigns host programs to nodes. CheckCode must have accepted the options.
@@ -145,10 +157,16 @@ func (b *Builder) SelectHosts() error {
 	if b.Options.Hosts == nil {
 		return nil
 	}
-	programOf := HostIndex(b.Scenario)
+	programOf, disks := HostIndex(b.Scenario), map[string]string{}
+	for _, n := range b.Scenario.Nodes {
+		if n.Disk != nil {
+			disks[n.ID] = *n.Disk
+		}
+	}
 	b.hosts = make([]nodeHost, len(b.Mesh.Nodes))
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
+		b.hosts[i].privateDisk = cmp.Or(disks[n.ID], b.Scenario.NodeDefaults.Disk) == "private"
 	}
 	if len(b.hostPrograms()) == 0 {
 		return noHostSelected(b.Options.Hosts)
@@ -173,7 +191,7 @@ func (b *Builder) isHost(id sim.NodeID) bool { return b.hosts != nil && b.hosts[
 func (b *Builder) hostOf(env world.NodeEnv) Host {
 	h := &b.hosts[env.Self]
 	if h.host == nil {
-		h.host = b.Options.Hosts.NewHost(h.program, env, HostRun{b.Scenario.Name, b.Scenario.Seed, b.Scenario.Epoch})
+		h.host = b.Options.Hosts.NewHost(h.program, env, HostRun{b.Scenario.Name, b.Scenario.Seed, b.Scenario.Epoch, h.privateDisk})
 	}
 	return h.host
 }
@@ -195,7 +213,24 @@ func (b *Builder) Close() {
 		if h.host != nil {
 			h.host.Kill()
 		}
+		if closer, ok := h.host.(io.Closer); ok {
+			closer.Close()
+		}
 	}
+}
+
+// HostCalls lists the calls of host programs that the simulation doesn't cover, each once.
+func (b *Builder) HostCalls() (calls []string) {
+	all := map[string]string{}
+	for _, h := range slices.Backward(b.hosts) { // the first node's details win
+		if noting, ok := h.host.(NotingHost); ok {
+			maps.Copy(all, noting.Notes())
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(all)) {
+		calls = append(calls, "hosts: "+all[key])
+	}
+	return calls
 }
 
 // HostFailure returns a node whose host program failed the run, and why. node is "" if none did.

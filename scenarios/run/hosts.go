@@ -11,6 +11,7 @@ func (r *execution) fillHosts(res *Result) {
 		return
 	}
 	res.HostBytes = r.world.Metrics().ControlBytesOf(r.HostTypes())
+	res.warn(r.HostCalls()...)
 	invariant := trace.Invariant{Name: HostInvariant, Evaluations: 1, Verdict: Passed}
 	if crash := r.hostCrash(); crash != nil {
 		res.HostFailure, res.Program = crash, "" // the world reports every node that halts as a program

@@ -121,9 +121,18 @@ func (Hold) impact() Impact { return LinksHeld }
 type NodeCrash struct {
 	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that crash"`
 	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen, but not the store of a program or Go node; identity: also its store and its key, so other nodes reject its messages as bad_signature"`
+	How   string   `toml:"how" enum:"power kill" doc:"power (the default): the node goes silent, and a host loses unsynced data; kill: only the host program ends, so its peers see their connections close, and its written data survives"`
 }
 
-func (NodeCrash) impact() Impact { return NodesDown }
+// Kills reports whether the crash ends only host programs.
+func (k NodeCrash) Kills() bool { return k.How == "kill" }
+
+func (k NodeCrash) impact() Impact {
+	if k.Kills() {
+		return OtherImpact
+	}
+	return NodesDown
+}
 
 // Pause stops nodes without crashing them.
 type Pause struct {

@@ -11,3 +11,12 @@ const Version = ""
 func newScheduler(uint64, any, func(any)) scheduler {
 	panic(`process: this program was not built with "meshsim go"`)
 }
+
+// FirstFile has no meaning without the overlay.
+const FirstFile = 0
+
+// Intercept does nothing without the overlay.
+func Intercept(uintptr, bool, []int) {}
+
+// SetIntercepting does nothing without the overlay.
+func SetIntercepting(bool) {}

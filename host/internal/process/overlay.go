@@ -5,6 +5,8 @@ package process
 import (
 	"net"
 	"runtime"
+	"syscall"
+	"unsafe"
 )
 
 // Available reports whether the program was built with the overlay.
@@ -16,5 +18,27 @@ const Version = net.SimOverlayVersion
 func newScheduler(seed uint64, value any, onPanic func(any)) scheduler {
 	s := runtime.NewSimProcess(seed, onPanic)
 	s.Value = value
+	_, s.Intercept = value.(kernel)
 	return s
 }
+
+// kernel is a value that answers the system calls of its process.
+type kernel interface {
+	Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (uintptr, syscall.Errno)
+}
+
+// FirstFile is the first of the descriptors on which all system calls are intercepted.
+const FirstFile = syscall.SimFirstFile
+
+// Intercept declares the arguments of a system call that are pointers, and whether the call is intercepted
+// whatever its first argument is. Only package initializers may call it.
+func Intercept(trap uintptr, always bool, pointers []int) {
+	rule := &syscall.SimRules[trap]
+	rule.Always = always
+	for _, i := range pointers {
+		rule.Pointers |= 1 << i
+	}
+}
+
+// SetIntercepting sets whether the system calls of the caller's process go to its kernel.
+func SetIntercepting(on bool) { runtime.SimSetIntercept(on) }

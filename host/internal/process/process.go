@@ -33,7 +33,8 @@ type Process struct {
 
 // New returns a process without goroutines. It panics unless [Available] is true.
 //
-// Package net finds value through the runtime and uses it as the network. onPanic receives
+// Package net finds value through the runtime and uses it as the network. If value has the
+// methods of a kernel, packages os and syscall use it too. onPanic receives
 // each unrecovered panic. It runs on the panicking goroutine, which then blocks forever.
 func New(seed uint64, value any, onPanic func(any)) *Process {
 	return &Process{Label: "a simulated host", scheduler: newScheduler(seed, value, onPanic), killed: make(chan struct{})}

@@ -117,25 +117,42 @@ func (s *Stack) bind(addr netip.AddrPort, inUse func(netip.AddrPort) bool) (neti
 }
 
 // portTable holds the sockets of one protocol by port. Sockets can share a port if they are bound to
-// different addresses, none of which is the wildcard.
+// different addresses, none of which is the wildcard, or if they all have SO_REUSEPORT.
 type portTable[S interface {
 	comparable
 	LocalAddr() netip.AddrPort
+	base() *socket
 }] map[uint16][]S
 
-// find returns a socket whose address overlaps addr, or nil.
-func (t portTable[S]) find(addr netip.AddrPort) (none S) {
-	for _, s := range t[addr.Port()] {
-		if ip := s.LocalAddr().Addr(); ip == addr.Addr() || ip == wildcard || addr.Addr() == wildcard {
-			return s
-		}
-	}
-	return none
+func (s *socket) overlaps(addr netip.AddrPort) bool {
+	ip := s.local.Addr()
+	return ip == addr.Addr() || ip == wildcard || addr.Addr() == wildcard
 }
 
-func (t portTable[S]) inUse(addr netip.AddrPort) bool {
-	var none S
-	return t.find(addr) != none
+// find returns the socket for a packet, or nil. A connected socket takes the packets of its peer. The others
+// share the rest by their source.
+func (t portTable[S]) find(local, remote netip.AddrPort) (none S) {
+	var unconnected []S
+	for _, s := range t[local.Port()] {
+		switch b := s.base(); {
+		case !b.overlaps(local):
+		case b.remote == remote:
+			return s
+		case !b.remote.IsValid():
+			unconnected = append(unconnected, s)
+		}
+	}
+	if len(unconnected) == 0 {
+		return none
+	}
+	return unconnected[(int(remote.Addr().As16()[15])+int(remote.Port()))%len(unconnected)]
+}
+
+// inUse returns a function that reports whether a new socket can't have an address.
+func (t portTable[S]) inUse(reusePort bool) func(netip.AddrPort) bool {
+	return func(addr netip.AddrPort) bool {
+		return slices.ContainsFunc(t[addr.Port()], func(s S) bool { return s.base().overlaps(addr) && !(reusePort && s.base().reusePort) })
+	}
 }
 
 func (t portTable[S]) add(s S) {

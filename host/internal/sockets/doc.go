@@ -13,21 +13,20 @@
 // # Limits
 //
 //   - A datagram holds up to 65,507 bytes and is never fragmented. Its headers take 28 bytes.
-//   - A UDP socket queues 4,096 datagrams or 8 MiB, and drops further ones.
+//   - A UDP socket queues 256 small datagrams or 92 large ones, and drops further ones. SetReadBuffer
+//     changes that, up to 8 MiB.
 //   - A closed UDP port answers with a 56-byte ICMP message, which the trace counts as UDP.
 //     A connected socket reports it as "connection refused".
 //   - A listener holds 4,096 connections that were not accepted yet, including incomplete handshakes.
 //     It ignores further requests, which their senders repeat.
 //   - Ephemeral ports are 32768 to 60999.
-//   - Socket options succeed and do nothing, so buffer sizes are fixed: 1 MiB in each direction for TCP.
-//     The exceptions are package net's keep-alive settings, and SetLinger(0), after which Close resets
-//     the connection.
+//   - Keep-alive settings, SetLinger(0), SO_REUSEPORT and TCP_USER_TIMEOUT work. Other socket options
+//     succeed and do nothing, and the run's summary lists them. TCP buffers have 1 MiB in each direction.
 //   - Control messages (ECN, packet information) are neither sent nor received. File is refused.
-//   - On linux/amd64 and linux/arm64, SyscallConn offers setsockopt, getsockopt for the buffer sizes, and
-//     recvmmsg for UDP, which is what quic-go needs. Elsewhere Control does nothing and Read is refused;
-//     pass quic-go a struct{ net.PacketConn } there.
+//   - On linux/amd64 and linux/arm64, SyscallConn offers setsockopt, getsockopt for the buffer sizes, read
+//     and write for TCP, and recvmmsg for UDP. Elsewhere Control does nothing, and Read and Write are
+//     refused; pass libraries a struct{ net.PacketConn } there.
 //   - A socket works only in the incarnation that opened it, and a real socket does not work in a host.
-//     System calls that bypass package net are not intercepted.
 //
 // # Package net/http
 //

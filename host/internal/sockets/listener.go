@@ -19,15 +19,16 @@ type listener struct {
 }
 
 // ListenTCP returns a listening socket. As with SO_REUSEADDR, existing connections do not occupy the port.
-func (s *Stack) ListenTCP(local netip.AddrPort) (io.Closer, error) {
+func (s *Stack) ListenTCP(local netip.AddrPort, reusePort bool) (io.Closer, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	local, err := s.bind(local, s.listeners.inUse)
+	local, err := s.bind(local, s.listeners.inUse(reusePort && local.Port() != 0))
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
 	}
 	l := &listener{}
 	l.init(s, local, netip.AddrPort{})
+	l.reusePort = reusePort
 	s.listeners.add(l)
 	return l, nil
 }

@@ -15,6 +15,7 @@ type socket struct {
 	changed       sync.Cond
 	read, write   deadline
 	closed        bool
+	reusePort     bool // it may share its address with others that allow that
 }
 
 type deadline struct {
@@ -31,6 +32,8 @@ func (s *socket) LocalAddr() netip.AddrPort { return s.local }
 
 // RemoteAddr returns the peer's address, or zero if the socket is not connected.
 func (s *socket) RemoteAddr() netip.AddrPort { return s.remote }
+
+func (s *socket) base() *socket { return s }
 
 // Closed reports whether Close was called.
 func (s *socket) Closed() bool {

@@ -8,7 +8,7 @@ import (
 	"meshsim/sim"
 )
 
-// Config describes one incarnation of a host.
+// Config describes a host.
 type Config struct {
 	Self        sim.NodeID
 	Names       []string // of all nodes, by id
@@ -19,7 +19,7 @@ type Config struct {
 	Send func(to sim.NodeID, protocol string, packet []byte)
 }
 
-// Stack is the network stack of one incarnation of a host.
+// Stack is the network stack of a host, from a start to the next power failure.
 type Stack struct {
 	config Config
 	addr   netip.Addr

@@ -42,7 +42,7 @@ func (s *Stack) newStream(local, remote netip.AddrPort) (*stream, tcp.Config) {
 }
 
 // DialTCP returns a stream once its handshake has succeeded. If ctx ends first, it returns ctx.Err().
-func (s *Stack) DialTCP(ctx context.Context, local, remote netip.AddrPort) (io.Closer, error) {
+func (s *Stack) DialTCP(ctx context.Context, local, remote netip.AddrPort, reusePort bool) (io.Closer, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -52,8 +52,9 @@ func (s *Stack) DialTCP(ctx context.Context, local, remote netip.AddrPort) (io.C
 	if err != nil {
 		return nil, os.NewSyscallError("connect", err)
 	}
+	listening := s.listeners.inUse(reusePort && local.Port() != 0)
 	local, err = s.bind(local, func(a netip.AddrPort) bool {
-		return a == remote || s.listeners.inUse(a) || s.streams[streamKey{a, remote}] != nil
+		return a == remote || listening(a) || s.streams[streamKey{a, remote}] != nil
 	})
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
@@ -90,7 +91,7 @@ func (s *Stack) receiveTCP(h ipHeader, packet []byte) {
 		c.conn.Receive(s.now(), seg)
 		c.update()
 		c.changed.Broadcast()
-	} else if l := s.listeners.find(local); l != nil && seg.Opens() {
+	} else if l := s.listeners.find(local, remote); l != nil && seg.Opens() {
 		l.answer(local, remote, seg)
 	} else if reset, ok := tcp.Reset(seg); ok {
 		s.send(h.reply(protocolTCP), reset.Marshal())
@@ -176,6 +177,62 @@ func (c *stream) Write(p []byte) (n int, err error) {
 		return n, waitErr
 	}
 	return n, err
+}
+
+// TryRead has the results of the system call read on a non-blocking socket.
+func (c *stream) TryRead(p []byte) (int, error) {
+	c.stack.mu.Lock()
+	defer c.stack.mu.Unlock()
+	if err := c.check(&c.read); err != nil {
+		return 0, err
+	}
+	if !c.readable() {
+		return 0, syscall.EAGAIN
+	}
+	n, err := c.conn.Read(c.stack.now(), p)
+	if c.update(); err == io.EOF {
+		return 0, nil
+	}
+	return n, err
+}
+
+// TryWrite has the results of the system call write on a non-blocking socket.
+func (c *stream) TryWrite(p []byte) (int, error) {
+	c.stack.mu.Lock()
+	defer c.stack.mu.Unlock()
+	if err := c.check(&c.write); err != nil {
+		return 0, err
+	}
+	if !c.writable() {
+		return 0, syscall.EAGAIN
+	}
+	defer c.update()
+	return c.conn.Write(c.stack.now(), p)
+}
+
+func (c *stream) readable() bool { return c.readClosed || c.conn.Readable() }
+func (c *stream) writable() bool { return !c.writing && c.conn.Writable() }
+
+// WaitRead blocks until TryRead has a result.
+func (c *stream) WaitRead() error {
+	c.stack.mu.Lock()
+	defer c.stack.mu.Unlock()
+	return c.wait(&c.read, c.readable)
+}
+
+// WaitWrite blocks until TryWrite has a result.
+func (c *stream) WaitWrite() error {
+	c.stack.mu.Lock()
+	defer c.stack.mu.Unlock()
+	return c.wait(&c.write, c.writable)
+}
+
+// SetUserTimeout limits how long sent data may stay unacknowledged. Zero restores the default.
+func (c *stream) SetUserTimeout(d time.Duration) {
+	c.stack.mu.Lock()
+	defer c.stack.mu.Unlock()
+	c.conn.SetUserTimeout(d)
+	c.update()
 }
 
 // CloseRead makes Read return io.EOF instead of blocking. As on Linux, the peer is not told.

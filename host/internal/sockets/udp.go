@@ -3,6 +3,7 @@ package sockets
 import (
 	"encoding/binary"
 	"io"
+	"math/bits"
 	"net/netip"
 	"os"
 	"syscall"
@@ -12,15 +13,14 @@ const (
 	udpHeaderLen  = 8
 	icmpHeaderLen = 8
 
-	maxDatagram     = 65535 - ipHeaderLen - udpHeaderLen
-	maxQueued       = 4096    // datagrams that wait in one socket
-	maxQueuedLength = 8 << 20 // their bytes
+	maxDatagram = 65535 - ipHeaderLen - udpHeaderLen
 )
 
 type udpSocket struct {
 	socket
 	queue   []datagram
-	queued  int  // bytes in queue
+	queued  int  // the sum of the queue's footprints
+	buffer  int  // its limit
 	refused bool // the peer's port is closed, and no call has reported it yet
 }
 
@@ -29,11 +29,31 @@ type datagram struct {
 	data []byte
 }
 
+// footprint returns the space that a datagram takes in a receive buffer. As on Linux, the default buffer
+// holds 256 small datagrams or 92 that fill an Ethernet frame.
+func (d datagram) footprint() int {
+	const overhead, descriptor = 379, 256 // within the allocation, and beside it
+	switch size := len(d.data) + overhead; {
+	case size <= 576:
+		return 576 + descriptor
+	case size <= 16384:
+		return 1<<bits.Len(uint(size-1)) + descriptor
+	}
+	return len(d.data) + 576 + descriptor // the data is in pages of its own
+}
+
+// SetReadBuffer sets the size of the receive buffer.
+func (u *udpSocket) SetReadBuffer(bytes int) {
+	u.stack.mu.Lock()
+	defer u.stack.mu.Unlock()
+	u.buffer = bytes
+}
+
 // OpenUDP returns a UDP socket, which is connected unless remote is zero.
-func (s *Stack) OpenUDP(local, remote netip.AddrPort) (io.Closer, error) {
+func (s *Stack) OpenUDP(local, remote netip.AddrPort, reusePort bool) (io.Closer, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	local, err := s.bind(local, s.udp.inUse)
+	local, err := s.bind(local, s.udp.inUse(reusePort && local.Port() != 0))
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
 	}
@@ -44,6 +64,7 @@ func (s *Stack) OpenUDP(local, remote netip.AddrPort) (io.Closer, error) {
 	}
 	u := &udpSocket{}
 	u.init(s, local, remote)
+	u.reusePort = reusePort
 	s.udp.add(u)
 	return u, nil
 }
@@ -105,7 +126,7 @@ func (u *udpSocket) Receive(block bool) ([]byte, netip.AddrPort, error) {
 		return nil, netip.AddrPort{}, syscall.EAGAIN
 	}
 	d := pop(&u.queue)
-	u.queued -= len(d.data)
+	u.queued -= d.footprint()
 	return d.data, d.from, nil
 }
 
@@ -123,13 +144,13 @@ func (s *Stack) receiveUDP(h ipHeader, payload []byte) {
 		return
 	}
 	src, dst := h.endpoints(payload)
-	u, data := s.udp.find(dst), payload[udpHeaderLen:]
+	u, d := s.udp.find(dst, src), datagram{src, payload[udpHeaderLen:]}
 	switch {
-	case u == nil || u.remote.IsValid() && u.remote != src:
+	case u == nil:
 		s.sendPortUnreachable(h, payload[:udpHeaderLen])
-	case len(u.queue) < maxQueued && u.queued+len(data) <= maxQueuedLength:
-		u.queue = append(u.queue, datagram{src, data})
-		u.queued += len(data)
+	case len(u.queue) == 0 || u.queued+d.footprint() <= u.buffer:
+		u.queue = append(u.queue, d)
+		u.queued += d.footprint()
 		u.changed.Broadcast()
 	}
 }
@@ -146,7 +167,7 @@ func (s *Stack) receiveICMP(h ipHeader, payload []byte) {
 		return
 	}
 	src, dst := h.reply(protocolUDP).endpoints(payload[icmpHeaderLen+ipHeaderLen:])
-	if u := s.udp.find(src); u != nil && u.remote == dst {
+	if u := s.udp.find(src, dst); u != nil && u.remote == dst {
 		u.refused = true
 		u.changed.Broadcast()
 	}

@@ -58,8 +58,9 @@ func TestConnectedSocketHearsOnlyItsPeer(t *testing.T) {
 	})
 }
 
+// The numbers were measured on Linux.
 func TestDatagramQueueLimits(t *testing.T) {
-	for size, kept := range map[int]int{2: 4096, 32 << 10: 256} {
+	for size, kept := range map[int]int{2: 256, 198: 166, 1400: 92, 2000: 48, 8000: 12, 20000: 10} {
 		newNetwork(t).run(0, func() {
 			c, b := must(net.ListenUDP("udp", nil)), make([]byte, size)
 			for i := range kept + 1 {

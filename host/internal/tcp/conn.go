@@ -47,6 +47,7 @@ type Conn struct {
 	closed      bool // Close was called
 	synRepeated bool // the handshake's round trip is ambiguous
 	err         error
+	reported    bool // Read or Write has returned err
 
 	out sender
 	in  receiver
@@ -93,31 +94,43 @@ func (c *Conn) Done() bool { return c.state == done }
 func (c *Conn) Err() error { return c.err }
 
 // Write copies as much of p as fits into the send buffer. If that is not all, the caller
-// should try again after the next Receive or Tick. After CloseWrite the error is EPIPE.
+// should try again after the next Receive or Tick. As on Linux, Err is
+// reported once, by Read or Write. After that, or after CloseWrite, the error is EPIPE.
 func (c *Conn) Write(now time.Duration, p []byte) (int, error) {
 	switch {
-	case c.err != nil:
+	case c.err != nil && !c.reported:
+		c.reported = true
 		return 0, c.err
 	case c.out.closing:
 		return 0, syscall.EPIPE
 	}
-	n := min(len(p), c.cfg.Buffer-c.out.unsent.Len()-int(c.out.next-c.out.acked))
+	n := min(len(p), c.sendRoom())
 	c.out.unsent.Write(p[:n])
 	c.flush(now)
 	return n, nil
 }
 
+func (c *Conn) sendRoom() int { return c.cfg.Buffer - c.out.unsent.Len() - int(c.out.next-c.out.acked) }
+
+// Writable reports whether Write would take data or return an error.
+func (c *Conn) Writable() bool { return c.out.closing || c.sendRoom() > 0 }
+
+// Readable reports whether Read would return data or an error.
+func (c *Conn) Readable() bool { return c.in.ready.Len() > 0 || c.in.ended || c.err != nil }
+
 // Read returns 0 and nil if no data is available yet. As on Linux, data that has arrived
-// can be read even after a failure. Then follows io.EOF if the stream is complete, or Err.
+// can be read even after a failure. Then follows Err, once, unless the stream is complete, and
+// then io.EOF.
 func (c *Conn) Read(_ time.Duration, p []byte) (int, error) {
 	switch {
 	case c.in.ready.Len() > 0:
 		n, _ := c.in.ready.Read(p)
 		c.updateWindow()
 		return n, nil
-	case c.in.ended:
+	case c.in.ended || c.reported:
 		return 0, io.EOF
 	}
+	c.reported = c.err != nil
 	return 0, c.err
 }
 

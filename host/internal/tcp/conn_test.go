@@ -83,8 +83,8 @@ func TestDialFailures(t *testing.T) {
 
 	n = newNetwork(t)
 	n.delays = dropAll
-	assertFailsAt(t, n, n.dial(), 127*time.Second, syscall.ETIMEDOUT)
-	assert.Equal(t, seconds(0, 1, 3, 7, 15, 31, 63), n.times(client, SYN))
+	assertFailsAt(t, n, n.dial(), 131*time.Second, syscall.ETIMEDOUT)
+	assert.Equal(t, seconds(0, 1, 2, 3, 4, 5, 7, 11, 19, 35, 67), n.times(client, SYN))
 
 	n = newNetwork(t)
 	n.dial().Close(n.now)
@@ -116,11 +116,11 @@ func TestClosing(t *testing.T) {
 		{"repeated close", "c.shut c.shut c.close c.close wait s.close wait s.abort", finished, finished},
 		{"lost FIN", "lose-FIN c.close s.shut", finished, finished},
 		{"lost last ACK", "c.shut wait lose-ACK s.write s.close", outcome{"x", io.EOF, pipe, true}, finished},
-		{"close with unread data", "s.write wait c.close", outcome{"x", aborted, aborted, true}, outcome{"", reset, reset, true}},
-		{"data after close", "c.close wait s.write", outcome{"", aborted, aborted, true}, finished},
-		{"abort", "c.write c.abort", outcome{"", aborted, aborted, true}, outcome{"x", reset, reset, true}},
+		{"close with unread data", "s.write wait c.close", outcome{"x", aborted, pipe, true}, outcome{"", reset, pipe, true}},
+		{"data after close", "c.close wait s.write", outcome{"", aborted, pipe, true}, finished},
+		{"abort", "c.write c.abort", outcome{"", aborted, pipe, true}, outcome{"x", reset, pipe, true}},
 		{"peer restarts unnoticed", "s.restart", outcome{}, outcome{}},
-		{"write to a restarted peer", "s.restart c.write", outcome{"", reset, reset, true}, outcome{}},
+		{"write to a restarted peer", "s.restart c.write", outcome{"", reset, pipe, true}, outcome{}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			n := newNetwork(t)

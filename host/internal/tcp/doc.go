@@ -27,7 +27,8 @@
 // # Time limits
 //
 // The retransmission time-out starts at 1 s, exceeds the smoothed round-trip time by at
-// least 200 ms, and doubles up to 120 s. A handshake fails after 127 s. A connection fails
+// least 200 ms, and doubles up to 120 s. The first five SYN retries are 1 s apart, and a
+// handshake fails after 131 s. A connection fails
 // when its data or window probes get no acknowledgement for 15 minutes. An idle connection
 // never fails, unless keep-alive is on. After Close, an end whose data has all been
 // acknowledged waits 60 s for the peer to close. These values follow Linux's defaults.

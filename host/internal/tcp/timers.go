@@ -1,6 +1,7 @@
 package tcp
 
 import (
+	"cmp"
 	"math"
 	"syscall"
 	"time"
@@ -12,7 +13,8 @@ import (
 const Never time.Duration = math.MaxInt64
 
 const (
-	handshakeTimeout = 127 * time.Second
+	handshakeTimeout = 131 * time.Second
+	linearSYNs       = 4 // retries that don't double the time-out, as by Linux's tcp_syn_linear_timeouts
 	silenceTimeout   = 15 * time.Minute
 	orphanTimeout    = time.Minute
 )
@@ -34,6 +36,10 @@ type timers struct {
 	lossAt       time.Duration // when an overtaken chunk counts as lost
 	orphanAt     time.Duration // when a closed end stops waiting for the peer's FIN
 
+	synRetries  int
+	userTimeout time.Duration // replaces silenceTimeout, and the count of keep-alive probes; 0 means none
+	lastHeard   time.Duration
+
 	probeInterval time.Duration // between the probes of a closed window; 0 before the first
 
 	keepAlive   KeepAlive
@@ -47,9 +53,13 @@ func (c *Conn) SetKeepAlive(now time.Duration, k KeepAlive) {
 	c.heard(now)
 }
 
+// SetUserTimeout sets how long data or keep-alive probes may go unanswered, like TCP_USER_TIMEOUT.
+// Zero restores the default.
+func (c *Conn) SetUserTimeout(d time.Duration) { c.userTimeout = d }
+
 // heard restarts the keep-alive timer.
 func (c *Conn) heard(now time.Duration) {
-	c.probes, c.keepAliveAt = 0, Never
+	c.probes, c.keepAliveAt, c.lastHeard = 0, Never, now
 	if c.keepAlive.Idle > 0 {
 		c.keepAliveAt = now + min(c.keepAlive.Idle, Never-now)
 	}
@@ -70,7 +80,7 @@ func (c *Conn) idle() bool { return c.state == open && !c.waiting }
 
 func (c *Conn) giveUpAt() time.Duration {
 	if c.state == open {
-		return c.waitingSince + silenceTimeout
+		return c.waitingSince + cmp.Or(c.userTimeout, silenceTimeout)
 	}
 	return c.waitingSince + handshakeTimeout
 }
@@ -95,7 +105,7 @@ func (c *Conn) tickIdle(now time.Duration) {
 	switch {
 	case now >= c.orphanAt:
 		c.finish(nil)
-	case c.probes >= c.keepAlive.Count:
+	case c.userTimeout == 0 && c.probes >= c.keepAlive.Count, c.userTimeout > 0 && c.probes > 0 && now-c.lastHeard >= c.userTimeout:
 		c.finish(syscall.ETIMEDOUT)
 	default:
 		c.probes++
@@ -107,7 +117,9 @@ func (c *Conn) tickIdle(now time.Duration) {
 func (c *Conn) retransmit(now time.Duration) {
 	switch {
 	case c.state != open:
-		c.rtt.BackOff()
+		if c.synRetries++; c.state == accepting || c.synRetries > linearSYNs {
+			c.rtt.BackOff()
+		}
 		c.synRepeated, c.retransmitAt = true, now+c.rtt.RTO
 		c.sendSYN()
 	case len(c.out.unacked) == 0:

@@ -1,0 +1,19 @@
+// Package kernel is what a host's program sees of its operating system, apart from the network: its
+// identity, its files, and the system calls that would reach the real machine. In a build with the
+// overlay, packages os and syscall find the caller's Kernel through the runtime. Package
+// golang.org/x/sys/unix calls package syscall, so it is covered too.
+//
+// System calls are intercepted only on linux/amd64. The table in calls.go lists them; all others are
+// real, unless their first argument is a private file.
+//
+// # Private disks
+//
+// A Disk has its own directory tree, and keeps the content of each file in a memfd. That makes mmap
+// work without emulation, and leaves nothing on the real disk, however the simulator ends. The program
+// gets descriptors above the range of real ones, so a finalizer or a later incarnation can't close or
+// write to a file that has reused the number.
+//
+// A power failure follows ext4 in its default mode, data=ordered. Changes to directories survive in
+// their order, and any sync commits them all. Overwritten pages survive independently of each other.
+// Appended bytes survive as a prefix.
+package kernel

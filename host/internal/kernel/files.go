@@ -1,0 +1,278 @@
+//go:build linux && amd64
+
+package kernel
+
+import (
+	"encoding/binary"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"meshsim/host/internal/process"
+)
+
+const (
+	maxHandles = 1 << 16
+
+	// syncTime lets a crash fall between a write and the end of its sync.
+	syncTime = time.Millisecond
+)
+
+// files is what a program has open.
+type files struct {
+	cwd      string
+	handles  map[int]*handle // by descriptor
+	opened   int             // handles so far
+	mappings map[uintptr]mapping
+	unlocked chan struct{} // closed when a lock is released; nil while nobody waits for that
+}
+
+func (f *files) init() {
+	*f = files{cwd: DataDir, handles: map[int]*handle{}, mappings: map[uintptr]mapping{}}
+}
+
+// handle is an open file or directory.
+type handle struct {
+	*inode
+	flags  int
+	offset int64
+	unread []string // the rest of a directory's listing
+	locks  [lockKinds]lockMode
+}
+
+func (h *handle) readable() bool { return h.flags&unix.O_ACCMODE != unix.O_WRONLY }
+func (h *handle) writable() bool { return h.flags&unix.O_ACCMODE != unix.O_RDONLY }
+
+// newHandle returns a new descriptor. Successive incarnations use different ranges.
+func (k *Kernel) newHandle(n *inode, flags int) (int, error) {
+	if len(k.handles) == maxHandles {
+		return 0, unix.EMFILE
+	}
+	for {
+		k.opened++
+		if fd := process.FirstFile + int(k.config.Incarnation%1024)*maxHandles + k.opened%maxHandles; k.handles[fd] == nil {
+			n.handles++
+			k.handles[fd] = &handle{inode: n, flags: flags}
+			return fd, nil
+		}
+	}
+}
+
+// Exit closes the program's files and removes its mappings. Its goroutines must have ended.
+func (k *Kernel) Exit() {
+	d := k.config.Disk
+	if d == nil {
+		return
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for address, m := range k.mappings {
+		must(request{trap: unix.SYS_MUNMAP, words: [6]uintptr{address, m.length}}.real())
+	}
+	for _, n := range d.inodes {
+		if n.handles = 0; !n.isDir() {
+			n.writers = 0
+		}
+	}
+	k.files.init()
+}
+
+func (k *Kernel) close(h *handle, r request) (int, error) {
+	delete(k.handles, r.int(0))
+	h.handles--
+	k.wakeLockers()
+	return 0, nil
+}
+
+func (k *Kernel) read(h *handle, r request) (int, error) {
+	n, err := h.readAt(r.bytes(1), h.offset)
+	h.offset += int64(n)
+	return n, err
+}
+
+func (k *Kernel) pread(h *handle, r request) (int, error) { return h.readAt(r.bytes(1), r.int64(3)) }
+
+func (h *handle) readAt(p []byte, offset int64) (int, error) {
+	switch {
+	case !h.readable():
+		return 0, unix.EBADF
+	case h.isDir():
+		return 0, unix.EISDIR
+	case offset < 0:
+		return 0, unix.EINVAL
+	case offset >= h.size:
+		return 0, nil
+	}
+	return h.content.read(p, offset), nil
+}
+
+func (k *Kernel) write(h *handle, r request) (int, error) {
+	end, err := k.writeAt(h, r.bytes(1), h.offset)
+	if err != nil {
+		return 0, err
+	}
+	h.offset = end
+	return k.finishWrite(h, r)
+}
+
+func (k *Kernel) pwrite(h *handle, r request) (int, error) {
+	if _, err := k.writeAt(h, r.bytes(1), r.int64(3)); err != nil {
+		return 0, err
+	}
+	return k.finishWrite(h, r)
+}
+
+// writeAt writes all of p or nothing, and returns the offset that follows it.
+func (k *Kernel) writeAt(h *handle, p []byte, offset int64) (int64, error) {
+	switch {
+	case !h.writable():
+		return 0, unix.EBADF
+	case offset < 0:
+		return 0, unix.EINVAL
+	case len(p) == 0:
+		return offset, nil
+	case h.flags&unix.O_APPEND != 0:
+		offset = h.size
+	}
+	if err := k.extend(h, offset, int64(len(p))); err != nil {
+		return 0, err
+	}
+	h.content.write(p, offset)
+	h.modified = time.Now()
+	return offset + int64(len(p)), nil
+}
+
+func (k *Kernel) finishWrite(h *handle, r request) (int, error) {
+	if h.flags&unix.O_DSYNC != 0 { // O_SYNC includes this bit
+		k.sync(h.inode)
+	}
+	return len(r.bytes(1)), nil
+}
+
+// extend makes a file long enough for a range.
+func (k *Kernel) extend(h *handle, offset, length int64) error {
+	switch {
+	case offset > maxBytes || length > maxBytes: // the sum could overflow
+		return unix.ENOSPC
+	case offset+length > h.size:
+		return k.config.Disk.resize(h.inode, offset+length)
+	}
+	return nil
+}
+
+func (k *Kernel) ftruncate(h *handle, r request) (int, error) {
+	if !h.writable() {
+		return 0, unix.EINVAL
+	}
+	return 0, truncate(k, h.inode, r)
+}
+
+func (k *Kernel) fallocate(h *handle, r request) (int, error) {
+	switch mode, offset, length := r.int(1), r.int64(2), r.int64(3); {
+	case !h.writable():
+		return 0, unix.EBADF
+	case offset < 0 || length <= 0:
+		return 0, unix.EINVAL
+	case mode == 0:
+		return 0, k.extend(h, offset, length)
+	case mode != unix.FALLOC_FL_KEEP_SIZE:
+		k.Refused(fmt.Sprintf("mode %#x of fallocate", mode))
+		return 0, unix.EOPNOTSUPP
+	}
+	return 0, nil
+}
+
+func (k *Kernel) seek(h *handle, r request) (int, error) {
+	offset := r.int64(1)
+	switch whence := r.int(2); {
+	case whence == io.SeekCurrent:
+		offset += h.offset
+	case whence == io.SeekEnd && !h.isDir():
+		offset += h.size
+	case whence != io.SeekStart:
+		return 0, unix.EINVAL
+	}
+	if offset < 0 {
+		return 0, unix.EINVAL
+	}
+	h.offset = offset
+	return int(offset), nil
+}
+
+// readDir lists a directory in the order of the names.
+func (k *Kernel) readDir(h *handle, r request) (int, error) {
+	const headerSize = 19 // of struct linux_dirent64
+	if !h.isDir() {
+		return 0, unix.ENOTDIR
+	}
+	if h.offset == 0 {
+		h.unread = slices.Sorted(maps.Keys(h.children))
+	}
+	buf, n := r.bytes(1), 0
+	for ; len(h.unread) > 0; h.unread, h.offset = h.unread[1:], h.offset+1 {
+		name, child := h.unread[0], h.children[h.unread[0]]
+		size := (headerSize + len(name) + 1 + 7) &^ 7
+		switch {
+		case child == nil: // removed since the listing began
+			continue
+		case size > len(buf):
+			return 0, unix.EINVAL
+		case n+size > len(buf):
+			return n, nil
+		}
+		record := buf[n : n+size]
+		clear(record)
+		binary.NativeEndian.PutUint64(record, child.number)
+		binary.NativeEndian.PutUint64(record[8:], uint64(h.offset+1))
+		binary.NativeEndian.PutUint16(record[16:], uint16(size))
+		record[18] = byte(child.mode >> 12) // the file's type, as DT_DIR or DT_REG
+		copy(record[headerSize:], name)
+		n += size
+	}
+	return n, nil
+}
+
+func (k *Kernel) fsync(h *handle, _ request) (int, error) {
+	k.sync(h.inode)
+	return 0, nil
+}
+
+// sync makes an inode's content durable, and all changes to directories.
+func (k *Kernel) sync(n *inode) {
+	n.handles++ // another goroutine may close it meanwhile
+	k.block(func() { time.Sleep(syncTime) })
+	if !n.isDir() {
+		n.sync()
+	}
+	n.handles--
+	if d := k.config.Disk; len(d.journal) > 0 {
+		d.commit()
+	}
+}
+
+// fcntl reads its third argument as a pointer only for the commands that take one.
+func (k *Kernel) fcntl(h *handle, r request) (int, error) {
+	const changeable = unix.O_APPEND | unix.O_NONBLOCK
+	switch command := r.int(1); command {
+	case unix.F_GETFL:
+		return h.flags &^ (unix.O_CREAT | unix.O_EXCL | unix.O_TRUNC | unix.O_CLOEXEC), nil
+	case unix.F_SETFL:
+		h.flags = h.flags&^changeable | r.int(2)&changeable
+	case unix.F_GETFD:
+		return unix.FD_CLOEXEC, nil
+	case unix.F_SETFD:
+	case unix.F_SETLK, unix.F_SETLKW: // the locks of one process never conflict
+	case unix.F_GETLK:
+		(*unix.Flock_t)(r.pointers[2]).Type = unix.F_UNLCK
+	case unix.F_OFD_SETLK, unix.F_OFD_SETLKW:
+		return 0, k.lock(h, byFcntl, fcntlModes[(*unix.Flock_t)(r.pointers[2]).Type], command == unix.F_OFD_SETLKW)
+	default:
+		k.Refused(fmt.Sprintf("command %d of fcntl on a private file", command))
+		return 0, unix.EINVAL
+	}
+	return 0, nil
+}

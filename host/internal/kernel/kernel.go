@@ -1,0 +1,68 @@
+package kernel
+
+import (
+	"fmt"
+	"strings"
+)
+
+// The private directories. The program starts in DataDir.
+const (
+	DataDir = "/data"
+	homeDir = "/home/host"
+	tempDir = "/tmp"
+)
+
+// Config describes one incarnation of a host.
+type Config struct {
+	Name        string
+	Incarnation uint64
+	Disk        *Disk // nil if the host uses real files
+	Notes       *Notes
+}
+
+// Kernel serves one incarnation of a host.
+type Kernel struct {
+	config Config
+	files
+}
+
+// New returns a kernel without open files.
+func New(config Config) *Kernel {
+	k := &Kernel{config: config}
+	k.files.init()
+	return k
+}
+
+// Hostname replaces os.Hostname.
+func (k *Kernel) Hostname() string { return k.config.Name }
+
+// Getpid replaces os.Getpid. The id is above Linux's limit, so a signal to it can't hit a real process.
+func (k *Kernel) Getpid() int { return 5_000_000 + int(k.config.Incarnation) }
+
+// Getenv overrides the variables that name a user's directories. An empty value means that the
+// variable is not set.
+func (k *Kernel) Getenv(key string) (value string, overridden bool) {
+	switch {
+	case k.config.Disk == nil:
+		return "", false
+	case key == "HOME":
+		return homeDir, true
+	case key == "TMPDIR":
+		return tempDir, true
+	}
+	return "", key == "PWD" || strings.HasPrefix(key, "XDG_")
+}
+
+// Refused notes that a call failed because hosts don't support it.
+func (k *Kernel) Refused(call string) {
+	k.config.Notes.add("refused "+call, "")
+}
+
+// Ignored notes that a call succeeded without an effect.
+func (k *Kernel) Ignored(call string) {
+	k.config.Notes.add("ignored "+call, "")
+}
+
+func (k *Kernel) notePath(event, path, advice string) {
+	k.config.Notes.add(event, fmt.Sprintf(" (%q); %s", path, advice))
+}

@@ -1,0 +1,24 @@
+//go:build !(linux && amd64)
+
+package kernel
+
+import "errors"
+
+// Disk is a private disk, which this platform doesn't support.
+type Disk struct{}
+
+// NewDisk returns an error.
+func NewDisk() (*Disk, error) { return nil, errors.New(`disk = "private" needs linux/amd64`) }
+
+// LosePower does nothing.
+func (*Disk) LosePower(uint64) {}
+
+// Close does nothing.
+func (*Disk) Close() {}
+
+type files struct{}
+
+func (*files) init() {}
+
+// Exit does nothing.
+func (*Kernel) Exit() {}

@@ -1,0 +1,226 @@
+//go:build linux && amd64
+
+package kernel
+
+import (
+	"path"
+	"slices"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// pathCall describes a system call that takes a path.
+type pathCall struct {
+	skip        int  // arguments before the path and its directory
+	at          bool // the descriptor of a directory precedes the path
+	writes      func(request) bool
+	refusesReal bool // a host with a private disk can't use it on other paths
+
+	do func(*Kernel, entry, request) (int, error) // for a private path; nil if that is refused
+}
+
+func (c pathCall) exists() bool { return c.do != nil || c.writes != nil }
+
+func always(request) bool { return true }
+func never(request) bool  { return false }
+
+func opensForWriting(r request) bool {
+	return r.int(2)&(unix.O_ACCMODE|unix.O_CREAT|unix.O_TRUNC) != unix.O_RDONLY
+}
+
+// streams are the real files that every host may write.
+var streams = []string{"/dev/null", "/dev/stdout", "/dev/stderr", "/dev/tty"}
+
+// onPath passes a call to the private disk or to the real machine, or refuses it.
+func (k *Kernel) onPath(c call, r request) (int, error) {
+	dir, arg := unix.AT_FDCWD, c.onPath.skip
+	if c.onPath.at {
+		dir, arg = r.int(arg), arg+1
+	}
+	name, err := k.resolve(dir, r.string(arg))
+	writes := c.onPath.writes != nil && c.onPath.writes(r) && !slices.Contains(streams, name)
+	switch {
+	case err != nil:
+		return 0, err
+	case isWithin(name, "/proc"):
+		k.notePath("refused "+c.name, name, "/proc describes the real machine")
+		return 0, unix.ENOENT
+	case k.config.Disk == nil:
+		n, err := r.real()
+		if writes && err == nil {
+			k.notePath("wrote a real file", name, `with disk = "private", each host has its own files`)
+		}
+		return n, err
+	case isPrivate(name):
+		return k.onPrivatePath(c, name, r)
+	case writes || c.onPath.refusesReal:
+		k.notePath("refused "+c.name, name, `with disk = "private", hosts can use only `+DataDir+", "+homeDir+" and "+tempDir+" for that")
+		return 0, unix.EROFS
+	case path.IsAbs(name): // the program's path may be relative to a private directory
+		r.pointers[arg] = unsafe.Pointer(unsafe.StringData(name + "\x00"))
+	}
+	return r.real()
+}
+
+func (k *Kernel) onPrivatePath(c call, name string, r request) (int, error) {
+	if c.onPath.do == nil {
+		k.Refused(c.name + " on a private disk")
+		return 0, unix.ENOSYS
+	}
+	e, err := k.config.Disk.lookup(name)
+	if err != nil {
+		return 0, err
+	}
+	return c.onPath.do(k, e, r)
+}
+
+// resolve cleans a path. The result is absolute, unless the path is relative to a real directory.
+func (k *Kernel) resolve(dir int, name string) (string, error) {
+	base := ""
+	switch h := k.handles[dir]; {
+	case path.IsAbs(name):
+	case k.config.Disk == nil, h == nil && dir != unix.AT_FDCWD:
+		return name, nil
+	case name == "", h != nil && h.links == 0:
+		return "", unix.ENOENT
+	case h == nil:
+		base = k.cwd
+	case !h.isDir():
+		return "", unix.ENOTDIR
+	default:
+		base = h.path()
+	}
+	return path.Join(base, name), nil
+}
+
+// target returns the entry for the second path of a rename or link.
+func (k *Kernel) target(r request) (entry, error) {
+	name, err := k.resolve(r.int(2), r.string(3))
+	switch {
+	case err != nil:
+		return entry{}, err
+	case !isPrivate(name):
+		return entry{}, unix.EXDEV
+	}
+	return k.config.Disk.lookup(name)
+}
+
+func (e entry) isMount() bool {
+	return e.inode != nil && e.isDir() && slices.Contains(mounts, e.path())
+}
+
+// umask is the usual one.
+const umask = 0o022
+
+func (k *Kernel) open(e entry, r request) (int, error) {
+	flags, d := r.int(2), k.config.Disk
+	switch {
+	case flags&unix.O_TMPFILE == unix.O_TMPFILE:
+		k.Refused("O_TMPFILE on a private disk")
+		return 0, unix.EOPNOTSUPP
+	case e.inode == nil && flags&unix.O_CREAT == 0:
+		return 0, unix.ENOENT
+	case e.inode == nil:
+		if err := d.create(&e, unix.S_IFREG|uint32(r.int(3))&0o777&^umask); err != nil {
+			return 0, err
+		}
+	case flags&unix.O_CREAT != 0 && flags&unix.O_EXCL != 0:
+		return 0, unix.EEXIST
+	case e.isDir() && opensForWriting(r):
+		return 0, unix.EISDIR
+	case !e.isDir() && flags&unix.O_DIRECTORY != 0:
+		return 0, unix.ENOTDIR
+	case flags&unix.O_TRUNC != 0:
+		if err := d.resize(e.inode, 0); err != nil {
+			return 0, err
+		}
+	}
+	return k.newHandle(e.inode, flags)
+}
+
+func (k *Kernel) mkdir(e entry, r request) (int, error) {
+	if e.inode != nil {
+		return 0, unix.EEXIST
+	}
+	return 0, k.config.Disk.create(&e, unix.S_IFDIR|uint32(r.int(2))&0o777&^umask)
+}
+
+// removable returns why an entry can't be removed or replaced, by a call that expects a directory or a file.
+func (e entry) removable(dir bool) error {
+	switch {
+	case e.inode == nil:
+		return unix.ENOENT
+	case e.isDir() && !dir:
+		return unix.EISDIR
+	case !e.isDir() && dir:
+		return unix.ENOTDIR
+	case e.isMount():
+		return unix.EBUSY
+	case len(e.children) > 0:
+		return unix.ENOTEMPTY
+	}
+	return nil
+}
+
+func (k *Kernel) unlink(e entry, r request) (int, error) {
+	if err := e.removable(r.int(2)&unix.AT_REMOVEDIR != 0); err != nil {
+		return 0, err
+	}
+	k.config.Disk.change(dirChange{e.dir, e.name, nil})
+	return 0, nil
+}
+
+func (k *Kernel) rename(from entry, r request) (int, error) {
+	flags := 0
+	if r.trap == unix.SYS_RENAMEAT2 {
+		flags = r.int(4)
+	}
+	to, err := k.target(r)
+	switch {
+	case err != nil:
+		return 0, err
+	case flags&^unix.RENAME_NOREPLACE != 0:
+		k.Refused("a flag of rename other than RENAME_NOREPLACE")
+		return 0, unix.EINVAL
+	case from.inode == nil:
+		return 0, unix.ENOENT
+	case to.inode != nil && flags != 0:
+		return 0, unix.EEXIST
+	case to.inode == from.inode:
+		return 0, nil
+	case from.isMount():
+		return 0, unix.EBUSY
+	case from.isDir() && isWithin(to.dir.path(), from.path()):
+		return 0, unix.EINVAL
+	case to.inode != nil:
+		if err := to.removable(from.isDir()); err != nil {
+			return 0, err
+		}
+	}
+	k.config.Disk.change(dirChange{to.dir, to.name, from.inode}, dirChange{from.dir, from.name, nil})
+	return 0, nil
+}
+
+func (k *Kernel) link(from entry, r request) (int, error) {
+	to, err := k.target(r)
+	switch {
+	case err != nil:
+		return 0, err
+	case from.inode == nil:
+		return 0, unix.ENOENT
+	case to.inode != nil:
+		return 0, unix.EEXIST
+	case from.isDir():
+		return 0, unix.EPERM
+	}
+	k.config.Disk.change(dirChange{to.dir, to.name, from.inode})
+	return 0, nil
+}
+
+func (k *Kernel) getcwd(r request) (int, error) {
+	if len(r.bytes(0)) <= len(k.cwd) {
+		return 0, unix.ERANGE
+	}
+	return copy(r.bytes(0), k.cwd+"\x00"), nil
+}

@@ -1,0 +1,107 @@
+package host
+
+import (
+	"fmt"
+	"runtime/debug"
+	"slices"
+
+	"meshsim/host/internal/kernel"
+	"meshsim/host/internal/process"
+	"meshsim/host/internal/sockets"
+	"meshsim/mesh"
+	"meshsim/sim"
+)
+
+// The purposes of a node's random draws.
+const (
+	drawProgram = iota
+	drawIdle    // for the process that serves the network after a kill
+	drawDisk
+)
+
+// diskKey is set in the node's store while it has a private disk. A crash that erases the store erases the disk.
+const diskKey = "host.disk/private"
+
+// system is what a process finds through the runtime.
+type system struct {
+	*sockets.Stack
+	*kernel.Kernel
+}
+
+// boot starts the machine for the given time, and its program unless that is being kept down.
+func (n *node) boot(c *mesh.Context, number uint64, withProgram bool) {
+	n.Kill()
+	env := &n.env
+	if n.run.PrivateDisk {
+		if err := n.recoverDisk(number); err != nil {
+			n.fail(err.Error(), nil)
+		}
+	}
+	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, Send: n.send})
+	n.started, n.incarnations = env.Monotonic(), max(n.incarnations, number-1) // a pause may have swallowed a start
+	n.spawn(c, withProgram)
+}
+
+// recoverDisk leaves the private disk as the power failure before a start has left it.
+func (n *node) recoverDisk(number uint64) (err error) {
+	if _, kept := n.env.Store.Get(diskKey); kept {
+		n.disk.LosePower(n.env.Draws.Draw(sim.Key{N: number}, drawDisk))
+		return nil
+	}
+	n.Close()
+	n.env.Store.Set(diskKey, []byte{1})
+	n.disk, err = kernel.NewDisk()
+	return err
+}
+
+// spawn replaces the process by a new one, with or without the program.
+func (n *node) spawn(c *mesh.Context, withProgram bool) {
+	env, inherits, draw := &n.env, n.process != nil, uint32(drawIdle)
+	n.endProcess()
+	if n.running, n.due = withProgram, process.Never; withProgram {
+		n.incarnations, draw = n.incarnations+1, drawProgram
+	}
+	name := env.Names[env.Self]
+	n.kernel = kernel.New(kernel.Config{Name: name, Incarnation: n.incarnations, Disk: n.disk, Notes: &n.notes})
+	n.process = process.New(env.Draws.Draw(sim.Key{N: n.incarnations}, draw), &system{n.network, n.kernel}, func(p any) {
+		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
+	})
+	n.process.Label = fmt.Sprintf("the program %s on node %s (scenario %q, seed %d)", n.name, name, n.run.Scenario, n.run.Seed)
+	h := &Host{Name: name, Incarnation: int(n.incarnations), Nodes: slices.Clone(env.Names), Params: env.Params, node: n}
+	n.step(c, func() {
+		if inherits {
+			n.network.CloseAll()
+		}
+		if !withProgram {
+			return
+		}
+		if err := n.main(h); err != nil {
+			n.fail(fmt.Sprintf("the program %s returned an error: %v", n.name, err), nil)
+		}
+	})
+}
+
+func (n *node) endProcess() {
+	if n.process == nil {
+		return
+	}
+	n.process.Kill()
+	if n.kernel.Exit(); n.stored != nil {
+		n.stored.closeAll()
+	}
+}
+
+// Kill implements build.Host.
+func (n *node) Kill() {
+	n.endProcess()
+	n.machine = machine{}
+}
+
+// Close implements io.Closer. It frees the private disk, after Kill.
+func (n *node) Close() error {
+	if n.disk != nil {
+		n.disk.Close()
+		n.disk = nil
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+package overlay
+
+import _ "embed"
+
+//go:embed runtime.go.txt
+var runtimeSource string
+
+const lockHooks = `
+//go:linkname simWant runtime.simWant
+func simWant(unsafe.Pointer)
+
+//go:linkname simRelease runtime.simRelease
+func simRelease(unsafe.Pointer)`
+
+// runtimeEdits make the runtime call the functions in runtime.go.txt. They fit every supported version
+// of Go; files such as go126.go have the rest.
+var runtimeEdits = []edit{
+	// The goroutines of a process take turns. One that becomes runnable joins the process's
+	// run queue, and one that blocks, yields or exits passes the turn on.
+	{"runtime/synctest.go", 1, "type synctestBubble struct {", "$0\nsim *SimProcess"},
+	{"runtime/proc.go", 1, "\trunqput(mp.p.ptr(), gp, next)\n\twakep()\n", "if !simBlocked(gp.waitreason) || !simQueued(gp) {\n$0}\n"},
+	{"runtime/proc.go", 1, "newg := newproc1(fn, gp, pc, false, waitReasonZero)\n", "$0if simQueued(newg) { return }\n"},
+	{"runtime/proc.go", 1, "func park_m(gp *g) {", "$0\nsim, blocked := simOf(gp), simBlocked(gp.waitreason)"},
+	{"runtime/proc.go", 1, "\t\tbubble.decActive()\n\t}\n\n\tschedule()", "bubble.decActive()\n}\nif blocked { sim.pass() }\nschedule()"},
+	{"runtime/proc.go", 1, "func gosched_m(gp *g) {", "$0\nsimYield(gp)"},
+	// gdestroy does not return if the goroutine is locked to its thread.
+	{"runtime/proc.go", 1, "\tgdestroy(gp)\n\tschedule()", "sim := simOf(gp)\nif gp.lockedm != 0 { sim.pass(); sim = nil }\ngdestroy(gp)\nsim.pass()\nschedule()"},
+
+	// A killed goroutine exits when it wakes. The condition is needed: an unconditional call
+	// is a preemption point, at which the garbage collector's workers crash.
+	{"runtime/proc.go", 1, "\tmcall(park_m)\n", "$0if gp.bubble != nil { simWoken(gp) }\n"},
+
+	// An unrecovered panic or an exit is reported to the process instead of ending the program.
+	{"os/proc.go", 1, "func Exit(code int) {", "$0\nruntime.SimExit()"},
+	{"runtime/panic.go", 1, "\tpreprintpanics(&p)\n", "simPanicked(p.arg)\n$0"},
+
+	// A process tracks its mutexes, to tell its own contention from that of concurrent runs.
+	// The numbers are the offsets of the semaphores in Mutex and RWMutex.
+	{"internal/sync/mutex.go", 1, "func (m *Mutex) Lock() {", "$0\nsimWant(unsafe.Pointer(m))"},
+	{"internal/sync/mutex.go", 1, "\treturn true\n", "simWant(unsafe.Pointer(m))\n$0"},
+	{"internal/sync/mutex.go", 1, "func (m *Mutex) Unlock() {", "$0\nsimRelease(unsafe.Pointer(m))"},
+	{"internal/sync/mutex.go", 1, "", lockHooks},
+	{"sync/rwmutex.go", 1, "func (rw *RWMutex) RLock() {", "$0\nsimWant(unsafe.Pointer(rw))"},
+	{"sync/rwmutex.go", 1, "\t\t\treturn true\n", "simWant(unsafe.Pointer(rw))\n$0"},
+	{"sync/rwmutex.go", 1, "func (rw *RWMutex) RUnlock() {", "$0\nsimRelease(unsafe.Pointer(rw))"},
+	{"sync/rwmutex.go", 1, "", lockHooks},
+	{"runtime/sema.go", 1, "skipframes, waitReasonSyncMutexLock)", "skipframes, simLockReason(addr, 4, waitReasonSyncMutexLock))"},
+	{"runtime/sema.go", 1, "skipframes, waitReasonSyncRWMutexLock)", "skipframes, simLockReason(addr, 8, waitReasonSyncRWMutexLock))"},
+	{"runtime/sema.go", 1, "skipframes, waitReasonSyncRWMutexRLock)", "skipframes, simLockReason(addr, 12, waitReasonSyncRWMutexRLock))"},
+
+	// A process has a wall clock and a monotonic clock. Its timers do not wake the network
+	// poller, and its mutexes measure starvation in virtual time.
+	{"runtime/time.go", 1, "\t\tsec = bubble.now / ", "if s := bubble.sim; s != nil { t := bubble.now + s.wall; return t / 1e9, int32(t % 1e9), bubble.now }\n$0"},
+	{"runtime/time.go", 2, "\tif wake {\n", "if wake && !t.isFake {\n"},
+	{"runtime/sema.go", 1, "func internal_sync_nanotime() int64 {", "$0\nif s := simOf(getg()); s != nil { return s.bubble.now }"},
+
+	// A formatted or encoded time reveals neither the program's start nor the machine's time zone.
+	{"time/time.go", 1, "var startNano int64 = runtimeNano() - 1", "var startNano int64"},
+	{"time/zoneinfo.go", 1, "\t\tlocalOnce.Do(initLocal)\n", "if simInside() { return &utcLoc }\n$0"},
+	{"time/time.go", 1, "", "//go:linkname simInside runtime.simInside\nfunc simInside() bool"},
+
+	// Inside a process, all randomness comes from the seed.
+	{"runtime/select.go", 1, "cheaprandn(uint32(norder + 1))", "simOrderRand() % uint32(norder+1)"},
+	{"runtime/time.go", 1, "t.rand = cheaprand()", "t.rand = simOrderRand()"},
+	{"runtime/rand.go", 1, "func rand() uint64 {", "$0\nif s := simOf(getg()); s != nil { return s.random(simOther) }"},
+	{"math/rand/rand.go", 1, "runtime_rand runtime.rand", "runtime_rand runtime.simMathRand"},
+	{"math/rand/v2/rand.go", 1, "runtime_rand runtime.rand", "runtime_rand runtime.simMathRand"},
+	{"crypto/internal/sysrand/rand.go", 1, "func Read(b []byte) {", "$0\nif simCryptoRead(b) { return }"},
+	{"crypto/internal/sysrand/rand.go", 1, "", "//go:linkname simCryptoRead runtime.simCryptoRead\n//go:noescape\nfunc simCryptoRead([]byte) bool"},
+
+	// Hashes are fixed in the whole program, and the same with and without AES instructions.
+	// The seed decides where an iteration starts.
+	{"runtime/rand.go", 1, "func maps_rand() uint64 {\n\treturn rand()", "func maps_rand() uint64 {\n\treturn simMapRand()"},
+	{"internal/sync/hashtriemap.go", 1, "uintptr(runtime_rand())", "0"},
+
+	// A pointer in a map key is hashed by the id of its object instead of its address.
+	{"internal/runtime/maps/runtime.go", 1, "", `
+//go:linkname typehash runtime.typehash
+func typehash(*abi.Type, unsafe.Pointer, uintptr) uintptr
+
+func simHash(t *abi.MapType, key unsafe.Pointer, h uintptr) uintptr {
+	if t.Key.Pointers() && t.Key.Kind() != abi.String { return typehash(t.Key, key, h) }
+	return t.Hasher(key, h)
+}`},
+	{"runtime/alg.go", 1, "h uintptr) uintptr {\n\tif t.TFlag&abi.TFlagRegularMemory != 0 {", `h uintptr) uintptr {
+if h, ok := simHashPointer(t, p, h); ok { return h }
+if t.TFlag&abi.TFlagRegularMemory != 0 && !t.Pointers() {`},
+	{"runtime/mheap.go", 1, "case _KindSpecialBubble:", "case _KindSpecialBubble, simSpecial:"},
+
+	// A process does not use pools: their contents depend on the garbage collector and would
+	// move between processes.
+	{"sync/pool.go", 1, "func (p *Pool) Put(x any) {", "$0\nif simInside() { return }"},
+	{"sync/pool.go", 1, "func (p *Pool) Get() any {", "$0\nif simInside() { if p.New == nil { return nil }; return p.New() }"},
+	{"sync/pool.go", 1, "", "//go:linkname simInside runtime.simInside\nfunc simInside() bool"},
+}

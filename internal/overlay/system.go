@@ -1,0 +1,31 @@
+package overlay
+
+import _ "embed"
+
+//go:embed syscall.go.txt
+var syscallSource string
+
+// intercept returns an edit that lets a host answer the system calls of a function in package syscall.
+func intercept(signature, args string) edit {
+	return edit{"syscall/syscall_linux.go", 1, "func " + signature + " (r1, r2 uintptr, err Errno) {",
+		"$0\nif r, err, handled := simSyscall(" + args + "); handled { return r, 0, err }"}
+}
+
+// systemEdits keep the real machine from a host. Package host/internal/kernel has the other side.
+var systemEdits = []edit{
+	// RawSyscall calls RawSyscall6. So do the other two, but only after they have left the scheduler.
+	intercept("Syscall(trap, a1, a2, a3 uintptr)", "trap, a1, a2, a3, 0, 0, 0"),
+	intercept("Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr)", "trap, a1, a2, a3, a4, a5, a6"),
+	intercept("RawSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr)", "trap, a1, a2, a3, a4, a5, a6"),
+
+	{"syscall/env_unix.go", 1, "func Getenv(key string) (value string, found bool) {",
+		"$0\nif value, overridden := simGetenv(key); overridden { return value, value != \"\" }"},
+	{"os/sys.go", 1, "package os\n", "$0import \"runtime\"\n"},
+	{"os/sys.go", 1, "\treturn hostname()", "if host, ok := runtime.SimValue().(interface{ Hostname() string }); ok { return host.Hostname(), nil }\n$0"},
+	{"os/exec.go", 1, "func Getpid() int {", "$0\nif host, ok := runtime.SimValue().(interface{ Getpid() int }); ok { return host.Getpid() }\n"},
+
+	// Libraries size their pools by the number of CPUs, and some send their memory use to peers.
+	{"runtime/debug.go", 1, "func NumCPU() int {", "$0\nif simInside() { return simCPUs }"},
+	{"runtime/debug.go", 1, "func GOMAXPROCS(n int) int {", "$0\nif simInside() { return simCPUs }"},
+	{"runtime/mstats.go", 1, "func ReadMemStats(m *MemStats) {", "$0\nif simInside() { *m = MemStats{EnableGC: true}; return }"},
+}
