@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 
 	"meshsim/host/internal/sockets"
+	"meshsim/internal/hostrun"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -31,7 +32,7 @@ type Host struct {
 	disk  *Disk
 }
 
-// Addr returns the IP address of a node. An unknown name fails the run.
+// Addr returns the IPv4 address of a node. An unknown name fails the run.
 func (h *Host) Addr(name string) netip.Addr {
 	names := h.node.env.Names
 	id := slices.Index(names, name)
@@ -40,6 +41,9 @@ func (h *Host) Addr(name string) netip.Addr {
 	}
 	return sockets.Addr(sim.NodeID(id))
 }
+
+// Addr6 returns the global IPv6 address of a node. An unknown name fails the run.
+func (h *Host) Addr6(name string) netip.Addr { return sockets.ToIPv6(h.Addr(name)) }
 
 // Report sets a number that expectations read as program('n1').NAME. A crash does not clear it.
 func (h *Host) Report(name string, value float64) {
@@ -94,13 +98,10 @@ func (h *Host) record(write func(*mesh.Outbox)) {
 	}()
 	var out mesh.Outbox
 	write(&out)
-	facts, reports := out.Facts, out.Reports
-	h.node.queue(func(c *mesh.Context) {
-		for _, fact := range facts {
-			c.Tell(fact)
-		}
-		for _, r := range reports {
-			c.Report(r.Name, r.Value)
-		}
-	})
+	for _, fact := range out.Facts {
+		h.node.queue(hostrun.Action{Kind: hostrun.Event, Name: fact.What, Text: fact.Detail})
+	}
+	for _, r := range out.Reports {
+		h.node.queue(hostrun.Action{Kind: hostrun.Report, Name: r.Name, Value: r.Value})
+	}
 }

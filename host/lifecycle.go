@@ -8,7 +8,7 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/mesh"
+	"meshsim/internal/hostrun"
 	"meshsim/sim"
 )
 
@@ -29,17 +29,20 @@ type system struct {
 }
 
 // boot starts the machine for the given time, and its program unless that is being kept down.
-func (n *node) boot(c *mesh.Context, number uint64, withProgram bool) {
-	n.Kill()
+func (n *node) boot(number uint64, withProgram bool) {
+	n.powerOff()
 	env := &n.env
 	if n.run.PrivateDisk {
 		if err := n.recoverDisk(number); err != nil {
 			n.fail(err.Error(), nil)
 		}
 	}
-	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, Send: n.send})
+	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, MTU: int(n.run.MTU), Send: n.send})
 	n.started, n.incarnations = env.Monotonic(), max(n.incarnations, number-1) // a pause may have swallowed a start
-	n.spawn(c, withProgram)
+	if process.Sharing() {                                                     // a shared timer needs one time scale for all hosts
+		n.started = 0
+	}
+	n.spawn(withProgram)
 }
 
 // recoverDisk leaves the private disk as the power failure before a start has left it.
@@ -55,7 +58,7 @@ func (n *node) recoverDisk(number uint64) (err error) {
 }
 
 // spawn replaces the process by a new one, with or without the program.
-func (n *node) spawn(c *mesh.Context, withProgram bool) {
+func (n *node) spawn(withProgram bool) {
 	env, inherits, draw := &n.env, n.process != nil, uint32(drawIdle)
 	n.endProcess()
 	if n.running, n.due = withProgram, process.Never; withProgram {
@@ -66,9 +69,13 @@ func (n *node) spawn(c *mesh.Context, withProgram bool) {
 	n.process = process.New(env.Draws.Draw(sim.Key{N: n.incarnations}, draw), &system{n.network, n.kernel}, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
 	})
+	n.process.SetNode(int(env.Self))
 	n.process.Label = fmt.Sprintf("the program %s on node %s (scenario %q, seed %d)", n.name, name, n.run.Scenario, n.run.Seed)
-	h := &Host{Name: name, Incarnation: int(n.incarnations), Nodes: slices.Clone(env.Names), Params: env.Params, node: n}
-	n.step(c, func() {
+	h := &Host{Name: name, Incarnation: int(n.incarnations), Nodes: slices.Clone(env.Names), node: n}
+	if env.Params != nil {
+		h.Params = n.decodeParams
+	}
+	n.step(func() {
 		if inherits {
 			n.network.CloseAll()
 		}
@@ -85,23 +92,23 @@ func (n *node) endProcess() {
 	if n.process == nil {
 		return
 	}
-	n.process.Kill()
+	if orphans := n.process.Kill(); orphans {
+		n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.Everyone})
+	}
 	if n.kernel.Exit(); n.stored != nil {
 		n.stored.closeAll()
 	}
 }
 
-// Kill implements build.Host.
-func (n *node) Kill() {
+func (n *node) powerOff() {
 	n.endProcess()
 	n.machine = machine{}
 }
 
-// Close implements io.Closer. It frees the private disk, after Kill.
-func (n *node) Close() error {
+// Close implements hostrun.Machine. It frees the private disk.
+func (n *node) Close() {
 	if n.disk != nil {
 		n.disk.Close()
 		n.disk = nil
 	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"encoding/json"
 	"log/slog"
 	"strings"
 	"sync"
@@ -10,25 +11,25 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
+	"meshsim/internal/hostrun"
 	"meshsim/internal/logline"
-	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/trace"
 )
 
 // maxWait bounds the simulator's timers, so that a very long sleep can't overflow the clock.
 const maxWait = 1000 * time.Hour
 
-// node is the protocol that steps a host's goroutines. The built-in router carries their packets.
-// A node lasts for the whole run, while each incarnation of its program has a new Host and process.
+// node is the hostrun.Machine that steps a host's goroutines. A node lasts for the whole run, while each
+// incarnation of its program has a new Host and process.
 type node struct {
 	env   world.NodeEnv
 	run   build.HostRun
 	name  string // of the program
 	main  func(*Host) error
 	epoch time.Duration // the date at time 0, relative to process.Epoch
+	now   clock.Time    // of the current input
 
 	machine
 	incarnations uint64       // of the program so far
@@ -36,7 +37,7 @@ type node struct {
 	notes        kernel.Notes
 
 	mu      sync.Mutex // guards the fields below, which the program's goroutines write
-	actions []func(*mesh.Context)
+	actions []hostrun.Action
 	failure string
 	stack   []byte // of the failure
 }
@@ -53,78 +54,78 @@ type machine struct {
 	tag     uint64        // of the current timer; timers with older tags are ignored
 }
 
-// Types implements mesh.Protocol.
-func (*node) Types() []string { return []string{"UDP", "TCP"} }
-
-// Take implements mesh.Protocol.
-func (n *node) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reason {
-	packet, ok := mesh.BytesOf(e.Payload)
-	if !ok {
-		return trace.UnknownType
-	}
-	network, from, protocol := n.network, e.Origin, e.Type
-	n.step(c, func() { network.Receive(from, protocol, packet) })
-	return trace.NoReason
-}
-
-// Tell implements mesh.Protocol.
-func (n *node) Tell(c *mesh.Context, in *mesh.Input) {
-	switch {
-	case in.Kind == mesh.Start:
-		n.boot(c, in.Tag, in.Command == nil)
-	case in.Kind == mesh.Do && in.Command.Kind == mesh.KillProgram && n.running:
-		n.spawn(c, false)
-	case in.Kind == mesh.Do && in.Command.Kind == mesh.RestartProgram && !n.running && n.process != nil:
-		n.spawn(c, true)
-	case in.Kind == mesh.Timer && in.Tag == n.tag:
+// Handle implements hostrun.Machine.
+func (n *node) Handle(in hostrun.Input) []hostrun.Action {
+	n.now, n.actions = in.Now, n.actions[:0]
+	switch up := n.process != nil; {
+	case in.Kind == hostrun.Boot, in.Kind == hostrun.BootIdle:
+		n.boot(in.Tag, in.Kind == hostrun.Boot)
+	case in.Kind == hostrun.PowerOff:
+		n.powerOff()
+	case !up: // the program has failed
+	case in.Kind == hostrun.Receive:
+		network := n.network
+		n.step(func() { network.Receive(in.From, in.Protocol, in.Packet) })
+	case in.Kind == hostrun.Timer && in.Tag == n.tag:
 		n.due = process.Never
-		n.step(c, nil)
+		n.step(nil)
+	case in.Kind == hostrun.Resume:
+		n.step(nil)
+	case in.Kind == hostrun.KillProgram && n.running, in.Kind == hostrun.RestartProgram && !n.running:
+		n.spawn(!n.running)
 	}
+	return n.actions
 }
 
-// step runs f, if it is not nil, and the goroutines until all are blocked. It then performs their
-// actions.
-func (n *node) step(c *mesh.Context, f func()) {
-	if n.process == nil { // the program has failed
-		return
-	}
+// step runs f, if it is not nil, and the goroutines until all are blocked.
+func (n *node) step(f func()) {
 	now := n.env.Monotonic().Sub(n.started)
-	next := n.process.Step(now, n.epoch+time.Duration(c.Now), f)
+	next := n.process.Step(now, n.epoch+time.Duration(n.now), f)
+	for other, ok := n.process.Disturbed(); ok; other, ok = n.process.Disturbed() {
+		n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.NodeID(other)})
+	}
 
 	n.mu.Lock()
-	actions, failure := n.actions, n.failure
-	n.actions = nil
+	failure, stack := n.failure, n.stack
 	n.mu.Unlock()
-	for _, act := range actions {
-		act(c)
-	}
 	switch {
 	case failure != "":
-		n.Kill()
+		n.powerOff()
 		// The log line puts the failure into the digest, so that a replay notices when it is gone.
 		summary, _, _ := strings.Cut(failure, "\n")
-		c.Outbox().Event(logline.EventType, logline.Line{Level: slog.LevelError.String(), Message: stableText(summary)})
-		c.Outbox().Halt(failure)
+		line, _ := json.Marshal(logline.Line{Level: slog.LevelError.String(), Message: stableText(summary)})
+		n.actions = append(n.actions, hostrun.Action{Kind: hostrun.Event, Name: logline.EventType, Text: string(line)},
+			hostrun.Action{Kind: hostrun.Fail, Text: failure, Data: stack})
 	case next < n.due:
 		wait := min(max(next-now, 1), maxWait)
 		n.due, n.tag = now+wait, n.tag+1
-		c.Wake(wait, n.tag)
+		n.queue(hostrun.Action{Kind: hostrun.Wake, Wait: wait, Tag: n.tag})
 	}
 }
 
-// queue adds an action for the end of the current step. The program's goroutines never use the
-// Context themselves, so that the simulator's code runs outside their process.
-func (n *node) queue(act func(*mesh.Context)) {
+// queue adds an action to the result of the current input.
+func (n *node) queue(a hostrun.Action) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.failure == "" { // the trace ends at the failure, although other goroutines finish the step
-		n.actions = append(n.actions, act)
+		n.actions = append(n.actions, a)
 	}
 }
 
 // send queues a packet of the network stack.
 func (n *node) send(to sim.NodeID, protocol string, packet []byte) {
-	n.queue(func(c *mesh.Context) { c.Send(protocol, mesh.NewBytes(packet), to) })
+	n.queue(hostrun.Action{Kind: hostrun.Send, To: to, Name: protocol, Data: packet})
+}
+
+// note queues a call that the simulation doesn't cover, for the summary.
+func (n *node) note(call, text string) {
+	n.queue(hostrun.Action{Kind: hostrun.Note, Name: call, Text: text})
+}
+
+// decodeParams is Host.Params.
+func (n *node) decodeParams(into any) error {
+	n.queue(hostrun.Action{Kind: hostrun.ReadParams})
+	return n.env.Params(into)
 }
 
 // fail ends the run after the current step. The first failure counts.
@@ -135,13 +136,3 @@ func (n *node) fail(cause string, stack []byte) {
 		n.failure, n.stack = cause, stack
 	}
 }
-
-// Failure implements build.Host.
-func (n *node) Failure() (cause string, stack []byte) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.failure, n.stack
-}
-
-// Notes implements build.NotingHost.
-func (n *node) Notes() map[string]string { return n.notes.All() }

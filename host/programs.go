@@ -8,6 +8,9 @@ import (
 	"slices"
 
 	"meshsim/host/internal/process"
+	"meshsim/host/internal/sockets"
+	"meshsim/internal/hostrun"
+	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 )
@@ -36,5 +39,19 @@ func (Programs) Runtime() (string, error) {
 
 // NewHost returns the protocol that runs a program on one node.
 func (p Programs) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
-	return &node{env: env, name: program, main: p[program], run: run, epoch: run.Epoch.Sub(process.Epoch)}
+	n := &node{env: env, name: program, main: p[program], run: run, epoch: run.Epoch.Sub(process.Epoch)}
+	n.notes.Report = n.note
+	return hostrun.New(n, env, run)
+}
+
+// NewCapture implements [build.CapturingHosts].
+func (Programs) NewCapture() func(*mesh.Envelope) []byte {
+	var capture sockets.Capture
+	return func(e *mesh.Envelope) []byte {
+		packet, ok := mesh.BytesOf(e.Payload)
+		if !ok || !slices.Contains(hostrun.PacketTypes, e.Type) {
+			return nil
+		}
+		return capture.IP(e.Origin, e.Destination, e.Type, packet)
+	}
 }

@@ -69,6 +69,7 @@ const (
 	Block                             // block Peer without evidence
 	KillProgram                       // end the host program; with Start, don't start it
 	RestartProgram                    // start the host program again
+	ResumeProgram                     // let the host program run, since another host has woken it
 )
 
 // InputKind is the kind of an Input.

@@ -90,6 +90,11 @@ func (c *Context) SendControl(typ string, p SealedPayload, to []sim.NodeID) {
 	}
 }
 
+// SendToNeighbours is SendControl for all neighbours. A radio sends a single frame for them.
+func (c *Context) SendToNeighbours(typ string, p SealedPayload) {
+	c.broadcastControl(typ, p, c.router.neighbours)
+}
+
 // controlEnvelope returns a new, signed envelope that crosses a single link.
 func (c *Context) controlEnvelope(typ string, p SealedPayload) *Envelope {
 	e := c.out.newEnvelope()

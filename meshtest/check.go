@@ -36,6 +36,10 @@ const unmet campaign.Signature = "property"
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
 func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario, holds func(*scenarios.Result) error) {
 	t.Helper()
+	isolated, skip := isolateHosts(t, o)
+	if skip {
+		return
+	}
 	c := check{options: o.With(scenarios.Code{}), holds: holds} // the code goes with the scenario
 	folder := filepath.Join("testdata", filepath.FromSlash(t.Name()))
 	var last *scenarios.Scenario
@@ -48,7 +52,7 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	var unknown *scenarios.Scenario // of verdicts.Example
 	rapid.Check(t, func(t *rapid.T) {
 		last = nil
-		s := withCode(draw(t), o)
+		s := withIsolatedCode(draw(t), o, isolated)
 		last = s
 		r, signature, why := c.run(s, false)
 		if signature != "" {
@@ -85,6 +89,15 @@ func (c *check) saveUnknown(s *scenarios.Scenario, folder string, gap tally.Gap)
 // withCode returns the scenario with the code among the options added to its own.
 func withCode(s *scenarios.Scenario, o scenarios.Options) *scenarios.Scenario {
 	return s.WithNodes(o.With(o.Code().Over(s.Code())))
+}
+
+// withIsolatedCode is withCode with the isolated options, unless the scenario has code that a new process
+// would lack.
+func withIsolatedCode(s *scenarios.Scenario, o, isolated scenarios.Options) *scenarios.Scenario {
+	if s.Code().IsZero() {
+		return withCode(s, isolated)
+	}
+	return withCode(s, o)
 }
 
 type check struct {

@@ -25,6 +25,10 @@ import (
 // unexercised or was unaffected by the generated faults.
 func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	t.Helper()
+	o, skip := isolateHosts(t, o)
+	if skip {
+		return
+	}
 	c, err := newCampaign(file, runs, o)
 	if err != nil {
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))

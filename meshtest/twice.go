@@ -21,6 +21,10 @@ type TestingT interface {
 // between runs are found that way.
 func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	t.Helper()
+	o, skip := isolateHosts(t, o.With(o.Code().Over(s.Code())))
+	if skip {
+		return
+	}
 	again, err := twice(withCode(s, o), o)
 	switch {
 	case err != nil:

@@ -46,8 +46,9 @@ func command(t *testing.T, status int, env []string, args ...string) string {
 // TestRunsAreIdentical requires that each scenario passes with one digest, whatever the settings
 // of Go's scheduler and collector. The digest covers the bytes of every packet.
 func TestRunsAreIdentical(t *testing.T) {
-	for _, name := range []string{"http2", "quic", "raft", "memberlist"} {
+	for _, name := range []string{"http2", "quic", "raft", "memberlist", "grpc", "bbolt", "mdns", "serf"} {
 		t.Run(name, func(t *testing.T) {
+			command(t, 0, nil, "check", name+".toml")
 			var first string
 			for i := range *runs {
 				env := []string{
@@ -96,4 +97,34 @@ func TestVolatileStoreIsFound(t *testing.T) {
 
 func TestDiskPasses(t *testing.T) {
 	command(t, 0, nil, "fuzz", "raft.toml", "--runs", "20", "--out", t.TempDir())
+}
+
+func TestMistakesAreFound(t *testing.T) {
+	for name, mistake := range map[string]string{"grpc": "ignore_errors", "bbolt": "no_sync", "mdns": "cache", "serf": "join_once"} {
+		command(t, 1, nil, "run", name+".toml", "--set", "node_defaults.params."+mistake+"=true", "--no-file", "--no-rerun")
+	}
+}
+
+func TestWiresharkDecodesTheTraffic(t *testing.T) {
+	if _, err := exec.LookPath("tshark"); err != nil {
+		t.Skip(err)
+	}
+	for name, filter := range map[string]string{
+		"grpc":  `grpc && http2.headers.path == "/grpc.health.v1.Health/Check"`,
+		"http2": `tls.handshake.extensions_alpn_str == "h2"`,
+		"mdns":  `dns.qry.name == "_mesh._udp.local" && ip.dst == 224.0.0.251`,
+	} {
+		capture := filepath.Join(t.TempDir(), name+".pcapng")
+		command(t, 0, nil, "export", name+".toml", "--out", capture)
+		matches := func(filter string) int {
+			out, err := exec.Command("tshark", "-r", capture, "-o", "tcp.check_checksum:true", "-o", "ip.check_checksum:true", "-d", "tcp.port==9000,http2", "-Y", filter).Output()
+			if err != nil {
+				t.Fatal(err)
+			}
+			return bytes.Count(out, []byte("\n"))
+		}
+		if matches(filter) == 0 || matches("tcp.checksum.status == 0 || ip.checksum.status == 0") > 0 {
+			t.Errorf("%s: no packet matches %s, or a checksum is wrong", name, filter)
+		}
+	}
 }

@@ -1,9 +1,7 @@
 // Command hosts is meshsim with unmodified network libraries as nodes. Each has a scenario:
 //
 //	meshsim go run . run memberlist.toml
-//	meshsim go run . run http2.toml
-//	meshsim go run . run quic.toml
-//	meshsim go run . run raft.toml
+//	meshsim go run . run bbolt.toml
 //	meshsim go run . fuzz raft.toml --fail-fast --set node_defaults.params.store=volatile
 //
 // See docs/hosts.md.
@@ -20,6 +18,11 @@ import (
 var options = scenarios.Options{
 	Hosts: host.Programs{
 		"memberlist":   member,
+		"grpc": grpcPeer,
+		"bbolt": counter,
+		"mdns": browser,
+		"serf": serfAgent,
+"yggdrasil": router,
 		"raft":         replica,
 		"http2_server": http2Server,
 		"http2_client": http2Client,

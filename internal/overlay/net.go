@@ -9,6 +9,8 @@ var (
 	netFDSource string
 	//go:embed net_options.go.txt
 	netOptionsSource string
+	//go:embed net_udp.go.txt
+	netUDPSource string
 	//go:embed net_raw.go.txt
 	netRawSource string
 	//go:embed net_http.go.txt
@@ -20,6 +22,7 @@ var netFiles = map[string]string{
 	"net/sim.go":         netSource,
 	"net/sim_fd.go":      netFDSource,
 	"net/sim_options.go": netOptionsSource,
+	"net/sim_udp.go":     netUDPSource,
 	"net/http/sim.go":    httpSource,
 
 	// The system calls of SyscallConn's callbacks are simulated on two platforms.
@@ -43,6 +46,11 @@ func inHost(files string, count int, signature, results string) edit {
 	return edit{files, count, signature + " {", "$0\nif n := simNet(); n != nil { return " + results + " }"}
 }
 
+// onUDP returns an edit that makes a method of a simulated UDPConn call another one.
+func onUDP(signature, call string) edit {
+	return edit{"net/udpsock_posix.go", 1, "func (c *UDPConn) " + signature + " {", "$0\nif !c.fd.pfd.isReal() { return c." + call + " }"}
+}
+
 // netEdits connect package net to the simulated network, and to nothing else.
 var netEdits = []edit{
 	// Every socket has a simFD, which is either simulated or real.
@@ -53,6 +61,16 @@ var netEdits = []edit{
 	{"net/fd_unix.go", 1, "func (fd *netFD) accept() (netfd *netFD, err error) {", "$0\nif !fd.pfd.isReal() { return fd.simAccept() }"},
 	{"net/rawconn.go", 1, "return &c.fd.pfd", "if !c.fd.pfd.isReal() { return nil }\n$0.FD"},
 	{"net/ipsock_posix.go", 1, "\tfamily, ipv6only := favoriteAddrFamily(", "if n := simNet(); n != nil { return simOpen(ctx, n, net, sotype, laddr, raddr, ctrlCtxFn) }\n$0"},
+	inHost("net/udpsock_posix.go", 2, "MulticastUDP(c *UDPConn, ifi *Interface, ip IP) error", "simListenGroup(c, ip)"),
+
+	// A datagram's addresses don't depend on the socket's family.
+	onUDP("readFrom(b []byte, addr *UDPAddr) (int, *UDPAddr, error)", "simReadFrom(b, addr)"),
+	onUDP("readFromAddrPort(b []byte) (n int, addr netip.AddrPort, err error)", "simReadFromAddrPort(b)"),
+	onUDP("readMsg(b, oob []byte) (n, oobn, flags int, addr netip.AddrPort, err error)", `simReadMsg("recvmsg", b)`),
+	onUDP("writeTo(b []byte, addr *UDPAddr) (int, error)", "simWriteTo(b, simAddrPort(addr))"),
+	onUDP("writeToAddrPort(b []byte, addr netip.AddrPort) (int, error)", "simWriteTo(b, addr)"),
+	onUDP("writeMsg(b, oob []byte, addr *UDPAddr) (n, oobn int, err error)", `simWriteMsg("sendmsg", b, oob, simAddrPort(addr))`),
+	onUDP("writeMsgAddrPort(b, oob []byte, addr netip.AddrPort) (n, oobn int, err error)", `simWriteMsg("sendmsg", b, oob, addr)`),
 
 	// The kernel cannot copy from or to a simulated socket.
 	{"net/sendfile.go", 1, "if !supportsSendfile() {", "if !supportsSendfile() || !c.pfd.isReal() {"},
@@ -66,7 +84,7 @@ var netEdits = []edit{
 	inHost("net/mptcpsock_linux.go", 1, "func supportsMultipathTCP() bool", "false"),
 
 	// Names. lookupIPAddr returns before it can join another host's query.
-	{"net/lookup.go", 1, "\tresolverFunc := r.lookupIP\n", "if n := simNet(); n != nil { return simLookupIP(ctx, n, host, trace) }\n$0"},
+	{"net/lookup.go", 1, "\tresolverFunc := r.lookupIP\n", "if n := simNet(); n != nil { return simLookupIP(ctx, n, network, host, trace) }\n$0"},
 	inHost("net/lookup_unix.go", 1, "lookupHost(ctx context.Context, host string) (addrs []string, err error)", "simLookupHost(ctx, n, host)"),
 	inHost("net/lookup_unix.go", 1, "lookupPort(ctx context.Context, network, service string) (int, error)", "lookupPortMap(network, service)"),
 	inHost("net/lookup_unix.go", 1, "lookupCNAME(ctx context.Context, name string) (string, error)", "simLookupCNAME(n, name)"),

@@ -34,8 +34,10 @@ var patches = map[string]patch{
 // patchWith returns the patch for a version of Go with its own edits.
 func patchWith(own []edit) patch {
 	return patch{
-		edits: slices.Concat(own, runtimeEdits, systemEdits, netEdits),
-		added: []map[string]string{{"runtime/sim.go": runtimeSource, "syscall/sim.go": syscallSource}, netFiles},
+		edits: slices.Concat(own, runtimeEdits, sharedEdits, systemEdits, netEdits),
+		added: []map[string]string{
+			{"runtime/sim.go": runtimeSource, "runtime/sim_shared.go": sharedSource, "syscall/sim.go": syscallSource}, netFiles,
+		},
 	}
 }
 

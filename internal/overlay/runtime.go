@@ -20,7 +20,7 @@ var runtimeEdits = []edit{
 	{"runtime/synctest.go", 1, "type synctestBubble struct {", "$0\nsim *SimProcess"},
 	{"runtime/proc.go", 1, "\trunqput(mp.p.ptr(), gp, next)\n\twakep()\n", "if !simBlocked(gp.waitreason) || !simQueued(gp) {\n$0}\n"},
 	{"runtime/proc.go", 1, "newg := newproc1(fn, gp, pc, false, waitReasonZero)\n", "$0if simQueued(newg) { return }\n"},
-	{"runtime/proc.go", 1, "func park_m(gp *g) {", "$0\nsim, blocked := simOf(gp), simBlocked(gp.waitreason)"},
+	{"runtime/proc.go", 1, "func park_m(gp *g) {", "$0\nsim, blocked := simOf(gp), simBlocked(gp.waitreason)\nif blocked { simLeave(gp) }"},
 	{"runtime/proc.go", 1, "\t\tbubble.decActive()\n\t}\n\n\tschedule()", "bubble.decActive()\n}\nif blocked { sim.pass() }\nschedule()"},
 	{"runtime/proc.go", 1, "func gosched_m(gp *g) {", "$0\nsimYield(gp)"},
 	// gdestroy does not return if the goroutine is locked to its thread.
@@ -50,7 +50,7 @@ var runtimeEdits = []edit{
 
 	// A process has a wall clock and a monotonic clock. Its timers do not wake the network
 	// poller, and its mutexes measure starvation in virtual time.
-	{"runtime/time.go", 1, "\t\tsec = bubble.now / ", "if s := bubble.sim; s != nil { t := bubble.now + s.wall; return t / 1e9, int32(t % 1e9), bubble.now }\n$0"},
+	{"runtime/time.go", 1, "\t\tsec = bubble.now / ", "if simOwns(bubble) { return simNow(bubble) }\n$0"},
 	{"runtime/time.go", 2, "\tif wake {\n", "if wake && !t.isFake {\n"},
 	{"runtime/sema.go", 1, "func internal_sync_nanotime() int64 {", "$0\nif s := simOf(getg()); s != nil { return s.bubble.now }"},
 
@@ -62,7 +62,7 @@ var runtimeEdits = []edit{
 	// Inside a process, all randomness comes from the seed.
 	{"runtime/select.go", 1, "cheaprandn(uint32(norder + 1))", "simOrderRand() % uint32(norder+1)"},
 	{"runtime/time.go", 1, "t.rand = cheaprand()", "t.rand = simOrderRand()"},
-	{"runtime/rand.go", 1, "func rand() uint64 {", "$0\nif s := simOf(getg()); s != nil { return s.random(simOther) }"},
+	{"runtime/rand.go", 1, "func rand() uint64 {", "$0\nif r, ok := simDraw(simOther); ok { return r }"},
 	{"math/rand/rand.go", 1, "runtime_rand runtime.rand", "runtime_rand runtime.simMathRand"},
 	{"math/rand/v2/rand.go", 1, "runtime_rand runtime.rand", "runtime_rand runtime.simMathRand"},
 	{"crypto/internal/sysrand/rand.go", 1, "func Read(b []byte) {", "$0\nif simCryptoRead(b) { return }"},

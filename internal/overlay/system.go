@@ -24,8 +24,15 @@ var systemEdits = []edit{
 	{"os/sys.go", 1, "\treturn hostname()", "if host, ok := runtime.SimValue().(interface{ Hostname() string }); ok { return host.Hostname(), nil }\n$0"},
 	{"os/exec.go", 1, "func Getpid() int {", "$0\nif host, ok := runtime.SimValue().(interface{ Getpid() int }); ok { return host.Getpid() }\n"},
 
+	// Package initializers belong to no host, but what they store reaches all hosts.
+	{"os/sys.go", 1, "\treturn hostname()", "if runtime.SimInitializing() { return \"localhost\", nil }\n$0"},
+	{"os/exec.go", 1, "func Getpid() int {", "$0\nif runtime.SimInitializing() { return 5_000_000 }\n"},
+	{"os/file.go", 1, "func OpenFile(name string, flag int, perm FileMode) (*File, error) {",
+		"$0\nif runtime.SimInitializing() && len(name) > 11 && name[:11] == \"/proc/self/\" { return nil, &PathError{Op: \"open\", Path: name, Err: syscall.ENOENT} }"},
+
 	// Libraries size their pools by the number of CPUs, and some send their memory use to peers.
 	{"runtime/debug.go", 1, "func NumCPU() int {", "$0\nif simInside() { return simCPUs }"},
 	{"runtime/debug.go", 1, "func GOMAXPROCS(n int) int {", "$0\nif simInside() { return simCPUs }"},
+	{"runtime/debug.go", 1, "func NumGoroutine() int {", "$0\nif simInside() { return simGoroutines() }"},
 	{"runtime/mstats.go", 1, "func ReadMemStats(m *MemStats) {", "$0\nif simInside() { *m = MemStats{EnableGC: true}; return }"},
 }

@@ -43,8 +43,13 @@ type Builder struct {
 	Programs   *program.Set  // programs of nodes; nil: none
 	custom     []customNode  // by node
 	hosts      []nodeHost    // by node; nil if there are none
-	params     nodeParams
-	ranking    sim.Ranking // decides ties between nodes
+	hostMTU    int64
+	runHosts   Hosts // set by StartHosts
+
+	// World is the world of the run, once it exists.
+	World   *world.World
+	params  nodeParams
+	ranking sim.Ranking // decides ties between nodes
 
 	plan       *earliest.Plan               // for contact_graph; nil until a node needs it
 	storeSizes map[string]*schema.QueueSize // by node id; nil until a store is built

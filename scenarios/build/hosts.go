@@ -29,13 +29,30 @@ type Hosts interface {
 	NewHost(program string, env world.NodeEnv, run HostRun) Host
 }
 
+// CapturingHosts are Hosts whose packets can be shown as real IP packets.
+type CapturingHosts interface {
+	// NewCapture returns a function that converts the envelopes of a run, in the order in which they
+	// are sent. It returns nil for those that hosts did not send.
+	NewCapture() func(*mesh.Envelope) []byte
+}
+
+// IsolatedHosts are Hosts that start afresh in each run.
+type IsolatedHosts interface {
+	// ForRun returns the hosts of one run. If they are an io.Closer, the run closes them.
+	ForRun(*Builder) (Hosts, error)
+}
+
 // HostRun describes the run that a host belongs to.
 type HostRun struct {
 	Scenario string
 	Seed     sim.Seed
 	Epoch    time.Time // the date at time 0
 
-	PrivateDisk bool // this host has its own files
+	MTU         int64 // that every path allows; 0 if no link has one
+	PrivateDisk bool  // this host has its own files
+
+	// Peers gives a step to the host of a node, or to all hosts for sim.Everyone.
+	Peers interface{ Nudge(sim.NodeID) }
 }
 
 // Host is the protocol that runs a node's host program. It starts the program at each Start input.
@@ -163,7 +180,7 @@ func (b *Builder) SelectHosts() error {
 			disks[n.ID] = *n.Disk
 		}
 	}
-	b.hosts = make([]nodeHost, len(b.Mesh.Nodes))
+	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh)
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
 		b.hosts[i].privateDisk = cmp.Or(disks[n.ID], b.Scenario.NodeDefaults.Disk) == "private"
@@ -172,6 +189,26 @@ func (b *Builder) SelectHosts() error {
 		return noHostSelected(b.Options.Hosts)
 	}
 	return nil
+}
+
+// StartHosts prepares the hosts that SelectHosts has assigned. The caller must close the builder.
+func (b *Builder) StartHosts() (err error) {
+	b.runHosts = b.Options.Hosts
+	if isolated, ok := b.Options.Hosts.(IsolatedHosts); ok {
+		b.runHosts, err = isolated.ForRun(b)
+	}
+	return err
+}
+
+// hostPeers implements HostRun.Peers.
+type hostPeers struct{ b *Builder }
+
+func (p hostPeers) Nudge(to sim.NodeID) {
+	for id := range sim.NodeID(len(p.b.hosts)) {
+		if p.b.isHost(id) && (to == id || to == sim.Everyone) {
+			p.b.World.Nudge(id)
+		}
+	}
 }
 
 // hostPrograms returns the names of the programs that nodes run, sorted.
@@ -191,7 +228,11 @@ func (b *Builder) isHost(id sim.NodeID) bool { return b.hosts != nil && b.hosts[
 func (b *Builder) hostOf(env world.NodeEnv) Host {
 	h := &b.hosts[env.Self]
 	if h.host == nil {
-		h.host = b.Options.Hosts.NewHost(h.program, env, HostRun{b.Scenario.Name, b.Scenario.Seed, b.Scenario.Epoch, h.privateDisk})
+		s, hosts := b.Scenario, b.Options.Hosts
+		if b.runHosts != nil {
+			hosts = b.runHosts
+		}
+		h.host = hosts.NewHost(h.program, env, HostRun{s.Name, s.Seed, s.Epoch, b.hostMTU, h.privateDisk, hostPeers{b}})
 	}
 	return h.host
 }
@@ -209,6 +250,9 @@ func (b *Builder) nodeDown(id sim.NodeID) {
 // Close ends the programs and the host programs of all nodes.
 func (b *Builder) Close() {
 	b.Programs.Close()
+	if closer, ok := b.runHosts.(io.Closer); ok {
+		closer.Close()
+	}
 	for _, h := range b.hosts {
 		if h.host != nil {
 			h.host.Kill()

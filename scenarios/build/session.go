@@ -27,10 +27,14 @@ func sessionConfig(s *schema.Session) rtt.Config {
 // limit. By default a segment fits every link at all times, since routes may change under
 // it. Links that are too narrow for any fragment are ignored.
 func SessionMTU(s *schema.Scenario, m *topology.Mesh) int64 {
-	least := s.Session.MTU
-	if least > 0 || !s.Session.Enabled {
-		return least
+	if s.Session.MTU > 0 || !s.Session.Enabled {
+		return s.Session.MTU
 	}
+	return smallestMTU(s, m)
+}
+
+// smallestMTU returns the smallest mtu of any link or fault that a transport can work with, or 0.
+func smallestMTU(s *schema.Scenario, m *topology.Mesh) (least int64) {
 	fit := func(mtu int64) {
 		if mtu >= mesh.MinSessionMTU && (least == 0 || mtu < least) {
 			least = mtu

@@ -44,6 +44,7 @@ func World(s *schema.Scenario, o build.Options) (*world.World, error) {
 		return nil, err
 	}
 	if r.Programs != nil || r.Options.Hosts != nil {
+		r.Close()
 		return nil, errors.New("a scenario with programs has no world outside Run, which starts and stops the programs; use Run")
 	}
 	return r.world, nil
@@ -119,9 +120,14 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		config.Sinks = append(config.Sinks, r.answers)
 	}
 	config.Stop, config.OnSent, config.OnOffered = r.interrupted, o.OnSent, o.OnOffered
-	if r.world, err = world.New(config); err != nil {
+	if err := b.StartHosts(); err != nil {
 		return nil, err
 	}
+	if r.world, err = world.New(config); err != nil {
+		b.Close()
+		return nil, err
+	}
+	b.World = r.world
 	r.tellNotes(r.Notes())
 	r.expects.OnFailure, r.expects.InputsLost = r.fail, r.inputsLost
 	r.expects.StopWhen(r.stopRequested)

@@ -106,6 +106,8 @@ func (w *World) do(e *event) {
 			}
 			w.input(e.node, mesh.Input{Kind: kind, From: sim.NoNode, Tag: e.tag}, e.cause)
 		}
+	case nudge:
+		w.Command(e.node, mesh.Command{Kind: mesh.ResumeProgram}, e.cause)
 	case sourceAct:
 		w.config.Sources[e.source].Do(&w.schedules[e.source], e.tag)
 	case nodeStart:
@@ -256,6 +258,8 @@ func (w *World) describe(e *event) string {
 			return "a timer of the adversary " + w.names[e.node]
 		}
 		return fmt.Sprintf("timer %d of %s", e.tag, w.names[e.node])
+	case nudge:
+		return "the host program of " + w.names[e.node]
 	case sourceAct:
 		return fmt.Sprintf("source %d", e.source)
 	case linkReady:

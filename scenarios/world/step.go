@@ -67,6 +67,11 @@ func (w *World) Command(id sim.NodeID, c mesh.Command, cause uint64) {
 	w.input(id, mesh.Input{Kind: mesh.Do, From: sim.NoNode, Command: &c}, cause)
 }
 
+// Nudge gives a node's host program a step at this instant, after the current one.
+func (w *World) Nudge(id sim.NodeID) {
+	w.engine.At(w.engine.Now(), event{kind: nudge, node: id, cause: w.current.cause})
+}
+
 // step lets a node handle the input in w.in, if it runs, and then performs its acts in
 // order.
 func (w *World) step(id sim.NodeID, cause uint64) {

@@ -39,7 +39,7 @@ func (w *World) priority(e *event) uint64 {
 		if lane = e.cause; lane == scriptedLane {
 			return scriptedPriority
 		}
-	case timer, downlinkDone, radioQueue, radioSense, frameEnd:
+	case timer, nudge, downlinkDone, radioQueue, radioSense, frameEnd:
 		lane = w.ties.keys[e.node]
 	default:
 		lane = w.linkLane(e.from, e.node)

@@ -194,6 +194,7 @@ const (
 	radioQueue                    // a delayed or repeated envelope joins the queue of a radio
 	radioSense                    // a radio's back-off ends
 	frameEnd                      // a radio frame ends
+	nudge                         // a host program needs a step
 )
 
 // New builds a world at time 0, with the first events of its nodes and sources scheduled.

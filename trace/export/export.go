@@ -20,7 +20,8 @@ type Format struct {
 	Binary  bool     // not to be read in a terminal
 	Tables  bool     // it holds one of Tables
 
-	Envelopes bool // it holds what only a run has: Run.Envelope is required
+	HostPackets bool // it can show Run.HostPacket
+	Envelopes   bool // it holds what only a run has: Run.Envelope is required
 
 	open func(io.Writer, *Run) (encoder, error)
 }
@@ -70,6 +71,10 @@ type Run struct {
 	// Envelope returns the JSON of the envelope whose envelope_sent is being emitted. It
 	// is valid until the next call.
 	Envelope func() []byte
+
+	// HostPacket returns that envelope as an IP packet if a host sent it, and otherwise nil. It must
+	// be called for every envelope_sent. It is nil if the run has no hosts, or is not being repeated.
+	HostPacket func() []byte
 
 	// Unmeasured reports whether the run's metrics leave out a message that was submitted at
 	// a time; nil if they count all.

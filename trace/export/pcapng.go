@@ -6,13 +6,14 @@ import (
 	"io"
 	"strings"
 
+	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 var pcapngFormat = Format{
 	Name: "pcapng", Doc: "a capture of every node's packets, with drops as comments", Opens: "Wireshark, tshark", Endings: []string{".pcapng"}, Binary: true,
-	open: newPcapng,
+	HostPackets: true, open: newPcapng,
 }
 
 // The numbers of draft-ietf-opsawg-pcapng, and of Wireshark's exported PDUs.
@@ -29,6 +30,7 @@ const (
 	optionFlags    = 2 // of a packet
 	recordIPv4     = 1 // of a name resolution
 
+	linkRawIP    = 101
 	linkUpperPDU = 252
 	tagDissector = 12
 	tagSource    = 20
@@ -53,6 +55,8 @@ type pcapng struct {
 	block []byte
 	data  []byte
 
+	hostPacket func() []byte // nil without hosts
+
 	// onLinks has the unicast packets that a store may receive, by their envelope_transmitted.
 	// It is nil until a node stores a message.
 	onLinks map[uint64]sentPacket
@@ -65,7 +69,7 @@ type sentPacket struct {
 
 func newPcapng(w io.Writer, r *Run) (encoder, error) {
 	h := &r.Header
-	p := &pcapng{w: w, names: h.Names, lines: trace.NewLines(h.Names, h.Epoch), cut: r.chosen}
+	p := &pcapng{w: w, names: h.Names, lines: trace.NewLines(h.Names, h.Epoch), cut: r.chosen, hostPacket: r.HostPacket}
 	if h.Epoch.Year() >= 1970 && h.Epoch.Year() < 2200 {
 		p.epoch = h.Epoch.UnixNano()
 	}
@@ -75,13 +79,9 @@ func newPcapng(w io.Writer, r *Run) (encoder, error) {
 	p.block = binary.LittleEndian.AppendUint64(p.block, 1<<64-1)    // length not known
 	p.option(optionAppl, fmt.Sprintf("meshsim %s (scenario %s, seed %d)", h.Meshsim, h.Scenario, h.Seed))
 	p.end()
-	for _, name := range h.Names {
-		p.begin(interfaceBlock)
-		p.block = binary.LittleEndian.AppendUint32(p.block, linkUpperPDU)
-		p.block = binary.LittleEndian.AppendUint32(p.block, 0) // packets are whole
-		p.option(optionName, name)
-		p.option(optionTimeUnit, "\x09")
-		p.end()
+	p.interfaces(linkUpperPDU, "")
+	if p.hostPacket != nil {
+		p.interfaces(linkRawIP, " eth0")
 	}
 	p.begin(nameResolution)
 	for i, name := range h.Names {
@@ -89,6 +89,18 @@ func newPcapng(w io.Writer, r *Run) (encoder, error) {
 	}
 	p.end()
 	return p, nil
+}
+
+// interfaces declares an interface for each node.
+func (p *pcapng) interfaces(linkType uint32, suffix string) {
+	for _, name := range p.names {
+		p.begin(interfaceBlock)
+		p.block = binary.LittleEndian.AppendUint32(p.block, linkType)
+		p.block = binary.LittleEndian.AppendUint32(p.block, 0) // packets are whole
+		p.option(optionName, name+suffix)
+		p.option(optionTimeUnit, "\x09")
+		p.end()
+	}
 }
 
 // address is the address that stands for a node: 10.0.0.1 is the first one's.
@@ -101,6 +113,12 @@ func address(id sim.NodeID) []byte {
 
 // Emit writes an event if it is of a copy that a link carried, or that was dropped.
 func (p *pcapng) Emit(e *trace.Event) {
+	if e.Kind == trace.EnvelopeSent && p.hostPacket != nil {
+		// It appears only at its sender, because Wireshark would take each further hop for a retransmission.
+		if packet := p.hostPacket(); packet != nil && p.cut.has(e) {
+			p.write(uint32(len(p.names))+uint32(e.Node), e.T, packet, outbound, "")
+		}
+	}
 	sent, stored := p.followStores(e)
 	if !p.cut.has(e) {
 		return
@@ -171,13 +189,16 @@ func (p *pcapng) packet(e *trace.Event, direction uint32, comment string) {
 	p.data = append(p.data, 0, 0, 0, 0) // end of the tags
 	p.data = appendMIMEHeader(p.data, trace.Words(p.names, e))
 	p.data = p.lines.Append(p.data, e)
+	p.write(uint32(e.Node), e.T, p.data, direction, comment)
+}
 
+func (p *pcapng) write(onInterface uint32, t clock.Time, data []byte, direction uint32, comment string) {
 	p.begin(enhancedPacket)
-	at := uint64(p.epoch) + uint64(e.T)
-	for _, v := range [...]uint32{uint32(e.Node), uint32(at >> 32), uint32(at), uint32(len(p.data)), uint32(len(p.data))} {
+	at := uint64(p.epoch) + uint64(t)
+	for _, v := range [...]uint32{onInterface, uint32(at >> 32), uint32(at), uint32(len(data)), uint32(len(data))} {
 		p.block = binary.LittleEndian.AppendUint32(p.block, v)
 	}
-	p.block = padded(append(p.block, p.data...))
+	p.block = padded(append(p.block, data...))
 	if comment != "" {
 		p.option(optionComment, comment)
 	}

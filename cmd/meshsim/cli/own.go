@@ -18,11 +18,18 @@ import (
 //
 //	func main() { os.Exit(cli.MainWith(scenarios.Options{NewPolicy: mine.New})) }
 //
+// The hosts of each run after the first get a new process. It is this executable with the same arguments,
+// so main must reach MainWith in the same way again.
+//
 // It handles SIGINT, SIGTERM and SIGHUP until it returns, and never exits the process. If a
 // command doesn't stop within a second of such a signal, MainWith returns 130 without waiting for
 // it. That command can no longer print, create output files or start programs. Until it ends,
 // other code that uses meshsim's packages can't create files or start programs either, so exit soon.
 func MainWith(o scenarios.Options) int {
+	o, skip := isolateHosts(o)
+	if skip {
+		return 0
+	}
 	// Without this, writing to a closed pipe would kill the process. We want to finish,
 	// and return the status of the run.
 	signal.Ignore(syscall.SIGPIPE)

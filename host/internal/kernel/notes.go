@@ -2,7 +2,6 @@ package kernel
 
 import (
 	"fmt"
-	"maps"
 	"path"
 	"runtime"
 	"slices"
@@ -12,31 +11,24 @@ import (
 
 const maxNotes = 100
 
-// Notes collects the calls of a host that were refused or ignored, or that wrote a real file. It keeps
-// one note for each kind of call and caller. The zero value is empty.
+// Notes reports the calls of a host that were refused or ignored, or that wrote a real file.
 type Notes struct {
+	// Report gets the first call of each kind and caller. The key is the same for the same call on every host.
+	Report func(key, text string)
+
 	mu    sync.Mutex
-	notes map[string]string
+	known []string
 }
 
-// add adds a note about the caller. The detail is kept only for the first such call.
+// add adds a note about the caller.
 func (n *Notes) add(event, detail string) {
 	key := event + " from " + caller()
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.notes == nil {
-		n.notes = map[string]string{}
+	if len(n.known) < maxNotes && !slices.Contains(n.known, key) {
+		n.known = append(n.known, key)
+		n.Report(key, key+detail)
 	}
-	if _, known := n.notes[key]; !known && len(n.notes) < maxNotes {
-		n.notes[key] = key + detail
-	}
-}
-
-// All returns the notes, by a key that is the same for the same call on every host.
-func (n *Notes) All() map[string]string {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return maps.Clone(n.notes)
 }
 
 // wrappers are the packages that make system calls for others.

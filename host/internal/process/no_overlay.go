@@ -12,6 +12,12 @@ func newScheduler(uint64, any, func(any)) scheduler {
 	panic(`process: this program was not built with "meshsim go"`)
 }
 
+// SetNode does nothing without the overlay.
+func (*Process) SetNode(int) {}
+
+// Sharing is false without the overlay.
+func Sharing() bool { return false }
+
 // FirstFile has no meaning without the overlay.
 const FirstFile = 0
 

@@ -22,6 +22,12 @@ func newScheduler(seed uint64, value any, onPanic func(any)) scheduler {
 	return s
 }
 
+// SetNode sets the number by which Disturbed names the process.
+func (p *Process) SetNode(node int) { p.scheduler.(*runtime.SimProcess).Node = node }
+
+// Sharing reports whether package initializers have started goroutines or timers, which all processes share.
+func Sharing() bool { return runtime.SimSharing() }
+
 // kernel is a value that answers the system calls of its process.
 type kernel interface {
 	Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (uintptr, syscall.Errno)

@@ -16,7 +16,8 @@ var Epoch = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 // since 1970.
 type scheduler interface {
 	Step(mono, wall int64, f func()) (next int64)
-	Kill()
+	Kill() (orphans bool)
+	Disturbed() (node int, ok bool)
 	Turn() (goroutine uint64)
 }
 
@@ -59,12 +60,17 @@ func (p *Process) Step(mono, wall time.Duration, f func()) (next time.Duration) 
 	return time.Duration(when - epoch)
 }
 
+// Disturbed returns the node of another process that needs a step, because the last step of this one woke
+// one of its goroutines or changed one of its timers. It returns false if there is no further one.
+func (p *Process) Disturbed() (node int, ok bool) { return p.scheduler.Disturbed() }
+
 // Kill ends all goroutines without running their deferred calls. A process stays in memory
-// until it is killed. Further calls do nothing.
-func (p *Process) Kill() {
+// until it is killed. Further calls do nothing. The result reports whether it has left timers of
+// shared goroutines behind; some other process then needs a step.
+func (p *Process) Kill() (orphans bool) {
 	if p.scheduler != nil {
-		p.scheduler.Kill()
-		p.scheduler = nil
+		orphans, p.scheduler = p.scheduler.Kill(), nil
 		close(p.killed)
 	}
+	return orphans
 }

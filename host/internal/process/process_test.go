@@ -26,7 +26,7 @@ func needOverlay(t *testing.T) {
 func start(t *testing.T, seed uint64) *Process {
 	needOverlay(t)
 	p := New(seed, nil, func(v any) { t.Errorf("panic: %v\n%s", v, debug.Stack()) })
-	t.Cleanup(p.Kill)
+	t.Cleanup(func() { p.Kill() })
 	return p
 }
 

@@ -10,37 +10,74 @@ import (
 	"meshsim/sim"
 )
 
-const firstAddr = 10<<24 + 1 // 10.0.0.1
+// subnets are the networks in which every node has an address: IPv4, global IPv6 and link-local IPv6.
+var subnets = [...]netip.Prefix{netip.MustParsePrefix("10.0.0.0/8"), netip.MustParsePrefix("fd00::/64"), netip.MustParsePrefix("fe80::/64")}
 
-var (
-	subnet    = netip.MustParsePrefix("10.0.0.0/8")
-	localhost = netip.MustParseAddr("127.0.0.1")
-	wildcard  = netip.IPv4Unspecified()
+// The indexes of subnets.
+const (
+	subnet4 = iota
+	subnet6
+	subnetLink
 )
 
+var localhost4 = netip.MustParseAddr("127.0.0.1")
+
+func localhost(ipv6 bool) netip.Addr {
+	if ipv6 {
+		return netip.IPv6Loopback()
+	}
+	return localhost4
+}
+
 // Addr returns the IPv4 address of a node: 10.0.0.1 for node 0, and so on.
-func Addr(node sim.NodeID) netip.Addr {
-	var b [4]byte
-	binary.BigEndian.PutUint32(b[:], uint32(node)+firstAddr)
-	return netip.AddrFrom4(b)
+func Addr(node sim.NodeID) netip.Addr { return addrIn(subnet4, node) }
+
+// ToIPv6 returns the global IPv6 address of the node that has an IPv4 address.
+func ToIPv6(ip netip.Addr) netip.Addr { return addrIn(subnet6, nodeIn(ip)) }
+
+// addrIn returns the address of a node in a subnet. Its last three bytes count the nodes from 1.
+func addrIn(subnet int, node sim.NodeID) netip.Addr {
+	b := subnets[subnet].Addr().As16()
+	binary.BigEndian.PutUint32(b[12:], binary.BigEndian.Uint32(b[12:])+uint32(node)+1)
+	return netip.AddrFrom16(b).Unmap()
+}
+
+// nodeIn is the inverse of addrIn.
+func nodeIn(ip netip.Addr) sim.NodeID {
+	b := ip.As16()
+	return sim.NodeID(binary.BigEndian.Uint32(b[12:])&0xffffff) - 1
+}
+
+// subnetOf returns the index of the subnet that contains ip, or -1.
+func subnetOf(ip netip.Addr) int {
+	for i := range subnets {
+		if subnets[i].Contains(ip) {
+			return i
+		}
+	}
+	return -1
 }
 
 // nodeAt returns the node that has the address ip.
 func (s *Stack) nodeAt(ip netip.Addr) (sim.NodeID, bool) {
-	if !subnet.Contains(ip) {
-		return 0, false
-	}
-	b := ip.As4()
-	n := int(binary.BigEndian.Uint32(b[:])) - firstAddr
-	return sim.NodeID(n), 0 <= n && n < len(s.config.Names)
+	subnet, node := subnetOf(ip), nodeIn(ip)
+	return node, subnet >= 0 && 0 <= node && int(node) < len(s.config.Names) && ip == addrIn(subnet, node)
 }
 
-// Prefix returns the host's address with the length of its subnet.
-func (s *Stack) Prefix() netip.Prefix { return netip.PrefixFrom(s.addr, subnet.Bits()) }
+// MTU returns the size of the largest packet.
+func (s *Stack) MTU() int { return s.config.MTU }
+
+// Prefixes returns the host's addresses with the lengths of their subnets, IPv4 first.
+func (s *Stack) Prefixes() (all []netip.Prefix) {
+	for i, ip := range s.addrs {
+		all = append(all, netip.PrefixFrom(ip, subnets[i].Bits()))
+	}
+	return all
+}
 
 // LookupName returns the address of a node or of localhost. As in DNS, the name may end in a dot,
 // and case is ignored unless it distinguishes two nodes.
-func (s *Stack) LookupName(name string) (netip.Addr, bool) {
+func (s *Stack) LookupName(name string, ipv6 bool) (netip.Addr, bool) {
 	n := slices.Index(s.config.Names, name)
 	if n < 0 {
 		name = strings.TrimSuffix(name, ".")
@@ -50,10 +87,12 @@ func (s *Stack) LookupName(name string) (netip.Addr, bool) {
 		n = slices.IndexFunc(s.config.Names, func(node string) bool { return strings.EqualFold(node, name) })
 	}
 	switch {
+	case n >= 0 && ipv6:
+		return addrIn(subnet6, sim.NodeID(n)), true
 	case n >= 0:
 		return Addr(sim.NodeID(n)), true
 	case strings.EqualFold(name, "localhost"):
-		return localhost, true
+		return localhost(ipv6), true
 	}
 	return netip.Addr{}, false
 }
@@ -63,31 +102,49 @@ func (s *Stack) LookupAddr(ip netip.Addr) (string, bool) {
 	if n, ok := s.nodeAt(ip); ok {
 		return s.config.Names[n], true
 	}
-	return "localhost", ip == localhost
+	return "localhost", ip == localhost(ip.Is6())
 }
 
-func (s *Stack) isLocal(ip netip.Addr) bool { return ip == s.addr || ip.IsLoopback() }
+func (s *Stack) isLocal(ip netip.Addr) bool {
+	return slices.Contains(s.addrs[:], ip) || ip.IsLoopback()
+}
 
 // route returns the source and the destination of a packet that a socket bound to from sends to to.
 func (s *Stack) route(from, to netip.AddrPort) (src, dst netip.AddrPort, err error) {
-	if to.Addr() == wildcard {
-		to = netip.AddrPortFrom(localhost, to.Port())
+	if to.Addr().IsUnspecified() {
+		to = netip.AddrPortFrom(localhost(to.Addr().Is6()), to.Port())
 	}
-	ip := s.addr
-	switch _, isNode := s.nodeAt(to.Addr()); {
-	case to.Addr().IsLoopback():
-		ip = localhost
-	case !subnet.Contains(to.Addr()):
+	ip, subnet := to.Addr(), subnetOf(to.Addr())
+	var own netip.Addr
+	switch _, isNode := s.nodeAt(ip); {
+	case from.Addr().IsValid() && from.Addr().Is6() != ip.Is6():
+		return src, dst, syscall.EAFNOSUPPORT
+	case ip.IsLoopback():
+		own = localhost(ip.Is6())
+	case isGroup(ip) && !from.Addr().IsLoopback():
+		own = s.addrs[groupSubnet(ip)]
+	case subnet < 0:
 		return src, dst, syscall.ENETUNREACH
 	case !isNode:
 		return src, dst, syscall.EHOSTUNREACH
-	case from.Addr().IsLoopback() && to.Addr() != s.addr:
+	case from.Addr().IsLoopback() && !s.isLocal(ip):
 		return src, dst, syscall.EINVAL
+	default:
+		own = s.addrs[subnet]
 	}
-	if from.Addr() == wildcard {
-		from = netip.AddrPortFrom(ip, from.Port())
+	if isWildcard(from.Addr()) {
+		from = netip.AddrPortFrom(own, from.Port())
 	}
 	return from, to, nil
+}
+
+// isWildcard reports whether a socket that is bound to ip has all addresses of one IP version. The zero
+// address stands for those of both.
+func isWildcard(ip netip.Addr) bool { return !ip.IsValid() || ip.IsUnspecified() }
+
+// covers reports whether a socket that is bound to one address also has the other.
+func covers(bound, ip netip.Addr) bool {
+	return bound == ip || !bound.IsValid() || bound.IsUnspecified() && bound.BitLen() == ip.BitLen()
 }
 
 // The range of ephemeral ports is that of Linux.
@@ -98,7 +155,7 @@ const (
 
 // bind checks that a new socket may use addr, and chooses a port if addr has none.
 func (s *Stack) bind(addr netip.AddrPort, inUse func(netip.AddrPort) bool) (netip.AddrPort, error) {
-	if addr.Addr() != wildcard && !s.isLocal(addr.Addr()) {
+	if !isWildcard(addr.Addr()) && !s.isLocal(addr.Addr()) {
 		return addr, syscall.EADDRNOTAVAIL
 	}
 	if addr.Port() != 0 {
@@ -117,7 +174,7 @@ func (s *Stack) bind(addr netip.AddrPort, inUse func(netip.AddrPort) bool) (neti
 }
 
 // portTable holds the sockets of one protocol by port. Sockets can share a port if they are bound to
-// different addresses, none of which is the wildcard, or if they all have SO_REUSEPORT.
+// different addresses, none of which covers another, or if they all have SO_REUSEPORT.
 type portTable[S interface {
 	comparable
 	LocalAddr() netip.AddrPort
@@ -125,8 +182,7 @@ type portTable[S interface {
 }] map[uint16][]S
 
 func (s *socket) overlaps(addr netip.AddrPort) bool {
-	ip := s.local.Addr()
-	return ip == addr.Addr() || ip == wildcard || addr.Addr() == wildcard
+	return covers(s.local.Addr(), addr.Addr()) || covers(addr.Addr(), s.local.Addr())
 }
 
 // find returns the socket for a packet, or nil. A connected socket takes the packets of its peer. The others

@@ -7,12 +7,16 @@
 // Node i has the address 10.0.0.0 + i + 1 on eth0, in 10.0.0.0/8, and 127.0.0.0/8 on lo. Node names and
 // localhost resolve at once; other names, and all SRV, MX, NS and TXT records, are not found. No name
 // server is asked, not even through Resolver.Dial. Other addresses are unreachable. IPv6 (except "[::]" as
-// a wildcard), multicast, broadcast, raw IP and Unix sockets are refused. A packet from a host to itself
-// takes up to 50 µs, is never lost, and does not appear in the trace.
+// a wildcard), raw IP and Unix sockets are refused. A multicast or broadcast reaches the node's direct
+// neighbours, by wire or radio. A packet from a host to itself takes up to 50 µs, is never lost, and does
+// not appear in the trace.
 //
 // # Limits
 //
-//   - A datagram holds up to 65,507 bytes and is never fragmented. Its headers take 28 bytes.
+//   - Every path has one MTU: the smallest mtu of any link or fault, between 512 and 1,500 bytes. Links with
+//     a smaller one drop large packets.
+//   - A datagram holds up to 65,507 bytes, and its headers take 28. It is fragmented unless IP_MTU_DISCOVER
+//     forbids that. A host keeps 64 incomplete datagrams, each for 30 s.
 //   - A UDP socket queues 256 small datagrams or 92 large ones, and drops further ones. SetReadBuffer
 //     changes that, up to 8 MiB.
 //   - A closed UDP port answers with a 56-byte ICMP message, which the trace counts as UDP.
@@ -20,8 +24,9 @@
 //   - A listener holds 4,096 connections that were not accepted yet, including incomplete handshakes.
 //     It ignores further requests, which their senders repeat.
 //   - Ephemeral ports are 32768 to 60999.
-//   - Keep-alive settings, SetLinger(0), SO_REUSEPORT and TCP_USER_TIMEOUT work. Other socket options
-//     succeed and do nothing, and the run's summary lists them. TCP buffers have 1 MiB in each direction.
+//   - Keep-alive settings, SetLinger(0), SO_REUSEPORT, TCP_USER_TIMEOUT and the options for multicast work.
+//     Others succeed and do nothing, and the run's summary lists them. TCP buffers have
+//     1 MiB in each direction.
 //   - Control messages (ECN, packet information) are neither sent nor received. File is refused.
 //   - On linux/amd64 and linux/arm64, SyscallConn offers setsockopt, getsockopt for the buffer sizes, read
 //     and write for TCP, and recvmmsg for UDP. Elsewhere Control does nothing, and Read and Write are

@@ -65,7 +65,7 @@ func (n *network) restart(self sim.NodeID) {
 			}
 		}})
 	h.process = process.New(n.starts, h.stack, func(v any) { n.t.Errorf("panic: %v\n%s", v, debug.Stack()) })
-	n.t.Cleanup(h.process.Kill)
+	n.t.Cleanup(func() { h.process.Kill() })
 	n.hosts[self] = h
 }
 

@@ -1,6 +1,7 @@
 package sockets
 
 import (
+	"cmp"
 	"net"
 	"net/netip"
 	"os"
@@ -27,8 +28,10 @@ func (s *socket) init(stack *Stack, local, remote netip.AddrPort) {
 	s.stack, s.local, s.remote, s.changed.L = stack, local, remote, &stack.mu
 }
 
-// LocalAddr returns the address to which the socket is bound.
-func (s *socket) LocalAddr() netip.AddrPort { return s.local }
+// LocalAddr returns the address to which the socket is bound. The wildcard of both IP versions is 0.0.0.0.
+func (s *socket) LocalAddr() netip.AddrPort {
+	return netip.AddrPortFrom(cmp.Or(s.local.Addr(), netip.IPv4Unspecified()), s.local.Port())
+}
 
 // RemoteAddr returns the peer's address, or zero if the socket is not connected.
 func (s *socket) RemoteAddr() netip.AddrPort { return s.remote }

@@ -1,10 +1,13 @@
 package sockets
 
 import (
+	"cmp"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 
+	"meshsim/host/internal/tcp"
 	"meshsim/sim"
 )
 
@@ -13,8 +16,10 @@ type Config struct {
 	Self        sim.NodeID
 	Names       []string // of all nodes, by id
 	Incarnation uint64
+	MTU         int // of every path; 0 means tcp.MTU, which is also the limit
 
-	// Send transmits a packet to another node and may keep it. The protocol is "UDP" or "TCP".
+	// Send transmits a packet to another node, or to all neighbours if that is sim.Everyone, and may
+	// keep it. The protocol is "UDP" or "TCP".
 	// Send is called with the stack locked, so it must not call the stack.
 	Send func(to sim.NodeID, protocol string, packet []byte)
 }
@@ -22,7 +27,7 @@ type Config struct {
 // Stack is the network stack of a host, from a start to the next power failure.
 type Stack struct {
 	config Config
-	addr   netip.Addr
+	addrs  [len(subnets)]netip.Addr
 	locals sync.Map
 
 	mu        sync.Mutex       // guards the fields below and all sockets
@@ -33,18 +38,23 @@ type Stack struct {
 	streams   map[streamKey]*stream
 	serial    uint64    // of the last stream
 	start     time.Time // origin of now
+
+	lastFragmented uint16        // the id of the last datagram that was fragmented
+	incomplete     []*incomplete // oldest first
 }
 
 // New returns a stack without sockets. It may be called outside the host's process.
 func New(config Config) *Stack {
+	config.MTU = min(cmp.Or(config.MTU, tcp.MTU), tcp.MTU)
 	return &Stack{
 		config: config,
-		addr:   Addr(config.Self),
+		addrs:  [...]netip.Addr{addrIn(subnet4, config.Self), addrIn(subnet6, config.Self), addrIn(subnetLink, config.Self)},
 		// Peers may still hold connections to the ports of the previous incarnation.
-		lastPort:  int(config.Incarnation * 4099 % numEphemeral),
-		udp:       portTable[*udpSocket]{},
-		listeners: portTable[*listener]{},
-		streams:   map[streamKey]*stream{},
+		lastPort:       int(config.Incarnation * 4099 % numEphemeral),
+		lastFragmented: uint16(config.Incarnation * 4099),
+		udp:            portTable[*udpSocket]{},
+		listeners:      portTable[*listener]{},
+		streams:        map[streamKey]*stream{},
 	}
 }
 
@@ -57,20 +67,22 @@ func (s *Stack) Receive(from sim.NodeID, protocol string, packet []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if protocol == "TCP" {
-		s.deliver(ipHeader{protocolTCP, Addr(from), s.addr}, packet)
-	} else if h, ok := parseIP(packet); ok && h.src == Addr(from) && h.dst == s.addr && h.label() == protocol {
-		s.deliver(h, packet)
+		if h, segment, ok := unwrapTCP(from, s.config.Self, packet); ok {
+			s.receiveTCP(h, segment)
+		}
+	} else if p, ok := parseIP(packet); ok && nodeIn(p.src) == from && (slices.Contains(s.addrs[:], p.dst) || isGroup(p.dst)) {
+		s.deliver(p.ipHeader, s.reassemble(p))
 	}
 }
 
-func (s *Stack) deliver(h ipHeader, packet []byte) {
+func (s *Stack) deliver(h ipHeader, payload []byte) {
 	switch h.protocol {
-	case protocolTCP: // package tcp uses the space of the IP header for its own fields
-		s.receiveTCP(h, packet)
+	case protocolTCP:
+		s.receiveTCP(h, payload)
 	case protocolUDP:
-		s.receiveUDP(h, packet[ipHeaderLen:])
-	case protocolICMP:
-		s.receiveICMP(h, packet[ipHeaderLen:])
+		s.receiveUDP(h, payload)
+	case protocolICMP, protocolICMP6:
+		s.receiveICMP(h, payload)
 	}
 }
 
@@ -83,21 +95,35 @@ func (s *Stack) now() time.Duration {
 }
 
 type loopbackPacket struct {
-	header ipHeader
-	packet []byte
+	header  ipHeader
+	payload []byte
 }
 
 // loopbackDelay is not zero, so that time advances while a host talks to itself.
 const loopbackDelay = 50 * time.Microsecond
 
-func (s *Stack) send(h ipHeader, packet []byte) {
-	if !s.isLocal(h.dst) {
-		node, _ := s.nodeAt(h.dst)
-		s.config.Send(node, h.label(), packet)
-		return
+// send sends a UDP datagram, an ICMP message or a segment of package tcp.
+func (s *Stack) send(h ipHeader, payload []byte) {
+	to := sim.Everyone
+	if !isGroup(h.dst) {
+		to = nodeIn(h.dst)
 	}
+	switch {
+	case s.isLocal(h.dst):
+		s.loop(h, payload)
+	case h.protocol == protocolTCP:
+		s.config.Send(to, "TCP", wrapTCP(h, payload))
+	default: // ICMP only reports errors of UDP, and travels under its name
+		for _, packet := range s.fragments(h, payload) {
+			s.config.Send(to, "UDP", packet)
+		}
+	}
+}
+
+// loop sends a packet to this host.
+func (s *Stack) loop(h ipHeader, payload []byte) {
 	// A timer for each packet would reorder them.
-	if s.loopback = append(s.loopback, loopbackPacket{h, packet}); len(s.loopback) == 1 {
+	if s.loopback = append(s.loopback, loopbackPacket{h, payload}); len(s.loopback) == 1 {
 		time.AfterFunc(loopbackDelay, s.deliverLoopback)
 	}
 }
@@ -108,6 +134,6 @@ func (s *Stack) deliverLoopback() {
 	packets := s.loopback
 	s.loopback = nil
 	for _, p := range packets {
-		s.deliver(p.header, p.packet)
+		s.deliver(p.header, p.payload)
 	}
 }

@@ -36,7 +36,7 @@ func (s *Stack) newStream(local, remote netip.AddrPort) (*stream, tcp.Config) {
 	h := ipHeader{protocolTCP, local.Addr(), remote.Addr()}
 	return c, tcp.Config{
 		LocalPort: local.Port(), RemotePort: remote.Port(),
-		Incarnation: s.config.Incarnation, Serial: s.serial,
+		Incarnation: s.config.Incarnation, Serial: s.serial, MTU: s.config.MTU - h.len() + ipv4HeaderLen,
 		Send: func(seg tcp.Segment) { s.send(h, seg.Marshal()) },
 	}
 }
@@ -49,6 +49,9 @@ func (s *Stack) DialTCP(ctx context.Context, local, remote netip.AddrPort, reuse
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	local, remote, err := s.route(local, remote)
+	if isGroup(remote.Addr()) {
+		err = syscall.ENETUNREACH
+	}
 	if err != nil {
 		return nil, os.NewSyscallError("connect", err)
 	}
@@ -225,6 +228,13 @@ func (c *stream) WaitWrite() error {
 	c.stack.mu.Lock()
 	defer c.stack.mu.Unlock()
 	return c.wait(&c.write, c.writable)
+}
+
+// SetReadBuffer sets the size of the receive buffer, of which Linux uses about half for data.
+func (c *stream) SetReadBuffer(bytes int) {
+	c.stack.mu.Lock()
+	defer c.stack.mu.Unlock()
+	c.conn.SetReceiveBuffer(bytes / 2)
 }
 
 // SetUserTimeout limits how long sent data may stay unacknowledged. Zero restores the default.

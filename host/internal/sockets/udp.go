@@ -1,6 +1,7 @@
 package sockets
 
 import (
+	"cmp"
 	"encoding/binary"
 	"io"
 	"math/bits"
@@ -12,8 +13,6 @@ import (
 const (
 	udpHeaderLen  = 8
 	icmpHeaderLen = 8
-
-	maxDatagram = 65535 - ipHeaderLen - udpHeaderLen
 )
 
 type udpSocket struct {
@@ -22,6 +21,10 @@ type udpSocket struct {
 	queued  int  // the sum of the queue's footprints
 	buffer  int  // its limit
 	refused bool // the peer's port is closed, and no call has reported it yet
+
+	groups       []netip.Addr // that it has joined
+	noLoop       bool
+	dontFragment bool
 }
 
 type datagram struct {
@@ -87,12 +90,13 @@ func (u *udpSocket) Send(data []byte, to netip.AddrPort) error {
 	if !to.IsValid() {
 		to = u.remote
 	}
+	h, size := ipHeader{protocol: protocolUDP, dst: to.Addr()}, udpHeaderLen+len(data)
 	switch {
 	case !to.IsValid():
 		return syscall.EDESTADDRREQ
 	case to.Port() == 0:
 		return syscall.EINVAL
-	case len(data) > maxDatagram:
+	case size > h.maxPayload(), u.dontFragment && h.len()+size > u.stack.config.MTU:
 		return syscall.EMSGSIZE
 	case u.refused:
 		u.refused = false
@@ -102,12 +106,18 @@ func (u *udpSocket) Send(data []byte, to netip.AddrPort) error {
 	if err != nil {
 		return err
 	}
-	h := ipHeader{protocolUDP, src.Addr(), dst.Addr()}
-	packet := h.start(udpHeaderLen + len(data))
-	for _, field := range [...]uint16{src.Port(), dst.Port(), uint16(udpHeaderLen + len(data)), 0} {
-		packet = binary.BigEndian.AppendUint16(packet, field)
+	h.src, h.dst = src.Addr(), dst.Addr()
+	payload := make([]byte, 0, size)
+	for _, field := range [...]uint16{src.Port(), dst.Port(), uint16(size), 0} {
+		payload = binary.BigEndian.AppendUint16(payload, field)
 	}
-	u.stack.send(h, append(packet, data...))
+	if payload = append(payload, data...); h.dst.Is6() { // only IPv4 may omit the checksum
+		binary.BigEndian.PutUint16(payload[6:], cmp.Or(h.checksum(payload), 0xffff))
+	}
+	u.stack.send(h, payload)
+	if isGroup(h.dst) && !(u.noLoop && h.dst.IsMulticast()) {
+		u.stack.loop(h, payload)
+	}
 	return nil
 }
 
@@ -144,29 +154,41 @@ func (s *Stack) receiveUDP(h ipHeader, payload []byte) {
 		return
 	}
 	src, dst := h.endpoints(payload)
-	u, d := s.udp.find(dst, src), datagram{src, payload[udpHeaderLen:]}
-	switch {
+	switch u, d := s.udp.find(dst, src), (datagram{src, payload[udpHeaderLen:]}); {
+	case isGroup(h.dst):
+		s.receiveForGroup(dst, d)
 	case u == nil:
 		s.sendPortUnreachable(h, payload[:udpHeaderLen])
-	case len(u.queue) == 0 || u.queued+d.footprint() <= u.buffer:
+	default:
+		u.enqueue(d)
+	}
+}
+
+func (u *udpSocket) enqueue(d datagram) {
+	if len(u.queue) == 0 || u.queued+d.footprint() <= u.buffer {
 		u.queue = append(u.queue, d)
 		u.queued += d.footprint()
 		u.changed.Broadcast()
 	}
 }
 
-// sendPortUnreachable sends the ICMP message of RFC 792, which quotes the datagram's headers.
+// sendPortUnreachable sends the ICMP message of RFC 792 or RFC 4443, which quotes the datagram's headers.
 func (s *Stack) sendPortUnreachable(h ipHeader, udpHeader []byte) {
-	reply := h.reply(protocolICMP)
-	packet := append(reply.start(icmpHeaderLen+ipHeaderLen+udpHeaderLen), 3, 3, 0, 0, 0, 0, 0, 0)
-	s.send(reply, append(append(packet, h.start(udpHeaderLen)...), udpHeader...))
+	reply, message := h.reply(protocolICMP), []byte{3, 3, 0, 0, 0, 0, 0, 0}
+	if h.dst.Is6() {
+		reply.protocol, message[0], message[1] = protocolICMP6, 1, 4
+	}
+	if message = append(message, ipPacket{ipHeader: h, payload: udpHeader}.marshal()...); h.dst.Is6() {
+		binary.BigEndian.PutUint16(message[2:], reply.checksum(message))
+	}
+	s.send(reply, message)
 }
 
 func (s *Stack) receiveICMP(h ipHeader, payload []byte) {
-	if len(payload) != icmpHeaderLen+ipHeaderLen+udpHeaderLen {
+	if len(payload) != icmpHeaderLen+h.len()+udpHeaderLen {
 		return
 	}
-	src, dst := h.reply(protocolUDP).endpoints(payload[icmpHeaderLen+ipHeaderLen:])
+	src, dst := h.reply(protocolUDP).endpoints(payload[icmpHeaderLen+h.len():])
 	if u := s.udp.find(src, dst); u != nil && u.remote == dst {
 		u.refused = true
 		u.changed.Broadcast()

@@ -23,6 +23,7 @@ type Config struct {
 	// bits of Incarnation and the low 32 bits of Serial count.
 	Incarnation, Serial uint64
 
+	MTU    int // of the path, at most MTU; 0 means that
 	Buffer int // bytes in each direction; 0 means DefaultBuffer; reduced to less than 16 MiB
 
 	// Send transmits a segment. It must not call the Conn, nor modify the segment's Data.
@@ -77,10 +78,12 @@ func newConn(now time.Duration, cfg Config, s state) *Conn {
 	cfg.Buffer = min(cmp.Or(cfg.Buffer, DefaultBuffer), maxBuffer)
 	c := &Conn{cfg: cfg, state: s, id: uint64(uint16(cfg.Incarnation))<<32 | uint64(uint32(cfg.Serial))}
 	c.rtt.Start(rtoLimits)
-	c.window.Start(MSS)
+	c.window.Start(c.mss())
 	c.timers = timers{waitingSince: now, retransmitAt: now + c.rtt.RTO, lossAt: Never, orphanAt: Never, keepAliveAt: Never}
 	return c
 }
+
+func (c *Conn) mss() int { return cmp.Or(c.cfg.MTU, MTU) - HeaderSize }
 
 // Established reports whether the handshake has succeeded. It stays true after the end.
 func (c *Conn) Established() bool { return c.established }

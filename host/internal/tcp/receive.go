@@ -2,6 +2,7 @@ package tcp
 
 import (
 	"bytes"
+	"cmp"
 	"syscall"
 	"time"
 )
@@ -12,6 +13,8 @@ type receiver struct {
 	early      map[uint64]Segment // arrived out of order, by Seq; retransmissions keep their boundaries
 	next       uint64             // first sequence number that is missing
 	advertised uint64             // end of the window that the peer was last told
+	promised   uint64             // end of the window before the buffer last shrank
+	buffer     int                // 0 means Config.Buffer
 	ended      bool               // everything up to the FIN has arrived
 	ackDue     bool
 	echo       uint32 // for the next segment
@@ -80,8 +83,8 @@ func (c *Conn) receiveReset(s Segment) {
 
 func (c *Conn) receiveData(now time.Duration, s Segment) {
 	in := &c.in
-	in.ackDue = s.Flags&(SYN|Probe) != 0 || s.end() > s.Seq
-	if s.end() == s.Seq || s.Seq+uint64(len(s.Data)) > in.next+uint64(c.room()) {
+	in.ackDue = s.Flags&(SYN|Probe) != 0 || s.End() > s.Seq
+	if s.End() == s.Seq || s.Seq+uint64(len(s.Data)) > max(in.next+uint64(c.room()), in.promised) {
 		return
 	}
 	in.echo = s.Number
@@ -99,13 +102,26 @@ func (c *Conn) receiveData(now time.Duration, s Segment) {
 		for ok := true; ok; s, ok = in.early[in.next] {
 			delete(in.early, s.Seq)
 			in.ready.Write(s.Data)
-			in.next, in.ended = s.end(), s.Flags&FIN != 0
+			in.next, in.ended = s.End(), s.Flags&FIN != 0
 		}
 	}
 }
 
 // room returns the size of the receive window.
-func (c *Conn) room() int { return c.cfg.Buffer - c.in.ready.Len() }
+func (c *Conn) room() int { return max(c.receiveBuffer()-c.in.ready.Len(), 0) }
+
+func (c *Conn) receiveBuffer() int { return cmp.Or(c.in.buffer, c.cfg.Buffer) }
+
+// SetReceiveBuffer changes the size of the receive buffer, and tells the peer. Data that the peer may already
+// have sent is still accepted.
+func (c *Conn) SetReceiveBuffer(bytes int) {
+	if bytes = min(max(bytes, 1), maxBuffer); bytes == c.receiveBuffer() {
+		return
+	}
+	if c.in.buffer, c.in.promised = bytes, max(c.in.promised, c.in.advertised); c.state == open {
+		c.send(Segment{Flags: ACK})
+	}
+}
 
 // updateWindow tells the peer when reading has at least doubled the window. Small gains
 // are not announced, to avoid the silly window syndrome (RFC 1122, section 4.2.3.3).
@@ -113,8 +129,8 @@ func (c *Conn) updateWindow() {
 	if c.state != open || c.in.ended {
 		return
 	}
-	known := int(c.in.advertised - c.in.next)
-	if c.room()-known >= max(known, min(MSS, c.cfg.Buffer/2)) {
+	known := int(max(c.in.advertised, c.in.next) - c.in.next)
+	if c.room()-known >= max(known, min(c.mss(), c.receiveBuffer()/2)) {
 		c.send(Segment{Flags: ACK})
 	}
 }

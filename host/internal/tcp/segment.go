@@ -38,8 +38,8 @@ type Segment struct {
 // Opens reports whether s is a connection request, which a listener may Accept.
 func (s Segment) Opens() bool { return s.Flags == SYN }
 
-// end returns the sequence number that follows s.
-func (s Segment) end() uint64 {
+// End returns the sequence number that follows s.
+func (s Segment) End() uint64 {
 	end := s.Seq + uint64(len(s.Data))
 	if s.Flags&FIN != 0 {
 		end++

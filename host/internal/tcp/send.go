@@ -80,7 +80,7 @@ func (c *Conn) nextChunk() *chunk {
 			return k
 		}
 	}
-	size := min(out.unsent.Len(), MSS)
+	size := min(out.unsent.Len(), c.mss())
 	if room := int(max(out.limit, out.next) - out.next); room < size {
 		if len(out.unacked) > 0 {
 			return nil // an acknowledgement may make room for a full segment
@@ -95,7 +95,7 @@ func (c *Conn) nextChunk() *chunk {
 	if fin {
 		k.Flags, out.finSent = ACK|FIN, true
 	}
-	out.next, out.unacked = k.end(), append(out.unacked, k)
+	out.next, out.unacked = k.End(), append(out.unacked, k)
 	return k
 }
 
@@ -107,7 +107,9 @@ func (c *Conn) fits(size int) bool {
 
 func (c *Conn) receiveAck(now time.Duration, s Segment) {
 	out := &c.out
-	out.limit = max(out.limit, s.Ack+uint64(s.Window))
+	if end := s.Ack + uint64(s.Window); end > out.limit || s.Ack > out.acked {
+		out.limit = end // a segment that was overtaken must not shrink the window
+	}
 	if len(out.unacked) == 0 {
 		c.waitingSince = now // a peer that answers window probes may keep its window closed
 	}
@@ -118,9 +120,9 @@ func (c *Conn) receiveAck(now time.Duration, s Segment) {
 			c.markArrived(now, k)
 		}
 	}
-	for len(out.unacked) > 0 && out.unacked[0].end() <= s.Ack {
+	for len(out.unacked) > 0 && out.unacked[0].End() <= s.Ack {
 		k := out.unacked[0]
-		out.unacked, out.acked = out.unacked[1:], k.end()
+		out.unacked, out.acked = out.unacked[1:], k.End()
 		c.markArrived(now, k)
 	}
 	c.detectLoss(now)
@@ -177,11 +179,11 @@ func (c *Conn) loseFlight(now time.Duration) {
 		case k.arrived:
 		case k.lost:
 			out.lost = append(out.lost, k)
-		case c.window.Size == MSS: // a repeated time-out keeps the slow-start threshold
+		case c.window.Size == c.mss(): // a repeated time-out keeps the slow-start threshold
 			k.lost, out.lost = true, append(out.lost, k)
 		default:
 			c.markLost(now-1, k) // recovery ends before the retransmission, so that it grows the window
 		}
 	}
-	c.window.Size, c.window.InFlight = MSS, 0
+	c.window.Size, c.window.InFlight = c.mss(), 0
 }

@@ -1,0 +1,7 @@
+// Package isolate runs the hosts of each run in a new process, so that package-level variables start afresh.
+//
+// The new process is this executable again. It runs the whole scenario with the real programs, and streams
+// their actions to a pipe. The original process runs the scenario too, with hosts that repeat those actions.
+// Its sinks, checks and results therefore work as in any other run. The simulator's own work is done twice,
+// but that costs less than a round trip between the processes for each step.
+package isolate

@@ -1,0 +1,197 @@
+package isolate
+
+import (
+	"encoding/gob"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"sync/atomic"
+	"time"
+
+	"meshsim/internal/hostrun"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// Config says how to start a process that calls Serve.
+type Config struct {
+	Key  string   // tells the calls of Serve apart
+	Args []string // of the executable
+	Env  []string // additional variables
+
+	// Fresh says that no host has run in this process yet, so the first run needs no new one.
+	Fresh bool
+}
+
+// Hosts returns the options with hosts that run in new processes. It leaves them unchanged if they have
+// PerRun or AtEnd, since those share variables with the hosts.
+func Hosts(o build.Options, c Config) build.Options {
+	if own, ok := o.Hosts.(programs); ok && o.PerRun == nil && o.AtEnd == nil {
+		h := &hosts{programs: own, config: c}
+		h.fresh.Store(c.Fresh)
+		o.Hosts = h
+	}
+	return o
+}
+
+// WithEnv returns hosts that always run in new processes, with additional environment variables. It returns
+// others than those of Hosts unchanged.
+func WithEnv(h build.Hosts, env []string) build.Hosts {
+	if own, ok := h.(*hosts); ok {
+		return &hosts{programs: own.programs, config: Config{Key: own.config.Key, Args: own.config.Args, Env: env}}
+	}
+	return h
+}
+
+// programs is implemented by host.Programs.
+type programs interface {
+	build.Hosts
+	build.CapturingHosts
+}
+
+type hosts struct {
+	programs
+	config Config
+	fresh  atomic.Bool
+}
+
+// ForRun implements build.IsolatedHosts. External programs must not start twice, so a run that has them
+// stays in this process.
+func (h *hosts) ForRun(b *build.Builder) (build.Hosts, error) {
+	if h.fresh.Swap(false) || b.Programs != nil {
+		return h.programs, nil
+	}
+	s, err := build.SelfContained(b.Scenario)
+	if err != nil {
+		return nil, err
+	}
+	s.Expects, s.History, s.Record, s.Sweep, s.Fuzz = nil, nil, nil, nil, nil // they don't change what happens
+	o := &b.Options
+	c := &child{programs: h.programs, omit: o.Omit}
+	err = c.start(h.config, request{s.TOML(), o.WithoutFaults, o.Omit != nil, o.NewPolicy != nil, o.NewProtocols != nil, o.NewNode != nil})
+	if err != nil {
+		c.Close()
+		return nil, fmt.Errorf("can't run the hosts in a new process: %w", err)
+	}
+	return c, nil
+}
+
+// child is the process of one run.
+type child struct {
+	programs
+	omit func(build.Message) bool
+
+	cmd      *exec.Cmd
+	pipes    [2]*os.File
+	requests *gob.Encoder
+	messages *gob.Decoder
+	steps    []step // received, and not yet repeated
+	failed   bool   // a host has failed the run
+	closed   bool
+}
+
+func (c *child) start(config Config, r request) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	theirRequests, requests, err := os.Pipe()
+	if err != nil {
+		return err
+	}
+	messages, theirMessages, err := os.Pipe()
+	c.pipes = [...]*os.File{requests, messages}
+	cmd := exec.Command(self, config.Args...)
+	if err == nil {
+		cmd.Env = append(append(os.Environ(), config.Env...), variable+"="+config.Key)
+		cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = firstDir, os.Stdout, os.Stderr, []*os.File{theirRequests, theirMessages}
+		err = cmd.Start()
+	}
+	theirRequests.Close()
+	theirMessages.Close()
+	if err != nil {
+		return err
+	}
+	c.cmd, c.requests, c.messages = cmd, gob.NewEncoder(requests), gob.NewDecoder(messages)
+	var ready message
+	if c.requests.Encode(r) != nil || c.messages.Decode(&ready) != nil {
+		return errors.New("it ended before it reached the call that started it; it must take the same path with the same arguments")
+	}
+	if ready.Error != "" {
+		return errors.New(ready.Error)
+	}
+	return nil
+}
+
+// firstDir is the directory in which this process started. The new one repeats any change of it.
+var firstDir, _ = os.Getwd()
+
+// NewHost implements build.Hosts.
+func (c *child) NewHost(_ string, env world.NodeEnv, run build.HostRun) build.Host {
+	return hostrun.New(standIn{c, env.Self}, env, run)
+}
+
+// standIn is a machine that repeats the actions of one in the other process.
+type standIn struct {
+	child *child
+	node  sim.NodeID
+}
+
+func (standIn) Close() {}
+
+func (s standIn) Handle(in hostrun.Input) []hostrun.Action {
+	c := s.child
+	if c.closed {
+		return nil
+	}
+	for len(c.steps) == 0 {
+		c.receive()
+	}
+	next := c.steps[0]
+	if c.steps = c.steps[1:]; next.Input != summarize(s.node, in) {
+		panic(diverged)
+	}
+	c.failed = c.failed || len(next.Actions) > 0 && next.Actions[len(next.Actions)-1].Kind == hostrun.Fail
+	return next.Actions
+}
+
+const diverged = "the run differs from its copy in the process of its hosts; custom nodes, protocols and policies " +
+	"must be deterministic, and can share variables with hosts only through Options.PerRun"
+
+// receive handles the next message.
+func (c *child) receive() {
+	var m message
+	switch err := c.messages.Decode(&m); {
+	case err != nil && c.cmd.Wait() != nil:
+		// The watchdog or the Go runtime has ended the process, and has said why. That depends on the
+		// machine, so it must not become the result of a run.
+		fmt.Fprintf(os.Stderr, "meshsim: the process of a run's hosts ended: %v\n", c.cmd.ProcessState)
+		os.Exit(max(c.cmd.ProcessState.ExitCode(), 1))
+	case err != nil:
+		panic(diverged)
+	case m.Error != "":
+		panic(m.Error)
+	case m.Omit != nil:
+		_ = c.requests.Encode(c.omit(*m.Omit)) // the next message reports a failure
+	}
+	c.steps = m.Steps
+}
+
+// lastWords is how long a process whose host has failed may take to print the log of its test.
+const lastWords = 2 * time.Second
+
+// Close ends the process, which may be ahead of this run.
+func (c *child) Close() error {
+	c.closed = true
+	if c.cmd != nil {
+		if c.failed && c.pipes[1].SetReadDeadline(time.Now().Add(lastWords)) == nil {
+			_, _ = io.Copy(io.Discard, c.pipes[1])
+		}
+		_ = c.cmd.Process.Kill() // fails if it has ended
+		_ = c.cmd.Wait()
+	}
+	return errors.Join(c.pipes[0].Close(), c.pipes[1].Close())
+}

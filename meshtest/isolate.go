@@ -1,0 +1,66 @@
+package meshtest
+
+import (
+	"flag"
+	"fmt"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+
+	"meshsim/internal/isolate"
+	"meshsim/scenarios"
+)
+
+// calls counts the calls of isolateHosts in each running test, so that a new process can find the one that
+// started it.
+var calls = struct {
+	sync.Mutex
+	of map[*testing.T]int
+}{of: map[*testing.T]int{}}
+
+// isolateHosts returns the options with hosts that get a new process for each run. That process runs the test
+// again, up to this call. There, isolateHosts runs the hosts and exits, unless a later call started the
+// process; then skip is true. Only a *testing.T can be found again, so others keep their hosts.
+func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) {
+	t, ok := tb.(*testing.T)
+	if !ok || o.Hosts == nil {
+		return o, isolate.InChild()
+	}
+	key := fmt.Sprint(t.Name(), " ", countCall(t))
+	if isolate.InChild() {
+		if isolate.Serve(key, o, t.Failed); t.Failed() {
+			t.FailNow()
+		}
+		return o, true
+	}
+	levels := strings.Split(t.Name(), "/")
+	for i, name := range levels {
+		levels[i] = "^" + regexp.QuoteMeta(name) + "$"
+	}
+	return isolate.Hosts(o, isolate.Config{Key: key, Args: append(inheritedFlags(), "-test.run="+strings.Join(levels, "/"))}), false
+}
+
+func countCall(t *testing.T) int {
+	calls.Lock()
+	defer calls.Unlock()
+	if calls.of[t]++; calls.of[t] == 1 {
+		t.Cleanup(func() {
+			calls.Lock()
+			defer calls.Unlock()
+			delete(calls.of, t)
+		})
+	}
+	return calls.of[t]
+}
+
+// inheritedFlags returns the flags of this process that may change what a test does. The other flags of package
+// testing select tests, or write files that belong to this process.
+func inheritedFlags() (args []string) {
+	flag.Visit(func(f *flag.Flag) {
+		if !strings.HasPrefix(f.Name, "test.") || f.Name == "test.short" {
+			args = append(args, "-"+f.Name+"="+f.Value.String())
+		}
+	})
+	return args
+}
