@@ -40,8 +40,10 @@
 //
 // # Package-level state
 //
-// All hosts and runs in a process share package-level variables, and a crash does not reset them.
-// A mutex that a killed host held stays locked, and the watchdog stops the next host that needs it.
-// Create state inside the program. "meshsim check" repeats the run in one process, and reports
-// shared state if the second run differs. It can't see shared state that leaves both runs the same.
+// The hosts of a run share package-level variables, and a crash does not reset them. A mutex that a
+// killed host held stays locked, and the watchdog stops the next host that needs it.
+//
+// The command line and package meshtest give each run a new process, so those variables start afresh.
+// Goroutines and timers that package initializers start run in virtual time. docs/hosts.md has the
+// exceptions, and describes private files.
 package host

@@ -5,6 +5,7 @@ package host_test
 import (
 	"net"
 	"os"
+	"os/signal"
 	"os/exec"
 	"path/filepath"
 	"runtime"
@@ -78,6 +79,21 @@ func TestWritingARealFileIsListed(t *testing.T) {
 }
 
 // A forked child makes system calls that must not run Go code.
+func TestHostsGetNoSignals(t *testing.T) {
+	own := make(chan os.Signal, 1)
+	signal.Notify(own, syscall.SIGUSR1)
+	defer signal.Stop(own)
+	theirs := make(chan os.Signal, 1)
+	mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
+		signal.Reset()
+		signal.Notify(theirs, syscall.SIGUSR1)
+		return nil
+	}))
+	require.NoError(t, syscall.Kill(os.Getpid(), syscall.SIGUSR1))
+	<-own
+	require.Empty(t, theirs)
+}
+
 func TestHostsCanStillFork(t *testing.T) {
 	program, err := exec.LookPath("true")
 	require.NoError(t, err)

@@ -146,7 +146,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        go: ["1.26.0", "1.26.x"] # the first and the latest release of each supported version
+        go: ["1.26.0", "1.26.x", "1.27.0", "1.27.x"] # the first and the latest release of each supported version
     steps:
       - uses: actions/checkout@v7
         with:
@@ -156,4 +156,19 @@ jobs:
           go-version: ${{ matrix.go }}
           check-latest: true
           cache-dependency-path: go.sum
+      - run: sudo apt-get update -q && sudo apt-get install -q -y tshark
       - run: bash .ci/hosts nightly
+  newest-go: # every night: names the edits of the overlay that the newest Go doesn't fit
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: stable
+          check-latest: true
+          cache-dependency-path: go.sum
+      - run: go test -v -run TestNewestPatchFits ./internal/overlay

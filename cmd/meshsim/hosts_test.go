@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
@@ -44,14 +45,35 @@ var commandPrograms = host.Programs{
 		}
 		return nil
 	},
-	"pid": func(h *host.Host) error {
-		h.Report("pid", float64(os.Getpid()))
+	"leaks": func(h *host.Host) error {
+		h.Report("procs", float64(len(os.Getenv("GOMAXPROCS"))))
+		return nil
+	},
+	"counts": func(h *host.Host) error {
+		if starts++; starts > len(h.Nodes) {
+			return errors.New("the state of another run")
+		}
+		return nil
+	},
+	"tells": func(h *host.Host) error {
+		conn, err := net.Dial("udp", "n0:7")
+		if err == nil && h.Name == "n2" {
+			_, err = fmt.Fprintf(conn, "....procs=%s.%d", os.Getenv("GOMAXPROCS"), rand.N(1000))
+		}
+		return err
+	},
+	"spins": func(*host.Host) error {
+		for os.Getenv("GOMAXPROCS") != "never" {
+		}
 		return nil
 	},
 }
 
+var starts int
+
 func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
+		host.SetWatchdog(2 * time.Second)
 		os.Exit(cli.MainWith(scenarios.Options{Hosts: commandPrograms}))
 	}
 	m.Run()
@@ -74,7 +96,7 @@ node_defaults.go = %q
 		t.Helper()
 		cmd := exec.Command(self, strings.Fields(line)...)
 		cmd.Args[0] = "/go-build1/exe/web" // as under go run
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), asCommand+"=1")
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), asCommand+"=1", "GOMAXPROCS=")
 		out, _ := cmd.CombinedOutput()
 		t.Logf("%s\n%s", line, out)
 		require.Equal(t, status, cmd.ProcessState.ExitCode())
@@ -123,5 +145,27 @@ func TestSummaryNamesHostTraffic(t *testing.T) {
 }
 
 func TestCheckComparesReportsAcrossProcesses(t *testing.T) {
-	require.Regexp(t, `same digest, but program\('n0'\)\.pid is \d+ instead of \d+`, commandFor(t, "pid", "")(3, "check s.toml"))
+	require.Contains(t, commandFor(t, "leaks", "")(3, "check s.toml"), "same digest, but program('n0').procs is 1 instead of 0")
+}
+
+func TestEveryRunStartsAfresh(t *testing.T) {
+	command := commandFor(t, "counts", "expect = [{ at_end = 'true' }]")
+	for _, line := range []string{"check s.toml", "run s.toml --seeds 1..3", "sweep s.toml --seeds 1..3", "fuzz s.toml --runs 3"} {
+		command(0, line)
+	}
+}
+
+func TestDifferentPacketsAreShown(t *testing.T) {
+	command := commandFor(t, "tells", "")
+	out := command(3, "check s.toml")
+	require.Contains(t, out, "UDP from n2 to n0")
+	require.Contains(t, out, "|procs=1.")
+	command(0, "run s.toml --trace a.jsonl")
+	command(0, "run s.toml --trace b.jsonl --seed 2")
+	require.Regexp(t, `(?s)first different packet.*\|procs=\.\d+\|.*\|procs=\.\d+\|`, command(1, "diff a.jsonl b.jsonl"))
+	require.Contains(t, command(0, "export a.jsonl --to pcapng"), "procs=.")
+}
+
+func TestWatchdogEndsTheCommand(t *testing.T) {
+	require.Contains(t, commandFor(t, "spins", "")(1, "fuzz s.toml --runs 4"), "watchdog")
 }

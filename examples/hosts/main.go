@@ -18,11 +18,11 @@ import (
 var options = scenarios.Options{
 	Hosts: host.Programs{
 		"memberlist":   member,
-		"grpc": grpcPeer,
-		"bbolt": counter,
-		"mdns": browser,
-		"serf": serfAgent,
-"yggdrasil": router,
+		"grpc":         grpcPeer,
+		"bbolt":        counter,
+		"mdns":         browser,
+		"serf":         serfAgent,
+		"yggdrasil":    router,
 		"raft":         replica,
 		"http2_server": http2Server,
 		"http2_client": http2Client,

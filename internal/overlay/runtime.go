@@ -26,6 +26,9 @@ var runtimeEdits = []edit{
 	// gdestroy does not return if the goroutine is locked to its thread.
 	{"runtime/proc.go", 1, "\tgdestroy(gp)\n\tschedule()", "sim := simOf(gp)\nif gp.lockedm != 0 { sim.pass(); sim = nil }\ngdestroy(gp)\nsim.pass()\nschedule()"},
 
+	// A forced collection yields as often as the heap is large, so its caller keeps the turn.
+	{"runtime/mgc.go", 1, "func GC() {", "$0\nif gp := getg(); simOf(gp) != nil { b := gp.bubble; gp.bubble = nil; defer func() { gp.bubble = b }() }"},
+
 	// A killed goroutine exits when it wakes. The condition is needed: an unconditional call
 	// is a preemption point, at which the garbage collector's workers crash.
 	{"runtime/proc.go", 1, "\tmcall(park_m)\n", "$0if gp.bubble != nil { simWoken(gp) }\n"},

@@ -24,6 +24,12 @@ var systemEdits = []edit{
 	{"os/sys.go", 1, "\treturn hostname()", "if host, ok := runtime.SimValue().(interface{ Hostname() string }); ok { return host.Hostname(), nil }\n$0"},
 	{"os/exec.go", 1, "func Getpid() int {", "$0\nif host, ok := runtime.SimValue().(interface{ Getpid() int }); ok { return host.Getpid() }\n"},
 
+	// Signals belong to the simulator. A host gets none, and can't change their handling.
+	{"os/signal/signal.go", 1, "package signal\n", "$0import \"runtime\"\n"},
+	{"os/signal/signal.go", 1, "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "$0\nif runtime.SimValue() != nil { return }"},
+	{"os/signal/signal.go", 1, "func Stop(c chan<- os.Signal) {", "$0\nif runtime.SimValue() != nil { return }"},
+	{"os/signal/signal.go", 1, "func cancel(sigs []os.Signal, action func(int)) {", "$0\nif runtime.SimValue() != nil { return }"},
+
 	// Package initializers belong to no host, but what they store reaches all hosts.
 	{"os/sys.go", 1, "\treturn hostname()", "if runtime.SimInitializing() { return \"localhost\", nil }\n$0"},
 	{"os/exec.go", 1, "func Getpid() int {", "$0\nif runtime.SimInitializing() { return 5_000_000 }\n"},

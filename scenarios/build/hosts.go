@@ -159,8 +159,16 @@ func RuntimeChange(recorded, now string) string {
 	return fmt.Sprintf("the run was recorded with %s, but this binary has %s; host programs may run differently with other versions", a[1], b[1])
 }
 
-// SharedStateHint is the likely cause when two runs of a scenario with hosts differ.
+// SharedStateHint is the likely cause when two runs of a scenario with hosts differ in one process.
 const SharedStateHint = "the likely cause is package-level state, which all hosts and runs in a process share; create the state inside the host program instead"
+
+// DifferenceHint returns the likely cause when two runs of a scenario with these hosts differ.
+func DifferenceHint(h Hosts) string {
+	if _, isolated := h.(IsolatedHosts); isolated {
+		return "the hosts probably depend on something outside the simulation, such as a real file, an address in memory or a finalizer"
+	}
+	return SharedStateHint
+}
 
 // nodeHost is a node's host program.
 type nodeHost struct {

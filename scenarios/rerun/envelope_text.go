@@ -21,6 +21,9 @@ func NewEnvelopeText(h trace.Header) *EnvelopeText {
 // Sent takes the envelope whose envelope_sent comes next.
 func (t *EnvelopeText) Sent(e *mesh.Envelope) { t.sent = e }
 
+// Latest returns the envelope of the latest call of Sent.
+func (t *EnvelopeText) Latest() *mesh.Envelope { return t.sent }
+
 // JSON returns the latest envelope as JSON. It is valid until the next call, and must be
 // called while envelope_sent is being emitted.
 func (t *EnvelopeText) JSON() []byte {

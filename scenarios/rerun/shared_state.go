@@ -20,15 +20,16 @@ type Repeated struct {
 }
 
 // RepeatHosts runs a scenario with hosts again in this process, and compares it with the first
-// run. New processes can't reveal package-level state, because they all start with the same
-// values. It returns nil if the scenario has no hosts.
+// run. That reveals package-level state, unless the hosts of each run get a new process. It
+// returns nil if the scenario has no hosts.
 func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Result) (*Repeated, error) {
 	if !build.HasHosts((*schema.Scenario)(s)) {
 		return nil, nil
 	}
+	hint := build.DifferenceHint(o.Code().Over(s.Code()).Hosts)
 	r, err := runToEnd(s, o)
 	if crash, ok := errors.AsType[*scenarios.Crash](err); ok {
-		return &Repeated{Cause: "only the second run in this process crashed: " + crash.Error() + "; " + build.SharedStateHint}, nil
+		return &Repeated{Cause: "only the second run in this process crashed: " + crash.Error() + "; " + hint}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -44,7 +45,7 @@ func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Re
 	default:
 		return &Repeated{Digest: r.Digest}, nil
 	}
-	return &Repeated{r.Digest, what + "; " + build.SharedStateHint}, nil
+	return &Repeated{r.Digest, what + "; " + hint}, nil
 }
 
 // ReportDifference describes the first reported number that differs between two runs, or returns

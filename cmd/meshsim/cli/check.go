@@ -17,6 +17,7 @@ import (
 
 	"meshsim/internal/cireport"
 	"meshsim/internal/cleanup"
+	"meshsim/internal/isolate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"
@@ -30,7 +31,8 @@ func (a *app) checkCommand() *cobra.Command {
 		Short: "Check that a scenario runs deterministically",
 		Long: `Run the scenario in this process and in four new ones: with GOMAXPROCS=1, with
 GOMAXPROCS=7, without the CPU's fused multiply-add, and with a trace. All runs must
-have the same digest.
+have the same digest. If hosts differ, check prints the bytes of the first packet
+that does.
 
 Given several scenarios, a folder or a pattern such as 'net-*.toml', check prints a
 table with the worst result first.
@@ -76,6 +78,8 @@ type checked struct {
 	Runs            []checkedRun      `json:"runs"`
 	FirstDifference *trace.Difference `json:"first_difference"`
 	LikelyCause     string            `json:"likely_cause,omitempty"`
+
+	FirstPacket *rerun.PacketDifference `json:"first_packet,omitempty"`
 }
 
 func (a *app) check(files []string, single bool, f batchFlags) error {
@@ -177,7 +181,8 @@ func (c *checker) check() (*checked, error) {
 		out.Runs = append(out.Runs, checkedRun{"this process, again", again.Digest})
 		if again.Cause != "" { // further runs in this process would differ too, or crash
 			out.OK, out.LikelyCause = false, again.Cause
-			return out, nil
+			out.FirstPacket, err = c.differentPacket(runVariant{})
+			return out, err
 		}
 	}
 	for i, how := range runVariants {
@@ -198,6 +203,9 @@ func (c *checker) check() (*checked, error) {
 		if other.Digest != r.Digest && out.OK {
 			out.OK = false
 			if out.FirstDifference, err = c.difference(how); err != nil {
+				return nil, err
+			}
+			if out.FirstPacket, err = c.differentPacket(how); err != nil {
 				return nil, err
 			}
 		}
@@ -273,6 +281,26 @@ func (c *checker) difference(how runVariant) (*trace.Difference, error) {
 	return replayed.FirstDifference, nil
 }
 
+// differentPacket runs the hosts with and without the settings of a variant, and compares their packets.
+// It returns nil if there are no hosts, or no difference this time.
+func (c *checker) differentPacket(how runVariant) (*rerun.PacketDifference, error) {
+	if rerun.NewCapture(c.scenario) == nil {
+		return nil, nil
+	}
+	var packets [2][]rerun.HostPacket
+	for i, env := range [][]string{how.env, nil} {
+		o := c.options
+		o.Hosts = isolate.WithEnv(c.scenario.Code().Hosts, env)
+		var err error
+		if packets[i], _, err = rerun.HostPackets(c.scenario, o); errors.As(err, new(*scenarios.Crash)) {
+			return nil, nil // the likely cause mentions it
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return rerun.FirstDifferentPacket(packets[0], packets[1]), nil
+}
+
 func (a *app) reportCheck(name string, out *checked) error {
 	if !out.OK {
 		a.setStatus(exitNotDeterministic)
@@ -297,5 +325,6 @@ func (a *app) reportCheck(name string, out *checked) error {
 	case !out.OK:
 		p.Line("  %s", p.Wording("run again and traced, no event differs: it does not happen each time", "the difference is intermittent: no event differed in a traced rerun"))
 	}
+	p.packetDifference(out.FirstPacket)
 	return p.Err
 }

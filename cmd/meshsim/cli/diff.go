@@ -17,7 +17,8 @@ func (a *app) diffCommand() *cobra.Command {
 		Short: "Find the first event that differs between two traces",
 		Long: `Print the first event that differs between two traces, the chain of events that
 caused it, and the state of the affected nodes just before it. To get that state,
-diff reruns the scenarios stored in the traces.
+diff reruns the scenarios stored in the traces. For hosts, it also prints the bytes of
+the first packet that differs.
 
 If the traces omit the differing event, their checkpoints and end lines still show
 which part of the run differs. A truncated trace is compared up to its last event,
@@ -53,16 +54,42 @@ func (a *app) diff(pathA, pathB string) error {
 	if err != nil {
 		return err
 	}
+	var unknown error
+	if !out.Same && !a.quiet && pathA != "-" && pathB != "-" {
+		out.FirstPacket, unknown = a.firstDifferentPacket(pathA, pathB)
+	}
 	if err := a.comparison(out, exitFailed); err != nil || out.Same || a.json || a.quiet {
 		return err
 	}
 	p := a.printer()
+	if p.packetDifference(out.FirstPacket); unknown != nil {
+		p.Line("  the bytes of the hosts' packets are unknown: %v", unknown)
+	}
 	d := out.FirstDifference
 	before, err := a.stateBefore(pathA, traceA.Header(), d.A)
 	p.stateBefore("a", before, err)
 	before, err = a.stateBefore(pathB, traceB.Header(), d.B)
 	p.stateBefore("b", before, err)
 	return p.Err
+}
+
+// firstDifferentPacket reruns two traces, if this binary has hosts for both.
+func (a *app) firstDifferentPacket(paths ...string) (*rerun.PacketDifference, error) {
+	if a.code.Hosts == nil {
+		return nil, nil
+	}
+	var packets [2][]rerun.HostPacket
+	for i, path := range paths {
+		t, err := a.openTrace(path)
+		if err != nil {
+			return nil, err
+		}
+		defer t.Close()
+		if packets[i], err = rerun.RecordedHostPackets(t.Reader, a.repeating(t.Header().Code, scenarios.Options{})); packets[i] == nil {
+			return nil, withFile(path, err)
+		}
+	}
+	return rerun.FirstDifferentPacket(packets[0], packets[1]), nil
 }
 
 // stateBefore returns the state of the nodes of an event, just before it. The run needs

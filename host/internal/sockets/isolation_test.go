@@ -49,9 +49,9 @@ func TestNames(t *testing.T) {
 
 func TestInterfaces(t *testing.T) {
 	newNetwork(t).run(1, func() {
-		assert.Equal(t, "[127.0.0.1/8 10.0.0.2/8]", fmt.Sprint(must(net.InterfaceAddrs())))
+		assert.Equal(t, "[127.0.0.1/8 ::1/128 10.0.0.2/8 fd00::2/64 fe80::2/64]", fmt.Sprint(must(net.InterfaceAddrs())))
 		assert.Len(t, must(net.Interfaces()), 2)
-		assert.Equal(t, "[10.0.0.2/8]", fmt.Sprint(must(must(net.InterfaceByName("eth0")).Addrs())))
+		assert.Equal(t, "[10.0.0.2/8 fd00::2/64 fe80::2/64]", fmt.Sprint(must(must(net.InterfaceByName("eth0")).Addrs())))
 		assert.Equal(t, "lo", must(net.InterfaceByIndex(1)).Name)
 		assert.Error(t, errOf(net.InterfaceByIndex(3)))
 	})
@@ -71,7 +71,7 @@ func TestHostsReachNoRealSocket(t *testing.T) {
 		assert.NoError(t, errOf(net.Listen("tcp", l.Addr().String())), "the real listener has this port")
 		for i, err := range []error{
 			errOf(client.Write([]byte("leak"))), client.Close(), errOf(net.FileListener(file)),
-			errOf(net.Listen("unix", path)), errOf(net.Listen("tcp", "[::1]:0")),
+			errOf(net.Listen("unix", path)), errOf(net.ListenPacket("ip4:icmp", "")),
 			errOf(must(net.ListenUDP("udp", nil)).File()),
 		} {
 			assert.ErrorIs(t, err, errors.ErrUnsupported, i)

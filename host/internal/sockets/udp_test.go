@@ -29,7 +29,7 @@ func TestDatagrams(t *testing.T) {
 		assert.ErrorIs(t, errOf(c.Write(b)), syscall.EMSGSIZE)
 		for _, size := range []int{0, 100, 65507} {
 			must(c.Write(b[:size]))
-			assert.Len(t, n.sent[len(n.sent)-1].data, size+28)
+			assert.Len(t, n.sent[len(n.sent)-1].data, (size+8)%1480+20) // the last fragment
 			assert.Equal(t, size, must(c.Read(b)))
 		}
 

@@ -278,7 +278,7 @@ func sameSeed(c *Case) string {
 	if r := c.runWithDigest(s, scenarios.Options{}); r.Digest != c.Result.Digest {
 		hint := ""
 		if build.HasHosts((*schema.Scenario)(s)) {
-			hint = "; " + build.SharedStateHint
+			hint = "; " + build.DifferenceHint(c.Scenario.Code().Hosts)
 		}
 		return fmt.Sprintf("the digest is %s in the first run, but %s in the second%s%s", c.Result.Digest, r.Digest, hint, c.firstDifference(s))
 	}

@@ -1,0 +1,16 @@
+//go:build meshsim_host
+
+package main
+
+import (
+	"testing"
+
+	"examples/hosts/internal/exampletest"
+)
+
+func TestMain(m *testing.M) { exampletest.Main(m, main) }
+
+func TestJetStream(t *testing.T) {
+	exampletest.Repeatable(t, "jetstream.toml")
+	exampletest.Fails(t, "jetstream.toml", "replicas=1", "had been acknowledged")
+}

@@ -1,0 +1,126 @@
+//go:build meshsim_host
+
+package statetest
+
+import (
+	cryptorand "crypto/rand"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/host"
+	"meshsim/meshtest"
+	"meshsim/scenarios"
+)
+
+// fuzz runs a program on three nodes. Each node must report done = 1. The node n0 crashes for good at 2.5 s,
+// and n1 restarts at 3.6 s.
+func fuzz(t *testing.T, runs int, program func(*host.Host) error) {
+	file := filepath.Join(t.TempDir(), "state.toml")
+	require.NoError(t, os.WriteFile(file, []byte(`version = 2
+duration = "20s"
+topology = { kind = "full", nodes = 3 }
+node_defaults.go = "p"
+traffic = [{ from = "n1", to = "n2", interval = "3s" }]
+fault = [{ kind = "crash", nodes = "n0", at = "2500ms" }, { kind = "crash", nodes = "n1", at = "3500ms", until = "3600ms" }]
+expect = [{ at_end = "program('n1').done == 1 && program('n2').done == 1" }]`), 0o666))
+	t.Chdir(t.TempDir()) // for failure files
+	meshtest.Fuzz(t, file, runs, scenarios.Options{Hosts: host.Programs{"p": program}})
+}
+
+var starts int
+
+func TestEveryRunStartsAfresh(t *testing.T) {
+	for range 2 { // a new process must find the second call too
+		fuzz(t, 3, func(h *host.Host) error {
+			if starts++; h.Incarnation == 1 && starts > len(h.Nodes) {
+				return fmt.Errorf("%d starts", starts)
+			}
+			h.Report("done", 1)
+			return nil
+		})
+	}
+	require.Zero(t, starts)
+}
+
+func TestSharedTimers(t *testing.T) {
+	fuzz(t, 4, func(h *host.Host) error {
+		delay := map[string]time.Duration{"n0": 700, "n1": 1100, "n2": 1300}[h.Name] * time.Millisecond
+		for range 8 {
+			before := time.Now()
+			if sleepByAlarm(delay); time.Since(before) != delay {
+				return fmt.Errorf("slept for %v instead of %v", time.Since(before), delay)
+			}
+		}
+		if elapsed := time.Since(started); ticks.Load() != int64(elapsed/time.Second) {
+			return fmt.Errorf("%d ticks in %v", ticks.Load(), elapsed)
+		}
+		h.Report("done", 1)
+		return nil
+	})
+}
+
+func TestSharedWorkersActForTheirCaller(t *testing.T) {
+	fuzz(t, 4, func(h *host.Host) (err error) {
+		conn, err := net.Dial("udp", "n2:7")
+		for i := 0; i < 5 && err == nil && h.Name != "n0"; i++ {
+			h.Event("worker", inPool(func() { // the event puts the worker into the digest
+				time.Sleep(300 * time.Millisecond)
+				if name, _ := os.Hostname(); name != h.Name {
+					err = fmt.Errorf("the job ran on %s", name)
+				}
+				conn.Write(nil)
+			}))
+		}
+		h.Report("done", 1)
+		return err
+	})
+}
+
+// inNewProcess is a variable that makes a test do its inner part.
+const inNewProcess = "STATE_TEST_INNER"
+
+func runAgain(t *testing.T, env ...string) (string, error) {
+	cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
+	cmd.Env = append(os.Environ(), append(env, inNewProcess+"=1")...)
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+func TestOnlyInitializersAreRepeatable(t *testing.T) {
+	if os.Getenv(inNewProcess) != "" {
+		fmt.Println(identity, inPool(func() {}))
+		fmt.Println(cryptorand.Text())
+		return
+	}
+	var random []string
+	for _, procs := range []string{"GOMAXPROCS=1", "GOMAXPROCS=7"} {
+		out, err := runAgain(t, procs)
+		require.NoError(t, err, out)
+		require.Contains(t, out, identity+" 0\n")
+		random = append(random, out)
+	}
+	require.NotEqual(t, random[0], random[1])
+	require.InDelta(t, 0, time.Since(started).Hours(), 1, "main's monotonic clock continues that of the initializers")
+}
+
+func TestHostCanFailItsTest(t *testing.T) {
+	if os.Getenv(inNewProcess) != "" {
+		fuzz(t, 1, func(h *host.Host) error {
+			t.Error("said inside")
+			h.Report("done", 1)
+			return nil
+		})
+		return
+	}
+	out, err := runAgain(t)
+	require.Error(t, err)
+	require.Contains(t, out, "said inside")
+	require.Contains(t, out, "the program failed its test")
+}
