@@ -65,6 +65,8 @@ var layers = map[string][]string{
 	"internal/tally":      {"scenarios"},
 	"internal/human":      {},
 	"internal/waitsum":    {"clock"},
+	"internal/hostrun":    {"clock", "sim", "trace", "mesh", "scenarios/build", "scenarios/world"},
+	"internal/isolate":    {"clock", "sim", "trace", "scenarios", "scenarios/build", "scenarios/world", "internal/hostrun"},
 	"internal/logline":    {"trace"},
 	"internal/xmlout":     {},
 	"internal/msgtype":    {},
@@ -80,7 +82,9 @@ var layers = map[string][]string{
 	"scenarios/world":     {"clock", "sim", "sim/planted", "trace", "netmodel", "netmodel/radio", "trust", "rtt", "mesh", "internal/forwarding", "internal/waitsum"},
 
 	// The transports share their congestion control.
-	"internal/congestion":   {"clock", "sim/planted"},
+	"internal/congestion":              {"clock", "sim/planted"},
+	"cmd/meshsim/cli/internal/packets": {"clock", "sim", "mesh", "scenarios…", "trace…", "internal/isolate", "cmd/meshsim/cli/internal/console"},
+
 	"host/internal/kernel":  {"host/internal/process"},
 	"host/internal/sockets": {"sim", "host/internal/tcp"},
 	"host/internal/tcp":     {"clock", "internal/congestion"},
@@ -112,9 +116,9 @@ var layers = map[string][]string{
 
 	// The front door, and what uses it.
 	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype", "internal/strategy", "internal/tally"},
-	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/human", "internal/logline"},
-	"meshtest":  {"sim", "trace", "scenarios…", "internal/outfile", "internal/termtext", "internal/tally"},
-	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/cleanup", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human", "internal/tally"},
+	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/hostrun", "internal/human", "internal/logline"},
+	"meshtest":  {"sim", "trace", "scenarios…", "internal/isolate", "internal/outfile", "internal/termtext", "internal/tally"},
+	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/cleanup", "internal/isolate", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human", "internal/tally"},
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.
@@ -215,8 +219,11 @@ func (s *source) imports() []problem {
 var environmentFuncs = []string{"Environ", "ExpandEnv", "Getenv", "LookupEnv"}
 
 // environment checks that the environment is read only by commands, and by files that are
-// built only with planted bugs.
+// built only with planted bugs. Package isolate reads a variable that it has set itself.
 func (s *source) environment() []problem {
+	if s.path == "internal/isolate/protocol.go" {
+		return nil
+	}
 	if s.file.Name.Name == "main" || strings.HasPrefix(s.path, "cmd/") || bytes.HasPrefix(s.text, []byte("//go:build planted\n")) {
 		return nil
 	}

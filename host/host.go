@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 
 	"meshsim/host/internal/sockets"
 	"meshsim/internal/hostrun"
@@ -25,8 +24,7 @@ type Host struct {
 	Nodes       []string     // the ids of all nodes, including this one and those without a program
 	Params      world.Params // from the scenario; read them with Params.Decode
 
-	node   *node
-	lastOp atomic.Uint64
+	node *node
 
 	mount sync.Once
 	disk  *Disk
@@ -70,7 +68,7 @@ func (h *Host) Failf(format string, args ...any) {
 // The operation stays pending until Return or Fail, and may take effect at any time after its
 // call or never. After a timeout, call neither.
 func (h *Host) Call(op string, args ...any) *Op {
-	id := h.lastOp.Add(1)
+	id := h.node.lastOp.Add(1)
 	h.record(func(o *mesh.Outbox) { o.Call(id, op, args...) })
 	return &Op{h, id}
 }

@@ -99,6 +99,14 @@ func TestKillsOverlapOtherFaults(t *testing.T) {
 	}
 }
 
+func TestOperationMayBePendingAtAKill(t *testing.T) {
+	r := mustRun(t, lineOf(t, "5s", "[history]\nmodel = 'register'\n"+crash("kill", "1s", "2s"), func(h *host.Host) error {
+		h.Call("put", h.Name)
+		return nil
+	}))
+	require.NotEqual(t, scenarios.Failed, r.Verdict, r.Failure())
+}
+
 func TestKillNeedsAHostProgram(t *testing.T) {
 	for tables, want := range map[string]string{
 		"[[node]]\nid = 'n0'\ngo = ''\n" + crash("kill", "1s", "2s"): "node n0 has none",

@@ -31,10 +31,12 @@ type system struct {
 // boot starts the machine for the given time, and its program unless that is being kept down.
 func (n *node) boot(number uint64, withProgram bool) {
 	n.powerOff()
+	n.lastOp.Store(0)
 	env := &n.env
 	if n.run.PrivateDisk {
 		if err := n.recoverDisk(number); err != nil {
 			n.fail(err.Error(), nil)
+			withProgram = false
 		}
 	}
 	n.network = sockets.New(sockets.Config{Self: env.Self, Names: env.Names, Incarnation: number, MTU: int(n.run.MTU), Send: n.send})
@@ -65,7 +67,7 @@ func (n *node) spawn(withProgram bool) {
 		n.incarnations, draw = n.incarnations+1, drawProgram
 	}
 	name := env.Names[env.Self]
-	n.kernel = kernel.New(kernel.Config{Name: name, Incarnation: n.incarnations, Disk: n.disk, Notes: &n.notes})
+	n.kernel = kernel.New(kernel.Config{Name: name, Node: int(env.Self), Incarnation: n.incarnations, Disk: n.disk, Notes: &n.notes})
 	n.process = process.New(env.Draws.Draw(sim.Key{N: n.incarnations}, draw), &system{n.network, n.kernel}, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
 	})

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"meshsim/clock"
@@ -35,6 +36,7 @@ type node struct {
 	incarnations uint64       // of the program so far
 	disk         *kernel.Disk // nil until the first start, and if the files are real
 	notes        kernel.Notes
+	lastOp       atomic.Uint64 // of the history; a kill leaves operations pending, so only a start resets it
 
 	mu      sync.Mutex // guards the fields below, which the program's goroutines write
 	actions []hostrun.Action

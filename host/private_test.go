@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 	"time"
+	"unsafe"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -120,6 +121,17 @@ func TestPrivateFilesBehaveLikeRealOnes(t *testing.T) {
 		require.Equal(t, exercise(t.TempDir(), seed), got, "seed %d", seed)
 		assert.Empty(t, r.Warnings)
 	}
+}
+
+func TestOlderSystemCallsArePrivateToo(t *testing.T) {
+	r := runPrivate(t, 1, "", func(*host.Host) {
+		name := check(syscall.BytePtrFromString("old"))
+		_, _, errno := syscall.Syscall(syscall.SYS_MKDIR, uintptr(unsafe.Pointer(name)), 0o777, 0)
+		assert.Zero(t, errno)
+		assert.DirExists(t, "/data/old")
+	})
+	require.Nil(t, r.HostFailure)
+	require.NoDirExists(t, "old")
 }
 
 func TestPrivateDirectories(t *testing.T) {

@@ -5,8 +5,8 @@ package host_test
 import (
 	"net"
 	"os"
-	"os/signal"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"runtime"
 	"strings"

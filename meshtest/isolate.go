@@ -3,6 +3,7 @@ package meshtest
 import (
 	"flag"
 	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"sync"
@@ -20,7 +21,7 @@ var calls = struct {
 }{of: map[*testing.T]int{}}
 
 // isolateHosts returns the options with hosts that get a new process for each run. That process runs the test
-// again, up to this call. There, isolateHosts runs the hosts and exits, unless a later call started the
+// again, up to this call. There, isolateHosts runs the hosts and ends the test, unless a later call started the
 // process; then skip is true. Only a *testing.T can be found again, so others keep their hosts.
 func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) {
 	t, ok := tb.(*testing.T)
@@ -29,8 +30,11 @@ func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) 
 	}
 	key := fmt.Sprint(t.Name(), " ", countCall(t))
 	if isolate.InChild() {
-		if isolate.Serve(key, o, t.Failed); t.Failed() {
-			t.FailNow()
+		if isolate.Serve(key, o, t.Failed) {
+			// Package testing ends the process, so that it cleans up, and reports failures of enclosing
+			// tests too. It prints those to the original stdout, but PASS to the current one.
+			os.Stdout, _ = os.OpenFile(os.DevNull, os.O_WRONLY, 0)
+			t.SkipNow()
 		}
 		return o, true
 	}

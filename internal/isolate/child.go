@@ -2,10 +2,10 @@ package isolate
 
 import (
 	"encoding/gob"
+	"errors"
 	"os"
-	"os/signal"
 	"slices"
-	"syscall"
+	"sync/atomic"
 
 	"meshsim/internal/hostrun"
 	"meshsim/scenarios"
@@ -17,32 +17,31 @@ import (
 // InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
 func InChild() bool { return wanted != "" }
 
-// Serve runs the hosts of one run and exits, if this process was started with the key. Otherwise it returns
-// at once. failed, unless it is nil, reports whether the hosts have failed a test in which they run. In that
-// case Serve returns after the run, so that the test can print its log.
-func Serve(key string, o build.Options, failed func() bool) {
+// Serve runs the hosts of one run, if this process was started with the key, and reports whether it did. The
+// process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
+// the test in which the hosts run has failed.
+func Serve(key string, o build.Options, failed func() bool) bool {
 	if key != wanted {
-		return
+		return false
 	}
-	signal.Ignore(os.Interrupt, syscall.SIGTERM, syscall.SIGHUP) // the parent decides when to stop
 	requests := gob.NewDecoder(os.NewFile(requestFD, "requests"))
-	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool)}
+	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
 	var run request
 	if requests.Decode(&run) != nil {
-		os.Exit(1)
+		return true
 	}
 	go func() {
 		for omit := false; requests.Decode(&omit) == nil; {
 			r.answers <- omit
 		}
-		os.Exit(1) // the parent has ended
+		r.stopped.Store(true) // the parent's run has ended
+		close(r.answers)
 	}()
 	if err := r.run(run, o); err != nil {
 		r.send(message{Error: err.Error()})
 	}
-	if !r.testFailed {
-		os.Exit(0)
-	}
+	<-r.answers // a test may look for leaked goroutines
+	return true
 }
 
 // recorder wraps the real hosts, and sends their actions to the parent.
@@ -50,6 +49,7 @@ type recorder struct {
 	build.Hosts
 	failed     func() bool
 	testFailed bool
+	stopped    atomic.Bool
 
 	messages *gob.Encoder
 	answers  chan bool
@@ -58,7 +58,13 @@ type recorder struct {
 }
 
 func (r *recorder) run(run request, own build.Options) error {
-	o := build.Options{Hosts: r, WithoutFaults: run.WithoutFaults, OutcomeOnly: true, NoDigest: true, OnNote: func(string) {}}
+	if r.failed != nil && r.failed() {
+		return errors.New("the test fails there before this call; that process skips the test's earlier calls of meshtest")
+	}
+	o := build.Options{Hosts: r, WithoutFaults: run.WithoutFaults, Stop: r.stopped.Load, OutcomeOnly: true, NoDigest: true, OnNote: func(string) {}}
+	if run.NewChecks {
+		o.NewChecks = own.NewChecks
+	}
 	if run.NewPolicy {
 		o.NewPolicy = own.NewPolicy
 	}
@@ -76,9 +82,18 @@ func (r *recorder) run(run request, own build.Options) error {
 		return err
 	}
 	r.send(message{})
-	_, err = s.Run(o)
-	r.flush()
-	return err
+	result, err := s.Run(o)
+	if r.flush(); err != nil {
+		return err
+	}
+	var end message
+	for _, i := range result.Invariants {
+		if i.Violations > 0 {
+			end.Violated = append(end.Violated, i.Name)
+		}
+	}
+	r.send(end)
+	return nil
 }
 
 func (r *recorder) omit(m build.Message) bool {
@@ -89,7 +104,7 @@ func (r *recorder) omit(m build.Message) bool {
 
 func (r *recorder) send(m message) {
 	if r.messages.Encode(m) != nil {
-		os.Exit(1) // the parent has ended
+		r.stopped.Store(true)
 	}
 }
 

@@ -4,9 +4,9 @@ import (
 	"encoding/gob"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Config says how to start a process that calls Serve.
@@ -71,7 +72,10 @@ func (h *hosts) ForRun(b *build.Builder) (build.Hosts, error) {
 	s.Expects, s.History, s.Record, s.Sweep, s.Fuzz = nil, nil, nil, nil, nil // they don't change what happens
 	o := &b.Options
 	c := &child{programs: h.programs, omit: o.Omit}
-	err = c.start(h.config, request{s.TOML(), o.WithoutFaults, o.Omit != nil, o.NewPolicy != nil, o.NewProtocols != nil, o.NewNode != nil})
+	err = c.start(h.config, request{
+		Scenario: s.TOML(), WithoutFaults: o.WithoutFaults, Omits: o.Omit != nil,
+		NewPolicy: o.NewPolicy != nil, NewProtocols: o.NewProtocols != nil, NewNode: o.NewNode != nil, NewChecks: o.NewChecks != nil,
+	})
 	if err != nil {
 		c.Close()
 		return nil, fmt.Errorf("can't run the hosts in a new process: %w", err)
@@ -106,7 +110,9 @@ func (c *child) start(config Config, r request) error {
 	c.pipes = [...]*os.File{requests, messages}
 	cmd := exec.Command(self, config.Args...)
 	if err == nil {
-		cmd.Env = append(append(os.Environ(), config.Env...), variable+"="+config.Key)
+		// By default, the race detector waits for a second at the exit.
+		cmd.Env = slices.Concat([]string{"GORACE=atexit_sleep_ms=0"}, cmd.Environ(), config.Env, []string{variable + "=" + config.Key})
+		ownGroup(cmd)
 		cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = firstDir, os.Stdout, os.Stderr, []*os.File{theirRequests, theirMessages}
 		err = cmd.Start()
 	}
@@ -165,33 +171,65 @@ const diverged = "the run differs from its copy in the process of its hosts; cus
 func (c *child) receive() {
 	var m message
 	switch err := c.messages.Decode(&m); {
-	case err != nil && c.cmd.Wait() != nil:
+	case err != nil:
 		// The watchdog or the Go runtime has ended the process, and has said why. That depends on the
 		// machine, so it must not become the result of a run.
+		_ = c.cmd.Wait()
 		fmt.Fprintf(os.Stderr, "meshsim: the process of a run's hosts ended: %v\n", c.cmd.ProcessState)
 		os.Exit(max(c.cmd.ProcessState.ExitCode(), 1))
-	case err != nil:
-		panic(diverged)
 	case m.Error != "":
 		panic(m.Error)
 	case m.Omit != nil:
 		_ = c.requests.Encode(c.omit(*m.Omit)) // the next message reports a failure
+	case m.Steps == nil: // its run has ended
+		panic(diverged)
 	}
 	c.steps = m.Steps
 }
 
-// lastWords is how long a process whose host has failed may take to print the log of its test.
-const lastWords = 2 * time.Second
-
-// Close ends the process, which may be ahead of this run.
-func (c *child) Close() error {
-	c.closed = true
-	if c.cmd != nil {
-		if c.failed && c.pipes[1].SetReadDeadline(time.Now().Add(lastWords)) == nil {
-			_, _ = io.Copy(io.Discard, c.pipes[1])
-		}
-		_ = c.cmd.Process.Kill() // fails if it has ended
-		_ = c.cmd.Wait()
+// Finish implements build.FinishingHosts. It reports failures that only the other process could see.
+func (c *child) Finish(complete bool, own []trace.Invariant) error {
+	violated := c.end(complete, time.Minute)
+	if status := c.cmd.ProcessState.ExitCode(); status > 0 && !c.failed {
+		return fmt.Errorf("the process of the hosts ended with status %d; its output says why", status)
 	}
-	return errors.Join(c.pipes[0].Close(), c.pipes[1].Close())
+	for _, i := range own {
+		if complete && i.Violations == 0 && slices.Contains(violated, i.Name) {
+			return fmt.Errorf("the check %s fails in the process of the hosts; to share variables with them, create it in Options.PerRun", i.Name)
+		}
+	}
+	return nil
+}
+
+// Close ends the process, unless Finish has.
+func (c *child) Close() error {
+	if c.cmd != nil && !c.closed {
+		c.end(false, 500*time.Millisecond)
+	}
+	c.pipes[0].Close()
+	return c.pipes[1].Close()
+}
+
+// end lets the process clean up, and kills it after the time limit. It returns the invariants that its run has
+// violated. Unless this run is complete, that one may be ahead, and is stopped.
+func (c *child) end(complete bool, limit time.Duration) (violated []string) {
+	c.closed = true
+	defer time.AfterFunc(limit, func() { _ = c.cmd.Process.Kill() }).Stop()
+	for {
+		if !complete {
+			c.pipes[0].Close()
+		}
+		var m message
+		if c.messages.Decode(&m) != nil {
+			break
+		}
+		if m.Omit != nil && complete {
+			_ = c.requests.Encode(c.omit(*m.Omit))
+		} else if m.Steps == nil && complete {
+			violated, complete = m.Violated, false
+		}
+	}
+	c.pipes[0].Close()
+	_ = c.cmd.Wait()
+	return violated
 }

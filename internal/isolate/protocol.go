@@ -14,8 +14,12 @@ const variable = "MESHSIM_HOST_PROCESS"
 
 // wanted is the value of the variable. It is removed at once, so that further processes don't inherit it.
 var wanted = func() string {
-	defer os.Unsetenv(variable)
-	return os.Getenv(variable)
+	key := os.Getenv(variable)
+	if key != "" {
+		os.Unsetenv(variable)
+		keepPipes()
+	}
+	return key
 }()
 
 // The new process reads a request and then answers to its questions from one descriptor, and writes
@@ -28,7 +32,7 @@ type request struct {
 	WithoutFaults, Omits bool
 
 	// The run uses these functions of the options.
-	NewPolicy, NewProtocols, NewNode bool
+	NewPolicy, NewProtocols, NewNode, NewChecks bool
 }
 
 // message has one of its fields set. The first message is empty, and says that the process is ready.
@@ -36,6 +40,8 @@ type message struct {
 	Steps []step
 	Omit  *build.Message // a question for Options.Omit
 	Error string         // the run can't start, or has crashed
+
+	Violated []string // the invariants that the finished run has violated
 }
 
 // step is an input of a machine, and its actions.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -34,14 +33,16 @@ func printEnv(w io.Writer, args []string, env goEnv, cache string) error {
 		}
 	}
 	settings := append([]string{"GOFLAGS=" + strings.Join(flags, " ")}, s.environ...)
-	if s.program != "go" {
-		settings = append(settings, "PATH="+filepath.Dir(s.program)+string(os.PathListSeparator)+os.Getenv("PATH"))
-	}
+	var text strings.Builder
 	for _, setting := range settings {
 		name, value, _ := strings.Cut(setting, "=")
-		if _, err := fmt.Fprintf(w, "export %s='%s'\n", name, strings.ReplaceAll(value, "'", `'\''`)); err != nil {
-			return err
-		}
+		fmt.Fprintf(&text, "export %s=%s\n", name, shellQuote(value))
 	}
-	return nil
+	if s.program != "go" {
+		fmt.Fprintf(&text, "export PATH=%s:\"$PATH\"\n", shellQuote(filepath.Dir(s.program)))
+	}
+	_, err = io.WriteString(w, text.String())
+	return err
 }
+
+func shellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }

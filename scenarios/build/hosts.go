@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Hosts is a set of named Go programs with goroutines, timers and sockets. The type Programs of
@@ -40,6 +41,12 @@ type CapturingHosts interface {
 type IsolatedHosts interface {
 	// ForRun returns the hosts of one run. If they are an io.Closer, the run closes them.
 	ForRun(*Builder) (Hosts, error)
+}
+
+// FinishingHosts are the Hosts of one run that may find an error after it.
+type FinishingHosts interface {
+	// Finish ends the hosts. It is told whether the run has reached its duration, and the run's invariants.
+	Finish(complete bool, invariants []trace.Invariant) error
 }
 
 // HostRun describes the run that a host belongs to.
@@ -206,6 +213,14 @@ func (b *Builder) StartHosts() (err error) {
 		b.runHosts, err = isolated.ForRun(b)
 	}
 	return err
+}
+
+// FinishHosts is FinishingHosts.Finish for the hosts of this run.
+func (b *Builder) FinishHosts(complete bool, invariants []trace.Invariant) error {
+	if h, ok := b.runHosts.(FinishingHosts); ok {
+		return h.Finish(complete, invariants)
+	}
+	return nil
 }
 
 // hostPeers implements HostRun.Peers.

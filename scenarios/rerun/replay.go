@@ -16,8 +16,6 @@ type Replayed struct {
 	Same            bool              `json:"same"`
 	FirstDifference *trace.Difference `json:"first_difference"`
 	Note            string            `json:"note,omitempty"` // a caveat, such as a record that ends early
-
-	FirstPacket *PacketDifference `json:"first_packet,omitempty"` // set only by meshsim diff
 }
 
 // errEmptyTrace is returned for a trace with nothing behind its header.

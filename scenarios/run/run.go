@@ -210,6 +210,9 @@ func (r *execution) run() (result *Result, err error) {
 	r.checkEnd(reached)
 	r.expects.End(r.world.Now())
 	r.fill(result)
+	if err := r.FinishHosts(reached == world.Reached && r.world.Now() == end, result.Invariants); err != nil {
+		return nil, err
+	}
 	result.WallNS = int64(time.Since(started))
 	if r.writer != nil {
 		early := reached != world.Stuck && r.world.Failure() == "" && r.world.Now() < end

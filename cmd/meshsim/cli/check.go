@@ -15,9 +15,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/packets"
 	"meshsim/internal/cireport"
 	"meshsim/internal/cleanup"
-	"meshsim/internal/isolate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"
@@ -79,7 +79,7 @@ type checked struct {
 	FirstDifference *trace.Difference `json:"first_difference"`
 	LikelyCause     string            `json:"likely_cause,omitempty"`
 
-	FirstPacket *rerun.PacketDifference `json:"first_packet,omitempty"`
+	FirstPacket *packets.Difference `json:"first_packet,omitempty"`
 }
 
 func (a *app) check(files []string, single bool, f batchFlags) error {
@@ -181,7 +181,7 @@ func (c *checker) check() (*checked, error) {
 		out.Runs = append(out.Runs, checkedRun{"this process, again", again.Digest})
 		if again.Cause != "" { // further runs in this process would differ too, or crash
 			out.OK, out.LikelyCause = false, again.Cause
-			out.FirstPacket, err = c.differentPacket(runVariant{})
+			out.FirstPacket, err = packets.CompareRuns(c.scenario, c.options, nil)
 			return out, err
 		}
 	}
@@ -205,7 +205,7 @@ func (c *checker) check() (*checked, error) {
 			if out.FirstDifference, err = c.difference(how); err != nil {
 				return nil, err
 			}
-			if out.FirstPacket, err = c.differentPacket(how); err != nil {
+			if out.FirstPacket, err = packets.CompareRuns(c.scenario, c.options, how.env); err != nil {
 				return nil, err
 			}
 		}
@@ -281,26 +281,6 @@ func (c *checker) difference(how runVariant) (*trace.Difference, error) {
 	return replayed.FirstDifference, nil
 }
 
-// differentPacket runs the hosts with and without the settings of a variant, and compares their packets.
-// It returns nil if there are no hosts, or no difference this time.
-func (c *checker) differentPacket(how runVariant) (*rerun.PacketDifference, error) {
-	if rerun.NewCapture(c.scenario) == nil {
-		return nil, nil
-	}
-	var packets [2][]rerun.HostPacket
-	for i, env := range [][]string{how.env, nil} {
-		o := c.options
-		o.Hosts = isolate.WithEnv(c.scenario.Code().Hosts, env)
-		var err error
-		if packets[i], _, err = rerun.HostPackets(c.scenario, o); errors.As(err, new(*scenarios.Crash)) {
-			return nil, nil // the likely cause mentions it
-		} else if err != nil {
-			return nil, err
-		}
-	}
-	return rerun.FirstDifferentPacket(packets[0], packets[1]), nil
-}
-
 func (a *app) reportCheck(name string, out *checked) error {
 	if !out.OK {
 		a.setStatus(exitNotDeterministic)
@@ -325,6 +305,6 @@ func (a *app) reportCheck(name string, out *checked) error {
 	case !out.OK:
 		p.Line("  %s", p.Wording("run again and traced, no event differs: it does not happen each time", "the difference is intermittent: no event differed in a traced rerun"))
 	}
-	p.packetDifference(out.FirstPacket)
+	out.FirstPacket.Print(&p.Printer)
 	return p.Err
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/packets"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
@@ -54,16 +55,15 @@ func (a *app) diff(pathA, pathB string) error {
 	if err != nil {
 		return err
 	}
-	var unknown error
-	if !out.Same && !a.quiet && pathA != "-" && pathB != "-" {
-		out.FirstPacket, unknown = a.firstDifferentPacket(pathA, pathB)
-	}
 	if err := a.comparison(out, exitFailed); err != nil || out.Same || a.json || a.quiet {
 		return err
 	}
 	p := a.printer()
-	if p.packetDifference(out.FirstPacket); unknown != nil {
-		p.Line("  the bytes of the hosts' packets are unknown: %v", unknown)
+	if a.code.Hosts != nil && pathA != "-" && pathB != "-" {
+		packet, err := a.firstDifferentPacket(pathA, pathB)
+		if packet.Print(&p.Printer); err != nil {
+			p.Line("  the bytes of the hosts' packets are unknown: %v", err)
+		}
 	}
 	d := out.FirstDifference
 	before, err := a.stateBefore(pathA, traceA.Header(), d.A)
@@ -73,23 +73,17 @@ func (a *app) diff(pathA, pathB string) error {
 	return p.Err
 }
 
-// firstDifferentPacket reruns two traces, if this binary has hosts for both.
-func (a *app) firstDifferentPacket(paths ...string) (*rerun.PacketDifference, error) {
-	if a.code.Hosts == nil {
-		return nil, nil
-	}
-	var packets [2][]rerun.HostPacket
-	for i, path := range paths {
+func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, error) {
+	var readers []*trace.Reader
+	for _, path := range []string{pathA, pathB} {
 		t, err := a.openTrace(path)
 		if err != nil {
 			return nil, err
 		}
 		defer t.Close()
-		if packets[i], err = rerun.RecordedHostPackets(t.Reader, a.repeating(t.Header().Code, scenarios.Options{})); packets[i] == nil {
-			return nil, withFile(path, err)
-		}
+		readers = append(readers, t.Reader)
 	}
-	return rerun.FirstDifferentPacket(packets[0], packets[1]), nil
+	return packets.CompareTraces(readers[0], readers[1], scenarios.Options{}.With(a.code.Code()))
 }
 
 // stateBefore returns the state of the nodes of an event, just before it. The run needs

@@ -13,12 +13,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
+	"meshsim/cmd/meshsim/cli/internal/packets"
 	"meshsim/internal/outfile"
-	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/trace/export"
 )
@@ -127,8 +125,8 @@ func (a *app) export(name string, f exportFlags) error {
 		return err
 	}
 	defer source.close()
-	capture := source.capture(format)
-	needsRun := format.Envelopes || capture != nil
+	hostPacket, lacksBytes := packets.ForExport(format, source.header, source.scenario, source.text)
+	needsRun := format.Envelopes || hostPacket != nil
 	if needsRun || f.table == "positions" { // neither is in the events
 		if err := a.tryOtherEngine(source); err != nil {
 			return withFile(source.name, err)
@@ -140,9 +138,7 @@ func (a *app) export(name string, f exportFlags) error {
 		}
 	}
 	run := &export.Run{Envelope: source.text.JSON, Header: source.header, Classes: source.classes(), Table: f.table, Exact: f.exact}
-	if capture != nil {
-		run.HostPacket = func() []byte { return capture(source.text.Latest()) }
-	} else if format.HostPackets && source.hasHosts() {
+	if run.HostPacket = hostPacket; lacksBytes {
 		a.printNotes([]string{"a trace has only hashes of the hosts' packets; to get their bytes, export it with the binary and engine that recorded it"})
 	}
 	if source.confusesFlowFiles() && format.Tables {
@@ -298,18 +294,6 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 		}))
 	}
 	return s, nil
-}
-
-func (s *exportSource) hasHosts() bool {
-	return s.scenario != nil && build.HasHosts((*schema.Scenario)(s.scenario))
-}
-
-// capture returns the function that converts the packets of hosts, or nil if the export won't have them.
-func (s *exportSource) capture(format *export.Format) func(*mesh.Envelope) []byte {
-	if !format.HostPackets || s.scenario == nil || s.header.Engine != scenarios.Engine {
-		return nil
-	}
-	return rerun.NewCapture(s.scenario)
 }
 
 // repeat makes a trace be exported from its run, which happens again, since the trace

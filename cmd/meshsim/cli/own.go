@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/isolate"
 	"meshsim/scenarios"
 )
 
@@ -26,7 +27,7 @@ import (
 // it. That command can no longer print, create output files or start programs. Until it ends,
 // other code that uses meshsim's packages can't create files or start programs either, so exit soon.
 func MainWith(o scenarios.Options) int {
-	o, skip := isolateHosts(o)
+	o, skip := isolate.ForMain(o)
 	if skip {
 		return 0
 	}

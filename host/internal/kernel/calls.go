@@ -62,6 +62,11 @@ var calls = map[uintptr]call{
 	unix.SYS_IO_URING_SETUP: {name: "io_uring_setup"}, // a ring can open sockets
 	unix.SYS_OPENAT2:        {name: "openat2"},
 
+	unix.SYS_UNAME:             {pointers: []int{0}, always: uname},
+	unix.SYS_SYSINFO:           {pointers: []int{0}, always: noted("sysinfo")},
+	unix.SYS_SCHED_GETAFFINITY: {pointers: []int{2}, always: noted("sched_getaffinity")},
+	unix.SYS_GETRUSAGE:         {pointers: []int{1}, always: noted("getrusage")},
+
 	unix.SYS_OPENAT:            {name: "open", pointers: []int{1}, onPath: pathCall{at: true, writes: opensForWriting, do: (*Kernel).open}},
 	unix.SYS_NEWFSTATAT:        {name: "stat", pointers: []int{1, 2}, onPath: pathCall{at: true, do: existing(statAt)}},
 	unix.SYS_FACCESSAT:         {name: "access", pointers: []int{1}, onPath: pathCall{at: true, do: existing(succeed)}},
@@ -83,6 +88,11 @@ var calls = map[uintptr]call{
 	unix.SYS_MKNODAT:           {name: "mknod", pointers: []int{1}, onPath: pathCall{at: true, writes: always}},
 	unix.SYS_SETXATTR:          {name: "setxattr", pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
 	unix.SYS_LSETXATTR:         {name: "setxattr", pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
+	unix.SYS_REMOVEXATTR:       {name: "removexattr", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_LREMOVEXATTR:      {name: "removexattr", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_UTIME:             {name: "utime", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_UTIMES:            {name: "utimes", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_FUTIMESAT:         {name: "futimesat", pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always}},
 	unix.SYS_STATX:             {name: "statx", pointers: []int{1, 4}, onPath: pathCall{at: true, writes: never}},
 	unix.SYS_INOTIFY_ADD_WATCH: {name: "inotify_add_watch", pointers: []int{1}, onPath: pathCall{skip: 1, writes: never}},
 	unix.SYS_GETCWD:            {pointers: []int{0}, always: withDisk((*Kernel).getcwd)},
@@ -130,7 +140,7 @@ func (k *Kernel) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Poin
 		d.mu.Lock()
 		defer d.mu.Unlock()
 	}
-	n, err := k.dispatch(request{trap, words, pointers})
+	n, err := k.dispatch(request{trap, words, pointers}.modern())
 	if err != nil {
 		return ^uintptr(0), err.(syscall.Errno)
 	}
@@ -173,6 +183,27 @@ func withDisk(handle func(*Kernel, request) (int, error)) func(*Kernel, request)
 		}
 		return handle(k, r)
 	}
+}
+
+// noted returns a handler for a call that describes the real machine.
+func noted(name string) func(*Kernel, request) (int, error) {
+	return func(k *Kernel, r request) (int, error) {
+		k.config.Notes.add("read the real machine with "+name, "; the run may not be repeatable")
+		return r.real()
+	}
+}
+
+func uname(k *Kernel, r request) (int, error) {
+	u := (*unix.Utsname)(r.pointers[0])
+	if u == nil {
+		return 0, unix.EFAULT
+	}
+	*u = unix.Utsname{}
+	copy(u.Sysname[:], "Linux")
+	copy(u.Nodename[:len(u.Nodename)-1], k.config.Name)
+	copy(u.Release[:], "6.5.0") // the first with linear SYN time-outs
+	copy(u.Machine[:], "x86_64")
+	return 0, nil
 }
 
 var families = map[int]string{unix.AF_UNIX: "AF_UNIX", unix.AF_INET: "AF_INET", unix.AF_INET6: "AF_INET6", unix.AF_NETLINK: "AF_NETLINK", unix.AF_PACKET: "AF_PACKET"}

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	maxHandles = 1 << 16
+	maxHandles = 1 << 14
 
 	// syncTime lets a crash fall between a write and the end of its sync.
 	syncTime = time.Millisecond
@@ -24,6 +24,7 @@ const (
 
 // files is what a program has open.
 type files struct {
+	exited   bool
 	cwd      string
 	handles  map[int]*handle // by descriptor
 	opened   int             // handles so far
@@ -47,14 +48,17 @@ type handle struct {
 func (h *handle) readable() bool { return h.flags&unix.O_ACCMODE != unix.O_WRONLY }
 func (h *handle) writable() bool { return h.flags&unix.O_ACCMODE != unix.O_RDONLY }
 
-// newHandle returns a new descriptor. Successive incarnations use different ranges.
+// newHandle returns a new descriptor. Hosts and incarnations use different ranges, so that a file in a
+// package-level variable can't become one of their own.
 func (k *Kernel) newHandle(n *inode, flags int) (int, error) {
 	if len(k.handles) == maxHandles {
 		return 0, unix.EMFILE
 	}
+	const nodes, incarnations = 1023, 16 // the ranges repeat after these
+	first := process.FirstFile + (k.config.Node%nodes*incarnations+int(k.config.Incarnation%incarnations))*maxHandles
 	for {
 		k.opened++
-		if fd := process.FirstFile + int(k.config.Incarnation%1024)*maxHandles + k.opened%maxHandles; k.handles[fd] == nil {
+		if fd := first + k.opened%maxHandles; k.handles[fd] == nil {
 			n.handles++
 			k.handles[fd] = &handle{inode: n, flags: flags}
 			return fd, nil
@@ -79,6 +83,7 @@ func (k *Kernel) Exit() {
 		}
 	}
 	k.files.init()
+	k.exited = true
 }
 
 func (k *Kernel) close(h *handle, r request) (int, error) {
@@ -148,7 +153,7 @@ func (k *Kernel) writeAt(h *handle, p []byte, offset int64) (int64, error) {
 
 func (k *Kernel) finishWrite(h *handle, r request) (int, error) {
 	if h.flags&unix.O_DSYNC != 0 { // O_SYNC includes this bit
-		k.sync(h.inode)
+		return len(r.bytes(1)), k.sync(h.inode)
 	}
 	return len(r.bytes(1)), nil
 }
@@ -237,14 +242,15 @@ func (k *Kernel) readDir(h *handle, r request) (int, error) {
 }
 
 func (k *Kernel) fsync(h *handle, _ request) (int, error) {
-	k.sync(h.inode)
-	return 0, nil
+	return 0, k.sync(h.inode)
 }
 
 // sync makes an inode's content durable, and all changes to directories.
-func (k *Kernel) sync(n *inode) {
+func (k *Kernel) sync(n *inode) error {
 	n.handles++ // another goroutine may close it meanwhile
-	k.block(func() { time.Sleep(syncTime) })
+	if k.block(func() { time.Sleep(syncTime) }); k.exited {
+		return unix.EIO // a shared goroutine has outlived the host
+	}
 	if !n.isDir() {
 		n.sync()
 	}
@@ -252,6 +258,7 @@ func (k *Kernel) sync(n *inode) {
 	if d := k.config.Disk; len(d.journal) > 0 {
 		d.commit()
 	}
+	return nil
 }
 
 // fcntl reads its third argument as a pointer only for the commands that take one.

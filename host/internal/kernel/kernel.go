@@ -15,6 +15,7 @@ const (
 // Config describes one incarnation of a host.
 type Config struct {
 	Name        string
+	Node        int // its number
 	Incarnation uint64
 	Disk        *Disk // nil if the host uses real files
 	Notes       *Notes

@@ -59,7 +59,7 @@ func (k *Kernel) msync(r request) (int, error) {
 		return r.real()
 	}
 	if r.int(2)&unix.MS_SYNC != 0 {
-		k.sync(m.inode)
+		return 0, k.sync(m.inode)
 	}
 	return 0, nil
 }

@@ -8,7 +8,9 @@ import "errors"
 type Disk struct{}
 
 // NewDisk returns an error.
-func NewDisk() (*Disk, error) { return nil, errors.New(`disk = "private" needs linux/amd64`) }
+func NewDisk() (*Disk, error) {
+	return nil, errors.New(`disk = "private" needs linux/amd64; without the key, hosts use real files`)
+}
 
 // LosePower does nothing.
 func (*Disk) LosePower(uint64) {}

@@ -32,6 +32,9 @@ func opensForWriting(r request) bool {
 // streams are the real files that every host may write.
 var streams = []string{"/dev/null", "/dev/stdout", "/dev/stderr", "/dev/tty"}
 
+// unrepeatable are the real files that hosts may read although they change.
+var unrepeatable = []string{"/sys", "/dev/random", "/dev/urandom"}
+
 // onPath passes a call to the private disk or to the real machine, or refuses it.
 func (k *Kernel) onPath(c call, r request) (int, error) {
 	dir, arg := unix.AT_FDCWD, c.onPath.skip
@@ -39,7 +42,10 @@ func (k *Kernel) onPath(c call, r request) (int, error) {
 		dir, arg = r.int(arg), arg+1
 	}
 	name, err := k.resolve(dir, r.string(arg))
-	writes := c.onPath.writes != nil && c.onPath.writes(r) && !slices.Contains(streams, name)
+	writes := c.onPath.writes != nil && c.onPath.writes(r) && !(r.trap == unix.SYS_OPENAT && slices.Contains(streams, name))
+	if r.trap == unix.SYS_OPENAT && slices.ContainsFunc(unrepeatable, func(dir string) bool { return isWithin(name, dir) }) {
+		k.notePath("read the real machine", name, "the run may not be repeatable")
+	}
 	switch {
 	case err != nil:
 		return 0, err

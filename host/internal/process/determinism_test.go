@@ -43,6 +43,18 @@ var probes = map[string]probe{
 			}()
 		}
 	},
+	"forced collections": func(log func(any)) {
+		for i := range 3 {
+			go func() {
+				runtime.GC()
+				log(i)
+			}()
+		}
+		for range 20 {
+			runtime.Gosched()
+			log("main")
+		}
+	},
 	"select": func(log func(any)) {
 		c := make(chan int)
 		close(c)

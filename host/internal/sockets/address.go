@@ -186,7 +186,7 @@ func (s *socket) overlaps(addr netip.AddrPort) bool {
 }
 
 // find returns the socket for a packet, or nil. A connected socket takes the packets of its peer. The others
-// share the rest by their source.
+// share the rest by their source, and a wildcard socket gets none if another has the address itself.
 func (t portTable[S]) find(local, remote netip.AddrPort) (none S) {
 	var unconnected []S
 	for _, s := range t[local.Port()] {
@@ -197,6 +197,10 @@ func (t portTable[S]) find(local, remote netip.AddrPort) (none S) {
 		case !b.remote.IsValid():
 			unconnected = append(unconnected, s)
 		}
+	}
+	isGeneral := func(s S) bool { return s.base().local != local }
+	if slices.IndexFunc(unconnected, func(s S) bool { return !isGeneral(s) }) >= 0 {
+		unconnected = slices.DeleteFunc(unconnected, isGeneral)
 	}
 	if len(unconnected) == 0 {
 		return none

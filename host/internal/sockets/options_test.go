@@ -79,6 +79,19 @@ func TestReusePort(t *testing.T) {
 	})
 }
 
+func TestCrossingDialsConnect(t *testing.T) {
+	n := newNetwork(t)
+	dial := func(peer string) net.Conn {
+		return must((&net.Dialer{LocalAddr: &net.TCPAddr{Port: 80}}).Dial("tcp", peer+":80"))
+	}
+	n.start(0, func() { echo(dial("n1").(*net.TCPConn)) })
+	n.run(1, func() {
+		c := dial("n0")
+		must(c.Write([]byte("x")))
+		assert.Equal(t, 1, must(c.Read(make([]byte, 2))))
+	})
+}
+
 func TestUserTimeout(t *testing.T) {
 	n := newNetwork(t)
 	n.serve(echo)

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,11 +18,16 @@ import (
 	"meshsim/host"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/trace"
 )
 
 // fuzz runs a program on three nodes. Each node must report done = 1. The node n0 crashes for good at 2.5 s,
 // and n1 restarts at 3.6 s.
 func fuzz(t *testing.T, runs int, program func(*host.Host) error) {
+	fuzzWith(t, runs, scenarios.Options{Hosts: host.Programs{"p": program}})
+}
+
+func fuzzWith(t *testing.T, runs int, o scenarios.Options) {
 	file := filepath.Join(t.TempDir(), "state.toml")
 	require.NoError(t, os.WriteFile(file, []byte(`version = 2
 duration = "20s"
@@ -31,7 +37,7 @@ traffic = [{ from = "n1", to = "n2", interval = "3s" }]
 fault = [{ kind = "crash", nodes = "n0", at = "2500ms" }, { kind = "crash", nodes = "n1", at = "3500ms", until = "3600ms" }]
 expect = [{ at_end = "program('n1').done == 1 && program('n2').done == 1" }]`), 0o666))
 	t.Chdir(t.TempDir()) // for failure files
-	meshtest.Fuzz(t, file, runs, scenarios.Options{Hosts: host.Programs{"p": program}})
+	meshtest.Fuzz(t, file, runs, o)
 }
 
 var starts int
@@ -110,17 +116,46 @@ func TestOnlyInitializersAreRepeatable(t *testing.T) {
 	require.InDelta(t, 0, time.Since(started).Hours(), 1, "main's monotonic clock continues that of the initializers")
 }
 
-func TestHostCanFailItsTest(t *testing.T) {
-	if os.Getenv(inNewProcess) != "" {
-		fuzz(t, 1, func(h *host.Host) error {
-			t.Error("said inside")
+// These failures happen only in the process of the hosts.
+func TestNoFailureIsLost(t *testing.T) {
+	for name, want := range map[string]string{"test": "the program failed its test", "outer test": "ended with status 1", "check": "Options.PerRun"} {
+		if os.Getenv(inNewProcess) == "" {
+			out, err := runAgain(t, "MISTAKE="+name, "TMPDIR="+t.TempDir())
+			require.Error(t, err, out)
+			require.Contains(t, out, want)
+			require.Equal(t, name != "check", strings.Contains(out, "said inside"), out)
+		} else if name == os.Getenv("MISTAKE") {
+			t.Run("inner", func(inner *testing.T) { failInHost(inner, map[string]*testing.T{"test": inner, "outer test": t}[name]) })
+		}
+	}
+}
+
+// failInHost fails a test from a host, or else a check that reads the host's variable.
+func failInHost(t, failing *testing.T) {
+	broken := false
+	fuzzWith(t, 1, scenarios.Options{
+		Hosts: host.Programs{"p": func(h *host.Host) error {
+			if broken = failing == nil; !broken {
+				failing.Error("said inside")
+			}
 			h.Report("done", 1)
 			return nil
-		})
+		}},
+		NewChecks: func([]string) []trace.CheckingSink {
+			return []trace.CheckingSink{trace.NewCheck("whole", func(*trace.Event) string { return map[bool]string{true: "broken"}[broken] })}
+		},
+	})
+}
+
+func TestNewProcessesCleanUp(t *testing.T) {
+	if os.Getenv(inNewProcess) != "" {
+		fuzz(t, 2, func(h *host.Host) error { h.Report("done", 1); return nil })
 		return
 	}
-	out, err := runAgain(t)
-	require.Error(t, err)
-	require.Contains(t, out, "said inside")
-	require.Contains(t, out, "the program failed its test")
+	dir := t.TempDir()
+	out, err := runAgain(t, "TMPDIR="+dir)
+	require.NoError(t, err)
+	require.Equal(t, "PASS\n", out)
+	left, _ := os.ReadDir(dir)
+	require.Empty(t, left)
 }

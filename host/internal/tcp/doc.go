@@ -21,7 +21,7 @@
 //   - Each transmission has a number, which its acknowledgement echoes. This replaces the
 //     timestamp and SACK options. Losses are detected as in RFC 9002, section 6.1.
 //   - There are no delayed acknowledgements, Nagle's algorithm, pacing, tail loss probes,
-//     ECN, urgent data or simultaneous open. Buffers don't grow by themselves, and an idle
+//     ECN or urgent data. Buffers don't grow by themselves, and an idle
 //     connection keeps its congestion window.
 //
 // # Time limits

@@ -26,6 +26,9 @@ func (c *Conn) Receive(now time.Duration, s Segment) {
 	switch {
 	case s.Flags&RST != 0:
 		c.receiveReset(s)
+	case s.Opens() && c.state == dialing: // a simultaneous open
+		c.state, c.peerID, c.synRepeated = accepting, s.SrcID, true
+		c.sendSYN()
 	case s.Opens() && c.state == accepting:
 		c.synRepeated = true
 		c.sendSYN()

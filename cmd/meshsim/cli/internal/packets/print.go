@@ -1,23 +1,23 @@
-package cli
+package packets
 
 import (
 	"encoding/hex"
 	"strings"
 
-	"meshsim/scenarios/rerun"
+	"meshsim/cmd/meshsim/cli/internal/console"
 )
 
-// packetDifference prints two packets as hex dumps, with a bar beside each row that differs.
-func (p *printer) packetDifference(d *rerun.PacketDifference) {
+// Print prints the two packets as hex dumps, with a bar beside each row that differs.
+func (d *Difference) Print(p *console.Printer) {
 	if d == nil {
 		return
 	}
 	p.Line("  first different packet, with its IP header:")
-	p.packet("a", d.A, d.B)
-	p.packet("b", d.B, d.A)
+	printPacket(p, "a", d.A, d.B)
+	printPacket(p, "b", d.B, d.A)
 }
 
-func (p *printer) packet(side string, packet, other *rerun.HostPacket) {
+func printPacket(p *console.Printer, side string, packet, other *Packet) {
 	if packet == nil {
 		p.Line("  %s (no further packet)", side)
 		return
@@ -33,7 +33,7 @@ func (p *printer) packet(side string, packet, other *rerun.HostPacket) {
 	}
 }
 
-func hexRows(packet *rerun.HostPacket) []string {
+func hexRows(packet *Packet) []string {
 	if packet == nil {
 		return nil
 	}

@@ -1,0 +1,10 @@
+//go:build !unix
+
+package isolate
+
+import "os/exec"
+
+// Hosts don't run on these platforms.
+
+func ownGroup(*exec.Cmd) {}
+func keepPipes()         {}
