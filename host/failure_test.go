@@ -201,13 +201,13 @@ func TestSharedStateIsDetected(t *testing.T) {
 		want string
 	}{
 		"unused":      {func(*host.Host) {}, ""},
-		"in an event": {func(h *host.Host) { h.Event("id", shared) }, "a second run in the same process differs"},
+		"in an event": {func(h *host.Host) { h.Event("id", shared) }, "a second run differs"},
 		"in a report": {func(h *host.Host) { h.Report("id", float64(shared)) }, "same digest, but program('n0').id is 4 instead of 1"},
 		"in a panic": {func(*host.Host) {
 			if shared > 3 {
 				panic("registered twice")
 			}
-		}, "only the second run in this process failed: panic: registered twice"},
+		}, "only the second run failed: panic: registered twice"},
 	} {
 		shared = 0
 		s := lineOf(t, "1s", "", func(h *host.Host) error {

@@ -3,6 +3,7 @@ package host
 import (
 	"encoding/json"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -63,7 +64,8 @@ func (n *node) Handle(in hostrun.Input) []hostrun.Action {
 	case in.Kind == hostrun.Boot, in.Kind == hostrun.BootIdle:
 		n.boot(in.Tag, in.Kind == hostrun.Boot)
 	case in.Kind == hostrun.PowerOff:
-		n.powerOff()
+		n.powerOff() // a shared goroutine may act once more, too late
+		n.actions = slices.DeleteFunc(n.actions, func(a hostrun.Action) bool { return a.Kind != hostrun.Nudge })
 	case !up: // the program has failed
 	case in.Kind == hostrun.Receive:
 		network := n.network

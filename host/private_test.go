@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -132,6 +133,37 @@ func TestOlderSystemCallsArePrivateToo(t *testing.T) {
 	})
 	require.Nil(t, r.HostFailure)
 	require.NoDirExists(t, "old")
+}
+
+// The quota must not depend on the real machine's limit of open files.
+func TestQuotaOfFiles(t *testing.T) {
+	var limit syscall.Rlimit
+	require.NoError(t, syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit))
+	defer syscall.Setrlimit(syscall.RLIMIT_NOFILE, &limit)
+	require.NoError(t, syscall.Setrlimit(syscall.RLIMIT_NOFILE, &syscall.Rlimit{Cur: 1024, Max: limit.Max}))
+	var files int
+	var failure error
+	runPrivate(t, 1, "", func(*host.Host) {
+		for ; failure == nil; files++ {
+			failure = os.WriteFile(fmt.Sprint(files), []byte("x"), 0o666)
+		}
+	})
+	require.ErrorIs(t, failure, syscall.ENOSPC)
+	require.InDelta(t, 16384, files, 5)
+}
+
+func TestFatalMistakesFailOnlyTheRun(t *testing.T) {
+	for want, program := range map[string]func(*host.Host){
+		"unlock of unlocked mutex": func(*host.Host) { new(sync.Mutex).Unlock() },
+		"invalid memory address": func(h *host.Host) {
+			empty := check(syscall.Mmap(int(check(os.Create("f")).Fd()), 0, 4096, syscall.PROT_READ, syscall.MAP_SHARED))
+			h.Report("byte", float64(empty[0]))
+		},
+	} {
+		text := lineText("1s", "disk = 'private'")
+		r := mustRun(t, loadText(t, text, host.Programs{"p": func(h *host.Host) error { program(h); return nil }}))
+		require.Contains(t, r.HostFailure.Cause, want)
+	}
 }
 
 func TestPrivateDirectories(t *testing.T) {

@@ -40,6 +40,7 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	if skip {
 		return
 	}
+	defer fixMapOrder(fixMapOrder(false))
 	c := check{options: o.With(scenarios.Code{}), holds: holds} // the code goes with the scenario
 	folder := filepath.Join("testdata", filepath.FromSlash(t.Name()))
 	var last *scenarios.Scenario

@@ -21,6 +21,9 @@ import (
 // testdata/NAME OF THE TEST. Shrinking keeps all nodes, so quorums don't change. To repeat
 // the failure, pass that file and 1 run.
 //
+// Hosts run in a new process for each run. That process runs only this test, up to this call, so the test must
+// not depend on earlier tests or subtests, and hosts can't share variables with it; see docs/hosts.md.
+//
 // The test also fails if the campaign is vacuous: a run left a check unknown, or each run left one
 // unexercised or was unaffected by the generated faults.
 func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
@@ -29,6 +32,7 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	if skip {
 		return
 	}
+	defer fixMapOrder(fixMapOrder(false))
 	c, err := newCampaign(file, runs, o)
 	if err != nil {
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))

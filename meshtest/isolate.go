@@ -4,7 +4,10 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"reflect"
 	"regexp"
+	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -28,7 +31,7 @@ func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) 
 	if !ok || o.Hosts == nil {
 		return o, isolate.InChild()
 	}
-	key := fmt.Sprint(t.Name(), " ", countCall(t))
+	key := fmt.Sprint(t.Name(), " ", countCall(t), " ", describePrograms(o))
 	if isolate.InChild() {
 		if isolate.Serve(key, o, t.Failed) {
 			// Package testing ends the process, so that it cleans up, and reports failures of enclosing
@@ -43,6 +46,19 @@ func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) 
 		levels[i] = "^" + regexp.QuoteMeta(name) + "$"
 	}
 	return isolate.Hosts(o, isolate.Config{Key: key, Args: append(inheritedFlags(), "-test.run="+strings.Join(levels, "/"))}), false
+}
+
+// describePrograms names the functions of the hosts, so that a new process that has others is noticed.
+func describePrograms(o scenarios.Options) (functions []string) {
+	if programs := reflect.ValueOf(o.Hosts); programs.Kind() == reflect.Map {
+		for name, program := range programs.Seq2() {
+			if program.Kind() == reflect.Func {
+				functions = append(functions, fmt.Sprintf("%q=%s", name, runtime.FuncForPC(program.Pointer()).Name()))
+			}
+		}
+	}
+	slices.Sort(functions)
+	return functions
 }
 
 func countCall(t *testing.T) int {

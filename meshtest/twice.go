@@ -25,6 +25,7 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	if skip {
 		return
 	}
+	defer fixMapOrder(fixMapOrder(false))
 	again, err := twice(withCode(s, o), o)
 	switch {
 	case err != nil:

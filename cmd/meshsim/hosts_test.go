@@ -62,6 +62,12 @@ var commandPrograms = host.Programs{
 		}
 		return err
 	},
+	"writes": func(h *host.Host) error {
+		if err := os.WriteFile("state", nil, 0o666); err == nil && h.Name == "n1" {
+			h.Failf("bad luck")
+		}
+		return nil
+	},
 	"spins": func(*host.Host) error {
 		for os.Getenv("GOMAXPROCS") != "never" {
 		}
@@ -164,6 +170,17 @@ func TestDifferentPacketsAreShown(t *testing.T) {
 	command(0, "run s.toml --trace b.jsonl --seed 2")
 	require.Regexp(t, `(?s)first different packet.*\|procs=\.\d+\|.*\|procs=\.\d+\|`, command(1, "diff a.jsonl b.jsonl"))
 	require.Contains(t, command(0, "export a.jsonl --to pcapng"), "procs=.")
+}
+
+func TestShrinkingKeepsPrivateDisks(t *testing.T) {
+	const each = "node = [{ id = 'n0', disk = 'private' }, { id = 'n1', disk = 'private' }, { id = 'n2', disk = 'private' }]"
+	for _, disks := range []string{"node_defaults.disk = 'private'", each} {
+		command := commandFor(t, "writes", disks)
+		command(1, "fuzz s.toml --runs 1")
+		require.NotContains(t, command(0, "blame s.toml"), "disk")
+	}
+	written, _ := filepath.Glob(filepath.Join(filepath.Dir(t.TempDir()), "*", "state"))
+	require.Empty(t, written)
 }
 
 func TestWatchdogEndsTheCommand(t *testing.T) {

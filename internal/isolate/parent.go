@@ -71,7 +71,7 @@ func (h *hosts) ForRun(b *build.Builder) (build.Hosts, error) {
 	}
 	s.Expects, s.History, s.Record, s.Sweep, s.Fuzz = nil, nil, nil, nil, nil // they don't change what happens
 	o := &b.Options
-	c := &child{programs: h.programs, omit: o.Omit}
+	c := &child{programs: h.programs, omit: o.Omit, run: fmt.Sprintf("scenario %q with seed %d", s.Name, s.Seed)}
 	err = c.start(h.config, request{
 		Scenario: s.TOML(), WithoutFaults: o.WithoutFaults, Omits: o.Omit != nil,
 		NewPolicy: o.NewPolicy != nil, NewProtocols: o.NewProtocols != nil, NewNode: o.NewNode != nil, NewChecks: o.NewChecks != nil,
@@ -87,6 +87,7 @@ func (h *hosts) ForRun(b *build.Builder) (build.Hosts, error) {
 type child struct {
 	programs
 	omit func(build.Message) bool
+	run  string // for messages
 
 	cmd      *exec.Cmd
 	pipes    [2]*os.File
@@ -175,8 +176,8 @@ func (c *child) receive() {
 		// The watchdog or the Go runtime has ended the process, and has said why. That depends on the
 		// machine, so it must not become the result of a run.
 		_ = c.cmd.Wait()
-		fmt.Fprintf(os.Stderr, "meshsim: the process of a run's hosts ended: %v\n", c.cmd.ProcessState)
-		os.Exit(max(c.cmd.ProcessState.ExitCode(), 1))
+		fmt.Fprintf(os.Stderr, "meshsim: the hosts of %s ended with %v\n", c.run, c.cmd.ProcessState)
+		os.Exit(1)
 	case m.Error != "":
 		panic(m.Error)
 	case m.Omit != nil:

@@ -36,7 +36,8 @@ func patchWith(own []edit) patch {
 	return patch{
 		edits: slices.Concat(own, runtimeEdits, sharedEdits, systemEdits, netEdits),
 		added: []map[string]string{
-			{"runtime/sim.go": runtimeSource, "runtime/sim_shared.go": sharedSource, "syscall/sim.go": syscallSource}, netFiles,
+			{"runtime/sim.go": runtimeSource, "runtime/sim_shared.go": sharedSource, "runtime/sim_shared_queue.go": sharedQueueSource},
+			{"syscall/sim.go": syscallSource}, netFiles,
 		},
 	}
 }

@@ -2,13 +2,17 @@ package overlay
 
 import _ "embed"
 
-//go:embed shared.go.txt
-var sharedSource string
+var (
+	//go:embed shared.go.txt
+	sharedSource string
+	//go:embed shared_queue.go.txt
+	sharedQueueSource string
+)
 
 // sharedEdits make package initializers repeatable, and let hosts use the goroutines and timers that they
 // start. shared.go.txt explains how.
 var sharedEdits = []edit{
-	{"runtime/runtime2.go", 1, "\tbubble  *synctestBubble\n", "$0simShared bool\nsimRandom uint64\n"},
+	{"runtime/runtime2.go", 1, "\tbubble  *synctestBubble\n", "$0simShared, simFixedMaps bool\nsimRandom uint64\nsimSender *SimProcess\n"},
 	{"runtime/proc.go", 1, "\tlast := lastmoduledatap ", "simBeginInit()\n$0"},
 	{"runtime/proc.go", 1, "\tinittrace.active = false\n", "simEndInit()\n$0"},
 	{"runtime/proc.go", 1, "\t\tnewg.bubble = callergp.bubble\n", "$0simInherit(newg, callergp)\n"},
@@ -29,6 +33,18 @@ var sharedEdits = []edit{
 	{"runtime/time.go", 1, "\t\tgp.bubble = bubble\n", "$0gp.simShared = t.simShared\n"},
 	{"runtime/time.go", 1, "\t\t\tt.ts.updateMinWhenModified(when)\n", "$0simDisturb(t.ts.sim)\n"},
 	{"runtime/time.go", 1, "\t\tt.state &^= timerZombie\n\t\tt.ts.zombies.Add(-1)\n", "$0simDisturb(t.ts.sim)\n"},
+
+	// A shared worker follows the sender of a queued job.
+	{"runtime/chan.go", 1, "type hchan struct {", "$0\nsimSenders *simSenders"},
+	{"runtime/chan.go", 1, "\tc.dataqsiz = uint(size)\n", "$0simNewChan(c)\n"},
+	{"runtime/chan.go", 1, "c.sendx++", "simSent(c)\n$0"},
+	{"runtime/select.go", 1, "c.sendx++", "simSent(c)\n$0"},
+	{"runtime/chan.go", 1, "\t\ttypedmemclr(c.elemtype, qp)\n", "$0simTaken(c)\n"},
+	{"runtime/select.go", 1, "c.recvx++", "simTaken(c)\n$0"},
+	{"runtime/chan.go", 1, "\tif c.dataqsiz == 0 {\n\t\tif raceenabled {\n\t\t\tracesync(c, sg)\n\t\t}\n\t\tif ep != nil", "simTakenWhileWaiting(c, sg.g)\n$0"},
+	{"runtime/chan.go", 2, "chanrecv(c, elem, true)\n", "$0simFollowSender()\n"},
+	{"runtime/chan.go", 2, "\treturn chanrecv(c, elem, ", "defer simFollowSender()\n$0"},
+	{"runtime/select.go", 1, "\treturn casi, recvOK", "simFollowSender()\n$0"},
 
 	// Channels, condition variables and wait groups may connect hosts with shared goroutines and each other.
 	{"runtime/chan.go", 5, "getg().bubble != c.bubble", "simApart(c.bubble)"},

@@ -23,6 +23,7 @@ var systemEdits = []edit{
 	{"os/sys.go", 1, "package os\n", "$0import \"runtime\"\n"},
 	{"os/sys.go", 1, "\treturn hostname()", "if host, ok := runtime.SimValue().(interface{ Hostname() string }); ok { return host.Hostname(), nil }\n$0"},
 	{"os/exec.go", 1, "func Getpid() int {", "$0\nif host, ok := runtime.SimValue().(interface{ Getpid() int }); ok { return host.Getpid() }\n"},
+	{"os/exec.go", 1, "func Getppid() int {", "$0\nif runtime.SimValue() != nil { return 5_000_000 }\n"},
 
 	// Signals belong to the simulator. A host gets none, and can't change their handling.
 	{"os/signal/signal.go", 1, "package signal\n", "$0import \"runtime\"\n"},

@@ -1,6 +1,8 @@
 package campaign
 
 import (
+	"slices"
+
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -10,10 +12,14 @@ import (
 // never wrote.
 func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	c := s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly()))
-	c.NodeDefaults.Go = ""
+	c.NodeDefaults.Go, c.NodeDefaults.Disk = "", ""
 	for i := range c.Nodes {
-		c.Nodes[i].Go = nil
+		c.Nodes[i].Go, c.Nodes[i].Disk = nil, nil
 	}
+	c.Faults = slices.DeleteFunc(c.Faults, func(f schema.Fault) bool { // a kill ends only a host program
+		crash, ok := f.Kind.(schema.NodeCrash)
+		return ok && crash.How == "kill"
+	})
 	if programs, _ := c.Programs(); len(programs) == 0 {
 		c.NodeDefaults.Params = nil
 		for i := range c.Nodes {
@@ -23,12 +29,13 @@ func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	return c
 }
 
-// paramEntries returns the entries that have params or select a host program, without their other
-// settings. With different params or another program, a node could fail for another reason.
+// paramEntries returns the entries that have params, a host program or a disk, without their other
+// settings. With different params or another program, a node could fail for another reason. Without its
+// private disk, it would write real files.
 func paramEntries(nodes []schema.Node) (kept []schema.Node) {
 	for _, n := range nodes {
-		if len(n.Params) > 0 || n.Go != nil {
-			kept = append(kept, schema.Node{ID: n.ID, Go: n.Go, Params: n.Params})
+		if len(n.Params) > 0 || n.Go != nil || n.Disk != nil {
+			kept = append(kept, schema.Node{ID: n.ID, Go: n.Go, Disk: n.Disk, Params: n.Params})
 		}
 	}
 	return kept

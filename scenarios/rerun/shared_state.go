@@ -29,7 +29,7 @@ func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Re
 	hint := build.DifferenceHint(o.Code().Over(s.Code()).Hosts)
 	r, err := runToEnd(s, o)
 	if crash, ok := errors.AsType[*scenarios.Crash](err); ok {
-		return &Repeated{Cause: "only the second run in this process crashed: " + crash.Error() + "; " + hint}, nil
+		return &Repeated{Cause: "only the second run crashed: " + crash.Error() + "; " + hint}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -37,11 +37,11 @@ func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Re
 	what := ReportDifference(first, r)
 	switch {
 	case r.HostFailure != nil && first.HostFailure == nil:
-		what = "only the second run in this process failed: " + r.HostFailure.Error()
+		what = "only the second run failed: " + r.HostFailure.Error()
 	case r.Digest != first.Digest:
-		what = "a second run in the same process differs"
+		what = "a second run differs"
 	case what != "":
-		what = "a second run in the same process has the same digest, but " + what
+		what = "a second run has the same digest, but " + what
 	default:
 		return &Repeated{Digest: r.Digest}, nil
 	}

@@ -63,6 +63,7 @@ var calls = map[uintptr]call{
 	unix.SYS_OPENAT2:        {name: "openat2"},
 
 	unix.SYS_UNAME:             {pointers: []int{0}, always: uname},
+	unix.SYS_CLOCK_GETTIME:     {pointers: []int{1}, always: clockGettime},
 	unix.SYS_SYSINFO:           {pointers: []int{0}, always: noted("sysinfo")},
 	unix.SYS_SCHED_GETAFFINITY: {pointers: []int{2}, always: noted("sched_getaffinity")},
 	unix.SYS_GETRUSAGE:         {pointers: []int{1}, always: noted("getrusage")},
@@ -183,27 +184,6 @@ func withDisk(handle func(*Kernel, request) (int, error)) func(*Kernel, request)
 		}
 		return handle(k, r)
 	}
-}
-
-// noted returns a handler for a call that describes the real machine.
-func noted(name string) func(*Kernel, request) (int, error) {
-	return func(k *Kernel, r request) (int, error) {
-		k.config.Notes.add("read the real machine with "+name, "; the run may not be repeatable")
-		return r.real()
-	}
-}
-
-func uname(k *Kernel, r request) (int, error) {
-	u := (*unix.Utsname)(r.pointers[0])
-	if u == nil {
-		return 0, unix.EFAULT
-	}
-	*u = unix.Utsname{}
-	copy(u.Sysname[:], "Linux")
-	copy(u.Nodename[:len(u.Nodename)-1], k.config.Name)
-	copy(u.Release[:], "6.5.0") // the first with linear SYN time-outs
-	copy(u.Machine[:], "x86_64")
-	return 0, nil
 }
 
 var families = map[int]string{unix.AF_UNIX: "AF_UNIX", unix.AF_INET: "AF_INET", unix.AF_INET6: "AF_INET6", unix.AF_NETLINK: "AF_NETLINK", unix.AF_PACKET: "AF_PACKET"}

@@ -3,12 +3,9 @@
 package kernel
 
 import (
-	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
-
-	"golang.org/x/sys/unix"
 )
 
 const (
@@ -18,8 +15,7 @@ const (
 
 // content is the data of a file, with what is needed to undo the changes since its last sync.
 type content struct {
-	memfd int
-	size  int64
+	storage
 
 	syncedSize int64
 	shortest   int64            // the least size since the last sync
@@ -31,39 +27,17 @@ type content struct {
 // span is a range of offsets.
 type span struct{ from, to int64 }
 
-func newContent() *content {
-	return &content{memfd: must(unix.MemfdCreate("meshsim", unix.MFD_CLOEXEC)), synced: map[int64][]byte{}}
-}
-
-// must panics if the real machine fails, for example at its limit of open files. Returning the error
-// to the program would make the run depend on the machine.
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(fmt.Sprintf("the real machine can't hold a private file: %v", err))
-	}
-	return v
-}
-
-func (c *content) close() { must(0, unix.Close(c.memfd)) }
-
-func (c *content) read(p []byte, offset int64) int { return must(unix.Pread(c.memfd, p, offset)) }
-
 // write overwrites bytes within the file's size.
 func (c *content) write(p []byte, offset int64) {
 	c.lastWrite = span{offset, offset + int64(len(p))}
 	c.save(c.lastWrite)
-	must(unix.Pwrite(c.memfd, p, offset))
+	c.put(p, offset)
 }
 
 func (c *content) truncate(size int64) {
 	c.save(span{size, c.size})
 	c.setSize(size)
 	c.shortest = min(c.shortest, size)
-}
-
-func (c *content) setSize(size int64) {
-	must(0, unix.Ftruncate(c.memfd, size))
-	c.size = size
 }
 
 // save remembers the synced content of a range that is about to change.
@@ -82,7 +56,7 @@ func (c *content) restore(s span) {
 		page := at &^ (pageSize - 1)
 		end := min(page+pageSize, s.to)
 		if old := c.synced[page]; old != nil {
-			must(unix.Pwrite(c.memfd, old[at-page:end-page], at))
+			c.put(old[at-page:end-page], at)
 		}
 		at = end
 	}

@@ -109,7 +109,7 @@ func (d *Disk) newInode(mode uint32) *inode {
 	if mode&unix.S_IFMT == unix.S_IFDIR {
 		n.children = map[string]*inode{}
 	} else {
-		n.content = newContent()
+		n.content = &content{storage: newStorage(), synced: map[int64][]byte{}}
 	}
 	d.inodes = append(d.inodes, n)
 	return n

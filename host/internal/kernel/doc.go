@@ -8,7 +8,7 @@
 //
 // # Private disks
 //
-// A Disk has its own directory tree, and keeps the content of each file in a memfd. That makes mmap
+// A Disk has its own directory tree, and keeps the content of its files in memfds. That makes mmap
 // work without emulation, and leaves nothing on the real disk, however the simulator ends. The program
 // gets descriptors above the range of real ones, so a finalizer or a later incarnation can't close or
 // write to a file that has reused the number.

@@ -3,6 +3,8 @@ package kernel
 import (
 	"fmt"
 	"strings"
+
+	"meshsim/host/internal/process"
 )
 
 // The private directories. The program starts in DataDir.
@@ -62,6 +64,15 @@ func (k *Kernel) Refused(call string) {
 // Ignored notes that a call succeeded without an effect.
 func (k *Kernel) Ignored(call string) {
 	k.config.Notes.add("ignored "+call, "")
+}
+
+// UsesIdentity precedes a call whose effect depends on the host that makes it. A goroutine that all hosts
+// share may have taken its job from another host in a way that the runtime can't follow.
+func (k *Kernel) UsesIdentity() {
+	if process.InSharedGoroutine() {
+		k.config.Notes.add("a goroutine of a package initializer used a host's network or files",
+			"; unless its job came through a channel, it may have acted for the wrong host")
+	}
 }
 
 func (k *Kernel) notePath(event, path, advice string) {

@@ -23,7 +23,7 @@ func (k *Kernel) mmap(r request) (int, error) {
 	case !h.readable(), writes && !h.writable():
 		return 0, unix.EACCES
 	}
-	r.words[4] = uintptr(h.memfd)
+	r.words[4] = uintptr(h.descriptor())
 	address, err := r.real()
 	if err != nil {
 		return 0, err

@@ -70,7 +70,7 @@ func (k *Kernel) onPath(c call, r request) (int, error) {
 }
 
 func (k *Kernel) onPrivatePath(c call, name string, r request) (int, error) {
-	if c.onPath.do == nil {
+	if k.UsesIdentity(); c.onPath.do == nil {
 		k.Refused(c.name + " on a private disk")
 		return 0, unix.ENOSYS
 	}

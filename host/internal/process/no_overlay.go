@@ -18,6 +18,9 @@ func (*Process) SetNode(int) {}
 // Sharing is false without the overlay.
 func Sharing() bool { return false }
 
+// InSharedGoroutine is false without the overlay.
+func InSharedGoroutine() bool { return false }
+
 // FirstFile has no meaning without the overlay.
 const FirstFile = 0
 

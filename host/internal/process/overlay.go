@@ -28,6 +28,9 @@ func (p *Process) SetNode(node int) { p.scheduler.(*runtime.SimProcess).Node = n
 // Sharing reports whether package initializers have started goroutines or timers, which all processes share.
 func Sharing() bool { return runtime.SimSharing() }
 
+// InSharedGoroutine reports whether the caller is such a goroutine.
+func InSharedGoroutine() bool { return runtime.SimShared() }
+
 // kernel is a value that answers the system calls of its process.
 type kernel interface {
 	Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (uintptr, syscall.Errno)

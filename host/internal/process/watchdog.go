@@ -56,7 +56,8 @@ const watchdogMessage = `meshsim: watchdog: %s has run for %v of real time witho
 Virtual time advances only while all goroutines of a host are blocked, so a busy loop never
 ends; call time.Sleep in it. If the code is only slow, raise the limit with host.SetWatchdog.
 If the stack waits for a package-level mutex, another host holds it, or was killed while
-holding it; create the mutex inside the program.
+holding it; create the mutex inside the program. If it waits for a real pipe or device, use
+io.Pipe or net.Pipe instead.
 
 %s
 `

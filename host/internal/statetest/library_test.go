@@ -22,6 +22,7 @@ var (
 		maphash.String(maphash.MakeSeed(), ""), os.Getpid(), runtime.GOMAXPROCS(0))
 
 	jobs   = make(chan func(worker int))
+	queue  = make(chan func(), 2)
 	alarms = make(chan alarm)
 	ticks  atomic.Int64
 )
@@ -39,6 +40,11 @@ func init() {
 			}
 		}()
 	}
+	go func() {
+		for job := range queue {
+			job()
+		}
+	}()
 	go ringAlarms()
 	go func() {
 		for ; ; ticks.Add(1) {

@@ -3,13 +3,16 @@
 package statetest
 
 import (
+	"cmp"
 	cryptorand "crypto/rand"
+	"errors"
 	"fmt"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -87,6 +90,44 @@ func TestSharedWorkersActForTheirCaller(t *testing.T) {
 		h.Report("done", 1)
 		return err
 	})
+}
+
+// The jobs overlap, so the only worker finds them in the buffer, or with a blocked sender.
+func TestSharedWorkerFollowsQueuedJobs(t *testing.T) {
+	fuzz(t, 3, func(h *host.Host) error {
+		if h.Name == "n0" {
+			return nil
+		}
+		var done sync.WaitGroup
+		for range 4 {
+			done.Add(1)
+			queue <- func() {
+				defer done.Done()
+				if name, _ := os.Hostname(); name != h.Name {
+					h.Failf("the job ran on %s", name)
+				}
+				time.Sleep(100 * time.Millisecond)
+			}
+		}
+		done.Wait()
+		h.Report("done", 1)
+		return nil
+	})
+}
+
+func TestLoopOverAMapIsRepeated(t *testing.T) {
+	calls := 0
+	for key := range map[int]bool{1: true, 2: true, 3: true, 4: true, 5: true} {
+		calls++
+		t.Setenv("KEY", cmp.Or(os.Getenv(fmt.Sprint("KEY", calls)), fmt.Sprint(key))) // a new process inherits the parent's
+		t.Setenv(fmt.Sprint("KEY", calls), os.Getenv("KEY"))
+		fuzz(t, 1, func(h *host.Host) error {
+			if h.Report("done", 1); os.Getenv("KEY") != fmt.Sprint(key) {
+				return errors.New("another iteration")
+			}
+			return nil
+		})
+	}
 }
 
 // inNewProcess is a variable that makes a test do its inner part.

@@ -39,9 +39,12 @@ type pathStep struct {
 	element bool
 }
 
-// fixedKeys lists the keys that are never simplified: names, the rule for ties, and what a file
-// records.
-var fixedKeys = []string{"version", "ties", "name", "epoch", "id", "key", "sweep", "fuzz", "record", "files", "expect", "kind", "after", "exec", "go", "mode", "params"}
+// fixedKeys lists the keys that are never simplified: names, the rule for ties, what a file
+// records, and how programs run. Without its private disk, a host would write real files.
+var fixedKeys = []string{
+	"version", "ties", "name", "epoch", "id", "key", "sweep", "fuzz", "record", "files", "expect", "kind", "after",
+	"exec", "go", "disk", "how", "mode", "params",
+}
 
 func (w *simplifier) table(path string, v reflect.Value, steps []pathStep) {
 	for _, f := range schema.Schemas[v.Type()].Fields {
