@@ -4,6 +4,7 @@ import (
 	"encoding/gob"
 	"errors"
 	"os"
+	"runtime"
 	"slices"
 	"sync/atomic"
 
@@ -17,6 +18,9 @@ import (
 // InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
 func InChild() bool { return wanted != "" }
 
+// ballastBytes delay the garbage collector. With more, a short run spends the gain on touching new pages.
+const ballastBytes = 16 << 20
+
 // Serve runs the hosts of one run, if this process was started with the key, and reports whether it did. The
 // process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
 // the test in which the hosts run has failed.
@@ -24,6 +28,7 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 	if key != wanted {
 		return false
 	}
+	defer runtime.KeepAlive(make([]byte, ballastBytes))
 	requests := gob.NewDecoder(os.NewFile(requestFD, "requests"))
 	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
 	var run request

@@ -18,7 +18,7 @@ func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	}
 	c.Faults = slices.DeleteFunc(c.Faults, func(f schema.Fault) bool { // a kill ends only a host program
 		crash, ok := f.Kind.(schema.NodeCrash)
-		return ok && crash.How == "kill"
+		return ok && crash.Kills()
 	})
 	if programs, _ := c.Programs(); len(programs) == 0 {
 		c.NodeDefaults.Params = nil
