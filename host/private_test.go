@@ -152,6 +152,18 @@ func TestQuotaOfFiles(t *testing.T) {
 	require.InDelta(t, 16384, files, 5)
 }
 
+func TestWritersOfASyncedFileTakeTurns(t *testing.T) {
+	runPrivate(t, 1, "", func(*host.Host) {
+		f, start := check(os.OpenFile("log", os.O_WRONLY|os.O_CREATE|os.O_SYNC, 0o666)), time.Now()
+		var writers sync.WaitGroup
+		for range 3 {
+			writers.Go(func() { check(f.WriteString("x")) })
+		}
+		writers.Wait()
+		assert.Equal(t, 3*time.Millisecond, time.Since(start))
+	})
+}
+
 func TestFatalMistakesFailOnlyTheRun(t *testing.T) {
 	for want, program := range map[string]func(*host.Host){
 		"unlock of unlocked mutex": func(*host.Host) { new(sync.Mutex).Unlock() },

@@ -49,6 +49,12 @@ var runtimeEdits = []edit{
 	{"sync/rwmutex.go", 1, "\t\t\treturn true\n", "simWant(unsafe.Pointer(rw))\n$0"},
 	{"sync/rwmutex.go", 1, "func (rw *RWMutex) RUnlock() {", "$0\nsimRelease(unsafe.Pointer(rw))"},
 	{"sync/rwmutex.go", 1, "", lockHooks},
+	{"internal/poll/fd_mutex.go", 1, "func (fd *FD) writeLock() error {", "$0\nsimWant(unsafe.Pointer(&fd.fdmu.wsema))"}, // a write may sync
+	{"internal/poll/fd_mutex.go", 1, "func (fd *FD) writeUnlock() {", "$0\nsimRelease(unsafe.Pointer(&fd.fdmu.wsema))"},
+	{"internal/poll/fd_mutex.go", 1, "package poll\n", "$0import \"unsafe\"\n"},
+	{"internal/poll/fd_mutex.go", 1, "", lockHooks},
+	{"runtime/sema.go", 1, "func poll_runtime_Semacquire(addr *uint32) {",
+		"$0\nif r := simLockReason(addr, 0, waitReasonSyncMutexLock); simOf(getg()) != nil { semacquire1(addr, false, semaBlockProfile, 0, r); return }"},
 	{"runtime/sema.go", 1, "skipframes, waitReasonSyncMutexLock)", "skipframes, simLockReason(addr, 4, waitReasonSyncMutexLock))"},
 	{"runtime/sema.go", 1, "skipframes, waitReasonSyncRWMutexLock)", "skipframes, simLockReason(addr, 8, waitReasonSyncRWMutexLock))"},
 	{"runtime/sema.go", 1, "skipframes, waitReasonSyncRWMutexRLock)", "skipframes, simLockReason(addr, 12, waitReasonSyncRWMutexRLock))"},
@@ -67,6 +73,9 @@ var runtimeEdits = []edit{
 	// Inside a process, all randomness comes from the seed.
 	{"runtime/select.go", 1, "cheaprandn(uint32(norder + 1))", "simOrderRand() % uint32(norder+1)"},
 	{"runtime/time.go", 1, "t.rand = cheaprand()", "t.rand = simOrderRand()"},
+	// A select would add its timers in the order of their channels' addresses.
+	{"runtime/select.go", 1, "\t\tif c.timer != nil {\n\t\t\tblockTimerChan(c)\n\t\t}\n\t}\n",
+		"}\nfor _, i := range pollorder { if c := scases[i].c; c.timer != nil { blockTimerChan(c) } }\n"},
 	{"runtime/rand.go", 1, "func rand() uint64 {", "$0\nif r, ok := simDraw(simOther); ok { return r }"},
 	{"math/rand/rand.go", 1, "runtime_rand runtime.rand", "runtime_rand runtime.simMathRand"},
 	{"math/rand/v2/rand.go", 1, "runtime_rand runtime.rand", "runtime_rand runtime.simMathRand"},
@@ -91,6 +100,11 @@ func simHash(t *abi.MapType, key unsafe.Pointer, h uintptr) uintptr {
 if h, ok := simHashPointer(t, p, h); ok { return h }
 if t.TFlag&abi.TFlagRegularMemory != 0 && !t.Pointers() {`},
 	{"runtime/mheap.go", 1, "case _KindSpecialBubble:", "case _KindSpecialBubble, simSpecial:"},
+
+	// A process can't observe the garbage collector.
+	{"runtime/mheap.go", 1, "func internal_weak_runtime_registerWeakPointer(p unsafe.Pointer) unsafe.Pointer {", "$0\nsimPin(p)"},
+	{"runtime/mfinal.go", 1, "func SetFinalizer(obj any, finalizer any) {", "$0\nif finalizer != nil { simPin(efaceOf(&obj).data) }"},
+	{"runtime/mcleanup.go", 1, "cleanup func(S), arg S) Cleanup {", "$0\nsimPin(unsafe.Pointer(ptr))"},
 
 	// A process does not use pools: their contents depend on the garbage collector and would
 	// move between processes.

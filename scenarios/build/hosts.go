@@ -172,7 +172,7 @@ const SharedStateHint = "the likely cause is package-level state, which all host
 // DifferenceHint returns the likely cause when two runs of a scenario with these hosts differ.
 func DifferenceHint(h Hosts) string {
 	if _, isolated := h.(IsolatedHosts); isolated {
-		return "the hosts probably depend on something outside the simulation, such as a real file, an address in memory or a finalizer"
+		return "the hosts probably depend on something outside the simulation, such as a real file or an address in memory"
 	}
 	return SharedStateHint
 }

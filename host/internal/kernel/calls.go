@@ -64,9 +64,9 @@ var calls = map[uintptr]call{
 
 	unix.SYS_UNAME:             {pointers: []int{0}, always: uname},
 	unix.SYS_CLOCK_GETTIME:     {pointers: []int{1}, always: clockGettime},
-	unix.SYS_SYSINFO:           {pointers: []int{0}, always: noted("sysinfo")},
-	unix.SYS_SCHED_GETAFFINITY: {pointers: []int{2}, always: noted("sched_getaffinity")},
-	unix.SYS_GETRUSAGE:         {pointers: []int{1}, always: noted("getrusage")},
+	unix.SYS_SYSINFO:           {pointers: []int{0}, always: sysinfo},
+	unix.SYS_SCHED_GETAFFINITY: {pointers: []int{2}, always: affinity},
+	unix.SYS_GETRUSAGE:         {pointers: []int{1}, always: rusage},
 
 	unix.SYS_OPENAT:            {name: "open", pointers: []int{1}, onPath: pathCall{at: true, writes: opensForWriting, do: (*Kernel).open}},
 	unix.SYS_NEWFSTATAT:        {name: "stat", pointers: []int{1, 2}, onPath: pathCall{at: true, do: existing(statAt)}},

@@ -3,46 +3,59 @@
 package kernel
 
 import (
+	"runtime"
 	"time"
+	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
 
-// noted returns a handler for a call that describes the real machine.
-func noted(name string) func(*Kernel, request) (int, error) {
-	return func(k *Kernel, r request) (int, error) {
-		k.config.Notes.add("read the real machine with "+name, "; the run may not be repeatable")
-		return r.real()
+// These calls describe a simulated machine, since the real one would make runs differ.
+
+// fill stores the result of a call.
+func fill[T any](at unsafe.Pointer, value T) (int, error) {
+	if at == nil {
+		return 0, unix.EFAULT
 	}
+	*(*T)(at) = value
+	return 0, nil
+}
+
+func sysinfo(_ *Kernel, r request) (int, error) {
+	const memory = 8 << 30
+	return fill(r.pointers[0], unix.Sysinfo_t{Uptime: int64(time.Since(started) / time.Second), Totalram: memory, Freeram: memory, Procs: 1, Unit: 1})
+}
+
+func rusage(_ *Kernel, r request) (int, error) { return fill(r.pointers[1], unix.Rusage{}) }
+
+func affinity(_ *Kernel, r request) (int, error) {
+	const size = 8
+	if r.words[1] < size {
+		return 0, unix.EINVAL
+	}
+	_, err := fill(r.pointers[2], uint64(1)<<runtime.NumCPU()-1)
+	return size, err
 }
 
 func uname(k *Kernel, r request) (int, error) {
-	u := (*unix.Utsname)(r.pointers[0])
-	if u == nil {
-		return 0, unix.EFAULT
-	}
-	*u = unix.Utsname{}
+	var u unix.Utsname
 	copy(u.Sysname[:], "Linux")
 	copy(u.Nodename[:len(u.Nodename)-1], k.config.Name)
 	copy(u.Release[:], "6.5.0") // the first with linear SYN time-outs
 	copy(u.Machine[:], "x86_64")
-	return 0, nil
+	return fill(r.pointers[0], u)
 }
 
 // started has the monotonic time at which hosts start, because package initializers run at that time.
 var started = time.Now()
 
 func clockGettime(_ *Kernel, r request) (int, error) {
-	t := (*unix.Timespec)(r.pointers[1])
-	switch clock := r.int(0); {
-	case t == nil:
-		return 0, unix.EFAULT
-	case clock == unix.CLOCK_REALTIME, clock == unix.CLOCK_REALTIME_COARSE:
-		*t = unix.NsecToTimespec(time.Now().UnixNano())
-	case clock == unix.CLOCK_PROCESS_CPUTIME_ID, clock == unix.CLOCK_THREAD_CPUTIME_ID: // computing takes no time
-		*t = unix.Timespec{}
-	default:
-		*t = unix.NsecToTimespec(int64(time.Since(started)))
+	now := int64(time.Since(started))
+	switch r.int(0) {
+	case unix.CLOCK_REALTIME, unix.CLOCK_REALTIME_COARSE:
+		now = time.Now().UnixNano()
+	case unix.CLOCK_PROCESS_CPUTIME_ID, unix.CLOCK_THREAD_CPUTIME_ID: // computing takes no time
+		now = 0
 	}
-	return 0, nil
+	return fill(r.pointers[1], unix.NsecToTimespec(now))
 }

@@ -14,8 +14,10 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
+	"weak"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -23,6 +25,9 @@ import (
 
 // A probe logs values whose order or content differs between runs on an unpatched Go.
 type probe func(log func(any))
+
+// otherMemory makes some child programs use memory differently.
+var otherMemory = os.Getenv("GOMAXPROCS") == "1"
 
 var probes = map[string]probe{
 	"goroutines": func(log func(any)) {
@@ -66,6 +71,32 @@ var probes = map[string]probe{
 				log(1)
 			}
 		}
+	},
+	"timers in one select": func(log func(any)) {
+		for i := range 30 {
+			timers := []*time.Timer{time.NewTimer(time.Second), time.NewTimer(time.Second)}
+			if otherMemory { // as they may after a collection
+				slices.Reverse(timers)
+			}
+			go func() {
+				select {
+				case <-timers[0].C:
+					log(i)
+				case <-timers[1].C:
+					log(-i)
+				}
+			}()
+		}
+	},
+	"weak pointers and cleanups": func(log func(any)) {
+		object, cleaned := new([100]byte), new(atomic.Bool)
+		pointer := weak.Make(object)
+		runtime.AddCleanup(object, cleaned.Store, true)
+		if otherMemory {
+			runtime.GC()
+		}
+		log(rand.Int()) // every probe must depend on the seed
+		log(fmt.Sprint(pointer.Value() == nil, cleaned.Load()))
 	},
 	"timers": func(log func(any)) {
 		for i := range 50 {
