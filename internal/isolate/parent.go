@@ -191,8 +191,8 @@ func (c *child) receive() {
 // Finish implements build.FinishingHosts. It reports failures that only the other process could see.
 func (c *child) Finish(complete bool, own []trace.Invariant) error {
 	violated := c.end(complete, time.Minute)
-	if status := c.cmd.ProcessState.ExitCode(); status > 0 && !c.failed {
-		return fmt.Errorf("the process of the hosts ended with status %d; its output says why", status)
+	if state := c.cmd.ProcessState; (state.ExitCode() > 0 || complete && !state.Success()) && !c.failed {
+		return fmt.Errorf("the process of the hosts ended with %v; see its output", state)
 	}
 	for _, i := range own {
 		if complete && i.Violations == 0 && slices.Contains(violated, i.Name) {
