@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -75,7 +76,7 @@ func TestCtrlCInOtherVerbs(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
 	start(t, "t.jsonl.partial", "run", "endless.toml", "--trace", "t.jsonl")(os.Interrupt)
-	write(t, "endless.fail.toml", endless+"[record]\nengine = 4\n")
+	write(t, "endless.fail.toml", endless+fmt.Sprintf("[record]\nengine = %d\n", scenarios.Engine))
 	for _, args := range [][]string{{"check", "endless.toml"}, {"replay", "endless.fail.toml"}, {"demo", "endless.toml"}, {"run", "endless.toml"},
 		{"explain", "endless.toml"}, {"inspect", "endless.toml", "--at", "8000h"}, {"shrink", "endless.toml"}} {
 		t.Run(args[0], func(t *testing.T) {

@@ -78,6 +78,7 @@ func TestSyscallConn(t *testing.T) {
 	}
 	inHost(t, func() {
 		c, size := must(net.ListenUDP("udp", &net.UDPAddr{Port: 7})), 0
+		assert.NoError(t, c.SetReadBuffer(7<<20))
 		assert.NoError(t, must(c.SyscallConn()).Control(func(fd uintptr) {
 			assert.NoError(t, syscall.SetsockoptInt(int(fd), syscall.IPPROTO_IP, syscall.IP_TOS, 1))
 			size = must(syscall.GetsockoptInt(int(fd), syscall.SOL_SOCKET, syscall.SO_RCVBUF))
@@ -85,7 +86,7 @@ func TestSyscallConn(t *testing.T) {
 			_, err := syscall.GetsockoptInt(int(fd), syscall.IPPROTO_UDP, udpSegment)
 			assert.Equal(t, syscall.ENOPROTOOPT, err)
 		}))
-		assert.Equal(t, 8<<20, size)
+		assert.Equal(t, 14<<20, size, "Linux doubles it")
 
 		_, _, err := c.WriteMsgUDP([]byte("batch"), nil, must(net.ResolveUDPAddr("udp", "n0:7")))
 		assert.NoError(t, err)
