@@ -164,6 +164,28 @@ func TestWritersOfASyncedFileTakeTurns(t *testing.T) {
 	})
 }
 
+// Some of these calls grow the stack, which holds their buffer.
+func TestBuffersOnAGrowingStack(t *testing.T) {
+	runPrivate(t, 1, "", func(*host.Host) {
+		f := check(os.Create("f"))
+		check(f.WriteString("content"))
+		var read func(depth int)
+		read = func(depth int) {
+			var buf [7]byte
+			if depth > 0 {
+				read(depth - 1)
+			} else if check(syscall.Pread(int(f.Fd()), buf[:], 0)); string(buf[:]) != "content" {
+				t.Error("the data went to the old stack")
+			}
+		}
+		for depth := range 400 {
+			var fresh sync.WaitGroup
+			fresh.Go(func() { read(depth) })
+			fresh.Wait()
+		}
+	})
+}
+
 func TestFatalMistakesFailOnlyTheRun(t *testing.T) {
 	for want, program := range map[string]func(*host.Host){
 		"unlock of unlocked mutex": func(*host.Host) { new(sync.Mutex).Unlock() },

@@ -15,7 +15,7 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 	ferry := read(t, storedFiles+"af0fe70e/stored/ferry.jsonl")
 	t.Chdir(t.TempDir())
 	require.Equal(t, exitPassed, meshsim("run", "first-contact", "--trace", "contact.jsonl").status)
-	contact := strings.Replace(read(t, "contact.jsonl"), fmt.Sprintf(`"engine":%d`, scenarios.Engine), fmt.Sprintf(`"engine":%d`, scenarios.Engine), 1)
+	contact := strings.Replace(read(t, "contact.jsonl"), fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":4`, 1)
 
 	for text, flags := range map[string][]string{contact: {"--to", "wire"}, ferry: {"--to", "csv", "--table", "positions"}} {
 		exportOf := func(text string) outcome {

@@ -28,17 +28,16 @@ func (r request) string(i int) string { return unix.BytePtrToString((*byte)(r.po
 // bytes returns a buffer whose length is the next argument.
 func (r request) bytes(i int) []byte { return unsafe.Slice((*byte)(r.pointers[i]), r.words[i+1]) }
 
-// real makes the system call. The stack must not move once the pointers have become numbers.
-//
-//go:nosplit
-//go:norace
+// real makes the system call. The stack must not move once the pointers have become numbers, so no other call
+// comes between.
 func (r request) real() (int, error) {
-	for i, p := range r.pointers {
-		if p != nil {
-			r.words[i] = uintptr(p)
+	w, p := &r.words, &r.pointers
+	for i := range p {
+		if p[i] != nil {
+			w[i] = 0
 		}
 	}
-	n, _, errno := syscall.Syscall6(r.trap, r.words[0], r.words[1], r.words[2], r.words[3], r.words[4], r.words[5])
+	n, _, errno := syscall.Syscall6(r.trap, w[0]|uintptr(p[0]), w[1]|uintptr(p[1]), w[2]|uintptr(p[2]), w[3]|uintptr(p[3]), w[4]|uintptr(p[4]), w[5])
 	if runtime.KeepAlive(r.pointers); errno != 0 {
 		return 0, errno
 	}
