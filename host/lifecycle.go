@@ -17,6 +17,7 @@ const (
 	drawProgram = iota
 	drawIdle    // for the process that serves the network after a kill
 	drawDisk
+	drawStall
 )
 
 // diskKey is set in the node's store while it has a private disk. A crash that erases the store erases the disk.

@@ -3,6 +3,7 @@ package host
 import (
 	"encoding/json"
 	"log/slog"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
@@ -37,6 +38,9 @@ type node struct {
 	incarnations uint64       // of the program so far
 	disk         *kernel.Disk // nil until the first start, and if the files are real
 	notes        kernel.Notes
+	stall        world.Stall // of the current step
+	stallEnd     clock.Time
+	stallDraws   *rand.Rand    // nil until the first stall
 	lastOp       atomic.Uint64 // of the history; a kill leaves operations pending, so only a start resets it
 
 	mu      sync.Mutex // guards the fields below, which the program's goroutines write
@@ -73,6 +77,8 @@ func (n *node) Handle(in hostrun.Input) []hostrun.Action {
 	case in.Kind == hostrun.Timer && in.Tag == n.tag:
 		n.due = process.Never
 		n.step(nil)
+	case in.Kind == hostrun.ListBlocked:
+		n.listBlocked()
 	case in.Kind == hostrun.Resume:
 		n.step(nil)
 	case in.Kind == hostrun.KillProgram && n.running, in.Kind == hostrun.RestartProgram && !n.running:
@@ -84,6 +90,7 @@ func (n *node) Handle(in hostrun.Input) []hostrun.Action {
 // step runs f, if it is not nil, and the goroutines until all are blocked.
 func (n *node) step(f func()) {
 	now := n.env.Monotonic().Sub(n.started)
+	n.applyStall()
 	next := n.process.Step(now, n.epoch+time.Duration(n.now), f)
 	for other, ok := n.process.Disturbed(); ok; other, ok = n.process.Disturbed() {
 		n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.NodeID(other)})
@@ -97,8 +104,7 @@ func (n *node) step(f func()) {
 		n.powerOff()
 		// The log line puts the failure into the digest, so that a replay notices when it is gone.
 		summary, _, _ := strings.Cut(failure, "\n")
-		line, _ := json.Marshal(logline.Line{Level: slog.LevelError.String(), Message: stableText(summary)})
-		n.actions = append(n.actions, hostrun.Action{Kind: hostrun.Event, Name: logline.EventType, Text: string(line)},
+		n.actions = append(n.actions, logAction(logline.Line{Level: slog.LevelError.String(), Message: stableText(summary)}),
 			hostrun.Action{Kind: hostrun.Fail, Text: failure, Data: stack})
 	case next < n.due:
 		wait := min(max(next-now, 1), maxWait)
@@ -114,6 +120,11 @@ func (n *node) queue(a hostrun.Action) {
 	if n.failure == "" { // the trace ends at the failure, although other goroutines finish the step
 		n.actions = append(n.actions, a)
 	}
+}
+
+func logAction(line logline.Line) hostrun.Action {
+	text, _ := json.Marshal(line) // it has only strings
+	return hostrun.Action{Kind: hostrun.Event, Name: logline.EventType, Text: string(text)}
 }
 
 // send queues a packet of the network stack.

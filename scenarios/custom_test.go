@@ -306,6 +306,9 @@ mean_up = "1s"
 mean_down = "1s"`,
 	}
 	for _, f := range schema.Kinds[reflect.TypeFor[schema.FaultKind]()] {
+		if f.Name == "stall" { // it needs hosts, which are told of no links
+			continue
+		}
 		keys, known := kinds[f.Name]
 		require.True(t, known, "%s: say in docs/go.md whether nodes are told", f.Name)
 		s := scenariotest.MustParse(t, "[topology]\nkind = \"ring\"\nnodes = 3\n[[fault]]\nkind = \""+f.Name+"\"\nat = \"1s\"\nuntil = \"9s\"\n"+keys+"\n")

@@ -243,6 +243,8 @@ var noNoop = map[string]string{
 	"node_defaults.mode=app":        programsAreTested,
 	"node_defaults.mode=node":       programsAreTested,
 	"node.go":                       "needs the runtime overlay: see package host",
+	"fault.stall":                   "needs the runtime overlay: see package host",
+	"fault.stall.one_in":            "needs the runtime overlay: see package host",
 	"node.disk=private":             "needs the runtime overlay: see package host",
 	"node.disk=real":                "needs the runtime overlay: see package host",
 	"node_defaults.disk=private":    "needs the runtime overlay: see package host",

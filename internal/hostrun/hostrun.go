@@ -33,6 +33,7 @@ const (
 	Timer                           // a Wake with this Tag is due
 	Receive                         // a packet arrives
 	Resume                          // another host has asked for a step, with Nudge
+	ListBlocked                     // the run has ended, and wants to know where the goroutines are
 )
 
 // Input is something that happens to a machine.
@@ -57,6 +58,8 @@ const (
 	Note                         // list the call Name in the summary, as Text
 	ReadParams                   // the program has read its params
 	Nudge                        // step the host To, or all hosts for sim.Everyone
+	Stalled                      // the fault stall has put a goroutine to sleep
+	Blocked                      // a goroutine has waited at Text for the reason Name, for the time Wait
 	Fail                         // end the run because of Text; Data is the stack
 )
 
@@ -148,6 +151,8 @@ func (h *Host) step(c *mesh.Context, in Input) {
 			_ = h.env.Params.Decode(&struct{}{}) // the attempt counts as reading them
 		case Nudge:
 			h.run.Peers.Nudge(a.To)
+		case Stalled:
+			h.run.Peers.Stalled(h.env.Self)
 		case Fail:
 			h.failure = a
 			c.Outbox().Halt(a.Text)
@@ -157,6 +162,16 @@ func (h *Host) step(c *mesh.Context, in Input) {
 
 // Failure implements build.Host.
 func (h *Host) Failure() (cause string, stack []byte) { return h.failure.Text, h.failure.Data }
+
+// Blocked implements build.InspectedHost.
+func (h *Host) Blocked() (all []build.BlockedGoroutine) {
+	for _, a := range h.Machine.Handle(Input{Kind: ListBlocked}) {
+		if a.Kind == Blocked {
+			all = append(all, build.BlockedGoroutine{Node: h.env.Names[h.env.Self], Reason: a.Name, Where: a.Text, For: a.Wait})
+		}
+	}
+	return all
+}
 
 // Notes implements build.NotingHost.
 func (h *Host) Notes() map[string]string { return h.notes }

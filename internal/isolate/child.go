@@ -79,6 +79,9 @@ func (r *recorder) run(run request, own build.Options) error {
 	if run.NewNode {
 		o.NewNode = own.NewNode
 	}
+	if run.OnBlocked {
+		o.OnBlocked = func(build.BlockedGoroutine) {} // the recorder sees them
+	}
 	if run.Omits {
 		o.Omit = r.omit
 	}

@@ -73,7 +73,7 @@ func (h *hosts) ForRun(b *build.Builder) (build.Hosts, error) {
 	o := &b.Options
 	c := &child{programs: h.programs, omit: o.Omit, run: fmt.Sprintf("scenario %q with seed %d", s.Name, s.Seed)}
 	err = c.start(h.config, request{
-		Scenario: s.TOML(), WithoutFaults: o.WithoutFaults, Omits: o.Omit != nil,
+		Scenario: s.TOML(), WithoutFaults: o.WithoutFaults, Omits: o.Omit != nil, OnBlocked: o.OnBlocked != nil,
 		NewPolicy: o.NewPolicy != nil, NewProtocols: o.NewProtocols != nil, NewNode: o.NewNode != nil, NewChecks: o.NewChecks != nil,
 	})
 	if err != nil {

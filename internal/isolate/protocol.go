@@ -32,7 +32,7 @@ type request struct {
 	WithoutFaults, Omits bool
 
 	// The run uses these functions of the options.
-	NewPolicy, NewProtocols, NewNode, NewChecks bool
+	NewPolicy, NewProtocols, NewNode, NewChecks, OnBlocked bool
 }
 
 // message has one of its fields set. The first message is empty, and says that the process is ready.

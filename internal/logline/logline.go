@@ -10,6 +10,9 @@ import (
 // EventType is the event type of the program events whose payload is a Line.
 const EventType = "host.log"
 
+// StallLevel is the level of the line with which meshsim records a sleep that the fault stall has caused.
+const StallLevel = "STALL"
+
 // Line is one record of a logger.
 type Line struct {
 	Level   string `json:"level"`

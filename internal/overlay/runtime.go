@@ -20,7 +20,7 @@ var runtimeEdits = []edit{
 	{"runtime/synctest.go", 1, "type synctestBubble struct {", "$0\nsim *SimProcess"},
 	{"runtime/proc.go", 1, "\trunqput(mp.p.ptr(), gp, next)\n\twakep()\n", "if !simBlocked(gp.waitreason) || !simQueued(gp) {\n$0}\n"},
 	{"runtime/proc.go", 1, "newg := newproc1(fn, gp, pc, false, waitReasonZero)\n", "$0if simQueued(newg) { return }\n"},
-	{"runtime/proc.go", 1, "func park_m(gp *g) {", "$0\nsim, blocked := simOf(gp), simBlocked(gp.waitreason)\nif blocked { simLeave(gp) }"},
+	{"runtime/proc.go", 1, "func park_m(gp *g) {", "$0\nsim, blocked := simOf(gp), simBlocked(gp.waitreason)\nif blocked && sim != nil { gp.simSince = sim.bubble.now; simLeave(gp) }"},
 	{"runtime/proc.go", 1, "\t\tbubble.decActive()\n\t}\n\n\tschedule()", "bubble.decActive()\n}\nif blocked { sim.pass() }\nschedule()"},
 	{"runtime/proc.go", 1, "func gosched_m(gp *g) {", "$0\nsimYield(gp)"},
 	// gdestroy does not return if the goroutine is locked to its thread.

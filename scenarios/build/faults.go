@@ -59,6 +59,8 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 		return world.Crash{Nodes: on.Nodes, Lose: losses[k.Lose]}, nil
 	case schema.Pause:
 		return world.Pause{Nodes: on.Nodes}, nil
+	case schema.Stall:
+		return world.Stall{Nodes: on.Nodes, OneIn: int(k.OneIn), Longest: k.Longest}, nil
 	case schema.ClockSkew:
 		return world.Skew{Nodes: on.Nodes, Offset: time.Duration(k.Offset), Drift: clock.Drift(k.Drift)}, nil
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -58,8 +59,12 @@ type HostRun struct {
 	MTU         int64 // that every path allows; 0 if no link has one
 	PrivateDisk bool  // this host has its own files
 
-	// Peers gives a step to the host of a node, or to all hosts for sim.Everyone.
-	Peers interface{ Nudge(sim.NodeID) }
+	// Peers is the hosts' view of the world. Nudge also takes sim.Everyone.
+	Peers interface {
+		Nudge(sim.NodeID)
+		StallOf(sim.NodeID) (world.Stall, clock.Time)
+		Stalled(sim.NodeID)
+	}
 }
 
 // Host is the protocol that runs a node's host program. It starts the program at each Start input.
@@ -75,6 +80,19 @@ type Host interface {
 type NotingHost interface {
 	// Notes returns descriptions such as "refused X from F". Hosts use the same key for the same call.
 	Notes() map[string]string
+}
+
+// InspectedHost is a Host that lists the goroutines of its program.
+type InspectedHost interface {
+	Blocked() []BlockedGoroutine
+}
+
+// BlockedGoroutine is a goroutine of a host program that waits.
+type BlockedGoroutine struct {
+	Node   string
+	Reason string // such as "chan send"
+	Where  string // the function, file and line
+	For    time.Duration
 }
 
 // HasHosts reports whether the scenario selects a host program.
@@ -230,6 +248,20 @@ func (p hostPeers) Nudge(to sim.NodeID) {
 	for id := range sim.NodeID(len(p.b.hosts)) {
 		if p.b.isHost(id) && (to == id || to == sim.Everyone) {
 			p.b.World.Nudge(id)
+		}
+	}
+}
+
+func (p hostPeers) StallOf(id sim.NodeID) (world.Stall, clock.Time) { return p.b.World.StallOf(id) }
+func (p hostPeers) Stalled(id sim.NodeID)                           { p.b.World.Stalled(id) }
+
+// ListBlocked passes the goroutines of all hosts to Options.OnBlocked, if that is set.
+func (b *Builder) ListBlocked() {
+	for _, h := range b.hosts {
+		if inspected, ok := h.host.(InspectedHost); ok && b.Options.OnBlocked != nil {
+			for _, g := range inspected.Blocked() {
+				b.Options.OnBlocked(g)
+			}
 		}
 	}
 }

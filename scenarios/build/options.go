@@ -23,6 +23,9 @@ type Options struct {
 	OnStderr  func(node, line string)                     // gets what programs of nodes print to stderr, from any goroutine
 	OnFailed  func(*trace.Event)                          // called with the event that a trace has of each failed expectation; no sink gets it
 
+	// OnBlocked gets each goroutine of the hosts at the end of a run that reaches its duration.
+	OnBlocked func(BlockedGoroutine)
+
 	// OnNote gets what the scenario asks of custom nodes in vain. nil: stderr gets it, once
 	// in a process. It is also among the warnings of the result.
 	OnNote func(note string)

@@ -213,6 +213,9 @@ func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 			return nil, err
 		}
 	}
+	if err := q.hostLiveness(f.At); err != nil {
+		return nil, err
+	}
 	return q.done()
 }
 

@@ -198,6 +198,7 @@ func (r *execution) run() (result *Result, err error) {
 	reached := r.advance(end)
 	if !r.stopped && reached == world.Reached {
 		r.tellNotes(r.HostNotes())
+		r.ListBlocked()
 	}
 	if !r.stopped && r.Programs.Finish(r.world) != nil {
 		r.stopped = true

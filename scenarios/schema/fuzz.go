@@ -1,6 +1,7 @@
 package schema
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,7 +9,7 @@ import (
 
 // Fuzz is the table [fuzz]: the fault model for generated faults. It does not affect a run.
 type Fuzz struct {
-	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, pause, partition_twoway, partition_oneway, link_down, delay, loss, clock_jump. crash and partition each select both of their variants; default: all"`
+	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, crash_kill, pause, stall, partition_twoway, partition_oneway, link_down, oneway_link, hold, delay, loss, duplicate, clock_jump, permanent_crash. crash and partition select their variants; default: all but permanent_crash. crash_kill and stall need hosts"`
 	MaxDown   int64    `toml:"max_down" min:"1" max:"1000000" doc:"maximum number of nodes that are crashed, paused or not yet started at the same time, counting the scenario's own faults; default: the largest minority, and at least 1"`
 	Spare     []string `toml:"spare" text:"nodes" doc:"nodes that generated faults don't target. Their links are affected only by partitions that cut off other nodes"`
 	HealBy    Duration `toml:"heal_by" min:"1ns" max:"8760h" doc:"time by which all generated faults have ended; default: 60 % of the way through the measured window. If it is set, shrinking keeps the fault model and the recovery time from heal_by to the end of the run"`
@@ -18,13 +19,16 @@ type Fuzz struct {
 // fuzzKinds are the kinds of generated faults.
 var fuzzKinds = []string{
 	"crash_keep_state", "crash_lose_state", "pause", "partition_twoway", "partition_oneway",
-	"link_down", "delay", "loss", "clock_jump",
+	"link_down", "delay", "loss", "clock_jump", "crash_kill", "stall", "oneway_link", "hold", "duplicate", onRequest,
 }
+
+// onRequest is not a default kind, since most expectations assume that all nodes return.
+const onRequest = "permanent_crash"
 
 // fuzzGroups select all kinds whose names begin with them.
 var fuzzGroups = []string{"crash", "partition"}
 
-// FuzzKinds returns the kinds of generated faults that the names select, or all if there are no names.
+// FuzzKinds returns the kinds of generated faults that the names select, or the default ones if there are no names.
 func FuzzKinds(names []string) ([]string, error) {
 	allowed := slices.Concat(fuzzGroups, fuzzKinds)
 	for _, name := range names {
@@ -33,6 +37,29 @@ func FuzzKinds(names []string) ([]string, error) {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(fuzzKinds), func(kind string) bool {
-		return len(names) > 0 && !slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(kind, name) })
+		if len(names) == 0 {
+			return kind == onRequest
+		}
+		return !slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(kind, name) })
 	}), nil
+}
+
+// QuietTime returns the time from the end of the last fault to the end of the run. It is the whole duration
+// without faults, and 0 if they go on until the end. A crash without an end counts only until it happens, since
+// the other nodes may recover from it.
+func (s *Scenario) QuietTime() Duration {
+	quiet := s.Duration
+	for _, f := range s.Faults {
+		last := cmp.Or(f.Until, s.Duration)
+		switch k := f.Kind.(type) {
+		case Clog:
+			last += k.Delay // until its last packet has arrived
+		case NodeCrash:
+			last = max(f.At, f.Until)
+		}
+		if f.At < s.Duration {
+			quiet = min(quiet, s.Duration-last-Duration(f.Recurrences(s.Duration))*f.Every)
+		}
+	}
+	return max(quiet, 0)
 }

@@ -15,6 +15,7 @@ var faultKinds = tableOf([]rowOf[FaultKind]{
 	{"hold", "holds all packets on the links, and sends them in order when the fault ends; routing is not notified", Hold{}},
 	{"crash", "crashes nodes, which restart when the fault ends", NodeCrash{}},
 	{"pause", "suspends nodes: incoming packets wait until the fault ends, and other nodes are not notified", Pause{}},
+	{"stall", "makes goroutines of host programs sleep after a select or a receive, as on a busy machine; no sleep outlasts the fault", Stall{}},
 	{"clock_skew", "gives the clocks of nodes an offset or a drift", ClockSkew{}},
 	{"churn", "crashes and restarts nodes independently, with exponentially distributed up and down times; all nodes are up when the fault begins", Churn{}},
 	{"flap", "takes links down and up independently, with exponentially distributed up and down times; all links are up when the fault begins", Flap{}},
@@ -30,6 +31,13 @@ type FaultKind interface {
 
 // ImpactOf returns what a fault of this kind does.
 func ImpactOf(k FaultKind) Impact { return k.impact() }
+
+// NeedsHosts reports whether a fault acts only on host programs.
+func NeedsHosts(k FaultKind) bool {
+	crash, _ := k.(NodeCrash)
+	_, stalls := k.(Stall)
+	return stalls || crash.Kills()
+}
 
 // Impact is what a fault does to the nodes and links that it names.
 type Impact uint8
@@ -140,6 +148,15 @@ type Pause struct {
 }
 
 func (Pause) impact() Impact { return NodesPaused }
+
+// Stall delays single goroutines of host programs.
+type Stall struct {
+	Nodes   NodeList `toml:"nodes" required:"true" doc:"the nodes whose host programs stall"`
+	OneIn   int64    `toml:"one_in" worse:"less" default:"64" min:"1" max:"1000000" doc:"one in this many selects and receives is followed by a sleep, at random"`
+	Longest Duration `toml:"longest" worse:"more" required:"true" min:"1ns" max:"8760h" doc:"the longest sleep; shorter ones are equally likely"`
+}
+
+func (Stall) impact() Impact { return OtherImpact }
 
 // ClockSkew changes the clocks of nodes.
 type ClockSkew struct {

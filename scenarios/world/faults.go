@@ -45,6 +45,7 @@ type Faults []Fault
 // faultState is the state of a fault during the run.
 type faultState struct {
 	name       string
+	until      clock.Time
 	unrecorded trace.FaultEffect // effects that no event shows
 	beginEvent uint64            // number of its fault_begin event
 	active     bool
@@ -72,7 +73,7 @@ func (f Faults) Start(s *Schedule) {
 	for i := range f {
 		fault, state := &f[i], &s.faults[i]
 		s.faultEvents = append(s.faultEvents, faultEvent{fault.At, i, -1, true}, faultEvent{fault.Until, i, -1, false})
-		state.name = fault.Name
+		state.name, state.until = fault.Name, fault.Until
 		state.outages = make([]outageState, len(fault.Outages))
 		for k, o := range fault.Outages {
 			s.trackLinks(o.Effect)

@@ -22,7 +22,7 @@ type Notes struct {
 
 // add adds a note about the caller.
 func (n *Notes) add(event, detail string) {
-	key := event + " from " + caller()
+	key := event + " from " + Caller()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if len(n.known) < maxNotes && !slices.Contains(n.known, key) {
@@ -31,16 +31,21 @@ func (n *Notes) add(event, detail string) {
 	}
 }
 
-// wrappers are the packages that make system calls for others.
+// wrappers are the packages that make system calls or wait for others.
 var wrappers = []string{
-	"meshsim/host/internal/kernel.", "meshsim/host.", "runtime.", "syscall.", "internal/", "os.", "os/", "net.", "net/",
+	"meshsim/host/internal/", "meshsim/host.", "runtime.", "sync.", "time.", "bufio.", "syscall.", "internal/", "os.", "os/", "net.", "net/",
 	"io.", "io/", "path/filepath.", "golang.org/x/sys/", "golang.org/x/net/",
 }
 
-// caller describes the innermost function on the stack that is not a wrapper.
-func caller() string {
+// Caller is Describe for the stack of its caller.
+func Caller() string {
 	var stack [32]uintptr
-	frames := runtime.CallersFrames(stack[:runtime.Callers(1, stack[:])])
+	return Describe(stack[:runtime.Callers(1, stack[:])])
+}
+
+// Describe names the innermost function on a stack that is not a wrapper.
+func Describe(stack []uintptr) string {
+	frames := runtime.CallersFrames(stack)
 	for {
 		f, more := frames.Next()
 		if !slices.ContainsFunc(wrappers, func(prefix string) bool { return strings.HasPrefix(f.Function, prefix) }) {

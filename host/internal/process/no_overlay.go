@@ -15,6 +15,9 @@ func newScheduler(uint64, any, func(any)) scheduler {
 // SetNode does nothing without the overlay.
 func (*Process) SetNode(int) {}
 
+// OnSync does nothing without the overlay.
+func (*Process) OnSync(func()) {}
+
 // Sharing is false without the overlay.
 func Sharing() bool { return false }
 

@@ -25,6 +25,9 @@ func newScheduler(seed uint64, value any, onPanic func(any)) scheduler {
 // SetNode sets the number by which Disturbed names the process.
 func (p *Process) SetNode(node int) { p.scheduler.(*runtime.SimProcess).Node = node }
 
+// OnSync sets a function that goroutines call after each select or receive; nil means none. It may sleep.
+func (p *Process) OnSync(f func()) { p.scheduler.(*runtime.SimProcess).OnSync = f }
+
 // Sharing reports whether package initializers have started goroutines or timers, which all processes share.
 func Sharing() bool { return runtime.SimSharing() }
 

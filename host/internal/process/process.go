@@ -18,6 +18,7 @@ type scheduler interface {
 	Step(mono, wall int64, f func()) (next int64)
 	Kill() (orphans bool)
 	Disturbed() (node int, ok bool)
+	EachBlocked(visit func(reason string, since int64, stack []uintptr))
 	Turn() (goroutine uint64)
 }
 
@@ -63,6 +64,13 @@ func (p *Process) Step(mono, wall time.Duration, f func()) (next time.Duration) 
 // Disturbed returns the node of another process that needs a step, because the last step of this one woke
 // one of its goroutines or changed one of its timers. It returns false if there is no further one.
 func (p *Process) Disturbed() (node int, ok bool) { return p.scheduler.Disturbed() }
+
+// EachBlocked calls visit for each goroutine, with the monotonic time at which it blocked.
+func (p *Process) EachBlocked(visit func(reason string, since time.Duration, stack []uintptr)) {
+	p.scheduler.EachBlocked(func(reason string, since int64, stack []uintptr) {
+		visit(reason, time.Duration(since-Epoch.UnixNano()), stack)
+	})
+}
 
 // Kill ends all goroutines without running their deferred calls. A process stays in memory
 // until it is killed. Further calls do nothing. The result reports whether it has left timers of

@@ -1,14 +1,17 @@
 package validate
 
 import (
+	"slices"
+
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/sim"
 )
 
 // checkHosts reports a node that has both a host program and an external program.
 func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
-	checkKills(s, r, m)
+	checkHostFaults(s, r, m)
 	if !build.HasHosts(s) {
 		if s.NodeDefaults.Disk != "" {
 			r.Warn("node_defaults.disk", s.NodeDefaults.Disk, "has no effect without go")
@@ -25,24 +28,24 @@ func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	}
 }
 
-// checkKills checks the crashes that end only host programs.
-func checkKills(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
+// checkHostFaults checks the faults that act only on host programs.
+func checkHostFaults(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	host := build.HostIndex(s)
 	for i, f := range s.Faults {
-		crash, _ := f.Kind.(schema.NodeCrash)
 		path := schema.ElementPath("fault", i)
-		if !crash.Kills() || r.Touches(path) {
+		if !schema.NeedsHosts(f.Kind) || r.Touches(path) {
 			continue
 		}
-		if crash.Lose != "nothing" {
+		crash, kills := f.Kind.(schema.NodeCrash)
+		if kills && crash.Lose != "nothing" {
 			r.Add(path+".lose", crash.Lose, `can't be combined with how = "kill", which ends the program and keeps everything else`)
 		}
-		on, _ := m.Targets(crash) // the fault's own check reports the error
-		for _, node := range on.Nodes {
-			if name, _ := host(m.Nodes[node].ID); name == "" {
-				r.Add(path+".how", crash.How, `ends only host programs, but node %s has none; use how = "power"`, m.Nodes[node].ID)
-				break
-			}
+		on, _ := m.Targets(f.Kind) // the fault's own check reports the error
+		i := slices.IndexFunc(on.Nodes, func(n sim.NodeID) bool { name, _ := host(m.Nodes[n].ID); return name == "" })
+		if i >= 0 && kills {
+			r.Add(path+".how", crash.How, `ends only host programs, but node %s has none; use how = "power"`, m.Nodes[on.Nodes[i]].ID)
+		} else if i >= 0 {
+			r.Add(path+".kind", "stall", `delays only host programs, but node %s has none; use kind = "pause"`, m.Nodes[on.Nodes[i]].ID)
 		}
 	}
 }
