@@ -109,7 +109,7 @@ var layers = map[string][]string{
 
 	// Below the fuzzer's driver. The generator and the oracles must not import each other.
 	"scenarios/campaign/internal/traits":  {"scenarios/topology"},
-	"scenarios/campaign/internal/nemesis": {"sim", "scenarios", "scenarios/internal/validate", "scenarios/schema", "scenarios/topology"},
+	"scenarios/campaign/internal/nemesis": {"sim", "trace", "scenarios", "scenarios/build", "scenarios/internal/validate", "scenarios/schema", "scenarios/topology"},
 	"scenarios/campaign/internal/swarm":   {"sim", "scenarios", "scenarios/campaign/internal/traits", "scenarios/internal/validate", "scenarios/schema", "scenarios/topology"},
 	"scenarios/campaign/internal/oracle": {"clock", "mesh", "netmodel", "netmodel/earliest", "netmodel/mobility", "sim", "trace", "trace/analysis", "trust", "scenarios", "scenarios/build", "internal/delivery", "internal/human", "internal/logline",
 		"scenarios/campaign/internal/oracle…", "scenarios/campaign/internal/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology", "scenarios/world"},

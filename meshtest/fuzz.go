@@ -91,7 +91,7 @@ func reportFailures(c *campaign.Campaign, r *campaign.Report, o scenarios.Option
 	if err != nil {
 		return text.String() + "can't write the failure file: " + err.Error()
 	}
-	fmt.Fprint(&text, termtext.Sprintf("wrote %s\n", f.File))
+	fmt.Fprint(&text, termtext.Sprintf("%s\n", strings.TrimSuffix("wrote "+f.File+". "+f.Recovery, ". ")))
 	shrunk, err := scenarios.Load(nil, f.File, scenarios.WithNodes(o))
 	if err != nil {
 		return text.String() + "can't explain the failure: " + err.Error()

@@ -11,9 +11,11 @@ import (
 
 	"meshsim/internal/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -52,6 +54,8 @@ type Campaign struct {
 
 	// KeepNodes makes Save shrink failures as with Shrinker.KeepNodes.
 	KeepNodes bool
+
+	spent map[string]time.Duration // see TimeSpent
 }
 
 // Progress is how far a campaign has come.
@@ -93,6 +97,7 @@ type Failure struct {
 	Seeds     []uint64  `json:"seeds"`
 	File      string    `json:"file"`               // where Save wrote it
 	Compared  string    `json:"compared,omitempty"` // likewise the run with which an oracle compares it
+	Recovery  string    `json:"recovery,omitempty"` // set by Save: whether a failure at the end persists with more quiet time
 
 	first *scenarios.Scenario
 }
@@ -117,6 +122,7 @@ type seedResult struct {
 	vacuous  int             // runs
 	verdicts tally.Tally
 	faults   *FaultReport // nil if none were generated
+	spent    map[string]time.Duration
 }
 
 // count counts a finished run of the campaign's scenario, whose failure, if any, is o.failed.
@@ -149,7 +155,7 @@ func (c *Campaign) Run() (*Report, error) {
 	started := time.Now()
 	r := &Report{Seed: uint64(c.Seed), Signatures: []Failure{}}
 	if c.Faults {
-		r.Faults = newFaultReport()
+		r.Faults, c.spent = newFaultReport(), map[string]time.Duration{}
 	}
 	if err := c.runAll(r, started); err != nil {
 		return nil, err
@@ -194,6 +200,9 @@ func (c *Campaign) runAll(r *Report, started time.Time) (err error) {
 					wrong.Store(true)
 				} else if finished {
 					r.add(&o)
+					for name, d := range o.spent {
+						c.spent[name] += d
+					}
 					broken.Store(r.Failed > 0)
 					if c.Progress != nil {
 						c.Progress(Progress{r.Runs, r.Failed})
@@ -256,12 +265,19 @@ func (c *Campaign) compareElsewhere(ran *Case) (found oracle.Failure, finished b
 // examineSeed examines the scenario of the campaign with a seed, or the large one that the seed draws.
 func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found oracle.Failure, finished bool) {
 	switch {
+	case c.Scenario != nil && c.samplesRepeats() && seed%repeatEvery != 1 && seed != c.Seed:
+		return c.examine(c.Scenario.WithSeed(seed), slices.DeleteFunc(c.oracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats }), 0)
 	case c.Scenario != nil:
 		return c.examine(c.Scenario.WithSeed(seed), c.oracles(), 0)
 	case c.custom():
 		return c.examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), 0)
 	}
 	return c.examineLarge(c.finish(swarm.DraftLarge(seed)))
+}
+
+// samplesRepeats reports whether only some seeds get the oracles that repeat a run. Hosts make that expensive.
+func (c *Campaign) samplesRepeats() bool {
+	return c.Scenario.Record == nil && build.HasHosts((*schema.Scenario)(c.Scenario))
 }
 
 // examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of

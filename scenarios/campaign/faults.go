@@ -4,24 +4,28 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"meshsim/internal/human"
 	"meshsim/internal/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign/internal/nemesis"
 	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
-// FaultReport counts the faults that a campaign generated. Each seed has several runs: one with a
-// random schedule, and further ones that each add aimed faults to an earlier run.
+// FaultReport counts the faults that a campaign generated. Each seed has several runs: some with a
+// schedule of their own, and others that each add aimed faults to an earlier run.
 type FaultReport struct {
 	Runs     int            `json:"runs"`
 	Decided  int            `json:"decided"`  // runs that failed, or passed although a generated fault had an effect
 	Injected map[string]int `json:"injected"` // by kind; a fault that later runs inherit counts once
-	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event
+	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event or a packet
 
 	// The requested kinds that were not tested.
 	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
@@ -50,6 +54,23 @@ func (r *FaultReport) findUntested(requested []string) {
 	r.NoEffect = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
 }
 
+// Total returns the number of injected faults.
+func (r *FaultReport) Total() (n int) {
+	for _, count := range r.Injected {
+		n += count
+	}
+	return n
+}
+
+// ByKind lists the numbers of injected faults, as in "3 delay, 1 pause".
+func (r *FaultReport) ByKind() string {
+	var counts []string
+	for _, kind := range slices.Sorted(maps.Keys(r.Injected)) {
+		counts = append(counts, human.Count(int64(r.Injected[kind]))+" "+kind)
+	}
+	return strings.Join(counts, ", ")
+}
+
 // Untested describes the requested kinds that were not tested, in up to two lines.
 func (r *FaultReport) Untested() (lines []string) {
 	if len(r.NotInjected) > 0 {
@@ -59,6 +80,20 @@ func (r *FaultReport) Untested() (lines []string) {
 		lines = append(lines, "never had an effect: "+strings.Join(r.NoEffect, ", "))
 	}
 	return lines
+}
+
+// TimeSpent says how the workers of the last Run divided their time between the kinds of runs with generated
+// faults. It is not part of the report, because it varies.
+func (c *Campaign) TimeSpent() string {
+	var total time.Duration
+	for _, d := range c.spent {
+		total += d
+	}
+	var shares []string
+	for _, name := range slices.Sorted(maps.Keys(c.spent)) {
+		shares = append(shares, fmt.Sprintf("%d %% %s", (100*c.spent[name]+total/2)/max(total, 1), name))
+	}
+	return strings.Join(shares, ", ")
 }
 
 // Undecided reports whether a campaign of one scenario is vacuous: no run failed, but one left a
@@ -86,7 +121,12 @@ func (c *Campaign) checkFaults() (kinds []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return model.Kinds(), model.CheckRoom()
+	kinds = model.Kinds()
+	if table := c.withFaultKinds(c.Scenario).Fuzz; table != nil { // a kind that needs hosts may be named in vain
+		named, _ := schema.FuzzKinds(table.Kinds)
+		kinds = append(kinds, slices.DeleteFunc(named, func(k string) bool { return !slices.Contains(table.Kinds, k) || slices.Contains(kinds, k) })...)
+	}
+	return kinds, model.CheckRoom()
 }
 
 // withFaultKinds returns the scenario with FaultKinds applied to its [fuzz] table.
@@ -99,32 +139,63 @@ func (c *Campaign) withFaultKinds(s *scenarios.Scenario) *scenarios.Scenario {
 	return s
 }
 
-// aimedFaultRuns is the number of runs with aimed faults that follow a seed's random schedule.
-const aimedFaultRuns = 4
+// search is a way to choose the faults of a run.
+type search struct {
+	name string // for Campaign.TimeSpent
+
+	// next returns a scenario, and the earlier one to which it adds faults. It returns nil if there is none.
+	next func(*faultSearch) (parent, s *scenarios.Scenario)
+
+	steers bool // later runs may aim at this one
+}
+
+var (
+	sustained = search{"sustained faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.base, h.generator.Sustained() }, false}
+	scattered = search{"random faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.base, h.generator.Schedule() }, true}
+	atEvent   = search{"aimed faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.aim(false) }, true}
+	atRestart = search{"aimed faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.aim(true) }, true}
+	atPacket  = search{"aimed faults", func(h *faultSearch) (_, _ *scenarios.Scenario) {
+		return h.scattered, h.generator.AimAtPacket(h.scattered, h.packets)
+	}, false}
+)
+
+// The runs of one seed. Aimed faults find most bugs of state machines, whose events say where to aim. For hosts,
+// sustained faults find more.
+var (
+	usualSearches = []*search{&scattered, &atEvent, &atRestart, &atEvent, &atRestart, &atPacket, &sustained}
+	hostSearches  = []*search{&sustained, &sustained, &scattered, &atEvent, &atRestart, &atPacket, &sustained, &sustained, &sustained, &sustained}
+)
 
 // faultSearch is the state of one seed of a campaign with generated faults.
 type faultSearch struct {
 	*Campaign
+	base      *scenarios.Scenario
 	generator *nemesis.Generator
 	steering  *steering
 	result    seedResult
+
+	scattered *scenarios.Scenario // the run with a random schedule
+	packets   []nemesis.Packet    // of that run, to aim at
 }
 
-// searchFaults runs the scenario with a random fault schedule, and then with aimed faults, until a
-// run fails.
+// searchFaults runs the scenario with generated faults in several ways, until a run fails.
 func (c *Campaign) searchFaults(seed sim.Seed) (o seedResult, finished bool, err error) {
 	base := c.withFaultKinds(c.Scenario.WithSeed(seed))
 	g, err := nemesis.NewGenerator(base)
 	if err != nil {
 		return seedResult{seed: seed, scenario: base, failed: oracle.Failure{Signature: "bad scenario", Detail: err.Error()}}, true, nil
 	}
-	h := &faultSearch{Campaign: c, generator: g, steering: newSteering(g.IntN)}
-	h.result = seedResult{seed: seed, shown: map[string]bool{}, faults: newFaultReport()}
-	finished, err = h.run(base, g.Schedule())
-	for i := 0; i < aimedFaultRuns && finished && h.result.failed.Signature == ""; i++ {
-		if parent, s := h.aim(i%2 == 1); s != nil {
-			h.result.faults.Aimed += len(s.Faults) - len(parent.Faults)
-			finished, err = h.run(parent, s)
+	h := &faultSearch{Campaign: c, base: base, generator: g, steering: newSteering(g.IntN)}
+	h.result = seedResult{seed: seed, shown: map[string]bool{}, faults: newFaultReport(), spent: map[string]time.Duration{}}
+	searches := usualSearches
+	if build.HasHosts((*schema.Scenario)(base)) {
+		searches = hostSearches
+	}
+	for _, how := range searches {
+		if parent, s := how.next(h); s != nil {
+			if finished, err = h.run(how, parent, s); !finished || h.result.failed.Signature != "" {
+				break
+			}
 		}
 	}
 	return h.result, finished, err
@@ -147,15 +218,21 @@ func (h *faultSearch) aim(restart bool) (parent, s *scenarios.Scenario) {
 }
 
 // run examines s, which adds faults to parent.
-func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err error) {
+func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished bool, err error) {
 	count, added := h.result.faults, s.Faults[len(parent.Faults):]
 	first, oracles := count.Runs == 0, h.oracles()
+	const repeated = "runs with checks that repeat them"
+	name := repeated
 	if !first || s.Seed%repeatEvery != 1 {
-		oracles = slices.DeleteFunc(oracles, func(o Oracle) bool {
+		name, oracles = how.name, slices.DeleteFunc(oracles, func(o Oracle) bool {
 			cost := oracle.CostOf(o)
 			return cost.Repeats || cost.IgnoresFaults
 		})
 	}
+	if first && h.Elsewhere != nil && s.Seed%newProcessEvery == 0 {
+		name = repeated
+	}
+	defer func(start time.Time) { h.result.spent[name] += time.Since(start) }(time.Now())
 	ran, found, finished := h.examine(s, oracles, 0)
 	defer oracle.Release(ran)
 	if finished && first && found.Signature == "" {
@@ -166,7 +243,9 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 	}
 	h.result.scenario, h.result.failed = s, oracle.WithRootCause(ran, found)
 	addCoverage(h.result.shown, ran)
-	count.Runs++
+	if count.Runs++; parent != h.base {
+		count.Aimed += len(added)
+	}
 	for _, f := range added {
 		count.Injected[h.generator.KindOf(f.Name)]++
 	}
@@ -176,15 +255,15 @@ func (h *faultSearch) run(parent, s *scenarios.Scenario) (finished bool, err err
 		h.result.count(ran.Result)
 	}
 	count.Decided = h.result.verdicts.Passed + h.result.verdicts.Failed
-	if found.Signature != "" {
+	if found.Signature != "" || !how.steers {
 		return true, nil
 	}
 	from := h.generator.Until // what precedes the aimed faults was counted in the parent's run
 	for _, f := range added {
 		from = min(from, f.At)
 	}
-	if first {
-		from = h.generator.From
+	if parent == h.base {
+		from, h.scattered, h.packets = h.generator.From, s, h.generator.EdgePackets(ran.Events)
 	}
 	h.steering.sample(ran, from, h.generator.Until)
 	return true, nil

@@ -119,7 +119,7 @@ func TestGeneratedFaultsSpareACorrectProtocol(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, r.Signatures)
 	assert.False(t, r.Undecided())
-	assert.Len(t, r.Faults.Injected, 9)
+	assert.Len(t, r.Faults.Injected, 12)
 	assert.Positive(t, r.Faults.Aimed)
 }
 
@@ -197,7 +197,7 @@ fuzz = { kinds = ["crash_lose_state"], spare = ["n1", "n2"] }
 	assert.GreaterOrEqual(t, r.Failed, 4)
 }
 
-// Without the model, the run could end during the partition, or right after it.
+// The run must not end during the partition, or right after it.
 func TestShrinkingKeepsTheFaultModel(t *testing.T) {
 	t.Parallel()
 	const text = `version = 2
@@ -210,7 +210,7 @@ measure.drain = "50ms"
 `
 	free, err := campaign.Shrinker{Attempts: 60}.Shrink(load(t, text))
 	require.NoError(t, err)
-	assert.Less(t, free.Scenario.Duration, time.Second)
+	assert.GreaterOrEqual(t, free.Scenario.Duration-free.Scenario.Faults[0].Until, 9*time.Second, "the quiet time stays without a model too")
 	m, err := free.Scenario.Mesh()
 	require.NoError(t, err)
 	assert.Len(t, m.Nodes, 2)
@@ -225,4 +225,36 @@ measure.drain = "50ms"
 	m, err = s.Mesh()
 	require.NoError(t, err)
 	assert.Len(t, m.Links, 20)
+}
+
+func TestRecoveryIsRerunWithMoreTime(t *testing.T) {
+	t.Parallel()
+	const text = `version = 2
+duration = "3s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
+fault = [{ kind = "isolate", nodes = "n1", at = "0s", until = "2s" }]
+fuzz = { heal_by = "2s", keep_nodes = true }
+`
+	for expectation, want := range map[string]string{"drops.partition == 0": "It persists with 3s", "drops.partition <= traffic.delivered": "only slow"} {
+		c := &campaign.Campaign{Scenario: load(t, text+fmt.Sprintf("expect = [{ at_end = %q }]", expectation)), Runs: 1, Attempts: 1}
+		r, err := c.Run()
+		require.NoError(t, err)
+		require.NoError(t, c.Save(r, t.TempDir()))
+		assert.Contains(t, r.Signatures[0].Recovery, want)
+	}
+}
+
+// The run fails only if exactly one packet of a dense burst is duplicated.
+func TestOnePacketIsAimedAt(t *testing.T) {
+	t.Parallel()
+	c := &campaign.Campaign{Runs: 40, Faults: true, FaultKinds: []string{"duplicate"}, FailFast: true, Scenario: load(t, `version = 2
+duration = "1000s"
+topology = { kind = "line", nodes = 2 }
+routing.strategy = "direct"
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", start = "1s", interval = "1us", count = 1000 }]
+expect = [{ at_end = "copies.created != 1001" }]`)}
+	r, err := c.Run()
+	require.NoError(t, err)
+	assert.Positive(t, r.Failed)
 }

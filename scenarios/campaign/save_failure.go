@@ -68,6 +68,8 @@ func (f *Failure) shrunk(c *Campaign) (*scenarios.Scenario, oracle.Failure, stri
 	how := fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
 	if c.stopped() {
 		how += " " + resume
+	} else if f.Recovery = describeRecovery(shrunk.Scenario, t); f.Recovery != "" {
+		how += " " + f.Recovery
 	}
 	return shrunk.Scenario, oracle.Failure{Signature: shrunk.Signature, Detail: shrunk.detail}, how
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"time"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
@@ -66,7 +67,7 @@ func (c Shrinker) shrink(s *scenarios.Scenario, t *target) (*Shrunk, error) {
 	if c.Attempts == 0 {
 		c.Attempts = 2000
 	}
-	h := &shrinking{Shrinker: c, target: t}
+	h := &shrinking{Shrinker: c, target: t, shortest: whole.Duration}
 	h.Scenario = whole
 	if c.KeepNodes {
 		whole.Fuzz = cmp.Or(whole.Fuzz, &schema.Fuzz{})
@@ -83,7 +84,11 @@ func (c Shrinker) shrink(s *scenarios.Scenario, t *target) (*Shrunk, error) {
 	} else if h.Signature = c.Failing(whole, false); h.Signature == "" {
 		return nil, cmp.Or(startError(whole, c.Stop), ErrPasses)
 	}
+	failedAt := t.failedAt // before the next run replaces it
 	h.needsFaults = len(whole.Faults) > 0 && h.Failing(whole, true) != h.Signature
+	if !h.limits.hasModel && (!h.needsFaults || failedAt <= whole.Duration-h.limits.quiet) {
+		h.limits.quiet = 0 // only an expectation that fails after the faults can lack the time to recover
+	}
 	h.needsCode = h.failsBuiltIn(whole) == ""
 	h.Done = h.run()
 	return &h.Shrunk, nil
@@ -118,6 +123,7 @@ type shrinking struct {
 	Shrunk
 	target       *target
 	limits       limits
+	shortest     time.Duration // to which the run was halved
 	needsFaults  bool
 	needsCode    bool // it passes with built-in nodes
 	planExplicit bool // the contact plan is written out
@@ -301,7 +307,13 @@ func nodeIDs(s *scenarios.Scenario) []string {
 
 // duration halves the run as long as it still fails.
 func (h *shrinking) duration() {
-	for h.try("duration halved", h.limits.halve) {
+	for {
+		shorter := h.Scenario.Clone()
+		// Rounding may lengthen the run again, and then the two steps would alternate for ever.
+		if h.limits.halve(shorter); shorter.Duration >= min(h.Scenario.Duration, h.shortest) || !h.try("duration halved", h.limits.halve) {
+			return
+		}
+		h.shortest = shorter.Duration
 	}
 }
 

@@ -7,9 +7,10 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/nemesis"
+	"meshsim/scenarios/schema"
 )
 
-// limits are the properties of a scenario's [fuzz] table that shrinking must preserve. Without
+// limits are the properties of a scenario and its [fuzz] table that shrinking must preserve. Without
 // them, a bug could shrink to a failure that no protocol can avoid, such as a run that ends
 // before the nodes have had time to recover.
 type limits struct {
@@ -17,11 +18,12 @@ type limits struct {
 
 	hasModel bool
 	recovery time.Duration       // from heal_by to the end of the run
-	quiet    time.Duration       // likewise from the end of the last fault, if that is later
+	quiet    time.Duration       // from the end of the last fault, but at most recovery if there is a model
 	exempt   []nemesis.Violation // by the scenario's own faults
 }
 
 func limitsOf(s *scenarios.Scenario) (l limits, err error) {
+	l.quiet = (*schema.Scenario)(s).QuietTime()
 	if s.Fuzz == nil {
 		return l, nil
 	}
@@ -38,10 +40,7 @@ func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 			return l, err
 		}
 		l.hasModel, l.recovery, l.exempt = true, s.Duration-model.HealBy, model.Violations()
-		l.quiet = l.recovery
-		for _, f := range s.Faults {
-			l.quiet = min(l.quiet, s.Duration-f.Until)
-		}
+		l.quiet = min(l.quiet, l.recovery)
 	}
 	return l, nil
 }
@@ -59,10 +58,13 @@ func (l limits) forbids(r scenarios.Reduction) bool {
 	return l.hasModel && (strings.HasSuffix(r.What, "].from omitted") || strings.HasSuffix(r.What, "].to omitted"))
 }
 
-// halve halves the run. With a fault model, it halves only the part before heal_by.
+// halve halves the run, as far as the quiet time allows. With a fault model, it halves only the part before heal_by.
 func (l limits) halve(s *scenarios.Scenario) {
 	if !l.hasModel {
-		s.Duration /= 2
+		shortest := s.Duration - (*schema.Scenario)(s).QuietTime() + l.quiet
+		if s.Duration /= 2; l.quiet > 0 {
+			s.Duration = max(s.Duration, shortest)
+		}
 		return
 	}
 	s.Fuzz.HealBy /= 2

@@ -16,10 +16,7 @@ func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	for i := range c.Nodes {
 		c.Nodes[i].Go, c.Nodes[i].Disk = nil, nil
 	}
-	c.Faults = slices.DeleteFunc(c.Faults, func(f schema.Fault) bool { // a kill ends only a host program
-		crash, ok := f.Kind.(schema.NodeCrash)
-		return ok && crash.Kills()
-	})
+	c.Faults = slices.DeleteFunc(c.Faults, func(f schema.Fault) bool { return schema.NeedsHosts(f.Kind) })
 	if programs, _ := c.Programs(); len(programs) == 0 {
 		c.NodeDefaults.Params = nil
 		for i := range c.Nodes {

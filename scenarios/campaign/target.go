@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
@@ -39,6 +40,7 @@ type target struct {
 	fullRuns bool        // runs go on after their first failure, as those of a campaign do
 	stop     func() bool // polled during runs
 
+	failedAt time.Duration  // of the expectation, in the latest run that showed it
 	original Signature      // of the target in the scenario that the search starts from
 	last     oracle.Failure // of the latest run that showed the target
 }
@@ -205,6 +207,9 @@ func (t *target) run(s *scenarios.Scenario, o scenarios.Options) (f oracle.Failu
 	}
 	if i := slices.IndexFunc(r.Expectations, t.isExpectation); i >= 0 {
 		t.expr = r.Expectations[i].Expr
+		if k := slices.IndexFunc(r.Failures, func(f expect.Failure) bool { return f.Name == t.expectation }); k >= 0 {
+			t.failedAt = time.Duration(r.Failures[k].At)
+		}
 		if r.Stuck != "" { // only as good as the original if that was stuck, too
 			return main, true
 		}

@@ -192,7 +192,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 	a.outcomes = []*fileOutcome{fuzzOutcome(name, r, a.status, time.Since(started))}
 	a.warnAboutFuzzedTies(c)
 	done()
-	return errors.Join(err, a.reportFuzz(c.Scenario, r))
+	return errors.Join(err, a.reportFuzz(c, r))
 }
 
 // compareInNewProcess lets the campaign repeat some runs in new processes.
@@ -216,9 +216,9 @@ func (a *app) compareInNewProcess(ctx context.Context, c *campaign.Campaign) (re
 	return remove, nil
 }
 
-// reportFuzz prints the result for a scenario, or for random ones if it is nil.
-func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
-	word := "passed"
+// reportFuzz prints the result of a campaign.
+func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
+	s, word := c.Scenario, "passed"
 	switch {
 	case r.Failed > 0:
 		word = "failed"
@@ -256,6 +256,9 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 			p.Line(p.Wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
 				f.File, a.program, shellQuote(f.File), execFor(s, f.File))
 		}
+		if f.Recovery != "" && !a.quiet {
+			p.Line("    %s", f.Recovery)
+		}
 		if f.Compared != "" {
 			p.Line(p.Wording("    left %s, with which it was compared", "    wrote %s, the run that the oracle compared it with"), f.Compared)
 		}
@@ -263,7 +266,7 @@ func (a *app) reportFuzz(s *scenarios.Scenario, r *campaign.Report) error {
 	if s == nil {
 		a.reportCoverage(p, r)
 	} else {
-		a.reportFaults(p, s, r)
+		a.reportFaults(p, c, r)
 	}
 	return p.Err
 }

@@ -9,7 +9,6 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
 )
@@ -51,23 +50,21 @@ func setFaults(c *campaign.Campaign, kinds string) error {
 }
 
 // reportFaults says which faults a campaign of one scenario generated, and what it left untested.
-func (a *app) reportFaults(p *printer, s *scenarios.Scenario, r *campaign.Report) {
+func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report) {
 	if a.quiet {
 		return
 	}
-	switch f := r.Faults; {
+	switch s, f := c.Scenario, r.Faults; {
 	case f != nil:
-		total, kinds := 0, []string{}
-		for _, kind := range sortedKeys(f.Injected) {
-			total += f.Injected[kind]
-			kinds = append(kinds, human.Count(int64(f.Injected[kind]))+" "+kind)
-		}
-		p.Line("  injected %s in %s, %s aimed at events", console.Plural(int64(total), "fault"), console.Plural(int64(f.Runs), "run"), human.Count(int64(f.Aimed)))
-		if total > 0 {
-			p.Line("    %s", strings.Join(kinds, ", "))
+		p.Line("  injected %s in %s, %s aimed at events", console.Plural(int64(f.Total()), "fault"), console.Plural(int64(f.Runs), "run"), human.Count(int64(f.Aimed)))
+		if f.Total() > 0 {
+			p.Line("    %s", f.ByKind())
 		}
 		for _, line := range f.Untested() {
 			p.Line("  %s", line)
+		}
+		if f.Runs > 0 {
+			p.Line("  time spent searching: %s", c.TimeSpent())
 		}
 	case s.Record != nil: // a failure file is fuzzed to repeat one run
 	case len(s.Faults) == 0:

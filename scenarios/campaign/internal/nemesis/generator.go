@@ -33,11 +33,12 @@ type Generator struct {
 	targets   []sim.NodeID // the nodes that aren't spared, ascending
 	pairs     []topology.LinkPair
 	generated map[string]string // kind by fault name
+	scale     time.Duration     // of the sustained schedule that is being generated, or 0
 	serial    int               // of the last name
 }
 
-// NewGenerator returns the generator for a scenario and its seed. Each seed uses a random subset
-// of the model's kinds, because one kind of fault can hide the bugs that another would reveal
+// NewGenerator returns the generator for a scenario and its seed. Its random and aimed faults use
+// a random subset of the model's kinds, because one kind of fault can hide the bugs that another would reveal
 // (swarm testing).
 func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
 	m, err := NewModel(s)
@@ -56,8 +57,12 @@ func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
 	}
 	g.targets = without(m.mesh.Primary(), func(n sim.NodeID) bool { return slices.Contains(m.spare, n) })
 	g.crashes = without(m.kinds, func(k kind) bool { return !strings.HasPrefix(k.name, "crash") })
+	aimable := without(m.kinds, func(k kind) bool { return k.weight == 0 })
+	if len(aimable) == 0 {
+		aimable = m.kinds
+	}
 	for len(g.enabled) == 0 {
-		g.enabled = without(m.kinds, func(kind) bool { return g.IntN(2) == 0 })
+		g.enabled = without(aimable, func(kind) bool { return g.IntN(2) == 0 })
 	}
 	return g, nil
 }
@@ -68,7 +73,7 @@ func (g *Generator) KindOf(fault string) string { return g.generated[fault] }
 // Schedule returns the scenario with faults at random times.
 func (g *Generator) Schedule() *scenarios.Scenario {
 	return cmp.Or(g.extend(g.base, 1+g.IntN(maxScheduled), func(int) proposal {
-		return proposal{pick(g, g.enabled), pick(g, g.targets), g.From + time.Duration(g.Int64N(int64(g.span()))), g.duration()}
+		return proposal{kind: pick(g, g.enabled), node: pick(g, g.targets), at: g.From + time.Duration(g.Int64N(int64(g.span()))), length: g.duration()}
 	}), g.base)
 }
 
@@ -85,7 +90,7 @@ func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.
 		if g.IntN(2) == 0 { // lets the messages that the node just sent leave or arrive
 			delay = g.logUniform(g.span()>>14, g.span()>>7)
 		}
-		return proposal{g.pickWeighted(g.enabled), target, at + delay, g.duration()}
+		return proposal{kind: g.pickWeighted(g.enabled), node: target, at: at + delay, length: g.duration()}
 	})
 }
 
@@ -96,13 +101,17 @@ func (g *Generator) Restart(s *scenarios.Scenario, node sim.NodeID, from, until 
 	if len(g.crashes) == 0 || quarter == 0 {
 		return nil
 	}
-	return g.extend(s, 1, func(int) proposal { return proposal{g.pickWeighted(g.crashes), node, from + 2*quarter, quarter} })
+	return g.extend(s, 1, func(int) proposal {
+		return proposal{kind: g.pickWeighted(g.crashes), node: node, at: from + 2*quarter, length: quarter}
+	})
 }
 
 // proposal is a fault that the model may yet forbid.
 type proposal struct {
 	kind       kind
 	node       sim.NodeID
+	link       *topology.LinkPair // nil: any link of the node
+	everyNode  bool               // a stall takes all hosts
 	at, length time.Duration
 }
 
@@ -120,9 +129,12 @@ func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) pro
 			if p.at < g.From || p.at >= g.Until || !g.mayTarget(p.node) {
 				continue
 			}
-			f := schema.Fault{Kind: p.kind.at(g, p.node), At: p.at, Until: min(p.at+p.length, g.Until)}
+			f := schema.Fault{Kind: g.faultFor(p), At: p.at, Until: min(p.at+p.length, g.Until)}
 			if f.Kind == nil {
 				continue
+			}
+			if p.kind.permanent {
+				f.Until = 0
 			}
 			if with := append(down, g.outages(f)...); len(g.broken(f, with)) == 0 {
 				f.Name = g.newName()
@@ -176,7 +188,7 @@ func (g *Generator) logUniform(low, high time.Duration) time.Duration {
 func (g *Generator) pickWeighted(from []kind) kind {
 	var weighted []kind
 	for _, k := range from {
-		weighted = append(weighted, slices.Repeat([]kind{k}, k.weight)...)
+		weighted = append(weighted, slices.Repeat([]kind{k}, max(k.weight, 1))...)
 	}
 	return pick(g, weighted)
 }

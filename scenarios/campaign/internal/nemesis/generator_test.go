@@ -1,6 +1,7 @@
 package nemesis
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 	"time"
@@ -25,7 +26,9 @@ func load(t *testing.T, text string) *scenarios.Scenario {
 func generate(t *testing.T, s *scenarios.Scenario) (*Generator, *scenarios.Scenario) {
 	g, err := NewGenerator(s)
 	require.NoError(t, err)
-	s = g.Schedule()
+	if s = g.Schedule(); s.Seed%2 == 1 {
+		s = cmp.Or(g.Sustained(), s)
+	}
 	for range 4 {
 		node, at := pick(g, g.mesh.Primary()), time.Duration(g.Int64N(int64(s.Duration)))
 		if next := g.Aim(s, at, node, pick(g, g.mesh.Primary())); next != nil {
@@ -45,7 +48,7 @@ func TestEveryKindHasARow(t *testing.T) {
 	}
 	all, err := schema.FuzzKinds(nil)
 	require.NoError(t, err)
-	assert.Equal(t, all, names)
+	assert.ElementsMatch(t, append(all, "permanent_crash"), names)
 }
 
 // The scenario's own faults take up to two nodes down. The events of a run show which nodes are down.
@@ -94,7 +97,7 @@ fault = [
 		}
 	}
 	assert.Equal(t, 2, most)
-	assert.Len(t, seen, len(kinds))
+	assert.Len(t, seen, len(without(kinds, func(k kind) bool { return k.needsHosts || k.permanent || k.name == "duplicate" })))
 }
 
 func TestOnlyTheChosenKinds(t *testing.T) {
@@ -120,7 +123,7 @@ func TestEveryKindIsValidOnOddMeshes(t *testing.T) {
 		`topology.kind = "links"` + "\n" + `links = [{ from = "a-b", to = "c" }, { from = "c", to = "a" }]`,
 		`topology = { kind = "star", nodes = 4 }` + "\n" + `link = { bandwidth = "1Mbit/s", burst_loss = { p = "1%", r = "50%" } }`,
 	} {
-		for _, k := range kinds {
+		for _, k := range without(kinds, func(k kind) bool { return k.needsHosts }) {
 			_, s := generate(t, load(t, fmt.Sprintf("%s\nfuzz.kinds = [%q]", mesh, k.name)))
 			assert.NotEmpty(t, s.Faults, "%s on %s", k.name, mesh)
 			_, err := scenarios.LoadBytes(s.TOML(), "again.toml")
@@ -163,5 +166,32 @@ func TestFaultsFallInsideTheMeasuredWindow(t *testing.T) {
 		}
 		assert.GreaterOrEqual(t, first, window[0], settings)
 		assert.Equal(t, window[1], last, settings)
+	}
+}
+
+func TestSustainedFaultsRecurWithFewKinds(t *testing.T) {
+	base, total := load(t, `topology = { kind = "full", nodes = 3 }`), 0
+	for seed := range sim.Seed(30) {
+		g, err := NewGenerator(base.WithSeed(seed))
+		require.NoError(t, err)
+		s, used := cmp.Or(g.Sustained(), base), map[string]bool{}
+		for _, f := range s.Faults {
+			used[g.KindOf(f.Name)] = true
+		}
+		assert.LessOrEqual(t, len(used), 3)
+		total += len(s.Faults)
+	}
+	assert.Greater(t, total, 30*15)
+}
+
+func TestPermanentCrashesLeaveAMajority(t *testing.T) {
+	for seed := range sim.Seed(10) {
+		_, s := generate(t, load(t, "topology = { kind = 'full', nodes = 5 }\nfuzz.kinds = ['permanent_crash']").WithSeed(seed))
+		down := map[string]bool{}
+		for _, f := range s.Faults {
+			assert.Zero(t, f.Until)
+			down[f.Kind.(schema.NodeCrash).Nodes[0]] = true
+		}
+		assert.Contains(t, []int{1, 2}, len(down))
 	}
 }

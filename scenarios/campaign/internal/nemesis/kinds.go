@@ -1,6 +1,7 @@
 package nemesis
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -14,46 +15,83 @@ type kind struct {
 	name string // as in schema.FuzzKinds
 
 	// weight is the relative frequency among aimed faults. It is high for the kinds whose effect
-	// depends most on their exact time.
+	// depends most on their exact time. Kinds without one are used only in other ways.
 	weight int
+
+	// sustained is the relative frequency in sustained schedules.
+	sustained int
 
 	// is reports whether a fault is of this kind.
 	is func(schema.FaultKind) bool
 
-	// at returns a fault that targets the node, or nil if there is none.
-	at func(g *Generator, node sim.NodeID) schema.FaultKind
+	// A kind has one of these two. at returns a fault that targets the proposal's node, or nil if there is none.
+	at     func(*Generator, proposal) schema.FaultKind
+	onLink func(*Generator, schema.LinkSet) schema.FaultKind
+
+	// onPacket, if it is not nil, returns a fault that is certain to affect a packet on the link.
+	onPacket func(*Generator, schema.LinkSet) schema.FaultKind
+
+	needsHosts, oneWay, permanent bool
 }
 
 var kinds = []kind{
-	{"crash_keep_state", 2, loses("nothing"), func(g *Generator, node sim.NodeID) schema.FaultKind {
-		return schema.NodeCrash{Nodes: g.ids(node), Lose: "nothing"}
+	{name: "crash_keep_state", weight: 2, sustained: 1, is: crashes("nothing", false), at: crash("nothing", "")},
+	{name: "crash_lose_state", weight: 8, sustained: 1, is: crashes("state", false), at: crash("state", "")},
+	{name: "crash_kill", weight: 4, sustained: 1, is: crashes("nothing", true), at: crash("nothing", "kill"), needsHosts: true},
+	{name: "permanent_crash", weight: 2, sustained: 2, is: crashes("state", false), at: crash("state", ""), permanent: true},
+	{name: "pause", weight: 1, sustained: 1, is: is[schema.Pause], at: func(g *Generator, p proposal) schema.FaultKind {
+		return schema.Pause{Nodes: g.ids(p.node)}
 	}},
-	{"crash_lose_state", 8, loses("state"), func(g *Generator, node sim.NodeID) schema.FaultKind {
-		return schema.NodeCrash{Nodes: g.ids(node), Lose: "state"}
+	{name: "stall", weight: 1, is: is[schema.Stall], at: (*Generator).stall, needsHosts: true},
+	{name: "partition_twoway", weight: 2, sustained: 2, is: cuts(false), at: func(g *Generator, p proposal) schema.FaultKind {
+		return g.partition(p.node, false)
 	}},
-	{"pause", 1, is[schema.Pause], func(g *Generator, node sim.NodeID) schema.FaultKind {
-		return schema.Pause{Nodes: g.ids(node)}
+	{name: "partition_oneway", weight: 3, sustained: 1, is: cuts(true), at: func(g *Generator, p proposal) schema.FaultKind {
+		return g.partition(p.node, true)
 	}},
-	{"partition_twoway", 2, cuts(false), func(g *Generator, node sim.NodeID) schema.FaultKind {
-		return g.partition(node, false)
+	{name: "link_down", weight: 1, sustained: 3, is: is[schema.LinkDown], onLink: linkDown},
+	{name: "oneway_link", sustained: 2, is: is[schema.LinkDown], onLink: linkDown, oneWay: true},
+	{name: "hold", sustained: 1, is: is[schema.Hold], onLink: func(_ *Generator, links schema.LinkSet) schema.FaultKind {
+		return schema.Hold{Links: links}
 	}},
-	{"partition_oneway", 3, cuts(true), func(g *Generator, node sim.NodeID) schema.FaultKind {
-		return g.partition(node, true)
+	{name: "delay", weight: 1, sustained: 1, is: is[schema.Clog], onLink: delay, onPacket: delay},
+	{name: "loss", weight: 1, sustained: 1, is: is[schema.LinkChange], onLink: lose(false), onPacket: lose(true)},
+	{name: "duplicate", is: is[schema.LinkChange], onLink: duplicate, onPacket: duplicate},
+	{name: "clock_jump", weight: 1, sustained: 1, is: is[schema.ClockSkew], at: func(g *Generator, p proposal) schema.FaultKind {
+		offset := g.logUniform(cmp.Or(g.scale>>2, g.span()>>10), g.span()) * time.Duration(1-2*g.IntN(2))
+		return schema.ClockSkew{Nodes: g.ids(p.node), Offset: schema.Offset(offset)}
 	}},
-	{"link_down", 1, is[schema.LinkDown], onLinks(func(_ *Generator, links schema.LinkSet) schema.FaultKind {
-		return schema.LinkDown{Links: links}
-	})},
-	{"delay", 1, is[schema.Clog], onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
-		return schema.Clog{Links: links, Delay: g.logUniform(g.span()>>10, g.span()>>3)}
-	})},
-	{"loss", 1, is[schema.LinkChange], onLinks(func(g *Generator, links schema.LinkSet) schema.FaultKind {
-		loss := sim.One / 10 * schema.Ratio(2+g.IntN(8))
+}
+
+func crash(lose, how string) func(*Generator, proposal) schema.FaultKind {
+	return func(g *Generator, p proposal) schema.FaultKind {
+		if how == "kill" && !g.isHost(p.node) {
+			return nil
+		}
+		return schema.NodeCrash{Nodes: g.ids(p.node), Lose: lose, How: how}
+	}
+}
+
+func linkDown(_ *Generator, links schema.LinkSet) schema.FaultKind {
+	return schema.LinkDown{Links: links}
+}
+
+func delay(g *Generator, links schema.LinkSet) schema.FaultKind {
+	return schema.Clog{Links: links, Delay: g.logUniform(cmp.Or(g.scale>>4, g.span()>>10), cmp.Or(g.scale, g.span()>>3))}
+}
+
+func lose(all bool) func(*Generator, schema.LinkSet) schema.FaultKind {
+	return func(g *Generator, links schema.LinkSet) schema.FaultKind {
+		loss := sim.One
+		if !all {
+			loss = sim.One / 10 * schema.Ratio(2+g.IntN(8))
+		}
 		return schema.LinkChange{Links: links, Set: schema.LinkValues{Loss: &loss}}
-	})},
-	{"clock_jump", 1, is[schema.ClockSkew], func(g *Generator, node sim.NodeID) schema.FaultKind {
-		offset := g.logUniform(g.span()>>10, g.span()) * time.Duration(1-2*g.IntN(2))
-		return schema.ClockSkew{Nodes: g.ids(node), Offset: schema.Offset(offset)}
-	}},
+	}
+}
+
+func duplicate(_ *Generator, links schema.LinkSet) schema.FaultKind {
+	return schema.LinkChange{Links: links, Set: schema.LinkValues{Duplicate: new(sim.One)}}
 }
 
 func is[T schema.FaultKind](f schema.FaultKind) bool {
@@ -61,10 +99,10 @@ func is[T schema.FaultKind](f schema.FaultKind) bool {
 	return ok
 }
 
-func loses(what string) func(schema.FaultKind) bool {
+func crashes(lose string, kills bool) func(schema.FaultKind) bool {
 	return func(f schema.FaultKind) bool {
 		crash, ok := f.(schema.NodeCrash)
-		return ok && crash.Lose == what
+		return ok && crash.Lose == lose && crash.Kills() == kills
 	}
 }
 
@@ -97,27 +135,48 @@ func (g *Generator) partition(node sim.NodeID, oneWay bool) schema.FaultKind {
 	return schema.Partition{Groups: groups, OneWay: oneWay}
 }
 
-// onLinks returns a kind.at for a fault on one or all of the node's links.
-func onLinks(fault func(*Generator, schema.LinkSet) schema.FaultKind) func(*Generator, sim.NodeID) schema.FaultKind {
-	return func(g *Generator, node sim.NodeID) schema.FaultKind {
-		var links schema.LinkSet
-		for _, p := range g.pairs {
-			if (p.From == node || p.To == node) && g.mayTarget(p.From) && g.mayTarget(p.To) {
-				links = append(links, g.mesh.PairName(p))
-			}
-		}
-		if len(links) == 0 {
-			return nil
-		}
-		if g.IntN(2) == 0 {
-			links = schema.LinkSet{pick(g, links)}
-		}
-		f := fault(g, links)
-		if what, _ := topology.WiredOnly(f); what != "" && g.hasRadioLink(links) {
-			return nil
-		}
-		return f
+// faultFor returns the fault of a proposal, or nil if there is none. Unless the proposal has a link, a fault on
+// links takes one or all of the node's.
+func (g *Generator) faultFor(p proposal) schema.FaultKind {
+	if p.kind.onLink == nil {
+		return p.kind.at(g, p)
 	}
+	pairs := g.pairs
+	if p.link != nil {
+		pairs = []topology.LinkPair{*p.link}
+	}
+	var links schema.LinkSet
+	for _, pair := range pairs {
+		if (pair.From == p.node || pair.To == p.node) && g.mayTarget(pair.From) && g.mayTarget(pair.To) {
+			links = append(links, g.linkName(pair, p.kind.oneWay))
+		}
+	}
+	if len(links) == 0 {
+		return nil
+	}
+	if g.IntN(2) == 0 {
+		links = schema.LinkSet{pick(g, links)}
+	}
+	return g.ifPossible(links, p.kind.onLink(g, links))
+}
+
+// linkName names a pair of links, or a random one of its directions.
+func (g *Generator) linkName(pair topology.LinkPair, oneWay bool) string {
+	if !oneWay {
+		return g.mesh.PairName(pair)
+	}
+	if g.IntN(2) == 0 && g.mesh.Link(pair.To, pair.From) != nil {
+		pair.From, pair.To = pair.To, pair.From
+	}
+	return g.mesh.Nodes[pair.From].ID + "->" + g.mesh.Nodes[pair.To].ID
+}
+
+// ifPossible returns a fault on links, or nil if it needs wires and they are not.
+func (g *Generator) ifPossible(links schema.LinkSet, f schema.FaultKind) schema.FaultKind {
+	if what, _ := topology.WiredOnly(f); what != "" && g.hasRadioLink(links) {
+		return nil
+	}
+	return f
 }
 
 func (g *Generator) hasRadioLink(links schema.LinkSet) bool {

@@ -2,11 +2,13 @@ package nemesis
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -20,6 +22,7 @@ type Model struct {
 
 	mesh    *scenarios.Mesh
 	kinds   []kind
+	hostOf  func(id string) (program, table string)
 	maxDown int
 	spare   []sim.NodeID
 	end     time.Duration  // of the run
@@ -51,12 +54,14 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	}
 	from, to := s.Measure.Warmup, s.Duration-s.Measure.Drain
 	healBy := cmp.Or(table.HealBy, from+max(1, (to-from)*3/5))
+	hasHosts := build.HasHosts((*schema.Scenario)(s))
 	m := &Model{
 		HealBy:  healBy,
 		From:    from,
 		Until:   min(healBy, to),
 		mesh:    mesh,
-		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) }),
+		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) || k.needsHosts && !hasHosts }),
+		hostOf:  build.HostIndex((*schema.Scenario)(s)),
 		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-1)/2)),
 		spare:   mesh.Named(table.Spare),
 		end:     s.Duration,
@@ -74,8 +79,11 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	return m, nil
 }
 
-// CheckRoom returns an error if no generated fault can begin in the measured window.
+// CheckRoom returns an error if no fault can be generated.
 func (m *Model) CheckRoom() error {
+	if len(m.kinds) == 0 {
+		return errors.New("the requested kinds of faults need host programs, and no node has one")
+	}
 	if m.From < m.Until {
 		return nil
 	}
@@ -89,6 +97,11 @@ func (m *Model) Kinds() (names []string) {
 		names = append(names, k.name)
 	}
 	return names
+}
+
+func (m *Model) isHost(node sim.NodeID) bool {
+	program, _ := m.hostOf(m.mesh.Nodes[node].ID)
+	return program != ""
 }
 
 // span is the time available for faults, which also scales their lengths.
@@ -118,10 +131,14 @@ func (m *Model) broken(f schema.Fault, down []outage) (keys []string) {
 	if clog, ok := f.Kind.(schema.Clog); ok {
 		healed += clog.Delay // when its last packet is no longer delayed
 	}
-	if f.Until == 0 || f.Every != 0 || healed > m.HealBy {
+	permanent := f.Until == 0 && slices.ContainsFunc(m.kinds, func(k kind) bool { return k.permanent && k.is(f.Kind) })
+	if permanent {
+		healed = f.At
+	}
+	if f.Until == 0 && !permanent || f.Every != 0 || healed > m.HealBy {
 		return append(keys, "heal_by")
 	}
-	if len(m.outages(f)) > 0 && mostDown(down, f.At, f.Until) > m.maxDown {
+	if len(m.outages(f)) > 0 && mostDown(down, f.At, cmp.Or(f.Until, m.end+1)) > m.maxDown {
 		keys = append(keys, "max_down")
 	}
 	return keys
@@ -168,7 +185,7 @@ func (m *Model) outages(f schema.Fault) (all []outage) {
 			all = append(all, outage{node, o.At, cmp.Or(o.Until, until)})
 		}
 	}
-	if impact := schema.ImpactOf(f.Kind); impact != schema.NodesDown && impact != schema.NodesPaused {
+	if impact := schema.ImpactOf(f.Kind); impact != schema.NodesDown && impact != schema.NodesPaused && !is[schema.NodeCrash](f.Kind) {
 		return all
 	}
 	targets, _ := m.mesh.Targets(f.Kind) // the scenario is valid

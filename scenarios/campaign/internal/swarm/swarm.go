@@ -140,7 +140,7 @@ func words(key string) []string { return allWords()[key] }
 var allWords = sync.OnceValue(func() map[string][]string {
 	all := map[string][]string{}
 	for _, f := range scenarios.Features() {
-		if key, word, ok := strings.Cut(f, "="); ok {
+		if key, word, ok := strings.Cut(f, "="); ok && f != "fault.kind=stall" { // it needs hosts
 			all[key] = append(all[key], word)
 		}
 	}

@@ -1,0 +1,37 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// describeRecovery reruns a scenario whose expectation fails at the end, with three times its quiet time. It
+// says whether the failure persists, or returns "" if that doesn't apply or isn't known.
+func describeRecovery(s *scenarios.Scenario, t *target) string {
+	quiet := (*schema.Scenario)(s).QuietTime()
+	atEnd := slices.ContainsFunc(s.Expects, func(e schema.Expect) bool { return e.AtEnd != "" && e.AtEnd == t.expr })
+	if !atEnd || len(s.Faults) == 0 || quiet <= 0 {
+		return ""
+	}
+	longer := s.Clone()
+	longer.Duration += 2 * quiet
+	if (*schema.Scenario)(longer).QuietTime() != 3*quiet { // a fault recurs
+		return ""
+	}
+	r, err := longer.Run(scenarios.Options{Stop: t.stop, OutcomeOnly: true})
+	if err != nil || r.Interrupted {
+		return ""
+	}
+	times := fmt.Sprintf("with %v instead of %v after the last fault", (3 * quiet).Round(time.Millisecond), quiet.Round(time.Millisecond))
+	switch {
+	case slices.ContainsFunc(r.Expectations, t.isExpectation):
+		return "It persists " + times + "."
+	case r.Verdict == scenarios.Passed:
+		return "It passes " + times + ", so recovery may be only slow."
+	}
+	return ""
+}
