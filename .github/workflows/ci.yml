@@ -158,6 +158,19 @@ jobs:
           cache-dependency-path: go.sum
       - run: sudo apt-get update -q && sudo apt-get install -q -y tshark
       - run: bash .ci/hosts nightly
+  bugs: # every night: generated faults find the known bugs of real libraries
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: examples/hosts/go.mod
+          cache-dependency-path: examples/hosts/go.sum
+      - run: bash .ci/bugs
   newest-go: # every night: names the edits of the overlay that the newest Go doesn't fit
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
