@@ -40,8 +40,9 @@ func TestSavedFailureOfAProgram(t *testing.T) {
 	const file = "fails/restarts-3.fail.toml"
 	text := read(t, file)
 	assert.Contains(t, text, "with seed 3, the first of 2 seeds that failed this way")
-	assert.Contains(t, text, `duration = "2s"`)
-	assert.Contains(t, text, "== 1)) at 2s\n", "the header describes the shrunk run")
+	assert.Contains(t, text, `duration = "8s"`, "the quiet time stays")
+	assert.Contains(t, text, "It persists with 19.5s instead of 6.5s")
+	assert.Contains(t, text, "== 1)) at 8s\n")
 	assert.Equal(t, "same\n", meshsim("replay", file).stdout)
 
 	why := meshsim("explain", file)
