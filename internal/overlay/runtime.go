@@ -73,6 +73,8 @@ var runtimeEdits = []edit{
 	// Inside a process, all randomness comes from the seed.
 	{"runtime/select.go", 1, "cheaprandn(uint32(norder + 1))", "simOrderRand() % uint32(norder+1)"},
 	{"runtime/time.go", 1, "t.rand = cheaprand()", "t.rand = simOrderRand()"},
+	// A stopped timer that stays in the heap saves a draw, so the collector must not interrupt the cleaning.
+	{"runtime/time.go", 1, "if gp.preemptStop {", "if gp.preemptStop && !simOwns(gp.bubble) {"},
 	// A select would add its timers in the order of their channels' addresses.
 	{"runtime/select.go", 1, "\t\tif c.timer != nil {\n\t\t\tblockTimerChan(c)\n\t\t}\n\t}\n",
 		"}\nfor _, i := range pollorder { if c := scases[i].c; c.timer != nil { blockTimerChan(c) } }\n"},
