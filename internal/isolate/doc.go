@@ -3,5 +3,5 @@
 // The new process is this executable again. It runs the whole scenario with the real programs, and streams
 // their actions to a pipe. The original process runs the scenario too, with hosts that repeat those actions.
 // Its sinks, checks and results therefore work as in any other run. The simulator's own work is done twice,
-// but that costs less than a round trip between the processes for each step.
+// in exchange for needing no round trip between the processes at each step.
 package isolate
