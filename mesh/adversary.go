@@ -90,7 +90,7 @@ func (a *adversary) context(now clock.Time, out *Outbox) *Context {
 
 // stepRouter has the inner node handle an input. If the adversary is active and the node
 // forwards somebody else's message unharmed, stepRouter returns the index of that act,
-// otherwise noAct.
+// otherwise noAct. An active adversary relays no duplicates, since those would get past it unharmed.
 func (a *adversary) stepRouter(now clock.Time, in *Input, out *Outbox) int {
 	first := len(out.Acts)
 	a.inner.Step(now, in, out)
@@ -98,8 +98,12 @@ func (a *adversary) stepRouter(now clock.Time, in *Input, out *Outbox) int {
 		return noAct
 	}
 	for i := first; i < len(out.Acts); i++ {
-		if act := &out.Acts[i]; act.Kind == ActSend && act.Envelope == in.Envelope && act.Misdeed == trace.NoMisdeed {
+		switch act := &out.Acts[i]; {
+		case act.Kind == ActSend && act.Envelope == in.Envelope && act.Misdeed == trace.NoMisdeed:
 			return i
+		case act.Kind == ActRelayAgain:
+			out.Acts = slices.Delete(out.Acts, i, i+1)
+			return noAct
 		}
 	}
 	return noAct

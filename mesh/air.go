@@ -66,10 +66,13 @@ func (o *Outbox) Radiate(e *Envelope, air Air) {
 
 // Cancel removes the envelope with this id from the queue of the node's radio, and ends its
 // repeats. It has no effect on a frame that is already committed, or without a radio.
-func (o *Outbox) Cancel(id trace.EnvelopeID) {
+func (o *Outbox) Cancel(id trace.EnvelopeID) { o.actOnID(ActCancel, id) }
+
+// actOnID appends an act whose envelope has only its id.
+func (o *Outbox) actOnID(kind ActKind, id trace.EnvelopeID) *Act {
 	e := o.newEnvelope()
 	*e = Envelope{ID: id, Hops: e.Hops[:0]}
-	o.nextAct(ActCancel, e)
+	return o.nextAct(kind, e)
 }
 
 // keepAir returns a copy of air that is valid until the end of the step. Acts hold a pointer,

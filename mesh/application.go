@@ -67,6 +67,9 @@ func (c *Context) answer(m *Envelope, a Answer, incarnation uint64) {
 		c.offer(rtt.State, e)
 		return
 	}
+	if c.router.listener != nil {
+		e.Payload = c.router.listener.Reply(m)
+	}
 	author.identity.Sign(e)
 	c.router.seen.add(e) // its id may be known: a request that was forgotten is answered again
 	c.submit(e)

@@ -82,7 +82,7 @@ func (l *Claims) ask(c *Context, cl *claim) {
 	if len(next) == 0 {
 		if !cl.cooldown && slices.ContainsFunc(cl.votes, func(v vote) bool { return v.says == silent }) {
 			cl.armed, cl.cooldown = true, true
-			c.Wake(l.VerifyTimeout<<min(cl.cooldowns, maxCooldownDoublings), claimTag(cl.serial, timerVotes))
+			c.Wake(c.RetryWait(l.VerifyTimeout<<min(cl.cooldowns, maxCooldownDoublings)), claimTag(cl.serial, timerVotes))
 			cl.cooldowns++
 		}
 		return
@@ -101,7 +101,7 @@ func (l *Claims) awaitVotes(c *Context, cl *claim) {
 		l.serials++
 	}
 	cl.armed, cl.cooldown, cl.askedAt = true, false, c.Now
-	c.Wake(l.VerifyTimeout, claimTag(cl.serial, timerVotes))
+	c.Wake(c.RetryWait(l.VerifyTimeout), claimTag(cl.serial, timerVotes))
 }
 
 // maxCooldownDoublings bounds how often the pause between two rounds of questions is

@@ -158,7 +158,7 @@ func (h *Handshakes) takeDecision(c *Context, p *handshake, m *cipMessage) {
 	}
 	after := time.Duration(m.retryAfterMS) * time.Millisecond
 	c.Tell(trace.Event{Kind: trace.HandshakeDeferred, Peer: p.peer, Payload: trace.Payload{Detail: "asks to wait for " + after.String()}})
-	h.armTimer(c, p, after)
+	h.armTimer(c, p, c.RetryWait(after))
 }
 
 func retryHello(h *Handshakes, c *Context, p *handshake, _ *cipMessage) {

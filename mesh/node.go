@@ -112,7 +112,7 @@ type Act struct {
 
 	Envelope *Envelope
 	To       []sim.NodeID  // Send
-	After    time.Duration // Wake, WakeOwn, by the node's own clock
+	After    time.Duration // Wake, WakeOwn, by the node's own clock; Postpone
 	Tag      uint64        // Wake, WakeOwn; Tell, Offer, Hand, Store: index in Facts; SendStored: earlier transfers
 	Mark     *trust.Mark   // Note; Store, SendStored, DropStored: the store_put event
 	Because  []*trust.Mark // Tell
@@ -141,6 +141,8 @@ const (
 	ActSendStored // the stored Envelope goes to one neighbour
 	ActDropStored // the stored Envelope is dropped
 	ActCancel     // the radio gives up the envelope with the id of Envelope, whose other fields are not set
+	ActRelayAgain // the radio sends Envelope, which the node has dropped as a duplicate; see Context.RelayAgain
+	ActPostpone   // like ActCancel, but the envelope joins the queue again; see Context.Postpone
 )
 
 // Send hands the envelope to the links to the given neighbours, one copy each. The

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/clock"
+	"meshsim/internal/jitter"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -16,7 +16,7 @@ type Radio struct {
 	Wired   []sim.NodeID                   // neighbours that are reached by wire, in ascending order
 
 	Jitter sim.Number // the longest delay of a radiated relay, 0 … 1000 of its air times
-	Random sim.Stream // of this node, for Jitter
+	Random sim.Stream // of this node, for Jitter and the jitter of timers
 }
 
 // maxJitter is the largest Radio.Jitter, in air times.
@@ -37,6 +37,21 @@ func (r *Radio) jitter(e *Envelope) time.Duration {
 	}
 	airTime := min(r.AirTime(e.Size), maxAirWait/maxJitter)
 	return time.Duration(sim.Below(r.Random.Draw(e.Key, 0), sim.ScaleHalfUp(uint64(airTime), uint64(r.Jitter), 1e9)+1))
+}
+
+// stream returns the stream for package jitter. r may be nil.
+func (r *Radio) stream() *sim.Stream {
+	if r == nil {
+		return nil
+	}
+	return &r.Random
+}
+
+// RetryWait returns the span to pass to Wake for a time-out after which the protocol sends again.
+// At a node with a radio it is up to 50 % longer, at random, so that frames that have collided don't
+// collide again. At other nodes it is the time-out itself.
+func (c *Context) RetryWait(timeout time.Duration) time.Duration {
+	return jitter.Retry(c.router.radio.stream(), uint64(c.Now), timeout)
 }
 
 // RadiatingPolicy is a ForwardingPolicy that can forward an envelope to every node in radio range.
@@ -86,34 +101,13 @@ func (c *Context) broadcastControl(typ string, p SealedPayload, to []sim.NodeID)
 	return send.Envelope.ID, true
 }
 
-// receiveFrame is arrive for a copy that came over the radio.
-func (r *Router) receiveFrame(now clock.Time, in *Input, out *Outbox) {
-	e := in.Envelope
-	r.signal = in.Signal
-	p, cancels := r.policy.(CancellingPolicy)
-	// admit drops a duplicate unverified. If that sufficed here, a tamperer could silence its neighbours.
-	cancels = cancels && r.seen.lookup(e) && !r.Blocked(in.From) && !r.Blocked(e.Origin) && r.verify(e) &&
-		p.Cancels(View{r, hopFilterOf(e.Hops)}, e, in.From)
-	r.arrive(now, in, out)
-	if cancels {
-		out.Cancel(e.ID)
-	}
-	r.signal = Signal{}
-}
-
 // radiate forwards an envelope to all nodes in range, and reports true, if the policy says so and
 // the envelope may be forwarded.
 func (r *Router) radiate(e *Envelope, from sim.NodeID, out *Outbox) bool {
 	v := View{r, hopFilterOf(e.Hops)}
-	if r.refuseForward(e, v.visited) != trace.NoReason {
-		return false
-	}
-	air, radiates := r.airOf(v, e, from)
+	air, radiates := r.timing(v, e, from)
 	if !radiates {
 		return false
-	}
-	if from != sim.NoNode {
-		air.Delay += r.radio.jitter(e)
 	}
 	var wired []sim.NodeID
 	if len(r.radio.Wired) > 0 {
@@ -125,6 +119,18 @@ func (r *Router) radiate(e *Envelope, from sim.NodeID, out *Outbox) bool {
 	out.Send(e, wired)
 	out.Acts[len(out.Acts)-1].Air = out.keepAir(air)
 	return true
+}
+
+// timing returns when the node would radiate an envelope, and whether it would.
+func (r *Router) timing(v View, e *Envelope, from sim.NodeID) (Air, bool) {
+	if r.radio == nil || r.refuseForward(e, v.visited) != trace.NoReason {
+		return Air{}, false
+	}
+	air, radiates := r.airOf(v, e, from)
+	if radiates && from != sim.NoNode {
+		air.Delay += r.radio.jitter(e)
+	}
+	return air, radiates
 }
 
 // airOf asks the policy whether it radiates an envelope. Flood and SinglePath don't implement

@@ -20,7 +20,7 @@ const MaxHopLimit = 255
 const controlHops = 1
 
 // Config configures a Router. All fields are required except Gate, Memory, Codec, Ranking,
-// SharedUplink, Carries, Radio and, without Protocols, Author.
+// SharedUplink, Carries, Radio, HopLimit and, without Protocols, Author.
 type Config struct {
 	Self       sim.NodeID
 	Neighbours []sim.NodeID     // in ascending order, each once, without Self; not modified
@@ -40,6 +40,8 @@ type Config struct {
 	SharedUplink bool        // the copies of an envelope wait for each other, so their order is a choice too
 	Carries      bool        // a store around the router detects duplicates, except those of control envelopes
 	Radio        *Radio      // nil if the node has only wires
+
+	HopLimit func(*Envelope) int // replaces MaxHops if envelopes differ in their limits; not asked about control envelopes
 }
 
 // Router is the built-in node. It signs what its application submits, drops what it
@@ -48,8 +50,8 @@ type Config struct {
 type Router struct {
 	// What every envelope needs, side by side.
 	self         sim.NodeID
-	maxHops      int32
-	shuffles     bool // the copies of an envelope are sent in random order
+	maxHops      int32 // 0 if hopLimit decides
+	shuffles     bool  // the copies of an envelope are sent in random order
 	carries      bool
 	gate         Gate
 	pins         map[sim.NodeID]*envelopeKey // keys that replaced those in the keyring
@@ -70,6 +72,9 @@ type Router struct {
 	ranked        []sim.NodeID // see Context.rankedNodes
 	radio         *Radio       // nil if the node has only wires
 	signal        Signal       // of the envelope that arrived in this step
+
+	hopLimit func(*Envelope) int
+	listener ListeningPolicy // the policy, if it is one
 }
 
 // NewRouter returns the node for a configuration. The error lists everything that is
@@ -100,6 +105,10 @@ func NewRouter(c Config) (*Router, error) {
 		carries:      c.Carries,
 		radio:        c.Radio,
 	}
+	if r.hopLimit = c.HopLimit; r.hopLimit != nil {
+		r.maxHops = 0
+	}
+	r.listener, _ = c.Policy.(ListeningPolicy)
 	c.Memory.assign(&r.seen, c.Self, c.SeenMax)
 	protocols.ctx.router = r
 	for i, p := range c.Protocols {
@@ -147,8 +156,8 @@ func (r *Router) Step(now clock.Time, in *Input, out *Outbox) {
 	case Submit:
 		r.submit(now, in.Envelope, out)
 	case Arrive:
-		if in.Signal.Radio {
-			r.receiveFrame(now, in, out)
+		if in.Signal.Radio || r.listener != nil {
+			r.listen(now, in, out)
 		} else {
 			r.arrive(now, in, out)
 		}
@@ -348,10 +357,25 @@ func (r *Router) refuseForward(e *Envelope, visited hopFilter) trace.Reason {
 	case unicast && visited.has(e.Hops, e.Destination):
 		return trace.Loop
 	case len(e.Hops) >= limit:
-		return trace.HopLimit
+		return r.refuseByOwnLimit(e)
 	case unicast && r.Blocked(e.Destination):
 		return trace.Blocked
 	case unicast && !e.Control && !r.registry.Has(e.Destination):
+		return trace.UnknownPeer
+	}
+	return trace.NoReason
+}
+
+// refuseByOwnLimit finishes refuseForward for an envelope that has made r.maxHops hops, and may have
+// a higher limit. It repeats the last two checks, because returning to them would slow down every hop.
+func (r *Router) refuseByOwnLimit(e *Envelope) trace.Reason {
+	switch {
+	case r.hopLimit == nil, e.Control, len(e.Hops) >= r.hopLimit(e):
+		return trace.HopLimit
+	case e.Broadcast():
+	case r.Blocked(e.Destination):
+		return trace.Blocked
+	case !r.registry.Has(e.Destination):
 		return trace.UnknownPeer
 	}
 	return trace.NoReason

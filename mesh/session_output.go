@@ -78,14 +78,18 @@ func (s *Sessions) send(c *Context, p *sessionPeer, g *segment) {
 }
 
 // seal completes a segment and returns its size. It omits the oldest selective ranges if
-// the MTU leaves no room for them.
+// the MTU leaves no room for them. The part of a payload beyond its message's stated size counts
+// only as far as it fits, since the stated size decides whether a message is fragmented.
 func (s *Sessions) seal(q *rttSegment) (size int64) {
 	for ranges := len(q.g.Sack); ; ranges-- {
 		clear(q.g.Sack[ranges:])
-		omitted := q.render(&s.sealer)
+		omitted, excess := q.render(&s.sealer)
 		q.seal = s.sealer.seal()
-		if size = q.Size() + omitted; s.MTU == 0 || size <= s.MTU || ranges == 0 {
+		if size = q.Size() + omitted; s.MTU == 0 || size <= s.MTU {
 			return size
+		}
+		if ranges == 0 {
+			return max(s.MTU, size-excess)
 		}
 	}
 }
@@ -110,8 +114,9 @@ func (s *Sessions) arm(c *Context, p *sessionPeer) {
 // delivered. If the peer becomes blocked meanwhile, the rest is dropped.
 func (s *Sessions) deliver(c *Context, p *sessionPeer, number uint64) {
 	p.delivering = true
-	for i := 0; i < len(p.out.Delivered); i++ { // more may be added in the loop
-		d := p.out.Delivered[i]
+	for p.taken < len(p.out.Delivered) { // more may be added in the loop
+		d := p.out.Delivered[p.taken]
+		p.taken++
 		m := d.Message
 		if c.Blocked(p.id) {
 			s.drop(c, p.id, d.Channel, whyBlocked, m)
@@ -128,5 +133,14 @@ func (s *Sessions) deliver(c *Context, p *sessionPeer, number uint64) {
 	}
 	clear(p.out.Delivered)
 	p.out.Delivered = p.out.Delivered[:0]
-	p.delivering = false
+	p.delivering, p.taken = false, 0
+}
+
+// dropUnread drops the messages that a replaced key has sent and deliver has not passed on. The
+// protocols would take them for messages from the new key.
+func (s *Sessions) dropUnread(c *Context, p *sessionPeer) {
+	for _, d := range p.out.Delivered[p.taken:] {
+		s.drop(c, p.id, d.Channel, rtt.Unread.String(), d.Message)
+	}
+	p.taken = len(p.out.Delivered)
 }

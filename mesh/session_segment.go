@@ -48,8 +48,8 @@ func (q *rttSegment) AppendJSON(b []byte) []byte {
 }
 
 // render renders the segment. It returns the bytes of data that count towards its size
-// but are not rendered.
-func (q *rttSegment) render(w *sealer) (omitted int64) {
+// but are not rendered, and those that are rendered beyond the message's stated size.
+func (q *rttSegment) render(w *sealer) (omitted, excess int64) {
 	g := &q.g
 	m, n := g.Message, &g.Name
 	w.number(`{"ack":`, g.Ack)
@@ -67,7 +67,7 @@ func (q *rttSegment) render(w *sealer) (omitted int64) {
 	w.endpoint(`,"from":{"fingerprint":`, n.From, n.FromIncarnation)
 	if m != nil {
 		w.number(`,"index":`, g.Index)
-		omitted = w.message(g)
+		omitted, excess = w.message(g)
 	}
 	w.number(`,"number":`, n.Number)
 	if isFragment(g) {
@@ -90,7 +90,7 @@ func (q *rttSegment) render(w *sealer) (omitted int64) {
 	}
 	w.endpoint(`,"to":{"fingerprint":`, n.To, n.ToIncarnation)
 	w.text = append(w.text, '}')
-	return omitted
+	return omitted, excess
 }
 
 func isFragment(g *segment) bool { return g.More || g.Offset > 0 }
@@ -118,14 +118,15 @@ func (s *sealer) endpoint(before string, of *PublicKey, incarnation uint64) {
 }
 
 // message renders the message in a segment. It returns the bytes of data that are not
-// rendered: what the stated size exceeds the payload by, or all of a fragment.
-func (s *sealer) message(g *segment) (omitted int64) {
+// rendered: what the stated size exceeds the payload by, or all of a fragment. excess is
+// what the payload exceeds the stated size by.
+func (s *sealer) message(g *segment) (omitted, excess int64) {
 	m := g.Message
 	s.text = append(s.text, `,"message":{"id":"`...)
 	s.text, _ = m.ID.AppendText(s.text)
 	if isFragment(g) {
 		s.text = strconv.AppendBool(append(s.text, `"},"more":`...), g.More)
-		return int64(g.Size)
+		return int64(g.Size), 0
 	}
 	s.text = append(s.text, `","payload":`...)
 	from := len(s.text)
@@ -136,11 +137,11 @@ func (s *sealer) message(g *segment) (omitted int64) {
 		s.text = m.Payload.AppendJSON(s.text)
 		if omitted = m.Size - int64(len(s.text)-from); omitted < 0 {
 			if _, binary := m.Payload.(*Bytes); !binary { // the overhead of base64 is not on the link
-				omitted = 0
+				omitted, excess = 0, -omitted
 			}
 		}
 	}
 	s.text = append(s.text, `,"type":`...)
 	s.text = append(trace.AppendJSONString(s.text, m.Type), '}')
-	return omitted
+	return omitted, excess
 }

@@ -58,6 +58,7 @@ type sessionPeer struct {
 	due        clock.Time // when the current timer fires; Never: no timer
 	timer      uint64     // number of that timer; earlier ones are void
 	delivering bool       // deliver is running
+	taken      int        // messages at the start of out.Delivered that it has dealt with
 
 	series [rtt.Close + 1]*series // of each kind of segment, to save a search; nil: not needed yet
 }
@@ -158,6 +159,7 @@ func (s *Sessions) peer(c *Context, id sim.NodeID) *sessionPeer {
 		if p.session != nil {
 			p.session.Close(s.clock(c), reasonOverride)
 			s.flush(c, p)
+			s.dropUnread(c, p)
 		}
 		p = &sessionPeer{id: id, key: key, timer: p.timer}
 		s.peers[i] = p
@@ -165,6 +167,7 @@ func (s *Sessions) peer(c *Context, id sim.NodeID) *sessionPeer {
 	if p.session == nil {
 		name := rtt.Name[*PublicKey]{From: s.Identity.public, To: key, FromIncarnation: s.incarnation, ToIncarnation: p.incarnation}
 		p.session = rtt.New(s.Session, name, rtt.Chance{Stream: s.Chance, Peer: sim.Hash(c.key(id))}, &p.out)
+		p.session.VaryTimers(c.router.radio.stream())
 		p.due = clock.Never
 	}
 	return p

@@ -263,8 +263,10 @@ func TestSegmentSizeAndRegistration(t *testing.T) {
 	m := &Envelope{Type: "NOTE", Size: 100}
 	name := rtt.Name[*PublicKey]{From: identity(2, 0).Public(), To: identity(2, 1).Public()}
 	var w sealer
-	assert.EqualValues(t, 100, (&rttSegment{g: segment{Name: name, Kind: rtt.Data, Message: m}}).render(&w))
-	assert.Zero(t, (&rttSegment{g: segment{Name: name}}).render(&w))
+	omitted, _ := (&rttSegment{g: segment{Name: name, Kind: rtt.Data, Message: m}}).render(&w)
+	assert.EqualValues(t, 100, omitted)
+	omitted, _ = (&rttSegment{g: segment{Name: name}}).render(&w)
+	assert.Zero(t, omitted)
 	known := k.nodes[1].sessions.Registry
 	known.Remove(0)
 	k.open(0, 1)

@@ -127,7 +127,7 @@ func (j *Judgement) pollPeers(c *Context, p *poll) {
 	if len(p.asked) > 0 && p.timer == 0 {
 		j.serial++
 		p.timer = j.serial
-		c.Wake(j.VerifyTimeout, tagPoll|p.timer)
+		c.Wake(c.RetryWait(j.VerifyTimeout), tagPoll|p.timer)
 	}
 }
 

@@ -21,19 +21,22 @@ func (l LineSpec) check() error {
 }
 
 // access holds the transmitters that all links of a node share.
-type access struct{ uplink, downlink *transmitter }
+type access struct {
+	uplink   *uplink
+	downlink *transmitter
+}
 
 // Share gives a node an uplink and a downlink, which all its links share. What it sends
 // passes the uplink before the link's transmitter; what it receives passes the downlink
 // after the link. Call Share before the first Carry. It refuses a LineSpec out of range.
-func (n *Network) Share(id sim.NodeID, uplink, downlink LineSpec) error {
-	if err := uplink.check(); err != nil {
+func (n *Network) Share(id sim.NodeID, up, down LineSpec) error {
+	if err := up.check(); err != nil {
 		return fmt.Errorf("uplink of node %s: %w", n.key(id), err)
 	}
-	if err := downlink.check(); err != nil {
+	if err := down.check(); err != nil {
 		return fmt.Errorf("downlink of node %s: %w", n.key(id), err)
 	}
-	for i := n.first[id]; i < n.first[id+1] && uplink.Bandwidth != 0; i++ {
+	for i := n.first[id]; i < n.first[id+1] && up.Bandwidth != 0; i++ {
 		if l := &n.links[i]; l.spec.Policy != DropTail {
 			return fmt.Errorf("uplink of node %s: can't be combined with the queue policy of link %s", n.key(id), n.name(l.spec.ends()))
 		}
@@ -42,11 +45,15 @@ func (n *Network) Share(id sim.NodeID, uplink, downlink LineSpec) error {
 		n.access = make([]access, len(n.keys))
 	}
 	a := &n.access[id]
-	*a = access{newTransmitter(uplink), newTransmitter(downlink)}
+	if *a = (access{downlink: newTransmitter(down)}); up.Bandwidth != 0 {
+		a.uplink = &uplink{transmitter: newTransmitter(up)}
+	}
 	for i := n.first[id]; i < n.first[id+1]; i++ {
-		n.links[i].uplink = a.uplink
-		n.ensureBacklog(&n.links[i])
-		n.links[i].updateSimple()
+		l := &n.links[i]
+		if l.uplink = a.uplink; l.tracked {
+			n.track(l)
+		}
+		l.updateSimple()
 	}
 	return nil
 }

@@ -18,8 +18,8 @@ type Revision struct {
 	Fate  Outcome // Arrives: it has new times; LinkDown, Partitioned or SenderDown: it is dropped
 	Fault FaultID // cause of LinkDown or Partitioned, as in a Verdict
 
-	Transmission Transmission // of the copy; 0 if it was Queued
-	Ticket       Ticket       // of a copy that was Queued
+	Transmission Transmission // of the copy; 0 if it was Queued or Kept
+	Ticket       Ticket       // of a copy that was Queued or Kept
 
 	// Withdrawn is true if the link drops the copy before its transmission begins, and no longer
 	// counts it or its Bytes as transmitted.
@@ -35,12 +35,11 @@ type Revision struct {
 // Their verdicts assume that the link stays as it is, so that nothing before a fault
 // depends on the fault. If the link changes, they are revised.
 type backlog struct {
-	copies  []unsent // from head on, in order of transmission
-	head    int
-	rate    rate     // with which their times were computed
-	spare   uint64   // that the last one leaves; see rate.finish
-	ids     *tickets // of the network
-	caveats *Caveats // likewise
+	copies []unsent // from head on, in order of transmission
+	head   int
+	rate   rate     // with which their times were computed
+	spare  uint64   // that the last one leaves; see rate.finish
+	ids    *tickets // of the network
 
 	sent, all lineTimes // of the copies that have left the backlog; including those in it
 	stalled   stalledCopies
@@ -55,6 +54,9 @@ type unsent struct {
 	since             clock.Time // from when on left is sent
 	left              work
 	counted           bool // it was taken after the last reset of the counters
+
+	inUplink   Transmission  // its id in the uplink's backlog, valid until ready; 0: it has none
+	uplinkWait time.Duration // until first
 
 	flights [2]flight  // by copy number
 	fifo    bool       // it must not overtake
@@ -75,9 +77,27 @@ func (t *lineTimes) add(c *unsent) {
 	if c.counted && c.end != clock.Never {
 		t.busy += c.end.Sub(c.start)
 	}
-	if wait := c.start.Sub(c.ready); c.counted && c.start != clock.Never {
-		t.wait, t.waitMax = time.Duration(clock.Time(t.wait).Add(wait)), max(t.waitMax, wait) // saturates
+	if c.counted && c.start != clock.Never {
+		t.addWait(c.start.Sub(c.ready))
 	}
+	if c.counted {
+		t.addWait(c.uplinkWait)
+	}
+}
+
+func (t *lineTimes) addWait(wait time.Duration) {
+	t.wait, t.waitMax = time.Duration(clock.Time(t.wait).Add(wait)), max(t.waitMax, wait) // saturates
+}
+
+// report replaces the times that a transmitter counted when it took the copies.
+func (t *lineTimes) report(s *Stats) {
+	s.BusyNS, s.WaitNS, s.WaitMaxNS = int64(t.busy), int64(t.wait), int64(t.waitMax)
+}
+
+// abandon ends a copy's transmission, or its wait, early.
+func (c *unsent) abandon(now clock.Time) {
+	c.uplinkWait -= max(0, min(c.uplinkWait, c.first.Sub(now)))
+	c.ready, c.start, c.end = min(c.ready, now), min(c.start, now), now
 }
 
 // Track makes a link keep a backlog, which Revise and Crash need. It changes no verdict, but
@@ -100,20 +120,20 @@ func (n *Network) track(l *link) {
 	l.tracked = true
 	n.ensureBacklog(l)
 	l.updateSimple()
+	if l.uplink != nil {
+		n.trackUplink(l.spec.From)
+	}
 }
 
 // ensureBacklog gives a tracked link a backlog as soon as copies can wait for it.
 func (n *Network) ensureBacklog(l *link) {
 	if l.tracked && l.backlog == nil && (l.line != nil || l.queue != nil || l.uplink != nil) {
-		l.backlog = &backlog{rate: l.spec.rate(), ids: &n.transmissions, caveats: &n.caveats}
+		l.backlog = &backlog{rate: l.spec.rate(), ids: &n.transmissions}
 	}
 }
 
 // add appends a copy, after removing those that are sent by now. spare is what it leaves.
 func (b *backlog) add(now clock.Time, c unsent, spare uint64) Transmission {
-	if b.rate.isZero(now) {
-		b.caveats.AtRateZero++
-	}
 	b.retire(now)
 	c.id, c.counted = Transmission(b.ids.take()+1), true
 	b.begin(&c)
@@ -137,8 +157,7 @@ func (b *backlog) begin(c *unsent) {
 // retire removes the copies that are completely sent by now, and returns the others.
 func (b *backlog) retire(now clock.Time) []unsent {
 	for ; b.head < len(b.copies) && b.copies[b.head].end <= now; b.head++ {
-		b.sent.add(&b.copies[b.head])
-		b.ids.give(Ticket(b.copies[b.head].id - 1))
+		b.finish(&b.copies[b.head])
 	}
 	if 2*b.head > len(b.copies) {
 		b.stalled.next = max(b.stalled.next-b.head, 0)
@@ -147,7 +166,16 @@ func (b *backlog) retire(now clock.Time) []unsent {
 	return b.copies[b.head:]
 }
 
+// finish counts a copy that leaves the backlog, and frees its id.
+func (b *backlog) finish(c *unsent) {
+	b.sent.add(c)
+	b.ids.give(Ticket(c.id - 1))
+}
+
 func (b *backlog) resetStats() {
+	if b == nil {
+		return
+	}
 	b.sent, b.all, b.stalled = lineTimes{}, lineTimes{}, stalledCopies{}
 	for i := range b.copies {
 		b.copies[i].counted = false
@@ -168,6 +196,7 @@ func (n *Network) disturb(links ...int32) {
 // they get new times, including the rest of the copy that is being sent. Call it before
 // the next Carry on a link whose rate may have changed. yield must not call the network.
 func (n *Network) Revise(now clock.Time, yield func(Revision)) {
+	n.FreeUplinks(now, yield)
 	for _, i := range n.disturbed {
 		l := &n.links[i]
 		if fate, fault := l.cutBy(); fate != Arrives {
@@ -180,7 +209,7 @@ func (n *Network) Revise(now clock.Time, yield func(Revision)) {
 	n.disturbed = n.disturbed[:0]
 }
 
-// Crash drops what a node has not yet sent completely, in its uplink and on its links, all of
+// Crash drops what a node has not yet sent completely, in holds, in its uplink and on its links, all of
 // which must be tracked. yield must not call the network.
 func (n *Network) Crash(now clock.Time, node sim.NodeID, yield func(Revision)) {
 	for i := n.first[node]; i < n.first[node+1]; i++ {
@@ -188,14 +217,9 @@ func (n *Network) Crash(now clock.Time, node sim.NodeID, yield func(Revision)) {
 			l.flush(now, Revision{Ends: l.spec.ends(), Fate: SenderDown, Fault: NoFault}, yield)
 		}
 	}
-	for i := range n.held {
-		if c := &n.held[i]; c.from == node {
-			c.from = sim.NoNode
-			n.caveats.HeldThroughCrash++
-		}
-	}
+	n.dropHeld(node, yield)
 	if n.access != nil && n.access[node].uplink != nil {
-		n.access[node].uplink.clear(now)
+		n.access[node].uplink.remove(now, func(Transmission) bool { return true })
 	}
 }
 
@@ -210,10 +234,7 @@ func (l *link) flush(now clock.Time, r Revision, yield func(Revision)) {
 		if r.Withdrawn, r.Bytes = c.counted && c.flights[0].reaches && l.startOf(c) > now, c.wire; r.Withdrawn {
 			l.transmissions, l.others, l.bytes = l.transmissions-1, l.others+1, l.bytes-c.wire
 		}
-		if c.ready > now && r.Fate != SenderDown {
-			b.caveats.UplinkWasted++
-		}
-		c.ready, c.start, c.end = min(c.ready, now), min(c.start, now), now
+		c.abandon(now)
 		for _, f := range c.flights {
 			if f.reaches {
 				l.drops++
@@ -245,17 +266,28 @@ func (l *link) rewindFIFO(copies []unsent) {
 	}
 }
 
-// reschedule computes the times of the unsent copies with the link's current rate.
+// reschedule computes the times of the unsent copies with the link's current rate, and reports them.
 func (l *link) reschedule(now clock.Time, yield func(Revision)) {
-	b, free := l.backlog, now
-	copies, before := b.retire(now), b.rate
-	b.stalled = stalledCopies{}
-	if b.rate = l.spec.rate(); len(copies) == 0 {
-		return
-	}
+	b := l.backlog
+	copies := b.replan(now, l.spec.rate(), l.line)
 	l.rewindFIFO(copies)
-	if b.all = b.sent; l.line != nil {
-		l.line.waiting.dropStarted(clock.Never)
+	for i := range copies {
+		r := l.revised(&copies[i])
+		if q := l.queue; q != nil {
+			q.free, q.spare = copies[i].end, b.spare
+			r.Serve = q.nextServe()
+		}
+		yield(r)
+	}
+}
+
+// replan computes the times of the unsent copies with a rate, and returns these copies. It updates
+// their transmitter, unless that is nil.
+func (b *backlog) replan(now clock.Time, current rate, t *transmitter) []unsent {
+	copies, before, free := b.retire(now), b.rate, now
+	b.rate, b.all, b.stalled = current, b.sent, stalledCopies{}
+	if t != nil && len(copies) > 0 {
+		t.waiting.dropStarted(clock.Never)
 	}
 	for i := range copies {
 		c := &copies[i]
@@ -269,19 +301,14 @@ func (l *link) reschedule(now clock.Time, yield func(Revision)) {
 			c.end = b.rate.finish(c.start, c.wire, &b.spare)
 		}
 		free = c.end
-		b.all.add(c)
-		r := l.revised(c)
-		if q := l.queue; q != nil {
-			q.free, q.spare = free, b.spare
-			r.Serve = q.nextServe()
-		} else if l.line != nil {
-			l.line.free, l.line.spare = free, b.spare
-			if c.start > c.ready {
-				l.line.waiting.push(waiter{c.start, c.wire})
-			}
+		if b.all.add(c); t == nil {
+			continue
 		}
-		yield(r)
+		if t.free, t.spare = free, b.spare; c.start > c.ready {
+			t.waiting.push(waiter{c.start, c.wire})
+		}
 	}
+	return copies
 }
 
 // startOf returns when the sender begins to transmit a copy: in its uplink, if it has one.

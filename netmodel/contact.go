@@ -13,7 +13,7 @@ import "slices"
 // sent during it arrives even after its end.
 func (n *Network) SetContact(ends []Ends, in bool) []Ends {
 	changed := make([]int32, 0, len(ends))
-	n.routes.beginChange()
+	n.beginChange()
 	for _, e := range ends {
 		i := n.number(e.From, e.To)
 		l := &n.links[i]

@@ -56,7 +56,7 @@ func (n *Network) Begin(id FaultID, f Fault) []Ends {
 	a := activeFault{id: id, outcome: f.outcome(), links: held}
 	a.changer, _ = f.(linkChanger)
 	n.active = append(n.active, a)
-	n.routes.beginChange()
+	n.beginChange()
 	if a.changer != nil {
 		n.updateChanges(a.links)
 		return nil
@@ -84,7 +84,7 @@ func (n *Network) End(id FaultID) []Ends {
 	}
 	a := n.active[k]
 	n.active = slices.Delete(n.active, k, k+1)
-	n.routes.beginChange()
+	n.beginChange()
 	if a.changer != nil {
 		n.updateChanges(a.links)
 		return nil
@@ -120,6 +120,7 @@ func (n *Network) updateRoutes(f Outcome, links []int32) []Ends {
 		}
 	}
 	n.routes.apply()
+	n.avoidStalls()
 	return ends
 }
 

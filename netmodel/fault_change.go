@@ -85,6 +85,7 @@ func (n *Network) updateChanges(links []int32) {
 			n.routes.setMean(i, now)
 		}
 	}
+	n.avoidStalls()
 }
 
 // changeOf returns the effect of the active faults on a link; nil if there is none.

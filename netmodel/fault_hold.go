@@ -21,7 +21,21 @@ func (f HoldFault) affectedLinks(n *Network) ([]int32, error) { return n.findAll
 type heldCopy struct {
 	fault  FaultID
 	ticket Ticket
-	from   sim.NodeID // sim.NoNode once that node has crashed
+	link   int32
+}
+
+// dropHeld drops the copies that holds keep for a sender that has crashed.
+func (n *Network) dropHeld(sender sim.NodeID, yield func(Revision)) {
+	n.held = slices.DeleteFunc(n.held, func(c heldCopy) bool {
+		l := &n.links[c.link]
+		if l.spec.From != sender {
+			return false
+		}
+		n.tickets.give(c.ticket)
+		l.refuse()
+		yield(Revision{Ends: l.spec.ends(), Fate: SenderDown, Fault: NoFault, Ticket: c.ticket})
+		return true
+	})
 }
 
 // release marks the copies of an ended hold for Release.

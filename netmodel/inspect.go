@@ -25,8 +25,8 @@ func (n *Network) Inspect(now clock.Time, from, to sim.NodeID) map[string]any {
 	ready := now // packets that are still in the uplink already have their places in the link's queue
 	if l.uplink != nil {
 		ready = max(now, l.uplink.free)
+		l.uplink.inspect(state, "uplink", now)
 	}
-	l.uplink.inspect(state, "uplink", now)
 	l.line.inspect(state, "transmitter", ready)
 	if n.access != nil {
 		n.access[to].downlink.inspect(state, "downlink", now)

@@ -43,7 +43,7 @@ type link struct {
 	outOfContact                  bool           // by SetContact
 	tracked                       bool           // by Track
 	backlog                       *backlog       // nil unless it is tracked, and copies can wait for it
-	uplink                        *transmitter   // of the sending node; nil if it has none
+	uplink                        *uplink        // of the sending node; nil if it has none
 	queue                         *servedQueue   // for policies other than DropTail, once bandwidth was limited
 	optional                      *optionalState // nil if the link never needed it
 	change                        *change        // by active faults; nil: none
@@ -185,9 +185,12 @@ func (l *link) asRecorded(s *LinkSpec, handed clock.Time) *LinkSpec {
 // transmitter, if they exist. It reports false if a queue has no room.
 func (l *link) transmit(now clock.Time, wire int64, key sim.Key, s *LinkSpec, v *Verdict) (ok bool) {
 	c, spare := unsent{wire: wire, ready: now}, uint64(0)
-	if l.uplink != nil {
-		if c.first, c.ready, ok = l.uplink.take(now, wire); !ok {
+	if u := l.uplink; u != nil {
+		if c.first, c.ready, ok = u.take(now, wire); !ok {
 			return false
+		}
+		if c.uplinkWait = c.first.Sub(now); u.backlog != nil {
+			c.inUplink = u.backlog.add(now, unsent{wire: wire, ready: now, start: c.first, end: c.ready}, u.spare)
 		}
 	}
 	if c.start, c.end = c.ready, c.ready; l.line != nil {
@@ -198,9 +201,8 @@ func (l *link) transmit(now clock.Time, wire int64, key sim.Key, s *LinkSpec, v 
 	}
 	if l.uplink == nil {
 		c.first = c.start
-	} else {
-		wait := c.first.Sub(now)
-		l.outsideWait, l.outsideWaitMax = time.Duration(clock.Time(l.outsideWait).Add(wait)), max(l.outsideWaitMax, wait)
+	} else if l.backlog == nil { // a backlog counts this wait itself, since it may change
+		l.outsideWait, l.outsideWaitMax = time.Duration(clock.Time(l.outsideWait).Add(c.uplinkWait)), max(l.outsideWaitMax, c.uplinkWait)
 	}
 	l.sendQueued(now, &c, spare, key, s, v)
 	return true
@@ -293,6 +295,11 @@ func (l *link) cutBy() (Outcome, FaultID) {
 	return l.cutByFault()
 }
 
+func (l *link) isCut() bool {
+	fate, _ := l.cutBy()
+	return fate != Arrives
+}
+
 // cutByFault is cutBy without regard to contacts.
 func (l *link) cutByFault() (Outcome, FaultID) {
 	if l.downBy != NoFault {
@@ -328,7 +335,7 @@ func (l *link) stats() Stats {
 	}
 	l.line.add(&s)
 	if b := l.backlog; b != nil {
-		s.BusyNS, s.WaitNS, s.WaitMaxNS = int64(b.all.busy), int64(b.all.wait), int64(b.all.waitMax)
+		b.all.report(&s)
 	}
 	s.WaitNS = int64(clock.Time(s.WaitNS).Add(l.outsideWait))
 	s.WaitMaxNS = max(s.WaitMaxNS, int64(l.outsideWaitMax))
@@ -342,7 +349,5 @@ func (l *link) resetStats() {
 		q.busy, q.wait, q.waitMax, q.queueMax = 0, 0, 0, 0
 	}
 	l.line.resetStats()
-	if l.backlog != nil {
-		l.backlog.resetStats()
-	}
+	l.backlog.resetStats()
 }

@@ -26,6 +26,11 @@ type Network struct {
 	off    []bool // by node: routing treats its links as down
 	routes *routes
 
+	// The routes that packets take now, and took before the latest change. They are the same as routes
+	// unless a link is stalled; see UpdateStalls.
+	used, usedBefore *routes
+	stalled          []int32 // links whose rate is 0
+
 	excluded map[int32]bool // links that work, but that routing does not use
 
 	seed     sim.Seed
@@ -35,7 +40,6 @@ type Network struct {
 
 	transmissions tickets // of the copies in backlogs
 	disturbed     []int32 // links that Revise has to look at
-	caveats       Caveats
 }
 
 // New returns a network in which all links are up. keys are the nodes' keys by number.
@@ -96,6 +100,7 @@ func New(seed sim.Seed, keys []string, links []LinkSpec) (*Network, error) {
 	}
 	n.routes = newRoutes(newLinkTable(n.first, n.from, n.to, mean))
 	n.routes.requireReverse(twoWay)
+	n.used, n.usedBefore = n.routes, n.routes
 	return n, nil
 }
 
@@ -161,7 +166,7 @@ func (n *Network) Carry(now clock.Time, from, to sim.NodeID, size int64, key sim
 	n.links[i].carry(now, size, key, v)
 	if v.Fate == Kept {
 		v.Ticket = n.tickets.take()
-		n.held = append(n.held, heldCopy{v.Fault, v.Ticket, from})
+		n.held = append(n.held, heldCopy{v.Fault, v.Ticket, i})
 	}
 }
 

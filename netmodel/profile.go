@@ -36,6 +36,7 @@ type profile struct {
 	Profile
 	period time.Duration
 	volume work // that the bandwidths carry in one period
+	stalls bool // a row has a bandwidth of 0
 }
 
 // Recorded returns the latency of a link that follows a profile. The loss and bandwidth
@@ -50,6 +51,7 @@ func Recorded(p Profile) (Latency, error) {
 		own.period = 2*p.Rows[n-1].At - p.Rows[n-2].At
 	}
 	for i, row := range p.Rows {
+		own.stalls = own.stalls || p.Bandwidth && row.Bandwidth == 0
 		own.volume = own.volume.plus(product(uint64(row.Bandwidth), uint64(own.endOf(i)-row.At)))
 	}
 	return Latency{mean: own.mean(), profile: own}, nil

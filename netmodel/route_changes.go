@@ -88,10 +88,14 @@ func (n *Network) CostChanges(yield func(e Ends, mean time.Duration)) {
 }
 
 // RouteChanges calls yield for every route whose next hop or metric changed with the
-// latest Begin, End, SetContact or SetOff, by destination, then by node. It computes
+// latest Begin, End, SetContact, SetOff or UpdateStalls, by destination, then by node. It computes
 // shortest paths for the destinations that the change concerns.
 func (n *Network) RouteChanges(yield func(Route)) {
 	r, c := n.routes, &n.routes.change
+	if n.used != r || n.usedBefore != r {
+		n.changesWithStalls(yield)
+		return
+	}
 	if len(c.toggled)+len(c.oldMeans) == 0 || r.changesOnIsland(yield) {
 		return
 	}

@@ -36,7 +36,7 @@ func TestRoutesOnIslands(t *testing.T) {
 			for i := range r.links.up { // one half is connected, the other in pieces
 				r.links.up[i] = int(from[i]) < c.nodes/2 || random.IntN(5) < 2 && from[i]/8 == to[i]/8
 			}
-			n := &Network{routes: r, keys: keys}
+			n := &Network{routes: r, used: r, usedBefore: r, keys: keys}
 			was, onIslands := allTrees(r), 0
 			const changes = 25
 			for range changes {

@@ -30,6 +30,8 @@ type routes struct {
 	change latestChange
 	twoWay *twoWayLinks // nil if no link needs its reverse
 
+	fallback *routes // for the nodes that have no path here; usually nil
+
 	version  uint64    // of links: incremented at each change of up or mean
 	graph    linkGraph // of the links of version arranged
 	arranged uint64
@@ -77,7 +79,10 @@ func newRoutes(links linkTable) *routes {
 
 // SetRanking decides between paths of equal cost: each node v prefers the next hop that comes
 // first in ranking.Of(v). The default is key order. Call it before the first change of a link.
-func (n *Network) SetRanking(ranking sim.Ranking) { n.routes.setRanking(ranking) }
+func (n *Network) SetRanking(ranking sim.Ranking) {
+	n.routes.setRanking(ranking)
+	n.avoidStalls()
+}
 
 func (r *routes) setRanking(ranking sim.Ranking) {
 	r.links.rank(ranking)
@@ -88,9 +93,10 @@ func (r *routes) setRanking(ranking sim.Ranking) {
 // latencies, over links that are up and whose ends are up. If several nodes can be the
 // first hop of such a path, SetRanking decides. After a link of latency 0, fewer hops
 // must remain; otherwise two nodes could send to each other forever. It reports false if
-// there is no path, or the two nodes are the same. Partitions are not seen.
+// there is no path, or the two nodes are the same. Partitions are not seen. For links whose rate is 0,
+// see UpdateStalls.
 func (n *Network) NextHop(from, to sim.NodeID) (sim.NodeID, bool) {
-	return n.routes.nextHop(from, to)
+	return n.used.nextHop(from, to)
 }
 
 func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
@@ -107,7 +113,7 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 		next := r.hopByMask(from, to)
 		return next, next != sim.NoNode
 	}
-	if r.maxTables < len(r.slot) && r.slot[to] == 0 {
+	if r.maxTables < len(r.slot) && r.slot[to] == 0 && r.fallback == nil {
 		if next, ok := r.hopByPath(from, to); ok {
 			return next, next != sim.NoNode
 		}
@@ -120,7 +126,7 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 // number of links. It reports false if there is no path. Ask for one destination after the
 // other: a large network keeps only the paths to the latest one.
 func (n *Network) Distance(from, to sim.NodeID) (latency time.Duration, hops int, ok bool) {
-	return n.routes.distance(from, to)
+	return n.used.distance(from, to)
 }
 
 func (r *routes) distance(from, to sim.NodeID) (latency time.Duration, hops int, ok bool) {
@@ -135,7 +141,7 @@ func (r *routes) distance(from, to sim.NodeID) (latency time.Duration, hops int,
 // to their links are not affected.
 func (n *Network) SetOff(nodes []sim.NodeID, off bool) {
 	r := n.routes
-	r.beginChange()
+	n.beginChange()
 	if planted.Bug == planted.RoutesKeepCrashed {
 		return
 	}
@@ -156,13 +162,14 @@ func (n *Network) SetOff(nodes []sim.NodeID, off bool) {
 		}
 	}
 	r.apply()
+	n.avoidStalls()
 }
 
 // SetExcluded tells routing to avoid the links between two nodes, in both directions, or to
 // use them again. The links still carry packets. The nodes need not be neighbours.
 func (n *Network) SetExcluded(a, b sim.NodeID, excluded bool) {
 	r := n.routes
-	r.beginChange()
+	n.beginChange()
 	if n.excluded == nil {
 		n.excluded = map[int32]bool{}
 	}
@@ -176,6 +183,7 @@ func (n *Network) SetExcluded(a, b sim.NodeID, excluded bool) {
 		}
 	}
 	r.apply()
+	n.avoidStalls()
 }
 
 // tree returns the current tree of a destination, valid until the next call.
@@ -183,7 +191,9 @@ func (r *routes) tree(destination sim.NodeID) *tree {
 	t := &r.trees[min(int(destination), len(r.trees)-1)]
 	if !t.is(destination, r.version) {
 		r.search.build(t, r.currentGraph(), destination)
-		t.version = r.version
+		if t.version = r.version; r.fallback != nil {
+			t.complete(r.fallback.tree(destination))
+		}
 	}
 	return t
 }

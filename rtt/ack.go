@@ -88,6 +88,6 @@ func (f *sent[M]) arrivedFrom(retryEcho uint64) (clock.Time, bool) {
 func (s *Session[K, M]) restartTimer(now clock.Time) {
 	s.send.retransmitAt = clock.Never
 	if s.window.InFlight > 0 {
-		s.send.retransmitAt = now.Add(s.rtt.RTO)
+		s.send.retransmitAt = s.timeoutFrom(now)
 	}
 }

@@ -33,6 +33,7 @@ type connection struct {
 	nextOpen     clock.Time // when the next Open is due
 	lastReceived clock.Time // when the last valid segment arrived
 	lastSent     clock.Time // when the last segment was sent
+	segments     uint64     // number of segments sent; it selects the jitter of timers
 	draws        uint64     // number of draws so far
 }
 

@@ -116,7 +116,7 @@ func (s *Session[K, M]) transmit(now clock.Time, seq uint64) {
 	}
 	s.window.InFlight += f.size
 	if d.retransmitAt == clock.Never { // RFC 6298, (5.1)
-		d.retransmitAt = now.Add(s.rtt.RTO)
+		d.retransmitAt = s.timeoutFrom(now)
 	}
 	g := s.newSegment(now, Data)
 	g.Seq, g.Channel, g.Index, g.Size, g.Message = seq, f.channel, f.index, f.size, f.message

@@ -3,6 +3,7 @@ package rtt
 import (
 	"meshsim/clock"
 	"meshsim/internal/congestion"
+	"meshsim/internal/jitter"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 )
@@ -17,6 +18,7 @@ type Session[K comparable, M any] struct {
 	cfg    Config
 	out    *Outbox[K, M]
 	chance Chance
+	radio  *sim.Stream // see VaryTimers
 	name   Name[K]
 	stats  Stats
 
@@ -55,6 +57,10 @@ func New[K comparable, M any](cfg Config, name Name[K], chance Chance, out *Outb
 	s.resetSender()
 	return s
 }
+
+// VaryTimers lengthens retransmission time-outs and shortens heartbeat intervals at random, unless the
+// stream is nil. Over a radio, exact timers would repeat a collision. Call it before any other method.
+func (s *Session[K, M]) VaryTimers(stream *sim.Stream) { s.radio = stream }
 
 // Offer hands over a message for the peer, of size bytes (at least 1). It opens the
 // session if necessary, unless an operator disconnected it. The Outcome says what became
@@ -111,7 +117,7 @@ func (s *Session[K, M]) Deadline() clock.Time {
 	t := clock.Never
 	switch s.state {
 	case open:
-		t = min(s.send.retransmitAt, s.send.lossAt, s.send.paceAt, s.lastSent.Add(s.cfg.Heartbeat), s.lastReceived.Add(s.cfg.HeartbeatTimeout))
+		t = min(s.send.retransmitAt, s.send.lossAt, s.send.paceAt, s.heartbeatDue(), s.lastReceived.Add(s.cfg.HeartbeatTimeout))
 	case opening:
 		t = s.nextOpen
 	}
@@ -177,9 +183,18 @@ func (s *Session[K, M]) sendPending(now clock.Time) {
 	switch {
 	case s.ackPending:
 		s.newSegment(now, Ack)
-	case now >= s.lastSent.Add(s.cfg.Heartbeat):
+	case now >= s.heartbeatDue():
 		s.newSegment(now, Heartbeat)
 	}
+}
+
+func (s *Session[K, M]) heartbeatDue() clock.Time {
+	return s.lastSent.Add(jitter.Heartbeat(s.radio, s.segments, s.cfg.Heartbeat))
+}
+
+// timeoutFrom returns when a retransmission timer that starts now is due.
+func (s *Session[K, M]) timeoutFrom(now clock.Time) clock.Time {
+	return now.Add(jitter.Retry(s.radio, s.segments, s.rtt.RTO))
 }
 
 // newSegment appends a segment to the outbox, with the fields that all kinds have, and
@@ -192,6 +207,7 @@ func (s *Session[K, M]) newSegment(now clock.Time, kind Kind) *Segment[K, M] {
 	g := &s.out.Segments[len(s.out.Segments)-1]
 	s.receive.sackRanges(&g.Sack)
 	s.receive.granted, s.lastSent, s.ackPending = g.Credit, now, false
+	s.segments++
 	return g
 }
 

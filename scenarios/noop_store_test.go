@@ -54,5 +54,6 @@ var storeNoops = []noop{
 	{"store.prophet.gamma", carried, prophetKeeps, "store.held == 3", sets(`store.prophet.gamma=0.01`)},
 	{"store.prophet.unit", carried, prophetKeeps, "store.held == 3", sets(`store.prophet.unit="10ms"`)},
 	{"store.prophet.typical", carried, prophetKeeps, "store.held == 3", sets(`store.prophet.typical="8000h"`)},
+	{"store.prophet.exchange", carried, prophetKeeps, "control_bytes.store < 5000", sets(`store.prophet.exchange="100ms"`)},
 	{"store.prophet.beta", carried, sets(`routing.strategy="prophet"`, `traffic[0].to="e"`), "store.held > 3", sets(`store.prophet.beta=0`)},
 }

@@ -115,8 +115,9 @@ func TestStrategiesOnRadios(t *testing.T) {
 		{"managed: a router goes first", radioMesh("managed_flood", "d", kite...), roles("client", "client", "router", "client"), "a* c*", 1},
 		{"managed: routers never cancel", radioMesh("managed_flood", "d", kite...),
 			append(roles("client", "router", "router", "client"), "routing.managed.window=[1,65536]"), "a* b* c*", 1},
+		{"managed: a direct message is sent once", radioMesh("managed_flood", "b", line...), nil, "a*", 1},
 		{"managed: repeats without a relay", radioMesh("managed_flood", "*", line...), roles("client", "mute", "client"), "a* a* a*", 1},
-		{"managed: no repeats", radioMesh("managed_flood", "b", line...), []string{"routing.managed.repeats=0"}, "a*", 1},
+		{"managed: no repeats", radioMesh("managed_flood", "b", "a > b"), []string{"routing.managed.repeats=0"}, "a*", 1},
 		{"managed: a router's own repeats end", radioMesh("managed_flood", "c", line...), roles("router", "client", "client"), "a* b*", 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -93,6 +93,8 @@ func TestEveryMessageTypeIsSent(t *testing.T) {
 	// The first message expires between its offer and the want, which needs a STORE_GONE.
 	stores := noop{scenario: carried, on: sets(`routing.strategy="prophet"`, `traffic[0].to="b"`, `store.lifetime="5002500us"`, `expect=[]`)}
 	maps.Copy(seen, readEnvelopes(t, envelope, stores.load(t, false)))
+	direct := noop{scenario: hiddenPair, on: sets(`routing.strategy="managed_flood"`, `expect=[]`)}
+	maps.Copy(seen, readEnvelopes(t, envelope, direct.load(t, false)))
 	for _, m := range mesh.MessageTypes() {
 		if m.Request && seen[m.Name] == 0 {
 			run(builtinWith(t, strconv.Quote(m.Name)))

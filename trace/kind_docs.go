@@ -39,13 +39,15 @@ var kindDocs = [kindCount]string{
 	ProgramEvent:        "the node's program or Go code emits a custom event",
 	ProgramAnswer:       "the node's program responds to a request; recorded at every trace level, so that a replay does not need the program",
 
-	TransmissionRescheduled: "a fault changes the rate of the link from node to peer, which reschedules a packet that is not yet fully transmitted; the cause is the packet's `envelope_transmitted`",
-	Evicted:                 "one of the node's bounded lists is full and evicts its oldest entry, which was unfinished work involving peer",
-	StorePut:                "the node puts a message into its store, where it waits for a contact; also precedes a transfer that takes some of its copies",
-	RadioFrame:              "the node's radio commits to sending a frame; peer is the addressee, or * for all nodes in range",
-	RadioMissed:             "one try of a unicast frame, or an acknowledgement, from node fails to reach peer",
-	EnvelopeSuppressed:      "the node doesn't relay an envelope that it got from peer (layer node), or a fault keeps it from sending to peer (layer wire); counts as a drop, but is not part of the digest",
-	DeliveryMissed:          "the last packet of a message that took several paths has ended, and these receivers missed it because it was stopped at the node, or on its link to peer (layer wire); a later event for the same receiver replaces this one; not part of the digest",
+	TransmissionRescheduled: "a packet that is not yet fully transmitted from node to peer gets new times, " +
+		"because a fault changes the link's rate or an outage frees the uplink; " +
+		"the cause is the packet's `envelope_transmitted`",
+	Evicted:            "one of the node's bounded lists is full and evicts its oldest entry, which was unfinished work involving peer",
+	StorePut:           "the node puts a message into its store, where it waits for a contact; also records each later change of its copies. With none, it leaves the store, and peer is set if its transfer has just ended",
+	RadioFrame:         "the node's radio commits to sending a frame; peer is the addressee, or * for all nodes in range",
+	RadioMissed:        "one try of a unicast frame, or an acknowledgement, from node fails to reach peer",
+	EnvelopeSuppressed: "the node doesn't relay an envelope that it got from peer (layer node), or a fault keeps it from sending to peer (layer wire); counts as a drop, but is not part of the digest",
+	DeliveryMissed:     "the last packet of a message that took several paths has ended, and these receivers missed it because it was stopped at the node, or on its link to peer (layer wire); a later event for the same receiver replaces this one; not part of the digest",
 }
 
 // Doc describes events of this kind, in Markdown.

@@ -12,7 +12,7 @@ import "meshsim/sim"
 type Ledger struct {
 	table  recordTable
 	copies copySet
-	stored map[storedCopy]bool // nil until a node stores a copy
+	stored map[storedCopy]transferred // nil until a node stores a copy
 
 	endedCopies
 	created, open int64

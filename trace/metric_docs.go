@@ -66,7 +66,7 @@ var MetricDocs = map[string]string{
 
 	"radio":                    "The shared channel of the [radios](../radio.md) after the warm-up, including control traffic. The result has these metrics only if a node has a radio.",
 	"radio.frames":             "frames committed, including retries and repeats, but not acknowledgements. A train counts as one frame",
-	"radio.acks":               "acknowledgements committed",
+	"radio.acks":               "acknowledgements committed: those of the radios, and all frames of a `FLOOD_ACK`",
 	"radio.retries":            "frames that retry or repeat an earlier one",
 	"radio.frames_per_message": "frames that carry the messages in `traffic.sent`, plus control frames between the warm-up and the drain, divided by `traffic.sent`. Session segments count by their own send time",
 	"radio.air_ns":             "time that the radios spent sending, in total, including acknowledgements",

@@ -66,7 +66,11 @@ func (o *Observers) Emit(e *Event) {
 
 // onOther handles an event that is not about an envelope.
 func (o *Observers) onOther(e *Event) {
-	o.Ledger.onOther(e)
+	if e.EndsTransfer() {
+		o.onTransferEnd(e)
+	} else {
+		o.Ledger.onOther(e)
+	}
 	if e.Kind != RadioFrame && e.Kind != RadioMissed {
 		o.Metrics.onOther(e)
 	} else if e.Copies > 0 {

@@ -83,7 +83,8 @@ type Radios struct {
 
 type radioNode struct {
 	sending    airTime
-	frames     int64
+	frames     int64      // without acknowledgements
+	envelopes  int64      // frames that carry an envelope, which include those of managed flooding's acknowledgements
 	firstFrame clock.Time // when the first of those began
 	queue      radioQueue
 
@@ -174,20 +175,24 @@ func (r *Radios) onFrame(e *Event) {
 	}
 	sent := r.submissionOf(e)
 	r.lockstep.addFrame(e, sent)
-	if !e.Ack && (sent.measured || !sent.application && r.metrics.within(e.T)) {
+	ack := e.Ack || sent.ack
+	if !ack && (sent.measured || !sent.application && r.metrics.within(e.T)) {
 		r.ofMessages++
 	}
 	switch {
 	case e.T < r.from:
-	case e.Ack:
+	case ack:
 		r.sum.Acks++
 	default:
 		r.sum.Frames++
-		if n.frames++; n.frames == 1 {
-			n.firstFrame = e.Start
-		}
+		n.frames++
 		if e.Try > 0 {
 			r.sum.Retries++
+		}
+	}
+	if e.T >= r.from && !e.Ack {
+		if n.envelopes++; n.envelopes == 1 {
+			n.firstFrame = e.Start
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/msgtype"
 	"meshsim/sim"
 )
 
@@ -14,7 +15,12 @@ type submission struct {
 	seq                   uint64 // of its envelope_sent
 	at                    clock.Time
 	application, measured bool
+	ack                   bool // of managed flooding
 }
+
+// IsFloodAck reports whether an event's envelope is an acknowledgement of managed flooding. Its frames
+// count as acknowledgements, although their events don't have Ack.
+func (e *Event) IsFloodAck() bool { return e.Control && e.Type == msgtype.FloodAck }
 
 func (r *Radios) noteSubmission(e *Event) {
 	place := int(r.metrics.ledger.table.place(&e.ID, uint32(e.ID.Hash())))
@@ -22,7 +28,7 @@ func (r *Radios) noteSubmission(e *Event) {
 		r.submissions = append(r.submissions, submission{})
 	}
 	if place >= 0 {
-		r.submissions[place] = submission{e.ID, e.Seq, e.T, isApplication(e), isApplication(e) && r.metrics.within(e.T)}
+		r.submissions[place] = submission{e.ID, e.Seq, e.T, isApplication(e), isApplication(e) && r.metrics.within(e.T), e.IsFloodAck()}
 	}
 }
 
@@ -107,9 +113,9 @@ func (m *Metrics) ChannelUse() ChannelUse {
 func (n *radioNode) recentDuty(now clock.Time) float64 {
 	const minFrames = 3 // fewer show no rate
 	active, idle := n.latest.Start.Sub(n.firstFrame), now.Sub(n.latest.Start)
-	if n.frames < minFrames || idle > active || active+idle >= time.Hour {
+	if n.envelopes < minFrames || idle > active || active+idle >= time.Hour {
 		return 0
 	}
-	gap := active / time.Duration(n.frames-1) // the latest frame needs one too
+	gap := active / time.Duration(n.envelopes-1) // the latest frame needs one too
 	return ratio(n.sending.until(now), int64(active+max(idle, gap)))
 }

@@ -37,8 +37,12 @@ type storedMessage struct {
 	receivers           map[sim.NodeID]int   // with their Stores.received at the delivery
 
 	// multiplied is true if an adversary sent a packet, or a link duplicated one. Honest nodes
-	// can then store more copies than the origin had.
+	// can then store more copies than the origin had. So they can if a holder wrongly took a transfer for failed.
 	multiplied bool
+	crossed    map[[2]sim.NodeID]bool // under spray_and_wait, the links that its packets have taken
+	resentTo   []sim.NodeID           // the receivers of the links that they have taken again
+	former     []sim.NodeID           // the nodes that have dropped it from their stores
+	cutAt      clock.Time             // of the latest drop on a link
 }
 
 // NewStores returns the checker of "store", and makes it the source of m's store metrics. The
@@ -66,6 +70,11 @@ func (e *Event) LeavesStore() bool {
 	return e.Kind == StorePut && e.Copies == 0
 }
 
+// EndsTransfer reports whether a message leaves its node's store because its transfer to Peer is complete.
+func (e *Event) EndsTransfer() bool {
+	return e.Kind == StorePut && e.Copies == 0 && e.Peer != sim.NoNode
+}
+
 // Reads implements Selective.
 func (s *Stores) Reads(k Kind) bool { return k.OfEnvelope() || k == StorePut || k == NodeUp }
 
@@ -91,6 +100,9 @@ func (s *Stores) Emit(e *Event) {
 		}
 	case EnvelopeTransmitted:
 		m.multiplied = m.multiplied || e.Copy != 0 || s.metrics.isDishonest(e.Node)
+		if s.cfg.Copies > 0 {
+			m.cross(e.Node, e.Peer)
+		}
 	case EnvelopeDelivered:
 		s.countTransfer(e, m)
 		s.checkDelivery(e, m)
@@ -131,9 +143,13 @@ func (s *Stores) forgetFinished(now clock.Time) {
 
 // put follows a message into a store, or a change of its copies there.
 func (s *Stores) put(e *Event, m *storedMessage) {
-	if _, held := m.holders[e.Node]; !held && !m.broadcast { // the delivery of a broadcast was counted
+	before, held := m.holders[e.Node]
+	if !held && !m.broadcast { // the delivery of a broadcast was counted
 		s.countTransfer(e, m)
 	}
+	takenBack := held && int64(e.Copies) > before && m.cutAt != e.T // although no link has dropped them
+	arrivesTwice := !held && slices.Contains(m.resentTo, e.Node) && slices.Contains(m.former, e.Node)
+	m.multiplied = m.multiplied || takenBack || arrivesTwice
 	if s.remove(e.Node, m); e.LeavesStore() {
 		s.received[e.Node]++ // the node remembers it as if it was delivered
 		return
@@ -152,6 +168,16 @@ func (s *Stores) put(e *Event, m *storedMessage) {
 	s.checkLimits(e, m)
 }
 
+func (m *storedMessage) cross(from, to sim.NodeID) {
+	link := [2]sim.NodeID{from, to}
+	if m.crossed == nil {
+		m.crossed = map[[2]sim.NodeID]bool{}
+	} else if m.crossed[link] && !slices.Contains(m.resentTo, to) {
+		m.resentTo = append(m.resentTo, to)
+	}
+	m.crossed[link] = true
+}
+
 // remove takes a message out of a node's store, if it is there.
 func (s *Stores) remove(node sim.NodeID, m *storedMessage) {
 	if copies, held := m.holders[node]; held {
@@ -166,7 +192,11 @@ func (s *Stores) remove(node sim.NodeID, m *storedMessage) {
 func (s *Stores) drop(e *Event, m *storedMessage) {
 	switch {
 	case e.LeavesStore():
-		s.remove(e.Node, m)
+		if s.remove(e.Node, m); s.cfg.Copies > 0 && !slices.Contains(m.former, e.Node) {
+			m.former = append(m.former, e.Node)
+		}
+	case e.Layer == Wire:
+		m.cutAt = e.T
 	case e.Layer == Node && e.Reason != NodeIsDown:
 		s.countTransfer(e, m)
 	}

@@ -176,6 +176,10 @@ func (m *Message[T]) follow(e *trace.Event) bool {
 		default:
 			m.Copies-- // the copy that arrived travels on
 		}
+	case trace.StorePut:
+		if e.EndsTransfer() { // the copy on the link has taken its place
+			m.Copies--
+		}
 	case trace.RadioFrame:
 		m.Copies += max(int64(e.Copies)-1, 0) // the waiting copy fans out
 	case trace.EnvelopeDelivered:

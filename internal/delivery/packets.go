@@ -16,6 +16,7 @@ type Packets struct {
 	stores Holdings
 	open   map[packetKey][]Packet // oldest first
 	kept   map[uint64]bool        // events whose packet entered a store
+	given  map[holding]packetKey  // stored packets that have been transferred
 }
 
 // Packet is a packet that has been neither delivered nor dropped.
@@ -52,6 +53,12 @@ func (p *Packets) Apply(e *trace.Event) {
 	if p.stores.Apply(e) > 0 {
 		p.keep(e.Cause)
 	}
+	if key := (holding{e.ID, e.Node}); e.LeavesStore() {
+		if e.EndsTransfer() {
+			p.end(p.given[key], e)
+		}
+		delete(p.given, key)
+	}
 	if !OfPacket(e) {
 		return
 	}
@@ -61,6 +68,8 @@ func (p *Packets) Apply(e *trace.Event) {
 	case trace.EnvelopeSent, trace.EnvelopeForwarded:
 		if e.Kind == trace.EnvelopeForwarded && !p.stores.Has(e) {
 			p.end(arrived, e)
+		} else if e.Kind == trace.EnvelopeForwarded {
+			p.given[holding{e.ID, e.Node}] = arrived
 		}
 		if e.Copies == 0 { // it enters the node's store, unless it is dropped at once
 			p.begin(arrived, e, 1)
@@ -102,7 +111,7 @@ func refusedByLink(e *trace.Event) bool {
 
 func (p *Packets) keep(seq uint64) {
 	if p.kept == nil {
-		p.kept = map[uint64]bool{}
+		p.kept, p.given = map[uint64]bool{}, map[holding]packetKey{}
 	}
 	p.kept[seq] = true
 }

@@ -33,13 +33,14 @@ type Config struct {
 	// Routers relay a frame before all other nodes that heard it. Those cancel their own relays if
 	// they hear a router's.
 	Routers []sim.NodeID
+	Late    []sim.NodeID // nodes that relay after routers, but never cancel
 }
 
 // Graph is a forwarding graph. It is immutable.
 type Graph struct {
-	out, in      adjacency
-	mute, router []bool
-	oneHop       bool
+	out, in            adjacency
+	mute, router, late []bool
+	oneHop             bool
 }
 
 // adjacency holds the links of node n in links[first[n]:first[n+1]].
@@ -54,7 +55,7 @@ func New(c Config) *Graph {
 	g := &Graph{
 		out:  adjacency{c.Links, make([]int32, c.Nodes+1)},
 		in:   adjacency{make([]Link, len(c.Links)), make([]int32, c.Nodes+1)},
-		mute: make([]bool, c.Nodes), router: make([]bool, c.Nodes), oneHop: c.OneHop,
+		mute: make([]bool, c.Nodes), router: make([]bool, c.Nodes), late: make([]bool, c.Nodes), oneHop: c.OneHop,
 	}
 	for _, l := range c.Links {
 		g.out.first[l.From+1]++
@@ -74,6 +75,9 @@ func New(c Config) *Graph {
 	}
 	for _, n := range c.Routers {
 		g.router[n] = true
+	}
+	for _, n := range c.Late {
+		g.late[n] = true
 	}
 	return g
 }
@@ -100,6 +104,9 @@ func (g *Graph) Link(from, to sim.NodeID) (Link, bool) {
 
 // Relays reports whether a node passes on any messages of other nodes.
 func (g *Graph) Relays(n sim.NodeID) bool { return !g.mute[n] }
+
+// Yields reports whether a node cancels its relay if it hears a router's.
+func (g *Graph) Yields(n sim.NodeID) bool { return !g.router[n] && !g.late[n] }
 
 // FloodsEverywhere reports whether every node relays, and has a path to every other.
 func (g *Graph) FloodsEverywhere() bool {

@@ -6,6 +6,7 @@ const (
 	LinkState      = "link_state"
 	DistanceVector = "distance_vector"
 	Adaptive       = "adaptive"
+	ManagedFlood   = "managed_flood"
 	Peers          = "peers"
 	CIP            = "CIP"
 	LIP            = "LIP"
@@ -14,6 +15,10 @@ const (
 	SharedMemory   = "shared memory"
 	Store          = "store"
 )
+
+// FloodAck is the acknowledgement of managed flooding. The radio metrics count its frames as
+// acknowledgements.
+const FloodAck = "FLOOD_ACK"
 
 // All lists the message types of all protocols. It must not be modified.
 var All = []Type{
@@ -29,6 +34,11 @@ var All = []Type{
 		"ROUTE_ACK", Adaptive,
 		`{"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","signature":"c2lnbmF0dXJl"}`,
 		"proves with the destination's signature that the envelope with this id arrived; passed back hop by hop",
+	),
+	message(
+		FloodAck, ManagedFlood,
+		`{"ack":true,"id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","max_hops":3}`,
+		"acknowledges the direct message with this id, and may ask for an acknowledgement itself; flooded, and 7 bytes long on a link",
 	),
 	message("ANNOUNCE", Peers, `{"address":"ws://n3:8765","capabilities":["relay"],"kind":"agent","peer_id":"n3"}`, "broadcasts the sender's address, kind and capabilities"),
 
@@ -71,7 +81,7 @@ var All = []Type{
 	),
 
 	message("STORE_OFFER", Store, "store.schema.json#/$defs/offer", "lists stored messages that the neighbour may ask for"),
-	message("STORE_WANT", Store, "store.schema.json#/$defs/want", "asks for one stored message, acknowledges an offer or a table, or both"),
+	message("STORE_WANT", Store, "store.schema.json#/$defs/want", "asks for stored messages, acknowledges an offer or a table, or both"),
 	message("STORE_GONE", Store, "store.schema.json#/$defs/gone", "reports that a requested message is no longer available"),
 	message("STORE_TABLE", Store, "store.schema.json#/$defs/table", "under prophet, lists the sender's delivery predictabilities"),
 }

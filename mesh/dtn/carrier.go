@@ -20,18 +20,25 @@ type Config struct {
 	Limits     Limits
 	SeenMax    int           // ids of finished messages that the node remembers, and likewise of evicted ones
 	Retry      time.Duration // until an unanswered offer or want is first repeated
+
+	// Link returns what the node knows of its link to a neighbour. If it is nil, links have no limits.
+	Link   func(peer sim.NodeID) Link
+	Now    func() clock.Time // true time; if it is nil, the node's clock is used
+	Chance sim.Stream        // for the jitter of timers on radios
 }
 
 // strategy decides when stored messages go to which neighbours.
 type strategy interface {
 	// Take handles a control message, as in mesh.Protocol.
 	Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trace.Reason
-	// Tell handles an input, as in mesh.Protocol. The strategy's timer tags must be below expiryTimer.
+	// Tell handles an input, as in mesh.Protocol. The strategy's timer tags must be below sendTimer.
 	Tell(c *mesh.Context, in *mesh.Input)
 	// stored is called after a message has entered the store.
 	stored(c *mesh.Context, it *item)
 	// arrived is called after the node has handled a message from a neighbour, whatever the outcome.
 	arrived(c *mesh.Context, id trace.EnvelopeID, from sim.NodeID)
+	// send ends each step. It uses the free links, and returns when it can go on, or clock.Never.
+	send(c *mesh.Context) clock.Time
 	// route appends the neighbours that could get a new message of this node now.
 	route(e *mesh.Envelope, buf []sim.NodeID) []sim.NodeID
 }
@@ -51,6 +58,9 @@ type Carrier struct {
 	store    store
 	finished history // messages that were delivered here, or whose last copy was passed on
 	dropped  history // messages that the store dropped
+	losses   uint64  // messages that the node has evicted, or has received and not kept
+
+	pacer
 
 	wakeAt clock.Time // of the current expiry timer, or clock.Never
 	wakes  uint64     // number of that timer
@@ -66,7 +76,7 @@ const expiryTimer = 1 << 55
 // newCarrier returns a carrier of unicast messages with one copy each. The caller sets its strategy.
 func newCarrier(c Config) *Carrier {
 	return &Carrier{
-		config: c, copies: 1, wakeAt: clock.Never,
+		config: c, copies: 1, wakeAt: clock.Never, pacer: pacer{sendAt: clock.Never},
 		store:    store{Limits: c.Limits, byID: map[trace.EnvelopeID]*item{}},
 		finished: newHistory(c.SeenMax), dropped: newHistory(c.SeenMax),
 	}
@@ -90,11 +100,14 @@ func (k *Carrier) Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trace
 
 // Tell implements mesh.Protocol.
 func (k *Carrier) Tell(c *mesh.Context, in *mesh.Input) {
-	if in.Kind != mesh.Timer || in.Tag < expiryTimer {
+	if in.Kind != mesh.Timer || in.Tag < sendTimer {
 		k.strategy.Tell(c, in)
 	}
 	if in.Kind == mesh.Start || in.Kind == mesh.Timer && in.Tag == expiryTimer|k.wakes {
 		k.wakeAt = clock.Never
+	}
+	if in.Kind == mesh.Start || in.Kind == mesh.Timer && in.Tag == sendTimer|k.sendTimers {
+		k.sendAt = clock.Never
 	}
 }
 
@@ -119,6 +132,7 @@ func (k *Carrier) put(c *mesh.Context, send *mesh.Act) {
 	}
 	for !s.hasRoom(e) {
 		k.drop(s.oldest, trace.BufferFull)
+		k.losses++
 	}
 	it := newItem(e, min(max(1, e.SprayCopies), k.copies))
 	if own {
@@ -136,18 +150,40 @@ func (k *Carrier) putEvent(it *item) trace.Event {
 	return trace.Event{Kind: trace.StorePut, Peer: sim.NoNode, Payload: trace.Payload{ID: it.envelope.ID, Copies: it.copies, Used: k.store.used}}
 }
 
-// transfer sends a stored message to a neighbour, with some of its copies or none. The message
-// leaves the store if no copy remains. A step may transfer each message only once.
-func (k *Carrier) transfer(it *item, to sim.NodeID, copies int32) {
-	if copies > 0 {
-		if it.copies -= copies; it.copies == 0 {
-			k.store.remove(it)
-			k.finished.add(it.envelope.ID) // or a link's duplicate would be forwarded too
-		}
-		k.out.Tell(k.putEvent(it))
+// setCopies changes the copies of a stored message, which leaves the store if none remain. In that
+// case passedTo is the neighbour to which it has been transferred, and otherwise NoNode.
+func (k *Carrier) setCopies(it *item, copies int32, passedTo sim.NodeID) {
+	if it.copies = copies; copies == 0 {
+		k.finish(it)
 	}
-	it.envelope.SprayCopies = copies
-	k.out.Send(&it.envelope, []sim.NodeID{to})
+	put := k.putEvent(it)
+	put.Peer = passedTo
+	k.out.Acts = append(k.out.Acts, mesh.Act{Kind: mesh.ActStore, Mark: &it.put, Tag: uint64(len(k.out.Facts))})
+	k.out.Facts = append(k.out.Facts, put)
+}
+
+// finish removes a message whose last copy is passed on.
+func (k *Carrier) finish(it *item) {
+	k.store.remove(it)
+	k.finished.add(it.envelope.ID) // or a link's duplicate would be forwarded too
+}
+
+// handOver sends the only copy of a message over a link on which that takes no time.
+func (k *Carrier) handOver(it *item, to sim.NodeID) {
+	k.finish(it)
+	k.out.Tell(k.putEvent(it))
+	k.transfer(it, to, 0)
+}
+
+// transfer sends a stored message to a neighbour, with some of spray_and_wait's copies or none.
+func (k *Carrier) transfer(it *item, to sim.NodeID, copies int32) {
+	e := &it.envelope
+	if copies > 0 { // the same step may give other copies to another neighbour
+		e = new(mesh.Envelope)
+		e.Become(&it.envelope)
+	}
+	e.SprayCopies = copies
+	k.out.Send(e, []sim.NodeID{to})
 	act := &k.out.Acts[len(k.out.Acts)-1]
 	act.Kind, act.Mark, act.Tag = mesh.ActSendStored, &it.put, it.tries
 	it.tries++
@@ -163,13 +199,20 @@ func (k *Carrier) drop(it *item, why trace.Reason) {
 // mayGive reports whether the rules for all strategies let a message go to a neighbour. The router
 // has checked the hop limit before the message was stored.
 func (k *Carrier) mayGive(e *mesh.Envelope, to sim.NodeID) bool {
-	return to != e.Origin && !slices.Contains(e.Hops, to) && !k.blocks(e, to)
+	return to != e.Origin && !slices.Contains(e.Hops, to) && k.firstBlocked(e, to) == sim.NoNode
 }
 
-// blocks reports whether the node blocks a message's next hop, origin or destination.
-func (k *Carrier) blocks(e *mesh.Envelope, to sim.NodeID) bool {
-	r := k.router
-	return r.Blocked(to) || r.Blocked(e.Origin) || !e.Broadcast() && r.Blocked(e.Destination)
+// firstBlocked returns the first of a message's next hop, origin and destination that the node blocks, or NoNode.
+func (k *Carrier) firstBlocked(e *mesh.Envelope, to sim.NodeID) sim.NodeID {
+	switch r := k.router; {
+	case r.Blocked(to):
+		return to
+	case r.Blocked(e.Origin):
+		return e.Origin
+	case !e.Broadcast() && r.Blocked(e.Destination):
+		return e.Destination
+	}
+	return sim.NoNode
 }
 
 // knows reports whether the node holds a message or has finished with it.

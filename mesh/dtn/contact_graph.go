@@ -5,15 +5,26 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// Planner knows all contacts and latencies, but neither queues nor faults. It returns the first
-// contact on the path by which a message from this node arrives soonest, if there is a path of at
-// most maxHops links that enters no avoided node.
-type Planner func(destination sim.NodeID, maxHops int, avoid func(sim.NodeID) bool) (PlannedContact, bool)
+// Search knows all contacts, latencies and rates, but neither other nodes' messages nor faults. It
+// returns the first contact on the path by which a message from this node arrives soonest, if any.
+type Search func(Query) (PlannedContact, bool)
+
+// Query describes the paths that a message may take.
+type Query struct {
+	Destination sim.NodeID
+	Size        int64
+	MaxHops     int
+	Avoid       func(sim.NodeID) bool
+
+	// Free returns the true time from which the message can use a contact of this node.
+	Free func(peer sim.NodeID, start clock.Time) clock.Time
+}
 
 // PlannedContact is a current or future contact with a neighbour.
 type PlannedContact struct {
@@ -24,13 +35,15 @@ type PlannedContact struct {
 	// BeginsIn is set if the contact may begin without a NeighbourUp, and is otherwise 0. A contact
 	// between radios begins with the later of its two directions.
 	BeginsIn time.Duration
+
+	Start, Sent clock.Time // true times at which it begins, and at which the message has left
 }
 
-// NewContactGraph returns a carrier that passes the only copy of each message along the path of
-// earliest arrival.
-func NewContactGraph(c Config, maxHops int, plan Planner) *Carrier {
-	g := &contactGraph{Carrier: newCarrier(c), maxHops: maxHops, plan: plan, blocked: map[sim.NodeID]bool{}}
-	g.strategy = g
+// NewPlanned returns the carrier of contact_graph, which passes the only copy of each message along
+// the path of earliest arrival.
+func NewPlanned(c Config, maxHops int, search Search) *Carrier {
+	g := &contactGraph{Carrier: newCarrier(c), maxHops: maxHops, search: search, blocked: map[sim.NodeID]bool{}}
+	g.strategy, g.links = g, make([]*plannedLink, len(c.Neighbours))
 	return g.Carrier
 }
 
@@ -39,38 +52,49 @@ func NewContactGraph(c Config, maxHops int, plan Planner) *Carrier {
 type contactGraph struct {
 	*Carrier
 	maxHops int
-	plan    Planner
-	links   []plannedLink       // by neighbour index
+	search  Search
+	links   []*plannedLink      // by neighbour index; nil until first needed
+	turns   []*plannedLink      // those with messages in queue or in transfer
 	timers  uint64              // tag of the latest timer
 	blocked map[sim.NodeID]bool // the blocks that the waiting messages were routed around
 }
 
-// plannedLink has the messages that wait for the next contact with a neighbour.
+// plannedLink has the messages that are routed to a neighbour. Its lists may include messages that
+// have left the store.
 type plannedLink struct {
-	down    bool
-	waiting []*item // may include messages that have left the store
-	timer   uint64  // tag of the timer for the start or the end of that contact
+	link
+	peer sim.NodeID
+	down bool
+
+	waiting []*item                   // for a later contact
+	timer   uint64                    // tag of the timer for the first start or end of these contacts
+	wakeAt  clock.Time                // of that timer
+	booked  map[clock.Time]clock.Time // by the start of a contact: until when the routed messages use it
+
+	queue      []*item    // for the current contact
+	endsAt     clock.Time // of that contact
+	inTransfer *item      // stays in the store until it has left the link
 }
 
 // Tell implements strategy.
 func (g *contactGraph) Tell(c *mesh.Context, in *mesh.Input) {
 	switch in.Kind {
 	case mesh.Start:
-		g.links = make([]plannedLink, len(g.config.Neighbours))
+		g.links, g.turns = make([]*plannedLink, len(g.config.Neighbours)), nil
 		if g.store.oldest != nil {
 			c.Wake(0, startTimer)
 		}
 	case mesh.NeighbourDown:
-		g.link(in.From).down = true
+		g.interrupt(c, g.linkTo(in.From))
 	case mesh.NeighbourUp:
-		l := g.link(in.From)
+		l := g.linkTo(in.From)
 		l.down = false
-		g.routeWaiting(c, l)
+		g.routeAgain(c, l)
 	case mesh.Timer:
 		if in.Tag == startTimer {
 			g.routeAll(c)
-		} else if i := slices.IndexFunc(g.links, func(l plannedLink) bool { return l.timer == in.Tag }); i >= 0 {
-			g.routeWaiting(c, &g.links[i]) // the contact begins, or a fault kept the link down
+		} else if i := slices.IndexFunc(g.links, func(l *plannedLink) bool { return l != nil && l.timer == in.Tag }); i >= 0 {
+			g.routeAgain(c, g.links[i]) // the contact begins, or a fault kept the link down
 		}
 	}
 }
@@ -83,20 +107,45 @@ func (g *contactGraph) TrustChanged(c *mesh.Context, peer sim.NodeID) {
 	}
 }
 
-// stored implements strategy. It transfers the message, or lets it wait for its next contact.
+// interrupt handles a link that goes down. The node keeps a message that has not left it completely.
+func (g *contactGraph) interrupt(c *mesh.Context, l *plannedLink) {
+	if g.finishTransfer(l); l.inTransfer != nil {
+		l.queue, l.inTransfer = slices.Insert(l.queue, 0, l.inTransfer), nil
+	}
+	if l.down, l.free = true, 0; len(l.queue) > 0 {
+		g.routeAgain(c, l)
+	}
+}
+
+// stored implements strategy. It books a contact for the message.
 func (g *contactGraph) stored(c *mesh.Context, it *item) {
 	contact, ok := g.next(&it.envelope)
 	if !ok {
 		return
 	}
-	l := g.link(contact.Peer)
-	if contact.Open && !l.down {
-		g.transfer(it, contact.Peer, 1)
-		return
+	l := g.linkTo(contact.Peer)
+	l.booked[contact.Start] = max(l.booked[contact.Start], contact.Sent)
+	switch {
+	case !contact.Open || l.down:
+		g.await(c, l, it, cmp.Or(contact.BeginsIn, contact.EndsIn))
+	case l.Out == nil:
+		g.handOver(it, l.peer)
+	default:
+		l.queue, l.endsAt = append(l.queue, it), clock.Never
+		if contact.EndsIn > 0 {
+			l.endsAt = g.now.Add(contact.EndsIn)
+		}
+		if !slices.Contains(g.turns, l) {
+			g.turns = append(g.turns, l)
+		}
 	}
-	if wait := cmp.Or(contact.BeginsIn, contact.EndsIn); len(l.waiting) == 0 && wait > 0 {
+}
+
+// await lets a message wait until its link comes up, or at most for some time if that isn't 0.
+func (g *contactGraph) await(c *mesh.Context, l *plannedLink, it *item, wait time.Duration) {
+	if at := g.now.Add(wait); wait > 0 && (l.timer == 0 || at < l.wakeAt) {
 		g.timers++
-		l.timer = g.timers
+		l.timer, l.wakeAt = g.timers, at
 		c.Wake(wait, l.timer)
 	}
 	if len(l.waiting) > 2*len(g.store.byID) {
@@ -105,36 +154,112 @@ func (g *contactGraph) stored(c *mesh.Context, it *item) {
 	l.waiting = append(l.waiting, it)
 }
 
-// routeWaiting routes the messages that wait for a link again.
-func (g *contactGraph) routeWaiting(c *mesh.Context, l *plannedLink) {
-	waiting := l.waiting
-	l.waiting, l.timer = nil, 0
-	for _, it := range waiting {
+// send implements strategy. Links that share a transmitter take turns, one message each.
+func (g *contactGraph) send(c *mesh.Context) clock.Time {
+	next := clock.Never
+	for i := 0; i < len(g.turns); {
+		l := g.turns[i]
+		g.finishTransfer(l)
+		switch {
+		case l.inTransfer != nil:
+			next = min(next, l.free)
+			i++
+		case len(l.queue) == 0:
+			g.turns = slices.Delete(g.turns, i, i+1)
+		case l.freeAt() > g.now:
+			next = min(next, l.freeAt())
+			i++
+		default:
+			g.turns = append(slices.Delete(g.turns, i, i+1), l)
+			g.sendNext(c, l)
+		}
+	}
+	return next
+}
+
+func (g *contactGraph) sendNext(c *mesh.Context, l *plannedLink) {
+	switch it := pop(&l.queue); {
+	case it.copies == 0:
+	case g.now.Add(l.Out.takes(g.now, it.envelope.Size)) > l.endsAt: // the link was busier than planned
+		g.stored(c, it)
+	default:
+		l.occupy(g.now, it.envelope.Size)
+		l.inTransfer = it
+		g.transfer(it, l.peer, 0)
+	}
+}
+
+// finishTransfer removes a message from the store if it has left the link.
+func (g *contactGraph) finishTransfer(l *plannedLink) {
+	if it := l.inTransfer; it != nil && l.free <= g.now {
+		if l.inTransfer = nil; it.copies > 0 {
+			g.setCopies(it, 0, l.peer)
+		}
+	}
+}
+
+// unroute cancels the bookings of a link, and returns their messages.
+func (l *plannedLink) unroute() []*item {
+	items := append(l.queue, l.waiting...)
+	l.queue, l.waiting, l.timer = nil, nil, 0
+	clear(l.booked)
+	return items
+}
+
+// routeAgain routes the messages that wait for a link again.
+func (g *contactGraph) routeAgain(c *mesh.Context, l *plannedLink) {
+	for _, it := range l.unroute() {
 		if it.copies > 0 {
 			g.stored(c, it)
 		}
 	}
 }
 
-// routeAll routes all messages again.
+// routeAll routes all messages again, except those in transfer.
 func (g *contactGraph) routeAll(c *mesh.Context) {
-	for i, l := range g.links {
-		g.links[i] = plannedLink{down: l.down}
+	for _, l := range g.links {
+		if l != nil {
+			l.unroute()
+		}
 	}
 	for it := g.store.oldest; it != nil; {
 		newer := it.newer // a transfer unlinks it
-		g.stored(c, it)
+		if !slices.ContainsFunc(g.turns, func(l *plannedLink) bool { return l.inTransfer == it }) {
+			g.stored(c, it)
+		}
 		it = newer
 	}
 }
 
+// next returns the contact for a message. If all are booked, it overbooks one, because messages may
+// leave the store before their turn.
 func (g *contactGraph) next(e *mesh.Envelope) (PlannedContact, bool) {
-	return g.plan(e.Destination, g.maxHops-len(e.Hops), func(id sim.NodeID) bool { return !g.mayGive(e, id) })
+	var sawBookings, overbooks bool
+	q := Query{
+		Destination: e.Destination, Size: e.Size, MaxHops: g.maxHops - len(e.Hops),
+		Avoid: func(id sim.NodeID) bool { return !g.mayGive(e, id) },
+		Free: func(peer sim.NodeID, start clock.Time) clock.Time {
+			l := g.linkTo(peer)
+			if booked := l.booked[start]; !overbooks && booked > max(l.freeAt(), start, g.now) {
+				sawBookings = true
+				return booked
+			}
+			return l.freeAt()
+		},
+	}
+	if contact, ok := g.search(q); ok || !sawBookings {
+		return contact, ok
+	}
+	overbooks = true
+	return g.search(q)
 }
 
-func (g *contactGraph) link(peer sim.NodeID) *plannedLink {
-	i, _ := slices.BinarySearch(g.config.Neighbours, peer)
-	return &g.links[i]
+func (g *contactGraph) linkTo(peer sim.NodeID) *plannedLink {
+	l := &g.links[g.indexOf(peer)]
+	if *l == nil {
+		*l = &plannedLink{link: g.openLink(peer), peer: peer, booked: map[clock.Time]clock.Time{}}
+	}
+	return *l
 }
 
 // route implements strategy.

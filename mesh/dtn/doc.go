@@ -2,9 +2,9 @@
 // docs/protocols.md, "Stores", has the rules.
 //
 // Start with carrier.go, which connects a store and a strategy to a node. store.go has capacity
-// and lifetimes, and knows nothing of neighbours. exchange.go and exchange_wants.go are the two
-// sides of the protocol that epidemic, spray_and_wait and prophet share, messages.go has its
-// payloads, and prophet.go has the delivery predictabilities.
+// and lifetimes, and knows nothing of neighbours. link.go paces packets. exchange*.go have the
+// protocol that epidemic, spray_and_wait and prophet share, messages.go has its payloads, and
+// prophet.go has the delivery predictabilities.
 //
 // # Events
 //
@@ -18,9 +18,11 @@
 //   - A transfer is an envelope_forwarded with copies = 1, also at the origin. Its cause is the
 //     message's first store_put at the node; the input that triggered it is in because. The
 //     stored copy stays, and the transmitted copy is a new one.
-//   - A transfer that takes copies along directly follows another store_put for the same id, with
-//     the copies that remain. If none remain, as under contact_graph, the message leaves the store
-//     with that transfer, and used no longer includes it.
+//   - A further store_put, caused by the first, changes the copies. It directly precedes a transfer
+//     that takes some along, or takes back those of a transfer that was cut short.
+//   - Under contact_graph, the message leaves the store by a store_put with copies = 0, whose used no
+//     longer includes it. That event marks the end of the transfer, and has the receiver as peer. If
+//     the transfer takes no time, it has no peer and directly precedes the transfer instead.
 //   - Otherwise a message leaves by an envelope_dropped without a peer, with the reason
 //     buffer_full, expired or node_down. Evictions precede the store_put that they make room for.
 //

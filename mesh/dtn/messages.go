@@ -22,12 +22,14 @@ type payload struct {
 	seqno uint64 // of an advert; in a want, of the advert that it answers, or 0
 	first bool   // the advert is the first one of its contact
 
-	restarted bool // the first advert after the sender started
+	restarted bool  // the first advert after the sender started
+	epoch     epoch // in a first advert
 
-	id    trace.EnvelopeID // in a want or STORE_GONE
-	hasID bool
+	ids  []trace.EnvelopeID // in a want
+	held []byte             // in a want: '1' for each entry of the offer that the sender has, else '0'
+	id   trace.EnvelopeID   // in STORE_GONE
 
-	offered   []*item     // only their summaries, ids and destinations may be read, which never change
+	offered   []*item     // only their summaries, ids, sizes and destinations may be read, which never change
 	predicted []sim.Ratio // under prophet, the holder's predictability for each offered message
 
 	table []prediction
@@ -37,22 +39,39 @@ type payload struct {
 	code uint64
 }
 
-// Upper bounds of the bytes that an advert needs besides its entries, and that an entry needs
-// besides a message's summary or a node's name.
+// The bytes that an advert or want reserves besides its entries, and that an entry needs besides a
+// message's summary or a node's name. An id in a want needs idOverhead more, with its mark in held.
 const (
-	advertOverhead = len(`{"first":true,"predictabilities":[],"restarted":true,"seqno":18446744073709551615}`)
+	advertOverhead = len(`{"first":true,"incarnation":99999,"losses":9999999999,"predictabilities":[],"restarted":true,"seqno":999999999999}`)
 	entryOverhead  = len(`{"destination":"","ppb":1000000000},`)
+	idOverhead     = 4
 )
 
-// fitting returns how many of the entries fit into one advert. It is at least one, if there are any.
-func fitting[E any](mtu int64, entries []E, size func(E) int) int {
-	if mtu == 0 {
-		return len(entries)
+// room is the space for entries in a control message.
+type room struct {
+	bytes            int64
+	limited, started bool
+}
+
+func roomIn(mtu int64) room { return room{bytes: mtu - int64(advertOverhead), limited: mtu > 0} }
+
+// take reports whether a further entry fits. The first one always does.
+func (r *room) take(size int) bool {
+	if !r.limited {
+		return true
 	}
-	total := advertOverhead
+	r.bytes -= int64(size + entryOverhead)
+	fits := !r.started || r.bytes >= 0
+	r.started = true
+	return fits
+}
+
+// fitting returns how many of the entries fit into one control message.
+func fitting[E any](mtu int64, entries []E, size func(E) int) int {
+	room := roomIn(mtu)
 	for i, e := range entries {
-		if total += size(e) + entryOverhead; int64(total) > mtu {
-			return max(i, 1)
+		if !room.take(size(e)) {
+			return i
 		}
 	}
 	return len(entries)
@@ -84,10 +103,13 @@ func (p *payload) AppendJSON(b []byte) []byte {
 	if p.first {
 		b = append(b, `"first":true,`...)
 	}
-	if p.hasID {
-		b = append(appendID(b, p.id), ',')
-	}
+	b = appendCount(b, `"incarnation":`, p.epoch.incarnation)
+	b = appendCount(b, `"losses":`, p.epoch.losses)
 	switch p.typ {
+	case typeGone:
+		b = appendID(b, p.id)
+	case typeWant:
+		b = p.appendWant(b)
 	case typeOffer:
 		b = append(b, `"messages":[`...)
 		for i := range p.offered {
@@ -108,10 +130,30 @@ func (p *payload) AppendJSON(b []byte) []byte {
 	if p.restarted {
 		b = append(b, `"restarted":true,`...)
 	}
-	if p.seqno != 0 {
-		b = strconv.AppendUint(append(b, `"seqno":`...), p.seqno, 10)
+	return closeWith(appendCount(b, `"seqno":`, p.seqno), '}')
+}
+
+func (p *payload) appendWant(b []byte) []byte {
+	if len(p.held) > 0 {
+		b = append(append(append(b, `"held":"`...), p.held...), '"', ',')
 	}
-	return closeWith(b, '}')
+	if len(p.ids) == 0 {
+		return b
+	}
+	b = append(b, `"ids":[`...)
+	for _, id := range p.ids {
+		b, _ = id.AppendText(append(b, '"'))
+		b = append(b, '"', ',')
+	}
+	return append(closeWith(b, ']'), ',')
+}
+
+// appendCount appends a member and a comma, unless its value is 0.
+func appendCount(b []byte, key string, n uint64) []byte {
+	if n == 0 {
+		return b
+	}
+	return append(strconv.AppendUint(append(b, key...), n, 10), ',')
 }
 
 func appendPPB(b []byte, r sim.Ratio) []byte {

@@ -30,12 +30,14 @@ func (n *node) Unwrap() mesh.Node { return n.inner }
 // Step implements mesh.Node.
 func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	k, e := n.carrier, in.Envelope
-	k.out = out
+	if k.out, k.now = out, now; k.config.Now != nil {
+		k.now = k.config.Now()
+	}
 	k.expire(now) // at every step, because the clock may have jumped
 	message := in.Kind == mesh.Arrive && !e.Control
 	first := len(out.Acts)
-	if message && k.knows(e.ID) && !k.router.Blocked(in.From) && !k.router.Blocked(e.Origin) {
-		out.Drop(e, trace.Duplicate)
+	if why := k.turnsAway(now, in); why != trace.NoReason {
+		out.Drop(e, why)
 	} else {
 		n.inner.Step(now, in, out)
 	}
@@ -50,9 +52,26 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		k.put(c, &send)
 	}
 	if message {
+		if !k.knows(e.ID) {
+			k.losses++
+		}
 		k.strategy.arrived(c, e.ID, in.From)
 	}
+	k.sendAll(c)
 	k.wakeForExpiry(c)
+}
+
+// turnsAway returns why an arriving message must not reach the router, which would deliver it. A message
+// can outlive its lifetime on a link, or while its receiver is paused.
+func (k *Carrier) turnsAway(now clock.Time, in *mesh.Input) trace.Reason {
+	switch e := in.Envelope; {
+	case in.Kind != mesh.Arrive || e.Control || k.router.Blocked(in.From) || k.router.Blocked(e.Origin):
+	case k.knows(e.ID):
+		return trace.Duplicate
+	case (e.Destination == k.config.Self || e.Broadcast()) && k.store.expired(now, e):
+		return trace.Expired
+	}
+	return trace.NoReason
 }
 
 // takeSendsToSelf removes the sends that Next asked for from the acts from first on, and returns them.

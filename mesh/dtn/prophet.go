@@ -15,6 +15,7 @@ import (
 type Prophet struct {
 	First, Encounter, Threshold, Delta, Beta, Gamma sim.Ratio
 	Unit, Typical                                   time.Duration
+	Exchange                                        time.Duration // between the tables of a lasting contact; 0 means never
 }
 
 // NewProphet returns a carrier that gives a message to each neighbour that is more likely to
@@ -62,13 +63,13 @@ func (p *predictabilities) age(now clock.Time) {
 	p.aged = now
 }
 
-func (p *predictabilities) search(destination sim.NodeID) (int, bool) {
-	return slices.BinarySearchFunc(p.table, destination, func(e prediction, d sim.NodeID) int { return cmp.Compare(e.destination, d) })
+func search(table []prediction, destination sim.NodeID) (int, bool) {
+	return slices.BinarySearchFunc(table, destination, func(e prediction, d sim.NodeID) int { return cmp.Compare(e.destination, d) })
 }
 
 // entry returns the prediction for a destination, which it adds if necessary.
 func (p *predictabilities) entry(destination sim.NodeID) *prediction {
-	i, found := p.search(destination)
+	i, found := search(p.table, destination)
 	if !found {
 		p.table = slices.Insert(p.table, i, prediction{destination: destination})
 	}
@@ -77,7 +78,7 @@ func (p *predictabilities) entry(destination sim.NodeID) *prediction {
 
 // of returns the predictability of a destination.
 func (p *predictabilities) of(now clock.Time, destination sim.NodeID) sim.Ratio {
-	i, found := p.search(destination)
+	i, found := search(p.table, destination)
 	if !found {
 		return 0
 	}
@@ -109,54 +110,68 @@ func (p *predictabilities) learn(peer sim.NodeID, table []prediction) {
 	}
 }
 
-// sendTable begins a contact under prophet. The offers follow when the peer's table has arrived.
-func (x *exchange) sendTable(c *mesh.Context, t *contact) {
+// sendTables queues the node's table, now and for as long as the contact lasts. Without the repeats,
+// predictabilities would never cross more than one permanent link.
+func (x *exchange) sendTables(c *mesh.Context, t *contact, first bool) {
+	if x.prophet.Exchange > 0 {
+		x.after(c, t, x.prophet.Exchange, func(c *mesh.Context) { x.sendTables(c, t, false) })
+	}
+	if t.tables > 0 { // the previous table is still being repeated
+		return
+	}
 	x.prophet.age(c.Now)
-	table := slices.Clone(x.prophet.table)
-	for first := true; first || len(table) > 0; first = false {
+	t.refreshed = !first
+	for table := slices.Clone(x.prophet.table); t.tables == 0 || len(table) > 0; first = false {
 		n := fitting(t.mtu, table, func(e prediction) int { return len(x.config.Names[e.destination]) })
-		x.advertise(c, &advert{contact: t, first: first, isTable: true, table: table[:n]})
+		t.adverts = append(t.adverts, &advert{first: first, isTable: true, table: table[:n]})
 		table = table[n:]
 		t.tables++
 	}
+	x.schedule(t)
 }
 
+// takeTable counts each table as an encounter. Its weight grows with the time since the previous one,
+// so further parts and repeats add little.
 func (x *exchange) takeTable(c *mesh.Context, t *contact, p *payload) {
 	if x.prophet == nil {
 		return
 	}
 	x.prophet.age(c.Now)
-	if !t.met {
-		t.met = true
-		x.prophet.meet(c.Now, t.peer)
-	}
+	x.prophet.meet(c.Now, t.peer)
 	x.prophet.learn(t.peer, p.table)
-	x.ask(c, t, p.seqno)
-	if p.first {
-		x.offerStore(c, t, false)
+	for i := range t.declined {
+		d := &t.declined[i]
+		if k, found := search(p.table, d.destination); found {
+			d.holders, d.at = ratio(p.table[k].value), c.Now
+		}
 	}
 	for _, other := range x.contacts {
 		x.reconsider(c, other)
 	}
+	x.ask(c, t, p.seqno, nil)
+	x.askAll(c)
 }
 
 // declined is an offer that the node may still accept, if its own predictability rises.
 type declined struct {
 	id          trace.EnvelopeID
+	size        int64
 	destination sim.NodeID
-	holders     sim.Ratio // predictability, at the time of the offer
+	holders     sim.Ratio // predictability, at the time of the offer or of a later table
 	at          clock.Time
 }
 
-// reconsider asks for the declined messages that the node has become more likely to deliver.
+// maxDeclined bounds the declined offers that a node remembers in a contact.
+const maxDeclined = 1 << 16
+
+// reconsider requests the declined messages that the node has become more likely to deliver.
 func (x *exchange) reconsider(c *mesh.Context, t *contact) {
 	t.declined = slices.DeleteFunc(t.declined, func(d declined) bool {
 		// The holder's value was rounded down. Without the 1, an equal predictability could seem greater.
 		better := x.prophet.of(c.Now, d.destination) > 1+ratio(float64(fraction(d.holders)*x.prophet.decay(d.at, c.Now)))
 		if better {
-			t.waiting[1] = append(t.waiting[1], d.id)
+			x.need(t, d.id, d.size)
 		}
 		return better
 	})
-	x.ask(c, t, 0)
 }

@@ -41,14 +41,14 @@ func (n *node) Predictability(now clock.Time, destination sim.NodeID) (p sim.Rat
 	return 0, false
 }
 
-// SendsTable reports whether a neighbour has yet to confirm the node's predictabilities.
+// SendsTable reports whether a neighbour has yet to confirm the table with which the node began their contact.
 func (n *node) SendsTable(to sim.NodeID) bool {
 	x := n.exchange()
 	if x == nil {
 		return false
 	}
 	t, _ := x.find(to)
-	return t != nil && t.tables > 0
+	return t != nil && t.tables > 0 && !t.refreshed
 }
 
 // exchange returns the node's strategy, or nil if that makes no offers.

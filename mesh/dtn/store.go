@@ -27,7 +27,11 @@ type item struct {
 	pathBits uint64 // a Bloom filter over the origin and the hops
 	summary  []byte // its JSON in an offer; nil until it is first offered
 	copies   int32  // 0 after it has left the store
+	holders  bitSet // indexes of the neighbours that are known to have it
 	envelope mesh.Envelope
+
+	requestedIn []*contact // where it waits for its transfer
+	gifts       []gift     // under spray_and_wait
 
 	tries       uint64     // transfers so far
 	put         trust.Mark // its store_put event
@@ -42,6 +46,38 @@ func newItem(e *mesh.Envelope, copies int32) *item {
 		it.pathBits |= pathBit(node)
 	}
 	return it
+}
+
+// bitSet is a set of small numbers. The first 64 are inline, because a second cache miss for each item
+// would be most of the cost of an offer.
+type bitSet struct {
+	low  uint64
+	high *bitSet
+}
+
+func (s *bitSet) has(i int) bool {
+	for ; i >= 64 && s != nil; i -= 64 {
+		s = s.high
+	}
+	return s != nil && s.low&(1<<i) != 0
+}
+
+// word returns the word that holds a number.
+func (s *bitSet) word(i int) *uint64 {
+	for ; i >= 64; i, s = i-64, s.high {
+		if s.high == nil {
+			s.high = new(bitSet)
+		}
+	}
+	return &s.low
+}
+
+func (s *bitSet) add(i int) { *s.word(i) |= 1 << (i % 64) }
+
+func (s *bitSet) remove(i int) {
+	if s.has(i) {
+		*s.word(i) &^= 1 << (i % 64)
+	}
 }
 
 func pathBit(node sim.NodeID) uint64 { return 1 << (uint(node) % 64) }

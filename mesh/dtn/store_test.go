@@ -59,13 +59,13 @@ func TestPayloadsAreCanonicalJSON(t *testing.T) {
 		x.summarize(it)
 	}
 	for _, p := range []*payload{
-		{typ: typeOffer, seqno: 1, first: true, restarted: true},
+		{typ: typeOffer, seqno: 1, first: true, restarted: true, epoch: epoch{2, 3}},
 		{typ: typeOffer, seqno: 2, offered: items},
 		{typ: typeOffer, seqno: 3, offered: items, predicted: []sim.Ratio{0, sim.One}},
 		{typ: typeTable, seqno: 4, first: true, table: []prediction{{destination: 1, value: 0.5}}, names: x.config.Names},
 		{typ: typeWant, seqno: 5},
-		{typ: typeWant, seqno: 6, hasID: true},
-		{typ: typeGone, hasID: true},
+		{typ: typeWant, seqno: 6, held: []byte("010"), ids: make([]trace.EnvelopeID, 2)},
+		{typ: typeGone},
 	} {
 		text := p.seal(nil)
 		var object map[string]json.RawMessage
@@ -75,4 +75,15 @@ func TestPayloadsAreCanonicalJSON(t *testing.T) {
 		assert.Equal(t, string(canonical), string(text))
 		assert.EqualValues(t, len(text), p.Size())
 	}
+}
+
+func TestBitSet(t *testing.T) {
+	var s bitSet
+	for _, i := range []int{0, 63, 64, 200} {
+		assert.False(t, s.has(i), i)
+		s.add(i)
+		assert.True(t, s.has(i), i)
+	}
+	s.remove(64)
+	assert.Equal(t, []bool{true, false, false, true}, []bool{s.has(0), s.has(64), s.has(136), s.has(200)})
 }

@@ -1,5 +1,6 @@
 // Package managed implements the strategy managed_flood, which follows Meshtastic's managed flooding.
 //
 // A relay waits longer the better it heard a frame, so distant nodes go first, and it gives up when
-// it hears another node relay the same envelope. See docs/radio.md.
+// it hears another node relay the same envelope. Flood has these rules, and Node adds repeats and
+// acknowledgements. See docs/radio.md.
 package managed

@@ -12,9 +12,10 @@ import (
 type Role uint8
 
 const (
-	Client Role = iota // relays late, unless it hears another relay first
-	Router             // relays early, and never cancels a relay
-	Mute               // never relays
+	Client     Role = iota // relays late, unless it hears another relay first
+	Router                 // relays early, and never cancels a relay
+	Mute                   // never relays
+	RouterLate             // waits like a client, but never cancels a relay; a Node postpones it instead
 )
 
 // Flood is the forwarding policy of one node. Over wires, all roles except Mute flood.
@@ -67,8 +68,9 @@ func (f *Flood) Radiates(v mesh.View, e *mesh.Envelope, from sim.NodeID) (mesh.A
 }
 
 // Cancels implements mesh.CancellingPolicy. An origin of any role takes a relay as an acknowledgement.
+// A repeat by the origin shows that it has heard no relay yet, so that never cancels one.
 func (f *Flood) Cancels(v mesh.View, e *mesh.Envelope, _ sim.NodeID) bool {
-	return f.Role == Client || e.Origin == v.Self()
+	return f.Role == Client && !fromOrigin(e) || e.Origin == v.Self()
 }
 
 // exponent maps an SNR linearly to the binary logarithm of a window, clamped and rounded down.

@@ -29,6 +29,20 @@ func (l *Link) next(t clock.Time) (Contact, bool) {
 	return l.Contacts[i], true
 }
 
+// cross returns the first contact in which a message that is ready at t can be sent completely, and
+// when it has been.
+func (l *Link) cross(q *Query, t clock.Time) (c Contact, sent clock.Time, ok bool) {
+	for c, ok = l.next(t); ok; c, ok = l.next(c.End) {
+		if sent = max(t, c.Start); q.Send != nil {
+			sent = q.Send(l, c, sent)
+		}
+		if sent <= c.End && sent != clock.Never {
+			break
+		}
+	}
+	return c, sent, ok
+}
+
 // lastDeparture returns the last time, at most t, at which the link is up.
 func (l *Link) lastDeparture(t clock.Time) (clock.Time, bool) {
 	i := sort.Search(len(l.Contacts), func(i int) bool { return l.Contacts[i].Start > t })

@@ -16,12 +16,17 @@ type Query struct {
 	At       clock.Time
 	MaxHops  int
 	Avoid    func(sim.NodeID) bool // nodes that the path must not enter; may be nil
+
+	// Send returns when a link has sent the message, if it may begin at some time in a contact. The message
+	// needs a contact that lasts until then. If Send is nil, transmissions take no time.
+	Send func(l *Link, c Contact, start clock.Time) clock.Time
 }
 
 // Path describes a path in time by its first contact and its end.
 type Path struct {
 	Next    sim.NodeID
 	Contact Contact // with Next; it may have begun before the time of the query
+	Sent    clock.Time // when the message has left on that contact
 	Arrival clock.Time
 	Hops    int
 }
@@ -75,8 +80,8 @@ func (p *Plan) Find(q Query) (Path, bool) {
 		l := heap.Pop(&p.queue).(label)
 		if l.node == q.To {
 			first := firsts[l.cost.first]
-			contact, _ := first.next(q.At)
-			return Path{Next: first.To, Contact: contact, Arrival: l.at, Hops: int(l.cost.hops)}, true
+			contact, sent, _ := first.cross(&q, q.At)
+			return Path{Next: first.To, Contact: contact, Sent: sent, Arrival: l.at, Hops: int(l.cost.hops)}, true
 		}
 		if n := &p.nodes[l.node]; l.cost.compare(n.settled) < 0 && int(l.cost.hops) < q.MaxHops {
 			n.settled = l.cost
@@ -95,11 +100,11 @@ func (p *Plan) extend(q *Query, l label, link *Link) {
 	if l.cost.hops++; l.cost.compare(n.settled) >= 0 {
 		return
 	}
-	contact, ok := link.next(l.at)
+	_, sent, ok := link.cross(q, l.at)
 	if !ok {
 		return
 	}
-	l.at = max(l.at, contact.Start).Add(link.Latency)
+	l.at = sent.Add(link.Latency)
 	switch {
 	case l.at > p.nodes[q.To].soonest.at:
 	case l.at >= n.soonest.at && l.cost.compare(n.soonest.cost) >= 0:

@@ -54,11 +54,13 @@ func allPaths(links []Link, q Query, visited []sim.NodeID, sofar Path) (all []Pa
 		}
 		for _, c := range contacts {
 			p := sofar
+			leaves := max(p.Arrival, c.Start)
+			sent := q.Send(&l, c, leaves)
 			if p.Hops++; p.Hops == 1 {
-				p.Next, p.Contact = l.To, c
+				p.Next, p.Contact, p.Sent = l.To, c, sent
 			}
-			if leaves := max(p.Arrival, c.Start); leaves < c.End {
-				p.Arrival = leaves + clock.Time(l.Latency)
+			if leaves < c.End && sent <= c.End {
+				p.Arrival = sent + clock.Time(l.Latency)
 				all = append(all, allPaths(links, q, append(visited, l.To), p)...)
 			}
 		}
@@ -74,6 +76,8 @@ func TestFindAgainstAllPaths(t *testing.T) {
 		q := Query{At: clock.Time(rapid.IntRange(0, horizon).Draw(t, "at")), MaxHops: nodes - rapid.IntRange(0, nodes).Draw(t, "fewer hops")}
 		avoided := sim.NodeID(rapid.IntRange(-1, 2*nodes).Draw(t, "avoided"))
 		q.Avoid = func(id sim.NodeID) bool { return id == avoided }
+		takes := clock.Time(rapid.IntRange(0, 3).Draw(t, "transmission time"))
+		q.Send = func(_ *Link, _ Contact, start clock.Time) clock.Time { return start + takes }
 		for q.From = range sim.NodeID(nodes) {
 			for q.To = range sim.NodeID(nodes) {
 				all := allPaths(links, q, []sim.NodeID{q.From}, Path{Arrival: q.At})

@@ -8,8 +8,19 @@ import (
 	"meshsim/sim"
 )
 
-// Backoff returns the wait of CSMA before a carrier sense, after this many busy ones. draw is 64
-// random bits.
+// longestWait is longer than any run, and can be added to another wait without overflow.
+const longestWait = math.MaxInt64 / 4
+
+// times returns n × d, or longestWait if that is less.
+func times(n uint64, d time.Duration) time.Duration {
+	if n > uint64(longestWait/d) {
+		return longestWait
+	}
+	return time.Duration(n) * d
+}
+
+// Backoff returns the wait of CSMA until the end of a carrier sense, after this many busy ones.
+// draw is 64 random bits.
 func (c *Config) Backoff(senses int, draw uint64) time.Duration {
 	window := c.Window[0]
 	for i := 0; i < senses && window < c.Window[1]; i++ {
@@ -20,15 +31,47 @@ func (c *Config) Backoff(senses int, draw uint64) time.Duration {
 
 // Wait is Backoff with the caller's own offset and window, both in slots.
 func (c *Config) Wait(offset, window, senses int, draw uint64) time.Duration {
-	slots := uint64(max(offset, 0)) + sim.Below(draw, uint64(max(window, 1)))
-	if slots > uint64(math.MaxInt64/2/c.Slot) { // longer than any run
-		return math.MaxInt64 / 2
-	}
-	wait := time.Duration(slots) * c.Slot
-	if senses > 0 {
+	wait := times(uint64(max(offset, 0))+sim.Below(draw, uint64(max(window, 1))), c.Slot)
+	switch {
+	case c.Access == CSMA && c.Sensing > 0:
+		wait += c.Sensing
+	case senses > 0: // time must pass, even with a back-off of 0 slots
 		wait += c.Turnaround
 	}
 	return wait
+}
+
+// Skip returns the time that a radio lets pass without sensing, when the channel will stay busy for
+// a while and its back-offs last at most step. Sensing all through a frame would cost time in
+// proportion to its slots. The last few back-offs are kept, because they spread the waiting radios out.
+func (c *Config) Skip(step, busy time.Duration) time.Duration {
+	const keptSteps, stepsPerFrame = 8, 128
+	if c.Senses > 0 || busy/step <= keptSteps || step >= c.FrameTime(c.Frame)/stepsPerFrame {
+		return 0
+	}
+	return (busy/step - keptSteps) * step
+}
+
+// RetryPause returns the pause before the back-off of a retry, which counts from 1. It exceeds the
+// air time of the frame, and varies by several. Senders that can't hear each other would otherwise
+// collide on every try.
+func (c *Config) RetryPause(retry int, air time.Duration, draw uint64) time.Duration {
+	const maxDoublings = 3
+	if c.RetryWindow == 0 {
+		return 0
+	}
+	window := times(uint64(c.RetryWindow)<<min(retry-1, maxDoublings), air)
+	return air + time.Duration(sim.Below(draw, uint64(window)))
+}
+
+// SpacingAfter returns the inter-frame spacing that follows an envelope of this size. The short
+// spacing of IEEE 802.15.4 is as long as its turnaround.
+func (c *Config) SpacingAfter(bytes int64) time.Duration {
+	const shortFrame = 18 // aMaxSIFSFrameSize
+	if c.Header+bytes <= shortFrame {
+		return min(c.Spacing, c.Turnaround)
+	}
+	return c.Spacing
 }
 
 // Start returns the start of a frame that is committed now. An acknowledgement doesn't wait for a
@@ -49,7 +92,7 @@ func (c *Config) AckTimeout() time.Duration { return c.Turnaround + c.FrameTime(
 func (c *Config) IdleAccess() time.Duration {
 	switch c.Access {
 	case CSMA:
-		return time.Duration(c.Window[0]-1)*c.Slot + c.Turnaround
+		return time.Duration(c.Window[0]-1)*c.Slot + c.Sensing + c.Turnaround
 	case Slotted:
 		return c.Slot + c.Turnaround
 	}

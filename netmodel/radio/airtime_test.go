@@ -48,7 +48,7 @@ func TestLoRaAirTimeIsExact(t *testing.T) {
 			presets[name] = true
 		}
 	}
-	assert.Len(t, presets, len(loRaPresets))
+	assert.Len(t, presets, 9, "the presets of the reference data; radioKeyNoops in package scenarios has the air times of all")
 }
 
 func TestAirTimeOfTrains(t *testing.T) {

@@ -56,4 +56,8 @@ type Config struct {
 	Ack        int64         // bytes of an acknowledgement, to which no Header is added
 	Queue      int           // envelopes that may wait; 0 means no limit
 	DutyCycle  sim.Ratio     // fraction of any hour in which a node may send
+
+	Sensing     time.Duration // of a carrier sense, whose result is the state of the channel at its end
+	Spacing     time.Duration // from the end of a frame, or of its acknowledgement, to the next back-off
+	RetryWindow int           // air times by which the pause before a first retry varies; 0 means no pause
 }

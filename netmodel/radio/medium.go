@@ -1,8 +1,6 @@
 package radio
 
 import (
-	"slices"
-
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/sim/planted"
@@ -92,8 +90,19 @@ func (m *Medium) SendsUntil(node sim.NodeID) clock.Time { return m.stations[node
 // Busy is the carrier sense. It reports whether a frame that the node hears is on the air, or
 // whether the node's own is committed or on the air.
 func (m *Medium) Busy(node sim.NodeID, now clock.Time) bool {
+	return m.BusyUntil(node, now) > now
+}
+
+// BusyUntil returns the end of the last frame that makes the channel Busy now, or now if none does.
+func (m *Medium) BusyUntil(node sim.NodeID, now clock.Time) clock.Time {
 	s := &m.stations[node]
-	return now < s.own.end || slices.ContainsFunc(s.heard, func(h heard) bool { return h.start <= now && now < h.end })
+	until := max(now, s.own.end)
+	for _, h := range s.heard {
+		if h.start <= now {
+			until = max(until, h.end)
+		}
+	}
+	return until
 }
 
 // Commit registers a frame with its sender and its hearers. The frame must start after the

@@ -155,3 +155,11 @@ func TestBackoffWindowDoubles(t *testing.T) {
 	assert.EqualValues(t, (5+3)*10+3, c.Wait(5, 4, 2, 1<<64-1))
 	assert.Zero(t, c.Wait(-1, -1, 0, 1<<64-1))
 }
+
+func TestRetryPauseDoublesThreeTimes(t *testing.T) {
+	c := &Config{RetryWindow: 4}
+	for i, want := range []time.Duration{49, 89, 169, 329, 329} {
+		assert.EqualValues(t, 10, c.RetryPause(i+1, 10, 0))
+		assert.Equal(t, want, c.RetryPause(i+1, 10, 1<<64-1), "retry %d", i+1)
+	}
+}

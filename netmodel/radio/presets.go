@@ -6,17 +6,24 @@ import (
 	"meshsim/sim"
 )
 
-// loRaPresets are Meshtastic's modem presets.
+// loRaPresets are Meshtastic's modem presets. Its 15.6 kHz stands for 500 kHz / 32.
 var loRaPresets = map[string]LoRa{
 	"short_turbo":   {7, 500_000, 5, 16},
 	"short_fast":    {7, 250_000, 5, 16},
 	"short_slow":    {8, 250_000, 5, 16},
 	"medium_fast":   {9, 250_000, 5, 16},
 	"medium_slow":   {10, 250_000, 5, 16},
+	"medium_turbo":  {9, 500_000, 5, 16},
 	"long_turbo":    {11, 500_000, 8, 16},
 	"long_fast":     {11, 250_000, 5, 16},
 	"long_moderate": {11, 125_000, 8, 16},
 	"long_slow":     {12, 125_000, 8, 16},
+	"lite_fast":     {9, 125_000, 5, 16},
+	"lite_slow":     {10, 125_000, 5, 16},
+	"narrow_fast":   {7, 62_500, 6, 16},
+	"narrow_slow":   {8, 62_500, 6, 16},
+	"tiny_fast":     {7, 15_625, 5, 16},
+	"tiny_slow":     {8, 15_625, 6, 16},
 }
 
 // Preset returns the named configuration, and whether it exists. Its PathLoss.At1m is 0.
@@ -41,6 +48,7 @@ func (l LoRa) Config() Config {
 		Power: 20 * DB, Noise: noise, Sensitivity: noise + leastSNR, PathLoss: PathLoss{Exponent: 3},
 		Collisions: true, Capture: 6 * DB,
 		Slot: slot, Turnaround: slot, Window: [2]int{8, 8}, Ack: 16, Queue: 16, DutyCycle: sim.One,
+		RetryWindow: 4,
 	}
 }
 
@@ -52,5 +60,6 @@ func ieee802154() Config {
 		Collisions: true, Capture: -1 * DB, Lock: true,
 		Slot: 320 * time.Microsecond, Turnaround: 192 * time.Microsecond, Window: [2]int{8, 32}, Senses: 5,
 		Retries: 3, Ack: 5, Queue: 16, DutyCycle: sim.One,
+		Sensing: 128 * time.Microsecond, Spacing: 640 * time.Microsecond, // 8 and 40 symbols
 	}
 }

@@ -46,6 +46,9 @@ type Builder struct {
 	hostMTU    int64
 	runHosts   Hosts // set by StartHosts
 
+	hopLimit    func(*mesh.Envelope) int // nil if routing.max_hops holds for all envelopes
+	entryOfFlow map[trace.Flow]int       // see entryOf
+
 	// World is the world of the run, once it exists.
 	World   *world.World
 	params  nodeParams
@@ -53,6 +56,8 @@ type Builder struct {
 
 	plan       *earliest.Plan               // for contact_graph; nil until a node needs it
 	storeSizes map[string]*schema.QueueSize // by node id; nil until a store is built
+	directions map[topology.Ends]direction  // what stores know of links; filled as they ask
+	paced      bool                         // some link of plan has a limited rate
 	linkMTUs   map[[2]sim.NodeID]int64      // likewise, by link
 }
 
@@ -73,6 +78,7 @@ func NewBuilder(s *schema.Scenario, m *topology.Mesh, o Options, warnings []sche
 	b.custom = make([]customNode, len(m.Nodes))
 	b.readAdversaries()
 	b.readRequests()
+	b.readHopLimits()
 	b.readFacts()
 	b.readParams()
 	b.wire = mesh.NewCodec(names, full.Epoch)
@@ -138,11 +144,12 @@ func later(f world.Fault, by time.Duration) world.Fault {
 // Config returns the configuration of the world that the scenario describes.
 func (b *Builder) Config() (world.Config, error) {
 	s := b.Scenario
+	_, maxHops := HopLimits(s)
 	c := world.Config{
 		Seed:        s.Seed,
 		Duration:    clock.Time(s.Duration),
 		RandomTies:  s.RandomTies(),
-		MaxHops:     int(s.Routing.MaxHops),
+		MaxHops:     maxHops,
 		SeenMax:     int(s.Routing.SeenMax),
 		Dishonest:   Dishonest(s, b.Mesh),
 		RouteEvents: s.Routing.Strategy == "shortest_path",

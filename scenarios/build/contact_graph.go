@@ -8,26 +8,40 @@ import (
 	"meshsim/netmodel/earliest"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
-	"meshsim/sim"
 )
 
-// planner returns the routes of contact_graph for a node. It searches in true time, so a wrong
+// search returns the routes of contact_graph for a node. It searches in true time, so a wrong
 // clock doesn't change a route.
-func (b *Builder) planner(env world.NodeEnv) dtn.Planner {
+func (b *Builder) search(env world.NodeEnv) dtn.Search {
 	if b.plan == nil {
 		b.plan = b.Mesh.TwoWayPlan(func(l *topology.MeshLink) time.Duration {
-			latency, _ := b.Mesh.LatencyModel(l) // the links are built already
-			return latency.Mean()
+			d := b.direction(l.From, l.To)
+			b.paced = b.paced || d.pace != nil
+			return d.latency
 		}, b.ranking)
 	}
-	return func(destination sim.NodeID, maxHops int, avoid func(sim.NodeID) bool) (dtn.PlannedContact, bool) {
+	return func(q dtn.Query) (dtn.PlannedContact, bool) {
 		now := env.Now()
-		path, ok := b.plan.Find(earliest.Query{From: env.Self, To: destination, At: now, MaxHops: maxHops, Avoid: avoid})
-		contact := dtn.PlannedContact{Peer: path.Next, Open: path.Contact.Start <= now}
+		query := earliest.Query{From: env.Self, To: q.Destination, At: now, MaxHops: q.MaxHops, Avoid: q.Avoid}
+		if b.paced {
+			query.Send = func(l *earliest.Link, c earliest.Contact, start clock.Time) clock.Time {
+				pace := b.direction(l.From, l.To).pace
+				if pace == nil {
+					return start
+				}
+				if l.From == env.Self {
+					start = max(start, q.Free(l.To, c.Start))
+				}
+				_, done := pace(start, q.Size)
+				return done
+			}
+		}
+		path, ok := b.plan.Find(query)
+		contact := dtn.PlannedContact{Peer: path.Next, Open: path.Contact.Start <= now, Start: path.Contact.Start, Sent: path.Sent}
 		if path.Contact.End != clock.Never {
 			contact.EndsIn = path.Contact.End.Sub(now)
 		}
-		if l := b.Mesh.Link(env.Self, path.Next); ok && !contact.Open && l != nil && l.Radio {
+		if ok && !contact.Open && b.direction(env.Self, path.Next).radio {
 			contact.BeginsIn = path.Contact.Start.Sub(now)
 		}
 		return contact, ok

@@ -1,6 +1,9 @@
 package build
 
 import (
+	"math"
+	"slices"
+
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -13,8 +16,11 @@ func LastMessage(t *schema.Traffic, stop schema.Duration) schema.Duration {
 	if t.Arrivals != "periodic" || t.Count == 0 {
 		return stop
 	}
-	gap := meanGap(t)
-	last := float64(t.Start) + float64(float64(t.Count-1)*float64(gap.Num)/float64(gap.Den))
+	gap, gaps := meanGap(t), t.Count-1
+	if t.Phase == "random" {
+		gaps++
+	}
+	last := float64(t.Start) + float64(float64(gaps)*float64(gap.Num)/float64(gap.Den))
 	if last >= float64(stop) {
 		return stop
 	}
@@ -47,6 +53,27 @@ func (b *Builder) meanSize(i int) float64 {
 		return float64(drawn.Weights.Mean(func(k int) uint64 { return uint64(drawn.Values[k]) }))
 	}
 	return 0
+}
+
+// LargestMessage returns the size of the largest message that an entry can send, without replies.
+func (b *Builder) LargestMessage(i int) (largest int64) {
+	if b.Scenario.Traffic[i].File != "" {
+		rows, _ := topology.Flows(b.Scenario, b.Mesh, i) // validated
+		for _, row := range rows {
+			largest = max(largest, row.Size)
+		}
+		return largest
+	}
+	switch k := b.Scenario.Traffic[i].Size.Kind.(type) {
+	case schema.FixedSize:
+		return k.Bytes
+	case schema.UniformSize:
+		return k.Max
+	}
+	if drawn, ok := topology.MessageSize(b.Scenario, b.Scenario.NewReport(), i).(*world.EmpiricalSize); ok && drawn != nil {
+		return slices.Max(drawn.Values)
+	}
+	return math.MaxInt64
 }
 
 func (b *Builder) Demand(i int) Demand {

@@ -28,7 +28,8 @@ func TestProtocolsMatchMessageTypes(t *testing.T) {
 		}
 	}
 	maps.DeleteFunc(want, func(p string, _ []string) bool { // routing.strategy selects these
-		return p == msgtype.Neighbours || p == msgtype.LinkState || p == msgtype.DistanceVector || p == msgtype.Adaptive || p == msgtype.Store
+		return p == msgtype.Neighbours || p == msgtype.LinkState || p == msgtype.DistanceVector || p == msgtype.Adaptive ||
+			p == msgtype.Store || p == msgtype.ManagedFlood
 	})
 
 	b := factsOf(t, validScenario+"[session]\nenabled = true\n[memory]\n")

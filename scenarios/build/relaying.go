@@ -26,15 +26,20 @@ func (b *Builder) radioOf(env world.NodeEnv) *mesh.Radio {
 	return r
 }
 
-var roles = map[string]managed.Role{"client": managed.Client, "router": managed.Router, "mute": managed.Mute}
+var roles = map[string]managed.Role{
+	"client": managed.Client, "router": managed.Router, "router_late": managed.RouterLate, "mute": managed.Mute,
+}
 
 // managedFlood returns a node's policy under managed_flood.
-func (b *Builder) managedFlood(env world.NodeEnv) *managed.Flood {
+func (b *Builder) managedFlood(env world.NodeEnv) *managed.Node {
 	s := b.Scenario.Routing.ManagedSettings()
-	return &managed.Flood{
+	flood := managed.Flood{
 		Role: roles[b.Mesh.Nodes[env.Self].Role], Radio: env.Radio,
 		SNR: [2]int32{int32(s.SNR.Min), int32(s.SNR.Max)}, Window: [2]int{int(s.Window.Min), int(s.Window.Max)}, Offset: int(s.Offset),
 		Repeats: int(s.Repeats), RepeatAfter: time.Duration(s.RepeatAfter),
+	}
+	return &managed.Node{
+		Flood: flood, Self: env.Self, MaxHops: b.MaxHops(env.Self, -1), HopLimit: b.hopLimit, WantsAck: b.wantsAck, Queued: env.Queued,
 	}
 }
 

@@ -17,7 +17,7 @@ const ReplySuffix = msgtype.ReplySuffix
 func (b *Builder) readRequests() {
 	type request struct {
 		typ  string
-		flow trace.Flow // without its file, which would change the digests of released runs
+		flow trace.Flow
 	}
 	answers := map[request]mesh.Answer{}
 	for i, t := range b.Scenario.Traffic {
@@ -27,14 +27,14 @@ func (b *Builder) readRequests() {
 		}
 		answer := mesh.Answer{Type: kind.Type + ReplySuffix, Size: kind.ReplySize}
 		for _, flow := range b.flowsOf(i) {
-			answers[request{kind.Type, flow.Recorded()}] = answer
+			answers[request{kind.Type, flow}] = answer
 		}
 		b.requests = append(b.requests, kind.Type)
 	}
 	slices.Sort(b.requests)
 	b.requests = slices.Compact(b.requests)
 	b.agent = func(m *mesh.Envelope) (mesh.Answer, bool) {
-		answer, ok := answers[request{m.Type, m.Flow.Recorded()}]
+		answer, ok := answers[request{m.Type, m.Flow}]
 		return answer, ok
 	}
 }

@@ -44,7 +44,7 @@ func (b *Builder) router(env world.NodeEnv) (mesh.Node, error) {
 	running = append(running, further...)
 	carrier, carries := policy.(*dtn.Carrier)
 	node, err := mesh.NewRouter(mesh.Config{
-		Gate: parts.gate, Carries: carries, Radio: env.Radio,
+		Gate: parts.gate, Carries: carries, Radio: env.Radio, HopLimit: b.hopLimit,
 		Self: env.Self, Neighbours: env.Neighbours, Registry: registry, Policy: policy, Protocols: running, Author: env.Author,
 		MaxHops: int(r.MaxHops), SeenMax: int(r.SeenMax), Memory: env.Memory, Identity: env.Identity, Keyring: env.Keyring,
 		Codec: b.wire, Ranking: b.ranking, SharedUplink: b.Mesh.Nodes[env.Self].Uplink.Bandwidth > 0,
@@ -83,7 +83,8 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 	case "flood":
 		return b.flooding(env, flood), nil
 	case "managed_flood":
-		return b.managedFlood(env), nil
+		node := b.managedFlood(env)
+		return node, []mesh.Protocol{node}
 	case "gossip":
 		if flood.Fanout == 0 {
 			flood.Fanout = gossipFanout

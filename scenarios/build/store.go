@@ -13,6 +13,8 @@ func (b *Builder) carrier(env world.NodeEnv) *dtn.Carrier {
 	c := dtn.Config{
 		Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, MTUs: b.mtus(env),
 		Limits: b.limitsOf(env.Self), SeenMax: int(b.Scenario.Routing.SeenMax), Retry: s.Retry,
+		Link: func(peer sim.NodeID) dtn.Link { return b.storeLink(env.Self, peer) }, Now: env.Now,
+		Chance: b.Scenario.Seed.Stream("node/" + b.Mesh.Nodes[env.Self].Key + "/store"),
 	}
 	switch b.Scenario.Routing.Strategy {
 	case "epidemic":
@@ -20,12 +22,12 @@ func (b *Builder) carrier(env world.NodeEnv) *dtn.Carrier {
 	case "spray_and_wait":
 		return dtn.NewSprayAndWait(c, int32(s.Copies))
 	case "contact_graph":
-		return dtn.NewContactGraph(c, int(b.Scenario.Routing.MaxHops), b.planner(env))
+		return dtn.NewPlanned(c, int(b.Scenario.Routing.MaxHops), b.search(env))
 	case "prophet":
 		p := s.Prophet
 		return dtn.NewProphet(c, dtn.Prophet{
 			First: sim.Ratio(p.First), Encounter: sim.Ratio(p.Encounter), Threshold: sim.Ratio(p.Threshold), Delta: sim.Ratio(p.Delta),
-			Beta: sim.Ratio(p.Beta), Gamma: sim.Ratio(p.Gamma), Unit: p.Unit, Typical: p.Typical,
+			Beta: sim.Ratio(p.Beta), Gamma: sim.Ratio(p.Gamma), Unit: p.Unit, Typical: p.Typical, Exchange: p.Exchange,
 		})
 	}
 	panic("scenarios: strategy " + b.Scenario.Routing.Strategy + " passed validation")

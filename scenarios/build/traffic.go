@@ -51,7 +51,7 @@ func (b *Builder) Traffic(i int) (world.Source, error) {
 	}
 	return &world.Messages{
 		Name: t.Name, Type: typ, Hand: hand, Content: content, From: b.sources(t), To: b.destinations(t.Target()),
-		Gap: meanGap(t), Poisson: t.Arrivals == "poisson", Size: size,
+		Gap: meanGap(t), Poisson: t.Arrivals == "poisson", RandomPhase: t.Phase == "random", Size: size,
 		StartAt: clock.Time(t.Start), StopAt: stop, Count: uint64(t.Count),
 		Seed: b.Scenario.Seed, Keys: keys, Omit: b.omitMessage(t.Name),
 	}, nil

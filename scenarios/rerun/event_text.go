@@ -104,6 +104,9 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 		if e.Copies == 0 {
 			return node + " keeps it" + attackText(e)
 		}
+		if last := len(e.Path) - 1; e.Injected && last > 0 && e.Path[last-1] == e.Peer { // the copy that has just arrived
+			return node + " relays it again" + attackText(e)
+		}
 		if e.Injected {
 			return node + " injects a copy of it" + neighbours(" to", e.Copies) + attackText(e)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/msgtype"
 	"meshsim/netmodel/radio"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -54,9 +55,7 @@ func (a *airLog) cause(e *trace.Event) string {
 			return a.frameText(own) + a.sendersText(lost, own)
 		}
 	case trace.Cancelled:
-		if relay := a.strongest(e.Node, func(f *frame) bool { return f.id == e.ID && f.end == e.T && !f.ack }); relay != nil {
-			return fmt.Sprintf("the same envelope from %s, which %s has just heard (#%d)", a.name(relay.from), a.name(e.Node), relay.seq)
-		}
+		return a.cancelText(e)
 	case trace.ChannelBusy:
 		return a.busyText(e)
 	}
@@ -64,6 +63,19 @@ func (a *airLog) cause(e *trace.Event) string {
 		return ""
 	}
 	return a.limitText(e)
+}
+
+// cancelText names the frame for which a node cancels its own: a relay, or else an answer.
+func (a *airLog) cancelText(e *trace.Event) string {
+	const heard = "%s from %s, which %s has just heard (#%d)"
+	if f := a.strongest(e.Node, func(f *frame) bool { return f.id == e.ID && f.end == e.T && !f.ack }); f != nil {
+		return fmt.Sprintf(heard, "the same envelope", a.name(f.from), a.name(e.Node), f.seq)
+	}
+	answers := func(f *frame) bool { return f.end == e.T && (f.kind == msgtype.FloodAck || msgtype.IsAnswer(f.kind)) }
+	if f := a.strongest(e.Node, answers); f != nil {
+		return fmt.Sprintf(heard, "the answer to it, a "+f.kind, a.name(f.from), a.name(e.Node), f.seq)
+	}
+	return ""
 }
 
 // frameText names a frame by its sender, type and times.

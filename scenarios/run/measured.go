@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/internal/human"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/validate"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -16,7 +17,7 @@ const minLockstepLoss = 0.05
 
 // measuredWarnings returns the warnings that follow from what the run measured. res must have its metrics.
 func (r *execution) measuredWarnings(res *Result) []string {
-	all := slices.Concat(r.hopLimitWarnings(&res.Metrics.Traffic), r.knownFaults())
+	all := r.hopLimitWarnings(&res.Metrics.Traffic)
 	if res.Metrics.Radio == nil {
 		return all
 	}
@@ -30,8 +31,13 @@ func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
 	if lost == 0 {
 		return nil
 	}
-	warning := fmt.Sprintf("routing.max_hops = %d cost %s of the %s; raise it to reach more distant nodes",
-		r.Scenario.Routing.MaxHops, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"))
+	lowest, highest := build.HopLimits(r.Scenario)
+	limit := fmt.Sprintf("routing.max_hops = %d", lowest)
+	if lowest != highest {
+		limit = fmt.Sprintf("max_hops, which is %d to %d,", lowest, highest)
+	}
+	warning := fmt.Sprintf("%s cost %s of the %s; raise it to reach more distant nodes",
+		limit, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"))
 	return validate.UnlessIntended(r.Scenario, warning, "drops.hop_limit", "traffic.lost_by.hop_limit")
 }
 
@@ -56,7 +62,7 @@ func (r *execution) lockstepWarnings(radio *trace.RadioSummary, use trace.Channe
 		return nil
 	}
 	warning := fmt.Sprintf("%s of the %s lost to overlapping frames came from nodes that sent at exactly the same instant, which real nodes rarely do; "+
-		`spread them out, for example with arrivals = "poisson"`, human.Count(use.Simultaneous), human.Plural(use.Overlapped, "reception", "receptions"))
+		`spread them out, for example with phase = "random" in periodic traffic`, human.Count(use.Simultaneous), human.Plural(use.Overlapped, "reception", "receptions"))
 	return validate.UnlessIntended(r.Scenario, warning, "radio.collision_ratio", "drops.collision", "drops.half_duplex")
 }
 

@@ -29,11 +29,6 @@ radio = { preset = "long_fast", access = "aloha" }
 routing = { strategy = "flood" }
 traffic = [{ from = "n0", to = "*", arrivals = "periodic", interval = "15m", size = 20 }]
 `
-		wires = `duration = "10s"
-topology = { kind = "ring", nodes = 3 }
-traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", size = 1000 }]
-`
-		hold = `{ kind = "hold", links = ["n0-n1"], at = "1.5s", until = "5s" }`
 	)
 	for _, c := range []struct{ text, want string }{
 		{replies + `duration = "10m"`, "n1 sent for 3.32 % of the time, and at that rate would exceed radio.duty_cycle (1 % of an hour)"},
@@ -43,14 +38,8 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", siz
 		{strings.Replace(replies, "size = 10,", `size = 10, start = "60m",`, 1) + `duration = "70m"`, "would exceed radio.duty_cycle"},
 		{strings.Replace(replies, "size = 10,", "size = 10, count = 1,", 1) + `duration = "10s"`, ""},
 		{strings.Replace(replies, "size = 10,", "size = 10, count = 4,", 1) + `duration = "10m"`, ""},
-		{wires + `session = { enabled = true, read_interval = "1s" }
-action = [{ at = "1s", node = "n1", kind = "override", peer = "n0" }]`, "an override may lose"},
-		{wires + `session.enabled = true
-action = [{ at = "1s", node = "n1", kind = "submit", peer = "n0", size = 1, payload = '{"a": 1}' }]`, "may exceed session.mtu"},
-		{`duration = "10s"
-topology = { kind = "line", nodes = 2 }
-traffic = [{ kind = "requests", file = "f.csv", reply_size = 1 }, { kind = "requests", file = "f.csv", reply_size = 2 }]`, "gets the reply_size of the last file"},
-		{sensors, "came from nodes that sent at exactly the same instant"},
+		{sensors, `exactly the same instant, which real nodes rarely do; spread them out, for example with phase = "random"`},
+		{strings.Replace(sensors, `"periodic"`, `"periodic", phase = "random"`, 1), ""},
 		{strings.Replace(sensors, `"periodic", interval = "15m"`, `"poisson", interval = "2m"`, 1) + `radio.access = "aloha"`, ""},
 		{sensors + `expect = [{ at_end = "radio.collision_ratio > 0" }]`, ""},
 		{relays, ""},
@@ -59,13 +48,8 @@ topology = { kind = "line", nodes = 2 }
 radio = { preset = "long_fast", access = "aloha" }
 routing.strategy = "prophet"
 traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, "20 of the 20 receptions lost to overlapping frames"},
-		{wires + `fault = [` + hold + `]`, ""},
-		{wires + `fault = [` + hold + `, { kind = "crash", nodes = "n0", at = "3.5s", until = "4.5s" }]`, "2 packets in a hold survived the sender's crash"},
-		{wires + `fault = [{ kind = "link_set", links = ["n0-n1"], set = { bandwidth = "0bit/s" }, at = "1.5s", until = "4.5s" }]`, "rate is 0, and sent 3 packets to one"},
-		{wires + `node_defaults.uplink = "8kbit/s"
-fault = [{ kind = "link_down", links = ["n0-n1"], at = "1.5s", until = "2s" }]`, "1 packet that a link outage dropped still used the sender's uplink"},
 	} {
-		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text, "f.csv", "source,destination,start,interval,size,count\nn0,n1,0s,1s,10,1\n"), "x.toml")
+		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text), "x.toml")
 		require.NoError(t, err)
 		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		got := res.MeasuredWarnings

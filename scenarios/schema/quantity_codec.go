@@ -35,7 +35,7 @@ var Codecs = codecTable(
 	codecOf("string", `decibels such as "6dB"`, fromText(parseLevel[Decibels]("dB")), quoted(Decibels.String)),
 	codecOf("string", `a power such as "20dBm"`, fromText(parseLevel[Power]("dBm")), quoted(Power.String)),
 	codecOf("array", `a range such as ["-20dB", "10dB"]`, parseDecibelRange, formatDecibelRange),
-	codecOf("string", `"62.5kHz", "125kHz", "250kHz" or "500kHz"`, fromText(parseHertz), quoted(Hertz.String)),
+	codecOf("string", `"15.6kHz", "31.25kHz", "62.5kHz", "125kHz", "250kHz" or "500kHz"`, fromText(parseHertz), quoted(Hertz.String)),
 	codecOf("integer string", `a positive integer, or "unlimited"`, parseLimit, formatLimit),
 	codecOf("integer array", "a number of slots, or a range such as [8, 32]", parseWindow, formatWindow),
 	codecOf("number", "a number of degrees such as 52.52", fromNumber(parseDegrees), formatDegrees),

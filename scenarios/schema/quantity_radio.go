@@ -77,11 +77,14 @@ func (h Hertz) String() string    { return decimal(int64(h), int64(KHz)) + "kHz"
 
 func parseHertz(text string) (Hertz, error) {
 	v, err := parseWithUnit(text, []unit{{"Hz", 1}, {"kHz", int64(KHz)}})
+	if v == 15_600 { // as data sheets and Meshtastic write it
+		v = 15_625
+	}
 	return Hertz(v), cmp.Or(err, Hertz(v).check())
 }
 
 func (h Hertz) check() error {
-	if h != 62_500 && h != 125*KHz && h != 250*KHz && h != 500*KHz {
+	if h != 15_625 && h != 31_250 && h != 62_500 && h != 125*KHz && h != 250*KHz && h != 500*KHz {
 		return errors.New("is not a supported bandwidth")
 	}
 	return nil

@@ -11,9 +11,9 @@ import (
 // Radio describes the channel that all radios share. A key that is not given has no value here,
 // so that it follows the preset when that changes; see RadioConfig.
 type Radio struct {
-	Preset   string    `toml:"preset" enum:"short_turbo short_fast short_slow medium_fast medium_slow long_turbo long_fast long_moderate long_slow ieee802154" doc:"one of Meshtastic's LoRa presets, or IEEE 802.15.4 at 2.4 GHz; it gives the defaults of the other keys. One of preset, lora and bitrate is required"`
+	Preset   string    `toml:"preset" enum:"short_turbo short_fast short_slow medium_turbo medium_fast medium_slow long_turbo long_fast long_moderate long_slow lite_fast lite_slow narrow_fast narrow_slow tiny_fast tiny_slow ieee802154" doc:"one of Meshtastic's LoRa presets, or IEEE 802.15.4 at 2.4 GHz; it gives the defaults of the other keys. One of preset, lora and bitrate is required"`
 	LoRa     *LoRa     `toml:"lora" doc:"the LoRa modulation; without a preset, the defaults are those of long_fast"`
-	Bitrate  BitRate   `toml:"bitrate" min:"1bit/s" max:"100Gbit/s" doc:"bit rate of a radio other than LoRa; the defaults are those of ieee802154, which has 250kbit/s"`
+	Bitrate  BitRate   `toml:"bitrate" min:"1bit/s" max:"100Gbit/s" doc:"bit rate of a radio other than LoRa; the defaults are those of ieee802154, which has 250kbit/s, except for sensing and spacing"`
 	Preamble *Duration `toml:"preamble" min:"0s" max:"1h" doc:"for bitrate: air time added to each frame; default: 192us"`
 	Frame    int64     `toml:"frame" unit:"bytes" min:"1" max:"65535" doc:"bytes of the largest frame, including its header; a larger envelope is sent as a train of frames. Default: 255 for LoRa, which is its maximum, otherwise 127"`
 	Header   *int64    `toml:"header" unit:"bytes" min:"0" max:"65534" doc:"bytes added to each frame; default: 16 for LoRa, otherwise 11"`
@@ -38,6 +38,10 @@ type Radio struct {
 	Ack        int64    `toml:"ack" unit:"bytes" min:"1" max:"65535" doc:"bytes of an acknowledgement frame; default: header for LoRa, otherwise 5"`
 	Queue      *Limit   `toml:"queue" doc:"envelopes that may wait at a radio; default: 16"`
 	DutyCycle  *Ratio   `toml:"duty_cycle" doc:"fraction of any hour in which a node may send; further frames are dropped as duty_cycle. Default: 100%"`
+
+	Sensing     *Duration `toml:"sensing" min:"0s" max:"1h" doc:"for csma: length of a carrier sense; default: 128us with the preset ieee802154, otherwise 0s"`
+	Spacing     *Duration `toml:"spacing" min:"0s" max:"1h" doc:"pause of a sender after its frame, or after the acknowledgement; at most a turnaround if the frame has up to 18 bytes. Default: 640us with the preset ieee802154, otherwise 0s"`
+	RetryWindow *int64    `toml:"retry_window" min:"0" max:"1000" doc:"a retry pauses for the frame's air time, and up to this many more at random; the window doubles for each of the next three retries. 0 turns off the pause. Default: 4 for LoRa, aloha and slotted, otherwise 0"`
 }
 
 // LoRa is a LoRa modulation. Zero fields have the values of the preset.
@@ -98,6 +102,9 @@ func (s *Scenario) RadioConfig() *radio.Config {
 	override(&c.Retries, r.Retries)
 	override(&c.Queue, r.Queue)
 	override(&c.DutyCycle, r.DutyCycle)
+	override(&c.Sensing, r.Sensing)
+	override(&c.Spacing, r.Spacing)
+	override(&c.RetryWindow, r.RetryWindow)
 	c.Collisions, c.Lock = *cmp.Or(r.Collisions, &c.Collisions), *cmp.Or(r.Lock, &c.Lock)
 	if r.Window != (Window{}) {
 		c.Window = [2]int{int(r.Window.Min), int(r.Window.Max)}
@@ -118,6 +125,12 @@ func (r *Radio) defaults() radio.Config {
 	if !r.IsLoRa() {
 		c, _ := radio.Preset("ieee802154")
 		c.Bitrate = cmp.Or(int64(r.Bitrate), c.Bitrate)
+		if r.Preset == "" { // a generic radio
+			c.Sensing, c.Spacing = 0, 0
+		}
+		if accesses[r.Access] != radio.CSMA { // no back-off separates the retries
+			c.RetryWindow = 4
+		}
 		return c
 	}
 	c, _ := radio.Preset(cmp.Or(r.Preset, "long_fast"))

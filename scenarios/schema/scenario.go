@@ -164,7 +164,9 @@ type Node struct {
 	Radio *bool     `toml:"radio" doc:"with [radio]: false means that the node has no radio, and only wired links; default: true"`
 	Power *Power    `toml:"power" min:"-100dBm" max:"100dBm" doc:"transmit power of this node; default: radio.power"`
 	Gain  *Decibels `toml:"gain" min:"-100dB" max:"100dB" doc:"antenna gain of this node, for sending and receiving; default: 0dB"`
-	Role  string    `toml:"role" enum:"client router mute" doc:"for managed_flood: a router relays before clients and never cancels a relay; a mute node never relays, also under flood and gossip. Default: client"`
+	Role  string    `toml:"role" enum:"client router router_late mute" doc:"for managed_flood: a router relays before clients and never cancels a relay; a router_late waits like a client, and postpones its relay where a client would cancel it; a mute node never relays, also under flood and gossip. Default: client"`
+
+	MaxHops int64 `toml:"max_hops" min:"1" max:"255" doc:"hop limit of the envelopes that this node originates, except under the strategies that use [store]; default: routing.max_hops"`
 }
 
 // NodeDefaults are the defaults of [[node]] entries, and the values of nodes without an
@@ -197,7 +199,7 @@ type Registry struct {
 // Routing configures forwarding.
 type Routing struct {
 	Strategy  string   `toml:"strategy" default:"shortest_path" enum:"direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph" doc:"how the next hop is chosen; the last four strategies keep messages in a [store] until there is one"`
-	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope; the default is 255 for the strategies that use [store]"`
+	MaxHops   int64    `toml:"max_hops" default:"8" min:"1" max:"255" doc:"maximum number of hops of an envelope, unless its [[traffic]] entry or its origin has a limit of its own; the default is 255 for the strategies that use [store]"`
 	Fanout    int64    `toml:"fanout" min:"1" max:"100000" doc:"number of neighbours, chosen at random for each envelope, to which a node gossips, floods or broadcasts; default: 3 for gossip, otherwise all"`
 	File      string   `toml:"file" doc:"for static: the routing table, as CSV with the header node,destination,next"`
 	SeenMax   int64    `toml:"seen_max" default:"65536" min:"1" max:"16777216" doc:"number of envelope ids that a node remembers to detect duplicates; the oldest are evicted first"`
@@ -269,15 +271,19 @@ type Traffic struct {
 	From     NodeSet     `toml:"from" default:"*" doc:"source nodes"`
 	To       Target      `toml:"to" default:"random" doc:"destination; \"random\": a new random node for each message; \"each\": one message to each other node; \"*\": one broadcast"`
 	Arrivals string      `toml:"arrivals" default:"poisson" enum:"poisson periodic" doc:"distribution of the time between messages"`
+	Phase    string      `toml:"phase" enum:"aligned random" doc:"for periodic: with aligned, all sources send at the same instants; with random, each delays all its messages by its own random part of one interval. Default: aligned"`
 	Rate     Frequency   `toml:"rate" doc:"message rate per source; the unit is /s, /m or /min, /h or /d"`
 	Interval Duration    `toml:"interval" min:"1ns" max:"8760h" doc:"alternative to rate: time between arrivals at a source, or the mean time for poisson"`
 	Size     Size        `toml:"size" default:"200" doc:"payload size in bytes, at most 1 GiB"`
-	Start    Duration    `toml:"start" default:"0s" min:"0s" max:"8760h" doc:"for periodic, the time of the first message; for poisson, the start of the process, so the first message follows one random interval later"`
+	Start    Duration    `toml:"start" default:"0s" min:"0s" max:"8760h" doc:"for periodic, the time of the first message, before any random phase; for poisson, the start of the process, so the first message follows one random interval later"`
 	Stop     Duration    `toml:"stop" min:"1ns" max:"8760h" doc:"no messages are sent at or after this time; default: the end of the run"`
 	Count    int64       `toml:"count" min:"1" doc:"maximum number of arrivals per source; default: no limit"`
 	Class    string      `toml:"class" text:"name" doc:"name of a traffic class, which gets separate metrics"`
 	Deadline Duration    `toml:"deadline" min:"1ns" max:"8760h" doc:"time limit for delivering a message, or for the reply to a request. It is not enforced: misses are counted in traffic.late and traffic.requests.timed_out; default: no limit"`
-	File     string      `toml:"file" doc:"CSV of flows with the header source,destination,start,interval,size,count; replaces from, to, arrivals, rate, interval, size, start, stop and count"`
+	File     string      `toml:"file" doc:"CSV of flows with the header source,destination,start,interval,size,count; replaces from, to, arrivals, phase, rate, interval, size, start, stop and count"`
+
+	MaxHops int64 `toml:"max_hops" min:"1" max:"255" doc:"hop limit of the entry's messages, except under the strategies that use [store]; default: that of their origin"`
+	Ack     *bool `toml:"ack" doc:"for managed_flood: whether a message asks for an acknowledgement, as Meshtastic's texts do. Its origin then repeats it until it hears one, or a relay. Use false for positions and telemetry; default: true"`
 }
 
 // Fault is an entry [[fault]].

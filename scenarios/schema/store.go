@@ -11,7 +11,7 @@ type Store struct {
 	Size     QueueSize `toml:"size" default:"unlimited" doc:"capacity of each node's store, in messages or bytes"`
 	Drop     string    `toml:"drop" default:"oldest" enum:"oldest newest" doc:"which message a full store drops: oldest drops the messages that entered this store first; newest drops the new message. The drop reason is buffer_full"`
 	Lifetime Duration  `toml:"lifetime" worse:"less" min:"1ms" max:"8760h" doc:"a node drops a message as expired this long after its created_at, by the node's own clock; default: no limit"`
-	Retry    Duration  `toml:"retry" default:"30s" min:"1ms" max:"24h" doc:"time before an unanswered offer or request is repeated; doubles with each try, until the contact ends"`
+	Retry    Duration  `toml:"retry" default:"30s" min:"1ms" max:"24h" doc:"time before an unanswered offer or request is repeated; at least twice the time that the link needs for the answer; doubles with each try, until the contact ends"`
 	Copies   int64     `toml:"copies" default:"6" min:"1" max:"1000000" doc:"for spray_and_wait: the number of copies of each message; 1 means direct delivery"`
 	Prophet  Prophet   `toml:"prophet" doc:"for prophet: how nodes estimate their delivery predictability for each destination (RFC 6693)"`
 }
@@ -26,6 +26,7 @@ type Prophet struct {
 	Gamma     Probability `toml:"gamma" default:"99.9%" doc:"factor by which predictabilities decay in each unit of time"`
 	Unit      Duration    `toml:"unit" default:"30s" min:"1ms" max:"8760h" doc:"unit of time for gamma"`
 	Typical   Duration    `toml:"typical" default:"30m" min:"1ms" max:"8760h" doc:"typical time between encounters; an earlier encounter has proportionally less weight"`
+	Exchange  Duration    `toml:"exchange" default:"1m" min:"1ms" max:"8760h" doc:"time after which a node sends its predictabilities again during a contact, which counts as a further encounter"`
 }
 
 // Stores reports whether nodes store, carry and forward messages.

@@ -400,7 +400,7 @@ func (m *MeshNode) set(n *schema.Node) {
 	if n.Anchors != nil {
 		m.Anchors = n.Anchors
 	}
-	m.Label, m.Role = cmp.Or(n.Label, m.Label), n.Role
+	m.Label, m.Role, m.MaxHops = cmp.Or(n.Label, m.Label), n.Role, n.MaxHops
 	m.Uplink, m.Downlink = valueOr(n.Uplink, m.Uplink), valueOr(n.Downlink, m.Downlink)
 }
 

@@ -28,6 +28,8 @@ func Forwarding(s *schema.Scenario, m *Mesh) *forwarding.Graph {
 			c.Mute = append(c.Mute, sim.NodeID(i))
 		case role == "router" && routersLead:
 			c.Routers = append(c.Routers, sim.NodeID(i))
+		case role == "router_late":
+			c.Late = append(c.Late, sim.NodeID(i))
 		}
 	}
 	return forwarding.New(c)

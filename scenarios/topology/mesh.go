@@ -55,7 +55,8 @@ type MeshNode struct {
 	Capabilities, Anchors  []string
 	Uplink, Downlink       schema.Access
 	Place                  netmodel.Place // for drawings, and for latencies from coordinates
-	Role                   string         // client, router or mute; "" means client
+	Role                   string         // client, router, router_late or mute; "" means client
+	MaxHops                int64          // of the envelopes that it originates; 0 means routing.max_hops
 	Transceiver
 
 	// Joins and Leaves bound the time in which an adversary with rejoin_after uses this id. 0 means no bound.

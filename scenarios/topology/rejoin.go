@@ -119,7 +119,7 @@ func (g *Builder) inherit(nodes []MeshNode) {
 			first := &nodes[g.positions[n.Host]]
 			n.Kind, n.Capabilities, n.Anchors = first.Kind, first.Capabilities, first.Anchors
 			n.Uplink, n.Downlink, n.Place = first.Uplink, first.Downlink, first.Place
-			n.Role, n.Transceiver = first.Role, first.Transceiver
+			n.Role, n.MaxHops, n.Transceiver = first.Role, first.MaxHops, first.Transceiver
 		}
 	}
 }

@@ -94,6 +94,7 @@ func groupByTime(changes []contactChange) (turns []contactEvent) {
 func (c *Contacts) Do(s *Schedule, tag uint64) {
 	turn := &c.events[tag]
 	down := s.net.SetContact(turn.down, false)
+	s.freeUplinks(netmodel.NoFault)
 	s.setInRange(turn.down, false)
 	s.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, 0)
 	s.reviseLinks(netmodel.NoFault, false)

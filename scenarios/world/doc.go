@@ -27,10 +27,14 @@
 //	link/KEY->KEY/evict       victim of drop_random: (0, eviction number)
 //	radio/KEY/backoff         message; copy is the number of earlier tries or repeats, and the
 //	                          block that of busy senses
-//	radio/KEY/jitter          delay of a radiated relay: message
+//	radio/KEY/jitter          delay of a radiated relay: message. Jitter of a timer:
+//	                          (the most it can be, the node's clock), copy 1; a session counts
+//	                          the segments it has sent in place of the clock
+//	radio/KEY/retry           pause before a retry: message; copy is the number of earlier tries
 //	traffic/NAME/gap          Poisson gaps: (the source's message key, arrival number)
 //	traffic/NAME/to, size     destination, size: message
 //	traffic/NAME/from         random sources: node
+//	traffic/NAME/phase        random phase: (the source's message key, 0)
 //	envelope/id               122 bits of block 0: message
 //	node/KEY/secret           block 0 seeds the Ed25519 key, word 0 is the modelled secret:
 //	                          number of identities lost so far

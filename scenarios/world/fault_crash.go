@@ -8,7 +8,7 @@ import (
 
 // Crash stops nodes, and restarts them when it ends.
 //
-// A crash loses what waits in the queues of the node's links and uplink, or is being sent.
+// A crash loses what waits in the queues of the node's links and uplink or in a hold, or is being sent.
 // A radio loses its queue too, but finishes a frame that it has committed.
 // While a node is down, the copies that it holds and those that arrive are dropped as
 // node_down, none of its timers fires, and its applications submit nothing. Its links

@@ -3,6 +3,7 @@ package world
 import (
 	"time"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
@@ -21,10 +22,12 @@ func (o LinkEffect) begin(w *World, id netmodel.FaultID, cause uint64) {
 			w.mark(l.From, id)
 		}
 	}
+	w.freeUplinks(id)
 	w.cutAllFrames()
 	w.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, cause)
 	w.reviseLinks(id, true)
 	w.reportCosts(id, cause)
+	o.reportStalls(w, cause)
 }
 
 func (o LinkEffect) end(w *World, id netmodel.FaultID, cause uint64) {
@@ -34,7 +37,29 @@ func (o LinkEffect) end(w *World, id netmodel.FaultID, cause uint64) {
 	}
 	w.reviseLinks(id, false)
 	w.reportCosts(id, cause)
+	o.reportStalls(w, cause)
 	w.net.Release(w.releaseHeld)
+}
+
+// reportStalls updates the routes if the fault has stopped or resumed the transmission on a link.
+func (o LinkEffect) reportStalls(w *World, cause uint64) {
+	if _, sets := o.Fault.(netmodel.LinkSetFault); sets && w.updateStalls() {
+		w.reportRoutes(cause)
+	}
+}
+
+// updateStalls tells the oracle which links have a rate of 0, and reports whether that has changed.
+// It schedules the next update that a profile needs.
+func (w *World) updateStalls() bool {
+	if !w.config.RouteEvents {
+		return false
+	}
+	changed, next := w.net.UpdateStalls(w.engine.Now())
+	if next != clock.Never && next != w.nextRow {
+		w.nextRow = next
+		w.engine.At(next, event{kind: profileRow})
+	}
+	return changed
 }
 
 // reportLinks records links that went up or down, and the resulting changes of routes. It

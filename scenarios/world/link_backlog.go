@@ -55,6 +55,12 @@ func (w *World) reviseLinks(fault netmodel.FaultID, begins bool) {
 	})
 }
 
+// freeUplinks makes room in the uplinks behind links that were just cut. It precedes the news of the
+// change, because nodes may react by sending.
+func (w *World) freeUplinks(fault netmodel.FaultID) {
+	w.net.FreeUplinks(w.engine.Now(), func(r netmodel.Revision) { w.reschedule(r, fault, true) })
+}
+
 // dropBacklogs drops what a crashed node has not yet sent completely.
 func (w *World) dropBacklogs(node sim.NodeID, crash netmodel.FaultID) {
 	w.net.Crash(w.engine.Now(), node, func(r netmodel.Revision) {
@@ -88,8 +94,8 @@ func (w *World) dropUnsent(r netmodel.Revision) {
 	}
 }
 
-// reschedule moves the arrivals of a copy and its duplicate after a fault changed the rate of
-// their link. Those whose time stays the same are scheduled again too, to keep their order.
+// reschedule moves the arrivals of a copy and its duplicate after a change of their link's rate
+// or of their place in the uplink. Those whose time stays the same are scheduled again too, to keep their order.
 func (w *World) reschedule(r netmodel.Revision, fault netmodel.FaultID, begins bool) {
 	for i := range w.unsent[r.Transmission] {
 		c := &w.unsent[r.Transmission][i]

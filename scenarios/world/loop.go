@@ -118,6 +118,10 @@ func (w *World) do(e *event) {
 		w.retire(e.node)
 	case linkReady:
 		w.serve(e.from, e.node)
+	case profileRow:
+		if w.updateStalls() {
+			w.reportRoutes(0)
+		}
 	case radioQueue:
 		w.endRest(w.air.outgoing.at(e.source))
 	case radioSense:

@@ -89,6 +89,7 @@ func (w *World) createNode(id sim.NodeID) error {
 		Draws: stream("draws"), Hello: stream("hello"), Gossip: stream("gossip"), Handshake: stream("handshake"), Claims: stream("claims"),
 		Sync: stream("sync"), Announce: stream("announce"), Adversary: stream("adversary"), Session: stream("session"),
 		Adaptive: stream("adaptive"),
+		Queued:   func(e trace.EnvelopeID) (mesh.Queued, bool) { return w.nodes[id].radio.queued(e) },
 	})
 	if err != nil {
 		return fmt.Errorf("node %s: %w", spec.ID, err)

@@ -55,9 +55,6 @@ func (w *World) linkStats(from, to sim.NodeID) netmodel.Stats {
 	return s
 }
 
-// Caveats counts the packets that met a known inaccuracy of the link model.
-func (w *World) Caveats() netmodel.Caveats { return w.net.Caveats() }
-
 // InspectLink returns the internal state of a link, for diagnostics. See netmodel.Network.Inspect.
 func (w *World) InspectLink(from, to sim.NodeID) map[string]any {
 	return w.net.Inspect(w.engine.Now(), from, to)

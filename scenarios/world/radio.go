@@ -97,13 +97,14 @@ type transceiver struct {
 	wired   bool         // the node has wires too
 	links   []radioLink  // by ascending receiver
 	inRange []*radioLink // those that are in contact; a moving node has far more links than that
-	backoff sim.Stream
+
+	backoff, retry sim.Stream
 
 	queue   outgoingList                   // the radio works on the first one
 	resting outgoingList                   // they join the queue after a delay
 	byID    map[trace.EnvelopeID]*outgoing // the latest of either list with each id
 	frames  []*frame                       // committed and not ended; two only at the instant at which one ends
-	idleAt  clock.Time                     // the end of the latest wait for an acknowledgement that did not come
+	idleAt  clock.Time                     // the end of the latest inter-frame spacing, or wait for an acknowledgement
 
 	latestSize [2]int64 // by packetKind: of the latest envelope that the node gave it
 }
@@ -122,7 +123,10 @@ func (w *World) createRadios(keys []string) {
 	w.air = &channel{Config: &c.Config, medium: radio.NewMedium(&c.Config, len(keys))}
 	for _, id := range c.Nodes {
 		p := &w.nodes[id]
-		p.radio = &transceiver{node: id, backoff: w.config.Seed.Stream("radio/" + keys[id] + "/backoff"), byID: map[trace.EnvelopeID]*outgoing{}}
+		seed, path := w.config.Seed, "radio/"+keys[id]
+		p.radio = &transceiver{
+			node: id, backoff: seed.Stream(path + "/backoff"), retry: seed.Stream(path + "/retry"), byID: map[trace.EnvelopeID]*outgoing{},
+		}
 		p.updateFastPaths()
 	}
 	for _, l := range c.Links {

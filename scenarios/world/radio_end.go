@@ -16,6 +16,9 @@ func (w *World) endFrame(f *frame) {
 	t := w.nodes[f.From].radio
 	t.frames = slices.DeleteFunc(t.frames, func(other *frame) bool { return other == f })
 	w.air.medium.Finish(&f.Frame)
+	if !f.ack {
+		w.space(f)
+	}
 	switch {
 	case f.ack:
 		w.endAck(f)
@@ -170,8 +173,14 @@ func (w *World) endAck(f *frame) {
 		w.recordMiss(f, sender, lost, false)
 		w.retry(f.of, f)
 	} else {
+		w.space(f)
 		w.finish(f.of)
 	}
+}
+
+// space begins the sender's inter-frame spacing, at the end of its frame or of the acknowledgement.
+func (w *World) space(f *frame) {
+	f.of.radio.idleAt = f.End.Add(w.air.SpacingAfter(f.of.envelope.Size))
 }
 
 // recordMiss records that a frame did not reach its peer. returns says that its copy waits at the
@@ -190,11 +199,11 @@ func (w *World) triesAgain(o *outgoing) bool { return o.try < w.air.Retries && !
 // retry starts the next try of a unicast envelope, or the next envelope, once the wait for an
 // acknowledgement is over. f is the try's frame or its failed acknowledgement, which ends now.
 func (w *World) retry(o *outgoing, f *frame) {
-	switch c := w.air; {
+	switch c, t := w.air, o.radio; {
 	case f.ack:
-		o.radio.idleAt = f.End.Add(c.Slot)
+		t.idleAt = max(t.idleAt, f.End.Add(c.Slot))
 	case c.Retries > 0:
-		o.radio.idleAt = f.End.Add(c.AckTimeout())
+		t.idleAt = max(t.idleAt, f.End.Add(c.AckTimeout()))
 	}
 	if !w.triesAgain(o) {
 		w.finish(o)

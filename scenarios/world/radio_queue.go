@@ -1,6 +1,7 @@
 package world
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -32,6 +33,7 @@ type outgoing struct {
 	committed   bool    // its frame, or the acknowledgement of that, has not ended
 	arrived     bool    // unicast: the addressee has the copy
 	abandoned   bool    // the current try is the last one
+	postponed   bool    // its node has postponed it, which works once
 }
 
 func (o *outgoing) unicast() bool { return len(o.to) == 1 }
@@ -144,7 +146,25 @@ func (w *World) backOff(o *outgoing) {
 			wait = c.Backoff(o.senses, draw)
 		}
 	}
-	o.pending = w.engine.At(max(w.engine.Now(), t.idleAt).Add(wait), event{kind: radioSense, node: t.node, source: o.slot})
+	at := max(w.engine.Now(), t.idleAt).Add(w.beforeBackoff(o)).Add(wait)
+	o.pending = w.engine.At(at, event{kind: radioSense, node: t.node, source: o.slot})
+}
+
+// beforeBackoff returns the time until the next back-off of the head of a queue begins.
+func (w *World) beforeBackoff(o *outgoing) time.Duration {
+	c, t, now := w.air, o.radio, w.engine.Now()
+	switch {
+	case o.senses > 0:
+		window := c.Window[1]
+		if o.air.Offset != 0 || o.air.Window != 0 {
+			window = o.air.Window
+		}
+		longest := c.Wait(o.air.Offset, window, o.senses, math.MaxUint64)
+		return c.Skip(longest, c.medium.BusyUntil(t.node, now).Sub(now))
+	case o.try > 0 && o.unicast():
+		return c.RetryPause(o.try, c.AirTime(o.envelope.Size), t.retry.Draw(o.key, uint32(o.try)))
+	}
+	return 0
 }
 
 // sense ends the back-off of the head of a queue.

@@ -40,7 +40,7 @@ func (s *routeSearch) radioObstacle(from, to sim.NodeID, kind packetKind) obstac
 // yields reports whether a client is sure to hear a router relay the same frame. It then cancels
 // its own relay, unless a collision saves it.
 func (s *routeSearch) yields(v *visit) bool {
-	if s.graph == nil || v.before == nil || s.w.air == nil || s.graph.RelaysFirst(v.node) {
+	if s.graph == nil || v.before == nil || s.w.air == nil || !s.graph.Yields(v.node) {
 		return false
 	}
 	hears := func(from, to sim.NodeID) bool {

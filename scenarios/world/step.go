@@ -152,6 +152,10 @@ func (w *World) perform(id sim.NodeID, a *mesh.Act) {
 		w.dropStored(id, a)
 	case mesh.ActCancel:
 		w.cancel(w.nodes[id].radio, a.Envelope.ID)
+	case mesh.ActRelayAgain:
+		w.relayAgain(w.nodes[id].radio, a)
+	case mesh.ActPostpone:
+		w.postpone(w.nodes[id].radio, a.Envelope.ID, a.After)
 	}
 }
 

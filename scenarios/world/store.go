@@ -33,7 +33,14 @@ func (w *World) storedCopies(id sim.NodeID) []*mesh.Envelope {
 
 // store records that a copy enters a node's store: the current copy, a kept one, a new envelope of
 // the node, or a broadcast that was delivered here.
+// An act without an envelope changes the copies of a stored message.
 func (w *World) store(id sim.NodeID, a *mesh.Act) {
+	put := &w.out.Facts[a.Tag]
+	if put.Node = id; a.Envelope == nil {
+		w.addTrigger(a.Mark)
+		w.emitInPlace(put, a.Mark.Seq())
+		return
+	}
 	h, e := &w.current, a.Envelope
 	cause, open := h.cause, true
 	current := h.envelope != nil && h.envelope.ID == e.ID
@@ -56,8 +63,6 @@ func (w *World) store(id sim.NodeID, a *mesh.Act) {
 		w.event.Injected, w.event.Misdeed, w.event.Kept = !open && !current, a.Misdeed, a.Kept
 		cause = w.emitEnvelope(trace.EnvelopeForwarded, id, w.previousHop(), cause)
 	}
-	put := &w.out.Facts[a.Tag]
-	put.Node = id
 	a.Mark.Set(w.emitInPlace(put, cause))
 }
 

@@ -35,6 +35,8 @@ func (w *World) priority(e *event) uint64 {
 	switch e.kind {
 	case nodeStart, nodeStop:
 		return w.laneRank(w.ties.keys[e.node]) % scriptedPriority
+	case profileRow:
+		return scriptedPriority
 	case sourceAct:
 		if lane = e.cause; lane == scriptedLane {
 			return scriptedPriority

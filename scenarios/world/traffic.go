@@ -22,6 +22,7 @@ type Messages struct {
 	To              Destinations
 	Gap             Gap
 	Poisson         bool       // exponential gaps, beginning with one after StartAt; otherwise the first message is at StartAt
+	RandomPhase     bool       // without Poisson, each source delays its messages by its own random part of Gap
 	Size            Size       // drawn for each message
 	StartAt, StopAt clock.Time // no message at or after StopAt
 	Count           uint64     // per source; 0: no limit
@@ -51,10 +52,11 @@ func Ask(c mesh.Command) ArrivalFunc {
 
 // messageSource is the state of a sending node.
 type messageSource struct {
-	key  uint64     // key of its messages in draws: the hash of message/KEY/traffic/NAME
-	next clock.Time // time of the next arrival
-	turn uint64     // arrivals so far
-	sent uint64     // messages so far
+	key   uint64     // key of its messages in draws: the hash of message/KEY/traffic/NAME
+	first clock.Time // without Poisson: time of the first arrival
+	next  clock.Time // time of the next arrival
+	turn  uint64     // arrivals so far
+	sent  uint64     // messages so far
 }
 
 // Start implements Source.
@@ -70,13 +72,18 @@ func (m *Messages) Start(s *Schedule) {
 // prepare sets every source to its first arrival.
 func (m *Messages) prepare() {
 	m.gaps = m.Seed.Stream("traffic/" + m.Name + "/gap")
+	phases := m.Seed.Stream("traffic/" + m.Name + "/phase")
 	m.sources = make([]messageSource, len(m.From))
 	for i, node := range m.From {
 		src := &m.sources[i]
 		src.key, src.next = sim.Hash("message/"+m.Keys[node]+"/traffic/"+m.Name), m.StartAt
 		if m.Poisson {
 			m.advance(src)
+		} else if m.RandomPhase {
+			phase := sim.Below(phases.Draw(sim.Key{Source: src.key}, 0), max(m.Gap.Num/m.Gap.Den, 1))
+			src.next = src.next.Add(time.Duration(phase))
 		}
+		src.first = src.next
 	}
 }
 
@@ -138,7 +145,7 @@ func (m *Messages) advance(src *messageSource) {
 		src.next = clock.Never
 		return
 	}
-	src.next = m.StartAt.Add(time.Duration(sim.ScaleHalfUp(src.turn, m.Gap.Num, m.Gap.Den)))
+	src.next = src.first.Add(time.Duration(sim.ScaleHalfUp(src.turn, m.Gap.Num, m.Gap.Den)))
 }
 
 func (m *Messages) schedule(s *Schedule, i int) {

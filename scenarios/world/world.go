@@ -88,6 +88,10 @@ type NodeEnv struct {
 	Params Params      // from the scenario
 	Radio  *mesh.Radio // nil if the node has only wires
 
+	// Queued returns the frame with an id that waits at the node's radio. Only a node with a radio
+	// may call it, and only during a step.
+	Queued func(trace.EnvelopeID) (mesh.Queued, bool)
+
 	Now func() clock.Time // true time, which only programs may know: their monotonic clock follows it
 	// Monotonic returns the node's clock without the jumps that skews cause. It drifts with that clock.
 	Monotonic func() clock.Time
@@ -151,8 +155,9 @@ type World struct {
 	search     *routeSearch                   // nil until a route is asked for
 	smallest   []int64                        // by node: the size of the smallest message that it has submitted, or MaxInt64
 	reports    map[sim.NodeID]map[string]float64
-	keptBy     []uint64 // fault_begin events of the faults that held the copy that is sent
-	air        *channel // nil without radios
+	keptBy     []uint64   // fault_begin events of the faults that held the copy that is sent
+	nextRow    clock.Time // of the latest profileRow event that was scheduled
+	air        *channel   // nil without radios
 }
 
 // event is an entry of the event queue. It is small, because the queue has many.
@@ -197,6 +202,7 @@ const (
 	radioSense                    // a radio's back-off ends
 	frameEnd                      // a radio frame ends
 	nudge                         // a host program needs a step
+	profileRow                    // the next row of a profile may stall a link, or end a stall
 )
 
 // New builds a world at time 0, with the first events of its nodes and sources scheduled.
@@ -245,6 +251,7 @@ func New(c Config) (*World, error) {
 	}
 	w.scheduleStarts()
 	w.scheduleStops()
+	w.updateStalls()
 	w.schedules = make([]Schedule, len(c.Sources))
 	for i, s := range c.Sources {
 		w.schedules[i] = Schedule{World: w, source: int32(i)}

@@ -107,7 +107,6 @@ type Writer struct {
 	buffer  *bufio.Writer
 	out     *output
 	run     *Run
-	planned *plannedTimes // nil if the output has no times or counts of transmissions to get wrong
 }
 
 // NewWriter begins the output of a run in a format.
@@ -124,11 +123,7 @@ func NewWriter(w io.Writer, f *Format, r *Run) (*Writer, error) {
 	if err != nil {
 		return nil, err
 	}
-	writer := &Writer{encoder: e, buffer: buffer, out: out, run: &run}
-	if f.Name == perfettoFormat.Name || f.Tables && (r.Table == "nodes" || r.Table == "seconds") {
-		writer.planned = &plannedTimes{run: &run}
-	}
-	return writer, nil
+	return &Writer{encoder: e, buffer: buffer, out: out, run: &run}, nil
 }
 
 // lacking says what a trace did not record, and so no export of it has.
@@ -147,9 +142,6 @@ func lacking(h *trace.Header) (notes []string) {
 
 // Emit exports an event, if the run's cut leaves it in.
 func (w *Writer) Emit(e *trace.Event) {
-	if w.planned != nil {
-		w.planned.observe(e)
-	}
 	if _, table := w.encoder.(*tabular); w.out.err == nil && (table || !e.Kind.IsAnnotation()) { // other formats show packets
 		w.encoder.Emit(e)
 	}

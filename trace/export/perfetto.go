@@ -32,6 +32,7 @@ type perfetto struct {
 	active    []trace.Event     // fault_begin events of the faults that have not ended
 	lastTrack uint64
 	stores    delivery.Holdings
+	plans     *plans[trace.Event]
 }
 
 // timeline is what is known of a node.
@@ -67,10 +68,12 @@ var counterNames = [counterCount]string{"copies in queues", "open sessions", "tr
 const mostLanes = 100
 
 func newPerfetto(w io.Writer, r *Run) (encoder, error) {
-	return &perfetto{
+	p := &perfetto{
 		packets: packets{w: w, bySeq: map[uint64]*heldPacket{}}, names: r.Header.Names, cut: r.chosen, nodes: make([]timeline, len(r.Header.Names)),
 		faults: map[string]uint64{},
-	}, nil
+	}
+	p.plans = newPlans(p.slice)
+	return p, nil
 }
 
 // at is the timeline of a node, or of the mesh, whose process it describes at first.
@@ -94,7 +97,10 @@ func (p *perfetto) newTrack() uint64 {
 
 // Emit writes an event. Events before the cut only update the faults and counters.
 func (p *perfetto) Emit(e *trace.Event) {
-	if e.T > p.cut.until || !p.cut.hasSubject(e) {
+	if one := p.plans.open[e.Cause]; one != nil && e.Kind == trace.TransmissionRescheduled {
+		p.requeue(&one.of, e.T, one.start, e.Start)
+	}
+	if p.plans.observe(e); e.T > p.cut.until || !p.cut.hasSubject(e) {
 		return
 	}
 	if e.T >= p.cut.from {
@@ -182,15 +188,27 @@ func (p *perfetto) frame(e *trace.Event) {
 	p.packets.event(e.Arrive, typeEnd, n.radio, "", nil)
 }
 
-// transmitted writes a copy as a slice, from when the link sends it until it arrives. The copies
-// of a radio frame share the frame's slice.
+// transmitted takes a copy that a link has accepted. The copies of a radio frame share the frame's slice.
 func (p *perfetto) transmitted(e *trace.Event) {
 	if e.ByRadio() && p.packets.alias(e.Seq, e.Cause) {
 		return
 	}
+	if p.plans.add(e, e.Clone()); !e.ByRadio() {
+		p.requeue(e, e.T, e.T, e.Start)
+	}
+}
+
+// slice writes a copy as a slice, from when the link sends it until it arrives or an outage drops it.
+// One that is never sent, or never completely, is a mark.
+func (p *perfetto) slice(one *plan[trace.Event]) {
+	e := &one.of
+	e.Start, e.Arrive = one.start, one.arrive
+	if one.withdrawn {
+		p.requeue(e, one.end, one.start, one.end)
+	}
 	n := p.at(e.Node)
 	i := slices.IndexFunc(n.lanes, func(l lane) bool { return l.free <= e.Start })
-	if i < 0 && len(n.lanes) == mostLanes || e.Arrive == clock.Never {
+	if i < 0 && len(n.lanes) == mostLanes || one.withdrawn || one.end == clock.Never {
 		p.happened(e)
 		return
 	}
@@ -199,28 +217,33 @@ func (p *perfetto) transmitted(e *trace.Event) {
 		n.lanes = append(n.lanes, lane{track: p.newTrack()})
 		p.packets.track(n.lanes[i].track, n.track, "on links")
 	}
-	n.lanes[i].free = max(e.Arrive, e.Start+1)
+	n.lanes[i].free = max(one.end, e.Start+1)
 	name := e.Type + " to " + nameOf(p.names, e.Peer)
 	p.packets.event(e.Start, typeBegin, n.lanes[i].track, name, p.notesOf(e))
 	p.packets.link(e.Seq, e.Cause)
 	p.packets.event(n.lanes[i].free, typeEnd, n.lanes[i].track, "", nil)
-	if !e.ByRadio() {
-		p.queue(e)
+}
+
+// requeue changes the time at which a copy leaves its link's queue. A time up to now means that it isn't there.
+func (p *perfetto) requeue(e *trace.Event, now, was, leaves clock.Time) {
+	p.dequeue(e.Node, now)
+	n := &p.nodes[e.Node]
+	before := len(n.waiting)
+	if i, found := slices.BinarySearch(n.waiting, was); found {
+		n.waiting = slices.Delete(n.waiting, i, i+1)
+	}
+	if i, _ := slices.BinarySearch(n.waiting, leaves); leaves > now {
+		n.waiting = slices.Insert(n.waiting, i, leaves)
+	}
+	if len(n.waiting) != before {
+		p.counter(e.Node, counterQueue, now, int64(len(n.waiting)))
 	}
 }
 
-// queue counts a copy that waits for its link, and those that have left since.
-func (p *perfetto) queue(e *trace.Event) {
-	n := &p.nodes[e.Node]
-	for len(n.waiting) > 0 && n.waiting[0] <= e.T {
-		left := n.waiting[0]
-		n.waiting = n.waiting[1:]
-		p.counter(e.Node, counterQueue, left, int64(len(n.waiting)))
-	}
-	if e.Start > e.T {
-		i, _ := slices.BinarySearch(n.waiting, e.Start)
-		n.waiting = slices.Insert(n.waiting, i, e.Start)
-		p.counter(e.Node, counterQueue, e.T, int64(len(n.waiting)))
+// dequeue counts the copies that have left the queues of a node by a time.
+func (p *perfetto) dequeue(node sim.NodeID, now clock.Time) {
+	for n := &p.nodes[node]; len(n.waiting) > 0 && n.waiting[0] <= now; n.waiting = n.waiting[1:] {
+		p.counter(node, counterQueue, n.waiting[0], int64(len(n.waiting)-1))
 	}
 }
 
@@ -307,10 +330,9 @@ func (p *perfetto) notesOf(e *trace.Event) [][2]string {
 
 func (p *perfetto) close() error {
 	p.start()
+	p.plans.settle(clock.Never)
 	for i := range p.nodes {
-		for left := p.nodes[i].waiting; len(left) > 0; left = left[1:] {
-			p.counter(sim.NodeID(i), counterQueue, left[0], int64(len(left)-1))
-		}
+		p.dequeue(sim.NodeID(i), clock.Never-1) // those on a stalled link never leave
 	}
 	p.packets.flush(0)
 	return nil

@@ -21,8 +21,9 @@ var linkColumns = []column[linkRow]{
 	{Column{"transmissions", Integer, "packets accepted, and not dropped before their transmission began"}, func(l *linkRow) cell { return integer(l.transmissions) }},
 	{Column{"bytes", Integer, "bytes accepted, without headers (the metric `links.bytes` includes headers)"}, func(l *linkRow) cell { return integer(l.bytes) }},
 	{Column{"dropped", Integer, "packets that the link dropped or refused; on a radio link, each failed try counts"}, func(l *linkRow) cell { return integer(l.dropped) }},
-	{Column{"wait_mean_ns", Integer, "mean queueing delay before transmission, ns, rounded down; empty for a radio link"}, func(l *linkRow) cell { return meanOf(&l.wait) }},
-	{Column{"wait_max_ns", Integer, "maximum queueing delay, ns"}, func(l *linkRow) cell { return maxOf(&l.wait) }},
+	{Column{"wait_mean_ns", Integer, "mean delay in holds and queues before transmission, ns, rounded down; empty for a radio link"},
+		func(l *linkRow) cell { return meanOf(&l.wait) }},
+	{Column{"wait_max_ns", Integer, "maximum of that delay, ns"}, func(l *linkRow) cell { return maxOf(&l.wait) }},
 	{Column{"transit_mean_ns", Integer, "mean time from the start of transmission to arrival, ns, rounded down"}, func(l *linkRow) cell { return meanOf(&l.transit) }},
 	{Column{"transit_max_ns", Integer, "maximum time from the start of transmission to arrival, ns"}, func(l *linkRow) cell { return maxOf(&l.transit) }},
 	{Column{"downs", Integer, "number of times the link went down"}, func(l *linkRow) cell { return integer(l.downs) }},
@@ -33,46 +34,30 @@ type linkRow struct {
 	node, peer                           string
 	transmissions, bytes, dropped, downs int64
 	wait, transit                        delivery.Durations
-
-	planned []plannedTransmission // not counted yet, since a fault may still change them; oldest first
 }
 
-type plannedTransmission struct {
-	seq                   uint64
-	size                  int64
-	byRadio, withdrawn    bool
-	queued, start, arrive clock.Time
+// queuedPacket is a packet that a link has accepted.
+type queuedPacket struct {
+	link    *linkRow
+	sent    clock.Time
+	byRadio bool
 }
 
-// settle counts the transmissions that have arrived by a time.
-func (l *linkRow) settle(now clock.Time) {
-	for ; len(l.planned) > 0 && l.planned[0].arrive <= now; l.planned = l.planned[1:] {
-		p := &l.planned[0]
-		if p.withdrawn {
-			continue
-		}
-		l.transmissions++
-		l.bytes += p.size
-		if p.arrive == clock.Never { // the link is stalled, and the times are not known
-			continue
-		}
-		if !p.byRadio { // a radio's packets wait before they have a link
-			l.wait.Add(p.start.Sub(p.queued))
-		}
-		l.transit.Add(p.arrive.Sub(p.start))
+// countOnLink adds a transmission to the row of its link.
+func countOnLink(p *plan[queuedPacket]) {
+	if p.withdrawn {
+		return
 	}
-}
-
-// revise applies a transmission_rescheduled or a drop to the transmission that caused it.
-func (l *linkRow) revise(e *trace.Event) {
-	i, found := slices.BinarySearchFunc(l.planned, e.Cause, func(p plannedTransmission, seq uint64) int { return cmp.Compare(p.seq, seq) })
-	switch {
-	case !found:
-	case e.Kind == trace.TransmissionRescheduled:
-		l.planned[i].start, l.planned[i].arrive = e.Start, e.Arrive
-	case l.planned[i].start > e.T && isOutageDrop(e):
-		l.planned[i].withdrawn, l.planned[i].arrive = true, e.T
+	l := p.of.link
+	l.transmissions++
+	l.bytes += p.size
+	if p.arrive == clock.Never { // the link is stalled, and the times are not known
+		return
 	}
+	if !p.of.byRadio { // a radio's packets wait before they have a link
+		l.wait.Add(p.start.Sub(p.of.sent))
+	}
+	l.transit.Add(p.arrive.Sub(p.start))
 }
 
 // links adds up events by link.
@@ -81,38 +66,52 @@ type links struct {
 	all   map[[2]sim.NodeID]*linkRow
 	cut   *chosen
 	out   rowWriter
-	note  func(string)
 
-	instant struct {
-		at    clock.Time
-		first uint64 // the number of its first event
-	}
+	plans *plans[queuedPacket]
+	sends map[uint64]openSend // by event number
+}
+
+// openSend is a send of which some packets have no event yet. A packet in a hold, or in a queue with
+// a policy other than drop_tail, gets one only when it leaves.
+type openSend struct {
+	at      clock.Time
+	packets int32
 }
 
 func openLinks(r *Run, out rowWriter) rows {
-	return &links{names: r.Header.Names, all: map[[2]sim.NodeID]*linkRow{}, cut: r.chosen, out: out, note: r.note}
+	return &links{
+		names: r.Header.Names, all: map[[2]sim.NodeID]*linkRow{}, cut: r.chosen, out: out,
+		plans: newPlans(countOnLink), sends: map[uint64]openSend{},
+	}
+}
+
+// followSends returns when the packet of an event was sent, or the event's time if that is unknown.
+func (t *links) followSends(e *trace.Event) clock.Time {
+	if (e.Kind == trace.EnvelopeSent || e.Kind == trace.EnvelopeForwarded) && e.Copies > 0 {
+		t.sends[e.Seq] = openSend{e.T, e.Copies}
+	}
+	send, open := t.sends[e.Cause]
+	first := e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeDropped || e.Kind == trace.RadioFrame && e.Try == 0
+	if !open || !first || e.Copy != 0 {
+		return e.T
+	}
+	if send.packets--; send.packets > 0 {
+		t.sends[e.Cause] = send
+	} else {
+		delete(t.sends, e.Cause)
+	}
+	return send.at
 }
 
 func (t *links) Emit(e *trace.Event) {
-	if e.T > t.instant.at && e.Seq != 0 {
-		t.instant.at, t.instant.first = e.T, e.Seq
-	}
-	if e.Kind == trace.TransmissionRescheduled || e.Kind == trace.EnvelopeDropped {
-		if l := t.all[[2]sim.NodeID{e.Node, e.Peer}]; l != nil {
-			l.revise(e)
-		}
-	}
+	t.plans.observe(e)
+	sent := t.followSends(e)
 	if !t.cut.has(e) || e.Peer == sim.Everyone { // a frame for all that is dropped from the queue belongs to no link
 		return
 	}
 	switch {
 	case e.Kind == trace.EnvelopeTransmitted && e.Copy == 0:
-		l := t.link(e.Node, e.Peer)
-		l.settle(e.T)
-		l.planned = append(l.planned, plannedTransmission{seq: e.Seq, size: e.Size, byRadio: e.ByRadio(), queued: e.T, start: e.Start, arrive: e.Arrive})
-		if !e.ByRadio() && e.Cause < t.instant.first {
-			t.note("the waits omit the time in holds, and in queues with a policy other than drop_tail; the metric links.by has it")
-		}
+		t.plans.add(e, queuedPacket{t.link(e.Node, e.Peer), sent, e.ByRadio()})
 	case e.Kind == trace.EnvelopeDropped && e.Layer == trace.Wire && e.ByReceiver():
 		t.link(e.Peer, e.Node).dropped++
 	case (e.Kind == trace.EnvelopeDropped || e.Kind == trace.EnvelopeSuppressed) && e.Layer == trace.Wire, e.LeavesLink():
@@ -133,9 +132,9 @@ func (t *links) link(from, to sim.NodeID) *linkRow {
 }
 
 func (t *links) finish() {
+	t.plans.settle(clock.Never)
 	byEnds := func(a, b [2]sim.NodeID) int { return cmp.Or(cmp.Compare(a[0], b[0]), cmp.Compare(a[1], b[1])) }
 	for _, key := range slices.SortedFunc(maps.Keys(t.all), byEnds) {
-		t.all[key].settle(clock.Never)
 		writeRow(t.out, linkColumns, t.all[key])
 	}
 }

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -12,7 +13,8 @@ var nodeColumns = []column[nodeRow]{
 	{Column{"sent", Integer, "application messages submitted"}, func(n *nodeRow) cell { return integer(n.sent) }},
 	{Column{"delivered", Integer, "application messages delivered to the node, counting each packet"}, func(n *nodeRow) cell { return integer(n.delivered) }},
 	{Column{"forwarded", Integer, "envelopes forwarded"}, func(n *nodeRow) cell { return integer(n.forwarded) }},
-	{Column{"transmissions", Integer, "packets accepted by its outgoing links"}, func(n *nodeRow) cell { return integer(n.transmissions) }},
+	{Column{"transmissions", Integer, "packets accepted by its outgoing links, and not dropped before their transmission began"},
+		func(n *nodeRow) cell { return integer(n.transmissions) }},
 	{Column{"bytes", Integer, "bytes transmitted, without headers"}, func(n *nodeRow) cell { return integer(n.bytes) }},
 	{Column{"dropped", Integer, "packets dropped at the node or on its outgoing links"}, func(n *nodeRow) cell { return integer(n.dropped) }},
 	{Column{"downs", Integer, "number of crashes"}, func(n *nodeRow) cell { return integer(n.downs) }},
@@ -31,10 +33,18 @@ type nodes struct {
 	out rowWriter
 
 	drops trace.DropFilter
+	plans *plans[*nodeRow]
+}
+
+func countAtNode(p *plan[*nodeRow]) {
+	if !p.withdrawn {
+		p.of.transmissions++
+		p.of.bytes += p.size
+	}
 }
 
 func openNodes(r *Run, out rowWriter) rows {
-	t := &nodes{all: make([]nodeRow, len(r.Header.Names)), cut: r.chosen, out: out}
+	t := &nodes{all: make([]nodeRow, len(r.Header.Names)), cut: r.chosen, out: out, plans: newPlans(countAtNode)}
 	for i, name := range r.Header.Names {
 		t.all[i].name = name
 	}
@@ -42,7 +52,7 @@ func openNodes(r *Run, out rowWriter) rows {
 }
 
 func (t *nodes) Emit(e *trace.Event) {
-	if e.Node == sim.NoNode || !t.cut.has(e) {
+	if t.plans.observe(e); e.Node == sim.NoNode || !t.cut.has(e) {
 		return
 	}
 	n := &t.all[e.Node]
@@ -57,8 +67,7 @@ func (t *nodes) Emit(e *trace.Event) {
 		n.forwarded++
 	case trace.EnvelopeTransmitted:
 		if e.Copy == 0 {
-			n.transmissions++
-			n.bytes += e.Size
+			t.plans.add(e, n)
 		}
 	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
 		if t.drops.Counts(e) {
@@ -80,6 +89,7 @@ func delivers(e *trace.Event) bool {
 }
 
 func (t *nodes) finish() {
+	t.plans.settle(clock.Never)
 	for i := range t.all {
 		if t.cut.hasNode(sim.NodeID(i)) {
 			writeRow(t.out, nodeColumns, &t.all[i])

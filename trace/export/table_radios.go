@@ -29,17 +29,21 @@ type radios struct {
 	all []radioRow
 	run *Run
 	out rowWriter
+
+	floodAcks map[trace.EnvelopeID]bool // a radio_frame doesn't name the type of its envelope
 }
 
 func openRadios(r *Run, out rowWriter) rows {
-	return &radios{all: make([]radioRow, len(r.Header.Names)), run: r, out: out}
+	return &radios{all: make([]radioRow, len(r.Header.Names)), run: r, out: out, floodAcks: map[trace.EnvelopeID]bool{}}
 }
 
 func (t *radios) Emit(e *trace.Event) {
 	switch {
+	case e.Kind == trace.EnvelopeSent && e.IsFloodAck():
+		t.floodAcks[e.ID] = true
 	case e.Node < 0 || !t.run.chosen.has(e):
 	case e.Kind == trace.RadioFrame:
-		t.all[e.Node].addFrame(e)
+		t.all[e.Node].addFrame(e, e.Ack || t.floodAcks[e.ID])
 	case e.Peer < 0:
 	case e.ByRadio():
 		t.all[e.Peer].incoming++
@@ -51,9 +55,9 @@ func (t *radios) Emit(e *trace.Event) {
 	}
 }
 
-func (r *radioRow) addFrame(e *trace.Event) {
+func (r *radioRow) addFrame(e *trace.Event, ack bool) {
 	r.air += int64(e.Arrive - e.Start)
-	if e.Ack {
+	if ack {
 		r.acks++
 		return
 	}

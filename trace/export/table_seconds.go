@@ -8,7 +8,9 @@ import (
 
 var secondsTable = Table{
 	Name: "seconds", Doc: "a second of virtual time with at least one event", Columns: columns(secondColumns),
-	open: func(r *Run, out rowWriter) rows { return &seconds{cut: r.chosen, out: out} },
+	open: func(r *Run, out rowWriter) rows {
+		return &seconds{cut: r.chosen, out: out, plans: newPlans(countInSecond)}
+	},
 }
 
 var secondColumns = []column[secondRow]{
@@ -18,7 +20,8 @@ var secondColumns = []column[secondRow]{
 	{Column{"delivered", Integer, "application messages delivered, counting each packet"}, func(s *secondRow) cell { return integer(s.latency.Count) }},
 	{Column{"latency_mean_ns", Integer, "mean latency of these deliveries, ns, rounded down"}, func(s *secondRow) cell { return meanOf(&s.latency) }},
 	{Column{"latency_max_ns", Integer, "maximum latency of these deliveries, ns"}, func(s *secondRow) cell { return maxOf(&s.latency) }},
-	{Column{"transmissions", Integer, "packets accepted by links"}, func(s *secondRow) cell { return integer(s.transmissions) }},
+	{Column{"transmissions", Integer, "packets accepted by links, and not dropped before their transmission began"},
+		func(s *secondRow) cell { return integer(s.transmissions) }},
 	{Column{"bytes", Integer, "bytes transmitted, without headers"}, func(s *secondRow) cell { return integer(s.bytes) }},
 	{Column{"control_bytes", Integer, "the part of bytes that is control traffic"}, func(s *secondRow) cell { return integer(s.control) }},
 	{Column{"dropped", Integer, "packets dropped"}, func(s *secondRow) cell { return integer(s.dropped) }},
@@ -32,26 +35,46 @@ type secondRow struct {
 	events, sent                                          int64
 	latency                                               delivery.Durations
 	transmissions, bytes, control, dropped, routes, trust int64
+
+	open int // transmissions that are not counted yet
+}
+
+// acceptedPacket is a packet that a link accepted in some second.
+type acceptedPacket struct {
+	second  *secondRow
+	control bool
+}
+
+func countInSecond(p *plan[acceptedPacket]) {
+	s := p.of.second
+	if s.open--; p.withdrawn {
+		return
+	}
+	s.transmissions++
+	if s.bytes += p.size; p.of.control {
+		s.control += p.size
+	}
 }
 
 // seconds adds up events by second, which come in order.
 type seconds struct {
-	now secondRow
-	cut *chosen
-	out rowWriter
+	rows []*secondRow // that are not written yet
+	cut  *chosen
+	out  rowWriter
 
 	drops trace.DropFilter
+	plans *plans[acceptedPacket]
 }
 
 func (t *seconds) Emit(e *trace.Event) {
-	if !t.cut.has(e) {
+	if t.plans.observe(e); !t.cut.has(e) {
 		return
 	}
-	if number := int64(e.T) / int64(clock.Second); number != t.now.number {
-		t.finish()
-		t.now = secondRow{number: number}
+	if number := int64(e.T) / int64(clock.Second); len(t.rows) == 0 || number != t.rows[len(t.rows)-1].number {
+		t.writeComplete()
+		t.rows = append(t.rows, &secondRow{number: number})
 	}
-	s := &t.now
+	s := t.rows[len(t.rows)-1]
 	if !e.Kind.IsAnnotation() {
 		s.events++
 	}
@@ -64,11 +87,8 @@ func (t *seconds) Emit(e *trace.Event) {
 	switch e.Kind {
 	case trace.EnvelopeTransmitted:
 		if e.Copy == 0 {
-			s.transmissions++
-			s.bytes += e.Size
-			if e.Flow.Name == "" {
-				s.control += e.Size
-			}
+			s.open++
+			t.plans.add(e, acceptedPacket{s, e.Flow.Name == ""})
 		}
 	case trace.EnvelopeDropped, trace.EnvelopeSuppressed:
 		if t.drops.Counts(e) {
@@ -81,8 +101,16 @@ func (t *seconds) Emit(e *trace.Event) {
 	}
 }
 
-func (t *seconds) finish() {
-	if t.now.events > 0 {
-		writeRow(t.out, secondColumns, &t.now)
+// writeComplete writes the rows up to the first with a transmission that may still change.
+func (t *seconds) writeComplete() {
+	for ; len(t.rows) > 0 && t.rows[0].open == 0; t.rows = t.rows[1:] {
+		if t.rows[0].events > 0 {
+			writeRow(t.out, secondColumns, t.rows[0])
+		}
 	}
+}
+
+func (t *seconds) finish() {
+	t.plans.settle(clock.Never)
+	t.writeComplete()
 }

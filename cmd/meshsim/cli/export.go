@@ -126,7 +126,8 @@ func (a *app) export(name string, f exportFlags) error {
 	}
 	defer source.close()
 	hostPacket, lacksBytes := packets.ForExport(format, source.header, source.scenario, source.text)
-	needsRun := format.Envelopes || hostPacket != nil
+	confused := f.showsClasses() && source.confusesFlowFiles()
+	needsRun := format.Envelopes || hostPacket != nil || confused && source.repeatable()
 	if needsRun || f.table == "positions" { // neither is in the events
 		if err := a.tryOtherEngine(source); err != nil {
 			return withFile(source.name, err)
@@ -142,8 +143,9 @@ func (a *app) export(name string, f exportFlags) error {
 		a.printNotes([]string{"a trace has only hashes of the hosts' packets; " +
 			"to get their bytes, export it with the binary and engine that recorded it"})
 	}
-	if source.confusesFlowFiles() && format.Tables {
-		a.printNotes([]string{"a trace doesn't tell flow files apart, so their rows have no class; export the scenario to get it"})
+	if confused && !needsRun {
+		a.printNotes([]string{"this trace doesn't tell flow files apart, and a rerun can't replace it, " +
+			"so their rows have no class; export the scenario to get it"})
 	}
 	if err := source.describe(run); err != nil {
 		return err
@@ -213,6 +215,12 @@ func (f *exportFlags) format() (*export.Format, error) {
 	return format, nil
 }
 
+// showsClasses reports whether the chosen table has the classes of traffic.
+func (f *exportFlags) showsClasses() bool {
+	i := slices.Index(export.TableNames(), f.table)
+	return i >= 0 && slices.ContainsFunc(export.Tables[i].Columns, func(c export.Column) bool { return c.Name == "class" })
+}
+
 // cut is what the flags choose of a run with these nodes.
 func (f *exportFlags) cut(names []string) (export.Cut, error) {
 	c := export.Cut{From: f.from, Until: f.until, Nodes: f.nodes}
@@ -253,6 +261,7 @@ type exportSource struct {
 	recorded *trace.Reader       // nil: the run is yet to happen
 	text     *rerun.EnvelopeText
 	options  scenarios.Options // of the run: what programs answered, if it was recorded
+	repeated bool              // the events come from a rerun
 	close    func()
 
 	refusal error // why a rerun can't stand in for the trace of another engine; see tryOtherEngine
@@ -297,6 +306,11 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 	return s, nil
 }
 
+// repeatable reports whether a rerun is sure to yield the events of the trace.
+func (s *exportSource) repeatable() bool {
+	return s.header.Engine == scenarios.Engine && s.header.Code == "" && s.header.Complete()
+}
+
 // repeat makes a trace be exported from its run, which happens again, since the trace
 // itself has no envelopes.
 func (s *exportSource) repeat() error {
@@ -312,6 +326,7 @@ func (s *exportSource) repeat() error {
 	if err != nil {
 		return err
 	}
+	s.repeated = true
 	s.header.Level, s.header.From, s.header.To, s.header.Nodes = trace.LevelAll, 0, 0, nil
 	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
 		if len(programs) > 0 && s.options.Answers == nil {
@@ -401,7 +416,7 @@ func (s *exportSource) describe(run *export.Run) (err error) {
 
 // confusesFlowFiles reports whether the source is a trace of a run with several flow files whose classes differ.
 func (s *exportSource) confusesFlowFiles() bool {
-	if s.recorded == nil || s.scenario == nil {
+	if s.recorded == nil || s.repeated || s.scenario == nil {
 		return false
 	}
 	classes := map[string]bool{}

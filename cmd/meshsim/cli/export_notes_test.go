@@ -10,37 +10,35 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestExportWarnsAboutKnownFaults(t *testing.T) {
+func TestExportOfWhatATraceLacks(t *testing.T) {
 	const (
-		slow = `version = 2
+		line = `version = 2
 duration = "10s"
 topology = { kind = "line", nodes = 3 }
-link.bandwidth = "8kbit/s"
 `
-		burst = `traffic = [{ from = "n0", to = "*", arrivals = "periodic", interval = "1ms", count = 4, size = 1000 }]` + "\n"
-		fault = `fault = [{ links = ["n0-n1"], until = "3s", `
+		flood = `traffic = [{ from = "n0", to = "*", interval = "1ms", count = 4 }]` + "\nrouting.max_hops = 1"
+		files = `traffic = [{ file = "f.csv", class = "alpha" }, { file = "f.csv", class = "beta" }]`
 	)
-	for _, c := range []struct{ text, table, note, omit string }{
-		{burst, "links", "", ""},
-		{burst + fault + `kind = "hold", at = "0s" }]`, "links", "the waits omit the time in holds", ""},
-		{burst + fault + `kind = "link_down", at = "1.5s" }]`, "nodes", "dropped packets before their turn", ""},
-		{burst + fault + `kind = "link_set", at = "1.5s", set.bandwidth = "4kbit/s" }]`, "seconds", "keep their planned times", ""},
-		{burst + "routing.max_hops = 1", "deliveries", "", ""},
-		{burst + "routing.max_hops = 1", "deliveries", "no delivery_missed events", `"delivery_missed"`},
-		{`traffic = [{ file = "f.csv", class = "a" }, { file = "f.csv", class = "b" }]`, "messages", "their rows have no class", ""},
+	for _, c := range []struct{ text, level, omit, note, row string }{
+		{flood, "all", "", "", "hop_limit"},
+		{flood, "all", `"delivery_missed"`, "no delivery_missed events", ""},
+		{files, "all", "", "", "beta"},
+		{files, "protocol", "", "their rows have no class", ""},
 	} {
-		scenario(t, "s.toml", slow+c.text)
+		scenario(t, "s.toml", line+c.text)
 		require.NoError(t, os.WriteFile("f.csv", []byte("source,destination,start,interval,size,count\nn0,n1,0s,1s,10,1\n"), 0o600))
-		require.Equal(t, exitPassed, meshsim("run", "s.toml", "--trace", "t.jsonl", "--trace-level", "all").status, c.text)
+		require.Equal(t, exitPassed, meshsim("run", "s.toml", "--trace", "t.jsonl", "--trace-level", c.level).status, c.text)
 		if c.omit != "" {
 			lines := slices.DeleteFunc(strings.SplitAfter(read(t, "t.jsonl"), "\n"), func(line string) bool { return strings.Contains(line, c.omit) })
 			require.NoError(t, os.WriteFile("t.jsonl", []byte(strings.Join(lines, "")), 0o600))
 		}
-		got := meshsim("export", "t.jsonl", "--to", "csv", "--table", c.table)
+		got := meshsim("export", "t.jsonl", "--to", "csv", "--table", "deliveries")
 		require.Equal(t, exitPassed, got.status, got.stderr)
 		if c.note == "" {
 			assert.Empty(t, got.stderr, c.text)
+			assert.Equal(t, meshsim("export", "s.toml", "--to", "csv", "--table", "deliveries").stdout, got.stdout)
 		}
 		assert.Contains(t, got.stderr, c.note, c.text)
+		assert.Contains(t, got.stdout, c.row, c.text)
 	}
 }

@@ -100,8 +100,8 @@ func (p *printer) links(by map[string]trace.LinkDetail) {
 func (p *printer) checkpoints(all []trace.Checkpoint) {
 	p.Line("")
 	p.Line("  %14s  %12s   %s", "checkpoint", "events", "digest")
-	for _, c := range all {
-		p.Line("  %14v  %12s   %s", c.T, human.Count(int64(c.Events)), c.Digest)
+	for some := range slices.Chunk(all, len(all)/10+1) { // at most ten lines; --json has them all
+		p.Line("  %14v  %12s   %s", some[0].T, human.Count(int64(some[0].Events)), some[0].Digest)
 	}
 }
 

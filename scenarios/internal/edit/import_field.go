@@ -165,7 +165,7 @@ func planStores(s *schema.Scenario, m *topology.Mesh) bool {
 	s.Expects = []schema.Expect{{Name: "every message is delivered", AtEnd: fmt.Sprintf("traffic.sent == %d && traffic.delivered == traffic.sent", len(flows)*importMessages)}}
 	if m.Radio != nil {
 		for i := range flows {
-			flows[i].Size, flows[i].Count = schema.Bytes(radioSize), 1
+			flows[i].Size, flows[i].Count, flows[i].Phase = schema.Bytes(radioSize), 1, "random"
 		}
 		s.Expects = []schema.Expect{{Name: "half of the messages are delivered", AtEnd: "traffic.sent > 0 && traffic.delivery_ratio >= 0.5"}}
 	}

@@ -33,7 +33,9 @@ func (i *importer) plan(s *schema.Scenario) {
 	// Faults make detours, which may visit every node.
 	s.Routing.MaxHops = int64(min(max(8, len(i.IDs)-1), importHops))
 	if len(sources) == 0 { // no links at all
-		t.Arrivals = "periodic"
+		if s.Radio != nil { // in case the user brings the nodes into range
+			t.Phase = "random"
+		}
 		s.Traffic = []schema.Traffic{t}
 		s.Expects = []schema.Expect{{Name: "no message is delivered, since there are no links", AtEnd: "traffic.sent > 0 && traffic.delivered == 0"}}
 		return

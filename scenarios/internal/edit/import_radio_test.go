@@ -29,6 +29,9 @@ func TestImportRadios(t *testing.T) {
 		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err, c.set)
 		assert.Empty(t, scenariotest.Warnings(s), c.set)
+		for _, traffic := range s.Traffic {
+			assert.True(t, traffic.Arrivals == "poisson" || traffic.Phase == "random", "%s: senders in lockstep", c.set)
+		}
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		assert.Equal(t, scenarios.Passed, result.Verdict, c.set)
 		assert.Less(t, result.Metrics.Radio.Busy.Max, 0.1, c.set)

@@ -64,8 +64,13 @@ func loadChannel(t testing.TB, text string, set ...string) *scenarios.Scenario {
 
 // runChannel runs a scenario, which must keep its invariants.
 func runChannel(t testing.TB, s *scenarios.Scenario, seed int) *trace.Summary {
+	return runChannelWith(t, s, seed, scenarios.Options{})
+}
+
+func runChannelWith(t testing.TB, s *scenarios.Scenario, seed int, o scenarios.Options) *trace.Summary {
+	o.NoDigest = true
 	s.Seed = sim.Seed(seed)
-	result, err := s.Run(scenarios.Options{NoDigest: true})
+	result, err := s.Run(o)
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Passed, result.Verdict, "%+v", result.Invariants)
 	return &result.Metrics
@@ -75,9 +80,13 @@ func runChannel(t testing.TB, s *scenarios.Scenario, seed int) *trace.Summary {
 type channelMeans struct{ delivered, frames, collided, latency float64 }
 
 // meanOverSeeds averages the runs with seeds 1 to n. The latency is in seconds.
-func meanOverSeeds(t *testing.T, s *scenarios.Scenario, n int) (mean channelMeans) {
+func meanOverSeeds(t *testing.T, s *scenarios.Scenario, n int) channelMeans {
+	return meanOverSeedsWith(t, s, n, scenarios.Options{})
+}
+
+func meanOverSeedsWith(t *testing.T, s *scenarios.Scenario, n int, o scenarios.Options) (mean channelMeans) {
 	for seed := 1; seed <= n; seed++ {
-		m := runChannel(t, s, seed)
+		m := runChannelWith(t, s, seed, o)
 		mean.delivered += float64(m.Traffic.Delivered) / float64(m.Traffic.Expected) / float64(n)
 		mean.frames += m.Radio.FramesPerMessage / float64(n)
 		mean.collided += m.Radio.CollisionRatio / float64(n)

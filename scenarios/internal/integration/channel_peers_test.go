@@ -8,6 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testsize"
+	"meshsim/mesh"
+	"meshsim/mesh/managed"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
 )
 
 const referenceSeeds = 40
@@ -63,6 +67,30 @@ traffic = [{ to = "*", interval = "%ds", size = 40, stop = "%ds" }]
 `, seconds, period+9, seconds-2) + loraChannel + givenField(t, "flood/"+layout, true)
 }
 
+// ignoreRepeats returns the default policy of managed_flood without the rules of managed.Node, which
+// the prototype lacks.
+func ignoreRepeats(s *scenarios.Scenario) func(world.NodeEnv) (mesh.ForwardingPolicy, error) {
+	roles := map[string]managed.Role{}
+	for _, n := range s.Nodes {
+		roles[n.ID] = map[string]managed.Role{"router": managed.Router, "mute": managed.Mute}[n.Role]
+	}
+	return func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+		return &managed.Flood{
+			Role: roles[env.Names[env.Self]], Radio: env.Radio,
+			SNR: [2]int32{-20_000, 10_000}, Window: [2]int{8, 256}, Offset: 16, Repeats: 2,
+		}, nil
+	}
+}
+
+// checkAnsweredRepeats compares the whole strategy with the prototype. In a separate model of the
+// firmware, relays that answer repeats changed the reach by little, and added 2 to 29 % to the frames.
+func checkAnsweredRepeats(t *testing.T, got channelMeans, prototype givenRow) {
+	more := got.frames/prototype.number(t, "frames_per_message") - 1
+	t.Logf("with answered repeats: reach %.4f, %.1f %% more frames", got.delivered, 100*more)
+	assert.InDelta(t, prototype.number(t, "reach"), got.delivered, 0.025, "reach")
+	assert.True(t, more >= 0.02 && more <= 0.29, "%.1f %% more frames", 100*more)
+}
+
 func TestFloodingAgainstMeshtasticator(t *testing.T) {
 	t.Parallel()
 	rows := map[string]givenRow{}
@@ -84,6 +112,10 @@ func TestFloodingAgainstMeshtasticator(t *testing.T) {
 				t.Run(name+model.source, func(t *testing.T) {
 					s := loadChannel(t, floodScenario(t, layout, load.period, load.seconds), model.set...)
 					got := meanOverSeeds(t, s, referenceSeeds)
+					if model.source == "prototype_long_fast" {
+						checkAnsweredRepeats(t, got, rows[name+model.source])
+						got = meanOverSeedsWith(t, s, referenceSeeds, scenarios.Options{NewPolicy: ignoreRepeats(s)})
+					}
 					compare := func(source string, reach, frames float64) givenRow {
 						row := rows[name+source]
 						t.Logf("reach %.4f (%s: %s), frames %.3f (%s), collided %.4f (%s)",

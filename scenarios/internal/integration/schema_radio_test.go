@@ -26,11 +26,13 @@ func TestRadioDefaults(t *testing.T) {
 	longFast := radio.Config{
 		LoRa: radio.LoRa{SF: 11, Bandwidth: 250_000, CodingRate: 5, Preamble: 16}, Frame: 255, Header: 16,
 		Power: 20_000, Noise: -114_021, Sensitivity: -131_521, PathLoss: radio.PathLoss{Exponent: 3}, Collisions: true, Capture: 6000,
-		Slot: slot, Turnaround: slot, Window: [2]int{8, 8}, Ack: 16, Queue: 16, DutyCycle: sim.One,
+		Slot: slot, Turnaround: slot, Window: [2]int{8, 8}, Ack: 16, Queue: 16, DutyCycle: sim.One, RetryWindow: 4,
 	}
 	assert.Equal(t, longFast, radioConfig(withRadio(t, `preset = "long_fast"`)))
 	assert.Equal(t, longFast, radioConfig(withRadio(t, `lora = {}`)))
-	assert.Equal(t, radioConfig(withRadio(t, `preset = "ieee802154"`)), radioConfig(withRadio(t, `bitrate = "250kbit/s"`)))
+	generic := radioConfig(withRadio(t, `bitrate = "250kbit/s"`))
+	assert.Equal(t, radioConfig(withRadio(t, "preset = \"ieee802154\"\nsensing = \"0s\"\nspacing = \"0s\"")), generic)
+	assert.Equal(t, radioConfig(withRadio(t, `preset = "tiny_fast"`)), radioConfig(withRadio(t, `lora = { sf = 7, bandwidth = "15.6kHz" }`)))
 	assert.Equal(t, radioConfig(withRadio(t, `preset = "short_fast"`)), radioConfig(withRadio(t, "preset = \"long_fast\"\nlora = { sf = 7 }")))
 
 	derived := longFast

@@ -137,7 +137,7 @@ func TestLossyLinksDeliverEverything(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []string{"epidemic", "spray_and_wait", "prophet"} {
 		result, _ := runIn(t, plans, ferry, `topology={kind="full",nodes=3}`, "traffic[0].from=*", "traffic[0].to=random", "traffic[0].count=30",
-			"duration=1000h", "link.loss=30%", "store.retry=1s", "routing.strategy="+strategy)
+			"duration=1000h", "link.loss=30%", "store.retry=1s", "store.prophet.exchange=10h", "routing.strategy="+strategy)
 		assert.EqualValues(t, 90, result.Metrics.Traffic.Delivered, strategy)
 	}
 }

@@ -42,7 +42,12 @@ func (r *run) lossCause(v *envelope, receiver string) string {
 }
 
 func (r *run) floods(v *envelope) bool {
-	return v.sent.Destination == "*" || slices.Contains([]string{"flood", "gossip", "managed_flood"}, r.Routing.Strategy)
+	return v.sent.Destination == "*" || r.hasRoles()
+}
+
+// hasRoles reports whether the strategy floods all messages. Under the others, mute nodes relay broadcasts too.
+func (r *run) hasRoles() bool {
+	return slices.Contains([]string{"flood", "gossip", "managed_flood"}, r.Routing.Strategy)
 }
 
 // checkNearest searches backwards from the receiver, among the nodes that never got the message.
@@ -52,7 +57,9 @@ func (r *run) checkNearest(v *envelope, receiver string, miss *event) string {
 	if holders[receiver] { // its handler refused the message
 		return ""
 	}
-	relays := func(n sim.NodeID) bool { return r.nodes[n] == v.sent.Origin || r.mesh.Nodes[n].Role != "mute" }
+	relays := func(n sim.NodeID) bool {
+		return r.nodes[n] == v.sent.Origin || r.mesh.Nodes[n].Role != "mute" || !r.hasRoles()
+	}
 	distance, nearest := map[string]int{receiver: 0}, math.MaxInt
 	var border []topology.MeshLink
 	for queue := []string{receiver}; len(queue) > 0 && distance[queue[0]] <= nearest; queue = queue[1:] {

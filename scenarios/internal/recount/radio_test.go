@@ -137,6 +137,12 @@ func (r *run) framesAt() (sent, near map[string][]*event) {
 	return sent, near
 }
 
+// isAck reports whether a frame is a radio's acknowledgement, or carries one of managed flooding.
+func (r *run) isAck(frame *event) bool {
+	act := r.bySeq[frame.Cause]
+	return frame.Ack || act.Type == "FLOOD_ACK" && act.Flow == nil
+}
+
 // radio sets the metrics of the channel.
 func (r *run) radio(m metrics, envelopes map[string]*envelope) {
 	if r.mesh.Radio == nil {
@@ -149,7 +155,7 @@ func (r *run) radio(m metrics, envelopes map[string]*envelope) {
 		is := func(e *event) bool { return e.Reason == reason }
 		return r.count("envelope_dropped", is) + r.count("radio_missed", is, func(e *event) bool { return e.Copies == 1 })
 	}
-	data := func(e *event) bool { return !e.Ack }
+	data := func(e *event) bool { return !r.isAck(e) }
 	frames := r.count("radio_frame", data)
 	heard := countIf(r.events, func(e *event) bool { return e.RSSI != 0 && e.Arrive >= r.warmup && e.Arrive <= r.end }) - lostTo("half_duplex")
 	ofMessages := r.count("radio_frame", data, func(e *event) bool {
@@ -182,7 +188,8 @@ func (r *run) airTimes(m metrics) {
 			start := max(f.Start, from)
 			worstHour = max(worstHour, onAir(sent[n], start, min(start+int64(time.Hour), leaves)))
 		}
-		m.set("radio.by."+n, metrics{"tx_ns": tx, "rx_ns": all - tx, "frames": countIf(sent[n], func(e *event) bool { return !e.Ack && e.T >= r.warmup })})
+		frames := countIf(sent[n], func(e *event) bool { return !r.isAck(e) && e.T >= r.warmup })
+		m.set("radio.by."+n, metrics{"tx_ns": tx, "rx_ns": all - tx, "frames": frames})
 		if near == nil {
 			m["radio.by."+n+".rx_ns"] = unknown{}
 		}

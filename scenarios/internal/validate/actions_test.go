@@ -41,7 +41,7 @@ func TestBadConduct(t *testing.T) {
 		{"too many", adversary + "nodes = { random = 100 }\n", `x.toml:8: adversary[0].nodes = { random = 100 }: is more than the mesh has; allowed: 1 … 5`},
 		{"request of a protocol", traffic + "kind = \"requests\"\ntype = \"HELLO\"\n", `x.toml:9: traffic[0].type = "HELLO": is reserved for the mesh protocols; use a custom type`},
 		{"no room for _REPLY", traffic + "kind = \"requests\"\ntype = \"" + strings.Repeat("Q", 59) + "\"\n", `x.toml:9: traffic[0].type = "` + strings.Repeat("Q", 59) + `": is not a valid message type; allowed: 1 … 58 printable ASCII characters without spaces`},
-		{"reply size", traffic + "reply_size = 3\n", `x.toml:8: traffic[0].reply_size = 3: applies only to kind requests; allowed: name kind type from to arrivals rate interval size start stop count class deadline file`},
+		{"reply size", traffic + "reply_size = 3\n", `x.toml:8: traffic[0].reply_size = 3: applies only to kind requests; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+c.text), "x.toml")

@@ -56,7 +56,7 @@ x.toml:17: routing.file = "no.csv": there is no such file
 x.toml:18: routing.max_hop = 3: is not a key; allowed: strategy max_hops fanout file seen_max hello_interval advertise_interval ack_timeout rate_limit rate_burst jitter managed (did you mean "max_hops"?)
 x.toml:21: traffic[0].from = "x9": is not a node
 x.toml:23: traffic[1].file = "no.csv": there is no such file
-x.toml:24: traffic[1].colour = "red": is not a key; allowed: name kind type from to arrivals rate interval size start stop count class deadline file
+x.toml:24: traffic[1].colour = "red": is not a key; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack
 x.toml:28: fault[0].groups[1][0] = "x8": is not a node
 x.toml:30: expect[0].at_end = "node('x7').up": column N: no node 'x7'`},
 	{"a bad link hides no names", scenariotest.Ring + `[[links]]
@@ -124,7 +124,7 @@ to = "n1"
 at_end = "fault('split').active && node('a').up"
 `, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
 x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
-x.toml:11: traffic[0].rtae = "1/s": is not a key; allowed: name kind type from to arrivals rate interval size start stop count class deadline file (did you mean "rate"?)
+x.toml:11: traffic[0].rtae = "1/s": is not a key; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack (did you mean "rate"?)
 x.toml:14: links[0].form = "n0": is not a key; allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency wired path_loss (did you mean "from"?)`},
 	{"names of a bad fault are unsure", scenariotest.Ring + `[[fault]]
 nmae = "split"

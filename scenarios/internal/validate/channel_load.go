@@ -81,7 +81,8 @@ func newChannel(b *build.Builder, demands []build.Demand) *channel {
 	c.addHeartbeats(slices.Concat(byEntry...))
 	c.addRouting()
 	if every := b.Scenario.Registry.Announce; every > 0 {
-		c.send(c.periodic("registry.announce_interval", every), []build.Demand{{From: b.All(), Rate: 1 / every.Seconds(), Size: announcementBytes}})
+		announcements := build.Demand{Entry: -1, From: b.All(), Rate: 1 / every.Seconds(), Size: announcementBytes}
+		c.send(c.periodic("registry.announce_interval", every), []build.Demand{announcements})
 	}
 	return c
 }
@@ -246,9 +247,9 @@ func (c *channel) flood(u *airUse, d *build.Demand, source sim.NodeID, rate floa
 	if r.Stores() || r.Fanout > 0 && r.Fanout < 3 { // how far these spread depends on the run
 		return
 	}
-	c.search(source, int(r.MaxHops), false, func(node sim.NodeID) bool {
+	c.search(source, c.MaxHops(source, d.Entry), false, func(node sim.NodeID) bool {
 		role := c.Mesh.Nodes[node].Role
-		if role == "mute" || r.Strategy == "managed_flood" && role != "router" && c.heard[node] > 1 {
+		if role == "mute" || r.Strategy == "managed_flood" && role != "router" && role != "router_late" && c.heard[node] > 1 {
 			return false
 		}
 		if c.onAir(node) {
@@ -269,7 +270,7 @@ func destinationShare(d *build.Demand, source, node sim.NodeID) float64 {
 // route adds the unicast frames of the messages from one source, and their acknowledgements.
 func (c *channel) route(u *airUse, d *build.Demand, source sim.NodeID, scale float64) {
 	r, radio := &c.Scenario.Routing, c.Mesh.Radio
-	hops, frame, ack := int(r.MaxHops), c.air(d.Size), 0.0
+	hops, frame, ack := c.MaxHops(source, d.Entry), c.air(d.Size), 0.0
 	if strategy.Of(r.Strategy).OneHop {
 		hops = 1
 	}

@@ -23,3 +23,16 @@ func checkField(s *schema.Scenario, r *schema.Report) {
 		}
 	}
 }
+
+// slowestShare is the share of the greatest speed below which legs are slow enough to dominate a long run.
+const slowestShare = 100
+
+// lintSpeeds warns about random waypoints whose mean speed keeps falling, as ever more nodes are on slow legs.
+func lintSpeeds(s *schema.Scenario, r *schema.Report) {
+	for i, m := range s.Mobility {
+		if k, ok := m.Kind.(schema.RandomWaypoint); ok && k.Speed.Min < k.Speed.Max/slowestShare {
+			r.Warn(schema.ElementPath("mobility", i)+".speed", k.Speed,
+				"begins below 1 %% of its maximum, so the mean speed and the rate of contacts keep falling; raise the minimum")
+		}
+	}
+}

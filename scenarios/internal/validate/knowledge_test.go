@@ -56,7 +56,7 @@ x.toml:12: knowledge.sources[0].says[2] = "fact1": is named twice`},
 		{"no facts", tells, `x.toml:6: traffic[0]: has no facts to send; add facts to [knowledge]`},
 		{"to everyone at once", wise + claims + "to = \"*\"\n", `x.toml:15: traffic[0].to = "*": is a broadcast; allowed with claims: ids, "random", "each"`},
 		{"from a file", wise + "[[traffic]]\nkind = \"facts\"\nfile = \"f.csv\"\n", `x.toml:14: traffic[0].file = "f.csv": applies only to the kind messages; allowed with facts: from, to and arrivals`},
-		{"source of facts", wise + tells + "source = \"https://x\"\n", `x.toml:15: traffic[0].source = "https://x": applies only to kind claims; allowed: name kind domain from to arrivals rate interval size start stop count class deadline file`},
+		{"source of facts", wise + tells + "source = \"https://x\"\n", `x.toml:15: traffic[0].source = "https://x": applies only to kind claims; allowed: name kind domain from to arrivals phase rate interval size start stop count class deadline file max_hops ack`},
 		{"claim", wise + order + "kind = \"claim\"\npeer = \"n1\"\nfact = \"f3\"\nsource = \"x\"\n",
 			`x.toml:17: action[0].fact = "f3": is not the id of a fact (did you mean "f2"?)
 x.toml:18: action[0].source = "x": is not the uri of a source`},

@@ -35,8 +35,11 @@ func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	lintSession(s, r)
 	lintStale(b, r)
 	lintBroadcasts(s, r)
+	lintSpeeds(s, r)
 	lintProfiles(b, r)
 	lintIsolated(b, r)
+	lintStrategyKeys(s, r)
+	lintManaged(b, r)
 	if survey := newSurvey(b); survey != nil {
 		survey.run()
 		survey.warnPairs(r)

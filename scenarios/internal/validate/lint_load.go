@@ -59,14 +59,15 @@ func (v *survey) gossips() bool { return v.Scenario.Routing.Fanout > 0 || v.stra
 // tree of next hops, beginning with the farthest nodes. Messages without a path, or
 // beyond the hop limit, are ignored.
 func (v *survey) loadPaths(k int, to sim.NodeID) {
-	d, limit := &v.demands[k], v.Scenario.Routing.MaxHops
+	d := &v.demands[k]
 	if !v.limited || d.Lone || v.floodsFor(d) || !v.hasSinglePath() {
 		return
 	}
 	flow := make(map[sim.NodeID]float64, len(d.From))
+	_, limit := build.HopLimits(v.Scenario)
 	waves := make([][]sim.NodeID, limit+1) // nodes by number of hops
 	for _, s := range d.From {
-		if h := v.hops[s]; s != to && h > 0 && int64(h) <= limit && v.known(s, to) {
+		if h := v.hops[s]; s != to && h > 0 && int(h) <= v.MaxHops(s, d.Entry) && v.known(s, to) {
 			flow[s] = ratePerDestination(d, s)
 			waves[h] = append(waves[h], s)
 		}
@@ -94,7 +95,7 @@ func (v *survey) loadFlood(k int, origin sim.NodeID) {
 	v.floods[k] += rate
 	for i := range v.Mesh.Nodes {
 		s := sim.NodeID(i)
-		if h := v.floodHops[s]; h < 0 || int64(h) >= v.Scenario.Routing.MaxHops {
+		if h := v.floodHops[s]; h < 0 || int(h) >= v.MaxHops(origin, d.Entry) {
 			for l := v.out[s]; l < v.out[s+1]; l++ { // the node does not forward it
 				v.spared[loadKey{l, k}] += rate
 			}

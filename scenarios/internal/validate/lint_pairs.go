@@ -56,6 +56,8 @@ type tally struct {
 	unknown, unreachable, looping, beyondLimit int
 	disconnected                               int // with a contact plan: never connected when they send
 	longest                                    int32
+	limitKey                                   string // of a pair that is beyond its hop limit
+	limit                                      int
 	pair                                       [2]sim.NodeID // first pair whose messages are lost for lack of a path
 	disconnectedPair                           [2]sim.NodeID // first pair that is apart
 	broadcast                                  bool
@@ -275,8 +277,9 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 				t.disconnectedPair = [2]sim.NodeID{s, to}
 			}
 			continue
-		case int64(h) > v.Scenario.Routing.MaxHops:
+		case int(h) > v.MaxHops(s, d.Entry):
 			t.beyondLimit++
+			t.limitKey, t.limit = hopLimitKey(v.Builder, s, d.Entry), v.MaxHops(s, d.Entry)
 			t.longest = max(t.longest, h)
 			continue
 		default:
@@ -374,7 +377,8 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 	case v.strategy == "contacts":
 		note = "; they may need more as contacts change"
 	}
-	r.Warn("routing.max_hops", v.Scenario.Routing.MaxHops, "is too low for %s%s, which need up to %d hops%s %s", t.share(t.beyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
+	r.Warn(t.limitKey, int64(t.limit), "is too low for %s%s, which need up to %d hops%s %s",
+		t.share(t.beyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
 }
 
 func (v *survey) warnLateAcks(r *schema.Report, t *tally, of string) {

@@ -67,9 +67,9 @@ func checkChannel(s *schema.Scenario, r *schema.Report, c *radio.Config) {
 		}
 	}
 	ignored(field || s.Topology.Kind == nil, `outside a topology of kind "field"; set path_loss in [[links]]`, "exponent", "loss_1m", "shadowing")
-	ignored(c.Access == radio.CSMA, "with access = "+schema.Quote(t.Access), "window", "senses")
+	ignored(c.Access == radio.CSMA, "with access = "+schema.Quote(t.Access), "window", "senses", "sensing")
 	ignored(c.Collisions, "with collisions = false", "capture", "lock")
-	ignored(c.Retries > 0, "with retries = 0", "ack")
+	ignored(c.Retries > 0, "with retries = 0", "ack", "retry_window")
 }
 
 // budgetKeys are the keys that change the range of a real radio.
@@ -94,7 +94,7 @@ func warnOfRoles(s *schema.Scenario, r *schema.Report) {
 	if r.Touches("routing.strategy") || strategy.Of(s.Routing.Strategy).Floods {
 		return
 	}
-	if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Role == "mute" || n.Role == "router" }); i >= 0 {
+	if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Role != "" && n.Role != "client" }); i >= 0 {
 		r.Warn(schema.ElementPath("node", i)+".role", s.Nodes[i].Role,
 			`has no effect with %s routing, so the node relays like any other, broadcasts included; use strategy = "managed_flood"`, s.Routing.Strategy)
 	}

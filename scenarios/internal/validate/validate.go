@@ -177,11 +177,12 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 	if t.Stop != 0 && t.Start >= t.Stop && !r.Touches(path+".start", path+".stop") {
 		r.Add(path+".stop", t.Stop, "must be after start (%s)", schema.FormatDuration(t.Start))
 	}
-	if t.Deadline != 0 && t.Kind != nil && !t.Counts() {
-		r.Add(path+".deadline", t.Deadline, "applies only to the kinds messages, requests and reflections, not to %s", schema.KindName(t.Kind))
-	}
+	checkKeysOfKind(t, r, path)
 	if t.Start > s.Duration && !r.Touches(path+".start", "duration") {
 		r.Warn(path+".start", t.Start, "is after the end of the run")
+	}
+	if t.Phase != "" && t.Arrivals == "poisson" && t.File == "" && !r.Touches(path+".phase", path+".arrivals") {
+		r.Warn(path+".phase", t.Phase, `has no effect on Poisson arrivals, which are random already; set arrivals = "periodic"`)
 	}
 	if _, ok := t.Kind.(schema.Reflections); ok {
 		checkReflections(t, r, path)
@@ -194,6 +195,23 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 		r.Add(path+".rate", nil, "is missing; allowed: rate or interval")
 	case t.Rate != 0 && t.Interval != 0:
 		r.Add(path+".interval", t.Interval, "can't be combined with rate; remove one of them")
+	}
+}
+
+// checkKeysOfKind reports keys that the entry's kind of traffic can't have.
+func checkKeysOfKind(t *schema.Traffic, r *schema.Report, path string) {
+	const onlyCounted = "applies only to the kinds messages, requests and reflections, not to %s"
+	if t.Kind == nil {
+		return
+	}
+	if t.Deadline != 0 && !t.Counts() {
+		r.Add(path+".deadline", t.Deadline, onlyCounted, schema.KindName(t.Kind))
+	}
+	if t.MaxHops != 0 && !t.Counts() {
+		r.Add(path+".max_hops", t.MaxHops, onlyCounted, schema.KindName(t.Kind))
+	}
+	if _, reflections := t.Kind.(schema.Reflections); t.Ack != nil && (reflections || !t.Counts()) {
+		r.Add(path+".ack", *t.Ack, "applies only to the kinds messages and requests, not to %s", schema.KindName(t.Kind))
 	}
 }
 
@@ -223,7 +241,7 @@ func checkReflections(t *schema.Traffic, r *schema.Report, path string) {
 // checkFlowFile reports keys that the columns of the flow file replace.
 func checkFlowFile(t *schema.Traffic, r *schema.Report, path string) {
 	v := reflect.ValueOf(t).Elem()
-	for _, key := range []string{"from", "to", "arrivals", "rate", "interval", "size", "start", "stop", "count"} {
+	for _, key := range []string{"from", "to", "arrivals", "phase", "rate", "interval", "size", "start", "stop", "count"} {
 		f := schema.Schemas[schema.TypeOfTraffic].ByKey[key]
 		if fv := v.Field(f.Index); !f.IsDefault(fv) && !r.Touches(path+"."+key) {
 			r.Add(path+"."+key, fv.Interface(), "can't be combined with file, which sets it for each flow")

@@ -41,6 +41,10 @@ var _ = doctored(crowded,
 	breach{"U2", "air", tooMuch, ranWith("radio.frame=100")},
 	breach{"U4", "air", tooLittle, ranWith("radio.slot=321us")},
 	breach{"U4", "air", tooLittle, ranWith("radio.senses=2")},
+	breach{"U4", "air", tooLittle, ranWith("radio.sensing=129us")},
+	breach{"U4", "air", tooMuch, ranWith("radio.sensing=127us")},
+	breach{"U4", "air", tooLittle, ranWith("radio.spacing=641us")},
+	breach{"U4", "air", tooMuch, ranWith("radio.spacing=639us")},
 	breach{"U4", "air", tooMuch, ranWith("radio.senses=unlimited")},
 	breach{"U4", "air", tooMuch, ranWith("radio.window=[7,32]")},
 	breach{"U4", "air", tooMuch, ranWith("radio.window=[8,8]")},
@@ -68,6 +72,11 @@ var _ = doctored(strings.Replace(crowded, "queue = 2", `queue = 2, access = "slo
 	breach{"U6", "air", tooLittle, ranWith("radio.capture=9.001dB")},
 	breach{"U9", "radio", tooMuch, ranWith("radio.duty_cycle=0.0012%")},
 	breach{"U9", "air", tooMuch, ranWith("radio.duty_cycle=0.0012%")},
+)
+
+var _ = doctored(strings.Replace(crowded, "queue = 2", "queue = 2, retry_window = 2", 1),
+	breach{"U8", "air", tooLittle, ranWith("radio.retry_window=3")},
+	breach{"U8", "air", tooMuch, ranWith("radio.retry_window=1")},
 )
 
 var _ = doctored(strings.Replace(crowded, "queue = 2", `queue = "unlimited"`, 1)+`link = { loss = "30%", corrupt = "30%", mtu = 200, burst_loss = { p = "10%", r = "50%" } }`,
@@ -103,7 +112,7 @@ var _ = doctored(strings.Replace(relayed, `{ kind = "full", nodes = 4 }`, `{ kin
 
 var _ = doctored(strings.Replace(relayed, `"managed_flood", managed = { repeat_after = "1ms" }`, `"flood"`, 1),
 	breach{"V5", "clean_flood", tooLittle, ranWith("routing.max_hops=1")},
-	breach{"V5", "clean_flood", tooMuch, ranWith("routing.strategy=managed_flood", "routing.managed.repeat_after=1ms")},
+	breach{"V5", "clean_flood", tooMuch, ranWith("routing.strategy=managed_flood", "routing.managed={repeats=9,repeat_after=\"1ms\"}")},
 )
 
 // Relays with jitter join a full queue.

@@ -58,8 +58,8 @@ retry = "400ms"`),
 	breach{"B4", "stores", tooMuch, change("envelope_dropped node=n1 peer=n2 type=STORE_OFFER has=bytes", func(e *trace.Event) { e.Peer = 0 })},
 	breach{"B6", "stores", tooLittle, remove("envelope_sent node=n0 type=STORE_OFFER from_time=1s")},
 	breach{"B6", "stores", tooLittle, rewrite("envelope_sent node=n0 type=STORE_OFFER from_time=1s", `\[\{.*?\},`, "[")},
-	breach{"B7", "stores", tooLittle, rewrite("envelope_sent node=n1 type=STORE_WANT has=id", `"id":".*",`, "")},
-	breach{"B7", "stores", tooMuch, repeat("envelope_sent node=n1 type=STORE_WANT has=id #2", time.Second)},
+	breach{"B7", "stores", tooLittle, rewrite("envelope_sent node=n1 type=STORE_WANT has=ids", `"ids":.*\],`, "")},
+	breach{"B7", "stores", tooMuch, repeat("envelope_sent node=n1 type=STORE_WANT has=ids", time.Second)},
 	breach{"B8", "stores", tooLittle, remove("envelope_forwarded node=n0")},
 	breach{"B8", "stores", tooMuch, repeat("envelope_forwarded node=n0", 0)},
 	breach{"B9", "stores", tooLittle, remove("envelope_sent node=n2 type=STORE_OFFER #3")},
@@ -107,6 +107,20 @@ at = "2s"`),
 	breach{"B5", "conservation", tooMuch, repeat("envelope_dropped node=n1 reason=node_down", 0)},
 	breach{"B6", "stores", tooLittle, remove("envelope_sent node=n0 type=STORE_OFFER from_time=4500ms")},
 	breach{"B6", "stores", tooMuch, rewrite("envelope_sent node=n0 type=STORE_OFFER from_time=4500ms", `\[(\{.*?\},)`, "[$1$1")},
+)
+
+// n0 sends its messages over a slow link, which then fails and returns.
+var _ = doctored(carrying("epidemic", `[[fault]]
+kind = "link_down"
+links = ["n0<->n1"]
+at = "5s"
+until = "6s"
+[link]
+bandwidth = "100kbit/s"`),
+	breach{"B14", "stores", tooMuch, shift("envelope_forwarded node=n0 #2", -time.Microsecond)},
+	breach{"B14", "stores", tooLittle, remove("envelope_forwarded node=n0 #2")},
+	breach{"B15", "stores", tooMuch, rewrite("envelope_sent node=n1 type=STORE_WANT has=ids", `^\{`, `{"held":"1111",`)},
+	breach{"B15", "stores", tooLittle, rewrite("envelope_sent node=n1 type=STORE_OFFER from_time=6s", `"incarnation":1`, `"incarnation":2`)},
 )
 
 // broadcasting returns a scenario with one broadcast.

@@ -54,3 +54,19 @@ func TestOtherOraclesKnowRadios(t *testing.T) {
 	c.Scenario.Nodes[0].Gain = new(-30 * schema.DB)
 	assert.Contains(t, tracks(c), "is up at")
 }
+
+// Sensing all through a frame would take about 150,000 senses.
+func TestRadiosWithTinySlotsSkipSenses(t *testing.T) {
+	t.Parallel()
+	c := ranRadios(t, `duration = "1m"
+topology = { kind = "full", nodes = 4 }
+radio = { preset = "long_fast", slot = "1us", retries = 1 }
+traffic = [{ to = "each", interval = "5s", size = 40 }]
+`)
+	var most int32
+	for _, e := range c.Events {
+		most = max(most, e.Senses)
+	}
+	assert.Greater(t, most, int32(8))
+	assert.Less(t, most, int32(1000))
+}

@@ -80,7 +80,7 @@ func (m *outageModel) checkTransmission(b *record.Brief, e *trace.Event) *record
 	switch {
 	case link.Blocked.Hold(b.T):
 		return link.Blocked.Explain(b.T, record.Violation("N2", e, "%s accepts a packet while it is down or cut", m.linkName(b.Link)))
-	case from.Down.Hold(b.T) && len(link.Held) == 0:
+	case from.Down.Hold(b.T):
 		return from.Down.Explain(b.T, record.Violation("N14", e, "%s is down, but its link accepts a packet", m.name(e.Node)))
 	case to.Down.Hold(b.T) && m.knowsOfCrash(e):
 		return to.Down.Explain(b.T, record.Violation("R8", e, "the least-latency path passes through %s, which is down", m.name(e.Peer)))

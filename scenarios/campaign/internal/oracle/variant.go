@@ -63,7 +63,10 @@ func cleanLinks(s *scenarios.Scenario) {
 	s.NodeDefaults.Uplink, s.NodeDefaults.Downlink, s.NodeDefaults.Start = schema.Access{}, schema.Access{}, schema.StartTime{}
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
-		n.Uplink, n.Downlink, n.Start, n.Store = nil, nil, nil, nil
+		n.Uplink, n.Downlink, n.Start, n.Store, n.MaxHops = nil, nil, nil, nil, 0
+	}
+	for i := range s.Traffic { // routing.max_hops remains the only hop limit
+		s.Traffic[i].MaxHops = 0
 	}
 	if s.Radio != nil {
 		s.Radio = airmodel.Lossless(*s.Radio)

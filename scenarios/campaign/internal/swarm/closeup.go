@@ -44,6 +44,8 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.sessions()
 	w.manyOrders()
 	w.consent()
+	w.phases()
+	w.messageTerms()
 	if len(w.s.Faults) > 0 {
 		last := slices.MaxFunc(w.s.Faults, func(a, b schema.Fault) int { return cmp.Compare(a.Until, b.Until) })
 		repeatTraffic(w.s, w.drawsFor("again"), last.Until)

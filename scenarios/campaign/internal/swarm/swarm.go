@@ -46,6 +46,8 @@ func DraftLarge(seed sim.Seed) Draft {
 	w.sessions()
 	w.measure()
 	w.seenMax()
+	w.phases()
+	w.messageTerms()
 	return Draft{w.s, fmt.Sprintf("swarm-%d.toml", seed)}
 }
 

@@ -47,6 +47,9 @@ func (w *swarm) peerAction(d *draws, peer, subject string) schema.ActionKind {
 	if d.chance(50) {
 		k.Payload = `{"wants":"a talk"}`
 	}
+	if k.Type == "REPORT" && k.Size != nil && k.Payload != "" { // often more than its size, and than a segment holds
+		k.Payload = `{"text":"` + strings.Repeat("x", 1000) + `"}`
+	}
 	return k
 }
 

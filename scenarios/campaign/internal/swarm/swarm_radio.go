@@ -59,7 +59,8 @@ func (w *swarm) modulation() *schema.Radio {
 		}
 	case w.has("radio.lora.sf") || r.Preset == "":
 		r.LoRa = &schema.LoRa{
-			SF: int64(pick(d, 7, 7, d.between(7, 12))), Bandwidth: pick[schema.Hertz](d, 62_500, 125_000, 250_000, 500_000, 500_000),
+			SF:         int64(pick(d, 7, 7, d.between(7, 12))),
+			Bandwidth:  pick[schema.Hertz](d, 15_625, 31_250, 62_500, 125_000, 250_000, 500_000, 500_000),
 			CodingRate: int64(d.between(5, 8)), Preamble: int64(d.between(6, 20)),
 		}
 	}
@@ -87,6 +88,13 @@ func (w *swarm) mediumAccess(r *schema.Radio, air time.Duration) {
 	w.radioFeature("senses", 40, func(d *draws) { r.Senses = new(pick[schema.Limit](d, 0, 1, 2, 6)) })
 	w.factor("radio.retries", func(d *draws) { r.Retries = new(int64(d.between(0, 4))) })
 	w.radioFeature("ack", 35, func(d *draws) { r.Ack = int64(d.between(1, 40)) })
+	w.radioFeature("sensing", 35, func(d *draws) { r.Sensing = new(pick(d, 0, r.Turnaround, short(d))) })
+	w.radioFeature("spacing", 35, func(d *draws) { r.Spacing = new(pick(d, 0, r.Slot, short(d), 2*air)) })
+	w.radioFeature("retry_window", 40, func(d *draws) { r.RetryWindow = new(int64(pick(d, 0, 1, 2, 7))) })
+	w.radioFeature("tiny slots", 10, func(d *draws) { // so that radios skip senses
+		r.Slot, r.Turnaround = d.duration(air/100_000+1, air/2000+1), d.duration(air/100_000+1, air/2000+1)
+		r.Sensing, r.Senses = new(pick(d, 0, r.Slot)), new(schema.Limit(0))
+	})
 }
 
 // frameStep returns the greatest common divisor of the air times of frames.

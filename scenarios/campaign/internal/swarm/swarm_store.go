@@ -37,6 +37,7 @@ func (w *swarm) store() {
 			First: probability(100, 900), Encounter: probability(100, 1000), Threshold: probability(1, 300), Delta: probability(1, 100),
 			Beta: probability(100, 1000), Gamma: probability(500, 1000),
 			Unit: d.duration(time.Millisecond, w.s.Duration/4), Typical: d.duration(time.Millisecond, w.s.Duration),
+			Exchange: d.duration(w.s.Duration/20, w.s.Duration),
 		}
 	}
 	if d := w.drawsFor("store/node"); w.on("store/node", 35) {

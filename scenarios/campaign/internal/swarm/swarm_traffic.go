@@ -119,6 +119,42 @@ func (w *swarm) traffic() {
 	}
 }
 
+// phases gives some of the periodic traffic a phase.
+func (w *swarm) phases() {
+	for i := range w.s.Traffic {
+		t := &w.s.Traffic[i]
+		if d := w.drawsFor("traffic/" + t.Name + "/phase"); t.Arrivals == "periodic" && d.chance(30) {
+			t.Phase = d.word(words("traffic.phase"))
+		}
+	}
+}
+
+// messageTerms generates the hop limits of single nodes and traffic entries, and says which messages
+// ask for an acknowledgement. Nodes that forget ids keep the low limit that seenMax has chosen.
+func (w *swarm) messageTerms() {
+	r := &w.s.Routing
+	managed, highest := r.Strategy == "managed_flood", 9
+	if w.has("routing.seen_max") {
+		highest = int(r.MaxHops)
+	}
+	limits := !r.Stores() && (w.on("max_hops", 8) || managed && w.on("max_hops/managed", 50))
+	if d := w.drawsFor("node/max_hops"); limits && d.chance(70) {
+		for _, id := range w.someNodes(d, 4) {
+			w.radioNode(id).MaxHops = int64(d.between(1, highest))
+		}
+	}
+	for i := range w.s.Traffic {
+		t := &w.s.Traffic[i]
+		d := w.drawsFor("traffic/" + t.Name + "/terms")
+		if limits && t.Counts() && d.chance(50) {
+			t.MaxHops = int64(d.between(1, highest))
+		}
+		if _, reflections := t.Kind.(schema.Reflections); managed && t.Counts() && !reflections && d.chance(40) {
+			t.Ack = new(d.chance(40))
+		}
+	}
+}
+
 // optionalTraffic returns an unfinished entry for each kind of traffic whose factor is on.
 func (w *swarm) optionalTraffic() []schema.Traffic {
 	all := []schema.Traffic{

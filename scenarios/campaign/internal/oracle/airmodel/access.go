@@ -12,7 +12,61 @@ import (
 
 // begins returns when a radio starts to work on an envelope.
 func (r *radio) begins(w *entry) interval {
-	return interval{max(w.joins.from, r.free.from), max(w.joins.to, r.free.to)}
+	return interval{max(w.joins.from, r.free.from, w.resumes.from), max(w.joins.to, r.free.to, w.resumes.to)}
+}
+
+// spacingAfter returns the inter-frame spacing that follows a frame, or its acknowledgement.
+func (c *channel) spacingAfter(f *frame) time.Duration {
+	if f.Size > 18 {
+		return c.spacing
+	}
+	return min(c.spacing, c.turnaround)
+}
+
+// afterPause returns when the pause ends that precedes the retry of a frame.
+func (m *model) afterPause(r *radio, w *entry, f *frame) interval {
+	if m.retryWindow == 0 {
+		return r.free
+	}
+	air := f.Arrive.Sub(f.Start)
+	earliest, window := r.free.from.Add(air), air*time.Duration(m.retryWindow<<min(f.Try, 3))
+	if !w.keyed {
+		return interval{earliest, earliest.Add(window - 1)}
+	}
+	return exactly(earliest + clock.Time(schema.Draw(r.retry.Draw(w.key, uint32(w.tries))).Below(uint64(window))))
+}
+
+// skips reports whether an envelope's back-offs are so short that its radio doesn't sense all through a frame.
+func (m *model) skips(w *entry) bool {
+	_, longest := m.backoff(w, 32)
+	return m.senses == 0 && longest < m.frameTime(m.frame)/128
+}
+
+// afterSkip returns when a back-off begins, after a sense during at has found the channel busy until a time.
+func (m *model) afterSkip(r *radio, w *entry, at interval, until clock.Time) interval {
+	if !m.skips(w) {
+		return at
+	}
+	_, longest := m.backoff(w, 32)
+	exact := at.from == at.to
+	for s := range m.around(r.node, at.from, at.from) { // an acknowledgement of this instant may follow the sense
+		exact = exact && !(s.own() && s.frame.T == at.from)
+	}
+	if !exact {
+		return interval{at.from, max(at.to, until.Add(-8*longest))}
+	}
+	return exactly(at.from.Add(max(0, until.Sub(at.from)/longest-8) * longest))
+}
+
+// besidesSlots returns the part of the wait after a number of busy senses that is not drawn.
+func (c *channel) besidesSlots(senses int) time.Duration {
+	switch {
+	case c.access == "csma" && c.sensing > 0:
+		return c.sensing
+	case senses > 0:
+		return c.turnaround
+	}
+	return 0
 }
 
 // backoff returns the shortest and the longest wait after a number of busy senses.
@@ -23,10 +77,7 @@ func (m *model) backoff(w *entry, senses int) (least, most time.Duration) {
 	case m.access == "csma":
 		most = time.Duration(min(m.window.Min<<min(senses, 32), m.window.Max)-1) * m.slot
 	}
-	if senses > 0 {
-		return least + m.turnaround, most + m.turnaround
-	}
-	return least, most
+	return least + m.besidesSlots(senses), most + m.besidesSlots(senses)
 }
 
 // drawnBackoff is like backoff, but exact if the envelope's key is known.
@@ -72,18 +123,18 @@ func (m *model) checkBackoff(r *radio, w *entry, e *trace.Event, senses int) *re
 		if !ok || m.access != "csma" {
 			return m.found(e, "U4", "backs off or senses wrongly: it counts %d busy senses, but back-off %d ends in %v … %v on an idle channel, %s", senses, n+1, at.from, at.to, m.basis(w, begins))
 		}
-		at = interval{max(at.from, busy.from), min(at.to, busy.to)}
+		at = m.afterSkip(r, w, interval{max(at.from, busy.from), min(at.to, busy.to)}, busy.to+1)
 	}
 	if m.access != "csma" && e.T >= at.from && e.T <= m.deadline(r, w, e.T) {
 		if _, acknowledged := m.busy(r, exactly(e.T-1), e.Seq); acknowledged {
 			return nil
 		}
 	}
-	waited := e.T.Sub(begins.from) - time.Duration(senses)*m.turnaround
+	waited := e.T.Sub(begins.from) - m.besidesSlots(0) - time.Duration(senses)*m.besidesSlots(1)
 	switch {
 	case e.T < at.from || e.T > at.to:
 		return m.found(e, m.ruleOf(w), "ends its back-off at %v after %d busy senses; expected: %v … %v, %s", e.T, senses, at.from, at.to, m.basis(w, begins))
-	case begins.from == begins.to && waited%m.slot != 0:
+	case begins.from == begins.to && waited%m.slot != 0 && (senses == 0 || !m.skips(w)):
 		return m.found(e, "U4", "backs off for %v, which is not a multiple of radio.slot, %s", waited, m.basis(w, begins))
 	}
 	return nil
@@ -92,10 +143,14 @@ func (m *model) checkBackoff(r *radio, w *entry, e *trace.Event, senses int) *re
 // ruleOf returns the id of the rule that sets an envelope's timing.
 func (m *model) ruleOf(w *entry) string {
 	switch {
+	case w.postponed:
+		return "V9"
 	case w.window != 0:
 		return "V1"
 	case w.repeats > 0 && w.tries > 0:
 		return "V3"
+	case w.resumes.to > 0 && m.retryWindow > 0:
+		return "U8"
 	}
 	return "U4"
 }

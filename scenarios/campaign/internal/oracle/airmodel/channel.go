@@ -20,9 +20,10 @@ type channel struct {
 	collisions, lock          bool
 	access                    string
 	slot, turnaround          time.Duration
+	sensing, spacing          time.Duration
 	window                    schema.Window
 	senses, queue             schema.Limit
-	retries                   int64
+	retries, retryWindow      int64
 	dutyCycle                 schema.Ratio
 }
 
@@ -30,12 +31,19 @@ var modulations = map[string]schema.LoRa{
 	"short_turbo":   {SF: 7, Bandwidth: 500_000, CodingRate: 5},
 	"short_fast":    {SF: 7, Bandwidth: 250_000, CodingRate: 5},
 	"short_slow":    {SF: 8, Bandwidth: 250_000, CodingRate: 5},
+	"medium_turbo":  {SF: 9, Bandwidth: 500_000, CodingRate: 5},
 	"medium_fast":   {SF: 9, Bandwidth: 250_000, CodingRate: 5},
 	"medium_slow":   {SF: 10, Bandwidth: 250_000, CodingRate: 5},
 	"long_turbo":    {SF: 11, Bandwidth: 500_000, CodingRate: 8},
 	"long_fast":     {SF: 11, Bandwidth: 250_000, CodingRate: 5},
 	"long_moderate": {SF: 11, Bandwidth: 125_000, CodingRate: 8},
 	"long_slow":     {SF: 12, Bandwidth: 125_000, CodingRate: 8},
+	"lite_fast":     {SF: 9, Bandwidth: 125_000, CodingRate: 5},
+	"lite_slow":     {SF: 10, Bandwidth: 125_000, CodingRate: 5},
+	"narrow_fast":   {SF: 7, Bandwidth: 62_500, CodingRate: 6},
+	"narrow_slow":   {SF: 8, Bandwidth: 62_500, CodingRate: 6},
+	"tiny_fast":     {SF: 7, Bandwidth: 15_625, CodingRate: 5},
+	"tiny_slow":     {SF: 8, Bandwidth: 15_625, CodingRate: 6},
 }
 
 func newChannel(r *schema.Radio) *channel {
@@ -48,6 +56,13 @@ func newChannel(r *schema.Radio) *channel {
 	} else {
 		c.setLoRa(r)
 	}
+	if r.Preset == "ieee802154" {
+		c.sensing, c.spacing = 128*time.Microsecond, 640*time.Microsecond
+	}
+	if c.bitrate == 0 || c.access != "csma" {
+		c.retryWindow = 4
+	}
+	c.sensing, c.spacing, c.retryWindow = valueOr(r.Sensing, c.sensing), valueOr(r.Spacing, c.spacing), valueOr(r.RetryWindow, c.retryWindow)
 	return c
 }
 

@@ -51,6 +51,9 @@ type model struct {
 
 	blocked map[topology.Ends]bool // From blocks To
 	rekeyed map[sim.NodeID]bool    // the node lost its identity, so its signatures may be refused
+
+	// The latest transmissions whose receivers may acknowledge them, or relay them although they are duplicates.
+	acknowledged, relayedAgain *trace.Event
 }
 
 // radio is the state of one node's radio.
@@ -59,6 +62,7 @@ type radio struct {
 	signals         []*signal // the frames that it sends or hears, in order of commit
 	sent            []*frame  // likewise, only its own
 	backoff, jitter sim.Stream
+	retry           sim.Stream
 	queue
 }
 
@@ -102,8 +106,10 @@ func newModel(r linkmodel.Run) *model {
 	}
 	m.addLinks()
 	for i := range m.radios {
-		path := "radio/" + r.Mesh.Nodes[i].Key
-		m.radios[i] = radio{node: sim.NodeID(i), backoff: r.Scenario.Seed.Stream(path + "/backoff"), jitter: r.Scenario.Seed.Stream(path + "/jitter")}
+		stream := func(name string) sim.Stream {
+			return r.Scenario.Seed.Stream("radio/" + r.Mesh.Nodes[i].Key + "/" + name)
+		}
+		m.radios[i] = radio{node: sim.NodeID(i), backoff: stream("backoff"), jitter: stream("jitter"), retry: stream("retry")}
 	}
 	return m
 }
@@ -143,6 +149,9 @@ func (m *model) check(e *trace.Event) *record.Finding {
 			return found
 		}
 	}
+	if found := m.checkManaged(e); found != nil {
+		return found
+	}
 	switch e.Kind {
 	case trace.EnvelopeSent:
 		return m.enqueue(e)
@@ -157,10 +166,7 @@ func (m *model) check(e *trace.Event) *record.Finding {
 			return m.found(e, "U1", "sends a packet to %s in a frame: %v; the link is a radio link: %v", m.Name(e.Peer), !l.Radio, l.Radio)
 		}
 	case trace.EnvelopeDropped:
-		switch e.Reason {
-		case trace.Duplicate:
-			return m.checkDuplicate(e)
-		case trace.NoRoute:
+		if e.Reason == trace.NoRoute {
 			return m.checkRelay(e)
 		}
 		return m.checkDrop(e)

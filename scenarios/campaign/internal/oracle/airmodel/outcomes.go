@@ -152,7 +152,7 @@ func (m *model) impair(s *signal, through outcome) outcome {
 	if f.Ack {
 		send, block = m.cause(send), 1
 	}
-	key, keyed := m.PacketKey(send)
+	key, keyed := m.frameKey(send)
 	v := l.at(f.Arrive)
 	burst := l.burst.Loses(v.burst, func() *sim.Stream { return m.Stream(l.MeshLink, "burst_loss") })
 	o := outcome{rule: "U7", basis: func() string {

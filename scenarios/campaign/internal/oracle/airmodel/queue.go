@@ -35,12 +35,14 @@ type entry struct {
 	resting bool       // that is after a delay, and the model has not checked it yet
 	tries   int32      // its frames so far
 	aired   clock.Time // the end of the last one
+	resumes interval   // when the pause before its next try ends
 	arrived bool       // the addressee has the packet, so no event shows if the sender gives up
 
 	// doubtful is set if the packet may be waiting somewhere else, such as at a wire.
 	doubtful bool
 
-	cancellable *trace.Event // the last duplicate that may cancel it
+	postponed   bool         // by a late router
+	cancellable *trace.Event // the last duplicate or answer that may cancel it
 	keeps       string       // why the last duplicate must not
 }
 
@@ -123,6 +125,7 @@ func (m *model) enqueue(e *trace.Event) *record.Finding {
 	} else if w.keyed {
 		w.joins = exactly(e.T + clock.Time(schema.Draw(r.jitter.Draw(w.key, 0)).Below(uint64(w.jitter)+1)))
 	}
+	w.key, w.keyed = m.frameKey(e) // only the jitter always has the message's own key
 	r.waiting = append(r.waiting, w)
 	if first != nil && first.Peer != sim.Everyone && first.Reason != trace.MTU {
 		if l := m.link(e.Node, first.Peer); l != nil && !l.at(e.T).fits(e.Size) && !l.changesAt(e.T) {
@@ -180,7 +183,7 @@ func (m *model) dequeue(f *frame) *record.Finding {
 		return found
 	}
 	w.tries, w.aired, w.resting = w.tries+1, f.Arrive, false
-	r.free, r.sends = exactly(f.Arrive), f.Arrive
+	r.free, r.sends = exactly(f.Arrive.Add(m.spacingAfter(f))), f.Arrive
 	switch {
 	case f.Peer != sim.Everyone && m.retries > 0:
 		m.awaitAck(r, w, f)
@@ -208,15 +211,16 @@ func (m *model) isRepeated(f *frame) bool {
 // awaitAck ends a unicast if its frame is acknowledged or was the last try.
 func (m *model) awaitAck(r *radio, w *entry, f *frame) {
 	if ack := m.answer(f); ack != nil && m.missed(ack) == nil {
-		r.free = exactly(ack.Arrive)
+		r.free = exactly(ack.Arrive.Add(m.spacingAfter(f)))
 		r.remove(w)
 		return
 	}
-	r.free = exactly(f.Arrive.Add(m.turnaround + m.frameTime(m.ack) + m.slot))
+	r.free = exactly(f.Arrive.Add(max(m.spacingAfter(f), m.turnaround+m.frameTime(m.ack)+m.slot)))
 	if int64(w.tries) > m.retries {
 		r.remove(w)
 		return
 	}
+	w.resumes = m.afterPause(r, w, f)
 	r.trying, r.sends, w.arrived, w.joins = w, 0, w.arrived || m.missed(f) == nil, exactly(w.queued.T)
 }
 

@@ -49,7 +49,9 @@ func (m *model) managed(node sim.NodeID) bool {
 
 // planOf returns the plan for an envelope that a node sends or forwards.
 func (m *model) planOf(e *trace.Event) plan {
-	p, relays := plan{known: m.BuiltIn(e.Node) || !m.Custom && !e.Injected && e.Misdeed == trace.NoMisdeed && e.Kind == trace.EnvelopeForwarded}, e.Kind == trace.EnvelopeForwarded
+	relays, role := e.Kind == trace.EnvelopeForwarded, m.Mesh.Nodes[e.Node].Role
+	// No event shows whether an adversary in the role router_late has postponed a relay.
+	p := plan{known: m.BuiltIn(e.Node) || !m.Custom && !e.Injected && e.Misdeed == trace.NoMisdeed && relays && role != "router_late"}
 	if !p.known || !Radiates(&m.Scenario.Routing, e) {
 		return p
 	}
@@ -62,10 +64,11 @@ func (m *model) planOf(e *trace.Event) plan {
 	}
 	set := m.Scenario.Routing.ManagedSettings()
 	switch arrival := m.cause(e); {
+	case !relays && !termsOf(m.Run.Run, e).asks:
 	case !relays:
 		p.repeats, p.repeatAfter = int32(set.Repeats), cmp.Or(set.RepeatAfter, air+56*m.slot+4500*time.Millisecond)
 	case !arrival.ByRadio():
-	case m.Mesh.Nodes[e.Node].Role == "router":
+	case role == "router":
 		p.window = 2 * m.exponent(&set, arrival)
 	default:
 		p.offset, p.window = set.Offset, 1<<m.exponent(&set, arrival)
@@ -111,14 +114,15 @@ func (m *model) checkRelay(e *trace.Event) *record.Finding {
 	switch relays := e.Kind == trace.EnvelopeForwarded; {
 	case relays && m.isMute(e.Node):
 		return m.found(e, "V4", "relays an envelope, but its role is mute")
-	case relays, m.isMute(e.Node), !m.Mesh.Nodes[e.Node].Radio, !Radiates(routing, e), int64(len(e.Path)) > routing.MaxHops:
+	case relays, m.isMute(e.Node), !m.Mesh.Nodes[e.Node].Radio, !Radiates(routing, e), int64(len(e.Path)) > MaxHops(m.Run.Run, e):
 		return nil
 	case e.Kind == trace.EnvelopeDelivered && e.Destination != sim.Everyone, slices.Contains(e.Path[:len(e.Path)-1], e.Node):
 		return nil
 	}
 	forwards := func(next *trace.Event) bool { return next.Kind == trace.EnvelopeForwarded && next.ID == e.ID }
 	if m.effect(e, forwards) == nil && m.effect(m.cause(e), forwards) == nil {
-		return m.found(e, "V4", "doesn't relay a new envelope under routing.strategy = %s, although it is not mute and routing.max_hops = %d", routing.Strategy, routing.MaxHops)
+		return m.found(e, "V4", "doesn't relay a new envelope under routing.strategy = %s, although it is not mute and its hop limit is %d",
+			routing.Strategy, MaxHops(m.Run.Run, e))
 	}
 	return nil
 }
@@ -135,57 +139,4 @@ func (m *model) noteTrust(e *trace.Event) {
 			delete(m.blocked, ends)
 		}
 	}
-}
-
-// checkDuplicate checks whether a node cancels its own frame when it receives the envelope again.
-func (m *model) checkDuplicate(e *trace.Event) *record.Finding {
-	for _, w := range m.radios[e.Node].waiting { // a node that forgets an id may queue it twice
-		if w.queued.ID != e.ID || !m.managed(e.Node) {
-			continue
-		}
-		if w.keeps = m.whyKeep(e); w.keeps != "" {
-			return nil
-		}
-		w.cancellable = e
-		cancelled := m.effect(w.queued, func(d *trace.Event) bool { return d.Reason == trace.Cancelled && d.T == e.T })
-		if cancelled == nil && !w.doubtful && !m.rekeyed[e.Origin] && m.source(e).Kind == trace.EnvelopeSent {
-			return m.found(e, "V2", "hears a valid relay, but doesn't cancel the frame that it queued in event #%d", w.queued.Seq)
-		}
-	}
-	return nil
-}
-
-// whyKeep returns the reason why a duplicate must not cancel a frame, or "".
-func (m *model) whyKeep(duplicate *trace.Event) string {
-	switch arrival, node := m.cause(duplicate), duplicate.Node; {
-	case !arrival.ByRadio():
-		return "the duplicate came over a wire"
-	case m.Mesh.Nodes[node].Role == "router" && duplicate.Origin != node:
-		return "its role is router"
-	case m.blocked[topology.Ends{From: node, To: arrival.Node}], m.blocked[topology.Ends{From: node, To: duplicate.Origin}]:
-		return "it blocks the duplicate's origin or previous hop"
-	case m.source(duplicate).Misdeed == trace.Altered:
-		return m.Name(m.source(duplicate).Node) + " altered the duplicate"
-	}
-	return ""
-}
-
-// source follows a packet back to the event that created or last altered it.
-func (m *model) source(e *trace.Event) *trace.Event {
-	for e.Misdeed != trace.Altered && !e.Injected && m.cause(e).ID == e.ID {
-		e = m.cause(e)
-	}
-	return e
-}
-
-// checkCancel checks that a built-in node had a reason to cancel a frame.
-func (m *model) checkCancel(e *trace.Event, w *entry) *record.Finding {
-	switch {
-	case !m.BuiltIn(e.Node) || isHello(w.queued): // a newer hello replaces it
-	case !m.managed(e.Node):
-		return m.found(e, "V2", "cancels a frame under routing.strategy = %s", m.Scenario.Routing.Strategy)
-	case w.cancellable == nil || w.cancellable.T != e.T:
-		return m.found(e, "V2", "cancels the frame that it queued in event #%d, although %s", w.queued.Seq, cmp.Or(w.keeps, "it hears no relay now"))
-	}
-	return nil
 }

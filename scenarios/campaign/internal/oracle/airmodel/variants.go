@@ -21,5 +21,6 @@ func Timed(r schema.Radio, frame time.Duration) *schema.Radio {
 	r.Preset, r.LoRa, r.Bitrate, r.Frame, r.Header, r.Ack = "", nil, 100e9, 5000, nil, 0
 	r.Preamble = new(frame - 400) // 5,000 bytes take 400 ns
 	r.Slot, r.Turnaround, r.Window = frame/8, frame/8, schema.Window{Min: 4, Max: 8}
+	r.Sensing, r.Spacing, r.RetryWindow = nil, nil, new(int64(0))
 	return &r
 }

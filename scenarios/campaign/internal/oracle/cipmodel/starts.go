@@ -134,8 +134,9 @@ func (m *handshakeModel) expectRequest(node sim.NodeID, t *handshakeTraffic) {
 	if t.Arrivals != "periodic" || t.Interval == 0 || !slices.Contains(t.from, node) {
 		return
 	}
-	turn := max(0, int64((m.Now().Sub(clock.Time(t.Start))+t.Interval)/t.Interval))
-	at := clock.Time(t.Start + schema.Duration(turn)*t.Interval)
+	first := m.FirstArrival(t.Traffic, node)
+	turn := max(0, int64((m.Now().Sub(first)+t.Interval)/t.Interval))
+	at := first.Add(schema.Duration(turn) * t.Interval)
 	if t.Count != 0 && turn >= t.Count || t.Stop != 0 && at >= clock.Time(t.Stop) {
 		return
 	}

@@ -105,6 +105,14 @@ func (s *handshakeState) setTimer(t handshakeTiming, wait time.Duration) {
 	s.setTimerWithin(t, wait, JitterOf(wait, t.Jitter))
 }
 
+// setDeferral sets the timer for the wait that a peer has asked for. A node with a radio waits up to half as long again.
+func (s *handshakeState) setDeferral(t handshakeTiming, wait time.Duration) {
+	s.setTimerWithin(t, wait, 0)
+	if t.run.Mesh.Nodes[t.node].Radio {
+		s.latest = fires(t.run, t.node, t.when, wait+wait/2, 0).Latest
+	}
+}
+
 func (s *handshakeState) setTimerWithin(t handshakeTiming, wait, jitter time.Duration) {
 	due := fires(t.run, t.node, t.when, wait, jitter)
 	s.wait, s.earliest, s.latest = wait, due.Earliest, due.Latest
@@ -242,7 +250,7 @@ func (s *handshakeState) onDecision(t handshakeTiming, said *Message) {
 	}
 	if s.intents, s.tries, s.wait = nil, 0, 0; said.Choice == "deferred" {
 		s.owe(stepDefer, "")
-		s.setTimerWithin(t, said.RetryAfter, 0)
+		s.setDeferral(t, said.RetryAfter)
 	}
 }
 

@@ -102,7 +102,7 @@ func (m *model) enqueue(l *link, p *packet) {
 			return
 		}
 		s := l.uplink.send(ready, ready, p.bytes(), (*constantRate)(&up.Bandwidth))
-		ready, first = s.end, s.start
+		ready, first, s.packet = s.end, s.start, p.event
 	}
 	if !l.line.room(ready, p.bytes(), l.keys.Queue) {
 		m.expectDrop(l, p, trace.QueueFull, ruleQueue, func() string { return m.describeQueue(l, ready) })
@@ -268,9 +268,11 @@ func (m *model) checkUnplaced() {
 		if u.send.T >= m.End {
 			return
 		}
+		crash := m.Schedule.Nodes[u.send.Node].Down.Next(u.send.T)
+		crashed := crash != nil && crash.From < m.End
 		waiting := slices.DeleteFunc(u.links, func(l *link) bool {
 			s, _ := l.settingsAt(m.End - 1)
-			return s.hold == nil && l.hold == nil && !(l.queue.exists && l.line.free() >= m.End)
+			return crashed || s.hold == nil && l.hold == nil && !(l.queue.exists && l.line.free() >= m.End)
 		})
 		if int32(len(waiting)) < u.packets {
 			m.found = record.Violation(ruleAccounted, u.send, "a packet that %s sends is never transmitted or dropped%s", m.Name(u.send.Node), m.lastSeen(u)).
@@ -289,7 +291,8 @@ func (m *model) lastSeen(u unplaced) string {
 	place, step := "in the queue of", "the link must serve it"
 	if s, _ := l.settingsAt(u.send.T); s.hold != nil {
 		place, step = "under the hold fault "+s.hold.Fault.Name+" on", "the fault's end must release it"
-	} else if crash := m.Schedule.Nodes[l.From].Down.Next(u.send.T); crash != nil && crash.From < m.End {
+	}
+	if crash := m.Schedule.Nodes[l.From].Down.Next(u.send.T); crash != nil && crash.From < m.End {
 		step += fmt.Sprintf(", or the sender's crash at %v must drop it", crash.From)
 	}
 	return fmt.Sprintf("; it had to wait %s %s, and %s", place, m.linkName(l.MeshLink), step)

@@ -2,6 +2,7 @@ package linkmodel
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -229,11 +230,18 @@ func (m *model) crash(e *trace.Event) {
 		}
 	}
 	m.uplinks[e.Node].sent = nil
+	basis := func() string { return fmt.Sprintf("its sender goes down in event #%d", e.Seq) }
 	for i := range m.leaving[e.Node] {
 		l := &m.leaving[e.Node][i]
 		m.serve(l, m.now-1)
-		m.flush(l, trace.NodeIsDown, func() string { return fmt.Sprintf("its sender goes down in event #%d", e.Seq) })
+		m.flush(l, trace.NodeIsDown, basis)
 	}
+	m.held = slices.DeleteFunc(m.held, func(p heldPacket) bool {
+		if p.link.From == e.Node {
+			m.expectDrop(p.link, &p.packet, trace.NodeIsDown, ruleUnsent, basis)
+		}
+		return p.link.From == e.Node
+	})
 }
 
 // rewind returns the transmissions that are not complete, and forgets their arrivals.
@@ -285,7 +293,8 @@ func (m *model) reschedule(l *link, c *faultmodel.Change) {
 		for k := range s.flights {
 			f := &s.flights[k]
 			e, start := f.event, f.start
-			if next := m.peek(f); next != nil && next.Kind == trace.TransmissionRescheduled && m.follows(next, c) {
+			// Behind an uplink, a new start belongs to an outage of the same instant.
+			if next := m.peek(f); isRescheduling(next) && m.follows(next, c) && (l.uplink == nil || next.Start == start) {
 				e, f.start, f.arrive = m.take(f), next.Start, next.Arrive
 			}
 			if l.uplink == nil {
@@ -301,6 +310,8 @@ func (m *model) reschedule(l *link, c *faultmodel.Change) {
 		}
 	}
 }
+
+func isRescheduling(e *trace.Event) bool { return e != nil && e.Kind == trace.TransmissionRescheduled }
 
 // follows reports whether an event belongs to a change rather than to a later one.
 func (m *model) follows(e *trace.Event, c *faultmodel.Change) bool {

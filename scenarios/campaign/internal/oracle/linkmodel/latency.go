@@ -11,6 +11,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/netmodel"
+	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
 )
 
@@ -55,6 +56,20 @@ func (m *model) latencyOf(of schema.Latency, zero bool) *latency {
 	}
 	m.latencies[key] = l
 	return l
+}
+
+// RecordedStalls returns a function that tells whether a profile's rate is 0 at a time, and until when that
+// is certain to hold. It returns nil if the model can't read the profile.
+func RecordedStalls(r *record.Run, profile schema.Latency) func(clock.Time) (bool, clock.Time) {
+	m := &model{Run: Run{Run: r}, latencies: map[latencyKey]*latency{}}
+	l := m.latencyOf(profile, false)
+	if l.isOpaque() {
+		return nil
+	}
+	return func(t clock.Time) (bool, clock.Time) {
+		row, until := l.rowAt(t)
+		return row.rate <= 0, until
+	}
 }
 
 // isOpaque reports whether the latency is a profile that the model can't read.

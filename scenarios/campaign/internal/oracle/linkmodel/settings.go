@@ -36,6 +36,7 @@ type settings struct {
 // change applies a change of the scenario to the links that it concerns.
 func (m *model) change(c *faultmodel.Change) {
 	m.now, m.step = max(0, c.At), c.Event
+	var senders []sim.NodeID // whose uplinks the change frees
 	for _, o := range c.Outages {
 		for _, ends := range o.Links {
 			l := m.wire(ends.From, ends.To)
@@ -47,6 +48,9 @@ func (m *model) change(c *faultmodel.Change) {
 				m.sampler.step(c.At, c.Step())
 			}
 			if m.apply(l, o, c.Begins); l.blocked != trace.NoReason {
+				if m.leaveUplink(l) {
+					senders = append(senders, l.From)
+				}
 				m.flush(l, l.blocked, c.String)
 			} else if o.Effect == faultmodel.Set {
 				m.reschedule(l, c)
@@ -55,6 +59,9 @@ func (m *model) change(c *faultmodel.Change) {
 		if o.Effect == faultmodel.Held && !c.Begins {
 			m.release(o)
 		}
+	}
+	for _, node := range senders {
+		m.moveUp(node, c)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 )
 
 // rateCurve gives the rate at a time, and a later time until which that rate is certain to hold.
@@ -66,10 +67,11 @@ func integrate(curve rateCurve, t clock.Time, amount int64) (end clock.Time, exc
 type transmitter struct{ sent []transmission }
 
 type transmission struct {
-	ready, start, end clock.Time // ready: when it joined the queue
-	bytes             int64      // including the header
-	credit, excess    int64      // nanobits of this packet sent before start, and of the next one before end
-	flights           []flight   // of the packet and its duplicate
+	ready, start, end clock.Time   // ready: when it joined the queue
+	bytes             int64        // including the header
+	credit, excess    int64        // nanobits of this packet sent before start, and of the next one before end
+	packet            *trace.Event // its first event; set only in an uplink
+	flights           []flight     // of the packet and its duplicate
 }
 
 // follow schedules a transmission after another. If it has to wait, it uses the rest of the other's

@@ -48,7 +48,7 @@ func topicsOf(e *trace.Event, p *Payload) Topics {
 			t |= HeardCIP
 		}
 	case trace.EnvelopeDropped:
-		if e.Layer == trace.Node && e.Reason != trace.Duplicate || e.Reason.ByHandler() || e.Reason == trace.BadSignature {
+		if e.Layer == trace.Node && e.Reason != trace.Duplicate && !ArrivesExpired(e) || e.Reason.ByHandler() || e.Reason == trace.BadSignature {
 			t |= Rejections
 		}
 	}

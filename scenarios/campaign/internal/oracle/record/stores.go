@@ -1,6 +1,9 @@
 package record
 
-import "meshsim/trace"
+import (
+	"meshsim/sim"
+	"meshsim/trace"
+)
 
 // A node with a store splits forwarding into two steps. It accepts an envelope by store_put, under
 // the usual rules for forwarding, and later transfers it any number of times. See package mesh/dtn.
@@ -22,4 +25,10 @@ func (r *Run) AsForwarded(e *trace.Event) *trace.Event {
 	}
 	forwarded.Kind, forwarded.Seq, forwarded.Cause, forwarded.T, forwarded.Node, forwarded.Copies = trace.EnvelopeForwarded, e.Seq, e.Cause, e.T, e.Node, 1
 	return &forwarded
+}
+
+// ArrivesExpired reports whether a store turns away a message for its node because it has expired. As
+// with a duplicate, the node's protocols never see it.
+func ArrivesExpired(e *trace.Event) bool {
+	return e.Reason == trace.Expired && e.Peer >= 0 && (e.Destination == e.Node || e.Destination == sim.Everyone)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"meshsim/scenarios/campaign/internal/oracle/airmodel"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
@@ -204,7 +205,7 @@ func (m *forwardingModel) admits(e *trace.Event) (bool, *finding) {
 	delivered := isFor(e)
 	valid, known := m.validSignature(e)
 	switch refused := e.Reason == trace.BadSignature; {
-	case e.Reason == trace.Duplicate:
+	case e.Reason == trace.Duplicate, stored && record.ArrivesExpired(e):
 		return false, nil
 	case known && !valid && !refused:
 		return false, record.Violation("F10", e, "%s %s a packet that %s altered, but must drop it as bad_signature", who, verbOf(e), m.Name(previousHop(e)))
@@ -283,7 +284,7 @@ func (m *forwardingModel) refusal(e *trace.Event) (rule string, reason trace.Rea
 	switch {
 	case slices.Contains(e.Path[1:], e.Destination):
 		return "F2", trace.Loop
-	case int64(len(e.Path)) > m.routing.MaxHops:
+	case int64(len(e.Path)) > airmodel.MaxHops(m.Run, e):
 		return "F3", trace.HopLimit
 	case m.views[e.Node].blocked(e.Destination):
 		return "F4", trace.Blocked
@@ -303,7 +304,8 @@ func (m *forwardingModel) checkRefusal(e *trace.Event) (refused bool, f *finding
 	case e.Reason == trace.Loop:
 		f = record.Violation("F2", e, "%s drops a packet as loop, but it has not visited its destination", m.Name(e.Node))
 	case e.Reason == trace.HopLimit:
-		f = record.Violation("F3", e, "%s drops a packet as hop_limit after %d of %d hops", m.Name(e.Node), len(e.Path)-1, m.routing.MaxHops)
+		f = record.Violation("F3", e, "%s drops a packet as hop_limit after %d of %d hops",
+			m.Name(e.Node), len(e.Path)-1, airmodel.MaxHops(m.Run, e))
 	case e.Reason == trace.Blocked:
 		f = record.Violation("F4", e, "%s drops a packet as blocked, but blocks neither its origin, its previous hop nor its destination", m.Name(e.Node))
 	default:
@@ -326,7 +328,8 @@ func (m *forwardingModel) delivers(e *trace.Event) *finding {
 		return nil
 	}
 	if next := m.nextHops(e); len(next.among) > 0 || next.radiated {
-		return record.Violation("F7", e, "%s does not forward a broadcast to %s after %d of %d hops", m.Name(e.Node), m.nodeList(next.among), len(e.Path)-1, m.routing.MaxHops)
+		return record.Violation("F7", e, "%s does not forward a broadcast to %s after %d of %d hops",
+			m.Name(e.Node), m.nodeList(next.among), len(e.Path)-1, airmodel.MaxHops(m.Run, e))
 	}
 	return nil
 }

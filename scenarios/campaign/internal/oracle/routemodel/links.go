@@ -97,42 +97,67 @@ type costChange struct {
 	cost time.Duration
 }
 
-// costChanges returns the changes that link_set faults make, by the event that begins or ends the
-// fault. Where faults overlap, the one that began last applies.
-func (r *replay) costChanges() map[uint64][]costChange {
-	setsLatency := func(f schema.Fault) bool { k, ok := f.Kind.(schema.LinkChange); return ok && k.Set.Latency != nil }
-	if !slices.ContainsFunc(r.Scenario.Faults, setsLatency) {
+// linkSetting is a link after an event that begins or ends a link_set fault on it.
+type linkSetting struct {
+	topology.MeshLink // with the latency and the bandwidth that are in force
+	since             *trace.Event
+	ownRate           bool // a fault's bandwidth overrides the profile
+}
+
+// linkSettings returns what link_set faults make of links, in order. Where faults overlap, the one that
+// began last applies.
+func (r *replay) linkSettings() (all []linkSetting) {
+	isSet := func(f schema.Fault) bool { _, ok := f.Kind.(schema.LinkChange); return ok }
+	if !slices.ContainsFunc(r.Scenario.Faults, isSet) {
 		return nil
 	}
 	resolved, err := r.Scenario.SelfContained()
 	if err != nil {
 		panic("routemodel: the scenario of a finished run is invalid: " + err.Error())
 	}
-	changes, active := map[uint64][]costChange{}, map[topology.Ends][]*schema.Fault{}
-	cost := func(ends topology.Ends) time.Duration {
-		l := *r.Mesh.Link(ends.From, ends.To)
-		for _, f := range active[ends] {
-			set := f.Kind.(schema.LinkChange).Set
-			l.Latency, l.ZeroLatency = *set.Latency, set.ZeroLatency != nil && *set.ZeroLatency
-		}
-		return r.meanLatency(&l)
-	}
+	active := map[topology.Ends][]*schema.Fault{}
 	for i := range r.Index.About(record.Kinds(trace.FaultBegin, trace.FaultEnd)) {
 		e := &r.Events[i]
-		k := slices.IndexFunc(resolved.Faults, func(f schema.Fault) bool { return f.Name == e.Name && setsLatency(f) })
+		k := slices.IndexFunc(resolved.Faults, func(f schema.Fault) bool { return f.Name == e.Name && isSet(f) })
 		if k < 0 {
 			continue
 		}
 		fault := &resolved.Faults[k]
 		targets, _ := r.Mesh.Targets(fault.Kind)
 		for _, ends := range slices.SortedFunc(slices.Values(targets.Links), topology.CompareEnds) {
-			before := cost(ends)
 			if active[ends] = slices.DeleteFunc(active[ends], func(f *schema.Fault) bool { return f == fault }); e.Kind == trace.FaultBegin {
 				active[ends] = append(active[ends], fault)
 			}
-			if now := cost(ends); now != before {
-				changes[e.Seq] = append(changes[e.Seq], costChange{ends, now})
+			s := linkSetting{MeshLink: *r.Mesh.Link(ends.From, ends.To), since: e}
+			for _, f := range active[ends] {
+				s.apply(f.Kind.(schema.LinkChange).Set)
 			}
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+func (s *linkSetting) apply(set schema.LinkValues) {
+	if set.Latency != nil {
+		s.Latency, s.ZeroLatency, s.ownRate = *set.Latency, set.ZeroLatency != nil && *set.ZeroLatency, false
+	}
+	if set.Bandwidth != nil {
+		s.Bandwidth, s.ownRate = *set.Bandwidth, true
+	}
+}
+
+// costChanges returns the changes that link_set faults make, by the event that begins or ends the fault.
+func (r *replay) costChanges() map[uint64][]costChange {
+	changes, costs := map[uint64][]costChange{}, map[topology.Ends]time.Duration{}
+	for _, s := range r.linkSettings() {
+		ends := topology.Ends{From: s.From, To: s.To}
+		before, known := costs[ends]
+		if !known {
+			before = r.meanLatency(r.Mesh.Link(s.From, s.To))
+		}
+		if costs[ends] = r.meanLatency(&s.MeshLink); costs[ends] != before {
+			changes[s.since.Seq] = append(changes[s.since.Seq], costChange{ends, costs[ends]})
 		}
 	}
 	return changes

@@ -97,6 +97,9 @@ func (g *globalPaths) diagnose(table routeTable, newTable func(to sim.NodeID, he
 	if kept == "" {
 		return ""
 	}
+	if len(g.stalls.stalled) > 0 { // a new table knows nothing of rates
+		return "the route table is wrong while a link's rate is 0: " + kept
+	}
 	for i, search := range [...]string{"the shortest-path search", "Dijkstra's search with the heap of labels, which updates use too,"} {
 		if _, _, what := g.firstError(newTable(to, i == 1), to); what != "" {
 			return search + " is wrong even in a new table with the right links: " + what

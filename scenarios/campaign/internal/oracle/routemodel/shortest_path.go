@@ -23,6 +23,7 @@ type globalPaths struct {
 	*replay
 	views    []linkView
 	costs    map[uint64][]costChange
+	stalls   *stalls
 	ranking  sim.Ranking
 	running  []bool
 	operator map[pair]bool // blocks by an action
@@ -52,27 +53,32 @@ func (r *replay) routeText(p pathLabel) string {
 
 func newGlobalPaths(r *replay, views []linkView) *globalPaths {
 	return &globalPaths{
-		replay: r, views: views, costs: r.costChanges(), ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario)),
+		replay: r, views: views, costs: r.costChanges(), stalls: newStalls(r), ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario)),
 		running: make([]bool, len(views)), operator: map[pair]bool{}, routes: make([][]pathLabel, len(views)),
 	}
 }
 
 // take must see each event before the views do.
 func (g *globalPaths) take(e *trace.Event) *finding {
+	if g.stalls.blind {
+		return nil
+	}
 	if e.T > 0 && g.reported == nil || g.pending && e.T > g.change.T {
 		if f := g.checkReports(); f != nil {
 			return f
 		}
 	}
-	if e.Kind == trace.RouteChanged {
+	if g.follow(e); e.Kind == trace.RouteChanged && !g.stalls.blind {
 		return g.report(e)
 	}
-	g.follow(e)
 	return nil
 }
 
-// follow applies an event that changes nodes, links or blocks.
+// follow applies an event that changes nodes, links or blocks, and the rows of profiles up to its time.
 func (g *globalPaths) follow(e *trace.Event) {
+	if g.stalls.advance(e) {
+		g.invalidate(e)
+	}
 	switch e.Kind {
 	case trace.NodeUp, trace.NodeDown:
 		if g.running[e.Node] = e.Kind == trace.NodeUp; e.Lose >= trace.LoseState {
@@ -94,6 +100,10 @@ func (g *globalPaths) follow(e *trace.Event) {
 	default:
 		return
 	}
+	g.invalidate(e)
+}
+
+func (g *globalPaths) invalidate(e *trace.Event) {
 	g.change, g.pending, g.usable = e, true, nil
 	clear(g.routes)
 }
@@ -107,6 +117,9 @@ func (r *replay) changesBlock(e *trace.Event) bool {
 // changing reports whether a packet is sent in the middle of a change, whose further events the
 // routes may already reflect.
 func (g *globalPaths) changing(e *trace.Event) bool {
+	if g.stalls.blind || g.stalls.rowBegan == e.T { // no event says when a row takes effect within its instant
+		return true
+	}
 	if g.change == nil || g.change.T != e.T {
 		return false
 	}
@@ -182,8 +195,7 @@ func (g *globalPaths) findUsable() {
 	}
 }
 
-// to returns each node's route to a destination, by the Bellman–Ford algorithm. Rank chooses among the
-// next hops of least latency. After a link without latency, fewer hops must remain.
+// to returns each node's route to a destination. Only a node without another path takes one with a stalled link.
 func (g *globalPaths) to(destination sim.NodeID) []pathLabel {
 	if known := g.routes[destination]; known != nil {
 		return known
@@ -191,11 +203,30 @@ func (g *globalPaths) to(destination sim.NodeID) []pathLabel {
 	if g.usable == nil {
 		g.findUsable()
 	}
+	labels := g.search(g.usable, destination)
+	if stalled := g.stalls.stalled; len(stalled) > 0 {
+		sending := make([][]outLink, len(g.usable))
+		for from, links := range g.usable {
+			sending[from] = slices.DeleteFunc(slices.Clone(links), func(l outLink) bool { return stalled[pair{sim.NodeID(from), l.to}] })
+		}
+		for from, detour := range g.search(sending, destination) {
+			if detour.hops >= 0 {
+				labels[from] = detour
+			}
+		}
+	}
+	g.routes[destination] = labels
+	return labels
+}
+
+// search finds the routes over some links by the Bellman–Ford algorithm. Rank chooses among the
+// next hops of least latency. After a link without latency, fewer hops must remain.
+func (g *globalPaths) search(usable [][]outLink, destination sim.NodeID) []pathLabel {
 	labels := slices.Repeat([]pathLabel{{hops: -1, next: sim.NoNode}}, len(g.views))
 	labels[destination].hops = 0
 	for changed := true; changed; {
 		changed = false
-		for from, links := range g.usable {
+		for from, links := range usable {
 			for _, l := range links {
 				p, rest := &labels[from], &labels[l.to]
 				if cost := rest.cost + l.cost; rest.hops >= 0 && (p.hops < 0 || cost < p.cost || cost == p.cost && rest.hops+1 < p.hops) {
@@ -204,7 +235,7 @@ func (g *globalPaths) to(destination sim.NodeID) []pathLabel {
 			}
 		}
 	}
-	for from, links := range g.usable {
+	for from, links := range usable {
 		for _, l := range links {
 			p, rest := &labels[from], &labels[l.to]
 			shortest := rest.hops >= 0 && rest.cost+l.cost == p.cost && (l.cost > 0 || rest.hops < p.hops)
@@ -213,6 +244,5 @@ func (g *globalPaths) to(destination sim.NodeID) []pathLabel {
 			}
 		}
 	}
-	g.routes[destination] = labels
 	return labels
 }

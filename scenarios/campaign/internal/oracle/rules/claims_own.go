@@ -151,7 +151,7 @@ func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, clai
 		}
 	}
 	slices.Sort(known)
-	since := e.T.Sub(clock.Time(t.Start))
+	since := e.T.Sub(m.FirstArrival(t, e.Node))
 	switch {
 	case known == nil:
 		return ""

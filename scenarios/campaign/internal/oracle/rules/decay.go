@@ -58,7 +58,7 @@ func (m *decayModel) take(e *trace.Event) *finding {
 		m.up[e.Node] = false
 	case e.Kind == trace.TrustUpdated:
 		return m.changes(e, m.peers.At(e.Node, e.Peer))
-	case e.Kind == trace.EnvelopeDropped && (e.Layer != trace.Node || e.Reason == trace.Duplicate):
+	case e.Kind == trace.EnvelopeDropped && (e.Layer != trace.Node || e.Reason == trace.Duplicate || record.ArrivesExpired(e)):
 	case e.Kind == trace.EnvelopeDelivered, e.Kind == trace.EnvelopeForwarded, e.Kind == trace.EnvelopeDropped && slices.Contains(dropsAfterAdmission, e.Reason):
 		m.hears(m.peers.At(e.Node, e.Origin), m.Clock(e.Node, e), e.T, true)
 	case e.Kind == trace.EnvelopeDropped: // before or after the packet counted as a sign of life

@@ -59,7 +59,8 @@ func encoding(r *replay) *finding {
 				return report(rule, "%s", flaw)
 			}
 		}
-		if e.Size != int64(len(p.Text)) && e.Flow.Name == "" && e.Type != "RTT_DATA" && !mesh.ForApplications(e.Type) {
+		ownSize := e.Type == "RTT_DATA" || e.Type == "FLOOD_ACK" // the models of their protocols check these
+		if e.Size != int64(len(p.Text)) && e.Flow.Name == "" && !ownSize && !mesh.ForApplications(e.Type) {
 			return report("E5", "has size %d, but its payload has %d bytes", e.Size, len(p.Text))
 		}
 		return nil

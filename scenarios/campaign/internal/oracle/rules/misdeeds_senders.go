@@ -127,7 +127,7 @@ func (m *misdeedsModel) replays(e *trace.Event, a *adversaryEntry) *finding {
 
 // arrives reports whether an event shows that a packet has reached the node's behaviours.
 func (m *misdeedsModel) arrives(e *trace.Event) bool {
-	hidden := e.Reason == trace.Duplicate && m.Scenario.Routing.Stores() // a store hides duplicates from its node
+	hidden := e.Reason == trace.Duplicate && m.Scenario.Routing.Stores() || record.ArrivesExpired(e) // a store hides these from its node
 	return e.Cause > 0 && m.Events[e.Cause-1].Kind == trace.EnvelopeTransmitted &&
 		!e.Reason.BeforeProtocols() && !hidden
 }

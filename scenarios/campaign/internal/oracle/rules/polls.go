@@ -129,7 +129,8 @@ func (m *trustModel) ask(q *factPoll) {
 		carries(m, "T8", question, "version", question.said.version, s.version)
 		carries(m, "T8", question, "incarnation", question.said.Incarnation, m.n.up.Incarnation)
 		if q.asked, q.last = append(q.asked, p), p; !q.timeout.isPending() {
-			q.timeout = m.setTimer(pollTimer, m.localNow().Add(m.rules.VerifyTimeout), func() { m.pollTimesOut(q) })
+			wait := m.RetryWait(m.n.Node(), m.localNow(), m.rules.VerifyTimeout)
+			q.timeout = m.setTimer(pollTimer, m.localNow().Add(wait), func() { m.pollTimesOut(q) })
 			q.round = question.event
 		}
 	}

@@ -22,16 +22,22 @@ type applicationReply struct {
 func replies(r *replay) *finding {
 	type request struct {
 		typ  string
-		flow trace.Flow // the rows of different files share their numbers
+		flow trace.Flow
 	}
 	sizes := map[request]int64{} // of the replies
+	file := int32(-1)            // the position of the latest flow file
 	for i, t := range r.Scenario.Traffic {
+		if t.File != "" && t.Counts() {
+			file++
+		}
 		if kind, ok := t.Kind.(schema.Requests); ok && !mesh.IsProtocolType(kind.Type) {
 			sizes[request{kind.Type, trace.Flow{Name: t.Name}}] = kind.ReplySize
 			if t.File != "" {
 				rows, _ := topology.Flows((*schema.Scenario)(r.Scenario), r.Mesh, i) // validated
 				for row := range rows {
-					sizes[request{kind.Type, trace.RowFlow(row)}] = kind.ReplySize
+					flow := trace.RowFlow(row)
+					flow.File = file
+					sizes[request{kind.Type, flow}] = kind.ReplySize
 				}
 			}
 		}
@@ -52,12 +58,12 @@ func replies(r *replay) *finding {
 		}
 		to, says := record.Says(e)
 		if typ, isReply := strings.CutSuffix(e.Type, "_REPLY"); says && isReply {
-			if _, asked := sizes[request{typ, e.Flow.Recorded()}]; asked {
+			if _, asked := sizes[request{typ, e.Flow}]; asked {
 				return d.perform("O1", e, reaction{e.Type, to, applicationReply{e.Flow.Name, e.N, e.Size}})
 			}
 		}
 		from, heard := record.Heard(e)
-		if size, asks := sizes[request{e.Type, e.Flow.Recorded()}]; heard && asks {
+		if size, asks := sizes[request{e.Type, e.Flow}]; heard && asks {
 			if a := nodes.At(e.Node, struct{}{}); a.answered[e.ID] == 0 || a.answers-a.answered[e.ID] >= 4096 {
 				a.answers++
 				put(&a.answered, e.ID, a.answers)

@@ -248,14 +248,22 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 		}
 		for _, v := range c.votes {
 			if !v.knows && !c.pausing {
-				ends := m.Fires(e.Node, record.Window{Earliest: at, Latest: at}, t.VerifyTimeout<<min(c.pauses, 4), 0)
-				c.uncertain = c.uncertain || m.Unpaused(e.Node, ends.Earliest) != ends.Latest // the drift changes in this instant
-				c.pausing, c.ends, c.pauses = true, ends.Latest, c.pauses+1
-				m.settleAt(c, &c.timer, e, c.ends)
+				m.beginPause(c, e, at)
 			}
 		}
 		return nil
 	}})
+}
+
+// beginPause begins a pause between two rounds.
+func (m *roundsModel) beginPause(c *claim, e *trace.Event, at clock.Time) {
+	own, pause := m.ClockAt(e.Node, at), m.Scenario.Trust.VerifyTimeout<<min(c.pauses, 4)
+	wait := m.RetryWait(e.Node, own.Local.At(at), pause)
+	ends := m.Fires(e.Node, record.Window{Earliest: at, Latest: at}, wait, 0)
+	// The clock may change in this instant: its drift, or the reading that selects the jitter.
+	c.uncertain = c.uncertain || m.Unpaused(e.Node, ends.Earliest) != ends.Latest || wait != pause && own.Adjusted == at
+	c.pausing, c.ends, c.pauses = true, ends.Latest, c.pauses+1
+	m.settleAt(c, &c.timer, e, c.ends)
 }
 
 // expire ends a round or pause whose time is up.
@@ -329,7 +337,8 @@ func (m *roundsModel) sendsLate(e *trace.Event) (late, changed bool) {
 
 // beginRound applies the first question of a round.
 func (m *roundsModel) beginRound(e *trace.Event, c *claim) {
-	ends := m.Unpaused(e.Node, m.Clock(e.Node, e).After(e.T, m.Scenario.Trust.VerifyTimeout))
+	wait := m.RetryWait(e.Node, m.LocalTime(e), m.Scenario.Trust.VerifyTimeout)
+	ends := m.Unpaused(e.Node, m.Clock(e.Node, e).After(e.T, wait))
 	c.unordered = c.unordered || c.uncertain || c.inputAt == e.T && c.inputs > 1
 	c.asking, c.pausing, c.began, c.ends, c.asked, c.next = true, false, e.T, ends, nil, m.candidates(c)
 	m.settleAt(c, &c.review, e, e.T)

@@ -30,6 +30,7 @@ type connection struct {
 	backOff, delay time.Duration // before the next RTT_OPEN, without and with jitter
 	retryAt        clock.Time
 	draws          uint64 // of jitter, so far
+	segmentsSent   uint64 // selects the jitter of the other timers
 }
 
 // send predicts a segment, with the fields that all types have.
@@ -39,6 +40,7 @@ func (s *end) send(typ string, why reason) *Segment {
 		Ack: s.next, Sack: s.ranges(), Credit: s.grant(), RetryEcho: s.retry,
 	}})
 	s.spoke, s.granted, s.ackDue = s.now, s.grant(), reason{}
+	s.segmentsSent++
 	return &s.segments[len(s.segments)-1].segment
 }
 

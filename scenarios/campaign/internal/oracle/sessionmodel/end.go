@@ -35,9 +35,6 @@ type end struct {
 	// The steps that are predicted and not yet seen. A node records each kind in order.
 	notices, segments, deliveries, drops []step
 
-	// orphans waited for the reader when the peer's key was replaced. They may still be delivered.
-	orphans []step
-
 	connection
 	queue
 	sender
@@ -85,7 +82,11 @@ func (s *end) handle(e *trace.Event, g *Segment, t clock.Time, c *record.Clock) 
 	if m := s.memory; m.key != m.pinned && e.Kind != trace.TrustUpdated {
 		s.terminate("override", because("S16", "it has pinned a new key for the peer"))
 		s.setTimer()
-		s.orphans, s.deliveries = append(s.orphans, s.deliveries...), nil
+		for _, d := range s.deliveries {
+			why := because("S16", "the message is from a key that it has replaced")
+			s.drops = append(s.drops, step{kind: trace.SessionDrop, id: d.id, channel: d.channel, word: "unread", reason: why, cause: e})
+		}
+		s.deliveries = nil
 		m.key, m.incarnation = m.pinned, 0
 		s.forget()
 	}
@@ -118,9 +119,15 @@ func (s *end) proceed() {
 		s.send("RTT_ACK", s.ackDue)
 	case 2*(s.grant()-s.granted) >= uint64(c.Window):
 		s.send("RTT_ACK", because("S4", "its reader has freed %d segments by now, which raises the credit from %d to %d, by at least half a window", s.unread, s.granted, s.grant()))
-	case s.now >= s.spoke.Add(c.Heartbeat):
+	case s.now >= s.heartbeatAt():
 		s.send("RTT_HEARTBEAT", because("S7", "it has sent nothing since %v", s.spoke))
 	}
+}
+
+// heartbeatAt returns when a heartbeat is due. At a node with a radio, it comes up to a tenth early.
+func (s *end) heartbeatAt() clock.Time {
+	interval := s.model.config.Heartbeat
+	return s.spoke.Add(interval - s.model.TimerJitter(s.Node(), s.segmentsSent, interval/10))
 }
 
 // deadline returns when the next timer must fire, and the rule that calls for it.
@@ -137,7 +144,7 @@ func (s *end) deadline() (due clock.Time, rule string) {
 		consider(s.timeoutAt, s.timeoutRule())
 		consider(s.lossAt, "L4")
 		consider(s.paceAt, "L7")
-		consider(s.spoke.Add(c.Heartbeat), "S7")
+		consider(s.heartbeatAt(), "S7")
 		consider(s.heard.Add(c.HeartbeatTimeout), "S8")
 	case opening:
 		consider(s.retryAt, "S9")

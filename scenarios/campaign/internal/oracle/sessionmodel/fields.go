@@ -63,7 +63,11 @@ func (s *end) compare(e *trace.Event, g *Segment, p *step) *finding {
 		differs(&wrong, "S1", "number within the flow", e.N, offer.N)
 		// The text holds no data of a fragment, and just {} for a message without content.
 		if text := int64(len(s.model.PayloadOf(e).Text)); g.Content != 2 || e.Size != text+offer.Size {
-			differs(&wrong, "S13", "envelope size", e.Size, text+max(0, int64(g.Size)-g.Content))
+			size := text + max(0, int64(g.Size)-g.Content)
+			if mtu > 0 && g.Content > offer.Size { // content beyond the stated size counts only as far as it fits
+				size = min(size, mtu)
+			}
+			differs(&wrong, "S13", "envelope size", e.Size, size)
 		}
 	}
 	if wrong.rule == "" && mtu > 0 && e.Size > mtu && e.Type == "RTT_DATA" {

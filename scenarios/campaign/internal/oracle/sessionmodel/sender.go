@@ -211,7 +211,7 @@ func (s *end) rto() time.Duration {
 func (s *end) restartTimeout(start string) {
 	s.timeoutAt, s.timerStart, s.timerStartAt = clock.Never, start, s.now
 	if s.inFlight() > 0 {
-		s.timeoutAt = s.now.Add(s.rto())
+		s.timeoutAt = s.now.Add(s.rto() + s.model.TimerJitter(s.Node(), s.segmentsSent, s.rto()/2))
 	}
 }
 

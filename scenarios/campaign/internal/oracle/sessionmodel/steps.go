@@ -106,10 +106,6 @@ func (s *end) predicted(e *trace.Event, got *step) (list *[]step, i int) {
 // observe compares an event with the prediction.
 func (s *end) observe(e *trace.Event, g *Segment) *finding {
 	got := stepOf(e, g)
-	if i := slices.IndexFunc(s.orphans, func(p step) bool { return p.id == got.id }); i >= 0 {
-		s.orphans = slices.Delete(s.orphans, i, i+1)
-		return nil
-	}
 	list, i := s.predicted(e, &got)
 	if g != nil && len(s.notices) > 0 && (i < 0 || s.segments[0].word != got.word) { // events precede the segments of their step
 		return s.missing(false)

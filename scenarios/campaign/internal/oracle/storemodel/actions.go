@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tidwall/gjson"
-
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -29,70 +27,8 @@ type action struct {
 	state          *machine.State
 }
 
-// The verbs of actions. A node forwards copies of a message just before it sends that message.
+// The verbs of actions. A node forwards a message when its stored copies change.
 const sends, stores, forwards, drops = "send", "store", "forward", "drop"
-
-// The types of control messages.
-const offer, want, gone, table = "STORE_OFFER", "STORE_WANT", "STORE_GONE", "STORE_TABLE"
-
-// control is a control message.
-type control struct {
-	header
-	entries []entry
-}
-
-type header struct {
-	typ, id          string
-	seqno            uint64
-	first, restarted bool
-}
-
-// entry is a message in an offer, or a destination in a table.
-type entry struct {
-	id          string
-	destination sim.NodeID
-	bytes, ppb  int64
-}
-
-func (s *setting) parse(typ, text string) *control {
-	c := &control{header: header{typ: typ}}
-	for key, value := range gjson.Parse(text).ForEach {
-		switch key.Str {
-		case "id":
-			c.id = value.Str
-		case "seqno":
-			c.seqno = value.Uint()
-		case "first":
-			c.first = value.Bool()
-		case "restarted":
-			c.restarted = value.Bool()
-		default:
-			for _, element := range value.ForEach {
-				c.entries = append(c.entries, s.parseEntry(element))
-			}
-		}
-	}
-	return c
-}
-
-func (s *setting) parseEntry(object gjson.Result) entry {
-	e := entry{destination: sim.Everyone}
-	for key, value := range object.ForEach {
-		switch key.Str {
-		case "id":
-			e.id = value.Str
-		case "bytes":
-			e.bytes = value.Int()
-		case "ppb":
-			e.ppb = value.Int()
-		case "destination":
-			if id, ok := s.Mesh.Lookup(value.Str); ok {
-				e.destination = id
-			}
-		}
-	}
-	return e
-}
 
 // expect adds an action to those that the node must take now.
 func (n *node) expect(s action) {
@@ -113,12 +49,13 @@ func (n *node) checkOmission() {
 // result from a later part of the current step.
 func (n *node) observe(e *trace.Event, got action) {
 	for len(n.expected) == 0 && n.finding == nil {
-		switch x, _ := n.router.(*exchange); {
+		switch {
 		case len(n.trustChanges) > 0:
 			n.applyTrustChange()
-		case x != nil && x.offersAgain(e, got.control):
 		case n.packet != nil:
 			n.finishArrival()
+		case n.inStep() && !n.hasSent:
+			n.sendPackets()
 		default:
 			rule, why := n.blame(&got, &action{})
 			why = cmp.Or(why, "no such step is due")
@@ -173,6 +110,9 @@ func (n *node) blame(got, due *action) (rule, why string) {
 	switch {
 	case got.verb == stores && due.verb == stores && got.copies != due.copies:
 		return n.ruleOfCopies(), ""
+	case got.control != nil && due.control != nil && got.control.typ == due.control.typ &&
+		(got.control.held != due.control.held || got.control.first == due.control.first && got.control.epoch != due.control.epoch):
+		return ruleKnown, ""
 	case n.strategy == "prophet" && n.breaksProphet(got, due):
 		return ruleProphet, ""
 	case due.rule != "":
@@ -196,6 +136,8 @@ func (n *node) forbiddenMessage(got *action) (*message, *obstacle) {
 		if it := n.held[m]; it != nil {
 			if o := n.obstacle(it, got.to); o != nil {
 				return m, o
+			} else if got.control != nil && it.holders[got.to] {
+				return m, knownThere
 			}
 		}
 	}
@@ -208,8 +150,8 @@ func (n *node) breaksProphet(got, due *action) bool {
 	if c == nil {
 		return false
 	}
-	wrongValue := d != nil && i < min(len(c.entries), len(d.entries)) && c.entries[i].id == d.entries[i].id
-	return wrongValue || c.typ == want && n.declines(got.to, c.id)
+	wrongValue := d != nil && c.typ != want && i < min(len(c.entries), len(d.entries)) && c.entries[i].id == d.entries[i].id
+	return wrongValue || c.typ == want && slices.ContainsFunc(c.entries, func(e entry) bool { return n.declines(got.to, e.id) })
 }
 
 // blameUnexpected is blame for an action in place of which nothing was predicted.
@@ -219,6 +161,8 @@ func (n *node) blameUnexpected(got *action) (rule, why string) {
 		return ruleCapacity, "no message needs the room"
 	case got.verb == drops:
 		return ruleCrashes, "no crash has lost its state"
+	case got.verb == sends && n.resume != nil:
+		return rulePacing, "its link is busy"
 	case n.strategy == "contact_graph":
 		return ruleEarliest, n.route(n.held[got.message])
 	case got.verb == forwards:
@@ -266,11 +210,18 @@ func (n *node) object(s *action, from int) string {
 	}
 	add(c.first, "first")
 	add(c.restarted, "restarted")
+	add(c.incarnation != 0, "incarnation %d", c.incarnation)
+	add(c.losses != 0, "losses %d", c.losses)
+	add(c.held != "", "held %s", c.held)
 	add(c.seqno != 0, "seqno %d", c.seqno)
 	add(c.id != "", "message %.8s", c.id)
 	from = max(0, min(from, len(c.entries)-shownEntries))
 	add(from > 0, "…")
 	for _, e := range c.entries[from:min(from+shownEntries, len(c.entries))] {
+		if c.typ == want {
+			add(true, "message %.8s", e.id)
+			continue
+		}
 		text := "for " + n.address(e.destination)
 		if c.typ == offer {
 			text = fmt.Sprintf("%.8s of %d B %s", e.id, e.bytes, text)

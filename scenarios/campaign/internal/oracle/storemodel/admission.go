@@ -50,7 +50,9 @@ func (n *node) arrive(e, packet *trace.Event) {
 	if n.arrival, n.admitted = e, false; e.Kind == trace.EnvelopeDelivered || e.Reason.ByHandler() {
 		n.finished.add(m)
 		n.store.Note(e)
-		n.silentTrust = n.PayloadOf(e).IsCIP // it may prove a peer's key
+		if n.local() >= n.expiryOf(m) && e.Misdeed == trace.NoMisdeed {
+			n.wrongRefusal(e, trace.Expired, "accepts %s at the age of %v", m, n.local().Sub(m.created))
+		}
 	}
 }
 
@@ -66,6 +68,9 @@ func (n *node) finishArrival() {
 	if e := n.arrival; e != nil && !n.admitted && n.mustRelay(e, m) {
 		f := n.store.Violation(ruleEpidemic, e, "%s does not store the broadcast %s, although its store can take it", n.name(), m)
 		n.fail(f.Given("store.size store.lifetime"))
+	}
+	if !n.knows(m) {
+		n.losses++
 	}
 	if x, ok := n.router.(*exchange); ok {
 		x.answered(packet.Node, m)
@@ -101,10 +106,10 @@ func (n *node) condition(m *message) string {
 	return fmt.Sprintf("its age is %v, it needs %d of the store, and %d are used", n.local().Sub(m.created), n.weight(m), n.used)
 }
 
-// put handles a store_put, which either adds a message or reduces its copies.
+// put handles a store_put, which either adds a message or changes its copies.
 func (n *node) put(e *trace.Event) {
 	m, verb := n.messageOf(e), stores
-	if e.Copies == 0 || n.cause(e).ID != e.ID {
+	if e.Copies == 0 || n.FromStore(e) {
 		verb = forwards
 	} else if len(n.expected) == 0 || n.expected[0].verb == sends {
 		n.admit(e)
@@ -116,7 +121,7 @@ func (n *node) put(e *trace.Event) {
 func (n *node) admit(put *trace.Event) {
 	packet := n.cause(put)
 	m := n.messageOf(packet)
-	it := &item{message: m, path: packet.Path, expires: n.expiryOf(m), copies: n.copiesOf(packet), put: put}
+	it := &item{message: m, path: packet.Path, expires: n.expiryOf(m), copies: n.copiesOf(packet), put: put, holders: map[sim.NodeID]bool{}}
 	if packet.Misdeed == trace.Altered && n.Lifetime > 0 {
 		it.expires++ // a tamperer adds a nanosecond to created_at
 	}
@@ -141,6 +146,7 @@ func (n *node) admit(put *trace.Event) {
 		oldest := n.byEntry[0]
 		n.expect(action{verb: drops, message: oldest.message, reason: trace.BufferFull, rule: ruleCapacity, settings: "store.size store.drop"})
 		n.drop(oldest)
+		n.losses++
 	}
 	i := sort.Search(len(n.byExpiry), func(i int) bool { return n.byExpiry[i].expires > it.expires })
 	n.held[m], n.byEntry, n.byExpiry, n.used = it, append(n.byEntry, it), slices.Insert(n.byExpiry, i, it), n.used+n.weight(m)

@@ -3,5 +3,6 @@
 // action that differs.
 //
 // Begin with Check in model.go. steps.go follows the log, inputs.go computes when timers are due, and
-// actions.go compares the predictions with the trace. rules.go names the rules, which the other files apply.
+// actions.go compares the predictions with the trace. links.go has the planned times of packets.
+// rules.go names the rules, which the other files apply.
 package storemodel

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -42,13 +43,15 @@ type setting struct {
 	strategy string
 	faults   map[string]schema.FaultKind // by name
 	plan     *plan                       // nil until first needed
+
+	directions map[topology.Ends]*direction
 }
 
 // model is the state of all nodes.
 type model struct {
 	*setting
 	nodes    []*node
-	contacts *machine.Table[sim.NodeID, contact]
+	contacts *machine.Table[sim.NodeID, neighbour]
 	messages []*message          // by envelope number
 	byID     map[string]*message // the same messages
 	controls []*control          // by envelope number
@@ -70,7 +73,7 @@ func newModel(r *record.Run, faults []schema.Fault, replayer *machine.Machine) *
 	m := &model{
 		setting: s, byID: map[string]*message{}, carried: map[uint64]int32{},
 		messages: make([]*message, r.Index.Envelopes()), controls: make([]*control, r.Index.Envelopes()),
-		contacts: machine.NewTable[sim.NodeID, contact](replayer, "contact with", machine.UntilCrash, nil),
+		contacts: machine.NewTable[sim.NodeID, neighbour](replayer, "contact with", machine.UntilCrash, nil),
 	}
 	m.addNodes(machine.NewTable[struct{}](replayer, "store", machine.UntilStateLost, (*store).init))
 	return m
@@ -97,6 +100,10 @@ type node struct {
 	router    router              // nil until the node has handled its start
 	delays    bool                // as an adversary
 
+	incarnation int64
+	resume      *input // the timer for a busy link
+	resumeAt    clock.Time
+
 	now     clock.Time // in true time
 	clock   *record.Clock
 	log     []inputlog.Step // the steps that have yet to begin
@@ -111,6 +118,7 @@ type router interface {
 	linkChanged(peer sim.NodeID, up bool)
 	stored(*item)
 	trustChanged(peer sim.NodeID)
+	send() clock.Time // predicts the packets that end a step, and returns when the next one can follow
 }
 
 func (m *model) addNodes(stores *machine.Table[struct{}, store]) {
@@ -181,7 +189,7 @@ func (n *node) handleEvent(e *trace.Event) {
 	case trace.NodeUp:
 		n.start(e)
 	case trace.NodeDown:
-		n.up, n.pending, n.expiry, n.router = false, nil, nil, nil
+		n.up, n.pending, n.expiry, n.resume, n.router = false, nil, nil, nil, nil
 		if e.Cause == 0 || n.losesState(n.cause(e)) {
 			n.loseStore(e)
 		}
@@ -206,7 +214,7 @@ func (n *node) handleEvent(e *trace.Event) {
 
 // start handles a node's start. Only then does the node learn which of its links are down.
 func (n *node) start(e *trace.Event) {
-	n.up = true
+	n.up, n.incarnation = true, e.Incarnation
 	n.notify(e, mesh.Start, sim.NoNode, func() { n.router = n.newRouter() })
 	for _, peer := range n.links {
 		if n.linksDown[peer] {

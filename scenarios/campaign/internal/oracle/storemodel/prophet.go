@@ -61,43 +61,50 @@ func (n *node) age() {
 	n.agedAt = n.local()
 }
 
-// sendTable predicts the tables that begin a contact. A repeat has the same values.
-func (x *exchange) sendTable(t *contact) {
+// sendTables queues the parts of the node's table, at the start of a contact and at each later exchange.
+// A repeat has the same values.
+func (x *exchange) sendTables(t *contact, first bool) {
+	x.after(t, x.Prophet.Exchange, ruleProphet, func() { x.sendTables(t, false) })
+	if t.tables > 0 {
+		return
+	}
 	x.age()
 	var rest []entry
 	for _, destination := range slices.Sorted(maps.Keys(x.values)) {
 		rest = append(rest, entry{destination: destination, ppb: x.predictability(destination)})
 	}
-	for first := true; first || len(rest) > 0; first = false {
+	for ; t.tables == 0 || len(rest) > 0; first = false {
 		part := rest[:x.fitting(t, len(rest), func(i int) int { return len(x.Name(rest[i].destination)) })]
-		x.advertise(t, table, first, ruleProphet, func() []entry { return part })
+		t.adverts, t.tables = append(t.adverts, &advert{typ: table, rule: ruleProphet, first: first, entries: part}), t.tables+1
 		rest = rest[len(part):]
 	}
+	x.schedule(t)
 }
 
 func (x *exchange) receiveTable(t *contact, c *control) {
-	if x.age(); !t.met {
-		t.met = true
-		x.meet(t.peer)
-	}
+	x.age()
+	x.meet(t.peer)
 	for _, e := range c.entries {
 		if e.destination != x.id {
 			x.values[e.destination] = max(x.values[e.destination], float64(x.values[t.peer]*fraction(e.ppb))*fraction(x.Prophet.Beta))
 		}
-	}
-	if x.requestNext(t, c.seqno); c.first {
-		x.offerAll(t, false, ruleOffers)
+		for i, d := range t.declined {
+			if d.destination == e.destination {
+				t.declined[i] = declined{d.message, e.ppb, x.local()}
+			}
+		}
 	}
 	for _, other := range x.open {
 		other.declined = slices.DeleteFunc(other.declined, func(d declined) bool {
-			better := x.predictability(d.destination) > x.aged(fraction(d.ppb), d.at)+1 // the offer's value was rounded down
+			better := x.predictability(d.destination) > x.aged(fraction(d.ppb), d.at)+1 // the holder's value was rounded down
 			if better {
-				other.queues[1] = append(other.queues[1], d.message)
+				x.need(other, d.message)
 			}
 			return better
 		})
-		x.requestNext(other, 0)
 	}
+	x.want(t, c.seqno, "")
+	x.wantFromAll()
 }
 
 // meet counts an encounter.
@@ -116,6 +123,6 @@ func (n *node) meet(peer sim.NodeID) {
 
 // declines reports whether the node must leave an offered message with a neighbour.
 func (n *node) declines(peer sim.NodeID, id string) bool {
-	t := n.contacts.Find(n.id, peer)
+	t := n.latestContact(peer)
 	return t != nil && slices.ContainsFunc(t.declined, func(d declined) bool { return d.id == id })
 }

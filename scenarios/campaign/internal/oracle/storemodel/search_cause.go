@@ -23,10 +23,8 @@ func WithSearchCause(r *record.Run, f *record.Finding) *record.Finding {
 	if f == nil || f.Rule != "B13" || f.Event == nil || f.Event.Node < 0 {
 		return f
 	}
-	meanLatency := func(l *topology.MeshLink) time.Duration {
-		latency, _ := r.Mesh.LatencyModel(l) // the run has validated it
-		return latency.Mean()
-	}
+	links := &setting{Run: r}
+	meanLatency := func(l *topology.MeshLink) time.Duration { return links.direction(l.From, l.To).latency }
 	f.Cause = record.Diagnose(r, func() string {
 		return searchCause(r, f.Event, r.Mesh.TwoWayPlan(meanLatency, r.Mesh.Ranking((*schema.Scenario)(r.Scenario))))
 	})
@@ -50,21 +48,25 @@ func searchCause(r *record.Run, until *trace.Event, plan *earliest.Plan) string 
 
 // compareSearch describes how the simulator's path for a message is wrong, or returns "".
 func (n *node) compareSearch(plan *earliest.Plan, e *trace.Event) string {
-	it := &item{message: &message{origin: e.Origin, destination: e.Destination}, path: e.Path}
+	it := &item{message: &message{origin: e.Origin, destination: e.Destination, size: e.Size}, path: e.Path}
 	got, found := plan.Find(earliest.Query{
 		From: n.id, To: e.Destination, At: n.now, MaxHops: int(n.Scenario.Routing.MaxHops) - len(e.Path) + 1,
 		Avoid: func(id sim.NodeID) bool { return slices.Contains(e.Path, id) },
+		Send: func(l *earliest.Link, _ earliest.Contact, start clock.Time) clock.Time {
+			_, sent := n.finish(n.direction(l.From, l.To), start, e.Size)
+			return sent
+		},
 	})
-	want, arrival := n.firstContact(it)
+	want, times := n.firstContact(query{item: it})
 	var how string
 	switch {
 	case !found && want == nil:
 		return ""
 	case !found:
 		how = "it never reaches the destination, so it discards a path or its index of the plan lacks a link"
-	case got.Arrival < arrival:
+	case got.Arrival < times.arrival:
 		how = "it takes a hop that isn't allowed, or computes too early an arrival over one"
-	case got.Arrival > arrival:
+	case got.Arrival > times.arrival:
 		how = "it discards the earliest path, orders it after a later one, or computes too late an arrival over a hop"
 	case got.Next != want.To:
 		how = "it breaks a tie by hops or rank wrongly"

@@ -9,13 +9,13 @@ import (
 )
 
 // step is the state of a node's current step. In a step, a store drops its expired messages, handles the
-// input, reacts to changes of trust, stores new messages and requests the next one, in that order.
+// input, reacts to changes of trust, stores new messages, settles its requests and sends packets, in that order.
 type step struct {
 	logged  inputlog.Step // zero between steps
 	handled bool          // the expired messages are gone, and the input has been handled
 
 	trustChanges []sim.NodeID // peers whose trust_updated the router has yet to react to
-	silentTrust  bool         // trust may also change without an event; see offersAgain
+	hasSent      bool         // the packets that end the step are predicted
 
 	packet   *trace.Event // the transmission of the message that arrives, until finishArrival
 	arrival  *trace.Event // that message's first event at the node; nil if an adversary delays it
@@ -64,11 +64,7 @@ func (n *node) handleInput() {
 	case mesh.Timer:
 		if _, ofStore := n.logged.Owner.(mesh.ForwardingPolicy); ofStore { // no other protocol of the node forwards
 			n.handlePending()
-		} else {
-			n.silentTrust = n.Scenario.Trust.MinAge > 0 // a peer may reach min_age
 		}
-	case mesh.Do:
-		n.silentTrust = n.Overrides(cause) // it releases a peer's key
 	case mesh.Arrive:
 		if cause.Kind == trace.EnvelopeTransmitted && n.controls[n.envelope(cause)] == nil {
 			n.packet = cause
@@ -80,7 +76,9 @@ func (n *node) handleInput() {
 func (n *node) endStep() {
 	n.handleInput()
 	n.applyTrustChanges()
-	n.finishArrival()
+	if n.finishArrival(); !n.hasSent {
+		n.sendPackets()
+	}
 	n.checkOmission()
 	n.awaitExpiry() // only now, because the step may have evicted the message that expires first
 	n.step = step{}

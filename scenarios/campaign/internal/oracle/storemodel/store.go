@@ -39,18 +39,22 @@ type item struct {
 	expires clock.Time
 	copies  int32 // 0 once it has left
 	put     *trace.Event
+	holders map[sim.NodeID]bool // the neighbours that are known to have it
 }
 
 // store holds all that a node keeps across a crash that loses nothing.
 type store struct {
 	machine.State
-	held              map[*message]*item
-	byEntry, byExpiry []*item
-	used              int64
-	finished, dropped history
-	blocked           map[sim.NodeID]bool
-	routedAround      map[sim.NodeID]bool // the blocks at contact_graph's last search
-	seqno             uint64              // number of offers, tables and wants so far
+	held                  map[*message]*item
+	byEntry, byExpiry     []*item
+	used                  int64
+	finished, dropped     history
+	blocked               map[sim.NodeID]bool
+	routedAround          map[sim.NodeID]bool // the blocks at contact_graph's last search
+	seqno                 uint64              // number of offers and tables so far
+	timers                uint64              // number of the timers of contacts so far
+	losses                int64               // messages that were evicted, or that arrived and were not kept
+	uplinkFree, radioFree clock.Time
 	predictabilities
 
 	expiry   *input
@@ -100,19 +104,13 @@ func (n *node) expiryOf(m *message) clock.Time {
 	return m.created.Add(n.Lifetime)
 }
 
-// transfer predicts that the node sends a stored message, with some of its copies or none.
-func (n *node) transfer(it *item, copies int32, s action) {
-	if copies > 0 {
-		if it.copies -= copies; it.copies == 0 {
-			n.remove(it)
-			n.finished.add(it.message)
-		}
-		n.expect(action{
-			verb: forwards, message: it.message, copies: it.copies, used: n.used, rule: n.ruleOfCopies(), settings: "routing.strategy",
-		})
+// setCopies predicts that a message's copies change. Without any, it leaves the store.
+func (n *node) setCopies(it *item, copies int32) {
+	if it.copies = copies; copies == 0 {
+		n.remove(it)
+		n.finished.add(it.message)
 	}
-	s.verb, s.message, s.copies = sends, it.message, copies
-	n.expect(s)
+	n.expect(action{verb: forwards, message: it.message, copies: copies, used: n.used, rule: n.ruleOfCopies(), settings: "routing.strategy"})
 }
 
 func (n *node) remove(it *item) {
@@ -208,10 +206,11 @@ func (n *node) awaitExpiry() {
 type obstacle struct{ rule, text string }
 
 var (
-	onPath   = &obstacle{ruleRecipients, "has already visited that neighbour"}
-	heldBack = &obstacle{ruleRecipients, "must wait while the neighbour, its origin or its destination is blocked"}
-	tooLarge = &obstacle{ruleOffers, "exceeds the link's mtu"}
-	lastCopy = &obstacle{ruleSpray, "has one copy left, which is for the destination"}
+	onPath     = &obstacle{ruleRecipients, "has already visited that neighbour"}
+	heldBack   = &obstacle{ruleRecipients, "must wait while the neighbour, its origin or its destination is blocked"}
+	knownThere = &obstacle{ruleKnown, "is known to be there already"}
+	tooLarge   = &obstacle{ruleOffers, "exceeds the link's mtu"}
+	lastCopy   = &obstacle{ruleSpray, "has one copy left, which is for the destination"}
 )
 
 // obstacle returns why the node must not give a message to a peer, or nil.
@@ -219,7 +218,7 @@ func (n *node) obstacle(it *item, to sim.NodeID) *obstacle {
 	switch {
 	case slices.Contains(it.path, to):
 		return onPath
-	case n.strategy == "spray_and_wait" && it.copies == 1 && it.destination != to:
+	case n.strategy == "spray_and_wait" && it.copies == 1 && it.destination != to && !n.hasGiven(it, to):
 		return lastCopy
 	case n.strategy != "contact_graph" && n.exceedsMTU(it.size, to):
 		return tooLarge
@@ -227,6 +226,12 @@ func (n *node) obstacle(it *item, to sim.NodeID) *obstacle {
 		return heldBack
 	}
 	return nil
+}
+
+// hasGiven reports whether a neighbour has been sent copies in the current contact, which it may ask for again.
+func (n *node) hasGiven(it *item, to sim.NodeID) bool {
+	t := n.latestContact(to)
+	return t != nil && t.given[it] > 0
 }
 
 func (n *node) exceedsMTU(size int64, to sim.NodeID) bool {
