@@ -47,7 +47,7 @@ traffic = [{ from = "n0", to = "*", arrivals = "periodic", interval = "15m", siz
 topology = { kind = "line", nodes = 2 }
 radio = { preset = "long_fast", access = "aloha" }
 routing.strategy = "prophet"
-traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, "20 of the 20 receptions lost to overlapping frames"},
+traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, ""}, // its timers vary at random
 	} {
 		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text), "x.toml")
 		require.NoError(t, err)

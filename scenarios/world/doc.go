@@ -51,6 +51,7 @@
 //	node/KEY/announce         jitter: announcement number
 //	node/KEY/claims           retry jitter: the claim's key; copy is
 //	                          rounds × (tries + 1) + tries so far
+//	node/KEY/store            jitter of a store's timers on radios: (0, timer number)
 //	node/KEY/adversary        dropping, tampering: message; equivocation: (peer, fact index)
 //	node/KEY/draws            NodeEnv.Draws: chosen by the custom node
 //	source/URI/secret         secret of a knowledge source: 0

@@ -49,7 +49,7 @@ func (*positions) Emit(*trace.Event) {}
 func (t *positions) finish() {
 	tracks, cut := t.run.Tracks, t.run.chosen
 	if tracks == nil {
-		t.run.note(`the table is empty: positions need a scenario with topology.kind = "field", or a trace of one that this engine version can repeat`)
+		t.run.note(`the table is empty: positions need a scenario with topology.kind = "field", or a trace of one from this engine or an older one`)
 		return
 	}
 	if tracks.Projected {

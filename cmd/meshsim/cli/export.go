@@ -150,6 +150,9 @@ func (a *app) export(name string, f exportFlags) error {
 	if err := source.describe(run); err != nil {
 		return err
 	}
+	if run.Tracks != nil && source.refusal != nil {
+		a.printNotes([]string{"the positions come from the trace's scenario, but no rerun confirms them, because an older engine recorded it"})
+	}
 	f.nodes = nodesOf(source.scenario, f.nodes)
 	if run.Cut, err = f.cut(source.header.Names); err != nil {
 		return err
@@ -408,7 +411,7 @@ func (s *exportSource) describe(run *export.Run) (err error) {
 		return nil
 	}
 	run.Unmeasured = func(t time.Duration) bool { return t < x.Measure.Warmup || t > x.Duration-x.Measure.Drain }
-	if run.Table == "positions" && s.refusal == nil { // another engine may move nodes differently
+	if run.Table == "positions" && s.header.Engine <= scenarios.Engine { // a later engine may move nodes differently
 		run.Tracks, err = graphview.Tracks(x)
 	}
 	return err

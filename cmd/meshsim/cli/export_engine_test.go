@@ -32,7 +32,8 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 		for _, unconfirmed := range []string{changed, older[:end]} {
 			got := exportOf(unconfirmed)
 			if text == ferry {
-				assert.Contains(t, got.stderr, "the table is empty")
+				assert.Equal(t, want.stdout, got.stdout)
+				assert.Contains(t, got.stderr, "no rerun confirms them")
 				continue
 			}
 			assert.Equal(t, exitBadInput, got.status)
