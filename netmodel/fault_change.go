@@ -1,6 +1,10 @@
 package netmodel
 
-import "slices"
+import (
+	"slices"
+
+	"meshsim/sim"
+)
 
 // linkChanger is a Fault that changes properties of links. A copy is judged by the link
 // as it was when the copy was handed over, even if that happens later. Only the rate
@@ -72,6 +76,9 @@ func (l *link) specOf(c *change) *LinkSpec {
 		return &l.spec
 	}
 }
+
+// Bandwidth returns a link's LinkSpec.Bandwidth under the active faults.
+func (n *Network) Bandwidth(from, to sim.NodeID) int64 { return n.link(from, to).spec.Bandwidth }
 
 // updateChanges recomputes what the active faults make of links, and tells routing which
 // mean latencies changed.

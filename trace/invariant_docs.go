@@ -10,9 +10,9 @@ type InvariantDoc struct {
 // InvariantDocs describes the invariants, one row per checker.
 var InvariantDocs = []InvariantDoc{
 	{"conservation", "Every packet is accounted for: after each event, created = delivered + dropped + in flight, and the packets in flight are exactly those held by links and nodes.", "all"},
-	{"hop_limit", "No envelope is delivered after more than `routing.max_hops` links.", "all"},
+	{"hop_limit", "No envelope is delivered after more links than the scenario's highest `max_hops`. The oracle `forwarding` checks each envelope's own limit.", "all"},
 	{"no_revisit", "No honest node processes an envelope twice, as long as it remembers the id (`routing.seen_max`).", "all without stores"},
-	{"store", "No store exceeds its size, no expired message is sent, no node receives a message twice, and the copies of `spray_and_wait` add up to at most `store.copies`, unless a packet arrives that its sender took for failed. Adversaries are exempt.", "with [stores](../protocols.md#stores)"},
+	{"store", "No store exceeds its size, no expired message is sent, no node receives a message twice, and the copies of `spray_and_wait` add up to at most `store.copies`, plus those of transfers that their senders wrongly took for failed. Adversaries are exempt.", "with [stores](../protocols.md#stores)"},
 	{"radio", "A node's frames never overlap, it receives nothing while it sends (unless `radio.collisions = false`), and its air time in any hour is within `radio.duty_cycle`.", "with [radios](../radio.md)"},
 	{"loop_free", "The next hops towards a destination never form a loop.", "`routing.strategy = \"distance_vector\"`"},
 	{"trust_transitions", "Trust levels change only as the [table of evidence](../protocols.md#trust) allows.", "with handshakes"},

@@ -37,12 +37,15 @@ type storedMessage struct {
 	receivers           map[sim.NodeID]int   // with their Stores.received at the delivery
 
 	// multiplied is true if an adversary sent a packet, or a link duplicated one. Honest nodes
-	// can then store more copies than the origin had. So they can if a holder wrongly took a transfer for failed.
+	// can then store more copies than the origin had.
 	multiplied bool
-	crossed    map[[2]sim.NodeID]bool // under spray_and_wait, the links that its packets have taken
-	resentTo   []sim.NodeID           // the receivers of the links that they have taken again
-	former     []sim.NodeID           // the nodes that have dropped it from their stores
-	cutAt      clock.Time             // of the latest drop on a link
+
+	surplus  int64                  // copies that may exist twice, because a holder wrongly took their transfer for failed
+	setAside map[sim.NodeID]int64   // copies that holders have parted with, and may take back
+	crossed  map[[2]sim.NodeID]bool // under spray_and_wait, the links that its packets have taken
+	resentTo []sim.NodeID           // the receivers of the links that they have taken again
+	former   []sim.NodeID           // the nodes that have dropped it from their stores
+	cutAt    clock.Time             // of the latest drop on a link
 }
 
 // NewStores returns the checker of "store", and makes it the source of m's store metrics. The
@@ -147,9 +150,11 @@ func (s *Stores) put(e *Event, m *storedMessage) {
 	if !held && !m.broadcast { // the delivery of a broadcast was counted
 		s.countTransfer(e, m)
 	}
-	takenBack := held && int64(e.Copies) > before && m.cutAt != e.T // although no link has dropped them
-	arrivesTwice := !held && slices.Contains(m.resentTo, e.Node) && slices.Contains(m.former, e.Node)
-	m.multiplied = m.multiplied || takenBack || arrivesTwice
+	if held && s.cfg.Copies > 0 {
+		m.recount(e, int64(e.Copies)-before)
+	} else if slices.Contains(m.resentTo, e.Node) && slices.Contains(m.former, e.Node) { // they arrive twice
+		m.surplus += int64(e.Copies)
+	}
 	if s.remove(e.Node, m); e.LeavesStore() {
 		s.received[e.Node]++ // the node remembers it as if it was delivered
 		return
@@ -166,6 +171,17 @@ func (s *Stores) put(e *Event, m *storedMessage) {
 	s.sum.Held++
 	s.notePeak(*used)
 	s.checkLimits(e, m)
+}
+
+// recount follows a change of a holder's copies. A holder can take back only those that it has set aside.
+func (m *storedMessage) recount(e *Event, change int64) {
+	if m.setAside == nil {
+		m.setAside = map[sim.NodeID]int64{}
+	}
+	change = min(change, m.setAside[e.Node])
+	if m.setAside[e.Node] -= change; change > 0 && m.cutAt != e.T { // no link has dropped them
+		m.surplus += change
+	}
 }
 
 func (m *storedMessage) cross(from, to sim.NodeID) {

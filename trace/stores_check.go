@@ -26,7 +26,7 @@ func (s *Stores) checkLimits(e *Event, m *storedMessage) {
 		return fmt.Sprintf("%s stores %d bytes; the limit is %d", node, used.Bytes, size.Bytes)
 	})
 	if s.cfg.Copies > 0 && !m.multiplied {
-		s.check(e, m.copies <= s.cfg.Copies, func() string {
+		s.check(e, m.copies <= s.cfg.Copies+m.surplus, func() string {
 			return fmt.Sprintf("%s stores envelope %s, which brings its copies to %d; the limit is %d", node, e.ID, m.copies, s.cfg.Copies)
 		})
 	}

@@ -100,6 +100,9 @@ func (k *Carrier) Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trace
 
 // Tell implements mesh.Protocol.
 func (k *Carrier) Tell(c *mesh.Context, in *mesh.Input) {
+	if in.Kind == mesh.Start { // a crash has dropped their packets
+		k.uplink, k.radio = transmitter{}, transmitter{}
+	}
 	if in.Kind != mesh.Timer || in.Tag < sendTimer {
 		k.strategy.Tell(c, in)
 	}

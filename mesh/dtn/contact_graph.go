@@ -109,10 +109,12 @@ func (g *contactGraph) TrustChanged(c *mesh.Context, peer sim.NodeID) {
 
 // interrupt handles a link that goes down. The node keeps a message that has not left it completely.
 func (g *contactGraph) interrupt(c *mesh.Context, l *plannedLink) {
-	if g.finishTransfer(l); l.inTransfer != nil {
-		l.queue, l.inTransfer = slices.Insert(l.queue, 0, l.inTransfer), nil
-	}
-	if l.down, l.free = true, 0; len(l.queue) > 0 {
+	g.finishTransfer(l)
+	l.cut()
+	if l.down = true; l.inTransfer != nil { // messages for other links may have lacked the time that this frees
+		l.inTransfer = nil
+		g.routeAll(c)
+	} else if len(l.queue) > 0 {
 		g.routeAgain(c, l)
 	}
 }

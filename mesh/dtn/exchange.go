@@ -174,6 +174,7 @@ func (x *exchange) end(c *mesh.Context, peer sim.NodeID) {
 		return
 	}
 	t.ended, x.contacts = true, slices.Delete(x.contacts, place, place+1)
+	t.cut()
 	x.suspendRequests(c, t)
 	x.abortTransfer(c, t)
 	oldest := x.dropped.added

@@ -25,6 +25,9 @@ type offers struct {
 	pauses      int // since the latest answer
 }
 
+// mostPauses bounds the doublings of a pause, because the end of a partition is silent.
+const mostPauses = 5
+
 // advert is an offer or a table. The peer answers it with a want.
 type advert struct {
 	seqno   uint64  // 0 until it is sent
@@ -108,6 +111,9 @@ func (x *exchange) TrustChanged(c *mesh.Context, peer sim.NodeID) {
 // lost messages, or has missed or forgotten the earlier offers.
 func (x *exchange) takeFirst(t *contact, p *payload) {
 	forgot := false
+	if p.restarted { // it was silent because it was down
+		t.pausedUntil, t.pauses = 0, 0
+	}
 	if x.epochs[t.peer] != p.epoch {
 		x.epochs[t.peer] = p.epoch
 		for it := x.store.oldest; it != nil; it = it.newer {
@@ -195,7 +201,7 @@ func (x *exchange) sendAdvert(c *mesh.Context, t *contact, a *advert) {
 	transmission := max(0, t.free.Sub(x.now))
 	if t.Radio {
 		t.pausedUntil = x.now.Add(doubled(3*transmission, t.pauses))
-		t.pauses++
+		t.pauses = min(t.pauses+1, mostPauses)
 	}
 	x.after(c, t, x.patience(t, transmission, a.repeats), func(*mesh.Context) {
 		if t.unanswered[a.seqno] != nil {

@@ -34,16 +34,30 @@ type link struct {
 	Link
 	index  int        // in Config.Neighbours
 	free   clock.Time // when its latest packet has left
-	shared *clock.Time
+	shared *transmitter
+}
+
+// transmitter is a node's radio or uplink.
+type transmitter struct {
+	free clock.Time
+	user int // the index of the link that has the latest packet
 }
 
 // freeAt returns when the link can take the next packet.
-func (l *link) freeAt() clock.Time { return max(l.free, *l.shared) }
+func (l *link) freeAt() clock.Time { return max(l.free, l.shared.free) }
 
 // occupy notes that the link takes a packet.
 func (l *link) occupy(now clock.Time, bytes int64) {
 	if l.Out != nil {
-		*l.shared, l.free = l.Out(now, bytes)
+		l.shared.free, l.free = l.Out(now, bytes)
+		l.shared.user = l.index
+	}
+}
+
+// cut notes that the link is down. Its packet leaves the uplink, but a radio goes on sending it.
+func (l *link) cut() {
+	if l.free = 0; !l.Radio && l.shared.user == l.index {
+		l.shared.free = 0
 	}
 }
 
@@ -52,7 +66,7 @@ func (l *link) occupy(now clock.Time, bytes int64) {
 // them. Its times are true times, because they stand for the state of transmitters.
 type pacer struct {
 	now           clock.Time // of the current step
-	uplink, radio clock.Time // when they are free
+	uplink, radio transmitter
 	sendAt        clock.Time // of the earliest timer for a busy link, or clock.Never
 	sendTimers    uint64     // number of that timer
 }

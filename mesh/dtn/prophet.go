@@ -114,7 +114,7 @@ func (p *predictabilities) learn(peer sim.NodeID, table []prediction) {
 // predictabilities would never cross more than one permanent link.
 func (x *exchange) sendTables(c *mesh.Context, t *contact, first bool) {
 	if x.prophet.Exchange > 0 {
-		x.after(c, t, x.prophet.Exchange, func(c *mesh.Context) { x.sendTables(c, t, false) })
+		x.after(c, t, x.untilNextTable(t), func(c *mesh.Context) { x.sendTables(c, t, false) })
 	}
 	if t.tables > 0 { // the previous table is still being repeated
 		return
@@ -128,6 +128,16 @@ func (x *exchange) sendTables(c *mesh.Context, t *contact, first bool) {
 		t.tables++
 	}
 	x.schedule(t)
+}
+
+// untilNextTable returns the time between tables. On a slow radio, the usual one would fill the channel.
+func (x *exchange) untilNextTable(t *contact) time.Duration {
+	const share, entry = 500, 50 // tables get about 1/share of a radio's time; bytes
+	if !t.Radio {
+		return x.prophet.Exchange
+	}
+	each := t.Out.takes(x.now, entry*int64(len(x.prophet.table)+1))
+	return max(x.prophet.Exchange, share*time.Duration(len(x.contacts))*each)
 }
 
 // takeTable counts each table as an encounter. Its weight grows with the time since the previous one,

@@ -13,7 +13,7 @@ func (b *Builder) carrier(env world.NodeEnv) *dtn.Carrier {
 	c := dtn.Config{
 		Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, MTUs: b.mtus(env),
 		Limits: b.limitsOf(env.Self), SeenMax: int(b.Scenario.Routing.SeenMax), Retry: s.Retry,
-		Link: func(peer sim.NodeID) dtn.Link { return b.storeLink(env.Self, peer) }, Now: env.Now,
+		Link: func(peer sim.NodeID) dtn.Link { return b.storeLink(&env, peer) }, Now: env.Now,
 		Chance: b.Scenario.Seed.Stream("node/" + b.Mesh.Nodes[env.Self].Key + "/store"),
 	}
 	switch b.Scenario.Routing.Strategy {

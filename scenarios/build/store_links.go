@@ -7,6 +7,7 @@ import (
 	"meshsim/mesh/dtn"
 	"meshsim/netmodel"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
@@ -15,12 +16,32 @@ type direction struct {
 	radio   bool
 	latency time.Duration // 0 for a radio
 	pace    dtn.Pace
+	wire    *topology.MeshLink // nil for a radio
 }
 
 // storeLink returns what a store knows of its link to a neighbour.
-func (b *Builder) storeLink(from, to sim.NodeID) dtn.Link {
-	out, in := b.direction(from, to), b.direction(to, from)
-	return dtn.Link{Radio: out.radio, RoundTrip: out.latency + in.latency, Out: out.pace, In: in.pace}
+func (b *Builder) storeLink(env *world.NodeEnv, peer sim.NodeID) dtn.Link {
+	out, in := b.direction(env.Self, peer), b.direction(peer, env.Self)
+	return dtn.Link{
+		Radio: out.radio, RoundTrip: out.latency + in.latency,
+		Out: b.followRaises(out, env.Bandwidth), In: b.followRaises(in, env.Bandwidth),
+	}
+}
+
+// followRaises returns the planned pace, except while a fault makes the link faster. A slower link needs
+// no such care: its queue takes the packets.
+func (b *Builder) followRaises(d direction, bandwidth func(from, to sim.NodeID) int64) dtn.Pace {
+	if d.pace == nil || d.radio || len(b.Faults) == 0 {
+		return d.pace
+	}
+	return func(start clock.Time, bytes int64) (shared, done clock.Time) {
+		shared, done = d.pace(start, bytes)
+		if now := bandwidth(d.wire.From, d.wire.To); now != int64(d.wire.Bandwidth) && now != netmodel.Stalled {
+			_, changed := b.cross(d.wire, netmodel.Latency{}, now, start, bytes)
+			done = min(done, changed)
+		}
+		return shared, done
+	}
 }
 
 // direction returns the zero value if there is no link.
@@ -34,7 +55,7 @@ func (b *Builder) direction(from, to sim.NodeID) direction {
 		d = direction{radio: true, pace: b.radioPace}
 	} else if l != nil {
 		latency, _ := b.Mesh.LatencyModel(l) // the links are built already
-		d = direction{latency: latency.Mean(), pace: b.wirePace(l, latency)}
+		d = direction{latency: latency.Mean(), pace: b.wirePace(l, latency), wire: l}
 	}
 	if b.directions == nil {
 		b.directions = map[topology.Ends]direction{}
@@ -53,16 +74,22 @@ func (b *Builder) radioPace(start clock.Time, bytes int64) (shared, done clock.T
 	return start.Add(takes), start.Add(takes)
 }
 
-// wirePace follows the slowest of the uplink, the link and the downlink. It is nil if none has a limit.
+// wirePace returns nil if neither the link, the uplink nor the downlink has a limit.
 func (b *Builder) wirePace(l *topology.MeshLink, latency netmodel.Latency) dtn.Pace {
-	up, down := int64(b.Mesh.Nodes[l.From].Uplink.Bandwidth), int64(b.Mesh.Nodes[l.To].Downlink.Bandwidth)
+	up, down := b.Mesh.Nodes[l.From].Uplink.Bandwidth, b.Mesh.Nodes[l.To].Downlink.Bandwidth
 	if _, recorded := latency.Records(); !recorded && l.Bandwidth == 0 && up == 0 && down == 0 {
 		return nil
 	}
 	return func(start clock.Time, bytes int64) (shared, done clock.Time) {
-		var access netmodel.Latency // has no profile
-		bytes += l.Header
-		shared = access.Finish(up, start, bytes)
-		return shared, max(shared, latency.Finish(int64(l.Bandwidth), start, bytes), access.Finish(down, start, bytes))
+		return b.cross(l, latency, int64(l.Bandwidth), start, bytes)
 	}
+}
+
+// cross is a Pace that follows the slowest of the uplink, the link and the downlink.
+func (b *Builder) cross(l *topology.MeshLink, latency netmodel.Latency, rate int64, start clock.Time, bytes int64) (_, _ clock.Time) {
+	var access netmodel.Latency // has no profile
+	up, down := int64(b.Mesh.Nodes[l.From].Uplink.Bandwidth), int64(b.Mesh.Nodes[l.To].Downlink.Bandwidth)
+	bytes += l.Header
+	shared := access.Finish(up, start, bytes)
+	return shared, max(shared, latency.Finish(rate, start, bytes), access.Finish(down, start, bytes))
 }

@@ -90,6 +90,8 @@ func (w *World) createNode(id sim.NodeID) error {
 		Sync: stream("sync"), Announce: stream("announce"), Adversary: stream("adversary"), Session: stream("session"),
 		Adaptive: stream("adaptive"),
 		Queued:   func(e trace.EnvelopeID) (mesh.Queued, bool) { return w.nodes[id].radio.queued(e) },
+
+		Bandwidth: func(from, to sim.NodeID) int64 { return w.net.Bandwidth(from, to) },
 	})
 	if err != nil {
 		return fmt.Errorf("node %s: %w", spec.ID, err)

@@ -92,6 +92,9 @@ type NodeEnv struct {
 	// may call it, and only during a step.
 	Queued func(trace.EnvelopeID) (mesh.Queued, bool)
 
+	// Bandwidth returns the bit/s of a wire under the current faults: 0 means no limit, or it is netmodel.Stalled.
+	Bandwidth func(from, to sim.NodeID) int64
+
 	Now func() clock.Time // true time, which only programs may know: their monotonic clock follows it
 	// Monotonic returns the node's clock without the jumps that skews cause. It drifts with that clock.
 	Monotonic func() clock.Time

@@ -141,3 +141,48 @@ func TestRetriesOnARadioLeaveLockstep(t *testing.T) {
 	result, _ := runBacklog(t, "a,z,10s,200s,\n", 1, "link={}", `radio={preset="short_fast",access="aloha"}`, "store.retry=5s")
 	assert.EqualValues(t, 1, result.Metrics.Traffic.Delivered)
 }
+
+func TestStoresResumeAtOnce(t *testing.T) {
+	t.Parallel()
+	const (
+		uplink = `node_defaults.uplink=80kbit/s`
+		behind = `traffic=[{from="a",to="b",arrivals="periodic",interval="1s",count=1,size=1000000},` +
+			`{from="a",to="z",start="4s",arrivals="periodic",interval="1s",count=5,size=100}]`
+	)
+	for name, c := range map[string]struct {
+		contacts string
+		set      []string
+	}{
+		"a contact ends during a transfer": {"a,b,10s,12s,\na,z,20s,60s,\n", []string{uplink, behind}},
+		"a fault cuts a planned transfer": {"a,b,0s,200s,\na,z,20s,60s,\n", []string{
+			uplink, behind, "routing.strategy=contact_graph", `fault=[{kind="link_down",links=["a->b"],at="15s"}]`,
+		}},
+		"the sender restarts": {"a,b,0s,3s,\na,z,20s,60s,\n", []string{
+			uplink, behind, `fault=[{kind="crash",nodes="a",at="2s",until="3500ms",lose="nothing"}]`,
+		}},
+		"a fault raises the rate": {"a,z,10s,12s,\n", []string{
+			"link.bandwidth=1kbit/s", `fault=[{kind="link_set",links=["a<->z"],at="5s",set={bandwidth="1Mbit/s"}}]`,
+		}},
+		"a radio's neighbour returns": {"a,z,0s,10h,\n", []string{
+			"link={}", "radio.preset=short_fast", "duration=101m", `fault=[{kind="crash",nodes="z",at="60s",until="100m"}]`,
+			`traffic=[{from="a",to="z",start="100s",arrivals="periodic",interval="60s",count=5,size=50}]`,
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			result, _ := runBacklog(t, c.contacts, 5, c.set...)
+			assert.EqualValues(t, 5, result.Metrics.Traffic.Delivered)
+		})
+	}
+}
+
+func TestProphetLeavesASlowRadioFree(t *testing.T) {
+	t.Parallel()
+	result, _ := runIn(t, fstest.MapFS{}, `version = 2
+duration = "3h"
+topology = { kind = "full", nodes = 5 }
+radio.preset = "long_fast"
+routing.strategy = "prophet"
+expect = [{ at_end = "radio.busy.max < 0.1" }]
+`)
+	assert.Equal(t, scenarios.Passed, result.Verdict)
+}

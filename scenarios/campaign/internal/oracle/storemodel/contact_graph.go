@@ -47,12 +47,13 @@ func (g *contactGraph) hop(peer sim.NodeID) *nextHop {
 func (g *contactGraph) linkChanged(peer sim.NodeID, up bool) {
 	h := g.hop(peer)
 	if h.down = !up; h.down {
-		if g.finishTransfer(h); h.sending != nil {
-			h.queue = slices.Insert(h.queue, 0, h.sending)
-		}
-		h.sending, h.free = nil, 0
+		g.finishTransfer(h)
+		g.cut(&h.line)
 	}
-	if up || len(h.queue) > 0 {
+	if h.down && h.sending != nil {
+		h.sending = nil
+		g.searchAll()
+	} else if up || len(h.queue) > 0 {
 		g.searchAgain(h)
 	}
 }
@@ -140,7 +141,7 @@ func (g *contactGraph) send() clock.Time {
 		if h.queue, g.turns = h.queue[1:], append(g.turns, h); it.copies == 0 {
 			continue
 		}
-		if _, done := g.finish(h.direction, g.now, it.size); done > h.endsAt {
+		if _, done := g.finishNow(h.direction, it.size); done > h.endsAt {
 			g.stored(it)
 			continue
 		}

@@ -126,6 +126,7 @@ func (x *exchange) linkChanged(peer sim.NodeID, up bool) {
 	}
 	t.Note(x.trigger)
 	t.ended, x.open = true, slices.Delete(x.open, i, i+1)
+	x.cut(&t.line)
 	for _, r := range t.requests {
 		x.release(r)
 		x.unfinished[peer] = append(x.unfinished[peer], r.message)

@@ -31,7 +31,7 @@ traffic = [{ from = "n0", to = "n2", interval = "3s", start = "1s", count = 2, a
 	r := record.New(s, m)
 	r.Result, err = s.Run(r.Options(scenarios.Options{}))
 	require.NoError(t, err)
-	require.Nil(t, Check(r, nil))
+	require.Nil(t, Check(r, nil, nil))
 	return r
 }
 
@@ -66,7 +66,7 @@ func TestSilentTimerMustFireOnTime(t *testing.T) {
 				})
 				require.GreaterOrEqual(t, i, 0)
 				edit(&steps[i])
-				f := Check(r, nil)
+				f := Check(r, nil, nil)
 				require.NotNil(t, f)
 				assert.Equal(t, ruleLifetime, f.Rule)
 				assert.Equal(t, clock.Time(c.due), f.Time())
@@ -83,7 +83,7 @@ func TestOffersOfADelayerAreChecked(t *testing.T) {
 	})
 	require.GreaterOrEqual(t, i, 0)
 	r.SetPayload(r.Events[i].ID, `{"seqno":1}`, true)
-	f := Check(r, nil)
+	f := Check(r, nil, nil)
 	require.NotNil(t, f)
 	assert.Equal(t, ruleOffers, f.Rule)
 }

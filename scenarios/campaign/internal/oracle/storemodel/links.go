@@ -2,9 +2,12 @@ package storemodel
 
 import (
 	"math/bits"
+	"slices"
+	"sort"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -18,7 +21,42 @@ type direction struct {
 	latency        time.Duration
 	header         int64
 	up, own, down  schema.BitRate
+	changes        []rateChange                                   // by faults, in order
 	recorded       func(start clock.Time, bytes int64) clock.Time // nil unless a profile gives the rate
+}
+
+// rateChange is the bandwidth that faults give a link from an event on.
+type rateChange struct {
+	seq  uint64
+	rate schema.BitRate
+}
+
+// readRateChanges follows the link_set faults. Of several, the one that began last wins.
+func (s *setting) readRateChanges(changes []*faultmodel.Change) {
+	active := map[*direction][]*faultmodel.Outage{}
+	for _, c := range changes {
+		for _, o := range c.Outages {
+			if c.Event == nil || o.Effect != faultmodel.Set || bandwidthOf(o) == nil {
+				continue
+			}
+			for _, ends := range o.Links {
+				d := s.direction(ends.From, ends.To)
+				if active[d] = slices.DeleteFunc(active[d], func(other *faultmodel.Outage) bool { return other == o }); c.Begins {
+					active[d] = append(active[d], o)
+				}
+				change := rateChange{c.Event.Seq, d.own}
+				if n := len(active[d]); n > 0 {
+					change.rate = *bandwidthOf(active[d][n-1])
+				}
+				d.changes = append(d.changes, change)
+			}
+		}
+	}
+}
+
+func bandwidthOf(o *faultmodel.Outage) *schema.BitRate {
+	k, _ := o.Fault.Kind.(schema.LinkChange)
+	return k.Set.Bandwidth
 }
 
 func (s *setting) direction(from, to sim.NodeID) *direction {
@@ -74,9 +112,20 @@ func serialized(start clock.Time, bytes int64, rate schema.BitRate) clock.Time {
 	return start.Add(time.Duration(min(ns+min(rest, 1), uint64(clock.Never))))
 }
 
+// finishNow is like finish for a packet that starts now, at the rate that a fault has set if that is faster.
+func (n *node) finishNow(d *direction, bytes int64) (shared, done clock.Time) {
+	shared, done = n.finish(d, n.now, bytes)
+	i := sort.Search(len(d.changes), func(i int) bool { return d.changes[i].seq >= n.logged.First })
+	if i == 0 || d.radio || d.changes[i-1].rate == d.own || d.changes[i-1].rate < 0 {
+		return shared, done
+	}
+	_, changed := n.finish(&direction{header: d.header, up: d.up, own: d.changes[i-1].rate, down: d.down}, n.now, bytes)
+	return shared, min(done, changed)
+}
+
 // takes returns the time that a packet needs if it starts now.
 func (n *node) takes(d *direction, bytes int64) time.Duration {
-	_, done := n.finish(d, n.now, bytes)
+	_, done := n.finishNow(d, bytes)
 	return done.Sub(n.now)
 }
 
@@ -97,7 +146,17 @@ func (n *node) freeAt(l *line) clock.Time { return max(l.free, *n.transmitter(l)
 
 func (n *node) occupy(l *line, bytes int64) {
 	if l.limited {
-		*n.transmitter(l), l.free = n.finish(l.direction, n.now, bytes)
+		*n.transmitter(l), l.free = n.finishNow(l.direction, bytes)
+	}
+	if l.limited && !l.radio {
+		n.uplinkUser = l.direction
+	}
+}
+
+// cut frees a link that goes down, and the uplink if its packet is there.
+func (n *node) cut(l *line) {
+	if l.free = 0; n.uplinkUser == l.direction {
+		n.uplinkFree = 0
 	}
 }
 

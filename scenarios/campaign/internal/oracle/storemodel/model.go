@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/campaign/internal/oracle/faultmodel"
 	"meshsim/scenarios/campaign/internal/oracle/machine"
 	"meshsim/scenarios/campaign/internal/oracle/record"
 	"meshsim/scenarios/schema"
@@ -19,9 +20,10 @@ import (
 
 // Check returns the first violation in a run with stores, or nil. The faults must have no random
 // choices left.
-func Check(r *record.Run, faults []schema.Fault) *record.Finding {
+func Check(r *record.Run, faults []schema.Fault, changes []*faultmodel.Change) *record.Finding {
 	replayer := machine.New(r)
 	m := newModel(r, faults, replayer)
+	m.readRateChanges(changes)
 	replayer.Replay(topics, nil, func(e *trace.Event) *record.Finding {
 		if e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd {
 			m.changeClocks(e)

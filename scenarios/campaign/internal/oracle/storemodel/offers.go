@@ -77,6 +77,9 @@ func (x *exchange) trustChanged(peer sim.NodeID) {
 
 func (x *exchange) receiveFirst(t *contact, c *control) {
 	again := c.restarted || t.acknowledged || !t.offering
+	if c.restarted {
+		t.pausedUntil, t.pauses = 0, 0
+	}
 	if x.epochs[t.peer] != c.epoch {
 		x.epochs[t.peer] = c.epoch
 		clear(t.given)
@@ -167,7 +170,7 @@ func (x *exchange) sendAdvert(t *contact, a *advert) {
 	x.sendControl(t, c, a.rule)
 	transmission := max(0, t.free.Sub(x.now))
 	if t.radio {
-		t.pausedUntil, t.pauses = x.now.Add(doubled(3*transmission, t.pauses)), t.pauses+1
+		t.pausedUntil, t.pauses = x.now.Add(doubled(3*transmission, t.pauses)), min(t.pauses+1, 5)
 	}
 	x.after(t, x.patience(t, transmission, a.repeats), ruleRetries, func() {
 		if t.unanswered[a.seqno] != nil {

@@ -3,6 +3,7 @@ package storemodel
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/scenarios/schema"
@@ -64,7 +65,11 @@ func (n *node) age() {
 // sendTables queues the parts of the node's table, at the start of a contact and at each later exchange.
 // A repeat has the same values.
 func (x *exchange) sendTables(t *contact, first bool) {
-	x.after(t, x.Prophet.Exchange, ruleProphet, func() { x.sendTables(t, false) })
+	wait := x.Prophet.Exchange
+	if t.radio {
+		wait = max(wait, 500*time.Duration(len(x.open))*x.takes(t.direction, 50*int64(len(x.values)+1)))
+	}
+	x.after(t, wait, ruleProphet, func() { x.sendTables(t, false) })
 	if t.tables > 0 {
 		return
 	}

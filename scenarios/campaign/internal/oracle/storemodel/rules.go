@@ -21,6 +21,7 @@ const (
 
 // newRouter returns the model of the node's strategy.
 func (n *node) newRouter() router {
+	n.uplinkFree, n.radioFree = 0, 0
 	if n.strategy == "contact_graph" {
 		return newContactGraph(n)
 	}

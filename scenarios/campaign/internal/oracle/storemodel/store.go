@@ -55,6 +55,7 @@ type store struct {
 	timers                uint64              // number of the timers of contacts so far
 	losses                int64               // messages that were evicted, or that arrived and were not kept
 	uplinkFree, radioFree clock.Time
+	uplinkUser            *direction
 	predictabilities
 
 	expiry   *input
