@@ -19,7 +19,8 @@ const (
 	Period = 100
 
 	// minLarge is the minimum number of large scenarios in a period that have a given feature or word.
-	minLarge = 3
+	// The presets of radios are too many for that, and differ only in their numbers.
+	minLarge, minLargePreset = 3, 2
 
 	// Percentages of scenarios with radios. The large ones must have room for every preset.
 	largeRadios, closeUpRadios = 36, 12
@@ -153,7 +154,11 @@ func (d *design) coverValues(details bool) {
 	// Backwards, because later factors have more conditions and so fit into fewer rows.
 	for _, v := range slices.Backward(slices.Concat(d.values...)) {
 		var taken []int
-		for d.factors[v.factor].detail == details && len(taken) < minLarge {
+		needed := minLarge
+		if d.factors[v.factor].name == "radio.preset" {
+			needed = minLargePreset
+		}
+		for d.factors[v.factor].detail == details && len(taken) < needed {
 			taken = append(taken, d.place(append(slices.Clip(v.pins), large), taken))
 		}
 	}
