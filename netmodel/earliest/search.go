@@ -25,7 +25,7 @@ type Query struct {
 // Path describes a path in time by its first contact and its end.
 type Path struct {
 	Next    sim.NodeID
-	Contact Contact // with Next; it may have begun before the time of the query
+	Contact Contact    // with Next; it may have begun before the time of the query
 	Sent    clock.Time // when the message has left on that contact
 	Arrival clock.Time
 	Hops    int
