@@ -75,7 +75,9 @@ func (m *Metrics) attributePending() {
 	past, lists := t.pastAt(place), &m.misses.lists
 	m.undoAttribution(&past.account)
 	head := lists.head(&past.account)
-	wanted := past.missing > 0 || m.misses.annotates && !past.arrived
+	// A late copy may revive a broadcast that the ledger has forgotten. Its receivers have their causes already.
+	forgotten := ended.destination == sim.Everyone && past.message.seq == 0
+	wanted := past.missing > 0 || m.misses.annotates && !past.arrived && !forgotten
 	if !wanted || !m.spreads(ended) && (*head == 0 || lists.at(*head).next == 0) {
 		return
 	}

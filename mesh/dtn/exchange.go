@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -60,6 +61,8 @@ type contact struct {
 	restarted bool // it began because the node started, which the peer can't notice
 	tables    int  // unanswered parts of prophet's table
 	refreshed bool // that table is not the contact's first
+	tableSize int  // its entries
+	tableAt   clock.Time
 
 	offers
 	wants

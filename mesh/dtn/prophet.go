@@ -114,13 +114,13 @@ func (p *predictabilities) learn(peer sim.NodeID, table []prediction) {
 // predictabilities would never cross more than one permanent link.
 func (x *exchange) sendTables(c *mesh.Context, t *contact, first bool) {
 	if x.prophet.Exchange > 0 {
-		x.after(c, t, x.untilNextTable(t), func(c *mesh.Context) { x.sendTables(c, t, false) })
+		x.after(c, t, x.prophet.Exchange, func(c *mesh.Context) { x.sendTables(c, t, false) })
 	}
-	if t.tables > 0 { // the previous table is still being repeated
+	if t.tables > 0 || !first && !x.tableIsDue(t) { // the previous table may still be being repeated
 		return
 	}
 	x.prophet.age(c.Now)
-	t.refreshed = !first
+	t.refreshed, t.tableAt, t.tableSize = !first, x.now, len(x.prophet.table)
 	for table := slices.Clone(x.prophet.table); t.tables == 0 || len(table) > 0; first = false {
 		n := fitting(t.mtu, table, func(e prediction) int { return len(x.config.Names[e.destination]) })
 		t.adverts = append(t.adverts, &advert{first: first, isTable: true, table: table[:n]})
@@ -130,14 +130,15 @@ func (x *exchange) sendTables(c *mesh.Context, t *contact, first bool) {
 	x.schedule(t)
 }
 
-// untilNextTable returns the time between tables. On a slow radio, the usual one would fill the channel.
-func (x *exchange) untilNextTable(t *contact) time.Duration {
-	const share, entry = 500, 50 // tables get about 1/share of a radio's time; bytes
-	if !t.Radio {
-		return x.prophet.Exchange
+// tableIsDue reports whether a further table is worth its time. On a slow radio, one after every Exchange
+// would fill the channel, so there it comes that soon only if it has a new destination.
+func (x *exchange) tableIsDue(t *contact) bool {
+	const share, entry = 500, 50 // tables without news get about 1/share of a radio's time; bytes
+	if !t.Radio || len(x.prophet.table) > t.tableSize {
+		return true
 	}
-	each := t.Out.takes(x.now, entry*int64(len(x.prophet.table)+1))
-	return max(x.prophet.Exchange, share*time.Duration(len(x.contacts))*each)
+	each := t.Out.takes(x.now, entry*int64(t.tableSize+1))
+	return x.now.Sub(t.tableAt) >= share*time.Duration(len(x.contacts))*each
 }
 
 // takeTable counts each table as an encounter. Its weight grows with the time since the previous one,

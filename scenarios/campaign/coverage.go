@@ -6,6 +6,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/internal/oracle"
+	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/trace"
 )
 
@@ -82,7 +83,9 @@ func expectedCoverage() []string {
 		claim("drop/" + r.String())
 	}
 	for _, f := range scenarios.Features() {
-		claim("scenario/" + f)
+		if !slices.Contains(swarm.RarePresets, strings.TrimPrefix(f, "radio.preset=")) {
+			claim("scenario/" + f)
+		}
 		if kind, ok := strings.CutPrefix(f, "fault.kind="); ok {
 			claim("effect/" + kind)
 		}

@@ -26,7 +26,7 @@ type Prophet struct {
 	Gamma     Probability `toml:"gamma" default:"99.9%" doc:"factor by which predictabilities decay in each unit of time"`
 	Unit      Duration    `toml:"unit" default:"30s" min:"1ms" max:"8760h" doc:"unit of time for gamma"`
 	Typical   Duration    `toml:"typical" default:"30m" min:"1ms" max:"8760h" doc:"typical time between encounters; an earlier encounter has proportionally less weight"`
-	Exchange  Duration    `toml:"exchange" default:"1m" min:"1ms" max:"8760h" doc:"time after which a node sends its predictabilities again during a contact, which counts as a further encounter; slow radios wait longer"`
+	Exchange  Duration    `toml:"exchange" default:"1m" min:"1ms" max:"8760h" doc:"time after which a node sends its predictabilities again during a contact, which counts as a further encounter; slow radios skip tables without a new destination"`
 }
 
 // Stores reports whether nodes store, carry and forward messages.

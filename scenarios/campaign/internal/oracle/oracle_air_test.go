@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/scenarios/schema"
 )
 
@@ -69,4 +70,14 @@ traffic = [{ to = "each", interval = "5s", size = 40 }]
 	}
 	assert.Greater(t, most, int32(8))
 	assert.Less(t, most, int32(1000))
+}
+
+func TestAirModelKnowsEveryPreset(t *testing.T) {
+	t.Parallel()
+	for _, preset := range swarm.RarePresets {
+		ranRadios(t, `duration = "10m"
+topology = { kind = "full", nodes = 3 }
+traffic = [{ interval = "1m", size = 40 }]
+`, "radio.preset="+preset)
+	}
 }

@@ -19,8 +19,7 @@ const (
 	Period = 100
 
 	// minLarge is the minimum number of large scenarios in a period that have a given feature or word.
-	// The presets of radios are too many for that, and differ only in their numbers.
-	minLarge, minLargePreset = 3, 2
+	minLarge = 3
 
 	// Percentages of scenarios with radios. The large ones must have room for every preset.
 	largeRadios, closeUpRadios = 36, 12
@@ -154,11 +153,7 @@ func (d *design) coverValues(details bool) {
 	// Backwards, because later factors have more conditions and so fit into fewer rows.
 	for _, v := range slices.Backward(slices.Concat(d.values...)) {
 		var taken []int
-		needed := minLarge
-		if d.factors[v.factor].name == "radio.preset" {
-			needed = minLargePreset
-		}
-		for d.factors[v.factor].detail == details && len(taken) < needed {
+		for d.factors[v.factor].detail == details && len(taken) < minLarge {
 			taken = append(taken, d.place(append(slices.Clip(v.pins), large), taken))
 		}
 	}

@@ -117,14 +117,20 @@ func networkFactors() []factor {
 		feature("radio.duty_cycle", 20, 15, radio),
 		feature("radio.retries", 40, 40, radio),
 		feature("radio.queue", 30, 30, radio),
-		key("radio.preset", 0, 0, radio, large),
+		key("radio.preset", 0, 0, radio, large).except(RarePresets...),
 		detail(feature("radio.bitrate", 60, 100, radio, without("radio.preset", loRaPresets()...))),
 		detail(feature("radio.preamble", 75, 75, with("radio.bitrate"))),
 		detail(feature("radio.lora.sf", 20, 0, radio, without("radio.bitrate"), without("radio.preset", "ieee802154"))),
 	}
 }
 
-func loRaPresets() []string { return key("radio.preset", 0, 0).except("ieee802154").words }
+func loRaPresets() []string {
+	return key("radio.preset", 0, 0).except(RarePresets...).except("ieee802154").words
+}
+
+// RarePresets are not generated, because the design has no room for them. They differ from the others only
+// in values that radio.lora covers, and TestAirModelKnowsEveryPreset checks those.
+var RarePresets = []string{"medium_turbo", "lite_fast", "lite_slow", "narrow_fast", "narrow_slow", "tiny_fast", "tiny_slow"}
 
 func protocolFactors() []factor {
 	stores, session := with("routing.strategy", storeStrategies()...), with("session.enabled")

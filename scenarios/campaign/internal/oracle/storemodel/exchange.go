@@ -41,6 +41,8 @@ type contact struct {
 	adverts                []*advert           // that wait for the link
 	unanswered             map[uint64]*advert  // by seqno
 	tables                 int                 // parts that are unsent or unanswered
+	tableSize              int
+	tableAt                clock.Time
 	pausedUntil            clock.Time
 	pauses                 int
 

@@ -65,14 +65,12 @@ func (n *node) age() {
 // sendTables queues the parts of the node's table, at the start of a contact and at each later exchange.
 // A repeat has the same values.
 func (x *exchange) sendTables(t *contact, first bool) {
-	wait := x.Prophet.Exchange
-	if t.radio {
-		wait = max(wait, 500*time.Duration(len(x.open))*x.takes(t.direction, 50*int64(len(x.values)+1)))
-	}
-	x.after(t, wait, ruleProphet, func() { x.sendTables(t, false) })
-	if t.tables > 0 {
+	x.after(t, x.Prophet.Exchange, ruleProphet, func() { x.sendTables(t, false) })
+	pause := 500 * time.Duration(len(x.open)) * x.takes(t.direction, 50*int64(len(x.values)+1))
+	if t.tables > 0 || !first && t.radio && len(x.values) == t.tableSize && x.now.Sub(t.tableAt) < pause {
 		return
 	}
+	t.tableSize, t.tableAt = len(x.values), x.now
 	x.age()
 	var rest []entry
 	for _, destination := range slices.Sorted(maps.Keys(x.values)) {
