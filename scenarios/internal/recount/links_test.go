@@ -133,7 +133,7 @@ func (r *run) noteRevisions(e *event, stats map[pair]*linkStats, before, after [
 		cut := e.Kind == "link_down" && e.pair() == ends || e.Kind == "node_down" && e.Node == ends[0] ||
 			e.Kind == "fault_begin" && (e.What == "partition" || e.What == "isolate")
 		limited := was.Bandwidth != 0 || l.profiled || r.node(ends[0]).Uplink.Bandwidth != 0
-		l.revised = l.revised || limited && l.lastArrival > e.T && (cut || was.Bandwidth != is.Bandwidth)
+		l.revised = l.revised || limited && l.lastArrival > e.T && (cut || was.Bandwidth != is.Bandwidth || l.profiled && was.Latency != is.Latency)
 	}
 }
 

@@ -31,13 +31,13 @@ type tally struct {
 
 // tallies are those of the shapes. They change with the tables, and with what healthy runs deliver.
 var tallies = map[string]tally{
-	"line":     {refused: 459, unhealthy: 2224, harmless: 342, blocked: 5807, idleDecoys: 461},
+	"line":     {refused: 492, unhealthy: 1632, harmless: 342, blocked: 6366, idleDecoys: 461},
 	"sessions": {refused: 418, unhealthy: 64, harmless: 34, blocked: 956, idleDecoys: 45},
-	"ring":     {refused: 106, unhealthy: 144, harmless: 58, blocked: 1164, idleDecoys: 78},
-	"tree":     {refused: 100, unhealthy: 256, harmless: 60, blocked: 1056, idleDecoys: 78},
-	"diamond":  {refused: 82, unhealthy: 480, harmless: 478, blocked: 432, idleDecoys: 82},
-	"moving":   {refused: 106, unhealthy: 112, harmless: 58, blocked: 1196, idleDecoys: 68},
-	"ferry":    {refused: 71, unhealthy: 1136, harmless: 4, blocked: 261, idleDecoys: 37},
+	"ring":     {refused: 108, unhealthy: 80, harmless: 58, blocked: 1226, idleDecoys: 78},
+	"tree":     {refused: 105, unhealthy: 144, harmless: 60, blocked: 1163, idleDecoys: 78},
+	"diamond":  {refused: 87, unhealthy: 400, harmless: 515, blocked: 470, idleDecoys: 82},
+	"moving":   {refused: 108, unhealthy: 80, harmless: 58, blocked: 1226, idleDecoys: 68},
+	"ferry":    {refused: 74, unhealthy: 1088, harmless: 4, blocked: 306, idleDecoys: 37},
 }
 
 func TestSampleOfMatrix(t *testing.T) {
