@@ -98,11 +98,12 @@ var layers = map[string][]string{
 	"scenarios/library":           {},
 	"scenarios/outfile":           {"internal/outfile"},
 	"scenarios/internal/layout":   {},
-	"scenarios/netfile":           {"clock", "sim", "netmodel", "netmodel/mobility", "scenarios/internal/layout", "internal/human"},
+	"scenarios/internal/calendar": {"scenarios/internal/layout"},
+	"scenarios/netfile":           {"scenarios/internal/calendar", "clock", "sim", "netmodel", "netmodel/mobility", "scenarios/internal/layout", "internal/human"},
 	"scenarios/expect":            {"clock", "sim", "trace"},
 	"scenarios/history":           {"clock", "sim", "trace", "scenarios/expect"},
 	"scenarios/schema":            {"clock", "sim", "netmodel", "netmodel/radio", "internal/outfile", "scenarios/netfile", "internal/human", "internal/strategy", "internal/failure"},
-	"scenarios/topology":          {"clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world", "internal/human", "internal/strategy", "internal/forwarding"},
+	"scenarios/topology":          {"scenarios/internal/calendar", "clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world", "internal/human", "internal/strategy", "internal/forwarding"},
 	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world", "internal/cleanup"},
 	"scenarios/program/starter":   {},
 	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "netmodel/earliest", "netmodel/radio", "trust", "rtt", "mesh…", "scenarios/history", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/msgtype", "internal/strategy", "internal/forwarding", "internal/failure"},
@@ -110,7 +111,7 @@ var layers = map[string][]string{
 	"scenarios/run": {"clock", "sim…", "trace", "netmodel…", "trust", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate",
 		"scenarios/expect", "scenarios/history", "internal/outfile", "internal/termtext", "scenarios/program", "scenarios/world", "internal/human", "internal/strategy", "internal/failure"},
 	"scenarios/internal/load": {"trace", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/internal/validate", "scenarios/library"},
-	"scenarios/internal/edit": {"clock", "sim", "netmodel", "netmodel/radio", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
+	"scenarios/internal/edit": {"clock", "sim", "netmodel", "netmodel/mobility", "netmodel/radio", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/internal/validate", "scenarios/internal/load"},
 
 	// Below the fuzzer's driver. The generator and the oracles must not import each other.
 	"scenarios/campaign/internal/traits":  {"scenarios/topology"},

@@ -36,6 +36,22 @@ func angle(a, b Place) float64 {
 	return math.Pi - float64(2*arctan(far/near))
 }
 
+// Project returns the position of a place on Earth in µm east and north of an origin, by the azimuthal
+// equidistant projection. Like GeoLatency, it is the same on every architecture.
+func Project(origin, p Place) (x, y int64) {
+	const halfTurn = quarterTurn // in units of 10⁻⁷ degrees
+	sin := func(v int64) float64 { return math.Copysign(sine(2*abs(v)), float64(v)) }
+	cos := func(v int64) float64 { return sin(halfTurn/2 - abs(v)) }
+	apart := (p.X-origin.X+3*halfTurn)%(2*halfTurn) - halfTurn
+	east := float64(cos(p.Y) * sin(apart))
+	north := float64(cos(origin.Y)*sin(p.Y)) - float64(float64(sin(origin.Y)*cos(p.Y))*cos(apart))
+	distance, length := float64(angle(origin, p)*(earthRadiusKM*1e9)), math.Sqrt(float64(east*east)+float64(north*north))
+	if length == 0 { // the origin or its antipode
+		return 0, int64(distance)
+	}
+	return int64(math.Round(float64(east/length) * distance)), int64(math.Round(float64(north/length) * distance))
+}
+
 func abs(v int64) int64 { return max(v, -v) }
 
 // sine returns the sine of 0 … 180°, in units of 5·10⁻⁸ degrees. Reducing the angle to

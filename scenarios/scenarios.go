@@ -118,6 +118,12 @@ func Import(fsys fs.FS, name string, options ...Option) (*Scenario, error) {
 	return out(edit.Import(fsys, name, options...))
 }
 
+// ImportFiles is Import for a network in several files, in any order: links and a table of their sites, or
+// tracks with sites and SUMO's activity file.
+func ImportFiles(fsys fs.FS, names []string, options ...Option) (*Scenario, error) {
+	return out(edit.ImportFiles(fsys, names, options...))
+}
+
 // ImportReader is Import for a stream of the given format, one of ImportFormats. name
 // appears in messages.
 func ImportReader(r io.Reader, name, format string, options ...Option) (*Scenario, error) {
@@ -142,7 +148,7 @@ func WithExec(allow bool, dir string) Option { return schema.WithExec(allow, dir
 // Scenario.WithNodes.
 func WithNodes(o Options) Option { return schema.WithCode(o.Code()) }
 
-// WithAssume says how to read ambiguous parts of the topology's file, like --assume:
+// WithAssume says how to read ambiguous parts of the scenario's files, like --assume:
 // "loss=percent", "weight=latency_ms".
 func WithAssume(words ...string) Option { return schema.WithAssume(words...) }
 

@@ -6,6 +6,7 @@ import "meshsim/clock"
 type FieldConfig struct {
 	Nodes    int        // without the extra identities of adversaries
 	Contacts []Interval // of all pairs of nodes
+	Present  []Interval // of each of these nodes; nil if none is ever absent
 }
 
 // Interval is the time Start ≤ t < End.
@@ -20,7 +21,7 @@ type MobilitySummary struct {
 
 // DegreeSummary describes the number of neighbours of a node.
 type DegreeSummary struct {
-	Mean float64 `json:"mean"` // over nodes and time
+	Mean float64 `json:"mean"` // over nodes, and the time in which they are present
 }
 
 // fillMobility reads every contact, so it does nothing before the run has ended.
@@ -36,7 +37,13 @@ func (m *Metrics) fillMobility(s *Summary) {
 		}
 	}
 	s.Mobility = &MobilitySummary{Contacts: lengths.count, ContactNS: lengths.Summary()}
-	if m.now > m.cfg.From {
+	var present float64 // ns of all nodes
+	for _, p := range field.Present {
+		present += float64(max(0, min(p.End, m.now)-max(p.Start, m.cfg.From)))
+	}
+	if present > 0 {
+		s.Mobility.Degree.Mean = float64(2*lengths.sum.float()) / present
+	} else if m.now > m.cfg.From {
 		s.Mobility.Degree.Mean = float64(2*lengths.sum.float()) / float64(m.now-m.cfg.From) / float64(field.Nodes)
 	}
 }

@@ -13,6 +13,9 @@ type Field struct {
 	Tracks []Track
 	End    clock.Time // the last time of interest
 
+	// Present limits the time in which each node has contacts. It may be nil.
+	Present []Span
+
 	// MaxRange is the range of every link, unless Range is set. Range returns the range of one
 	// direction of a pair: at most MaxRange, and negative if there is never a link.
 	MaxRange int64
@@ -20,6 +23,19 @@ type Field struct {
 
 	// MaxLinks and MaxContacts bound the result. Both count each direction.
 	MaxLinks, MaxContacts int
+}
+
+// Span is the time Start ≤ t < End.
+type Span struct{ Start, End clock.Time }
+
+// Always is the span of a node that never leaves.
+var Always = Span{End: clock.Never}
+
+func (f *Field) present(node int) Span {
+	if f.Present == nil {
+		return Always
+	}
+	return f.Present[node]
 }
 
 // Contact is a time in which To is in range of From: Start ≤ t < End. End is clock.Never if the
@@ -41,7 +57,7 @@ func (f *Field) Contacts() ([]Contact, error) {
 	s := &search{Field: f, latest: map[[2]int32][2]int32{}}
 	var moving, resting []int
 	for node, tr := range f.Tracks {
-		if tr.Moves() {
+		if tr.Moves() || f.present(node) != Always {
 			moving = append(moving, node)
 		} else {
 			resting = append(resting, node)
@@ -110,43 +126,61 @@ func (s *search) linkResting(nodes []int) {
 // first windows are short, so that a crowd exceeds the limits before its whole movement is examined.
 func (s *search) follow(nodes []int, moving int) {
 	side, window, settled := s.scale()
-	cells, boxes, next := newGrid(side), make([]box, len(nodes)), make([]int, len(nodes))
+	cells, next := newGrid(side), make([]int, len(s.Tracks))
+	var boxes []box
+	var present []int // the nodes of the boxes
 	for from, until := clock.Time(0), clock.Time(-1); until < s.End && s.err() == nil; from = until + 1 {
 		if until = from + min(window, window>>12+8*from); until >= settled {
 			until = s.End
 		}
-		for i, node := range nodes {
+		boxes, present = boxes[:0], present[:0]
+		for _, node := range nodes {
+			if span := s.present(node); span.End <= from || span.Start > until {
+				continue
+			}
 			tr := s.Tracks[node]
-			for tr.time(next[i]) <= from {
-				next[i]++
+			for tr.time(next[node]) <= from {
+				next[node]++
 			}
 			// A contact's start is rounded, so the nodes may meet just outside the window.
-			boxes[i] = tr.bounds(max(from-1, 0), until+1).grow(s.reach())
+			boxes, present = append(boxes, tr.bounds(max(from-1, 0), until+1).grow(s.reach())), append(present, node)
 		}
-		for i, j := range cells.overlaps(boxes, moving) {
-			a, b := nodes[i], nodes[j]
-			forward, back := s.rangeOf(a, b), s.rangeOf(b, a)
-			eachPiece(s.Tracks[a], s.Tracks[b], next[i], next[j], until, func(p piece) {
-				var found [2]Contact
-				start, end := p.contact(forward)
-				if forward >= 0 && start < end && from <= start && start <= until {
-					found[0] = Contact{int32(a), int32(b), start, end}
-				}
-				if back != forward {
-					start, end = p.contact(back)
-				}
-				if back >= 0 && start < end && from <= start && start <= until {
-					found[1] = Contact{int32(b), int32(a), start, end}
-				}
-				if found[0].End > 0 || found[1].End > 0 {
-					s.add([2]int32{int32(a), int32(b)}, found)
-				}
-			})
+		for i, j := range cells.overlaps(boxes, len(present)-(len(nodes)-moving)) { // resting nodes are never absent
+			a, b := present[i], present[j]
+			s.meet(a, b, next, Span{from, until + 1})
 			if s.err() != nil {
 				return
 			}
 		}
 	}
+}
+
+// meet records the contacts of a pair that start in a window. next has each track's first point after its start.
+func (s *search) meet(a, b int, next []int, window Span) {
+	forward, back := s.rangeOf(a, b), s.rangeOf(b, a)
+	both := Span{max(s.present(a).Start, s.present(b).Start), min(s.present(a).End, s.present(b).End)}
+	contact := func(from, to int, start, end clock.Time) Contact {
+		if start, end = max(start, both.Start), min(end, both.End); start >= end || start < window.Start || start >= window.End {
+			return Contact{}
+		}
+		return Contact{int32(from), int32(to), start, end}
+	}
+	eachPiece(s.Tracks[a], s.Tracks[b], next[a], next[b], window.End-1, func(p piece) {
+		var found [2]Contact
+		start, end := p.contact(forward)
+		if forward >= 0 {
+			found[0] = contact(a, b, start, end)
+		}
+		if back != forward {
+			start, end = p.contact(back)
+		}
+		if back >= 0 {
+			found[1] = contact(b, a, start, end)
+		}
+		if found[0].End > 0 || found[1].End > 0 {
+			s.add([2]int32{int32(a), int32(b)}, found)
+		}
+	})
 }
 
 // add records a pair's contact in each direction, or extends the latest one if they touch. A

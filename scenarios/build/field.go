@@ -13,6 +13,11 @@ func (b *Builder) fieldContacts() *trace.FieldConfig {
 	}
 	m, plan := b.Mesh, b.Mesh.Contacts
 	c := &trace.FieldConfig{Nodes: len(m.Primary())}
+	for i, span := range m.Present {
+		if m.Nodes[i].Host == "" {
+			c.Present = append(c.Present, trace.Interval(span))
+		}
+	}
 	for i := range m.Links {
 		l, planned := &m.Links[i], false
 		counts := !m.Sybil(l) && (l.From < l.To || !m.TwoWay(l))

@@ -15,7 +15,10 @@ type Assumptions struct {
 	Decimal  string   // "comma" or "point"; "" as the table looks
 	Dates    string   // "dmy" or "mdy" for dates such as 01/02/2026; "excel" or "none" for numbers such as 46082.5; or ""
 	layout   string   // "matrix" if the table is one, however implausible
+	origin   string   // "position" if a node may be at latitude and longitude 0
 	units    map[key]string
+	measured map[string]string // units of measures, by their names
+	used     map[string]bool   // the names of the assumptions that a reader has consulted
 	names    map[string]string // attributes to read as others
 }
 
@@ -33,12 +36,13 @@ type choice struct {
 var choices = []choice{
 	{"layout", "the layout", []string{"matrix"}, func(a *Assumptions) *string { return &a.layout }},
 	{"decimal", "the decimal mark", []string{"comma", "point"}, func(a *Assumptions) *string { return &a.Decimal }},
+	{"origin", "the place at 0, 0", []string{"position"}, func(a *Assumptions) *string { return &a.origin }},
 	{"dates", "the date format", []string{"dmy", "mdy", "excel", "none"}, func(a *Assumptions) *string { return &a.Dates }},
 }
 
 // AssumptionForms lists the forms that ParseAssumptions accepts, for help texts and messages.
 func AssumptionForms() string {
-	forms := []string{"a unit (latency=ms, loss=percent)", "another name (weight=latency_ms)", "columns=source,target,…", "encoding=NAME"}
+	forms := []string{"a unit (latency=ms, loss=percent, x=km)", "another name (weight=latency_ms, x=lon)", "columns=source,target,…", "encoding=NAME"}
 	for _, c := range choices {
 		forms = append(forms, c.name+"="+strings.Join(c.values, "|"))
 	}
@@ -46,11 +50,70 @@ func AssumptionForms() string {
 }
 
 // SetsAside reports whether an assumption such as start=comment discards a column.
-func (a *Assumptions) SetsAside(header string) bool { return a.of(ofLink, header).key == descriptive }
+func (a *Assumptions) SetsAside(header string) bool {
+	other := a.renamed(header)
+	return other != header && meaningOf(ofLink, other).key == descriptive
+}
+
+// Use notes that the assumption of a name, such as "dates", has a bearing on the file.
+func (a *Assumptions) Use(name string) {
+	if a.used != nil {
+		a.used[name] = true
+	}
+}
+
+// Used reports whether one of the words of ParseAssumptions has had a bearing on the file.
+func (a *Assumptions) Used(word string) bool {
+	name, _, _ := strings.Cut(word, "=")
+	return spelled(name) == "encoding" || a.used[spelled(name)] || a.used[a.unitName(spelled(name))]
+}
+
+// unitName returns the name under which the use of a quantity's unit is noted.
+func (a *Assumptions) unitName(name string) string {
+	for _, of := range []owner{ofLink, ofNode} {
+		if k := dictionary[of][name]; a.units[k] != "" {
+			return k.String()
+		}
+	}
+	return name
+}
+
+// renamed returns the name under which a column is read.
+func (a *Assumptions) renamed(header string) string {
+	if len(a.names) == 0 || a.names[spelled(header)] == "" {
+		return header
+	}
+	a.Use(spelled(header))
+	return a.names[spelled(header)]
+}
+
+// unitFor returns the unit that the user gives a measure under one of its names, or 0.
+func (a *Assumptions) unitFor(q quantity, names ...string) int64 {
+	if names[len(names)-1] == "y" {
+		names = append(names, "x") // one unit serves both
+	}
+	for _, name := range names {
+		if size, known := q.unit(a.measured[name]); known {
+			a.Use(name)
+			return size
+		}
+	}
+	return 0
+}
+
+func (a *Assumptions) allowsOrigin() bool {
+	a.Use("origin")
+	return a.origin != ""
+}
 
 // ParseAssumptions reads words such as loss=percent. problem is that of word i.
 func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
-	a.units, a.names = map[key]string{}, map[string]string{}
+	return ParseAssumptionsFor(words, nil)
+}
+
+// ParseAssumptionsFor is ParseAssumptions for tables in which columns may also be renamed to some keys.
+func ParseAssumptionsFor(words []string, keys *Keys) (a Assumptions, i int, problem string) {
+	a.units, a.names, a.measured, a.used = map[key]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
 	for i, word := range words {
 		name, value, ok := strings.Cut(word, "=")
 		name, value = strings.TrimSpace(name), strings.TrimSpace(value)
@@ -76,20 +139,39 @@ func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
 			*c.field(&a) = value
 			continue
 		}
-		spelled := strings.Join(spell(name), "")
-		if a.takeUnit(spelled, value) {
+		if a.takeUnit(spelled(name), value) {
 			continue
 		}
-		if meaningOf(ofLink, value).key == unknown && meaningOf(ofNode, value).key == unknown {
+		if meaningOf(ofLink, value).key == unknown && meaningOf(ofNode, value).key == unknown && !isColumn(value) && keys.find(value).key == "" {
 			return a, i, fmt.Sprintf("has %q, which is neither a unit of %s nor a known attribute; allowed: %s", value, name, AssumptionForms())
 		}
-		a.names[spelled] = value
+		a.names[spelled(name)] = value
 	}
 	return a, 0, ""
 }
 
+// isColumn reports whether a header is that of a measure, a name or an end of a link.
+func isColumn(header string) bool {
+	columns := append(endColumns(endWords[0]), planeColumns...)
+	for name := range measures {
+		columns = append(columns, Column{Name: name})
+	}
+	found, _ := places(append(columns, Column{Name: "destination"}), []string{header}, &Assumptions{})
+	return slices.Contains(found, 0)
+}
+
 // takeUnit reports whether a value is a unit of the quantity of that name, and keeps it.
 func (a *Assumptions) takeUnit(name, value string) bool {
+	q, measured := measures[name]
+	if slices.Contains(TimeNames, name) {
+		q, measured = timeQuantity, true
+	}
+	if measured {
+		if _, known := q.unit(value); known {
+			a.measured[name] = value
+			return true
+		}
+	}
 	for _, of := range []owner{ofLink, ofNode} {
 		k := dictionary[of][name]
 		if q, measured := quantities[k]; measured {
@@ -105,10 +187,12 @@ func (a *Assumptions) takeUnit(name, value string) bool {
 // of is the meaning of an attribute under these assumptions.
 func (a *Assumptions) of(of owner, name string) meaning {
 	m := meaningOf(of, name)
-	if other, renamed := a.names[strings.Join(spell(name), "")]; renamed {
-		if as := meaningOf(of, other); as.key != unknown {
-			m = as
-		}
+	if as := meaningOf(of, a.names[spelled(name)]); as.key != unknown {
+		a.Use(spelled(name))
+		m = as
+	}
+	if a.units[m.key] != "" {
+		a.Use(m.key.String())
 	}
 	if unit := a.units[m.key]; unit != "" && m.unit == 0 {
 		if unit == "rtt" {
@@ -206,6 +290,17 @@ func (b *builder) assumed(n bareNumbers, message string) {
 type meanings struct {
 	*Assumptions
 	known [2]map[string]meaning
+	keys  map[string]keyColumn // of links
+}
+
+// linkKey returns the key of [[links]] that an attribute sets.
+func (b *builder) linkKey(name string) keyColumn {
+	c, known := b.meanings.keys[name]
+	if !known {
+		c = b.rules.LinkKeys.find(b.rules.Assume.renamed(name))
+		b.meanings.keys[strings.Clone(name)] = c
+	}
+	return c
 }
 
 func (m *meanings) find(of owner, name string) meaning {

@@ -140,8 +140,8 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 		b.leaveOut(*half, "has no matching "+other)
 		return
 	}
-	y, okY := b.coordinate(*lat)
-	x, okX := b.coordinate(*lon)
+	y, okY := b.degree(*lat, "NS")
+	x, okX := b.degree(*lon, "EW")
 	if !okX || !okY {
 		return
 	}
@@ -158,8 +158,42 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 	b.network.Nodes[node].Place = netmodel.Place{Kind: netmodel.OnEarth, X: inDegrees(x), Y: inDegrees(y)}
 }
 
+// parseAngle reads degrees, perhaps with minutes and seconds. hemispheres are the letters, of which one
+// may stand before or after the number: first the positive one.
+func parseAngle(text, hemispheres string) (degrees float64, ok bool) {
+	text, sign := strings.TrimSpace(text), 1.0
+	if bare := strings.TrimSpace(strings.Trim(text, hemispheres)); bare != text {
+		if strings.HasPrefix(bare, "-") {
+			return 0, false
+		} else if strings.Contains(text, hemispheres[1:]) {
+			sign = -1
+		}
+		text = bare
+	} else if rest, negative := strings.CutPrefix(text, "-"); negative {
+		text, sign = rest, -1
+	}
+	parts := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(`°º'"′″’” `, r) })
+	for i, part := range parts {
+		part = DecimalPoint(part) // degrees have no thousands
+		v, err := strconv.ParseFloat(part, 64)
+		if err != nil || !isNumber(part) || v < 0 || i > 0 && v >= 60 || i > 2 || i < len(parts)-1 && v != math.Trunc(v) {
+			return 0, false
+		}
+		degrees += v / [...]float64{1, 60, 3600}[i]
+	}
+	return sign * degrees, len(parts) > 0
+}
+
 // inDegrees are units of 10⁻⁷ degrees, rounded half up.
 func inDegrees(v float64) int64 { return int64(math.Floor(float64(v*1e7) + 0.5)) }
+
+// degree reads a latitude or longitude.
+func (b *builder) degree(a attribute, hemispheres string) (v float64, ok bool) {
+	if v, ok = parseAngle(ascii(a), hemispheres); ok {
+		return v, true
+	}
+	return b.coordinate(a)
+}
 
 // coordinate reads a number.
 func (b *builder) coordinate(a attribute) (v float64, ok bool) {

@@ -33,6 +33,7 @@ type builder struct {
 
 	meanings meanings
 	readings readings
+	levels   map[int32]levelSum // by index in network.Links
 	notes    Notes
 
 	plane               []planePoint
@@ -47,6 +48,9 @@ type name struct {
 	line int    // where it was met first
 	told bool   // that it collides with another
 }
+
+// spelling returns the name as the file has it.
+func (n *name) spelling() string { return cmp.Or(n.text, n.id) }
 
 // place is an entry of a list of the file. A file may be one line, so that the line
 // tells nothing.
@@ -69,7 +73,7 @@ func (p place) key(attribute string) string {
 func newBuilder(rules Rules) *builder {
 	b := &builder{rules: rules, byName: map[string]int{}, endNames: [2]string{"source", "target"}}
 	b.meanings.Assumptions = &b.rules.Assume
-	b.meanings.known = [2]map[string]meaning{{}, {}}
+	b.meanings.known, b.meanings.keys, b.levels = [2]map[string]meaning{{}, {}}, map[string]keyColumn{}, map[int32]levelSum{}
 	return b
 }
 

@@ -21,20 +21,19 @@ type Cells struct {
 // CellsOf finds out how the cells of one of the Columns are read. Bare losses and rates are
 // read as in a network: by all of the column.
 func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
-	header, place := t.Columns[column].Name, t.Places[column]
+	place := t.Places[column]
 	if place < 0 {
 		return Cells{}
 	}
-	if place < len(t.Header) && t.Header[place] != "" {
-		header = t.Header[place]
-	}
-	m := assume.of(ofLink, header)
-	c := Cells{meaning: m, quantity: quantities[m.key], decimal: t.Decimal}
-	if isMoment, size := momentOf(header); isMoment {
-		if c.quantity, c.unit = timeQuantity, size; withoutUnit(header) == "" {
-			c.note = "has no unit; assuming seconds"
+	if q, measured := measures[t.Columns[column].Name]; measured {
+		c := Cells{meaning: meaning{unit: t.unitOf(column, assume)}, quantity: q, decimal: t.Decimal}
+		if c.unit == 0 && q.want == timeQuantity.want {
+			c.unit, c.note = second, "has no unit; assuming seconds"
 		}
+		return c
 	}
+	m := assume.of(ofLink, t.HeaderOf(column, assume))
+	c := Cells{meaning: m, quantity: quantities[m.key], decimal: t.Decimal}
 	switch {
 	case c.unit != 0:
 	case m.key == latency || m.key == roundTrip:
@@ -74,6 +73,9 @@ func (t *Table) bareRange(place int, c Cells) (least, largest int64) {
 	return least, largest
 }
 
+// HasUnit reports whether the header or the user gives bare numbers a unit.
+func (c Cells) HasUnit() bool { return c.unit != 0 }
+
 // RoundTrips reports whether a link takes half of each value.
 func (c Cells) RoundTrips() bool { return c.key == roundTrip }
 
@@ -104,6 +106,9 @@ func (c Cells) Canonical(text string) (value, note string, ok bool) {
 		return fmt.Sprintf("%d.%07d%%", n/1e7, n%1e7), note, true
 	case bandwidth:
 		return fmt.Sprintf("%dbit/s", n), note, true
+	}
+	if c.quantity.want == sizeQuantity.want {
+		return fmt.Sprint(n), note, true
 	}
 	return fmt.Sprintf("%dns", n), note, true
 }
@@ -137,7 +142,7 @@ func EndNames(end int) (names []string) {
 // count in seconds unless they say otherwise.
 func momentOf(header string) (ok bool, unit int64) {
 	parts := spell(header)
-	if len(parts) == 0 || !strings.Contains(" time start end stop interval begin ", " "+parts[0]+" ") {
+	if len(parts) == 0 || !strings.Contains(" time start end stop interval begin duration ", " "+parts[0]+" ") {
 		return false, 0
 	}
 	if len(parts) > 1 {

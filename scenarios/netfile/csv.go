@@ -40,6 +40,7 @@ func parseLinks(b *builder, text string) {
 		return
 	}
 	var attributes []attribute
+	ends := b.endColumnsOf(t)
 	const mostWithout = 20
 	var without []attribute // ends that rows lack, such as those of totals and of units
 	for row := range t.Rows() {
@@ -64,7 +65,7 @@ func parseLinks(b *builder, text string) {
 			b.notes.Add("row", 1, Problem{Line: row.Line, Key: end, Value: "", Message: "is empty; row skipped"})
 			continue
 		}
-		attributes = b.row(t, row, attributes[:0])
+		attributes = b.row(t, row, ends, attributes[:0])
 	}
 	if b.edges.count == 0 && !b.wrong && len(without) > 0 {
 		b.notes = Notes{}
@@ -175,16 +176,11 @@ func (t *Table) others() {
 }
 
 // row adds the link of a row.
-func (b *builder) row(t *Table, row Row, attributes []attribute) []attribute {
-	cell := func(i int) string {
-		if p := t.Places[i]; p >= 0 && p < len(row.Cells) {
-			return row.Cells[p]
-		}
-		return ""
-	}
+func (b *builder) row(t *Table, row Row, ends []endColumn, attributes []attribute) []attribute {
+	cell := func(i int) string { return t.cell(row, i) }
 	for i := 2; i < len(t.Columns); i++ {
 		c, text := t.Columns[i].Name, cell(i)
-		if text == "" || c == "" {
+		if text == "" || c == "" || isEndColumn(ends, i) {
 			continue
 		}
 		a := attribute{c, text, row.Line}
@@ -194,5 +190,8 @@ func (b *builder) row(t *Table, row Row, attributes []attribute) []attribute {
 		attributes = append(attributes, a)
 	}
 	b.edge(attribute{t.Columns[0].Name, cell(0), row.Line}, attribute{t.Columns[1].Name, cell(1), row.Line}, row.Line, asGraph, attributes)
+	if len(ends) > 0 && !b.wrong {
+		b.describeEnds(t, row, ends)
+	}
 	return attributes
 }

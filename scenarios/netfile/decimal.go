@@ -54,12 +54,12 @@ func (t *Table) findDecimal(assume *Assumptions) {
 	if t.separator == ',' {
 		t.Decimal = decimalPoint
 	}
-	switch {
+	switch assume.Use("decimal"); {
 	case assume.Decimal == "comma":
 		t.Decimal = decimalComma
 	case assume.Decimal == "point":
 		t.Decimal = decimalPoint
-	case strings.Contains(t.text, ",") && (t.separator != ',' || strings.Contains(t.text, `"`)):
+	case t.separator == ';', strings.Contains(t.text, ",") && (t.separator != ',' || strings.Contains(t.text, `"`)):
 		t.decimalByCells(assume)
 	}
 }
@@ -96,6 +96,8 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 		t.Decimal = decimalPoint
 	case commas:
 		t.Decimal, told = decimalComma, doubtful['.']
+	case told.Line == 0 && t.separator == ';': // spreadsheets use semicolons where the point marks thousands
+		told, instead = doubtful['.'], "comma"
 	}
 	if told.Line == 0 {
 		return
@@ -103,7 +105,11 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 	if t.Decimal == decimalPoint {
 		instead = "comma"
 	}
-	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s overrides this", told.Cells[0], t.Decimal.plain(told.Cells[0]), instead)
+	read := t.Decimal.plain(told.Cells[0])
+	if read == told.Cells[0] {
+		read = "a decimal fraction"
+	}
+	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s overrides this", told.Cells[0], read, instead)
 	t.Notes = append(t.Notes, Problem{Line: told.Line, Message: message, Warning: true})
 }
 

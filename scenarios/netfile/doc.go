@@ -12,7 +12,12 @@
 //	gml.go, graphml.go, dot*.go      the formats of graph tools
 //	json*.go, yaml.go                JSON, by the shapes that programs write
 //	log.go, babel.go                 what network tools print
-//	movement*.go                     positions and movement: ns-2, BonnMotion, tables
+//	columns.go, times.go             the headers, units and times that all tables share
+//	settings.go                      columns that set the keys of a scenario
+//	located_formats.go               the formats without links
+//	movement*.go, activity.go        sites and tracks; most formats become a sheet
+//	geojson.go, meshtastic.go        further formats of sites
+//	sense.go                         the checks of positions
 //	words.go, attributes.go          the names of attributes, and what they say
 //	quantity.go, canonical.go        numbers and their units
 //	assume.go, notes.go              readings of ambiguous numbers; what is told of them

@@ -33,6 +33,7 @@ type values struct {
 	latency   int64
 	loss      int64 // in billionths; above one while it is bare
 	bandwidth int64 // as if it were of Mbit/s while it is bare
+	level     int64
 	words     *OwnWords
 }
 
@@ -117,13 +118,13 @@ func (b *builder) join() {
 			b.notes.Add("loop", 1, b.keyed(Problem{Line: int(e.line), Message: b.network.Nodes[ends[0]].ID + " is linked to itself; link ignored"}))
 			continue
 		}
-		first := b.merge(at, ends, e, &e.there)
+		first := b.merge(at, ends, e, &e.there, false)
 		if b.leadsBack(e) {
 			back := &e.there
 			if e.back != nil {
 				back = e.back
 			}
-			first = max(first, b.merge(at, [2]int{ends[1], ends[0]}, e, back))
+			first = max(first, b.merge(at, [2]int{ends[1], ends[0]}, e, back, back.level == e.there.level))
 		}
 		if first > 0 {
 			a, z := b.network.Nodes[ends[0]].ID, b.network.Nodes[ends[1]].ID
@@ -159,8 +160,9 @@ func (b *builder) ends(e *edge) (nodes [2]int, ok bool) {
 
 // merge adds a direction unless a quicker one is there. It returns the line that
 // gave the direction first, or 0 when this one did.
-func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values) (first int) {
+func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, mirrored bool) (first int) {
 	l := Link{From: ends[0], To: ends[1], Line: int(e.line), Entry: int(e.entry), Known: v.known, Latency: v.latency, Loss: sim.Ratio(v.loss), Bandwidth: v.bandwidth, Own: v.words}
+	l.Level, l.Mirrored = v.level, mirrored && v.known&hasLevel != 0
 	key := [2]int32{int32(ends[0]), int32(ends[1])}
 	i, known := at[key]
 	if !known {
@@ -169,6 +171,10 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values) 
 		return 0
 	}
 	old := &b.network.Links[i]
+	if (old.Known|l.Known)&hasLevel != 0 {
+		b.mergeLevels(i, &l)
+		return 0
+	}
 	first = old.Line
 	if b.latencyOf(&l) < b.latencyOf(old) {
 		l.Line = first // of which later ones are told

@@ -12,7 +12,7 @@ const tableLayouts = "links below a header such as source,target (none was found
 // plausible checks every layout that was guessed for a table, and reports whether to read
 // on. doubt is the reason to distrust the guess, or ""; assume would confirm the guess.
 func (b *builder) plausible(text, doubt, assume string) bool {
-	if unsupported := layout.Unsupported(text); unsupported != "" {
+	if unsupported := Unsupported(text); unsupported != "" {
 		doubt = unsupported
 	}
 	if doubt == "" {

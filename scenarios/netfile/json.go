@@ -36,6 +36,7 @@ var jsonShapes []jsonShape
 
 func init() { // the readers refer to the table
 	jsonShapes = []jsonShape{
+		{"GeoJSON", hasFeatures, (*jsonReader).geoJSON, "points, and lines between them"},
 		{"networkx adjacency", hasList("adjacency"), (*jsonReader).adjacency, "nodes and adjacency"},
 		{"batadv-vis", hasList("vis"), (*jsonReader).batadv, "vis, with primary and neighbors"},
 		{"OLSR jsoninfo", hasList("topology"), (*jsonReader).olsr, "topology, with lastHopIP and destinationIP"},

@@ -13,6 +13,7 @@ import (
 // weigh reads what the attributes of an edge say of its two directions.
 func (b *builder) weigh(attributes []attribute) (there, back values) {
 	var room [4]given
+	var settings Settings
 	all := room[:0]
 	units := b.unitsOf(attributes)
 	for _, a := range attributes {
@@ -25,7 +26,9 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 		case m.key == unitOf, m.key == direction:
 			continue
 		case m.key == unknown:
-			if !isEnd(a.name) {
+			if c := b.linkKey(a.name); c.key != "" && scalar {
+				c.set(&settings, a, b.decimal, b.note)
+			} else if !isEnd(a.name) {
 				b.strange(ofLink, a)
 			}
 			continue
@@ -57,7 +60,14 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 			back.set(v)
 		}
 	}
-	return there, back
+	return there.with(settings), back.with(settings)
+}
+
+func (v values) with(settings Settings) values {
+	if settings != "" {
+		v.set(values{words: &OwnWords{Settings: settings}})
+	}
+	return v
 }
 
 // given is what an attribute said of a link.
@@ -137,6 +147,9 @@ func (v *values) set(from values) {
 	if from.known&HasBandwidth != 0 {
 		v.bandwidth = from.bandwidth
 	}
+	if from.known&hasLevel != 0 && v.known&HasPathLoss == 0 { // a path loss needs no assumption about the sender
+		v.level, v.known = from.level, v.known&^hasLevel|from.known&hasLevel
+	}
 	if from.words != nil {
 		words := *from.words
 		if v.words != nil && words.Queue == "" {
@@ -147,7 +160,7 @@ func (v *values) set(from values) {
 		}
 		v.words = &words
 	}
-	v.known |= from.known
+	v.known |= from.known &^ hasLevel
 	v.bare = v.bare&^from.known | from.bare
 }
 
@@ -198,6 +211,8 @@ func (b *builder) value(a attribute, m meaning) (v values, ok bool) {
 			return v, false
 		}
 		return values{words: &OwnWords{Queue: strings.Clone(text)}}, true
+	case pathLoss, rssi:
+		return b.level(a, m)
 	case netem:
 		return b.netem(a), true
 	}

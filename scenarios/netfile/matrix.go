@@ -31,7 +31,7 @@ func parseMatrix(b *builder, text string) bool {
 			return false
 		}
 	}
-	if !named && b.rules.Assume.layout != "matrix" {
+	if b.rules.Assume.Use("layout"); !named && b.rules.Assume.layout != "matrix" {
 		// The first row of a table of positions can pass for the names of the columns.
 		doubt, headed := m.doubt(t), m.label == 1 && m.above != nil
 		if len(b.rules.Assume.Columns) > 0 && (doubt != "" || headed && layout.Unsupported(text) != "") {
@@ -63,12 +63,16 @@ func parseMatrix(b *builder, text string) bool {
 // What the first line of a matrix may say of its numbers.
 var (
 	titleRoundTrip = regexp.MustCompile(`(?i)(^|[^a-z])(rtts?|round[ _-]?trips?)($|[^a-z])`)
+	titleLevel     = regexp.MustCompile(`(?i)\b(path[ _-]?loss|loss[ _(]*db|attenuation|rssi|signal[ _](strength|level))(\b|_)`)
 	titleUnit      = regexp.MustCompile(`(?i)(?:\bin |[(\[]|(?:rtt|latency|delay)_)(ns|us|µs|ms|s|(?:nano|micro|milli)?seconds)(?:$|[^\pL\pN_'-])`)
 )
 
 // matrixValue is the attribute that the cells are values of, such as rtt_ms. A unit that the
 // user gives comes before that of the title.
 func (b *builder) matrixValue(title string) string {
+	if level := titleLevel.FindString(title); level != "" {
+		return dictionary[ofLink][spelled(level)].String()
+	}
 	k := latency
 	if titleRoundTrip.MatchString(title) {
 		k = roundTrip
@@ -84,14 +88,14 @@ func (b *builder) cell(a attribute, text string) (v values, linked bool) {
 	if IsNothing(text) {
 		return v, false
 	}
-	if text[0] == '-' || text[0] == '0' {
+	if text[0] == '-' && b.meanings.find(ofLink, a.name).key != rssi || text[0] == '0' {
 		if n, _, problem := timeQuantity.scaled(b.decimal.plain(text), 1e9); text[0] == '-' || n == 0 && problem == "" {
 			b.note(Problem{Line: a.line, Message: "assuming that 0 or less means no link, as in an adjacency matrix"})
 			return v, false
 		}
 	}
 	v, _ = b.weigh([]attribute{a})
-	return v, v.known&HasLatency != 0
+	return v, v.known&(HasLatency|hasLevel) != 0
 }
 
 // matrix makes links of the rows of a matrix.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -24,38 +25,68 @@ const (
 
 // Located is a node of a movement file or of a table of positions.
 type Located struct {
-	ID    string
-	Line  int            // where the file first names it
-	Last  clock.Time     // the latest time that the file gives for it
-	Track mobility.Track // nil if the file gives latitude and longitude
-	Place netmodel.Place // latitude and longitude, if the file gives them
+	ID          string
+	Label       string
+	Settings    Settings       // of Rules.NodeKeys
+	Line        int            // where the file first names it
+	First, Last clock.Time     // the earliest and the latest time that the file gives for it
+	Fixed       bool           // the file gives it only one position, which holds at all times
+	Transient   bool           // it seems to exist only from First to Last, as SUMO's vehicles do
+	Track       mobility.Track // nil if ParsePositions has read latitude and longitude
+	Place       netmodel.Place // latitude and longitude of its first row, if the file gives them
+	Origin      netmodel.Place // the place on Earth from which Track then counts
 }
 
-// ParseMovement reads an ns-2 or BonnMotion movement file, or a table of time,node,x,y.
+// ParseMovement reads a movement file or a table of positions, in any format that Reference lists.
 // The contents select the format. It returns nil after reporting an error.
 func ParseMovement(data []byte, rules Rules) []Located {
 	return parseLocated(data, rules, func(r *locator, text string) {
-		switch {
-		case layout.IsNS2(text):
-			r.ns2(text)
-		case len(rules.Assume.Columns) == 0 && isBonnMotion(text):
-			r.bonnMotion(text)
-		default:
-			r.movementTable(text)
-		}
+		r.moving = true
+		r.readAny(text)
+		r.markTransient()
 	})
 }
 
-// ParsePositions reads a table of name,x,y or name,lat,lon. It returns nil after reporting
-// an error.
+// ParsePositions is ParseMovement for nodes that stand still. It leaves latitudes and longitudes as they are.
 func ParsePositions(data []byte, rules Rules) []Located {
-	return parseLocated(data, rules, (*locator).positionTable)
+	return parseLocated(data, rules, (*locator).readAny)
 }
+
+func (r *locator) readAny(text string) {
+	k, named := recognise(text), len(r.rules.Assume.Columns) > 0
+	switch {
+	case k != nil && k.read == nil:
+		r.stop(1, "%s", k.refusal())
+	case k != nil && !named:
+		k.read(r, text)
+	case isGeoJSON(text):
+		r.geoJSON(text)
+	case r.moving && !named && isBonnMotion(text) && !r.hasNamedHeader(text):
+		r.bonnMotion(text)
+	default:
+		r.readSites(sheet{text: text})
+	}
+}
+
+// hasNamedHeader reports whether lines of numbers have a comment with the columns of a table above them.
+func (r *locator) hasNamedHeader(text string) bool {
+	return slices.ContainsFunc([][]Column{planeColumns, earthColumns}, func(columns []Column) bool {
+		t := sheet{text: text}.table(columns, &r.rules)
+		return t.hasCoordinates() && slices.Max(t.Places[nameColumn:]) >= 0
+	})
+}
+
+func (r *locator) readSites(s sheet) { r.read(s, r.moving) }
 
 // locator collects the nodes that a reader finds. Its builder names them and reports problems.
 type locator struct {
 	*builder
-	nodes []Located
+	nodes  []Located
+	moving bool           // the caller takes tracks
+	offset mobility.Point // is subtracted from all waypoints of a sheet
+
+	step, steps int64 // the first time between two records of a node, and the number of such times
+	irregular   bool  // they differ
 }
 
 func parseLocated(data []byte, rules Rules, read func(*locator, string)) []Located {
@@ -90,28 +121,30 @@ type waypoint struct {
 	line int
 }
 
-// follow sets a node's track to waypoints that are sorted by time.
-func (r *locator) follow(node int, points []waypoint) {
+// follow sets a node's track to waypoints that are sorted by time. measured says that they come from a
+// receiver, whose clock may be too coarse to tell two of them apart.
+func (r *locator) follow(node int, points []waypoint, measured bool) {
 	n := &r.nodes[node]
 	first := points[0]
-	n.Last = points[len(points)-1].T
-	if first.T > 0 {
-		r.notes.Add("late", 1, Problem{Line: first.line, Message: fmt.Sprintf("%s has no position before %s; it waits at its first position", n.ID, time.Duration(first.T))})
+	n.First, n.Last, n.Fixed = first.T, points[len(points)-1].T, len(points) == 1
+	if first.T > 0 && !r.rules.Absences {
+		message := fmt.Sprintf("%s has no position before %s; it waits at its first position", n.ID, time.Duration(first.T))
+		r.notes.Add("late", 1, Problem{Line: first.line, Message: message})
 	}
 	n.Track = append(make(mobility.Track, 0, len(points)), first.Point)
 	for i, p := range points {
 		last := n.Track[len(n.Track)-1]
 		if p.T > last.T {
 			n.Track = append(n.Track, p.Point)
+			r.noteStep(int64(p.T - last.T))
+		} else if p.Point != last && measured {
+			r.note(Problem{Line: p.line, Message: "has the same time as another position of its node; skipped"})
 		} else if p.Point != last {
 			r.problem(p.line, "", nil, "%s already has another position at %s, on line %d; a node can't jump", n.ID, time.Duration(p.T), points[i-1].line)
 			return
 		}
 	}
 }
-
-// lengthUnits are in µm.
-var lengthUnits = map[string]int64{"mm": 1e3, "cm": 1e4, "m": metre, "meters": metre, "metres": metre, "km": 1e9}
 
 // number returns the text of a value in the notation of programs.
 func (r *locator) number(a attribute) string {
@@ -126,16 +159,15 @@ func ascii(a attribute) string {
 
 // length reads a coordinate in µm. unit applies to a number that has none.
 func (r *locator) length(a attribute, unit int64) (n int64, ok bool) {
-	text := r.number(a)
-	end := strings.LastIndexAny(text, "0123456789.") + 1
-	if suffix := strings.TrimSpace(text[end:]); suffix != "" {
-		unit = lengthUnits[suffix]
+	number, suffix := cutUnit(r.number(a))
+	if suffix != "" {
+		unit, _ = lengthQuantity.unit(suffix)
 	}
-	if unit == 0 || !isNumber(text[:end]) {
-		r.problem(a.line, a.name, a.value, "is not a coordinate; allowed: a number of metres, or a length such as 2.5km")
+	if unit == 0 || !isNumber(number) {
+		r.problem(a.line, a.name, a.value, "is not a coordinate; allowed: %s", lengthQuantity.want)
 		return 0, false
 	}
-	v, _ := strconv.ParseFloat(text[:end], 64) // infinite if out of range
+	v, _ := strconv.ParseFloat(number, 64) // infinite if out of range
 	if v = math.Round(v * float64(unit)); math.Abs(v) > mobility.MaxCoordinate {
 		r.problem(a.line, a.name, a.value, "is out of range; allowed: within ±%dkm", int64(mobility.MaxCoordinate/1e9))
 		return 0, false
@@ -149,10 +181,24 @@ func (r *locator) instant(a attribute, unit int64) (t clock.Time, ok bool) {
 	if problem == "" && clock.Time(ns) > horizon {
 		problem = "is too large"
 	}
+	advice := ""
+	if v, _ := layout.Number(r.number(a)); unit == second && v > 1e12 {
+		advice = " (--assume time=ms reads Unix times in milliseconds)"
+	}
 	if problem != "" {
-		r.problem(a.line, a.name, a.value, "%s; allowed: the time since the start of the run, from 0s to 8760h", problem)
+		r.problem(a.line, a.name, a.value, "%s; allowed: the time since the start of the run, from 0s to 8760h%s", problem, advice)
 	}
 	return clock.Time(ns), problem == ""
+}
+
+// angle reads a latitude or longitude, in units of 10⁻⁷ degrees.
+func (r *locator) angle(a attribute, limit float64) (n int64, ok bool) {
+	v, ok := parseAngle(ascii(a), map[float64]string{90: "NS", 180: "EW"}[limit])
+	if !ok || math.Abs(v) > limit {
+		r.problem(a.line, a.name, a.value, "is not a valid angle; allowed: degrees within ±%v, such as 47.1, 47.1 N or 47°6'0\"N", limit)
+		return 0, false
+	}
+	return inDegrees(v), true
 }
 
 // heights notes that a file has a third coordinate, unless its value is 0.

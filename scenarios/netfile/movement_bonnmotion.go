@@ -44,7 +44,7 @@ func (r *locator) bonnMotion(text string) {
 		case len(words) > 0 && words[0][0] != '#':
 			node := r.locate(attribute{"node", Bare(strconv.Itoa(len(r.nodes))), line})
 			if points := r.waypoints(words, size, line); points != nil && node >= 0 {
-				r.follow(node, points)
+				r.follow(node, points, false)
 			}
 			ambiguous = ambiguous && size == 3 && layout.IsWaypoints(words, 4)
 		}
@@ -70,9 +70,6 @@ func (r *locator) waypoints(words []string, size, line int) (points []waypoint) 
 		p := waypoint{mobility.Point{T: t, X: x, Y: y}, line}
 		switch {
 		case !okT || !okX || !okY:
-			return nil
-		case points == nil && t > 0:
-			r.problem(line, at.name, at.value, "is not 0, so the node has no start position; %s", allowed)
 			return nil
 		case points != nil && t <= points[len(points)-1].T && p != points[len(points)-1]:
 			r.problem(line, at.name, at.value, "is not later than the previous waypoint; %s", allowed)

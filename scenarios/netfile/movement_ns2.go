@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -17,6 +18,7 @@ type ns2Node struct {
 	start [2]int64 // x and y
 	lines [2]int   // that set them; 0 if none did
 	moves []setdest
+	hasZ  bool
 }
 
 // setdest is a command to head for X and Y, from time T on.
@@ -29,6 +31,7 @@ type setdest struct {
 type ns2Reader struct {
 	*locator
 	commands []ns2Node // by node
+	spatial  int       // a line whose setdest has four numbers, or 0
 }
 
 func (l *locator) ns2(text string) {
@@ -49,8 +52,17 @@ func (l *locator) ns2(text string) {
 		if missing := slices.Index(c.lines[:], 0); missing >= 0 {
 			r.problem(n.Line, "", nil, "%s has no start position; add $node_(%s) set %c_ METRES", n.ID, n.ID[1:], "XY"[missing])
 		}
-		if n.Track = c.track(); len(c.moves) > 0 {
-			n.Last = c.moves[len(c.moves)-1].T
+		if r.spatial > 0 && !c.hasZ {
+			r.stop(r.spatial, "has a fourth number, but %s has no Z_; the status values of BonnMotion's DisasterArea "+
+				"are not supported, so export it with NSFile -d", n.ID)
+		}
+		n.Track, n.Fixed = c.track(), len(c.moves) == 0
+		for k, m := range c.moves {
+			if n.Last = m.T; k > 0 {
+				r.noteStep(int64(m.T - c.moves[k-1].T))
+			} else { // SUMO's first command sends a vehicle to where it is
+				n.First, r.irregular = m.T, r.irregular || [2]int64{m.X, m.Y} != c.start
+			}
 		}
 	}
 }
@@ -109,6 +121,7 @@ func (r *ns2Reader) set(node string, a attribute) {
 	switch {
 	case n == nil || !ok:
 	case a.name == "Z_":
+		n.hasZ = true
 		r.heights(a)
 	case n.lines[axis] > 0 && n.start[axis] != v:
 		r.problem(a.line, a.name, a.value, "differs from the value on line %d; a node has one start position", n.lines[axis])
@@ -122,6 +135,12 @@ func (r *ns2Reader) timed(at attribute, words []string) {
 	line := at.line
 	switch {
 	case isForGod(words):
+	case len(words) == 4 && words[1] == "set" && strings.Trim(ascii(at), "0.") == "":
+		r.set(words[0], attribute{words[2], Bare(words[3]), line})
+	case len(words) == 6 && words[1] == "setdest":
+		r.spatial = cmp.Or(r.spatial, line)
+		r.heights(attribute{"z", Bare(words[4]), line})
+		r.timed(at, slices.Delete(words, 4, 5))
 	case len(words) > 1 && words[1] == "set":
 		r.problem(line, "", nil, "sets a coordinate during the run, but a node can't jump; use setdest")
 	case len(words) != 5 || words[1] != "setdest":

@@ -1,241 +1,351 @@
 package netfile
 
 import (
+	"cmp"
 	"iter"
-	"maps"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
 
+	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/internal/layout"
 )
 
-// measure is a column of numbers whose header may end in a unit, as in x_km or "Time (ms)".
-type measure struct {
-	Column
-	sizes map[string]int64 // of the unit, by spelled header
+// sheet is a table of sites or tracks: a text, or the rows into which another format was converted.
+type sheet struct {
+	text   string
+	header []string
+	rows   iter.Seq[Row]
 }
 
-// newMeasure returns the column with any of the names. plain is the unit if the header has none.
-func newMeasure(names string, units map[string]int64, plain int64) measure {
-	m := measure{Column{Name: strings.Fields(names)[0], Required: true}, map[string]int64{}}
-	for name := range strings.FieldsSeq(names) {
-		m.Also, m.sizes[name] = append(m.Also, name), plain
-		for _, unit := range slices.Sorted(maps.Keys(units)) {
-			if name+unit != "times" { // a plural
-				m.Also, m.sizes[name+unit] = append(m.Also, name+unit), units[unit]
-			}
-		}
-	}
-	return m
+// The indexes of a sheet's columns.
+const (
+	eastColumn = iota
+	northColumn
+	timeColumn
+	dateColumn
+	nameColumn // the first of several
+)
+
+func columnOf(names string, required bool) Column {
+	words := strings.Fields(names)
+	return Column{Name: words[0], Also: words[1:], Required: required}
 }
 
 var (
-	degreeUnits = map[string]int64{"deg": 1, "degrees": 1}
-
-	timeColumn = newMeasure("time t timestamp", timeUnits, second)
-	xColumn    = newMeasure("x posx xpos easting", lengthUnits, metre)
-	yColumn    = newMeasure("y posy ypos northing", lengthUnits, metre)
-	latColumn  = newMeasure("lat latitude gpslat", degreeUnits, 1)
-	lonColumn  = newMeasure("lon lng long longitude gpslon", degreeUnits, 1)
-	nodeColumn = Column{Name: "node", Also: strings.Fields("name id nodeid nodename label site host hostname station vehicle vehicleid"), Required: true}
+	planeColumns = sheetColumns("x posx xpos easting vehiclex", "y posy ypos northing vehicley")
+	earthColumns = sheetColumns("lon lng long longitude gpslon stoplon", "lat latitude gpslat stoplat")
 )
 
-// Contents is the kind of data in a file.
-type Contents uint8
-
-// The results of ContentsOf.
-const (
-	OtherContents Contents = iota
-	Positions              // for ParsePositions
-	Movement               // for ParseMovement
-)
-
-// ContentsOf guesses whether a file holds positions or movement. Parse may read the same
-// file as links. format is "" for an unknown extension.
-func ContentsOf(format Format, data []byte, assume Assumptions) Contents {
-	if format == Movements {
-		return Movement
+// sheetColumns returns the columns of a sheet with some names of the coordinates.
+func sheetColumns(east, north string) []Column {
+	columns := []Column{columnOf(east, true), columnOf(north, true), {Name: "time", Also: TimeNames}, DateColumn}
+	const names = "node name id nodeid nodename label site host hostname station vehicle vehicleid " +
+		"sitename stopname stopid user longname device deviceid callsign title"
+	for name := range strings.FieldsSeq(names) {
+		columns = append(columns, Column{Name: name})
 	}
-	if format != "" && format != CSV && format != Log {
-		return OtherContents
-	}
-	text, _, _ := Text(data, assume.Encoding)
-	noSuggestion := func(string, []string) string { return "" }
-	has := func(columns ...Column) bool {
-		t := readHeader(text, columns, &assume, noSuggestion)
-		return t.Header != nil && t.Problem == nil && !slices.Contains(t.Places, -1)
-	}
-	switch guess := layout.Kind(text); {
-	case slices.ContainsFunc(endWords, func(pair [2]string) bool { return len(pair[0]) > 1 && has(endColumns(pair)...) }):
-		return OtherContents
-	case has(timeColumn.Column, xColumn.Column), has(timeColumn.Column, latColumn.Column):
-		return Movement
-	case has(xColumn.Column, yColumn.Column), has(latColumn.Column, lonColumn.Column), guess == layout.Positions:
-		return Positions
-	case guess != "", isBonnMotion(text) && hasWaypoints(text):
-		return Movement
-	}
-	return OtherContents
+	return columns
 }
 
-// header looks for the nodes' column and the measures in a table's header.
-func (r *locator) header(text string, measures ...measure) *Table {
-	var columns []Column
-	for _, m := range measures {
-		columns = append(columns, m.Column)
+func (s sheet) table(columns []Column, rules *Rules) *Table {
+	if s.rows == nil {
+		return readHeader(s.text, columns, &rules.Assume, rules.Suggest)
 	}
-	t := readHeader(text, slices.Insert(columns, len(columns)-2, nodeColumn), &r.rules.Assume, r.rules.Suggest)
-	if missing := slices.Index(t.Places, -1); missing >= 0 && t.Problem == nil { // among the columns that the user named
-		t.Problem = &Problem{Line: 1, Key: t.Columns[missing].Name, Message: "is missing; allowed: " + columnNames(t.Columns)}
-	}
+	t := &Table{Columns: columns, Header: s.header, source: s.rows, separator: ',', width: len(s.header)}
+	t.Places, _ = places(columns, s.header, &rules.Assume)
 	return t
 }
 
-// unit returns the size of the unit of a measure's bare numbers in a table.
-func (m measure) unit(t *Table) int64 {
-	header := m.Name
-	if t.Header != nil {
-		header = t.Header[t.Places[slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == m.Name })]]
-	}
-	if size, known := m.sizes[strings.Join(spell(header), "")]; known {
-		return size
-	}
-	_, size := momentOf(header) // the table knows more spellings of time
-	return size
+func (t *Table) hasCoordinates() bool {
+	return t.Header != nil && min(t.Places[eastColumn], t.Places[northColumn]) >= 0
 }
 
-// rows yields the cells of each complete row, in the order of the table's Columns.
-func (r *locator) rows(t *Table) iter.Seq[[]attribute] {
-	return func(yield func([]attribute) bool) {
-		if t.Problem != nil {
-			r.problem(t.Problem.Line, t.Problem.Key, nil, "%s", t.Problem.Message)
+// sheetReader reads the rows of a sheet into nodes.
+type sheetReader struct {
+	*locator
+	*Table
+	onEarth bool
+	guessed bool     // the table has no header
+	bare    bool     // it has lengths without a unit
+	units   [3]int64 // by column; 0 if none is stated
+	times   Times    // nil if they count from the start of the run
+	id      int      // the column of the nodes' ids, or −1
+	label   int      // likewise
+	points  [][]waypoint
+	untimed map[int]int // by node: the line of a row without a time
+}
+
+// read reads a row for each node or, if nodes may move, any number of rows with times.
+func (l *locator) read(s sheet, moving bool) {
+	r := &sheetReader{locator: l, untimed: map[int]int{}}
+	if r.findHeader(s, moving); r.Problem != nil {
+		r.problem(r.Problem.Line, r.Problem.Key, nil, "%s", r.Problem.Message)
+		return
+	}
+	r.prepare(moving)
+	number := 0
+	for row := range r.Rows() {
+		switch {
+		case r.full:
 			return
+		case row.Error != "":
+			r.stop(row.Line, "syntax: %s", row.Error)
+		case r.Repeats(row):
+			r.note(Problem{Line: row.Line, Message: RepeatedHeader})
+		case r.Surplus(row) != "":
+			r.problem(row.Line, "", nil, "%s", r.Surplus(row))
+		default:
+			r.record(row, number)
+			number++
 		}
-		r.survey(t)
-		cells := make([]attribute, len(t.Columns))
-		for row := range t.Rows() {
-			switch {
-			case r.full:
-				return
-			case row.Error != "":
-				r.stop(row.Line, "syntax: %s", row.Error)
-			case t.Repeats(row):
-				r.note(Problem{Line: row.Line, Message: RepeatedHeader})
-			case t.Surplus(row) != "":
-				r.problem(row.Line, "", nil, "%s", t.Surplus(row))
-			case r.fill(cells, t, row) && !yield(cells):
-				return
+	}
+	if !r.wrong {
+		r.makeTracks(moving)
+		r.checkSense()
+	}
+}
+
+func (r *sheetReader) findHeader(s sheet, moving bool) {
+	r.Table = s.table(planeColumns, &r.rules)
+	earth := s.table(earthColumns, &r.rules)
+	if !r.hasCoordinates() && earth.Header != nil && max(earth.Places[eastColumn], earth.Places[northColumn]) >= 0 {
+		r.Table, r.onEarth = earth, true
+	}
+	switch {
+	case r.hasCoordinates():
+		r.Problem = nil
+	case r.Header == nil && r.width == 4 && moving:
+		r.Header, r.Problem = []string{"time", "node", "x", "y"}, nil
+		r.Places, _ = places(r.Columns, r.Header, &r.rules.Assume)
+		r.Notes = []Problem{{Line: r.from, Message: "has no header; assuming the columns time,node,x,y"}}
+		r.guessed = true
+	case r.Header == nil:
+		r.Problem = &Problem{Line: r.from, Message: "has no header, so its numbers may be metres or degrees; " +
+			"add the header name,x,y, name,lat,lon or time,node,x,y (or use --assume columns=name,x,y)"}
+	case r.Problem == nil || r.Problem.Key == r.Columns[eastColumn].Name || r.Problem.Key == r.Columns[northColumn].Name:
+		missing := r.Columns[slices.Index(r.Places, -1)].Name
+		r.Problem = &Problem{Line: max(1, r.from-1), Key: missing, Message: "is missing; allowed: name,x,y or name,lat,lon, and time if nodes move"}
+	}
+}
+
+// prepare finds out how the table writes numbers, times and names, and notes the columns that are not read.
+func (r *sheetReader) prepare(moving bool) {
+	assume := &r.rules.Assume
+	if len(assume.Columns) > 0 {
+		r.width = len(r.Header)
+	}
+	r.numeric = []int{r.Places[timeColumn]}
+	if !r.onEarth { // degrees have no thousands
+		r.numeric = r.Places[:dateColumn]
+	}
+	r.survey(assume)
+	r.decimal = r.Decimal
+	if r.Places[timeColumn] < 0 && r.Places[dateColumn] >= 0 {
+		r.Places[timeColumn], r.Places[dateColumn] = r.Places[dateColumn], -1
+	}
+	r.chooseNames(moving && r.Places[timeColumn] >= 0)
+	if !moving || r.onEarth && r.namesEachRow(r.id) { // such times say when a node was last seen
+		r.Columns, r.Places = append(slices.Clip(r.Columns), Column{}), append(r.Places, r.Places[timeColumn])
+		r.Places[timeColumn] = -1
+	} else if r.Places[timeColumn] >= 0 {
+		r.times, r.units[timeColumn] = r.Times(timeColumn, dateColumn, assume), r.unitOf(timeColumn, assume)
+	}
+	r.units[eastColumn], r.units[northColumn] = r.unitOf(eastColumn, assume), r.unitOf(northColumn, assume)
+	r.AddKeys(r.rules.NodeKeys.without("x", "y"), assume)
+	for _, n := range r.Notes {
+		r.note(n)
+	}
+	for i, name := range r.Header {
+		if name != "" && !slices.Contains(r.Places, i) && !assume.SetsAside(name) {
+			r.strange(ofNode, attribute{name: name, line: max(1, r.from-1)})
+		}
+	}
+}
+
+func (k *Keys) without(names ...string) *Keys {
+	if k == nil {
+		return nil
+	}
+	return &Keys{slices.DeleteFunc(slices.Clone(k.Names), func(name string) bool { return slices.Contains(names, name) }), k.Check}
+}
+
+// chooseNames picks the columns of the ids and the labels. The ids of sites are those by which links refer
+// to them, or else the first names that tell all rows apart.
+func (r *sheetReader) chooseNames(tracks bool) {
+	var columns []int
+	for column := nameColumn; column < len(r.Columns); column++ {
+		if r.Places[column] >= 0 {
+			columns = append(columns, column)
+		}
+	}
+	r.id, r.label = -1, -1
+	if len(columns) == 0 {
+		r.note(Problem{Line: max(1, r.from-1), Message: "has no column of names, such as name or id; numbering the nodes"})
+		return
+	}
+	r.id = columns[0]
+	if best := -1; !tracks && len(columns) > 1 {
+		for _, column := range columns {
+			if !r.namesEachRow(column) {
+				continue
+			}
+			if linked := r.countLinked(column); linked > best {
+				r.id, best = column, linked
 			}
 		}
 	}
-}
-
-// survey finds out how a table writes numbers, and notes the columns that are not read.
-func (r *locator) survey(t *Table) {
-	for i, c := range t.Columns {
-		if c.Name != nodeColumn.Name {
-			t.numeric = append(t.numeric, t.Places[i])
-		}
-	}
-	if len(r.rules.Assume.Columns) > 0 {
-		t.width = len(t.Header)
-	}
-	t.survey(&r.rules.Assume)
-	r.decimal = t.Decimal
-	for _, n := range t.Notes {
-		r.note(n)
-	}
-	for i, name := range t.Header {
-		if name != "" && !slices.Contains(t.Places, i) {
-			r.strange(ofNode, attribute{name: name, line: max(1, t.from-1)})
-		}
+	isLabel := func(column int) bool { return column != r.id && !strings.HasSuffix(r.Columns[column].Name, "id") }
+	if i := slices.IndexFunc(columns, isLabel); i >= 0 {
+		r.label = columns[i]
 	}
 }
 
-// fill sets cells to those of a row, and reports whether the row has them all.
-func (r *locator) fill(cells []attribute, t *Table, row Row) bool {
-	for i, place := range t.Places {
-		if place >= len(row.Cells) || row.Cells[place] == "" {
-			r.problem(row.Line, t.Columns[i].Name, nil, "is missing; each row needs %s", columnNames(t.Columns))
+// namesEachRow reports whether a column has another name in each row.
+func (r *sheetReader) namesEachRow(column int) bool {
+	if column < 0 {
+		return false
+	}
+	seen := map[string]bool{"": true}
+	for row := range r.Rows() {
+		if seen[r.cell(row, column)] && !r.Repeats(row) {
 			return false
 		}
-		cells[i] = attribute{t.Columns[i].Name, row.Cells[place], row.Line}
+		seen[r.cell(row, column)] = true
 	}
 	return true
 }
 
-// movementTable reads rows of time,node,x,y in any order.
-func (r *locator) movementTable(text string) {
-	t := r.header(text, timeColumn, xColumn, yColumn)
-	if t.Problem != nil {
-		if earth := r.header(text, timeColumn, latColumn, lonColumn); earth.Header != nil && earth.Problem == nil {
-			t.Problem = &Problem{Line: max(1, earth.from-1), Message: "has latitudes and longitudes, but moving nodes need x and y in metres; project the coordinates first, for example to UTM"}
+func (r *sheetReader) countLinked(column int) (n int) {
+	for row := range r.Rows() {
+		if id, _ := NodeID(r.cell(row, column)); r.rules.Linked[id] {
+			n++
 		}
 	}
-	var points [][]waypoint // by node
-	var units []int64
-	for cells := range r.rows(t) {
-		if units == nil {
-			units = []int64{timeColumn.unit(t), xColumn.unit(t), yColumn.unit(t)}
-		}
-		at, okT := r.instant(cells[0], units[0])
-		node := r.locate(cells[1])
-		x, okX := r.length(cells[2], units[1])
-		y, okY := r.length(cells[3], units[2])
-		if node == len(points) {
-			points = append(points, nil)
-		}
-		if node >= 0 && okT && okX && okY {
-			points[node] = append(points[node], waypoint{mobility.Point{T: at, X: x, Y: y}, cells[0].line})
-		}
+	return n
+}
+
+func (r *sheetReader) attribute(row Row, column int) attribute {
+	return attribute{r.Columns[column].Name, r.cell(row, column), row.Line}
+}
+
+// record reads a row. number counts the rows from 0.
+func (r *sheetReader) record(row Row, number int) {
+	name := attribute{"node", strconv.Itoa(number), row.Line}
+	if r.id >= 0 {
+		name.value = r.cell(row, r.id)
+	} else if r.Places[timeColumn] >= 0 { // the log of one device
+		name.value = "0"
 	}
-	if r.wrong {
+	p, place, ok := r.position(row, name.value.(string))
+	if !ok {
 		return
 	}
-	for node := range points {
-		slices.SortFunc(points[node], byTime)
-		r.follow(node, points[node])
+	if name.value == "" {
+		r.problem(row.Line, "node", nil, "is missing; each row with a position needs a name")
+		return
+	}
+	node := r.locate(name)
+	if node < 0 {
+		return
+	}
+	if node == len(r.points) {
+		r.points, r.nodes[node].Place = append(r.points, nil), place
+	}
+	if r.label >= 0 && r.nodes[node].Label == "" && !IsNothing(r.cell(row, r.label)) {
+		r.nodes[node].Label = r.builder.label(r.attribute(row, r.label), r.cell(row, r.label))
+	}
+	r.Set(&r.nodes[node].Settings, row, r.note)
+	if p.T, ok = r.time(row, node); ok {
+		r.points[node] = append(r.points[node], waypoint{p, row.Line})
 	}
 }
 
-// positionTable reads a row of name,x,y or name,lat,lon for each node.
-func (r *locator) positionTable(text string) {
-	t := r.header(text, xColumn, yColumn)
-	onEarth := false
-	if earth := r.header(text, latColumn, lonColumn); earth.Header != nil && (t.Header == nil || t.Problem != nil && earth.Places[1] >= 0) {
-		t, onEarth = earth, true
+// position reads the coordinates of a row. ok is false if the row has none, or after an error.
+func (r *sheetReader) position(row Row, name string) (p mobility.Point, place netmodel.Place, ok bool) {
+	east, north := r.attribute(row, eastColumn), r.attribute(row, northColumn)
+	switch noEast, noNorth := IsNothing(r.cell(row, eastColumn)), IsNothing(r.cell(row, northColumn)); {
+	case noEast && noNorth:
+		r.noteUnplaced(name, row.Line, withoutPosition)
+		return p, place, false
+	case noEast, noNorth:
+		r.problem(row.Line, map[bool]string{true: east.name, false: north.name}[noEast], nil, "is missing; a position needs both coordinates")
+		return p, place, false
+	case !r.onEarth:
+		x, okX := r.length(east, cmp.Or(r.units[eastColumn], metre))
+		y, okY := r.length(north, cmp.Or(r.units[northColumn], metre))
+		r.bare = r.bare || r.units[eastColumn] == 0 && isNumber(r.number(east))
+		return mobility.Point{X: x - r.offset.X, Y: y - r.offset.Y}, place, okX && okY
 	}
-	if t.Header == nil {
-		t.Problem = &Problem{Line: t.from, Message: "has no header, so its numbers may be metres or degrees; add the header name,x,y or name,lat,lon (or use --assume columns=name,x,y)"}
+	lat, okLat := r.angle(north, 90)
+	lon, okLon := r.angle(east, 180)
+	if place = (netmodel.Place{Kind: netmodel.OnEarth, X: lon, Y: lat}); !okLat || !okLon {
+		return p, place, false
 	}
-	for cells := range r.rows(t) {
-		known := len(r.nodes)
-		node := r.locate(cells[0])
-		switch {
-		case node < 0:
-		case node < known:
-			r.problem(cells[0].line, cells[0].name, cells[0].value, "already has a position, on line %d; moving nodes need a column time", r.nodes[node].Line)
-		case onEarth:
-			r.nodes[node].Place = netmodel.Place{Kind: netmodel.OnEarth, Y: r.angle(cells[1], 90), X: r.angle(cells[2], 180)}
-		default:
-			x, _ := r.length(cells[1], xColumn.unit(t))
-			y, _ := r.length(cells[2], yColumn.unit(t))
-			r.nodes[node].Track = mobility.Track{{X: x, Y: y}}
+	if place == nullIsland && !r.rules.Assume.allowsOrigin() {
+		r.noteUnplaced(name, row.Line, atOrigin)
+		return p, place, false
+	}
+	r.rules.Origin = cmp.Or(r.rules.Origin, place)
+	p.X, p.Y = netmodel.Project(r.rules.Origin, place)
+	return p, place, true
+}
+
+// time reads the time of a node's row. A node that stands still needs none.
+func (r *sheetReader) time(row Row, node int) (t clock.Time, ok bool) {
+	a := r.attribute(row, timeColumn)
+	switch {
+	case IsNothing(r.cell(row, timeColumn)):
+		r.untimed[node] = row.Line
+		return 0, true
+	case r.times == nil:
+		t, ok = r.instant(a, cmp.Or(r.units[timeColumn], second))
+		return max(0, t-r.offset.T), ok
+	}
+	since, err := r.times(row)
+	if err != nil {
+		r.problem(a.line, a.name, a.value, "%v", err)
+	} else if clock.Time(since) > horizon {
+		r.problem(a.line, a.name, a.value, "is more than 8760h after the earliest time")
+	}
+	return clock.Time(since), err == nil
+}
+
+func (r *sheetReader) makeTracks(moving bool) {
+	for node, points := range r.points {
+		n := &r.nodes[node]
+		switch line := r.untimed[node]; {
+		case line > 0 && len(points) > 1 && r.Places[timeColumn] >= 0:
+			r.problem(line, "time", nil, "is missing; %s has several positions, so each needs a time", n.ID)
+		case line > 0 && len(points) > 1:
+			r.problem(points[1].line, "node", n.ID, "already has a position, on line %d; "+
+				"sites need different names or a column id, and moving nodes a column time", n.Line)
+		case moving || !r.onEarth:
+			slices.SortFunc(points, byTime)
+			r.follow(node, points, r.onEarth)
+			if r.onEarth {
+				n.Origin = r.rules.Origin
+			}
 		}
 	}
 }
 
-// angle reads a latitude or longitude, in units of 10⁻⁷ degrees.
-func (r *locator) angle(a attribute, limit float64) int64 {
-	text := strings.TrimSuffix(DecimalPoint(ascii(a)), "°") // degrees have no thousands
-	v, err := strconv.ParseFloat(text, 64)
-	if err != nil || !isNumber(text) || math.Abs(v) > limit {
-		r.problem(a.line, a.name, a.value, "is not a valid angle; allowed: decimal degrees within ±%v", limit)
-		return 0
+// checkSense looks for a table that was read in the wrong way.
+func (r *sheetReader) checkSense() {
+	if r.bare && looksLikeDegrees(r.points, r.rules.Range) {
+		r.doubt(max(1, r.from-1), "x and y look like degrees, but bare numbers are metres; "+
+			"for degrees, use --assume x=lon --assume y=lat, and for metres, --assume x=m")
 	}
-	return inDegrees(v)
+	if !r.guessed {
+		return
+	}
+	for _, n := range r.names {
+		if name := n.spelling(); layout.LooksMeasured(name) {
+			r.doubt(n.line, "has no header, and node names such as "+strconv.Quote(name)+" look like times; "+
+				"name the columns, as with --assume columns=node,time,x,y")
+			return
+		}
+	}
 }

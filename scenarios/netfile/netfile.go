@@ -25,7 +25,7 @@ const (
 	Rocketfuel Format = "intra"  // latencies.intra and weights.intra of the Rocketfuel project
 	SNDlib     Format = "sndlib" // the native format of sndlib.zib.de
 
-	Movements Format = "movements" // ns-2 or BonnMotion; read by ParseMovement, and refused by Parse
+	Movements Format = "movements" // any of several; read by ParseMovement, and refused by Parse
 )
 
 // format is a row of the table of formats: to add one is a row here and a file.
@@ -45,12 +45,13 @@ func init() { // the readers refer to the table
 		{GraphML, "GraphML", "graphml", parseGraphML, "networkx, igraph, Gephi, Cytoscape, yEd, Shadow 1, Internet Topology Zoo"},
 		{DOT, "DOT", "dot gv", parseDOT, "Graphviz, and the maps of B.A.T.M.A.N. and OLSR"},
 		{CSV, "CSV", "csv tsv edges edgelist", parseCSV, "a spreadsheet of links, an edge list, or a latency matrix"},
-		{JSON, "JSON", "json cyjs", parseJSON, "any of the layouts below"},
+		{JSON, "JSON", "json cyjs geojson", parseJSON, "any of the layouts below"},
 		{YAML, "YAML", "yaml yml", parseYAML, "the same layouts as JSON, such as containerlab's"},
 		{Rocketfuel, "Rocketfuel", "intra", parseRocketfuel, "the ISP maps `latencies.intra` and `weights.intra`"},
 		{SNDlib, "SNDlib", "sndlib", parseSNDlib, "the native format of SNDlib, usually saved as `.txt`"},
-		{Movements, "a movement file", "movements ns_movements", refuseMovement, "BonnMotion, or ns-2's `setdest`"},
-		{Log, "a log of ping, mtr or babeld", "txt log", parseLog, "the output of ping, mtr or babeld, or any format above, detected from the contents"},
+		{Movements, "a movement file", "movements ns_movements tcl gpx one if wml glomo_mobility glomo_nodes", refuseMovement,
+			"BonnMotion, or any of the [files without links](#files-without-links)"},
+		{Log, "a log of ping, mtr or babeld", "txt log xml", parseLog, "the output of ping, mtr or babeld, or any format above, detected from the contents"},
 	}
 }
 
@@ -100,8 +101,13 @@ func FormatList() string {
 
 // IsNetworkFile reports whether a file's name has one of the extensions.
 func IsNetworkFile(name string) bool {
-	_, ok := FormatOf(path.Ext(strings.ReplaceAll(name, `\`, "/")))
+	_, ok := FormatOf(Extension(name))
 	return ok
+}
+
+// Extension returns the extension that tells a file's format: the one before .gz, if it has that.
+func Extension(name string) string {
+	return path.Ext(strings.TrimSuffix(strings.ToLower(strings.ReplaceAll(name, `\`, "/")), ".gz"))
 }
 
 // Network is what a file holds.
@@ -116,7 +122,8 @@ type Node struct {
 	ID               string // that NodeID makes of the file's
 	Label            string // "" when it has none
 	Place            netmodel.Place
-	Uplink, Downlink int64 // bit/s; 0 when it has none
+	Uplink, Downlink int64    // bit/s; 0 when it has none
+	Settings         Settings // of Rules.NodeKeys
 
 	// Of a Web4 graph; otherwise zero.
 	Kind, Address string
@@ -134,12 +141,17 @@ type Link struct {
 	Latency   int64     // ns, from 0 to Rules.MaxLatency
 	Bandwidth int64     // bit/s, from 1 to Rules.MaxBandwidth
 	Own       *OwnWords // nil: none
+
+	Level    int64 // in thousandths: dB of HasPathLoss, or dBm of HasRSSI
+	Mirrored bool  // Level is that of the opposite direction
 }
 
 // OwnWords are values of a link in the language of scenarios, or "".
 type OwnWords struct {
 	Latency string // that varies, and whose mean is Latency of the Link
 	Queue   string
+
+	Settings Settings // of Rules.LinkKeys
 }
 
 // Key names a value of a link in messages.
@@ -153,6 +165,8 @@ const (
 	HasLatency Values = 1 << iota
 	HasLoss
 	HasBandwidth
+	HasPathLoss
+	HasRSSI // the level that was measured at the receiver
 )
 
 // Problem is one thing that is wrong with a file.
@@ -194,6 +208,15 @@ type Rules struct {
 	Distribution func(text string) (mean int64, problem string)
 	CheckQueue   func(text string) (problem string)
 
+	// NodeKeys and LinkKeys are the keys that further columns may set; nil: none.
+	NodeKeys, LinkKeys *Keys
+
+	// For positions and movement. All are optional.
+	Linked   map[string]bool // the ids by which links refer to the nodes
+	Origin   netmodel.Place  // on Earth: the centre of the projection of tracks; default: the first position
+	Range    int64           // µm within which nodes will be linked
+	Absences bool            // nodes will be absent before their first records
+
 	// Report takes each problem as it is found; false ends the reading.
 	Report func(Problem) bool
 
@@ -217,7 +240,11 @@ const NoNodes = "has no nodes; allowed: at least one"
 func Parse(as Format, data []byte, rules Rules) *Network {
 	b := newBuilder(rules)
 	if text, ok := b.decode(data); ok {
-		as.read(b, text)
+		if k := recognise(text); k != nil && len(rules.Assume.Columns) == 0 && !rules.Lenient {
+			b.stop(1, "%s", k.refusal())
+		} else {
+			as.read(b, text)
+		}
 		b.finish()
 	}
 	network := b.network

@@ -19,8 +19,9 @@ type Notes struct {
 // note is a sort of notes: the first of them, and how many there are.
 type note struct {
 	Problem
-	count int
-	names []string // of attributes that are not known
+	count  int
+	names  []string // of attributes that are not known
+	listed []string // the nodes that its message names
 }
 
 // Add counts a note; the first of its sort is told.

@@ -25,7 +25,7 @@ var (
 // quantities are those of the words that have a unit.
 var quantities = map[key]quantity{
 	latency: timeQuantity, roundTrip: timeQuantity, loss: shareQuantity, quality: shareQuantity,
-	bandwidth: rateQuantity, uplink: rateQuantity, downlink: rateQuantity,
+	bandwidth: rateQuantity, uplink: rateQuantity, downlink: rateQuantity, pathLoss: lossQuantity, rssi: levelQuantity,
 }
 
 var timeUnits = map[string]int64{

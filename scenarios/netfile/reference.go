@@ -1,6 +1,9 @@
 package netfile
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Topic is a table of the documentation.
 type Topic struct {
@@ -23,11 +26,30 @@ func Reference() []Topic {
 	for _, l := range logs {
 		printed.Rows = append(printed.Rows, []string{l.name})
 	}
+	located := Topic{
+		Title: "Files without links", Columns: []string{"format", "read as"},
+		About: "The contents select these formats. Tables, GeoJSON and BonnMotion's own files may hold sites or tracks too.",
+	}
+	for _, k := range knownTexts {
+		use := map[Contents]string{Positions: "sites", Movement: "tracks", OtherContents: "refused: " + k.advice}[k.contents]
+		located.Rows = append(located.Rows, []string{k.name, use})
+	}
+	sheets := Topic{Title: "Columns of sites and tracks", Columns: []string{"names"}, About: "Each row lists the headers of one column."}
+	var names Column
+	for _, c := range planeColumns[nameColumn:] {
+		names.Also = append(names.Also, c.Name)
+	}
+	for _, c := range slices.Concat([]Column{names}, earthColumns[:timeColumn], planeColumns[:nameColumn]) {
+		words := slices.Compact(strings.Fields(strings.Join(c.names(), " ")))
+		sheets.Rows = append(sheets.Rows, []string{"`" + strings.Join(words, "` `") + "`"})
+	}
 	ends := Topic{Title: "Ends of a link", About: "Any of these pairs of columns or keys can name the two nodes.", Columns: []string{"from", "to"}}
 	for _, pair := range endWords {
 		ends.Rows = append(ends.Rows, []string{"`" + pair[0] + "`", "`" + pair[1] + "`"})
 	}
-	return []Topic{files, shapes, printed, ends, wordTopic("Attributes of a link", linkWords), wordTopic("Attributes of a node", nodeWords)}
+	return []Topic{
+		files, shapes, printed, located, sheets, ends, wordTopic("Attributes of a link", linkWords), wordTopic("Attributes of a node", nodeWords),
+	}
 }
 
 func wordTopic(title string, words []word) Topic {

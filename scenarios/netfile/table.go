@@ -31,9 +31,11 @@ type Table struct {
 	suggest   func(string, []string) string
 	text      string
 	separator rune
-	from      int   // line of the first row
-	width     int   // cells of a row
-	numeric   []int // places of numbers that the header's words don't announce
+	from      int           // line of the first row
+	width     int           // cells of a row
+	source    iter.Seq[Row] // the rows, if they don't come from text
+	keys      []keyColumn   // the last of Columns
+	numeric   []int         // places of numbers that the header's words don't announce
 }
 
 // Row is a row of a table with its line; the cells are those of the next row later.
@@ -48,6 +50,11 @@ type Row struct {
 // is like one of the columns, or "".
 func ReadTable(text string, columns []Column, assume *Assumptions, suggest func(word string, words []string) string) *Table {
 	t := readHeader(text, columns, assume, suggest)
+	for i, place := range t.Places {
+		if measures[columns[i].Name].unit != nil && place >= 0 && (columns[i].Name != "size" || t.unitOf(i, assume) > 1) {
+			t.numeric = append(t.numeric, place) // not whole bytes, of which 1,000 are a thousand in any case
+		}
+	}
 	t.survey(assume)
 	return t
 }
@@ -87,9 +94,16 @@ func readHeader(text string, columns []Column, assume *Assumptions, suggest func
 		return t
 	}
 	if len(names) > 0 {
+		assume.Use("columns")
 		t.from, t.Header = first[0].Line, names
 		t.Places, _ = places(columns, names, assume)
 		return t
+	}
+	if header, ok := t.commentedHeader(first[0]); ok {
+		_, below := places(columns, first[0].Cells, assume)
+		if _, complete := places(columns, header.Cells, assume); complete && !below {
+			first = []Row{header}
+		}
 	}
 	t.findHeader(first, assume)
 	return t
@@ -130,6 +144,10 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 		if c.Required && t.Places[i] < 0 {
 			t.Problem = &Problem{Line: row.Line, Key: c.Name, Message: "is missing; allowed: " + columnNames(t.Columns)}
 			for _, cell := range row.Cells {
+				if problem := c.unknownUnit(cell); problem != "" {
+					t.Problem = &Problem{Line: row.Line, Key: cell, Message: problem}
+					return
+				}
 				if like := t.suggest(cell, []string{c.Name}); like != "" {
 					t.Problem = &Problem{Line: row.Line, Key: cell, Message: "is not a column; allowed: " + columnNames(t.Columns) + like}
 				}
@@ -181,32 +199,6 @@ func (t *Table) withoutHeader(first []Row) {
 	t.Notes = append(t.Notes, Problem{Line: row.Line, Message: "has no header; assuming the columns " + strings.Join(names, ","), Warning: true})
 }
 
-// places finds the columns among the cells of a header; complete says that all that are
-// needed are there.
-func places(columns []Column, header []string, assume *Assumptions) (found []int, complete bool) {
-	complete = true
-	spelled, unitless := make([]string, len(header)), make([]string, len(header))
-	for i, cell := range header {
-		spelled[i], unitless[i] = strings.Join(spell(cell), ""), withoutUnit(cell)
-	}
-	for _, c := range columns {
-		place := -1
-		for _, headers := range [][]string{spelled, unitless} {
-			for _, name := range append([]string{c.Name}, c.Also...) {
-				if place < 0 && name != "" {
-					place = slices.Index(headers, strings.Join(spell(name), ""))
-				}
-			}
-		}
-		if place < 0 {
-			place = placeOfValue(c.Name, header, assume)
-		}
-		found = append(found, place)
-		complete = complete && (place >= 0 || !c.Required)
-	}
-	return found, complete
-}
-
 func columnNames(columns []Column) string {
 	names := make([]string, len(columns))
 	for i, c := range columns {
@@ -253,6 +245,9 @@ func (t *Table) Surplus(row Row) string {
 
 // all are the rows that are neither empty nor comments.
 func (t *Table) all() iter.Seq[Row] {
+	if t.source != nil {
+		return t.source
+	}
 	if t.separator == ' ' {
 		return t.words()
 	}

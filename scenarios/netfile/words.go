@@ -28,6 +28,8 @@ const (
 	bandwidth
 	queue
 	netem
+	pathLoss
+	rssi
 	direction
 	unitOf      // of another value: see meaning.of
 	descriptive // means nothing here, and is not worth a note
@@ -63,6 +65,9 @@ var linkWords = []word{
 	{bandwidth, "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput", "capacity of the link"},
 	{queue, "queue", "queue limit, as in [link]"},
 	{netem, "tc", "netem options: delay, loss and rate"},
+	{pathLoss, "pathloss lossdb attenuation", "path loss of a radio link, in dB"},
+	{rssi, "rssi rsl signal signalstrength signallevel rxlevel rxpower meanrssi avgrssi rssimean rssiavg",
+		"measured level at the target, in dBm; it gives the path loss"},
 	{direction, "direction type directed", "both, or forward for a one-way link"},
 	{descriptive, "id key label name color colour arrowhead arrowtail arrowsize dir constraint fontcolor fontname fontsize headlabel taillabel labelfloat len minlen penwidth style " +
 		"splines tooltip url width xlabel ports sourceport targetport sourceendpoint targetendpoint sourceaddr targetaddr sharedname sharedinteraction interaction suid selected timeset linklabel " +
@@ -74,6 +79,8 @@ var endWords = [][2]string{
 	{"source", "target"}, {"from", "to"}, {"src", "dst"}, {"source", "destination"}, {"a", "b"}, {"node1", "node2"}, {"nodea", "nodeb"},
 	{"sourcenode", "targetnode"}, {"fromnode", "tonode"}, {"src", "dest"}, {"u", "v"}, {"start", "end"},
 	{"sitea", "siteb"}, {"site1", "site2"}, {"hosta", "hostb"}, {"host1", "host2"}, {"routera", "routerb"}, {"aend", "zend"}, {"origin", "destination"},
+	{"tx", "rx"}, {"txnode", "rxnode"}, {"txid", "rxid"}, {"sender", "receiver"}, {"transmitter", "receiver"}, {"fromid", "toid"},
+	{"fromsite", "tosite"}, {"node", "neighbor"}, {"node", "neighbour"},
 }
 
 // owner is what has an attribute.

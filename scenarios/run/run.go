@@ -139,7 +139,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 func newBuilder(s *schema.Scenario, o build.Options) (b *build.Builder, err error) {
 	var m *topology.Mesh
 	var warnings []schema.Problem
-	if o.OutcomeOnly {
+	if s = topology.Completed(s); o.OutcomeOnly {
 		m, err = validate.Runnable(s, nil)
 	} else {
 		m, warnings, err = validate.ValidMesh(s)

@@ -16,7 +16,7 @@ func (s *Scenario) TOML() []byte {
 	for _, line := range s.Comment {
 		e.WriteString(strings.TrimRight("# "+line, " ") + "\n")
 	}
-	e.table("", reflect.ValueOf(s.WithDefaults()).Elem())
+	e.table("", reflect.ValueOf(s.AsWritten().WithDefaults()).Elem())
 	return []byte(e.String())
 }
 

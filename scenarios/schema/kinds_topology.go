@@ -97,12 +97,14 @@ type OwnLinks struct {
 type LinkFile struct {
 	Path   string   `toml:"path" required:"true" doc:"path of the file, relative to the scenario. The extension selects the format (see docs/networks.md). A numeric id, such as 7, -1 or 1.5, gets the prefix n"`
 	Assume []string `toml:"assume" doc:"how to interpret ambiguous parts of the file, as with --assume: \"latency=s\", \"loss=percent\", \"weight=latency_ms\" …"`
+	Sites  string   `toml:"sites" doc:"path of a table with the positions of the nodes, and any other keys of [[node]] (see docs/networks.md)"`
 }
 
 // ContactPlan reads from a file when each link exists.
 type ContactPlan struct {
 	Path   string   `toml:"path" required:"true" doc:"path of the contact plan, relative to the scenario; at most 524,288 links. A numeric id, such as 7, -1 or 1.5, gets the prefix n"`
 	Assume []string `toml:"assume" doc:"as for kind = \"file\""`
+	Sites  string   `toml:"sites" doc:"as for kind = \"file\""`
 }
 
 // FieldTopology places nodes on a plane, and links each pair while it is within Range.
@@ -110,4 +112,5 @@ type FieldTopology struct {
 	Nodes int64    `toml:"nodes" min:"1" max:"1000000" doc:"number of nodes, of which at most 10,000 may move; default: the nodes in [[node]] and in movement files"`
 	Area  Area     `toml:"area" doc:"the rectangle, with a corner at x = y = 0, that contains all random positions; required if a node has no position, and for random_waypoint"`
 	Range Distance `toml:"range" worse:"less" min:"0.001m" max:"1000000km" doc:"maximum distance between linked nodes; for radios, the distance that radio.power reaches without gain and shadowing. Required, unless radio.loss_1m is given"`
+	Sites string   `toml:"sites" doc:"as for kind = \"file\""`
 }

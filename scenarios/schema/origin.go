@@ -29,6 +29,8 @@ type Origin struct {
 	Linted   *Linted   // nil: warnings are not cached
 	Exec     ExecRules
 
+	Completion *Completion // nil until the entries have been completed from the scenario's files
+
 	// RecordedVary lists the keys that the [sweep] of a failure file or trace varies. Their
 	// values are not the user's, so they may name only embedded files.
 	RecordedVary []string
@@ -159,8 +161,8 @@ func WithExecOf(s *Scenario) Option {
 	}
 }
 
-// WithAssume says how to read ambiguous parts of the topology's file, like --assume: it adds
-// to the key topology.assume. Without words it removes all that earlier options added.
+// WithAssume says how to read ambiguous parts of the scenario's files, like --assume: it adds
+// to the key topology.assume or assume. Without words it removes all that earlier options added.
 func WithAssume(words ...string) Option {
 	return func(o *overrides) {
 		if o.assume = append(o.assume, words...); len(words) == 0 {
@@ -197,7 +199,29 @@ func LeadingComment(text string) (comment []string) {
 }
 
 // Parsed caches the network of a scenario as it was read from its file, or drawn.
-type Parsed struct{ last atomic.Pointer[any] }
+type Parsed struct {
+	last  atomic.Pointer[any]
+	files sync.Map // of parsedFile, by key
+}
+
+type parsedFile struct {
+	inputs string
+	value  any
+}
+
+// File returns what parse makes of the file that a key names. It reuses the result while inputs, which must
+// describe all that the result depends on, stays the same.
+func (p *Parsed) File(key, inputs string, parse func() any) any {
+	if p == nil {
+		return parse()
+	}
+	if last, ok := p.files.Load(key); ok && last.(parsedFile).inputs == inputs {
+		return last.(parsedFile).value
+	}
+	value := parse()
+	p.files.Store(key, parsedFile{inputs, value})
+	return value
+}
 
 // Load returns what was stored last, or nil.
 func (p *Parsed) Load() any {

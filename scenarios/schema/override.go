@@ -2,6 +2,8 @@ package schema
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -80,20 +82,29 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 	}
 }
 
-// applyAssume adds to topology.assume, which wins over what the scenario says there: the
-// last word counts.
+// applyAssume appends to the scenario's assumptions, of which the last counts. A word that names no file is
+// for the topology's network file, if it has one and no sites.
 func (o *overrides) applyAssume(r *Report, table map[string]any) {
 	topology, _ := table["topology"].(map[string]any)
-	if _, fromFile := topology["path"]; !fromFile {
-		r.Put(Problem{File: "--assume", Message: "the scenario has no network file or contact plan; this requires a topology of kind file or contacts"})
-		return
-	}
-	list, _ := asList(topology["assume"])
 	for _, word := range o.assume {
-		list = append(list[:len(list):len(list)], word)
+		owner, key := table, "assume"
+		if file, _ := CutAssumption(word); file == "" && topology["path"] != nil && topology["sites"] == nil {
+			owner, key = topology, "topology.assume"
+		}
+		list, _ := asList(owner["assume"])
+		owner["assume"] = append(slices.Clip(list), word)
+		r.Src.Set[key] = SetValue{"--assume", owner["assume"]}
 	}
-	topology["assume"] = list
-	r.Src.Set["topology.assume"] = SetValue{"--assume", list}
+}
+
+var assumptionFile = regexp.MustCompile(`^([^=]*\.\w+):(.*=.*)$`)
+
+// CutAssumption splits a word such as sites.csv:x=km into the name of a file, which may be "", and the rest.
+func CutAssumption(word string) (file, rest string) {
+	if m := assumptionFile.FindStringSubmatch(word); m != nil {
+		return m[1], m[2]
+	}
+	return "", word
 }
 
 func (o *overrides) applyEnv(r *Report, table map[string]any, text string) {

@@ -91,6 +91,7 @@ type Report struct {
 	Skipped    int             // problems beyond MaxProblems
 	errorCount int             // errors among Problems
 	Touched    map[string]bool // keys with an error at or below them
+	Used       map[string]bool // the assumptions that have had a bearing on a file
 }
 
 func (r *Report) Put(p Problem) {
@@ -109,6 +110,16 @@ func (r *Report) PutForeign(p Problem) {
 		}
 	} else {
 		r.Skipped++
+	}
+}
+
+// Use adds to the assumptions that were used.
+func (r *Report) Use(words []string) {
+	for _, word := range words {
+		if r.Used == nil {
+			r.Used = map[string]bool{}
+		}
+		r.Used[word] = true
 	}
 }
 

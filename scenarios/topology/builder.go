@@ -40,6 +40,7 @@ type Builder struct {
 	terms     map[int]term                   // by position; only ids of adversaries that rejoin
 	contacts  []contactDraft                 // contacts of a contact plan
 	tracks    []mobility.Track               // by position; nil unless the topology is a field on a plane
+	present   []mobility.Span                // by position; nil if no node is ever absent
 	recorded  map[string]recording           // profiles of links that change in a contact plan, by file
 	closed    bool                           // all nodes are known, so a link to another one is an error
 	means     map[latencyKey]schema.Duration // mean latencies, for comparisons
@@ -92,7 +93,7 @@ func Sketch(s *schema.Scenario, r *schema.Report) *Mesh {
 	before := r.ErrorCount()
 	g := NewBuilder(r, s)
 	g.readRadio()
-	if g.drawable() {
+	if g.ReportCompletion() && g.drawable() {
 		g.Draw(s.Topology.Kind)
 		if _, fromFile := s.Topology.Kind.(schema.FileKind); fromFile && (r.ErrorCount() > before || r.Touches("files")) {
 			g.nodesOpen = true

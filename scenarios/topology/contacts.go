@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/scenarios/internal/calendar"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -17,14 +18,16 @@ const maxContacts = 1 << 21
 // drawContactPlan reads a contact plan. The graph is all links that have a contact at some
 // time; nodes that only [[node]] has come last, without links.
 func (g *Builder) drawContactPlan(k schema.ContactPlan) {
-	p := &planner{Builder: g, name: k.Path, spans: map[[2]int][]span{}, borrowed: map[borrowing]bool{}, assume: g.assumptions(k.Assume)}
+	p := &planner{Builder: g, name: k.Path, spans: map[[2]int][]span{}, borrowed: map[borrowing]bool{}}
+	p.assumed = assumedFor(g.Scenario, g.Report, "topology.path", k.Path)
 	before := g.Report.ErrorCount()
 	if p.read(); !p.full {
 		p.checkGuess()
 		p.merge()
 		p.notes.Alike(p.IDs, func(id string) int { return p.met[id].line })
 	}
-	tell(p.Report, p.file, &p.notes, true)
+	p.tell(p.Report, p.file, &p.notes)
+	p.Use(p.used())
 	p.late()
 	for _, node := range g.Scenario.Nodes {
 		g.addNode(node.ID)
@@ -35,12 +38,13 @@ func (g *Builder) drawContactPlan(k schema.ContactPlan) {
 // planner reads a contact plan into a graph.
 type planner struct {
 	*Builder
-	name   string // of the file, as in the scenario
-	file   string // of the file, as in messages
-	notes  netfile.Notes
-	assume netfile.Assumptions
+	name  string // of the file, as in the scenario
+	file  string // of the file, as in messages
+	notes netfile.Notes
+	assumed
 
-	guessed string // the columns, if neither a header nor the user states them
+	durations bool   // the column end has the lengths of the contacts
+	guessed   string // the columns, if neither a header nor the user states them
 
 	count int               // of contacts read
 	pairs int               // of nodes that have one
@@ -50,7 +54,7 @@ type planner struct {
 
 	borrowed map[borrowing]bool // that were noted
 	text     string             // of the file
-	calendar *calendar          // nil until a date or clock time is read
+	calendar *calendar.Calendar // nil until a date or clock time is read
 }
 
 // span is one contact, as a line gives it.

@@ -90,18 +90,19 @@ func tableOf(text, columns string) *netfile.Table {
 }
 
 // hasHeader reports whether a row of the text names all required columns.
-func hasHeader(text string) bool {
-	t := netfile.ReadTable(text[:min(len(text), headerBytes)], contactColumns, &netfile.Assumptions{}, schema.Suggest)
+func hasHeader(text string, assume netfile.Assumptions) bool {
+	assume.Columns = nil
+	t := netfile.ReadTable(text[:min(len(text), headerBytes)], contactColumns, &assume, schema.Suggest)
 	return t.Header != nil && t.Problem == nil
 }
 
 // settleLayout guesses the columns of a plan whose layout the user has not stated, and
 // reports whether to read on.
 func (p *planner) settleLayout(text string) bool {
-	if len(p.assume.Columns) > 0 || hasHeader(text) {
+	if len(p.assume.Columns) > 0 || hasHeader(text, p.assume) {
 		return true
 	}
-	if unsupported := layout.Unsupported(text); unsupported != "" {
+	if unsupported := netfile.Unsupported(text); unsupported != "" {
 		return p.doubt(unsupported, nodesFirst)
 	}
 	columns, sure := guessColumns(text)
@@ -148,8 +149,8 @@ func (p *planner) checkGuess() {
 
 // doubt refuses the plan, or only warns if it is stored. It reports whether to read on.
 func (p *planner) doubt(reason, columns string) bool {
-	stored := p.isStored(p.name)
-	p.Report.Put(schema.Problem{File: p.file, Line: 1, Warning: stored, Message: layout.Refusal(reason, contactLayouts, "columns="+columns)})
+	stored, message := p.isStored(p.name), p.hint(layout.Refusal(reason, contactLayouts, "columns="+columns))
+	p.Report.Put(schema.Problem{File: p.file, Line: 1, Warning: stored, Message: message})
 	p.guessed = "" // one message is enough
 	return stored
 }

@@ -14,17 +14,19 @@ import (
 var contactColumns = []column{
 	{Name: "source", Also: append([]string{"src", "from"}, netfile.EndNames(0)...), Required: true},
 	{Name: "target", Also: append([]string{"destination", "dst", "dest", "to"}, netfile.EndNames(1)...), Required: true},
-	{Name: "start", Also: []string{"start_time", "begin", "start_date", "start_utc", "start_time_utc"}, Required: true}, {Name: "end", Also: []string{"end_time", "stop", "stop_time", "end_date", "end_utc", "end_time_utc"}, Required: true},
+	{Name: "start", Also: []string{"start_time", "begin", "start_date", "start_utc", "start_time_utc"}, Required: true}, {Name: "end", Also: []string{"end_time", "stop", "stop_time", "end_date", "end_utc", "end_time_utc", "duration"}, Required: true},
 	{Name: "latency", Also: []string{"latency_ms", "latency_s", "latency_us", "delay", "delay_ms", "delay_s", "owlt"}}, {Name: "loss", Also: []string{"packet_loss"}},
 	{Name: "bandwidth", Also: []string{"rate"}}, {Name: "queue"}, {Name: "direction"}, {Name: "date", Also: []string{"day"}},
 }
+
+const endColumn = 3 // of contactColumns
 
 // PlanFormats are the formats of contact plans, as messages name them.
 const PlanFormats = `CSV with the header source,target,start,end; lines "TIME CONN A B up"; lines "t i j"; lines "a contact +START +STOP FROM TO RATE"; HDTN's JSON`
 
 // read reads the plan in whichever format it is.
 func (p *planner) read() {
-	text, file, ok := tableText(p.Scenario, p.Report, "topology.path", p.name, p.assume.Encoding)
+	text, file, ok := tableText(p.Scenario, p.Report, "topology.path", p.name, &p.assumed)
 	if !ok {
 		return
 	}
@@ -37,9 +39,11 @@ func (p *planner) read() {
 	switch {
 	case strings.HasPrefix(first, "{"):
 		p.readHDTN(text)
-	case hasHeader(text), !hasKeywords && slices.Contains(p.assume.Columns, "start"), isCSVPlan(first) || !isNumber(firstWord(first)) && !isION(text) && isCSVPlan(text[:min(len(text), 1000)]):
+	case hasHeader(text, p.assume), !hasKeywords && slices.Contains(p.assume.Columns, "start"), isCSVPlan(first) || !isNumber(firstWord(first)) && !isION(text) && isCSVPlan(text[:min(len(text), 1000)]):
 		if !p.tooManyPairs(text, pairsOfRows(text, &p.assume)) && p.checkSerialDates() {
-			eachRowOf(p.Report, text, file, contactColumns, &p.assume, func(row *csvRow) bool { p.row(row); return !p.full })
+			t := netfile.ReadTable(text, contactColumns, &p.assume, schema.Suggest)
+			p.durations = t.Problem == nil && strings.HasPrefix(strings.ToLower(t.HeaderOf(endColumn, &p.assume)), "duration")
+			p.eachRowOf(p.Report, t, file, func(row *csvRow) bool { p.row(row); return !p.full })
 		}
 	case isION(text):
 		if !p.tooManyPairs(text, pairsOfWords(text, 4, "a", "contact")) {
@@ -242,7 +246,7 @@ const contactInterval = 20 * time.Second
 // the first interval of the file begins the run. Others write the time last, as SNAP
 // (snap.stanford.edu/data) does: i j t.
 func (p *planner) readContactList(text string) {
-	const allowed = "t i j, or t i j and two groups"
+	allowed := p.hint("t i j, or t i j and two groups; name any other columns, as with --assume columns=source,target,start,end")
 	type meeting struct {
 		row csvRow
 		ids [2]string
@@ -251,6 +255,7 @@ func (p *planner) readContactList(text string) {
 	columns, last := []string{"t", "source", "target"}, timeIsLast(text)
 	if stated := p.assume.Columns; !slices.ContainsFunc(columns, func(c string) bool { return !slices.Contains(stated, c) }) {
 		columns = stated
+		p.assume.Use("columns")
 	} else if last {
 		columns = []string{"source", "target", "t"}
 		p.notes.Add("order", 1, netfile.Problem{Line: 1, Message: "assuming that the third column is the time, since it is the only one that never decreases"})

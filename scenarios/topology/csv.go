@@ -1,12 +1,10 @@
 package topology
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,16 +60,10 @@ func (row *csvRow) count(sort, column, message string) {
 	row.notes.Add(sort, 1, netfile.Problem{Line: row.line, Key: column, Value: value, Message: message})
 }
 
-// assumeHint is the part of a note that says how to have it read otherwise.
-var assumeHint = regexp.MustCompile(` \(--assume [^)]*\)|; --assume \S+ overrides this`)
-
-// tell reports the notes on a file; assumed says that --assume is for that file.
-func tell(r *schema.Report, file string, notes *netfile.Notes, assumed bool) {
+// tell reports the notes on a file.
+func (a *assumed) tell(r *schema.Report, file string, notes *netfile.Notes) {
 	for _, n := range notes.All() {
-		if !assumed {
-			n.Message = assumeHint.ReplaceAllString(n.Message, "")
-		}
-		r.PutForeign(schema.Problem{File: file, Line: n.Line, Key: n.Key, Value: renderWord(n.Value), Message: n.Message, Warning: true})
+		r.PutForeign(schema.Problem{File: file, Line: n.Line, Key: n.Key, Value: renderWord(n.Value), Message: a.hint(n.Message), Warning: true})
 	}
 }
 
@@ -115,10 +107,7 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 		return nil, false
 	}
 	c := schema.Codecs[t]
-	var cells netfile.Cells
-	if i := slices.Index(row.columns, column); row.read != nil && i >= 0 {
-		cells = row.read[i]
-	}
+	cells := row.cellsOf(column)
 	number := netfile.DecimalPoint(text)
 	bare := strings.Trim(number, "0123456789.-+eE") == ""
 	value, err := c.Parse(cellValue(text))
@@ -141,6 +130,13 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 		return nil, false
 	}
 	return value, true
+}
+
+func (row *csvRow) cellsOf(column string) netfile.Cells {
+	if i := slices.Index(row.columns, column); row.read != nil && i >= 0 {
+		return row.read[i]
+	}
+	return netfile.Cells{}
 }
 
 // value returns the text of a cell that holds a value. Words such as NaN and n/a, which
@@ -171,6 +167,11 @@ func (row *csvRow) integer(column string, v *int64, low, high int64) {
 	text, given := row.value(column)
 	if !given {
 		return
+	}
+	if cells := row.cellsOf(column); cells.HasUnit() || strings.ContainsAny(text, "bBkMG") {
+		if bytes, _, ok := cells.Canonical(text); ok {
+			text = bytes
+		}
 	}
 	text = row.decimal.Ungrouped(text)
 	n, err := strconv.ParseInt(text, 10, 64)
@@ -234,32 +235,20 @@ func (g *Builder) nodeID(row *csvRow, column string) string {
 	return id
 }
 
-// assumptions are how the user has ambiguous parts of the topology's file read.
-func (g *Builder) assumptions(words []string) netfile.Assumptions {
-	a, i, problem := netfile.ParseAssumptions(words)
-	if problem != "" {
-		g.Report.Add(schema.ElementPath("topology.assume", i), words[i], "%s", problem)
-	}
-	return a
-}
-
 // tableText is the text of a file that the scenario names at key.
-func tableText(s *schema.Scenario, r *schema.Report, key, name, encoding string) (text, shown string, ok bool) {
+func tableText(s *schema.Scenario, r *schema.Report, key, name string, a *assumed) (text, shown string, ok bool) {
 	if r.Touches("files") {
 		return "", "", false // which hold it, or should
 	}
 	data, shown, err := ReadTable(s, name)
 	if err == nil {
 		var note, problem string
-		text, note, problem = netfile.Text(data, encoding)
+		text, note, problem = netfile.Text(data, a.assume.Encoding)
 		if problem != "" {
 			err = errors.New(problem)
 		}
-		if key != "topology.path" {
-			note = assumeHint.ReplaceAllString(note, "")
-		}
 		if note != "" {
-			r.PutForeign(schema.Problem{File: shown, Line: 1, Message: note, Warning: true})
+			r.PutForeign(schema.Problem{File: shown, Line: 1, Message: a.hint(note), Warning: true})
 		}
 	}
 	if err != nil {
@@ -271,18 +260,16 @@ func tableText(s *schema.Scenario, r *schema.Report, key, name, encoding string)
 
 // eachRow calls f for every line of a table file that the scenario names at key.
 func eachRow(s *schema.Scenario, r *schema.Report, key, name string, columns []column, f func(*csvRow)) {
-	if text, file, ok := tableText(s, r, key, name, ""); ok {
-		eachRowOf(r, text, file, columns, nil, func(row *csvRow) bool { f(row); return true })
+	a := &assumed{closed: true}
+	if text, file, ok := tableText(s, r, key, name, a); ok {
+		a.eachRowOf(r, netfile.ReadTable(text, columns, &a.assume, schema.Suggest), file, func(row *csvRow) bool { f(row); return true })
 	}
 }
 
-// eachRowOf calls f for every row of a table until it returns false. assume is nil for a file
-// that --assume is not for.
-func eachRowOf(r *schema.Report, text, file string, columns []column, assume *netfile.Assumptions, f func(*csvRow) bool) {
+// eachRowOf calls f for every row of a table until it returns false.
+func (a *assumed) eachRowOf(r *schema.Report, t *netfile.Table, file string, f func(*csvRow) bool) {
 	notes := &netfile.Notes{}
-	defer tell(r, file, notes, assume != nil)
-	assume = cmp.Or(assume, &netfile.Assumptions{})
-	t := netfile.ReadTable(text, columns, assume, schema.Suggest)
+	defer a.tell(r, file, notes)
 	for _, n := range t.Notes {
 		notes.Add(n.Message, 1, n)
 	}
@@ -291,11 +278,11 @@ func eachRowOf(r *schema.Report, text, file string, columns []column, assume *ne
 		return
 	}
 	row := &csvRow{Report: r, notes: notes, file: file, places: t.Places, decimal: t.Decimal}
-	for i, c := range columns {
-		row.columns, row.read = append(row.columns, c.Name), append(row.read, t.CellsOf(i, assume))
+	for i, c := range t.Columns {
+		row.columns, row.read = append(row.columns, c.Name), append(row.read, t.CellsOf(i, &a.assume))
 	}
 	for i, name := range t.Header {
-		if name != "" && !slices.Contains(t.Places, i) {
+		if name != "" && !slices.Contains(t.Places, i) && !a.assume.SetsAside(name) {
 			r.Put(schema.Problem{File: file, Line: 1, Key: name, Warning: true, Message: "is not a known column and is ignored; known columns: " + strings.Join(row.columns, ",") + schema.Suggest(name, row.columns)})
 		}
 	}

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -16,36 +18,34 @@ const (
 	maxLegs        = 1 << 22 // of random_waypoint, for all nodes together
 )
 
-// nodeTrack is the movement of one node in a movement file.
-type nodeTrack struct {
-	id    string
-	track mobility.Track
-}
-
 // fieldBuilder gives the nodes of a field their tracks.
 type fieldBuilder struct {
 	*Builder
 	schema.FieldTopology
 	movedBy map[int]int // by position: the number of the [[mobility]] entry that moves the node
+
+	origin netmodel.Place // of the plane, if movement files have latitudes and longitudes
+	planar string         // the key of a movement file that has x and y
 }
 
 // drawField creates the nodes of a field, their tracks, and the links of all pairs that meet.
 func (g *Builder) drawField(k schema.FieldTopology) {
-	f, before := &fieldBuilder{g, k, map[int]int{}}, g.ErrorCount()
-	files := make([][]nodeTrack, len(g.Scenario.Mobility))
+	f, before := &fieldBuilder{Builder: g, FieldTopology: k, movedBy: map[int]int{}}, g.ErrorCount()
+	files := make([][]netfile.Located, len(g.Scenario.Mobility))
 	for i, entry := range g.Scenario.Mobility {
 		if file, ok := entry.Kind.(schema.MovementFile); ok && !g.Touches(mobilityPath(i), "files") {
-			files[i] = g.readMovements(mobilityPath(i)+".path", file)
+			files[i] = f.readMovements(i, file)
 		}
 	}
 	f.addNodes(files)
 	f.checkRange()
+	f.checkCoordinates()
 	if g.ErrorCount() > before || f.uncertain() {
 		g.nodesOpen, g.linksOpen = k.Nodes == 0, true
 		return
 	}
 	switch {
-	case slices.ContainsFunc(g.Scenario.Nodes, func(n schema.Node) bool { return n.Lat != nil }):
+	case f.origin.Kind == netmodel.Nowhere && slices.ContainsFunc(g.Scenario.Nodes, func(n schema.Node) bool { return n.Lat != nil }):
 		f.linkOnEarth()
 	case len(g.IDs) > 0:
 		g.tracks = make([]mobility.Track, len(g.IDs))
@@ -53,11 +53,22 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 		f.place()
 		f.walk(f.walkers())
 		if g.ErrorCount() == before {
-			f.linkOnPlane()
+			f.warnOfAbsences(files, f.linkOnPlane())
 		}
 	}
 	if g.ErrorCount() > before {
 		g.tracks, g.linksOpen = nil, true
+	}
+}
+
+// checkCoordinates reports positions in metres beside tracks in degrees, whose plane has an arbitrary origin.
+func (f *fieldBuilder) checkCoordinates() {
+	key := f.planar
+	if i := slices.IndexFunc(f.Scenario.Nodes, func(n schema.Node) bool { return n.X != nil }); i >= 0 {
+		key = schema.ElementPath("node", i) + ".x"
+	}
+	if key != "" && f.origin.Kind == netmodel.OnEarth {
+		f.Add(key, nil, "has metres, but a movement file has latitudes and longitudes; use one kind of coordinates")
 	}
 }
 
@@ -79,13 +90,13 @@ func mobilityPath(i int) string { return schema.ElementPath("mobility", i) }
 
 // addNodes creates the nodes: as many as the topology says, or else those that the movement files
 // and [[node]] name.
-func (f *fieldBuilder) addNodes(files [][]nodeTrack) {
+func (f *fieldBuilder) addNodes(files [][]netfile.Located) {
 	if f.Nodes > 0 {
 		f.nameNodes(f.Nodes)
 		return
 	}
 	for _, n := range slices.Concat(files...) {
-		f.addNode(n.id)
+		f.addNode(n.ID)
 	}
 	for _, n := range f.Scenario.Nodes {
 		f.addNode(n.ID)
@@ -103,19 +114,24 @@ func (f *fieldBuilder) uncertain() bool {
 }
 
 // followFiles gives the nodes in movement files their tracks.
-func (f *fieldBuilder) followFiles(files [][]nodeTrack) {
+func (f *fieldBuilder) followFiles(files [][]netfile.Located) {
 	for i, tracks := range files {
 		for _, n := range tracks {
 			key, name := mobilityPath(i)+".path", f.Scenario.Mobility[i].Kind.(schema.MovementFile).Path
-			at, known := f.positions[n.id]
+			at, known := f.positions[n.ID]
 			if !known {
-				f.Add(key, name, "moves %s, which is not one of the %d nodes; omit topology.nodes to take the nodes from the file", schema.Quote(n.id), f.Nodes)
+				f.Add(key, name, "moves %s, which is not one of the %d nodes; omit topology.nodes to take the nodes from the file", schema.Quote(n.ID), f.Nodes)
 				break
 			}
 			if !f.claim(at, i, key, name) {
 				break
 			}
-			f.tracks[at] = n.track
+			if f.tracks[at] = n.Track; f.Scenario.Mobility[i].Kind.(schema.MovementFile).Absences() {
+				if f.present == nil {
+					f.present = slices.Repeat([]mobility.Span{mobility.Always}, len(f.IDs))
+				}
+				f.present[at] = presence(&n)
+			}
 		}
 	}
 }
@@ -134,6 +150,9 @@ func (f *fieldBuilder) claim(position, i int, key string, value any) bool {
 func (f *fieldBuilder) place() {
 	for i, n := range f.Scenario.Nodes {
 		switch at := f.positions[n.ID]; {
+		case n.Lat != nil && n.Lon != nil && f.tracks[at] == nil:
+			x, y := netmodel.Project(f.origin, placeOf(&n))
+			f.tracks[at] = mobility.Track{{X: x, Y: y}}
 		case n.X == nil || n.Y == nil:
 		case f.tracks[at] != nil:
 			f.Add(schema.ElementPath("node", i)+".x", *n.X, "conflicts with %s, whose file gives the positions of %s; remove x and y", mobilityPath(f.movedBy[at]), n.ID)
@@ -266,5 +285,8 @@ func (g *Builder) setTracks(m *Mesh) {
 		n := &m.Nodes[i]
 		m.Tracks[i] = g.tracks[g.positions[cmp.Or(n.Host, n.ID)]]
 		n.Place = onPlane(m.Tracks[i].At(0))
+		if g.present != nil {
+			m.Present = append(m.Present, g.present[g.positions[cmp.Or(n.Host, n.ID)]])
+		}
 	}
 }

@@ -1,56 +1,156 @@
 package topology
 
 import (
+	"fmt"
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/netmodel"
+	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
 
-// readMovements returns the tracks in a movement file, one for each node. It reports problems
-// under the given key or at the file's lines.
-func (g *Builder) readMovements(key string, k schema.MovementFile) (tracks []nodeTrack) {
+// parsedMovement is a movement file as it was read, with what was said of it.
+type parsedMovement struct {
+	nodes    []netfile.Located
+	problems []schema.Problem
+	used     []string
+}
+
+// parseMovement reads a movement file, or finds what it was read as. origin is the centre of the projection
+// of latitudes and longitudes, if an earlier file has chosen one.
+func (g *Builder) parseMovement(key string, k schema.MovementFile, origin netmodel.Place) []netfile.Located {
 	data, file, err := ReadTable(g.Scenario, k.Path)
 	if err != nil {
 		g.Add(key, k.Path, "%v", err)
 		return nil
 	}
-	count := g.Scenario.Topology.Kind.(schema.FieldTopology).Nodes
+	a := assumedFor(g.Scenario, g.Report, key, k.Path)
+	parsed := g.Src.Parsed.File(key, fmt.Sprint(k, origin, a.words, a.prefix, fingerprint(data)), func() any {
+		r := g.Scenario.NewReport()
+		rules := locatedRules(g.Scenario, r, file, &a)
+		rules.Lenient, rules.Origin, rules.Absences = true, origin, k.Absences()
+		nodes := netfile.ParseMovement(data, rules)
+		return &parsedMovement{nodes, r.Problems, a.used()}
+	}).(*parsedMovement)
+	for _, p := range parsed.problems {
+		g.PutForeign(p)
+	}
+	g.Use(parsed.used)
+	return parsed.nodes
+}
+
+// readMovements returns the nodes of entry i's movement file. It reports problems under the entry's keys
+// or at the file's lines.
+func (f *fieldBuilder) readMovements(i int, k schema.MovementFile) []netfile.Located {
+	nodes := f.parseMovement(mobilityPath(i)+".path", k, f.origin)
 	listed := map[string]bool{}
-	for _, n := range g.Scenario.Nodes {
+	for _, n := range f.Scenario.Nodes {
 		listed[n.ID] = true
 	}
-	for _, n := range netfile.ParseMovement(data, locatedRules(g.Report, file, nil)) {
-		if count > 0 && !listed[n.ID] && !isDefaultID(n.ID, count) {
-			g.PutForeign(schema.Problem{File: file, Line: n.Line, Key: "node", Value: schema.RenderValue(n.ID),
-				Message: "is not one of the topology's " + Plural(int(count), "node") + "; omit topology.nodes to take the nodes from the file"})
+	for _, n := range nodes {
+		if f.Nodes > 0 && !listed[n.ID] && !isDefaultID(n.ID, f.Nodes) {
+			f.PutForeign(schema.Problem{File: tableName(f.Scenario, k.Path), Line: n.Line, Key: "node", Value: schema.RenderValue(n.ID),
+				Message: "is not one of the topology's " + Plural(int(f.Nodes), "node") + "; omit topology.nodes to take the nodes from the file"})
 			return nil
 		}
-		tracks = append(tracks, nodeTrack{n.ID, n.Track})
 	}
-	return tracks
+	if len(nodes) > 0 && nodes[0].Origin.Kind == netmodel.OnEarth {
+		f.origin = nodes[0].Origin
+	} else if len(nodes) > 0 {
+		f.planar = mobilityPath(i) + ".path"
+	}
+	if k.Activity == "" || nodes == nil {
+		return nodes
+	}
+	data, file, err := ReadTable(f.Scenario, k.Activity)
+	if err != nil {
+		f.Add(mobilityPath(i)+".activity", k.Activity, "%v", err)
+		return nil
+	}
+	return WithActivity(f.Report, nodes, data, file)
+}
+
+// WithActivity returns nodes with the first and last times of an activity file, or reports errors and returns nil.
+func WithActivity(r *schema.Report, nodes []netfile.Located, data []byte, file string) []netfile.Located {
+	active := map[string]netfile.Located{}
+	for _, n := range netfile.ParseActivity(data, locatedRules(&schema.Scenario{}, r, file, &assumed{closed: true})) {
+		active[n.ID] = n
+	}
+	nodes = slices.Clone(nodes)
+	for i := range nodes {
+		n, times := &nodes[i], active[nodes[i].ID]
+		if times.ID != "" {
+			n.First, n.Last, n.Fixed = times.First, times.Last, false
+		} else if !n.Fixed && len(active) > 0 {
+			r.PutForeign(schema.Problem{File: file, Message: "has no line for " + n.ID + "; it must belong to the movement file"})
+			return nil
+		}
+	}
+	return nodes
+}
+
+// presence returns the time for which a file records a node.
+func presence(n *netfile.Located) mobility.Span {
+	if n.Fixed {
+		return mobility.Always
+	}
+	return mobility.Span{Start: n.First, End: n.Last}
+}
+
+// warnOfAbsences warns if nodes that seem to come and go have contacts while their file doesn't record them.
+func (f *fieldBuilder) warnOfAbsences(files [][]netfile.Located, contacts []mobility.Contact) {
+	for i, nodes := range files {
+		if k, _ := f.Scenario.Mobility[i].Kind.(schema.MovementFile); k.Present != "" || k.Activity != "" {
+			continue
+		}
+		transient := map[int32]*netfile.Located{}
+		for k := range nodes {
+			if nodes[k].Transient {
+				transient[int32(f.positions[nodes[k].ID])] = &nodes[k]
+			}
+		}
+		for _, c := range contacts {
+			if n := transient[c.From]; n != nil && (c.Start < n.First || min(c.End, clock.Time(f.Scenario.Duration)) > n.Last) {
+				f.Warn(mobilityPath(i)+".path", nil, "has nodes that seem to come and go, but they keep their links before their first record and "+
+					`after their last: %s is recorded only from %v to %v; set %s.present to "recorded", or else to "always"`, n.ID, n.First, n.Last, mobilityPath(i))
+				break
+			}
+		}
+	}
 }
 
 // ReadLocated returns the nodes of a table of positions or a movement file, or reports errors
 // and returns nil.
 func ReadLocated(r *schema.Report, data []byte, file string, contents netfile.Contents, assume netfile.Assumptions) []netfile.Located {
+	rules := locatedRules(&schema.Scenario{}, r, file, &assumed{assume: assume})
 	if contents == netfile.Positions {
-		return netfile.ParsePositions(data, locatedRules(r, file, &assume))
+		return netfile.ParsePositions(data, rules)
 	}
-	return netfile.ParseMovement(data, locatedRules(r, file, &assume))
+	return netfile.ParseMovement(data, rules)
 }
 
-// locatedRules are the rules for positions and movement. assume is nil for a file to which
-// --assume does not apply.
-func locatedRules(r *schema.Report, file string, assume *netfile.Assumptions) netfile.Rules {
-	rules := netfile.Rules{CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxFileNodes}
-	if assume != nil {
-		rules.Assume = *assume
+// ReadField is ReadLocated for a file that a field is yet to be made of. The scenario has the file, the range and
+// the assumptions. Unlike in a scenario that runs, doubts about the file are errors.
+func ReadField(s *schema.Scenario, r *schema.Report, name string, origin netmodel.Place) []netfile.Located {
+	data, file, _ := ReadTable(s, name) // it is embedded
+	a := assumedFor(s, r, "", name)
+	rules := locatedRules(s, r, file, &a)
+	rules.Origin, rules.Absences = origin, true // the caller says what becomes of late nodes
+	defer func() { r.Use(a.used()) }()
+	return netfile.ParseMovement(data, rules)
+}
+
+// locatedRules are the rules for positions and movement.
+func locatedRules(s *schema.Scenario, r *schema.Report, file string, a *assumed) netfile.Rules {
+	field, _ := s.Topology.Kind.(schema.FieldTopology)
+	return netfile.Rules{
+		CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxFileNodes, Label: labelOf,
+		Assume: a.assume, NodeKeys: nodeKeys(), Range: int64(field.Range),
+		Report: func(p netfile.Problem) bool {
+			r.PutForeign(schema.Problem{File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: a.hint(p.Message), Warning: p.Warning})
+			return r.Skipped == 0
+		},
 	}
-	rules.Report = func(p netfile.Problem) bool {
-		if assume == nil {
-			p.Message = assumeHint.ReplaceAllString(p.Message, "")
-		}
-		r.PutForeign(schema.Problem{File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: p.Message, Warning: p.Warning})
-		return r.Skipped == 0
-	}
-	return rules
 }

@@ -22,20 +22,22 @@ type solvedField struct {
 
 // linkOnPlane links the pairs that are ever in range. A link that is up for the whole run gets no
 // contacts, so a field without movement is an ordinary static topology.
-func (f *fieldBuilder) linkOnPlane() {
+func (f *fieldBuilder) linkOnPlane() []mobility.Contact {
 	field := mobility.Field{Tracks: f.tracks, End: clock.Time(f.Scenario.Duration), MaxLinks: 2 * netmodel.MaxDrawn, MaxContacts: 2 * netmodel.MaxDrawn}
 	field.MaxRange, field.Range = f.ranges()
+	field.Present = f.present
 	if slices.ContainsFunc(f.tracks, mobility.Track.Moves) {
 		field.MaxLinks, field.MaxContacts = 2*maxPlanLinks, 2*maxContacts
 	}
 	last, ok := f.Src.Parsed.Load().(*solvedField)
-	if !ok || last.End != field.End || last.MaxRange != field.MaxRange || !last.hearing.equal(f.hearing) || !slices.EqualFunc(last.Tracks, field.Tracks, slices.Equal) {
+	if !ok || last.End != field.End || last.MaxRange != field.MaxRange || !last.hearing.equal(f.hearing) ||
+		!slices.EqualFunc(last.Tracks, field.Tracks, slices.Equal) || !slices.Equal(last.Present, field.Present) {
 		starts := make([]mobility.Point, len(f.tracks))
 		for i, tr := range f.tracks {
 			starts[i] = tr[0]
 		}
 		if f.refuseSearch(starts, field.MaxRange) {
-			return
+			return nil
 		}
 		last = &solvedField{Field: field, hearing: f.hearing}
 		last.contacts, last.err = field.Contacts()
@@ -63,6 +65,7 @@ func (f *fieldBuilder) linkOnPlane() {
 			f.contacts = append(f.contacts, contactDraft{ends, schema.Duration(c.Start), schema.Duration(c.End)})
 		}
 	}
+	return last.contacts
 }
 
 func (f *fieldBuilder) tooManyLinks(most int) {
@@ -126,7 +129,7 @@ func (f *fieldBuilder) placesOnEarth() []netmodel.Place {
 	}
 	switch at := slices.Index(places, netmodel.Place{}); {
 	case len(f.Scenario.Mobility) > 0:
-		f.Add("mobility", nil, "can't be combined with lat and lon, which are only for fields without movement; use x and y")
+		f.Add("mobility", nil, "can't be combined with lat and lon, unless a movement file has them too; use x and y")
 	case at >= 0:
 		f.Add("node", nil, "gives lat and lon for some nodes, but not for %s; in a field, all nodes or none must have them", f.IDs[at])
 	default:

@@ -6,14 +6,10 @@ import (
 	"path"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"unicode"
 
-	"github.com/zeebo/xxh3"
-
 	"meshsim/netmodel"
-	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -29,12 +25,8 @@ var NetworkExtensions = strings.Join(netfile.Extensions(), " ")
 // numbered as they are met; those that only [[node]] has come last, without links.
 func (g *Builder) drawLinkFile(k schema.LinkFile) {
 	before := g.Report.ErrorCount()
-	if format, ok := netfile.FormatOf(path.Ext(filepath.ToSlash(k.Path))); ok {
-		if assume := g.assumptions(k.Assume); !g.Touches("files", "topology.assume") { // files hold it, or should
-			g.networkFile(k.Path, format, assume)
-		}
-	} else {
-		g.Report.Add("topology.path", k.Path, "has no known file extension; allowed: %s", NetworkExtensions)
+	if network := g.readNetwork(k); network != nil {
+		g.addNetwork(network)
 	}
 	g.tellUntimed(k.Path)
 	for _, node := range g.Scenario.Nodes {
@@ -47,7 +39,7 @@ func (g *Builder) drawLinkFile(k schema.LinkFile) {
 // no [link] was written beside it.
 func (g *Builder) tellUntimed(name string) {
 	usual := schema.Schemas[schema.TypeOfLink].ByKey["latency"].Fallback.Interface().(schema.Latency)
-	if g.Src.Name != "" || len(g.Scenario.Files) > 0 || g.Scenario.Link.Geo || g.Scenario.Link.Latency != usual {
+	if g.Src.Name != "" || g.Scenario.Radio != nil || len(g.Scenario.Files) > 0 || g.Scenario.Link.Geo || g.Scenario.Link.Latency != usual {
 		return
 	}
 	untimed := 0
@@ -62,22 +54,48 @@ func (g *Builder) tellUntimed(name string) {
 	}
 }
 
-// networkFile adds the network of a file.
-func (g *Builder) networkFile(name string, format netfile.Format, assume netfile.Assumptions) {
-	data, file, err := ReadTable(g.Scenario, name)
-	if err != nil {
-		g.Report.Add("topology.path", name, "%v", err)
-		return
+// readNetwork reads the network of a file. It returns nil after an error that prevents that.
+func (g *Builder) readNetwork(k schema.LinkFile) *netfile.Network {
+	format, known := netfile.FormatOf(netfile.Extension(k.Path))
+	if !known {
+		g.Report.Add("topology.path", k.Path, "has no known file extension; allowed: %s", NetworkExtensions)
+		return nil
 	}
-	rules := g.rules(file, assume)
-	rules.Lenient, rules.NamedLatencies = g.isStored(name), NamedLatencies(name)
-	if problem := contactPlanProblem(name, data, format, assume); problem != "" {
-		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(name), Message: problem, Warning: rules.Lenient})
-		if !rules.Lenient {
-			return
+	a := assumedFor(g.Scenario, g.Report, "topology.path", k.Path)
+	if g.Touches("files", "topology.assume", "assume") { // files hold it, or should
+		return nil
+	}
+	data, file, err := ReadTable(g.Scenario, k.Path)
+	if err != nil {
+		g.Report.Add("topology.path", k.Path, "%v", err)
+		return nil
+	}
+	lenient := g.isStored(k.Path)
+	if problem := contactPlanProblem(k.Path, data, format, a.assume); problem != "" {
+		g.Report.Put(schema.Problem{File: file, Line: 1, Key: "topology.path", Value: schema.RenderValue(k.Path), Message: a.hint(problem), Warning: lenient})
+		if !lenient {
+			return nil
 		}
 	}
-	network := g.parse(format, data, file, rules)
+	link := &g.Scenario.Link
+	inputs := fmt.Sprint(file, a.words, a.prefix, fingerprint(data), link.Latency, link.ZeroLatency, link.Geo, lenient)
+	parsed := g.Src.Parsed.File("topology.path", inputs, func() any {
+		reader := NewBuilder(g.Scenario.NewReport(), g.Scenario)
+		rules := reader.rules(file, &a)
+		rules.Lenient, rules.NamedLatencies = lenient, NamedLatencies(k.Path)
+		network := netfile.Parse(format, data, rules)
+		return &parsedFile{network, reader.Problems, reader.Skipped, a.used()}
+	}).(*parsedFile)
+	for _, p := range parsed.problems {
+		g.Report.PutForeign(p)
+	}
+	g.Skipped += parsed.skipped
+	g.Use(parsed.used)
+	return parsed.network
+}
+
+// addNetwork adds the nodes and links of a file.
+func (g *Builder) addNetwork(network *netfile.Network) {
 	positions := make([]int, len(network.Nodes))
 	for i, node := range network.Nodes {
 		positions[i] = g.addNode(node.ID)
@@ -114,7 +132,7 @@ func contactPlanProblem(name string, data []byte, format netfile.Format, assume 
 		return fmt.Sprintf("%s (--assume %q ignores the times, and reads the rows as links)", hint, start+"=comment")
 	}
 	if beginsLikePlan(text) && !isEdgeList(name, text, assume) {
-		return cmp.Or(layout.Unsupported(text), hint+" (--assume columns=source,target reads lines of numbers as links)")
+		return cmp.Or(netfile.Unsupported(text), hint+" (--assume columns=source,target reads lines of numbers as links)")
 	}
 	return ""
 }
@@ -130,57 +148,32 @@ func (g *Builder) isStored(name string) bool {
 // weights: the name of the file says so, or the user has named the columns.
 func isEdgeList(name, text string, assume netfile.Assumptions) bool {
 	words := strings.Fields(FirstLine(text))
-	said := len(assume.Columns) > 0 || strings.HasPrefix(strings.ToLower(path.Ext(name)), ".edge")
+	said := len(assume.Columns) > 0 || strings.HasPrefix(strings.ToLower(netfile.Extension(name)), ".edge")
 	return said && len(words) > 1 && isNumber(words[1])
 }
 
 // parsedFile is a network file as it was read last, with what was said of it: a scenario's
 // graph is made several times, to check it, to warn of it and to run it.
 type parsedFile struct {
-	key      parsedKey
 	network  *netfile.Network
 	problems []schema.Problem
-}
-
-// parsedKey is all that the reading of a file depends on.
-type parsedKey struct {
-	format, file, assume string
-	length               int
-	hash                 uint64
-	latency              schema.Latency
-	zero, geo, lenient   bool
-}
-
-// parse reads a file, or finds what it was read as.
-func (g *Builder) parse(format netfile.Format, data []byte, file string, rules netfile.Rules) *netfile.Network {
-	link := &g.Scenario.Link
-	key := parsedKey{string(format), file, fmt.Sprint(g.Scenario.Topology.Kind), len(data), xxh3.Hash(data), link.Latency, link.ZeroLatency, link.Geo, rules.Lenient}
-	if last, ok := g.Src.Parsed.Load().(*parsedFile); ok && last.key == key {
-		for _, p := range last.problems {
-			g.Report.PutForeign(p)
-		}
-		return last.network
-	}
-	before := len(g.Report.Problems)
-	network := netfile.Parse(format, data, rules)
-	if problems := g.Report.Problems[before:]; g.Report.Skipped == 0 {
-		g.Src.Parsed.Store(&parsedFile{key, network, slices.Clone(problems)})
-	}
-	return network
+	skipped  int
+	used     []string
 }
 
 // rules are those of scenarios for a file.
-func (g *Builder) rules(file string, assume netfile.Assumptions) netfile.Rules {
+func (g *Builder) rules(file string, a *assumed) netfile.Rules {
 	untimed := int64(g.Mean(g.Scenario.Link))
 	if g.Scenario.Link.Geo {
 		untimed = int64(schema.MaxLatency) + 1 // it is not known yet
 	}
 	return netfile.Rules{
-		CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxFileNodes, MaxLinks: maxFileLinks, Assume: assume,
+		CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxFileNodes, MaxLinks: maxFileLinks, Assume: a.assume,
+		NodeKeys: nodeKeys(), LinkKeys: linkKeys(),
 		Latency: untimed, MaxLatency: int64(schema.MaxLatency), MaxBandwidth: int64(schema.MaxBitRate), ZeroLatency: g.Scenario.Link.ZeroLatency,
 		Report: func(p netfile.Problem) bool {
 			if p.Message != netfile.NoNodes { // which matters only if [[node]] has none either
-				g.Report.PutForeign(schema.Problem{File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: p.Message, Warning: p.Warning})
+				g.Report.PutForeign(schema.Problem{File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: a.hint(p.Message), Warning: p.Warning})
 			}
 			return g.Report.Skipped == 0
 		},
@@ -246,6 +239,7 @@ func (s *linkSpecs) of(l *netfile.Link) *schema.Link {
 	const most = 1 << 14 // then none of them may come again
 	said := *l
 	said.From, said.To, said.Line, said.Entry = 0, 0, 0, 0
+	said.Known, said.Level, said.Mirrored = l.Known&^(netfile.HasPathLoss|netfile.HasRSSI), 0, false // they are in [[links]]
 	if said == (netfile.Link{}) {
 		return s.standard
 	}

@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"bytes"
+	"compress/gzip"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -8,8 +10,10 @@ import (
 	"io/fs"
 	"path"
 	"path/filepath"
+	"slices"
 
 	"github.com/klauspost/compress/zstd"
+	"github.com/zeebo/xxh3"
 
 	"meshsim/internal/human"
 	"meshsim/scenarios/schema"
@@ -75,20 +79,46 @@ func (h hidden) Unwrap() error { return h.error }
 // fileReference is a key of the scenario that names a file.
 type fileReference struct{ Key, Name string }
 
-// FileReferences lists the files that the scenario names.
-func FileReferences(s *schema.Scenario) []fileReference {
-	var refs []fileReference
+// sitesOf returns topology.sites.
+func sitesOf(s *schema.Scenario) string {
+	switch k := s.Topology.Kind.(type) {
+	case schema.LinkFile:
+		return k.Sites
+	case schema.ContactPlan:
+		return k.Sites
+	case schema.FieldTopology:
+		return k.Sites
+	}
+	return ""
+}
+
+// tableReferences lists the files to which assumptions apply.
+func tableReferences(s *schema.Scenario) (refs []fileReference) {
 	if kind, ok := s.Topology.Kind.(schema.FileKind); ok {
 		refs = append(refs, fileReference{"topology.path", kind.File()})
 	}
+	refs = append(refs, fileReference{"topology.sites", sitesOf(s)})
 	for i, entry := range s.Mobility {
 		if kind, ok := entry.Kind.(schema.MovementFile); ok {
 			refs = append(refs, fileReference{mobilityPath(i) + ".path", kind.Path})
 		}
 	}
-	refs = append(refs, fileReference{"routing.file", s.Routing.File})
 	for i := range s.Traffic {
-		refs = append(refs, fileReference{schema.ElementPath("traffic", i) + ".file", s.Traffic[i].File})
+		if file := s.Traffic[i].File; file != "" {
+			refs = append(refs, fileReference{schema.ElementPath("traffic", i) + ".file", file})
+		}
+	}
+	return slices.DeleteFunc(refs, func(ref fileReference) bool { return ref.Name == "" })
+}
+
+// FileReferences lists the files that the scenario names.
+func FileReferences(s *schema.Scenario) []fileReference {
+	s = s.AsWritten()
+	refs := append(tableReferences(s), fileReference{"routing.file", s.Routing.File})
+	for i, entry := range s.Mobility {
+		if kind, ok := entry.Kind.(schema.MovementFile); ok {
+			refs = append(refs, fileReference{mobilityPath(i) + ".activity", kind.Activity})
+		}
 	}
 	sampleKeys(s, func(f sampleReader, kind any) {
 		if file, ok := kind.(schema.FromFile); ok {
@@ -115,17 +145,35 @@ func ReadFile(s *schema.Scenario, name string) ([]byte, error) {
 // disk beside the scenario. shown is its name in messages.
 func ReadTable(s *schema.Scenario, name string) (data []byte, shown string, err error) {
 	shown = tableName(s, name)
-	if packed, ok := s.Files[name]; ok {
-		data, err = Unpack(packed)
-		return data, shown, err
-	}
 	fsys := s.Origin().Fsys
 	if fsys == nil {
 		fsys = schema.Disk
 	}
-	data, err = ReadLimited(fsys, shown, MaxTableBytes)
+	if packed, ok := s.Files[name]; ok {
+		data, err = Unpack(packed)
+	} else {
+		data, err = ReadLimited(fsys, shown, MaxTableBytes)
+	}
+	if err == nil {
+		data, err = Gunzip(data)
+	}
 	return data, shown, err
 }
+
+// Gunzip returns the contents of a gzip file, and any other data as they are.
+func Gunzip(data []byte) ([]byte, error) {
+	if !bytes.HasPrefix(data, []byte("\x1F\x8B")) {
+		return data, nil
+	}
+	in, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil, fileError(err)
+	}
+	return ReadAll(in, MaxTableBytes)
+}
+
+// fingerprint identifies the contents of a file, for caches.
+func fingerprint(data []byte) xxh3.Uint128 { return xxh3.Hash128(data) }
 
 // tableName is the name of such a file in messages and, unless it is embedded, in
 // the file system.

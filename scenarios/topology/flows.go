@@ -2,14 +2,73 @@ package topology
 
 import (
 	"meshsim/clock"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
 var flowColumns = []column{
-	{Name: "source", Also: []string{"src", "from"}, Required: true}, {Name: "destination", Also: []string{"target", "dst", "dest", "to"}, Required: true},
-	{Name: "start"}, {Name: "interval"}, {Name: "size"}, {Name: "count"},
+	{Name: "source", Also: append([]string{"src", "from"}, netfile.EndNames(0)...), Required: true},
+	{Name: "destination", Also: append([]string{"target", "dst", "dest", "to"}, netfile.EndNames(1)...), Required: true},
+	{Name: "start", Also: append([]string{"start_time", "begin", "sent", "at"}, netfile.TimeNames...)},
+	{Name: "interval", Also: []string{"period", "every"}},
+	{Name: "size", Also: []string{"bytes", "length", "payload", "payload_size", "message_size", "packet_size"}},
+	{Name: "count"}, netfile.DateColumn,
+}
+
+// The indexes of some flowColumns.
+const startColumn, dateColumn = 2, 6
+
+// flowFile is the open file of a traffic entry.
+type flowFile struct {
+	*netfile.Table
+	assumed
+	report *schema.Report
+	shown  string
+}
+
+// openFlows returns the file of traffic entry i, or reports an error and returns nil.
+func openFlows(s *schema.Scenario, r *schema.Report, i int) *flowFile {
+	key, name := schema.ElementPath("traffic", i)+".file", s.Traffic[i].File
+	f := &flowFile{assumed: assumedFor(s, r, key, name), report: r}
+	text, shown, ok := tableText(s, r, key, name, &f.assumed)
+	if !ok {
+		return nil
+	}
+	if f.shown, f.Table = shown, netfile.ONEMessages(text, flowColumns, &f.assume); f.Table == nil {
+		f.Table = netfile.ReadTable(text, flowColumns, &f.assume, schema.Suggest)
+	}
+	return f
+}
+
+// flow holds the numbers of a row.
+type flow struct {
+	start, interval schema.Duration
+	size, count     int64
+}
+
+// eachFlow calls visit for every row.
+func (f *flowFile) eachFlow(visit func(*csvRow, flow)) {
+	var times netfile.Times
+	if f.Problem == nil && f.Places[startColumn] >= 0 {
+		times = f.Times(startColumn, dateColumn, &f.assume)
+	}
+	f.eachRowOf(f.report, f.Table, f.shown, func(row *csvRow) bool {
+		v := flow{size: schema.UsualSize(), count: 1}
+		if times == nil {
+			row.duration("start", &v.start)
+		} else if since, err := times(netfile.Row{Line: row.line, Cells: row.cells}); err != nil {
+			row.problem("start", "%s", f.hint(err.Error()))
+		} else if row.bound("start", since) {
+			v.start = since
+		}
+		row.duration("interval", &v.interval)
+		row.integer("size", &v.size, 0, schema.MaxSize)
+		row.integer("count", &v.count, 1, 1<<53)
+		visit(row, v)
+		return true
+	})
 }
 
 // Flows reads the flow file of traffic entry i: one flow a row. It returns nil
@@ -27,35 +86,39 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 		return nil
 	}
 	key := schema.ElementPath("traffic", i) + ".file"
-	size := schema.UsualSize()
 	late, before := 0, r.ErrorCount()
-	eachRow(s, r, key, file, flowColumns, func(row *csvRow) {
-		flow := world.Flow{Source: row.node("source", m), Size: size}
+	table := openFlows(s, r, i)
+	if table == nil {
+		return nil
+	}
+	table.AddKeys(flowKeys(), &table.assume)
+	table.eachFlow(func(row *csvRow, v flow) {
+		var settings netfile.Settings
+		table.Set(&settings, netfile.Row{Line: row.line, Cells: row.cells}, func(p netfile.Problem) { row.notes.Add(p.Key+p.Message, 1, p) })
+		if settings != "" { // Complete replaces such files, so this one was added later
+			row.problem("source", "has a row that sets further keys, which requires the scenario to be loaded again")
+		}
+		flow := world.Flow{Source: row.node("source", m), Size: v.size}
 		if row.text("destination") == schema.Everyone {
 			flow.Destination = sim.Everyone
 		} else {
 			flow.Destination = row.node("destination", m)
 		}
-		var start, interval schema.Duration
-		count := int64(1)
-		row.duration("start", &start)
-		row.duration("interval", &interval)
-		row.integer("size", &flow.Size, 0, schema.MaxSize)
-		row.integer("count", &count, 1, 1<<53)
 		switch {
 		case row.bad:
 			return
 		case flow.Source == flow.Destination:
 			row.problem("destination", "is the same as the source")
-		case count > 1 && interval == 0:
+		case v.count > 1 && v.interval == 0:
 			row.problem("interval", "is required if count is above 1")
 		}
-		flow.Start, flow.Interval, flow.Count = clock.Time(start), interval, uint64(count)
-		if start > s.Duration {
+		flow.Start, flow.Interval, flow.Count = clock.Time(v.start), v.interval, uint64(v.count)
+		if v.start > s.Duration {
 			late++
 		}
 		flows = append(flows, flow)
 	})
+	r.Use(table.used())
 	if len(flows) == 0 && r.ErrorCount() == before && !m.NodesOpen && !r.Touches("files") {
 		r.Warn(key, file, "has no rows, so nothing is sent")
 	}

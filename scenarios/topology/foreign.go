@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/schema"
 )
 
 const ContactPlanHint = "looks like a contact plan, which a [topology] of kind = \"contacts\" reads"
@@ -12,6 +13,14 @@ const ContactPlanHint = "looks like a contact plan, which a [topology] of kind =
 // IsContactPlan reports whether a text begins as one of the formats of contact
 // plans does.
 func IsContactPlan(text string) bool { return beginsLikePlan(text) || startHeader(text) != "" }
+
+// HasPositions reports whether a file on disk has positions or movement, under some assumptions.
+func HasPositions(name string, assume []string) bool {
+	format, _ := netfile.FormatOf(netfile.Extension(name))
+	data, _, err := ReadTable(&schema.Scenario{}, name)
+	return err == nil && netfile.Extension(name) != ".toml" &&
+		netfile.ContentsOf(format, data, AssumptionsAbout(assume, name)) != netfile.OtherContents
+}
 
 // headerBytes is the length of the prefix that is searched for a header.
 const headerBytes = 4096
@@ -28,7 +37,7 @@ func startHeader(text string) string {
 		return netfile.ReadTable(text, pair, &netfile.Assumptions{}, func(string, []string) string { return "" })
 	}
 	nodes := find(contactColumns[:2], []string{"a", "u"}, []string{"b", "v"})
-	times := find(contactColumns[2:4], nil, []string{"duration"})
+	times := find(contactColumns[2:4], nil, nil)
 	for _, t := range []*netfile.Table{nodes, times} {
 		if t.Header == nil || t.Problem != nil {
 			return ""

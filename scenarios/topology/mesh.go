@@ -35,6 +35,8 @@ type Mesh struct {
 	// Tracks are the positions of a field's nodes over time, by NodeID. They are nil for other
 	// topologies, and for a field on Earth. Meshes share them, so they must not be changed.
 	Tracks []mobility.Track
+	// Present is the time in which each node of a field can have links; nil if no node is ever absent.
+	Present []mobility.Span
 
 	Radio *radio.Config // the shared channel; nil without [radio]
 
@@ -74,8 +76,9 @@ type MeshLink struct {
 // New resolves the nodes and links of a scenario, from its topology (which may be a file),
 // [[node]], [link] and [[links]]. The error is of type schema.Errors.
 func New(s *schema.Scenario) (*Mesh, error) {
+	s = Completed(s)
 	r := s.NewReport()
-	m := build(s.WithDefaults(), r)
+	m := build(s, r)
 	if _, err := r.Result(); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -9,32 +10,33 @@ import (
 
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/netfile"
-	"meshsim/scenarios/topology"
 	"meshsim/trace/export"
 )
+
+// mostNetworkFiles bounds the files of one network, such as the tracks of several devices.
+const mostNetworkFiles = 1000
 
 func (a *app) scenarioImport() *cobra.Command {
 	var out, format string
 	cmd := &cobra.Command{
-		Use: "import FILE", Short: "Convert a network file to a scenario",
+		Use: "import FILE [FILE…]", Short: "Convert a network file to a scenario",
 		Long: `Convert a network file to a complete scenario, with nodes, links, sample traffic and an
 expectation that passes. Anything that was ignored, added or assumed is reported on
 stderr and in a comment at the top of the scenario.
 
-A table of positions (name,x,y or name,lat,lon) or a movement file (ns-2, BonnMotion or
-time,node,x,y) becomes a field, and needs --set topology.range=DISTANCE. Moving nodes
-use epidemic routing, and the run lasts as long as the movements.
+Sites (such as name,lat,lon) or tracks (such as time,node,x,y) become a field, and need
+--set topology.range=DISTANCE. Moving nodes use epidemic routing, and the run lasts as
+long as the movements. Further files add sites to links or tracks, or SUMO's activity.
 
 FILE is ` + scenarios.NetworkFormats() + `.
 The extension or --format selects the format. Use - for stdin, which requires --format.`,
 		Example: "  meshsim scenario import Geant2001.graphml --out geant.toml\n  meshsim run geant.toml\n  meshsim scenario import hills.csv --set topology.range=12km",
-		Args:    argCount(1, 1),
+		Args:    argCount(1, mostNetworkFiles),
 		RunE: func(_ *cobra.Command, args []string) error {
 			if err := checkScenarioFile(out, args[0]); err != nil {
 				return err
 			}
-			s, err := a.importNetwork(args[0], format)
+			s, err := a.importNetwork(args, format)
 			if err != nil {
 				return err
 			}
@@ -81,33 +83,26 @@ func checkScenarioFile(out, network string) error {
 	return outfile.CheckNew(out)
 }
 
-// importNetwork reads the network that an argument names, and applies the overrides.
-func (a *app) importNetwork(name, format string) (*scenarios.Scenario, error) {
+// importNetwork reads the network that some arguments name, and applies the overrides.
+func (a *app) importNetwork(names []string, format string) (*scenarios.Scenario, error) {
 	options, err := a.options()
 	if err != nil {
 		return nil, err
 	}
 	switch {
-	case format == "" && name == "-":
+	case format == "" && names[0] == "-":
 		return nil, fmt.Errorf("import -: --format is missing; allowed: %s", strings.Join(scenarios.ImportFormats, " "))
 	case format == "":
-		return scenarios.Import(nil, name, options...)
+		return scenarios.ImportFiles(nil, names, options...)
+	case len(names) > 1:
+		return nil, errors.New("--format applies to a single file; give several files their extensions")
 	}
-	in, shown, err := a.openFile(name)
+	in, shown, err := a.openFile(names[0])
 	if err != nil {
 		return nil, err
 	}
 	defer in.Close()
 	return scenarios.ImportReader(in, shown, format, options...)
-}
-
-// hasPositions reports whether a network file that was refused has positions or movement
-// instead of links.
-func (a *app) hasPositions(name string) bool {
-	format, _ := netfile.FormatOf(filepath.Ext(name))
-	assume, _, _ := netfile.ParseAssumptions(a.assume)
-	data, err := topology.ReadLimited(scenarios.Disk, name, topology.MaxTableBytes)
-	return err == nil && netfile.ContentsOf(format, data, assume) != netfile.OtherContents
 }
 
 // importNotes prints what an import passed over, added and assumed.

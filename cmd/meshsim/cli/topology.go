@@ -16,6 +16,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // topologyFlags are the flags of `topology`.
@@ -88,11 +89,12 @@ the nodes with their addresses.`
 func (a *app) topologyCommand() *cobra.Command {
 	var f topologyFlags
 	cmd := &cobra.Command{
-		Use:   "topology SCENARIO|FILE",
+		Use:   "topology SCENARIO|FILE…",
 		Short: "Analyse the graph of a scenario or a network file",
 		Long:  topologyHelp,
 		Example: `  meshsim topology abilene-partition
   meshsim topology network.csv --json | jq .articulation_points
+  meshsim topology sites.csv links.csv --suggest 2
   meshsim topology abilene-partition --cut Denver --cut Atlanta-Houston
   meshsim topology abilene-partition --from Seattle --to NewYork --paths 5
   meshsim topology abilene-partition --rank --add Seattle-Chicago
@@ -100,7 +102,7 @@ func (a *app) topologyCommand() *cobra.Command {
   meshsim topology geometric --out mesh.svg
   meshsim topology satellite-passes --at 6m
   meshsim topology first-contact --by-trust`,
-		Args:              argCount(1, 1),
+		Args:              argCount(1, mostNetworkFiles),
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := f.readAt(cmd.Flags().Changed("at")); err != nil {
@@ -112,7 +114,7 @@ func (a *app) topologyCommand() *cobra.Command {
 			if f.trust && scenarios.IsNetworkFile(args[0]) {
 				return fmt.Errorf("--by-trust: %s is a network file, which has no trust levels; use a scenario", args[0])
 			}
-			return a.topology(args[0], f)
+			return a.topology(args, f)
 		},
 	}
 	f.register(cmd)
@@ -168,7 +170,8 @@ func (f *topologyFlags) check(paths, suggest bool) error {
 	return nil
 }
 
-func (a *app) topology(name string, f topologyFlags) error {
+func (a *app) topology(names []string, f topologyFlags) error {
+	name := names[0]
 	format, err := f.formatOf()
 	if err != nil {
 		return err
@@ -181,7 +184,7 @@ func (a *app) topology(name string, f topologyFlags) error {
 	case format != "" && (f.rank || f.suggest > 0):
 		return errors.New("--format and --out can't be combined with --rank or --suggest; to draw a suggested link, pass it to --add")
 	}
-	s, err := a.loadTopology(name)
+	s, err := a.loadTopology(names...)
 	if err != nil {
 		return err
 	}
@@ -308,9 +311,24 @@ func flagProblems(flag string, err error) error {
 
 // loadTopology reads the scenario or network file that an argument names. A network
 // file becomes a scenario with only a topology; positions and movement are imported.
-func (a *app) loadTopology(name string) (*scenarios.Scenario, error) {
+func (a *app) loadTopology(names ...string) (*scenarios.Scenario, error) {
+	name := names[0]
+	imported := func() (*scenarios.Scenario, error) {
+		s, err := a.importNetwork(names, "")
+		if err == nil {
+			a.importNotes(s)
+		}
+		return s, err
+	}
+	if len(names) > 1 {
+		return imported()
+	}
 	if !scenarios.IsNetworkFile(name) {
-		return a.load(name)
+		s, err := a.load(name)
+		if err != nil && topology.HasPositions(name, a.assume) {
+			return imported()
+		}
+		return s, err
 	}
 	options, err := a.options()
 	if err != nil {
@@ -321,11 +339,8 @@ func (a *app) loadTopology(name string) (*scenarios.Scenario, error) {
 		Routing: schema.Routing{MaxHops: 255}, // avoids warnings about the hop limit
 	}
 	s, err := network.With(options...)
-	if err != nil && a.hasPositions(name) {
-		if s, err = a.importNetwork(name, ""); err == nil {
-			a.importNotes(s)
-		}
-		return s, err
+	if err != nil && topology.HasPositions(name, a.assume) {
+		return imported()
 	}
 	var problems scenarios.Errors
 	if errors.As(err, &problems) {

@@ -36,7 +36,10 @@ func (f featureList) sorted() []string {
 
 // readings lists the keys that say how files are read. The tests of package netfile cover
 // them.
-var readings = []string{"topology.file.assume", "topology.contacts.assume"}
+var readings = []string{
+	"assume", "topology.file.assume", "topology.contacts.assume",
+	"topology.file.sites", "topology.contacts.sites", "topology.field.sites", "mobility.file.activity",
+}
 
 // claim adds all that the keys of a table can express.
 func (f *featureList) claim(keys []featureKey) {

@@ -2,16 +2,15 @@ package edit
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"path"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"meshsim/netmodel"
 	"meshsim/scenarios/internal/load"
@@ -30,15 +29,23 @@ var ImportFormats = netfile.FormatNames()
 // dropped and assumed. fsys nil means Disk. Options are applied to the scenario;
 // whether links may have a latency of 0 holds for the file too. The error is Errors.
 func Import(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, error) {
+	return ImportFiles(fsys, []string{name}, options...)
+}
+
+// ImportFiles is Import for a network in several files: links and sites, or tracks with sites and an activity file.
+func ImportFiles(fsys fs.FS, names []string, options ...schema.Option) (*schema.Scenario, error) {
 	if fsys == nil {
 		fsys = schema.Disk
 	}
-	data, err := topology.ReadLimited(fsys, name, topology.MaxTableBytes)
-	if err != nil {
-		return nil, schema.Errors{{File: name, Message: err.Error()}}
+	var files []input
+	for _, name := range names {
+		data, err := topology.ReadLimited(fsys, name, topology.MaxTableBytes)
+		if err != nil {
+			return nil, schema.Errors{{File: name, Message: err.Error()}}
+		}
+		files = append(files, input{name: name, extension: strings.TrimPrefix(netfile.Extension(name), "."), data: data})
 	}
-	format := strings.TrimPrefix(strings.ToLower(path.Ext(filepath.ToSlash(name))), ".")
-	return importFile(data, name, format, options)
+	return importFiles(files, options)
 }
 
 // ImportReader is Import on a stream of the given format, one of ImportFormats.
@@ -52,61 +59,7 @@ func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*
 	if err != nil {
 		return nil, schema.Errors{{File: name, Message: err.Error()}}
 	}
-	return importFile(data, name, format, options)
-}
-
-// importFile makes the scenario of a file with the given extension. Some files can be read
-// both as links and as positions or movement. They are links unless the user gives a range.
-func importFile(data []byte, name, extension string, options []schema.Option) (*schema.Scenario, error) {
-	format, known := netfile.FormatOf(extension)
-	assume, _, invalid := netfile.ParseAssumptions(schema.Assumed(options))
-	contents := netfile.ContentsOf(format, data, assume)
-	located := contents != netfile.OtherContents && invalid == ""
-	_, ranged := rangeOf(options)
-	radio, err := importRadio(options)
-	if err != nil {
-		return nil, err
-	}
-	if known && !(located && ranged) {
-		g, notes, err := readLinks(data, name, extension, options)
-		if err == nil && ranged && overridden(options, "topology", "kind") == nil {
-			return nil, schema.Errors{{File: name, Message: "was read as links, but topology.range needs positions; add the header name,x,y or time,node,x,y, or name the columns with --assume columns=…"}}
-		}
-		if err == nil {
-			g.Scenario.Radio = radio
-			return importLinks(g, name, notes, options)
-		}
-		if !located {
-			return nil, err
-		}
-	}
-	if located {
-		return importField(data, name, contents, assume, radio, options)
-	}
-	_, _, problem := netfile.Text(data, "")
-	return nil, schema.Errors{{File: name, Message: cmp.Or(problem, "has no known file extension; allowed: "+topology.NetworkExtensions)}}
-}
-
-// readLinks reads a network file, and returns its graph and warnings.
-func readLinks(data []byte, name, format string, options []schema.Option) (*topology.Builder, []schema.Problem, error) {
-	file := "network." + format
-	if topology.NamedLatencies(name) {
-		file = "latencies." + format // the name gives the numbers their meaning
-	}
-	raw := (&schema.Scenario{
-		Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: file, Assume: schema.Assumed(options)}},
-		Files: map[string]string{file: schema.Pack(data)},
-	}).WithDefaults()
-	raw.Link.ZeroLatency, _ = overridden(options, "link", "zero_latency").(bool)
-	r := raw.NewReport()
-	g := topology.NewBuilder(r, raw)
-	g.Draw(raw.Topology.Kind)
-	notes, err := r.Result()
-	var problems schema.Errors
-	if errors.As(err, &problems) {
-		return nil, nil, schema.Errors(renamed(problems, file, name))
-	}
-	return g, renamed(notes, file, name), nil
+	return importFiles([]input{{name: name, extension: format, data: data}}, options)
 }
 
 // importLinks makes the scenario of a graph.
@@ -116,6 +69,7 @@ func importLinks(g *topology.Builder, name string, notes []schema.Problem, optio
 		return nil, tooLarge(name)
 	}
 	i := &importer{Builder: g}
+	notes = append(notes, floodingNote(g.Scenario, name, options)...)
 	s := i.scenario(name, notes)
 	for _, assumed := range i.assumed() {
 		notes = append(notes, schema.Problem{File: name, Message: assumed, Warning: true})
@@ -125,6 +79,9 @@ func importLinks(g *topology.Builder, name string, notes []schema.Problem, optio
 
 // finishImport loads the text of an imported scenario, and applies the options.
 func finishImport(draft *schema.Scenario, name string, notes []schema.Problem, options []schema.Option) (*schema.Scenario, error) {
+	if floodingNote(draft, name, options) != nil {
+		draft.Routing.Strategy, draft.Routing.MaxHops = "managed_flood", meshtasticHops
+	}
 	text := draft.TOML()
 	if len(text) > schema.MaxScenarioBytes {
 		return nil, tooLarge(name)
@@ -171,7 +128,7 @@ func renamed(problems []schema.Problem, file, name string) []schema.Problem {
 		if p.Key == "topology.path" {
 			p.Key, p.Value = "", ""
 		}
-		if strings.HasPrefix(p.Key, "topology.assume") {
+		if strings.HasPrefix(p.Key, "topology.assume") || strings.HasPrefix(p.Key, "assume") {
 			p.File, p.Key = "--assume", ""
 		}
 	}
@@ -186,6 +143,9 @@ type importer struct {
 	located, untimed int  // directions without a latency: with coordinates at both ends, and without
 	inSquare         int  // nodes with a place in a plane
 
+	ownNodes map[int]schema.Node     // the entries that the files give, by position
+	ownLinks map[[2]int]schema.Links // likewise
+
 	usual schema.Link // what [link] says
 	alike bool        // of their latency too
 }
@@ -194,6 +154,7 @@ type importer struct {
 func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scenario {
 	base := path.Base(filepath.ToSlash(name))
 	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio}
+	i.readEntries()
 	i.nameNodes()
 	for n, id := range i.IDs {
 		s.Nodes = append(s.Nodes, i.node(n, id))
@@ -224,9 +185,33 @@ func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scen
 	return s
 }
 
+// readEntries indexes the entries that the files have given, and takes over their places and labels.
+func (i *importer) readEntries() {
+	i.ownNodes, i.ownLinks = map[int]schema.Node{}, map[[2]int]schema.Links{}
+	positions := map[string]int{}
+	for n, id := range i.IDs {
+		positions[id] = n
+	}
+	for _, node := range i.Scenario.Nodes {
+		n := positions[node.ID]
+		if i.ownNodes[n] = node; node.Lat != nil {
+			i.Places[n] = netmodel.Place{Kind: netmodel.OnEarth, X: int64(*node.Lon), Y: int64(*node.Lat)}
+		} else if node.X != nil {
+			delete(i.Places, n)
+		}
+		i.Labels[n] = cmp.Or(node.Label, i.Labels[n])
+	}
+	for _, l := range i.Scenario.Links {
+		ends := [2]int{positions[l.From], positions[l.To]}
+		l.From, l.To = "", ""
+		i.ownLinks[ends] = l
+	}
+}
+
 // node is the entry [[node]] of a node: all that the file says of it.
 func (i *importer) node(n int, id string) schema.Node {
-	node := schema.Node{ID: id, Label: i.Labels[n]}
+	node := i.ownNodes[n]
+	node.ID, node.Label = id, i.Labels[n]
 	if own := i.Access[n]; own[0] != 0 {
 		node.Uplink = &schema.Access{Bandwidth: own[0]}
 	}
@@ -297,7 +282,8 @@ func (i *importer) onEarthBoth(d topology.Draft) bool {
 
 // importName is a name for the scenario of a file.
 func importName(base string) string {
-	name := strings.TrimSuffix(base, path.Ext(base))
+	name := strings.TrimSuffix(base, ".gz")
+	name = strings.TrimSuffix(name, path.Ext(name))
 	if schema.CheckName(name) != "" || name == "-" || name == "<stdin>" {
 		return "imported"
 	}
@@ -310,11 +296,11 @@ func (i *importer) entries(k int, d topology.Draft) []schema.Links {
 	if !both || back > k {
 		i.pairs++
 	}
-	both = both && *i.Links[back].Spec == *d.Spec
+	both = both && *i.Links[back].Spec == *d.Spec && reflect.DeepEqual(i.ownLinks[d.Ends], i.ownLinks[i.Links[back].Ends])
 	if both && back < k {
 		return nil
 	}
-	own := schema.Links{}
+	own := i.ownLinks[d.Ends]
 	if both {
 		own.Between = []string{i.IDs[d.Ends[0]], i.IDs[d.Ends[1]]}
 	} else {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/netmodel"
+	"meshsim/netmodel/mobility"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -29,27 +29,24 @@ const (
 	importHop = 250 * time.Millisecond
 )
 
-// importField makes the scenario of a table of positions or a movement file.
-func importField(data []byte, name string, contents netfile.Contents, assume netfile.Assumptions, radio *schema.Radio, options []schema.Option) (*schema.Scenario, error) {
+// importField makes the scenario of files with positions or movement.
+func importField(files []input, radio *schema.Radio, options []schema.Option) (*schema.Scenario, error) {
+	name := files[0].name
 	base := path.Base(filepath.ToSlash(name))
-	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Duration: time.Second, Radio: radio}
-	r := s.NewReport()
-	nodes := topology.ReadLocated(r, data, name, contents, assume)
-	reach, given := rangeOf(options)
-	if !given && nodes != nil {
-		r.Put(schema.Problem{File: name, Message: "has positions but no links; give the distance up to which nodes are linked with --set topology.range=…, such as --set topology.range=250m"})
-	}
-	notes, err := r.Result()
+	reach, _ := rangeOf(options)
+	nodes, absences, notes, err := readField(files, options)
 	if err != nil {
 		return nil, err
 	}
+	s := &schema.Scenario{Version: 2, Name: importName(base), Seed: 1, Duration: time.Second, Radio: radio}
 	s.Topology.Kind = schema.FieldTopology{Range: reach}
-	moving := slices.ContainsFunc(nodes, func(n netfile.Located) bool { return n.Track.Moves() })
+	moving := absences || slices.ContainsFunc(nodes, func(n netfile.Located) bool { return n.Track.Moves() })
 	if moving {
-		addMovement(s, nodes)
+		addMovement(s, nodes, absences)
 	} else {
 		addPositions(s, nodes)
 	}
+	notes = append(notes, floodingNote(s, name, options)...)
 	m, err := topology.New(s)
 	if err != nil {
 		return nil, schema.Errors(renamed(err.(schema.Errors), "", name))
@@ -61,7 +58,7 @@ func importField(data []byte, name string, contents netfile.Contents, assume net
 	if len(m.Links) == 0 {
 		notes = append(notes, schema.Problem{File: name, Warning: true, Message: "no two nodes are within " + within + " of each other"})
 	}
-	i := &importer{Builder: topology.NewBuilder(r, s.WithDefaults()), pairs: len(m.Pairs())}
+	i := &importer{Builder: topology.NewBuilder(s.NewReport(), s.WithDefaults()), pairs: len(m.Pairs())}
 	i.IDs = m.IDs()
 	s.Comment = i.comment(base, notes)
 	switch {
@@ -80,7 +77,9 @@ func importField(data []byte, name string, contents netfile.Contents, assume net
 			s.Comment[1] = "The embedded file has the movements. Every message has a path in time, but radios may lose it."
 		}
 	default:
-		return nil, schema.Errors{{File: name, Message: "has no contact that lasts long enough for a message; use a longer range than " + within}}
+		s.Comment[1] = "The embedded file has the movements. No message would have a path in time, so there is no traffic."
+		message := "has no contact that lasts long enough for a message within " + within + ", so the scenario has no traffic"
+		notes = append(notes, schema.Problem{File: name, Warning: true, Message: message})
 	}
 	return finishImport(s, name, notes, options)
 }
@@ -103,25 +102,27 @@ func rangeOf(options []schema.Option) (reach schema.Distance, given bool) {
 func addPositions(s *schema.Scenario, nodes []netfile.Located) {
 	for _, n := range nodes {
 		node := schema.Node{ID: n.ID}
-		if n.Place.Kind == netmodel.OnEarth {
-			node.Lat, node.Lon = new(schema.Degrees(n.Place.Y)), new(schema.Degrees(n.Place.X))
-		} else {
-			node.X, node.Y = new(schema.Distance(n.Track[0].X)), new(schema.Distance(n.Track[0].Y))
-		}
+		topology.PlaceNode(&node, n)
 		s.Nodes = append(s.Nodes, node)
 	}
 }
 
 // addMovement embeds the tracks as a plain table, which needs no assumptions and gives no
 // warnings, and sets the duration.
-func addMovement(s *schema.Scenario, nodes []netfile.Located) {
+func addMovement(s *schema.Scenario, nodes []netfile.Located, absences bool) {
 	var table bytes.Buffer
 	w := csv.NewWriter(&table)
 	_ = w.Write([]string{"time", "node", "x", "y"}) // a buffer can't fail
 	metres := func(v int64) string { return strconv.FormatFloat(float64(v)/float64(schema.Metre), 'f', -1, 64) }
 	for _, n := range nodes {
 		track := n.Track
-		if first := track[0]; first.T > 0 {
+		if n.Settings != "" || n.Label != "" {
+			s.Nodes = append(s.Nodes, schema.Node{ID: n.ID, Label: n.Label})
+			topology.Fill(&s.Nodes[len(s.Nodes)-1], n.Settings)
+		}
+		if absences && !n.Fixed {
+			track = recordedPart(n)
+		} else if first := track[0]; first.T > 0 && !absences {
 			first.T = 0
 			track = slices.Insert(track, 0, first)
 		}
@@ -131,20 +132,41 @@ func addMovement(s *schema.Scenario, nodes []netfile.Located) {
 	}
 	w.Flush()
 	s.Embed(importTracks, table.Bytes())
-	s.Mobility = []schema.Mobility{{Kind: schema.MovementFile{Path: importTracks}}}
-	s.Duration = (time.Duration(movementEnd(nodes)) + time.Second - 1).Truncate(time.Second)
+	file := schema.MovementFile{Path: importTracks}
+	if absences {
+		file.Present = "recorded"
+	}
+	s.Mobility = []schema.Mobility{{Kind: file}}
+	s.Duration = (time.Duration(movementEnd(nodes, absences)) + time.Second - 1).Truncate(time.Second)
+}
+
+// recordedPart returns a node's track from its first time to its last, with a point at each.
+func recordedPart(n netfile.Located) mobility.Track {
+	at := func(t clock.Time) mobility.Point {
+		x, y := n.Track.At(t)
+		return mobility.Point{T: t, X: x, Y: y}
+	}
+	last := max(n.First, min(n.Last, clock.Time(8760*time.Hour)))
+	inside := slices.DeleteFunc(slices.Clone(n.Track), func(p mobility.Point) bool { return p.T <= n.First || p.T >= last })
+	return slices.Concat(mobility.Track{at(n.First)}, inside, mobility.Track{at(last)})
 }
 
 // movementEnd returns the last time in a file, or the time at which half of the moving nodes
 // have arrived, if that is later. The last move of a slow node in an ns-2 file may take far
 // longer than the simulation for which the file was made.
-func movementEnd(nodes []netfile.Located) clock.Time {
+func movementEnd(nodes []netfile.Located, absences bool) clock.Time {
 	var last clock.Time
 	var arrivals []clock.Time
 	for _, n := range nodes {
-		if last = max(last, n.Last); n.Track.Moves() {
+		if n.Last != clock.Never {
+			last = max(last, n.Last)
+		}
+		if n.Track.Moves() {
 			arrivals = append(arrivals, n.Track[len(n.Track)-1].T)
 		}
+	}
+	if absences || len(arrivals) == 0 {
+		return max(last, 1)
 	}
 	slices.Sort(arrivals)
 	return max(last, arrivals[len(arrivals)/2])

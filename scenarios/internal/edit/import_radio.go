@@ -38,6 +38,20 @@ func importRadio(options []schema.Option) (*schema.Radio, error) {
 	return s.Radio, nil
 }
 
+// meshtasticHops is the hop limit that corresponds to Meshtastic's default of three relays.
+const meshtasticHops = 4
+
+// floodingNote returns the note that a scenario gets managed flooding, without which the roles of its nodes
+// would have no effect. It returns nil for other scenarios.
+func floodingNote(s *schema.Scenario, name string, options []schema.Option) []schema.Problem {
+	hasRole := func(n schema.Node) bool { return n.Role != "" }
+	if s.Radio == nil || len(s.Mobility) > 0 || !slices.ContainsFunc(s.Nodes, hasRole) || overridden(options, "routing", "strategy") != nil {
+		return nil
+	}
+	return []schema.Problem{{File: name, Warning: true, Message: fmt.Sprintf(
+		"has roles, so the scenario uses managed_flood, with max_hops = %d for Meshtastic's default limit of 3", meshtasticHops)}}
+}
+
 // planRadio replaces the times and the expectation of plan. Radios may lose any message, so the
 // traffic is random and so light that few frames collide on paths of this many hops, and that the
 // channel could carry it as floods.

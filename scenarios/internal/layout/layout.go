@@ -79,12 +79,17 @@ type column struct {
 
 var dateOrTime = regexp.MustCompile(`^(\d{4}-\d\d-\d\d([T ][\d:.+Z-]+)?|\d\d?:\d\d(:\d\d(\.\d+)?)?)$`)
 
+// LooksMeasured reports whether the name of a node looks like a coordinate or a time.
+func LooksMeasured(name string) bool {
+	return hasFraction(name) || strings.ContainsAny(name, ":-") && dateOrTime.MatchString(name)
+}
+
 func (c *column) add(name string) {
 	if c.first == "" {
 		c.first = name
 	}
 	c.varies = c.varies || name != c.first
-	if hasFraction(name) || strings.ContainsAny(name, ":-") && dateOrTime.MatchString(name) {
+	if LooksMeasured(name) {
 		c.measured++
 		c.example = name
 	}

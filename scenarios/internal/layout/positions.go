@@ -40,7 +40,7 @@ func Kind(text string) string {
 	case isPlaces(rows):
 		return Positions
 	default:
-		return kindByHeader(rows)
+		return kindByHeader(append(firstRows(lastComment(text)), rows...))
 	}
 }
 
@@ -50,6 +50,18 @@ var ns2 = regexp.MustCompile(`(?m)^\s*(\$node_\(\d+\)\s+set\s+[XYZ]_|\$ns_?\s+at
 func IsNS2(text string) bool {
 	text = text[:min(len(text), 1<<16)]
 	return strings.Contains(text, "$node_(") && ns2.MatchString(text)
+}
+
+// lastComment returns the comment just above the first row, which may be a header, without its mark.
+func lastComment(text string) (comment string) {
+	for line := range strings.Lines(text) {
+		if line[0] == '#' {
+			comment = strings.TrimLeft(line, "# ")
+		} else if strings.TrimSpace(line) != "" {
+			break
+		}
+	}
+	return comment
 }
 
 // firstRows splits the first lines of a text into cells, each line at the strongest

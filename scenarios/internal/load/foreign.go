@@ -18,8 +18,8 @@ import (
 func foreignFormatHint(text, name string) string {
 	format := networkFormat(text)
 	switch {
-	case format == "" && layout.Unsupported(text) != "":
-		return "; " + layout.Unsupported(text)
+	case format != "csv" && netfile.Unsupported(text) != "":
+		return "; " + netfile.Unsupported(text)
 	case topology.IsContactPlan(text):
 		return "; it " + topology.ContactPlanHint
 	case format == "":
@@ -33,7 +33,7 @@ func foreignFormatHint(text, name string) string {
 // networkFileProblem returns the message for a file that is named like a network, or "" if
 // its text is a scenario after all.
 func networkFileProblem(text, name string) string {
-	named, _ := netfile.FormatOf(path.Ext(name))
+	named, _ := netfile.FormatOf(netfile.Extension(name))
 	switch {
 	case hasScenarioKey.MatchString(text):
 		return ""

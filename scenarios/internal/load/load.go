@@ -125,9 +125,10 @@ func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario
 	s.Origin().Lines, s.Origin().Decoded = lines, true
 	s.Origin().Set = map[string]schema.SetValue{}
 	s.Origin().Linted = &schema.Linted{}
-	s.Origin().Parsed = &schema.Parsed{}
+	s.Origin().Parsed, s.Origin().Completion = &schema.Parsed{}, nil
 	r := s.NewReport()
 	if src.fill(s, r, table, options) {
+		topology.Complete(s)
 		validate.Check(s, r)
 	}
 	if _, err := r.Result(); err != nil {

@@ -23,7 +23,7 @@ func Validate(s *schema.Scenario) (warnings []schema.Problem, err error) {
 // ValidMesh is Validate for a run. It also returns the graph, which is complete if there is no
 // error.
 func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem, err error) {
-	full := s.WithDefaults()
+	full := topology.Completed(s)
 	m, r := checkAll(full, nil)
 	if r.ErrorCount() == 0 {
 		lintOnce(full, r, m)
@@ -35,7 +35,7 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem,
 // Runnable is ValidMesh without the warnings, which take longer to find than the errors. If the
 // graph is known, it is not made again from the scenario; otherwise known is nil.
 func Runnable(s *schema.Scenario, known *topology.Mesh) (*topology.Mesh, error) {
-	m, r := checkAll(s.WithDefaults(), known)
+	m, r := checkAll(topology.Completed(s), known)
 	_, err := r.Result()
 	return m, err
 }
@@ -84,6 +84,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 	schema.CheckNames(r, "fault", s.Faults, func(f schema.Fault) string { return f.Name })
 	if m == nil {
 		m = topology.Sketch(s, r)
+		defer topology.CheckAssumptions(s, r) // once the flow files are read too
 	}
 	checkReferences(s, r, m)
 	return m

@@ -92,6 +92,7 @@ func networkFactors() []factor {
 		detail(key("topology.kind/static", 100, 0, large, without("topology.kind")).except("field", "contacts")),
 		connected("random"), connected("geometric"), connected("small_world"), connected("scale_free"),
 		feature("mobility.kind=file", 50, 50, field),
+		detail(key("mobility.file.present", 50, 50, with("mobility.kind=file"))),
 		feature("mobility.kind=random_waypoint", 70, 70, field),
 
 		feature("link.geo", 2, 0, without("topology.kind", "field")),

@@ -28,7 +28,7 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		}
 		name := pick(d, "moves.csv", "moves.ns_movements", "moves.movements")
 		w.s.Embed(name, []byte(w.movements(d, name, scripted)))
-		w.s.Mobility = append(w.s.Mobility, schema.Mobility{Kind: schema.MovementFile{Path: name}})
+		w.s.Mobility = append(w.s.Mobility, schema.Mobility{Kind: schema.MovementFile{Path: name, Present: w.wordOf("mobility.file.present")}})
 	}
 	if w.has("mobility.kind=random_waypoint") {
 		w.walkers(w.drawsFor("mobility/random_waypoint"), scripted, n)

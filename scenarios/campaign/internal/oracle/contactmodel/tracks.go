@@ -84,6 +84,15 @@ func (f Field) CheckState(link topology.Ends, t clock.Time, up bool) *record.Fin
 	if t < 0 || t >= f.End {
 		return nil
 	}
+	for _, node := range [...]sim.NodeID{link.From, link.To} {
+		switch {
+		case f.Mesh.Present == nil || f.Mesh.Present[node].Start <= t && t < f.Mesh.Present[node].End:
+		case up:
+			return record.Violation(f.Rule, nil, "a link of %s is up at %v, when that node is absent", f.Mesh.Nodes[node].ID, t)
+		default:
+			return nil
+		}
+	}
 	reach := f.Range(link)
 	rounding := 0.01 + f.Slack*reach // micrometres
 	for _, near := range [...]clock.Time{t, t - 2, t + 2} {

@@ -1,4 +1,4 @@
-package topology
+package calendar
 
 import (
 	"errors"
@@ -26,8 +26,8 @@ var (
 	errTimestamp = errors.New("is not a valid date or time; allowed: 2026-03-01 08:15:30, with or without a zone such as Z or +01:00, or 08:15")
 )
 
-// isTimestamp reports whether a cell is meant as a date or clock time, not as a duration.
-func isTimestamp(text string) bool {
+// IsTimestamp reports whether a cell is meant as a date or clock time, not as a duration.
+func IsTimestamp(text string) bool {
 	return strings.ContainsAny(text, ":：") || len(text) >= len("1/2/26") && strings.ContainsAny(text, "-/. ") && dateLike.MatchString(text)
 }
 

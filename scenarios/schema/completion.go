@@ -1,0 +1,72 @@
+package schema
+
+import "reflect"
+
+// Completion records what the columns of a scenario's files have added to its entries.
+type Completion struct {
+	Problems []Problem // of the files that no later step reads
+	Used     []string  // the assumptions that had a bearing on these files
+
+	before, after *Scenario // nil if the files have added nothing
+}
+
+// Complete calls add, which replaces the lists of nodes, links or traffic with longer ones, and reports
+// whether it has. The scenario's text remains as it was written, so that it goes on following its files.
+func (s *Scenario) Complete(add func(c *Completion) bool) {
+	c, before := &Completion{}, *s
+	if add(c) {
+		c.before, c.after = before.Clone(), s.Clone()
+	}
+	s.origin.Completion = c
+}
+
+// AsWritten returns the scenario without the entries that its files have added. It keeps any that the
+// files may no longer give, because the scenario has been changed since.
+func (s *Scenario) AsWritten() *Scenario {
+	c := s.origin.Completion
+	if c == nil || c.before == nil {
+		return s
+	}
+	written := *s
+	if reflect.DeepEqual(s.Traffic, c.after.Traffic) {
+		written.Traffic = c.before.Traffic
+	}
+	graph := func(s *Scenario) []any { return []any{s.Topology, s.Mobility, s.Nodes, s.Links} }
+	if reflect.DeepEqual(graph(s), graph(c.after)) {
+		written.Nodes, written.Links = c.before.Nodes, c.before.Links
+	}
+	return &written
+}
+
+// SetKey decodes a value into one key of an entry such as *Node, or of the entry's kind. It returns the
+// problem if the key doesn't take the value, and then leaves the entry as it was.
+func SetKey(entry any, key string, raw any) (problem string) {
+	table := reflect.ValueOf(entry).Elem()
+	f, d := Schemas[table.Type()].ByKey[key], decoder{&Report{Src: &Origin{}}}
+	if f == nil {
+		return setKeyOfKind(table, key, raw)
+	}
+	value := reflect.New(f.Type).Elem()
+	if f.Kind {
+		d.kind("", nil, raw, f, value)
+	} else {
+		d.field(key, raw, f, value)
+	}
+	if len(d.Problems) > 0 {
+		return d.Problems[0].Message
+	}
+	table.Field(f.Index).Set(value)
+	return ""
+}
+
+func setKeyOfKind(table reflect.Value, key string, raw any) (problem string) {
+	field := table.Field(Schemas[table.Type()].kindField().Index)
+	kind := reflect.New(field.Elem().Type())
+	if Schemas[kind.Type().Elem()].ByKey[key] == nil {
+		return "doesn't apply to the kind " + KindName(field.Interface())
+	}
+	kind.Elem().Set(field.Elem())
+	problem = SetKey(kind.Interface(), key, raw)
+	field.Set(kind.Elem())
+	return problem
+}

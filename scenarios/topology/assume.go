@@ -1,0 +1,113 @@
+package topology
+
+import (
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/schema"
+)
+
+// assumed holds the user's assumptions about one file.
+type assumed struct {
+	assume netfile.Assumptions
+	words  []string // as the scenario has them
+	prefix string   // with which --assume reaches this file and no other
+	closed bool     // the file takes no assumptions
+}
+
+// assumedFor returns the assumptions about the file that a key names. The last word on a name counts.
+func assumedFor(s *schema.Scenario, r *schema.Report, key, name string) assumed {
+	var a assumed
+	var bare, keys []string
+	add := func(list string, words []string) {
+		for i, word := range words {
+			file, rest := schema.CutAssumption(word)
+			if file == "" || file == name || file == path.Base(filepath.ToSlash(name)) {
+				a.words, bare, keys = append(a.words, word), append(bare, rest), append(keys, schema.ElementPath(list, i))
+			}
+		}
+	}
+	if key == "topology.path" {
+		add("topology.assume", ownAssumptions(s))
+	}
+	add("assume", s.Assume)
+	assume, i, problem := netfile.ParseAssumptionsFor(bare, allKeys())
+	if problem != "" && !r.Touches(keys[i]) {
+		r.Add(keys[i], a.words[i], "%s", problem)
+	}
+	a.assume = assume
+	if len(tableReferences(s)) > 1 && (key != "topology.path" || sitesOf(s) != "") {
+		a.prefix = path.Base(filepath.ToSlash(name)) + ":"
+	}
+	return a
+}
+
+// AssumptionsAbout returns those of some words that apply to a file, up to the first invalid one.
+func AssumptionsAbout(words []string, name string) netfile.Assumptions {
+	s := &schema.Scenario{Assume: words}
+	return assumedFor(s, s.NewReport(), "", name).assume
+}
+
+// ownAssumptions returns topology.assume.
+func ownAssumptions(s *schema.Scenario) []string {
+	switch k := s.Topology.Kind.(type) {
+	case schema.LinkFile:
+		return k.Assume
+	case schema.ContactPlan:
+		return k.Assume
+	}
+	return nil
+}
+
+// used returns the words that have had a bearing on the file.
+func (a *assumed) used() []string {
+	return slices.DeleteFunc(slices.Clone(a.words), func(word string) bool {
+		_, bare := schema.CutAssumption(word)
+		return !a.assume.Used(bare)
+	})
+}
+
+var (
+	assumeFlag = regexp.MustCompile(`--assume "?`)
+	assumeHint = regexp.MustCompile(` \(--assume [^)]*\)|; --assume \S+ overrides this`)
+)
+
+// hint adapts the advice in a message to the file, so that it works when it is followed.
+func (a *assumed) hint(message string) string {
+	switch {
+	case a.closed:
+		return assumeHint.ReplaceAllString(message, "")
+	case a.prefix != "":
+		return assumeFlag.ReplaceAllString(message, "${0}"+strings.ReplaceAll(a.prefix, "$", "$$"))
+	}
+	return message
+}
+
+// CheckAssumptions reports the assumptions that had no bearing on any file. The report must have seen all
+// files. Unused words in a file's topology.assume only get a warning, since such scenarios have always run.
+func CheckAssumptions(s *schema.Scenario, r *schema.Report) {
+	if r.ErrorCount() > 0 {
+		return
+	}
+	const message = "was not used, because no file has anything that it applies to"
+	advice := ""
+	if tables := tableReferences(s); len(tables) > 1 && tables[0].Key == "topology.path" {
+		advice = "; for a file other than the topology's, write its name and a colon first"
+	}
+	for i, word := range ownAssumptions(s) {
+		if _, flag := r.Src.Set["topology.assume"]; flag && !r.Used[word] {
+			r.Add(schema.ElementPath("topology.assume", i), word, "%s%s", message, advice)
+		} else if !r.Used[word] {
+			r.Warn(schema.ElementPath("topology.assume", i), word, "%s%s", message, advice)
+		}
+	}
+	for i, word := range s.Assume {
+		if !r.Used[word] {
+			r.Add(schema.ElementPath("assume", i), word, message)
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package topology
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/schema"
+)
+
+// expandFlows replaces each traffic entry whose file sets further keys, such as class, by an entry for each row.
+func (c *completer) expandFlows() {
+	var all []schema.Traffic
+	var further []schema.Traffic // they come last, so that the user's entries keep their numbers
+	for i, t := range c.s.Traffic {
+		if rows := c.entriesOf(i); len(rows) > 0 {
+			t, further, c.changed = rows[0], append(further, rows[1:]...), true
+		}
+		all = append(all, t)
+	}
+	c.s.Traffic = slices.Concat(all, further)
+}
+
+// entriesOf returns the rows of entry i as entries, or nil if they have no settings.
+func (c *completer) entriesOf(i int) (entries []schema.Traffic) {
+	t, r := &c.s.Traffic[i], c.s.NewReport()
+	if t.File == "" || t.Kind == nil {
+		return nil
+	}
+	file := openFlows(c.s, r, i)
+	if file == nil || !file.AddKeys(flowKeys(), &file.assume) {
+		return nil
+	}
+	hasSettings := false
+	file.eachFlow(func(row *csvRow, f flow) {
+		var settings netfile.Settings
+		note := func(p netfile.Problem) { row.notes.Add(p.Key+p.Message, 1, p) }
+		file.Set(&settings, netfile.Row{Line: row.line, Cells: row.cells}, note)
+		hasSettings = hasSettings || settings != ""
+		entry := f.entry(*t, row, settings)
+		entry.Name = fmt.Sprintf("%s-%d", t.Name, len(entries)+1)
+		entries = append(entries, entry)
+	})
+	if !hasSettings {
+		return nil
+	}
+	for _, p := range r.Problems {
+		c.PutForeign(p)
+	}
+	c.Use(file.used())
+	return entries
+}
+
+// entry returns a row as a traffic entry, which has all other keys of the entry t that names the file.
+func (f flow) entry(t schema.Traffic, row *csvRow, settings netfile.Settings) schema.Traffic {
+	t.File, t.Arrivals, t.Size, t.Start, t.Interval, t.Count = "", "periodic", schema.Bytes(f.size), f.start, f.interval, f.count
+	t.From, t.To = schema.NodeSet{IDs: []string{row.id("source")}}, schema.Target{How: schema.ToAll}
+	if row.text("destination") != schema.Everyone {
+		t.To = schema.Target{How: schema.ToNodes, IDs: []string{row.id("destination")}}
+	}
+	if kind := settings.Get("kind"); kind != "" { // first, since other keys belong to it
+		setKey(&t, "kind", kind)
+	}
+	for key, value := range settings.All() {
+		if key == "kind" {
+			continue
+		}
+		if _, problem := setKey(&t, key, value); problem != "" {
+			row.warning(key, "%s; ignored", problem)
+		}
+	}
+	if t.Rate == 0 && t.Interval == 0 && t.Count > 1 {
+		row.problem("interval", "is required if count is above 1")
+	} else if row.text("count") == "" && (t.Rate != 0 || t.Stop != 0 && t.Interval != 0) {
+		t.Count = 0
+	}
+	if t.Rate == 0 {
+		t.Interval = cmp.Or(t.Interval, time.Second)
+	}
+	return t
+}

@@ -1,0 +1,103 @@
+package topology
+
+import (
+	"cmp"
+	"slices"
+
+	"meshsim/netmodel/radio"
+	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/schema"
+)
+
+// noSignal is a path loss that no radio overcomes.
+const noSignal = 1000 * schema.DB
+
+// addLinks gives each direction an entry of [[links]] if the network file has settings or a level for it.
+func (c *completer) addLinks(network *netfile.Network) {
+	const hasLevel = netfile.HasPathLoss | netfile.HasRSSI
+	levels := slices.ContainsFunc(network.Links, func(l netfile.Link) bool { return l.Known&hasLevel != 0 })
+	if levels && c.s.Radio == nil {
+		c.noteOnLinks(0, "has path losses or levels, which need a radio; add one, as with --set radio.preset=long_fast")
+	}
+	var entries *linkEntries
+	measured, unmeasured := 0, 0
+	for i := range network.Links {
+		l := &network.Links[i]
+		if (!levels || c.s.Radio == nil) && (l.Own == nil || l.Own.Settings == "") {
+			continue
+		}
+		if entries == nil {
+			entries, c.changed = newLinkEntries(c.s), true
+		}
+		ids := [2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}
+		entry := entries.of(ids)
+		if l.Own != nil {
+			Fill(entry, l.Own.Settings)
+		}
+		switch {
+		case !levels || c.s.Radio == nil || entry.PathLoss != nil || entry.Wired:
+		case l.Known&netfile.HasPathLoss != 0:
+			entry.PathLoss = new(schema.Decibels(l.Level))
+		case l.Known&netfile.HasRSSI != 0:
+			entry.PathLoss, measured = new(c.pathLoss(ids, l)), cmp.Or(measured, l.Line)
+		default: // the default path loss would make it one of the best links
+			entry.PathLoss, unmeasured = new(noSignal), cmp.Or(unmeasured, l.Line)
+		}
+	}
+	if measured > 0 {
+		c.noteOnLinks(measured, "has measured levels; the path losses assume that they were measured with this scenario's power and gains")
+	}
+	if unmeasured > 0 {
+		c.noteOnLinks(unmeasured, "has links without a path loss or level, unlike its others; assuming that their ends don't hear each other")
+	}
+}
+
+func (c *completer) noteOnLinks(line int, message string) {
+	c.PutForeign(schema.Problem{File: tableName(c.s, c.s.Topology.Kind.(schema.LinkFile).Path), Line: line, Message: message, Warning: true})
+}
+
+// pathLoss returns the loss at which a link's frames arrive with its measured level.
+func (c *completer) pathLoss(ids [2]string, l *netfile.Link) schema.Decibels {
+	var ends [2]Transceiver
+	for k, id := range ids {
+		n := c.node(id)
+		ends[k] = Transceiver{true, radio.Level(valueOr(n.Power, schema.Power(c.s.RadioConfig().Power))), radio.Level(valueOr(n.Gain, 0))}
+	}
+	if l.Mirrored {
+		slices.Reverse(ends[:])
+	}
+	return min(max(0, schema.Decibels(radiated(ends[0], ends[1]))-schema.Decibels(l.Level)), noSignal)
+}
+
+// linkEntries finds the entries of [[links]] by direction.
+type linkEntries struct {
+	s     *schema.Scenario
+	index map[[2]string]int
+}
+
+func newLinkEntries(s *schema.Scenario) *linkEntries {
+	e := &linkEntries{s, map[[2]string]int{}}
+	s.Links = slices.Clone(s.Links)
+	for i, l := range s.Links {
+		if len(l.Between) == 2 {
+			e.index[[2]string(l.Between)], e.index[[2]string{l.Between[1], l.Between[0]}] = i, i
+		} else {
+			e.index[[2]string{l.From, l.To}] = i
+		}
+	}
+	return e
+}
+
+// of returns the entry of one direction. It adds one if there is none, and splits one for both directions.
+func (e *linkEntries) of(ids [2]string) *schema.Links {
+	i, known := e.index[ids]
+	if !known {
+		i, e.s.Links = len(e.s.Links), append(e.s.Links, schema.Links{})
+	} else if back := e.s.Links[i]; back.Between != nil {
+		back.From, back.To, back.Between = ids[1], ids[0], nil
+		e.index[[2]string{ids[1], ids[0]}], e.s.Links = len(e.s.Links), append(e.s.Links, back)
+	}
+	entry := &e.s.Links[i]
+	entry.From, entry.To, entry.Between = ids[0], ids[1], nil
+	return entry
+}
