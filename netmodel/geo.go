@@ -1,6 +1,7 @@
 package netmodel
 
 import (
+	"cmp"
 	"math"
 	"time"
 )
@@ -40,7 +41,7 @@ func angle(a, b Place) float64 {
 // equidistant projection. Like GeoLatency, it is the same on every architecture.
 func Project(origin, p Place) (x, y int64) {
 	const halfTurn = quarterTurn // in units of 10⁻⁷ degrees
-	sin := func(v int64) float64 { return math.Copysign(sine(2*abs(v)), float64(v)) }
+	sin := func(v int64) float64 { return float64(float64(cmp.Compare(v, 0)) * sine(2*abs(v))) }
 	cos := func(v int64) float64 { return sin(halfTurn/2 - abs(v)) }
 	apart := (p.X-origin.X+3*halfTurn)%(2*halfTurn) - halfTurn
 	east := float64(cos(p.Y) * sin(apart))
@@ -49,7 +50,8 @@ func Project(origin, p Place) (x, y int64) {
 	if length == 0 { // the origin or its antipode
 		return 0, int64(distance)
 	}
-	return int64(math.Round(float64(east/length) * distance)), int64(math.Round(float64(north/length) * distance))
+	scale := func(v float64) int64 { return int64(math.Floor(float64(float64(v/length)*distance) + 0.5)) }
+	return scale(east), scale(north)
 }
 
 func abs(v int64) int64 { return max(v, -v) }

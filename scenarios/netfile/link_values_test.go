@@ -60,7 +60,7 @@ func TestUnitsInNames(t *testing.T) {
 				reading{name, DOT, `digraph { a -> b ["` + name + `"=0.5] }`, "a>b " + want, ""})
 		}
 	}
-	for _, name := range []string{"delays", "min_latency", "latency_min", "rttMin", "DELAY_MIN", "loss_db"} {
+	for _, name := range []string{"delays", "min_latency", "latency_min", "rttMin", "DELAY_MIN"} {
 		readings = append(readings, reading{name, DOT, "digraph { a -> b [" + name + "=0.5] }", "a>b", name})
 	}
 	checkReadings(t, readings)

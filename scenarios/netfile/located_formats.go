@@ -73,6 +73,14 @@ func (k *knownText) refusal() string {
 	return layout.NoLinks(k.name)
 }
 
+// refusalAs is refusal for a file of some format. A table can still be read as links, if the user insists.
+func (k *knownText) refusalAs(as Format) string {
+	if k.read != nil && (as == CSV || as == Log) {
+		return layout.Refusal(k.refusal(), tableLayouts, "columns=source,target")
+	}
+	return k.refusal()
+}
+
 // Unsupported returns a refusal if a text has positions or movement, or is in another known format without
 // links. Otherwise it returns "". Use it on files that have no header with the ends of links.
 func Unsupported(text string) string {

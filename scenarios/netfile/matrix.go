@@ -33,7 +33,7 @@ func parseMatrix(b *builder, text string) bool {
 	}
 	if b.rules.Assume.Use("layout"); !named && b.rules.Assume.layout != "matrix" {
 		// The first row of a table of positions can pass for the names of the columns.
-		doubt, headed := m.doubt(t), m.label == 1 && m.above != nil
+		doubt, headed := m.doubt(t), m.label == 1 && m.above != nil || hasSiteHeader(text, &b.rules)
 		if len(b.rules.Assume.Columns) > 0 && (doubt != "" || headed && layout.Unsupported(text) != "") {
 			return false
 		}

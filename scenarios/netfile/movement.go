@@ -61,17 +61,17 @@ func (r *locator) readAny(text string) {
 		k.read(r, text)
 	case isGeoJSON(text):
 		r.geoJSON(text)
-	case r.moving && !named && isBonnMotion(text) && !r.hasNamedHeader(text):
+	case r.moving && !named && isBonnMotion(text) && !hasSiteHeader(text, &r.rules):
 		r.bonnMotion(text)
 	default:
 		r.readSites(sheet{text: text})
 	}
 }
 
-// hasNamedHeader reports whether lines of numbers have a comment with the columns of a table above them.
-func (r *locator) hasNamedHeader(text string) bool {
+// hasSiteHeader reports whether a text has a header, perhaps in a comment, with names and coordinates.
+func hasSiteHeader(text string, rules *Rules) bool {
 	return slices.ContainsFunc([][]Column{planeColumns, earthColumns}, func(columns []Column) bool {
-		t := sheet{text: text}.table(columns, &r.rules)
+		t := sheet{text: text}.table(columns, rules)
 		return t.hasCoordinates() && slices.Max(t.Places[nameColumn:]) >= 0
 	})
 }

@@ -270,8 +270,11 @@ func (r *sheetReader) position(row Row, name string) (p mobility.Point, place ne
 	case noEast && noNorth:
 		r.noteUnplaced(name, row.Line, withoutPosition)
 		return p, place, false
-	case noEast, noNorth:
-		r.problem(row.Line, map[bool]string{true: east.name, false: north.name}[noEast], nil, "is missing; a position needs both coordinates")
+	case east.value == "", north.value == "":
+		if east.value != "" {
+			east = north
+		}
+		r.problem(row.Line, east.name, nil, "is missing; a position needs both coordinates")
 		return p, place, false
 	case !r.onEarth:
 		x, okX := r.length(east, cmp.Or(r.units[eastColumn], metre))

@@ -108,6 +108,7 @@ func TestDoubtfulMovement(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"time,node,x,y\n5,a,1,2\n":  "2: a has no position before 5s",
+		"0 1 2\n3 1 2":              "2: n1 has no position before 3s",
 		"0 1 2 3 4 5 6 7 8 9 10 11": "1: assuming waypoints of t x y",
 	} {
 		nodes, problems := readLocated(ParseMovement, text)
@@ -136,7 +137,6 @@ func TestBadMovement(t *testing.T) {
 		"0 1 2\n0 1 2 5 1":                                  "2: ends with an incomplete waypoint",
 		"0 1 2 0 5 1 2 0 9 3 3 0":                           "1: time is not later than the previous waypoint; allowed: BonnMotion's t x y for each waypoint (t x y z after a first line #3D)",
 		"0 1 2 5 1 2 4 1 2":                                 "1: time is not later",
-		"0 1 2\n3 1 2":                                      "2: time is not 0",
 		"0 1 2 5 NaN 2":                                     "1: x is not a coordinate",
 		"0 0 0\n0 0 0\n0 0 0\n0 0 0":                        "4: has more than 3 nodes",
 		header + "5,a,1,1\n0,a,0,1":                         "4: a already has another position at 0s, on line 2",
@@ -144,15 +144,13 @@ func TestBadMovement(t *testing.T) {
 		header + "5,,1,1":                                   "3: node is missing",
 		header + "5,a,1,5,2":                                "3: has 5 cells",
 		header + "5,a,inf,1":                                "3: x is not a coordinate",
-		header + "5,a,3ft,1":                                "3: x is not a coordinate",
+		header + "5,a,3ell,1":                               "3: x is not a coordinate",
 		header + "5,a,2e9,1":                                "3: x is out of range",
 		header + "-1,a,1,1":                                 "3: time must not be negative",
 		header + "1767225600,a,1,1":                         "3: time is too large; allowed: the time since the start",
 		header + "08:15,a,1,1":                              "3: time is not a number",
 		header + "5,\"a,1,1":                                "3: syntax",
-		"time,node,lat,lon\n0,a,47.1,8.2":                   "1: has latitudes and longitudes",
-		"time,node,x (ft),y (ft)\n0,a,1,2":                  "1: x is missing",
-		"node,x,y\na,1,2":                                   "1: time is missing",
+		"time,node,x (ell),y (ell)\n0,a,1,2":                "1: x (ell) has the unknown unit ell",
 		"time,node,x,y\n":                                   "1: has no nodes",
 		"\x1F\x8B\x08":                                      "1: is compressed; decompress it first",
 	} {
@@ -233,7 +231,7 @@ func fuzzLocated(f *testing.F, parse locatedParser, seeds ...string) {
 		}
 		require.Equal(t, bad, len(nodes) == 0)
 		for _, n := range nodes {
-			require.True(t, len(n.Track) > 0 != (n.Place.Kind != 0), n.ID)
+			require.True(t, len(n.Track) > 0 || n.Place.Kind != 0, n.ID)
 			last := clock.Time(-1)
 			for _, p := range n.Track {
 				require.True(t, last < p.T && p.T <= horizon && max(p.X, -p.X, p.Y, -p.Y) <= mobility.MaxCoordinate, "%v", n.Track)

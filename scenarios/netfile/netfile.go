@@ -241,7 +241,7 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 	b := newBuilder(rules)
 	if text, ok := b.decode(data); ok {
 		if k := recognise(text); k != nil && len(rules.Assume.Columns) == 0 && !rules.Lenient {
-			b.stop(1, "%s", k.refusal())
+			b.stop(1, "%s", k.refusalAs(as))
 		} else {
 			as.read(b, text)
 		}

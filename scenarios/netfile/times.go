@@ -47,7 +47,7 @@ func (t *Table) Times(column, date int, assume *Assumptions) Times {
 	return func(row Row) (time.Duration, error) { return c.Time(cellOf(row)) }
 }
 
-// unixTimes is Times for numbers. They are Unix times if all are beyond the end of the longest run.
+// unixTimes is Times for numbers. They are Unix times if all are far beyond the end of the longest run.
 func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calendar.Cell) bool)) Times {
 	unit := t.unitOf(column, assume)
 	read := func(text string) (int64, error) {
@@ -64,7 +64,7 @@ func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calen
 		if ns, err := read(cell.Text); err == nil && ns < zero {
 			zero, earliest = ns, cell
 		}
-		if zero <= int64(horizon) && !serial {
+		if zero < 3*int64(horizon) && !serial {
 			return nil
 		}
 	}

@@ -15,10 +15,10 @@ func TestTablesAsPeopleTypeThem(t *testing.T) {
 	for name, c := range map[string]struct{ text, links, note string }{
 		"thousands beside points":      {"source\ttarget\tlatency_ms\nx\ty\t1,200\ny\tz\t4.5\n", "x-y=1.2s y-z=4.5ms", "1,200 is read as 1200"},
 		"thousands beside commas":      {"source;target;latency_ms\nx;y;1.200\ny;z;4,5\n", "x-y=1.2s y-z=4.5ms", "1.200 is read as 1200"},
-		"thousands beside both":        {"source;target;latency_ms;loss\nx;y;1.200;0.5%\ny;z;4,5;\n", "x-y=1.2ms y-z=4.5ms", "1.200 is read as 1.200; --assume decimal=comma"},
+		"thousands beside both":        {"source;target;latency_ms;loss\nx;y;1.200;0.5%\ny;z;4,5;\n", "x-y=1.2ms y-z=4.5ms", "1.200 is read as a decimal fraction; --assume decimal=comma"},
 		"thousands with blanks":        {"source;target;latency_ms\nx;y;1\u00a0200,5\ny;z;2 000\n", "x-y=1.2005s y-z=2s", ""},
 		"two readings":                 {"source;target;latency_ms\nx;y;1,200\n", "x-y=1.2ms", "--assume decimal=point"},
-		"points and semicolons":        {"source;target;latency_ms\nx;y;1.200\n", "x-y=1.2ms", ""},
+		"points and semicolons":        {"source;target;latency_ms\nx;y;1.200\n", "x-y=1.2ms", "--assume decimal=comma"},
 		"quoted decimal comma":         {"source,target,latency_ms\nx,y,\"4,5\"\n", "x-y=4.5ms", ""},
 		"quoted thousands":             {"source,target,latency\nx,y,\"1,200.5 ms\"\n", "x-y=1.2005s", ""},
 		"name like a comment":          {"source,target,latency_ms\nx,y,3\n#1,y,4\n", "x-y=3ms", "begins with #"},

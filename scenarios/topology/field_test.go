@@ -190,7 +190,7 @@ func TestBadFields(t *testing.T) {
 		crowd + "[[node]]\nid = \"n0\"\nx = \"1m\"":          "required with x",
 		field + nodeAt("a", "0m", "0m") + "lat = 1\nlon = 1": "can't be combined with lat and lon",
 		field + two + nodeOnEarth("c", 1, 1):                 "but not for a",
-		field + nodeOnEarth("c", 1, 1) + walk:                "only for fields without movement",
+		field + nodeOnEarth("c", 1, 1) + walk:                "unless a movement file has them too",
 		"[topology]\nkind = \"line\"\nnodes = 2\n" + walk:    `requires a [topology] of kind = "field"`,
 		crowd + walk + `speed = ["0m/s", "1m/s"]`:            "allowed: 0.001m/s … 100000m/s",
 		crowd + walk + `speed = ["2m/s", "5km/h"]`:           "has a minimum above its maximum",

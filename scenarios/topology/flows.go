@@ -56,7 +56,7 @@ func (f *flowFile) eachFlow(visit func(*csvRow, flow)) {
 	}
 	f.eachRowOf(f.report, f.Table, f.shown, func(row *csvRow) bool {
 		v := flow{size: schema.UsualSize(), count: 1}
-		if times == nil {
+		if times == nil || netfile.IsNothing(row.text("start")) {
 			row.duration("start", &v.start)
 		} else if since, err := times(netfile.Row{Line: row.line, Cells: row.cells}); err != nil {
 			row.problem("start", "%s", f.hint(err.Error()))

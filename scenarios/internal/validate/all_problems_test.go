@@ -122,8 +122,8 @@ form = "n0"
 to = "n1"
 [[expect]]
 at_end = "fault('split').active && node('a').up"
-`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
-x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
+`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
+x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
 x.toml:11: traffic[0].rtae = "1/s": is not a key; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack (did you mean "rate"?)
 x.toml:14: links[0].form = "n0": is not a key; allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency wired path_loss (did you mean "from"?)`},
 	{"names of a bad fault are unsure", scenariotest.Ring + `[[fault]]
@@ -196,7 +196,7 @@ func TestBadLinkFileHidesNoOther(t *testing.T) {
 
 func TestOverridesOfUnknownTables(t *testing.T) {
 	t.Parallel()
-	const top = "version name seed duration epoch ties include measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
+	const top = "version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
 	for _, c := range []struct {
 		set  []string
 		want string
