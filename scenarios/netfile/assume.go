@@ -289,8 +289,9 @@ func (b *builder) assumed(n bareNumbers, message string) {
 // meanings remembers those of the names that a file uses.
 type meanings struct {
 	*Assumptions
-	known [2]map[string]meaning
-	keys  map[string]keyColumn // of links
+	known  [2]map[string]meaning
+	keys   map[string]keyColumn // of links
+	levels bool                 // one of the names is that of a path loss or level
 }
 
 // linkKey returns the key of [[links]] that an attribute sets.
@@ -307,6 +308,7 @@ func (m *meanings) find(of owner, name string) meaning {
 	found, known := m.known[of][name]
 	if !known {
 		found = m.of(of, name)
+		m.levels = m.levels || found.key == pathLoss || found.key == rssi
 		m.known[of][strings.Clone(name)] = found
 	}
 	return found

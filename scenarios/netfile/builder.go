@@ -195,6 +195,7 @@ func (b *builder) finish() {
 	if b.full {
 		return
 	}
+	b.network.Levels = b.meanings.levels
 	b.places()
 	b.settle()
 	b.byPosition()

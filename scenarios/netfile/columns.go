@@ -15,7 +15,7 @@ var (
 	angleQuantity = quantity{"decimal degrees", unitIn(map[string]int64{"deg": 1, "degrees": 1, "dd": 1, "wgs84": 1})}
 	sizeQuantity  = quantity{`a number of bytes, or a size such as "5kB"`, unitIn(map[string]int64{
 		"b": 1, "byte": 1, "bytes": 1, "k": 1e3, "kb": 1e3, "kbytes": 1e3, "m": 1e6, "mb": 1e6, "g": 1e9, "gb": 1e9,
-		"kib": 1 << 10, "mib": 1 << 20, "gib": 1 << 30,
+		"kib": 1 << 10, "mib": 1 << 20, "gib": 1 << 30, "kbit": 125, "kbits": 125, "mbit": 125_000, "mbits": 125_000,
 	})}
 )
 
@@ -65,15 +65,16 @@ func places(columns []Column, header []string, assume *Assumptions) (found []int
 	}
 	for _, c := range columns {
 		place := -1
-		for _, headers := range [][]string{whole, unitless} {
-			for _, name := range c.names() {
+		for _, name := range c.names() { // the order of the names decides, whatever their units
+			name, measured := spelled(name), Column{Name: c.Name, Also: []string{name}}
+			for _, headers := range [][]string{whole, unitless} {
 				if place < 0 && name != "" {
-					place = slices.Index(headers, spelled(name))
+					place = slices.Index(headers, name)
 				}
 			}
-		}
-		if place < 0 {
-			place = slices.IndexFunc(whole, func(cell string) bool { _, ok := c.unitAfter(cell); return ok })
+			if place < 0 {
+				place = slices.IndexFunc(whole, func(cell string) bool { _, ok := measured.unitAfter(cell); return ok })
+			}
 		}
 		if place < 0 {
 			place = placeOfValue(c.Name, header, assume)

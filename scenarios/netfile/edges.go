@@ -162,7 +162,7 @@ func (b *builder) ends(e *edge) (nodes [2]int, ok bool) {
 // gave the direction first, or 0 when this one did.
 func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, mirrored bool) (first int) {
 	l := Link{From: ends[0], To: ends[1], Line: int(e.line), Entry: int(e.entry), Known: v.known, Latency: v.latency, Loss: sim.Ratio(v.loss), Bandwidth: v.bandwidth, Own: v.words}
-	l.Level, l.Mirrored = v.level, mirrored && v.known&hasLevel != 0
+	l.Level, l.Mirrored = v.level, mirrored && b.network.Levels
 	key := [2]int32{int32(ends[0]), int32(ends[1])}
 	i, known := at[key]
 	if !known {
@@ -171,14 +171,16 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 		return 0
 	}
 	old := &b.network.Links[i]
-	if (old.Known|l.Known)&hasLevel != 0 {
+	if first = old.Line; b.network.Levels {
 		b.mergeLevels(i, &l)
-		return 0
+		old.setLevel(&l)
 	}
-	first = old.Line
 	if b.latencyOf(&l) < b.latencyOf(old) {
 		l.Line = first // of which later ones are told
 		*old = l
+	}
+	if b.network.Levels && (old.Known|l.Known)&HasLatency == 0 { // then rows for one pair are usual
+		return 0
 	}
 	return first
 }

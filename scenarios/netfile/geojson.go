@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/scenarios/internal/layout"
 )
@@ -125,7 +126,7 @@ func (r *jsonReader) geoJSON(top jsonValue) {
 		}
 		attributes[i] = slices.DeleteFunc(all, func(a attribute) bool { return a.name == ends[i][0].name || a.name == ends[i][1].name })
 	}
-	sites, byPlace := &locator{builder: b}, map[netmodel.Place]string{}
+	sites, byPlace := &locator{builder: b, steps: map[clock.Time]int{}}, map[netmodel.Place]string{}
 	if len(points) > 0 {
 		sites.readSites(pointSheet(points))
 	}

@@ -32,6 +32,9 @@ func refuseMovement(b *builder, _ string) { b.stop(1, "%s", layout.NoLinks("a mo
 
 // plausibleLinks checks a table of links, unless its header or the user names the ends.
 func (b *builder) plausibleLinks(t *Table) bool {
+	if len(b.rules.Assume.Columns) == 0 && mayDescribeSite(t.Columns[0].Name) && hasSiteHeader(t.text, &b.rules) {
+		return b.plausible(t.text, layout.NoLinks(layout.Positions), "columns=source,target")
+	}
 	if len(b.rules.Assume.Columns) > 0 || t.Header != nil && t.Problem == nil && t.Columns[0].Name != "start" { // start and end may be times
 		return true
 	}

@@ -40,13 +40,15 @@ func cutUnit(text string) (number, unit string) {
 // levelSum adds up the measurements of one direction.
 type levelSum struct{ sum, count int64 }
 
-// mergeLevels combines two rows for one direction of a radio link. A row applies to the opposite
-// direction only if that has none of its own. Repeated measurements are averaged.
+// mergeLevels gives l the level that follows from it and an earlier row for the same direction. A row applies to
+// the opposite direction only if that has no row of its own. Repeated measurements are averaged.
 func (b *builder) mergeLevels(index int32, l *Link) {
-	switch old := &b.network.Links[index]; {
-	case l.Known&hasLevel == 0, l.Mirrored && !old.Mirrored && old.Known&hasLevel != 0:
-	case old.Known&hasLevel != l.Known&hasLevel, old.Mirrored && !l.Mirrored:
-		*old = *l
+	old := &b.network.Links[index]
+	was, is := old.Known&hasLevel, l.Known&hasLevel
+	switch {
+	case l.Mirrored && !old.Mirrored, l.Mirrored == old.Mirrored && is == 0:
+		l.setLevel(old)
+	case old.Mirrored && !l.Mirrored, was != is:
 		delete(b.levels, index)
 	default:
 		s := b.levels[index]
@@ -54,9 +56,13 @@ func (b *builder) mergeLevels(index int32, l *Link) {
 			s = levelSum{old.Level, 1}
 		}
 		s = levelSum{s.sum + l.Level, s.count + 1}
-		b.levels[index], old.Level = s, s.sum/s.count
+		b.levels[index], l.Level = s, s.sum/s.count
 		if !l.Mirrored {
 			b.notes.Add("levels", 1, Problem{Line: l.Line, Message: "repeats a link that has a level; using the mean, in dB"})
 		}
 	}
+}
+
+func (l *Link) setLevel(from *Link) {
+	l.Known, l.Level, l.Mirrored = l.Known&^hasLevel|from.Known&hasLevel, from.Level, from.Mirrored
 }

@@ -57,10 +57,18 @@ func (r *locator) meshtasticInfo(text string) {
 	for id, node := range documents[0].members() {
 		user, position := node.get("user"), node.get("position")
 		rows = append(rows, Row{Line: node.line(), Cells: []string{
-			user.get("longName").cell(), id, user.get("role").cell(), position.get("latitude").cell(), position.get("longitude").cell(),
+			user.get("longName").cell(), id, user.get("role").cell(), position.degrees("latitude"), position.degrees("longitude"),
 		}})
 	}
 	r.readSites(sheet{header: meshtasticHeader, rows: slices.Values(rows)})
+}
+
+// degrees returns a coordinate of a position, which may have it only in units of 10⁻⁷ degrees.
+func (v jsonValue) degrees(name string) string {
+	if whole := v.get(name + "I").cell(); whole != "" && v.get(name).in == nil {
+		return whole + "e-7"
+	}
+	return v.get(name).cell()
 }
 
 // cell returns a value as the cell of a table.

@@ -30,11 +30,12 @@ type Located struct {
 	Settings    Settings       // of Rules.NodeKeys
 	Line        int            // where the file first names it
 	First, Last clock.Time     // the earliest and the latest time that the file gives for it
-	Fixed       bool           // the file gives it only one position, which holds at all times
+	Fixed       bool           // the file gives it only a start position, which holds at all times
 	Transient   bool           // it seems to exist only from First to Last, as SUMO's vehicles do
 	Track       mobility.Track // nil if ParsePositions has read latitude and longitude
 	Place       netmodel.Place // latitude and longitude of its first row, if the file gives them
 	Origin      netmodel.Place // the place on Earth from which Track then counts
+	Zero        *time.Time     // from which its times count, if the file has dates or clock times
 }
 
 // ParseMovement reads a movement file or a table of positions, in any format that Reference lists.
@@ -85,12 +86,13 @@ type locator struct {
 	moving bool           // the caller takes tracks
 	offset mobility.Point // is subtracted from all waypoints of a sheet
 
-	step, steps int64 // the first time between two records of a node, and the number of such times
-	irregular   bool  // they differ
+	steps    map[clock.Time]int // the times between two records of a node, with their numbers
+	scripted bool               // the records are commands to move, not samples of positions
+	vehicles bool               // the format says that nodes come and go
 }
 
 func parseLocated(data []byte, rules Rules, read func(*locator, string)) []Located {
-	r := &locator{builder: newBuilder(rules)}
+	r := &locator{builder: newBuilder(rules), steps: map[clock.Time]int{}}
 	r.implied = true
 	if text, ok := r.decode(data); ok {
 		read(r, text)
@@ -126,7 +128,7 @@ type waypoint struct {
 func (r *locator) follow(node int, points []waypoint, measured bool) {
 	n := &r.nodes[node]
 	first := points[0]
-	n.First, n.Last, n.Fixed = first.T, points[len(points)-1].T, len(points) == 1
+	n.First, n.Last, n.Fixed = first.T, points[len(points)-1].T, len(points) == 1 && first.T == 0 && !r.vehicles
 	if first.T > 0 && !r.rules.Absences {
 		message := fmt.Sprintf("%s has no position before %s; it waits at its first position", n.ID, time.Duration(first.T))
 		r.notes.Add("late", 1, Problem{Line: first.line, Message: message})
@@ -136,7 +138,7 @@ func (r *locator) follow(node int, points []waypoint, measured bool) {
 		last := n.Track[len(n.Track)-1]
 		if p.T > last.T {
 			n.Track = append(n.Track, p.Point)
-			r.noteStep(int64(p.T - last.T))
+			r.noteStep(p.T - last.T)
 		} else if p.Point != last && measured {
 			r.note(Problem{Line: p.line, Message: "has the same time as another position of its node; skipped"})
 		} else if p.Point != last {

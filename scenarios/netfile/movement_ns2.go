@@ -59,9 +59,9 @@ func (l *locator) ns2(text string) {
 		n.Track, n.Fixed = c.track(), len(c.moves) == 0
 		for k, m := range c.moves {
 			if n.Last = m.T; k > 0 {
-				r.noteStep(int64(m.T - c.moves[k-1].T))
+				r.noteStep(m.T - c.moves[k-1].T)
 			} else { // SUMO's first command sends a vehicle to where it is
-				n.First, r.irregular = m.T, r.irregular || [2]int64{m.X, m.Y} != c.start
+				n.First, r.scripted = m.T, r.scripted || [2]int64{m.X, m.Y} != c.start
 			}
 		}
 	}

@@ -36,7 +36,7 @@ func columnOf(names string, required bool) Column {
 
 var (
 	planeColumns = sheetColumns("x posx xpos easting vehiclex", "y posy ypos northing vehicley")
-	earthColumns = sheetColumns("lon lng long longitude gpslon stoplon", "lat latitude gpslat stoplat")
+	earthColumns = sheetColumns("lon lng long longitude gpslon stoplon länge längengrad", "lat latitude gpslat stoplat breite breitengrad")
 )
 
 // sheetColumns returns the columns of a sheet with some names of the coordinates.
@@ -328,7 +328,7 @@ func (r *sheetReader) makeTracks(moving bool) {
 		case moving || !r.onEarth:
 			slices.SortFunc(points, byTime)
 			r.follow(node, points, r.onEarth)
-			if r.onEarth {
+			if n.Zero = r.zero; r.onEarth {
 				n.Origin = r.rules.Origin
 			}
 		}

@@ -119,6 +119,7 @@ func (r *locator) sppXML(text string) {
 
 // sumoFCD leaves the unit of x and y open, because SUMO may write degrees under these names.
 func (r *locator) sumoFCD(text string) {
+	r.vehicles = true
 	r.xmlSheet(text, "time_s node x y", func(e *element) []Row {
 		if v := e.values; e.parent.name == "timestep" {
 			return e.row(e.parent.values["time"], v["id"], v["x"], v["y"])

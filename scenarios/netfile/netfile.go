@@ -115,6 +115,8 @@ type Network struct {
 	Nodes []Node // in the order of the file
 	Links []Link // no direction twice, none from a node to itself
 	Edges string // what the file calls an entry that gives links, or ""
+
+	Levels bool // it has an attribute for path losses or levels, even if no link has a value
 }
 
 // Node is one node.
@@ -143,7 +145,7 @@ type Link struct {
 	Own       *OwnWords // nil: none
 
 	Level    int64 // in thousandths: dB of HasPathLoss, or dBm of HasRSSI
-	Mirrored bool  // Level is that of the opposite direction
+	Mirrored bool  // Level, or its absence, is that of the opposite direction
 }
 
 // OwnWords are values of a link in the language of scenarios, or "".

@@ -1,10 +1,14 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"math"
 	"slices"
 	"strings"
 
+	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 )
@@ -23,7 +27,7 @@ const (
 // noteUnplaced adds a node to the note on one reason.
 func (b *builder) noteUnplaced(name string, line int, reason string) {
 	const most = 8
-	n, name := b.notes.Add(reason, 0, Problem{Line: line}), shorten(printable(name))
+	n, name := b.notes.Add(reason, 0, Problem{Line: line}), cmp.Or(shorten(printable(name)), "(no name)")
 	if len(n.listed) > most || slices.Contains(n.listed, name) {
 		return
 	}
@@ -42,45 +46,48 @@ func (b *builder) doubt(line int, message string) {
 	}
 }
 
-// looksLikeDegrees reports whether points in metres would rather be longitudes and latitudes. They must be
+// looksLikeDegrees reports whether points in metres would rather be longitudes and latitudes. Nearly all must be
 // in range, and either huddle far from the origin or be given to the millimetre for links of a kilometre.
 func looksLikeDegrees(points [][]waypoint, reach int64) bool {
-	if len(points) == 0 {
-		return false
-	}
-	low, high, fine := points[0][0].Point, points[0][0].Point, false
-	for _, track := range points {
-		for _, p := range track {
+	low, high := mobility.Point{X: math.MaxInt64, Y: math.MaxInt64}, mobility.Point{X: math.MinInt64, Y: math.MinInt64}
+	inside, outside, fine := 0, 0, false
+	for _, p := range slices.Concat(points...) {
+		switch x, y := max(p.X, -p.X), max(p.Y, -p.Y); {
+		case x == 0 && y == 0: // the origin of a plane, or a device without a fix
+		case max(x, y) > 180*metre || min(x, y) > 90*metre:
+			outside++
+		default:
 			low, high = mobility.Point{X: min(low.X, p.X), Y: min(low.Y, p.Y)}, mobility.Point{X: max(high.X, p.X), Y: max(high.Y, p.Y)}
-			fine = fine || p.X%(metre/100) != 0 || p.Y%(metre/100) != 0
+			inside, fine = inside+1, fine || p.X%(metre/100) != 0 || p.Y%(metre/100) != 0
 		}
 	}
 	x, y, span := max(-low.X, high.X), max(-low.Y, high.Y), max(high.X-low.X, high.Y-low.Y)
-	if span == 0 || max(x, y) > 180*metre || min(x, y) > 90*metre {
+	if inside < 2 || span == 0 || 8*outside > inside { // a few may be slips
 		return false
 	}
 	longRange := reach >= 1000*metre
 	return max(x, y) > 4*span && (fine || span < metre || longRange && (low.X%metre != 0 || low.Y%metre != 0)) || fine && longRange
 }
 
-// markTransient notes whether nodes seem to come and go, as in the traces of SUMO: all are recorded at the
-// same steps, but not all from the same time to the same time.
+// markTransient notes whether nodes seem to come and go, as in the traces of SUMO: nearly all records follow
+// each other at the same step, but not all nodes are recorded from the same time to the same time.
 func (r *locator) markTransient() {
 	recorded := slices.DeleteFunc(slices.Clone(r.nodes), func(n Located) bool { return n.Fixed })
 	differs := func(n Located) bool { return n.First != recorded[0].First || n.Last != recorded[0].Last }
-	if r.irregular || r.steps < 2 || !slices.ContainsFunc(recorded, differs) {
-		return
+	all, usual := 0, 0
+	for n := range maps.Values(r.steps) {
+		all, usual = all+n, max(usual, n)
 	}
-	for i := range r.nodes {
-		r.nodes[i].Transient = !r.nodes[i].Fixed
+	regular := !r.scripted && all >= 2 && 4*usual >= 3*all
+	if r.vehicles || regular && slices.ContainsFunc(recorded, differs) {
+		for i := range r.nodes {
+			r.nodes[i].Transient = !r.nodes[i].Fixed
+		}
 	}
 }
 
-// noteStep follows the times between a node's records, for markTransient.
-func (r *locator) noteStep(step int64) {
+// noteStep counts the times between a node's records, for markTransient.
+func (r *locator) noteStep(step clock.Time) {
 	const rounding = 1000 // ns
-	if r.steps++; r.steps == 1 {
-		r.step = step
-	}
-	r.irregular = r.irregular || max(step-r.step, r.step-step) > rounding
+	r.steps[(step+rounding/2)/rounding]++
 }

@@ -43,6 +43,7 @@ func (s Settings) Get(key string) string {
 // keyAliases are further names of keys.
 var keyAliases = map[string]string{
 	"txpower": "power", "transmitpower": "power", "antennagain": "gain", "antenna": "gain", "hoplimit": "max_hops",
+	"devicerole": "role", "noderole": "role",
 }
 
 // roleAliases maps the other roles of Meshtastic to those that relay alike.
@@ -95,6 +96,10 @@ func (c keyColumn) set(s *Settings, a attribute, decimal Decimal, note func(Prob
 		text = cmp.Or(roleAliases[spelled(text)], text)
 	}
 	value, problem := c.Check(c.key, text)
+	const strongest = 40 // dBm, or 10 W
+	if v, err := strconv.ParseFloat(text, 64); err == nil && c.key == "power" && v > strongest {
+		problem = "has no unit, and is too high for dBm; add the unit, as in the header Power (mW)"
+	}
 	switch before := s.Get(c.key); {
 	case problem != "":
 		note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: problem + "; ignored"})

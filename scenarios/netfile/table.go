@@ -8,6 +8,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Column is a column that a table may have.
@@ -35,6 +36,7 @@ type Table struct {
 	width     int           // cells of a row
 	source    iter.Seq[Row] // the rows, if they don't come from text
 	keys      []keyColumn   // the last of Columns
+	zero      *time.Time    // that Times has found
 	numeric   []int         // places of numbers that the header's words don't announce
 }
 

@@ -44,6 +44,9 @@ func (t *Table) Times(column, date int, assume *Assumptions) Times {
 	}
 	c := calendar.New(cells, assume.Dates)
 	t.noteTime(c.Earliest, c.Note())
+	if c.Earliest.Line > 0 {
+		t.zero = &c.Zero
+	}
 	return func(row Row) (time.Duration, error) { return c.Time(cellOf(row)) }
 }
 
@@ -75,6 +78,7 @@ func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calen
 		return nil
 	}
 	t.noteTime(earliest, calendar.ZeroNote)
+	t.zero = new(time.Unix(0, zero))
 	return func(row Row) (time.Duration, error) {
 		ns, err := read(t.cell(row, column))
 		return time.Duration(ns - zero), err

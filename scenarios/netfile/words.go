@@ -83,6 +83,11 @@ var endWords = [][2]string{
 	{"fromsite", "tosite"}, {"node", "neighbor"}, {"node", "neighbour"},
 }
 
+// mayDescribeSite reports whether the first word of such a pair may also be a column in a table of sites.
+func mayDescribeSite(word string) bool {
+	return word == "tx" || word == "node" || word == "sender" || word == "transmitter"
+}
+
 // owner is what has an attribute.
 type owner uint8
 
@@ -123,6 +128,8 @@ const (
 	fromTarget
 )
 
+var sideWords = map[string]side{"ab": fromSource, "forward": fromSource, "ba": fromTarget, "reverse": fromTarget, "back": fromTarget}
+
 // meaningOf reads the name of an attribute: packetLoss, packet_loss and "Packet loss"
 // are one, latency_ms and "Latency (ms)" name their unit, and source_latency is of one
 // direction.
@@ -138,6 +145,11 @@ func meaningOf(of owner, name string) meaning {
 	m := meaningOfParts(of, parts)
 	if m.key != unknown || of == ofNode || len(parts) < 2 {
 		return m
+	}
+	if level := meaningOfParts(of, parts[:1]); level.key == rssi { // as in "RSSI A->B"
+		if level.side = sideWords[strings.TrimSuffix(strings.ToLower(strings.Join(parts[1:], "")), "dbm")]; level.side != bothSides {
+			return level
+		}
 	}
 	switch strings.ToLower(parts[0]) {
 	case "source", "src":

@@ -25,7 +25,7 @@ type RandomWaypoint struct {
 type MovementFile struct {
 	Path string `toml:"path" required:"true" doc:"path of the movement file, relative to the scenario. A numeric id, such as 7, gets the prefix n"`
 
-	Present  string `toml:"present" enum:"always recorded" doc:"when a node has links; recorded: from its first record until its last, or at all times if it has one position only. Default: always, or recorded with activity"`
+	Present  string `toml:"present" enum:"always recorded" doc:"when a node has links; recorded: from its first record until its last, or at all times if it has only a start position. Default: always, or recorded with activity"`
 	Activity string `toml:"activity" doc:"path of SUMO's activity file, which gives the times at which nodes come and go"`
 }
 

@@ -37,7 +37,7 @@ type Scenario struct {
 	// Include is read by Load only, which puts the contents of the files into the scenario.
 	Include []string `toml:"include" doc:"scenario files to merge into this one, relative to this file. Keys in this file take precedence, followed by the included files in order. Lists of tables are concatenated, with this file's entries first. Includes can be nested up to 8 deep"`
 
-	Assume []string `toml:"assume" doc:"how to interpret ambiguous parts of the files of links, contacts, sites, tracks and flows, as with --assume. \"x=km\" applies to all of them, and \"sites.csv:x=km\" to one. An assumption that no file uses is an error"`
+	Assume []string `toml:"assume" doc:"how to interpret ambiguous parts of the files of links, contacts, sites, tracks and flows, as with --assume. \"x=km\" applies to all of them, and \"sites.csv:x=km\" to one"`
 
 	Measure      Measure      `toml:"measure" doc:"the measurement window: the part of the run that the metrics cover"`
 	Topology     Topology     `toml:"topology" required:"true" doc:"nodes and the links between them"`

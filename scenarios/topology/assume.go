@@ -88,26 +88,26 @@ func (a *assumed) hint(message string) string {
 }
 
 // CheckAssumptions reports the assumptions that had no bearing on any file. The report must have seen all
-// files. Unused words in a file's topology.assume only get a warning, since such scenarios have always run.
+// files. Only --assume gives an error: a stored scenario must open even if it has outlived one of its files.
 func CheckAssumptions(s *schema.Scenario, r *schema.Report) {
 	if r.ErrorCount() > 0 {
 		return
 	}
-	const message = "was not used, because no file has anything that it applies to"
+	check := func(key string, words []string, advice string) {
+		report := r.Warn
+		if _, flag := r.Src.Set[key]; flag {
+			report = r.Add
+		}
+		for i, word := range words {
+			if !r.Used[word] {
+				report(schema.ElementPath(key, i), word, "was not used, because no file has anything that it applies to%s", advice)
+			}
+		}
+	}
 	advice := ""
-	if tables := tableReferences(s); len(tables) > 1 && tables[0].Key == "topology.path" {
+	if len(tableReferences(s)) > 1 {
 		advice = "; for a file other than the topology's, write its name and a colon first"
 	}
-	for i, word := range ownAssumptions(s) {
-		if _, flag := r.Src.Set["topology.assume"]; flag && !r.Used[word] {
-			r.Add(schema.ElementPath("topology.assume", i), word, "%s%s", message, advice)
-		} else if !r.Used[word] {
-			r.Warn(schema.ElementPath("topology.assume", i), word, "%s%s", message, advice)
-		}
-	}
-	for i, word := range s.Assume {
-		if !r.Used[word] {
-			r.Add(schema.ElementPath("assume", i), word, message)
-		}
-	}
+	check("topology.assume", ownAssumptions(s), advice)
+	check("assume", s.Assume, "")
 }

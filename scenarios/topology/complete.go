@@ -54,7 +54,7 @@ type completer struct {
 	*schema.Report
 	s       *schema.Scenario
 	changed bool
-	nodes   map[string]int // indexes in s.Nodes; nil until one is changed
+	nodes   map[string]int // indexes in s.Nodes; nil until first needed
 }
 
 func (c *completer) quietBuilder() *Builder { return NewBuilder(c.s.NewReport(), c.s) }
@@ -69,15 +69,20 @@ func (c *completer) readNetwork() *netfile.Network {
 	return &netfile.Network{}
 }
 
-// node returns the entry of a node, which it adds if there is none.
-func (c *completer) node(id string) *schema.Node {
+func (c *completer) index() map[string]int {
 	if c.nodes == nil {
-		c.nodes, c.s.Nodes, c.changed = map[string]int{}, slices.Clone(c.s.Nodes), true
+		c.nodes, c.s.Nodes = map[string]int{}, slices.Clone(c.s.Nodes)
 		for i := range c.s.Nodes {
 			c.nodes[c.s.Nodes[i].ID] = i
 		}
 	}
-	if _, known := c.nodes[id]; !known {
+	return c.nodes
+}
+
+// node returns the entry of a node, which it adds if there is none.
+func (c *completer) node(id string) *schema.Node {
+	c.changed = true
+	if _, known := c.index()[id]; !known {
 		c.nodes[id], c.s.Nodes = len(c.s.Nodes), append(c.s.Nodes, schema.Node{ID: id})
 	}
 	return &c.s.Nodes[c.nodes[id]]
@@ -117,6 +122,9 @@ func (c *completer) addSites(name string, network *netfile.Network) {
 	}
 	sites := netfile.ParsePositions(data, rules)
 	c.Use(a.used())
+	if slices.ContainsFunc(sites, func(n netfile.Located) bool { return n.Track.Moves() }) {
+		c.Add("topology.sites", name, `has nodes that move; use it in a [[mobility]] entry of kind "file"`)
+	}
 	for _, site := range sites {
 		PlaceNode(c.node(site.ID), site)
 		delete(rules.Linked, site.ID)

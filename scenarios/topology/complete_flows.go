@@ -71,6 +71,10 @@ func (f flow) entry(t schema.Traffic, row *csvRow, settings netfile.Settings) sc
 			row.warning(key, "%s; ignored", problem)
 		}
 	}
+	if t.Stop != 0 && t.Stop <= t.Start {
+		t.Stop = 0
+		row.warning("stop", "is not after the start; ignored")
+	}
 	if t.Rate == 0 && t.Interval == 0 && t.Count > 1 {
 		row.problem("interval", "is required if count is above 1")
 	} else if row.text("count") == "" && (t.Rate != 0 || t.Stop != 0 && t.Interval != 0) {

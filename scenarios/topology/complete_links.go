@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"meshsim/netmodel"
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -14,10 +15,14 @@ const noSignal = 1000 * schema.DB
 
 // addLinks gives each direction an entry of [[links]] if the network file has settings or a level for it.
 func (c *completer) addLinks(network *netfile.Network) {
-	const hasLevel = netfile.HasPathLoss | netfile.HasRSSI
-	levels := slices.ContainsFunc(network.Links, func(l netfile.Link) bool { return l.Known&hasLevel != 0 })
+	levels := network.Levels
 	if levels && c.s.Radio == nil {
 		c.noteOnLinks(0, "has path losses or levels, which need a radio; add one, as with --set radio.preset=long_fast")
+	}
+	placed := sitesOf(c.s) != "" || slices.ContainsFunc(network.Nodes, func(n netfile.Node) bool { return n.Place.Kind == netmodel.OnEarth })
+	if !levels && c.s.Radio != nil && placed && len(network.Links) > 0 {
+		c.noteOnLinks(0, "has no path losses, so all radio links have "+schema.Decibels(defaultPathLoss).String()+
+			" whatever their length; add a column path_loss or rssi, or use only the sites, with a range")
 	}
 	var entries *linkEntries
 	measured, unmeasured := 0, 0
@@ -48,7 +53,7 @@ func (c *completer) addLinks(network *netfile.Network) {
 		c.noteOnLinks(measured, "has measured levels; the path losses assume that they were measured with this scenario's power and gains")
 	}
 	if unmeasured > 0 {
-		c.noteOnLinks(unmeasured, "has links without a path loss or level, unlike its others; assuming that their ends don't hear each other")
+		c.noteOnLinks(unmeasured, "has links without a valid path loss or level; assuming that their ends don't hear each other")
 	}
 }
 
@@ -60,7 +65,10 @@ func (c *completer) noteOnLinks(line int, message string) {
 func (c *completer) pathLoss(ids [2]string, l *netfile.Link) schema.Decibels {
 	var ends [2]Transceiver
 	for k, id := range ids {
-		n := c.node(id)
+		n := &schema.Node{}
+		if i, known := c.index()[id]; known {
+			n = &c.s.Nodes[i]
+		}
 		ends[k] = Transceiver{true, radio.Level(valueOr(n.Power, schema.Power(c.s.RadioConfig().Power))), radio.Level(valueOr(n.Gain, 0))}
 	}
 	if l.Mirrored {

@@ -37,6 +37,11 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 			files[i] = f.readMovements(i, file)
 		}
 	}
+	if aligned, ok := Align(files); ok {
+		files = aligned
+	} else {
+		f.Add("mobility", nil, TooFarApart)
+	}
 	f.addNodes(files)
 	f.checkRange()
 	f.checkCoordinates()

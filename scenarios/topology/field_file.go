@@ -3,6 +3,7 @@ package topology
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/netmodel"
@@ -27,7 +28,7 @@ func (g *Builder) parseMovement(key string, k schema.MovementFile, origin netmod
 		return nil
 	}
 	a := assumedFor(g.Scenario, g.Report, key, k.Path)
-	parsed := g.Src.Parsed.File(key, fmt.Sprint(k, origin, a.words, a.prefix, fingerprint(data)), func() any {
+	parsed := g.Src.Parsed.File(key, fmt.Sprint(k, g.Scenario.Topology.Kind, origin, a.words, a.prefix, fingerprint(data)), func() any {
 		r := g.Scenario.NewReport()
 		rules := locatedRules(g.Scenario, r, file, &a)
 		rules.Lenient, rules.Origin, rules.Absences = true, origin, k.Absences()
@@ -90,6 +91,39 @@ func WithActivity(r *schema.Report, nodes []netfile.Located, data []byte, file s
 	}
 	return nodes
 }
+
+// Align returns the nodes of several files with one time zero, the earliest of those that have dates or clock
+// times. It reports false if the files are further apart than the longest run.
+func Align(files [][]netfile.Located) (aligned [][]netfile.Located, ok bool) {
+	var zero *time.Time
+	for _, n := range slices.Concat(files...) {
+		if n.Zero != nil && (zero == nil || n.Zero.Before(*zero)) {
+			zero = n.Zero
+		}
+	}
+	for _, nodes := range files {
+		nodes = slices.Clone(nodes)
+		for i := range nodes {
+			n := &nodes[i]
+			if n.Zero == nil || n.Fixed || n.Zero.Equal(*zero) {
+				continue
+			}
+			late := n.Zero.Sub(*zero)
+			if late > 8760*time.Hour-time.Duration(n.Last) {
+				return nil, false
+			}
+			n.First, n.Last, n.Zero, n.Track = n.First.Add(late), n.Last.Add(late), zero, slices.Clone(n.Track)
+			for k := range n.Track {
+				n.Track[k].T = n.Track[k].T.Add(late)
+			}
+		}
+		aligned = append(aligned, nodes)
+	}
+	return aligned, true
+}
+
+// TooFarApart is the message if Align fails.
+const TooFarApart = "the files of tracks span more than 8760h together, or only some have dates"
 
 // presence returns the time for which a file records a node.
 func presence(n *netfile.Located) mobility.Span {

@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"slices"
+
 	"meshsim/clock"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -39,7 +41,20 @@ func openFlows(s *schema.Scenario, r *schema.Report, i int) *flowFile {
 	if f.shown, f.Table = shown, netfile.ONEMessages(text, flowColumns, &f.assume); f.Table == nil {
 		f.Table = netfile.ReadTable(text, flowColumns, &f.assume, schema.Suggest)
 	}
+	if NewBuilder(r, s).isStored(name) && !f.isValid(s) { // it may have text under a header that used to be ignored
+		strict := slices.Clone(flowColumns)
+		for i := startColumn; i < len(strict); i++ {
+			strict[i].Also = nil
+		}
+		f.Table = netfile.ReadTable(text, strict, &f.assume, schema.Suggest)
+	}
 	return f
+}
+
+func (f flowFile) isValid(s *schema.Scenario) bool {
+	f.report, f.Table = s.NewReport(), new(*f.Table)
+	f.eachFlow(func(*csvRow, flow) {})
+	return f.report.ErrorCount() == 0
 }
 
 // flow holds the numbers of a row.

@@ -24,12 +24,12 @@ type Cell struct {
 
 // Calendar holds the conventions of one table.
 type Calendar struct {
-	Earliest Cell // its Line is 0 if no cell is valid
+	Earliest Cell      // its Line is 0 if no cell is valid
+	Zero     time.Time // of that cell
 
 	order  string    // of day and month: "dmy", "mdy", or "" if the table doesn't settle it
 	serial bool      // numbers are the serial dates of spreadsheets
 	first  timestamp // all others must have the same parts
-	zero   time.Time
 }
 
 // New surveys a table for the order of its dates and for time zero. dates is the user's assumption
@@ -48,8 +48,8 @@ func New(cells iter.Seq[Cell], dates string) *Calendar {
 		c.order = dateOrder(days)
 	}
 	for cell := range cells {
-		if at, err := c.timeOf(cell); err == nil && (c.Earliest.Line == 0 || at.Before(c.zero)) {
-			c.zero, c.Earliest = at, cell
+		if at, err := c.timeOf(cell); err == nil && (c.Earliest.Line == 0 || at.Before(c.Zero)) {
+			c.Zero, c.Earliest = at, cell
 		}
 	}
 	return c
@@ -69,7 +69,7 @@ func (c *Calendar) Note() string {
 // Time returns the time since the earliest cell.
 func (c *Calendar) Time(cell Cell) (time.Duration, error) {
 	t, err := c.timeOf(cell)
-	return t.Sub(c.zero), err
+	return t.Sub(c.Zero), err
 }
 
 func (c *Calendar) timestampOf(cell Cell) (timestamp, error) {

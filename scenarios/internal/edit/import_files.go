@@ -91,6 +91,7 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 // scenarioWith returns a scenario that embeds some files, and has the user's assumptions about them.
 func scenarioWith(files []input, kind schema.TopologyKind, options []schema.Option) *schema.Scenario {
 	s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: kind}, Assume: schema.Assumed(options)}
+	s.Origin().Set = map[string]schema.SetValue{"assume": {}} // they come from the flag
 	for _, in := range files {
 		s.Embed(in.embedded(), in.data)
 	}
@@ -151,6 +152,11 @@ func readField(files []input, options []schema.Option) (nodes []netfile.Located,
 	}
 	note := func(message string) {
 		r.PutForeign(schema.Problem{File: files[0].name, Warning: true, Message: message})
+	}
+	if aligned, ok := topology.Align([][]netfile.Located{nodes}); ok {
+		nodes = aligned[0]
+	} else {
+		r.PutForeign(schema.Problem{File: files[0].name, Message: topology.TooFarApart})
 	}
 	if late := slices.IndexFunc(nodes, func(n netfile.Located) bool { return n.First > 0 && n.Track[0].T > 0 }); absences {
 		note("has nodes that come and go as the activity file says")

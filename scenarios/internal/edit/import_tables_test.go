@@ -71,6 +71,9 @@ func TestRadioLinkTables(t *testing.T) {
 		"From,To,Path Loss (dB)\np,q,120.5\nq,r,\n":                             ab,
 		"Site A,Site B,Loss (dB)\np,q,120.5 dB\n":                               ab,
 		"tx,rx,rssi,snr\np,q,-110,3.5\nq,p,-112,2\n":                            "p>q=130dB q>p=132dB",
+		"tx,rx,rssi\np,q,-100.5\nq,p,\n":                                        "p>q=120.5dB",
+		"tx,rx,rssi\np,q,120.5\n":                                               "",
+		"from,to,RSSI A->B,RSSI B->A\np,q,-110,-112\n":                          "p>q=130dB q>p=132dB",
 		"sender,receiver,RSSI (dBm)\np,q,-100\np,q,-101\n":                      ab,
 		"tx,rx,rssi,tx_power,rx_gain\np,q,-103.5,14,3\n":                        ab,
 		"node,neighbour,attenuation,wired\np,q,120.5,no\nq,r,,yes\n":            ab + " q>r r>q",
@@ -97,6 +100,7 @@ func TestColumnsSetKeys(t *testing.T) {
 		"name,lat,lon,power,gain,role\nhill,50.1,9.2,27,6.5,router\n":                         `power = "27dBm" gain = "6.5dB" role = "router"`,
 		"name,lat,lon,TX Power (mW),Antenna gain,Role\nhill,50.1,9.2,100,3 dBi,CLIENT_MUTE\n": `power = "20dBm" gain = "3dB" role = "mute"`,
 		"name,x (ft),y (ft),hop_limit,start\nhill,2400,200,3,1.5\n":                           `x = "731.52m" y = "60.96m" start = "1.5s" max_hops = 4`,
+		"name,lat,lon,power,Device role,tx,rx\nhill,50.1,9.2,100,repeater,868,869\n":          `lon = 9.2 role = "router"`,
 		"id,name,lat,lon\n!01,Base,50.1,9.2\n!02,Base,50.11,9.2\n":                            `id = "!02" label = "Base"`,
 		"name,lat,lon,exec,role\nhill,50.1,9.2,reboot,gateway\n":                              `lon = 9.2  [[traffic]]`,
 	} {
@@ -253,7 +257,7 @@ func TestAdviceWorks(t *testing.T) {
 		files           []string
 	}{
 		{field, "look like degrees", "mill>school school>mill", 2, []string{"s.csv", "X,Y,name\n8.1,47.1,school\n8.131,47.102,mill\n8.96,47.9,farm\n"}},
-		{field, "look like degrees", "n0>n1 n1>n0", 2, []string{"s.csv", "X,Y\n11.000,48.000\n11.010,48.005\n-122.413,37.772\n"}},
+		{field, "look like degrees", "n0>n1 n1>n0", 2, []string{"s.csv", "X,Y\n11.000,48.000\n11.010,48.005\n-122.413,37.772\n0,0\n"}},
 		{ranged, "4.500 is read as", "", 1, []string{"s.csv", "name;x;y\nschool;0;0\nmill;4.500;250\n"}},
 		{ranged, "without a fix: p", "p>q q>p", 1, []string{"s.csv", "name,lat,lon\np,0,0\nq,0,0.01\n"}},
 		{ranged, "look like times", "n0>n1 n1>n0", 1, []string{"t.movements", "0,0,5,5\n1,0,45,5\n1,0.5,25,5\n1,1.5,12,5\n"}},
@@ -304,4 +308,48 @@ func TestDecompressedFilesAreBounded(t *testing.T) {
 	_ = w.Close()
 	_, said := importAll(ranged, nil, "m.movements.gz", strings.Repeat(member.String(), 65))
 	assert.Contains(t, said, "is too large")
+}
+
+func TestLateCarsAreAbsent(t *testing.T) {
+	t.Parallel()
+	const step = `<timestep time="%d"><vehicle id="%s" x="%d" y="0"/><vehicle id="mast" x="0" y="1"/></timestep>`
+	s, said := importAll("topology.range=100m", nil, "t.xml",
+		"<fcd-export>"+fmt.Sprintf(step, 0, "p", 0)+fmt.Sprintf(step, 1, "p", 5)+fmt.Sprintf(step, 9, "late", 5)+"</fcd-export>")
+	require.NotNil(t, s, said)
+	assert.Equal(t, "mast>p p>mast", linksOf(t, s))
+}
+
+func TestTracksShareTimeZero(t *testing.T) {
+	t.Parallel()
+	const walk = "time,name,x,y\n2026-03-01 %[2]s:00,%[1]s,-900,%[3]s\n2026-03-01 %[2]s:30,%[1]s,900,%[4]s\n"
+	for hour, want := range map[string]string{"08": "p>q q>p", "15": ""} {
+		files := []string{"p.csv", fmt.Sprintf(walk, "p", "08", "-900", "900"), "q.csv", fmt.Sprintf(walk, "q", hour, "900", "-900")}
+		imported, said := importAll("topology.range=50m", nil, files...)
+		require.NotNil(t, imported, said)
+		assert.Equal(t, want, linksOf(t, imported))
+		named, err := scenarios.Load(scenariotest.Files(append(files, "x.toml", `version = 2
+duration = "9h"
+topology = { kind = "field", range = "50m" }
+mobility = [{ kind = "file", path = "p.csv" }, { kind = "file", path = "q.csv" }]`)...), "x.toml")
+		require.NoError(t, err)
+		assert.Equal(t, want, linksOf(t, named))
+	}
+}
+
+func TestOldHeadersWinOverNewOnes(t *testing.T) {
+	t.Parallel()
+	m := scenariotest.Mesh(t, scenariotest.ContactsTopology, "plan", "source,target,start_ms,end_ms,duration\np,q,1000,3000,2000\n")
+	assert.Equal(t, "3s", m.Contacts[0].End.String())
+	m = scenariotest.Mesh(t, scenariotest.FileTopology, "l.csv", "source,target,latency_ms,rssi\np,q,50,-90\np,q,5,-95\n")
+	assert.Equal(t, "5ms", m.Links[0].Latency.Least().String())
+}
+
+func TestIncludedSitesFollowTheRulesOfOtherFiles(t *testing.T) {
+	t.Parallel()
+	const inner = "topology = { kind = \"field\", range = \"1km\", sites = \"s.csv\" }\n"
+	for name, want := range map[string]string{"in/a.toml": "<nil>", "in/a.fail.toml": "is not embedded"} {
+		_, err := scenarios.Load(scenariotest.Files(
+			"x.toml", "version = 2\nduration = \"1s\"\ninclude = [\""+name+"\"]\n", name, inner, "in/s.csv", "name,x,y\np,0,0\n"), "x.toml")
+		assert.Contains(t, fmt.Sprint(err), want)
+	}
 }

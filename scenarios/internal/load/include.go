@@ -135,7 +135,7 @@ func relativeTo(dir, name string) string {
 }
 
 // fileKeys are the keys whose values name files.
-var fileKeys = []string{"file", "path", "empirical", "profile"}
+var fileKeys = []string{"file", "path", "empirical", "profile", "sites", "activity"}
 
 // moveFiles makes the names of files in an included table relative to the including file.
 // Embedded files keep their names.

@@ -278,8 +278,9 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 			}
 			continue
 		case int(h) > v.MaxHops(s, d.Entry):
-			t.beyondLimit++
-			t.limitKey, t.limit = hopLimitKey(v.Builder, s, d.Entry), v.MaxHops(s, d.Entry)
+			if t.beyondLimit++; t.beyondLimit == 1 {
+				t.limitKey, t.limit = hopLimitKey(v.Builder, s, d.Entry), v.MaxHops(s, d.Entry)
+			}
 			t.longest = max(t.longest, h)
 			continue
 		default:
