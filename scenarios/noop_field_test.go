@@ -29,7 +29,22 @@ count = 100
 // approach brings b into range after 0.505 s.
 const approach = `mobility=[{kind="random_waypoint",nodes="b",speed="198m/s"}]`
 
+// stays has b near a for the first 0.505 s of its movement file.
+func stays(present string) []string {
+	return sets(`node=[{id="a",x="0m",y="0m"},{id="b"}]`, `mobility=[{kind="file",path="stay.csv",present="`+present+`"}]`)
+}
+
 var fieldNoops = []noop{
+	{"mobility.file.present=always", apart, stays("always"), "traffic.delivered == 100", stays("recorded")},
+	{"mobility.file.present=recorded", apart, stays("recorded"), "traffic.delivered == 50", stays("always")},
+	{"mobility.file.activity", apart,
+		sets(`node=[]`, `traffic[0].from="n0"`, `traffic[0].to="n1"`, `mobility=[{kind="file",path="parked.tcl",activity="active.tcl"}]`),
+		"traffic.delivered == 50", sets(`mobility=[{kind="file",path="parked.tcl"}]`)},
+	{"topology.field.sites", apart, sets(`node=[]`, `topology.sites="near.csv"`), "traffic.delivered == 100", sets(`topology.sites="far.csv"`)},
+	{"topology.file.sites", apart, sets(`node=[]`, `topology={kind="file",path="pair.csv",sites="slow.csv"}`),
+		"traffic.delivered == 50", sets(`topology.sites="quick.csv"`)},
+	{"topology.contacts.sites", apart, sets(`node=[]`, `topology={kind="contacts",path="passes.csv",sites="slow.csv"}`),
+		"traffic.delivered == 50", sets(`topology.sites="quick.csv"`)},
 	{"topology.field", apart, sets(`topology.range="200m"`), "traffic.delivered == 100", sets(`topology.range="199m"`)},
 	{"topology.field.range", apart, sets(`topology.range="0.2km"`), "traffic.delivered == 100", sets(`topology.range="199.999m"`)},
 	{"topology.field.nodes", apart, sets(`node=[]`, `topology.nodes=3`, `traffic[0].from="n0"`, `traffic[0].to="each"`), "traffic.delivered == 200", sets(`topology.nodes=2`)},

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"meshsim/scenarios/internal/tojson"
 )
 
 // jsonText is the source of JSON values. It maps their offsets to lines.
@@ -103,7 +105,7 @@ func jsonDocuments(b *builder, data []byte) (documents []jsonValue, ok bool) {
 			return documents, true
 		}
 		if err != nil {
-			if plain := plainJSON(data); plain != nil {
+			if plain := tojson.Relaxed(data); plain != nil {
 				return jsonDocuments(b, plain)
 			}
 			line, text := t.lineAt(len(data)), "unexpected end of file"

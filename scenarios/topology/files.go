@@ -93,7 +93,12 @@ func sitesOf(s *schema.Scenario) string {
 }
 
 // tableReferences lists the files to which assumptions apply.
-func tableReferences(s *schema.Scenario) (refs []fileReference) {
+func tableReferences(s *schema.Scenario) []fileReference {
+	refs := append(networkReferences(s), flowReferences(s)...)
+	return slices.DeleteFunc(refs, func(ref fileReference) bool { return ref.Name == "" })
+}
+
+func networkReferences(s *schema.Scenario) (refs []fileReference) {
 	if kind, ok := s.Topology.Kind.(schema.FileKind); ok {
 		refs = append(refs, fileReference{"topology.path", kind.File()})
 	}
@@ -103,18 +108,22 @@ func tableReferences(s *schema.Scenario) (refs []fileReference) {
 			refs = append(refs, fileReference{mobilityPath(i) + ".path", kind.Path})
 		}
 	}
+	return refs
+}
+
+func flowReferences(s *schema.Scenario) (refs []fileReference) {
 	for i := range s.Traffic {
 		if file := s.Traffic[i].File; file != "" {
 			refs = append(refs, fileReference{schema.ElementPath("traffic", i) + ".file", file})
 		}
 	}
-	return slices.DeleteFunc(refs, func(ref fileReference) bool { return ref.Name == "" })
+	return refs
 }
 
-// FileReferences lists the files that the scenario names.
+// FileReferences lists the files that the scenario names. A scenario's hash depends on their order.
 func FileReferences(s *schema.Scenario) []fileReference {
 	s = s.AsWritten()
-	refs := append(tableReferences(s), fileReference{"routing.file", s.Routing.File})
+	refs := slices.Concat(networkReferences(s), []fileReference{{"routing.file", s.Routing.File}}, flowReferences(s))
 	for i, entry := range s.Mobility {
 		if kind, ok := entry.Kind.(schema.MovementFile); ok {
 			refs = append(refs, fileReference{mobilityPath(i) + ".activity", kind.Activity})
@@ -166,10 +175,13 @@ func Gunzip(data []byte) ([]byte, error) {
 		return data, nil
 	}
 	in, err := gzip.NewReader(bytes.NewReader(data))
-	if err != nil {
-		return nil, fileError(err)
+	if err == nil {
+		data, err = ReadAll(in, MaxTableBytes)
 	}
-	return ReadAll(in, MaxTableBytes)
+	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, gzip.ErrHeader) || errors.Is(err, gzip.ErrChecksum) {
+		return nil, errors.New("is a truncated or damaged gzip file")
+	}
+	return data, err
 }
 
 // fingerprint identifies the contents of a file, for caches.

@@ -59,14 +59,16 @@ func TestImportPositions(t *testing.T) {
 		"topology hills.csv": "--set topology.range=…",
 		"scenario import hills.csv --set topology.range=5":         `topology.range = 5: has no unit`,
 		"scenario import hills.csv --set topology.range=-5m":       `topology.range = "-5m": is out of range`,
-		"scenario import ferry.csv --set topology.range=1m":        "ferry.csv: has no contact",
 		"scenario import bad.movements --set topology.range=1m":    "bad.movements:2: ends with an incomplete waypoint",
-		"scenario import rwp.movements.gz --set topology.range=1m": "is compressed; decompress it first",
+		"scenario import rwp.movements.gz --set topology.range=1m": "is a truncated or damaged gzip file",
 	} {
 		got := meshsim(strings.Fields(line)...)
 		assert.Equal(t, 2, got.status, line)
 		assert.Contains(t, got.stderr, want, line)
 	}
+	apart := meshsim("scenario", "import", "ferry.csv", "--set", "topology.range=1m")
+	assert.Contains(t, apart.stderr, "ferry.csv: warning: has no contact")
+	assert.NotContains(t, apart.stdout, "[[traffic]]")
 }
 
 // A movement file is an input like any other: runs embed it, and never overwrite it.

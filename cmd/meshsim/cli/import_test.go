@@ -65,6 +65,8 @@ func TestImportOfBadInput(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("bad.gml", []byte("graph [ node [ id 1 ]\nedge [ source 1 target 2 ]\nedge [ source 1 ] ]"), 0o666))
 	require.NoError(t, os.WriteFile("x.txt", []byte("graph { a }"), 0o666))
+	const formats = "gml graphml dot gv csv tsv edges edgelist json cyjs geojson yaml yml intra sndlib movements ns_movements " +
+		"tcl gpx one if wml glomo_mobility glomo_nodes txt log xml"
 	for line, want := range map[string]string{
 		"scenario import bad.gml":            "bad.gml:2: edge[0].target = \"n2\": is not a node in this file (did you mean \"n1\"?)\nbad.gml:3: edge[1].target: is missing from the edge; allowed: a node id\n",
 		"scenario import none.gml":           "none.gml: there is no such file\n",
@@ -72,8 +74,8 @@ func TestImportOfBadInput(t *testing.T) {
 		"scenario import x.txt --format gml": "x.txt:1: has no graph; allowed: graph [ node [ id 0 ] … ]\n",
 		"scenario import none --format gml":  "none: no such file\n",
 		"scenario import . --format gml":     ".: must be a file, not a folder\n",
-		"scenario import x.txt --format doc": "x.txt: \"doc\" is not a known format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib movements ns_movements txt log (did you mean \"dot\"?)\n",
-		"scenario import -":                  "import -: --format is missing; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs yaml yml intra sndlib movements ns_movements txt log\n",
+		"scenario import x.txt --format doc": "x.txt: \"doc\" is not a known format; allowed: " + formats + " (did you mean \"dot\"?)\n",
+		"scenario import -":                  "import -: --format is missing; allowed: " + formats + "\n",
 		"scenario import - --format json":    "<stdin>:1: is empty; allowed: a network with at least one node\n",
 	} {
 		got := meshsim(strings.Fields(line)...)

@@ -1,11 +1,12 @@
-package netfile
+// Package tojson converts relaxed JSON and YAML to standard JSON. Every value stays on its line, so
+// that messages about the JSON have the line numbers of the user's file.
+package tojson
 
 import "bytes"
 
-// plainJSON is a text in the JSON of configuration files and of Python as the standard has
-// it: comments, commas behind the last element, and numbers that are none become blanks or
-// empty texts of the same length. It is nil for a text without them.
-func plainJSON(data []byte) []byte {
+// Relaxed converts the JSON of configuration files and of Python. Comments and trailing commas
+// become blanks, and NaN and Infinity become empty strings. It returns nil if data has none of these.
+func Relaxed(data []byte) []byte {
 	plain := bytes.Clone(data)
 	blank := func(from, to int) {
 		for i := from; i < to; i++ {
