@@ -38,5 +38,13 @@ func (r *run) mobility(m metrics) {
 	}
 	total, _ := sumAndMean(lengths)
 	m.times("mobility.contact_ns", lengths, nil)
-	m.set("mobility", metrics{"contacts": len(lengths), "degree.mean": ratio(2*total, int64(len(r.mesh.Primary()))*(r.end-r.warmup))})
+	var present int64
+	for _, node := range r.mesh.Primary() {
+		from, to := r.warmup, r.end
+		if r.mesh.Present != nil {
+			from, to = max(from, int64(r.mesh.Present[node].Start)), min(to, int64(r.mesh.Present[node].End))
+		}
+		present += max(to-from, 0)
+	}
+	m.set("mobility", metrics{"contacts": len(lengths), "degree.mean": ratio(2*total, present)})
 }

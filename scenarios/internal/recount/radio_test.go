@@ -73,7 +73,7 @@ func (r *run) radioWaits() []*radioWait {
 		case i < 0:
 		case e.Kind == "radio_frame":
 			r.waits[i].frame, r.waits[i].left = e, e.Seq
-		case e.Kind == "envelope_transmitted" && e.Copy == 0, e.Layer == "wire":
+		case e.Kind == "envelope_transmitted" && e.Copy == 0, e.Kind == "envelope_dropped" && e.Layer == "wire":
 			if copies[e.Cause]--; copies[e.Cause] == 0 {
 				r.waits[i].left = e.Seq
 			}
