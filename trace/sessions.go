@@ -126,4 +126,6 @@ func (s *Sessions) Summary() SessionSummary {
 
 // Segment reports whether an event is about an envelope that carries a message of a
 // session.
-func (e *Event) Segment() bool { return e.Kind.OfEnvelope() && e.Type == "RTT_DATA" }
+func (e *Event) Segment() bool {
+	return (e.Kind.OfEnvelope() || e.Kind == EnvelopeSuppressed) && e.Type == "RTT_DATA"
+}
