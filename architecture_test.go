@@ -45,7 +45,7 @@ var largePackages = []string{"mesh", "trace"}
 var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/world", "scenarios/expect"}
 
 // offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
-var offRunPath = []string{"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph"}
+var offRunPath = []string{"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph", "internal/scale"}
 
 // layers lists what each package may import from this module. "…" stands for a package
 // and everything below it. A package without a row uses that of its nearest ancestor.
@@ -56,7 +56,7 @@ var layers = map[string][]string{
 	"trace":               {"clock", "sim", "sim/planted", "internal/forwarding", "internal/human", "internal/msgtype"},
 	"trace/export":        {"clock", "sim", "trace", "trace/export…", "internal/delivery", "internal/human", "internal/xmlout"},
 	"trace/analysis":      {"clock", "sim", "trace", "trace/analysis…"},
-	"trace/report":        {"clock", "sim", "trace…", "internal/delivery", "internal/human"},
+	"trace/report":        {"clock", "sim", "trace…", "internal/delivery", "internal/human", "internal/scale"},
 	"internal/cireport":   {"scenarios", "internal/outfile", "internal/termtext"},
 	"internal/cleanup":    {},
 	"internal/delivery":   {"clock", "sim", "trace"},
@@ -65,6 +65,7 @@ var layers = map[string][]string{
 	"internal/strategy":   {},
 	"internal/tally":      {"scenarios"},
 	"internal/human":      {},
+	"internal/scale":      {"internal/human"},
 	"internal/waitsum":    {"clock"},
 	"internal/hostrun":    {"clock", "sim", "trace", "mesh", "scenarios/build", "scenarios/world"},
 	"internal/isolate":    {"clock", "sim", "trace", "scenarios", "scenarios/build", "scenarios/world", "internal/hostrun"},
@@ -76,11 +77,11 @@ var layers = map[string][]string{
 	"internal/outfile":    {"internal/cleanup", "internal/termtext"},
 	"netmodel":            {"clock", "sim", "sim/planted", "internal/waitsum"},
 	"netmodel/radio":      {"clock", "sim", "sim/planted", "netmodel", "netmodel/mobility"},
-	"netmodel/graph":      {"clock", "sim", "netmodel…", "internal/human", "internal/xmlout"},
+	"netmodel/graph":      {"clock", "sim", "netmodel…", "internal/human", "internal/scale", "internal/xmlout"},
 	"trust":               {"clock", "sim", "sim/planted"},
 	"rtt":                 {"clock", "sim", "sim/planted", "internal/congestion", "internal/inspect", "internal/jitter"},
 	"mesh":                {"clock", "sim", "sim/planted", "trace", "trust", "rtt", "mesh", "internal/inspect", "internal/jitter", "internal/msgtype", "internal/human"},
-	"scenarios/world":     {"clock", "sim", "sim/planted", "trace", "netmodel", "netmodel/radio", "trust", "rtt", "mesh", "internal/forwarding", "internal/inputlog", "internal/waitsum"},
+	"scenarios/world":     {"clock", "sim", "sim/planted", "trace", "netmodel", "netmodel/radio", "trust", "rtt", "mesh", "internal/forwarding", "internal/human", "internal/inputlog", "internal/waitsum"},
 	"internal/jitter":     {"sim"},
 	"internal/inputlog":   {"clock", "sim", "mesh"},
 	"internal/inspect":    {"clock", "sim"},
@@ -122,7 +123,7 @@ var layers = map[string][]string{
 		"scenarios/campaign/internal/oracle…", "scenarios/campaign/internal/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/failure"},
 
 	// The front door, and what uses it.
-	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype", "internal/strategy", "internal/tally", "internal/failure"},
+	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/delivery", "internal/logline", "internal/outfile", "internal/human", "internal/msgtype", "internal/scale", "internal/strategy", "internal/tally", "internal/failure"},
 	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/hostrun", "internal/human", "internal/logline"},
 	"meshtest":  {"sim", "trace", "scenarios…", "internal/isolate", "internal/outfile", "internal/termtext", "internal/tally"},
 	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "internal/cireport", "internal/cleanup", "internal/isolate", "internal/overlay", "internal/outfile", "internal/termtext", "internal/human", "internal/tally"},

@@ -70,6 +70,8 @@ func (n *node) Handle(in hostrun.Input) []hostrun.Action {
 	case in.Kind == hostrun.PowerOff:
 		n.powerOff() // a shared goroutine may act once more, too late
 		n.actions = slices.DeleteFunc(n.actions, func(a hostrun.Action) bool { return a.Kind != hostrun.Nudge })
+	case in.Kind == hostrun.ListState: // the files outlast a crash
+		n.listState()
 	case !up: // the program has failed
 	case in.Kind == hostrun.Receive:
 		network := n.network

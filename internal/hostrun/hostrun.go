@@ -39,6 +39,7 @@ const (
 	Receive                         // a packet arrives
 	Resume                          // another host has asked for a step, with Nudge
 	ListBlocked                     // the run has ended, and wants to know where the goroutines are
+	ListState                       // the run is being inspected, and wants the files and sockets
 )
 
 // Input is something that happens to a machine.
@@ -66,6 +67,8 @@ const (
 	Stalled                      // the fault stall has put a goroutine to sleep
 	Blocked                      // a goroutine has waited at Text for the reason Name, for the time Wait
 	Fail                         // end the run because of Text; Data is the stack
+	File                         // the disk has the file Name, of Tag bytes
+	Socket                       // the socket that Text describes is open
 )
 
 // Action is something that a machine asks of the simulator.
@@ -176,6 +179,19 @@ func (h *Host) Blocked() (all []build.BlockedGoroutine) {
 		}
 	}
 	return all
+}
+
+// State lists the files and sockets of the machine.
+func (h *Host) State() (s build.HostState) {
+	for _, a := range h.Machine.Handle(Input{Kind: ListState}) {
+		switch a.Kind {
+		case File:
+			s.Files = append(s.Files, world.File{Name: a.Name, Bytes: int64(a.Tag)})
+		case Socket:
+			s.Sockets = append(s.Sockets, a.Text)
+		}
+	}
+	return s
 }
 
 // Notes lists the calls of the program that the simulation doesn't cover.

@@ -89,7 +89,11 @@ func (r *recorder) run(run request, own build.Options) error {
 	if err != nil {
 		return err
 	}
-	r.send(message{})
+	if r.send(message{}); run.Inspects {
+		defer r.flush()
+		_, err := s.Inspect(run.InspectAt, nil, o)
+		return err
+	}
 	result, err := s.Run(o)
 	if r.flush(); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package isolate
 
 import (
+	"cmp"
 	"encoding/gob"
 	"errors"
 	"fmt"
@@ -75,6 +76,7 @@ func (h *hosts) ForRun(b *build.Builder) (build.Hosts, error) {
 	err = c.start(h.config, request{
 		Scenario: s.TOML(), WithoutFaults: o.WithoutFaults, Omits: o.Omit != nil, OnBlocked: o.OnBlocked != nil,
 		NewPolicy: o.NewPolicy != nil, NewProtocols: o.NewProtocols != nil, NewNode: o.NewNode != nil, NewChecks: o.NewChecks != nil,
+		Inspects: o.InspectAt != nil, InspectAt: *cmp.Or(o.InspectAt, new(time.Duration)),
 	})
 	if err != nil {
 		c.Close()

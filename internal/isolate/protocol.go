@@ -2,6 +2,7 @@ package isolate
 
 import (
 	"os"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/internal/hostrun"
@@ -30,6 +31,8 @@ const requestFD, messageFD = 3, 4
 type request struct {
 	Scenario             []byte // self-contained TOML
 	WithoutFaults, Omits bool
+	Inspects             bool // the run stops at InspectAt, and lists the state of its hosts
+	InspectAt            time.Duration
 
 	// The run uses these functions of the options.
 	NewPolicy, NewProtocols, NewNode, NewChecks, OnBlocked bool

@@ -15,9 +15,13 @@ type Suggestion struct {
 	TotalBefore int64    `json:"total_pairs_cut_before"`
 	Total       int64    `json:"total_pairs_cut"`
 
-	// At most one length is set, if both ends have a position.
-	LengthKM *float64 `json:"length_km,omitempty"` // on Earth
-	Length   *float64 `json:"length,omitempty"`    // in a square with side 1
+	// The length, if both ends have a position.
+	LengthKM *float64 `json:"length_km,omitempty"` // on Earth or on a plane
+	Length   *float64 `json:"length,omitempty"`    // in a square with side 1, or in km on a plane
+
+	// Alternatives are links that could take its place. Each is the best one that is at least a quarter
+	// shorter than the one before, as long as there are such links, and otherwise the next best.
+	Alternatives []Suggestion `json:"alternatives,omitempty"`
 }
 
 const (
@@ -25,6 +29,7 @@ const (
 	maxSuggestSteps = 20_000_000_000
 	// maxSuggestNodes bounds its memory, which is 16 bytes for each ordered pair.
 	maxSuggestNodes = 5000
+	maxAlternatives = 4
 )
 
 // Suggest picks up to count new links greedily, between nodes that have no link in either
@@ -35,6 +40,11 @@ const (
 // places has the position of each node. Suggest returns a CostError for a large graph, unless
 // unlimited is set.
 func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]Suggestion, error) {
+	return g.SuggestWithin(count, places, math.Inf(1), unlimited)
+}
+
+// SuggestWithin is Suggest for links of at most maxKM. If that is finite, nodes without a position get no link.
+func (g *Graph) SuggestWithin(count int, places []netmodel.Place, maxKM float64, unlimited bool) ([]Suggestion, error) {
 	n := len(g.names)
 	if n > maxSuggestNodes {
 		return nil, fmt.Errorf("the graph has %d nodes; allowed: at most %d", n, maxSuggestNodes)
@@ -49,25 +59,35 @@ func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]S
 			return nil, &CostError{steps, maxSuggestSteps}
 		}
 		total := p.evaluate(intact, outages)
-		a, b, reduction := p.best(places)
-		if reduction == 0 {
+		choices := p.choices(places, maxKM)
+		if len(choices) == 0 {
 			break
 		}
-		s := Suggestion{Between: g.namesOf([]int{a, b}), TotalBefore: total, Total: total - reduction}
-		switch length := distance(places[a], places[b]); {
-		case math.IsInf(length, 1):
-		case places[a].Kind == netmodel.OnEarth:
-			s.LengthKM = &length
-		default:
-			s.Length = &length
+		s := g.suggestion(choices[0], total, places)
+		for _, c := range choices[1:] {
+			s.Alternatives = append(s.Alternatives, g.suggestion(c, total, places))
 		}
 		suggestions = append(suggestions, s)
-		for _, l := range [][2]int{{a, b}, {b, a}} {
+		for _, l := range [][2]int{{choices[0].a, choices[0].b}, {choices[0].b, choices[0].a}} {
 			p.link(l[0], l[1])
 			p.neighbours[l[0]] = append(slices.Clip(p.neighbours[l[0]]), l[1])
 		}
 	}
 	return suggestions, nil
+}
+
+func (g *Graph) suggestion(c choice, total int64, places []netmodel.Place) Suggestion {
+	s := Suggestion{Between: g.namesOf([]int{c.a, c.b}), TotalBefore: total, Total: total - c.reduction}
+	switch kind := places[c.a].Kind; {
+	case math.IsInf(c.length, 1):
+	case kind == netmodel.OnEarth:
+		s.LengthKM = &c.length
+	case kind == netmodel.OnPlane:
+		s.LengthKM, s.Length = &c.length, &c.length
+	default:
+		s.Length = &c.length
+	}
+	return s
 }
 
 // relevantOutages returns the failures of all nodes, and of the links in the skeleton. No other
@@ -137,27 +157,49 @@ func (p *planner) add(r *reach, factor int64) {
 	}
 }
 
-// best returns the link that reduces the total most; the reduction is 0 if no link helps.
-func (p *planner) best(places []netmodel.Place) (bestA, bestB int, reduction int64) {
+// choice is a possible new link.
+type choice struct {
+	a, b      int
+	reduction int64
+	length    float64
+}
+
+// choices returns the best link and its alternatives. It is empty if no link helps.
+func (p *planner) choices(places []netmodel.Place, maxLength float64) (all []choice) {
+	for limit := maxLength; len(all) <= maxAlternatives; {
+		c := p.best(places, limit, all)
+		if limit = min(limit, 0.75*c.length); c.reduction == 0 {
+			if c, limit = p.best(places, maxLength, all), -1; c.reduction == 0 {
+				break
+			}
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// best returns the link within a length that reduces the total most, except for those already taken. The
+// reduction is 0 if no link helps.
+func (p *planner) best(places []netmodel.Place, maxLength float64, taken []choice) (best choice) {
 	n := len(p.sink)
-	shortest := math.Inf(1)
 	linked := make([]bool, n)
-	for a := range n {
+	for a := 0; a < n && maxLength >= 0; a++ {
 		clear(linked)
 		for _, b := range p.neighbours[a] {
 			linked[b] = true
 		}
 		for b := a + 1; b < n; b++ {
 			saved := p.saved[a*n+b] + p.saved[b*n+a]
-			if linked[b] || saved < max(reduction, 1) {
+			if linked[b] || saved < max(best.reduction, 1) {
 				continue
 			}
-			if length := distance(places[a], places[b]); saved > reduction || length < shortest {
-				bestA, bestB, reduction, shortest = a, b, saved, length
+			c := choice{a, b, saved, distance(places[a], places[b])}
+			if c.length <= maxLength && (saved > best.reduction || c.length < best.length) && !slices.Contains(taken, c) {
+				best = c
 			}
 		}
 	}
-	return bestA, bestB, reduction
+	return best
 }
 
 // distance is netmodel.Distance with six significant digits, or +Inf if it is unknown.

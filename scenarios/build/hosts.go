@@ -80,6 +80,23 @@ type inspectedHost interface {
 	Blocked() []BlockedGoroutine
 }
 
+// HostState is what a host has open or stored.
+type HostState struct {
+	Files   []world.File
+	Sockets []string
+}
+
+// HostStates returns the state of each host that can tell it.
+func (b *Builder) HostStates() map[sim.NodeID]HostState {
+	states := map[sim.NodeID]HostState{}
+	for id, h := range b.hosts {
+		if inspected, ok := h.host.(interface{ State() HostState }); ok {
+			states[sim.NodeID(id)] = inspected.State()
+		}
+	}
+	return states
+}
+
 // BlockedGoroutine is a goroutine of a host program that waits.
 type BlockedGoroutine struct {
 	Node   string

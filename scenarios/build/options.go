@@ -76,6 +76,11 @@ type Options struct {
 	// NoDigest leaves Digest and Checkpoints out of the result, and saves computing them. It
 	// has no effect with Trace.
 	NoDigest bool
+	// Formulas are numeric expressions of the expectation language. Result.Formulas has their
+	// values at the end of the run.
+	Formulas []string
+	// InspectAt is set by Inspect, for hosts that run in another process.
+	InspectAt *time.Duration
 }
 
 // SameRun returns the options that a run with these has in common with every other look at

@@ -176,6 +176,9 @@ func CheckExec(s *schema.Scenario) error {
 	if err != nil || len(programs) == 0 {
 		return err
 	}
+	if err := checkProgramFiles(s); err != nil {
+		return fmt.Errorf("%w: %s; also, %w", ErrExec, strings.Join(programs, ", "), err)
+	}
 	return fmt.Errorf("%w: %s", ErrExec, strings.Join(programs, ", "))
 }
 

@@ -26,7 +26,7 @@
 //	compile.go, resolve.go, vocabulary.go         specs and expressions to checked trees
 //	calls.go, metrics.go, parts.go, values.go     names, and the values that they stand for
 //	quantity.go, literals.go                      units and numbers in the text
-//	condition.go, evaluate.go                     evaluation
+//	condition.go, evaluate.go, formula.go         evaluation; numeric expressions for sweeps
 //	limits.go, budget.go                          limits of the text, and of the work of an evaluation
 //	functions.go, loops.go                        functions without and with a predicate
 //	logic.go, interval.go, bounds.go              uncertain values, and the metrics that have them

@@ -62,15 +62,19 @@ func (c *unitConverter) unitOf(node ast.Node) unit {
 
 var percentage = regexp.MustCompile(`^-?[0-9]+(\.[0-9]+)?%$`)
 
-var days = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?)d$`)
+var days = regexp.MustCompile(`^((?:[0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.[0-9]+)?)d(.*)$`)
 
 // parseQuantity parses a duration (in ns) or a percentage (as a ratio). For any other
 // text the unit is plain.
 func parseQuantity(text string) (float64, unit) {
-	text = strings.ReplaceAll(text, " ", "")
+	text = strings.NewReplacer(" ", "", "\u00a0", "", "min", "m").Replace(text)
 	if m := days.FindStringSubmatch(text); m != nil {
-		n, _ := strconv.ParseFloat(m[1], 64) // it has only digits
-		return float64(n * float64(24*time.Hour)), duration
+		n, _ := strconv.ParseFloat(strings.ReplaceAll(m[1], ",", ""), 64) // it has only digits
+		rest, err := time.ParseDuration("0s" + m[2])
+		if err != nil {
+			return 0, plain
+		}
+		return float64(n*float64(24*time.Hour)) + float64(rest), duration
 	}
 	if percentage.MatchString(text) {
 		v, err := strconv.ParseFloat(text[:len(text)-1]+"e-2", 64) // rounds only once

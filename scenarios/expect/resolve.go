@@ -23,6 +23,7 @@ type resolver struct {
 	set         *Set
 	env         Env
 	converged   bool // assumed value of trust.converged
+	numeric     bool // the expression is a formula
 	config      *conf.Config
 	byPath      map[string]*name
 	names       []*name // in the order in which they occur
@@ -48,7 +49,9 @@ func (r *resolver) condition(text string) (*condition, error) {
 	}
 	expr.Env(lists)(r.config)
 	expr.Function(asInteger, nil, new(func(any) int))(r.config)
-	expr.AsBool()(r.config)
+	if expr.AsBool()(r.config); r.numeric {
+		expr.AsFloat64()(r.config)
+	}
 	expr.WarnOnAny()(r.config)
 	for _, f := range nondeterministic {
 		expr.DisableBuiltin(f)(r.config)
@@ -102,7 +105,9 @@ func (r *resolver) hint(err error, text string) string {
 		return ""
 	}
 	var at *file.Error
-	if !errors.As(err, &at) {
+	if !errors.As(err, &at) && r.numeric {
+		return "; a formula must be a number"
+	} else if at == nil {
 		return "; an expectation must be true or false"
 	}
 	word := identifierAt(at, text)

@@ -84,8 +84,11 @@ func (t *Table) Include(wanted func(name string, of Subject) bool) {
 	}
 }
 
-// Zero returns a value of the type that a metric has.
+// Zero returns a value of the type that a metric has. A name that the caller has appended to Names is a float64.
 func (t *Table) Zero(name string) Value {
+	if t.metrics.byPath[name] == nil {
+		return 0.
+	}
 	switch t.metrics.byPath[name].at.(type) {
 	case *bool:
 		return false
@@ -102,7 +105,9 @@ func (t *Table) Values(s *trace.Summary) []Value {
 	m.refresh()
 	all := make([]Value, len(t.Names))
 	for i, name := range t.Names {
-		all[i] = m.value(m.byPath[name])
+		if l := m.byPath[name]; l != nil {
+			all[i] = m.value(l)
+		}
 	}
 	return all
 }

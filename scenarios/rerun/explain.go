@@ -43,8 +43,14 @@ type OmittedEvents struct {
 const maxSteps = 40
 
 // ExplainEnvelope says what happened to the envelope whose id is id, or is the only one
-// that begins with it.
+// that begins with it. id may also be the name of a message, such as "t1/3" or "t1/3@n2".
 func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
+	if strings.Contains(id, "/") {
+		var err error
+		if id, err = p.idOfName(id); err != nil {
+			return nil, err
+		}
+	}
 	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
 		return (e.Kind.OfMessage() || onAir(e)) && strings.HasPrefix(e.ID.String(), strings.ToLower(id))
 	}}

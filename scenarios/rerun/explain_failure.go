@@ -283,8 +283,12 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 			return err
 		}
 	}
-	if q.run.Scenario.Code().IsZero() && q.run.options.Code().IsZero() {
-		return nil // only Go code logs, so save a rerun
+	hasCode := !q.run.Scenario.Code().IsZero() || !q.run.options.Code().IsZero()
+	if programs, _ := q.run.Scenario.Programs(); len(programs) == 0 && !hasCode {
+		return nil // built-in nodes have no events of their own, so save a rerun
+	}
+	if err := q.ownEvents(f.At); err != nil || !hasCode { // only Go code logs
+		return err
 	}
 	return q.logsBefore(f.At, f.Value)
 }

@@ -1,12 +1,16 @@
 package rerun
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/logline"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -103,4 +107,40 @@ func (q *failureExplainer) reportChanges(node, name string, at clock.Time) error
 		q.Accounts = append(q.Accounts, chain)
 	}
 	return err
+}
+
+// ownEvents lists the latest events of each type that the nodes' programs emitted up to a time.
+func (q *failureExplainer) ownEvents(at clock.Time) error {
+	w := q.run.formatter()
+	latest, total := map[string][]trace.Event{}, 0
+	_, err := q.run.play(eventSink(func(e *trace.Event) {
+		if e.Kind == trace.ProgramEvent && e.T <= at && !logline.Is(e) {
+			latest[e.What], total = lastOf(append(latest[e.What], e.Clone()), maxOfType), total+1
+		}
+	}))
+	events := slices.Concat(slices.Collect(maps.Values(latest))...)
+	slices.SortFunc(events, func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	chain := CausalChain{Title: "the programs' own events"}
+	for _, e := range lastOf(events, maxNodeEvents) {
+		chain.Steps = append(chain.Steps, Step{T: e.T, Seq: e.Seq, Text: w.standalone(&e)})
+	}
+	if len(chain.Steps) < total {
+		chain.Title += fmt.Sprintf(" (the latest of each type, %d of %d)", len(chain.Steps), total)
+	}
+	if total > 0 {
+		q.Accounts = append(q.Accounts, chain)
+	}
+	return err
+}
+
+// isIdleTimer reports whether a program's response to a timer only sends messages and sets timers, as
+// heartbeats and gossip do.
+func isIdleTimer(e *trace.Event) bool {
+	var answer map[string]json.RawMessage
+	if e.Kind != trace.ProgramAnswer || e.What != "timer" || e.Why != "" || json.Unmarshal([]byte(e.Detail), &answer) != nil {
+		return false
+	}
+	delete(answer, "send")
+	delete(answer, "timers")
+	return len(answer) == 0
 }

@@ -153,7 +153,7 @@ func (t *recentEvents) Emit(e *trace.Event) {
 }
 
 func (t *recentEvents) isRelevant(e *trace.Event) bool {
-	if e.Kind == trace.ProgramAnswer && e.Detail == "{}" { // the program did nothing
+	if e.Kind == trace.ProgramAnswer && e.Detail == "{}" || isIdleTimer(e) { // the program did nothing new
 		return false
 	}
 	if len(t.nodes) == 0 {

@@ -42,7 +42,8 @@ type Result struct {
 	Program  string           `json:"program,omitempty"` // the program that could not go on, which ended the run, and why
 	Failures []expect.Failure `json:"-"`                 // in the order in which they were found
 
-	MeasuredWarnings []string `json:"-"` // those of Warnings that follow from the run's measurements
+	MeasuredWarnings []string         `json:"-"` // those of Warnings that follow from the run's measurements
+	Formulas         []expect.Reading `json:"-"` // as in Options.Formulas
 
 	HostFailure *Crash `json:"-"` // the failure of a host program, which ended the run and violated HostInvariant
 	HostBytes   int64  `json:"-"` // the part of Metrics.Control.Bytes that host programs sent

@@ -55,6 +55,7 @@ type execution struct {
 	*build.Builder
 	world    *world.World
 	expects  *expect.Set
+	formulas *expect.Formulas     // nil if there are none
 	harms    *trace.AttackImpacts // nil: all nodes are honest
 	writer   *trace.Writer
 	answers  *program.Recording // nil: no node is a program
@@ -108,6 +109,12 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		config.Sinks = append(config.Sinks, r.harms)
 	}
 	config.Sinks = append(config.Sinks, o.Sinks...)
+	if len(o.Formulas) > 0 {
+		if r.formulas, err = validate.CompileFormulas(b.Scenario, b.Mesh, o.Formulas); err != nil {
+			return nil, err
+		}
+		config.Sinks = append(config.Sinks, r.formulas)
+	}
 	r.expects, _ = validate.CompileExpects(b.Scenario, b.Mesh) // validated
 	if len(b.Scenario.Expects) > 0 {
 		config.Sinks = append(config.Sinks, r.expects)
@@ -131,7 +138,10 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	r.tellNotes(r.Notes())
 	r.expects.OnFailure, r.expects.InputsLost = r.fail, r.inputsLost
 	r.expects.StopWhen(r.stopRequested)
-	r.expects.Watch(newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder)))
+	observer := newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder))
+	if r.expects.Watch(observer); r.formulas != nil {
+		r.formulas.Watch(observer)
+	}
 	return r, nil
 }
 
@@ -209,7 +219,9 @@ func (r *execution) run() (result *Result, err error) {
 	}
 	r.world.Finish()
 	r.checkEnd(reached)
-	r.expects.End(r.world.Now())
+	if r.expects.End(r.world.Now()); r.formulas != nil {
+		result.Formulas = r.formulas.End(r.world.Now())
+	}
 	r.fill(result)
 	if err := r.FinishHosts(reached == world.Reached && r.world.Now() == end, result.Invariants); err != nil {
 		return nil, err

@@ -22,7 +22,9 @@ func runUntil(s *schema.Scenario, t schema.Duration, o build.Options, look func(
 	if t < 0 || t > s.Duration {
 		return fmt.Errorf("%s is outside the run, which lasts %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
 	}
-	r, err := prepare(s, o.SameRun())
+	same := o.SameRun()
+	same.InspectAt = o.InspectAt
+	r, err := prepare(s, same)
 	if err != nil {
 		return err
 	}
@@ -95,7 +97,9 @@ type Snapshot struct {
 // mesh. ids selects the nodes to describe; none: all.
 func Inspect(s *schema.Scenario, t schema.Duration, ids []string, o build.Options) (*Snapshot, error) {
 	m := &Snapshot{TNS: int64(t), Faults: []string{}, Nodes: []world.State{}}
+	o.InspectAt = &t
 	err := runUntil(s, t, o, func(r *execution) error {
+		reports, hosts := r.reports(), r.HostStates()
 		if len(ids) == 0 {
 			ids = r.Mesh.IDs()
 			if r.Meets() || r.Programs != nil {
@@ -107,7 +111,12 @@ func Inspect(s *schema.Scenario, t schema.Duration, ids []string, o build.Option
 			if !known {
 				return fmt.Errorf("there is no node %q%s", id, r.Mesh.Suggest(id))
 			}
-			m.Nodes = append(m.Nodes, r.world.State(n))
+			state := r.world.State(n)
+			if host, ok := hosts[n]; ok { // the keys in its store are the blocks of its files
+				state.Store, state.Files, state.Sockets = nil, host.Files, host.Sockets
+			}
+			state.Reports = reports[r.Mesh.Nodes[n].ID]
+			m.Nodes = append(m.Nodes, state)
 		}
 		for i, f := range activeFaults(r.Builder) {
 			if r.world.FaultActive(i) {

@@ -28,7 +28,7 @@ var Codecs = codecTable(
 	codecOf("string", "a percentage such as \"1.5%\"", fromText(parseRatio), quoted(FormatRatio)),
 	codecOf("string number", "a percentage such as \"10%\", or a number such as 0.1", parseProbability, quoted(func(p Probability) string { return FormatRatio(Ratio(p)) })),
 	codecOf("number", "a number such as 0.28", fromNumber(parseLength), formatLength),
-	codecOf("string", `a distance such as "120m" or "2.5km"`, fromText(parseDistance), quoted(FormatDistance)),
+	codecOf("string", `a distance such as "120m" or "2.5km"`, fromText(ParseDistance), quoted(FormatDistance)),
 	codecOf("string array", `width and height such as ["2km", "500m"], or the side of a square`, parseArea, formatArea),
 	codecOf("string array", `a speed such as "5km/h", or a range such as ["0.5m/s", "1.5m/s"]`, parseSpeedRange, formatSpeedRange),
 	codecOf("string array", `a duration such as "30s", or a range such as ["0s", "2m"]`, parseDurationRange, formatDurationRange),

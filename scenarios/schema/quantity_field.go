@@ -48,7 +48,8 @@ var (
 	speedUnits    = []unit{{"m/s", int64(MetrePerSecond)}, {"km/h", int64(KilometrePerHour)}}
 )
 
-func parseDistance(text string) (Distance, error) {
+// ParseDistance parses a distance such as "2.5km", as in a scenario.
+func ParseDistance(text string) (Distance, error) {
 	size, negative := strings.CutPrefix(text, "-")
 	v, err := parseWithUnit(size, distanceUnits)
 	if errors.Is(err, errTooFine) {
@@ -85,7 +86,7 @@ func formatSpeed(s Speed) string {
 }
 
 func parseArea(raw any) (Area, error) {
-	width, height, err := parsePair(raw, parseDistance)
+	width, height, err := parsePair(raw, ParseDistance)
 	a := Area{width, height}
 	return a, cmp.Or(err, a.check())
 }

@@ -7,6 +7,7 @@ import (
 	"math"
 	"math/big"
 	"math/bits"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -144,7 +145,15 @@ func ParseDuration(s string) (Duration, error) {
 	return d, nil
 }
 
+// manyDays matches the only printed duration that has commas.
+var manyDays = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+ d`)
+
+// parseDuration also accepts the spelling of reports, such as "4 h 44 min" with non-breaking spaces.
 func parseDuration(s string) (Duration, error) {
+	s = strings.ReplaceAll(s, "\u00a0", " ")
+	if strings.Contains(s, ",") {
+		s = manyDays.ReplaceAllStringFunc(s, func(days string) string { return strings.ReplaceAll(days, ",", "") })
+	}
 	if strings.HasPrefix(s, "-") {
 		return 0, errors.New("must not be negative")
 	}
@@ -158,7 +167,11 @@ func parseDuration(s string) (Duration, error) {
 		if end < 0 {
 			end = len(tail)
 		}
-		u, err := findUnit(strings.Trim(tail[:end], " "), durationUnits)
+		name := strings.Trim(tail[:end], " ")
+		if name == "min" {
+			name = "m"
+		}
+		u, err := findUnit(name, durationUnits)
 		if err != nil {
 			return 0, err
 		}

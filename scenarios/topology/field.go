@@ -125,7 +125,7 @@ func (f *fieldBuilder) followFiles(files [][]netfile.Located) {
 			key, name := mobilityPath(i)+".path", f.Scenario.Mobility[i].Kind.(schema.MovementFile).Path
 			at, known := f.positions[n.ID]
 			if !known {
-				f.Add(key, name, "moves %s, which is not one of the %d nodes; omit topology.nodes to take the nodes from the file", schema.Quote(n.ID), f.Nodes)
+				f.Add(key, name, "moves %s, which is not one of the %d nodes%s", schema.Quote(n.ID), f.Nodes, renameOrList(f.Nodes))
 				break
 			}
 			if !f.claim(at, i, key, name) {

@@ -42,6 +42,11 @@ func (g *Builder) parseMovement(key string, k schema.MovementFile, origin netmod
 	return parsed.nodes
 }
 
+// renameOrList is the advice for a movement file whose nodes are not those that topology.nodes creates.
+func renameOrList(nodes int64) string {
+	return fmt.Sprintf("; use a name from n0 to n%d, or omit topology.nodes and list the nodes that no file moves in [[node]]", nodes-1)
+}
+
 // readMovements returns the nodes of entry i's movement file. It reports problems under the entry's keys
 // or at the file's lines.
 func (f *fieldBuilder) readMovements(i int, k schema.MovementFile) []netfile.Located {
@@ -53,7 +58,7 @@ func (f *fieldBuilder) readMovements(i int, k schema.MovementFile) []netfile.Loc
 	for _, n := range nodes {
 		if f.Nodes > 0 && !listed[n.ID] && !isDefaultID(n.ID, f.Nodes) {
 			f.PutForeign(schema.Problem{File: tableName(f.Scenario, k.Path), Line: n.Line, Key: "node", Value: schema.RenderValue(n.ID),
-				Message: "is not one of the topology's " + Plural(int(f.Nodes), "node") + "; omit topology.nodes to take the nodes from the file"})
+				Message: "is not one of the topology's " + Plural(int(f.Nodes), "node") + renameOrList(f.Nodes)})
 			return nil
 		}
 	}

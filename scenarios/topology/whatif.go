@@ -3,6 +3,7 @@ package topology
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"meshsim/netmodel"
@@ -88,9 +89,18 @@ func (m *Mesh) RankFailures(g *graph.Graph, unlimited bool) ([]graph.Failure, er
 
 // SuggestLinks suggests new links for g, which is the mesh's graph or a part of it.
 func (m *Mesh) SuggestLinks(g *graph.Graph, count int, unlimited bool) ([]graph.Suggestion, error) {
+	return m.SuggestLinksWithin(g, count, math.Inf(1), unlimited)
+}
+
+// SuggestLinksWithin is SuggestLinks for links of at most maxKM.
+func (m *Mesh) SuggestLinksWithin(g *graph.Graph, count int, maxKM float64, unlimited bool) ([]graph.Suggestion, error) {
 	places := make([]netmodel.Place, g.Nodes())
 	for i := range places {
 		places[i] = m.Nodes[m.byID[g.Name(i)]].Place
 	}
-	return g.Suggest(count, places, unlimited)
+	measurable := func(p netmodel.Place) bool { return p.Kind == netmodel.OnEarth || p.Kind == netmodel.OnPlane }
+	if maxKM < math.MaxFloat64 && !slices.ContainsFunc(places, measurable) {
+		return nil, errors.New("a maximum length needs nodes with lat and lon, or with x and y")
+	}
+	return g.SuggestWithin(count, places, maxKM, unlimited)
 }

@@ -139,6 +139,12 @@ type State struct {
 
 	Claims []WaitingClaim `json:"claims,omitempty"` // undecided claims
 
+	Store    []StoreEntry       `json:"store,omitempty"`    // the keys that a program or protocol has made durable
+	Messages []StoredMessage    `json:"messages,omitempty"` // in the store of a strategy that carries messages
+	Reports  map[string]float64 `json:"reports,omitempty"`  // the latest numbers of its program or Go code
+	Files    []File             `json:"files,omitempty"`    // on a host's simulated disk
+	Sockets  []string           `json:"sockets,omitempty"`  // that a host has open
+
 	// Statistics of the node's shared transmitters, if it has any: only times and queue.
 	Uplink   *netmodel.Stats `json:"uplink,omitempty"`
 	Downlink *netmodel.Stats `json:"downlink,omitempty"`
@@ -181,7 +187,8 @@ func (w *World) State(id sim.NodeID) State {
 		}
 	})
 	s.Uplink, s.Downlink = w.net.AccessStats(id)
-	s.Kept += len(w.storedCopies(id))
+	w.listStores(id, &s)
+	s.Kept += len(s.Messages)
 	p.eachWaiting(func(*deferred) { s.Waiting++ })
 	for i := range w.waiting {
 		if c := &w.waiting[i]; c.envelope != nil && c.from == id {

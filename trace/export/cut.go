@@ -16,6 +16,9 @@ type Cut struct {
 	Until time.Duration // last instant; 0: the end
 	Nodes []string      // events at or with one of these, and of the whole mesh; empty: all
 	Kinds []trace.Kind  // empty: all
+
+	// Envelope limits a Lamport diagram to the envelopes with this name, such as "t1/3", or id prefix.
+	Envelope string
 }
 
 // chosen is a cut of a certain run.

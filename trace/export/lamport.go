@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/delivery"
 	"meshsim/internal/human"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -29,6 +30,8 @@ type lamport struct {
 	stepOf map[uint64]int // by seq of an event
 	sentBy map[uint64]int // arrows, by seq of the transmission
 	left   int            // events that found no room
+
+	followed map[trace.EnvelopeID]bool // that Cut.Envelope selects
 }
 
 type step struct {
@@ -54,11 +57,20 @@ func (a *arrow) endsIn(e *trace.Event) bool {
 }
 
 func newLamport(w io.Writer, r *Run) (encoder, error) {
-	return &lamport{w: w, run: r, stepOf: map[uint64]int{}, sentBy: map[uint64]int{}}, nil
+	return &lamport{w: w, run: r, stepOf: map[uint64]int{}, sentBy: map[uint64]int{}, followed: map[trace.EnvelopeID]bool{}}, nil
+}
+
+// follows reports whether an event belongs to a selected envelope.
+func (l *lamport) follows(e *trace.Event) bool {
+	text := l.run.Cut.Envelope
+	if text != "" && delivery.Submits(e, text, l.run.Header.Names) {
+		l.followed[e.ID] = true
+	}
+	return text == "" || l.followed[e.ID]
 }
 
 func (l *lamport) Emit(e *trace.Event) {
-	if !l.run.chosen.has(e) || e.Kind == trace.NodeUp && e.Lose == trace.NoLose { // everyone starts
+	if !l.follows(e) || !l.run.chosen.has(e) || e.Kind == trace.NodeUp && e.Lose == trace.NoLose { // everyone starts
 		return
 	}
 	at := l.join(e)
@@ -121,7 +133,7 @@ func (l *lamport) words(e *trace.Event) string {
 	}
 	what := e.Type + " " + e.ID.String()[:8]
 	if e.Flow.Name != "" {
-		what = fmt.Sprintf("%s %s/%d", e.Type, e.Flow.Name, e.N)
+		what = e.Type + " " + delivery.Name(e.Flow, e.N)
 	}
 	switch {
 	case e.Kind == trace.EnvelopeSent && e.Destination == sim.Everyone:
@@ -148,6 +160,9 @@ func (l *lamport) notes() []string {
 }
 
 func (l *lamport) close() error {
+	if text := l.run.Cut.Envelope; text != "" && len(l.followed) == 0 {
+		return fmt.Errorf("there is no envelope %q in this run", text)
+	}
 	d := l.layOut()
 	d.begin()
 	d.lines()

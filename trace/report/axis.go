@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/scale"
 )
 
 // mostSteps bounds the steps that the time axis is cut into, whatever its length.
@@ -18,7 +19,7 @@ type axis struct {
 
 func newAxis(end time.Duration) axis {
 	end = max(end, 1)
-	a := axis{end: end, step: roundTime((end + mostSteps - 1) / mostSteps)}
+	a := axis{end: end, step: scale.RoundTime((end + mostSteps - 1) / mostSteps)}
 	a.n = int((end + a.step - 1) / a.step)
 	return a
 }
@@ -36,32 +37,7 @@ func (a axis) share(t time.Duration) float64 { return 100 * float64(min(t, a.end
 // perSecond converts a count per step to a rate.
 func (a axis) perSecond(count float64) float64 { return count / a.step.Seconds() }
 
-// roundUp is the least 1, 2 or 5 · 10ⁿ that is not below v.
-func roundUp(v int64) int64 {
-	for p := int64(1); ; p *= 10 {
-		for _, digit := range []int64{1, 2, 5} {
-			if digit*p >= v {
-				return digit * p
-			}
-		}
-	}
-}
-
-const day = 24 * time.Hour
-
-// roundTime is the least round time that is not below d. Above 20 s, it follows the clock's units.
-func roundTime(d time.Duration) time.Duration {
-	const m, h = time.Minute, time.Hour
-	if d <= 20*time.Second {
-		return time.Duration(roundUp(int64(d)))
-	}
-	for _, round := range []time.Duration{m / 2, m, 2 * m, 5 * m, 10 * m, 20 * m, 30 * m, h, 2 * h, 6 * h, 12 * h} {
-		if round >= d {
-			return round
-		}
-	}
-	return day * time.Duration(roundUp(int64((d-1)/day+1)))
-}
+const day = scale.Day
 
 // decades are the major ticks of a logarithmic time axis, about a factor of ten apart.
 var decades = []time.Duration{

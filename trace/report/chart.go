@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/scale"
 )
 
 // plot is a chart that is stretched to the width of its column: a step of time, or a
@@ -50,7 +52,7 @@ const minGap = 14 // pixels between the labels of a y axis
 // linearAxis adds a y axis for counts from 0 to top. Each label is the count times factor.
 func (p *plot) linearAxis(top, factor float64) {
 	height := float64(p.Height)
-	step := float64(roundUp(int64(math.Ceil(top * max(minGap/height, 0.2)))))
+	step := scale.RoundUp(max(1, math.Ceil(top*max(minGap/height, 0.2))))
 	for v := 0.0; v <= top; v += step {
 		p.gridLine(height-height*v/max(top, 1), amount(v*factor))
 	}
@@ -69,7 +71,7 @@ func (p *plot) rateAxis(top int64, a axis) {
 func (p *plot) fractionalAxis(top float64, unit string) {
 	const resolution = 1e9
 	height := float64(p.Height)
-	step := float64(roundUp(int64(resolution*top*max(minGap/height, 0.2)))) / resolution
+	step := scale.RoundUp(max(1, math.Floor(resolution*top*max(minGap/height, 0.2)))) / resolution
 	for i := 0.0; top > 0 && i*step <= top; i++ {
 		p.gridLine(height-height*i*step/top, amount(i*step)+unit)
 	}

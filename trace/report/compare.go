@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/trace"
 )
 
@@ -68,7 +69,7 @@ func alike(a, b *Run) string {
 	if until == 0 {
 		return ""
 	}
-	return "The runs are identical up to " + moment(until) + "."
+	return "The runs are identical up to " + scale.Moment(until) + "."
 }
 
 // outcomes are the expectations of which other things came, and those of one run only.

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/sim"
 )
 
@@ -201,7 +202,7 @@ func (r *Run) adversaryFindings(x *exposure) []string {
 		found[1] = "Running honest nodes that still trust an adversary: " + outOf(n, judges) + " (" + some(r.names(deceived), 6) + ")."
 	}
 	if first != nil {
-		found = append(found, r.mesh.Names[first.a]+" was the first to block an adversary, "+r.mesh.Names[first.b]+", at "+moment(first.t)+".",
+		found = append(found, r.mesh.Names[first.a]+" was the first to block an adversary, "+r.mesh.Names[first.b]+", at "+scale.Moment(first.t)+".",
 			"The detection rate is "+percent(blocks, adversaries*judges)+" of all (honest node, adversary) pairs.")
 	} else if downgrades > 0 {
 		found = append(found, "Honest nodes downgraded an adversary "+human.Plural(downgrades, "time", "times")+", but never blocked one.")
@@ -219,7 +220,7 @@ func (r *Run) suspectTable(x *exposure) *table {
 	for _, s := range x.suspects {
 		first, by, last := valued(float64(r.axis.end+1), "never"), "", valued(float64(r.axis.end+1), "–")
 		if c := s.firstBlock; c != nil {
-			first, last, by = valued(float64(c.t), moment(c.t)), valued(float64(s.lastBlock.t), moment(s.lastBlock.t)), r.mesh.Names[c.a]
+			first, last, by = valued(float64(c.t), scale.Moment(c.t)), valued(float64(s.lastBlock.t), scale.Moment(s.lastBlock.t)), r.mesh.Names[c.a]
 			if o := r.trust.opinions[c.pair]; o != nil {
 				by += " (" + cmp.Or(evidenceInWords(o.own), "votes of peers") + ")"
 			}

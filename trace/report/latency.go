@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/trace"
 )
 
@@ -96,7 +97,7 @@ func latencySentence(traffic trace.ClassSummary) string {
 // ticks are at round times, or only at decades if that is enough.
 func (l latencyRange) ticks() []tick {
 	var fine, coarse []tick
-	for d := time.Duration(1); d <= slices.Max(decades); d = roundTime(d + d/2 + 1) {
+	for d := time.Duration(1); d <= slices.Max(decades); d = scale.RoundTime(d + d/2 + 1) {
 		if x := l.share(int64(d)); x >= 0 && x <= 100 {
 			t := tick{x, lasting(int64(d))}
 			fine = append(fine, t)

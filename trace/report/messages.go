@@ -10,7 +10,8 @@ import (
 
 // messages adds up application messages over time, by flow and by pair of nodes.
 type messages struct {
-	*delivery.Tracker[*flow]
+	*delivery.Tracker[messageData]
+	journeys *journeys
 	axis     axis
 	from, to time.Duration // the [measure] window
 	nodes    *nodes
@@ -23,7 +24,12 @@ type messages struct {
 	latencies []trace.Histogram // by the step of sending
 }
 
-type message = delivery.Message[*flow]
+type message = delivery.Message[messageData]
+
+type messageData struct {
+	*flow
+	journey
+}
 
 // flow is the messages of one traffic entry.
 type flow struct {
@@ -63,7 +69,9 @@ const maxEnded = 1 << 14
 
 func newMessages(a axis, mesh Mesh, n *nodes) *messages {
 	m := &messages{axis: a, from: mesh.From, to: mesh.To, nodes: n, flows: map[string]*flow{}, latencies: make([]trace.Histogram, a.n)}
-	m.Tracker = delivery.NewTracker(len(mesh.Names), maxEnded, delivery.Hooks[*flow]{OnSent: m.sent, OnDelivered: m.delivered, OnEnded: m.ended})
+	m.journeys = newJourneys(mesh)
+	hooks := delivery.Hooks[messageData]{OnSent: m.sent, OnDelivered: m.delivered, OnEvent: m.journeys.record, OnEnded: m.ended}
+	m.Tracker = delivery.NewTracker(len(mesh.Names), maxEnded, hooks)
 	if len(mesh.Names) <= mostMatrix {
 		m.pairs = make([]reach, len(mesh.Names)*len(mesh.Names))
 	}
@@ -71,7 +79,11 @@ func newMessages(a axis, mesh Mesh, n *nodes) *messages {
 }
 
 // sent assigns a message to its traffic entry. All rows of flow files share one.
-func (m *messages) sent(one *message, _ *trace.Event) {
+func (m *messages) sent(one *message, e *trace.Event) {
+	if e.T > m.journeys.idleAt {
+		m.journeys.sortOutIdle(m.measures)
+	}
+	m.journeys.sent(one, e)
 	name := one.Flow.Name
 	if one.Flow.IsRow {
 		name = "flow file"
@@ -80,7 +92,7 @@ func (m *messages) sent(one *message, _ *trace.Event) {
 		m.flows[name] = &flow{name: name, due: make(series, m.axis.n), got: make(series, m.axis.n)}
 		m.order = append(m.order, m.flows[name])
 	}
-	one.Data = m.flows[name]
+	one.Data.flow = m.flows[name]
 	m.nodes.all[one.Origin].sent++
 }
 
@@ -91,9 +103,13 @@ func (m *messages) delivered(one *message, e *trace.Event) {
 		m.measured.latency.Add(int64(e.Latency))
 		one.Data.measured.latency.Add(int64(e.Latency))
 	}
+	if one.Data.latency = e.Latency; one.Delivered == one.Expected {
+		m.journeys.arrived(one, m.measures(one))
+	}
 }
 
 func (m *messages) ended(one *message) {
+	m.journeys.ended(one, m.measures(one))
 	step := m.axis.at(one.Sent)
 	one.Data.due[step] += int32(one.Expected)
 	one.Data.got[step] += int32(one.Delivered)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -187,7 +188,7 @@ func (r *Run) told() []told {
 			t.Did = "blocked"
 		}
 		if times > 2*int64(len(of)) { // it takes two downgrades to block a trusted peer
-			t.Repeats = human.Count(times) + " downgrades since " + moment(since)
+			t.Repeats = human.Count(times) + " downgrades since " + scale.Moment(since)
 		}
 		t.How = evidenceInWords(first.own)
 		all = append(all, t)

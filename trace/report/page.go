@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 )
 
 //go:embed page
@@ -66,6 +67,7 @@ type side struct {
 	Run      *Run
 	Find     string
 	Mesh     *meshSide
+	Messages []messageGroup
 	Latency  *latencyView
 	Reach    *reachView
 	Table    *table
@@ -93,7 +95,7 @@ func Write(w io.Writer, runs ...*Run) error {
 }
 
 func newPage(runs []*Run) *page {
-	p := &page{CSS: template.CSS(asset("style.css")), JS: template.JS(asset("field.js") + asset("script.js"))}
+	p := &page{CSS: template.CSS(asset("style.css")), JS: template.JS(asset("field.js") + asset("journey.js") + asset("script.js"))}
 	var titles []string
 	var top scales
 	var within latencyRange
@@ -110,14 +112,16 @@ func newPage(runs []*Run) *page {
 		within.include(r.traffic().LatencyNS)
 		titles = append(titles, strings.TrimSpace(r.Name+" "+r.Verdict))
 	}
-	p.Title, p.Steps, p.End = strings.Join(titles, " and "), runs[0].axis.n, moment(runs[0].axis.end)
+	p.Title, p.Steps, p.End = strings.Join(titles, " and "), runs[0].axis.n, scale.Moment(runs[0].axis.end)
 	sides := map[string][]side{}
 	for i, r := range runs {
 		v := r.view(letters[26+i : 27+i])
 		mesh := r.meshSide(&top)
 		v.Slider = r.slider(mesh.Picture)
+		messages := r.messageGroups()
+		v.Slider.Journeys = r.journeyViews(messages, mesh.Picture)
 		p.Runs = append(p.Runs, v)
-		for name, s := range r.sides(mesh, within) {
+		for name, s := range r.sides(mesh, messages, within) {
 			s.ID, s.Run = v.ID, r
 			sides[name] = append(sides[name], s)
 		}
@@ -139,6 +143,7 @@ func newPage(runs []*Run) *page {
 func sectionOrder(trustFirst bool) []section {
 	first := []section{
 		{ID: "mesh", Title: "Topology and timeline"},
+		{ID: "messages", Title: "Lost and slow messages"},
 		{ID: "air", Title: "Air time"},
 		{ID: "latency", Title: "Latency", Half: true},
 		{ID: "reach", Title: "Delivery matrix", Half: true},
@@ -201,8 +206,11 @@ func (r *Run) meshSide(top *scales) *meshSide {
 }
 
 // sides are the parts of the page that have something to say of the run, by section.
-func (r *Run) sides(mesh *meshSide, within latencyRange) map[string]side {
+func (r *Run) sides(mesh *meshSide, messages []messageGroup, within latencyRange) map[string]side {
 	all := map[string]side{"mesh": {Find: cmp.Or(r.channelSentence(), r.linkSentence()), Mesh: mesh}}
+	if len(messages) > 0 {
+		all["messages"] = side{Find: "Choose a message to see its journey on the map. report --envelope adds others.", Messages: messages}
+	}
 	if s, ok := r.airSide(); ok {
 		all["air"] = s
 	}

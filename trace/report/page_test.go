@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -252,9 +253,9 @@ func TestWords(t *testing.T) {
 	} {
 		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), lasting(ns))
 	}
-	assert.Equal(t, "38.59"+nbsp+"s", moment(38_590_123_456))
+	assert.Equal(t, "38.59"+nbsp+"s", scale.Moment(38_590_123_456))
 	for d, want := range map[time.Duration]string{123_440e6: "2 min 3.4 s", 17061e9: "4 h 44 min 21 s", day + time.Second: "1 d 1 s"} {
-		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), moment(d))
+		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), scale.Moment(d))
 	}
 	for want, p := range map[string][2]int64{"0 %": {0, 0}, "100 %": {5, 5}, "0.01 %": {1, 10000}, "99.99 %": {9999, 10000}, "33.3 %": {1, 3}} {
 		assert.Equal(t, want, strings.ReplaceAll(percent(p[0], p[1]), nbsp, " "))

@@ -19,6 +19,7 @@ type Mesh struct {
 	Anchors  [][]sim.NodeID // by node, whom it trusts from the start; nil: nobody any
 	Field    *Field         // nil unless the nodes have positions to scale
 	Radio    *Radio         // nil without radios
+	Follow   []string       // names or id prefixes of further messages whose journeys the page shows
 }
 
 // Radio describes the radios of a mesh. Levels are in thousandths of a dBm, and 0 if they are unknown.

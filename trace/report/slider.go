@@ -40,6 +40,8 @@ type slider struct {
 	Trust   string `json:"trust,omitempty"`   // changes: step, who judges, who is judged, level
 	Anchors string `json:"anchors,omitempty"` // who trusts whom from the start
 	Order   []int  `json:"order,omitempty"`   // place of each node in the matrix
+
+	Journeys []journeyView `json:"journeys,omitempty"`
 }
 
 // acting is a fault with the steps at whose ends it acts.

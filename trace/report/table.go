@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -218,7 +219,7 @@ func (r *Run) asides() map[sim.NodeID]string {
 		if f.times > 1 {
 			add(n, "down "+human.Count(int64(f.times))+" times")
 		} else {
-			add(n, "down "+moment(f.from)+" – "+moment(f.to))
+			add(n, "down "+scale.Moment(f.from)+" – "+scale.Moment(f.to))
 		}
 	}
 	return out

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/trace"
 )
 
@@ -146,7 +147,7 @@ func (r *Run) ratePlot(shape string, top int64, label string) *plot {
 
 // faultTrack shows when a fault acts; of one that comes and goes, when something is down.
 func (r *Run) faultTrack(f *Fault) track {
-	t := track{Name: f.Name, Note: f.Kind, Class: "fault", Span: r.axis.stretch(f.At, f.Until), Label: moment(f.At) + " to " + moment(f.Until)}
+	t := track{Name: f.Name, Note: f.Kind, Class: "fault", Span: r.axis.stretch(f.At, f.Until), Label: scale.Moment(f.At) + " to " + scale.Moment(f.Until)}
 	if f.Effect.Vacuous() && r.Verdict != "" {
 		t.Note += ", no effect"
 	}
@@ -235,7 +236,7 @@ const bandHeight = 76
 func (s *scales) latencyScale() (y func(float64) float64, ticks []float64, logarithmic bool) {
 	if s.slowest > 12*s.fastest {
 		above, _ := slices.BinarySearch(decades, time.Duration(max(s.fastest, 1))+1)
-		low, high := float64(decades[above-1]), float64(roundTime(time.Duration(s.slowest)))
+		low, high := float64(decades[above-1]), float64(scale.RoundTime(time.Duration(s.slowest)))
 		for _, d := range decades[above-1:] {
 			if float64(d) <= high {
 				ticks = append(ticks, float64(d))
@@ -244,7 +245,7 @@ func (s *scales) latencyScale() (y func(float64) float64, ticks []float64, logar
 		return func(v float64) float64 { return bandHeight - bandHeight*math.Log(max(v, low)/low)/math.Log(high/low) }, ticks, true
 	}
 	high := float64(s.slowest) * 1.2
-	step := float64(roundTime(time.Duration(high / 2.5)))
+	step := float64(scale.RoundTime(time.Duration(high / 2.5)))
 	for v := 0.0; v < high; v += step {
 		ticks = append(ticks, v)
 	}
@@ -352,7 +353,7 @@ func (r *Run) dropTracks(layerOf trace.Layer, heading string, s *scales) []track
 	for _, k := range kinds {
 		over := r.drops.by[k]
 		most := slices.Index(over, slices.Max(over))
-		label := k.reason.Brief() + ": " + human.Plural(over.sum(), "packet", "packets") + ", peak at " + moment(time.Duration(most)*r.axis.step)
+		label := k.reason.Brief() + ": " + human.Plural(over.sum(), "packet", "packets") + ", peak at " + scale.Moment(time.Duration(most)*r.axis.step)
 		p := r.ratePlot(area(over.rooted(), math.Sqrt(float64(s.drops)), dropHeight), s.drops, label)
 		all = append(all, track{Name: k.reason.Brief(), Note: human.Count(over.sum()) + nbsp + "total", Class: "drop", Plot: p})
 	}
@@ -366,13 +367,13 @@ type tick struct {
 }
 
 func (a axis) ticks() []tick {
-	every := roundTime(a.end / 6)
+	every := scale.RoundTime(a.end / 6)
 	if every >= 30*time.Second { // labels with two units are wider
-		every = roundTime(a.end / 5)
+		every = scale.RoundTime(a.end / 5)
 	}
 	var all []tick
 	for t := time.Duration(0); t <= a.end; t += every {
-		all = append(all, tick{a.share(t), moment(t)})
+		all = append(all, tick{a.share(t), scale.Moment(t)})
 	}
 	return all
 }

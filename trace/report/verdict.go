@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -34,7 +35,7 @@ const (
 func (r *Run) checks() []check {
 	var all []check
 	for _, e := range r.Expectations {
-		c := check{Name: e.Name, Expr: e.Expr, Found: abridged(e.Value), When: moment(e.At), Failed: e.Verdict != passed, rank: 1, at: e.At}
+		c := check{Name: e.Name, Expr: e.Expr, Found: abridged(e.Value), When: scale.Moment(e.At), Failed: e.Verdict != passed, rank: 1, at: e.At}
 		if e.Form == "at_end" {
 			c.When = "at the end, " + c.When
 		}
@@ -49,15 +50,15 @@ func (r *Run) checks() []check {
 	var held []string
 	for _, i := range r.Invariants {
 		if i.Verdict == failed {
-			all = append(all, check{Name: "Invariant violated: " + i.Name, Expr: "always", Found: i.Detail, When: moment(time.Duration(i.AtNS)), Failed: true})
+			all = append(all, check{Name: "Invariant violated: " + i.Name, Expr: "always", Found: i.Detail, When: scale.Moment(time.Duration(i.AtNS)), Failed: true})
 		} else if i.Verdict == vacuous {
-			all = append(all, check{Name: "Invariant " + i.Name, Found: i.Detail + " (vacuous)", When: moment(r.reached()), Failed: true, rank: 2})
+			all = append(all, check{Name: "Invariant " + i.Name, Found: i.Detail + " (vacuous)", When: scale.Moment(r.reached()), Failed: true, rank: 2})
 		} else {
 			held = append(held, i.Name)
 		}
 	}
 	if r.Stuck != "" {
-		all = append(all, check{Name: "The run got stuck", Expr: "simulated time advances", Found: r.Stuck, When: moment(r.reached()), Failed: true})
+		all = append(all, check{Name: "The run got stuck", Expr: "simulated time advances", Found: r.Stuck, When: scale.Moment(r.reached()), Failed: true})
 	}
 	if len(held) > 0 {
 		name := "All invariants held"
@@ -105,7 +106,7 @@ func (r *Run) lead() string {
 	default:
 		text = human.Count(int64(wrong)) + " of " + strconv.Itoa(n) + " expectations were not met."
 	}
-	return text + " " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links") + ", " + moment(r.reached()) + " of simulated time."
+	return text + " " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links") + ", " + scale.Moment(r.reached()) + " of simulated time."
 }
 
 func (r *Run) reached() time.Duration { return cmp.Or(r.Reached, r.mesh.Duration) }
@@ -207,9 +208,9 @@ func (r *Run) hints() []string {
 // when says at which times a fault is active.
 func (f *Fault) when() string {
 	if f.Every > 0 {
-		return moment(f.At) + " – " + moment(f.At+f.Lasts) + ", repeating every " + moment(f.Every)
+		return scale.Moment(f.At) + " – " + scale.Moment(f.At+f.Lasts) + ", repeating every " + scale.Moment(f.Every)
 	}
-	return moment(f.At) + " – " + moment(f.Until)
+	return scale.Moment(f.At) + " – " + scale.Moment(f.Until)
 }
 
 // happening is something at an instant that a reader can go to.
@@ -222,7 +223,7 @@ type happening struct {
 }
 
 func (r *Run) happens(t time.Duration, text string) happening {
-	return happening{At: moment(t), Step: min(r.axis.n, int(t/r.axis.step)+1), Text: text, t: t}
+	return happening{At: scale.Moment(t), Step: min(r.axis.n, int(t/r.axis.step)+1), Text: text, t: t}
 }
 
 // moments are those that matter: faults, misconduct, the first and the last to block

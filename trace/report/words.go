@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -71,71 +72,8 @@ func percent(part, of int64) string {
 	return human.Percent(float64(part)/max(float64(of), 1), 'f', decimals) + nbsp + "%"
 }
 
-// longTime is the shortest time that is written in minutes, hours and days.
-const longTime = 2 * time.Minute
-
-// lasting is a time in three significant digits, or in its two largest units if it is long.
-func lasting(ns int64) string {
-	switch d := time.Duration(ns); {
-	case d < longTime:
-		return inUnits(ns, 3)
-	case d < time.Hour:
-		return inClockUnits(d.Round(time.Second))
-	case d < day:
-		return inClockUnits(d.Round(time.Minute))
-	default:
-		return inClockUnits(d.Round(time.Hour))
-	}
-}
-
-// moment is an instant; it keeps more digits, as moments are told apart by them.
-func moment(t time.Duration) string {
-	switch {
-	case t == 0:
-		return "0" + nbsp + "s"
-	case t < longTime:
-		return inUnits(int64(t), 4)
-	case t < 1000*time.Second:
-		return inClockUnits(t.Round(time.Second / 10))
-	}
-	return inClockUnits(t.Round(time.Second))
-}
-
-// inClockUnits writes a time as "4 h 44 min 21 s", without the units that are zero.
-func inClockUnits(d time.Duration) string {
-	var parts []string
-	for _, unit := range []struct {
-		size time.Duration
-		name string
-	}{{day, "d"}, {time.Hour, "h"}, {time.Minute, "min"}} {
-		if d >= unit.size {
-			parts, d = append(parts, human.Count(int64(d/unit.size)), unit.name), d%unit.size
-		}
-	}
-	if d > 0 {
-		parts = append(parts, short(d.Seconds()), "s")
-	}
-	return strings.Join(parts, nbsp)
-}
-
-func inUnits(ns int64, digits int) string {
-	size, unit := 1.0, "ns"
-	switch {
-	case ns >= 1e9:
-		size, unit = 1e9, "s"
-	case ns >= 1e6:
-		size, unit = 1e6, "ms"
-	case ns >= 1e3:
-		size, unit = 1e3, "µs"
-	}
-	value := float64(ns) / size
-	places := max(0, digits-1-int(math.Floor(math.Log10(max(value, 1)))))
-	text := strconv.FormatFloat(value, 'f', places, 64)
-	if strings.Contains(text, ".") {
-		text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
-	}
-	return text + nbsp + unit
-}
+// lasting formats a duration.
+func lasting(ns int64) string { return scale.Duration(time.Duration(ns), 3) }
 
 // some lists words as a sentence does, of many the first few.
 func some(all []string, most int) string {

@@ -34,7 +34,7 @@ func (a *app) explainCommand() *cobra.Command {
 		Use:   "explain FILE",
 		Short: "Explain a failure, an event, a drop, a route, trust or a claim",
 		Long: `Explain why something happened, from cause to effect. By default, explain the first
-violated invariant or failed expectation.
+violated invariant or failed expectation. If nothing failed, list the lost messages.
 
 FILE is a scenario, a failure file or a trace. meshsim reruns the scenario, so a filtered
 trace gives the same answer as a complete one. The trace's checkpoints confirm that the
@@ -55,14 +55,14 @@ does not trust B, the answer names the missing evidence.`,
   meshsim explain abilene-partition --route Seattle NewYork --at 12s
   meshsim explain run.jsonl.zst --event 2210
   meshsim explain run.jsonl.zst --drop 2211
-  meshsim explain run.jsonl.zst --envelope 3f2a
+  meshsim explain run.jsonl.zst --envelope t1/3
   meshsim explain run.jsonl.zst --trust Alice Bob --at 12s
   meshsim explain run.jsonl.zst --claim 7c01`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.explain(cmd, args[0], f) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().StringVar(&f.envelope, "envelope", "", "follow the envelope with this `ID` or unique prefix")
+	cmd.Flags().StringVar(&f.envelope, "envelope", "", "follow the message with this `NAME`, such as t1/3 or t1/3@n2, or an envelope by its id or a prefix")
 	cmd.Flags().Var((*eventNumber)(&f.event), "event", "show the causal history of the event with number `SEQ`")
 	cmd.Flags().Var((*eventNumber)(&f.drop), "drop", "explain the packet drop with event number `SEQ`")
 	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at the time given by --at")
@@ -124,7 +124,11 @@ func explanation(cmd *cobra.Command, p *rerun.RecordedRun, o scenarios.Options, 
 			return x, err
 		}
 	}
-	return rerun.ExplainFailure(p)
+	x, err := rerun.ExplainFailure(p)
+	if errors.Is(err, rerun.ErrNothingFailed) {
+		return rerun.ExplainLosses(p)
+	}
+	return x, err
 }
 
 // explainPair explains something between the two nodes that a flag names, at a time if

@@ -26,6 +26,7 @@ type exportFlags struct {
 	to       string
 	out      string
 	table    string
+	envelope string
 	from     time.Duration
 	until    time.Duration
 	nodes    []string
@@ -69,6 +70,7 @@ can't be written; 130 interrupted, and no file was written.`,
 	cmd.Flags().Var((*timeFlag)(&f.until), "to-time", "omit events after `TIME`, such as 1.5s")
 	cmd.Flags().Var((*nameList)(&f.nodes), "nodes", "export only events that involve the nodes `A,B`")
 	cmd.Flags().StringSliceVar(&f.kinds, "kinds", nil, "export only events of the kinds `K,L`, such as envelope_dropped")
+	cmd.Flags().StringVar(&f.envelope, "envelope", "", "in a Lamport diagram, show only the message with this `NAME`, such as t1/3, or id")
 	cmd.Flags().BoolVar(&f.exact, "exact", false, "in csv, don't add an apostrophe to text that a spreadsheet would run as a formula")
 	for name, words := range map[string][]string{"to": exportFormats(), "table": export.TableNames(), "kinds": kindNames()} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
@@ -212,6 +214,8 @@ func (f *exportFlags) format() (*export.Format, error) {
 		return nil, fmt.Errorf("--table %s: %s has no tables; use csv or parquet", f.table, format.Name)
 	case f.table != "" && !slices.Contains(export.TableNames(), f.table):
 		return nil, fmt.Errorf("--table %s: unknown table; allowed: %s", f.table, strings.Join(export.TableNames(), " "))
+	case f.envelope != "" && format.Name != "lamport":
+		return nil, errors.New("--envelope: applies only to the format lamport")
 	case f.exact && format.Name != "csv":
 		return nil, fmt.Errorf("--exact: applies only to csv; %s never alters text", format.Name)
 	}
@@ -226,7 +230,7 @@ func (f *exportFlags) showsClasses() bool {
 
 // cut is what the flags choose of a run with these nodes.
 func (f *exportFlags) cut(names []string) (export.Cut, error) {
-	c := export.Cut{From: f.from, Until: f.until, Nodes: f.nodes}
+	c := export.Cut{From: f.from, Until: f.until, Nodes: f.nodes, Envelope: f.envelope}
 	var problems []error
 	if f.from < 0 || f.hasUntil && (f.until <= 0 || f.until < f.from) {
 		problems = append(problems, fmt.Errorf("--from-time %v, --to-time %v: invalid time range", f.from, f.until))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/cmd/meshsim/cli/internal/nodeview"
 	"meshsim/internal/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -148,9 +149,9 @@ func (p *printer) stateBefore(side string, b *rerun.Before, err error) {
 	}
 	p.Line("  state in run %s just before event #%d:", side, b.Seq)
 	for _, n := range b.Nodes {
-		p.Line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, upOrDown(&n), n.Arriving, n.Kept, n.Timers)
+		p.Line("    %s: %s, %d packets arriving, %d held, %d timers", n.ID, nodeview.UpOrDown(&n), n.Arriving, n.Kept, n.Timers)
 		for _, l := range n.Links {
-			p.Line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, linkStateText(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), console.Short(l.BusyNS))
+			p.Line("      to %s: %s, %s sent, %s dropped, busy %v", l.To, nodeview.LinkState(l.Now), human.Count(l.Transmissions), human.Count(l.Drops), console.Short(l.BusyNS))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -19,12 +20,17 @@ import (
 
 func (a *app) reportCommand() *cobra.Command {
 	var out string
+	var follow []string
 	cmd := &cobra.Command{
 		Use:   "report FILE|SCENARIO [SECOND]",
 		Short: "Write an HTML report of a run, or compare two runs",
 		Long: `Write an HTML report of a run: the verdict, message delivery and latency, the topology
 with its busiest and lossiest links, and a timeline. The report is a single file that
-works offline. Only the time slider and table sorting need JavaScript.
+works offline. Only the time slider, journeys and table sorting need JavaScript.
+
+The report lists a few lost messages for each cause, and the slowest ones. Choose one to
+see its journey on the map, or link to it as report.html#message=t1/3. --envelope adds
+other messages, up to 200.
 
 FILE is a trace or a failure file (.fail.toml). A SCENARIO is run first. With a SECOND
 argument, the report lists the differences and shows both runs side by side.
@@ -38,9 +44,10 @@ Exit status: 0 report written, whatever the verdict; 2 invalid input or write er
   meshsim report starter-1.fail.toml --out failure.html
   meshsim report before.jsonl.zst after.jsonl.zst --out change.html`,
 		Args: argCount(1, 2), ValidArgsFunction: completeScenarios,
-		RunE: func(_ *cobra.Command, args []string) error { return a.reportRuns(args, out) },
+		RunE: func(_ *cobra.Command, args []string) error { return a.reportRuns(args, out, follow) },
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the report to `FILE`, or - for stdout (default: NAME-SEED.html)")
+	cmd.Flags().StringArrayVar(&follow, "envelope", nil, "add the journey of the message with this `NAME`, such as t1/3, or id (repeatable)")
 	return cmd
 }
 
@@ -57,7 +64,7 @@ type reportedRun struct {
 	Digest   string `json:"digest"`
 }
 
-func (a *app) reportRuns(args []string, out string) error {
+func (a *app) reportRuns(args []string, out string, follow []string) error {
 	switch {
 	case out == "-" && a.json:
 		return errors.New("--json can't be combined with --out -: both write to stdout")
@@ -89,7 +96,7 @@ func (a *app) reportRuns(args []string, out string) error {
 	document := reported{Page: out}
 	var runs []*report.Run
 	for _, s := range subjects {
-		s.layout.Span = longest
+		s.layout.Span, s.layout.Follow = longest, follow
 		r, err := a.run(s, o)
 		if err != nil {
 			file.Abort()
@@ -199,6 +206,9 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	result, err := s.past.Play(c)
 	if err != nil {
 		return nil, err
+	}
+	if unknown := c.Unmatched(); len(unknown) > 0 {
+		return nil, fmt.Errorf("--envelope %s: there is no such message in this run", strings.Join(unknown, ", "))
 	}
 	r := &report.Run{Collector: c, Name: s.name, Notes: s.past.Notes, Compare: draw.Natural}
 	r.Arrange = func(marks []report.Mark) report.Layout { return graphview.Arrange(&s.layout, s.mesh, s.field, marks) }

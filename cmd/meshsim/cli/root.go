@@ -63,7 +63,7 @@ There are three ways to run many seeds:
   fuzz         looks for bugs with extra checks, and shrinks the failures it finds
 
 Every flag has an environment variable: MESHSIM_SOME_FLAG sets --some-flag. The
-command line takes precedence.
+command line takes precedence. MESHSIM_RUNS applies only to fuzz.
 
 Exit status:
   0    passed

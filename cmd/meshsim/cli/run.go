@@ -18,8 +18,8 @@ import (
 // runFlags are the flags of `run`.
 type runFlags struct {
 	batchFlags
+	seedFlags
 	trace    traceFlags
-	seeds    string
 	out      string
 	noFile   bool // no .fail.toml
 	noRerun  bool // no further runs after a failure
@@ -44,8 +44,8 @@ scenarios, a folder or a pattern such as 'net-*.toml' print a table, worst verdi
 The worst verdict sets the exit status. In a folder, meshsim runs the *.toml files and
 skips failure files and subfolders.
 
---seeds runs one scenario with many seeds, and prints the pass rate and the spread of
-each metric. A seed that leaves a check unexercised is tolerated if another seed
+--seeds or --runs runs one scenario with many seeds, and prints the pass rate and the spread
+of each metric. A seed that leaves a check unexercised is tolerated if another seed
 passes, except with --strict.
 
 Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
@@ -62,7 +62,7 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 	f.batchFlags.register(cmd)
 	f.trace.register(cmd)
 	a.registerExec(cmd)
-	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run one scenario once for each seed in `FIRST..LAST`")
+	f.seedFlags.register(cmd, "run one scenario once for each seed in `FIRST..LAST`")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write failure files to `DIR`, which is created if needed")
 	cmd.Flags().BoolVar(&f.noFile, "no-file", false, "do not write a failure file")
 	cmd.Flags().BoolVar(&f.noRerun, "no-rerun", false, "do not rerun a failed scenario to find the cause")
@@ -90,7 +90,7 @@ func (a *app) runScenarios(args []string, f runFlags) error {
 	}
 	files, single, err := scenarioFiles(args)
 	outfile.Protect(files...) // one may fail, and be saved, before another is read
-	switch err = errors.Join(err, f.check()); {
+	switch err = errors.Join(err, f.check(), a.resolveSeeds(&f.seedFlags)); {
 	case err != nil:
 		return err
 	case f.seeds != "":

@@ -154,7 +154,11 @@ func (a *app) printSeeds(outcomes []*fileOutcome, found *sweep.Results) error {
 func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	p := a.printer()
 	runs, _ := found.Count()
-	p.Line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.Paint(a.verdictOfAll()), found.Points[0].PassedShare(), console.Plural(int64(runs), "run"), q.plan.Seeds)
+	if count := console.Plural(int64(runs), "run"); found.HasChecks() || a.quiet || a.status != exitPassed {
+		p.Line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.Paint(a.verdictOfAll()), found.Points[0].PassedShare(), count, q.plan.Seeds)
+	} else {
+		p.Line("%s: %s, seeds %v  (%s)", q.scenario.Name, count, q.plan.Seeds, onlyInvariants)
+	}
 	var seeds []string
 	for _, r := range q.results {
 		if !r.OK {

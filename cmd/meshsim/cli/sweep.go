@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
@@ -22,7 +23,9 @@ import (
 // sweepFlags are the flags of `sweep`.
 type sweepFlags struct {
 	shardFlags
-	out, seeds, compare, sort string
+	seedFlags
+	out, compare, sort, sites string
+	assume                    []string // for the file of --sites
 	vary, each, metrics       []string
 	workers                   int
 }
@@ -47,6 +50,14 @@ new runs are made.
 The summary and the report start with the metrics named by --metric, stop_when and the
 expectations. --compare pairs runs by seed and shows how these metrics change.
 
+--metric NAME=FORMULA adds a metric: any numeric expression of the expectation language,
+at the end of each run. A name that ends in _ns is shown as a time, and one that ends in
+_ratio as a percentage. Runs that lack a new formula are repeated.
+
+--sites NODE=FILE tries a node at each site of a table. Such a sweep, or one over a node's
+lat and lon or x and y, also draws its metrics on maps, as plots/METRIC.map.svg.
+With --sites, --assume applies to that table, unless it names another file.
+
 --vary-each tries every node or link for a key that names one. Values that make the
 scenario invalid are listed as skipped. --sort ranks the points by a metric or by passed,
 worst first: the lowest for measures of success, such as delivery_ratio, and otherwise the
@@ -58,16 +69,19 @@ a point exercised all checks; 130 interrupted.`,
   meshsim sweep detour --vary link.loss=0%,1%,5% --seeds 1..100
   meshsim sweep my.toml --compare routing.strategy=flood,gossip --metric links.bytes
   meshsim sweep my.toml --vary-each 'fault[0].nodes' --sort traffic.delivery_ratio
+  meshsim sweep my.toml --runs 30 --metric 'cost=links.bytes / traffic.delivered'
+  meshsim sweep my.toml --sites mast=candidates.csv
   meshsim sweep my.toml --shard 0/8 --out part-0`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.sweep(args[0], f) },
 	}
-	f.register(cmd)
+	f.shardFlags.register(cmd)
+	f.seedFlags.register(cmd, "run the seeds `FIRST..LAST` (default: the scenario's seeds)")
 	a.registerExec(cmd)
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write runs and results to `DIR` (default: NAME-sweep)")
-	cmd.Flags().StringVar(&f.seeds, "seeds", "", "run the seeds `FIRST..LAST` (default: the scenario's seeds)")
 	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "vary a key over the values in `KEY=A,B`, such as link.loss=0%,5% (repeatable)")
 	cmd.Flags().StringArrayVar(&f.each, "vary-each", nil, "vary `KEY` over all nodes or links, such as fault[0].nodes (repeatable)")
+	cmd.Flags().StringVar(&f.sites, "sites", "", "with `NODE=FILE`, try the node at each site in the file")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "like --vary `KEY=A,B`, and compare each value with the first")
 	registerMetric(cmd, &f.metrics, &f.sort)
 	registerWorkers(cmd, &f.workers)
@@ -111,33 +125,62 @@ shards must come from the same release of meshsim, which may be an older one.`,
 
 func registerMetric(cmd *cobra.Command, metrics *[]string, sort *string) {
 	cmd.Flags().StringVar(sort, "sort", "", "rank the points by `METRIC`, worst first; append :asc or :desc to set the direction")
-	cmd.Flags().StringArrayVar(metrics, "metric", nil, "show the metric `NAME` first in the summary and the report (repeatable)")
+	cmd.Flags().StringArrayVar(metrics, "metric", nil, "show the metric `NAME` first; NAME=FORMULA also defines it (repeatable)")
 }
 
 // highlight applies --metric and --sort.
 func highlight(plan *sweep.Plan, metrics []string, sort string) error {
 	var errs []error
+	for _, text := range metrics {
+		name, err := plan.Define(text)
+		if err == nil {
+			err = plan.Highlight(name)
+		}
+		if err != nil {
+			errs = append(errs, fmt.Errorf("--metric %s: %w", text, err))
+		}
+	}
 	if sort != "" {
 		if err := plan.SortBy(sort); err != nil {
 			errs = append(errs, fmt.Errorf("--sort %s: %w", sort, err))
 		}
 	}
-	for _, name := range metrics {
-		if err := plan.Highlight(name); err != nil {
-			errs = append(errs, fmt.Errorf("--metric %s: %w", name, err))
-		}
-	}
 	return errors.Join(errs...)
+}
+
+// plan returns the plan of a scenario's grid, with the sites of --sites.
+func (a *app) plan(s *scenarios.Scenario, f sweepFlags) (*sweep.Plan, error) {
+	if f.sites == "" {
+		return sweep.NewPlanForEach(s, f.each)
+	}
+	node, file, ok := strings.Cut(f.sites, "=")
+	if !ok {
+		return nil, fmt.Errorf("--sites %s: use NODE=FILE, such as mast=candidates.csv", f.sites)
+	}
+	sites, err := sweep.ReadSites(s, node, file, f.assume...)
+	if err != nil {
+		return nil, fmt.Errorf("--sites %s: %w", f.sites, err)
+	}
+	for _, note := range sites.Notes {
+		a.stderrLine("%s", note)
+	}
+	outfile.Protect(file)
+	return sweep.NewPlanAtSites(s, f.each, sites)
 }
 
 func (a *app) sweep(name string, f sweepFlags) error {
 	part, err := f.chosen()
-	err = errors.Join(err, checkWorkers(f.workers))
+	err = errors.Join(err, checkWorkers(f.workers), a.resolveSeeds(&f.seedFlags))
 	if a.seed != "" {
 		err = errors.Join(err, errors.New("--seed: a sweep runs a range of seeds; use --seeds FIRST..LAST"))
 	}
 	if err != nil {
 		return err
+	}
+	if _, file, ok := strings.Cut(f.sites, "="); ok { // the scenario would refuse assumptions about a file that it doesn't name
+		forScenario := func(word string) bool { return strings.Contains(word, ":") && !strings.HasPrefix(word, file+":") }
+		f.assume = slices.DeleteFunc(slices.Clone(a.assume), forScenario)
+		a.assume = slices.DeleteFunc(a.assume, func(word string) bool { return !forScenario(word) })
 	}
 	s, err := a.load(name)
 	if err != nil {
@@ -147,7 +190,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if err != nil {
 		return err
 	}
-	plan, err := sweep.NewPlanForEach(s, f.each)
+	plan, err := a.plan(s, f)
 	if err != nil {
 		return err
 	}
@@ -295,7 +338,12 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	a.printNotes(notes)
 	p := a.printer()
 	runs, failed := r.Count()
-	p.Line("%s: %s  (%s at %s, %d did not pass)", r.Plan.Scenario, p.Paint(a.verdictOfAll()), console.Plural(int64(runs), "run"), console.Plural(int64(len(r.Points)), "point"), failed)
+	size := console.Plural(int64(runs), "run") + " at " + console.Plural(int64(len(r.Points)), "point")
+	if r.HasChecks() || a.quiet || a.status != exitPassed {
+		p.Line("%s: %s  (%s, %d did not pass)", r.Plan.Scenario, p.Paint(a.verdictOfAll()), size, failed)
+	} else {
+		p.Line("%s: %s  (%s)", r.Plan.Scenario, size, onlyInvariants)
+	}
 	if !a.quiet {
 		printVacuousPoints(p, r)
 		p.Lines("", r.Text(differences, a.verbose))

@@ -32,6 +32,9 @@ type topologyFlags struct {
 	out      string
 	time     string        // --at as given
 	at       time.Duration // −1: over the whole run
+
+	maxLength string // as given
+	maxMetres float64
 }
 
 // maxPaths bounds --paths: nobody reads more.
@@ -73,8 +76,9 @@ their route, then by the mean latency added to the remaining pairs.
 
 --suggest picks new two-way links between unlinked nodes, one at a time. Each is the link
 that most reduces the sum of pairs cut over all single failures; ties go to the shortest
-if nodes have positions. With --cut, --rank and --suggest apply to the remaining graph.
-Both omit the list of all routes from -v and --json.
+if nodes have positions. --max-length excludes longer links. Each suggestion comes with
+alternatives, shorter ones first, and --out draws it. With --cut, --rank and --suggest
+apply to the remaining graph. Both omit the list of all routes from -v and --json.
 
 --from and --to show the best paths between two nodes, the number of link-disjoint paths
 and the minimum cut. With --cut, they apply to the remaining graph.
@@ -83,8 +87,9 @@ and the minimum cut. With --cut, they apply to the remaining graph.
 they receive, as inspect does.
 
 --format draws the graph as SVG, or writes it as DOT, GraphML or Web4 JSON (web4). Cut
-points and bridges are red, and each community has its own colour. --format peers lists
-the nodes with their addresses.`
+points and bridges are red, and each community has its own colour. --format geojson writes
+nodes and links with their measures, for QGIS and web maps. --format peers lists the nodes
+with their addresses.`
 
 func (a *app) topologyCommand() *cobra.Command {
 	var f topologyFlags
@@ -94,7 +99,7 @@ func (a *app) topologyCommand() *cobra.Command {
 		Long:  topologyHelp,
 		Example: `  meshsim topology abilene-partition
   meshsim topology network.csv --json | jq .articulation_points
-  meshsim topology sites.csv links.csv --suggest 2
+  meshsim topology sites.csv links.csv --suggest 2 --max-length 5km --out plan.svg
   meshsim topology abilene-partition --cut Denver --cut Atlanta-Houston
   meshsim topology abilene-partition --from Seattle --to NewYork --paths 5
   meshsim topology abilene-partition --rank --add Seattle-Chicago
@@ -105,10 +110,8 @@ func (a *app) topologyCommand() *cobra.Command {
 		Args:              argCount(1, mostNetworkFiles),
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := f.readAt(cmd.Flags().Changed("at")); err != nil {
-				return err
-			}
-			if err := f.check(cmd.Flags().Changed("paths"), cmd.Flags().Changed("suggest")); err != nil {
+			changed := cmd.Flags().Changed
+			if err := errors.Join(f.readAt(changed("at")), f.readMaxLength(), f.check(changed("paths"), changed("suggest"))); err != nil {
 				return err
 			}
 			if f.trust && scenarios.IsNetworkFile(args[0]) {
@@ -129,6 +132,7 @@ func (f *topologyFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&f.add, "add", nil, "add the `LINK` a-b, or a->b in one direction (repeatable)")
 	cmd.Flags().BoolVar(&f.rank, "rank", false, "rank all single node and link failures, worst first")
 	cmd.Flags().IntVar(&f.suggest, "suggest", 0, "suggest up to `N` new links that reduce the effect of single failures")
+	cmd.Flags().StringVar(&f.maxLength, "max-length", "", "suggest only links of up to this `DISTANCE`, such as 5km")
 	cmd.Flags().StringVar(&f.from, "from", "", "show paths from `NODE`, with --to")
 	cmd.Flags().StringVar(&f.to, "to", "", "show paths to `NODE`, with --from")
 	cmd.Flags().IntVar(&f.paths, "paths", 3, "show `K` paths")
@@ -181,8 +185,10 @@ func (a *app) topology(names []string, f topologyFlags) error {
 		return errors.New("--json can't be combined with --format or --out")
 	case format != "" && (len(f.cut) > 0 || f.from != ""):
 		return errors.New("--format and --out draw the whole graph, so they can't be combined with --cut, --from or --to")
-	case format != "" && (f.rank || f.suggest > 0):
-		return errors.New("--format and --out can't be combined with --rank or --suggest; to draw a suggested link, pass it to --add")
+	case format != "" && f.rank:
+		return errors.New("--format and --out can't be combined with --rank")
+	case f.suggest > 0 && !slices.Contains([]string{"", "svg", "geojson"}, format):
+		return errors.New("only svg and geojson can show --suggest; for other formats, pass the suggested link to --add")
 	}
 	s, err := a.loadTopology(names...)
 	if err != nil {
@@ -210,6 +216,8 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	v := &graphview.View{Scenario: s.Name, Seed: uint64(s.Seed), Added: added, Graph: g, Random: s.Topology.Random()}
 	if scenarios.IsNetworkFile(name) {
 		v.Scenario = filepath.Base(name)
+	} else if s.Name == "scenario" && name != "-" { // the default
+		v.Title = strings.TrimSuffix(filepath.Base(name), filepath.Ext(name))
 	}
 	if f.at >= 0 {
 		at := f.at.Nanoseconds()

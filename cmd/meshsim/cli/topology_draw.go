@@ -17,6 +17,7 @@ import (
 var topologyFormats = map[string]func(*draw.Picture, io.Writer) error{
 	"svg":     (*draw.Picture).SVG,
 	"dot":     (*draw.Picture).DOT,
+	"geojson": (*draw.Picture).GeoJSON,
 	"graphml": (*draw.Picture).GraphML,
 	"peers":   (*draw.Picture).Peers,
 	"web4":    (*draw.Picture).Web4,
@@ -34,6 +35,9 @@ func (f *topologyFlags) formatOf() (string, error) {
 	}
 	if _, known := topologyFormats[format]; !known && (f.format != "" || f.out != "") {
 		hint := ""
+		if slices.Contains([]string{"png", "pdf", "eps"}, format) {
+			hint = fmt.Sprintf("; write map.svg and convert it, for example with rsvg-convert -z 3 -f %[1]s -o map.%[1]s map.svg", format)
+		}
 		if slices.Contains(scenarios.ImportFormats, f.format) {
 			hint = fmt.Sprintf("; --format is for output: to read a network file from stdin, use scenario import - --format %s", f.format)
 		}
@@ -57,5 +61,10 @@ func (a *app) draw(v *graphview.View, mesh *scenarios.Mesh, format, out string) 
 		file.Abort()
 		return withFile(out, err)
 	}
-	return withFile(out, file.Commit())
+	if err := file.Commit(); err != nil || v.Suggestions == nil {
+		return withFile(out, err)
+	}
+	text := a.printer()
+	v.PrintSuggestions(&text.Printer)
+	return text.Err
 }

@@ -1,15 +1,35 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"math"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 const maxSuggestions = 100 // bounds --suggest
+
+// readMaxLength reads --max-length.
+func (f *topologyFlags) readMaxLength() error {
+	if f.maxLength == "" {
+		return nil
+	}
+	length, err := schema.ParseDistance(f.maxLength)
+	switch f.maxMetres = float64(length) / 1e6; {
+	case f.suggest == 0:
+		return errors.New("--max-length needs --suggest N")
+	case err != nil:
+		return fmt.Errorf("--max-length %s: %w", f.maxLength, err)
+	case length <= 0:
+		return fmt.Errorf("--max-length %s: must be positive", f.maxLength)
+	}
+	return nil
+}
 
 // findWeakPoints computes what --rank and --suggest ask for, in the graph that --cut leaves.
 func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, left *graph.Graph) (err error) {
@@ -19,7 +39,8 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 	}
 	if err == nil && f.suggest > 0 {
 		flag = "--suggest"
-		v.Suggestions, err = mesh.SuggestLinks(left, f.suggest, f.all)
+		v.MaxMetres = f.maxMetres
+		v.Suggestions, err = mesh.SuggestLinksWithin(left, f.suggest, cmp.Or(f.maxMetres/1000, math.Inf(1)), f.all)
 		v.NoLinkHelps = len(v.Suggestions) < f.suggest
 	}
 	if errors.As(err, new(*graph.CostError)) {

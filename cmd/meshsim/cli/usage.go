@@ -25,7 +25,7 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 			problems = append(problems, scenarios.Problem{File: "--" + f.Name, Message: "can't be empty"})
 		}
 		value := os.Getenv(variable(f.Name))
-		if value == "" || f.Changed || slices.Contains([]string{"help", "seed", "version"}, f.Name) {
+		if _, exempt := f.Annotations[withoutVariable]; exempt || value == "" || f.Changed || slices.Contains([]string{"help", "seed", "version"}, f.Name) {
 			return
 		}
 		f.Changed = true
@@ -40,6 +40,9 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 	}
 	return nil
 }
+
+// withoutVariable annotates a flag that the environment does not set.
+const withoutVariable = "without variable"
 
 // variable returns the environment variable for a flag.
 func variable(flag string) string {
@@ -97,6 +100,12 @@ func unknownCommand(cmd *cobra.Command, word string) error {
 	hint := ""
 	if near := cmd.SuggestionsFor(word); len(near) > 0 {
 		hint = fmt.Sprintf(" (did you mean %q?)", near[0])
+	}
+	for _, group := range cmd.Commands() {
+		if found, _, _ := group.Find([]string{word}); found != group {
+			hint = fmt.Sprintf(" (did you mean %q?)", group.Name()+" "+found.Name())
+			break
+		}
 	}
 	return fmt.Errorf("%s has no command %q; %s%s", cmd.CommandPath(), word, allowedCommands(cmd), hint)
 }

@@ -15,6 +15,9 @@ func NewDisk() (*Disk, error) {
 // LosePower does nothing.
 func (*Disk) LosePower(uint64) {}
 
+// Sizes returns nil.
+func (*Disk) Sizes() map[string]int64 { return nil }
+
 // Close does nothing.
 func (*Disk) Close() {}
 

@@ -3,10 +3,11 @@ package draw
 import (
 	"math"
 	"slices"
-	"strconv"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/scale"
+	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 )
 
@@ -51,6 +52,18 @@ func NewField(tracks []mobility.Track, end time.Duration) *Field {
 	return f
 }
 
+// FixedField returns the field of nodes that stand at their places, on Earth or on a plane.
+func FixedField(nodes []Node) *Field {
+	if len(nodes) > 0 && nodes[0].Place.Kind == netmodel.OnEarth {
+		return NewField(Project(nodes), 0)
+	}
+	tracks := make([]mobility.Track, len(nodes))
+	for i, n := range nodes {
+		tracks[i] = mobility.Track{{X: n.Place.X, Y: n.Place.Y}}
+	}
+	return NewField(tracks, 0)
+}
+
 // Project maps nodes on Earth to a plane whose origin is their centre. The projection is
 // azimuthal equidistant, which also works near the poles and across the 180th meridian.
 func Project(nodes []Node) []mobility.Track {
@@ -67,11 +80,11 @@ func Project(nodes []Node) []mobility.Track {
 		sinLat, cosLat := math.Sincos(float64(n.Place.Y) * radians)
 		sinLon, cosLon := math.Sincos(float64(n.Place.X)*radians - math.Atan2(y, x))
 		east, north := cosLat*sinLon, cosCentre*sinLat-sinCentre*cosLat*cosLon
-		scale := earthRadius * mobility.Metre
+		size := earthRadius * mobility.Metre
 		if sin := math.Hypot(east, north); sin > 0 {
-			scale *= math.Atan2(sin, sinCentre*sinLat+cosCentre*cosLat*cosLon) / sin
+			size *= math.Atan2(sin, sinCentre*sinLat+cosCentre*cosLat*cosLon) / sin
 		}
-		tracks[i] = mobility.Track{{X: int64(math.Round(east * scale)), Y: int64(math.Round(north * scale))}}
+		tracks[i] = mobility.Track{{X: int64(math.Round(east * size)), Y: int64(math.Round(north * size))}}
 	}
 	return tracks
 }
@@ -126,7 +139,7 @@ func (f *Field) fit(b box) *Map {
 	}
 	m := &Map{field: f, scale: min((b.right-b.left)/width, (b.bottom-b.top)/height)}
 	m.origin, m.height = point{(b.left + b.right - width*m.scale) / 2, b.top}, height*m.scale
-	metres := roundDown((b.right - b.left) / 4 / m.scale)
+	metres := scale.RoundDown((b.right - b.left) / 4 / m.scale)
 	m.Bar, m.BarText = metres*m.scale, Distance(metres)
 	return m
 }
@@ -165,22 +178,5 @@ func (m *Map) nodes(t time.Duration) []point {
 	return at
 }
 
-// roundDown returns the largest 1, 2 or 5 · 10ⁿ that is not above v.
-func roundDown(v float64) float64 {
-	power := math.Pow(10, math.Floor(math.Log10(v)))
-	for _, digit := range []float64{5, 2} {
-		if digit*power <= v {
-			return digit * power
-		}
-	}
-	return power
-}
-
 // Distance formats metres with three significant digits, as "250 m" or "1.25 km".
-func Distance(metres float64) string {
-	metres, _ = strconv.ParseFloat(strconv.FormatFloat(metres, 'g', 3, 64), 64)
-	if metres >= 1000 {
-		return strconv.FormatFloat(metres/1000, 'f', -1, 64) + " km"
-	}
-	return strconv.FormatFloat(metres, 'f', -1, 64) + " m"
-}
+func Distance(metres float64) string { return scale.Distance(metres) }

@@ -42,9 +42,8 @@ func layout(p *Picture, edges []edge) []point {
 	return points
 }
 
-// knownPlaces returns the places of the nodes, if all have one of the same kind. They are
-// scaled so that the mean distance suits the edge length.
-func knownPlaces(nodes []Node) ([]point, bool) {
+// planar returns the places of the nodes on a plane, if all have one of the same kind.
+func planar(nodes []Node) ([]point, bool) {
 	points := make([]point, len(nodes))
 	var south, north int64 = math.MaxInt64, math.MinInt64
 	for i, n := range nodes {
@@ -59,6 +58,26 @@ func knownPlaces(nodes []Node) ([]point, bool) {
 		for i := range points {
 			points[i].x *= math.Cos(middle)
 		}
+	}
+	return points, true
+}
+
+// extent returns the longer side of the nodes' area in metres, or 0 if it is unknown.
+func extent(nodes []Node) float64 {
+	points, ok := planar(nodes)
+	if !ok || len(nodes) == 0 {
+		return 0
+	}
+	metres := map[netmodel.PlaceKind]float64{netmodel.OnEarth: earthRadius * math.Pi / 180 / 1e7, netmodel.OnPlane: 1e-6}
+	low, high := bounds(points)
+	return max(high.x-low.x, high.y-low.y) * metres[nodes[0].Place.Kind]
+}
+
+// knownPlaces scales the result of planar so that the mean distance suits the edge length.
+func knownPlaces(nodes []Node) ([]point, bool) {
+	points, ok := planar(nodes)
+	if !ok {
+		return nil, false
 	}
 	low, high := bounds(points)
 	span := max(high.x-low.x, high.y-low.y)

@@ -3,6 +3,7 @@ package draw
 import (
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"meshsim/netmodel"
@@ -17,6 +18,15 @@ type Picture struct {
 
 	Field *Field        // nil if the nodes have no positions to scale
 	At    time.Duration // the time at which the nodes of a field are shown
+
+	Proposals []Proposal // only SVG and GeoJSON show them
+	Ramp      *Ramp      // nil unless nodes have a Value
+}
+
+// Proposal is a link that does not exist yet.
+type Proposal struct {
+	A, B   int     // indices in Nodes
+	Metres float64 // 0 if the length is unknown
 }
 
 // Node is one node.
@@ -32,6 +42,13 @@ type Node struct {
 
 	Group int  // nodes of a group have the same colour
 	Cut   bool // articulation point: its loss splits the graph
+
+	Value    *float64           // of a candidate site, which Picture.Ramp colours
+	Measures map[string]float64 // for GeoJSON
+}
+
+func (n *Node) isRouter() bool {
+	return n.Kind == "router" || strings.HasPrefix(n.Role, "router") || n.Role == "repeater"
 }
 
 // Link is one direction of a link.
@@ -44,6 +61,9 @@ type Link struct {
 
 	Radio bool     // a radio link, to which Latency and Bandwidth don't apply
 	Level *float64 // of a radio link, in dBm; nil if it is unknown
+
+	Added    bool               // to the scenario's links
+	Measures map[string]float64 // of both directions together, for GeoJSON
 }
 
 // edge is the link between two nodes, in one direction or both.

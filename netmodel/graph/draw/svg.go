@@ -8,24 +8,27 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
+	"meshsim/internal/scale"
 	"meshsim/internal/xmlout"
 )
 
 // These are the measures of a picture, in pixels.
 const (
-	edgeLength       = 78.0 // desired between neighbours
-	margin           = 60.0
-	header           = 56.0 // title and caption
-	footer           = 34.0 // legend
-	legendRow        = 22.0 // a further row, for radios
-	radius           = 8.0  // of a node
-	fontSize         = 12.0
-	minWidth         = 420.0  // of the picture
-	maxSide          = 1300.0 // of the longer side, unless names would collide
-	minEdge          = 44.0   // edge length in a picture that would exceed maxSide
-	minGap           = 2.6 * radius
-	maxLabelledEdges = 40 // with more edges, their latencies would hide the graph
+	edgeLength          = 78.0 // desired between neighbours
+	margin              = 60.0
+	header              = 56.0 // title and caption
+	footer              = 34.0 // legend
+	legendRow           = 22.0 // each further row of the legend
+	radius              = 8.0  // of a node
+	fontSize            = 12.0
+	minWidth            = 420.0  // of the picture
+	maxSide             = 1300.0 // of the longer side, unless names would collide
+	minEdge             = 44.0   // edge length in a picture that would exceed maxSide
+	minGap              = 2.6 * radius
+	maxNamedBesideSites = 30
+	maxLabelledEdges    = 40 // with more edges, their latencies would hide the graph
 )
 
 // palette is that of Okabe and Ito, which colour-blind readers can tell apart too.
@@ -35,6 +38,11 @@ const (
 	ink        = "#222222"
 	lineColour = "#9aa5b1"
 	warning    = "#c81d25" // cut points and bridges
+	otherNode  = "#b8c0c8" // beside candidate sites
+
+	bridgeStyle   = ` stroke="` + warning + `" stroke-width="2.4"`
+	newStyle      = ` stroke="#007a58" stroke-width="4"`
+	proposalStyle = newStyle + ` stroke-dasharray="9 4"`
 )
 
 // SVG draws the graph. Nodes are at their known places, or where stress majorization puts
@@ -42,7 +50,7 @@ const (
 func (p *Picture) SVG(w io.Writer) error {
 	edges := p.edges()
 	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, caption: p.Caption, radios: p.hasRadios()}
-	if len(p.Links) > 0 && s.sameLatency() && !s.radios {
+	if len(p.Links) > 0 && s.sameLatency() && !s.radios && p.Ramp == nil {
 		s.caption += ", " + shortLatency(p.Links[0].Latency) + " per link"
 	}
 	if p.Field != nil {
@@ -51,10 +59,9 @@ func (p *Picture) SVG(w io.Writer) error {
 		s.at = layout(p, edges)
 		s.fit()
 	}
-	height := s.height
-	if s.radios {
-		height += legendRow
-	}
+	s.width = max(s.width, 9.5*float64(utf8.RuneCountInString(p.Title))+margin)
+	legend := s.legendRows()
+	height := s.height + legendRow*float64(max(len(legend)-1, 0))
 	fmt.Fprintf(s.out, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\" font-family=\"Liberation Sans, Arial, sans-serif\" font-size=\"%.0f\">\n",
 		s.width, height, s.width, height, fontSize)
 	fmt.Fprintf(s.out, "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n", xmlout.Escape(p.Title))
@@ -62,14 +69,15 @@ func (p *Picture) SVG(w io.Writer) error {
 	fmt.Fprintf(s.out, "<text x=\"%.0f\" y=\"46\" fill=\"#555555\">%s</text>\n", margin/2, xmlout.Escape(s.caption))
 	if p.Field != nil {
 		s.drawField()
+	} else if s.metres > 0 {
+		metres := scale.RoundDown(s.width / 5 * s.metres)
+		s.scaleBar(metres/s.metres, "about "+Distance(metres))
 	}
 	s.drawEdges()
+	s.drawProposals()
 	s.drawNodes()
 	s.drawLabels()
-	s.legend()
-	if s.radios {
-		s.radioLegend()
-	}
+	s.drawLegend(legend)
 	fmt.Fprintln(s.out, "</svg>")
 	return s.out.Flush()
 }
@@ -83,23 +91,27 @@ type sheet struct {
 	width, height float64
 	radius        float64 // of a node
 	caption       string
-	ground        *Map // nil without a field
-	radios        bool // the picture has radio links
+	ground        *Map    // nil without a field
+	metres        float64 // per pixel, if nodes outside a field are at their places; else 0
+	radios        bool    // the picture has radio links
 }
 
 // fit scales positions from edge lengths to pixels, and pushes apart nodes that overlap.
 func (s *sheet) fit() {
 	s.radius = radius
 	low, high := bounds(s.at)
-	scale := edgeLength
-	if wide := (high.x - low.x) * scale; wide > 0 && wide < minWidth-2*margin {
-		scale *= min(3, (minWidth-2*margin)/wide)
+	zoom := edgeLength
+	if wide := (high.x - low.x) * zoom; wide > 0 && wide < minWidth-2*margin {
+		zoom *= min(3, (minWidth-2*margin)/wide)
 	}
-	if side := max(high.x-low.x, high.y-low.y); side*scale > maxSide-2*margin {
-		scale = min(scale, max(minEdge, (maxSide-2*margin)/side))
+	if side := max(high.x-low.x, high.y-low.y); side*zoom > maxSide-2*margin {
+		zoom = min(zoom, max(minEdge, (maxSide-2*margin)/side))
 	}
 	for i := range s.at {
-		s.at[i] = point{(s.at[i].x - low.x) * scale, (s.at[i].y - low.y) * scale}
+		s.at[i] = point{(s.at[i].x - low.x) * zoom, (s.at[i].y - low.y) * zoom}
+	}
+	if span := max(high.x-low.x, high.y-low.y); span > 0 {
+		s.metres = extent(s.picture.Nodes) / (span * zoom)
 	}
 	separate(s.at, minGap)
 	low, high = bounds(s.at)
@@ -108,6 +120,9 @@ func (s *sheet) fit() {
 	}
 	s.width = max(minWidth, high.x-low.x+2*margin, float64(len(s.caption))*6.6+margin)
 	s.height = header + high.y - low.y + margin + footer
+	if s.metres > 0 {
+		s.height += legendRow // for the scale bar
+	}
 	if spare := s.width - (high.x - low.x) - 2*margin; spare > 0 {
 		for i := range s.at {
 			s.at[i].x += spare / 2
@@ -152,8 +167,10 @@ func (s *sheet) drawEdges() {
 		e := &s.edges[i]
 		a, b := s.at[e.a], s.at[e.b]
 		style := ""
-		if e.anyLink().Bridge {
-			style = fmt.Sprintf(" stroke=\"%s\" stroke-width=\"2.4\"", warning)
+		if e.anyLink().Added {
+			style = newStyle
+		} else if e.anyLink().Bridge {
+			style = bridgeStyle
 		} else if s.radios && !e.anyLink().Radio {
 			style = wireStyle
 		}
@@ -167,6 +184,13 @@ func (s *sheet) drawEdges() {
 		}
 	}
 	fmt.Fprintln(s.out, "</g>")
+}
+
+func (s *sheet) drawProposals() {
+	for _, p := range s.picture.Proposals {
+		a, b := s.at[p.A], s.at[p.B]
+		fmt.Fprintf(s.out, "<path d=\"M%.1f %.1fL%.1f %.1f\"%s/>\n", a.x, a.y, b.x, b.y, proposalStyle)
+	}
 }
 
 // drawLabels writes the names of the nodes and, in a small graph, the latencies of its
@@ -195,7 +219,11 @@ func (s *sheet) nodeLabels() (*labeller, []label) {
 	l := &labeller{at: s.at, radius: s.radius, font: fontSize, edges: s.edges, paper: box{2, header, s.width - 2, s.height - footer}}
 	var names []label
 	for i := range s.picture.Nodes {
-		names = append(names, l.nodeLabel(i, s.picture.Nodes[i].displayName()))
+		name := s.picture.Nodes[i].displayName()
+		if s.picture.Ramp != nil && s.picture.Nodes[i].Value == nil && len(s.at) > maxNamedBesideSites {
+			name = "" // the values of the sites matter more
+		}
+		names = append(names, l.nodeLabel(i, name))
 	}
 	return l, names
 }
@@ -327,27 +355,25 @@ func (s *sheet) drawNodes() {
 		if degree[i] == 1 {
 			links = "link"
 		}
-		fmt.Fprintf(s.out, "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\"%s><title>%s, %s, %d %s</title></circle>\n",
-			s.at[i].x, s.at[i].y, s.radius, palette[n.Group%len(palette)], style, xmlout.Escape(text), n.Kind, degree[i], links)
+		text += fmt.Sprintf(", %s, %d %s", n.Kind, degree[i], links)
+		fill, r := palette[n.Group%len(palette)], s.radius
+		switch ramp := s.picture.Ramp; {
+		case ramp != nil && n.Value != nil:
+			fill, text = ramp.colour(*n.Value), n.ID
+		case ramp != nil:
+			fill, r, style = otherNode, r/2, ` stroke="none"`
+		}
+		if n.isRouter() {
+			fmt.Fprintln(s.out, routerMark(s.at[i], r))
+		}
+		fmt.Fprintf(s.out, "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\"%s><title>%s</title></circle>\n",
+			s.at[i].x, s.at[i].y, r, fill, style, xmlout.Escape(text))
 	}
 	fmt.Fprintln(s.out, "</g>")
 }
 
-// legend explains what is red, if anything is.
-func (s *sheet) legend() {
-	x, y := margin/2, s.height-14
-	cut, bridge := false, false
-	for _, n := range s.picture.Nodes {
-		cut = cut || n.Cut
-	}
-	for _, l := range s.picture.Links {
-		bridge = bridge || l.Bridge
-	}
-	if cut {
-		fmt.Fprintf(s.out, "<circle cx=\"%.0f\" cy=\"%.0f\" r=\"6\" fill=\"white\" stroke=\"%s\" stroke-width=\"3\"/><text x=\"%.0f\" y=\"%.0f\" fill=\"%s\">single point of failure (cut point)</text>\n", x+6, y-4, warning, x+20, y, ink)
-		x += 240
-	}
-	if bridge {
-		fmt.Fprintf(s.out, "<line x1=\"%.0f\" y1=\"%.0f\" x2=\"%.0f\" y2=\"%.0f\" stroke=\"%s\" stroke-width=\"2.4\"/><text x=\"%.0f\" y=\"%.0f\" fill=\"%s\">bridge</text>\n", x, y-4, x+24, y-4, warning, x+32, y, ink)
-	}
+// routerMark returns the dark square behind a router of this radius.
+func routerMark(at point, r float64) string {
+	r += 2
+	return fmt.Sprintf(`<rect x="%.1f" y="%.1f" width="%.0f" height="%.0f" fill="%s"/>`, at.x-r, at.y-r, 2*r, 2*r, ink)
 }

@@ -8,17 +8,22 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 )
 
 // chart shows a metric at all points: one key along the axis, one as lines, and a panel
 // for each combination of the others. Error bars are confidence intervals.
 type chart struct {
 	Metric        string
+	Title         string // with the unit
 	Aliases       string // other metrics with the same values
 	Width, Height int
 	XKey, LineKey string // "" if there is none
+	Slanted       bool   // the labels of the x axis don't fit side by side
+	KeyY          int    // of XKey in a panel
 	Panels        []panel
 	Legend        []legendEntry
 	LegendY       int
@@ -53,19 +58,22 @@ type chartPoint struct {
 }
 
 type legendEntry struct {
-	X            int
+	X, Y         int
 	Colour, Mark string
 	Text         string
 }
 
-// Measures of a panel in px.
+// Measures of a panel in px. At the width of a paper's column, its text has about 7 pt.
 const (
-	chartWidth  = 640
-	panelHeight = 250
-	plotLeft    = 78
-	plotRight   = 625
-	plotTop     = 26
-	plotBottom  = 205
+	chartWidth  = 480
+	panelHeight = 290
+	slantHeight = 56 // further room for slanted labels
+	plotLeft    = 56
+	plotRight   = 470
+	plotTop     = 52
+	plotBottom  = 240
+	charWidth   = 7
+	legendRow   = 20
 )
 
 // colours can be told apart by people who are colour-blind, on light and dark ground
@@ -126,28 +134,45 @@ func (r *Results) chart(m metric) *chart {
 		at[i] = m.summarize(r.Points[i].Runs, Confidence)
 	}
 	a := r.axes()
-	c := &chart{Metric: m.name, Width: chartWidth, XKey: r.keyName(a.x), LineKey: r.keyName(a.line)}
-	scale := newScale(at)
+	y := newYAxis(m, at)
+	c := &chart{Metric: m.name, Title: m.title(), Width: chartWidth, XKey: capitalized(words(r.keyName(a.x))), LineKey: words(r.keyName(a.line))}
+	if y.unit.Name != "" {
+		c.Title += " (" + y.unit.Name + ")"
+	}
+	columns, height := r.valuesOf(a.x), panelHeight
+	_, width := placeColumns(columns)
+	if c.Slanted = slices.ContainsFunc(columns, func(text string) bool { return float64(textWidth(text)) > width }); c.Slanted {
+		height += slantHeight
+	}
 	groups, titles := r.panelsOf(a)
 	for i, points := range groups {
-		p := panel{Title: titles[i], Y: i * panelHeight}
-		for v := scale.first; v <= scale.top+scale.step/1000; v += scale.step {
-			p.Ticks = append(p.Ticks, mark{scale.y(v), m.format(cleaned(v, scale.step))})
+		p := panel{Title: titles[i], Y: i * height}
+		for _, tick := range y.ticks {
+			p.Ticks = append(p.Ticks, mark{y.at(tick * y.unit.Size), tickText(tick)})
 		}
-		r.fillPanel(&p, m, a, points, at, scale)
+		r.fillPanel(&p, m, a, points, at, y)
 		c.Panels = append(c.Panels, p)
 	}
-	c.LegendY = len(groups) * panelHeight
-	c.Height = c.LegendY + 8
+	c.KeyY, c.LegendY, c.Height = height-10, len(groups)*height, len(groups)*height
 	if a.line >= 0 {
-		c.Height += 16
-		x := max(plotLeft, 12+7*len([]rune(c.LineKey)))
-		for i, text := range r.valuesOf(a.line) {
-			c.Legend = append(c.Legend, legendEntry{x, colours[i%len(colours)], symbols[i%len(symbols)], text})
-			x += 24 + 7*len([]rune(text))
-		}
+		c.addLegend(r.valuesOf(a.line))
 	}
 	return c
+}
+
+func textWidth(text string) int { return charWidth * utf8.RuneCountInString(text) }
+
+// addLegend lists the lines below the panels, in as many rows as they need.
+func (c *chart) addLegend(lines []string) {
+	x, y := 8+textWidth(c.LineKey), 0
+	for i, text := range lines {
+		if x+16+textWidth(text) > chartWidth {
+			x, y = 0, y+legendRow
+		}
+		c.Legend = append(c.Legend, legendEntry{x, y, colours[i%len(colours)], symbols[i%len(symbols)], text})
+		x += 24 + textWidth(text)
+	}
+	c.Height += y + legendRow
 }
 
 // panelsOf groups the points by the keys that are neither along the axis nor lines.
@@ -169,11 +194,13 @@ func (r *Results) panelsOf(a axes) (groups [][]int, titles []string) {
 	return groups, titles
 }
 
-func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summary, s scale) {
+func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summary, s yAxis) {
 	columns, lines := r.valuesOf(a.x), r.valuesOf(a.line)
 	centres, width := placeColumns(columns)
 	for i, text := range columns {
-		p.Labels = append(p.Labels, mark{rounded(centres[i]), human.Shorten(text, max(int(width/6.5), 3))})
+		if i%int(math.Ceil(minLabelGap/width)) == 0 {
+			p.Labels = append(p.Labels, mark{rounded(centres[i]), human.Shorten(text, max(int(width/charWidth), maxSlantedLabel))})
+		}
 	}
 	apart := min(9, width/float64(len(lines)+1)) // so that error bars don't cover each other
 	for l, name := range lines {
@@ -187,7 +214,7 @@ func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summa
 			low, high := errorBar(n)
 			c := chartPoint{
 				X: rounded(centres[x] + apart*(float64(l)-float64(len(lines)-1)/2)),
-				Y: s.y(n.Mean), Low: s.y(low), High: s.y(high), Mark: symbols[l%len(symbols)],
+				Y: s.at(n.Mean), Low: s.at(low), High: s.at(high), Mark: symbols[l%len(symbols)],
 				Text:       settingsText(r.Plan.Keys, r.Points[i].Values) + ": " + m.estimate(n),
 				Unreliable: !n.Reliable, Partial: n.N < n.Runs || n.Censored > 0,
 			}
@@ -214,10 +241,13 @@ func errorBar(s Summary) (low, high float64) {
 	return s.Low, s.High
 }
 
-// scale is a vertical axis with round steps.
-type scale struct{ first, top, step float64 }
+// yAxis is a vertical axis whose ticks are round in its unit.
+type yAxis struct {
+	unit  scale.Unit
+	ticks []float64
+}
 
-func newScale(at []Summary) scale {
+func newYAxis(m metric, at []Summary) yAxis {
 	low, high := math.Inf(1), math.Inf(-1)
 	for _, s := range at {
 		if s.N > 0 {
@@ -225,31 +255,27 @@ func newScale(at []Summary) scale {
 			low, high = min(low, from), max(high, to)
 		}
 	}
-	if high <= 0 {
+	if low > high || low == 0 && high == 0 {
 		low, high = 0, 1
 	}
-	if high-low > 0.3*high || high-low < 1e-9*high {
-		low = 0 // close enough, or flat enough, to show how large the values are
+	size := max(high, -low)
+	if high-low > 0.3*size || high-low < 1e-9*size {
+		low, high = min(low, 0), max(high, 0) // close enough, or flat enough, to show how large the values are
 	}
-	raw := (high - low) / 5
-	step := math.Pow(10, math.Floor(math.Log10(raw)))
-	for _, digit := range []float64{1, 2, 5, 10} {
-		if digit*step >= raw*0.999 {
-			step *= digit
-			break
-		}
-	}
-	first := math.Floor(low/step) * step
-	top := math.Ceil(high/step-0.05) * step // a bar may end a little above the last line
-	return scale{first, top, step}
+	unit := m.unit(size)
+	return yAxis{unit, scale.Ticks(low/unit.Size, high/unit.Size)}
 }
 
-func (s scale) y(v float64) float64 {
-	return rounded(plotBottom - (v-s.first)/(s.top-s.first)*(plotBottom-plotTop))
+func (a yAxis) at(v float64) float64 {
+	first, top := a.ticks[0], a.ticks[len(a.ticks)-1]
+	return rounded(plotBottom - (v/a.unit.Size-first)/(top-first)*(plotBottom-plotTop))
 }
 
-// minColumnWidth is the room that a label such as "100%" needs.
-const minColumnWidth = 30
+const (
+	minColumnWidth  = 30 // the room that a label such as "100%" needs
+	minLabelGap     = 18 // between slanted labels; denser values share one
+	maxSlantedLabel = 16 // characters
+)
 
 // placeColumns returns the centre of each value on the x axis, and the room for its label.
 // Ascending percentages are placed to scale if their labels fit; other values are evenly spaced.
@@ -278,9 +304,6 @@ func placeColumns(values []string) (centres []float64, width float64) {
 	}
 	return scaled, narrowest
 }
-
-// cleaned removes what adding up steps leaves in the last digits.
-func cleaned(v, step float64) float64 { return math.Round(v/step) * step }
 
 func rounded(v float64) float64 { return math.Round(v*10) / 10 }
 

@@ -127,9 +127,9 @@ func resultPaths(folder string, metrics []string) (paths []string) {
 		paths = append(paths, filepath.Join(folder, name))
 	}
 	for _, name := range metrics {
-		paths = append(paths, plotPath(folder, name))
+		paths = append(paths, plotPath(folder, nameOf(name)))
 	}
-	return paths
+	return append(paths, mapPaths(folder)...)
 }
 
 func plotPath(folder, metric string) string {

@@ -50,7 +50,9 @@ func (p *Plan) listedName(name string) string {
 func (r *Results) metricColumns() []metric {
 	all, batches := r.Plan.allMetrics(), map[string]int{}
 	for _, m := range all {
-		batches[m.name] = batchOf(r.Plan.listedName(m.name))
+		if batches[m.name] = math.MaxInt; !m.formula {
+			batches[m.name] = batchOf(r.Plan.listedName(m.name))
+		}
 	}
 	slices.SortStableFunc(all, func(a, b metric) int { return cmp.Compare(batches[a.name], batches[b.name]) })
 	return all

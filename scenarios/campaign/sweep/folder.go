@@ -33,6 +33,7 @@ type planFile struct {
 	Flows    []string         `json:"flows,omitempty"`
 	Metrics  []string         `json:"metrics"`
 	Skipped  []Skipped        `json:"skipped,omitempty"`
+	Map      *siteMap         `json:"map,omitempty"`
 }
 
 type pointFile struct {
@@ -46,7 +47,10 @@ const planFormat = 1
 // encode returns the text of the plan's file.
 func (p *Plan) encode(part shard.Shard) ([]byte, error) {
 	part.Total = max(part.Total, 1)
-	f := planFile{planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows, p.recorded, p.Skipped}
+	f := planFile{
+		planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows,
+		p.recorded, p.Skipped, p.ground,
+	}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
 		for i, v := range point.Values {
@@ -92,7 +96,16 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, Skipped: f.Skipped, release: f.Release, recorded: f.Metrics}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	p.metrics.Include(func(name string, _ expect.Subject) bool { return slices.Contains(f.Metrics, name) })
-	used := slices.Clone(f.Metrics)
+	if f.Map != nil && f.Map.fits(len(f.Points)) {
+		p.ground = f.Map
+	}
+	var used []string
+	for _, recorded := range f.Metrics {
+		if match := definition.FindStringSubmatch(recorded); match != nil {
+			p.addFormula(match[1], match[2])
+		}
+		used = append(used, nameOf(recorded))
+	}
 	if f.Stop != nil && !slices.Contains(used, f.Stop.Metric) {
 		used = append(used, f.Stop.Metric)
 	}

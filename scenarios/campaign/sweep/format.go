@@ -8,17 +8,17 @@ import (
 	"time"
 
 	"meshsim/internal/human"
+	"meshsim/internal/scale"
 )
 
 // FormatMetric formats a value of a metric for people, with the unit that its name
 // implies.
 func FormatMetric(name string, v float64) string {
-	group, last := splitName(name)
-	switch isTime := strings.HasSuffix(last, "_ns") || strings.HasSuffix(group, "_ns") && last != "count" && last != "censored"; {
+	switch {
 	case math.IsNaN(v):
 		return "–"
-	case isTime && math.Abs(v) < math.MaxInt64:
-		return significant(time.Duration(v)).String()
+	case isTime(name) && math.Abs(v) < math.MaxInt64:
+		return strings.ReplaceAll(scale.Duration(time.Duration(v), 4), "\u00a0", " ")
 	case isShare(name):
 		return percent(v)
 	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
@@ -29,19 +29,15 @@ func FormatMetric(name string, v float64) string {
 
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 4) + " %" }
 
+func isTime(name string) bool {
+	group, last := splitName(name)
+	return strings.HasSuffix(last, "_ns") || strings.HasSuffix(group, "_ns") && last != "count" && last != "censored"
+}
+
 // isShare reports whether a metric is a ratio of messages. Among causes, loss is a count.
 func isShare(name string) bool {
 	group, isLoss := strings.CutSuffix(name, ".loss")
 	return strings.HasSuffix(name, "_ratio") && name != "store.overhead_ratio" || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
-}
-
-// significant rounds a time to about four digits.
-func significant(d time.Duration) time.Duration {
-	unit := time.Duration(1)
-	for d.Abs() >= 10_000*unit {
-		unit *= 10
-	}
-	return d.Round(unit)
 }
 
 // format formats a value. The mean of a boolean is the percentage of true.
@@ -86,12 +82,15 @@ func withInterval(s Summary, format func(float64) string) string {
 	case !s.hasInterval():
 		return mean + " " + markConstant
 	}
-	low, _, _ := strings.Cut(format(s.Low), " ") // "1 to 2 %" needs the unit once
+	low, high := format(s.Low), format(s.High)
+	if number, unit, _ := strings.Cut(low, " "); strings.Count(high, " ") == 1 && strings.HasSuffix(high, " "+unit) {
+		low = number // "1 to 2 %" needs the unit once
+	}
 	end := ")"
 	if !s.Reliable {
 		end = markUnreliable
 	}
-	return mean + " (" + low + " to " + format(s.High) + end
+	return mean + " (" + low + " to " + high + end
 }
 
 // estimate formats a mean with its interval, and with all that limits its meaning.
@@ -118,8 +117,12 @@ func (m metric) estimate(s Summary) string {
 // legend explains the intervals, and the marks that occur in the tables.
 func legend(tables ...table) []string {
 	lines := []string{"Values are means, with the 95 % confidence interval (CI) in parentheses."}
+	seeds := 0
+	for _, t := range tables {
+		seeds = max(seeds, t.seeds)
+	}
 	for _, entry := range [][2]string{
-		{markUnreliable, "*: the interval is unreliable; this distribution needs more runs."},
+		{markUnreliable, "*: the interval is unreliable; about " + human.Count(int64(seeds)) + " seeds would do."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
 		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},
 		{markVacuous, "vacuous: runs in which an expectation was never exercised or stayed unknown. The mean includes them."},

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,7 +24,17 @@ func (p *Plan) checkMetric(name string) error {
 	if slices.Contains(p.metrics.Names, name) {
 		return nil
 	}
-	return errors.New("unknown metric; use the same names as in expectations" + schema.Suggest(name, p.metrics.Names))
+	hint := schema.Suggest(name, p.metrics.Names)
+	if i := slices.IndexFunc(p.metrics.Names, func(known string) bool { return strings.Contains(known, "."+name) }); i >= 0 && hint == "" {
+		hint = fmt.Sprintf(" (did you mean %q?)", p.metrics.Names[i])
+	} else if hint == "" { // a misspelt last part
+		for _, known := range p.metrics.Names {
+			if _, last := splitName(known); hint == "" && schema.Nearest(name, []string{last}) != "" {
+				hint = fmt.Sprintf(" (did you mean %q?)", known)
+			}
+		}
+	}
+	return errors.New("unknown metric; use the same names as in expectations" + hint)
 }
 
 // Headline returns the metrics that were asked about: by Highlight, by stop_when and in
@@ -43,6 +54,13 @@ func (r *Results) Headline() []string {
 		return []string{"traffic.delivery_ratio", "traffic.latency_ns.p95"}
 	}
 	return all
+}
+
+// HasChecks reports whether the verdicts say more than that the built-in invariants held.
+func (r *Results) HasChecks() bool {
+	_, failed := r.Count()
+	return failed > 0 || strings.Contains(r.Plan.TOML, "\n[[expect]]") || strings.Contains(r.Plan.TOML, "\n[history]") ||
+		slices.ContainsFunc(r.Plan.Keys, func(key string) bool { return strings.HasPrefix(key, "expect") })
 }
 
 var dottedName = regexp.MustCompile(`[\w.]+`)

@@ -34,7 +34,14 @@ type Run struct {
 }
 
 func (p *Plan) newRun(r *scenarios.Result) *Run {
-	return &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r)}
+	run := &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r)}
+	for i, reading := range r.Formulas {
+		column := len(run.Values) - len(r.Formulas) + i
+		if run.Values[column] = reading.Value; reading.Bounded {
+			run.bounded = append(run.bounded, p.metrics.Names[column])
+		}
+	}
+	return run
 }
 
 // runKey identifies a run, whatever plan it was made for.
@@ -124,7 +131,7 @@ func (p *Plan) columnsIn(stored []string) []int {
 		if column < 0 {
 			return nil
 		}
-		columns[slices.Index(p.metrics.Names, name)] = column
+		columns[slices.Index(p.metrics.Names, nameOf(name))] = column
 	}
 	return columns
 }
@@ -171,7 +178,7 @@ func openJournal(folder string, p *Plan) (*journal, error) {
 	}
 	j := &journal{file: f}
 	for _, name := range p.recorded {
-		j.columns = append(j.columns, slices.Index(p.metrics.Names, name))
+		j.columns = append(j.columns, slices.Index(p.metrics.Names, nameOf(name)))
 	}
 	if _, err = f.WriteString("\n"); err == nil { // ends a line that was cut off
 		err = j.write(journalHead{p.release, p.recorded})

@@ -13,6 +13,7 @@ type metric struct {
 	name    string
 	column  int // in Run.Values; −1 for passRate
 	boolean bool
+	formula bool
 }
 
 // passRate treats the verdict as a boolean metric.
@@ -22,6 +23,7 @@ var passRate = metric{name: "passed", column: -1, boolean: true}
 func (p *Plan) metric(name string) metric {
 	m := metric{name: name, column: slices.Index(p.metrics.Names, name)}
 	_, m.boolean = p.metrics.Zero(name).(bool)
+	m.formula = m.column >= len(p.metrics.Names)-len(p.formulas)
 	return m
 }
 
@@ -70,12 +72,12 @@ func (m metric) isCensored(r *Run) bool {
 // of losses is. A mean or sum covers only the finished cases.
 func (m metric) boundsBelow() bool {
 	_, statistic := splitName(m.name)
-	return statistic != "mean" && statistic != "sum"
+	return m.formula || statistic != "mean" && statistic != "sum"
 }
 
-// limit returns the greatest possible value. No metric is negative.
+// limit returns the greatest possible value. No built-in metric is negative.
 func (m metric) limit() float64 {
-	if m.boolean || isShare(m.name) || m.name == "memory.completeness" || m.name == "sessions.fairness" {
+	if m.boolean || isShare(m.name) && !m.formula || m.name == "memory.completeness" || m.name == "sessions.fairness" {
 		return 1
 	}
 	return math.Inf(1)
@@ -104,6 +106,8 @@ func (m metric) summarize(runs []*Run, confidence float64) Summary {
 	if m.boolean && s.N > 0 {
 		s.setInterval(wilson(occurrences(values, 1), s.N, confidence))
 	}
-	s.clip(0, m.limit())
+	if !m.formula {
+		s.clip(0, m.limit())
+	}
 	return s
 }

@@ -31,6 +31,9 @@ type Plan struct {
 	release     Release  // that makes, or made, the runs
 	recorded    []string // the metrics that this release records; the others have no value
 	highlighted []string
+	formulas    []string // of the last metrics
+	sites       *Sites   // nil unless the grid has candidate sites
+	ground      *siteMap // nil unless the grid moves a node
 }
 
 // MaxPoints bounds the points of a grid.
@@ -44,6 +47,11 @@ func NewPlan(s *scenarios.Scenario) (*Plan, error) { return NewPlanForEach(s, ni
 // Nobody chose those values, so a point that they make invalid, such as traffic from a node to
 // itself, is listed in Plan.Skipped instead of being an error.
 func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
+	return NewPlanAtSites(s, each, nil)
+}
+
+// NewPlanAtSites is NewPlanForEach for a grid that also tries each of the sites, which may be nil.
+func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, error) {
 	settings := schema.Sweep{}
 	if s.Sweep != nil {
 		settings = *s.Sweep
@@ -51,7 +59,10 @@ func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
 	if settings.Seeds == (schema.SeedRange{}) {
 		settings.Seeds = schema.SeedRange{First: 1, Last: 20}
 	}
-	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease}
+	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites}
+	if sites != nil {
+		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)
+	}
 	problems := &gridProblems{scenario: s, seen: map[string]bool{}}
 	n := 1
 	for _, v := range settings.Vary.Keys {
@@ -84,6 +95,7 @@ func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
 	if len(problems.all) > 0 {
 		return nil, problems.all
 	}
+	p.ground = p.newSiteMap()
 	return p, nil
 }
 
@@ -106,7 +118,7 @@ func valuesAt(keys []schema.Variation, i int) []any {
 
 // addPoint adds the point with these values, unless the scenario can't have them.
 func (p *Plan) addPoint(s *scenarios.Scenario, values []any) error {
-	point, err := newPoint(s, p.Keys, values)
+	point, err := newPoint(s, p.sites.expand(p.Keys, values), values)
 	if err != nil {
 		return err
 	}

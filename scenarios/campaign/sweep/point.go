@@ -23,8 +23,8 @@ type Point struct {
 	scenario *scenarios.Scenario
 }
 
-func newPoint(s *scenarios.Scenario, keys []string, values []any) (*Point, error) {
-	changed, err := s.With(scenarios.WithSet(settings(keys, values)...))
+func newPoint(s *scenarios.Scenario, set []string, values []any) (*Point, error) {
+	changed, err := s.With(scenarios.WithSet(set...))
 	if err != nil {
 		return nil, err
 	}
@@ -87,6 +87,6 @@ func plainText(v any) string {
 }
 
 // run runs the point with one seed.
-func (p *Point) run(seed sim.Seed, stop func() bool) (*scenarios.Result, error) {
-	return p.scenario.WithSeed(seed).Run(scenarios.Options{Stop: stop})
+func (p *Point) run(seed sim.Seed, formulas []string, stop func() bool) (*scenarios.Result, error) {
+	return p.scenario.WithSeed(seed).Run(scenarios.Options{Stop: stop, Formulas: formulas})
 }

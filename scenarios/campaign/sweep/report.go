@@ -33,6 +33,7 @@ type reportPage struct {
 	Changes      table // in the headline metrics
 	OtherChanges table
 	Legend       []string
+	Maps         []template.HTML
 	Headline     []*chart
 	Others       []*chart
 	Constant     table // metrics that are the same in every run
@@ -66,6 +67,13 @@ func (r *Results) Write(folder, compared string) (notes []string, err error) {
 		}
 	}
 	p := r.page(compared)
+	maps, err := r.writeMaps(folder)
+	if err != nil {
+		return nil, err
+	}
+	for _, svg := range maps {
+		p.Maps = append(p.Maps, template.HTML(svg)) // package draw has escaped the names
+	}
 	f, err := outfile.CreateRegular(filepath.Join(folder, ReportName))
 	if err != nil {
 		return nil, err
@@ -82,6 +90,9 @@ func (r *Results) page(compared string) *reportPage {
 		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d failed or were vacuous.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
 		Points: r.pointsTable(), Constant: r.constantTable(),
 		Changes: changesTable(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
+	}
+	if !r.HasChecks() {
+		p.Lead = fmt.Sprintf("%d runs at %d points, seeds %v. The scenario has no expectations.", runs, len(r.Points), r.Plan.Seeds)
 	}
 	if r.Missing > 0 {
 		p.Lead += fmt.Sprintf(" The sweep is incomplete: up to %d runs are missing.", r.Missing)

@@ -32,6 +32,8 @@ type Summary struct {
 	Censored           int     // values from runs in which cases that they depend on were unfinished
 	Vacuous            int     // values from vacuous runs
 	MeanWithoutVacuous float64 // mean of the other values
+
+	needed float64 // values that a reliable interval needs, judged by this sample
 }
 
 // Summarize describes the values, whose order matters to the last bits only.
@@ -60,9 +62,18 @@ func summarize(values []float64, confidence float64) Summary {
 		s.Low, s.High = s.Mean-s.HalfWidth, s.Mean+s.HalfWidth
 		// Cochran's rule. It asks for about 25 occurrences of a rare outcome.
 		g := skewness(values, &m)
-		s.Reliable = s.N >= minReliable && float64(s.N) >= 25*g*g
+		s.needed = max(minReliable, 25*g*g)
+		s.Reliable = float64(s.N) >= s.needed
 	}
 	return s
+}
+
+// seedsNeeded returns a round number of runs that would make the interval reliable, or 0 if it is.
+func (s *Summary) seedsNeeded() int {
+	if s.Reliable || !s.hasInterval() {
+		return 0
+	}
+	return 10 * int(math.Ceil(max(s.needed, minReliable)*float64(s.Runs)/float64(s.N)/10))
 }
 
 func (s *Summary) varies() bool { return s.Min < s.Max }

@@ -151,7 +151,7 @@ func (s *Sweep) work() {
 		if !ok {
 			return
 		}
-		r, err := s.Plan.Points[point].run(key.seed, s.Stop)
+		r, err := s.Plan.Points[point].run(key.seed, s.Plan.formulas, s.Stop)
 		s.mu.Lock()
 		// An interrupt may kill programs, which must not be recorded as their failure.
 		if err == nil && !r.Interrupted && (r.Program == "" || !s.stopped()) {

@@ -15,6 +15,8 @@ import (
 type table struct {
 	Head []string
 	Rows [][]string
+
+	seeds int // that would make all its intervals reliable
 }
 
 func (t table) contains(text string) bool {
@@ -38,7 +40,7 @@ const maxWidth = 120
 // split breaks a wide table into several, which all repeat its first columns.
 func (t table) split(repeated int) (parts []table) {
 	columns := func(from, to int) table {
-		part := table{Head: slices.Concat(t.Head[:repeated], t.Head[from:to])}
+		part := table{Head: slices.Concat(t.Head[:repeated], t.Head[from:to]), seeds: t.seeds}
 		for _, row := range t.Rows {
 			part.Rows = append(part.Rows, slices.Concat(row[:repeated], row[from:to]))
 		}
@@ -60,19 +62,33 @@ func (t table) width() (width int) {
 	return width
 }
 
-// pointsTable has a row for each point, with its pass rate and the headline metrics.
+// leadingMetrics returns the headline, after the pass rate if that means something.
+func (r *Results) leadingMetrics() (all []metric) {
+	if r.HasChecks() {
+		all = append(all, passRate)
+	}
+	for _, name := range r.Headline() {
+		all = append(all, r.Plan.metric(name))
+	}
+	return all
+}
+
+// pointsTable has a row for each point, with the leading metrics.
 func (r *Results) pointsTable() table {
-	headline := r.Headline()
-	t := table{Head: slices.Concat(r.Plan.Keys, []string{"runs", passRate.name}, headline)}
+	t, metrics := table{Head: slices.Concat(r.Plan.Keys, []string{"runs"})}, r.leadingMetrics()
+	for _, m := range metrics {
+		t.Head = append(t.Head, m.name)
+	}
 	for _, i := range r.Order() {
 		point := &r.Points[i]
 		var row []string
 		for _, v := range point.Values {
 			row = append(row, schema.OneLine(plainText(v)))
 		}
-		row = append(row, strconv.Itoa(len(point.Runs)), passRate.estimate(point.PassRate()))
-		for _, name := range headline {
-			row = append(row, r.Estimate(i, name))
+		row = append(row, strconv.Itoa(len(point.Runs)))
+		for _, m := range metrics {
+			s := m.summarize(point.Runs, Confidence)
+			row, t.seeds = append(row, m.estimate(s)), max(t.seeds, s.seedsNeeded())
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -94,7 +110,7 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 			if d.Settings != "" {
 				t.Head, row = slices.Insert(t.Head, 1, "with"), slices.Insert(row, 1, schema.OneLine(d.Settings))
 			}
-			t.Rows = append(t.Rows, row)
+			t.Rows, t.seeds = append(t.Rows, row), max(t.seeds, d.Change.seedsNeeded())
 		}
 	}
 	return t
@@ -129,7 +145,9 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 // verbose also details.
 func (r *Results) Spread(point int, verbose bool) string {
 	t := table{Head: []string{"metric", "min", "p50", "p95", "max", "mean (95 % CI)"}}
-	t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(r.Points[point].PassRate())}}
+	if r.HasChecks() {
+		t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(r.Points[point].PassRate())}}
+	}
 	headline, uninformative := r.Headline(), r.uninformative()
 	others := slices.DeleteFunc(slices.Clone(r.Metrics()), func(name string) bool {
 		return slices.Contains(headline, name) || !verbose && IsDetail(name, headline) || uninformative(name)
@@ -139,6 +157,7 @@ func (r *Results) Spread(point int, verbose bool) string {
 		s := m.summarize(r.Points[point].Runs, Confidence)
 		if i < len(headline) || s.Max > 0 {
 			t.Rows = append(t.Rows, []string{name, m.format(s.Min), m.format(s.P50), m.format(s.P95), m.format(s.Max), m.estimate(s)})
+			t.seeds = max(t.seeds, s.seedsNeeded())
 		}
 	}
 	return render([]table{t}, nil)

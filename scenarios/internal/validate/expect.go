@@ -103,6 +103,11 @@ func CompileExpects(s *schema.Scenario, m *topology.Mesh) (*expect.Set, []expect
 	return expect.Compile(specs, expectEnv(full, m))
 }
 
+// CompileFormulas compiles numeric expressions for a scenario.
+func CompileFormulas(s *schema.Scenario, m *topology.Mesh, texts []string) (*expect.Formulas, error) {
+	return expect.CompileFormulas(texts, expectEnv(s.WithDefaults(), m))
+}
+
 // expectEnv returns the names that expressions can use. s has its defaults.
 func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: schema.Nearest, Subjects: Subjects(s)}

@@ -5,9 +5,14 @@ function field(run, picture) {
   const {places, unit, up} = run.field, nodes = all('.spots>g', picture), names = all('text.name', picture)
   const index = new Map((run.ends || []).map(([a, b], i) => [Math.min(a, b) * run.nodes + Math.max(a, b), i]))
 
+  const place = (k, i) => [two(places[k - 1], 4 * i) * unit, two(places[k - 1], 4 * i + 2) * unit]
+
+  // trail returns the positions of a node at the steps between two times.
+  const trail = (node, from, to) => places.flatMap((_, i) => from < (i + 1) * run.step && (i + 1) * run.step < to ? [place(i + 1, node)] : [])
+
   function move(k) {
     if (!places) return run.at
-    const at = k ? run.at.map((_, i) => [two(places[k - 1], 4 * i) * unit, two(places[k - 1], 4 * i + 2) * unit]) : run.at
+    const at = k ? run.at.map((_, i) => place(k, i)) : run.at
     at.forEach(([x, y], i) => {
       for (const part of [nodes[i], names[i]]) part?.setAttribute('transform', `translate(${x - run.at[i][0]} ${y - run.at[i][1]})`)
     })
@@ -28,7 +33,7 @@ function field(run, picture) {
     return [...found.values()]
   }
 
-  return {move, links: k => up && links(k)}
+  return {move, trail, links: k => up && links(k)}
 }
 
 // segments is one path for many links, which is much faster than an element for each.

@@ -12,6 +12,14 @@ function duration(s) {
   return parts.filter(([n]) => n).flat().join('\u00a0')
 }
 
+// parseTime reads a time as meshsim prints it, such as 480s, 8m or 1 h 5 min, in seconds. It returns NaN for other text.
+function parseTime(text) {
+  const units = {ns: 1e-9, us: 1e-6, µs: 1e-6, ms: 1e-3, s: 1, m: 60, min: 60, h: 3600, d: 86400}
+  let sum = 0
+  const rest = text.replace(/\s/g, '').replace(/([\d.]+)([a-zµ]+)/g, (_, n, unit) => { sum += n * units[unit]; return '' })
+  return rest || !text ? NaN : sum
+}
+
 // shape is an element of SVG. Texts never become markup.
 function shape(name, attributes, ...children) {
   const element = document.createElementNS('http://www.w3.org/2000/svg', name)
@@ -31,6 +39,7 @@ function view(run, id) {
   const map = run.field && field(run, picture), showStores = picture && run.held && stores(run, picture)
   const wired = new Set((run.wires || []).flatMap(([a, b]) => [a * run.nodes + b, b * run.nodes + a]))
   const isWire = (a, b) => wired.has(a * run.nodes + b) // in a mesh with radios
+  const journey = journeys(run, find('#journey-' + id), picture, map?.trail)
   let at = run.at // positions of the nodes at the selected step
 
   // What is down at the end of a step: links, nodes.
@@ -86,7 +95,8 @@ function view(run, id) {
     cells.replaceChildren(...levels.slice(1).map((name, i) => shape('path', {class: name, d: paths[i + 1]})))
   }
 
-  return k => {
+  // draw shows step k. A journey is shown up to an exact time, which may lie within the step.
+  function draw(k, time) {
     k = Math.min(k, run.n)
     const [links, dead] = outages(k), held = k && run.trust ? trust(k) : new Map()
     const faults = run.faults.filter(f => f.from <= k && k < f.until), up = map && map.links(k)
@@ -103,6 +113,7 @@ function view(run, id) {
         node.classList.toggle('sus', blocked.has(run.order ? run.order[i] : i))
       })
     }
+    journey.draw(time ?? (k ? k * run.step : Infinity), at)
     if (cells) drawTrust(k, held)
     const when = find('#when-' + id)
     if (when) when.textContent = k ? 'at ' + seconds(k) : ''
@@ -113,22 +124,27 @@ function view(run, id) {
       `In the last ${seconds(1)}, links carried ${many(run.carried[k - 1], 'packet')} and lost ${run.gone[k - 1].toLocaleString('en')}.`
     return k ? seconds(k) : '0 – ' + seconds(run.n)
   }
+
+  return {draw, choose: journey.choose}
 }
 
 const form = find('#time'), range = find('input', form), out = find('output', form), play = find('#play'), reset = find('#whole')
 const runs = all('script.data').map(s => [JSON.parse(s.textContent), s.dataset.run])
 const views = runs.map(([run, id]) => view(run, id)), last = +range.max, step = runs[0][0].step
-let timer = 0
+let timer = 0, message = ''
 
-function show(k) {
+function show(k, time) {
   document.body.classList.toggle('at', k > 0)
   document.body.style.setProperty('--at', 100 * k / last + '%')
   range.value = k
   reset.disabled = !k
-  out.textContent = views.map(v => v(k))[0]
+  out.textContent = views.map(v => v.draw(k, time))[0]
   range.setAttribute('aria-valuetext', k ? out.textContent : 'whole run')
+  const state = [
+    ...message ? ['message=' + encodeURIComponent(message).replaceAll('%2F', '/').replaceAll('%40', '@')] : [],
+    ...k ? ['at=' + +(k * step).toPrecision(12) + 's'] : []]
   try {
-    history.replaceState(null, '', k ? '#at=' + +(k * step).toPrecision(12) + 's' : location.pathname + location.search)
+    history.replaceState(null, '', state.length ? '#' + state.join('&') : location.pathname + location.search)
   } catch { /* a file that is shown in a frame has no history */ }
 }
 
@@ -183,6 +199,47 @@ for (const head of all('th[data-sort]')) {
   }
 }
 
+// seek moves the slider to the step that contains a time.
+function seek(time) {
+  stop()
+  show(Math.max(1, Math.min(last, Math.ceil(time / step))), time)
+}
+
+// follow selects a message in every run, and returns its journey in the first run that has it.
+function follow(name) {
+  message = name
+  return views.map(v => v.choose(name, seek)).find(journey => journey)
+}
+
+// fragment returns the value of a key in the address, such as t1/3 in #message=t1/3&at=8m.
+function fragment(key) {
+  const value = location.hash.slice(1).split('&').find(part => part.startsWith(key + '='))?.slice(key.length + 1) ?? ''
+  try {
+    return decodeURIComponent(value)
+  } catch {
+    return value // a percent sign that was typed as it is
+  }
+}
+
+function openFragment() {
+  const name = fragment('message'), time = parseTime(fragment('at')), journey = name && follow(name)
+  if (time >= 0) show(Math.min(last, Math.round(time / step)))
+  else if (journey) seek(journey.end)
+  else if (name) show(+range.value)
+  if (!name) return
+  find('#mesh').scrollIntoView()
+  find('.chosen h3').focus({preventScroll: true})
+}
+
+for (const button of all('.chosen .close')) {
+  button.onclick = () => {
+    const link = all('.messages a').find(a => a.textContent === message)
+    follow('')
+    show(+range.value)
+    link?.focus()
+  }
+}
+
 form.hidden = false
-const wanted = /^#at=([\d.]+)s$/.exec(location.hash)
-if (wanted) show(Math.min(last, Math.round(wanted[1] / step)))
+addEventListener('hashchange', openFragment)
+openFragment()

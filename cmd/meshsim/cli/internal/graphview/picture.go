@@ -1,6 +1,7 @@
 package graphview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -40,12 +41,49 @@ func (v *View) Picture(mesh *scenarios.Mesh) *draw.Picture {
 		}
 		p.Links = append(p.Links, link)
 	}
+	v.annotate(p)
 	return p
+}
+
+// annotate adds the measures of nodes and links, the added links and the suggested ones.
+func (v *View) annotate(p *draw.Picture) {
+	index := map[string]int{}
+	for i, n := range p.Nodes {
+		index[n.ID] = i
+	}
+	for _, c := range v.Centrality {
+		measures := map[string]float64{"degree": float64(c.Degree), "pagerank": c.PageRank}
+		if c.Betweenness != nil && c.Closeness != nil {
+			measures["betweenness"], measures["closeness"] = *c.Betweenness, *c.Closeness
+		}
+		p.Nodes[index[c.Node]].Measures = measures
+	}
+	ends := func(a, b int) [2]int { return [2]int{min(a, b), max(a, b)} }
+	routes, added := map[[2]int]float64{}, map[[2]int]bool{}
+	for _, l := range v.LinkLoads {
+		routes[ends(index[l.Link[0]], index[l.Link[1]])] += float64(l.Routes)
+	}
+	for _, l := range v.Added {
+		added[ends(index[l.Between[0]], index[l.Between[1]])] = true
+	}
+	for i := range p.Links {
+		l := &p.Links[i]
+		if l.Added = added[ends(l.From, l.To)]; v.LinkLoads != nil {
+			l.Measures = map[string]float64{"routes": routes[ends(l.From, l.To)]}
+		}
+	}
+	for _, s := range v.Suggestions {
+		proposal := draw.Proposal{A: index[s.Between[0]], B: index[s.Between[1]]}
+		if s.LengthKM != nil {
+			proposal.Metres = 1000 * *s.LengthKM
+		}
+		p.Proposals = append(p.Proposals, proposal)
+	}
 }
 
 // title names the graph, with the time and the seed if the links depend on them.
 func (v *View) title() string {
-	title := v.Scenario
+	title := cmp.Or(v.Title, v.Scenario)
 	if v.At != nil {
 		title += " at " + time.Duration(*v.At).String()
 	}

@@ -8,6 +8,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/human"
 	"meshsim/netmodel/graph"
+	"meshsim/netmodel/graph/draw"
 )
 
 const maxFailureRows = 10 // without -v
@@ -40,18 +41,34 @@ func (p *printer) suggestions(v *View, quiet bool) {
 		p.Line("\nnew links, with the pairs cut by all single failures in total:")
 	}
 	for i, s := range v.Suggestions {
-		length := ""
-		if s.LengthKM != nil {
-			length = fmt.Sprintf(", %.5g km", *s.LengthKM)
-		} else if s.Length != nil {
-			length = fmt.Sprintf(", length %.3g", *s.Length)
+		p.Line("  %d. %s (was %s)", i+1, suggestionText(s), human.Count(s.TotalBefore))
+		for _, other := range s.Alternatives {
+			if benefit := float64(s.TotalBefore-other.Total) / float64(s.TotalBefore-s.Total); !quiet {
+				p.Line("     or %s, %s %% of the benefit", suggestionText(other), human.Percent(benefit, 'f', 0))
+			}
 		}
-		p.Line("  %d. %s%s: %s (was %s)", i+1, strings.Join(s.Between, "–"), length, console.Plural(s.Total, "pair"), human.Count(s.TotalBefore))
 	}
-	if v.NoLinkHelps {
+	if v.NoLinkHelps && v.MaxMetres > 0 {
+		p.Line("  no further link of up to %s reduces the pairs cut", draw.Distance(v.MaxMetres))
+	} else if v.NoLinkHelps {
 		p.Line("  no further link reduces the pairs cut")
 	}
 	if v.Components > 1 || v.Cut != nil && v.Cut.Components > 1 {
 		p.Line("  pairs that already have no route are not counted; use --add to join the components")
 	}
+}
+
+// PrintSuggestions prints only the suggested links.
+func (v *View) PrintSuggestions(out *console.Printer) {
+	(&printer{Printer: out}).suggestions(v, out.Quiet)
+}
+
+func suggestionText(s graph.Suggestion) string {
+	text := strings.Join(s.Between, "–")
+	if s.LengthKM != nil {
+		text += fmt.Sprintf(", %.5g km", *s.LengthKM)
+	} else if s.Length != nil {
+		text += fmt.Sprintf(", length %.3g", *s.Length)
+	}
+	return text + ": " + console.Plural(s.Total, "pair")
 }

@@ -31,4 +31,7 @@ type View struct {
 	Graph  *graph.Graph `json:"-"`
 	Field  *draw.Field  `json:"-"` // nil for other topologies
 	Random bool         `json:"-"` // the seed decides on the links
+
+	Title     string  `json:"-"` // of pictures; "" for Scenario
+	MaxMetres float64 `json:"-"` // with --max-length
 }

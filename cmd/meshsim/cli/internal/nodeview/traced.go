@@ -1,4 +1,4 @@
-package cli
+package nodeview
 
 import (
 	"cmp"
@@ -17,12 +17,12 @@ func (p *printer) tracedNodes(nodes []world.State, full bool) {
 	for i := range nodes {
 		n := &nodes[i]
 		if !full {
-			p.Line("%s", strings.TrimRight(fmt.Sprintf("  %-16s %-6s  %s", n.ID, upOrDown(n), notUp(n)), " "))
+			p.Line("%s", strings.TrimRight(fmt.Sprintf("  %-16s %-6s  %s", n.ID, UpOrDown(n), UnavailableLinks(n)), " "))
 			continue
 		}
-		p.Line("  %s: %s", n.ID, upOrDown(n))
+		p.Line("  %s: %s", n.ID, UpOrDown(n))
 		for _, l := range n.Links {
-			p.Line("    link to %-14s %s", l.To, linkStateText(l.Now))
+			p.Line("    link to %-14s %s", l.To, LinkState(l.Now))
 		}
 		for _, r := range n.Routes {
 			p.Line("    route to %-13s last changed to %s", r.Destination, cmp.Or(strings.Join(r.Next, ", "), "none"))

@@ -1,0 +1,82 @@
+package sweep
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"meshsim/netmodel"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// Sites are the candidate positions of one node. They are a key of the grid, whose values are their names.
+type Sites struct {
+	Notes []string // about the file, such as a row without a position
+
+	key      string // such as node[0].site
+	names    []any
+	settings map[string][]string // by name, as for --set
+}
+
+// ReadSites reads the candidate sites of a node from a file that topology.sites accepts. The node needs
+// an entry in [[node]]. The assumptions apply to that file.
+func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sites, error) {
+	entry := slices.IndexFunc((*schema.Scenario)(s).AsWritten().Nodes, func(n schema.Node) bool { return n.ID == node })
+	if entry < 0 {
+		return nil, fmt.Errorf("the scenario has no [[node]] with id = %s; add one, with any position", schema.Quote(node))
+	}
+	field := schema.Topology{Kind: schema.FieldTopology{Sites: file, Range: 1000} // 1 mm, so that it has no links}
+	table, err := (&scenarios.Scenario{Version: 2, Duration: 1, Topology: field}).With(scenarios.WithAssume(assume...))
+	if err != nil {
+		return nil, err
+	}
+	mesh, err := table.Mesh()
+	if err != nil {
+		return nil, err
+	}
+	path := schema.ElementPath("node", entry)
+	sites := &Sites{key: path + ".site", settings: map[string][]string{}}
+	warnings, _ := table.Validate() // With has reported the errors
+	for _, w := range warnings {
+		if w.File == filepath.ToSlash(filepath.Clean(file)) {
+			sites.Notes = append(sites.Notes, w.String())
+		}
+	}
+	for _, n := range mesh.Nodes {
+		switch x, y := float64(n.Place.X), float64(n.Place.Y); n.Place.Kind {
+		case netmodel.OnEarth:
+			sites.settings[n.ID] = []string{fmt.Sprintf("%s.lat=%.7f", path, y/1e7), fmt.Sprintf("%s.lon=%.7f", path, x/1e7)}
+		case netmodel.OnPlane:
+			sites.settings[n.ID] = []string{fmt.Sprintf(`%s.x="%.6fm"`, path, x/1e6), fmt.Sprintf(`%s.y="%.6fm"`, path, y/1e6)}
+		default:
+			return nil, errors.New(file + " is not a table of sites with fixed positions")
+		}
+		sites.names = append(sites.names, n.ID)
+	}
+	return sites, nil
+}
+
+// expand returns the settings of a point, with the name of its site replaced by that site's coordinates.
+func (s *Sites) expand(keys []string, values []any) []string {
+	all := settings(keys, values)
+	if s == nil {
+		return all
+	}
+	i := slices.Index(keys, s.key)
+	return slices.Replace(all, i, i+1, s.settings[values[i].(string)]...)
+}
+
+// movedEntry returns the entry of [[node]] whose position a key sets, or −1.
+func movedEntry(key string) int {
+	rest, ofNode := strings.CutPrefix(key, "node[")
+	index, field, _ := strings.Cut(rest, "].")
+	entry, err := strconv.Atoi(index)
+	if !ofNode || err != nil || !slices.Contains([]string{"lat", "lon", "x", "y", "site"}, field) {
+		return -1
+	}
+	return entry
+}

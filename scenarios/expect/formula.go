@@ -1,0 +1,62 @@
+package expect
+
+import (
+	"fmt"
+	"math"
+
+	"meshsim/clock"
+	"meshsim/trace"
+)
+
+// Formulas are numeric expressions that are evaluated at the end of a run. They have a Set of their own,
+// so they can't affect a verdict. Formulas is a sink, and must watch its run as a Set does.
+type Formulas struct {
+	set *Set
+	all []*condition
+}
+
+// Reading is the value of a formula.
+type Reading struct {
+	Value   Value // a float64; nil if the formula is undefined in the run
+	Bounded bool  // it is only a lower bound, because work was unfinished
+}
+
+// CompileFormulas compiles numeric expressions, or returns the first problem.
+func CompileFormulas(texts []string, env Env) (*Formulas, error) {
+	set, _ := Compile(nil, env)
+	f, c := &Formulas{set: set}, &compiler{set: set, env: env, numeric: true}
+	for _, text := range texts {
+		formula, reads := c.compile(Spec{Form: AtEnd, Expr: text}, AtEnd, text, false)
+		switch {
+		case formula == nil:
+			return nil, fmt.Errorf("formula %q: %s", text, c.problems[0].Message)
+		case reads.envelope || reads.hindsight:
+			return nil, fmt.Errorf("formula %q: envelope.* and trust.converged are available only in expectations", text)
+		}
+		f.all = append(f.all, formula)
+	}
+	return f, nil
+}
+
+// Watch connects the formulas to their run, before the first event.
+func (f *Formulas) Watch(w World) { f.set.Watch(w) }
+
+// Reads implements trace.Selective.
+func (f *Formulas) Reads(k trace.Kind) bool { return f.set.Reads(k) }
+
+// Emit implements trace.Sink.
+func (f *Formulas) Emit(e *trace.Event) { f.set.Emit(e) }
+
+// End evaluates the formulas. One that fails, such as by an index out of range, has no value.
+func (f *Formulas) End(t clock.Time) []Reading {
+	f.set.End(t)
+	readings := make([]Reading, len(f.all))
+	for i, formula := range f.all {
+		var value any
+		_, err := f.set.machine.run(formula.root, func() any { value = formula.term(); return true })
+		if x, ok := intervalOf(value); ok && err == nil && math.Abs(x.lo) < infinity {
+			readings[i] = Reading{x.lo, x.lo != x.hi}
+		}
+	}
+	return readings
+}
