@@ -12,7 +12,7 @@ async function open(file, options = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, ...options })
   const url = new URL(file, import.meta.url).href
   page.amiss = []
-  page.on('request', r => r.url().split('#')[0] === url || page.amiss.push('asks for ' + r.url()))
+  page.on('request', r => r.url().split('#')[0] === url.split('#')[0] || page.amiss.push('asks for ' + r.url()))
   page.on('pageerror', e => page.amiss.push(e.message))
   page.on('console', m => page.amiss.push(m.text()))
   page.on('dialog', d => { page.amiss.push('says ' + d.message()); d.dismiss() })
@@ -97,6 +97,39 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   await page.locator('#whole').click()
   near(await fromWest(node('ferry')), [0, 0])
   await close(page, 'a node moves, and carries messages')
+}
+
+{
+  // The ferry takes the message at once, and hands it over 50 m before its destination, after 90 s.
+  const page = await open('field.html#message=t1/3')
+  const count = part => page.locator('.journey ' + part).count(), panel = page.locator('.chosen')
+  assert.match(await panel.locator('h3').innerText(), /^t1\/3: west → east/)
+  assert.deepEqual([await count('.hop.main'), await count('.carried'), await count('.reached')], [2, 2, 1])
+  await page.locator('#time input').fill('50')
+  assert.deepEqual([await count('.hop'), await count('.holds'), await count('.reached')], [1, 2, 0])
+  assert.match(await panel.locator('.later').first().innerText(), /ferry sends it to east/)
+  assert.match(page.url(), /#message=t1\/3&at=50s$/)
+  await panel.getByRole('button', { name: 'Close' }).press('Enter')
+  assert.equal(await count('*'), 0)
+  await page.evaluate(() => { location.hash = 'at=1m10s' })
+  await page.locator('#time output', { hasText: /^70\ss$/ }).waitFor()
+  await close(page, 'a link opens a journey, which follows the slider')
+}
+
+for (const file of ['radio.html', 'hostile.html']) {
+  const page = await open(file)
+  const link = page.locator('.messages a').first(), name = await link.textContent()
+  await link.press('Enter')
+  await page.locator('.chosen:not([hidden])').waitFor()
+  assert((await page.evaluate(() => document.activeElement.textContent)).startsWith(name + ': '))
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter') // the first step
+  assert(await page.locator('.chosen .later').count() > 0)
+  await page.reload()
+  assert((await page.locator('.chosen h3').textContent()).startsWith(name + ': '))
+  await page.evaluate(() => { location.hash = 'message=<img src=x onerror=alert(1)>%' })
+  await page.locator('.chosen.unknown').waitFor()
+  await close(page, file + ': the keyboard follows a message')
 }
 
 {

@@ -35,6 +35,8 @@ func (b *builder) features(top jsonValue) (points, lines []jsonValue) {
 	}
 	for _, feature := range all {
 		switch kind := feature.get("geometry").get("type").cell(); {
+		case feature.get("properties").get("proposed").cell() == "true": // topology --suggest wrote it
+			b.note(Problem{Line: feature.line(), Key: "proposed", Value: "true", Message: "marks a link that doesn't exist yet; ignored"})
 		case kind == "Point", kind == "", kind == "MultiPoint" && len(positionsOf(feature)) == 1:
 			points = append(points, feature)
 		case strings.HasSuffix(kind, "LineString"):

@@ -159,6 +159,8 @@ func (r *Run) moveText(m *message, step move) string {
 		return node + " sends it to " + r.mesh.Names[step.peer] + ", which already has it"
 	case lostOnLink:
 		return "lost from " + node + " to " + r.mesh.Names[step.peer] + ": " + step.reason.Brief()
+	case cancelled:
+		return node + " cancels its transmission, having heard another"
 	case dropped:
 		return node + " drops it: " + step.reason.Brief()
 	case delivered:

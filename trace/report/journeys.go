@@ -29,6 +29,7 @@ const (
 	stored
 	dropped // by a node
 	delivered
+	cancelled // a relay that had become unnecessary
 )
 
 // move is one step of a journey.
@@ -151,6 +152,8 @@ func (js *journeys) record(m *message, e *trace.Event) {
 		}
 		if next.kind = dropped; e.Layer == trace.Wire && e.Peer >= 0 && !e.ByReceiver() {
 			next.kind = lostOnLink
+		} else if e.Reason == trace.Cancelled {
+			next.kind = cancelled
 		}
 	default:
 		return

@@ -164,7 +164,7 @@ func textWidth(text string) int { return charWidth * utf8.RuneCountInString(text
 
 // addLegend lists the lines below the panels, in as many rows as they need.
 func (c *chart) addLegend(lines []string) {
-	x, y := 8+textWidth(c.LineKey), 0
+	x, y := 12+textWidth(c.LineKey), 0
 	for i, text := range lines {
 		if x+16+textWidth(text) > chartWidth {
 			x, y = 0, y+legendRow

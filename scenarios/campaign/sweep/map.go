@@ -8,7 +8,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
+	"meshsim/internal/human"
 	"meshsim/internal/outfile"
 	"meshsim/netmodel"
 	"meshsim/netmodel/graph/draw"
@@ -131,7 +133,9 @@ func (m *siteMap) picture() *draw.Picture {
 func (r *Results) candidate(m metric, point int, mean float64) draw.Node {
 	values := r.Points[point].Values
 	n := draw.Node{ID: settingsText(r.Plan.Keys, values) + ": " + r.Estimate(point, m.name), Place: r.Plan.ground.Places[point], Value: &mean}
-	n.Label = m.format(mean)
+	if n.Label = m.format(mean); strings.HasSuffix(n.Label, "%") { // the labels of a grid are close together
+		n.Label = human.Percent(mean, 'f', 0) + " %"
+	}
 	if k := slices.IndexFunc(r.Plan.Keys, siteKey.MatchString); k >= 0 {
 		n.Label = plainText(values[k]) + " " + n.Label
 	}

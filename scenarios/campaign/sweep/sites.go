@@ -29,7 +29,7 @@ func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sit
 	if entry < 0 {
 		return nil, fmt.Errorf("the scenario has no [[node]] with id = %s; add one, with any position", schema.Quote(node))
 	}
-	field := schema.Topology{Kind: schema.FieldTopology{Sites: file, Range: 1000} // 1 mm, so that it has no links}
+	field := schema.Topology{Kind: schema.FieldTopology{Sites: file, Range: 1000}} // 1 mm: the links don't matter
 	table, err := (&scenarios.Scenario{Version: 2, Duration: 1, Topology: field}).With(scenarios.WithAssume(assume...))
 	if err != nil {
 		return nil, err

@@ -1,14 +1,14 @@
 
 // The kinds of moves, as in journeys.go.
-const HOP = 0, DUPLICATE = 1, LOST = 2, STORED = 3, DROPPED = 4, DELIVERED = 5
+const HOP = 0, DUPLICATE = 1, LOST = 2, STORED = 3, DROPPED = 4, DELIVERED = 5, CANCELLED = 6
 
 // mainPath returns the hops and stays that brought a message to the receivers that it reached.
 function mainPath({moves}) {
   const main = new Set()
   for (const delivery of moves.filter(m => m.kind === DELIVERED)) {
     for (let {node, start} = delivery; ;) {
-      const hop = moves.find(m => m.kind === HOP && m.peer === node && m.end <= start)
-      const stay = moves.findLast(m => m.kind === STORED && m.node === node && m.start < start)
+      const stay = moves.findLast(m => m.kind === STORED && m.node === node && m.start <= start && start <= m.end)
+      const hop = moves.findLast(m => m.kind === HOP && m.peer === node && m.end <= (stay?.start ?? start))
       if (stay) main.add(stay)
       if (!hop || main.has(hop)) break
       main.add(hop);
@@ -24,8 +24,8 @@ function journeyMarks(journey, now, at, radius, trail) {
   const ring = ([cx, cy], name, gap = 4) => shape('circle', {class: name, cx, cy, r: radius + gap})
   const cross = ([x, y], r) => shape('path', {class: 'cross', d: `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`})
   if (journey.sent <= now) marks.push(ring(at[journey.origin], 'origin', 7))
-  for (const move of journey.moves.filter(m => m.start <= now)) {
-    const [from, to] = move.places || [at[move.node], at[move.peer]], weight = main.has(move) || !main.size ? ' main' : ''
+  for (const move of journey.moves.filter(m => m.start <= now && m.kind !== CANCELLED)) {
+    const [from, to] = move.places || [at[move.node], at[move.peer]], weight = main.has(move) || !main.size && move.kind !== DUPLICATE ? ' main' : ' aside'
     const parts = [shape('title', {}, move.at + ': ' + move.text)]
     if (move.kind <= LOST) {
       const end = move.kind === LOST ? [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2] : to
@@ -40,7 +40,7 @@ function journeyMarks(journey, now, at, radius, trail) {
     } else {
       parts.push(move.kind === DROPPED ? cross(from, radius + 2) : ring(at[move.node], 'reached'))
     }
-    marks.push(shape('g', {class: ['hop', 'duplicate', 'lost', 'stay', 'dropped', 'delivery'][move.kind] + weight}, ...parts))
+    marks[weight === ' main' || move.kind === DELIVERED ? 'push' : 'unshift'](shape('g', {class: ['hop', 'duplicate', 'lost', 'stay', 'dropped', 'delivery'][move.kind] + weight}, ...parts))
   }
   const few = journey.missed.flatMap(miss => miss.nodes).length <= 6 // more labels would hide the map
   for (const miss of now >= journey.end ? journey.missed : []) {
