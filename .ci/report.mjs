@@ -118,7 +118,7 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
 
 for (const file of ['radio.html', 'hostile.html']) {
   const page = await open(file)
-  const link = page.locator('.messages a').first(), name = await link.textContent()
+  const link = page.locator('.messages>div:last-child a').first(), name = await link.textContent()
   await link.press('Enter')
   await page.locator('.chosen:not([hidden])').waitFor()
   assert((await page.evaluate(() => document.activeElement.textContent)).startsWith(name + ': '))

@@ -13,7 +13,9 @@ func (n *node) listState() {
 	sizes := map[string]int64{}
 	switch stored := n.stored; {
 	case n.disk != nil:
-		sizes = n.disk.Sizes()
+		if _, kept := n.env.Store.Get(diskKey); kept { // unsynced data goes only at the next start; see recoverDisk
+			sizes = n.disk.Sizes()
+		}
 	case stored == nil: // the node is down, or its program has not used the disk since it started
 		stored = mountDisk(n.env.Store, nil)
 		fallthrough

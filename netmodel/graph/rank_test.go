@@ -116,6 +116,9 @@ func TestSuggestAgainstBruteForce(t *testing.T) {
 		want := []Suggestion{}
 		for len(want) < 3 {
 			before, next := totalCut(t, g), g
+			if len(want) < len(got) {
+				checkAlternatives(t, g, &got[len(want)])
+			}
 			best, shortest := Suggestion{TotalBefore: before, Total: before}, 0.0
 			for _, pair := range slices.SortedFunc(slices.Values(full(n)), comparePairs) {
 				a, b := pair[0], pair[1]
@@ -141,6 +144,20 @@ func TestSuggestAgainstBruteForce(t *testing.T) {
 		}
 		require.Equal(t, want, got)
 	})
+}
+
+// checkAlternatives checks the totals of a suggestion's alternatives, and removes them.
+func checkAlternatives(t *rapid.T, g *Graph, s *Suggestion) {
+	seen := [][]string{s.Between}
+	for _, other := range s.Alternatives {
+		a, b := slices.Index(g.names, other.Between[0]), slices.Index(g.names, other.Between[1])
+		with := newGraph(t, g.Nodes(), append(slices.Clone(g.links), Link{From: a, To: b}, Link{From: b, To: a}))
+		require.Equal(t, totalCut(t, with), other.Total)
+		require.Less(t, other.Total, s.TotalBefore)
+		require.NotContains(t, seen, other.Between)
+		seen = append(seen, other.Between)
+	}
+	s.Alternatives = nil
 }
 
 // A long one-way line has sets of components that span several machine words.

@@ -123,6 +123,9 @@ func TestRestrictedSuggestions(t *testing.T) {
 		r := drawRestricted(t)
 		got, err := r.graph(t).Suggest(2, make([]netmodel.Place, r.nodes), false)
 		require.NoError(t, err)
+		for i := range got {
+			got[i].Alternatives = nil // see TestSuggestAgainstBruteForce
+		}
 		want := []Suggestion{}
 		for len(want) < 2 {
 			g := r.graph(t)

@@ -82,7 +82,6 @@ func Compile(specs []Spec, env Env) (*Set, []Problem) {
 type compiler struct {
 	set      *Set
 	env      Env
-	numeric  bool // the expressions are formulas
 	spec     int
 	problems []Problem
 }
@@ -186,7 +185,7 @@ func (r *reading) add(more reading) {
 
 // compile compiles the expression of a key.
 func (c *compiler) compile(spec Spec, key, text string, converged bool) (*condition, reading) {
-	r := &resolver{set: c.set, env: c.env, converged: converged, numeric: c.numeric, byPath: map[string]*name{}}
+	r := &resolver{set: c.set, env: c.env, converged: converged, byPath: map[string]*name{}}
 	cond, err := r.condition(text)
 	switch {
 	case r.err != nil:

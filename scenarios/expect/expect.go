@@ -160,6 +160,8 @@ type Set struct {
 	changed   clock.Time     // last change of trust that hindsight takes into account
 	last      clock.Time     // last instant; −1: none yet
 	failed    bool
+	numeric   bool // the set belongs to Formulas
+	censored  bool // the current formula has read a metric that depends on unfinished work
 
 	unexercised []bool // by expectation; set by End
 }

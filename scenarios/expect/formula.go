@@ -17,14 +17,18 @@ type Formulas struct {
 
 // Reading is the value of a formula.
 type Reading struct {
-	Value   Value // a float64; nil if the formula is undefined in the run
-	Bounded bool  // it is only a lower bound, because work was unfinished
+	Value    Value // a float64; nil if the formula is undefined in the run
+	Censored bool  // it depends on work that was unfinished
 }
+
+// maxReading keeps the variance of readings finite.
+const maxReading = 1e100
 
 // CompileFormulas compiles numeric expressions, or returns the first problem.
 func CompileFormulas(texts []string, env Env) (*Formulas, error) {
 	set, _ := Compile(nil, env)
-	f, c := &Formulas{set: set}, &compiler{set: set, env: env, numeric: true}
+	set.numeric = true
+	f, c := &Formulas{set: set}, &compiler{set: set, env: env}
 	for _, text := range texts {
 		formula, reads := c.compile(Spec{Form: AtEnd, Expr: text}, AtEnd, text, false)
 		switch {
@@ -53,10 +57,25 @@ func (f *Formulas) End(t clock.Time) []Reading {
 	readings := make([]Reading, len(f.all))
 	for i, formula := range f.all {
 		var value any
+		f.set.censored = false
 		_, err := f.set.machine.run(formula.root, func() any { value = formula.term(); return true })
-		if x, ok := intervalOf(value); ok && err == nil && math.Abs(x.lo) < infinity {
-			readings[i] = Reading{x.lo, x.lo != x.hi}
+		if x, ok := intervalOf(value); ok && err == nil && math.Abs(x.lo) < maxReading {
+			readings[i] = Reading{x.lo, f.set.censored || x.lo != x.hi}
 		}
 	}
 	return readings
+}
+
+// read returns the value of a metric. An expectation gets bounds if work is unfinished. A formula gets the
+// observed value, as in the result of the run, so that it agrees with the metrics beside it.
+func (s *Set) read(m *metric) any {
+	v := m.value()
+	if !s.numeric || doubtIn(v) == nil {
+		return v
+	}
+	if m.undefined() {
+		return doubtIn(v)
+	}
+	s.censored = true
+	return m.get()
 }

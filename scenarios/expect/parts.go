@@ -96,7 +96,7 @@ func (p *part) metric(s *Set, n *name, m *metric) func() any {
 		if p.update(s); !p.says {
 			return p.tooShort
 		}
-		return m.value()
+		return s.read(m)
 	}
 }
 
@@ -129,7 +129,9 @@ func (p *part) inTime(s *Set, longest time.Duration) func() any {
 		case of == 0:
 			return none
 		}
-		if bounds := pending.value(); bounds != nil {
+		if bounds := pending.value(); bounds != nil && s.numeric {
+			s.censored = true
+		} else if bounds != nil {
 			return bounds
 		}
 		return last.of(float64(n) / float64(of))

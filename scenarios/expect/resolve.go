@@ -23,7 +23,6 @@ type resolver struct {
 	set         *Set
 	env         Env
 	converged   bool // assumed value of trust.converged
-	numeric     bool // the expression is a formula
 	config      *conf.Config
 	byPath      map[string]*name
 	names       []*name // in the order in which they occur
@@ -49,7 +48,7 @@ func (r *resolver) condition(text string) (*condition, error) {
 	}
 	expr.Env(lists)(r.config)
 	expr.Function(asInteger, nil, new(func(any) int))(r.config)
-	if expr.AsBool()(r.config); r.numeric {
+	if expr.AsBool()(r.config); r.set.numeric {
 		expr.AsFloat64()(r.config)
 	}
 	expr.WarnOnAny()(r.config)
@@ -105,7 +104,7 @@ func (r *resolver) hint(err error, text string) string {
 		return ""
 	}
 	var at *file.Error
-	if !errors.As(err, &at) && r.numeric {
+	if !errors.As(err, &at) && r.set.numeric {
 		return "; a formula must be a number"
 	} else if at == nil {
 		return "; an expectation must be true or false"
@@ -226,7 +225,7 @@ func (r *resolver) metric(node *ast.Node, text string, m *metric) {
 	s := r.set
 	n.get = func() any {
 		s.summary()
-		return m.value()
+		return s.read(m)
 	}
 	r.add(node, n, new(func() float64))
 }

@@ -33,8 +33,8 @@ func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 		if t, s := time.Duration(m.Sent), p.Scenario; s != nil && (t < s.Measure.Warmup || t > s.Duration-s.Measure.Drain) {
 			return
 		}
-		expected += m.Expected
-		missing += addLosses(lists, m)
+		n := addLosses(lists, m)
+		expected, missing = expected+m.Delivered+n, missing+n
 	}})
 	if _, err := p.play(tracker); err != nil {
 		return nil, err

@@ -54,7 +54,7 @@ func (r *Run) messageGroups() []messageGroup {
 			if keys[name] = cmp.Or(keys[name], m); keys[name] != m { // a request and an answer may share a name
 				key = m.ID.String()
 			}
-			link := "#message=" + strings.ReplaceAll(url.PathEscape(key), "%2F", "/")
+			link := "#message=" + strings.NewReplacer("%2F", "/", "&", "%26").Replace(url.PathEscape(key))
 			groups[i].Messages = append(groups[i].Messages, messageLink{name, r.messageText(m), template.URL(link)})
 		}
 	}
@@ -124,7 +124,7 @@ func (r *Run) journeyView(m *message, link messageLink, p *picture) journeyView 
 	case m.Data.discarded:
 		v.Note = "Its steps were not kept. To see them, pass its name to --envelope."
 	case m.Data.omitted > 0:
-		v.Note = human.Plural(int64(m.Data.omitted), "further step is", "further steps are") + " omitted."
+		v.Note = human.Plural(int64(m.Data.omitted), "step is", "steps are") + " omitted, duplicates first."
 	case m.InSession:
 		v.Note = "A session carried this message. The hops of its segments are not shown."
 	}
@@ -162,7 +162,7 @@ func (r *Run) moveText(m *message, step move) string {
 	case cancelled:
 		return node + " cancels its transmission, having heard another"
 	case dropped:
-		return node + " drops it: " + step.reason.Brief()
+		return "dropped at " + node + ": " + strings.TrimPrefix(step.reason.Brief(), "dropped by ")
 	case delivered:
 		return node + " receives it after " + lasting(int64(step.start.Sub(m.Sent)))
 	}

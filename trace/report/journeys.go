@@ -14,8 +14,9 @@ import (
 // Limits that keep a page with journeys small, and its memory bounded.
 const (
 	maxListed       = 6   // messages per cause
-	maxRequested    = 200 // messages that Mesh.Follow adds
-	maxJourneyMoves = 300
+	maxRequested    = 200 // messages that Mesh.Follow adds, besides the first of each text
+	maxJourneyMoves = 300 // beyond these, a journey omits duplicates
+	maxMainMoves    = 2000
 	maxHeldMoves    = 1 << 20 // of all messages that have not ended
 )
 
@@ -45,6 +46,7 @@ type move struct {
 type journey struct {
 	moves     []move
 	omitted   int           // moves beyond the limits
+	thinned   int           // moves that the latest call of thin left
 	latency   time.Duration // of the latest delivery
 	requested bool
 	discarded bool // the page is unlikely to list the message
@@ -118,8 +120,9 @@ func (js *journeys) sent(m *message, e *trace.Event) {
 		m.Data.moves, js.spare = js.spare[last], js.spare[:last]
 	}
 	selects := func(text string) bool { return delivery.Submits(e, text, js.names) }
+	first := slices.ContainsFunc(js.unmatched, selects)
 	js.unmatched = slices.DeleteFunc(js.unmatched, selects)
-	if slices.ContainsFunc(js.follow, selects) && len(js.requested) < maxRequested {
+	if first || slices.ContainsFunc(js.follow, selects) && len(js.requested) < maxRequested {
 		m.Data.requested, js.requested = true, append(js.requested, m)
 	}
 }
@@ -158,12 +161,22 @@ func (js *journeys) record(m *message, e *trace.Event) {
 	default:
 		return
 	}
-	if len(j.moves) == maxJourneyMoves || js.held >= maxHeldMoves && !j.requested {
+	if len(j.moves) >= max(maxJourneyMoves, 2*j.thinned) {
+		js.thin(j)
+	}
+	if len(j.moves) >= maxMainMoves && next.kind != delivered || js.held >= maxHeldMoves && !j.requested {
 		j.omitted++
 		return
 	}
 	j.moves = append(j.moves, next)
 	js.held++
+}
+
+// thin removes the duplicates from a long journey, since they are most of a flood and tell least.
+func (js *journeys) thin(j *journey) {
+	before := len(j.moves)
+	j.moves = slices.DeleteFunc(j.moves, func(m move) bool { return m.kind == duplicated || m.kind == cancelled })
+	j.thinned, j.omitted, js.held = len(j.moves), j.omitted+before-len(j.moves), js.held-before+len(j.moves)
 }
 
 // updateStay reports whether the node of an event holds the message, and ends that stay if the event says so.
@@ -199,13 +212,14 @@ func (js *journeys) arrived(m *message, measured bool) {
 	for rank > 0 && js.slowest[rank-1].Data.latency < m.Data.latency {
 		rank--
 	}
-	if !measured || rank == maxListed {
-		js.discard(m)
-		return
+	if measured && rank < maxListed {
+		if js.slowest = slices.Insert(js.slowest, rank, m); len(js.slowest) <= maxListed {
+			return
+		}
+		m, js.slowest = js.slowest[maxListed], js.slowest[:maxListed]
 	}
-	if js.slowest = slices.Insert(js.slowest, rank, m); len(js.slowest) > maxListed {
-		js.discard(js.slowest[maxListed])
-		js.slowest = js.slowest[:maxListed]
+	if m.Destination != sim.Everyone || m.Expected == int64(len(js.names)-1) { // otherwise a restarted node may yet get it
+		js.discard(m)
 	}
 }
 

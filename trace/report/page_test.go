@@ -109,7 +109,7 @@ func TestSmallRun(t *testing.T) {
 		sections[s.ID] = s.Sides[0]
 		order = append(order, s.ID)
 	}
-	assert.Equal(t, []string{"suspects", "trust", "mesh", "latency", "links", "nodes", "scenario"}, order, "one pair and one flow need no table")
+	assert.Equal(t, []string{"suspects", "trust", "mesh", "messages", "latency", "links", "nodes", "scenario"}, order, "one pair and one flow need no table")
 	texts := func(t *table) (all []string) {
 		for _, r := range t.Rows {
 			line := r.Name
@@ -235,7 +235,7 @@ func TestTracksHaveAYAxis(t *testing.T) {
 			}
 		}
 	}
-	assert.Equal(t, map[string][]string{"Messages": {"0", "50"}, "Latency": {"0 ns", "20 ms"}, "Trust": {"0", "1"}, "Trust in adversaries": {"0", "1"}, "link down": {"50"}}, labels)
+	assert.Equal(t, map[string][]string{"Messages": {"0", "50"}, "Latency": {"0 s", "20 ms"}, "Trust": {"0", "1"}, "Trust in adversaries": {"0", "1"}, "link down": {"50"}}, labels)
 }
 
 func TestSettings(t *testing.T) {
@@ -248,7 +248,7 @@ func TestSettings(t *testing.T) {
 
 func TestWords(t *testing.T) {
 	for ns, want := range map[int64]string{
-		0: "0 ns", 999: "999 ns", 1500: "1.5 µs", 26_771_400: "26.8 ms", 3_325_448_946: "3.33 s",
+		0: "0 s", 999: "999 ns", 1500: "1.5 µs", 26_771_400: "26.8 ms", 3_325_448_946: "3.33 s",
 		119e9: "119 s", 200e9: "3 min 20 s", 3599_6e8: "1 h", 17061e9: "4 h 44 min", 100_000e9: "1 d 4 h",
 	} {
 		assert.Equal(t, strings.ReplaceAll(want, " ", nbsp), lasting(ns))

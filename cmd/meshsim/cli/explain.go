@@ -125,7 +125,7 @@ func explanation(cmd *cobra.Command, p *rerun.RecordedRun, o scenarios.Options, 
 		}
 	}
 	x, err := rerun.ExplainFailure(p)
-	if errors.Is(err, rerun.ErrNothingFailed) {
+	if errors.Is(err, rerun.ErrNothingFailed) && (p.Scenario == nil || p.Scenario.Record == nil || p.Recorded()) { // a failure file must fail
 		return rerun.ExplainLosses(p)
 	}
 	return x, err

@@ -99,7 +99,7 @@ func TestNetworkInTheWrongPlace(t *testing.T) {
 	for line, want := range map[string]string{
 		"topology -":                 "<stdin>:1: syntax: ",
 		"topology - --format dot":    "save it, or use scenario import - --format dot\n",
-		"topology - --format json":   "--format json: is not known; allowed: dot graphml peers svg web4; --format is for output: to read a network file from stdin, use scenario import - --format json\n",
+		"topology - --format json":   "--format json: is not known; allowed: dot geojson graphml peers svg web4; --format is for output: to read a network file from stdin, use scenario import - --format json\n",
 		"topology plan.csv":          "plan.csv:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads: write a scenario",
 		"topology plan.txt":          "plan.txt:1: looks like a contact plan, which a [topology] of kind = \"contacts\" reads: write a scenario",
 		"topology empty.csv":         "empty.csv:1: has no nodes; allowed: at least one\n",

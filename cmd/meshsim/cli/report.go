@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -95,6 +96,7 @@ func (a *app) reportRuns(args []string, out string, follow []string) error {
 	}
 	document := reported{Page: out}
 	var runs []*report.Run
+	unknown := slices.Clone(follow)
 	for _, s := range subjects {
 		s.layout.Span, s.layout.Follow = longest, follow
 		r, err := a.run(s, o)
@@ -103,9 +105,13 @@ func (a *app) reportRuns(args []string, out string, follow []string) error {
 			return withFile(s.name, err)
 		}
 		runs = append(runs, r)
+		unknown = slices.DeleteFunc(unknown, func(text string) bool { return !slices.Contains(r.Unmatched(), text) })
 		document.Runs = append(document.Runs, reportedRun{r.Name, r.Seed, r.Verdict, r.Digest})
 	}
-	done()
+	if done(); len(unknown) > 0 {
+		file.Abort()
+		return fmt.Errorf("--envelope %s: there is no such message", strings.Join(unknown, ", "))
+	}
 	if err := a.writePage(file, runs); err != nil {
 		return withFile(out, err)
 	}
@@ -206,9 +212,6 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	result, err := s.past.Play(c)
 	if err != nil {
 		return nil, err
-	}
-	if unknown := c.Unmatched(); len(unknown) > 0 {
-		return nil, fmt.Errorf("--envelope %s: there is no such message in this run", strings.Join(unknown, ", "))
 	}
 	r := &report.Run{Collector: c, Name: s.name, Notes: s.past.Notes, Compare: draw.Natural}
 	r.Arrange = func(marks []report.Mark) report.Layout { return graphview.Arrange(&s.layout, s.mesh, s.field, marks) }

@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -31,7 +32,9 @@ func (a *app) resolveSeeds(f *seedFlags) error {
 		if f.seeds != "" && f.seeds != "1" && strings.Trim(f.seeds, "0123456789") == "" && !a.json {
 			a.printNotes([]string{fmt.Sprintf("--seeds %[1]s runs one seed, number %[1]s; for %[1]s seeds, use --runs %[1]s", f.seeds)})
 		}
-	case f.seeds != "":
+	case a.seed != "":
+		return errors.New("--runs can't be combined with --seed; use --seeds FIRST..LAST")
+	case f.seeds != "" && f.seeds != os.Getenv(variable("seeds")):
 		return errors.New("--runs can't be combined with --seeds")
 	case strings.Trim(f.runs, "0123456789") != "" || strings.Trim(f.runs, "0") == "":
 		return fmt.Errorf("--runs %s: must be a positive integer", f.runs)

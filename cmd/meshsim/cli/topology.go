@@ -77,7 +77,7 @@ their route, then by the mean latency added to the remaining pairs.
 --suggest picks new two-way links between unlinked nodes, one at a time. Each is the link
 that most reduces the sum of pairs cut over all single failures; ties go to the shortest
 if nodes have positions. --max-length excludes longer links. Each suggestion comes with
-alternatives, shorter ones first, and --out draws it. With --cut, --rank and --suggest
+shorter or next-best alternatives, and --out draws it. With --cut, --rank and --suggest
 apply to the remaining graph. Both omit the list of all routes from -v and --json.
 
 --from and --to show the best paths between two nodes, the number of link-disjoint paths

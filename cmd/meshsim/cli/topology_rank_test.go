@@ -83,7 +83,7 @@ func TestWeakPointFlags(t *testing.T) {
 		"--add a-q":            `names the unknown node "q"`,
 		"--add a":              "does not name two nodes",
 		"--suggest 0":          "allowed: 1 … 100",
-		"--rank --format dot":  "can't be combined with --rank or --suggest",
+		"--rank --format dot":  "can't be combined with --rank",
 		"--add a-z --by-trust": "can't be combined with --add",
 	} {
 		got := meshsim(strings.Fields("topology barbell.csv " + flags)...)

@@ -299,7 +299,7 @@ func TestTopologyFormats(t *testing.T) {
 	require.Equal(t, 0, svg.status, svg.stderr)
 	assert.Contains(t, svg.stdout, "34 nodes, 78 links, diameter 5")
 	assert.Contains(t, svg.stdout, "cut point")
-	assert.Equal(t, 34+1, strings.Count(svg.stdout, "<circle"), "nodes and the legend")
+	assert.Equal(t, 34+1+4, strings.Count(svg.stdout, "<circle"), "nodes, and a cut point and four communities in the legend")
 	require.Equal(t, 0, meshsim("topology", "karate", "--out", "karate.SVG").status)
 	assert.Equal(t, svg.stdout, read(t, "karate.SVG"))
 	for _, file := range []string{"net.dot", "net.graphml", "net.gv"} {
@@ -318,10 +318,10 @@ func TestTopologyFormats(t *testing.T) {
 	assert.Equal(t, graph.stdout, meshsim("topology", "roles.json", "--format", "web4").stdout, "it is read as it was written")
 	assert.Equal(t, "n0 -> ws://n0:8765\nn1 -> ws://far:1\nn2 -> ws://n2:8765\n", meshsim("topology", "roles.json", "--format", "peers").stdout)
 	for want, line := range map[string]string{
-		"--format png: is not known; allowed: dot graphml peers svg web4": "topology karate --format png",
-		"--format jpg: is not known":                                      "topology karate --out x.jpg",
-		"can't be combined with --format or --out":                        "topology karate --json --out x.svg",
-		"/dev/null/x.svg":                                                 "topology karate --out /dev/null/x.svg",
+		"--format png: is not known; allowed: dot geojson graphml peers svg web4": "topology karate --format png",
+		"--format jpg: is not known":               "topology karate --out x.jpg",
+		"can't be combined with --format or --out": "topology karate --json --out x.svg",
+		"/dev/null/x.svg":                          "topology karate --out /dev/null/x.svg",
 	} {
 		got := meshsim(strings.Fields(line)...)
 		assert.Equal(t, 2, got.status, line)

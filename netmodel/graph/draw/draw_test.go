@@ -276,5 +276,5 @@ func TestUndirectedFiles(t *testing.T) {
 	p.Links[1].Latency--
 	p.Links = p.Links[:1]
 	assert.Contains(t, render(t, p.DOT), "digraph")
-	assert.Equal(t, 1, strings.Count(render(t, p.SVG), "<path"), "an arrow")
+	assert.Equal(t, 2, strings.Count(render(t, p.SVG), "<path"), "an arrow, and its legend")
 }

@@ -38,7 +38,7 @@ func numbersIn(t *testing.T, text, pattern string) (numbers []float64) {
 }
 
 func TestFieldIsDrawnToScale(t *testing.T) {
-	const perMetre, left, top = mapSide / 400, mapMargin, header + margin/2
+	const perMetre, left, top = minMapSide / 400, mapMargin, header + margin/2
 	const south = top + 300*perMetre
 	for _, seconds := range []float64{0, 25, 100} {
 		var b strings.Builder
@@ -47,7 +47,7 @@ func TestFieldIsDrawnToScale(t *testing.T) {
 		assert.InDeltaSlice(t, []float64{left, south, left, top, left + perMetre, top, bus, south}, numbersIn(t, svg, `<circle cx="(\S+)" cy="(\S+)"`), 0.05)
 		assert.Equal(t, []float64{100 * perMetre, 100}, numbersIn(t, svg, `v5h(\S+)v-5.*\n.*>(\d+) m, north is up`))
 		assert.Contains(t, svg, ">&lt;bus&gt;</text>")
-		assert.Contains(t, svg, "path in the last 5s")
+		assert.Contains(t, svg, "path in the last 5\u00a0s")
 		trail := func(from, to float64) string {
 			return fmt.Sprintf(`points="%.1f,%.1f %.1f,%.1f"`, from, south, to, south)
 		}

@@ -75,6 +75,9 @@ func (n *Node) feature() feature {
 func (p *Picture) linkFeature(l *Link, directed bool) feature {
 	f := p.line(l.From, l.To)
 	f.Properties["directed"], f.Properties["bridge"] = directed, l.Bridge
+	if l.Added {
+		f.Properties["added"] = true
+	}
 	if l.Level != nil {
 		f.Properties["level_dbm"] = *l.Level
 	}

@@ -55,11 +55,24 @@ func planar(nodes []Node) ([]point, bool) {
 	}
 	if len(nodes) > 0 && nodes[0].Place.Kind == netmodel.OnEarth { // equirectangular, true at the middle latitude
 		middle := float64(south+north) / 2 / 1e7 * math.Pi / 180
+		unwrap(points)
 		for i := range points {
 			points[i].x *= math.Cos(middle)
 		}
 	}
 	return points, true
+}
+
+// unwrap keeps points together that all lie within 90° of the antimeridian.
+func unwrap(points []point) {
+	if slices.ContainsFunc(points, func(p point) bool { return math.Abs(p.x) < 90e7 }) {
+		return
+	}
+	for i := range points {
+		if points[i].x < 0 {
+			points[i].x += 360e7
+		}
+	}
 }
 
 // extent returns the longer side of the nodes' area in metres, or 0 if it is unknown.

@@ -19,7 +19,7 @@ func lineEntry(style, text string) legendEntry {
 	return legendEntry{`<line x2="24"` + style + `/>`, 24, text}
 }
 
-func dot(x float64, fill, style string) string {
+func swatch(x float64, fill, style string) string {
 	return fmt.Sprintf(`<circle cx="%.0f" r="6" fill="%s"%s/>`, x, fill, style)
 }
 
@@ -36,15 +36,15 @@ func (s *sheet) nodeLegend() (entries []legendEntry) {
 	if groups > 1 {
 		e := legendEntry{text: "communities: closely linked nodes"}
 		for _, colour := range palette[:min(groups, len(palette))] {
-			e.symbol, e.width = e.symbol+dot(e.width+6, colour, ""), e.width+13
+			e.symbol, e.width = e.symbol+swatch(e.width+6, colour, ""), e.width+13
 		}
 		entries = append(entries, e)
 	}
 	if slices.ContainsFunc(nodes, func(n Node) bool { return n.isRouter() }) {
-		entries = append(entries, legendEntry{routerMark(point{8, 0}, 6) + dot(8, "white", ""), 16, "router"})
+		entries = append(entries, legendEntry{routerMark(point{8, 0}, 6) + swatch(8, "white", ""), 16, "router"})
 	}
 	if slices.ContainsFunc(nodes, func(n Node) bool { return n.Cut }) {
-		entries = append(entries, legendEntry{dot(6, "white", ` stroke="`+warning+`" stroke-width="3"`), 12, "single point of failure (cut point)"})
+		entries = append(entries, legendEntry{swatch(6, "white", ` stroke="`+warning+`" stroke-width="3"`), 12, "single point of failure (cut point)"})
 	}
 	return entries
 }
@@ -142,6 +142,6 @@ func (r *Ramp) legend() []legendEntry {
 	}
 	return []legendEntry{
 		{bar.String(), 12 * steps, "candidate site: " + r.Format(r.Low) + " to " + r.Format(r.High)},
-		{dot(6, otherNode, ""), 12, "other node"},
+		{swatch(6, otherNode, ""), 12, "other node"},
 	}
 }

@@ -122,7 +122,7 @@ func legend(tables ...table) []string {
 		seeds = max(seeds, t.seeds)
 	}
 	for _, entry := range [][2]string{
-		{markUnreliable, "*: the interval is unreliable; about " + human.Count(int64(seeds)) + " seeds would do."},
+		{markUnreliable, "*: the interval is unreliable; it needs about " + human.Count(int64(seeds)) + " seeds."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
 		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},
 		{markVacuous, "vacuous: runs in which an expectation was never exercised or stayed unknown. The mean includes them."},

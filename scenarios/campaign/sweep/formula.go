@@ -34,11 +34,11 @@ func (p *Plan) Define(text string) (name string, err error) {
 		return text, nil
 	}
 	name, formula := match[1], match[2]
-	taken := slices.Concat(p.metrics.Names, p.Keys, []string{"seed", "verdict", "digest", passRate.name})
+	taken := slices.Concat(p.metrics.Names, p.Keys, []string{"seed", "verdict", "digest", "runs", passRate.name})
 	switch {
 	case slices.Contains(p.recorded, name+"="+formula):
 		return name, nil
-	case slices.Contains(taken, name):
+	case slices.ContainsFunc(taken, func(other string) bool { return strings.EqualFold(other, name) }):
 		return "", fmt.Errorf("the name %s is already in use", name)
 	case p.Points[0].scenario == nil:
 		return "", errors.New("the shards did not record this formula; pass the same --metric to each shard")

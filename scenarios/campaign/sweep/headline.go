@@ -44,6 +44,7 @@ func (r *Results) Headline() []string {
 	if r.Plan.Stop != nil {
 		asked = append(asked, r.Plan.Stop.Metric)
 	}
+	asked = append(asked, r.Metrics()[len(r.Metrics())-len(r.Plan.formulas):]...) // a merge need not name them again
 	var all []string
 	for _, name := range append(asked, namesInExpectations(r.Plan.TOML)...) {
 		if slices.Contains(r.Metrics(), name) && !slices.Contains(all, name) {

@@ -37,7 +37,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	run := &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r)}
 	for i, reading := range r.Formulas {
 		column := len(run.Values) - len(r.Formulas) + i
-		if run.Values[column] = reading.Value; reading.Bounded {
+		if run.Values[column] = reading.Value; reading.Censored {
 			run.bounded = append(run.bounded, p.metrics.Names[column])
 		}
 	}

@@ -109,6 +109,8 @@ func (p *Plan) differs(q *Plan) string {
 		return "seeds " + q.Seeds.String() + " instead of " + p.Seeds.String()
 	case !reflect.DeepEqual(p.Stop, q.Stop):
 		return "a different stop_when"
+	case !slices.Equal(p.formulas, q.formulas):
+		return "different formulas; pass the same --metric flags, in the same order, to each shard"
 	case !slices.Equal(p.recorded, q.recorded):
 		changed := append(without(q.recorded, p.recorded), without(p.recorded, q.recorded)...)
 		return fmt.Sprintf("a different list of metrics (%s); releases can't be mixed", cmp.Or(strings.Join(changed, ", "), "in a different order"))

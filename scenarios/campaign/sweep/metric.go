@@ -72,7 +72,7 @@ func (m metric) isCensored(r *Run) bool {
 // of losses is. A mean or sum covers only the finished cases.
 func (m metric) boundsBelow() bool {
 	_, statistic := splitName(m.name)
-	return m.formula || statistic != "mean" && statistic != "sum"
+	return !m.formula && statistic != "mean" && statistic != "sum"
 }
 
 // limit returns the greatest possible value. No built-in metric is negative.

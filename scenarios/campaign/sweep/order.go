@@ -26,6 +26,9 @@ func (p *Plan) SortBy(text string) error {
 		if err := p.checkMetric(name); err != nil {
 			return err
 		}
+		if p.metric(name).formula && !explicit {
+			return fmt.Errorf("only you know which end of a formula is worst; use %[1]s:asc or %[1]s:desc", name)
+		}
 		p.highlighted = slices.Insert(p.highlighted, 0, name)
 	}
 	p.Sorting = &Sorting{name, direction == "asc" || !explicit && higherIsBetter(name)}
