@@ -103,7 +103,7 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   // The ferry takes the message at once, and hands it over 50 m before its destination, after 90 s.
   const page = await open('field.html#message=t1/3')
   const count = part => page.locator('.journey ' + part).count(), panel = page.locator('.chosen')
-  assert.match(await panel.locator('h3').innerText(), /^t1\/3: west → east/)
+  assert.match(await panel.locator('h3').innerText(), /^t1\/3: MESSAGE from west to east/)
   assert.deepEqual([await count('.hop.main'), await count('.carried'), await count('.reached')], [2, 2, 1])
   await page.locator('#time input').fill('50')
   assert.deepEqual([await count('.hop'), await count('.holds'), await count('.reached')], [1, 2, 0])

@@ -152,11 +152,14 @@ func (l *lamport) words(e *trace.Event) string {
 	return fmt.Sprintf("drops %s: %s", what, e.Reason)
 }
 
-func (l *lamport) notes() []string {
-	if l.left == 0 {
-		return nil
+func (l *lamport) notes() (notes []string) {
+	if n := len(l.followed); n > 1 {
+		notes = append(notes, fmt.Sprintf("%d envelopes match %s; to draw one, add its sender, as in t1/3@n2, or give its id", n, l.run.Cut.Envelope))
 	}
-	return []string{fmt.Sprintf("the diagram shows the first %d steps and omits %d later events; select others with --from-time, --to-time, --nodes or --kinds", mostSteps, l.left)}
+	if l.left == 0 {
+		return notes
+	}
+	return append(notes, fmt.Sprintf("the diagram shows the first %d steps and omits %d later events; select others with --from-time, --to-time, --nodes or --kinds", mostSteps, l.left))
 }
 
 func (l *lamport) close() error {
@@ -175,6 +178,9 @@ func (l *lamport) close() error {
 // caption says what the diagram is of.
 func (l *lamport) caption() string {
 	text := fmt.Sprintf("%s, seed %d: time runs downwards, arrows are packets", l.run.Header.Scenario, l.run.Header.Seed)
+	if name := l.run.Cut.Envelope; name != "" {
+		text = name + " in " + text
+	}
 	if l.left > 0 {
 		text += fmt.Sprintf("; first %d steps, %d later events omitted", mostSteps, l.left)
 	}

@@ -70,7 +70,7 @@ func (r *Run) messageText(m *message) string {
 	if m.Delivered == m.Expected {
 		outcome = "took " + lasting(int64(m.Data.latency))
 	}
-	return fmt.Sprintf("%s → %s, sent at %s, %s", r.mesh.Names[m.Origin], to, scale.Moment(time.Duration(m.Sent)), outcome)
+	return fmt.Sprintf("%s from %s to %s, sent at %s, %s", m.Type, r.mesh.Names[m.Origin], to, scale.Moment(time.Duration(m.Sent)), outcome)
 }
 
 // journeyView is a journey for the script.

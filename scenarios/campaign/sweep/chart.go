@@ -19,6 +19,7 @@ import (
 type chart struct {
 	Metric        string
 	Title         string // with the unit
+	Key           string // explains dashed bars and hollow symbols
 	Aliases       string // other metrics with the same values
 	Width, Height int
 	XKey, LineKey string // "" if there is none
@@ -139,6 +140,9 @@ func (r *Results) chart(m metric) *chart {
 	if y.unit.Name != "" {
 		c.Title += " (" + y.unit.Name + ")"
 	}
+	if siteKey.MatchString(r.keyName(a.x)) {
+		c.XKey = "Site"
+	}
 	columns, height := r.valuesOf(a.x), panelHeight
 	_, width := placeColumns(columns)
 	if c.Slanted = slices.ContainsFunc(columns, func(text string) bool { return float64(textWidth(text)) > width }); c.Slanted {
@@ -157,7 +161,22 @@ func (r *Results) chart(m metric) *chart {
 	if a.line >= 0 {
 		c.addLegend(r.valuesOf(a.line))
 	}
+	if c.Key = markKey(at); c.Key != "" {
+		c.Height += legendRow
+	}
 	return c
+}
+
+// markKey explains the marks that some of the points have.
+func markKey(at []Summary) string {
+	var parts []string
+	if slices.ContainsFunc(at, func(s Summary) bool { return s.seedsNeeded() > 0 }) {
+		parts = append(parts, "dashed: too few runs")
+	}
+	if slices.ContainsFunc(at, func(s Summary) bool { return s.N > 0 && (s.N < s.Runs || s.Censored > 0) }) {
+		parts = append(parts, "hollow: some runs lack a value or are censored")
+	}
+	return strings.Join(parts, "; ")
 }
 
 func textWidth(text string) int { return charWidth * utf8.RuneCountInString(text) }
@@ -221,7 +240,9 @@ func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summa
 			path.WriteString(map[bool]string{true: "M", false: "L"}[path.Len() == 0] + decimal(c.X) + " " + decimal(c.Y))
 			line.Points = append(line.Points, c)
 		}
-		line.Path = path.String()
+		if ordered := strings.ContainsAny(columns[0][:min(1, len(columns[0]))], "-0123456789"); ordered { // nothing lies between categories
+			line.Path = path.String()
+		}
 		p.Lines = append(p.Lines, line)
 	}
 }

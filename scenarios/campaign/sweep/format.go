@@ -37,7 +37,7 @@ func isTime(name string) bool {
 // isShare reports whether a metric is a ratio of messages. Among causes, loss is a count.
 func isShare(name string) bool {
 	group, isLoss := strings.CutSuffix(name, ".loss")
-	return strings.HasSuffix(name, "_ratio") && name != "store.overhead_ratio" || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
+	return strings.HasSuffix(name, "_ratio") && !strings.HasSuffix(name, "overhead_ratio") || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
 }
 
 // format formats a value. The mean of a boolean is the percentage of true.

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"math"
 	"regexp"
 	"slices"
@@ -65,6 +66,9 @@ func (m metric) unit(top float64) scale.Unit {
 	names := []string{"", "", "millions", "billions"}
 	if strings.HasSuffix(m.name, "bytes") || strings.HasPrefix(m.name, "control_bytes.") {
 		names = []string{"B", "kB", "MB", "GB"}
+	}
+	if top >= 1e5 { // longer numbers don't fit beside the axis
+		names[1] = cmp.Or(names[1], "thousands")
 	}
 	for power, name := range slices.Backward(names) {
 		if size := math.Pow10(3 * power); name != "" && top >= size {

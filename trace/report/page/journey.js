@@ -45,7 +45,7 @@ function journeyMarks(journey, now, at, radius, trail) {
   const few = journey.missed.flatMap(miss => miss.nodes).length <= 6 // more labels would hide the map
   for (const miss of now >= journey.end ? journey.missed : []) {
     for (const node of miss.nodes) {
-      const [x, y] = at[node], label = few ? [shape('text', {x, y: y + radius + 24, 'text-anchor': 'middle'}, miss.cause)] : []
+      const [x, y] = at[node], label = few ? [shape('text', {x, y: y > 60 ? y - radius - 10 : y + radius + 24, 'text-anchor': 'middle'}, miss.cause)] : []
       marks.push(shape('g', {class: 'missed'}, shape('title', {}, miss.text), ring(at[node], ''), ...label))
     }
   }
