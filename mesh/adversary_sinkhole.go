@@ -129,7 +129,7 @@ func (d *DistanceVector) ForgeRoutes(c *Context, on bool, _ []sim.NodeID) {
 // that the node has heard, so that neighbours find it feasible.
 func (d *DistanceVector) forge(to sim.NodeID) distance {
 	forged := distance{metric: forgedCost}
-	for i := range d.received {
+	for _, i := range d.senders {
 		forged.seqno = max(forged.seqno, d.received[i][to].seqno)
 	}
 	return forged

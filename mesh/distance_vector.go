@@ -34,11 +34,13 @@ import (
 type DistanceVector struct {
 	neighbourTable
 	stable         *StableStorage
-	received       [][]vector // latest advertisement, by index of the neighbour and destination
+	received       [][]vector // latest advertisement, by index of the neighbour and destination; nil if there is none
+	senders        []int      // the indexes in received that are not nil, ascending; few of a moving node's neighbours are near
+	spare          [][]vector // cleared rows of received
 	routes         []vectorRoute
 	requested      []request // latest request, by destination
-	changed        []bool    // destinations to advertise after settleDelay
-	starved        []bool    // destinations whose only or shortest route is infeasible (RFC 8966, section 3.8.2)
+	changed        sparseSet // destinations to advertise after settleDelay
+	starved        sparseSet // destinations whose only or shortest route is infeasible (RFC 8966, section 3.8.2)
 	lastAdvertised uint64    // tick of the latest full advertisement
 	vectors        slab[vectorPayload]
 	requests       slab[requestPayload]
@@ -101,10 +103,7 @@ func NewDistanceVector(c RoutingConfig, stable *StableStorage) *DistanceVector {
 	nodes := len(c.Names)
 	d := &DistanceVector{
 		neighbourTable: newNeighbourTable(c), stable: stable, received: make([][]vector, len(c.Neighbours)),
-		routes: make([]vectorRoute, nodes), requested: make([]request, nodes), changed: make([]bool, nodes), starved: make([]bool, nodes),
-	}
-	for i := range d.received {
-		d.received[i] = make([]vector, nodes)
+		routes: make([]vectorRoute, nodes), requested: make([]request, nodes), changed: newSparseSet(nodes), starved: newSparseSet(nodes),
 	}
 	if stable.feasible == nil {
 		stable.feasible = make([]distance, nodes)
@@ -186,15 +185,15 @@ func (d *DistanceVector) Tell(c *Context, in *Input) {
 
 // reset discards all routes and advertisements, as after a crash.
 func (d *DistanceVector) reset() {
-	for i := range d.received {
-		clear(d.received[i])
+	for len(d.senders) > 0 {
+		d.forget(d.senders[0])
 	}
 	for i := range d.routes {
 		d.routes[i] = noRoute
 	}
 	clear(d.requested)
-	clear(d.changed)
-	clear(d.starved)
+	d.changed.clear()
+	d.starved.clear()
 }
 
 // updateAdjacencies handles adjacencies that came or went: a new neighbour gets a full
@@ -205,14 +204,29 @@ func (d *DistanceVector) updateAdjacencies(c *Context) {
 			d.single = append(d.single[:0], link.to)
 			d.advertiseAll(c, d.single)
 		} else {
-			clear(d.received[i])
+			d.forget(i)
 		}
 		d.selectRoutes(c)
 	})
 }
 
+// forget discards all that a neighbour has advertised.
+func (d *DistanceVector) forget(place int) {
+	if i, found := slices.BinarySearch(d.senders, place); found {
+		clear(d.received[place])
+		d.senders, d.spare, d.received[place] = slices.Delete(d.senders, i, i+1), append(d.spare, d.received[place]), nil
+	}
+}
+
 // takeVectors stores a neighbour's advertisement, whether it is feasible or not.
 func (d *DistanceVector) takeVectors(c *Context, p *vectorPayload, place int) {
+	if i, found := slices.BinarySearch(d.senders, place); !found {
+		if len(d.spare) == 0 {
+			d.spare = append(d.spare, make([]vector, len(d.routes)))
+		}
+		last := len(d.spare) - 1
+		d.senders, d.received[place], d.spare = slices.Insert(d.senders, i, place), d.spare[last], d.spare[:last]
+	}
 	for _, e := range p.entries {
 		if e.destination == d.Self {
 			continue
@@ -269,17 +283,15 @@ func (d *DistanceVector) requestSeqno(c *Context, to sim.NodeID) {
 
 // repeatRequests requests a new sequence number for every starved destination.
 func (d *DistanceVector) repeatRequests(c *Context) {
-	for _, to := range c.rankedNodes(len(d.starved)) {
-		if d.starved[to] {
-			d.requestSeqno(c, to)
-		}
+	for _, to := range d.starved.ranked(c.router.ranking) {
+		d.requestSeqno(c, to)
 	}
 }
 
 // expire forgets advertisements that neighbours have not repeated for too long.
 func (d *DistanceVector) expire(c *Context) {
 	maxAge := lifetime * d.refreshTicks()
-	for i := range d.received {
+	for _, i := range d.senders {
 		for to := range d.received[i] {
 			if v := &d.received[i][to]; v.reachable && d.ticks-v.heard >= maxAge {
 				v.reachable = false
@@ -306,7 +318,7 @@ func (d *DistanceVector) selectRoutes(c *Context) {
 // still on its way, and asking for the next one could go on forever.
 func (d *DistanceVector) selectRoute(c *Context, to sim.NodeID) {
 	was, best, infeasible := d.routes[to], noRoute, noRoute
-	for i := range d.received {
+	for _, i := range d.senders {
 		v, link := &d.received[i][to], &d.links[i]
 		if !v.reachable || !link.adjacent {
 			continue
@@ -326,9 +338,8 @@ func (d *DistanceVector) selectRoute(c *Context, to sim.NodeID) {
 	if best.place >= 0 && best.better(d.stable.feasible[to]) {
 		d.stable.feasible[to] = best.distance
 	}
-	wasStarved := d.starved[to]
-	d.starved[to] = infeasible.shorter(best) && (best.place < 0 || infeasible.seqno == d.stable.feasible[to].seqno)
-	if d.starved[to] && !wasStarved {
+	starved := infeasible.shorter(best) && (best.place < 0 || infeasible.seqno == d.stable.feasible[to].seqno)
+	if d.starved.set(to, starved) && starved {
 		d.scheduleSettle(c)
 	}
 	if best == was {
@@ -349,6 +360,6 @@ func (d *DistanceVector) winsTie(c *Context, route, other vectorRoute) bool {
 
 // markChanged schedules an advertisement of a destination.
 func (d *DistanceVector) markChanged(c *Context, to sim.NodeID) {
-	d.changed[to] = true
+	d.changed.set(to, true)
 	d.scheduleSettle(c)
 }

@@ -16,22 +16,22 @@ const maxEntries = 16
 
 // advertiseChanges sends all adjacent neighbours what changed, and repeats requests.
 func (d *DistanceVector) advertiseChanges(c *Context) {
-	d.advertise(c, d.adjacentExcept(sim.NoNode), func(to sim.NodeID) bool { return d.changed[to] })
-	clear(d.changed)
+	d.advertise(c, d.adjacentExcept(sim.NoNode), d.changed.ranked(c.router.ranking), func(sim.NodeID) bool { return true })
+	d.changed.clear()
 	d.repeatRequests(c)
 }
 
 // advertiseAll sends neighbours every destination that has a route.
 func (d *DistanceVector) advertiseAll(c *Context, neighbours []sim.NodeID) {
-	d.advertise(c, neighbours, func(to sim.NodeID) bool { return to == d.Self || d.routes[to].place >= 0 })
+	d.advertise(c, neighbours, c.rankedNodes(len(d.routes)), func(to sim.NodeID) bool { return to == d.Self || d.routes[to].place >= 0 })
 }
 
 // advertise sends neighbours the selected destinations, in as many messages as needed.
-func (d *DistanceVector) advertise(c *Context, neighbours []sim.NodeID, include func(sim.NodeID) bool) {
+func (d *DistanceVector) advertise(c *Context, neighbours, destinations []sim.NodeID, include func(sim.NodeID) bool) {
 	if len(neighbours) == 0 {
 		return
 	}
-	for rest := c.rankedNodes(len(d.routes)); len(rest) > 0; {
+	for rest := destinations; len(rest) > 0; {
 		d.reserve()
 		from := len(d.entries)
 		for ; len(rest) > 0 && len(d.entries)-from < maxEntries; rest = rest[1:] {

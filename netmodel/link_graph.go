@@ -140,6 +140,36 @@ func (g *linkGraph) arrange(t *linkTable) {
 	g.rings, g.least, g.most, g.ranking = ringsFor(least, most), least, most, t.ranking
 }
 
+// update takes over the state of a link that has gone up or down. It only ever widens the range of latencies.
+func (g *linkGraph) update(t *linkTable, link int32) {
+	g.out.update(t, t.from[link], t.outOf(t.from[link]), t.to, link)
+	g.in.update(t, t.to[link], t.into(t.to[link]), t.from, link)
+	if t.up[link] {
+		g.least, g.most = min(g.least, t.mean[link]), max(g.most, t.mean[link])
+		g.rings = ringsFor(g.least, g.most)
+	}
+}
+
+// update adds a link to the arcs of a node, or removes it. links are all those of the node, in order.
+func (a *adjacency) update(t *linkTable, v sim.NodeID, links []int32, otherEnd []sim.NodeID, link int32) {
+	at, end := int(a.first[v]), int(a.first[v+1])
+	for _, earlier := range links[:slices.Index(links, link)] {
+		if at < end && a.arcs[at].link == earlier {
+			at++
+		}
+	}
+	var change int32
+	switch listed := at < end && a.arcs[at].link == link; {
+	case listed && !t.up[link]:
+		a.arcs, change = slices.Delete(a.arcs, at, at+1), -1
+	case !listed && t.up[link]:
+		a.arcs, change = slices.Insert(a.arcs, at, arc{t.mean[link], otherEnd[link], link}), 1
+	}
+	for i := int(v) + 1; i < len(a.first); i++ {
+		a.first[i] += change
+	}
+}
+
 // even reports whether all links have the same latency, above 0.
 func (g *linkGraph) even() bool { return g.least == g.most && g.least > 0 }
 

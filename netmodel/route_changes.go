@@ -12,11 +12,13 @@ type latestChange struct {
 	toggled  []int32       // links that went up or down
 	oldMeans []meanLatency // means before it, of the links whose mean changed
 
-	graph    linkGraph // the links before it
-	was      tree      // paths to one destination before it
-	affected []bool    // by destination: routes to it may have changed
-	links    []Ends    // that changed in any way
-	ends     [2]tree   // distances from the ends of a link
+	count    int           // of the changes so far whose routes were searched in the whole network
+	graph    linkGraph     // the links before it
+	arranged uint64        // version of graph
+	was      tree          // paths to one destination before it
+	affected []bool        // by destination: routes to it may have changed
+	links    []changedLink // that changed in any way
+	ends     [2]tree       // distances from the ends of a link
 }
 
 // meanLatency is the mean latency of a link.
@@ -99,13 +101,14 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	if len(c.toggled)+len(c.oldMeans) == 0 || r.changesOnIsland(yield) {
 		return
 	}
-	r.swapWithPrevious()
-	c.graph.arrange(&r.links)
-	r.swapWithPrevious()
-	if len(r.trees) > 1 && c.graph.least > 0 && r.currentGraph().least > 0 {
+	if c.count++; c.count == manyChanges && len(r.trees) == 1 && len(r.slot) <= maxChangingNodes {
+		r.trees = make([]tree, len(r.slot))
+	}
+	if len(r.trees) > 1 && r.followChange() {
 		r.changesByRepair(yield)
 		return
 	}
+	r.previousGraph()
 	if r.findAffected(); r.masks != nil {
 		r.keepMasks()
 	}
@@ -122,22 +125,55 @@ func (n *Network) RouteChanges(yield func(Route)) {
 	}
 }
 
+// previousGraph returns the links before the latest change.
+func (r *routes) previousGraph() *linkGraph {
+	c := &r.change
+	if c.arranged != c.before {
+		r.swapWithPrevious()
+		c.graph.arrange(&r.links)
+		r.swapWithPrevious()
+		c.arranged = c.before
+	}
+	return &c.graph
+}
+
+// maxUpdates is the number of links above which arranging a graph is cheaper than updating it.
+const maxUpdates = 8
+
+// followChange brings the graph up to date, and reports whether all links take time, before and after.
+func (r *routes) followChange() bool {
+	c := &r.change
+	if r.arranged != c.before || len(c.oldMeans) > 0 || len(c.toggled) > maxUpdates || r.graph.least <= 0 {
+		return r.previousGraph().least > 0 && r.currentGraph().least > 0
+	}
+	for _, link := range c.toggled {
+		r.graph.update(&r.links, link)
+	}
+	r.arranged = r.version
+	return r.graph.least > 0
+}
+
 // changesByRepair is RouteChanges for a network that keeps all trees, and whose links take time.
 func (r *routes) changesByRepair(yield func(Route)) {
 	c := &r.change
 	c.links = c.links[:0]
 	for i := range c.all {
-		c.links = append(c.links, Ends{r.links.from[i], r.links.to[i]})
+		c.links = append(c.links, changedLink{Ends{r.links.from[i], r.links.to[i]}, r.links.mean[i], r.links.up[i]})
 	}
 	for d := range sim.NodeID(len(r.trees)) {
 		t := &r.trees[d]
 		if !t.is(d, c.before) {
-			r.search.build(t, &c.graph, d)
+			r.search.build(t, r.previousGraph(), d)
 		}
-		c.was.entries = append(c.was.entries[:0], t.entries...)
-		r.search.repair(t, r.currentGraph(), c.links)
-		t.version = r.version
-		yieldDifferences(&c.was, t, yield)
+		if t.version = r.version; !t.concerns(c.links) {
+			r.keepTable(d)
+			continue
+		}
+		for _, was := range r.search.repair(t, &r.graph, c.links) {
+			if e := t.entries[was.node]; e.next != was.next || e.cost != was.cost {
+				yield(Route{was.node, d, e.next, e.cost})
+			}
+		}
 	}
 }
 

@@ -15,6 +15,12 @@ const maxNextHops = 1 << 26
 // 1 MiB. It repairs them after a change, instead of searching again.
 const maxTreeNodes = 256
 
+// A network of up to maxChangingNodes keeps all trees too, in 64 MiB, once it has had manyChanges.
+const (
+	maxChangingNodes = 2048
+	manyChanges      = 8
+)
+
 // Route is an entry of the routing table with global knowledge.
 type Route struct {
 	Node, Destination sim.NodeID

@@ -30,6 +30,9 @@ type search struct {
 	heap   labelHeap
 	rings  [][]sim.NodeID // nodes to look at, by ring
 	lost   []sim.NodeID   // see cutOff
+
+	earlier []earlierEntry // of the current repair
+	touched []bool         // by node: it is in earlier
 }
 
 // build computes the shortest paths to a destination.

@@ -171,6 +171,18 @@ jobs:
           go-version-file: examples/hosts/go.mod
           cache-dependency-path: examples/hosts/go.sum
       - run: bash .ci/bugs
+  scaling: # every night: the cost of an event doesn't grow with the job
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: go.mod
+      - run: bash .ci/scaling
   newest-go: # every night: names the edits of the overlay that the newest Go doesn't fit
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

@@ -30,6 +30,14 @@ func (e *CostError) Error() string {
 	return fmt.Sprintf("needs about %d steps, above the limit of %d", e.Steps, e.Limit)
 }
 
+// CheckRankSize returns a CostError if RankFailures would refuse every graph of this many nodes.
+func CheckRankSize(nodes int64) error {
+	if steps := nodes * nodes; steps > maxRankSteps {
+		return &CostError{steps, maxRankSteps}
+	}
+	return nil
+}
+
 // RankFailures returns all single failures, sorted by pairs cut and then by added latency,
 // the worst first. Among equal failures nodes precede links, both in the graph's order. It
 // returns a CostError for a large graph, unless unlimited is set.
@@ -137,8 +145,8 @@ func (t *pathTree) forwards(v int32) bool { return t.relays[v] || v == t.source 
 func (t *pathTree) estimate() (steps int64) {
 	const nodeSteps = 2 // the cost of a node, apart from its links
 	n := len(t.out)
-	if least := int64(n) * int64(n); least > maxRankSteps {
-		return least
+	if CheckRankSize(int64(n)) != nil {
+		return int64(n) * int64(n)
 	}
 	samples := min(n, 16)
 	for i := range samples {

@@ -32,6 +32,14 @@ const (
 	maxAlternatives = 4
 )
 
+// CheckSuggestSize returns an error if Suggest refuses graphs of this many nodes.
+func CheckSuggestSize(nodes int64) error {
+	if nodes > maxSuggestNodes {
+		return fmt.Errorf("the graph has %d nodes; allowed: at most %d", nodes, maxSuggestNodes)
+	}
+	return nil
+}
+
 // Suggest picks up to count new links greedily, between nodes that have no link in either
 // direction. Each is the one that most reduces the sum of Failure.PairsCut over all single
 // failures, including its own. Ties go to the shortest link, and then to the first in the
@@ -46,8 +54,8 @@ func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]S
 // SuggestWithin is Suggest for links of at most maxKM. If that is finite, nodes without a position get no link.
 func (g *Graph) SuggestWithin(count int, places []netmodel.Place, maxKM float64, unlimited bool) ([]Suggestion, error) {
 	n := len(g.names)
-	if n > maxSuggestNodes {
-		return nil, fmt.Errorf("the graph has %d nodes; allowed: at most %d", n, maxSuggestNodes)
+	if err := CheckSuggestSize(int64(n)); err != nil {
+		return nil, err
 	}
 	p := &planner{vertices: g.vertices(), neighbours: slices.Clone(g.neighbours)}
 	suggestions := []Suggestion{}

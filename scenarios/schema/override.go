@@ -2,6 +2,7 @@ package schema
 
 import (
 	"fmt"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -29,6 +30,7 @@ type overrides struct {
 	code  any // of the nodes; nil: no other than before
 
 	recordedCode string
+	checkSize    func(nodes int64) error // see WithSizeCheck
 
 	assume []string // how the file of the topology is read
 }
@@ -39,6 +41,26 @@ func NewOverrides(options []Option) *overrides {
 		option(o)
 	}
 	return o
+}
+
+// WithSizeCheck lets a command refuse a generated topology by its number of nodes, before loading spends
+// time and memory on its links. Loading returns the error of check.
+func WithSizeCheck(check func(nodes int64) error) Option {
+	return func(o *overrides) { o.checkSize = check }
+}
+
+// CheckSize applies WithSizeCheck to a topology. One that names no number of nodes passes.
+func (o *overrides) CheckSize(kind TopologyKind) error {
+	if o.checkSize == nil || kind == nil {
+		return nil
+	}
+	nodes := int64(1)
+	for _, key := range []string{"Nodes", "Rows", "Columns"} {
+		if f := reflect.ValueOf(kind).FieldByName(key); f.CanInt() {
+			nodes *= f.Int()
+		}
+	}
+	return o.checkSize(nodes)
 }
 
 const seedVariable = "MESHSIM_SEED"

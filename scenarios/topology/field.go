@@ -31,6 +31,11 @@ type fieldBuilder struct {
 // drawField creates the nodes of a field, their tracks, and the links of all pairs that meet.
 func (g *Builder) drawField(k schema.FieldTopology) {
 	f, before := &fieldBuilder{Builder: g, FieldTopology: k, movedBy: map[int]int{}}, g.ErrorCount()
+	if f.isTooDense() {
+		f.tooManyLinks(netmodel.MaxDrawn)
+		g.nodesOpen, g.linksOpen = true, true
+		return
+	}
 	files := make([][]netfile.Located, len(g.Scenario.Mobility))
 	for i, entry := range g.Scenario.Mobility {
 		if file, ok := entry.Kind.(schema.MovementFile); ok && !g.Touches(mobilityPath(i), "files") {

@@ -68,6 +68,18 @@ func (f *fieldBuilder) linkOnPlane() []mobility.Contact {
 	return last.contacts
 }
 
+// isTooDense reports whether a field without movement has too many links wherever chance puts its nodes. The area
+// is cut into squares within which all nodes are in range; an even spread over them has the fewest such pairs.
+func (f *fieldBuilder) isTooDense() bool {
+	side, s := int64(f.Range)*7/10, f.Scenario
+	if side <= 0 || f.Area == (schema.Area{}) || len(s.Mobility) > 0 || f.Touches("topology", "radio") || s.Radio != nil && s.Radio.Shadowing != 0 {
+		return false
+	}
+	random := float64(f.Nodes - int64(len(s.Nodes)))
+	squares := float64(int64(f.Area.Width)/side+1) * float64(int64(f.Area.Height)/side+1)
+	return random > 0 && float64(random*(random/squares-1)) > 2*netmodel.MaxDrawn
+}
+
 func (f *fieldBuilder) tooManyLinks(most int) {
 	f.refuseRange("links more than %d pairs of nodes; use a shorter range, a larger area or fewer nodes", most)
 }

@@ -361,7 +361,7 @@ func (s *exportSource) repeat() error {
 func (s *exportSource) run(w *export.Writer, done func(float64), stop func() bool) (*scenarios.Result, error) {
 	o := s.options
 	o.Sinks, o.OnFailed, o.Stop, o.OnSent = []trace.Sink{w}, w.Emit, stop, s.text.Sent
-	o.Progress = func(now time.Duration) { done(float64(now) / float64(s.scenario.Duration)) }
+	o.Advance = func(now, end time.Duration) { done(float64(now) / float64(end)) }
 	return s.scenario.Run(o)
 }
 

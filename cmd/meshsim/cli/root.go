@@ -33,6 +33,8 @@ type app struct {
 	program string            // how the user calls it
 	code    scenarios.Options // Go code of the nodes; zero: built-in ones
 
+	checkSize func(nodes int64) error // see schema.WithSizeCheck; may be nil
+
 	line *progressLine // of the run that is watched; nil: none
 
 	ctx               context.Context // see the method context; nil if nothing can interrupt the command
@@ -104,7 +106,7 @@ Exit status:
 
 // options returns the overrides from the command line and the environment.
 func (a *app) options() ([]scenarios.Option, error) {
-	options := []scenarios.Option{scenarios.WithEnv(os.LookupEnv), scenarios.WithSet(a.set...)}
+	options := []scenarios.Option{scenarios.WithEnv(os.LookupEnv), scenarios.WithSet(a.set...), schema.WithSizeCheck(a.checkSize)}
 	if len(a.assume) > 0 {
 		options = append(options, scenarios.WithAssume(a.assume...))
 	}

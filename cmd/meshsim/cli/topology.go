@@ -190,6 +190,7 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	case f.suggest > 0 && !slices.Contains([]string{"", "svg", "geojson"}, format):
 		return errors.New("only svg and geojson can show --suggest; for other formats, pass the suggested link to --add")
 	}
+	a.checkSize = f.checkSize
 	s, err := a.loadTopology(names...)
 	if err != nil {
 		return err

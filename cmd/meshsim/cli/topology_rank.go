@@ -43,6 +43,24 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 		v.Suggestions, err = mesh.SuggestLinksWithin(left, f.suggest, cmp.Or(f.maxMetres/1000, math.Inf(1)), f.all)
 		v.NoLinkHelps = len(v.Suggestions) < f.suggest
 	}
+	return weakPointError(flag, err)
+}
+
+// checkSize refuses a network that is too large for --rank or --suggest, before it is built.
+func (f *topologyFlags) checkSize(nodes int64) error {
+	if len(f.cut) > 0 { // it may remove many nodes
+		return nil
+	}
+	if err := graph.CheckRankSize(nodes); err != nil && f.rank && !f.all {
+		return weakPointError("--rank", err)
+	}
+	if f.suggest > 0 {
+		return weakPointError("--suggest", graph.CheckSuggestSize(nodes))
+	}
+	return nil
+}
+
+func weakPointError(flag string, err error) error {
 	if errors.As(err, new(*graph.CostError)) {
 		return fmt.Errorf("%s %w; use --all to run it anyway", flag, err)
 	}

@@ -128,6 +128,9 @@ func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario
 	s.Origin().Parsed, s.Origin().Completion = &schema.Parsed{}, nil
 	r := s.NewReport()
 	if src.fill(s, r, table, options) {
+		if err := schema.NewOverrides(options).CheckSize(s.Topology.Kind); err != nil && r.ErrorCount() == 0 {
+			return nil, err
+		}
 		topology.Complete(s)
 		validate.Check(s, r)
 	}

@@ -1,0 +1,29 @@
+package cli
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// Memory stands in for time here: building any of these networks takes gigabytes.
+func TestHugeJobsAreRefusedBeforeTheyAreBuilt(t *testing.T) {
+	scenario(t, "torus.toml", "version = 2\nduration = '1s'\ntopology = { kind = 'torus', rows = 1000, columns = 1000 }\n")
+	write(t, "dense.toml", "version = 2\nduration = '1s'\nradio.preset = 'long_fast'\n"+
+		"topology = { kind = 'field', nodes = 1000000, area = '1km', range = '500m' }\n")
+	for line, want := range map[string]string{
+		"topology torus.toml --rank":      "use --all to run it anyway",
+		"topology torus.toml --suggest 1": "allowed: at most 5000",
+		"run dense.toml":                  "links more than 2097152 pairs",
+	} {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		got := meshsim(strings.Fields(line)...)
+		runtime.ReadMemStats(&after)
+		assert.Equal(t, 2, got.status, line)
+		assert.Contains(t, got.stderr, want, line)
+		assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(200<<20), line)
+	}
+}
