@@ -136,29 +136,8 @@ func (js *journeys) record(m *message, e *trace.Event) {
 	if !j.idle && m.Lost() > 0 {
 		j.idle, js.idle, js.idleAt = true, append(js.idle, m), e.T
 	}
-	next := move{seq: e.Seq, start: e.T, end: e.T, node: e.Node, peer: e.Peer, reason: e.Reason}
-	switch e.Kind {
-	case trace.EnvelopeTransmitted:
-		next.kind, next.start, next.end = hopped, max(e.Start, e.T), max(e.Arrive, e.T)
-	case trace.EnvelopeDelivered, trace.SessionDeliver:
-		next.kind = delivered
-	case trace.StorePut:
-		if j.updateStay(e) || e.LeavesStore() {
-			return
-		}
-		next.kind, next.end = stored, clock.Never
-	case trace.EnvelopeDropped:
-		if e.LeavesStore() {
-			j.updateStay(e)
-		} else if j.endHop(e) || e.Reason == trace.Duplicate {
-			return
-		}
-		if next.kind = dropped; e.Layer == trace.Wire && e.Peer >= 0 && !e.ByReceiver() {
-			next.kind = lostOnLink
-		} else if e.Reason == trace.Cancelled {
-			next.kind = cancelled
-		}
-	default:
+	next, ok := j.follow(e)
+	if !ok {
 		return
 	}
 	if len(j.moves) >= max(maxJourneyMoves, 2*j.thinned) {
@@ -170,6 +149,36 @@ func (js *journeys) record(m *message, e *trace.Event) {
 	}
 	j.moves = append(j.moves, next)
 	js.held++
+}
+
+// follow updates the earlier moves that an event ends, and returns the new move, if there is one.
+func (j *journey) follow(e *trace.Event) (next move, ok bool) {
+	next = move{seq: e.Seq, start: e.T, end: e.T, node: e.Node, peer: e.Peer, reason: e.Reason}
+	switch e.Kind {
+	case trace.EnvelopeTransmitted:
+		next.kind, next.start, next.end = hopped, max(e.Start, e.T), max(e.Arrive, e.T)
+	case trace.EnvelopeDelivered, trace.SessionDeliver:
+		next.kind = delivered
+	case trace.StorePut:
+		if j.updateStay(e) || e.LeavesStore() {
+			return next, false
+		}
+		next.kind, next.end = stored, clock.Never
+	case trace.EnvelopeDropped:
+		if e.LeavesStore() {
+			j.updateStay(e)
+		} else if j.endHop(e) || e.Reason == trace.Duplicate {
+			return next, false
+		}
+		if next.kind = dropped; e.Layer == trace.Wire && e.Peer >= 0 && !e.ByReceiver() {
+			next.kind = lostOnLink
+		} else if e.Reason == trace.Cancelled {
+			next.kind = cancelled
+		}
+	default:
+		return next, false
+	}
+	return next, true
 }
 
 // thin removes the duplicates from a long journey, since they are most of a flood and tell least.
