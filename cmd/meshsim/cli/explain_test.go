@@ -34,7 +34,7 @@ func TestExplainCommand(t *testing.T) {
 		assert.Contains(t, got.stdout, "a partition cuts Denver → KansasCity")
 	}
 	for want, line := range map[string][]string{
-		"nothing failed in this run":                     {"explain", "detour"},
+		"nothing failed in this run":                     {"explain", "detour", "--set", "duration=4s", "--set", "fault=[]", "--set", "expect=[]"},
 		"--route A B needs --at TIME":                    {"explain", "detour", "--route", "a", "b"},
 		"give two nodes":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
 		"there is no event #999999":                      {"explain", "detour", "--drop", "999999"},
