@@ -260,7 +260,7 @@ func (f *Field) parse(c Codec, raw any) (value any, err error) {
 	if f.stalls && errors.Is(err, errZeroRate) {
 		value, err = ZeroBitRate, nil
 	}
-	if _, isTime := value.(Duration); err == nil && isText && !isTime && isNumber(value) && strings.Contains(text, " ") { // reports print "5 min"
+	if err == nil && isText && isNumber(value) && strings.Contains(text, " ") {
 		return nil, advisef("has a space; allowed: %q", strings.ReplaceAll(text, " ", ""))
 	}
 	return value, err

@@ -70,7 +70,7 @@ func TestChartsHaveRoundTicks(t *testing.T) {
 	for _, text := range []string{">Mean latency (min)<", ">0<", ">20<", ">80<"} {
 		assert.Contains(t, read(t, "out/plots/traffic.latency_ns.mean.svg"), text)
 	}
-	assert.Contains(t, got.stdout, "1 h 10 min")
+	assert.Contains(t, got.stdout, "1\u00a0h\u00a010\u00a0min")
 }
 
 // A relay joins two villages only from the site between them.
@@ -141,7 +141,7 @@ func TestSmallTraps(t *testing.T) {
 	assert.Contains(t, many, "line: 3 runs, seeds 1..3")
 	assert.Contains(t, many, "it needs about 20 seeds")
 	assert.Contains(t, meshsim("new").stderr, `did you mean "scenario new"?`)
-	for text, want := range map[string]float64{"5min": 300, "4\u00a0h 44\u00a0min 21\u00a0s": 17061, "2 d 1 h": 176400} {
+	for text, want := range map[string]float64{"5min": 300, "4\u00a0h\u00a044\u00a0min\u00a021\u00a0s": 17061, "2d1h": 176400} {
 		got := meshsim("run", "line.toml", "--json", "--set", "duration="+text, "--set", `expect=[{at_end="duration == '`+text+`'"}]`)
 		require.Equal(t, 0, got.status, got.stderr)
 		assert.Equal(t, want*1e9, document(t, got.stdout)["sim_ns"], text)

@@ -90,8 +90,8 @@ func (p *Picture) linkFeature(l *Link, directed bool) feature {
 		f.Properties["bandwidth_bps"] = l.Bandwidth
 	}
 	f.addTexts(map[string]string{"loss": l.Loss})
-	for name, v := range l.Measures {
-		f.Properties[name] = v
+	if l.Routes != nil {
+		f.Properties["routes"] = *l.Routes
 	}
 	return f
 }

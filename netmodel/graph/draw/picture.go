@@ -62,8 +62,8 @@ type Link struct {
 	Radio bool     // a radio link, to which Latency and Bandwidth don't apply
 	Level *float64 // of a radio link, in dBm; nil if it is unknown
 
-	Added    bool               // to the scenario's links
-	Measures map[string]float64 // of both directions together, for GeoJSON
+	Added  bool // to the scenario's links
+	Routes *int // that use it in either direction, for GeoJSON; nil if unknown
 }
 
 // edge is the link between two nodes, in one direction or both.

@@ -18,7 +18,7 @@ func FormatMetric(name string, v float64) string {
 	case math.IsNaN(v):
 		return "–"
 	case isTime(name) && math.Abs(v) < math.MaxInt64:
-		return strings.ReplaceAll(scale.Duration(time.Duration(v), 4), "\u00a0", " ")
+		return scale.Duration(time.Duration(v), 4) // scenarios accept its non-breaking spaces, but no others
 	case isShare(name):
 		return percent(v)
 	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
@@ -83,8 +83,8 @@ func withInterval(s Summary, format func(float64) string) string {
 		return mean + " " + markConstant
 	}
 	low, high := format(s.Low), format(s.High)
-	if number, unit, _ := strings.Cut(low, " "); strings.Count(high, " ") == 1 && strings.HasSuffix(high, " "+unit) {
-		low = number // "1 to 2 %" needs the unit once
+	if a, b := strings.Fields(low), strings.Fields(high); len(a) == 2 && len(b) == 2 && a[1] == b[1] {
+		low = a[0] // "1 to 2 %" needs the unit once
 	}
 	end := ")"
 	if !s.Reliable {

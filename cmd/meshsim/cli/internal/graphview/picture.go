@@ -59,9 +59,9 @@ func (v *View) annotate(p *draw.Picture) {
 		p.Nodes[index[c.Node]].Measures = measures
 	}
 	ends := func(a, b int) [2]int { return [2]int{min(a, b), max(a, b)} }
-	routes, added := map[[2]int]float64{}, map[[2]int]bool{}
+	routes, added := map[[2]int]int{}, map[[2]int]bool{}
 	for _, l := range v.LinkLoads {
-		routes[ends(index[l.Link[0]], index[l.Link[1]])] += float64(l.Routes)
+		routes[ends(index[l.Link[0]], index[l.Link[1]])] += l.Routes
 	}
 	for _, l := range v.Added {
 		added[ends(index[l.Between[0]], index[l.Between[1]])] = true
@@ -69,7 +69,7 @@ func (v *View) annotate(p *draw.Picture) {
 	for i := range p.Links {
 		l := &p.Links[i]
 		if l.Added = added[ends(l.From, l.To)]; v.LinkLoads != nil {
-			l.Measures = map[string]float64{"routes": routes[ends(l.From, l.To)]}
+			l.Routes = new(routes[ends(l.From, l.To)])
 		}
 	}
 	for _, s := range v.Suggestions {
