@@ -72,7 +72,10 @@ func (f *fieldBuilder) linkOnPlane() []mobility.Contact {
 // is cut into squares within which all nodes are in range; an even spread over them has the fewest such pairs.
 func (f *fieldBuilder) isTooDense() bool {
 	side, s := int64(f.Range)*7/10, f.Scenario
-	if side <= 0 || f.Area == (schema.Area{}) || len(s.Mobility) > 0 || f.Touches("topology", "radio") || s.Radio != nil && s.Radio.Shadowing != 0 {
+	if side <= 0 || f.Area == (schema.Area{}) || len(s.Mobility) > 0 || f.Touches("topology", "radio") {
+		return false
+	}
+	if r := s.RadioConfig(); r != nil && (r.PathLoss.Shadowing != 0 || r.Power < r.Sensitivity) { // nodes in range may not hear each other
 		return false
 	}
 	random := float64(f.Nodes - int64(len(s.Nodes)))

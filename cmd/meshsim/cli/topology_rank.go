@@ -48,7 +48,8 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 
 // checkSize refuses a network that is too large for --rank or --suggest, before it is built.
 func (f *topologyFlags) checkSize(nodes int64) error {
-	if len(f.cut) > 0 { // it may remove many nodes
+	const maxNodes = 1_000_000              // validation has a better message for more
+	if len(f.cut) > 0 || nodes > maxNodes { // --cut may remove many nodes
 		return nil
 	}
 	if err := graph.CheckRankSize(nodes); err != nil && f.rank && !f.all {
