@@ -99,14 +99,22 @@ func (p *predictabilities) meet(now clock.Time, peer sim.NodeID) {
 	e.met, e.lastMet = true, now
 }
 
-// learn applies the transitive rule to a peer's table. The node's table must be aged.
+// learn applies the transitive rule to a peer's table. The node's table must be aged. Both are in the same
+// order, so one pass merges them.
 func (p *predictabilities) learn(peer sim.NodeID, table []prediction) {
-	toPeer := p.entry(peer).value
+	toPeer, i := p.entry(peer).value, 0
 	for _, theirs := range table {
-		if theirs.destination != p.self {
-			e := p.entry(theirs.destination)
-			e.value = max(e.value, float64(float64(toPeer*fraction(ratio(theirs.value)))*fraction(p.Beta)))
+		if theirs.destination == p.self {
+			continue
 		}
+		for i < len(p.table) && p.table[i].destination < theirs.destination {
+			i++
+		}
+		if i == len(p.table) || p.table[i].destination != theirs.destination {
+			p.table = slices.Insert(p.table, i, prediction{destination: theirs.destination})
+		}
+		e := &p.table[i]
+		e.value = max(e.value, float64(float64(toPeer*fraction(ratio(theirs.value)))*fraction(p.Beta)))
 	}
 }
 
