@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"sync/atomic"
 
@@ -21,6 +22,9 @@ func InChild() bool { return wanted != "" }
 // ballastBytes delay the garbage collector. With more, a short run spends the gain on touching new pages.
 const ballastBytes = 16 << 20
 
+// gcPercent replaces the default of GOGC. Each collection scans the stacks of all hosts, and there may be thousands.
+const gcPercent = 200
+
 // Serve runs the hosts of one run, if this process was started with the key, and reports whether it did. The
 // process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
 // the test in which the hosts run has failed.
@@ -29,6 +33,9 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 		return false
 	}
 	defer runtime.KeepAlive(make([]byte, ballastBytes))
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
 	requests := gob.NewDecoder(os.NewFile(requestFD, "requests"))
 	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
 	var run request
