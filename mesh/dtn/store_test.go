@@ -52,6 +52,19 @@ func TestPredictabilities(t *testing.T) {
 	assert.InDelta(t, 0.125+(0.99-0.125)*0.7, meet(at(6)), 1e-8, "after the typical time")
 }
 
+func TestLearningMergesTables(t *testing.T) {
+	p := NewProphet(Config{}, Prophet{Beta: sim.One}).strategy.(*exchange).prophet
+	p.table = []prediction{{destination: 2, value: 0.5}, {destination: 3, value: 0.125}, {destination: 5, value: 0.75}}
+	p.learn(2, []prediction{
+		{destination: 0, value: 1}, {destination: 1, value: 0.5}, {destination: 3, value: 0.5},
+		{destination: 4, value: 0.25}, {destination: 5, value: 0.5}, {destination: 6, value: 1},
+	})
+	assert.Equal(t, []prediction{
+		{destination: 1, value: 0.25}, {destination: 2, value: 0.5}, {destination: 3, value: 0.25},
+		{destination: 4, value: 0.125}, {destination: 5, value: 0.75}, {destination: 6, value: 0.5},
+	}, p.table)
+}
+
 func TestPayloadsAreCanonicalJSON(t *testing.T) {
 	x := newExchange(Config{Names: []string{"a", `b"`}})
 	items := []*item{newItem(&mesh.Envelope{Destination: 1, Size: 5}, 1), newItem(&mesh.Envelope{Destination: sim.Everyone}, 1)}

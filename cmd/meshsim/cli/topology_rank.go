@@ -48,14 +48,14 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 
 // checkSize refuses a network that is too large for --rank or --suggest, before it is built.
 func (f *topologyFlags) checkSize(nodes int64) error {
-	const maxNodes = 1_000_000              // validation has a better message for more
-	if len(f.cut) > 0 || nodes > maxNodes { // --cut may remove many nodes
-		return nil
+	if nodes > math.MaxInt32 {
+		return nil // an impossible grid, for which validation has a better message
 	}
-	if err := graph.CheckRankSize(nodes); err != nil && f.rank && !f.all {
+	fewest := max(0, nodes-int64(len(f.cut))) // each --cut removes at most one node
+	if err := graph.CheckRankSize(fewest); err != nil && f.rank && !f.all {
 		return weakPointError("--rank", err)
 	}
-	if f.suggest > 0 {
+	if f.suggest > 0 && graph.CheckSuggestSize(fewest) != nil {
 		return weakPointError("--suggest", graph.CheckSuggestSize(nodes))
 	}
 	return nil
