@@ -21,7 +21,7 @@ import (
 
 // codePages describe the code, so a lower-case word in code font must exist there too. On
 // other pages, such a word may come from an example or from another tool.
-var codePages = []string{"docs/architecture.md", "docs/extending.md"}
+var codePages = []string{"docs/dev/architecture.md", "docs/dev/extending.md"}
 
 var (
 	handWritten = regexp.MustCompile(`^(README|CONTRIBUTING|mesh-execution-plan|docs/.*)\.md$`)
@@ -62,7 +62,7 @@ func TestNamesInDocs(t *testing.T) {
 
 // TestArchitectureIsComplete checks that the page lists every package and direct dependency.
 func TestArchitectureIsComplete(t *testing.T) {
-	text, err := os.ReadFile("docs/architecture.md")
+	text, err := os.ReadFile("docs/dev/architecture.md")
 	require.NoError(t, err)
 	section := func(title string) string {
 		_, rest, _ := strings.Cut(string(text), "\n## "+title+"\n")
@@ -86,7 +86,7 @@ func TestArchitectureIsComplete(t *testing.T) {
 		}
 	}
 	slices.Sort(unlisted)
-	assert.Empty(t, slices.Compact(unlisted), "add these to docs/architecture.md")
+	assert.Empty(t, slices.Compact(unlisted), "add these to docs/dev/architecture.md")
 }
 
 // repository indexes the names that the docs may use.

@@ -22,7 +22,7 @@ const importsHeading = "\n### Allowed imports\n"
 
 // TestImportTable compares the table in the docs with the rule that is enforced.
 func TestImportTable(t *testing.T) {
-	const file = "docs/architecture.md"
+	const file = "docs/dev/architecture.md"
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	before, rest, found := strings.Cut(string(text), importsHeading)

@@ -21,7 +21,7 @@ type AnnounceConfig struct {
 }
 
 // Announcer broadcasts what the node is, and registers the peers that do the same
-// (docs/protocols.md, "Peers").
+// (docs/spec/protocols.md, "Peers").
 type Announcer struct {
 	AnnounceConfig
 	payload *announcement // the same in each message

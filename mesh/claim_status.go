@@ -10,7 +10,7 @@ type WaitingClaim struct {
 	Source      string   `json:"source"`              // uri; "": none is cited
 	Tier        string   `json:"tier"`                // of the source, in the node's own table
 	State       string   `json:"state"`               // pending or disputed
-	Rule        int64    `json:"rule"`                // that keeps it waiting (docs/protocols.md, "Claims"); 0: it has too few voices
+	Rule        int64    `json:"rule"`                // that keeps it waiting (docs/spec/protocols.md, "Claims"); 0: it has too few voices
 	Needs       int      `json:"needs"`               // voices
 	Agree       []string `json:"agree"`               // trusted peers that confirm it, each key once
 	Contradict  []string `json:"contradict"`          // likewise

@@ -68,7 +68,7 @@ const (
 	ClaimBlock ClaimOverflow = "block"
 )
 
-// Claims is LIP, by which a node learns from outside sources (docs/protocols.md,
+// Claims is LIP, by which a node learns from outside sources (docs/spec/protocols.md,
 // "Claims"). A claim is accepted or rejected as soon as the rules decide it, and waits
 // until then: the rules are applied again at every change that concerns it.
 type Claims struct {

@@ -49,7 +49,7 @@ func (s *referenceClaims) side(c *referenceClaim, says claimVote) (voices []sim.
 	return voices
 }
 
-// judge applies the rules of docs/protocols.md, "Claims", from top to bottom, once.
+// judge applies the rules of docs/spec/protocols.md, "Claims", from top to bottom, once.
 func (s *referenceClaims) judge(c *referenceClaim) bool {
 	tier := TierUnknown
 	said := false

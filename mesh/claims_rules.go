@@ -28,13 +28,13 @@ func (s claimState) final() bool { return s >= claimAccepted && s < claimStates 
 
 // claimRule is one rule for undecided claims.
 type claimRule struct {
-	number int64 // in docs/protocols.md, "Claims", and in traces; 0: none
+	number int64 // in docs/spec/protocols.md, "Claims", and in traces; 0: none
 	when   func(*Claims, *claim) bool
 	to     claimState
 	counts claimVote // the votes that the decision rests on
 }
 
-// claimRules are the rules of docs/protocols.md, "Claims"; the first one that matches
+// claimRules are the rules of docs/spec/protocols.md, "Claims"; the first one that matches
 // wins. Rule 7, which settles a dispute, comes before rule 3, which keeps it open. A
 // disputed claim whose opponents are no longer trusted is judged like any other.
 var claimRules = [...]claimRule{

@@ -9,7 +9,7 @@ import (
 	"meshsim/trust"
 )
 
-// TestClaimRules checks the rules of docs/protocols.md, "Claims": each rule, their
+// TestClaimRules checks the rules of docs/spec/protocols.md, "Claims": each rule, their
 // order, and that they are applied again after a change.
 func TestClaimRules(t *testing.T) {
 	const friends = "2 trusted; 3 trusted; 4 trusted; 5 trusted; " // peers that can vote

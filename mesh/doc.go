@@ -1,6 +1,6 @@
 // Package mesh implements one node of a trust-aware mesh network as a deterministic state
 // machine. Node.Step gets the time and one Input, and fills an Outbox with what the node
-// does. A node sees its neighbours, never the network; docs/protocols.md describes what it
+// does. A node sees its neighbours, never the network; docs/spec/protocols.md describes what it
 // does, rule by rule.
 //
 // Begin with node.go (Node, Input, Outbox) and router.go (Router, the built-in node). A

@@ -32,7 +32,7 @@ type HandshakeConfig struct {
 	Chance       sim.Stream // of this node, for nonces and jitter
 }
 
-// Handshakes is the CIP handshake of one node with its peers (docs/protocols.md,
+// Handshakes is the CIP handshake of one node with its peers (docs/spec/protocols.md,
 // "Handshake"): HELLO, HELLO_ACK, the proof in a STATE_UPDATE and its answer, then
 // INTENT and its decision. Each message may take any number of hops, and may be lost,
 // repeated or reordered.
@@ -126,7 +126,7 @@ const (
 // the input is one.
 type handshakeAct func(*Handshakes, *Context, *handshake, *cipMessage)
 
-// handshakeTable is the state table of docs/protocols.md, "Handshake states"; nil means
+// handshakeTable is the state table of docs/spec/protocols.md, "Handshake states"; nil means
 // that nothing happens.
 var handshakeTable [hsInputs][hsStates]handshakeAct
 

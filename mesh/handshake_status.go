@@ -15,7 +15,7 @@ type HandshakeStatus struct {
 	Authenticated bool // the peer answered a challenge of this node
 }
 
-// handshakeStateNames are the names in docs/protocols.md, "Handshake states".
+// handshakeStateNames are the names in docs/spec/protocols.md, "Handshake states".
 var handshakeStateNames = [hsStates]string{"idle", "hello_sent", "ack_sent", "established", "backoff", "failed"}
 
 // Meetings lists the handshakes with all peers that the node had contact with, in key

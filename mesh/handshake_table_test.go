@@ -82,7 +82,7 @@ func timerFiresUntil(state handshakeState) func(*handshakeScene) {
 
 var stateNames = [hsStates]string{"idle", "hello_sent", "ack_sent", "established", "backoff", "failed"}
 
-// TestHandshakeTable checks the table of docs/protocols.md, "Handshake states", cell by
+// TestHandshakeTable checks the table of docs/spec/protocols.md, "Handshake states", cell by
 // cell: what the node sends and records, and its new state. – means that nothing
 // happens.
 func TestHandshakeTable(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 )
 
 // HCP is the gate between a node's human and those who want something from them
-// (docs/protocols.md, "Consent"). It answers an HCP_HELLO or HCP_INTENT with an
+// (docs/spec/protocols.md, "Consent"). It answers an HCP_HELLO or HCP_INTENT with an
 // HCP_DECISION according to the human's state. A peer whose HCP_HELLO was accepted gets
 // an HCP_CONTEXT, if consent is granted in full, and an HCP_STATE_UPDATE whenever that
 // state changes.
@@ -51,13 +51,13 @@ type gateRule struct {
 	alternatives []string
 }
 
-// Thresholds of the gate (docs/protocols.md, "Consent").
+// Thresholds of the gate (docs/spec/protocols.md, "Consent").
 const (
 	pressureLimit = 80 // this much pressure or more defers requests
 	clarityLimit  = 30 // so does this much clarity or less
 )
 
-// gateRules are the rules of docs/protocols.md, "Consent"; the first one that matches
+// gateRules are the rules of docs/spec/protocols.md, "Consent"; the first one that matches
 // decides.
 var gateRules = [...]gateRule{
 	{revoked, decisionRefused, "consent is revoked", []string{"ask for consent"}},

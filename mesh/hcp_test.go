@@ -84,7 +84,7 @@ func humanWith(with func(*HumanState)) HumanState {
 	return h
 }
 
-// TestGate checks the rules of docs/protocols.md, "Consent": each rule at its limits,
+// TestGate checks the rules of docs/spec/protocols.md, "Consent": each rule at its limits,
 // and their order.
 func TestGate(t *testing.T) {
 	for _, c := range []struct {

@@ -21,7 +21,7 @@ type SessionConfig struct {
 }
 
 // Sessions is the protocol for a node's transport sessions, one with each peer
-// (docs/protocols.md, "Sessions"). A session opens with the first message to the peer,
+// (docs/spec/protocols.md, "Sessions"). A session opens with the first message to the peer,
 // or when the peer opens it. Its messages are not envelopes of their own: they travel
 // in segments, which are ordinary envelopes, and each retransmission is a new one.
 type Sessions struct {

@@ -19,7 +19,7 @@ type SharedMemoryConfig struct {
 	Quiet     bool          // it asks nobody until it knows that records exist
 }
 
-// SharedMemory is one node's replica of the shared memory (docs/protocols.md, "Shared
+// SharedMemory is one node's replica of the shared memory (docs/spec/protocols.md, "Shared
 // memory"). New records are broadcast once. To catch up on records that it missed, a
 // node asks one peer after the other for what was added to that peer's log since its
 // last request.

@@ -89,7 +89,7 @@ func firstHand(e trust.Event, by string) bool {
 }
 
 // Judgement decides whom a node trusts, from its peers' statements about facts,
-// introductions and warnings (docs/protocols.md, "Trust"). It is the part of CIP that
+// introductions and warnings (docs/spec/protocols.md, "Trust"). It is the part of CIP that
 // follows the handshake. Handshakes signs its messages, and drops invalid ones before
 // they get here.
 //

@@ -5,7 +5,7 @@
 // A Session is a state machine without timers or I/O. Its owner passes in the time and
 // the segments that arrive, calls OnDeadline when the Deadline is reached, and after each
 // call takes from the Outbox what to send, deliver and record. Begin with Session in
-// session.go, and Segment in segment.go. The rules are in docs/protocols.md, "Sessions".
+// session.go, and Segment in segment.go. The rules are in docs/spec/protocols.md, "Sessions".
 //
 // A session is named by both fingerprints, both incarnations and a number. Under one
 // name, sequence numbers continue over any number of reconnects, so messages arrive

@@ -106,7 +106,7 @@ func (b *believers) Emit(e *trace.Event) {
 	}
 }
 
-// updated holds a transition against the rules of docs/protocols.md, "Trust".
+// updated holds a transition against the rules of docs/spec/protocols.md, "Trust".
 func (b *believers) updated(e *trace.Event, pair ordered) {
 	what := fmt.Sprintf("%v: %s moves %s from %s to %s by %s %s of %v", e.T, b.mesh.Nodes[e.Node].ID, b.mesh.Nodes[e.Peer].ID, e.From, e.To, e.Evidence, e.By, e.Voices)
 	from, to, evidence := trust.Level(e.From), trust.Level(e.To), trust.Event(e.Evidence)
@@ -269,7 +269,7 @@ func unruly(t *rapid.T) *scenarios.Scenario {
 	return s
 }
 
-// Whatever goes wrong, each level moves as the table of docs/protocols.md, "Trust", says and
+// Whatever goes wrong, each level moves as the table of docs/spec/protocols.md, "Trust", says and
 // by the messages that its evidence takes: nobody is trusted who has not proved who it is
 // and that it knows something, an introduction alone makes nobody trusted, blocked ends
 // only by an override or forgetfulness, and who warns has evidence of its own.

@@ -12,7 +12,7 @@ var claimSteps = [claimStateCount][]ClaimState{
 	ClaimDisputed: {ClaimAccepted, ClaimRejected, ClaimDropped},
 }
 
-// claimRules are the rules of docs/protocols.md, "Claims", that lead to each state. 0
+// claimRules are the rules of docs/spec/protocols.md, "Claims", that lead to each state. 0
 // stands for a full queue.
 var claimRules = [claimStateCount][]int64{
 	ClaimAccepted: {5, 6, 7},

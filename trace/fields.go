@@ -62,7 +62,7 @@ type Payload struct {
 	Source    string // uri
 	Tier      string // of the source, in the receiver's own table
 	State     string // new state of the claim
-	Rule      int64  // that decided, see docs/protocols.md, "Claims"; 0: none
+	Rule      int64  // that decided, see docs/spec/protocols.md, "Claims"; 0: none
 
 	Reconnects  int64  // of a session, before it opened now
 	Why         string // reason for closing a session or dropping its message

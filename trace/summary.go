@@ -67,7 +67,7 @@ type ClassSummary struct {
 	DeliveryRatio  float64        `json:"delivery_ratio"` // delivered / (expected − undecided), 0 when that is 0
 	Duplicates     int64          `json:"duplicates"`     // copies dropped as duplicate at their destination
 	InFlight       int64          `json:"in_flight"`      // expected deliveries that may still happen, because a copy is open
-	Undecided      int64          `json:"undecided"`      // of these: too young to judge; see docs/verdicts.md
+	Undecided      int64          `json:"undecided"`      // of these: too young to judge; see docs/spec/verdicts.md
 	Waiting        WaitingSummary `json:"waiting"`        // where those in flight are at the end of the run
 	Lost           int64          `json:"lost"`           // expected − delivered − in flight
 	Loss           float64        `json:"loss"`           // lost / (delivered + lost)

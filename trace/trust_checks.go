@@ -6,7 +6,7 @@ import (
 	"meshsim/sim"
 )
 
-// legalTransitions are the trust transitions that docs/protocols.md, "Trust", allows;
+// legalTransitions are the trust transitions that docs/spec/protocols.md, "Trust", allows;
 // all other evidence leaves the level unchanged. They are repeated here so that this
 // package does not depend on package trust, which it checks.
 var legalTransitions = map[trustStep]bool{

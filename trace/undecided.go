@@ -12,7 +12,7 @@ import (
 
 // A run that ends, or is read in the middle, always has messages under way. Those that a
 // healthy network would not have delivered yet either are undecided, and left out of ratios.
-// All others are overdue, and count as not delivered. docs/verdicts.md states the rule.
+// All others are overdue, and count as not delivered. docs/spec/verdicts.md states the rule.
 
 // Place is where a copy or message under way is.
 type Place uint8

@@ -22,7 +22,7 @@ type modelDelivery struct {
 	state       string // open, delivered or lost
 }
 
-// trafficModel judges deliveries one by one, by the rules of docs/verdicts.md.
+// trafficModel judges deliveries one by one, by the rules of docs/spec/verdicts.md.
 type trafficModel struct {
 	all      []*modelDelivery
 	unloaded [2]time.Duration // by entry

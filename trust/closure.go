@@ -16,7 +16,7 @@ type ClosureInput struct {
 	Keys          []int            // by node: equal numbers are one key; nil: all keys differ
 }
 
-// Rules are the settings of docs/protocols.md, "Trust".
+// Rules are the settings of docs/spec/protocols.md, "Trust".
 type Rules struct {
 	Local  bool // facts that a node knows at first hand verify a peer
 	Quorum int  // confirmations by trusted peers that verify a peer; 0: no number does

@@ -1,5 +1,5 @@
 // Package trust holds what a node believes about its peers: one level for each, which
-// only evidence changes. The rules are in docs/protocols.md, "Trust".
+// only evidence changes. The rules are in docs/spec/protocols.md, "Trust".
 //
 // Begin with the transition table in fsm.go.
 //

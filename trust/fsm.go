@@ -19,7 +19,7 @@ func (l Level) String() string { return levelNames[l] }
 // Event is a kind of evidence.
 type Event uint8
 
-// These are the kinds of evidence. See docs/protocols.md, "Trust", for what counts as
+// These are the kinds of evidence. See docs/spec/protocols.md, "Trust", for what counts as
 // each.
 const (
 	Handshake    Event = iota // the peer answered a challenge

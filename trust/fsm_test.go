@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// TestNext checks the table of docs/protocols.md, "Trust", cell by cell.
+// TestNext checks the table of docs/spec/protocols.md, "Trust", cell by cell.
 func TestNext(t *testing.T) {
 	table := map[string][eventCount]string{
 		//          handshake  introduction verified  conflict   malicious  override   decay      block

@@ -1,5 +1,5 @@
 // Package dtn implements the store-carry-forward strategies of delay-tolerant networks.
-// docs/protocols.md, "Stores", has the rules.
+// docs/spec/protocols.md, "Stores", has the rules.
 //
 // Start with carrier.go, which connects a store and a strategy to a node. store.go has capacity
 // and lifetimes, and knows nothing of neighbours. link.go paces packets. exchange*.go have the

@@ -2,5 +2,5 @@
 //
 // A relay waits longer the better it heard a frame, so distant nodes go first, and it gives up when
 // it hears another node relay the same envelope. Flood has these rules, and Node adds repeats and
-// acknowledgements. See docs/radio.md.
+// acknowledgements. See docs/spec/radio.md.
 package managed

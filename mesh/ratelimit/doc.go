@@ -1,5 +1,5 @@
 // Package ratelimit polices the packets that a node receives, with one token bucket per neighbour.
-// See docs/protocols.md, "Rate limit".
+// See docs/spec/protocols.md, "Rate limit".
 //
 // The limit wraps a node, so a scenario without one pays nothing for it.
 package ratelimit

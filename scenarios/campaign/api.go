@@ -51,7 +51,7 @@ type Signature = oracle.Signature
 // a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
 
-// Watch names the oracles and invariants that check one rule of docs/protocols.md or docs/radio.md.
+// Watch names the oracles and invariants that check one rule of docs/spec/protocols.md or docs/spec/radio.md.
 // Its fields are:
 //
 //	Section string // the heading above the rule

@@ -117,7 +117,7 @@ func (b *nodeObserver) claimEvents(node sim.NodeID, id string) (events []*trace.
 	return events
 }
 
-// claimRules are the rules for claims (docs/protocols.md, Claims), by the number in
+// claimRules are the rules for claims (docs/spec/protocols.md, Claims), by the number in
 // events.
 var claimRules = [...]string{
 	1: "its source's tier or its sender is blocked",

@@ -10,7 +10,7 @@ import (
 )
 
 // engineCommits names, for each engine, the last commit that can repeat its records.
-// docs/determinism.md says what changed after each of them.
+// docs/spec/determinism.md says what changed after each of them.
 var engineCommits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e"}
 
 // EngineError is returned for a record whose run this engine version does not repeat: that

@@ -14,7 +14,7 @@ import (
 // Who has a record of an older engine is told which commit can repeat it.
 func TestEveryOlderEngineHasItsLastCommit(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../docs/determinism.md")
+	page, err := os.ReadFile("../../docs/spec/determinism.md")
 	require.NoError(t, err)
 	for engine := int64(1); engine < scenarios.Engine; engine++ {
 		commit := engineCommits[engine]

@@ -28,11 +28,16 @@ const omitted = "…"
 func TestDocs(t *testing.T) {
 	pages, err := filepath.Glob(repository + "docs/*.md")
 	require.NoError(t, err)
+	for _, folder := range []string{"spec", "dev"} {
+		more, err := filepath.Glob(repository + "docs/" + folder + "/*.md")
+		require.NoError(t, err)
+		pages = append(pages, more...)
+	}
 	for _, file := range append(pages, repository+"README.md") {
 		if filepath.Base(file) == filepath.Base(attacksPage) {
 			continue // see TestDocsOfAttacks
 		}
-		t.Run(filepath.Base(file), func(t *testing.T) {
+		t.Run(strings.TrimPrefix(file, repository), func(t *testing.T) {
 			t.Parallel()
 			was := read(t, file)
 			if _, err := exec.LookPath("python3"); err != nil && strings.Contains(was, "```python") {

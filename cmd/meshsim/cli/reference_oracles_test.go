@@ -18,7 +18,7 @@ func oraclePage(t *testing.T) string {
 	}{
 		{campaign.AnyNodes, "Any nodes", "These oracles apply to any protocol."},
 		{campaign.OwnNodes, "Custom nodes", "These oracles also apply to any protocol, but run only if the scenario has custom nodes. Built-in nodes get the stricter checks below."},
-		{campaign.BuiltInNodes, "Built-in nodes", "These oracles check the built-in [protocols](../protocols.md)."},
+		{campaign.BuiltInNodes, "Built-in nodes", "These oracles check the built-in [protocols](../spec/protocols.md)."},
 	} {
 		p.text("\n## %s\n\n%s", group.title, group.about)
 		p.table("oracle", "rule")
@@ -28,7 +28,7 @@ func oraclePage(t *testing.T) string {
 			}
 		}
 	}
-	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in [Protocols](../protocols.md), [Links](../links.md) and [Radios](../radio.md), by rule id. A dash means that no check runs during a simulation.")
+	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in [Protocols](../spec/protocols.md), [Links](../spec/links.md) and [Radios](../spec/radio.md), by rule id. A dash means that no check runs during a simulation.")
 	section := ""
 	for _, w := range campaign.Watched {
 		if w.Section != section {

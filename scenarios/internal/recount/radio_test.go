@@ -83,7 +83,7 @@ func (r *run) radioWaits() []*radioWait {
 }
 
 // idleAccess returns what a frame adds to the unloaded delay besides its air time, by "Radios" in
-// docs/verdicts.md.
+// docs/spec/verdicts.md.
 func (r *run) idleAccess(frame *event) int64 {
 	if frame.Kind != "radio_frame" {
 		return 0

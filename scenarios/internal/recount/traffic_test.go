@@ -87,7 +87,7 @@ func (r *run) reaches(ends pair, without map[string]bool) bool {
 }
 
 // excused returns the age up to which unfinished work is undecided, by "Unfinished work" in
-// docs/verdicts.md. It is negative if all is overdue.
+// docs/spec/verdicts.md. It is negative if all is overdue.
 func (r *run) excused(unloaded int64, finished, ages []int64, total int) int64 {
 	if len(finished) == 0 {
 		return -1

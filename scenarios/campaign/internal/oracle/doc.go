@@ -7,7 +7,7 @@
 //	defer oracle.Release(c)
 //
 // Some oracles only read the events: they compare links with a reference model, or recompute what
-// each node should have done under the rules of docs/protocols.md (package watched maps rules to
+// each node should have done under the rules of docs/spec/protocols.md (package watched maps rules to
 // oracles). Others repeat the run or derive a variant with a known outcome, such as one with all
 // faults healed. [Cost] describes these further runs, so that the caller can ration them.
 //

@@ -9,7 +9,7 @@ import (
 	"meshsim/sim"
 )
 
-// channel holds the keys of [radio], with the defaults of docs/radio.md.
+// channel holds the keys of [radio], with the defaults of docs/spec/radio.md.
 type channel struct {
 	lora                      schema.LoRa // zero for other radios
 	bitrate                   schema.BitRate

@@ -13,7 +13,7 @@ import (
 )
 
 // This file checks what a node does under managed flooding when it receives a duplicate, a direct
-// message or an answer. See docs/radio.md, "Managed flooding".
+// message or an answer. See docs/spec/radio.md, "Managed flooding".
 
 const ackBytes = 7
 

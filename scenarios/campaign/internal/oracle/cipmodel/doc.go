@@ -1,3 +1,3 @@
 // Package cipmodel is the reference model of handshakes, of the validity and retries of CIP messages,
-// and of the registry. It is written from docs/protocols.md, and reads only a run's events and payloads.
+// and of the registry. It is written from docs/spec/protocols.md, and reads only a run's events and payloads.
 package cipmodel

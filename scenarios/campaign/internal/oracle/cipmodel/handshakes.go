@@ -16,7 +16,7 @@ import (
 	"meshsim/trust"
 )
 
-// Handshakes replays the state table of docs/protocols.md, "Handshake states", and requires exactly
+// Handshakes replays the state table of docs/spec/protocols.md, "Handshake states", and requires exactly
 // the messages and events that it gives.
 //
 // Two inputs can leave no event: a timer that leads to backoff, and a local start during a handshake.

@@ -84,7 +84,7 @@ type introduction struct {
 	doubted bool // it may have taken effect already
 }
 
-// Bounds of docs/protocols.md, "Bounds".
+// Bounds of docs/spec/protocols.md, "Bounds".
 const (
 	maxKeys          = 4
 	maxSeen          = 4096

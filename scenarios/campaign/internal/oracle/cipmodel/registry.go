@@ -14,7 +14,7 @@ import (
 )
 
 // Registry checks that nodes forward envelopes only to peers in their registry, drop none for such
-// peers as unknown, and announce themselves on schedule. See docs/protocols.md, "Peers".
+// peers as unknown, and announce themselves on schedule. See docs/spec/protocols.md, "Peers".
 func Registry(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
 	m := &registryModel{replay: r, down: make([]clock.Time, len(r.Mesh.Nodes))}

@@ -11,7 +11,7 @@ import (
 	"meshsim/trust"
 )
 
-// Retries checks when nodes resend proposals, introductions and warnings. See docs/protocols.md,
+// Retries checks when nodes resend proposals, introductions and warnings. See docs/spec/protocols.md,
 // "Facts". Relayed proposals are left out, because their polls decide when they stop.
 func Retries(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)

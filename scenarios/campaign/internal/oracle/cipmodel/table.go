@@ -14,7 +14,7 @@ import (
 )
 
 // handshakeState is one end of a handshake. Its methods are the rows of the table in
-// docs/protocols.md, "Handshake states". States are copied, so their lists are never changed in place.
+// docs/spec/protocols.md, "Handshake states". States are copied, so their lists are never changed in place.
 type handshakeState struct {
 	handshakePhase
 	challenges       []handshakeStep // this attempt's HELLOs and HELLO_ACKs, with their nonces

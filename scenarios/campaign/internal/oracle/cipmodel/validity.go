@@ -18,7 +18,7 @@ import (
 )
 
 // Validity checks what nodes state about themselves in CIP messages, and that they refuse invalid
-// messages and no others. See docs/protocols.md, "Invalid messages" and "Crashes and identity".
+// messages and no others. See docs/spec/protocols.md, "Invalid messages" and "Crashes and identity".
 func Validity(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
 	m := &validityModel{replay: r, peers: newPeerTable(r), used: map[string]*trace.Event{}, fingerprints: make([]string, len(r.Mesh.Nodes))}

@@ -48,7 +48,7 @@ type Change struct {
 	expected []report
 }
 
-// phase orders the changes of an instant, as docs/determinism.md says.
+// phase orders the changes of an instant, as docs/spec/determinism.md says.
 type phase uint8
 
 const (

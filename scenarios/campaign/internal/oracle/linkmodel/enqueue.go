@@ -59,7 +59,7 @@ func (m *model) send(e *trace.Event) {
 	}
 }
 
-// offer makes the checks of a link, in the order of docs/links.md.
+// offer makes the checks of a link, in the order of docs/spec/links.md.
 func (m *model) offer(l *link, p packet) {
 	if m.serve(l, m.now-1); m.traces(l) {
 		m.sampler.step(m.now, fmt.Sprintf("a packet of %d bytes (#%d) is enqueued for %s", p.send.Size, p.event.Seq, m.Name(l.To)))

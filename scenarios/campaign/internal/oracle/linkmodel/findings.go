@@ -9,7 +9,7 @@ import (
 	"meshsim/trace"
 )
 
-// The rules of docs/links.md.
+// The rules of docs/spec/links.md.
 const (
 	ruleOutage     = "N2"
 	ruleMTU        = "N3"

@@ -13,7 +13,7 @@ import (
 )
 
 // Adaptive recomputes every estimate from the packets and acknowledgements that a node handled, and
-// checks the node's next hops and its own acknowledgements. See docs/protocols.md, "Adaptive routing".
+// checks the node's next hops and its own acknowledgements. See docs/spec/protocols.md, "Adaptive routing".
 func Adaptive(run *record.Run) *record.Finding {
 	r := newReplay(run)
 	if r.Scenario.Routing.Strategy != "adaptive" {

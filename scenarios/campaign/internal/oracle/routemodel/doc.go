@@ -1,5 +1,5 @@
 // Package routemodel has the reference models of forwarding and routing. Each one predicts a node's
-// steps from docs/protocols.md, the scenario and the node's inputs, and reports the first step that
+// steps from docs/spec/protocols.md, the scenario and the node's inputs, and reports the first step that
 // differs.
 //
 // [Forwarding] follows each packet through a node. [Routes] and [Forgeries] replay link_state and

@@ -13,7 +13,7 @@ import (
 )
 
 // Forwarding predicts what a node does with each packet: whether it drops, delivers or forwards it,
-// and to whom. See docs/protocols.md, "Forwarding" and "Routing strategies".
+// and to whom. See docs/spec/protocols.md, "Forwarding" and "Routing strategies".
 func Forwarding(run *record.Run) *record.Finding {
 	r := newReplay(run)
 	m := &forwardingModel{replay: r, routing: &r.Scenario.Routing, views: r.linkViews(), nodes: make([]forwarder, len(r.Mesh.Nodes))}

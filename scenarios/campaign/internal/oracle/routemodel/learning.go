@@ -14,7 +14,7 @@ import (
 )
 
 // Routes predicts every routing message and route change of link_state and distance_vector from the
-// node's inputs. See docs/protocols.md, "Learning routes".
+// node's inputs. See docs/spec/protocols.md, "Learning routes".
 func Routes(r *record.Run) *record.Finding { return checkLearners(newReplay(r), false) }
 
 // Forgeries is like Routes, but for sinkholes.

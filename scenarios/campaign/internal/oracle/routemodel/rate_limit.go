@@ -26,7 +26,7 @@ func (b *tokenBucket) refill(now clock.Time, interval time.Duration) {
 }
 
 // RateLimit checks that nodes drop exactly the packets that find no token in their neighbour's bucket (Q1).
-// See docs/protocols.md, "Rate limit".
+// See docs/spec/protocols.md, "Rate limit".
 func RateLimit(run *record.Run) *record.Finding {
 	r := newReplay(run)
 	const settings = "routing.rate_limit routing.rate_burst"

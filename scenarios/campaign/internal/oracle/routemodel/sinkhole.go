@@ -9,7 +9,7 @@ import (
 	"meshsim/sim"
 )
 
-// This file extends the model of routes to sinkholes. See docs/protocols.md, "Adversaries".
+// This file extends the model of routes to sinkholes. See docs/spec/protocols.md, "Adversaries".
 
 // forgedCost is the cost that sinkholes advertise.
 const forgedCost = time.Nanosecond

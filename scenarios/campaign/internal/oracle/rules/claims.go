@@ -14,7 +14,7 @@ import (
 )
 
 // claims predicts every decision about a claim, and every LIP message except polls, which rounds
-// checks. See docs/protocols.md, "Claims".
+// checks. See docs/spec/protocols.md, "Claims".
 func claims(r *replay) *finding {
 	if len(r.Scenario.Knowledge.Facts) == 0 || !r.Index.Has(record.LIPMessages) && len(r.Scenario.Actions) == 0 {
 		return nil

@@ -12,7 +12,7 @@ import (
 )
 
 // interpret returns the built-in message that an external one stands for. An answer to the node's oldest
-// own claim has no id. See docs/protocols.md, "Wire format".
+// own claim has no id. See docs/spec/protocols.md, "Wire format".
 func (m *claimState) interpret(e *trace.Event, from sim.NodeID) *bodyText {
 	text := gjson.Parse(m.PayloadOf(e).Text)
 	if e.Type == "CLAIM_PENDING" {

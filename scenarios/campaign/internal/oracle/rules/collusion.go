@@ -12,7 +12,7 @@ import (
 )
 
 // collusion checks that colluding liars confirm each other's claims, and hold no evidence against each
-// other. trustModel checks their votes on proposals. See docs/protocols.md, "Adversaries".
+// other. trustModel checks their votes on proposals. See docs/spec/protocols.md, "Adversaries".
 func collusion(r *replay) *finding {
 	plans, colluders := r.Scenario.Misconducts(r.Mesh), map[sim.NodeID]*adversaryEntry{}
 	for i := range plans {

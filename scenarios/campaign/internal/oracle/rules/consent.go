@@ -16,7 +16,7 @@ import (
 )
 
 // consent predicts every HCP message of a node from the state that operators set for its human. See
-// docs/protocols.md, "Consent".
+// docs/spec/protocols.md, "Consent".
 func consent(r *replay) *finding {
 	if !r.Index.Has(record.HCPMessages) {
 		return nil

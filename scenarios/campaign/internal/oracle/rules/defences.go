@@ -45,7 +45,7 @@ func (m *trustModel) comesOfAge(p *trustPeer) {
 }
 
 // voteAge checks that no decision counts a voter that is younger than min_age. The quorum invariant
-// checks that each voter is trusted. See docs/protocols.md, "Defences".
+// checks that each voter is trusted. See docs/spec/protocols.md, "Defences".
 func voteAge(r *replay) *finding {
 	if r.Scenario.Trust.MinAge == 0 {
 		return nil

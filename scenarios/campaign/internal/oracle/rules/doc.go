@@ -1,4 +1,4 @@
-// Package rules checks the built-in protocols against docs/protocols.md. Each [Rule] is a model that
+// Package rules checks the built-in protocols against docs/spec/protocols.md. Each [Rule] is a model that
 // package machine replays from the events of a run, so none needs a further run.
 //
 // Models are written from the specification rather than from the code that they check. They take

@@ -27,7 +27,7 @@ type form struct {
 // mostCommas exceeds the number of commas in any message without a long list.
 const mostCommas = 32
 
-// encoding checks the wire format of messages. See docs/protocols.md, "Envelope" and "Handshake".
+// encoding checks the wire format of messages. See docs/spec/protocols.md, "Envelope" and "Handshake".
 func encoding(r *replay) *finding {
 	read, sent := map[form]bool{}, make([]*trace.Event, r.Index.Envelopes())
 	return r.followHonest(record.Kinds(trace.EnvelopeSent, trace.SessionOffer), func(e *trace.Event) *finding {

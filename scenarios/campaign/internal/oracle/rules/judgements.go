@@ -43,7 +43,7 @@ type trustChange struct {
 	level trust.Level
 }
 
-// levelAfter is the table in docs/protocols.md, "Trust".
+// levelAfter is the table in docs/spec/protocols.md, "Trust".
 func levelAfter(level trust.Level, kind trust.Event) trust.Level {
 	switch {
 	case kind == trust.Malicious, kind == trust.Block, level == trust.Probing && kind == trust.Conflict:

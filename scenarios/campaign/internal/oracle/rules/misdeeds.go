@@ -17,7 +17,7 @@ import (
 )
 
 // misdeeds checks that adversaries behave as the scenario specifies, exactly while they are active,
-// and that nodes refuse the packets that they alter. See docs/protocols.md, "Adversaries".
+// and that nodes refuse the packets that they alter. See docs/spec/protocols.md, "Adversaries".
 func misdeeds(r *replay) *finding {
 	if len(r.Scenario.Adversaries) == 0 {
 		return nil

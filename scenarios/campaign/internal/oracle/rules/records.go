@@ -14,7 +14,7 @@ import (
 	"meshsim/trust"
 )
 
-// records predicts the log of each node and its sync messages. See docs/protocols.md, "Shared memory".
+// records predicts the log of each node and its sync messages. See docs/spec/protocols.md, "Shared memory".
 func records(r *replay) *finding {
 	settings := (*schema.Scenario)(r.Scenario).SharedMemory()
 	if settings == (schema.Memory{}) {

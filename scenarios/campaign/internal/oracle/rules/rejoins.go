@@ -12,7 +12,7 @@ import (
 
 // rejoins checks that each id of an adversary with rejoin_after runs only during its term, that a new
 // id starts on time and with the neighbours of the first, and that it counts as an adversary. See
-// docs/protocols.md, "Adversaries".
+// docs/spec/protocols.md, "Adversaries".
 func rejoins(r *replay) *finding {
 	for i := range r.Scenario.Adversaries {
 		a := &r.Scenario.Adversaries[i]

@@ -18,7 +18,7 @@ type applicationReply struct {
 	Size int64  `json:"size"`
 }
 
-// replies checks that applications answer each request once. See docs/protocols.md, "Other message types".
+// replies checks that applications answer each request once. See docs/spec/protocols.md, "Other message types".
 func replies(r *replay) *finding {
 	type request struct {
 		typ  string

@@ -14,7 +14,7 @@ import (
 	"meshsim/trust"
 )
 
-// rounds predicts whom a node polls about each waiting claim, and when. See docs/protocols.md, "Claims".
+// rounds predicts whom a node polls about each waiting claim, and when. See docs/spec/protocols.md, "Claims".
 func rounds(r *replay) *finding {
 	if !r.Index.Has(record.Kinds(trace.ClaimReceived)) {
 		return nil

@@ -11,7 +11,7 @@ import (
 	"meshsim/trust"
 )
 
-// deceiver holds the behaviours of a node that concern trust. See docs/protocols.md, "Adversaries".
+// deceiver holds the behaviours of a node that concern trust. See docs/spec/protocols.md, "Adversaries".
 type deceiver struct {
 	lying     *adversaryEntry // nil unless it lies, equivocates or is a sybil
 	lies      map[string]bool // by fact

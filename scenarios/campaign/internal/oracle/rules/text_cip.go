@@ -81,7 +81,7 @@ func isBuiltInProposal(text gjson.Result) bool {
 }
 
 // readExternal fills in what an external message omits, and decides whether the models can follow it.
-// Its fingerprint stays empty unless it carries a key. See docs/protocols.md, "Wire format".
+// Its fingerprint stays empty unless it carries a key. See docs/spec/protocols.md, "Wire format".
 func (t *cipText) readExternal(r *replay, text gjson.Result) {
 	payload, typ := text.Get("payload"), text.Get("type").Str
 	has := func(member string) bool { return payload.Get(member).Exists() }

@@ -36,7 +36,7 @@ func trustRule(oracle string) func(*replay) *finding {
 
 // trustModel predicts the steps that nodes take after each input or timeout: answers, changes
 // of trust, polls, introductions and warnings. It requires exactly those steps, in order. See
-// docs/protocols.md, "Facts" and "Trust".
+// docs/spec/protocols.md, "Facts" and "Trust".
 type trustModel struct {
 	*replay
 	*knowledge

@@ -1,4 +1,4 @@
-// Package sessionmodel is the reference model of one end of a session. See docs/protocols.md,
+// Package sessionmodel is the reference model of one end of a session. See docs/spec/protocols.md,
 // "Sessions", "Fragments" and "Loss recovery".
 //
 // The model takes the inputs of an end from the trace: offers, arriving segments, actions and blocks.

@@ -1,4 +1,4 @@
-// Package storemodel is the reference model of docs/protocols.md, "Stores". It follows each node from
+// Package storemodel is the reference model of docs/spec/protocols.md, "Stores". It follows each node from
 // step to step in the order of the input log, predicts the actions of each step, and reports the first
 // action that differs.
 //

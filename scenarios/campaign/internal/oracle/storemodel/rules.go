@@ -1,6 +1,6 @@
 package storemodel
 
-// The rules of docs/protocols.md, "Stores".
+// The rules of docs/spec/protocols.md, "Stores".
 const (
 	ruleCapacity   = "B1"  // a full store evicts its oldest messages, or refuses the new one
 	ruleLifetime   = "B2"  // a message expires by its holder's clock

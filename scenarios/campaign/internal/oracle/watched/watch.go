@@ -2,8 +2,8 @@ package watched
 
 import "strings"
 
-// Watch names the oracles and invariants that check one rule of docs/protocols.md, docs/links.md or
-// docs/radio.md.
+// Watch names the oracles and invariants that check one rule of docs/spec/protocols.md, docs/spec/links.md or
+// docs/spec/radio.md.
 type Watch struct {
 	Section string // the heading above the rule
 	Rule    string // the rule's id in brackets, then a summary. Ids are never renumbered
