@@ -23,7 +23,7 @@ func InChild() bool { return wanted != "" }
 const ballastBytes = 16 << 20
 
 // gcPercent replaces the default of GOGC. Each collection scans the stacks of all hosts, and there may be thousands.
-const gcPercent = 200
+const gcPercent, defaultGCPercent = 200, 100
 
 // Serve runs the hosts of one run, if this process was started with the key, and reports whether it did. The
 // process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
@@ -33,8 +33,8 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 		return false
 	}
 	defer runtime.KeepAlive(make([]byte, ballastBytes))
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcPercent)
+	if chosen := debug.SetGCPercent(gcPercent); chosen != defaultGCPercent {
+		debug.SetGCPercent(chosen)
 	}
 	requests := gob.NewDecoder(os.NewFile(requestFD, "requests"))
 	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
