@@ -3,4 +3,44 @@
 // A [Model] (model.go) holds the limits of the [fuzz] table, and says which faults break them. A
 // [Generator] (generator.go) adds faults within those limits, at random times, sustained
 // (sustained.go), or aimed at a moment or a packet (packet.go). kinds.go has one row for each kind of fault.
+//
+// # Kinds
+//
+// The three crash kinds restart a node, and permanent_crash leaves it down. pause stops a node for a
+// while, clock_jump moves its clock, and stall puts single goroutines of hosts to sleep. link_down takes
+// a link down, and oneway_link one of its directions. With hold, delay, loss and duplicate, a link holds,
+// delays, loses or duplicates packets. All faults fall inside the measured window, so they end before the
+// drain.
+//
+// # The runs of a seed
+//
+// Package campaign gives each seed five or six runs, or ten with hosts. The numbers are fixed, and follow
+// from what each kind of run found in the examples:
+//
+//	faults             runs          with hosts
+//	random             1             1
+//	aimed at events    4             2
+//	aimed at a packet  1 in 4 seeds  1
+//	sustained          1 in 4 seeds  6
+//
+// A random run has up to eight faults at random times, from a random subset of the kinds other than hold,
+// oneway_link and duplicate. A run that is aimed at a packet repeats the random run, and loses, delays or
+// duplicates one of the first or last packets of an exchange.
+//
+// A run that is aimed at events repeats an earlier run, with more faults right after a rare event. If a
+// node responds to one peer and then hears from another, the run may restart it between the two messages,
+// to test whether it remembers its promise.
+//
+// A sustained run has one to three kinds that recur until heal_by, on one time scale. It reaches states that
+// need many steps, and that a crash would erase. Half of the sustained runs with hosts also have stalls.
+//
+// One seed in five repeats its first run, to check determinism. With hosts, that also holds without --faults,
+// except that the first seed is always checked.
+//
+// # Shrinking
+//
+// Shrinking stays within the model, and never shortens the time from heal_by to the end of the run. Without
+// heal_by, an expectation that fails after the last fault keeps the quiet time that follows that fault.
+// Shrinking a failure of hosts keeps at least one of its signs (package liveness), and a failure without
+// signs keeps having none.
 package nemesis
