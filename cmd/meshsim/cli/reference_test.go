@@ -389,7 +389,7 @@ func libraryPage(t *testing.T) string {
 	require.Positive(t, end)
 	p := &page{T: t}
 	p.table("group", "subject", "scenarios")
-	for _, g := range library.Groups {
+	for _, g := range withTour(library.Groups) {
 		p.row(g.Name, g.About, code(g.Scenarios...))
 	}
 	return before + heading + p.String() + rest[end:]

@@ -49,7 +49,10 @@ func (a *app) scenarioList() *cobra.Command {
 				}
 				return p.Err
 			}
-			return a.printGroups(entries)
+			if len(words) > 0 {
+				return a.printGroups(library.Groups, entries)
+			}
+			return a.printGroups(withTour(library.Groups), entries)
 		},
 	}
 }
@@ -64,15 +67,26 @@ func scenariosWith(words []string) []scenarios.Entry {
 	})
 }
 
+// tour has one scenario for each of the main subjects that the first group lacks.
+var tour = []string{"lora-town", "village-bus", "one-liar", "blackhole-ring", "slow-reader"}
+
+// withTour returns the groups with the tour added to the first. library.Groups can't repeat a scenario,
+// because --json reports one group for each.
+func withTour(groups []library.Group) []library.Group {
+	groups = slices.Clone(groups)
+	groups[0].Scenarios = slices.Concat(groups[0].Scenarios, tour)
+	return groups
+}
+
 // printGroups lists built-in scenarios under the subjects that they are about.
-func (a *app) printGroups(entries []scenarios.Entry) error {
+func (a *app) printGroups(groups []library.Group, entries []scenarios.Entry) error {
 	p := a.printer()
 	described := map[string]string{}
 	first := true
 	for _, e := range entries {
 		described[e.Name] = e.Description
 	}
-	for _, g := range library.Groups {
+	for _, g := range groups {
 		listed := slices.DeleteFunc(slices.Clone(g.Scenarios), func(name string) bool { _, found := described[name]; return !found })
 		if len(listed) == 0 {
 			continue

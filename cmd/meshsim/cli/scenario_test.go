@@ -42,6 +42,13 @@ func TestScenarioListFitsATerminal(t *testing.T) {
 	}
 }
 
+func TestScenarioListLeadsWithATour(t *testing.T) {
+	first, _, _ := strings.Cut(meshsim("scenario", "list").stdout, "\n\n")
+	assert.Len(t, lines(first), 1+10)
+	assert.Contains(t, first, "lora-town")
+	assert.Equal(t, 1, strings.Count(meshsim("scenario", "list", "lora-town").stdout, "lora-town"), "a search repeats nothing")
+}
+
 func TestNewScenarioNamesItsSchema(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.Equal(t, 0, meshsim("scenario", "new", "my.toml").status)
