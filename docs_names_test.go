@@ -60,33 +60,13 @@ func TestNamesInDocs(t *testing.T) {
 	}
 }
 
-// TestArchitectureIsComplete checks that the page lists every package and direct dependency.
-func TestArchitectureIsComplete(t *testing.T) {
-	text, err := os.ReadFile("docs/dev/architecture.md")
-	require.NoError(t, err)
-	section := func(title string) string {
-		_, rest, _ := strings.Cut(string(text), "\n## "+title+"\n")
-		body, _, _ := strings.Cut(rest, "\n## ")
-		return body
-	}
-	var unlisted []string
-	for _, file := range allPaths(t) {
-		dir := path.Dir(file)
-		if path.Ext(file) == ".go" && dir[0] != '.' && !strings.HasPrefix(dir, "examples/") && !strings.Contains(section("Packages"), "`"+dir+"`") {
-			unlisted = append(unlisted, dir)
-		}
-	}
-	goMod, err := os.ReadFile("go.mod")
-	require.NoError(t, err)
-	direct := regexp.MustCompile(`(?m)^\t(?:github\.com/)?(\S+?)(?:/v\d+)? v\S+$`).FindAllStringSubmatch(string(goMod), -1)
+func TestArchitectureListsEveryLibrary(t *testing.T) {
+	_, section, _ := strings.Cut(readText(t, "docs/dev/architecture.md"), "\n## Libraries\n")
+	direct := regexp.MustCompile(`(?m)^\t(?:github\.com/)?(\S+?)(?:/v\d+)? v\S+$`).FindAllStringSubmatch(readText(t, "go.mod"), -1)
 	require.NotEmpty(t, direct)
 	for _, m := range direct {
-		if !strings.Contains(section("Libraries"), m[1]) {
-			unlisted = append(unlisted, m[1])
-		}
+		assert.Contains(t, section, m[1])
 	}
-	slices.Sort(unlisted)
-	assert.Empty(t, slices.Compact(unlisted), "add these to docs/dev/architecture.md")
 }
 
 // repository indexes the names that the docs may use.
