@@ -27,6 +27,16 @@
 // and nothing in a file makes a reader do more than read it: there are no entities to
 // expand, no includes, no references to follow.
 //
+// A bad value is skipped with a warning; a file is rejected only if it doesn't determine a
+// network. If two attributes give the same quantity, a warning says which one is used.
+// Positions x and y that look like degrees are refused until the user assumes x=lon and y=lat,
+// or x=m. Two different positions of a node at one time are an error. docs/spec/files.md has
+// the other rules that users see.
+//
+// The lines of an ns-2 file may be in any order. A setdest starts where the node is and ends its
+// previous move, and speed 0 stops the node. A BonnMotion file has a line "t x y t x y …" for
+// each node, from time 0, or "t x y z …" after a first line #3D.
+//
 // Times are rounded to 1 ns, shares to 10⁻⁹, rates to 1 bit/s, all half up. Problems have
 // the line and, in GML, GraphML and JSON, the entry, counted from 0: links[17].b.
 package netfile
