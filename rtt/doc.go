@@ -20,4 +20,7 @@
 //   - pacer.go: pacing (RFC 9002). The retransmission timer and the congestion window are in internal/congestion.
 //   - receive.go: reordering, reassembly, replay window, credit and delivery.
 //   - outbox.go, hooks.go: results of a call, and callbacks.
+//
+// Hooks report the opening of a session, its closing and a heartbeat time-out. An open hook that is
+// registered on an open session runs immediately. Sending from a hook doesn't call hooks recursively.
 package rtt

@@ -6,6 +6,24 @@
 // protocol that epidemic, spray_and_wait and prophet share, messages.go has its payloads, and
 // prophet.go has the delivery predictabilities.
 //
+// # Consequences of the rules
+//
+//   - Wants go before transfers, and offers get the remaining time, so a contact stays busy after its
+//     first round trip. Each message costs about 76 bytes in an offer and 39 in a want. Messages of
+//     1 kB therefore fill about 90 % of a wire, and those of 100 bytes about 55 %.
+//   - A node doesn't ask for a message that it has dropped during the same contact, because two full
+//     stores would otherwise swap messages for ever.
+//   - Under spray_and_wait, honest nodes exceed the number of copies only if a packet arrives although
+//     its holder took it for failed: the link was faster than planned, or the neighbour got the packet
+//     twice and dropped the message in between.
+//   - Unlike in RFC 6693, prophet doesn't acknowledge deliveries. Copies of delivered messages stay until
+//     they expire or are evicted, so it does worse with small stores than it could.
+//   - Under contact_graph, a radio can't see the reverse link come up, so a slow clock makes it late.
+//
+// The expression route(a, b) follows the current contacts. Where holders offer messages, a hop needs both
+// directions of its link. It also needs room in the store, a copy to spare under spray_and_wait, and a
+// greater predictability under prophet, which a later table may still bring.
+//
 // # Events
 //
 // A stored message is one copy in flight, held by its node. These events describe every change
