@@ -16,4 +16,17 @@
 //	inspect.go, snapshot.go    the state of nodes at a time, or before an event
 //	failure_*.go               the causes and reruns in the summary of a failed run
 //	timeline*.go               a run in phases, for demo
+//
+// # Bounds
+//
+// The summary of a run finds causes for at most 1,000,000 events; explain has no such limit. A causal
+// history is traced through at least the latest 3,000,000 events.
+//
+// # Files of other engines
+//
+// A file of an older engine is rerun, and the result is compared with the file. The run counts as
+// changed if the file can't confirm the rerun: a failure file without a digest, or a truncated trace.
+// replay still compares a truncated, unfiltered trace up to its last event. Traces of a newer engine
+// are never rerun, and replay refuses its failure files too. docs/spec/determinism.md says what each
+// command does with a changed run.
 package rerun

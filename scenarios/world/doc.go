@@ -11,6 +11,22 @@
 // discard inputs. Every packet in flight must be visible to eachCopy, because audits compare
 // those packets with the recorded events. Observers must not change the run.
 //
+// The digest has a checkpoint every 65,536 events and every k simulated seconds, where k is the
+// smallest power of two that gives at most 1,000 such checkpoints.
+//
+// # Pitfalls
+//
+// The architecture rules in CONTRIBUTING.md catch most nondeterminism, but not these cases:
+//
+//   - gonum's graph/simple iterates over maps, so equal-cost paths vary between runs. Use ordered
+//     adjacency lists during a run, and sort gonum's results elsewhere. distuv with a nil source uses
+//     the global generator.
+//   - Popping an event from the queue and pushing it back changes the order of ties.
+//   - A crash must invalidate the node's timers. Each timer carries the node's incarnation number, and
+//     stale timers are ignored.
+//   - A per-link counter couples messages, because removing one shifts the random numbers of all later
+//     ones. Derive random numbers from the message's identity instead.
+//
 // # Random streams
 //
 // Every random number of a run comes from one of these streams (see sim.Stream). Changing a path
@@ -72,6 +88,9 @@
 //	topology/KEY/attach       scale_free; link l of a joining node: (l, attempt)
 //	ties/events               salt for the order of simultaneous events: 0
 //	ties/nodes                input to sim.Ranking: node
+//
+// Paths contain node keys, never node numbers. Adding a node to a random topology therefore leaves the
+// rest unchanged, provided that the generator takes the same number of attempts to get a connected graph.
 //
 // # Message keys
 //
