@@ -20,4 +20,76 @@
 //
 // This package is the driver. It generates scenarios with internal/swarm and faults with
 // internal/nemesis, and checks runs with internal/oracle. It alone decides how much work each seed gets.
+//
+// Two delivery failures count as the same failure only if their main drop reason matches. Otherwise
+// shrinking would end at one message in flight, which explains nothing.
+//
+// # Custom oracles
+//
+// An [Oracle] reads a run's events without modifying them, and returns a violation or "":
+//
+//	short := campaign.Oracle{Name: "short_paths", Doc: "at most two hops"}
+//	short.Check = func(c *campaign.Case) string {
+//		for i := range c.Events {
+//			if e := &c.Events[i]; e.Kind == trace.EnvelopeDelivered && len(e.Path) > 3 {
+//				return "path too long: " + c.Cite(e)
+//			}
+//		}
+//		return ""
+//	}
+//	fuzz := campaign.Campaign{Scenario: s, Seed: 1, Runs: 100, Oracles: []campaign.Oracle{short}}
+//	report, err := fuzz.Run()
+//
+// Case.Run runs a variant of the scenario. The built-in oracles that don't depend on a protocol also
+// check external programs and custom nodes.
+//
+// # Reading a finding
+//
+// Most built-in oracles replay a state machine from the events. They predict each step, report any other,
+// and have a deadline for each step that is due. Timers and commands may leave no event, so the models take
+// the order of a node's inputs from a log (meshsim/internal/inputlog). They take nothing else from it: they
+// compute when each timer is due, on the node's own clock and after any pause.
+//
+// A finding states the rule, the faulty step, the settings and earlier events behind the expectation, and
+// the recent history of the state. A wrong value or timer leaves no event, so fuzz and explain also repeat
+// the run and look inside the built-in nodes and the links. That never changes a verdict, but may add
+// these lines:
+//
+//   - "cause:" is the first step after which a real value differs from the model's, or the part of a
+//     path search that is wrong.
+//   - "timer:" is the timer that caused a wrong step, or lists the timers that were set for a missing one.
+//   - "restart:" says that the finding is about the first use of some state since its node restarted.
+//   - "first violation:" is an earlier finding of another rule.
+//   - "diagnosis panicked:" says that one of these searches panicked, in the faulty code or in a model.
+//     The finding still stands.
+//
+// If a run is stuck or violates an invariant, its report includes the first finding of these oracles. The
+// command fuzz describes the seed's own run, whereas explain on the failure file describes the shrunk one.
+// If an oracle compares two runs, the second is saved as NAME-SEED.ORACLE.fail.toml.
+//
+// The oracle healed removes handshakes, actions, adversaries and the replicated log from the scenario. It
+// tests only forwarding, and a blocked peer is rightly unreachable.
+//
+// # Extending the package
+//
+// A built-in oracle must take only a few milliseconds and raise no false alarm. In internal/oracle, add
+// oracle_NAME.go, a row in Oracles, and a faulty run in oracles_test.go. The row's Cost declares any further
+// runs. The function adversariesThat finds a scenario's adversaries by their behaviour.
+//
+// A rule is an oracle that replays a protocol's state machine. Write it in package rules, from the
+// specification and not from the code; rules/decay.go is a short example. Keep its state in a machine.Table,
+// which declares the crashes that erase it, and give every step that must happen a machine.Deadline. A finding
+// cites the rule's id and the settings or events behind the expectation. Add the model to rules.All.
+//
+// Each rule in docs/spec needs an unused id and a row in watched/watch.go, even if nothing checks it. A row
+// that names a watcher needs two breaches in a doctored_*_test.go file: one run that does too little, and one
+// that does too much. TestEveryWatchedRuleIsDoctored reports missing ones.
+//
+// For a fault that "fuzz --faults" generates, add a row to kinds in internal/nemesis/kinds.go. Add its name to
+// fuzzKinds and the doc tag of Kinds in scenarios/schema/fuzz.go, and to docs/howto-faults.md.
+// TestEveryKindHasARow compares the first three.
+//
+// For a kind of failure, add a Kind to meshsim/internal/failure and to the enum of Stored.Kind. Return it from
+// firstFailure in scenarios/run/failure.go and FatalFailures in internal/oracle/signature.go. Compare
+// identities, never descriptions: only legacy.go reads a failure from its text.
 package campaign

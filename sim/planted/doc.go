@@ -9,4 +9,10 @@
 // Without the build tag planted (off.go), Bug is a constant and the compiler removes the
 // hook. With the tag (on.go), the environment variable MESHSIM_PLANTED names the active
 // bug. planted.go has the table of all bugs; a new one needs a constant and a row there.
+//
+// Hooks are conditions on a constant because patch files would go stale, and replaceable
+// functions would add the cost of a call. To try one bug:
+//
+//	go run ./scenarios/campaign/plants --only hop_limit   # find, shrink and explain it
+//	MESHSIM_PLANTED=hop_limit go run -tags planted ./cmd/meshsim fuzz
 package planted

@@ -14,4 +14,15 @@
 // change the values of the others. A new factor changes the design, and so most scenarios.
 //
 // The package does not import the oracles, so it cannot avoid the cases that they would reject.
+//
+// # Adding a feature
+//
+// With -tags full, TestDraw in package campaign fails until this package generates every kind, keyword and
+// TOML key. Add the feature to the swarm_*.go file of its subject, with a random stream of its own. Latencies
+// and faults are generated within their keys' min and max, unless latencyKinds or faultKinds overrides that,
+// and each fault's declared Impact is checked.
+//
+// Add a feature that can interact with others to the table in factors.go; TestDefaultCampaignCoversAllPairs
+// checks its pairs. List features and drop reasons that can't be generated in notExpected, in package
+// campaign's coverage.go, with the reason.
 package swarm
