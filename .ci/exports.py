@@ -39,6 +39,51 @@ at = "500ms"
 links = [["=1+1", "<script>alert(1)</script>"]]
 """
 
+# Questions besides those on the page: a title, SQL, and pandas.
+QUESTIONS = [
+    (
+        "Which links dropped the most packets?",
+        """
+SELECT node, peer, dropped FROM 'links.parquet'
+ORDER BY dropped DESC, node, peer LIMIT 3
+""",
+        """
+links = read("links.csv")
+links.sort_values(["dropped", "node", "peer"], ascending=[False, True, True])[
+    ["node", "peer", "dropped"]
+].head(3)
+""",
+    ),
+    (
+        "In which seconds were the lost messages sent?",
+        """
+SELECT sent_ns // 1_000_000_000 AS second, count(*) AS lost
+FROM 'deliveries.parquet' WHERE measured AND reason IS NOT NULL
+GROUP BY second ORDER BY second
+""",
+        """
+deliveries = read("deliveries.csv").query("measured")
+lost = deliveries[deliveries["reason"].notna()]
+lost.groupby(lost["sent_ns"] // 1_000_000_000).size()
+""",
+    ),
+    (
+        "Which path did the slowest message take?",
+        """
+SELECT unnest(path) AS node FROM (
+  SELECT path FROM 'events.parquet'
+  WHERE event_type = 'envelope_delivered'
+  ORDER BY latency_ns DESC, seq LIMIT 1)
+""",
+        """
+import json
+events = read("events.csv")
+slowest = events["latency_ns"].idxmax()
+pd.Series(json.loads(events.loc[slowest, "path"]))
+""",
+    ),
+]
+
 
 def run(*command: str, stdin: str = "") -> str:
     """Output of a command that must succeed."""
@@ -295,16 +340,23 @@ def plain(value: Any) -> str:
 
 
 def check_questions() -> None:
-    """The examples of the page give the same answer in SQL and in pandas."""
-    for block in re.findall(r"```sh\n(.+?)```", PAGE, re.S):
-        run("bash", "-euc", block)
+    """The page's examples and QUESTIONS agree in SQL and in pandas."""
+    for command in re.findall(r"^\$ (.+)", PAGE, re.M):
+        run("bash", "-euc", command)
+    for table in ("events", "links"):
+        for ending in ("csv", "parquet"):
+            out = ["--table", table, "--out", f"{table}.{ending}"]
+            run("meshsim", "export", "run.jsonl.zst", *out)
+    out = ["--seed", "7", "--out", "seed7.parquet"]
+    run("meshsim", "export", "abilene-partition", *out)
     for command in re.findall(r"`(meshsim export run[^`]+)` \|", PAGE):
         run("bash", "-euc", command)
     questions = re.findall(
         r"^### ([^\n]+\?)\n+```sql\n(.+?)```\n+```python\n(.+?)```",
         PAGE, re.S | re.M,
     )
-    same("questions on the page", len(questions), 5)
+    same("questions on the page", len(questions), 2)
+    questions += QUESTIONS
     answers = sql(*(question[1] for question in questions))
     for (title, _, python), rows in zip(questions, answers):
         want = [[plain(value) for value in row] for row in rows]
