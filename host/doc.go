@@ -23,7 +23,11 @@
 //
 // A crash kills the node's goroutines without running deferred calls, whatever its key lose says.
 // With how = "kill", the machine stays up and closes the program's connections.
+// Only nodes with a host program can be killed.
 // The program is called again at the restart. A pause stops the goroutines while the clock goes on.
+//
+// A stall makes goroutines sleep after a select or a receive, but not while they hold a mutex, nor after a
+// select with one case and a default. The sleeps end with the fault, unless the node's clock drifts.
 //
 // Each node has its own clock, which starts at the scenario's epoch. An offset or a skew moves
 // time.Now, but not time.Since or timers. Drift affects all of them. Computing takes no time.
@@ -38,12 +42,59 @@
 // their last values, as they do after a crash. To check that a program still works at the end,
 // report the time of its last success as well as a count.
 //
+// A busy loop never ends. After 30 s of real time, a watchdog prints the scenario, the seed and the stack,
+// and exits with status 1. [SetWatchdog] changes the limit.
+//
+// If an expectation fails after the last fault, the command explain compares the hosts with those of a run
+// without faults. It shows:
+//
+//   - the goroutines that were blocked for at least half of the quiet time, unless they are also blocked
+//     there without faults; if that leaves none, those that were blocked for less time
+//   - log lines that keep repeating in the quiet time
+//   - the last rare lines of a node whose reports differ from those of most others
+//   - the last stalls
+//
 // # Package-level state
 //
 // The hosts of a run share package-level variables, and a crash does not reset them. A mutex that a
 // killed host held stays locked, and the watchdog stops the next host that needs it.
 //
 // The command line and package meshtest give each run a new process, so those variables start afresh.
-// Goroutines and timers that package initializers start run in virtual time. docs/hosts.md has the
-// exceptions, and describes private files.
+// The new process repeats main, or the test, up to the call of meshsim, and skips earlier such calls.
+// docs/spec/nodes.md has the exceptions; use Options.PerRun to share variables on purpose. Each host gets
+// its own http.DefaultTransport and http.DefaultServeMux.
+//
+// Package initializers see the year 2000 and fixed random numbers. Once main has started, code outside
+// hosts has the real clock and the real crypto/rand.
+//
+// Goroutines and timers that initializers start run in virtual time, and survive crashes. Such a goroutine
+// acts for the host that woke it, or whose job it took from a channel. With another kind of queue it may
+// act for the wrong host, so the summary warns if it opens a socket or file. It stays blocked for good if it
+// was waiting for a host that crashed, and a pause of that host delays its timers. Its clock stands still
+// outside hosts, so main must not wait for it.
+//
+// # Files
+//
+// With disk = "private", package os shows each host its own /data, /home/host and /tmp, which are kept in
+// memory. docs/spec/nodes.md says what survives a power failure.
+//
+//   - mmap, flock, rename, link and fdatasync work. Symbolic links are refused.
+//   - Modification times are virtual, and directories are listed in the order of their names.
+//   - A sync takes 1 ms. Other calls take no time.
+//   - Other paths can be read, except /proc. Writing there fails with EROFS.
+//   - A disk holds 1 GiB and 16,384 files. Beyond that, calls fail with ENOSPC.
+//   - While a host is down, "inspect --node" shows its files as they were before the crash.
+//
+// Without the key, files are real and shared by all hosts and runs, and the summary says when a host wrote
+// one. [Host.Disk] is then a small separate disk that loses exactly the unsynced data.
+//
+// # Sockets
+//
+// A node's name resolves to its IPv4 address, unless the network ends in 6, as "tcp6" does. Segments fit the
+// smallest mtu of the scenario, and larger datagrams are fragmented. SetReadBuffer, keep-alives,
+// SO_REUSEPORT, TCP_USER_TIMEOUT, and raw reads and writes through SyscallConn work.
+//
+// A host can't open a real socket, not even with package syscall. Unix, netlink and raw sockets are refused.
+// Unlike on Linux, there is no Nagle's algorithm, TIME-WAIT or name server, and TCP buffers don't grow by
+// themselves. "go doc meshsim/host/internal/sockets" has the details.
 package host

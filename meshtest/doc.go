@@ -17,4 +17,29 @@
 // Scenarios puts together what Topologies, Links and Faults draw; each also stands alone.
 // SameTwice finds nodes that are not deterministic. Fuzz searches the seeds and faults of one
 // scenario file.
+//
+// # Explaining a failure
+//
+// For a custom invariant or a panic, the command explain prints a causal history: the latest faults,
+// and a selection of the nodes' Event calls that happened before the failure. Rare event types get
+// priority, so give votes and elections their own. To include a second node's history, name that node
+// in the violation, or cite its event as #SEQ.
+//
+// Client operations are checked with porcupine, in event order rather than by node clocks. A violation
+// fails the invariant linearizable at the first impossible outcome, and lists a minimal set of
+// conflicting operations with the writes that they read. Values are compared as JSON text with sorted
+// keys. The run is vacuous if every result is possible in the model's initial state.
+//
+// meshsim warns if a scenario configures a feature, such as sessions, that a custom mesh.Node lacks,
+// and about parameters that no node reads.
+//
+// # Replaying a run
+//
+// Traces and failure files record the nodes' parameters, and name the custom Go types that ran, even
+// after a panic. Only a binary that includes those types can replay the run, and "meshsim replay"
+// lists any that it lacks.
+//
+// Pass the run's options to Inspect, RouteAt and package rerun too, or attach them with
+// Scenario.WithNodes. If you do both, the two sets of options are combined. If both set the same
+// field, such as NewPolicy, the options that you pass take precedence.
 package meshtest
