@@ -50,8 +50,11 @@ func (d *Difference) SurvivorsOnly() bool {
 // the other keys and for every metric. Runs are paired by their seeds: what a seed makes
 // easy or hard is the same on both sides, and cancels out.
 func (r *Results) Compare(key string) []Difference {
+	return r.compare(key, r.Plan.allMetrics())
+}
+
+func (r *Results) compare(key string, metrics []metric) []Difference {
 	k := slices.Index(r.Plan.Keys, key)
-	metrics := r.Plan.allMetrics()
 	var all []Difference
 	for i := range r.Points {
 		first := r.twin(i, k)

@@ -121,3 +121,13 @@ func TestABacklogIsNotFewerLosses(t *testing.T) {
 	assert.Negative(t, d.Change.Mean)
 	assert.Contains(t, d.String(), markSurvivors)
 }
+
+func TestPassRatesAreCompared(t *testing.T) {
+	passed, failed := slices.Repeat([]cells{{}}, 10), slices.Repeat([]cells{{"verdict": scenarios.Failed}}, 10)
+	r := resultsOf(t, passed, failed)
+	assert.Equal(t, []string{"passed", "gossip", "10", "−100 pp (−100 to −52.06 pp)", "lower"}, r.page("routing.strategy").Changes.Rows[0])
+	assert.Regexp(t, `passed +gossip +10 +−100 pp`, r.Text(r.Compare("routing.strategy"), false))
+
+	r = resultsOf(t, passed, passed)
+	assert.NotRegexp(t, `passed +gossip`, r.Text(r.Compare("routing.strategy"), false))
+}

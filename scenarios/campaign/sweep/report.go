@@ -89,7 +89,7 @@ func (r *Results) page(compared string) *reportPage {
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
 		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d failed or were vacuous.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
 		Points: r.pointsTable(), Constant: r.constantTable(),
-		Changes: changesTable(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
+		Changes: r.mainChanges(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() {
 		p.Lead = fmt.Sprintf("%d runs at %d points, seeds %v. The scenario has no expectations.", runs, len(r.Points), r.Plan.Seeds)

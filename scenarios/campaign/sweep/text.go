@@ -116,6 +116,15 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 	return t
 }
 
+// mainChanges is changesTable with the change in the pass rate first, unless all runs passed.
+func (r *Results) mainChanges(differences []Difference, metrics []string) table {
+	if _, failed := r.Count(); failed > 0 && len(differences) > 0 {
+		differences = slices.Concat(r.compare(differences[0].Key, []metric{passRate}), differences)
+		metrics = slices.Concat([]string{passRate.name}, metrics)
+	}
+	return changesTable(differences, metrics)
+}
+
 // clearlyDifferent returns those of the metrics that have a clear difference.
 func clearlyDifferent(differences []Difference, metrics []string) []string {
 	return slices.DeleteFunc(slices.Clone(metrics), func(name string) bool {
@@ -135,7 +144,7 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 		} else if n := len(clearlyDifferent(differences, others)); n > 0 {
 			notes = append(notes, fmt.Sprintf("Other metrics with a significant change: %d (use -v to show them).", n))
 		}
-		tables = append(tables, changesTable(differences, metrics))
+		tables = append(tables, r.mainChanges(differences, metrics))
 	}
 	return render(tables, notes)
 }
