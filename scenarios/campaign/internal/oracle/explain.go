@@ -62,20 +62,19 @@ func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun
 
 // sections lists the sections of the docs whose rules the oracle checks.
 func (o *Oracle) sections() string {
-	var all []string
-	page := "protocols"
-	if o.Name == "air" {
-		page = "radio"
-	}
+	var text, page, section string
 	for _, w := range watched.Rules {
-		if slices.Contains(strings.Fields(w.By), o.Name) && !slices.Contains(all, w.Section) {
-			all = append(all, w.Section)
+		switch {
+		case !slices.Contains(strings.Fields(w.By), o.Name):
+			continue
+		case watched.Page(w) != page:
+			text += "; see " + watched.Page(w) + ": " + w.Section
+		case w.Section != section:
+			text += ", " + w.Section
 		}
+		page, section = watched.Page(w), w.Section
 	}
-	if len(all) == 0 {
-		return ""
-	}
-	return "; see docs/" + page + ".md: " + strings.Join(all, ", ")
+	return text
 }
 
 // NextQuestion returns a command to run on the saved file. It shows the violating envelope if that

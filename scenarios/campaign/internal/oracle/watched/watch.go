@@ -10,6 +10,17 @@ type Watch struct {
 	By      string // names separated by spaces; empty if nothing checks the rule during a run
 }
 
+// Page returns the page that states a rule. The letter of its id decides.
+func Page(w Watch) string {
+	switch w.Rule[1] {
+	case 'N':
+		return "docs/spec/links.md"
+	case 'U', 'V':
+		return "docs/spec/radio.md"
+	}
+	return "docs/spec/protocols.md"
+}
+
 // Rules lists the rules, grouped by section in the order of the pages.
 var Rules = []Watch{
 	{"Envelope", "[E1] every message and retry gets a new envelope id", "encoding"},

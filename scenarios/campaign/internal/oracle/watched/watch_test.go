@@ -24,7 +24,7 @@ func TestWatchedRulesAreThoseOfThePage(t *testing.T) {
 			ids := ruleID.FindAllString(body, -1)
 			assert.True(t, ids != nil || page == "radio", "the section %q has no rule ids", heading)
 			for _, id := range ids {
-				inPage = append(inPage, heading+" "+id)
+				inPage = append(inPage, "docs/spec/"+page+".md "+heading+" "+id)
 			}
 		}
 	}
@@ -33,7 +33,7 @@ func TestWatchedRulesAreThoseOfThePage(t *testing.T) {
 		id, _, _ := strings.Cut(w.Rule, " ")
 		assert.False(t, seen[id], "two rules have the id %s", id)
 		seen[id] = true
-		inTable = append(inTable, w.Section+" "+id)
+		inTable = append(inTable, Page(w)+" "+w.Section+" "+id)
 	}
 	assert.ElementsMatch(t, inPage, inTable)
 }
