@@ -31,18 +31,20 @@ type eventFormatter struct {
 	names  []string
 	faults map[uint64]string // by number of their fault_begin
 
-	hostOf func(id string) (program, table string) // nil if the scenario is unknown
+	hostOf    func(id string) (program, table string) // nil if the scenario is unknown
+	hasRadios bool
 }
 
 func newEventFormatter(names []string) *eventFormatter {
 	return &eventFormatter{names: names, faults: map[uint64]string{}}
 }
 
-// formatter returns an eventFormatter that knows which nodes are hosts.
+// formatter returns an eventFormatter that knows the scenario.
 func (p *RecordedRun) formatter() *eventFormatter {
 	s := newEventFormatter(p.Names)
 	if p.Scenario != nil {
 		s.hostOf = build.HostIndex((*schema.Scenario)(p.Scenario))
+		s.hasRadios = p.Scenario.Radio != nil
 	}
 	return s
 }
@@ -99,7 +101,7 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 	node, peer := s.name(e.Node), s.name(e.Peer)
 	switch e.Kind {
 	case trace.EnvelopeSent:
-		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), neighbours(" via", e.Copies))
+		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), s.neighbours(" via", e.Copies))
 	case trace.EnvelopeForwarded:
 		if e.Copies == 0 {
 			return node + " keeps it" + attackText(e)
@@ -108,9 +110,9 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 			return node + " relays it again" + attackText(e)
 		}
 		if e.Injected {
-			return node + " injects a copy of it" + neighbours(" to", e.Copies) + attackText(e)
+			return node + " injects a copy of it" + s.neighbours(" to", e.Copies) + attackText(e)
 		}
-		return node + " forwards it" + neighbours(" to", e.Copies) + attackText(e)
+		return node + " forwards it" + s.neighbours(" to", e.Copies) + attackText(e)
 	case trace.EnvelopeTransmitted:
 		return s.transmitted(e)
 	case trace.EnvelopeDelivered:
@@ -173,9 +175,10 @@ func attackText(e *trace.Event) string {
 	return ""
 }
 
-// neighbours says how many neighbours a message goes to, if there are any.
-func neighbours(preposition string, n int32) string {
-	if n == 0 {
+// neighbours says how many neighbours a message goes to, if there are any. A radio sends
+// one frame however many neighbours hear it, so there the count would mislead.
+func (s *eventFormatter) neighbours(preposition string, n int32) string {
+	if n == 0 || n == 1 && s.hasRadios {
 		return ""
 	}
 	return preposition + " " + human.PlainPlural(int(n), "neighbour", "neighbours")

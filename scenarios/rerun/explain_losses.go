@@ -103,7 +103,8 @@ func (p *RecordedRun) idOfName(name string) (string, error) {
 	case err != nil:
 		return "", err
 	case len(found) == 0:
-		return "", fmt.Errorf("there is no message %q in this run; a name is a traffic entry and a number from 0, such as t1/0", name)
+		return "", fmt.Errorf("there is no message %q in this run; use the name of a traffic entry and a number from 0, "+
+			"such as chat/0, or t1/0 if the first entry has no name", name)
 	}
 	var others []string
 	for _, e := range found[1:] {

@@ -203,3 +203,9 @@ func TestInspectTrustCommand(t *testing.T) {
 	plain := document(t, meshsim("inspect", "detour", "--at", "1s", "--json").stdout)["nodes"].([]any)[0]
 	assert.NotContains(t, plain, "dossiers", "of nodes that never shake hands")
 }
+
+func TestExplainCountsNoNeighboursOfARadio(t *testing.T) {
+	got := meshsim("explain", "lora-town", "--envelope", "chat/0@n2").stdout
+	assert.Contains(t, got, "n2 sends it to everyone\n")
+	assert.NotContains(t, got, "1 neighbour")
+}
