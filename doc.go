@@ -13,6 +13,7 @@
 //	mesh                 Node, ForwardingPolicy, Protocol, Envelope
 //	scenarios/world      NodeEnv: what a node is created with
 //	sim, clock           numbers of nodes, random draws, virtual time
+//	host                 ordinary Go network code as a node
 //	meshtest             property tests on drawn meshes
 //	cmd/meshsim/cli      MainWith: all commands for your nodes
 //

@@ -1,5 +1,6 @@
 // Package netfile reads files that describe networks, as programs and people save them. It
 // knows no scenario: bytes become nodes, links and problems.
+// Most users don't need this package; docs/go.md lists the ones that they do.
 //
 // Begin with Parse in netfile.go. A reader reports what it finds to builder, which names
 // nodes, reads values, merges links and collects notes.
