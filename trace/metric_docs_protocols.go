@@ -26,7 +26,8 @@ var protocolMetricDocs = map[string]string{
 	"trust.levels.trusted": "ordered pairs of running honest nodes at `trusted`",
 	"trust.levels.blocked": "ordered pairs of honest nodes at `blocked` whose first node is running",
 	"trust.converged": "true if all of the following hold at the end of the run, for pairs of honest nodes. " +
-		"(1) No level has changed for at least `[trust] settle`. This final quiet period starts at time 0 if no level ever changed. Losing state changes levels, but a crash alone does not. " +
+		"(1) No level has changed for at least `[trust] settle`, or `min_age` if that is longer. " +
+		"This final quiet period starts at time 0 if no level ever changed. Losing state changes levels, but a crash alone does not. " +
 		"(2) If a pair's level ever fell, rose and fell again, the final quiet period is longer than every interval between successive changes, taken over all pairs. " +
 		"(3) No handshake is overdue, and no running node has had a `handshake_failed` with a running peer that it has not met (see `trust.met`). Failures before the node last lost its state don't count. " +
 		"(4) `trust.levels.probing` is 0, or no proposal is being retried. Consider the k `FACT_PROPOSE` messages that a node has sent or offered to a peer since the node last crashed " +
@@ -59,7 +60,7 @@ var protocolMetricDocs = map[string]string{
 	"trust.detection_ratio":      "the detection rate: blocked_attackers / attacker_pairs. A node that never met an adversary counts as not having detected it; `trust.missed_liars` counts only nodes that could have",
 	"trust.false_positive_ratio": "the false-positive rate: false_blocked / the pairs that are in `trust.met` or `trust.false_blocked`",
 	"trust.distrust_ns": "time from a liar's first possible lie until an honest node that has met the liar next blocks it, measured once per pair. " +
-		"Pairs in `trust.missed_liars` without such a block are censored",
+		"Pairs in `trust.missed_liars` without such a block are censored. It may overestimate the time, but never underestimates it",
 
 	"claims": "Claims sent to honest nodes. A claim is `pending` from its `claim_received`, and then has the state of its last `claim_resolved`. " +
 		"`accepted`, `rejected` and `dropped` are final, and stay counted when the node forgets the claim. Claims that become final during the warm-up don't count, " +

@@ -32,7 +32,7 @@ type Scenario struct {
 	Epoch    time.Time `toml:"epoch" default:"2025-01-01T00:00:00Z" doc:"calendar date and time at virtual time 0"`
 
 	// Ties is empty unless it is given, since its default depends on the version; see RandomTies.
-	Ties string `toml:"ties" enum:"random ordered" doc:"how to break ties between simultaneous events, peers to poll, equal-cost paths and entries to evict: random uses the seed; ordered uses the order of node keys and tables. The default is random in version 2 and ordered in version 1"`
+	Ties string `toml:"ties" enum:"random ordered" doc:"how to break ties between simultaneous events, peers to poll and equal-cost paths: random uses the seed; ordered uses the order of node keys and tables. The default is random in version 2 and ordered in version 1"`
 
 	// Include is read by Load only, which puts the contents of the files into the scenario.
 	Include []string `toml:"include" doc:"scenario files to merge into this one, relative to this file. Keys in this file take precedence, followed by the included files in order. Lists of tables are concatenated, with this file's entries first. Includes can be nested up to 8 deep"`
@@ -282,7 +282,7 @@ type Traffic struct {
 	Count    int64       `toml:"count" min:"1" doc:"maximum number of arrivals per source; default: no limit"`
 	Class    string      `toml:"class" text:"name" doc:"name of a traffic class, which gets separate metrics"`
 	Deadline Duration    `toml:"deadline" min:"1ns" max:"8760h" doc:"time limit for delivering a message, or for the reply to a request. It is not enforced: misses are counted in traffic.late and traffic.requests.timed_out; default: no limit"`
-	File     string      `toml:"file" doc:"CSV of flows with the header source,destination,start,interval,size,count; replaces from, to, arrivals, phase, rate, interval, size, start, stop and count"`
+	File     string      `toml:"file" doc:"a message file of The ONE, or a table of flows with the columns source and destination, and any of start, interval, size, count and other keys of this entry; replaces from, to, arrivals, phase, rate, interval, size, start, stop and count"`
 
 	MaxHops int64 `toml:"max_hops" min:"1" max:"255" doc:"hop limit of the entry's messages, except under the strategies that use [store]; default: that of their origin"`
 	Ack     *bool `toml:"ack" doc:"for managed_flood: whether a message asks for an acknowledgement, as Meshtastic's texts do. Its origin then repeats it until it hears one, or a relay. Use false for positions and telemetry; default: true"`

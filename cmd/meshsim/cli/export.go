@@ -65,7 +65,7 @@ can't be written; 130 interrupted, and no file was written.`,
 	}
 	cmd.Flags().StringVar(&f.to, "to", "", "output `FORMAT` (default: from the extension of --out)")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE`, compressed if it ends in .zst or .gz (default: stdout)")
-	cmd.Flags().StringVar(&f.table, "table", "", "`TABLE` to write as csv or parquet: "+strings.Join(export.TableNames(), " ")+" (default: the first)")
+	cmd.Flags().StringVar(&f.table, "table", "", "`TABLE` to write as csv or parquet: "+strings.Join(export.TableNames(), " ")+" (default: events)")
 	cmd.Flags().Var((*timeFlag)(&f.from), "from-time", "omit events before `TIME`, such as 1.5s")
 	cmd.Flags().Var((*timeFlag)(&f.until), "to-time", "omit events after `TIME`, such as 1.5s")
 	cmd.Flags().Var((*nameList)(&f.nodes), "nodes", "export only events that involve the nodes `A,B`")

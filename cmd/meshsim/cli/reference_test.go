@@ -257,6 +257,9 @@ func (p *page) metrics(path string, of reflect.Type) {
 		case f.Type == reflect.TypeFor[trace.LatencySummary]():
 			p.row(code(name+".…"), trace.MetricDocs[name]+"; see [latency](#latency), as in `"+name+".p99`")
 		case f.Type.Kind() == reflect.Struct:
+			if doc := trace.MetricDocs[name]; doc != "" {
+				p.row(code(name+".…"), doc)
+			}
 			p.metrics(name, f.Type)
 		case path == "latency" || path == "link": // used as a part of other names
 			p.row(code(key), trace.MetricDocs[name])
@@ -373,6 +376,7 @@ func invariantPage(t *testing.T) string {
 	for _, i := range trace.InvariantDocs {
 		p.row(code(i.Name), i.Watched, i.Guarantees)
 	}
+	p.row(code("host_programs"), "with hosts", "No [host](../hosts.md) returns an error, panics or calls `Failf`.")
 	p.row(code("linearizable"), "`[history]`", "The [client operations](../go.md#client-histories) have an order that agrees with real time and with the model.")
 	p.row(code("history"), "`[history]`", "The model knows every operation, and every return matches a call. It is listed only if violated.")
 	return p.String()

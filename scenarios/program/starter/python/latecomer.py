@@ -1,7 +1,7 @@
 """A node that joins late and catches up with the built-in shared memory.
 
 It fetches missing records from a neighbour in chunks, and stores new ones as
-they arrive. docs/protocols.md describes the messages ("Shared memory").
+they arrive. docs/spec/protocols.md describes the messages ("Shared memory").
 """
 from __future__ import annotations
 
