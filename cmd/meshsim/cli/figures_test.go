@@ -82,6 +82,16 @@ node = [{ id = "west", lat = 0.5, lon = 9 }, { id = "east", lat = 0.5, lon = 9.0
 traffic = [{ from = "west", to = "east", rate = "5/s", stop = "4s" }]
 `
 
+func TestSitesKeepTheirOtherColumns(t *testing.T) {
+	scenario(t, "villages.toml", villages+"radio.preset = 'short_fast'\n")
+	write(t, "sites.csv", "name,lat,lon,Antenna gain (dBi)\npole,0.508,9.008,0\ntower,0.508,9.008,12\n")
+	got := meshsim("sweep", "villages.toml", "--sites", "mast=sites.csv", "--runs", "1", "-o", "out", "--set", "traffic[0].rate=1/s")
+	require.Equal(t, 0, got.status, got.stderr)
+	delivered := column(t, "out/runs.csv", "traffic.delivered")
+	assert.Zero(t, delivered[0], "both villages are out of the pole's range")
+	assert.Positive(t, delivered[1])
+}
+
 func TestSweepMaps(t *testing.T) {
 	scenario(t, "villages.toml", villages)
 	write(t, "sites.csv", "name,lat,lon\n<b>hill,0.5,9.008\nbarn,0.52,9.008\nunknown,,\n")

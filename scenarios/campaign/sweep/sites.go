@@ -3,6 +3,7 @@ package sweep
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -23,7 +24,7 @@ type Sites struct {
 }
 
 // ReadSites reads the candidate sites of a node from a file that topology.sites accepts. The node needs
-// an entry in [[node]]. The assumptions apply to that file.
+// an entry in [[node]], whose keys a site's columns override. The assumptions apply to that file.
 func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sites, error) {
 	entry := slices.IndexFunc((*schema.Scenario)(s).AsWritten().Nodes, func(n schema.Node) bool { return n.ID == node })
 	if entry < 0 {
@@ -57,10 +58,28 @@ func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sit
 		}
 		sites.names = append(sites.names, n.ID)
 	}
-	return sites, nil
+	return sites, sites.addColumns(table, path)
 }
 
-// expand returns the settings of a point, with the name of its site replaced by that site's coordinates.
+// addColumns adds the other keys that the table sets for each site, such as an antenna's gain.
+func (s *Sites) addColumns(table *scenarios.Scenario, path string) error {
+	encoded, _, _, problem := schema.ParseTOML(string((&schema.Scenario{Nodes: table.Nodes}).TOML()))
+	if problem != "" {
+		return errors.New(problem)
+	}
+	nodes, _ := encoded["node"].([]map[string]any)
+	for _, node := range nodes {
+		id, _ := node["id"].(string)
+		for _, key := range slices.Sorted(maps.Keys(node)) {
+			if !slices.Contains([]string{"id", "key", "label", "lat", "lon", "x", "y"}, key) {
+				s.settings[id] = append(s.settings[id], path+"."+key+"="+schema.FormatRaw(node[key]))
+			}
+		}
+	}
+	return nil
+}
+
+// expand returns the settings of a point, with the name of its site replaced by that site's settings.
 func (s *Sites) expand(keys []string, values []any) []string {
 	all := settings(keys, values)
 	if s == nil {
