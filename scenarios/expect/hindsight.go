@@ -30,7 +30,8 @@ func (s *Set) updateHindsight() {
 }
 
 // chooseHindsight returns the expectation or its copy, whichever was right, now that the
-// run has ended at t. The result is vacuous if no trust level ever changed.
+// run has ended at t. The result is vacuous if no trust level ever changed, or if no pair of
+// nodes is left whose trust could change.
 func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 	s.summary()
 	trust := &s.metrics.sum.Trust
@@ -44,6 +45,9 @@ func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 		x.vacuous(t, "no trust level ever changed")
 	case x.failure != nil:
 		s.report(*x.failure)
+	case trust.Converged && trust.Met == 0: // a dead network is quiet too
+		x.evaluations = 0
+		x.vacuous(t, noneMet)
 	}
 	return x
 }

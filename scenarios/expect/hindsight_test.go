@@ -129,12 +129,12 @@ func TestHindsightAgainstModel(t *testing.T) {
 			want[3] = want[3] && (holds || i < at-1)
 			want[4] = holds
 		}
-		w.sum.Trust.Converged = converged
+		w.sum.Trust.Converged, w.sum.Trust.Met = converged, rapid.Int64Range(0, 2).Draw(t, "pairs that have met")
 		set.End(clock.Time(length-1) * s)
 		for i, r := range set.Results() {
 			verdict := Failed
 			switch {
-			case w.sum.Trust.Transitions == 0:
+			case w.sum.Trust.Transitions == 0, want[i] && converged && w.sum.Trust.Met == 0:
 				verdict = Vacuous
 			case want[i]:
 				verdict = Passed
@@ -153,7 +153,7 @@ func TestHindsightForgetsItsOutcome(t *testing.T) {
 	set.Instant(0)
 	w.sum.Links.Bytes = 1
 	set.Instant(s)
-	w.changed, w.sum.Trust.Transitions, w.sum.Trust.Converged = 2*s, 1, true
+	w.changed, w.sum.Trust.Transitions, w.sum.Trust.Converged, w.sum.Trust.Met = 2*s, 1, true, 2
 	set.End(2 * s)
 	assert.Equal(t, Passed, set.Results()[0].Verdict)
 }

@@ -156,6 +156,7 @@ func (w *scripted) apply(t require.TestingT, set *Set, now clock.Time, words []s
 		w.trust[words[1]] = 1
 		w.changed = now
 		w.sum.Trust.Transitions++
+		w.sum.Trust.Met++
 	case "accepted":
 		w.claims[words[1]+" at "+words[2]] = trace.ClaimAccepted
 		set.Emit(&trace.Event{Kind: trace.ClaimReceived, T: now, Payload: trace.Payload{Claim: words[1]}})
