@@ -14,10 +14,11 @@ func TestHugeJobsAreRefusedBeforeTheyAreBuilt(t *testing.T) {
 	write(t, "dense.toml", "version = 2\nduration = '1s'\nradio.preset = 'long_fast'\n"+
 		"topology = { kind = 'field', nodes = 1000000, area = '1km', range = '500m' }\n")
 	for line, want := range map[string]string{
-		"topology torus.toml --rank":          "use --all to run it anyway",
-		"topology torus.toml --rank --cut n5": "use --all to run it anyway",
-		"topology torus.toml --suggest 1":     "allowed: at most 5000",
-		"run dense.toml":                      "links more than 2097152 pairs",
+		"topology torus.toml --rank":                          "use --all to run it anyway",
+		"topology torus.toml --rank --cut n5":                 "use --all to run it anyway",
+		"topology torus.toml --suggest 1":                     "allowed: at most 5000",
+		"topology torus.toml --rank --set topology.rows=2000": "at most 1000000 nodes",
+		"run dense.toml":                                      "links more than 2097152 pairs",
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

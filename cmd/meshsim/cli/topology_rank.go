@@ -48,8 +48,9 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 
 // checkSize refuses a network that is too large for --rank or --suggest, before it is built.
 func (f *topologyFlags) checkSize(nodes int64) error {
-	if nodes > math.MaxInt32 {
-		return nil // an impossible grid, for which validation has a better message
+	const maxNodes = 1_000_000
+	if nodes > maxNodes {
+		return nil // validation has a better message
 	}
 	fewest := max(0, nodes-int64(len(f.cut))) // each --cut removes at most one node
 	if err := graph.CheckRankSize(fewest); err != nil && f.rank && !f.all {
