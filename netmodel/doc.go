@@ -2,7 +2,7 @@
 // node hands to a link, a Network returns when it arrives, or why it does not. It also
 // knows which faults are active, and the shortest paths over the links that are up. It
 // schedules nothing: the caller owns the clock.
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Begin with Network.Carry in network.go, and LinkSpec in link.go.
 //

@@ -1,7 +1,7 @@
 // Package rtt is a transport session between two peers, over any number of hops. It
 // carries messages in order, exactly once, over a mesh that loses, duplicates and
 // reorders them. RTT is the protocol's name; the round-trip estimate is called SRTT.
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // A Session is a state machine without timers or I/O. Its owner passes in the time and
 // the segments that arrive, calls OnDeadline when the Deadline is reached, and after each

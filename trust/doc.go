@@ -1,6 +1,6 @@
 // Package trust holds what a node believes about its peers: one level for each, which
 // only evidence changes. The rules are in docs/spec/protocols.md, "Trust".
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Begin with the transition table in fsm.go.
 //

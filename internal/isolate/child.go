@@ -33,6 +33,7 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 		return false
 	}
 	defer runtime.KeepAlive(make([]byte, ballastBytes))
+	// An explicit GOGC=100 looks like the default, so it is replaced too.
 	if chosen := debug.SetGCPercent(gcPercent); chosen != defaultGCPercent {
 		debug.SetGCPercent(chosen)
 	}

@@ -1,6 +1,6 @@
 // Package ratelimit polices the packets that a node receives, with one token bucket per neighbour.
 // See docs/spec/protocols.md, "Rate limit".
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // The limit wraps a node, so a scenario without one pays nothing for it.
 //

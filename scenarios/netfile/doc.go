@@ -1,6 +1,6 @@
 // Package netfile reads files that describe networks, as programs and people save them. It
 // knows no scenario: bytes become nodes, links and problems.
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Begin with Parse in netfile.go. A reader reports what it finds to builder, which names
 // nodes, reads values, merges links and collects notes.
@@ -37,6 +37,8 @@
 // The lines of an ns-2 file may be in any order. A setdest starts where the node is and ends its
 // previous move, and speed 0 stops the node. A BonnMotion file has a line "t x y t x y …" for
 // each node, from time 0, or "t x y z …" after a first line #3D.
+// A contact plan of four columns without a header can be source,target,start,end, or
+// start,end,source,target, or t i j and one further column.
 //
 // Times are rounded to 1 ns, shares to 10⁻⁹, rates to 1 bit/s, all half up. Problems have
 // the line and, in GML, GraphML and JSON, the entry, counted from 0: links[17].b.

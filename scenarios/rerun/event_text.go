@@ -178,7 +178,7 @@ func attackText(e *trace.Event) string {
 // neighbours says how many neighbours a message goes to, if there are any. A radio sends
 // one frame however many neighbours hear it, so there the count would mislead.
 func (s *eventFormatter) neighbours(preposition string, n int32) string {
-	if n == 0 || n == 1 && s.hasRadios {
+	if n == 0 || s.hasRadios {
 		return ""
 	}
 	return preposition + " " + human.PlainPlural(int(n), "neighbour", "neighbours")

@@ -1,5 +1,5 @@
 // Package run runs a scenario once and judges the result.
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Begin with Run in run.go: it validates the scenario, builds its world, runs it and
 // evaluates the expectations.
@@ -10,4 +10,7 @@
 //	snapshot.go, trust_ranks.go  the state of the mesh at some time of the run
 //	record.go                    header, filter and replay of traces
 //	failure.go, crash.go         .fail.toml files; panics during a run
+//
+// A second core only records events; the simulation stays sequential. Recording takes about half
+// of a run's time and feeds nothing back.
 package run

@@ -1,6 +1,6 @@
 // Package planted contains deliberate bugs that the project's own tests must find, such
 // as off-by-one errors, lost records and shared randomness.
-// Most users don't need this package; docs/go.md lists the ones that they do.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Each bug has one hook in the code that it breaks:
 //

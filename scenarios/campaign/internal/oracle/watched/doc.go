@@ -1,3 +1,3 @@
-// Package watched lists the rules of docs/spec/protocols.md and docs/spec/radio.md, with the oracles and
+// Package watched lists the rules of the protocols, links and radios in docs/spec, with the oracles and
 // invariants that check them.
 package watched
