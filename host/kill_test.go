@@ -99,6 +99,18 @@ func TestKillsOverlapOtherFaults(t *testing.T) {
 	}
 }
 
+// The last report of a dead program says nothing about the present.
+func TestReportsAreUndefinedDuringAKill(t *testing.T) {
+	const healthy = "[[expect]]\nat_end = \"program('n0').healthy == 1\"\n"
+	for until, want := range map[string]string{"3s": scenarios.Passed, "9s": scenarios.Vacuous} {
+		r := mustRun(t, lineOf(t, "5s", healthy+crash("kill", "2s", until), func(h *host.Host) error {
+			h.Report("healthy", 1)
+			return nil
+		}))
+		assert.Equal(t, want, r.Verdict, until)
+	}
+}
+
 func TestOperationMayBePendingAtAKill(t *testing.T) {
 	r := mustRun(t, lineOf(t, "5s", "[history]\nmodel = 'register'\n"+crash("kill", "1s", "2s"), func(h *host.Host) error {
 		h.Call("put", h.Name)

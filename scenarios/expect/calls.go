@@ -107,8 +107,14 @@ func linkOf(w World, from, to string) trace.LinkDetail {
 	return trace.LinkDetail{}
 }
 
+// killReader is implemented by a World in which a program can be killed while its node stays up.
+type killReader interface{ Killed(a string) bool }
+
 // readReport reads a number that a program reports.
 func readReport(w World, a, name string) any {
+	if k, ok := w.(killReader); ok && k.Killed(a) {
+		return &doubt{"the program of " + a + " was killed", missing}
+	}
 	if r, ok := w.(ReportReader); ok {
 		if v, reported := r.Report(a, name); reported {
 			return opinionOf(w, a, v)

@@ -94,6 +94,12 @@ func (o *observer) Report(a, name string) (value float64, ok bool) {
 	return o.world.Report(node, name)
 }
 
+// Killed reports whether the program of a has been killed, and has not restarted.
+func (o *observer) Killed(a string) bool {
+	node := o.node(a)
+	return node != sim.NoNode && o.world.Killed(node)
+}
+
 // Claim implements expect.World.
 func (o *observer) Claim(c, a string) trace.ClaimState {
 	node := o.node(a)
