@@ -33,7 +33,9 @@ func (k Kill) end(w *World, _ netmodel.FaultID, cause uint64) {
 }
 
 // Killed reports whether a Kill keeps a node's program from running.
-func (w *World) Killed(id sim.NodeID) bool { return firstActive[Kill](&w.nodes[id]) != netmodel.NoFault }
+func (w *World) Killed(id sim.NodeID) bool {
+	return firstActive[Kill](&w.nodes[id]) != netmodel.NoFault
+}
 
 // filter keeps a node that starts from starting its program.
 func (Kill) filter(_ *World, _ sim.NodeID, in *mesh.Input) trace.Reason {
