@@ -302,7 +302,9 @@ func (s *Set) End(t clock.Time) {
 			x = s.chooseHindsight(x, t)
 			s.all[i] = x
 		}
-		x.finish(s, t)
+		if x.finish(s, t); readsTrust {
+			s.doubtConvergence(x)
+		}
 		s.unexercised = append(s.unexercised, x.verdict == Vacuous && !readsTrust && x.hadNothingToCheck(s))
 	}
 	s.undecided, s.perEvent = nil, nil

@@ -30,8 +30,7 @@ func (s *Set) updateHindsight() {
 }
 
 // chooseHindsight returns the expectation or its copy, whichever was right, now that the
-// run has ended at t. The result is vacuous if no trust level ever changed, or if no pair of
-// nodes is left whose trust could change.
+// run has ended at t. The result is vacuous if no trust level ever changed.
 func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 	s.summary()
 	trust := &s.metrics.sum.Trust
@@ -45,11 +44,16 @@ func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 		x.vacuous(t, "no trust level ever changed")
 	case x.failure != nil:
 		s.report(*x.failure)
-	case trust.Converged && trust.Met == 0: // a dead network is quiet too
-		x.evaluations = 0
-		x.vacuous(t, noneMet)
 	}
 	return x
+}
+
+// doubtConvergence makes a pass vacuous if no pair of nodes is left whose trust could change,
+// because a dead network is quiet too.
+func (s *Set) doubtConvergence(x *expectation) {
+	if trust := &s.metrics.sum.Trust; x.verdict == Passed && trust.Converged && trust.Met == 0 {
+		x.verdict, x.note = Vacuous, noneMet
+	}
 }
 
 // copyProgress copies the progress of another expectation for the same spec. The guard

@@ -144,6 +144,21 @@ func TestHindsightAgainstModel(t *testing.T) {
 	})
 }
 
+func TestConvergenceOfADeadNetwork(t *testing.T) {
+	set, problems := Compile([]Spec{
+		{Form: AtEnd, Expr: "trust.converged"},
+		{Form: AtEnd, Expr: "trust.converged && trust.met == 12"},
+		{Form: Eventually, Expr: "trust.converged && trust.met == 12"},
+	}, abc)
+	require.Empty(t, problems)
+	w := newScripted()
+	set.Watch(w)
+	w.changed, w.sum.Trust.Transitions, w.sum.Trust.Converged = s, 1, true
+	set.End(2 * s)
+	results := set.Results()
+	assert.Equal(t, []string{Vacuous, Failed, Failed}, []string{results[0].Verdict, results[1].Verdict, results[2].Verdict})
+}
+
 // A failure under a wrong assumption is forgotten, also if no metric changes when trust does.
 func TestHindsightForgetsItsOutcome(t *testing.T) {
 	set, problems := Compile([]Spec{{Form: Always, Expr: "links.bytes > 0 or !trust.converged"}}, abc)
