@@ -157,7 +157,7 @@ func (w *World) audit() {
 	})
 	w.hub.Audit(w.engine.Now(), count, fingerprint)
 	if w.config.Metrics.Stores != nil || w.air != nil { // their copies may wait for long, so frequent audits would take most of the run
-		w.auditDue = w.hub.Events() + max(1, auditShare*uint64(count)) // idle time needs none
+		w.auditDue = w.hub.Events() + auditShare*uint64(count)
 	}
 }
 

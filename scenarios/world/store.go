@@ -24,9 +24,12 @@ func (w *World) storedCopies(id sim.NodeID) []*mesh.Envelope {
 	if w.config.Metrics.Stores == nil {
 		return nil
 	}
+	if w.addStored == nil { // a closure for each call would be most of an audit's cost
+		w.addStored = func(e *mesh.Envelope, _ *trust.Mark) { w.stored = append(w.stored, e) }
+	}
 	w.stored = w.stored[:0]
 	if c, ok := ask[carrier](w, id); ok {
-		c.EachStored(func(e *mesh.Envelope, _ *trust.Mark) { w.stored = append(w.stored, e) })
+		c.EachStored(w.addStored)
 	}
 	return w.stored
 }

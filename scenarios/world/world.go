@@ -10,6 +10,7 @@ import (
 	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
 // Config defines a world. The run depends on nothing else.
@@ -133,6 +134,8 @@ type World struct {
 
 	auditDue uint64           // number of the event before which audits are skipped; 0 without stores or radios
 	stored   []*mesh.Envelope // see storedCopies
+
+	addStored func(*mesh.Envelope, *trust.Mark) // appends to stored
 
 	checkpointEvery time.Duration
 	nextCheckpoint  clock.Time
