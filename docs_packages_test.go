@@ -40,8 +40,8 @@ func TestPackagePage(t *testing.T) {
 		assert.NotEmpty(t, docs[dir], "%s needs a package comment", dir)
 		fmt.Fprintf(&page, "| `%s` | %s |\n", dir, new(doc.Package).Synopsis(docs[dir]))
 	}
-	page.WriteString("\n## Allowed imports\n\nEach line lists the packages that a package may import. An unlisted package follows the rule of its\n" +
-		"parent directory. `…` includes subpackages.\n\n")
+	page.WriteString("\n## Allowed imports\n\nEach line lists the packages that a package may import. " +
+		"An unlisted package follows the rule of its\nparent directory. `…` includes subpackages.\n\n")
 	for _, name := range slices.Sorted(maps.Keys(layers)) {
 		allowed := "none"
 		if len(layers[name]) > 0 {

@@ -22,6 +22,4 @@
 //	shared_memory*, announce, application    the remaining protocols
 //	adversary*                               nodes that misbehave
 //	*_status, peer_record                    read-only views for inspection
-//
-// Fresh challenges protect a node that has lost its nonces: an old HELLO gets no further than ack_sent.
 package mesh

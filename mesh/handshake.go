@@ -35,7 +35,8 @@ type HandshakeConfig struct {
 // Handshakes is the CIP handshake of one node with its peers (docs/spec/protocols.md,
 // "Handshake"): HELLO, HELLO_ACK, the proof in a STATE_UPDATE and its answer, then
 // INTENT and its decision. Each message may take any number of hops, and may be lost,
-// repeated or reordered.
+// repeated or reordered. Fresh challenges protect a node that has lost its nonces: an old
+// HELLO gets no further than ack_sent.
 //
 // Two successive HELLOs of a node are at most
 //

@@ -125,7 +125,8 @@ func TestABacklogIsNotFewerLosses(t *testing.T) {
 func TestPassRatesAreCompared(t *testing.T) {
 	passed, failed := slices.Repeat([]cells{{}}, 10), slices.Repeat([]cells{{"verdict": scenarios.Failed}}, 10)
 	r := resultsOf(t, passed, failed)
-	assert.Equal(t, []string{"passed", "gossip", "10", "−100 pp (−100 to −52.06 pp)", "lower"}, r.page("routing.strategy").Changes.Rows[0])
+	want := []string{"passed", "gossip", "10", "−100 pp (−100 to −52.06 pp)", "lower"}
+	assert.Equal(t, want, r.page("routing.strategy").Changes.Rows[0])
 	assert.Regexp(t, `passed +gossip +10 +−100 pp`, r.Text(r.Compare("routing.strategy"), false))
 
 	r = resultsOf(t, passed, passed)
