@@ -33,7 +33,8 @@ type Summary struct {
 	Vacuous            int     // values from vacuous runs
 	MeanWithoutVacuous float64 // mean of the other values
 
-	needed float64 // values that a reliable interval needs, judged by this sample
+	// Needed is the number of values that a reliable interval needs, judged by this sample.
+	Needed float64
 }
 
 // Summarize describes the values, whose order matters to the last bits only.
@@ -62,8 +63,8 @@ func summarize(values []float64, confidence float64) Summary {
 		s.Low, s.High = s.Mean-s.HalfWidth, s.Mean+s.HalfWidth
 		// Cochran's rule. It asks for about 25 occurrences of a rare outcome.
 		g := skewness(values, &m)
-		s.needed = max(minReliable, 25*g*g)
-		s.Reliable = float64(s.N) >= s.needed
+		s.Needed = max(minReliable, 25*g*g)
+		s.Reliable = float64(s.N) >= s.Needed
 	}
 	return s
 }
@@ -73,7 +74,7 @@ func (s *Summary) seedsNeeded() int {
 	if s.Reliable || !s.hasInterval() {
 		return 0
 	}
-	return 10 * int(math.Ceil(max(s.needed, minReliable)*float64(s.Runs)/float64(s.N)/10))
+	return 10 * int(math.Ceil(max(s.Needed, minReliable)*float64(s.Runs)/float64(s.N)/10))
 }
 
 func (s *Summary) varies() bool { return s.Min < s.Max }
