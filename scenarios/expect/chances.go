@@ -37,7 +37,10 @@ type chance struct {
 	none    string                                          // what a count of 0 means
 }
 
-const noneMet = "no two honest nodes that are running have completed a handshake"
+const (
+	noHonestHandshake = "no two running honest nodes have completed a handshake"
+	noLiarHandshake   = "no running honest node has completed a handshake with a liar that could have lied"
+)
 
 var chances = []chance{
 	{"traffic.requests.answered traffic.requests.unanswered traffic.requests.undecided traffic.requests.timed_out", Requests,
@@ -51,7 +54,7 @@ var chances = []chance{
 	{"drops.collision drops.half_duplex", Radios, framesHeard, noneHeard},
 	{"drops copies.dropped copies.in_flight", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
 	{"handshakes.completed handshakes.failed handshakes.deferred handshakes.pending handshakes.overdue", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
-	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, "no running honest node has met a liar that had a chance to lie"},
+	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, noLiarHandshake},
 	{"trust.trusted_liars trust.eclipse_ratio", Attackers,
 		func(s *trace.Summary, _ *trace.ClassSummary) int64 {
 			return s.Trust.MetAttackers + s.Trust.BlockedAttackers
@@ -59,7 +62,8 @@ var chances = []chance{
 	{"trust.blocked_attackers trust.attacker_pairs", Attackers,
 		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }, "no honest node is running"},
 	{"claims.true_rejected", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received - s.Claims.FalseReceived }, "no honest node received a true claim"},
-	{"trust.false_blocked trust.false_accusations trust.oscillations trust.evicted", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, noneMet},
+	{"trust.false_blocked trust.false_accusations trust.oscillations trust.evicted", Handshakes,
+		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, noHonestHandshake},
 	{"claims.false_accepted", FalseClaims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }, "no honest node received a false claim"},
 	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
 	{"claims.lost claims.in_flight claims.overdue", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }, "no claim was sent"},

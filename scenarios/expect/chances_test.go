@@ -20,10 +20,10 @@ func TestNotes(t *testing.T) {
 		verdict  string
 		note     string
 	}{
-		{"trust.missed_liars == 0", []Subject{Liars}, nil, Vacuous, "trust.missed_liars: no running honest node has met a liar that had a chance to lie"},
+		{"trust.missed_liars == 0", []Subject{Liars}, nil, Vacuous, "trust.missed_liars: " + noLiarHandshake},
 		{"trust.missed_liars == 0", []Subject{Liars}, func(s *trace.Summary) { s.Trust.MetLiars = 1 }, Passed, ""},
 		{"trust.missed_liars == 0", nil, nil, Passed, "trust.missed_liars: the scenario has no liars that leave evidence"},
-		{"trust.missed_liars < 1 and drops.loss == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Vacuous, "trust.missed_liars: no running honest node has met a liar that had a chance to lie"},
+		{"trust.missed_liars < 1 and drops.loss == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Vacuous, "trust.missed_liars: " + noLiarHandshake},
 		{"drops.loss == 0 or trust.missed_liars == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Passed, ""},
 		{"trust.missed_liars == 1", []Subject{Liars}, nil, Failed, ""},
 		{"sessions.lost == 0", []Subject{Sessions}, nil, Vacuous, "sessions.lost: no session was opened"},

@@ -52,7 +52,7 @@ func (s *Set) chooseHindsight(x *expectation, t clock.Time) *expectation {
 // because a dead network is quiet too.
 func (s *Set) doubtConvergence(x *expectation) {
 	if trust := &s.metrics.sum.Trust; x.verdict == Passed && trust.Converged && trust.Met == 0 {
-		x.verdict, x.note = Vacuous, noneMet
+		x.verdict, x.note = Vacuous, noHonestHandshake
 	}
 }
 

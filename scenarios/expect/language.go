@@ -60,7 +60,8 @@ var bounds = [][2]string{
 var vacuities = [][2]string{
 	{"never true or false", "the expression was never evaluated, or was always unknown"},
 	{"unknown at the end", "applies to always, stays, settles and at_end. The first three may end with an empty last(…) window, unless overdue messages had already made the result unknown"},
-	{"untested", "the result depends on a count that could not have risen above 0, such as trust.missed_liars == 0 when no running honest node has met a liar that had a chance to lie"},
+	{"untested", "the result depends on a count that could not have risen above 0, such as trust.missed_liars == 0 when " +
+		noLiarHandshake},
 	{"an empty list", "the result depends on all(…) or a similar function over an empty list"},
 	{"an unknown id", "the result depends on a claim that no node received, or on a message type that nothing sends"},
 	{"survivors only", "the result depends on whole-run latencies or counts of received claims, but more than 10 % of the messages or claims were lost and no expectation checks that loss. A check on one cause, flow, class, node or link covers only the losses that it counts"},

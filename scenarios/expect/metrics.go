@@ -153,7 +153,7 @@ func (m *metrics) guardDefences() {
 	delivery.minus = &c.Undecided
 	eclipse.over(&t.Levels.Trusted, "no running honest node trusts a peer")
 	eclipse.plus = &t.TrustedLiars
-	falsePositives.over(&t.Met, noneMet)
+	falsePositives.over(&t.Met, noHonestHandshake)
 	falsePositives.plus = &t.FalseBlocked
 	m.byPath["trust.detection_ratio"].over(&t.AttackerPairs, "there is no adversary, or no honest node is running")
 }

@@ -30,8 +30,9 @@ var nameDocs = map[string]string{
 	"fault":   "fault f is in effect",
 	"session": "the session between a and b is open at both ends",
 	"trust":   "node a's trust level for node b; undefined while a is down",
-	"program": "the latest number that node a's program or Go code reported under this name; undefined before the first report and while a is down or its program is killed",
-	"claim":   "the state of claim c at node a; `''` if a never received it; undefined while a is down",
+	"program": "the latest number that node a's program or Go code reported under this name; " +
+		"undefined before the first report and while a is down or its program is killed",
+	"claim": "the state of claim c at node a; `''` if a never received it; undefined while a is down",
 }
 
 // Names returns the fields of envelope and the calls, for the reference page.
