@@ -4,28 +4,35 @@ package trace
 // The numbers of a LatencySummary are under "latency", those of a LinkDetail under
 // "link".
 var MetricDocs = map[string]string{
-	"programs":                 "Values reported by [programs](../programs.md) and [nodes written in Go](../go.md), by node and name: `.metrics.programs.n3.notes` in the result, `program('n3').notes` in expectations. Absent if there are none.",
-	"traffic":                  "Application messages submitted after `[measure] warmup` and before `drain`. Each delivery of a broadcast counts. A message sent through a session counts once, from its `session_offer`.",
-	"traffic.sent":             "messages submitted; a broadcast counts once",
-	"traffic.expected":         "expected deliveries: one per unicast message; for a broadcast, one for each other node that was running when it was sent or that received it",
-	"traffic.delivered":        "first arrivals at a destination",
-	"traffic.delivery_ratio":   "delivered / (expected − undecided); 0 if the denominator is 0",
-	"traffic.duplicates":       "packets dropped as `duplicate` at their destination, or at any node for a broadcast. Includes session segments, by their send time",
-	"traffic.in_flight":        "expected deliveries whose message is still in flight",
-	"traffic.undecided":        "the part of in_flight that is too recent to count ([rule](../spec/verdicts.md#unfinished-work)). The rest is overdue and counts as not delivered",
+	"programs":               "Values reported by [programs](../programs.md) and [nodes written in Go](../go.md), by node and name: `.metrics.programs.n3.notes` in the result, `program('n3').notes` in expectations. Absent if there are none.",
+	"traffic":                "Application messages submitted after `[measure] warmup` and before `drain`. Each delivery of a broadcast counts. A message sent through a session counts once, from its `session_offer`.",
+	"traffic.sent":           "messages submitted; a broadcast counts once",
+	"traffic.expected":       "expected deliveries: one per unicast message; for a broadcast, one for each other node that was running when it was sent or that received it",
+	"traffic.delivered":      "first arrivals at a destination",
+	"traffic.delivery_ratio": "delivered / (expected − undecided); 0 if the denominator is 0",
+	"traffic.duplicates":     "packets dropped as `duplicate` at their destination, or at any node for a broadcast. Includes session segments, by their send time",
+	"traffic.in_flight":      "expected deliveries whose message is still in flight",
+	"traffic.undecided": "the part of in_flight that is too recent to count " +
+		"([rule](../spec/verdicts.md#unfinished-work)). The rest is overdue and counts as not delivered",
 	"traffic.waiting.links":    "the part of in_flight that is on a link or in a downlink at the end of the run. A message with several packets counts only in the first of these four groups that applies",
 	"traffic.waiting.queues":   "the part that is queued for a busy or held link",
 	"traffic.waiting.nodes":    "the part that is at a node that is paused or delays packets, or in a store",
 	"traffic.waiting.sessions": "the part that is in a session, queued or unacknowledged",
 	"traffic.lost":             "deliveries that can no longer happen: expected − delivered − in_flight",
 	"traffic.loss":             "lost / (delivered + lost)",
-	"traffic.lost_by":          "lost deliveries by cause, such as `traffic.lost_by.no_route`. Each missed receiver has [its own cause](../spec/verdicts.md#cause-of-loss), usually the [reason](events.md#drop-reasons) for a drop. A `rate_limited` drop counts as `overflow`. `unreached` means that no node chose a link towards the receiver. In a session, the first loss counts: `overflow` if the queue discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, and otherwise the reason why a node rejected it",
-	"traffic.late":             "deliveries that missed the `deadline` of their `[[traffic]]` entry: delivered after it, lost, or still in flight past it. For requests, see `requests.timed_out` instead",
+	"traffic.lost_by": "lost deliveries by cause, such as `traffic.lost_by.no_route`. Each missed " +
+		"receiver has [its own cause](../spec/verdicts.md#cause-of-loss), usually the " +
+		"[reason](events.md#drop-reasons) for a drop. A `rate_limited` drop counts as `overflow`. `unreached` means " +
+		"that no node chose a link towards the receiver. In a session, the first loss counts: `overflow` if the queue " +
+		"discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, " +
+		"and otherwise the reason why a node rejected it",
+	"traffic.late": "deliveries that missed the `deadline` of their `[[traffic]]` entry: delivered after it, lost, or still in flight past it. For requests, see `requests.timed_out` instead",
 
-	"traffic.requests.sent":          "requests submitted",
-	"traffic.requests.answered":      "requests whose response arrived, even after the deadline or during the drain",
-	"traffic.requests.unanswered":    "requests without a response: sent − answered − undecided",
-	"traffic.requests.undecided":     "requests without a response that are too recent to count ([rule](../spec/verdicts.md#unfinished-work))",
+	"traffic.requests.sent":       "requests submitted",
+	"traffic.requests.answered":   "requests whose response arrived, even after the deadline or during the drain",
+	"traffic.requests.unanswered": "requests without a response: sent − answered − undecided",
+	"traffic.requests.undecided": "requests without a response that are too recent to count " +
+		"([rule](../spec/verdicts.md#unfinished-work))",
 	"traffic.requests.timed_out":     "requests without a response by the `deadline` of their `[[traffic]]` entry",
 	"traffic.requests.round_trip_ns": "time from submitting a request to its first response. Overdue requests are censored, unless the request or its response was lost",
 
@@ -51,7 +58,9 @@ var MetricDocs = map[string]string{
 
 	"drops": "Dropped packets by reason, including control traffic and suppressed transmissions. A reason that never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores, and likewise the reasons from `collision` to `cancelled` for radios. It has `mute` only if that occurred.",
 
-	"store":                       "The [stores](../spec/protocols.md#stores) in which nodes carry messages between contacts. The result has them only under a strategy with stores. Stored control messages count too, except in the transfers.",
+	"store": "The [stores](../spec/protocols.md#stores) in which nodes carry messages " +
+		"between contacts. The result has them only under a strategy with stores. Stored control messages count too, " +
+		"except in the transfers.",
 	"store.transfers":             "packets that arrived at a neighbour, including the destination, of the messages in `traffic.sent`",
 	"store.transfers_per_message": "transfers / `traffic.sent`",
 	"store.overhead_ratio":        "(transfers − `traffic.delivered`) / `traffic.delivered`, as in The ONE's `MessageStatsReport`: the extra transfers for each delivery",
@@ -111,7 +120,8 @@ var MetricDocs = map[string]string{
 	"sessions.stalled":     "overdue application messages still held by sessions",
 	"sessions.fairness":    "Jain's fairness index of the bytes delivered, over all ordered pairs that offered measured application messages; 0 if nothing was delivered",
 
-	"latency":               "Statistics of a distribution of durations. A case that has not finished is [censored](../spec/verdicts.md#censored-times).",
+	"latency": "Statistics of a distribution of durations. A case that has not finished is " +
+		"[censored](../spec/verdicts.md#censored-times).",
 	"latency.count":         "finished cases",
 	"latency.censored":      "unfinished cases",
 	"latency.censored_mean": "mean age of the unfinished cases, rounded down",

@@ -65,14 +65,16 @@ can't be written; 130 interrupted, and no file was written.`,
 	}
 	cmd.Flags().StringVar(&f.to, "to", "", "output `FORMAT` (default: from the extension of --out)")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE`, compressed if it ends in .zst or .gz (default: stdout)")
-	cmd.Flags().StringVar(&f.table, "table", "", "`TABLE` to write as csv or parquet: "+strings.Join(export.TableNames(), " ")+" (default: events)")
+	tables := export.TableNames()
+	cmd.Flags().StringVar(&f.table, "table", "",
+		"`TABLE` to write as csv or parquet: "+strings.Join(tables, " ")+" (default: "+tables[0]+")")
 	cmd.Flags().Var((*timeFlag)(&f.from), "from-time", "omit events before `TIME`, such as 1.5s")
 	cmd.Flags().Var((*timeFlag)(&f.until), "to-time", "omit events after `TIME`, such as 1.5s")
 	cmd.Flags().Var((*nameList)(&f.nodes), "nodes", "export only events that involve the nodes `A,B`")
 	cmd.Flags().StringSliceVar(&f.kinds, "kinds", nil, "export only events of the kinds `K,L`, such as envelope_dropped")
 	cmd.Flags().StringVar(&f.envelope, "envelope", "", "in a Lamport diagram, show only the message with this `NAME`, such as t1/3, or id")
 	cmd.Flags().BoolVar(&f.exact, "exact", false, "in csv, don't add an apostrophe to text that a spreadsheet would run as a formula")
-	for name, words := range map[string][]string{"to": exportFormats(), "table": export.TableNames(), "kinds": kindNames()} {
+	for name, words := range map[string][]string{"to": exportFormats(), "table": tables, "kinds": kindNames()} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 	}
 	return cmd
