@@ -12,10 +12,8 @@
 //   - Wants go before transfers, and offers get the remaining time, so a contact stays busy after its
 //     first round trip. Each message costs about 76 bytes in an offer and 39 in a want. Messages of
 //     1 kB therefore fill about 90 % of a wire, and those of 100 bytes about 55 %.
-//   - A node doesn't ask for a message that it has dropped during the same contact, because two full
-//     stores would otherwise swap messages for ever.
 //   - Under spray_and_wait, honest nodes exceed the number of copies only if a packet arrives although
-//     its holder took it for failed: the link was faster than planned, or the neighbour got the packet
+//     its holder considered it lost: the link was faster than planned, or the neighbour got the packet
 //     twice and dropped the message in between.
 //   - Unlike in RFC 6693, prophet doesn't acknowledge deliveries. Copies of delivered messages stay until
 //     they expire or are evicted, so it does worse with small stores than it could.

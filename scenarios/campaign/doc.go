@@ -86,7 +86,8 @@
 // that does too much. TestEveryWatchedRuleIsDoctored reports missing ones.
 //
 // For a fault that "fuzz --faults" generates, add a row to kinds in internal/nemesis/kinds.go. Add its name to
-// fuzzKinds and the doc tag of Kinds in scenarios/schema/fuzz.go, and to docs/howto-faults.md.
+// fuzzKinds and the doc tag of Kinds in scenarios/schema/fuzz.go, and describe it in the comment of
+// package nemesis.
 // TestEveryKindHasARow compares the first three.
 //
 // For a kind of failure, add a Kind to meshsim/internal/failure and to the enum of Stored.Kind. Return it from

@@ -57,7 +57,7 @@ func (f *topologyFlags) checkSize(nodes int64) error {
 		return weakPointError("--rank", err)
 	}
 	if f.suggest > 0 && graph.CheckSuggestSize(fewest) != nil {
-		return weakPointError("--suggest", graph.CheckSuggestSize(nodes))
+		return weakPointError("--suggest", graph.CheckSuggestSize(nodes)) // the error names the size before the cuts
 	}
 	return nil
 }

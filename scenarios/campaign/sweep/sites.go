@@ -79,7 +79,7 @@ func (s *Sites) addColumns(table *scenarios.Scenario, path string) error {
 	return nil
 }
 
-// expand returns the settings of a point, with the name of its site replaced by that site's settings.
+// expand returns the settings of a point, with the name of its site replaced by that site's keys.
 func (s *Sites) expand(keys []string, values []any) []string {
 	all := settings(keys, values)
 	if s == nil {
