@@ -54,11 +54,10 @@ func TestLinks(t *testing.T) {
 
 // anchors are the names by which GitHub links to the headings of a page.
 func anchors(t *testing.T, page string) []string {
-	text, err := os.ReadFile(page)
-	require.NoError(t, err)
+	text := readText(t, page)
 	var all []string
 	seen := map[string]int{}
-	for _, h := range heading.FindAllStringSubmatch(regexp.MustCompile("(?ms)^```.*?^```$").ReplaceAllString(string(text), ""), -1) {
+	for _, h := range heading.FindAllStringSubmatch(regexp.MustCompile("(?ms)^```.*?^```$").ReplaceAllString(text, ""), -1) {
 		anchor := slug(h[1])
 		seen[anchor]++
 		if n := seen[anchor]; n > 1 {

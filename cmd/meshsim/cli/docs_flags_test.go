@@ -1,14 +1,14 @@
 package cli
 
 import (
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
+
+var codeInPage = regexp.MustCompile("(?ms)^```.*?^```$|`[^`\n]+`")
 
 // commandInPage matches a command line in a code block or in code font, up to a pipe or a comment.
 var commandInPage = regexp.MustCompile("(?m)(?:^|^\\$ |`)meshsim ((?:[^`|#;\n\\\\]|\\\\\n)+)")
@@ -17,11 +17,9 @@ var commandInPage = regexp.MustCompile("(?m)(?:^|^\\$ |`)meshsim ((?:[^`|#;\n\\\
 // Their names and flags must still exist.
 func TestCommandsInDocsExist(t *testing.T) {
 	t.Parallel()
-	pages, err := filepath.Glob(repository + "docs/*.md")
-	require.NoError(t, err)
 	checked := 0
-	for _, page := range append(pages, repository+"README.md") {
-		for _, block := range codeIn(read(t, page)) {
+	for _, page := range handWrittenPages(t) {
+		for _, block := range codeInPage.FindAllString(read(t, page), -1) {
 			for _, m := range commandInPage.FindAllStringSubmatch(block, -1) {
 				checked++
 				assert.Empty(t, unknownWords(m[1]), "%s: meshsim %s", page, m[1])
@@ -32,10 +30,6 @@ func TestCommandsInDocsExist(t *testing.T) {
 	assert.Equal(t, []string{"rnu"}, unknownWords("rnu a.toml"))
 	assert.Equal(t, []string{"--sede"}, unknownWords("go run . run a.toml --sede=2 --json"))
 }
-
-var codeInPage = regexp.MustCompile("(?ms)^```.*?^```$|`[^`\n]+`")
-
-func codeIn(page string) []string { return codeInPage.FindAllString(page, -1) }
 
 // unknownWords returns the command or the long flags of a line that meshsim doesn't have.
 func unknownWords(line string) (unknown []string) {

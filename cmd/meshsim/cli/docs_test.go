@@ -26,14 +26,7 @@ const omitted = "…"
 // Those commands must also write each image that the page shows. With -update, TestDocs
 // rewrites the images, and the outputs that omit no lines.
 func TestDocs(t *testing.T) {
-	pages, err := filepath.Glob(repository + "docs/*.md")
-	require.NoError(t, err)
-	for _, folder := range []string{"spec", "dev"} {
-		more, err := filepath.Glob(repository + "docs/" + folder + "/*.md")
-		require.NoError(t, err)
-		pages = append(pages, more...)
-	}
-	for _, file := range append(pages, repository+"README.md") {
+	for _, file := range handWrittenPages(t) {
 		if filepath.Base(file) == filepath.Base(attacksPage) {
 			continue // see TestDocsOfAttacks
 		}
@@ -56,6 +49,15 @@ func TestDocs(t *testing.T) {
 			}
 		})
 	}
+}
+
+func handWrittenPages(t *testing.T) (pages []string) {
+	for _, pattern := range []string{"README.md", "docs/*.md", "docs/spec/*.md", "docs/dev/*.md"} {
+		matches, err := filepath.Glob(repository + pattern)
+		require.NoError(t, err)
+		pages = append(pages, matches...)
+	}
+	return pages
 }
 
 var (
