@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/human"
 	"meshsim/internal/logline"
+	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -31,8 +32,8 @@ type eventFormatter struct {
 	names  []string
 	faults map[uint64]string // by number of their fault_begin
 
-	hostOf    func(id string) (program, table string) // nil if the scenario is unknown
-	hasRadios bool
+	hostOf   func(id string) (program, table string) // nil if the scenario is unknown
+	hasRadio map[sim.NodeID]bool                     // likewise
 }
 
 func newEventFormatter(names []string) *eventFormatter {
@@ -44,9 +45,24 @@ func (p *RecordedRun) formatter() *eventFormatter {
 	s := newEventFormatter(p.Names)
 	if p.Scenario != nil {
 		s.hostOf = build.HostIndex((*schema.Scenario)(p.Scenario))
-		s.hasRadios = p.Scenario.Radio != nil
+		s.hasRadio = radiosOf(p.Scenario, p.Names)
 	}
 	return s
+}
+
+func radiosOf(s *scenarios.Scenario, names []string) map[sim.NodeID]bool {
+	if s.Radio == nil {
+		return nil
+	}
+	wired := map[string]bool{}
+	for _, n := range s.Nodes {
+		wired[n.ID] = n.Radio != nil && !*n.Radio
+	}
+	hasRadio := map[sim.NodeID]bool{}
+	for id, name := range names {
+		hasRadio[sim.NodeID(id)] = !wired[name]
+	}
+	return hasRadio
 }
 
 func (s *eventFormatter) observe(e *trace.Event) {
@@ -101,7 +117,7 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 	node, peer := s.name(e.Node), s.name(e.Peer)
 	switch e.Kind {
 	case trace.EnvelopeSent:
-		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), s.neighbours(" via", e.Copies))
+		return fmt.Sprintf("%s sends it to %s%s", node, s.name(e.Destination), s.neighbours(" via", e))
 	case trace.EnvelopeForwarded:
 		if e.Copies == 0 {
 			return node + " keeps it" + attackText(e)
@@ -110,9 +126,9 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 			return node + " relays it again" + attackText(e)
 		}
 		if e.Injected {
-			return node + " injects a copy of it" + s.neighbours(" to", e.Copies) + attackText(e)
+			return node + " injects a copy of it" + s.neighbours(" to", e) + attackText(e)
 		}
-		return node + " forwards it" + s.neighbours(" to", e.Copies) + attackText(e)
+		return node + " forwards it" + s.neighbours(" to", e) + attackText(e)
 	case trace.EnvelopeTransmitted:
 		return s.transmitted(e)
 	case trace.EnvelopeDelivered:
@@ -177,11 +193,11 @@ func attackText(e *trace.Event) string {
 
 // neighbours says how many neighbours a message goes to, if there are any. A radio sends
 // one frame however many neighbours hear it, so there the count would mislead.
-func (s *eventFormatter) neighbours(preposition string, n int32) string {
-	if n == 0 || s.hasRadios {
+func (s *eventFormatter) neighbours(preposition string, e *trace.Event) string {
+	if e.Copies == 0 || s.hasRadio[e.Node] {
 		return ""
 	}
-	return preposition + " " + human.PlainPlural(int(n), "neighbour", "neighbours")
+	return preposition + " " + human.PlainPlural(int(e.Copies), "neighbour", "neighbours")
 }
 
 func linkCount(n int) string { return human.PlainPlural(n, "hop", "hops") }

@@ -205,7 +205,16 @@ func TestInspectTrustCommand(t *testing.T) {
 }
 
 func TestExplainCountsNoNeighboursOfARadio(t *testing.T) {
-	got := meshsim("explain", "lora-town", "--envelope", "chat/0@n2").stdout
-	assert.Contains(t, got, "n2 sends it to everyone\n")
-	assert.NotContains(t, got, "1 neighbour")
+	scenario(t, "gateway.toml", `version = 2
+duration = "10s"
+topology = { kind = "line", nodes = 3 }
+radio.preset = "short_fast"
+routing.strategy = "flood"
+node = [{ id = "n0", radio = false }]
+links = [{ between = ["n0", "n1"], wired = true }]
+traffic = [{ from = "n0", to = "*", interval = "1s", count = 1 }]
+`)
+	got := meshsim("explain", "gateway.toml", "--envelope", "t1/0")
+	assert.Contains(t, got.stdout, "n0 sends it to everyone via 1 neighbour\n", got.stderr)
+	assert.Contains(t, got.stdout, "n1 forwards it\n")
 }
