@@ -28,7 +28,9 @@ func oraclePage(t *testing.T) string {
 			}
 		}
 	}
-	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in [Protocols](../spec/protocols.md), [Links](../spec/links.md) and [Radios](../spec/radio.md), by rule id. A dash means that no check runs during a simulation.")
+	p.text("\n## Rules of the protocols\n\nThese tables list the oracles and invariants that check each rule in " +
+		"[Protocols](../spec/protocols.md), [Links](../spec/links.md) and [Radios](../spec/radio.md), by rule id. A " +
+		"dash means that no check runs during a simulation.")
 	section := ""
 	for _, w := range campaign.Watched {
 		if w.Section != section {

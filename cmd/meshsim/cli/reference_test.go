@@ -134,7 +134,8 @@ var eventKeys = [][3]string{
 }
 
 func eventPage(t *testing.T) string {
-	p := newPage(t, "Events", "`meshsim run SCENARIO --trace FILE` writes one JSON event per line. [Trace files](../spec/determinism.md#trace-files) describes the other lines of a trace. "+
+	p := newPage(t, "Events", "`meshsim run SCENARIO --trace FILE` writes one JSON event per line. [Trace "+
+		"files](../spec/determinism.md#trace-files) describes the other lines of a trace. "+
 		"Nodes are identified by their ids.")
 	var line map[string]any
 	require.NoError(t, json.Unmarshal(trace.NewLines(nil, time.Time{}).Append(nil, &trace.Event{Kind: trace.NodeUp, Node: -1, Peer: -1}), &line))
