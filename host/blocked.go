@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hostrun"
+	"meshsim/internal/hosting/hostrun"
 )
 
 // listBlocked queues an action for each goroutine of the program, all of which are blocked between steps.

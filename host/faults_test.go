@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host"
-	"meshsim/internal/strategy"
+	"meshsim/internal/core/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -48,7 +48,7 @@ func (d packetDrops) Emit(e *trace.Event) {
 	}
 }
 
-// This is the part of the matrix in scenarios/internal/verdicts that needs hosts.
+// This is the part of the matrix in tests/verdicts that needs hosts.
 func TestBlockedHostsAreExplained(t *testing.T) {
 	blockers := map[string]trace.Reason{ // NoReason: the packets only wait
 		`kind = "partition", groups = [["n0", "n1"], ["*"]]`:    trace.Partition,

@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hostrun"
+	"meshsim/internal/hosting/hostrun"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

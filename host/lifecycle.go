@@ -8,7 +8,7 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hostrun"
+	"meshsim/internal/hosting/hostrun"
 	"meshsim/sim"
 )
 

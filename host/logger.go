@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/human"
-	"meshsim/internal/logline"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/logline"
 )
 
 // maxLogBytes limits a log line's message, and also its attributes.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/logline"
+	"meshsim/internal/results/logline"
 )
 
 func TestLoggerLines(t *testing.T) {

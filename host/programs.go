@@ -9,7 +9,7 @@ import (
 
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hostrun"
+	"meshsim/internal/hosting/hostrun"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"

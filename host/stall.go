@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hostrun"
-	"meshsim/internal/logline"
+	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/results/logline"
 	"meshsim/sim"
 )
 

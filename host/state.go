@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"meshsim/internal/hostrun"
+	"meshsim/internal/hosting/hostrun"
 )
 
 // listState adds an action for each file on the simulated disk, and for each open socket. Unlike the

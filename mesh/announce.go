@@ -3,7 +3,7 @@ package mesh
 import (
 	"time"
 
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 )

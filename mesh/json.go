@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -1,6 +1,6 @@
 package mesh
 
-import "meshsim/internal/msgtype"
+import "meshsim/internal/core/msgtype"
 
 // MessageType describes a message type of a protocol. All other types belong to the
 // application.

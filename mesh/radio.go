@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/jitter"
+	"meshsim/internal/core/jitter"
 	"meshsim/sim"
 	"meshsim/trace"
 )

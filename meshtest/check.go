@@ -10,9 +10,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/outfile"
-	"meshsim/internal/tally"
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/termtext"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"

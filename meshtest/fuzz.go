@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )

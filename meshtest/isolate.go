@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"meshsim/internal/isolate"
+	"meshsim/internal/hosting/isolate"
 	"meshsim/scenarios"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"fmt"
 
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"

@@ -63,6 +63,6 @@
 // For a radio preset, add a LoRa modulation to loRaPresets in radio/presets.go, or another radio to
 // Preset. Add its name to the enum of Radio.Preset in scenarios/schema/radio.go, from which the fuzzer
 // generates it, and to modulations in the reference model, oracle/airmodel/channel.go. Add its air time
-// to scenarios/testdata/given/airtime/lora.csv and to presetNoop in scenarios/noop_radio_keys_test.go,
+// to tests/testdata/given/airtime/lora.csv and to presetNoop in tests/features/noop_radio_keys_test.go,
 // and list the preset in the documentation of radios.
 package netmodel

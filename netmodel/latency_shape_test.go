@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 
 	"github.com/stretchr/testify/assert"

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/waitsum"
+	"meshsim/internal/core/waitsum"
 	"meshsim/sim"
 )
 

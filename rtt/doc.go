@@ -18,7 +18,7 @@
 //   - session.go, connect.go, handle.go: the methods of Session, opening and closing, and the reaction to each kind of segment.
 //   - queue.go: the send queue, its overflow policies, and fragmentation.
 //   - send.go, ack.go, loss.go: transmission, acknowledgements, and what counts as lost (RFC 9002).
-//   - pacer.go: pacing (RFC 9002). The retransmission timer and the congestion window are in internal/congestion.
+//   - pacer.go: pacing (RFC 9002). The retransmission timer and the congestion window are in internal/core/congestion.
 //   - receive.go: reordering, reassembly, replay window, credit and delivery.
 //   - outbox.go, hooks.go: results of a call, and callbacks.
 //

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/congestion"
+	"meshsim/internal/core/congestion"
 	"meshsim/sim"
 )
 

@@ -10,7 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 )
 
@@ -36,7 +37,7 @@ func TestGolden(t *testing.T) {
 	var got strings.Builder
 	got.WriteString(goldenHeader)
 	for _, entry := range scenarios.Library() {
-		result := run(t, load(t, entry.Name), scenarios.Options{})
+		result := scenariotest.Run(t, scenariotest.Load(t, entry.Name), scenarios.Options{})
 		require.Equal(t, scenarios.Passed, result.Verdict, entry.Name)
 		fmt.Fprintf(&got, "%-18s %s %8d\n", entry.Name, result.Digest, result.Events)
 	}
@@ -54,7 +55,7 @@ func checkShortGoldenRuns(t *testing.T) {
 		_, err := fmt.Sscan(line, &name, &digest, &events)
 		require.NoError(t, err)
 		if events <= maxEvents {
-			require.Equal(t, digest, run(t, load(t, name), scenarios.Options{}).Digest, name)
+			require.Equal(t, digest, scenariotest.Run(t, scenariotest.Load(t, name), scenarios.Options{}).Digest, name)
 		}
 	}
 }
@@ -91,11 +92,11 @@ func TestRegressions(t *testing.T) {
 	var got strings.Builder
 	got.WriteString(regressionsHeader)
 	for _, file := range files {
-		s := load(t, file)
+		s := scenariotest.Load(t, file)
 		require.Equal(t, strings.TrimSuffix(filepath.Base(file), ".toml"), s.Name, file)
 		require.Len(t, s.Comment, 3, "%s: what happens, what must hold, how it failed", file)
 		require.Nil(t, s.Record, "%s: a record is of the run that failed", file)
-		result := run(t, s, scenarios.Options{})
+		result := scenariotest.Run(t, s, scenarios.Options{})
 		require.NotEqual(t, scenarios.Failed, result.Verdict, file)
 		fmt.Fprintf(&got, "%-18s %-8s %s %8d\n", s.Name, result.Verdict, result.Digest, result.Events)
 	}

@@ -1,10 +1,10 @@
 package scenarios
 
 import (
+	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/internal/load"
-	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"

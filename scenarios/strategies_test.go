@@ -14,7 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -136,14 +137,14 @@ func (c *comparison) row(strategy string) string {
 
 // run adds a run, which must be as the strategy promises.
 func (c *comparison) run(t *testing.T, network, strategy string, seed sim.Seed) {
-	w := watch(t, load(t, network, scenarios.WithSeed(seed)), strategy)
+	w := watch(t, scenariotest.Load(t, network, scenarios.WithSeed(seed)), strategy)
 	settings, files := []string{"routing.strategy=" + strategy}, map[string]string(nil)
 	if strategy == "static" {
 		settings, files = append(settings, "routing.file=routes.csv"), w.routeFile(t)
 	}
-	s := load(t, network, scenarios.WithSeed(seed), scenarios.WithFiles(files), scenarios.WithSet(settings...))
+	s := scenariotest.Load(t, network, scenarios.WithSeed(seed), scenarios.WithFiles(files), scenarios.WithSet(settings...))
 	s.Expects = nil // they are of the built-in's own strategy
-	r := run(t, s, scenarios.Options{Sinks: []trace.Sink{w}})
+	r := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{w}})
 	w.endPhases(clock.Never)
 	m := &r.Metrics
 	w.check(t, strategy, m)

@@ -5,7 +5,7 @@ import (
 	"math"
 	"testing"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 
 	"github.com/stretchr/testify/require"
 )

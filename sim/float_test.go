@@ -8,7 +8,7 @@ import (
 	"math/big"
 	"testing"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

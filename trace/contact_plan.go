@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/forwarding"
+	"meshsim/internal/core/forwarding"
 	"meshsim/sim"
 )
 

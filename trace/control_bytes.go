@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
 )
 
 // otherControl is the group of control traffic whose type belongs to no protocol, such as junk.

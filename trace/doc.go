@@ -54,10 +54,10 @@
 //     All output still shows the reason by its own name. If a node drops the packet before its protocols
 //     see it, use the stage beforeProtocols.
 //  3. Optionally set subject, which keeps the reason out of other scenarios' sweeps. A new subject needs a
-//     constant in scenarios/expect/chances.go and a row in scenarios/internal/validate/subjects.go.
+//     constant in scenarios/expect/chances.go and a row in internal/validate/subjects.go.
 //  4. Drop the packet with that reason. A link's reason also needs an outcome in netmodel/outcome.go,
 //     mapped by reasons in scenarios/world/transmit.go.
-//  5. Count it in scenarios/internal/recount, which recomputes the metrics from traces.
+//  5. Count it in tests/recount, which recomputes the metrics from traces.
 //
 // For an invariant, write a [Checker], like loop_free.go, and describe it in [InvariantDocs]. Enable it in
 // record in scenarios/world/world.go. Test one event stream that violates it and one that nearly does.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 )
 
 // The event types of the program events that record a client operation. Their payload is a

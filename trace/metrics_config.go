@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/forwarding"
+	"meshsim/internal/core/forwarding"
 	"meshsim/sim"
 )
 

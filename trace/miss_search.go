@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/internal/forwarding"
+	"meshsim/internal/core/forwarding"
 	"meshsim/sim"
 )
 

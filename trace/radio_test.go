@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/forwarding"
+	"meshsim/internal/core/forwarding"
 	"meshsim/sim"
 )
 

@@ -110,8 +110,8 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program ./scenarios/campaign/...
-      - run: go test -tags full -race ./scenarios -run 'FastAndPlain|SecondCore'
+      - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program ./scenarios/campaign/... ./internal/fuzz/...
+      - run: go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
   readers: # every night: network files are read as networkx and Graphviz read them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -196,4 +196,4 @@ jobs:
           go-version: stable
           check-latest: true
           cache-dependency-path: go.sum
-      - run: go test -v -run TestNewestPatchFits ./internal/overlay
+      - run: go test -v -run TestNewestPatchFits ./internal/hosting/overlay

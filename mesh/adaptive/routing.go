@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// The strategy as a whole is tested in scenarios/radio_strategies_test.go.
+// The strategy as a whole is tested in tests/features/radio_strategies_test.go.
 
 func TestWindowGrowsWithTheSNR(t *testing.T) {
 	f := Flood{SNR: [2]int32{-20_000, 10_000}, Window: [2]int{8, 256}}

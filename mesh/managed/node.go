@@ -3,7 +3,7 @@ package managed
 import (
 	"time"
 
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

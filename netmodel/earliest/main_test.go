@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 )
 
 func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -14,7 +14,7 @@ import (
 
 // referenceRows returns the rows of a table of reference data, by column name.
 func referenceRows(t *testing.T, name string) (rows []map[string]string) {
-	f, err := os.Open("../../scenarios/testdata/given/" + name)
+	f, err := os.Open("../../tests/testdata/given/" + name)
 	require.NoError(t, err)
 	defer f.Close()
 	table, err := csv.NewReader(f).ReadAll()

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trust"

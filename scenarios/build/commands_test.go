@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/internal/testkit/scenariotest"
 )
 
 // BenchmarkManyTables loads a line of nodes that are written out. The time per node must not

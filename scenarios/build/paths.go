@@ -3,8 +3,8 @@ package build
 import (
 	"sync"
 
-	"meshsim/internal/forwarding"
-	"meshsim/internal/strategy"
+	"meshsim/internal/core/forwarding"
+	"meshsim/internal/core/strategy"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"

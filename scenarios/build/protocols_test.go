@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -1,10 +1,10 @@
 package campaign
 
 import (
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/fuzz/oracle/watched"
+	"meshsim/internal/fuzz/swarm"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
-	"meshsim/scenarios/campaign/internal/oracle/watched"
-	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
 )
 

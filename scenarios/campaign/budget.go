@@ -3,9 +3,9 @@ package campaign
 import (
 	"slices"
 
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/fuzz/swarm"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
-	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
 )
 

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"

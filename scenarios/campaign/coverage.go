@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/fuzz/swarm"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
-	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/trace"
 )
 

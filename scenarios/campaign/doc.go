@@ -18,8 +18,8 @@
 // the machine. So seeds share no state, and budgets count events rather than time. Shrinking
 // preserves the failure: a candidate that fails in another way is rejected.
 //
-// This package is the driver. It generates scenarios with internal/swarm and faults with
-// internal/nemesis, and checks runs with internal/oracle. It alone decides how much work each seed gets.
+// This package is the driver. It generates scenarios with internal/fuzz/swarm and faults with
+// internal/fuzz/nemesis, and checks runs with internal/oracle. It alone decides how much work each seed gets.
 //
 // Two delivery failures count as the same failure only if their main drop reason matches. Otherwise
 // shrinking would end at one message in flight, which explains nothing.
@@ -47,7 +47,7 @@
 //
 // Most built-in oracles replay a state machine from the events. They predict each step, report any other,
 // and have a deadline for each step that is due. Timers and commands may leave no event, so the models take
-// the order of a node's inputs from a log (meshsim/internal/inputlog). They take nothing else from it: they
+// the order of a node's inputs from a log (meshsim/internal/core/inputlog). They take nothing else from it: they
 // compute when each timer is due, on the node's own clock and after any pause.
 //
 // A finding states the rule, the faulty step, the settings and earlier events behind the expectation, and
@@ -72,7 +72,7 @@
 //
 // # Extending the package
 //
-// A built-in oracle must take only a few milliseconds and raise no false alarm. In internal/oracle, add
+// A built-in oracle must take only a few milliseconds and raise no false alarm. In internal/fuzz/oracle, add
 // oracle_NAME.go, a row in Oracles, and a faulty run in oracles_test.go. The row's Cost declares any further
 // runs. The function adversariesThat finds a scenario's adversaries by their behaviour.
 //
@@ -85,12 +85,12 @@
 // that names a watcher needs two breaches in a doctored_*_test.go file: one run that does too little, and one
 // that does too much. TestEveryWatchedRuleIsDoctored reports missing ones.
 //
-// For a fault that "fuzz --faults" generates, add a row to kinds in internal/nemesis/kinds.go. Add its name to
+// For a fault that "fuzz --faults" generates, add a row to kinds in internal/fuzz/nemesis/kinds.go. Add its name to
 // fuzzKinds and the doc tag of Kinds in scenarios/schema/fuzz.go, and describe it in the comment of
 // package nemesis.
 // TestEveryKindHasARow compares the first three.
 //
-// For a kind of failure, add a Kind to meshsim/internal/failure and to the enum of Stored.Kind. Return it from
-// firstFailure in scenarios/run/failure.go and FatalFailures in internal/oracle/signature.go. Compare
+// For a kind of failure, add a Kind to meshsim/internal/results/failure and to the enum of Stored.Kind. Return it from
+// firstFailure in scenarios/run/failure.go and FatalFailures in internal/fuzz/oracle/signature.go. Compare
 // identities, never descriptions: only legacy.go reads a failure from its text.
 package campaign

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/swarm"
 	"meshsim/sim"
 )
 

@@ -1,9 +1,9 @@
 package campaign
 
 import (
-	"meshsim/internal/failure"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/rerun"
 )
 

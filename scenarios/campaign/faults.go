@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/tally"
+	"meshsim/internal/fuzz/nemesis"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/campaign/internal/nemesis"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )

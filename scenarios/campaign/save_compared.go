@@ -5,9 +5,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 )
 
 // saveCompared writes the run that an oracle derived for comparison, such as the one with clean

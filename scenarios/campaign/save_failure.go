@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )

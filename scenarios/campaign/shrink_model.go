@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/fuzz/nemesis"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/nemesis"
 	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/schema"
 )

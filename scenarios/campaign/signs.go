@@ -3,8 +3,8 @@ package campaign
 import (
 	"slices"
 
+	"meshsim/internal/fuzz/oracle"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/internal/liveness"
 )
 

@@ -3,8 +3,8 @@ package campaign
 import (
 	"time"
 
+	"meshsim/internal/fuzz/oracle"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/sim"
 	"meshsim/trace"
 )

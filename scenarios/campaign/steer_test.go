@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
-	"meshsim/scenarios/campaign/internal/oracle"
-	"meshsim/scenarios/campaign/internal/swarm"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 	"meshsim/trace"
 )

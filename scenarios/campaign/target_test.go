@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/failure"
-	"meshsim/internal/testsize"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/failure"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/internal/oracle"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"

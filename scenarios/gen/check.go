@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/failure"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 )
 
 // gmlReader reads GML: lists of a key with a number, a "text" or a [list].

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/trace"
 )
 

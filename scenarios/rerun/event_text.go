@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
-	"meshsim/internal/logline"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 )

@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/sim"
 	"meshsim/trace"
 )

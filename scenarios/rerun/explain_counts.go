@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"

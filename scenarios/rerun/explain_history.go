@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode"
 
-	"meshsim/internal/logline"
+	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
-	"meshsim/internal/logline"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/liveness"
 	"meshsim/sim"

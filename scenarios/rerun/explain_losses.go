@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/delivery"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/delivery"
 	"meshsim/trace"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/delivery"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

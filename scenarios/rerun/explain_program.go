@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/logline"
+	"meshsim/internal/results/logline"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"

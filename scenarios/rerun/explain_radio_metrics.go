@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/trace"
 )

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/trace"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
-	"meshsim/internal/msgtype"
+	"meshsim/internal/core/msgtype"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )

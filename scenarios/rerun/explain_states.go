@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"

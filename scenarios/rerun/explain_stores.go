@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/netmodel/earliest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
-	"meshsim/internal/logline"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/logline"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
-	"meshsim/internal/logline"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/logline"
 	"meshsim/sim"
 	"meshsim/trace"
 )

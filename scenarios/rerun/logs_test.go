@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/logline"
+	"meshsim/internal/results/logline"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"meshsim/internal/failure"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"

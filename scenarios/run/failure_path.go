@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"meshsim/internal/failure"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"meshsim/internal/failure"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )

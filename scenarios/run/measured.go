@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/validate"
 	"meshsim/sim"
 	"meshsim/trace"
 )

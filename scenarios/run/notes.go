@@ -5,7 +5,7 @@ import (
 	"os"
 	"sync"
 
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/termtext"
 )
 
 // told are the notes that stderr has got: a property test runs a scenario a hundred times.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"

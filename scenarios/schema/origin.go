@@ -8,7 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/sim"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 )
 

@@ -3,7 +3,7 @@ package schema
 import (
 	"github.com/BurntSushi/toml"
 
-	"meshsim/internal/failure"
+	"meshsim/internal/results/failure"
 )
 
 // RecordedFailure returns what the record of a .fail.toml says that failed, and why; "" if the

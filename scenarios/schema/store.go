@@ -3,7 +3,7 @@ package schema
 import (
 	"reflect"
 
-	"meshsim/internal/strategy"
+	"meshsim/internal/core/strategy"
 )
 
 // Store configures the strategies that store, carry and forward messages.

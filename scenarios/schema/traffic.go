@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/strategy"
+	"meshsim/internal/core/strategy"
 )
 
 // HasTraffic reports whether any traffic entry is of kind K.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios/schema"
 )
 

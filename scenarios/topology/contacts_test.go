@@ -12,8 +12,8 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )

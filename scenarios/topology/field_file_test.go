@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/internal/testkit/scenariotest"
 )
 
 func TestMovementFile(t *testing.T) {

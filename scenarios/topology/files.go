@@ -15,7 +15,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"github.com/zeebo/xxh3"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/schema"
 )
 

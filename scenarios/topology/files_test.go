@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"

@@ -1,8 +1,8 @@
 package topology
 
 import (
-	"meshsim/internal/forwarding"
-	"meshsim/internal/strategy"
+	"meshsim/internal/core/forwarding"
+	"meshsim/internal/core/strategy"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"

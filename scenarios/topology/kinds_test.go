@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

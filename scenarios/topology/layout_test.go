@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
 )
 

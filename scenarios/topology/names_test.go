@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios/internal/scenariotest"
+	"meshsim/internal/testkit/scenariotest"
 )
 
 const networkFile = "[topology]\nkind = \"file\"\npath = \"net.csv\"\n"

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/scenariotest"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

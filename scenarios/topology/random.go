@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 )

@@ -1,7 +1,7 @@
 package world
 
 import (
-	"meshsim/internal/inputlog"
+	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

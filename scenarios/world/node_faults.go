@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/inputlog"
+	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"

@@ -3,7 +3,7 @@ package world
 import (
 	"unicode/utf8"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 )
 

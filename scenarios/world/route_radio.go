@@ -3,7 +3,7 @@ package world
 import (
 	"slices"
 
-	"meshsim/internal/forwarding"
+	"meshsim/internal/core/forwarding"
 	"meshsim/mesh"
 	"meshsim/sim"
 )

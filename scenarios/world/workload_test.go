@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"

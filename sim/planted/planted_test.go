@@ -30,7 +30,7 @@ func TestEveryBugHasOneHook(t *testing.T) {
 	}
 	require.Equal(t, names, Names())
 	hooks := map[string][]string{} // packages by bug
-	for _, dir := range []string{"sim", "trace", "netmodel", "netmodel/mobility", "netmodel/radio", "trust", "rtt", "internal/congestion", "mesh", "mesh/dtn", "scenarios/world"} {
+	for _, dir := range []string{"sim", "trace", "netmodel", "netmodel/mobility", "netmodel/radio", "trust", "rtt", "internal/core/congestion", "mesh", "mesh/dtn", "scenarios/world"} {
 		files, err := filepath.Glob("../../" + dir + "/*.go")
 		require.NoError(t, err)
 		for _, file := range files {

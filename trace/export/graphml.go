@@ -3,7 +3,7 @@ package export
 import (
 	"io"
 
-	"meshsim/internal/xmlout"
+	"meshsim/internal/output/xmlout"
 )
 
 var graphMLFormat = Format{

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/delivery"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"unicode/utf8"
 
-	"meshsim/internal/human"
-	"meshsim/internal/xmlout"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/xmlout"
 	"meshsim/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"meshsim/clock"
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

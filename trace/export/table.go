@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -2,7 +2,7 @@ package export
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -3,7 +3,7 @@ package export
 import (
 	"slices"
 
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

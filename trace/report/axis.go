@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/scale"
 )
 
 // mostSteps bounds the steps that the time axis is cut into, whatever its length.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/scale"
+	"meshsim/internal/output/scale"
 )
 
 // plot is a chart that is stretched to the width of its column: a step of time, or a

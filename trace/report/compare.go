@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 	"meshsim/trace"
 )
 

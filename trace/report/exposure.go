@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 	"meshsim/sim"
 )
 

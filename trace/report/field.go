@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/delivery"
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

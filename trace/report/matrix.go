@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 )
 

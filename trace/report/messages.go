@@ -3,7 +3,7 @@ package report
 import (
 	"time"
 
-	"meshsim/internal/delivery"
+	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
 )

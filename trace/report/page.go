@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 )
 
 //go:embed page

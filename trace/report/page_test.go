@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 )
 

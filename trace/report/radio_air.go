@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 )
 
 // channelTracks plot the use of the channel, and the frames that are sent.

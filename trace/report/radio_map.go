@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -15,9 +15,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/packets"
-	"meshsim/internal/cireport"
-	"meshsim/internal/cleanup"
+	"meshsim/internal/output/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"

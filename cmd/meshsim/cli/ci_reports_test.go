@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/cireport"
-	"meshsim/internal/testsize"
+	"meshsim/cmd/meshsim/cli/internal/cireport"
+	"meshsim/internal/testkit/testsize"
 )
 
 var allReports = []string{"--junit", "r.xml", "--code-quality", "q.json", "--annotate"}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/trace"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/trace"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/rerun"
 )
 

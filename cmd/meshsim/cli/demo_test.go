@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/rerun"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 )
 
 // attacksPage has sweeps that are too long for TestDocs.
@@ -24,7 +24,7 @@ func TestDocsOfAttacks(t *testing.T) {
 	t.Parallel()
 	const (
 		seeds    = "--seeds 1..30"
-		scenario = "scenarios/testdata/adaptive/small-world.toml"
+		scenario = "tests/features/testdata/adaptive/small-world.toml"
 		chart    = "sinkhole/plots/traffic.connected.delivery_ratio.svg"
 	)
 	page := read(t, attacksPage)

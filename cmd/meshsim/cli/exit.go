@@ -10,7 +10,7 @@ import (
 	"strings"
 	"syscall"
 
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"

@@ -14,7 +14,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/cmd/meshsim/cli/internal/packets"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"

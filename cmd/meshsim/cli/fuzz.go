@@ -12,8 +12,8 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/cleanup"
-	"meshsim/internal/human"
+	"meshsim/internal/output/cleanup"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"

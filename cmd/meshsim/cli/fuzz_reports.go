@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
-	"meshsim/internal/cireport"
+	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/trace"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/campaign"
 
 	"github.com/stretchr/testify/assert"

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 )
 
 // program is the real meshsim, for what only a process of its own shows.

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"meshsim/internal/cleanup"
+	"meshsim/internal/output/cleanup"
 	"meshsim/scenarios/rerun"
 )
 

@@ -17,8 +17,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/cleanup"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/cleanup"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/history"
 )

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"io"
 
-	"meshsim/internal/outfile"
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 )
 

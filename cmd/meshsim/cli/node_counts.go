@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/trace"
 )
 

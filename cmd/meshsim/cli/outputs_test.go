@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 )
 
 const readsNetwork = "version = 1\ninclude = [\"part.toml\"]\n[topology]\nkind = \"file\"\npath = \"runs.csv\"\n"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/isolate"
+	"meshsim/internal/hosting/isolate"
 	"meshsim/scenarios"
 )
 

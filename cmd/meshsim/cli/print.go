@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"

@@ -7,7 +7,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"

@@ -5,7 +5,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/trace"
 )
 

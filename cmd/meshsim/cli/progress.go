@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/termtext"
 )
 
 // progressLine shows on a terminal how far something has come, and when it will be done.

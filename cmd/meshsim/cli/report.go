@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"

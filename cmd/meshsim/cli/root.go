@@ -11,7 +11,7 @@ import (
 	"golang.org/x/term"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"

@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"meshsim/internal/cireport"
-	"meshsim/internal/tally"
+	"meshsim/cmd/meshsim/cli/internal/cireport"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"

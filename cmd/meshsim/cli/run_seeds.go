@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/tally"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
 )

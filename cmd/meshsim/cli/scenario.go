@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/schema"

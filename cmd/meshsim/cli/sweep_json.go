@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"meshsim/internal/tally"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
 )

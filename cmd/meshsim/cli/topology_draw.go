@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )

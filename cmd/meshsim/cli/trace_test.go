@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 )
 
 func TestSecondWriterOfATraceIsRefused(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/cireport"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
 )

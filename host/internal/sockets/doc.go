@@ -1,6 +1,6 @@
 // Package sockets is the network stack of a simulated host: IP addresses, ports, UDP, and blocking
 // TCP sockets on top of package tcp. In a build with the overlay, package net finds the caller's Stack
-// through the runtime and calls its exported methods; internal/overlay has that side.
+// through the runtime and calls its exported methods; internal/hosting/overlay has that side.
 //
 // # Addresses
 //

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testsize"
+	"meshsim/internal/testkit/testsize"
 )
 
 // TestStreamsArriveIntact sends data both ways under loss, duplication and reordering, to

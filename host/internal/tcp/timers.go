@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"time"
 
-	"meshsim/internal/congestion"
+	"meshsim/internal/core/congestion"
 )
 
 // Never is the Deadline of a connection that needs no Tick.

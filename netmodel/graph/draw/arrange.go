@@ -3,7 +3,7 @@ package draw
 import (
 	"unicode/utf8"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 )
 
 // Frame is the area that a drawing fills, in pixels.

@@ -16,7 +16,7 @@ import (
 	"gonum.org/v1/gonum/graph/formats/dot/ast"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/xmlout"
+	"meshsim/internal/output/xmlout"
 	"meshsim/netmodel"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/scale"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 )

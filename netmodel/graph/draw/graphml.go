@@ -3,7 +3,7 @@ package draw
 import (
 	"io"
 
-	"meshsim/internal/xmlout"
+	"meshsim/internal/output/xmlout"
 )
 
 // GraphML writes the graph with typed attributes (graphml.graphdrawing.org), as Gephi,

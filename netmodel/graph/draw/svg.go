@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"meshsim/internal/scale"
-	"meshsim/internal/xmlout"
+	"meshsim/internal/output/scale"
+	"meshsim/internal/output/xmlout"
 )
 
 // These are the measures of a picture, in pixels.

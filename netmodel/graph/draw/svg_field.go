@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/scale"
+	"meshsim/internal/output/scale"
 )
 
 const (

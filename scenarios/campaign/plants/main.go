@@ -20,7 +20,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/failure"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"

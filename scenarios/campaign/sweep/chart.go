@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 )
 
 // chart shows a metric at all points: one key along the axis, one as lines, and a panel

@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 )

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"

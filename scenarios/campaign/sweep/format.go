@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 )
 
 // FormatMetric formats a value of a metric for people, with the unit that its name

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/internal/validate"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/schema"
 )
 

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"meshsim/internal/tally"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/human"
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/outfile"
 	"meshsim/netmodel"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios/schema"

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/schema"
 )
 

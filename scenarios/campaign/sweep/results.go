@@ -1,7 +1,7 @@
 package sweep
 
 import (
-	"meshsim/internal/tally"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/sim"

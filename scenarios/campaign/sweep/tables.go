@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"meshsim/internal/outfile"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios/expect"
 	"meshsim/trace"
 	"meshsim/trace/export"

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/human"
-	"meshsim/internal/scale"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 )
 
 // statistics are the last parts of metric names that lead a title.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/validate"
 	"meshsim/netmodel"
 	"meshsim/netmodel/radio"
-	"meshsim/scenarios/internal/validate"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"

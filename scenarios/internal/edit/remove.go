@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/internal/validate"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )

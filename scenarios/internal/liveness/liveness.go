@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/logline"
+	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/run"

@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"meshsim/scenarios/internal/validate"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"

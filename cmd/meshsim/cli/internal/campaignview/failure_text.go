@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/failure"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )

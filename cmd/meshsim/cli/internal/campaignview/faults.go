@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/campaign"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 )
 
 // Short rounds a duration to about four significant digits.

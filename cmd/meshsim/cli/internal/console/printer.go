@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 	"unicode/utf8"
 
-	"meshsim/internal/termtext"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"

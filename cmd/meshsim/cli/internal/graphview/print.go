@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/netmodel/graph"
 	"meshsim/netmodel/graph/draw"
 )

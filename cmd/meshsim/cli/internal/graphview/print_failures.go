@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/netmodel/graph"
 	"meshsim/netmodel/graph/draw"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/human"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/run"
 )
 

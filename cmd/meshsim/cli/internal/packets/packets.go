@@ -8,8 +8,8 @@ import (
 	"io"
 
 	"meshsim/clock"
-	"meshsim/internal/hostrun"
-	"meshsim/internal/isolate"
+	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/hosting/isolate"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"

@@ -1,0 +1,170 @@
+package cipmodel
+
+import (
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle/machine"
+	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// Retries checks when nodes resend proposals, introductions and warnings. See docs/spec/protocols.md,
+// "Facts". Relayed proposals are left out, because their polls decide when they stop.
+func Retries(run *record.Run, read Reader) *record.Finding {
+	r := newReplay(run, read)
+	m := &retryModel{replay: r}
+	m.peers = machine.NewTable[sim.NodeID, retryPeer](r.Machine, "requests to", machine.UntilStateLost, nil)
+	return r.Replay(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted)|record.SaidCIP|record.HeardCIP, r.Honest, m.take)
+}
+
+type retryModel struct {
+	*replay
+	peers  *machine.Table[sim.NodeID, retryPeer]
+	jitter jitterWatch
+}
+
+type retryPeer struct {
+	machine.State
+	blocked  bool
+	requests map[retryKey]*retryRequest
+	pending  []*retryRequest // those with a retry left, oldest first
+}
+
+// retryKey identifies a request. A node can relay one introduction to a peer several times, but
+// only the retries of one request share the step that caused them.
+type retryKey struct {
+	token string
+	hops  int64
+	step  uint64
+}
+
+type retryRequest struct {
+	ids   []string // of the messages so far
+	retry machine.Timer
+	due   clock.Time // without jitter
+	width clock.Time // of the interval that jitter allows
+
+	ended   string       // why there is no further retry
+	since   *trace.Event // the latest try, or what ended the request
+	doubted bool         // the node may have dropped it
+	merged  bool         // several requests have its key, so none is checked
+}
+
+func (m *retryModel) take(e *trace.Event) *finding {
+	switch said := m.cip(e); {
+	case e.Kind == trace.NodeUp:
+		for _, p := range m.peers.Of(e.Node) {
+			p.end(e, "a restart", func(*retryRequest) bool { return true })
+		}
+	case e.Kind == trace.TrustUpdated:
+		p := m.peers.At(e.Node, e.Peer)
+		p.blocked = trust.Level(e.To) == trust.Blocked
+		p.end(e, "blocking it", func(*retryRequest) bool { return p.blocked })
+	case e.Kind == trace.Evicted:
+		p := m.peers.At(e.Node, e.Peer)
+		if i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted }); i >= 0 && e.Name == trace.EvictedRequests {
+			p.pending[i].doubted = true // the oldest request may be a relayed proposal
+		}
+	case said == nil || said.Sender < 0:
+	case e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver:
+		m.gets(e, said)
+	case said.Request != "" && !said.Relays && said.Sender == e.Node && m.PayloadOf(e).BuiltIn:
+		to, _ := record.Says(e)
+		return m.sends(e, said, to)
+	}
+	return nil
+}
+
+func (m *retryModel) gets(e *trace.Event, said *Message) {
+	p := m.peers.Find(e.Node, said.Sender)
+	switch {
+	case p == nil:
+	case !m.PayloadOf(e).BuiltIn: // an external answer need not name its request
+		for _, q := range p.pending {
+			q.doubted = true
+		}
+	case said.InReplyTo != "":
+		p.end(e, "the answer", func(q *retryRequest) bool { return slices.Contains(q.ids, said.InReplyTo) })
+	}
+}
+
+// end stops the retries of some pending requests.
+func (p *retryPeer) end(e *trace.Event, why string, which func(*retryRequest) bool) {
+	p.pending = slices.DeleteFunc(p.pending, func(q *retryRequest) bool {
+		if !which(q) {
+			return false
+		}
+		p.Note(e)
+		q.retry.Cancel()
+		q.ended, q.since = why, e
+		return true
+	})
+}
+
+// stepOf returns the number of the event that caused the step in which a node emits e. A timer has
+// the cause of the step that set it.
+func (m *retryModel) stepOf(e *trace.Event) uint64 {
+	for e.Cause > 0 {
+		if k := m.Index.Briefs[e.Cause-1].Kind; k != trace.EnvelopeDelivered && k != trace.SessionDeliver && k != trace.SessionDrop {
+			break
+		}
+		e = &m.Events[e.Cause-1]
+	}
+	return e.Cause
+}
+
+func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *finding {
+	p, key := m.peers.At(e.Node, to), retryKey{said.Request, said.Hops, m.stepOf(e)}
+	q := p.requests[key]
+	switch {
+	case q == nil:
+		// A step that blocks the peer may still send to it before it drops the requests.
+		q = &retryRequest{doubted: p.blocked && (e.Cause == 0 || m.Events[e.Cause-1].Kind != trace.Action)}
+		if p.requests == nil {
+			p.requests = map[retryKey]*retryRequest{}
+		}
+		p.requests[key], p.pending = q, append(p.pending, q)
+	case q.merged, !q.retry.Due() && m.Scenario.Trust.MinAge > 0 && said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops:
+		// The end of a probation can relay an introduction again, and has the cause of an earlier step.
+		p.end(e, "", func(o *retryRequest) bool { return o == q })
+		q.merged = true
+		return nil
+	case q.ended != "":
+		return p.Violation("K6", e, "%s resends its %s to %s after %s", m.Name(e.Node), e.Type, m.Name(to), q.ended).Given("handshake.tries handshake.rounds").Since(q.since)
+	case q.retry.Pending() && !q.retry.Due():
+		return q.retry.Meet(e)
+	case !m.atResume(e) && m.jitter.constant(e.T-q.due, q.width):
+		return p.Violation("K6", e, "%s resends its %s to %s without random jitter", m.Name(e.Node), e.Type, m.Name(to)).Given("handshake.jitter")
+	}
+	c, before := &m.Scenario.Handshake, int64(len(q.ids))
+	q.ids, q.since = append(q.ids, said.ID), e
+	if before+1 == c.Tries*c.Rounds {
+		p.end(e, "the last try", func(o *retryRequest) bool { return o == q })
+		return nil
+	}
+	wait := c.Retry << (before % c.Tries)
+	due := fires(m.Run, e.Node, record.Window{Earliest: e.T, Latest: e.T}, wait, JitterOf(wait, c.Jitter))
+	if (before+1)%c.Tries == 0 { // the backoff is a second timer, which the node sets when the first fires
+		wait = c.Backoff << (before / c.Tries)
+		due = fires(m.Run, e.Node, due, wait, JitterOf(wait, c.Jitter))
+	}
+	q.width = due.Latest - due.Earliest
+	q.due = due.Earliest + q.width/2
+	d := machine.Deadline{
+		Rule: "K6", Action: "resend an unanswered request", Settings: handshakeSettings,
+		Earliest: due.Earliest, Latest: due.Latest, Adjusted: true,
+	}
+	d.Then = func() *finding {
+		if q.doubted {
+			p.end(e, "omitting a retry", func(o *retryRequest) bool { return o == q })
+			return nil
+		}
+		return p.Violation("K6", e, "%s does not resend its unanswered %s to %s, which is due between %v and %v after message %d",
+			m.Name(e.Node), e.Type, m.Name(to), d.Earliest, d.Latest, len(q.ids)).Given(handshakeSettings)
+	}
+	p.Expect(&q.retry, d)
+	return nil
+}

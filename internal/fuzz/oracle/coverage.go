@@ -1,0 +1,113 @@
+package oracle
+
+import (
+	"cmp"
+
+	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/internal/results/logline"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// HasEvent reports whether the run has an event of a kind.
+func HasEvent(c *Case, k trace.Kind) bool { return c.index().Has(record.Kinds(k)) }
+
+// EachHappening calls visit, in order, for each event that concerns a node and one of its peers.
+func EachHappening(c *Case, visit func(e *trace.Event, h Happening, peer sim.NodeID)) {
+	r := c.record
+	for i, b := range r.Index.About(record.EveryKind&^record.Kinds(trace.EnvelopeTransmitted, trace.EnvelopeForwarded, trace.EnvelopeDropped) | record.Rejections) {
+		if b.Node < 0 || !r.Honest(b.Node) {
+			continue
+		}
+		e := &r.Events[i]
+		if h, peer := happeningOf(e); peer >= 0 && peer != e.Node {
+			visit(e, h, peer)
+		}
+	}
+}
+
+// Happening is an event between a node and a peer, without its time and contents.
+type Happening struct {
+	kind trace.Kind
+	what string // message type or reason
+}
+
+// happeningOf classifies an event and returns the peer that it concerns, or NoNode if there is none.
+func happeningOf(e *trace.Event) (Happening, sim.NodeID) {
+	if to, ok := record.Says(e); ok {
+		return Happening{e.Kind, e.Type}, to
+	}
+	switch from, ok := record.Heard(e); {
+	case ok:
+		return Happening{e.Kind, e.Type}, from
+	case e.Kind == trace.EnvelopeDropped && e.Reason.ByHandler():
+		return Happening{e.Kind, e.Reason.String()}, e.Origin
+	case e.Kind.OfEnvelope():
+		return Happening{}, sim.NoNode
+	}
+	return Happening{e.Kind, cmp.Or(e.Why, e.By, e.State)}, e.Peer
+}
+
+// isCustomEvent excludes log lines, so that adding one does not change where faults are aimed.
+func isCustomEvent(e *trace.Event) bool { return e.Kind == trace.ProgramEvent && !logline.Is(e) }
+
+// HasCustomEvent reports whether EachCustomEvent has anything to visit.
+func HasCustomEvent(c *Case) bool {
+	if !HasEvent(c, trace.ProgramEvent) {
+		return false
+	}
+	for i := range c.Events {
+		if isCustomEvent(&c.Events[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// EachCustomEvent is like EachHappening for the events that programs and Go nodes emit. The peer is
+// the sender of the last message that the node received, or the node itself if there was none.
+func EachCustomEvent(c *Case, visit func(e *trace.Event, h Happening, peer sim.NodeID)) {
+	senders := map[sim.NodeID]sim.NodeID{}
+	for i := range c.Events {
+		e := &c.Events[i]
+		if from, ok := record.Heard(e); ok {
+			senders[e.Node] = from
+		} else if isCustomEvent(e) {
+			peer, ok := senders[e.Node]
+			if !ok {
+				peer = e.Node
+			}
+			visit(e, Happening{e.Kind, e.What}, peer)
+		}
+	}
+}
+
+// maxLookahead bounds the events that Contest reads.
+const maxLookahead = 1000
+
+// Contest reports whether two peers compete for a node: a message from one caused the custom event
+// e, the node then sent something, and its next message came from another. It returns the times of
+// the node's last send and of that arrival.
+func Contest(c *Case, e *trace.Event) (sent, arrival clock.Time, ok bool) {
+	cause := c.record.Prompt(e)
+	if e.Kind != trace.ProgramEvent || cause == nil {
+		return 0, 0, false
+	}
+	first, ok := record.Heard(cause)
+	if !ok {
+		return 0, 0, false
+	}
+	sent = clock.Never
+	later := c.Events[cause.Seq:]
+	for i := range later[:min(len(later), maxLookahead)] {
+		if next := &later[i]; next.Node != e.Node {
+			continue
+		} else if _, sends := record.Says(next); sends {
+			sent = next.T
+		} else if second, receives := record.Heard(next); receives {
+			return sent, next.T, second != first && sent < next.T
+		}
+	}
+	return 0, 0, false
+}

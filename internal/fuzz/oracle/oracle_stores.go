@@ -1,0 +1,11 @@
+package oracle
+
+import "meshsim/internal/fuzz/oracle/storemodel"
+
+// stores compares each step of the nodes' stores with the reference model.
+func stores(c *Case) string {
+	if !c.Scenario.Routing.Stores() || !c.record.HasAllInputs() || c.record.Result == nil {
+		return ""
+	}
+	return c.report(storemodel.WithSearchCause(c.record, storemodel.Check(c.record, c.resolved().Faults, c.schedule().Changes)))
+}

@@ -1,0 +1,115 @@
+package oracle
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/internal/fuzz/oracle/rules"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// ruleOracles returns an oracle for each model of a built-in protocol.
+func ruleOracles() (all []Oracle) {
+	for _, r := range rules.All {
+		check := func(c *Case) string {
+			if !c.record.HasAllInputs() || c.record.Result == nil {
+				return ""
+			}
+			return c.report(r.Check(c.record))
+		}
+		all = append(all, Oracle{r.Name, r.Doc, check, BuiltInNodes, Cost{}})
+	}
+	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
+}
+
+// stepwise reports whether a built-in oracle checks only the events of the run itself.
+func (o Oracle) stepwise() bool { return !o.cost.Derives && !o.cost.Repeats && o.Name != metricsOracle }
+
+func stepwiseOracles() []Oracle {
+	return slices.DeleteFunc(Oracles(), func(o Oracle) bool { return !o.stepwise() })
+}
+
+// withFirstViolation appends a stepwise oracle's finding to the failure of a run that is stuck or violates
+// an invariant, since those show only a consequence.
+func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
+	if c.Result == nil || !f.isSymptom() {
+		return f
+	}
+	spins := c.Result.Stuck != "" && !c.record.Full
+	if c.record.Full {
+		c.recordBeginning()
+	}
+	ran := *c.record.Scenario
+	ran.Duration = min(ran.Duration, time.Duration(c.Result.SimNS))
+	if c.record.Scenario = &ran; spins {
+		ran.Duration += time.Microsecond // a timer that fires again and again misses the step that is due then, or just after
+	}
+	if !c.record.Full {
+		f.Detail += c.behindFailure(oracles)
+		f.Detail += joinLines(append([]string{""}, c.record.TakePanics()...))
+	}
+	return f
+}
+
+// behindFailure returns the first finding of a stepwise oracle, or else the diagnosis of the event that
+// violates an invariant.
+func (c *Case) behindFailure(oracles []Oracle) string {
+	for _, o := range stepwiseOracles() {
+		if !slices.ContainsFunc(oracles, func(enabled Oracle) bool { return enabled.Name == o.Name }) {
+			continue
+		}
+		if what := record.Diagnose(c.record, func() string { return o.Check(c) }); what != "" {
+			return "; in that run, " + what
+		}
+	}
+	for _, i := range c.Result.Invariants {
+		if i.Verdict == scenarios.Failed && i.FirstSeq > 0 && i.FirstSeq <= uint64(len(c.Events)) {
+			f := &record.Finding{Event: &c.Events[i.FirstSeq-1]}
+			lines := append([]string{""}, c.diagnose(f)...)
+			if f.Cause != "" {
+				lines = append(lines, "cause: "+f.Cause)
+			}
+			return joinLines(lines)
+		}
+	}
+	return ""
+}
+
+// diagnosedEvents is where a diagnosis cuts off a run, so that the run fits in a record.
+const diagnosedEvents = 200_000
+
+// recordBeginning replaces a record that has overflowed by a shorter one. That ends early in an endless loop.
+func (c *Case) recordBeginning() {
+	const loopEvents = 1000
+	r := record.New(c.Scenario, c.Mesh)
+	r.CutAfter = diagnosedEvents
+	inLoop := func() bool {
+		n := len(r.Events)
+		return r.Full || n > loopEvents && int64(r.Events[n-loopEvents].T) == c.Result.SimNS
+	}
+	if _, err := c.simulate(c.Scenario, r.Options(scenarios.Options{Stop: inLoop, OutcomeOnly: true})); err == nil {
+		r.Result, c.record, c.Events = c.Result, r, r.Events
+	}
+}
+
+// report describes a finding about the case's run, and records its event as evidence. The first line
+// is a summary. It returns "" for nil.
+func (c *Case) report(f *record.Finding) string {
+	if f == nil {
+		return ""
+	}
+	c.setEvidence(c.Scenario, f.Event)
+	diagnosis := c.diagnose(f)
+	return joinLines(slices.Concat([]string{f.What}, diagnosis, c.record.Details(f), c.record.TakePanics()))
+}
+
+// joinLines escapes the control characters that a scenario or a program may have put in the lines.
+func joinLines(lines []string) string {
+	for i, line := range lines {
+		lines[i] = schema.OneLine(line)
+	}
+	return strings.Join(lines, "\n")
+}

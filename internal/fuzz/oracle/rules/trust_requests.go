@@ -1,0 +1,145 @@
+package rules
+
+import (
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// maxRequests is the number of unanswered requests that a node keeps for each peer.
+const maxRequests = 256
+
+// trustRequest is a proposal, question, introduction or warning that awaits an answer.
+type trustRequest struct {
+	rule  string
+	first *trustStep
+	poll  *factPoll // nil unless it is a question
+	ids   []string  // of its tries
+	retry *trustTimer
+
+	dueBy    clock.Time // when that timer is due at the latest, even if the node is paused then
+	backsOff bool       // the next try begins a new round, and so follows a second timer
+}
+
+// active reports whether the node still retries a request, or waits for the answer to its last try.
+func (r *trustRequest) active() bool { return r.retry.isPending() && (r.poll == nil || !r.poll.closed) }
+
+// lapses reports whether the log leaves open that the node has given up on a request. That happens only if
+// the first try is also the last, since its timer is then one of several that the step sets.
+func (m *trustModel) lapses(r *trustRequest) bool { return m.lastTry(r) && r.retry.mayHaveFired }
+
+func (m *trustModel) lastTry(r *trustRequest) bool {
+	return int64(len(r.ids)) == m.Scenario.Handshake.Tries*m.Scenario.Handshake.Rounds
+}
+
+// request expects a new request, and its retries.
+func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *factPoll, grounds ...*trace.Event) *trustStep {
+	if len(to.requests) == maxRequests {
+		m.n.inDoubt = m.n.inDoubt || slices.ContainsFunc(to.requests, m.lapses)
+		if to.requests[0].active() {
+			m.expect("T16", trustMove{act: actEvict, peer: to.id, detail: trace.EvictedRequests}, to.requests[0].first.event)
+		}
+		m.forget(to, to.requests[0])
+	}
+	s := m.expect(rule, want, grounds...)
+	if s != nil {
+		r := &trustRequest{rule: rule, first: s, poll: q}
+		to.requests = append(to.requests, r)
+		m.recordTry(to, r, s)
+	}
+	return s
+}
+
+// checkOwnProposal handles a proposal of the node's application.
+func (m *trustModel) checkOwnProposal(s *trustStep) {
+	if p := m.peer(s.peer); p.level == trust.Blocked || m.nonces[s.said.Request] != nil {
+		m.forbid(s)
+	} else {
+		m.checkProposal(s)
+		m.request("K6", p, s.trustMove, nil)
+	}
+}
+
+// nextRequest returns the next step or, if that evicts a request, the step for which it makes room.
+func (m *trustModel) nextRequest() *trustStep {
+	unread := m.unread[m.n.Node()]
+	for i := range unread {
+		if s := &unread[i]; s.act != actEvict || s.detail != trace.EvictedRequests {
+			if s.logged == nil && s.event.T == m.Now() {
+				return s
+			}
+			break
+		}
+	}
+	return &unread[0]
+}
+
+// recordTry records one try of a request, and expects the next. After the last one, the node gives up.
+func (m *trustModel) recordTry(to *trustPeer, r *trustRequest, s *trustStep) {
+	c, before := &m.Scenario.Handshake, int64(len(r.ids))
+	r.ids = append(r.ids, s.said.ID)
+	wait := c.Retry << (before % c.Tries)
+	jitter := jitterOf(wait, c.Jitter)
+	r.dueBy, r.backsOff = m.clock.After(m.Now(), wait+jitter), (before+1)%c.Tries == 0 && !m.lastTry(r)
+	due := record.Window{Earliest: m.clock.After(m.Now(), wait-jitter), Latest: m.Unpaused(to.Node(), r.dueBy)}
+	if pause := c.Backoff << (before / c.Tries); r.backsOff {
+		due = m.Fires(to.Node(), due, pause, jitterOf(pause, c.Jitter))
+	}
+	r.retry.cancel()
+	r.retry = m.setTimerWithin(retryTimer, due, func() {
+		switch {
+		case m.n.inDoubt, r.poll != nil && r.poll.closed:
+		case m.lastTry(r):
+			m.forget(to, r)
+			delete(to.told, notice{s.subject, s.act}) // it may be sent again
+		default:
+			m.fail(to, r.rule, s.event, "%s does not retry to %s; try %d is due between %v and %v",
+				m.Name(to.Node()), m.words(s.trustMove), len(r.ids)+1, due.Earliest, due.Latest).
+				Given("handshake.retry handshake.tries handshake.backoff handshake.rounds").Since(r.first.event)
+		}
+	})
+	r.retry.alone = before > 0 && m.lastTry(r)
+}
+
+// retriedBy returns the request that a step repeats, if its timer is due and may be the current one.
+func (m *trustModel) retriedBy(s *trustStep) *trustRequest {
+	for _, r := range m.peer(s.peer).requests {
+		if r.first.trustMove != s.trustMove || !r.active() || !m.isDue(r.retry) || m.lastTry(r) || !sameRequest(r.first.said, s.said) {
+			continue
+		}
+		timer := m.step
+		if r.backsOff {
+			timer = m.setterOf(m.n.Node(), timer)
+		}
+		if timer != nil && timer.SetIn == r.retry.setIn {
+			return r
+		}
+	}
+	return nil
+}
+
+func sameRequest(a, b *cipText) bool {
+	return a.Request == b.Request && a.Hops == b.Hops && a.Expires == b.Expires && a.holds == b.holds && a.version == b.version &&
+		(a.relayed == nil || a.relayed.ID == b.relayed.ID)
+}
+
+// answered ends the request that a message answers, and returns its poll, if any.
+func (m *trustModel) answered(from *trustPeer, said *cipText) *factPoll {
+	for _, r := range from.requests {
+		if slices.Contains(r.ids, said.InReplyTo) {
+			m.n.inDoubt = m.n.inDoubt || r.first.act != actPropose && m.lapses(r) && (r.poll == nil || !r.poll.closed)
+			from.Note(m.input)
+			m.forget(from, r)
+			return r.poll
+		}
+	}
+	return nil
+}
+
+func (m *trustModel) forget(p *trustPeer, r *trustRequest) {
+	r.retry.cancel()
+	p.requests = slices.DeleteFunc(p.requests, func(other *trustRequest) bool { return other == r })
+}

@@ -1,0 +1,168 @@
+package isolate
+
+import (
+	"encoding/gob"
+	"errors"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"sync/atomic"
+
+	"meshsim/internal/hosting/hostrun"
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
+func InChild() bool { return wanted != "" }
+
+// ballastBytes delay the garbage collector. With more, a short run spends the gain on touching new pages.
+const ballastBytes = 16 << 20
+
+// gcPercent replaces the default of GOGC. Each collection scans the stacks of all hosts, and there may be thousands.
+const gcPercent, defaultGCPercent = 200, 100
+
+// Serve runs the hosts of one run, if this process was started with the key, and reports whether it did. The
+// process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
+// the test in which the hosts run has failed.
+func Serve(key string, o build.Options, failed func() bool) bool {
+	if key != wanted {
+		return false
+	}
+	defer runtime.KeepAlive(make([]byte, ballastBytes))
+	// An explicit GOGC=100 looks like the default, so it is replaced too.
+	if chosen := debug.SetGCPercent(gcPercent); chosen != defaultGCPercent {
+		debug.SetGCPercent(chosen)
+	}
+	requests := gob.NewDecoder(os.NewFile(requestFD, "requests"))
+	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
+	var run request
+	if requests.Decode(&run) != nil {
+		return true
+	}
+	go func() {
+		for omit := false; requests.Decode(&omit) == nil; {
+			r.answers <- omit
+		}
+		r.stopped.Store(true) // the parent's run has ended
+		close(r.answers)
+	}()
+	if err := r.run(run, o); err != nil {
+		r.send(message{Error: err.Error()})
+	}
+	<-r.answers // a test may look for leaked goroutines
+	return true
+}
+
+// recorder wraps the real hosts, and sends their actions to the parent.
+type recorder struct {
+	build.Hosts
+	failed     func() bool
+	testFailed bool
+	stopped    atomic.Bool
+
+	messages *gob.Encoder
+	answers  chan bool
+	steps    []step // not yet sent
+	size     int    // of their packets
+}
+
+func (r *recorder) run(run request, own build.Options) error {
+	if r.failed != nil && r.failed() {
+		return errors.New("the test fails there before this call; that process skips the test's earlier calls of meshtest")
+	}
+	o := build.Options{Hosts: r, WithoutFaults: run.WithoutFaults, Stop: r.stopped.Load, OutcomeOnly: true, NoDigest: true, OnNote: func(string) {}}
+	if run.NewChecks {
+		o.NewChecks = own.NewChecks
+	}
+	if run.NewPolicy {
+		o.NewPolicy = own.NewPolicy
+	}
+	if run.NewProtocols {
+		o.NewProtocols = own.NewProtocols
+	}
+	if run.NewNode {
+		o.NewNode = own.NewNode
+	}
+	if run.OnBlocked {
+		o.OnBlocked = func(build.BlockedGoroutine) {} // the recorder sees them
+	}
+	if run.Omits {
+		o.Omit = r.omit
+	}
+	s, err := scenarios.LoadBytes(run.Scenario, "run.toml", scenarios.WithNodes(o))
+	if err != nil {
+		return err
+	}
+	if r.send(message{}); run.Inspects {
+		defer r.flush()
+		_, err := s.Inspect(run.InspectAt, nil, o)
+		return err
+	}
+	result, err := s.Run(o)
+	if r.flush(); err != nil {
+		return err
+	}
+	var end message
+	for _, i := range result.Invariants {
+		if i.Violations > 0 {
+			end.Violated = append(end.Violated, i.Name)
+		}
+	}
+	r.send(end)
+	return nil
+}
+
+func (r *recorder) omit(m build.Message) bool {
+	r.flush()
+	r.send(message{Omit: &m})
+	return <-r.answers
+}
+
+func (r *recorder) send(m message) {
+	if r.messages.Encode(m) != nil {
+		r.stopped.Store(true)
+	}
+}
+
+func (r *recorder) flush() {
+	if len(r.steps) > 0 {
+		r.send(message{Steps: r.steps})
+		r.steps, r.size = r.steps[:0], 0
+	}
+}
+
+// NewHost implements build.Hosts.
+func (r *recorder) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
+	h := r.Hosts.NewHost(program, env, run).(*hostrun.Host)
+	h.Machine = recording{h.Machine, r, env.Self}
+	return h
+}
+
+type recording struct {
+	hostrun.Machine
+	recorder *recorder
+	node     sim.NodeID
+}
+
+// Steps are sent in batches, so that the parent wakes rarely.
+const batchSteps, batchBytes = 256, 32 << 10
+
+func (m recording) Handle(in hostrun.Input) []hostrun.Action {
+	r := m.recorder
+	actions := slices.Clone(m.Machine.Handle(in))
+	if r.failed != nil && !r.testFailed && in.Kind != hostrun.PowerOff && r.failed() {
+		r.testFailed = true
+		actions = append(actions, hostrun.Action{Kind: hostrun.Fail, Text: "the program failed its test; the test's log is printed separately"})
+	}
+	for _, a := range actions {
+		r.size += len(a.Data) + len(a.Text)
+	}
+	if r.steps = append(r.steps, step{summarize(m.node, in), actions}); len(r.steps) == batchSteps || r.size > batchBytes {
+		r.flush()
+	}
+	return actions
+}

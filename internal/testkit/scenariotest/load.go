@@ -1,0 +1,135 @@
+package scenariotest
+
+import (
+	"strings"
+	"testing/fstest"
+
+	"meshsim/netmodel/graph"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+	"meshsim/trace"
+	"meshsim/trace/analysis"
+)
+
+// TestingT is what testing.T, testing.B and rapid.T have in common.
+type TestingT interface {
+	Errorf(format string, args ...any)
+	FailNow()
+}
+
+func must[T any](t TestingT, v T, err error) T {
+	if h, ok := t.(interface{ Helper() }); ok {
+		h.Helper()
+	}
+	if err != nil {
+		t.Errorf("%v", err)
+		t.FailNow()
+	}
+	return v
+}
+
+// Files is a folder with these files: names and contents in turn.
+func Files(files ...string) fstest.MapFS {
+	fsys := fstest.MapFS{}
+	for i := 0; i < len(files); i += 2 {
+		fsys[files[i]] = &fstest.MapFile{Data: []byte(files[i+1])}
+	}
+	return fsys
+}
+
+// Parse reads a scenario of ten seconds. The text begins with its topology, in line 3 of
+// x.toml; files are names and contents in turn.
+func Parse(text string, files ...string) (*scenarios.Scenario, error) {
+	fsys := Files(files...)
+	fsys["x.toml"] = &fstest.MapFile{Data: []byte("version = 1\nduration = \"10s\"\n" + text)}
+	return scenarios.Load(fsys, "x.toml")
+}
+
+// MustParse is Parse of a valid scenario.
+func MustParse(t TestingT, text string, files ...string) *scenarios.Scenario {
+	s, err := Parse(text, files...)
+	return must(t, s, err)
+}
+
+// Mesh is the mesh of a scenario that Parse reads.
+func Mesh(t TestingT, text string, files ...string) *scenarios.Mesh {
+	m, err := MustParse(t, text, files...).Mesh()
+	return must(t, m, err)
+}
+
+// Graph is the mesh of a scenario, also as a graph.
+func Graph(t TestingT, s *scenarios.Scenario) (*scenarios.Mesh, *graph.Graph) {
+	m, err := s.Mesh()
+	must(t, m, err)
+	g, err := m.Graph()
+	return m, must(t, g, err)
+}
+
+// Arrows writes the links of a mesh as one line, such as "n0>n1 n1>n0".
+func Arrows(m *scenarios.Mesh) string {
+	var all []string
+	for _, l := range m.Links {
+		all = append(all, m.Nodes[l.From].ID+">"+m.Nodes[l.To].ID)
+	}
+	return strings.Join(all, " ")
+}
+
+// Warnings are those of a scenario, one a line.
+func Warnings(s *scenarios.Scenario) string {
+	var lines []string
+	for _, w := range s.Warnings() {
+		lines = append(lines, w.String())
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Load is a built-in scenario, or one of a file.
+func Load(t TestingT, name string, options ...scenarios.Option) *scenarios.Scenario {
+	s, err := scenarios.Load(nil, name, options...)
+	return must(t, s, err)
+}
+
+// Reread writes a scenario in its self-contained form, and loads that.
+func Reread(t TestingT, s *scenarios.Scenario, options ...scenarios.Option) *scenarios.Scenario {
+	whole, err := s.SelfContained()
+	text := must(t, whole, err).TOML()
+	again, err := scenarios.LoadBytes(text, "whole.toml", options...)
+	if err != nil {
+		t.Errorf("%v in:\n%s", err, text)
+		t.FailNow()
+	}
+	return again
+}
+
+// Run runs a scenario, which must keep all invariants, and check them.
+func Run(t TestingT, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+	result, err := s.Run(o)
+	must(t, result, err)
+	for _, i := range result.Invariants {
+		if i.Verdict != scenarios.Passed {
+			t.Errorf("%s: %s %s", i.Name, i.Verdict, i.Detail)
+			t.FailNow()
+		}
+	}
+	if result.Invariants[0].Evaluations == 0 {
+		t.Errorf("no invariant was checked")
+		t.FailNow()
+	}
+	return result
+}
+
+// Events runs a text with overrides and returns its result and all events.
+func Events(t TestingT, text string, set ...string) (*scenarios.Result, []trace.Event) {
+	s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(set...))
+	must(t, s, err)
+	record := &analysis.Recording{}
+	return Run(t, s, scenarios.Options{Sinks: []trace.Sink{record}}), record.Events
+}
+
+// World is the world of a scenario at time 0, for tests that run it in steps.
+func World(t TestingT, s *scenarios.Scenario, o scenarios.Options) *world.World {
+	w, err := run.World((*schema.Scenario)(s), o)
+	return must(t, w, err)
+}

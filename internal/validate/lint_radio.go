@@ -1,0 +1,166 @@
+package validate
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"meshsim/internal/core/strategy"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// maxBusy is the channel utilization above which collisions lose many frames.
+const maxBusy = 0.25
+
+// lintRadio warns about traffic and timers that don't fit the channel.
+func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
+	if b.Mesh.Radio == nil {
+		return
+	}
+	c := newChannel(b, demands)
+	if !slices.ContainsFunc(overloadMetrics, func(metric string) bool { return isIntended(b.Scenario, metric) }) {
+		c.warnBusy(r)
+	}
+	if b.Mesh.Radio.DutyCycle < sim.One && !isIntended(b.Scenario, "drops.duty_cycle") {
+		c.warnOversized(r, demands)
+	}
+	c.warnTimeouts(r, demands)
+}
+
+// overloadMetrics are the metrics on which an expectation marks a busy channel as intended.
+var overloadMetrics = []string{"radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full"}
+
+// UnlessIntended returns a warning with a hint on how to silence it, or nothing if an expectation on
+// one of the metrics shows that the scenario means it.
+func UnlessIntended(s *schema.Scenario, warning string, metrics ...string) []string {
+	if slices.ContainsFunc(metrics, func(metric string) bool { return isIntended(s, metric) }) {
+		return nil
+	}
+	return []string{warning + " " + intendedHint(metrics[0])}
+}
+
+// warnOversized warns about messages that the duty cycle never allows.
+func (c *channel) warnOversized(r *schema.Report, demands []build.Demand) {
+	duty := c.Mesh.Radio.DutyCycle
+	fraction := float64(duty) / float64(sim.One)
+	for _, d := range demands {
+		if air := c.air(d.Size); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.onAir) {
+			r.Warn("radio.duty_cycle", duty, "allows less air time per hour than the %s of one message of traffic %s, which is never sent %s",
+				roundUp(air), schema.Quote(c.Scenario.Traffic[d.Entry].Name), intendedHint("drops.duty_cycle"))
+			return
+		}
+	}
+}
+
+// peak returns the highest sum of the loads of simultaneous uses at any node. loads has them by use
+// and node; active lists the uses in the sum.
+func (c *channel) peak(loads [][]float64) (most float64, node int, active []int) {
+	var starts []schema.Duration
+	for _, u := range c.uses {
+		starts = append(starts, u.at)
+	}
+	slices.Sort(starts)
+	starts = slices.Compact(starts)
+	for i := 0; i < len(starts); i += 1 + len(starts)*len(c.uses)*len(c.out)/(16*surveyWork) {
+		sums, now := make([]float64, len(c.out)), []int(nil)
+		for k, u := range c.uses {
+			if u.at <= starts[i] && starts[i] < u.until {
+				now = append(now, k)
+				for n, load := range loads[k] {
+					sums[n] += load
+				}
+			}
+		}
+		if top := slices.Max(sums); top > most {
+			most, node, active = top, slices.Index(sums, top), now
+		}
+	}
+	return most, node, active
+}
+
+// warnBusy warns if the channel at a node is busier than maxBusy. Each use gets an equal part of the limit,
+// and those above their part get a warning with an interval that fits it.
+func (c *channel) warnBusy(r *schema.Report) {
+	const shown = 4
+	loads := make([][]float64, len(c.uses))
+	for k, u := range c.uses {
+		loads[k] = c.busy(u)
+	}
+	most, node, active := c.peak(loads)
+	if most <= maxBusy {
+		return
+	}
+	part := maxBusy / float64(len(active))
+	fitting := func(u *airUse) float64 { // the least interval, in seconds
+		seconds := u.interval.Seconds() * slices.Max(c.busy(u)) / part
+		if adverts := u.triggers; adverts != nil {
+			// With more frequent hellos, collisions and triggered advertisements feed each other.
+			seconds = max(seconds, adverts.interval.Seconds()*slices.Max(c.busy(adverts))/part/2)
+		}
+		return seconds
+	}
+	active = slices.DeleteFunc(active, func(k int) bool {
+		return slices.Max(loads[k]) <= part && fitting(c.uses[k]) <= c.uses[k].interval.Seconds()
+	})
+	for _, k := range active[:min(len(active), shown)] {
+		u, advice := c.uses[k], "send fewer messages"
+		if seconds := fitting(u); seconds > 0 && seconds < (8760*time.Hour).Seconds() {
+			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
+		}
+		r.Warn(u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
+			c.Mesh.Nodes[node].ID, percent(most), percent(maxBusy), advice, intendedHint("radio.busy.max"))
+	}
+}
+
+func percent(fraction float64) string {
+	if fraction >= 1 {
+		return fmt.Sprintf("%.0f %%", 100*fraction)
+	}
+	return fmt.Sprintf("%.3g %%", 100*fraction)
+}
+
+// roundUp formats a time, rounded up to two digits.
+func roundUp(seconds float64) string {
+	d, unit := schema.Duration(math.Ceil(seconds*1e9)), schema.Duration(1)
+	for d/unit >= 100 {
+		unit *= 10
+	}
+	return schema.FormatDuration((d + unit - 1) / unit * unit)
+}
+
+// warnTimeouts warns about timers that expire before a question and its answer have been sent.
+func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
+	s, size := c.Scenario, 0.0
+	if !slices.ContainsFunc(c.All(), c.onAir) {
+		return
+	}
+	for _, d := range demands {
+		size = max(size, d.Size)
+	}
+	hops, sessions := float64(max(c.hops, 1)), s.Session.Enabled
+	polls := schema.HasTraffic[schema.Facts](s) && s.Trust.Verify != "local"
+	for _, t := range []struct {
+		key     string
+		value   schema.Duration
+		applies bool
+		what    string
+		needs   float64
+	}{
+		{"handshake.retry", s.Handshake.Retry, build.Handshaking(s), "a handshake message and its answer", 2 * c.air(handshakeBytes)},
+		{"trust.verify_timeout", s.Trust.VerifyTimeout, polls, "a poll and its answer", c.air(pollBytes) + c.air(handshakeBytes)},
+		{"trust.timestamp_window", s.Trust.Window, c.Meets(), "a handshake message", c.air(handshakeBytes)},
+		{"session.heartbeat_timeout", s.Session.HeartbeatTimeout, sessions, "a heartbeat in each direction", 2 * hops * c.air(heartbeatBytes)},
+		{"session.reconnect_min", s.Session.ReconnectMin, sessions, "a connection request and its answer", 2 * hops * c.air(heartbeatBytes)},
+		{"session.rto_min", s.Session.RTOMin, sessions, "a segment and its acknowledgement", hops * (c.air(size+segmentBytes) + c.air(heartbeatBytes))},
+		{"routing.ack_timeout", s.Routing.AckWait(), strategy.Of(s.Routing.Strategy).Reads("routing.ack_timeout") && c.hops > 0, "a message and its acknowledgement", hops * (c.air(size) + c.air(routeAckBytes))},
+		{"store.retry", s.StoreSettings().Retry, strategy.Of(s.Routing.Strategy).Reads("store.retry"), "a request and the stored message", c.air(routeAckBytes) + c.air(size)},
+	} {
+		if t.applies && t.value.Seconds() < t.needs {
+			r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %q would leave time for back-offs and queues",
+				t.what, roundUp(t.needs), roundUp(2*t.needs))
+		}
+	}
+}

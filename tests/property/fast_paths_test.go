@@ -1,0 +1,148 @@
+package property_test
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/gen"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// causes is a sink that keeps what the digest leaves out of each event: its causes.
+type causes []uint64
+
+func (c *causes) Emit(e *trace.Event) {
+	*c = append(append(*c, e.Seq, e.Cause), e.Because...)
+}
+
+func (*causes) ReadsAnnotations() {}
+
+// A hop is recorded at once where no sink reads envelopes, and as two events where one
+// does. Both ways give the same digest, the same result, and the same events in a trace.
+func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	compare := func(t *rapid.T, s *scenarios.Scenario) {
+		var apart causes
+		want := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{&apart}})
+		together, got := recordBinary(t, s, scenarios.Options{})
+		want.WallNS, got.WallNS = 0, 0
+		require.Equal(t, want, got)
+		require.Equal(t, apart, together)
+	}
+	gen.Check(t, gen.Troubled, compare)
+	gen.Check(t, func(t *rapid.T) *scenarios.Scenario { return gen.Learning(t, "link_state", "distance_vector") }, compare)
+}
+
+// recordBinary runs a scenario with a binary trace, for which no sink reads the events, and
+// returns the causes that the trace gives. The reader checks the rest by the digest.
+func recordBinary(t require.TestingT, s *scenarios.Scenario, o scenarios.Options) (found causes, result *scenarios.Result) {
+	var file bytes.Buffer
+	o.Trace = func(names []string) (*trace.Writer, error) {
+		return trace.NewBinaryWriter(&file, names, trace.Header{}, trace.Filter{Level: trace.LevelAll})
+	}
+	result = scenariotest.Run(t, s, o)
+	r, err := trace.NewReader(&file)
+	require.NoError(t, err)
+	for {
+		e, err := r.Next()
+		if errors.Is(err, io.EOF) {
+			require.Empty(t, r.Warnings())
+			return found, result
+		}
+		require.NoError(t, err)
+		found.Emit(e)
+	}
+}
+
+// transparent is a node that only passes its inputs on. The world takes no short way with it.
+type transparent struct{ mesh.Node }
+
+// With every short way and a second core, a run has the result and the trace that it has without
+// any: when each input goes through Step, each id is looked up, and each event is recorded at once.
+func TestFastAndPlainWayGiveTheSameRun(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	for seed := range testsize.Pick[sim.Seed](4, 100) {
+		requireSameOnBothWays(t, campaign.Draw(seed))
+		requireSameOnBothWays(t, campaign.CloseUp(seed, 0))
+	}
+}
+
+// Copies of a flood share an envelope for a limited number of hops, and over equal latencies an
+// entry of the event queue while their paths leave room. Drawn meshes are too small to get beyond
+// these limits.
+func TestLongFloodIsTheSameOnBothWays(t *testing.T) {
+	t.Parallel()
+	for _, link := range []string{
+		`{ latency = { uniform = { min = "1ms", max = "2ms" } }, duplicate = "5%" }`,
+		`{ latency = "1.5ms", duplicate = "5%", loss = "5%", corrupt = "5%" }`,
+	} {
+		s, err := scenarios.LoadBytes([]byte(`version = 1
+duration = "200ms"
+topology = { kind = "grid", rows = 3, columns = 60 }
+link = `+link+`
+routing = { strategy = "flood", max_hops = 255 }
+traffic = [{ from = "n0", to = "n179", interval = "20ms" }, { from = "n179", to = "*", interval = "20ms" }]
+`), "ladder.toml")
+		require.NoError(t, err)
+		r := requireSameOnBothWays(t, s)
+		require.True(t, r.OK, r.Failure())
+		require.Positive(t, r.Metrics.Copies.InFlight, "the last audit sees shared copies")
+	}
+}
+
+func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+	t.Helper()
+	s.Expects = nil // some would need the record at once
+	var plain causes
+	want := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{&plain}, OnNote: func(string) {}, NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+		node, err := env.BuiltIn()
+		return transparent{node}, err
+	}})
+	fast, got := recordBinary(t, s, scenarios.Options{SecondCore: true})
+	want.WallNS, want.Code, want.Warnings = got.WallNS, got.Code, got.Warnings
+	for i, f := range got.Faults {
+		if w := &want.Faults[i]; f.Vacuous && w.Effect.Uncertain { // a custom node may heed what a router ignores
+			w.Vacuous, w.Effect.Uncertain = true, false
+		}
+	}
+	require.Equal(t, want, got, "%s of seed %d", s.Name, s.Seed)
+	require.True(t, slices.Equal(plain, fast), "causes in %s of seed %d", s.Name, s.Seed)
+	return got
+}
+
+// brokenDisk panics at the first write after the header of a trace.
+type brokenDisk struct{ writes int }
+
+func (d *brokenDisk) Write(b []byte) (int, error) {
+	if d.writes++; d.writes == 2 {
+		panic("planted")
+	}
+	return len(b), nil
+}
+
+func TestPanicOnTheSecondCoreIsACrash(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.Load(t, "long-tail")
+	s.Expects = nil
+	_, err := s.Run(scenarios.Options{SecondCore: true, Trace: func(names []string) (*trace.Writer, error) {
+		return trace.NewWriter(&brokenDisk{}, names, trace.Header{}, trace.Filter{Level: trace.LevelAll})
+	}})
+	var crash *scenarios.Crash
+	require.ErrorAs(t, err, &crash)
+	require.Contains(t, crash.Cause, "planted (on the second core")
+}

@@ -1,0 +1,170 @@
+package recount
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+type testCase struct {
+	name     string
+	scenario func() *scenarios.Scenario
+}
+
+// builtins reach what few generated scenarios do.
+var builtins = strings.Fields(`claim-partition decay equivocation false-citation forgetful-claims handshake-crash heartbeat
+	identity-override line-hop-limit overflow-block overloaded-peer override replay replay-framing slander sybils`)
+
+// The quick tests generate scenarios from these seeds, which together exercise every metric
+// that the written cases don't. If the generator changes, TestMetrics names the missing metrics.
+var (
+	quickDraws    = []int{3, 8, 9, 13}
+	quickCloseUps = []int{0, 1, 2, 3, 4, 8, 10, 11}
+)
+
+// In rareStates, n0 trusts both a node that claims a fact and one that denies it. n3 starts
+// late and has to sync, and is paused when the last record reaches it.
+const rareStates = `topology = { kind = "full", nodes = 5 }
+adversary = [{ nodes = "n4", behaviour = "blackhole" }]
+fault = [{ kind = "pause", nodes = "n3", at = "8s" }]
+handshake = { auto = "all" }
+node = [{ id = "n3", start = "3s" }]
+traffic = [{ kind = "reflections", from = "n0", arrivals = "periodic", interval = "9s" }]
+trust = { anchors = ["n0", "n1", "n2"] }
+knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2"] }] }
+action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
+
+// In refusals, n0 exceeds its rate limit, and has segments in flight when n1 closes their session.
+const refusals = `topology = { kind = "line", nodes = 2 }
+link = { latency = "100ms" }
+routing = { rate_limit = "15/s", rate_burst = 5 }
+session = { enabled = true }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "50ms", count = 40 }]
+action = [{ at = "1s", node = "n1", kind = "disconnect", peer = "n0" }]`
+
+// In cutOffPairs, a grayhole splits the honest nodes of a line.
+const cutOffPairs = `topology = { kind = "line", nodes = 5 }
+link = { latency = "90ms" }
+adversary = [{ nodes = "n2", behaviour = "grayhole", share = "50%" }]
+traffic = [{ to = "each", arrivals = "periodic", interval = "3300ms" }, { to = "*", rate = "0.2/s" }]
+`
+
+// In outvotedClaim, n1 claims a true fact, and all the peers that n0 trusts deny it.
+const outvotedClaim = `topology = { kind = "full", nodes = 5 }
+handshake = { auto = "all" }
+trust = { anchors = ["n0", "n2", "n3", "n4"] }
+knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2", "n3", "n4"] }] }
+action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
+
+// In honestBacklog, messages between honest nodes still wait for a slow link at the end.
+const honestBacklog = `topology = { kind = "line", nodes = 3 }
+link = { bandwidth = "8kbit/s" }
+adversary = [{ nodes = "n2", behaviour = "blackhole" }]
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", size = 1000 }]`
+
+// vectors has distance vectors, and messages of a protocol that no node runs.
+const vectors = `
+topology = { kind = "line", nodes = 3 }
+routing = { strategy = "distance_vector", hello_interval = "200ms" }
+traffic = [{ to = "each", type = "LIP_FETCH", interval = "1s" }]
+`
+
+func cases(t *testing.T) (all []testCase) {
+	add := func(name string, seed int, scenario func() *scenarios.Scenario) {
+		all = append(all, testCase{name, scenario},
+			testCase{name + "-unfinished", func() *scenarios.Scenario { return unfinished(scenario(), seed) }})
+	}
+	for i := range 130 {
+		if testsize.Full || slices.Contains(quickDraws, i) {
+			add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return campaign.Draw(sim.Seed(i)) })
+		}
+		if testsize.Full || slices.Contains(quickCloseUps, i) {
+			add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
+		}
+	}
+	for i, name := range builtins {
+		add(name, i, func() *scenarios.Scenario { return scenariotest.Load(t, name) })
+	}
+	add("evictions", 0, func() *scenarios.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
+	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
+	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
+	add("vectors", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, vectors) })
+	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
+	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(0, 25); seed++ {
+		if campaign.Draw(seed).Routing.Stores() {
+			add(fmt.Sprint("stores-", seed), found, func() *scenarios.Scenario { return campaign.Draw(seed) })
+			found++
+		}
+	}
+	for i, strategy := range scenariotest.StoreStrategies {
+		add(strategy, i, func() *scenarios.Scenario { return scenariotest.BusyFerry(t, strategy) })
+	}
+	for i, strategy := range []string{"flood", "managed_flood", "shortest_path", "distance_vector", "epidemic"} {
+		add("radio-"+strategy, i, func() *scenarios.Scenario {
+			return scenariotest.MustParse(t, busyAir+fmt.Sprintf("routing.strategy = %q", strategy))
+		})
+	}
+	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
+	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}, {"held-and-cut", heldAndCut}} {
+		all = append(all, testCase{c[0], func() *scenarios.Scenario { return scenariotest.MustParse(t, c[1]) }})
+	}
+	return append(all, testCase{"long-whitewash", func() *scenarios.Scenario {
+		return must(scenarios.Load(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
+	}})
+}
+
+// unfinished cuts a scenario short, and adds what leaves work open at either end of the
+// measurement: warm-up, drain, requests, deadlines, slow links and faults without an end.
+func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
+	random := rand.New(rand.NewPCG(uint64(seed), 0))
+	sometimes := func() bool { return random.IntN(3) == 0 }
+	percent := func(low, high int) schema.Duration {
+		return s.Duration / 100 * schema.Duration(low+random.IntN(high-low))
+	}
+	s = s.Clone()
+	s.Expects, s.Measure = nil, schema.Measure{}
+	if shorter := percent(30, 100); len(s.Mobility) == 0 { // moving nodes would lose the links that faults name
+		s.Duration = shorter
+	}
+	if sometimes() {
+		s.Measure.Warmup = percent(1, 60)
+	}
+	if sometimes() {
+		s.Measure.Drain = percent(1, 10)
+	}
+	s.Traffic = append(s.Traffic, schema.Traffic{
+		Name: "added", Kind: schema.Requests{Type: "ASK", ReplySize: 100}, From: schema.NodeSet{Random: 2}, Interval: percent(2, 6), Class: "added",
+		Arrivals: "poisson", Size: schema.Bytes(200),
+	})
+	if random.IntN(8) == 0 {
+		s.Traffic[len(s.Traffic)-1].To.How = schema.ToAll
+	}
+	for i := range s.Traffic {
+		if t := &s.Traffic[i]; t.Counts() && !sometimes() {
+			t.Class, t.Deadline = "added", schema.Duration(time.Millisecond<<random.IntN(9))
+		}
+	}
+	if sometimes() && s.Radio == nil {
+		s.Link.Bandwidth = schema.BitRate(8<<random.IntN(6)) * schema.KbitPerSecond
+	}
+	for _, kind := range []schema.FaultKind{
+		schema.Hold{Links: schema.LinkSet{schema.Drawn(1)}}, schema.Pause{Nodes: schema.NodeList{schema.Drawn(1)}},
+	} {
+		_, needsWire := kind.(schema.Hold) // the nodes of a field may never meet
+		if sometimes() && (!needsWire || slices.ContainsFunc(must(s.Mesh()).Links, func(l topology.MeshLink) bool { return !l.Radio })) {
+			s.Faults = append(s.Faults, schema.Fault{Name: "added-" + schema.KindName(kind), Kind: kind, At: percent(70, 100)})
+		}
+	}
+	return s
+}

@@ -1,0 +1,58 @@
+package repo_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/tools/go/packages"
+
+	"meshsim/internal/testkit/testsize"
+)
+
+// A type check takes a tenth of the time of a build, which compiles every dependency.
+func TestCommandCompilesForOtherPlatforms(t *testing.T) {
+	testsize.FullOnly(t)
+	for _, platform := range []string{"GOOS=windows", "GOARCH=386"} {
+		t.Run(platform, func(t *testing.T) {
+			loaded := loadPackages(t, []string{platform, "CGO_ENABLED=0"}, "./cmd/meshsim/...", "./scenarios/program/...")
+			packages.Visit(loaded, nil, func(pkg *packages.Package) {
+				if strings.HasPrefix(pkg.PkgPath, "meshsim/") {
+					require.Empty(t, pkg.Errors, pkg.ID)
+				}
+			})
+		})
+	}
+}
+
+// loadPackages type-checks packages and their tests, with additional environment variables.
+func loadPackages(t *testing.T, env []string, patterns ...string) []*packages.Package {
+	root, err := filepath.Abs(".")
+	require.NoError(t, err)
+	config := &packages.Config{Mode: packages.LoadAllSyntax, Tests: true, BuildFlags: []string{"-tags=full,planted"}, Fset: token.NewFileSet()}
+	config.Env = append(os.Environ(), env...)
+	config.ParseFile = func(fset *token.FileSet, name string, text []byte) (*ast.File, error) {
+		file, err := parser.ParseFile(fset, name, text, parser.ParseComments|parser.SkipObjectResolution)
+		if err == nil && !strings.HasPrefix(name, root) {
+			for _, decl := range file.Decls {
+				if f, ok := decl.(*ast.FuncDecl); ok {
+					f.Body = nil // checking the code of other modules would take most of the time
+				}
+			}
+		}
+		return file, err
+	}
+	loaded, err := packages.Load(config, patterns...)
+	require.NoError(t, err)
+	loaded = slices.DeleteFunc(loaded, func(pkg *packages.Package) bool { return strings.HasSuffix(pkg.ID, ".test") }) // generated
+	for _, pkg := range loaded {
+		require.Empty(t, pkg.Errors, pkg.ID)
+	}
+	return loaded
+}
