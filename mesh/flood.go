@@ -1,9 +1,6 @@
 package mesh
 
-import (
-	"meshsim/sim"
-	"meshsim/sim/planted"
-)
+import "meshsim/sim"
 
 // Flood forwards every envelope to all neighbours except the previous hop and blocked
 // ones. It ignores Hops: the duplicate check ends a flood.
@@ -16,15 +13,8 @@ type Flood struct {
 
 // Next implements ForwardingPolicy.
 func (f Flood) Next(v View, e *Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
-	neighbours := v.Neighbours()
-	if planted.Bug == planted.MapRange {
-		neighbours = planted.MapOrder(neighbours)
-	}
-	if planted.Bug == planted.FloodBack {
-		from = sim.NoNode
-	}
 	first := len(buf)
-	for _, n := range neighbours {
+	for _, n := range v.Neighbours() {
 		if n != from && !v.Blocked(n) {
 			buf = append(buf, n)
 		}

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // pathFinder computes a node's shortest paths from adverts.
@@ -112,9 +111,6 @@ func (f *pathFinder) reach(r reached) {
 
 // bothAdvertise reports whether the other end advertises an advertised link too.
 func bothAdvertise(base []advertEntry, a *advert, to sim.NodeID) bool {
-	if planted.Bug == planted.OneSided {
-		return true
-	}
 	back := base[to].advert
 	return back != nil && back.leadsTo(a.origin)
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // GilbertElliott is loss in bursts. The link is in a good or a bad state, may change it
@@ -47,9 +46,6 @@ type burstChain struct {
 func (c *burstChain) loses(g *GilbertElliott) bool {
 	draws := c.draws.Block(sim.Key{N: c.copies}, 0, 0)
 	c.copies++
-	if planted.Bug == planted.BurstChain {
-		g.R = g.P
-	}
 	if c.bad {
 		c.bad = !g.R.Hit(draws[0])
 	} else {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // HoldFault keeps copies handed to directed links until it ends. Nodes and routing do not
@@ -40,9 +39,6 @@ func (n *Network) dropHeld(sender sim.NodeID, yield func(Revision)) {
 
 // release marks the copies of an ended hold for Release.
 func (n *Network) release(id FaultID) {
-	if planted.Bug == planted.HoldLoses {
-		return
-	}
 	n.held = slices.DeleteFunc(n.held, func(k heldCopy) bool {
 		if k.fault == id {
 			n.released = append(n.released, k.ticket)

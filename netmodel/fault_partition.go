@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // Partition silently cuts all links between nodes of different groups. Nodes in no group
@@ -28,9 +27,6 @@ func (p Partition) affectedLinks(n *Network) ([]int32, error) {
 			}
 			group[id] = g + 1
 		}
-	}
-	if planted.Bug == planted.OneWay {
-		p.OneWay = false
 	}
 	var held []int32
 	for i := range n.links {

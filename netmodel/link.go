@@ -5,7 +5,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // Stats are the counters of a link. With unlimited bandwidth, a link is never busy and no
@@ -76,9 +75,6 @@ func newLink(seed sim.Seed, keys []string, s *LinkSpec, core *linkCore, bare *ba
 	if s.needsOptional() {
 		l.optional = newOptionalState(seed, path)
 	}
-	if planted.Bug == planted.LossPerMessage {
-		l.lossDraws = seed.Stream("loss")
-	}
 	return l
 }
 
@@ -139,7 +135,7 @@ func (l *link) carry(now clock.Time, size int64, key sim.Key, v *Verdict) {
 	if l.change != nil {
 		v.Blame = l.change.faultCauses()
 	}
-	if l.spec.MTU != 0 && (size > l.spec.MTU || planted.Bug == planted.MTU && size == l.spec.MTU) {
+	if l.spec.MTU != 0 && size > l.spec.MTU {
 		v.Fate = TooLarge
 		l.refuse()
 		return
@@ -237,9 +233,6 @@ func (l *link) sendQueued(now clock.Time, c *unsent, spare uint64, key sim.Key, 
 // propagate decides the loss, corruption and arrival of a copy after its transmission.
 // burst says whether burst loss takes it.
 func (l *link) propagate(end clock.Time, key sim.Key, copy uint32, burst bool, s *LinkSpec, f *flight) (Outcome, clock.Time) {
-	if planted.Bug == planted.DuplicateDraw {
-		copy = 0
-	}
 	fate := Arrives
 	switch {
 	case s.Loss != 0 && s.Loss.Hit(l.lossDraws.Draw(key, copy)):
@@ -261,9 +254,6 @@ func (l *link) propagate(end clock.Time, key sim.Key, copy uint32, burst bool, s
 	}
 	*f = flight{time.Duration(clock.Time(delay).Add(s.clog)), fate.Reaches()}
 	arrive := end.Add(f.delay)
-	if planted.Bug == planted.Overtakes && l.optional != nil {
-		l.optional.latestArrival -= clock.Time(time.Microsecond)
-	}
 	if l.optional != nil && s.FIFO {
 		arrive = l.keepOrder(arrive, f.reaches)
 	}

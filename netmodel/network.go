@@ -8,7 +8,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // Network holds the links of a run and their state. It is not safe for concurrent use.
@@ -191,9 +190,6 @@ func (n *Network) CutAt(from, to sim.NodeID) (Outcome, FaultID) {
 func (n *Network) cutAt(from, to sim.NodeID) (Outcome, FaultID) {
 	l := n.link(from, to)
 	fate, fault := l.cutByFault()
-	if planted.Bug == planted.LinkDownDelivers && fate == LinkDown {
-		fate = Arrives
-	}
 	if fate != Arrives {
 		l.drops++
 	}

@@ -5,7 +5,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // QueuePolicy decides which copies a link of limited bandwidth drops.
@@ -168,9 +167,6 @@ func (l *link) serve(now clock.Time, v *Verdict) bool {
 func (q *servedQueue) next(now clock.Time) queuedCopy {
 	if q.policy == CoDel {
 		return q.codelNext(now)
-	}
-	if planted.Bug == planted.DequeueOrder {
-		return q.waiting.remove(q.waiting.n - 1)
 	}
 	return q.waiting.remove(0)
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/sim/planted"
 )
 
 // Stalled is the bandwidth of a link that sends nothing. A bandwidth of 0 is unlimited.
@@ -22,9 +21,6 @@ type rate struct {
 }
 
 func rateOf(bits int64) rate {
-	if planted.Bug == planted.QueueRate && bits > 0 {
-		bits = max(1, bits-bits/50)
-	}
 	r := rate{bits: bits}
 	if bits > 0 && byteNS%bits == 0 {
 		r.perByte = byteNS / bits
@@ -79,7 +75,7 @@ func (r *rate) send(t, deadline clock.Time, left work, spare *uint64) (clock.Tim
 		capacity := product(speed, uint64(until-t))
 		if speed > 0 && !capacity.less(left) {
 			ns, rest := bits.Div64(left.hi, left.lo, speed)
-			if rest > 0 && planted.Bug != planted.SerialisationFloor {
+			if rest > 0 {
 				ns, *spare = ns+1, speed-rest
 			}
 			return t + clock.Time(ns), work{}

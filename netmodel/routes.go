@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // maxNextHops bounds the entries of the tables of next hops, of 4 bytes each. All tables of
@@ -148,9 +147,6 @@ func (r *routes) distance(from, to sim.NodeID) (latency time.Duration, hops int,
 func (n *Network) SetOff(nodes []sim.NodeID, off bool) {
 	r := n.routes
 	n.beginChange()
-	if planted.Bug == planted.RoutesKeepCrashed {
-		return
-	}
 	for _, id := range nodes {
 		if n.off[id] == off {
 			continue

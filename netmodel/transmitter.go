@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/sim/planted"
 )
 
 // Queue limits what may wait for a transmitter, besides the copy being sent. Copies that
@@ -39,9 +38,6 @@ func (q Queue) check() error {
 
 // room reports whether a copy of wire bytes may wait behind those that already do.
 func (q Queue) room(wire, copies, bytes int64) bool {
-	if planted.Bug == planted.QueueRoom {
-		copies--
-	}
 	switch q.unit {
 	case packets:
 		return copies < q.limit
@@ -83,9 +79,6 @@ func (t *transmitter) take(now clock.Time, wire int64) (start, end clock.Time, o
 		t.wait = time.Duration(clock.Time(t.wait).Add(w)) // saturates
 	} else {
 		t.spare = 0
-	}
-	if planted.Bug == planted.EarlyServe {
-		start = max(now, start.Add(-t.rate.finish(start, wire, new(uint64)).Sub(start)))
 	}
 	if t.rate.perByte != 0 && wire <= math.MaxInt64/byteNS { // at common rates, which saves a division
 		end = start.Add(time.Duration(wire * t.rate.perByte))

@@ -6,7 +6,6 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // offers is the holder's side of a contact, until the peer asks for a message.
@@ -86,9 +85,6 @@ func (x *exchange) stored(_ *mesh.Context, it *item) {
 				it.holders.add(t.index)
 			}
 		}
-	}
-	if planted.Bug == planted.NewcomerUnoffered {
-		return
 	}
 	for _, t := range x.contacts {
 		if t.offering && x.mayOffer(t, it) {

@@ -6,7 +6,6 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -132,9 +131,6 @@ func (x *exchange) serve(c *mesh.Context, t *contact, it *item) {
 	t.occupy(x.now, it.envelope.Size)
 	copies := it.givenIn(t) // if the peer asks again, it hasn't got them
 	if x.sprays && it.envelope.Destination != t.peer && copies == 0 {
-		if planted.Bug == planted.SprayRoundsUp {
-			it.copies += it.copies % 2
-		}
 		copies = it.copies / 2
 		it.gifts, t.splitting, t.splitAt = append(it.gifts, gift{t, copies}), it, t.free
 		x.setCopies(it, it.copies-copies, sim.NoNode)

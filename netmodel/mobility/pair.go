@@ -4,7 +4,6 @@ import (
 	"math"
 
 	"meshsim/clock"
-	"meshsim/sim/planted"
 )
 
 // piece is an interval in which two nodes both keep their speed and direction.
@@ -63,9 +62,6 @@ func (p piece) contact(r float64) (start, end clock.Time) {
 	a, b, cross := step.dot(step), p.from.dot(step), p.from.cross(step)
 	discriminant := float64(a*float64(r*r)) - float64(cross*cross)
 	if !inAtStart && !inAtEnd && (discriminant <= 0 || b >= 0 || -b >= a) {
-		return 0, 0
-	}
-	if planted.Bug == planted.PassingMissed && !inAtStart && !inAtEnd {
 		return 0, 0
 	}
 	root := math.Sqrt(max(discriminant, 0))

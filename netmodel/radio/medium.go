@@ -3,7 +3,6 @@ package radio
 import (
 	"meshsim/clock"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // Medium tracks the frames on the channel, and decides which of them collide. A frame is
@@ -26,9 +25,6 @@ type station struct {
 type span struct{ start, end clock.Time }
 
 func (s span) overlaps(o span) bool {
-	if planted.Bug == planted.ClosedIntervals {
-		return s.start <= o.end && o.start <= s.end
-	}
 	return s.start < o.end && o.start < s.end
 }
 
@@ -125,9 +121,6 @@ func (m *Medium) Commit(f *Frame) {
 			r.own = s.ownID
 		}
 		for _, h := range s.heard {
-			if planted.Bug == planted.CollidedSilent && h.reception.strongest.id != 0 {
-				continue
-			}
 			if h.overlaps(air) {
 				h.reception.strongest.raise(f.ID, r.Level)
 				r.earlier.raise(h.id, h.reception.Level)

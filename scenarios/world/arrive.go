@@ -3,7 +3,6 @@ package world
 import (
 	"meshsim/mesh"
 	"meshsim/netmodel"
-	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -74,9 +73,6 @@ func (w *World) relay(p *nodeState, e *event) {
 }
 
 func (w *World) discardDamaged(e *event) {
-	if planted.Bug == planted.CorruptSeen {
-		w.nodes[e.node].node.Step(w.engine.Now(), &mesh.Input{Kind: mesh.Arrive, Envelope: e.envelope, From: e.from}, new(mesh.Outbox))
-	}
 	w.net.Damaged(e.from, e.node)
 	w.dropAtReceiver(e, netmodel.Corrupted)
 }

@@ -4,7 +4,6 @@ import (
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 )
 
 // Pause stops nodes for a while, like a garbage collection or a suspended machine.
@@ -44,9 +43,6 @@ func (w *World) resume(id sim.NodeID) {
 	p := &w.nodes[id]
 	p.ready = p.up
 	t := p.faults
-	if planted.Bug == planted.PauseLoses {
-		t.deferred = t.deferred[:0]
-	}
 	for _, d := range t.deferred {
 		w.addCause(d.fault)
 		w.in, w.inputs.setIn = d.in, d.setIn

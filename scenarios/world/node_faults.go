@@ -9,7 +9,6 @@ import (
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -92,9 +91,6 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 		w.useNode(id)
 	}
 	switch {
-	case planted.Bug == planted.CrashedHandles && !p.up,
-		planted.Bug == planted.PauseSubmits && p.up && in.Kind == mesh.Submit:
-		return false
 	case !p.up:
 		w.discardInput(id, in, trace.NodeIsDown, p.crashCause(), cause)
 		return true

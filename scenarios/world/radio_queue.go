@@ -9,7 +9,6 @@ import (
 	"meshsim/netmodel"
 	"meshsim/netmodel/radio"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -48,9 +47,6 @@ func (o *outgoing) peer() sim.NodeID {
 
 // addresses reports whether a node that hears its frame gets a copy.
 func (o *outgoing) addresses(node sim.NodeID) bool {
-	if hops := o.envelope.Hops; planted.Bug == planted.PreviousHopDeaf && len(o.to) == 0 && len(hops) > 1 {
-		return node != hops[len(hops)-2]
-	}
 	if len(o.to) == 0 {
 		return true
 	}
@@ -137,9 +133,6 @@ func (w *World) backOff(o *outgoing) {
 	var wait time.Duration
 	if own := o.air.Offset != 0 || o.air.Window != 0; own || c.Access == radio.CSMA {
 		draw := t.backoff.Block(o.key, uint32(o.try), uint32(o.senses))[0]
-		if planted.Bug == planted.BackoffCounter {
-			draw = planted.Counted(draw)
-		}
 		if own {
 			wait = c.Wait(o.air.Offset, o.air.Window, o.senses, draw)
 		} else {
@@ -236,9 +229,6 @@ func (w *World) cancel(t *transceiver, id trace.EnvelopeID) {
 	for o := t.byID[id]; o != nil; o = o.sameID {
 		if trigger := w.current.causeOfActs(); trigger != 0 && trigger != o.cause {
 			w.event.Because = append(w.event.Because, trigger)
-		}
-		if planted.Bug == planted.CancelUndropped {
-			o.waits = false
 		}
 		w.withdraw(o, trace.Cancelled)
 	}

@@ -5,7 +5,6 @@ import (
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
-	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -135,12 +134,6 @@ func addHop(e *mesh.Envelope, to sim.NodeID, copy int32) {
 // dropOnLink records that a link lost the copy in w.event, which has the causes already.
 // at is the end of the link where it happened.
 func (w *World) dropOnLink(at, other sim.NodeID, fate netmodel.Outcome, copy int32, cause uint64) {
-	if planted.Bug == planted.LostDrop && fate == netmodel.QueueFull {
-		return
-	}
-	if planted.Bug == planted.DropReason && fate == netmodel.BurstLost {
-		fate = netmodel.Lost
-	}
 	w.event.Copy, w.event.Reason, w.event.Layer = copy, reasons[fate], trace.Wire
 	w.emitEnvelope(trace.EnvelopeDropped, at, other, cause)
 }

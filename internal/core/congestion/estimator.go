@@ -1,10 +1,6 @@
 package congestion
 
-import (
-	"time"
-
-	"meshsim/sim/planted"
-)
+import "time"
 
 // Limits bounds the retransmission time-out.
 type Limits struct {
@@ -40,12 +36,8 @@ func (e *Estimator) Sample(r time.Duration) {
 	if e.SRTT == 0 { // (2.2)
 		e.SRTT, e.RTTVar = r, r/2
 	} else { // (2.3): RTTVAR uses the old SRTT
-		old := e.SRTT
+		e.RTTVar += (max(r-e.SRTT, e.SRTT-r) - e.RTTVar) / weightVar
 		e.SRTT += (r - e.SRTT) / weightSRTT
-		if planted.Bug == planted.RttvarOrder {
-			old = e.SRTT
-		}
-		e.RTTVar += (max(r-old, old-r) - e.RTTVar) / weightVar
 	}
 	e.RTO = min(max(e.SRTT+e.Margin(), e.limits.Min), e.limits.Max)
 }
