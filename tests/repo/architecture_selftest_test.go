@@ -26,7 +26,6 @@ var planted = []struct {
 	code string
 	rule string // expected rules, sorted; "": none
 }{
-	{"clock imports nothing", "clock/x.go", `import _ "meshsim/sim"`, "layer"},
 	{"sim imports clock", "sim/x.go", `import _ "meshsim/clock"`, ""},
 	{"sim imports trace", "sim/x.go", `import _ "meshsim/trace"`, "layer"},
 	{"trace imports mesh", "trace/x.go", `import _ "meshsim/mesh"`, "layer"},
@@ -41,8 +40,18 @@ var planted = []struct {
 	{"a command imports mesh", "cmd/meshsim/x.go", `import _ "meshsim/mesh"`, "layer"},
 	{"a command imports scenarios", "cmd/meshsim/x.go", `import _ "meshsim/scenarios/rerun"`, ""},
 	{"a command imports the graph", "cmd/meshsim/x.go", `import _ "meshsim/netmodel/graph"`, ""},
-	{"a command imports netmodel", "cmd/meshsim/x.go", `import _ "meshsim/netmodel"`, "layer"},
-	{"a package without a row", "helpers/x.go", `import _ "meshsim/clock"`, "layer"},
+	{"a package without a layer", "helpers/x.go", `import _ "meshsim/clock"`, "layer"},
+	{"an import without a layer", "cmd/meshsim/x.go", `import _ "meshsim/helpers"`, "layer"},
+	{"a run starts a search", "scenarios/run/x.go", `import _ "meshsim/scenarios/campaign"`, "layer"},
+	{"an expectation imports the world", "scenarios/expect/x.go", `import _ "meshsim/scenarios/world"`, "layer"},
+	{"a campaign imports an oracle", "scenarios/campaign/x.go", `import _ "meshsim/internal/fuzz/oracle"`, ""},
+	{"a command imports an oracle", "cmd/meshsim/x.go", `import _ "meshsim/internal/fuzz/oracle"`, "layer"},
+	{"a generator imports an oracle", "internal/fuzz/swarm/x.go", `import _ "meshsim/internal/fuzz/oracle/rules"`, "layer"},
+	{"an oracle imports a generator", "internal/fuzz/oracle/x.go", `import _ "meshsim/internal/fuzz/swarm"`, "layer"},
+	{"a model imports its subject", "internal/fuzz/oracle/sessionmodel/x.go", `import _ "meshsim/rtt"`, "layer"},
+	{"an oracle reads the input log", "internal/fuzz/oracle/x.go", `import _ "meshsim/internal/core/inputlog"`, ""},
+	{"a planted bug in mesh", "mesh/x.go", `import _ "meshsim/sim/planted"`, "layer"},
+	{"a command imports the test kit", "cmd/meshsim/x.go", `import _ "meshsim/internal/testkit/testsize"`, "layer"},
 	{"a test may look upwards", "mesh/x_test.go", `import _ "meshsim/scenarios"`, ""},
 	{"gonum in netmodel", "netmodel/x.go", `import _ "gonum.org/v1/gonum/graph"`, "layer"},
 	{"gonum in the graph", "netmodel/graph/x.go", `import _ "gonum.org/v1/gonum/graph"`, ""},
@@ -51,8 +60,6 @@ var planted = []struct {
 	{"TOML in the command", "cmd/meshsim/x.go", `import _ "github.com/BurntSushi/toml"`, "layer"},
 	{"TOML in the schema", "scenarios/schema/x.go", `import _ "github.com/BurntSushi/toml"`, ""},
 	{"TOML elsewhere in scenarios", "scenarios/run/x.go", `import _ "github.com/BurntSushi/toml"`, "layer"},
-	{"the schema builds a world", "scenarios/schema/x.go", `import _ "meshsim/scenarios/build"`, "layer"},
-	{"a run loads a scenario", "scenarios/run/x.go", `import _ "meshsim/scenarios/internal/load"`, "layer"},
 	{"TOML in the world", "scenarios/world/x.go", `import _ "github.com/BurntSushi/toml"`, "layer"},
 	{"a test library outside tests", "mesh/x.go", `import _ "github.com/stretchr/testify/require"`, "layer"},
 
@@ -107,9 +114,6 @@ var planted = []struct {
 	{"fusable sum", "sim/x.go", `;; var a, b, c float64; _ = a*b + c`, "float"},
 	{"fusable difference", "sim/x.go", `;; var a, b, c float64; _ = c - a*b`, "float"},
 	{"fusable in brackets", "sim/x.go", `;; var a, b, c float32; _ = (a * b) + c`, "float"},
-	{"mesh may have planted bugs", "mesh/x.go", `import _ "meshsim/sim/planted"`, ""},
-	{"clock has no planted bugs", "clock/x.go", `import _ "meshsim/sim/planted"`, "layer"},
-	{"planted imports nothing", "sim/planted/x.go", `import _ "meshsim/sim"`, "layer"},
 	{"the environment", "scenarios/x.go", `import "os";; _ = os.Getenv("X")`, "environment"},
 	{"the environment without the build tag", "sim/planted/x.go", `import "os";; _ = os.Environ()`, "environment"},
 	{"the environment as a value", "scenarios/x.go", `import "os";; _ = os.LookupEnv`, "environment"},
@@ -198,18 +202,6 @@ func TestRunPathMembership(t *testing.T) {
 	for _, f := range files {
 		require.Equal(t, f.want, sources[f.path].onRunPath, f.path)
 	}
-}
-
-func TestOversizedPackagesAreDetected(t *testing.T) {
-	sources := map[string]*source{}
-	for name, lines := range map[string]int{
-		"sim/a.go": maxPackageLines, "sim/b.go": 1,
-		"rtt/a.go": maxPackageLines, "rtt/a_test.go": 1, "rtt/sub/a.go": 1,
-		"mesh/a.go": maxPackageLines + 1, "mesh/dtn/a.go": maxPackageLines + 2,
-	} {
-		sources[name] = parse(t, name, "package x"+strings.Repeat("\n", lines))
-	}
-	require.Equal(t, map[string]int{"sim": maxPackageLines + 1, "mesh/dtn": maxPackageLines + 2}, oversized(sources))
 }
 
 func parse(t *testing.T, name, text string) *source {

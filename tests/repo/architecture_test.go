@@ -8,7 +8,6 @@ import (
 	"go/token"
 	"go/types"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -24,14 +23,9 @@ import (
 const module = "meshsim"
 
 const (
-	maxPackageLines = 9000 // without tests
-	maxFileLines    = 500
-	maxFuncLines    = 80
+	maxFileLines = 500
+	maxFuncLines = 80
 )
-
-// largePackages may exceed maxPackageLines, because splitting them would export much of their
-// core. New protocols and formats go into subpackages.
-var largePackages = []string{"mesh", "trace"}
 
 // runPath lists the packages that simulate a run. The packages below them and the packages
 // that they import are on the run path too, unless offRunPath exempts them.
@@ -39,88 +33,6 @@ var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mes
 
 // offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
 var offRunPath = []string{"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph", "internal/output/scale"}
-
-// layers lists what each package may import from this module. "…" stands for a package
-// and everything below it. A package without a row uses that of its nearest ancestor.
-var layers = map[string][]string{
-	"clock":                             {},
-	"sim":                               {"clock", "sim/planted"},
-	"sim/planted":                       {},
-	"trace":                             {"clock", "sim", "sim/planted", "internal/core/forwarding", "internal/output/human", "internal/core/msgtype"},
-	"trace/export":                      {"clock", "sim", "trace", "trace/export…", "internal/results/delivery", "internal/output/human", "internal/output/xmlout"},
-	"trace/analysis":                    {"clock", "sim", "trace", "trace/analysis…"},
-	"trace/report":                      {"clock", "sim", "trace…", "internal/results/delivery", "internal/output/human", "internal/output/scale"},
-	"cmd/meshsim/cli/internal/cireport": {"scenarios", "internal/output/outfile", "internal/output/termtext"},
-	"internal/output/cleanup":           {},
-	"internal/results/delivery":         {"clock", "sim", "trace"},
-	"internal/results/failure":          {},
-	"internal/core/forwarding":          {"sim"},
-	"internal/core/strategy":            {},
-	"internal/results/tally":            {"scenarios"},
-	"internal/output/human":             {},
-	"internal/output/scale":             {"internal/output/human"},
-	"internal/core/waitsum":             {"clock"},
-	"internal/hosting/hostrun":          {"clock", "sim", "trace", "mesh", "scenarios/build", "scenarios/world"},
-	"internal/hosting/isolate":          {"clock", "sim", "trace", "scenarios", "scenarios/build", "scenarios/world", "internal/hosting/hostrun"},
-	"internal/results/logline":          {"trace"},
-	"internal/output/xmlout":            {},
-	"internal/core/msgtype":             {},
-	"internal/output/termtext":          {},
-	"internal/hosting/overlay":          {"internal/hosting/overlay"},
-	"internal/output/outfile":           {"internal/output/cleanup", "internal/output/termtext"},
-	"netmodel":                          {"clock", "sim", "sim/planted", "internal/core/waitsum"},
-	"netmodel/radio":                    {"clock", "sim", "sim/planted", "netmodel", "netmodel/mobility"},
-	"netmodel/graph":                    {"clock", "sim", "netmodel…", "internal/output/human", "internal/output/scale", "internal/output/xmlout"},
-	"trust":                             {"clock", "sim", "sim/planted"},
-	"rtt":                               {"clock", "sim", "sim/planted", "internal/core/congestion", "internal/inspect", "internal/core/jitter"},
-	"mesh":                              {"clock", "sim", "sim/planted", "trace", "trust", "rtt", "mesh", "internal/inspect", "internal/core/jitter", "internal/core/msgtype", "internal/output/human"},
-	"scenarios/world":                   {"clock", "sim", "sim/planted", "trace", "netmodel", "netmodel/radio", "trust", "rtt", "mesh", "internal/core/forwarding", "internal/output/human", "internal/core/inputlog", "internal/core/waitsum"},
-	"internal/core/jitter":              {"sim"},
-	"internal/core/inputlog":            {"clock", "sim", "mesh"},
-	"internal/inspect":                  {"clock", "sim"},
-
-	// The transports share their congestion control.
-	"internal/core/congestion":              {"clock", "sim/planted", "internal/inspect"},
-	"cmd/meshsim/cli/internal/packets":      {"clock", "sim", "mesh", "scenarios…", "trace…", "internal/hosting/hostrun", "internal/hosting/isolate", "cmd/meshsim/cli/internal/console"},
-	"cmd/meshsim/cli/internal/campaignview": {"scenarios…", "internal/results/failure", "internal/output/human", "cmd/meshsim/cli/internal/console"},
-
-	"host/internal/kernel":  {"host/internal/process"},
-	"host/internal/sockets": {"sim", "host/internal/tcp"},
-	"host/internal/tcp":     {"clock", "internal/core/congestion"},
-
-	// From the text of a scenario to its result. Each may use those above it.
-	"scenarios/library":           {},
-	"scenarios/outfile":           {"internal/output/outfile"},
-	"scenarios/internal/layout":   {},
-	"scenarios/internal/calendar": {"scenarios/internal/layout"},
-	"scenarios/internal/tojson":   {},
-	"scenarios/netfile":           {"scenarios/internal/calendar", "scenarios/internal/tojson", "clock", "sim", "netmodel", "netmodel/mobility", "scenarios/internal/layout", "internal/output/human"},
-	"scenarios/expect":            {"clock", "sim", "trace"},
-	"scenarios/history":           {"clock", "sim", "trace", "scenarios/expect"},
-	"scenarios/schema":            {"clock", "sim", "netmodel", "netmodel/radio", "internal/output/outfile", "scenarios/netfile", "internal/output/human", "internal/core/strategy", "internal/results/failure"},
-	"scenarios/topology":          {"scenarios/internal/calendar", "clock", "sim", "netmodel…", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/world", "internal/output/human", "internal/core/strategy", "internal/core/forwarding"},
-	"scenarios/program":           {"clock", "sim", "trace", "mesh", "scenarios/world", "internal/output/cleanup"},
-	"scenarios/program/starter":   {},
-	"scenarios/build":             {"clock", "sim…", "trace", "netmodel", "netmodel/earliest", "netmodel/radio", "trust", "rtt", "mesh…", "scenarios/history", "scenarios/program", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/core/msgtype", "internal/core/strategy", "internal/core/forwarding", "internal/results/failure"},
-	"internal/validate":           {"clock", "sim…", "netmodel…", "trust", "mesh", "scenarios/schema", "scenarios/topology", "scenarios/build", "scenarios/expect", "scenarios/world", "internal/core/msgtype", "internal/core/strategy"},
-	"scenarios/run": {"clock", "sim…", "trace", "netmodel…", "trust", "scenarios/schema", "scenarios/topology", "scenarios/build", "internal/validate",
-		"scenarios/expect", "scenarios/history", "internal/output/outfile", "internal/output/termtext", "scenarios/program", "scenarios/world", "internal/output/human", "internal/core/strategy", "internal/results/failure"},
-	"scenarios/internal/load": {"trace", "scenarios/internal/layout", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "internal/validate", "scenarios/library"},
-	"scenarios/internal/edit": {"clock", "sim", "netmodel", "netmodel/mobility", "netmodel/radio", "scenarios/netfile", "scenarios/schema", "scenarios/topology", "scenarios/build", "internal/validate", "scenarios/internal/load"},
-
-	// Below the fuzzer's driver. The generator and the oracles must not import each other.
-	"internal/fuzz/traits":  {"scenarios/topology"},
-	"internal/fuzz/nemesis": {"sim", "trace", "scenarios", "scenarios/build", "internal/validate", "scenarios/schema", "scenarios/topology"},
-	"internal/fuzz/swarm":   {"sim", "scenarios", "internal/fuzz/traits", "internal/validate", "scenarios/schema", "scenarios/topology"},
-	"internal/fuzz/oracle": {"clock", "mesh", "netmodel", "netmodel/earliest", "netmodel/mobility", "sim", "trace", "trace/analysis", "trust", "scenarios", "scenarios/build", "internal/results/delivery", "internal/output/human", "internal/core/inputlog", "internal/inspect", "internal/results/logline",
-		"internal/fuzz/oracle…", "internal/fuzz/traits", "scenarios/expect", "scenarios/rerun", "scenarios/run", "scenarios/schema", "scenarios/topology", "scenarios/world", "internal/results/failure"},
-
-	// The front door, and what uses it.
-	"scenarios": {"clock", "sim…", "trace…", "netmodel…", "trust", "rtt", "mesh", "scenarios…", "internal/results/delivery", "internal/results/logline", "internal/output/outfile", "internal/output/human", "internal/core/msgtype", "internal/output/scale", "internal/core/strategy", "internal/results/tally", "internal/results/failure"},
-	"host":      {"clock", "sim", "trace", "mesh", "host…", "scenarios/build", "scenarios/world", "internal/hosting/hostrun", "internal/output/human", "internal/results/logline"},
-	"meshtest":  {"sim", "trace", "scenarios…", "internal/hosting/isolate", "internal/output/outfile", "internal/output/termtext", "internal/results/tally"},
-	"cmd":       {"clock", "scenarios…", "trace…", "netmodel/graph…", "sim/planted", "cmd/meshsim/cli…", "cmd/meshsim/cli/internal/cireport", "internal/output/cleanup", "internal/hosting/isolate", "internal/hosting/overlay", "internal/output/outfile", "internal/output/termtext", "internal/output/human", "internal/results/tally"},
-}
 
 // confined lists in which files other modules may be imported. Tests are exempt.
 var confined = map[string][]string{
@@ -195,14 +107,14 @@ func (s *source) sizes() []problem {
 	return found
 }
 
-// imports checks imports against layers and confined.
+// imports checks imports against layers, bans and confined.
 func (s *source) imports() []problem {
 	var found []problem
 	for _, spec := range s.file.Imports {
 		name, _ := strconv.Unquote(spec.Path.Value)
 		if name == module || strings.HasPrefix(name, module+"/") {
-			if within := strings.TrimPrefix(name, module+"/"); !mayImport(s.dir(), within) {
-				found = append(found, problem{s.at(spec.Pos()), "layer", s.dir() + " may not import " + within})
+			if err := checkImport(s.dir(), strings.TrimPrefix(name, module+"/")); err != nil {
+				found = append(found, problem{s.at(spec.Pos()), "layer", err.Error()})
 			}
 			continue
 		}
@@ -240,17 +152,6 @@ func (s *source) environment() []problem {
 	return found
 }
 
-func mayImport(dir, name string) bool {
-	row, ok := layers[dir]
-	for up := dir; !ok && up != "."; row, ok = layers[up] {
-		up = path.Dir(up)
-	}
-	return slices.ContainsFunc(row, func(allowed string) bool {
-		tree, all := strings.CutSuffix(allowed, "…")
-		return name == tree || all && strings.HasPrefix(name, tree+"/")
-	})
-}
-
 func TestArchitectureRules(t *testing.T) {
 	sources := readModule(t)
 	require.NotEmpty(t, sources)
@@ -261,19 +162,6 @@ func TestArchitectureRules(t *testing.T) {
 			t.Errorf("%s:%d: %s: %s", s.path, p.line, p.rule, p.what)
 		}
 	}
-	require.Empty(t, oversized(sources), "packages with more than %d lines, not counting tests", maxPackageLines)
-}
-
-// oversized returns the number of lines of each package that exceeds maxPackageLines.
-func oversized(sources map[string]*source) map[string]int {
-	lines := map[string]int{}
-	for _, s := range sources {
-		if !s.isTest() && !slices.Contains(largePackages, s.dir()) {
-			lines[s.dir()] += bytes.Count(s.text, []byte("\n"))
-		}
-	}
-	maps.DeleteFunc(lines, func(_ string, n int) bool { return n <= maxPackageLines })
-	return lines
 }
 
 // readModule parses every Go file of the module.

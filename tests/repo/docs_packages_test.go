@@ -40,15 +40,7 @@ func TestPackagePage(t *testing.T) {
 		assert.NotEmpty(t, docs[dir], "%s needs a package comment", dir)
 		fmt.Fprintf(&page, "| `%s` | %s |\n", dir, new(doc.Package).Synopsis(docs[dir]))
 	}
-	page.WriteString("\n## Allowed imports\n\nEach line lists the packages that a package may import. " +
-		"An unlisted package follows the rule of its\nparent directory. `…` includes subpackages.\n\n")
-	for _, name := range slices.Sorted(maps.Keys(layers)) {
-		allowed := "none"
-		if len(layers[name]) > 0 {
-			allowed = "`" + strings.Join(layers[name], "` `") + "`"
-		}
-		fmt.Fprintf(&page, "- `%s`: %s\n", name, allowed)
-	}
+	page.WriteString("\n## Allowed imports\n\n" + importRules())
 	if *update {
 		require.NoError(t, os.WriteFile(file, []byte(page.String()), 0o666))
 	}
@@ -67,7 +59,7 @@ func TestPackagesSayWhetherUsersNeedThem(t *testing.T) {
 	}
 	require.NotEmpty(t, needed)
 	for dir, text := range packageDocs(t) {
-		if !strings.HasPrefix(text, "Package ") || slices.Contains(strings.Split(dir, "/"), "internal") {
+		if !strings.HasPrefix(text, "Package ") || strings.HasPrefix(dir, "tests/") || slices.Contains(strings.Split(dir, "/"), "internal") {
 			continue
 		}
 		first, _, _ := strings.Cut(text, "\n\n")
