@@ -87,12 +87,12 @@ func functions(files ...*ast.File) (list []*ast.FuncDecl) {
 	return list
 }
 
-// add adds a mutation of the code that the wraps span. Hooks of planted bugs are left alone, and
-// so are panics: they are there for mistakes.
+// add adds a mutation of the code that the wraps span. Panics are left alone, because
+// they are there for mistakes.
 func (m *mutator) add(kind, replacement string, wraps ...wrap) {
 	from := wraps[0].node.Pos()
 	old := m.between(from, wraps[len(wraps)-1].node.End())
-	if strings.Contains(old, "planted.") || strings.HasPrefix(old, "panic(") {
+	if strings.HasPrefix(old, "panic(") {
 		return
 	}
 	function := m.decl.Name.Name

@@ -2,5 +2,5 @@
 
 package planted
 
-// Hooks cost nothing because Bug is a constant. This line does not compile if it is not.
+// Without the tag, Bug is a constant. This line does not compile if it is not.
 const _ = Bug

@@ -3,7 +3,6 @@ package planted
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -14,13 +13,10 @@ import (
 
 var (
 	constant = regexp.MustCompile(`(?m)^\t([A-Z]\w*)$`)
-	hook     = regexp.MustCompile(`planted\.Bug [=!]= planted\.(\w+)`)
 	upper    = regexp.MustCompile(`([a-z])([A-Z])`)
 )
 
-// TestEveryBugHasOneHook: every constant has a row with its name, and every row has
-// exactly one hook, in the package that it names.
-func TestEveryBugHasOneHook(t *testing.T) {
+func TestEveryConstantHasARow(t *testing.T) {
 	text, err := os.ReadFile("planted.go")
 	require.NoError(t, err)
 	block, _, _ := strings.Cut(string(text), "\tcount\n")
@@ -29,25 +25,9 @@ func TestEveryBugHasOneHook(t *testing.T) {
 		names = append(names, strings.ToLower(upper.ReplaceAllString(m[1], "${1}_$2")))
 	}
 	require.Equal(t, names, Names())
-	hooks := map[string][]string{} // packages by bug
-	for _, dir := range []string{"sim", "trace", "netmodel", "netmodel/mobility", "netmodel/radio", "trust", "rtt", "internal/core/congestion", "mesh", "mesh/dtn", "scenarios/world"} {
-		files, err := filepath.Glob("../../" + dir + "/*.go")
-		require.NoError(t, err)
-		for _, file := range files {
-			text, err := os.ReadFile(file)
-			require.NoError(t, err)
-			for _, m := range hook.FindAllStringSubmatch(string(text), -1) {
-				name := strings.ToLower(upper.ReplaceAllString(m[1], "${1}_$2"))
-				hooks[name] = append(hooks[name], dir)
-			}
-		}
-	}
 	for _, r := range Rows() {
 		assert.NotEmpty(t, r.Doc, r.Name)
-		assert.Equal(t, []string{r.Package}, hooks[r.Name], r.Name)
-		delete(hooks, r.Name)
 	}
-	assert.Empty(t, hooks, "hooks without a row")
 }
 
 func TestByName(t *testing.T) {

@@ -54,7 +54,7 @@ func plants(only string, runs, attempts int) error {
 	}
 	defer os.RemoveAll(dir)
 	h := &runner{program: filepath.Join(dir, "meshsim"), dir: dir, runs: runs, attempts: attempts}
-	build := exec.Command("go", "build", "-tags", "planted", "-o", h.program, "./cmd/meshsim")
+	build := exec.Command("go", "run", "./tests/planted", "build", "-o", h.program, "./cmd/meshsim")
 	if text, err := build.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s%w", text, err)
 	}
