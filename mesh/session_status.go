@@ -1,7 +1,6 @@
 package mesh
 
 import (
-	"meshsim/internal/inspect"
 	"meshsim/rtt"
 	"meshsim/sim"
 )
@@ -32,29 +31,4 @@ func (r *Router) Sessions() []SessionStatus {
 		return nil
 	}
 	return r.sessions.Looks()
-}
-
-// inspectable is a Router, or a node that embeds one.
-type inspectable interface{ inspectPeers() []inspect.Peer }
-
-func init() {
-	inspect.Peers = func(node any) []inspect.Peer {
-		if r, ok := node.(inspectable); ok {
-			return r.inspectPeers()
-		}
-		return nil
-	}
-}
-
-// inspectPeers returns the state of the node's sessions for a diagnosis.
-func (r *Router) inspectPeers() (peers []inspect.Peer) {
-	if r.sessions == nil {
-		return nil
-	}
-	for _, p := range r.sessions.peers {
-		if p.session != nil {
-			peers = append(peers, inspect.Peer{ID: p.id, Now: r.sessions.now, TimerDue: p.due, Session: inspect.SessionOf(p.session)})
-		}
-	}
-	return peers
 }

@@ -19,7 +19,8 @@
 // preserves the failure: a candidate that fails in another way is rejected.
 //
 // This package is the driver. It generates scenarios with internal/fuzz/swarm and faults with
-// internal/fuzz/nemesis, and checks runs with internal/oracle. It alone decides how much work each seed gets.
+// internal/fuzz/nemesis, and checks runs with internal/fuzz/oracle. It alone decides how much work
+// each seed gets.
 //
 // Two delivery failures count as the same failure only if their main drop reason matches. Otherwise
 // shrinking would end at one message in flight, which explains nothing.
@@ -51,17 +52,8 @@
 // compute when each timer is due, on the node's own clock and after any pause.
 //
 // A finding states the rule, the faulty step, the settings and earlier events behind the expectation, and
-// the recent history of the state. A wrong value or timer leaves no event, so fuzz and explain also repeat
-// the run and look inside the built-in nodes and the links. That never changes a verdict, but may add
-// these lines:
-//
-//   - "cause:" is the first step after which a real value differs from the model's, or the part of a
-//     path search that is wrong.
-//   - "timer:" is the timer that caused a wrong step, or lists the timers that were set for a missing one.
-//   - "restart:" says that the finding is about the first use of some state since its node restarted.
-//   - "first violation:" is an earlier finding of another rule.
-//   - "diagnosis panicked:" says that one of these searches panicked, in the faulty code or in a model.
-//     The finding still stands.
+// the recent history of the state. A wrong value or timer leaves no event, so the finding names the first
+// step that it affects.
 //
 // If a run is stuck or violates an invariant, its report includes the first finding of these oracles. The
 // command fuzz describes the seed's own run, whereas explain on the failure file describes the shrunk one.

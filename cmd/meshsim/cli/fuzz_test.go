@@ -81,8 +81,8 @@ func TestFuzzPrintsEvidenceButNoStack(t *testing.T) {
 		var out strings.Builder
 		a := &app{out: &out, err: &out}
 		require.NoError(t, a.reportFuzz(&campaign.Campaign{}, &campaign.Report{Runs: 1, Failed: 1, Signatures: []campaign.Failure{
-			{Signature: signature, Count: 1, Seeds: []uint64{5}, Detail: "summary\ncause: an earlier step", File: "x.fail.toml"},
+			{Signature: signature, Count: 1, Seeds: []uint64{5}, Detail: "summary\nearlier: a step", File: "x.fail.toml"},
 		}}))
-		assert.Equal(t, printed, strings.Contains(out.String(), "\n      cause: an earlier step\n      These events are from seed 5."), signature)
+		assert.Equal(t, printed, strings.Contains(out.String(), "\n      earlier: a step\n      These events are from seed 5."), signature)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/inspect"
 )
 
 // Window is the congestion window of RFC 9002, section 7: NewReno, in bytes.
@@ -85,12 +84,4 @@ func (e *Estimator) PersistentSpan() time.Duration {
 		return 0
 	}
 	return persistentThreshold * (e.SRTT + e.Margin())
-}
-
-// Inspect returns the window's state for a diagnosis.
-func (w *Window) Inspect() inspect.Window {
-	return inspect.Window{
-		Size: w.Size, Threshold: w.threshold, InFlight: w.InFlight, AckedBytes: w.ackedBytes,
-		RecoveryStart: w.recoveryStart, FirstLost: w.firstLost,
-	}
 }

@@ -27,10 +27,6 @@ func Named(signature Signature) (Oracle, bool) {
 // Explain describes the violation that an oracle found in a case, with the causal chain of the
 // event that it cited.
 func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun.Explanation, error) {
-	if c.options.Thorough && oracle.stepwise() { // a thorough examination leaves out the diagnosis
-		c.options.Thorough = false
-		found.Detail = oracle.Check(c)
-	}
 	x := &rerun.Explanation{
 		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
 		Answer:   slices.Insert(strings.Split(WithRootCause(c, found).Detail, "\n"), 1, "oracle: "+oracle.Doc+oracle.sections()),

@@ -40,7 +40,7 @@ func (c *Case) lostInput() *record.Finding {
 		return nil
 	}
 	due := c.record.Unpaused(first.Node, first.T)
-	return record.Violation("N1", first, "%s does not handle this %s event at %v", c.name(first.Node), first.Kind, due).DueAt(due)
+	return record.Violation("N1", first, "%s does not handle this %s event at %v", c.name(first.Node), first.Kind, due)
 }
 
 // inputKinds gives the input that an event stands for.

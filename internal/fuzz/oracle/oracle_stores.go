@@ -7,5 +7,5 @@ func stores(c *Case) string {
 	if !c.Scenario.Routing.Stores() || !c.record.HasAllInputs() || c.record.Result == nil {
 		return ""
 	}
-	return c.report(storemodel.WithSearchCause(c.record, storemodel.Check(c.record, c.resolved().Faults, c.schedule().Changes)))
+	return c.report(storemodel.Check(c.record, c.resolved().Faults, c.schedule().Changes))
 }

@@ -22,7 +22,7 @@ func tracks(c *Case) string {
 	}
 	added := c.addedLinks()
 	field := contactmodel.Field{
-		Run: c.record, Mesh: c.Mesh, End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed, Rule: "N17",
+		Mesh: c.Mesh, End: clock.Time(c.Scenario.Duration), Seed: c.Scenario.Seed, Rule: "N17",
 		Range: func(topology.Ends) float64 { return float64(k.Range) },
 		Exempt: func(l topology.Ends) bool {
 			return added[l] || c.Mesh.Nodes[l.From].Host != "" || c.Mesh.Nodes[l.To].Host != ""

@@ -1,6 +1,8 @@
 package oracle
 
 import (
+	"fmt"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -49,36 +51,40 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 	}
 	if !c.record.Full {
 		f.Detail += c.behindFailure(oracles)
-		f.Detail += joinLines(append([]string{""}, c.record.TakePanics()...))
 	}
 	return f
 }
 
-// behindFailure returns the first finding of a stepwise oracle, or else the diagnosis of the event that
-// violates an invariant.
+// behindFailure returns the first finding of a stepwise oracle, and a line for each one that panicked before it.
 func (c *Case) behindFailure(oracles []Oracle) string {
+	var panics string
 	for _, o := range stepwiseOracles() {
 		if !slices.ContainsFunc(oracles, func(enabled Oracle) bool { return enabled.Name == o.Name }) {
 			continue
 		}
-		if what := record.Diagnose(c.record, func() string { return o.Check(c) }); what != "" {
-			return "; in that run, " + what
+		what, err := c.checkFailedRun(o)
+		if err != nil {
+			panics += "\n" + schema.OneLine(err.Error())
+		} else if what != "" {
+			return "; in that run, " + what + panics
 		}
 	}
-	for _, i := range c.Result.Invariants {
-		if i.Verdict == scenarios.Failed && i.FirstSeq > 0 && i.FirstSeq <= uint64(len(c.Events)) {
-			f := &record.Finding{Event: &c.Events[i.FirstSeq-1]}
-			lines := append([]string{""}, c.diagnose(f)...)
-			if f.Cause != "" {
-				lines = append(lines, "cause: "+f.Cause)
-			}
-			return joinLines(lines)
-		}
-	}
-	return ""
+	return panics
 }
 
-// diagnosedEvents is where a diagnosis cuts off a run, so that the run fits in a record.
+// checkFailedRun checks a run that has already failed. A model may panic on events that no correct run has.
+// That is returned as an error, so that it doesn't replace the run's own failure.
+func (c *Case) checkFailedRun(o Oracle) (what string, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			crash := scenarios.Crash{Stack: debug.Stack()}
+			err = fmt.Errorf("the oracle %s panicked in %s: %v", o.Name, crash.Where(), p)
+		}
+	}()
+	return o.Check(c), nil
+}
+
+// diagnosedEvents is where the search for a first violation cuts off a run, so that the run fits in a record.
 const diagnosedEvents = 200_000
 
 // recordBeginning replaces a record that has overflowed by a shorter one. That ends early in an endless loop.
@@ -102,8 +108,7 @@ func (c *Case) report(f *record.Finding) string {
 		return ""
 	}
 	c.setEvidence(c.Scenario, f.Event)
-	diagnosis := c.diagnose(f)
-	return joinLines(slices.Concat([]string{f.What}, diagnosis, c.record.Details(f), c.record.TakePanics()))
+	return joinLines(append([]string{f.What}, c.record.Details(f)...))
 }
 
 // joinLines escapes the control characters that a scenario or a program may have put in the lines.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/results/failure"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
@@ -14,6 +15,33 @@ import (
 	"meshsim/sim"
 	"meshsim/trace"
 )
+
+// announcing returns a correct run in which n0 restarts at 2.6s.
+func announcing(t *testing.T) *tape {
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 1
+duration = "4s"
+topology = { kind = "full", nodes = 2 }
+handshake = { auto = "all" }
+registry = { announce_interval = "1s" }
+fault = [{ kind = "crash", nodes = ["n0"], at = "2.5s", until = "2.6s", lose = "nothing" }]`), "announcing.toml"))}
+	p.run()
+	return p
+}
+
+func (p *tape) asCase() *Case {
+	r := p.record()
+	return &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+}
+
+// The record lacks its mesh, so that a model panics.
+func TestStuckRunShowsAPanicOfAModel(t *testing.T) {
+	t.Parallel()
+	c := announcing(t).asCase()
+	c.record.Mesh = nil
+	f := c.withFirstViolation(NewFailure(failure.Identity{Kind: failure.Stuck}, "a loop"), []Oracle{named(t, "forwarding")})
+	assert.Equal(t, Signature("stuck"), f.Signature)
+	assert.Regexp(t, `^a loop\nthe oracle forwarding panicked in \S+, called by \S+: .*nil pointer dereference$`, f.Detail)
+}
 
 func TestViolatedInvariantNamesTheFaultyStepOfALink(t *testing.T) {
 	t.Parallel()
@@ -35,20 +63,19 @@ func TestStuckRunNamesAStepThatIsNearlyDue(t *testing.T) {
 	p.events = p.events[:due.Seq-1]
 	p.result.SimNS, p.result.Stuck = int64(due.T)-1, "a timer"
 	f := p.asCase().withFirstViolation(MainFailure(p.result, nil), []Oracle{named(t, "queues")})
-	assert.Regexp(t, `^a timer; in that run, n\d does not send RTT_HEARTBEAT.*\ntimer: `, f.Detail)
+	assert.Regexp(t, `^a timer; in that run, n\d does not send RTT_HEARTBEAT.*\nrule: `, f.Detail)
 }
 
-// The record has overflowed, and no oracle is asked.
+// The record has overflowed, so the oracles check the beginning of a second run.
 func TestViolatedInvariantIsDiagnosed(t *testing.T) {
 	t.Parallel()
 	p := announcing(t)
-	p.result.Invariants[0].Verdict, p.result.Invariants[0].FirstSeq = scenarios.Failed, p.find("envelope_sent node=n0 type=ANNOUNCE #4").Seq
 	c := p.asCase()
 	c.options.simulate = func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 		return must(s.With(scenarios.WithSet("registry.announce_interval=700ms"))).Run(o)
 	}
 	c.record.Full, c.Events = true, nil
-	assert.Regexp(t, `^broken\nfirst violation: n\d must announce itself again`, c.withFirstViolation(brokenInvariant("x", "broken"), nil).Detail)
+	assert.Regexp(t, `^broken; in that run, n\d must announce itself again`, c.withFirstViolation(brokenInvariant("x", "broken"), Oracles()).Detail)
 }
 
 // spinner is a protocol whose timer fires for ever, from some time after each start.

@@ -297,12 +297,12 @@ func (m *handshakeModel) omission(h *handshakeEnd, s *handshakeState) *finding {
 	}
 	node, peer := m.Name(h.Node()), m.Name(h.peer)
 	if len(s.owed) > 0 {
-		return h.Violation(s.cell.rule, s.cell.event, "%s does not %s %s %s", node, s.owed[0].what, peer, s.cell.text()).AsOmission()
+		return h.Violation(s.cell.rule, s.cell.event, "%s does not %s %s %s", node, s.owed[0].what, peer, s.cell.text())
 	}
 	fired := *s
 	fired.onTimer(m.timing(h.Node()))
 	return h.Violation(s.timerRule(), s.cell.event, "%s does not %s %s in state %v, although its timer is due %s",
-		node, fired.owed[0].what, peer, s, s.window()).Given(handshakeSettings).AsOmission()
+		node, fired.owed[0].what, peer, s, s.window()).Given(handshakeSettings)
 }
 
 func (c handshakeCell) text() string { return fmt.Sprintf("after %s in state %s", c.input, c.from) }

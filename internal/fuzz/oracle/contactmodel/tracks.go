@@ -24,7 +24,6 @@ var aroundChange = [...]time.Duration{4, time.Microsecond, time.Millisecond}
 
 // Field is a mesh whose nodes have tracks.
 type Field struct {
-	Run   *record.Run // receives the panics of diagnoses
 	Mesh  *topology.Mesh
 	Range func(topology.Ends) float64 // in micrometres
 	Slack float64                     // the fraction by which a range may be off
@@ -59,9 +58,7 @@ func (f Field) Check() *record.Finding {
 		}
 		for k, c := range contacts[link] {
 			if k > 0 && c.Start < contacts[link][k-1].End {
-				twice := record.Violation(f.Rule, nil, "the link %s → %s has two contacts at %v: the search has recorded one in several time windows or grid cells", f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, c.Start)
-				twice.Cause = record.Diagnose(f.Run, func() string { return f.cause(link, c.Start) })
-				return twice
+				return record.Violation(f.Rule, nil, "the link %s → %s has two contacts at %v: the search has recorded one in several time windows or grid cells", f.Mesh.Nodes[link.From].ID, f.Mesh.Nodes[link.To].ID, c.Start)
 			}
 			for _, d := range aroundChange {
 				times = append(times, c.Start-clock.Time(d), c.Start.Add(d), c.End-clock.Time(d), c.End.Add(d))
@@ -70,7 +67,6 @@ func (f Field) Check() *record.Finding {
 		for _, t := range times {
 			up := slices.ContainsFunc(contacts[link], func(c Contact) bool { return c.Start <= t && t < c.End })
 			if wrong := f.CheckState(link, t, up); wrong != nil {
-				wrong.Cause = record.Diagnose(f.Run, func() string { return f.cause(link, t) })
 				return wrong
 			}
 		}

@@ -60,10 +60,10 @@ const (
 )
 
 // String names the part of the scenario that a change follows from.
-func (c *Change) String() string { return fmt.Sprintf("%s at %v", c.Step(), c.At) }
+func (c *Change) String() string { return fmt.Sprintf("%s at %v", c.what(), c.At) }
 
-// Step is like String, without the time.
-func (c *Change) Step() string {
+// what is like String, without the time.
+func (c *Change) what() string {
 	f := c.fault
 	if f == nil {
 		f = c.Outages[0].Fault

@@ -3,6 +3,6 @@
 // to the instant at which the receiver handles it. Each event of a wire must be one that the model
 // predicts, and each one that it predicts must happen.
 //
-// The model is written from docs/spec/links.md. Its verdicts use none of netmodel's code, and only the
-// random streams and ratios of sim. Begin with Check in model.go. Cause traces a finding back to its origin.
+// The model is written from docs/spec/links.md. It uses none of netmodel's code, and only the
+// random streams and ratios of sim. Begin with Check in model.go.
 package linkmodel

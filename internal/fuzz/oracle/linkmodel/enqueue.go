@@ -9,6 +9,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle/faultmodel"
 	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -61,9 +62,7 @@ func (m *model) send(e *trace.Event) {
 
 // offer makes the checks of a link, in the order of docs/spec/links.md.
 func (m *model) offer(l *link, p packet) {
-	if m.serve(l, m.now-1); m.traces(l) {
-		m.sampler.step(m.now, fmt.Sprintf("a packet of %d bytes (#%d) is enqueued for %s", p.send.Size, p.event.Seq, m.Name(l.To)))
-	}
+	m.serve(l, m.now-1)
 	switch p.taken, p.settings = m.now, l.settings; {
 	case l.blocked != trace.NoReason:
 		m.expectDrop(l, &p, l.blocked, ruleOutage, func() string { return l.describe() })
@@ -119,7 +118,7 @@ func (m *model) enqueue(l *link, p *packet) {
 }
 
 func (m *model) describeUplink(l *link) string {
-	return fmt.Sprintf("the uplink of %s, %s, %s", m.Name(l.From), shown(reflect.ValueOf(m.Mesh.Nodes[l.From].Uplink)), l.uplink.describe(m.now))
+	return fmt.Sprintf("the uplink of %s, %s, %s", m.Name(l.From), schema.FormatValue(reflect.ValueOf(m.Mesh.Nodes[l.From].Uplink)), l.uplink.describe(m.now))
 }
 
 func (m *model) describeQueue(l *link, at clock.Time) string {
@@ -253,9 +252,6 @@ func (m *model) place(e *trace.Event, packets int32) {
 		if u.keeper = cmp.Or(u.keeper, l); l.lastSend < e.Seq {
 			l.queue.uncertain, u.links = true, append(u.links, l)
 		}
-	}
-	if l := m.traced; l != nil && l.From == e.Node && (u.packets > 0 || l.queue.uncertain) {
-		m.traced = nil // the model no longer knows what the link holds
 	}
 	if u.packets > 0 {
 		m.unplaced = append(m.unplaced, u)

@@ -31,7 +31,6 @@ func (m *model) fail(l *link, e *trace.Event, rule, basis, format string, args .
 		return
 	}
 	subject := m.linkName(l.MeshLink)
-	m.failed, m.failedAt = l, max(m.now, e.T)
 	m.found = record.Violation(rule, e, "%s %s", subject, fmt.Sprintf(format, args...)).Because(basis)
 	m.found.Subject, m.found.History = subject, m.history(l, e)
 }

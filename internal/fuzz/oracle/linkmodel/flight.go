@@ -112,7 +112,7 @@ func (c BurstChain) String() string {
 
 // transmit checks the events of a packet whose first transmitter starts on it at first.
 func (m *model) transmit(l *link, p *packet, s *transmission, first clock.Time) {
-	e, flights, traced := p.event, len(m.flights), m.traces(l)
+	e, flights := p.event, len(m.flights)
 	burst := l.burst.Loses(p.settings.keys.BurstLoss, func() *sim.Stream { return m.stream(l, burstStream) })
 	m.propagate(l, p, e, s, first, burst)
 	var twin *trace.Event
@@ -125,9 +125,7 @@ func (m *model) transmit(l *link, p *packet, s *transmission, first clock.Time) 
 		m.open[twin.Seq] = false
 		m.propagate(l, p, twin, s, first, false)
 	}
-	if s.flights = m.flights[flights:]; traced && (m.found == nil || m.found.Rule != ruleImpairment) { // a wrong draw needs no cause
-		m.sampler.take(e.Seq)
-	}
+	s.flights = m.flights[flights:]
 }
 
 // propagate checks the times and the loss of a packet or its duplicate.
@@ -224,11 +222,6 @@ func (f *flight) describe(s *transmission) string {
 
 // crash drops what a node has not fully sent.
 func (m *model) crash(e *trace.Event) {
-	if l := m.traced; l != nil && l.From == e.Node {
-		if m.serve(l, m.now-1); m.traces(l) {
-			m.sampler.step(m.now, fmt.Sprintf("%s crashes (#%d), which must empty its uplink and its links", m.Name(e.Node), e.Seq))
-		}
-	}
 	m.uplinks[e.Node].sent = nil
 	basis := func() string { return fmt.Sprintf("its sender goes down in event #%d", e.Seq) }
 	for i := range m.leaving[e.Node] {

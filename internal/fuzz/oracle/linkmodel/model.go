@@ -25,9 +25,8 @@ type Run struct {
 }
 
 // Check returns the first violation in a run, or nil.
-func Check(r Run) *record.Finding { return newModel(r).check() }
-
-func (m *model) check() *record.Finding {
+func Check(r Run) *record.Finding {
+	m := newModel(r)
 	changes := m.Schedule.Changes
 	for _, seq := range m.index() {
 		e := m.event(seq)
@@ -66,11 +65,6 @@ type model struct {
 	now   clock.Time
 	step  *trace.Event // the send, or the report of the change, that it is working on
 	found *record.Finding
-
-	// For Cause: the link and the time of the finding, and the link that is being sampled, if any.
-	failed, traced *link
-	failedAt       clock.Time
-	sampler        *sampler
 
 	wires     []link   // in order of sender and receiver
 	leaving   [][]link // the same, by sender

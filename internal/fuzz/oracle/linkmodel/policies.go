@@ -89,9 +89,7 @@ func (m *model) enqueueLate(l *link, p packet) {
 func (m *model) serve(l *link, until clock.Time) {
 	q, now := &l.queue, m.now
 	for len(q.waiting) > 0 && l.line.free() <= until && m.found == nil {
-		if m.now = l.line.free(); m.traces(l) {
-			m.sampler.step(m.now, "the queue is served")
-		}
+		m.now = l.line.free()
 		switch head := &q.waiting[0]; {
 		case q.excuses(head) && head.event.T <= m.now:
 			m.open[q.remove(0).event.Seq] = false

@@ -44,9 +44,6 @@ func (m *model) change(c *faultmodel.Change) {
 				continue
 			}
 			m.serve(l, c.At-1) // changes come first in their instant
-			if m.traces(l) {
-				m.sampler.step(c.At, c.Step())
-			}
 			if m.apply(l, o, c.Begins); l.blocked != trace.NoReason {
 				if m.leaveUplink(l) {
 					senders = append(senders, l.From)

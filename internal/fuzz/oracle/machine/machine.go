@@ -85,7 +85,6 @@ func (m *Machine) advance(t clock.Time) *record.Finding {
 			f = p.finding(p.since, "%s does not %s, which is due %s", m.run.Name(p.state.node), p.Action, p.window())
 		}
 		if f != nil {
-			f.Missed = &record.Missed{Since: p.since, Latest: p.Latest}
 			return f
 		}
 	}

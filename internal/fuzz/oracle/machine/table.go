@@ -27,7 +27,6 @@ type State struct {
 	node    sim.NodeID
 	table   string
 	key     any
-	entry   any // that embeds it
 	resets  int
 	history [record.HistoryLength]*trace.Event // the latest last
 }
@@ -55,7 +54,6 @@ func (s *State) Note(e *trace.Event) {
 func (s *State) Violation(rule string, e *trace.Event, format string, args ...any) *record.Finding {
 	f := record.Violation(rule, e, format, args...)
 	f.Subject = strings.TrimSpace(fmt.Sprintf("%s's %s %s", s.machine.run.Name(s.node), s.table, s.keyText(reflect.ValueOf(s.key))))
-	f.Model, _ = s.entry.(record.Comparable)
 	for _, past := range s.history {
 		if past != nil {
 			f.History = append(f.History, past)
@@ -121,7 +119,7 @@ func (t *Table[K, S]) Peek(node sim.NodeID, key K) *S {
 		entry = new(S)
 		t.entries[place[K]{node, key}], t.keys[node] = entry, append(t.keys[node], key)
 		s := stateOf(entry)
-		*s = State{machine: t.machine, node: node, table: t.name, key: key, entry: entry}
+		*s = State{machine: t.machine, node: node, table: t.name, key: key}
 		s.Note(t.started[node])
 		t.init(entry, key)
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle/watched"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -20,7 +19,6 @@ type Finding struct {
 	Rule  string       // an id in watched.Rules
 	Event *trace.Event // the faulty step or, if a step is missing, the event that made it due; may be nil
 	What  string
-	Cause string // an earlier step that left a wrong value in the node; see Probe
 
 	// The expectation rests on these scenario keys and earlier events.
 	Settings []string
@@ -31,24 +29,6 @@ type Finding struct {
 	// a subject, the report lists the events that precede Event at its node.
 	Subject string
 	History []*trace.Event
-
-	Omission bool       // a step is missing, and Event only made it due; Missed implies it
-	Missed   *Missed    // nil unless a deadline has passed
-	Model    Comparable // the subject in the model, or nil
-}
-
-// Missed is a deadline that passed without the step that an event made due.
-type Missed struct {
-	Since  *trace.Event
-	Latest clock.Time
-}
-
-// Time returns when the violation happened. The finding must have an event.
-func (f *Finding) Time() clock.Time {
-	if f.Missed != nil {
-		return f.Missed.Latest
-	}
-	return f.Event.T
 }
 
 // Violation returns a finding that e violates a rule.
@@ -78,20 +58,6 @@ func (f *Finding) Because(basis string) *Finding {
 	return f
 }
 
-// AsOmission marks the finding as an omission without a known deadline: its event only made the step due.
-func (f *Finding) AsOmission() *Finding {
-	f.Omission = true
-	return f
-}
-
-// DueAt marks the finding as an omission: its event made a step due at a time.
-func (f *Finding) DueAt(t clock.Time) *Finding {
-	if f.Event != nil {
-		f.Missed = &Missed{Since: f.Event, Latest: t}
-	}
-	return f
-}
-
 // Shared returns the finding of a model that serves several oracles, and runs the model only once.
 func (r *Run) Shared(model string, check func() *Finding) *Finding {
 	f, done := r.shared[model]
@@ -105,12 +71,9 @@ func (r *Run) Shared(model string, check func() *Finding) *Finding {
 	return f
 }
 
-// Details returns the lines that follow a finding's summary: the cause, the rule, the step, the basis of
+// Details returns the lines that follow a finding's summary: the rule, the step, the basis of
 // the expectation and the history.
 func (r *Run) Details(f *Finding) (lines []string) {
-	if f.Cause != "" {
-		lines = append(lines, "cause: "+f.Cause)
-	}
 	if rule := watched.Text(f.Rule); rule != "" {
 		lines = append(lines, "rule: "+rule)
 	}

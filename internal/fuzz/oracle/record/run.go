@@ -21,7 +21,7 @@ const maxEvents = 300_000
 // messages. It keeps nothing if the run has more than maxEvents events.
 type Run struct {
 	Scenario *scenarios.Scenario // with its defaults, and a shorter duration if the run ended early
-	Original *scenarios.Scenario // for repeating the run; random movements depend on the duration
+	Original *scenarios.Scenario // with its full duration, on which random choices may depend
 	Mesh     *scenarios.Mesh
 	Result   *scenarios.Result
 	analysis.Recording
@@ -48,7 +48,6 @@ type Run struct {
 
 	actions map[uint64]schema.ActionKind // by event number (see Obeyed); nil until first needed
 	shared  map[string]*Finding          // see Shared
-	panics  []string                     // see Diagnose
 }
 
 // effects holds a linked list of each event's direct effects, indexed by event number.

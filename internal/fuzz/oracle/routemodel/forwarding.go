@@ -360,9 +360,6 @@ func (m *forwardingModel) forwards(e *trace.Event) *finding {
 	if f == nil {
 		return nil
 	}
-	if m.paths != nil && unicast {
-		f.Cause = m.routeCause(e, e.Destination, "the route table is right, so the router goes wrong when it asks for the next hop or checks that it is usable")
-	}
 	return f.Given("routing.strategy").Since(next.basis)
 }
 

@@ -261,7 +261,7 @@ func (b *inbox) reportOverdue(in *input) {
 		name, rule = timerRules[in.timer].name, timerRules[in.timer].rule
 	}
 	const format = "%s does not handle %s, which is due at %v"
-	b.mistimed = record.Violation(rule, in.since, format, b.run.Name(b.node), name, in.at).DueAt(in.at)
+	b.mistimed = record.Violation(rule, in.since, format, b.run.Name(b.node), name, in.at)
 }
 
 // checkUnexpected notes a step that matches no input of the inbox, if it is a timer of the routing.

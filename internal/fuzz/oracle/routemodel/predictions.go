@@ -54,7 +54,7 @@ func (l *learner) missing() *finding {
 		return nil
 	}
 	s := &l.steps[0]
-	return l.violation(s.rule, s.since, nil, "does not %s at %v, although %s", l.stepText(s), l.now, s.why).DueAt(l.now)
+	return l.violation(s.rule, s.since, nil, "does not %s at %v, although %s", l.stepText(s), l.now, s.why)
 }
 
 // match compares an event with the next predicted step.

@@ -139,16 +139,11 @@ func (g *globalPaths) report(e *trace.Event) *finding {
 	}
 	was, now := &g.reported[e.Destination][e.Node], pathLabel{cost: time.Duration(e.Metric), next: e.Next}
 	if was.sameRoute(now) || !g.pending || g.change.T != e.T {
-		f := record.Violation("R8", e, "%s's route to %s is reported as changed, but it stays %s", g.Name(e.Node), g.Name(e.Destination), g.routeText(*was))
-		f.Cause = g.routeCause(e, e.Destination, misreported)
-		return f
+		return record.Violation("R8", e, "%s's route to %s is reported as changed, but it stays %s", g.Name(e.Node), g.Name(e.Destination), g.routeText(*was))
 	}
 	*was = now
 	return nil
 }
-
-// misreported is the cause of a wrong route_changed event if the route itself is right.
-const misreported = "the route table is right, so the comparison of the routes before and after the change, which yields route_changed, is wrong"
 
 // checkReports checks that the events of the last instant reported exactly the routes that changed.
 func (g *globalPaths) checkReports() *finding {
@@ -172,9 +167,7 @@ func (g *globalPaths) checkReports() *finding {
 			if got.cost == want.cost && slices.ContainsFunc(g.usable[from], func(l outLink) bool { return l.to == got.next && l.cost+routes[l.to].cost == want.cost }) {
 				rule = "R16"
 			}
-			f := record.Violation(rule, g.change, "after a change, the shortest path from %s to %s is reported as %s; expected: %s", g.Name(sim.NodeID(from)), g.Name(to), g.routeText(got), g.routeText(want))
-			f.Cause = g.routeCause(g.change, to, misreported)
-			return f
+			return record.Violation(rule, g.change, "after a change, the shortest path from %s to %s is reported as %s; expected: %s", g.Name(sim.NodeID(from)), g.Name(to), g.routeText(got), g.routeText(want))
 		}
 	}
 	return nil

@@ -222,7 +222,7 @@ func (m *trustModel) reportMissing(rule string, want trustMove, grounds ...*trac
 		}
 	}
 	m.fail(m.peer(want.peer), rule, append(grounds, m.n.up)[0], "%s does not %s at %v, although %s", m.Name(m.n.Node()), m.words(want), m.Now(),
-		cmp.Or(trustRules[rule].although, "it has accepted the proposal")).Given(trustRules[rule].settings).Since(grounds...).AsOmission()
+		cmp.Or(trustRules[rule].although, "it has accepted the proposal")).Given(trustRules[rule].settings).Since(grounds...)
 }
 
 // indexOf returns the position of a step that the current node takes before its next input and in this

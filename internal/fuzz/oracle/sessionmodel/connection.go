@@ -78,7 +78,6 @@ func (s *end) backOffReason() reason {
 // establish opens the session.
 func (s *end) establish(why reason) {
 	if s.established {
-		s.must("resume the session: all in flight is lost, and the path is forgotten")
 		s.resume()
 	}
 	s.opened = name{[2]sim.NodeID{s.Node(), s.peer}, [2]uint64{s.model.incarnation(s.Node()), s.theirs}, s.number}
@@ -149,7 +148,6 @@ func (s *end) supersede(word string, why reason) {
 
 // discard gives up all that belongs to the session's name and, if queued is set, its send queue.
 func (s *end) discard(queued bool, why reason) {
-	s.must("abandon the session and reset its sender and receiver, because %v", why)
 	for _, f := range s.sent[s.base:] {
 		if !f.more {
 			s.drop(f.offer, "lost", why)
@@ -260,7 +258,6 @@ func (s *end) accept(e *trace.Event, g *Segment) (trace.Reason, reason) {
 	case s.phase != open:
 		s.establish(because("S15", "the peer's %s opens or answers the current attempt", e.Type))
 	case opens && g.Attempt > s.peerAttempt:
-		s.must("resume the session, because the peer has closed it meanwhile")
 		s.resume()
 	}
 	s.heard, s.peerAttempt = s.now, g.Attempt

@@ -28,10 +28,6 @@ type end struct {
 	examination machine.Timer
 	examineAt   clock.Time
 
-	// These are set only if the model is sampling.
-	step   *sample  // the latest
-	duties []string // of the current step, since its last sample
-
 	// The steps that are predicted and not yet seen. A node records each kind in order.
 	notices, segments, deliveries, drops []step
 

@@ -168,6 +168,5 @@ func (s *end) examine() *finding {
 	if f := cmp.Or(s.fire(now, m.ClockAt(s.Node(), now)), s.missing(true)); f != nil || m.Result.Stuck != "" {
 		return f
 	}
-	return s.violation(because(rule, ""), s.cause, "%s does not handle the timer of its session with %s at %v", s.who(), s.whom(), s.now).
-		AsOmission()
+	return s.violation(because(rule, ""), s.cause, "%s does not handle the timer of its session with %s at %v", s.who(), s.whom(), s.now)
 }

@@ -1,7 +1,6 @@
 package sessionmodel
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -44,16 +43,7 @@ func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 		return nil
 	}
 	m := newModel(r, parse)
-	f := m.Replay(topics, nil, m.take)
-	if f == nil && r.Result.Stuck != "" { // a timer that spins may leave no event, so compare the states
-		if cause, spin := m.diagnose(); cause != "" || spin != "" {
-			return &finding{What: cmp.Or(spin, "a session's state goes wrong"), Cause: cause}
-		}
-	}
-	if f != nil && m.failed != nil {
-		f.Cause, _ = m.diagnose()
-	}
-	return f
+	return m.Replay(topics, nil, m.take)
 }
 
 var topics = record.RTTMessages | record.Rejections | record.Kinds(
@@ -67,10 +57,6 @@ type model struct {
 	config *schema.Session
 	mtu    int64 // 0 for no limit
 	parse  func(*trace.Event) *Segment
-	failed *end // the end that has a finding
-
-	sampling bool // for diagnose
-	samples  []*sample
 
 	nodes  []node
 	peers  *machine.Table[sim.NodeID, peerMemory]
@@ -210,9 +196,6 @@ func (m *model) pin(e *trace.Event) {
 func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 	s := m.ends.At(e.Node, peer)
 	f := s.take(e, g)
-	if m.sampling && f == nil {
-		s.sample(e)
-	}
 	s.watch()
 	return f
 }

@@ -275,7 +275,6 @@ func (s *end) acknowledge(g *Segment) {
 		s.restartTimeout("a new acknowledgement arrived")
 	}
 	if g.Ack > s.base && s.arrived < s.episode.first {
-		s.must("conclude that the segment which timed out was only late")
 		s.episode.replaced = nil
 	}
 	s.base = max(s.base, g.Ack)
@@ -301,7 +300,6 @@ func (s *end) overdue(f *flight) clock.Time {
 // detectLosses ends the timeouts that are answered, and declares overdue segments lost.
 func (s *end) detectLosses() {
 	if t := s.episode; t.first > 0 && s.arrived >= t.first {
-		s.must("end the timeouts, whose retransmission has arrived, and count the transmissions that they replaced (%d) as lost", len(t.replaced))
 		if n := len(t.replaced); n > 0 {
 			if s.shrink(s.now, t.replaced[0]); s.arrived >= t.last {
 				s.shrink(s.now, t.replaced[n-1])

@@ -42,7 +42,6 @@ var settings = map[string]string{
 }
 
 func (s *end) violation(why reason, e *trace.Event, format string, args ...any) *finding {
-	s.model.failed = s
 	f := s.Violation(why.rule, e, format, args...).Given(settings[why.rule]).Since(s.cause)
 	if !s.model.Steady(s.Node()) {
 		return f.Because("the summary gives times by the clock of the node's sessions, which starts at the true time and never runs backwards")
@@ -144,8 +143,7 @@ func (s *end) missing(deliveries bool) *finding {
 	for _, list := range []*[]step{&s.notices, &s.drops, &s.segments, &s.deliveries} {
 		if len(*list) > 0 && (deliveries || list != &s.deliveries) {
 			p := &(*list)[0]
-			return s.violation(p.reason, cmp.Or(p.cause, s.cause), "%s does not %s at %v, although %v", s.who(), s.describe(p), s.now, p.reason).
-				AsOmission()
+			return s.violation(p.reason, cmp.Or(p.cause, s.cause), "%s does not %s at %v, although %v", s.who(), s.describe(p), s.now, p.reason)
 		}
 	}
 	return nil

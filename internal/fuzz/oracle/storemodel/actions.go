@@ -41,7 +41,7 @@ func (n *node) checkOmission() {
 	if len(n.expected) > 0 {
 		s := &n.expected[0]
 		f := s.state.Violation(s.rule, s.since, "%s does not %s %s at %v", n.name(), s.verb, n.object(s, 0), n.now)
-		n.fail(f.Given(s.settings).DueAt(n.now))
+		n.fail(f.Given(s.settings))
 	}
 }
 

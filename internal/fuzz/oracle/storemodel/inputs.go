@@ -114,5 +114,5 @@ func (n *node) reportMissing(in *input) {
 	} else if in.kind != mesh.Timer {
 		what = "the change of its link to " + n.Name(in.peer)
 	}
-	n.fail(n.store.Violation(in.rule, in.since, "%s does not handle %s at %v", n.name(), what, n.now).DueAt(n.now))
+	n.fail(n.store.Violation(in.rule, in.since, "%s does not handle %s at %v", n.name(), what, n.now))
 }

@@ -69,7 +69,7 @@ func TestSilentTimerMustFireOnTime(t *testing.T) {
 				f := Check(r, nil, nil)
 				require.NotNil(t, f)
 				assert.Equal(t, ruleLifetime, f.Rule)
-				assert.Equal(t, clock.Time(c.due), f.Time())
+				assert.Contains(t, f.What, " at "+clock.Time(c.due).String())
 			})
 		}
 	}
