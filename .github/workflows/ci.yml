@@ -11,6 +11,9 @@ permissions:
 concurrency: # a group keeps one waiting run, so the nightly one has its own
   group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
+defaults:
+  run:
+    shell: bash # unlike the default shell, it sets pipefail
 jobs:
   gate:
     if: github.event_name != 'schedule'
@@ -24,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: "1.26.8" # .ci/speed was measured with it, and go.mod's is too old for examples/hosts
           cache-dependency-path: go.sum
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # it belongs to another user
       - run: bash .ci/run
