@@ -1,7 +1,7 @@
 // Package manifest runs what we give to users for their job engines: the GitHub action and
 // every example, each also as a second job that finds the files of the first. It checks the
-// licence notices of releases too. It is a module of its own, so that meshsim does not depend
-// on Kubernetes.
+// licence notices of releases and our own workflow too. It is a module of its own, so that
+// meshsim does not depend on Kubernetes.
 package manifest
 
 import (
