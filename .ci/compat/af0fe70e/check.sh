@@ -7,80 +7,8 @@
 # give the stored table, with any engine. In a case of ../corrections.tsv, digests and values differ, and
 # `replay` names the commit to use; exit statuses, keys, types and columns stay, and all files open.
 # Exit status: 0 all works, 1 something does not, 2 this can't be checked. Needs jq and python3.
-set -uo pipefail
-: "${MESHSIM:?usage: MESHSIM=/path/to/meshsim check.sh}"
-for tool in jq python3; do command -v $tool >/dev/null || { echo "$tool is missing" >&2; exit 2; }; done
-m=$(realpath "$MESHSIM") || exit 2
-unset "${!MESHSIM@}"
-export LC_ALL=C MESHSIM_WORKERS=1
-here=$(cd "$(dirname "$0")" && pwd)
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-cp -r "$here/stored" "$tmp/stored" && chmod -R u+w "$tmp" && cd "$tmp/stored" || exit 2
-PATH=$(python3 -c 'import os, sys; print(os.path.dirname(sys.executable))'):$PATH # a shim starts slowly
-engine=$("$m" version | sed -nE 's/.*engine ([0-9]+).*/\1/p')
-[ -n "$engine" ] || { echo "no engine in: $("$m" version)" >&2; exit 2; }
-stored_engine=4
-. "$here/../corrections.sh"
-failed=0
-bad() { echo "FAIL af0fe70e: $*"; failed=1; }
-# must STATUS ARGUMENT…: the command ends with this status; what it said is in $tmp/out and $tmp/err.
-must() {
-	local want=$1 rc; shift
-	"$m" "$@" >"$tmp/out" 2>"$tmp/err" </dev/null; rc=$?
-	[ $rc = "$want" ] || { bad "$*: exit $rc, stored: $want: $(head -c 300 "$tmp/err")"; return 1; }
-}
-
-# Commands and flags, short ones too. A line of flags.tsv is a command ("-": none) and its flags.
-while IFS=$'\t' read -r verb flags; do
-	[ "$verb" = - ] && verb=
-	must 0 help $verb || continue
-	grep -qE "^ +meshsim $verb" "$tmp/out" || bad "the command $verb is gone"
-	have=" $(sed -nE 's/^ +((-[a-zA-Z]), )?(--[a-z-]+)([ [].*)?$/\3 \2/p' "$tmp/out" | tr '\n' ' ')"
-	for flag in $flags; do [[ $have == *" $flag "* ]] || bad "the flag $flag of meshsim $verb is gone"; done
-done <"$here/flags.tsv"
-must 0 scenario list -q
-lost=$(comm -23 <(sort built-in.txt) <(tr -s ' \t' '\n' <"$tmp/out" | sort -u))
-[ -z "$lost" ] || bad "built-in scenarios that are gone:" $lost
-must 0 scenario schema
-lost=$(comm -23 <(sort scenario-keys.txt) <(jq -rf "$here/schema.jq" "$tmp/out" | sort))
-[ -z "$lost" ] || bad "keys or values of scenarios that are gone:" $lost
-
-# Verdicts and digests. A line of digests.tsv is a verdict, a digest, and the arguments of `run`.
-# The scenarios of the earlier releases are among them, with the digests that engine 4 gives them.
-cp -r "$here/../stored/engine-2" bb0481a && cp -r "$here/../6d117e0/stored" 6d117e0 || exit 2
-while IFS=$'\t' read -r verdict digest arguments; do
-	set -f; "$m" run $arguments --json --no-file --no-rerun >"$tmp/out" 2>"$tmp/err" </dev/null; set +f
-	found=$(jq -r '"\(.verdict) \(.digest)"' "$tmp/out" 2>/dev/null)
-	if [ "${found%% *}" != "$verdict" ]; then
-		bad "run $arguments: ${found:-$(head -c 300 "$tmp/err")}; stored: $verdict"
-	elif [ "$found" != "$verdict $digest" ]; then
-		changed "af0fe70e/run $arguments" "digest ${found##* }; stored: $digest"
-	fi
-done <"$here/digests.tsv"
-
-# Answers in JSON: every stored key with its type; as answers.tsv says, also with its value, unless that is
-# a version, a wall time or words for people.
-flat() { # WITH_VALUES FILE
-	jq -c --argjson values "$1" 'paths as $p | getpath($p) as $v | ($p | map(if type == "number" then "[]" else . end)) as $key
-		| {key: $key}, (select($v | type | IN("object", "array", "null") | not) | {key: $key, type: ($v | type)},
-			(select($values and ([$p[] | IN("wall_ns", "meshsim", "reproduce")] | any | not) and ($v | tostring | contains(" ") | not)) | {at: $p, value: $v}))' "$2" | sort -u
-}
-lost_from() { comm -23 <(flat "$2" "answers/$1.json") <(flat "$2" "$tmp/out") | head -5; } # NAME WITH_VALUES
-while IFS=$'\t' read -r name status compared command; do
-	[[ $name == \#* ]] && continue
-	set -f; must "$status" --json $command; rc=$?; set +f
-	[ $rc = 0 ] || continue
-	[ -s "answers/$name.json" ] || { bad "no stored answer $name"; continue; }
-	values=false; [ "$compared" = always ] && values=true
-	lost=$(lost_from "$name" $values)
-	if [ -n "$lost" ]; then
-		bad "$command: keys that are gone or changed: $lost"
-	elif [ "$compared" = engine ]; then
-		lost=$(lost_from "$name" true)
-		[ -z "$lost" ] || changed "af0fe70e/answers/$name" "$command: values that have changed: $lost"
-	fi
-done <"$here/answers.tsv"
+stored_engine=4 earlier="6d117e0"
+. "$(dirname "$0")/../release.sh"
 
 # Positions and movement files become scenarios that pass.
 for file in valley.csv ferry.csv walk.movements cars.ns_movements; do
@@ -88,51 +16,11 @@ for file in valley.csv ferry.csv walk.movements cars.ns_movements; do
 	must 0 scenario import $file --set topology.range=$range --out "imported/$file.toml" && must 0 run "imported/$file.toml" --no-file
 done
 
-# Traces and .fail.toml files, away from the files that they embed.
-mkdir alone && cp *.mtrace *.mtrace.zst *.jsonl *.fail.toml python/*.jsonl.zst python/*.fail.toml alone || exit 2
-for file in alone/*; do
-	check_replay "af0fe70e/${file#alone/}" "$m" "$file"
-	[[ $file == *.toml ]] && continue
-	must 0 diff "$file" "$file"
-	must 0 report "$file" --out page.html
-done
-
-# Exports of stored traces, called TRACE--TABLE.csv: the stored columns in their order, further ones behind them; and the stored rows.
-for file in exports/*.csv; do
-	name=$(basename "$file" .csv); trace=${name%--*} table=${name#*--}
-	must 0 export "$trace" --table "$table" --to csv || continue
-	columns=$(head -1 "$file" | tr -d '\r')
-	if [ "$table" = events ]; then # its columns follow the fields of events, so that new ones may stand anywhere
-		lost=$(comm -23 <(tr , '\n' <<<"$columns" | sort) <(head -1 "$tmp/out" | tr -d '\r' | tr , '\n' | sort))
-		[ -z "$lost" ] || bad "columns of the table events that are gone:" $lost
-	elif [[ "$(head -1 "$tmp/out" | tr -d '\r')," != "$columns,"* ]]; then
-		bad "columns of the table $table: $(head -1 "$tmp/out"); stored: $columns"
-	else
-		cmp -s <(cut -d, -f"1-$(tr , '\n' <<<"$columns" | wc -l)" "$tmp/out" | tr -d '\r') <(tr -d '\r' <"$file") || bad "rows of the table $table of $trace differ"
-	fi
-done
 for end in parquet pcapng pftrace svg; do must 0 export valley.mtrace --out "export.$end"; done
 
 # Sweeps: one that was killed in the middle of a line goes on, and shards merge.
-has_rows() { # DIR ALL_CELLS: it has the stored columns in their order, and the stored rows
-	python3 - "$1" "$2" <<'P'
-import csv, sys
-for name in "runs", "summary":
-    old, new = (list(csv.DictReader(open(f, newline=""))) for f in (f"sweep-{name}.csv", f"{sys.argv[1]}/{name}.csv"))
-    if not new or list(new[0])[:len(old[0])] != list(old[0]):
-        sys.exit(f"{name}.csv: columns are gone or have moved")
-    columns = [c for c in old[0] if sys.argv[2] == "true" or c in ("routing.strategy", "seed", "verdict", "metric")]
-    have = {tuple(r[c] for c in columns) for r in new}
-    if any(tuple(r[c] for c in columns) not in have for r in old):
-        sys.exit(f"{name}.csv: rows are gone or changed")
-P
-}
-table() { # DIR
-	has_rows "$1" false || { bad "the tables in $1 are not as stored"; return; }
-	has_rows "$1" true 2>"$tmp/err" || changed "af0fe70e/$1" "$(cat "$tmp/err")"
-}
-must 0 sweep park.toml --out sweep-half && table sweep-half
-must 0 sweep merge sweep-part-0 sweep-part-1 --out merged && table merged
+must 0 sweep park.toml --out sweep-half && table sweep-half routing.strategy
+must 0 sweep merge sweep-part-0 sweep-part-1 --out merged && table merged routing.strategy
 
 [ $failed = 0 ] && echo "ok   commands, flags and stored files of af0fe70e"
 exit $failed

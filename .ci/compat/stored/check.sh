@@ -105,7 +105,8 @@ for dir in engine-*; do
 	[ $failed = 0 ] && echo "ok   $dir"
 	failed=$((failed || before))
 done
-[ -d "engine-$engine" ] || echo "note: nothing is stored of engine $engine yet; see ../README.md"
+[ -d "engine-$engine" ] || grep -q "^stored_engine=$engine " ../*/check.sh ||
+	echo "note: nothing is stored of engine $engine yet; see ../README.md"
 
 # Every verb and flag of ../flags.txt is still there.
 flags() { sed -nE 's/^ +(-[a-zA-Z], )?(--[a-z-]+)( .*)?$/\2/p' | sort -u; }

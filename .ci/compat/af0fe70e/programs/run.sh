@@ -35,5 +35,8 @@ engine=$(../tickets.bin version | sed -nE 's/.*engine ([0-9]+).*/\1/p')
 stored_engine=4
 . "$here/../../corrections.sh"
 for file in tickets.mtrace tickets-1.fail.toml; do check_replay "af0fe70e/programs/$file" ../tickets.bin $file; done
+# Engine 5 corrected those runs. Its own recording is checked here, so that tickets is built only once.
+stored_engine=5
+check_replay 3e9a8707/programs/tickets.mtrace.zst ../tickets.bin "$here/../../3e9a8707/programs/tickets.mtrace.zst"
 [ $failed = 0 ] && echo "ok   tickets, hosted"
 exit $failed
