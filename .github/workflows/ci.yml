@@ -71,6 +71,18 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: go.sum
       - run: go run ./.ci/mutations --seed "$GITHUB_RUN_NUMBER" | tee -a "$GITHUB_STEP_SUMMARY"
+  planted: # every night: the fuzzer finds and shrinks each planted bug
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: go.mod
+      - run: go run ./scenarios/campaign/plants
   architectures: # every night: the same digests under emulation, with FMA and without
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

@@ -37,7 +37,7 @@ var offRunPath = []string{"sim/planted", "trace/analysis", "trace/export", "trac
 // confined lists in which files other modules may be imported. Tests are exempt.
 var confined = map[string][]string{
 	"gonum.org/v1/":               {"scenarios/campaign/sweep/statistics.go", "netmodel/graph/*.go", "netmodel/graph/draw/*.go", "netmodel/generat*.go"},
-	"github.com/BurntSushi/toml":  {"scenarios/schema/*.go"},
+	"github.com/BurntSushi/toml":  {"scenarios/schema/*.go", "tests/planted/edits.go"},
 	"github.com/anishathalye/":    {"scenarios/history/*.go"},
 	"github.com/bmatcuk/":         {"cmd/meshsim/cli/files.go"},
 	"github.com/parquet-go/":      {"trace/export/parquet.go"},
