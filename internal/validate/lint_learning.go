@@ -2,6 +2,7 @@ package validate
 
 import (
 	"math"
+	"slices"
 
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
@@ -42,17 +43,19 @@ func lintOneWay(b *build.Builder, r *schema.Report) {
 // certainly be sent. Their ends would not learn all routes.
 func lintControlMTU(b *build.Builder, r *schema.Report) {
 	var narrow []*topology.MeshLink
-	most, size := int64(0), int64(0)
+	var needs []int64
+	most, size := int64(0), int64(math.MaxInt64)
 	for i := range b.Mesh.Links {
 		l := &b.Mesh.Links[i]
 		if l.MTU == 0 || !b.Mesh.TwoWay(l) {
 			continue
 		}
-		if size == 0 {
-			size = largestControl(b, l.From)
+		if needs == nil {
+			needs = largestControl(b, l.From)
 		}
-		if l.MTU < size {
+		if l.MTU < needs[l.From] {
 			narrow, most = append(narrow, l), max(most, l.MTU)
+			size = min(size, needs[l.From])
 		}
 	}
 	if len(narrow) > 0 {
@@ -61,10 +64,10 @@ func lintControlMTU(b *build.Builder, r *schema.Report) {
 	}
 }
 
-// largestControl returns a lower bound for the size in bytes of the largest control
-// message that a node receives, once all nodes know all links that exist in both
-// directions: an advert of a node that it can reach, or the distances to all of them.
-func largestControl(b *build.Builder, at sim.NodeID) (size int64) {
+// largestControl returns, by node, a lower bound for the size in bytes of the largest control
+// message that it sends once it knows all two-way links that are reachable from at: its hello, a
+// part of an advert, or the distances to all nodes.
+func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 	reached, into := component(b, at)
 	if b.Scenario.Routing.Strategy == "distance_vector" {
 		var names []string
@@ -75,17 +78,22 @@ func largestControl(b *build.Builder, at sim.NodeID) (size int64) {
 				nearest = min(nearest, meanLatency(b, l))
 			}
 		}
-		return mesh.LargestVectors(names, nearest)
+		return slices.Repeat([]int64{mesh.LargestVectors(names, nearest)}, len(b.Mesh.Nodes))
 	}
 	c := mesh.RoutingConfig{Names: b.Mesh.IDs()}
+	sizes, flooded := make([]int64, len(c.Names)), int64(0)
 	for _, node := range reached {
 		c.Self, c.Neighbours, c.Costs = node, c.Neighbours[:0], c.Costs[:0]
 		for _, l := range into[node] {
 			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, meanLatency(b, l))
 		}
-		size = max(size, mesh.LargestAdvert(c))
+		hello, advert := mesh.MinLinkStateMTU(c)
+		sizes[node], flooded = hello, max(flooded, advert)
 	}
-	return size
+	for node, hello := range sizes {
+		sizes[node] = max(hello, flooded)
+	}
+	return sizes
 }
 
 func meanLatency(b *build.Builder, l *topology.MeshLink) schema.Duration {

@@ -2,6 +2,7 @@ package validate_test
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -94,9 +95,10 @@ func TestLint(t *testing.T) {
 		{"one way", apart + "[routing]\nstrategy = \"link_state\"\n[[traffic]]\nfrom = \"n4\"\nto = [\"n2\", \"n3\"]\nrate = \"1/s\"\n", `x.toml:14: warning: routing.strategy = "link_state": uses only two-way links, but 1 of the 5 links are one-way, such as n3->n2` + wayMeant + "\n" +
 			`x.toml:17: warning: traffic[0].to: 1 of the 2 ordered pairs (50 %) have no path, such as n4 → n2` + wayMeant},
 		{"one way, meant", apart + "[routing]\nstrategy = \"distance_vector\"\n" + allPairs + "[[expect]]\nat_end = \"drops.no_route > 0\"\n", ""},
-		{"mtu of adverts", scenariotest.Line("3") + "[link]\nmtu = 114\n[routing]\nstrategy = \"link_state\"\n", `x.toml:9: warning: routing.strategy = "link_state": sends control messages of at least 115 bytes, which are too large for 4 of the 4 links, such as n0->n1; their mtu is at most 114` + mtuMean},
-		{"mtu of adverts, just as large", scenariotest.Line("3") + "[link]\nmtu = 115\n[routing]\nstrategy = \"link_state\"\n", ""},
+		{"mtu of adverts", scenariotest.Line("3") + "[link]\nmtu = 93\n[routing]\nstrategy = \"link_state\"\n", `x.toml:9: warning: routing.strategy = "link_state": sends control messages of at least 94 bytes, which are too large for 4 of the 4 links, such as n0->n1; their mtu is at most 93` + mtuMean},
+		{"mtu of adverts, just as large", scenariotest.Line("3") + "[link]\nmtu = 94\n[routing]\nstrategy = \"link_state\"\n", ""},
 		{"mtu of vectors", scenariotest.Line("17") + "[link]\nmtu = 9\n[[links]]\nbetween = [\"n0\", \"n1\"]\nmtu = 3000\n[routing]\nstrategy = \"distance_vector\"\nmax_hops = 16\n", `x.toml:12: warning: routing.strategy = "distance_vector": sends control messages of at least 834 bytes, which are too large for 30 of the 32 links, such as n1->n2; their mtu is at most 9` + mtuMean},
+		{"mtu of a hub's hellos", strings.Replace(scenariotest.Line("20"), `"line"`, `"star"`, 1) + "[link]\nmtu = 100\n[routing]\nstrategy = \"link_state\"\n", `x.toml:9: warning: routing.strategy = "link_state": sends control messages of at least 135 bytes, which are too large for 19 of the 38 links, such as n0->n1; their mtu is at most 100` + mtuMean},
 		{"mtu of adverts, meant", scenariotest.Line("3") + "[link]\nmtu = 9\n[routing]\nstrategy = \"link_state\"\n[[expect]]\nat_end = \"drops.mtu > 0\"\n", ""},
 		{"load, gossip is not known", scenariotest.Line("2") + "[link]\nbandwidth = \"1kbit/s\"\n[routing]\nfanout = 1\n[[traffic]]\nto = \"*\"\nrate = \"9/s\"\n", ""},
 		{"mtu, sometimes", scenariotest.Line("3") + "[link]\nmtu = 9\n[[traffic]]\nrate = \"1/s\"\nsize = { uniform = [9, 900] }\n", ""},

@@ -11,7 +11,7 @@ import (
 
 // engineCommits names, for each engine, the last commit that can repeat its records.
 // docs/spec/determinism.md says what changed after each of them.
-var engineCommits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e"}
+var engineCommits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707"}
 
 // EngineError is returned for a record whose run this engine version does not repeat: that
 // of a newer engine, or one that has changed since an older engine.

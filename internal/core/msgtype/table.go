@@ -23,7 +23,11 @@ const FloodAck = "FLOOD_ACK"
 // All lists the message types of all protocols. It must not be modified.
 var All = []Type{
 	message("ROUTE_HELLO", Neighbours, `{"heard":["n2"],"seqno":7}`, "announces the sender to its neighbours, and lists the neighbours that it hears"),
-	message("LINK_STATE", LinkState, `{"age_ns":0,"links":[{"cost_ns":20000000,"to":"n2"}],"origin":"n1","seqno":7}`, "lists the links of a node; flooded"),
+	message(
+		"LINK_STATE", LinkState,
+		`{"age_ns":0,"links":[{"cost_ns":20000000,"to":"n2"}],"origin":"n1","seqno":7}`,
+		"lists the links of a node; flooded. If it is split, each part has the number of all links in `total`",
+	),
 	message(
 		"DISTANCE_VECTOR", DistanceVector,
 		`{"routes":[{"destination":"n2","metric_ns":20000000,"seqno":1},{"destination":"n3","seqno":0}]}`,

@@ -12,8 +12,9 @@ import (
 // linkStateModel is the model of link_state.
 type linkStateModel struct {
 	*learner
-	adverts []storedAdvert // by origin
-	paths   []pathLabel    // by destination
+	adverts []storedAdvert             // by origin
+	paths   []pathLabel                // by destination
+	parts   map[sim.NodeID]advertParts // by origin
 	seqno   uint64
 
 	// Why the node must advertise or compute routes at the end of the batch; empty if it need not.
@@ -42,6 +43,7 @@ func (m *linkStateModel) forbids(s *routingStep) (rule, why string) {
 
 func (m *linkStateModel) start(incarnation uint64) {
 	m.adverts, m.paths = make([]storedAdvert, len(m.byRank)), slices.Repeat([]pathLabel{{next: sim.NoNode}}, len(m.byRank))
+	m.parts = map[sim.NodeID]advertParts{}
 	m.seqno, m.stale, m.outdated = incarnation<<32, routingReason{"R18", "it has started"}, routingReason{}
 	m.batch()
 }
@@ -51,7 +53,7 @@ func (m *linkStateModel) adjacencyChanged(link int, rule, why string) {
 	m.batch()
 	for _, origin := range m.byRank {
 		if m.neighbours[link].adjacent && m.adverts[origin].seqno > 0 {
-			m.send(routingStep{rule: "R18", why: why, typ: "LINK_STATE", routingText: m.text(origin), to: []sim.NodeID{m.links[link].to}})
+			m.sendAdvert(routingStep{rule: "R18", why: why, routingText: m.text(origin), to: []sim.NodeID{m.links[link].to}})
 		}
 	}
 }
@@ -66,8 +68,13 @@ func (m *linkStateModel) receive(e *trace.Event, advert *routingText) {
 	if advert.node == m.self || advert.seqno <= m.adverts[advert.node].seqno || age >= advertLifetime*m.refresh {
 		return
 	}
+	if advert.total > 0 {
+		if advert = m.reassemble(advert); advert == nil {
+			return
+		}
+	}
 	m.store(advert.node, storedAdvert{advert.seqno, m.ticks - age, advert.entries})
-	m.send(routingStep{rule: "R18", why: "that advert is new to it", typ: "LINK_STATE", routingText: *advert, to: m.adjacent(e.Peer), radiated: true})
+	m.sendAdvert(routingStep{rule: "R18", why: "that advert is new to it", routingText: *advert, to: m.adjacent(e.Peer), radiated: true})
 }
 
 func (m *linkStateModel) store(origin sim.NodeID, advert storedAdvert) {
@@ -120,7 +127,7 @@ func (m *linkStateModel) advertiseAll(rule, why string) {
 		}
 	}
 	m.store(m.self, storedAdvert{m.seqno, m.ticks, links})
-	m.send(routingStep{rule: rule, why: why, typ: "LINK_STATE", routingText: m.text(m.self), to: m.adjacent(sim.NoNode), radiated: true})
+	m.sendAdvert(routingStep{rule: rule, why: why, routingText: m.text(m.self), to: m.adjacent(sim.NoNode), radiated: true})
 }
 
 // text returns a stored advert as the node sends it now.
@@ -129,7 +136,7 @@ func (m *linkStateModel) text(origin sim.NodeID) routingText {
 	if m.forging && origin == m.self {
 		advert.links = m.forgedLinks(advert.links)
 	}
-	return routingText{origin, advert.seqno, time.Duration(m.ticks-advert.born) * m.routing.Hello, advert.links}
+	return routingText{node: origin, seqno: advert.seqno, age: time.Duration(m.ticks-advert.born) * m.routing.Hello, entries: advert.links}
 }
 
 // shortestPaths returns the path to each node with the least cost, then the fewest hops, then the

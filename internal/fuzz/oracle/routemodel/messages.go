@@ -17,6 +17,7 @@ type routingText struct {
 	seqno   uint64
 	age     time.Duration
 	entries []routingEntry // the neighbours heard, links or routes
+	total   int            // in a part of an advert, the number of links in all parts
 }
 
 type routingEntry struct {
@@ -40,6 +41,8 @@ func (r *replay) routingTextOf(e *trace.Event) *routingText {
 			t.node, _ = r.Mesh.Lookup(value.Str)
 		case "seqno":
 			t.seqno = value.Uint()
+		case "total":
+			t.total = int(value.Int())
 		case "age_ns":
 			t.age = time.Duration(value.Int())
 		case "heard", "links", "routes":

@@ -110,6 +110,8 @@ func (l *learner) difference(e *trace.Event, got, want *routingStep) string {
 		return "changes it to " + l.routeText(got.route)
 	case got.seqno != want.seqno:
 		return fmt.Sprintf("gives it the sequence number %s instead of %s", seqnoText(got.seqno), seqnoText(want.seqno))
+	case got.total != want.total:
+		return fmt.Sprintf("gives it a total of %d links instead of %d (0 if it is not split)", got.total, want.total)
 	case got.age != want.age:
 		return fmt.Sprintf("gives it the age %v instead of %v", got.age, want.age)
 	}
