@@ -68,3 +68,14 @@ func (c *combined) AltersAll(now clock.Time) bool {
 		return ok && tamperer.AltersAll(now)
 	})
 }
+
+// NextSwitch is the earliest Blackhole.NextSwitch or Tamperer.NextSwitch of the behaviours.
+func (c *combined) NextSwitch(now clock.Time) clock.Time {
+	next := clock.Never
+	for _, b := range c.behaviours {
+		if a, ok := b.(interface{ NextSwitch(clock.Time) clock.Time }); ok {
+			next = min(next, a.NextSwitch(now))
+		}
+	}
+	return next
+}

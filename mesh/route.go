@@ -75,3 +75,23 @@ func (a *Blackhole) DropsFloods(now clock.Time) bool { return !a.passesFloods &&
 
 // AltersAll reports whether the node alters everything that it forwards, at its own time now.
 func (a *Tamperer) AltersAll(now clock.Time) bool { return a.share == sim.One && a.active(now) }
+
+// NextSwitch returns when DropsAll may change next, by the node's clock, or clock.Never.
+func (a *Blackhole) NextSwitch(now clock.Time) clock.Time { return a.nextSwitch(now, a.share) }
+
+// NextSwitch returns when AltersAll may change next, by the node's clock, or clock.Never.
+func (a *Tamperer) NextSwitch(now clock.Time) clock.Time { return a.nextSwitch(now, a.share) }
+
+// nextSwitch returns the next beginning or end of the span, if the adversary harms every packet.
+func (s Span) nextSwitch(now clock.Time, harmed sim.Ratio) clock.Time {
+	switch s = s.recurrence(now); {
+	case harmed < sim.One, now >= s.To:
+		return clock.Never
+	case now < s.From:
+		return s.From
+	}
+	return s.To
+}
+
+// PeerChanges returns a number that rises whenever the node learns or forgets a peer, or pins a key.
+func (r *Router) PeerChanges() uint64 { return r.registry.edits }

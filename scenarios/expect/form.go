@@ -306,6 +306,10 @@ func (x *expectation) concerned(s *Set) []string {
 		}
 	}
 	for _, n := range x.cond.names {
+		if n.read && n.brokenRoute != "" {
+			add(n.args[0])
+			add(n.args[1])
+		}
 		if n.read && n.call != nil {
 			for i, of := range n.call.of {
 				if of == nodeArgument {

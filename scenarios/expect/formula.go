@@ -51,6 +51,12 @@ func (f *Formulas) Reads(k trace.Kind) bool { return f.set.Reads(k) }
 // Emit implements trace.Sink.
 func (f *Formulas) Emit(e *trace.Event) { f.set.Emit(e) }
 
+// ReadsInstants reports whether Instant has to be called.
+func (f *Formulas) ReadsInstants() bool { return f.set.ReadsInstants() }
+
+// Instant follows the state of the run after all events of instant t.
+func (f *Formulas) Instant(t clock.Time) { f.set.Instant(t) }
+
 // End evaluates the formulas. One that fails, such as by an index out of range, has no value.
 func (f *Formulas) End(t clock.Time) []Reading {
 	f.set.End(t)

@@ -35,7 +35,7 @@ var nameDocs = map[string]string{
 	"claim": "the state of claim c at node a; `''` if a never received it; undefined while a is down",
 }
 
-// Names returns the fields of envelope and the calls, for the reference page.
+// Names returns the fields of envelope, the calls and the routing names, for the reference page.
 func Names() []NameDoc {
 	var all []NameDoc
 	for _, field := range keysOf(envelopeFields) {
@@ -58,6 +58,9 @@ func Names() []NameDoc {
 			doc = cmp.Or(trace.MetricDocs["link."+c.field], "fraction of packets that the link from a to b dropped")
 		}
 		all = append(all, NameDoc{c.title(sampleArguments(c.of)), value, doc})
+	}
+	for _, row := range routingNames {
+		all = append(all, row.NameDoc)
 	}
 	return all
 }

@@ -118,9 +118,9 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	r.expects, _ = validate.CompileExpects(b.Scenario, b.Mesh) // validated
 	if len(b.Scenario.Expects) > 0 {
 		config.Sinks = append(config.Sinks, r.expects)
-		if r.expects.ReadsInstants() {
-			config.OnInstant = r.expects.Instant
-		}
+	}
+	if r.readsInstants() {
+		config.OnInstant = r.instant
 	}
 	if r.Programs != nil {
 		r.answers = &program.Recording{}
@@ -138,11 +138,22 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	r.tellNotes(r.Notes())
 	r.expects.OnFailure, r.expects.InputsLost = r.fail, r.inputsLost
 	r.expects.StopWhen(r.stopRequested)
-	observer := newObserver(r.world, b.Mesh, b.Programs, activeFaults(r.Builder))
-	if r.expects.Watch(observer); r.formulas != nil {
-		r.formulas.Watch(observer)
+	r.expects.Watch(r.newObserver(r.expects.Instant))
+	if r.formulas != nil {
+		r.formulas.Watch(r.newObserver(r.formulas.Instant))
 	}
 	return r, nil
+}
+
+func (r *execution) readsInstants() bool {
+	return r.expects.ReadsInstants() || r.formulas != nil && r.formulas.ReadsInstants()
+}
+
+func (r *execution) instant(t clock.Time) {
+	r.expects.Instant(t)
+	if r.formulas != nil {
+		r.formulas.Instant(t)
+	}
 }
 
 // newBuilder validates a scenario and returns its builder.

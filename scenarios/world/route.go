@@ -142,7 +142,9 @@ func (w *World) WhyNotUp(r Route, b sim.NodeID) string {
 func (w *World) sessionObstacle(a, b sim.NodeID) (why obstacle, unknown bool) {
 	state := func(at, peer sim.NodeID) string {
 		if node, ok := ask[routeAdvisor](w, at); ok {
-			return node.SessionState(peer)
+			current := node.SessionState(peer)
+			w.search.watch.readSession(at, peer, current)
+			return current
 		}
 		return ""
 	}

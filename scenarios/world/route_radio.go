@@ -3,6 +3,7 @@ package world
 import (
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/internal/core/forwarding"
 	"meshsim/mesh"
 	"meshsim/sim"
@@ -26,15 +27,22 @@ func kindOf(e *mesh.Envelope) packetKind {
 // radioObstacle returns why a radio would not send a packet as large as its latest of that kind.
 // An empty probe would still fit into a duty cycle that has no room for the real traffic.
 func (s *routeSearch) radioObstacle(from, to sim.NodeID, kind packetKind) obstacle {
-	c, t := s.w.air, s.w.nodes[from].radio
-	if t.linkTo(to) == nil {
+	if s.w.nodes[from].radio.linkTo(to) == nil {
 		return ""
 	}
-	start := c.Start(max(s.w.engine.Now(), c.medium.SendsUntil(from)))
-	if !c.medium.WithinDutyCycle(from, start, start.Add(c.AirTime(t.latestSize[kind]))) {
+	spent := s.w.dutySpent(s.w.Now(), from, kind)
+	s.watch.readDutyCycle(from, kind, spent)
+	if spent {
 		return dutyCycleSpent
 	}
 	return ""
+}
+
+// dutySpent reports whether a radio's duty cycle has no room at a time, if it sends nothing until then.
+func (w *World) dutySpent(at clock.Time, id sim.NodeID, kind packetKind) bool {
+	c := w.air
+	start := c.Start(max(at, c.medium.SendsUntil(id)))
+	return !c.medium.WithinDutyCycle(id, start, start.Add(c.AirTime(w.nodes[id].radio.latestSize[kind])))
 }
 
 // yields reports whether a client is sure to hear a router relay the same frame. It then cancels

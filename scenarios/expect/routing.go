@@ -1,0 +1,130 @@
+package expect
+
+import (
+	"github.com/expr-lang/expr/ast"
+
+	"meshsim/clock"
+	"meshsim/internal/core/forwarding"
+)
+
+// routingName is a name that describes all routes. It is not in the result of a run, so that it
+// costs nothing unless an expression reads it.
+type routingName struct {
+	NameDoc
+	unit      unit
+	signature any
+	inputs    *inputs
+	timed     bool // the set must follow convergence throughout the run
+	read      func(*Set) (any, forwarding.Survey)
+}
+
+var routingNames = []routingName{
+	{
+		NameDoc: NameDoc{"routing.reachability", "ratio", "fraction of the ordered pairs of running nodes whose route is up"},
+		unit:    ratio, signature: new(func() float64), inputs: onRoutes, read: (*Set).reachability,
+	},
+	{
+		NameDoc: NameDoc{"routing.converged", "true or false",
+			"every running node has a working route to each node that the current links connect it to, and no route to any other"},
+		signature: new(func() bool), inputs: onRoutes, read: (*Set).routesConverged,
+	},
+	{
+		NameDoc: NameDoc{"routing.convergence_ns", "duration",
+			"time from the latest beginning or end of a fault, or else from the start, until `routing.converged` last became true; a lower bound while that is false"},
+		unit: duration, signature: new(func() float64), inputs: anything, timed: true, read: (*Set).convergenceTime,
+	},
+}
+
+// maxSurveyNodes limits the routing names, whose time and memory are quadratic.
+const maxSurveyNodes = 2000
+
+// routeSurveyor is implemented by a World that can examine all routes.
+type routeSurveyor interface {
+	Reachability() forwarding.Survey
+	Convergence() forwarding.Survey
+}
+
+// convergence follows routing.converged over time.
+type convergence struct {
+	timed     bool
+	lastFault clock.Time // the latest beginning or end of a fault
+	held      bool       // at the latest instant
+	since     clock.Time // when held last changed
+}
+
+var noPairs = &doubt{"there is no pair of running nodes to check", missing}
+
+// routing resolves a routing name, and reports whether the path is one.
+func (r *resolver) routing(node *ast.Node, path string) bool {
+	for _, row := range routingNames {
+		if row.Name != path {
+			continue
+		}
+		if nodes := len(r.env.Nodes); nodes > maxSurveyNodes {
+			r.fail(*node, "%s examines all pairs of %d nodes; allowed: at most %d nodes; use route(a, b).up", path, nodes, maxSurveyNodes)
+		}
+		s, n := r.set, &name{path: path, unit: row.unit, inputs: row.inputs}
+		s.convergence.timed = s.convergence.timed || row.timed
+		n.get = func() any {
+			value, survey := row.read(s)
+			n.args, n.brokenRoute = survey.Pair, survey.Why
+			return value
+		}
+		r.add(node, n, row.signature)
+		return true
+	}
+	return false
+}
+
+func (s *Set) survey(examine func(routeSurveyor) forwarding.Survey) forwarding.Survey {
+	if w, ok := s.world.(routeSurveyor); ok {
+		return examine(w)
+	}
+	return forwarding.Survey{}
+}
+
+func (s *Set) reachability() (any, forwarding.Survey) {
+	v := s.survey(routeSurveyor.Reachability)
+	up, pairs := float64(v.Right), float64(v.Right+v.Wrong+v.Unknown)
+	switch {
+	case pairs == 0:
+		return noPairs, v
+	case v.Unknown == 0:
+		return up / pairs, v
+	}
+	return interval{up / pairs, (up + float64(v.Unknown)) / pairs, &doubt{"the nodes can't tell whether some routes are up", unfinished}}, v
+}
+
+func (s *Set) routesConverged() (any, forwarding.Survey) {
+	switch v := s.survey(routeSurveyor.Convergence); {
+	case v.Wrong > 0:
+		return false, v
+	case v.Unknown > 0:
+		return &doubt{v.Why, unfinished}, v
+	case v.Right == 0:
+		return noPairs, v
+	default:
+		return true, v
+	}
+}
+
+// timeConvergence notes whether the routes have converged at the end of an instant.
+func (s *Set) timeConvergence(t clock.Time) {
+	c := &s.convergence
+	value, _ := s.routesConverged()
+	if held := is(value, true); held != c.held {
+		c.held, c.since = held, t
+	}
+}
+
+func (s *Set) convergenceTime() (any, forwarding.Survey) {
+	c := &s.convergence
+	value, v := s.routesConverged()
+	switch {
+	case doubtIn(value) != nil:
+		return value, v
+	case c.held:
+		return float64(max(c.since-c.lastFault, 0)), v
+	}
+	return interval{float64(max(s.last-c.lastFault, 0)), infinity, &doubt{"the routes have not converged", unfinished}}, v
+}

@@ -1,0 +1,87 @@
+package run_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/core/strategy"
+	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// oddPairs returns an expression that flips whenever a predicate on the nodes a and # does.
+func oddPairs(predicate string) string {
+	return "sum(nodes, let a = #; count(nodes, " + predicate + ")) % 2 == 1"
+}
+
+// probes returns expectations that never fail, and whose number of evaluations is that of the
+// instants at which an expression holds. A single stale value changes that number.
+func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
+	guards := []string{
+		oddPairs("route(a, #).up"), oddPairs("session(a, #).up"),
+		oddPairs("node(a).up && trust(a, #) in ['probing', 'blocked']"), "any(nodes, trust(nodes[0], #) == 'trusted')",
+		"route(nodes[0], nodes[-1]).up", "count(nodes, node(#).up) % 2 == 1",
+		"routing.converged", "routing.reachability > 0.7", "routing.converged && trust.transitions % 2 == 0",
+		"envelope.hops == 1 && routing.converged", "traffic.latency_ns.p50 < traffic.latency_ns.mean",
+		"count(nodes, node(#).traffic.undecided > 0) % 2 == 1", "sum(nodes, node(#).traffic.delivered) % 2 == 1",
+	}
+	for _, f := range s.Faults {
+		if f.Name != "" {
+			guards = append(guards, fmt.Sprintf("fault(%q).active", f.Name))
+		}
+	}
+	if len(claims) > 0 {
+		guards = append(guards, fmt.Sprintf("count(nodes, claim(%q, #) == 'pending') %% 2 == 1", claims[0].Claim))
+	}
+	var all []schema.Expect
+	for _, guard := range guards {
+		all = append(all, schema.Expect{Name: fmt.Sprint("probe ", len(all)), Always: "len(nodes) > 0", While: guard})
+	}
+	return append(all, schema.Expect{Settles: "routing.converged"}, schema.Expect{AtEnd: "routing.convergence_ns < '1s'"})
+}
+
+func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
+	covered := map[string]int{}
+	for seed := range sim.Seed(testsize.Pick(60, 1500)) {
+		s := swarm.CloseUp(seed, int(seed))
+		if seed%3 == 0 && testsize.Pick(false, true) {
+			s = swarm.Draw(seed)
+		}
+		m, err := s.Mesh()
+		require.NoError(t, err)
+		if len(m.Nodes) > 12 { // the reference takes quadratic time at each instant
+			continue
+		}
+		s.Expects = nil
+		claims, plain := scenariotest.Record(t, s, trace.ClaimReceived)
+		if int(plain.Steps)*len(m.Nodes)*len(m.Nodes) > testsize.Pick(30_000, 100_000) {
+			continue
+		}
+		s.Expects = probes(s, claims)
+		want, err := run.RunExhaustively((*schema.Scenario)(s))
+		require.NoError(t, err)
+		got := scenariotest.Run(t, s, scenarios.Options{})
+		for i, x := range s.Expects {
+			require.Equal(t, want.Expectations[i], got.Expectations[i], "seed %d, %s: %s", seed, s.Routing.Strategy, x.While)
+		}
+		require.Equal(t, plain.Digest, got.Digest)
+		require.Equal(t, plain.Steps, got.Steps)
+		covered[string(s.Routing.Strategy)]++
+		if got.Metrics.Radio != nil {
+			covered["radio"]++
+		}
+	}
+	t.Log(covered)
+	require.NotZero(t, covered["radio"])
+	for _, s := range testsize.Pick(nil, strategy.All()) {
+		require.NotZero(t, covered[s.Name], s.Name)
+	}
+}

@@ -1,0 +1,156 @@
+package world
+
+import (
+	"fmt"
+
+	"meshsim/internal/core/forwarding"
+	"meshsim/mesh"
+	"meshsim/netmodel"
+	"meshsim/sim"
+)
+
+// Reachability examines the routes between all nodes that are up.
+func (r *RouteWatch) Reachability() forwarding.Survey {
+	r.refresh()
+	var s forwarding.Survey
+	for a, b := range r.pairs {
+		if r.w.nodes[b].up {
+			r.count(&s, a, b, r.route(a, b))
+		}
+	}
+	return s
+}
+
+// Convergence compares the routes with the current links, and stops at the first wrong one. A
+// route that ends at a block of its origin or destination is right, since no protocol repairs that.
+func (r *RouteWatch) Convergence() forwarding.Survey {
+	r.refresh()
+	var s forwarding.Survey
+	connected, names := r.connectivity(), r.w.names
+	for a, b := range r.pairs {
+		switch {
+		case connected[a][b]:
+			if route := r.route(a, b); route.up || route.unknown || !route.refused {
+				r.count(&s, a, b, route)
+			}
+		case r.strategy.Learns && r.route(a, b).learnt:
+			s.Wrong, s.Pair = 1, [2]string{names[a], names[b]}
+			s.Why = fmt.Sprintf("%s still has a route to %s via %s, although no path connects them", names[a], names[b], names[r.learntHop(a, b)])
+		case r.w.nodes[a].ready && r.w.nodes[b].ready:
+			s.Right++
+		}
+		if s.Wrong > 0 {
+			break
+		}
+	}
+	return s
+}
+
+// pairs yields each node that is up with every other node.
+func (r *RouteWatch) pairs(yield func(a, b sim.NodeID) bool) {
+	nodes := sim.NodeID(len(r.rows))
+	for b := range nodes {
+		for a := range nodes {
+			if a != b && r.w.nodes[a].up && !yield(a, b) {
+				return
+			}
+		}
+	}
+}
+
+// count adds a route that should be up to a survey.
+func (r *RouteWatch) count(s *forwarding.Survey, a, b sim.NodeID, route keptRoute) {
+	switch {
+	case route.up:
+		s.Right++
+	case route.unknown:
+		s.Unknown++
+		if s.Unknown == 1 && s.Wrong == 0 {
+			r.describe(s, a, b, "is unknown")
+		}
+	default:
+		s.Wrong++
+		if s.Wrong == 1 {
+			r.describe(s, a, b, "breaks")
+		}
+	}
+}
+
+func (r *RouteWatch) describe(s *forwarding.Survey, a, b sim.NodeID, verb string) {
+	route, names := r.w.Route(a, b), r.w.names
+	s.Pair = [2]string{names[a], names[b]}
+	s.Why = fmt.Sprintf("the route from %s to %s %s at %s: %s", names[a], names[b], verb, names[route.Path[len(route.Path)-1]], r.w.WhyNotUp(route, b))
+}
+
+// learntHop returns the next hop that a's routing protocol has for b, or NoNode.
+func (r *RouteWatch) learntHop(a, b sim.NodeID) sim.NodeID {
+	w, s := r.w, r.w.search
+	router, ok := ask[Router](w, a)
+	if !ok || !r.strategy.Learns || !w.nodes[a].ready || w.config.OwnRoutes != nil && w.config.OwnRoutes(a) {
+		return sim.NoNode
+	}
+	s.probe = mesh.NewProbe(a, b)
+	s.hops = router.Route(&s.probe, sim.NoNode, s.hops[:0])
+	if len(s.hops) == 0 {
+		return sim.NoNode
+	}
+	return s.hops[0]
+}
+
+// connectivity returns, by origin and destination, whether a path of usable links connects them.
+func (r *RouteWatch) connectivity() [][]bool {
+	if r.connected != nil {
+		return r.connected
+	}
+	r.beginSearch()
+	links, graph := r.usableLinks(), r.w.search.graph
+	connected := make([][]bool, len(links))
+	var queue []sim.NodeID
+	for a := range connected {
+		reached := make([]bool, len(links))
+		queue = append(queue[:0], sim.NodeID(a))
+		for i := 0; i < len(queue); i++ {
+			for _, next := range links[queue[i]] {
+				if !reached[next] && (graph == nil || graph.Relays(next)) {
+					queue = append(queue, next)
+				}
+				reached[next] = true
+			}
+		}
+		connected[a] = reached
+	}
+	if r.inputs.volatile {
+		r.version++
+	} else {
+		r.connected = connected
+	}
+	return connected
+}
+
+// usableLinks returns, by node, the neighbours that the strategy could send a message to now.
+func (r *RouteWatch) usableLinks() [][]sim.NodeID {
+	links := make([][]sim.NodeID, len(r.rows))
+	for from := range sim.NodeID(len(links)) {
+		for _, to := range r.w.net.Neighbours(from) {
+			var l forwarding.Link
+			if graph := r.w.search.graph; graph != nil {
+				l, _ = graph.Link(from, to)
+			}
+			if !l.BroadcastOnly && r.carries(from, to) && (!l.NeedsReverse || r.carries(to, from)) {
+				links[from] = append(links[from], to)
+			}
+		}
+	}
+	return links
+}
+
+// carries reports whether some packets can cross a link, and both of its ends accept that.
+func (r *RouteWatch) carries(from, to sim.NodeID) bool {
+	accepts := func(at, peer sim.NodeID) bool {
+		node, builtIn := ask[routeAdvisor](r.w, at)
+		return r.w.nodes[at].ready && !(builtIn && node.Blocked(peer))
+	}
+	r.readLink(from, to)
+	link := r.w.net.Forecast(r.w.Now(), from, to)
+	return link.Fate == netmodel.Arrives && !link.Stalled && accepts(from, to) && accepts(to, from)
+}
