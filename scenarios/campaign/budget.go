@@ -15,11 +15,14 @@ import (
 
 const (
 	// enoughEvents is after how many events the run of a large scenario is cut off. The oracles
-	// that need no further run judge it up to there.
+	// that need no further run judge it up to there. Full-size scenarios are not cut off, because
+	// their routes converge at the end.
 	enoughEvents = 40_000
 	// usualEvents is up to how many events a run gets its full share of further runs. One with
 	// twice as many gets half.
 	usualEvents = 8_000
+	// usualFullSizeEvents replaces usualEvents for full-size scenarios.
+	usualFullSizeEvents = 50_000
 )
 
 // unlimited reports whether a seed is spared all limits, so that long runs get examined too.
@@ -43,12 +46,16 @@ func largeOracles(seed sim.Seed) []Oracle {
 	}
 	inTurn := [...]string{"written_out", "light_cone", "same_seed", "light_cone"}[(seed+seed/swarm.Period)%4] // a row of the design takes all turns
 	all := slices.DeleteFunc(drawnOracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats && o.Name != inTurn })
+	usual := uint64(usualEvents)
+	if swarm.FullSize(seed) {
+		usual = usualFullSizeEvents
+	}
 	return runsIf(all, func(c *Case, o Oracle) bool {
-		cost := uint64(max(len(c.Events), usualEvents))
+		cost := max(uint64(len(c.Events)), usual)
 		if oracle.CostOf(o).Expensive {
 			cost *= 2
 		}
-		return !oracle.WasCut(c) && sim.Below(seed.Stream("swarm/budget/"+o.Name).Draw(sim.Key{}, 0), cost) < usualEvents
+		return !oracle.WasCut(c) && sim.Below(seed.Stream("swarm/budget/"+o.Name).Draw(sim.Key{}, 0), cost) < usual
 	})
 }
 
@@ -83,7 +90,7 @@ func runsIf(all []Oracle, granted func(c *Case, o Oracle) bool) []Oracle {
 // examined again as a whole, since that is what gets saved and shrunk.
 func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found oracle.Failure, finished bool) {
 	oracles := append(largeOracles(s.Seed), c.Oracles...)
-	if !unlimited(s.Seed) && len(c.Oracles) == 0 {
+	if !unlimited(s.Seed) && !swarm.FullSize(s.Seed) && len(c.Oracles) == 0 {
 		if ran, found, finished = c.examine(s, oracles, enoughEvents); found.Signature == "" || !oracle.WasCut(ran) {
 			return ran, found, finished
 		}

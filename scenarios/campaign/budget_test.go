@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/fuzz/swarm"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -40,7 +41,7 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	long := func() *scenarios.Scenario { // has more than twice enoughEvents
-		s := &scenarios.Scenario{Seed: 1, Duration: 10 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 4}}}
+		s := &scenarios.Scenario{Seed: 2, Duration: 10 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 4}}}
 		s.Traffic = []schema.Traffic{{Interval: 2 * time.Millisecond}}
 		return must(scenarios.LoadBytes(s.TOML(), "long.toml"))
 	}
@@ -49,6 +50,12 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	require.Empty(t, found.Signature)
 	assert.True(t, ran.Result.Interrupted)
 	assert.Equal(t, long().Duration, s.Duration)
+
+	fullSize := long()
+	fullSize.Seed = 1
+	require.True(t, swarm.FullSize(fullSize.Seed))
+	whole, _, _ := campaign.examineLarge(fullSize)
+	assert.False(t, whole.Result.Interrupted)
 
 	// The run notices that it was cut off a little later. What fails until then counts too.
 	s.Expects = []schema.Expect{{Name: "early", Always: fmt.Sprintf("links.transmissions < %d", ran.Result.Metrics.Links.Transmissions-100)}}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -83,9 +82,7 @@ func expectedCoverage() []string {
 		claim("drop/" + r.String())
 	}
 	for _, f := range scenarios.Features() {
-		if !slices.Contains(swarm.RarePresets, strings.TrimPrefix(f, "radio.preset=")) {
-			claim("scenario/" + f)
-		}
+		claim("scenario/" + f)
 		if kind, ok := strings.CutPrefix(f, "fault.kind="); ok {
 			claim("effect/" + kind)
 		}

@@ -48,7 +48,11 @@ func TestDraw(t *testing.T) {
 	}
 	for _, c := range expectedCoverage() { // a key or kind that is new has to be drawn: see CONTRIBUTING.md
 		if f, ok := strings.CutPrefix(c, "scenario/"); ok {
-			assert.GreaterOrEqual(t, used[f], seeds/33, "%s is drawn too rarely", f)
+			least := seeds / 33
+			if slices.Contains(swarm.RarePresets, strings.TrimPrefix(f, "radio.preset=")) {
+				least = seeds / swarm.Period
+			}
+			assert.GreaterOrEqual(t, used[f], least, "%s is drawn too rarely", f)
 		}
 	}
 }

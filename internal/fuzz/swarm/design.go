@@ -57,6 +57,9 @@ type design struct {
 	index   map[string]int // of factors, by name
 	values  [][]value      // by factor and word
 	rows    []row          // for each seed, the large scenario and then the close-ups
+
+	// Seeds of the first period whose large scenarios have a rare preset, or can be full-size.
+	rarePresetSeeds, fullSizeSeeds []sim.Seed
 }
 
 var theDesign = sync.OnceValue(newDesign)
@@ -93,7 +96,13 @@ func newDesign() *design {
 	d.coverPairs(0)
 	d.coverValues(true)
 	d.coverPairs(2)
+	d.placeExtras()
 	return d
+}
+
+// row returns the row of a campaign seed. column is as in choose.
+func (d *design) row(of sim.Seed, column int) *row {
+	return &d.rows[int(of%Period)*(1+CloseUps)+column]
 }
 
 func onIf(on bool) levels {
@@ -253,7 +262,10 @@ type choices []levels
 // choose completes a row at random. column is 0 for the large scenario of the campaign seed of, and
 // i+1 for its close-up i.
 func (d *design) choose(g generator, of sim.Seed, column int) choices {
-	cells := d.rows[int(of%Period)*(1+CloseUps)+column].cells
+	cells := d.row(of, column).cells
+	if column == 0 && FullSize(of) {
+		cells = d.fullSizeCells(g, cells)
+	}
 	chosen := make(choices, len(cells))
 	for i, f := range d.factors {
 		var possible levels

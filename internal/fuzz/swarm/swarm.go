@@ -12,10 +12,11 @@ import (
 	"meshsim/sim"
 )
 
-// Limits on generated scenarios, which keep a run to a few milliseconds.
+// Limits on generated scenarios, which keep most runs to a few milliseconds.
 const (
-	MaxNodes  = 50
-	maxCopies = 2500 // approximate number of packets from a scenario's traffic
+	MaxNodes    = 50
+	minFullSize = 40   // nodes; see FullSize
+	maxCopies   = 2500 // approximate number of packets from a scenario's traffic
 )
 
 // Draw generates a scenario of up to 50 nodes. It chooses the topology, links, nodes, routing,
@@ -26,7 +27,12 @@ func Draw(seed sim.Seed) *scenarios.Scenario { return DraftLarge(seed).ReadBack(
 
 func DraftLarge(seed sim.Seed) Draft {
 	w := newSwarm("swarm", seed, seed, 0)
-	w.s.Duration = w.drawsFor("duration").duration(500*time.Millisecond, 5*time.Second)
+	w.fullSize, w.rarePreset = FullSize(seed), rarePreset(seed)
+	shortest := 500 * time.Millisecond
+	if w.fullSize { // intervals scale with the duration, and short ones would make the wait for convergence costly
+		shortest = 3 * time.Second
+	}
+	w.s.Duration = w.drawsFor("duration").duration(shortest, 5*time.Second)
 	channel := w.channel()
 	w.topology()
 	w.links()
@@ -48,6 +54,10 @@ func DraftLarge(seed sim.Seed) Draft {
 	w.seenMax()
 	w.phases()
 	w.messageTerms()
+	w.origins()
+	if w.fullSize {
+		w.converge()
+	}
 	return Draft{w.s, fmt.Sprintf("swarm-%d.toml", seed)}
 }
 
@@ -67,6 +77,9 @@ type swarm struct {
 	s     *scenarios.Scenario
 	graph graph           // for explicit links, files and contact plans
 	mesh  *scenarios.Mesh // set once the nodes and links are generated
+
+	fullSize   bool
+	rarePreset string
 }
 
 // newSwarm starts a scenario. seed is the scenario's seed, and of is the campaign seed from which

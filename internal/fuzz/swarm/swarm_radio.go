@@ -10,7 +10,7 @@ import (
 	"meshsim/sim"
 )
 
-// maxStretch limits how much longer a run with a slow radio is than a wired one.
+// maxStretch limits how much longer a run with a slow radio is than a wired one, unless it is full-size.
 const maxStretch = 10
 
 // channel may generate [radio], without the keys that depend on the topology. A slow channel
@@ -32,7 +32,9 @@ func (w *swarm) channel() *schema.Radio {
 
 	config := (&schema.Scenario{Radio: r}).RadioConfig()
 	air := config.AirTime(100)
-	if w.has("large") {
+	if w.fullSize {
+		w.s.Duration = max(w.s.Duration, 200*air)
+	} else if w.has("large") {
 		w.s.Duration = min(max(w.s.Duration, 200*air), maxStretch*w.s.Duration)
 	}
 	w.mediumAccess(r, air)
@@ -50,7 +52,7 @@ func (w *swarm) radioFeature(name string, percent int, draw func(d *draws)) {
 
 // modulation generates a preset, a LoRa modulation or a bit rate. The last two may override a preset.
 func (w *swarm) modulation() *schema.Radio {
-	r, d := &schema.Radio{Preset: w.wordOf("radio.preset")}, w.drawsFor("radio/modulation")
+	r, d := &schema.Radio{Preset: cmp.Or(w.rarePreset, w.wordOf("radio.preset"))}, w.drawsFor("radio/modulation")
 	switch {
 	case w.has("radio.bitrate"):
 		r.Preset, r.Bitrate = cmp.Or(r.Preset, pick(d, "", "ieee802154")), pick[schema.BitRate](d, 250, 1000, 7777)*schema.KbitPerSecond
@@ -225,6 +227,26 @@ func (w *swarm) relays() {
 			w.radioNode(id).Role = d.word(words("node.role"))
 		}
 	})
+}
+
+// origins may make one node of each role send a message that asks for an acknowledgement, and one that doesn't.
+func (w *swarm) origins() {
+	roles, d := words("node.role"), w.drawsFor("origins")
+	if w.s.Routing.Strategy != "managed_flood" || len(w.mesh.Nodes) < len(roles) || !d.chance(60) {
+		return
+	}
+	var from schema.NodeSet
+	for i, node := range d.choose(len(w.mesh.Nodes), len(roles)) {
+		id := w.mesh.Nodes[node].ID
+		w.radioNode(id).Role, from.IDs = roles[i], append(from.IDs, id)
+	}
+	for _, name := range []string{"acked", "unacked"} {
+		w.s.Traffic = append(w.s.Traffic, schema.Traffic{
+			Name: name, Kind: schema.Messages{}, Ack: new(name == "acked"),
+			From: from, To: pick(d, schema.Target{}, schema.Target{How: schema.ToAll}),
+			Arrivals: "periodic", Interval: w.s.Duration / 4, Start: d.duration(0, w.s.Duration/2), Count: 1, Size: schema.Bytes(40),
+		})
+	}
 }
 
 // radioChange generates a link_set fault with the keys that radio links allow.

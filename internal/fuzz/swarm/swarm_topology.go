@@ -14,9 +14,15 @@ import (
 func (w *swarm) topology() {
 	size := w.drawsFor("nodes")
 	n := size.between(2, 20)
-	if w.has("mesh.signatures=ed25519") {
+	switch {
+	case w.fullSize:
+		n = pick(size, MaxNodes, size.between(minFullSize+2, MaxNodes)) // a grid of 6 rows would round 41 down to 36
+		if w.has("adversary.behaviour/deception") {
+			n = min(n, MaxNodes-4) // each of a sybil's identities is a node
+		}
+	case w.has("mesh.signatures=ed25519"):
 		n = size.between(2, 10)
-	} else if size.chance(60) {
+	case size.chance(60):
 		n = size.between(21, MaxNodes)
 	}
 	if w.has("adversary.rejoin_after") {

@@ -39,6 +39,9 @@ func (w *swarm) routing() {
 	if d := w.drawsFor("hello_interval"); !w.has("large") {
 		r.Hello = d.duration(50*time.Millisecond, 300*time.Millisecond)
 		r.Advertise = r.Hello * time.Duration(d.between(1, 5))
+	} else if w.fullSize { // routes can converge only if lost adverts are repeated
+		r.Hello = d.duration(w.s.Duration/10, w.s.Duration/5)
+		r.Advertise = r.Hello * time.Duration(d.between(3, 6))
 	} else if w.on("hello_interval", 80) {
 		r.Hello = d.duration(w.s.Duration/40, w.s.Duration/8)
 		flooded := time.Duration(n * len(w.mesh.Links))
