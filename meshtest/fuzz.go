@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
@@ -24,6 +25,9 @@ import (
 // Hosts run in a new process for each run. That process runs only this test, up to this call, so the test must
 // not depend on earlier tests or subtests, and hosts can't share variables with it; see docs/hosts.md.
 //
+// Oracles check the first 1,000,000 events of a run, or fewer if the test would otherwise exceed its
+// -timeout. The test's log says what they left out.
+//
 // The test also fails if the campaign is vacuous: a run left a check unknown, or each run left one
 // unexercised or was unaffected by the generated faults.
 func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
@@ -37,6 +41,7 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	if err != nil {
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
 	}
+	c.Deadline = deadlineOf(t)
 	r, err := c.Run()
 	switch {
 	case err != nil:
@@ -53,6 +58,20 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 			t.Log(line)
 		}
 	}
+	for _, omitted := range r.Omissions {
+		t.Log(termtext.Escape(omitted.String()))
+	}
+}
+
+// deadlineOf returns when a campaign should end, or zero if the test has no deadline. It leaves a third of
+// the time for shrinking and for later tests.
+func deadlineOf(t testing.TB) time.Time {
+	if timed, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
+		if end, ok := timed.Deadline(); ok {
+			return end.Add(-time.Until(end) / 3)
+		}
+	}
+	return time.Time{}
 }
 
 func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign, error) {

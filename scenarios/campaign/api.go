@@ -14,6 +14,9 @@ import (
 //	Doc    string             // the property
 //	Check  func(*Case) string // returns the violation, or ""
 //	Judges Judged             // the kind of nodes whose runs it understands
+//
+// A run that exceeds Campaign.MaxEvents is checked only if the field AcceptsPrefix is true. Case.Events then
+// has only the beginning of the run, while Case.Result describes all of it. The report lists either omission.
 type Oracle = oracle.Oracle
 
 // Case is a scenario and its run, as an oracle sees them. Its fields are:

@@ -3,10 +3,7 @@ package campaign
 import (
 	"cmp"
 	"fmt"
-	"runtime"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"meshsim/internal/fuzz/oracle"
@@ -32,7 +29,7 @@ type Campaign struct {
 	Runs     int                 // maximum, of all shards; 0: limited only by Time
 	Shard    shard.Shard         // runs only its part of the seeds
 	Time     time.Duration       // start no run after this time; 0: no limit
-	Workers  int                 // parallel runs; GOMAXPROCS if 0
+	Workers  int                 // parallel runs; if 0, as many as fit in memory, up to GOMAXPROCS
 	FailFast bool                // start no run after a failure; the first signature does not depend on Workers
 
 	// Faults adds generated faults to each seed of Scenario, within the fault model of its [fuzz]
@@ -42,6 +39,14 @@ type Campaign struct {
 
 	// Oracles are further ones of the user's own.
 	Oracles []Oracle
+
+	// MaxEvents lowers the number of events per run that oracles check and faults are aimed at; 0 means
+	// DefaultMaxEvents. Determinism, invariants, expectations and metrics are checked beyond it.
+	MaxEvents int
+
+	// Deadline, unless zero, lowers that limit further if the Runs would otherwise not finish in time.
+	// The report then depends on the speed of the machine.
+	Deadline time.Time
 
 	Stop     func() bool    // polled, also during runs; true ends the campaign with the finished runs
 	Progress func(Progress) // called after every run, never concurrently
@@ -57,6 +62,7 @@ type Campaign struct {
 	KeepNodes bool
 
 	spent map[string]time.Duration // see TimeSpent
+	usage *usage                   // of the current Run
 }
 
 // Progress is how far a campaign has come.
@@ -88,6 +94,9 @@ type Report struct {
 
 	// Verdicts counts the runs of Campaign.Scenario. A run that no generated fault affected is unexercised.
 	Verdicts tally.Tally `json:"verdicts,omitzero"`
+
+	Omissions []Omission  `json:"omissions,omitempty"` // checks that were left out
+	Sizes     []SizeRange `json:"sizes,omitempty"`     // of each seed's large scenario; nil for Campaign.Scenario
 }
 
 // Failure is all failures of one signature. For hosts, those that have none of their Signs in common are separate.
@@ -134,15 +143,18 @@ func (r *Report) Gaps() bool {
 
 // seedResult is the result of one run of the campaign.
 type seedResult struct {
-	seed     sim.Seed
-	scenario *scenarios.Scenario
-	failed   oracle.Failure
-	signs    []string        // see Failure
-	shown    map[string]bool // see Coverage
-	vacuous  int             // runs
-	verdicts tally.Tally
-	faults   *FaultReport // nil if none were generated
-	spent    map[string]time.Duration
+	seed      sim.Seed
+	scenario  *scenarios.Scenario
+	failed    oracle.Failure
+	signs     []string        // see Failure
+	shown     map[string]bool // see Coverage
+	vacuous   int             // runs
+	verdicts  tally.Tally
+	faults    *FaultReport // nil if none were generated
+	spent     map[string]time.Duration
+	omissions []Omission // one per oracle and run
+	events    int        // recorded in the longest run
+	nodes     int        // of the large generated scenario, or 0
 }
 
 // count counts a finished run of the campaign's scenario, whose failure, if any, is o.failed.
@@ -160,8 +172,8 @@ func (o *seedResult) count(r *scenarios.Result) {
 // Run runs the campaign. Failing runs are part of the report; the error is about a
 // scenario that can't run at all, or a process that can't be started.
 func (c *Campaign) Run() (*Report, error) {
-	if c.Workers == 0 {
-		c.Workers = runtime.GOMAXPROCS(0)
+	if c.MaxEvents < 0 || c.MaxEvents > DefaultMaxEvents {
+		return nil, fmt.Errorf("MaxEvents is %d; allowed: 0 to %d", c.MaxEvents, DefaultMaxEvents)
 	}
 	if c.Scenario != nil {
 		if err := runnable(c.Scenario); err != nil {
@@ -177,6 +189,7 @@ func (c *Campaign) Run() (*Report, error) {
 	if c.Faults {
 		r.Faults, c.spent = newFaultReport(), map[string]time.Duration{}
 	}
+	c.usage = &usage{}
 	if err := c.runAll(r, started); err != nil {
 		return nil, err
 	}
@@ -184,7 +197,7 @@ func (c *Campaign) Run() (*Report, error) {
 		r.Faults.findUntested(kinds)
 	}
 	slices.SortFunc(r.Signatures, func(a, b Failure) int { return cmp.Compare(a.Seeds[0], b.Seeds[0]) })
-	r.Signatures = mergeAlike(r.Signatures)
+	r.Signatures, r.Omissions = mergeAlike(r.Signatures), groupOmissions(r.Omissions)
 	if took := time.Since(started).Seconds(); took > 0 {
 		r.PerSecond = float64(int(100*float64(r.Runs)/took)) / 100
 	}
@@ -197,45 +210,6 @@ func (c *Campaign) Run() (*Report, error) {
 }
 
 func (c *Campaign) stopped() bool { return c.Stop != nil && c.Stop() }
-
-// runAll runs seeds on several goroutines until a limit is reached. Runs share nothing,
-// and their results are merged in any order.
-func (c *Campaign) runAll(r *Report, started time.Time) (err error) {
-	var next atomic.Int64
-	var mu sync.Mutex
-	var wg sync.WaitGroup
-	var wrong, broken atomic.Bool // an error; a failed run
-	enough := func(i int64) bool {
-		return c.Runs > 0 && i >= int64(c.Runs) || c.Time > 0 && time.Since(started) >= c.Time || c.stopped() ||
-			wrong.Load() || c.FailFast && broken.Load() || uint64(c.Seed)+uint64(i) > uint64(sim.MaxSeed)
-	}
-	step := int64(max(c.Shard.Total, 1))
-	take := func() int64 { return (next.Add(1)-1)*step + int64(c.Shard.Index) }
-	for range c.Workers {
-		wg.Go(func() {
-			for i := take(); !enough(i); i = take() {
-				o, finished, problem := c.runSeed(c.Seed + sim.Seed(i))
-				mu.Lock()
-				if problem != nil {
-					err = cmp.Or(err, problem)
-					wrong.Store(true)
-				} else if finished {
-					r.add(&o)
-					for name, d := range o.spent {
-						c.spent[name] += d
-					}
-					broken.Store(r.Failed > 0)
-					if c.Progress != nil {
-						c.Progress(Progress{r.Runs, r.Failed})
-					}
-				}
-				mu.Unlock()
-			}
-		})
-	}
-	wg.Wait()
-	return err
-}
 
 // runSeed runs one seed.
 func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err error) {
@@ -258,6 +232,12 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 	if c.Scenario != nil && finished {
 		o.count(ran.Result)
 		o.signs = c.signsOfCase(ran)
+	}
+	if c.Scenario == nil && ran.Mesh != nil {
+		o.nodes = len(ran.Mesh.Nodes)
+	}
+	if finished {
+		c.noteOmissions(&o, ran, c.oraclesOfSeed(seed))
 	}
 	addCoverage(o.shown, ran)
 	oracle.Release(ran)
@@ -288,14 +268,20 @@ func (c *Campaign) compareElsewhere(ran *Case) (found oracle.Failure, finished b
 // examineSeed examines the scenario of the campaign with a seed, or the large one that the seed draws.
 func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found oracle.Failure, finished bool) {
 	switch {
-	case c.Scenario != nil && c.samplesRepeats() && seed%repeatEvery != 1 && seed != c.Seed:
-		return c.examine(c.Scenario.WithSeed(seed), slices.DeleteFunc(c.oracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats }), 0)
 	case c.Scenario != nil:
-		return c.examine(c.Scenario.WithSeed(seed), c.oracles(), 0)
+		return c.examine(c.Scenario.WithSeed(seed), c.oraclesOfSeed(seed), 0)
 	case c.custom():
 		return c.examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), 0)
 	}
 	return c.examineLarge(c.finish(swarm.DraftLarge(seed)))
+}
+
+// oraclesOfSeed returns those of c.oracles that check a seed without generated faults.
+func (c *Campaign) oraclesOfSeed(seed sim.Seed) []Oracle {
+	if c.Scenario != nil && c.samplesRepeats() && seed%repeatEvery != 1 && seed != c.Seed {
+		return slices.DeleteFunc(c.oracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
+	}
+	return c.oracles()
 }
 
 // samplesRepeats reports whether only some seeds get the oracles that repeat a run. Hosts make that expensive.
@@ -306,7 +292,7 @@ func (c *Campaign) samplesRepeats() bool {
 // examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of
 // the user's own may read anything of a result, so nothing is left out for them.
 func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found oracle.Failure, finished bool) {
-	return oracle.Examine(s, oracles, oracle.Options{Stop: c.Stop, CutAfter: events, OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed)})
+	return oracle.Examine(s, oracles, oracle.Options{Stop: c.Stop, CutAfter: events, MaxEvents: c.eventLimit(), OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed)})
 }
 
 // finish turns a draft into a scenario. Both methods produce the same values.
@@ -338,6 +324,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 			o.scenario, o.failed = s, oracle.WithRootCause(ran, found)
 			return true
 		}
+		c.noteOmissions(o, ran, nil)
 		steer.add(ran)
 		oracle.Release(ran)
 	}
@@ -367,6 +354,12 @@ func (r *Report) add(o *seedResult) {
 	r.Vacuous += o.vacuous
 	r.Verdicts.Merge(o.verdicts)
 	r.Coverage.add(o.shown)
+	for _, omitted := range o.omissions {
+		r.addOmission(omitted)
+	}
+	if o.nodes > 0 {
+		r.addSize(o.nodes)
+	}
 	if o.faults != nil {
 		r.Faults.add(o.faults)
 	}

@@ -241,6 +241,7 @@ func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished 
 	}
 	h.result.scenario, h.result.failed, h.result.signs = s, oracle.WithRootCause(ran, found), h.signsOfCase(ran)
 	addCoverage(h.result.shown, ran)
+	h.noteOmissions(&h.result, ran, oracles)
 	if count.Runs++; parent != h.base {
 		count.Aimed += len(added)
 	}

@@ -24,6 +24,7 @@ type fuzzFlags struct {
 	shardFlags
 	reports                 reportFlags
 	runs, workers, attempts int
+	maxEvents               int
 	time                    time.Duration
 	out                     string
 	faults                  string
@@ -49,7 +50,7 @@ link failures, delay, loss, duplicates and clock jumps. A seed has several runs,
 that are random, sustained, or aimed at rare events and packets. They fall inside the measured
 window, and the scenario's [fuzz] table limits them; see docs/howto-faults.md.
 
-Every run is checked by oracles, which are rules that hold for any scenario:
+Runs are checked by oracles, which are rules that hold for any scenario:
 
 - all built-in invariants hold
 - the same seed produces the same digest (some runs are repeated in a new process)
@@ -59,7 +60,8 @@ Every run is checked by oracles, which are rules that hold for any scenario:
 - after all faults end, messages reach every node within the hop limit
 - metrics add up, are not negative, and exclude the warm-up
 
-docs/reference/oracles.md has the full list. For each kind of failure, fuzz writes a
+docs/reference/oracles.md has the full list. The summary names those that skipped
+SCENARIO, or stopped at --max-events. For each kind of failure, fuzz writes a
 failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
 Exit status: 0 passed; 1 a run failed; 4 coverage gap: an event kind, drop reason
@@ -85,6 +87,8 @@ was unaffected by --faults; 130 interrupted.`,
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; unlimited if only --time is given")
 	cmd.Flags().Var((*timeFlag)(&f.time), "time", "stop starting runs after this wall-clock time, such as 90s or 10m")
 	registerWorkers(cmd, &f.workers)
+	cmd.Flags().Lookup("workers").Usage = fmt.Sprintf("run `N` seeds in parallel, at most %d (default: the number of usable CPUs, or fewer to fit in memory)", maxWorkers)
+	cmd.Flags().IntVar(&f.maxEvents, "max-events", campaign.DefaultMaxEvents, "give the oracles only the first `N` events of a run, to save time and memory")
 	cmd.Flags().IntVar(&f.attempts, "attempts", 200, "make at most `N` attempts to shrink a failure")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "stop after the first failure")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write NAME-SEED.fail.toml to `DIR`, which is created if needed")
@@ -95,6 +99,9 @@ func (f *fuzzFlags) check() error {
 	errs := []error{checkWorkers(f.workers)}
 	if f.attempts < 1 {
 		errs = append(errs, fmt.Errorf("--attempts %d: must be at least 1", f.attempts))
+	}
+	if f.maxEvents < 1 || f.maxEvents > campaign.DefaultMaxEvents {
+		errs = append(errs, fmt.Errorf("--max-events %d: must be between 1 and %d", f.maxEvents, campaign.DefaultMaxEvents))
 	}
 	if f.time < 0 {
 		errs = append(errs, fmt.Errorf("--time %v: must be positive", f.time))
@@ -151,7 +158,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 			return err
 		}
 	}
-	c.Shard = part
+	c.Shard, c.MaxEvents = part, f.maxEvents
 	o, ctx, done := a.watch("fuzz")
 	defer done()
 	c.Stop = o.Stop
@@ -191,6 +198,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 		a.setStatus(exitVacuous)
 	}
 	a.outcomes = []*fileOutcome{fuzzOutcome(name, r, a.status, time.Since(started))}
+	a.outcomes[0].cases = append(a.outcomes[0].cases, omittedCases(r)...)
 	a.warnAboutFuzzedTies(c)
 	done()
 	return errors.Join(err, a.reportFuzz(c, r))
@@ -269,6 +277,9 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 		a.reportCoverage(p, r)
 	} else {
 		a.reportFaults(p, c, r)
+	}
+	if !a.quiet {
+		campaignview.Scope(&p.Printer, r)
 	}
 	return p.Err
 }

@@ -50,3 +50,17 @@ func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration
 	o.cases = []cireport.Case{c}
 	return o
 }
+
+// omittedCases returns a skipped test case if runs were too long to check in full.
+func omittedCases(r *campaign.Report) []cireport.Case {
+	var lines []string
+	for _, o := range r.Omissions {
+		if o.OverLimit() {
+			lines = append(lines, o.String())
+		}
+	}
+	if lines == nil {
+		return nil
+	}
+	return []cireport.Case{{Name: "oracles check each run to its end", Skipped: &cireport.Skip{Message: strings.Join(lines, "; ")}}}
+}

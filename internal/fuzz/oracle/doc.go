@@ -23,8 +23,8 @@
 //
 // docs/reference/oracles.md names the oracle for each rule. No oracle checks these cases:
 //
-//   - Very long runs. The models skip a run with more than 300,000 events or 2,000,000 steps of
-//     nodes, and don't say so.
+//   - The end of very long runs. The models stop after 1,000,000 events or 2,000,000 steps of
+//     nodes; see [ExtentOf].
 //   - A few timers of skewed nodes. After a skew begins or ends, the decay of trust may be a quarter
 //     late, and the expiry of registry entries is only partly checked. A replay adversary isn't
 //     checked if its drift changes.

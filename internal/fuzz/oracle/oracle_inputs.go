@@ -11,9 +11,6 @@ import (
 // once or when its pause ends (N1). Models look these steps up in the input log, and would take a missing one
 // for an input that a crash has discarded.
 func (c *Case) lostInput() *record.Finding {
-	if !c.record.HasAllInputs() {
-		return nil
-	}
 	up := make([]bool, len(c.Mesh.Nodes))
 	waiting := make([]*trace.Event, len(c.Mesh.Nodes)) // by node: its first input that has no step
 	for e := range c.events([]trace.Kind{trace.NodeUp, trace.NodeDown, trace.LinkUp, trace.LinkDown, trace.Action}) {

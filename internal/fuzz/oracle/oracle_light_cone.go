@@ -3,6 +3,7 @@ package oracle
 import (
 	"fmt"
 	"slices"
+	"sort"
 
 	"meshsim/clock"
 	"meshsim/scenarios"
@@ -92,7 +93,7 @@ func (c *Case) without(gone *trace.Event) string {
 // outside runs a variant and returns the earliest difference that the changes can't have caused.
 // The variant's transmissions can only widen the cone computed from the original run. So the
 // variant's events inside that cone are discarded, and the run stops once that cone covers all
-// nodes.
+// nodes. The changes must be in order of time.
 func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []analysis.Change) *analysis.Leak {
 	hearers := make([][]sim.NodeID, len(c.Mesh.Nodes))
 	for i := range c.Mesh.Links {
@@ -100,23 +101,33 @@ func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []ana
 			hearers[l.From] = append(hearers[l.From], l.To)
 		}
 	}
-	variant := &outsideOf{cone: analysis.RadioCone(hearers, changes, c.Events, nil)}
+	variant := &outsideOf{cone: analysis.RadioCone(hearers, changes, c.Events, nil), end: clock.Never}
+	variant.shared.original = c.Events[:sort.Search(len(c.Events), func(i int) bool { return c.Events[i].T >= changes[0].At })]
+	if c.record.Full {
+		variant.end = c.end()
+	}
 	last := slices.Max(variant.cone)
-	o.Sinks, o.Stop = []trace.Sink{variant}, func() bool { return variant.now >= last }
+	o.Sinks, o.Stop = []trace.Sink{variant}, func() bool { return variant.now >= last || variant.now > variant.end }
 	c.run(s, o)
-	return analysis.RadioCone(hearers, changes, c.Events, variant.Events).Outside(c.Events, variant.Events)
+	return analysis.RadioCone(hearers, changes, c.Events, variant.Events).Outside(c.Events[variant.shared.common:], variant.Events)
 }
 
 // outsideOf is a sink that keeps the events outside a cone, and the transmissions that may widen it.
 type outsideOf struct {
 	analysis.Recording
-	cone analysis.Cone
-	now  clock.Time
+	cone   analysis.Cone
+	now    clock.Time
+	end    clock.Time // of the original's record
+	shared divergence // before the first change, events that both runs have need not be kept
 }
 
 // Emit implements trace.Sink.
 func (o *outsideOf) Emit(e *trace.Event) {
 	o.now = e.T
+	o.shared.Emit(e)
+	if e.Seq <= uint64(o.shared.common) || e.T > o.end {
+		return
+	}
 	if e.Node >= 0 && e.T < o.cone[e.Node] || (e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.TransmissionRescheduled) && e.Arrive < o.cone[e.Peer] ||
 		e.Kind == trace.RadioFrame || e.ByRadio() {
 		o.Recording.Emit(e)

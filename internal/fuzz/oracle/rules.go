@@ -17,14 +17,14 @@ import (
 func ruleOracles() (all []Oracle) {
 	for _, r := range rules.All {
 		check := func(c *Case) string {
-			if !c.record.HasAllInputs() || c.record.Result == nil {
+			if c.record.Result == nil {
 				return ""
 			}
 			return c.report(r.Check(c.record))
 		}
-		all = append(all, Oracle{r.Name, r.Doc, check, BuiltInNodes, Cost{}})
+		all = append(all, newOracle(r.Name, r.Doc, check, BuiltInNodes, Cost{}))
 	}
-	return append(all, Oracle{"stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}})
+	return append(all, newOracle("stores", "nodes store, offer, request, transfer and drop exactly the messages that a reference model predicts, in order and on time", stores, BuiltInNodes, Cost{}))
 }
 
 // stepwise reports whether a built-in oracle checks only the events of the run itself.
@@ -41,7 +41,7 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 		return f
 	}
 	spins := c.Result.Stuck != "" && !c.record.Full
-	if c.record.Full {
+	if c.record.Full && c.Result.Stuck != "" || c.recordedNothing() {
 		c.recordBeginning()
 	}
 	ran := *c.record.Scenario
@@ -49,7 +49,7 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 	if c.record.Scenario = &ran; spins {
 		ran.Duration += time.Microsecond // a timer that fires again and again misses the step that is due then, or just after
 	}
-	if !c.record.Full {
+	if !c.recordedNothing() {
 		f.Detail += c.behindFailure(oracles)
 	}
 	return f

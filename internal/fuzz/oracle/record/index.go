@@ -16,7 +16,7 @@ import (
 type Index struct {
 	Briefs  []Brief         // by event position
 	byTopic []topicBlock    // one block per 64 events
-	present Topics          // union of all events' topics
+	present Topics          // includes all events' topics
 	Links   []topology.Ends // by link number
 
 	// Envelopes whose ids have the same 64-bit hash get the same number.
@@ -48,6 +48,16 @@ func (x *Index) reset() {
 	x.Briefs, x.byTopic, x.present, x.Links = x.Briefs[:0], x.byTopic[:0], 0, x.Links[:0]
 	x.envelopeNumbers.Reset(1000)
 	x.linkNumbers.Reset(100)
+}
+
+// truncate removes all but the first n events.
+func (x *Index) truncate(n int) {
+	x.Briefs, x.byTopic = x.Briefs[:n], x.byTopic[:(n+63)/64]
+	if n%64 != 0 {
+		for topic := range x.byTopic[n/64] {
+			x.byTopic[n/64][topic] &= 1<<(n%64) - 1
+		}
+	}
 }
 
 // add indexes the next event, given its envelope's number and payload.

@@ -9,23 +9,21 @@ import (
 	"meshsim/trace"
 )
 
-// maxSteps bounds the input log. maxEvents doesn't, since a timer may leave no event. The log has room for the
+// maxSteps bounds the input log. Run.Limit doesn't, since a timer may leave no event. The log has room for the
 // instant in which a run gets stuck.
 const maxSteps = 2 * sim.MaxInstant
 
 // Handled implements inputlog.Sink.
 func (r *Run) Handled(node sim.NodeID, s inputlog.Step) {
 	switch {
-	case r.Full, r.Cut, r.logFull:
+	case r.Full, r.Cut:
 	case s.ID > maxSteps:
-		r.logFull = true
+		r.Full = true
+		r.endBefore(s.T)
 	default:
 		r.inputs[node] = append(r.inputs[node], s)
 	}
 }
-
-// HasAllInputs reports whether the record has all events and all steps of the run, as the reference models require.
-func (r *Run) HasAllInputs() bool { return !r.Full && !r.logFull }
 
 // resetInputs empties the log, but keeps its memory.
 func (r *Run) resetInputs() {

@@ -1,6 +1,8 @@
 package record
 
 import (
+	"runtime"
+	"runtime/metrics"
 	"slices"
 	"sync"
 	"weak"
@@ -22,7 +24,7 @@ var released struct {
 func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
 	r := takeReleased()
 	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
-	r.Original, r.SinceWarmUp = s, [256]int64{}
+	r.Original, r.Limit, r.SinceWarmUp = s, MaxEvents, [256]int64{}
 	r.Index.reset()
 	r.resetInputs()
 	return r
@@ -55,11 +57,26 @@ func (r *Run) Release() {
 	released.records = append(released.records, weak.Make(r))
 }
 
-// grow makes room for more events, up to maxEvents. It grows in a few large steps, because each
+// grow makes room for more events, up to the limit. It grows in a few large steps, because each
 // step copies all events and leaves the old array as garbage.
 func (r *Run) grow() {
-	room := min(max(4*cap(r.Events), maxEvents>>6+1), maxEvents)
+	const factor = 6
+	room := min(max(factor*cap(r.Events), MaxEvents/(factor*factor*factor)+1), r.Limit)
+	r.Index.Briefs = slices.Grow(r.Index.Briefs, room-len(r.Events))
 	r.Events = append(make([]trace.Event, 0, room), r.Events...)
+}
+
+// CollectGarbage runs the garbage collector early if the record is large. The runtime would wait until
+// the heap has doubled, but most of the heap is records, which never become garbage.
+func (r *Run) CollectGarbage() {
+	if cap(r.Events) < MaxEvents/4 {
+		return
+	}
+	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}}
+	metrics.Read(heap)
+	if live, used := heap[0].Value.Uint64(), heap[1].Value.Uint64(); used > live+live/8 {
+		runtime.GC()
+	}
 }
 
 // zeroed returns n zero values, reusing the memory of empty if it is large enough.

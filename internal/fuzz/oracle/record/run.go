@@ -3,9 +3,11 @@ package record
 import (
 	"iter"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -14,18 +16,20 @@ import (
 	"meshsim/trace/analysis"
 )
 
-// maxEvents is the most events that are kept for oracles. Longer runs are not checked.
-const maxEvents = 300_000
+// MaxEvents is the default and highest value of Run.Limit.
+const MaxEvents = 1_000_000
 
 // Run is a captured run, as the rules see it: its events and the payloads of its protocol
-// messages. It keeps nothing if the run has more than maxEvents events.
+// messages. Of a run that exceeds Limit, it keeps a prefix that ends with a complete instant.
 type Run struct {
-	Scenario *scenarios.Scenario // with its defaults, and a shorter duration if the run ended early
+	Scenario *scenarios.Scenario // with its defaults, and a shorter duration if the record ends early
 	Original *scenarios.Scenario // with its full duration, on which random choices may depend
 	Mesh     *scenarios.Mesh
 	Result   *scenarios.Result
 	analysis.Recording
-	Full bool
+
+	Limit int  // the most events to keep
+	Full  bool // the run went on, but the record had no room for its events or steps
 
 	CutAfter int  // after this many events, finish the current instant and stop; 0 for no limit
 	Cut      bool // the run was stopped by CutAfter
@@ -38,8 +42,7 @@ type Run struct {
 	buffer            []byte
 	texts             strings.Builder
 
-	inputs  [][]inputlog.Step // by node
-	logFull bool              // inputs has only the first maxSteps
+	inputs [][]inputlog.Step // by node
 
 	Index     Index
 	effects   effects
@@ -61,12 +64,11 @@ func (r *Run) Emit(e *trace.Event) {
 	switch {
 	case r.Full, r.Cut, e.Seq == 0:
 	case r.CutAfter > 0 && len(r.Events) >= r.CutAfter && e.T > r.Events[len(r.Events)-1].T:
-		short := *r.Scenario // a copy, so that the original stays unchanged
-		short.Duration = time.Duration(r.Events[len(r.Events)-1].T)
-		r.Cut, r.Scenario = true, &short
-	case len(r.Events) >= maxEvents:
-		r.Full, r.Events = true, r.Events[:0]
-		r.Index.reset()
+		r.Cut = true
+		r.endBefore(e.T)
+	case len(r.Events) >= r.Limit:
+		r.Full = true
+		r.endBefore(e.T)
 	default:
 		if len(r.Events) == cap(r.Events) {
 			r.grow()
@@ -74,6 +76,20 @@ func (r *Run) Emit(e *trace.Event) {
 		r.addToIndex(e)
 		r.Recording.Emit(e)
 	}
+}
+
+// endBefore ends the record with the last event before an instant. Given only part of that instant,
+// the models would report the rest as missing.
+func (r *Run) endBefore(t clock.Time) {
+	n := sort.Search(len(r.Events), func(i int) bool { return r.Events[i].T >= t })
+	r.Events = r.Events[:n]
+	r.Index.truncate(n)
+	short := *r.Scenario // a copy, so that the original stays unchanged
+	short.Duration = 0
+	if n > 0 {
+		short.Duration = time.Duration(r.Events[n-1].T)
+	}
+	r.Scenario = &short
 }
 
 func (r *Run) addToIndex(e *trace.Event) {

@@ -1,0 +1,34 @@
+package oracle
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/scenarios"
+)
+
+// The first run has a wrong setting, and overflows the record.
+func TestBugsAreFoundInRunsBeyondTheLimit(t *testing.T) {
+	t.Parallel()
+	s := must(scenarios.LoadBytes([]byte(`version = 2
+duration = "2s"
+topology = { kind = "ring", nodes = 5 }
+traffic = [{ rate = "20/s" }]`), "ring.toml"))
+	for name, wrong := range map[string]string{
+		"same_seed":  "duration=1900ms", // differs only after the prefix
+		"forwarding": "routing.max_hops=1",
+		"wires":      "link.latency=7ms",
+		"light_cone": "link.latency=7ms",
+	} {
+		simulate := func(variant *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+			if variant == s {
+				variant = must(s.With(scenarios.WithSet(wrong)))
+			}
+			return variant.Run(o)
+		}
+		c, found, _ := Examine(s, []Oracle{named(t, name)}, Options{MaxEvents: 500, simulate: simulate})
+		assert.True(t, c.record.Full, name)
+		assert.Equal(t, SignatureFor(named(t, name)), found.Signature)
+	}
+}

@@ -1,0 +1,65 @@
+package campaign
+
+import (
+	"cmp"
+	"os"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"meshsim/sim"
+)
+
+// runAll runs seeds on several goroutines until a limit is reached. Runs share nothing,
+// and their results are merged in any order.
+func (c *Campaign) runAll(r *Report, started time.Time) (err error) {
+	var next atomic.Int64
+	var mu sync.Mutex
+	var wg sync.WaitGroup
+	var wrong, broken atomic.Bool // an error; a failed run
+	enough := func(i int64) bool {
+		return c.Runs > 0 && i >= int64(c.Runs) || c.Time > 0 && time.Since(started) >= c.Time || c.stopped() ||
+			wrong.Load() || c.FailFast && broken.Load() || uint64(c.Seed)+uint64(i) > uint64(sim.MaxSeed)
+	}
+	step := int64(max(c.Shard.Total, 1))
+	take := func() int64 { return (next.Add(1)-1)*step + int64(c.Shard.Index) }
+	chosen, memory, workers := c.Workers, availableMemory(os.DirFS("/")), 0
+	var work func()
+	addWorkers := func() { // more may fit once the size of a run is known
+		for ; workers < cmp.Or(chosen, c.fittingWorkers(memory, runtime.GOMAXPROCS(0))); workers++ {
+			wg.Go(work)
+		}
+	}
+	work = func() {
+		for i := take(); !enough(i); i = take() {
+			began := time.Now()
+			o, finished, problem := c.runSeed(c.Seed + sim.Seed(i))
+			mu.Lock()
+			if problem != nil {
+				err = cmp.Or(err, problem)
+				wrong.Store(true)
+			} else if finished {
+				r.add(&o)
+				c.usage.add(o.events, time.Since(began))
+				addWorkers()
+				c.pace(c.Shard.Of(c.Runs)-r.Runs, workers, time.Until(c.Deadline))
+				for name, d := range o.spent {
+					c.spent[name] += d
+				}
+				broken.Store(r.Failed > 0)
+				if c.Progress != nil {
+					c.Progress(Progress{r.Runs, r.Failed})
+				}
+			}
+			mu.Unlock()
+		}
+	}
+	c.pace(1, 1, time.Until(c.Deadline))
+	mu.Lock()
+	addWorkers()
+	mu.Unlock()
+	wg.Wait()
+	c.Workers = workers
+	return err
+}
