@@ -52,8 +52,9 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	assert.Equal(t, long().Duration, s.Duration)
 
 	fullSize := long()
-	fullSize.Seed = 1
-	require.True(t, swarm.FullSize(fullSize.Seed))
+	for !swarm.FullSize(fullSize.Seed) {
+		fullSize.Seed++
+	}
 	whole, _, _ := campaign.examineLarge(fullSize)
 	assert.False(t, whole.Result.Interrupted)
 

@@ -264,7 +264,7 @@ type choices []levels
 func (d *design) choose(g generator, of sim.Seed, column int) choices {
 	cells := d.row(of, column).cells
 	if column == 0 && FullSize(of) {
-		cells = d.fullSizeCells(g, cells)
+		cells = d.fullSizeCells(of)
 	}
 	chosen := make(choices, len(cells))
 	for i, f := range d.factors {

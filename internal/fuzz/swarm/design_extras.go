@@ -18,6 +18,10 @@ var fullSizeNeeds = []condition{
 	without("mesh.signatures=ed25519"), without("adversary.rejoin_after"),
 }
 
+// fullSizeRadioNeeds excludes the features with timers of a second or less, since a slow radio may
+// need an hour to converge.
+var fullSizeRadioNeeds = []condition{without("session.enabled"), without("adversary.behaviour/deception")}
+
 // rarePresetNeeds describes a wired row that can take a radio without losing a feature.
 var rarePresetNeeds = []condition{
 	without("radio"), without("plain"), without("fault.link_set.set.queue"),
@@ -35,7 +39,11 @@ func (d *design) placeExtras() {
 		r.cells = d.restricted(r.cells, rarePresetNeeds)
 		r.cells[d.index["radio"]] = onIf(true)
 	}
-	d.fullSizeSeeds = d.seedsAllowing(fullSizeNeeds)
+	for seed := range sim.Seed(Period) {
+		if !slices.Contains(d.fullSizeCells(seed), 0) {
+			d.fullSizeSeeds = append(d.fullSizeSeeds, seed)
+		}
+	}
 }
 
 // seedsAllowing returns the seeds of the first period whose large scenarios can meet the conditions.
@@ -58,9 +66,13 @@ func (d *design) restricted(cells []levels, needs []condition) []levels {
 	return cells
 }
 
-// fullSizeCells restricts a row for a full-size scenario. It prefers the strategies that learn routes.
-func (d *design) fullSizeCells(g generator, cells []levels) []levels {
-	cells = d.restricted(cells, fullSizeNeeds)
+// fullSizeCells restricts a seed's row to what a full-size scenario allows, which may leave a cell
+// empty. It prefers the strategies that learn routes.
+func (d *design) fullSizeCells(seed sim.Seed) []levels {
+	g, cells := generator{seed}, d.restricted(d.row(seed, 0).cells, fullSizeNeeds)
+	if cells[d.index["radio"]] != off {
+		cells = d.restricted(cells, fullSizeRadioNeeds)
+	}
 	learning := d.restricted(cells, []condition{with("routing.strategy", "link_state", "distance_vector")})
 	if g.on("full size/learning", 70) && !slices.Contains(learning, 0) {
 		return learning
