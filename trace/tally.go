@@ -90,6 +90,7 @@ func (m *Metrics) isDishonest(node sim.NodeID) bool {
 // each calls count with every tally that a delivery belongs to, and with the window of the
 // tally's part, or nil. Classes and totals are added up when they are read.
 func (m *Metrics) each(of owner, count func(*tally, *window)) {
+	m.changes.edits++
 	count(&m.entries[of.entry].tally, nil)
 	if m.parts != nil {
 		m.eachPart(of, count)
@@ -100,6 +101,7 @@ func (m *Metrics) eachPart(of owner, count func(*tally, *window)) {
 	for _, origin := range [...]sim.NodeID{sim.NoNode, of.origin} {
 		for _, p := range m.parts[origin] {
 			if p.has(of.entry) && (of.honest || !p.honest) && !(of.cutOff && p.connected) {
+				p.edits++
 				count(p.ownTally(of.entry), p.window)
 			}
 		}

@@ -9,21 +9,53 @@ import (
 // inputs declares all that can change the value of a name. A name with nil inputs is read again
 // at every instant.
 type inputs struct {
-	events []trace.Kind
-	routes bool // whatever changes a route, which the world tracks
+	events  []trace.Kind
+	routes  bool // whatever changes a route, which the world tracks
+	traffic bool // likewise for the messages of the whole run
 }
 
 var (
-	anything *inputs
-	onRoutes = &inputs{routes: true}
+	anything  *inputs
+	onRoutes  = &inputs{routes: true}
+	onTraffic = &inputs{traffic: true}
 )
 
 func on(events ...trace.Kind) *inputs { return &inputs{events: events} }
 
-// changeTracker is implemented by a World that emits the events which inputs name, and tracks its routes.
+// changeTracker is implemented by a World that emits the events which inputs name, and tracks the other inputs.
 type changeTracker interface {
 	// RouteVersion rises whenever an earlier answer about routes may have become wrong.
 	RouteVersion() uint64
+	// TrafficVersion rises whenever a metric of the traffic may have changed, except in a window.
+	TrafficVersion() uint64
+}
+
+// inputs returns what changes a metric. For those of protocols, see trace.OfProtocols.
+func (l *metric) inputs() *inputs {
+	if isAmong(l.path, "traffic") && !l.ofWindow {
+		return onTraffic
+	}
+	return anything
+}
+
+// trafficVersion asks the tracker at most once per instant or event.
+func (s *Set) trafficVersion() uint64 {
+	if s.traffic.moment != s.moment {
+		s.traffic.moment, s.traffic.version = s.moment, s.tracker.TrafficVersion()
+	}
+	return s.traffic.version
+}
+
+// isCurrent reports whether the part's numbers are the same as at the previous call.
+func (p *part) isCurrent(s *Set) bool {
+	source, versioned := p.source.(interface{ Version() uint64 })
+	if !versioned || s.tracker == nil || p.of.Last > 0 || s.metrics.ended {
+		return false
+	}
+	s.trafficVersion() // the part's version is as of this call
+	before := p.version
+	p.version = source.Version()
+	return p.says && p.version == before
 }
 
 // collectInputs unites the inputs of the condition's names, and has the set count their events.
@@ -32,6 +64,7 @@ func (c *condition) collectInputs(s *Set) {
 		if n.inputs != nil {
 			c.inputs.events = append(c.inputs.events, n.inputs.events...)
 			c.inputs.routes = c.inputs.routes || n.inputs.routes
+			c.inputs.traffic = c.inputs.traffic || n.inputs.traffic
 		}
 	}
 	slices.Sort(c.inputs.events)
@@ -43,7 +76,7 @@ func (c *condition) collectInputs(s *Set) {
 // inputsChanged reports whether a declared input may have changed since the previous call.
 func (c *condition) inputsChanged(s *Set) bool {
 	switch {
-	case c.inputs.events == nil && !c.inputs.routes:
+	case c.inputs.events == nil && !c.inputs.routes && !c.inputs.traffic:
 		return false
 	case s.tracker == nil, s.metrics.ended:
 		return true
@@ -53,6 +86,9 @@ func (c *condition) inputsChanged(s *Set) bool {
 	var version uint64
 	if c.inputs.routes {
 		version = s.tracker.RouteVersion()
+	}
+	if c.inputs.traffic {
+		version += s.trafficVersion()
 	}
 	for _, k := range c.inputs.events {
 		version += s.counts[k]

@@ -48,6 +48,7 @@ type part struct {
 	source   TrafficPart
 	latency  bool   // an expression reads a latency
 	moment   int64  // for which sum is up to date
+	version  uint64 // of the source when sum was filled
 	says     bool   // result of Fill
 	tooShort *doubt // the value of its metrics while says is false
 }
@@ -83,9 +84,10 @@ func (m *metrics) keep(group string, keys []string) {
 
 // update reads the current numbers, at most once per instant or event.
 func (p *part) update(s *Set) {
-	if p.moment != s.moment {
-		p.moment, p.says = s.moment, p.source.Fill(&p.sum, p.latency)
+	if p.moment != s.moment && !p.isCurrent(s) {
+		p.says = p.source.Fill(&p.sum, p.latency)
 	}
+	p.moment = s.moment
 }
 
 // metric returns a function that reads a metric of the part for a name. A name such as
@@ -258,7 +260,7 @@ func (r *resolver) partMetric(node *ast.Node) bool {
 		r.fail(*node, "unknown name %s.%s%s", s.title, dotted(s.rest), hint)
 		return true
 	}
-	n := &name{path: s.title + "." + dotted(s.rest), unit: m.unit, metric: m, of: s.Part, partial: true, chance: chanceOf(m.path)}
+	n := &name{path: s.title + "." + dotted(s.rest), unit: m.unit, metric: m, inputs: m.inputs(), of: s.Part, partial: true, chance: chanceOf(m.path)}
 	if s.Last == 0 {
 		n.survivors = survivorsOf(m.path)
 	}

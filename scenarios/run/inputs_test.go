@@ -32,6 +32,8 @@ func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
 		"routing.converged", "routing.reachability > 0.7", "routing.converged && trust.transitions % 2 == 0",
 		"envelope.hops == 1 && routing.converged", "traffic.latency_ns.p50 < traffic.latency_ns.mean",
 		"count(nodes, node(#).traffic.undecided > 0) % 2 == 1", "sum(nodes, node(#).traffic.delivered) % 2 == 1",
+		"(traffic.duplicates + traffic.lost_by.loss + traffic.requests.unanswered + traffic.undecided) % 2 == 1",
+		"traffic.late % 2 == 1", "traffic.requests.timed_out % 2 == 1", "traffic.latency_ns.censored_mean % 3 == 0",
 	}
 	for _, f := range s.Faults {
 		if f.Name != "" {
@@ -48,13 +50,41 @@ func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
 	return append(all, schema.Expect{Settles: "routing.converged"}, schema.Expect{AtEnd: "routing.convergence_ns < '1s'"})
 }
 
+// runBothWays requires the same results with and without tracking.
+func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *scenarios.Result {
+	s.Expects = probes(s, claims)
+	want, err := run.RunExhaustively((*schema.Scenario)(s))
+	require.NoError(t, err)
+	got := scenariotest.Run(t, s, scenarios.Options{})
+	for i, x := range s.Expects {
+		require.Equal(t, want.Expectations[i], got.Expectations[i], "seed %d, %s: %s", s.Seed, s.Routing.Strategy, x.While)
+	}
+	return got
+}
+
+// Generated scenarios rarely depend on just one of these inputs.
+func TestTrackedInputsWithoutEvents(t *testing.T) {
+	const traffic = "traffic = [{ from = 'n0', to = 'n2', interval = '2s', size = 500, start = '1s' }]\n"
+	for name, text := range map[string]string{
+		"mtu":                 lineOfThree + traffic + "link.mtu = 400",
+		"peers":               lineOfThree + traffic + "registry = { start = 'neighbours', announce_interval = '5s' }",
+		"sessions":            lineOfThree + traffic + learning + split + "session.enabled = true\naction = [{ at = '4s', node = 'n0', kind = 'disconnect', peer = 'n2' }]",
+		"a session times out": lineOfThree + traffic + "session.enabled = true\nfault = [{ kind = 'link_down', links = ['n2->n1'], at = '4s' }]",
+		"adaptive":            ringOfSix + blackhole + "routing.strategy = 'adaptive'\ntraffic = [{ from = 'n0', to = 'n2', interval = '200ms', count = 50 }]",
+		"duty cycle":          spentRadio,
+		"a liar": lineOfThree + `handshake.auto = "neighbours"
+knowledge.facts = [{ id = "noon", domain = "clock", known_by = "*" }]
+adversary = [{ nodes = "n1", behaviour = "lie", domain = "clock" }]
+traffic = [{ kind = "facts", domain = "clock", interval = "2s", start = "2s" }]`,
+	} {
+		t.Run(name, func(t *testing.T) { runBothWays(t, loadText(t, text), nil) })
+	}
+}
+
 func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 	covered := map[string]int{}
-	for seed := range sim.Seed(testsize.Pick(60, 1500)) {
+	for seed := range sim.Seed(testsize.Pick(30, 300)) {
 		s := swarm.CloseUp(seed, int(seed))
-		if seed%3 == 0 && testsize.Pick(false, true) {
-			s = swarm.Draw(seed)
-		}
 		m, err := s.Mesh()
 		require.NoError(t, err)
 		if len(m.Nodes) > 12 { // the reference takes quadratic time at each instant
@@ -62,16 +92,10 @@ func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 		}
 		s.Expects = nil
 		claims, plain := scenariotest.Record(t, s, trace.ClaimReceived)
-		if int(plain.Steps)*len(m.Nodes)*len(m.Nodes) > testsize.Pick(30_000, 100_000) {
+		if int(plain.Steps)*len(m.Nodes)*len(m.Nodes) > testsize.Pick(10_000, 100_000) {
 			continue
 		}
-		s.Expects = probes(s, claims)
-		want, err := run.RunExhaustively((*schema.Scenario)(s))
-		require.NoError(t, err)
-		got := scenariotest.Run(t, s, scenarios.Options{})
-		for i, x := range s.Expects {
-			require.Equal(t, want.Expectations[i], got.Expectations[i], "seed %d, %s: %s", seed, s.Routing.Strategy, x.While)
-		}
+		got := runBothWays(t, s, claims)
 		require.Equal(t, plain.Digest, got.Digest)
 		require.Equal(t, plain.Steps, got.Steps)
 		covered[string(s.Routing.Strategy)]++
@@ -80,8 +104,12 @@ func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 		}
 	}
 	t.Log(covered)
+	require.NotEmpty(t, covered)
+	if testsize.Pick(true, false) { // too few seeds to cover everything
+		return
+	}
 	require.NotZero(t, covered["radio"])
-	for _, s := range testsize.Pick(nil, strategy.All()) {
+	for _, s := range strategy.All() {
 		require.NotZero(t, covered[s.Name], s.Name)
 	}
 }

@@ -1,0 +1,90 @@
+package run_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+)
+
+const (
+	lineOfThree = "duration = '30s'\ntopology = { kind = 'line', nodes = 3 }\n"
+	learning    = "routing = { strategy = 'link_state' }\n"
+	split       = "fault = [{ name = 'f', kind = 'partition', groups = [['n0'], ['*']], at = '10s', until = '20s' }]\n"
+	blackhole   = "adversary = [{ nodes = 'n1', behaviour = 'blackhole', at = '5s', until = '25s' }]\n"
+	blocking    = "action = [{ at = '5s', node = 'n1', kind = 'block', peer = 'n3' }]\n"
+	spentRadio  = `duration = "2h"
+topology = { kind = "field", range = "3km" }
+node = [{ id = "a", x = "0km", y = "0km" }, { id = "b", x = "1km", y = "0km" }]
+radio = { preset = "long_fast", duty_cycle = "0.1%" }
+traffic = [{ from = "a", to = "b", interval = "10s", count = 20, size = 50 }]
+`
+	ringOfSix = "duration = '30s'\ntopology = { kind = 'ring', nodes = 6 }\n"
+)
+
+func loadText(t testing.TB, text string, files ...string) *scenarios.Scenario {
+	s, err := scenarios.Load(scenariotest.Files(append(files, "x.toml", "version = 2\n"+text)...), "x.toml")
+	require.NoError(t, err)
+	return s
+}
+
+func TestRoutingExpectations(t *testing.T) {
+	for _, c := range []struct {
+		name, scenario, expect, verdict string
+		at                              time.Duration
+		value                           string
+	}{
+		{"an adversary starts", lineOfThree + blackhole, `always = "route('n0', 'n2').up"`, run.Failed, 5 * time.Second, ""},
+		{"an adversary stops", lineOfThree + blackhole, `settles = "routing.converged"`, run.Passed, 25 * time.Second, ""},
+		{"a profile loses everything", lineOfThree + "link = { latency = { profile = { file = 'p.csv' } } }\n",
+			`always = "route('n0', 'n2').up"`, run.Failed, 1500 * time.Millisecond, ""},
+		{"reachability", lineOfThree + split, `always = "routing.reachability > '50%'"`, run.Failed, 10 * time.Second,
+			"0.3333333333333333 (the route from n1 to n0 breaks at n1: a partition cuts n1 → n0)"},
+		{"a stale route", lineOfThree + learning + split, `stays = "routing.converged", from = "8s"`, run.Failed, 10 * time.Second,
+			"n1 still has a route to n0 via n0"},
+		{"converged while split", lineOfThree + learning + "fault = [{ kind = 'isolate', nodes = 'n0', at = '10s' }]\n",
+			`stays = "routing.converged && routing.reachability < 0.4", from = "20s"`, run.Passed, 30 * time.Second, ""},
+		{"the hop limit", lineOfThree + "routing = { max_hops = 1 }\n", `settles = "routing.converged"`, run.Failed, 30 * time.Second, "hop limit at n1"},
+		{"a blocked end", ringOfSix + learning + blocking,
+			`stays = "routing.converged && routing.reachability < 1", from = "20s"`, run.Passed, 30 * time.Second, ""},
+		{"no pair", lineOfThree + "fault = [{ kind = 'crash', nodes = ['n0', 'n1'], at = '1s' }]\n",
+			`at_end = "routing.converged"`, run.Vacuous, 30 * time.Second, ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := loadText(t, c.scenario+"expect = [{ "+c.expect+" }]\n", "p.csv", "time,latency,loss\n0s,1ms,0%\n1.5s,1ms,100%\n1.6s,1ms,0%\n")
+			got := scenariotest.Run(t, s, scenarios.Options{}).Expectations[0]
+			require.Equal(t, c.verdict, got.Verdict, "%+v", got)
+			require.Equal(t, c.at, time.Duration(got.AtNS))
+			require.Contains(t, got.Value, c.value)
+		})
+	}
+}
+
+func TestConvergenceTimeAsFormula(t *testing.T) {
+	o := scenarios.Options{Formulas: []string{"routing.convergence_ns"}, SecondCore: true}
+	result := func(text string) *scenarios.Result {
+		return scenariotest.Run(t, loadText(t, lineOfThree+split+text), o)
+	}
+	took := result(learning + "expect = [{ settles = 'routing.converged' }]").Expectations[0].AtNS - int64(20*time.Second)
+	require.Positive(t, took)
+	require.Equal(t, any(float64(took)), result(learning).Formulas[0].Value)
+
+	never := result("routing = { max_hops = 1 }").Formulas[0]
+	require.True(t, never.Censored)
+	require.Equal(t, any(float64(10*time.Second)), never.Value)
+}
+
+func TestDutyCycleRecoversWithoutAnEvent(t *testing.T) {
+	s := loadText(t, spentRadio+"expect = [{ settles = 'routing.converged' }]")
+	recovered := clock.Time(scenariotest.Run(t, s, scenarios.Options{}).Expectations[0].AtNS)
+	w := scenariotest.World(t, loadText(t, spentRadio), scenarios.Options{})
+	w.Run(recovered - 1)
+	require.False(t, w.RouteUp(0, 1))
+	w.Run(recovered)
+	require.True(t, w.RouteUp(0, 1))
+}
