@@ -37,6 +37,7 @@ type profile struct {
 	period time.Duration
 	volume work // that the bandwidths carry in one period
 	stalls bool // a row has a bandwidth of 0
+	cuts   bool // a row loses everything
 }
 
 // Recorded returns the latency of a link that follows a profile. The loss and bandwidth
@@ -52,6 +53,7 @@ func Recorded(p Profile) (Latency, error) {
 	}
 	for i, row := range p.Rows {
 		own.stalls = own.stalls || p.Bandwidth && row.Bandwidth == 0
+		own.cuts = own.cuts || p.Loss && row.Loss == sim.One
 		own.volume = own.volume.plus(product(uint64(row.Bandwidth), uint64(own.endOf(i)-row.At)))
 	}
 	return Latency{mean: own.mean(), profile: own}, nil

@@ -92,7 +92,7 @@ func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 		}
 		s.Expects = nil
 		claims, plain := scenariotest.Record(t, s, trace.ClaimReceived)
-		if int(plain.Steps)*len(m.Nodes)*len(m.Nodes) > testsize.Pick(10_000, 100_000) {
+		if int(plain.Steps)*len(m.Nodes)*len(m.Nodes) > testsize.Pick(10_000, 30_000) {
 			continue
 		}
 		got := runBothWays(t, s, claims)

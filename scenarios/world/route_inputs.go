@@ -134,7 +134,7 @@ func (r *RouteWatch) readLink(from, to sim.NodeID) {
 	if r == nil {
 		return
 	}
-	until, volatile := r.w.net.ForecastExpiry(r.w.engine.Now(), from, to)
+	until, volatile := r.w.net.ForecastExpiry(r.w.engine.Now(), from, to, !r.strategy.SinglePath) // only copies race
 	r.expires = min(r.expires, until)
 	r.inputs.nodes |= maskOf(to)
 	r.inputs.volatile = r.inputs.volatile || volatile
