@@ -202,7 +202,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 					continue
 				}
 				r.Warn(schema.ElementPath("adversary", i), nil, "has nothing to replay, because the scenario has no handshakes or sessions")
-			case schema.Lie, schema.Equivocate, schema.Slander, schema.IntroduceLiars:
+			case schema.Slander, schema.IntroduceLiars:
 				r.Warn(schema.ElementPath("adversary", i), nil, "can't deceive any node, because the scenario has no handshakes")
 			}
 		}
@@ -210,6 +210,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 	lintForwarders(b, r)
 	lintSinkholes(s, r)
 	lintRejoins(b, r)
+	lintSilentLiars(s, r)
 	lintIdleLiars(b, r)
 	for i := range s.Traffic {
 		if kind, ok := s.Traffic[i].Kind.(schema.Messages); ok {

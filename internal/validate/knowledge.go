@@ -71,10 +71,14 @@ func checkKnowledge(s *schema.Scenario, r *schema.Report) {
 		}
 	}
 	for i := range s.Adversaries {
+		if liesAboutFacts(&s.Adversaries[i]) && len(k.Facts) == 0 && !noFacts {
+			r.Add(schema.ElementPath("adversary", i), nil, "%s", missingForLies(s))
+			continue
+		}
 		switch kind := s.Adversaries[i].Behaviour.(type) {
 		case schema.Lie:
 			citing(schema.ElementPath("adversary", i), kind.Domain, "")
-		case schema.Equivocate, schema.SybilAttack:
+		case schema.SybilAttack:
 			citing(schema.ElementPath("adversary", i), "", "")
 		}
 	}

@@ -10,6 +10,63 @@ import (
 	"meshsim/sim"
 )
 
+func liesAboutFacts(a *schema.Adversary) bool {
+	switch a.Behaviour.(type) {
+	case schema.Lie, schema.Equivocate:
+		return true
+	}
+	return false
+}
+
+// missingForLies names everything that a liar needs and the scenario lacks, so that one edit can
+// add it all. It returns "" if nothing is missing.
+func missingForLies(s *schema.Scenario) string {
+	anchored := len(s.Trust.Anchors) > 0 || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return len(n.Anchors) > 0 })
+	var missing []string
+	if !build.Handshaking(s) && !anchored {
+		missing = append(missing, `handshakes (handshake.auto = "all")`)
+	}
+	if len(s.Knowledge.Facts) == 0 {
+		missing = append(missing, `a fact (knowledge.facts = [{ id = "f1", known_by = "*" }])`)
+	}
+	if !mayStateFacts(s) {
+		missing = append(missing, `traffic that states facts ({ kind = "facts", to = "each", interval = "5s" })`)
+	}
+	if len(missing) == 0 {
+		return ""
+	}
+	return "can't deceive any node; add " + strings.Join(missing, " and ") + `. "meshsim scenario new --example trust" prints a complete scenario`
+}
+
+// mayStateFacts reports whether traffic, an action, a Sybil attack or custom code can bring up a fact.
+func mayStateFacts(s *schema.Scenario) bool {
+	if build.HasPrograms(s) || !build.CodeOf(s).IsZero() {
+		return true
+	}
+	for _, a := range s.Actions {
+		switch a.Kind.(type) {
+		case schema.Claim, schema.Submit:
+			return true
+		}
+	}
+	for _, a := range s.Adversaries {
+		if _, is := a.Behaviour.(schema.SybilAttack); is {
+			return true
+		}
+	}
+	return schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s)
+}
+
+// lintSilentLiars warns about liars that never get an opportunity to lie.
+func lintSilentLiars(s *schema.Scenario, r *schema.Report) {
+	missing := missingForLies(s)
+	for i := range s.Adversaries {
+		if missing != "" && liesAboutFacts(&s.Adversaries[i]) {
+			r.Warn(schema.ElementPath("adversary", i), nil, "%s", missing)
+		}
+	}
+}
+
 // maxLintedSeeds bounds the seeds of a sweep that lintIdleLiars tries.
 const maxLintedSeeds = 100
 
