@@ -97,7 +97,6 @@ func (l *learnt) oracle(m *scenarios.Mesh, gates []gate) path.AllShortest {
 // the protocol states; and from then on every message between nodes that are connected
 // arrives, by such a path. All others are refused where they are written.
 func converge(t *testing.T, strategy string) {
-	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	routes, lost, arrived := 0, 0, 0

@@ -324,7 +324,6 @@ func peaceful(t *rapid.T) *scenarios.Scenario {
 // the order of messages, at what the closure foretells, within the bound that
 // mesh.Judgement states after the faults end and all is said.
 func TestTrustEndsAtTheClosure(t *testing.T) {
-	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	trusted, longest, slowest := 0, 0, 0.0

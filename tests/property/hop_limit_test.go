@@ -1,0 +1,93 @@
+package property_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"gonum.org/v1/gonum/graph/path"
+	"gonum.org/v1/gonum/graph/simple"
+	"pgregory.net/rapid"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// No message exceeds the hop limit, even on the detours that loss and a partition cause. Once the
+// faults have ended, a message reaches exactly the nodes within the limit. gonum counts the hops.
+//
+// To test your own policy, copy this file and set NewPolicy in the options.
+func TestHopLimits(t *testing.T) {
+	t.Parallel()
+	gen.Check(t, hopLimitScenario, func(t *rapid.T, s *scenarios.Scenario) {
+		seen := &hopCounter{probed: map[[2]int]bool{}}
+		result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{seen}})
+		require.NoError(t, err)
+		require.LessOrEqual(t, seen.longest, int(s.Routing.MaxHops), "hops of the longest path")
+		require.Equal(t, scenarios.Passed, result.Verdict)
+
+		m, err := s.Mesh()
+		require.NoError(t, err)
+		g := simple.NewDirectedGraph()
+		for _, l := range m.Links {
+			g.SetEdge(g.NewEdge(simple.Node(l.From), simple.Node(l.To)))
+		}
+		shortest := path.DijkstraAllPaths(g)
+		for from := range m.Nodes {
+			for to := range m.Nodes {
+				hops := int64(shortest.Weight(int64(from), int64(to)))
+				require.Equal(t, from != to && hops <= s.Routing.MaxHops, seen.probed[[2]int{from, to}],
+					"delivery from %s to %s, %d hops away", m.Nodes[from].ID, m.Nodes[to].ID, hops)
+			}
+		}
+	})
+}
+
+// hopLimitScenario generates up to 50 nodes that send messages during loss and a partition.
+// Afterwards every node probes all others, by unicast or by broadcast.
+func hopLimitScenario(t *rapid.T) *scenarios.Scenario {
+	const calm = 4 * time.Second
+
+	g := gen.Connected(50).Draw(t, "graph")
+	s := g.Scenario(t)
+	s.Duration = calm + 2*time.Second
+	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
+	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
+	s.Routing.MaxHops = rapid.Int64Range(1, 8).Draw(t, "hop limit")
+	for i := range s.Links { // with equal latencies, the fastest path has the fewest hops
+		s.Links[i].Latency = new(schema.Constant(time.Millisecond))
+	}
+
+	side := g.Some(t, 1, g.Nodes-1, "side")
+	loss := sim.Share(rapid.Int64Range(1, 50).Draw(t, "loss in percent"), 100)
+	allLinks := schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}
+	s.Faults = []schema.Fault{
+		{At: calm / 2, Until: calm, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
+		{Until: calm, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
+	}
+	to := rapid.SampledFrom([]schema.Target{{How: schema.ToEach}, {How: schema.ToAll}}).Draw(t, "to")
+	s.Traffic = []schema.Traffic{
+		{Name: "load", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: time.Second, Interval: calm / 2, Count: 2},
+		{Name: "probe", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: calm + time.Second, Interval: time.Second, Count: 1},
+	}
+	return s
+}
+
+// hopCounter is a sink that follows deliveries.
+type hopCounter struct {
+	longest int             // hops of the longest path
+	probed  map[[2]int]bool // by origin and receiver
+}
+
+func (c *hopCounter) Emit(e *trace.Event) {
+	if e.Kind != trace.EnvelopeDelivered {
+		return
+	}
+	c.longest = max(c.longest, len(e.Path)-1)
+	if e.Flow.Name == "probe" {
+		c.probed[[2]int{int(e.Origin), int(e.Node)}] = true
+	}
+}

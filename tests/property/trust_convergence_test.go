@@ -1,0 +1,86 @@
+package property_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trust"
+)
+
+// Loss and a partition only delay trust. Every level ends at the trust closure, which is computed
+// from the nodes' knowledge without simulating a message.
+//
+// To test your own policy, copy this file and set NewPolicy in the options.
+func TestTrustConvergence(t *testing.T) {
+	t.Parallel()
+	gen.Check(t, trustScenario, func(t *rapid.T, s *scenarios.Scenario) {
+		final := levelByPair{}
+		result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{final}})
+		require.NoError(t, err)
+		require.Equal(t, scenarios.Passed, result.Verdict)
+		require.True(t, result.Metrics.Trust.Converged)
+
+		m, err := s.Mesh()
+		require.NoError(t, err)
+		closure, err := s.Closure()
+		require.NoError(t, err)
+		for node := range sim.NodeID(len(m.Nodes)) {
+			for peer := range sim.NodeID(len(m.Nodes)) {
+				if node != peer {
+					require.Equal(t, closure.Level(node, peer).String(), final[[2]sim.NodeID{node, peer}].String(),
+						"%s's trust in %s", m.Nodes[node].ID, m.Nodes[peer].ID)
+				}
+			}
+		}
+	})
+}
+
+// trustScenario generates up to 50 nodes, each of which knows some of the facts. A few speakers
+// state theirs to all nodes during loss and a partition, so only retries can complete the exchange.
+// A node that doesn't know a fact needs a quorum of trusted peers to confirm it.
+func trustScenario(t *rapid.T) *scenarios.Scenario {
+	const calm, facts = 5 * time.Second, 3
+
+	g := gen.Connected(50).Draw(t, "graph")
+	s := g.Scenario(t)
+	s.Duration = 5 * time.Minute
+	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
+	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
+	s.Trust.Quorum = rapid.Int64Range(1, 2).Draw(t, "quorum")
+	for i := range facts {
+		knownBy := g.Some(t, g.Nodes/2, g.Nodes, "known by")
+		s.Knowledge.Facts = append(s.Knowledge.Facts, schema.Fact{ID: fmt.Sprint("f", i), KnownBy: knownBy})
+	}
+
+	side := g.Some(t, 1, g.Nodes-1, "side")
+	loss := sim.Share(rapid.Int64Range(1, 50).Draw(t, "loss in percent"), 100)
+	allLinks := schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}
+	s.Faults = []schema.Fault{
+		{At: time.Second, Until: calm, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
+		{Until: calm, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
+	}
+	speakers, all := schema.NodeSet{IDs: g.Some(t, 4, 8, "speakers")}, schema.Target{How: schema.ToEach}
+	s.Traffic = []schema.Traffic{
+		{Kind: schema.Handshakes{}, From: speakers, To: all, Arrivals: "periodic", Interval: time.Second, Count: 1},
+		{Kind: schema.Facts{}, From: speakers, To: all, Arrivals: "periodic", Start: time.Second, Interval: time.Second, Count: facts},
+	}
+	return s
+}
+
+// levelByPair is a sink that keeps the latest trust level, by node and peer.
+type levelByPair map[[2]sim.NodeID]trust.Level
+
+func (l levelByPair) Emit(e *trace.Event) {
+	if e.Kind == trace.TrustUpdated {
+		l[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To)
+	}
+}
