@@ -122,21 +122,29 @@ func (a *app) scenarioShow() *cobra.Command {
 }
 
 func (a *app) scenarioNew() *cobra.Command {
-	return &cobra.Command{
+	var example string
+	cmd := &cobra.Command{
 		Use: "new [FILE]", Short: "Write or print a starter scenario",
 		Long: `Write a small starter scenario to FILE, or print it. Its first line refers to
 scenario.schema.json, which editors use to complete and check keys. That file is written
-to the same directory unless it already exists.`,
-		Example: "  meshsim scenario new my.toml\n  meshsim run my.toml",
+to the same directory unless it already exists.
+
+--example trust asserts routing, hop limits and trust on 50 nodes with loss, a partition
+and two liars.`,
+		Example: "  meshsim scenario new my.toml\n  meshsim scenario new trust.toml --example trust\n  meshsim run my.toml",
 		Args:    argCount(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
+			text, err := starterText(example)
+			if err != nil {
+				return err
+			}
 			if len(args) == 0 || args[0] == "-" {
-				return a.printTOML(scenarios.Starter())
+				return a.printTOML(text)
 			}
 			if err := checkScenarioFile(args[0], ""); err != nil {
 				return err
 			}
-			if err := outfile.WriteNew(args[0], scenarios.Starter()); err != nil {
+			if err := outfile.WriteNew(args[0], text); err != nil {
 				return err
 			}
 			if err := writeSchemaBeside(args[0]); err != nil {
@@ -153,6 +161,8 @@ to the same directory unless it already exists.`,
 			return a.printWritten(args[0])
 		},
 	}
+	cmd.Flags().StringVar(&example, "example", "", "write the example `NAME` instead of the plain starter: "+starterNames())
+	return cmd
 }
 
 // writeSchemaBeside writes the schema that a new scenario names, unless it is there.
