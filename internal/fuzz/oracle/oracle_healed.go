@@ -128,6 +128,9 @@ func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
 			traffic = append(traffic, t)
 		}
 	}
+	if m := s.Routing.Managed; m != nil { // a message that awaits its repeat isn't stuck, nor is its acknowledgement
+		m.RepeatAfter = min(m.RepeatAfter, c.drainTime()/time.Duration(4*(m.Repeats+1)))
+	}
 	again := over + c.settleTime()
 	s.Duration = again + c.drainTime()
 	s.Measure = schema.Measure{Warmup: again}
