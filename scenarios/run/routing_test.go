@@ -25,6 +25,16 @@ radio = { preset = "long_fast", duty_cycle = "0.1%" }
 traffic = [{ from = "a", to = "b", interval = "10s", count = 20, size = 50 }]
 `
 	ringOfSix = "duration = '30s'\ntopology = { kind = 'ring', nodes = 6 }\n"
+
+	// Only the routes between n0 and n3 exceed the hop limit, and they don't need x.
+	blockInDeadEnd = `duration = "30s"
+topology = { kind = "links" }
+node = [{ id = "n0" }, { id = "n1" }, { id = "n2" }, { id = "n3" }, { id = "x" }]
+links = [{ between = ["n0", "n1"] }, { between = ["n1", "n2"] }, { between = ["n2", "n3"] },
+  { between = ["x", "n1"] }, { between = ["x", "n2"] }]
+routing = { strategy = "flood", max_hops = 2 }
+action = [{ at = "5s", node = "x", kind = "block", peer = "n0" }]
+`
 )
 
 func loadText(t testing.TB, text string, files ...string) *scenarios.Scenario {
@@ -52,6 +62,9 @@ func TestRoutingExpectations(t *testing.T) {
 		{"the hop limit", lineOfThree + "routing = { max_hops = 1 }\n", `settles = "routing.converged"`, run.Failed, 30 * time.Second, "hop limit at n1"},
 		{"a blocked end", ringOfSix + learning + blocking,
 			`stays = "routing.converged && routing.reachability < 1", from = "20s"`, run.Passed, 30 * time.Second, ""},
+		{"a flood ends at a block", ringOfSix + "routing.strategy = 'flood'\nfault = [{ kind = 'crash', nodes = 'n4', at = '1s' }]\n" + blocking,
+			`at_end = "routing.converged && routing.reachability < 1"`, run.Passed, 30 * time.Second, ""},
+		{"a block beside the path", blockInDeadEnd, `at_end = "routing.converged"`, run.Failed, 30 * time.Second, "hop limit"},
 		{"no pair", lineOfThree + "fault = [{ kind = 'crash', nodes = ['n0', 'n1'], at = '1s' }]\n",
 			`at_end = "routing.converged"`, run.Vacuous, 30 * time.Second, ""},
 	} {

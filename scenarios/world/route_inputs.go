@@ -27,7 +27,7 @@ import (
 type routeInputs struct {
 	nodes    nodeMask
 	volatile bool // something that may change without notice
-	refused  bool // a block of the origin or the destination
+	refused  bool // see routeSearch.endsAtBlock
 }
 
 // nodeInputs holds the last known values of a node's state that changes without an event.
@@ -138,13 +138,6 @@ func (r *RouteWatch) readLink(from, to sim.NodeID) {
 	r.expires = min(r.expires, until)
 	r.inputs.nodes |= maskOf(to)
 	r.inputs.volatile = r.inputs.volatile || volatile
-}
-
-// readBlock notes that a node blocks the origin or the destination.
-func (r *RouteWatch) readBlock() {
-	if r != nil {
-		r.inputs.refused = true
-	}
 }
 
 func (r *RouteWatch) readSession(at, peer sim.NodeID, state string) {

@@ -53,6 +53,33 @@ func (s *routeSearch) decisiveStop() stop {
 	return best
 }
 
+// endsAtBlock reports whether a failed search stopped at a node that blocks the origin or the
+// destination. A block in a dead end of a flood doesn't count, since lifting it would not help.
+func (s *routeSearch) endsAtBlock() bool {
+	var distance []int32
+	for _, p := range s.stops {
+		node, builtIn := ask[routeAdvisor](s.w, p.at.node)
+		blocksDestination := builtIn && node.Blocked(s.probe.Destination)
+		if p.why != originBlocked && !blocksDestination {
+			continue
+		}
+		if len(s.stops) == 1 {
+			return true
+		}
+		if distance == nil {
+			distance = s.distancesToDestination()
+		}
+		next := p.next
+		if next == sim.NoNode {
+			next = s.nearestNeighbour(p.at.node, distance)
+		}
+		if next != sim.NoNode && distance[next] != farAway {
+			return true
+		}
+	}
+	return false
+}
+
 // farAway is the distance of a node that has no path to the destination.
 const farAway = int32(1 << 29)
 
