@@ -52,7 +52,10 @@ type convergence struct {
 	since     clock.Time // when held last changed
 }
 
-var noPairs = &doubt{"there is no pair of running nodes to check", missing}
+var (
+	noPairs          = &doubt{"there is no pair of running nodes to check", missing}
+	noConnectedPairs = &doubt{"no two running nodes are connected, so there is no route to check", missing}
+)
 
 // routing resolves a routing name, and reports whether the path is one.
 func (r *resolver) routing(node *ast.Node, path string) bool {
@@ -102,7 +105,7 @@ func (s *Set) routesConverged() (any, forwarding.Survey) {
 	case v.Unknown > 0:
 		return &doubt{v.Why, unfinished}, v
 	case v.Right == 0:
-		return noPairs, v
+		return noConnectedPairs, v
 	default:
 		return true, v
 	}

@@ -65,6 +65,10 @@ func TestRoutingExpectations(t *testing.T) {
 		{"a flood ends at a block", ringOfSix + "routing.strategy = 'flood'\nfault = [{ kind = 'crash', nodes = 'n4', at = '1s' }]\n" + blocking,
 			`at_end = "routing.converged && routing.reachability < 1"`, run.Passed, 30 * time.Second, ""},
 		{"a block beside the path", blockInDeadEnd, `at_end = "routing.converged"`, run.Failed, 30 * time.Second, "hop limit"},
+		{"no working link", lineOfThree + learning + "link = { loss = '100%' }\n",
+			`settles = "routing.converged"`, run.Vacuous, 30 * time.Second, ""},
+		{"the last link fails", lineOfThree + learning + "fault = [{ kind = 'isolate', nodes = 'n1', at = '10s' }]\n",
+			`at_end = "routing.converged"`, run.Vacuous, 30 * time.Second, ""},
 		{"no pair", lineOfThree + "fault = [{ kind = 'crash', nodes = ['n0', 'n1'], at = '1s' }]\n",
 			`at_end = "routing.converged"`, run.Vacuous, 30 * time.Second, ""},
 	} {

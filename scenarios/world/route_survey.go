@@ -22,7 +22,8 @@ func (r *RouteWatch) Reachability() forwarding.Survey {
 }
 
 // Convergence compares the routes with the current links, and stops at the first wrong one. A
-// route that ends at a block of its origin or destination is right, since no protocol repairs that.
+// route that ends at a block of its origin or destination is not wrong, since no protocol repairs that.
+// Only working routes count as right, so that a dead network is no evidence of convergence.
 func (r *RouteWatch) Convergence() forwarding.Survey {
 	r.refresh()
 	var s forwarding.Survey
@@ -36,8 +37,6 @@ func (r *RouteWatch) Convergence() forwarding.Survey {
 		case r.strategy.Learns && r.route(a, b).learnt:
 			s.Wrong, s.Pair = 1, [2]string{names[a], names[b]}
 			s.Why = fmt.Sprintf("%s still has a route to %s via %s, although no path connects them", names[a], names[b], names[r.learntHop(a, b)])
-		case r.w.nodes[a].ready && r.w.nodes[b].ready:
-			s.Right++
 		}
 		if s.Wrong > 0 {
 			break
