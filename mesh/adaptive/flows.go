@@ -23,8 +23,9 @@ type flow struct {
 
 // flowTable holds the most recently used flows. The zero value is empty.
 type flowTable struct {
-	byID   map[flowID]*list.Element
-	recent list.List // of *flow, most recently used first
+	byID    map[flowID]*list.Element
+	recent  list.List // of *flow, most recently used first
+	changed []flowID  // those that the current step has scored or evicted
 }
 
 // find returns a flow, or nil. It doesn't count as a use.
@@ -45,11 +46,19 @@ func (t *flowTable) use(id flowID, neighbours int) *flow {
 		t.byID = map[flowID]*list.Element{}
 	}
 	if len(t.byID) == maxFlows {
-		delete(t.byID, t.recent.Remove(t.recent.Back()).(*flow).id)
+		oldest := t.recent.Remove(t.recent.Back()).(*flow).id
+		delete(t.byID, oldest)
+		t.changed = append(t.changed, oldest)
 	}
 	f := &flow{id, make([]estimate, neighbours)}
 	t.byID[id] = t.recent.PushFront(f)
 	return f
+}
+
+// score adds a score to a flow's estimate for a neighbour.
+func (r *Routing) score(f *flow, neighbour sim.NodeID, score int64) {
+	f.estimates[r.index(neighbour)].add(score)
+	r.flows.changed = append(r.flows.changed, f.id)
 }
 
 // The scores of a packet that was sent to a neighbour. Later acknowledgements of a flooded packet

@@ -16,12 +16,14 @@ type node struct {
 	inner   mesh.Node
 	router  *mesh.Router
 	routing *Routing
+
+	rerouted bool // the latest step may have changed the next hops of all flows
 }
 
 // Wrap returns the node to run in place of inner, which is the router or an adversary around it.
 // The router must have r as its policy and among its protocols.
 func (r *Routing) Wrap(inner mesh.Node, router *mesh.Router) mesh.Node {
-	return &node{inner, router, r}
+	return &node{inner: inner, router: router, routing: r}
 }
 
 // Unwrap implements mesh.Wrapper.
@@ -30,8 +32,10 @@ func (n *node) Unwrap() mesh.Node { return n.inner }
 // Step implements mesh.Node.
 func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	first := len(out.Acts)
+	r, wasForging := n.routing, n.routing.forging
+	r.flows.changed = r.flows.changed[:0]
 	n.inner.Step(now, in, out)
-	r := n.routing
+	n.rerouted = r.forging != wasForging || in.Kind == mesh.NeighbourUp || in.Kind == mesh.NeighbourDown
 	c := n.router.ContextOf(r, now, out)
 	for i, a := range out.Acts[first:] {
 		e := a.Envelope
@@ -49,6 +53,16 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		case a.Reason == trace.Duplicate && c.Verify(e): // the router drops duplicates unverified
 			r.received(c, e)
 		}
+	}
+}
+
+// Rerouted reports whether the latest step may have changed the next hops of all flows.
+func (n *node) Rerouted() bool { return n.rerouted }
+
+// EachReroutedFlow calls f for the flows whose estimates the latest step has changed.
+func (n *node) EachReroutedFlow(f func(origin, destination sim.NodeID)) {
+	for _, id := range n.routing.flows.changed {
+		f(id.origin, id.destination)
 	}
 }
 

@@ -61,7 +61,7 @@ func (r *Routing) expire(number uint64) {
 	for t := &r.packets; t.removed <= number && len(t.queue) > 0; {
 		p := t.removeOldest()
 		for _, n := range p.awaited {
-			p.flow.estimates[r.index(n)].add(scoreTimeout)
+			r.score(p.flow, n, scoreTimeout)
 		}
 	}
 }
@@ -122,11 +122,11 @@ func (r *Routing) Take(c *mesh.Context, e *mesh.Envelope, from sim.NodeID) trace
 		return trace.NoReason
 	}
 	p.awaited = slices.Delete(p.awaited, i, i+1)
-	if s := &p.flow.estimates[r.index(from)]; p.ack == nil {
-		s.add(scoreFirst)
+	if p.ack == nil {
+		r.score(p.flow, from, scoreFirst)
 		p.ack, p.onlyFrom = a, from
 	} else {
-		s.add(scoreLater)
+		r.score(p.flow, from, scoreLater)
 		p.onlyFrom = sim.NoNode
 	}
 	r.acknowledge(c, p)

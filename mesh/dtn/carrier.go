@@ -62,6 +62,9 @@ type Carrier struct {
 
 	pacer
 
+	rerouted   bool       // see node.Rerouted
+	routeUntil clock.Time // see node.RouteUntil
+
 	wakeAt clock.Time // of the current expiry timer, or clock.Never
 	wakes  uint64     // number of that timer
 

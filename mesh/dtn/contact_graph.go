@@ -37,6 +37,10 @@ type PlannedContact struct {
 	BeginsIn time.Duration
 
 	Start, Sent clock.Time // true times at which it begins, and at which the message has left
+
+	// Until is a true time before which the query yields the same Peer and Open, or again no path,
+	// whatever Query.Free returns. It is 0 if that is not known.
+	Until clock.Time
 }
 
 // NewPlanned returns the carrier of contact_graph, which passes the only copy of each message along
@@ -266,7 +270,9 @@ func (g *contactGraph) linkTo(peer sim.NodeID) *plannedLink {
 
 // route implements strategy.
 func (g *contactGraph) route(e *mesh.Envelope, buf []sim.NodeID) []sim.NodeID {
-	if contact, ok := g.next(e); ok && contact.Open {
+	contact, ok := g.next(e)
+	g.routeUntil = contact.Until
+	if ok && contact.Open {
 		return append(buf, contact.Peer)
 	}
 	return buf

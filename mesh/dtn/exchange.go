@@ -159,6 +159,7 @@ func (x *exchange) begin(c *mesh.Context, peer sim.NodeID, restarted bool) {
 	t = &contact{link: x.openLink(peer), peer: peer, restarted: restarted, wants: wants{droppedBefore: x.dropped.added}}
 	t.mtu, t.unanswered = x.config.MTUs[t.index], map[uint64]*advert{}
 	x.contacts = slices.Insert(x.contacts, place, t)
+	x.rerouted = true
 	if x.prophet != nil {
 		x.sendTables(c, t, true)
 	} else {
@@ -177,6 +178,7 @@ func (x *exchange) end(c *mesh.Context, peer sim.NodeID) {
 		return
 	}
 	t.ended, x.contacts = true, slices.Delete(x.contacts, place, place+1)
+	x.rerouted = true
 	t.cut()
 	x.suspendRequests(c, t)
 	x.abortTransfer(c, t)

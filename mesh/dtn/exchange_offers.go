@@ -217,6 +217,7 @@ func (x *exchange) takeAnswer(t *contact, p *payload) {
 	delete(t.unanswered, p.seqno)
 	if a.isTable {
 		t.tables--
+		x.rerouted = x.rerouted || !t.refreshed
 	}
 	if len(p.held) == len(a.items) { // otherwise it answers an earlier try, with more entries
 		for i, it := range a.items {

@@ -33,6 +33,8 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	if k.out, k.now = out, now; k.config.Now != nil {
 		k.now = k.config.Now()
 	}
+	wasFull := n.full()
+	k.rerouted = false
 	k.expire(now) // at every step, because the clock may have jumped
 	message := in.Kind == mesh.Arrive && !e.Control
 	first := len(out.Acts)
@@ -59,6 +61,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 	k.sendAll(c)
 	k.wakeForExpiry(c)
+	k.rerouted = k.rerouted || n.full() != wasFull
 }
 
 // turnsAway returns why an arriving message must not reach the router, which would deliver it. A message

@@ -158,6 +158,7 @@ func (x *exchange) takeTable(c *mesh.Context, t *contact, p *payload) {
 	x.prophet.age(c.Now)
 	x.prophet.meet(c.Now, t.peer)
 	x.prophet.learn(t.peer, p.table)
+	x.rerouted = true
 	for i := range t.declined {
 		d := &t.declined[i]
 		if k, found := search(p.table, d.destination); found {

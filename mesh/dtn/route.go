@@ -7,15 +7,25 @@ import (
 	"meshsim/trace"
 )
 
-// The methods in this file say what a node would do with a new message. They change no state.
+// The methods in this file say what a node would do with a new message. They don't affect the run.
 
 // Route returns the neighbours that could get a message now; see mesh.Router.Route.
 func (n *node) Route(e *mesh.Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	n.carrier.routeUntil = clock.Never
 	if len(n.carrier.router.Route(e, from, buf)) == len(buf) {
 		return buf
 	}
 	return n.carrier.strategy.route(e, buf)
 }
+
+// RouteUntil returns the true time from which time alone may change the latest result of Route.
+func (n *node) RouteUntil() clock.Time { return n.carrier.routeUntil }
+
+// Rerouted reports whether the latest step may have changed the answers in this file, other than
+// by a start, a block or ageing.
+func (n *node) Rerouted() bool { return n.carrier.rerouted }
+
+func (n *node) full() bool { return n.carrier.store.fullFor(&mesh.Envelope{Size: n.latestSize}) }
 
 // StoreRefusal returns why the store would refuse a message as large as its latest one.
 func (n *node) StoreRefusal(now, created clock.Time) trace.Reason {

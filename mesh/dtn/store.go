@@ -106,6 +106,11 @@ func (s *store) weight(e *mesh.Envelope) int64 {
 
 func (s *store) hasRoom(e *mesh.Envelope) bool { return s.Size < 0 || s.used+s.weight(e) <= s.Size }
 
+// fullFor reports whether a message lacks room that no eviction would make.
+func (s *store) fullFor(e *mesh.Envelope) bool {
+	return !s.hasRoom(e) && (s.DropNewest || s.weight(e) > s.Size)
+}
+
 // timeLeft returns the rest of a message's lifetime. The store must have a lifetime.
 func (s *store) timeLeft(now clock.Time, e *mesh.Envelope) time.Duration {
 	return s.Lifetime - now.Sub(e.Created)
@@ -122,7 +127,7 @@ func (s *store) refusal(now clock.Time, e *mesh.Envelope) trace.Reason {
 		return trace.Duplicate
 	case s.expired(now, e):
 		return trace.Expired
-	case !s.hasRoom(e) && (s.DropNewest || s.weight(e) > s.Size):
+	case s.fullFor(e):
 		return trace.BufferFull
 	}
 	return trace.NoReason

@@ -1,6 +1,7 @@
 package earliest
 
 import (
+	"slices"
 	"sort"
 	"time"
 
@@ -56,6 +57,7 @@ func (l *Link) lastDeparture(t clock.Time) (clock.Time, bool) {
 type Plan struct {
 	out, in [][]*Link // by node
 	ranking sim.Ranking
+	changes []clock.Time // the starts and ends of all contacts, ascending
 
 	// Find reuses these.
 	nodes []nodeState
@@ -72,6 +74,20 @@ func NewPlan(nodes int, links []Link, ranking sim.Ranking) *Plan {
 			l.Contacts = always
 		}
 		p.out[l.From], p.in[l.To] = append(p.out[l.From], l), append(p.in[l.To], l)
+		for _, c := range l.Contacts {
+			p.changes = append(p.changes, c.Start, c.End)
+		}
 	}
+	slices.Sort(p.changes)
+	p.changes = slices.Compact(p.changes)
 	return p
+}
+
+// NextChange returns the first start or end of a contact after t, or clock.Never.
+func (p *Plan) NextChange(t clock.Time) clock.Time {
+	i := sort.Search(len(p.changes), func(i int) bool { return p.changes[i] > t })
+	if i == len(p.changes) {
+		return clock.Never
+	}
+	return p.changes[i]
 }

@@ -44,6 +44,13 @@ func (b *Builder) search(env world.NodeEnv) dtn.Search {
 		if ok && !contact.Open && b.direction(env.Self, path.Next).radio {
 			contact.BeginsIn = path.Contact.Start.Sub(now)
 		}
+		switch {
+		case b.paced: // the path depends on the remaining time of each transmission
+		case !ok: // a later start opens no path
+			contact.Until = clock.Never
+		default: // a path that ends before the plan changes never waits, so a later start only shifts it
+			contact.Until = max(0, b.plan.NextChange(now)-(path.Arrival-now))
+		}
 		return contact, ok
 	}
 }

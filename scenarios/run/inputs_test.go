@@ -81,6 +81,29 @@ traffic = [{ kind = "facts", domain = "clock", interval = "2s", start = "2s" }]`
 	}
 }
 
+func TestTrackedInputsOfStrategies(t *testing.T) {
+	const ring = ringOfSix + `link = { latency = { lognormal = { median = "80ms", sigma = 0.4, max = "1s" } }, loss = "5%" }
+traffic = [{ from = "n0", to = "n2", interval = "1s", start = "1s" }]
+fault = [{ kind = "link_down", links = ["n0->n1", "n4->n3"], at = "14s", until = "19s" }]
+`
+	for name, text := range map[string]string{
+		"estimates":   "routing.strategy = 'adaptive'\nadversary = [{ nodes = 'n1', behaviour = 'blackhole', at = '8s' }]",
+		"full stores": "routing.strategy = 'epidemic'\nstore = { size = 2, drop = 'newest', lifetime = '3500ms' }",
+		"copies":      "routing.strategy = 'spray_and_wait'",
+		"tables":      "routing.strategy = 'prophet'\nstore.prophet.exchange = '9s'",
+		"ageing":      "routing.strategy = 'prophet'\nstore.prophet = { unit = '5ms', exchange = '20s' }",
+		"plans":       "routing.strategy = 'contact_graph'",
+	} {
+		t.Run(name, func(t *testing.T) {
+			for seed := range sim.Seed(testsize.Pick(1, 3)) {
+				s := loadText(t, ring+text)
+				s.Seed = seed
+				runBothWays(t, s, nil)
+			}
+		})
+	}
+}
+
 func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 	covered := map[string]int{}
 	for seed := range sim.Seed(testsize.Pick(30, 300)) {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/strategy"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -19,6 +18,7 @@ import (
 //	the smallest message of the origin            Submit reports it
 //	adversaries' periods, link profiles           the search sets a time of expiry
 //	duty cycles                                   polled, and a spent one expires
+//	estimates, stores, ageing, contact plans      see route_strategies.go
 //	anything else                                 the search is volatile, and is not kept
 //
 // A search calls the read methods, which do nothing if it has no watch.
@@ -66,9 +66,10 @@ func (w *World) invalidateRoutes(nodes nodeMask) {
 // envelopes may ask for a route between two of them.
 func (r *RouteWatch) stepped(id sim.NodeID) {
 	w, known := r.w, &r.nodes[id]
-	if r.strategy.Changes != strategy.WithEvents || w.in.Kind == mesh.Start {
+	if w.in.Kind == mesh.Start {
 		r.changed |= maskOf(id)
 	}
+	r.examineStrategy(id)
 	for i := range w.out.Facts {
 		switch e := &w.out.Facts[i]; {
 		case e.Kind == trace.RouteChanged:

@@ -13,6 +13,7 @@ import (
 // storeNode is a node that stores, carries and forwards messages; see mesh/dtn/route.go.
 type storeNode interface {
 	StoreRefusal(now, created clock.Time) trace.Reason
+	RouteUntil() clock.Time
 	Offers() bool
 	SprayCopies() int32
 	Predictability(now clock.Time, destination sim.NodeID) (sim.Ratio, bool)
@@ -65,14 +66,22 @@ func (s *routeSearch) request(holder storeNode, c *visit) obstacle {
 	}
 	c.earliest += offer + want
 	now, destination := s.w.engine.Now(), s.probe.Destination
-	own, predicts := holder.Predictability(s.w.nodes[from].now(now), destination)
+	_, predicts := holder.Predictability(s.w.nodes[from].now(now), destination)
 	receiver := s.storeAt(to)
 	if !predicts || receiver == nil || to == destination {
 		return ""
 	}
 	if s.awaitsTable(from) || s.awaitsTable(to) {
 		c.doubt = tablesPending
-	} else if theirs, _ := receiver.Predictability(s.w.nodes[to].now(now.Add(offer)), destination); theirs <= own {
+		return ""
+	}
+	predictabilities := func(at clock.Time) (own, theirs sim.Ratio) {
+		own, _ = holder.Predictability(s.w.nodes[from].now(at), destination)
+		theirs, _ = receiver.Predictability(s.w.nodes[to].now(at.Add(offer)), destination)
+		return own, theirs
+	}
+	s.watch.readPredictabilities(to, predictabilities)
+	if own, theirs := predictabilities(now); theirs <= own {
 		return declined
 	}
 	return ""
@@ -96,6 +105,7 @@ func (s *routeSearch) exchange(from, to sim.NodeID) (offer, want time.Duration, 
 // may then rise although nothing else changes.
 func (s *routeSearch) awaitsTable(id sim.NodeID) bool {
 	return slices.ContainsFunc(s.w.net.Neighbours(id), func(peer sim.NodeID) bool {
+		s.watch.readStore(peer)
 		if sender := s.storeAt(peer); sender == nil || !sender.SendsTable(id) {
 			return false
 		}

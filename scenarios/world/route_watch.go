@@ -11,6 +11,7 @@ import (
 type RouteWatch struct {
 	w        *World
 	strategy strategy.Strategy
+	custom   bool // next hops may depend on anything
 	onExpiry func(clock.Time)
 
 	rows         []routeRow   // by destination
@@ -24,6 +25,9 @@ type RouteWatch struct {
 	changed nodeMask     // nodes whose routes refresh has yet to discard
 	expires clock.Time   // when an input changes without an event
 	polled  [2]uint64    // the steps and events at which the radios were last polled
+
+	stale    clock.Time      // like expires, but only a lower bound, so the clock does not stop there
+	suspects [][2]sim.NodeID // routes that were up, and that refresh has yet to search again
 }
 
 // maxKeptRoutes limits the memory of a watch. Further routes are searched each time.
@@ -56,12 +60,10 @@ func maskOf(id sim.NodeID) nodeMask { return 1 << (uint(id) % 64) }
 // onExpiry is called at each instant without events at which an earlier answer may change.
 func (w *World) WatchRoutes(strategyName string, custom bool, onExpiry func(clock.Time)) *RouteWatch {
 	r := &RouteWatch{
-		w: w, strategy: strategy.Of(strategyName), onExpiry: onExpiry, expires: clock.Never,
+		w: w, strategy: strategy.Of(strategyName), onExpiry: onExpiry, expires: clock.Never, stale: clock.Never,
 		rows: make([]routeRow, len(w.nodes)), nodes: make([]nodeInputs, len(w.nodes)),
 	}
-	if custom {
-		r.strategy.Changes = strategy.AnyTime
-	}
+	r.custom = custom || r.strategy.Name == ""
 	if w.search == nil {
 		w.search = newRouteSearch(w)
 	}
@@ -116,7 +118,7 @@ func (r *RouteWatch) search(a, b sim.NodeID) keptRoute {
 }
 
 func (r *RouteWatch) beginSearch() {
-	r.inputs = routeInputs{volatile: r.strategy.Changes == strategy.AnyTime || r.w.reconfiguring}
+	r.inputs = routeInputs{volatile: r.custom || r.w.reconfiguring}
 }
 
 // refresh discards the answers that may be out of date.
@@ -124,10 +126,17 @@ func (r *RouteWatch) refresh() {
 	if r.w.engine.Now() >= r.expires {
 		r.changed, r.expires = allNodes, clock.Never
 	}
-	r.pollRadios()
-	if r.changed == 0 {
-		return
+	if r.w.engine.Now() >= r.stale {
+		r.changed, r.stale = allNodes, clock.Never
 	}
+	r.pollRadios()
+	if r.changed != 0 {
+		r.discardChanged()
+	}
+	r.searchSuspects()
+}
+
+func (r *RouteWatch) discardChanged() {
 	for _, b := range r.destinations {
 		r.discardTo(b, r.changed)
 	}

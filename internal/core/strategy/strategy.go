@@ -22,43 +22,32 @@ type Strategy struct {
 	Broadcasts bool // it carries broadcasts
 	NeedsRadio bool // it requires [radio]
 
-	Changes Changes // when a node may change its next hops
-
 	// Keys are the scenario keys that it reads, among those that most strategies ignore.
 	Keys []string
 }
 
-// Changes says when next hops may change, apart from faults, contacts and blocks.
-type Changes uint8
-
-const (
-	AnyTime    Changes = iota // also as time passes
-	WithSteps                 // whenever the node handles an input
-	WithEvents                // only with a route_changed event
-)
-
 var table = []Strategy{
-	{Name: "direct", Changes: WithEvents, SinglePath: true, OneHop: true, Broadcasts: true,
+	{Name: "direct", SinglePath: true, OneHop: true, Broadcasts: true,
 		Doc: "sends only to a neighbour that is the destination"},
-	{Name: "flood", Changes: WithEvents, Floods: true, Broadcasts: true,
+	{Name: "flood", Floods: true, Broadcasts: true,
 		Doc: "sends to all neighbours"},
-	{Name: "gossip", Changes: WithEvents, Floods: true, Broadcasts: true,
+	{Name: "gossip", Floods: true, Broadcasts: true,
 		Doc: "sends to a few random neighbours"},
-	{Name: "shortest_path", Changes: WithEvents, SinglePath: true, Plans: true, Broadcasts: true,
+	{Name: "shortest_path", SinglePath: true, Plans: true, Broadcasts: true,
 		Doc: "follows the fastest path, with global knowledge of the links"},
-	{Name: "static", Changes: WithEvents, SinglePath: true, Broadcasts: true, Keys: []string{"routing.file"},
+	{Name: "static", SinglePath: true, Broadcasts: true, Keys: []string{"routing.file"},
 		Doc: "follows a routing table from a file"},
-	{Name: "link_state", Changes: WithEvents, SinglePath: true, Learns: true, Broadcasts: true,
+	{Name: "link_state", SinglePath: true, Learns: true, Broadcasts: true,
 		Doc: "learns routes from flooded lists of links"},
-	{Name: "distance_vector", Changes: WithEvents, SinglePath: true, Learns: true, Broadcasts: true,
+	{Name: "distance_vector", SinglePath: true, Learns: true, Broadcasts: true,
 		Doc: "learns routes from the tables of neighbours"},
-	{Name: "adaptive", Changes: WithSteps, Broadcasts: true, Keys: []string{"routing.ack_timeout"},
+	{Name: "adaptive", Broadcasts: true, Keys: []string{"routing.ack_timeout"},
 		Doc: "prefers neighbours whose packets were acknowledged, and otherwise floods"},
-	{Name: "managed_flood", Changes: WithEvents, Floods: true, Broadcasts: true, NeedsRadio: true, Keys: []string{"routing.managed"},
+	{Name: "managed_flood", Floods: true, Broadcasts: true, NeedsRadio: true, Keys: []string{"routing.managed"},
 		Doc: "floods by radio, and cancels a relay that another node makes first"},
-	{Name: "epidemic", Changes: WithSteps, Stores: true, Offers: true, Broadcasts: true, Keys: []string{"store.retry"},
+	{Name: "epidemic", Stores: true, Offers: true, Broadcasts: true, Keys: []string{"store.retry"},
 		Doc: "stores messages, and copies them to every neighbour"},
-	{Name: "spray_and_wait", Changes: WithSteps, Stores: true, Offers: true, Keys: []string{"store.retry", "store.copies"},
+	{Name: "spray_and_wait", Stores: true, Offers: true, Keys: []string{"store.retry", "store.copies"},
 		Doc: "stores messages, and spreads a fixed number of copies"},
 	{Name: "prophet", Stores: true, Offers: true, Keys: []string{"store.retry", "store.prophet"},
 		Doc: "stores messages, and copies them to neighbours that are more likely to meet the destination"},
