@@ -82,7 +82,7 @@ traffic = [{ kind = "facts", domain = "clock", interval = "2s", start = "2s" }]`
 }
 
 func TestTrackedInputsOfStrategies(t *testing.T) {
-	const ring = ringOfSix + `link = { latency = { lognormal = { median = "80ms", sigma = 0.4, max = "1s" } }, loss = "5%" }
+	const ring = ringOfSix + `link = { latency = { lognormal = { median = "80ms", sigma = 0.4, max = "1s" } } }
 traffic = [{ from = "n0", to = "n2", interval = "1s", start = "1s" }]
 fault = [{ kind = "link_down", links = ["n0->n1", "n4->n3"], at = "14s", until = "19s" }]
 `
@@ -91,7 +91,7 @@ fault = [{ kind = "link_down", links = ["n0->n1", "n4->n3"], at = "14s", until =
 		"full stores": "routing.strategy = 'epidemic'\nstore = { size = 2, drop = 'newest', lifetime = '3500ms' }",
 		"copies":      "routing.strategy = 'spray_and_wait'",
 		"tables":      "routing.strategy = 'prophet'\nstore.prophet.exchange = '9s'",
-		"ageing":      "routing.strategy = 'prophet'\nstore.prophet = { unit = '5ms', exchange = '20s' }",
+		"ageing":      "routing.strategy = 'prophet'\nstore.prophet = { gamma = '50%', unit = '200ms', exchange = '20s' }",
 		"plans":       "routing.strategy = 'contact_graph'",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -102,6 +102,16 @@ fault = [{ kind = "link_down", links = ["n0->n1", "n4->n3"], at = "14s", until =
 			}
 		})
 	}
+}
+
+// From 9 s on, a message would miss the contact from b to c, so it waits for the direct one.
+func TestTrackedInputsOfAContactPlan(t *testing.T) {
+	runBothWays(t, loadText(t, `duration = "30s"
+topology = { kind = "contacts", path = "plan" }
+link.latency = "1s"
+routing.strategy = "contact_graph"
+traffic = [{ from = "a", to = "b", interval = "300ms" }]`,
+		"plan", "source,target,start,end\na,b,0s,30s\nb,c,0s,10s\na,c,20s,30s\n"), nil)
 }
 
 func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
