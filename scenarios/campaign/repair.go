@@ -1,0 +1,164 @@
+package campaign
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/schema"
+)
+
+// The default budget of the search for a repair. Large scenarios get minRepairRuns regardless of their events.
+const (
+	repairRuns    = 200
+	repairEvents  = 10_000_000
+	minRepairRuns = 20
+)
+
+// Repairer looks for the smallest change that makes a failed expectation pass.
+type Repairer struct {
+	Attempts int               // maximum number of runs; 0 means 200
+	Events   int64             // budget of all runs; 0 means ten million, or 20 times the original's if that is more
+	Workers  int               // parallel runs, which don't affect the result; 0 means 1
+	Options  scenarios.Options // only Stop, WithoutFaults, Omit and the custom code are used
+	Progress func(runs int)
+}
+
+// Repair is a change that makes a failed expectation pass. A vacuous result is no pass.
+type Repair struct {
+	Causes []Cause       `json:"causes"`               // what it changes; empty if no repair was found
+	Set    []string      `json:"set,omitempty"`        // the arguments of --set that apply it
+	TrueAt time.Duration `json:"true_at_ns,omitempty"` // when a condition that missed its deadline became true
+	Runs   int           `json:"runs"`
+	Done   bool          `json:"done"` // false if the budget or Stop cut the search short
+}
+
+// String describes the repair in one line.
+func (r *Repair) String() string {
+	switch {
+	case len(r.Causes) == 0 && r.Done:
+		return "no small change makes it pass"
+	case len(r.Causes) == 0 && r.Runs == 1:
+		return "no repair found in 1 run"
+	case len(r.Causes) == 0:
+		return fmt.Sprintf("no repair found in %d runs", r.Runs)
+	}
+	var changes []string
+	for _, c := range r.Causes {
+		changes = append(changes, c.change())
+	}
+	passes := "it passes " + strings.Join(changes, " and ")
+	if r.TrueAt == 0 {
+		return passes
+	}
+	trueAt := (r.TrueAt + time.Millisecond - 1).Truncate(time.Millisecond) // up, so that it stays after the deadline
+	late := fmt.Sprintf("it becomes true at %v, after its deadline", trueAt)
+	if r.Causes[0].Kind == control.Time {
+		return late
+	}
+	return late + "; " + passes
+}
+
+// change describes what a repair does to the cause.
+func (c Cause) change() string {
+	switch {
+	case c.Kind == control.Code:
+		return "with " + c.PassesWith
+	case c.Kind == control.Time:
+		return "with " + c.Name + " " + c.PassesWith
+	case c.PassesWith != "":
+		return "with " + c.Name + " = " + c.PassesWith
+	case c.Kind == control.Setting:
+		return "without " + c.Name
+	case c.Kind == control.Link:
+		return "without the settings of link " + c.Name
+	}
+	return "without " + c.Kind + " " + strconv.Quote(c.Name)
+}
+
+// Repair searches for a repair of the expectation that failed in a run of s. It returns nil for other
+// failures: a panic or a violated invariant is a bug in any scenario.
+func (p Repairer) Repair(s *scenarios.Scenario, failed *scenarios.Result) *Repair {
+	id := oracle.MainFailure(failed, nil).ID
+	s = s.WithNodes(scenarios.Options{}.With(p.Options.Code().Over(s.Code())))
+	if id.Kind != failure.Expectation || runnable(s) != nil {
+		return nil
+	}
+	s.Record, s.Comment = nil, nil
+	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options}
+	original := t.outcomeOf(failed)
+	if failed.SimNS < int64(s.Duration) { // it ended at its first failure, so its size is unknown
+		t.maxEvents = p.Events
+		original = t.outcome(s)
+	}
+	t.limitEvents(original.Events)
+	repair, _ := findRepair(p.search(s, original, t.outcome), id)
+	return repair
+}
+
+func (p Repairer) search(s *scenarios.Scenario, original control.Outcome, run func(*scenarios.Scenario) control.Outcome) *control.Search {
+	return &control.Search{
+		Scenario: s, Original: original, Run: run, Workers: p.Workers, Stop: p.Options.Stop, Progress: p.Progress,
+		Budget: control.Budget{
+			Runs:   cmp.Or(p.Attempts, repairRuns),
+			Events: cmp.Or(p.Events, max(repairEvents, minRepairRuns*original.Events)),
+		},
+	}
+}
+
+// builtInNodes is the repair for a bug in custom Go code.
+var builtInNodes = control.Repair{{
+	Kind: control.Code, Name: "custom code", Value: "built-in nodes",
+	Apply: func(s *scenarios.Scenario) { *s = *withoutGoNodes(s) },
+}}
+
+// findRepair runs a search. It returns the first repair, and the trials of all that are equally small.
+func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Trial) {
+	i := slices.IndexFunc(c.Scenario.Expects, func(e schema.Expect) bool {
+		return id.Expr == e.Eventually+e.Within+e.Settles && id.Name == cmp.Or(e.Name, id.Expr)
+	})
+	late := i >= 0 && c.Late(i) // first, so that even a small budget shows it
+	var trials []control.Trial
+	if c.Scenario.Code().String() != "" {
+		trials = c.Try(builtInNodes)
+	}
+	if trials == nil {
+		trials = c.Find()
+	}
+	var trueAt time.Duration
+	if late {
+		trueAt = c.TrueAt(i)
+	}
+	repair := newRepair(c, trials)
+	repair.TrueAt = trueAt
+	return repair, trials
+}
+
+func newRepair(c *control.Search, trials []control.Trial) *Repair {
+	r := &Repair{Causes: []Cause{}, Runs: c.Spent.Runs, Done: !c.Cut}
+	if len(trials) > 0 {
+		r.Causes = causesOf(trials[0])
+		if r.Causes[0].Kind != control.Code {
+			r.Set = trials[0].Overrides(c.Scenario)
+		}
+	}
+	return r
+}
+
+func causesOf(t control.Trial) (all []Cause) {
+	for _, change := range t.Repair {
+		c := Cause{Kind: change.Kind, Name: change.Name, PassesWith: change.Value}
+		if len(t.Repair) == 1 {
+			c.Alone, c.Otherwise = t.Failure == "", Signature(t.Failure)
+		}
+		all = append(all, c)
+	}
+	return all
+}

@@ -1,0 +1,57 @@
+package campaign
+
+import (
+	"time"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
+	"meshsim/trace"
+)
+
+// limitEvents bounds all further runs by the size of the original. A small edit, such as omitting
+// the count of a burst, can make a run arbitrarily large.
+func (t *target) limitEvents(original int64) { t.maxEvents = 10*original + 20_000 }
+
+func (t *target) tooLarge(events int64) bool { return t.maxEvents > 0 && events > t.maxEvents }
+
+type eventCounter int64
+
+func (n *eventCounter) Emit(*trace.Event) { *n++ }
+
+// boundedRun runs a scenario, and interrupts it at the event limit.
+func (t *target) boundedRun(s *scenarios.Scenario, o scenarios.Options) (r *scenarios.Result, events int64, err error) {
+	var n eventCounter
+	o.Sinks, o.OutcomeOnly, o.NoDigest = []trace.Sink{&n}, true, true
+	o.Stop = func() bool { return t.tooLarge(int64(n)) || t.stop != nil && t.stop() }
+	o.OnNote = func(string) {} // about a scenario that the user never wrote
+	r, err = s.Run(o)
+	return r, int64(n), err
+}
+
+// outcome runs a scenario to its end. It may be called concurrently.
+func (t *target) outcome(s *scenarios.Scenario) control.Outcome {
+	r, events, err := t.boundedRun(s, scenarios.Options{WithoutFaults: t.options.WithoutFaults, Omit: t.options.Omit})
+	if err != nil || r.Interrupted || len(oracle.FatalFailures(r)) > 0 {
+		return control.Outcome{Events: events}
+	}
+	return t.outcomeOf(r)
+}
+
+// outcomeOf returns the verdict of the target expectation, or that of the run if the target is none.
+func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
+	o := control.Outcome{Events: int64(r.Events), Failure: oracle.MainFailure(r, nil).Title()}
+	if t.expectation.Kind == "" {
+		o.Verdict = r.Verdict
+	}
+	for _, e := range r.Expectations {
+		// Expectations may differ only in their deadlines. Then all of them have to pass.
+		if e.Name == t.expectation.Name && e.Expr == t.expectation.Expr && (o.Verdict == "" || o.Passed()) {
+			o.Verdict, o.Value, o.At = e.Verdict, e.Value, time.Duration(e.AtNS)
+		}
+		if e.Verdict != scenarios.Passed {
+			o.Unmet++
+		}
+	}
+	return o
+}

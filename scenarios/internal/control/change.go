@@ -1,0 +1,168 @@
+package control
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/schema"
+)
+
+// The kinds of changes. They appear in the JSON of blame.
+const (
+	Fault     = "fault"
+	Adversary = "adversary"
+	Action    = "action"
+	Link      = "link"
+	Setting   = "setting"
+	Time      = "time"
+	Code      = "code"
+)
+
+// Change removes a part of a scenario, or gives it another value.
+type Change struct {
+	Kind, Name string
+	Value      string // "" if the part is removed
+	Apply      func(*scenarios.Scenario)
+
+	id string // what remains of the name when shrinking changes indexes, times and sets of nodes
+}
+
+// Repair turns a failing scenario into its control. It also applies to shrunk forms of that scenario.
+type Repair []Change
+
+// Of returns a repaired copy of the scenario.
+func (r Repair) Of(s *scenarios.Scenario) *scenarios.Scenario {
+	s = s.Clone()
+	for _, c := range r {
+		c.Apply(s)
+	}
+	return s
+}
+
+// Parts has a removal for everything in a scenario that may cause a failure. They go by
+// index, so several must be applied from the last to the first.
+func Parts(s *scenarios.Scenario) []Change {
+	var all []Change
+	for i, f := range s.Faults {
+		all = append(all, Change{Kind: Fault, Name: f.Name, id: f.Name, Apply: func(s *scenarios.Scenario) {
+			s.Faults = slices.Replace(s.Faults, i, i+1, StandIn(s, f)...)
+		}})
+	}
+	for i, a := range s.Adversaries {
+		id, nodes := schema.KindName(a.Behaviour), strings.Join(a.Nodes.IDs, " ")
+		if spared, others := schema.Excepted(a.Nodes.IDs); others {
+			nodes = "all but " + strings.Join(spared, " ")
+		}
+		all = append(all, Change{Kind: Adversary, Name: id + " " + nodes, id: id, Apply: func(s *scenarios.Scenario) {
+			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
+		}})
+	}
+	for i, a := range s.Actions {
+		id := fmt.Sprintf("%s by %s", schema.KindName(a.Kind), a.Node)
+		all = append(all, Change{Kind: Action, Name: fmt.Sprintf("%s at %v", id, a.At), id: id, Apply: func(s *scenarios.Scenario) {
+			s.Actions = slices.Delete(s.Actions, i, i+1)
+		}})
+	}
+	return append(all, omissions(s)...)
+}
+
+// removals is like Parts, but each change finds its part by name.
+func removals(original *scenarios.Scenario) Repair {
+	all := Parts(original)
+	for i, p := range all {
+		all[i].Apply = func(s *scenarios.Scenario) {
+			for _, q := range slices.Backward(Parts(s)) {
+				isSibling := func(o Change) bool { return o.id == q.id && o.Name == q.Name && o.Name != p.Name }
+				if q.Kind == p.Kind && q.id == p.id && !slices.ContainsFunc(all, isSibling) {
+					q.Apply(s)
+				}
+			}
+		}
+	}
+	return slices.Clone(all)
+}
+
+// StandIn returns what remains of a fault that is taken out: nothing, or, if an expectation
+// names it, a fault at the same times that does no harm.
+func StandIn(s *scenarios.Scenario, f schema.Fault) []schema.Fault {
+	if !slices.ContainsFunc(s.Expects, func(e schema.Expect) bool {
+		text := e.Always + e.Eventually + e.Stays + e.Within + e.Settles + e.AtEnd + e.While
+		return e.After == f.Name || strings.Contains(text, "fault") && strings.Contains(text, f.Name)
+	}) {
+		return nil
+	}
+	f.Kind = schema.LinkChange{Links: schema.LinkSet{schema.Drawn(1)}, Set: schema.LinkValues{ZeroLatency: new(true)}} // only a permission
+	return []schema.Fault{f}
+}
+
+// blamedTables are the tables whose keys can cause a failure. What the scenario asks for,
+// such as its traffic and expectations, can't.
+var blamedTables = []string{"link", "links", "node_defaults", "node", "registry", "routing", "mesh", "handshake", "trust", "session", "memory"}
+
+func isBlamed(key string) bool {
+	end := strings.IndexAny(key, ".[")
+	return end > 0 && slices.Contains(blamedTables, key[:end])
+}
+
+// Settings lists the keys that can cause a failure.
+func Settings(s *scenarios.Scenario) []edit.Setting {
+	return slices.DeleteFunc(edit.Settings((*schema.Scenario)(s)), func(k edit.Setting) bool { return !isBlamed(k.Key) })
+}
+
+// omissions resets the settings that differ from their defaults. All keys of an entry
+// [[links]] count as one.
+func omissions(s *scenarios.Scenario) []Change {
+	var all []Change
+	for _, e := range edit.Simpler((*schema.Scenario)(s)) {
+		if !isBlamed(e.Omits) {
+			continue
+		}
+		key := locate(s, e.Omits)
+		omit := func(s *scenarios.Scenario) { e.Do((*schema.Scenario)(s)) }
+		switch last := len(all) - 1; {
+		case key.link == "":
+			all = append(all, Change{Kind: Setting, Name: e.Omits, id: key.node + "." + key.field, Apply: omit})
+		case key.field == "from" || key.field == "to" || key.field == "between":
+		case last >= 0 && all[last].id == key.link:
+			before := all[last].Apply
+			all[last].Apply = func(s *scenarios.Scenario) { before(s); omit(s) }
+		default:
+			all = append(all, Change{Kind: Link, Name: key.link, id: key.link, Apply: omit})
+		}
+	}
+	return all
+}
+
+// assign returns the repair that gives a key of the original another value.
+func assign(original *scenarios.Scenario, key string, v reflect.Value) Repair {
+	want := locate(original, key)
+	return Repair{{Kind: Setting, Name: key, Value: schema.FormatValue(v), Apply: func(s *scenarios.Scenario) {
+		for _, k := range Settings(s) {
+			if strings.HasSuffix(k.Key, want.field) && locate(s, k.Key) == want {
+				k.Set((*schema.Scenario)(s), v)
+			}
+		}
+	}}}
+}
+
+// location is a key with the name of its node or link in place of an index.
+type location struct{ node, link, field string }
+
+func locate(s *scenarios.Scenario, key string) location {
+	var i int
+	var field string
+	if _, err := fmt.Sscanf(key, "node[%d].%s", &i, &field); err == nil {
+		return location{node: s.Nodes[i].ID, field: field}
+	}
+	if _, err := fmt.Sscanf(key, "links[%d].%s", &i, &field); err != nil {
+		return location{field: key}
+	}
+	if ends := s.Links[i].Between; len(ends) == 2 {
+		return location{link: ends[0] + " – " + ends[1], field: field}
+	}
+	return location{link: s.Links[i].From + " → " + s.Links[i].To, field: field}
+}

@@ -1,0 +1,202 @@
+// Package control finds controls for a failed expectation. A control is the failing scenario with
+// a small repair that makes the expectation pass. The repair is the cause that blame reports, and
+// shrink keeps only those candidates that it still repairs.
+package control
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+
+	"meshsim/scenarios"
+)
+
+// Outcome is what a complete run says about the expectation. Verdict is "" if the run didn't complete.
+type Outcome struct {
+	Verdict, Value string
+	At             time.Duration // when the verdict was certain
+	Unmet          int           // the number of expectations that did not pass
+	Failure        string        // the title of the run's main failure, if any
+	Events         int64
+}
+
+// Passed reports whether the expectation passed. A vacuous one did not.
+func (o Outcome) Passed() bool { return o.Verdict == scenarios.Passed }
+
+// Trial is a repair with the outcome of its run.
+type Trial struct {
+	Repair
+	Outcome
+}
+
+// Budget is an amount of work.
+type Budget struct {
+	Runs   int
+	Events int64
+}
+
+// Search looks for the smallest repairs. Its result doesn't depend on the number of workers.
+type Search struct {
+	Scenario *scenarios.Scenario
+	Original Outcome
+	Run      func(*scenarios.Scenario) Outcome
+	Budget   Budget
+	Workers  int
+	Stop     func() bool    // may be nil
+	Progress func(runs int) // may be nil
+
+	Spent Budget
+	Cut   bool // some repairs were not tried
+
+	reserved Budget  // for later stages
+	longer   []Trial // the result of moreTime; nil until it has run
+}
+
+// Find returns the repairs of the first stage that makes the whole run pass, or else those of the
+// first that makes the expectation pass.
+func (c *Search) Find() []Trial {
+	stages := []struct {
+		run        func() []Trial
+		wide       bool // it gets only half of the remaining budget
+		lastResort bool // it is skipped if the expectation has a repair
+	}{
+		{run: c.Removals},
+		{run: c.allFaults},
+		{run: c.changedNumbers, wide: true},
+		{run: c.moreTime},
+		{run: c.pairs, wide: true},
+		{run: c.otherValues, lastResort: true},
+	}
+	var best []Trial
+	for _, stage := range stages {
+		if stage.lastResort && best != nil {
+			break
+		}
+		if stage.wide {
+			c.reserved = Budget{(c.Budget.Runs - c.Spent.Runs) / 2, (c.Budget.Events - c.Spent.Events) / 2}
+		}
+		found := stage.run()
+		c.reserved = Budget{}
+		if len(found) == 0 {
+			continue
+		}
+		fewest := slices.MinFunc(found, func(a, b Trial) int { return cmp.Compare(a.Unmet, b.Unmet) }).Unmet
+		found = slices.DeleteFunc(found, func(t Trial) bool { return t.Unmet > fewest })
+		if fewest == 0 {
+			return found
+		}
+		if best == nil {
+			best = found
+		}
+	}
+	return best
+}
+
+// affordable returns how many more runs of the original's size may start.
+func (c *Search) affordable() int {
+	if c.Stop != nil && c.Stop() {
+		return 0
+	}
+	events := c.Budget.Events - c.reserved.Events - c.Spent.Events
+	return int(min(int64(c.Budget.Runs-c.reserved.Runs-c.Spent.Runs), events/max(c.Original.Events, 1)))
+}
+
+// Try returns the repairs that make the expectation pass, as far as the budget allows.
+func (c *Search) Try(repairs ...Repair) (passed []Trial) {
+	for len(repairs) > 0 && c.affordable() > 0 {
+		batch := make([]Trial, min(len(repairs), max(c.Workers, 1), c.affordable()))
+		Parallel(len(batch), func(i int) { batch[i] = Trial{repairs[i], c.Run(repairs[i].Of(c.Scenario))} })
+		for _, t := range batch {
+			if c.affordable() <= 0 { // a single worker would not have started this run
+				break
+			}
+			repairs = repairs[1:]
+			c.Spent.Runs++
+			c.Spent.Events += t.Events
+			if t.Passed() {
+				passed = append(passed, t)
+			}
+			if c.Progress != nil {
+				c.Progress(c.Spent.Runs)
+			}
+		}
+	}
+	c.Cut = c.Cut || len(repairs) > 0
+	return passed
+}
+
+// Parallel calls f(0) to f(n-1) concurrently, the first on the caller's goroutine. n must be positive.
+func Parallel(n int, f func(i int)) {
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	for i := 1; i < n; i++ {
+		wg.Go(func() { f(i) })
+	}
+	f(0)
+}
+
+// Removals tries to remove each part on its own.
+func (c *Search) Removals() []Trial {
+	return c.Try(slices.Collect(slices.Chunk(removals(c.Scenario), 1))...)
+}
+
+func (c *Search) pairs() (passed []Trial) {
+	all := removals(c.Scenario)
+	for i, second := range all[:min(len(all), c.Budget.Runs+1)] {
+		var repairs []Repair
+		for _, first := range all[:i] {
+			repairs = append(repairs, Repair{first, second})
+		}
+		passed = append(passed, c.Try(repairs...)...)
+	}
+	return passed
+}
+
+// allFaults removes all faults, then restores those that do no harm.
+func (c *Search) allFaults() []Trial {
+	faults := slices.DeleteFunc(removals(c.Scenario), func(r Change) bool { return r.Kind != Fault })
+	if len(faults) < 2 {
+		return nil
+	}
+	best := c.Try(faults)
+	for i := len(faults) - 1; i >= 0 && best != nil; i-- {
+		fewer := c.Try(slices.Delete(slices.Clone(best[0].Repair), i, i+1))
+		if fewer != nil && fewer[0].Unmet <= best[0].Unmet {
+			best = fewer
+		}
+	}
+	return best
+}
+
+// changedNumbers finds, for each number that the scenario sets, the nearest multiple that passes.
+func (c *Search) changedNumbers() (passed []Trial) {
+	for _, factor := range []float64{2, 1. / 2, 4, 1. / 4, 8, 1. / 8, 32, 1. / 32, 128, 1. / 128} {
+		var repairs []Repair
+		for _, k := range Settings(c.Scenario) {
+			repaired := slices.ContainsFunc(passed, func(t Trial) bool { return t.Repair[0].Name == k.Key })
+			if v, ok := k.Scaled(factor); ok && !k.IsDefault() && !repaired {
+				repairs = append(repairs, assign(c.Scenario, k.Key, v))
+			}
+		}
+		passed = append(passed, c.Try(repairs...)...)
+	}
+	return passed
+}
+
+// otherValues quadruples each default, such as max_hops. If that doesn't help, it tries the other values of enums.
+func (c *Search) otherValues() []Trial {
+	var numbers, enums []Repair
+	for _, k := range Settings(c.Scenario) {
+		if v, ok := k.Scaled(4); ok && k.IsDefault() {
+			numbers = append(numbers, assign(c.Scenario, k.Key, v))
+		}
+		for _, v := range k.Alternatives() {
+			enums = append(enums, assign(c.Scenario, k.Key, v))
+		}
+	}
+	if passed := c.Try(numbers...); passed != nil {
+		return passed
+	}
+	return c.Try(enums...)
+}

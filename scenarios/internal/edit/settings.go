@@ -1,0 +1,77 @@
+package edit
+
+import (
+	"reflect"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// Setting is a key of a scenario with its value.
+type Setting struct {
+	Key   string
+	Value reflect.Value
+
+	field *schema.Field
+	steps []pathStep
+}
+
+// Settings lists the keys that a search may change, including those that have their default.
+func Settings(s *schema.Scenario) []Setting {
+	var all settingList
+	all.table("", reflect.ValueOf(s.WithDefaults()).Elem(), nil)
+	return all
+}
+
+// IsDefault reports whether the key could be omitted.
+func (k Setting) IsDefault() bool {
+	if k.Value.Kind() == reflect.Pointer {
+		return k.Value.IsNil()
+	}
+	return k.field.IsDefault(k.Value)
+}
+
+// Set changes the key in a scenario with the same entries.
+func (k Setting) Set(s *schema.Scenario, v reflect.Value) {
+	if k.Value.Kind() == reflect.Pointer {
+		p := reflect.New(v.Type())
+		p.Elem().Set(v)
+		v = p
+	}
+	set(reflect.ValueOf(s).Elem(), k.steps, v)
+}
+
+// Alternatives returns the other values of an enum.
+func (k Setting) Alternatives() (all []reflect.Value) {
+	v := reflect.Indirect(k.Value)
+	for _, word := range k.field.Enum {
+		if v.Kind() == reflect.String && v.String() != word {
+			all = append(all, reflect.ValueOf(word).Convert(v.Type()))
+		}
+	}
+	return all
+}
+
+// Scaled returns a multiple of the value, if that is a positive number. Probabilities are
+// not scaled: a smaller one would only be luckier.
+func (k Setting) Scaled(factor float64) (scaled reflect.Value, ok bool) {
+	v := reflect.Indirect(k.Value)
+	if !v.IsValid() {
+		return v, false
+	}
+	scale := func(n int64) int64 { return int64(min(float64(n)*factor, 1<<62)) }
+	switch old := v.Interface().(type) {
+	case int64, time.Duration, schema.BitRate, schema.Frequency:
+		n := scale(v.Int())
+		return reflect.ValueOf(n).Convert(v.Type()), n > 0
+	case schema.QueueSize:
+		old.Max = scale(old.Max)
+		return reflect.ValueOf(old), old.Max > 0
+	case schema.Latency:
+		mean, _ := topology.MeanLatency(old)
+		n := scale(int64(mean))
+		return reflect.ValueOf(schema.Constant(time.Duration(n))), n > 0
+	}
+	return v, false
+}
