@@ -61,13 +61,12 @@ func TestBlame(t *testing.T) {
 	assert.Less(t, got.InevitableFrom, 12*time.Second, "before it ended")
 }
 
-// Two causes of which each is enough: one is named, and not as the only one.
+// Two causes of which each is enough: both are named, and neither as the only one.
 func TestBlameOfRedundantCauses(t *testing.T) {
 	t.Parallel()
 	second := "[[fault]]\nname = \"again\"\nkind = \"link_down\"\nlinks = [\"n1-n2\"]\nat = \"5s\"\nuntil = \"12s\"\n"
 	got := blame(t, severed+second+"[[expect]]\nat_end = \"traffic.delivery_ratio >= 0.9\"\n", campaign.Blamer{})
-	require.Len(t, got.Needed, 1)
-	assert.False(t, got.Needed[0].Alone)
+	assert.Equal(t, []campaign.Cause{{Kind: "fault", Name: "cut"}, {Kind: "fault", Name: "again"}}, got.Needed)
 }
 
 func TestBlameOfSettingsAndLinks(t *testing.T) {

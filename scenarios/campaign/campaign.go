@@ -109,6 +109,9 @@ type Failure struct {
 	Compared  string    `json:"compared,omitempty"` // likewise the run with which an oracle compares it
 	Recovery  string    `json:"recovery,omitempty"` // set by Save: whether a failure at the end persists with more quiet time
 
+	// Repair makes the saved scenario pass; see Shrunk.Repair.
+	Repair *Repair `json:"repair,omitempty"`
+
 	// Signs are the goroutines that stay blocked after the faults of the first one, and the log lines that keep repeating.
 	Signs []string `json:"signs,omitempty"`
 

@@ -35,7 +35,7 @@ type Repairer struct {
 type Repair struct {
 	Causes []Cause       `json:"causes"`               // what it changes; empty if no repair was found
 	Set    []string      `json:"set,omitempty"`        // the arguments of --set that apply it
-	TrueAt time.Duration `json:"true_at_ns,omitempty"` // when a condition that missed its deadline became true
+	TrueAt time.Duration `json:"true_at_ns,omitempty"` // when a condition that missed its deadline became true, rounded up to 1 ms
 	Runs   int           `json:"runs"`
 	Done   bool          `json:"done"` // false if the budget or Stop cut the search short
 }
@@ -58,8 +58,7 @@ func (r *Repair) String() string {
 	if r.TrueAt == 0 {
 		return passes
 	}
-	trueAt := (r.TrueAt + time.Millisecond - 1).Truncate(time.Millisecond) // up, so that it stays after the deadline
-	late := fmt.Sprintf("it becomes true at %v, after its deadline", trueAt)
+	late := fmt.Sprintf("it becomes true at %v, after its deadline", r.TrueAt)
 	if r.Causes[0].Kind == control.Time {
 		return late
 	}
@@ -136,19 +135,23 @@ func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Tria
 	if late {
 		trueAt = c.TrueAt(i)
 	}
-	repair := newRepair(c, trials)
+	repair := newRepair(c.Scenario, c, trials)
 	repair.TrueAt = trueAt
 	return repair, trials
 }
 
-func newRepair(c *control.Search, trials []control.Trial) *Repair {
+// newRepair describes the first trial as a repair of s, which may have been shrunk since the search.
+func newRepair(s *scenarios.Scenario, c *control.Search, trials []control.Trial) *Repair {
 	r := &Repair{Causes: []Cause{}, Runs: c.Spent.Runs, Done: !c.Cut}
-	if len(trials) > 0 {
-		r.Causes = causesOf(trials[0])
-		if r.Causes[0].Kind != control.Code {
-			r.Set = trials[0].Overrides(c.Scenario)
-		}
+	if len(trials) == 0 {
+		return r
 	}
+	first := trials[0]
+	if first.Repair[0].Kind != control.Code {
+		first.Repair = first.Effective(s)
+		r.Set = first.Overrides(s)
+	}
+	r.Causes = causesOf(first)
 	return r
 }
 
@@ -156,7 +159,8 @@ func causesOf(t control.Trial) (all []Cause) {
 	for _, change := range t.Repair {
 		c := Cause{Kind: change.Kind, Name: change.Name, PassesWith: change.Value}
 		if len(t.Repair) == 1 {
-			c.Alone, c.Otherwise = t.Failure == "", Signature(t.Failure)
+			c.Alone, c.Otherwise = t.Unmet == 0, Signature(t.Failure)
+			c.Vacuous = !c.Alone && t.Failure == ""
 		}
 		all = append(all, c)
 	}

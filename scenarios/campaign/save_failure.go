@@ -58,7 +58,7 @@ func (f *Failure) shrunk(c *Campaign) (*scenarios.Scenario, oracle.Failure, stri
 	}
 	t := newTarget(f.first, asRecorded(original), append(Oracles(), c.Oracles...), c.Stop)
 	t.fullRuns = true
-	shrunk, err := Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop, KeepNodes: c.KeepNodes}.shrink(f.first, t)
+	shrunk, err := Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop, KeepNodes: c.KeepNodes, Workers: c.Workers}.shrink(f.first, t)
 	switch {
 	case err != nil && c.stopped():
 		return f.first, original, resume
@@ -71,6 +71,7 @@ func (f *Failure) shrunk(c *Campaign) (*scenarios.Scenario, oracle.Failure, stri
 	} else if f.Recovery = describeRecovery(shrunk.Scenario, t); f.Recovery != "" {
 		how += " " + f.Recovery
 	}
+	f.Repair = shrunk.Repair
 	return shrunk.Scenario, shrunk.found, how
 }
 

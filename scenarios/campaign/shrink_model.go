@@ -5,6 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"gonum.org/v1/gonum/graph/simple"
+	"gonum.org/v1/gonum/graph/topo"
+
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/edit"
@@ -15,7 +18,8 @@ import (
 // them, a bug could shrink to a failure that no protocol can avoid, such as a run that ends
 // before the nodes have had time to recover.
 type limits struct {
-	nodes int // the number to keep; 0 if it may change
+	nodes     int  // the number to keep; 0 if it may change
+	connected bool // otherwise, correct routing would pass only if the traffic happens to avoid the gaps
 
 	hasModel bool
 	recovery time.Duration       // from heal_by to the end of the run
@@ -50,7 +54,24 @@ func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 func (l limits) allow(candidate *scenarios.Scenario) bool {
 	c, err := limitsOf(candidate)
 	return err == nil && c.nodes == l.nodes && c.hasModel == l.hasModel && c.recovery >= l.recovery && c.quiet >= l.quiet &&
+		(!l.connected || connected(candidate)) &&
 		!slices.ContainsFunc(c.exempt, func(v nemesis.Violation) bool { return !slices.Contains(l.exempt, v) })
+}
+
+// connected reports whether every node has a path to every other.
+func connected(s *scenarios.Scenario) bool {
+	m, err := s.Mesh()
+	if err != nil {
+		return false
+	}
+	g := simple.NewDirectedGraph()
+	for i := range m.Nodes {
+		g.AddNode(simple.Node(i))
+	}
+	for _, l := range m.Links {
+		g.SetEdge(g.NewEdge(simple.Node(l.From), simple.Node(l.To)))
+	}
+	return len(topo.TarjanSCC(g)) == 1
 }
 
 // forbids reports whether a reduction drops the endpoints of traffic. By default, traffic involves all

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
 	"meshsim/trace"
@@ -29,9 +30,21 @@ func (t *target) boundedRun(s *scenarios.Scenario, o scenarios.Options) (r *scen
 	return r, int64(n), err
 }
 
+// adopt makes an expectation the target if it is what a Shrinker.Failing reports with this signature.
+func (t *target) adopt(s *scenarios.Scenario, signature Signature) {
+	r, _, err := t.completeRun(s)
+	if f := oracle.MainFailure(r, err); f.Signature == signature && f.ID.Kind == failure.Expectation {
+		t.expectation = f.ID
+	}
+}
+
+func (t *target) completeRun(s *scenarios.Scenario) (r *scenarios.Result, events int64, err error) {
+	return t.boundedRun(s, scenarios.Options{WithoutFaults: t.options.WithoutFaults, Omit: t.options.Omit})
+}
+
 // outcome runs a scenario to its end. It may be called concurrently.
 func (t *target) outcome(s *scenarios.Scenario) control.Outcome {
-	r, events, err := t.boundedRun(s, scenarios.Options{WithoutFaults: t.options.WithoutFaults, Omit: t.options.Omit})
+	r, events, err := t.completeRun(s)
 	if err != nil || r.Interrupted || len(oracle.FatalFailures(r)) > 0 {
 		return control.Outcome{Events: events}
 	}

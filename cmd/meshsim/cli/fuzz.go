@@ -266,6 +266,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 			p.Line(p.Wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
 				f.File, a.program, shellQuote(f.File), execFor(s, f.File))
 		}
+		p.shrunkRepair("    ", f.Repair)
 		if f.Recovery != "" && !a.quiet {
 			p.Line("    %s", f.Recovery)
 		}

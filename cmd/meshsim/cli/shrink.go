@@ -22,8 +22,9 @@ func (a *app) shrinkCommand() *cobra.Command {
 		Short: "Reduce a failing scenario to a minimal one",
 		Long: `Remove faults, traffic, links and nodes from a failing scenario, shorten the run and
 simplify its numbers, as long as the same expectation, invariant or oracle still fails.
-If the original passes without its faults, so does the result. If the scenario's
-[fuzz] table sets heal_by, the result stays within that fault model.
+For an expectation, shrink first finds the smallest repair, as blame does, and keeps
+only the steps after which that repair still works. If the scenario's [fuzz] table sets
+heal_by, the result stays within that fault model.
 
 Given a failure file (.fail.toml), shrink preserves the recorded failure. If that
 failure no longer occurs, it exits with status 2.
@@ -37,6 +38,7 @@ the smallest scenario so far if shrink is interrupted. To resume, shrink that fi
 	a.registerExec(cmd)
 	cmd.Flags().IntVar(&c.Attempts, "attempts", 2000, "stop after `N` attempts")
 	cmd.Flags().StringVarP(&out, "out", "o", ".", "write NAME-SEED.min.fail.toml to `DIR`, which is created if needed")
+	registerWorkers(cmd, &c.Workers)
 	registerKeepNodes(cmd, &c.KeepNodes)
 	return cmd
 }
@@ -49,12 +51,17 @@ type shrinkDocument struct {
 	Steps     []string `json:"steps"`
 	Done      bool     `json:"done"`
 	TOML      string   `json:"toml"`
+
+	Repair *campaign.Repair `json:"repair,omitempty"`
 }
 
 func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	attempts := c.Attempts
 	if attempts < 1 {
 		return fmt.Errorf("--attempts %d: must be at least 1", attempts)
+	}
+	if err := checkWorkers(c.Workers); err != nil {
+		return err
 	}
 	s, err := a.load(name)
 	if err != nil {
@@ -65,9 +72,10 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	o, ctx, done := a.watch(s.Name)
 	defer done()
-	c.Stop = o.Stop
+	c.Stop, c.Workers = o.Stop, searchWorkers(s, c.Workers)
 	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
 	p, line := a.printer(), a.progress("shrinking "+s.Name)
+	c.Searching = func(runs int) { line.text("looking for a repair", console.Plural(int64(runs), "run")) }
 	c.Progress = func(now campaign.Shrunk) {
 		if len(now.Kept) > steps {
 			steps = len(now.Kept)
@@ -94,12 +102,13 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	if a.json {
 		kept := append([]string{}, got.Kept...)
-		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(got.Scenario.TOML())})
+		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(got.Scenario.TOML()), got.Repair})
 	}
 	p.Line("%s: %s", p.Paint("failed"), got.Title())
 	p.Line("  %s: %s", p.Wording(
 		fmt.Sprintf("%d attempts, %d steps", got.Attempts, len(got.Kept)),
 		fmt.Sprintf("%s, %s kept; result", console.Plural(int64(got.Attempts), "attempt"), console.Plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
+	p.shrunkRepair("  ", got.Repair)
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shellQuote(file), execFor(got.Scenario, file))
 	}
@@ -109,6 +118,19 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file, a.program, shellQuote(file))
 	return p.Err
+}
+
+// shrunkRepair says what repairs a shrunk scenario. r may be nil.
+func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
+	switch {
+	case r == nil || p.Quiet:
+	case len(r.Causes) == 0:
+		p.Line("%scause unknown: %s, so the shrunk scenario may fail for another reason", indent, r.String())
+	case len(r.Set) == 0:
+		p.Line("%scause: %s", indent, r.String())
+	default:
+		p.Line("%scause: %s (%s)", indent, r.String(), repairFlags(r))
+	}
 }
 
 // withAdvice adds what to try to the error for a recorded failure that no longer occurs.

@@ -1,6 +1,7 @@
 package control
 
 import (
+	"bytes"
 	"fmt"
 	"reflect"
 	"slices"
@@ -43,6 +44,15 @@ func (r Repair) Of(s *scenarios.Scenario) *scenarios.Scenario {
 	return s
 }
 
+// Effective returns the repair without the changes whose parts the scenario lacks.
+func (r Repair) Effective(s *scenarios.Scenario) Repair {
+	text := s.TOML()
+	return slices.DeleteFunc(slices.Clone(r), func(c Change) bool { return bytes.Equal(Repair{c}.Of(s).TOML(), text) })
+}
+
+// NoFaults returns the repair that removes all faults.
+func NoFaults(s *scenarios.Scenario) Repair { return removals(s)[:len(s.Faults)] }
+
 // Parts has a removal for everything in a scenario that may cause a failure. They go by
 // index, so several must be applied from the last to the first.
 func Parts(s *scenarios.Scenario) []Change {
@@ -83,7 +93,7 @@ func removals(original *scenarios.Scenario) Repair {
 			}
 		}
 	}
-	return slices.Clone(all)
+	return all
 }
 
 // StandIn returns what remains of a fault that is taken out: nothing, or, if an expectation

@@ -38,13 +38,13 @@ func (c *Search) Late(i int) bool {
 }
 
 // TrueAt returns when the condition of the late expectation i becomes true, or 0 if that is unknown.
-// For settles and within, it bisects the deadline to a millisecond.
+// It rounds up to a millisecond. For settles and within, it bisects the deadline.
 func (c *Search) TrueAt(i int) time.Duration {
 	longer := c.longer[0]
 	s := longer.Of(c.Scenario)
 	e := s.Expects[i]
 	if e.Eventually != "" {
-		return longer.At
+		return (longer.At + time.Millisecond - 1).Truncate(time.Millisecond)
 	}
 	var start time.Duration
 	deadline := func(s *scenarios.Scenario) *time.Duration { return &s.Expects[i].By }

@@ -155,7 +155,7 @@ func (c *Search) pairs() (passed []Trial) {
 
 // allFaults removes all faults, then restores those that do no harm.
 func (c *Search) allFaults() []Trial {
-	faults := slices.DeleteFunc(removals(c.Scenario), func(r Change) bool { return r.Kind != Fault })
+	faults := NoFaults(c.Scenario)
 	if len(faults) < 2 {
 		return nil
 	}

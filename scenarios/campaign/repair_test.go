@@ -1,0 +1,190 @@
+package campaign_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+func causeCase(t *testing.T, name string, set ...string) *scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.Load(nil, "testdata/causes/"+name+".toml", scenarios.WithSet(set...))
+	require.NoError(t, err)
+	return s
+}
+
+func runWith(t *testing.T, s *scenarios.Scenario, set ...string) *scenarios.Result {
+	t.Helper()
+	s, err := s.With(scenarios.WithSet(set...))
+	require.NoError(t, err)
+	r, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	return r
+}
+
+func failingRun(s *scenarios.Scenario, faultless bool) campaign.Signature {
+	return campaign.SignatureOf(s.Run(scenarios.Options{WithoutFaults: faultless}))
+}
+
+func TestTheCauseIsNamedAndSurvivesShrinking(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ file, kind, name, undo string }{
+		{"lossy-convergence", "setting", "link.loss", "link.loss=0%"},
+		{"lossy-trust", "setting", "link.loss", "link.loss=0%"},
+		{"burst", "setting", "link.loss", "link.loss=0%"},
+		{"long-partition", "fault", "f1", "fault=[]"},
+		{"innocent-fault", "fault", "late", "fault=[]"},
+	} {
+		s := causeCase(t, c.file)
+		blamed, err := campaign.Blamer{}.Blame(s)
+		require.NoError(t, err)
+		assert.Equal(t, []campaign.Cause{{Kind: c.kind, Name: c.name, Alone: true}}, blamed.Needed, c.file)
+		assert.True(t, runWith(t, s, blamed.Repair.Set...).OK, c.file)
+
+		small, err := campaign.Shrinker{}.Shrink(s)
+		require.NoError(t, err)
+		assert.Equal(t, []string{c.undo}, small.Repair.Set, c.file)
+		assert.Equal(t, small.Signature, failingRun(small.Scenario, false), c.file)
+		assert.True(t, runWith(t, small.Scenario, c.undo).OK, c.file)
+	}
+}
+
+func TestHealingBeforeThePointOfNoReturnPasses(t *testing.T) {
+	t.Parallel()
+	s := causeCase(t, "long-partition")
+	got, err := campaign.Blamer{}.Blame(s)
+	require.NoError(t, err)
+	assert.False(t, runWith(t, s, "fault[0].until="+got.InevitableFrom.String()).OK)
+	assert.True(t, runWith(t, s, "fault[0].until="+(got.InevitableFrom-time.Millisecond).String()).OK)
+}
+
+func TestRepairs(t *testing.T) {
+	t.Parallel()
+	const line = `version = 2
+duration = "4s"
+topology = { kind = "line", nodes = 3 }
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", start = "2s", count = 1 }]
+`
+	const late = "it becomes true at 2.002s, after its deadline"
+	const pause = `fault = [{ name = "p", kind = "pause", nodes = "n1", at = "1s", until = "1.2s" }]` + "\n"
+	for text, want := range map[string]string{
+		`expect = [{ eventually = "traffic.delivered == 1", by = "1.5s" }]`:                     late,
+		`expect = [{ settles = "traffic.delivered == 1", by = "1.5s" }]`:                        late,
+		pause + `expect = [{ within = "traffic.delivered == 1", after = "p", limit = "0.5s" }]`: late,
+		`expect = [{ at_end = "traffic.delivered == 2" }]`:                                      "no small change makes it pass",
+		`link.latency = "10ms"
+expect = [{ at_end = "traffic.latency_ns.max == '10ms'" }]`: `it passes with link.latency = "5ms"`,
+		`link.loss = "100%"
+routing.max_hops = 1
+expect = [{ at_end = "traffic.delivered == 1" }]`: "it passes without link.loss and without routing.max_hops",
+	} {
+		s := load(t, line+text)
+		got := campaign.Repairer{}.Repair(s, runWith(t, s))
+		assert.Equal(t, want, got.String(), text)
+		assert.Equal(t, len(got.Causes) > 0, runWith(t, s, got.Set...).OK, "%s: %q", text, got.Set)
+	}
+}
+
+func TestRepairKeepsItsBudgetWithAnyNumberOfWorkers(t *testing.T) {
+	t.Parallel()
+	s := causeCase(t, "lossy-trust", "expect[0].at_end=trust.levels.trusted == 31")
+	failed := runWith(t, s)
+	for _, p := range []campaign.Repairer{{Attempts: 9}, {Events: 9 * int64(failed.Events)}} {
+		want := p.Repair(s, failed)
+		assert.False(t, want.Done)
+		assert.LessOrEqual(t, want.Runs, max(p.Attempts, 2*int(p.Events)/int(failed.Events)))
+		p.Workers = 5
+		assert.Equal(t, want, p.Repair(s, failed))
+	}
+}
+
+func TestAWrongExpectationKeepsItsValue(t *testing.T) {
+	t.Parallel()
+	s := causeCase(t, "lossy-trust", "link.loss=0%", "expect[0].at_end=trust.levels.trusted == 31")
+	got, err := campaign.Shrinker{Attempts: 30}.Shrink(s)
+	require.NoError(t, err)
+	assert.Empty(t, got.Repair.Causes)
+	assert.NotEmpty(t, got.Kept)
+	assert.Equal(t, runWith(t, s).Expectations[0].Value, runWith(t, got.Scenario).Expectations[0].Value)
+}
+
+func TestAPropertyHasAControlAndAnEventLimit(t *testing.T) {
+	t.Parallel()
+	got, err := campaign.Shrinker{Failing: func(s *scenarios.Scenario, _ bool) campaign.Signature {
+		for _, traffic := range s.Traffic {
+			require.False(t, traffic.Count == 0 && traffic.Interval == 1, "an endless burst")
+		}
+		if runWith(t, s).Metrics.Traffic.Delivered < 100 {
+			return "property"
+		}
+		return ""
+	}}.Shrink(causeCase(t, "burst", "expect=[]"))
+	require.NoError(t, err)
+	assert.Equal(t, "it passes without link.loss", got.Repair.String())
+	assert.GreaterOrEqual(t, int(runWith(t, got.Scenario, "link.loss=0%").Metrics.Traffic.Delivered), 100)
+}
+
+func TestAMissedDeadlineKeepsItsLiar(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	got, err := campaign.Shrinker{}.Shrink(causeCase(t, "deadline"))
+	require.NoError(t, err)
+	m, err := got.Scenario.Mesh()
+	require.NoError(t, err)
+	assert.LessOrEqual(t, len(m.Nodes), 8)
+	assert.Len(t, got.Scenario.Adversaries, 1)
+	assert.LessOrEqual(t, runWith(t, got.Scenario).Events, uint64(5000))
+	assert.True(t, runWith(t, got.Scenario, got.Repair.Set...).OK)
+}
+
+// hopCache confuses destinations if it has fewer slots than the mesh has nodes.
+type hopCache struct {
+	env   world.NodeEnv
+	slots int
+	next  map[int]sim.NodeID
+}
+
+func (c *hopCache) Next(v mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	slot := int(e.Destination) % c.slots
+	next, ok := c.next[slot]
+	if !ok {
+		next, ok = c.env.Oracle.NextHop(v.Self(), e.Destination)
+	}
+	if !ok || !v.Usable(e, next) {
+		return buf
+	}
+	c.next[slot] = next
+	return append(buf, next)
+}
+
+func withHopCache(s *scenarios.Scenario, slots int) *scenarios.Scenario {
+	return s.WithNodes(scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+		return &hopCache{env, slots, map[int]sim.NodeID{}}, nil
+	}})
+}
+
+func TestAShrunkFailurePassesWithTheCorrectedPolicy(t *testing.T) {
+	t.Parallel()
+	s := load(t, `version = 2
+duration = "4s"
+topology = { kind = "grid", rows = 4, columns = 4 }
+traffic = [{ rate = "1/s" }]
+expect = [{ at_end = "traffic.delivery_ratio == 1" }]
+`)
+	got, err := campaign.Shrinker{Failing: failingRun}.Shrink(withHopCache(s, 12))
+	require.NoError(t, err)
+	assert.Equal(t, "it passes with built-in nodes", got.Repair.String())
+	assert.Equal(t, scenarios.Failed, runWith(t, got.Scenario).Verdict)
+	corrected := withHopCache(got.Scenario, 16)
+	assert.True(t, runWith(t, corrected).OK)
+	assert.True(t, runWith(t, corrected, "duration=20s", `traffic=[{rate="1/s"}]`).OK, "with other traffic too")
+}

@@ -1,0 +1,155 @@
+package campaign
+
+import (
+	"slices"
+
+	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/internal/liveness"
+)
+
+// guard reports whether a candidate that fails like the original still does so for the same reason.
+type guard func(candidate *scenarios.Scenario) bool
+
+// maxControls is how many equally small repairs must keep working. Any of them may be the user's fix.
+const maxControls = 3
+
+// chooseGuards examines the original, and decides what candidates must preserve besides its failure.
+func (h *shrinking) chooseGuards() {
+	s, failedAt := h.Scenario, h.target.failedAt
+	original := h.outcome(s)
+	h.target.limitEvents(original.Events)
+
+	needsFaults := func(c *scenarios.Scenario) bool { return h.Failing(c, true) != h.Signature }
+	byFaults := len(s.Faults) > 0 && needsFaults(s)
+	if !h.limits.hasModel && (!byFaults || failedAt <= s.Duration-h.limits.quiet) {
+		h.limits.quiet = 0 // only an expectation that fails after the faults can lack the time to recover
+	}
+	if h.hasControls() && original.Verdict == scenarios.Failed {
+		h.findControls(original)
+	}
+	if len(h.controls) > 0 {
+		h.guards = append(h.guards, h.repairable)
+	} else if byFaults {
+		h.guards = append(h.guards, needsFaults)
+	}
+	if len(h.controls) > 0 && h.controls[0].Repair[0].Kind == control.Code {
+		h.limits.connected = connected(s)
+	} else if h.needsCode(s) {
+		h.guards = append(h.guards, h.needsCode)
+	}
+	if byFaults && liveness.Applies(s, clock.Time(failedAt)) {
+		h.keepSigns()
+	}
+	if h.search != nil {
+		if len(h.guards) == 0 {
+			h.keepObservation(original)
+		}
+		h.guards = append(h.guards, h.noLarger(original.Events)) // last, since it assumes that the candidate is kept
+	}
+}
+
+// hasControls reports whether the failure is that of an expectation, or of a property that
+// Shrinker.Failing checks. Any other is a bug in every scenario.
+func (h *shrinking) hasControls() bool {
+	kind := failure.Read(string(h.Signature), nil).Kind
+	return kind == failure.Expectation || h.custom && kind == failure.Other
+}
+
+// outcome is target.outcome, unless only Shrinker.Failing can tell whether the scenario fails.
+func (h *shrinking) outcome(s *scenarios.Scenario) control.Outcome {
+	o := h.target.outcome(s)
+	if !h.custom || h.target.expectation.Kind != "" || o.Verdict == "" {
+		return o
+	}
+	if signature := h.Failing(s, false); signature != "" {
+		o.Verdict, o.Failure = scenarios.Failed, string(signature)
+	}
+	return o
+}
+
+func (h *shrinking) findControls(original control.Outcome) {
+	p := Repairer{Attempts: min(repairRuns, h.Shrinker.Attempts), Workers: h.Workers, Options: scenarios.Options{Stop: h.Stop}, Progress: h.Searching}
+	search := p.search(h.Scenario, original, h.outcome)
+	// Faults only trigger a bug in custom nodes, so shrinking may exchange one for another.
+	if h.Scenario.Code().String() != "" {
+		h.controls = search.Try(builtInNodes)
+	}
+	if oracle.HasOwnNodes(h.Scenario) && len(h.Scenario.Faults) > 0 {
+		h.controls = append(h.controls, search.Try(control.NoFaults(h.Scenario))...)
+	}
+	if h.controls == nil {
+		h.controls = search.Find()
+	}
+	h.controls = h.controls[:min(len(h.controls), maxControls)]
+	h.search = search
+}
+
+// repairable reports whether the repairs of the original make a candidate pass.
+func (h *shrinking) repairable(c *scenarios.Scenario) bool {
+	for batch := range slices.Chunk(h.controls, max(h.Workers, 1)) {
+		passed := make([]bool, len(batch))
+		control.Parallel(len(batch), func(i int) { passed[i] = h.outcome(batch[i].Of(c)).Passed() })
+		if slices.Contains(passed, false) {
+			return false
+		}
+	}
+	return true
+}
+
+// keepObservation guards an expectation that has no control, and so may itself be wrong. If an idle mesh
+// fails it too, the values that it found must stay.
+func (h *shrinking) keepObservation(original control.Outcome) {
+	idle := h.Scenario.Clone()
+	idle.Traffic, idle.Actions, idle.Handshake.Auto = nil, nil, "none"
+	whenIdle := h.outcome(idle)
+	if whenIdle.Passed() || whenIdle.Verdict == scenarios.Vacuous || h.target.expectation.Kind == "" {
+		return
+	}
+	h.guards = append(h.guards, func(c *scenarios.Scenario) bool {
+		if whenIdle.Value != original.Value {
+			return h.outcome(c).Value == original.Value
+		}
+		return c.Duration == idle.Duration && h.outcome(c).Events == original.Events // only what has no effect may go
+	})
+}
+
+// noLarger refuses a shorter file with a longer run, as after omitting a count. Some slack
+// allows for other random draws.
+func (h *shrinking) noLarger(limit int64) guard {
+	return func(c *scenarios.Scenario) bool {
+		o := h.outcome(c)
+		if o.Verdict == scenarios.Failed && len(c.Faults) < len(h.Scenario.Faults) {
+			limit = max(limit, o.Events) // more happens without a fault, but the scenario is simpler
+		}
+		if o.Verdict != scenarios.Failed || o.Events > limit {
+			return false
+		}
+		limit = min(limit, o.Events+o.Events/4+10)
+		return true
+	}
+}
+
+// needsCode reports whether a scenario has nodes in Go, and doesn't fail with built-in ones.
+func (h *shrinking) needsCode(s *scenarios.Scenario) bool {
+	if s.Code().String() == "" {
+		return false
+	}
+	signature := h.Failing(withoutGoNodes(s), false)
+	return signature == "" || h.target.oracles != nil && signature != h.Signature // the oracles were only asked about this failure
+}
+
+// keepSigns guards hosts that fail to recover, which another bug could cause too.
+func (h *shrinking) keepSigns() {
+	original, err := signsOf(h.Scenario, h.Stop)
+	if err != nil {
+		return
+	}
+	h.guards = append(h.guards, func(c *scenarios.Scenario) bool {
+		signs, err := signsOf(c, h.Stop)
+		return err == nil && liveness.Alike(original, signs)
+	})
+}
