@@ -15,6 +15,9 @@ inputs:
   faults:
     description: Faults to generate while fuzzing. Either true, false, or a list of kinds such as crash,partition.
     default: 'false'
+  binary:
+    description: Path of your own binary, built with cli.MainWith, for scenarios that need custom Go code. If empty, the action builds meshsim.
+    default: ''
   artifact:
     description: Name of the artifact that holds reports and failure files. Must be unique within a workflow.
     default: meshsim
@@ -25,10 +28,20 @@ runs:
     - name: install meshsim
       shell: bash
       working-directory: ${{ github.action_path }}
+      env:
+        BINARY: ${{ inputs.binary }}
       run: |
         home=$RUNNER_TEMP/meshsim
         rm -rf "$home" # an earlier use of the action may have left reports
         mkdir -p "$home/bin"
+        echo "$home/bin" >>"$GITHUB_PATH"
+        if [ -n "$BINARY" ]; then
+          cd "$GITHUB_WORKSPACE"
+          case $RUNNER_OS in Windows) name=meshsim.exe ;; *) name=meshsim ;; esac
+          cp -- "$BINARY" "$home/bin/$name"
+          chmod +x "$home/bin/$name" # a downloaded artifact has lost its permissions
+          exit
+        fi
         unset GOROOT GOEXPERIMENT
         export GOTOOLCHAIN=local GOWORK=off GO111MODULE=on
         go=go
@@ -46,7 +59,6 @@ runs:
           go=$home/go/bin/go
         fi
         GOOS=$("$go" env GOHOSTOS) GOARCH=$("$go" env GOHOSTARCH) "$go" build -mod=readonly -buildvcs=false -o "$home/bin/" ./cmd/meshsim
-        echo "$home/bin" >>"$GITHUB_PATH"
     - name: run scenarios
       if: ${{ inputs.scenarios != '' }}
       shell: bash
@@ -71,7 +83,7 @@ runs:
         listed=$(meshsim scenario validate --quiet --no-color -- $SCENARIOS) || failed=$?
         files=$(sed -n -e 's/^  ok  *//p' -e 's/: ok$//p' <<<"$listed") # a table, or one scenario
         for file in ${files:?no scenario to fuzz}; do
-          case $file in *.fail.toml) continue ;; esac
+          case $file in *.fail.toml | *.kept.toml) continue ;; esac # these hold for one seed only
           echo "fuzzing $file"
           n=$((n + 1))
           meshsim fuzz ${faults:+"$faults"} --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \

@@ -34,6 +34,9 @@ const unmet campaign.Signature = "property"
 //
 // The smallest failing scenario is written to testdata/NAME OF THE TEST, and the log says
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
+//
+// "meshsim keep" turns that file into a regression test, NAME.kept.toml. Check runs those in the folder
+// first, with the options and holds but without draw. Calls that differ in these need separate subtests.
 func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario, holds func(*scenarios.Result) error) {
 	t.Helper()
 	isolated, skip := isolateHosts(t, o)
@@ -42,22 +45,26 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	}
 	defer fixMapOrder(fixMapOrder(false))
 	c := check{options: o.With(scenarios.Code{}), holds: holds} // the code goes with the scenario
-	folder := filepath.Join("testdata", filepath.FromSlash(t.Name()))
-	var last *scenarios.Scenario
+	c.runKept(t, isolated)
+	folder := folderOf(t)
+	var smallest *scenarios.Scenario // the last that failed, since rapid tries only smaller draws
 	defer func() {
-		if t.Failed() && last != nil { // rapid runs the smallest draws last
-			t.Log(termtext.Escape(c.report(last, folder)))
+		t.Helper()
+		if smallest != nil {
+			t.Log(termtext.Escape(c.report(smallest, folder)))
 		}
 	}()
 	var verdicts tally.Tally
 	var unknown *scenarios.Scenario // of verdicts.Example
-	rapid.Check(t, func(t *rapid.T) {
-		last = nil
-		s := withIsolatedCode(draw(t), o, isolated)
-		last = s
+	rapid.Check(t, func(attempt *rapid.T) {
+		if smallest != nil && t.Failed() {
+			return // rapid repeats the failure only to log its draws, which would bury the report
+		}
+		s := withIsolatedCode(draw(attempt), o, isolated)
 		r, signature, why := c.run(s, false)
 		if signature != "" {
-			t.Fatal(termtext.Escape(why))
+			smallest = s
+			attempt.Fatal(termtext.Escape(trace.Brief(why)))
 		}
 		before := verdicts.Example
 		if verdicts.Add(r.Seed, r.Verdict, tally.GapOf(r)); verdicts.Unknown > 0 && verdicts.Example != before {
@@ -67,7 +74,6 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	if t.Failed() {
 		return
 	}
-	last = nil // there is no failure to shrink
 	if text := termtext.Escape(verdicts.Describe()); verdicts.Verdict() == scenarios.Vacuous {
 		t.Errorf("%s", text)
 	} else if text != "" {
@@ -132,29 +138,45 @@ func (c *check) report(s *scenarios.Scenario, folder string) string {
 	if again, err := twice(s, c.options); err == nil && !again.Same {
 		return "the nodes are not deterministic, so the failure can't be shrunk or explained: " + difference(s, again)
 	}
-	shrunk, err := campaign.Shrinker{Attempts: attempts, Failing: func(s *scenarios.Scenario, faultless bool) campaign.Signature {
+	shrunk, err := campaign.Shrinker{Attempts: attempts, Options: c.options, Failing: func(s *scenarios.Scenario, faultless bool) campaign.Signature {
 		_, how, _ := c.run(s, faultless)
 		return how
 	}}.Shrink(s)
+	var repair *campaign.Repair
 	if err == nil {
-		s = shrunk.Scenario
+		s, repair = shrunk.Scenario, shrunk.Repair
 	}
 	r, _, why := c.run(s, false)
 	fmt.Fprint(&text, termtext.Sprintf("the shrunk scenario fails: %s\n", why))
+	writeCause(&text, repair)
+	hint := ""
 	if path, err := c.save(s, folder, "The smallest failing scenario found: ", why); err != nil {
 		fmt.Fprintf(&text, "can't write the failure file: %v\n", err)
 	} else {
 		fmt.Fprintf(&text, "wrote %s\n", path)
+		hint = keepHint
 	}
-	if r == nil {
-		var crash *scenarios.Crash
-		if _, err := s.Run(c.options); errors.As(err, &crash) {
-			fmt.Fprintf(&text, "stack trace:\n%s\n", callsInTheNode(crash))
-		}
-		return text.String()
+	c.explain(&text, s, r)
+	return text.String() + hint
+}
+
+// writeCause writes the result of the search for a repair, if there was a search.
+func writeCause(text *strings.Builder, repair *campaign.Repair) {
+	if repair != nil {
+		fmt.Fprint(text, termtext.Sprintf("cause: %s\n", repair.String()))
 	}
-	explainFailure(&text, s, c.options)
-	return text.String()
+}
+
+// explain writes why a scenario failed. r is nil if its run gave no result, as after a panic.
+func (c *check) explain(text *strings.Builder, s *scenarios.Scenario, r *scenarios.Result) {
+	if r != nil {
+		explainFailure(text, s, c.options)
+		return
+	}
+	var crash *scenarios.Crash
+	if _, err := s.Run(c.options); errors.As(err, &crash) {
+		fmt.Fprintf(text, "stack trace:\n%s\n", callsInTheNode(crash))
+	}
 }
 
 // explainFailure writes why a scenario fails, unless its run passes.

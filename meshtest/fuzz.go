@@ -3,7 +3,6 @@ package meshtest
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -20,7 +19,7 @@ import (
 //
 // Fuzz stops at the first failure. It shrinks and explains it, and writes it to the folder
 // testdata/NAME OF THE TEST. Shrinking keeps all nodes, so quorums don't change. To repeat
-// the failure, pass that file and 1 run.
+// the failure, pass that file and 1 run. Like Check, Fuzz first runs the kept failures in that folder.
 //
 // Hosts run in a new process for each run. That process runs only this test, up to this call, so the test must
 // not depend on earlier tests or subtests, and hosts can't share variables with it; see docs/hosts.md.
@@ -41,13 +40,14 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	if err != nil {
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
 	}
+	new(check).runKept(t, o)
 	c.Deadline = deadlineOf(t)
 	r, err := c.Run()
 	switch {
 	case err != nil:
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
 	case r.Failed > 0:
-		t.Error(termtext.Escape(reportFailures(c, r, o, filepath.Join("testdata", filepath.FromSlash(t.Name())))))
+		t.Error(termtext.Escape(reportFailures(c, r, o, folderOf(t))))
 	case r.Undecided():
 		t.Error(termtext.Sprintf("%s: %s", file, r.Verdicts.Describe()))
 	case r.Faults == nil:
@@ -100,21 +100,24 @@ func reportFailures(c *campaign.Campaign, r *campaign.Report, o scenarios.Option
 	f := &r.Signatures[0]
 	var text strings.Builder
 	fmt.Fprint(&text, termtext.Sprintf("seed %d fails: %s\n", f.Seeds[0], f.Title()))
+	var detail string // it may be a long stack trace, so it follows the name of the file
 	for line := range strings.Lines(f.Detail) {
-		fmt.Fprint(&text, termtext.Sprintf("  %s\n", strings.TrimSuffix(line, "\n")))
+		detail += string(termtext.Sprintf("  %s\n", strings.TrimSuffix(line, "\n")))
 	}
 	err := os.MkdirAll(folder, 0o777)
 	if err == nil {
 		err = c.Save(r, folder)
 	}
 	if err != nil {
-		return text.String() + "can't write the failure file: " + err.Error()
+		return text.String() + detail + "can't write the failure file: " + err.Error()
 	}
+	writeCause(&text, f.Repair)
 	fmt.Fprint(&text, termtext.Sprintf("%s\n", strings.TrimSuffix("wrote "+f.File+". "+f.Recovery, ". ")))
+	text.WriteString(detail)
 	shrunk, err := scenarios.Load(nil, f.File, scenarios.WithNodes(o))
 	if err != nil {
 		return text.String() + "can't explain the failure: " + err.Error()
 	}
 	explainFailure(&text, shrunk, scenarios.Options{})
-	return text.String()
+	return text.String() + keepHint
 }

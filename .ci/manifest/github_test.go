@@ -181,6 +181,26 @@ func TestActionPassesFaults(t *testing.T) {
 	}
 }
 
+func TestActionRunsKeptFailuresWithOwnBinary(t *testing.T) {
+	r := newRunner(t)
+	steps := r.action()
+	workspace, err := os.Getwd()
+	must(t, err)
+	r.env = []string{"GITHUB_WORKSPACE=" + workspace}
+	r.values["github.event_name"], r.values["inputs.binary"] = "schedule", "bin/my sim"
+	r.job(steps[:1], false) // it is missing
+
+	write(t, "bin/my sim", fmt.Sprintf("#!/bin/sh\necho \"own $1\" >&2\nexec '%s' \"$@\"\n", meshsim))
+	write(t, "bad.toml", failing)
+	succeed(t, "meshsim run -q bad.toml || meshsim keep scenario-1.fail.toml --out scenarios", pathWith(filepath.Dir(meshsim)))
+	r.job(steps, false)
+	expect(t, "log", r.log, "own run", "own fuzz", "own report", "::error file=scenarios/scenario-1.kept.toml")
+	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/report.xml"), "cause: ")
+	if strings.Contains(r.log, "fuzzing scenarios/scenario-1.kept.toml") {
+		t.Error("the kept failure was fuzzed")
+	}
+}
+
 func TestActionLeavesGoAlone(t *testing.T) {
 	realGo, err := exec.LookPath("go")
 	must(t, err)

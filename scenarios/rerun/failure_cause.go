@@ -15,8 +15,21 @@ const (
 	maxCauseReads  = 3
 )
 
+// TraceFailure is AnalyzeFailure without the runs that omit faults or adversaries. If faultsCleared is true,
+// the caller has ruled out the faults, and the cause doesn't list them.
+func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) (*FailureReport, error) {
+	a := FirstFailure(r)
+	if a == nil {
+		return nil, nil
+	}
+	if err := a.findCause(s, r, o, faultsCleared); err != nil {
+		return nil, err
+	}
+	return a, nil
+}
+
 // findCause sets Cause and Events. It leaves them empty rather than list unrelated events.
-func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) error {
+func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) error {
 	if r.Events > maxCauseEvents {
 		return nil
 	}
@@ -25,7 +38,7 @@ func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o 
 	if err != nil {
 		return err
 	}
-	q := &failureExplainer{run: p, result: r, faultsCleared: len(s.Faults) == 0 || a.WithoutFaults == scenarios.Failed}
+	q := &failureExplainer{run: p, result: r, faultsCleared: len(s.Faults) == 0 || faultsCleared}
 	if err := q.causes(); err != nil {
 		return err
 	}

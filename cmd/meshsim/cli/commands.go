@@ -29,6 +29,7 @@ func (a *app) addCommands(root *cobra.Command) {
 		{debug, a.logsCommand()},
 		{debug, a.shrinkCommand()},
 		{debug, a.blameCommand()},
+		{debug, a.keepCommand()},
 		{debug, a.forkCommand()},
 		{debug, a.replayCommand()},
 		{debug, a.diffCommand()},

@@ -23,7 +23,7 @@ func TestHelpGroupsCommands(t *testing.T) {
 	got := strings.Fields(regexp.MustCompile(`(?m)^ *(\w+).*$`).ReplaceAllString(list, "$1"))
 	assert.Equal(t, strings.Fields(`
 		Run run sweep fuzz demo
-		Debug explain inspect logs shrink blame fork replay diff check
+		Debug explain inspect logs shrink blame keep fork replay diff check
 		Analyse report export topology
 		Author scenario external go
 		Additional version help completion`), got)

@@ -94,27 +94,27 @@ func TestFailingRunIsReported(t *testing.T) {
   failed      nothing is lost
  +at_end: traffic.delivery_ratio .*
  +found traffic.delivery_ratio = 0\.\d+ at 2s
-  cause       31 of \d+ deliveries are missing:
+  cause       it passes without link.loss: --set .*
+ +31 of \d+ deliveries are missing:
 (?s:.*) lost on n\d → n\d \(random loss\)
-  rerun       without its faults: also failed
 `, got.stdout)
 	assert.Equal(t, 1, strings.Count(got.stdout, "nothing is lost"), "the failure is stated once")
 	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run. Next:\n")
 	lines := strings.Split(next, "\n")
 	require.Equal(t, []string{
-		"  meshsim replay 'some where/sad-3.fail.toml'",
 		"  meshsim explain 'some where/sad-3.fail.toml'",
 		"  meshsim shrink 'some where/sad-3.fail.toml'",
+		"  meshsim keep 'some where/sad-3.fail.toml'",
 		"",
 	}, lines)
 	for _, command := range lines[:3] {
-		assert.Regexp(t, "sad|same|nothing is lost", sh(t, command), command)
+		assert.Regexp(t, "sad|nothing is lost", sh(t, command), command)
 	}
 	assert.FileExists(t, "sad-3.min.fail.toml")
 }
 
-// The adversary alone breaks the expectation. Where fault and adversary each do, the run is
-// also tried without both.
+// The adversary alone breaks the expectation. Where fault and adversary each do, the cause
+// names both.
 func TestFailureWithoutAdversaries(t *testing.T) {
 	scenario(t, "relay.toml", `version = 1
 name = "relay"
@@ -142,10 +142,7 @@ at_end = "drops.adversary == 0"
 `)
 	got := meshsim("run", "relay.toml", "--no-file")
 	assert.Equal(t, 1, got.status)
-	assert.Contains(t, got.stdout, ` n1, an adversary, drops it
-  rerun       without its faults: also failed
-              without its adversaries: passed
-  invariants `)
+	assert.Regexp(t, `cause       it passes without adversary (?s:.*) n1, an adversary, drops it\n  invariants `, got.stdout)
 	assert.Regexp(t, `
 
 Next:
@@ -160,7 +157,7 @@ $`, got.stdout)
 	assert.Contains(t, got.stdout, "Wrote relay-1.fail.toml")
 
 	got = meshsim("run", "relay.toml", "--no-file", "--set", "expect[0].at_end='traffic.latency_ns.max <= \"2ms\" && drops.adversary == 0'")
-	assert.Regexp(t, `without its faults: also failed\n +without its adversaries: also failed\n +without both: passed\n`, got.stdout)
+	assert.Regexp(t, `it passes without fault .* and without adversary `, got.stdout)
 
 	got = meshsimReading(read(t, "relay.toml"), "run", "-", "--no-file")
 	assert.NotContains(t, got.stdout, "Next:", "stdin can't be read again")

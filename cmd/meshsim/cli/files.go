@@ -12,6 +12,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 	"github.com/spf13/cobra"
 
+	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 )
 
@@ -102,6 +103,26 @@ func scenariosIn(folder string) ([]string, error) {
 		return nil, &fileError{folder, errors.New("this folder contains no scenarios (*.toml)")}
 	}
 	return names, nil
+}
+
+// noteSkipped says how many failure files the folders among the arguments hold, apart from those that will run.
+func (a *app) noteSkipped(args, running []string) {
+	if a.json || a.quiet {
+		return
+	}
+	named := map[string]bool{}
+	for _, name := range running {
+		named[filepath.Clean(name)] = true
+	}
+	for _, arg := range args {
+		pattern := filepath.Join(arg, "*.fail.toml")
+		skipped, _ := glob(pattern) // scenarioFiles reports a bad pattern
+		skipped = slices.DeleteFunc(skipped, func(name string) bool { return named[name] })
+		if len(skipped) > 0 && (isFolder(arg) || !exists(arg)) {
+			a.stderrLine("skipped %s; add %s to run such files, or make one a regression test with %s keep FILE",
+				console.Plural(int64(len(skipped)), "failure file"), shellQuote(pattern), a.program)
+		}
+	}
 }
 
 func exists(name string) bool {

@@ -66,6 +66,7 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 		t.Skip("needs perl")
 	}
 	scenario(t, "s.toml", hostileScenario)
+	write(t, "s.fail.toml", hostileScenario+"\n[record]\n")
 	write(t, "p.pl", hostileProgram)
 	for name, args := range map[string]string{"p.toml": `"p.pl"`, "dies.toml": `"p.pl", "die"`} {
 		write(t, name, strings.Replace(hostileScenario, "[[links]]", `exec = ["perl", `+args+"]\n[[links]]", 1))
@@ -80,6 +81,7 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 	}{
 		{"run s.toml -v --trace s.jsonl", 1}, {"run s.toml -q", 1}, {"run s.toml --seeds 2", 1}, {"run s.toml p.toml dies.toml", 1},
 		{"run p.toml -v --trace p.jsonl", 1}, {"run dies.toml -v", 1}, {"run " + odd + "\nforged", 2},
+		{"run s.toml", 1}, {"keep s.fail.toml --out " + odd + "3", 0},
 		{"check s.toml", 0}, {"replay s.jsonl", 0}, {"diff s.jsonl p.jsonl", 1},
 		{"explain s.jsonl", 0}, {"explain p.toml", 0}, {"inspect s.jsonl --at 500ms", 0}, {"inspect p.toml --at 500ms", 0},
 		{"logs p.toml", 0}, {"logs p.jsonl -q", 0}, {"logs p.jsonl " + odd, 2},

@@ -9,7 +9,6 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 )
 
@@ -21,7 +20,8 @@ type printer struct {
 	arrived  *deliveries         // nil: not shown
 	nodes    *nodeCounts         // likewise
 
-	analyse func() *rerun.FailureReport // finds the causes of the first failure; nil if not wanted
+	analyse func() diagnosis // finds the causes of the first failure; nil if not wanted
+	brief   bool             // print only what concerns the failed expectations; needs scenario
 
 	called func(id string) string // a node with its name in a file; nil: by its id alone
 }
@@ -51,6 +51,10 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 	}
 	p.checks(r)
 	p.Line("")
+	if p.brief {
+		p.briefSummary(r)
+		return
+	}
 	p.summary(r, verbose)
 	p.measuredWarnings(r)
 	if verbose {

@@ -22,12 +22,18 @@ type checkResult struct {
 
 // checks prints the verdicts of a run: failures, then vacuous expectations, then the rest.
 func (p *printer) checks(r *scenarios.Result) {
+	var passed int64
 	for i, c := range checkResults(r) {
+		if p.brief && c.verdict == scenarios.Passed {
+			passed++
+			continue
+		}
 		p.Rows(c.verdict, c.lines...)
 		if i == 0 && c.verdict == scenarios.Failed && p.analyse != nil && p.Err == nil {
 			p.failureAnalysis(p.analyse())
 		}
 	}
+	p.Rows(scenarios.Passed, pluralUnlessZero("%s", passed, "other expectation"))
 	held := 0
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Passed {

@@ -13,31 +13,33 @@ import (
 	"meshsim/trace"
 )
 
-// The summary abridges the causes of a failure; the command explain prints all of them.
-const (
-	maxCauseFindings = 8
-	maxCauseChains   = 2
-	maxCauseEvents   = 6 // per chain
+// causeLimits abridge the causes of a failure; the command explain prints all of them.
+type causeLimits struct{ findings, chains, eventsPerChain int }
+
+var (
+	briefCause = causeLimits{findings: 3, chains: 1, eventsPerChain: 3}
+	fullCause  = causeLimits{findings: 8, chains: 2, eventsPerChain: 6}
 )
 
-// failureAnalysis prints the causes of a failure, which has just been stated, and whether it
-// depends on the faults or adversaries. a may be nil.
-func (p *printer) failureAnalysis(a *rerun.FailureReport) {
-	if a == nil {
+// failureAnalysis prints the causes of a failure, which has just been stated.
+func (p *printer) failureAnalysis(d diagnosis) {
+	if d.FailureReport == nil {
 		return
 	}
-	if a.Cause != nil {
-		p.Rows("cause", causeLines(a.Cause)...)
+	limits := fullCause
+	if p.brief {
+		limits = briefCause
 	}
-	p.Rows("rerun", rerunText("its faults", a.WithoutFaults), rerunText("its adversaries", a.WithoutAdversaries), rerunText("both", a.WithoutBoth))
+	p.Rows("cause", d.cause(limits)...)
+	p.Rows("rerun", d.reruns()...)
 }
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
-func causeLines(x *rerun.Explanation) []string {
-	lines := slices.Clone(console.Abridged(slices.Concat(x.Answer, x.Related), maxCauseFindings))
-	for _, chain := range x.Accounts[:min(maxCauseChains, len(x.Accounts))] {
+func causeLines(x *rerun.Explanation, limits causeLimits) []string {
+	lines := slices.Clone(console.Abridged(slices.Concat(x.Answer, x.Related), limits.findings))
+	for _, chain := range x.Accounts[:min(limits.chains, len(x.Accounts))] {
 		lines = append(lines, chain.Title+":")
-		steps := chain.Steps[max(0, len(chain.Steps)-maxCauseEvents):]
+		steps := chain.Steps[max(0, len(chain.Steps)-limits.eventsPerChain):]
 		if omitted := chain.Left + len(chain.Steps) - len(steps); len(chain.Omitted) > 0 {
 			lines = append(lines, "  … explain shows more")
 		} else if omitted > 0 {
@@ -80,7 +82,7 @@ func dedented(lines []string) []string {
 }
 
 // nextSteps names the file of a failed run, if there is one, and commands to go on with.
-func (p *printer) nextSteps(left string, commands []string) {
+func (p *printer) nextSteps(left, note string, commands []string) {
 	if len(commands) == 0 {
 		return
 	}
@@ -88,7 +90,7 @@ func (p *printer) nextSteps(left string, commands []string) {
 	if left == "" {
 		p.Line("Next:")
 	} else {
-		p.Line("Wrote %s, which reproduces this run. Next:", left)
+		p.Line("Wrote %s, which reproduces this run%s. Next:", left, note)
 	}
 	for _, c := range commands {
 		p.Line("  %s", c)

@@ -12,19 +12,35 @@ import (
 
 // peers prints trust, claims, the shared memory and handshakes, if the run had any.
 func (p *printer) peers(m *trace.Summary) {
-	p.trustLevels(&m.Trust)
-	p.liars(&m.Trust)
-	p.exposure(&m.Trust)
+	p.trustSummary(&m.Trust)
 	p.claims(&m.Claims)
+	p.sharedMemory(m)
+	p.handshakes(&m.Handshakes)
+	p.evictions(&m.Trust)
+}
+
+func (p *printer) trustSummary(t *trace.TrustSummary) {
+	p.trustLevels(t)
+	p.liars(t)
+	p.exposure(t)
+}
+
+func (p *printer) sharedMemory(m *trace.Summary) {
 	if s := &m.Memory; s.Records > 0 {
 		p.Rows("memory", fmt.Sprintf("%s, %s %% replicated, %s behind", console.Plural(s.Records, "record"), human.Percent(s.Completeness, 'f', 2), console.Plural(s.Behind, "node")),
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
-	if h := &m.Handshakes; *h != (trace.HandshakeSummary{}) {
+}
+
+func (p *printer) handshakes(h *trace.HandshakeSummary) {
+	if *h != (trace.HandshakeSummary{}) {
 		p.Rows("handshakes", joinParts(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
 			unlessZero("%s deferred", h.Deferred), unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))+unlessZero(" (%s overdue)", h.Overdue))
 	}
-	v := &m.Trust.Evicted
+}
+
+func (p *printer) evictions(t *trace.TrustSummary) {
+	v := &t.Evicted
 	p.Rows("evicted", joinParts(", ", unlessZero("%s waiting introductions (raise trust.introductions_max)", v.Introductions),
 		unlessZero("%s introductions to forward (raise trust.introductions_max)", v.Relays), unlessZero("%s unanswered requests", v.Requests),
 		unlessZero("%s unverified statements", v.Polls), unlessZero("%s unanswered claims", v.Claims)))

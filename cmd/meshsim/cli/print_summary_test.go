@@ -31,7 +31,7 @@ func TestSummaryOrder(t *testing.T) {
 		"late-joiner": "passed invariants memory traffic latency hops fault links drops routing time",
 		`late-joiner --set expect=[{at_end="traffic.sent>0"}]`: "passed invariants traffic latency hops memory fault links drops routing time",
 		"detour":                     "passed invariants traffic latency hops fault links routing time",
-		"detour --set link.loss=20%": "failed cause rerun passed invariants traffic latency hops fault links routing time",
+		"detour --set link.loss=20%": "failed cause passed invariants traffic links more",
 	} {
 		got := meshsim(append([]string{"run", "--no-file"}, strings.Fields(line)...)...)
 		summary, _, _ := strings.Cut(got.stdout, "Next:")

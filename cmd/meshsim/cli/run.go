@@ -4,15 +4,16 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 )
 
 // runFlags are the flags of `run`.
@@ -36,13 +37,15 @@ func (a *app) runCommand() *cobra.Command {
 -v adds packet counts and tables by flow, node and link.
 
 A failed run writes a failure file, NAME-SEED.fail.toml, which reproduces it. meshsim then
-reruns the scenario to see whether it also fails without its faults or its adversaries
-and, if the run had at most 1,000,000 events, to find the events that caused the failure.
+reruns the scenario to find a small change that makes a failed expectation pass and, if
+the run had at most 1,000,000 events, the events that caused the failure. Without -v, it
+prints only the metrics that concern the failed expectations. A JUnit report has the cause
+too; with --seeds, for the first seed that fails.
 
 SCENARIO is a TOML file, the name of a built-in scenario, or - for stdin. Several
 scenarios, a folder or a pattern such as 'net-*.toml' print a table, worst verdict first.
 The worst verdict sets the exit status. In a folder, meshsim runs the *.toml files and
-skips failure files and subfolders.
+skips subfolders and failure files; keep turns a failure file into a test that it runs.
 
 --seeds or --runs runs one scenario with many seeds, and prints the pass rate and the spread
 of each metric. A seed that leaves a check unexercised is tolerated if another seed
@@ -89,6 +92,7 @@ func (a *app) runScenarios(args []string, f runFlags) error {
 		return fmt.Errorf("--out %s: not a folder", f.out)
 	}
 	files, single, err := scenarioFiles(args)
+	a.noteSkipped(args, files)
 	outfile.Protect(files...) // one may fail, and be saved, before another is read
 	switch err = errors.Join(err, f.check(), a.resolveSeeds(&f.seedFlags)); {
 	case err != nil:
@@ -157,6 +161,16 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 		left, err = saveFailure(run.scenario, r, run.out)
 	}
 	r.Reproduce = a.commandLine(run, r, left)
+	analyse := sync.OnceValue(func() diagnosis {
+		a.line.label += ": rerunning to find the cause"
+		defer a.line.clear()
+		d, failure := diagnose(run.scenario, r, run.options)
+		err = errors.Join(err, failure)
+		return d
+	})
+	if run.reportsCause(r) {
+		a.outcomes[0].addCause(analyse())
+	}
 	if a.json {
 		if err != nil {
 			return err
@@ -173,42 +187,30 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 		p.W, p.Colour = a.err, false
 	}
 	if failed && !run.noRerun {
-		p.analyse = func() *rerun.FailureReport {
-			analysis, failure := a.analyseFailure(run, r)
-			err = errors.Join(err, failure)
-			return analysis
-		}
+		p.analyse = analyse
 	}
+	p.brief = !a.verbose && onlyExpectationsFailed(r)
 	p.result(r, a.quiet, a.verbose)
 	switch {
 	case a.quiet && left != "":
 		p.Row("left", "%s", left)
 	case failed && !a.quiet:
-		p.nextSteps(left, a.nextCommands(run, r, left))
+		p.nextSteps(left, renamedNote(run.scenario, left), a.nextCommands(run, r, left))
 	}
 	return errors.Join(err, p.Err)
-}
-
-// analyseFailure reruns a failed scenario to find the causes.
-func (a *app) analyseFailure(run *runRequest, r *scenarios.Result) (*rerun.FailureReport, error) {
-	a.line.label += ": rerunning to find the cause"
-	defer a.line.clear()
-	again := run.options
-	again.Trace, again.Sinks, again.FailFast = nil, nil, false
-	return rerun.AnalyzeFailure(run.scenario, r, again)
 }
 
 // nextCommands returns the commands that help with a failed run. Without a file they name
 // the scenario, which must not come from stdin.
 func (a *app) nextCommands(run *runRequest, r *scenarios.Result, left string) []string {
 	var all []string
-	for _, verb := range []string{"replay", "explain", "shrink"} {
+	for _, verb := range []string{"explain", "shrink", "keep"} {
 		switch {
-		case left != "" && verb == "shrink":
-			all = append(all, a.program+" shrink "+shellQuote(left)+execFor(run.scenario, left))
+		case left != "" && verb != "explain":
+			all = append(all, a.program+" "+verb+" "+shellQuote(left)+execFor(run.scenario, left))
 		case left != "":
 			all = append(all, a.program+" "+verb+" "+shellQuote(left))
-		case verb != "replay" && run.name != "-":
+		case verb != "keep" && run.name != "-":
 			all = append(all, a.commandOf(verb, run.name, r))
 		}
 	}
@@ -224,6 +226,15 @@ func saveFailure(s *scenarios.Scenario, r *scenarios.Result, folder string) (str
 		return "", err
 	}
 	return path, nil
+}
+
+// renamedNote says why a scenario's failure file doesn't have its usual name. It returns "" if it does.
+func renamedNote(s *scenarios.Scenario, path string) string {
+	usual := fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(s.Name), s.Seed)
+	if filepath.Base(path) == usual {
+		return ""
+	}
+	return " (" + usual + " holds an earlier failure)"
 }
 
 // commandLine returns the command that repeats the run. A failed scenario from stdin is

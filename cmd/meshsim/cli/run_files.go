@@ -40,7 +40,8 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	if err != nil {
 		return err
 	}
-	r, err := s.Run(scenarios.Options{FailFast: f.failFast, Stop: func() bool { return ctx.Err() != nil }})
+	options := scenarios.Options{FailFast: f.failFast, Stop: func() bool { return ctx.Err() != nil }}
+	r, err := s.Run(options)
 	if err != nil {
 		return err
 	}
@@ -50,7 +51,10 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		if left, err = saver.save(s, r, o.file); err != nil {
 			return err
 		}
-		o.note += "; wrote " + left
+		o.note += "; wrote " + left + renamedNote(s, left)
+	}
+	if f.reportsCause(r) {
+		o.findCause(s, r, options)
 	}
 	r.Reproduce = a.commandLine(&runRequest{runFlags: f, name: o.file}, r, left)
 	if !a.verbose {
@@ -157,9 +161,11 @@ func verdictStatus(r *scenarios.Result, strict bool) int {
 	return statusOf(r.Verdict)
 }
 
+const invariantsName = "invariants"
+
 // invariantCase is the test case for all that must hold in every run.
 func invariantCase(r *scenarios.Result) cireport.Case {
-	c := cireport.Case{Name: "invariants"}
+	c := cireport.Case{Name: invariantsName}
 	var broken []string
 	if r.Program != "" {
 		broken = append(broken, programFailure(r))

@@ -89,11 +89,13 @@ type seedRuns struct {
 	plan     *sweep.Plan
 	results  []*scenarios.Result // that were not interrupted, in the order of seeds
 	left     string              // file of the first that failed
+	renamed  string              // see renamedNote
 }
 
 func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 	var outcomes []*fileOutcome
 	var err error
+	diagnosed := false
 	for i, r := range all {
 		if r == nil || r.Interrupted {
 			a.setStatus(exitInterrupted)
@@ -103,6 +105,10 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 		s := q.scenario.WithSeed(q.plan.Seeds.At(i))
 		o := &fileOutcome{file: q.name}
 		o.judge(s, r, q.strict)
+		if !diagnosed && q.reportsCause(r) {
+			diagnosed = true
+			o.findCause(s, r, scenarios.Options{Stop: a.interrupted})
+		}
 		for i := range o.cases {
 			o.cases[i].Name += fmt.Sprintf(" (seed %d)", r.Seed)
 		}
@@ -111,6 +117,7 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 			if q.left, err = saveFailure(s, r, q.out); err != nil {
 				return err
 			}
+			q.renamed = renamedNote(s, q.left)
 		}
 		r.Reproduce = a.commandLine(&runRequest{runFlags: q.runFlags, name: q.name}, r, "")
 		if o.document = r; !a.verbose {
@@ -183,7 +190,7 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	case a.quiet:
 		p.Row("left", "%s", q.left)
 	default:
-		p.nextSteps(q.left, a.nextCommands(&runRequest{scenario: q.scenario}, nil, q.left))
+		p.nextSteps(q.left, q.renamed, a.nextCommands(&runRequest{scenario: q.scenario}, nil, q.left))
 	}
 	return p.Err
 }

@@ -69,7 +69,7 @@ func TestCommandLines(t *testing.T) {
 		{"__complete run det", 0, "detour\tA ring", "ShellCompDirectiveDefault"},
 		{"", 0, "Run scenarios:", ""},
 
-		{"rnu", 2, "", `no command "rnu"; allowed: run sweep fuzz demo explain inspect logs shrink blame fork replay diff check report export topology scenario external go version completion (did you mean "run"?)`},
+		{"rnu", 2, "", `no command "rnu"; allowed: run sweep fuzz demo explain inspect logs shrink blame keep fork replay diff check report export topology scenario external go version completion (did you mean "run"?)`},
 		{"scenario lst", 2, "", `(did you mean "list"?)`},
 		{"help rnu", 2, "", `(did you mean "run"?)`},
 		{"praise x", 2, "", `no command "praise"`},

@@ -1,0 +1,144 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+func (a *app) keepCommand() *cobra.Command {
+	var folder, name string
+	cmd := &cobra.Command{
+		Use:   "keep FILE",
+		Short: "Turn a failure file into a regression test",
+		Long: `Write the scenario of a failure file to NAME.kept.toml, without the recorded digest and
+responses, and run it once. It fails while the bug exists, and passes after the fix.
+The file has its own copy of all settings, so if the fix is a setting, change it there too.
+
+"run FOLDER" and the GitHub action run it like any scenario. meshtest runs the kept files
+in testdata/NAME OF THE TEST. If the failure involved custom Go code, a binary without
+custom code refuses the test.
+
+Programs start in the folder of the kept file, and keeping them needs --allow-exec.
+keep never replaces a file. It exits with status 0 if it wrote the test.`,
+		Example: "  meshsim keep starter-1.min.fail.toml --out scenarios --name lossy-ring\n  meshsim keep testdata/TestArrives/drawn.fail.toml",
+		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
+		RunE: func(_ *cobra.Command, args []string) error { return a.keep(args[0], folder, name) },
+	}
+	a.registerExec(cmd)
+	cmd.Flags().StringVarP(&folder, "out", "o", "", "write the test to `DIR`, which is created if needed (default: --exec-dir, or the folder of FILE)")
+	cmd.Flags().StringVar(&name, "name", "", "call the test `NAME` (default: the scenario's name and seed)")
+	return cmd
+}
+
+// keepDocument is the JSON document of `keep`.
+type keepDocument struct {
+	File    string `json:"file"`
+	Verdict string `json:"verdict"` // of the test today; "" if this binary can't tell
+	Note    string `json:"note"`
+}
+
+func (a *app) keep(file, folder, name string) error {
+	s, err := a.load(file)
+	if err != nil {
+		return err
+	}
+	if s.Record == nil {
+		return withFile(file, errors.New("not a failure file; run the scenario, and keep the .fail.toml that it writes"))
+	}
+	folder = cmp.Or(folder, s.ExecDir())
+	test, err := regressionTest(s, folder)
+	if err != nil {
+		return withFile(file, err)
+	}
+	if err := os.MkdirAll(folder, 0o777); err != nil {
+		return err
+	}
+	verdict, note, err := a.tryKept(test, failure.Read(s.Record.Failure, s.Record.Identity))
+	if err != nil {
+		return withFile(file, err)
+	}
+	test.Name = cmp.Or(name, s.Name)
+	path := filepath.Join(folder, scenarios.FileName(cmp.Or(name, fmt.Sprintf("%s-%d", s.Name, s.Seed)))+".kept.toml")
+	if exists(path) {
+		return withFile(path, errors.New("this test already exists; choose another name with --name"))
+	}
+	if err := outfile.WriteNew(path, test.TOML()); err != nil {
+		return err
+	}
+	if a.json {
+		return a.printJSON(keepDocument{path, verdict, note})
+	}
+	p := a.printer()
+	p.Line("wrote %s", path)
+	if !a.quiet {
+		p.Row(cmp.Or(verdict, "not checked"), "%s", note)
+	}
+	return p.Err
+}
+
+// regressionTest returns the scenario of a failure file as a test that will be stored in a folder.
+func regressionTest(s *scenarios.Scenario, folder string) (*scenarios.Scenario, error) {
+	test, err := s.SelfContained()
+	if err != nil {
+		return nil, err
+	}
+	raw := (*schema.Scenario)(test)
+	raw.Origin().Exec.Dir = folder
+	if build.HasPrograms(raw) {
+		if err := build.CheckExec(raw); err != nil {
+			return nil, fmt.Errorf("a kept test starts its programs in its own folder (--out): %w", err)
+		}
+	}
+	test.Comment = []string{"Regression test. It failed with: " + trace.Brief(s.Record.Failure)}
+	test.Record, test.Sweep = nil, nil
+	// Built-in nodes would pass the test of a custom policy, so the file must still name the code.
+	if needsCode(s) && !needsCode(test) {
+		test.Record = &schema.Record{Engine: scenarios.Engine, Code: s.Record.Code, Failure: s.Record.Failure, Identity: s.Record.Identity}
+	}
+	return test, nil
+}
+
+// needsCode reports whether a binary without custom Go code refuses a scenario.
+func needsCode(s *scenarios.Scenario) bool {
+	return build.CheckCode((*schema.Scenario)(s), build.Code{}) != nil
+}
+
+// tryKept runs a new regression test. It refuses one that can't detect the recorded failure.
+func (a *app) tryKept(test *scenarios.Scenario, recorded failure.Recorded) (verdict, note string, err error) {
+	note = "this binary lacks the Go code that failed; run the test with go test or your own binary"
+	if test.CheckCode() == nil {
+		o, _, done := a.watch(test.Name)
+		defer done()
+		switch r, err := test.Run(o); {
+		case isCrash(err):
+			return scenarios.Failed, trace.Brief(err.Error()), nil
+		case err != nil:
+			return "", "", err
+		case r.Interrupted:
+			return "", "", rerun.ErrInterrupted
+		case r.Verdict == scenarios.Failed:
+			return r.Verdict, trace.Brief(r.Failure()), nil
+		case recorded.Kind == failure.Other || recorded.Kind == failure.Any:
+			note = "no expectation or invariant fails, so only the Go test that saved the file can detect the failure"
+		default:
+			verdict, note = r.Verdict, "the failure no longer occurs; check that the test fails without your fix"
+		}
+	}
+	if recorded.Kind == failure.Oracle {
+		return "", "", fmt.Errorf("only fuzz checks the oracle %s, so the test would pass despite the bug; add an [[expect]] that fails", recorded.Name)
+	}
+	return verdict, note, nil
+}

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestKeptFailureRunsWithItsFolder(t *testing.T) {
+	scenario(t, "good.toml", quiet)
+	failed := document(t, meshsimReading(failing, "run", "-", "--json").stdout)
+	for _, folder := range []string{".", "**"} {
+		got := meshsim("run", folder)
+		assert.Equal(t, exitPassed, got.status)
+		assert.Regexp(t, `skipped 1 failure file; add '.*\*\.fail\.toml' .* meshsim keep`, got.stderr)
+	}
+	assert.Empty(t, meshsim("run", ".", "*.fail.toml", "--no-file").stderr)
+
+	kept := document(t, meshsim("keep", "sad-3.fail.toml", "--json").stdout)
+	assert.Equal(t, "sad-3.kept.toml", kept["file"])
+	assert.Equal(t, "failed", kept["verdict"])
+	assert.NotContains(t, read(t, "sad-3.kept.toml"), "[record]")
+	assert.Equal(t, failed["digest"], document(t, meshsim("run", "sad-3.kept.toml", "--json").stdout)["digest"])
+	assert.Equal(t, exitFailed, meshsim("run", ".").status)
+	assert.Equal(t, exitPassed, meshsim("run", ".", "--set", "link.loss=0%").status)
+	assert.Contains(t, meshsim("keep", "sad-3.fail.toml").stderr, "already exists")
+	assert.Contains(t, meshsim("keep", "sad-3.fail.toml", "--name", "fixed", "--set", "link.loss=0%").stdout, "no longer occurs")
+}
+
+func TestKeepRefuses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for want, text := range map[string]string{
+		"not a failure file": failing,
+		"only fuzz checks":   quiet + "[record]\nfailure = 'oracle light_cone'",
+		"--allow-exec":       quiet + "[node_defaults]\nexec = ['true']\n[record]\nfailure = 'stuck'",
+	} {
+		got := meshsimReading(text, "keep", "-", "--name", "x")
+		assert.Equal(t, exitBadInput, got.status)
+		assert.Contains(t, got.stderr, want)
+		assert.NoFileExists(t, "x.kept.toml")
+	}
+}
+
+func TestKeptFailureOfCustomCodeNeedsThatCode(t *testing.T) {
+	for _, record := range []string{"code = 'policy main.mine'", "failure = 'invariant one_leader: two leaders'"} {
+		scenario(t, "x.fail.toml", quiet+"[record]\n"+record)
+		got := meshsim("keep", "x.fail.toml", "--name", "x")
+		require.Contains(t, got.stdout, "not checked", got.stderr)
+		assert.Equal(t, exitBadInput, meshsim("run", ".").status, "built-in nodes would pass")
+	}
+}
+
+func TestRenamedFailureFileIsPointedOut(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	const note = "(sad-3.fail.toml holds an earlier failure)"
+	assert.NotContains(t, meshsim("run", "sad.toml").stdout, note)
+	for _, args := range []string{"sad.toml", ".", "sad.toml --seeds 3..4"} {
+		assert.Contains(t, meshsim(strings.Fields("run --set expect[0].name=other "+args)...).stdout, note, args)
+	}
+}

@@ -1,0 +1,85 @@
+package cli
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"meshsim/internal/output/termtext"
+	"meshsim/scenarios"
+	"meshsim/trace"
+)
+
+// maxBriefMetrics is the number of lines of metrics and warnings that keeps the report of one failed
+// expectation within 30 lines. Warnings displace metrics, and are never omitted.
+const maxBriefMetrics = 7
+
+// metricSubjects maps the names in an expectation to the rows of the summary that concern them.
+var metricSubjects = []struct {
+	names string
+	print func(*printer, *scenarios.Result)
+}{
+	{"trust", func(p *printer, r *scenarios.Result) { p.trustSummary(&r.Metrics.Trust) }},
+	{"claim claims", func(p *printer, r *scenarios.Result) { p.claims(&r.Metrics.Claims) }},
+	{"memory", func(p *printer, r *scenarios.Result) { p.sharedMemory(&r.Metrics) }},
+	{"handshake handshakes", func(p *printer, r *scenarios.Result) { p.handshakes(&r.Metrics.Handshakes) }},
+	{"session sessions", func(p *printer, r *scenarios.Result) { p.sessions(&r.Metrics.Sessions) }},
+	{"store", func(p *printer, r *scenarios.Result) { p.stores(r.Metrics.Store) }},
+	{"mobility", func(p *printer, r *scenarios.Result) { p.mobility(r.Metrics.Mobility) }},
+	{"requests late", func(p *printer, r *scenarios.Result) { p.requests(&r.Metrics.Traffic.ClassSummary) }},
+	{"latency_ns hops envelope", func(p *printer, r *scenarios.Result) { p.latency(&r.Metrics.Traffic.ClassSummary) }},
+	{"traffic drops route routing", func(p *printer, r *scenarios.Result) { p.messages(&r.Metrics.Traffic, r.Metrics.Store != nil) }},
+	{"radio", func(p *printer, r *scenarios.Result) { p.radio(r.Metrics.Radio) }},
+	{"link links control copies drops", func(p *printer, r *scenarios.Result) { p.network(&r.Metrics, r.HostBytes, false) }},
+}
+
+var identifier = regexp.MustCompile(`\w+`)
+
+// onlyExpectationsFailed reports whether a complete run failed, and only because of its expectations.
+func onlyExpectationsFailed(r *scenarios.Result) bool {
+	violated := slices.ContainsFunc(r.Invariants, func(i trace.Invariant) bool { return i.Verdict == scenarios.Failed })
+	return len(r.Failures) > 0 && !violated && !r.Interrupted && r.Program == "" && r.Stuck == ""
+}
+
+// briefSummary prints the metrics that concern the failed expectations, and all warnings.
+func (p *printer) briefSummary(r *scenarios.Result) {
+	var names []string
+	for _, f := range r.Failures {
+		names = append(names, identifier.FindAllString(f.Expr, -1)...)
+	}
+	metrics := p.capture(func(p *printer) {
+		for _, subject := range metricSubjects {
+			if slices.ContainsFunc(strings.Fields(subject.names), func(name string) bool { return slices.Contains(names, name) }) {
+				subject.print(p, r)
+			}
+		}
+		p.Rows("code", r.Code)
+	})
+	warnings := p.capture(func(p *printer) {
+		p.evictions(&r.Metrics.Trust)
+		for _, f := range r.Faults {
+			if f.Vacuous {
+				p.fault(&f, r.SimNS)
+			}
+		}
+		p.tiesNote(p.scenario)
+		p.measuredWarnings(r)
+	})
+	room := max(0, maxBriefMetrics*len(r.Failures)-len(warnings)-len(p.scenario.Warnings()))
+	for _, line := range slices.Concat(metrics[:min(room, len(metrics))], warnings) {
+		p.Line("%s", line)
+	}
+	p.Row("more", "-v shows all checks and metrics")
+}
+
+// capture returns the lines that a function prints.
+func (p *printer) capture(print func(*printer)) (lines []termtext.Trusted) {
+	var text strings.Builder
+	buffered := *p
+	buffered.W = &text
+	print(&buffered)
+	for line := range strings.Lines(text.String()) {
+		lines = append(lines, termtext.Trusted(strings.TrimSuffix(line, "\n")))
+	}
+	return lines
+}

@@ -1,0 +1,108 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
+)
+
+// The user is waiting for a verdict, so run searches only briefly for a repair; blame goes on.
+const (
+	repairEvents          = 2_200_000
+	repairRuns            = 60
+	repairRunsOfProcesses = 6 // programs and hosts take long to start
+)
+
+// diagnosis is what reruns reveal about the first failure of a run.
+type diagnosis struct {
+	*rerun.FailureReport
+	repair *campaign.Repair // nil unless an expectation failed
+}
+
+// diagnose reruns a failed scenario to find the cause.
+func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (d diagnosis, err error) {
+	o.Trace, o.Sinks, o.FailFast = nil, nil, false
+	search := campaign.Repairer{Attempts: repairRuns, Events: repairEvents, Options: o}
+	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
+		search.Attempts = repairRunsOfProcesses
+	}
+	if r.Answers() == nil || s.MayExec() { // recorded responses fit only the original run
+		d.repair = search.Repair(s, r)
+	}
+	switch {
+	case o.Stop != nil && o.Stop():
+		err = rerun.ErrInterrupted
+	case d.repair == nil:
+		d.FailureReport, err = rerun.AnalyzeFailure(s, r, o)
+	default:
+		isFault := func(c campaign.Cause) bool { return c.Kind == "fault" }
+		faultsCleared := (d.repaired() || d.repair.Done) && !slices.ContainsFunc(d.repair.Causes, isFault)
+		d.FailureReport, err = rerun.TraceFailure(s, r, o, faultsCleared)
+	}
+	return d, err
+}
+
+func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Causes) > 0 }
+
+// cause returns the repair, if there is one, and then the events that led to the failure.
+func (d diagnosis) cause(limits causeLimits) (lines []string) {
+	if d.repaired() {
+		var flags []string
+		for _, set := range d.repair.Set {
+			flags = append(flags, "--set "+shellQuote(set))
+		}
+		lines = append(lines, joinParts(": ", d.repair.String(), strings.Join(flags, " ")))
+	}
+	if d.Cause != nil {
+		lines = append(lines, causeLines(d.Cause, limits)...)
+	}
+	return lines
+}
+
+// reruns describes the reruns that gave no repair. Some of the lines may be empty.
+func (d diagnosis) reruns() []string {
+	switch {
+	case d.repaired():
+		return nil
+	case d.repair == nil:
+		return []string{rerunText("its faults", d.WithoutFaults), rerunText("its adversaries", d.WithoutAdversaries), rerunText("both", d.WithoutBoth)}
+	case d.repair.Done:
+		return []string{d.repair.String()}
+	}
+	return []string{d.repair.String() + "; blame searches further"}
+}
+
+// reportsCause reports whether a JUnit report needs the cause of a result.
+func (f *runFlags) reportsCause(r *scenarios.Result) bool {
+	return f.junit != "" && !f.noRerun && r.Verdict == scenarios.Failed && !r.Interrupted
+}
+
+// findCause diagnoses one of many runs. The run has failed whether or not its reruns succeed, so their
+// error takes the place of the cause.
+func (o *fileOutcome) findCause(s *scenarios.Scenario, r *scenarios.Result, options scenarios.Options) {
+	d, err := diagnose(s, r, options)
+	if err != nil {
+		d.FailureReport = rerun.FirstFailure(r)
+		d.Cause = &rerun.Explanation{Answer: []string{"the reruns ended early: " + err.Error()}}
+	}
+	o.addCause(d)
+}
+
+// addCause adds a diagnosis to the test case of the failure that it explains.
+func (o *fileOutcome) addCause(d diagnosis) {
+	if d.FailureReport == nil {
+		return
+	}
+	text := joinParts("\n", append(d.cause(fullCause), d.reruns()...)...)
+	for _, c := range o.cases {
+		if text != "" && c.Failure != nil && (c.Name == d.What || c.Name == invariantsName) {
+			c.Failure.Text += "\ncause: " + text
+			return
+		}
+	}
+}
