@@ -49,7 +49,6 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	folder := folderOf(t)
 	var smallest *scenarios.Scenario // the last that failed, since rapid tries only smaller draws
 	defer func() {
-		t.Helper()
 		if smallest != nil {
 			t.Log(termtext.Escape(c.report(smallest, folder)))
 		}
