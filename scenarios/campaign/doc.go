@@ -16,7 +16,8 @@
 //
 // A report depends only on the seeds that were run, not on the number of workers or the speed of
 // the machine. So seeds share no state, and budgets count events rather than time. Shrinking
-// preserves the failure: a candidate that fails in another way is rejected.
+// preserves the failure: a candidate that fails in another way is rejected, and so is one that the
+// original's repair no longer fixes; see [Repairer].
 //
 // This package is the driver. It generates scenarios with internal/fuzz/swarm and faults with
 // internal/fuzz/nemesis, and checks runs with internal/fuzz/oracle. It alone decides how much work

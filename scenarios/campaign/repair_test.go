@@ -11,6 +11,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -180,11 +181,18 @@ topology = { kind = "grid", rows = 4, columns = 4 }
 traffic = [{ rate = "1/s" }]
 expect = [{ at_end = "traffic.delivery_ratio == 1" }]
 `)
-	got, err := campaign.Shrinker{Failing: failingRun}.Shrink(withHopCache(s, 12))
+	// List each direction separately, as generated scenarios do, so that shrinking can remove one.
+	m, err := s.Mesh()
+	require.NoError(t, err)
+	s.Topology.Kind = schema.OwnLinks{Nodes: 16}
+	for _, l := range m.Links {
+		s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID})
+	}
+	got, err := campaign.Shrinker{Attempts: 150, Failing: failingRun}.Shrink(withHopCache(s, 12))
 	require.NoError(t, err)
 	assert.Equal(t, "it passes with built-in nodes", got.Repair.String())
 	assert.Equal(t, scenarios.Failed, runWith(t, got.Scenario).Verdict)
 	corrected := withHopCache(got.Scenario, 16)
 	assert.True(t, runWith(t, corrected).OK)
-	assert.True(t, runWith(t, corrected, "duration=20s", `traffic=[{rate="1/s"}]`).OK, "with other traffic too")
+	assert.True(t, runWith(t, corrected, "duration=20s", `traffic=[{rate="1/s"}]`).OK, "with other traffic too: %s", got.Kept)
 }

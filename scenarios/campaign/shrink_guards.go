@@ -44,10 +44,10 @@ func (h *shrinking) chooseGuards() {
 	if byFaults && liveness.Applies(s, clock.Time(failedAt)) {
 		h.keepSigns()
 	}
-	if h.search != nil {
-		if len(h.guards) == 0 {
-			h.keepObservation(original)
-		}
+	if h.search != nil && len(h.guards) == 0 {
+		h.keepObservation(original)
+	}
+	if h.search != nil && !oracle.HasOwnNodes(s) { // custom nodes often do more as their faults get milder
 		h.guards = append(h.guards, h.noLarger(original.Events)) // last, since it assumes that the candidate is kept
 	}
 }

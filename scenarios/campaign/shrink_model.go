@@ -5,9 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"gonum.org/v1/gonum/graph/simple"
-	"gonum.org/v1/gonum/graph/topo"
-
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/edit"
@@ -58,20 +55,25 @@ func (l limits) allow(candidate *scenarios.Scenario) bool {
 		!slices.ContainsFunc(c.exempt, func(v nemesis.Violation) bool { return !slices.Contains(l.exempt, v) })
 }
 
-// connected reports whether every node has a path to every other.
+// connected reports whether every node has a route to every other, within the hop limit.
 func connected(s *scenarios.Scenario) bool {
 	m, err := s.Mesh()
 	if err != nil {
 		return false
 	}
-	g := simple.NewDirectedGraph()
-	for i := range m.Nodes {
-		g.AddNode(simple.Node(i))
+	g, err := m.Graph()
+	if err != nil {
+		return false
 	}
-	for _, l := range m.Links {
-		g.SetEdge(g.NewEdge(simple.Node(l.From), simple.Node(l.To)))
+	maxHops := int((*schema.Scenario)(s).WithDefaults().Routing.MaxHops)
+	for to := range g.Nodes() {
+		for from := range g.Nodes() {
+			if _, hops, ok := g.Distance(from, to); from != to && (!ok || hops > maxHops) {
+				return false
+			}
+		}
 	}
-	return len(topo.TarjanSCC(g)) == 1
+	return true
 }
 
 // forbids reports whether a reduction drops the endpoints of traffic. By default, traffic involves all

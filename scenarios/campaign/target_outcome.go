@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"fmt"
 	"time"
 
 	"meshsim/internal/fuzz/oracle"
@@ -39,6 +40,11 @@ func (t *target) adopt(s *scenarios.Scenario, signature Signature) {
 }
 
 func (t *target) completeRun(s *scenarios.Scenario) (r *scenarios.Result, events int64, err error) {
+	defer func() { // as the oracles do, since the failure being shrunk may be a panic while the world is built
+		if p := recover(); p != nil {
+			err = fmt.Errorf("panic: %v", p)
+		}
+	}()
 	return t.boundedRun(s, scenarios.Options{WithoutFaults: t.options.WithoutFaults, Omit: t.options.Omit})
 }
 

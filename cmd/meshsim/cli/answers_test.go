@@ -69,7 +69,7 @@ func TestReportAgreesWithTheSummary(t *testing.T) {
 func TestFailuresKeepTheirCause(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "b.toml", blackholed)
-	assert.Contains(t, meshsim("blame", "b.toml", "--set", "link.loss=50%").stdout, "link.loss: without it, the run has a different failure")
+	assert.Contains(t, meshsim("blame", "b.toml", "--set", "link.loss=50%").stdout, "--set 'adversary=[]' --set link.loss=0%\n")
 
 	for _, loss := range []string{"0%", "50%", "60%"} {
 		meshsim("run", "b.toml", "--set", "link.loss="+loss, "-o", "run")

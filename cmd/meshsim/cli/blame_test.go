@@ -23,6 +23,21 @@ func TestBlameCommand(t *testing.T) {
 	assert.Contains(t, got.stderr, "there is nothing to blame")
 }
 
+func TestBlameAndShrinkOfAMissedDeadline(t *testing.T) {
+	scenario(t, "late.toml", `version = 2
+duration = "4s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "2s" }]
+expect = [{ eventually = "traffic.delivered > 0", by = "1.5s" }]
+`)
+	got := meshsim("blame", "late.toml").stdout
+	assert.Contains(t, got, "--set duration=8s --set 'expect[0].by=3s'\nThe condition became true at 2.001s, after its deadline.\n")
+	assert.NotContains(t, got, "inevitable")
+	got = meshsim("shrink", "late.toml", "--workers", "1").stdout
+	assert.Contains(t, got, "cause: it passes with duration and deadlines 2 times as long (--set ")
+	assert.Equal(t, got, meshsim("shrink", "late.toml", "--workers", "4").stdout)
+}
+
 func TestBlameQuotesNames(t *testing.T) {
 	scenario(t, "s.toml", strings.NewReplacer(`"10%"`, `"0%"`, `"n0-n1"`, `"n0-n1", "n0-n4"`,
 		"nothing is lost", "links: all up", "traffic.delivery_ratio == 1.0", "copies.dropped == 0").Replace(failing))

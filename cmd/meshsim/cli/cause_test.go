@@ -81,12 +81,12 @@ func TestBlameSparesAFaultThatIsOnlyNamed(t *testing.T) {
 
 func TestBlameClaimsOnlyWhatItTried(t *testing.T) {
 	text := parted + expecting("always", "traffic.lost == 0")
-	got := meshsimReading(text, "blame", "-", "--attempts", "2").stdout
-	assert.Contains(t, got, "\"cut\": not tested separately\n")
-	assert.Contains(t, got, "stopped after 2 runs")
+	got := meshsimReading(text, "blame", "-", "--attempts", "1").stdout
+	assert.Contains(t, got, "The cause is unknown: no repair found in 0 runs.")
+	assert.Contains(t, got, "stopped after 1 run,")
 
 	names, _ := needed(t, text+"[[adversary]]\nnodes = { all_but = [\"n0\", \"n3\"] }\nbehaviour = \"blackhole\"\n")
-	assert.Equal(t, "blackhole all but n0 n3", names)
+	assert.Equal(t, "cut, blackhole all but n0 n3", names)
 }
 
 func TestCauseIsThatOfTheExpectationsOwnMessages(t *testing.T) {

@@ -5,8 +5,6 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/BurntSushi/toml"
-
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -15,8 +13,9 @@ import (
 func (r Repair) Overrides(s *scenarios.Scenario) []string {
 	repaired := r.Of(s)
 	want := repaired.TOML()
-	var before, after map[string]any
-	if toml.Unmarshal(s.TOML(), &before) != nil || toml.Unmarshal(want, &after) != nil {
+	before, _, _, _ := schema.ParseTOML(string(s.TOML()))
+	after, _, _, _ := schema.ParseTOML(string(want))
+	if before == nil || after == nil {
 		return nil
 	}
 	defaults := map[string]reflect.Value{}
