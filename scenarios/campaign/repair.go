@@ -38,6 +38,9 @@ type Repair struct {
 	TrueAt time.Duration `json:"true_at_ns,omitempty"` // when a condition that missed its deadline became true, rounded up to 1 ms
 	Runs   int           `json:"runs"`
 	Done   bool          `json:"done"` // false if the budget or Stop cut the search short
+
+	// FewerDeliveries is how many deliveries the repair costs, if that is over a tenth of them.
+	FewerDeliveries int64 `json:"fewer_deliveries,omitempty"`
 }
 
 // String describes the repair in one line.
@@ -55,6 +58,9 @@ func (r *Repair) String() string {
 		changes = append(changes, c.change())
 	}
 	passes := "it passes " + strings.Join(changes, " and ")
+	if r.FewerDeliveries > 0 {
+		passes += fmt.Sprintf(", but deliveries fall by %d", r.FewerDeliveries)
+	}
 	if r.TrueAt == 0 {
 		return passes
 	}
@@ -123,7 +129,11 @@ func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Tria
 	i := slices.IndexFunc(c.Scenario.Expects, func(e schema.Expect) bool {
 		return id.Expr == e.Eventually+e.Within+e.Settles && id.Name == cmp.Or(e.Name, id.Expr)
 	})
-	late := i >= 0 && c.Late(i) // first, so that even a small budget shows it
+	var likely []control.Trial
+	if c.Scenario.Code().String() == "" { // otherwise the code is the first suspect
+		likely = c.Likely(id.Expr)
+	}
+	late := i >= 0 && c.Late(i) // early, so that even a small budget shows it
 	var trials []control.Trial
 	if c.Scenario.Code().String() != "" {
 		trials = c.Try(builtInNodes)
@@ -131,12 +141,18 @@ func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Tria
 	if trials == nil {
 		trials = c.Find()
 	}
+	if likely != nil && (trials == nil || likely[0].Unmet < trials[0].Unmet) {
+		trials = likely
+	}
 	var trueAt time.Duration
 	if late {
 		trueAt = c.TrueAt(i)
 	}
 	repair := newRepair(c.Scenario, c, trials)
 	repair.TrueAt = trueAt
+	if len(trials) > 0 && c.DropsTraffic(trials[0]) {
+		repair.FewerDeliveries = c.Original.Delivered - trials[0].Delivered
+	}
 	return repair, trials
 }
 

@@ -60,6 +60,10 @@ func (t *target) outcome(s *scenarios.Scenario) control.Outcome {
 // outcomeOf returns the verdict of the target expectation, or that of the run if the target is none.
 func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o := control.Outcome{Events: int64(r.Events), Failure: oracle.MainFailure(r, nil).Title()}
+	traffic := &r.Metrics.Traffic
+	o.Delivered = traffic.Delivered
+	o.OutOfHops = traffic.LostBy.Of(trace.HopLimit.LossCause())
+	o.LostOnLinks = traffic.LostBy.Of(trace.Loss.LossCause())
 	if t.expectation.Kind == "" {
 		o.Verdict = r.Verdict
 	}

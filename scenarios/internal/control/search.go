@@ -19,6 +19,8 @@ type Outcome struct {
 	Unmet          int           // the number of expectations that did not pass
 	Failure        string        // the title of the run's main failure, if any
 	Events         int64
+
+	Delivered, OutOfHops, LostOnLinks int64 // deliveries, by outcome
 }
 
 // Passed reports whether the expectation passed. A vacuous one did not.
@@ -195,8 +197,12 @@ func (c *Search) otherValues() []Trial {
 			enums = append(enums, assign(c.Scenario, k.Key, v))
 		}
 	}
-	if passed := c.Try(numbers...); passed != nil {
+	if passed := slices.DeleteFunc(c.Try(numbers...), c.DropsTraffic); len(passed) > 0 {
 		return passed
 	}
-	return c.Try(enums...)
+	return slices.DeleteFunc(c.Try(enums...), c.DropsTraffic)
 }
+
+// DropsTraffic reports whether a repair costs over a tenth of the deliveries. A bound on hops or
+// latency is easy to meet by losing the messages that exceed it.
+func (c *Search) DropsTraffic(t Trial) bool { return 10*t.Delivered < 9*c.Original.Delivered }

@@ -1,0 +1,45 @@
+package campaign_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/scenarios/campaign"
+)
+
+const busyLine = `version = 2
+duration = "10s"
+topology = { kind = "line", nodes = 5 }
+traffic = [{ rate = "2/s" }]
+`
+
+func TestOneRunFindsTheSettingThatTheFailurePointsTo(t *testing.T) {
+	t.Parallel()
+	const innocent = `fault = [{ kind = "pause", nodes = "n1", at = "1s", until = "1.01s" }]` + "\n"
+	const arrives = `expect = [{ at_end = "traffic.lost == 0" }]`
+	const allMeet = `expect = [{ at_end = "trust.levels.unknown == 0" }]`
+	for want, text := range map[string]string{
+		"routing.max_hops=8": "routing.max_hops = 2\n" + arrives,
+		"link.loss=0%":       "link.loss = '30%'\n" + arrives,
+		"handshake.auto=all": "handshake.auto = 'neighbours'\n" + allMeet,
+	} {
+		s := load(t, busyLine+innocent+text)
+		failed := runWith(t, s)
+		got := campaign.Repairer{Events: int64(failed.Events) * 3 / 2}.Repair(s, failed)
+		assert.Equal(t, []string{want}, got.Set)
+	}
+}
+
+func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {
+	t.Parallel()
+	const short = `expect = [{ at_end = "traffic.hops.max <= 2" }]`
+	s := load(t, busyLine+short)
+	assert.Empty(t, campaign.Repairer{}.Repair(s, runWith(t, s)).Set)
+
+	s = load(t, busyLine+"routing.max_hops = 4\n"+short)
+	failed := runWith(t, s)
+	got := campaign.Repairer{}.Repair(s, failed)
+	assert.Equal(t, failed.Metrics.Traffic.Delivered-runWith(t, s, got.Set...).Metrics.Traffic.Delivered, got.FewerDeliveries)
+	assert.Contains(t, got.String(), "routing.max_hops = 2, but deliveries fall by ")
+}
