@@ -16,14 +16,14 @@ import (
 	"meshsim/sim"
 )
 
-func causeCase(t *testing.T, name string, set ...string) *scenarios.Scenario {
+func causeCase(t testing.TB, name string, set ...string) *scenarios.Scenario {
 	t.Helper()
 	s, err := scenarios.Load(nil, "testdata/causes/"+name+".toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
 
-func runWith(t *testing.T, s *scenarios.Scenario, set ...string) *scenarios.Result {
+func runWith(t testing.TB, s *scenarios.Scenario, set ...string) *scenarios.Result {
 	t.Helper()
 	s, err := s.With(scenarios.WithSet(set...))
 	require.NoError(t, err)
@@ -108,6 +108,20 @@ func TestRepairKeepsItsBudgetWithAnyNumberOfWorkers(t *testing.T) {
 	}
 }
 
+func TestRepairsAndCandidatesShareTheAttempts(t *testing.T) {
+	t.Parallel()
+	var repairs, candidates int
+	got, err := campaign.Shrinker{
+		Attempts:  6,
+		Searching: func(int) { repairs++ },
+		Progress:  func(campaign.Shrunk) { candidates++ },
+	}.Shrink(causeCase(t, "lossy-trust", "expect[0].at_end=trust.levels.trusted == 31"))
+	require.NoError(t, err)
+	assert.Equal(t, 3, repairs)
+	assert.Equal(t, 3, candidates)
+	assert.Equal(t, 6, got.Attempts)
+}
+
 func TestAWrongExpectationKeepsItsValue(t *testing.T) {
 	t.Parallel()
 	s := causeCase(t, "lossy-trust", "link.loss=0%", "expect[0].at_end=trust.levels.trusted == 31")
@@ -137,7 +151,19 @@ func TestAPropertyHasAControlAndAnEventLimit(t *testing.T) {
 func TestAMissedDeadlineKeepsItsLiar(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(causeCase(t, "deadline"))
+	checkShrunkDeadline(t, causeCase(t, "deadline", "topology.nodes=12", "topology.p=30%", "fault=[]", "adversary[0].nodes=n7",
+		`expect=[{ eventually = "all(honest, trust(#, 'n7') == 'blocked')", by = "20s" }]`))
+}
+
+func BenchmarkShrinkAMissedDeadline(b *testing.B) {
+	for b.Loop() {
+		checkShrunkDeadline(b, causeCase(b, "deadline"))
+	}
+}
+
+func checkShrunkDeadline(t testing.TB, s *scenarios.Scenario) {
+	t.Helper()
+	got, err := campaign.Shrinker{}.Shrink(s)
 	require.NoError(t, err)
 	m, err := got.Scenario.Mesh()
 	require.NoError(t, err)

@@ -71,8 +71,10 @@ func (h *shrinking) outcome(s *scenarios.Scenario) control.Outcome {
 	return o
 }
 
+// findControls spends up to half of the attempts, so that the rest can make the scenario smaller.
 func (h *shrinking) findControls(original control.Outcome) {
-	p := Repairer{Attempts: min(repairRuns, h.Shrinker.Attempts), Workers: h.Workers, Options: scenarios.Options{Stop: h.Stop}, Progress: h.Searching}
+	half := max(h.Shrinker.Attempts/2, 1)
+	p := Repairer{Attempts: min(repairRuns, half), Workers: h.Workers, Options: scenarios.Options{Stop: h.Stop}, Progress: h.Searching}
 	search := p.search(h.Scenario, original, h.outcome)
 	// Faults only trigger a bug in custom nodes, so shrinking may exchange one for another.
 	if h.Scenario.Code().String() != "" {
@@ -86,6 +88,7 @@ func (h *shrinking) findControls(original control.Outcome) {
 	}
 	h.controls = h.controls[:min(len(h.controls), maxControls)]
 	h.search = search
+	h.Shrunk.Attempts += search.Spent.Runs
 }
 
 // repairable reports whether the repairs of the original make a candidate pass.
