@@ -109,6 +109,9 @@ type Failure struct {
 	Compared  string    `json:"compared,omitempty"` // likewise the run with which an oracle compares it
 	Recovery  string    `json:"recovery,omitempty"` // set by Save: whether a failure at the end persists with more quiet time
 
+	// UsualName is the name that Save gives File unless an earlier failure has taken it.
+	UsualName string `json:"-"`
+
 	// Repair makes the saved scenario pass; see Shrunk.Repair.
 	Repair *Repair `json:"repair,omitempty"`
 

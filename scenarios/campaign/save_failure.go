@@ -87,6 +87,7 @@ func (f *Failure) save(c *Campaign, folder string, stopRecording func() bool) (p
 		how += " Until then, replay can't confirm the run, because the file has no digest."
 	}
 	path = run.FailurePath(folder, f.first.Name, f.first.Seed, ".fail.toml", whole.Record)
+	f.UsualName = fmt.Sprintf("%s-%d.fail.toml", run.FileName(f.first.Name), f.first.Seed)
 	which := "the only seed that failed this way"
 	if f.Count > 1 {
 		which = fmt.Sprintf("the first of %d seeds that failed this way", f.Count)

@@ -264,7 +264,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 		}
 		if f.File != "" {
 			p.Line(p.Wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
-				f.File, a.program, shellQuote(f.File), execFor(s, f.File))
+				f.File+p.Wording("", renamedNote(f.UsualName, f.File)), a.program, shellQuote(f.File), execFor(s, f.File))
 		}
 		p.shrunkRepair("    ", f.Repair)
 		if f.Recovery != "" && !a.quiet {

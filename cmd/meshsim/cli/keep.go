@@ -11,6 +11,7 @@ import (
 
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/rerun"
@@ -131,6 +132,8 @@ func (a *app) tryKept(test *scenarios.Scenario, recorded failure.Recorded) (verd
 			return "", "", rerun.ErrInterrupted
 		case r.Verdict == scenarios.Failed:
 			return r.Verdict, trace.Brief(r.Failure()), nil
+		case r.Verdict == scenarios.Vacuous:
+			verdict, note = r.Verdict, "the run can't show whether the failure is fixed: "+tally.GapOf(r).String()
 		case recorded.Kind == failure.Other || recorded.Kind == failure.Any:
 			note = "no expectation or invariant fails, so only the Go test that saved the file can detect the failure"
 		default:

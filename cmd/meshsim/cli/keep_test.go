@@ -60,3 +60,22 @@ func TestRenamedFailureFileIsPointedOut(t *testing.T) {
 		assert.Contains(t, meshsim(strings.Fields("run --set expect[0].name=other "+args)...).stdout, note, args)
 	}
 }
+
+func TestShrinkAndFuzzPointOutRenamedFiles(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	for command, usual := range map[string]string{"shrink": "sad-3.min.fail.toml", "fuzz --runs 1": "sad-3.fail.toml"} {
+		output := func(flags string) string {
+			return meshsim(strings.Fields(command + " sad.toml --attempts 1 " + flags)...).stdout
+		}
+		assert.Contains(t, output(""), "wrote "+usual+";")
+		assert.Contains(t, output("--set expect[0].name=other"), "("+usual+" holds an earlier failure)")
+		assert.NotContains(t, output("--set expect[0].name=other -q"), "earlier failure")
+	}
+}
+
+func TestKeepDoesNotCallAVacuousRunFixed(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	meshsim("run", "sad.toml")
+	got := meshsim("keep", "sad-3.fail.toml", "--set", `expect=[{always="traffic.sent < 0", while="traffic.sent < 0"}]`)
+	assert.Contains(t, got.stdout, "can't show whether the failure is fixed", got.stderr)
+}

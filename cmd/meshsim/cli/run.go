@@ -195,7 +195,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	case a.quiet && left != "":
 		p.Row("left", "%s", left)
 	case failed && !a.quiet:
-		p.nextSteps(left, renamedNote(run.scenario, left), a.nextCommands(run, r, left))
+		p.nextSteps(left, renamedNote(usualName(run.scenario, ".fail.toml"), left), a.nextCommands(run, r, left))
 	}
 	return errors.Join(err, p.Err)
 }
@@ -228,9 +228,13 @@ func saveFailure(s *scenarios.Scenario, r *scenarios.Result, folder string) (str
 	return path, nil
 }
 
-// renamedNote says why a scenario's failure file doesn't have its usual name. It returns "" if it does.
-func renamedNote(s *scenarios.Scenario, path string) string {
-	usual := fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(s.Name), s.Seed)
+// usualName returns the name of a scenario's failure file, unless an earlier failure has taken it.
+func usualName(s *scenarios.Scenario, ending string) string {
+	return fmt.Sprintf("%s-%d%s", scenarios.FileName(s.Name), s.Seed, ending)
+}
+
+// renamedNote says why a failure file doesn't have its usual name. It returns "" if it does.
+func renamedNote(usual, path string) string {
 	if filepath.Base(path) == usual {
 		return ""
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"slices"
-	"strings"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -52,11 +51,7 @@ func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Caus
 // cause returns the repair, if there is one, and then the events that led to the failure.
 func (d diagnosis) cause(limits causeLimits) (lines []string) {
 	if d.repaired() {
-		var flags []string
-		for _, set := range d.repair.Set {
-			flags = append(flags, "--set "+shellQuote(set))
-		}
-		lines = append(lines, joinParts(": ", d.repair.String(), strings.Join(flags, " ")))
+		lines = append(lines, joinParts(": ", d.repair.String(), repairFlags(d.repair)))
 	}
 	if d.Cause != nil {
 		lines = append(lines, causeLines(d.Cause, limits)...)

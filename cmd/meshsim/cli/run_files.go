@@ -51,7 +51,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		if left, err = saver.save(s, r, o.file); err != nil {
 			return err
 		}
-		o.note += "; wrote " + left + renamedNote(s, left)
+		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
 	if f.reportsCause(r) {
 		o.findCause(s, r, options)

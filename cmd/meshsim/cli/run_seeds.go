@@ -117,7 +117,7 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 			if q.left, err = saveFailure(s, r, q.out); err != nil {
 				return err
 			}
-			q.renamed = renamedNote(s, q.left)
+			q.renamed = renamedNote(usualName(s, ".fail.toml"), q.left)
 		}
 		r.Reproduce = a.commandLine(&runRequest{runFlags: q.runFlags, name: q.name}, r, "")
 		if o.document = r; !a.verbose {

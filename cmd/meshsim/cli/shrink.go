@@ -116,7 +116,8 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 		p.Line("")
 		p.Lines("", string(got.Scenario.TOML()))
 	}
-	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file, a.program, shellQuote(file))
+	note := p.Wording("", renamedNote(usualName(got.Scenario, ".min.fail.toml"), file))
+	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file+note, a.program, shellQuote(file))
 	return p.Err
 }
 
