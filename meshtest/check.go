@@ -55,8 +55,9 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 	}()
 	var verdicts tally.Tally
 	var unknown *scenarios.Scenario // of verdicts.Example
+	failedBefore := t.Failed()
 	rapid.Check(t, func(attempt *rapid.T) {
-		if smallest != nil && t.Failed() {
+		if smallest != nil && t.Failed() && !failedBefore {
 			return // rapid repeats the failure only to log its draws, which would bury the report
 		}
 		s := withIsolatedCode(draw(attempt), o, isolated)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -30,7 +31,8 @@ The file has its own copy of all settings, so if the fix is a setting, change it
 
 "run FOLDER" and the GitHub action run it like any scenario. meshtest runs the kept files
 in testdata/NAME OF THE TEST. If the failure involved custom Go code, a binary without
-custom code refuses the test.
+custom code refuses the test. A failure that only a Go test can detect is written to
+NAME.gotest.kept.toml, which "run" refuses.
 
 Programs start in the folder of the kept file, and keeping them needs --allow-exec.
 keep never replaces a file. It exits with status 0 if it wrote the test.`,
@@ -67,12 +69,17 @@ func (a *app) keep(file, folder, name string) error {
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return err
 	}
-	verdict, note, err := a.tryKept(test, failure.Read(s.Record.Failure, s.Record.Identity))
+	recorded := failure.Read(s.Record.Failure, s.Record.Identity)
+	verdict, note, err := a.tryKept(test, recorded)
 	if err != nil {
 		return withFile(file, err)
 	}
 	test.Name = cmp.Or(name, s.Name)
-	path := filepath.Join(folder, scenarios.FileName(cmp.Or(name, fmt.Sprintf("%s-%d", s.Name, s.Seed)))+".kept.toml")
+	suffix := ".kept.toml"
+	if foundByGoTest(recorded) && verdict != scenarios.Failed {
+		suffix = goTestSuffix
+	}
+	path := filepath.Join(folder, scenarios.FileName(cmp.Or(name, fmt.Sprintf("%s-%d", s.Name, s.Seed)))+suffix)
 	if exists(path) {
 		return withFile(path, errors.New("this test already exists; choose another name with --name"))
 	}
@@ -88,6 +95,21 @@ func (a *app) keep(file, folder, name string) error {
 		p.Row(cmp.Or(verdict, "not checked"), "%s", note)
 	}
 	return p.Err
+}
+
+// goTestSuffix marks a kept failure of a Go test's own property.
+const goTestSuffix = ".gotest.kept.toml"
+
+func foundByGoTest(recorded failure.Recorded) bool {
+	return recorded.Kind == failure.Other || recorded.Kind == failure.Any
+}
+
+// loadForRun is load, but refuses a regression test that a run would pass despite its bug.
+func (a *app) loadForRun(file string) (*scenarios.Scenario, error) {
+	if strings.HasSuffix(file, goTestSuffix) {
+		return nil, withFile(file, errors.New("only the Go test that found this failure can detect it; put the file in testdata/NAME OF THE TEST, and run go test"))
+	}
+	return a.load(file)
 }
 
 // regressionTest returns the scenario of a failure file as a test that will be stored in a folder.
@@ -134,7 +156,7 @@ func (a *app) tryKept(test *scenarios.Scenario, recorded failure.Recorded) (verd
 			return r.Verdict, trace.Brief(r.Failure()), nil
 		case r.Verdict == scenarios.Vacuous:
 			verdict, note = r.Verdict, "the run can't show whether the failure is fixed: "+tally.GapOf(r).String()
-		case recorded.Kind == failure.Other || recorded.Kind == failure.Any:
+		case foundByGoTest(recorded):
 			note = "no expectation or invariant fails, so only the Go test that saved the file can detect the failure"
 		default:
 			verdict, note = r.Verdict, "the failure no longer occurs; check that the test fails without your fix"

@@ -4,6 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -78,4 +83,16 @@ func TestKeepDoesNotCallAVacuousRunFixed(t *testing.T) {
 	meshsim("run", "sad.toml")
 	got := meshsim("keep", "sad-3.fail.toml", "--set", `expect=[{always="traffic.sent < 0", while="traffic.sent < 0"}]`)
 	assert.Contains(t, got.stdout, "can't show whether the failure is fixed", got.stderr)
+}
+
+func TestRunRefusesAKeptFailureOfAGoProperty(t *testing.T) {
+	t.Chdir(t.TempDir())
+	s := scenariotest.MustParse(t, scenariotest.Line("2"))
+	s.Record = run.RunForRecord((*schema.Scenario)(s), "too few hops", scenarios.Options{}) // as meshtest saves it
+	write(t, "drawn.fail.toml", string(s.TOML()))
+	require.Contains(t, meshsim("keep", "drawn.fail.toml", "--out", "tests", "--name", "hops").stdout, "hops.gotest.kept.toml")
+
+	got := meshsim("run", "tests")
+	assert.Equal(t, 2, got.status)
+	assert.Contains(t, got.stdout+got.stderr, "only the Go test")
 }

@@ -106,7 +106,7 @@ func (a *app) runScenarios(args []string, f runFlags) error {
 }
 
 func (a *app) runScenario(name string, f runFlags) error {
-	s, err := a.load(name)
+	s, err := a.loadForRun(name)
 	if err != nil {
 		return err
 	}

@@ -36,7 +36,7 @@ func (a *app) runFiles(files []string, f runFlags) error {
 
 // runFile runs the scenario of an outcome, and fills that.
 func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *failureSaver) error {
-	s, err := a.load(o.file)
+	s, err := a.loadForRun(o.file)
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 	case a.seed != "" || f.trace.path != "":
 		return errors.New("--seeds can't be combined with --seed or --trace")
 	}
-	s, err := a.load(files[0])
+	s, err := a.loadForRun(files[0])
 	if err != nil {
 		return err
 	}
