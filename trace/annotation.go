@@ -4,7 +4,9 @@ import "meshsim/clock"
 
 // IsAnnotation reports whether events of this kind only explain a run. They have Seq 0 and are not
 // part of the digest, so adding or correcting them changes no run.
-func (k Kind) IsAnnotation() bool { return k == EnvelopeSuppressed || k == DeliveryMissed }
+func (k Kind) IsAnnotation() bool {
+	return k == EnvelopeSuppressed || k == DeliveryMissed || k == MessageUnsent
+}
 
 // AnnotatedSink is a sink that also gets annotations. A Recorder passes them to no other sink.
 type AnnotatedSink interface {
@@ -17,14 +19,27 @@ func (w *Writer) ReadsAnnotations() {}
 
 // Suppress records an envelope_suppressed event.
 func (h *Recorder) Suppress(e *Event) {
-	e.Kind, e.Seq = EnvelopeSuppressed, 0
+	e.Kind = EnvelopeSuppressed
+	h.Annotate(e)
+}
+
+// Annotate records an annotation. It ignores delivery_missed, which the recorder derives itself.
+func (h *Recorder) Annotate(e *Event) {
+	e.Seq = 0
 	if h.backlog != nil {
 		kept := e.Clone()
-		h.backlog.call(func(later *Recorder) { later.Suppress(&kept) })
+		h.backlog.call(func(later *Recorder) { later.Annotate(&kept) })
 		return
 	}
 	h.annotateBefore(e.T)
-	h.observers.suppress(e)
+	switch e.Kind {
+	case EnvelopeSuppressed:
+		h.observers.suppress(e)
+	case MessageUnsent:
+		h.observers.Metrics.onUnsent(e)
+	default:
+		return
+	}
 	emitTo(e, h.annotated)
 }
 

@@ -13,6 +13,10 @@ var MetricDocs = map[string]string{
 		"that was running when it was sent or that received it",
 	"traffic.delivered":      "first arrivals at a destination",
 	"traffic.delivery_ratio": "delivered / (expected − undecided); 0 if the denominator is 0",
+	"traffic.unsent":         "scheduled messages that were not sent, because their sender was down or is still paused",
+	"traffic.due": "deliveries that would be expected if no node were down or paused: one per unicast message, " +
+		"and one per other node for a broadcast, whether sent or unsent",
+	"traffic.availability": "delivered / (due − undecided); 0 if the denominator is 0",
 	"traffic.duplicates": "packets dropped as `duplicate` at their destination, or at any node for a broadcast. " +
 		"Includes session segments, by their send time",
 	"traffic.in_flight": "expected deliveries whose message is still in flight",

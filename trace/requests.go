@@ -17,7 +17,7 @@ type requestKey struct {
 }
 
 // openRequests has the requests without an answer, listed by traffic entry in the order
-// in which they were sent.
+// in which they were due.
 type openRequests struct {
 	places map[requestKey]int32 // index in all
 	all    []openRequest
@@ -34,18 +34,19 @@ type openRequest struct {
 
 // requestList is the part of an entry's state that is about requests.
 type requestList struct {
-	oldest, newest int32 // in openRequests.all; −1: none
-	due            int32 // the first one whose deadline has not passed; −1: none
+	oldest int32 // in openRequests.all; −1: none
+	cursor int32 // at or before the latest insertion; −1: the front
+	due    int32 // the first one whose deadline has not passed; −1: none
 }
 
 // ask records a request that was submitted within the window.
-func (m *Metrics) ask(of owner, e *Event) {
+func (m *Metrics) ask(of owner, e *Event, sent clock.Time) {
 	r, list := &m.requests, &m.entries[of.entry].asked
 	if r.places == nil {
 		r.places = make(map[requestKey]int32)
 	}
+	m.expireRequests(of.entry, e.T)
 	if len(r.places) == maxOpenRequests && list.oldest >= 0 {
-		m.expireRequests(of.entry, e.T)
 		m.closeRequest(list, list.oldest)
 	}
 	at := int32(len(r.all))
@@ -55,18 +56,36 @@ func (m *Metrics) ask(of owner, e *Event) {
 		r.all = append(r.all, openRequest{})
 	}
 	key := requestKey{e.Flow, of.origin, e.N}
-	r.places[key], r.all[at] = at, openRequest{key: key, owner: of, sent: e.T, prev: list.newest, next: -1}
-	if list.newest >= 0 {
-		r.all[list.newest].next = at
-	} else {
-		list.oldest = at
-	}
-	list.newest = at
-	if list.due < 0 {
+	r.places[key], r.all[at] = at, openRequest{key: key, owner: of, sent: sent}
+	r.insert(list, at)
+	if deadline := m.entries[of.entry].Deadline; deadline != 0 && e.T.Sub(sent) > deadline { // it expired at a paused sender
+		m.each(of, func(t *tally, _ *window) { t.requests.TimedOut++ })
+	} else if list.due < 0 || sent < r.all[list.due].sent {
 		list.due = at
 	}
 	m.each(of, func(t *tally, _ *window) { t.requests.Sent++ })
 	m.trackRequest(&r.all[at], +1)
+}
+
+// insert links a request into a list. Those of a resumed sender belong in the middle, but close to
+// each other, so the search starts at the previous insertion.
+func (r *openRequests) insert(list *requestList, at int32) {
+	q, prev := &r.all[at], list.cursor
+	for prev >= 0 && r.all[prev].sent > q.sent {
+		prev = r.all[prev].prev
+	}
+	link := &list.oldest
+	if prev >= 0 {
+		link = &r.all[prev].next
+	}
+	for *link >= 0 && r.all[*link].sent <= q.sent {
+		prev, link = *link, &r.all[*link].next
+	}
+	q.prev, q.next = prev, *link
+	*link, list.cursor = at, at
+	if q.next >= 0 {
+		r.all[q.next].prev = at
+	}
 }
 
 // trackRequest adds a request to the lists of open work, or removes it.
@@ -152,8 +171,9 @@ func (m *Metrics) closeRequest(list *requestList, at int32) {
 	}
 	if q.next >= 0 {
 		r.all[q.next].prev = q.prev
-	} else {
-		list.newest = q.prev
+	}
+	if list.cursor == at {
+		list.cursor = q.prev
 	}
 	if list.due == at {
 		list.due = q.next

@@ -26,6 +26,8 @@ func (t *tally) openBefore(at clock.Time) int64 { return t.moving.before(at).n +
 type counts struct {
 	sent, expected, delivered, duplicates, inFlight, lost int64
 
+	unsent        int64
+	excused       int64 // deliveries that are due, but not expected
 	late          int64 // without open messages
 	hops, maxHops int64
 	lastDelivery  clock.Time
@@ -43,6 +45,8 @@ func (c *counts) add(o *counts) {
 	c.duplicates += o.duplicates
 	c.inFlight += o.inFlight
 	c.lost += o.lost
+	c.unsent += o.unsent
+	c.excused += o.excused
 	c.late += o.late
 	c.hops += o.hops
 	c.maxHops = max(c.maxHops, o.maxHops)
@@ -118,7 +122,7 @@ func (m *Metrics) everyTally(f func(*tally)) {
 	}
 }
 
-// expect counts messages that were submitted at a time, and deliveries that are due.
+// expect counts messages that were submitted at a time, and deliveries that are expected.
 func (m *Metrics) expect(of owner, at clock.Time, messages, deliveries int64) {
 	m.each(of, func(t *tally, w *window) {
 		t.sent += messages
@@ -130,10 +134,10 @@ func (m *Metrics) expect(of owner, at clock.Time, messages, deliveries int64) {
 }
 
 // submit counts a message with the deliveries that it should lead to.
-func (m *Metrics) submit(of owner, e *Event, deliveries int64) {
-	m.expect(of, e.T, 1, deliveries)
+func (m *Metrics) submit(of owner, e *Event, due clock.Time, deliveries int64) {
+	m.expect(of, due, 1, deliveries)
 	if en := &m.entries[of.entry]; en.Request != "" && e.Type == en.Request {
-		m.ask(of, e)
+		m.ask(of, e, due)
 	}
 }
 

@@ -108,7 +108,7 @@ func (m *Metrics) addEntry(e TrafficEntry) int32 {
 	at := int32(len(m.entries))
 	m.entries = append(m.entries, entry{
 		tally:        tally{latency: new(Histogram), roundTrip: new(Histogram), inTime: make([]int64, len(m.limits))},
-		TrafficEntry: e, asked: requestList{oldest: -1, newest: -1, due: -1},
+		TrafficEntry: e, asked: requestList{oldest: -1, cursor: -1, due: -1},
 	})
 	return at
 }

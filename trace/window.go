@@ -10,7 +10,7 @@ import (
 )
 
 // WindowKeys are the keys of ClassSummary that a window has.
-var WindowKeys = []string{"sent", "expected", "delivered", "delivery_ratio", "in_flight", "undecided", "lost", "loss", "latency_ns"}
+var WindowKeys = []string{"sent", "expected", "delivered", "delivery_ratio", "in_flight", "undecided", "lost", "loss", "latency_ns", "unsent", "due", "availability"}
 
 // window counts the messages that were submitted during the last so many seconds. A message
 // that outlasts the window must not escape it: its loss counts when it happens, and its latency
@@ -31,6 +31,7 @@ type window struct {
 type cohort struct {
 	at                              clock.Time
 	sent, expected, delivered, lost int64
+	unsent, excused                 int64
 	older                           int64   // part of lost: submitted before the window, and lost at this instant
 	inTime                          []int64 // deliveries within each of the limits; nil until there is one
 }
@@ -51,6 +52,8 @@ func (w *window) advance(now clock.Time) {
 		w.sum.sent -= c.sent
 		w.sum.expected -= c.expected
 		w.sum.delivered -= c.delivered
+		w.sum.unsent -= c.unsent
+		w.sum.excused -= c.excused
 		w.sum.lost -= c.lost
 		for i, n := range c.inTime {
 			w.sum.inTime[i] -= n
@@ -91,12 +94,27 @@ func (w *window) latest(now clock.Time) *cohort {
 	return &w.cohorts[len(w.cohorts)-1]
 }
 
-// expect counts messages that are submitted now, or further deliveries of earlier ones.
-func (w *window) expect(at clock.Time, messages, deliveries int64) {
-	if messages > 0 {
-		w.latest(at)
+// cohortAt is like find, but creates the cohort if it would be the latest.
+func (w *window) cohortAt(t clock.Time) *cohort {
+	if n := len(w.cohorts); n == 0 || w.cohorts[n-1].at <= t {
+		return w.latest(t)
 	}
-	if c := w.find(at); c != nil {
+	return w.find(t)
+}
+
+// excuse counts unsent messages that were due at a time, and deliveries that are not expected.
+func (w *window) excuse(at clock.Time, unsent, deliveries int64) {
+	if c := w.cohortAt(at); c != nil {
+		c.unsent += unsent
+		c.excused += deliveries
+		w.sum.unsent += unsent
+		w.sum.excused += deliveries
+	}
+}
+
+// expect counts messages that were due at a time, and their expected deliveries.
+func (w *window) expect(at clock.Time, messages, deliveries int64) {
+	if c := w.cohortAt(at); c != nil {
 		c.sent += messages
 		c.expected += deliveries
 		w.sum.sent += messages

@@ -25,6 +25,7 @@ type Coverage struct {
 // the reason.
 var notExpected = map[string]string{
 	"event/expectation_failed":       "not part of the record",
+	"event/message_unsent":           "as expectation_failed",
 	"event/envelope_suppressed":      "as expectation_failed",
 	"event/delivery_missed":          "as expectation_failed",
 	"drop/loop":                      "needs a node that forwards messages for itself",

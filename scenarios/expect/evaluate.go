@@ -28,6 +28,9 @@ type machine struct {
 	strict  bool   // values that prove nothing are doubts; see chances.go
 	lenient bool   // in a strict evaluation, those of silent nodes and links are not
 	remark  string // what a strict evaluation has to say about a result that stands
+
+	omitted      bool // the evaluation has read a metric that omits deliveries; see unsent.go
+	countsUnsent bool // such metrics count them as lost
 }
 
 // run evaluates an expression.
@@ -38,7 +41,7 @@ func (m *machine) run(root ast.Node, t term) (truth any, err error) {
 			err = &file.Error{Location: m.at.Location(), Message: fmt.Sprint(r), Prev: cause}
 		}
 	}()
-	m.at, m.lenient = root, false
+	m.at, m.lenient, m.omitted = root, false, false
 	m.reset()
 	return not(not(t())), nil // panics unless it is a truth value
 }

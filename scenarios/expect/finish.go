@@ -18,6 +18,7 @@ func (x *expectation) finish(s *Set, end clock.Time) {
 	case x.once:
 		x.finishWindows(s, end)
 	case x.Form == Settles:
+		x.doubtSettled(end)
 		if x.judgeFinalState(s, end); x.verdict == "" {
 			x.finishWindows(s, end)
 		}
@@ -38,6 +39,9 @@ func (x *expectation) finish(s *Set, end clock.Time) {
 		x.verdict = Vacuous
 		return
 	}
+	if x.once && x.failsWithUnsent && !x.perEvent { // it might merely have held later
+		x.failsWithUnsent = x.cond.isFalseWithUnsent(s)
+	}
 	x.note = x.notes(s, end)
 }
 
@@ -53,6 +57,7 @@ func (x *expectation) judgeFinalState(s *Set, end clock.Time) {
 	if o == failed || o == fails && (x.held || x.Form != Settles) || !x.judged && x.unproven == "" {
 		x.judge(s, end, o) // otherwise it only repeats the last instant, and is not counted
 	}
+	x.watchUnsent(clock.Never, o) // the final state counts whatever the deadline
 	x.watchDoubt(end, skipped)
 	d := x.cond.doubt
 	switch {
@@ -168,6 +173,9 @@ func (c *condition) flaw() string {
 // notes returns what a reader should know about an expectation that passed.
 func (x *expectation) notes(s *Set, end clock.Time) string {
 	var notes []string
+	if x.failsWithUnsent {
+		notes = append(notes, unsentNote)
+	}
 	if x.remark != "" {
 		notes = append(notes, x.remark)
 	}

@@ -38,6 +38,8 @@ type progress struct {
 	remark      string // about that evidence
 	unresolved  bool   // the last evaluation was unknown, apart from those of empty last(…) windows
 
+	failsWithUnsent bool // see unsent.go
+
 	met     int        // windows whose deadline was met
 	metAt   clock.Time // when the last of them was
 	metText string     // the values at that time
@@ -59,11 +61,11 @@ type progress struct {
 
 // window is the state of the current window.
 type window struct {
-	from, deadline clock.Time // both included; either may be Never
-	judged         bool       // an evaluation was true or false
-	held           bool       // settles: the last of those was true
-	heldSince      clock.Time
-	unproven       string // why the last evaluation does not count, although it was not false
+	from, deadline      clock.Time // both included; either may be Never
+	judged              bool       // an evaluation was true or false
+	held                bool       // settles: the last of those was true
+	heldSince, heldLast clock.Time
+	unproven            string // why the last evaluation does not count, although it was not false
 }
 
 var closed = window{from: clock.Never, deadline: clock.Never}
@@ -92,6 +94,7 @@ func (x *expectation) faultChanged(s *Set, name string, t clock.Time, ended bool
 	case ended && x.from == clock.Never:
 		x.from, x.deadline = t, t.Add(x.Limit)
 	case !ended && x.Form == Settles:
+		x.doubtSettled(t)
 		x.watchDoubt(t, skipped)
 		x.closeSettled()
 	}
@@ -149,6 +152,7 @@ func (x *expectation) evaluate(s *Set) outcome {
 // judge counts an evaluation at t, and sets the verdict if it is certain.
 func (x *expectation) judge(s *Set, t clock.Time, o outcome) {
 	x.watchDoubt(t, o)
+	x.watchUnsent(t, o)
 	if o == skipped || o == undefined {
 		return
 	}
@@ -189,6 +193,7 @@ func (x *expectation) holdsAt(s *Set, t clock.Time) {
 			x.decide(Passed, t)
 		}
 	case x.Form == Settles:
+		x.heldLast = t
 		if !x.held {
 			x.held, x.heldSince = true, t
 		}
@@ -213,6 +218,13 @@ func (x *expectation) meet(t clock.Time) {
 	}
 	x.met++
 	x.metAt, x.metText, x.window = t, x.text(), closed
+}
+
+// doubtSettled spoils a window that closes at t if its condition has been unknown since the deadline.
+func (x *expectation) doubtSettled(t clock.Time) {
+	if x.held && x.blindSince != clock.Never && x.heldLast < x.deadline && x.deadline <= t {
+		x.spoiled = cmp.Or(x.spoiled, fmt.Sprintf("unknown since the deadline at %v: %s", time.Duration(x.deadline), x.blindWhy))
+	}
 }
 
 func (x *expectation) closeSettled() {
@@ -325,5 +337,6 @@ func (x *expectation) result() Result {
 	return Result{
 		Name: x.Name, Form: x.Form, Expr: x.Expr, Verdict: x.verdict,
 		Evaluations: x.evaluations, Value: x.value, AtNS: int64(x.at), Note: x.note,
+		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed,
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // The metrics that count lost messages.
 const (
-	allLosses     = "traffic.delivery_ratio traffic.connected.delivery_ratio traffic.loss traffic.lost traffic.in_time"
+	allLosses     = "traffic.availability traffic.delivery_ratio traffic.connected.delivery_ratio traffic.loss traffic.lost traffic.in_time"
 	requestLosses = "traffic.requests.unanswered traffic.requests.timed_out"
 	causeLosses   = "traffic.lost_by drops copies.dropped sessions.lost sessions.overflow"
 	linkLosses    = "link.loss link.drops"

@@ -299,7 +299,13 @@ func (r *resolver) inTimeCall(node *ast.Node, call *ast.CallNode) {
 	}
 	field := "in_time('" + text.Value + "')"
 	n := &name{path: s.title + "." + field, unit: ratio, metric: &metric{path: "traffic.in_time", limit: time.Duration(longest)}, of: s.Part, partial: true}
-	r.partName(node, n, s, field, func(p *part) func() any { return p.inTime(r.set, time.Duration(longest)) })
+	r.partName(node, n, s, field, func(p *part) func() any {
+		read := p.inTime(r.set, time.Duration(longest))
+		return func() any {
+			n.metric.messages = &p.sum
+			return read()
+		}
+	})
 }
 
 // partName replaces the node by a call that reads a value of a part, or of the part of

@@ -46,6 +46,9 @@ func mainLossOf(read expect.Read, t trace.ClassSummary) (what string, ofArrival 
 	case "traffic.delivered", "traffic.delivery_ratio", "traffic.last_delivery_ns", "traffic.lost", "traffic.loss",
 		"traffic.requests.answered", "traffic.requests.unanswered":
 		what, most = "messages under way at the end", t.InFlight-t.Undecided
+	case "traffic.availability":
+		what, most = "messages under way at the end", t.InFlight-t.Undecided
+		t.CountLost(trace.NodeIsDown.ExactCause(), t.Due-t.Expected)
 	case "traffic.late":
 		most = t.Late - t.Lost
 	case "traffic.requests.timed_out":

@@ -9,7 +9,7 @@ import (
 // Pause stops nodes for a while, like a garbage collection or a suspended machine.
 // Arriving copies, due timers, changes of links and submissions of applications wait, and
 // are handled in order when the pause ends. Nobody is informed. Waiting copies are in
-// flight; a submission gets its time and is counted when it is handled.
+// flight; a waiting submission is unsent, and its wait becomes part of its latency.
 //
 // Pauses may overlap: a node continues when the last one ends. A crash empties the queue
 // of a paused node; if the node restarts during the pause, it is up, and gets its Start

@@ -96,6 +96,9 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 		return true
 	case !p.ready:
 		p.faults.deferred = append(p.faults.deferred, deferred{*in, cause, firstActive[Pause](p), w.inputs.setIn})
+		if in.Kind == mesh.Submit {
+			w.recordUnsent(in.Envelope, trace.NoReason, firstActive[Pause](p), cause)
+		}
 		if heeded {
 			w.expose(firstActive[Pause](p))
 		}
@@ -119,18 +122,35 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 	return false
 }
 
-// discardInput accounts for an input that a node never handles. Only a packet gets an event.
+// discardInput accounts for an input that a node never handles.
 func (w *World) discardInput(id sim.NodeID, in *mesh.Input, why trace.Reason, fault netmodel.FaultID, cause uint64) {
 	switch in.Kind {
 	case mesh.Arrive:
 		w.dropAtNode(id, in.Envelope, why, fault, cause)
 		return
 	case mesh.Submit:
+		w.recordUnsent(in.Envelope, why, fault, cause)
 		w.recycle(in.Envelope)
 	case mesh.LinkCost:
 		w.nodes[id].costsChanged = true
 	}
 	w.blame(fault, in.Kind)
+}
+
+// recordUnsent records that a fault keeps an application's message from being sent. With
+// trace.NoReason, the message waits.
+func (w *World) recordUnsent(e *mesh.Envelope, why trace.Reason, fault netmodel.FaultID, cause uint64) {
+	if e.Flow.Name == "" {
+		return
+	}
+	w.fact = trace.Event{
+		Kind: trace.MessageUnsent, T: w.engine.Now(), Node: e.Origin, Peer: e.Destination, Cause: cause,
+		Payload: trace.Payload{ID: e.ID, Type: e.Type, Flow: e.Flow, N: e.N, Reason: why},
+	}
+	if fault != netmodel.NoFault {
+		w.fact.Because = []uint64{w.faultBegin(fault)}
+	}
+	w.hub.Annotate(&w.fact)
 }
 
 // dropAtNode drops a packet that has reached a node, on behalf of a fault.

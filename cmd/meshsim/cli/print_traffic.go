@@ -23,7 +23,7 @@ func (p *printer) applicationTraffic(m *trace.Summary) {
 func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 	t := &all.ClassSummary
 	if t.Expected == 0 {
-		p.Rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"))
+		p.Rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"), availabilityText(t))
 		return
 	}
 	var broadcasts, lost, honest, connected string
@@ -39,7 +39,7 @@ func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), console.Percent(c.Delivered, c.Expected-c.Undecided))
 		}
 	}
-	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), broadcasts, lost, inFlightText(t, stores), honest, connected)
+	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), availabilityText(t), broadcasts, lost, inFlightText(t, stores), honest, connected)
 }
 
 // deliveredText returns the deliveries with their ratio, which excludes undecided ones.
@@ -49,6 +49,19 @@ func deliveredText(t *trace.ClassSummary) string {
 		return fmt.Sprintf("%s of %s expected deliveries made%s", human.Count(t.Delivered), human.Count(decided), console.Percent(t.Delivered, decided))
 	}
 	return fmt.Sprintf("%s of %s delivered%s", human.Count(t.Delivered), console.Plural(decided, "message"), console.Percent(t.Delivered, decided))
+}
+
+// availabilityText returns what the delivery ratio leaves out, or "" if there is nothing.
+func availabilityText(t *trace.ClassSummary) string {
+	if t.Due <= t.Expected {
+		return ""
+	}
+	why := "broadcasts missed nodes that were down"
+	if t.Unsent > 0 {
+		why = console.Plural(t.Unsent, "message") + " unsent (sender down or paused)"
+	}
+	decided := t.Due - t.Undecided
+	return fmt.Sprintf("%s; availability %s of %s%s", why, human.Count(t.Delivered), human.Count(decided), console.Percent(t.Delivered, decided))
 }
 
 // inFlightText says where unfinished deliveries are and how they count; "" if there are none.

@@ -10,6 +10,7 @@ import (
 	"maps"
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -29,6 +30,7 @@ type Tracker[T any] struct {
 	known     map[trace.EnvelopeID]*Message[T]
 	inSession []map[trace.EnvelopeID]*Message[T] // by origin
 	retired   []*Message[T]                      // messages whose copies had all ended, oldest first
+	postponed map[trace.EnvelopeID]clock.Time    // when the messages that wait at paused senders were due
 	remember  int
 	submitted int
 }
@@ -40,6 +42,7 @@ func NewTracker[T any](nodes, remember int, hooks Hooks[T]) *Tracker[T] {
 	return &Tracker[T]{
 		hooks: hooks, running: make(nodeSet, nodes/64+1), known: map[trace.EnvelopeID]*Message[T]{},
 		inSession: make([]map[trace.EnvelopeID]*Message[T], nodes), remember: remember,
+		postponed: map[trace.EnvelopeID]clock.Time{},
 	}
 }
 
@@ -54,6 +57,10 @@ func (t *Tracker[T]) Emit(e *trace.Event) {
 			m.giveUp(e, trace.LossCause(trace.NodeIsDown))
 			t.update(m, e)
 		}
+	case e.AwaitsSender():
+		t.postponed[e.ID] = e.T
+	case e.Kind == trace.MessageUnsent:
+		delete(t.postponed, e.ID)
 	case e.Kind == trace.DeliveryMissed:
 		if m := t.known[e.ID]; m != nil {
 			m.noteMiss(e)
@@ -79,6 +86,10 @@ func (t *Tracker[T]) submit(e *trace.Event) *Message[T] {
 	m := &Message[T]{
 		ID: e.ID, Type: e.Type, Flow: e.Flow, N: e.N, Size: e.Size, Origin: e.Node, Destination: e.Destination, Sent: e.T,
 		Expected: 1, Copies: max(int64(e.Copies), 1), order: t.submitted, // without a neighbour, one copy is made and dropped
+	}
+	if due, waited := t.postponed[e.ID]; waited {
+		m.Sent = due
+		delete(t.postponed, e.ID)
 	}
 	switch {
 	case e.Kind == trace.SessionOffer:

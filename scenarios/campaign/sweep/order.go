@@ -39,7 +39,7 @@ func (p *Plan) SortBy(text string) error {
 func higherIsBetter(name string) bool {
 	_, last := splitName(name)
 	return slices.Contains([]string{
-		passRate.name, "delivered", "delivery_ratio", "answered", "completed", "trusted", "converged", "met",
+		passRate.name, "delivered", "delivery_ratio", "availability", "answered", "completed", "trusted", "converged", "met",
 		"accepted", "opened", "fairness", "records", "completeness",
 	}, last)
 }

@@ -1,0 +1,69 @@
+package expect
+
+import (
+	"strings"
+
+	"meshsim/clock"
+)
+
+// Most traffic metrics leave out unsent messages, and the receivers of a broadcast that are down, so a
+// crash can improve them. A condition that reads such a metric is evaluated a second time, as if
+// those deliveries were lost. That adds a note to a pass, and changes no verdict.
+
+const unsentNote = "would fail if unsent messages and receivers that are down counted; check traffic.availability"
+
+// omitsDeliveries reports whether the name is a metric of traffic of which less is expected than is due.
+func (n *name) omitsDeliveries() bool {
+	return n.metric != nil && n.metric.messages != nil && n.metric.messages.Due > n.metric.messages.Expected
+}
+
+// withUnsent returns what the value v of a traffic metric would be if the omitted deliveries were lost.
+func (l *metric) withUnsent(v any) any {
+	if d, undefined := v.(*doubt); undefined && d.weight == premature {
+		return v
+	}
+	t := l.messages
+	omitted := float64(t.Due - t.Expected)
+	fraction := omitted / float64(t.Due-t.Undecided)
+	known, _ := intervalOf(v) // 0 if it is undefined
+	key := strings.TrimPrefix(l.path, "traffic.")
+	switch key {
+	case "delivery_ratio":
+		return t.Availability
+	case "connected.delivery_ratio", inTime:
+		return known.hi * (1 - fraction)
+	case "loss":
+		return (float64(t.Lost) + omitted) / (float64(t.Delivered+t.Lost) + omitted)
+	case "lost", "lost_by.node_down", "late":
+		return known.lo + omitted
+	case "requests.unanswered", "requests.timed_out":
+		return known.lo + float64(t.Unsent)
+	}
+	_, statistic, _ := strings.Cut(key, "_ns.")
+	if tail, ok := ignoredTail[statistic]; ok && fraction > tail {
+		return float64(clock.Never)
+	}
+	return v
+}
+
+// ignoredTail is the fraction of messages that may never arrive without affecting a statistic of their times.
+var ignoredTail = map[string]float64{"p50": 0.5, "p95": 0.05, "p99": 0.01, "max": 0, "mean": maxUnseenLoss / 100.0}
+
+// isFalseWithUnsent evaluates the condition as if the omitted deliveries were lost.
+func (c *condition) isFalseWithUnsent(s *Set) bool {
+	s.machine.countsUnsent = true
+	truth, _ := c.peek(s, false)
+	s.machine.countsUnsent = false
+	return truth == false
+}
+
+// watchUnsent records whether unsent messages would have failed an evaluation that the verdict rests on.
+func (x *expectation) watchUnsent(t clock.Time, o outcome) {
+	switch {
+	case !x.cond.falseWithUnsent, o == skipped:
+	case x.once && o != holds:
+	case x.Form == Settles && t < x.deadline:
+	default:
+		x.failsWithUnsent = true
+	}
+}
