@@ -26,11 +26,15 @@ func Resolved(s *schema.Scenario) (*schema.Scenario, error) {
 
 // splitSlanderers gives each slanderer with random targets an entry of its own, since each
 // draws other ones. New entries come last, so that the others keep their numbers.
+//
+// The further ids of a slanderer inherit its entry but sample their own targets, which no list can
+// express. Such an entry stays random.
 func (b *Builder) splitSlanderers() {
 	s := b.Scenario
+	isFurtherID := func(n sim.NodeID) bool { return b.Mesh.Nodes[n].Host != "" }
 	for i, a := range slices.Clone(s.Adversaries) {
 		k, ok := a.Behaviour.(schema.Slander)
-		if !ok || !schema.HasRandom(k.Targets) {
+		if !ok || !schema.HasRandom(k.Targets) || slices.ContainsFunc(b.Adversaries(i), isFurtherID) {
 			continue
 		}
 		for nth, node := range b.resolveSet(a.Nodes, "") {

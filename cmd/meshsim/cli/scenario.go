@@ -192,6 +192,8 @@ with Even Better TOML, complete and check keys if a file's first line refers to 
 func (a *app) scenarioResolve() *cobra.Command {
 	return &cobra.Command{
 		Use: "resolve SCENARIO", Short: "Print a scenario with overrides, random choices and files resolved",
+		Long: `Print a scenario with overrides, random choices and files resolved. It has the same digest.
+The random targets of a slanderer with several ids stay random, since each id has its own.`,
 		Example: "  meshsim scenario resolve abilene-partition --seed 7 > whole.toml",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error {

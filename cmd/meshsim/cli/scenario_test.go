@@ -60,3 +60,18 @@ func TestNewScenarioNamesItsSchema(t *testing.T) {
 	assert.Equal(t, "{}", read(t, schema.SchemaFile), "one of the user's own stays")
 	assert.NotContains(t, meshsim("scenario", "resolve", "my.toml").stdout, ":schema")
 }
+
+func TestResolveKeepsTheTargetsOfARejoiningSlanderer(t *testing.T) {
+	scenario(t, "s.toml", `version = 2
+duration = "20s"
+topology = { kind = "full", nodes = 6 }
+handshake.auto = "all"
+adversary = [{ nodes = "n5", behaviour = "slander", targets = { random = 1 }, rejoin_after = "5s" }]
+`)
+	for _, seed := range []string{"1", "2", "3", "4"} {
+		resolved := meshsim("scenario", "resolve", "s.toml", "--seed", seed).stdout
+		want := document(t, meshsim("run", "s.toml", "--seed", seed, "--json").stdout)["digest"]
+		require.NotEmpty(t, want)
+		assert.Equal(t, want, document(t, meshsimReading(resolved, "run", "-", "--json").stdout)["digest"], seed)
+	}
+}
