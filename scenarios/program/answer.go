@@ -113,9 +113,14 @@ func parseAnswer(text []byte) (*answer, error) {
 		return nil, fmt.Errorf("answered %s, which has the field %q twice", excerpt(text), name)
 	}
 	if a.Error != "" {
-		return nil, errors.New("says: " + plain([]byte(strings.TrimSpace(a.Error))))
+		return nil, reportedError(a.Error)
 	}
 	return a, nil
+}
+
+// reportedError returns the error for a message with which a program fails the run.
+func reportedError(message string) error {
+	return errors.New("says: " + plain([]byte(strings.TrimSpace(message))))
 }
 
 // inPlainWords says that a value has the wrong type without naming types of Go. field is the

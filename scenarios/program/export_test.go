@@ -3,7 +3,7 @@ package program
 import "time"
 
 // CutNumber separates an answer from its request number.
-var CutNumber = cutNumber
+func CutNumber(object []byte) (rest, number []byte) { return cutField(object, "request") }
 
 // SetAnswerLimit changes how long a program may think, and returns the old limit.
 func SetAnswerLimit(limit time.Duration) time.Duration {

@@ -28,7 +28,7 @@ func appendNumber(question []byte, number int) []byte {
 // checkNumber checks the request number of an answer, and returns the answer without it, so
 // that the number changes no digest. It is optional until the process has echoed one.
 func (p *process) checkNumber(line []byte, want int) ([]byte, error) {
-	rest, number := cutNumber(line)
+	rest, number := cutField(line, "request")
 	switch {
 	case number == nil && p.echoes:
 		return nil, fmt.Errorf("printed %s without the request number that its earlier answers had%s", quoted(line), strayHint)
@@ -41,10 +41,22 @@ func (p *process) checkNumber(line []byte, want int) ([]byte, error) {
 	return rest, nil
 }
 
-// cutNumber returns a JSON object as it would be written without its request number, and the
-// value of that field. The value is nil if there is none.
-func cutNumber(object []byte) (rest, number []byte) {
-	if !bytes.Contains(object, []byte(numberField)) || !json.Valid(object) {
+// notePendingError stores an answer's pending error, and returns the answer without it. An error
+// that is withdrawn must not change the digest, since tracebacks differ between machines.
+func (p *process) notePendingError(line []byte) ([]byte, error) {
+	const field = "pending_error"
+	rest, value := cutField(line, field)
+	if value == nil {
+		return line, nil
+	}
+	p.pendingError = ""
+	return rest, inPlainWords(json.Unmarshal(value, &p.pendingError), field)
+}
+
+// cutField returns a JSON object as it would be written without a field, and the value of that
+// field. The value is nil if there is none.
+func cutField(object []byte, name string) (rest, value []byte) {
+	if !bytes.Contains(object, []byte(`"`+name+`"`)) || !json.Valid(object) {
 		return object, nil
 	}
 	d := json.NewDecoder(bytes.NewReader(object))
@@ -58,7 +70,7 @@ func cutNumber(object []byte) (rest, number []byte) {
 		if _, ok := key.(string); err != nil || !ok || d.Decode(&value) != nil {
 			return object, nil
 		}
-		if key != "request" {
+		if key != name {
 			continue
 		}
 		after := object[d.InputOffset():]
@@ -89,7 +101,7 @@ func (p *process) unasked() error {
 }
 
 // settle waits until the program is ready for another question, and returns an error if it has
-// printed more lines than it was asked for. Only finish or end may follow.
+// printed more lines than it was asked for, or has left an error pending. Only finish or end may follow.
 //
 // A program whose answers are shifted is still working on the last question. To know when it is
 // done, settle sends the opening brace of another one, and waits until the program reads that.
@@ -105,6 +117,8 @@ func (p *process) settle(limit time.Duration, stop func() bool) error {
 		return fmt.Errorf("did not read its stdin within %v of its last answer", limit)
 	case err != nil:
 		return err
+	case p.pendingError != "":
+		return reportedError(p.pendingError)
 	}
 	return p.unasked()
 }

@@ -15,6 +15,7 @@ var (
 		{"answered ", "responded with "},
 		{"gave no answer ", "did not respond "},
 		{"ended without an answer", "exited without responding"},
+		{"before its crash says: ", "had an unhandled error when the node crashed: "},
 		{"before its crash ", "before the node crashed, it "},
 		{"names types;", `sets "types";`},
 		{"sends on the envelope", "forwards the envelope"},

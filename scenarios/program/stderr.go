@@ -9,32 +9,70 @@ import (
 const (
 	stderrKept = 8 << 10 // bytes
 	lastLines  = 8
+	syncMark   = "\x00" // see syncStderr
 )
 
 // tail keeps the end of what a program prints to stderr.
 type tail struct {
-	print func(line string) // gets each line; nil: nobody
+	print  func(line string) // gets each line; nil: nobody
+	marked chan struct{}     // signals that the lines before a syncMark are printed
 
 	mu      sync.Mutex
 	text    []byte
 	printed []byte // a line that is not complete yet
 }
 
+// syncStderr waits until the lines that the program has written so far are printed, which ties them
+// to the current request. It sends a mark through the same pipe.
+func (p *process) syncStderr() {
+	if p.stderr.print == nil {
+		return
+	}
+	select {
+	case <-p.stderr.marked: // the program wrote that byte itself
+	default:
+	}
+	p.marks.WriteString(syncMark) // fails only if the process has ended
+	select {
+	case <-p.stderr.marked:
+	case <-p.exited:
+	}
+}
+
 // Write implements io.Writer.
 func (t *tail) Write(b []byte) (int, error) {
+	text := bytes.ReplaceAll(b, []byte(syncMark), nil)
+	t.add(text)
+	if len(text) < len(b) {
+		select {
+		case t.marked <- struct{}{}:
+		default:
+		}
+	}
+	return len(b), nil
+}
+
+// flush prints a last line that has no line feed. No Write may follow.
+func (t *tail) flush() {
+	if len(t.printed) > 0 {
+		t.print(plain(t.printed))
+	}
+}
+
+func (t *tail) add(b []byte) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.text = append(t.text, b...); len(t.text) > 2*stderrKept {
 		t.text = append(t.text[:0], t.text[len(t.text)-stderrKept:]...)
 	}
 	if t.print == nil {
-		return len(b), nil
+		return
 	}
 	t.printed = append(t.printed, b...)
 	for {
 		line, rest, whole := bytes.Cut(t.printed, []byte("\n"))
 		if !whole && len(line) < stderrKept {
-			return len(b), nil
+			return
 		}
 		t.print(plain(line))
 		t.printed = append(t.printed[:0], rest...)

@@ -5,15 +5,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"meshsim/clock"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
+	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// LogLine is a line that a node wrote through host.Host.Logger.
+// LogLine is a line that a node wrote through host.Host.Logger, or that its program printed or failed with.
 type LogLine struct {
 	T       clock.Time `json:"t"` // of the simulation, not of the node's clock
 	Seq     uint64     `json:"seq"`
@@ -29,20 +31,14 @@ func (l LogLine) Text() string { return logline.Line{Message: l.Message, Attrs: 
 // Logs returns the log lines of a node, or of all nodes if node is "". A trace is read and not
 // rerun, so it needs no custom code.
 func Logs(p *RecordedRun, node string) ([]LogLine, error) {
-	only := sim.NoNode
 	if node != "" {
-		var err error
-		if only, err = p.node(node); err != nil {
+		if _, err := p.node(node); err != nil {
 			return nil, err
 		}
 	}
-	lines := []LogLine{}
-	collect := eventSink(func(e *trace.Event) {
-		if logline.Is(e) && e.Node >= 0 && (only == sim.NoNode || e.Node == only) {
-			l := logline.Of(e)
-			lines = append(lines, LogLine{e.T, e.Seq, p.Names[e.Node], l.Level, l.Message, l.Attrs})
-		}
-	})
+	collect := &logCollector{names: p.Names, lines: []LogLine{}, printed: map[string][]string{}}
+	defer func(before func(node, line string)) { p.options.OnStderr = before }(p.options.OnStderr)
+	p.options.OnStderr = collect.print
 	var err error
 	if p.open != nil {
 		err = p.read(collect)
@@ -53,10 +49,69 @@ func Logs(p *RecordedRun, node string) ([]LogLine, error) {
 	if h := p.header; h.From != 0 || h.To != 0 || len(h.Nodes) > 0 {
 		p.addNote("the trace is filtered by time or node, so lines may be missing")
 	}
+	if p.open != nil && collect.hasPrograms {
+		p.addNote("a trace doesn't record what programs print; pass the scenario to see that")
+	}
+	lines := slices.DeleteFunc(collect.finish(), func(l LogLine) bool { return node != "" && l.Node != node })
 	if len(lines) == 0 {
-		p.addNote("no log lines; a host program writes them with Host.Logger")
+		p.addNote("no log lines; a host program writes them with Host.Logger, and other programs to stderr")
 	}
 	return lines, err
+}
+
+// logCollector is a sink that collects log lines. What a program prints gets the time of its next response.
+type logCollector struct {
+	names       []string
+	lines       []LogLine
+	now         clock.Time // of the latest event
+	seq         uint64
+	hasPrograms bool
+
+	mu      sync.Mutex
+	printed map[string][]string // by node, since its last response
+}
+
+// Emit implements trace.Sink.
+func (c *logCollector) Emit(e *trace.Event) {
+	c.now, c.seq = e.T, e.Seq
+	switch {
+	case e.Node < 0:
+	case logline.Is(e):
+		c.add(c.names[e.Node], logline.Of(e))
+	case e.Kind == trace.ProgramAnswer:
+		c.hasPrograms = true
+		c.flush(c.names[e.Node])
+		for line := range strings.Lines(program.Readable(e.Why)) {
+			c.add(c.names[e.Node], logline.Line{Level: "ERROR", Message: strings.TrimSuffix(line, "\n")})
+		}
+	}
+}
+
+func (c *logCollector) add(node string, l logline.Line) {
+	c.lines = append(c.lines, LogLine{c.now, c.seq, node, l.Level, l.Message, l.Attrs})
+}
+
+func (c *logCollector) print(node, line string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.printed[node] = append(c.printed[node], line)
+}
+
+func (c *logCollector) flush(node string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, line := range c.printed[node] {
+		c.add(node, logline.Line{Level: "PRINT", Message: line})
+	}
+	delete(c.printed, node)
+}
+
+// finish returns all lines, including those that programs printed while they stopped.
+func (c *logCollector) finish() []LogLine {
+	for _, node := range c.names {
+		c.flush(node)
+	}
+	return c.lines
 }
 
 // maxLogLines limits the log lines in an explanation. They have a budget of their own, so that

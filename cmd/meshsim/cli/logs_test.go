@@ -23,7 +23,7 @@ while (<STDIN>) {
 	for _, file := range []string{"s.toml", "s.mtrace"} {
 		got := meshsim("logs", file)
 		assert.Regexp(t, `^ +0s  n0     WARN  up k=v\n +0s  n1     WARN  up k=v\n$`, got.stdout)
-		assert.Empty(t, got.stderr)
+		assert.Equal(t, file == "s.mtrace", got.stderr != "", "only a trace lacks printed lines: %s", got.stderr)
 		assert.Equal(t, "up k=v\n", meshsim("logs", file, "n1", "-q").stdout)
 		lines := document(t, meshsim("logs", file, "n1", "--json").stdout)["lines"].([]any)
 		require.Len(t, lines, 1)
