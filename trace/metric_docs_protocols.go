@@ -29,10 +29,10 @@ var protocolMetricDocs = map[string]string{
 		"(1) No level has changed for at least `[trust] settle`, or `min_age` if that is longer. " +
 		"This final quiet period starts at time 0 if no level ever changed. Losing state changes levels, but a crash alone does not. " +
 		"(2) If a pair's level ever fell, rose and fell again, the final quiet period is longer than every interval between successive changes, taken over all pairs. " +
-		"(3) No handshake is overdue, and no running node has had a `handshake_failed` with a running peer that it has not met (see `trust.met`). Failures before the node last lost its state don't count. " +
-		"(4) `trust.levels.probing` is 0, or no proposal is being retried. Consider the k `FACT_PROPOSE` messages that a node has sent or offered to a peer since the node last crashed " +
-		"and since it last received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. They are being retried if the first is older than the grace period " +
-		"and the last is no older than `retry` × 2^min(k, `tries`), plus `backoff` × 2^(`rounds` − 1) if k ≥ `tries` and `rounds` > 1. These are keys of `[handshake]`. " +
+		"(3) No handshake between running nodes is overdue, and no running node has had a `handshake_failed` with a running peer that it has not met (see `trust.met`). Failures before the node last lost its state don't count. " +
+		"(4) No running node is `probing` a running peer whose statement is missing: the peer sent or offered it a `FACT_PROPOSE` more than the grace period ago, and none has arrived since. " +
+		"(5) No running node lacks a vote while it is `probing` a running peer from which it has received a `FACT_PROPOSE` since it last lost its state. It lacks a vote if it sent or offered a `FACT_PROPOSE` " +
+		"more than the grace period ago to a running, trusted peer that doesn't block it, and has since neither crashed nor received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",

@@ -38,8 +38,9 @@ type MetricsConfig struct {
 	// transfer is overdue.
 	Grace time.Duration
 
-	// RetryGaps has the longest time from the first, second, … unanswered proposal to the next
-	// retry. The last element applies to all further ones.
+	// RetryGaps is ignored.
+	//
+	// Deprecated: convergence does not depend on retry timers.
 	RetryGaps []time.Duration
 
 	// From and To bound the window of the traffic metrics, both inclusive: warmup, and

@@ -2,7 +2,6 @@ package trace
 
 import (
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -60,6 +59,8 @@ func TestTrustDoesNotConvergeWithUnfinishedWork(t *testing.T) {
 	meet, verified := trustMoves(unknown, probing, byHandshake), trustMoves(probing, trusted, byVerified)
 	propose := func(id byte) Event { return inSession(SessionOffer, id, "FACT_PROPOSE") }
 	answer := between(alfa, bravo, inSession(SessionDeliver, 9, "FACT_CHALLENGE"))
+	arrives := inSession(SessionDeliver, 1, "FACT_PROPOSE")
+	probed, probesThird, hearsThird := between(bravo, alfa, meet), between(alfa, charlie, meet), between(alfa, charlie, arrives)
 	for _, tt := range []struct {
 		rule      string
 		events    []Event
@@ -70,12 +71,17 @@ func TestTrustDoesNotConvergeWithUnfinishedWork(t *testing.T) {
 		{"given up", []Event{started, failed}, false},
 		{"given up, and met later", []Event{started, failed, meet}, true},
 		{"given up, and the peer is down", []Event{started, failed, down(bravo)}, true},
-		{"a proposal that was not retried in time", []Event{meet, propose(1)}, true},
-		{"one that may be retried", []Event{meet, propose(1), propose(2)}, false},
-		{"one that was answered", []Event{meet, propose(1), propose(2), answer}, true},
+		{"overdue, and the peer is down", []Event{started, down(bravo)}, true},
+		{"a missing vote", []Event{meet, verified, probesThird, hearsThird, propose(1)}, false},
+		{"a vote that arrived", []Event{meet, verified, probesThird, hearsThird, propose(1), answer}, true},
+		{"nothing to vote on", []Event{meet, verified, probesThird, propose(1)}, true},
+		{"a statement that never arrived", []Event{probed, propose(1)}, false},
+		{"one whose author restarted", []Event{probed, propose(1), down(alfa), up(alfa)}, false},
+		{"one whose receiver is down", []Event{probed, propose(1), down(bravo)}, true},
+		{"one that arrived", []Event{probed, propose(1), between(bravo, alfa, arrives)}, true},
 		{"one that can't raise a level", []Event{meet, verified, propose(1), propose(2)}, true},
 	} {
-		cfg := MetricsConfig{Settle: 20, Grace: 20, RetryGaps: []time.Duration{10, 70}, Dishonest: []sim.NodeID{delta}}
+		cfg := MetricsConfig{Settle: 20, Grace: 20, Dishonest: []sim.NodeID{delta}}
 		assert.Equal(t, tt.converged, summaryAt(100, cfg, tt.events...).Trust.Converged, tt.rule)
 	}
 }

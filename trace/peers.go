@@ -76,12 +76,15 @@ type Peers struct {
 	distrust   durations
 	convergence
 	exposure
+
+	changedForAdversary clock.Time
 }
 
 // opinion is a node's view of a peer.
 type opinion struct {
 	level  Trust
 	met    bool  // the peer answered a challenge of the node, or is its anchor
+	heard  bool  // a FACT_PROPOSE of the peer has arrived; only between honest nodes
 	fell   bool  // the level fell and has not risen since
 	timed  bool  // of a liar: the time until it was blocked is counted
 	swings uint8 // reversals of the level's direction, up to oscillating; it survives a crash
@@ -95,7 +98,7 @@ func NewPeers(cfg MetricsConfig) *Peers {
 		cfg: cfg, handshakes: handshakes{from: cfg.From, started: make([]peerMap[clock.Time], n)},
 		opinions: make([][]opinion, n), blocks: make([]bool, n), up: make([]bool, n), dishonest: make([]bool, n),
 		exposure: exposure{trustedPeers: make([]trustedPeers, n)},
-		liars:    make(map[sim.NodeID]*liar), convergence: convergence{unanswered: make([]peerMap[proposals], n), gaveUp: make([]peerMap[bool], n)},
+		liars:    make(map[sim.NodeID]*liar), convergence: newConvergence(n),
 	}
 	for _, node := range cfg.Dishonest {
 		p.dishonest[node] = true
@@ -179,6 +182,7 @@ func (p *Peers) measure(e *Event, o *opinion, was Trust) {
 		p.tally(&p.trust.Oscillations, 1)
 	}
 	if p.dishonest[e.Peer] {
+		p.changedForAdversary = p.now
 		p.timeDistrust(e.Peer, o)
 		return
 	}

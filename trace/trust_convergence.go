@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"iter"
 	"time"
 
 	"meshsim/clock"
@@ -13,19 +14,24 @@ type convergence struct {
 	changed      clock.Time    // when a level last changed
 	longestQuiet time.Duration // between two successive changes
 	anyChange    bool
-	oscillates   bool                 // a level fell, rose and fell again
-	unanswered   []peerMap[proposals] // by node
-	gaveUp       []peerMap[bool]      // by node: peers with which a handshake failed
+	oscillates   bool // a level fell, rose and fell again
+
+	// By sender and receiver, the time of the first FACT_PROPOSE since one last arrived, and since one
+	// was last answered. Polls and retries are such messages too.
+	undelivered, unanswered []peerMap[clock.Time]
+
+	gaveUp []peerMap[bool] // by node: peers with which a handshake failed
 }
 
 // oscillating is the number of swings of a level that fell, rose and fell again.
 const oscillating = 3
 
-// proposals are the FACT_PROPOSE messages that a node sent to a peer since the peer's last
-// answer. Polls and retries are such messages too.
-type proposals struct {
-	n           int
-	first, last clock.Time
+func newConvergence(nodes int) convergence {
+	return convergence{
+		undelivered: make([]peerMap[clock.Time], nodes),
+		unanswered:  make([]peerMap[clock.Time], nodes),
+		gaveUp:      make([]peerMap[bool], nodes),
+	}
 }
 
 // noteChange records that an opinion between honest nodes had another level before t, if it did.
@@ -48,11 +54,28 @@ func (p *Peers) onProposal(node, peer sim.NodeID, t clock.Time) {
 	if !p.isHonest(node) || !p.isHonest(peer) {
 		return
 	}
-	u := p.unanswered[node].at(peer)
-	if u.n == 0 {
-		u.first = t
+	keepEarliest(&p.undelivered[node], peer, t)
+	keepEarliest(&p.unanswered[node], peer, t)
+}
+
+// keepEarliest stores a time for a peer that has none.
+func keepEarliest(times *peerMap[clock.Time], peer sim.NodeID, t clock.Time) {
+	before := len(*times)
+	if since := times.at(peer); len(*times) > before {
+		*since = t
 	}
-	u.n, u.last = u.n+1, t
+}
+
+// onProposalArrived notes that a node received a peer's FACT_PROPOSE.
+func (p *Peers) onProposalArrived(node, peer sim.NodeID) {
+	if !p.isHonest(node) || !p.isHonest(peer) {
+		return
+	}
+	p.undelivered[peer].remove(node)
+	if o := p.opinion(node, peer); !o.heard {
+		o.heard = true
+		p.set(node, peer, o)
+	}
 }
 
 // onAnswer notes that a node received a peer's answer to a FACT_PROPOSE.
@@ -64,26 +87,30 @@ func (p *Peers) isHonest(id sim.NodeID) bool { return id >= 0 && !p.dishonest[id
 // Changed returns when a trust level between honest nodes last changed, or 0.
 func (p *Peers) Changed() clock.Time { return p.changed }
 
+// ChangedForAdversary returns when evidence last changed an honest node's level for an adversary, or 0.
+func (p *Peers) ChangedForAdversary() clock.Time { return p.changedForAdversary }
+
 // End marks the end of the run, at t. Only then is it known whether trust converged.
 func (p *Peers) End(t clock.Time) {
 	p.now = t
 	quiet := t.Sub(p.changed)
-	p.trust.Converged = quiet >= p.cfg.Settle && !(p.oscillates && quiet <= p.longestQuiet) && !p.awaitsHandshake() && !p.retriesProposal()
+	_, _, missing := p.MissingStatement(t)
+	p.trust.Converged = quiet >= p.cfg.Settle && !(p.oscillates && quiet <= p.longestQuiet) && !p.awaitsHandshake() && !missing && !p.awaitsVote()
 	p.trust.ConvergedAtNS = 0
 	if p.trust.Converged {
 		p.trust.ConvergedAtNS = int64(p.changed)
 	}
 }
 
-// awaitsHandshake reports whether a handshake between honest nodes is overdue, or was given
-// up although both nodes run and have not met.
+// awaitsHandshake reports whether a handshake between running honest nodes is overdue, or was
+// given up although they have not met.
 func (p *Peers) awaitsHandshake() bool {
 	for node, started := range p.handshakes.started {
 		if p.dishonest[node] || !p.up[node] {
 			continue
 		}
 		for _, start := range started {
-			if p.isHonest(start.peer) && p.now.Sub(start.value) > p.cfg.Grace {
+			if p.isHonest(start.peer) && p.up[start.peer] && p.now.Sub(start.value) > p.cfg.Grace {
 				return true
 			}
 		}
@@ -96,20 +123,45 @@ func (p *Peers) awaitsHandshake() bool {
 	return false
 }
 
-// retriesProposal reports whether an overdue proposal or poll may still be repeated, while
-// there is a level that its answer could raise.
-func (p *Peers) retriesProposal() bool {
-	if p.levels[probing] == 0 {
-		return false
+// MissingStatement finds a receiver that is probing an author whose statement is overdue at time now.
+func (p *Peers) MissingStatement(now clock.Time) (author, receiver sim.NodeID, found bool) {
+	for author, receiver := range p.overdue(p.undelivered, now) {
+		if p.Level(receiver, author) == probing {
+			return author, receiver, true
+		}
 	}
-	gaps := p.cfg.RetryGaps
-	for _, byPeer := range p.unanswered {
-		for _, v := range byPeer {
-			u := v.value
-			if k := min(u.n, len(gaps)); k > 0 && p.now.Sub(u.first) > p.cfg.Grace && p.now.Sub(u.last) <= gaps[k-1] {
+	return sim.NoNode, sim.NoNode, false
+}
+
+// awaitsVote reports whether a node lacks an answer that could verify a statement. Events don't tell
+// polls from proposals, so any request to a trusted peer counts.
+func (p *Peers) awaitsVote() bool {
+	checked := sim.NoNode
+	for node, voter := range p.overdue(p.unanswered, p.now) {
+		if node == checked || p.Level(node, voter) != trusted || p.Level(voter, node) == blocked {
+			continue
+		}
+		checked = node
+		for author, o := range p.opinions[node] {
+			if o.heard && o.level == probing && p.up[author] {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// overdue yields the running senders and receivers of proposals that are older than the grace period.
+// It ignores retry timers: a sender that gives up has learnt nothing by it.
+func (p *Peers) overdue(proposals []peerMap[clock.Time], now clock.Time) iter.Seq2[sim.NodeID, sim.NodeID] {
+	return func(yield func(sender, receiver sim.NodeID) bool) {
+		for sender, byReceiver := range proposals {
+			for _, sent := range byReceiver {
+				late := p.up[sender] && p.up[sent.peer] && now.Sub(sent.value) > p.cfg.Grace
+				if late && !yield(sim.NodeID(sender), sent.peer) {
+					return
+				}
+			}
+		}
+	}
 }

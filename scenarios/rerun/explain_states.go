@@ -114,13 +114,16 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 	return nil
 }
 
-// convergence lists the changes of trust, and the handshakes that are overdue.
+// convergence lists the changes of trust, and the handshakes and statements that are overdue.
 func (q *failureExplainer) convergence(_ expect.Read, at clock.Time) error {
 	s, err := q.stateAt(at)
 	if err != nil {
 		return err
 	}
 	q.addAnswer("trust between honest nodes last changed at %v", s.metrics.Peers().Changed())
+	if author, receiver, found := s.metrics.Peers().MissingStatement(at); found {
+		q.addAnswer("a statement of %s has not reached %s, which is still probing it", s.name(author), s.name(receiver))
+	}
 	if s.metrics.Summary().Handshakes.Overdue > 0 {
 		if err := q.occurrences(expect.Read{Metric: "handshakes.overdue"}, at); err != nil {
 			return err

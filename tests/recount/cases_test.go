@@ -67,6 +67,18 @@ trust = { anchors = ["n0", "n2", "n3", "n4"] }
 knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2", "n3", "n4"] }] }
 action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
 
+// In youngVoters, trust is quiet for longer than settle, but not for min_age.
+const youngVoters = `topology = { kind = "full", nodes = 3 }
+handshake = { auto = "all" }
+trust = { min_age = "1h" }`
+
+// In lostStatements, the nodes meet, and are cut off before they state a fact.
+const lostStatements = `topology = { kind = "full", nodes = 3 }
+handshake = { auto = "all", tries = 1, rounds = 1 }
+knowledge = { facts = [{ id = "f", known_by = "*" }] }
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s", start = "2s", count = 1 }]
+fault = [{ kind = "isolate", nodes = "*", at = "1s" }]`
+
 // In honestBacklog, messages between honest nodes still wait for a slow link at the end.
 const honestBacklog = `topology = { kind = "line", nodes = 3 }
 link = { bandwidth = "8kbit/s" }
@@ -115,6 +127,8 @@ func cases(t *testing.T) (all []testCase) {
 			return scenariotest.MustParse(t, busyAir+fmt.Sprintf("routing.strategy = %q", strategy))
 		})
 	}
+	add("young-voters", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, youngVoters) })
+	add("lost-statements", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, lostStatements) })
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
 	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}, {"held-and-cut", heldAndCut}} {
 		all = append(all, testCase{c[0], func() *scenarios.Scenario { return scenariotest.MustParse(t, c[1]) }})

@@ -13,8 +13,8 @@ var rank = map[string]int{"blocked": 0, "unknown": 1, "probing": 2, "trusted": 3
 
 func (r *run) grace() int64 { return min(int64(r.Trust.Settle), r.end/10) }
 
-// handshakes sets their metrics, and returns the number that is overdue.
-func (r *run) handshakes(m metrics) (overdue int) {
+// handshakes sets their metrics, and returns the number that is overdue between running honest nodes.
+func (r *run) handshakes(m metrics, up map[string]bool) (overdue int) {
 	pending, abandoned := map[pair]int64{}, 0
 	for _, e := range r.events {
 		before := len(pending)
@@ -35,7 +35,7 @@ func (r *run) handshakes(m metrics) (overdue int) {
 	for p, since := range pending {
 		if r.end-since > r.grace() {
 			all++
-			if r.honest(p[:]...) {
+			if r.honest(p[:]...) && up[p[1]] {
 				overdue++
 			}
 		}
@@ -54,6 +54,8 @@ type opinion struct {
 	met, fell, gaveUp bool    // fell: in the last change
 	swings            int     // progress through fall, rise, fall
 	proposals         []int64 // times of the unanswered ones
+	undelivered       []int64 // times of the proposals since one last reached the peer
+	heard             bool    // a proposal of the peer has arrived
 	distrusted        bool
 }
 
@@ -91,9 +93,9 @@ func (r *run) handshakesAndTrust(m metrics) {
 	for _, list := range []string{"introductions", "relays", "requests", "polls", "claims"} {
 		m.set("trust.evicted", metrics{list: countIf(r.events, func(e *event) bool { return e.Kind == "evicted" && e.Name == list })})
 	}
-	probing := s.countPairs(m)
+	s.countPairs(m)
 	s.exposure(m)
-	converged, at := r.handshakes(m) == 0 && s.settled(probing), int64(0)
+	converged, at := r.handshakes(m, s.up) == 0 && s.settled(), int64(0)
 	if converged && len(s.changes) > 0 {
 		at = s.changes[len(s.changes)-1]
 	}
@@ -119,15 +121,16 @@ func (s *society) follow(e *event) {
 				o.proposals = nil
 				if e.forgets() {
 					s.change(pair{e.Node, peer}, s.initialLevel(e.Node, peer), e.T)
-					o.met, o.fell, o.gaveUp = o.level == "trusted", false, false
+					o.met, o.fell, o.gaveUp, o.heard = o.level == "trusted", false, false, false
 				}
 			}
 		}
 	}
-	o := s.opinions[e.pair()]
+	p := e.pair()
 	if e.Kind == "envelope_delivered" {
-		o = s.opinions[pair{e.Node, e.Origin}]
+		p = pair{e.Node, e.Origin}
 	}
+	o := s.opinions[p]
 	switch {
 	case o == nil:
 	case e.Kind == "handshake_completed":
@@ -135,7 +138,9 @@ func (s *society) follow(e *event) {
 	case e.Kind == "handshake_failed":
 		o.gaveUp = true
 	case e.is("envelope_sent", "session_offer") && e.Type == "FACT_PROPOSE":
-		o.proposals = append(o.proposals, e.T)
+		o.proposals, o.undelivered = append(o.proposals, e.T), append(o.undelivered, e.T)
+	case e.is("envelope_delivered", "session_deliver") && e.Type == "FACT_PROPOSE" && s.honest(p[1]):
+		o.heard, s.opinions[pair{p[1], p[0]}].undelivered = true, nil
 	case e.is("envelope_delivered", "session_deliver") && slices.Contains([]string{"FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"}, e.Type):
 		o.proposals = nil
 	case e.Kind == "trust_updated":
@@ -210,8 +215,8 @@ func (r *run) comesUp(f schema.Fact) int64 {
 	return int64(at)
 }
 
-// countPairs sets the metrics that count pairs at the end, and returns those at probing.
-func (s *society) countPairs(m metrics) (probing int) {
+// countPairs sets the metrics that count pairs at the end.
+func (s *society) countPairs(m metrics) {
 	levels, met, metLiars, missed := map[string]int{}, 0, 0, 0
 	var censored []int64
 	for p, o := range s.opinions {
@@ -240,7 +245,6 @@ func (s *society) countPairs(m metrics) (probing int) {
 	}
 	m.set("trust", metrics{"false_blocked": levels["blocked"], "met": met, "met_liars": metLiars, "missed_liars": missed})
 	m.times("trust.distrust_ns", s.distrust, censored)
-	return levels["probing"]
 }
 
 // exposure sets the metrics of how running honest nodes treat adversaries, and the rates.
@@ -278,26 +282,29 @@ func (s *society) exposure(m metrics) {
 }
 
 // settled checks the conditions of trust.converged, except that on overdue handshakes.
-func (s *society) settled(probing int) bool {
+func (s *society) settled() bool {
 	quiet, longestGap := s.end, int64(0)
 	for i, at := range s.changes {
 		quiet, longestGap = s.end-at, max(longestGap, at-s.changes[max(i-1, 0)])
 	}
 	for p, o := range s.opinions {
-		if s.honest(p[1]) && (o.swings >= 3 && quiet <= longestGap || o.gaveUp && !o.met && s.up[p[0]] && s.up[p[1]] || probing > 0 && s.retried(o.proposals)) {
+		if s.honest(p[1]) && (o.swings >= 3 && quiet <= longestGap || s.up[p[0]] && s.up[p[1]] && s.unfinished(p)) {
 			return false
 		}
 	}
-	return quiet >= int64(s.Trust.Settle)
+	return quiet >= int64(max(s.Trust.Settle, s.Trust.MinAge))
 }
 
-func (r *run) retried(proposals []int64) bool {
-	h, k := r.Handshake, int64(len(proposals))
-	wait := int64(h.Retry) << min(k, h.Tries)
-	if k >= h.Tries && h.Rounds > 1 {
-		wait += int64(h.Backoff) << (h.Rounds - 1)
+// unfinished reports whether a handshake, statement or vote is missing between two honest nodes.
+func (s *society) unfinished(p pair) bool {
+	o, back := s.opinions[p], s.opinions[pair{p[1], p[0]}]
+	overdue := func(times []int64) bool { return len(times) > 0 && s.end-times[0] > s.grace() }
+	unverified := func(author string) bool {
+		of := s.opinions[pair{p[0], author}]
+		return of != nil && of.heard && of.level == "probing" && s.up[author]
 	}
-	return k > 0 && r.end-proposals[0] > r.grace() && r.end-proposals[k-1] <= wait
+	return o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" ||
+		overdue(o.proposals) && o.level == "trusted" && back.level != "blocked" && slices.ContainsFunc(s.nodes, unverified)
 }
 
 var protocolType = regexp.MustCompile(`^(HELLO|INTENT|DECISION_SHARE|STATE_UPDATE|FACT_|LIP_|CLAIM_PENDING|HCP_|RTT_|ANNOUNCE|PUSH_REFLECTION|SYNC_GRAPH_)`)
