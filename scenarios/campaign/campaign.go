@@ -95,6 +95,9 @@ type Report struct {
 	// Verdicts counts the runs of Campaign.Scenario. A run that no generated fault affected is unexercised.
 	Verdicts tally.Tally `json:"verdicts,omitzero"`
 
+	// Warnings counts the measured warnings in the runs of Campaign.Scenario.
+	Warnings tally.Warnings `json:"warnings,omitempty"`
+
 	Omissions []Omission  `json:"omissions,omitempty"` // checks that were left out
 	Sizes     []SizeRange `json:"sizes,omitempty"`     // of each seed's large scenario; nil for Campaign.Scenario
 }
@@ -156,6 +159,7 @@ type seedResult struct {
 	shown     map[string]bool // see Coverage
 	vacuous   int             // runs
 	verdicts  tally.Tally
+	warnings  tally.Warnings
 	faults    *FaultReport // nil if none were generated
 	spent     map[string]time.Duration
 	omissions []Omission // one per oracle and run
@@ -165,6 +169,9 @@ type seedResult struct {
 
 // count counts a finished run of the campaign's scenario, whose failure, if any, is o.failed.
 func (o *seedResult) count(r *scenarios.Result) {
+	if r != nil { // nil after a panic
+		o.warnings.Add(uint64(o.seed), "", r.KeyedWarnings)
+	}
 	if o.failed.Signature != "" {
 		o.verdicts.Failed++
 		return
@@ -359,6 +366,7 @@ func (r *Report) add(o *seedResult) {
 	r.Runs++
 	r.Vacuous += o.vacuous
 	r.Verdicts.Merge(o.verdicts)
+	r.Warnings.Merge(o.warnings...)
 	r.Coverage.add(o.shown)
 	for _, omitted := range o.omissions {
 		r.addOmission(omitted)

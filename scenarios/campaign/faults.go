@@ -250,6 +250,7 @@ func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished 
 	}
 	if affected := h.noteEffects(ran.Result); !affected && found.Signature == "" && ran.Result.OK {
 		h.result.verdicts.Add(uint64(s.Seed), scenarios.Vacuous, unaffected)
+		h.result.warnings.Add(uint64(s.Seed), "", ran.Result.KeyedWarnings)
 	} else {
 		h.result.count(ran.Result)
 	}

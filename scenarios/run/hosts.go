@@ -11,7 +11,9 @@ func (r *execution) fillHosts(res *Result) {
 		return
 	}
 	res.HostBytes = r.world.Metrics().ControlBytesOf(r.HostTypes())
-	res.warn(r.HostCalls()...)
+	for _, call := range r.HostCalls() {
+		res.warn(call, call) // each is a kind of its own
+	}
 	invariant := trace.Invariant{Name: HostInvariant, Evaluations: 1, Verdict: Passed}
 	if crash := r.hostCrash(); crash != nil {
 		res.HostFailure, res.Program = crash, "" // the world reports every node that halts as a program

@@ -2,7 +2,6 @@ package run
 
 import (
 	"fmt"
-	"slices"
 
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
@@ -15,14 +14,34 @@ import (
 // a warning.
 const minLockstepLoss = 0.05
 
-// measuredWarnings returns the warnings that follow from what the run measured. res must have its metrics.
-func (r *execution) measuredWarnings(res *Result) []string {
-	all := r.hopLimitWarnings(&res.Metrics.Traffic)
+// maxUndelivered is the fraction of deliveries that a passing run may miss without a warning.
+const maxUndelivered = 0.1
+
+// Warning is a warning that follows from a run's measurements.
+type Warning struct {
+	Kind string `json:"kind"` // the same in all runs with this problem, whatever their figures
+	Text string `json:"text"`
+}
+
+// addMeasuredWarnings adds the warnings that don't depend on the verdict. res must have its metrics.
+func (r *execution) addMeasuredWarnings(res *Result) {
+	res.warn("hop_limit", r.hopLimitWarnings(&res.Metrics.Traffic)...)
 	if res.Metrics.Radio == nil {
-		return all
+		return
 	}
 	use := r.world.Metrics().ChannelUse()
-	return slices.Concat(all, r.dutyCycleWarnings(&res.Metrics, use), r.lockstepWarnings(res.Metrics.Radio, use))
+	res.warn("duty_cycle", r.dutyCycleWarnings(&res.Metrics, use)...)
+	res.warn("lockstep", r.lockstepWarnings(res.Metrics.Radio, use)...)
+}
+
+// deliveryWarnings warns if many messages were not delivered, and no expectation is about that.
+func (r *execution) deliveryWarnings(t *trace.TrafficSummary) []string {
+	due := t.Due - t.Undecided
+	missed := float64(due-t.Delivered) / float64(max(due, 1))
+	if missed <= maxUndelivered || validate.ChecksDelivery(r.Scenario) {
+		return nil
+	}
+	return []string{percent(missed) + " of the messages were not delivered, and no expectation checks that; add one on traffic.availability"}
 }
 
 // hopLimitWarnings warns if the hop limit cost deliveries.
@@ -69,6 +88,9 @@ func (r *execution) lockstepWarnings(radio *trace.RadioSummary, use trace.Channe
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 3) + " %" }
 
 // warn adds warnings that follow from the run itself.
-func (r *Result) warn(warnings ...string) {
+func (r *Result) warn(kind string, warnings ...string) {
 	r.Warnings, r.MeasuredWarnings = append(r.Warnings, warnings...), append(r.MeasuredWarnings, warnings...)
+	for _, text := range warnings {
+		r.KeyedWarnings = append(r.KeyedWarnings, Warning{kind, text})
+	}
 }

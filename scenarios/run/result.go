@@ -43,6 +43,8 @@ type Result struct {
 	Failures []expect.Failure `json:"-"`                 // in the order in which they were found
 
 	MeasuredWarnings []string         `json:"-"` // those of Warnings that follow from the run's measurements
+	KeyedWarnings    []Warning        `json:"-"` // MeasuredWarnings with their kinds
+	AdversaryTrustNS int64            `json:"-"` // when an honest node's trust in an adversary last changed
 	Formulas         []expect.Reading `json:"-"` // as in Options.Formulas
 
 	HostFailure *Crash `json:"-"` // the failure of a host program, which ended the run and violated HostInvariant

@@ -304,6 +304,7 @@ func (r *execution) fill(res *Result) {
 		radio.By = w.Metrics().RadioDetails()
 	}
 	res.Faults, res.Adversaries = r.faultResults(), r.adversaryResults()
+	res.AdversaryTrustNS = int64(w.Metrics().Peers().ChangedForAdversary())
 	res.Expectations = r.expects.Results()
 	res.Invariants = append(w.Invariants(), r.unchecked.results()...)
 	if slices.ContainsFunc(res.Faults, func(f FaultResult) bool { return !f.Vacuous }) {
@@ -316,7 +317,7 @@ func (r *execution) fill(res *Result) {
 		res.Warnings = append(res.Warnings, warning.String())
 	}
 	res.Warnings = append(res.Warnings, r.notes...)
-	res.warn(r.measuredWarnings(res)...)
+	r.addMeasuredWarnings(res)
 	res.Code = r.Code()
 	res.Program, res.answers, res.programs = r.programFailure(), r.answers, build.ProgramFiles(r.Scenario)
 	res.Metrics.Programs = r.reports()
@@ -324,6 +325,9 @@ func (r *execution) fill(res *Result) {
 	res.Failures, res.failFast = r.failures, r.Options.FailFast
 	r.fillHosts(res)
 	res.setVerdict()
+	if res.OK {
+		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)
+	}
 }
 
 // inputsLost reports whether a fault has discarded or delayed an input of a node.

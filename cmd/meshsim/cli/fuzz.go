@@ -280,6 +280,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 		a.reportFaults(p, c, r)
 	}
 	if !a.quiet {
+		p.warningsOfRuns(r.Warnings)
 		campaignview.Scope(&p.Printer, r)
 	}
 	return p.Err

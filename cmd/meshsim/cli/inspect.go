@@ -129,5 +129,5 @@ func (p *printer) totals(m *scenarios.Snapshot) {
 	p.sessions(&m.Metrics.Sessions)
 	p.stores(m.Metrics.Store)
 	p.radio(m.Metrics.Radio)
-	p.peers(&m.Metrics)
+	p.peers(&scenarios.Result{Metrics: m.Metrics})
 }

@@ -153,3 +153,10 @@ func TestFuzzNamesUntestedKinds(t *testing.T) {
 	faults := document(t, got.stdout)["faults"].(map[string]any)
 	assert.Equal(t, []any{[]any{}, []any{"loss"}}, []any{faults["not_injected"], faults["no_effect"]})
 }
+
+func TestComparedPassRatesInJSON(t *testing.T) {
+	scenario(t, "s.toml", longDetour+`expect = [{ at_end = "traffic.delivery_ratio > 0.9" }]`)
+	o := meshsim("sweep", "s.toml", "--compare", "routing.max_hops=20,8", "--seeds", "1..3", "--json")
+	all := document(t, o.stdout)["differences"].([]any)
+	assert.Subset(t, all[len(all)-1], map[string]any{"metric": "passed", "change": -1., "pairs": 3.})
+}

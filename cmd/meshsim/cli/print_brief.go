@@ -19,7 +19,7 @@ var metricSubjects = []struct {
 	names string
 	print func(*printer, *scenarios.Result)
 }{
-	{"trust", func(p *printer, r *scenarios.Result) { p.trustSummary(&r.Metrics.Trust) }},
+	{"trust", (*printer).trustSummary},
 	{"claim claims", func(p *printer, r *scenarios.Result) { p.claims(&r.Metrics.Claims) }},
 	{"memory", func(p *printer, r *scenarios.Result) { p.sharedMemory(&r.Metrics) }},
 	{"handshake handshakes", func(p *printer, r *scenarios.Result) { p.handshakes(&r.Metrics.Handshakes) }},

@@ -11,16 +11,18 @@ import (
 )
 
 // peers prints trust, claims, the shared memory and handshakes, if the run had any.
-func (p *printer) peers(m *trace.Summary) {
-	p.trustSummary(&m.Trust)
+func (p *printer) peers(r *run.Result) {
+	m := &r.Metrics
+	p.trustSummary(r)
 	p.claims(&m.Claims)
 	p.sharedMemory(m)
 	p.handshakes(&m.Handshakes)
 	p.evictions(&m.Trust)
 }
 
-func (p *printer) trustSummary(t *trace.TrustSummary) {
-	p.trustLevels(t)
+func (p *printer) trustSummary(r *run.Result) {
+	t := &r.Metrics.Trust
+	p.trustLevels(t, r.AdversaryTrustNS)
 	p.liars(t)
 	p.exposure(t)
 }
@@ -46,8 +48,9 @@ func (p *printer) evictions(t *trace.TrustSummary) {
 		unlessZero("%s unverified statements", v.Polls), unlessZero("%s unanswered claims", v.Claims)))
 }
 
-// trustLevels prints whether trust between honest nodes converged, and to which levels.
-func (p *printer) trustLevels(t *trace.TrustSummary) {
+// trustLevels prints whether trust between honest nodes converged, and to which levels. adversaryNS
+// is the time of the last change of trust in an adversary.
+func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 	if t.Transitions == 0 {
 		return
 	}
@@ -56,6 +59,9 @@ func (p *printer) trustLevels(t *trace.TrustSummary) {
 		state = "unchanged between honest nodes"
 	} else if t.Converged {
 		state = fmt.Sprintf("converged at %v", console.Short(t.ConvergedAtNS))
+		if adversaryNS > t.ConvergedAtNS {
+			state += fmt.Sprintf(" between honest nodes (trust in adversaries changed until %v)", console.Short(adversaryNS))
+		}
 	}
 	l := &t.Levels
 	levels := joinParts(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))

@@ -21,7 +21,7 @@ import (
 // data are omitted.
 func (p *printer) summary(r *scenarios.Result, verbose bool) {
 	m := &r.Metrics
-	subjects := []func(*trace.Summary){p.applicationTraffic, p.peers}
+	subjects := []func(*trace.Summary){p.applicationTraffic, func(*trace.Summary) { p.peers(r) }}
 	if isAboutPeers(r) {
 		slices.Reverse(subjects)
 	}

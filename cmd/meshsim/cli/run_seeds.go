@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
@@ -182,7 +181,7 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		if text := found.Points[0].Verdicts().Describe(); text != "" {
 			p.Line("  %s", text)
 		}
-		printFirstWarnings(p, q.results)
+		p.warningsOfRuns(warningsOf(q.results))
 		p.Lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
 	}
 	switch {
@@ -195,12 +194,16 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	return p.Err
 }
 
-// printFirstWarnings prints the measured warnings of the first run that has any.
-func printFirstWarnings(p *printer, results []*scenarios.Result) {
-	warned := slices.DeleteFunc(slices.Clone(results), func(r *scenarios.Result) bool { return len(r.MeasuredWarnings) == 0 })
-	if len(warned) == 0 {
-		return
+func warningsOf(results []*scenarios.Result) (all tally.Warnings) {
+	for _, r := range results {
+		all.Add(r.Seed, "", r.KeyedWarnings)
 	}
-	p.Line("  %d of %d runs have warnings; with seed %d:", len(warned), len(results), warned[0].Seed)
-	p.measuredWarnings(warned[0])
+	return all
+}
+
+// warningsOfRuns prints each kind of measured warning once.
+func (p *printer) warningsOfRuns(all tally.Warnings) {
+	for _, w := range all {
+		p.Row("warning", "%s", w.String())
+	}
 }

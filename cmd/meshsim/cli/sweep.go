@@ -315,6 +315,7 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 	}
 	if !a.quiet {
 		printVacuousPoints(p, r)
+		p.warningsOfRuns(d.Warnings)
 		p.Line("  when all shards are done: meshsim sweep merge DIR… --out DIR%s", flags)
 	}
 	return p.Err
@@ -330,7 +331,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	differences := r.Compare(compared)
 	if a.json {
 		d := a.sweepDocument(r, folder)
-		for _, x := range differences {
+		for _, x := range slices.Concat(differences, r.ComparePassRates(compared)) { // last, since programs index the others
 			d.Differences = append(d.Differences, newSweptDifference(&x))
 		}
 		return a.printJSON(d)
@@ -347,6 +348,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	if !a.quiet {
 		printVacuousPoints(p, r)
 		p.Lines("", r.Text(differences, a.verbose))
+		p.warningsOfRuns(r.Warnings())
 	}
 	if n := len(r.Plan.Skipped); n > 0 && a.quiet {
 		p.Line("  skipped %s", console.Plural(int64(n), "invalid point"))

@@ -23,6 +23,7 @@ type sweepDocument struct {
 	Sort        *sweep.Sorting    `json:"sort,omitempty"` // the order of Points
 	Skipped     []sweep.Skipped   `json:"skipped,omitempty"`
 	Differences []sweptDifference `json:"differences,omitempty"`
+	Warnings    tally.Warnings    `json:"warnings,omitempty"`
 }
 
 type sweptPoint struct {
@@ -37,6 +38,7 @@ type sweptPoint struct {
 func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 	d := &sweepDocument{Folder: folder, Release: r.Release(), Missing: r.Missing, Interrupted: r.Interrupted, Sort: r.Plan.Sorting, Skipped: r.Plan.Skipped}
 	d.Runs, d.Failed = r.Count()
+	d.Warnings = r.Warnings()
 	d.OK = a.status == exitPassed
 	headline := r.Headline()
 	for _, i := range r.Order() {

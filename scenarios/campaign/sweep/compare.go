@@ -53,6 +53,15 @@ func (r *Results) Compare(key string) []Difference {
 	return r.compare(key, r.Plan.allMetrics())
 }
 
+// ComparePassRates is Compare for the fraction of runs that passed, under the name "passed". It
+// returns nil if all runs passed.
+func (r *Results) ComparePassRates(key string) []Difference {
+	if _, failed := r.Count(); failed == 0 {
+		return nil
+	}
+	return r.compare(key, []metric{passRate})
+}
+
 func (r *Results) compare(key string, metrics []metric) []Difference {
 	k := slices.Index(r.Plan.Keys, key)
 	var all []Difference

@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 )
 
@@ -29,12 +30,13 @@ type Run struct {
 	Digest  string
 	Values  []expect.Value // in the order of the plan's metrics
 
-	bounded []string // the metrics whose values unfinished work may still change
-	gap     tally.Gap
+	bounded  []string // the metrics whose values unfinished work may still change
+	gap      tally.Gap
+	warnings []run.Warning
 }
 
 func (p *Plan) newRun(r *scenarios.Result) *Run {
-	run := &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r)}
+	run := &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r), r.KeyedWarnings}
 	for i, reading := range r.Formulas {
 		column := len(run.Values) - len(r.Formulas) + i
 		if run.Values[column] = reading.Value; reading.Censored {
@@ -58,24 +60,26 @@ type journalHead struct {
 
 type journalLine struct {
 	journalHead
-	Point   string    `json:"point"`
-	Seed    sim.Seed  `json:"seed"`
-	Verdict string    `json:"verdict"`
-	Digest  string    `json:"digest"`
-	Values  []any     `json:"values"`
-	Bounded []string  `json:"bounded"`
-	Gap     tally.Gap `json:"gap"`
+	Point    string        `json:"point"`
+	Seed     sim.Seed      `json:"seed"`
+	Verdict  string        `json:"verdict"`
+	Digest   string        `json:"digest"`
+	Values   []any         `json:"values"`
+	Bounded  []string      `json:"bounded"`
+	Gap      tally.Gap     `json:"gap"`
+	Warnings []run.Warning `json:"warnings"`
 }
 
 // runLine is a journalLine as it is written.
 type runLine struct {
-	Point   string         `json:"point"`
-	Seed    sim.Seed       `json:"seed"`
-	Verdict string         `json:"verdict"`
-	Digest  string         `json:"digest"`
-	Values  []expect.Value `json:"values"`
-	Bounded []string       `json:"bounded,omitempty"`
-	Gap     tally.Gap      `json:"gap,omitzero"`
+	Point    string         `json:"point"`
+	Seed     sim.Seed       `json:"seed"`
+	Verdict  string         `json:"verdict"`
+	Digest   string         `json:"digest"`
+	Values   []expect.Value `json:"values"`
+	Bounded  []string       `json:"bounded,omitempty"`
+	Gap      tally.Gap      `json:"gap,omitzero"`
+	Warnings []run.Warning  `json:"warnings,omitempty"`
 }
 
 // readJournal returns the runs in a folder that the plan's release made and that have all its
@@ -110,7 +114,7 @@ func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runK
 			foreign[runKey{line.Point, line.Seed}] = true
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
-				runs[runKey{line.Point, line.Seed}] = &Run{line.Verdict, line.Digest, values, line.Bounded, line.Gap}
+				runs[runKey{line.Point, line.Seed}] = &Run{line.Verdict, line.Digest, values, line.Bounded, line.Gap, line.Warnings}
 			}
 		}
 		if err == io.EOF {
@@ -191,7 +195,7 @@ func (j *journal) add(key runKey, r *Run) error {
 	for i, column := range j.columns {
 		values[i] = r.Values[column]
 	}
-	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap})
+	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap, r.warnings})
 }
 
 // write writes a line at once, so that lines of several processes don't mix.

@@ -119,8 +119,8 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 // mainChanges is changesTable with the change in the pass rate first, unless all runs passed.
 // Compare omits that change, because programs index its result by Metrics.
 func (r *Results) mainChanges(differences []Difference, metrics []string) table {
-	if _, failed := r.Count(); failed > 0 && len(differences) > 0 {
-		differences = slices.Concat(r.compare(differences[0].Key, []metric{passRate}), differences)
+	if len(differences) > 0 {
+		differences = slices.Concat(r.ComparePassRates(differences[0].Key), differences)
 		metrics = slices.Concat([]string{passRate.name}, metrics)
 	}
 	return changesTable(differences, metrics)

@@ -1,0 +1,53 @@
+package tally
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/internal/output/human"
+	"meshsim/scenarios/run"
+)
+
+// Warning counts the runs that have one kind of measured warning. Its text is from the lowest seed.
+type Warning struct {
+	run.Warning
+	Runs int    `json:"runs"`
+	Seed uint64 `json:"seed"`
+	At   string `json:"at,omitempty"` // in a sweep, the settings of that run
+}
+
+// Warnings has one entry per kind, sorted by kind. It does not depend on the order of seeds.
+type Warnings []Warning
+
+// Add counts the warnings of a run.
+func (all *Warnings) Add(seed uint64, at string, warnings []run.Warning) {
+	for _, w := range warnings {
+		all.Merge(Warning{w, 1, seed, at})
+	}
+}
+
+// Merge adds the counts of other runs.
+func (all *Warnings) Merge(others ...Warning) {
+	for _, other := range others {
+		i, found := slices.BinarySearchFunc(*all, other.Kind, func(w Warning, kind string) int { return strings.Compare(w.Kind, kind) })
+		if !found {
+			*all = slices.Insert(*all, i, other)
+			continue
+		}
+		w := &(*all)[i]
+		runs := w.Runs + other.Runs
+		if other.Seed < w.Seed {
+			*w = other
+		}
+		w.Runs = runs
+	}
+}
+
+func (w Warning) String() string {
+	where := fmt.Sprintf("seed %d", w.Seed)
+	if w.At != "" {
+		where += " with " + w.At
+	}
+	return fmt.Sprintf("in %s, first at %s: %s", human.Plural(int64(w.Runs), "run", "runs"), where, w.Text)
+}
