@@ -23,7 +23,7 @@ expect = [{ at_end = "trust.converged" }]
 			assert.Equal(t, verdict, document(t, o.stdout)["verdict"], "%s %s", fault, duration)
 		}
 	}
-	o := meshsim("run", "s.toml", "--set", `fault=[{kind="isolate",nodes="*",at="2s"}]`)
+	o := meshsim("run", "s.toml", "--set", "duration=200s", "--set", `fault=[{kind="isolate",nodes="*",at="2s"}]`)
 	assert.Regexp(t, `a statement of n0 has not reached n\d`, o.stdout)
 }
 
