@@ -52,8 +52,14 @@ traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, ""}, // it
 		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 2\n"+c.text), "x.toml")
 		require.NoError(t, err)
 		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
-		got := res.MeasuredWarnings
+		var got []string
+		for _, w := range res.KeyedWarnings {
+			if w.Kind != "undelivered" { // a consequence of the problems tested here
+				got = append(got, w.Text)
+			}
+		}
 		assert.Subset(t, res.Warnings, got)
+		assert.Subset(t, res.MeasuredWarnings, got)
 		if c.want == "" {
 			assert.Empty(t, got, c.text)
 		} else if assert.Len(t, got, 1, c.text) {
