@@ -87,6 +87,8 @@ func (o *Observers) hop(e *Event, t Transmission) bool {
 	}
 	if r.measured {
 		o.Metrics.entries[r.entry].noteHop(len(e.Path), t.Arrive.Sub(t.Start))
+	} else if opensSession(e) {
+		o.Metrics.opening.noteHop(len(e.Path), t.Arrive.Sub(t.Start))
 	}
 	o.Metrics.addTransmission(e, t.Header)
 	o.Conservation.Evaluations += 2 // the copies that the counts are about are the same

@@ -66,6 +66,10 @@ func (o *Observers) Emit(e *Event) {
 
 // onOther handles an event that is not about an envelope.
 func (o *Observers) onOther(e *Event) {
+	if e.Kind == MessageUnsent {
+		o.Metrics.onUnsent(e)
+		return
+	}
 	if e.EndsTransfer() {
 		o.onTransferEnd(e)
 	} else {

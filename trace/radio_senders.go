@@ -28,7 +28,7 @@ func (r *Radios) noteSubmission(e *Event) {
 		r.submissions = append(r.submissions, submission{})
 	}
 	if place >= 0 {
-		r.submissions[place] = submission{e.ID, e.Seq, e.T, isApplication(e), isApplication(e) && r.metrics.within(e.T), e.IsFloodAck()}
+		r.submissions[place] = submission{e.ID, e.Seq, e.T, isApplication(e), isApplication(e) && r.metrics.within(r.metrics.latestDue), e.IsFloodAck()}
 	}
 }
 

@@ -122,7 +122,7 @@ func (s *Stores) message(e *Event) *storedMessage {
 			s.forgetFinished(e.T)
 		}
 		m = &storedMessage{size: e.Size, origin: e.Origin, broadcast: e.Destination == sim.Everyone, sent: e.T}
-		m.measured = e.Kind == EnvelopeSent && isApplication(e) && s.metrics.within(e.T)
+		m.measured = e.Kind == EnvelopeSent && isApplication(e) && s.metrics.within(s.metrics.latestDue)
 		m.multiplied = e.Kind != EnvelopeSent // only an adversary revives a message
 		s.messages[e.ID], s.ids = m, append(s.ids, e.ID)
 	}

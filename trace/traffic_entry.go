@@ -3,6 +3,8 @@ package trace
 import (
 	"strconv"
 	"time"
+
+	"meshsim/clock"
 )
 
 // TrafficEntry is a traffic entry whose messages count.
@@ -24,17 +26,22 @@ type entry struct {
 	class int32 // 1 + index in Metrics.names; 0: it has none
 	asked requestList
 
-	// The product of these two bounds the delay of a message that never waits.
-	longestPath int           // links
-	longestHop  time.Duration // from the start of a transmission to its arrival
+	pathDelay
+	lastOpening clock.Time // when a message last had to wait for its session to open; −1 if none did
 
 	inSessions ageList // the open messages that sessions hold
 	held       bool    // a fault held one of its messages at the end of the run
 }
 
+// pathDelay has two maxima whose product bounds the delay of an envelope that never waits.
+type pathDelay struct {
+	longestPath int           // links
+	longestHop  time.Duration // from the start of a transmission to its arrival
+}
+
 // noteHop records a transmission that no fault delayed, and that completes a path of so
 // many links.
-func (e *entry) noteHop(links int, took time.Duration) {
+func (e *pathDelay) noteHop(links int, took time.Duration) {
 	if links > e.longestPath {
 		e.longestPath = links
 	}
@@ -108,7 +115,7 @@ func (m *Metrics) addEntry(e TrafficEntry) int32 {
 	at := int32(len(m.entries))
 	m.entries = append(m.entries, entry{
 		tally:        tally{latency: new(Histogram), roundTrip: new(Histogram), inTime: make([]int64, len(m.limits))},
-		TrafficEntry: e, asked: requestList{oldest: -1, cursor: -1, due: -1},
+		TrafficEntry: e, lastOpening: -1, asked: requestList{oldest: -1, cursor: -1, due: -1},
 	})
 	return at
 }

@@ -36,12 +36,23 @@ func (w *WaitingSummary) count(at Place) *int64 {
 	return [...]*int64{&w.Links, &w.Queues, &w.Nodes, &w.Sessions, &w.Queues, &w.Nodes, &w.Nodes}[at]
 }
 
-// unloadedDelay returns how long a message of the entry can take if it never waits.
-func (e *entry) unloadedDelay() time.Duration {
-	if e.longestHop > math.MaxInt64/2/time.Duration(e.longestPath+1) {
-		return math.MaxInt64 / 2 // leaves room for a round trip
+// unloadedDelay returns how long an envelope can take if it never waits.
+func (e *pathDelay) unloadedDelay() time.Duration {
+	if e.longestHop > math.MaxInt64/4/time.Duration(e.longestPath+1) {
+		return math.MaxInt64 / 4 // leaves room for two round trips
 	}
 	return time.Duration(e.longestPath) * e.longestHop
+}
+
+// unloadedTime returns how long an entry's messages need for a number of one-way trips. It includes
+// the round trip that opens a session while a message that waited for one may be under way.
+func (m *Metrics) unloadedTime(en *entry, trips time.Duration) time.Duration {
+	direct := trips * en.unloadedDelay()
+	withOpening := direct + 2*m.opening.unloadedDelay()
+	if en.lastOpening >= 0 && m.now.Sub(en.lastOpening) <= withOpening {
+		return withOpening
+	}
+	return direct
 }
 
 // graceTimes returns the age up to which open work is undecided however much there is of it,
@@ -78,9 +89,9 @@ func (m *Metrics) cutoff(open *ageList, unloaded time.Duration, finished *Histog
 // A window is too short for the rule of 1 %. Instead, it always judges its older half.
 func (m *Metrics) messageCutoff(en *entry, w *window) clock.Time {
 	if w == nil {
-		return m.cutoff(&en.moving, en.unloadedDelay(), en.latency, en.expected)
+		return m.cutoff(&en.moving, m.unloadedTime(en, 1), en.latency, en.expected)
 	}
-	grace, slowest := m.graceTimes(en.unloadedDelay(), en.latency)
+	grace, slowest := m.graceTimes(m.unloadedTime(en, 1), en.latency)
 	if en.latency.count > 0 {
 		grace = max(grace, min(slowest, w.length/2))
 	}
@@ -92,7 +103,7 @@ func (m *Metrics) requestCutoff(en *entry) clock.Time {
 	if en.held {
 		return clock.Never
 	}
-	return m.cutoff(&en.asking, 2*en.unloadedDelay(), en.roundTrip, en.requests.Sent)
+	return m.cutoff(&en.asking, m.unloadedTime(en, 2), en.roundTrip, en.requests.Sent)
 }
 
 // notYetDue returns the overdue deliveries of a tally that were submitted at a time or later. With

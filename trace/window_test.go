@@ -162,7 +162,7 @@ func TestTrafficPartsAgainstModel(t *testing.T) {
 				hop := time.Duration(draw("hop", 6))
 				m.entries[of.entry].noteHop(2, hop)
 				model.unloaded[of.entry] = max(model.unloaded[of.entry], 2*hop)
-				m.submit(of, &Event{T: now}, int64(n))
+				m.submit(of, &Event{T: now}, now, int64(n))
 				m.open(of, now, int64(n))
 				for i := range n {
 					d := &modelDelivery{owner: of, first: i == 0, sent: now, state: "open"}

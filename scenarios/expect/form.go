@@ -19,6 +19,7 @@ type expectation struct {
 	cond, guard   *condition
 	perEvent      bool // reads envelope.*, so it is evaluated at envelope events
 	onlyDelivered bool // reads what only delivered envelopes have
+	readsType     bool // reads envelope.type
 	ofSegments    bool // names the envelopes of sessions
 
 	progress

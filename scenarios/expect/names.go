@@ -18,7 +18,7 @@ type NameDoc struct {
 
 // nameDocs describes each field of envelope and each call.
 var nameDocs = map[string]string{
-	"envelope.type":        "the envelope's message type",
+	"envelope.type":        "the envelope's message type. A segment of a session is checked both as `RTT_DATA` and with the type of its message",
 	"envelope.origin":      "the node that sent the envelope",
 	"envelope.destination": "the destination node; `'*'` for a broadcast",
 	"envelope.hops":        "number of hops so far",

@@ -52,7 +52,8 @@ type deliveries struct {
 	metrics *trace.Metrics
 	summary trace.ClassSummary // the run's own numbers for the same part of the traffic
 
-	all                      []*message // of the whole run, selected or not
+	all                      []*message    // of the whole run, selected or not
+	unsent                   []trace.Event // likewise, the message_unsent events
 	sent                     []*message
 	arrived                  []arrival
 	lost, overdue, undecided []missing
@@ -87,8 +88,15 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		},
 		OnEvent: noteLoss,
 	})
+	observe := func(e *trace.Event) {
+		d.observe(e)
+		tracker.Emit(e)
+		if e.Kind == trace.MessageUnsent {
+			d.unsent = append(d.unsent, e.Clone())
+		}
+	}
 	var part *trace.TrafficPart
-	if err := q.watch(at, func(m *trace.Metrics) { d.metrics, part = m, m.Follow(r.Of) }, func(e *trace.Event) { d.observe(e); tracker.Emit(e) }); err != nil {
+	if err := q.watch(at, func(m *trace.Metrics) { d.metrics, part = m, m.Follow(r.Of) }, observe); err != nil {
 		return nil, err
 	}
 	part.Fill(&d.summary, true)

@@ -20,6 +20,7 @@ var metricExplainers = []struct {
 	explain metricExplainer
 }{
 	{"traffic.sent", ofTraffic((*failureExplainer).submitted)},
+	{"traffic.availability traffic.unsent traffic.due", (*failureExplainer).availability},
 	{"traffic.expected", ofTraffic((*failureExplainer).expected)},
 	{"traffic.delivered traffic.latency_ns.count", ofTraffic((*failureExplainer).delivered)},
 	{"traffic.lost traffic.loss traffic.lost_by", ofTraffic((*failureExplainer).lost)},

@@ -147,6 +147,9 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 
 // Emit implements trace.Sink.
 func (s *tracedState) Emit(e *trace.Event) {
+	if e.Kind == trace.MessageUnsent && s.complete && e.T <= s.until && namesItsNodes(e) {
+		s.observers.Emit(e)
+	}
 	if s.last = e.T; e.Seq == 0 || e.T > s.until {
 		return
 	}

@@ -113,7 +113,7 @@ func TestPauseDefersCopiesAndSubmissions(t *testing.T) {
 		}
 	}
 	ms := msec(1)
-	assert.Equal(t, []clock.Time{ms, 25 * ms, 15 * ms, 5 * ms, ms, ms, ms, ms, ms, ms}, latencies)
+	assert.Equal(t, []clock.Time{ms, 25 * ms, 15 * ms, 5 * ms, ms, ms, 26 * ms, 16 * ms, 6 * ms, ms}, latencies)
 	assert.Equal(t, []clock.Time{5 * ms, 15 * ms, 25 * ms, 35 * ms, 45 * ms, 55 * ms, 90 * ms, 90 * ms, 90 * ms, 95 * ms}, dates)
 	assert.EqualValues(t, 3, w.Effect("f0").Envelopes)
 	assert.EqualValues(t, 3, w.Effect("f1").Envelopes)

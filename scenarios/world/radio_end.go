@@ -72,11 +72,13 @@ func (w *World) lossAt(f *frame, i int) loss {
 	if h.cut.reason != trace.NoReason {
 		return h.cut
 	}
-	switch outcome, other := w.air.medium.Outcome(&f.Receptions[i]); outcome {
-	case radio.HalfDuplex:
-		return loss{trace.HalfDuplex, other}
-	case radio.Collision:
-		return loss{trace.Collision, other}
+	if f.ack || w.nodes[h.link.to].up { // a node that is down would miss the packet on a clear channel too
+		switch outcome, other := w.air.medium.Outcome(&f.Receptions[i]); outcome {
+		case radio.HalfDuplex:
+			return loss{trace.HalfDuplex, other}
+		case radio.Collision:
+			return loss{trace.Collision, other}
+		}
 	}
 	w.exposeChanges(h.link.Changes())
 	if fate := h.link.Impair(f.of.key, uint32(f.of.try), f.ack); fate != netmodel.Arrives {

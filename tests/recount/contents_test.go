@@ -1,6 +1,8 @@
 package recount
 
 import (
+	"maps"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -8,6 +10,7 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/trace"
 )
 
 // content is what an envelope contains, and events omit.
@@ -26,9 +29,20 @@ func overhear(t *testing.T, s *scenarios.Scenario) map[string]content {
 		}
 		contents[e.ID.String()] = c
 	}
-	_, err := s.Run(scenarios.Options{NoDigest: true, OnSent: hear, OnOffered: hear})
+	_, err := s.Run(scenarios.Options{NoDigest: true, OnSent: hear, OnOffered: hear, Sinks: []trace.Sink{unsentContents(contents)}})
 	require.NoError(t, err)
 	return contents
+}
+
+// unsentContents is a sink that adds the messages which never become an envelope.
+type unsentContents map[string]content
+
+func (unsentContents) ReadsAnnotations() {}
+
+func (c unsentContents) Emit(e *trace.Event) {
+	if e.Kind == trace.MessageUnsent {
+		c[e.ID.String()] = content{file: e.Flow.File}
+	}
 }
 
 // fileRow replaces the flow of an event if that is the number of a row.
@@ -38,7 +52,7 @@ type fileRow struct {
 }
 
 func (r *run) addFiles(contents map[string]content) {
-	for _, e := range r.events {
+	for _, e := range slices.AppendSeq(slices.Clone(r.events), maps.Values(r.firstUnsent)) {
 		if row, is := e.Flow.(float64); is {
 			e.Flow = fileRow{contents[e.ID].file, row}
 		}

@@ -2,6 +2,7 @@ package recount
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -15,7 +16,8 @@ type entry struct {
 	schema.Traffic
 	deliveries           []*delivery
 	requests             []*request
-	longestPath, longest int64 // in links; the longest transmission
+	lastOpening          *event // the latest offer to a session that was not open
+	longestPath, longest int64  // in links; the longest transmission
 }
 
 func (t *entry) asks() bool {
@@ -58,7 +60,10 @@ type requestKey struct {
 type ledger struct {
 	*state
 	entries    []*entry
-	messages   []*message // the measured ones
+	messages   []*message        // the measured ones
+	unsent     map[string]*event // the first message_unsent of each message that has not been sent
+	open       map[pair]bool     // sessions
+	opening    entry             // only its longest path and transmission, of RTT_OPEN and RTT_ACK
 	duplicates []*event
 	byID       map[string]*message
 	requests   map[requestKey]*request
@@ -77,6 +82,7 @@ func sessionLoss(reason string) string {
 
 func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 	l := &ledger{state: r.newState(), byID: map[string]*message{}, requests: map[requestKey]*request{}}
+	l.unsent, l.open = maps.Clone(r.firstUnsent), map[pair]bool{}
 	for _, t := range r.Traffic {
 		l.entries = append(l.entries, &entry{Traffic: t})
 	}
@@ -86,12 +92,15 @@ func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 		switch {
 		case e.Kind == "node_down":
 			l.endSessions(e.Node)
+		case e.is("session_open", "session_close"):
+			l.open[e.pair()] = e.Kind == "session_open"
+		case e.undisturbed() && (e.Type == "RTT_OPEN" || e.Type == "RTT_ACK"):
+			r.noteTransmission(&l.opening, e)
 		case e.Flow == nil:
 		case e.Kind == "session_offer", e.Kind == "envelope_sent" && e.Type != "RTT_DATA":
 			l.submit(e)
-		case e.Kind == "envelope_transmitted" && len(e.Because) == 0 && e.Arrive != math.MaxInt64 && l.measured(envelopes[e.ID].sent):
-			t := l.entryOf(e)
-			t.longestPath, t.longest = max(t.longestPath, e.Hops), max(t.longest, e.Arrive-e.Start+r.idleAccess(r.bySeq[e.Cause]))
+		case e.undisturbed() && l.measured(envelopes[e.ID].sent):
+			r.noteTransmission(l.entryOf(e), e)
 		case e.Reason == "duplicate" && (e.Destination == e.Node || e.Destination == "*") && l.measured(envelopes[e.ID].sent):
 			l.duplicates = append(l.duplicates, e)
 		case m == nil:
@@ -118,8 +127,20 @@ func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 	return l
 }
 
+// undisturbed reports whether the event is a transmission that no fault delays.
+func (e *event) undisturbed() bool {
+	return e.Kind == "envelope_transmitted" && len(e.Because) == 0 && e.Arrive != math.MaxInt64
+}
+
+func (r *run) noteTransmission(t *entry, e *event) {
+	t.longestPath, t.longest = max(t.longestPath, e.Hops), max(t.longest, e.Arrive-e.Start+r.idleAccess(r.bySeq[e.Cause]))
+}
+
+// dueTime returns when the message of an envelope_sent or session_offer was due.
+func (r *run) dueTime(sent *event) int64 { return cmp.Or(r.firstUnsent[sent.ID], sent).T }
+
 func (r *run) measured(sent *event) bool {
-	return r.warmup <= sent.T && sent.T <= r.end-int64(r.Measure.Drain)
+	return r.warmup <= r.dueTime(sent) && r.dueTime(sent) <= r.end-int64(r.Measure.Drain)
 }
 
 func (l *ledger) entryOf(e *event) *entry {
@@ -137,7 +158,12 @@ func (m *message) dueAt(node string) *delivery {
 }
 
 func (l *ledger) submit(e *event) {
-	m := &message{event: e, entry: l.entryOf(e), due: map[string]*delivery{}}
+	m := &message{event: new(*e), entry: l.entryOf(e), due: map[string]*delivery{}}
+	m.T = l.dueTime(e)
+	delete(l.unsent, e.ID)
+	if e.Kind == "session_offer" && !l.open[e.pair()] && l.measured(e) {
+		m.entry.lastOpening = e
+	}
 	l.byID[e.ID] = m
 	for _, n := range l.nodes {
 		if n == e.Peer || e.Peer == "*" && n != e.Node && l.up[n] {
@@ -162,6 +188,7 @@ func (l *ledger) submit(e *event) {
 
 // endSessions loses the messages that the sessions of a node hold.
 func (l *ledger) endSessions(node string) {
+	maps.DeleteFunc(l.open, func(p pair, _ bool) bool { return p[0] == node })
 	for _, m := range l.byID {
 		if d := m.due[m.Peer]; m.Kind == "session_offer" && m.Node == node && d.arrival == nil && d.lostBy == "" {
 			d.lostBy = "node_down"

@@ -65,6 +65,7 @@ type run struct {
 	events           []*event
 	bySeq            map[int64]*event
 	misses           map[string][]*event // the delivery_missed events of each message, which are not in events
+	firstUnsent      map[string]*event   // likewise, its first message_unsent
 	ambiguous        string              // why the trace does not tell where a message is at the end
 	waits            []*radioWait        // see radioWaits
 	warmup, end      int64
@@ -91,6 +92,12 @@ func record(t *testing.T, s *scenarios.Scenario) *run {
 				r.misses[e.ID] = append(r.misses[e.ID], e)
 				continue
 			}
+			if e.Kind == "message_unsent" {
+				if r.firstUnsent[e.ID] == nil {
+					r.firstUnsent[e.ID] = e
+				}
+				continue
+			}
 			r.events, r.bySeq[e.Seq] = append(r.events, e), e
 			if e.Kind == "transmission_rescheduled" {
 				r.bySeq[e.Cause].rescheduled = e
@@ -109,6 +116,7 @@ func settings(t *testing.T, s *scenarios.Scenario) *run {
 	r := &run{
 		Scenario: resolved.WithDefaults(), mesh: mesh, nodes: mesh.IDs(), adversaries: s.Misconducts(mesh),
 		dishonest: map[string]bool{}, bySeq: map[int64]*event{}, misses: map[string][]*event{}, warmup: int64(s.Measure.Warmup), end: int64(s.Duration),
+		firstUnsent: map[string]*event{},
 	}
 	for _, a := range r.adversaries {
 		for _, n := range a.Nodes {

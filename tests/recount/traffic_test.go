@@ -11,7 +11,7 @@ import (
 func (r *run) traffic(m metrics, envelopes map[string]*envelope) {
 	l := r.followMessages(envelopes)
 	for _, t := range l.entries {
-		r.findUndecided(t)
+		r.findUndecided(t, 2*l.opening.longestPath*l.opening.longest)
 	}
 	anyone := func(...string) bool { return true }
 	l.part(m, "traffic", func(*entry) bool { return true }, anyone)
@@ -103,7 +103,14 @@ func (r *run) excused(unloaded int64, finished, ages []int64, total int) int64 {
 	return grace
 }
 
-func (r *run) findUndecided(t *entry) {
+func (r *run) findUndecided(t *entry, opening int64) {
+	unloaded := func(trips int64) int64 {
+		delay := trips * t.longestPath * t.longest
+		if t.lastOpening != nil && r.end-t.lastOpening.T <= delay+opening {
+			return delay + opening
+		}
+		return delay
+	}
 	var finished, ages []int64
 	stuck := false
 	for _, d := range t.deliveries {
@@ -114,7 +121,7 @@ func (r *run) findUndecided(t *entry) {
 		}
 		stuck = stuck || d.stuck
 	}
-	limit := r.excused(t.longestPath*t.longest, finished, ages, len(t.deliveries))
+	limit := r.excused(unloaded(1), finished, ages, len(t.deliveries))
 	for _, d := range t.deliveries {
 		d.undecided = d.waitsIn != "" && !d.stuck && r.end-d.T <= limit
 	}
@@ -127,7 +134,7 @@ func (r *run) findUndecided(t *entry) {
 			ages = append(ages, r.end-q.T)
 		}
 	}
-	limit = r.excused(2*t.longestPath*t.longest, finished, ages, len(t.requests))
+	limit = r.excused(unloaded(2), finished, ages, len(t.requests))
 	for _, q := range t.requests {
 		_, answered := q.roundTrip()
 		q.undecided = !answered && !q.lost() && !stuck && r.end-q.T <= limit
@@ -159,11 +166,26 @@ func (l *ledger) part(m metrics, prefix string, hasEntry func(*entry) bool, hasN
 	}
 	m[prefix+".sent"] = countIf(l.messages, func(s *message) bool { return hasEntry(s.entry) && hasNodes(s.Node, s.Peer) })
 	m[prefix+".duplicates"] = countIf(l.duplicates, func(e *event) bool { return hasEntry(l.entryOf(e)) && hasNodes(e.Origin, e.Node) })
-	l.countDeliveries(m, prefix, slices.DeleteFunc(deliveries, func(d *delivery) bool { return !hasNodes(d.Node, d.to) }))
+	unsent, due := 0, 0
+	receivers := func(e *event) int {
+		return countIf(l.nodes, func(n string) bool { return (n == e.Peer || e.Peer == "*" && n != e.Node) && hasNodes(e.Node, n) })
+	}
+	for _, e := range l.unsent {
+		if l.measured(e) && hasEntry(l.entryOf(e)) && hasNodes(e.Node, e.Peer) {
+			unsent, due = unsent+1, due+receivers(e)
+		}
+	}
+	for _, s := range l.messages {
+		if hasEntry(s.entry) {
+			due += receivers(s.event)
+		}
+	}
+	m[prefix+".unsent"] = unsent
+	l.countDeliveries(m, prefix, due, slices.DeleteFunc(deliveries, func(d *delivery) bool { return !hasNodes(d.Node, d.to) }))
 	l.countRequests(m, prefix+".requests", slices.DeleteFunc(requests, func(q *request) bool { return !hasNodes(q.Node, q.Peer) }))
 }
 
-func (l *ledger) countDeliveries(m metrics, prefix string, deliveries []*delivery) {
+func (l *ledger) countDeliveries(m metrics, prefix string, due int, deliveries []*delivery) {
 	n := map[string]int{"in_flight": 0, "undecided": 0, "lost": 0, "late": 0,
 		"waiting.links": 0, "waiting.queues": 0, "waiting.nodes": 0, "waiting.sessions": 0}
 	var latencies, overdue []int64
@@ -197,6 +219,7 @@ func (l *ledger) countDeliveries(m metrics, prefix string, deliveries []*deliver
 	delivered := len(latencies)
 	m.set(prefix, metrics{
 		"expected": len(deliveries), "delivered": delivered, "delivery_ratio": ratio(delivered, len(deliveries)-n["undecided"]),
+		"due": due, "availability": ratio(delivered, due-n["undecided"]),
 		"loss": ratio(n["lost"], delivered+n["lost"]), "last_delivery_ns": last, "hops.mean": ratio(hops, int64(delivered)), "hops.max": maxHops,
 	})
 	m.times(prefix+".latency_ns", latencies, overdue)

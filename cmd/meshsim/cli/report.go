@@ -264,7 +264,7 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 	for _, e := range result.Expectations {
 		r.Expectations = append(r.Expectations, report.Expectation{
 			Name: e.Name, Form: e.Form, Expr: e.Expr, Verdict: e.Verdict, Value: e.Value, At: time.Duration(e.AtNS),
-			MinDeliveryRatio: e.LowerBound("traffic.delivery_ratio"),
+			MinDeliveryRatio: max(e.LowerBound("traffic.delivery_ratio"), e.LowerBound("traffic.availability")),
 		})
 	}
 	concrete, err := s.past.Scenario.SelfContained() // in which chance has drawn the groups

@@ -68,7 +68,7 @@ func walkFields(v reflect.Value) string {
 
 // isFraction reports whether a metric is at most 1. The overhead ratio counts transfers per delivery.
 func isFraction(key string) bool {
-	return strings.HasSuffix(key, "_ratio") && key != "overhead_ratio" || key == "loss" || key == "fairness" || key == "completeness"
+	return strings.HasSuffix(key, "_ratio") && key != "overhead_ratio" || key == "availability" || key == "loss" || key == "fairness" || key == "completeness"
 }
 
 func deliveriesAddUp(c *trace.ClassSummary) string {
@@ -79,6 +79,7 @@ func deliveriesAddUp(c *trace.ClassSummary) string {
 	return cmp.Or(
 		mustEqual(".expected", c.Expected, "delivered + lost + in_flight", c.Delivered+c.Lost+c.InFlight),
 		mustEqual(".lost", c.Lost, "the sum of lost_by", causes),
+		atMost(".expected", c.Expected, "due", c.Due),
 		atMost(".undecided", c.Undecided, "in_flight", c.InFlight),
 		mustEqual(".requests.sent", c.Requests.Sent, "answered + unanswered + undecided", c.Requests.Answered+c.Requests.Unanswered+c.Requests.Undecided),
 	)

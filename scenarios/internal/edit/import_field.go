@@ -189,7 +189,7 @@ func planStores(s *schema.Scenario, m *topology.Mesh) bool {
 		for i := range flows {
 			flows[i].Size, flows[i].Count, flows[i].Phase = schema.Bytes(radioSize), 1, "random"
 		}
-		s.Expects = []schema.Expect{{Name: "half of the messages are delivered", AtEnd: "traffic.sent > 0 && traffic.delivery_ratio >= 0.5"}}
+		s.Expects = []schema.Expect{{Name: "half of the messages are delivered", AtEnd: "traffic.sent > 0 && traffic.availability >= 0.5"}}
 	}
 	return true
 }

@@ -71,7 +71,7 @@ func (i *importer) planRadio(s *schema.Scenario, c *radio.Config, sources, hops 
 	if sources < len(i.IDs) {
 		name = fmt.Sprintf("90 %% of the messages from %d of the %d nodes are delivered", sources, len(i.IDs))
 	}
-	s.Expects = []schema.Expect{{Name: name, AtEnd: "traffic.sent > 0 && traffic.delivery_ratio >= 0.9"}}
+	s.Expects = []schema.Expect{{Name: name, AtEnd: "traffic.sent > 0 && traffic.availability >= 0.9"}}
 }
 
 // planIslands makes all nodes of a disconnected field send and receive. Traffic within one group

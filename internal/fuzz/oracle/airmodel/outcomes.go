@@ -35,6 +35,8 @@ func (m *model) outcomeOf(f *frame, to sim.NodeID) outcome {
 		return outcome{reason: trace.Partition, rule: "U11", basis: cut.By.String}
 	case cut != nil && cut.From < f.Arrive:
 		return outcome{reason: trace.LinkIsDown, rule: "U11", basis: cut.By.String}
+	case !f.Ack && m.isDown(to, f.Arrive):
+		return m.impair(s, outcome{rule: "U11", basis: func() string { return "frames don't collide at a node that is down" }})
 	case !m.collisions:
 		return m.impair(s, outcome{rule: "U6", basis: func() string { return "radio.collisions = false" }})
 	}
