@@ -70,7 +70,7 @@ func sharesMember(k Kind, f *field) bool {
 			return fieldWhy
 		case fieldReceivers:
 			return fieldVoices
-		case fieldMissReason:
+		case fieldMissReason, fieldUnsentReason:
 			return fieldReason
 		}
 		return f
@@ -282,6 +282,7 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 			}
 		},
 	}
+	values[fieldUnsentReason] = values[fieldMissReason]
 	values[fieldFrameCopies], values[fieldFramePath] = values[fieldCopies], values[fieldPath]
 	for _, f := range kinds[e.Kind].fields {
 		if values[f] == nil {

@@ -72,6 +72,11 @@ func TestMetricsOfTraffic(t *testing.T) {
 			o.emit(tt.story...)
 			require.Empty(t, o.flaws)
 			got := o.Metrics.Summary().Traffic
+			tt.want.Due = tt.want.Sent
+			if tt.story[len(tt.story)-1].Destination == sim.Everyone {
+				tt.want.Due = 3 // all other nodes, whether up or not
+			}
+			tt.want.Availability = ratio(tt.want.Delivered, tt.want.Due-tt.want.Undecided)
 			assert.Equal(t, tt.want, got.ClassSummary)
 			assert.Empty(t, got.Classes)
 		})
@@ -106,9 +111,9 @@ func TestMetricsPerClass(t *testing.T) {
 	s := o.Metrics.Summary()
 	assert.Equal(t, int64(4), s.Traffic.Sent)
 	assert.Equal(t, map[string]ClassSummary{
-		"bulk": {Sent: 1, Expected: 1, InFlight: 1, LatencyNS: LatencySummary{Censored: 1, CensoredMean: 40, P50: 40, P95: 40, P99: 40, Max: 40}},
+		"bulk": {Sent: 1, Due: 1, Expected: 1, InFlight: 1, LatencyNS: LatencySummary{Censored: 1, CensoredMean: 40, P50: 40, P95: 40, P99: 40, Max: 40}},
 		"web": {
-			Sent: 2, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, InFlight: 1, LastDeliveryNS: 60, Hops: HopSummary{1, 1},
+			Sent: 2, Due: 2, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Availability: 0.5, InFlight: 1, LastDeliveryNS: 60, Hops: HopSummary{1, 1},
 			LatencyNS: LatencySummary{Count: 1, Sum: 9, Min: 9, Mean: 9, P50: 9, P95: 30, P99: 30, Max: 30, Censored: 1, CensoredMean: 30},
 		},
 	}, s.Traffic.Classes)

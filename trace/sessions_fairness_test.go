@@ -19,6 +19,7 @@ func TestFairness(t *testing.T) {
 		{nil, 0}, {[]int64{0, 0}, 0}, {[]int64{7}, 1}, {[]int64{5, 5, 5, 5}, 1}, {[]int64{9, 9, 0, 0, 0, 0, 0, 0, 0, 0}, 0.2}, {[]int64{1, 2, 3}, 36. / 42},
 	} {
 		o := observe(100, MetricsConfig{From: 10, To: clock.Never})
+		o.Metrics.sessions = NewSessions(100)
 		id := byte(0)
 		tell := func(kind Kind, at clock.Time, node, peer sim.NodeID, size int64, flow string) {
 			o.Metrics.onSession(&Event{Kind: kind, T: at, Node: node, Peer: peer, Payload: Payload{ID: EnvelopeID{id}, Size: size, Flow: Flow{Name: flow}}})

@@ -160,6 +160,9 @@ var naturalExpectations = []struct {
 	broken         []breakage
 }{
 	{withMessages, "traffic.delivery_ratio >= '99%'", undelivered},
+	{withMessages, "traffic.availability >= '99%'", append(undelivered, allDead)},
+	{withMessages, "traffic.unsent == 0", []breakage{allDead}},
+	{withMessages, "traffic.expected == traffic.due", []breakage{allDead}},
 	{withMessages, "traffic.honest.delivery_ratio >= '99%'", undelivered},
 	{withMessages, "traffic.connected.delivery_ratio >= '99%'", undelivered},
 	{withMessages, "traffic.connected.delivered == traffic.connected.expected - traffic.connected.undecided", undelivered},

@@ -15,6 +15,9 @@ import (
 //go:embed columns.txt
 var columnList string
 
+// formulaColumns stands in columnList for the user's formulas, whose columns must not move either.
+const formulaColumns = "FORMULAS"
+
 // columnBatches maps the names in columnList to the numbers of their paragraphs.
 var columnBatches = sync.OnceValue(func() map[string]int {
 	batches := map[string]int{}
@@ -50,7 +53,7 @@ func (p *Plan) listedName(name string) string {
 func (r *Results) metricColumns() []metric {
 	all, batches := r.Plan.allMetrics(), map[string]int{}
 	for _, m := range all {
-		if batches[m.name] = math.MaxInt; !m.formula {
+		if batches[m.name] = batchOf(formulaColumns); !m.formula {
 			batches[m.name] = batchOf(r.Plan.listedName(m.name))
 		}
 	}
