@@ -95,6 +95,7 @@ func (m *trafficModel) summary(of func(owner) bool, length, limit time.Duration)
 		}
 	}
 	s.DeliveryRatio, s.Loss = ratio(s.Delivered, s.Expected-s.Undecided), ratio(s.Lost, s.Delivered+s.Lost)
+	s.Due, s.Availability = s.Expected, s.DeliveryRatio // no node is down
 	s.LatencyNS = modelLatency(finished, unfinished)
 	return s, inTime, known, notYetDue
 }

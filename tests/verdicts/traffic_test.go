@@ -130,3 +130,11 @@ fault = [{ kind = "crash", nodes = "n0", at = "0s" }]`).Metrics.Traffic
 	assert.Greater(t, got.Lost, int64(250))
 	assert.Equal(t, got.Lost, got.LostTo(trace.NodeIsDown.ExactCause()))
 }
+
+// The requests that are due from 5s to 24s miss their deadline, while the other sender's don't.
+func TestRequestsTimeOutAtPausedSender(t *testing.T) {
+	got := runTraffic(t, senderPause+`duration = "30s"
+topology = { kind = "line", nodes = 3 }
+traffic = [{ kind = "requests", from = "n0..n1", to = "n2", arrivals = "periodic", interval = "100ms", deadline = "1s" }]`)
+	assert.EqualValues(t, 191, got.Metrics.Traffic.Requests.TimedOut)
+}
