@@ -40,7 +40,7 @@ var protocolMetricDocs = map[string]string{
 	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node has met a peer after a `handshake_completed`, or a `trust_updated` with the evidence `handshake`. " +
 		"Any other `trust_updated` from `unknown` resets this. At the start, and after losing its state, a node has met only its anchors",
 	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie. A liar has the behaviour `lie` or `equivocate`. " +
-		"Its first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers once its `[[adversary]]` entry has started (in true time) " +
+		"Its first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers while its `[[adversary]]` entry is active " +
 		"and a fact of its `domain` that it knows (`known_by`, `wrong_at`) is in play. A fact comes into play at the `start` of traffic of kind `facts` or `claims` in its domain, " +
 		"at a `claim` action about it, or at a `submit` action with a protocol's message type. With Sybil identities, programs or Go code, all facts are in play from time 0",
 	"trust.false_accusations": "`trust_updated` events with the evidence `conflict` or `malicious` between honest nodes; a pair can count several times",

@@ -11,7 +11,7 @@ type Liar struct {
 	Start     clock.Time // the earliest time at which it can lie; clock.Never if it has nothing to lie about
 	Exposable bool       // its behaviour leaves evidence with peers that met it
 
-	// During has the times at which an on-off liar is active. If it is nil, any time from Start on counts.
+	// During has the times at which the liar is active. If it is nil, any time from Start on counts.
 	During interface{ Contains(clock.Time) bool }
 }
 

@@ -9,12 +9,14 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/core/metricdef"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // expectForms returns one specification for each form in the entry; a valid entry has
@@ -54,7 +56,7 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 	if specs[0].Form == expect.Within || specs[0].Form == expect.Settles && x.After != "" {
 		checkWithin(s, r, path, x)
 	}
-	lintShares(r, path+"."+specs[0].Form, specs[0].Expr)
+	lintRanges(r, path+"."+specs[0].Form, specs[0].Expr)
 	for _, t := range []struct {
 		key string
 		at  schema.Duration
@@ -65,16 +67,25 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 	}
 }
 
-// shareBelow matches a share that is compared with a number above it, with nothing else on
-// either side: the name and the number.
-var shareBelow = regexp.MustCompile(`(?:^|\band |\bor |&&|\|\|)\s*((?:[\w.]|\([^()]*\))*(?:\.delivery_ratio|\.loss|\.in_time\([^()]*\)))\s*<=?\s*([0-9.]+)\s*(?:$|and\b|or\b|&&|\|\|)`)
+var (
+	connective = regexp.MustCompile(`\band\b|\bor\b|&&|\|\|`)
+	comparison = regexp.MustCompile(`^\s*((?:[\w.]|\([^()]*\))+)\s*([<>]=?)\s*([0-9.]+)\s*$`) // a name, an operator and a number
+)
 
-// lintShares warns about traffic.loss < 5, which passes whatever is lost.
-func lintShares(r *schema.Report, key, text string) {
-	for _, m := range shareBelow.FindAllStringSubmatch(text, -1) {
-		name := m[1]
-		if n, _ := strconv.ParseFloat(m[2], 64); n > 1 && name != "drops.loss" && !strings.HasSuffix(name, ".lost_by.loss") && !strings.HasPrefix(name, "program(") {
-			r.Warn(key, text, "compares %s with %s, which is always true, because a ratio is at most 1; for a percentage write '%s%%'", name, m[2], m[2])
+// lintRanges warns about a comparison that holds for a metric's whole range, such as traffic.loss < 5.
+func lintRanges(r *schema.Report, key, text string) {
+	for _, term := range connective.Split(text, -1) {
+		m := comparison.FindStringSubmatch(term)
+		if m == nil {
+			continue
+		}
+		name, op, number := m[1], m[2], m[3]
+		limit, _ := strconv.ParseFloat(number, 64) // the compiler reports a malformed number
+		switch values := metricdef.OfName(name).Range; {
+		case values == metricdef.Fraction && (op == "<" && limit > 1 || op == "<=" && limit >= 1):
+			r.Warn(key, text, "compares %s with %s, which is always true, because a ratio is at most 1; for a percentage write '%s%%'", name, number, number)
+		case values != metricdef.Any && op == ">=" && limit == 0:
+			r.Warn(key, text, "compares %s with %s, which is always true, because it is never negative", name, number)
 		}
 	}
 }
@@ -111,6 +122,7 @@ func CompileFormulas(s *schema.Scenario, m *topology.Mesh, texts []string) (*exp
 // expectEnv returns the names that expressions can use. s has its defaults.
 func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: schema.Nearest, Subjects: Subjects(s)}
+	env.HasDeadline = func(of trace.Part, requests bool) bool { return hasDeadline(s, of, requests) }
 	if !m.LinksOpen && !m.NodesOpen {
 		env.HasLink = func(a, b string) bool {
 			from, _ := m.Lookup(a)

@@ -6,6 +6,7 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 )
 
 // Subjects returns what a scenario with its defaults has, for expectations that nothing
@@ -40,4 +41,12 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		}
 	}
 	return all
+}
+
+// hasDeadline implements expect.Env.HasDeadline.
+func hasDeadline(s *schema.Scenario, of trace.Part, requests bool) bool {
+	return slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool {
+		_, asks := t.Kind.(schema.Requests)
+		return t.Deadline != 0 && asks == requests && (of.Flow == "" || of.Flow == t.Name) && (of.Class == "" || of.Class == t.Class)
+	})
 }

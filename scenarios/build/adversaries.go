@@ -56,7 +56,7 @@ func (b *Builder) liars() (all []trace.Liar) {
 		if a == nil {
 			a = slices.MinFunc(entries, func(x, y *schema.Adversary) int { return cmp.Compare(x.Begins(), y.Begins()) })
 		}
-		all = append(all, trace.Liar{Node: node, Start: max(clock.Time(a.Begins()), b.Mesh.Nodes[id].Joins), Exposable: ExposedBy(a.Behaviour) != "", During: b.recurringSpan(a, node)})
+		all = append(all, trace.Liar{Node: node, Start: max(clock.Time(a.Begins()), b.Mesh.Nodes[id].Joins), Exposable: ExposedBy(a.Behaviour) != "", During: b.lyingSpan(a, node)})
 	}
 	return all
 }
@@ -191,14 +191,14 @@ type spanOnClock struct {
 // Contains reports whether a true time is in the span.
 func (s spanOnClock) Contains(t clock.Time) bool { return s.span.Contains(s.own.At(t)) }
 
-// recurringSpan returns the true times at which an on-off adversary is active. It returns nil
-// for other adversaries, and if a fault may set the node's clock.
-func (b *Builder) recurringSpan(a *schema.Adversary, node sim.NodeID) interface{ Contains(clock.Time) bool } {
+// lyingSpan returns the true times at which an adversary is active. It returns nil if the adversary
+// never stops, or if a fault may set the node's clock.
+func (b *Builder) lyingSpan(a *schema.Adversary, node sim.NodeID) interface{ Contains(clock.Time) bool } {
 	skews := func(f schema.Fault) bool {
 		k, ok := f.Kind.(schema.ClockSkew)
 		return ok && slices.Contains(b.resolveList(k.Nodes, ""), node)
 	}
-	if a.Every == 0 || slices.ContainsFunc(b.Scenario.Faults, skews) {
+	if a.Ends() == 0 || slices.ContainsFunc(b.Scenario.Faults, skews) {
 		return nil
 	}
 	return spanOnClock{b.activeSpanOf(a, node), b.clocks[node]}

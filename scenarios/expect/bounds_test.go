@@ -115,6 +115,7 @@ func TestSurvivors(t *testing.T) {
 		assert.Equal(t, Passed, atEnd(t, run(11), expr, aboutLoss).Verdict, expr)
 	}
 	defended := run(50)
+	defended.Claims.FalseReceived = 1
 	defended.Drops = map[string]int64{"blocked": 50}
 	assert.Equal(t, Passed, atEnd(t, defended, "claims.false_accepted == 0").Verdict)
 	defended.Claims.Overdue = 50

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/trace"
 )
 
@@ -27,14 +28,12 @@ const (
 	MuteNodes   Subject = "mute nodes"
 )
 
-// chance says what a metric that counts mistakes or losses needs to be more than 0. A
-// metric that stayed 0 without any chance to rise proves nothing: an expectation that
-// passes because of it is vacuous, unless the scenario does not have the subject at all.
+// chance says how to find a metric's subject in a run. A metric that stayed 0 without any chance
+// to rise proves nothing, so an expectation that holds because of it is vacuous.
 type chance struct {
-	metrics string // names, separated by spaces; a group stands for all in it
-	of      Subject
-	count   func(*trace.Summary, *trace.ClassSummary) int64 // the second one: of the messages that the metric is about
-	none    string                                          // what a count of 0 means
+	of    Subject
+	none  string                                          // what a count of 0 means
+	count func(*trace.Summary, *trace.ClassSummary) int64 // the second one: of the messages that the metric is about
 }
 
 const (
@@ -42,35 +41,48 @@ const (
 	noLiarHandshake   = "no running honest node has completed a handshake with a liar that could have lied"
 )
 
-var chances = []chance{
-	{"traffic.requests.answered traffic.requests.unanswered traffic.requests.undecided traffic.requests.timed_out", Requests,
-		func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Requests.Sent }, "no request was sent"},
-	{"traffic.in_flight traffic.undecided traffic.waiting traffic.lost traffic.lost_by traffic.late", Messages,
-		func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Expected }, noneExpected},
-	{"traffic.connected.delivered traffic.connected.undecided", Messages,
-		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Traffic.Connected.Expected }, noneExpected},
-	{"traffic.delivered", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }, "no message was sent"},
-	{"traffic.duplicates traffic.last_delivery_ns", Messages, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }, noneDelivered},
-	{"drops.collision drops.half_duplex", Radios, framesHeard, noneHeard},
-	{"drops copies.dropped copies.in_flight", Messages, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }, "nothing was sent"},
-	{"handshakes.completed handshakes.failed handshakes.deferred handshakes.pending handshakes.overdue", Handshakes, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Handshakes.Started }, "no handshake was started"},
-	{"trust.missed_liars", Liars, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }, noLiarHandshake},
-	{"trust.trusted_liars trust.eclipse_ratio", Attackers,
-		func(s *trace.Summary, _ *trace.ClassSummary) int64 {
-			return s.Trust.MetAttackers + s.Trust.BlockedAttackers
-		}, "no honest node met or blocked an adversary"},
-	{"trust.blocked_attackers trust.attacker_pairs", Attackers,
-		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }, "no honest node is running"},
-	{"claims.true_rejected", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received - s.Claims.FalseReceived }, "no honest node received a true claim"},
-	{"trust.false_blocked trust.false_accusations trust.oscillations trust.evicted", Handshakes,
-		func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.Met }, noHonestHandshake},
-	{"claims.false_accepted", FalseClaims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }, "no honest node received a false claim"},
-	{"claims.accepted claims.pending claims.rejected claims.disputed claims.dropped", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }, "no claim was received"},
-	{"claims.lost claims.in_flight claims.overdue", Claims, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }, "no claim was sent"},
-	{"sessions.closed sessions.reconnects sessions.retransmits sessions.overflow sessions.lost sessions.stalled", Sessions, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }, "no session was opened"},
-	{"store.transfers store.transfers_per_message store.overhead_ratio store.held store.peak store.peak_bytes", Stores, storedMessages, "no message was stored"},
-	{"radio", Radios, framesSent, noFrame},
-	{"memory.behind", Records, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }, "no record was created"},
+var chances = map[metricdef.Subject]*chance{
+	metricdef.SentMessages:      {Messages, "no message was sent", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }},
+	metricdef.ExpectedMessages:  {Messages, noneExpected, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Expected }},
+	metricdef.ConnectedMessages: {Messages, noneExpected, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Traffic.Connected.Expected }},
+	metricdef.Deliveries:        {Messages, noneDelivered, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }},
+	metricdef.Deadlines:         {Messages, noneExpected, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Expected }},
+	metricdef.Requests:          {Requests, "no request was sent", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Requests.Sent }},
+	metricdef.RequestDeadlines:  {Requests, "no request was sent", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Requests.Sent }},
+	metricdef.Packets:           {Messages, "nothing was sent", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Created }},
+	metricdef.ArrivedPackets:    {Messages, "nothing was delivered", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Copies.Delivered }},
+	metricdef.LinkPackets:       {Messages, "no packet was sent over the link", nil},
+	metricdef.Handshakes:        {Handshakes, "no handshake was started, or all were abandoned", lastingHandshakes},
+	metricdef.HonestPeers:       {Handshakes, noHonestHandshake, judgedPeers},
+	metricdef.MetLiars:          {Liars, noLiarHandshake, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }},
+	metricdef.MetAttackers:      {Attackers, "no honest node met or blocked an adversary", knownAttackers},
+	metricdef.AttackerPairs:     {Attackers, "no honest node is running", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }},
+	metricdef.SentClaims:        {Claims, "no claim was sent", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }},
+	metricdef.ReceivedClaims:    {Claims, "no claim was received", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Received }},
+	metricdef.TrueClaims:        {Claims, "no honest node received a true claim", trueClaims},
+	metricdef.FalseClaims:       {FalseClaims, "no honest node received a false claim", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }},
+	metricdef.Sessions:          {Sessions, "no session was opened", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }},
+	metricdef.Records:           {Records, "no record was created", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }},
+	metricdef.StoredMessages:    {Stores, "no message was stored", storedMessages},
+	metricdef.SentFrames:        {Radios, noFrame, framesSent},
+	metricdef.HeardFrames:       {Radios, noneHeard, framesHeard},
+}
+
+func lastingHandshakes(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	return s.Handshakes.Started - s.Handshakes.Abandoned
+}
+
+// judgedPeers includes replays, which try to frame an honest node, while any such node is running.
+func judgedPeers(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	return s.Trust.Met + min(s.Drops[trace.Replay.String()], s.Trust.AttackerPairs)
+}
+
+func knownAttackers(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	return s.Trust.MetAttackers + s.Trust.BlockedAttackers
+}
+
+func trueClaims(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	return s.Claims.Received - s.Claims.FalseReceived
 }
 
 func storedMessages(s *trace.Summary, _ *trace.ClassSummary) int64 {
@@ -95,14 +107,7 @@ func framesHeard(s *trace.Summary, _ *trace.ClassSummary) int64 {
 }
 
 // chanceOf returns what a metric needs to be more than 0, or nil.
-func chanceOf(path string) *chance {
-	for i := range chances {
-		if isAmong(path, chances[i].metrics) {
-			return &chances[i]
-		}
-	}
-	return nil
-}
+func chanceOf(path string) *chance { return chances[metricdef.Of(path).Subject] }
 
 // isAmong reports whether a list of metrics and groups, separated by spaces, covers a path.
 func isAmong(path, list string) bool {
@@ -114,16 +119,25 @@ func isAmong(path, list string) bool {
 	return false
 }
 
-// idleLink is the chance of the numbers in harmsOfLinks.
-var idleLink = &chance{of: Messages, none: "no packet was sent over the link"}
+// lacksSubjects reports whether the condition held only on metrics whose subjects the scenario lacks.
+func (x *expectation) lacksSubjects() bool {
+	return x.remark != "" && !slices.ContainsFunc(x.cond.names, func(n *name) bool { return !n.constant && !n.noSubject })
+}
 
-// harmsOfLinks are the fields of link('a', 'b') that count losses and delays.
-var harmsOfLinks = []string{"drops", "wait_ns", "wait_max_ns", "queue_max"}
+// endsPath reports whether an envelope has travelled as far as the routing lets it.
+func endsPath(e *trace.Event) bool {
+	return e.Kind == trace.EnvelopeDelivered || e.Reason == trace.HopLimit
+}
+
+var noFullPath = &doubt{"envelope.hops: no such envelope was delivered", idle}
 
 // scrutinize says why a condition that holds proves nothing, or returns nil. It evaluates
 // the condition again, strictly: every value that proves nothing is replaced by a doubt. If
 // the condition still holds, it does not depend on them.
 func (x *expectation) scrutinize(s *Set) *doubt {
+	if x.cond.ofHops && !x.once && !endsPath(s.event) {
+		return noFullPath
+	}
 	if !x.cond.questionable {
 		return nil
 	}
@@ -132,12 +146,16 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 		return &doubt{oneLine(err, x.cond.source), missing}
 	}
 	x.remark = s.machine.remark
+	if x.lacksSubjects() { // beside a tested term, it is only a note
+		return &doubt{x.remark, missing}
+	}
 	return doubtIn(truth)
 }
 
 // question returns the value of a name in a strict evaluation.
 func (n *name) question(v any) any {
 	s := n.set
+	n.noSubject = false
 	if n.survivors != nil {
 		if why := n.survivors.bias(s, n.expectation, n.title(), n.metric, n.part()); why != "" {
 			return &doubt{why, missing}
@@ -146,10 +164,17 @@ func (n *name) question(v any) any {
 	if n.call != nil && n.call.name == "claim" && v == claims[trace.NoClaim] && !s.claims[n.args[0]] {
 		return &doubt{"no node received a claim with the id '" + n.args[0] + "'", missing}
 	}
-	if n.chance == nil || v != any(0.0) || n.hadChance() {
+	if n.chance == nil || v != any(0.0) {
+		return v
+	}
+	if why := n.blindSpot(); why != "" {
+		return &doubt{n.title() + ": " + why, missing}
+	}
+	if n.hadChance() {
 		return v
 	}
 	if !s.subjects[n.chance.of] {
+		n.noSubject = true
 		s.machine.remark = n.title() + ": the scenario has no " + string(n.chance.of)
 		return v
 	}
@@ -165,21 +190,42 @@ func (n *name) question(v any) any {
 	return &doubt{n.title() + ": " + n.chance.none, weight}
 }
 
+// blindSpot says why a metric can't count the harm that its name suggests, or returns "".
+func (n *name) blindSpot() string {
+	if n.metric == nil {
+		return ""
+	}
+	s := n.set
+	switch subject := metricdef.Of(n.metric.path).Subject; subject {
+	case metricdef.Deadlines, metricdef.RequestDeadlines:
+		if s.subjects[n.chance.of] && s.hasDeadline != nil && !s.hasDeadline(n.part(), subject == metricdef.RequestDeadlines) {
+			return "its " + string(n.chance.of) + " have no deadline"
+		}
+	case metricdef.MetLiars:
+		if s.subjects[Attackers] && !s.subjects[Liars] {
+			return "the adversaries are not " + string(Liars) + "; use trust.trusted_liars"
+		}
+	}
+	cause, byCause := strings.CutPrefix(n.metric.path, "traffic.lost_by.")
+	if t := n.metric.messages; byCause && s.metrics.ended && t.InFlight > t.Undecided {
+		s.summary()
+		if sum := &s.metrics.sum; sum.Sessions.Stalled > 0 && sum.Drops[cause] > 0 {
+			return "messages are stalled in sessions, which retry the packets in drops." + cause
+		}
+	}
+	return ""
+}
+
 // hadChance reports whether the name that was just read could have been more than 0.
 func (n *name) hadChance() bool {
-	if n.chance == idleLink {
+	if n.chance == chances[metricdef.LinkPackets] {
 		return linkOf(n.set.world, n.args[0], n.args[1]).Copies > 0
+	}
+	if n.chance == chances[metricdef.HonestPeers] && !n.set.connected[Handshakes] && n.set.metrics.sum.Copies.Delivered == 0 {
+		return false // anchors count as met even on a dead network
 	}
 	if n.set.connected[n.chance.of] && !strings.HasPrefix(n.metric.path, "trust.") {
 		return true // the counts of handshakes and sessions leave out the warm-up, where most begin
 	}
 	return n.chance.count(&n.set.metrics.sum, n.metric.messages) != 0
-}
-
-// chanceOfCall returns what a call needs to be more than 0, or nil.
-func chanceOfCall(c *call) *chance {
-	if c.name == "link" && slices.Contains(harmsOfLinks, c.field) {
-		return idleLink
-	}
-	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/trace"
 )
 
@@ -22,7 +23,8 @@ func TestNotes(t *testing.T) {
 	}{
 		{"trust.missed_liars == 0", []Subject{Liars}, nil, Vacuous, "trust.missed_liars: " + noLiarHandshake},
 		{"trust.missed_liars == 0", []Subject{Liars}, func(s *trace.Summary) { s.Trust.MetLiars = 1 }, Passed, ""},
-		{"trust.missed_liars == 0", nil, nil, Passed, "trust.missed_liars: the scenario has no liars that leave evidence"},
+		{"trust.missed_liars == 0", nil, nil, Vacuous, "trust.missed_liars: the scenario has no liars that leave evidence"},
+		{"trust.missed_liars == 0 and traffic.sent == 0", nil, nil, Passed, "trust.missed_liars: the scenario has no liars that leave evidence"},
 		{"trust.missed_liars < 1 and drops.loss == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 },
 			Vacuous, "trust.missed_liars: " + noLiarHandshake},
 		{"drops.loss == 0 or trust.missed_liars == 0", []Subject{Liars, Messages}, func(s *trace.Summary) { s.Copies.Created = 5 }, Passed, ""},
@@ -52,12 +54,15 @@ func TestNotes(t *testing.T) {
 	}
 }
 
-// Every metric in the table exists.
-func TestChancesNameMetrics(t *testing.T) {
+func TestTableMatchesMetrics(t *testing.T) {
 	set, _ := Compile(nil, abc)
-	for _, c := range chances {
-		for path := range strings.FieldsSeq(c.metrics) {
-			assert.True(t, set.metrics.byPath[path] != nil || len(set.metrics.inGroup[path]) > 0, path)
+	for _, row := range metricdef.Table {
+		assert.Equal(t, row.Subject > metricdef.Samples, chances[row.Subject] != nil, row.Metrics)
+		for path := range strings.FieldsSeq(row.Metrics) {
+			assert.True(t, set.metrics.byPath[path] != nil || len(set.metrics.inGroup[path]) > 0 || isAmong(path, "link routing"), path)
 		}
+	}
+	for _, path := range Metrics() {
+		assert.NotZero(t, metricdef.Of(path), "%s needs a row", path)
 	}
 }

@@ -108,6 +108,8 @@ func (x *expectation) hadNothingToCheck(s *Set) bool {
 	switch {
 	case x.cond.cut != nil || x.guard != nil && x.guard.cut != nil:
 		return false
+	case x.lacksSubjects():
+		return true
 	case x.perEvent: // its envelopes may have been lost
 		s.summary()
 		return s.metrics.sum.Copies.Created == 0 && !s.inputsLost()

@@ -270,6 +270,7 @@ func (x *expectation) decide(verdict string, t clock.Time) {
 }
 
 func (x *expectation) vacuous(t clock.Time, why string) {
+	x.cond.recallUndefined()
 	x.decide(Vacuous, t)
 	x.note = why
 }

@@ -39,7 +39,7 @@ func TestMetricsAreReadOnDemand(t *testing.T) {
 		set, problems := Compile(specs, abc)
 		require.Empty(t, problems)
 		w := newScripted()
-		play(t, set, w, "1s PING a>b hops 1\n 2s nothing")
+		play(t, set, w, "1s PING a>b hops 1 took 1ms\n 2s nothing")
 		set.End(2 * s)
 		assert.Equal(t, c.fills, w.fills, c.exprs)
 		assert.Equal(t, c.latency, w.latencies, c.exprs)

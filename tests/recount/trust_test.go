@@ -178,7 +178,7 @@ func (r *run) mayLie(e *event) bool {
 	id, _ := r.mesh.Lookup(e.Node)
 	for i, a := range r.adversaries {
 		if slices.Contains(a.Nodes, id) && (a.Behaviour == "lie" || a.Behaviour == "equivocate") && e.T >= int64(a.From) &&
-			(a.Every == 0 || (e.T-int64(a.From))%int64(a.Every) < int64(a.To-a.From)) {
+			(e.T < int64(a.To) || a.Every > 0 && (e.T-int64(a.From))%int64(a.Every) < int64(a.To-a.From)) {
 			lie, _ := r.Adversaries[i].Behaviour.(schema.Lie)
 			return slices.ContainsFunc(r.Knowledge.Facts, func(f schema.Fact) bool {
 				knows := inDomain(f, lie.Domain) && (r.lists(f.KnownBy, e.Node) || r.lists(f.WrongAt, e.Node))

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"meshsim/internal/core/metricdef"
 )
 
 // Sorting is the order in which results show their points.
@@ -37,11 +39,7 @@ func (p *Plan) SortBy(text string) error {
 
 // higherIsBetter reports whether a metric measures success. Most measure cost, delay or failure.
 func higherIsBetter(name string) bool {
-	_, last := splitName(name)
-	return slices.Contains([]string{
-		passRate.name, "delivered", "delivery_ratio", "availability", "answered", "completed", "trusted", "converged", "met",
-		"accepted", "opened", "fairness", "records", "completeness",
-	}, last)
+	return name == passRate.name || metricdef.OfName(name).Good == metricdef.Higher
 }
 
 // Order returns the indexes of the points in the order in which to show them. Points without a

@@ -1,0 +1,77 @@
+package verdicts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
+)
+
+const (
+	twoFlows = `topology = { kind = "line", nodes = 4 }
+handshake.auto = "all"
+traffic = [
+  { name = "far", from = "n0", to = "n3", rate = "10/s" },
+  { name = "near", from = "n0", to = "n1", rate = "10/s", deadline = "1s" },
+  { kind = "requests", from = "n0", to = "n1", rate = "1/s" },
+]
+`
+	twoStatements = `topology = { kind = "full", nodes = 4 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "6s", start = "1s" }]
+`
+)
+
+func resultOf(t *testing.T, text, check string) expect.Result {
+	s := scenariotest.MustParse(t, text+"\nexpect = [{ "+check+" }]")
+	return scenariotest.Run(t, s, scenarios.Options{}).Expectations[0]
+}
+
+func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
+	t.Parallel()
+	const (
+		dead    = twoFlows + `link.loss = "100%"`
+		stalled = twoFlows + "session.enabled = true\nrouting.max_hops = 2"
+		caught  = `at_end = "trust.missed_liars == 0"`
+	)
+	for _, c := range []struct{ text, check, verdict, note string }{
+		{twoFlows, `at_end = "traffic.flows.near.late == 0"`, expect.Passed, ""},
+		{twoFlows, `always = "traffic.flows.far.late == 0 && traffic.lost == 0"`, expect.Vacuous, "messages have no deadline"},
+		{twoFlows, `at_end = "traffic.requests.timed_out == 0"`, expect.Vacuous, "requests have no deadline"},
+		{twoFlows, `always = "envelope.hops <= 4"`, expect.Passed, ""},
+		{twoFlows, `at_end = "sessions.lost == 0"`, expect.Vacuous, "has no sessions"},
+		{dead, `always = "envelope.hops <= 4"`, expect.Vacuous, "no such envelope was delivered"},
+		{dead, `at_end = "trust.levels.blocked == 0"`, expect.Vacuous, "completed a handshake"},
+		{dead, `at_end = "traffic.lost_by.hop_limit == 0"`, expect.Vacuous, "no message was delivered"},
+		{stalled, `at_end = "traffic.lost_by.hop_limit == 0"`, expect.Vacuous, "stalled in sessions"},
+		{stalled, `at_end = "traffic.flows.near.lost_by.hop_limit == 0"`, expect.Passed, ""},
+		{stalled, `at_end = "traffic.lost_by.queue_full == 0"`, expect.Passed, ""},
+		{twoStatements, caught, expect.Vacuous, "has no liars"},
+		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "5s" }]`, caught, expect.Vacuous, "could have lied"},
+		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "8s" }]`, `at_end = "trust.met_liars == 3"`, expect.Passed, ""},
+		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "sybil", count = 2 }]`, caught, expect.Vacuous, "use trust.trusted_liars"},
+	} {
+		r := resultOf(t, c.text, c.check)
+		assert.Equal(t, c.verdict, r.Verdict, c.check)
+		assert.Contains(t, r.Note, c.note, c.check)
+	}
+}
+
+func TestCheckThatEndsUnknownShowsNoEarlierValue(t *testing.T) {
+	t.Parallel()
+	for _, form := range []string{"always", "settles"} {
+		r := resultOf(t, twoFlows+`fault = [{ kind = "crash", nodes = "*", at = "5s" }]`, form+` = "routing.converged"`)
+		assert.Equal(t, [2]string{expect.Vacuous, "routing.converged = undefined"}, [2]string{r.Verdict, r.Value}, form)
+	}
+}
+
+func TestComparisonWithTheEndOfARangeIsWarnedOf(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, twoFlows+`expect = [{ at_end = "traffic.flows.far.delivered >= 0 && memory.completeness < 90" }]`)
+	assert.Contains(t, scenariotest.Warnings(s), "always true, because it is never negative")
+	assert.Contains(t, scenariotest.Warnings(s), "for a percentage write '90%'")
+}
