@@ -42,6 +42,7 @@ const (
 )
 
 var chances = map[metricdef.Subject]*chance{
+	metricdef.DueMessages:       {Messages, "no message was due", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Due }},
 	metricdef.SentMessages:      {Messages, "no message was sent", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }},
 	metricdef.ExpectedMessages:  {Messages, noneExpected, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Expected }},
 	metricdef.ConnectedMessages: {Messages, noneExpected, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Traffic.Connected.Expected }},

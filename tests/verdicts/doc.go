@@ -5,6 +5,8 @@
 // in the project's tables. A new strategy or radio preset is covered at once. A new fault or
 // behaviour needs a row in blockers_test.go.
 //
+// TestNoMetricPassesOnADeadNetwork derives a check from each row of metricdef.Table, and stops all nodes.
+//
 // TestVacuousFaultsChangeNothing removes the vacuous faults of generated scenarios one at a time.
 // The flags -first-seed and -seeds try other scenarios.
 package verdicts

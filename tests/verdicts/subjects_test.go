@@ -69,6 +69,15 @@ func TestCheckThatEndsUnknownShowsNoEarlierValue(t *testing.T) {
 	}
 }
 
+func TestPassPointsOutASilentSender(t *testing.T) {
+	t.Parallel()
+	const check = `always = "last('1s').traffic.delivery_ratio > 0.9"`
+	for _, kind := range []string{"crash", "pause"} {
+		r := resultOf(t, twoFlows+`fault = [{ kind = "`+kind+`", nodes = "n0", at = "5s" }]`, check)
+		assert.True(t, r.FailsWithUnsent, kind)
+	}
+}
+
 func TestComparisonWithTheEndOfARangeIsWarnedOf(t *testing.T) {
 	t.Parallel()
 	s := scenariotest.MustParse(t, twoFlows+`expect = [{ at_end = "traffic.flows.far.delivered >= 0 && memory.completeness < 90" }]`)

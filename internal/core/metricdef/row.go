@@ -21,6 +21,7 @@ type Subject uint8
 const (
 	Nothing Subject = iota // 0 is meaningful in any run
 	Samples                // the metric is undefined without them
+	DueMessages
 	SentMessages
 	ExpectedMessages
 	ConnectedMessages

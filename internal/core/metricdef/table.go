@@ -10,9 +10,10 @@ var (
 
 // Table has a row for every metric.
 var Table = []Row{
-	{"traffic.sent traffic.expected traffic.requests.sent traffic.connected.expected", Nothing, Amount, Neither, never},
+	{"traffic.sent traffic.due traffic.expected traffic.requests.sent traffic.connected.expected", Nothing, Amount, Neither, never},
 	{"traffic.delivered", SentMessages, Amount, Higher, never},
-	{"traffic.delivery_ratio traffic.connected.delivery_ratio traffic.in_time", Samples, Fraction, Higher, never},
+	{"traffic.unsent", DueMessages, Amount, Lower, oneCause},
+	{"traffic.availability traffic.delivery_ratio traffic.connected.delivery_ratio traffic.in_time", Samples, Fraction, Higher, never},
 	{"traffic.loss", Samples, Fraction, Lower, never},
 	{"traffic.lost", ExpectedMessages, Amount, Lower, never},
 	{"traffic.lost_by", ExpectedMessages, Amount, Lower, oneCause},
