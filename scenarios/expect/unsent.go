@@ -31,7 +31,7 @@ func (l *metric) withUnsent(v any) any {
 	case "delivery_ratio":
 		return t.Availability
 	case "connected.delivery_ratio", inTime:
-		return known.hi * (1 - fraction)
+		return float64(known.hi * (1 - fraction))
 	case "loss":
 		return (float64(t.Lost) + omitted) / (float64(t.Delivered+t.Lost) + omitted)
 	case "lost", "lost_by.node_down", "late":
