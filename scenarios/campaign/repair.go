@@ -31,7 +31,7 @@ type Repairer struct {
 	Progress func(runs int)
 }
 
-// Repair is a change that makes a failed expectation pass. A vacuous result is no pass.
+// Repair is a change that makes a failed expectation pass, or removes its subject (see Cause.NoSubject).
 type Repair struct {
 	Causes []Cause       `json:"causes"`               // what it changes; empty if no repair was found
 	Set    []string      `json:"set,omitempty"`        // the arguments of --set that apply it
@@ -57,18 +57,22 @@ func (r *Repair) String() string {
 	for _, c := range r.Causes {
 		changes = append(changes, c.change())
 	}
-	passes := "it passes " + strings.Join(changes, " and ")
+	effect := "it passes "
+	if r.Causes[0].NoSubject {
+		effect = "it has nothing to check "
+	}
+	effect += strings.Join(changes, " and ")
 	if r.FewerDeliveries > 0 {
-		passes += fmt.Sprintf(", but deliveries fall by %d", r.FewerDeliveries)
+		effect += fmt.Sprintf(", but deliveries fall by %d", r.FewerDeliveries)
 	}
 	if r.TrueAt == 0 {
-		return passes
+		return effect
 	}
 	late := fmt.Sprintf("it becomes true at %v, after its deadline", r.TrueAt)
 	if r.Causes[0].Kind == control.Time {
 		return late
 	}
-	return late + "; " + passes
+	return late + "; " + effect
 }
 
 // change describes what a repair does to the cause.
@@ -144,6 +148,9 @@ func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Tria
 	if likely != nil && (trials == nil || likely[0].Unmet < trials[0].Unmet) {
 		trials = likely
 	}
+	if passing := slices.IndexFunc(trials, func(t control.Trial) bool { return !t.NoSubject }); passing > 0 {
+		trials[0], trials[passing] = trials[passing], trials[0] // the first is the one to recommend
+	}
 	var trueAt time.Duration
 	if late {
 		trueAt = c.TrueAt(i)
@@ -173,10 +180,10 @@ func newRepair(s *scenarios.Scenario, c *control.Search, trials []control.Trial)
 
 func causesOf(t control.Trial) (all []Cause) {
 	for _, change := range t.Repair {
-		c := Cause{Kind: change.Kind, Name: change.Name, PassesWith: change.Value}
+		c := Cause{Kind: change.Kind, Name: change.Name, PassesWith: change.Value, NoSubject: t.NoSubject}
 		if len(t.Repair) == 1 {
 			c.Alone, c.Otherwise = t.Unmet == 0, Signature(t.Failure)
-			c.Vacuous = !c.Alone && t.Failure == ""
+			c.Vacuous = (!c.Alone || t.OtherLacksSubject) && t.Failure == ""
 		}
 		all = append(all, c)
 	}

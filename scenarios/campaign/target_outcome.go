@@ -68,12 +68,15 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 		o.Verdict = r.Verdict
 	}
 	for _, e := range r.Expectations {
-		if e.NoSubject { // removing the only liar is a repair, although it leaves nothing to check
+		if e.NoSubject { // see control.Outcome
 			e.Verdict = scenarios.Passed
 		}
 		// Expectations may differ only in their deadlines. Then all of them have to pass.
 		if e.Name == t.expectation.Name && e.Expr == t.expectation.Expr && (o.Verdict == "" || o.Passed()) {
 			o.Verdict, o.Value, o.At = e.Verdict, e.Value, time.Duration(e.AtNS)
+			o.NoSubject = e.NoSubject
+		} else if e.NoSubject {
+			o.OtherLacksSubject = true
 		}
 		if e.Verdict != scenarios.Passed {
 			o.Unmet++

@@ -68,3 +68,21 @@ func TestForkCommand(t *testing.T) {
 		assert.Contains(t, got.stderr, want)
 	}
 }
+
+func TestBlameCallsNoVacuousRunAPass(t *testing.T) {
+	const blackhole = `version = 2
+duration = "3s"
+topology = { kind = "line", nodes = 3 }
+handshake.auto = "neighbours"
+traffic = [{ from = "n0", to = "n2", interval = "100ms" }]
+adversary = [{ nodes = "n1", behaviour = "blackhole" }]
+`
+	for checks, want := range map[string]string{
+		`{ at_end = "trust.attacker_pairs == 0" }`:                                  "without it, the expectation has nothing to check",
+		`{ at_end = "traffic.lost == 0" }, { at_end = "trust.trusted_liars == 0" }`: "without it, the expectation passes, but another is vacuous",
+	} {
+		scenario(t, "s.toml", blackhole+"expect = ["+checks+"]")
+		o := meshsim("blame", "s.toml")
+		assert.Contains(t, o.stdout, want, o.stderr)
+	}
+}

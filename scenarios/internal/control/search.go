@@ -21,9 +21,13 @@ type Outcome struct {
 	Events         int64
 
 	Delivered, OutOfHops, LostOnLinks int64 // deliveries, by outcome
+
+	// A change may remove the subject of the expectation or of another, such as the only liar. That is
+	// a cause of the failure, so Verdict and Unmet count it as a pass, but no report may call it one.
+	NoSubject, OtherLacksSubject bool
 }
 
-// Passed reports whether the expectation passed. A vacuous one did not.
+// Passed reports whether the expectation passed or lost its subject. Any other vacuous one did not.
 func (o Outcome) Passed() bool { return o.Verdict == scenarios.Passed }
 
 // Trial is a repair with the outcome of its run.
