@@ -177,6 +177,9 @@ func (n *name) question(v any) any {
 	if !s.subjects[n.chance.of] {
 		n.noSubject = true
 		s.machine.remark = n.title() + ": the scenario has no " + string(n.chance.of)
+		if s.machine.disjunction { // another alternative has to hold
+			return &doubt{s.machine.remark, missing}
+		}
 		return v
 	}
 	weight := missing

@@ -29,8 +29,15 @@ type machine struct {
 	lenient bool   // in a strict evaluation, those of silent nodes and links are not
 	remark  string // what a strict evaluation has to say about a result that stands
 
+	disjunction bool // the outermost operator of a strict evaluation is "or"
+
 	omitted      bool // the evaluation has read a metric that omits deliveries; see unsent.go
 	countsUnsent bool // such metrics count them as lost
+}
+
+func isDisjunction(n ast.Node) bool {
+	b, ok := n.(*ast.BinaryNode)
+	return ok && (b.Operator == "or" || b.Operator == "||")
 }
 
 // run evaluates an expression.
@@ -42,6 +49,7 @@ func (m *machine) run(root ast.Node, t term) (truth any, err error) {
 		}
 	}()
 	m.at, m.lenient, m.omitted = root, false, false
+	m.disjunction = m.strict && isDisjunction(root)
 	m.reset()
 	return not(not(t())), nil // panics unless it is a truth value
 }
