@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -19,6 +20,12 @@ const (
 )
 
 var radioQueueDrops = []trace.Reason{trace.QueueFull, trace.ChannelBusy, trace.DutyCycle}
+
+// ChecksDelivery reports whether an expectation is about how many messages are delivered.
+func (s *Set) ChecksDelivery() bool {
+	counts := func(n *name) bool { return n.metric != nil && metricdef.CountsDeliveries(n.metric.path) }
+	return slices.ContainsFunc(s.all, func(x *expectation) bool { return slices.ContainsFunc(x.cond.names, counts) })
+}
 
 // lossCheck is a count of losses that an expectation reads.
 type lossCheck struct {

@@ -38,7 +38,7 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 func (r *execution) deliveryWarnings(t *trace.TrafficSummary) []string {
 	due := t.Due - t.Undecided
 	missed := float64(due-t.Delivered) / float64(max(due, 1))
-	if missed <= maxUndelivered || validate.ChecksDelivery(r.Scenario) {
+	if missed <= maxUndelivered || r.expects.ChecksDelivery() {
 		return nil
 	}
 	return []string{percent(missed) + " of the messages were not delivered, and no expectation checks that; add one on traffic.availability"}

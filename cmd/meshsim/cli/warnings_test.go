@@ -19,10 +19,13 @@ fault = [{ kind = "link_down", links = ["n0-n1"], at = "5s" }]
 func TestUndeliveredMessagesAreMentioned(t *testing.T) {
 	scenario(t, "s.toml", longDetour)
 	for set, warns := range map[string]bool{
-		"fault[0].at=17s":                                  true,
-		"fault[0].at=19s":                                  false,
-		`expect=[{at_end="traffic.sent > 5"}]`:             true,
-		`expect=[{at_end="traffic.delivery_ratio > 0.1"}]`: false,
+		"fault[0].at=17s":                                            true,
+		"fault[0].at=19s":                                            false,
+		`expect=[{at_end="traffic.sent > 5"}]`:                       true,
+		`expect=[{at_end="traffic.delivery_ratio > 0.1"}]`:           false,
+		`expect=[{at_end="traffic['lost'] < 99"}]`:                   false,
+		`expect=[{at_end="node('n0').traffic.in_time('1s') > 0.1"}]`: false,
+		`expect=[{at_end="traffic.lost_by.loss == 0"}]`:              true,
 	} {
 		o := meshsim("run", "s.toml", "--set", set)
 		assert.Zero(t, o.status, set)

@@ -74,6 +74,14 @@ type Excuse struct {
 	FromStart bool   // it also applies to a network that never worked
 }
 
+// CountsDeliveries reports whether a metric is a count or ratio of traffic that gets worse with an
+// undelivered message, whatever the cause.
+func CountsDeliveries(path string) bool {
+	row := Of(path)
+	isTime := row.Subject == Samples && row.Range == Amount
+	return strings.HasPrefix(path, "traffic.") && row.Good != Neither && row.Holds == never && !isTime
+}
+
 var byName = func() map[string]Row {
 	index := map[string]Row{}
 	for _, row := range Table {
