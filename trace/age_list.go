@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 
@@ -16,6 +17,16 @@ type ageList struct {
 	tree   []ageSum     // element i − 1 sums the i & −i times that end with time i − 1
 	total  int64
 	idle   int // times whose count is 0
+
+	// Paused senders resume one after another, each with old times. Inserting these singly would
+	// take quadratic time, so they wait here until the list is read or extended.
+	backdated []ageChange
+}
+
+// ageChange is a change in the number of cases that began at a time.
+type ageChange struct {
+	began clock.Time
+	n     int64
 }
 
 // ageSum is a number of cases, and the sum of the times at which they began.
@@ -41,9 +52,16 @@ func casesAt(t clock.Time, n int64) ageSum {
 
 // add adds n cases that began at t, or removes them if n is negative.
 func (a *ageList) add(t clock.Time, n int64) {
+	a.total += n
 	i, found := slices.BinarySearch(a.times, t)
+	if !found && i < len(a.times) {
+		a.backdated = append(a.backdated, ageChange{t, n})
+		return
+	}
 	if !found {
-		a.insert(i, t)
+		a.merge()
+		i = len(a.times)
+		a.extend(t)
 	}
 	if a.counts[i] == 0 {
 		a.idle--
@@ -51,7 +69,6 @@ func (a *ageList) add(t clock.Time, n int64) {
 	if a.counts[i] += n; a.counts[i] == 0 {
 		a.idle++
 	}
-	a.total += n
 	change := casesAt(t, n)
 	for i++; i <= len(a.tree); i += i & -i {
 		a.tree[i-1].plus(change)
@@ -63,11 +80,34 @@ func (a *ageList) add(t clock.Time, n int64) {
 	}
 }
 
-// insert adds a time without cases. It is nearly always the latest one.
-func (a *ageList) insert(i int, t clock.Time) {
-	a.times, a.counts = slices.Insert(a.times, i, t), slices.Insert(a.counts, i, 0)
+// extend adds a latest time, without cases.
+func (a *ageList) extend(t clock.Time) {
+	a.times, a.counts = append(a.times, t), append(a.counts, 0)
 	a.idle++
-	a.rebuild(i)
+	a.rebuild(len(a.times) - 1)
+}
+
+// merge applies the backdated changes: it takes off all later times, and adds both in order.
+func (a *ageList) merge() {
+	if len(a.backdated) == 0 {
+		return
+	}
+	byTime := func(x, y ageChange) int { return cmp.Compare(x.began, y.began) }
+	changes := a.backdated
+	from, _ := slices.BinarySearch(a.times, slices.MinFunc(changes, byTime).began)
+	for i, n := range a.counts[from:] {
+		if n == 0 {
+			a.idle--
+		} else {
+			changes = append(changes, ageChange{a.times[from+i], n})
+		}
+	}
+	a.times, a.counts, a.tree, a.backdated = a.times[:from], a.counts[:from], a.tree[:from], nil
+	slices.SortStableFunc(changes, byTime)
+	for _, c := range changes {
+		a.total -= c.n // add counts it again
+		a.add(c.began, c.n)
+	}
 }
 
 // compact removes the times without cases.
@@ -100,6 +140,7 @@ func (a *ageList) before(t clock.Time) (s ageSum) {
 	if a.total == 0 {
 		return s
 	}
+	a.merge()
 	for i, _ := slices.BinarySearch(a.times, t); i > 0; i -= i & -i {
 		s.plus(a.tree[i-1])
 	}
