@@ -58,6 +58,13 @@ func (p *Peers) onProposal(node, peer sim.NodeID, t clock.Time) {
 	keepEarliest(&p.unanswered[node], peer, t)
 }
 
+// HoldStatement notes, before End, that a statement which was due at a time still waits in its paused author.
+func (p *Peers) HoldStatement(author, receiver sim.NodeID, due clock.Time) {
+	if p.isHonest(author) && p.isHonest(receiver) {
+		keepEarliest(&p.undelivered[author], receiver, due)
+	}
+}
+
 // keepEarliest stores a time for a peer that has none.
 func keepEarliest(times *peerMap[clock.Time], peer sim.NodeID, t clock.Time) {
 	before := len(*times)

@@ -56,3 +56,19 @@ func (w *World) resume(id sim.NodeID) {
 	clear(t.deferred)
 	t.deferred = t.deferred[:0]
 }
+
+// reportHeldStatements tells the metrics which statements still wait in paused nodes. They have
+// caused no event, so the silence would otherwise pass for convergence.
+func (w *World) reportHeldStatements() {
+	for id := range w.nodes {
+		faults := w.nodes[id].faults
+		if faults == nil {
+			continue
+		}
+		for _, d := range faults.deferred {
+			if d.in.Kind == mesh.Do && d.in.Command.Kind == mesh.Propose {
+				w.metrics.Peers().HoldStatement(sim.NodeID(id), d.in.Command.Peer, d.due)
+			}
+		}
+	}
+}

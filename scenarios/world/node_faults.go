@@ -45,6 +45,7 @@ type activeFault struct {
 
 // deferred is an input that waits for the end of a pause.
 type deferred struct {
+	due   clock.Time
 	in    mesh.Input
 	cause uint64
 	fault netmodel.FaultID // the first pause that delayed it
@@ -95,7 +96,7 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 		w.discardInput(id, in, trace.NodeIsDown, p.crashCause(), cause)
 		return true
 	case !p.ready:
-		p.faults.deferred = append(p.faults.deferred, deferred{*in, cause, firstActive[Pause](p), w.inputs.setIn})
+		p.faults.deferred = append(p.faults.deferred, deferred{w.engine.Now(), *in, cause, firstActive[Pause](p), w.inputs.setIn})
 		if in.Kind == mesh.Submit {
 			w.recordUnsent(in.Envelope, trace.NoReason, firstActive[Pause](p), cause)
 		}

@@ -110,7 +110,7 @@ func (m metrics) set(prefix string, values metrics) {
 // percentile holds the exact value, and the larger times that may be reported in its place.
 type percentile []int64
 
-// unknown stands for a number of a link that depends on what no event shows.
+// unknown stands for a value that depends on what no event shows.
 type unknown struct{}
 
 func agrees(want any, got gjson.Result) bool {

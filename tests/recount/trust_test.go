@@ -100,6 +100,20 @@ func (r *run) handshakesAndTrust(m metrics) {
 		at = s.changes[len(s.changes)-1]
 	}
 	m.set("trust", metrics{"converged": converged, "converged_at_ns": at})
+	if converged && s.mayHoldStatement() {
+		m.set("trust", metrics{"converged": unknown{}, "converged_at_ns": unknown{}})
+	}
+}
+
+// mayHoldStatement reports whether a node is probing a paused peer. No event shows whether a
+// statement waits there.
+func (s *society) mayHoldStatement() bool {
+	for p, o := range s.opinions {
+		if o.level == "probing" && s.honest(p[1]) && s.paused(p[1]) {
+			return len(s.Knowledge.Facts) > 0
+		}
+	}
+	return false
 }
 
 func (r *run) initialLevel(node, peer string) string {
