@@ -47,6 +47,8 @@ type Result struct {
 	AdversaryTrustNS int64            `json:"-"` // when an honest node's trust in an adversary last changed
 	Formulas         []expect.Reading `json:"-"` // as in Options.Formulas
 
+	ReachedEnd bool `json:"-"` // the whole duration was simulated, though a program may have failed on stopping
+
 	HostFailure *Crash `json:"-"` // the failure of a host program, which ended the run and violated HostInvariant
 	HostBytes   int64  `json:"-"` // the part of Metrics.Control.Bytes that host programs sent
 

@@ -225,6 +225,7 @@ func (r *execution) run() (result *Result, err error) {
 		r.stopped = true
 	}
 	result = r.result()
+	result.ReachedEnd = reached == world.Reached && r.world.Now() == end
 	if reached == world.Stuck {
 		result.Stuck = r.world.Cycle()
 	}
@@ -234,7 +235,7 @@ func (r *execution) run() (result *Result, err error) {
 		result.Formulas = r.formulas.End(r.world.Now())
 	}
 	r.fill(result)
-	if err := r.FinishHosts(reached == world.Reached && r.world.Now() == end, result.Invariants); err != nil {
+	if err := r.FinishHosts(result.ReachedEnd, result.Invariants); err != nil {
 		return nil, err
 	}
 	result.WallNS = int64(time.Since(started))

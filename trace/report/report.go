@@ -86,6 +86,9 @@ type Expectation struct {
 	At time.Duration // when that was certain
 
 	MinDeliveryRatio float64 // the delivery ratio that it requires of all traffic; 0 if none
+	MinAvailability  float64 // likewise, the availability
+
+	Note string // what qualifies the verdict; or ""
 }
 
 // Fault is a fault of the scenario.

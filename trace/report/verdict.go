@@ -19,6 +19,7 @@ import (
 // check is one thing that was expected.
 type check struct {
 	Name, Expr, Found, When string
+	Note                    string
 	Failed                  bool
 
 	rank int // of a failure: what is worse comes first
@@ -35,7 +36,7 @@ const (
 func (r *Run) checks() []check {
 	var all []check
 	for _, e := range r.Expectations {
-		c := check{Name: e.Name, Expr: e.Expr, Found: abridged(e.Value), When: scale.Moment(e.At), Failed: e.Verdict != passed, rank: 1, at: e.At}
+		c := check{Name: e.Name, Expr: e.Expr, Found: abridged(e.Value), Note: e.Note, When: scale.Moment(e.At), Failed: e.Verdict != passed, rank: 1, at: e.At}
 		if e.Form == "at_end" {
 			c.When = "at the end, " + c.When
 		}
@@ -125,15 +126,23 @@ type fatePart struct {
 	Class       string
 }
 
+// omittedDeliveries returns the number of deliveries that only availability counts.
+func omittedDeliveries(s trace.ClassSummary) int64 { return max(s.Due-s.Expected, 0) }
+
 func (r *Run) fate() *fate {
 	m := r.traffic()
-	if m.Expected == 0 {
+	omitted := omittedDeliveries(r.Metrics.Traffic.ClassSummary)
+	if m.Expected+omitted == 0 {
 		return nil
 	}
-	f := &fate{Share: percent(m.Delivered, decided(m)), Total: human.Plural(decided(m), "message", "messages")}
+	due := decided(m) + omitted
+	f := &fate{Share: percent(m.Delivered, due), Total: human.Plural(due, "message", "messages")}
 	f.Parts = append(f.Parts, fatePart{m.Delivered, human.Count(m.Delivered), "delivered", "good"})
 	for i, why := range causesOf(m) {
 		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
+	}
+	if omitted > 0 {
+		f.Parts = append(f.Parts, fatePart{omitted, human.Count(omitted), "unsent, or broadcast to a node that was down; not part of the delivery ratio", "bad b2"})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
 		state := "overdue"
@@ -145,16 +154,20 @@ func (r *Run) fate() *fate {
 	if m.Undecided > 0 {
 		f.Parts = append(f.Parts, fatePart{0, human.Count(m.Undecided), "still in flight, too recent to count", "way"})
 	}
-	if h := r.Metrics.Traffic.Honest; h != nil && decided(*h) > 0 {
-		f.Honest = percent(h.Delivered, decided(*h)) + " of " + human.Count(decided(*h))
+	if h := r.Metrics.Traffic.Honest; h != nil && decided(*h)+omittedDeliveries(*h) > 0 {
+		honestDue := decided(*h) + omittedDeliveries(*h)
+		f.Honest = percent(h.Delivered, honestDue) + " of " + human.Count(honestDue)
 	}
 	for _, e := range r.Expectations {
 		ratio := e.MinDeliveryRatio
+		if omitted > 0 { // the bar shows availability
+			ratio = e.MinAvailability
+		}
 		if ratio <= 0 || ratio > 1 {
 			continue
 		}
 		f.Wanted = &tick{100 * ratio, strconv.FormatFloat(math.Round(ratio*1e4)/100, 'f', -1, 64) + nbsp + "% required"}
-		if few := int64(math.Ceil(ratio*float64(decided(m)))) - m.Delivered; few > 0 && e.Verdict != passed {
+		if few := int64(math.Ceil(ratio*float64(due))) - m.Delivered; few > 0 && e.Verdict != passed {
 			f.Short = ", " + human.Count(few) + " fewer than required"
 		}
 		break

@@ -43,7 +43,7 @@ func (p *printer) checks(r *scenarios.Result) {
 	p.Row("invariants", "%d of %d held", held, len(r.Invariants))
 	if len(r.Expectations) == 0 {
 		p.Row("note", "the scenario has no [[expect]], so only invariants were checked")
-	} else if r.Interrupted || r.Program != "" || r.HostFailure != nil || r.Stuck != "" {
+	} else if r.Interrupted || r.Program != "" && !r.ReachedEnd || r.HostFailure != nil || r.Stuck != "" {
 		p.Row("note", "the run ended early, so these verdicts cover only the first %v", console.Short(r.SimNS))
 	}
 }

@@ -265,6 +265,8 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 		r.Expectations = append(r.Expectations, report.Expectation{
 			Name: e.Name, Form: e.Form, Expr: e.Expr, Verdict: e.Verdict, Value: e.Value, At: time.Duration(e.AtNS),
 			MinDeliveryRatio: max(e.LowerBound("traffic.delivery_ratio"), e.LowerBound("traffic.availability")),
+			MinAvailability:  e.LowerBound("traffic.availability"),
+			Note:             e.Note,
 		})
 	}
 	concrete, err := s.past.Scenario.SelfContained() // in which chance has drawn the groups
