@@ -196,7 +196,7 @@ fault = [{ kind = "link_set", links = ["n0-n1"], at = "1s", set = { mtu = 60 } }
 )
 
 // An advert with two links has 115 bytes.
-var _ = doctored(`duration = "1s"
+var _ = doctored(`duration = "4s"
 topology = { kind = "line", nodes = 3 }
 link = { latency = "10ms", mtu = 114 }
 routing = { strategy = "link_state" }`,
