@@ -195,12 +195,12 @@ fault = [{ kind = "link_set", links = ["n0-n1"], at = "1s", set = { mtu = 60 } }
 	breach{"R13", "routes", tooMuch, shift("route_changed from_time=1s", -50*time.Millisecond)},
 )
 
-// An advert with two links has 115 bytes.
+// An advert with two links has 117 bytes.
 var _ = doctored(`duration = "4s"
 topology = { kind = "line", nodes = 3 }
-link = { latency = "10ms", mtu = 114 }
+link = { latency = "10ms", mtu = 116 }
 routing = { strategy = "link_state" }`,
-	breach{"R18", "routes", tooLittle, ranWith("link.mtu=115")},
+	breach{"R18", "routes", tooLittle, ranWith("link.mtu=117")},
 )
 
 const routingSinkhole = routingRing + `adversary = [{ behaviour = "sinkhole", nodes = ["n1"], at = "1s", until = "2s" }]
