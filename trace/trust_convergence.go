@@ -58,8 +58,8 @@ func (p *Peers) onProposal(node, peer sim.NodeID, t clock.Time) {
 	keepEarliest(&p.unanswered[node], peer, t)
 }
 
-// HoldStatement notes, before End, that a statement which was due at a time still waits in its paused author.
-func (p *Peers) HoldStatement(author, receiver sim.NodeID, due clock.Time) {
+// UnsentStatement notes, before End, that a crash or pause kept an author from sending a statement.
+func (p *Peers) UnsentStatement(author, receiver sim.NodeID, due clock.Time) {
 	if p.isHonest(author) && p.isHonest(receiver) {
 		keepEarliest(&p.undelivered[author], receiver, due)
 	}

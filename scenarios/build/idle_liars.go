@@ -3,7 +3,6 @@ package build
 import (
 	"slices"
 
-	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -26,9 +25,7 @@ func (b *Builder) IdleLiars() [][]sim.NodeID {
 		default:
 			continue
 		}
-		idle[i] = slices.DeleteFunc(b.Adversaries(i), func(n sim.NodeID) bool {
-			return slices.ContainsFunc(facts, func(f int) bool { return b.facts.All[f].Known[n] != mesh.Ignorant })
-		})
+		idle[i] = slices.DeleteFunc(b.Adversaries(i), func(n sim.NodeID) bool { return b.knowsAny(n, facts) })
 	}
 	allIdle := slices.Concat(idle...)
 	if slices.ContainsFunc(b.colluders(), func(n sim.NodeID) bool { return !slices.Contains(allIdle, n) }) {

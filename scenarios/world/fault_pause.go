@@ -57,8 +57,7 @@ func (w *World) resume(id sim.NodeID) {
 	t.deferred = t.deferred[:0]
 }
 
-// reportHeldStatements tells the metrics which statements still wait in paused nodes. They have
-// caused no event, so the silence would otherwise pass for convergence.
+// reportHeldStatements tells the metrics which statements still wait in paused nodes.
 func (w *World) reportHeldStatements() {
 	for id := range w.nodes {
 		faults := w.nodes[id].faults
@@ -66,9 +65,7 @@ func (w *World) reportHeldStatements() {
 			continue
 		}
 		for _, d := range faults.deferred {
-			if d.in.Kind == mesh.Do && d.in.Command.Kind == mesh.Propose {
-				w.metrics.Peers().HoldStatement(sim.NodeID(id), d.in.Command.Peer, d.due)
-			}
+			w.reportUnsentStatement(sim.NodeID(id), &d.in, d.due)
 		}
 	}
 }

@@ -132,10 +132,23 @@ func (w *World) discardInput(id sim.NodeID, in *mesh.Input, why trace.Reason, fa
 	case mesh.Submit:
 		w.recordUnsent(in.Envelope, why, fault, cause)
 		w.recycle(in.Envelope)
+	case mesh.Do:
+		w.reportUnsentStatement(id, in, w.engine.Now())
 	case mesh.LinkCost:
 		w.nodes[id].costsChanged = true
 	}
 	w.blame(fault, in.Kind)
+}
+
+// reportUnsentStatement tells the metrics if an unhandled input would have made a node state a
+// fact. It causes no event, so the silence would otherwise pass for convergence.
+func (w *World) reportUnsentStatement(id sim.NodeID, in *mesh.Input, due clock.Time) {
+	if in.Kind != mesh.Do || in.Command.Kind != mesh.Propose {
+		return
+	}
+	if knows := w.config.KnowsAny; knows == nil || knows(id, in.Command.Facts) {
+		w.metrics.Peers().UnsentStatement(id, in.Command.Peer, due)
+	}
 }
 
 // recordUnsent records that a fault keeps an application's message from being sent. With

@@ -56,6 +56,7 @@ type opinion struct {
 	proposals         []int64 // times of the unanswered ones
 	undelivered       []int64 // times of the proposals since one last reached the peer
 	heard             bool    // a proposal of the peer has arrived
+	wasDown           bool    // the peer, since its last proposal arrived
 	distrusted        bool
 }
 
@@ -100,17 +101,17 @@ func (r *run) handshakesAndTrust(m metrics) {
 		at = s.changes[len(s.changes)-1]
 	}
 	m.set("trust", metrics{"converged": converged, "converged_at_ns": at})
-	if converged && s.mayHoldStatement() {
+	if converged && s.mayLackStatement() {
 		m.set("trust", metrics{"converged": unknown{}, "converged_at_ns": unknown{}})
 	}
 }
 
-// mayHoldStatement reports whether a node is probing a paused peer. No event shows whether a
-// statement waits there.
-func (s *society) mayHoldStatement() bool {
+// mayLackStatement reports whether a node is probing a peer that is paused, or that was down and
+// has proposed nothing to it since. No event shows whether a statement was due meanwhile.
+func (s *society) mayLackStatement() bool {
 	for p, o := range s.opinions {
-		if o.level == "probing" && s.honest(p[1]) && s.paused(p[1]) {
-			return len(s.Knowledge.Facts) > 0
+		if o.level == "probing" && s.honest(p[1]) && (s.paused(p[1]) || o.wasDown && s.up[p[1]]) {
+			return schema.HasTraffic[schema.Facts]((*schema.Scenario)(s.Scenario))
 		}
 	}
 	return false
@@ -127,6 +128,13 @@ func (s *society) follow(e *event) {
 	if e.is("envelope_sent", "session_offer") && s.mayLie(e) {
 		if _, lied := s.firstLie[e.Node]; !lied {
 			s.firstLie[e.Node] = e.T
+		}
+	}
+	if e.Kind == "node_up" && e.T > 0 {
+		for _, node := range s.nodes {
+			if o := s.opinions[pair{node, e.Node}]; o != nil {
+				o.wasDown = true
+			}
 		}
 	}
 	if e.Kind == "node_down" || e.forgets() {
@@ -155,6 +163,7 @@ func (s *society) follow(e *event) {
 		o.proposals, o.undelivered = append(o.proposals, e.T), append(o.undelivered, e.T)
 	case e.is("envelope_delivered", "session_deliver") && e.Type == "FACT_PROPOSE" && s.honest(p[1]):
 		o.heard, s.opinions[pair{p[1], p[0]}].undelivered = true, nil
+		o.wasDown = false
 	case e.is("envelope_delivered", "session_deliver") && slices.Contains([]string{"FACT_CONFIRM", "FACT_CHALLENGE", "FACT_REJECT"}, e.Type):
 		o.proposals = nil
 	case e.Kind == "trust_updated":

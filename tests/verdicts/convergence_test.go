@@ -1,6 +1,8 @@
 package verdicts
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,5 +19,20 @@ func TestTrustWaitsForStatementsOfPausedNodes(t *testing.T) {
 	} {
 		r := resultOf(t, twoStatements+`fault = [{ kind = "pause", nodes = "*", `+times+` }]`, `at_end = "trust.converged"`)
 		assert.Equal(t, want, r.Verdict, times)
+	}
+}
+
+// The statements are due at 1 s and 7 s.
+func TestTrustWaitsForStatementsOfCrashedNodes(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ name, knownBy, until, lose, want string }{
+		{"both statements are missed", `"*"`, "7100ms", "nothing", expect.Failed},
+		{"both are missed, and the state is lost", `"*"`, "7100ms", "state", expect.Failed},
+		{"the second arrives", `"*"`, "2s", "nothing", expect.Passed},
+		{"the node had nothing to state", `"n1..n3"`, "7100ms", "nothing", expect.Passed},
+	} {
+		text := strings.Replace(twoStatements, `"*"`, c.knownBy, 1) + "trust.settle = \"1ms\"\n" +
+			fmt.Sprintf(`fault = [{ kind = "crash", nodes = "n0", at = "500ms", until = %q, lose = %q }]`, c.until, c.lose)
+		assert.Equal(t, c.want, resultOf(t, text, `at_end = "trust.converged"`).Verdict, c.name)
 	}
 }
