@@ -4,7 +4,6 @@ import (
 	"path"
 	"slices"
 
-	"meshsim/internal/core/metricdef"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -20,12 +19,6 @@ const (
 )
 
 var radioQueueDrops = []trace.Reason{trace.QueueFull, trace.ChannelBusy, trace.DutyCycle}
-
-// ChecksDelivery reports whether an expectation is about how many messages are delivered.
-func (s *Set) ChecksDelivery() bool {
-	counts := func(n *name) bool { return n.metric != nil && metricdef.CountsDeliveries(n.metric.path) }
-	return slices.ContainsFunc(s.all, func(x *expectation) bool { return slices.ContainsFunc(x.cond.names, counts) })
-}
 
 // lossCheck is a count of losses that an expectation reads.
 type lossCheck struct {
@@ -132,10 +125,16 @@ func (c lossCover) ofRadioQueues() (n int64) {
 	return n
 }
 
+// family says by what a part selects its messages. Different parts of one family share none.
+type family struct{ class, flow, node, honest, connected bool }
+
+func familyOf(of trace.Part) family {
+	return family{of.Class != "", of.Flow != "", of.Node != sim.NoNode, of.Honest, of.Connected}
+}
+
 // ofMessages adds up checks that can't count the same message, such as those on different flows,
 // and returns the largest such sum.
 func (c lossCover) ofMessages() int64 {
-	type family struct{ class, flow, node, honest, connected bool }
 	c.world.FillSummary(&c.metrics.sum, c.metrics.latency || c.metrics.ended)
 	var parts []trace.Part
 	checks := map[trace.Part][]string{}
@@ -149,7 +148,7 @@ func (c lossCover) ofMessages() int64 {
 	}
 	sums, most := map[family]int64{}, c.onLinks()
 	for _, of := range parts {
-		f := family{of.Class != "", of.Flow != "", of.Node != sim.NoNode, of.Honest, of.Connected}
+		f := familyOf(of)
 		sums[f] += max(c.shared(of, func(t *trace.ClassSummary) int64 { return c.countedByAll(checks[of], t) }), 0)
 		most = max(most, sums[f])
 	}

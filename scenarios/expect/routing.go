@@ -1,6 +1,8 @@
 package expect
 
 import (
+	"slices"
+
 	"github.com/expr-lang/expr/ast"
 
 	"meshsim/clock"
@@ -77,6 +79,23 @@ func (r *resolver) routing(node *ast.Node, path string) bool {
 		return true
 	}
 	return false
+}
+
+// PassedOnRoutes reports whether an expectation about the state of routes has passed.
+func (s *Set) PassedOnRoutes() bool {
+	for i, result := range s.Results() {
+		if result.Verdict == Passed && slices.ContainsFunc(s.all[i].cond.names, (*name).readsRoutes) {
+			return true
+		}
+	}
+	return false
+}
+
+func (n *name) readsRoutes() bool {
+	if n.call != nil {
+		return n.call.name == "route"
+	}
+	return slices.ContainsFunc(routingNames, func(row routingName) bool { return row.Name == n.path })
 }
 
 func (s *Set) survey(examine func(routeSurveyor) forwarding.Survey) forwarding.Survey {

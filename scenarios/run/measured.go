@@ -3,6 +3,7 @@ package run
 import (
 	"fmt"
 
+	"meshsim/internal/core/strategy"
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
@@ -26,6 +27,7 @@ type Warning struct {
 // addMeasuredWarnings adds the warnings that don't depend on the verdict. res must have its metrics.
 func (r *execution) addMeasuredWarnings(res *Result) {
 	res.warn("hop_limit", r.hopLimitWarnings(&res.Metrics.Traffic)...)
+	res.warn("optimistic_routes", r.routeWarnings(&res.Metrics)...)
 	if res.Metrics.Radio == nil {
 		return
 	}
@@ -34,14 +36,29 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 	res.warn("lockstep", r.lockstepWarnings(res.Metrics.Radio, use)...)
 }
 
-// deliveryWarnings warns if many messages were not delivered, and no expectation is about that.
+// deliveryWarnings warns if many messages were not delivered, and no expectation is about them.
 func (r *execution) deliveryWarnings(t *trace.TrafficSummary) []string {
-	due := t.Due - t.Undecided
-	missed := float64(due-t.Delivered) / float64(max(due, 1))
-	if missed <= maxUndelivered || r.expects.ChecksDelivery() {
+	missed := float64(r.expects.UncheckedDeliveries(t)) / float64(max(t.Due-t.Undecided, 1))
+	if missed <= maxUndelivered {
 		return nil
 	}
 	return []string{percent(missed) + " of the messages were not delivered, and no expectation checks that; add one on traffic.availability"}
+}
+
+// routeWarnings warns if a check on routes passed despite losses that a route's state can't predict.
+// These depend on a packet's size, or on which copy of a flood arrives first.
+func (r *execution) routeWarnings(m *trace.Summary) []string {
+	var cause string
+	switch {
+	case m.Drops[trace.MTU.String()] > 0:
+		cause = "packets exceeded a link's mtu"
+	case strategy.Of(r.Scenario.Routing.Strategy).Floods && m.Traffic.LostTo(trace.HopLimit.ExactCause()) > 0:
+		cause = "flooded messages were lost to the hop limit"
+	}
+	if cause == "" || !r.expects.PassedOnRoutes() {
+		return nil
+	}
+	return []string{"a passed check on routes may be too optimistic: " + cause + ", which can happen while a route is up; see traffic.availability"}
 }
 
 // hopLimitWarnings warns if the hop limit cost deliveries.

@@ -45,6 +45,7 @@ type Result struct {
 	MeasuredWarnings []string         `json:"-"` // those of Warnings that follow from the run's measurements
 	KeyedWarnings    []Warning        `json:"-"` // MeasuredWarnings with their kinds
 	AdversaryTrustNS int64            `json:"-"` // when an honest node's trust in an adversary last changed
+	Whitewashing     bool             `json:"-"` // an adversary has several ids in turn, which all count in the trust metrics
 	Formulas         []expect.Reading `json:"-"` // as in Options.Formulas
 
 	ReachedEnd bool `json:"-"` // the whole duration was simulated, though a program may have failed on stopping

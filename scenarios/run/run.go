@@ -306,6 +306,7 @@ func (r *execution) fill(res *Result) {
 	}
 	res.Faults, res.Adversaries = r.faultResults(), r.adversaryResults()
 	res.AdversaryTrustNS = int64(w.Metrics().Peers().ChangedForAdversary())
+	res.Whitewashing = slices.ContainsFunc(r.Scenario.Adversaries, func(a schema.Adversary) bool { return a.RejoinAfter != 0 })
 	res.Expectations = r.expects.Results()
 	res.Invariants = append(w.Invariants(), r.unchecked.results()...)
 	if slices.ContainsFunc(res.Faults, func(f FaultResult) bool { return !f.Vacuous }) {

@@ -25,6 +25,9 @@ func (p *printer) trustSummary(r *run.Result) {
 	p.trustLevels(t, r.AdversaryTrustNS)
 	p.liars(t)
 	p.exposure(t)
+	if r.Whitewashing && t.Transitions > 0 {
+		p.Row("note", "trust metrics count each id of a whitewasher as an adversary, even if unused or abandoned")
+	}
 }
 
 func (p *printer) sharedMemory(m *trace.Summary) {

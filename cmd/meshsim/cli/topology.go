@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
+	"meshsim/internal/core/strategy"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -199,6 +200,7 @@ func (a *app) topology(names []string, f topologyFlags) error {
 		return fmt.Errorf("--at %s: %s is a network file, which does not change over time; use a scenario", f.time, name)
 	}
 	a.warn(s)
+	a.noteUnusedRoutes(strategy.Of(s.Routing.Strategy))
 	if format == "svg" && len(s.Mobility) > 0 { // links of all times would not match any positions
 		f.at = max(f.at, 0)
 	}
@@ -245,6 +247,15 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	p := a.printer()
 	v.Print(&p.Printer, func(id string) string { return called(mesh, id) }, a.verbose)
 	return p.Err
+}
+
+// noteUnusedRoutes says so if a run can't take every route of the analysis. Like warn, it is silent
+// under --json and -q.
+func (a *app) noteUnusedRoutes(routing strategy.Strategy) {
+	const note = "note: routes and the effects of failures assume that any path can be used, but the strategy %s %s"
+	if !a.json && !a.quiet && (routing.OneHop || routing.Reads("routing.file")) {
+		a.stderrLine(note, routing.Name, routing.Doc)
+	}
 }
 
 // trustRanks runs a scenario until a time, or to its end if the time is negative, and
