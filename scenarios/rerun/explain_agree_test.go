@@ -21,7 +21,7 @@ import (
 )
 
 // notACount matches the metrics that are times, ratios and the like.
-var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|_ratio$|_per_message$|^mobility\.|^radio\.(duty|busy|worst_hour_duty)|^traffic\.(loss|hops)|\.(fairness|completeness|converged)$`)
+var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|_ratio$|_per_message$|^mobility\.|^radio\.(duty|busy|worst_hour_duty)|^traffic\.(loss|hops|availability)|\.(fairness|completeness|converged)$`)
 
 // number matches the count in an answer, which is at the start of a line or follows "counts" or "totals".
 var number = regexp.MustCompile(`(?m)(?:^| counts | totals )(\d+) `)

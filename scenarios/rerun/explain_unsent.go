@@ -14,6 +14,9 @@ func (q *failureExplainer) availability(r expect.Read, at clock.Time) error {
 		return err
 	}
 	t := &d.summary
+	if r.Metric == "traffic.due" {
+		q.addAnswer("%s due", human.PlainPlural(int(t.Due), "delivery was", "deliveries were"))
+	}
 	if t.Unsent > 0 {
 		q.addAnswer("%s not sent:", human.PlainPlural(int(t.Unsent), "message was", "messages were"))
 		q.Answer = append(q.Answer, q.groupUnsent(d).lines("  ")...)

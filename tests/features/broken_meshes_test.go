@@ -88,6 +88,16 @@ rate = "1/s"
 start = "5s"
 stop = "50s"
 `
+	withFalseClaims = withClaims + `
+[[traffic]]
+kind = "claims"
+domain = "money"
+to = "each"
+arrivals = "periodic"
+interval = "1s"
+start = "10s"
+count = 1
+`
 	withMemory = `
 [[traffic]]
 kind = "reflections"
@@ -246,7 +256,7 @@ var naturalExpectations = []struct {
 	{withClaims, "claims.true_rejected == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.decision_ns.max < '5s'", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.send_to_decision_ns.max < '5s'", []breakage{nothingArrives, nobodyMeets, halfCutOff, halfPaused, heldLinks}},
-	{withClaims, "claims.false_accepted == 0", []breakage{colluders}},
+	{withFalseClaims, "claims.false_accepted == 0", []breakage{colluders}},
 
 	{withMemory, "memory.completeness == 1", []breakage{nothingArrives, halfCutOff, halfPaused, neverSyncs}},
 	{withMemory, "memory.behind == 0", []breakage{nothingArrives, halfCutOff, halfPaused, neverSyncs}},
