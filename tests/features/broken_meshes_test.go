@@ -89,9 +89,15 @@ start = "5s"
 stop = "50s"
 `
 	withFalseClaims = withClaims + `
+[[knowledge.facts]]
+id = "rumour"
+domain = "news"
+known_by = "n0..n4"
+wrong_at = "n5"
 [[traffic]]
 kind = "claims"
-domain = "money"
+domain = "news"
+from = "n5"
 to = "each"
 arrivals = "periodic"
 interval = "1s"
