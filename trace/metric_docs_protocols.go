@@ -33,6 +33,7 @@ var protocolMetricDocs = map[string]string{
 		"(4) No running node is `probing` a running peer whose statement is missing: the peer sent or offered it a `FACT_PROPOSE` more than the grace period ago, and none has arrived since. " +
 		"(5) No running node lacks a vote while it is `probing` a running peer from which it has received a `FACT_PROPOSE` since it last lost its state. It lacks a vote if it sent or offered a `FACT_PROPOSE` " +
 		"more than the grace period ago to a running, trusted peer that doesn't block it, and has since neither crashed nor received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. " +
+		"Conditions 4 and 5 ignore an honest peer that stays at `probing` in the trust closure, unless the scenario has `wrong_at`, `submit` actions, Sybils or custom nodes, or is too large for the closure. " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",

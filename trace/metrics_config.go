@@ -71,6 +71,10 @@ type MetricsConfig struct {
 	// Header returns the number of bytes that the link between two nodes adds to an
 	// envelope.
 	Header func(from, to sim.NodeID) int64
+
+	// Unverifiable reports whether no message can change a node's level for a peer that it is probing.
+	// Convergence doesn't wait for such a pair. It may be nil.
+	Unverifiable func(node, peer sim.NodeID) bool
 }
 
 // StoreConfig has the limits of the nodes' stores.

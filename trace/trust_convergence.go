@@ -133,11 +133,19 @@ func (p *Peers) awaitsHandshake() bool {
 // MissingStatement finds a receiver that is probing an author whose statement is overdue at time now.
 func (p *Peers) MissingStatement(now clock.Time) (author, receiver sim.NodeID, found bool) {
 	for author, receiver := range p.overdue(p.undelivered, now) {
-		if p.Level(receiver, author) == probing {
+		if p.mayLearn(receiver, author) {
 			return author, receiver, true
 		}
 	}
 	return sim.NoNode, sim.NoNode, false
+}
+
+// mayLearn reports whether a node is probing a peer, and a statement or vote could change that.
+func (p *Peers) mayLearn(node, peer sim.NodeID) bool {
+	if p.Level(node, peer) != probing {
+		return false
+	}
+	return p.cfg.Unverifiable == nil || !p.isHonest(peer) || !p.cfg.Unverifiable(node, peer)
 }
 
 // awaitsVote reports whether a node lacks an answer that could verify a statement. Events don't tell
@@ -150,7 +158,7 @@ func (p *Peers) awaitsVote() bool {
 		}
 		checked = node
 		for author, o := range p.opinions[node] {
-			if o.heard && o.level == probing && p.up[author] {
+			if o.heard && p.up[author] && p.mayLearn(node, sim.NodeID(author)) {
 				return true
 			}
 		}

@@ -1,6 +1,9 @@
 package build
 
 import (
+	"slices"
+	"sync"
+
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -21,6 +24,24 @@ func Closure(s *schema.Scenario) (*trust.Closure, error) {
 	}
 	b := &Builder{Scenario: s.WithDefaults(), Mesh: m}
 	return trust.ComputeClosure(b.Premises()), nil
+}
+
+// unverifiable returns a test of whether the closure rules out that a node comes to trust a peer.
+// It returns nil if the closure is too costly, or doesn't cover all statements of honest nodes.
+func (b *Builder) unverifiable() func(node, peer sim.NodeID) bool {
+	s, n := b.Scenario, int64(len(b.Mesh.Nodes))
+	work := int64(len(s.Knowledge.Facts))
+	if s.Trust.Introductions != "none" {
+		work += n
+	}
+	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 })
+	submits := slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Submit); return is })
+	if n*n*work > ClosureWork || mistaken || submits || b.mayRaiseAnyFact() {
+		return nil
+	}
+	// Most runs never ask.
+	closure := sync.OnceValue(func() *trust.Closure { return trust.ComputeClosure(b.Premises()) })
+	return func(node, peer sim.NodeID) bool { return closure().Level(node, peer) == trust.Probing }
 }
 
 // Premises returns what decides who can come to trust whom, assuming a long run without

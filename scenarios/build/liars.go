@@ -32,12 +32,17 @@ func (b *Builder) delayToFirstLie(liars []trace.Liar) []trace.Liar {
 	return liars
 }
 
+// mayRaiseAnyFact reports whether Sybils or custom nodes can state any fact at any time.
+func (b *Builder) mayRaiseAnyFact() bool {
+	hasSybils := slices.ContainsFunc(b.Scenario.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is })
+	return hasSybils || b.Programs != nil || !b.Options.Code().IsZero()
+}
+
 // factsRaised returns for each fact the earliest time at which a node may propose or claim
 // it, or clock.Never.
 func (b *Builder) factsRaised() []clock.Time {
 	s := b.Scenario
-	hasSybils := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is })
-	if hasSybils || b.Programs != nil || !b.Options.Code().IsZero() { // these may raise any fact at any time
+	if b.mayRaiseAnyFact() {
 		return make([]clock.Time, len(b.facts.All))
 	}
 	raised := slices.Repeat([]clock.Time{clock.Never}, len(b.facts.All))

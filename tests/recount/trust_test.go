@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trust"
 )
 
 var rank = map[string]int{"blocked": 0, "unknown": 1, "probing": 2, "trusted": 3}
@@ -67,6 +69,7 @@ type society struct {
 	changes      []int64 // times at which a level between honest nodes changed
 	distrust     []int64
 	oscillations int
+	closure      *trust.Closure // computed on demand
 }
 
 func (r *run) handshakesAndTrust(m metrics) {
@@ -324,10 +327,24 @@ func (s *society) unfinished(p pair) bool {
 	overdue := func(times []int64) bool { return len(times) > 0 && s.end-times[0] > s.grace() }
 	unverified := func(author string) bool {
 		of := s.opinions[pair{p[0], author}]
-		return of != nil && of.heard && of.level == "probing" && s.up[author]
+		return of != nil && of.heard && of.level == "probing" && s.up[author] && s.verifiable(p[0], author)
 	}
-	return o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" ||
+	return o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" && s.verifiable(p[1], p[0]) ||
 		overdue(o.proposals) && o.level == "trusted" && back.level != "blocked" && slices.ContainsFunc(s.nodes, unverified)
+}
+
+// verifiable reports whether a statement or vote can move a peer out of probing.
+func (s *society) verifiable(node, peer string) bool {
+	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 })
+	submits := slices.ContainsFunc(s.Actions, func(a schema.Action) bool { return schema.KindName(a.Kind) == "submit" })
+	sybils := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is })
+	if mistaken || submits || sybils || !s.honest(peer) {
+		return true
+	}
+	if s.closure == nil {
+		s.closure, _ = s.Closure() // the scenario has run, so it is valid
+	}
+	return s.closure.Level(sim.NodeID(slices.Index(s.nodes, node)), sim.NodeID(slices.Index(s.nodes, peer))) != trust.Probing
 }
 
 var protocolType = regexp.MustCompile(`^(HELLO|INTENT|DECISION_SHARE|STATE_UPDATE|FACT_|LIP_|CLAIM_PENDING|HCP_|RTT_|ANNOUNCE|PUSH_REFLECTION|SYNC_GRAPH_)`)
