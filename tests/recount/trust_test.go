@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -114,7 +115,7 @@ func (r *run) handshakesAndTrust(m metrics) {
 func (s *society) mayLackStatement() bool {
 	for p, o := range s.opinions {
 		if o.level == "probing" && s.honest(p[1]) && (s.paused(p[1]) || o.wasDown && s.up[p[1]]) {
-			return schema.HasTraffic[schema.Facts]((*schema.Scenario)(s.Scenario))
+			return schema.HasTraffic[schema.Facts](s.Scenario)
 		}
 	}
 	return false
@@ -342,7 +343,7 @@ func (s *society) verifiable(node, peer string) bool {
 		return true
 	}
 	if s.closure == nil {
-		s.closure, _ = s.Closure() // the scenario has run, so it is valid
+		s.closure, _ = build.Closure(s.Scenario) // the scenario has run, so it is valid
 	}
 	return s.closure.Level(sim.NodeID(slices.Index(s.nodes, node)), sim.NodeID(slices.Index(s.nodes, peer))) != trust.Probing
 }
