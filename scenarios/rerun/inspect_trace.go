@@ -145,6 +145,9 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 	return s
 }
 
+// ReadsAnnotations implements trace.AnnotatedSink, because unsent messages leave no other event.
+func (s *tracedState) ReadsAnnotations() {}
+
 // Emit implements trace.Sink.
 func (s *tracedState) Emit(e *trace.Event) {
 	if e.Kind == trace.MessageUnsent && s.complete && e.T <= s.until && namesItsNodes(e) {
