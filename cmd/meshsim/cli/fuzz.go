@@ -88,7 +88,8 @@ was unaffected by --faults; 130 interrupted.`,
 	cmd.Flags().Var((*timeFlag)(&f.time), "time", "stop starting runs after this wall-clock time, such as 90s or 10m")
 	registerWorkers(cmd, &f.workers)
 	cmd.Flags().Lookup("workers").Usage = fmt.Sprintf("run `N` seeds in parallel, at most %d (default: the number of usable CPUs, or fewer to fit in memory)", maxWorkers)
-	cmd.Flags().IntVar(&f.maxEvents, "max-events", campaign.DefaultMaxEvents, "give the oracles only the first `N` events of a run, to save time and memory")
+	cmd.Flags().IntVar(&f.maxEvents, "max-events", campaign.DefaultMaxEvents,
+		"give the oracles only the first `N` events of a run, to save time and memory")
 	cmd.Flags().IntVar(&f.attempts, "attempts", 200, "make at most `N` attempts to shrink a failure")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "stop after the first failure")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write NAME-SEED.fail.toml to `DIR`, which is created if needed")

@@ -41,7 +41,8 @@ keep never replaces a file. It exits with status 0 if it wrote the test.`,
 		RunE: func(_ *cobra.Command, args []string) error { return a.keep(args[0], folder, name) },
 	}
 	a.registerExec(cmd)
-	cmd.Flags().StringVarP(&folder, "out", "o", "", "write the test to `DIR`, which is created if needed (default: --exec-dir, or the folder of FILE)")
+	cmd.Flags().StringVarP(&folder, "out", "o", "",
+		"write the test to `DIR`, which is created if needed (default: --exec-dir, or the folder of FILE)")
 	cmd.Flags().StringVar(&name, "name", "", "call the test `NAME` (default: the scenario's name and seed)")
 	return cmd
 }
@@ -107,7 +108,8 @@ func foundByGoTest(recorded failure.Recorded) bool {
 // loadForRun is load, but refuses a regression test that a run would pass despite its bug.
 func (a *app) loadForRun(file string) (*scenarios.Scenario, error) {
 	if strings.HasSuffix(file, goTestSuffix) {
-		return nil, withFile(file, errors.New("only the Go test that found this failure can detect it; put the file in testdata/NAME OF THE TEST, and run go test"))
+		return nil, withFile(file, errors.New("only the Go test that found this failure can detect it; "+
+			"put the file in testdata/NAME OF THE TEST, and run go test"))
 	}
 	return a.load(file)
 }
@@ -163,7 +165,8 @@ func (a *app) tryKept(test *scenarios.Scenario, recorded failure.Recorded) (verd
 		}
 	}
 	if recorded.Kind == failure.Oracle {
-		return "", "", fmt.Errorf("only fuzz checks the oracle %s, so the test would pass despite the bug; add an [[expect]] that fails", recorded.Name)
+		return "", "", fmt.Errorf("only fuzz checks the oracle %s, so the test would pass despite the bug; "+
+			"add an [[expect]] that fails", recorded.Name)
 	}
 	return verdict, note, nil
 }

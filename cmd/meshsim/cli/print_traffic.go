@@ -39,7 +39,8 @@ func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), console.Percent(c.Delivered, c.Expected-c.Undecided))
 		}
 	}
-	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")), availabilityText(t), broadcasts, lost, inFlightText(t, stores), honest, connected)
+	p.Rows("traffic", joinParts(", ", deliveredText(t), pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")),
+		availabilityText(t), broadcasts, lost, inFlightText(t, stores), honest, connected)
 }
 
 // deliveredText returns the deliveries with their ratio, which excludes undecided ones.
@@ -61,7 +62,8 @@ func availabilityText(t *trace.ClassSummary) string {
 		why = console.Plural(t.Unsent, "message") + " unsent (sender down or paused)"
 	}
 	decided := t.Due - t.Undecided
-	return fmt.Sprintf("%s; availability %s of %s%s", why, human.Count(t.Delivered), human.Count(decided), console.Percent(t.Delivered, decided))
+	return fmt.Sprintf("%s; availability %s of %s%s",
+		why, human.Count(t.Delivered), human.Count(decided), console.Percent(t.Delivered, decided))
 }
 
 // inFlightText says where unfinished deliveries are and how they count; "" if there are none.
