@@ -45,12 +45,33 @@ func RoundTime(d time.Duration) time.Duration {
 }
 
 // Ticks returns about five round values from low or below to high. The last may be slightly below high.
+// Whatever the range, there are at least two, and they are finite and ascending.
 func Ticks(low, high float64) (ticks []float64) {
-	step := RoundUp((high - low) / 5)
-	for i, last := math.Floor(low/step), math.Ceil(high/step-0.05); i <= last; i++ {
-		ticks = append(ticks, significant(i*step, 12)+0) // adding 0 turns −0 into 0
+	const (
+		minStep         = 1e-307 // smaller powers of ten are subnormal, and so imprecise
+		minRelativeStep = 1e-10  // ticks must differ within 12 digits
+		maxStart        = 1e308  // leaves room for a second tick
+	)
+	low, high = min(finite(low), maxStart), max(finite(high), -maxStart)
+	step := RoundUp(max(high/5-low/5, minStep, minRelativeStep*max(math.Abs(low), math.Abs(high))))
+	for i, last := math.Floor(low/step), math.Ceil(high/step-0.05); i <= last || len(ticks) < 2; i++ {
+		ticks = append(ticks, significant(finite(i*step), 12)+0) // adding 0 turns −0 into 0
 	}
 	return ticks
+}
+
+// Fraction returns the position of v on an axis from low (0) to high (1). It is finite even if they are not.
+func Fraction(v, low, high float64) float64 {
+	v, low, high = finite(v)/2, finite(low)/2, finite(high)/2 // the differences of halves can't overflow
+	return finite((v - low) / (high - low))
+}
+
+// finite returns the finite number that is nearest to v, or 0 for NaN.
+func finite(v float64) float64 {
+	if math.IsNaN(v) {
+		return 0
+	}
+	return max(-math.MaxFloat64, min(v, math.MaxFloat64))
 }
 
 func significant(v float64, digits int) float64 {

@@ -289,7 +289,7 @@ func newYAxis(m metric, at []Summary) yAxis {
 
 func (a yAxis) at(v float64) float64 {
 	first, top := a.ticks[0], a.ticks[len(a.ticks)-1]
-	return rounded(plotBottom - (v/a.unit.Size-first)/(top-first)*(plotBottom-plotTop))
+	return rounded(plotBottom - scale.Fraction(v/a.unit.Size, first, top)*(plotBottom-plotTop))
 }
 
 const (
