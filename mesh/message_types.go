@@ -23,7 +23,7 @@ func MessageTypes() (all []MessageType) {
 }
 
 // IsProtocolType reports whether a message type belongs to a protocol. Nodes that don't
-// speak the protocol refuse it.
+// speak the protocol refuse it. That excludes FLOOD_ACK, which only managed flooding reserves.
 func IsProtocolType(typ string) bool { return msgtype.Lookup(typ) != nil }
 
 // RequestTo returns the protocol that answers messages of a type when applications send

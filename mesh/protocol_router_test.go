@@ -45,10 +45,13 @@ func TestTypesAreRegisteredOnce(t *testing.T) {
 // ones.
 func TestUnknownTypes(t *testing.T) {
 	for _, m := range MessageTypes() {
+		if m.Name == "FLOOD_ACK" {
+			continue
+		}
 		in := messageFromPeer(1, m.Name, 1)
 		assert.Equal(t, []act{dropped(trace.UnknownType)}, step(newRouter(t, config(t, 1, 4, 0, 2, 3)), in), m.Name)
 	}
-	for _, typ := range []string{"MESH_HELLO", "SERVICE_INVOKE", "hello", ""} {
+	for _, typ := range []string{"MESH_HELLO", "SERVICE_INVOKE", "FLOOD_ACK", "hello", ""} {
 		assert.Equal(t, []act{delivered()}, step(newRouter(t, config(t, 1, 4, 0, 2, 3)), messageFromPeer(1, typ, 1)), typ)
 	}
 	quiet := func(*Envelope) (Answer, bool) { return Answer{}, false }

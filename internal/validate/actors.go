@@ -13,12 +13,17 @@ import (
 
 // checkRequests reports a protocol's type that has no answer, and a type
 // that is too long for the type of its answer.
-func checkRequests(k schema.Requests, r *schema.Report, path string) {
+func checkRequests(s *schema.Scenario, k schema.Requests, r *schema.Report, path string) {
 	key := path + ".type"
 	checkType(r, key, k.Type, longestType-len(build.ReplySuffix))
-	if msgtype.AnswerTo(k.Type) == "" && !r.Touches(key) {
+	if (msgtype.AnswerTo(k.Type) == "" || routingUses(s, k.Type)) && !r.Touches(key) {
 		r.Add(key, k.Type, "is reserved for the mesh protocols; use a custom type")
 	}
+}
+
+// routingUses reports whether a message type belongs to the scenario's routing strategy.
+func routingUses(s *schema.Scenario, typ string) bool {
+	return slices.Contains(msgtype.Of(s.Routing.Strategy), typ)
 }
 
 // checkSubmit reports an invalid type, and a payload that is not a JSON object.
@@ -235,7 +240,7 @@ func lintSinkholes(s *schema.Scenario, r *schema.Report) {
 
 // lintType warns about messages of applications whose type belongs to a protocol.
 func lintType(s *schema.Scenario, r *schema.Report, path, typ string) {
-	if !mesh.ForApplications(typ) && !isIntended(s, "drops.unknown_type") {
+	if (!mesh.ForApplications(typ) || routingUses(s, typ)) && !isIntended(s, "drops.unknown_type") {
 		r.Warn(path+".type", typ, "is reserved for the mesh protocols, so receivers reject these messages %s", intendedHint("drops.unknown_type"))
 	}
 }

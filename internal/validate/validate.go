@@ -171,7 +171,7 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 	case schema.Messages:
 		checkType(r, path+".type", k.Type, longestType)
 	case schema.Requests:
-		checkRequests(k, r, path)
+		checkRequests(s, k, r, path)
 	case schema.Handshakes, schema.Facts, schema.Claims:
 		checkPeers(t, r, path)
 	}

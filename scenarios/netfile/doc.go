@@ -30,7 +30,7 @@
 //
 // A bad value is skipped with a warning; a file is rejected only if it doesn't determine a
 // network. If two attributes give the same quantity, a warning says which one is used.
-// Positions x and y that look like degrees are refused until the user assumes x=lon and y=lat,
+// Positions x and y that look like degrees get a warning until the user assumes x=lon and y=lat,
 // or x=m. Two different positions of a node at one time are an error. docs/spec/files.md has
 // the other rules that users see.
 //

@@ -338,8 +338,8 @@ func (r *sheetReader) makeTracks(moving bool) {
 // checkSense looks for a table that was read in the wrong way.
 func (r *sheetReader) checkSense() {
 	if r.bare && looksLikeDegrees(r.points, r.rules.Range) {
-		r.doubt(max(1, r.from-1), "x and y look like degrees, but bare numbers are metres; "+
-			"for degrees, use --assume x=lon --assume y=lat, and for metres, --assume x=m")
+		r.note(Problem{Line: max(1, r.from-1), Message: "x and y look like degrees, but bare numbers are metres; " +
+			"for degrees, use --assume x=lon --assume y=lat, and for metres, --assume x=m"})
 	}
 	if !r.guessed {
 		return

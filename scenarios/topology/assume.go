@@ -87,20 +87,16 @@ func (a *assumed) hint(message string) string {
 	return message
 }
 
-// CheckAssumptions reports the assumptions that had no bearing on any file. The report must have seen all
-// files. Only --assume gives an error: a stored scenario must open even if it has outlived one of its files.
+// CheckAssumptions warns about the assumptions that had no bearing on any file. The report must have seen all
+// files. They are not errors, because a script may pass the same assumptions for many files.
 func CheckAssumptions(s *schema.Scenario, r *schema.Report) {
 	if r.ErrorCount() > 0 {
 		return
 	}
 	check := func(key string, words []string, advice string) {
-		report := r.Warn
-		if _, flag := r.Src.Set[key]; flag {
-			report = r.Add
-		}
 		for i, word := range words {
 			if !r.Used[word] {
-				report(schema.ElementPath(key, i), word, "was not used, because no file has anything that it applies to%s", advice)
+				r.Warn(schema.ElementPath(key, i), word, "was not used, because no file has anything that it applies to%s", advice)
 			}
 		}
 	}

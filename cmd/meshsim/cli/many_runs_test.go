@@ -137,8 +137,7 @@ func TestGeneratedFaultsHitMeasuredMessages(t *testing.T) {
 	args := strings.Fields("fuzz s.toml --faults --runs 10 --fail-fast --attempts 1")
 	assert.Equal(t, exitFailed, meshsim(args...).status)
 	got := meshsim(append(args, "--set", "fuzz.heal_by=7s")...)
-	assert.Equal(t, exitBadInput, got.status)
-	assert.Contains(t, got.stderr, "no time is left for generated faults")
+	assert.Equal(t, exitPassed, got.status, "faults within the warm-up: %v", got)
 }
 
 func TestFuzzNamesUntestedKinds(t *testing.T) {

@@ -15,7 +15,8 @@ import (
 func messagePage(t *testing.T) string {
 	p := newPage(t, "Message types", "These values of an envelope's `type` belong to the built-in "+
 		"[protocols](../spec/protocols.md). A node that does not run the protocol drops them as `unknown_type`. "+
-		"All other types belong to applications. The [JSON Schemas](../../mesh/schema) define the payloads.")
+		"All other types belong to applications, as does `FLOOD_ACK` unless the strategy is `managed_flood`. "+
+		"The [JSON Schemas](../../mesh/schema) define the payloads.")
 	p.table("type", "protocol", "sent by", "purpose")
 	for _, m := range mesh.MessageTypes() {
 		sender := "nodes"

@@ -24,10 +24,11 @@ var byName, byProtocol = func() (map[string]*Type, map[string][]string) {
 	for i, t := range All {
 		types[t.Name], names[t.Protocol] = &All[i], append(names[t.Protocol], t.Name)
 	}
+	delete(types, FloodAck)
 	return types, names
 }()
 
-// Lookup returns the row of a type, or nil if the type belongs to applications.
+// Lookup returns the row of a type, or nil if applications may use the name for a type of their own.
 func Lookup(name string) *Type { return byName[name] }
 
 // Of returns the names of a protocol's types. The caller must not modify them.

@@ -3,7 +3,6 @@ package nemesis
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -18,6 +17,7 @@ type Model struct {
 	HealBy time.Duration
 
 	// Generated faults lie between From and Until: in the measured window, and not after HealBy.
+	// If HealBy is within the warm-up, so are the faults.
 	From, Until time.Duration
 
 	mesh    *scenarios.Mesh
@@ -54,6 +54,9 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	}
 	from, to := s.Measure.Warmup, s.Duration-s.Measure.Drain
 	healBy := cmp.Or(table.HealBy, from+max(1, (to-from)*3/5))
+	if healBy <= from { // the scenario measures only what follows the faults
+		from = 0
+	}
 	hasHosts := build.HasHosts((*schema.Scenario)(s))
 	m := &Model{
 		HealBy:  healBy,
@@ -84,11 +87,7 @@ func (m *Model) CheckRoom() error {
 	if len(m.kinds) == 0 {
 		return errors.New("the requested kinds of faults need host programs, and no node has one")
 	}
-	if m.From < m.Until {
-		return nil
-	}
-	return fmt.Errorf("no time is left for generated faults: they must begin after measure.warmup (%s), and end by fuzz.heal_by and before measure.drain (%s)",
-		schema.FormatDuration(m.From), schema.FormatDuration(m.Until))
+	return nil
 }
 
 // Kinds returns the names of the kinds of faults that the model allows.

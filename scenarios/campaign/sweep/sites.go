@@ -43,7 +43,7 @@ func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sit
 	sites := &Sites{key: path + ".site", settings: map[string][]string{}}
 	warnings, _ := table.Validate() // With has reported the errors
 	for _, w := range warnings {
-		if w.File == filepath.ToSlash(filepath.Clean(file)) {
+		if w.File == filepath.ToSlash(filepath.Clean(file)) || w.File == "--assume" {
 			sites.Notes = append(sites.Notes, w.String())
 		}
 	}

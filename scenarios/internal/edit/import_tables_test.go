@@ -293,8 +293,9 @@ func TestAssumptionsReachEachFile(t *testing.T) {
 	assert.Equal(t, "[{0 1 2m0s 0s 5000 1}] 4", fmt.Sprint(flows, len(m.Links)))
 
 	for _, unused := range []string{"x=km", "loss=percent", "size=kB", "f.csv:weight=size", "other.csv:decimal=comma", "layout=matrix"} {
-		_, err = scenarios.Load(files, "x.toml", scenarios.WithAssume(append(assume, unused)...))
-		assert.ErrorContains(t, err, unused+`": was not used`)
+		s, err = scenarios.Load(files, "x.toml", scenarios.WithAssume(append(assume, unused)...))
+		require.NoError(t, err)
+		assert.Contains(t, scenariotest.Warnings(s), unused+`": was not used`)
 	}
 	_, said := importAll(ranged, []string{"latency=s"}, "s.csv", "name,x,y\np,0,0\n")
 	assert.Contains(t, said, "was not used")

@@ -218,5 +218,8 @@ func channelOf(typ string) string {
 // needsSession reports whether a unicast message must use a session. An operator may send a
 // protocol's message as a plain envelope.
 func (m *model) needsSession(e *trace.Event) bool {
+	if e.IsFloodAck() {
+		return false
+	}
 	return !mesh.IsProtocolType(e.Type) || m.PayloadOf(e).BuiltIn && channelOf(e.Type) != ""
 }
