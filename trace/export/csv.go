@@ -14,7 +14,7 @@ import (
 var csvFormat = Format{
 	Name: "csv", Doc: "a table as comma-separated text", Opens: "pandas, DuckDB, R, any spreadsheet", Endings: []string{".csv"}, Tables: true,
 	open: func(w io.Writer, r *Run) (encoder, error) {
-		return openTable(r, func(t *Table) (tableWriter, error) { return newCSV(w, t, r.Exact), nil })
+		return openTable(r, func(t *Table) (tableWriter, error) { return newCSV(w, t, r.Exact, "use --exact to turn this off"), nil })
 	},
 }
 
@@ -30,11 +30,12 @@ type csvTable struct {
 	record  []string
 	scratch []byte
 	exact   bool
-	marked  int // cells that got an apostrophe
+	advice  string // how to get the text without apostrophes
+	marked  int    // cells that got an apostrophe
 }
 
-func newCSV(w io.Writer, t *Table, exact bool) *csvTable {
-	c := &csvTable{w: csv.NewWriter(w), columns: t.Columns, record: make([]string, len(t.Columns)), exact: exact}
+func newCSV(w io.Writer, t *Table, exact bool, advice string) *csvTable {
+	c := &csvTable{w: csv.NewWriter(w), columns: t.Columns, record: make([]string, len(t.Columns)), exact: exact, advice: advice}
 	for i, column := range t.Columns {
 		c.record[i] = c.text(column.Name)
 	}
@@ -116,5 +117,6 @@ func (c *csvTable) notes() []string {
 	if c.marked == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("cells escaped with an apostrophe so that spreadsheets don't run them as formulas: %d (= + - or @ at the start, or after a semicolon, tab or line break); use --exact to turn this off", c.marked)}
+	return []string{fmt.Sprintf("cells escaped with an apostrophe so that spreadsheets don't run them as formulas: %d "+
+		"(= + - or @ at the start, or after a semicolon, tab or line break); %s", c.marked, c.advice)}
 }

@@ -64,7 +64,7 @@ func TestFormulas(t *testing.T) {
 
 func TestFormulasInHeadersAndLists(t *testing.T) {
 	var out strings.Builder
-	c := newCSV(&out, &Table{Columns: []Column{{Name: "a;=1", Type: Texts}}}, false)
+	c := newCSV(&out, &Table{Columns: []Column{{Name: "a;=1", Type: Texts}}}, false, "")
 	c.cell(0, cell{texts: []string{"x;=2+2;"}})
 	c.endRow()
 	require.NoError(t, c.close())

@@ -19,7 +19,7 @@ func WriteTable(w io.Writer, format string, t *Table, about trace.Header, rows i
 	var table tableWriter
 	switch format {
 	case csvFormat.Name:
-		table = newCSV(buffer, t, false)
+		table = newCSV(buffer, t, false, "Parquet keeps the exact text")
 	case parquetFormat.Name:
 		table = newParquet(buffer, t, &Run{Header: about})
 	default:

@@ -18,7 +18,7 @@ import (
 var defaultDemos = []string{"abilene-partition", "one-liar", "slow-reader"}
 
 func (a *app) demoCommand() *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:   "demo [NAME]",
 		Short: "Run a built-in scenario and describe it phase by phase",
 		Long: `Run a built-in scenario and describe it phase by phase. A new phase starts whenever a
@@ -33,6 +33,8 @@ examples: a partition, a liar and a slow reader.`,
 			return a.demo(args[0])
 		},
 	}
+	a.registerExplicitExec(cmd)
+	return cmd
 }
 
 func (a *app) demo(name string) error {

@@ -22,6 +22,13 @@ func (a *app) registerExec(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&a.exec.dir, "exec-dir", "", "start programs in `DIR` (default: the scenario's folder)")
 }
 
+// registerExplicitExec is registerExec for a command that is older than its flags. A MESHSIM_ALLOW_EXEC
+// that was set for other commands must not let it start programs.
+func (a *app) registerExplicitExec(cmd *cobra.Command) {
+	a.registerExec(cmd)
+	ignoreVariables(cmd, "allow-exec", "exec-dir")
+}
+
 // option returns the option for the flags that are given.
 func (f *execFlags) option() []scenarios.Option {
 	if *f == (execFlags{}) {

@@ -77,6 +77,7 @@ can't be written; 130 interrupted, and no file was written.`,
 	for name, words := range map[string][]string{"to": exportFormats(), "table": tables, "kinds": kindNames()} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 	}
+	a.registerExplicitExec(cmd)
 	return cmd
 }
 

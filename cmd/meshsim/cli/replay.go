@@ -17,7 +17,7 @@ import (
 )
 
 func (a *app) replayCommand() *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:   "replay FILE",
 		Short: "Repeat a recorded run and check that it is identical",
 		Long: `Repeat the run recorded in a trace or failure file (.fail.toml), and print "same" or the
@@ -36,6 +36,8 @@ another engine version, or the trace has no events.`,
 		Args:    argCount(1, 1),
 		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0]) },
 	}
+	a.registerExplicitExec(cmd)
+	return cmd
 }
 
 func (a *app) replay(path string) error {
@@ -70,7 +72,7 @@ func (a *app) replay(path string) error {
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {
 	s, err := untilInterrupt(a.context(), func() (*scenarios.Scenario, error) {
-		return scenarios.LoadReader(nil, in, name, scenarios.WithNodes(a.code))
+		return scenarios.LoadReader(nil, in, name, append(a.exec.option(), scenarios.WithNodes(a.code))...)
 	})
 	if err != nil {
 		return nil, err

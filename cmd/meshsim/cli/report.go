@@ -49,6 +49,7 @@ Exit status: 0 report written, whatever the verdict; 2 invalid input or write er
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the report to `FILE`, or - for stdout (default: NAME-SEED.html)")
 	cmd.Flags().StringArrayVar(&follow, "envelope", nil, "add the journey of the message with this `NAME`, such as t1/3, or id (repeatable)")
+	a.registerExplicitExec(cmd)
 	return cmd
 }
 

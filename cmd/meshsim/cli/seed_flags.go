@@ -22,7 +22,7 @@ func (f *seedFlags) register(cmd *cobra.Command, usage string) {
 	cmd.Flags().StringVar(&f.seeds, "seeds", "", usage)
 	cmd.Flags().StringVar(&f.runs, "runs", "", "run `N` seeds, like --seeds 1..N")
 	// MESHSIM_RUNS is older than this flag, and must go on affecting only fuzz.
-	cmd.Flags().Lookup("runs").Annotations = map[string][]string{withoutVariable: nil}
+	ignoreVariables(cmd, "runs")
 }
 
 // resolveSeeds turns --runs into --seeds.

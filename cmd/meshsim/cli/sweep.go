@@ -28,6 +28,7 @@ type sweepFlags struct {
 	assume                    []string // for the file of --sites
 	vary, each, metrics       []string
 	workers                   int
+	strict                    bool
 }
 
 func (a *app) sweepCommand() *cobra.Command {
@@ -64,7 +65,7 @@ worst first: the lowest for measures of success, such as delivery_ratio, and oth
 highest. METRIC:asc and METRIC:desc set the direction.
 
 Exit status: 0 passed; 1 a run failed; 4 vacuous: a run left a check unknown, or no run of
-a point exercised all checks; 130 interrupted.`,
+a point exercised all checks (with --strict: any run was vacuous); 130 interrupted.`,
 		Example: `  meshsim sweep my.toml --out results
   meshsim sweep detour --vary link.loss=0%,1%,5% --seeds 1..100
   meshsim sweep my.toml --compare routing.strategy=flood,gossip --metric links.bytes
@@ -84,6 +85,7 @@ a point exercised all checks; 130 interrupted.`,
 	cmd.Flags().StringVar(&f.sites, "sites", "", "with `NODE=FILE`, try the node at each site in the file")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "like --vary `KEY=A,B`, and compare each value with the first")
 	registerMetric(cmd, &f.metrics, &f.sort)
+	registerStrictSweep(cmd, &f.strict)
 	registerWorkers(cmd, &f.workers)
 	cmd.AddCommand(a.sweepMergeCommand())
 	return cmd
@@ -92,6 +94,7 @@ a point exercised all checks; 130 interrupted.`,
 func (a *app) sweepMergeCommand() *cobra.Command {
 	var out, compare, sort string
 	var metrics []string
+	var strict bool
 	cmd := &cobra.Command{
 		Use:   "merge DIR…",
 		Short: "Merge the shards of a sweep",
@@ -114,13 +117,21 @@ shards must come from the same release of meshsim, which may be an older one.`,
 			if err := highlight(r.Plan, metrics, sort); err != nil {
 				return err
 			}
+			a.setSweepStatus(r, strict)
 			return a.reportSweep(r, out, compare)
 		},
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the merged sweep to `DIR`")
 	cmd.Flags().StringVar(&compare, "compare", "", "compare each value of the varied `KEY` with the first")
 	registerMetric(cmd, &metrics, &sort)
+	registerStrictSweep(cmd, &strict)
 	return cmd
+}
+
+func registerStrictSweep(cmd *cobra.Command, strict *bool) {
+	cmd.Flags().BoolVar(strict, "strict", false, "exit with status 4 if any run was vacuous")
+	// MESHSIM_STRICT is older than this flag, and must go on affecting only run.
+	ignoreVariables(cmd, "strict")
 }
 
 func registerMetric(cmd *cobra.Command, metrics *[]string, sort *string) {
@@ -177,7 +188,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if err != nil {
 		return err
 	}
-	if _, file, ok := strings.Cut(f.sites, "="); ok { // the scenario would refuse assumptions about a file that it doesn't name
+	if _, file, ok := strings.Cut(f.sites, "="); ok { // the scenario would warn about assumptions for a file that it doesn't name
 		forScenario := func(word string) bool { return strings.Contains(word, ":") && !strings.HasPrefix(word, file+":") }
 		f.assume = slices.DeleteFunc(slices.Clone(a.assume), forScenario)
 		a.assume = slices.DeleteFunc(a.assume, func(word string) bool { return !forScenario(word) })
@@ -217,6 +228,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if part.Index == 0 { // every shard would repeat the same runs
 		a.warnAboutTies(r, f.workers, o.Stop)
 	}
+	a.setSweepStatus(r, f.strict)
 	if !part.IsWhole() {
 		return a.reportShard(r, part, f, compared)
 	}
@@ -268,12 +280,15 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 }
 
 // setSweepStatus sets the exit status for all runs.
-func (a *app) setSweepStatus(r *sweep.Results) {
+func (a *app) setSweepStatus(r *sweep.Results, strict bool) {
 	if r.Interrupted {
 		a.setStatus(exitInterrupted)
 	}
 	for _, p := range r.Points {
 		a.setStatus(statusOf(p.Verdicts().Verdict()))
+		if strict && p.Verdicts().Unexercised > 0 {
+			a.setStatus(exitVacuous)
+		}
 	}
 }
 
@@ -294,7 +309,6 @@ func printVacuousPoints(p *printer, r *sweep.Results) {
 }
 
 func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, compared string) error {
-	a.setSweepStatus(r)
 	a.printNotes(r.ReleaseNotes())
 	d := a.sweepDocument(r, f.out)
 	if a.json {
@@ -313,6 +327,9 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 	if f.sort != "" {
 		flags += " --sort " + shellQuote(f.sort)
 	}
+	if f.strict {
+		flags += " --strict"
+	}
 	if !a.quiet {
 		printVacuousPoints(p, r)
 		p.warningsOfRuns(d.Warnings)
@@ -322,7 +339,6 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 }
 
 func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
-	a.setSweepStatus(r)
 	a.printNotes(r.ReleaseNotes())
 	notes, err := r.Write(folder, compared)
 	if err != nil {
@@ -340,9 +356,14 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	p := a.printer()
 	runs, failed := r.Count()
 	size := console.Plural(int64(runs), "run") + " at " + console.Plural(int64(len(r.Points)), "point")
-	if r.HasChecks() || a.quiet || a.status != exitPassed {
+	switch {
+	case a.quiet || a.status != exitPassed: // scripts read the line of --quiet
 		p.Line("%s: %s  (%s, %d did not pass)", r.Plan.Scenario, p.Paint(a.verdictOfAll()), size, failed)
-	} else {
+	case failed > 0:
+		p.Line("%s: %s  (%s, %d vacuous; --strict requires every run to pass)", r.Plan.Scenario, p.Paint(scenarios.Passed), size, failed)
+	case r.HasChecks():
+		p.Line("%s: %s  (%s)", r.Plan.Scenario, p.Paint(scenarios.Passed), size)
+	default:
 		p.Line("%s: %s  (%s)", r.Plan.Scenario, size, onlyInvariants)
 	}
 	if !a.quiet {

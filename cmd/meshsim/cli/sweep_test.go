@@ -249,3 +249,32 @@ func TestSweepOfFlows(t *testing.T) {
 	assert.NotContains(t, meshsim("run", "s.toml", "--seeds", "1..2").stdout, "traffic.flows.t1")
 	assert.Contains(t, meshsim("run", "s.toml", "--seeds", "1..2", "-v").stdout, "traffic.flows.t1")
 }
+
+func TestStrictSweep(t *testing.T) {
+	scenario(t, "s.toml", `version = 2
+duration = "2s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", interval = "2s" }]
+expect = [{ at_end = "traffic.delivery_ratio == 1" }]`)
+	t.Setenv("MESHSIM_STRICT", "true")
+	got := meshsim("sweep", "s.toml", "--runs", "10", "--out", "a")
+	assert.Equal(t, exitPassed, got.status)
+	assert.Contains(t, got.stdout, "passed  (10 runs at 1 point, 2 vacuous;")
+	assert.Equal(t, exitVacuous, meshsim("sweep", "s.toml", "--runs", "10", "--out", "a", "--strict").status)
+	assert.Equal(t, exitVacuous, meshsim("sweep", "merge", "a", "--out", "b", "--strict").status)
+}
+
+func TestSweepDrawsExtremeValues(t *testing.T) {
+	scenario(t, "s.toml", movableMast)
+	write(t, "sites.csv", "name,x,y\nnear,20,0\nfar,500,0\n")
+	args := strings.Fields("sweep s.toml --runs 2 --sites mast=sites.csv --out a --assume loss=percent")
+	for _, formula := range []string{"1e-317", "traffic.sent * 5e-324", "traffic.sent * 1e98", "traffic.delivered > 0 ? 9e99 : -9e99"} {
+		for _, name := range []string{"f", "f_ns"} {
+			got := meshsim(append(args, "--metric", name+"="+formula)...)
+			require.Equal(t, exitPassed, got.status, got.stderr)
+			assert.Contains(t, got.stderr, "was not used")
+			pictures := read(t, "a/plots/"+name+".svg") + read(t, "a/plots/"+name+".map.svg")
+			assert.NotRegexp(t, `="[^"<>]*(NaN|Inf)`, pictures, "%s=%s", name, formula)
+		}
+	}
+}

@@ -125,6 +125,7 @@ func (a *app) topologyCommand() *cobra.Command {
 	for _, name := range []string{"cut", "from", "to"} {
 		_ = cmd.RegisterFlagCompletionFunc(name, a.completeNodes)
 	}
+	a.registerExplicitExec(cmd)
 	return cmd
 }
 

@@ -44,6 +44,12 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 // withoutVariable annotates a flag that the environment does not set.
 const withoutVariable = "without variable"
 
+func ignoreVariables(cmd *cobra.Command, flags ...string) {
+	for _, name := range flags {
+		cmd.Flags().Lookup(name).Annotations = map[string][]string{withoutVariable: nil}
+	}
+}
+
 // variable returns the environment variable for a flag.
 func variable(flag string) string {
 	return "MESHSIM_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
