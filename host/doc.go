@@ -59,9 +59,9 @@
 // The hosts of a run share package-level variables, and a crash does not reset them. A mutex that a
 // killed host held stays locked, and the watchdog stops the next host that needs it.
 //
-// The command line and package meshtest give each run a new process, so those variables start afresh.
-// The new process repeats main, or the test, up to the call of meshsim, and skips earlier such calls.
-// docs/spec/nodes.md has the exceptions; use Options.PerRun to share variables on purpose. Each host gets
+// Set Options.Processes to SeparateProcesses, so that they start afresh in each run of the command line or meshtest.
+// A new process repeats main, or the test, up to the call of meshsim, and skips earlier such calls.
+// docs/spec/nodes.md has the exceptions; use SharedProcess to share variables on purpose. Each host gets
 // its own http.DefaultTransport and http.DefaultServeMux.
 //
 // Package initializers see the year 2000 and fixed random numbers. Once main has started, code outside

@@ -39,6 +39,7 @@ func (Programs) Runtime() (string, error) {
 
 // NewHost returns the protocol that runs a program on one node.
 func (p Programs) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
+	hostrun.Started.Store(true)
 	n := &node{env: env, name: program, main: p[program], run: run, epoch: run.Epoch.Sub(process.Epoch)}
 	n.notes.Report = n.note
 	return hostrun.New(n, env, run)

@@ -15,14 +15,14 @@ import (
 
 // Fuzz runs a scenario file with consecutive seeds, starting at its own, as `meshsim fuzz` does.
 // If the file has a [fuzz] table, even an empty one, each seed also gets generated faults. The
-// options may set only Go code: hosts, nodes, protocols, policies and checks.
+// options may set only Processes and Go code: hosts, nodes, protocols, policies and checks.
 //
 // Fuzz stops at the first failure. It shrinks and explains it, and writes it to the folder
 // testdata/NAME OF THE TEST. Shrinking keeps all nodes, so quorums don't change. To repeat
 // the failure, pass that file and 1 run. Like Check, Fuzz first runs the kept failures in that folder.
 //
-// Hosts run in a new process for each run. That process runs only this test, up to this call, so the test must
-// not depend on earlier tests or subtests, and hosts can't share variables with it; see docs/hosts.md.
+// Options.Processes says where hosts run. A separate process runs only this test, up to this call, so the test must
+// not depend on earlier tests or subtests; see docs/hosts.md.
 //
 // Oracles check the first 1,000,000 events of a run, or fewer if the test would otherwise exceed its
 // -timeout. The test's log says what they left out.
@@ -79,7 +79,7 @@ func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign
 		return nil, fmt.Errorf("runs is %d; allowed: at least 1", runs)
 	}
 	for field, value := range reflect.ValueOf(o.With(scenarios.Code{})).Fields() {
-		if !value.IsZero() {
+		if !value.IsZero() && field.Name != "Processes" {
 			return nil, fmt.Errorf("the field Options.%s would have no effect; allowed: the options that set Go code", field.Name)
 		}
 	}

@@ -23,7 +23,7 @@ var calls = struct {
 	of map[*testing.T]int
 }{of: map[*testing.T]int{}}
 
-// isolateHosts returns the options with hosts that get a new process for each run. That process runs the test
+// isolateHosts returns the options with hosts that run where Options.Processes says. A new process runs the test
 // again, up to this call. There, isolateHosts runs the hosts and ends the test, unless a later call started the
 // process; then skip is true. Only a *testing.T can be found again, so others keep their hosts.
 func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) {
@@ -31,7 +31,8 @@ func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) 
 	if !ok || o.Hosts == nil {
 		return o, isolate.InChild()
 	}
-	key := fmt.Sprint(t.Name(), " ", countCall(t), " ", describePrograms(o))
+	call := countCall(t)
+	key := fmt.Sprint(t.Name(), " ", call, " ", describePrograms(o))
 	if isolate.InChild() {
 		if isolate.Serve(key, o, t.Failed) {
 			// Package testing ends the process, so that it cleans up, and reports failures of enclosing
@@ -45,7 +46,18 @@ func isolateHosts(tb any, o scenarios.Options) (_ scenarios.Options, skip bool) 
 	for i, name := range levels {
 		levels[i] = "^" + regexp.QuoteMeta(name) + "$"
 	}
-	return isolate.Hosts(o, isolate.Config{Key: key, Args: append(inheritedFlags(), "-test.run="+strings.Join(levels, "/"))}), false
+	if o.Processes == 0 && call == 1 {
+		t.Cleanup(func() {
+			if t.Failed() {
+				t.Log("if the failure concerns variables of the hosts: " + isolate.Advice)
+			}
+		})
+	}
+	return isolate.Hosts(o, isolate.Config{
+		Key: key, Args: append(inheritedFlags(), "-test.run="+strings.Join(levels, "/")),
+		Warn: func(text string) { fmt.Fprintf(os.Stderr, "meshtest: warning: %s: %s\n", t.Name(), text) }, // t.Log would need -v
+		Fail: func(text string) { t.Error(text) },
+	}), false
 }
 
 // describePrograms names the functions of the hosts, so that a new process that has others is noticed.

@@ -189,3 +189,9 @@ func FromTrace(h trace.Header) (*Scenario, error) { return out(load.FromTrace(h)
 // Reference returns the reference page of the language in Markdown: all tables, keys,
 // units, defaults and bounds.
 func Reference() string { return edit.Reference() }
+
+// The values of Options.Processes; see build.Processes.
+const (
+	SeparateProcesses = build.SeparateProcesses // package-level variables start afresh in each run
+	SharedProcess     = build.SharedProcess     // hosts share variables with the caller
+)

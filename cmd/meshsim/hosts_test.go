@@ -19,7 +19,6 @@ import (
 
 	"meshsim/cmd/meshsim/cli"
 	"meshsim/host"
-	"meshsim/scenarios"
 )
 
 // asCommand makes the test binary act as a user's command with commandPrograms.
@@ -80,7 +79,7 @@ var starts int
 func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
 		host.SetWatchdog(2 * time.Second)
-		os.Exit(cli.MainWith(scenarios.Options{Hosts: commandPrograms}))
+		os.Exit(cli.MainWith(setUpCommand()))
 	}
 	m.Run()
 }

@@ -30,6 +30,7 @@ var options = scenarios.Options{
 		"quic_client":  quicClient,
 	},
 	NewChecks: newChecks,
+	Processes: scenarios.SeparateProcesses,
 }
 
 func main() { os.Exit(cli.MainWith(options)) }

@@ -314,6 +314,9 @@ func (b *Builder) nodeDown(id sim.NodeID) {
 
 // Close ends the programs and the host programs of all nodes.
 func (b *Builder) Close() {
+	if hosts, ok := b.runHosts.(interface{ Release() }); ok {
+		defer hosts.Release()
+	}
 	b.Programs.Close()
 	if closer, ok := b.runHosts.(io.Closer); ok {
 		closer.Close()

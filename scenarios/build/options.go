@@ -45,6 +45,8 @@ type Options struct {
 	// Hosts has the programs that a scenario selects with the key go; see package meshsim/host.
 	// A scenario that selects none of them is refused.
 	Hosts Hosts
+	// Processes says where cli.MainWith and package meshtest run the hosts. Scenario.Run ignores it.
+	Processes Processes
 	// NewChecks creates invariants of one's own for a run, as trace.NewCheck does. They count
 	// like the built-in ones: for the verdict, and for fuzz, shrink and explain. names has the
 	// node ids by number.
@@ -82,6 +84,17 @@ type Options struct {
 	// InspectAt is set by Inspect, for hosts that run in another process.
 	InspectAt *time.Duration
 }
+
+// Processes says where hosts run. With the zero value, results come from separate processes, and the calling
+// process repeats each run so that it sees what the hosts write. It stops that, with a warning, once a run differs.
+type Processes uint8
+
+const (
+	// SeparateProcesses gives each run a new process, so package-level variables start afresh.
+	SeparateProcesses Processes = iota + 1
+	// SharedProcess keeps all runs in the calling process, so hosts share variables with the caller and with other runs.
+	SharedProcess
+)
 
 // SameRun returns the options that a run with these has in common with every other look at
 // it: what decides what happens, and Stop.

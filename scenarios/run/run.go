@@ -130,8 +130,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	if err := b.StartHosts(); err != nil {
 		return nil, err
 	}
-	if r.world, err = world.New(config); err != nil {
-		b.Close()
+	if err := r.newWorld(config); err != nil {
 		return nil, err
 	}
 	b.World = r.world
@@ -143,6 +142,17 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		r.formulas.Watch(r.newObserver(r.formulas.Instant))
 	}
 	return r, nil
+}
+
+// newWorld creates the world. If that fails or panics, it ends the hosts, which other runs may be waiting for.
+func (r *execution) newWorld(config world.Config) (err error) {
+	defer func() {
+		if r.world == nil {
+			r.Close()
+		}
+	}()
+	r.world, err = world.New(config)
+	return err
 }
 
 func (r *execution) readsInstants() bool {

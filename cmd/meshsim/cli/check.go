@@ -17,6 +17,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/packets"
+	"meshsim/internal/hosting/isolate"
 	"meshsim/internal/output/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -122,7 +123,7 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 	if err != nil {
 		return nil, nil, err
 	}
-	program, err := os.Executable()
+	program, err := isolate.Executable()
 	if err != nil {
 		return nil, nil, err
 	}

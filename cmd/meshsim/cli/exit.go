@@ -37,7 +37,8 @@ var statuses = []exitMeaning{
 	{exitInterrupted, "interrupted by Ctrl-C or SIGTERM; finished results are kept"},
 	{exitInternal, "internal error: a bug in meshsim"},
 	{exitNotDeterministic, "`check` or `replay` found a difference: the run is not deterministic, or differs from the recording"},
-	{exitBadInput, "bad input or usage, the output can't be written, the file needs another engine version, or the trace has no events"},
+	{exitBadInput, "bad input or usage, the output can't be written, the file needs another engine version, the trace has no events, " +
+		"or the process of a run's hosts died"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
 	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; `--strict`: a fault certainly had no effect; " +
 		"`fuzz`: `--faults` affected no passing run, or a feature never occurred in 200 or more generated scenarios"},

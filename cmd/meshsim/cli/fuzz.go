@@ -12,6 +12,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/hosting/isolate"
 	"meshsim/internal/output/cleanup"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios"
@@ -207,7 +208,7 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 
 // compareInNewProcess lets the campaign repeat some runs in new processes.
 func (a *app) compareInNewProcess(ctx context.Context, c *campaign.Campaign) (remove func(), err error) {
-	program, err := os.Executable()
+	program, err := isolate.Executable()
 	if err != nil {
 		return nil, err
 	}

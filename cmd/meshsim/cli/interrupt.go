@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"meshsim/internal/hosting/isolate"
 	"meshsim/internal/output/cleanup"
 	"meshsim/scenarios/rerun"
 )
@@ -25,6 +26,9 @@ var gracePeriod = 700 * time.Millisecond // tests change it
 
 // writeLimit bounds the wait for a last message, in case nobody reads the pipe that it goes to.
 const writeLimit = time.Second
+
+// signalDelay is how much later than its children this process may get a signal that is sent to all of them.
+const signalDelay = 100 * time.Millisecond
 
 // interruptSignals returns the signals of Ctrl-C, a kill and the loss of the terminal.
 func interruptSignals() []os.Signal {
@@ -75,14 +79,32 @@ func (a *app) supervise(args []string, signals <-chan os.Signal, command func() 
 	case <-done:
 		return status
 	case <-signals:
-		cancel()
+	case cause := <-a.fatal:
+		select {
+		case <-signals: // the same signal has ended a child first
+		case <-time.After(signalDelay):
+			ended := abandon(args, out, err, done, cause)
+			cancel()
+			closedWithin(ended, gracePeriod) // main may have another command
+			return exitBadInput
+		}
 	}
+	cancel()
 	// Further signals don't shorten the grace period, since tools such as timeout send two.
 	if closedWithin(done, gracePeriod) || a.unsaved.Load() && awaitSaving(done, signals, err.w) {
 		return status
 	}
-	abandon(args, out, err, done)
+	abandon(args, out, err, done, rerun.ErrInterrupted)
 	return exitInterrupted
+}
+
+// abort makes the command end with an error instead of its results. It returns once the command is cancelled.
+func (a *app) abort(cause error) {
+	select {
+	case a.fatal <- cause:
+	default: // another run was first
+	}
+	<-a.context().Done()
 }
 
 // awaitSaving waits for a command that has results to save, or for another signal. It reports
@@ -103,8 +125,9 @@ func awaitSaving(done <-chan struct{}, signals <-chan os.Signal, stderr io.Write
 }
 
 // abandon silences a command that is still running, discards its unfinished files and child
-// processes, and reports the interrupt in its place. done is closed if the command ever ends.
-func abandon(args []string, out, err *stream, done <-chan struct{}) {
+// processes, and reports the cause in its place. done is closed if the command ever ends, and
+// ended once files can be created again.
+func abandon(args []string, out, err *stream, done <-chan struct{}, cause error) (ended chan struct{}) {
 	out.muted.Store(true)
 	err.muted.Store(true)
 	last := &app{out: out.w, err: err.w, rawErr: err.w}
@@ -113,13 +136,16 @@ func abandon(args []string, out, err *stream, done <-chan struct{}) {
 	last.json = wantsJSON(args) && !out.used.Load()
 	limitWrite(func() {
 		fmt.Fprint(last.err, clearLine(last.err))
-		last.finish(last.writeCIReports(cmd, args, rerun.ErrInterrupted))
+		last.finish(last.writeCIReports(cmd, args, cause))
 	})
 	reopen := cleanup.Run()
+	ended = make(chan struct{})
 	go func() {
 		<-done
 		reopen()
+		close(ended)
 	}()
+	return ended
 }
 
 // noteInterrupt makes a command that has returned err report an interrupt, even if the command
@@ -157,6 +183,7 @@ func untilInterrupt[T any](ctx context.Context, load func() (*T, error)) (*T, er
 // runChild runs another meshsim, whose context must be that of the command. An interrupt is
 // passed on to the child, because killing it would leave its programs running.
 func runChild(cmd *exec.Cmd) error {
+	isolate.Tie(cmd)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	ended := make(chan struct{})
 	defer close(ended)

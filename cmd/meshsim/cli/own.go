@@ -19,24 +19,26 @@ import (
 //
 //	func main() { os.Exit(cli.MainWith(scenarios.Options{NewPolicy: mine.New})) }
 //
-// The hosts of each run after the first get a new process. It is this executable with the same arguments,
-// so main must reach MainWith in the same way again. There, MainWith exits when the run ends. If the watchdog
-// or the Go runtime ends that process, this one exits too, with status 1.
+// Unless Options.Processes is SharedProcess, the hosts of each run after the first get a new process. It is this
+// executable with the same arguments, so main runs again up to this call. There, earlier calls only return their
+// statuses, and this one exits when the run ends. If the watchdog ends that process, this one exits too, with status 1.
 //
 // Otherwise it never exits. It handles SIGINT, SIGTERM and SIGHUP until it returns. If a
 // command doesn't stop within a second of such a signal, MainWith returns 130 without waiting for
 // it. That command can no longer print, create output files or start programs. Until it ends,
 // other code that uses meshsim's packages can't create files or start programs either, so exit soon.
 func MainWith(o scenarios.Options) int {
-	o, skip := isolate.ForMain(o)
-	if skip {
-		return 0
-	}
+	a := &app{in: os.Stdin, out: &pipeWriter{w: os.Stdout}, err: os.Stderr, fatal: make(chan error, 1)}
+	return isolate.Main(o, isolate.Config{Abort: a.abort, Interrupted: a.interrupted}, a.main)
+}
+
+// main runs the command line of the process with the user's code.
+func (a *app) main(o scenarios.Options) int {
 	// Without this, writing to a closed pipe would kill the process. We want to finish,
 	// and return the status of the run.
 	signal.Ignore(syscall.SIGPIPE)
 	defer runtime.KeepAlive(prepareHeap())
-	a := &app{in: os.Stdin, out: &pipeWriter{w: os.Stdout}, err: os.Stderr, code: o}
+	a.code = o
 	if !o.Code().IsZero() {
 		a.program = calledAs(os.Args[0])
 	}

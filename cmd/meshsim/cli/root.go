@@ -39,6 +39,7 @@ type app struct {
 
 	ctx               context.Context // see the method context; nil if nothing can interrupt the command
 	unsaved           atomic.Bool     // the command has results that abandoning it would lose for good
+	fatal             chan error      // see abort
 	reportedInterrupt bool            // the command's own output says that it was interrupted
 
 	seed    string

@@ -24,7 +24,10 @@ import (
 	"meshsim/scenarios"
 )
 
-func main() { os.Exit(cli.MainWith(scenarios.Options{Hosts: host.Programs{"etcd": member}})) }
+func main() {
+	options := scenarios.Options{Hosts: host.Programs{"etcd": member}, Processes: scenarios.SeparateProcesses}
+	os.Exit(cli.MainWith(options))
+}
 
 const clientPort, peerPort = 2379, 2380
 

@@ -26,7 +26,8 @@ import (
 )
 
 func main() {
-	os.Exit(cli.MainWith(scenarios.Options{Hosts: host.Programs{"raft": replica}, NewChecks: agreement}))
+	options := scenarios.Options{Hosts: host.Programs{"raft": replica}, NewChecks: agreement, Processes: scenarios.SeparateProcesses}
+	os.Exit(cli.MainWith(options))
 }
 
 type params struct {

@@ -24,7 +24,10 @@ import (
 	"meshsim/scenarios"
 )
 
-func main() { os.Exit(cli.MainWith(scenarios.Options{Hosts: host.Programs{"gossipsub": gossip}})) }
+func main() {
+	options := scenarios.Options{Hosts: host.Programs{"gossipsub": gossip}, Processes: scenarios.SeparateProcesses}
+	os.Exit(cli.MainWith(options))
+}
 
 func keyOf(name string) crypto.PrivKey {
 	seed := sha256.Sum256([]byte(name))

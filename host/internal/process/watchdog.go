@@ -57,7 +57,8 @@ Virtual time advances only while all goroutines of a host are blocked, so a busy
 ends; call time.Sleep in it. If the code is only slow, raise the limit with host.SetWatchdog.
 If the stack waits for a package-level mutex, another host holds it, or was killed while
 holding it; create the mutex inside the program. If it waits for a real pipe or device, use
-io.Pipe or net.Pipe instead.
+io.Pipe or net.Pipe instead. If an earlier run may have left the mutex locked, set
+Options.Processes to scenarios.SeparateProcesses.
 
 %s
 `

@@ -27,7 +27,7 @@ import (
 // fuzz runs a program on three nodes. Each node must report done = 1. The node n0 crashes for good at 2.5 s,
 // and n1 restarts at 3.6 s.
 func fuzz(t *testing.T, runs int, program func(*host.Host) error) {
-	fuzzWith(t, runs, scenarios.Options{Hosts: host.Programs{"p": program}})
+	fuzzWith(t, runs, scenarios.Options{Hosts: host.Programs{"p": program}, Processes: scenarios.SeparateProcesses})
 }
 
 func fuzzWith(t *testing.T, runs int, o scenarios.Options) {

@@ -3,6 +3,7 @@
 package hostrun
 
 import (
+	"sync/atomic"
 	"time"
 
 	"meshsim/clock"
@@ -20,6 +21,9 @@ type Machine interface {
 	// Close frees what outlives a power failure.
 	Close()
 }
+
+// Started says that a host program has started in this process, and may have changed package-level variables.
+var Started atomic.Bool
 
 // Capturer is a set of host programs whose packets can be shown as real IP packets, as host.Programs is.
 type Capturer interface {

@@ -10,14 +10,13 @@ import (
 	"sync/atomic"
 
 	"meshsim/internal/hosting/hostrun"
-	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
 // InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
-func InChild() bool { return wanted != "" }
+func InChild() bool { return self.Key != "" }
 
 // ballastBytes delay the garbage collector. With more, a short run spends the gain on touching new pages.
 const ballastBytes = 16 << 20
@@ -29,8 +28,12 @@ const gcPercent, defaultGCPercent = 200, 100
 // process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
 // the test in which the hosts run has failed.
 func Serve(key string, o build.Options, failed func() bool) bool {
-	if key != wanted {
+	if key != self.Key {
 		return false
+	}
+	defer followParent()()
+	if os.Getenv("TMPDIR") == self.TempDir { // hosts must see the same value in every process
+		os.Setenv("TMPDIR", self.ParentTempDir)
 	}
 	defer runtime.KeepAlive(make([]byte, ballastBytes))
 	// An explicit GOGC=100 looks like the default, so it is replaced too.
@@ -74,26 +77,9 @@ func (r *recorder) run(run request, own build.Options) error {
 	if r.failed != nil && r.failed() {
 		return errors.New("the test fails there before this call; that process skips the test's earlier calls of meshtest")
 	}
-	o := build.Options{Hosts: r, WithoutFaults: run.WithoutFaults, Stop: r.stopped.Load, OutcomeOnly: true, NoDigest: true, OnNote: func(string) {}}
-	if run.NewChecks {
-		o.NewChecks = own.NewChecks
-	}
-	if run.NewPolicy {
-		o.NewPolicy = own.NewPolicy
-	}
-	if run.NewProtocols {
-		o.NewProtocols = own.NewProtocols
-	}
-	if run.NewNode {
-		o.NewNode = own.NewNode
-	}
-	if run.OnBlocked {
-		o.OnBlocked = func(build.BlockedGoroutine) {} // the recorder sees them
-	}
-	if run.Omits {
-		o.Omit = r.omit
-	}
-	s, err := scenarios.LoadBytes(run.Scenario, "run.toml", scenarios.WithNodes(o))
+	restoreStdout()
+	own.Hosts, own.Stop, own.Omit = r, r.stopped.Load, r.omit
+	s, o, err := run.load(own)
 	if err != nil {
 		return err
 	}

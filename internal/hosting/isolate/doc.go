@@ -4,4 +4,6 @@
 // their actions to a pipe. The original process runs the scenario too, with hosts that repeat those actions.
 // Its sinks, checks and results therefore work as in any other run. The simulator's own work is done twice,
 // in exchange for needing no round trip between the processes at each step.
+//
+// Without Options.Processes, the original process then runs the real programs too; see mirror.go.
 package isolate

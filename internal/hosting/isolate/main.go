@@ -3,33 +3,55 @@ package isolate
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
-	"sync/atomic"
+	"sync"
 
 	"meshsim/scenarios"
 )
 
 // firstArgs is the command line before main could change it. With it, a new process takes the same
-// path to ForMain.
+// path to Main.
 var firstArgs = slices.Clone(os.Args[1:])
 
-// mainCalls counts the calls of ForMain, so that a new process can find the one that started it.
-var mainCalls atomic.Int64
+// commands has the calls of Main, so that a new process can follow them to the one that started it.
+var commands = struct {
+	sync.Mutex
+	calls    int
+	statuses map[int]int // of the calls that have returned
+}{statuses: map[int]int{}}
 
-// ForMain returns the options of a command line, with hosts that get a new process for each run. In such a process it
-// runs the hosts and exits, unless another call started it; then skip is true.
-func ForMain(o scenarios.Options) (_ scenarios.Options, skip bool) {
-	call := mainCalls.Add(1)
+// Main calls a command with hosts that run where the options say, and returns its status.
+// The caller sets Abort and Interrupted in c.
+//
+// In the process of a run, Main runs the hosts and exits. Earlier calls there return the status that they had in the parent.
+func Main(o scenarios.Options, c Config, command func(scenarios.Options) int) int {
+	commands.Lock()
+	commands.calls++
+	call, earlier := commands.calls, maps.Clone(commands.statuses)
+	commands.Unlock()
 	key := fmt.Sprint("main ", call)
 	if InChild() {
-		if Serve(key, o, nil) {
+		status, known := self.Statuses[call]
+		if !known {
+			Serve(key, o, nil) // the parent notices if this is not its call
 			os.Exit(0)
 		}
-		return o, true
+		return status
 	}
-	if inTest := flag.Lookup("test.run") != nil && !slices.Equal(os.Args[1:], firstArgs); inTest {
-		return o, false // a new process would run all the tests
+	if o.Hosts != nil {
+		defer followParent()()
 	}
-	return Hosts(o, Config{Key: key, Args: firstArgs, Fresh: call == 1}), false
+	inTest := flag.Lookup("test.run") != nil && !slices.Equal(os.Args[1:], firstArgs)
+	if !inTest { // a new process would run all the tests
+		c.Warn = func(text string) { fmt.Fprintln(os.Stderr, "meshsim: warning:", text) }
+		c.Key, c.Args, c.fresh, c.statuses = key, firstArgs, call == 1, earlier
+		o = Hosts(o, c)
+	}
+	status := command(o)
+	commands.Lock()
+	defer commands.Unlock()
+	commands.statuses[call] = status
+	return status
 }

@@ -8,3 +8,4 @@ import "os/exec"
 
 func ownGroup(*exec.Cmd) {}
 func keepPipes()         {}
+func restoreStdout()     {}

@@ -5,6 +5,8 @@ package isolate
 import (
 	"os/exec"
 	"syscall"
+
+	"golang.org/x/sys/unix"
 )
 
 // ownGroup keeps Ctrl-C from the process. Its parent decides when it stops.
@@ -14,4 +16,7 @@ func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: t
 func keepPipes() {
 	syscall.CloseOnExec(requestFD)
 	syscall.CloseOnExec(messageFD)
+	syscall.CloseOnExec(stdoutFD)
 }
+
+func restoreStdout() { _ = unix.Dup2(stdoutFD, unix.Stdout) } // fails if the parent has none
