@@ -194,7 +194,8 @@ func failInHost(t, failing *testing.T) {
 
 func TestNewProcessesCleanUp(t *testing.T) {
 	if os.Getenv(inNewProcess) != "" {
-		fuzz(t, 2, func(h *host.Host) error { h.Report("done", 1); return nil })
+		// Without Options.Processes, the timers of initializers must not cause a warning.
+		fuzzWith(t, 2, scenarios.Options{Hosts: host.Programs{"p": func(h *host.Host) error { h.Report("done", 1); return nil }}})
 		return
 	}
 	dir := t.TempDir()

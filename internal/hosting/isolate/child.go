@@ -32,9 +32,7 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 		return false
 	}
 	defer followParent()()
-	if os.Getenv("TMPDIR") == self.TempDir { // hosts must see the same value in every process
-		os.Setenv("TMPDIR", self.ParentTempDir)
-	}
+	restoreTempDir()
 	defer runtime.KeepAlive(make([]byte, ballastBytes))
 	// An explicit GOGC=100 looks like the default, so it is replaced too.
 	if chosen := debug.SetGCPercent(gcPercent); chosen != defaultGCPercent {

@@ -3,8 +3,10 @@ package isolate
 import (
 	"fmt"
 	"hash/crc32"
+	"math"
 	"sync"
 
+	"meshsim/clock"
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
@@ -69,42 +71,52 @@ func (c *child) mirror() {
 
 func (h *hosts) interrupted() bool { return h.config.Interrupted != nil && h.config.Interrupted() }
 
-// repeatsHere runs the hosts in this process, and reports whether they take the same steps.
+// repeatsHere runs the hosts in this process, and reports whether they have the same outputs.
 func (c *child) repeatsHere() bool {
-	m := &mirrorHosts{programs: c.programs, limit: c.seen.steps}
+	m := &mirrorHosts{programs: c.programs, limit: c.seen.outputs}
+	if c.complete {
+		m.limit = math.MaxInt
+	}
 	own := c.options
 	own.Hosts, own.NewChecks = m, nil // the checks have seen this run
-	own.Stop = func() bool { return m.seen.steps == m.limit || c.owner.interrupted() }
+	own.Stop = func() bool { return m.seen.outputs >= m.limit && m.now >= c.seen.now || c.owner.interrupted() }
 	s, o, err := c.request.load(own)
 	if err == nil {
 		_, err = s.Run(o)
 	}
-	return err == nil && m.seen == c.seen
+	return err == nil && m.seen.sum == c.seen.sum
 }
 
-// transcript is a checksum of steps.
+// transcript is a checksum of what hosts output. It omits timers, since those of package initializers carry over between runs.
 type transcript struct {
-	steps int
-	sum   uint32
+	outputs int
+	sum     uint32
+	now     clock.Time // of the latest step
 }
 
 func (t *transcript) add(s step) {
-	text := fmt.Append(nil, s.Input)
-	for _, a := range s.Actions {
-		if a.Kind != hostrun.Fail { // a stack has addresses
-			text = append(text, a.Data...)
-		}
-		a.Data = nil
-		text = fmt.Append(text, a)
+	if s.Input.Kind == hostrun.PowerOff { // also follows the end of a run
+		return
 	}
-	t.steps, t.sum = t.steps+1, crc32.Update(t.sum, crc32.IEEETable, text)
+	t.now = s.Input.Now
+	for _, a := range s.Actions {
+		switch a.Kind {
+		case hostrun.Send, hostrun.Event, hostrun.Report, hostrun.Fail:
+			text := fmt.Appendln(nil, s.Input.Node, t.now, a.Kind, a.To, a.Name, a.Text, a.Value)
+			if a.Kind == hostrun.Send {
+				text = append(text, a.Data...)
+			}
+			t.outputs, t.sum = t.outputs+1, crc32.Update(t.sum, crc32.IEEETable, text)
+		}
+	}
 }
 
-// mirrorHosts are the real hosts, with a transcript of their first steps.
+// mirrorHosts are the real hosts, with a transcript of their first outputs.
 type mirrorHosts struct {
 	programs
 	limit int // the original run may have been cut short
 	seen  transcript
+	now   clock.Time
 }
 
 // NewHost implements build.Hosts.
@@ -122,7 +134,8 @@ type mirrored struct {
 
 func (m mirrored) Handle(in hostrun.Input) []hostrun.Action {
 	actions := m.Machine.Handle(in)
-	if m.hosts.seen.steps < m.hosts.limit {
+	m.hosts.now = in.Now
+	if m.hosts.seen.outputs < m.hosts.limit {
 		m.hosts.seen.add(step{summarize(m.node, in), actions})
 	}
 	return actions

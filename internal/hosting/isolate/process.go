@@ -134,7 +134,7 @@ func (c *child) spawn(tempDir string, stdin *os.File) error {
 	config := c.owner.config
 	cmd := exec.Command(path, config.Args...)
 	cmd.Args[0] = os.Args[0]
-	from := origin{Parent: os.Getpid(), Key: config.Key, Statuses: config.statuses, TempDir: tempDir, ParentTempDir: os.Getenv("TMPDIR")}
+	from := origin{Parent: os.Getpid(), Key: config.Key, Statuses: config.statuses, TempDir: tempDir}
 	// By default, the race detector waits for a second at the exit.
 	cmd.Env = slices.Concat([]string{"GORACE=atexit_sleep_ms=0"}, cmd.Environ(), config.Env, []string{from.env()})
 	if config.Abort != nil { // a test cleans up, but main can't go on without the status of the command
