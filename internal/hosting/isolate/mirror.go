@@ -56,23 +56,32 @@ func (c *child) mirror() {
 		return
 	}
 	h := c.owner
+	if !h.mirrors.Load() {
+		return
+	}
 	pristine := !hostrun.Started.Load()
-	if !h.mirrors.Load() || c.repeatsHere() || h.interrupted() {
+	seen, err := c.repeatHere()
+	if err == nil && seen.sum == c.seen.sum || h.interrupted() {
 		return
 	}
-	h.mirrors.Store(false)
 	differs := "the hosts of " + c.run + " act differently in this process than in a new one"
-	if pristine && !c.failed && h.config.Fail != nil { // no earlier run can be the cause
+	mayPass := h.config.Fail != nil && !c.failed // go test hides the warnings of a test that passes
+	switch {
+	case mayPass && pristine: // no earlier run can be the cause
+		h.mirrors.Store(false)
 		h.config.Fail(differs + ", so they are not deterministic, or the new one lacks their set-up; " + Advice)
-		return
+	case mayPass && (err != nil || seen.failed):
+		h.mirrors.Store(false)
+		h.config.Fail(differs + ": they fail only here, so the test may miss what they write; " + Advice)
+	case !h.warned.Swap(true):
+		h.config.Warn(differs + "; results come from new processes, but variables have what hosts wrote in this one; " + Advice)
 	}
-	h.config.Warn(differs + "; results come from new processes, and this one no longer sees what hosts write; " + Advice)
 }
 
 func (h *hosts) interrupted() bool { return h.config.Interrupted != nil && h.config.Interrupted() }
 
-// repeatsHere runs the hosts in this process, and reports whether they have the same outputs.
-func (c *child) repeatsHere() bool {
+// repeatHere runs the hosts in this process, and returns their outputs.
+func (c *child) repeatHere() (transcript, error) {
 	m := &mirrorHosts{programs: c.programs, limit: c.seen.outputs}
 	if c.complete {
 		m.limit = math.MaxInt
@@ -84,7 +93,7 @@ func (c *child) repeatsHere() bool {
 	if err == nil {
 		_, err = s.Run(o)
 	}
-	return err == nil && m.seen.sum == c.seen.sum
+	return m.seen, err
 }
 
 // transcript is a checksum of what hosts output. It omits timers, since those of package initializers carry over between runs.
@@ -92,6 +101,7 @@ type transcript struct {
 	outputs int
 	sum     uint32
 	now     clock.Time // of the latest step
+	failed  bool       // a host has failed the run
 }
 
 func (t *transcript) add(s step) {
@@ -100,6 +110,7 @@ func (t *transcript) add(s step) {
 	}
 	t.now = s.Input.Now
 	for _, a := range s.Actions {
+		t.failed = t.failed || a.Kind == hostrun.Fail
 		switch a.Kind {
 		case hostrun.Send, hostrun.Event, hostrun.Report, hostrun.Fail:
 			text := fmt.Appendln(nil, s.Input.Node, t.now, a.Kind, a.To, a.Name, a.Text, a.Value)

@@ -66,6 +66,20 @@ func TestFailsOnWrites(t *testing.T) {
 	}
 }
 
+func TestFailsOnLateWrites(t *testing.T) {
+	meshtest.Fuzz(t, "s.toml", 5, scenarios.Options{Hosts: host.Programs{"p": func(h *host.Host) error {
+		h.Report("ok", 1)
+		h.Event("start", fmt.Sprint(starts.Add(1))) // differs from a new process after the first run
+		if starts.Load() > 4 && os.Getenv("IN_HOST") != "" {
+			h.Failf("too many starts")
+		}
+		return nil
+	}}})
+	if starts.Load() >= 10 {
+		t.Fatal("hosts have counted")
+	}
+}
+
 func TestFailsAfterSetUp(t *testing.T) {
 	t.Run("set up", func(*testing.T) { setting = "broken" })
 	t.Run("fuzz", func(t *testing.T) { meshtest.Fuzz(t, "s.toml", 1, options) })
