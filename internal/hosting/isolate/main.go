@@ -48,6 +48,9 @@ func Main(o scenarios.Options, c Config, command func(scenarios.Options) int) in
 		c.Warn = func(text string) { fmt.Fprintln(os.Stderr, "meshsim: warning:", text) }
 		c.Key, c.Args, c.fresh, c.statuses = key, firstArgs, call == 1, earlier
 		o = Hosts(o, c)
+		if h, ok := o.Hosts.(*hosts); ok && !h.separate && call == 2 { // main may record each status
+			c.Warn("each further run repeats main up to its call of MainWith, including writes to files; " + Advice)
+		}
 	}
 	status := command(o)
 	commands.Lock()
