@@ -32,7 +32,10 @@ const (
 var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/world", "scenarios/expect"}
 
 // offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
-var offRunPath = []string{"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph", "internal/output/scale"}
+var offRunPath = []string{
+	"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph",
+	"internal/output/scale", "internal/output/trustmark",
+}
 
 // confined lists in which files other modules may be imported. Tests are exempt.
 var confined = map[string][]string{

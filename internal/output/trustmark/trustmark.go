@@ -1,0 +1,29 @@
+// Package trustmark gives each trust level its colour and shape on maps.
+package trustmark
+
+import "fmt"
+
+// Mark is the symbol of a node that holds a peer at one trust level.
+type Mark struct {
+	Name   string
+	Colour string // the fill on white paper; the light ones need an outline
+	Path   string // SVG path data around the origin, for a node of radius 1
+}
+
+// Levels is indexed by trust level. Blue and orange suit colour-blind readers, and the
+// colours differ in lightness, so that they also work in greyscale.
+var Levels = [...]Mark{
+	{"unknown", "#ffffff", "M-.65 0a.65 .65 0 1 0 1.3 0a.65 .65 0 1 0-1.3 0Z"}, // small circle
+	{"probing", "#b3cee6", "M0-1.2L1.15 .8H-1.15Z"},                            // triangle
+	{"trusted", "#1f5a92", "M-1 0a1 1 0 1 0 2 0a1 1 0 1 0-2 0Z"},               // circle
+	{"blocked", "#e46c2c", "M-.9-.9H.9V.9H-.9Z"},                               // square
+}
+
+// Peer is the star that marks the peer whom the levels refer to.
+var Peer = Mark{"peer", "#222222", "M0-1.5L.4-.55 1.43-.46 .65 .21 .88 1.21 0 .68-.88 1.21-.65 .21-1.43-.46-.4-.55Z"}
+
+// SVG draws the mark for a node of radius r. Its outline is one pixel wide, in the inherited colour.
+func (m Mark) SVG(x, y, r float64) string {
+	const format = `<path d="%s" transform="translate(%.1f %.1f) scale(%.3g)" fill="%s" stroke-width="%.2g"/>`
+	return fmt.Sprintf(format, m.Path, x, y, r, m.Colour, 1/r)
+}
