@@ -61,6 +61,21 @@ func recordedConfig(h *trace.Header) (world.Config, error) {
 	if err != nil {
 		return world.Config{}, err
 	}
+	return configOf(s, h)
+}
+
+// MetricsConfig returns the configuration of a scenario's metrics, for export.Run. It fails if
+// the header has other nodes than the scenario. It starts no program.
+func MetricsConfig(s *scenarios.Scenario, h *trace.Header) (*trace.MetricsConfig, error) {
+	c, err := configOf(s, h)
+	if err != nil {
+		return nil, err
+	}
+	c.Metrics.Nodes, c.Metrics.Dishonest, c.Metrics.Anchors = len(h.Names), c.Dishonest, c.Anchors
+	return &c.Metrics, nil
+}
+
+func configOf(s *scenarios.Scenario, h *trace.Header) (world.Config, error) {
 	m, err := s.Mesh()
 	if err != nil {
 		return world.Config{}, err

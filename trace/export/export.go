@@ -82,6 +82,10 @@ type Run struct {
 
 	Tracks *Tracks // for the table positions; nil without a field
 
+	// Metrics gives the table trust its adversaries, liars, anchors and warm-up; see rerun.MetricsConfig.
+	// It is nil if the scenario is unknown.
+	Metrics *trace.MetricsConfig
+
 	chosen *chosen  // what the cut chooses
 	notes  []string // for readers of the output
 }

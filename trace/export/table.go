@@ -31,6 +31,7 @@ var Tables = []Table{
 	deliveriesTable,
 	positionsTable,
 	radiosTable,
+	trustTable,
 }
 
 // Column is a column of a table.

@@ -1,21 +1,17 @@
 package cli
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/cmd/meshsim/cli/internal/packets"
 	"meshsim/internal/output/outfile"
-	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 	"meshsim/trace/export"
@@ -261,212 +257,6 @@ func someOf(names []string) string {
 		return strings.Join(names, " ")
 	}
 	return fmt.Sprintf("%s … (%d nodes)", strings.Join(names[:most], " "), len(names))
-}
-
-// exportSource is a run to export: a recorded one, or one that is yet to happen.
-type exportSource struct {
-	name     string
-	header   trace.Header
-	scenario *scenarios.Scenario // nil: not known of the trace
-	recorded *trace.Reader       // nil: the run is yet to happen
-	text     *rerun.EnvelopeText
-	options  scenarios.Options // of the run: what programs answered, if it was recorded
-	repeated bool              // the events come from a rerun
-	close    func()
-
-	refusal error // why a rerun can't stand in for the trace of another engine; see tryOtherEngine
-
-	// play hands every event to the writer. It says now and then which share of the run
-	// is done, and asks whether to stop.
-	play func(w *export.Writer, done func(share float64), stop func() bool) error
-}
-
-// exportSource opens what the argument names: a trace, a scenario or a .fail.toml.
-func (a *app) exportSource(name string) (*exportSource, error) {
-	f, shown, err := a.openFile(name)
-	if err != nil {
-		return a.exportScenario(name) // a built-in, or it says what is wrong
-	}
-	in := bufio.NewReader(f)
-	if looksLikeTOML(in) {
-		defer f.Close()
-		a.in = in // if it was stdin, of which the beginning has been read
-		return a.exportScenario(name)
-	}
-	r, err := trace.NewReader(in)
-	if err == nil {
-		err = a.refuseOverrides("export of a trace")
-	}
-	if err != nil {
-		f.Close()
-		return nil, withFile(shown, err)
-	}
-	s := &exportSource{name: shown, header: r.Header(), recorded: r, text: rerun.NewEnvelopeText(r.Header()), close: func() { f.Close() }}
-	if recorded, err := scenarios.FromTrace(s.header); err == nil {
-		s.scenario = recorded.WithNodes(a.repeating(s.header.Code, scenarios.Options{}))
-	}
-	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
-		defer a.traceWarnings(shown, r)
-		share := shareRead(f)
-		return withFile(shown, export.Copy(w, r, func() bool {
-			done(share())
-			return !stop()
-		}))
-	}
-	return s, nil
-}
-
-// repeatable reports whether a rerun is sure to yield the events of the trace.
-func (s *exportSource) repeatable() bool {
-	return s.header.Engine == scenarios.Engine && s.header.Code == "" && s.header.Complete()
-}
-
-// repeat makes a trace be exported from its run, which happens again, since the trace
-// itself has no envelopes.
-func (s *exportSource) repeat() error {
-	switch {
-	case s.recorded == nil:
-		return nil
-	case s.refusal != nil:
-		return s.refusal
-	case s.scenario == nil:
-		return errors.New("this format requires a rerun, but the trace does not contain its scenario")
-	}
-	programs, err := s.scenario.Programs()
-	if err != nil {
-		return err
-	}
-	s.repeated = true
-	s.header.Level, s.header.From, s.header.To, s.header.Nodes = trace.LevelAll, 0, 0, nil
-	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
-		if len(programs) > 0 && s.options.Answers == nil {
-			var err error
-			if s.options.Answers, err = rerun.Answers(s.scenario, s.recorded); err != nil {
-				return withFile(s.name, err)
-			}
-		}
-		r, err := s.run(w, done, stop)
-		if err != nil || r.Interrupted {
-			return err
-		}
-		for err == nil {
-			_, err = s.recorded.Next()
-		}
-		if end, whole := s.recorded.End(); whole && !end.Interrupted && end.Digest != r.Digest {
-			return withFile(s.name, fmt.Errorf("the rerun differs from the recorded run; its digest is %s", r.Digest))
-		}
-		return nil
-	}
-	return nil
-}
-
-// run runs the scenario.
-func (s *exportSource) run(w *export.Writer, done func(float64), stop func() bool) (*scenarios.Result, error) {
-	o := s.options
-	o.Sinks, o.OnFailed, o.Stop, o.OnSent = []trace.Sink{w}, w.Emit, stop, s.text.Sent
-	o.Advance = func(now, end time.Duration) { done(float64(now) / float64(end)) }
-	return s.scenario.Run(o)
-}
-
-// shareRead tells how much of a file has been read; of what has no size, nothing.
-func shareRead(in io.Reader) func() float64 {
-	f, ok := in.(*os.File)
-	if !ok {
-		return func() float64 { return 0 }
-	}
-	info, err := f.Stat()
-	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
-		return func() float64 { return 0 }
-	}
-	return func() float64 {
-		at, _ := f.Seek(0, io.SeekCurrent)
-		return float64(at) / float64(info.Size())
-	}
-}
-
-func (a *app) exportScenario(name string) (*exportSource, error) {
-	s, err := a.load(name)
-	if err != nil {
-		return nil, err
-	}
-	a.warn(s)
-	header, err := s.TraceHeader()
-	if err != nil {
-		return nil, err
-	}
-	header.Level = trace.LevelAll
-	source := &exportSource{name: s.Name, header: header, scenario: s, text: rerun.NewEnvelopeText(header), close: func() {}}
-	source.play = func(w *export.Writer, done func(float64), stop func() bool) error {
-		r, err := source.run(w, done, stop)
-		if err != nil || r.Interrupted {
-			return err
-		}
-		done(1)
-		a.noteChangedRun(s, r)
-		p := a.printer()
-		p.W, p.Colour = a.err, false
-		p.result(r, true, false)
-		return nil
-	}
-	return source, nil
-}
-
-// describe adds the facts that only the scenario has, if it is known.
-func (s *exportSource) describe(run *export.Run) (err error) {
-	x := s.scenario
-	if x == nil {
-		return nil
-	}
-	run.Unmeasured = func(t time.Duration) bool { return t < x.Measure.Warmup || t > x.Duration-x.Measure.Drain }
-	if run.Table == "positions" && s.header.Engine <= scenarios.Engine { // a later engine may move nodes differently
-		run.Tracks, err = graphview.Tracks(x)
-	}
-	return err
-}
-
-// confusesFlowFiles reports whether the source is a trace of a run with several flow files whose classes differ.
-func (s *exportSource) confusesFlowFiles() bool {
-	if s.recorded == nil || s.repeated || s.scenario == nil {
-		return false
-	}
-	classes := map[string]bool{}
-	for _, t := range s.scenario.Traffic {
-		if t.File != "" && t.Counts() {
-			classes[t.Class] = true
-		}
-	}
-	return len(classes) > 1
-}
-
-// classes are those of the scenario's traffic.
-func (s *exportSource) classes() []trace.FlowClass {
-	var classes []trace.FlowClass
-	if s.scenario == nil {
-		return nil
-	}
-	var file int32
-	for i, t := range s.scenario.Traffic {
-		switch {
-		case t.Class == "":
-		case t.File == "":
-			classes = append(classes, trace.FlowClass{Flow: trace.Flow{Name: t.Name}, Class: t.Class})
-		case !s.confusesFlowFiles():
-			m, err := s.scenario.Mesh()
-			if err != nil {
-				return nil
-			}
-			rows, _ := s.scenario.Flows(m, i)
-			for row := range rows {
-				flow := trace.RowFlow(row)
-				flow.File = file
-				classes = append(classes, trace.FlowClass{Flow: flow, Class: t.Class})
-			}
-		}
-		if t.File != "" && t.Counts() {
-			file++
-		}
-	}
-	return classes
 }
 
 // exportTo writes the whole export, and returns what is to be known of it, or why there
