@@ -85,6 +85,7 @@ func (g *Graph) RankFailures(unlimited bool) ([]Failure, error) {
 // impact accumulates the effect of one failure over all sources.
 type impact struct {
 	pairsOfLost, cut int
+	cutWeight        float64
 	added            sum // latency, of the pairs that become slower
 	maxAdded         int64
 }
@@ -114,6 +115,7 @@ func (g *Graph) adjacency() (out, in [][]arc) {
 type pathTree struct {
 	out, in  [][]arc
 	relays   []bool
+	weights  []float64 // may be nil
 	source   int32
 	distance []int64
 	parent   []int32
@@ -143,7 +145,6 @@ func (t *pathTree) forwards(v int32) bool { return t.relays[v] || v == t.source 
 
 // estimate extrapolates the steps of RankFailures from the trees of a few sources.
 func (t *pathTree) estimate() (steps int64) {
-	const nodeSteps = 2 // the cost of a node, apart from its links
 	n := len(t.out)
 	if CheckRankSize(int64(n)) != nil {
 		return int64(n) * int64(n)
@@ -151,14 +152,20 @@ func (t *pathTree) estimate() (steps int64) {
 	samples := min(n, 16)
 	for i := range samples {
 		t.grow(int32(i * n / samples))
-		steps += int64(n)
-		depth := make([]int64, n)
-		for _, v := range t.order[1:] {
-			depth[v] = depth[t.parent[v]] + 1
-			steps += 2 * depth[v] * int64(nodeSteps+len(t.in[v])+len(t.out[v])) // each link and node above v fails once
-		}
+		steps += int64(n) + t.rerouteSteps()
 	}
 	return steps / int64(max(samples, 1)) * int64(n)
+}
+
+// rerouteSteps returns the cost of trying all failures in the current tree.
+func (t *pathTree) rerouteSteps() (steps int64) {
+	const nodeSteps = 2 // the cost of a node, apart from its links
+	depth := make([]int64, len(t.out))
+	for _, v := range t.order[1:] {
+		depth[v] = depth[t.parent[v]] + 1
+		steps += 2 * depth[v] * int64(nodeSteps+len(t.in[v])+len(t.out[v])) // each link and node above v fails once
+	}
+	return steps
 }
 
 // grow computes the tree of a source.
@@ -243,6 +250,9 @@ func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
 	for _, v := range below {
 		if detour[v] == infinite {
 			x.cut++
+			if t.weights != nil {
+				x.cutWeight += t.weights[v]
+			}
 		} else if added := detour[v] - t.distance[v]; added > 0 {
 			x.added.add(added)
 			x.maxAdded = max(x.maxAdded, added)

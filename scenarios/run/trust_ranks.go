@@ -19,7 +19,12 @@ type TrustRanks struct {
 	EigenTrust []graph.Rank      `json:"eigentrust"` // anchors are pre-trusted, or all nodes if there are none
 	PageRank   []graph.Rank      `json:"pagerank"`   // all nodes are pre-trusted
 	Reputation []graph.Rank      `json:"reputation"` // graph.BetaReputation: good counts nodes that trust the node, bad those that block it
+
+	levels [][]trace.Trust // by node and peer
 }
+
+// Level returns a node's trust in a peer. r must come from RankTrust, since JSON omits the pairs.
+func (r *TrustRanks) Level(node, peer sim.NodeID) trace.Trust { return r.levels[node][peer] }
 
 // RankTrust ranks nodes by their trust levels. anchors are the nodes that others trust
 // from the start; there may be none.
@@ -28,11 +33,13 @@ func RankTrust(ids []string, level func(node, peer sim.NodeID) trace.Trust, anch
 	trusts := make([][]graph.Opinion, len(ids))
 	good, bad := make([]int, len(ids)), make([]int, len(ids))
 	for node := range ids {
+		r.levels = append(r.levels, make([]trace.Trust, len(ids)))
 		for peer := range ids {
 			if node == peer {
 				continue
 			}
-			switch trust.Level(level(sim.NodeID(node), sim.NodeID(peer))) {
+			r.levels[node][peer] = level(sim.NodeID(node), sim.NodeID(peer))
+			switch trust.Level(r.levels[node][peer]) {
 			case trust.Unknown:
 				r.Levels.Unknown++
 			case trust.Probing:

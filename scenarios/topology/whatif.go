@@ -75,16 +75,21 @@ func (m *Mesh) addLink(name string) (AddedLink, error) {
 func (m *Mesh) RankFailures(g *graph.Graph, unlimited bool) ([]graph.Failure, error) {
 	failures, err := g.RankFailures(unlimited)
 	for i, f := range failures {
-		if f.Between == nil {
-			continue
-		}
-		a, b := m.byID[f.Between[0]], m.byID[f.Between[1]]
-		_, isNode := m.Lookup(f.Name)
-		if ends, _ := m.parseLink(f.Name); isNode || !slices.Equal(ends, []Ends{{a, b}, {b, a}}) {
-			failures[i].Name = f.Between[0] + "<->" + f.Between[1]
+		if f.Between != nil {
+			failures[i].Name = m.CutName(f.Between[0], f.Between[1])
 		}
 	}
 	return failures, err
+}
+
+// CutName returns the name by which ResolveParts finds the link between two nodes.
+func (m *Mesh) CutName(from, to string) string {
+	a, b, name := m.byID[from], m.byID[to], from+"-"+to
+	_, isNode := m.Lookup(name)
+	if ends, _ := m.parseLink(name); isNode || !slices.Equal(ends, []Ends{{a, b}, {b, a}}) {
+		return from + "<->" + to
+	}
+	return name
 }
 
 // SuggestLinks suggests new links for g, which is the mesh's graph or a part of it.

@@ -15,7 +15,6 @@ import (
 	"meshsim/internal/core/strategy"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -29,6 +28,7 @@ type topologyFlags struct {
 	paths    int
 	all      bool
 	trust    bool
+	peer     string
 	format   string
 	out      string
 	time     string        // --at as given
@@ -36,6 +36,10 @@ type topologyFlags struct {
 
 	maxLength string // as given
 	maxMetres float64
+
+	weight  string // as given
+	source  weightSource
+	weights map[string]float64 // by node id
 }
 
 // maxPaths bounds --paths: nobody reads more.
@@ -75,6 +79,10 @@ Between radios, they are wires.
 --rank lists all single node and link failures, worst first: by ordered pairs that lose
 their route, then by the mean latency added to the remaining pairs.
 
+--rank --to NODE, without --from, ranks failures by the nodes that lose their route to
+NODE, including a failed node itself. --weight sums a column of a table of nodes instead,
+such as households; an empty cell is 0. --out draws the result as SVG.
+
 --suggest picks new two-way links between unlinked nodes, one at a time. Each is the link
 that most reduces the sum of pairs cut over all single failures; ties go to the shortest
 if nodes have positions. --max-length excludes longer links. Each suggestion comes with
@@ -85,7 +93,8 @@ apply to the remaining graph. Both omit the list of all routes from -v and --jso
 and the minimum cut. With --cut, they apply to the remaining graph.
 
 --by-trust runs the scenario to its end, or to --at, and ranks the nodes by the trust
-they receive, as inspect does.
+they receive, as inspect does. As SVG, it draws each node's trust in --peer, the
+adversaries, and the links that faults have cut in either direction at that time.
 
 --format draws the graph as SVG, or writes it as DOT, GraphML or Web4 JSON (web4). Cut
 points and bridges are red, and each community has its own colour. --format geojson writes
@@ -107,7 +116,9 @@ func (a *app) topologyCommand() *cobra.Command {
   meshsim topology geometric --suggest 3
   meshsim topology geometric --out mesh.svg
   meshsim topology satellite-passes --at 6m
-  meshsim topology first-contact --by-trust`,
+  meshsim topology first-contact --by-trust
+  meshsim topology one-liar --by-trust --out trust.svg
+  meshsim topology sites.csv links.csv --rank --to Exchange --weight households`,
 		Args:              argCount(1, mostNetworkFiles),
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -122,7 +133,7 @@ func (a *app) topologyCommand() *cobra.Command {
 		},
 	}
 	f.register(cmd)
-	for _, name := range []string{"cut", "from", "to"} {
+	for _, name := range []string{"cut", "from", "to", "peer"} {
 		_ = cmd.RegisterFlagCompletionFunc(name, a.completeNodes)
 	}
 	a.registerExplicitExec(cmd)
@@ -136,7 +147,9 @@ func (f *topologyFlags) register(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.suggest, "suggest", 0, "suggest up to `N` new links that reduce the effect of single failures")
 	cmd.Flags().StringVar(&f.maxLength, "max-length", "", "suggest only links of up to this `DISTANCE`, such as 5km")
 	cmd.Flags().StringVar(&f.from, "from", "", "show paths from `NODE`, with --to")
-	cmd.Flags().StringVar(&f.to, "to", "", "show paths to `NODE`, with --from")
+	cmd.Flags().StringVar(&f.to, "to", "", "show paths to `NODE`, with --from; or rank failures by what they cut off from it, with --rank")
+	cmd.Flags().StringVar(&f.weight, "weight", "", "weight the nodes of --rank --to by `[FILE:]COLUMN` of a table, such as households")
+	cmd.Flags().StringVar(&f.peer, "peer", "", "draw the trust in `NODE`, with --by-trust (default: first adversary, or first node)")
 	cmd.Flags().IntVar(&f.paths, "paths", 3, "show `K` paths")
 	cmd.Flags().StringVar(&f.format, "format", "", "write the graph as `FORMAT`: "+strings.Join(sortedKeys(topologyFormats), " ")+" (default: from the extension of --out)")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the graph to `FILE` (default: stdout)")
@@ -158,10 +171,12 @@ func (f *topologyFlags) readAt(given bool) (err error) {
 // check refuses combinations of flags that make no sense.
 func (f *topologyFlags) check(paths, suggest bool) error {
 	switch {
-	case f.from == "" && f.to == "" && paths:
+	case f.from == "" && paths:
 		return errors.New("--paths needs --from NODE and --to NODE")
-	case (f.from == "") != (f.to == ""):
+	case (f.from == "") != (f.to == "") && !f.ranksCutoffs():
 		return errors.New("--from and --to must be used together")
+	case f.weight != "" && !f.ranksCutoffs():
+		return errors.New("--weight needs --rank and --to NODE, without --from")
 	case f.from != "" && f.from == f.to:
 		return fmt.Errorf("--from %s --to %s: the nodes must be different", f.from, f.to)
 	case f.paths < 1 || f.paths > maxPaths:
@@ -182,16 +197,10 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	if err != nil {
 		return err
 	}
-	switch {
-	case format != "" && a.json:
-		return errors.New("--json can't be combined with --format or --out")
-	case format != "" && (len(f.cut) > 0 || f.from != ""):
-		return errors.New("--format and --out draw the whole graph, so they can't be combined with --cut, --from or --to")
-	case format != "" && f.rank:
-		return errors.New("--format and --out can't be combined with --rank")
-	case f.suggest > 0 && !slices.Contains([]string{"", "svg", "geojson"}, format):
-		return errors.New("only svg and geojson can show --suggest; for other formats, pass the suggested link to --add")
+	if err := f.checkFormat(format, a.json); err != nil {
+		return err
 	}
+	f.source = a.weightSource(f.weight, names)
 	a.checkSize = f.checkSize
 	s, err := a.loadTopology(names...)
 	if err != nil {
@@ -202,6 +211,9 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	}
 	a.warn(s)
 	a.noteUnusedRoutes(strategy.Of(s.Routing.Strategy))
+	if format == "svg" && f.trust && f.at < 0 {
+		f.at = s.Duration
+	}
 	if format == "svg" && len(s.Mobility) > 0 { // links of all times would not match any positions
 		f.at = max(f.at, 0)
 	}
@@ -229,11 +241,14 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	}
 	v.Locate(s, mesh)
 	v.Listen(s, mesh)
+	if f.weights, err = a.readWeights(f.source, mesh); err != nil {
+		return err
+	}
 	if err := f.answer(v, mesh); err != nil {
 		return err
 	}
 	if f.trust {
-		if v.Trust, err = trustRanks(s, f.at); err != nil {
+		if err := f.inspectTrust(v, s, mesh, format); err != nil {
 			return withFile(name, err)
 		}
 	}
@@ -259,20 +274,24 @@ func (a *app) noteUnusedRoutes(routing strategy.Strategy) {
 	}
 }
 
-// trustRanks runs a scenario until a time, or to its end if the time is negative, and
-// ranks its nodes by trust.
-func trustRanks(s *scenarios.Scenario, at time.Duration) (*run.TrustRanks, error) {
+// inspectTrust runs a scenario until --at or its end, and adds its trust to the view.
+func (f *topologyFlags) inspectTrust(v *graphview.View, s *scenarios.Scenario, mesh *scenarios.Mesh, format string) error {
+	at := f.at
 	if at < 0 {
 		at = s.Duration
 	}
 	m, err := s.Inspect(at, nil, scenarios.Options{})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if m.Trust == nil {
-		return nil, errors.New("--by-trust: this scenario has no handshakes, so there is no trust to rank")
+		return errors.New("--by-trust: this scenario has no handshakes, so there is no trust to rank")
 	}
-	return m.Trust, nil
+	v.Trust = m.Trust
+	if format == "svg" {
+		v.TrustMap, err = graphview.NewTrustMap(s, mesh, m, f.peer)
+	}
+	return flagProblems("--peer", err)
 }
 
 // mesh returns the graph to analyse.
@@ -303,6 +322,11 @@ func (f *topologyFlags) answer(v *graphview.View, mesh *scenarios.Mesh) error {
 		return nil
 	}
 	left, now := v.Graph.Without(nodes, links)
+	if f.ranksCutoffs() {
+		if v.Cutoffs, err = f.rankCutoffs(mesh, left, now); err != nil {
+			return err
+		}
+	}
 	if err := f.findWeakPoints(v, mesh, left); err != nil || f.from == "" {
 		return err
 	}

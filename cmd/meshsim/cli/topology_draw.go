@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -46,6 +47,23 @@ func (f *topologyFlags) formatOf() (string, error) {
 	return format, nil
 }
 
+// checkFormat refuses the flags whose results a format can't show.
+func (f *topologyFlags) checkFormat(format string, json bool) error {
+	switch {
+	case format != "" && json:
+		return errors.New("--json can't be combined with --format or --out")
+	case format != "" && (len(f.cut) > 0 || f.from != ""):
+		return errors.New("--format and --out draw the whole graph, so they can't be combined with --cut, --from or --to")
+	case format != "" && f.rank && (format != "svg" || !f.ranksCutoffs() || f.trust):
+		return errors.New("--format and --out can't be combined with --rank, except as svg with --to and without --by-trust")
+	case f.peer != "" && (!f.trust || format != "svg"):
+		return errors.New("--peer needs --by-trust and a drawing, such as --out trust.svg")
+	case f.suggest > 0 && !slices.Contains([]string{"", "svg", "geojson"}, format):
+		return errors.New("only svg and geojson can show --suggest; for other formats, pass the suggested link to --add")
+	}
+	return nil
+}
+
 // draw writes the graph in a format, to stdout or to a file, which appears only when it
 // is complete.
 func (a *app) draw(v *graphview.View, mesh *scenarios.Mesh, format, out string) error {
@@ -61,10 +79,15 @@ func (a *app) draw(v *graphview.View, mesh *scenarios.Mesh, format, out string) 
 		file.Abort()
 		return withFile(out, err)
 	}
-	if err := file.Commit(); err != nil || v.Suggestions == nil {
+	if err := file.Commit(); err != nil {
 		return withFile(out, err)
 	}
 	text := a.printer()
-	v.PrintSuggestions(&text.Printer)
+	if v.Cutoffs != nil {
+		v.Cutoffs.Print(&text.Printer, a.verbose)
+	}
+	if v.Suggestions != nil {
+		v.PrintSuggestions(&text.Printer)
+	}
 	return text.Err
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/netmodel/graph"
@@ -34,7 +35,7 @@ func (f *topologyFlags) readMaxLength() error {
 // findWeakPoints computes what --rank and --suggest ask for, in the graph that --cut leaves.
 func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, left *graph.Graph) (err error) {
 	flag := "--rank"
-	if f.rank {
+	if f.rank && !f.ranksCutoffs() {
 		v.Failures, err = mesh.RankFailures(left, f.all)
 	}
 	if err == nil && f.suggest > 0 {
@@ -46,6 +47,34 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 	return weakPointError(flag, err)
 }
 
+// ranksCutoffs reports whether --rank is about the routes to one node.
+func (f *topologyFlags) ranksCutoffs() bool { return f.rank && f.to != "" && f.from == "" }
+
+// rankCutoffs answers --rank --to. left and now are the results of Graph.Without.
+func (f *topologyFlags) rankCutoffs(mesh *scenarios.Mesh, left *graph.Graph, now []int) (*graphview.Cutoffs, error) {
+	to, err := mesh.ResolveNode(f.to)
+	if err != nil {
+		return nil, flagProblems("--to", err)
+	}
+	if now[to] < 0 {
+		return nil, errors.New("--cut can't remove the --to node")
+	}
+	weights := slices.Repeat([]float64{1}, left.Nodes())
+	if f.weights != nil {
+		for i := range weights {
+			weights[i] = f.weights[left.Name(i)]
+		}
+	}
+	c := &graphview.Cutoffs{To: mesh.Nodes[to].ID, Weight: f.source.column}
+	c.Failures, c.Unreachable, err = left.RankCutoffs(now[to], weights, f.all)
+	for i, failure := range c.Failures {
+		if ends := failure.Between; ends != nil {
+			c.Failures[i].Name = mesh.CutName(ends[0], ends[1])
+		}
+	}
+	return c, weakPointError("--rank", err)
+}
+
 // checkSize refuses a network that is too large for --rank or --suggest, before it is built.
 func (f *topologyFlags) checkSize(nodes int64) error {
 	const maxNodes = 1_000_000
@@ -53,7 +82,7 @@ func (f *topologyFlags) checkSize(nodes int64) error {
 		return nil // validation has a better message
 	}
 	fewest := max(0, nodes-int64(len(f.cut))) // each --cut removes at most one node
-	if err := graph.CheckRankSize(fewest); err != nil && f.rank && !f.all {
+	if err := graph.CheckRankSize(fewest); err != nil && f.rank && !f.ranksCutoffs() && !f.all {
 		return weakPointError("--rank", err)
 	}
 	if f.suggest > 0 && graph.CheckSuggestSize(fewest) != nil {

@@ -53,6 +53,7 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 	for i := range p.Nodes {
 		inside = inside && utf8.RuneCountInString(p.Nodes[i].displayName()) <= 3
 	}
+	plain := Frame{Width: f.Width, Height: f.Height, Radius: f.Radius, Font: f.Font}
 	if inside {
 		f.Radius = f.Room
 	}
@@ -66,6 +67,9 @@ func (p *Picture) Arrange(f Frame, marks []Mark) *Arrangement {
 	l.at = scaleToFit(l.at, f.Width-2*side, f.Height-2*top)
 	separate(l.at, 2.3*f.Radius)
 	low, high := bounds(l.at)
+	if inside && high.x-low.x+2*f.Radius > f.Width { // a row of large nodes doesn't fit
+		return p.Arrange(plain, marks)
+	}
 	for i := range l.at {
 		l.at[i].x += f.Width/2 - (low.x+high.x)/2
 		l.at[i].y += top - low.y

@@ -5,7 +5,7 @@
 // Begin with Picture in picture.go. Its methods SVG, DOT and GraphML write the files, and
 // Arrange returns positions for other drawings.
 //
-//   - layout.go, natural.go: positions of the nodes, and natural order of their names.
+//   - layout.go, regular.go, natural.go: positions of the nodes, and natural order of their names.
 //   - field.go, svg_field.go: maps of fields, to scale.
 //   - labels.go: positions of names and other texts.
 //   - svg.go, dot.go, graphml.go, arrange.go: one output each.

@@ -95,7 +95,7 @@ func TestEveryGraphCanBeDrawn(t *testing.T) {
 // TestLayoutStress: nodes that are near in the graph are near in the drawing. Lines and
 // rings come out straight and round, and a grid is not folded.
 func TestLayoutStress(t *testing.T) {
-	var grid []netmodel.Pair
+	grid := []netmodel.Pair{{A: 0, B: 8}} // one diagonal, or gridLayout would take it
 	for r := range 7 {
 		for c := range 7 {
 			if c < 6 {

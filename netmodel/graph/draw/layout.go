@@ -140,7 +140,9 @@ func layoutComponent(part []int, near [][]int, points []point) {
 	}
 	at := circle(n)
 	row := pathOrder(neighbours, edges/2)
-	if n > maxRow && row != nil {
+	if regular := regularLayout(neighbours, edges/2); regular != nil {
+		at = regular
+	} else if n > maxRow && row != nil {
 		fold(row, at)
 	} else if n > 2 && edges < n*(n-1) {
 		at = pivotMDS(neighbours, at)

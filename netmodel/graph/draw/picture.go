@@ -21,6 +21,16 @@ type Picture struct {
 
 	Proposals []Proposal // only SVG and GeoJSON show them
 	Ramp      *Ramp      // nil unless nodes have a Value
+
+	// Legend explains the Symbols of the nodes. If it is set, SVG shows those and the Labels of
+	// links instead of groups, cut points and latencies.
+	Legend []Symbol
+}
+
+// Symbol is a way to draw a node, and its meaning.
+type Symbol struct {
+	Text string
+	SVG  func(x, y, radius float64) string
 }
 
 // Proposal is a link that does not exist yet.
@@ -45,6 +55,8 @@ type Node struct {
 
 	Value    *float64           // of a candidate site, which Picture.Ramp colours
 	Measures map[string]float64 // for GeoJSON
+	Symbols  []Symbol           // drawn on top of each other; see Picture.Legend
+	Note     string             // follows the name in SVG
 }
 
 func (n *Node) isRouter() bool {
@@ -64,6 +76,9 @@ type Link struct {
 
 	Added  bool // to the scenario's links
 	Routes *int // that use it in either direction, for GeoJSON; nil if unknown
+
+	Down  bool   // cut by a fault; only SVG shows it
+	Label string // see Picture.Legend
 }
 
 // edge is the link between two nodes, in one direction or both.
@@ -113,6 +128,11 @@ func (l *Link) equal(other *Link) bool {
 // needs no arrows.
 func undirected(edges []edge) bool {
 	return !slices.ContainsFunc(edges, func(e edge) bool { return !e.symmetric })
+}
+
+// down reports whether a fault cuts the edge in either direction.
+func (e edge) down() bool {
+	return e.forward != nil && e.forward.Down || e.backward != nil && e.backward.Down
 }
 
 // anyLink returns a direction of the edge that exists.

@@ -41,6 +41,7 @@ const (
 	otherNode  = "#b8c0c8" // beside candidate sites
 
 	bridgeStyle   = ` stroke="` + warning + `" stroke-width="2.4"`
+	downStyle     = ` stroke="` + warning + `" stroke-opacity=".6" stroke-dasharray="1.5 4"`
 	newStyle      = ` stroke="#007a58" stroke-width="4"`
 	proposalStyle = newStyle + ` stroke-dasharray="9 4"`
 )
@@ -50,7 +51,7 @@ const (
 func (p *Picture) SVG(w io.Writer) error {
 	edges := p.edges()
 	s := sheet{out: bufio.NewWriter(w), picture: p, edges: edges, caption: p.Caption, radios: p.hasRadios()}
-	if len(p.Links) > 0 && s.sameLatency() && !s.radios && p.Ramp == nil {
+	if len(p.Links) > 0 && s.sameLatency() && !s.radios && p.Ramp == nil && p.Legend == nil {
 		s.caption += ", " + shortLatency(p.Links[0].Latency) + " per link"
 	}
 	if p.Field != nil {
@@ -75,7 +76,11 @@ func (p *Picture) SVG(w io.Writer) error {
 	}
 	s.drawEdges()
 	s.drawProposals()
-	s.drawNodes()
+	if p.Legend != nil {
+		s.drawSymbols()
+	} else {
+		s.drawNodes()
+	}
 	s.drawLabels()
 	s.drawLegend(legend)
 	fmt.Fprintln(s.out, "</svg>")
@@ -100,7 +105,10 @@ type sheet struct {
 func (s *sheet) fit() {
 	s.radius = radius
 	low, high := bounds(s.at)
-	zoom := edgeLength
+	zoom, gap := edgeLength, minGap
+	if s.picture.Legend != nil {
+		zoom, gap = zoom*symbolReach, gap*symbolReach
+	}
 	if wide := (high.x - low.x) * zoom; wide > 0 && wide < minWidth-2*margin {
 		zoom *= min(3, (minWidth-2*margin)/wide)
 	}
@@ -113,7 +121,7 @@ func (s *sheet) fit() {
 	if span := max(high.x-low.x, high.y-low.y); span > 0 {
 		s.metres = extent(s.picture.Nodes) / (span * zoom)
 	}
-	separate(s.at, minGap)
+	separate(s.at, gap)
 	low, high = bounds(s.at)
 	for i := range s.at {
 		s.at[i] = point{s.at[i].x - low.x + margin, s.at[i].y - low.y + header + margin/2}
@@ -177,6 +185,9 @@ func (s *sheet) drawEdges() {
 		if e.anyLink().Radio {
 			style += radioStyle
 		}
+		if e.down() {
+			style = downStyle
+		}
 		fmt.Fprintf(s.out, "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"%s><title>%s</title></line>\n", a.x, a.y, b.x, b.y, style, xmlout.Escape(s.describe(e)))
 		if e.forward == nil || e.backward == nil {
 			l := e.anyLink()
@@ -204,8 +215,10 @@ func (s *sheet) drawLabels() {
 	if s.ground != nil { // nodes of a field can't be pushed apart
 		placed = l.legibleNames(names, placed, 0)
 	}
-	if len(s.edges) <= maxLabelledEdges && (s.radios || !s.sameLatency()) {
-		s.drawLatencies(l, names)
+	if s.picture.Legend != nil {
+		s.drawLinkLabels(l, names, 11, ink, func(e *edge) string { return e.anyLink().Label })
+	} else if len(s.edges) <= maxLabelledEdges && (s.radios || !s.sameLatency()) {
+		s.drawLinkLabels(l, names, 9, "#667", s.latency)
 	}
 	fmt.Fprintf(s.out, "<g fill=\"%s\" stroke=\"white\" stroke-width=\"2.5\" paint-order=\"stroke\">\n", ink)
 	for _, t := range placed {
@@ -217,9 +230,12 @@ func (s *sheet) drawLabels() {
 // nodeLabels returns the labels of the nodes, not placed yet.
 func (s *sheet) nodeLabels() (*labeller, []label) {
 	l := &labeller{at: s.at, radius: s.radius, font: fontSize, edges: s.edges, paper: box{2, header, s.width - 2, s.height - footer}}
+	if s.picture.Legend != nil {
+		l.radius *= symbolReach
+	}
 	var names []label
 	for i := range s.picture.Nodes {
-		name := s.picture.Nodes[i].displayName()
+		name := s.picture.Nodes[i].displayName() + s.picture.Nodes[i].Note
 		if s.picture.Ramp != nil && s.picture.Nodes[i].Value == nil && len(s.at) > maxNamedBesideSites {
 			name = "" // the values of the sites matter more
 		}
@@ -228,16 +244,16 @@ func (s *sheet) nodeLabels() (*labeller, []label) {
 	return l, names
 }
 
-// drawLatencies writes the latencies on the links, clear of the names.
-func (s *sheet) drawLatencies(l *labeller, names []label) {
-	fmt.Fprintln(s.out, "<g font-size=\"9\" fill=\"#667\" stroke=\"white\" stroke-width=\"3\" paint-order=\"stroke\">")
+// drawLinkLabels writes texts on the links, clear of the names.
+func (s *sheet) drawLinkLabels(l *labeller, names []label, font float64, colour string, text func(*edge) string) {
+	fmt.Fprintf(s.out, "<g font-size=\"%g\" fill=\"%s\" stroke=\"white\" stroke-width=\"3\" paint-order=\"stroke\">\n", font, colour)
 	small := *l
-	small.font, small.edges = 9, nil // they are drawn on the lines
+	small.font, small.edges = font, nil // they are drawn on the lines
 	all := slices.Clone(names)
 	for i := range s.edges {
 		e := &s.edges[i]
-		if s.at[e.a].sub(s.at[e.b]).length() > 50 {
-			all = append(all, small.linkLabel(e.a, e.b, s.latency(e), 0))
+		if s.at[e.a].sub(s.at[e.b]).length() > 50 && text(e) != "" {
+			all = append(all, small.linkLabel(e.a, e.b, text(e), 0))
 		}
 	}
 	for i := len(names); i < len(all); i++ {

@@ -25,6 +25,9 @@ func swatch(x float64, fill, style string) string {
 
 // nodeLegend lists the symbols of the picture's nodes.
 func (s *sheet) nodeLegend() (entries []legendEntry) {
+	if s.picture.Legend != nil {
+		return s.symbolLegend()
+	}
 	nodes := s.picture.Nodes
 	if s.picture.Ramp != nil {
 		entries = s.picture.Ramp.legend()
@@ -63,6 +66,7 @@ func (s *sheet) linkLegend() (entries []legendEntry) {
 	}{
 		{lineEntry(bridgeStyle, "bridge"), func(e edge) bool { return e.anyLink().Bridge }},
 		{lineEntry(plain, "radio link"), func(e edge) bool { return e.anyLink().Radio }},
+		{lineEntry(downStyle+` stroke-width="1.4"`, "link cut by a fault"), edge.down},
 		{oneWay, func(e edge) bool { return e.forward == nil || e.backward == nil }},
 		{lineEntry(wireStyle, "wire"), func(e edge) bool { return s.radios && !e.anyLink().Radio }},
 		{lineEntry(newStyle, "added link"), func(e edge) bool { return e.anyLink().Added }},

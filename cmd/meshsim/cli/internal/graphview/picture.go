@@ -11,7 +11,8 @@ import (
 	"meshsim/scenarios"
 )
 
-// Picture returns the graph with cut points, bridges, and communities as colours.
+// Picture returns the graph with cut points, bridges, and communities as colours, or else with
+// the view's trust map or cutoffs.
 func (v *View) Picture(mesh *scenarios.Mesh) *draw.Picture {
 	p := &draw.Picture{Title: v.title(), Caption: v.caption(), Field: v.Field, At: v.time()}
 	group := map[string]int{}
@@ -42,6 +43,11 @@ func (v *View) Picture(mesh *scenarios.Mesh) *draw.Picture {
 		p.Links = append(p.Links, link)
 	}
 	v.annotate(p)
+	if v.TrustMap != nil {
+		v.TrustMap.paint(p)
+	} else if v.Cutoffs != nil {
+		v.Cutoffs.paint(p)
+	}
 	return p
 }
 

@@ -130,6 +130,9 @@ func (v *View) Print(out *console.Printer, name func(id string) string, verbose 
 	if len(v.Failures) > 0 {
 		p.failures(v.Failures, quiet, verbose)
 	}
+	if v.Cutoffs != nil {
+		v.Cutoffs.Print(out, verbose)
+	}
 	if v.Suggestions != nil {
 		p.suggestions(v, quiet)
 	}

@@ -19,18 +19,27 @@ func (p *printer) failures(all []graph.Failure, quiet, verbose bool) {
 		p.Line("worst failure: %s %s, %s cut", all[0].Kind, all[0].Name, console.Plural(int64(all[0].PairsCut), "pair"))
 		return
 	}
-	shown := all
-	if !verbose {
-		shown = all[:min(len(all), maxFailureRows)]
-	}
 	p.Line("\nsingle failures, worst first:")
+	p.ranking("failure\tpairs cut\tpairs slower\tmean added latency\tmax", len(all), verbose, func(i int) string {
+		f := all[i]
+		return fmt.Sprintf("%s %s\t%s\t%s\t%v\t%v", f.Kind, f.Name, human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)),
+			console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS))
+	})
+}
+
+// ranking prints the first rows of a table, or all if verbose. Tabs separate the cells.
+func (p *printer) ranking(header string, rows int, verbose bool, row func(int) string) {
+	shown := rows
+	if !verbose {
+		shown = min(rows, maxFailureRows)
+	}
 	t := p.Columns(0)
-	fmt.Fprintf(t, "  failure\tpairs cut\tpairs slower\tmean added latency\tmax\n")
-	for _, f := range shown {
-		fmt.Fprintf(t, "  %s %s\t%s\t%s\t%v\t%v\n", f.Kind, f.Name, human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)), console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS))
+	fmt.Fprintf(t, "  %s\n", header)
+	for i := range shown {
+		fmt.Fprintf(t, "  %s\n", row(i))
 	}
 	p.Err = errors.Join(p.Err, t.Flush())
-	if more := len(all) - len(shown); more > 0 {
+	if more := rows - shown; more > 0 {
 		p.Line("  … and %s more; -v lists them all", human.Count(int64(more)))
 	}
 }

@@ -23,10 +23,12 @@ type View struct {
 
 	Added       []topology.AddedLink `json:"added,omitempty"`                 // with --add
 	Failures    []graph.Failure      `json:"failures,omitzero"`               // with --rank
+	Cutoffs     *Cutoffs             `json:"cutoffs,omitempty"`               // instead, with --rank --to and no --from
 	Suggestions []graph.Suggestion   `json:"suggestions,omitzero"`            // with --suggest
 	NoLinkHelps bool                 `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
 
-	Trust *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
+	Trust    *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
+	TrustMap *TrustMap       `json:"-"`               // if that is drawn as SVG
 
 	Graph  *graph.Graph `json:"-"`
 	Field  *draw.Field  `json:"-"` // nil for other topologies

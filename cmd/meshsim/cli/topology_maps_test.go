@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestTrustMapShowsDistrustStopAtAPartition(t *testing.T) {
+	scenario(t, "s.toml", `version = 2
+duration = "30s"
+topology = { kind = "full", nodes = 5 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "sky", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", interval = "1s", start = "1s" }]
+adversary = [{ nodes = "n1", behaviour = "lie", at = "6s" }]
+fault = [
+  { kind = "partition", groups = [["n0..n1"], ["*"]], at = "5s", until = "15s" },
+  { kind = "crash", nodes = "n4", at = "28s" },
+]`)
+	for flags, wants := range map[string][]string{
+		"--at 14s":           {">n1, peer, adversary<", ">n0, blocked<", ">n2, trusted<", "trusted (3)", "blocked (1)"},
+		"--at 14s --peer n2": {">n2, peer<", ">n0, trusted<", "blocked (0)"},
+		"":                   {">n2, blocked<", ">n4, down<", "blocked (3)"},
+	} {
+		got := meshsim(strings.Fields("topology s.toml --by-trust --format svg " + flags)...)
+		for _, want := range wants {
+			assert.Contains(t, got.stdout, want, "%s: %s", flags, got.stderr)
+		}
+		assert.Equal(t, flags != "", strings.Contains(got.stdout, "link cut by a fault"), flags)
+	}
+}
+
+func TestCutoffsFollowDirectionsAndWeights(t *testing.T) {
+	scenario(t, "net.csv", "source,target,direction\ngw,a,both\na,b,both\na,c,both\nb,c,both\nd,gw,forward\ngw,e,forward\n")
+	require.NoError(t, os.WriteFile("w.csv", []byte("Homes;Site;bad\n1;a;-1\n2,5;b\n;c\n1.200;d\n7;e\n9;gw\n"), 0o600))
+	c := topologyJSON(t, "net.csv", "--rank", "--to", "gw", "--weight", "w.csv:homes").Cutoffs
+	var got []any
+	for _, f := range c.Failures {
+		got = append(got, f.Name, f.Nodes, f.Weight)
+	}
+	assert.Equal(t, []any{"d", 1, 1200.0, "d-gw", 1, 1200.0, "a", 3, 3.5, "a-gw", 3, 3.5, "b", 1, 2.5, "c", 1, 0.0}, got)
+	assert.Equal(t, []string{"e"}, c.Unreachable)
+
+	for flags, want := range map[string]string{
+		"-q":                  "node a, nodes cut off from gw: 3",
+		"-q --cut b":          "node a, nodes cut off from gw: 2",
+		"--format svg":        ">a: 3<",
+		"--from a":            "pairs slower",
+		"--cut gw":            "can't remove the --to node",
+		"--weight homes":      `a column "homes" in net.csv`,
+		"--weight w.csv:bad":  `w.csv:2: bad = "-1": is not a number`,
+		"--weight x --from a": "--weight needs",
+		"--peer a":            "--peer needs",
+	} {
+		got := meshsim(strings.Fields("topology net.csv --rank --to gw " + flags)...)
+		assert.Contains(t, got.stdout+got.stderr, want, flags)
+	}
+}
