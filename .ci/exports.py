@@ -382,6 +382,14 @@ def check_guide() -> None:
             same(f"guide: {want[0][0]} in {tool}", got, want)
 
 
+def check_time_to_block() -> None:
+    """The guide's lines give the run's time to block, to the nanosecond."""
+    result = json.loads(run("meshsim", "run", "liars-partition", "--json"))
+    want = result["metrics"]["trust"]["distrust_ns"]
+    (python,) = re.findall(r"```python\n(trust = .+?)```", GUIDE, re.S)
+    same("time to block", answer(python, GUIDE), (want["mean"], want["max"]))
+
+
 def check_metrics(scenario: str, *options: str) -> None:
     """The page's first two queries and the table flows agree with the run."""
     done = subprocess.run(
@@ -429,6 +437,7 @@ def main() -> None:
     check_metrics("abilene-partition", "--set", "routing.strategy=flood")
     print("-- docs/howto-analyse.md")
     check_guide()
+    check_time_to_block()
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 	"meshsim/trace"
 )
 
@@ -45,7 +46,10 @@ func (s *eventFormatter) dropCause(e *trace.Event) string {
 	why := e.Reason.String()
 	switch e.Kind {
 	case trace.SessionDrop:
-		why = e.Why + " (session)"
+		why = s.sessionDropReason(e.Why)
+		if trace.LostIn(e.Why) != trace.Overflow {
+			why += " (session)"
+		}
 	case trace.NodeDown:
 		why = "node_down (session)"
 	}
@@ -60,6 +64,22 @@ func (s *eventFormatter) dropCause(e *trace.Event) string {
 		what += ", because of " + strings.Join(faults, " and ")
 	}
 	return what
+}
+
+// sessionDropReason describes the reason of a session_drop. For a full queue, it names the key that applied.
+func (s *eventFormatter) sessionDropReason(why string) string {
+	switch {
+	case why == "timeout" && s.blockTimeout > 0:
+		timeout := strings.Join(strings.Fields(scale.Moment(s.blockTimeout)), " ") // a no-break space would defeat grep
+		return "the send queue stayed full for " + timeout + " (session.block_timeout)"
+	case why == "timeout":
+		return "the send queue stayed full for too long (session.block_timeout)"
+	case why == "disconnected":
+		return "the session was disconnected while the send queue was full (session.max_queue)"
+	case trace.LostIn(why) == trace.Overflow:
+		return "the send queue was full (session.max_queue, " + why + ")"
+	}
+	return why
 }
 
 func (g *dropGroups) largest() *dropGroup {

@@ -34,6 +34,8 @@ type eventFormatter struct {
 
 	hostOf   func(id string) (program, table string) // nil if the scenario is unknown
 	hasRadio map[sim.NodeID]bool                     // likewise
+
+	blockTimeout time.Duration // of sessions; 0 if the scenario is unknown
 }
 
 func newEventFormatter(names []string) *eventFormatter {
@@ -45,6 +47,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 	s := newEventFormatter(p.Names)
 	if p.Scenario != nil {
 		s.hostOf = build.HostIndex((*schema.Scenario)(p.Scenario))
+		s.blockTimeout = p.Scenario.Session.BlockTimeout
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 	}
 	return s
@@ -114,6 +117,11 @@ func (s *eventFormatter) faultsBehind(e *trace.Event) (faults []string) {
 }
 
 func (s *eventFormatter) sentence(e *trace.Event) string {
+	if e.Kind == trace.SessionDrop {
+		described := *e
+		described.Why = s.sessionDropReason(e.Why)
+		e = &described
+	}
 	node, peer := s.name(e.Node), s.name(e.Peer)
 	switch e.Kind {
 	case trace.EnvelopeSent:

@@ -86,6 +86,8 @@ type Run struct {
 	// It is nil if the scenario is unknown.
 	Metrics *trace.MetricsConfig
 
+	SessionMTU int64 // for the table queues; 0 if sessions don't fragment messages
+
 	chosen *chosen  // what the cut chooses
 	notes  []string // for readers of the output
 }

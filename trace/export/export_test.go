@@ -36,7 +36,7 @@ func TestUnknownTable(t *testing.T) {
 	r := sample(sampleNames)
 	r.Table = "event"
 	_, err := NewWriter(io.Discard, &Formats[0], r)
-	assert.EqualError(t, err, `unknown table "event"; allowed: events messages nodes links flows sessions seconds deliveries positions radios`)
+	assert.EqualError(t, err, `unknown table "event"; allowed: events messages nodes links flows sessions seconds deliveries positions radios trust queues`)
 }
 
 // full is a disk that takes so many bytes.

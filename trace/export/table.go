@@ -32,6 +32,7 @@ var Tables = []Table{
 	positionsTable,
 	radiosTable,
 	trustTable,
+	queuesTable,
 }
 
 // Column is a column of a table.

@@ -26,6 +26,7 @@ type Collector struct {
 	trust    trust
 	claims   claims
 	sessions sessions
+	queues   *queues
 	outages  outages
 	up       *upLinks // nil without a field
 	channel  *channel // nil without radios
@@ -44,6 +45,7 @@ func NewCollector(m Mesh) *Collector {
 	c.trust = newTrust(c.axis, m)
 	c.claims = newClaims()
 	c.sessions = newSessions(c.axis, len(m.Names))
+	c.queues = newQueues(c.axis, m)
 	c.outages = newOutages(c.axis, m.Down)
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)
@@ -110,5 +112,6 @@ func (c *Collector) Emit(e *trace.Event) {
 	if c.channel != nil {
 		c.channel.emit(e)
 	}
+	c.queues.emit(e)
 	c.messages.Emit(e)
 }

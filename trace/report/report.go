@@ -20,6 +20,8 @@ type Mesh struct {
 	Field    *Field         // nil unless the nodes have positions to scale
 	Radio    *Radio         // nil without radios
 	Follow   []string       // names or id prefixes of further messages whose journeys the page shows
+
+	SessionMTU int64 // 0 if sessions don't fragment messages
 }
 
 // Radio describes the radios of a mesh. Levels are in thousandths of a dBm, and 0 if they are unknown.

@@ -33,8 +33,12 @@ func (a axis) stretch(from, to time.Duration) stretch {
 // scales are the tops of the tracks, shared by runs that stand beside each other.
 type scales struct {
 	messages, sessions, again, pairs, drops int64
-	adversaryPairs, mistakes, stored        int64
-	fastest, slowest                        int64 // median and 95 % of latency
+
+	queueDepth int64
+	queueWait  float64 // ms
+
+	adversaryPairs, mistakes, stored int64
+	fastest, slowest                 int64 // median and 95 % of latency
 
 	frames int64
 	busy   float64 // fraction of the time in which a radio sends or hears
@@ -56,6 +60,8 @@ func (s *scales) include(r *Run) {
 	due := c.dueOverTime()
 	s.messages = max(s.messages, due.max())
 	s.sessions = max(s.sessions, c.sessions.open.running().max())
+	s.queueDepth = max(s.queueDepth, c.queues.deepest.Depth)
+	s.queueWait = max(s.queueWait, slices.Max(c.queues.wait))
 	s.again = max(s.again, c.sessions.again.max())
 	s.pairs = max(s.pairs, pairsMet(&c.trust.levels).max())
 	for _, d := range c.drops.by {
@@ -121,6 +127,9 @@ func (r *Run) tracks(s *scales) []track {
 	}
 	if s.sessions > 0 {
 		all = append(all, r.sessionTrack(s))
+	}
+	if s.queueDepth > 0 && !r.queues.partial {
+		all = append(all, r.queueTracks(s)...)
 	}
 	if n := r.sessions.again.sum(); n > 0 {
 		p := r.ratePlot(r.sessions.again.area(s.again, dropHeight), s.again, human.Count(n)+" segments retransmitted")

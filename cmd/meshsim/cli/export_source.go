@@ -10,7 +10,9 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/trace/export"
 )
@@ -172,6 +174,13 @@ func (s *exportSource) describe(run *export.Run) (err error) {
 	run.Unmeasured = func(t time.Duration) bool { return t < x.Measure.Warmup || t > x.Duration-x.Measure.Drain }
 	if run.Table == "positions" && s.header.Engine <= scenarios.Engine { // a later engine may move nodes differently
 		run.Tracks, err = graphview.Tracks(x)
+	}
+	if run.Table == "queues" {
+		mesh, err := x.Mesh()
+		if err != nil {
+			return err
+		}
+		run.SessionMTU = build.SessionMTU((*schema.Scenario)(x), mesh)
 	}
 	if run.Table == "trust" {
 		run.Metrics, _ = rerun.MetricsConfig(x, &s.header) // without it, the table notes which columns are empty

@@ -5,6 +5,8 @@ import (
 
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/trace/report"
 )
 
@@ -27,6 +29,7 @@ func ReportMesh(s *scenarios.Scenario, mesh *scenarios.Mesh, field *draw.Field) 
 	if field != nil {
 		m.Field = &report.Field{Moves: field.Movers > 0}
 	}
+	m.SessionMTU = build.SessionMTU((*schema.Scenario)(s), mesh)
 	up := upAtStart(mesh)
 	m.Radio = reportRadio(s, mesh, up)
 	for i := range mesh.Links {
