@@ -138,6 +138,7 @@ func TestGeneratedFaultsHitMeasuredMessages(t *testing.T) {
 	assert.Equal(t, exitFailed, meshsim(args...).status)
 	got := meshsim(append(args, "--set", "fuzz.heal_by=7s")...)
 	assert.Equal(t, exitPassed, got.status, "faults within the warm-up: %v", got)
+	assert.Contains(t, got.stderr, "is within measure.warmup (7s)")
 }
 
 func TestFuzzNamesUntestedKinds(t *testing.T) {

@@ -160,6 +160,8 @@ func TestViolations(t *testing.T) {
 func TestFaultsFallInsideTheMeasuredWindow(t *testing.T) {
 	for settings, window := range map[string][2]time.Duration{
 		`measure.warmup = "2s"` + "\n" + `fuzz.heal_by = "2s"`:   {0, 2 * time.Second},
+		`measure = { warmup = "5s", drain = "5s" }`:              {0, 6 * time.Second},
+		`measure.drain = "10s"`:                                  {0, 6 * time.Second},
 		`measure.warmup = "7s"`:                                  {7 * time.Second, 8800 * time.Millisecond},
 		`measure = { warmup = "1s", drain = "4s" }`:              {time.Second, 4 * time.Second},
 		`measure.drain = "5s"` + "\n" + `fuzz.heal_by = "9s"`:    {0, 5 * time.Second},

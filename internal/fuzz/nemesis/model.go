@@ -17,7 +17,7 @@ type Model struct {
 	HealBy time.Duration
 
 	// Generated faults lie between From and Until: in the measured window, and not after HealBy.
-	// If HealBy is within the warm-up, so are the faults.
+	// If HealBy is within the warm-up, so are the faults. An empty window is ignored.
 	From, Until time.Duration
 
 	mesh    *scenarios.Mesh
@@ -53,6 +53,9 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 		return nil, err
 	}
 	from, to := s.Measure.Warmup, s.Duration-s.Measure.Drain
+	if from >= to { // no message is measured, but other checks still apply
+		from, to = 0, s.Duration
+	}
 	healBy := cmp.Or(table.HealBy, from+max(1, (to-from)*3/5))
 	if healBy <= from { // the scenario measures only what follows the faults
 		from = 0
