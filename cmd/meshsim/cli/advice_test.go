@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -55,11 +56,18 @@ func TestAdviceNamesOnlyFlagsOfItsCommand(t *testing.T) {
 	require.Greater(t, checked, 20)
 }
 
-func TestReportStartsProgramsOnlyWithTheFlag(t *testing.T) {
-	scenario(t, "x.fail.toml", startsProgram)
+func TestProgramsStartOnlyWithTheFlag(t *testing.T) {
+	scenario(t, "s.toml", startsProgram)
+	meshsim("run", "s.toml", "--trace", "t.jsonl")
 	t.Setenv("MESHSIM_ALLOW_EXEC", "true")
-	meshsim("report", "x.fail.toml")
-	assert.NoFileExists(t, "STARTED")
-	meshsim("report", "x.fail.toml", "--allow-exec")
-	assert.FileExists(t, "STARTED")
+	for _, command := range []string{"report", "replay", "export --to csv", "topology --by-trust", "demo"} {
+		require.NoError(t, os.Remove("STARTED"))
+		args := strings.Fields(command + " starts-1.fail.toml")
+		meshsim(args...)
+		require.NoFileExists(t, "STARTED", command)
+		meshsim(append(args, "--allow-exec")...)
+		require.FileExists(t, "STARTED", command)
+	}
+	assert.Equal(t, exitPassed, meshsim("replay", "t.jsonl").status)
+	assert.Equal(t, exitBadInput, meshsim("replay", "t.jsonl", "--allow-exec").status)
 }

@@ -40,7 +40,7 @@ func commandPage(t *testing.T) string {
 func (p *page) environment() {
 	p.text("\n## Environment variables")
 	p.table("variable", "meaning")
-	p.row("`MESHSIM_NAME`", "sets the flag `--name` of any command, unless the command line sets it: `MESHSIM_SEED=7`, `MESHSIM_TRACE_LEVEL=summary`, `MESHSIM_JSON=true`. `--set seed=N` overrides `MESHSIM_SEED`")
+	p.row("`MESHSIM_NAME`", "sets the flag `--name` of any command that lists the variable, unless the command line sets it: `MESHSIM_SEED=7`, `MESHSIM_TRACE_LEVEL=summary`, `MESHSIM_JSON=true`. `--set seed=N` overrides `MESHSIM_SEED`")
 	p.row("`NO_COLOR`", "disables colour if not empty. Colour is also disabled if `TERM=dumb` or the output is not a terminal")
 }
 
@@ -124,6 +124,10 @@ func (p *page) flags(flags *pflag.FlagSet) {
 		if !slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue) {
 			meaning += " (default: " + f.DefValue + ")"
 		}
-		p.row(code(flag), code(variable(f.Name)), meaning)
+		env := code(variable(f.Name))
+		if _, exempt := f.Annotations[withoutVariable]; exempt {
+			env = "none"
+		}
+		p.row(code(flag), env, meaning)
 	})
 }

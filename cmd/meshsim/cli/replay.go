@@ -37,6 +37,7 @@ another engine version, or the trace has no events.`,
 		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0]) },
 	}
 	a.registerExplicitExec(cmd)
+	cmd.Flag("allow-exec").Usage = "start the programs that a failure file names, instead of using their recorded responses"
 	return cmd
 }
 
@@ -53,9 +54,12 @@ func (a *app) replay(path string) error {
 	defer done()
 	var out *rerun.Replayed
 	in := bufio.NewReader(f)
-	if looksLikeTOML(in) {
+	switch {
+	case looksLikeTOML(in):
 		out, err = a.replayRecord(in, name, o)
-	} else {
+	case a.exec.allow: // "same" would wrongly suggest that the programs were checked
+		err = errors.New("a trace is replayed without starting its programs; use --allow-exec with a failure file")
+	default:
 		var r *trace.Reader
 		if r, err = trace.NewReader(in); err == nil {
 			out, err = rerun.Trace(r, a.repeating(r.Header().Code, o))

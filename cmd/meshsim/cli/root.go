@@ -65,7 +65,7 @@ There are three ways to run many seeds:
   sweep        compares settings, with confidence intervals, tables and charts
   fuzz         looks for bugs with extra checks, and shrinks the failures it finds
 
-Every flag has an environment variable: MESHSIM_SOME_FLAG sets --some-flag. The
+Most flags have an environment variable: MESHSIM_SOME_FLAG sets --some-flag. The
 command line takes precedence. MESHSIM_RUNS applies only to fuzz.
 
 Exit status:
