@@ -23,7 +23,7 @@ func MessageTypes() (all []MessageType) {
 }
 
 // IsProtocolType reports whether a message type belongs to a protocol. Nodes that don't
-// speak the protocol refuse it. That excludes FLOOD_ACK, which only managed flooding reserves.
+// speak the protocol refuse it. The exception is FLOOD_ACK, which they deliver to the application.
 func IsProtocolType(typ string) bool { return msgtype.Lookup(typ) != nil }
 
 // RequestTo returns the protocol that answers messages of a type when applications send
@@ -35,7 +35,7 @@ func RequestTo(typ string) string {
 	return ""
 }
 
-// ForApplications reports whether applications may send messages of a type: one of their
+// ForApplications reports whether applications may always send messages of a type: one of their
 // own, or a request to a protocol. Nodes refuse other types if they don't come from the
-// protocol.
+// protocol; see IsProtocolType for the exception.
 func ForApplications(typ string) bool { return !IsProtocolType(typ) || RequestTo(typ) != "" }

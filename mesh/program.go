@@ -1,6 +1,7 @@
 package mesh
 
 import (
+	"meshsim/internal/core/msgtype"
 	"meshsim/rtt"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -29,7 +30,7 @@ func (c *Context) SubmitMessage(typ string, p SealedPayload, to sim.NodeID, flow
 	e := c.out.newEnvelope()
 	*e = Envelope{Type: typ, Destination: to, Payload: p, Size: p.Size(), Hops: e.Hops[:0], Key: c.router.author.nextKey(typ, to), Flow: flow, N: n}
 	c.router.author.stamp(e, c.Now)
-	if c.router.sessions == nil || e.Broadcast() || IsProtocolType(typ) && RequestTo(typ) != "HCP" {
+	if c.router.sessions == nil || e.Broadcast() || msgtype.Reserved(typ) && RequestTo(typ) != "HCP" {
 		c.router.author.identity.Sign(e)
 		c.submit(e)
 		return

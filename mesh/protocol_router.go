@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/core/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -69,7 +70,7 @@ func (p *ProtocolRouter) lookUp(typ string) int {
 	if i, registered := p.table[typ]; registered {
 		return i
 	}
-	if p.rest >= 0 || IsProtocolType(typ) {
+	if p.rest >= 0 || msgtype.Reserved(typ) {
 		return p.rest
 	}
 	return ownerApplication

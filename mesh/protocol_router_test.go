@@ -45,6 +45,8 @@ func TestTypesAreRegisteredOnce(t *testing.T) {
 // ones.
 func TestUnknownTypes(t *testing.T) {
 	for _, m := range MessageTypes() {
+		assert.True(t, IsProtocolType(m.Name), m.Name)
+		assert.Equal(t, m.Request, ForApplications(m.Name), m.Name)
 		if m.Name == "FLOOD_ACK" {
 			continue
 		}

@@ -240,7 +240,7 @@ func lintSinkholes(s *schema.Scenario, r *schema.Report) {
 
 // lintType warns about messages of applications whose type belongs to a protocol.
 func lintType(s *schema.Scenario, r *schema.Report, path, typ string) {
-	if (!mesh.ForApplications(typ) || routingUses(s, typ)) && !isIntended(s, "drops.unknown_type") {
+	if (!msgtype.Sendable(typ) || routingUses(s, typ)) && !isIntended(s, "drops.unknown_type") {
 		r.Warn(path+".type", typ, "is reserved for the mesh protocols, so receivers reject these messages %s", intendedHint("drops.unknown_type"))
 	}
 }

@@ -45,7 +45,7 @@ func (n *Node) asks(e *mesh.Envelope) bool {
 	if a, ok := e.Payload.(*answer); ok {
 		return a.asks
 	}
-	return e.Type != msgtype.FloodAck && mesh.ForApplications(e.Type) && n.WantsAck(e)
+	return mesh.ForApplications(e.Type) && n.WantsAck(e)
 }
 
 // fromOrigin reports whether a copy has come straight from its origin.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -64,7 +65,7 @@ func (b *Builder) factsRaised() []clock.Time {
 		case schema.Claim:
 			raise(s.Knowledge.Places(func(f *schema.Fact) bool { return f.ID == k.Fact }), a.At)
 		case schema.Submit:
-			if mesh.IsProtocolType(k.Type) {
+			if msgtype.Reserved(k.Type) {
 				raise(s.Knowledge.About(""), a.At)
 			}
 		}

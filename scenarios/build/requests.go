@@ -22,7 +22,7 @@ func (b *Builder) readRequests() {
 	answers := map[request]mesh.Answer{}
 	for i, t := range b.Scenario.Traffic {
 		kind, ok := t.Kind.(schema.Requests)
-		if !ok || mesh.IsProtocolType(kind.Type) { // a protocol answers its own requests
+		if !ok || msgtype.Reserved(kind.Type) { // a protocol answers its own requests
 			continue
 		}
 		answer := mesh.Answer{Type: kind.Type + ReplySuffix, Size: kind.ReplySize}

@@ -24,20 +24,25 @@ var byName, byProtocol = func() (map[string]*Type, map[string][]string) {
 	for i, t := range All {
 		types[t.Name], names[t.Protocol] = &All[i], append(names[t.Protocol], t.Name)
 	}
-	delete(types, FloodAck)
 	return types, names
 }()
 
-// Lookup returns the row of a type, or nil if applications may use the name for a type of their own.
+// Lookup returns the row of a type, or nil if the type belongs to applications.
 func Lookup(name string) *Type { return byName[name] }
+
+// Reserved reports whether a type belongs to a protocol even on nodes that don't run that protocol.
+func Reserved(name string) bool { return name != FloodAck && Lookup(name) != nil }
+
+// Sendable reports whether a type is either not reserved or a request to a protocol.
+func Sendable(name string) bool { return !Reserved(name) || Lookup(name).Request }
 
 // Of returns the names of a protocol's types. The caller must not modify them.
 func Of(protocol string) []string { return byProtocol[protocol] }
 
 // AnswerTo returns the type that answers a request, or "" if a protocol's type has no answer.
 func AnswerTo(name string) string {
-	if t := Lookup(name); t != nil {
-		return t.Answer
+	if Reserved(name) {
+		return Lookup(name).Answer
 	}
 	return name + ReplySuffix
 }

@@ -17,7 +17,7 @@ const (
 )
 
 // FloodAck is the acknowledgement of managed flooding. The radio metrics count its frames as
-// acknowledgements. Under other strategies, applications may use the name, so Lookup omits it.
+// acknowledgements. Under other strategies, applications may use the name.
 const FloodAck = "FLOOD_ACK"
 
 // All lists the message types of all protocols. It must not be modified.

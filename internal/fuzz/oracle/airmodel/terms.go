@@ -30,7 +30,7 @@ func termsOf(r *record.Run, e *trace.Event) terms {
 	if arrival := requestOf(r, e); arrival != nil {
 		return answerTerms(r, e, arrival, own)
 	}
-	t := terms{maxHops: own, asks: e.Type != "FLOOD_ACK" && mesh.ForApplications(e.Type)}
+	t := terms{maxHops: own, asks: mesh.ForApplications(e.Type)}
 	if entry := entryOf(r.Scenario.Traffic, e.Flow); entry != nil {
 		t.maxHops, t.asks = cmp.Or(entry.MaxHops, own), t.asks && (entry.Ack == nil || *entry.Ack)
 	}

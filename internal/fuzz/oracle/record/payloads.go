@@ -24,7 +24,7 @@ type Payload struct {
 // hear stores the payload of a protocol message. It is called before the event that sends or offers
 // the message.
 func (r *Run) hear(e *mesh.Envelope) {
-	if r.Full || r.Cut || e.Payload == nil || !mesh.IsProtocolType(e.Type) && e.Type != "FLOOD_ACK" {
+	if r.Full || r.Cut || e.Payload == nil || !mesh.IsProtocolType(e.Type) {
 		return
 	}
 	r.buffer = e.Payload.AppendJSON(r.buffer[:0])

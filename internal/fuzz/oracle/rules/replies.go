@@ -30,7 +30,7 @@ func replies(r *replay) *finding {
 		if t.File != "" && t.Counts() {
 			file++
 		}
-		if kind, ok := t.Kind.(schema.Requests); ok && !mesh.IsProtocolType(kind.Type) {
+		if kind, ok := t.Kind.(schema.Requests); ok && (!mesh.IsProtocolType(kind.Type) || kind.Type == "FLOOD_ACK") {
 			sizes[request{kind.Type, trace.Flow{Name: t.Name}}] = kind.ReplySize
 			if t.File != "" {
 				rows, _ := topology.Flows((*schema.Scenario)(r.Scenario), r.Mesh, i) // validated

@@ -209,7 +209,7 @@ func channelOf(typ string) string {
 		return "control"
 	case strings.HasPrefix(typ, "FACT_"), strings.HasPrefix(typ, "LIP_"), typ == "CLAIM_PENDING":
 		return "knowledge"
-	case !mesh.IsProtocolType(typ):
+	case !mesh.IsProtocolType(typ), typ == "FLOOD_ACK":
 		return "state"
 	}
 	return ""
@@ -218,8 +218,8 @@ func channelOf(typ string) string {
 // needsSession reports whether a unicast message must use a session. An operator may send a
 // protocol's message as a plain envelope.
 func (m *model) needsSession(e *trace.Event) bool {
-	if e.IsFloodAck() {
-		return false
+	if e.Type == "FLOOD_ACK" { // applications may use the name too
+		return !e.IsFloodAck()
 	}
 	return !mesh.IsProtocolType(e.Type) || m.PayloadOf(e).BuiltIn && channelOf(e.Type) != ""
 }
