@@ -27,6 +27,8 @@ stderr and in a comment at the top of the scenario.
 Sites (such as name,lat,lon) or tracks (such as time,node,x,y) become a field, and need
 --set topology.range=DISTANCE. Moving nodes use epidemic routing, and the run lasts as
 long as the movements. Further files add sites to links or tracks, or SUMO's activity.
+Fixed nodes with a Meshtastic radio.preset use managed_flood and the firmware's hop limit,
+unless you --set routing.strategy.
 
 FILE is ` + scenarios.NetworkFormats() + `.
 The extension or --format selects the format. Use - for stdin, which requires --format.`,

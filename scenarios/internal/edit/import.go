@@ -68,8 +68,9 @@ func importLinks(g *topology.Builder, name string, notes []schema.Problem, optio
 	if least := len(g.IDs)*node + len(g.Links)/2*link; least > schema.MaxScenarioBytes {
 		return nil, tooLarge(name)
 	}
-	i := &importer{Builder: g}
-	notes = append(notes, floodingNote(g.Scenario, name, options)...)
+	flooding := floodingNote(g.Scenario, name, options)
+	i := &importer{Builder: g, floods: flooding != nil}
+	notes = append(notes, flooding...)
 	s := i.scenario(name, notes)
 	for _, assumed := range i.assumed() {
 		notes = append(notes, schema.Problem{File: name, Message: assumed, Warning: true})
@@ -138,6 +139,7 @@ func renamed(problems []schema.Problem, file, name string) []schema.Problem {
 // importer turns a drawn graph into a scenario's entries.
 type importer struct {
 	*topology.Builder
+	floods           bool // the import chooses managed flooding
 	labelled         bool // ids are the labels of the file
 	pairs            int  // of nodes with a link between them, whichever way
 	located, untimed int  // directions without a latency: with coordinates at both ends, and without

@@ -46,7 +46,8 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 	} else {
 		addPositions(s, nodes)
 	}
-	notes = append(notes, floodingNote(s, name, options)...)
+	flooding := floodingNote(s, name, options)
+	notes = append(notes, flooding...)
 	m, err := topology.New(s)
 	if err != nil {
 		return nil, schema.Errors(renamed(err.(schema.Errors), "", name))
@@ -58,7 +59,7 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 	if len(m.Links) == 0 {
 		notes = append(notes, schema.Problem{File: name, Warning: true, Message: "no two nodes are within " + within + " of each other"})
 	}
-	i := &importer{Builder: topology.NewBuilder(s.NewReport(), s.WithDefaults()), pairs: len(m.Pairs())}
+	i := &importer{Builder: topology.NewBuilder(s.NewReport(), s.WithDefaults()), pairs: len(m.Pairs()), floods: flooding != nil}
 	i.IDs = m.IDs()
 	s.Comment = i.comment(base, notes)
 	switch {

@@ -50,6 +50,9 @@ func (i *importer) plan(s *schema.Scenario) {
 	s.Traffic = []schema.Traffic{t}
 	if c := s.RadioConfig(); c != nil {
 		i.planRadio(s, c, len(sources), hops)
+		if i.floods && !hasRoles(s) {
+			s.Expects = []schema.Expect{floodExpectation}
+		}
 		return
 	}
 	sent := len(sources) * importMessages

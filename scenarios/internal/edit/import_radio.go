@@ -41,15 +41,37 @@ func importRadio(options []schema.Option) (*schema.Radio, error) {
 // meshtasticHops is the hop limit that corresponds to Meshtastic's default of three relays.
 const meshtasticHops = 4
 
-// floodingNote returns the note that a scenario gets managed flooding, without which the roles of its nodes
-// would have no effect. It returns nil for other scenarios.
+// floodingNote returns the note that a scenario gets managed flooding: ideal routing would overrate a
+// Meshtastic mesh, and ignore roles. It returns nil for other scenarios.
 func floodingNote(s *schema.Scenario, name string, options []schema.Option) []schema.Problem {
-	hasRole := func(n schema.Node) bool { return n.Role != "" }
-	if s.Radio == nil || len(s.Mobility) > 0 || !slices.ContainsFunc(s.Nodes, hasRole) || overridden(options, "routing", "strategy") != nil {
+	if s.Radio == nil || len(s.Mobility) > 0 || overridden(options, "routing", "strategy") != nil {
 		return nil
 	}
-	return []schema.Problem{{File: name, Warning: true, Message: fmt.Sprintf(
-		"has roles, so the scenario uses managed_flood, with max_hops = %d for Meshtastic's default limit of 3", meshtasticHops)}}
+	var message string
+	switch {
+	case hasRoles(s):
+		message = "has roles, so the scenario uses managed_flood"
+	case s.Radio.Preset != "" && s.Radio.Preset != "ieee802154":
+		message = s.Radio.Preset + " is a Meshtastic preset, so the scenario uses managed_flood"
+	default:
+		return nil
+	}
+	if overridden(options, "routing", "max_hops") == nil {
+		message += fmt.Sprintf(", with max_hops = %d for Meshtastic's default limit of 3", meshtasticHops)
+	}
+	return []schema.Problem{{File: name, Warning: true, Message: message}}
+}
+
+func hasRoles(s *schema.Scenario) bool {
+	return slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Role != "" })
+}
+
+// floodExpectation allows for the losses that managed flooding has even on an idle channel,
+// where hidden relays of one message still collide.
+var floodExpectation = schema.Expect{
+	Name: "90 % of the messages are delivered, or lost to the hop limit, cancelled relays or collisions",
+	AtEnd: "traffic.sent > 0 && traffic.availability > 0 && traffic.availability + " +
+		"(traffic.lost_by.hop_limit + traffic.lost_by.cancelled + traffic.lost_by.collision) / traffic.due >= 0.9",
 }
 
 // planRadio replaces the times and the expectation of plan. Radios may lose any message, so the

@@ -24,11 +24,14 @@ func TestImportRadios(t *testing.T) {
 		{town, "radio.preset=long_slow radio.duty_cycle=1% topology.range=4km"},
 		{town, "radio.preset=long_fast radio.loss_1m=40dB routing.strategy=flood"},
 		{"source,target\na,b\nb,c\nc,d\n", "radio.preset=long_fast"},
+		{"name,x,y\na,0,0\nb,2900,0\nc,0,2900\nd,2900,2900\n", "radio.preset=long_fast topology.range=3km"}, // hidden relays
 		{ferry, "radio.preset=long_fast topology.range=2km"},
 	} {
 		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err, c.set)
-		assert.Empty(t, scenariotest.Warnings(s), c.set)
+		for warning := range strings.Lines(scenariotest.Warnings(s)) {
+			assert.Contains(t, warning, "max_hops", "only the firmware's hop limit may cause a warning")
+		}
 		for _, traffic := range s.Traffic {
 			assert.True(t, traffic.Arrivals == "poisson" || traffic.Phase == "random", "%s: senders in lockstep", c.set)
 		}
@@ -38,6 +41,21 @@ func TestImportRadios(t *testing.T) {
 	}
 	_, err := scenarios.ImportReader(strings.NewReader(town), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "radio.header=255", "topology.range=5km"))
 	assert.ErrorContains(t, err, "--set: radio.header = 255")
+}
+
+func TestMeshtasticPresetsFlood(t *testing.T) {
+	const line = "source,target\na,b\nb,c\nc,d\nd,e\ne,f\nf,g\ng,h\n"
+	for set, want := range map[string]string{
+		"radio.preset=long_fast":                                "managed_flood 4",
+		"radio.preset=long_fast routing.max_hops=6":             "managed_flood 6",
+		"radio.preset=long_fast routing.strategy=shortest_path": "shortest_path 8",
+		"radio.preset=ieee802154":                               "shortest_path 8",
+	} {
+		s, err := scenarios.ImportReader(strings.NewReader(line), "links.csv", "csv", scenarios.WithSet(strings.Fields(set)...))
+		require.NoError(t, err, set)
+		assert.Equal(t, want, fmt.Sprint(s.Routing.Strategy, " ", s.Routing.MaxHops), set)
+		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{}).Verdict, set)
+	}
 }
 
 func TestImportedIslandsFailUntilTheyAreConnected(t *testing.T) {

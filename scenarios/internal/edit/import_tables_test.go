@@ -102,7 +102,7 @@ func TestColumnsSetKeys(t *testing.T) {
 		"name,x (ft),y (ft),hop_limit,start\nhill,2400,200,3,1.5\n":                           `x = "731.52m" y = "60.96m" start = "1.5s" max_hops = 4`,
 		"name,lat,lon,power,Device role,tx,rx\nhill,50.1,9.2,100,repeater,868,869\n":          `lon = 9.2 role = "router"`,
 		"id,name,lat,lon\n!01,Base,50.1,9.2\n!02,Base,50.11,9.2\n":                            `id = "!02" label = "Base"`,
-		"name,lat,lon,exec,role\nhill,50.1,9.2,reboot,gateway\n":                              `lon = 9.2  [[traffic]]`,
+		"name,lat,lon,exec,role\nhill,50.1,9.2,reboot,gateway\n":                              `lon = 9.2  [routing]`,
 	} {
 		for _, saved := range retyped(text) {
 			s, said := importAll(field, nil, "s.csv", saved)
