@@ -92,6 +92,26 @@ func TestSitesKeepTheirOtherColumns(t *testing.T) {
 	assert.Positive(t, delivered[1])
 }
 
+func TestSitesAreRankedAgainstABaseline(t *testing.T) {
+	for _, text := range []string{villages, strings.Replace(villages, `, { id = "mast", lat = 1, lon = 9 }`, "", 1)} {
+		scenario(t, "villages.toml", text)
+		write(t, "sites.csv", "name,lat,lon\nhill,0.5,9.008\nbarn,0.52,9.008\nsilo,0.501,9.008\n")
+		const sweep = "sweep villages.toml --sites mast=sites.csv --runs 1 "
+		const metrics = " --metric traffic.sent --metric traffic.delivery_ratio"
+		run := func(line string) string { return meshsim(strings.Fields(line + metrics)...).stdout }
+		const ranked = `hill .*100.%.*\n +silo .*\n +barn .*\n\n.*\n +without mast .* 0.%`
+		assert.Regexp(t, ranked, run(sweep+"-o out"))
+		assert.Regexp(t, `(?s)barn.*hill.*silo`, run(sweep+"-o out --json"))
+		assert.Equal(t, []float64{0, 1, 1}, column(t, "out/runs.csv", "traffic.delivery_ratio"))
+		for _, flat := range []string{"traffic.sent.svg", "traffic.sent.map.svg"} {
+			assert.NotContains(t, read(t, "out/report.html"), read(t, "out/plots/"+flat))
+		}
+		run(sweep + "-o a --shard 0/2")
+		run(sweep + "-o b --shard 1/2")
+		assert.Regexp(t, ranked, run("sweep merge a b -o merged"))
+	}
+}
+
 func TestSweepMaps(t *testing.T) {
 	scenario(t, "villages.toml", villages)
 	write(t, "sites.csv", "name,lat,lon\n<b>hill,0.5,9.008\nbarn,0.52,9.008\nunknown,,\n")

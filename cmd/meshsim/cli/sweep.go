@@ -55,8 +55,9 @@ expectations. --compare pairs runs by seed and shows how these metrics change.
 at the end of each run. A name that ends in _ns is shown as a time, and one that ends in
 _ratio as a percentage. Runs that lack a new formula are repeated.
 
---sites NODE=FILE tries a node at each site of a table. Such a sweep, or one over a node's
-lat and lon or x and y, also draws its metrics on maps, as plots/METRIC.map.svg.
+--sites NODE=FILE tries a node at each site of a table, and adds it if the scenario lacks it.
+The summary ranks the sites, and shows the result without the node. Such a sweep, or one over
+a node's lat and lon or x and y, also draws its metrics on maps, as plots/METRIC.map.svg.
 With --sites, --assume applies to that table, unless it names another file.
 
 --vary-each tries every node or link for a key that names one. Values that make the

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"meshsim/internal/output/human"
 	"meshsim/internal/output/scale"
 )
 
@@ -45,44 +44,62 @@ type mark struct {
 }
 
 type chartLine struct {
-	Colour string
+	seriesStyle
 	Path   string // between the means
 	Points []chartPoint
 }
 
 type chartPoint struct {
 	X, Y, Low, High float64
-	Mark            string // path of the symbol
 	Text            string // tooltip
 	Unreliable      bool   // the bar is dashed
 	Partial         bool   // the symbol is hollow: some runs lack the value or are censored
 }
 
 type legendEntry struct {
-	X, Y         int
-	Colour, Mark string
-	Text         string
+	X, Y int
+	seriesStyle
+	Text string
 }
 
-// Measures of a panel in px. At the width of a paper's column, its text has about 7 pt.
+// Measures of a panel in px. In a column of 8.5 cm, labels have 8 pt and notes 7 pt.
 const (
 	chartWidth  = 480
 	panelHeight = 290
-	slantHeight = 56 // further room for slanted labels
-	plotLeft    = 56
+	slantHeight = 66 // further room for slanted labels
+	plotLeft    = 64
 	plotRight   = 470
 	plotTop     = 52
 	plotBottom  = 240
-	charWidth   = 7
-	legendRow   = 20
+	charWidth   = 9
+	legendRow   = 22
+	legendLine  = 46 // room for the sample of a line
 )
 
 // colours can be told apart by people who are colour-blind, on light and dark ground
 // (Okabe and Ito).
 var colours = []string{"#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#808080"}
 
-// symbols are shapes around 0, so that lines can be told apart without colour.
-var symbols = []string{"m-4,0a4,4 0 1,0 8,0a4,4 0 1,0 -8,0", "m-3.5,-3.5h7v7h-7z", "m0,-5l4.5,8h-9z", "m0,-5l5,5l-5,5l-5,-5z"}
+// symbols are shapes around 0. With dashes, they tell lines apart without colour.
+var symbols = []string{
+	"m-5,0a5,5 0 1,0 10,0a5,5 0 1,0 -10,0", // circle
+	"m0,-6l5.5,9h-11z",                     // triangle
+	"m-4,-4h8v8h-8z",                       // square
+	"m-1,-6h2v5h5v2h-5v5h-2v-5h-5v-2h5z",   // plus
+	"m0,6l5.5,-9h-11z",                     // triangle, pointing down
+	"m0,-6l5,6l-5,6l-5,-6z",                // diamond
+	"m-4,-5h8l-8,10h8z",                    // hourglass
+	"m6,0l-9,5.5v-11z",                     // triangle, pointing right
+}
+
+var dashes = []string{"none", "8 4", "2 3", "9 3 2 3", "4 5"}
+
+type seriesStyle struct{ Colour, Mark, Dash string }
+
+// styleOf returns the style of a series. The lists have coprime lengths, so 40 series differ in greyscale.
+func styleOf(i int) seriesStyle {
+	return seriesStyle{colours[i%len(colours)], symbols[i%len(symbols)], dashes[i%len(dashes)]}
+}
 
 // axes are the roles of the keys in charts. A key is given by its number; −1: none.
 type axes struct {
@@ -143,18 +160,21 @@ func (r *Results) chart(m metric) *chart {
 	if siteKey.MatchString(r.keyName(a.x)) {
 		c.XKey = "Site"
 	}
-	columns, height := r.valuesOf(a.x), panelHeight
-	_, width := placeColumns(columns)
-	if c.Slanted = slices.ContainsFunc(columns, func(text string) bool { return float64(textWidth(text)) > width }); c.Slanted {
+	x, height := newXAxis(r.valuesOf(a.x)), panelHeight
+	if x.logarithmic {
+		c.XKey += " (log scale)"
+	}
+	c.Slanted = x.slanted()
+	if c.Slanted {
 		height += slantHeight
 	}
 	groups, titles := r.panelsOf(a)
 	for i, points := range groups {
-		p := panel{Title: titles[i], Y: i * height}
+		p := panel{Title: titles[i], Y: i * height, Labels: x.labels()}
 		for _, tick := range y.ticks {
 			p.Ticks = append(p.Ticks, mark{y.at(tick * y.unit.Size), tickText(tick)})
 		}
-		r.fillPanel(&p, m, a, points, at, y)
+		r.fillPanel(&p, m, a, points, at, x, y)
 		c.Panels = append(c.Panels, p)
 	}
 	c.KeyY, c.LegendY, c.Height = height-10, len(groups)*height, len(groups)*height
@@ -171,10 +191,10 @@ func (r *Results) chart(m metric) *chart {
 func markKey(at []Summary) string {
 	var parts []string
 	if slices.ContainsFunc(at, func(s Summary) bool { return s.seedsNeeded() > 0 }) {
-		parts = append(parts, "dashed: too few runs")
+		parts = append(parts, "dashed bar: too few runs")
 	}
 	if slices.ContainsFunc(at, func(s Summary) bool { return s.N > 0 && (s.N < s.Runs || s.Censored > 0) }) {
-		parts = append(parts, "hollow: some runs lack a value or are censored")
+		parts = append(parts, "hollow: missing or censored values")
 	}
 	return strings.Join(parts, "; ")
 }
@@ -185,11 +205,11 @@ func textWidth(text string) int { return charWidth * utf8.RuneCountInString(text
 func (c *chart) addLegend(lines []string) {
 	x, y := 12+textWidth(c.LineKey), 0
 	for i, text := range lines {
-		if x+16+textWidth(text) > chartWidth {
+		if x+legendLine+textWidth(text) > chartWidth {
 			x, y = 0, y+legendRow
 		}
-		c.Legend = append(c.Legend, legendEntry{x, y, colours[i%len(colours)], symbols[i%len(symbols)], text})
-		x += 24 + textWidth(text)
+		c.Legend = append(c.Legend, legendEntry{x, y, styleOf(i), text})
+		x += legendLine + 8 + textWidth(text)
 	}
 	c.Height += y + legendRow
 }
@@ -213,38 +233,39 @@ func (r *Results) panelsOf(a axes) (groups [][]int, titles []string) {
 	return groups, titles
 }
 
-func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summary, s yAxis) {
-	columns, lines := r.valuesOf(a.x), r.valuesOf(a.line)
-	centres, width := placeColumns(columns)
-	for i, text := range columns {
-		if i%int(math.Ceil(minLabelGap/width)) == 0 {
-			p.Labels = append(p.Labels, mark{rounded(centres[i]), human.Shorten(text, max(int(width/charWidth), maxSlantedLabel))})
-		}
-	}
-	apart := min(9, width/float64(len(lines)+1)) // so that error bars don't cover each other
+func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summary, x xAxis, y yAxis) {
+	lines := r.valuesOf(a.line)
 	for l, name := range lines {
-		line := chartLine{Colour: colours[l%len(colours)]}
-		var path strings.Builder
+		line := chartLine{seriesStyle: styleOf(l)}
 		for _, i := range points {
-			x, n := slices.Index(columns, r.valueText(i, a.x)), at[i]
+			n := at[i]
 			if r.valueText(i, a.line) != name || n.N == 0 {
 				continue
 			}
 			low, high := errorBar(n)
 			c := chartPoint{
-				X: rounded(centres[x] + apart*(float64(l)-float64(len(lines)-1)/2)),
-				Y: s.at(n.Mean), Low: s.at(low), High: s.at(high), Mark: symbols[l%len(symbols)],
+				X: x.at(r.valueText(i, a.x), l, len(lines)), Y: y.at(n.Mean), Low: y.at(low), High: y.at(high),
 				Text:       settingsText(r.Plan.Keys, r.Points[i].Values) + ": " + m.estimate(n),
 				Unreliable: !n.Reliable, Partial: n.N < n.Runs || n.Censored > 0,
 			}
-			path.WriteString(map[bool]string{true: "M", false: "L"}[path.Len() == 0] + decimal(c.X) + " " + decimal(c.Y))
 			line.Points = append(line.Points, c)
 		}
-		if ordered := strings.ContainsAny(columns[0][:min(1, len(columns[0]))], "-0123456789"); ordered { // nothing lies between categories
-			line.Path = path.String()
+		if x.numeric { // nothing lies between categories
+			line.Path = pathThrough(line.Points)
 		}
 		p.Lines = append(p.Lines, line)
 	}
+}
+
+// pathThrough joins points from left to right.
+func pathThrough(points []chartPoint) string {
+	var path strings.Builder
+	command := "M"
+	for _, p := range slices.SortedFunc(slices.Values(points), func(a, b chartPoint) int { return cmp.Compare(a.X, b.X) }) {
+		path.WriteString(command + decimal(p.X) + " " + decimal(p.Y))
+		command = "L"
+	}
+	return path.String()
 }
 
 func (r *Results) valueText(point, key int) string {
@@ -290,40 +311,6 @@ func newYAxis(m metric, at []Summary) yAxis {
 func (a yAxis) at(v float64) float64 {
 	first, top := a.ticks[0], a.ticks[len(a.ticks)-1]
 	return rounded(plotBottom - scale.Fraction(v/a.unit.Size, first, top)*(plotBottom-plotTop))
-}
-
-const (
-	minColumnWidth  = 30 // the room that a label such as "100%" needs
-	minLabelGap     = 18 // between slanted labels; denser values share one
-	maxSlantedLabel = 16 // characters
-)
-
-// placeColumns returns the centre of each value on the x axis, and the room for its label.
-// Ascending percentages are placed to scale if their labels fit; other values are evenly spaced.
-func placeColumns(values []string) (centres []float64, width float64) {
-	width = float64(plotRight-plotLeft) / float64(len(values))
-	var numbers []float64
-	for i, text := range values {
-		centres = append(centres, plotLeft+width*(float64(i)+0.5))
-		if digits, ok := strings.CutSuffix(text, "%"); ok {
-			if v, err := strconv.ParseFloat(digits, 64); err == nil && (len(numbers) == 0 || v > numbers[len(numbers)-1]) {
-				numbers = append(numbers, v)
-			}
-		}
-	}
-	last := len(values) - 1
-	if last < 2 || len(numbers) != len(values) {
-		return centres, width
-	}
-	scaled, narrowest := slices.Clone(centres), width
-	for i := 1; i <= last; i++ {
-		scaled[i] = centres[0] + (centres[last]-centres[0])*(numbers[i]-numbers[0])/(numbers[last]-numbers[0])
-		narrowest = min(narrowest, scaled[i]-scaled[i-1])
-	}
-	if narrowest < minColumnWidth {
-		return centres, width
-	}
-	return scaled, narrowest
 }
 
 func rounded(v float64) float64 { return math.Round(v*10) / 10 }

@@ -7,14 +7,28 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-func TestPercentagesArePlacedToScale(t *testing.T) {
+func TestQuantitiesArePlacedToScale(t *testing.T) {
 	for values, want := range map[string]float64{
-		"0% 10% 40%":  0.25,
-		"0% 0.1% 40%": 0.5, // the labels would overlap
-		"10% 0% 40%":  0.5,
-		"0% 10% none": 0.5,
+		"0 10% 40%":                 0.25,
+		"0% 0.1% 40%":               0.0025,
+		"10% 0% 50%":                -0.25,
+		"500ms 1s 2.5s":             0.25,
+		"500m 1km 2.5km":            0.25,
+		"1 10 10000":                0.25, // logarithmic
+		"1Mbit/s 2Mbit/s unlimited": 0.5,
 	} {
-		x, _ := placeColumns(strings.Fields(values))
+		x := newXAxis(strings.Fields(values)).centres
 		assert.InDelta(t, want, (x[1]-x[0])/(x[2]-x[0]), 1e-9, values)
 	}
+	x := newXAxis([]string{"0%", "0.1%", "40%"})
+	assert.Equal(t, x.at("0%", 0, 5), x.at("0%", 4, 5), "series are not shifted")
+	assert.Len(t, x.labels(), 2)
+}
+
+func TestSeriesDifferWithoutColour(t *testing.T) {
+	seen := map[string]bool{}
+	for i := range 40 {
+		seen[styleOf(i).Mark+styleOf(i).Dash] = true
+	}
+	assert.Len(t, seen, 40)
 }

@@ -108,7 +108,7 @@ func (p *Plan) replacePlan(folder string, part shard.Shard) error {
 // checkFiles refuses a folder in which the sweep would replace an input or follow a link.
 func (p *Plan) checkFiles(folder string) error {
 	plan, journal := filepath.Join(folder, planName), filepath.Join(folder, journalName)
-	for _, path := range []string{plan, journal, filepath.Join(folder, plotsName)} {
+	for _, path := range []string{plan, journal, filepath.Join(folder, plotsName), filepath.Join(folder, baselineName)} {
 		if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() && !info.IsDir() {
 			return fmt.Errorf("%s: is a symbolic link or special file; remove it or choose a different folder", path)
 		}

@@ -34,6 +34,8 @@ type planFile struct {
 	Metrics  []string         `json:"metrics"`
 	Skipped  []Skipped        `json:"skipped,omitempty"`
 	Map      *siteMap         `json:"map,omitempty"`
+
+	Candidate string `json:"candidate,omitempty"`
 }
 
 type pointFile struct {
@@ -49,7 +51,7 @@ func (p *Plan) encode(part shard.Shard) ([]byte, error) {
 	part.Total = max(part.Total, 1)
 	f := planFile{
 		planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows,
-		p.recorded, p.Skipped, p.ground,
+		p.recorded, p.Skipped, p.ground, p.candidate,
 	}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
@@ -94,6 +96,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 		return nil, f.Shard, fmt.Errorf("%s: has format %d, but this version reads format %d; merge it using %v, which wrote it", name, f.Sweep, planFormat, f.Release)
 	}
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, Skipped: f.Skipped, release: f.Release, recorded: f.Metrics}
+	p.candidate = f.Candidate
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	p.metrics.Include(func(name string, _ expect.Subject) bool { return slices.Contains(f.Metrics, name) })
 	if f.Map != nil && f.Map.fits(len(f.Points)) {

@@ -106,8 +106,7 @@ func TestPageLeadsWithTheHeadlineAndRepeatsNothing(t *testing.T) {
 	}
 	r := resultsOf(t, traffic(1), traffic(2))
 	page := r.page("routing.strategy")
-	require.Len(t, page.Headline, 1)
-	assert.Equal(t, "traffic.delivery_ratio", page.Headline[0].Metric)
+	assert.Empty(t, page.Headline, "the delivery ratio is constant")
 	assert.Equal(t, [][]string{{"traffic.delivery_ratio", "gossip", "6", "0 pp (no variance)", "not significant"}}, page.Changes.Rows)
 	assert.Equal(t, [][]string{{"links.bytes", "gossip", "6", "+1 (no variance)", "higher"}}, page.OtherChanges.Rows)
 	require.Len(t, page.Others, 1)
@@ -116,6 +115,11 @@ func TestPageLeadsWithTheHeadlineAndRepeatsNothing(t *testing.T) {
 	differences := r.Compare("routing.strategy")
 	assert.NotContains(t, r.Text(differences, false), "bytes")
 	assert.Equal(t, 1, strings.Count(r.Text(differences, true), "bytes"))
+
+	require.NoError(t, r.Plan.Highlight("links.bytes"))
+	page = r.page("")
+	require.Len(t, page.Headline, 1)
+	assert.Equal(t, "links.bytes", page.Headline[0].Metric)
 }
 
 func TestUninformativeMetricsAreOmitted(t *testing.T) {

@@ -137,6 +137,14 @@ func (r *Results) varies(m metric) bool {
 	})
 }
 
+// isFlat reports whether there are several points, and a metric has the same values at all of them.
+func (r *Results) isFlat(name string) bool {
+	column := r.Plan.metric(name).column
+	equal := func(a, b *Run) bool { return a.Values[column] == b.Values[column] }
+	differs := func(p PointRuns) bool { return !slices.EqualFunc(p.Runs, r.Points[0].Runs, equal) }
+	return len(r.Points) > 1 && !slices.ContainsFunc(r.Points, differs)
+}
+
 // agree reports whether two metrics are equal in every run.
 func (r *Results) agree(a, b metric) bool {
 	return !r.anyRun(func(run *Run) bool { return run.Values[a.column] != run.Values[b.column] })

@@ -138,6 +138,7 @@ func (r *Results) candidate(m metric, point int, mean float64) draw.Node {
 	}
 	if k := slices.IndexFunc(r.Plan.Keys, siteKey.MatchString); k >= 0 {
 		n.Label = plainText(values[k]) + " " + n.Label
+		n.ID = n.Label // a drawing shows the id instead of a long label
 	}
 	return n
 }
@@ -147,7 +148,8 @@ var (
 	mapFile = regexp.MustCompile(`\.map\d*\.svg$`)
 )
 
-// writeMaps writes the maps of the headline metrics as METRIC.map.svg, METRIC.map2.svg and so on, and returns them.
+// writeMaps writes the maps of the headline metrics as METRIC.map.svg, METRIC.map2.svg and so on.
+// It returns those that show a difference.
 func (r *Results) writeMaps(folder string) (svgs [][]byte, err error) {
 	for _, name := range r.Headline() {
 		for i, p := range r.maps(r.Plan.metric(name)) {
@@ -162,7 +164,9 @@ func (r *Results) writeMaps(folder string) (svgs [][]byte, err error) {
 			if err := outfile.WriteRegular(plotPath(folder, name+suffix), svg.Bytes()); err != nil {
 				return nil, err
 			}
-			svgs = append(svgs, svg.Bytes())
+			if !r.isFlat(name) {
+				svgs = append(svgs, svg.Bytes())
+			}
 		}
 	}
 	return svgs, nil

@@ -58,7 +58,11 @@ func Merge(folders []string, out string) (*Results, error) {
 	if err := errors.Join(append(problems, complete(owners, total))...); err != nil {
 		return nil, err
 	}
-	return whole.keepMerged(runs, out)
+	r, err := whole.keepMerged(runs, out)
+	if err == nil && whole.candidate != "" {
+		r.baseline, r.baselineErr = mergeBaselines(folders, out)
+	}
+	return r, err
 }
 
 // unfinished counts the runs that a shard still has to do.

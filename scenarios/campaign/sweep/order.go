@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -45,12 +46,37 @@ func higherIsBetter(name string) bool {
 // Order returns the indexes of the points in the order in which to show them. Points without a
 // value come first, since a latency is missing if nothing arrived. Equal points keep the order of
 // the grid.
-func (r *Results) Order() []int {
+func (r *Results) Order() []int { return r.orderBy(r.Plan.Sorting, math.Inf(-1)) }
+
+// displayOrder is Order for people, who get candidate sites ranked. Programs rely on the order of the grid.
+func (r *Results) displayOrder() []int {
+	if by := r.siteRanking(); by != nil {
+		return r.orderBy(by, math.Inf(1))
+	}
+	return r.Order()
+}
+
+// siteRanking puts the best site first, by the first headline metric that can tell which that is.
+// It returns nil if there is no such metric or no site, or if the user chose an order.
+func (r *Results) siteRanking() *Sorting {
+	if r.Plan.Sorting != nil || !slices.ContainsFunc(r.Plan.Keys, siteKey.MatchString) {
+		return nil
+	}
+	for _, name := range r.Headline() {
+		good := metricdef.OfName(name).Good
+		if good != metricdef.Neither && !r.Plan.metric(name).formula && !r.isFlat(name) {
+			return &Sorting{name, good == metricdef.Lower}
+		}
+	}
+	return nil
+}
+
+// orderBy sorts the indexes of the points. A point without a value has the sort key missing.
+func (r *Results) orderBy(by *Sorting, missing float64) []int {
 	order := make([]int, len(r.Points))
 	for i := range order {
 		order[i] = i
 	}
-	by := r.Plan.Sorting
 	if by == nil {
 		return order
 	}
@@ -63,13 +89,19 @@ func (r *Results) Order() []int {
 		if means[i] = m.summarize(r.Points[i].Runs, Confidence).Mean; !by.Ascending {
 			means[i] = -means[i]
 		}
+		if math.IsNaN(means[i]) {
+			means[i] = missing
+		}
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(means[a], means[b]) }) // NaN is least
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(means[a], means[b]) })
 	return order
 }
 
 // sortNotes says how the points are sorted.
 func (r *Results) sortNotes() []string {
+	if by := r.siteRanking(); by != nil {
+		return []string{fmt.Sprintf("Sites are ranked by the mean of %s, best first.", by.Metric)}
+	}
 	by := r.Plan.Sorting
 	if by == nil {
 		return nil

@@ -33,6 +33,7 @@ type Plan struct {
 	highlighted []string
 	formulas    []string // of the last metrics
 	sites       *Sites   // nil unless the grid has candidate sites
+	candidate   string   // the node that is tried at the sites, or ""
 	ground      *siteMap // nil unless the grid moves a node
 }
 
@@ -61,6 +62,7 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 	}
 	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites}
 	if sites != nil {
+		p.candidate = sites.node
 		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)
 	}
 	problems := &gridProblems{scenario: s, seen: map[string]bool{}}
@@ -118,7 +120,7 @@ func valuesAt(keys []schema.Variation, i int) []any {
 
 // addPoint adds the point with these values, unless the scenario can't have them.
 func (p *Plan) addPoint(s *scenarios.Scenario, values []any) error {
-	point, err := newPoint(s, p.sites.expand(p.Keys, values), values)
+	point, err := newPoint(p.sites.withNode(s), p.sites.expand(p.Keys, values), values)
 	if err != nil {
 		return err
 	}

@@ -30,6 +30,7 @@ type reportPage struct {
 	Notes        []string
 	TOML         string
 	Points       table
+	Baseline     table
 	Changes      table // in the headline metrics
 	OtherChanges table
 	Legend       []string
@@ -88,7 +89,7 @@ func (r *Results) page(compared string) *reportPage {
 	p := &reportPage{
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
 		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d failed or were vacuous.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
-		Points: r.pointsTable(), Constant: r.constantTable(),
+		Points: r.pointsTable(), Baseline: r.baselineTable(), Constant: r.constantTable(),
 		Changes: r.mainChanges(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() {
@@ -100,7 +101,8 @@ func (r *Results) page(compared string) *reportPage {
 	if r.Missing > 0 {
 		p.Lead += fmt.Sprintf(" The sweep is incomplete: up to %d runs are missing.", r.Missing)
 	}
-	p.Legend = slices.Concat(legend(p.Points, p.Changes, p.OtherChanges), r.sortNotes(), r.stopNotes(), r.Plan.skipNotes(true))
+	p.Legend = slices.Concat(legend(p.Points, p.Baseline, p.Changes, p.OtherChanges), r.sortNotes(), r.stopNotes())
+	p.Legend = slices.Concat(p.Legend, r.baselineNotes(), r.Plan.skipNotes(true))
 	charts := func(names []string) (all []*chart) {
 		for _, name := range names {
 			c := r.chart(r.Plan.metric(name))
@@ -109,8 +111,8 @@ func (r *Results) page(compared string) *reportPage {
 		}
 		return all
 	}
-	p.Headline, p.Others = charts(headline), charts(others)
-	if failed > 0 {
+	p.Headline, p.Others = charts(slices.DeleteFunc(headline, r.isFlat)), charts(others)
+	if failed > 0 && failed < runs {
 		p.Headline = append(p.Headline, r.chart(passRate))
 	}
 	return p

@@ -17,6 +17,9 @@ type Results struct {
 
 	superseded int // runs of the plan that the folder had only from another release
 	imprecise  int // points that have not met stop_when
+
+	baseline    *Results // of a sweep over sites, without the node
+	baselineErr error    // why such a sweep has no baseline
 }
 
 // PointRuns are the runs of one point, in the order of seeds.

@@ -18,17 +18,25 @@ import (
 type Sites struct {
 	Notes []string // about the file, such as a row without a position
 
+	node     string
+	added    bool   // the scenario has no entry for the node
 	key      string // such as node[0].site
 	names    []any
 	settings map[string][]string // by name, as for --set
 }
 
-// ReadSites reads the candidate sites of a node from a file that topology.sites accepts. The node needs
-// an entry in [[node]], whose keys a site's columns override. The assumptions apply to that file.
+// ReadSites reads the candidate sites of a node from a file that topology.sites accepts. A site's columns
+// override the node's entry in [[node]], which a field need not have. The assumptions apply to that file.
 func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sites, error) {
-	entry := slices.IndexFunc((*schema.Scenario)(s).AsWritten().Nodes, func(n schema.Node) bool { return n.ID == node })
-	if entry < 0 {
-		return nil, fmt.Errorf("the scenario has no [[node]] with id = %s; add one, with any position", schema.Quote(node))
+	nodes := (*schema.Scenario)(s).AsWritten().Nodes
+	entry := slices.IndexFunc(nodes, func(n schema.Node) bool { return n.ID == node })
+	sites := &Sites{node: node, added: entry < 0, settings: map[string][]string{}}
+	if sites.added {
+		missing := "the scenario has no [[node]] with id = " + schema.Quote(node)
+		if _, isField := s.Topology.Kind.(schema.FieldTopology); !isField {
+			return nil, errors.New(missing + "; add one with its links, since only a field links nodes by their positions")
+		}
+		entry, sites.Notes = len(nodes), []string{"note: " + missing + ", so the sweep adds one"}
 	}
 	field := schema.Topology{Kind: schema.FieldTopology{Sites: file, Range: 1000}} // 1 mm: the links don't matter
 	table, err := (&scenarios.Scenario{Version: 2, Duration: 1, Topology: field}).With(scenarios.WithAssume(assume...))
@@ -40,7 +48,7 @@ func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sit
 		return nil, err
 	}
 	path := schema.ElementPath("node", entry)
-	sites := &Sites{key: path + ".site", settings: map[string][]string{}}
+	sites.key = path + ".site"
 	warnings, _ := table.Validate() // With has reported the errors
 	for _, w := range warnings {
 		if w.File == filepath.ToSlash(filepath.Clean(file)) || w.File == "--assume" {
@@ -77,6 +85,16 @@ func (s *Sites) addColumns(table *scenarios.Scenario, path string) error {
 		}
 	}
 	return nil
+}
+
+// withNode returns the scenario with an entry for the node, to which expand gives a position.
+func (s *Sites) withNode(base *scenarios.Scenario) *scenarios.Scenario {
+	if s == nil || !s.added {
+		return base
+	}
+	extended := scenarios.Scenario(*(*schema.Scenario)(base).AsWritten())
+	extended.Nodes = append(slices.Clone(extended.Nodes), schema.Node{ID: s.node})
+	return &extended
 }
 
 // expand returns the settings of a point, with the name of its site replaced by that site's keys.

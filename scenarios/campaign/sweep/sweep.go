@@ -62,6 +62,9 @@ func (s *Sweep) Run() (*Results, error) {
 		return nil, err
 	}
 	r := s.Plan.results(s.runs, s.Shard)
+	if s.Plan.sites != nil {
+		r.baseline, r.baselineErr = s.runBaseline()
+	}
 	r.Interrupted, r.superseded = s.stopped(), superseded
 	return r, nil
 }

@@ -74,12 +74,14 @@ func (r *Results) leadingMetrics() (all []metric) {
 }
 
 // pointsTable has a row for each point, with the leading metrics.
-func (r *Results) pointsTable() table {
-	t, metrics := table{Head: slices.Concat(r.Plan.Keys, []string{"runs"})}, r.leadingMetrics()
+func (r *Results) pointsTable() table { return r.tableOf(r.leadingMetrics()) }
+
+func (r *Results) tableOf(metrics []metric) table {
+	t := table{Head: slices.Concat(r.Plan.Keys, []string{"runs"})}
 	for _, m := range metrics {
 		t.Head = append(t.Head, m.name)
 	}
-	for _, i := range r.Order() {
+	for _, i := range r.displayOrder() {
 		point := &r.Points[i]
 		var row []string
 		for _, v := range point.Values {
@@ -137,7 +139,8 @@ func clearlyDifferent(differences []Difference, metrics []string) []string {
 // terminal. With verbose, it has the differences in all metrics that vary.
 func (r *Results) Text(differences []Difference, verbose bool) string {
 	tables, metrics := r.pointsTable().split(len(r.Plan.Keys)), r.Headline()
-	notes := slices.Concat(r.sortNotes(), r.stopNotes(), r.Plan.skipNotes(verbose))
+	tables = append(tables, r.baselineTable().split(len(r.Plan.Keys))...)
+	notes := slices.Concat(r.sortNotes(), r.baselineNotes(), r.stopNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
 		if verbose {

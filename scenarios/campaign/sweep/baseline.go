@@ -1,0 +1,76 @@
+package sweep
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// baselineName is the subfolder in which a sweep over sites runs the scenario without the node. The
+// baseline is a sweep of its own, so it adds no row to the tables and doesn't affect the verdict.
+const baselineName = "baseline"
+
+// baseline returns a plan with the points of the first site, each without the node.
+func (p *Plan) baseline() (*Plan, error) {
+	b := *p
+	b.Points, b.Skipped, b.Sorting, b.sites, b.ground, b.candidate = nil, nil, nil, nil, nil, ""
+	b.Keys = slices.Concat([]string{baselineName}, p.Keys[1:])
+	for _, at := range p.Points {
+		if at.Values[0] != p.Points[0].Values[0] {
+			break
+		}
+		s := scenarios.Scenario(*(*schema.Scenario)(at.scenario).AsWritten())
+		s.Nodes = slices.DeleteFunc(slices.Clone(s.Nodes), func(n schema.Node) bool { return n.ID == p.candidate })
+		point, err := newPoint(&s, nil, slices.Concat([]any{"without " + p.candidate}, at.Values[1:]))
+		if err != nil {
+			return nil, err
+		}
+		mesh, err := point.scenario.Mesh()
+		if err != nil {
+			return nil, err
+		}
+		if _, remains := mesh.Lookup(p.candidate); remains {
+			return nil, errors.New("the node is part of [topology]")
+		}
+		b.Points = append(b.Points, *point)
+	}
+	return &b, nil
+}
+
+func (s *Sweep) runBaseline() (*Results, error) {
+	folder := filepath.Join(s.Folder, baselineName)
+	plan, err := s.Plan.baseline()
+	if err != nil {
+		_ = os.Remove(filepath.Join(folder, planName)) // if an earlier sweep left one, a merge would use it
+		return nil, err
+	}
+	return (&Sweep{Plan: plan, Folder: folder, Shard: s.Shard, Workers: s.Workers, Stop: s.Stop}).Run()
+}
+
+func mergeBaselines(shards []string, out string) (*Results, error) {
+	var folders []string
+	for _, folder := range shards {
+		folders = append(folders, filepath.Join(folder, baselineName))
+	}
+	return Merge(folders, filepath.Join(out, baselineName))
+}
+
+// baselineTable has the columns of pointsTable. It is empty if there is no baseline.
+func (r *Results) baselineTable() table {
+	if r.baseline == nil {
+		return table{}
+	}
+	return r.baseline.tableOf(r.leadingMetrics())
+}
+
+func (r *Results) baselineNotes() []string {
+	if r.baselineErr == nil {
+		return nil
+	}
+	return []string{schema.OneLine(fmt.Sprintf("There is no result without %s: %v", r.Plan.candidate, r.baselineErr))}
+}

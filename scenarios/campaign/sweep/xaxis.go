@@ -1,0 +1,111 @@
+package sweep
+
+import (
+	"math"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
+	"meshsim/scenarios/schema"
+)
+
+const (
+	minLabelGap     = 26 // between slanted labels
+	maxSlantedLabel = 16 // characters
+	minLogRatio     = 50 // of the largest value to the smallest, for a logarithmic axis
+)
+
+// xAxis places the values of a key: quantities to scale, and categories evenly.
+type xAxis struct {
+	values               []string
+	centres              []float64
+	numeric, logarithmic bool
+}
+
+func newXAxis(values []string) xAxis {
+	numbers := quantities(values)
+	x := xAxis{values: values, numeric: numbers != nil && slices.Min(numbers) < slices.Max(numbers)}
+	if !x.numeric {
+		for i := range values {
+			x.centres = append(x.centres, plotLeft+x.columnWidth()*(float64(i)+0.5))
+		}
+		return x
+	}
+	sorted := slices.Sorted(slices.Values(numbers))
+	low, median, high := sorted[0], sorted[len(sorted)/2], sorted[len(sorted)-1]
+	x.logarithmic = low > 0 && high >= minLogRatio*low && median < high/4 // a linear axis would crowd most values
+	const margin = 28                                                     // for the outer labels
+	for _, v := range numbers {
+		fraction := scale.Fraction(v, low, high)
+		if x.logarithmic {
+			fraction = math.Log(v/low) / math.Log(high/low)
+		}
+		x.centres = append(x.centres, plotLeft+margin+fraction*(plotRight-plotLeft-2*margin))
+	}
+	return x
+}
+
+var numberWithUnit = regexp.MustCompile(`^(-?[\d.]+(?:e[-+]?\d+)?)(\D*)$`)
+
+// quantities returns the values in a common unit, or nil if they have none.
+func quantities(values []string) (numbers []float64) {
+	units := map[string]bool{}
+	for _, text := range values {
+		if match := numberWithUnit.FindStringSubmatch(text); match != nil {
+			if v, err := strconv.ParseFloat(match[1], 64); err == nil {
+				numbers = append(numbers, v)
+				if v != 0 {
+					units[match[2]] = true
+				}
+			}
+		}
+	}
+	if len(numbers) == len(values) && len(units) == 1 {
+		return numbers
+	}
+	for _, kind := range []any{schema.Duration(0), schema.Distance(0), schema.BitRate(0)} {
+		numbers = nil
+		for _, text := range values {
+			if v, err := schema.Codecs[reflect.TypeOf(kind)].Parse(text); err == nil && text != "unlimited" {
+				numbers = append(numbers, float64(reflect.ValueOf(v).Int()))
+			}
+		}
+		if len(numbers) == len(values) {
+			return numbers
+		}
+	}
+	return nil
+}
+
+func (x xAxis) columnWidth() float64 { return float64(plotRight-plotLeft) / float64(len(x.values)) }
+
+// at returns the position of a value in one of n series. Within a category, the series stand side by side.
+func (x xAxis) at(value string, series, n int) float64 {
+	centre := x.centres[slices.Index(x.values, value)]
+	if !x.numeric {
+		centre += min(12, x.columnWidth()/float64(n+1)) * (float64(series) - float64(n-1)/2)
+	}
+	return rounded(centre)
+}
+
+func (x xAxis) slanted() bool {
+	return !x.numeric && slices.ContainsFunc(x.values, func(text string) bool { return float64(textWidth(text)) > x.columnWidth() })
+}
+
+// labels omits any label that would overlap an earlier one.
+func (x xAxis) labels() (marks []mark) {
+	slanted := x.slanted()
+	for i, text := range x.values {
+		overlaps := func(m mark) bool {
+			gap := math.Abs(m.At - x.centres[i])
+			return slanted && gap < minLabelGap || x.numeric && gap < float64(textWidth(text+m.Text)/2+12)
+		}
+		if !slices.ContainsFunc(marks, overlaps) {
+			marks = append(marks, mark{rounded(x.centres[i]), human.Shorten(text, max(int(x.columnWidth()/charWidth), maxSlantedLabel))})
+		}
+	}
+	return marks
+}
