@@ -1,6 +1,6 @@
 // Uses the pages beside this file as a reader would, and fails if anything is amiss.
 import assert from 'node:assert/strict'
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { chromium } from 'playwright-core'
 
 const args = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run']
@@ -116,9 +116,65 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   await close(page, 'a link opens a journey, which follows the slider')
 }
 
+{
+  const [header, ...lines] = readFileSync('town.csv', 'utf8').trim().split(/\r?\n/).map(line => line.split(','))
+  const changes = lines.map(line => Object.fromEntries(header.map((name, i) => [name, line[i]])))
+  const page = await open('town.html'), chooser = page.getByRole('combobox', { name: 'Trust in' })
+  async function agrees(peer, seconds) {
+    const want = Object.fromEntries(Array.from({ length: 50 }, (_, i) => ['n' + i, 'n' + i === peer ? 'peer' : 'unknown']))
+    for (const c of changes) if (c.peer === peer && c.t_ns <= seconds * 1e9) want[c.node] = c.to_level
+    const nodes = await page.locator('.spots>g').evaluateAll(all => all.map(({ children: [title, mark], dataset, classList }) => ({
+      name: title.textContent.match(/n\d+/)[0], level: dataset.level, honest: !classList.contains('liar'),
+      look: mark.getAttribute('d') + getComputedStyle(mark).fill })))
+    assert.deepEqual(Object.fromEntries(nodes.map(n => [n.name, n.level])), want)
+    for (const entry of await page.locator('.chooser .level').all()) {
+      const [count, level] = (await entry.innerText()).trim().split(' ')
+      const look = await entry.locator('path').evaluate(mark => mark.getAttribute('d') + getComputedStyle(mark).fill)
+      assert.deepEqual(nodes.filter(n => n.honest && n.level === level).map(n => n.look), Array(+count).fill(look))
+    }
+  }
+  await agrees('n7', 45)
+  for (const seconds of [.5, 19, 27]) {
+    await page.locator('#time input').fill(String(2 * seconds))
+    await agrees('n7', seconds)
+  }
+  await page.keyboard.press('Tab') // "Whole run"
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('ArrowDown')
+  assert.match(page.url(), /#trust=n31&at=27s$/)
+  await page.reload()
+  await agrees('n31', 27)
+  await chooser.press('Home')
+  assert.equal(await page.locator('.spots circle').count(), 48)
+  await page.evaluate(() => { location.hash = 'trust=<b>nobody' })
+  await page.getByText('no trust levels for <b>nobody').waitFor()
+  await close(page, 'the map shows the exported trust levels, by keyboard and by link')
+}
+
+for (const file of ['town.html', 'mesh.html', 'failed.html', 'radio.html']) {
+  const page = await open(file, { viewport: { width: 1300, height: 900 } })
+  for (const part of ['h1', '.outcome', '#time', '.net']) {
+    const { y, height } = await page.locator(part).boundingBox()
+    assert(y + height <= 900, `${part} of ${file} ends at ${y + height}`)
+  }
+  assert(await page.locator('.wide:has(.m)').evaluateAll(all => all.every(e => e.scrollWidth <= e.clientWidth)), 'a matrix is clipped')
+  await close(page, file + ': the first screen has the verdict and the map')
+}
+
+{
+  const page = await open('town.html#message=chat/19@n16')
+  const names = async part => new Set((await page.locator(part).allTextContents()).join(' ').match(/\bn\d+/g))
+  assert.deepEqual(await names('.spots>g:not(.faded) text'), await names('.chosen :is(h3,li)'))
+  assert.equal(await page.locator('.journey~.spots').count(), 1, 'names are painted over arrows')
+  await page.getByRole('button', { name: 'Close' }).press('Enter')
+  assert.equal(await page.locator('.faded').count(), 0)
+  await close(page, 'a journey fades the other nodes')
+}
+
 for (const file of ['radio.html', 'hostile.html']) {
   const page = await open(file)
   const link = page.locator('.messages>div:last-child a').first(), name = await link.textContent()
+  await page.locator('#messages summary').press('Enter')
   await link.press('Enter')
   await page.locator('.chosen:not([hidden])').waitFor()
   assert((await page.evaluate(() => document.activeElement.textContent)).startsWith(name + ': '))
@@ -133,7 +189,7 @@ for (const file of ['radio.html', 'hostile.html']) {
 }
 
 {
-  const page = await open('mesh.html')
+  const page = await open('mesh.html#links')
   const links = page.locator('#links table'), column = i => links.locator(`tbody tr>:nth-child(${i})`).allInnerTexts()
   const numbers = async () => (await column(4)).map(t => +t.replaceAll(',', ''))
   await links.getByRole('button', { name: 'Carried' }).click()
@@ -172,22 +228,27 @@ for (const file of ['radio.html', 'hostile.html']) {
 }
 
 {
-  const page = await open('hostile.html')
+  const page = await open('hostile.html#nodes')
   await page.locator('#time input').press('End')
   for (const name of ['<script>alert(1)</script>', '=1+1', '"; --', '</script><img src=x onerror=alert(1)>']) {
     assert.equal(await page.locator('#nodes tbody th').getByText(name, { exact: true }).count(), 1, name)
+    await page.getByRole('combobox').selectOption(name)
+    await page.reload()
+    assert.equal(await page.locator('[data-level=peer] title').textContent(), name)
   }
   await close(page, 'hostile names are shown as typed')
 }
 
 for (const file of readdirSync('.').filter(f => f.endsWith('.html'))) {
   const page = await open(file, { viewport: { width: 390, height: 800 }, colorScheme: 'dark' })
+  await page.locator('details').evaluateAll(all => all.forEach(details => { details.open = true }))
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, file)
   await close(page, file + ' fits a phone')
 }
 
 {
   const page = await open('failed.html', { javaScriptEnabled: false })
+  await page.getByText('Where to look').click()
   assert.match(await page.locator('main').innerText(), /at least 85 % is delivered, with p99 latency below 60 ms[^]*Where to look[^]*77\.1.%[^]*Denver – KansasCity/)
   assert.equal(await page.locator('#time').isVisible(), false)
   await close(page, 'a page without scripts is whole')

@@ -36,7 +36,7 @@
 //   - A journey omits duplicates above 300 steps, further hops above 2,000, and the segments of
 //     a session.
 //   - The first 2²⁰ trust changes and false acceptances are kept, so the times of later blocks
-//     are missing. The slider follows only the first 60,000 changes.
+//     are missing. The slider follows only the first 150,000 changes, and says so after them.
 //   - Above 150 nodes, the trust matrix shows up to 40 adversaries, and the 40 honest nodes that
 //     trust the most of them.
 //   - Above 60 nodes, the map omits some node labels. The map of a field shows names and numbers

@@ -66,22 +66,13 @@ type suspect struct {
 	behaviour             string // "" for an honest node
 	trustedBy, blockedBy  []sim.NodeID
 	downgrades            int64
+	blockers              int64   // honest nodes that blocked it at any time
 	firstBlock, lastBlock *change // nil if it was never blocked
 }
 
 func (r *Run) exposure() *exposure {
 	behaviours, order := r.behaviours(), sorted(len(r.mesh.Names), func(a, b int) int { return r.Compare(r.mesh.Names[a], r.mesh.Names[b]) })
-	all := make([]suspect, len(order))
-	for _, o := range r.trust.order {
-		if behaviours[o.a] == "" {
-			all[o.b].downgrades += o.times
-		}
-	}
-	for i := range r.trust.changes {
-		if c := &r.trust.changes[i]; c.to == blocked && behaviours[c.a] == "" {
-			all[c.b].firstBlock, all[c.b].lastBlock = cmp.Or(all[c.b].firstBlock, c), c
-		}
-	}
+	all := r.histories(behaviours)
 	x := &exposure{}
 	for _, n := range order {
 		j := judge{node: sim.NodeID(n)}
@@ -111,6 +102,30 @@ func (r *Run) exposure() *exposure {
 	}
 	slices.SortStableFunc(x.suspects, compareSuspects)
 	return x
+}
+
+// histories returns, for each node, its downgrades and blocks by honest nodes.
+func (r *Run) histories(behaviours []string) []suspect {
+	all := make([]suspect, len(behaviours))
+	for _, o := range r.trust.order {
+		if behaviours[o.node] == "" {
+			all[o.peer].downgrades += o.times
+		}
+	}
+	counted := map[pair]bool{}
+	for i := range r.trust.changes {
+		c := &r.trust.changes[i]
+		if c.to != blocked || behaviours[c.a] != "" {
+			continue
+		}
+		s := &all[c.b]
+		s.firstBlock, s.lastBlock = cmp.Or(s.firstBlock, c), c
+		if !counted[c.pair] {
+			counted[c.pair] = true
+			s.blockers++
+		}
+	}
+	return all
 }
 
 // compareSuspects puts the worst outcomes first: the most trusted adversaries, and after all
@@ -221,9 +236,7 @@ func (r *Run) suspectTable(x *exposure) *table {
 		first, by, last := valued(float64(r.axis.end+1), "never"), "", valued(float64(r.axis.end+1), "–")
 		if c := s.firstBlock; c != nil {
 			first, last, by = valued(float64(c.t), scale.Moment(c.t)), valued(float64(s.lastBlock.t), scale.Moment(s.lastBlock.t)), r.mesh.Names[c.a]
-			if o := r.trust.opinions[c.pair]; o != nil {
-				by += " (" + cmp.Or(evidenceInWords(o.own), "votes of peers") + ")"
-			}
+			by += " (" + reasonText(c.reason) + ")"
 		}
 		aside := s.behaviour
 		if aside == "" && r.knowsAdversaries() {

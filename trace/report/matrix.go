@@ -41,7 +41,7 @@ func newMatrix(names []string, rows, columns []sim.NodeID, classes []string, cla
 			}
 		}
 	}
-	// 510 pixels leave room for the row labels in half a page. Beyond 46 nodes the matrix
+	// 510 pixels leave room for the row labels in half a page. Beyond 64 nodes the matrix
 	// scrolls rather than shrink its labels further.
 	side := max(len(rows), len(columns), 1)
 	m := &matrix{Cell: max(9, min(11, 550/side), min(26, 510/side))}
@@ -61,7 +61,7 @@ func newMatrix(names []string, rows, columns []sim.NodeID, classes []string, cla
 		m.Top = max(m.Top, labelWidth(names[n]))
 		m.Columns = append(m.Columns, matrixName{middle(i), names[n]})
 	}
-	m.Small = len(columns) < 17
+	m.Small = len(columns) <= 64
 	m.Drawn = m.ViewWidth()
 	return m
 }

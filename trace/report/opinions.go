@@ -2,33 +2,23 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"meshsim/internal/output/human"
-	"meshsim/internal/output/scale"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 // trustView is who holds whom as what, and how that came.
 type trustView struct {
-	Matrix  *matrix // at the end
-	Excerpt bool    // the mesh is too large, so Matrix has only some nodes and ignores the slider
-	Told    []told
-	Omitted int    // entries after those of Told
-	Met     string // who introduced whom
-	Stages  []stage
-}
-
-// told is one step of how a node lost the trust of others.
-type told struct {
-	happening
-	Who, How, Believed, Did, Whom string
-	Repeats                       string // if the nodes downgraded the peer again and again
+	Matrix   *matrix // at the end
+	Excerpt  bool    // the mesh is too large, so Matrix has only some nodes and ignores the slider
+	Evidence []peerEvidence
+	Omitted  int    // peers after those of Evidence
+	Met      string // who introduced whom
+	Stages   []stage
 }
 
 // stage is the matrix at a moment at which most of something had happened.
@@ -59,10 +49,9 @@ func (r *Run) trustView(x *exposure) *trustView {
 	if len(r.trust.changes) == 0 {
 		return nil
 	}
-	v := &trustView{Told: r.told(), Met: r.introducers()}
-	const maxTold = 16
-	if len(v.Told) > maxTold {
-		v.Told, v.Omitted = v.Told[:maxTold], len(v.Told)-maxTold
+	v := &trustView{Evidence: r.evidence(x.suspects), Met: r.introducers()}
+	if len(v.Evidence) > mostRows {
+		v.Evidence, v.Omitted = v.Evidence[:mostRows], len(v.Evidence)-mostRows
 	}
 	rows, columns := r.trustOrder(), r.trustOrder()
 	if v.Excerpt = !r.showsTrust(); v.Excerpt {
@@ -149,52 +138,6 @@ func (x *exposure) excerpt() (rows, columns []sim.NodeID) {
 		columns = append(columns, s.node)
 	}
 	return rows, columns
-}
-
-// evidence is what convinced a node by itself, in words.
-var evidence = map[string]string{
-	"contradiction": "contradicted a known fact", "citation": "false citation", "equivocation": "equivocation",
-	"block": "blocked by the scenario",
-}
-
-func evidenceInWords(name string) string {
-	return cmp.Or(evidence[name], strings.ReplaceAll(name, "_", " "))
-}
-
-// told lists who came to think less of whom and why, those of one mind together.
-func (r *Run) told() []told {
-	groups := map[string][]*opinion{}
-	var order []string
-	for _, o := range r.trust.order {
-		slices.Sort(o.voices)
-		key := fmt.Sprint(o.b, o.to, o.voices, o.own)
-		if groups[key] == nil {
-			order = append(order, key)
-		}
-		groups[key] = append(groups[key], o)
-	}
-	var all []told
-	marked := r.markedNames()
-	for _, key := range order {
-		of := groups[key]
-		first := slices.MinFunc(of, func(a, b *opinion) int { return cmp.Compare(a.at, b.at) })
-		var who []sim.NodeID
-		times, since := int64(0), first.since
-		for _, o := range of {
-			who, times, since = append(who, o.a), times+o.times, min(since, o.since)
-		}
-		t := told{happening: r.happens(first.at, ""), Who: some(r.names(who), 12), Whom: marked[first.b], Did: "downgraded", Believed: some(r.names(first.voices), 6)}
-		if first.to == blocked {
-			t.Did = "blocked"
-		}
-		if times > 2*int64(len(of)) { // it takes two downgrades to block a trusted peer
-			t.Repeats = human.Count(times) + " downgrades since " + scale.Moment(since)
-		}
-		t.How = evidenceInWords(first.own)
-		all = append(all, t)
-	}
-	slices.SortStableFunc(all, func(a, b told) int { return cmp.Compare(a.t, b.t) })
-	return all
 }
 
 // introducers says who made the introductions that moved trust; "" if there were none.

@@ -47,7 +47,7 @@ type view struct {
 	Lead   string
 	Trust  string // the main findings, if the page leads with trust
 	Failed []check
-	More   string // how many more failed; "" if all are told
+	More   string // names the failed checks after those of Failed
 	Hints  []string
 	Fate   *fate
 	Checks []check
@@ -57,7 +57,8 @@ type view struct {
 // section is a part of the page with a heading, with a side for each run.
 type section struct {
 	ID, Title string
-	Half      bool // two of them stand beside each other, if there is one run
+	Half      bool   // two of them stand beside each other, if there is one run
+	Fold      string // if set, the content is folded under this label
 	Sides     []side
 }
 
@@ -95,7 +96,8 @@ func Write(w io.Writer, runs ...*Run) error {
 }
 
 func newPage(runs []*Run) *page {
-	p := &page{CSS: template.CSS(asset("style.css")), JS: template.JS(asset("field.js") + asset("journey.js") + asset("script.js"))}
+	script := asset("field.js") + asset("journey.js") + asset("trust.js") + asset("script.js")
+	p := &page{CSS: template.CSS(asset("style.css")), JS: template.JS(script)}
 	var titles []string
 	var top scales
 	var within latencyRange
@@ -140,25 +142,24 @@ func newPage(runs []*Run) *page {
 	return p
 }
 
-// sectionOrder lists all sections, with those about trust before or after those about the network.
+// sectionOrder lists all sections: the map, then those about trust before or after those about the network.
 func sectionOrder(trustFirst bool) []section {
 	first := []section{
-		{ID: "mesh", Title: "Topology and timeline"},
-		{ID: "messages", Title: "Lost and slow messages"},
+		{ID: "messages", Title: "Lost and slow messages", Fold: "List of messages"},
 		{ID: "air", Title: "Air time"},
 		{ID: "latency", Title: "Latency", Half: true},
 		{ID: "reach", Title: "Delivery matrix", Half: true},
 		{ID: "protocols", Title: "Protocols"},
-		{ID: "flows", Title: "Flows"},
-		{ID: "links", Title: "Links"},
-		{ID: "nodes", Title: "Nodes"},
+		{ID: "flows", Title: "Flows", Fold: "Table of flows"},
+		{ID: "links", Title: "Links", Fold: "Table of links"},
+		{ID: "nodes", Title: "Nodes", Fold: "Table of nodes"},
 		{ID: "sessions", Title: "Sessions"},
 	}
 	second := []section{{ID: "suspects", Title: "Trust"}, {ID: "trust", Title: "Trust matrix"}, {ID: "claims", Title: "Claims"}}
 	if trustFirst {
 		first, second = second, first
 	}
-	return slices.Concat(first, second, []section{{ID: "scenario", Title: "Scenario"}})
+	return slices.Concat([]section{{ID: "mesh", Title: "Topology and timeline"}}, first, second, []section{{ID: "scenario", Title: "Scenario"}})
 }
 
 // mergeTables puts the tables of two runs into one each.
@@ -190,7 +191,11 @@ func (r *Run) view(id string) *view {
 	}
 	const most = 2 // that are told in full
 	if more := len(v.Failed) - most; more > 0 {
-		v.Failed, v.More = v.Failed[:most], human.Plural(int64(more), "more check failed.", "more checks failed.")
+		var names []string
+		for _, c := range v.Failed[most:] {
+			names = append(names, "“"+c.Name+"”")
+		}
+		v.Failed, v.More = v.Failed[:most], human.Plural(int64(more), "more check", "more checks")+" failed: "+some(names, 8)+"."
 	}
 	if r.Verdict == failed {
 		v.Hints = r.hints()

@@ -109,7 +109,7 @@ func TestSmallRun(t *testing.T) {
 		sections[s.ID] = s.Sides[0]
 		order = append(order, s.ID)
 	}
-	assert.Equal(t, []string{"suspects", "trust", "mesh", "messages", "latency", "links", "nodes", "scenario"}, order, "one pair and one flow need no table")
+	assert.Equal(t, []string{"mesh", "suspects", "trust", "messages", "latency", "links", "nodes", "scenario"}, order, "one pair and one flow need no table")
 	texts := func(t *table) (all []string) {
 		for _, r := range t.Rows {
 			line := r.Name
@@ -125,9 +125,11 @@ func TestSmallRun(t *testing.T) {
 	assert.Equal(t, []string{"b – c|4|40.0" + nbsp + "%|6", "a – b|0|0" + nbsp + "%|10", "c – d|0|0" + nbsp + "%|0"}, texts(sections["links"].Table))
 	assert.Equal(t, []string{"b|4|0|0|0|10|0", "a|0|10|6|0|0|0", "c|0|0|0|6|0|0", "d|0|0|0|0|0|1"}, texts(sections["nodes"].Table))
 	assert.Equal(t, "p50 30"+nbsp+"ms, p95 30"+nbsp+"ms, max 30"+nbsp+"ms. 6 of 10 messages were delivered.", sections["latency"].Find)
-	told := sections["trust"].Trust.Told
-	require.Len(t, told, 1)
-	assert.Equal(t, []string{"b", "contradicted a known fact", "", "blocked", adversaryMark + "d"}, []string{told[0].Who, told[0].How, told[0].Believed, told[0].Did, told[0].Whom})
+	evidence := sections["trust"].Trust.Evidence
+	require.Len(t, evidence, 1)
+	g := evidence[0].Groups[0]
+	assert.Equal(t, adversaryMark+"d", evidence[0].Peer)
+	assert.Equal(t, []string{"b", "contradicted a known fact", "", "blocked"}, []string{g.Nodes, g.Reason, g.Voters, g.Action})
 	var moments []string
 	for _, m := range sections["mesh"].Mesh.Moments {
 		moments = append(moments, m.At+": "+m.Text)

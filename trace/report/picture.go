@@ -22,8 +22,9 @@ type picture struct {
 	Liars        bool
 	Traffic      bool // links show what they carry and lose
 	Stores       bool
-	Ground       *ground // nil without a field
-	Air          *airKey // nil without radios
+	Ground       *ground       // nil without a field
+	Air          *airKey       // nil without radios
+	Trust        *trustChooser // nil without trust
 }
 
 type pictureLink struct {
@@ -38,7 +39,7 @@ type pictureNode struct {
 	Name, Title string
 	X, Y, TextY float64
 	Liar        bool
-	Caught      bool   // a liar whom somebody blocks at the end
+	Caught      bool   // a liar whom an honest node blocks at the end
 	Shape       string // of a liar or a router
 	Role        string // of a radio
 	Levels      string // the rest of a radio's tooltip
@@ -114,6 +115,7 @@ func (r *Run) picture() *picture {
 	}
 	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24 || field != nil, Traffic: r.links.drawn}
 	p.Stores = r.stores != nil && r.nodes.drawn
+	p.Trust = r.trustChooser()
 	p.Crowded = p.Radius < 5
 	p.Inside = p.Names == nil && field == nil
 	for i, m := range p.Layout.Marks {
@@ -163,7 +165,7 @@ func (r *Run) drawLinks(p *picture, top float64) {
 func (r *Run) drawNodes(p *picture) {
 	behaviours := r.behaviours()
 	p.Liars = len(r.Adversaries) > 0
-	_, blockedBy := r.trust.judged()
+	_, blockedBy := r.judged()
 	for i, at := range p.Layout.Nodes {
 		n := pictureNode{Name: r.mesh.Names[i], Title: r.title(i), X: round(at[0]), Y: round(at[1]), TextY: round(at[1] + 3)}
 		if behaviour := behaviours[i]; behaviour != "" {

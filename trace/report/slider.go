@@ -41,6 +41,9 @@ type slider struct {
 	Anchors string `json:"anchors,omitempty"` // who trusts whom from the start
 	Order   []int  `json:"order,omitempty"`   // place of each node in the matrix
 
+	TrustEnds int          `json:"trustEnds,omitempty"` // the first step that Trust doesn't cover; 0 if it is complete
+	Stopped   []sim.NodeID `json:"stopped,omitempty"`   // nodes that are down at the end
+
 	Journeys []journeyView `json:"journeys,omitempty"`
 }
 
@@ -99,8 +102,8 @@ func (r *Run) slider(p *picture) *slider {
 			s.Down = append(s.Down, [4]int{link, -1, from, until})
 		}
 	}
-	if r.showsTrust() {
-		r.sliderTrust(s)
+	if peers := r.sliderPeers(); len(peers) > 0 && (p != nil || r.showsTrust()) {
+		r.sliderTrust(s, peers)
 	}
 	return s
 }
@@ -175,22 +178,4 @@ func (r *Run) sliderRadios(s *slider, p *picture) {
 			s.Tips = append(s.Tips, r.levelTip(i))
 		}
 	}
-}
-
-func (r *Run) sliderTrust(s *slider) {
-	s.Order = make([]int, len(r.mesh.Names))
-	for i, n := range r.trustOrder() {
-		s.Order[n] = i
-	}
-	var changes, anchors strings.Builder
-	for _, c := range r.trust.changes[:min(len(r.trust.changes), mostChanges)] {
-		coded(&changes, 2, r.axis.after(c.t), s.Order[c.a], s.Order[c.b])
-		coded(&changes, 1, int(c.to))
-	}
-	for node, all := range r.mesh.Anchors {
-		for _, peer := range all {
-			coded(&anchors, 2, s.Order[node], s.Order[peer])
-		}
-	}
-	s.Trust, s.Anchors = changes.String(), anchors.String()
 }

@@ -182,7 +182,7 @@ func (r *Run) details(i int) (busy, wait int64) {
 }
 
 func (r *Run) nodeTable() *table {
-	trustedBy, blockedBy := r.trust.judged()
+	trustedBy, blockedBy := r.judged()
 	all := r.nodes.all
 	asides := r.asides()
 	order := sorted(len(all), func(a, b int) int {

@@ -23,12 +23,12 @@ type trust struct {
 	axis       axis
 	peers      *trace.Peers
 	nodes      int
-	changes    []change             // at most maxKept
-	up         map[sim.NodeID]bool  // of the nodes that were seen to start or crash
-	levels     [blocked + 1]series  // changes of how many pairs stand at each
-	introduced map[pair]sim.NodeID  // by whom, the newest introduction
-	made       map[sim.NodeID]int64 // introductions that moved trust, by who made them
-	opinions   map[pair]*opinion    // that rest on evidence against a node
+	changes    []change                // at most maxKept
+	up         map[sim.NodeID]bool     // of the nodes that were seen to start or crash
+	levels     [blocked + 1]series     // changes of how many pairs stand at each
+	introduced map[pair]sim.NodeID     // by whom, the newest introduction
+	made       map[sim.NodeID]int64    // introductions that moved trust, by who made them
+	opinions   map[accusation]*opinion // that rest on evidence against a node
 	order      []*opinion
 }
 
@@ -37,28 +37,41 @@ type change struct {
 	pair
 	t        time.Duration
 	from, to trace.Trust
+	reason   string
 }
 
 // mostChanges bounds the transitions that the slider goes through.
-const mostChanges = 60_000
+const mostChanges = 150_000
 
 // maxKept bounds the transitions, and the false acceptances, that are kept in memory.
 const maxKept = 1 << 20
 
-// opinion is what made a node think less of another.
+// charge is a reason for which a peer was downgraded or blocked.
+type charge struct {
+	peer   sim.NodeID
+	reason string
+	blocks bool
+}
+
+// accusation is one node's charge.
+type accusation struct {
+	node sim.NodeID
+	charge
+}
+
+// opinion records when, how often and on whose votes a node acted on a charge.
 type opinion struct {
-	pair
-	since, at time.Duration // of the first and the last downgrade
-	to        trace.Trust
-	own       string // its own evidence; "" if it only believed others
-	voices    []sim.NodeID
-	times     int64 // downgrades and blocks
+	accusation
+	first, last time.Duration
+	voters      []sim.NodeID
+	times       int64
 }
 
 func newTrust(a axis, m Mesh) trust {
 	t := trust{
 		axis: a, peers: trace.NewPeers(trace.MetricsConfig{Nodes: len(m.Names), Anchors: m.Anchors}), nodes: len(m.Names),
-		up: map[sim.NodeID]bool{}, introduced: map[pair]sim.NodeID{}, made: map[sim.NodeID]int64{}, opinions: map[pair]*opinion{},
+		up: map[sim.NodeID]bool{}, introduced: map[pair]sim.NodeID{}, made: map[sim.NodeID]int64{},
+		opinions: map[accusation]*opinion{},
 	}
 	for i := range t.levels {
 		t.levels[i] = make(series, a.n)
@@ -80,14 +93,15 @@ func (t *trust) emit(e *trace.Event) {
 		t.forgets(e)
 	case trace.TrustUpdated:
 		t.peers.Emit(e)
-		t.changed(change{pair{e.Node, e.Peer}, time.Duration(e.T), e.From, e.To})
+		c := change{pair{e.Node, e.Peer}, time.Duration(e.T), e.From, e.To, cmp.Or(e.By, e.Evidence.String())}
+		t.changed(c)
 		switch evidence := e.Evidence.String(); {
 		case evidence == "introduction":
 			if by, known := t.introduced[pair{e.Node, e.Peer}]; known {
 				t.made[by]++
 			}
 		case evidence == "conflict" || e.To == blocked:
-			t.accused(e)
+			t.accused(c, e.Voices)
 		}
 	}
 }
@@ -103,7 +117,7 @@ func (t *trust) forgets(e *trace.Event) {
 	}
 	t.peers.Emit(e)
 	for i, was := range before {
-		t.changed(change{pair{e.Node, sim.NodeID(i)}, time.Duration(e.T), was, t.peers.Level(e.Node, sim.NodeID(i))})
+		t.changed(change{pair: pair{e.Node, sim.NodeID(i)}, t: time.Duration(e.T), from: was, to: t.peers.Level(e.Node, sim.NodeID(i))})
 	}
 }
 
@@ -120,20 +134,18 @@ func (t *trust) changed(c change) {
 }
 
 // accused notes evidence against a peer, by which a node doubts or blocks it.
-func (t *trust) accused(e *trace.Event) {
-	who := pair{e.Node, e.Peer}
-	o := t.opinions[who]
+func (t *trust) accused(c change, voters []sim.NodeID) {
+	key := accusation{c.a, charge{c.b, c.reason, c.to == blocked}}
+	o := t.opinions[key]
 	if o == nil {
-		o = &opinion{pair: who, since: time.Duration(e.T)}
-		t.opinions[who] = o
+		o = &opinion{accusation: key, first: c.t}
+		t.opinions[key] = o
 		t.order = append(t.order, o)
 	}
-	o.at, o.to, o.times = time.Duration(e.T), e.To, o.times+1
-	for _, v := range e.Voices {
-		o.voices = with(o.voices, v)
-	}
-	if o.own == "" && len(e.Voices) == 0 {
-		o.own = cmp.Or(e.By, e.Evidence.String())
+	o.last = c.t
+	o.times++
+	for _, v := range voters {
+		o.voters = with(o.voters, v)
 	}
 }
 
@@ -162,13 +174,17 @@ func (t *trust) levelsAt(at time.Duration, anchors [][]sim.NodeID) map[pair]trac
 	return levels
 }
 
-// judged counts, for each node, who trusts and who blocks it at the end.
-func (t *trust) judged() (trustedBy, blockedBy []int64) {
+// judged counts, for each node, the running honest nodes that trust it and that block it at the end.
+func (r *Run) judged() (trustedBy, blockedBy []int64) {
+	t := &r.trust
 	trustedBy, blockedBy = make([]int64, t.nodes), make([]int64, t.nodes)
 	if t.levels[unknown].sum() == 0 && t.levels[trusted].sum() == 0 {
 		return trustedBy, blockedBy
 	}
-	for i := range t.nodes {
+	for i, behaviour := range r.behaviours() {
+		if behaviour != "" || !r.running(sim.NodeID(i)) {
+			continue
+		}
 		for k := range t.nodes {
 			switch t.peers.Level(sim.NodeID(i), sim.NodeID(k)) {
 			case trusted:

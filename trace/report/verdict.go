@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"regexp"
 	"slices"
@@ -271,23 +270,7 @@ func (r *Run) moments() []happening {
 		}
 		all = append(all, r.happens(a.From, some(r.names(a.Nodes), 6)+verb+" to misbehave: "+strings.ReplaceAll(a.Behaviour, "_", " ")))
 	}
-	blocks := map[int][]change{}
-	for _, c := range r.trust.changes {
-		if c.to == blocked {
-			blocks[int(c.b)] = append(blocks[int(c.b)], c)
-		}
-	}
-	const most = 8 // nodes whose blocking is told
-	for i, node := range slices.Sorted(maps.Keys(blocks)) {
-		by := blocks[node]
-		if i == most {
-			break
-		}
-		all = append(all, r.happens(by[0].t, r.mesh.Names[by[0].a]+" is the first to block "+r.mesh.Names[node]))
-		if n := len(by); n > 1 {
-			all = append(all, r.happens(by[n-1].t, r.mesh.Names[by[n-1].a]+" is the last of "+human.Count(int64(n))+" to block "+r.mesh.Names[node]))
-		}
-	}
+	all = append(all, r.blockMoments()...)
 	all = append(all, r.mistakeMoments(4)...)
 	for _, e := range r.Expectations {
 		if e.Verdict == failed {

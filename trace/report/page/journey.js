@@ -18,6 +18,22 @@ function mainPath({moves}) {
   return main
 }
 
+// approach returns the point on a hop at a distance from its end. An arrowhead near the end isn't hidden by a node that the hop passes.
+function approach([x, y], [X, Y], distance) {
+  const fraction = Math.min(1, distance / Math.hypot(X - x, Y - y))
+  return [X + (x - X) * fraction, Y + (y - Y) * fraction]
+}
+
+// fadeOthers fades the nodes, and their names, that have no part in a journey. Without a journey, it restores them.
+function fadeOthers(picture, journey) {
+  const involved = journey && new Set([
+    journey.origin, ...journey.moves.flatMap(m => m.kind <= LOST ? [m.node, m.peer] : m.node), ...journey.missed.flatMap(m => m.nodes)])
+  const nodes = all('.spots>g', picture), names = all('text.name', picture)
+  for (const parts of names.length === nodes.length ? [nodes, names] : [nodes]) {
+    parts.forEach((part, i) => part.classList.toggle('faded', !!journey && !involved.has(i)))
+  }
+}
+
 // journeyMarks draws a journey up to a time. at has the nodes' positions now, and trail(node, from, to) those between two times.
 function journeyMarks(journey, now, at, radius, trail) {
   const main = mainPath(journey), marks = [], stays = journey.moves.filter(m => m.kind === STORED).length
@@ -30,7 +46,8 @@ function journeyMarks(journey, now, at, radius, trail) {
     if (move.kind <= LOST) {
       const end = move.kind === LOST ? [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2] : to
       parts.push(shape('path', {class: 'line', d: `M${from}L${end}`}))
-      parts.push(move.kind === LOST ? cross(end, 3.5) : shape('path', {class: 'head', d: arrowheads([{a: 0, b: 1}], [from, to])}))
+      parts.push(move.kind === LOST ? cross(end, 3.5)
+        : shape('path', {class: 'head', d: arrowheads([{a: 0, b: 1}], [approach(from, to, 2 * radius + 22), to])}))
     } else if (move.kind === STORED) {
       if (move.places && (main.has(move) || !main.size && stays <= 8)) {
         const path = [from, ...trail(move.node, move.start, Math.min(now, move.end)), now < move.end ? at[move.node] : to]
@@ -63,6 +80,7 @@ function journeys(run, panel, picture, trail) {
     journey = name && (run.journeys || []).find(j => j.names.includes(name) || j.names.at(-1).startsWith(name))
     panel.hidden = !name
     picture?.classList.toggle('following', !!journey)
+    if (picture) fadeOthers(picture, journey)
     panel.classList.toggle('unknown', !journey)
     find('h3', panel).textContent = journey ? journey.title : `This report has no journey of ${name}. To add it, pass its name to --envelope.`
     find('.omitted', panel).textContent = journey?.note || ''
@@ -79,7 +97,8 @@ function journeys(run, panel, picture, trail) {
 
   function draw(now, at) {
     items.forEach((item, i) => item.classList.toggle('later', journey.moves[i].start > now))
-    layer?.replaceChildren(...journey ? journeyMarks(journey, now, at, radius, trail) : [])
+    const extent = picture?.closest('.by-trust') ? 1.35 * radius : radius // the shapes of trust levels have corners
+    layer?.replaceChildren(...journey ? journeyMarks(journey, now, at, extent, trail) : [])
   }
 
   return {choose, draw}

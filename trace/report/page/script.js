@@ -40,6 +40,7 @@ function view(run, id) {
   const wired = new Set((run.wires || []).flatMap(([a, b]) => [a * run.nodes + b, b * run.nodes + a]))
   const isWire = (a, b) => wired.has(a * run.nodes + b) // in a mesh with radios
   const journey = journeys(run, find('#journey-' + id), picture, map?.trail)
+  const chooser = find('.chooser', now.parentNode), byTrust = chooser && trustMap(run, picture, chooser)
   let at = run.at // positions of the nodes at the selected step
 
   // What is down at the end of a step: links, nodes.
@@ -98,7 +99,8 @@ function view(run, id) {
   // draw shows step k. A journey is shown up to an exact time, which may lie within the step.
   function draw(k, time) {
     k = Math.min(k, run.n)
-    const [links, dead] = outages(k), held = k && run.trust ? trust(k) : new Map()
+    const [links, dead] = outages(k), complete = !run.trustEnds || k > 0 && k < run.trustEnds
+    const held = complete ? trust(k || Infinity) : new Map()
     const faults = run.faults.filter(f => f.from <= k && k < f.until), up = map && map.links(k)
     if (picture) {
       if (map) at = map.move(k)
@@ -107,16 +109,20 @@ function view(run, id) {
       else drawLinks(k, links, dead)
       if (showStores) showStores(k, at)
       drawCopies(k)
-      const blocked = new Set([...held].filter(([, level]) => level === 3).map(([cell]) => cell % run.nodes))
+      const adversaries = new Set(run.order?.filter((_, i) => nodes[i].matches('.liar'))), blocked = new Set()
+      for (const [cell, level] of k ? held : []) {
+        if (level === 3 && !adversaries.has(Math.floor(cell / run.nodes))) blocked.add(cell % run.nodes)
+      }
       nodes.forEach((node, i) => {
         node.classList.toggle('off', dead.has(i))
         node.classList.toggle('sus', blocked.has(run.order ? run.order[i] : i))
       })
+      byTrust?.draw(complete ? held : null, k ? dead : new Set(run.stopped))
     }
     journey.draw(time ?? (k ? k * run.step : Infinity), at)
     if (cells) drawTrust(k, held)
     const when = find('#when-' + id)
-    if (when) when.textContent = k ? 'at ' + seconds(k) : ''
+    if (when) when.textContent = k ? 'at ' + seconds(k) + (complete ? '' : ' are omitted: the run has too many changes') : ''
     const acting = faults.map(f => f.name).join(', ')
     now.textContent = !k ? '' : `${seconds(k)}${acting && ', during ' + acting}: ${many(run.way[k - 1], 'packet')} in flight` +
       `${run.stored ? ', ' + many(run.stored[k - 1], 'stored message') : ''}${up ? ', ' + many(up.length, 'link') + ' up' : ''}` +
@@ -125,13 +131,14 @@ function view(run, id) {
     return k ? seconds(k) : '0 – ' + seconds(run.n)
   }
 
-  return {draw, choose: journey.choose}
+  return {draw, choose: journey.choose, choosePeer: byTrust?.choose}
 }
 
 const form = find('#time'), range = find('input', form), out = find('output', form), play = find('#play'), reset = find('#whole')
 const runs = all('script.data').map(s => [JSON.parse(s.textContent), s.dataset.run])
 const views = runs.map(([run, id]) => view(run, id)), last = +range.max, step = runs[0][0].step
 let timer = 0, message = ''
+let peer // whose standing the map shows: '' for none, undefined for the default
 
 function show(k, time) {
   document.body.classList.toggle('at', k > 0)
@@ -142,6 +149,7 @@ function show(k, time) {
   range.setAttribute('aria-valuetext', k ? out.textContent : 'whole run')
   const state = [
     ...message ? ['message=' + encodeURIComponent(message).replaceAll('%2F', '/').replaceAll('%40', '@')] : [],
+    ...peer === undefined ? [] : ['trust=' + encodeURIComponent(peer)],
     ...k ? ['at=' + +(k * step).toPrecision(12) + 's'] : []]
   try {
     history.replaceState(null, '', state.length ? '#' + state.join('&') : location.pathname + location.search)
@@ -211,24 +219,39 @@ function follow(name) {
   return views.map(v => v.choose(name, seek)).find(journey => journey)
 }
 
-// fragment returns the value of a key in the address, such as t1/3 in #message=t1/3&at=8m.
+// choosePeer selects a peer in every run.
+function choosePeer(name) {
+  peer = name
+  views.forEach(v => v.choosePeer?.(name))
+}
+
+for (const select of all('.chooser select')) {
+  select.onchange = () => {
+    choosePeer(select.value)
+    show(+range.value)
+  }
+}
+
+// fragment returns the value of a key in the address, such as t1/3 in #message=t1/3&at=8m, or undefined.
 function fragment(key) {
-  const value = location.hash.slice(1).split('&').find(part => part.startsWith(key + '='))?.slice(key.length + 1) ?? ''
+  const value = location.hash.slice(1).split('&').find(part => part.startsWith(key + '='))?.slice(key.length + 1)
   try {
-    return decodeURIComponent(value)
+    return value && decodeURIComponent(value)
   } catch {
     return value // a percent sign that was typed as it is
   }
 }
 
 function openFragment() {
-  const name = fragment('message'), time = parseTime(fragment('at')), journey = name && follow(name)
+  const name = fragment('message'), time = parseTime(fragment('at') ?? ''), journey = name && follow(name)
+  const linked = fragment('trust'), section = all('main>section').find(s => '#' + s.id === location.hash)
+  if (section) all('.fold', section).forEach(details => { details.open = true })
+  if (linked !== undefined) choosePeer(linked)
   if (time >= 0) show(Math.min(last, Math.round(time / step)))
   else if (journey) seek(journey.end)
-  else if (name) show(+range.value)
-  if (!name) return
-  find('#mesh').scrollIntoView()
-  find('.chosen h3').focus({preventScroll: true})
+  else if (name || linked !== undefined) show(+range.value)
+  if (name || linked && scrollY) find('#mesh').scrollIntoView()
+  if (name) find('.chosen h3').focus({preventScroll: true})
 }
 
 for (const button of all('.chosen .close')) {
@@ -236,10 +259,14 @@ for (const button of all('.chosen .close')) {
     const link = all('.messages a').find(a => a.textContent === message)
     follow('')
     show(+range.value)
+    if (link) link.closest('details').open = true
     link?.focus()
   }
 }
 
+addEventListener('beforeprint', () => all('.fold,.evidence,.verdict details').forEach(details => { details.open = true }))
+
 form.hidden = false
+views.forEach(v => v.draw(0))
 addEventListener('hashchange', openFragment)
 openFragment()
