@@ -22,14 +22,14 @@ import (
 // A partition delays the blocks of both liars, and the liars also rate each other.
 const twoLiarsApart = `version = 2
 name = "town"
-duration = "45s"
+duration = "70s"
 topology = { kind = "random", nodes = 14, p = "40%" }
 link = { latency = { uniform = ["10ms", "40ms"] }, loss = "1%" }
 routing = { strategy = "link_state" }
 handshake = { auto = "all" }
 knowledge = { facts = [{ id = "sky", known_by = "*" }] }
 traffic = [{ kind = "facts", to = "each", interval = "5s", start = "3s" }]
-fault = [{ kind = "partition", groups = [["n0..n6"], ["*"]], at = "17s", until = "30s" }]
+fault = [{ kind = "partition", groups = [["n0..n6"], ["*"]], at = "15s", until = "45s" }]
 adversary = [{ nodes = ["n3", "n7"], behaviour = "lie", at = "15s" }]
 `
 
@@ -106,8 +106,8 @@ func evidencePattern(downgrades exportedChanges) (pattern string) {
 func TestReportAgreesWithTheTrustTable(t *testing.T) {
 	const honestNodes = 12
 	t.Chdir(t.TempDir())
-	for _, duration := range []string{"45s", "30s"} { // the shorter run ends before distrust crosses the partition
-		require.NoError(t, os.WriteFile("town.toml", []byte(strings.Replace(twoLiarsApart, "45s", duration, 1)), 0o600))
+	for _, duration := range []string{"70s", "44s"} { // the shorter run ends before distrust crosses the partition
+		require.NoError(t, os.WriteFile("town.toml", []byte(strings.Replace(twoLiarsApart, "70s", duration, 1)), 0o600))
 		all := exportChanges(t, "town.toml")
 		page := visibleText(regexp.MustCompile(`(?s)<main>.*</main>`).FindString(meshsim("report", "town.toml", "--out", "-").stdout))
 		shows := func(format string, args ...any) {

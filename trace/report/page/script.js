@@ -268,5 +268,8 @@ addEventListener('beforeprint', () => all('.fold,.evidence,.verdict details').fo
 
 form.hidden = false
 views.forEach(v => v.draw(0))
+// The map of a single run takes the height that the verdict leaves on the first screen.
+const soleMap = runs.length === 1 && find('.net')
+if (soleMap) soleMap.style.setProperty('--above', soleMap.getBoundingClientRect().top + scrollY + 'px')
 addEventListener('hashchange', openFragment)
 openFragment()
