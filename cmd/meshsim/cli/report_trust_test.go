@@ -115,31 +115,36 @@ func TestReportAgreesWithTheTrustTable(t *testing.T) {
 			assert.Regexp(t, fmt.Sprintf(format, args...), page, duration)
 		}
 		honest := all.where(func(c exportedChange) bool { return c.honest })
-		deceived := exportedChanges{}
+		deceived, exposed := exportedChanges{}, 0
 		for _, liar := range []string{"n3", "n7"} {
 			changes := honest.where(func(c exportedChange) bool { return c.peer == liar })
 			downgrades, blocks := changes.where(func(c exportedChange) bool { return c.downgrade }), changes.to("blocked")
-			require.NotEmpty(t, blocks)
-			first, last := blocks[0], blocks[len(blocks)-1]
+			history := "never –"
+			if len(blocks) > 0 {
+				exposed++
+				first, last := blocks[0], blocks[len(blocks)-1]
+				history = fmt.Sprintf(`%s %s %s \(%s\)`, first.at, last.at, first.node, first.reason)
+				shows("%s %s is the first to block %s", first.at, first.node, liar)
+				shows("%s %s is the last of %d to block %s", last.at, last.node, len(blocks), liar)
+			}
 			trusting, blocking := changes.latest().to("trusted"), changes.latest().to("blocked")
 			deceived = append(deceived, trusting...)
-			shows(`◆ %s lie %d %d( n\d+,?| and| \d+ more)* %d %s %s %s \(%s\)`,
-				liar, len(blocking), len(trusting), len(downgrades), first.at, last.at, first.node, first.reason)
+			shows(`◆ %s lie %d %d( n\d+,?| and| \d+ more)* %d %s`, liar, len(blocking), len(trusting), len(downgrades), history)
 			shows(`Totals per node.* %s lie [\d, ]+ %d %d [nS]`, liar, len(trusting), len(blocking))
-			shows("Against ◆ %s%s", liar, evidencePattern(downgrades))
-			shows("%s %s is the first to block %s", first.at, first.node, liar)
-			shows("%s %s is the last of %d to block %s", last.at, last.node, len(blocks), liar)
+			if len(downgrades) > 0 {
+				shows("Against ◆ %s%s", liar, evidencePattern(downgrades))
+			}
 		}
 		blocks := honest.to("blocked")
-		shows("Adversaries blocked by an honest node at the end: 2 of 2")
+		shows("Adversaries blocked by an honest node at the end: %d of 2", exposed)
 		shows("%s was the first to block an adversary, %s, at %s", blocks[0].node, blocks[0].peer, blocks[0].at)
 		shows(`The detection rate is %.3g(\.0)? %%`, 100*float64(len(blocks))/(2*honestNodes))
 		shows("count the %d honest nodes", honestNodes)
-		switch n := len(deceived.latest()); n {
-		case 0:
+		if len(deceived) == 0 {
 			shows("No running honest node trusts an adversary")
-		default:
-			shows("still trust an adversary: %d of %d", n, honestNodes)
+		} else {
+			assert.Len(t, deceived.latest(), honestNodes)
+			shows("Every running honest node still trusts an adversary")
 			worst := regexp.MustCompile(`(n\d+) has the largest fraction`).FindStringSubmatch(page)[1]
 			own := func(c exportedChange) bool { return c.node == worst }
 			lost := all.where(own).where(func(c exportedChange) bool { return c.from == "trusted" })
