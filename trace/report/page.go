@@ -159,7 +159,8 @@ func sectionOrder(trustFirst bool) []section {
 	if trustFirst {
 		first, second = second, first
 	}
-	return slices.Concat([]section{{ID: "mesh", Title: "Topology and timeline"}}, first, second, []section{{ID: "scenario", Title: "Scenario"}})
+	mesh := []section{{ID: "mesh", Title: "Topology and timeline"}}
+	return slices.Concat(mesh, first, second, []section{{ID: "scenario", Title: "Scenario"}})
 }
 
 // mergeTables puts the tables of two runs into one each.

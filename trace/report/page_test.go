@@ -109,7 +109,8 @@ func TestSmallRun(t *testing.T) {
 		sections[s.ID] = s.Sides[0]
 		order = append(order, s.ID)
 	}
-	assert.Equal(t, []string{"mesh", "suspects", "trust", "messages", "latency", "links", "nodes", "scenario"}, order, "one pair and one flow need no table")
+	assert.Equal(t, []string{"mesh", "suspects", "trust", "messages", "latency", "links", "nodes", "scenario"}, order,
+		"one pair and one flow need no table")
 	texts := func(t *table) (all []string) {
 		for _, r := range t.Rows {
 			line := r.Name
