@@ -177,6 +177,8 @@ func (f *topologyFlags) check(paths, suggest bool) error {
 		return errors.New("--from and --to must be used together")
 	case f.weight != "" && !f.ranksCutoffs():
 		return errors.New("--weight needs --rank and --to NODE, without --from")
+	case strings.HasSuffix(f.weight, ":"):
+		return fmt.Errorf("--weight %s needs a column name after the colon", f.weight)
 	case f.from != "" && f.from == f.to:
 		return fmt.Errorf("--from %s --to %s: the nodes must be different", f.from, f.to)
 	case f.paths < 1 || f.paths > maxPaths:

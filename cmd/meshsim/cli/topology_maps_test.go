@@ -54,9 +54,18 @@ func TestCutoffsFollowDirectionsAndWeights(t *testing.T) {
 		"--weight homes":      `a column "homes" in net.csv`,
 		"--weight w.csv:bad":  `w.csv:2: bad = "-1": is not a number`,
 		"--weight x --from a": "--weight needs",
+		"--weight w.csv:":     "needs a column name",
 		"--peer a":            "--peer needs",
 	} {
 		got := meshsim(strings.Fields("topology net.csv --rank --to gw " + flags)...)
 		assert.Contains(t, got.stdout+got.stderr, want, flags)
 	}
+}
+
+func TestCutoffMapEscapesTheColumnName(t *testing.T) {
+	scenario(t, "net.csv", "source,target\ngw,a\na,b\n")
+	require.NoError(t, os.WriteFile("w.csv", []byte("id,<b>homes\ngw,1\na,2\nb,3\n"), 0o600))
+	got := meshsim("topology", "net.csv", "--rank", "--to", "gw", "--weight", "w.csv:<b>homes", "--format", "svg")
+	assert.Contains(t, got.stdout, "&lt;b&gt;homes", got.stderr)
+	assert.NotContains(t, got.stdout, "<b>")
 }
