@@ -3,6 +3,7 @@ package mesh
 import (
 	"strconv"
 
+	"meshsim/internal/core/fragment"
 	"meshsim/trace"
 )
 
@@ -24,21 +25,8 @@ type rttSegment struct {
 // MinSessionMTU is the smallest MTU in which a fragment has room for data.
 const MinSessionMTU = 512
 
-// The most bytes that a segment without selective ranges adds to its data. They allow for
-// eight digits in sequence numbers, so that a retransmission still fits.
-const (
-	messageOverhead  = 483 // of a whole message, besides the name of its type
-	fragmentOverhead = 493
-)
-
 // fragmentSize returns the most bytes of a message that one segment carries.
-func (s *Sessions) fragmentSize(m *Envelope) int64 {
-	if s.MTU == 0 || m.Size+int64(len(m.Type))+messageOverhead <= s.MTU {
-		return m.Size
-	}
-	// If only the name of the type is too long, it still takes two fragments to leave it out.
-	return min(s.MTU-fragmentOverhead, m.Size-1)
-}
+func (s *Sessions) fragmentSize(m *Envelope) int64 { return fragment.Size(m.Type, m.Size, s.MTU) }
 
 // AppendJSON implements Payload.
 func (q *rttSegment) AppendJSON(b []byte) []byte {

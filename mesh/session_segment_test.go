@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/core/fragment"
 	"meshsim/rtt"
 )
 
@@ -13,7 +14,7 @@ func TestSessionSegmentsFitTheMTU(t *testing.T) {
 	t.Parallel()
 	const count, rare, mtu = 99_999_999, 999, 9_000_000
 	s := NewSessions(SessionConfig{MTU: mtu})
-	m := &Envelope{Type: "MESSAGE", Size: mtu - messageOverhead - int64(len("MESSAGE"))}
+	m := &Envelope{Type: "MESSAGE", Size: mtu - fragment.MessageOverhead - int64(len("MESSAGE"))}
 	key := identity(2, 0).public
 	g := segment{
 		Kind: rtt.Data, Name: rtt.Name[*PublicKey]{From: key, To: key, FromIncarnation: rare, ToIncarnation: rare, Number: rare},

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/core/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
-	"meshsim/trust"
 )
 
 var trustTable = Table{Name: "trust", Doc: "a change of a node's trust in a peer", Columns: columns(trustColumns), open: openTrust}
@@ -39,8 +39,13 @@ type trustRow struct {
 	nodeIsAdversary, peerIsAdversary, sinceLie, firstBlock cell
 }
 
-// statementTypes are the types of the messages that can contain a lie.
-var statementTypes = []string{"FACT_PROPOSE", "FACT_CONFIRM", "FACT_CHALLENGE", "LIP_EVIDENCE", "LIP_CONFLICT"}
+// The levels that events report. Sinks may not import package trust.
+const (
+	unknown trace.Trust = iota
+	_                   // probing
+	trusted
+	blocked
+)
 
 // trustChanges writes the changes of trust, and times them as the metric trust.distrust_ns does.
 type trustChanges struct {
@@ -105,7 +110,7 @@ func (t *trustChanges) Emit(e *trace.Event) {
 
 func (n *trustNode) onSent(e *trace.Event) {
 	l := n.liar
-	if l != nil && e.T >= l.Start && slices.Contains(statementTypes, e.Type) && (l.During == nil || l.During.Contains(e.T)) {
+	if l != nil && e.T >= l.Start && msgtype.IsStatement(e.Type) && (l.During == nil || l.During.Contains(e.T)) {
 		n.firstLie = min(n.firstLie, e.T)
 	}
 }
@@ -113,8 +118,8 @@ func (n *trustNode) onSent(e *trace.Event) {
 func (t *trustChanges) onUpdate(e *trace.Event) {
 	o := t.opinion(e.Node, e.Peer)
 	o.level = e.To
-	o.met = e.Evidence == trace.Evidence(trust.Handshake) || o.met && e.From != trace.Trust(trust.Unknown)
-	first := e.To == trace.Trust(trust.Blocked) && o.met && !o.timed && t.nodes[e.Peer].firstLie <= e.T
+	o.met = e.Evidence.String() == "handshake" || o.met && e.From != unknown
+	first := e.To == blocked && o.met && !o.timed && t.nodes[e.Peer].firstLie <= e.T
 	o.timed = o.timed || first
 	t.write(e, e.Evidence.String(), first && !t.nodes[e.Node].adversary && e.T >= t.config.From)
 }
@@ -145,7 +150,7 @@ func (t *trustChanges) initialOpinions(node sim.NodeID) []opinion {
 	all := make([]opinion, len(t.nodes))
 	if int(node) < len(t.config.Anchors) {
 		for _, peer := range t.config.Anchors[node] {
-			all[peer] = opinion{level: trace.Trust(trust.Trusted), met: true}
+			all[peer] = opinion{level: trusted, met: true}
 		}
 	}
 	return all

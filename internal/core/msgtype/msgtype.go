@@ -51,3 +51,12 @@ func AnswerTo(name string) string {
 func IsAnswer(name string) bool {
 	return strings.HasSuffix(name, ReplySuffix) || slices.ContainsFunc(All, func(t Type) bool { return t.Answer != "" && t.Answer == name })
 }
+
+// IsStatement reports whether a message of this type can contain a lie.
+func IsStatement(name string) bool {
+	switch name {
+	case "FACT_PROPOSE", "FACT_CONFIRM", "FACT_CHALLENGE", "LIP_EVIDENCE", "LIP_CONFLICT":
+		return true
+	}
+	return false
+}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/core/fragment"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -140,12 +141,8 @@ func (t *Tracker) onOffer(q *queue, e *trace.Event) {
 
 // segments returns the number of segments into which mesh.Sessions cuts an offered message.
 func (t *Tracker) segments(e *trace.Event) int64 {
-	const messageOverhead, fragmentOverhead = 483, 493
-	if t.mtu == 0 || e.Size+int64(len(e.Type))+messageOverhead <= t.mtu {
-		return 1
-	}
-	fragment := max(1, min(t.mtu-fragmentOverhead, e.Size-1))
-	return max(1, (e.Size+fragment-1)/fragment)
+	each := max(1, fragment.Size(e.Type, e.Size, t.mtu))
+	return max(1, (e.Size+each-1)/each)
 }
 
 func (t *Tracker) onSegment(q *queue, e *trace.Event) {
