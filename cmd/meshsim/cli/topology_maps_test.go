@@ -36,8 +36,8 @@ fault = [
 
 func TestCutoffsFollowDirectionsAndWeights(t *testing.T) {
 	scenario(t, "net.csv", "source,target,direction\ngw,a,both\na,b,both\na,c,both\nb,c,both\nd,gw,forward\ngw,e,forward\n")
-	require.NoError(t, os.WriteFile("w.csv", []byte("Homes;Site;bad\n1;a;-1\n2,5;b\n;c\n1.200;d\n7;e\n9;gw\n"), 0o600))
-	c := topologyJSON(t, "net.csv", "--rank", "--to", "gw", "--weight", "w.csv:homes").Cutoffs
+	require.NoError(t, os.WriteFile("w.csv", []byte("All:Homes;Site;bad\n1;a;-1\n2,5;b\n;c\n1.200;d\n7;e\n9;gw\n"), 0o600))
+	c := topologyJSON(t, "net.csv", "--rank", "--to", "gw", "--weight", "w.csv:all:homes").Cutoffs
 	var got []any
 	for _, f := range c.Failures {
 		got = append(got, f.Name, f.Nodes, f.Weight)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -22,11 +23,14 @@ type weightSource struct {
 	assume []string // as the user gave them
 }
 
+// fileAndColumn requires a dot or a slash in FILE, because columns such as building:flats contain colons too.
+var fileAndColumn = regexp.MustCompile(`^(.*[./][^:]*):(.*)$`)
+
 // weightSource reads --weight [FILE:]COLUMN. It keeps the import from warning that the column is ignored.
 func (a *app) weightSource(flag string, args []string) weightSource {
 	w := weightSource{flag, args, a.assume}
-	if i := strings.LastIndexByte(flag, ':'); i >= 0 {
-		w.column, w.files = flag[i+1:], []string{flag[:i]}
+	if m := fileAndColumn.FindStringSubmatch(flag); m != nil {
+		w.column, w.files = m[2], []string{m[1]}
 	}
 	imported := func(file string) bool {
 		weights, _, _ := w.read(file, func(string) bool { return true }) // readWeights reports the problems
