@@ -82,6 +82,7 @@ func importLinks(g *topology.Builder, name string, notes []schema.Problem, optio
 func finishImport(draft *schema.Scenario, name string, notes []schema.Problem, options []schema.Option) (*schema.Scenario, error) {
 	if floodingNote(draft, name, options) != nil {
 		draft.Routing.Strategy, draft.Routing.MaxHops = "managed_flood", meshtasticHops
+		notes = append(notes, calibrateFlood(draft, name, options)...)
 	}
 	text := draft.TOML()
 	if len(text) > schema.MaxScenarioBytes {

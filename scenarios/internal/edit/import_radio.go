@@ -66,14 +66,6 @@ func hasRoles(s *schema.Scenario) bool {
 	return slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Role != "" })
 }
 
-// floodExpectation allows for the losses that managed flooding has even on an idle channel,
-// where hidden relays of one message still collide.
-var floodExpectation = schema.Expect{
-	Name: "90 % of the messages are delivered, or lost to the hop limit, cancelled relays or collisions",
-	AtEnd: "traffic.sent > 0 && traffic.availability > 0 && traffic.availability + " +
-		"(traffic.lost_by.hop_limit + traffic.lost_by.cancelled + traffic.lost_by.collision) / traffic.due >= 0.9",
-}
-
 // planRadio replaces the times and the expectation of plan. Radios may lose any message, so the
 // traffic is random and so light that few frames collide on paths of this many hops, and that the
 // channel could carry it as floods.

@@ -58,6 +58,27 @@ func TestMeshtasticPresetsFlood(t *testing.T) {
 	}
 }
 
+func TestImportedFloodFailsWhenItDegrades(t *testing.T) {
+	grid := "name,x,y\n"
+	for i := range 25 {
+		grid += fmt.Sprintf("h%d,%d,%d\n", i, i%5*2900, i/5*2900)
+	}
+	radios := scenarios.WithSet("radio.preset=long_fast", "topology.range=3km")
+	s, err := scenarios.ImportReader(strings.NewReader(grid), "grid.csv", "csv", radios)
+	require.NoError(t, err)
+	assert.Contains(t, s.Expects[0].Name, "a low target")
+	for set, want := range map[string]string{
+		"seed=7":             scenarios.Passed,
+		"link.loss=100%":     scenarios.Failed,
+		"routing.max_hops=1": scenarios.Failed,
+		"traffic[0].interval=1s traffic[0].stop=10s": scenarios.Failed,
+	} {
+		changed, err := s.With(scenarios.WithSet(strings.Fields(set)...))
+		require.NoError(t, err, set)
+		assert.Equal(t, want, scenariotest.Run(t, changed, scenarios.Options{}).Verdict, set)
+	}
+}
+
 func TestImportedIslandsFailUntilTheyAreConnected(t *testing.T) {
 	for _, c := range []struct{ file, group, needs string }{
 		{"name,x,y\na,0,0\nb,1000,0\nc,2000,0\nd,2000,7250\ne,2000,8000\n", "3 of the 5", "7.3km"},
