@@ -101,7 +101,7 @@ func TestSitesAreRankedAgainstABaseline(t *testing.T) {
 		run := func(line string) string { return meshsim(strings.Fields(line + metrics)...).stdout }
 		const ranked = `hill .*100.%.*\n +silo .*\n +barn .*\n\n.*\n +without mast .* 0.%`
 		assert.Regexp(t, ranked, run(sweep+"-o out"))
-		assert.Regexp(t, `(?s)barn.*hill.*silo`, run(sweep+"-o out --json"))
+		assert.Regexp(t, `(?s)barn.*hill.*silo.*"baseline".*without mast`, run(sweep+"-o out --json"))
 		assert.Equal(t, []float64{0, 1, 1}, column(t, "out/runs.csv", "traffic.delivery_ratio"))
 		for _, flat := range []string{"traffic.sent.svg", "traffic.sent.map.svg"} {
 			assert.NotContains(t, read(t, "out/report.html"), read(t, "out/plots/"+flat))

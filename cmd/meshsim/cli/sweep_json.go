@@ -20,7 +20,8 @@ type sweepDocument struct {
 	Folder      string            `json:"folder"`
 	Release     sweep.Release     `json:"release"` // that made the runs
 	Points      []sweptPoint      `json:"points"`
-	Sort        *sweep.Sorting    `json:"sort,omitempty"` // the order of Points
+	Sort        *sweep.Sorting    `json:"sort,omitempty"`     // the order of Points
+	Baseline    []sweptPoint      `json:"baseline,omitempty"` // of --sites: without the node
 	Skipped     []sweep.Skipped   `json:"skipped,omitempty"`
 	Differences []sweptDifference `json:"differences,omitempty"`
 	Warnings    tally.Warnings    `json:"warnings,omitempty"`
@@ -41,6 +42,14 @@ func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 	d.Warnings = r.Warnings()
 	d.OK = a.status == exitPassed
 	headline := r.Headline()
+	d.Points = sweptPoints(r, headline)
+	if baseline := r.Baseline(); baseline != nil {
+		d.Baseline = sweptPoints(baseline, headline)
+	}
+	return d
+}
+
+func sweptPoints(r *sweep.Results, headline []string) (points []sweptPoint) {
 	for _, i := range r.Order() {
 		p := &r.Points[i]
 		point := sweptPoint{Set: map[string]any{}, Runs: len(p.Runs), Passed: len(p.Runs) - p.Failed(), PassRate: newPassRate(p), Verdicts: p.Verdicts()}
@@ -50,9 +59,9 @@ func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 		for _, name := range headline {
 			point.Metrics = append(point.Metrics, newMetricSpread(name, r.Summary(i, slices.Index(r.Metrics(), name))))
 		}
-		d.Points = append(d.Points, point)
+		points = append(points, point)
 	}
-	return d
+	return points
 }
 
 // passRate is the fraction of runs that passed, with its confidence interval.

@@ -60,6 +60,9 @@ func mergeBaselines(shards []string, out string) (*Results, error) {
 	return Merge(folders, filepath.Join(out, baselineName))
 }
 
+// Baseline returns the results of a sweep over sites without the node, or nil if there are none.
+func (r *Results) Baseline() *Results { return r.baseline }
+
 // baselineTable has the columns of pointsTable. It is empty if there is no baseline.
 func (r *Results) baselineTable() table {
 	if r.baseline == nil {

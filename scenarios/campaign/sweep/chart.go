@@ -51,9 +51,10 @@ type chartLine struct {
 
 type chartPoint struct {
 	X, Y, Low, High float64
-	Text            string // tooltip
-	Unreliable      bool   // the bar is dashed
-	Partial         bool   // the symbol is hollow: some runs lack the value or are censored
+	Scale           float64 // of the symbol
+	Text            string  // tooltip
+	Unreliable      bool    // the bar is dashed
+	Partial         bool    // the symbol is hollow: some runs lack the value or are censored
 }
 
 type legendEntry struct {
@@ -254,6 +255,25 @@ func (r *Results) fillPanel(p *panel, m metric, a axes, points []int, at []Summa
 			line.Path = pathThrough(line.Points)
 		}
 		p.Lines = append(p.Lines, line)
+	}
+	p.nestMarkers()
+}
+
+// nestMarkers enlarges each marker that later series would cover, since moving it would misstate its value.
+func (p *panel) nestMarkers() {
+	const near, growth, maxScale = 3, 0.6, 4
+	above := map[float64][]float64{} // the Y of later markers, by X
+	for _, line := range slices.Backward(p.Lines) {
+		for i := range line.Points {
+			at, covering := &line.Points[i], 0.0
+			for _, y := range above[at.X] {
+				if math.Abs(y-at.Y) < near {
+					covering++
+				}
+			}
+			at.Scale = rounded(min(1+growth*covering, maxScale))
+			above[at.X] = append(above[at.X], at.Y)
+		}
 	}
 }
 

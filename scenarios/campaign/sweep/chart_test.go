@@ -14,6 +14,8 @@ func TestQuantitiesArePlacedToScale(t *testing.T) {
 		"10% 0% 50%":                -0.25,
 		"500ms 1s 2.5s":             0.25,
 		"500m 1km 2.5km":            0.25,
+		"500B 1kB 2500B":            0.25,
+		"30/m 1/s 150/m":            0.25,
 		"1 10 10000":                0.25, // logarithmic
 		"1Mbit/s 2Mbit/s unlimited": 0.5,
 	} {
@@ -31,4 +33,15 @@ func TestSeriesDifferWithoutColour(t *testing.T) {
 		seen[styleOf(i).Mark+styleOf(i).Dash] = true
 	}
 	assert.Len(t, seen, 40)
+}
+
+func TestCoincidingMarkersAreNested(t *testing.T) {
+	var p panel
+	for _, y := range []float64{100, 100, 150, 101} {
+		p.Lines = append(p.Lines, chartLine{Points: []chartPoint{{X: 80, Y: y}}})
+	}
+	p.nestMarkers()
+	for i, want := range []float64{2.2, 1.6, 1, 1} {
+		assert.Equal(t, want, p.Lines[i].Points[0].Scale, i)
+	}
 }

@@ -68,6 +68,7 @@ const (
 	markCensored   = " censored"
 	markVacuous    = " vacuous"
 	markSurvivors  = "survivors only"
+	markNoValue    = ", 0 of "
 	markLosses     = " losses"
 )
 
@@ -124,6 +125,7 @@ func legend(tables ...table) []string {
 	for _, entry := range [][2]string{
 		{markUnreliable, "*: the interval is unreliable; it needs about " + human.Count(int64(seeds)) + " seeds."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
+		{markNoValue, "0 of N runs: there was nothing to measure, or a formula was undefined (as in x / 0) or reached ±1e100."},
 		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},
 		{markVacuous, "vacuous: runs in which an expectation was never exercised or stayed unknown. The mean includes them."},
 		{markSurvivors, "survivors only: some runs have no value or ended with unfinished work, which may explain the change."},

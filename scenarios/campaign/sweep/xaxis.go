@@ -66,11 +66,11 @@ func quantities(values []string) (numbers []float64) {
 	if len(numbers) == len(values) && len(units) == 1 {
 		return numbers
 	}
-	for _, kind := range []any{schema.Duration(0), schema.Distance(0), schema.BitRate(0)} {
+	for _, kind := range []any{schema.Duration(0), schema.Distance(0), schema.BitRate(0), schema.Frequency(0), schema.QueueSize{}} {
 		numbers = nil
 		for _, text := range values {
 			if v, err := schema.Codecs[reflect.TypeOf(kind)].Parse(text); err == nil && text != "unlimited" {
-				numbers = append(numbers, float64(reflect.ValueOf(v).Int()))
+				numbers = append(numbers, magnitude(v))
 			}
 		}
 		if len(numbers) == len(values) {
@@ -78,6 +78,17 @@ func quantities(values []string) (numbers []float64) {
 		}
 	}
 	return nil
+}
+
+func magnitude(quantity any) float64 {
+	switch q := quantity.(type) {
+	case schema.QueueSize: // stands for any size in bytes
+		return float64(q.Max)
+	case schema.Frequency:
+		nanoseconds, events := q.Gap()
+		return float64(events) / float64(nanoseconds)
+	}
+	return float64(reflect.ValueOf(quantity).Int())
 }
 
 func (x xAxis) columnWidth() float64 { return float64(plotRight-plotLeft) / float64(len(x.values)) }
