@@ -58,9 +58,13 @@ func (p *Peers) onProposal(node, peer sim.NodeID, t clock.Time) {
 	keepEarliest(&p.unanswered[node], peer, t)
 }
 
-// UnsentStatement notes, before End, that a crash or pause kept an author from sending a statement.
-func (p *Peers) UnsentStatement(author, receiver sim.NodeID, due clock.Time) {
-	if p.isHonest(author) && p.isHonest(receiver) {
+// UnsentStatement notes, after all events so far, that a crash or pause kept an author from sending a statement.
+func (h *Recorder) UnsentStatement(author, receiver sim.NodeID, due clock.Time) {
+	if h.backlog != nil {
+		h.backlog.call(func(later *Recorder) { later.UnsentStatement(author, receiver, due) })
+		return
+	}
+	if p := h.observers.Metrics.Peers(); p.isHonest(author) && p.isHonest(receiver) {
 		keepEarliest(&p.undelivered[author], receiver, due)
 	}
 }

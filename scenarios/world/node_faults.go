@@ -147,7 +147,7 @@ func (w *World) reportUnsentStatement(id sim.NodeID, in *mesh.Input, due clock.T
 		return
 	}
 	if knows := w.config.KnowsAny; knows == nil || knows(id, in.Command.Facts) {
-		w.metrics.Peers().UnsentStatement(id, in.Command.Peer, due)
+		w.hub.UnsentStatement(id, in.Command.Peer, due)
 	}
 }
 

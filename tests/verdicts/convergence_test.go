@@ -6,7 +6,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 )
 
@@ -34,5 +37,20 @@ func TestTrustWaitsForStatementsOfCrashedNodes(t *testing.T) {
 		text := strings.Replace(twoStatements, `"*"`, c.knownBy, 1) + "trust.settle = \"1ms\"\n" +
 			fmt.Sprintf(`fault = [{ kind = "crash", nodes = "n0", at = "500ms", until = %q, lose = %q }]`, c.until, c.lose)
 		assert.Equal(t, c.want, resultOf(t, text, `at_end = "trust.converged"`).Verdict, c.name)
+	}
+}
+
+// The second core records the first statement, which arrived, after the run has already missed the second.
+func TestMissedStatementCountsOnTheSecondCore(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, twoStatements+`trust.settle = "1ms"
+fault = [
+  { kind = "crash", nodes = "n1", at = "3s", until = "4s", lose = "state" },
+  { kind = "crash", nodes = "n0", at = "6s", until = "7100ms", lose = "nothing" },
+]`)
+	for _, secondCore := range []bool{false, true} {
+		r, err := s.Run(scenarios.Options{SecondCore: secondCore})
+		require.NoError(t, err)
+		assert.False(t, r.Metrics.Trust.Converged, "second core: %v", secondCore)
 	}
 }
