@@ -24,13 +24,14 @@ fault = [
 	for flags, wants := range map[string][]string{
 		"--at 14s":           {">n1, peer, adversary<", ">n0, blocked<", ">n2, trusted<", "trusted (3)", "blocked (1)"},
 		"--at 14s --peer n2": {">n2, peer<", ">n0, trusted<", "blocked (0)"},
+		"--peer n4":          {">n4 (down)<"},
 		"":                   {">n2, blocked<", ">n4, down<", "blocked (3)"},
 	} {
 		got := meshsim(strings.Fields("topology s.toml --by-trust --format svg " + flags)...)
 		for _, want := range wants {
 			assert.Contains(t, got.stdout, want, "%s: %s", flags, got.stderr)
 		}
-		assert.Equal(t, flags != "", strings.Contains(got.stdout, "link cut by a fault"), flags)
+		assert.Equal(t, strings.Contains(flags, "14s"), strings.Contains(got.stdout, "link cut by a fault"), flags)
 	}
 }
 

@@ -43,6 +43,9 @@ var (
 // paint gives each node the symbol of its trust level, and marks the links that faults have cut.
 func (m *TrustMap) paint(p *draw.Picture) {
 	peer := p.Nodes[m.peer].ID
+	if !m.state.Nodes[m.peer].Up {
+		peer += " (down)"
+	}
 	p.Caption = fmt.Sprintf("Each node's trust in %s; the legend counts honest nodes by level", peer)
 	counts, cut := map[trustmark.Mark]int{}, map[[2]string]bool{}
 	for i, n := range m.state.Nodes {
