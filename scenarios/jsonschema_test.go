@@ -27,7 +27,8 @@ func editorsView(t *testing.T, s *jsonschema.Schema, text string) error {
 	return s.Validate(v)
 }
 
-func TestJSONSchema(t *testing.T) {
+func compiledSchema(t *testing.T) *jsonschema.Schema {
+	t.Helper()
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(schema.JSONSchema()))
 	require.NoError(t, err)
 	c := jsonschema.NewCompiler()
@@ -35,7 +36,11 @@ func TestJSONSchema(t *testing.T) {
 	s, err := c.Compile("scenario.json") // checks it against draft 4, too
 	require.NoError(t, err)
 	assert.Equal(t, 4, s.DraftVersion)
+	return s
+}
 
+func TestJSONSchema(t *testing.T) {
+	s := compiledSchema(t)
 	for _, e := range scenarios.Library() {
 		text, err := scenarios.Builtin(e.Name)
 		require.NoError(t, err)

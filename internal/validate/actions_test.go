@@ -30,7 +30,7 @@ func TestBadConduct(t *testing.T) {
 		{"no nodes", adversary, `x.toml:6: adversary[0].nodes: is missing; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
 		{"behaviour", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"cheat\"\n", `x.toml:8: adversary[0].behaviour = "cheat": is not known; allowed: blackhole grayhole sinkhole tamper delay flood replay lie equivocate slander introduce_liars sybil`},
 		{"no share", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"grayhole\"\n", `x.toml:6: adversary[0].share: is missing; allowed: a percentage such as "1.5%"`},
-		{"share", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"tamper\"\nshare = 0.5\n", `x.toml:9: adversary[0].share = 0.5: has no unit; allowed: a percentage such as "1.5%"`},
+		{"share", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"tamper\"\nshare = 0.5\n", `x.toml:9: adversary[0].share = 0.5: is ambiguous; write "0.5%" or "50%"`},
 		{"share above all", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"grayhole\"\nshare = \"101%\"\n", `x.toml:9: adversary[0].share = "101%": is above 100%; allowed: a percentage such as "1.5%"`},
 		{"share of a blackhole", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"blackhole\"\nshare = \"50%\"\n", `x.toml:9: adversary[0].share = "50%": applies only to behaviour grayhole, tamper; allowed: nodes behaviour at until start stop every rejoin_after rejoins`},
 		{"no delay", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"delay\"\nby = \"0s\"\n", `x.toml:9: adversary[0].by = "0s": is out of range; allowed: 1ns … 24h`},

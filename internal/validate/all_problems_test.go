@@ -48,7 +48,7 @@ at = "1s"
 groups = [["n0"], ["x8"]]
 [[expect]]
 at_end = "node('x7').up"
-`, `x.toml:7: link.loss = 1: has no unit; allowed: a percentage such as "1.5%"
+`, `x.toml:7: link.loss = 1: is ambiguous; write "1%" or "100%"
 x.toml:8: links[0]: has no ends; allowed: from and to for one direction, between = [a, b] for both
 x.toml:11: links[1].between = ["n0", "n1", "n2"]: has 3 entries; allowed: 2
 x.toml:14: links[2].between = ["n0", "n1"]: can't be combined with from and to; allowed: from and to for one direction, between for both

@@ -22,10 +22,10 @@ func TestBadWires(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"burst loss, not a table", "[link]\nburst_loss = \"1%\"\n", `x.toml:7: link.burst_loss = "1%": is a string; ` + wantBurst},
 		{"burst loss without r", "[link]\nburst_loss = { p = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: r is missing; ` + wantBurst},
-		{"burst loss without unit", "[link]\nburst_loss = { p = 0.01, r = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: p has no unit; ` + wantBurst},
+		{"burst loss without unit", "[link]\nburst_loss = { p = 0.01, r = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: p is ambiguous; write "0.01%" or "1%"`},
 		{"burst loss above one", "[link]\nburst_loss = { p = \"1%\", r = \"1%\", bad = \"101%\" }\n", `x.toml:7: link.burst_loss = {…}: bad is above 100%; ` + wantBurst},
 		{"burst loss, unknown key", "[link]\nburst_loss = { p = \"1%\", r = \"1%\", god = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: has the unknown key "god"; allowed: p, r, good, bad (did you mean "good"?)`},
-		{"corrupt", "[link]\ncorrupt = 1\n", `x.toml:7: link.corrupt = 1: has no unit; allowed: a percentage such as "1.5%"`},
+		{"corrupt", "[link]\ncorrupt = 1\n", `x.toml:7: link.corrupt = 1: is ambiguous; write "1%" or "100%"`},
 		{"reorder", "[link]\nreorder = \"-1%\"\n", `x.toml:7: link.reorder = "-1%": must not be negative; allowed: a percentage such as "1.5%"`},
 		{"mtu of zero", "[link]\nmtu = 0\n", `x.toml:7: link.mtu = 0: is out of range; allowed: 1 … 1073741824`},
 		{"mtu in a text", "[link]\nmtu = \"1500\"\n", `x.toml:7: link.mtu = "1500": has no unit; units: B kB KB MB GB KiB MiB GiB`},

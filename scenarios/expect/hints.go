@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -13,6 +12,8 @@ import (
 	"github.com/expr-lang/expr/file"
 	"github.com/expr-lang/expr/parser"
 	"github.com/expr-lang/expr/parser/lexer"
+
+	"meshsim/internal/units"
 )
 
 // spellings are what people write for an operator that package expr spells differently.
@@ -23,12 +24,7 @@ var spellings = []struct{ written, correct string }{
 }
 
 // bareQuantity is a number with a unit outside of quotes, and the spaces after it.
-var bareQuantity = regexp.MustCompile(`(^|[^\pL\pN_.])([0-9]+(?:\.[0-9]+)?) ?(%|ns|us|µs|ms|s|m|h|d|B|[kKMG]B|[KMG]iB)($|[^\pL\pN_]) *`)
-
-// byteUnits are units of metrics in bytes, which are plain numbers.
-var byteUnits = map[string]float64{
-	"B": 1, "kB": 1e3, "KB": 1e3, "MB": 1e6, "GB": 1e9, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30,
-}
+var bareQuantity = regexp.MustCompile(`(^|[^\pL\pN_.])([0-9]+(?:\.[0-9]+)?) ?(%|\pL+)($|[^\pL\pN_]) *`)
 
 // spelling returns how to write what a syntax error is about, or "".
 func spelling(at *file.Error, text string) string {
@@ -46,11 +42,12 @@ func spelling(at *file.Error, text string) string {
 			continue
 		}
 		number, unit := line[m[4]:m[5]], line[m[6]:m[7]]
-		if size := byteUnits[unit]; size > 0 {
-			n, _ := strconv.ParseFloat(number, 64) // it has only digits
-			return fmt.Sprintf("sizes are plain numbers of bytes: write %s", strconv.FormatFloat(float64(n*size), 'f', -1, 64))
+		if _, u := parseQuantity(number + unit); u != plain {
+			return fmt.Sprintf("a number with a unit needs quotes: write '%s%s'", number, unit)
 		}
-		return fmt.Sprintf("a number with a unit needs quotes: write '%s%s'", number, unit)
+		if size, err := units.Bytes.Parse(number + unit); err == nil {
+			return fmt.Sprintf("sizes are plain numbers of bytes: write %d", size)
+		}
 	}
 	for _, s := range spellings {
 		from := max(0, before-len(s.written)+1)

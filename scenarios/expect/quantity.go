@@ -1,12 +1,13 @@
 package expect
 
 import (
-	"regexp"
-	"strconv"
+	"math"
+	"math/big"
 	"strings"
-	"time"
 
 	"github.com/expr-lang/expr/ast"
+
+	"meshsim/internal/units"
 )
 
 // unitConverter converts strings with units to numbers where they meet a number: '40ms'
@@ -43,7 +44,7 @@ func (c *unitConverter) coerce(literal *ast.Node, other ast.Node) {
 		}
 		return
 	}
-	if other := c.unitOf(other); other != plain && other != unit {
+	if other := c.unitOf(other); other != plain && other != unit && s.Value != "0" {
 		c.fail(s, "'%s' is %s, but the other operand is %s", s.Value, unitNames[unit], unitNames[other])
 	}
 	ast.Patch(literal, &ast.FloatNode{Value: value})
@@ -60,32 +61,25 @@ func (c *unitConverter) unitOf(node ast.Node) unit {
 	return plain
 }
 
-var percentage = regexp.MustCompile(`^-?[0-9]+(\.[0-9]+)?%$`)
-
-var days = regexp.MustCompile(`^((?:[0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.[0-9]+)?)d(.*)$`)
-
 // parseQuantity parses a duration (in ns) or a percentage (as a ratio). For any other
 // text the unit is plain.
 func parseQuantity(text string) (float64, unit) {
-	text = strings.NewReplacer(" ", "", "\u00a0", "", "min", "m").Replace(text)
-	if m := days.FindStringSubmatch(text); m != nil {
-		n, _ := strconv.ParseFloat(strings.ReplaceAll(m[1], ",", ""), 64) // it has only digits
-		rest, err := time.ParseDuration("0s" + m[2])
-		if err != nil {
-			return 0, plain
-		}
-		return float64(n*float64(24*time.Hour)) + float64(rest), duration
+	text = strings.Join(strings.Fields(text), "") // digits may be grouped, as in '1 500 ms'
+	if ns, err := units.Time.Rat(text); err == nil {
+		value, _ := new(big.Int).Quo(ns.Num(), ns.Denom()).Float64()
+		return finiteQuantity(value, duration)
 	}
-	if percentage.MatchString(text) {
-		v, err := strconv.ParseFloat(text[:len(text)-1]+"e-2", 64) // rounds only once
-		if err != nil {
-			return 0, plain
-		}
-		return v, ratio
+	if billionths, err := units.Ratio.Rat(text); err == nil {
+		value, _ := billionths.Quo(billionths, big.NewRat(1e9, 1)).Float64()
+		return finiteQuantity(value, ratio)
 	}
-	d, err := time.ParseDuration(text)
-	if err != nil {
+	return 0, plain
+}
+
+// finiteQuantity refuses a quantity that overflowed, since every value would be below it.
+func finiteQuantity(value float64, u unit) (float64, unit) {
+	if math.Abs(value) > 1e308 {
 		return 0, plain
 	}
-	return float64(d), duration
+	return value, u
 }

@@ -20,7 +20,7 @@ func ParseTOML(text string) (table map[string]any, lines lineIndex, line int, pr
 	if _, err := toml.Decode(text, &table); err != nil {
 		var syntax toml.ParseError
 		if errors.As(err, &syntax) {
-			return nil, lines, syntax.Position.Line, syntax.Message
+			return nil, lines, syntax.Position.Line, syntaxMessage(text, syntax)
 		}
 		return nil, lines, 1, err.Error()
 	}
@@ -248,10 +248,12 @@ func (d decoder) value(path string, raw any, f *Field, v reflect.Value) bool {
 	return false
 }
 
-// parse parses a value of the field, whose type has the codec c. A quantity has no spaces
-// here, unlike one in a table that a spreadsheet wrote.
+// parse parses a value of the field, whose type has the codec c.
 func (f *Field) parse(c Codec, raw any) (value any, err error) {
 	text, isText := raw.(string)
+	if i := slices.IndexFunc(f.Enum, func(name string) bool { return sameName(name, text) }); i >= 0 {
+		raw = f.Enum[i]
+	}
 	if isText && f.bytes {
 		value, err = parseBytes(text)
 	} else {
@@ -259,9 +261,6 @@ func (f *Field) parse(c Codec, raw any) (value any, err error) {
 	}
 	if f.stalls && errors.Is(err, errZeroRate) {
 		value, err = ZeroBitRate, nil
-	}
-	if err == nil && isText && isNumber(value) && strings.Contains(text, " ") {
-		return nil, advisef("has a space; allowed: %q", strings.ReplaceAll(text, " ", ""))
 	}
 	return value, err
 }
@@ -348,9 +347,4 @@ func (s *Scenario) Decode(r *Report, table map[string]any) {
 // SyntaxProblem returns the problem of a text that is not valid TOML.
 func SyntaxProblem(file string, line int, message string) Problem {
 	return Problem{File: file, Line: line, Message: fmt.Sprintf("syntax: %s", message)}
-}
-
-func isNumber(value any) bool {
-	v := reflect.ValueOf(value)
-	return v.CanInt() || v.CanUint()
 }

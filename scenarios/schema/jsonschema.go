@@ -2,7 +2,9 @@ package schema
 
 import (
 	"encoding/json"
+	"errors"
 	"reflect"
+	"slices"
 	"strings"
 )
 
@@ -88,7 +90,7 @@ func (f *Field) node() node {
 		n["type"] = []string{"string", "array"}
 	}
 	if len(f.Enum) > 0 {
-		n["enum"] = f.Enum
+		n["anyOf"] = []node{{"enum": f.Enum}, {"type": "string", "pattern": namePattern(f.Enum...)}} // editors complete from enum
 	}
 	if n["type"] == "integer" {
 		if f.min != nil {
@@ -116,7 +118,7 @@ func typeNode(t reflect.Type) node {
 	case IsFamily(t):
 		return familyNode(t, c)
 	case isValue:
-		return node{"type": jsonType(c)}
+		return valueNode(c)
 	case IsTable(t):
 		return tableNode(t)
 	case t.Kind() == reflect.Pointer:
@@ -132,19 +134,28 @@ func typeNode(t reflect.Type) node {
 // familyNode describes values such as { normal = { mean = "20ms" } }. The keys of a kind
 // are checked only if it is given as a table; it may also be a value or a list.
 func familyNode(t reflect.Type, c Codec) node {
-	kinds := node{}
+	kinds, spellings := node{}, node{}
 	for _, row := range Kinds[KindsOf(t)][1:] {
 		kind := tableNode(reflect.TypeOf(row.Zero))
 		delete(kind, "type")
 		kind["description"] = row.Doc
 		kinds[row.Name] = kind
+		spellings[namePattern(row.Name)] = kind
 	}
-	return node{"type": jsonType(c), "properties": kinds, "additionalProperties": false}
+	n := valueNode(c)
+	n["properties"], n["patternProperties"], n["additionalProperties"] = kinds, spellings, false
+	return n
 }
 
-func jsonType(c Codec) any {
-	if types := strings.Fields(c.json); len(types) > 1 {
-		return types
+// valueNode describes the values of a codec, including a zero without a unit.
+func valueNode(c Codec) node {
+	types := strings.Fields(c.json)
+	numeric := slices.Contains(types, "number") || slices.Contains(types, "integer")
+	if _, err := c.Parse(int64(0)); !numeric && (err == nil || errors.Is(err, errZeroRate)) {
+		return node{"type": append(types, "number"), "minimum": 0, "maximum": 0}
 	}
-	return c.json
+	if len(types) > 1 {
+		return node{"type": types}
+	}
+	return node{"type": c.json}
 }

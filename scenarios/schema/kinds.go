@@ -66,7 +66,7 @@ var kindNames = func() map[reflect.Type]string {
 // KindType returns the struct type of a kind by its name, or nil.
 func KindType(of reflect.Type, name string) reflect.Type {
 	for _, row := range Kinds[of] {
-		if row.Name == name {
+		if sameName(row.Name, name) {
 			return reflect.TypeOf(row.Zero)
 		}
 	}

@@ -85,7 +85,7 @@ func (s *schema) keysWithKind(own, other map[string]any) []string {
 	name, given := own[f.Key].(string)
 	theirs, too := other[f.Key].(string)
 	chosen := KindType(f.Type, name)
-	if !given || !too || name == theirs || chosen == nil { // the decoder reports a wrong kind
+	if !given || !too || sameName(name, theirs) || chosen == nil { // the decoder reports a wrong kind
 		return nil
 	}
 	return s.Keys(chosen)

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"meshsim/internal/units"
 	"meshsim/sim"
 )
 
@@ -32,8 +33,8 @@ var Codecs = codecTable(
 	codecOf("string array", `width and height such as ["2km", "500m"], or the side of a square`, parseArea, formatArea),
 	codecOf("string array", `a speed such as "5km/h", or a range such as ["0.5m/s", "1.5m/s"]`, parseSpeedRange, formatSpeedRange),
 	codecOf("string array", `a duration such as "30s", or a range such as ["0s", "2m"]`, parseDurationRange, formatDurationRange),
-	codecOf("string", `decibels such as "6dB"`, fromText(parseLevel[Decibels]("dB")), quoted(Decibels.String)),
-	codecOf("string", `a power such as "20dBm"`, fromText(parseLevel[Power]("dBm")), quoted(Power.String)),
+	codecOf("string", `decibels such as "6dB"`, fromText(parseLevel[Decibels](units.Gain)), quoted(Decibels.String)),
+	codecOf("string", `a power such as "20dBm"`, fromText(parseLevel[Power](units.Power)), quoted(Power.String)),
 	codecOf("array", `a range such as ["-20dB", "10dB"]`, parseDecibelRange, formatDecibelRange),
 	codecOf("string", `"15.6kHz", "31.25kHz", "62.5kHz", "125kHz", "250kHz" or "500kHz"`, fromText(parseHertz), quoted(Hertz.String)),
 	codecOf("integer string", `a positive integer, or "unlimited"`, parseLimit, formatLimit),
@@ -100,14 +101,18 @@ func codecOf[T any](json, want string, parse func(any) (T, error), format func(T
 	}
 }
 
-// fromText returns a parser for quantities that are strings with a unit.
+// fromText returns a parser for quantities that are strings with a unit, or a bare zero.
 func fromText[T any](parse func(string) (T, error)) func(any) (T, error) {
 	return func(raw any) (v T, err error) {
 		switch text := raw.(type) {
 		case string:
 			return parse(text)
 		case int64, float64:
-			return v, errors.New("has no unit")
+			v, err = fromNumber(parse)(raw)
+			if raw == int64(0) || raw == 0.0 || errors.As(err, new(units.AmbiguousError)) {
+				return v, err
+			}
+			return v, units.UnitError{}
 		}
 		return v, errors.New("is " + typeName(raw))
 	}

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"strings"
+
+	"meshsim/internal/units"
 )
 
 // Distance is a distance or a coordinate in micrometres. In TOML it is a string such as "120m"
-// or "-2.5km", with the units mm cm m km.
+// or "-2.5km".
 type Distance int64
 
 // Distances, as in 120 * Metre.
@@ -43,22 +44,13 @@ const (
 	minSpeed, maxSpeed = MetrePerSecond / 1000, 100_000 * MetrePerSecond
 )
 
-var (
-	distanceUnits = []unit{{"mm", int64(Metre) / 1000}, {"cm", int64(Metre) / 100}, {"m", int64(Metre)}, {"km", int64(Kilometre)}}
-	speedUnits    = []unit{{"m/s", int64(MetrePerSecond)}, {"km/h", int64(KilometrePerHour)}}
-)
-
 // ParseDistance parses a distance such as "2.5km", as in a scenario.
 func ParseDistance(text string) (Distance, error) {
-	size, negative := strings.CutPrefix(text, "-")
-	v, err := parseWithUnit(size, distanceUnits)
-	if errors.Is(err, errTooFine) {
+	v, err := units.Distance.Parse(text)
+	if errors.Is(err, units.ErrTooFine) {
 		err = errors.New("is finer than 0.001mm")
 	}
-	if negative {
-		v = -v
-	}
-	return Distance(v), err
+	return Distance(v), withAdvice(err, units.Distance)
 }
 
 // FormatDistance formats a distance exactly: in kilometres if it is a multiple of 100 m and at
@@ -74,7 +66,7 @@ func FormatDistance(d Distance) string {
 }
 
 func parseSpeed(text string) (Speed, error) {
-	v, err := parseWithUnit(text, speedUnits)
+	v, err := parseWithUnit(text, units.Speed)
 	return Speed(v), err
 }
 

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/units"
 )
 
 func parseNodeList(raw any) (NodeList, error) {
@@ -34,11 +36,9 @@ func formatNodeList(l NodeList) string { return formatNodeEntries(l) }
 
 func parseStartTime(raw any) (StartTime, error) {
 	switch v := raw.(type) {
-	case string:
-		d, err := parseStart(v)
+	case string, int64, float64:
+		d, err := fromText(parseStart)(v)
 		return StartAt(d), err
-	case int64, float64:
-		return StartTime{}, errors.New("has no unit")
 	case map[string]any:
 		return parseUniformStart(v)
 	}
@@ -55,25 +55,23 @@ func parseStart(text string) (Duration, error) {
 
 // parseUniformStart reads { uniform = [min, max] }.
 func parseUniformStart(kinds map[string]any) (StartTime, error) {
+	var bounds any
 	for _, kind := range SortedKeys(kinds) {
-		if kind != "uniform" {
+		if bounds != nil || !sameName(kind, "uniform") {
 			return StartTime{}, advisef("has the unknown kind %q; allowed: uniform%s", Shorten(kind), Suggest(kind, []string{"uniform"}))
 		}
+		bounds = kinds[kind]
 	}
-	list, ok := kinds["uniform"].([]any)
+	list, ok := bounds.([]any)
 	if !ok {
-		return StartTime{}, errors.New("uniform is " + typeName(kinds["uniform"]))
+		return StartTime{}, errors.New("uniform is " + typeName(bounds))
 	}
 	if len(list) != 2 {
 		return StartTime{}, fmt.Errorf("uniform has %d entries", len(list))
 	}
 	var ends [2]Duration
 	for i, raw := range list {
-		text, ok := raw.(string)
-		if !ok {
-			return StartTime{}, fmt.Errorf("uniform[%d] is %s", i, typeName(raw))
-		}
-		d, err := parseStart(text)
+		d, err := fromText(parseStart)(raw)
 		if err != nil {
 			return StartTime{}, fmt.Errorf("uniform[%d] %w", i, err)
 		}
@@ -93,7 +91,7 @@ func formatStartTime(s StartTime) string {
 }
 
 func parseOffset(text string) (Offset, error) {
-	size, negative := strings.CutPrefix(text, "-")
+	size, negative := units.CutSign(text)
 	d, err := parseDuration(size)
 	if negative && err == nil {
 		d = -d
@@ -126,7 +124,7 @@ func parsePPM(raw any) (PPM, error) {
 	size, negative := strings.CutPrefix(text, "-")
 	v, err := Exact(size, PerPPM, 1)
 	switch {
-	case errors.Is(err, errTooFine):
+	case errors.Is(err, units.ErrTooFine):
 		return 0, errors.New("is finer than 0.001")
 	case err != nil:
 		return 0, errors.New("is out of range")

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/units"
 	"meshsim/netmodel/radio"
 )
 
@@ -44,28 +45,18 @@ const (
 	maxDecibels = 100 * DB // of an SNR
 )
 
-// parseLevel parses a signed number with the given unit.
-func parseLevel[T ~int64](name string) func(string) (T, error) {
+// parseLevel returns a parser for gains or powers.
+func parseLevel[T ~int64](d *units.Dimension) func(string) (T, error) {
 	return func(text string) (T, error) {
-		size, sign := strings.TrimPrefix(text, "+"), T(1)
-		for _, minus := range []string{"-", "−"} { // data sheets have the second
-			if rest, ok := strings.CutPrefix(text, minus); ok {
-				size, sign = rest, -1
-			}
+		level, err := d.Rat(text)
+		if other, ok := errors.AsType[units.UnitError](err); ok && other.Name != "" {
+			return 0, fmt.Errorf("has the unit %q instead of %s", Shorten(other.Name), d.Symbols)
 		}
-		number, rest := SplitNumber(size)
-		switch rest = strings.TrimLeft(rest, " "); {
-		case number == "":
-			return 0, errors.New("does not begin with a number")
-		case strings.HasPrefix(rest, ","):
-			return 0, errors.New("has a decimal comma")
-		case rest == "":
-			return 0, errors.New("has no unit")
-		case rest != name:
-			return 0, fmt.Errorf("has the unit %q instead of %s", Shorten(rest), name)
+		if err != nil {
+			return 0, err
 		}
-		v, _, err := parseScaled(number, int64(radio.DB))
-		return sign * T(v), err
+		v, _, err := parseScaled(level.RatString(), 1)
+		return T(v), err
 	}
 }
 
@@ -76,7 +67,7 @@ func (p Power) String() string    { return formatLevel(int64(p)) + "dBm" }
 func (h Hertz) String() string    { return decimal(int64(h), int64(KHz)) + "kHz" }
 
 func parseHertz(text string) (Hertz, error) {
-	v, err := parseWithUnit(text, []unit{{"Hz", 1}, {"kHz", int64(KHz)}})
+	v, err := parseWithUnit(text, units.Hertz)
 	if v == 15_600 { // as data sheets and Meshtastic write it
 		v = 15_625
 	}
@@ -91,7 +82,7 @@ func (h Hertz) check() error {
 }
 
 func parseLimit(raw any) (Limit, error) {
-	if raw == unlimited {
+	if text, _ := raw.(string); sameName(text, unlimited) {
 		return 0, nil
 	}
 	n, err := native[int64](raw)
@@ -123,7 +114,7 @@ func (w Window) check() error { return checkRange(w.Min, w.Max, 1, maxWindow, fo
 func formatWindow(w Window) string { return fmt.Sprintf("[%d, %d]", w.Min, w.Max) }
 
 func parseDecibelRange(raw any) (DecibelRange, error) {
-	low, high, err := parsePair(raw, parseLevel[Decibels]("dB"))
+	low, high, err := parsePair(raw, parseLevel[Decibels](units.Gain))
 	r := DecibelRange{low, high}
 	return r, cmp.Or(err, r.check())
 }

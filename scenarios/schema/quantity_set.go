@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/units"
 )
 
 func parseQueueSize(raw any) (QueueSize, error) {
@@ -16,8 +18,11 @@ func parseQueueSize(raw any) (QueueSize, error) {
 		}
 		return QueueSize{QueueCopies, v}, nil
 	case string:
-		if v == unlimited {
+		if sameName(v, unlimited) {
 			return QueueSize{}, nil
+		}
+		if packets, err := units.Packets.Parse(v); err == nil {
+			return parseQueueSize(packets)
 		}
 		n, err := parseBytes(v)
 		switch {

@@ -22,7 +22,7 @@ func TestDuration(t *testing.T) {
 		require.NoError(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
-	for _, text := range []string{"", "s", "1", "1s x", "1. s 2", "1.2.3s", ".s", "1e3s", "+1s", "0.0000000001s", "2562048h", "2562047h2562047h", "1s1", "1/2s"} {
+	for _, text := range []string{"", "s", "1", "1s x", "1. s 2", "1.2.3s", ".s", "0.0000000001s", "2562048h", "2562047h2562047h", "1s1", "1/2s"} {
 		_, err := parseDuration(text)
 		assert.Error(t, err, text)
 	}
@@ -47,7 +47,7 @@ func TestBitRateAndFrequency(t *testing.T) {
 		require.NoError(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
-	for _, text := range []string{"0.5bit/s", "2000000Gbit/s", "10MBit/s", "10", "Mbit/s", "-1bit/s"} {
+	for _, text := range []string{"0.5bit/s", "2000000Gbit/s", "10MBPS", "10", "Mbit/s", "-1bit/s"} {
 		_, err := parseBitRate(text)
 		assert.Error(t, err, text)
 	}
@@ -129,7 +129,7 @@ func TestOffset(t *testing.T) {
 		require.NoError(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
-	for _, text := range []string{"", "-", "--1s", "+1s", "- 1s", "-1", "1s-2s"} {
+	for _, text := range []string{"", "-", "--1s", "-1", "1s-2s"} {
 		_, err := parseOffset(text)
 		assert.Error(t, err, text)
 	}

@@ -3,53 +3,31 @@ package schema
 import (
 	"cmp"
 	"errors"
-	"fmt"
-	"math"
 	"math/big"
-	"math/bits"
-	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"meshsim/internal/output/human"
+	"meshsim/internal/units"
 	"meshsim/sim"
 )
 
-// unit is a suffix of a quantity and its factor.
+// unit is a suffix for formatting a quantity, and its factor.
 type unit struct {
 	Name string
 	Size int64
 }
 
 var (
-	durationUnits = []unit{
-		{"ns", 1}, {"us", 1e3}, {"µs", 1e3}, {"μs", 1e3}, {"ms", 1e6},
-		{"s", int64(time.Second)}, {"m", int64(time.Minute)}, {"h", int64(time.Hour)}, {"d", 24 * int64(time.Hour)},
-	}
-	ratioUnits = []unit{{"%", int64(sim.One) / 100}}
-	RateUnits  = []unit{
+	RateUnits = []unit{
 		{"bit/s", 1}, {"kbit/s", int64(KbitPerSecond)}, {"Mbit/s", int64(MbitPerSecond)}, {"Gbit/s", int64(GbitPerSecond)},
 	}
-	rateSynonyms = []unit{
-		{"bps", 1}, {"kbps", int64(KbitPerSecond)}, {"Mbps", int64(MbitPerSecond)}, {"Gbps", int64(GbitPerSecond)},
-	}
 	byteUnits = []unit{
-		{"B", 1}, {"kB", 1e3}, {"KB", 1e3}, {"MB", 1e6}, {"GB", 1e9}, {"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30},
+		{"B", 1}, {"kB", 1e3}, {"MB", 1e6}, {"GB", 1e9}, {"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30},
 	}
-	perUnits = []unit{{"/s", 1}, {"/m", 60}, {"/min", 60}, {"/h", 3600}, {"/d", secondsPerDay}} // divide, unlike the others
+	perUnits = []unit{{"/s", 1}, {"/m", 60}, {"/h", 3600}, {"/d", secondsPerDay}} // divide, unlike the others
 )
-
-func unitNames(units []unit) []string {
-	names := make([]string, 0, len(units))
-	for _, u := range units {
-		if u.Name != "μs" { // µ has two code points; listing one is enough
-			names = append(names, u.Name)
-		}
-	}
-	return names
-}
 
 // SplitNumber splits s after the decimal number at its beginning.
 func SplitNumber(s string) (number, rest string) {
@@ -61,78 +39,26 @@ func SplitNumber(s string) (number, rest string) {
 }
 
 // Exact returns number · num / den if it is a whole number that fits an int64.
-func Exact(number string, num, den int64) (int64, error) {
-	if n, ok := exactInWords(number, num, den); ok {
-		return n, nil
+func Exact(number string, num, den int64) (int64, error) { return units.Exact(number, num, den) }
+
+// parseWithUnit parses a quantity that can't be negative.
+func parseWithUnit(s string, d *units.Dimension) (int64, error) {
+	if _, negative := units.CutSign(s); negative {
+		return 0, units.ErrNegative
 	}
-	return exactInFractions(number, num, den)
+	v, err := d.Parse(s)
+	return v, withAdvice(err, d)
 }
 
-// exactInWords is Exact for a valid decimal number for which machine words suffice, as they do
-// for nearly all. A table may have a million of them.
-func exactInWords(number string, num, den int64) (n int64, ok bool) {
-	whole, fraction, _ := strings.Cut(number, ".")
-	if len(number) > 19 || len(fraction) > 9 || num <= 0 || den <= 0 || den > math.MaxInt32 { // den must not overflow below
-		return 0, false
+// withAdvice adds the usual units to an error about a unit. The readings of an ambiguous value are advice already.
+func withAdvice(err error, d *units.Dimension) error {
+	if unknown, ok := errors.AsType[units.UnitError](err); ok {
+		return advisef("%w; units: %s%s", err, d.Symbols, Suggest(unknown.Name, strings.Fields(d.Symbols)))
 	}
-	digits, err := strconv.ParseUint(whole+fraction, 10, 64)
-	high, product := bits.Mul64(digits, uint64(num))
-	for range len(fraction) {
-		den *= 10
+	if _, ok := errors.AsType[units.AmbiguousError](err); ok {
+		return advice{err}
 	}
-	if err != nil || high != 0 || product > math.MaxInt64 || int64(product)%den != 0 {
-		return 0, false
-	}
-	return int64(product) / den, true
-}
-
-// exactInFractions is Exact for any text.
-func exactInFractions(number string, num, den int64) (int64, error) {
-	const longest = 40 // digits, enough for every int64 in any unit
-	r, ok := new(big.Rat).SetString(number)
-	if len(number) > longest || !ok {
-		return 0, fmt.Errorf("%q is not a number", Shorten(number))
-	}
-	r.Mul(r, big.NewRat(num, den))
-	switch {
-	case !r.IsInt():
-		return 0, errTooFine
-	case !r.Num().IsInt64():
-		return 0, errors.New("is too large")
-	}
-	return r.Num().Int64(), nil
-}
-
-var errTooFine = errors.New("has too many decimal places")
-
-// parseWithUnit parses a number with one of the given units.
-func parseWithUnit(s string, units []unit) (int64, error) {
-	if strings.HasPrefix(s, "-") {
-		return 0, errors.New("must not be negative")
-	}
-	number, name := SplitNumber(s)
-	if number == "" {
-		return 0, errors.New("does not begin with a number")
-	}
-	u, err := findUnit(strings.TrimLeft(name, " "), units)
-	if err != nil {
-		return 0, err
-	}
-	return Exact(number, u.Size, 1)
-}
-
-func findUnit(name string, units []unit) (unit, error) {
-	for _, u := range units {
-		if u.Name == name {
-			return u, nil
-		}
-	}
-	names := unitNames(units)
-	what := fmt.Sprintf("has the unknown unit %q", Shorten(name))
-	if name == "" {
-		what = "has no unit"
-	}
-	return unit{}, advisef("%s; units: %s%s", what, strings.Join(names, " "), Suggest(name, names))
+	return err
 }
 
 // ParseDuration parses a duration such as "1.5s" or "2m30s", as in a scenario. The error
@@ -145,49 +71,12 @@ func ParseDuration(s string) (Duration, error) {
 	return d, nil
 }
 
-// manyDays matches the only printed duration that has commas.
-var manyDays = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+ d`)
-
-// parseDuration also accepts the spelling of reports, such as "4 h 44 min" with non-breaking spaces.
 func parseDuration(s string) (Duration, error) {
-	s = strings.ReplaceAll(s, "\u00a0", " ")
-	if strings.Contains(s, ",") {
-		s = manyDays.ReplaceAllStringFunc(s, func(days string) string { return strings.ReplaceAll(days, ",", "") })
+	v, err := parseWithUnit(s, units.Time)
+	if errors.Is(err, units.ErrTooFine) {
+		err = errors.New("is finer than 1ns")
 	}
-	if strings.HasPrefix(s, "-") {
-		return 0, errors.New("must not be negative")
-	}
-	var sum Duration
-	for rest := s; rest != "" || s == ""; {
-		number, tail := SplitNumber(rest)
-		if number == "" {
-			return 0, errors.New("does not begin with a number")
-		}
-		end := strings.IndexAny(tail, "0123456789.")
-		if end < 0 {
-			end = len(tail)
-		}
-		name := strings.Trim(tail[:end], " ")
-		if name == "min" {
-			name = "m"
-		}
-		u, err := findUnit(name, durationUnits)
-		if err != nil {
-			return 0, err
-		}
-		v, err := Exact(number, u.Size, 1)
-		if errors.Is(err, errTooFine) {
-			err = errors.New("is finer than 1ns")
-		}
-		if err != nil {
-			return 0, err
-		}
-		if sum += Duration(v); sum < 0 {
-			return 0, errors.New("is too large")
-		}
-		rest = tail[end:]
-	}
-	return sum, nil
+	return Duration(v), err
 }
 
 // FormatDuration formats a duration in hours if they are whole; otherwise as a decimal
@@ -220,9 +109,9 @@ func decimal(v, size int64) string {
 }
 
 func parseRatio(s string) (Ratio, error) {
-	v, err := parseWithUnit(s, ratioUnits)
+	v, err := parseWithUnit(s, units.Ratio)
 	switch {
-	case errors.Is(err, errTooFine):
+	case errors.Is(err, units.ErrTooFine):
 		return 0, errors.New("is finer than 0.0000001%")
 	case err != nil:
 		return 0, err
@@ -243,7 +132,7 @@ func parseThroughput(s string) (Throughput, error) {
 	switch {
 	case errors.Is(err, errZeroRate):
 		return 0, nil
-	case s == unlimited:
+	case sameName(s, unlimited):
 		return 0, advisef(`can't be temporarily unlimited; allowed: a bandwidth such as "10Mbit/s"`)
 	}
 	return Throughput(rate), err
@@ -252,15 +141,12 @@ func parseThroughput(s string) (Throughput, error) {
 func formatThroughput(t Throughput) string { return formatBitRate(cmp.Or(BitRate(t), ZeroBitRate)) }
 
 func parseBitRate(s string) (BitRate, error) {
-	if s == unlimited {
+	if sameName(s, unlimited) {
 		return 0, nil
 	}
-	v, err := parseWithUnit(s, slices.Concat(RateUnits, rateSynonyms))
-	bits, inBytes := bitsOfBytes(s)
+	v, err := parseWithUnit(s, units.BitRate)
 	switch {
-	case inBytes:
-		return 0, advisef("is in bytes; in bits it is %q", formatBitRate(bits))
-	case errors.Is(err, errTooFine):
+	case errors.Is(err, units.ErrTooFine):
 		return 0, errors.New("is not a whole number of bit/s")
 	case err != nil:
 		return 0, err
@@ -270,19 +156,6 @@ func parseBitRate(s string) (BitRate, error) {
 		return 0, errors.New("must be at most " + formatBitRate(MaxBitRate))
 	}
 	return BitRate(v), nil
-}
-
-// bitsOfBytes converts a rate in bytes, such as "10MB/s" or "10MBps". They are not accepted
-// because they are easily mistaken for bits.
-func bitsOfBytes(s string) (BitRate, bool) {
-	for _, per := range []string{"/s", "ps"} {
-		if size, ok := strings.CutSuffix(s, per); ok {
-			if n, err := parseWithUnit(size, byteUnits); err == nil && n > 0 && n <= int64(MaxBitRate)/8 {
-				return BitRate(8 * n), true
-			}
-		}
-	}
-	return 0, false
 }
 
 func formatBitRate(r BitRate) string {
@@ -297,17 +170,17 @@ func formatBitRate(r BitRate) string {
 
 // parseBytes parses a number of bytes such as "1.5kB".
 func parseBytes(s string) (int64, error) {
-	n, err := parseWithUnit(s, byteUnits)
-	if errors.Is(err, errTooFine) {
+	n, err := parseWithUnit(s, units.Bytes)
+	if errors.Is(err, units.ErrTooFine) {
 		err = errors.New("is not a whole number of bytes")
 	}
 	return n, err
 }
 
 // formatWithUnit formats v in the largest unit that divides it; the first unit has size 1.
-func formatWithUnit(v int64, units []unit) string {
-	best := units[0]
-	for _, u := range units {
+func formatWithUnit(v int64, choices []unit) string {
+	best := choices[0]
+	for _, u := range choices {
 		if u.Size > best.Size && v%u.Size == 0 {
 			best = u
 		}
@@ -316,26 +189,22 @@ func formatWithUnit(v int64, units []unit) string {
 }
 
 func parseFrequency(s string) (Frequency, error) {
-	if strings.HasPrefix(s, "-") {
-		return 0, errors.New("must not be negative")
-	}
-	number, name := SplitNumber(s)
-	if number == "" {
-		return 0, errors.New("does not begin with a number")
-	}
-	u, err := findUnit(strings.TrimLeft(name, " "), perUnits)
+	daily, err := units.Frequency.Rat(s)
 	if err != nil {
-		return 0, err
+		return 0, withAdvice(err, units.Frequency)
 	}
-	v, err := Exact(number, int64(PerSecond), u.Size)
+	if daily.Sign() < 0 {
+		return 0, units.ErrNegative
+	}
+	v, err := units.Whole(new(big.Rat).Mul(daily, big.NewRat(int64(PerSecond), secondsPerDay)))
 	f := Frequency(v)
-	if errors.Is(err, errTooFine) {
-		v, err = Exact(number, int64(-perDay)*secondsPerDay/u.Size, 1)
+	if errors.Is(err, units.ErrTooFine) {
+		v, err = units.Whole(daily.Mul(daily, big.NewRat(int64(-perDay), 1)))
 		f = Frequency(-v)
 	}
 	low, high := f.bounds()
 	switch {
-	case errors.Is(err, errTooFine):
+	case errors.Is(err, units.ErrTooFine):
 		return 0, advisef("has too many decimal places; use interval to give the exact value")
 	case err != nil:
 		return 0, err

@@ -37,8 +37,8 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"required key of an entry", scenariotest.Ring + "[[fault]]\nkind = \"link_down\"\nlinks = [\"n0-n1\"]\n", `x.toml:6: fault[0].at: is missing; allowed: a duration such as "20ms"`},
 	{"no unit", strings.Replace(scenariotest.Ring, `"10s"`, `10`, 1), `x.toml:2: duration = 10: has no unit; allowed: a duration such as "20ms"`},
 	{"no unit in a string", strings.Replace(scenariotest.Ring, `"10s"`, `"10"`, 1), `x.toml:2: duration = "10": has no unit; units: ns us µs ms s m h d`},
-	{"unknown unit", strings.Replace(scenariotest.Ring, `"10s"`, `"10sec"`, 1), `x.toml:2: duration = "10sec": has the unknown unit "sec"; units: ns us µs ms s m h d`},
-	{"unit of another quantity", scenariotest.Ring + "[link]\nbandwidth = \"10Mbits/s\"\n", `x.toml:7: link.bandwidth = "10Mbits/s": has the unknown unit "Mbits/s"; units: bit/s kbit/s Mbit/s Gbit/s bps kbps Mbps Gbps (did you mean "Mbit/s"?)`},
+	{"unknown unit", strings.Replace(scenariotest.Ring, `"10s"`, `"10moons"`, 1), `x.toml:2: duration = "10moons": has the unknown unit "moons"; units: ns us µs ms s m h d`},
+	{"unit of another quantity", scenariotest.Ring + "[link]\nbandwidth = \"10Mbitt/s\"\n", `x.toml:7: link.bandwidth = "10Mbitt/s": has the unknown unit "Mbitt/s"; units: bit/s kbit/s Mbit/s Gbit/s bps kbps Mbps Gbps (did you mean "Mbit/s"?)`},
 	{"negative duration", strings.Replace(scenariotest.Ring, `"10s"`, `"-10s"`, 1), `x.toml:2: duration = "-10s": must not be negative; allowed: a duration such as "20ms"`},
 	{"zero duration", strings.Replace(scenariotest.Ring, `"10s"`, `"0s"`, 1), `x.toml:2: duration = "0s": is out of range; allowed: 1ns … 8760h`},
 	{"huge duration", strings.Replace(scenariotest.Ring, `"10s"`, `"99999999999h"`, 1), `x.toml:2: duration = "99999999999h": is too large; allowed: a duration such as "20ms"`},
@@ -50,7 +50,7 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"float for an integer", strings.Replace(scenariotest.Ring, `5`, `5.0`, 1), `x.toml:5: topology.nodes = 5.0: is a float; allowed: an integer`},
 	{"not a number", strings.Replace(scenariotest.Ring, `5`, `nan`, 1), `x.toml:5: topology.nodes = nan: is a float; allowed: an integer`},
 	{"infinity", scenariotest.Ring + "[link]\nloss = inf\n", `x.toml:7: link.loss = inf: has no unit; allowed: a percentage such as "1.5%"`},
-	{"ratio without percent", scenariotest.Ring + "[link]\nloss = 0.01\n", `x.toml:7: link.loss = 0.01: has no unit; allowed: a percentage such as "1.5%"`},
+	{"ratio without percent", scenariotest.Ring + "[link]\nloss = 0.01\n", `x.toml:7: link.loss = 0.01: is ambiguous; write "0.01%" or "1%"`},
 	{"ratio above one", scenariotest.Ring + "[link]\nloss = \"100.1%\"\n", `x.toml:7: link.loss = "100.1%": is above 100%; allowed: a percentage such as "1.5%"`},
 	{"ratio too fine", scenariotest.Ring + "[link]\nloss = \"0.00000001%\"\n", `x.toml:7: link.loss = "0.00000001%": is finer than 0.0000001%; allowed: a percentage such as "1.5%"`},
 	{"bandwidth of zero", scenariotest.Ring + "[link]\nbandwidth = \"0bit/s\"\n", `x.toml:7: link.bandwidth = "0bit/s": must be at least 1bit/s; omit it for "unlimited", and use a fault for a dead link`},
@@ -115,7 +115,7 @@ x.toml:11: fault[0].drift_ppm = -100000.001: is out of range; allowed: -100000 �
 	{"drift that is no number", scenariotest.Ring + "[node_defaults]\nclock_drift_ppm = nan\n", `x.toml:7: node_defaults.clock_drift_ppm = nan: is not a finite number; allowed: a number such as 12.5`},
 	{"start turned round", scenariotest.Ring + "[node_defaults]\nstart = { uniform = [\"2s\", \"1s\"] }\n", `x.toml:7: node_defaults.start = {…}: uniform has a minimum above its maximum; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"start of three", scenariotest.Ring + "[node_defaults]\nstart = { uniform = [\"2s\", \"1s\", \"3s\"] }\n", `x.toml:7: node_defaults.start = {…}: uniform has 3 entries; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
-	{"start without unit", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { uniform = [0, \"1s\"] }\n", `x.toml:8: node[0].start = {…}: uniform[0] is an integer; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
+	{"start without unit", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { uniform = [1, \"1s\"] }\n", `x.toml:8: node[0].start = {…}: uniform[0] has no unit; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"start of another kind", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { unifrom = [\"0s\", \"1s\"] }\n", `x.toml:8: node[0].start = {…}: has the unknown kind "unifrom"; allowed: uniform (did you mean "uniform"?)`},
 	{"start as in a latency", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { uniform = { min = \"0s\", max = \"1s\" } }\n", `x.toml:8: node[0].start = {…}: uniform is a table; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"start after a year", scenariotest.Ring + "[node_defaults]\nstart = \"8761h\"\n", `x.toml:7: node_defaults.start = "8761h": must be at most 8760h; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
@@ -129,7 +129,7 @@ x.toml:13: expect[0].after = "f": never ends; give the fault an until`},
 	{"unknown name in an expression", scenariotest.Ring + "[[expect]]\nname = \"x\"\nat_end = \"trafic.sent > 0\"\n", `x.toml:8: expect[0].at_end = "trafic.sent > 0": column 1: unknown name trafic (did you mean traffic?)`},
 	{"missing file", strings.Replace(strings.Replace(scenariotest.Ring, `"ring"`, `"file"`, 1), "nodes = 5", "path = \"no.csv\"", 1), `x.toml:5: topology.path = "no.csv": there is no such file`},
 	{"syntax", "version = = 1\n", `x.toml:1: syntax: expected value but found '=' instead`},
-	{"line end in a message", "x = 0b\n", `x.toml:1: syntax: not a binary number: '0b\n'`},
+	{"line end in a message", "x = 0o\n", `x.toml:1: syntax: not an octal number: '0o\n'`},
 	{"key twice", scenariotest.Ring + "nodes = 6\n", `x.toml:6: syntax: Key 'topology.nodes' has already been defined.`},
 	{"nesting", "x = " + strings.Repeat("[", 100_000), `x.toml:1: syntax: value is nested deeper than 32 levels`},
 	{"binary", "version = 1\x00", `x.toml: is a binary file, not text`},
@@ -137,7 +137,7 @@ x.toml:13: expect[0].after = "f": never ends; give the fault an until`},
 	{"all at once, by line", "duration = 3\nversion = 1\n[topology]\nkind = \"ring\"\nnode = 5\n[link]\nloss = 1\n", `x.toml:1: duration = 3: has no unit; allowed: a duration such as "20ms"
 x.toml:3: topology.nodes: is missing; allowed: an integer
 x.toml:5: topology.node = 5: is not a key; allowed: kind nodes (did you mean "nodes"?)
-x.toml:7: link.loss = 1: has no unit; allowed: a percentage such as "1.5%"`},
+x.toml:7: link.loss = 1: is ambiguous; write "1%" or "100%"`},
 }
 
 func TestBadInput(t *testing.T) {

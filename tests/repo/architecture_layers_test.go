@@ -13,7 +13,7 @@ var layers = []struct {
 	name    string
 	folders []string
 }{
-	{"base", []string{"clock", "sim", "internal/output"}},
+	{"base", []string{"clock", "sim", "internal/output", "internal/units"}},
 	{"simulation", []string{"netmodel", "mesh", "trust", "rtt", "trace", "scenarios/world", "scenarios/expect", "internal/core"}},
 	{"one run", []string{"scenarios", "netmodel/graph", "trace/analysis", "trace/export", "trace/report", "internal/validate", "internal/results"}},
 	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "scenarios/internal/liveness", "scenarios/internal/control", "host", "internal/fuzz", "internal/hosting"}},

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/scale"
@@ -69,7 +70,7 @@ func quantities(values []string) (numbers []float64) {
 	for _, kind := range []any{schema.Duration(0), schema.Distance(0), schema.BitRate(0), schema.Frequency(0), schema.QueueSize{}} {
 		numbers = nil
 		for _, text := range values {
-			if v, err := schema.Codecs[reflect.TypeOf(kind)].Parse(text); err == nil && text != "unlimited" {
+			if v, err := schema.Codecs[reflect.TypeOf(kind)].Parse(text); err == nil && !strings.EqualFold(text, "unlimited") {
 				numbers = append(numbers, magnitude(v))
 			}
 		}

@@ -151,7 +151,7 @@ func TestBadOverrides(t *testing.T) {
 		"=3":                     `--set: is not a key; allowed: a path such as link.latency or fault[0].at`,
 		"a b=3":                  `--set: a b: is not a key; allowed: a path such as link.latency or fault[0].at`,
 		"fault[x].at=3":          `--set: fault[x].at: is not a key; allowed: a path such as link.latency or fault[0].at`,
-		"link.latency=1\nx = 2":  `--set: link.latency = "1\nx = 2": has the unknown unit "\nx ="; units: ns us µs ms s m h d`,
+		"link.latency=1\nx = 2":  `--set: link.latency = "1\nx = 2": has the unknown unit "x ="; units: ns us µs ms s m h d`,
 		"duration.x=1s":          `--set: duration.x: x is inside a string, not a table`,
 		"fault[0].links[4]=n1n2": `--set: fault[0].links[4]: there is no entry 4; the list has 1, indexed from 0`,
 	} {

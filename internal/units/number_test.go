@@ -1,4 +1,4 @@
-package schema
+package units
 
 import (
 	"testing"
