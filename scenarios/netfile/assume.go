@@ -209,7 +209,15 @@ type readings struct {
 	loss, rate  bareNumbers
 	largestLoss int64
 	slowest     int64
+
+	qualities      int         // delivery ratios
+	highQuality    bareNumbers // those above 1
+	largestQuality int64
 }
+
+func (r *readings) lossInPercent() bool    { return r.largestLoss >= int64(sim.One) }
+func (r *readings) qualityInPercent() bool { return r.highQuality.count > 0 }
+func (r *readings) rateInBits() bool       { return r.slowest > slow }
 
 // bareNumbers are the first of a sort and their number.
 type bareNumbers struct {
@@ -243,10 +251,15 @@ const (
 // rates so high that they can only be bit/s.
 func (b *builder) settle() {
 	r := &b.readings
-	percent, bits := r.loss.count > 0 && r.largestLoss >= int64(sim.One), r.rate.count > 0 && r.slowest > slow
-	if percent || bits {
+	percent, bits := r.lossInPercent(), r.rateInBits()
+	if percent || bits || r.qualityInPercent() {
 		b.rescale(percent, bits)
 	}
+	// Duplicate packets can lift a few fractions just above 1.
+	if r.qualityInPercent() && r.largestQuality < 2*int64(sim.One) && 2*r.highQuality.count < r.qualities {
+		b.doubt(r.highQuality.first.Line, "has a delivery ratio just above 1; choose with --assume pdr=fraction or --assume pdr=percent")
+	}
+	b.assumed(r.highQuality, "has no unit and is above 1; assuming that all delivery ratios are percentages")
 	if percent {
 		b.assumed(r.loss, barePercent)
 	} else {
@@ -260,7 +273,7 @@ func (b *builder) settle() {
 	}
 }
 
-// rescale turns bare losses into percentages, and bare rates into bit/s.
+// rescale turns bare losses and delivery ratios into percentages, and bare rates into bit/s.
 func (b *builder) rescale(percent, bits bool) {
 	for e := range b.edges.all() {
 		for _, v := range [2]*values{&e.there, e.back} {
@@ -269,6 +282,9 @@ func (b *builder) rescale(percent, bits bool) {
 			}
 			if percent && v.bare&HasLoss != 0 {
 				v.loss = (v.loss + 50) / 100
+			}
+			if b.readings.qualityInPercent() && v.bare&bareQuality != 0 {
+				v.loss = int64(sim.One) - (int64(sim.One)-v.loss)/100
 			}
 			if bits && v.bare&HasBandwidth != 0 {
 				v.bandwidth = (v.bandwidth + mega/2) / mega

@@ -118,6 +118,22 @@ func (c Column) unknownUnit(header string) string {
 // cell returns the cell of one of the Columns, or "".
 func (t *Table) cell(row Row, column int) string { return cellAt(row, t.Places[column]) }
 
+// claim adds a column for a place, which is then no longer unknown, and returns its index.
+func (t *Table) claim(place int) int {
+	t.Columns, t.Places = append(slices.Clip(t.Columns), Column{}), append(t.Places, place)
+	return len(t.Columns) - 1
+}
+
+// firstCell returns the first value at a place, or "".
+func (t *Table) firstCell(place int) string {
+	for row := range t.Rows() {
+		if cell := cellAt(row, place); !IsNothing(cell) {
+			return cell
+		}
+	}
+	return ""
+}
+
 func cellAt(row Row, place int) string {
 	if place < 0 || place >= len(row.Cells) {
 		return ""

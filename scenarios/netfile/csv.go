@@ -2,6 +2,7 @@ package netfile
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -27,6 +28,10 @@ func parseCSV(b *builder, text string) {
 // parseLinks reads a table that has one link in each row.
 func parseLinks(b *builder, text string) {
 	t := linkTable(text, &b.rules)
+	if header := t.joinedCoordinates(); header != "" && !b.rules.Lenient {
+		b.problem(1, header, nil, "holds two coordinates in one cell; split it into the columns lat and lon, or x and y")
+		return
+	}
 	if !b.plausibleLinks(t) {
 		return
 	}
@@ -39,11 +44,65 @@ func parseLinks(b *builder, text string) {
 		b.problem(t.Problem.Line, t.Problem.Key, nil, "%s", t.Problem.Message)
 		return
 	}
+	b.tabular = true
+	for end, meaning := range b.endNames {
+		b.rules.summary.column(t.title(end), meaning)
+	}
+	b.linkRows(t)
+}
+
+var coordinatePair = regexp.MustCompile(`^(POINT ?)?[(\[]?-?\d+\.\d+[,; ]+-?\d+\.\d+[)\]]?$`)
+
+// joinedCoordinates returns the header above cells such as "47.1, 8.1" in a table that names no ends of links, or "".
+func (t *Table) joinedCoordinates() string {
+	if t.Header != nil && t.Problem == nil {
+		return ""
+	}
+	var header Row
+	for row := range t.all() {
+		place := slices.IndexFunc(row.Cells, coordinatePair.MatchString)
+		if place >= 0 || header.Cells != nil {
+			return cellAt(header, place)
+		}
+		header.Cells = slices.Clone(row.Cells)
+	}
+	return ""
+}
+
+// wholeNumber returns 3 for 3 or 3.0, which pandas writes in a column that has an empty cell.
+func wholeNumber(text string) (whole string, ok bool) {
+	whole, fraction, _ := strings.Cut(text, ".")
+	return whole, whole != "" && strings.Trim(whole, "0123456789") == "" && strings.Trim(fraction, "0") == ""
+}
+
+// mixesWholeNumbers reports whether all ends are whole numbers, of which only some have a decimal point.
+func (t *Table) mixesWholeNumbers() bool {
+	if !strings.Contains(t.text, ".0") {
+		return false
+	}
+	var plain, pointed bool
+	for row := range t.Rows() {
+		for end := range 2 {
+			cell := t.cell(row, end)
+			if whole, ok := wholeNumber(cell); ok {
+				plain, pointed = plain || whole == cell, pointed || whole != cell
+			} else if cell != "" && !t.Repeats(row) {
+				return false
+			}
+		}
+	}
+	return plain && pointed
+}
+
+// linkRows adds the links of a table.
+func (b *builder) linkRows(t *Table) {
 	var attributes []attribute
+	mixed := t.mixesWholeNumbers()
 	ends := b.endColumnsOf(t)
 	const mostWithout = 20
 	var without []attribute // ends that rows lack, such as those of totals and of units
 	for row := range t.Rows() {
+		b.rules.summary.rows++
 		if row.Error != "" {
 			b.stop(row.Line, "syntax: %s", row.Error)
 		}
@@ -65,6 +124,12 @@ func parseLinks(b *builder, text string) {
 			b.notes.Add("row", 1, Problem{Line: row.Line, Key: end, Value: "", Message: "is empty; row skipped"})
 			continue
 		}
+		if mixed {
+			for _, place := range t.Places[:2] {
+				row.Cells[place], _ = wholeNumber(row.Cells[place])
+			}
+		}
+		b.rules.summary.used++
 		attributes = b.row(t, row, ends, attributes[:0])
 	}
 	if b.edges.count == 0 && !b.wrong && len(without) > 0 {
@@ -105,6 +170,11 @@ func linkTable(text string, rules *Rules) *Table {
 			best = t
 		}
 	}
+	return withoutEnds(best, text, rules)
+}
+
+// withoutEnds returns the table of a text in which no header names both ends. best is the closest match.
+func withoutEnds(best *Table, text string, rules *Rules) *Table {
 	if best.Problem == nil { // no header at all
 		return best
 	}

@@ -37,6 +37,9 @@ type values struct {
 	words     *OwnWords
 }
 
+// bareQuality, in values.bare, marks a loss that is one minus a delivery ratio without a unit.
+const bareQuality Values = 1 << 7
+
 // edges are in pieces: a slice that grows holds them twice for a while.
 type edges struct {
 	pieces [][]edge
@@ -124,7 +127,7 @@ func (b *builder) join() {
 			if e.back != nil {
 				back = e.back
 			}
-			first = max(first, b.merge(at, [2]int{ends[1], ends[0]}, e, back, back.level == e.there.level))
+			first = max(first, b.merge(at, [2]int{ends[1], ends[0]}, e, back, true))
 		}
 		if first > 0 {
 			a, z := b.network.Nodes[ends[0]].ID, b.network.Nodes[ends[1]].ID
@@ -158,16 +161,18 @@ func (b *builder) ends(e *edge) (nodes [2]int, ok bool) {
 	return nodes, ok
 }
 
-// merge adds a direction unless a quicker one is there. It returns the line that
-// gave the direction first, or 0 when this one did.
-func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, mirrored bool) (first int) {
+// merge adds a direction, or combines it with an earlier one. If the two are parallel links, the quicker
+// stays, and merge returns the line of the earlier; otherwise it returns 0.
+func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, reverse bool) (first int) {
 	l := Link{From: ends[0], To: ends[1], Line: int(e.line), Entry: int(e.entry), Known: v.known, Latency: v.latency, Loss: sim.Ratio(v.loss), Bandwidth: v.bandwidth, Own: v.words}
-	l.Level, l.Mirrored = v.level, mirrored && b.network.Levels
+	l.Level, l.Mirrored = v.level, reverse && v.level == e.there.level && b.network.Levels
+	measured := b.network.Levels || b.tabular && e.way != bothWays
+	borrowed := measured && reverse && v.sameNumbers(&e.there)
 	key := [2]int32{int32(ends[0]), int32(ends[1])}
 	i, known := at[key]
 	if !known {
 		at[key] = int32(len(b.network.Links))
-		b.network.Links = append(b.network.Links, l)
+		b.network.Links, b.borrowed = append(b.network.Links, l), append(b.borrowed, borrowed)
 		return 0
 	}
 	old := &b.network.Links[i]
@@ -175,14 +180,55 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 		b.mergeLevels(i, &l)
 		old.setLevel(&l)
 	}
-	if b.latencyOf(&l) < b.latencyOf(old) {
+	switch {
+	case borrowed != b.borrowed[i] && (b.network.Levels || l.Known == old.Known): // rows of different kinds may be parallel links
+		b.keepOwn(i, l)
+		return 0
+	case measured && borrowed == b.borrowed[i] && b.mergeLosses(i, &l):
+		return 0
+	case b.latencyOf(&l) < b.latencyOf(old):
 		l.Line = first // of which later ones are told
-		*old = l
+		*old, b.borrowed[i] = l, borrowed
 	}
 	if b.network.Levels && (old.Known|l.Known)&HasLatency == 0 { // then rows for one pair are usual
 		return 0
 	}
 	return first
+}
+
+func (v *values) sameNumbers(w *values) bool {
+	return v.latency == w.latency && v.loss == w.loss && v.bandwidth == w.bandwidth && v.level == w.level
+}
+
+// keepOwn chooses a direction's own row over that of the opposite direction.
+func (b *builder) keepOwn(index int32, other Link) {
+	own := &b.network.Links[index]
+	if b.borrowed[index] {
+		*own, other = other, *own
+		b.borrowed[index] = false
+		delete(b.losses, index)
+	}
+	if other.Known&^own.Known != 0 || other.Own != nil && own.Own == nil {
+		b.note(Problem{Line: own.Line, Message: "lacks a value that the opposite direction has; using the default"})
+	}
+}
+
+// mergeLosses averages repeated measurements of one direction. It reports false for rows that may be parallel links.
+func (b *builder) mergeLosses(index int32, l *Link) bool {
+	old := &b.network.Links[index]
+	if (old.Known|l.Known)&HasLatency != 0 || old.Bandwidth != l.Bandwidth || l.Known&HasLoss == 0 {
+		return false
+	}
+	s := b.losses[index]
+	if s.count == 0 && old.Known&HasLoss != 0 {
+		s = levelSum{int64(old.Loss), 1}
+	}
+	s = levelSum{s.sum + int64(l.Loss), s.count + 1}
+	b.losses[index], old.Loss, old.Known = s, sim.Ratio(s.sum/s.count), old.Known|HasLoss
+	if !b.borrowed[index] {
+		b.note(Problem{Line: l.Line, Message: "repeats a link that has a loss; using the mean"})
+	}
+	return true
 }
 
 func (b *builder) latencyOf(l *Link) int64 {

@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -26,6 +27,7 @@ func (b *builder) endColumnsOf(t *Table) (found []endColumn) {
 			}
 			if c, ok := b.endColumn(spelled(header), words); ok {
 				c.column, c.end = i, end
+				b.rules.summary.column(t.Columns[i].Name, cmp.Or(c.setting.key, c.key.String())+" of the "+b.endNames[end])
 				found = append(found, c)
 				break
 			}

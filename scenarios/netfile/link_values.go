@@ -26,11 +26,7 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 		case m.key == unitOf, m.key == direction:
 			continue
 		case m.key == unknown:
-			if c := b.linkKey(a.name); c.key != "" && scalar {
-				c.set(&settings, a, b.decimal, b.note)
-			} else if !isEnd(a.name) {
-				b.strange(ofLink, a)
-			}
+			b.setLinkKey(&settings, a)
 			continue
 		case m.key == descriptive:
 			if scalar && strings.EqualFold(a.name, "label") {
@@ -61,6 +57,16 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 		}
 	}
 	return there.with(settings), back.with(settings)
+}
+
+// setLinkKey reads an attribute that is no measurement, but may be a key of [[links]].
+func (b *builder) setLinkKey(settings *Settings, a attribute) {
+	_, scalar := a.text()
+	if c := b.linkKey(a.name); c.key != "" && scalar {
+		c.set(settings, a, b.decimal, b.note)
+	} else if !isEnd(a.name) {
+		b.strange(ofLink, a)
+	}
 }
 
 func (v values) with(settings Settings) values {
@@ -142,7 +148,7 @@ func (v *values) set(from values) {
 		v.latency = from.latency
 	}
 	if from.known&HasLoss != 0 {
-		v.loss = from.loss
+		v.loss, v.bare = from.loss, v.bare&^bareQuality
 	}
 	if from.known&HasBandwidth != 0 {
 		v.bandwidth = from.bandwidth
@@ -195,6 +201,7 @@ func (k key) String() string {
 
 // value reads one attribute of a link.
 func (b *builder) value(a attribute, m meaning) (v values, ok bool) {
+	b.rules.summary.value(a, m)
 	switch m.key {
 	case latency, roundTrip:
 		return b.latency(a, m)
@@ -303,9 +310,13 @@ func (b *builder) quality(a attribute, m meaning) (v values, ok bool) {
 			return v, false
 		}
 		n = int64(math.Floor(float64(float64(one)/times) + 0.5))
-	case n > one && bare && m.unit == 0 && n <= 100*one:
-		n /= 100
-		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit and is above 1; assuming a percentage"})
+	case m.key == quality && bare && m.unit == 0 && n <= 100*one:
+		b.readings.qualities++
+		if n > one {
+			b.readings.largestQuality = max(b.readings.largestQuality, n)
+			b.readings.highQuality.add(b.keyed(Problem{Line: a.line, Key: a.name, Value: a.value}))
+		}
+		return values{known: HasLoss, bare: bareQuality, loss: one - n}, true
 	}
 	if n > one || m.key == etx && n == 0 {
 		b.leaveOut(a, "is out of range; allowed: "+shareQuantity.want)

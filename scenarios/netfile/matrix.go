@@ -158,6 +158,9 @@ func namedMatrix(t *Table, comma bool) (m matrix, ok bool) {
 		if m, ok = t.matrixUnder(Row{Line: top.Line, Cells: slices.Clone(top.Cells)}, comma); ok {
 			return m, true
 		}
+		if _, links := endsIn(top.Cells); links && len(top.Cells) > 2 && !slices.Contains(top.Cells[1:], "") {
+			break // below the header of links, a row of numbered nodes could pass for names
+		}
 	}
 	return m, false
 }

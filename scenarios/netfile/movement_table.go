@@ -63,6 +63,11 @@ func (t *Table) hasCoordinates() bool {
 	return t.Header != nil && min(t.Places[eastColumn], t.Places[northColumn]) >= 0
 }
 
+// hasPositions reports whether any row has coordinates.
+func (t *Table) hasPositions() bool {
+	return t.hasCoordinates() && t.firstCell(t.Places[eastColumn]) != ""
+}
+
 // sheetReader reads the rows of a sheet into nodes.
 type sheetReader struct {
 	*locator
@@ -86,8 +91,10 @@ func (l *locator) read(s sheet, moving bool) {
 		return
 	}
 	r.prepare(moving)
+	r.summarizeColumns()
 	number := 0
 	for row := range r.Rows() {
+		r.rules.summary.rows++
 		switch {
 		case r.full:
 			return
@@ -113,6 +120,8 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 	earth := s.table(earthColumns, &r.rules)
 	if !r.hasCoordinates() && earth.Header != nil && max(earth.Places[eastColumn], earth.Places[northColumn]) >= 0 {
 		r.Table, r.onEarth = earth, true
+	} else if earth.hasPositions() { // a projection may stretch distances
+		r.preferDegrees(earth)
 	}
 	switch {
 	case r.hasCoordinates():
@@ -131,6 +140,15 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 	}
 }
 
+// preferDegrees replaces a table's plane coordinates with its latitudes and longitudes.
+func (r *sheetReader) preferDegrees(earth *Table) {
+	r.noteHeader("has both degrees and plane coordinates; using the degrees (--assume %s=comment overrides this)",
+		earth.Header[earth.Places[northColumn]])
+	earth.claim(r.Places[eastColumn])
+	earth.claim(r.Places[northColumn])
+	r.Table, r.onEarth = earth, true
+}
+
 // prepare finds out how the table writes numbers, times and names, and notes the columns that are not read.
 func (r *sheetReader) prepare(moving bool) {
 	assume := &r.rules.Assume
@@ -146,12 +164,16 @@ func (r *sheetReader) prepare(moving bool) {
 	if r.Places[timeColumn] < 0 && r.Places[dateColumn] >= 0 {
 		r.Places[timeColumn], r.Places[dateColumn] = r.Places[dateColumn], -1
 	}
+	if moving && r.Places[timeColumn] < 0 && r.source == nil {
+		r.chooseTime()
+	}
 	r.chooseNames(moving && r.Places[timeColumn] >= 0)
 	if !moving || r.onEarth && r.namesEachRow(r.id) { // such times say when a node was last seen
-		r.Columns, r.Places = append(slices.Clip(r.Columns), Column{}), append(r.Places, r.Places[timeColumn])
+		r.claim(r.Places[timeColumn])
 		r.Places[timeColumn] = -1
 	} else if r.Places[timeColumn] >= 0 {
 		r.times, r.units[timeColumn] = r.Times(timeColumn, dateColumn, assume), r.unitOf(timeColumn, assume)
+		r.crossMidnight()
 	}
 	r.units[eastColumn], r.units[northColumn] = r.unitOf(eastColumn, assume), r.unitOf(northColumn, assume)
 	r.AddKeys(r.rules.NodeKeys.without("x", "y"), assume)
@@ -170,61 +192,6 @@ func (k *Keys) without(names ...string) *Keys {
 		return nil
 	}
 	return &Keys{slices.DeleteFunc(slices.Clone(k.Names), func(name string) bool { return slices.Contains(names, name) }), k.Check}
-}
-
-// chooseNames picks the columns of the ids and the labels. The ids of sites are those by which links refer
-// to them, or else the first names that tell all rows apart.
-func (r *sheetReader) chooseNames(tracks bool) {
-	var columns []int
-	for column := nameColumn; column < len(r.Columns); column++ {
-		if r.Places[column] >= 0 {
-			columns = append(columns, column)
-		}
-	}
-	r.id, r.label = -1, -1
-	if len(columns) == 0 {
-		r.note(Problem{Line: max(1, r.from-1), Message: "has no column of names, such as name or id; numbering the nodes"})
-		return
-	}
-	r.id = columns[0]
-	if best := -1; !tracks && len(columns) > 1 {
-		for _, column := range columns {
-			if !r.namesEachRow(column) {
-				continue
-			}
-			if linked := r.countLinked(column); linked > best {
-				r.id, best = column, linked
-			}
-		}
-	}
-	isLabel := func(column int) bool { return column != r.id && !strings.HasSuffix(r.Columns[column].Name, "id") }
-	if i := slices.IndexFunc(columns, isLabel); i >= 0 {
-		r.label = columns[i]
-	}
-}
-
-// namesEachRow reports whether a column has another name in each row.
-func (r *sheetReader) namesEachRow(column int) bool {
-	if column < 0 {
-		return false
-	}
-	seen := map[string]bool{"": true}
-	for row := range r.Rows() {
-		if seen[r.cell(row, column)] && !r.Repeats(row) {
-			return false
-		}
-		seen[r.cell(row, column)] = true
-	}
-	return true
-}
-
-func (r *sheetReader) countLinked(column int) (n int) {
-	for row := range r.Rows() {
-		if id, _ := NodeID(r.cell(row, column)); r.rules.Linked[id] {
-			n++
-		}
-	}
-	return n
 }
 
 func (r *sheetReader) attribute(row Row, column int) attribute {
@@ -260,6 +227,7 @@ func (r *sheetReader) record(row Row, number int) {
 	r.Set(&r.nodes[node].Settings, row, r.note)
 	if p.T, ok = r.time(row, node); ok {
 		r.points[node] = append(r.points[node], waypoint{p, row.Line})
+		r.rules.summary.used++
 	}
 }
 

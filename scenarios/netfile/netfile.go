@@ -117,6 +117,8 @@ type Network struct {
 	Edges string // what the file calls an entry that gives links, or ""
 
 	Levels bool // it has an attribute for path losses or levels, even if no link has a value
+
+	summary *summary
 }
 
 // Node is one node.
@@ -225,6 +227,8 @@ type Rules struct {
 	// Label is a label as it is kept, and what is to be said of that, or ""; nil
 	// keeps all.
 	Label func(text string) (label, problem string)
+
+	summary *summary // is filled in by the readers
 }
 
 func (r *Rules) checkQueue(text string) string {
@@ -249,7 +253,9 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 		}
 		b.finish()
 	}
+	b.summarizeAttributes()
 	network := b.network
+	network.summary = b.rules.summary
 	return &network // not a part of b, which would stay
 }
 

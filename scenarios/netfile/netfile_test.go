@@ -102,7 +102,7 @@ func TestMeanings(t *testing.T) {
 		{"nodes and links", JSON, `{"nodes":[{"id":"a"},{"id":3},{"id":"lone"}],"links":[{"a":"a","b":3,"latency_us":1500}]}`, "a n3 lone", "a>n3 1500000ns n3>a 1500000ns"},
 		{"directed JSON", JSON, `{"nodes":[{"id":"a"},{"id":"b"}],"links":[{"source":"a","target":"b"}],"directed":true}`, "a b", "a>b"},
 		{"units of their own", CSV, "from,to,latency,Latency unit,speed,speed_units\na,b,4,us,100,kbit/s\nb,c,4,s,2 Mbit/s,kbit/s\n", "a b c", "a>b 4000ns 100000bit/s b>a 4000ns 100000bit/s b>c 4000000000ns 2000000bit/s c>b 4000000000ns 2000000bit/s"},
-		{"rows without an end", CSV, "from,to,latency_ms\n,,ms\na,b,4\nTown\u00a0hall,a,5\na,Town hall,6\nTotal,,15\n", "a b Town hall", "a>b 4000000ns b>a 4000000ns Town hall>a 5000000ns a>Town hall 5000000ns"},
+		{"rows without an end", CSV, "from,to,latency_ms\n,,ms\na,b,4\nTown\u00a0hall,a,5\na,Town hall,6\nTotal,,15\n", "a b Town hall", "a>b 4000000ns b>a 4000000ns Town hall>a 5000000ns a>Town hall 6000000ns"},
 		{"JSON with comments", JSON, "// mine\n{\"links\":[{\"source\":\"a//\\\",]\",/* x, */\"target\":\"b\",\"latency\":NaN,},\n],} // end", "a//\",] b", "a//\",]>b b>a//\",]"},
 		{"called edges", JSON, `{"nodes":[{"id":"a"},{"id":"b"}],"edges":[{"source":"a","target":"b"}]}`, "a b", "a>b b>a"},
 		{"Web4 graph", JSON, `{"nodes":[{"id":"a","kind":"agent","address":"ws://a:1"},{"id":"b","metadata":{"source":"x","lat":1,"lon":2}}],"edges":[

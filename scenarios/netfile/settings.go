@@ -88,6 +88,11 @@ func (c keyColumn) set(s *Settings, a attribute, decimal Decimal, note func(Prob
 	if IsNothing(text) {
 		return
 	}
+	if whole, ok := wholeNumber(text); ok && whole != text {
+		if _, problem := c.Check(c.key, text+c.unit); problem != "" || c.relays {
+			text = whole
+		}
+	}
 	if n, err := strconv.Atoi(text); err == nil && c.relays {
 		text = strconv.Itoa(n + 1)
 	} else if isNumber(text) {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"math"
+	"slices"
+	"strings"
 	"time"
 
 	"meshsim/scenarios/internal/calendar"
@@ -89,4 +91,74 @@ func (t *Table) noteTime(cell calendar.Cell, message string) {
 	if cell.Line > 0 {
 		t.Notes = append(t.Notes, Problem{Line: cell.Line, Key: cell.Column, Value: cell.Text, Message: message, Warning: true})
 	}
+}
+
+// chooseTime looks for the times of tracks under an unknown header. Sites have times too, such as that of their installation.
+func (r *sheetReader) chooseTime() {
+	names := r.nameColumns()
+	onlyIDs := len(names) == 1 && len(r.unknownPlaces(r.mayIdentify)) == 0
+	if slices.ContainsFunc(names, func(column int) bool { return r.namesEachRow(column) && (onlyIDs || !r.mayNumberRows(column)) }) {
+		return
+	}
+	found := r.unknownPlaces(r.holdsTimes)
+	if len(found) == 0 {
+		return
+	}
+	header := r.Header[found[0]]
+	mayBeSites := len(names) == 0 || slices.ContainsFunc(names, r.mayNumberRows)
+	switch {
+	case mayBeSites && !strings.Contains(spelled(header), "time"):
+		r.noteHeader("reading each row as a fixed node (for tracks, use --assume %s=time)", header)
+	case len(found) > 1:
+		r.ambiguous("time", found...)
+	default:
+		r.Places[timeColumn] = found[0]
+		r.noteHeader("assuming that %[1]s is the time of each position (--assume %[1]s=comment ignores it)", header)
+	}
+}
+
+// holdsTimes reports whether a column begins with a date or clock time, or with a Unix time under a fitting header.
+func (r *sheetReader) holdsTimes(place int) bool {
+	const year2001 = 1e9
+	cell, header := r.firstCell(place), spelled(r.Header[place])
+	if v, ok := layout.Number(cell); ok {
+		return v >= year2001 && (strings.Contains(header, "time") || header == "ts" || header == "utc")
+	}
+	return calendar.New(slices.Values([]calendar.Cell{{Line: 1, Text: cell}}), "").Earliest.Line > 0
+}
+
+// crossMidnight corrects r.times if clock times without a date step back by over half a day. Rows may be in any order, so
+// only a long pause in the whole recording shows that the early times belong to the next day.
+func (r *sheetReader) crossMidnight() {
+	const day, longPause = 24 * time.Hour, 18 * time.Hour
+	if r.zero == nil || r.zero.Year() > 1 {
+		return
+	}
+	var all []time.Duration
+	sameDay, line := r.times, 0
+	for row := range r.Rows() {
+		if t, err := sameDay(row); err == nil {
+			if line == 0 && len(all) > 0 && all[len(all)-1]-t > day/2 {
+				line = row.Line
+			}
+			all = append(all, t)
+		}
+	}
+	slices.Sort(all)
+	if line == 0 || all[len(all)-1] >= day {
+		return
+	}
+	zeroNote := &r.Notes[len(r.Notes)-1] // which Times has just added
+	for i, start := range all[1:] {
+		if start-all[i] >= longPause {
+			r.zero = new(r.zero.Add(start))
+			r.times = func(row Row) (time.Duration, error) {
+				t, err := sameDay(row)
+				return (t - start + day) % day, err
+			}
+			*zeroNote = Problem{Line: line, Message: "assuming that the times cross midnight; time zero is " + r.zero.Format(time.TimeOnly)}
+			return
+		}
+	}
+	zeroNote.Message += " (if they cross midnight, add a column date, or write 24:30)"
 }

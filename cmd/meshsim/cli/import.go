@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 	"strings"
 
@@ -10,6 +12,8 @@ import (
 
 	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace/export"
 )
 
@@ -95,7 +99,11 @@ func (a *app) importNetwork(names []string, format string) (*scenarios.Scenario,
 	case format == "" && names[0] == "-":
 		return nil, fmt.Errorf("import -: --format is missing; allowed: %s", strings.Join(scenarios.ImportFormats, " "))
 	case format == "":
-		return scenarios.ImportFiles(nil, names, options...)
+		s, err := scenarios.ImportFiles(nil, names, options...)
+		if err == nil {
+			a.summarize(s, topology.SourcesOf(names)...)
+		}
+		return s, err
 	case len(names) > 1:
 		return nil, errors.New("--format applies to a single file; give several files their extensions")
 	}
@@ -104,7 +112,22 @@ func (a *app) importNetwork(names []string, format string) (*scenarios.Scenario,
 		return nil, err
 	}
 	defer in.Close()
-	return scenarios.ImportReader(in, shown, format, options...)
+	var data bytes.Buffer
+	s, err := scenarios.ImportReader(io.TeeReader(in, &data), shown, format, options...)
+	if err == nil {
+		a.summarize(s, topology.Source{Name: shown, Extension: format, Data: data.Bytes()})
+	}
+	return s, err
+}
+
+// summarize prints how the files of a network were understood.
+func (a *app) summarize(s *scenarios.Scenario, imported ...topology.Source) {
+	if a.json || a.quiet {
+		return
+	}
+	for _, line := range topology.Summarize((*schema.Scenario)(s), imported, a.assume) {
+		a.stderrLine("%s", line)
+	}
 }
 
 // importNotes prints what an import passed over, added and assumed.

@@ -17,7 +17,8 @@ func TestImport(t *testing.T) {
 	require.NoError(t, os.WriteFile("square.gv", []byte(square), 0o666))
 	got := meshsim("scenario", "import", "square.gv")
 	require.Equal(t, 0, got.status, got.stderr)
-	const notes = "square.gv:2: warning: c is linked to itself; link ignored\nsquare.gv: warning: no latency for 8 link directions; assuming 1ms\n"
+	const notes = "read square.gv: 4 nodes, 8 link directions\n" +
+		"square.gv:2: warning: c is linked to itself; link ignored\nsquare.gv: warning: no latency for 8 link directions; assuming 1ms\n"
 	assert.Equal(t, notes, got.stderr)
 	assert.True(t, strings.HasPrefix(got.stdout, "# Imported from square.gv: 4 nodes, 4 links.\n"), got.stdout)
 	assert.Contains(t, got.stdout, "# Note: line 2: c is linked to itself; link ignored\n")

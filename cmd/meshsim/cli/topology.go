@@ -211,6 +211,9 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	if f.at >= 0 && scenarios.IsNetworkFile(name) && len(s.Mobility) == 0 {
 		return fmt.Errorf("--at %s: %s is a network file, which does not change over time; use a scenario", f.time, name)
 	}
+	if scenarios.IsNetworkFile(name) {
+		a.summarize(s)
+	}
 	a.warn(s)
 	a.noteUnusedRoutes(strategy.Of(s.Routing.Strategy))
 	if format == "svg" && f.trust && f.at < 0 {

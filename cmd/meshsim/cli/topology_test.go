@@ -54,7 +54,9 @@ without b:
               12 more start or end at a removed node
   route hops  mean 2.20 (was 2.20) for pairs that still have a route
   latency     mean 6.733ms (was 6.733ms)
-`, ""}, got)
+`, `read barbell.csv: 7 nodes, 15 link directions from 8 rows, 0 skipped
+  columns     source, target, latency (unit as written), bandwidth (unit as written)
+`}, got)
 
 	got = meshsim("topology", "barbell.csv", "-q", "--from", "a", "--to", "z", "--cut", "c-m", "--cut", "x->z")
 	assert.Equal(t, outcome{0, `barbell.csv: 7 nodes, 8 links (1 one way), connected
@@ -172,8 +174,8 @@ func TestTopologyCommandLines(t *testing.T) {
 	}{
 		{"topology detour", 0, "detour: 8 nodes, 8 links, connected", ""},
 		{"topology detour --set topology.nodes=5", 0, "detour: 5 nodes, 5 links", ""},
-		{"topology barbell.csv --set link.loss=1%", 0, "7 nodes", ""},
-		{"topology barbell.csv --cut m", 0, "components  2 (was 1): 3 + 3 nodes\n              separated: x, y, z\n", ""},
+		{"topology barbell.csv --set link.loss=1%", 0, "7 nodes", "read barbell.csv"},
+		{"topology barbell.csv --cut m", 0, "components  2 (was 1): 3 + 3 nodes\n              separated: x, y, z\n", "read barbell.csv"},
 		{"topology two.toml --cut n1-n2", 0, "2 (was 1): 2 + 2 nodes", ""},
 		{"topology sad.toml --set topology.nodes=4 --cut n0-n1", 0, "0 disconnected, 6 rerouted, 6 unchanged", ""},
 		{"topology two.toml --cut n1->n2 --cut n0", 0, "without n0, n1→n2:", ""},
