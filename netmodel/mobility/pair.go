@@ -56,6 +56,9 @@ func (p piece) contact(r float64) (start, end clock.Time) {
 	if inAtStart && inAtEnd {
 		return p.start, p.end
 	}
+	if !inAtStart && !inAtEnd && p.end-p.start == 1 { // a jump: no instant lies between its ends
+		return 0, 0
+	}
 	// Solve |from + u·step|² = r² for u. The cross product keeps the discriminant accurate for a
 	// node that comes from far away and only grazes the circle.
 	step := p.to.minus(p.from)

@@ -49,7 +49,11 @@ func (b *builder) features(top jsonValue) (points, lines []jsonValue) {
 }
 
 // positionsOf returns the longitude and latitude of each position of a feature.
-func positionsOf(feature jsonValue) (all [][2]string) {
+func positionsOf(feature jsonValue) [][2]string {
+	return positionsIn(feature.get("geometry").get("coordinates"))
+}
+
+func positionsIn(coordinates jsonValue) (all [][2]string) {
 	var visit func(list jsonValue)
 	visit = func(list jsonValue) {
 		for i, item := range list.items() {
@@ -62,12 +66,12 @@ func positionsOf(feature jsonValue) (all [][2]string) {
 			}
 		}
 	}
-	visit(feature.get("geometry").get("coordinates"))
+	visit(coordinates)
 	return all
 }
 
 // pointSheet returns points as a sheet with a column for each property.
-func pointSheet(points []jsonValue) sheet {
+func (b *builder) pointSheet(points []jsonValue) sheet {
 	const mostColumns = 200
 	header, rows := []string{"lon", "lat"}, make([]Row, len(points))
 	for i, feature := range points {
@@ -94,18 +98,42 @@ func pointSheet(points []jsonValue) sheet {
 		}
 		rows[i] = Row{Line: feature.line(), Cells: cells}
 	}
+	for i := range rows {
+		rows[i].Cells = append(rows[i].Cells, make([]string, len(header)-len(rows[i].Cells))...)
+	}
+	b.namePoints(header, rows)
 	return sheet{header: header, rows: slices.Values(rows)}
+}
+
+// namePoints fills the blanks in the first column of names, unless some column names every point.
+func (b *builder) namePoints(header []string, rows []Row) {
+	columns, _ := places(earthColumns[nameColumn:], header, &b.rules.Assume)
+	columns = slices.DeleteFunc(columns, func(column int) bool { return column < 0 })
+	unnamed := func(column int) []Row {
+		return slices.DeleteFunc(slices.Clone(rows), func(row Row) bool { return row.Cells[0] == "" || row.Cells[column] != "" })
+	}
+	if len(columns) == 0 || slices.ContainsFunc(columns, func(column int) bool { return len(unnamed(column)) == 0 }) {
+		return
+	}
+	column, taken := columns[0], layout.Names{}
+	for _, row := range rows {
+		taken.Add(row.Cells[column])
+	}
+	for _, row := range unnamed(column) {
+		row.Cells[column] = taken.Unique("point")
+		b.notes.Add("unnamed", 1, Problem{Line: row.Line, Message: "has a point without a name; calling it " + row.Cells[column]})
+	}
 }
 
 // geoJSON reads the points of a file.
 func (r *locator) geoJSON(text string) {
 	if documents, ok := jsonDocuments(r.builder, []byte(text)); ok {
 		points, _ := r.features(documents[0])
-		r.readSites(pointSheet(points))
+		r.readSites(r.pointSheet(points))
 	}
 }
 
-// geoJSON reads a file with lines. A line names its ends in its properties, or else joins the points at its ends.
+// geoJSON reads a file with lines. A line names its ends in its properties, or else joins the points on it.
 func (r *jsonReader) geoJSON(top jsonValue) {
 	b := r.b
 	points, lines := b.features(top)
@@ -130,30 +158,70 @@ func (r *jsonReader) geoJSON(top jsonValue) {
 	}
 	sites, byPlace := &locator{builder: b, steps: map[clock.Time]int{}}, map[netmodel.Place]string{}
 	if len(points) > 0 {
-		sites.readSites(pointSheet(points))
+		sites.readSites(b.pointSheet(points))
 	}
 	for i, n := range sites.nodes {
 		b.network.Nodes[i] = Node{ID: n.ID, Label: n.Label, Place: n.Place, Settings: n.Settings}
 		byPlace[n.Place] = b.names[b.byName[n.ID]].spelling()
 	}
 	for i, line := range lines {
-		if ends[i][0].name != "" || sites.findEnds(line, byPlace, &ends[i]) {
+		if ends[i][0].name != "" {
 			b.edge(ends[i][0], ends[i][1], line.line(), asGraph, attributes[i])
+			continue
+		}
+		for _, path := range sites.pathsOf(line, byPlace) {
+			b.linkAlong(path, line.line(), attributes[i])
 		}
 	}
 }
 
-// findEnds finds the points at the ends of a line.
-func (r *locator) findEnds(line jsonValue, byPlace map[netmodel.Place]string, ends *[2]attribute) bool {
-	positions := append(positionsOf(line), [2]string{}) // so that an empty line has ends, which are invalid
-	for k, p := range [2][2]string{positions[0], positions[max(0, len(positions)-2)]} {
-		lon, _ := r.angle(attribute{"lon", p[0], line.line()}, 180)
-		lat, _ := r.angle(attribute{"lat", p[1], line.line()}, 90)
-		name, known := byPlace[netmodel.Place{Kind: netmodel.OnEarth, X: lon, Y: lat}]
-		if ends[k] = (attribute{"geometry", name, line.line()}); !known {
-			r.problem(line.line(), "", nil, "has a line that ends at no point; snap it to two points, or give it the properties source and target")
-			return false
+// pathsOf returns, for each part of a line, the name of the point at each position, or "". A part that
+// ends at no point goes on in the next, as where a line is cut at the antimeridian.
+func (r *locator) pathsOf(line jsonValue, byPlace map[netmodel.Place]string) (paths [][]string) {
+	var path []string
+	var end netmodel.Place
+	for _, part := range partsOf(line) {
+		for i, p := range part {
+			lon, _ := r.angle(attribute{"lon", p[0], line.line()}, 180)
+			lat, _ := r.angle(attribute{"lat", p[1], line.line()}, 90)
+			if i == 0 && path != nil && (lat != end.Y || (lon-end.X)%inDegrees(360) != 0) {
+				r.note(Problem{Line: line.line(), Message: "has a line with a part that ends at no point; joining it to the next part"})
+			}
+			end = netmodel.Place{Kind: netmodel.OnEarth, X: lon, Y: lat}
+			path = append(path, byPlace[end])
+		}
+		if path != nil && byPlace[end] != "" {
+			paths, path = append(paths, path), nil
 		}
 	}
-	return true
+	if path != nil || paths == nil || slices.ContainsFunc(paths, func(path []string) bool { return path[0] == "" }) {
+		r.problem(line.line(), "", nil, "has a line that ends at no point; snap it to two points, or give it the properties source and target")
+		return nil
+	}
+	return paths
+}
+
+// partsOf returns the positions of each part of a line.
+func partsOf(line jsonValue) (parts [][][2]string) {
+	geometry := line.get("geometry")
+	if geometry.get("type").cell() == "LineString" {
+		return append(parts, positionsOf(line))
+	}
+	for _, part := range geometry.get("coordinates").items() {
+		parts = append(parts, positionsIn(part))
+	}
+	return parts
+}
+
+// linkAlong links each point on a path to the next.
+func (b *builder) linkAlong(path []string, line int, attributes []attribute) {
+	stops := slices.Compact(slices.DeleteFunc(path, func(name string) bool { return name == "" }))
+	if len(stops) == 1 {
+		stops = append(stops, stops[0]) // edge reports the loop
+	} else if len(stops) > 2 {
+		b.note(Problem{Line: line, Message: "has a line through further points; each section becomes a link with the line's properties"})
+	}
+	for i, to := range stops[1:] {
+		b.edge(attribute{"geometry", stops[i], line}, attribute{"geometry", to, line}, line, asGraph, attributes)
+	}
 }

@@ -32,7 +32,7 @@ func init() { // the readers refer to the table
 		{"floating car data of SUMO", hasRoot("fcd-export"), Movement, (*locator).sumoFCD, ""},
 		{"the output of meshtastic --nodes", matches(`(?m)^│.*│ +ID +│`), Positions, (*locator).meshtasticNodes, ""},
 		{"the output of meshtastic --info", matches(`(?m)^` + nodesInMesh), Positions, (*locator).meshtasticInfo, ""},
-		{"a node configuration of Meshtasticator", matches(`\A(#.*\n|---|\s)*\d+:\s*\n(\s+\w+:.*\n)*\s+isRouter:`), Positions, (*locator).meshtasticator, ""},
+		{"a node configuration of Meshtasticator", isMeshtasticator, Positions, (*locator).meshtasticator, ""},
 
 		{name: "a message file of The ONE", is: IsONEMessages, advice: "it has no links, so use it as the file of a [[traffic]] entry"},
 		{name: "an activity file of SUMO", is: IsActivity, advice: "import it together with its movement file"},

@@ -46,7 +46,9 @@ const nodesInMesh = "Nodes in mesh: "
 // meshtasticInfo reads the JSON object that `meshtastic --info` prints among other text.
 func (r *locator) meshtasticInfo(text string) {
 	before, nodes, _ := strings.Cut(text, nodesInMesh)
-	if end := strings.Index(nodes, "\n}"); end >= 0 {
+	if line, _, _ := strings.Cut(nodes, "\n"); strings.HasSuffix(strings.TrimSpace(line), "}") { // older versions don't indent
+		nodes = line
+	} else if end := strings.Index(nodes, "\n}"); end >= 0 {
 		nodes = nodes[:end+len("\n}")]
 	}
 	documents, ok := jsonDocuments(r.builder, []byte(strings.Repeat("\n", strings.Count(before, "\n"))+nodes))
@@ -77,6 +79,13 @@ func (v jsonValue) cell() string {
 	return text
 }
 
+var isMeshtasticator = matches(`\A(#.*\n|---|\s)*\d+:\s*(#.*)?\n(\s+\w+:.*\n|\s*#.*\n)*\s+isRouter:`)
+
+// isYAMLTrue follows PyYAML, with which Meshtasticator reads its files.
+func isYAMLTrue(word string) bool {
+	return slices.Contains([]string{"true", "yes", "on", "1"}, strings.ToLower(word))
+}
+
 // meshtasticator reads nodeConfig.yaml, which maps the numbers of nodes to their settings.
 func (r *locator) meshtasticator(text string) {
 	var document yaml.Node
@@ -92,9 +101,9 @@ func (r *locator) meshtasticator(text string) {
 			return
 		}
 		role := "client"
-		if v["isRouter"] == "true" || v["isRepeater"] == "true" {
+		if isYAMLTrue(v["isRouter"]) || isYAMLTrue(v["isRepeater"]) {
 			role = "router"
-		} else if v["isClientMute"] == "true" {
+		} else if isYAMLTrue(v["isClientMute"]) {
 			role = "mute"
 		}
 		r.heights(attribute{"z", cmp.Or(v["z"], "0"), nodes[0].Line})

@@ -88,6 +88,7 @@ type locator struct {
 
 	steps    map[clock.Time]int // the times between two records of a node, with their numbers
 	scripted bool               // the records are commands to move, not samples of positions
+	jumps    bool               // each line is a path; a node waits at its end, and then jumps to the next
 	vehicles bool               // the format says that nodes come and go
 }
 
@@ -96,6 +97,9 @@ func parseLocated(data []byte, rules Rules, read func(*locator, string)) []Locat
 	r.implied = true
 	if text, ok := r.decode(data); ok {
 		read(r, text)
+		if len(r.nodes) == 0 && !r.wrong {
+			r.stop(1, "%s%s", NoNodes, r.notes.asCauses())
+		}
 		r.finish()
 	}
 	if r.wrong {
@@ -133,10 +137,13 @@ func (r *locator) follow(node int, points []waypoint, measured bool) {
 		message := fmt.Sprintf("%s has no position before %s; it waits at its first position", n.ID, time.Duration(first.T))
 		r.notes.Add("late", 1, Problem{Line: first.line, Message: message})
 	}
+	r.noteGaps(n.ID, points, measured)
 	n.Track = append(make(mobility.Track, 0, len(points)), first.Point)
 	for i, p := range points {
 		last := n.Track[len(n.Track)-1]
-		if p.T > last.T {
+		if r.jumps && i > 0 && p.line != points[i-1].line && (p.X != last.X || p.Y != last.Y) {
+			n.Track = jump(n.Track, p.Point)
+		} else if p.T > last.T {
 			n.Track = append(n.Track, p.Point)
 			r.noteStep(p.T - last.T)
 		} else if p.Point != last && measured {

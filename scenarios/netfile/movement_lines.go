@@ -4,6 +4,7 @@ import (
 	"iter"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"meshsim/scenarios/internal/layout"
@@ -62,20 +63,30 @@ func isONEMovement(head string) bool {
 }
 
 // afterBounds reads the least time, x and y from the first line of a file of The ONE, which subtracts them
-// from all values. They are every second word from the given one. It returns convert for the other lines.
+// from all values. They are every second word from the given one, which is also the column of times.
+// It returns convert for the other lines.
 func (r *locator) afterBounds(text string, word int, convert func(Row) [][]string) func(Row) [][]string {
 	var first Row
 	for first = range wordsIn(text) {
 		break
 	}
-	r.offset.T, _ = r.instant(attribute{"minTime", first.Cells[word], first.Line}, second)
+	zero, _, problem := timeQuantity.scaled(first.Cells[word], second)
+	if problem != "" {
+		r.problem(first.Line, "minTime", first.Cells[word], "%s; allowed: seconds", problem)
+	}
 	r.offset.X, _ = r.length(attribute{"minX", first.Cells[word+2], first.Line}, metre)
 	r.offset.Y, _ = r.length(attribute{"minY", first.Cells[word+4], first.Line}, metre)
 	return func(line Row) [][]string {
 		if line.Line == first.Line {
 			return nil
 		}
-		return convert(line)
+		rows := convert(line)
+		for _, cells := range rows {
+			if t, _, problem := timeQuantity.scaled(cells[word], second); problem == "" && zero > 0 {
+				cells[word] = strconv.FormatInt(max(0, t-zero), 10) + "ns"
+			}
+		}
+		return rows
 	}
 }
 
@@ -85,6 +96,7 @@ func (r *locator) oneMovement(text string) {
 
 // onePaths reads the input of The ONE's ExternalPathMovement: lines of an id and any number of t,x,y.
 func (r *locator) onePaths(text string) {
+	r.jumps = true
 	r.read(trackSheet(text, "node time_s x_m y_m", r.afterBounds(text, 1, func(line Row) (rows [][]string) {
 		for _, point := range line.Cells[1:] {
 			rows = append(rows, append([]string{line.Cells[0]}, strings.Split(point, ",")...))

@@ -5,9 +5,12 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/scenarios/internal/layout"
 )
 
 // This file converts the XML formats of tracks to sheets.
@@ -22,19 +25,26 @@ type element struct {
 
 // xmlSheet reads a sheet with some columns. convert returns the rows of each element that ends.
 func (r *locator) xmlSheet(text, columns string, convert func(e *element) []Row) {
+	var rows []Row
+	if r.eachElement(text, func(e *element) { rows = append(rows, convert(e)...) }) {
+		r.read(sheet{header: strings.Fields(columns), rows: slices.Values(rows)}, true)
+	}
+}
+
+// eachElement visits each element as it ends. It returns false after a syntax error.
+func (r *locator) eachElement(text string, visit func(e *element)) bool {
 	in := xml.NewDecoder(strings.NewReader(text))
 	in.CharsetReader = func(_ string, decoded io.Reader) (io.Reader, error) { return decoded, nil }
-	var rows []Row
 	var content []byte
 	open, depth := &element{values: map[string]string{}}, 0
 	for {
 		line, _ := in.InputPos()
 		token, err := in.Token()
 		if errors.Is(err, io.EOF) {
-			break
+			return true
 		} else if err != nil || depth > maxDepth {
 			r.stop(line, "syntax: %v", cmp.Or(err, errors.New("elements are nested too deeply")))
-			return
+			return false
 		}
 		switch token := token.(type) {
 		case xml.StartElement:
@@ -46,11 +56,10 @@ func (r *locator) xmlSheet(text, columns string, convert func(e *element) []Row)
 			content = append(content, token...)
 		case xml.EndElement:
 			open.setText(strings.TrimSpace(string(content)))
-			rows = append(rows, convert(open)...)
+			visit(open)
 			open, content, depth = open.parent, content[:0], depth-1
 		}
 	}
-	r.read(sheet{header: strings.Fields(columns), rows: slices.Values(rows)}, true)
 }
 
 // setText passes the text of an element to its parent and grandparent.
@@ -63,36 +72,88 @@ func (e *element) setText(text string) {
 
 func (e *element) row(cells ...string) []Row { return []Row{{Line: e.line, Cells: cells}} }
 
+// device holds the records of one node, in a format whose names need not be unique.
+type device struct {
+	name string
+	line int
+	rows []Row // the first cell of each is reserved for the name
+}
+
+// readDevices reads each device as a node of its own, and renames those whose name an earlier one has.
+func (r *locator) readDevices(columns string, devices []device) {
+	taken, seen := layout.Names{}, map[string]bool{}
+	for _, d := range devices {
+		id, _ := NodeID(d.name)
+		taken.Add(id)
+	}
+	var rows []Row
+	for _, d := range devices {
+		id, _ := NodeID(d.name)
+		if seen[id] {
+			d.name = taken.Unique(id)
+			r.notes.Add("namesakes", 1, Problem{Line: d.line, Message: layout.Renamed(id, d.name)})
+		}
+		seen[id] = true
+		for _, row := range d.rows {
+			row.Cells[0] = d.name
+			rows = append(rows, row)
+		}
+	}
+	r.read(sheet{header: strings.Fields(columns), rows: slices.Values(rows)}, true)
+}
+
 // gpx reads each track as a moving node, and each waypoint as a fixed one.
 func (r *locator) gpx(text string) {
-	var track []Row // the points of the current one
-	unnamed := 0
-	nameOf := func(e *element, kind string) string {
-		if e.values["name"] != "" {
-			return e.values["name"]
+	var devices []device
+	var track []Row      // the points of the current one
+	var segment *element // of the last point
+	unnamed, resumedAt := 0, 0
+	add := func(e *element, kind string, rows []Row) {
+		name := e.values["name"]
+		if name == "" {
+			unnamed++
+			name = kind + strconv.Itoa(unnamed)
 		}
-		unnamed++
-		return kind + strconv.Itoa(unnamed)
+		if rows = r.timedPoints(name, e.line, rows); len(rows) > 0 {
+			devices = append(devices, device{name, e.line, rows})
+		}
 	}
-	r.xmlSheet(text, "name time lat lon", func(e *element) (rows []Row) {
+	ok := r.eachElement(text, func(e *element) {
 		switch v := e.values; e.name {
 		case "wpt":
-			return e.row(nameOf(e, "waypoint"), "", v["lat"], v["lon"])
+			add(e, "waypoint", e.row("", "", v["lat"], v["lon"]))
 		case "trkpt":
-			track = append(track, e.row("", v["time"], v["lat"], v["lon"])...)
-		case "trk":
-			name := nameOf(e, "track")
-			for _, point := range track {
-				point.Cells[0] = name
+			if track != nil && e.parent != segment && v["time"] != "" {
+				resumedAt = cmp.Or(resumedAt, e.line)
 			}
-			rows, track = track, nil
+			track, segment = append(track, e.row("", v["time"], v["lat"], v["lon"])...), e.parent
+		case "trk":
+			add(e, "track", track)
+			track = nil
 		case "rte":
 			r.notes.Add("routes", 1, Problem{Line: e.line, Message: "is a planned route, not a recorded track; ignored"})
 		case "ele":
 			r.heights(attribute{"ele", v[""], e.line})
 		}
-		return rows
 	})
+	if ok {
+		r.readDevices("name time lat lon", devices)
+	}
+	if resumedAt > 0 { // GPX starts a segment when reception was lost, however briefly
+		r.notes.Add("gaps", 0, Problem{Line: resumedAt, Message: "starts a new segment of its track; " + acrossGap})
+	}
+}
+
+// timedPoints drops the points of a GPX track that have no time. A single point needs none.
+func (r *locator) timedPoints(name string, line int, points []Row) []Row {
+	untimed := func(point Row) bool { return point.Cells[1] == "" }
+	if len(points) == 0 {
+		r.noteUnplaced(name, line, "skipped the tracks without points: %s")
+	} else if i := slices.IndexFunc(points, untimed); i >= 0 && len(points) > 1 {
+		r.noteUnplaced(name, points[i].Line, "skipped the track points without a time: %s")
+		return slices.DeleteFunc(points, untimed)
+	}
+	return points
 }
 
 func (r *locator) wiseML(text string) {
@@ -117,13 +178,38 @@ func (r *locator) sppXML(text string) {
 	})
 }
 
-// sumoFCD leaves the unit of x and y open, because SUMO may write degrees under these names.
+// hasGeoOption finds SUMO's option for degrees in the configuration that it copies into a comment.
+var hasGeoOption = matches(`<fcd-output\.geo\s+value="(?i:true|1|yes|on)"`)
+
+// sumoFCD reads vehicles, persons and containers, which have separate sets of ids. Without the option
+// for degrees it leaves the unit of x and y open, because the comment may have been removed.
 func (r *locator) sumoFCD(text string) {
 	r.vehicles = true
-	r.xmlSheet(text, "time_s node x y", func(e *element) []Row {
-		if v := e.values; e.parent.name == "timestep" {
-			return e.row(e.parent.values["time"], v["id"], v["x"], v["y"])
+	var devices []device
+	index := map[[2]string]int{}
+	degrees := hasGeoOption(text) && r.rules.Assume.renamed("x") == "x"
+	ok := r.eachElement(text, func(e *element) {
+		if e.parent.name != "timestep" {
+			return
 		}
-		return nil
+		v, key := e.values, [2]string{e.name, e.values["id"]}
+		if _, known := index[key]; !known {
+			index[key] = len(devices)
+			devices = append(devices, device{name: v["id"], line: e.line})
+		}
+		d := &devices[index[key]]
+		d.rows = append(d.rows, e.row("", e.parent.values["time"], v["x"], v["y"])...)
+		degrees = degrees && mayBeDegrees(v["x"], v["y"]) // a road network without a projection has only metres
 	})
+	if ok && degrees {
+		r.readDevices("node time_s lon lat", devices)
+	} else if ok {
+		r.readDevices("node time_s x y", devices)
+	}
+}
+
+func mayBeDegrees(x, y string) bool {
+	lon, _ := layout.Number(x)
+	lat, _ := layout.Number(y)
+	return math.Abs(lon) <= 180 && math.Abs(lat) <= 90
 }

@@ -56,6 +56,16 @@ func (n *Notes) All() (problems []Problem) {
 	return problems
 }
 
+// asCauses formats the notes for the end of an error, because the warnings of a refused file aren't shown.
+func (n *Notes) asCauses() (text string) {
+	const most = 5
+	all := n.All()
+	for _, p := range all[:min(len(all), most)] {
+		text += fmt.Sprintf(" (line %d: %s)", p.Line, strings.TrimSpace(p.Key+" "+p.Message))
+	}
+	return text
+}
+
 // listed returns the warning about unknown attributes.
 func listed(names []string, of string) string {
 	const most = 8

@@ -113,4 +113,7 @@ type FieldTopology struct {
 	Area  Area     `toml:"area" doc:"the rectangle, with a corner at x = y = 0, that contains all random positions; required if a node has no position, and for random_waypoint"`
 	Range Distance `toml:"range" worse:"less" min:"0.001m" max:"1000000km" doc:"maximum distance between linked nodes; for radios, the distance that radio.power reaches without gain and shadowing. Required, unless radio.loss_1m is given"`
 	Sites string   `toml:"sites" doc:"as for kind = \"file\""`
+
+	OriginLat Degrees `toml:"origin_lat" min:"-90" max:"90" doc:"latitude at x = 0, y = 0; with origin_lon, it puts the field on Earth"`
+	OriginLon Degrees `toml:"origin_lon" min:"-180" max:"180" doc:"longitude at x = 0, y = 0; if both are 0, the field has no origin"`
 }

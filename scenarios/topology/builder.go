@@ -40,6 +40,7 @@ type Builder struct {
 	terms     map[int]term                   // by position; only ids of adversaries that rejoin
 	contacts  []contactDraft                 // contacts of a contact plan
 	tracks    []mobility.Track               // by position; nil unless the topology is a field on a plane
+	origin    netmodel.Place                 // of the tracks on Earth, if it is known
 	present   []mobility.Span                // by position; nil if no node is ever absent
 	recorded  map[string]recording           // profiles of links that change in a contact plan, by file
 	closed    bool                           // all nodes are known, so a link to another one is an error

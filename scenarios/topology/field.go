@@ -24,8 +24,7 @@ type fieldBuilder struct {
 	schema.FieldTopology
 	movedBy map[int]int // by position: the number of the [[mobility]] entry that moves the node
 
-	origin netmodel.Place // of the plane, if movement files have latitudes and longitudes
-	planar string         // the key of a movement file that has x and y
+	planar string // the key of a movement file that has x and y
 }
 
 // drawField creates the nodes of a field, their tracks, and the links of all pairs that meet.
@@ -35,6 +34,9 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 		f.tooManyLinks(netmodel.MaxDrawn)
 		g.nodesOpen, g.linksOpen = true, true
 		return
+	}
+	if f.statesOrigin() {
+		f.origin = netmodel.Place{Kind: netmodel.OnEarth, X: int64(k.OriginLon), Y: int64(k.OriginLat)}
 	}
 	files := make([][]netfile.Located, len(g.Scenario.Mobility))
 	for i, entry := range g.Scenario.Mobility {
@@ -71,13 +73,15 @@ func (g *Builder) drawField(k schema.FieldTopology) {
 	}
 }
 
+func (f *fieldBuilder) statesOrigin() bool { return f.OriginLat != 0 || f.OriginLon != 0 }
+
 // checkCoordinates reports positions in metres beside tracks in degrees, whose plane has an arbitrary origin.
 func (f *fieldBuilder) checkCoordinates() {
 	key := f.planar
 	if i := slices.IndexFunc(f.Scenario.Nodes, func(n schema.Node) bool { return n.X != nil }); i >= 0 {
 		key = schema.ElementPath("node", i) + ".x"
 	}
-	if key != "" && f.origin.Kind == netmodel.OnEarth {
+	if key != "" && f.origin.Kind == netmodel.OnEarth && !f.statesOrigin() {
 		f.Add(key, nil, "has metres, but a movement file has latitudes and longitudes; use one kind of coordinates")
 	}
 }
@@ -290,7 +294,7 @@ func (g *Builder) setTracks(m *Mesh) {
 	if g.tracks == nil {
 		return
 	}
-	m.Tracks = make([]mobility.Track, len(m.Nodes))
+	m.Tracks, m.Origin = make([]mobility.Track, len(m.Nodes)), g.origin
 	for i := range m.Nodes {
 		n := &m.Nodes[i]
 		m.Tracks[i] = g.tracks[g.positions[cmp.Or(n.Host, n.ID)]]

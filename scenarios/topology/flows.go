@@ -2,6 +2,8 @@ package topology
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"meshsim/clock"
 	"meshsim/scenarios/netfile"
@@ -28,6 +30,7 @@ type flowFile struct {
 	assumed
 	report *schema.Report
 	shown  string
+	ofONE  bool // it is a message file of The ONE
 }
 
 // openFlows returns the file of traffic entry i, or reports an error and returns nil.
@@ -38,7 +41,8 @@ func openFlows(s *schema.Scenario, r *schema.Report, i int) *flowFile {
 	if !ok {
 		return nil
 	}
-	if f.shown, f.Table = shown, netfile.ONEMessages(text, flowColumns, &f.assume); f.Table == nil {
+	f.shown, f.Table = shown, netfile.ONEMessages(text, flowColumns, &f.assume)
+	if f.ofONE = f.Table != nil; !f.ofONE {
 		f.Table = netfile.ReadTable(text, flowColumns, &f.assume, schema.Suggest)
 	}
 	if NewBuilder(r, s).isStored(name) && !f.isValid(s) { // it may have text under a header that used to be ignored
@@ -113,11 +117,11 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 		if settings != "" { // Complete replaces such files, so this one was added later
 			row.problem("source", "has a row that sets further keys, which requires the scenario to be loaded again")
 		}
-		flow := world.Flow{Source: row.node("source", m), Size: v.size}
+		flow := world.Flow{Source: table.node(row, "source", m), Size: v.size}
 		if row.text("destination") == schema.Everyone {
 			flow.Destination = sim.Everyone
 		} else {
-			flow.Destination = row.node("destination", m)
+			flow.Destination = table.node(row, "destination", m)
 		}
 		switch {
 		case row.bad:
@@ -141,6 +145,17 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 		r.Warn(key, file, "%d of %d flows start after the end of the run (%s)", late, len(flows), schema.FormatDuration(s.Duration))
 	}
 	return flows
+}
+
+// node reads an end of a flow. The ONE identifies a host by its number alone, so p7 is n7 unless a node is called p7.
+func (f *flowFile) node(row *csvRow, column string, m *Mesh) sim.NodeID {
+	if _, known := m.Lookup(row.text(column)); f.ofONE && !known {
+		number := strings.TrimLeftFunc(row.text(column), func(r rune) bool { return !unicode.IsDigit(r) })
+		if n, ok := m.Lookup(number); ok {
+			return n
+		}
+	}
+	return row.node(column, m)
 }
 
 // node reads the id of a node of the mesh.

@@ -35,6 +35,8 @@ type Mesh struct {
 	// Tracks are the positions of a field's nodes over time, by NodeID. They are nil for other
 	// topologies, and for a field on Earth. Meshes share them, so they must not be changed.
 	Tracks []mobility.Track
+	// Origin is the place on Earth from which Tracks count, if it is known.
+	Origin netmodel.Place
 	// Present is the time in which each node of a field can have links; nil if no node is ever absent.
 	Present []mobility.Span
 

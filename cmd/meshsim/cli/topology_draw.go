@@ -68,6 +68,9 @@ func (f *topologyFlags) checkFormat(format string, json bool) error {
 // is complete.
 func (a *app) draw(v *graphview.View, mesh *scenarios.Mesh, format, out string) error {
 	p := v.Picture(mesh)
+	if format == "geojson" {
+		graphview.PlaceOnEarth(p, mesh)
+	}
 	if out == "" || out == "-" {
 		return a.printData(func(w io.Writer) error { return topologyFormats[format](p, w) })
 	}

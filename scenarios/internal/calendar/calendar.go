@@ -9,6 +9,7 @@ import (
 	"iter"
 	"math"
 	"regexp"
+	"slices"
 	"time"
 
 	"meshsim/scenarios/internal/layout"
@@ -47,13 +48,35 @@ func New(cells iter.Seq[Cell], dates string) *Calendar {
 	if c.order != "dmy" && c.order != "mdy" {
 		c.order = dateOrder(days)
 	}
-	for cell := range cells {
-		if at, err := c.timeOf(cell); err == nil && (c.Earliest.Line == 0 || at.Before(c.Zero)) {
-			c.Zero, c.Earliest = at, cell
-		}
-	}
+	c.findZero(cells)
 	return c
 }
+
+// findZero skips times that precede the median by more than the longest run, such as 1970 from an
+// unset clock, because they would put all the good ones out of range.
+func (c *Calendar) findZero(cells iter.Seq[Cell]) {
+	const longestRun = 8760 * time.Hour
+	var times []time.Time
+	for cell := range cells {
+		if at, err := c.timeOf(cell); err == nil {
+			times = append(times, at)
+		}
+	}
+	if len(times) == 0 {
+		return
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	first, _ := slices.BinarySearchFunc(times, times[(len(times)-1)/2].Add(-longestRun), time.Time.Compare)
+	for cell := range cells {
+		if at, err := c.timeOf(cell); err == nil && at.Equal(times[first]) {
+			c.Zero, c.Earliest = at, cell
+			return
+		}
+	}
+}
+
+// ErrOutlier is the error for a time before time zero.
+var ErrOutlier = errors.New("is more than 8760h before most other times; correct or remove this record")
 
 // ZeroNote describes the earliest cell of a table to the user.
 const ZeroNote = "is the earliest time in the table; using it as time zero of the run"
@@ -69,6 +92,9 @@ func (c *Calendar) Note() string {
 // Time returns the time since the earliest cell.
 func (c *Calendar) Time(cell Cell) (time.Duration, error) {
 	t, err := c.timeOf(cell)
+	if err == nil && t.Before(c.Zero) {
+		return 0, ErrOutlier
+	}
 	return t.Sub(c.Zero), err
 }
 

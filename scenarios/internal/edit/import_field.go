@@ -42,6 +42,8 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 	s.Topology.Kind = schema.FieldTopology{Range: reach}
 	moving := absences || slices.ContainsFunc(nodes, func(n netfile.Located) bool { return n.Track.Moves() })
 	if moving {
+		origin := nodes[0].Origin
+		s.Topology.Kind = schema.FieldTopology{Range: reach, OriginLat: schema.Degrees(origin.Y), OriginLon: schema.Degrees(origin.X)}
 		addMovement(s, nodes, absences)
 	} else {
 		addPositions(s, nodes)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"meshsim/netmodel"
+	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -174,18 +175,25 @@ func readField(files []input, options []schema.Option) (nodes []netfile.Located,
 }
 
 // addLocated appends the nodes of a further file, which must have the same kind of coordinates and other names.
+// The nodes of a GPX file are renamed instead, because loggers give every track the same name, or none.
 func addLocated(s *schema.Scenario, r *schema.Report, nodes []netfile.Located, in input) []netfile.Located {
 	var origin netmodel.Place
-	taken := map[string]bool{}
+	earlier, taken := map[string]bool{}, layout.Names{}
 	for _, n := range nodes {
-		origin, taken[n.ID] = n.Origin, true
+		origin, earlier[n.ID] = n.Origin, true
 	}
 	more := topology.ReadField(s, r, in.embedded(), origin)
-	for _, n := range more {
+	for _, n := range slices.Concat(nodes, more) {
+		taken.Add(n.ID)
+	}
+	for i, n := range more {
 		if len(nodes) > 0 && n.Origin != origin {
 			r.PutForeign(schema.Problem{File: in.name, Message: "has other coordinates than the first file; use either metres or degrees in all"})
 			break
-		} else if taken[n.ID] {
+		} else if earlier[n.ID] && in.extension == "gpx" {
+			more[i].ID = taken.Unique(n.ID)
+			r.PutForeign(schema.Problem{File: in.name, Line: n.Line, Warning: true, Message: layout.Renamed(n.ID, more[i].ID)})
+		} else if earlier[n.ID] {
 			r.PutForeign(schema.Problem{File: in.name, Line: n.Line, Message: n.ID + " already has a position, from another file"})
 			break
 		}
