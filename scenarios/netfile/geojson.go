@@ -195,7 +195,8 @@ func (r *locator) pathsOf(line jsonValue, byPlace map[netmodel.Place]string) (pa
 		}
 	}
 	if path != nil || paths == nil || slices.ContainsFunc(paths, func(path []string) bool { return path[0] == "" }) {
-		r.problem(line.line(), "", nil, "has a line that ends at no point; snap it to two points, or give it the properties source and target")
+		r.problem(line.line(), "", nil,
+			"has a line that ends at no point; snap it to two points, or give it the properties source and target")
 		return nil
 	}
 	return paths

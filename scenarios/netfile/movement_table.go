@@ -272,8 +272,7 @@ func (r *sheetReader) time(row Row, node int) (t clock.Time, ok bool) {
 		r.untimed[node] = row.Line
 		return 0, true
 	case r.times == nil:
-		t, ok = r.instant(a, cmp.Or(r.units[timeColumn], second))
-		return max(0, t-r.offset.T), ok
+		return r.instant(a, cmp.Or(r.units[timeColumn], second))
 	}
 	since, err := r.times(row)
 	if err != nil {

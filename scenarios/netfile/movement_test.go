@@ -160,6 +160,13 @@ func TestBadMovement(t *testing.T) {
 	}
 }
 
+func TestUnsetClockAmongUnixTimes(t *testing.T) {
+	t.Parallel()
+	_, problems := readLocated(ParseMovement, "time,node,x,y\n1767225600,a,0,0\n0,a,1,0\n1767225602,a,2,0\n")
+	assert.Contains(t, problems, "3: time is more than 8760h before most other times")
+	assert.Equal(t, 1, strings.Count(problems, "8760h"))
+}
+
 func TestPositions(t *testing.T) {
 	t.Parallel()
 	const plane, earth = "oak: 0s 1500,-2.5; n7: 0s 0,3", "oak: 47.231N -8.5E"

@@ -52,7 +52,7 @@ func (t *Table) Times(column, date int, assume *Assumptions) Times {
 	return func(row Row) (time.Duration, error) { return c.Time(cellOf(row)) }
 }
 
-// unixTimes is Times for numbers. They are Unix times if all are far beyond the end of the longest run.
+// unixTimes is Times for numbers. They are Unix times if most are far beyond the end of the longest run.
 func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calendar.Cell) bool)) Times {
 	unit := t.unitOf(column, assume)
 	read := func(text string) (int64, error) {
@@ -63,26 +63,37 @@ func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calen
 		return ns, nil
 	}
 	zero, earliest, serial := int64(math.MaxInt64), calendar.Cell{}, unit == 0 && assume.Dates != "none"
+	unix, others := 0, 0
 	for cell := range cells {
 		v, _ := layout.Number(cell.Text)
 		serial = serial && calendar.LooksSerial(v)
-		if ns, err := read(cell.Text); err == nil && ns < zero {
-			zero, earliest = ns, cell
+		ns, err := read(cell.Text)
+		switch {
+		case err != nil:
+			continue
+		case ns >= 3*int64(horizon):
+			unix++
+		case !serial:
+			others++
+			continue
 		}
-		if zero < 3*int64(horizon) && !serial {
-			return nil
+		if ns < zero {
+			zero, earliest = ns, cell
 		}
 	}
 	if serial {
 		t.noteTime(earliest, calendar.SerialNote)
 	}
-	if serial || earliest.Line == 0 {
+	if unix <= others || zero < 3*int64(horizon) {
 		return nil
 	}
 	t.noteTime(earliest, calendar.ZeroNote)
 	t.zero = new(time.Unix(0, zero))
 	return func(row Row) (time.Duration, error) {
 		ns, err := read(t.cell(row, column))
+		if err == nil && ns < zero {
+			return 0, calendar.ErrOutlier
+		}
 		return time.Duration(ns - zero), err
 	}
 }

@@ -110,8 +110,8 @@ func addPositions(s *schema.Scenario, nodes []netfile.Located) {
 	}
 }
 
-// addMovement embeds the tracks as a plain table, which needs no assumptions and gives no
-// warnings, and sets the duration.
+// addMovement embeds the tracks as a plain table, which needs no assumptions,
+// and sets the duration.
 func addMovement(s *schema.Scenario, nodes []netfile.Located, absences bool) {
 	var table bytes.Buffer
 	w := csv.NewWriter(&table)
