@@ -3,21 +3,25 @@ package netfile
 import (
 	"slices"
 	"strings"
+
+	"meshsim/internal/units"
 )
 
 // This file finds columns by their headers, in all kinds of table.
 
 var (
-	lengthQuantity = quantity{"a number of metres, or a length such as 2.5km", unitIn(map[string]int64{
-		"mm": 1e3, "cm": 1e4, "m": metre, "meters": metre, "metres": metre, "km": 1e9,
-		"ft": 304_800, "feet": 304_800, "yd": 914_400, "mi": 1_609_344_000, "miles": 1_609_344_000,
-	})}
-	angleQuantity = quantity{"decimal degrees", unitIn(map[string]int64{"deg": 1, "degrees": 1, "dd": 1, "wgs84": 1})}
-	sizeQuantity  = quantity{`a number of bytes, or a size such as "5kB"`, unitIn(map[string]int64{
-		"b": 1, "byte": 1, "bytes": 1, "k": 1e3, "kb": 1e3, "kbytes": 1e3, "m": 1e6, "mb": 1e6, "g": 1e9, "gb": 1e9,
-		"kib": 1 << 10, "mib": 1 << 20, "gib": 1 << 30, "kbit": 125, "kbits": 125, "mbit": 125_000, "mbits": 125_000,
-	})}
+	lengthQuantity = quantity{"a number of metres, or a length such as 2.5km", units.Distance.Unit}
+	angleQuantity  = quantity{"decimal degrees", unitIn(map[string]int64{"deg": 1, "degrees": 1, "dd": 1, "wgs84": 1})}
+	sizeQuantity   = quantity{`a number of bytes, or a size such as "5kB"`, sizeUnit}
 )
+
+// sizeUnit is a unit of size in bytes. The header size_t doesn't mean terabytes.
+func sizeUnit(name string) (size int64, known bool) {
+	if strings.EqualFold(name, "t") {
+		return 0, false
+	}
+	return units.Bytes.Unit(name)
+}
 
 func unitIn(sizes map[string]int64) func(string) (int64, bool) {
 	return func(name string) (int64, bool) {
