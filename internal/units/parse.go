@@ -46,7 +46,7 @@ func (d *Dimension) Parse(text string) (int64, error) {
 }
 
 // manyDays matches the only duration that reports print with commas.
-var manyDays = regexp.MustCompile(`^\d{1,3}(,\d{3})+(\.\d+)?\pZ?d`)
+var manyDays = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+(\.\d+)?\pZ?d`)
 
 // Rat returns the exact value of a quantity in the dimension's base unit.
 func (d *Dimension) Rat(text string) (*big.Rat, error) {

@@ -47,6 +47,11 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
+func TestDecimalCommaInDays(t *testing.T) {
+	_, err := Time.Parse("0,250 d")
+	assert.ErrorContains(t, err, "0.250 d")
+}
+
 // FuzzParse compares the fast path with exact arithmetic, and times with Go's parser.
 func FuzzParse(f *testing.F) {
 	for _, values := range spellings {
