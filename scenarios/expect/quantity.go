@@ -44,7 +44,8 @@ func (c *unitConverter) coerce(literal *ast.Node, other ast.Node) {
 		}
 		return
 	}
-	if other := c.unitOf(other); other != plain && other != unit && s.Value != "0" {
+	bareZero := strings.Trim(s.Value, " +-0.") == ""
+	if other := c.unitOf(other); other != plain && other != unit && !bareZero {
 		c.fail(s, "'%s' is %s, but the other operand is %s", s.Value, unitNames[unit], unitNames[other])
 	}
 	ast.Patch(literal, &ast.FloatNode{Value: value})
