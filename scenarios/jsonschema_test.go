@@ -27,9 +27,9 @@ func editorsView(t *testing.T, s *jsonschema.Schema, text string) error {
 	return s.Validate(v)
 }
 
-func compiledSchema(t *testing.T) *jsonschema.Schema {
+func compiledSchema(t *testing.T, text []byte) *jsonschema.Schema {
 	t.Helper()
-	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(schema.JSONSchema()))
+	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(text))
 	require.NoError(t, err)
 	c := jsonschema.NewCompiler()
 	require.NoError(t, c.AddResource("scenario.json", doc))
@@ -39,8 +39,18 @@ func compiledSchema(t *testing.T) *jsonschema.Schema {
 	return s
 }
 
+// Scripts read the allowed names from this path.
+func TestJSONSchemaKeepsEnumsInPlace(t *testing.T) {
+	v, err := jsonschema.UnmarshalJSON(bytes.NewReader(schema.JSONSchema()))
+	require.NoError(t, err)
+	for _, key := range []string{"properties", "routing", "properties", "strategy", "enum"} {
+		v = v.(map[string]any)[key]
+	}
+	assert.Contains(t, v, "link_state")
+}
+
 func TestJSONSchema(t *testing.T) {
-	s := compiledSchema(t)
+	s := compiledSchema(t, schema.JSONSchema())
 	for _, e := range scenarios.Library() {
 		text, err := scenarios.Builtin(e.Name)
 		require.NoError(t, err)

@@ -8,18 +8,19 @@ import (
 
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestSpellingsGiveTheSameRun(t *testing.T) {
 	t.Parallel()
-	editor := compiledSchema(t)
+	editor := compiledSchema(t, schema.JSONSchemaAllSpellings())
 	choice := regexp.MustCompile(`«(.*?)\|(.*?)»`) // «typed|clean»
 	for _, text := range []string{`
 topology = { kind = "«Ring|ring»", nodes = 3 }
 link = { latency = "«5 ms|5ms»", bandwidth = "«100Mb/s|100Mbit/s»", loss = «0|"0%"», queue = «"100 packets"|100» }
 routing = { strategy = "«Link-State|link_state»" }
 traffic = [{ rate = "«10/sec|10/s»", size = «"1500 bytes"|1500» }]
-expect = [{ at_end = "'0.005 seconds' + 0 == 5000000 and '50 percent' + 0 == 0.5 and traffic.delivery_ratio > '0'" }]
+expect = [{ at_end = "'0.005 seconds' + 0 == 5000000 and '50 percent' + 0 == 0.5 and traffic.delivery_ratio > '0.0'" }]
 `, `
 topology = { kind = "line", nodes = 2 }
 link = { latency = { «Uniform|uniform» = ["1ms", "«1 min|60s»"] }, bandwidth = "«Unlimited|unlimited»" }
@@ -40,7 +41,7 @@ radio = { preset = "«LONG-FAST|long_fast»", power = "«+20 dbm|20dBm»" }
 
 func TestEditorsRefuseWhatScenariosRefuse(t *testing.T) {
 	t.Parallel()
-	editor := compiledSchema(t)
+	editor := compiledSchema(t, schema.JSONSchemaAllSpellings())
 	for text, want := range map[string]string{
 		"[link]\nloss = 1":                    `write "1%" or "100%"`,
 		"[link]\nlatency = -5":                "has no unit",

@@ -16,8 +16,34 @@ type node = map[string]any
 
 // JSONSchema returns the language as a JSON Schema, from which editors complete keys and
 // report misspelt ones. It is of draft 4, the only one that Taplo reads. Where keys depend
-// on a kind, it allows those of every kind.
-func JSONSchema() []byte {
+// on a kind, it allows those of every kind. Each enum has only the standard spellings.
+func JSONSchema() []byte { return encodeSchema(rootNode()) }
+
+// JSONSchemaAllSpellings is JSONSchema, but also accepts names such as "Link-State", as scenarios do.
+func JSONSchemaAllSpellings() []byte {
+	root := rootNode()
+	allowSpellings(root)
+	return encodeSchema(root)
+}
+
+// allowSpellings adds a pattern as an alternative to each enum, from which editors still complete names.
+func allowSpellings(n node) {
+	children, _ := n["anyOf"].([]node)
+	for _, child := range children {
+		allowSpellings(child)
+	}
+	for key, value := range n {
+		if child, ok := value.(node); ok && key != "patternProperties" { // it shares its nodes with properties
+			allowSpellings(child)
+		}
+	}
+	if names, ok := n["enum"].([]string); ok {
+		delete(n, "enum")
+		n["anyOf"] = []node{{"enum": names}, {"type": "string", "pattern": namePattern(names...)}}
+	}
+}
+
+func rootNode() node {
 	root := tableNode(TypeOfScenario)
 	root["$schema"] = "http://json-schema.org/draft-04/schema#"
 	root["title"] = "meshsim scenario"
@@ -25,6 +51,10 @@ func JSONSchema() []byte {
 	for _, p := range root["properties"].(node) {
 		delete(p.(node), "required")
 	}
+	return root
+}
+
+func encodeSchema(root node) []byte {
 	text, err := json.MarshalIndent(root, "", " ")
 	if err != nil {
 		panic(err) // only of values that JSON lacks
@@ -90,7 +120,7 @@ func (f *Field) node() node {
 		n["type"] = []string{"string", "array"}
 	}
 	if len(f.Enum) > 0 {
-		n["anyOf"] = []node{{"enum": f.Enum}, {"type": "string", "pattern": namePattern(f.Enum...)}} // editors complete from enum
+		n["enum"] = f.Enum
 	}
 	if n["type"] == "integer" {
 		if f.min != nil {

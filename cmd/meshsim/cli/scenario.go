@@ -175,7 +175,8 @@ func writeSchemaBeside(file string) error {
 }
 
 func (a *app) scenarioSchema() *cobra.Command {
-	return &cobra.Command{
+	var allSpellings bool
+	cmd := &cobra.Command{
 		Use: "schema", Short: "Print the JSON Schema for scenario files",
 		Long: `Print the JSON Schema (draft 4) for scenario files. Editors that use Taplo, such as VS Code
 with Even Better TOML, complete and check keys if a file's first line refers to the schema:
@@ -183,10 +184,16 @@ with Even Better TOML, complete and check keys if a file's first line refers to 
   #:schema ./scenario.schema.json`,
 		Example: "  meshsim scenario schema > scenario.schema.json", Args: argCount(0, 0),
 		RunE: func(*cobra.Command, []string) error {
-			_, err := a.out.Write(schema.JSONSchema())
+			generate := schema.JSONSchema
+			if allSpellings {
+				generate = schema.JSONSchemaAllSpellings
+			}
+			_, err := a.out.Write(generate())
 			return err
 		},
 	}
+	cmd.Flags().BoolVar(&allSpellings, "all-spellings", false, "also accept names in any case and with - for _, as scenarios do")
+	return cmd
 }
 
 func (a *app) scenarioResolve() *cobra.Command {
