@@ -181,7 +181,7 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 		old.setLevel(&l)
 	}
 	switch {
-	case borrowed != b.borrowed[i] && (b.network.Levels || l.Known == old.Known): // rows of different kinds may be parallel links
+	case borrowed != b.borrowed[i]:
 		b.keepOwn(i, l)
 		return 0
 	case measured && borrowed == b.borrowed[i] && b.mergeLosses(i, &l):

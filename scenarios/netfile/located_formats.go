@@ -41,6 +41,8 @@ func init() { // the readers refer to the table
 		{name: "an OpenStreetMap extract", is: hasRoot("osm"), advice: "export the sites as GeoJSON"},
 		{name: "a TopoJSON file", is: matches(`\A\s*\{\s*"type"\s*:\s*"Topology"`), advice: "convert it to GeoJSON"},
 		{name: "a map in WKT", is: matches(`\A\s*(MULTI)?(LINESTRING|POINT)\s*\(`), advice: "export the sites as GeoJSON, or the movement as a table"},
+		{name: "a K7 connectivity trace", is: matches(`\A\{.*\}\s*\ndatetime,src,dst,`),
+			advice: "remove its first line, and save the rest as a .csv file"},
 		{name: "an NMEA log", is: matches(`\A\s*\$G[PNL][A-Z]{3},`), advice: "convert it to GPX"},
 	}
 }

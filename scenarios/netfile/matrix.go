@@ -94,6 +94,9 @@ func (b *builder) cell(a attribute, text string) (v values, linked bool) {
 			return v, false
 		}
 	}
+	if len(text) >= 4 && strings.Trim(text, "9") == "" {
+		b.note(Problem{Line: a.line, Message: "reading " + shorten(text) + " as a measurement; if it means no link, leave the cell empty"})
+	}
 	v, _ = b.weigh([]attribute{a})
 	return v, v.known&(HasLatency|hasLevel) != 0
 }

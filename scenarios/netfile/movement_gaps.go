@@ -44,12 +44,15 @@ func (r *locator) noteGaps(id string, points []waypoint, measured bool) {
 	}
 }
 
+// jumpTime is the duration of a step that relocates a node, and so has no speed.
+const jumpTime clock.Time = 1
+
 // jump makes a track wait, and then reach p within a nanosecond, so that it is never in between.
 func jump(track mobility.Track, p mobility.Point) mobility.Track {
 	last := track[len(track)-1]
-	if last.T < p.T-1 {
-		track = append(track, mobility.Point{T: p.T - 1, X: last.X, Y: last.Y})
+	if last.T < p.T-jumpTime {
+		track = append(track, mobility.Point{T: p.T - jumpTime, X: last.X, Y: last.Y})
 	}
-	p.T = max(p.T, last.T+1)
+	p.T = max(p.T, last.T+jumpTime)
 	return append(track, p)
 }

@@ -36,7 +36,9 @@ func columnOf(names string, required bool) Column {
 
 var (
 	planeColumns = sheetColumns("x posx xpos easting vehiclex", "y posy ypos northing vehicley")
-	earthColumns = sheetColumns("lon lng long longitude gpslon stoplon länge längengrad", "lat latitude gpslat stoplat breite breitengrad")
+	earthColumns = sheetColumns(
+		"lon lng long longitude gpslon stoplon länge längengrad vehiclepositionlongitude",
+		"lat latitude gpslat stoplat breite breitengrad vehiclepositionlatitude")
 )
 
 // sheetColumns returns the columns of a sheet with some names of the coordinates.
@@ -109,6 +111,7 @@ func (l *locator) read(s sheet, moving bool) {
 			number++
 		}
 	}
+	r.checkOneDevice()
 	if !r.wrong {
 		r.makeTracks(moving)
 		r.checkSense()
@@ -238,11 +241,14 @@ func (r *sheetReader) position(row Row, name string) (p mobility.Point, place ne
 	case noEast && noNorth:
 		r.noteUnplaced(name, row.Line, withoutPosition)
 		return p, place, false
-	case east.value == "", north.value == "":
+	case len(row.Cells) <= max(r.Places[eastColumn], r.Places[northColumn]): // the file may be cut off
 		if east.value != "" {
 			east = north
 		}
 		r.problem(row.Line, east.name, nil, "is missing; a position needs both coordinates")
+		return p, place, false
+	case east.value == "", north.value == "":
+		r.noteUnplaced(name, row.Line, halfPosition)
 		return p, place, false
 	case !r.onEarth:
 		x, okX := r.length(east, cmp.Or(r.units[eastColumn], metre))

@@ -21,6 +21,7 @@ var nullIsland = netmodel.Place{Kind: netmodel.OnEarth}
 // The reasons for which a position is skipped. Each has a place for the names of the nodes.
 const (
 	withoutPosition = "skipped the rows without a position: %s"
+	halfPosition    = "skipped the rows with only one coordinate: %s"
 	atOrigin        = "skipped the positions at 0, 0, which devices report without a fix: %s (--assume origin=position keeps them)"
 )
 

@@ -21,11 +21,11 @@ func (r *sheetReader) chooseNames(tracks bool) {
 	columns := r.nameColumns()
 	r.id, r.label = -1, -1
 	switch {
-	case tracks && r.source == nil:
+	case tracks && (r.source == nil || len(columns) > 1):
 		r.id = r.trackNames(columns)
 	case len(columns) == 0:
 		r.noteHeader("has no column of names, such as name or id; numbering the nodes")
-	case tracks || len(columns) == 1:
+	case len(columns) == 1:
 		r.id = columns[0]
 	default:
 		r.id = r.siteNames(columns)
@@ -62,11 +62,20 @@ func (r *sheetReader) countLinked(column int) (n int) {
 
 func (r *sheetReader) nameColumns() (columns []int) {
 	for column := nameColumn; column < len(planeColumns); column++ {
-		if r.Places[column] >= 0 {
+		if r.Places[column] >= 0 && !r.isBlank(column) {
 			columns = append(columns, column)
 		}
 	}
 	return columns
+}
+
+func (t *Table) isBlank(column int) bool {
+	for row := range t.Rows() {
+		if t.cell(row, column) != "" {
+			return false
+		}
+	}
+	return true
 }
 
 // siteNames returns the column by which links refer to the sites, or else the first that tells all rows apart.

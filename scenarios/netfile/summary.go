@@ -202,6 +202,9 @@ func motionOf(nodes []Located) string {
 		for i := 1; i < len(n.Track); i++ {
 			p, q := n.Track[i-1], n.Track[i]
 			end = max(end, time.Duration(q.T))
+			if q.T-p.T == jumpTime {
+				continue
+			}
 			if speed := math.Hypot(float64(q.X-p.X), float64(q.Y-p.Y)) / metre / time.Duration(q.T-p.T).Seconds(); speed > top {
 				top, fastest = speed, n.ID
 			}

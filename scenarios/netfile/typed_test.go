@@ -23,6 +23,7 @@ func TestTablesAsPeopleTypeThem(t *testing.T) {
 		"quoted thousands":             {"source,target,latency\nx,y,\"1,200.5 ms\"\n", "x-y=1.2005s", ""},
 		"name like a comment":          {"source,target,latency_ms\nx,y,3\n#1,y,4\n", "x-y=3ms", "begins with #"},
 		"sites":                        {"Site A,Site B,Latency (ms)\nx,y,3\n", "x-y=3ms", ""},
+		"neighbours":                   {"node_id,neighbor_id,latency_ms\nx,y,3\n", "x-y=3ms", ""},
 		"no header":                    {"x,y,3\ny,z,4\nz,w,5\n", "x-y=0s y-z=0s z-w=0s", "has no header"},
 		"no header, short names":       {"a,b,3\nb,c,4\nc,d,5\n", "a-b=0s b-c=0s c-d=0s", "has no header"},
 		"no header, a and b":           {"a,b\nb,c\nc,a\n", "a-b=0s b-c=0s a-c=0s", "has no header"},

@@ -80,12 +80,12 @@ var endWords = [][2]string{
 	{"sourcenode", "targetnode"}, {"fromnode", "tonode"}, {"src", "dest"}, {"u", "v"}, {"start", "end"},
 	{"sitea", "siteb"}, {"site1", "site2"}, {"hosta", "hostb"}, {"host1", "host2"}, {"routera", "routerb"}, {"aend", "zend"}, {"origin", "destination"},
 	{"tx", "rx"}, {"txnode", "rxnode"}, {"txid", "rxid"}, {"sender", "receiver"}, {"transmitter", "receiver"}, {"fromid", "toid"},
-	{"fromsite", "tosite"}, {"node", "neighbor"}, {"node", "neighbour"},
+	{"fromsite", "tosite"}, {"node", "neighbor"}, {"node", "neighbour"}, {"nodeid", "neighborid"}, {"nodeid", "neighbourid"},
 }
 
 // mayDescribeSite reports whether the first word of such a pair may also be a column in a table of sites.
 func mayDescribeSite(word string) bool {
-	return word == "tx" || word == "node" || word == "sender" || word == "transmitter"
+	return word == "tx" || word == "node" || word == "nodeid" || word == "sender" || word == "transmitter"
 }
 
 // owner is what has an attribute.

@@ -203,7 +203,7 @@ func TestGeo(t *testing.T) {
 	assert.Equal(t, ms(27851), m.Links[1].Latency)
 
 	file := strings.Replace(twoCities, "kind = \"line\"\nnodes = 3", "kind = \"file\"\npath = \"l.csv\"", 1)
-	m = scenariotest.Mesh(t, file, "l.csv", "source,target,latency\nn0,n1,5ms\nn1,n2,\nn0,n2,\nn2,n0,40ms\n")
+	m = scenariotest.Mesh(t, file, "l.csv", "source,target,latency\nn0,n1,5ms\nn1,n2,\nn0,n2,\nn0,n2,40ms\n")
 	assert.Equal(t, ms(5000), m.Link(0, 1).Latency, "the file's wins")
 	assert.Equal(t, ms(396), m.Link(1, 2).Latency)
 	assert.Equal(t, ms(40000), m.Link(0, 2).Latency, "of parallel links the one that says its latency")

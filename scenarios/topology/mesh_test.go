@@ -91,7 +91,7 @@ func TestLinkFile(t *testing.T) {
 source, target, latency, loss, bandwidth, queue
 a,b,3ms,1%,10Mbit/s,64KiB
 
-b,a,2ms,,,
+a,b,2ms,,,
 a,a,1ms,,,
 b,c,"{ uniform = { min = ""1ms"", max = ""2ms"" } }",,,5
 `)
@@ -103,7 +103,7 @@ b,c,"{ uniform = { min = ""1ms"", max = ""2ms"" } }",,,5
 	warnings, err := s.Validate()
 	require.NoError(t, err)
 	require.Len(t, warnings, 2)
-	assert.Equal(t, "l.csv:5: warning: b and a are also linked on line 3; using the lowest latency", warnings[0].String())
+	assert.Equal(t, "l.csv:5: warning: a and b are also linked on line 3; using the lowest latency", warnings[0].String())
 	assert.Equal(t, "l.csv:6: warning: a is linked to itself; link ignored", warnings[1].String())
 }
 

@@ -1,0 +1,59 @@
+package netfile
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/netmodel/mobility"
+)
+
+func TestSheetsThatInviteMisreading(t *testing.T) {
+	t.Parallel()
+	const buses = "bus,time,lat,lon\n7,0,47,8\n9,1,47.1,8\n7,10,47.001,8\n9,11,47.101,8\n"
+	var vans []string
+	for i := range 4 {
+		vans = append(vans, fmt.Sprintf(`{"type":"Feature","id":"v%d","properties":{"name":"van","time":%d},
+			"geometry":{"type":"Point","coordinates":[8,47.%[2]d]}}`, i%2, i))
+	}
+	for name, c := range map[string]struct {
+		text, assume, note string
+		nodes              int
+	}{
+		"unknown header":  {text: buses, note: "mix the tracks of several nodes; name them with --assume bus=node"},
+		"named by a flag": {text: buses, assume: "bus=node", nodes: 2},
+		"set aside":       {text: buses, assume: "bus=comment", nodes: 1},
+		"states":          {text: "fix,time,x,y\nA,0,0,0\nB,1,30,0\nA,2,60,0\nB,3,90,0\n", nodes: 1},
+		"shared name":     {text: `{"type":"FeatureCollection","features":[` + strings.Join(vans, ",") + "]}", nodes: 2},
+		"blank names":     {text: "host,lat,lon\n,47,8\n,48,8\n", nodes: 2, note: "numbering the nodes"},
+		"one coordinate":  {text: "name,lat,lon\na,47,8\nb,48,\n", nodes: 1, note: "only one coordinate: b"},
+		"GTFS Realtime":   {text: "id,vehicle.position.latitude,vehicle.position.longitude\na,47,8\n", nodes: 1},
+		"K7":              {text: "{}\ndatetime,src,dst,pdr\n", note: "remove its first line"},
+	} {
+		nodes, problems := readLocated(ParseMovement, c.text, strings.Fields(c.assume)...)
+		assert.Equal(t, c.nodes, strings.Count(nodes, ":"), name)
+		assert.Contains(t, problems, c.note, name)
+	}
+}
+
+func TestOppositeRowsWithDifferentQuantities(t *testing.T) {
+	t.Parallel()
+	network, _ := parse(CSV, []byte("from,to,latency_ms,loss\nx,y,9,50%\ny,x,2,\n"), 9, 9)
+	assert.EqualValues(t, 9e6, network.Links[0].Latency)
+	assert.EqualValues(t, 5e8, network.Links[0].Loss)
+	assert.EqualValues(t, 2e6, network.Links[1].Latency)
+}
+
+func TestMatrixWithNines(t *testing.T) {
+	t.Parallel()
+	_, notes := parse(CSV, []byte(",x,y,z\nx,0,3,9999\ny,3,0,4\nz,9999,4,0\n"), 100, 100)
+	assert.Contains(t, fmt.Sprint(notes), "reading 9999 as a measurement")
+}
+
+func TestJumpHasNoSpeed(t *testing.T) {
+	t.Parallel()
+	track := jump(mobility.Track{{}, {T: 1e9, X: 2 * metre}}, mobility.Point{T: 5e9, X: 900 * metre})
+	assert.Equal(t, " over 5s, top speed 2.0 m/s (a)", motionOf([]Located{{ID: "a", Track: track}}))
+}

@@ -1,0 +1,54 @@
+package netfile
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+)
+
+// checkOneDevice refuses a table without names if its positions show that an unknown column tells devices apart.
+func (r *sheetReader) checkOneDevice() {
+	if r.wrong || r.id >= 0 || r.source != nil || len(r.points) != 1 {
+		return
+	}
+	slices.SortFunc(r.points[0], byTime)
+	var options []string
+	for _, place := range r.unknownPlaces(r.separatesTracks) {
+		options = append(options, fmt.Sprintf("--assume %[1]s=node (or %[1]s=comment for one track)", strings.Join(spell(r.Header[place]), "_")))
+	}
+	if len(options) > 0 {
+		r.doubt(max(1, r.from-1), "seems to mix the tracks of several nodes; name them with "+strings.Join(options, " or "))
+	}
+}
+
+// separatesTracks reports whether the only track mostly leaps where a column changes: it moves much faster
+// there than between any rows that share a value. A column of states or measurements has no such effect.
+func (r *sheetReader) separatesTracks(place int) bool {
+	const noise = 5 // m/s, of a receiver at rest
+	values := map[int]string{}
+	for row := range r.Rows() {
+		values[row.Line] = cellAt(row, place)
+	}
+	points, last := r.points[0], map[string]waypoint{}
+	var within float64
+	var across []float64
+	for i, p := range points {
+		value := values[p.line]
+		if from, seen := last[value]; seen {
+			within = max(within, coarseSpeed(from, p))
+		}
+		if i > 0 && value != values[points[i-1].line] {
+			across = append(across, coarseSpeed(points[i-1], p))
+		}
+		last[value] = p
+	}
+	slices.Sort(across)
+	return len(across) > 0 && 2*len(last) <= len(points) && across[len(across)/2] > 2*max(within, noise)
+}
+
+// coarseSpeed returns the speed of a step in m/s, allowing for a clock that counts whole seconds.
+func coarseSpeed(p, q waypoint) float64 {
+	dx, dy := float64(q.X-p.X), float64(q.Y-p.Y)
+	return math.Sqrt(float64(dx*dx)+float64(dy*dy)) / metre / max(1, float64(q.T-p.T)/float64(second))
+}
