@@ -13,6 +13,7 @@ import (
 func TestSheetsThatInviteMisreading(t *testing.T) {
 	t.Parallel()
 	const buses = "bus,time,lat,lon\n7,0,47,8\n9,1,47.1,8\n7,10,47.001,8\n9,11,47.101,8\n"
+	const gtfs = "vehicle.vehicle.id,time,vehicle.position.latitude,vehicle.position.longitude\n"
 	var vans []string
 	for i := range 4 {
 		vans = append(vans, fmt.Sprintf(`{"type":"Feature","id":"v%d","properties":{"name":"van","time":%d},
@@ -29,7 +30,7 @@ func TestSheetsThatInviteMisreading(t *testing.T) {
 		"shared name":     {text: `{"type":"FeatureCollection","features":[` + strings.Join(vans, ",") + "]}", nodes: 2},
 		"blank names":     {text: "host,lat,lon\n,47,8\n,48,8\n", nodes: 2, note: "numbering the nodes"},
 		"one coordinate":  {text: "name,lat,lon\na,47,8\nb,48,\n", nodes: 1, note: "only one coordinate: b"},
-		"GTFS Realtime":   {text: "id,vehicle.position.latitude,vehicle.position.longitude\na,47,8\n", nodes: 1},
+		"GTFS Realtime":   {text: gtfs + "a,0,47,8\nb,0,48,8\n", nodes: 2},
 		"K7":              {text: "{}\ndatetime,src,dst,pdr\n", note: "remove its first line"},
 	} {
 		nodes, problems := readLocated(ParseMovement, c.text, strings.Fields(c.assume)...)

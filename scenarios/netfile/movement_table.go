@@ -45,7 +45,7 @@ var (
 func sheetColumns(east, north string) []Column {
 	columns := []Column{columnOf(east, true), columnOf(north, true), {Name: "time", Also: TimeNames}, DateColumn}
 	const names = "node name id nodeid nodename label site host hostname station vehicle vehicleid " +
-		"sitename stopname stopid user longname device deviceid callsign title"
+		"sitename stopname stopid user longname device deviceid callsign title vehiclevehicleid"
 	for name := range strings.FieldsSeq(names) {
 		columns = append(columns, Column{Name: name})
 	}

@@ -11,7 +11,7 @@ import (
 
 var (
 	// deviceColumns identify a device, whereas several devices may share a name.
-	deviceColumns = []string{"node", "nodeid", "deviceid", "vehicle", "vehicleid", "id"}
+	deviceColumns = []string{"node", "nodeid", "deviceid", "vehicle", "vehicleid", "vehiclevehicleid", "id"}
 	// idHeader matches the words of other headers that may identify one, such as bus_id.
 	idHeader = regexp.MustCompile(`\b(id|identifier|uuid|mac|imei|mmsi|(user|taxi|track|bus)id)$`)
 )
