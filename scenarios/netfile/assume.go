@@ -216,8 +216,13 @@ type readings struct {
 }
 
 func (r *readings) lossInPercent() bool    { return r.largestLoss >= int64(sim.One) }
-func (r *readings) qualityInPercent() bool { return r.highQuality.count > 0 }
+func (r *readings) qualityInPercent() bool { return r.highQuality.count > 0 && !r.strayQuality() }
 func (r *readings) rateInBits() bool       { return r.slowest > slow }
+
+// strayQuality reports whether a few delivery ratios are just above 1, where duplicate packets can lift a fraction.
+func (r *readings) strayQuality() bool {
+	return r.highQuality.count > 0 && r.largestQuality < 2*int64(sim.One) && 2*r.highQuality.count < r.qualities
+}
 
 // bareNumbers are the first of a sort and their number.
 type bareNumbers struct {
@@ -255,11 +260,12 @@ func (b *builder) settle() {
 	if percent || bits || r.qualityInPercent() {
 		b.rescale(percent, bits)
 	}
-	// Duplicate packets can lift a few fractions just above 1.
-	if r.qualityInPercent() && r.largestQuality < 2*int64(sim.One) && 2*r.highQuality.count < r.qualities {
+	if r.strayQuality() {
 		b.doubt(r.highQuality.first.Line, "has a delivery ratio just above 1; choose with --assume pdr=fraction or --assume pdr=percent")
+		b.dropStrayQualities()
+	} else {
+		b.assumed(r.highQuality, "has no unit and is above 1; assuming that all delivery ratios are percentages")
 	}
-	b.assumed(r.highQuality, "has no unit and is above 1; assuming that all delivery ratios are percentages")
 	if percent {
 		b.assumed(r.loss, barePercent)
 	} else {
@@ -270,6 +276,17 @@ func (b *builder) settle() {
 		b.assumed(r.rate, bareMega)
 	case r.slowest < fast:
 		b.assumed(r.rate, bareBits)
+	}
+}
+
+// dropStrayQualities leaves out the delivery ratios above 1, as --assume pdr=fraction would.
+func (b *builder) dropStrayQualities() {
+	for e := range b.edges.all() {
+		for _, v := range [2]*values{&e.there, e.back} {
+			if v != nil && v.bare&bareQuality != 0 && v.loss < 0 {
+				v.loss, v.known = 0, v.known&^HasLoss
+			}
+		}
 	}
 }
 

@@ -15,6 +15,7 @@ func TestColumnsOfTracks(t *testing.T) {
 	const (
 		rows   = "\n1,A,0,0,0\n2,B,0,90,0\n3,A,9,5,0\n4,B,9,95,0"
 		tracks = "A: 0s 0,0 9s 5,0; B: 0s 90,0 9s 95,0"
+		trips  = "name,trip_id,time,x,y\na,1,0,0,0\na,1,10,5,0\n"
 		twoIDs = "bus_id,trip_id,t,x,y\n1,A,0,0,0\n1,B,0,90,0\n2,A,9,5,0\n2,B,9,95,0"
 	)
 	for _, c := range []struct{ name, text, assume, nodes, message string }{
@@ -29,6 +30,11 @@ func TestColumnsOfTracks(t *testing.T) {
 		{"dates of sites", "name,built,x,y\na,2020-01-01,0,0\nb,2026-01-01,5,0", "", "a: 0s 0,0; b: 0s 5,0", ""},
 		{"midnight", "time,node,x,y\n23:59:00,a,0,0\n00:00:30,a,5,0", "", "a: 0s 0,0 1m30s 5,0", "time zero is 23:59:00"},
 		{"long day", "time,node,x,y\n20:00,a,5,0\n06:00,a,0,0", "", "a: 0s 0,0 14h0m0s 5,0", "if they cross midnight"},
+		{"few degrees", "node,time,x,y,lat,lon\na,0,5,0,47,8\nb,0,9,0,,", "", "a: 0s 5,0; b: 0s 9,0", ""},
+		{"consecutive trips", trips + "a,2,20,9,0\na,2,30,0,0", "", "a: 0s 0,0 10s 5,0 20s 9,0 30s 0,0", ""},
+		{"overlapping trips", trips + "a,2,5,9,0\na,2,30,0,0", "", "", "--assume name=node or --assume trip_id=node"},
+		{"row numbers and unknown names", "id,bus,t,x,y" + rows, "", "", "--assume bus=node or --assume id=node"},
+		{"row numbers and chosen names", "id,bus,t,x,y" + rows, "bus=node", tracks, ""},
 		{"empty degrees", "name,x,y,lat,lon\na,5,0,,", "", "a: 0s 5,0", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -60,6 +66,22 @@ func TestColumnsOfLinks(t *testing.T) {
 		assert.Contains(t, linksOf(network), c.link, c.text)
 		assert.Contains(t, fmt.Sprint(problems), c.message, c.text)
 	}
+}
+
+func TestNumberedSitesStaySites(t *testing.T) {
+	const text = "id,owner,t,x,y\n1,A,7,0,0\n2,B,3,90,0\n3,A,2,5,0\n4,B,9,95,0"
+	assert.Len(t, ParseMovement([]byte(text), testRules(4, 0, new([]Problem))), 4)
+}
+
+func TestStrayDeliveryRatioCostsOneValue(t *testing.T) {
+	const text = "src,dst,pdr\na,b,0.9\nb,c,0.8\nc,d,"
+	var problems []Problem
+	rules := testRules(100, 100, &problems)
+	rules.Lenient = true
+	got := linksOf(Parse(CSV, []byte(text+"1.02"), rules))
+	assert.Contains(t, got, "a>b 100000000ppb")
+	assert.Equal(t, 1, strings.Count(fmt.Sprint(problems), "above 1"))
+	assert.Equal(t, linksOf(Parse(CSV, []byte(text), rules)), got)
 }
 
 func TestWholeNumberSetsKey(t *testing.T) {

@@ -117,14 +117,26 @@ func ContentsOf(format Format, data []byte, assume Assumptions) Contents {
 		return OtherContents
 	}
 	rules := &Rules{Assume: assume, Suggest: func(string, []string) string { return "" }}
-	hasEnds := func(pair [2]string) bool {
+	if hasLinkHeader(text, rules) {
+		return OtherContents
+	}
+	if contents := contentsByHeader(text, rules); contents != OtherContents {
+		return contents
+	}
+	return contentsByLayout(text)
+}
+
+// hasLinkHeader reports whether a table's header names both ends of a link.
+func hasLinkHeader(text string, rules *Rules) bool {
+	return slices.ContainsFunc(endWords, func(pair [2]string) bool {
 		t := sheet{text: text}.table(endColumns(pair), rules)
 		return len(pair[0]) > 1 && t.Header != nil && t.Problem == nil && !slices.Contains(t.Places, -1) &&
 			!(mayDescribeSite(pair[0]) && hasSiteHeader(text, rules))
-	}
-	if slices.ContainsFunc(endWords, hasEnds) {
-		return OtherContents
-	}
+	})
+}
+
+// contentsByHeader looks for the columns of coordinates and times.
+func contentsByHeader(text string, rules *Rules) Contents {
 	for _, columns := range [][]Column{planeColumns, earthColumns} {
 		if t := (sheet{text: text}).table(columns, rules); t.hasCoordinates() && max(t.Places[timeColumn], t.Places[dateColumn]) >= 0 {
 			return Movement
@@ -132,6 +144,11 @@ func ContentsOf(format Format, data []byte, assume Assumptions) Contents {
 			return Positions
 		}
 	}
+	return OtherContents
+}
+
+// contentsByLayout guesses from the rows alone.
+func contentsByLayout(text string) Contents {
 	switch guess := layout.Kind(text); {
 	case guess == layout.Positions:
 		return Positions

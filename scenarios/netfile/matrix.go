@@ -31,25 +31,38 @@ func parseMatrix(b *builder, text string) bool {
 			return false
 		}
 	}
-	if b.rules.Assume.Use("layout"); !named && b.rules.Assume.layout != "matrix" {
+	b.rules.Assume.Use("layout")
+	if !named && b.rules.Assume.layout != "matrix" {
 		// The first row of a table of positions can pass for the names of the columns.
 		doubt, headed := m.doubt(t), m.label == 1 && m.above != nil || hasSiteHeader(text, &b.rules)
-		if len(b.rules.Assume.Columns) > 0 && (doubt != "" || headed && layout.Unsupported(text) != "") {
+		if m.isLinkList(t, &b.rules.Assume, doubt != "", headed) {
 			return false
-		}
-		if doubt != "" && m.above != nil && !namesPlaces(m.above, comma) && layout.Unsupported(text) == "" {
-			return false // a short list of links between numbered nodes
 		}
 		if (doubt != "" || headed) && !b.plausible(text, doubt, "layout=matrix") {
 			return true
 		}
 	}
+	b.readMatrix(m, t)
+	return true
+}
+
+// isLinkList reports whether a table is a list of links that only happens to be square.
+func (m *matrix) isLinkList(t *Table, assume *Assumptions, doubtful, headed bool) bool {
+	if len(assume.Columns) > 0 {
+		return doubtful || headed && layout.Unsupported(t.text) != ""
+	}
+	// A short list of links between numbered nodes has no names in its first row.
+	return doubtful && m.above != nil && !namesPlaces(m.above, t.separator != ',') && layout.Unsupported(t.text) == ""
+}
+
+// readMatrix finds out how a matrix writes its numbers and what they measure, and reads its rows.
+func (b *builder) readMatrix(m matrix, t *Table) {
 	t.findDecimal(&b.rules.Assume)
 	b.decimal = t.Decimal
 	for _, n := range t.Notes {
 		b.note(n)
 	}
-	title, _, _ := strings.Cut(text, "\n")
+	title, _, _ := strings.Cut(t.text, "\n")
 	b.matrix(m, b.matrixValue(title), func(yield func(line int, cells []string) bool) {
 		for row := range t.all() {
 			if row.Line >= m.first && len(row.Cells) > 0 && !yield(row.Line, row.Cells[m.label:]) {
@@ -57,7 +70,6 @@ func parseMatrix(b *builder, text string) bool {
 			}
 		}
 	})
-	return true
 }
 
 // What the first line of a matrix may say of its numbers.

@@ -65,9 +65,21 @@ func (t *Table) hasCoordinates() bool {
 	return t.Header != nil && min(t.Places[eastColumn], t.Places[northColumn]) >= 0
 }
 
-// hasPositions reports whether any row has coordinates.
-func (t *Table) hasPositions() bool {
-	return t.hasCoordinates() && t.firstCell(t.Places[eastColumn]) != ""
+// covers reports whether a table has positions, including one in each row where another reading of it has.
+func (t *Table) covers(other *Table) bool {
+	if !t.hasCoordinates() || t.firstCell(t.Places[eastColumn]) == "" {
+		return false
+	}
+	for row := range t.Rows() {
+		if other.hasPosition(row) && !t.hasPosition(row) {
+			return false
+		}
+	}
+	return true
+}
+
+func (t *Table) hasPosition(row Row) bool {
+	return !IsNothing(t.cell(row, eastColumn)) && !IsNothing(t.cell(row, northColumn))
 }
 
 // sheetReader reads the rows of a sheet into nodes.
@@ -81,6 +93,7 @@ type sheetReader struct {
 	times   Times    // nil if they count from the start of the run
 	id      int      // the column of the nodes' ids, or −1
 	label   int      // likewise
+	subIDs  []int    // the places of ids that vary under one name: those of trips, or of devices
 	points  [][]waypoint
 	untimed map[int]int // by node: the line of a row without a time
 }
@@ -111,6 +124,7 @@ func (l *locator) read(s sheet, moving bool) {
 			number++
 		}
 	}
+	r.checkSharedNames()
 	r.checkOneDevice()
 	if !r.wrong {
 		r.makeTracks(moving)
@@ -123,7 +137,7 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 	earth := s.table(earthColumns, &r.rules)
 	if !r.hasCoordinates() && earth.Header != nil && max(earth.Places[eastColumn], earth.Places[northColumn]) >= 0 {
 		r.Table, r.onEarth = earth, true
-	} else if earth.hasPositions() { // a projection may stretch distances
+	} else if earth.covers(r.Table) { // a projection may stretch distances
 		r.preferDegrees(earth)
 	}
 	switch {

@@ -1,11 +1,52 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
 )
+
+// checkSharedNames refuses a table in which one name has several ids at once. Consecutive ids are trips of one device.
+func (r *sheetReader) checkSharedNames() {
+	for _, place := range r.subIDs {
+		ids := r.cellsByLine(place)
+		if !r.wrong && slices.ContainsFunc(r.points, func(points []waypoint) bool { return idsOverlap(points, ids) }) {
+			r.ambiguous("node", r.Places[r.id], place)
+		}
+	}
+}
+
+// idsOverlap reports whether one id of a track begins before another ends. It may begin when and where the other ends.
+func idsOverlap(points []waypoint, ids map[int]string) bool {
+	type span struct{ first, last waypoint }
+	var spans []*span
+	byID := map[string]*span{}
+	for _, p := range slices.SortedFunc(slices.Values(points), byTime) {
+		if id := ids[p.line]; byID[id] != nil {
+			byID[id].last = p
+		} else if id != "" {
+			byID[id] = &span{p, p}
+			spans = append(spans, byID[id])
+		}
+	}
+	slices.SortStableFunc(spans, func(a, b *span) int { return cmp.Compare(a.last.T, b.last.T) })
+	for i := 1; i < len(spans); i++ {
+		if end, start := spans[i-1].last, spans[i].first; start.T <= end.T && start.Point != end.Point {
+			return true
+		}
+	}
+	return false
+}
+
+func (t *Table) cellsByLine(place int) map[int]string {
+	cells := map[int]string{}
+	for row := range t.Rows() {
+		cells[row.Line] = cellAt(row, place)
+	}
+	return cells
+}
 
 // checkOneDevice refuses a table without names if its positions show that an unknown column tells devices apart.
 func (r *sheetReader) checkOneDevice() {
@@ -26,10 +67,7 @@ func (r *sheetReader) checkOneDevice() {
 // there than between any rows that share a value. A column of states or measurements has no such effect.
 func (r *sheetReader) separatesTracks(place int) bool {
 	const noise = 5 // m/s, of a receiver at rest
-	values := map[int]string{}
-	for row := range r.Rows() {
-		values[row.Line] = cellAt(row, place)
-	}
+	values := r.cellsByLine(place)
 	points, last := r.points[0], map[string]waypoint{}
 	var within float64
 	var across []float64

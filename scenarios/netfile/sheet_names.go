@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"meshsim/scenarios/internal/layout"
 )
 
 // This file decides which column of a sheet identifies the nodes.
@@ -99,9 +101,9 @@ func (r *sheetReader) trackNames(columns []int) int {
 		}
 		return id
 	}
-	id, header := r.deviceNames(slices.Delete(slices.Clone(columns), serial, serial+1)), r.Header[r.Places[columns[serial]]]
+	id := r.deviceNames(slices.Delete(slices.Clone(columns), serial, serial+1))
 	if id < 0 {
-		r.noteHeader("has another %[1]s in each row, so no node moves (if it only numbers the rows, use --assume %[1]s=comment)", header)
+		r.checkRowNumbers(r.Places[columns[serial]])
 		return columns[serial]
 	}
 	switch nodes, rows := r.distinct(r.Places[id]); {
@@ -111,6 +113,42 @@ func (r *sheetReader) trackNames(columns []int) int {
 		r.ambiguous("node", r.Places[id], r.Places[columns[serial]])
 	}
 	return id
+}
+
+// checkRowNumbers questions ids that make a fixed node of each row, and refuses them if another column may name tracks.
+func (r *sheetReader) checkRowNumbers(place int) {
+	if found := r.unknownPlaces(r.mayNameTracks); len(found) > 0 && isNumber(r.firstCell(place)) {
+		r.ambiguous("node", append(found, place)...)
+		return
+	}
+	r.noteHeader("has another %[1]s in each row, so no node moves "+
+		"(if it only numbers the rows, use --assume %[1]s=comment for one track, or --assume %[2]s=node)", r.Header[place], r.likelyNames())
+}
+
+// mayNameTracks reports whether a column's values recur, each at ever later times. A property of sites rarely does so.
+func (r *sheetReader) mayNameTracks(place int) bool {
+	if values, rows := r.distinct(place); values < 2 || 2*values > rows {
+		return false
+	}
+	last := map[string]string{}
+	for row := range r.Rows() {
+		name, at := cellAt(row, place), r.cell(row, dateColumn)+r.cell(row, timeColumn)
+		if before, seen := last[name]; seen && !r.Repeats(row) && !precedes(before, at) {
+			return false
+		}
+		last[name] = at
+	}
+	return true
+}
+
+// precedes orders two times by value if they are numbers, and otherwise as text, which suits ISO 8601.
+func precedes(a, b string) bool {
+	x, okA := layout.Number(a)
+	y, okB := layout.Number(b)
+	if okA && okB {
+		return x < y
+	}
+	return a < b
 }
 
 // mayNumberRows reports whether a column could be the key of a database's records.
@@ -134,7 +172,7 @@ func (r *sheetReader) deviceNames(columns []int) int {
 	}
 	for _, place := range r.unknownPlaces(r.mayIdentify) {
 		if !slices.Contains(deviceColumns, r.Columns[first].Name) && r.splits(place, r.Places[first]) && !r.splits(r.Places[first], place) {
-			r.ambiguous("node", r.Places[first], place)
+			r.subIDs = append(r.subIDs, place)
 		}
 	}
 	return first
