@@ -34,11 +34,13 @@ func TestSpellings(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for d, values := range map[*Dimension]map[string]string{
-		Time:    {"1h 30": "no unit", "1M": "unknown unit", "1,500ms": `"1500ms" or "1.500ms"`, "1e999999s": "not a number", "1e30s": "too large"},
-		Ratio:   {"1": `"1%" or "100%"`, "0.015": `"0.015%" or "1.5%"`, "1,5%": "decimal comma"},
-		Bytes:   {"5kb": `"5kB" or "5kbit"`, "64K": `"64KB" or "64KiB"`, "3 bits": "unknown unit", "0.5B": "decimal places"},
-		BitRate: {"10M": `"10Mbit/s" or "10MB/s"`, "1MB": "ambiguous", "1mb/s": "ambiguous", "1MBPS": "ambiguous", "1Mbit/h": "unknown unit"},
-		Power:   {"0": "no unit"},
+		Time: {"1h 30": "no unit", "1M": "unknown unit", "1,500ms": `"1500ms" or "1.500ms"`,
+			"1e999999s": "not a number", "1e30s": "too large"},
+		Ratio: {"1": `"1%" or "100%"`, "0.015": `"0.015%" or "1.5%"`, "1,5%": "decimal comma"},
+		Bytes: {"5kb": `"5kB" or "5kbit"`, "64K": `"64KB" or "64KiB"`, "3 bits": "unknown unit", "0.5B": "decimal places"},
+		BitRate: {"10M": `"10Mbit/s" or "10MB/s"`, "1MB": "ambiguous", "1mb/s": "ambiguous",
+			"1MBPS": "ambiguous", "1Mbit/h": "unknown unit"},
+		Power: {"0": "no unit"},
 	} {
 		for text, want := range values {
 			_, err := d.Parse(text)

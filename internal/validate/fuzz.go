@@ -20,7 +20,8 @@ func checkFuzz(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		r.Add("fuzz.heal_by", f.HealBy, "is after the end of the run; allowed: at most %s", schema.FormatDuration(s.Duration))
 	}
 	if f.HealBy > 0 && f.HealBy <= s.Measure.Warmup && !r.Touches("fuzz.heal_by", "measure") {
-		r.Warn("fuzz.heal_by", f.HealBy, "is within measure.warmup (%s), so checks on traffic cover only the time after the generated faults",
+		r.Warn("fuzz.heal_by", f.HealBy,
+			"is within measure.warmup (%s), so checks on traffic cover only the time after the generated faults",
 			schema.FormatDuration(s.Measure.Warmup))
 	}
 	m.CheckIDs(r, "fuzz.spare", f.Spare)

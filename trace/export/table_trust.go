@@ -27,7 +27,8 @@ var trustColumns = []column[trustRow]{
 		func(r *trustRow) cell { return r.peerIsAdversary }},
 	{Column{"since_first_lie_ns", Integer, "time since the peer's first possible lie, ns; empty if there was none yet"},
 		func(r *trustRow) cell { return r.sinceLie }},
-	{Column{"first_block", Boolean, "trust.distrust_ns counts this change: an honest node first blocks a liar that it met, after the warm-up"},
+	{Column{"first_block", Boolean,
+		"trust.distrust_ns counts this change: an honest node first blocks a liar that it met, after the warm-up"},
 		func(r *trustRow) cell { return r.firstBlock }},
 }
 

@@ -216,23 +216,53 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	}
 	a.warn(s)
 	a.noteUnusedRoutes(strategy.Of(s.Routing.Strategy))
-	if format == "svg" && f.trust && f.at < 0 {
-		f.at = s.Duration
-	}
-	if format == "svg" && len(s.Mobility) > 0 { // links of all times would not match any positions
-		f.at = max(f.at, 0)
+	if format == "svg" {
+		f.at = f.timeToDraw(s)
 	}
 	mesh, err := f.mesh(s)
 	if err != nil {
 		return err
 	}
+	v, err := f.view(name, s, mesh)
+	if err != nil {
+		return err
+	}
+	if f.weights, err = a.readWeights(f.source, mesh); err != nil {
+		return err
+	}
+	if err := f.answer(v, mesh); err != nil {
+		return err
+	}
+	if f.trust {
+		if err := f.inspectTrust(v, s, mesh, format); err != nil {
+			return withFile(name, err)
+		}
+	}
+	return a.printTopology(v, mesh, format, f)
+}
+
+// timeToDraw returns the time that a picture shows. It is negative for the links of all times.
+func (f *topologyFlags) timeToDraw(s *scenarios.Scenario) time.Duration {
+	switch {
+	case f.at >= 0:
+		return f.at
+	case f.trust:
+		return s.Duration
+	case len(s.Mobility) > 0: // links of all times would not match any positions
+		return 0
+	}
+	return f.at
+}
+
+// view adds the links of --add to the mesh, and describes the result.
+func (f *topologyFlags) view(name string, s *scenarios.Scenario, mesh *scenarios.Mesh) (*graphview.View, error) {
 	added, err := mesh.AddLinks(f.add)
 	if err != nil {
-		return flagProblems("--add", err)
+		return nil, flagProblems("--add", err)
 	}
 	g, err := mesh.Graph()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	v := &graphview.View{Scenario: s.Name, Seed: uint64(s.Seed), Added: added, Graph: g, Random: s.Topology.Random()}
 	if scenarios.IsNetworkFile(name) {
@@ -246,19 +276,12 @@ func (a *app) topology(names []string, f topologyFlags) error {
 	}
 	v.Locate(s, mesh)
 	v.Listen(s, mesh)
-	if f.weights, err = a.readWeights(f.source, mesh); err != nil {
-		return err
-	}
-	if err := f.answer(v, mesh); err != nil {
-		return err
-	}
-	if f.trust {
-		if err := f.inspectTrust(v, s, mesh, format); err != nil {
-			return withFile(name, err)
-		}
-	}
+	return v, nil
+}
+
+func (a *app) printTopology(v *graphview.View, mesh *scenarios.Mesh, format string, f topologyFlags) error {
 	routes := (a.json || a.verbose && format == "") && !f.rank && f.suggest == 0 // they can take gigabytes
-	v.Summary = g.Summarize(graph.Want{All: f.all, Routes: routes})
+	v.Summary = v.Graph.Summarize(graph.Want{All: f.all, Routes: routes})
 	if format != "" {
 		return a.draw(v, mesh, format, f.out)
 	}

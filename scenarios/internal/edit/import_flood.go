@@ -50,5 +50,6 @@ func calibrateFlood(draft *schema.Scenario, name string, options []schema.Option
 	}
 	draft.Expects[0].Name += fmt.Sprintf(" (a low target: this mesh lost %d %% when it was imported)", 100-percent)
 	return []schema.Problem{{File: name, Warning: true, Message: fmt.Sprintf(
-		"delivered only %d %% of the messages in a trial run, so the scenario expects just over %d %%; set your own target", percent, target)}}
+		"delivered only %d %% of the messages in a trial run, so the scenario expects just over %d %%; set your own target",
+		percent, target)}}
 }
