@@ -56,7 +56,8 @@ func (r *sheetReader) checkOneDevice() {
 	slices.SortFunc(r.points[0], byTime)
 	var options []string
 	for _, place := range r.unknownPlaces(r.separatesTracks) {
-		options = append(options, fmt.Sprintf("--assume %[1]s=node (or %[1]s=comment for one track)", strings.Join(spell(r.Header[place]), "_")))
+		column := strings.Join(spell(r.Header[place]), "_")
+		options = append(options, fmt.Sprintf("--assume %[1]s=node (or %[1]s=comment for one track)", column))
 	}
 	if len(options) > 0 {
 		r.doubt(max(1, r.from-1), "seems to mix the tracks of several nodes; name them with "+strings.Join(options, " or "))
