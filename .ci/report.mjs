@@ -157,7 +157,9 @@ for (const file of ['town.html', 'mesh.html', 'failed.html', 'radio.html']) {
     const { y, height } = await page.locator(part).boundingBox()
     assert(y + height <= 900, `${part} of ${file} ends at ${y + height}`)
   }
-  assert(await page.locator('.wide:has(.m)').evaluateAll(all => all.every(e => e.scrollWidth <= e.clientWidth)), 'a matrix is clipped')
+  const matrices = page.locator('.wide:has(.m)')
+  assert(await matrices.count() > 0, `${file} has no matrix`)
+  assert(await matrices.evaluateAll(all => all.every(e => e.scrollWidth <= e.clientWidth)), 'a matrix is clipped')
   await close(page, file + ': the first screen has the verdict and the map')
 }
 

@@ -3,6 +3,7 @@ package netfile
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -63,6 +64,8 @@ func TestColumnsOfLinks(t *testing.T) {
 		{"name,coordinates\na,\"47.1, 8.1\"\nb,\"47.101, 8.1\"", "", "lat and lon"},
 	} {
 		network, problems := parse(CSV, []byte(c.text), 100, 100)
+		refused := slices.ContainsFunc(problems, func(p Problem) bool { return !p.Warning })
+		assert.Equal(t, c.link == "", refused, c.text)
 		assert.Contains(t, linksOf(network), c.link, c.text)
 		assert.Contains(t, fmt.Sprint(problems), c.message, c.text)
 	}

@@ -30,6 +30,7 @@ func TestImportRadios(t *testing.T) {
 		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err, c.set)
 		for warning := range strings.Lines(scenariotest.Warnings(s)) {
+			assert.Equal(t, "managed_flood", s.Routing.Strategy, warning)
 			assert.Contains(t, warning, "max_hops", "only the firmware's hop limit may cause a warning")
 		}
 		for _, traffic := range s.Traffic {
