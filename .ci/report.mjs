@@ -127,7 +127,9 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
       name: title.textContent.match(/n\d+/)[0], level: dataset.level, honest: !classList.contains('liar'),
       look: mark.getAttribute('d') + getComputedStyle(mark).fill })))
     assert.deepEqual(Object.fromEntries(nodes.map(n => [n.name, n.level])), want)
-    for (const entry of await page.locator('.chooser .level').all()) {
+    const legend = await page.locator('.chooser .level').all()
+    assert.equal(legend.length, 4)
+    for (const entry of legend) {
       const [count, level] = (await entry.innerText()).trim().split(' ')
       const look = await entry.locator('path').evaluate(mark => mark.getAttribute('d') + getComputedStyle(mark).fill)
       assert.deepEqual(nodes.filter(n => n.honest && n.level === level).map(n => n.look), Array(+count).fill(look))
