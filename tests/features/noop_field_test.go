@@ -34,7 +34,12 @@ func stays(present string) []string {
 	return sets(`node=[{id="a",x="0m",y="0m"},{id="b"}]`, `mobility=[{kind="file",path="stay.csv",present="`+present+`"}]`)
 }
 
+// atOrigin gives a in metres and b in degrees, and an origin that puts them in the same place.
+var atOrigin = sets(`node=[{id="a",x="0m",y="0m"},{id="b",lat=47,lon=8}]`, `topology.origin_lat=47`, `topology.origin_lon=8`)
+
 var fieldNoops = []noop{
+	{"topology.field.origin_lat", apart, atOrigin, "traffic.delivered == 100", sets(`topology.origin_lat=47.01`)},
+	{"topology.field.origin_lon", apart, atOrigin, "traffic.delivered == 100", sets(`topology.origin_lon=8.01`)},
 	{"mobility.file.present=always", apart, stays("always"), "traffic.delivered == 100", stays("recorded")},
 	{"mobility.file.present=recorded", apart, stays("recorded"), "traffic.delivered == 50", stays("always")},
 	{"mobility.file.activity", apart,
