@@ -180,7 +180,7 @@ func TestClocks(t *testing.T) {
 					ticks++
 					h.Report("ticks", ticks)
 					h.Report("since", time.Since(start).Seconds())
-					h.Report("wall", time.Now().Sub(epoch).Seconds())
+					h.Report("wall", time.Since(epoch).Seconds())
 				}
 				return nil
 			}))

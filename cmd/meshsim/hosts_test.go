@@ -34,6 +34,7 @@ var commandPrograms = host.Programs{
 	},
 	"panics": func(h *host.Host) error {
 		if time.Sleep(time.Second); h.Incarnation > 1 {
+			//lint:ignore SA1000 the test needs a panic in the standard library
 			regexp.MustCompile("(") // a summary omits frames of the module meshsim, such as this one
 		}
 		return nil
