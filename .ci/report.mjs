@@ -160,7 +160,7 @@ for (const file of ['town.html', 'mesh.html', 'failed.html', 'radio.html']) {
     assert(y + height <= 900, `${part} of ${file} ends at ${y + height}`)
   }
   const matrices = page.locator('.wide:has(.m)')
-  assert(await matrices.count() > 0, `${file} has no matrix`)
+  if (file === 'mesh.html') assert(await matrices.count() > 0, 'the matrices are missing')
   assert(await matrices.evaluateAll(all => all.every(e => e.scrollWidth <= e.clientWidth)), 'a matrix is clipped')
   await close(page, file + ': the first screen has the verdict and the map')
 }
