@@ -45,8 +45,8 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		Area: schema.Area{Width: metres(fieldSide), Height: metres(pick(d, fieldSide, fieldSide/2))},
 	}
 	if d := w.drawsFor("origin"); w.on("origin", 75) {
-		field.OriginLat = schema.Degrees(d.between(-80_000_000, 80_000_000))
-		field.OriginLon = schema.Degrees(d.between(-180_000_000, 180_000_000))
+		field.OriginLat = schema.Degree * schema.Degrees(d.between(-60, 60))
+		field.OriginLon = schema.Degree * schema.Degrees(d.between(-180, 180))
 	}
 	for w.s.Topology.Kind = field; len(must(w.s.Mesh()).Links) == 0; w.s.Topology.Kind = field {
 		field.Range *= 2 // faults of links need a link
