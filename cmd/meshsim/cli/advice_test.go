@@ -12,13 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const movableMast = `version = 2
-duration = "2s"
-topology = { kind = "field", range = "100m" }
-node = [{ id = "base", x = "0m", y = "0m" }, { id = "mast", x = "10m", y = "0m" }]
-traffic = [{ name = "=data", from = "base", to = "mast", rate = "5/s" }]
-`
-
 // A flag in a message must belong to the command that printed it, or to one that the line names before it.
 func TestAdviceNamesOnlyFlagsOfItsCommand(t *testing.T) {
 	scenario(t, "s.toml", movableMast)

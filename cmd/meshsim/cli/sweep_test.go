@@ -278,3 +278,10 @@ func TestSweepDrawsExtremeValues(t *testing.T) {
 		}
 	}
 }
+
+const movableMast = `version = 2
+duration = "2s"
+topology = { kind = "field", range = "100m" }
+node = [{ id = "base", x = "0m", y = "0m" }, { id = "mast", x = "10m", y = "0m" }]
+traffic = [{ name = "=data", from = "base", to = "mast", rate = "5/s" }]
+`
