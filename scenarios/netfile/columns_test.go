@@ -34,7 +34,6 @@ func TestColumnsOfTracks(t *testing.T) {
 		{"few degrees", "node,time,x,y,lat,lon\na,0,5,0,47,8\nb,0,9,0,,", "", "a: 0s 5,0; b: 0s 9,0", ""},
 		{"consecutive trips", trips + "a,2,20,9,0\na,2,30,0,0", "", "a: 0s 0,0 10s 5,0 20s 9,0 30s 0,0", ""},
 		{"overlapping trips", trips + "a,2,5,9,0\na,2,30,0,0", "", "", "--assume name=node or --assume trip_id=node"},
-		{"row numbers and unknown names", "id,bus,t,x,y" + rows, "", "", "--assume bus=node or --assume id=node"},
 		{"row numbers and chosen names", "id,bus,t,x,y" + rows, "bus=node", tracks, ""},
 		{"empty degrees", "name,x,y,lat,lon\na,5,0,,", "", "a: 0s 5,0", ""},
 	} {
@@ -52,6 +51,14 @@ func TestDegreesWinOverProjection(t *testing.T) {
 	assert.Equal(t, "a: 59.91N 10.744E", nodes)
 	nodes, _ = readLocated(ParsePositions, text, "lat=comment")
 	assert.Equal(t, "a: 0s 1196,8380", nodes)
+}
+
+func TestNumberedSitesWithACategoryAreAccepted(t *testing.T) {
+	const sites = "id,time,category,x,y\n1,0,roof,0,0\n2,10,mast,50,0\n3,20,roof,100,0\n4,30,mast,150,0\n"
+	var problems []Problem
+	rules := testRules(100, 0, &problems)
+	assert.Len(t, ParseMovement([]byte(sites), rules), 4)
+	assert.Contains(t, fmt.Sprint(problems), "--assume category=node", "the rows may also be two tracks")
 }
 
 func TestColumnsOfLinks(t *testing.T) {

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"meshsim/scenarios/internal/layout"
 )
 
 // This file decides which column of a sheet identifies the nodes.
@@ -115,40 +113,11 @@ func (r *sheetReader) trackNames(columns []int) int {
 	return id
 }
 
-// checkRowNumbers questions ids that make a fixed node of each row, and refuses them if another column may name tracks.
+// checkRowNumbers warns about ids that make a fixed node of each row. It can't refuse them, because a valid list of
+// sites, with a category and a time for each, looks the same.
 func (r *sheetReader) checkRowNumbers(place int) {
-	if found := r.unknownPlaces(r.mayNameTracks); len(found) > 0 && isNumber(r.firstCell(place)) {
-		r.ambiguous("node", append(found, place)...)
-		return
-	}
 	r.noteHeader("has another %[1]s in each row, so no node moves "+
 		"(if it only numbers the rows, use --assume %[1]s=comment for one track, or --assume %[2]s=node)", r.Header[place], r.likelyNames())
-}
-
-// mayNameTracks reports whether a column's values recur, each at ever later times. A property of sites rarely does so.
-func (r *sheetReader) mayNameTracks(place int) bool {
-	if values, rows := r.distinct(place); values < 2 || 2*values > rows {
-		return false
-	}
-	last := map[string]string{}
-	for row := range r.Rows() {
-		name, at := cellAt(row, place), r.cell(row, dateColumn)+r.cell(row, timeColumn)
-		if before, seen := last[name]; seen && !r.Repeats(row) && !precedes(before, at) {
-			return false
-		}
-		last[name] = at
-	}
-	return true
-}
-
-// precedes orders two times by value if they are numbers, and otherwise as text, which suits ISO 8601.
-func precedes(a, b string) bool {
-	x, okA := layout.Number(a)
-	y, okB := layout.Number(b)
-	if okA && okB {
-		return x < y
-	}
-	return a < b
 }
 
 // mayNumberRows reports whether a column could be the key of a database's records.
