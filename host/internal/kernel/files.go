@@ -15,12 +15,7 @@ import (
 	"meshsim/host/internal/process"
 )
 
-const (
-	maxHandles = 1 << 14
-
-	// syncTime lets a crash fall between a write and the end of its sync.
-	syncTime = time.Millisecond
-)
+const maxHandles = 1 << 14
 
 // files is what a program has open.
 type files struct {
@@ -151,13 +146,6 @@ func (k *Kernel) writeAt(h *handle, p []byte, offset int64) (int64, error) {
 	return offset + int64(len(p)), nil
 }
 
-func (k *Kernel) finishWrite(h *handle, r request) (int, error) {
-	if h.flags&unix.O_DSYNC != 0 { // O_SYNC includes this bit
-		return len(r.bytes(1)), k.sync(h.inode)
-	}
-	return len(r.bytes(1)), nil
-}
-
 // extend makes a file long enough for a range.
 func (k *Kernel) extend(h *handle, offset, length int64) error {
 	switch {
@@ -239,30 +227,6 @@ func (k *Kernel) readDir(h *handle, r request) (int, error) {
 		n += size
 	}
 	return n, nil
-}
-
-func (k *Kernel) fsync(h *handle, _ request) (int, error) {
-	return 0, k.sync(h.inode)
-}
-
-// sync makes an inode's content and all directories durable, as they were when it began.
-func (k *Kernel) sync(n *inode) error {
-	d := k.config.Disk
-	entries := d.entries
-	var state *checkpoint
-	if !n.isDir() {
-		state = n.beginSync()
-	}
-	n.handles++ // another goroutine may close it meanwhile
-	if k.block(func() { time.Sleep(syncTime) }); k.exited {
-		return unix.EIO // a shared goroutine has outlived the host
-	}
-	if !n.isDir() {
-		n.endSync(state)
-	}
-	n.handles--
-	d.commitFirst(entries)
-	return nil
 }
 
 // fcntl reads its third argument as a pointer only for the commands that take one.
