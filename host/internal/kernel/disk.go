@@ -3,7 +3,6 @@
 package kernel
 
 import (
-	"maps"
 	"math/rand/v2"
 	"path"
 	"slices"
@@ -58,23 +57,6 @@ func (n *inode) path() string {
 		return "/"
 	}
 	return path.Join(n.parent.path(), n.name)
-}
-
-// Sizes returns the size of each file, by its absolute path.
-func (d *Disk) Sizes() map[string]int64 {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	sizes := map[string]int64{}
-	for dirs := []*inode{d.root}; len(dirs) > 0; dirs = dirs[1:] {
-		for _, name := range slices.Sorted(maps.Keys(dirs[0].children)) {
-			if n := dirs[0].children[name]; n.isDir() {
-				dirs = append(dirs, n)
-			} else {
-				sizes[path.Join(dirs[0].path(), name)] = n.size
-			}
-		}
-	}
-	return sizes
 }
 
 // dirChange makes a name in a directory refer to an inode, or to none.

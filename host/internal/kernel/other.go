@@ -18,6 +18,9 @@ func (*Disk) LosePower(uint64) {}
 // Sizes returns nil.
 func (*Disk) Sizes() map[string]int64 { return nil }
 
+// Hashes returns nil.
+func (*Disk) Hashes() map[string]uint64 { return nil }
+
 // Close does nothing.
 func (*Disk) Close() {}
 
