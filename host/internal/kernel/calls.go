@@ -45,100 +45,6 @@ func (r request) real() (int, error) {
 	return int(n), nil
 }
 
-// call describes a system call. It has one of the three handlers, or none if it is refused.
-type call struct {
-	name     string
-	pointers []int // the arguments that are pointers
-
-	// changesReal marks a call that would change the real machine even through a read-only descriptor.
-	changesReal bool
-
-	onFile func(*Kernel, *handle, request) (int, error) // for a private descriptor as its first argument
-	always func(*Kernel, request) (int, error)
-	onPath pathCall
-}
-
-// calls are the intercepted system calls, by number.
-var calls = map[uintptr]call{
-	unix.SYS_SOCKET:         {name: "socket", always: refuseSocket},
-	unix.SYS_SOCKETPAIR:     {name: "socketpair", pointers: []int{3}, always: refuseSocket},
-	unix.SYS_IO_URING_SETUP: {name: "io_uring_setup"}, // a ring can open sockets
-	unix.SYS_OPENAT2:        {name: "openat2"},
-	unix.SYS_KILL:           {always: killSubprocess},
-
-	unix.SYS_UNAME:             {pointers: []int{0}, always: uname},
-	unix.SYS_CLOCK_GETTIME:     {pointers: []int{1}, always: clockGettime},
-	unix.SYS_SYSINFO:           {pointers: []int{0}, always: sysinfo},
-	unix.SYS_SCHED_GETAFFINITY: {pointers: []int{2}, always: affinity},
-	unix.SYS_GETRUSAGE:         {pointers: []int{1}, always: rusage},
-
-	unix.SYS_OPENAT:            {name: "open", pointers: []int{1}, onPath: pathCall{at: true, writes: opensForWriting, do: (*Kernel).open}},
-	unix.SYS_NEWFSTATAT:        {name: "stat", pointers: []int{1, 2}, onPath: pathCall{at: true, do: existing(statAt)}},
-	unix.SYS_FACCESSAT:         {name: "access", pointers: []int{1}, onPath: pathCall{at: true, do: existing(succeed)}},
-	unix.SYS_FACCESSAT2:        {name: "access", pointers: []int{1}, onPath: pathCall{at: true, do: existing(succeed)}},
-	unix.SYS_READLINKAT:        {name: "readlink", pointers: []int{1, 2}, onPath: pathCall{at: true, do: existing(readlink)}},
-	unix.SYS_STATFS:            {name: "statfs", pointers: []int{0, 1}, onPath: pathCall{do: existing(statfs)}},
-	unix.SYS_CHDIR:             {name: "chdir", pointers: []int{0}, onPath: pathCall{do: existing(chdir), refusesReal: true}},
-	unix.SYS_MKDIRAT:           {name: "mkdir", pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: (*Kernel).mkdir}},
-	unix.SYS_UNLINKAT:          {name: "unlink", pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: (*Kernel).unlink}},
-	unix.SYS_RENAMEAT:          {name: "rename", pointers: []int{1, 3}, onPath: pathCall{at: true, writes: always, do: (*Kernel).rename}},
-	unix.SYS_RENAMEAT2:         {name: "rename", pointers: []int{1, 3}, onPath: pathCall{at: true, writes: always, do: (*Kernel).rename}},
-	unix.SYS_LINKAT:            {name: "link", pointers: []int{1, 3}, onPath: pathCall{at: true, writes: always, do: (*Kernel).link}},
-	unix.SYS_TRUNCATE:          {name: "truncate", pointers: []int{0}, onPath: pathCall{writes: always, do: existing(truncate)}},
-	unix.SYS_FCHMODAT:          {name: "chmod", pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(chmod)}},
-	unix.SYS_FCHMODAT2:         {name: "chmod", pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(chmod)}},
-	unix.SYS_FCHOWNAT:          {name: "chown", pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(succeed)}},
-	unix.SYS_UTIMENSAT:         {name: "utimes", pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always, do: existing(setTimes)}},
-	unix.SYS_SYMLINKAT:         {name: "symlink", pointers: []int{0, 2}, onPath: pathCall{at: true, skip: 1, writes: always}},
-	unix.SYS_MKNODAT:           {name: "mknod", pointers: []int{1}, onPath: pathCall{at: true, writes: always}},
-	unix.SYS_SETXATTR:          {name: "setxattr", pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
-	unix.SYS_LSETXATTR:         {name: "setxattr", pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
-	unix.SYS_REMOVEXATTR:       {name: "removexattr", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
-	unix.SYS_LREMOVEXATTR:      {name: "removexattr", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
-	unix.SYS_UTIME:             {name: "utime", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
-	unix.SYS_UTIMES:            {name: "utimes", pointers: []int{0, 1}, onPath: pathCall{writes: always}},
-	unix.SYS_FUTIMESAT:         {name: "futimesat", pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always}},
-	unix.SYS_STATX:             {name: "statx", pointers: []int{1, 4}, onPath: pathCall{at: true, writes: never}},
-	unix.SYS_INOTIFY_ADD_WATCH: {name: "inotify_add_watch", pointers: []int{1}, onPath: pathCall{skip: 1, writes: never}},
-	unix.SYS_GETCWD:            {pointers: []int{0}, always: withDisk((*Kernel).getcwd)},
-
-	unix.SYS_CLOSE:           {onFile: (*Kernel).close},
-	unix.SYS_READ:            {pointers: []int{1}, onFile: (*Kernel).read},
-	unix.SYS_PREAD64:         {pointers: []int{1}, onFile: (*Kernel).pread},
-	unix.SYS_WRITE:           {pointers: []int{1}, onFile: (*Kernel).write},
-	unix.SYS_PWRITE64:        {pointers: []int{1}, onFile: (*Kernel).pwrite},
-	unix.SYS_LSEEK:           {onFile: (*Kernel).seek},
-	unix.SYS_GETDENTS64:      {pointers: []int{1}, onFile: (*Kernel).readDir},
-	unix.SYS_FSYNC:           {onFile: (*Kernel).fsync},
-	unix.SYS_FDATASYNC:       {onFile: (*Kernel).fsync},
-	unix.SYS_FTRUNCATE:       {onFile: (*Kernel).ftruncate},
-	unix.SYS_FALLOCATE:       {onFile: (*Kernel).fallocate},
-	unix.SYS_FLOCK:           {onFile: (*Kernel).flock},
-	unix.SYS_FCNTL:           {pointers: []int{2}, onFile: (*Kernel).fcntl},
-	unix.SYS_FSTAT:           {pointers: []int{1}, onFile: onInode(stat)},
-	unix.SYS_FSTATFS:         {pointers: []int{1}, onFile: onInode(statfs)},
-	unix.SYS_FCHDIR:          {name: "fchdir", changesReal: true, onFile: onInode(chdir)},
-	unix.SYS_FCHMOD:          {name: "fchmod", changesReal: true, onFile: onInode(fchmod)},
-	unix.SYS_FCHOWN:          {name: "fchown", changesReal: true, onFile: onInode(succeed)},
-	unix.SYS_FSETXATTR:       {name: "fsetxattr", changesReal: true, pointers: []int{1, 2}},
-	unix.SYS_FREMOVEXATTR:    {name: "fremovexattr", changesReal: true, pointers: []int{1}},
-	unix.SYS_FADVISE64:       {onFile: onInode(succeed)},
-	unix.SYS_SYNC_FILE_RANGE: {onFile: onInode(succeed)}, // it promises no durability
-	unix.SYS_IOCTL:           {onFile: onInode(notATerminal)},
-	unix.SYS_COPY_FILE_RANGE: {pointers: []int{1, 3}, always: withDisk(declineCopy)},
-
-	unix.SYS_MMAP:   {always: withDisk((*Kernel).mmap)},
-	unix.SYS_MUNMAP: {always: withDisk((*Kernel).munmap)},
-	unix.SYS_MSYNC:  {always: withDisk((*Kernel).msync)},
-	unix.SYS_MREMAP: {always: withDisk((*Kernel).mremap)},
-}
-
-func init() {
-	for trap, c := range calls {
-		process.Intercept(trap, c.onFile == nil || c.changesReal, c.pointers)
-	}
-}
-
 // Syscall answers a system call of the program.
 func (k *Kernel) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (uintptr, syscall.Errno) {
 	process.SetIntercepting(false)
@@ -195,20 +101,6 @@ func withDisk(handle func(*Kernel, request) (int, error)) func(*Kernel, request)
 		}
 		return handle(k, r)
 	}
-}
-
-var families = map[int]string{
-	unix.AF_UNIX: "AF_UNIX", unix.AF_INET: "AF_INET", unix.AF_INET6: "AF_INET6",
-	unix.AF_NETLINK: "AF_NETLINK", unix.AF_PACKET: "AF_PACKET",
-}
-
-func refuseSocket(k *Kernel, r request) (int, error) {
-	family, named := families[r.int(0)]
-	if !named {
-		family = fmt.Sprint("family ", r.int(0))
-	}
-	k.Refused("a real socket (" + family + ")")
-	return 0, unix.EAFNOSUPPORT
 }
 
 // killSubprocess refuses a signal that would reach the simulator. A pid below 1 names a group of processes.

@@ -1,0 +1,137 @@
+//go:build linux && amd64
+
+package kernel
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"golang.org/x/sys/unix"
+
+	"meshsim/host/internal/process"
+)
+
+// class says what becomes of a system call.
+type class int
+
+const (
+	refused class = iota // it fails, with a note
+	simulated
+	harmless // the real machine answers, and the run stays repeatable
+	passed   // the real machine answers, with a note, unless the host is strict
+)
+
+// call describes a system call. It has at most one of the three handlers.
+type call struct {
+	name     string // from callNames
+	class    class  // a handler implies simulated
+	pointers []int  // the arguments that a handler reads as pointers
+
+	// changesReal marks a call that would change the real machine even through a read-only descriptor.
+	changesReal bool
+
+	// onSocket marks a call that package net answers for a simulated socket.
+	onSocket bool
+
+	onFile func(*Kernel, *handle, request) (int, error) // for a private descriptor as its first argument
+	always func(*Kernel, request) (int, error)
+	onPath pathCall
+}
+
+// harmlessCalls concern only the caller's memory or thread, or return constants.
+var harmlessCalls = strings.Fields(`madvise mprotect membarrier sched_yield sched_get_priority_max sched_get_priority_min
+	rt_sigprocmask rt_sigreturn sigaltstack restart_syscall`)
+
+// calls has every system call, by number. Those that aren't listed here are added by init.
+var calls = map[uintptr]call{
+	unix.SYS_IO_URING_SETUP: {}, // a ring can open sockets
+	unix.SYS_OPENAT2:        {},
+	unix.SYS_KILL:           {always: killSubprocess},
+
+	unix.SYS_UNAME:             {pointers: []int{0}, always: uname},
+	unix.SYS_CLOCK_GETTIME:     {pointers: []int{1}, always: clockGettime},
+	unix.SYS_SYSINFO:           {pointers: []int{0}, always: sysinfo},
+	unix.SYS_SCHED_GETAFFINITY: {pointers: []int{2}, always: affinity},
+	unix.SYS_GETRUSAGE:         {pointers: []int{1}, always: rusage},
+
+	unix.SYS_OPENAT:            {pointers: []int{1}, onPath: pathCall{at: true, writes: opensForWriting, do: (*Kernel).open}},
+	unix.SYS_NEWFSTATAT:        {pointers: []int{1, 2}, onPath: pathCall{at: true, do: existing(statAt)}},
+	unix.SYS_FACCESSAT:         {pointers: []int{1}, onPath: pathCall{at: true, do: existing(succeed)}},
+	unix.SYS_FACCESSAT2:        {pointers: []int{1}, onPath: pathCall{at: true, do: existing(succeed)}},
+	unix.SYS_READLINKAT:        {pointers: []int{1, 2}, onPath: pathCall{at: true, do: existing(readlink)}},
+	unix.SYS_STATFS:            {pointers: []int{0, 1}, onPath: pathCall{do: existing(statfs)}},
+	unix.SYS_CHDIR:             {pointers: []int{0}, onPath: pathCall{do: existing(chdir), refusesReal: true}},
+	unix.SYS_MKDIRAT:           {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: (*Kernel).mkdir}},
+	unix.SYS_UNLINKAT:          {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: (*Kernel).unlink}},
+	unix.SYS_RENAMEAT:          {pointers: []int{1, 3}, onPath: pathCall{at: true, writes: always, do: (*Kernel).rename}},
+	unix.SYS_RENAMEAT2:         {pointers: []int{1, 3}, onPath: pathCall{at: true, writes: always, do: (*Kernel).rename}},
+	unix.SYS_LINKAT:            {pointers: []int{1, 3}, onPath: pathCall{at: true, writes: always, do: (*Kernel).link}},
+	unix.SYS_TRUNCATE:          {pointers: []int{0}, onPath: pathCall{writes: always, do: existing(truncate)}},
+	unix.SYS_FCHMODAT:          {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(chmod)}},
+	unix.SYS_FCHMODAT2:         {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(chmod)}},
+	unix.SYS_FCHOWNAT:          {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(succeed)}},
+	unix.SYS_UTIMENSAT:         {pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always, do: existing(setTimes)}},
+	unix.SYS_SYMLINKAT:         {pointers: []int{0, 2}, onPath: pathCall{at: true, skip: 1, writes: always}},
+	unix.SYS_MKNODAT:           {pointers: []int{1}, onPath: pathCall{at: true, writes: always}},
+	unix.SYS_SETXATTR:          {pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
+	unix.SYS_LSETXATTR:         {pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
+	unix.SYS_REMOVEXATTR:       {pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_LREMOVEXATTR:      {pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_UTIME:             {pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_UTIMES:            {pointers: []int{0, 1}, onPath: pathCall{writes: always}},
+	unix.SYS_FUTIMESAT:         {pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always}},
+	unix.SYS_STATX:             {pointers: []int{1, 4}, onPath: pathCall{at: true, writes: never}},
+	unix.SYS_INOTIFY_ADD_WATCH: {pointers: []int{1}, onPath: pathCall{skip: 1, writes: never}},
+	unix.SYS_GETCWD:            {pointers: []int{0}, always: withDisk((*Kernel).getcwd)},
+
+	unix.SYS_CLOSE:           {onFile: (*Kernel).close},
+	unix.SYS_READ:            {pointers: []int{1}, onFile: (*Kernel).read},
+	unix.SYS_PREAD64:         {pointers: []int{1}, onFile: (*Kernel).pread},
+	unix.SYS_WRITE:           {pointers: []int{1}, onFile: (*Kernel).write},
+	unix.SYS_PWRITE64:        {pointers: []int{1}, onFile: (*Kernel).pwrite},
+	unix.SYS_LSEEK:           {onFile: (*Kernel).seek},
+	unix.SYS_GETDENTS64:      {pointers: []int{1}, onFile: (*Kernel).readDir},
+	unix.SYS_FSYNC:           {onFile: (*Kernel).fsync},
+	unix.SYS_FDATASYNC:       {onFile: (*Kernel).fsync},
+	unix.SYS_FTRUNCATE:       {onFile: (*Kernel).ftruncate},
+	unix.SYS_FALLOCATE:       {onFile: (*Kernel).fallocate},
+	unix.SYS_FLOCK:           {onFile: (*Kernel).flock},
+	unix.SYS_FCNTL:           {pointers: []int{2}, onFile: (*Kernel).fcntl},
+	unix.SYS_FSTAT:           {pointers: []int{1}, onFile: onInode(stat)},
+	unix.SYS_FSTATFS:         {pointers: []int{1}, onFile: onInode(statfs)},
+	unix.SYS_FCHDIR:          {changesReal: true, onFile: onInode(chdir)},
+	unix.SYS_FCHMOD:          {changesReal: true, onFile: onInode(fchmod)},
+	unix.SYS_FCHOWN:          {changesReal: true, onFile: onInode(succeed)},
+	unix.SYS_FSETXATTR:       {changesReal: true, pointers: []int{1, 2}},
+	unix.SYS_FREMOVEXATTR:    {changesReal: true, pointers: []int{1}},
+	unix.SYS_FADVISE64:       {onFile: onInode(succeed)},
+	unix.SYS_SYNC_FILE_RANGE: {onFile: onInode(succeed)}, // it promises no durability
+	unix.SYS_IOCTL:           {onFile: onInode(notATerminal)},
+	unix.SYS_COPY_FILE_RANGE: {pointers: []int{1, 3}, always: withDisk(declineCopy)},
+
+	unix.SYS_MMAP:   {always: withDisk((*Kernel).mmap)},
+	unix.SYS_MUNMAP: {always: withDisk((*Kernel).munmap)},
+	unix.SYS_MSYNC:  {always: withDisk((*Kernel).msync)},
+	unix.SYS_MREMAP: {always: withDisk((*Kernel).mremap)},
+}
+
+func init() {
+	maps.Copy(calls, socketCalls)
+	for first, names := range callNames {
+		for i, name := range strings.Fields(names) {
+			trap := first + uintptr(i)
+			c, listed := calls[trap]
+			switch c.name = name; {
+			case c.always != nil, c.onFile != nil, c.onPath.do != nil, c.onSocket:
+				c.class = simulated
+			case slices.Contains(harmlessCalls, name):
+				c.class = harmless
+			case !listed:
+				c.class = passed
+			}
+			calls[trap] = c
+			process.Intercept(trap, listed && (c.onFile == nil && !c.onSocket || c.changesReal || c.always != nil) || legacyCalls[trap].args != nil, c.pointers)
+		}
+	}
+}

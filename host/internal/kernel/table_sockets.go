@@ -1,0 +1,34 @@
+//go:build linux && amd64
+
+package kernel
+
+import (
+	"fmt"
+
+	"golang.org/x/sys/unix"
+)
+
+// socketCalls are the rows of calls for sockets.
+var socketCalls = map[uintptr]call{
+	unix.SYS_SOCKET:     {always: refuseSocket},
+	unix.SYS_SOCKETPAIR: {pointers: []int{3}, always: refuseSocket},
+	unix.SYS_SETSOCKOPT: {onSocket: true},
+	unix.SYS_GETSOCKOPT: {onSocket: true},
+	unix.SYS_SENDMSG:    {onSocket: true},
+	unix.SYS_RECVMSG:    {onSocket: true},
+	unix.SYS_RECVMMSG:   {onSocket: true},
+}
+
+var families = map[int]string{
+	unix.AF_UNIX: "AF_UNIX", unix.AF_INET: "AF_INET", unix.AF_INET6: "AF_INET6",
+	unix.AF_NETLINK: "AF_NETLINK", unix.AF_PACKET: "AF_PACKET",
+}
+
+func refuseSocket(k *Kernel, r request) (int, error) {
+	family, named := families[r.int(0)]
+	if !named {
+		family = fmt.Sprint("family ", r.int(0))
+	}
+	k.Refused("a real socket (" + family + ")")
+	return 0, unix.EAFNOSUPPORT
+}
