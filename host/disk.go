@@ -11,7 +11,7 @@ import (
 // of type *fs.PathError, and are safe for concurrent use.
 //
 // With disk = "private", its files are those that package os shows in /data, and the rules of private
-// disks apply instead of the ones below; see docs/hosts.md.
+// disks apply instead of the ones below; see docs/spec/disks.md.
 //
 // A power failure keeps exactly the durable state, unless it has lose = "identity", which erases the disk:
 //
@@ -21,7 +21,7 @@ import (
 //     any file returns. A file with a durable name that was never synced is empty after a crash.
 //
 // To replace a file atomically, write a temporary file, Sync it, Rename it and call SyncDir.
-// A sync takes 1 ms of virtual time, and a crash during it loses all of it. Other operations take
+// A sync takes 1 ms of virtual time, and a power failure during it loses all of it. Other operations take
 // no time. Writes are never torn, reordered or corrupted.
 //
 // There is one directory. Names are cleaned with path.Clean, and may contain slashes.

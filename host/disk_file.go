@@ -161,14 +161,7 @@ func (f *storedFile) Sync() error {
 	if err := f.do("sync", func() error { return nil }); err != nil {
 		return err
 	}
-	d := f.disk
-	d.sleep(syncTime)
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.commitNames()
-	if f.inode.linked {
-		d.commitData(f.inode)
-	}
+	f.disk.sync(f.inode)
 	return nil
 }
 

@@ -40,7 +40,8 @@ type storedFiles struct {
 	mu           sync.Mutex
 	names        map[string]*inode
 	durableNames map[string]*inode
-	namesChanged bool // since the last sync
+	namesChanged bool     // since the last sync
+	syncing      []*inode // one for each sync in progress; nil for SyncDir
 	lastInode    int
 	used         int // the sum of all inodes' footprints
 }
@@ -171,11 +172,34 @@ func (d *storedFiles) List() []string {
 	return slices.Sorted(maps.Keys(d.names))
 }
 
-func (d *storedFiles) SyncDir() {
+func (d *storedFiles) SyncDir() { d.sync(nil) }
+
+// sync makes all names durable, and the content of n unless that is nil.
+func (d *storedFiles) sync(n *inode) {
+	d.mu.Lock()
+	d.syncing = append(d.syncing, n)
+	d.mu.Unlock()
 	d.sleep(syncTime)
+	d.finishSync(n)
+}
+
+func (d *storedFiles) finishSync(n *inode) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	if i := slices.Index(d.syncing, n); i >= 0 {
+		d.syncing = slices.Delete(d.syncing, i, i+1)
+	}
 	d.commitNames()
+	if n != nil && n.linked {
+		d.commitData(n)
+	}
+}
+
+// finishSyncs completes the syncs of a program that was killed.
+func (d *storedFiles) finishSyncs() {
+	for len(d.syncing) > 0 {
+		d.finishSync(d.syncing[0])
+	}
 }
 
 // closeAll forgets the open files of a program that was killed. Their data stays, synced or not.

@@ -18,6 +18,7 @@ const (
 	drawIdle    // for the process that serves the network after a kill
 	drawDisk
 	drawStall
+	drawDevice
 )
 
 // diskKey is set in the node's store while it has a private disk. A crash that erases the store erases the disk.
@@ -51,7 +52,7 @@ func (n *node) boot(number uint64, withProgram bool) {
 // recoverDisk leaves the private disk as the power failure before a start has left it.
 func (n *node) recoverDisk(number uint64) (err error) {
 	if _, kept := n.env.Store.Get(diskKey); kept {
-		n.disk.LosePower(n.env.Draws.Draw(sim.Key{N: number}, drawDisk))
+		n.losePower(number)
 		return nil
 	}
 	n.Close()
@@ -64,11 +65,14 @@ func (n *node) recoverDisk(number uint64) (err error) {
 func (n *node) spawn(withProgram bool) {
 	env, inherits, draw := &n.env, n.process != nil, uint32(drawIdle)
 	n.endProcess()
+	n.finishSyncs()
 	if n.running, n.due = withProgram, process.Never; withProgram {
 		n.incarnations, draw = n.incarnations+1, drawProgram
 	}
 	name := env.Names[env.Self]
-	n.kernel = kernel.New(kernel.Config{Name: name, Node: int(env.Self), Incarnation: n.incarnations, Disk: n.disk, Notes: &n.notes})
+	n.kernel = kernel.New(kernel.Config{
+		Name: name, Node: int(env.Self), Incarnation: n.incarnations, Disk: n.disk, Device: n.device(), Notes: &n.notes,
+	})
 	n.process = process.New(env.Draws.Draw(sim.Key{N: n.incarnations}, draw), &system{n.network, n.kernel}, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())
 	})
@@ -104,6 +108,7 @@ func (n *node) endProcess() {
 }
 
 func (n *node) powerOff() {
+	n.advanceDisk()
 	n.endProcess()
 	n.machine = machine{}
 }

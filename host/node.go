@@ -93,6 +93,7 @@ func (n *node) Handle(in hostrun.Input) []hostrun.Action {
 func (n *node) step(f func()) {
 	now := n.env.Monotonic().Sub(n.started)
 	n.applyStall()
+	n.advanceDisk()
 	next := n.process.Step(now, n.epoch+time.Duration(n.now), f)
 	for other, ok := n.process.Disturbed(); ok; other, ok = n.process.Disturbed() {
 		n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.NodeID(other)})

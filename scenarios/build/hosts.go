@@ -51,6 +51,7 @@ type HostRun struct {
 
 	MTU         int64 // that every path allows; 0 if no link has one
 	PrivateDisk bool  // this host has its own files
+	Ext4        bool  // and a power failure keeps what ext4 would keep of them
 
 	// Peers is the hosts' view of the world. Nudge also takes sim.Everyone.
 	Peers interface {
@@ -207,9 +208,9 @@ func DifferenceHint(h Hosts) string {
 
 // nodeHost is a node's host program.
 type nodeHost struct {
-	program     string // "" if the node has none
-	privateDisk bool
-	host        Host // nil until the node is created
+	program string // "" if the node has none
+	disk    string
+	host    Host // nil until the node is created
 }
 
 // SelectHosts assigns host programs to nodes. CheckCode must have accepted the options.
@@ -226,7 +227,7 @@ func (b *Builder) SelectHosts() error {
 	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh)
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
-		b.hosts[i].privateDisk = cmp.Or(disks[n.ID], b.Scenario.NodeDefaults.Disk) == "private"
+		b.hosts[i].disk = cmp.Or(disks[n.ID], b.Scenario.NodeDefaults.Disk)
 	}
 	if len(b.hostPrograms()) == 0 {
 		return noHostSelected(b.Options.Hosts)
@@ -297,7 +298,10 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 		if b.runHosts != nil {
 			hosts = b.runHosts
 		}
-		h.host = hosts.NewHost(h.program, env, HostRun{s.Name, s.Seed, s.Epoch, b.hostMTU, h.privateDisk, hostPeers{b}})
+		h.host = hosts.NewHost(h.program, env, HostRun{
+			Scenario: s.Name, Seed: s.Seed, Epoch: s.Epoch, MTU: b.hostMTU, Peers: hostPeers{b},
+			PrivateDisk: h.disk == "private" || h.disk == "ext4", Ext4: h.disk == "ext4",
+		})
 	}
 	return h.host
 }

@@ -3,9 +3,10 @@
 package kernel
 
 import (
-	"maps"
-	"math/rand/v2"
+	"bytes"
+	"cmp"
 	"slices"
+	"time"
 )
 
 const (
@@ -17,9 +18,11 @@ const (
 type content struct {
 	storage
 
-	// checkpoints has the durable state, followed by the state at the start of each sync in progress.
+	// checkpoints has the durable state, followed by the state that each sync in progress will make durable.
 	checkpoints []*checkpoint
 	writers     int // shared, writable mappings, whose writes can't be seen
+
+	preallocated bool // by fallocate, so that ext4 may have no allocation to delay
 }
 
 // checkpoint is an earlier state of a file.
@@ -28,11 +31,18 @@ type checkpoint struct {
 	shortest  int64            // the least size since then
 	pages     map[int64][]byte // by offset: the old content of the pages that may have changed
 	lastWrite span             // since then
+	declared  int64            // the size that a truncation or an allocation has set since then
+	age       time.Duration    // of the first change, from the round of writeback before it
+
+	// These order the file's changes among those of ext4's journal.
+	grown, shrunk stamp // when the file first became longer or shorter than size
+	flushed       stamp // when it first replaced another file
+	flushedSize   int64 // the size that it had then, less later truncations
 }
 
 func newContent() *content {
 	c := &content{storage: newStorage()}
-	c.beginSync()
+	c.beginSync(wholeFile)
 	return c
 }
 
@@ -49,12 +59,46 @@ func (c *content) write(p []byte, offset int64) {
 	}
 }
 
-func (c *content) truncate(size int64) {
+func (c *content) truncate(size int64, now stamp) {
 	c.save(span{size, c.size})
 	c.setSize(size)
 	for _, old := range c.checkpoints {
-		old.shortest = min(old.shortest, size)
+		old.shortest, old.flushedSize = min(old.shortest, size), min(old.flushedSize, size)
+		if size < old.size {
+			old.shrunk = cmp.Or(old.shrunk, now)
+		} else if size > old.size {
+			old.grown = cmp.Or(old.grown, now)
+		}
 	}
+}
+
+// declareSize notes that the program has set the size. Unlike one that writes imply, a sync of any range covers it.
+func (c *content) declareSize() {
+	for _, old := range c.checkpoints {
+		old.declared = c.size
+	}
+}
+
+// preallocate notes a call of fallocate.
+func (c *content) preallocate(end int64) {
+	c.preallocated = true
+	if end == c.size {
+		c.declareSize()
+	}
+}
+
+// flush notes that the file replaces another. ext4 then writes its new blocks before it commits the rename.
+func (c *content) flush(now stamp) {
+	for _, old := range c.checkpoints {
+		if old.flushed.number == 0 && !c.preallocated {
+			old.flushed, old.flushedSize = now, c.size
+		}
+	}
+}
+
+// dirty reports whether the file may differ from its durable state.
+func (c *content) dirty() bool {
+	return len(c.checkpoints[0].pages) > 0 || c.checkpoints[0].size != c.size
 }
 
 // save remembers the content of a range that is about to change.
@@ -69,27 +113,69 @@ func (c *content) save(s span) {
 	}
 }
 
-// restore gives a range within the file's size its durable content.
-func (c *content) restore(s span) {
+// restore gives a range within the file's size its durable content, and returns the number of sectors that change.
+func (c *content) restore(s span) (sectors int) {
+	var current [sectorSize]byte
 	for at := s.from; at < s.to; {
-		page := at &^ (pageSize - 1)
-		end := min(page+pageSize, s.to)
-		if old := c.checkpoints[0].pages[page]; old != nil {
+		page, end := at&^(pageSize-1), min(at&^(sectorSize-1)+sectorSize, s.to)
+		old := c.checkpoints[0].pages[page]
+		if old != nil && !bytes.Equal(old[at-page:end-page], current[:c.read(current[:end-at], at)]) {
 			c.put(old[at-page:end-page], at)
+			sectors++
 		}
 		at = end
 	}
+	return sectors
 }
 
-// beginSync returns the current state, which endSync makes durable. As on Linux, a sync promises nothing
-// about the writes that are made while it is in progress.
-func (c *content) beginSync() *checkpoint {
-	now := &checkpoint{size: c.size, shortest: c.size, pages: map[int64][]byte{}}
-	c.checkpoints = append(c.checkpoints, now)
+// beginSync returns the state in which the pages of a range are up to date. endSync makes it durable.
+func (c *content) beginSync(s span) *checkpoint {
+	state := &checkpoint{size: c.size, shortest: c.size, pages: map[int64][]byte{}}
+	s = span{s.from &^ (pageSize - 1), min(roundToPages(s.to), c.size)}
+	if s.from >= s.to {
+		s = span{}
+	}
+	if s.from > 0 || s.to < c.size {
+		c.excludeOtherPages(state, s)
+	}
+	c.checkpoints = append(c.checkpoints, state)
 	if c.writers > 0 {
 		c.save(span{0, c.size})
 	}
-	return now
+	return state
+}
+
+func roundToPages[T int64 | uintptr](n T) T { return (n + pageSize - 1) &^ (pageSize - 1) }
+
+// excludeOtherPages removes the unsynced changes outside a range from a new state.
+func (c *content) excludeOtherPages(state *checkpoint, s span) {
+	old := c.checkpoints[len(c.checkpoints)-1]
+	state.size = max(old.shortest, old.declared, s.to)
+	state.shortest = state.size
+	outside := func(page int64) bool { return page < s.from || page >= s.to }
+	for page, data := range old.pages {
+		if outside(page) && page < old.shortest {
+			state.pages[page] = data
+		}
+	}
+	// Where the file has grown, the disk has zeros.
+	var current, durable [pageSize]byte
+	for page := old.shortest &^ (pageSize - 1); page < state.size; page += pageSize {
+		clear(current[c.read(current[:], page):])
+		durable = current
+		copy(durable[:], old.pages[page])
+		clear(durable[max(old.shortest-page, 0):])
+		delete(state.pages, page)
+		if outside(page) && durable != current {
+			state.pages[page] = bytes.Clone(durable[:])
+		}
+	}
+	if len(state.pages) > 0 || state.size < c.size {
+		state.age = old.age
+	}
+	if state.size < c.size {
+		state.grown = old.grown
+	}
 }
 
 // endSync makes a state durable, unless a later one already is.
@@ -97,35 +183,4 @@ func (c *content) endSync(state *checkpoint) {
 	if i := slices.Index(c.checkpoints, state); i > 0 {
 		c.checkpoints = slices.Delete(c.checkpoints, 0, i)
 	}
-}
-
-// forgetProgram drops the mappings and the unfinished syncs of a program that has ended.
-func (c *content) forgetProgram() {
-	c.writers, c.checkpoints = 0, slices.Delete(c.checkpoints, 1, len(c.checkpoints))
-}
-
-// losePower keeps none, some or all of the changes since the last sync, with equal probability.
-func (c *content) losePower(random *rand.Rand) {
-	switch old := c.checkpoints[0]; random.IntN(3) {
-	case 0:
-		c.setSize(old.size)
-		c.restore(span{0, c.size})
-	case 1:
-		for _, page := range slices.Sorted(maps.Keys(old.pages)) {
-			if random.IntN(2) == 0 {
-				c.restore(span{page, min(page+pageSize, old.shortest)})
-			}
-		}
-		if random.IntN(2) == 0 {
-			c.restore(span{old.lastWrite.cut(random), min(old.lastWrite.to, old.shortest)})
-		}
-		c.setSize(span{old.shortest, c.size}.cut(random))
-	}
-	c.endSync(c.beginSync())
-}
-
-// cut returns a random point at which the writing of the range may have stopped.
-func (s span) cut(random *rand.Rand) int64 {
-	at := s.from + random.Int64N(s.to-s.from+1)
-	return max(at&^(sectorSize-1), s.from)
 }

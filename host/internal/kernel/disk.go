@@ -3,7 +3,6 @@
 package kernel
 
 import (
-	"math/rand/v2"
 	"path"
 	"slices"
 	"strings"
@@ -29,9 +28,28 @@ type Disk struct {
 	created uint64   // inodes so far
 	bytes   int64    // the sum of all files' sizes
 
-	// journal has the changes to directories since the last sync. Each entry is atomic.
-	journal [][]dirChange
-	entries int // of the journal so far
+	now       time.Duration  // since the start of the run
+	journal   []journalEntry // the changes to directories that are not yet durable
+	changes   int            // of names and sizes so far
+	committed int            // the number of the last of those that is known to be durable
+	syncs     []*pendingSync
+}
+
+// stamp identifies a change of a name or a size. It is zero if there was none.
+type stamp struct {
+	number int
+	at     time.Duration
+}
+
+func (d *Disk) newStamp() stamp {
+	d.changes++
+	return stamp{d.changes, d.now}
+}
+
+// journalEntry is an atomic change to directories.
+type journalEntry struct {
+	stamp
+	done, undo []dirChange
 }
 
 // inode is a file or a directory.
@@ -155,42 +173,57 @@ func (d *Disk) create(e *entry, mode uint32) error {
 
 // change makes changes that survive a power failure together or not at all.
 func (d *Disk) change(changes ...dirChange) {
-	for i, c := range changes {
-		changes[i], c.dir.modified = c.apply(), time.Now()
+	e := journalEntry{stamp: d.newStamp(), done: changes}
+	for _, c := range changes {
+		e.undo, c.dir.modified = append(e.undo, c.apply()), time.Now()
 	}
-	d.entries++
-	if d.journal = append(d.journal, changes); len(d.journal) > maxJournal {
+	if replaces := len(changes) == 2 && e.undo[0].to != nil && changes[1].to == nil; replaces && !changes[0].to.isDir() {
+		changes[0].to.flush(e.stamp)
+	}
+	d.journal = append(d.journal, e)
+	if len(d.journal) > maxJournal {
 		d.commit()
 	}
 }
 
 // resize truncates a file, or extends it with zeros.
 func (d *Disk) resize(n *inode, size int64) error {
+	if err := d.allocate(n, size); err != nil {
+		return err
+	}
+	n.declareSize()
+	return nil
+}
+
+// allocate is resize for a write.
+func (d *Disk) allocate(n *inode, size int64) error {
 	if size-n.size > maxBytes-d.bytes {
 		if d.commit(); size-n.size > maxBytes-d.bytes {
 			return unix.ENOSPC
 		}
 	}
 	d.bytes += size - n.size
-	n.truncate(size)
+	n.truncate(size, d.newStamp())
 	n.modified = time.Now()
 	return nil
 }
 
-// commitFirst makes the first n entries that the journal has ever had durable.
-func (d *Disk) commitFirst(n int) {
-	switch later := d.entries - n; {
-	case later >= len(d.journal): // they already are
-	case later == 0:
-		d.commit()
-	default: // no inode is freed, since undoing a later entry may bring it back
-		d.journal = d.journal[len(d.journal)-later:]
+// commitThrough makes the journal durable up to the change with a number.
+func (d *Disk) commitThrough(number int) {
+	for len(d.journal) > 0 && d.journal[0].number <= number {
+		if len(d.journal) == 1 { // until then no inode is freed, since undoing a later entry may bring it back
+			d.commit()
+			return
+		}
+		d.committed, d.journal = max(d.committed, d.journal[0].number), d.journal[1:]
 	}
 }
 
 // commit makes all changes to directories durable, and frees the inodes that are no longer in use.
 func (d *Disk) commit() {
-	d.journal = nil
+	if len(d.journal) > 0 {
+		d.committed, d.journal = max(d.committed, d.journal[len(d.journal)-1].number), nil
+	}
 	d.inodes = slices.DeleteFunc(d.inodes, func(n *inode) bool {
 		unused := n.links == 0 && n.handles == 0
 		if unused && !n.isDir() {
@@ -199,28 +232,6 @@ func (d *Disk) commit() {
 		}
 		return unused
 	})
-}
-
-// LosePower discards some of the changes that were not synced. The seed decides which. No kernel may
-// be using the disk.
-func (d *Disk) LosePower(seed uint64) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	random := rand.New(rand.NewPCG(seed, 0))
-	kept := []int{0, len(d.journal), random.IntN(len(d.journal) + 1)}[random.IntN(3)]
-	for _, undo := range slices.Backward(d.journal[kept:]) {
-		for _, c := range slices.Backward(undo) {
-			c.apply()
-		}
-	}
-	d.commit()
-	for _, n := range d.inodes {
-		if !n.isDir() {
-			d.bytes -= n.size
-			n.losePower(random)
-			d.bytes += n.size
-		}
-	}
 }
 
 // Close frees the disk's memory. No kernel may be using the disk.

@@ -13,7 +13,6 @@
 // gets descriptors above the range of real ones, so a finalizer or a later incarnation can't close or
 // write to a file that has reused the number.
 //
-// A power failure follows ext4 in its default mode, data=ordered. Changes to directories survive in
-// their order, and any sync commits them all. Overwritten pages survive independently of each other.
-// Appended bytes survive as a prefix. A sync covers only the changes that were made before it began.
+// A Disk holds the current state, with what is needed to undo the changes that are not durable: a journal for
+// directories, and checkpoints for each file. docs/spec/disks.md says what a power failure may undo.
 package kernel

@@ -74,7 +74,7 @@ func (k *Kernel) Exit() {
 	}
 	for _, n := range d.inodes {
 		if n.handles = 0; !n.isDir() {
-			n.forgetProgram()
+			n.writers = 0
 		}
 	}
 	k.files.init()
@@ -152,7 +152,7 @@ func (k *Kernel) extend(h *handle, offset, length int64) error {
 	case offset > maxBytes || length > maxBytes: // the sum could overflow
 		return unix.ENOSPC
 	case offset+length > h.size:
-		return k.config.Disk.resize(h.inode, offset+length)
+		return k.config.Disk.allocate(h.inode, offset+length)
 	}
 	return nil
 }
@@ -171,11 +171,14 @@ func (k *Kernel) fallocate(h *handle, r request) (int, error) {
 	case offset < 0 || length <= 0:
 		return 0, unix.EINVAL
 	case mode == 0:
-		return 0, k.extend(h, offset, length)
+		if err := k.extend(h, offset, length); err != nil {
+			return 0, err
+		}
 	case mode != unix.FALLOC_FL_KEEP_SIZE:
 		k.Refused(fmt.Sprintf("mode %#x of fallocate", mode))
 		return 0, unix.EOPNOTSUPP
 	}
+	h.preallocate(r.int64(2) + r.int64(3))
 	return 0, nil
 }
 

@@ -19,7 +19,8 @@ type Config struct {
 	Name        string
 	Node        int // its number
 	Incarnation uint64
-	Disk        *Disk // nil if the host uses real files
+	Disk        *Disk  // nil if the host uses real files
+	Device      uint64 // the number under which this incarnation sees Disk
 	Notes       *Notes
 }
 

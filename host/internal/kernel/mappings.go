@@ -11,7 +11,9 @@ import (
 // mapping is a range of memory that shows a private file.
 type mapping struct {
 	*inode
-	length uintptr
+	offset int64   // in the file
+	length uintptr // in whole pages
+	shared bool
 	writes bool // to the file
 }
 
@@ -22,7 +24,7 @@ var mappedBytes atomic.Uint64
 // but the finalizers of a program that has crashed may still unmap it.
 func freshAddress(length uintptr) uintptr {
 	const start, size = 0x6000_0000_0000, 16 << 40 // far from the addresses that Linux chooses
-	whole := uint64(length+pageSize-1) &^ (pageSize - 1)
+	whole := uint64(roundToPages(length))
 	return uintptr(start + (mappedBytes.Add(whole)-whole)%size)
 }
 
@@ -46,7 +48,7 @@ func (k *Kernel) mmap(r request) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	k.mappings[uintptr(address)] = mapping{h.inode, r.words[1], writes}
+	k.mappings[uintptr(address)] = mapping{h.inode, r.int64(5), roundToPages(r.words[1]), r.int(3)&unix.MAP_SHARED != 0, writes}
 	if h.handles++; writes {
 		h.writers++
 		h.save(span{0, h.size})
@@ -60,7 +62,7 @@ func (k *Kernel) munmap(r request) (int, error) {
 	if m.inode == nil {
 		return r.real()
 	}
-	if address != r.words[0] || m.length != r.words[1] {
+	if address != r.words[0] || m.length != roundToPages(r.words[1]) {
 		k.Refused("munmap of a part of a private file's mapping")
 		return 0, unix.EINVAL
 	}
@@ -72,12 +74,20 @@ func (k *Kernel) munmap(r request) (int, error) {
 }
 
 func (k *Kernel) msync(r request) (int, error) {
-	_, m := k.mappingAt(r.words[0])
-	if m.inode == nil {
-		return r.real()
+	if _, err := r.real(); err != nil || r.int(2)&unix.MS_SYNC == 0 { // Linux checks the arguments
+		return 0, err
 	}
-	if r.int(2)&unix.MS_SYNC != 0 {
-		return 0, k.sync(m.inode)
+	for at, end := r.words[0], r.words[0]+r.words[1]; at < end; {
+		start, m := k.mappingAt(at)
+		if !m.shared {
+			at += pageSize
+			continue
+		}
+		s := span{m.offset + int64(at-start), m.offset + int64(min(end-start, m.length))}
+		if err := k.sync(s, m.inode); err != nil {
+			return 0, err
+		}
+		at = start + m.length
 	}
 	return 0, nil
 }
@@ -92,11 +102,32 @@ func (k *Kernel) mappingAt(address uintptr) (uintptr, mapping) {
 	return 0, mapping{}
 }
 
-// mremap is refused for private files, since their mappings are tracked by address.
+// mremap resizes a whole mapping. One that grows always moves, since the real machine decides whether there is room after it.
 func (k *Kernel) mremap(r request) (int, error) {
-	if _, m := k.mappingAt(r.words[0]); m.inode != nil {
-		k.Refused("mremap of a private file")
-		return 0, unix.ENOSYS
+	start, m := k.mappingAt(r.words[0])
+	length, flags := roundToPages(r.words[2]), r.int(3)
+	switch {
+	case m.inode == nil:
+		return r.real()
+	case start != r.words[0] || m.length != roundToPages(r.words[1]) || flags&^unix.MREMAP_MAYMOVE != 0:
+		k.Refused("mremap of a part of a private file's mapping, or with a flag other than MREMAP_MAYMOVE,")
+		return 0, unix.EINVAL
+	case length > m.length && flags == 0:
+		return 0, unix.ENOMEM
+	case length > m.length:
+		reserve := [6]uintptr{freshAddress(length), length, unix.PROT_NONE, unix.MAP_PRIVATE | unix.MAP_ANONYMOUS}
+		target, err := request{trap: unix.SYS_MMAP, words: reserve}.real()
+		if err != nil {
+			return 0, err
+		}
+		r.words[3], r.words[4] = unix.MREMAP_MAYMOVE|unix.MREMAP_FIXED, uintptr(target)
 	}
-	return r.real()
+	address, err := r.real()
+	if err != nil {
+		return 0, err
+	}
+	delete(k.mappings, start)
+	m.length = length
+	k.mappings[uintptr(address)] = m
+	return address, nil
 }

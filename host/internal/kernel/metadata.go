@@ -29,16 +29,17 @@ func succeed(*Kernel, *inode, request) error      { return nil }
 func readlink(*Kernel, *inode, request) error     { return unix.EINVAL } // no file is a symbolic link
 func notATerminal(*Kernel, *inode, request) error { return unix.ENOTTY }
 
-func stat(_ *Kernel, n *inode, r request) error   { return n.describe(r.pointers[1]) }
-func statAt(_ *Kernel, n *inode, r request) error { return n.describe(r.pointers[2]) }
+func stat(k *Kernel, n *inode, r request) error   { return k.describe(n, r.pointers[1]) }
+func statAt(k *Kernel, n *inode, r request) error { return k.describe(n, r.pointers[2]) }
 
-func (n *inode) describe(stat unsafe.Pointer) error {
+func (k *Kernel) describe(n *inode, stat unsafe.Pointer) error {
 	size, t := int64(pageSize), unix.NsecToTimespec(n.modified.UnixNano())
 	if !n.isDir() {
 		size = n.size
 	}
 	*(*unix.Stat_t)(stat) = unix.Stat_t{
-		Dev: 1, Ino: n.number, Nlink: uint64(n.links), Mode: n.mode, Uid: uint32(unix.Getuid()), Gid: uint32(unix.Getgid()),
+		Dev: k.config.Device, Ino: n.number, Nlink: uint64(n.links), Mode: n.mode,
+		Uid: uint32(unix.Getuid()), Gid: uint32(unix.Getgid()),
 		Size: size, Blksize: pageSize, Blocks: (size + sectorSize - 1) / sectorSize, Atim: t, Mtim: t, Ctim: t,
 	}
 	return nil

@@ -2,7 +2,10 @@
 
 package kernel
 
-import "errors"
+import (
+	"errors"
+	"time"
+)
 
 // Disk is a private disk, which this platform doesn't support.
 type Disk struct{}
@@ -13,7 +16,13 @@ func NewDisk() (*Disk, error) {
 }
 
 // LosePower does nothing.
-func (*Disk) LosePower(uint64) {}
+func (*Disk) LosePower(uint64, bool) (undone []string, weak bool) { return nil, false }
+
+// Advance does nothing.
+func (*Disk) Advance(time.Duration) {}
+
+// FinishSyncs does nothing.
+func (*Disk) FinishSyncs() {}
 
 // Sizes returns nil.
 func (*Disk) Sizes() map[string]int64 { return nil }

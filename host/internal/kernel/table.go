@@ -93,6 +93,8 @@ var calls = map[uintptr]call{
 	unix.SYS_LSEEK:           {onFile: (*Kernel).seek},
 	unix.SYS_GETDENTS64:      {pointers: []int{1}, onFile: (*Kernel).readDir},
 	unix.SYS_FSYNC:           {onFile: (*Kernel).fsync},
+	unix.SYS_SYNC:            {always: withDisk((*Kernel).syncAll)},
+	unix.SYS_SYNCFS:          {onFile: (*Kernel).syncfs},
 	unix.SYS_FDATASYNC:       {onFile: (*Kernel).fsync},
 	unix.SYS_FTRUNCATE:       {onFile: (*Kernel).ftruncate},
 	unix.SYS_FALLOCATE:       {onFile: (*Kernel).fallocate},

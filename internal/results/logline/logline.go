@@ -13,6 +13,12 @@ const EventType = "host.log"
 // StallLevel is the level of the line with which meshsim records a sleep that the fault stall has caused.
 const StallLevel = "STALL"
 
+// The levels of the lines with which meshsim records the effect of a power failure on a private disk.
+const (
+	UndoneLevel   = "UNDONE"    // a change was lost
+	WeakDiskLevel = "WEAK-DISK" // ext4 rules this outcome out
+)
+
 // Line is one record of a logger.
 type Line struct {
 	Level   string `json:"level"`
