@@ -76,14 +76,7 @@
 // # Files
 //
 // With disk = "private", package os shows each host its own /data, /home/host and /tmp, which are kept in
-// memory. docs/spec/nodes.md says what survives a power failure.
-//
-//   - mmap, flock, rename, link and fdatasync work. Symbolic links are refused.
-//   - Modification times are virtual, and directories are listed in the order of their names.
-//   - A sync takes 1 ms. Other calls take no time.
-//   - Other paths can be read, except /proc. Writing there fails with EROFS.
-//   - A disk holds 1 GiB and 16,384 files. Beyond that, calls fail with ENOSPC.
-//   - While a host is down, "inspect --node" shows its files as they were before the crash.
+// memory. docs/spec/disks.md has their limits, and says what survives a power failure.
 //
 // Without the key, files are real and shared by all hosts and runs, and the summary says when a host wrote
 // one. [Host.Disk] is then a small separate disk that loses exactly the unsynced data.

@@ -121,6 +121,10 @@ type Failure struct {
 	// Signs are the goroutines that stay blocked after the faults of the first one, and the log lines that keep repeating.
 	Signs []string `json:"signs,omitempty"`
 
+	// SafeOnExt4 says that the failure needs a weaker file system; see docs/spec/disks.md.
+	// Such failures are separate from others with the same signature.
+	SafeOnExt4 bool `json:"safe_on_ext4,omitempty"`
+
 	first *scenarios.Scenario
 	id    failure.Identity // of the first one
 }
@@ -152,19 +156,20 @@ func (r *Report) Gaps() bool {
 
 // seedResult is the result of one run of the campaign.
 type seedResult struct {
-	seed      sim.Seed
-	scenario  *scenarios.Scenario
-	failed    oracle.Failure
-	signs     []string        // see Failure
-	shown     map[string]bool // see Coverage
-	vacuous   int             // runs
-	verdicts  tally.Tally
-	warnings  tally.Warnings
-	faults    *FaultReport // nil if none were generated
-	spent     map[string]time.Duration
-	omissions []Omission // one per oracle and run
-	events    int        // recorded in the longest run
-	nodes     int        // of the large generated scenario, or 0
+	seed       sim.Seed
+	scenario   *scenarios.Scenario
+	failed     oracle.Failure
+	signs      []string        // see Failure
+	safeOnExt4 bool            // likewise
+	shown      map[string]bool // see Coverage
+	vacuous    int             // runs
+	verdicts   tally.Tally
+	warnings   tally.Warnings
+	faults     *FaultReport // nil if none were generated
+	spent      map[string]time.Duration
+	omissions  []Omission // one per oracle and run
+	events     int        // recorded in the longest run
+	nodes      int        // of the large generated scenario, or 0
 }
 
 // count counts a finished run of the campaign's scenario, whose failure, if any, is o.failed.
@@ -244,7 +249,7 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 	o = seedResult{seed: seed, scenario: ran.Scenario, failed: oracle.WithRootCause(ran, found), shown: map[string]bool{}}
 	if c.Scenario != nil && finished {
 		o.count(ran.Result)
-		o.signs = c.signsOfCase(ran)
+		o.signs, o.safeOnExt4 = c.signsOfCase(ran), c.safeOnExt4(&o)
 	}
 	if c.Scenario == nil && ran.Mesh != nil {
 		o.nodes = len(ran.Mesh.Nodes)
@@ -381,10 +386,12 @@ func (r *Report) add(o *seedResult) {
 		return
 	}
 	r.Failed++
-	i := slices.IndexFunc(r.Signatures, func(f Failure) bool { return f.Signature == o.failed.Signature && slices.Equal(f.Signs, o.signs) })
+	i := slices.IndexFunc(r.Signatures, func(f Failure) bool {
+		return f.Signature == o.failed.Signature && f.SafeOnExt4 == o.safeOnExt4 && slices.Equal(f.Signs, o.signs)
+	})
 	if i < 0 {
 		i = len(r.Signatures)
-		r.Signatures = append(r.Signatures, Failure{Signature: o.failed.Signature, Signs: o.signs})
+		r.Signatures = append(r.Signatures, Failure{Signature: o.failed.Signature, Signs: o.signs, SafeOnExt4: o.safeOnExt4})
 	}
 	f := &r.Signatures[i]
 	f.Count++

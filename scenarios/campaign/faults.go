@@ -240,6 +240,7 @@ func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished 
 		return false, err
 	}
 	h.result.scenario, h.result.failed, h.result.signs = s, oracle.WithRootCause(ran, found), h.signsOfCase(ran)
+	h.result.safeOnExt4 = h.safeOnExt4(&h.result)
 	addCoverage(h.result.shown, ran)
 	h.noteOmissions(&h.result, ran, oracles)
 	if count.Runs++; parent != h.base {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/liveness"
 )
@@ -28,12 +30,20 @@ func signsOf(s *scenarios.Scenario, stop func() bool) ([]string, error) {
 	return signs.Names(), nil
 }
 
+// safeOnExt4 reports whether a seed has failed only because its disks are weaker than ext4.
+func (c *Campaign) safeOnExt4(o *seedResult) bool {
+	byOracle := o.failed.ID.Kind == failure.Oracle // the reruns don't check those
+	return o.failed.Signature != "" && !byOracle && weakdisk.Needed(o.scenario, scenarios.Options{Stop: c.Stop, NoDigest: true})
+}
+
 // mergeAlike adds each failure to the first one that has its signature and shares a sign with it. The failures
 // must be sorted by their first seed, so that the result doesn't depend on the number of workers.
 func mergeAlike(all []Failure) []Failure {
 	merged := all[:0]
 	for _, f := range all {
-		i := slices.IndexFunc(merged, func(m Failure) bool { return m.Signature == f.Signature && liveness.Alike(m.Signs, f.Signs) })
+		i := slices.IndexFunc(merged, func(m Failure) bool {
+			return m.Signature == f.Signature && m.SafeOnExt4 == f.SafeOnExt4 && liveness.Alike(m.Signs, f.Signs)
+		})
 		if i < 0 {
 			merged = append(merged, f)
 			continue

@@ -32,23 +32,32 @@ func ExplainFailure(p *RecordedRun) (*Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
+	x, err := why.firstFailure()
+	if err != nil {
+		return nil, err
+	}
+	return x, why.powerFailures()
+}
+
+func (q *failureExplainer) firstFailure() (*Explanation, error) {
+	r := q.result
 	for _, i := range r.Invariants {
 		if crash := r.CrashBehind(i); crash != nil {
-			return why.panicked(crash)
+			return q.panicked(crash)
 		}
 		if i.Verdict == scenarios.Failed {
-			return why.invariant(i)
+			return q.invariant(i)
 		}
 	}
 	switch {
 	case r.Program != "":
-		return why.program()
+		return q.program()
 	case len(r.Failures) > 0:
-		return why.expectation(r.Failures[0])
+		return q.expectation(r.Failures[0])
 	case r.Stuck != "":
-		why.Question = "why the run is stuck"
-		why.Answer = []string{r.Stuck}
-		return why.done()
+		q.Question = "why the run is stuck"
+		q.Answer = []string{r.Stuck}
+		return q.done()
 	}
 	return nil, ErrNothingFailed
 }

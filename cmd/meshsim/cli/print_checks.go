@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/hosting/weakdisk"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	nodeprogram "meshsim/scenarios/program"
@@ -29,6 +30,9 @@ func (p *printer) checks(r *scenarios.Result) {
 			continue
 		}
 		p.Rows(c.verdict, c.lines...)
+		if i == 0 && r.SafeOnExt4 {
+			p.Rows("disk", weakdisk.Mark)
+		}
 		if i == 0 && c.verdict == scenarios.Failed && p.analyse != nil && p.Err == nil {
 			p.failureAnalysis(p.analyse())
 		}

@@ -161,6 +161,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 		left, err = saveFailure(run.scenario, r, run.out)
 	}
 	r.Reproduce = a.commandLine(run, r, left)
+	run.markWeakDisk(run.scenario, r, run.options)
 	analyse := sync.OnceValue(func() diagnosis {
 		a.line.label += ": rerunning to find the cause"
 		defer a.line.clear()

@@ -3,6 +3,7 @@ package cli
 import (
 	"slices"
 
+	"meshsim/internal/hosting/weakdisk"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign"
@@ -75,6 +76,11 @@ func (d diagnosis) reruns() []string {
 // reportsCause reports whether a JUnit report needs the cause of a result.
 func (f *runFlags) reportsCause(r *scenarios.Result) bool {
 	return f.junit != "" && !f.noRerun && r.Verdict == scenarios.Failed && !r.Interrupted
+}
+
+// markWeakDisk sets r.SafeOnExt4.
+func (f *runFlags) markWeakDisk(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) {
+	r.SafeOnExt4 = !f.noRerun && r.Verdict == scenarios.Failed && !r.Interrupted && weakdisk.Needed(s, o)
 }
 
 // findCause diagnoses one of many runs. The run has failed whether or not its reruns succeed, so their

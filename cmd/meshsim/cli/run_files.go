@@ -46,6 +46,10 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		return err
 	}
 	o.judge(s, r, f.strict)
+	f.markWeakDisk(s, r, options)
+	if r.SafeOnExt4 {
+		o.note += "; safe on ext4"
+	}
 	left := ""
 	if r.Verdict == scenarios.Failed && !r.Interrupted && !f.noFile {
 		if left, err = saver.save(s, r, o.file); err != nil {

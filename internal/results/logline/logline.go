@@ -39,5 +39,8 @@ func Of(e *trace.Event) Line {
 	return line
 }
 
+// OfPowerFailure reports whether the line describes the effect of a power failure.
+func (l Line) OfPowerFailure() bool { return l.Level == UndoneLevel || l.Level == WeakDiskLevel }
+
 // Text returns the message and its attributes.
 func (l Line) Text() string { return strings.TrimSpace(l.Message + " " + l.Attrs) }

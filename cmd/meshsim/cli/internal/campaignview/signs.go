@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/hosting/weakdisk"
 	"meshsim/scenarios/campaign"
 )
 
@@ -12,6 +13,9 @@ const maxSigns = 3
 
 // Signs prints the signs that distinguish a failure of hosts from others with the same signature.
 func Signs(p *console.Printer, f *campaign.Failure) {
+	if f.SafeOnExt4 {
+		p.Line("    %s", weakdisk.Mark)
+	}
 	for _, sign := range f.Signs[:min(len(f.Signs), maxSigns)] {
 		p.Line("      %s", sign)
 	}

@@ -1,0 +1,3 @@
+// Package weakdisk recognizes failures that need a file system with weaker guarantees than default ext4's.
+// docs/spec/disks.md has the rules.
+package weakdisk
