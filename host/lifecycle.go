@@ -19,6 +19,7 @@ const (
 	drawDisk
 	drawStall
 	drawDevice
+	drawDiskFault
 )
 
 // diskKey is set in the node's store while it has a private disk. A crash that erases the store erases the disk.
@@ -69,9 +70,11 @@ func (n *node) spawn(withProgram bool) {
 	if n.running, n.due = withProgram, process.Never; withProgram {
 		n.incarnations, draw = n.incarnations+1, drawProgram
 	}
+	n.fileFaults.crashing = false
 	name := env.Names[env.Self]
 	n.kernel = kernel.New(kernel.Config{
 		Name: name, Node: int(env.Self), Incarnation: n.incarnations, Disk: n.disk, Device: n.device(), Notes: &n.notes,
+		Faults: &n.fileFaults,
 	})
 	n.process = process.New(env.Draws.Draw(sim.Key{N: n.incarnations}, draw), &system{n.network, n.kernel}, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())

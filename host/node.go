@@ -38,6 +38,7 @@ type node struct {
 	incarnations uint64       // of the program so far
 	disk         *kernel.Disk // nil until the first start, and if the files are real
 	notes        kernel.Notes
+	fileFaults   fileFaults
 	stall        world.Stall // of the current step
 	stallEnd     clock.Time
 	stallDraws   *rand.Rand    // nil until the first stall
@@ -94,6 +95,7 @@ func (n *node) step(f func()) {
 	now := n.env.Monotonic().Sub(n.started)
 	n.applyStall()
 	n.advanceDisk()
+	n.fileFaults.update()
 	next := n.process.Step(now, n.epoch+time.Duration(n.now), f)
 	for other, ok := n.process.Disturbed(); ok; other, ok = n.process.Disturbed() {
 		n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.NodeID(other)})

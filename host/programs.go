@@ -11,6 +11,7 @@ import (
 	"meshsim/host/internal/sockets"
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/mesh"
+	"meshsim/netmodel"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 )
@@ -42,6 +43,7 @@ func (p Programs) NewHost(program string, env world.NodeEnv, run build.HostRun) 
 	hostrun.Started.Store(true)
 	n := &node{env: env, name: program, main: p[program], run: run, epoch: run.Epoch.Sub(process.Epoch)}
 	n.notes.Report = n.note
+	n.fileFaults = fileFaults{node: n, counts: map[netmodel.FaultID]int{}}
 	return hostrun.New(n, env, run)
 }
 

@@ -49,3 +49,17 @@ func TestGoConflictsWithExec(t *testing.T) {
 	s := loadText(t, lineText("1s", entry+"go = ''"), nil)
 	require.Equal(t, new(""), loadText(t, string(s.TOML()), nil).Nodes[0].Go, "the empty value survives encoding")
 }
+
+func TestBadFileFaults(t *testing.T) {
+	for keys, want := range map[string]string{
+		"kind = 'disk', effect = 'full'":               "includes n1, which has no private disk",
+		"kind = 'crash', before = 'sync'":              "includes n1, which has no private disk",
+		"kind = 'crash', skip = 1":                     "needs the key before",
+		"kind = 'disk', effect = 'slow_sync'":          "required for effect",
+		"kind = 'disk', effect = 'full', delay = '1s'": "is allowed only with",
+	} {
+		text := "fault = [{ nodes = 'n1', at = '0s', " + keys + " }]\n" + lineText("1s", "")
+		_, err := scenarios.LoadBytes([]byte(text), "hosts.toml")
+		require.ErrorContains(t, err, want)
+	}
+}

@@ -30,17 +30,25 @@ func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 
 // checkHostFaults checks the faults that act only on host programs.
 func checkHostFaults(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
-	host := build.HostIndex(s)
+	host, hasDisk := build.HostIndex(s), build.DiskIndex(s)
 	for i, f := range s.Faults {
 		path := schema.ElementPath("fault", i)
 		if !schema.NeedsHosts(f.Kind) || r.Touches(path) {
 			continue
 		}
-		crash, kills := f.Kind.(schema.NodeCrash)
+		crash, _ := f.Kind.(schema.NodeCrash)
+		kills := crash.Kills()
 		if kills && crash.Lose != "nothing" {
 			r.Add(path+".lose", crash.Lose, `can't be combined with how = "kill", which ends the program and keeps everything else`)
 		}
 		on, _ := m.Targets(f.Kind) // the fault's own check reports the error
+		if schema.NeedsDisks(f.Kind) {
+			if i := slices.IndexFunc(on.Nodes, func(n sim.NodeID) bool { return !hasDisk(m.Nodes[n].ID) }); i >= 0 {
+				r.Add(path+".nodes", nil, `includes %s, which has no private disk; this fault needs a host program with disk = "private"`,
+					m.Nodes[on.Nodes[i]].ID)
+			}
+			continue
+		}
 		i := slices.IndexFunc(on.Nodes, func(n sim.NodeID) bool { name, _ := host(m.Nodes[n].ID); return name == "" })
 		if i >= 0 && kills {
 			r.Add(path+".how", crash.How, `ends only host programs, but node %s has none; use how = "power"`, m.Nodes[on.Nodes[i]].ID)

@@ -53,10 +53,16 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	case schema.Hold:
 		return world.LinkEffect{Fault: netmodel.HoldFault{Links: links}}, nil
 	case schema.NodeCrash:
+		crash := world.Crash{Nodes: on.Nodes, Lose: losses[k.Lose]}
+		if k.Before != "" {
+			return world.CrashPoint{Crash: crash, Kills: k.Kills(), Before: k.Before, Skip: int(k.Skip)}, nil
+		}
 		if k.Kills() {
 			return world.Kill{Nodes: on.Nodes}, nil
 		}
-		return world.Crash{Nodes: on.Nodes, Lose: losses[k.Lose]}, nil
+		return crash, nil
+	case schema.DiskFault:
+		return world.DiskFault{Nodes: on.Nodes, Effect: k.Effect, OneIn: int(k.OneIn), Delay: k.Delay}, nil
 	case schema.Pause:
 		return world.Pause{Nodes: on.Nodes}, nil
 	case schema.Stall:

@@ -1,7 +1,6 @@
 package build
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +12,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -58,6 +58,12 @@ type HostRun struct {
 		Nudge(sim.NodeID)
 		StallOf(sim.NodeID) (world.Stall, clock.Time)
 		Stalled(sim.NodeID)
+	}
+
+	// Disks is the hosts' view of the faults that act on file operations.
+	Disks interface {
+		FileFaultsOf(sim.NodeID) []world.FileFault
+		FileFaultApplied(sim.NodeID, netmodel.FaultID)
 	}
 }
 
@@ -218,16 +224,11 @@ func (b *Builder) SelectHosts() error {
 	if b.Options.Hosts == nil {
 		return nil
 	}
-	programOf, disks := HostIndex(b.Scenario), map[string]string{}
-	for _, n := range b.Scenario.Nodes {
-		if n.Disk != nil {
-			disks[n.ID] = *n.Disk
-		}
-	}
+	programOf, diskOf := HostIndex(b.Scenario), diskKeys(b.Scenario)
 	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh)
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
-		b.hosts[i].disk = cmp.Or(disks[n.ID], b.Scenario.NodeDefaults.Disk)
+		b.hosts[i].disk = diskOf(n.ID)
 	}
 	if len(b.hostPrograms()) == 0 {
 		return noHostSelected(b.Options.Hosts)
@@ -299,8 +300,8 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 			hosts = b.runHosts
 		}
 		h.host = hosts.NewHost(h.program, env, HostRun{
-			Scenario: s.Name, Seed: s.Seed, Epoch: s.Epoch, MTU: b.hostMTU, Peers: hostPeers{b},
-			PrivateDisk: h.disk == "private" || h.disk == "ext4", Ext4: h.disk == "ext4",
+			Scenario: s.Name, Seed: s.Seed, Epoch: s.Epoch, MTU: b.hostMTU, Peers: hostPeers{b}, Disks: hostPeers{b},
+			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4",
 		})
 	}
 	return h.host

@@ -24,7 +24,7 @@ type FaultReport struct {
 	Runs     int            `json:"runs"`
 	Decided  int            `json:"decided"`  // runs that failed, or passed although a generated fault had an effect
 	Injected map[string]int `json:"injected"` // by kind; a fault that later runs inherit counts once
-	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event or a packet
+	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event, a packet or a file operation
 
 	// The requested kinds that were not tested.
 	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
@@ -131,13 +131,21 @@ type search struct {
 	steers bool // later runs may aim at this one
 }
 
+const aimedFaults = "aimed faults"
+
 var (
 	sustained = search{"sustained faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.base, h.generator.Sustained() }, false}
 	scattered = search{"random faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.base, h.generator.Schedule() }, true}
-	atEvent   = search{"aimed faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.aim(false) }, true}
-	atRestart = search{"aimed faults", func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.aim(true) }, true}
-	atPacket  = search{"aimed faults", func(h *faultSearch) (_, _ *scenarios.Scenario) {
+	atEvent   = search{aimedFaults, func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.aim(false) }, true}
+	atRestart = search{aimedFaults, func(h *faultSearch) (_, _ *scenarios.Scenario) { return h.aim(true) }, true}
+	atPacket  = search{aimedFaults, func(h *faultSearch) (_, _ *scenarios.Scenario) {
 		return h.scattered, h.generator.AimAtPacket(h.scattered, h.packets)
+	}, false}
+	atFiles = search{aimedFaults, func(h *faultSearch) (_, _ *scenarios.Scenario) {
+		return h.base, h.generator.AimAtFiles(h.fileOperations)
+	}, false}
+	atReopening = search{aimedFaults, func(h *faultSearch) (_, _ *scenarios.Scenario) {
+		return h.base, h.generator.AimAtReopening(h.fileOperations)
 	}, false}
 )
 
@@ -157,7 +165,10 @@ var (
 		inTurn: []*search{&sustained, &atPacket},
 	}
 	hostPlan = plan{
-		always: []*search{&sustained, &sustained, &scattered, &atEvent, &atRestart, &atPacket, &sustained, &sustained, &sustained, &sustained},
+		always: []*search{
+			&sustained, &sustained, &scattered, &atEvent, &atRestart, &atPacket, &sustained, &sustained, &sustained, &sustained,
+			&atFiles, &atReopening, &atFiles,
+		},
 	}
 )
 
@@ -171,6 +182,8 @@ type faultSearch struct {
 
 	scattered *scenarios.Scenario // the run with a random schedule
 	packets   []nemesis.Packet    // of that run, to aim at
+
+	fileOperations map[sim.NodeID][]string // the kinds that hosts have made in any run
 }
 
 // searchFaults runs the scenario with generated faults in several ways, until a run fails.
@@ -180,7 +193,7 @@ func (c *Campaign) searchFaults(seed sim.Seed) (o seedResult, finished bool, err
 	if err != nil {
 		return seedResult{seed: seed, scenario: base, failed: oracle.OtherFailure("bad scenario", err.Error())}, true, nil
 	}
-	h := &faultSearch{Campaign: c, base: base, generator: g, steering: newSteering(g.IntN)}
+	h := &faultSearch{Campaign: c, base: base, generator: g, steering: newSteering(g.IntN), fileOperations: map[sim.NodeID][]string{}}
 	h.result = seedResult{seed: seed, shown: map[string]bool{}, faults: newFaultReport(), spent: map[string]time.Duration{}}
 	p := usualPlan
 	if build.HasHosts((*schema.Scenario)(base)) {
@@ -243,7 +256,9 @@ func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished 
 	h.result.safeOnExt4 = h.safeOnExt4(&h.result)
 	addCoverage(h.result.shown, ran)
 	h.noteOmissions(&h.result, ran, oracles)
-	if count.Runs++; parent != h.base {
+	h.noteFileOperations(ran.Result)
+	count.Runs++
+	if how.name == aimedFaults {
 		count.Aimed += len(added)
 	}
 	for _, f := range added {
@@ -289,4 +304,16 @@ func (h *faultSearch) noteEffects(r *scenarios.Result) (affected bool) {
 		}
 	}
 	return affected
+}
+
+// noteFileOperations adds the file operations of a run to those to aim at. r is nil if the run crashed.
+func (h *faultSearch) noteFileOperations(r *scenarios.Result) {
+	if r == nil {
+		return
+	}
+	for node, used := range r.FileOperations {
+		all := append(h.fileOperations[node], used...)
+		slices.Sort(all)
+		h.fileOperations[node] = slices.Compact(all)
+	}
 }

@@ -11,6 +11,7 @@ func (r *execution) fillHosts(res *Result) {
 		return
 	}
 	res.HostBytes = r.world.Metrics().ControlBytesOf(r.HostTypes())
+	res.FileOperations = r.FileOperations()
 	for _, call := range r.HostCalls() {
 		res.warn(call, call) // each is a kind of its own
 	}

@@ -3,6 +3,7 @@ package run
 import (
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/program"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -56,6 +57,8 @@ type Result struct {
 	// SafeOnExt4 says that the failure needs a weaker file system; see docs/spec/disks.md.
 	// It takes further runs, so only the command run sets it.
 	SafeOnExt4 bool `json:"safe_on_ext4,omitempty"`
+
+	FileOperations map[sim.NodeID][]string `json:"-"` // the kinds that each host made, as in the key before of a crash
 
 	failFast bool // Options.FailFast
 	answers  *program.Recording

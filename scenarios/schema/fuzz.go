@@ -8,7 +8,7 @@ import (
 
 // Fuzz is the table [fuzz]: the fault model for generated faults. It does not affect a run.
 type Fuzz struct {
-	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, crash_kill, pause, stall, partition_twoway, partition_oneway, link_down, oneway_link, hold, delay, loss, duplicate, clock_jump, permanent_crash. crash and partition select their variants; default: all but permanent_crash. crash_kill and stall need hosts"`
+	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, crash_kill, pause, stall, partition_twoway, partition_oneway, link_down, oneway_link, hold, delay, loss, duplicate, clock_jump, permanent_crash, disk. crash and partition select their variants; default: all but permanent_crash and disk. crash_kill and stall need hosts, and disk needs private disks"`
 	MaxDown   int64    `toml:"max_down" min:"1" max:"1000000" doc:"maximum number of nodes that are crashed, paused or not yet started at the same time, counting the scenario's own faults; default: the largest minority, and at least 1"`
 	Spare     []string `toml:"spare" text:"nodes" doc:"nodes that generated faults don't target. Their links are affected only by partitions that cut off other nodes"`
 	HealBy    Duration `toml:"heal_by" min:"1ns" max:"8760h" doc:"time by which all generated faults have ended; default: 60 % of the way through the measured window. If it is set, shrinking keeps the fault model and the recovery time from heal_by to the end of the run"`
@@ -18,11 +18,13 @@ type Fuzz struct {
 // fuzzKinds are the kinds of generated faults.
 var fuzzKinds = []string{
 	"crash_keep_state", "crash_lose_state", "pause", "partition_twoway", "partition_oneway",
-	"link_down", "delay", "loss", "clock_jump", "crash_kill", "stall", "oneway_link", "hold", "duplicate", onRequest,
+	"link_down", "delay", "loss", "clock_jump", "crash_kill", "stall", "oneway_link", "hold", "duplicate",
+	"permanent_crash", "disk",
 }
 
-// onRequest is not a default kind, since most expectations assume that all nodes return.
-const onRequest = "permanent_crash"
+// onRequest are not default kinds. Most expectations assume that all nodes return, and many correct programs
+// stop when their disk fails.
+var onRequest = []string{"permanent_crash", "disk"}
 
 // fuzzGroups select all kinds whose names begin with them.
 var fuzzGroups = []string{"crash", "partition"}
@@ -37,7 +39,7 @@ func FuzzKinds(names []string) ([]string, error) {
 	}
 	return slices.DeleteFunc(slices.Clone(fuzzKinds), func(kind string) bool {
 		if len(names) == 0 {
-			return kind == onRequest
+			return slices.Contains(onRequest, kind)
 		}
 		return !slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(kind, name) })
 	}), nil
@@ -54,7 +56,9 @@ func (s *Scenario) QuietTime() Duration {
 		case Clog:
 			last += k.Delay // until its last packet has arrived
 		case NodeCrash:
-			last = max(f.At, f.Until)
+			if k.Before == "" { // otherwise it may happen at any later time
+				last = max(f.At, f.Until)
+			}
 		}
 		if f.At < s.Duration {
 			quiet = min(quiet, s.Duration-last-Duration(f.Recurrences(s.Duration))*f.Every)

@@ -20,6 +20,7 @@ var faultKinds = tableOf([]rowOf[FaultKind]{
 	{"churn", "crashes and restarts nodes independently, with exponentially distributed up and down times; all nodes are up when the fault begins", Churn{}},
 	{"flap", "takes links down and up independently, with exponentially distributed up and down times; all links are up when the fault begins", Flap{}},
 	{"swizzle", "takes down the links of a random half of the nodes one by one, then restores them in a different random order before the fault ends", Swizzle{}},
+	{"disk", "makes the private disks of host programs fail, fill up or slow down", DiskFault{}},
 })
 
 // FaultKind is a kind of fault, such as Partition or NodeCrash.
@@ -36,7 +37,14 @@ func ImpactOf(k FaultKind) Impact { return k.impact() }
 func NeedsHosts(k FaultKind) bool {
 	crash, _ := k.(NodeCrash)
 	_, stalls := k.(Stall)
-	return stalls || crash.Kills()
+	return stalls || crash.Kills() || NeedsDisks(k)
+}
+
+// NeedsDisks reports whether a fault acts only on host programs with private disks.
+func NeedsDisks(k FaultKind) bool {
+	crash, _ := k.(NodeCrash)
+	_, disk := k.(DiskFault)
+	return disk || crash.Before != ""
 }
 
 // Impact is what a fault does to the nodes and links that it names.
@@ -130,16 +138,45 @@ type NodeCrash struct {
 	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that crash"`
 	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen, but not the store of a program or Go node; identity: also its store and its key, so other nodes reject its messages as bad_signature"`
 	How   string   `toml:"how" enum:"power kill" doc:"power (the default): the node goes silent, and a host loses unsynced data; kill: only the host program ends, so its peers see their connections close, and its written data survives"`
+
+	Before string `toml:"before" enum:"write sync rename truncate create remove" doc:"delays each node's crash until its host program is about to make such an operation on its private disk; a node that makes none during the fault doesn't crash"`
+	Skip   int64  `toml:"skip" min:"0" max:"1000000000" doc:"for before: the number of file operations, of any of those kinds, that still happen, starting with that one; default: 0"`
 }
 
 // Kills reports whether the crash ends only host programs.
 func (k NodeCrash) Kills() bool { return k.How == "kill" }
 
 func (k NodeCrash) impact() Impact {
-	if k.Kills() {
+	if k.Kills() || k.Before != "" {
 		return OtherImpact
 	}
 	return NodesDown
+}
+
+func (k NodeCrash) Check(r *Report, path string) {
+	if k.Skip != 0 && k.Before == "" && !r.Touches(path+".before", path+".skip") {
+		r.Add(path+".skip", k.Skip, "needs the key before, which names the operation to count from")
+	}
+}
+
+// DiskFault makes the file operations of host programs fail or take longer.
+type DiskFault struct {
+	Nodes  NodeList `toml:"nodes" required:"true" doc:"the nodes whose private disks fail"`
+	Effect string   `toml:"effect" required:"true" enum:"read_error write_error sync_error full short_write slow_sync" doc:"the three errors are EIO, and a later sync doesn't store the data of a failed one; full: ENOSPC for calls that need more space; short_write: a write stores half of its bytes; slow_sync: a sync takes longer"`
+	OneIn  int64    `toml:"one_in" worse:"less" default:"1" min:"1" max:"1000000" doc:"one in this many such calls is affected, at random"`
+	Delay  Duration `toml:"delay" worse:"more" min:"1ns" max:"8760h" doc:"required for slow_sync: the time added to a sync; no delay outlasts the fault"`
+}
+
+func (DiskFault) impact() Impact { return OtherImpact }
+
+func (k DiskFault) Check(r *Report, path string) {
+	switch slow := k.Effect == "slow_sync"; {
+	case r.Touches(path+".effect", path+".delay"):
+	case slow && k.Delay == 0:
+		r.Add(path+".delay", nil, `is missing; required for effect = "slow_sync"`)
+	case !slow && k.Delay != 0:
+		r.Add(path+".delay", k.Delay, `is allowed only with effect = "slow_sync"`)
+	}
 }
 
 // Pause stops nodes without crashing them.

@@ -52,6 +52,7 @@ type faultState struct {
 	exposed    bool // the run has used something that it changed
 	switching  bool // one of its outages is beginning or ending
 	outages    []outageState
+	struck     []sim.NodeID // by its CrashPoint
 }
 
 type outageState struct {
@@ -94,6 +95,9 @@ func (f Faults) Start(s *Schedule) {
 	for k, t := range s.faultEvents {
 		if t.at != clock.Never {
 			s.At(t.at, uint64(k))
+		}
+		if outages := f[t.fault].Outages; t.begins && t.outage < 0 && len(outages) == 1 {
+			s.planFileFault(FileFault{s.faults[t.fault].outages[0].id, outages[0]})
 		}
 	}
 }

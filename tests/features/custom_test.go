@@ -306,7 +306,7 @@ mean_up = "1s"
 mean_down = "1s"`,
 	}
 	for _, f := range schema.Kinds[reflect.TypeFor[schema.FaultKind]()] {
-		if f.Name == "stall" { // it needs hosts, which are told of no links
+		if schema.NeedsHosts(f.Zero.(schema.FaultKind)) { // it needs hosts, which are told of no links
 			continue
 		}
 		keys, known := kinds[f.Name]

@@ -45,6 +45,7 @@ var adversaryBlockers = []blocker{
 var cannotBlock = map[string]string{
 	"clog":            "every packet arrives, after a bounded delay",
 	"stall":           "it delays only the goroutines of host programs",
+	"disk":            "it affects only the files of host programs",
 	"clock_skew":      "nodes forward messages whatever their clocks say",
 	"delay":           "it forwards every message, after a bounded delay",
 	"flood":           "it forwards every message, and only adds traffic",

@@ -53,7 +53,7 @@ func (k *Kernel) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Poin
 		d.mu.Lock()
 		defer d.mu.Unlock()
 	}
-	n, err := k.dispatch(request{trap, words, pointers}.modern())
+	n, err := k.perform(request{trap, words, pointers}.modern())
 	if err != nil {
 		return ^uintptr(0), err.(syscall.Errno)
 	}

@@ -17,12 +17,13 @@ const (
 // content is the data of a file, with what is needed to undo the changes since its last sync.
 type content struct {
 	storage
+	failedSyncs
 
 	// checkpoints has the durable state, followed by the state that each sync in progress will make durable.
 	checkpoints []*checkpoint
 	writers     int // shared, writable mappings, whose writes can't be seen
 
-	preallocated bool // by fallocate, so that ext4 may have no allocation to delay
+	preallocated int64 // the end of what fallocate has reserved; ext4 may then have no allocation to delay
 }
 
 // checkpoint is an earlier state of a file.
@@ -81,7 +82,7 @@ func (c *content) declareSize() {
 
 // preallocate notes a call of fallocate.
 func (c *content) preallocate(end int64) {
-	c.preallocated = true
+	c.preallocated = max(c.preallocated, end)
 	if end == c.size {
 		c.declareSize()
 	}
@@ -90,7 +91,7 @@ func (c *content) preallocate(end int64) {
 // flush notes that the file replaces another. ext4 then writes its new blocks before it commits the rename.
 func (c *content) flush(now stamp) {
 	for _, old := range c.checkpoints {
-		if old.flushed.number == 0 && !c.preallocated {
+		if old.flushed.number == 0 && c.preallocated == 0 {
 			old.flushed, old.flushedSize = now, c.size
 		}
 	}
@@ -103,6 +104,7 @@ func (c *content) dirty() bool {
 
 // save remembers the content of a range that is about to change.
 func (c *content) save(s span) {
+	c.redirty(s)
 	for _, old := range c.checkpoints {
 		for page := s.from &^ (pageSize - 1); s.from < s.to && page < min(s.to, old.size); page += pageSize {
 			if old.pages[page] == nil {
@@ -159,15 +161,10 @@ func (c *content) excludeOtherPages(state *checkpoint, s span) {
 		}
 	}
 	// Where the file has grown, the disk has zeros.
-	var current, durable [pageSize]byte
 	for page := old.shortest &^ (pageSize - 1); page < state.size; page += pageSize {
-		clear(current[c.read(current[:], page):])
-		durable = current
-		copy(durable[:], old.pages[page])
-		clear(durable[max(old.shortest-page, 0):])
 		delete(state.pages, page)
-		if outside(page) && durable != current {
-			state.pages[page] = bytes.Clone(durable[:])
+		if data := c.unsyncedPage(old, page); data != nil && outside(page) {
+			state.pages[page] = data
 		}
 	}
 	if len(state.pages) > 0 || state.size < c.size {
@@ -176,6 +173,20 @@ func (c *content) excludeOtherPages(state *checkpoint, s span) {
 	if state.size < c.size {
 		state.grown = old.grown
 	}
+}
+
+// unsyncedPage returns what the disk has in place of a page if only the file's size is stored after a checkpoint.
+// It returns nil if that is the page's current content.
+func (c *content) unsyncedPage(old *checkpoint, page int64) []byte {
+	var current [pageSize]byte
+	c.read(current[:], page)
+	durable := current
+	copy(durable[:], old.pages[page])
+	clear(durable[min(max(old.shortest-page, 0), pageSize):])
+	if durable == current {
+		return nil
+	}
+	return bytes.Clone(durable[:])
 }
 
 // endSync makes a state durable, unless a later one already is.

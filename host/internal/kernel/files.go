@@ -34,6 +34,8 @@ func (f *files) init() {
 // handle is an open file or directory.
 type handle struct {
 	*inode
+	syncFailed bool // its next sync reports that
+
 	flags  int
 	offset int64
 	unread []string // the rest of a directory's listing
@@ -89,12 +91,12 @@ func (k *Kernel) close(h *handle, r request) (int, error) {
 }
 
 func (k *Kernel) read(h *handle, r request) (int, error) {
-	n, err := h.readAt(r.bytes(1), h.offset)
+	n, err := k.readAt(h, r.bytes(1), h.offset)
 	h.offset += int64(n)
 	return n, err
 }
 
-func (k *Kernel) pread(h *handle, r request) (int, error) { return h.readAt(r.bytes(1), r.int64(3)) }
+func (k *Kernel) pread(h *handle, r request) (int, error) { return k.readAt(h, r.bytes(1), r.int64(3)) }
 
 func (h *handle) readAt(p []byte, offset int64) (int, error) {
 	switch {
@@ -111,39 +113,43 @@ func (h *handle) readAt(p []byte, offset int64) (int, error) {
 }
 
 func (k *Kernel) write(h *handle, r request) (int, error) {
-	end, err := k.writeAt(h, r.bytes(1), h.offset)
+	n, end, err := k.writeAt(h, r.bytes(1), h.offset)
 	if err != nil {
 		return 0, err
 	}
 	h.offset = end
-	return k.finishWrite(h, r)
+	return k.finishWrite(h, n)
 }
 
 func (k *Kernel) pwrite(h *handle, r request) (int, error) {
-	if _, err := k.writeAt(h, r.bytes(1), r.int64(3)); err != nil {
+	n, _, err := k.writeAt(h, r.bytes(1), r.int64(3))
+	if err != nil {
 		return 0, err
 	}
-	return k.finishWrite(h, r)
+	return k.finishWrite(h, n)
 }
 
-// writeAt writes all of p or nothing, and returns the offset that follows it.
-func (k *Kernel) writeAt(h *handle, p []byte, offset int64) (int64, error) {
+// writeAt returns the number of bytes written, and the offset that follows them.
+func (k *Kernel) writeAt(h *handle, p []byte, offset int64) (n int, end int64, err error) {
 	switch {
 	case !h.writable():
-		return 0, unix.EBADF
+		return 0, 0, unix.EBADF
 	case offset < 0:
-		return 0, unix.EINVAL
+		return 0, 0, unix.EINVAL
 	case len(p) == 0:
-		return offset, nil
+		return 0, offset, nil
 	case h.flags&unix.O_APPEND != 0:
 		offset = h.size
 	}
+	if p, err = k.limitWrite(h, p, offset); err != nil {
+		return 0, 0, err
+	}
 	if err := k.extend(h, offset, int64(len(p))); err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	h.content.write(p, offset)
 	h.modified = time.Now()
-	return offset + int64(len(p)), nil
+	return len(p), offset + int64(len(p)), nil
 }
 
 // extend makes a file long enough for a range.

@@ -22,6 +22,7 @@ type Config struct {
 	Disk        *Disk  // nil if the host uses real files
 	Device      uint64 // the number under which this incarnation sees Disk
 	Notes       *Notes
+	Faults      Faults // required with a Disk
 }
 
 // Kernel serves one incarnation of a host.

@@ -84,7 +84,7 @@ func (k *Kernel) msync(r request) (int, error) {
 			continue
 		}
 		s := span{m.offset + int64(at-start), m.offset + int64(min(end-start, m.length))}
-		if err := k.sync(s, m.inode); err != nil {
+		if err := k.syncInode(s, m.inode); err != nil {
 			return 0, err
 		}
 		at = start + m.length

@@ -94,7 +94,7 @@ func (s span) cut(random *rand.Rand) int64 {
 
 // apply makes the outcome the durable state of its file. It describes the loss, or returns "" if there is none.
 func (f fileOutcome) apply() string {
-	size, end, sectors := f.size, f.checkpoints[0].size, 0
+	size, end, sectors := f.size, f.checkpoints[0].size, f.loseAbandoned()
 	if f.shrinks {
 		end = f.checkpoints[0].shortest
 	}

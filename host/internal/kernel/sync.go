@@ -27,23 +27,24 @@ type pendingSync struct {
 	states     []*checkpoint // that become durable, one for each file
 }
 
-func (k *Kernel) fsync(h *handle, _ request) (int, error) { return 0, k.sync(wholeFile, h.inode) }
+func (k *Kernel) fsync(h *handle, _ request) (int, error) { return 0, k.syncHandle(wholeFile, h) }
 
-func (k *Kernel) syncAll(request) (int, error) { return 0, k.sync(wholeFile, k.config.Disk.inodes...) }
+func (k *Kernel) syncAll(request) (int, error) {
+	return 0, k.sync(syncTime, wholeFile, k.config.Disk.inodes...)
+}
 
 func (k *Kernel) syncfs(_ *handle, r request) (int, error) { return k.syncAll(r) }
 
 // finishWrite syncs the bytes that have just been written, if the handle asks for that.
-func (k *Kernel) finishWrite(h *handle, r request) (int, error) {
-	n := len(r.bytes(1))
+func (k *Kernel) finishWrite(h *handle, n int) (int, error) {
 	if n > 0 && h.flags&unix.O_DSYNC != 0 { // O_SYNC includes this bit
-		return n, k.sync(h.checkpoints[0].lastWrite, h.inode)
+		return n, k.syncHandle(h.checkpoints[0].lastWrite, h)
 	}
 	return n, nil
 }
 
 // sync makes a range of some files durable, and all directories.
-func (k *Kernel) sync(s span, inodes ...*inode) error {
+func (k *Kernel) sync(takes time.Duration, s span, inodes ...*inode) error {
 	d := k.config.Disk
 	p := &pendingSync{lastChange: d.changes}
 	for _, n := range inodes {
@@ -52,7 +53,7 @@ func (k *Kernel) sync(s span, inodes ...*inode) error {
 		}
 	}
 	d.syncs = append(d.syncs, p)
-	k.block(func() { time.Sleep(syncTime) })
+	k.block(func() { time.Sleep(takes) })
 	if k.exited {
 		return unix.EIO // a shared goroutine has outlived the host
 	}

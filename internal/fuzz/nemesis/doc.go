@@ -2,19 +2,20 @@
 //
 // A [Model] (model.go) holds the limits of the [fuzz] table, and says which faults break them. A
 // [Generator] (generator.go) adds faults within those limits, at random times, sustained
-// (sustained.go), or aimed at a moment or a packet (packet.go). kinds.go has one row for each kind of fault.
+// (sustained.go), or aimed at a moment, a packet (packet.go) or file operations (files.go).
+// kinds.go has one row for each kind of fault.
 //
 // # Kinds
 //
 // The three crash kinds restart a node, and permanent_crash leaves it down. pause stops a node for a
 // while, clock_jump moves its clock, and stall puts single goroutines of hosts to sleep. link_down takes
 // a link down, and oneway_link one of its directions. With hold, delay, loss and duplicate, a link holds,
-// delays, loses or duplicates packets. All faults fall inside the measured window, so they end before the
-// drain.
+// delays, loses or duplicates packets. disk makes a private disk fail. All faults fall inside the measured
+// window, so they end before the drain.
 //
 // # The runs of a seed
 //
-// Package campaign gives each seed five or six runs, or ten with hosts. The numbers are fixed, and follow
+// Package campaign gives each seed five or six runs, or ten to thirteen with hosts. The numbers are fixed, and follow
 // from what each kind of run found in the examples:
 //
 //	faults             runs          with hosts
@@ -22,6 +23,7 @@
 //	aimed at events    4             2
 //	aimed at a packet  1 in 4 seeds  1
 //	sustained          1 in 4 seeds  6
+//	aimed at files     0             3, if a host changes its private disk
 //
 // A random run has up to eight faults at random times, from a random subset of the kinds other than hold,
 // oneway_link and duplicate. A run that is aimed at a packet repeats the random run, and loses, delays or
@@ -33,6 +35,10 @@
 //
 // A sustained run has one to three kinds that recur until heal_by, on one time scale. It reaches states that
 // need many steps, and that a crash would erase. Half of the sustained runs with hosts also have stalls.
+//
+// A run that is aimed at files has a series of crashes that each wait for a file operation. They don't depend on
+// the times of an earlier run, so one run can have many, and shrinking can remove any of them. In one of these runs,
+// each kill is followed by a power failure during the next commit.
 //
 // One seed in five repeats its first run, to check determinism. With hosts, that also holds without --faults,
 // except that the first seed is always checked.

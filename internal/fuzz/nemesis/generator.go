@@ -113,6 +113,8 @@ type proposal struct {
 	link       *topology.LinkPair // nil: any link of the node
 	everyNode  bool               // a stall takes all hosts
 	at, length time.Duration
+	before     string // the file operation that a crash waits for, if any
+	skip       int64
 }
 
 // extend returns a copy of s with up to n more faults, or nil if it could add none. It calls

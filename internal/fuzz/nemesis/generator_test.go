@@ -51,7 +51,7 @@ func TestEveryKindHasARow(t *testing.T) {
 	}
 	all, err := schema.FuzzKinds(nil)
 	require.NoError(t, err)
-	assert.ElementsMatch(t, append(all, "permanent_crash"), names)
+	assert.ElementsMatch(t, append(all, "permanent_crash", "disk"), names)
 
 	field, _ := reflect.TypeFor[schema.Fuzz]().FieldByName("Kinds")
 	documented := regexp.MustCompile(`: ([^.]*)\.`).FindStringSubmatch(field.Tag.Get("doc"))

@@ -34,7 +34,7 @@ type kind struct {
 	// onPacket, if it is not nil, returns a fault that is certain to affect a packet on the link.
 	onPacket func(*Generator, schema.LinkSet) schema.FaultKind
 
-	needsHosts, oneWay, permanent bool
+	needsHosts, needsDisks, oneWay, permanent bool
 }
 
 var kinds = []kind{
@@ -64,6 +64,7 @@ var kinds = []kind{
 		offset := g.logUniform(cmp.Or(g.scale>>2, g.span()>>10), g.span()) * time.Duration(1-2*g.IntN(2))
 		return schema.ClockSkew{Nodes: g.ids(p.node), Offset: schema.Offset(offset)}
 	}},
+	{name: "disk", weight: 4, sustained: 3, is: is[schema.DiskFault], at: (*Generator).disk, needsDisks: true},
 }
 
 func crash(lose, how string) func(*Generator, proposal) schema.FaultKind {
@@ -71,7 +72,7 @@ func crash(lose, how string) func(*Generator, proposal) schema.FaultKind {
 		if how == "kill" && !g.isHost(p.node) {
 			return nil
 		}
-		return schema.NodeCrash{Nodes: g.ids(p.node), Lose: lose, How: how}
+		return schema.NodeCrash{Nodes: g.ids(p.node), Lose: lose, How: how, Before: p.before, Skip: p.skip}
 	}
 }
 

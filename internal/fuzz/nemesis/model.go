@@ -23,11 +23,14 @@ type Model struct {
 	mesh    *scenarios.Mesh
 	kinds   []kind
 	hostOf  func(id string) (program, table string)
+	hasDisk func(id string) bool
 	maxDown int
 	spare   []sim.NodeID
 	end     time.Duration  // of the run
 	faults  []schema.Fault // the scenario's, with their random choices resolved
 	late    []outage       // of the nodes that start after time 0
+
+	lacksDisks bool // a requested kind needs private disks, and no node has one
 }
 
 // outage is an interval in which a node is crashed, paused or not yet started.
@@ -68,10 +71,14 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 		mesh:    mesh,
 		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) || k.needsHosts && !hasHosts }),
 		hostOf:  build.HostIndex((*schema.Scenario)(s)),
+		hasDisk: build.DiskIndex((*schema.Scenario)(s)),
 		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-1)/2)),
 		spare:   mesh.Named(table.Spare),
 		end:     s.Duration,
 		faults:  s.Faults,
+	}
+	if !slices.ContainsFunc(mesh.IDsOf(mesh.Primary()), m.hasDisk) {
+		m.lacksDisks = slices.ContainsFunc(m.kinds, func(k kind) bool { return k.needsDisks })
 	}
 	starts := map[string]*schema.StartTime{}
 	for _, n := range s.Nodes {
@@ -85,8 +92,11 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	return m, nil
 }
 
-// CheckRoom returns an error if no fault can be generated.
+// CheckRoom returns an error if the requested faults can't be generated.
 func (m *Model) CheckRoom() error {
+	if m.lacksDisks {
+		return errors.New(`the fault kind disk needs a host program with disk = "private", and no node has one`)
+	}
 	if len(m.kinds) == 0 {
 		return errors.New("the requested kinds of faults need host programs, and no node has one")
 	}

@@ -155,7 +155,7 @@ func words(key string) []string { return allWords()[key] }
 var allWords = sync.OnceValue(func() map[string][]string {
 	all := map[string][]string{}
 	for _, f := range scenarios.Features() {
-		if key, word, ok := strings.Cut(f, "="); ok && f != "fault.kind=stall" { // it needs hosts
+		if key, word, ok := strings.Cut(f, "="); ok && f != "fault.kind=stall" && f != "fault.kind=disk" { // they need hosts
 			all[key] = append(all[key], word)
 		}
 	}

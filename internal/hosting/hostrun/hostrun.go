@@ -8,6 +8,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/netmodel"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -73,6 +74,9 @@ const (
 	Fail                         // end the run because of Text; Data is the stack
 	File                         // the disk has the file Name, of Tag bytes
 	Socket                       // the socket that Text describes is open
+
+	FileOperation // the program makes its first file operation of the kind Name
+	FileFault     // the fault with the id Tag has affected a file operation
 )
 
 // Action is something that a machine asks of the simulator.
@@ -97,6 +101,8 @@ type Host struct {
 	run     build.HostRun
 	notes   map[string]string
 	failure Action
+
+	fileOperations []string
 }
 
 // New returns the host of a node.
@@ -165,6 +171,10 @@ func (h *Host) step(c *mesh.Context, in Input) {
 			h.run.Peers.Nudge(a.To)
 		case Stalled:
 			h.run.Peers.Stalled(h.env.Self)
+		case FileOperation:
+			h.fileOperations = append(h.fileOperations, a.Name)
+		case FileFault:
+			h.run.Disks.FileFaultApplied(h.env.Self, netmodel.FaultID(a.Tag))
 		case Fail:
 			h.failure = a
 			c.Outbox().Halt(a.Text)
@@ -200,6 +210,9 @@ func (h *Host) State() (s build.HostState) {
 
 // Notes lists the calls of the program that the simulation doesn't cover.
 func (h *Host) Notes() map[string]string { return h.notes }
+
+// FileOperations lists the kinds of operations with which the program has changed its private disk.
+func (h *Host) FileOperations() []string { return h.fileOperations }
 
 // Close implements io.Closer.
 func (h *Host) Close() error {

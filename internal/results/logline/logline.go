@@ -19,6 +19,9 @@ const (
 	WeakDiskLevel = "WEAK-DISK" // ext4 rules this outcome out
 )
 
+// FaultLevel is the level of the line with which meshsim records a file operation that a fault has affected.
+const FaultLevel = "FAULT"
+
 // Line is one record of a logger.
 type Line struct {
 	Level   string `json:"level"`

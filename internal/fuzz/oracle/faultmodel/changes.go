@@ -89,6 +89,7 @@ type planner struct {
 	initial []*Outage // in effect before the first change
 	changes []*Change
 	shared  map[instant]*Change
+	armed   map[occurrence]*Change // the ends of the power failures that wait for a file operation
 }
 
 // instant identifies a change that all starts, or all contacts, of one time share.
@@ -100,7 +101,7 @@ type instant struct {
 
 // plan returns the outages at the start of a run, and its changes in order.
 func plan(r Run) (initial *Change, changes []*Change) {
-	p := &planner{Run: r, shared: map[instant]*Change{}}
+	p := &planner{Run: r, shared: map[instant]*Change{}, armed: map[occurrence]*Change{}}
 	p.addStarts()
 	p.addContacts()
 	for i := range r.Faults {
@@ -111,6 +112,7 @@ func plan(r Run) (initial *Change, changes []*Change) {
 			}
 		}
 	}
+	p.addCrashPoints()
 	p.changes = slices.DeleteFunc(p.changes, func(c *Change) bool { return c.At > r.End })
 	slices.SortStableFunc(p.changes, func(a, b *Change) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.phase, b.phase)) })
 	return &Change{At: -1, Begins: true, Outages: p.initial}, p.changes
@@ -171,6 +173,9 @@ func (p *planner) addFault(f *schema.Fault, shift schema.Duration) {
 		end.At = clock.Time(f.Until + shift)
 	}
 	p.changes = append(p.changes, begin, end)
+	if crash, _ := f.Kind.(schema.NodeCrash); crash.Before != "" && !crash.Kills() {
+		p.armed[occurrence{f.Name, begin.At}] = end
+	}
 	// The outages of an intermittent fault change one by one, and nodes may send in between.
 	add := func(kind schema.FaultKind, at, until schema.Duration) {
 		o := []*Outage{outageOf(p.Mesh, f, kind)}
