@@ -74,7 +74,7 @@ func (n *node) spawn(withProgram bool) {
 	name := env.Names[env.Self]
 	n.kernel = kernel.New(kernel.Config{
 		Name: name, Node: int(env.Self), Incarnation: n.incarnations, Disk: n.disk, Device: n.device(), Notes: &n.notes,
-		Faults: &n.fileFaults,
+		Faults: &n.fileFaults, Strict: n.run.Strict,
 	})
 	n.process = process.New(env.Draws.Draw(sim.Key{N: n.incarnations}, draw), &system{n.network, n.kernel}, func(p any) {
 		n.fail(fmt.Sprint("panic: ", p), debug.Stack())

@@ -118,7 +118,7 @@ func TestHostsCannotEndOrReplaceTheSimulator(t *testing.T) {
 	program := check(exec.LookPath("false"))
 	r := mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
 		assert.ErrorIs(t, syscall.Exec(program, []string{"false"}, nil), syscall.ENOSYS)
-		assert.ErrorIs(t, syscall.Kill(syscall.Getpid(), 0), syscall.EPERM)
+		assert.ErrorIs(t, syscall.Kill(syscall.Getpid(), syscall.SIGCONT), syscall.EPERM)
 		syscall.Exit(3)
 		return nil
 	}))
@@ -136,4 +136,15 @@ func TestHostsCanStillFork(t *testing.T) {
 		return err
 	}))
 	assert.True(t, r.OK, r.Failure())
+}
+
+func TestStrictKeyReachesTheHosts(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "f")
+	r := mustRun(t, lineOf(t, "1s", "strict = true", func(*host.Host) error {
+		assert.ErrorIs(t, os.WriteFile(path, nil, 0o600), syscall.EROFS)
+		return nil
+	}))
+	assert.NoFileExists(t, path)
+	require.Len(t, r.Warnings, 1)
+	assert.Regexp(t, `refused openat.*strict = true`, r.Warnings[0])
 }

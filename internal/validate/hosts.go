@@ -16,6 +16,9 @@ func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		if s.NodeDefaults.Disk != "" {
 			r.Warn("node_defaults.disk", s.NodeDefaults.Disk, "has no effect without go")
 		}
+		if s.NodeDefaults.Strict {
+			r.Warn("node_defaults.strict", true, "has no effect without go")
+		}
 		return
 	}
 	host, exec := build.HostIndex(s), build.ExecIndex(s)

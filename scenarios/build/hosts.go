@@ -52,6 +52,7 @@ type HostRun struct {
 	MTU         int64 // that every path allows; 0 if no link has one
 	PrivateDisk bool  // this host has its own files
 	Ext4        bool  // and a power failure keeps what ext4 would keep of them
+	Strict      bool  // calls that would reach the real machine are refused
 
 	// Peers is the hosts' view of the world. Nudge also takes sim.Everyone.
 	Peers interface {
@@ -301,7 +302,7 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 		}
 		h.host = hosts.NewHost(h.program, env, HostRun{
 			Scenario: s.Name, Seed: s.Seed, Epoch: s.Epoch, MTU: b.hostMTU, Peers: hostPeers{b}, Disks: hostPeers{b},
-			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4",
+			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4", Strict: s.NodeDefaults.Strict,
 		})
 	}
 	return h.host

@@ -41,6 +41,7 @@ var notExpected = map[string]string{
 	"scenario/node.go":               "needs host programs",
 	"scenario/node_defaults.go":      "as for node.go",
 	"scenario/node.disk":             "as for node.go",
+	"scenario/node_defaults.strict":  "as for node.go",
 	"scenario/node_defaults.disk":    "as for node.go",
 	"scenario/fault.crash.how":       "as for node.go",
 	"scenario/fault.kind=stall":      "as for node.go",

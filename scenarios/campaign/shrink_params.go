@@ -12,7 +12,7 @@ import (
 // never wrote.
 func withoutGoNodes(s *scenarios.Scenario) *scenarios.Scenario {
 	c := s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly()))
-	c.NodeDefaults.Go, c.NodeDefaults.Disk = "", ""
+	c.NodeDefaults.Go, c.NodeDefaults.Disk, c.NodeDefaults.Strict = "", "", false
 	for i := range c.Nodes {
 		c.Nodes[i].Go, c.Nodes[i].Disk = nil, nil
 	}

@@ -3,7 +3,6 @@
 package kernel
 
 import (
-	"fmt"
 	"runtime"
 	"syscall"
 	"unsafe"
@@ -38,7 +37,7 @@ func (r request) real() (int, error) {
 		}
 	}
 	n, _, errno := syscall.Syscall6(r.trap,
-		w[0]|uintptr(p[0]), w[1]|uintptr(p[1]), w[2]|uintptr(p[2]), w[3]|uintptr(p[3]), w[4]|uintptr(p[4]), w[5])
+		w[0]|uintptr(p[0]), w[1]|uintptr(p[1]), w[2]|uintptr(p[2]), w[3]|uintptr(p[3]), w[4]|uintptr(p[4]), w[5]|uintptr(p[5]))
 	if runtime.KeepAlive(r.pointers); errno != 0 {
 		return 0, errno
 	}
@@ -61,36 +60,54 @@ func (k *Kernel) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Poin
 }
 
 func (k *Kernel) dispatch(r request) (int, error) {
-	c, known := calls[r.trap]
-	h := k.handles[r.int(0)]
+	c, fd := calls[r.trap], r.int(0)
+	h := k.handles[fd]
 	switch {
 	case c.always != nil:
 		return c.always(k, r)
 	case c.onPath.exists():
 		return k.onPath(c, r)
-	case c.changesReal && k.config.Disk == nil:
-		return r.real()
-	case c.changesReal && r.int(0) >= 0 && r.int(0) < process.FirstFile:
+	case c.onFile != nil && h != nil:
+		return c.onFile(k, h, r)
+	case fd == randomFile:
+		return k.onRandomFile(r)
+	case h != nil:
+		k.Refused(r.name() + " on a private file")
+		return 0, unix.ENOSYS
+	case c.onFile != nil && (fd < 0 || fd >= process.FirstFile):
+		return 0, unix.EBADF
+	case c.changesReal && k.config.Disk != nil:
 		k.Refused(c.name + ` on a real file, with disk = "private",`)
 		return 0, unix.EROFS
-	case (c.onFile != nil || !known) && h == nil:
-		return 0, unix.EBADF
-	case c.onFile != nil:
-		return c.onFile(k, h, r)
-	case !known:
-		c.name = fmt.Sprintf("system call %d on a private file", r.trap)
+	case c.class == harmless:
+		return r.real()
+	case c.class == refused && !c.changesReal:
+		k.Refused(r.name())
+		return 0, unix.ENOSYS
 	}
-	k.Refused(c.name)
-	return 0, unix.ENOSYS
+	return k.pass(r)
+}
+
+// pass leaves a call to the real machine, unless the host is strict.
+func (k *Kernel) pass(r request) (int, error) {
+	if !k.Permits(r.name()) {
+		return 0, unix.EPERM
+	}
+	return r.real()
 }
 
 // block lets the program's other goroutines run while wait blocks.
 func (k *Kernel) block(wait func()) {
-	k.config.Disk.mu.Unlock()
+	d := k.config.Disk
+	if d != nil {
+		d.mu.Unlock()
+	}
 	process.SetIntercepting(true)
 	wait()
 	process.SetIntercepting(false)
-	k.config.Disk.mu.Lock()
+	if d != nil {
+		d.mu.Lock()
+	}
 }
 
 // withDisk returns a handler that leaves the call to the real machine unless the host has a private disk.
@@ -101,15 +118,6 @@ func withDisk(handle func(*Kernel, request) (int, error)) func(*Kernel, request)
 		}
 		return handle(k, r)
 	}
-}
-
-// killSubprocess refuses a signal that would reach the simulator. A pid below 1 names a group of processes.
-func killSubprocess(k *Kernel, r request) (int, error) {
-	if pid := r.int(0); pid > 0 && pid != syscall.Getpid() {
-		return r.real()
-	}
-	k.Refused("a signal to the simulator")
-	return 0, unix.EPERM
 }
 
 // declineCopy makes package os copy with read and write.

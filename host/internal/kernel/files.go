@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
-
-	"meshsim/host/internal/process"
 )
 
 const maxHandles = 1 << 14
@@ -24,11 +22,13 @@ type files struct {
 	handles  map[int]*handle // by descriptor
 	opened   int             // handles so far
 	mappings map[uintptr]mapping
+	umask    uint32
+	locks    map[*inode][]lock
 	unlocked chan struct{} // closed when a lock is released; nil while nobody waits for that
 }
 
 func (f *files) init() {
-	*f = files{cwd: DataDir, handles: map[int]*handle{}, mappings: map[uintptr]mapping{}}
+	*f = files{cwd: DataDir, umask: 0o022, locks: map[*inode][]lock{}, handles: map[int]*handle{}, mappings: map[uintptr]mapping{}}
 }
 
 // handle is an open file or directory.
@@ -39,28 +39,16 @@ type handle struct {
 	flags  int
 	offset int64
 	unread []string // the rest of a directory's listing
-	locks  [lockKinds]lockMode
+
+	descriptors int // that refer to it
 }
 
 func (h *handle) readable() bool { return h.flags&unix.O_ACCMODE != unix.O_WRONLY }
 func (h *handle) writable() bool { return h.flags&unix.O_ACCMODE != unix.O_RDONLY }
 
-// newHandle returns a new descriptor. Hosts and incarnations use different ranges, so that a file in a
-// package-level variable can't become one of their own.
-func (k *Kernel) newHandle(n *inode, flags int) (int, error) {
-	if len(k.handles) == maxHandles {
-		return 0, unix.EMFILE
-	}
-	const nodes, incarnations = 1023, 16 // the ranges repeat after these
-	first := process.FirstFile + (k.config.Node%nodes*incarnations+int(k.config.Incarnation%incarnations))*maxHandles
-	for {
-		k.opened++
-		if fd := first + k.opened%maxHandles; k.handles[fd] == nil {
-			n.handles++
-			k.handles[fd] = &handle{inode: n, flags: flags}
-			return fd, nil
-		}
-	}
+// misaligned reports whether direct I/O rejects a range. The buffer's address isn't checked, since it varies.
+func (h *handle) misaligned(offset int64, length int) bool {
+	return h.flags&unix.O_DIRECT != 0 && (offset|int64(length))%sectorSize != 0
 }
 
 // Exit closes the program's files and removes its mappings. Its goroutines must have ended.
@@ -83,13 +71,6 @@ func (k *Kernel) Exit() {
 	k.exited = true
 }
 
-func (k *Kernel) close(h *handle, r request) (int, error) {
-	delete(k.handles, r.int(0))
-	h.handles--
-	k.wakeLockers()
-	return 0, nil
-}
-
 func (k *Kernel) read(h *handle, r request) (int, error) {
 	n, err := k.readAt(h, r.bytes(1), h.offset)
 	h.offset += int64(n)
@@ -100,14 +81,16 @@ func (k *Kernel) pread(h *handle, r request) (int, error) { return k.readAt(h, r
 
 func (h *handle) readAt(p []byte, offset int64) (int, error) {
 	switch {
+	case offset < 0:
+		return 0, unix.EINVAL
 	case !h.readable():
 		return 0, unix.EBADF
 	case h.isDir():
 		return 0, unix.EISDIR
-	case offset < 0:
-		return 0, unix.EINVAL
-	case offset >= h.size:
+	case offset >= h.size, len(p) == 0:
 		return 0, nil
+	case h.misaligned(offset, len(p)):
+		return 0, unix.EINVAL
 	}
 	return h.content.read(p, offset), nil
 }
@@ -132,14 +115,17 @@ func (k *Kernel) pwrite(h *handle, r request) (int, error) {
 // writeAt returns the number of bytes written, and the offset that follows them.
 func (k *Kernel) writeAt(h *handle, p []byte, offset int64) (n int, end int64, err error) {
 	switch {
-	case !h.writable():
-		return 0, 0, unix.EBADF
 	case offset < 0:
 		return 0, 0, unix.EINVAL
+	case !h.writable():
+		return 0, 0, unix.EBADF
 	case len(p) == 0:
 		return 0, offset, nil
 	case h.flags&unix.O_APPEND != 0:
 		offset = h.size
+	}
+	if h.misaligned(offset, len(p)) {
+		return 0, 0, unix.EINVAL
 	}
 	if p, err = k.limitWrite(h, p, offset); err != nil {
 		return 0, 0, err
@@ -171,20 +157,32 @@ func (k *Kernel) ftruncate(h *handle, r request) (int, error) {
 }
 
 func (k *Kernel) fallocate(h *handle, r request) (int, error) {
-	switch mode, offset, length := r.int(1), r.int64(2), r.int64(3); {
-	case !h.writable():
-		return 0, unix.EBADF
+	offset, length := r.int64(2), r.int64(3)
+	mode, keepSize := r.int(1)&^unix.FALLOC_FL_KEEP_SIZE, r.int(1)&unix.FALLOC_FL_KEEP_SIZE != 0
+	switch {
 	case offset < 0 || length <= 0:
 		return 0, unix.EINVAL
-	case mode == 0:
-		if err := k.extend(h, offset, length); err != nil {
-			return 0, err
-		}
-	case mode != unix.FALLOC_FL_KEEP_SIZE:
+	case mode == unix.FALLOC_FL_PUNCH_HOLE && !keepSize:
+		return 0, unix.EOPNOTSUPP
+	case !h.writable():
+		return 0, unix.EBADF
+	case mode != 0 && mode != unix.FALLOC_FL_PUNCH_HOLE && mode != unix.FALLOC_FL_ZERO_RANGE:
 		k.Refused(fmt.Sprintf("mode %#x of fallocate", mode))
 		return 0, unix.EOPNOTSUPP
 	}
-	h.preallocate(r.int64(2) + r.int64(3))
+	end := offset + min(length, h.size-offset) // of the bytes that exist already
+	if !keepSize {
+		if err := k.extend(h, offset, length); err != nil {
+			return 0, err
+		}
+	}
+	if mode != 0 && offset < end {
+		h.content.write(make([]byte, end-offset), offset)
+		h.modified = time.Now()
+	}
+	if mode != unix.FALLOC_FL_PUNCH_HOLE {
+		h.preallocate(offset + length)
+	}
 	return 0, nil
 }
 
@@ -195,6 +193,13 @@ func (k *Kernel) seek(h *handle, r request) (int, error) {
 		offset += h.offset
 	case whence == io.SeekEnd && !h.isDir():
 		offset += h.size
+	case (whence == unix.SEEK_DATA || whence == unix.SEEK_HOLE) && !h.isDir():
+		if offset < 0 || offset >= h.size {
+			return 0, unix.ENXIO
+		}
+		if whence == unix.SEEK_HOLE { // a file system need not report holes
+			offset = h.size
+		}
 	case whence != io.SeekStart:
 		return 0, unix.EINVAL
 	}
@@ -210,6 +215,9 @@ func (k *Kernel) readDir(h *handle, r request) (int, error) {
 	const headerSize = 19 // of struct linux_dirent64
 	if !h.isDir() {
 		return 0, unix.ENOTDIR
+	}
+	if h.links == 0 {
+		return 0, unix.ENOENT
 	}
 	if h.offset == 0 {
 		h.unread = slices.Sorted(maps.Keys(h.children))
@@ -240,7 +248,7 @@ func (k *Kernel) readDir(h *handle, r request) (int, error) {
 
 // fcntl reads its third argument as a pointer only for the commands that take one.
 func (k *Kernel) fcntl(h *handle, r request) (int, error) {
-	const changeable = unix.O_APPEND | unix.O_NONBLOCK
+	const changeable = unix.O_APPEND | unix.O_NONBLOCK | unix.O_DIRECT | unix.O_NOATIME
 	switch command := r.int(1); command {
 	case unix.F_GETFL:
 		return h.flags &^ (unix.O_CREAT | unix.O_EXCL | unix.O_TRUNC | unix.O_CLOEXEC), nil
@@ -249,11 +257,12 @@ func (k *Kernel) fcntl(h *handle, r request) (int, error) {
 	case unix.F_GETFD:
 		return unix.FD_CLOEXEC, nil
 	case unix.F_SETFD:
-	case unix.F_SETLK, unix.F_SETLKW: // the locks of one process never conflict
-	case unix.F_GETLK:
-		(*unix.Flock_t)(r.pointers[2]).Type = unix.F_UNLCK
-	case unix.F_OFD_SETLK, unix.F_OFD_SETLKW:
-		return 0, k.lock(h, byFcntl, fcntlModes[(*unix.Flock_t)(r.pointers[2]).Type], command == unix.F_OFD_SETLKW)
+	case unix.F_DUPFD, unix.F_DUPFD_CLOEXEC:
+		return k.newDescriptor(h)
+	case unix.F_GETLK, unix.F_SETLK, unix.F_SETLKW:
+		return 0, k.lockRange(h, nil, r)
+	case unix.F_OFD_GETLK, unix.F_OFD_SETLK, unix.F_OFD_SETLKW:
+		return 0, k.lockRange(h, h, r)
 	default:
 		k.Refused(fmt.Sprintf("command %d of fcntl on a private file", command))
 		return 0, unix.EINVAL

@@ -14,6 +14,9 @@ const (
 	tempDir = "/tmp"
 )
 
+// parentID is the process id of every program's parent.
+const parentID = 5_000_000
+
 // Config describes one incarnation of a host.
 type Config struct {
 	Name        string
@@ -23,6 +26,7 @@ type Config struct {
 	Device      uint64 // the number under which this incarnation sees Disk
 	Notes       *Notes
 	Faults      Faults // required with a Disk
+	Strict      bool   // calls that would reach the real machine are refused
 }
 
 // Kernel serves one incarnation of a host.
@@ -42,7 +46,7 @@ func New(config Config) *Kernel {
 func (k *Kernel) Hostname() string { return k.config.Name }
 
 // Getpid replaces os.Getpid. The id is above Linux's limit, so a signal to it can't hit a real process.
-func (k *Kernel) Getpid() int { return 5_000_000 + int(k.config.Incarnation) }
+func (k *Kernel) Getpid() int { return parentID + int(k.config.Incarnation) }
 
 // Getenv overrides the variables that name a user's directories. An empty value means that the
 // variable is not set.
@@ -62,6 +66,18 @@ func (k *Kernel) Getenv(key string) (value string, overridden bool) {
 func (k *Kernel) Refused(call string) {
 	k.config.Notes.add("refused "+call, "")
 }
+
+// Permits reports whether a call may reach the real machine, and notes it either way.
+func (k *Kernel) Permits(call string) bool {
+	if k.config.Strict {
+		k.config.Notes.add("refused "+call, "; "+strictAdvice)
+		return false
+	}
+	k.config.Notes.add("used the real machine for "+call, "; the run may not be repeatable, and strict = true would refuse it")
+	return true
+}
+
+const strictAdvice = "strict = true keeps hosts from the real machine"
 
 // Ignored notes that a call succeeded without an effect.
 func (k *Kernel) Ignored(call string) {

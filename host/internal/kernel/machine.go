@@ -3,11 +3,14 @@
 package kernel
 
 import (
+	"math/rand/v2"
 	"runtime"
 	"time"
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"meshsim/host/internal/process"
 )
 
 // These calls describe a simulated machine, since the real one would make runs differ.
@@ -47,16 +50,51 @@ func uname(k *Kernel, r request) (int, error) {
 	return fill(r.pointers[0], u)
 }
 
-// started has the monotonic time at which hosts start, because package initializers run at that time.
-var started = time.Now()
-
-func clockGettime(_ *Kernel, r request) (int, error) {
-	now := int64(time.Since(started))
-	switch r.int(0) {
-	case unix.CLOCK_REALTIME, unix.CLOCK_REALTIME_COARSE:
-		now = time.Now().UnixNano()
-	case unix.CLOCK_PROCESS_CPUTIME_ID, unix.CLOCK_THREAD_CPUTIME_ID: // computing takes no time
-		now = 0
+// fillOptional stores a result that the caller may have declined.
+func fillOptional[T any](at unsafe.Pointer, value T) {
+	if at != nil {
+		*(*T)(at) = value
 	}
-	return fill(r.pointers[1], unix.NsecToTimespec(now))
+}
+
+func getcpu(_ *Kernel, r request) (int, error) {
+	fillOptional(r.pointers[0], uint32(0))
+	fillOptional(r.pointers[1], uint32(0))
+	return 0, nil
+}
+
+func getrandom(_ *Kernel, r request) (int, error) { return randomize(r.bytes(0)), nil }
+
+// randomize fills p from the seed, as the overlay makes package rand do.
+func randomize(p []byte) int {
+	for i := range p {
+		p[i] = byte(rand.Uint32())
+	}
+	return len(p)
+}
+
+// randomFile is the descriptor of /dev/random and /dev/urandom. It follows the ranges of all hosts and is never
+// closed, because libraries keep the file in a package-level variable.
+const randomFile = process.FirstFile + nodeRanges*incarnationRanges*maxHandles
+
+func (k *Kernel) onRandomFile(r request) (int, error) {
+	switch r.trap {
+	case unix.SYS_READ, unix.SYS_PREAD64:
+		return randomize(r.bytes(1)), nil
+	case unix.SYS_WRITE:
+		return len(r.bytes(1)), nil
+	case unix.SYS_FSTAT:
+		return fill(r.pointers[1], unix.Stat_t{Mode: unix.S_IFCHR | 0o666, Nlink: 1, Rdev: unix.Mkdev(1, 9), Blksize: pageSize})
+	case unix.SYS_CLOSE, unix.SYS_LSEEK:
+		return 0, nil
+	case unix.SYS_DUP:
+		return randomFile, nil
+	case unix.SYS_FCNTL:
+		if r.int(1) == unix.F_DUPFD || r.int(1) == unix.F_DUPFD_CLOEXEC {
+			return randomFile, nil
+		}
+		return 0, nil
+	}
+	k.Refused(r.name() + " on a random device")
+	return 0, unix.EINVAL
 }

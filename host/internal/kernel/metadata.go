@@ -27,6 +27,7 @@ func onInode(do inodeCall) func(*Kernel, *handle, request) (int, error) {
 
 func succeed(*Kernel, *inode, request) error      { return nil }
 func readlink(*Kernel, *inode, request) error     { return unix.EINVAL } // no file is a symbolic link
+func noAttribute(*Kernel, *inode, request) error  { return unix.ENODATA }
 func notATerminal(*Kernel, *inode, request) error { return unix.ENOTTY }
 
 func stat(k *Kernel, n *inode, r request) error   { return k.describe(n, r.pointers[1]) }
@@ -39,10 +40,23 @@ func (k *Kernel) describe(n *inode, stat unsafe.Pointer) error {
 	}
 	*(*unix.Stat_t)(stat) = unix.Stat_t{
 		Dev: k.config.Device, Ino: n.number, Nlink: uint64(n.links), Mode: n.mode,
-		Uid: uint32(unix.Getuid()), Gid: uint32(unix.Getgid()),
 		Size: size, Blksize: pageSize, Blocks: (size + sectorSize - 1) / sectorSize, Atim: t, Mtim: t, Ctim: t,
 	}
 	return nil
+}
+
+func statx(k *Kernel, n *inode, r request) error {
+	var s unix.Stat_t
+	if err := k.describe(n, unsafe.Pointer(&s)); err != nil {
+		return err
+	}
+	t := unix.StatxTimestamp{Sec: s.Mtim.Sec, Nsec: uint32(s.Mtim.Nsec)}
+	_, err := fill(r.pointers[4], unix.Statx_t{
+		Mask: unix.STATX_BASIC_STATS, Dev_major: unix.Major(s.Dev), Dev_minor: unix.Minor(s.Dev), Ino: s.Ino,
+		Nlink: uint32(s.Nlink), Mode: uint16(s.Mode), Size: uint64(s.Size), Blksize: pageSize, Blocks: uint64(s.Blocks),
+		Atime: t, Mtime: t, Ctime: t,
+	})
+	return err
 }
 
 func statfs(k *Kernel, _ *inode, r request) error {

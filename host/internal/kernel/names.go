@@ -2,8 +2,34 @@
 
 package kernel
 
-// callNames has the names of all system calls, in runs of consecutive numbers.
-var callNames = map[uintptr]string{
+import (
+	"fmt"
+	"strings"
+)
+
+// CallName returns Linux's name for a system call.
+func (*Kernel) CallName(trap uintptr) string { return request{trap: trap}.name() }
+
+func (r request) name() string {
+	if name, known := callNames[r.trap]; known {
+		return name
+	}
+	return fmt.Sprint("system call ", r.trap)
+}
+
+// numbered expands lists of names whose numbers are consecutive. Each list is keyed by its first number.
+func numbered(lists map[uintptr]string) map[uintptr]string {
+	names := map[uintptr]string{}
+	for first, list := range lists {
+		for i, name := range strings.Fields(list) {
+			names[first+uintptr(i)] = name
+		}
+	}
+	return names
+}
+
+// callNames has Linux's name for every system call.
+var callNames = numbered(map[uintptr]string{
 	0: `read write open close stat fstat lstat poll lseek mmap mprotect munmap brk rt_sigaction rt_sigprocmask rt_sigreturn
 	ioctl pread64 pwrite64 readv writev access pipe select sched_yield mremap msync mincore madvise shmget shmat shmctl
 	dup dup2 pause nanosleep getitimer alarm setitimer getpid sendfile socket connect accept sendto recvfrom sendmsg
@@ -40,4 +66,4 @@ var callNames = map[uintptr]string{
 	set_mempolicy_home_node cachestat fchmodat2 map_shadow_stack futex_wake futex_wait futex_requeue statmount listmount
 	lsm_get_self_attr lsm_set_self_attr lsm_list_modules mseal setxattrat getxattrat listxattrat removexattrat
 	open_tree_attr file_getattr file_setattr listns rseq_slice_yield`,
-}
+})

@@ -11,7 +11,7 @@ import (
 
 const maxNotes = 100
 
-// Notes reports the calls of a host that were refused or ignored, or that wrote a real file.
+// Notes reports the calls of a host that were refused or ignored, or that reached the real machine.
 type Notes struct {
 	// Report gets the first call of each kind and caller. The key is the same for the same call on every host.
 	Report func(key, text string)

@@ -12,6 +12,9 @@ import (
 	"meshsim/host/internal/process"
 )
 
+// callNumbers is above the number of every call, with room for future ones.
+const callNumbers = 512
+
 // class says what becomes of a system call.
 type class int
 
@@ -39,16 +42,53 @@ type call struct {
 	onPath pathCall
 }
 
-// harmlessCalls concern only the caller's memory or thread, or return constants.
+// harmlessCalls concern only the caller's memory, thread or pipes, or return constants.
 var harmlessCalls = strings.Fields(`madvise mprotect membarrier sched_yield sched_get_priority_max sched_get_priority_min
-	rt_sigprocmask rt_sigreturn sigaltstack restart_syscall`)
+	rt_sigprocmask rt_sigreturn sigaltstack restart_syscall pipe pipe2`)
 
 // calls has every system call, by number. Those that aren't listed here are added by init.
 var calls = map[uintptr]call{
 	unix.SYS_IO_URING_SETUP: {}, // a ring can open sockets
 	unix.SYS_OPENAT2:        {},
-	unix.SYS_KILL:           {always: killSubprocess},
+	unix.SYS_EXECVE:         {}, // it would replace the simulator
+	unix.SYS_EXECVEAT:       {},
 
+	unix.SYS_KILL:       {always: kill},
+	unix.SYS_EXIT:       {always: exit},
+	unix.SYS_EXIT_GROUP: {always: exit},
+	unix.SYS_GETPID:     {always: ownID},
+	unix.SYS_GETTID:     {always: ownID},
+	unix.SYS_GETPGRP:    {always: ownID},
+	unix.SYS_GETPGID:    {always: leaderID},
+	unix.SYS_GETSID:     {always: leaderID},
+	unix.SYS_GETPPID:    {always: returns(parentID)},
+	unix.SYS_GETUID:     {always: asRoot(returns(0))},
+	unix.SYS_GETEUID:    {always: asRoot(returns(0))},
+	unix.SYS_GETGID:     {always: asRoot(returns(0))},
+	unix.SYS_GETEGID:    {always: asRoot(returns(0))},
+	unix.SYS_GETGROUPS:  {always: asRoot(returns(0))},
+	unix.SYS_GETRESUID:  {pointers: []int{0, 1, 2}, always: asRoot(zeroIDs)},
+	unix.SYS_GETRESGID:  {pointers: []int{0, 1, 2}, always: asRoot(zeroIDs)},
+	unix.SYS_UMASK:      {always: setUmask},
+	unix.SYS_GETRLIMIT:  {pointers: []int{1}, always: getrlimit},
+	unix.SYS_SETRLIMIT:  {always: setrlimit},
+	unix.SYS_PRLIMIT64:  {pointers: []int{2, 3}, always: prlimit},
+	unix.SYS_MLOCK:      {always: returns(0)}, // a host's memory is never swapped
+	unix.SYS_MLOCK2:     {always: returns(0)},
+	unix.SYS_MLOCKALL:   {always: returns(0)},
+	unix.SYS_MUNLOCK:    {always: returns(0)},
+	unix.SYS_MUNLOCKALL: {always: returns(0)},
+
+	unix.SYS_GETRANDOM:         {pointers: []int{0}, always: getrandom},
+	unix.SYS_GETTIMEOFDAY:      {pointers: []int{0, 1}, always: gettimeofday},
+	unix.SYS_TIME:              {pointers: []int{0}, always: seconds},
+	unix.SYS_TIMES:             {pointers: []int{0}, always: times},
+	unix.SYS_ADJTIMEX:          {pointers: []int{0}, always: adjtimex(0)},
+	unix.SYS_CLOCK_ADJTIME:     {pointers: []int{1}, always: adjtimex(1)},
+	unix.SYS_CLOCK_GETRES:      {pointers: []int{1}, always: clockResolution},
+	unix.SYS_NANOSLEEP:         {pointers: []int{0}, always: nanosleep},
+	unix.SYS_CLOCK_NANOSLEEP:   {pointers: []int{2}, always: clockNanosleep},
+	unix.SYS_GETCPU:            {pointers: []int{0, 1}, always: getcpu},
 	unix.SYS_UNAME:             {pointers: []int{0}, always: uname},
 	unix.SYS_CLOCK_GETTIME:     {pointers: []int{1}, always: clockGettime},
 	unix.SYS_SYSINFO:           {pointers: []int{0}, always: sysinfo},
@@ -81,8 +121,12 @@ var calls = map[uintptr]call{
 	unix.SYS_UTIME:             {pointers: []int{0, 1}, onPath: pathCall{writes: always}},
 	unix.SYS_UTIMES:            {pointers: []int{0, 1}, onPath: pathCall{writes: always}},
 	unix.SYS_FUTIMESAT:         {pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always}},
-	unix.SYS_STATX:             {pointers: []int{1, 4}, onPath: pathCall{at: true, writes: never}},
+	unix.SYS_STATX:             {pointers: []int{1, 4}, onPath: pathCall{at: true, do: existing(statx)}},
 	unix.SYS_INOTIFY_ADD_WATCH: {pointers: []int{1}, onPath: pathCall{skip: 1, writes: never}},
+	unix.SYS_GETXATTR:          {pointers: []int{0}, onPath: pathCall{do: existing(noAttribute)}},
+	unix.SYS_LGETXATTR:         {pointers: []int{0}, onPath: pathCall{do: existing(noAttribute)}},
+	unix.SYS_LISTXATTR:         {pointers: []int{0}, onPath: pathCall{do: existing(succeed)}},
+	unix.SYS_LLISTXATTR:        {pointers: []int{0}, onPath: pathCall{do: existing(succeed)}},
 	unix.SYS_GETCWD:            {pointers: []int{0}, always: withDisk((*Kernel).getcwd)},
 
 	unix.SYS_CLOSE:           {onFile: (*Kernel).close},
@@ -90,6 +134,18 @@ var calls = map[uintptr]call{
 	unix.SYS_PREAD64:         {pointers: []int{1}, onFile: (*Kernel).pread},
 	unix.SYS_WRITE:           {pointers: []int{1}, onFile: (*Kernel).write},
 	unix.SYS_PWRITE64:        {pointers: []int{1}, onFile: (*Kernel).pwrite},
+	unix.SYS_READV:           {pointers: []int{1}, onFile: (*Kernel).readv},
+	unix.SYS_PREADV:          {pointers: []int{1}, onFile: (*Kernel).readv},
+	unix.SYS_PREADV2:         {pointers: []int{1}, onFile: (*Kernel).readv},
+	unix.SYS_WRITEV:          {pointers: []int{1}, onFile: (*Kernel).writev},
+	unix.SYS_PWRITEV:         {pointers: []int{1}, onFile: (*Kernel).writev},
+	unix.SYS_PWRITEV2:        {pointers: []int{1}, onFile: (*Kernel).writev},
+	unix.SYS_DUP:             {onFile: (*Kernel).dup},
+	unix.SYS_DUP2:            {always: (*Kernel).dupTo},
+	unix.SYS_DUP3:            {always: (*Kernel).dupTo},
+	unix.SYS_READAHEAD:       {onFile: onInode(succeed)},
+	unix.SYS_FLISTXATTR:      {onFile: onInode(succeed)},
+	unix.SYS_FGETXATTR:       {onFile: onInode(noAttribute)},
 	unix.SYS_LSEEK:           {onFile: (*Kernel).seek},
 	unix.SYS_GETDENTS64:      {pointers: []int{1}, onFile: (*Kernel).readDir},
 	unix.SYS_FSYNC:           {onFile: (*Kernel).fsync},
@@ -120,20 +176,19 @@ var calls = map[uintptr]call{
 
 func init() {
 	maps.Copy(calls, socketCalls)
-	for first, names := range callNames {
-		for i, name := range strings.Fields(names) {
-			trap := first + uintptr(i)
-			c, listed := calls[trap]
-			switch c.name = name; {
-			case c.always != nil, c.onFile != nil, c.onPath.do != nil, c.onSocket:
-				c.class = simulated
-			case slices.Contains(harmlessCalls, name):
-				c.class = harmless
-			case !listed:
-				c.class = passed
-			}
-			calls[trap] = c
-			process.Intercept(trap, listed && (c.onFile == nil && !c.onSocket || c.changesReal || c.always != nil) || legacyCalls[trap].args != nil, c.pointers)
+	for trap := range uintptr(callNumbers) {
+		c, listed := calls[trap]
+		c.name = request{trap: trap}.name()
+		switch {
+		case c.always != nil, c.onFile != nil, c.onPath.do != nil, c.onSocket:
+			c.class = simulated
+		case slices.Contains(harmlessCalls, c.name):
+			c.class = harmless
+		case !listed:
+			c.class = passed
 		}
+		calls[trap] = c
+		// Whether a host may use a real descriptor was decided when it was opened.
+		process.Intercept(trap, c.class != harmless && (c.onFile == nil || c.changesReal), c.pointers)
 	}
 }

@@ -115,5 +115,5 @@ func (line commandLine) overlayFlags(index string) []string {
 	if !slices.Contains(tags, buildTag) {
 		tags = append(tags, buildTag)
 	}
-	return []string{"-overlay=" + index, "-tags=" + strings.Join(tags, ",")}
+	return []string{"-overlay=" + index, assemblerFlag, "-tags=" + strings.Join(tags, ",")}
 }

@@ -21,7 +21,7 @@ import (
 )
 
 func TestArguments(t *testing.T) {
-	const added = "-overlay=X -tags="
+	const added = "-overlay=X " + assemblerFlag + " -tags="
 	for _, c := range []struct{ args, goflags, want string }{
 		{"build", "", "build " + added + "meshsim_host"},
 		{"test -tags a,b ./...", "", "test " + added + "a,b,meshsim_host ./..."},

@@ -37,7 +37,7 @@ func patchWith(own []edit) patch {
 		edits: slices.Concat(own, runtimeEdits, sharedEdits, systemEdits, netEdits),
 		added: []map[string]string{
 			{"runtime/sim.go": runtimeSource, "runtime/sim_shared.go": sharedSource, "runtime/sim_shared_queue.go": sharedQueueSource},
-			{"syscall/sim.go": syscallSource}, netFiles,
+			{"syscall/sim.go": syscallSource, "syscall/sim_linux.go": syscallLinuxSource}, netFiles,
 		},
 	}
 }

@@ -24,7 +24,7 @@ func printEnv(w io.Writer, args []string, env goEnv, cache string) error {
 	}
 	flags := slices.DeleteFunc(splitFlags(env.GOFLAGS), func(word string) bool {
 		name, _, _ := cutFlag(word)
-		return name == "tags" || name == "overlay"
+		return name == "tags" || name == "overlay" || word == assemblerFlag
 	})
 	flags = append(flags, line.overlayFlags(s.index)...)
 	for i, flag := range flags {

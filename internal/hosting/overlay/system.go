@@ -5,6 +5,19 @@ import _ "embed"
 //go:embed syscall.go.txt
 var syscallSource string
 
+//go:embed syscall_linux.go.txt
+var syscallLinuxSource string
+
+// assemblerFlag renames the only functions of x/sys/unix that bypass package syscall, which then supplies them.
+// The go command can't overlay a file in the module cache.
+const assemblerFlag = "-asmflags=golang.org/x/sys/unix=-D=·SyscallNoError=·replaced -D=·RawSyscallNoError=·replacedRaw"
+
+// guardID returns an edit that lets a host refuse a change of user or group, which may go through the C library.
+func guardID(call string, count int) edit {
+	return edit{"syscall/syscall_linux.go", count, "if cgo_libc_" + call + " == nil {",
+		`if !simPermits("` + call + `") { return EPERM }; $0`}
+}
+
 // intercept returns an edit that lets a host answer the system calls of a function in package syscall.
 func intercept(signature, args string) edit {
 	return edit{"syscall/syscall_linux.go", 1, "func " + signature + " (r1, r2 uintptr, err Errno) {",
@@ -17,6 +30,22 @@ var systemEdits = []edit{
 	intercept("Syscall(trap, a1, a2, a3 uintptr)", "trap, a1, a2, a3, 0, 0, 0"),
 	intercept("Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr)", "trap, a1, a2, a3, a4, a5, a6"),
 	intercept("RawSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr)", "trap, a1, a2, a3, a4, a5, a6"),
+
+	// These calls bypass the three functions above.
+	{"syscall/zsyscall_linux_amd64.go", 8, "rawSyscallNoError(", "simRawNoError("},
+	{"syscall/asm_linux_amd64.s", 1, "TEXT ·gettimeofday(SB),NOSPLIT,$0-16", "$0\nJMP ·simGettimeofday(SB)\nTEXT replaced<>(SB),NOSPLIT,$8-16"},
+	{"runtime/time.go", 1, "", "func SimTime() (sec int64, nsec int32, mono int64) { return time_runtimeNow() }"},
+	{"runtime/vgetrandom_*.go", 2, "func vgetrandom(p []byte, flags uint32) (ret int, supported bool) {",
+		"$0\nif simInside() && simCryptoRead(p) { return len(p), true }"},
+	{"syscall/exec_unix.go", 1, "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {",
+		"$0\nif !simPermits(\"a subprocess\") { return 0, EPERM }"},
+	{"syscall/syscall_linux.go", 2, "if cgo_libc_setegid != nil {",
+		"if !simPermits(\"a system call on all threads\") { return minus1, minus1, EPERM }\n$0"},
+	guardID("setuid", 1), guardID("seteuid", 1), guardID("setreuid", 1), guardID("setresuid", 1), guardID("setgroups", 2),
+	guardID("setgid", 1), guardID("setegid", 1), guardID("setregid", 1), guardID("setresgid", 1),
+
+	// Package os would probe the real machine once, on behalf of whichever host came first.
+	{"os/pidfd_linux.go", 1, "func pidfdWorks() bool {", "$0\nif runtime.SimValue() != nil { return false }"},
 
 	{"syscall/env_unix.go", 1, "func Getenv(key string) (value string, found bool) {",
 		"$0\nif value, overridden := simGetenv(key); overridden { return value, value != \"\" }"},
