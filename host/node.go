@@ -73,6 +73,8 @@ func (n *node) Handle(in hostrun.Input) []hostrun.Action {
 		n.actions = slices.DeleteFunc(n.actions, func(a hostrun.Action) bool { return a.Kind != hostrun.Nudge })
 	case in.Kind == hostrun.ListState: // the files outlast a crash
 		n.listState()
+	case in.Kind == hostrun.HashFiles:
+		n.hashFiles()
 	case !up: // the program has failed
 	case in.Kind == hostrun.Receive:
 		network := n.network
@@ -97,8 +99,12 @@ func (n *node) step(f func()) {
 	n.advanceDisk()
 	n.fileFaults.update()
 	next := n.process.Step(now, n.epoch+time.Duration(n.now), f)
-	for other, ok := n.process.Disturbed(); ok; other, ok = n.process.Disturbed() {
-		n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.NodeID(other)})
+	if overrun := n.process.Overrun(); overrun != nil {
+		n.abandon(overrun)
+	} else {
+		for other, ok := n.process.Disturbed(); ok; other, ok = n.process.Disturbed() {
+			n.queue(hostrun.Action{Kind: hostrun.Nudge, To: sim.NodeID(other)})
+		}
 	}
 
 	n.mu.Lock()

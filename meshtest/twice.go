@@ -50,7 +50,11 @@ func twice(s *scenarios.Scenario, o scenarios.Options) (*rerun.Replayed, error) 
 	first.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewBinaryWriter(&record, names, header, trace.Filter{Level: trace.LevelAll})
 	}
-	if _, err := s.Run(first); err != nil {
+	r, err := s.Run(first)
+	if err == nil && r.MachineDependent { // equal traces would prove nothing
+		err = r.HostFailure
+	}
+	if err != nil {
 		return nil, fmt.Errorf("the first run: %w", err)
 	}
 	reader, err := trace.NewReader(&record)

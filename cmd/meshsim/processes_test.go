@@ -27,6 +27,8 @@ func setUpCommand() scenarios.Options {
 	switch os.Getenv(asCommand) {
 	case "shared":
 		o.Processes = scenarios.SharedProcess
+	case "separate":
+		o.Processes = scenarios.SeparateProcesses
 	case "stdin":
 		o.Processes = scenarios.SeparateProcesses
 		fmt.Scanln()

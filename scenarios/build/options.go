@@ -26,6 +26,9 @@ type Options struct {
 	// OnBlocked gets each goroutine of the hosts at the end of a run that reaches its duration.
 	OnBlocked func(BlockedGoroutine)
 
+	// HashFiles fills Result.FileHashes, which takes as long as reading all files of the hosts.
+	HashFiles bool
+
 	// OnNote gets what the scenario asks of custom nodes in vain. nil: stderr gets it, once
 	// in a process. It is also among the warnings of the result.
 	OnNote func(note string)

@@ -48,10 +48,20 @@ func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Re
 	return &Repeated{r.Digest, what + "; " + hint}, nil
 }
 
-// ReportDifference describes the first reported number that differs between two runs, or returns
-// "". Reports are not part of the digest.
+// ReportDifference describes the first reported number or file that differs between two runs, or returns
+// "". Neither is part of the digest. Files are compared only if the runs had Options.HashFiles.
 func ReportDifference(first, second *scenarios.Result) string {
-	a, b := reportsOf(first), reportsOf(second)
+	if what := firstMismatch(reportsOf(first), reportsOf(second)); what != "" {
+		return what
+	}
+	if what := firstMismatch(first.FileHashes, second.FileHashes); what != "" {
+		return "the hash of the file " + what
+	}
+	return ""
+}
+
+// firstMismatch describes the first name whose value differs, or returns "".
+func firstMismatch(a, b map[string]string) string {
 	names := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
 	slices.Sort(names)
 	for _, name := range names {

@@ -25,6 +25,10 @@ func (r *execution) fillHosts(res *Result) {
 		}
 	}
 	res.Invariants = append(res.Invariants, invariant)
+	res.MachineDependent = r.HostOverran()
+	if r.Options.HashFiles && (res.ReachedEnd || res.HostFailure != nil) { // otherwise the hosts' process may be ahead
+		res.FileHashes = r.HostFileHashes()
+	}
 }
 
 // hostCrash returns the failure of a host program, or nil.

@@ -60,6 +60,12 @@ type Result struct {
 
 	FileOperations map[sim.NodeID][]string `json:"-"` // the kinds that each host made, as in the key before of a crash
 
+	// MachineDependent says that the watchdog stopped a host program. A faster machine might have finished the run.
+	MachineDependent bool `json:"machine_dependent,omitempty"`
+
+	// FileHashes has the hosts' files at the end, by keys such as n1:"/data/log". It needs Options.HashFiles.
+	FileHashes map[string]string `json:"file_hashes,omitempty"`
+
 	failFast bool // Options.FailFast
 	answers  *program.Recording
 	programs map[string]string // SHA-256 of the programs' files

@@ -33,12 +33,14 @@ func (a *app) checkCommand() *cobra.Command {
 		Long: `Run the scenario in this process and in four new ones: with GOMAXPROCS=1, with
 GOMAXPROCS=7, without the CPU's fused multiply-add, and with a trace. All runs must
 have the same digest. If hosts differ, check prints the bytes of the first packet
-that does.
+that does. Hosts must also end with the same reports and the same files on their
+simulated disks.
 
 Given several scenarios, a folder or a pattern such as 'net-*.toml', check prints a
 table with the worst result first.
 
-Exit status: 0 same, 3 different. The scenario's verdict doesn't affect it.`,
+Exit status: 0 same, 3 different. The scenario's verdict doesn't affect it, unless the
+watchdog stops a host: check then writes a failure file and exits with status 1.`,
 		Example: "  meshsim check abilene-partition\n  meshsim check my.toml --seed 7 --json",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -81,6 +83,19 @@ type checked struct {
 	LikelyCause     string            `json:"likely_cause,omitempty"`
 
 	FirstPacket *packets.Difference `json:"first_packet,omitempty"`
+
+	File string `json:"file,omitempty"` // the failure file of a run that the watchdog stopped
+}
+
+// verdict returns the exit status, and a word for it.
+func (c *checked) verdict() (status int, word string) {
+	switch {
+	case c.OK:
+		return exitPassed, "same"
+	case c.File != "":
+		return exitFailed, scenarios.Failed
+	}
+	return exitNotDeterministic, "different"
 }
 
 func (a *app) check(files []string, single bool, f batchFlags) error {
@@ -132,6 +147,7 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 		return nil, nil, err
 	}
 	defer remove()
+	o.HashFiles = true
 	out, err := (&checker{ctx: ctx, program: program, text: whole.TOML(), dir: dir, exec: execArguments(s), scenario: s, options: o, finished: finished}).check()
 	return s, out, err
 }
@@ -141,14 +157,15 @@ func (o *fileOutcome) checked(s *scenarios.Scenario, out *checked) {
 	o.document, o.note = out, "digest "+out.Digest
 	c := cireport.Case{Name: "deterministic"}
 	if !out.OK {
-		o.status, o.note = exitNotDeterministic, "digests differ"
+		status, word := out.verdict()
+		o.status, o.note = status, "digests differ"
 		if d := out.FirstDifference; d != nil {
 			o.note = fmt.Sprintf("event #%d at %v differs", d.Seq, d.T)
 		}
 		if out.LikelyCause != "" {
 			o.note = out.LikelyCause
 		}
-		c.Failure = &cireport.Problem{Type: "different", Message: o.note, Text: o.note}
+		c.Failure = &cireport.Problem{Type: word, Message: o.note, Text: o.note}
 	}
 	o.cases = []cireport.Case{c}
 }
@@ -174,6 +191,11 @@ func (c *checker) check() (*checked, error) {
 		return nil, rerun.ErrInterrupted
 	}
 	out := &checked{OK: true, Digest: r.Digest, Runs: []checkedRun{{"this process", r.Digest}}}
+	if r.MachineDependent { // equal digests would prove nothing
+		out.OK, out.LikelyCause = false, r.HostFailure.Error()
+		out.File, err = saveFailure(c.scenario, r, ".")
+		return out, err
+	}
 	again, err := rerun.RepeatHosts(c.scenario, c.options, r)
 	if err != nil {
 		return nil, err
@@ -228,6 +250,9 @@ func (c *checker) runInProcess(how runVariant) (string, error) {
 // resultInProcess runs the scenario in a new process.
 func (c *checker) resultInProcess(how runVariant) (*scenarios.Result, error) {
 	args := append([]string{"run", "-", "--json", "--out", c.dir}, c.exec...)
+	if c.options.HashFiles {
+		args = append(args, "--hash-files")
+	}
 	if how.traced {
 		args = append(args, "--trace", c.tracePath())
 	}
@@ -283,14 +308,12 @@ func (c *checker) difference(how runVariant) (*trace.Difference, error) {
 }
 
 func (a *app) reportCheck(name string, out *checked) error {
-	if !out.OK {
-		a.setStatus(exitNotDeterministic)
-	}
+	status, word := out.verdict()
+	a.setStatus(status)
 	if a.json {
 		return a.printJSON(out)
 	}
 	p := a.printer()
-	word := map[bool]string{true: "same", false: "different"}[out.OK]
 	p.Line("%s: %s  (digest %s)", name, p.Paint(word), out.Digest)
 	for _, r := range out.Runs {
 		if !a.quiet || r.Digest != out.Digest {
@@ -305,6 +328,9 @@ func (a *app) reportCheck(name string, out *checked) error {
 		p.difference(out.FirstDifference)
 	case !out.OK:
 		p.Line("  %s", p.Wording("run again and traced, no event differs: it does not happen each time", "the difference is intermittent: no event differed in a traced rerun"))
+	}
+	if out.File != "" {
+		p.Line("  wrote %s", out.File)
 	}
 	out.FirstPacket.Print(&p.Printer)
 	return p.Err

@@ -21,7 +21,7 @@ import (
 //
 // Unless Options.Processes is SharedProcess, the hosts of each run after the first get a new process. It is this
 // executable with the same arguments, so main runs again up to this call. There, earlier calls only return their
-// statuses, and this one exits when the run ends. If the watchdog ends that process, this one exits too, with status 1.
+// statuses, and this one exits when the run ends. If that process exits early with status 1, this one exits too.
 //
 // Otherwise it never exits. It handles SIGINT, SIGTERM and SIGHUP until it returns. If a
 // command doesn't stop within a second of such a signal, MainWith returns 130 without waiting for

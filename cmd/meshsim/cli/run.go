@@ -20,12 +20,13 @@ import (
 type runFlags struct {
 	batchFlags
 	seedFlags
-	trace    traceFlags
-	out      string
-	noFile   bool // no .fail.toml
-	noRerun  bool // no further runs after a failure
-	strict   bool
-	failFast bool
+	trace     traceFlags
+	out       string
+	noFile    bool // no .fail.toml
+	noRerun   bool // no further runs after a failure
+	strict    bool
+	failFast  bool
+	hashFiles bool
 }
 
 func (a *app) runCommand() *cobra.Command {
@@ -71,6 +72,7 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 	cmd.Flags().BoolVar(&f.noRerun, "no-rerun", false, "do not rerun a failed scenario to find the cause")
 	cmd.Flags().BoolVar(&f.strict, "strict", false, "exit with status 4 if a fault certainly had no effect")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "end the run at the first failed expectation")
+	cmd.Flags().BoolVar(&f.hashFiles, "hash-files", false, "add a hash of each host's files to the JSON of a single run")
 	return cmd
 }
 
@@ -113,7 +115,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 	a.warn(s)
 	o, _, done := a.watch(s.Name)
 	defer done()
-	o.FailFast = f.failFast
+	o.FailFast, o.HashFiles = f.failFast, f.hashFiles
 	o.SecondCore = runtime.GOMAXPROCS(0) > 1 && f.trace.path == "" // with a trace, the first one would mostly wait
 	var arrived *deliveries
 	var nodes *nodeCounts

@@ -44,6 +44,7 @@ The output folder contains:
   runs.csv      one row per run (also as .parquet)
   summary.csv   mean and 95 % confidence interval per point and metric (also as .parquet)
   plots/        the charts as SVG
+  *.fail.toml   the runs in which the watchdog stopped a host
 
 Repeat the command to resume an interrupted sweep. If you add seeds or values, only the
 new runs are made.

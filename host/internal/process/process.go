@@ -20,6 +20,7 @@ type scheduler interface {
 	Disturbed() (node int, ok bool)
 	EachBlocked(visit func(reason string, since int64, stack []uintptr))
 	Turn() (goroutine uint64)
+	Abandon()
 }
 
 // A Process is a set of goroutines with their own clock and random number generators.
@@ -27,10 +28,13 @@ type scheduler interface {
 type Process struct {
 	// Label names the process in the watchdog's message. Set it before the first step.
 	Label string
+	// StuckSites has the Site of earlier overruns. Set it before the first step.
+	StuckSites []string
 
 	scheduler scheduler     // nil after Kill
 	phase     atomic.Uint64 // incremented before and after each step, so odd during one
 	killed    chan struct{} // stops the watchdog
+	overrun   atomic.Pointer[Overrun]
 }
 
 // New returns a process without goroutines. It panics unless [Available] is true.

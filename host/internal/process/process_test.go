@@ -167,27 +167,32 @@ func TestCryptoIsRealOutsideProcesses(t *testing.T) {
 	assert.NotEqual(t, string(first), string(second))
 }
 
-func waitForClock() {
-	for start := time.Now(); time.Since(start) < time.Millisecond; {
+func spin() {
+	//lint:ignore SA5002 the test needs a loop that never polls
+	for {
 	}
 }
 
 func TestWatchdogStopsBusyLoop(t *testing.T) {
-	p := start(t, 1)
+	idle := start(t, 1) // is between steps for longer than the limit
 	if os.Getenv(childVariable) != "" {
 		SetWatchdog(watchdogPeriod)
-		idle := start(t, 2) // is between steps for longer than the limit
 		idle.Step(0, 0, nil)
-		time.Sleep(3 * watchdogPeriod)
-		p.Label = "node n3"
-		finish(p, func() {
-			go time.Sleep(time.Hour)
-			go waitForClock()
-		})
+		var sites []string
+		for range 2 {
+			p := New(1, nil, nil)
+			p.Label, p.StuckSites = "node n3", sites
+			p.Step(0, 0, func() {
+				go time.Sleep(time.Hour)
+				go spin()
+			})
+			sites = append(sites, p.Overrun().Site)
+		}
+		require.Nil(t, idle.Overrun())
+		return
 	}
-	cmd := child(t, "spin", "GOMAXPROCS=1")
-	out, _ := cmd.CombinedOutput()
-	assert.Equal(t, 1, cmd.ProcessState.ExitCode())
-	assert.Regexp(t, `(?s)^meshsim: watchdog: node n3 has run for 250ms .*process\.waitForClock`, string(out))
+	out, err := child(t, "spin", "GOMAXPROCS=1").CombinedOutput()
+	require.NoError(t, err, string(out))
+	assert.Regexp(t, `(?s)^meshsim: watchdog: node n3 has run for 250ms .*process\.spin`, string(out))
 	assert.NotContains(t, string(out), "testing.tRunner", "only the spinning goroutine is shown")
 }

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -13,12 +13,13 @@ import (
 const (
 	defaultStepLimit = 30 * time.Second
 	watchdogPeriod   = 250 * time.Millisecond
+
+	// At a site where a step has already overrun, the limit is divided by repeatDivisor. Otherwise each rerun
+	// and each attempt to shrink the failure would take the whole limit.
+	repeatDivisor = 30
 )
 
-var (
-	stepLimit atomic.Int64
-	exiting   sync.Mutex // lets only one watchdog print
-)
+var stepLimit atomic.Int64
 
 func init() { SetWatchdog(defaultStepLimit) }
 
@@ -26,8 +27,17 @@ func init() { SetWatchdog(defaultStepLimit) }
 // the watchdog.
 func SetWatchdog(limit time.Duration) { stepLimit.Store(int64(limit)) }
 
-// watch ends the program if a step exceeds the limit. Ending only the run would make its
-// result depend on the speed of the machine.
+// An Overrun is a step that the watchdog has abandoned.
+type Overrun struct {
+	Stack string // of the goroutine that had the turn
+	Site  string // the files and lines of Stack, which are the same in every process
+}
+
+// Overrun returns nil unless the watchdog has abandoned the last step. The process must then not be used
+// again, not even killed, and its goroutine may still hold locks.
+func (p *Process) Overrun() *Overrun { return p.overrun.Load() }
+
+// watch abandons a step that exceeds the limit.
 func (p *Process) watch(s scheduler) {
 	ticker := time.NewTicker(watchdogPeriod)
 	defer ticker.Stop()
@@ -40,25 +50,45 @@ func (p *Process) watch(s scheduler) {
 		case <-ticker.C:
 		}
 		if phase := p.phase.Load(); phase != last || phase%2 == 0 {
+			if p.Overrun() != nil && phase%2 == 0 {
+				return
+			}
 			last, stuck = phase, 0
 			continue
 		}
 		stuck += watchdogPeriod
-		if limit := time.Duration(stepLimit.Load()); limit > 0 && stuck >= limit {
-			exiting.Lock()
-			fmt.Fprintf(os.Stderr, watchdogMessage, p.Label, limit, stackOf(s.Turn()))
-			os.Exit(1)
+		if p.Overrun() == nil {
+			p.overrun.Store(p.findOverrun(s, stuck))
+		}
+		if p.Overrun() != nil {
+			s.Abandon()
 		}
 	}
+}
+
+// findOverrun returns nil if a step that has lasted so long may go on.
+func (p *Process) findOverrun(s scheduler, stuck time.Duration) *Overrun {
+	limit := time.Duration(stepLimit.Load())
+	mayRepeat := len(p.StuckSites) > 0 && stuck >= limit/repeatDivisor
+	if limit <= 0 || stuck < limit && !mayRepeat {
+		return nil
+	}
+	stack := stackOf(s.Turn())
+	site := siteOf(stack)
+	if !slices.Contains(p.StuckSites, site) {
+		if stuck < limit {
+			return nil
+		}
+		fmt.Fprintf(os.Stderr, watchdogMessage, p.Label, limit, stack)
+	}
+	return &Overrun{stack, site}
 }
 
 const watchdogMessage = `meshsim: watchdog: %s has run for %v of real time without blocking.
 Virtual time advances only while all goroutines of a host are blocked, so a busy loop never
 ends; call time.Sleep in it. If the code is only slow, raise the limit with host.SetWatchdog.
-If the stack waits for a package-level mutex, another host holds it, or was killed while
-holding it; create the mutex inside the program. If it waits for a real pipe or device, use
-io.Pipe or net.Pipe instead. If an earlier run may have left the mutex locked, set
-Options.Processes to scenarios.SeparateProcesses.
+If it waits for a real pipe or device, use io.Pipe or net.Pipe instead. If it waits for a mutex
+that an earlier run may have left locked, set Options.Processes to scenarios.SeparateProcesses.
 
 %s
 `
@@ -73,4 +103,16 @@ func stackOf(goroutine uint64) string {
 		}
 	}
 	return all
+}
+
+// siteOf returns the files and lines of a stack, without its addresses and goroutine ids.
+func siteOf(stack string) string {
+	var site strings.Builder
+	for line := range strings.SplitSeq(stack, "\n") {
+		if strings.HasPrefix(line, "\t") {
+			position, _, _ := strings.Cut(line, " +0x")
+			site.WriteString(position)
+		}
+	}
+	return site.String()
 }

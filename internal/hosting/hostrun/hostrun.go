@@ -45,6 +45,7 @@ const (
 	Resume                          // another host has asked for a step, with Nudge
 	ListBlocked                     // the run has ended, and wants to know where the goroutines are
 	ListState                       // the run is being inspected, and wants the files and sockets
+	HashFiles                       // the run has ended, and wants a hash of each file
 )
 
 // Input is something that happens to a machine.
@@ -72,7 +73,8 @@ const (
 	Stalled                      // the fault stall has put a goroutine to sleep
 	Blocked                      // a goroutine has waited at Text for the reason Name, for the time Wait
 	Fail                         // end the run because of Text; Data is the stack
-	File                         // the disk has the file Name, of Tag bytes
+	File                         // the disk has the file Name; Tag is its size, or its hash for HashFiles
+	Overran                      // the watchdog has stopped the program at the site Text; Fail follows
 	Socket                       // the socket that Text describes is open
 
 	FileOperation // the program makes its first file operation of the kind Name
@@ -103,6 +105,7 @@ type Host struct {
 	failure Action
 
 	fileOperations []string
+	overran        bool
 }
 
 // New returns the host of a node.
@@ -175,6 +178,9 @@ func (h *Host) step(c *mesh.Context, in Input) {
 			h.fileOperations = append(h.fileOperations, a.Name)
 		case FileFault:
 			h.run.Disks.FileFaultApplied(h.env.Self, netmodel.FaultID(a.Tag))
+		case Overran:
+			h.overran = true
+			Overruns.Add(a.Text)
 		case Fail:
 			h.failure = a
 			c.Outbox().Halt(a.Text)
@@ -207,6 +213,18 @@ func (h *Host) State() (s build.HostState) {
 	}
 	return s
 }
+
+// FileHashes returns a hash of each file of the machine.
+func (h *Host) FileHashes() map[string]uint64 {
+	hashes := map[string]uint64{}
+	for _, a := range h.Machine.Handle(Input{Kind: HashFiles}) {
+		hashes[a.Name] = a.Tag
+	}
+	return hashes
+}
+
+// Overran reports whether the watchdog has stopped the program.
+func (h *Host) Overran() bool { return h.overran }
 
 // Notes lists the calls of the program that the simulation doesn't cover.
 func (h *Host) Notes() map[string]string { return h.notes }

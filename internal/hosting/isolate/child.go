@@ -11,8 +11,6 @@ import (
 
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/world"
-	"meshsim/sim"
 )
 
 // InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
@@ -39,7 +37,7 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 		debug.SetGCPercent(chosen)
 	}
 	requests := gob.NewDecoder(os.NewFile(requestFD, "requests"))
-	r := &recorder{Hosts: o.Hosts, failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
+	r := &recorder{failed: failed, messages: gob.NewEncoder(os.NewFile(messageFD, "messages")), answers: make(chan bool, 1)}
 	var run request
 	if requests.Decode(&run) != nil {
 		return true
@@ -58,9 +56,8 @@ func Serve(key string, o build.Options, failed func() bool) bool {
 	return true
 }
 
-// recorder wraps the real hosts, and sends their actions to the parent.
+// recorder sends the actions of the real hosts to the parent.
 type recorder struct {
-	build.Hosts
 	failed     func() bool
 	testFailed bool
 	stopped    atomic.Bool
@@ -76,7 +73,10 @@ func (r *recorder) run(run request, own build.Options) error {
 		return errors.New("the test fails there before this call; that process skips the test's earlier calls of meshtest")
 	}
 	restoreStdout()
-	own.Hosts, own.Stop, own.Omit = r, r.stopped.Load, r.omit
+	for _, site := range run.StuckSites {
+		hostrun.Overruns.Add(site)
+	}
+	own.Hosts, own.Stop, own.Omit = tappedHosts{own.Hosts, r.record}, r.stopped.Load, r.omit
 	s, o, err := run.load(own)
 	if err != nil {
 		return err
@@ -119,33 +119,19 @@ func (r *recorder) flush() {
 	}
 }
 
-// NewHost implements build.Hosts.
-func (r *recorder) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
-	h := r.Hosts.NewHost(program, env, run).(*hostrun.Host)
-	h.Machine = recording{h.Machine, r, env.Self}
-	return h
-}
-
-type recording struct {
-	hostrun.Machine
-	recorder *recorder
-	node     sim.NodeID
-}
-
 // Steps are sent in batches, so that the parent wakes rarely.
 const batchSteps, batchBytes = 256, 32 << 10
 
-func (m recording) Handle(in hostrun.Input) []hostrun.Action {
-	r := m.recorder
-	actions := slices.Clone(m.Machine.Handle(in))
-	if r.failed != nil && !r.testFailed && in.Kind != hostrun.PowerOff && r.failed() {
+func (r *recorder) record(s step) []hostrun.Action {
+	actions := slices.Clone(s.Actions)
+	if r.failed != nil && !r.testFailed && s.Input.Kind != hostrun.PowerOff && r.failed() {
 		r.testFailed = true
 		actions = append(actions, hostrun.Action{Kind: hostrun.Fail, Text: "the program failed its test; the test's log is printed separately"})
 	}
 	for _, a := range actions {
 		r.size += len(a.Data) + len(a.Text)
 	}
-	if r.steps = append(r.steps, step{summarize(m.node, in), actions}); len(r.steps) == batchSteps || r.size > batchBytes {
+	if r.steps = append(r.steps, step{s.Input, actions}); len(r.steps) == batchSteps || r.size > batchBytes {
 		r.flush()
 	}
 	return actions

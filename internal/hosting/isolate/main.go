@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"meshsim/internal/hosting/hostrun"
 	"meshsim/scenarios"
 )
 
@@ -52,7 +53,11 @@ func Main(o scenarios.Options, c Config, command func(scenarios.Options) int) in
 			c.Warn("each further run repeats main up to its call of MainWith, including writes to files; " + Advice)
 		}
 	}
+	overruns := hostrun.Overruns.Count()
 	status := command(o)
+	if status == 0 && hostrun.Overruns.Count() > overruns { // even if the command ignores the verdict of that run
+		status = 1
+	}
 	commands.Lock()
 	defer commands.Unlock()
 	commands.statuses[call] = status

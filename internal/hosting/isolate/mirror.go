@@ -9,8 +9,6 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/world"
-	"meshsim/sim"
 )
 
 // here keeps mirrors from overlapping with other hosts in this process, because hosts that expect a process of
@@ -82,18 +80,27 @@ func (h *hosts) interrupted() bool { return h.config.Interrupted != nil && h.con
 
 // repeatHere runs the hosts in this process, and returns their outputs.
 func (c *child) repeatHere() (transcript, error) {
-	m := &mirrorHosts{programs: c.programs, limit: c.seen.outputs}
+	var seen transcript
+	var now clock.Time
+	limit := c.seen.outputs // the original run may have been cut short
 	if c.complete {
-		m.limit = math.MaxInt
+		limit = math.MaxInt
 	}
 	own := c.options
-	own.Hosts, own.NewChecks = m, nil // the checks have seen this run
-	own.Stop = func() bool { return m.seen.outputs >= m.limit && m.now >= c.seen.now || c.owner.interrupted() }
+	own.NewChecks = nil // the checks have seen this run
+	own.Hosts = tappedHosts{c.programs, func(s step) []hostrun.Action {
+		now = s.Input.Now
+		if seen.outputs < limit {
+			seen.add(s)
+		}
+		return s.Actions
+	}}
+	own.Stop = func() bool { return seen.outputs >= limit && now >= c.seen.now || c.owner.interrupted() }
 	s, o, err := c.request.load(own)
 	if err == nil {
 		_, err = s.Run(o)
 	}
-	return m.seen, err
+	return seen, err
 }
 
 // transcript is a checksum of what hosts output. It omits timers, since those of package initializers carry over between runs.
@@ -120,34 +127,4 @@ func (t *transcript) add(s step) {
 			t.outputs, t.sum = t.outputs+1, crc32.Update(t.sum, crc32.IEEETable, text)
 		}
 	}
-}
-
-// mirrorHosts are the real hosts, with a transcript of their first outputs.
-type mirrorHosts struct {
-	programs
-	limit int // the original run may have been cut short
-	seen  transcript
-	now   clock.Time
-}
-
-// NewHost implements build.Hosts.
-func (m *mirrorHosts) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
-	h := m.programs.NewHost(program, env, run).(*hostrun.Host)
-	h.Machine = mirrored{h.Machine, m, env.Self}
-	return h
-}
-
-type mirrored struct {
-	hostrun.Machine
-	hosts *mirrorHosts
-	node  sim.NodeID
-}
-
-func (m mirrored) Handle(in hostrun.Input) []hostrun.Action {
-	actions := m.Machine.Handle(in)
-	m.hosts.now = in.Now
-	if m.hosts.seen.outputs < m.hosts.limit {
-		m.hosts.seen.add(step{summarize(m.node, in), actions})
-	}
-	return actions
 }

@@ -160,6 +160,9 @@ func (s *Sweep) work() {
 		if err == nil && !r.Interrupted && (r.Program == "" || !s.stopped()) {
 			err = s.keep(key, r)
 		}
+		if err == nil && r.MachineDependent { // the tables only say that it failed
+			_, err = s.Plan.Points[point].scenario.WithSeed(key.seed).SaveFailure(s.Folder, r)
+		}
 		s.err = cmp.Or(s.err, err)
 		s.mu.Unlock()
 	}

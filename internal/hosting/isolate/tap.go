@@ -1,0 +1,31 @@
+package isolate
+
+import (
+	"meshsim/internal/hosting/hostrun"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// tappedHosts are real hosts whose steps pass through a function. It returns the actions that take effect.
+type tappedHosts struct {
+	build.Hosts
+	tap func(step) []hostrun.Action
+}
+
+// NewHost implements build.Hosts.
+func (t tappedHosts) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
+	h := t.Hosts.NewHost(program, env, run).(*hostrun.Host)
+	h.Machine = tappedMachine{h.Machine, env.Self, t.tap}
+	return h
+}
+
+type tappedMachine struct {
+	hostrun.Machine
+	node sim.NodeID
+	tap  func(step) []hostrun.Action
+}
+
+func (m tappedMachine) Handle(in hostrun.Input) []hostrun.Action {
+	return m.tap(step{summarize(m.node, in), m.Machine.Handle(in)})
+}
