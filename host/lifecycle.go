@@ -36,6 +36,10 @@ func (n *node) boot(number uint64, withProgram bool) {
 	n.powerOff()
 	n.lastOp.Store(0)
 	env := &n.env
+	if n.run.Strict && !kernel.Intercepts {
+		n.fail("strict = true needs linux/amd64; elsewhere, system calls are real", nil)
+		withProgram = false
+	}
 	if n.run.PrivateDisk {
 		if err := n.recoverDisk(number); err != nil {
 			n.fail(err.Error(), nil)

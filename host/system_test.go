@@ -17,6 +17,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"meshsim/host"
+	"meshsim/sim"
 )
 
 func TestHostsOpenNoRealSocket(t *testing.T) {
@@ -147,4 +148,23 @@ func TestStrictKeyReachesTheHosts(t *testing.T) {
 	assert.NoFileExists(t, path)
 	require.Len(t, r.Warnings, 1)
 	assert.Regexp(t, `refused openat.*strict = true`, r.Warnings[0])
+}
+
+func TestWritesAfterMprotectCanBeLost(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := range sim.Seed(20) {
+		runPrivate(t, seed, "[[fault]]\nkind = 'crash'\nnodes = ['n0']\nat = '1s'\nuntil = '2s'", func(h *host.Host) {
+			if h.Incarnation > 1 {
+				seen[string(check(os.ReadFile("f")))] = true
+				return
+			}
+			f := check(os.Create("f"))
+			check(f.WriteString("old"))
+			assert.NoError(t, f.Sync())
+			m := check(unix.Mmap(int(f.Fd()), 0, 3, unix.PROT_READ, unix.MAP_SHARED))
+			assert.NoError(t, unix.Mprotect(m, unix.PROT_READ|unix.PROT_WRITE))
+			copy(m, "new")
+		})
+	}
+	assert.Equal(t, map[string]bool{"old": true, "new": true}, seen)
 }

@@ -20,6 +20,11 @@ import (
 	"meshsim/host/internal/process"
 )
 
+type soundDisk struct{}
+
+func (soundDisk) CrashesBefore(Operation, func() string) bool         { return false }
+func (soundDisk) Suffers(Effect, func() string) (time.Duration, bool) { return 0, false }
+
 // testHost is a kernel and its process, without a simulator.
 type testHost struct {
 	seed              uint64
@@ -31,7 +36,7 @@ func (h testHost) run(program func()) string {
 	var lines []string
 	config := Config{Incarnation: 1, Strict: h.strict, Notes: &Notes{Report: func(_, text string) { lines = append(lines, text) }}}
 	if !h.realFiles {
-		config.Disk = must(NewDisk())
+		config.Disk, config.Faults = must(NewDisk()), soundDisk{}
 		defer config.Disk.Close()
 	}
 	k, finished := New(config), false
@@ -169,4 +174,13 @@ func TestWorkingDirectoryFollowsARename(t *testing.T) {
 		assert.NoError(t, os.Rename("/data/a", "/data/c"))
 		assert.Equal(t, "/data/c/b", must(os.Getwd()))
 	}))
+}
+
+func TestSyncReachesThePrivateDisk(t *testing.T) {
+	assert.Empty(t, testHost{strict: true}.run(func() {
+		start := time.Now()
+		unix.Sync()
+		assert.Equal(t, syncTime, time.Since(start))
+	}))
+	assert.Contains(t, testHost{strict: true, realFiles: true}.run(unix.Sync), "refused sync")
 }

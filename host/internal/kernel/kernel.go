@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"fmt"
+	"runtime"
 	"strings"
 
 	"meshsim/host/internal/process"
@@ -13,6 +14,9 @@ const (
 	homeDir = "/home/host"
 	tempDir = "/tmp"
 )
+
+// Intercepts reports whether system calls reach a Kernel on this platform.
+const Intercepts = runtime.GOOS == "linux" && runtime.GOARCH == "amd64"
 
 // parentID is the process id of every program's parent.
 const parentID = 5_000_000

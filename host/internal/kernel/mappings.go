@@ -56,6 +56,17 @@ func (k *Kernel) mmap(r request) (int, error) {
 	return address, nil
 }
 
+// mprotect notices a mapping that becomes writable, so that a power failure can undo its writes.
+func (k *Kernel) mprotect(r request) (int, error) {
+	if address, m := k.mappingAt(r.words[0]); m.shared && !m.writes && r.int(2)&unix.PROT_WRITE != 0 {
+		m.writes = true
+		m.writers++
+		m.save(span{0, m.size})
+		k.mappings[address] = m
+	}
+	return r.real()
+}
+
 // munmap refuses to remove a part of a mapping, since Exit would then remove memory that has a new owner.
 func (k *Kernel) munmap(r request) (int, error) {
 	address, m := k.mappingAt(r.words[0])

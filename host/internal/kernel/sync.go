@@ -29,7 +29,10 @@ type pendingSync struct {
 
 func (k *Kernel) fsync(h *handle, _ request) (int, error) { return 0, k.syncHandle(wholeFile, h) }
 
-func (k *Kernel) syncAll(request) (int, error) {
+func (k *Kernel) syncAll(r request) (int, error) {
+	if k.config.Disk == nil {
+		return k.pass(r)
+	}
 	return 0, k.sync(syncTime, wholeFile, k.config.Disk.inodes...)
 }
 

@@ -43,7 +43,7 @@ type call struct {
 }
 
 // harmlessCalls concern only the caller's memory, thread or pipes, or return constants.
-var harmlessCalls = strings.Fields(`madvise mprotect membarrier sched_yield sched_get_priority_max sched_get_priority_min
+var harmlessCalls = strings.Fields(`madvise membarrier sched_yield sched_get_priority_max sched_get_priority_min
 	rt_sigprocmask rt_sigreturn sigaltstack restart_syscall pipe pipe2`)
 
 // calls has every system call, by number. Those that aren't listed here are added by init.
@@ -149,7 +149,7 @@ var calls = map[uintptr]call{
 	unix.SYS_LSEEK:           {onFile: (*Kernel).seek},
 	unix.SYS_GETDENTS64:      {pointers: []int{1}, onFile: (*Kernel).readDir},
 	unix.SYS_FSYNC:           {onFile: (*Kernel).fsync},
-	unix.SYS_SYNC:            {always: withDisk((*Kernel).syncAll)},
+	unix.SYS_SYNC:            {always: (*Kernel).syncAll},
 	unix.SYS_SYNCFS:          {onFile: (*Kernel).syncfs},
 	unix.SYS_FDATASYNC:       {onFile: (*Kernel).fsync},
 	unix.SYS_FTRUNCATE:       {onFile: (*Kernel).ftruncate},
@@ -168,10 +168,11 @@ var calls = map[uintptr]call{
 	unix.SYS_IOCTL:           {onFile: onInode(notATerminal)},
 	unix.SYS_COPY_FILE_RANGE: {pointers: []int{1, 3}, always: withDisk(declineCopy)},
 
-	unix.SYS_MMAP:   {always: withDisk((*Kernel).mmap)},
-	unix.SYS_MUNMAP: {always: withDisk((*Kernel).munmap)},
-	unix.SYS_MSYNC:  {always: withDisk((*Kernel).msync)},
-	unix.SYS_MREMAP: {always: withDisk((*Kernel).mremap)},
+	unix.SYS_MMAP:     {always: withDisk((*Kernel).mmap)},
+	unix.SYS_MUNMAP:   {always: withDisk((*Kernel).munmap)},
+	unix.SYS_MPROTECT: {always: (*Kernel).mprotect},
+	unix.SYS_MSYNC:    {always: withDisk((*Kernel).msync)},
+	unix.SYS_MREMAP:   {always: withDisk((*Kernel).mremap)},
 }
 
 func init() {
