@@ -5,12 +5,8 @@ import _ "embed"
 //go:embed runtime.go.txt
 var runtimeSource string
 
-const lockHooks = `
-//go:linkname simWant runtime.simWant
-func simWant(unsafe.Pointer)
-
-//go:linkname simRelease runtime.simRelease
-func simRelease(unsafe.Pointer)`
+//go:embed pools.go.txt
+var poolsSource string
 
 // runtimeEdits make the runtime call the functions in runtime.go.txt. They fit every supported version
 // of Go; files such as go126.go have the rest.
@@ -44,28 +40,6 @@ var runtimeEdits = []edit{
 	{"runtime/signal_unix.go", 2, "if gp.paniconfault {", "if gp.paniconfault || simOf(gp) != nil {"},
 	{"runtime/panic.go", 1, "\tpreprintpanics(&p)\n", "simPanicked(p.arg)\n$0"},
 
-	// A process tracks its mutexes, to tell its own contention from that of concurrent runs.
-	// The numbers are the offsets of the semaphores in Mutex and RWMutex.
-	{"internal/sync/mutex.go", 1, "func (m *Mutex) Lock() {", "$0\nsimWant(unsafe.Pointer(m))"},
-	{"internal/sync/mutex.go", 1, "\treturn true\n", "simWant(unsafe.Pointer(m))\n$0"},
-	{"internal/sync/mutex.go", 1, "func (m *Mutex) Unlock() {", "$0\nsimRelease(unsafe.Pointer(m))"},
-	{"internal/sync/mutex.go", 1, "", lockHooks},
-	{"sync/rwmutex.go", 1, "func (rw *RWMutex) RLock() {", "$0\nsimWant(unsafe.Pointer(rw))"},
-	{"sync/rwmutex.go", 1, "\t\t\treturn true\n", "simWant(unsafe.Pointer(rw))\n$0"},
-	{"sync/rwmutex.go", 1, "func (rw *RWMutex) RUnlock() {", "$0\nsimRelease(unsafe.Pointer(rw))"},
-	{"sync/rwmutex.go", 1, "", lockHooks},
-	{"internal/poll/fd_mutex.go", 1, "func (fd *FD) writeLock() error {", // a write may sync
-		"$0\nsimWant(unsafe.Pointer(&fd.fdmu.wsema))"},
-	{"internal/poll/fd_mutex.go", 1, "func (fd *FD) writeUnlock() {", "$0\nsimRelease(unsafe.Pointer(&fd.fdmu.wsema))"},
-	{"internal/poll/fd_mutex.go", 1, "package poll\n", "$0import \"unsafe\"\n"},
-	{"internal/poll/fd_mutex.go", 1, "", lockHooks},
-	{"runtime/sema.go", 1, "func poll_runtime_Semacquire(addr *uint32) {",
-		"$0\nif r := simLockReason(addr, 0, waitReasonSyncMutexLock); simOf(getg()) != nil { " +
-			"semacquire1(addr, false, semaBlockProfile, 0, r); return }"},
-	{"runtime/sema.go", 1, "skipframes, waitReasonSyncMutexLock)", "skipframes, simLockReason(addr, 4, waitReasonSyncMutexLock))"},
-	{"runtime/sema.go", 1, "skipframes, waitReasonSyncRWMutexLock)", "skipframes, simLockReason(addr, 8, waitReasonSyncRWMutexLock))"},
-	{"runtime/sema.go", 1, "skipframes, waitReasonSyncRWMutexRLock)", "skipframes, simLockReason(addr, 12, waitReasonSyncRWMutexRLock))"},
-
 	// A process has a wall clock and a monotonic clock. Its timers do not wake the network
 	// poller, and its mutexes measure starvation in virtual time.
 	{"runtime/time.go", 1, "\t\tsec = bubble.now / ", "if simOwns(bubble) { return simNow(bubble) }\n$0"},
@@ -95,6 +69,9 @@ var runtimeEdits = []edit{
 	// Hashes are fixed in the whole program, and the same with and without AES instructions.
 	// The seed decides where an iteration starts.
 	{"runtime/rand.go", 1, "func maps_rand() uint64 {\n\treturn rand()", "func maps_rand() uint64 {\n\treturn simMapRand()"},
+	{"internal/runtime/maps/table.go", 1, "it.entryOffset = rand()", "it.entryOffset = simLoopRand(typ.Hash, m.used)"},
+	{"internal/runtime/maps/table.go", 1, "it.dirOffset = rand()", "it.dirOffset = it.entryOffset >> 32"},
+	{"internal/runtime/maps/table.go", 1, "", "//go:linkname simLoopRand runtime.simLoopRand\nfunc simLoopRand(uint32, uint64) uint64"},
 	{"internal/sync/hashtriemap.go", 1, "uintptr(runtime_rand())", "0"},
 
 	// A pointer in a map key is hashed by the id of its object instead of its address.
@@ -116,9 +93,22 @@ if t.TFlag&abi.TFlagRegularMemory != 0 && !t.Pointers() {`},
 	{"runtime/mfinal.go", 1, "func SetFinalizer(obj any, finalizer any) {", "$0\nif finalizer != nil { simPin(efaceOf(&obj).data) }"},
 	{"runtime/mcleanup.go", 1, "cleanup func(S), arg S) Cleanup {", "$0\nsimPin(unsafe.Pointer(ptr))"},
 
-	// A process does not use pools: their contents depend on the garbage collector and would
-	// move between processes.
-	{"sync/pool.go", 1, "func (p *Pool) Put(x any) {", "$0\nif simInside() { return }"},
-	{"sync/pool.go", 1, "func (p *Pool) Get() any {", "$0\nif simInside() { if p.New == nil { return nil }; return p.New() }"},
+	// A process has its own pools, and initializers have none.
+	{"sync/pool.go", 1, "\tnoCopy noCopy\n", "$0simID uintptr\n"},
+	{"sync/pool.go", 1, "func (p *Pool) Put(x any) {", `$0
+if x != nil && simInside() {
+	if race.Enabled { race.ReleaseMerge(poolRaceAddr(x)) }
+	simPoolPut(&p.simID, x)
+	return
+}`},
+	{"sync/pool.go", 1, "func (p *Pool) Get() any {", `$0
+if simInside() {
+	x := simPoolGet(&p.simID)
+	if race.Enabled && x != nil { race.Acquire(poolRaceAddr(x)) }
+	if x == nil && p.New != nil { x = p.New() }
+	return x
+}`},
 	{"sync/pool.go", 1, "", "//go:linkname simInside runtime.simInside\nfunc simInside() bool"},
+	{"sync/pool.go", 1, "", "//go:linkname simPoolPut runtime.simPoolPut\nfunc simPoolPut(*uintptr, any)"},
+	{"sync/pool.go", 1, "", "//go:linkname simPoolGet runtime.simPoolGet\nfunc simPoolGet(*uintptr) any"},
 }
