@@ -85,6 +85,7 @@ func (n *node) spawn(withProgram bool) {
 	})
 	n.process.SetNode(int(env.Self))
 	n.process.StuckSites = hostrun.Overruns.Sites()
+	n.process.Join(n.lockTable(), &scheduleLog{node: n, yielded: map[uintptr]bool{}})
 	n.process.Label = fmt.Sprintf("the program %s on node %s (scenario %q, seed %d)", n.name, name, n.run.Scenario, n.run.Seed)
 	h := &Host{Name: name, Incarnation: int(n.incarnations), Nodes: slices.Clone(env.Names), node: n}
 	if env.Params != nil {

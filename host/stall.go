@@ -13,7 +13,9 @@ import (
 
 // applyStall prepares the next step for the fault stall, if there is one.
 func (n *node) applyStall() {
-	if n.stall, n.stallEnd = n.run.Peers.StallOf(n.env.Self); n.stall.OneIn == 0 {
+	n.stall, n.stallEnd = n.run.Peers.StallOf(n.env.Self)
+	n.process.SetYields(n.stall.YieldOneIn)
+	if n.stall.OneIn == 0 {
 		n.process.OnSync(nil)
 		return
 	}

@@ -66,7 +66,7 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	case schema.Pause:
 		return world.Pause{Nodes: on.Nodes}, nil
 	case schema.Stall:
-		return world.Stall{Nodes: on.Nodes, OneIn: int(k.OneIn), Longest: k.Longest}, nil
+		return world.Stall{Nodes: on.Nodes, OneIn: int(k.OneIn), Longest: k.Longest, YieldOneIn: int(k.YieldOneIn)}, nil
 	case schema.ClockSkew:
 		return world.Skew{Nodes: on.Nodes, Offset: time.Duration(k.Offset), Drift: clock.Drift(k.Drift)}, nil
 	}

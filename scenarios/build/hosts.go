@@ -268,6 +268,9 @@ func (p hostPeers) Nudge(to sim.NodeID) {
 func (p hostPeers) StallOf(id sim.NodeID) (world.Stall, clock.Time) { return p.b.World.StallOf(id) }
 func (p hostPeers) Stalled(id sim.NodeID)                           { p.b.World.Stalled(id) }
 
+// Shared returns a variable that the hosts of the run have in common.
+func (p hostPeers) Shared() *any { return &p.b.hostsShare }
+
 // ListBlocked passes the goroutines of all hosts to Options.OnBlocked, if that is set.
 func (b *Builder) ListBlocked() {
 	for _, h := range b.hosts {

@@ -10,7 +10,9 @@ import (
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/liveness"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -24,7 +26,7 @@ const (
 // have ended.
 func (q *failureExplainer) hostLiveness(failedAt clock.Time) error {
 	if !liveness.Applies(q.run.Scenario, failedAt) {
-		return nil
+		return q.lockWaiters(failedAt)
 	}
 	signs, err := liveness.Find(q.run.Scenario, q.run.options)
 	if errors.Is(err, liveness.ErrInterrupted) {
@@ -47,12 +49,32 @@ func (q *failureExplainer) hostLiveness(failedAt clock.Time) error {
 	return nil
 }
 
+// lockWaiters shows the goroutines that may be in a deadlock: they wait for a mutex from before the failure until the end.
+func (q *failureExplainer) lockWaiters(failedAt clock.Time) error {
+	if !build.HasHosts((*schema.Scenario)(q.run.Scenario)) {
+		return nil
+	}
+	end := clock.Time(q.result.SimNS)
+	waiters, err := liveness.LockWaiters(q.run.Scenario, q.run.options, end.Sub(failedAt))
+	if errors.Is(err, liveness.ErrInterrupted) {
+		return ErrInterrupted
+	}
+	if len(waiters) > 0 {
+		q.Accounts = slices.Insert(q.Accounts, 0, goroutines("goroutines that still wait for a mutex at the end", waiters, end))
+	}
+	return err
+}
+
 func stuckGoroutines(signs *liveness.Signs, end clock.Time) CausalChain {
-	chain := CausalChain{Title: "goroutines that stay blocked, but not in a run without faults"}
 	stuck := signs.Stuck
 	if len(stuck) == 0 {
 		stuck = signs.Idle
 	}
+	return goroutines("goroutines that stay blocked, but not in a run without faults", stuck, end)
+}
+
+func goroutines(title string, stuck []liveness.Stuck, end clock.Time) CausalChain {
+	chain := CausalChain{Title: title}
 	for _, g := range stuck[:min(len(stuck), 2*maxSigns)] {
 		text := fmt.Sprintf("%s: %s in %s, since %v", g.Node, g.Reason, g.Where, end.Add(-g.For))
 		if g.Count > 1 {

@@ -15,7 +15,7 @@ var faultKinds = tableOf([]rowOf[FaultKind]{
 	{"hold", "holds all packets on the links, and sends them in order when the fault ends; routing is not notified", Hold{}},
 	{"crash", "crashes nodes, which restart when the fault ends", NodeCrash{}},
 	{"pause", "suspends nodes: incoming packets wait until the fault ends, and other nodes are not notified", Pause{}},
-	{"stall", "makes goroutines of host programs sleep after a select or a receive, as on a busy machine; no sleep outlasts the fault", Stall{}},
+	{"stall", "makes goroutines of host programs sleep after a select or a receive, and yield at locks, as on a busy machine; no sleep outlasts the fault", Stall{}},
 	{"clock_skew", "gives the clocks of nodes an offset or a drift", ClockSkew{}},
 	{"churn", "crashes and restarts nodes independently, with exponentially distributed up and down times; all nodes are up when the fault begins", Churn{}},
 	{"flap", "takes links down and up independently, with exponentially distributed up and down times; all links are up when the fault begins", Flap{}},
@@ -191,6 +191,8 @@ type Stall struct {
 	Nodes   NodeList `toml:"nodes" required:"true" doc:"the nodes whose host programs stall"`
 	OneIn   int64    `toml:"one_in" worse:"less" default:"64" min:"1" max:"1000000" doc:"one in this many selects and receives is followed by a sleep, at random"`
 	Longest Duration `toml:"longest" worse:"more" required:"true" min:"1ns" max:"8760h" doc:"the longest sleep; shorter ones are equally likely"`
+
+	YieldOneIn int64 `toml:"yield_one_in" worse:"less" min:"0" max:"1000000" doc:"other goroutines may run before one in this many locks and typed atomic operations, at random; 0 means never"`
 }
 
 func (Stall) impact() Impact { return OtherImpact }

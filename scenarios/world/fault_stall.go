@@ -15,6 +15,8 @@ type Stall struct {
 	Nodes   []sim.NodeID // each once
 	OneIn   int          // one in this many synchronisations is followed by a sleep
 	Longest time.Duration
+
+	YieldOneIn int // goroutines yield before one in this many locks and atomic operations; 0 means never
 }
 
 func (s Stall) nodes() []sim.NodeID                  { return s.Nodes }
@@ -34,5 +36,5 @@ func (w *World) StallOf(id sim.NodeID) (Stall, clock.Time) {
 	return Stall{}, 0
 }
 
-// Stalled counts a sleep as an effect of the node's stall.
+// Stalled counts a sleep or a yield as an effect of the node's stall.
 func (w *World) Stalled(id sim.NodeID) { w.blame(firstActive[Stall](&w.nodes[id]), mesh.Timer) }

@@ -244,6 +244,7 @@ var noNoop = map[string]string{
 	"node_defaults.mode=node":       programsAreTested,
 	"node.go":                       "needs the runtime overlay: see package host",
 	"fault.stall":                   "needs the runtime overlay: see package host",
+	"fault.stall.yield_one_in":      "needs the runtime overlay: see package host",
 	"fault.stall.one_in":            "needs the runtime overlay: see package host",
 	"node.disk=ext4":                "needs the runtime overlay: see package host",
 	"node.disk=private":             "needs the runtime overlay: see package host",

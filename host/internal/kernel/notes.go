@@ -34,7 +34,7 @@ func (n *Notes) add(event, detail string) {
 // wrappers are the packages that make system calls or wait for others.
 var wrappers = []string{
 	"meshsim/host/internal/", "meshsim/host.", "runtime.", "sync.", "time.", "bufio.", "syscall.", "internal/",
-	"os.", "os/", "net.", "net/", "io.", "io/", "path/filepath.", "golang.org/x/sys/", "golang.org/x/net/",
+	"sync/", "os.", "os/", "net.", "net/", "io.", "io/", "path/filepath.", "golang.org/x/sys/", "golang.org/x/net/",
 }
 
 // Caller is Describe for the stack of its caller.

@@ -18,6 +18,15 @@ func (*Process) SetNode(int) {}
 // OnSync does nothing without the overlay.
 func (*Process) OnSync(func()) {}
 
+// Locks is empty without the overlay.
+type Locks struct{}
+
+// Join does nothing without the overlay.
+func (*Process) Join(*Locks, Observer) {}
+
+// SetYields does nothing without the overlay.
+func (*Process) SetYields(int) {}
+
 // Sharing is false without the overlay.
 func Sharing() bool { return false }
 

@@ -28,6 +28,18 @@ func (p *Process) SetNode(node int) { p.scheduler.(*runtime.SimProcess).Node = n
 // OnSync sets a function that goroutines call after each select or receive; nil means none. It may sleep.
 func (p *Process) OnSync(f func()) { p.scheduler.(*runtime.SimProcess).OnSync = f }
 
+// Locks is a table in which processes wait for each other's mutexes. They must not run at the same time.
+type Locks = runtime.SimLocks
+
+// Join makes the process use a common lock table, and lets its goroutines be preempted. Call it before the first step.
+func (p *Process) Join(locks *Locks, o Observer) {
+	s := p.scheduler.(*runtime.SimProcess)
+	s.Locks, s.Observer = locks, o
+}
+
+// SetYields makes goroutines yield before one in so many locks and atomic operations; 0 means none.
+func (p *Process) SetYields(oneIn int) { p.scheduler.(*runtime.SimProcess).YieldOneIn = uint64(oneIn) }
+
 // Sharing reports whether package initializers have started goroutines or timers, which all processes share.
 func Sharing() bool { return runtime.SimSharing() }
 

@@ -23,6 +23,13 @@ type scheduler interface {
 	Abandon()
 }
 
+// An Observer learns why a goroutine loses its turn. Its methods run on that goroutine, and must not block.
+type Observer interface {
+	Spins()             // it has polled for so long that it begins to sleep
+	Yields(pc uintptr)  // because of SetYields
+	WaitsForOtherHost() // another process has the mutex that it wants
+}
+
 // A Process is a set of goroutines with their own clock and random number generators.
 // Its methods must be called from outside every process, and not concurrently.
 type Process struct {
@@ -78,7 +85,7 @@ func (p *Process) EachBlocked(visit func(reason string, since time.Duration, sta
 
 // Kill ends all goroutines without running their deferred calls. A process stays in memory
 // until it is killed. Further calls do nothing. The result reports whether it has left timers of
-// shared goroutines behind; some other process then needs a step.
+// shared goroutines behind, or released a mutex for another process; the others then need a step.
 func (p *Process) Kill() (orphans bool) {
 	if p.scheduler != nil {
 		orphans, p.scheduler = p.scheduler.Kill(), nil

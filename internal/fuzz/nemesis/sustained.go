@@ -97,5 +97,8 @@ func (g *Generator) stall(p proposal) schema.FaultKind {
 	if len(nodes) == 0 {
 		return nil
 	}
-	return schema.Stall{Nodes: g.ids(nodes...), OneIn: int64(g.logUniform(16, 256)), Longest: 2 * cmp.Or(g.scale, p.length)}
+	return schema.Stall{
+		Nodes: g.ids(nodes...), OneIn: int64(g.logUniform(16, 256)), Longest: 2 * cmp.Or(g.scale, p.length),
+		YieldOneIn: pick(g, []int64{0, 2, 4, 16}),
+	}
 }

@@ -40,7 +40,8 @@ var preemptEdits = []edit{
 	{"sync/atomic/value.go", 3, " any) {\n", "$0simPoll(1); simMayYield()\n"},
 	{"sync/atomic/value.go", 1, "(swapped bool) {\n", "$0simPoll(1); simMayYield()\n"},
 
-	{"sync/*mutex.go", 3, "Lock() {\n", "$0simPoll(1); simMayYield()\n"},
+	{"sync/rwmutex.go", 1, ") RLock() {\n", "$0simPoll(1); simMayYield()\n"},
+	{"sync/*mutex.go", 2, ") Lock() {\n", "$0simPoll(1); simMayYield()\n"},
 	{"sync/*mutex.go", 3, "Lock() bool {\n", "$0simPoll(1); simMayYield()\n"},
 	{"sync/once.go", 1, "func (o *Once) doSlow(f func()) {", "$0\nsimCountOnce(1)\ndefer simCountOnce(-1)"},
 	{"sync/rwmutex.go", 1, "", preemptHooks + "\n\n//go:linkname simCountOnce runtime.simCountOnce\nfunc simCountOnce(int)"},

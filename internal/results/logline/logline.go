@@ -10,7 +10,7 @@ import (
 // EventType is the event type of the program events whose payload is a Line.
 const EventType = "host.log"
 
-// StallLevel is the level of the line with which meshsim records a sleep that the fault stall has caused.
+// StallLevel is the level of the line with which meshsim records a sleep or yield that the fault stall has caused.
 const StallLevel = "STALL"
 
 // The levels of the lines with which meshsim records the effect of a power failure on a private disk.

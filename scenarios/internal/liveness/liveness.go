@@ -75,6 +75,16 @@ func Find(s *scenarios.Scenario, o scenarios.Options) (*Signs, error) {
 	return signs, nil
 }
 
+// lockWaits are the runtime's reasons for waiting for a mutex.
+var lockWaits = []string{"sync.Mutex.Lock", "sync.RWMutex.Lock", "sync.RWMutex.RLock"}
+
+// LockWaiters runs a scenario, and returns the goroutines that have waited for a mutex for at least some time when it ends.
+// Unlike Find, it needs no quiet time.
+func LockWaiters(s *scenarios.Scenario, o scenarios.Options, atLeast time.Duration) ([]Stuck, error) {
+	seen, err := observe(s, o, 0)
+	return slices.DeleteFunc(seen.stuck(nil, atLeast), func(g Stuck) bool { return !slices.Contains(lockWaits, g.Reason) }), err
+}
+
 // Names describes each sign without its node, time and numbers. The result is sorted.
 func (s *Signs) Names() (names []string) {
 	for _, g := range s.Stuck {

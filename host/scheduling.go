@@ -1,0 +1,60 @@
+package host
+
+import (
+	"log/slog"
+
+	"meshsim/host/internal/kernel"
+	"meshsim/host/internal/process"
+	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/results/logline"
+)
+
+// lockTable returns the table in which the hosts of the run wait for mutexes.
+func (n *node) lockTable() *process.Locks {
+	run, ok := n.run.Peers.(interface{ Shared() *any })
+	if !ok {
+		return new(process.Locks)
+	}
+	shared := run.Shared()
+	if *shared == nil {
+		*shared = new(process.Locks)
+	}
+	return (*shared).(*process.Locks)
+}
+
+// scheduleLog is the process.Observer of one incarnation. The node's mutex guards its fields.
+type scheduleLog struct {
+	node    *node
+	spun    bool
+	yielded map[uintptr]bool // by position in the code
+}
+
+// Spins logs the first sleep of a busy loop.
+func (l *scheduleLog) Spins() {
+	l.node.mu.Lock()
+	first := !l.spun
+	l.spun = true
+	l.node.mu.Unlock()
+	if first {
+		message := kernel.Caller() + " keeps running without blocking, so meshsim lets virtual time pass"
+		l.node.queue(logAction(logline.Line{Level: slog.LevelInfo.String(), Message: message}))
+	}
+}
+
+// Yields counts a yield as an effect of the fault stall. There are too many to log more than the first at each position.
+func (l *scheduleLog) Yields(pc uintptr) {
+	l.node.mu.Lock()
+	first := !l.yielded[pc]
+	l.yielded[pc] = true
+	l.node.mu.Unlock()
+	l.node.queue(hostrun.Action{Kind: hostrun.Stalled})
+	if first {
+		l.node.queue(logAction(logline.Line{Level: logline.StallLevel, Message: kernel.Caller() + " yields for the first time"}))
+	}
+}
+
+// WaitsForOtherHost warns of a wait that separate programs would not have.
+func (l *scheduleLog) WaitsForOtherHost() {
+	wait := "waited for another host's mutex in " + kernel.Caller()
+	l.node.note(wait, wait+"; hosts share package-level variables, so one that pauses or blocks with this mutex stops the others")
+}
