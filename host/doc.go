@@ -26,9 +26,6 @@
 // Only nodes with a host program can be killed.
 // The program is called again at the restart. A pause stops the goroutines while the clock goes on.
 //
-// A stall makes goroutines sleep after a select or a receive, but not while they hold a mutex, nor after a
-// select with one case and a default. The sleeps end with the fault, unless the node's clock drifts.
-//
 // Each node has its own clock, which starts at the scenario's epoch. An offset or a skew moves
 // time.Now, but not time.Since or timers. Drift affects all of them. Computing takes no time.
 //
@@ -42,7 +39,7 @@
 // their last values, as they do after a crash. To check that a program still works at the end,
 // report the time of its last success as well as a count.
 //
-// A busy loop never ends. After 30 s of real time, a watchdog prints the scenario, the seed and the stack,
+// Some busy loops never end. After 30 s of real time, a watchdog prints the scenario, the seed and the stack,
 // and exits with status 1. [SetWatchdog] changes the limit.
 //
 // If an expectation fails after the last fault, the command explain compares the hosts with those of a run
@@ -56,22 +53,9 @@
 //
 // # Package-level state
 //
-// The hosts of a run share package-level variables, and a crash does not reset them. A mutex that a
-// killed host held stays locked, and the watchdog stops the next host that needs it.
-//
-// Set Options.Processes to SeparateProcesses, so that they start afresh in each run of the command line or meshtest.
-// A new process repeats main, or the test, up to the call of meshsim, and skips earlier such calls.
-// docs/spec/nodes.md has the exceptions; use SharedProcess to share variables on purpose. Each host gets
-// its own http.DefaultTransport and http.DefaultServeMux.
-//
-// Package initializers see the year 2000 and fixed random numbers. Once main has started, code outside
-// hosts has the real clock and the real crypto/rand.
-//
-// Goroutines and timers that initializers start run in virtual time, and survive crashes. Such a goroutine
-// acts for the host that woke it, or whose job it took from a channel. With another kind of queue it may
-// act for the wrong host, so the summary warns if it opens a socket or file. It stays blocked for good if it
-// was waiting for a host that crashed, and a pause of that host delays its timers. Its clock stands still
-// outside hosts, so main must not wait for it.
+// The hosts of a run share package-level variables, and a crash does not reset them. Set Options.Processes to
+// SeparateProcesses, so that they start afresh in each run of the command line or meshtest. docs/spec/nodes.md
+// has the details, and says when goroutines switch.
 //
 // # Files
 //
