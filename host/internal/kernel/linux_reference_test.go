@@ -161,15 +161,20 @@ var comparedCalls = map[string]fileCall{
 			Start: s.Offset, Len: s.Length,
 		})
 	},
-	"locked": func(_ *fileUser, fd int, s *fileStep) any { // which of several conflicts is reported is unspecified
-		command, mode := choose(s, unix.F_OFD_GETLK, unix.F_GETLK), choose[int16](s, unix.F_WRLCK, unix.F_RDLCK)
-		var free [12]bool
-		for i := range free {
-			l := unix.Flock_t{Type: mode, Start: int64(i), Len: 1}
-			free[i] = unix.FcntlFlock(uintptr(fd), command, &l) == nil && l.Type == unix.F_UNLCK
-		}
-		return free
-	},
+}
+
+// observe returns a descriptor's offset, the start of its file, and the bytes that others have locked there.
+func observe(fd int) string {
+	var start [12]byte
+	var locked [len(start)]int16 // conflicting locks on one byte all have the same type
+	for i := range locked {
+		l := unix.Flock_t{Type: unix.F_WRLCK, Start: int64(i), Len: 1}
+		unix.FcntlFlock(uintptr(fd), unix.F_OFD_GETLK, &l)
+		locked[i] = l.Type
+	}
+	n, _ := unix.Pread(fd, start[:], 0)
+	offset, _ := unix.Seek(fd, 0, unix.SEEK_CUR)
+	return printed(offset, n, start, locked)
 }
 
 // runFileSteps returns the result of each step in an empty directory, followed by the files that remain.
@@ -181,8 +186,9 @@ func runFileSteps(dir string, steps []fileStep) (results []string) {
 		u.slots[i] = must(unix.Openat(u.root, "f", unix.O_RDWR|unix.O_CREAT, 0o600))
 		defer u.replace(i, -1)
 	}
+	must(unix.Pwrite(u.slots[0], []byte("contents"), 0))
 	for _, s := range steps {
-		results = append(results, printed(s.Call, comparedCalls[s.Call](&u, u.slots[s.Slot], &s)))
+		results = append(results, printed(s.Call, comparedCalls[s.Call](&u, u.slots[s.Slot], &s), observe(u.slots[s.OtherSlot])))
 	}
 	must(0, fs.WalkDir(os.DirFS(dir), ".", func(name string, e fs.DirEntry, err error) error {
 		data, _ := fs.ReadFile(os.DirFS(dir), name)
@@ -192,14 +198,8 @@ func runFileSteps(dir string, steps []fileStep) (results []string) {
 	return results
 }
 
-// fileSteps generates sequences of a few kinds of calls, which interact more often than all kinds would.
-func fileSteps(t *rapid.T) []fileStep {
-	names := rapid.SampledFrom([][]string{
-		slices.Sorted(maps.Keys(comparedCalls)),
-		{"lock", "locked", "flock", "open", "dup", "dup2"},
-		{"rename", "mkdir", "open", "link", "unlink", "stat"},
-		{"write", "read", "fallocate", "seek", "truncate", "flags", "dup", "mmap", "statx"},
-	}).Draw(t, "calls")
+// fileSteps generates a sequence of the named calls.
+func fileSteps(t *rapid.T, names []string) []fileStep {
 	paths := rapid.SampledFrom([]string{ // none leads out of the directory
 		"f", "d", "g", "d/f", "d/d", "f/", "d/", "g/", "d/d/f", "g/f", "d/.", "f/.", "d/d/..", "g/../f", "./d//f",
 	})
@@ -215,17 +215,25 @@ func fileSteps(t *rapid.T) []fileStep {
 	}), rapid.SampledFrom([]int{1, 30, 60, 100}).Draw(t, "least steps"), 200).Draw(t, "steps")
 }
 
+// A few kinds of calls interact more often than all kinds do.
 func TestFilesMatchLinux(t *testing.T) {
 	parent := t.TempDir()
-	rapid.Check(t, func(t *rapid.T) {
-		steps, dir := fileSteps(t), must(os.MkdirTemp(parent, ""))
-		defer os.RemoveAll(dir)
-		var got []string
-		require.Empty(t, testHost{strict: true}.run(func() { got = runFileSteps(DataDir, steps) }))
-		want := runFileSteps(dir, steps)
-		for i, s := range steps {
-			require.Equal(t, want[i], got[i], "step %d: %+v", i, s)
-		}
-		require.Equal(t, want, got)
-	})
+	for topic, names := range map[string][]string{
+		"all":   slices.Sorted(maps.Keys(comparedCalls)),
+		"locks": {"lock", "lock", "lock", "flock", "open", "dup", "dup2"},
+		"names": {"rename", "mkdir", "open", "link", "unlink", "stat"},
+		"data":  {"write", "read", "fallocate", "seek", "truncate", "flags", "dup", "mmap", "statx"},
+	} {
+		t.Run(topic, rapid.MakeCheck(func(t *rapid.T) {
+			steps, dir := fileSteps(t, names), must(os.MkdirTemp(parent, ""))
+			defer os.RemoveAll(dir)
+			var got []string
+			require.Empty(t, testHost{strict: true}.run(func() { got = runFileSteps(DataDir, steps) }))
+			want := runFileSteps(dir, steps)
+			for i, s := range steps {
+				require.Equal(t, want[i], got[i], "step %d: %+v", i, s)
+			}
+			require.Equal(t, want, got)
+		}))
+	}
 }
