@@ -29,6 +29,19 @@ func localhost(ipv6 bool) netip.Addr {
 	return localhost4
 }
 
+func unspecified(ipv6 bool) netip.Addr {
+	if ipv6 {
+		return netip.IPv6Unspecified()
+	}
+	return netip.IPv4Unspecified()
+}
+
+// The indexes of the interfaces lo and eth0.
+const loopbackIndex, ethernetIndex = 1, 2
+
+// validInterface also accepts 0, which leaves the choice to the stack.
+func validInterface(index int) bool { return 0 <= index && index <= ethernetIndex }
+
 // Addr returns the IPv4 address of a node: 10.0.0.1 for node 0, and so on.
 func Addr(node sim.NodeID) netip.Addr { return addrIn(subnet4, node) }
 
@@ -66,6 +79,13 @@ func (s *Stack) nodeAt(ip netip.Addr) (sim.NodeID, bool) {
 
 // MTU returns the size of the largest packet.
 func (s *Stack) MTU() int { return s.config.MTU }
+
+func (s *Stack) pathMTU(dst netip.Addr) int {
+	if s.isLocal(dst) {
+		return 0xffff + boolInt(dst.Is6()) // that of lo is one more than IPv4 can use
+	}
+	return s.config.MTU
+}
 
 // Prefixes returns the host's addresses with the lengths of their subnets, IPv4 first.
 func (s *Stack) Prefixes() (all []netip.Prefix) {
@@ -117,11 +137,13 @@ func (s *Stack) route(from, to netip.AddrPort) (src, dst netip.AddrPort, err err
 	ip, subnet := to.Addr(), subnetOf(to.Addr())
 	var own netip.Addr
 	switch _, isNode := s.nodeAt(ip); {
+	case from.Addr().Is6() && ip.Is4():
+		return src, dst, syscall.ENETUNREACH
 	case from.Addr().IsValid() && from.Addr().Is6() != ip.Is6():
 		return src, dst, syscall.EAFNOSUPPORT
 	case ip.IsLoopback():
 		own = localhost(ip.Is6())
-	case isGroup(ip) && !from.Addr().IsLoopback():
+	case isGroup(ip) && from.Addr() != netip.IPv6Loopback():
 		own = s.addrs[groupSubnet(ip)]
 	case subnet < 0:
 		return src, dst, syscall.ENETUNREACH

@@ -63,10 +63,3 @@ func (s *Stack) reassemble(p ipPacket) []byte {
 	s.incomplete = slices.Delete(s.incomplete, i, i+1)
 	return payload
 }
-
-// SetDontFragment makes Send refuse datagrams that exceed the MTU.
-func (u *udpSocket) SetDontFragment(dont bool) {
-	u.stack.mu.Lock()
-	defer u.stack.mu.Unlock()
-	u.dontFragment = dont
-}

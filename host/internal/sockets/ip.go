@@ -27,6 +27,20 @@ const (
 type ipHeader struct {
 	protocol byte
 	src, dst netip.Addr
+	ttl      byte // the hop limit of IPv6
+	class    byte // the type of service of IPv4
+}
+
+func newHeader(protocol byte, src, dst netip.Addr) ipHeader {
+	return ipHeader{protocol: protocol, src: src, dst: dst, ttl: timeToLive}
+}
+
+// arrivesOn returns the index of the interface that receives the packet.
+func (h ipHeader) arrivesOn() int {
+	if h.dst.IsLoopback() || h.src.IsLoopback() && isGroup(h.dst) {
+		return loopbackIndex
+	}
+	return ethernetIndex
 }
 
 func (h ipHeader) len() int {
@@ -51,7 +65,7 @@ func (h ipHeader) maxPayload() int {
 	return 0xffff - ipv4HeaderLen
 }
 
-func (h ipHeader) reply(protocol byte) ipHeader { return ipHeader{protocol, h.dst, h.src} }
+func (h ipHeader) reply(protocol byte) ipHeader { return newHeader(protocol, h.dst, h.src) }
 
 // endpoints adds the ports, with which a UDP header begins, to the addresses.
 func (h ipHeader) endpoints(udp []byte) (src, dst netip.AddrPort) {
@@ -98,14 +112,14 @@ func (p ipPacket) marshal() []byte {
 		more = 1
 	}
 	if p.dst.Is4() {
-		b[0], b[8], b[9] = 0x45, timeToLive, p.protocol // the first byte has the version and the header's length
+		b[0], b[1], b[8], b[9] = 0x45, p.class, p.ttl, p.protocol // the first byte has the version and the header's length
 		binary.BigEndian.PutUint16(b[2:], uint16(len(b)+len(p.payload)))
 		binary.BigEndian.PutUint16(b[4:], p.id)
 		binary.BigEndian.PutUint16(b[6:], uint16(p.offset/8)|more*moreFragments)
 		*(*[4]byte)(b[12:]), *(*[4]byte)(b[16:]) = p.src.As4(), p.dst.As4()
 		return append(b, p.payload...)
 	}
-	b[0], b[6], b[7] = 0x60, p.protocol, timeToLive
+	b[0], b[1], b[6], b[7] = 0x60|p.class>>4, p.class<<4, p.protocol, p.ttl
 	*(*[16]byte)(b[8:]), *(*[16]byte)(b[24:]) = p.src.As16(), p.dst.As16()
 	if p.isFragment() {
 		b[6] = protocolFragment
@@ -121,11 +135,13 @@ func parseIP(b []byte) (p ipPacket, ok bool) {
 	field := func(at int) int { return int(binary.BigEndian.Uint16(b[at:])) }
 	switch {
 	case len(b) >= ipv4HeaderLen && b[0] == 0x45 && field(2) == len(b):
-		p.ipHeader = ipHeader{b[9], netip.AddrFrom4([4]byte(b[12:])), netip.AddrFrom4([4]byte(b[16:]))}
+		p.ipHeader = newHeader(b[9], netip.AddrFrom4([4]byte(b[12:])), netip.AddrFrom4([4]byte(b[16:])))
+		p.class, p.ttl = b[1], b[8]
 		p.fragment = fragment{uint16(field(4)), field(6) % moreFragments * 8, field(6)&moreFragments != 0}
 		p.payload = b[ipv4HeaderLen:]
-	case len(b) >= ipv6HeaderLen+fragmentHeaderLen && b[0] == 0x60 && field(4) == len(b)-ipv6HeaderLen:
-		p.ipHeader = ipHeader{b[6], netip.AddrFrom16([16]byte(b[8:])), netip.AddrFrom16([16]byte(b[24:]))}
+	case len(b) >= ipv6HeaderLen+fragmentHeaderLen && b[0]>>4 == 6 && field(4) == len(b)-ipv6HeaderLen:
+		p.ipHeader = newHeader(b[6], netip.AddrFrom16([16]byte(b[8:])), netip.AddrFrom16([16]byte(b[24:])))
+		p.class, p.ttl = b[0]<<4|b[1]>>4, b[7]
 		if p.payload = b[ipv6HeaderLen:]; p.protocol == protocolFragment {
 			p.fragment = fragment{uint16(field(ipv6HeaderLen + 6)), field(ipv6HeaderLen+2) &^ 7, field(ipv6HeaderLen+2)&1 != 0}
 			p.protocol, p.payload = b[ipv6HeaderLen], p.payload[fragmentHeaderLen:]
@@ -160,5 +176,5 @@ func unwrapTCP(from, to sim.NodeID, packet []byte) (h ipHeader, segment []byte, 
 	if max(src, dst) >= len(subnets) || (src == subnet4) != (dst == subnet4) {
 		return h, nil, false
 	}
-	return ipHeader{protocolTCP, addrIn(src, from), addrIn(dst, to)}, packet, true
+	return newHeader(protocolTCP, addrIn(src, from), addrIn(dst, to)), packet, true
 }

@@ -10,12 +10,12 @@ import (
 
 func FuzzPackets(f *testing.F) {
 	for subnet := range subnets {
-		h := ipHeader{protocolUDP, addrIn(subnet, 0), addrIn(subnet, 1)}
+		h := newHeader(protocolUDP, addrIn(subnet, 0), addrIn(subnet, 1))
 		f.Add(ipPacket{h, fragment{}, []byte("datagram")}.marshal())
 		f.Add(ipPacket{h, fragment{7, 16, true}, []byte("fragment")}.marshal())
 		f.Add(wrapTCP(h, tcp.Segment{Flags: tcp.SYN}.Marshal()))
 	}
-	f.Add(ipPacket{ipHeader: ipHeader{protocolICMP, Addr(0), Addr(1)}}.marshal()) // too short for a checksum
+	f.Add(ipPacket{ipHeader: newHeader(protocolICMP, Addr(0), Addr(1))}.marshal()) // too short for a checksum
 	f.Fuzz(func(t *testing.T, packet []byte) {
 		if p, ok := parseIP(packet); ok && p.isFragment() {
 			again, _ := parseIP(p.marshal())

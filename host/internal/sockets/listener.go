@@ -18,11 +18,17 @@ type listener struct {
 	ready      []*stream // established, in the order in which Accept returns them
 }
 
-// ListenTCP returns a listening socket. As with SO_REUSEADDR, existing connections do not occupy the port.
-func (s *Stack) ListenTCP(local netip.AddrPort, reusePort bool) (io.Closer, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	local, err := s.bind(local, s.listeners.inUse(reusePort && local.Port() != 0))
+// listenTCP returns a listening socket. As with SO_REUSEADDR, accepted connections do not occupy the port.
+func (s *Stack) listenTCP(local netip.AddrPort, reusePort bool) (boundSocket, error) {
+	shares := reusePort && local.Port() != 0
+	local, err := s.bind(local, func(a netip.AddrPort) bool {
+		for _, c := range s.streams {
+			if c.holdsPort && c.local.Port() == a.Port() && c.overlaps(a) && !(shares && c.reusePort) {
+				return true
+			}
+		}
+		return s.listeners.inUse(shares)(a)
+	})
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
 	}

@@ -33,9 +33,6 @@ func (s *socket) LocalAddr() netip.AddrPort {
 	return netip.AddrPortFrom(cmp.Or(s.local.Addr(), netip.IPv4Unspecified()), s.local.Port())
 }
 
-// RemoteAddr returns the peer's address, or zero if the socket is not connected.
-func (s *socket) RemoteAddr() netip.AddrPort { return s.remote }
-
 func (s *socket) base() *socket { return s }
 
 // Closed reports whether Close was called.

@@ -25,6 +25,8 @@ type stream struct {
 	writing      bool // a Write is in progress; concurrent writes must not interleave
 	readClosed   bool
 	resetOnClose bool
+	holdsPort    bool // it was dialled without SO_REUSEADDR, so no listener can have its address
+	keepAlive    tcp.KeepAlive
 }
 
 // newStream registers a stream, and returns the configuration for its conn.
@@ -33,7 +35,7 @@ func (s *Stack) newStream(local, remote netip.AddrPort) (*stream, tcp.Config) {
 	c.init(s, local, remote)
 	s.streams[streamKey{local, remote}] = c
 	s.serial++
-	h := ipHeader{protocolTCP, local.Addr(), remote.Addr()}
+	h := newHeader(protocolTCP, local.Addr(), remote.Addr())
 	return c, tcp.Config{
 		LocalPort: local.Port(), RemotePort: remote.Port(),
 		Incarnation: s.config.Incarnation, Serial: s.serial, MTU: s.config.MTU - h.len() + ipv4HeaderLen,
@@ -41,13 +43,11 @@ func (s *Stack) newStream(local, remote netip.AddrPort) (*stream, tcp.Config) {
 	}
 }
 
-// DialTCP returns a stream once its handshake has succeeded. If ctx ends first, it returns ctx.Err().
-func (s *Stack) DialTCP(ctx context.Context, local, remote netip.AddrPort, reusePort bool) (io.Closer, error) {
+// dialTCP returns a stream once its handshake has succeeded. If ctx ends first, it returns ctx.Err().
+func (s *Stack) dialTCP(ctx context.Context, local, remote netip.AddrPort, reuseAddr, reusePort bool) (boundSocket, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	local, remote, err := s.route(local, remote)
 	if isGroup(remote.Addr()) {
 		err = syscall.ENETUNREACH
@@ -63,6 +63,7 @@ func (s *Stack) DialTCP(ctx context.Context, local, remote netip.AddrPort, reuse
 		return nil, os.NewSyscallError("bind", err)
 	}
 	c, config := s.newStream(local, remote)
+	c.holdsPort, c.reusePort = !reuseAddr, reusePort
 	c.conn = tcp.Dial(s.now(), config)
 	c.update()
 
@@ -182,30 +183,26 @@ func (c *stream) Write(p []byte) (n int, err error) {
 	return n, err
 }
 
-// TryRead has the results of the system call read on a non-blocking socket.
-func (c *stream) TryRead(p []byte) (int, error) {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	if err := c.check(&c.read); err != nil {
-		return 0, err
-	}
+// tryRead returns up to size bytes without blocking, and none at the end of the stream.
+func (c *stream) tryRead(size int, peek bool) ([]byte, error) {
 	if !c.readable() {
-		return 0, syscall.EAGAIN
+		return nil, syscall.EAGAIN
 	}
-	n, err := c.conn.Read(c.stack.now(), p)
-	if c.update(); err == io.EOF {
-		return 0, nil
+	ready := c.conn.Peek()
+	size = min(size, len(ready))
+	if peek && size > 0 {
+		return ready[:size], nil
 	}
-	return n, err
+	defer c.update()
+	data := make([]byte, size)
+	if _, err := c.conn.Read(c.stack.now(), data); err != io.EOF {
+		return data, err
+	}
+	return nil, nil
 }
 
-// TryWrite has the results of the system call write on a non-blocking socket.
-func (c *stream) TryWrite(p []byte) (int, error) {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	if err := c.check(&c.write); err != nil {
-		return 0, err
-	}
+// tryWrite has the results of the system call write on a non-blocking socket.
+func (c *stream) tryWrite(p []byte) (int, error) {
 	if !c.writable() {
 		return 0, syscall.EAGAIN
 	}
@@ -215,35 +212,6 @@ func (c *stream) TryWrite(p []byte) (int, error) {
 
 func (c *stream) readable() bool { return c.readClosed || c.conn.Readable() }
 func (c *stream) writable() bool { return !c.writing && c.conn.Writable() }
-
-// WaitRead blocks until TryRead has a result.
-func (c *stream) WaitRead() error {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	return c.wait(&c.read, c.readable)
-}
-
-// WaitWrite blocks until TryWrite has a result.
-func (c *stream) WaitWrite() error {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	return c.wait(&c.write, c.writable)
-}
-
-// SetReadBuffer sets the size of the receive buffer, of which Linux uses about half for data.
-func (c *stream) SetReadBuffer(bytes int) {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	c.conn.SetReceiveBuffer(bytes / 2)
-}
-
-// SetUserTimeout limits how long sent data may stay unacknowledged. Zero restores the default.
-func (c *stream) SetUserTimeout(d time.Duration) {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	c.conn.SetUserTimeout(d)
-	c.update()
-}
 
 // CloseRead makes Read return io.EOF instead of blocking. As on Linux, the peer is not told.
 func (c *stream) CloseRead() error { return c.shutdown(func() { c.readClosed = true }) }
@@ -257,21 +225,13 @@ func (c *stream) shutdown(f func()) error {
 	if err := c.check(&deadline{}); err != nil {
 		return err
 	}
-	if c.conn.Err() != nil {
+	if c.conn.Done() {
 		return syscall.ENOTCONN
 	}
 	f()
 	c.update()
 	c.changed.Broadcast()
 	return nil
-}
-
-// SetKeepAlive configures keep-alive probes. Zeros turn them off.
-func (c *stream) SetKeepAlive(idle, interval time.Duration, count int) {
-	c.stack.mu.Lock()
-	defer c.stack.mu.Unlock()
-	c.conn.SetKeepAlive(c.stack.now(), tcp.KeepAlive{Idle: idle, Interval: interval, Count: count})
-	c.update()
 }
 
 // SetResetOnClose makes Close discard unsent data and reset the connection.

@@ -3,7 +3,6 @@ package sockets
 import (
 	"cmp"
 	"encoding/binary"
-	"io"
 	"math/bits"
 	"net/netip"
 	"os"
@@ -19,17 +18,18 @@ type udpSocket struct {
 	socket
 	queue   []datagram
 	queued  int  // the sum of the queue's footprints
-	buffer  int  // its limit
 	refused bool // the peer's port is closed, and no call has reported it yet
 
-	groups       []netip.Addr // that it has joined
-	noLoop       bool
-	dontFragment bool
+	descriptor *descriptor
 }
 
+// filter returns the number of bytes to keep of a datagram with its UDP header, or 0 to drop it.
+type filter func(packet []byte) uint32
+
 type datagram struct {
-	from netip.AddrPort
-	data []byte
+	header ipHeader
+	from   netip.AddrPort
+	data   []byte
 }
 
 // footprint returns the space that a datagram takes in a receive buffer. As on Linux, the default buffer
@@ -45,17 +45,9 @@ func (d datagram) footprint() int {
 	return len(d.data) + 576 + descriptor // the data is in pages of its own
 }
 
-// SetReadBuffer sets the size of the receive buffer.
-func (u *udpSocket) SetReadBuffer(bytes int) {
-	u.stack.mu.Lock()
-	defer u.stack.mu.Unlock()
-	u.buffer = bytes
-}
-
-// OpenUDP returns a UDP socket, which is connected unless remote is zero.
-func (s *Stack) OpenUDP(local, remote netip.AddrPort, reusePort bool) (io.Closer, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+// openUDP returns a UDP socket, which is connected unless remote is zero.
+func (s *Stack) openUDP(d *descriptor, local, remote netip.AddrPort) (boundSocket, error) {
+	reusePort := d.enabled(soReuseAddr) || d.enabled(soReusePort)
 	local, err := s.bind(local, s.udp.inUse(reusePort && local.Port() != 0))
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
@@ -65,7 +57,7 @@ func (s *Stack) OpenUDP(local, remote netip.AddrPort, reusePort bool) (io.Closer
 			return nil, os.NewSyscallError("connect", err)
 		}
 	}
-	u := &udpSocket{}
+	u := &udpSocket{descriptor: d}
 	u.init(s, local, remote)
 	u.reusePort = reusePort
 	s.udp.add(u)
@@ -80,71 +72,88 @@ func (u *udpSocket) Close() error {
 	})
 }
 
-// Send sends one datagram, to the connected peer if to is zero. It never blocks.
-func (u *udpSocket) Send(data []byte, to netip.AddrPort) error {
-	u.stack.mu.Lock()
-	defer u.stack.mu.Unlock()
-	if err := u.check(&u.write); err != nil {
-		return err
-	}
-	if !to.IsValid() {
-		to = u.remote
-	}
-	h, size := ipHeader{protocol: protocolUDP, dst: to.Addr()}, udpHeaderLen+len(data)
-	switch {
-	case !to.IsValid():
-		return syscall.EDESTADDRREQ
-	case to.Port() == 0:
-		return syscall.EINVAL
-	case size > h.maxPayload(), u.dontFragment && h.len()+size > u.stack.config.MTU:
-		return syscall.EMSGSIZE
-	case u.refused:
-		u.refused = false
-		return syscall.ECONNREFUSED
+// header returns the IP header of a datagram.
+func (u *udpSocket) header(to netip.AddrPort, control []byte) (ipHeader, error) {
+	o, err := u.descriptor.parseControl(control, to.Addr())
+	if err != nil {
+		return ipHeader{}, err
 	}
 	src, dst, err := u.stack.route(u.local, to)
-	if err != nil {
-		return err
+	if o.via == loopbackIndex && !u.stack.isLocal(dst.Addr()) {
+		o.src = localhost(to.Addr().Is6())
 	}
-	h.src, h.dst = src.Addr(), dst.Addr()
+	if err == nil && !isWildcard(o.src) {
+		src, dst, err = u.stack.route(netip.AddrPortFrom(o.src, 0), to)
+	}
+	return ipHeader{protocolUDP, src.Addr(), dst.Addr(), byte(o.ttl), byte(o.class)}, err
+}
+
+// maxPayload returns the size of the largest datagram, with its UDP header.
+func (u *udpSocket) maxPayload(h ipHeader) int {
+	const do, probe = 2, 3 // the modes of IP_MTU_DISCOVER that forbid fragments
+	if mode := u.descriptor.optionFor(h.dst.Is6(), ipMTUDiscover, ipv6MTUDiscover); mode == do || mode == probe {
+		return u.stack.pathMTU(h.dst) - h.len()
+	}
+	return h.maxPayload()
+}
+
+// send sends one datagram, to the connected peer if to is zero.
+func (u *udpSocket) send(data, control []byte, to netip.AddrPort) error {
+	switch to = cmp.Or(to, u.remote); {
+	case !to.IsValid():
+		return syscall.EDESTADDRREQ
+	case to.Addr().Is6() && !u.descriptor.ipv6:
+		return syscall.EAFNOSUPPORT
+	case to.Port() == 0:
+		return syscall.EINVAL
+	}
+	h, err := u.header(netip.AddrPortFrom(to.Addr().Unmap(), to.Port()), control)
+	size := udpHeaderLen + len(data)
+	switch {
+	case err != nil:
+		return err
+	case isGroup(h.dst) && !h.dst.IsMulticast() && !u.descriptor.enabled(soBroadcast):
+		return syscall.EACCES
+	case size > u.maxPayload(h):
+		return syscall.EMSGSIZE
+	case u.refused:
+		return u.takeError()
+	}
 	payload := make([]byte, 0, size)
-	for _, field := range [...]uint16{src.Port(), dst.Port(), uint16(size), 0} {
+	for _, field := range [...]uint16{u.local.Port(), to.Port(), uint16(size), 0} {
 		payload = binary.BigEndian.AppendUint16(payload, field)
 	}
 	if payload = append(payload, data...); h.dst.Is6() { // only IPv4 may omit the checksum
 		binary.BigEndian.PutUint16(payload[6:], cmp.Or(h.checksum(payload), 0xffff))
 	}
-	u.stack.send(h, payload)
-	if isGroup(h.dst) && !(u.noLoop && h.dst.IsMulticast()) {
-		u.stack.loop(h, payload)
+	if isGroup(h.dst) {
+		u.sendToGroup(h, payload)
+	} else {
+		u.stack.send(h, payload)
 	}
 	return nil
 }
 
-// Receive returns the next datagram, which the caller must not modify. If there is none,
-// it waits if block is set, and otherwise returns EAGAIN.
-func (u *udpSocket) Receive(block bool) ([]byte, netip.AddrPort, error) {
-	u.stack.mu.Lock()
-	defer u.stack.mu.Unlock()
-	switch err := u.wait(&u.read, func() bool { return !block || u.readable() }); {
-	case err != nil:
-		return nil, netip.AddrPort{}, err
-	case u.refused:
-		u.refused = false
-		return nil, netip.AddrPort{}, syscall.ECONNREFUSED
-	case len(u.queue) == 0:
-		return nil, netip.AddrPort{}, syscall.EAGAIN
+func (u *udpSocket) takeError() error {
+	if !u.refused {
+		return nil
 	}
-	d := pop(&u.queue)
-	u.queued -= d.footprint()
-	return d.data, d.from, nil
+	u.refused = false
+	return syscall.ECONNREFUSED
 }
 
-// WaitRead blocks until Receive has something to return.
-func (u *udpSocket) WaitRead() error {
-	u.stack.mu.Lock()
-	defer u.stack.mu.Unlock()
-	return u.wait(&u.read, u.readable)
+// receive returns the next datagram without blocking. If peek is set, the datagram stays in the queue.
+func (u *udpSocket) receive(peek bool) (datagram, error) {
+	switch {
+	case u.refused:
+		return datagram{}, u.takeError()
+	case len(u.queue) == 0:
+		return datagram{}, syscall.EAGAIN
+	case peek:
+		return u.queue[0], nil
+	}
+	u.queued -= u.queue[0].footprint()
+	return pop(&u.queue), nil
 }
 
 func (u *udpSocket) readable() bool { return len(u.queue) > 0 || u.refused }
@@ -154,18 +163,27 @@ func (s *Stack) receiveUDP(h ipHeader, payload []byte) {
 		return
 	}
 	src, dst := h.endpoints(payload)
-	switch u, d := s.udp.find(dst, src), (datagram{src, payload[udpHeaderLen:]}); {
+	switch u := s.udp.find(dst, src); {
 	case isGroup(h.dst):
-		s.receiveForGroup(dst, d)
+		s.receiveForGroup(h, payload)
 	case u == nil:
 		s.sendPortUnreachable(h, payload[:udpHeaderLen])
 	default:
-		u.enqueue(d)
+		u.enqueue(h, payload)
 	}
 }
 
-func (u *udpSocket) enqueue(d datagram) {
-	if len(u.queue) == 0 || u.queued+d.footprint() <= u.buffer {
+func (u *udpSocket) enqueue(h ipHeader, payload []byte) {
+	if filter := u.descriptor.filter; filter != nil {
+		keep := filter(payload)
+		if keep == 0 {
+			return
+		}
+		payload = payload[:min(max(keep, udpHeaderLen), uint32(len(payload)))]
+	}
+	from, _ := h.endpoints(payload)
+	d := datagram{h, from, payload[udpHeaderLen:]}
+	if len(u.queue) == 0 || u.queued+d.footprint() <= u.descriptor.option(soRcvBuf) {
 		u.queue = append(u.queue, d)
 		u.queued += d.footprint()
 		u.changed.Broadcast()

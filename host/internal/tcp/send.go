@@ -12,6 +12,7 @@ const packetThreshold = 3
 
 // sender is the state of the outgoing stream.
 type sender struct {
+	buffer  int // its size; 0 means Config.Buffer
 	unsent  bytes.Buffer
 	unacked []*chunk // not cumulatively acknowledged, in the order of the stream
 	flight  []*chunk // in the order of transmission, with consecutive numbers

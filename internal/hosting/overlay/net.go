@@ -31,6 +31,8 @@ var netFiles = map[string]string{
 
 package net
 
+const simControlMessages = false
+
 func (fd *simFD) callback(func(uintptr)) bool { return false }
 `,
 	"net/sim_unsupported.go": `//go:build !linux && !darwin
@@ -46,11 +48,6 @@ func inHost(files string, count int, signature, results string) edit {
 	return edit{files, count, signature + " {", "$0\nif n := simNet(); n != nil { return " + results + " }"}
 }
 
-// onUDP returns an edit that makes a method of a simulated UDPConn call another one.
-func onUDP(signature, call string) edit {
-	return edit{"net/udpsock_posix.go", 1, "func (c *UDPConn) " + signature + " {", "$0\nif !c.fd.pfd.isReal() { return c." + call + " }"}
-}
-
 // netEdits connect package net to the simulated network, and to nothing else.
 var netEdits = []edit{
 	// Every socket has a simFD, which is either simulated or real.
@@ -62,16 +59,7 @@ var netEdits = []edit{
 	{"net/rawconn.go", 1, "return &c.fd.pfd", "if !c.fd.pfd.isReal() { return nil }\n$0.FD"},
 	{"net/ipsock_posix.go", 1, "\tfamily, ipv6only := favoriteAddrFamily(",
 		"if n := simNet(); n != nil { return simOpen(ctx, n, net, sotype, laddr, raddr, ctrlCtxFn) }\n$0"},
-	inHost("net/udpsock_posix.go", 2, "MulticastUDP(c *UDPConn, ifi *Interface, ip IP) error", "simListenGroup(c, ip)"),
-
-	// A datagram's addresses don't depend on the socket's family.
-	onUDP("readFrom(b []byte, addr *UDPAddr) (int, *UDPAddr, error)", "simReadFrom(b, addr)"),
-	onUDP("readFromAddrPort(b []byte) (n int, addr netip.AddrPort, err error)", "simReadFromAddrPort(b)"),
-	onUDP("readMsg(b, oob []byte) (n, oobn, flags int, addr netip.AddrPort, err error)", `simReadMsg("recvmsg", b)`),
-	onUDP("writeTo(b []byte, addr *UDPAddr) (int, error)", "simWriteTo(b, simAddrPort(addr))"),
-	onUDP("writeToAddrPort(b []byte, addr netip.AddrPort) (int, error)", "simWriteTo(b, addr)"),
-	onUDP("writeMsg(b, oob []byte, addr *UDPAddr) (n, oobn int, err error)", `simWriteMsg("sendmsg", b, oob, simAddrPort(addr))`),
-	onUDP("writeMsgAddrPort(b, oob []byte, addr netip.AddrPort) (n, oobn int, err error)", `simWriteMsg("sendmsg", b, oob, addr)`),
+	inHost("net/udpsock_posix.go", 2, "MulticastUDP(c *UDPConn, ifi *Interface, ip IP) error", "simListenGroup(c, ifi, ip)"),
 
 	// The kernel cannot copy from or to a simulated socket.
 	{"net/sendfile.go", 1, "if !supportsSendfile() {", "if !supportsSendfile() || !c.pfd.isReal() {"},
@@ -106,6 +94,7 @@ var netEdits = []edit{
 	{"net/interface.go", 2, "= interfaceAddrTable(", "= simInterfaceAddrTable("},
 	{"net/interface.go", 1, "\tifat, err := interfaceMulticastAddrTable(", "if simNet() != nil { return nil, nil }\n$0"},
 	inHost("net/interface.go", 1, "update(ift []Interface, force bool) (updated bool)", "false"),
+	inHost("net/interface.go", 1, "func (zc *ipv6ZoneCache) name(index int) string", "simZones[index]"),
 
 	// Each host has its own default transport and default ServeMux, and no proxy.
 	{"net/http/transport.go", 1, "func (t *Transport) roundTrip(req *Request) (_ *Response, err error) {", "$0\nt = t.simOwn()"},
