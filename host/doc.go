@@ -67,11 +67,6 @@
 //
 // # Sockets
 //
-// A node's name resolves to its IPv4 address, unless the network ends in 6, as "tcp6" does. Segments fit the
-// smallest mtu of the scenario, and larger datagrams are fragmented. SetReadBuffer, keep-alives,
-// SO_REUSEPORT, TCP_USER_TIMEOUT, and raw reads and writes through SyscallConn work.
-//
-// A host can't open a real socket, not even with package syscall. Unix, netlink and raw sockets are refused.
-// Unlike on Linux, there is no Nagle's algorithm, TIME-WAIT or name server, and TCP buffers don't grow by
-// themselves. "go doc meshsim/host/internal/sockets" has the details.
+// TCP and UDP work as on Linux, and a node's name resolves to its address. A host can't open a real socket, not even
+// with package syscall. docs/spec/sockets.md lists the options, the limits and the differences from Linux.
 package host

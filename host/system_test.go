@@ -26,7 +26,7 @@ func TestHostsOpenNoRealSocket(t *testing.T) {
 			_, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_DGRAM, 0)
 			assert.ErrorIs(t, err, syscall.EAFNOSUPPORT)
 		}
-		_, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW, 0)
+		_, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW, unix.NETLINK_GENERIC)
 		assert.ErrorIs(t, err, syscall.EAFNOSUPPORT)
 		_, err = unix.Socketpair(unix.AF_UNIX, unix.SOCK_STREAM, 0)
 		assert.ErrorIs(t, err, syscall.EAFNOSUPPORT)

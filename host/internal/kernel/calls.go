@@ -63,6 +63,8 @@ func (k *Kernel) dispatch(r request) (int, error) {
 	c, fd := calls[r.trap], r.int(0)
 	h := k.handles[fd]
 	switch {
+	case k.IsRouteSocket(fd) && r.words[0] == uintptr(fd): // and not the low half of a pointer
+		return k.onRouteSocket(r)
 	case c.always != nil:
 		return c.always(k, r)
 	case c.onPath.exists():

@@ -8,6 +8,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -25,6 +26,8 @@ type files struct {
 	umask    uint32
 	locks    map[*inode][]lock
 	unlocked chan struct{} // closed when a lock is released; nil while nobody waits for that
+
+	routeSockets sync.Map // by descriptor; a host without a disk has no mutex
 }
 
 func (f *files) init() {

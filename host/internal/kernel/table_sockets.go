@@ -10,13 +10,21 @@ import (
 
 // socketCalls are the rows of calls for sockets.
 var socketCalls = map[uintptr]call{
-	unix.SYS_SOCKET:     {always: refuseSocket},
-	unix.SYS_SOCKETPAIR: {pointers: []int{3}, always: refuseSocket},
-	unix.SYS_SETSOCKOPT: {onSocket: true},
-	unix.SYS_GETSOCKOPT: {onSocket: true},
-	unix.SYS_SENDMSG:    {onSocket: true},
-	unix.SYS_RECVMSG:    {onSocket: true},
-	unix.SYS_RECVMMSG:   {onSocket: true},
+	unix.SYS_SOCKET:      {always: (*Kernel).socket},
+	unix.SYS_SOCKETPAIR:  {pointers: []int{3}, always: refuseSocket},
+	unix.SYS_SETSOCKOPT:  {onSocket: true},
+	unix.SYS_GETSOCKOPT:  {onSocket: true},
+	unix.SYS_SENDMSG:     {onSocket: true},
+	unix.SYS_RECVMSG:     {onSocket: true},
+	unix.SYS_RECVMMSG:    {onSocket: true},
+	unix.SYS_SENDMMSG:    {onSocket: true},
+	unix.SYS_SENDTO:      {onSocket: true},
+	unix.SYS_RECVFROM:    {onSocket: true},
+	unix.SYS_GETSOCKNAME: {onSocket: true},
+	unix.SYS_GETPEERNAME: {onSocket: true},
+	unix.SYS_BIND:        {pointers: []int{1}, class: passed}, // except on a route socket
+	unix.SYS_POLL:        {pointers: []int{0}, always: (*Kernel).poll},
+	unix.SYS_PPOLL:       {pointers: []int{0, 2}, always: (*Kernel).poll},
 }
 
 var families = map[int]string{

@@ -66,7 +66,7 @@ func (d *descriptor) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.
 		return 0, nil
 	case unix.SYS_GETPEERNAME:
 		_, remote := d.Addrs()
-		if c, ok := d.socket.(*stream); !remote.IsValid() || ok && c.conn.Done() {
+		if !remote.IsValid() || d.disconnected() {
 			return 0, unix.ENOTCONN
 		}
 		putSockaddr(remote, (*byte)(pointers[1]), (*uint32)(pointers[2]))

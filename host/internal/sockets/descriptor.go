@@ -94,6 +94,12 @@ func (d *descriptor) Addrs() (local, remote netip.AddrPort) {
 	return d.inFamily(local), d.inFamily(remote)
 }
 
+// disconnected reports whether the socket had a TCP connection that has ended, which also frees its port.
+func (d *descriptor) disconnected() bool {
+	c, ok := d.socket.(*stream)
+	return ok && c.conn.Done()
+}
+
 // inFamily maps an IPv4 address to IPv6 if that is the socket's family.
 func (d *descriptor) inFamily(a netip.AddrPort) netip.AddrPort {
 	if d.ipv6 && a.Addr().Is4() {

@@ -178,7 +178,7 @@ func (d *descriptor) setOption(o option, value int) error {
 		return nil
 	case rule.onStream != nil && !d.datagrams:
 		return rule.onStream
-	case o == ipv6V6Only && d.socket != nil:
+	case o == ipv6V6Only && d.socket != nil && !d.disconnected():
 		return syscall.EINVAL
 	case o == tcpNoDelay && value == 0:
 		d.ignored("a request for Nagle's algorithm")

@@ -6,6 +6,7 @@ import (
 	"context"
 	"io"
 	"net"
+	"os"
 	"syscall"
 	"testing"
 	"time"
@@ -127,4 +128,27 @@ func TestReceiveBufferOfDatagrams(t *testing.T) {
 			assert.Equal(t, c.want, received, "%+v", c)
 		})
 	}
+}
+
+func TestSmallWriteBufferBlocks(t *testing.T) {
+	n := newNetwork(t)
+	n.serve(echo)
+	n.run(1, func() {
+		c := dial()
+		assert.NoError(t, c.SetWriteBuffer(4096))
+		c.SetWriteDeadline(time.Now().Add(latency))
+		written, err := c.Write(make([]byte, 512<<10))
+		assert.ErrorIs(t, err, os.ErrDeadlineExceeded)
+		assert.Equal(t, 8192, written)
+	})
+}
+
+func TestDialledConnectionHoldsItsPort(t *testing.T) {
+	n := newNetwork(t)
+	n.serve(echo)
+	n.run(1, func() {
+		assert.ErrorIs(t, errOf(net.Listen("tcp", dial().LocalAddr().String())), syscall.EADDRINUSE)
+		dialer := net.Dialer{Control: withOption(unix.SOL_SOCKET, unix.SO_REUSEADDR, 1)}
+		assert.NoError(t, errOf(net.Listen("tcp", must(dialer.Dial("tcp", "n0:80")).LocalAddr().String())))
+	})
 }

@@ -13,6 +13,8 @@ var (
 	netUDPSource string
 	//go:embed net_raw.go.txt
 	netRawSource string
+	//go:embed net_poll.go.txt
+	pollSource string
 	//go:embed net_http.go.txt
 	httpSource string
 )
@@ -24,6 +26,8 @@ var netFiles = map[string]string{
 	"net/sim_options.go": netOptionsSource,
 	"net/sim_udp.go":     netUDPSource,
 	"net/http/sim.go":    httpSource,
+
+	"internal/poll/sim.go": pollSource,
 
 	// The system calls of SyscallConn's callbacks are simulated on two platforms.
 	"net/sim_raw.go": netRawSource,
@@ -74,6 +78,16 @@ var netEdits = []edit{
 		"if simNet() != nil { return nil, errSimNetwork.refuse() }\n$0"},
 	inHost("net/file_unix.go", 1, "func dupFileSocket(f *os.File) (int, error)", "-1, errSimFile.refuse()"),
 	inHost("net/mptcpsock_linux.go", 1, "func supportsMultipathTCP() bool", "false"),
+
+	// A route socket is unknown to the real poller.
+	{"internal/poll/fd_poll_runtime.go", 1, "type pollDesc struct {", "$0\nsilent simSilentSocket"},
+	{"internal/poll/fd_poll_runtime.go", 1, "init(fd *FD) error {", "$0\nif pd.simInit(fd.Sysfd) { return nil }"},
+	{"internal/poll/fd_poll_runtime.go", 1, "evict() {", "$0\nif pd.simSilent() { pd.silent.Close() }"},
+	{"internal/poll/fd_poll_runtime.go", 1, "pollable() bool {", "$0\nif pd.simSilent() { return true }"},
+	{"internal/poll/fd_poll_runtime.go", 1, "wait(mode int, isFile bool) error {",
+		"$0\nif pd.simSilent() { return pd.simWait(isFile) }"},
+	{"internal/poll/fd_poll_runtime.go", 1, "\tif fd.pd.runtimeCtx == 0 {",
+		"if fd.pd.simSilent() { if mode == 'w' { return nil }; return fd.pd.silent.SetReadDeadline(t) }\n$0"},
 
 	// Names. lookupIPAddr returns before it can join another host's query.
 	{"net/lookup.go", 1, "\tresolverFunc := r.lookupIP\n",

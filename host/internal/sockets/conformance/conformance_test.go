@@ -32,8 +32,10 @@ func inHost(t *testing.T, f func()) {
 	var now time.Duration
 	var flying []packet
 	stack := sockets.New(sockets.Config{Self: 1, Names: []string{"n0", "n1"}, Send: func(_ sim.NodeID, protocol string, data []byte) {
-		if protocol == "UDP" { // swap the addresses in the IP header
+		if protocol == "UDP" && data[0]>>4 == 4 { // swap the addresses in the IP header
 			data[15], data[19] = data[19], data[15]
+		} else if protocol == "UDP" {
+			data[23], data[39] = data[39], data[23]
 		}
 		flying = append(flying, packet{now + 10*time.Millisecond, protocol, data})
 	}})

@@ -1,0 +1,23 @@
+package sockets
+
+import "net/netip"
+
+// silentSocket never receives anything. An os.File waits on one in place of a route socket of package kernel.
+type silentSocket struct{ socket }
+
+// NewSilentSocket returns a silentSocket.
+func (s *Stack) NewSilentSocket() any {
+	silent := &silentSocket{}
+	silent.init(s, netip.AddrPort{}, netip.AddrPort{})
+	return silent
+}
+
+// Wait blocks until the read deadline passes or the socket is closed.
+func (s *silentSocket) Wait() error {
+	s.stack.mu.Lock()
+	defer s.stack.mu.Unlock()
+	return s.wait(&s.read, func() bool { return false })
+}
+
+// Close ends all waits.
+func (s *silentSocket) Close() error { return s.close(func() {}) }
