@@ -8,18 +8,27 @@ import (
 	"meshsim/trace"
 )
 
-// powerFailures adds what hosts' disks lost before the failure, and whether ext4 would have prevented it.
-func (q *failureExplainer) powerFailures() error {
+// diskHistory adds what happened to hosts' disks before the failure, and whether ext4 would have prevented it.
+func (q *failureExplainer) diskHistory() error {
 	s := q.run.Scenario
 	if len(s.Faults) == 0 || !build.HasHosts((*schema.Scenario)(s)) {
 		return nil
 	}
 	failedAt := FirstFailure(q.result).At
-	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool {
-		return e.T <= failedAt && logline.Is(e) && logline.Of(e).OfPowerFailure()
-	}}
-	if err := q.run.playUntilPanic(w); err != nil || len(w.events) == 0 {
+	lines := func(wanted func(logline.Line) bool) *eventRecorder {
+		return &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool {
+			return e.T <= failedAt && logline.Is(e) && wanted(logline.Of(e))
+		}}
+	}
+	affected, w := lines(logline.Line.OfFileFault), lines(logline.Line.OfPowerFailure)
+	if err := q.run.playUntilPanic(eventSink(func(e *trace.Event) { affected.Emit(e); w.Emit(e) })); err != nil {
 		return err
+	}
+	if len(affected.events) > 0 {
+		q.Accounts = append(q.Accounts, affected.describe("file operations that faults affected", affected.events))
+	}
+	if len(w.events) == 0 {
+		return nil
 	}
 	q.Accounts = append(q.Accounts, w.describe("changes that power failures undid, as found at each restart", w.events))
 	if q.SafeOnExt4 = weakdisk.Needed(s, q.run.options); q.SafeOnExt4 {

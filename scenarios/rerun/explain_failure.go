@@ -36,7 +36,7 @@ func ExplainFailure(p *RecordedRun) (*Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	return x, why.powerFailures()
+	return x, why.diskHistory()
 }
 
 func (q *failureExplainer) firstFailure() (*Explanation, error) {

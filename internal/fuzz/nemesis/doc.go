@@ -15,8 +15,8 @@
 //
 // # The runs of a seed
 //
-// Package campaign gives each seed five or six runs, or ten to thirteen with hosts. The numbers are fixed, and follow
-// from what each kind of run found in the examples:
+// Package campaign gives each seed five or six runs, or ten to thirteen with hosts. The numbers are fixed, and
+// follow from what each kind of run found in the examples:
 //
 //	faults             runs          with hosts
 //	random             1             1

@@ -45,5 +45,8 @@ func Of(e *trace.Event) Line {
 // OfPowerFailure reports whether the line describes the effect of a power failure.
 func (l Line) OfPowerFailure() bool { return l.Level == UndoneLevel || l.Level == WeakDiskLevel }
 
+// OfFileFault reports whether the line describes a file operation that a fault has affected.
+func (l Line) OfFileFault() bool { return l.Level == FaultLevel }
+
 // Text returns the message and its attributes.
 func (l Line) Text() string { return strings.TrimSpace(l.Message + " " + l.Attrs) }

@@ -123,7 +123,7 @@ func observe(s *scenarios.Scenario, o scenarios.Options, quiet time.Duration) (*
 
 // Emit implements trace.Sink.
 func (o *observation) Emit(e *trace.Event) {
-	if !logline.Is(e) || logline.Of(e).OfPowerFailure() {
+	if !logline.Is(e) || logline.Of(e).OfPowerFailure() || logline.Of(e).OfFileFault() {
 		return
 	}
 	text := run.MaskNumbers(logline.Of(e).Message)
