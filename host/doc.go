@@ -40,7 +40,7 @@
 // report the time of its last success as well as a count.
 //
 // Some busy loops never end. After 30 s of real time, a watchdog prints the scenario, the seed and the stack,
-// and exits with status 1. [SetWatchdog] changes the limit.
+// and fails the run. [SetWatchdog] changes the limit.
 //
 // If an expectation fails after the last fault, the command explain compares the hosts with those of a run
 // without faults. It shows:
