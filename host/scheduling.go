@@ -2,6 +2,7 @@ package host
 
 import (
 	"log/slog"
+	"slices"
 
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
@@ -26,7 +27,8 @@ func (n *node) lockTable() *process.Locks {
 type scheduleLog struct {
 	node    *node
 	spun    bool
-	yielded map[uintptr]bool // by position in the code
+	yielded map[uintptr]bool // saves looking up the position of each yield
+	logged  []string         // positions; one that was inlined has several addresses
 }
 
 // Spins logs the first sleep of a busy loop.
@@ -43,14 +45,26 @@ func (l *scheduleLog) Spins() {
 
 // Yields counts a yield as an effect of the fault stall. There are too many to log more than the first at each position.
 func (l *scheduleLog) Yields(pc uintptr) {
-	l.node.mu.Lock()
-	first := !l.yielded[pc]
-	l.yielded[pc] = true
-	l.node.mu.Unlock()
 	l.node.queue(hostrun.Action{Kind: hostrun.Stalled})
-	if first {
-		l.node.queue(logAction(logline.Line{Level: logline.StallLevel, Message: kernel.Caller() + " yields for the first time"}))
+	if position, first := l.firstYield(pc); first {
+		l.node.queue(logAction(logline.Line{Level: logline.StallLevel, Message: position + " yields for the first time"}))
 	}
+}
+
+// firstYield returns the caller's position, unless a goroutine has yielded there before.
+func (l *scheduleLog) firstYield(pc uintptr) (position string, first bool) {
+	l.node.mu.Lock()
+	defer l.node.mu.Unlock()
+	if l.yielded[pc] {
+		return "", false
+	}
+	l.yielded[pc] = true
+	position = kernel.Caller()
+	if slices.Contains(l.logged, position) {
+		return "", false
+	}
+	l.logged = append(l.logged, position)
+	return position, true
 }
 
 // WaitsForOtherHost warns of a wait that separate programs would not have.
