@@ -170,6 +170,9 @@ func (d *descriptor) sendmsg(h *unix.Msghdr, flags int) (int, error) {
 }
 
 func (d *descriptor) send(data, control, name []byte, flags int) (int, error) {
+	if !d.datagrams {
+		flags &^= unix.MSG_MORE // on a stream, it only allows a delay
+	}
 	if err := d.checkFlags("sendmsg or sendto", flags, 0); err != nil {
 		return 0, err
 	}
