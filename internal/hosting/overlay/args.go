@@ -25,6 +25,7 @@ type commandLine struct {
 	verb string
 	dir  string   // the value of -C
 	tags *string  // the value of -tags; nil if the flag is absent
+	asm  []string // the -asmflags with their values
 	rest []string // all other arguments
 }
 
@@ -57,6 +58,8 @@ func parseArgs(args []string) (commandLine, error) {
 			line.dir = value
 		case "tags":
 			line.tags = &value
+		case "asmflags":
+			line.asm = append(line.asm, args[:n]...)
 		default:
 			line.rest = append(line.rest, args[:n]...)
 		}
@@ -104,7 +107,8 @@ func (line commandLine) withOverlay(index string) []string {
 	if line.dir != "" {
 		args = append(args, "-C", line.dir) // must be the first flag
 	}
-	return slices.Concat(args, line.overlayFlags(index), line.rest)
+	// A package gets only the last -asmflags that covers it, so the user's must precede ours.
+	return slices.Concat(args, line.asm, line.overlayFlags(index), line.rest)
 }
 
 func (line commandLine) overlayFlags(index string) []string {

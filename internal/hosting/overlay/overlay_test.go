@@ -33,6 +33,7 @@ func TestArguments(t *testing.T) {
 		{"vet -C dir .", "", "vet -C dir " + added + "meshsim_host ."},
 		{"build", "-trimpath -tags=a,b", "build " + added + "a,b,meshsim_host"},
 		{"build", `'-ldflags=-s -overlay=x' "-tags=a b"`, "build " + added + "a,b,meshsim_host"},
+		{"test . -asmflags all=-S", "", "test -asmflags all=-S " + added + "meshsim_host ."},
 		{"build -tags=c", "-tags=a", "build " + added + "c,meshsim_host"},
 		{"build -tags=", "-tags=a", "build " + added + "meshsim_host"},
 
@@ -129,7 +130,10 @@ func TestPatchFitsInstalledGo(t *testing.T) {
 	require.NoError(t, err)
 	files := replacements(t, cmd)
 	require.NotEmpty(t, files)
-	for _, file := range files {
+	for original, file := range files {
+		if filepath.Ext(original) == ".s" {
+			continue
+		}
 		_, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.SkipObjectResolution)
 		assert.NoError(t, err)
 	}
