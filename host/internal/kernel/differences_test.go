@@ -46,7 +46,8 @@ var fileDifferences = []struct {
 			return unix.Ftruncate(fd, 1<<20) == nil && must(unix.Seek(fd, 0, unix.SEEK_HOLE)) == 1<<20 &&
 				must(unix.Seek(fd, 1, unix.SEEK_DATA)) == 1 && unix.Ftruncate(fd, maxBytes+1) == unix.ENOSPC
 		}},
-	{"Renaming the file `d/f` to `d/` gives `ENOTDIR`, where Linux may give `ENOTEMPTY`.", "Both errors apply, and POSIX allows either.",
+	{"Renaming the file `d/f` to `d/` gives `ENOTDIR`, where Linux may give `ENOTEMPTY`.",
+		"Both errors apply, and POSIX allows either.",
 		func(int) bool { return unix.Rename("f", DataDir+"/") == unix.ENOTDIR }},
 	{"`O_DIRECT` accepts a buffer at any address.", "Addresses differ between runs.",
 		func(int) bool {

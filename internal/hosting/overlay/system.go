@@ -33,7 +33,8 @@ var systemEdits = []edit{
 
 	// These calls bypass the three functions above.
 	{"syscall/zsyscall_linux_amd64.go", 8, "rawSyscallNoError(", "simRawNoError("},
-	{"syscall/asm_linux_amd64.s", 1, "TEXT ·gettimeofday(SB),NOSPLIT,$0-16", "$0\nJMP ·simGettimeofday(SB)\nTEXT replaced<>(SB),NOSPLIT,$8-16"},
+	{"syscall/asm_linux_amd64.s", 1, "TEXT ·gettimeofday(SB),NOSPLIT,$0-16",
+		"$0\nJMP ·simGettimeofday(SB)\nTEXT replaced<>(SB),NOSPLIT,$8-16"},
 	{"runtime/time.go", 1, "", "func SimTime() (sec int64, nsec int32, mono int64) { return time_runtimeNow() }"},
 	{"runtime/vgetrandom_*.go", 2, "func vgetrandom(p []byte, flags uint32) (ret int, supported bool) {",
 		"$0\nif simInside() && simCryptoRead(p) { return len(p), true }"},
