@@ -105,7 +105,8 @@ fault = [
 		}
 	}
 	assert.Equal(t, 2, most)
-	assert.Len(t, seen, len(without(kinds, func(k kind) bool { return k.needsHosts || k.permanent || k.name == "duplicate" })))
+	omitted := func(k kind) bool { return k.needsHosts || k.needsDisks || k.permanent || k.name == "duplicate" }
+	assert.Len(t, seen, len(without(kinds, omitted)))
 }
 
 func TestOnlyTheChosenKinds(t *testing.T) {
@@ -131,7 +132,7 @@ func TestEveryKindIsValidOnOddMeshes(t *testing.T) {
 		`topology.kind = "links"` + "\n" + `links = [{ from = "a-b", to = "c" }, { from = "c", to = "a" }]`,
 		`topology = { kind = "star", nodes = 4 }` + "\n" + `link = { bandwidth = "1Mbit/s", burst_loss = { p = "1%", r = "50%" } }`,
 	} {
-		for _, k := range without(kinds, func(k kind) bool { return k.needsHosts }) {
+		for _, k := range without(kinds, func(k kind) bool { return k.needsHosts || k.needsDisks }) {
 			_, s := generate(t, load(t, fmt.Sprintf("%s\nfuzz.kinds = [%q]", mesh, k.name)))
 			assert.NotEmpty(t, s.Faults, "%s on %s", k.name, mesh)
 			_, err := scenarios.LoadBytes(s.TOML(), "again.toml")
