@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -51,6 +52,28 @@ func TestCrashFallsBeforeAFileOperation(t *testing.T) {
 			assert.Equal(t, want < 6, restarted, keys)
 			assert.Equal(t, want == 6, r.Faults[0].Vacuous, keys)
 		}
+	}
+}
+
+func TestPowerFailureAtACrashPointLosesQueuedPackets(t *testing.T) {
+	const slowLinks = "disk = 'private'\n[link]\nbandwidth = '100kbit/s'\n"
+	for how, want := range map[string]bool{"'kill'": true, "'power'": false} {
+		arrived := false
+		r := mustRun(t, lineOf(t, "3s", slowLinks+fileFault("crash", "0s", "2s", "before = 'create', how = "+how), func(h *host.Host) error {
+			packet := make([]byte, 1000) // takes 80 ms to send
+			if h.Name == "n1" {
+				_, _, err := check(net.ListenPacket("udp", ":9")).ReadFrom(packet)
+				arrived = err == nil
+			} else if h.Name == "n0" && h.Incarnation == 1 {
+				time.Sleep(time.Second)
+				check(check(net.Dial("udp", "n1:9")).Write(packet))
+				time.Sleep(time.Millisecond)
+				createUnsynced()
+			}
+			return nil
+		}))
+		assert.True(t, r.OK, r.Failure())
+		assert.Equal(t, want, arrived, how)
 	}
 }
 

@@ -21,6 +21,8 @@ func (w *World) trackLinks(effect Effect) {
 	switch e := effect.(type) {
 	case LinkEffect:
 		w.net.TrackFault(e.Fault)
+	case CrashPoint:
+		w.trackLinks(e.effectOn(e.Nodes...))
 	case Crash:
 		for _, from := range e.Nodes {
 			for _, to := range w.net.Neighbours(from) {
